@@ -1,5 +1,5 @@
 #!/bin/sh
-# A real etcd and etcdctl to compare with, in a folder: real-etcd.sh 3.4|3.5 DIR
+# A real etcd and etcdctl (from 3.5 on also etcdutl) to compare with, in a folder: real-etcd.sh 3.4|3.5 DIR
 #
 # They are the ones installed here if these are of that series, else Debian's packages (12 has 3.4.23, 13 has 3.5.16), fetched by apt from the
 # archive that this system uses already, and unpacked: nothing is installed and no service starts.  A second call finds them in DIR and is done.
@@ -7,13 +7,13 @@
 set -u
 series=${1-} dir=${2-}
 case $series in
-3.4) release=bookworm ;;
-3.5) release=trixie ;;
+3.4) release=bookworm programs='etcd etcdctl' ;;
+3.5) release=trixie programs='etcd etcdctl etcdutl' ;;
 *) sed -n '2s/^.*: /usage: /p' "$0" >&2 && exit 2 ;;
 esac
 [ -n "$dir" ] || { sed -n '2s/^.*: /usage: /p' "$0" >&2 && exit 2; }
 
-is_there() { [ -x "$1/etcd" ] && [ -x "$1/etcdctl" ]; }
+is_there() { for program in $programs; do [ -x "$1/$program" ] || return 1; done; }
 skip() { echo "no etcd $series to compare with: $1" && exit 77; }
 
 is_there "$dir" && exit 0
@@ -27,15 +27,19 @@ mkdir -p "$work/bin" || exit 1
 
 finish() # whoever asked at the same time may have been faster
 {
-	[ -d "$dir" ] || mv "$work/bin" "$dir"
+	mkdir -p "$dir"
+	for program in $programs; do
+		[ -x "$dir/$program" ] || mv -f "$work/bin/$program" "$dir/"
+	done
 	is_there "$dir" || skip "$dir could not be written"
 	exit 0
 }
 
 case $(etcd --version 2>/dev/null) in
 "etcd Version: $series."*)
-	if command -v etcdctl >/dev/null; then
-		ln -s "$(command -v etcd)" "$(command -v etcdctl)" "$work/bin/"
+	installed=$(dirname "$(command -v etcd)")
+	if is_there "$installed"; then
+		for program in $programs; do ln -s "$installed/$program" "$work/bin/"; done
 		finish
 	fi
 	;;
@@ -61,5 +65,7 @@ fetch download etcd-server etcd-client
 for package in "$work"/*.deb; do
 	dpkg-deb -x "$package" "$work/unpacked" || skip "$package cannot be unpacked"
 done
-cp "$work/unpacked/usr/bin/etcd" "$work/unpacked/usr/bin/etcdctl" "$work/bin/" || skip "Debian's packages hold no etcd"
+for program in $programs; do
+	cp "$work/unpacked/usr/bin/$program" "$work/bin/" || skip "Debian's packages hold no $program"
+done
 finish
