@@ -6,17 +6,7 @@
  */
 #include "bolt/private.h"
 
-#define MAGIC 0xED0CDAEDU
-enum { VERSION = 2, META_END = 80, PAGE_MIN = 1024, PAGE_MAX = 1 << 24 };
-
-static uint64_t fnv1a(const char *p, size_t n)
-{
-	uint64_t h = 14695981039346656037U;
-
-	for (size_t i = 0; i < n; i++)
-		h = (h ^ (unsigned char)p[i]) * 1099511628211U;
-	return h;
-}
+enum { META_END = 80, PAGE_MIN = 1024, PAGE_MAX = 1 << 24 };
 
 /* What is wrong with the meta page at `at`; NULL: nothing, and *b is what it says. */
 static const char *read_meta(struct bolt *b, struct bytes file, uint64_t at)
@@ -28,7 +18,7 @@ static const char *read_meta(struct bolt *b, struct bytes file, uint64_t at)
 		return "it has no magic number of bbolt";
 	if (bolt_u32(p + 20) != VERSION)
 		return "it is of another version than 2";
-	if (bolt_u64(p + 72) != fnv1a(p + 16, 56))
+	if (bolt_u64(p + 72) != bolt_meta_checksum(p))
 		return "its checksum is wrong";
 	*b = (struct bolt){.file = file,
 			   .page_size = bolt_u32(p + 24),

@@ -5,6 +5,21 @@
 #include "base/die.h"
 #include "bolt/bolt.h"
 
+#define MAGIC 0xED0CDAEDU
+enum { VERSION = 2 };
+enum { FLAG_BRANCH = 1, FLAG_LEAF = 2, FLAG_META = 4, FLAG_FREELIST = 16 };
+enum { PAGE_HEAD = 16, ELEMENT = 16, BUCKET_HEAD = 16, LEAF_IS_BUCKET = 1 };
+
+/* FNV-1a over the fields of a meta page. */
+static inline uint64_t bolt_meta_checksum(const char *page)
+{
+	uint64_t h = 14695981039346656037U;
+
+	for (size_t i = PAGE_HEAD; i < 72; i++)
+		h = (h ^ (unsigned char)page[i]) * 1099511628211U;
+	return h;
+}
+
 /* Little-endian, at any address. */
 static inline uint64_t bolt_number(const char *p, int bytes)
 {

@@ -11,9 +11,6 @@
 
 #include <stdlib.h>
 
-enum { FLAG_BRANCH = 1, FLAG_LEAF = 2 };
-enum { PAGE_HEAD = 16, ELEMENT = 16, BUCKET_HEAD = 16, LEAF_IS_BUCKET = 1 };
-
 void bolt_reach_free(struct bolt_reach *r)
 {
 	free(r->seen);

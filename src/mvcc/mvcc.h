@@ -111,9 +111,6 @@ enum error mvcc_compact(struct mvcc *m, int64_t rev, struct row_list *dropped);
  * current one.  ERR_COMPACTED, ERR_FUTURE_REV. */
 enum error mvcc_hash(const struct mvcc *m, int64_t rev, uint32_t *hash);
 
-/* Goes on with a CRC-32C over keys and values of all rows that are left, as bbolt holds them. */
-uint32_t mvcc_hash_rows(const struct mvcc *m, uint32_t crc);
-
 /* Builds the key index again from the store's rows.  Only tests and the benchmark do that. */
 void mvcc_restore(struct mvcc *m);
 /* Adds a row behind all others, as it was found in a database: its versions and its lease are told,

@@ -5,7 +5,7 @@
  *     authRoles        name                           Role
  *     authUsers        name                           User
  *     cluster          clusterVersion                 "3.4.0"
- *     key              revision                       KeyValue          (mvcc/hash.c)
+ *     key              revision                       KeyValue
  *     lease            id                             Lease
  *     members          id, in hexadecimal             JSON
  *     members_removed  id, in hexadecimal             "removed"
@@ -18,30 +18,53 @@
 
 #include <sha2.h>
 
+#include "api/pb.h"
 #include "api/schema.h"
-
 #include "base/buf.h"
 #include "base/crc32c.h"
 
+struct made_row {
+	struct buf key, value;
+};
+
 /* The walk over a database's rows. */
 struct walk {
-	uint32_t crc;
-	uint64_t rows;
-	struct buf key, value; /* of the row that is being made */
+	const struct database_visitor *visitor;
+	struct buf key, value;	   /* of the row that is being made */
+	VEC(struct made_row) rows; /* of the bucket; they wait to be sorted */
 };
+
+static int by_key(const void *a, const void *b)
+{
+	const struct made_row *x = a, *y = b;
+
+	return bytes_cmp(buf_bytes(&x->key), buf_bytes(&y->key));
+}
+
+/* bbolt orders rows by the bytes of their keys, which is not the order of ids. */
+static void end_bucket(struct walk *w)
+{
+	if (w->rows.n)
+		qsort(w->rows.v, w->rows.n, sizeof *w->rows.v, by_key);
+	for (size_t i = 0; i < w->rows.n; i++) {
+		struct made_row *r = &w->rows.v[i];
+		w->visitor->row(w->visitor->context, buf_bytes(&r->key), buf_bytes(&r->value));
+		buf_free(&r->key);
+		buf_free(&r->value);
+	}
+	vec_free(&w->rows);
+}
 
 static void bucket(struct walk *w, const char *name)
 {
-	w->crc = crc32c(w->crc, name, strlen(name));
+	end_bucket(w);
+	w->visitor->bucket(w->visitor->context, name);
 }
 
 static void end_row(struct walk *w)
 {
-	w->crc = crc32c(w->crc, buf_str(&w->key), w->key.n);
-	w->crc = crc32c(w->crc, buf_str(&w->value), w->value.n);
-	w->rows++;
-	buf_clear(&w->key);
-	buf_clear(&w->value);
+	vec_push(&w->rows, (struct made_row){w->key, w->value});
+	w->key = w->value = (struct buf){0};
 }
 
 /* ---- encodings ---- */
@@ -88,11 +111,11 @@ static void put_be64(struct buf *b, uint64_t v)
 		buf_putc(b, (char)(v >> shift));
 }
 
-static void put_revision(struct buf *b, int64_t main)
+static void put_revision(struct buf *b, int64_t main, uint32_t sub)
 {
 	put_be64(b, (uint64_t)main);
 	buf_putc(b, '_');
-	put_be64(b, 0);
+	put_be64(b, sub);
 }
 
 /* ---- buckets ---- */
@@ -151,6 +174,25 @@ static void walk_cluster(struct walk *w, const struct membership *c)
 	end_row(w);
 }
 
+/* The store keeps its rows in order, so they need not wait. */
+static void walk_keys(struct walk *w, const struct mvcc *store)
+{
+	bucket(w, "key");
+	for (uint64_t i = 0, n = mvcc_row_count(store); i < n; i++) {
+		const struct row *r = mvcc_row(store, i);
+		put_revision(&w->key, r->main, r->sub);
+		if (row_is_tombstone(r)) {
+			buf_putc(&w->key, 't');
+			pb_put_bytes(&w->value, 1, row_key(r));
+		} else {
+			schema_encode(&w->value, &schema_row, &r);
+		}
+		w->visitor->row(w->visitor->context, buf_bytes(&w->key), buf_bytes(&w->value));
+		buf_clear(&w->key);
+		buf_clear(&w->value);
+	}
+}
+
 static void walk_leases(struct walk *w, const struct store_image *db)
 {
 	bucket(w, "lease");
@@ -177,7 +219,7 @@ static void put_member(struct buf *b, const struct member_info *m)
 
 static void put_id(struct buf *b, uint64_t id)
 {
-	buf_printf(b, "%016llx", (unsigned long long)id);
+	buf_printf(b, "%llx", (unsigned long long)id);
 }
 
 static void walk_members(struct walk *w, const struct membership *c)
@@ -231,10 +273,10 @@ static void walk_meta(struct walk *w, const struct store_image *db, bool is_35)
 	}
 	if (db->store.compact_rev > 0) {
 		buf_puts(&w->key, "finishedCompactRev");
-		put_revision(&w->value, db->store.compact_rev);
+		put_revision(&w->value, db->store.compact_rev, 0);
 		end_row(w);
 		buf_puts(&w->key, "scheduledCompactRev");
-		put_revision(&w->value, db->store.compact_rev);
+		put_revision(&w->value, db->store.compact_rev, 0);
 		end_row(w);
 	}
 	if (is_35) {
@@ -244,28 +286,52 @@ static void walk_meta(struct walk *w, const struct store_image *db, bool is_35)
 	}
 }
 
-struct database_status database_status(const struct store_image *db, uint32_t etcd_version)
+void database_walk(const struct store_image *db, uint32_t etcd_version,
+		   const struct database_visitor *visitor)
 {
-	uint64_t n = mvcc_row_count(&db->store);
-	struct walk w = {0};
+	struct walk w = {.visitor = visitor};
 
-	if (db->counted)
-		return *db->counted;
 	walk_alarms(&w, db);
 	walk_auth(&w, &db->auth);
 	walk_cluster(&w, &db->membership);
-	bucket(&w, "key");
-	w.crc = mvcc_hash_rows(&db->store, w.crc);
-	w.rows += n;
+	walk_keys(&w, &db->store);
 	walk_leases(&w, db);
 	walk_members(&w, &db->membership);
 	walk_meta(&w, db, etcd_version >= 35);
+	end_bucket(&w);
 	buf_free(&w.key);
 	buf_free(&w.value);
-	return (struct database_status){.hash = w.crc,
-					.revision = n ? mvcc_row(&db->store, n - 1)->main : 0,
-					.rows = w.rows,
-					.size = db->file_size};
+}
+
+/* ---- snapshot status ---- */
+
+static void sum_bucket(void *context, const char *name)
+{
+	struct database_status *s = context;
+
+	s->hash = crc32c(s->hash, name, strlen(name));
+}
+
+static void sum_row(void *context, struct bytes key, struct bytes value)
+{
+	struct database_status *s = context;
+
+	s->hash = crc32c(crc32c(s->hash, key.p, key.n), value.p, value.n);
+	s->rows++;
+}
+
+struct database_status database_status(const struct store_image *db, uint32_t etcd_version)
+{
+	uint64_t n = mvcc_row_count(&db->store);
+	struct database_status s = {.revision = n ? mvcc_row(&db->store, n - 1)->main : 0,
+				    .size = db->file_size};
+
+	if (db->counted)
+		return *db->counted;
+	database_walk(
+	    db, etcd_version,
+	    &(struct database_visitor){.context = &s, .bucket = sum_bucket, .row = sum_row});
+	return s;
 }
 
 void database_digest(const struct store_image *db, uint32_t etcd_version,

@@ -25,6 +25,16 @@ struct database_status {
  * lease_image. */
 extern const struct schema schema_role, schema_user, schema_lease;
 
+/* Receives each bucket and then its rows, in bbolt's order.  Key and value last for the call. */
+struct database_visitor {
+	void *context;
+	void (*bucket)(void *context, const char *name);
+	void (*row)(void *context, struct bytes key, struct bytes value);
+};
+/* Visits the rows that a member of this version (34, 35) has in its file. */
+void database_walk(const struct store_image *db, uint32_t etcd_version,
+		   const struct database_visitor *visitor);
+
 struct database_status database_status(const struct store_image *db, uint32_t etcd_version);
 
 /* As there are no pages, it is that of what sums up the rows: any change of them is seen. */

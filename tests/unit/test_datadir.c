@@ -13,6 +13,7 @@
 
 #include "datadir/file.h"
 #include "datadir/log.h"
+#include "datadir/snapshot.h"
 #include "wal/record.h"
 
 static const char *const fixtures[] = {"plain",
@@ -188,6 +189,29 @@ static void test_a_changed_snapshot_is_told(void **state)
 	heap_free(h);
 }
 
+/* The files of 3.5 are left out: an image does not keep their confState. */
+static void test_a_written_snapshot_has_the_real_hash(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < sizeof fixtures / sizeof *fixtures; i++) {
+		struct buf file = {0}, why = {0};
+		struct database again;
+		struct opened o;
+
+		if (strstr(fixtures[i], "35"))
+			continue;
+		begin(&o, fixtures[i]);
+		snapshot_write(&file, &o.d.image, 34);
+		assert_true(database_read(&again, buf_bytes(&file), o.heap, &why));
+		assert_string_equal(buf_str(&again.notes), "");
+		assert_int_equal(again.status.hash, o.d.status.hash);
+		assert_int_equal(again.status.size, o.d.status.size);
+		database_free(&again);
+		buf_free(&file);
+		end(&o);
+	}
+}
+
 static void put_entry(struct buf *log, uint32_t *crc, uint64_t term, uint64_t index)
 {
 	const struct request put = {.kind = REQ_PUT,
@@ -268,6 +292,7 @@ int main(void)
 	    cmocka_unit_test(test_leases_and_members),
 	    cmocka_unit_test(test_the_past_can_be_read),
 	    cmocka_unit_test(test_a_changed_snapshot_is_told),
+	    cmocka_unit_test(test_a_written_snapshot_has_the_real_hash),
 	    cmocka_unit_test(test_what_the_log_has_beyond_the_database),
 	    cmocka_unit_test(test_what_cannot_be_opened),
 	};
