@@ -79,6 +79,8 @@ static void print_note(struct shell *s, const struct watch_note *n)
 {
 	const struct watch_client *c = world_watch(s->w, n->watcher);
 
+	if (c && c->outside)
+		return;
 	if (s->out.n && s->out.p[s->out.n - 1] != '\n') /* behind an answer in protobuf */
 		buf_putc(&s->out, '\n');
 	if (n->kind != NOTE_CREATED)

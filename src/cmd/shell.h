@@ -25,6 +25,8 @@ struct shell_hooks {
 	/* Called before the watchers' notes are printed and forgotten (w->notes): an observer that
 	 * reads them looks here, since they are gone when shell_step returns. */
 	void (*notes)(void *arg, const struct world *w);
+	/* A real client's request rN (`grpc`) has its answer; with notes_arg. */
+	void (*answered)(void *arg, uint64_t number, const struct response *r);
 	void *notes_arg;
 };
 

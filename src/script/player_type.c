@@ -78,7 +78,7 @@ static bool only_looks(const struct command_line *l)
 
 	if (!row)
 		return false;
-	for (size_t i = 0; i < l->nargs; i++)
+	for (size_t i = 0; i < l->nargs && !bytes_is(l->args[i], "--"); i++)
 		if (bytes_is(l->args[i], "--help"))
 			return true;
 	return (row->group == GROUP_LOOKING || row->looks) &&

@@ -93,6 +93,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 	struct call c = {.id = w->next_call++,
 			 .req = req,
 			 .start_ms = w->now_ms,
+			 .outside = o->outside,
 			 .answered = o->answered,
 			 .actor = o->actor};
 
@@ -262,6 +263,8 @@ void sim_call_cancel(struct world *w, uint64_t call)
 /* May it have reached its member, and is not repeated? */
 static bool is_sent_once(const struct call *c)
 {
+	if (c->outside)
+		return true;
 	return (c->arrived || c->gives_up_ms) && !retry_is_safe(c->req) &&
 	       c->req->kind != REQ_LEASE_KEEP_ALIVE; /* a stream, which is opened again */
 }

@@ -48,7 +48,7 @@ static bool is_passing(enum error e)
 
 int64_t retry_pause_ms(struct call *c, enum error e)
 {
-	if (!is_passing(e) || !retry_is_safe(c->req) || c->tries + 1 >= MOST_TRIES)
+	if (!is_passing(e) || c->outside || !retry_is_safe(c->req) || c->tries + 1 >= MOST_TRIES)
 		return -1;
 	c->tries++;
 	return c->tries % (c->nasked / 2 + 1u) ? 0 : PAUSE_MS;

@@ -36,6 +36,7 @@ struct call_options {
 	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: the default endpoint */
 	int64_t timeout_ms;			    /* INT64_MAX: none */
 	bool numbered;				    /* takes an rN, if the world numbers now */
+	bool outside;				    /* see struct call */
 	call_end *answered;			    /* is told of its end; may be NULL */
 	uint32_t actor;				    /* see actor_call */
 };
@@ -57,6 +58,7 @@ struct watch_options {
 	bool prev_kv, no_put, no_delete, informer;
 	bool fragment; /* a large response may come in parts */
 	bool progress_notify;
+	bool outside;	  /* see struct watch_client */
 	uint32_t actor;	  /* see actor_watch */
 	uint32_t session; /* a watcher whose stream it shares; 0: it has one of its own */
 	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: it follows the leader */

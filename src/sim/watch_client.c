@@ -10,6 +10,7 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.client = o->client ? heap_dup(w->heap, o->client, strlen(o->client)) : "kube-apiserver";
 	c.name = o->name.n ? heap_dup(w->heap, o->name.p, o->name.n) : NULL;
 	c.informer = o->informer;
+	c.outside = o->outside;
 	c.actor = o->actor;
 	c.range.key =
 	    (struct bytes){heap_dup(w->heap, o->range.key.p, o->range.key.n), o->range.key.n};
@@ -187,7 +188,7 @@ void watch_client_check_leader(struct world *w, struct member *m)
 		    w->now_ms >= c->dial_ms) {
 			c->waits_for_leader = false;
 			watch_client_reconnect(w, c);
-		} else if (leaderless && c->state != WATCH_WAITING && !c->stalled &&
+		} else if (leaderless && c->state != WATCH_WAITING && !c->stalled && !c->outside &&
 			   w->now_ms - m->leaderless_since_ms >= 3 * (int64_t)w->cfg.election_ms) {
 			lose_leader(w, c, m);
 		}

@@ -3,7 +3,8 @@
  */
 #include "sim/private.h"
 
-static void told_created(struct world *w, struct watch_client *c, const struct member *m)
+static void told_created(struct world *w, struct watch_client *c, const struct member *m,
+			 int64_t header)
 {
 	const struct watcher *at = watchable_find(&m->watchable, c->stream);
 
@@ -15,8 +16,10 @@ static void told_created(struct world *w, struct watch_client *c, const struct m
 	if (c->told_created)
 		return;
 	c->told_created = true;
-	watch_client_tell(w, (struct watch_note){
-				 .watcher = c->number, .kind = NOTE_CREATED, .revision = c->from});
+	watch_client_tell(w, (struct watch_note){.watcher = c->number,
+						 .kind = NOTE_CREATED,
+						 .revision = c->from,
+						 .header = header});
 	if (c->informer)
 		watch_client_tell(w, (struct watch_note){.watcher = c->number,
 							 .kind = NOTE_LISTED,
@@ -24,14 +27,15 @@ static void told_created(struct world *w, struct watch_client *c, const struct m
 							 .count = c->listed_count});
 }
 
-static void got(struct world *w, struct watch_client *c, const struct event *e)
+static void got(struct world *w, struct watch_client *c, const struct event *e, int64_t header)
 {
 	c->nevents++;
 	if (c->informer)
 		informer_update_cache(c, e->row);
 	observe_event(w, c, e);
 	watch_client_tell(
-	    w, (struct watch_note){.watcher = c->number, .kind = NOTE_EVENT, .event = *e});
+	    w, (struct watch_note){
+		   .watcher = c->number, .kind = NOTE_EVENT, .event = *e, .header = header});
 }
 
 /* Everything it missed has been sent and received: from here on it is live. */
@@ -84,7 +88,7 @@ static void got_events(struct world *w, struct watch_client *c, const struct wat
 	if (c->parts.n)
 		note_fault(w, c, c->parts.v[0]->row->main);
 	for (size_t i = 0; i < c->parts.n; i++)
-		got(w, c, c->parts.v[i]);
+		got(w, c, c->parts.v[i], r->revision);
 	if (c->parts.n) {
 		c->seen = c->parts.v[c->parts.n - 1]->row->main;
 		c->repeats = false;
@@ -112,7 +116,7 @@ void watch_client_take(struct world *w, struct watch_client *c, struct member *m
 		       const struct watch_response *r)
 {
 	if (r->created)
-		told_created(w, c, m);
+		told_created(w, c, m, r->revision);
 	if (r->progress)
 		got_progress(w, c, r);
 	got_events(w, c, r);

@@ -104,7 +104,7 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 		return;
 	}
 	struct member *m = world_member(w, c->at);
-	if (raft_lead(m->raft) == 0) {
+	if (raft_lead(m->raft) == 0 && !c->outside) {
 		if (c->told_created && !c->nasked)
 			watch_client_wait_for_leader(w, c);
 		else
@@ -132,7 +132,7 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 	if (!c->from) {
 		c->from = m->store.current_rev + 1;
 		c->seen = m->store.current_rev;
-		c->repeats = true;
+		c->repeats = !c->outside;
 	}
 	server_watch(m, &env, &spec);
 }

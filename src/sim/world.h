@@ -84,6 +84,7 @@ struct call {
 	uint8_t at;			    /* the member that has it now */
 	enum call_state state;
 	bool follows_leader; /* no endpoint was given: the client finds the leader */
+	bool outside;	     /* a real client made it, and decides itself whether to try again */
 	bool arrived;	     /* it has reached a member */
 	bool parked;	     /* no member that it may ask is up */
 	bool under_way;	     /* the request is */
@@ -114,6 +115,8 @@ struct watch_client {
 	const char *client;
 	const char *name; /* watcher --name; NULL: none */
 	bool informer;
+	bool
+	    outside; /* a real client's: it stays at a member without a leader; nothing prints it */
 	uint32_t actor; /* whose it is; 0: no actor's */
 	bool gone;	/* unwatched: keeps its number */
 	struct key_range range;
@@ -172,6 +175,7 @@ struct watch_note {
 	enum error reason;
 	int64_t revision; /* NOTE_CANCELED: compact revision; NOTE_LISTED: of the list;
 			     NOTE_PROGRESS: complete up to it */
+	int64_t header;	  /* created, event: the revision in the header of its response */
 	uint64_t count;	  /* NOTE_LISTED: of keys; NOTE_FRAGMENT: of events */
 	bool unsure;	  /* NOTE_PROGRESS: see struct watch_response */
 };
