@@ -65,7 +65,12 @@ void model_take_rest(struct model *m, const struct mvcc *s, const struct auth *a
 {
 	reach(m, s->current_rev);
 	m->compact_rev = s->compact_rev;
-	m->auth = *a;
+	/* The member goes on changing its own lists in place. */
+	m->auth = (struct auth){.enabled = a->enabled, .revision = a->revision};
+	for (size_t i = 0; i < a->nusers; i++)
+		auth_load_user(&m->auth, m->heap, *auth_user_at(a, i));
+	for (size_t i = 0; i < a->nroles; i++)
+		auth_load_role(&m->auth, m->heap, *auth_role_at(a, i));
 	for (size_t i = 0; i < alarms->n; i++)
 		if (alarms->v[i].kind == ALARM_NO_SPACE)
 			vec_push(&m->full, alarms->v[i].member_id);

@@ -23,8 +23,6 @@ struct load {
 	struct buf first_bad;	     /* where the first of them is, and what is wrong with it */
 	VEC(struct lease_image) leases;
 	VEC(struct alarm) alarms;
-	VEC(struct auth_user) users;
-	VEC(struct auth_role) roles;
 	VEC(struct member_info) members;
 	VEC(uint64_t) removed;
 };
@@ -148,7 +146,7 @@ static void read_user(struct load *l, const struct bolt_row *row)
 	struct auth_user user = {0};
 
 	if (decode(l, "authUsers", &schema_user, keep(l, row->value), &user, l->heap))
-		vec_push(&l->users, user);
+		auth_load_user(&l->d->image.auth, l->heap, user);
 }
 
 static void read_role(struct load *l, const struct bolt_row *row)
@@ -156,7 +154,7 @@ static void read_role(struct load *l, const struct bolt_row *row)
 	struct auth_role role = {0};
 
 	if (decode(l, "authRoles", &schema_role, keep(l, row->value), &role, l->heap))
-		vec_push(&l->roles, role);
+		auth_load_role(&l->d->image.auth, l->heap, role);
 }
 
 static void read_member(struct load *l, const struct bolt_row *row)
@@ -261,8 +259,6 @@ static void put_together(struct load *l)
 
 	KEEP(i->leases, i->nleases, l->leases);
 	KEEP(i->alarms.v, i->alarms.n, l->alarms);
-	KEEP(i->auth.users, i->auth.nusers, l->users);
-	KEEP(i->auth.roles, i->auth.nroles, l->roles);
 	KEEP(i->membership.members, i->membership.n, l->members);
 	KEEP(i->membership.removed, i->membership.nremoved, l->removed);
 }

@@ -50,7 +50,7 @@ void digest_auth(struct digest *d, const struct auth *a)
 	digest_add(d, a->revision);
 	digest_add(d, a->nusers);
 	for (size_t i = 0; i < a->nusers; i++) {
-		const struct auth_user *u = &a->users[i];
+		const struct auth_user *u = auth_user_at(a, i);
 		digest_bytes(d, u->name);
 		digest_bytes(d, u->password);
 		digest_add(d, u->no_password);
@@ -60,8 +60,9 @@ void digest_auth(struct digest *d, const struct auth *a)
 	}
 	digest_add(d, a->nroles);
 	for (size_t i = 0; i < a->nroles; i++) {
-		digest_bytes(d, a->roles[i].name);
-		digest_permissions(d, a->roles[i].permissions, a->roles[i].npermissions);
+		digest_bytes(d, auth_role_at(a, i)->name);
+		digest_permissions(d, auth_role_at(a, i)->permissions,
+				   auth_role_at(a, i)->npermissions);
 	}
 }
 

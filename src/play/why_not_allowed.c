@@ -5,22 +5,6 @@
 
 static const char *const kinds[] = {"read", "write", "read and write"};
 
-static const struct auth_user *find_user(const struct auth *a, struct bytes name)
-{
-	for (size_t i = 0; i < a->nusers; i++)
-		if (bytes_eq(a->users[i].name, name))
-			return &a->users[i];
-	return NULL;
-}
-
-static const struct auth_role *find_role(const struct auth *a, struct bytes name)
-{
-	for (size_t i = 0; i < a->nroles; i++)
-		if (bytes_eq(a->roles[i].name, name))
-			return &a->roles[i];
-	return NULL;
-}
-
 static void put_name(struct buf *out, struct bytes name)
 {
 	buf_put_bytes(out, name);
@@ -108,7 +92,7 @@ static void put_roles(struct buf *out, const struct auth *a, const struct auth_u
 	if (u->nroles == 0)
 		buf_puts(out, " has no role.");
 	for (size_t i = 0; i < u->nroles; i++) {
-		const struct auth_role *r = find_role(a, u->roles[i]);
+		const struct auth_role *r = auth_find_role(a, u->roles[i]);
 		buf_puts(out, i ? ", " : " has ");
 		if (r)
 			put_role(out, r);
@@ -121,7 +105,7 @@ static void put_roles(struct buf *out, const struct auth *a, const struct auth_u
 static bool has_plain_range(const struct auth *a, const struct auth_user *u)
 {
 	for (size_t i = 0; i < u->nroles; i++) {
-		const struct auth_role *r = find_role(a, u->roles[i]);
+		const struct auth_role *r = auth_find_role(a, u->roles[i]);
 		for (size_t k = 0; r && k < r->npermissions; k++) {
 			struct key_range range = r->permissions[k].range;
 			if (range.end.n && !key_range_is_from_key(range) && !why_is_prefix(range))
@@ -135,7 +119,7 @@ static void put_denied(struct buf *out, const struct question *q)
 {
 	const struct auth *a = &q->m->auth;
 	struct bytes user = q->c->req->user;
-	const struct auth_user *u = find_user(a, user);
+	const struct auth_user *u = auth_find_user(a, user);
 	struct missing m;
 
 	if (!find_missing(a, q->c->req, user, &m)) {
@@ -161,7 +145,7 @@ static void put_users(struct buf *out, const struct auth *a)
 	buf_puts(out, a->nusers ? " Users:" : " There is no user yet.");
 	for (size_t i = 0; i < a->nusers; i++) {
 		buf_puts(out, i ? ", " : " ");
-		put_name(out, a->users[i].name);
+		put_name(out, auth_user_at(a, i)->name);
 	}
 	if (a->nusers)
 		buf_putc(out, '.');
@@ -172,7 +156,7 @@ static void put_role_names(struct buf *out, const struct auth *a)
 	buf_puts(out, a->nroles ? " Roles:" : " There is no role yet: role add makes one.");
 	for (size_t i = 0; i < a->nroles; i++) {
 		buf_puts(out, i ? ", " : " ");
-		put_name(out, a->roles[i].name);
+		put_name(out, auth_role_at(a, i)->name);
 	}
 	if (a->nroles)
 		buf_putc(out, '.');
@@ -183,7 +167,7 @@ static void put_login(struct buf *out, const struct question *q)
 {
 	struct bytes user =
 	    q->c->req->kind == REQ_AUTHENTICATE ? q->c->req->auth.user : q->c->req->user;
-	const struct auth_user *u = find_user(&q->m->auth, user);
+	const struct auth_user *u = auth_find_user(&q->m->auth, user);
 
 	if (u) {
 		buf_puts(out, "The password of ");
@@ -212,8 +196,8 @@ static void put_not_found(struct buf *out, const struct question *q, bool role)
 static void put_not_granted(struct buf *out, const struct question *q)
 {
 	const struct auth *a = &q->m->auth;
-	const struct auth_user *u = find_user(a, q->c->req->auth.user);
-	const struct auth_role *r = find_role(a, q->c->req->auth.role);
+	const struct auth_user *u = auth_find_user(a, q->c->req->auth.user);
+	const struct auth_role *r = auth_find_role(a, q->c->req->auth.role);
 
 	if (q->error == ERR_ROLE_NOT_GRANTED && u) {
 		put_roles(out, a, u);

@@ -2,84 +2,9 @@
 
 #include <string.h>
 
+#include "server/auth_lists.h"
+
 static const struct bytes root = BYTES("root");
-
-/* ---- finding ---- */
-
-static const struct auth_user *find_user(const struct auth *a, struct bytes name)
-{
-	for (size_t i = 0; i < a->nusers; i++)
-		if (bytes_eq(a->users[i].name, name))
-			return &a->users[i];
-	return NULL;
-}
-
-static const struct auth_role *find_role(const struct auth *a, struct bytes name)
-{
-	for (size_t i = 0; i < a->nroles; i++)
-		if (bytes_eq(a->roles[i].name, name))
-			return &a->roles[i];
-	return NULL;
-}
-
-static bool has_role(const struct auth_user *u, struct bytes role)
-{
-	for (size_t i = 0; i < u->nroles; i++)
-		if (bytes_eq(u->roles[i], role))
-			return true;
-	return false;
-}
-
-/* ---- changing: new arrays, in order ---- */
-
-/* A list whose elements begin with their name, in order: a new one without the element of this
- * name, and with `add` (NULL: nothing) in its place.  Returns how many there are. */
-static size_t rebuild(struct heap *h, const void **list, size_t n, size_t size, struct bytes name,
-		      const void *add)
-{
-	char *v = heap_alloc(h, (n + 1) * size);
-	size_t out = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		const char *item = (const char *)*list + i * size;
-		int order = bytes_cmp(*(const struct bytes *)(const void *)item, name);
-		if (order == 0)
-			continue;
-		if (order > 0 && add) {
-			memcpy(v + out++ * size, add, size);
-			add = NULL;
-		}
-		memcpy(v + out++ * size, item, size);
-	}
-	if (add)
-		memcpy(v + out++ * size, add, size);
-	*list = v;
-	return out;
-}
-
-static void set_user(struct auth *a, struct heap *h, struct bytes name, const struct auth_user *u)
-{
-	const void *list = a->users;
-
-	a->nusers = rebuild(h, &list, a->nusers, sizeof *u, name, u);
-	a->users = list;
-}
-
-static void set_role(struct auth *a, struct heap *h, struct bytes name, const struct auth_role *r)
-{
-	const void *list = a->roles;
-
-	a->nroles = rebuild(h, &list, a->nroles, sizeof *r, name, r);
-	a->roles = list;
-}
-
-static void set_role_of(struct heap *h, struct auth_user *u, struct bytes role, bool has)
-{
-	const void *list = u->roles;
-
-	u->nroles = rebuild(h, &list, u->nroles, sizeof role, role, has ? &role : NULL);
-	u->roles = list;
-}
 
 static void commit_revision(struct auth *a)
 {
@@ -92,12 +17,12 @@ static enum error add_user(struct auth *a, struct heap *h, const struct request 
 {
 	if (q->auth.user.n == 0)
 		return ERR_USER_EMPTY;
-	if (find_user(a, q->auth.user))
+	if (auth_find_user(a, q->auth.user))
 		return ERR_USER_EXISTS;
-	set_user(a, h, q->auth.user,
-		 &(struct auth_user){.name = q->auth.user,
-				     .password = q->auth.password,
-				     .no_password = q->auth.no_password});
+	auth_set_user(a, h, q->auth.user,
+		      &(struct auth_user){.name = q->auth.user,
+					  .password = q->auth.password,
+					  .no_password = q->auth.no_password});
 	commit_revision(a);
 	return ERR_NONE;
 }
@@ -106,22 +31,22 @@ static enum error delete_user(struct auth *a, struct heap *h, const struct reque
 {
 	if (a->enabled && bytes_eq(q->auth.user, root))
 		return ERR_INVALID_AUTH_MGMT;
-	if (!find_user(a, q->auth.user))
+	if (!auth_find_user(a, q->auth.user))
 		return ERR_USER_NOT_FOUND;
-	set_user(a, h, q->auth.user, NULL);
+	auth_set_user(a, h, q->auth.user, NULL);
 	commit_revision(a);
 	return ERR_NONE;
 }
 
 static enum error change_password(struct auth *a, struct heap *h, const struct request *q)
 {
-	const struct auth_user *old = find_user(a, q->auth.user);
+	const struct auth_user *old = auth_find_user(a, q->auth.user);
 
 	if (!old)
 		return ERR_USER_NOT_FOUND;
 	struct auth_user u = *old;
 	u.password = q->auth.password; /* who has none stays so, and cannot log in with it */
-	set_user(a, h, u.name, &u);
+	auth_set_user(a, h, u.name, &u);
 	commit_revision(a);
 	return ERR_NONE;
 }
@@ -129,49 +54,46 @@ static enum error change_password(struct auth *a, struct heap *h, const struct r
 /* The root role need not be there to be granted. */
 static enum error grant_role(struct auth *a, struct heap *h, const struct request *q)
 {
-	const struct auth_user *old = find_user(a, q->auth.user);
+	const struct auth_user *old = auth_find_user(a, q->auth.user);
 
 	if (!old)
 		return ERR_USER_NOT_FOUND;
-	if (!bytes_eq(q->auth.role, root) && !find_role(a, q->auth.role))
+	if (!bytes_eq(q->auth.role, root) && !auth_find_role(a, q->auth.role))
 		return ERR_ROLE_NOT_FOUND;
-	if (has_role(old, q->auth.role))
+	if (auth_has_role(old, q->auth.role))
 		return ERR_NONE;
-	struct auth_user u = *old;
-	set_role_of(h, &u, q->auth.role, true);
-	set_user(a, h, u.name, &u);
+	auth_grant(a, h, *old, q->auth.role);
 	commit_revision(a);
 	return ERR_NONE;
 }
 
 static enum error revoke_role(struct auth *a, struct heap *h, const struct request *q)
 {
-	const struct auth_user *old = find_user(a, q->auth.user);
+	const struct auth_user *old = auth_find_user(a, q->auth.user);
 
 	if (a->enabled && bytes_eq(q->auth.user, root) && bytes_eq(q->auth.role, root))
 		return ERR_INVALID_AUTH_MGMT;
 	if (!old)
 		return ERR_USER_NOT_FOUND;
-	if (!has_role(old, q->auth.role))
+	if (!auth_has_role(old, q->auth.role))
 		return ERR_ROLE_NOT_GRANTED;
-	struct auth_user u = *old;
-	set_role_of(h, &u, q->auth.role, false);
-	set_user(a, h, u.name, &u);
+	auth_revoke(a, h, *old, q->auth.role);
 	commit_revision(a);
 	return ERR_NONE;
 }
 
 /* Everybody may look at himself. */
-static enum error get_user(const struct auth *a, const struct request *q, struct response *out)
+static enum error get_user(const struct auth *a, struct heap *h, const struct request *q,
+			   struct response *out)
 {
 	enum error e = auth_check_admin(a, q->user);
-	const struct auth_user *u = find_user(a, q->auth.user);
+	const struct auth_user *u = auth_find_user(a, q->auth.user);
 
 	if (e && !bytes_eq(q->user, q->auth.user))
 		return e;
 	if (!u)
 		return ERR_USER_NOT_FOUND;
-	out->auth.names = u->roles;
+	out->auth.names = (const void *)heap_dup(h, u->roles, u->nroles * sizeof *u->roles);
 	out->auth.n = u->nroles;
 	return ERR_NONE;
 }
@@ -181,7 +103,7 @@ static void list_users(const struct auth *a, struct heap *h, struct response *ou
 	struct bytes *names = heap_alloc(h, (a->nusers + 1) * sizeof *names);
 
 	for (size_t i = 0; i < a->nusers; i++)
-		names[i] = a->users[i].name;
+		names[i] = auth_user_at(a, i)->name;
 	out->auth.names = names;
 	out->auth.n = a->nusers;
 }
@@ -192,9 +114,9 @@ static enum error add_role(struct auth *a, struct heap *h, const struct request 
 {
 	if (q->auth.role.n == 0)
 		return ERR_ROLE_EMPTY;
-	if (find_role(a, q->auth.role))
+	if (auth_find_role(a, q->auth.role))
 		return ERR_ROLE_EXISTS;
-	set_role(a, h, q->auth.role, &(struct auth_role){.name = q->auth.role});
+	auth_set_role(a, h, q->auth.role, &(struct auth_role){.name = q->auth.role});
 	commit_revision(a);
 	return ERR_NONE;
 }
@@ -204,31 +126,27 @@ static enum error delete_role(struct auth *a, struct heap *h, const struct reque
 {
 	if (a->enabled && bytes_eq(q->auth.role, root))
 		return ERR_INVALID_AUTH_MGMT;
-	if (!find_role(a, q->auth.role))
+	if (!auth_find_role(a, q->auth.role))
 		return ERR_ROLE_NOT_FOUND;
-	set_role(a, h, q->auth.role, NULL);
-	for (size_t i = 0; i < a->nusers; i++) {
-		struct auth_user u = a->users[i];
-		if (!has_role(&u, q->auth.role))
-			continue;
-		set_role_of(h, &u, q->auth.role, false);
-		set_user(a, h, u.name, &u);
-	}
+	auth_set_role(a, h, q->auth.role, NULL);
+	auth_revoke_from_all(a, h, q->auth.role);
 	commit_revision(a);
 	return ERR_NONE;
 }
 
-static enum error get_role(const struct auth *a, const struct request *q, struct response *out)
+static enum error get_role(const struct auth *a, struct heap *h, const struct request *q,
+			   struct response *out)
 {
 	enum error e = auth_check_admin(a, q->user);
-	const struct auth_user *u = find_user(a, q->user);
-	const struct auth_role *r = find_role(a, q->auth.role);
+	const struct auth_user *u = auth_find_user(a, q->user);
+	const struct auth_role *r = auth_find_role(a, q->auth.role);
 
-	if (e && !(u && has_role(u, q->auth.role)))
+	if (e && !(u && auth_has_role(u, q->auth.role)))
 		return e;
 	if (!r)
 		return ERR_ROLE_NOT_FOUND;
-	out->auth.permissions = r->permissions;
+	out->auth.permissions =
+	    (const void *)heap_dup(h, r->permissions, r->npermissions * sizeof *r->permissions);
 	out->auth.npermissions = r->npermissions;
 	return ERR_NONE;
 }
@@ -238,77 +156,35 @@ static void list_roles(const struct auth *a, struct heap *h, struct response *ou
 	struct bytes *names = heap_alloc(h, (a->nroles + 1) * sizeof *names);
 
 	for (size_t i = 0; i < a->nroles; i++)
-		names[i] = a->roles[i].name;
+		names[i] = auth_role_at(a, i)->name;
 	out->auth.names = names;
 	out->auth.n = a->nroles;
 }
 
-static bool is_range(const struct permission *p, struct key_range r)
-{
-	return bytes_eq(p->range.key, r.key) && bytes_eq(p->range.end, r.end);
-}
-
-/* The first of this key's permissions is changed if it is of the same range; otherwise the new one
- * goes behind the last of them.  So one range can stand there twice, if a longer one stood first
- * (etcd: auth/store.go, RoleGrantPermission). */
-static void add_permission(struct heap *h, struct auth_role *r, const struct permission *add)
-{
-	struct permission *v = heap_alloc(h, (r->npermissions + 1) * sizeof *v);
-	size_t n = r->npermissions, first = 0, behind;
-
-	while (first < n && bytes_cmp(r->permissions[first].range.key, add->range.key) < 0)
-		first++;
-	for (behind = first; behind < n; behind++)
-		if (!bytes_eq(r->permissions[behind].range.key, add->range.key))
-			break;
-	bool change = first < n && is_range(&r->permissions[first], add->range);
-	size_t at = change ? first : behind, rest = change ? first + 1 : behind;
-	/* memcpy takes no NULL, which a role without permissions has */
-	if (n) {
-		memcpy(v, r->permissions, at * sizeof *v);
-		memcpy(v + at + 1, r->permissions + rest, (n - rest) * sizeof *v);
-	}
-	v[at] = *add;
-	r->permissions = v;
-	r->npermissions = at + 1 + n - rest;
-}
-
-static void drop_permissions(struct heap *h, struct auth_role *r, struct key_range range)
-{
-	struct permission *v = heap_alloc(h, (r->npermissions + 1) * sizeof *v);
-	size_t n = 0;
-
-	for (size_t i = 0; i < r->npermissions; i++)
-		if (!is_range(&r->permissions[i], range))
-			v[n++] = r->permissions[i];
-	r->permissions = v;
-	r->npermissions = n;
-}
-
 static enum error grant_permission(struct auth *a, struct heap *h, const struct request *q)
 {
-	const struct auth_role *old = find_role(a, q->auth.role);
+	const struct auth_role *old = auth_find_role(a, q->auth.role);
 
 	if (!old)
 		return ERR_ROLE_NOT_FOUND;
 	struct auth_role r = *old;
-	add_permission(h, &r, &q->auth.permission);
-	set_role(a, h, r.name, &r);
+	auth_add_permission(h, &r, &q->auth.permission);
+	auth_set_role(a, h, r.name, &r);
 	commit_revision(a);
 	return ERR_NONE;
 }
 
 static enum error revoke_permission(struct auth *a, struct heap *h, const struct request *q)
 {
-	const struct auth_role *old = find_role(a, q->auth.role);
+	const struct auth_role *old = auth_find_role(a, q->auth.role);
 
 	if (!old)
 		return ERR_ROLE_NOT_FOUND;
 	struct auth_role r = *old;
-	drop_permissions(h, &r, q->auth.permission.range);
+	auth_drop_permissions(h, &r, q->auth.permission.range);
 	if (r.npermissions == old->npermissions)
 		return ERR_PERMISSION_NOT_GRANTED;
-	set_role(a, h, r.name, &r);
+	auth_set_role(a, h, r.name, &r);
 	commit_revision(a);
 	return ERR_NONE;
 }
@@ -317,13 +193,13 @@ static enum error revoke_permission(struct auth *a, struct heap *h, const struct
 
 static enum error enable(struct auth *a)
 {
-	const struct auth_user *u = find_user(a, root);
+	const struct auth_user *u = auth_find_user(a, root);
 
 	if (a->enabled)
 		return ERR_NONE;
 	if (!u)
 		return ERR_NO_ROOT_USER;
-	if (!has_role(u, root))
+	if (!auth_has_role(u, root))
 		return ERR_NO_ROOT_ROLE;
 	a->enabled = true;
 	return ERR_NONE;
@@ -352,7 +228,7 @@ enum error auth_apply(struct auth *a, struct heap *h, const struct request *q, s
 	case REQ_USER_DELETE:
 		return delete_user(a, h, q);
 	case REQ_USER_GET:
-		return get_user(a, q, out);
+		return get_user(a, h, q, out);
 	case REQ_USER_LIST:
 		return list_users(a, h, out), ERR_NONE;
 	case REQ_USER_PASSWD:
@@ -366,7 +242,7 @@ enum error auth_apply(struct auth *a, struct heap *h, const struct request *q, s
 	case REQ_ROLE_DELETE:
 		return delete_role(a, h, q);
 	case REQ_ROLE_GET:
-		return get_role(a, q, out);
+		return get_role(a, h, q, out);
 	case REQ_ROLE_LIST:
 		return list_roles(a, h, out), ERR_NONE;
 	case REQ_ROLE_GRANT_PERMISSION:
@@ -380,7 +256,7 @@ enum error auth_apply(struct auth *a, struct heap *h, const struct request *q, s
 
 enum error auth_check_password(const struct auth *a, struct bytes user, struct bytes password)
 {
-	const struct auth_user *u = find_user(a, user);
+	const struct auth_user *u = auth_find_user(a, user);
 
 	if (!a->enabled)
 		return ERR_AUTH_NOT_ENABLED;
@@ -395,13 +271,13 @@ enum error auth_check_password(const struct auth *a, struct bytes user, struct b
 
 enum error auth_check_admin(const struct auth *a, struct bytes user)
 {
-	const struct auth_user *u = find_user(a, user);
+	const struct auth_user *u = auth_find_user(a, user);
 
 	if (!a->enabled)
 		return ERR_NONE;
 	if (user.n == 0)
 		return ERR_USER_EMPTY;
-	return u && has_role(u, root) ? ERR_NONE : ERR_PERMISSION_DENIED;
+	return u && auth_has_role(u, root) ? ERR_NONE : ERR_PERMISSION_DENIED;
 }
 
 enum error auth_check_admin_entry(const struct auth *a, const struct request *q)
@@ -454,7 +330,7 @@ struct walk {
 static const struct permission *next_permission(struct walk *w)
 {
 	for (; w->role < w->u->nroles; w->role++, w->place = 0) {
-		const struct auth_role *r = find_role(w->a, w->u->roles[w->role]);
+		const struct auth_role *r = auth_find_role(w->a, w->u->roles[w->role]);
 		while (r && w->place < r->npermissions) {
 			const struct permission *p = &r->permissions[w->place++];
 			if (p->kind == w->kind || p->kind == PERMISSION_READWRITE)
@@ -509,10 +385,10 @@ static enum error check(const struct auth *a, struct bytes user, uint64_t revisi
 		return ERR_USER_EMPTY;
 	if (revision < a->revision)
 		return ERR_AUTH_OLD_REVISION;
-	const struct auth_user *u = find_user(a, user);
+	const struct auth_user *u = auth_find_user(a, user);
 	if (!u)
 		return ERR_PERMISSION_DENIED;
-	if (has_role(u, root))
+	if (auth_has_role(u, root))
 		return ERR_NONE;
 	return covers((struct walk){.a = a, .u = u, .kind = kind}, r) ? ERR_NONE
 								      : ERR_PERMISSION_DENIED;

@@ -64,28 +64,44 @@ static bool covers(struct key_range r, struct bytes key)
 	return bytes_cmp(r.key, key) <= 0 && bytes_cmp(key, r.end) < 0;
 }
 
-/* Two puts of one key in a branch, or a put and a delete that covers it, are refused; deletes may
- * overlap. */
+/* Orders the keys of puts. */
+static int by_key(const void *a, const void *b)
+{
+	return bytes_cmp(*(const struct bytes *)a, *(const struct bytes *)b);
+}
+
+/* Is a key put twice, or put and deleted?  Deletes may overlap. */
+static bool has_conflict(const struct request *ops, size_t n)
+{
+	VEC(struct bytes) keys = {0};
+	bool found = false;
+
+	for (size_t i = 0; i < n; i++)
+		if (ops[i].kind == REQ_PUT)
+			vec_push(&keys, ops[i].put.key);
+	if (!keys.n)
+		return false;
+	qsort(keys.v, keys.n, sizeof *keys.v, by_key);
+	for (size_t i = 1; i < keys.n && !found; i++)
+		found = bytes_eq(keys.v[i - 1], keys.v[i]);
+	for (size_t i = 0; i < n && !found; i++) {
+		if (ops[i].kind != REQ_DELETE_RANGE)
+			continue;
+		size_t first = bytes_place(keys.v, keys.n, sizeof *keys.v, ops[i].del.range.key);
+		found = first < keys.n && covers(ops[i].del.range, keys.v[first]);
+	}
+	vec_free(&keys);
+	return found;
+}
+
 static enum error check_branch(const struct request *ops, size_t n)
 {
-	for (size_t i = 0; i < n; i++) {
-		if (ops[i].kind == REQ_TXN) {
-			enum error e = check_branch(ops[i].txn.success, ops[i].txn.nsuccess);
-			if (!e)
-				e = check_branch(ops[i].txn.failure, ops[i].txn.nfailure);
-			if (e)
-				return e;
-		}
-		if (ops[i].kind != REQ_PUT)
-			continue;
-		for (size_t j = 0; j < n; j++)
-			if ((j < i && ops[j].kind == REQ_PUT &&
-			     bytes_eq(ops[j].put.key, ops[i].put.key)) ||
-			    (ops[j].kind == REQ_DELETE_RANGE &&
-			     covers(ops[j].del.range, ops[i].put.key)))
-				return ERR_DUPLICATE_KEY;
-	}
-	return ERR_NONE;
+	for (size_t i = 0; i < n; i++)
+		if (ops[i].kind == REQ_TXN &&
+		    (check_branch(ops[i].txn.success, ops[i].txn.nsuccess) ||
+		     check_branch(ops[i].txn.failure, ops[i].txn.nfailure)))
+			return ERR_DUPLICATE_KEY;
+	return n > 1 && has_conflict(ops, n) ? ERR_DUPLICATE_KEY : ERR_NONE;
 }
 
 /* (etcd: pkg/types/urls.go, NewURLs) A scheme that etcd knows, host and port, and nothing more. */

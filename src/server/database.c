@@ -133,8 +133,8 @@ static void walk_roles(struct walk *w, const struct auth *a)
 {
 	bucket(w, "authRoles");
 	for (size_t i = 0; i < a->nroles; i++) {
-		buf_put_bytes(&w->key, a->roles[i].name);
-		schema_encode(&w->value, &schema_role, &a->roles[i]);
+		buf_put_bytes(&w->key, auth_role_at(a, i)->name);
+		schema_encode(&w->value, &schema_role, auth_role_at(a, i));
 		end_row(w);
 	}
 }
@@ -143,8 +143,8 @@ static void walk_users(struct walk *w, const struct auth *a)
 {
 	bucket(w, "authUsers");
 	for (size_t i = 0; i < a->nusers; i++) {
-		buf_put_bytes(&w->key, a->users[i].name);
-		schema_encode(&w->value, &schema_user, &a->users[i]);
+		buf_put_bytes(&w->key, auth_user_at(a, i)->name);
+		schema_encode(&w->value, &schema_user, auth_user_at(a, i));
 		end_row(w);
 	}
 }
