@@ -32,7 +32,7 @@ warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op
 # What pkg-config knows, else the plain names.  ncurses' own feature macros would hide what _GNU_SOURCE shows.
 # Each library as PACKAGE:NAME.
 needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md
-libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || echo -l$${l\#*:}; done)
+libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || echo $$l | sed 's/.*:/-l/'; done)
 heads = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell for l in $(1); do $(PKG_CONFIG) --cflags $${l%:*} 2>/dev/null; done))
 
 es_cppflags := -D_GNU_SOURCE -DNCURSES_WIDECHAR=1 -Isrc -I$(B) $(call heads,$(needed))
@@ -49,6 +49,7 @@ src     := $(filter-out $(web),$(sort $(wildcard src/*/*.c))) src/commands.c
 headers := $(sort $(wildcard src/*/*.h))
 main    := $(wildcard src/main.c)
 demos   := $(sort $(wildcard demos/*.scope))
+incidents := $(sort $(wildcard demos/incidents/*.scope))
 themes  := $(sort $(wildcard themes/*.json))
 man     := $(sort $(wildcard man/*.[1-9]))
 own_scripts := $(sort $(wildcard tests/scripts/*.scope tests/cluster/*.scope tests/incidents/*.scope))
@@ -76,7 +77,7 @@ all: $(archive) $(program) $(if $(filter build,$(B)),compile_commands.json)
 remember = $(shell mkdir -p $(B) && { printf '%s\n' $(2) | cmp -s - $(B)/.$(1) || printf '%s\n' $(2) >$(B)/.$(1); })
 quoted = '$(subst ','\'',$(1))'
 $(call remember,flags,$(call quoted,$(compile)))
-$(call remember,files,$(call quoted,$(all_c) $(demos)))
+$(call remember,files,$(call quoted,$(all_c) $(demos) $(incidents)))
 
 # A compiler's warnings are kept beside the object; `make check` fails if there is one.
 define compile_one
@@ -97,8 +98,8 @@ $(B)/.libraries:
 # The demos, compiled in as a last resort.
 $(B)/demos_builtin.o: $(B)/demos_builtin.c $(B)/.flags
 	$(compile_one)
-$(B)/demos_builtin.c: $(demos) tests/tools/embed.sh $(B)/.files
-	$(Q)sh tests/tools/embed.sh demos $(demos) >$@
+$(B)/demos_builtin.c: $(demos) $(incidents) tests/tools/embed.sh $(B)/.files
+	$(Q)sh tests/tools/embed.sh demos $(demos) $(incidents) >$@
 
 $(archive): $(call obj,$(src)) $(embedded) $(B)/.files
 	$(call say,AR,$@)
@@ -163,7 +164,7 @@ check:
 # Records again what scripts of ours print; read the difference before it is committed.
 update: all
 	$(B)/etcdscope run --update --trace $(demos)
-	$(if $(own_scripts),$(B)/etcdscope run --update $(own_scripts))
+	$(B)/etcdscope run --update $(incidents) $(own_scripts)
 	@tests/tools/readme-picture.sh $(B)/etcdscope >$(B)/page && { cmp -s $(B)/page README.md || cp $(B)/page README.md; }
 	git --no-pager diff --stat -- demos tests README.md
 
@@ -322,12 +323,13 @@ $(B)/etcdscope.%: $(B)/etcdscope tests/tools/completion.sh $(demos) $(themes)
 .PHONY: install uninstall package clean
 install: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(INSTALL) -d '$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
-		'$(DESTDIR)$(datadir)/etcdscope/demos' '$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
+		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
 		'$(DESTDIR)$(bashdir)' '$(DESTDIR)$(zshdir)'
 	$(INSTALL) -m 755 $(place)/etcdscope '$(DESTDIR)$(bindir)/etcdscope'
 	for m in $(man); do sed 's|/usr/local/share/etcdscope|$(datadir)/etcdscope|' $$m | \
 		$(INSTALL) -m 644 /dev/stdin '$(DESTDIR)$(mandir)'/man$${m##*.}/$${m##*/} || exit 1; done
 	$(INSTALL) -m 644 $(demos) '$(DESTDIR)$(datadir)/etcdscope/demos'
+	$(INSTALL) -m 644 $(incidents) '$(DESTDIR)$(datadir)/etcdscope/demos/incidents'
 	$(INSTALL) -m 644 $(themes) '$(DESTDIR)$(datadir)/etcdscope/themes'
 	$(if $(wildcard $(page)),$(INSTALL) -m 644 $(page) '$(DESTDIR)$(datadir)/etcdscope')
 	$(INSTALL) -m 644 README.md LICENSE '$(DESTDIR)$(docdir)'

@@ -25,24 +25,44 @@ static void copy(char *dst, size_t size, struct bytes src)
 	dst[src.n] = 0;
 }
 
+/* "1: Write path - put, commit"; returns the number. */
+static int read_heading(struct demo *d, struct bytes line, size_t from)
+{
+	const char *end = line.p + line.n, *colon = memchr(line.p, ':', line.n);
+	const char *title = colon ? colon + 1 : end;
+	const char *dash = bytes_find((struct bytes){title, (size_t)(end - title)}, BYTES(" - "));
+
+	if (dash)
+		copy(d->summary, sizeof d->summary,
+		     (struct bytes){dash + 3, (size_t)(end - dash - 3)});
+	copy(d->title, sizeof d->title,
+	     (struct bytes){title, (size_t)((dash ? dash : end) - title)});
+	return (int)strtol(line.p + from, NULL, 10);
+}
+
+static void read_incident(struct demo *d, struct bytes line, size_t from)
+{
+	struct buf title = {0};
+
+	d->number = 0;
+	d->incident = read_heading(d, line, from);
+	buf_printf(&title, "Incident %d %s", d->incident, d->title);
+	copy(d->title, sizeof d->title, buf_bytes(&title));
+	buf_free(&title);
+}
+
 void demos_describe(struct demo *d, struct bytes text)
 {
+	const struct bytes demo = BYTES("# Demo "), incident = BYTES("# Incident ");
 	struct scope s;
 	struct buf ignored = {0};
 	struct bytes rest = text, line = {"", 0};
 
-	if (scope_next_line(&rest, &line) && bytes_starts(line, BYTES("# Demo "))) {
-		const char *colon = memchr(line.p, ':', line.n);
-		struct bytes title = {colon ? colon + 1 : line.p + line.n, 0};
-		title.n = (size_t)(line.p + line.n - title.p);
-		const char *dash = bytes_find(title, BYTES(" - "));
-		if (dash)
-			copy(d->summary, sizeof d->summary,
-			     (struct bytes){dash + 3, (size_t)(title.p + title.n - dash - 3)});
-		copy(d->title, sizeof d->title,
-		     (struct bytes){title.p, dash ? (size_t)(dash - title.p) : title.n});
-		d->number = (int)strtol(line.p + 7, NULL, 10);
-	}
+	scope_next_line(&rest, &line);
+	if (bytes_starts(line, demo))
+		d->number = read_heading(d, line, demo.n);
+	else if (!d->own && bytes_starts(line, incident) && bytes_find(line, BYTES(" - ")))
+		read_incident(d, line, incident.n);
 	scope_parse(&s, "demo", text, &ignored);
 	d->steps = s.steps;
 	scope_free(&s);
@@ -55,6 +75,8 @@ static int by_number(const void *a, const void *b)
 {
 	const struct demo *x = a, *y = b;
 
+	if (x->incident != y->incident)
+		return x->incident - y->incident;
 	if (x->number != y->number) /* those without one come last */
 		return !y->number || (x->number && x->number < y->number) ? -1 : 1;
 	return x->own != y->own ? x->own - y->own : strcmp(x->path, y->path);
@@ -95,10 +117,8 @@ static void add_file(struct demo_list *list, const char *folder, const char *nam
 	buf_free(&text);
 }
 
-/* Takes "/demos" below a folder. */
-static void look_in(struct demo_list *list, struct buf *folder, bool own)
+static void add_files(struct demo_list *list, const struct buf *folder, bool own)
 {
-	buf_puts(folder, "/demos");
 	DIR *dir = opendir(buf_str(folder));
 
 	for (struct dirent *e; dir && (e = readdir(dir));) {
@@ -109,6 +129,16 @@ static void look_in(struct demo_list *list, struct buf *folder, bool own)
 	}
 	if (dir)
 		closedir(dir);
+}
+
+/* Takes "/demos" below a folder, and clears its name. */
+static void look_in(struct demo_list *list, struct buf *folder, bool own)
+{
+	buf_puts(folder, "/demos");
+	add_files(list, folder, own);
+	buf_puts(folder, "/incidents");
+	if (!own)
+		add_files(list, folder, false);
 	buf_clear(folder);
 }
 
@@ -153,6 +183,8 @@ static bool is_named(const struct demo *d, const char *which)
 
 	if (n == 0)
 		return false;
+	if (which[0] == 'i' && d->incident && strtol(which + 1, NULL, 10) == d->incident)
+		return true;
 	return strncasecmp(d->title, which, n) == 0 || strcmp(file, which) == 0 ||
 	       (strstr(file, which) && strspn(which, "0123456789") < n);
 }
@@ -174,14 +206,17 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 		if (strcmp(list->v.v[i].path, which) == 0)
 			return &list->v.v[i];
 	for (size_t i = 0; i < list->v.n; i++)
-		if (is_number ? list->v.v[i].number == number : is_named(&list->v.v[i], which))
+		if (is_number ? list->v.v[i].number == number && !list->v.v[i].incident
+			      : is_named(&list->v.v[i], which))
 			return &list->v.v[i];
 	buf_printf(err, "there is no demo %s: there are", which);
-	for (size_t i = 0; i < list->v.n; i++)
+	for (size_t i = 0; i < list->v.n && !list->v.v[i].incident; i++)
 		buf_printf(err, "%s %s%s", i ? "," : "", number_text(&list->v.v[i], text),
 			   list->v.v[i].title);
 	if (!list->v.n)
 		buf_puts(err, " none");
+	else if (list->v.v[list->v.n - 1].incident)
+		buf_printf(err, ", and the incidents i1 to i%d", list->v.v[list->v.n - 1].incident);
 	return NULL;
 }
 

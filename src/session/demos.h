@@ -12,7 +12,7 @@ struct demo_list {
 };
 
 void demos_find(struct demo_list *list);
-/* By number, by title or its beginning, by path, or by the file's name; NULL: err lists what there
+/* By number ("i5" for an incident), by title or its beginning, by path, or by the file's name; NULL: err lists what there
  * is. */
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err);
 /* Its text; false: err says why it cannot be read. */

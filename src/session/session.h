@@ -83,6 +83,7 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err);
 /* The user's demos and the program's, in order. */
 struct demo {
 	int number;
+	int incident; /* its number on the second shelf, in place of `number`; 0: it is no incident */
 	char title[64];	  /* "Write path" */
 	char summary[96]; /* "put, commit, apply, reply, watch" */
 	size_t steps;

@@ -10,7 +10,7 @@ say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 without := src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/script/replace.c src/session/ready_page.c
 src     := $(filter-out $(without),$(sort $(wildcard src/*/*.c))) src/commands.c
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c)
-demos   := $(sort $(wildcard demos/*.scope))
+demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope))
 objects := $(src:%.c=$(B)/obj/%.o) $(libs:%.c=%.o) $(B)/demos_builtin.o
 # The compiler that emcc would call, without a start of Python for each file.
 clang   := $(shell em-config LLVM_ROOT)/clang $(shell $(EMCC) --cflags)

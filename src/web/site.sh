@@ -8,7 +8,7 @@ command -v mandoc >/dev/null || { echo 'make site needs mandoc for the manual (D
 rm -rf "$dir"
 mkdir -p "$dir"
 cp "$page" "$dir/etcdscope.html"
-for demo in demos/*.scope; do
+for demo in demos/*.scope demos/incidents/*.scope; do
 	name=$(basename "$demo" .scope)
 	printf 'export %s/%s.html\n' "$dir" "$name" | HOME=/nonexistent "$program" --plain "$demo" >"$dir/log" 2>&1
 	[ -s "$dir/$name.html" ] || { cat "$dir/log" >&2 && exit 1; }
@@ -33,8 +33,8 @@ escape() { sed 's/&/\&amp;/g; s/</\&lt;/g'; }
 		<p><a href="etcdscope.html">Open a cluster</a>, or begin with a demo:</p>
 		<ul>
 	END
-	for demo in demos/*.scope; do
-		title=$(sed -n '1s/^# Demo [0-9]*: //p' "$demo" | escape)
+	for demo in demos/*.scope demos/incidents/*.scope; do
+		title=$(sed -n '1s/^# //p' "$demo" | escape)
 		printf '<li><a href="%s.html">%s</a>%s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" ": ${title#* - }"
 	done
 	printf '</ul>\n<p>The manual:'
