@@ -46,20 +46,42 @@ void draw_title(const struct scene *s, struct canvas *c, const struct pane *p, i
 	buf_free(&cut);
 }
 
+void put_fitting(const struct canvas *c, struct buf *out, struct bytes text, int w, bool keep_end)
+{
+	enum { WIDEST = 4096 }; /* bytes: more than any screen is wide */
+	struct buf safe = {0};
+
+	if (w <= 0)
+		return;
+	if (text.n > WIDEST)
+		text = (struct bytes){keep_end ? text.p + text.n - WIDEST : text.p, WIDEST};
+	text_safe(&safe, text, false);
+	canvas_shorten(c, out, buf_bytes(&safe), w, keep_end);
+	buf_free(&safe);
+}
+
 int draw_bytes(struct canvas *c, int x, int y, int w, enum style st, struct bytes text,
 	       bool keep_end)
 {
-	struct buf safe = {0}, cut = {0};
+	struct buf cut = {0};
 
-	if (w <= 0)
-		return x;
-	if (text.n > 4096) /* more than any screen is wide */
-		text = keep_end ? (struct bytes){text.p + text.n - 4096, 4096}
-				: (struct bytes){text.p, 4096};
-	text_safe(&safe, text, false);
-	canvas_shorten(c, &cut, buf_bytes(&safe), w, keep_end);
+	put_fitting(c, &cut, text, w, keep_end);
 	x = canvas_text(c, x, y, st, 0, buf_bytes(&cut));
-	buf_free(&safe);
+	buf_free(&cut);
+	return x;
+}
+
+int draw_key_name(struct canvas *c, int x, int y, int w, enum style st, struct bytes key)
+{
+	struct buf cut = {0};
+
+	put_fitting(c, &cut, key, w, true);
+	const char *text = buf_str(&cut), *slash = strchr(text, '/');
+	if (slash && slash[1] && key.n > (size_t)w && strncmp(text, "..", 2) == 0) {
+		x = canvas_puts(c, x, y, st, "..");
+		text = slash;
+	}
+	x = canvas_puts(c, x, y, st, text);
 	buf_free(&cut);
 	return x;
 }
@@ -286,4 +308,19 @@ uint64_t next_ended_lease(const struct scene *s, uint64_t i)
 			return i;
 	}
 	return 0;
+}
+
+struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char *title,
+			    const char *right)
+{
+	int bottom = s->l.keys >= 0 ? s->l.keys : c->rows;
+
+	if (s->v->typing)
+		bottom = s->l.prompt;
+	canvas_fill(c, (struct rect){0, 0, c->columns, bottom}, STYLE_NORMAL, ' ');
+	canvas_fill(c, (struct rect){0, 0, c->columns, 1}, STYLE_HEADER, ' ');
+	int x = canvas_printf(c, 1, 0, STYLE_HEADER, "etcdscope  %s", title);
+	if (canvas_width(c, bytes_of(right)) + x + 2 < c->columns)
+		canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, right);
+	return (struct rect){0, 1, c->columns, bottom - 1};
 }

@@ -7,6 +7,7 @@ void example_free(struct example *e)
 {
 	if (e->p)
 		player_free(e->p);
+	buf_free(&e->path);
 	*e = (struct example){0};
 }
 
@@ -16,10 +17,12 @@ void example_run(struct example *e, const struct demo *d)
 	struct scope scope = {0};
 	struct config cfg;
 
-	if (e->number == d->number)
+	if (bytes_is(buf_bytes(&e->path), d->path))
 		return;
 	example_free(e);
-	e->number = d->number;
+	buf_puts(&e->path, d->path);
+	if (d->own) /* it may run for hours, or write files */
+		return;
 	config_init(&cfg);
 	if (demos_read(d, &text, &err) && scope_parse(&scope, d->path, buf_bytes(&text), &err)) {
 		e->p = player_new(&cfg);
@@ -50,8 +53,8 @@ int example_draw(const struct scene *s, struct canvas *c, struct rect r, bool cl
 	if (!s->v->example || !s->v->example->p)
 		return 0;
 	scene_init(&own, s->v->example->p, s->v, NULL);
-	own.mark.ntrace = player_trace(own.p)->end; /* nothing in it is new */
 	time_sheet_cut(&t, &own, r.w, clients);
+	t.shape.past = true;
 	int h = time_sheet_rows(&t);
 	if (h <= r.h && t.ends.n)
 		time_sheet_draw(&t, &own, c, (struct rect){r.x, r.y, r.w, h}, fullest(&t));

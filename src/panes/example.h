@@ -6,7 +6,7 @@
 #include "panes/scene.h"
 
 struct example {
-	int number;	  /* of the demo; 0: none has run */
+	struct buf path;  /* of the demo; empty: none has run */
 	struct player *p; /* at its end; NULL: it could not be read */
 };
 

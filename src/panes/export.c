@@ -291,24 +291,59 @@ void export_cast(const struct export_source *src, const struct theme *t, struct 
 
 /* ---- all that has happened ---- */
 
-bool export_sheet(struct player *p, const struct canvas *like, const struct theme *t,
-		  const char *form, struct buf *out)
+enum { SHEET_ROWS_MAX = 20000 };
+
+/* Puts `rows` blank rows on top of a canvas. */
+static void grow_upwards(struct canvas *c, int rows)
+{
+	struct canvas old = *c;
+
+	canvas_init(c, old.columns, old.rows + rows, old.ascii);
+	memcpy(canvas_at(c, 0, rows), old.cells,
+	       (size_t)old.columns * (size_t)old.rows * sizeof *old.cells);
+	canvas_free(&old);
+}
+
+/* Puts the pages of the steps that the trace holds now under the canvas' first row, which is blank. */
+static void add_traced_steps(struct player *p, struct canvas *c)
 {
 	struct view v = {.trace = TRACE_PANE_LADDER};
-	int columns = like->columns < 120 ? 120 : like->columns;
 	struct time_sheet sheet;
-	struct canvas c;
 	struct scene s;
 
 	scene_init(&s, p, &v, NULL);
-	time_sheet_cut(&sheet, &s, columns, true);
+	time_sheet_cut(&sheet, &s, c->columns, true);
+	sheet.shape.past = true;
 	int rows = (int)sheet.ends.n * time_sheet_rows(&sheet);
-	canvas_init(&c, columns, rows + 1, like->ascii);
-	canvas_puts(&c, 1, 0, STYLE_NORMAL, player_title(p));
-	time_sheet_draw(&sheet, &s, &c, (struct rect){0, 1, columns, rows}, 0);
+	grow_upwards(c, rows + sheet.m.cut);
+	if (sheet.m.cut)
+		canvas_puts(
+		    c, 1, 1, STYLE_HINT,
+		    "(more has happened in these steps than is kept: their beginning is left out)");
+	time_sheet_draw(&sheet, &s, c, (struct rect){0, 1 + sheet.m.cut, c->columns, rows}, 0);
+	time_sheet_free(&sheet);
+}
+
+/* The trace holds some steps only, so the player goes back for the others, and is put back. */
+bool export_sheet(struct player *p, const struct canvas *like, const struct theme *t,
+		  const char *form, struct buf *out)
+{
+	struct player_position here = player_at(p);
+	struct canvas c;
+	size_t first;
+
+	canvas_init(&c, like->columns < 120 ? 120 : like->columns, 1, like->ascii);
+	do {
+		add_traced_steps(p, &c);
+		first = player_first_traced(p);
+	} while (first > 1 && c.rows < SHEET_ROWS_MAX && player_goto(p, first - 1, 0));
+	player_seek(p, here);
+	int x = draw_bytes(&c, 1, 0, c.columns / 2, STYLE_KEY, bytes_of(player_title(p)), false);
+	if (first > 1)
+		canvas_printf(&c, x + 3, 0, STYLE_HINT, "from step %zu on: a sheet ends at %d rows",
+			      first, SHEET_ROWS_MAX);
 	bool known = export_canvas(&c, t, form, out);
 	canvas_free(&c);
-	time_sheet_free(&sheet);
 	return known;
 }
 

@@ -356,6 +356,7 @@ const struct binding key_table[] = {
     {.key = {' '}, .where = IN_PAGES, .command = "move pagedown"},
     {.key = {K_HOME}, .where = IN_PAGES | IN_MENU, .command = "move home"},
     {.key = {K_END}, .where = IN_PAGES | IN_MENU, .command = "move end"},
+    {.key = {K_TAB, K_BACK_TAB, 'i'}, .where = IN_MENU, .command = "shelf"},
     {.key = {K_ENTER, ' '}, .where = IN_MENU, .command = "choose"},
     {.key = {K_ENTER}, .where = IN_PAGES, .command = "choose"},
     {.key = {':'}, .where = IN_PAGES | IN_MENU, .command = "type "},

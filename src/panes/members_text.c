@@ -49,7 +49,7 @@ static const char *member_word(const struct member *m, int w)
 		return "PAUSED"; /* the glyph says what it believes to be */
 	if (m->condition == MEMBER_UNSTARTED)
 		return w >= 11 ? "not started" : "new";
-	return role_word(member_role(m));
+	return member_role(m) == ROLE_CANDIDATE && w < 9 ? "cand." : role_word(member_role(m));
 }
 
 /* Glyph, name and word of the role, filled in the role's colour. */

@@ -277,12 +277,20 @@ static struct moment *add_client(struct reader *a, bool to_client, const char *t
 	return m;
 }
 
+/* An answer goes by the word that the client pane has for it. */
+static const char *reply_name(const struct response *p)
+{
+	if (!p || p->error)
+		return p ? "error" : "OK";
+	if (p->kind == REQ_TXN)
+		return p->txn.succeeded ? "SUCCESS" : "FAILURE";
+	return p->kind == REQ_PUT ? "OK" : "reply";
+}
+
 static void read_reply(struct reader *a)
 {
-	const struct response *p = a->r->p;
-
 	if (a->r->member || a->m->clients)
-		add_client(a, true, p && p->error ? "error" : "OK");
+		add_client(a, true, reply_name(a->r->p));
 }
 
 static void read_event(struct reader *a)

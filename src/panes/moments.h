@@ -67,6 +67,7 @@ struct moments {
 	/* requests and replies are messages to and from lane 0; else they are words */
 	bool clients;
 	bool lean; /* one step takes more than the width: its minor moments are covered */
+	bool cut;  /* its first step began before the records that were read */
 	uint8_t line[LANES_MAX]; /* the members' lines before the first of them */
 	uint16_t walls;		 /* likewise; the caller's, where none of them is another */
 };
@@ -76,5 +77,7 @@ struct moments {
 void moments_read(struct moments *m, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts, enum time_form form);
 void moments_free(struct moments *m);
+/* "on the way: ack 2 S2,S3►S1", in at most so many columns; nothing if no message is. */
+void moments_put_flying(struct buf *out, const struct moments *m, int columns);
 
 #endif

@@ -3,25 +3,9 @@
 #include <string.h>
 
 #include "explain/glossary.h"
-#include "panes/example.h"
 #include "panes/keys.h"
+#include "panes/menu.h"
 #include "panes/scene.h"
-
-/* The space between a header row and the key bar. */
-static struct rect open_page(const struct scene *s, struct canvas *c, const char *title,
-			     const char *right)
-{
-	int bottom = s->l.keys >= 0 ? s->l.keys : c->rows;
-
-	if (s->v->typing)
-		bottom = s->l.prompt;
-	canvas_fill(c, (struct rect){0, 0, c->columns, bottom}, STYLE_NORMAL, ' ');
-	canvas_fill(c, (struct rect){0, 0, c->columns, 1}, STYLE_HEADER, ' ');
-	int x = canvas_printf(c, 1, 0, STYLE_HEADER, "etcdscope  %s", title);
-	if (canvas_width(c, bytes_of(right)) + x + 2 < c->columns)
-		canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, right);
-	return (struct rect){0, 1, c->columns, bottom - 1};
-}
 
 /* ---- help ---- */
 
@@ -51,9 +35,10 @@ static const struct {
     {STYLE_TERM1, " r2 ", "revision made; -: none"},
     {STYLE_TERM1, "[put]", "a key changed; ─: it lives"},
     {STYLE_UNCOMMITTED, "(r4 )", "a watcher has not got it"},
+    {STYLE_NORMAL, "-r4-", "compacted before it got it"},
     {STYLE_STAGE, "►ACK◄", "where the request is; √ past"},
     {STYLE_NORMAL, "(6,1)", "row: revision 6, 2nd change"},
-    {STYLE_NORMAL, "RAFT LOG 4", "where the log ends"},
+    {STYLE_NORMAL, "c2 m4 v3", "create, mod rev.; version"},
     {STYLE_NORMAL, "REVISION 3", "moves with writes only"},
 };
 
@@ -166,7 +151,7 @@ enum { WHOLE_COLUMNS = 120, WHOLE_ROWS = 38, LEGEND = 41 };
 /* Where there is room: all keys, and the legend, on one page. */
 static void draw_whole_help(const struct scene *s, struct canvas *c)
 {
-	struct rect r = open_page(s, c, "Help", "PgDn words   ESC closes");
+	struct rect r = draw_page_frame(s, c, "Help", "PgDn words   ESC closes");
 	int right = c->columns - LEGEND, stage = r.h * 3 / 5;
 
 	for (int page = 1; page < LEGEND_PAGE; page++) {
@@ -201,7 +186,7 @@ static void draw_help(const struct scene *s, struct canvas *c)
 
 	snprintf(title, sizeof title, "Help   %d of %d: %s", page, HELP_PAGES,
 		 page_title[page - 1]);
-	struct rect r = open_page(s, c, title, "ESC closes");
+	struct rect r = draw_page_frame(s, c, title, "ESC closes");
 	if (page == LEGEND_PAGE) {
 		draw_legend(c, (struct rect){2, r.y + 1, c->columns, r.h - 1});
 		return;
@@ -226,117 +211,7 @@ static void draw_help(const struct scene *s, struct canvas *c)
 		draw_colours(s, c, r.y + r.h - 2);
 }
 
-/* ---- demos ---- */
-
-static void draw_demo(struct canvas *c, int y, const struct demo *d, bool selected)
-{
-	enum style st = selected ? STYLE_SELECTED : STYLE_NORMAL;
-	int summary = c->columns >= 76 ? 44 : c->columns;
-	struct buf b = {0};
-
-	canvas_printf(c, 1, y, st, "%s     ", selected ? ">" : " ");
-	if (d->number)
-		canvas_printf(c, 3, y, st, "%2d", d->number);
-	canvas_shorten(c, &b, bytes_of(d->title), (c->columns < 46 ? c->columns - 8 : 26), false);
-	canvas_printf(c, 7, y, st, "%-26s", buf_str(&b));
-	if (c->columns >= 46)
-		canvas_printf(c, 34, y, st, "%2zu steps  ", d->steps);
-	buf_clear(&b);
-	canvas_shorten(c, &b, bytes_of(d->summary), c->columns - summary - 1, false);
-	canvas_puts(c, summary, y, st, buf_str(&b));
-	buf_free(&b);
-}
-
-static void draw_menu(const struct scene *s, struct canvas *c)
-{
-	char typed[64];
-	snprintf(typed, sizeof typed, "%d_  ENTER, or one more digit", s->v->menu_number);
-	struct rect r =
-	    open_page(s, c, "Demos", s->v->menu_number ? typed : "type a number, or ↑ ↓ and ENTER");
-	int rows = r.h - 4 > 0 ? r.h - 4 : r.h;
-	size_t selected = s->v->over.selected,
-	       top = selected >= (size_t)rows ? selected - (size_t)rows + 1 : 0;
-
-	if (s->ndemos == 0)
-		canvas_puts(c, 3, 2, STYLE_NORMAL, "No demos were found.");
-	for (int i = 0; i < rows && top + (size_t)i < s->ndemos; i++) {
-		draw_demo(c, r.y + 1 + i, &s->demos[top + (size_t)i], top + (size_t)i == selected);
-		spots_add(s->spots, (struct rect){0, r.y + 1 + i, c->columns, 1}, "choose %zu",
-			  top + (size_t)i + 1);
-	}
-	int y = r.y + (int)s->ndemos + 2;
-	if (c->columns >= 100 && top == 0) /* what it looks like */
-		example_draw(s, c, (struct rect){0, y, c->columns, r.y + r.h - 3 - y}, true);
-	if (r.h > 8)
-		draw_bytes(c, 1, r.y + r.h - 2, c->columns - 2, STYLE_NORMAL,
-			   BYTES("A demo starts anew. Commands of your own are kept in a file "
-				 "first."),
-			   false);
-}
-
-/* ---- branches, text ---- */
-
-enum { GRAPH_X = 10, GRAPH_STEP = 4 };
-
-static int graph_x(size_t step)
-{
-	return GRAPH_X + (int)step * GRAPH_STEP;
-}
-
-/* One branch: its own steps as a line, from below the step at which it left its parent. */
-static void draw_branch_line(const struct scene *s, struct canvas *c, int top, size_t i)
-{
-	struct branch_line l = player_branch_line(s->p, i);
-	bool here = strcmp(player_branch_at(s->p, i), player_branch_name(s->p)) == 0;
-	int y = top + (int)i;
-	size_t first = l.parent == SIZE_MAX ? 0 : l.left + 1;
-
-	canvas_puts(c, 2, y, STYLE_NORMAL, player_branch_at(s->p, i));
-	if (l.parent != SIZE_MAX) {
-		int x = graph_x(l.left);
-		for (int up = top + (int)l.parent + 1; up < y; up++)
-			if (canvas_at(c, x, up)->code == ' ')
-				canvas_puts(c, x, up, STYLE_NORMAL, "│");
-		canvas_puts(c, x, y, STYLE_NORMAL, "└──");
-	}
-	for (size_t k = first; k <= l.steps && graph_x(k) + 4 < c->columns; k++) {
-		bool now = here && k == l.at;
-		int x = graph_x(k);
-		x = canvas_printf(c, x, y, now ? STYLE_STAGE : STYLE_NORMAL, "%zu", k);
-		for (; k < l.steps && x < graph_x(k + 1); x++)
-			canvas_puts(c, x, y, STYLE_NORMAL, k < l.at ? "─" : "·");
-	}
-}
-
-static void draw_branches(const struct scene *s, struct canvas *c)
-{
-	struct rect r = open_page(s, c, "Branches", "ENTER goes there");
-	const char *here = player_branch_name(s->p);
-
-	for (size_t i = 0; i < player_branches(s->p) && (int)i + 2 < r.h; i++) {
-		const char *name = player_branch_at(s->p, i);
-		bool selected = i == s->v->over.selected;
-		struct buf b = {0};
-		player_branch_describe(s->p, i, &b);
-		int x = canvas_printf(
-		    c, 2, r.y + 1 + (int)i, selected ? STYLE_SELECTED : STYLE_NORMAL, "%s %s%s",
-		    selected ? ">" : " ", name, strcmp(name, here) == 0 ? "   (you are here)" : "");
-		spots_add(s->spots, (struct rect){0, r.y + 1 + (int)i, c->columns, 1}, "choose %zu",
-			  i + 1);
-		draw_bytes(c, x < 26 ? 26 : x + 2, r.y + 1 + (int)i,
-			   c->columns - (x < 26 ? 27 : x + 3), STYLE_NORMAL, buf_bytes(&b), false);
-		buf_free(&b);
-	}
-	int graph = r.y + (int)player_branches(s->p) + 3;
-	if (graph + (int)player_branches(s->p) + 4 < r.y + r.h)
-		for (size_t i = 0; i < player_branches(s->p); i++)
-			draw_branch_line(s, c, graph, i);
-	if (r.h > 8)
-		draw_block(c, (struct rect){2, r.y + r.h - 3, c->columns - 3, 3}, STYLE_NORMAL, 0,
-			   "A command typed after stepping back begins a branch; what followed "
-			   "before is kept.",
-			   "");
-}
+/* ---- text ---- */
 
 /* Rows of a page of text: all between header and key bar. */
 static int page_rows(const struct scene *s, const struct canvas *c)
@@ -355,7 +230,8 @@ bool overlay_is_whole(const struct scene *s, const struct canvas *c)
 /* Lines that are wider than the screen go on in the next row. */
 static void draw_text(const struct scene *s, struct canvas *c)
 {
-	struct rect r = open_page(s, c, s->v->over_title, "ESC closes"), before = canvas_clip(c, r);
+	struct rect r = draw_page_frame(s, c, s->v->over_title, "ESC closes"),
+		    before = canvas_clip(c, r);
 	int w = c->columns - 2, top = (int)s->v->over.top;
 	const char *text = buf_str(&s->v->over_text);
 

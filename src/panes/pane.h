@@ -34,6 +34,7 @@ enum pane_number {
 enum { PICTURE_COLUMNS = 400, PICTURE_ROWS = 200 };
 
 struct scene;
+struct view;
 struct world;
 
 /* What the arrows do in a pane that has the focus. */
@@ -62,9 +63,13 @@ struct pane {
 	enum pane_moves moves;
 	/* Lines that can be moved over in a body of that size. */
 	size_t (*lines)(const struct scene *s, struct rect body);
-	bool has_details;   /* ENTER shows more of what is chosen */
-	bool newest_last;   /* a list that begins at its end */
-	bool opens_to_move; /* its small form has no places: moving in it gives it the screen */
+	bool has_details; /* ENTER shows more of what is chosen */
+	bool newest_last; /* a list that begins at its end */
+	/* A tree, whose lines are not its places, moves by itself: so many lines down, or to the right
+	 * (negative: up, left).  Its small form has no places, so moving gives it the screen. */
+	void (*move)(const struct scene *s, struct view *v, long down, int right);
+	/* ENTER where it has the screen.  True: title and text are a page to be shown. */
+	bool (*open)(const struct scene *s, struct view *v, struct buf *title, struct buf *text);
 	/* The text that / searches; NULL: it has none. */
 	void (*text)(const struct scene *s, struct buf *out);
 };

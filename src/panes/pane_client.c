@@ -21,30 +21,15 @@ static bool same_text(const struct call *c, const char *command)
 	return n && strncmp(c->text, command, n) == 0 && (!command[n] || command[n] == ' ');
 }
 
-static bool begins_with(const char *command, const char *const *words)
-{
-	size_t n = strcspn(command, " ");
-
-	for (int i = 0; words[i]; i++)
-		if (strlen(words[i]) == n && strncmp(words[i], command, n) == 0)
-			return true;
-	return false;
-}
-
 /* Commands during which an older request can still be answered. */
-static bool only_drives(const char *command)
+static bool only_drives(const struct command_row *row)
 {
-	static const char *const words[] = {"wait",    "timeout",   "kill", "cut", "heal",
-					    "restart", "partition", "set",  NULL};
-
-	return begins_with(without_actor(command), words);
+	return row->group == GROUP_TIME || row->group == GROUP_FAULTS || row->sets;
 }
 
-static bool only_steps(const char *command)
+static bool only_steps(const struct command_row *row)
 {
-	static const char *const words[] = {"step", "stepping", "continue", "", NULL};
-
-	return begins_with(without_actor(command), words);
+	return !row || row->stopped_as == STOPPED_STEPS || row->changes_no_state;
 }
 
 static const struct call *newest_call(const struct world *w)
@@ -62,10 +47,10 @@ const struct call *client_pane_call(const struct scene *s)
 
 	if (s->v->asks)
 		return NULL;
-	if (!c || same_text(c, command) || only_steps(command))
+	if (!c || same_text(c, command) || only_steps(player_command_row(s->p)))
 		return c;
 	bool alive = c->state == CALL_OPEN || scene_is_new(s, c->done_event);
-	return alive && only_drives(command) ? c : NULL;
+	return alive && only_drives(player_command_row(s->p)) ? c : NULL;
 }
 
 /* ---- the reply ---- */
@@ -121,10 +106,9 @@ static bool is_watch_line(struct bytes line)
 }
 
 /* The command's output without lines of watchers, which stand in their own pane. */
-static void put_printed(struct buf *out, struct bytes text, const char *command)
+static void put_printed(struct buf *out, struct bytes text, const struct command_row *row)
 {
-	static const char *const own[] = {"watch", "watcher", "informer", "resume", "drop", NULL};
-	bool all = begins_with(without_actor(command), own);
+	bool all = row && (row->group == GROUP_WATCHERS || row->stream);
 
 	for (size_t i = 0, n; i < text.n; i += n + 1) {
 		const char *end = memchr(text.p + i, '\n', text.n - i);
@@ -149,8 +133,8 @@ static void put_reply(const struct scene *s, struct buf *out)
 		buf_printf(out, "waiting for the reply of S%u ...", c->at ? c->at : c->asked[0]);
 	else if (c && !same_text(c, player_command_text(s->p)) && c->response)
 		put_response(out, c->response);
-	else if (printed.n && (c || !only_steps(player_command_text(s->p))))
-		put_printed(out, printed, player_command_text(s->p));
+	else if (printed.n && (c || !only_steps(player_command_row(s->p))))
+		put_printed(out, printed, player_command_row(s->p));
 	else if (c && c->response)
 		put_response(out, c->response);
 	while (out->n && out->p[out->n - 1] == '\n')
@@ -215,9 +199,15 @@ static void put_numbers(const struct scene *s, struct buf *out, const struct cal
 		rev = c->rev_after, log = c->log_after;
 		term = c->term ? c->term : term;
 	}
-	buf_printf(out, "rev %lld (%+lld)  log %llu (%+lld)  term %llu", (long long)rev,
-		   (long long)(rev - rev0), (unsigned long long)log, (long long)(log - log0),
-		   (unsigned long long)term);
+	/* Behind an election the log has grown by the new leader's entry, which is not the request's. */
+	const struct entry *last = member_entry(m, log);
+	if (c && log > log0 && last && last->type == ENTRY_NORMAL && !last->payload)
+		buf_printf(out, "rev %lld  log %llu  term %llu", (long long)rev,
+			   (unsigned long long)log, (unsigned long long)term);
+	else
+		buf_printf(out, "rev %lld (%+lld)  log %llu (%+lld)  term %llu", (long long)rev,
+			   (long long)(rev - rev0), (unsigned long long)log,
+			   (long long)(log - log0), (unsigned long long)term);
 	if (!time)
 		return;
 	buf_puts(out, "  ");
@@ -312,7 +302,7 @@ static size_t telling_row(const row_list *rows)
 	for (size_t i = 0; i < rows->n; i++)
 		if (is_watch_line(rows->v[i]) && bytes_find(rows->v[i], BYTES(": DELETE ")))
 			return i;
-	return 0;
+	return is_watch_line(rows->v[rows->n - 1]) ? rows->n - 1 : 0;
 }
 
 /* Draws the reply in r; what does not fit is counted in the last row.  Where there is only one row,

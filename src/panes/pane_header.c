@@ -210,8 +210,8 @@ static int draw_high(struct canvas *c, int x, int y, const char *text, unsigned 
 					       {"█▀█", "█▀█", "▀▀▀"}, {"█▀█", "▀▀█", "▀▀▀"}};
 
 	for (; *text; text++, x += 4) {
-		int digit = *text == 'S' ? 5 : *text - '0';
-		for (int row = 0; row < 3 && digit >= 0 && digit <= 9; row++)
+		int digit = *text - '0';
+		for (int row = 0; row < 3; row++)
 			canvas_text(c, x, y + row, STYLE_NORMAL, attr, bytes_of(glyph[digit][row]));
 	}
 	return x;
@@ -223,18 +223,18 @@ static void draw_high_counters(const struct scene *s, struct canvas *c, int y)
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	unsigned leader = world_leader(s->w);
 	int64_t rev = m->store.current_rev;
-	char text[4][24];
+	char text[4][24] = {""};
 	const struct {
 		const char *word;
 		bool moved;
 	} high[] = {{"TERM ", member_term(m) != s->mark.term},
-		    {"LEADER ", leader != s->mark.leader},
+		    {leader ? "LEADER S " : "LEADER ", leader != s->mark.leader},
 		    {"RAFT LOG ", member_last(m) != s->mark.log},
 		    {"REVISION ", rev != s->mark.rev}};
 
 	snprintf(text[0], sizeof *text, "%llu", (unsigned long long)member_term(m));
 	if (leader)
-		snprintf(text[1], sizeof *text, "S%u", leader);
+		snprintf(text[1], sizeof *text, "%u", leader);
 	snprintf(text[2], sizeof *text, "%llu", (unsigned long long)member_last(m));
 	snprintf(text[3], sizeof *text, "%lld", (long long)rev);
 	int x = 2;
@@ -288,6 +288,7 @@ struct strip {
 	struct path p;
 	const struct call *call; /* NULL: none */
 	bool over;		 /* nothing more will happen on it */
+	bool on_screen;		 /* else `show path` asks for the last one, however old */
 	int n, width[STAGES_MAX];
 };
 
@@ -322,7 +323,8 @@ static enum style put_stage(struct buf *out, const struct strip *t, int i)
 		put_raised(out, name);
 		return STYLE_ERROR;
 	}
-	if (i != p->current || failed) {
+	bool elected = p->kind == PATH_ELECTION && done && !path_stage_name(p->kind, i + 1);
+	if (i != p->current || failed || (elected && t->on_screen)) {
 		bool skipped = !done && !failed && (i < p->current || t->over);
 		buf_printf(out, "%s%s", skipped ? "-" : name, done ? "√" : "");
 		return STYLE_NORMAL;
@@ -400,6 +402,8 @@ static void draw_path_remark(const struct strip *t, struct canvas *c, int x, int
 
 	if (t->call && t->call->number)
 		buf_printf(&b, "(request %llu)", (unsigned long long)t->call->number);
+	else if (p->kind == PATH_ELECTION)
+		buf_printf(&b, "(election of S%u)", p->member);
 	else if (p->kind == PATH_REPAIR)
 		buf_printf(&b, "(repair of S%u's log)", p->member);
 	else if (p->kind == PATH_SNAPSHOT)
@@ -409,9 +413,16 @@ static void draw_path_remark(const struct strip *t, struct canvas *c, int x, int
 	buf_free(&b);
 }
 
+/* A step such as `wait 3` has no path; that of the request before would read as its own. */
+static bool is_earlier(const struct scene *s, const struct strip *t)
+{
+	return t->on_screen && !s->call && !t->p.open && !scene_is_new(s, t->p.event) &&
+	       !sim_pending(s->w);
+}
+
 void draw_path(const struct scene *s, struct canvas *c, int x, int y, int w)
 {
-	struct strip t = {.p = player_recent(s->p)->path};
+	struct strip t = {.p = player_recent(s->p)->path, .on_screen = y > 0};
 
 	if (y < 0)
 		return;
@@ -421,6 +432,10 @@ void draw_path(const struct scene *s, struct canvas *c, int x, int y, int w)
 	t.over = path_is_over(s->w, &t.p, t.call);
 	if (s->v->asks || t.p.kind == PATH_NONE) {
 		canvas_puts(c, x, y, STYLE_NORMAL, s->v->asks ? "?" : "no request yet");
+		return;
+	}
+	if (is_earlier(s, &t)) {
+		canvas_puts(c, x, y, STYLE_HINT, "no request in this step");
 		return;
 	}
 	measure(c, &t);

@@ -33,7 +33,7 @@ static void put_configuration(struct buf *out, const struct world *w)
 }
 
 static void draw_members_title(const struct scene *s, struct canvas *c, const struct rect *r,
-			       bool stacked)
+			       const char *right)
 {
 	unsigned voters, up, quorum = members_quorum(s->w, &voters, &up);
 	struct buf b = {0};
@@ -45,8 +45,7 @@ static void draw_members_title(const struct scene *s, struct canvas *c, const st
 		put_configuration(&b, s->w);
 		put_links(&b, s->w);
 	}
-	draw_title(s, c, &members_pane, r->x, r->w, buf_str(&b),
-		   stacked || s->l.kind == LAYOUT_TINY ? "" : "[n] committed  (n) not yet");
+	draw_title(s, c, &members_pane, r->x, r->w, buf_str(&b), right);
 	buf_free(&b);
 }
 
@@ -125,13 +124,16 @@ static void draw_raft_text(struct canvas *c, int x, int y, int w, const struct m
 }
 
 /* The rule above the log, which its pane does not end at. */
-static void draw_log_title(struct canvas *c, const struct rect *r, int y)
+static void draw_log_title(const struct sheet *h, struct canvas *c, const struct rect *r, int y)
 {
 	const char *legend = "[n] committed, colour of its term   (n) not yet";
 
 	canvas_fill(c, (struct rect){r->x, y, r->w, 1}, STYLE_TITLE, 0x2500);
-	canvas_puts(c, r->x + 1, y, STYLE_TITLE, " LOG   one column is one entry ");
-	int x = canvas_puts_right(c, r->x + r->w - 2, y, STYLE_TITLE, legend);
+	int x = canvas_puts(c, r->x + 1, y, STYLE_TITLE, " LOG   one column is one entry ");
+	if (h->older)
+		canvas_printf(c, x - 1, y, STYLE_TITLE, ": %llu to %llu ",
+			      (unsigned long long)h->first, (unsigned long long)h->last);
+	x = canvas_puts_right(c, r->x + r->w - 2, y, STYLE_TITLE, legend);
 	canvas_puts(c, x - 1, y, STYLE_TITLE, " ");
 	canvas_puts(c, r->x + r->w - 2, y, STYLE_TITLE, " ");
 }
@@ -148,6 +150,8 @@ static void draw_sheet_rows(const struct scene *s, struct canvas *c, const struc
 		const struct member *m = world_member(s->w, i);
 		int y = l->log + (int)(i - 1) * l->pitch;
 		sheet_member(&h, c, y, m);
+		if (!l->stacked && l->pitch > 1)
+			sheet_member_notes(&h, c, y + 1, m);
 		if (!l->stacked)
 			continue;
 		draw_log_text(s, c, r->x, y, divider, m);
@@ -164,7 +168,10 @@ static void draw_sheet_rows(const struct scene *s, struct canvas *c, const struc
 		canvas_printf(c, r->x + 2, l->disks, STYLE_NORMAL,
 			      "disks that S%u knows of, %u are enough", world_leader(s->w), quorum);
 	if (l->askers >= 0)
-		canvas_puts(c, r->x + 2, l->askers, STYLE_NORMAL, "asked for by");
+		canvas_puts(c, r->x + 2, l->askers, STYLE_NORMAL,
+			    h.wide ? "asked for by" : "what the entry is");
+	if (l->log_title >= 0)
+		draw_log_title(&h, c, r, l->log_title);
 }
 
 static struct time_shape shape_of(const struct scene *s, const struct members_layout *l)
@@ -186,7 +193,7 @@ void members_keep_page(const struct scene *s, struct view *v)
 }
 
 static void draw_lanes(const struct scene *s, struct canvas *c, const struct rect *r,
-		       const struct members_layout *l)
+		       const struct members_layout *l, struct buf *flying)
 {
 	struct time_shape shape = shape_of(s, l);
 	const struct place *place = &s->v->place[PANE_MEMBERS];
@@ -204,7 +211,13 @@ static void draw_lanes(const struct scene *s, struct canvas *c, const struct rec
 		if (s->v->focus == PANE_MEMBERS && place->selected + 1 == i)
 			canvas_puts(c, r->x, y, STYLE_SELECTED, ">");
 	}
-	draw_time(s, c, l->time, &shape, l->axis);
+	struct moments m;
+	time_read(s, shape.columns, shape.clients, TIME_LOOK_BACK, &m);
+	draw_time(s, c, l->time, &shape, &m, l->axis);
+	moments_put_flying(flying, &m, l->stacked ? r->w / 2 : l->time.w);
+	if (!l->stacked)
+		canvas_puts(c, l->time.x, l->disks, STYLE_NORMAL, buf_str(flying));
+	moments_free(&m);
 }
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
@@ -213,17 +226,21 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	struct rect before = canvas_clip(c, r), all = r;
 	bool details = s->v->zoom && s->v->place[PANE_MEMBERS].details;
 	struct members_layout l;
+	struct buf flying = {0};
 
 	if (details) /* the picture keeps what it needs, the rest is for one member */
 		all.h = r.h / 2;
 	layout_members(&l, all, n, s->l.kind == LAYOUT_TINY && !s->v->zoom);
 	if (l.slim) {
+		struct moments m;
+		time_read(s, r.w, false, TIME_LOOK_BACK, &m);
+		moments_put_flying(&flying, &m, r.w - 16);
+		moments_free(&m);
 		draw_members_text(s, c, r, 1);
 		all.h = n;
 	} else {
-		draw_lanes(s, c, &r, &l);
-		if (l.log_title >= 0)
-			draw_log_title(c, &r, l.log_title);
+		draw_lanes(s, c, &r, &l, &flying);
+
 		draw_sheet_rows(s, c, &r, &l);
 	}
 	if (details)
@@ -231,7 +248,11 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 				    (unsigned)s->v->place[PANE_MEMBERS].selected + 1);
 	canvas_clip(c, before);
 	if (titled)
-		draw_members_title(s, c, &r, l.stacked);
+		draw_members_title(s, c, &r,
+				   l.stacked || s->l.kind == LAYOUT_TINY
+				       ? buf_str(&flying)
+				       : "[n] committed  (n) not yet");
+	buf_free(&flying);
 }
 
 static void print(const struct scene *s, struct canvas *c, struct rect r)

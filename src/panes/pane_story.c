@@ -83,7 +83,8 @@ static void put_first(const struct scene *s, struct buf *b)
 /* The first line of a demo names it; the header does that too. */
 static const char *without_name(const char *told)
 {
-	const char *next = strncmp(told, "Demo ", 5) == 0 ? strchr(told, '\n') : NULL;
+	bool named = strncmp(told, "Demo ", 5) == 0 || strncmp(told, "Incident ", 9) == 0;
+	const char *next = named ? strchr(told, '\n') : NULL;
 
 	return next ? next + 1 : told;
 }

@@ -82,6 +82,8 @@ static void draw_sheet(const struct scene *s, struct canvas *c, struct rect r, s
 	size_t first = last > fit ? last - fit : 0;
 	time_sheet_draw(&t, s, c, r, first);
 	buf_printf(title, "pages %zu to %zu of %zu", first + 1, last, t.ends.n);
+	if (player_first_traced(s->p) > 1)
+		buf_printf(title, ", from step %zu on", player_first_traced(s->p));
 	time_sheet_free(&t);
 }
 

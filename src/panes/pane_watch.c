@@ -98,9 +98,29 @@ static void list_leases(const struct scene *s, line_list *l, size_t most)
 		vec_push(l, (struct line_of_pane){.kind = ROW_LEASE});
 }
 
+/* Where the newest `most` watchers begin. */
+static size_t first_watch(const struct scene *s, size_t most)
+{
+	size_t i = s->w->watches.n;
+
+	while (i > 0 && most > 0)
+		most -= !s->w->watches.v[--i].gone;
+	return i;
+}
+
+/* Watchers and leases that are older than the newest `most` of their kind. */
+static size_t count_older(const struct scene *s, size_t most)
+{
+	size_t leases = lessor_shown(s->w)->leases.n, n = leases > most ? leases - most : 0;
+
+	for (size_t i = first_watch(s, most); i > 0; i--)
+		n += !s->w->watches.v[i - 1].gone;
+	return n;
+}
+
 static void list_lines(const struct scene *s, line_list *l, bool objects, bool wide, size_t most)
 {
-	for (size_t i = 0; i < s->w->watches.n; i++)
+	for (size_t i = first_watch(s, most); i < s->w->watches.n; i++)
 		if (!s->w->watches.v[i].gone)
 			list_watch(s, l, &s->w->watches.v[i], wide, objects);
 	list_leases(s, l, most);
@@ -168,6 +188,15 @@ static size_t least_worth(const struct scene *s, const line_list *l, size_t rows
 
 static void fit_lines(const struct scene *s, line_list *l, size_t rows)
 {
+	size_t kept = 0, spare = l->n > rows ? l->n - rows : 0;
+
+	for (size_t i = 0; i < l->n;
+	     i++) /* old events go first, and may be thousands: in one pass */
+		if (spare && l->v[i].kind == ROW_EVENT && !scene_is_new(s, l->v[i].event->at))
+			spare--;
+		else
+			l->v[kept++] = l->v[i];
+	l->n = kept;
 	while (l->n > rows) {
 		size_t least = least_worth(s, l, rows);
 		if (least >= l->n)
@@ -450,7 +479,8 @@ static size_t count_lines(const struct scene *s, int w)
 	return n;
 }
 
-enum { LINES_MAX = 200 }; /* of leases that one can look for room for */
+/* Of watchers, and of leases, the newest so many compete for the rows: of the list, of the sheet. */
+enum { LINES_MAX = 200, FACTS_MAX = 24 };
 
 /* Returns the number of watchers and leases that there was no room for. */
 static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r)
@@ -467,7 +497,7 @@ static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r)
 		top = place->top < l.n ? place->top : l.n ? l.n - 1 : 0;
 		hidden = l.n > top + h ? l.n - top - h : 0;
 	} else {
-		hidden = things(&l);
+		hidden = things(&l) + count_older(s, LINES_MAX);
 		fit_lines(s, &l, h);
 		hidden -= things(&l);
 	}
@@ -526,11 +556,11 @@ static void draw_watch_fact(const struct scene *s, struct canvas *c, int x, int 
 
 static void list_facts(const struct scene *s, line_list *l)
 {
-	for (size_t i = 0; i < s->w->watches.n; i++)
+	for (size_t i = first_watch(s, FACTS_MAX); i < s->w->watches.n; i++)
 		if (!s->w->watches.v[i].gone)
 			vec_push(l, (struct line_of_pane){.kind = ROW_TITLE,
 							  .watch = &s->w->watches.v[i]});
-	list_leases(s, l, LINES_MAX);
+	list_leases(s, l, FACTS_MAX);
 }
 
 int watch_facts(const struct scene *s)
@@ -554,7 +584,7 @@ static size_t draw_facts(const struct scene *s, struct canvas *c, struct rect r)
 	if (divider > 0)
 		sheet_cut(&h, s, divider + 1, r.w - divider);
 	list_facts(s, &l);
-	size_t all = l.n;
+	size_t all = l.n + count_older(s, FACTS_MAX);
 	fit_lines(s, &l, rows);
 	for (size_t i = 0; i < l.n && i < rows; i++) {
 		const struct line_of_pane *k = &l.v[i];

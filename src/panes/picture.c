@@ -39,7 +39,7 @@ static void tell_time(const struct scene *s, struct canvas *c, struct rect r)
 	struct moments m;
 	int y = 0;
 
-	time_read(s, shape.columns, true, 4096, &m);
+	time_read(s, shape.columns, true, TIME_LOOK_BACK, &m);
 	for (size_t i = time_page_start(&shape, &m); i < m.list.n && y < r.h; i++) {
 		struct buf b = {0};
 		if (put_moment(&b, player_trace(s->p), &m.list.v[i]))

@@ -47,7 +47,11 @@ uint64_t next_ended_lease(const struct scene *s, uint64_t i);
 /* A title in a rule: "─ 2 MEMBERS  quorum 2 of 3 ───── right ──". */
 void draw_title(const struct scene *s, struct canvas *c, const struct pane *p, int x, int w,
 		const char *text, const char *right);
-/* Bytes of the world at (x, y), safe, in at most w columns; returns the column after. */
+/* Bytes of the world, made safe and shortened to at most w columns. */
+void put_fitting(const struct canvas *c, struct buf *out, struct bytes text, int w, bool keep_end);
+/* A key in at most w columns: a long one loses whole folders from its beginning. */
+int draw_key_name(struct canvas *c, int x, int y, int w, enum style st, struct bytes key);
+/* The text of put_fitting at (x, y); returns the column after. */
 int draw_bytes(struct canvas *c, int x, int y, int w, enum style st, struct bytes text,
 	       bool keep_end);
 /* Bytes of text that go on a line of w columns, broken at a blank where there is one; *next: where
@@ -106,6 +110,9 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y);
 void draw_notice(const struct scene *s, struct canvas *c);
 void draw_hint(const struct scene *s, struct canvas *c, int y);
 void draw_overlay(const struct scene *s, struct canvas *c);
+/* Clears the screen for a page and draws its header; returns the space down to the key bar. */
+struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char *title,
+			    const char *right);
 
 /* Parts of panes that are asked for from elsewhere. */
 /* Why the last command failed, in the lowest rows of r; nothing if it did not. */

@@ -74,12 +74,28 @@ static void read_entries(struct sheet *h)
 	}
 }
 
+/* No number is cut: a cell holds the largest index with its `~`, the largest revision with its `r`. */
+static int narrow_width(const struct world *w, uint64_t last)
+{
+	uint64_t most = last;
+	int width = SHEET_NARROW;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if ((uint64_t)w->members[i]->store.current_rev > most)
+			most = (uint64_t)w->members[i]->store.current_rev;
+	for (; most >= 100; most /= 10)
+		width++;
+	return width;
+}
+
 void sheet_cut(struct sheet *h, const struct scene *s, int x, int w)
 {
 	uint64_t oldest = oldest_index(s->w), last = newest_index(s->w), have = last - oldest + 1;
 
-	*h = (struct sheet){.s = s, .x = x, .width = SHEET_NARROW, .last = last};
-	if (have * SHEET_WIDE <= (uint64_t)w && w >= 6 * SHEET_WIDE)
+	*h = (struct sheet){.s = s, .x = x, .width = narrow_width(s->w, last), .last = last};
+	h->wide =
+	    h->width == SHEET_NARROW && have * SHEET_WIDE <= (uint64_t)w && w >= 6 * SHEET_WIDE;
+	if (h->wide)
 		h->width = SHEET_WIDE;
 	uint64_t fit = (uint64_t)(w / h->width);
 	if (fit < 2) {
@@ -116,6 +132,9 @@ static void put_kind(char out[8], const struct entry *e)
 	    {REQ_LEASE_GRANT, "grant"},
 	    {REQ_LEASE_REVOKE, "revok"},
 	    {REQ_LEASE_CHECKPOINT, "check"},
+	    {REQ_ALARM_LIST, "alarm"},
+	    {REQ_ALARM_ACTIVATE, "alarm"},
+	    {REQ_ALARM_DEACTIVATE, "alarm"},
 	    {REQ_PUBLISH, "name"},
 	    {REQ_CLUSTER_VERSION, "vers"},
 	};
@@ -201,10 +220,10 @@ static void put_cell(const struct sheet *h, struct canvas *c, int y, uint64_t i,
 		     const char *text, enum style st)
 {
 	char cell[32];
-	int room = h->width - 2 - (h->width == SHEET_WIDE);
+	int room = h->width - 2 - h->wide;
 
-	snprintf(cell, sizeof cell, "%c%s%-*.*s%c", done ? '[' : '(',
-		 h->width == SHEET_WIDE ? " " : "", room, room, text, done ? ']' : ')');
+	snprintf(cell, sizeof cell, "%c%s%-*.*s%c", done ? '[' : '(', h->wide ? " " : "", room,
+		 room, text, done ? ']' : ')');
 	canvas_puts(c, cell_x(h, i), y, st, cell);
 }
 
@@ -235,12 +254,11 @@ static void draw_older(const struct sheet *h, struct canvas *c, int y, const str
 {
 	uint64_t snap = member_first(m) - 1;
 	char text[24];
-	int w = h->width;
 
 	if (!h->older)
 		return;
 	if (snap + 1 >= h->first && snap)
-		snprintf(text, sizeof text, w == SHEET_WIDE ? "snap %llu" : "s%llu",
+		snprintf(text, sizeof text, h->wide ? "snap %llu" : "s%llu",
 			 (unsigned long long)snap);
 	else
 		snprintf(text, sizeof text, "…");
@@ -262,7 +280,7 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 		unsigned long long n = i;
 		const char *tilde = synced ? "" : "~";
 		put_kind(kind, e);
-		if (h->width == SHEET_WIDE)
+		if (h->wide)
 			snprintf(text, sizeof text, "%llu%s %s", n, tilde, kind);
 		else
 			snprintf(text, sizeof text, i < 10 ? " %llu%s" : "%llu%s", n, tilde);
@@ -270,6 +288,33 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 				: synced ? STYLE_UNCOMMITTED
 					 : STYLE_UNSYNCED;
 		put_cell(h, c, y, i, done, text, st);
+		spots_add(h->s->spots, (struct rect){cell_x(h, i), y, h->width, 1}, "entry %llu",
+			  n);
+	}
+}
+
+static bool is_disputed(const struct world *w, const struct entry *e)
+{
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct entry *other = member_entry(w->members[i], e->index);
+		if (other && other->term != e->term)
+			return true;
+	}
+	return false;
+}
+
+void sheet_member_notes(const struct sheet *h, struct canvas *c, int y, const struct member *m)
+{
+	for (uint64_t i = h->first; i <= h->last; i++) {
+		const struct entry *e = member_entry(m, i);
+		char text[24];
+		if (e && h->s->v->kinds)
+			put_kind(text, e);
+		else if (e && is_disputed(h->s->w, e))
+			snprintf(text, sizeof text, "t%llu", (unsigned long long)e->term);
+		else
+			continue;
+		put_plain(h, c, y, i, text);
 	}
 }
 
@@ -326,17 +371,21 @@ void sheet_askers(const struct sheet *h, struct canvas *c, int y)
 {
 	for (uint64_t i = h->first; i <= h->last; i++) {
 		const struct entry *e = entry_shown(h->s->w, i);
-		const struct request *q = e ? request_of(e) : NULL;
+		const struct request *q = request_of(e);
 		const struct call *call =
 		    q && e->payload->call ? world_call(h->s->w, e->payload->call) : NULL;
 		uint64_t number = call ? call->number : h->column[i - h->first].request;
-		char text[24] = "";
-		if (number)
-			snprintf(text, sizeof text,
-				 h->width == SHEET_WIDE ? "request %llu" : "r%llu",
-				 (unsigned long long)number);
+		char text[32] = "";
+		if (!e)
+			continue;
+		if (!h->wide)
+			put_kind(text, e);
+		else if (number)
+			snprintf(text, sizeof text, "request %llu", (unsigned long long)number);
 		else if (q && q->kind == REQ_LEASE_REVOKE && !e->payload->call)
-			snprintf(text, sizeof text, h->width == SHEET_WIDE ? "expiry" : "exp");
+			snprintf(text, sizeof text, "expiry");
+		else if (!q && e->type == ENTRY_NORMAL)
+			snprintf(text, sizeof text, "leader");
 		put_plain(h, c, y, i, text);
 	}
 }
@@ -365,10 +414,9 @@ void sheet_revisions(const struct sheet *h, struct canvas *c, int y, enum style 
 			put_plain(h, c, y, i, text);
 			continue;
 		}
-		snprintf(text, sizeof text, h->width == SHEET_WIDE ? " rev %lld " : "r%lld",
-			 (long long)k->after);
+		snprintf(text, sizeof text, h->wide ? " rev %lld " : "r%lld", (long long)k->after);
 		int w = (int)strlen(text),
-		    x = cell_x(h, i) + (h->width == SHEET_WIDE ? (h->width - w + 1) / 2 : 1);
+		    x = cell_x(h, i) + (h->wide ? (h->width - w + 1) / 2 : 1);
 		canvas_puts(c, x, y, column_style(h, i), text);
 	}
 }
@@ -460,8 +508,8 @@ void sheet_value(const struct sheet *h, struct canvas *c, int y, const struct ro
 		if (row->main <= k->before || row->main > k->after)
 			continue;
 		if (row_is_tombstone(row))
-			put_plain(h, c, y, i, h->width == SHEET_WIDE ? "deleted" : "del");
-		else if (h->width == SHEET_WIDE || row_value(row).n < SHEET_NARROW)
+			put_plain(h, c, y, i, h->wide ? "deleted" : "del");
+		else if (h->wide || row_value(row).n < SHEET_NARROW)
 			draw_bytes(c, cell_x(h, i) + 1, y, h->width - 1, STYLE_NORMAL,
 				   row_value(row), false);
 	}
@@ -498,6 +546,25 @@ static bool got(const struct recent *r, const struct column *col, uint32_t watch
 	return false;
 }
 
+/* Compaction has taken the entry's rows before the watcher got them; its request still names them. */
+static bool is_lost(const struct sheet *h, uint64_t i, const struct mvcc *store,
+		    const struct watch_client *k)
+{
+	const struct request *q = request_of(entry_shown(h->s->w, i));
+	int64_t rev = h->column[i - h->first].after;
+
+	if (!q || rev >= store->compact_rev ||
+	    got(player_recent(h->s->p), &h->column[i - h->first], k->number))
+		return false;
+	if (rev <= k->seen && !(k->informer && k->nlists > 1 && rev <= k->listed_rev))
+		return false;
+	if (q->kind == REQ_PUT)
+		return !k->no_put && key_range_has(k->range, q->put.key);
+	if (q->kind == REQ_DELETE_RANGE)
+		return !k->no_delete && key_range_has(k->range, q->del.range.key);
+	return concerns(store, &h->column[i - h->first], k);
+}
+
 void sheet_watcher(const struct sheet *h, struct canvas *c, int y, const struct watch_client *k)
 {
 	const struct world *w = h->s->w;
@@ -508,8 +575,14 @@ void sheet_watcher(const struct sheet *h, struct canvas *c, int y, const struct 
 	for (uint64_t i = h->first; i <= h->last; i++) {
 		const struct column *col = &h->column[i - h->first];
 		char text[24];
-		if (col->after <= col->before || col->after < from ||
-		    (!concerns(store, col, k) && !got(recent, col, k->number)))
+		if (col->after <= col->before || col->after < from)
+			continue;
+		if (is_lost(h, i, store, k)) {
+			snprintf(text, sizeof text, "-r%lld-", (long long)col->after);
+			put_plain(h, c, y, i, text);
+			continue;
+		}
+		if (!concerns(store, col, k) && !got(recent, col, k->number))
 			continue;
 		bool told = col->after <= k->seen;
 		snprintf(text, sizeof text, "r%lld", (long long)col->after);
@@ -531,9 +604,10 @@ void sheet_lease(const struct sheet *h, struct canvas *c, int y, int64_t id)
 				canvas_fill(c, (struct rect){cell_x(h, k), y, h->width, 1},
 					    STYLE_NORMAL, ' ');
 			snprintf(text, sizeof text,
-				 h->width == SHEET_WIDE || q->grant.ttl < 10 ? "%lld s" : "%llds",
+				 h->wide || q->grant.ttl < 10 ? "%lld s" : "%llds",
 				 (long long)q->grant.ttl);
-			put_cell(h, c, y, i, true, text, column_style(h, i));
+			bool fits = (int)strlen(text) <= h->width - 2 - h->wide;
+			put_cell(h, c, y, i, true, fits ? text : "new", column_style(h, i));
 		} else if (q && q->kind == REQ_LEASE_REVOKE && q->revoke.id == id) {
 			put_cell(h, c, y, i, true, "end", column_style(h, i));
 			ended = true;

@@ -28,6 +28,7 @@ struct sheet {
 	const struct scene *s;
 	int x, width;	      /* of the first cell; of each */
 	uint64_t first, last; /* entries shown */
+	bool wide;	      /* cells have room for words */
 	bool older;	      /* there are more, before the first */
 	struct column column[SHEET_COLUMNS];
 };
@@ -44,6 +45,9 @@ void sheet_mark_entry(const struct sheet *h, struct canvas *c, int y, int rows);
 
 /* A row each; they draw nothing but cells. */
 void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct member *m);
+/* Under a member's narrow cells: their kinds in the layout `kinds`, else the terms of entries that
+ * are not the same in all logs. */
+void sheet_member_notes(const struct sheet *h, struct canvas *c, int y, const struct member *m);
 void sheet_member_keys(const struct sheet *h, struct canvas *c, int y, const struct member *m);
 void sheet_disks(const struct sheet *h, struct canvas *c, int y);
 void sheet_askers(const struct sheet *h, struct canvas *c, int y);

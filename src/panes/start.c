@@ -1,5 +1,6 @@
 /* The start screen: what a write is, drawn by etcd itself, and what one can do here. */
 #include "panes/example.h"
+#include "panes/menu.h"
 #include "panes/sheet.h"
 
 bool shows_start(const struct scene *s)
@@ -62,13 +63,32 @@ static void draw_choices(const struct scene *s, struct canvas *c, int y)
 	}
 }
 
+/* The demos by number, in columns, as many as the rows down to the prompt hold. */
+static void draw_demos(const struct scene *s, struct canvas *c, int y)
+{
+	enum { COLUMN = 29 };
+	size_t n = menu_second_shelf(s->demos, s->ndemos);
+	int columns = (c->columns - 2) / COLUMN, rows = ((int)n + columns - 1) / columns;
+
+	rows = rows < s->l.prompt - y - 1 ? rows : s->l.prompt - y - 1;
+	for (int i = 0; rows > 2 && i < rows * columns && (size_t)i < n && s->demos[i].number;
+	     i++) {
+		struct rect r = {3 + i / rows * COLUMN, y + i % rows, COLUMN, 1};
+		int x = canvas_printf(c, r.x, r.y, STYLE_KEY, "%2d ", s->demos[i].number);
+		draw_bytes(c, x, r.y, COLUMN - 3, STYLE_NORMAL, bytes_of(s->demos[i].title), false);
+		spots_add(s->spots, r, "demo %d", s->demos[i].number);
+	}
+}
+
 void draw_start(const struct scene *s, struct canvas *c)
 {
-	int y = 2;
+	int y = 1;
 
 	canvas_fill(c, (struct rect){0, 0, c->columns, 1}, STYLE_HEADER, ' ');
 	canvas_puts(c, 1, 0, STYLE_HEADER, "etcdscope");
 	canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, "etcd at work, one step at a time");
+	canvas_puts(c, 1, y++, STYLE_NORMAL,
+		    "Kubernetes keeps all it knows in etcd, whose three members agree on a log.");
 	canvas_puts(c, 1, y, STYLE_NORMAL,
 		    "A write in etcd takes about a millisecond. This is what happens in it:");
 	y += 2;
@@ -86,4 +106,5 @@ void draw_start(const struct scene *s, struct canvas *c)
 		canvas_puts(c, 1, y + 5, STYLE_NORMAL,
 			    "Nothing here is a drawing: three members run etcd's own rules in this "
 			    "program.");
+	draw_demos(s, c, y + 7);
 }

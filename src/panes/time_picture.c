@@ -40,7 +40,7 @@ static unsigned boldness(const struct drawing *d, const struct moment *m)
 
 	if (chosen) /* then it is followed, and not what is new */
 		return chosen >= m->first_entry && chosen <= m->last_entry ? ATTR_BOLD : 0;
-	return m->record >= d->s->mark.ntrace ? ATTR_BOLD : 0;
+	return !d->shape->past && m->record >= d->s->mark.ntrace ? ATTR_BOLD : 0;
 }
 
 static int puts_at(const struct drawing *d, int x, int y, enum style st, unsigned attr,
@@ -70,8 +70,6 @@ static enum line line_now(const struct member *m)
 	return role == ROLE_LEADER ? LINE_LEADS : role == ROLE_DOWN ? LINE_DOWN : LINE_FOLLOWS;
 }
 
-enum { LOOK_BACK = 4096 };
-
 /* The line of a member where the picture begins: of the last record before that says it; if there
  * is none, and none since, it is as it is now. */
 static enum line line_before(const struct scene *s, const struct trace *t, uint64_t at,
@@ -79,7 +77,7 @@ static enum line line_before(const struct scene *s, const struct trace *t, uint6
 {
 	uint64_t i = at, since = at;
 
-	for (; i > t->first && at - i < LOOK_BACK; i--) {
+	for (; i > t->first && at - i < TIME_LOOK_BACK; i--) {
 		const struct trace_record *r = trace_get(t, i - 1);
 		if (r->member == member && line_after(r) != LINE_SAME)
 			return line_after(r);
@@ -144,7 +142,7 @@ static void draw_walls_between(const struct drawing *d, unsigned walls, int from
 	for (unsigned i = 1; i < d->shape->members && !d->shape->tight; i++) {
 		int y = time_lane_row(d->shape, i) + 1;
 		for (int x = from; x < to && walls >> i & 1; x++)
-			puts_at(d, x, y, STYLE_HINT, 0, "░");
+			puts_at(d, x, y, STYLE_HINT, 0, d->c->ascii ? "#" : "░");
 	}
 }
 
@@ -179,12 +177,21 @@ static void draw_clock(const struct drawing *d, const struct time_sign *sign)
 	buf_free(&text);
 }
 
+/* The text of a moment; a click on it goes to its event. */
+static int draw_label(const struct drawing *d, int x, int y, enum style st, const struct moment *m)
+{
+	int end = puts_at(d, x, y, st, boldness(d, m), m->text);
+
+	spots_add(d->s->spots, (struct rect){d->r.x + x, d->r.y + y, end - x, 1}, "moment %zu %llu",
+		  m->step, (unsigned long long)m->record);
+	return end;
+}
+
 static void draw_word(const struct drawing *d, const struct time_sign *sign)
 {
 	const struct moment *m = &d->m->list.v[sign->moment];
 
-	puts_at(d, sign->x, time_lane_row(d->shape, m->from), look_style(m), boldness(d, m),
-		m->text);
+	draw_label(d, sign->x, time_lane_row(d->shape, m->from), look_style(m), m);
 }
 
 static uint32_t code_at(const struct drawing *d, int x, int y)
@@ -236,7 +243,6 @@ static void draw_turn(const struct drawing *d, const struct time_sign *sign, con
 		puts_at(d, puts_at(d, sign->x + 1, gap, STYLE_NORMAL, attr, m->text), gap,
 			STYLE_NORMAL, attr, "►");
 		puts_at(d, sign->turn, gap, STYLE_NORMAL, 0, "│");
-		puts_at(d, sign->turn + 1, gap, STYLE_NORMAL, attr, m->text);
 	} else {
 		for (int x = sign->x + 1; x < sign->turn; x++)
 			if (code_at(d, x, gap) == ' ')
@@ -245,6 +251,8 @@ static void draw_turn(const struct drawing *d, const struct time_sign *sign, con
 				puts_at(d, x, gap, STYLE_NORMAL, 0, "┼");
 		puts_at(d, sign->turn, gap, STYLE_NORMAL, 0, down ? "┐" : "┘");
 	}
+	if (sign->named_again)
+		puts_at(d, sign->turn + 1, gap, STYLE_NORMAL, attr, m->text);
 	puts_at(d, sign->turn, to, STYLE_NORMAL, 0, head);
 }
 
@@ -255,8 +263,7 @@ static void draw_tight_word(const struct drawing *d, const struct time_sign *sig
 	int y = time_lane_row(d->shape, m->from);
 	bool flies = sign->fate == FATE_FLYING;
 	char to[8] = "";
-	int x = puts_at(d, sign->x, y, flies ? STYLE_UNCOMMITTED : STYLE_NORMAL, boldness(d, m),
-			m->text);
+	int x = draw_label(d, sign->x, y, flies ? STYLE_UNCOMMITTED : STYLE_NORMAL, m);
 
 	if (m->to)
 		snprintf(to, sizeof to, "S%u", m->to);
@@ -285,8 +292,8 @@ static void draw_message(const struct drawing *d, const struct time_sign *sign)
 		puts_at(d, sign->x, gap, STYLE_NORMAL, ATTR_BOLD,
 			!flies ? "×" : arrow_head(d->c, down));
 	if (!(sign->turn > 0 && sign->broken && down)) /* else it stands in the line */
-		puts_at(d, sign->x + 1, d->shape->tight ? lower : lower - 1,
-			flies ? STYLE_UNCOMMITTED : STYLE_NORMAL, attr, m->text);
+		draw_label(d, sign->x + 1, d->shape->tight ? lower : lower - 1,
+			   flies ? STYLE_UNCOMMITTED : STYLE_NORMAL, m);
 }
 
 /* --- the picture */
@@ -312,7 +319,7 @@ static void draw_signs(const struct drawing *d)
 /* One step on the axis; the present one spans what belongs to it. */
 static int draw_tick(const struct drawing *d, int y, int x, size_t step, int until)
 {
-	size_t now = player_step_number(d->s->p);
+	size_t now = d->shape->past ? SIZE_MAX : player_step_number(d->s->p);
 	char text[24];
 	int from = x;
 
@@ -346,13 +353,13 @@ static int draw_steps_to_come(const struct drawing *d, int y, int end)
 /* What the next step does. */
 static void draw_next(const struct drawing *d, int y, int x, int end)
 {
-	const char *next = player_next_text(d->s->p);
+	const char *next = player_next_command(d->s->p);
 	int room = end - x - 12;
 	struct buf b = {0};
 
 	if (!next[0] || room <= 12)
 		return;
-	canvas_shorten(d->c, &b, (struct bytes){next, strcspn(next, "\n")}, room, false);
+	put_fitting(d->c, &b, (struct bytes){next, strcspn(next, "\n")}, room, false);
 	x = canvas_puts_right(d->c, end - 3, y, STYLE_TITLE, buf_str(&b));
 	canvas_puts(d->c, x - 7, y, STYLE_TITLE, " next: ");
 	canvas_puts(d->c, end - 3, y, STYLE_TITLE, " ");
@@ -426,6 +433,7 @@ void time_read(const struct scene *s, int columns, bool clients, uint64_t most, 
 	uint64_t first = n && starts[0].record < t->end ? starts[0].record : t->end;
 	if (t->end - first > most)
 		first = t->end - most;
+	m->cut = first > player_step_record(s->p, player_first_traced(s->p));
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		m->line[i] = (uint8_t)line_before(s, t, first, i);
 	moments_read(m, t, first, starts, n, form_for(columns));
@@ -448,27 +456,24 @@ void time_draw_page(const struct scene *s, struct canvas *c, struct rect r,
 	draw_signs(&d);
 	canvas_clip(c, before);
 	if (axis >= 0)
-		draw_axis(&d, axis, limit == m->list.n);
+		draw_axis(&d, axis, limit == m->list.n && !shape->past);
 	time_page_free(&p);
 }
 
 void draw_time(const struct scene *s, struct canvas *c, struct rect r,
-	       const struct time_shape *shape, int axis)
+	       const struct time_shape *shape, struct moments *m, int axis)
 {
-	struct moments m;
+	size_t start = s->v->page_from ? time_page_at(m, s->v->page_from, s->v->page_lean)
+				       : time_page_start(shape, m);
 
-	time_read(s, r.w, shape->clients, LOOK_BACK, &m); /* no picture is so wide */
-	size_t start = s->v->page_from ? time_page_at(&m, s->v->page_from, s->v->page_lean)
-				       : time_page_start(shape, &m);
-	time_draw_page(s, c, r, shape, &m, start, m.list.n, axis);
-	moments_free(&m);
+	time_draw_page(s, c, r, shape, m, start, m->list.n, axis);
 }
 
 void time_keep_page(const struct scene *s, const struct time_shape *shape, struct view *v)
 {
 	struct moments m;
 
-	time_read(s, shape->columns, shape->clients, LOOK_BACK, &m);
+	time_read(s, shape->columns, shape->clients, TIME_LOOK_BACK, &m);
 	size_t start = time_page_start(shape, &m);
 	v->page_from = start < m.list.n ? m.list.v[start].record : 0;
 	v->page_lean = m.lean;

@@ -20,9 +20,10 @@ struct time_sign {
 	size_t moment; /* NO_MOMENT: the clock has moved, to ms */
 	int64_t ms;
 	int x;
-	int turn;     /* message: the column at which it arrives later than it could; 0: straight */
-	bool broken;  /* another late one is in the way: its line is written in two pieces */
-	uint8_t fate; /* enum fate */
+	int turn;    /* message: the column at which it arrives later than it could; 0: straight */
+	bool broken; /* another late one is in the way: its line is written in two pieces */
+	bool named_again; /* where it arrives, since its line is broken or long */
+	uint8_t fate;	  /* enum fate */
 };
 
 enum fate { FATE_ARRIVED, FATE_FLYING, FATE_LOST };
@@ -33,7 +34,10 @@ struct time_tick {
 	size_t step;
 };
 
-enum { TICKS_MAX = 64 };
+enum {
+	TICKS_MAX = 64,
+	TIME_LOOK_BACK = 4096 /* records: more than the widest page holds */
+};
 
 struct time_page {
 	VEC(struct time_sign) signs;
@@ -46,6 +50,7 @@ struct time_shape {
 	unsigned members;
 	bool clients; /* a line for the clients on top */
 	bool tight;   /* no rows between the lines */
+	bool past;    /* nobody stands in it: no step is the present one */
 	int columns;
 };
 
@@ -79,6 +84,6 @@ void time_keep_page(const struct scene *s, const struct time_shape *shape, struc
 /* Draws the picture of what has happened so far.  axis: row of the canvas on which the steps are
  * marked, from its left edge on; -1: none. */
 void draw_time(const struct scene *s, struct canvas *c, struct rect r,
-	       const struct time_shape *shape, int axis);
+	       const struct time_shape *shape, struct moments *m, int axis);
 
 #endif

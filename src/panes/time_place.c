@@ -10,7 +10,10 @@
 
 #include "base/text.h"
 
-enum { ROWS_MAX = 2 * LANES_MAX };
+enum {
+	ROWS_MAX = 2 * LANES_MAX,
+	LONG_RUN = 16 /* columns after which the eye has lost a line */
+};
 
 /* A late message runs along the row next to its receiver, in these columns. */
 struct run {
@@ -167,7 +170,8 @@ static int place_arrival(struct placing *a, const struct moment *m)
 	}
 	vec_push(&a->runs, (struct run){gap, sign->x, x});
 	occupy(a, to, x + 2);
-	occupy(a, gap, x + 2 + (sign->broken ? columns_of(m->text) : 0));
+	sign->named_again = sign->broken || x - sign->x > LONG_RUN;
+	occupy(a, gap, x + 2 + (sign->named_again ? columns_of(m->text) : 0));
 	return x;
 }
 

@@ -52,6 +52,7 @@ struct view {
 	uint64_t page_from;
 	bool page_lean;
 	bool cells;	/* the open store shows when each key has changed */
+	unsigned fold;	/* depth of the folders that the open store shows closed; 0: none */
 	uint64_t entry; /* of the log, chosen in the members' pane; 0: none */
 	enum overlay overlay;
 	struct place over; /* in the overlay */

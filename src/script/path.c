@@ -104,8 +104,12 @@ bool path_stage_counts(enum path_kind k, int stage)
 
 static void begin(struct path *p, enum path_kind kind, const struct trace_record *r)
 {
-	*p = (struct path){
-	    .kind = kind, .current = -1, .failed = -1, .member = r->member, .needed = r->quorum};
+	*p = (struct path){.kind = kind,
+			   .reading = r->event,
+			   .current = -1,
+			   .failed = -1,
+			   .member = r->member,
+			   .needed = r->quorum};
 }
 
 static bool is_done(const struct path *p, enum stage s)
@@ -121,6 +125,8 @@ static void mark(struct path *p, enum stage s)
 
 	if (i < 0 || p->failed >= 0)
 		return;
+	if (!(p->done >> i & 1))
+		p->event = p->reading;
 	p->done |= 1u << i;
 	if (i > p->current)
 		p->current = (int8_t)i;
@@ -131,6 +137,7 @@ static void fail(struct path *p, enum stage s)
 	int i = place_of(p->kind, s);
 
 	p->failed = (int8_t)(i >= 0 ? i : p->current);
+	p->event = p->reading;
 }
 
 /* One more acknowledgement of what the path is about. */
@@ -187,6 +194,8 @@ static void refused(struct path *p, enum error e)
 
 	if (is_silence(e) && is_done(p, APPLY))
 		fail(p, REPLY);
+	else if (is_silence(e) && p->current == place_of(p->kind, FSYNC))
+		fail(p, MSGAPP); /* the fsync has returned: it is the next stage that never came */
 	else if (is_silence(e) || (write && !is_done(p, APPEND)))
 		p->failed = p->current;
 	else
@@ -416,6 +425,7 @@ static void step(struct path *p, const struct trace_record *r)
 
 void path_read(struct path *p, const struct trace_record *r)
 {
+	p->reading = r->event;
 	switch ((enum trace_kind)r->kind) {
 	case TRACE_REQUEST:
 		request(p, r);

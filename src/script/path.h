@@ -29,6 +29,8 @@ struct path {
 	const struct request *req; /* of the call */
 	bool open;		   /* the call has no reply yet */
 	uint64_t index;		   /* log index it is about */
+	uint64_t event;		   /* of the world, in which it last moved */
+	uint64_t reading;	   /* the event of the record in hand */
 	uint32_t done;		   /* bit i: stage i has happened */
 	int8_t current;		   /* newest stage; -1: none */
 	int8_t failed;		   /* stage at which it failed; -1 */

@@ -143,6 +143,14 @@ const char *player_command_text(const struct player *p)
 	return "";
 }
 
+const struct command_row *player_command_row(const struct player *p)
+{
+	for (size_t i = p->at.input + p->under_way; i > 0; i--)
+		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
+			return p->b->inputs.v[i - 1]->row;
+	return NULL;
+}
+
 const char *player_next_text(const struct player *p)
 {
 	for (size_t i = p->at.input + p->under_way; i < p->b->inputs.n; i++)

@@ -62,12 +62,14 @@ static bool menu_digit(struct app *a, uint32_t key)
 	const struct demo *demos;
 	size_t n = session_demos(a->session, &demos);
 	int number = a->v.menu_number * 10 + (int)(key - '0');
+	bool incidents = a->v.over.selected < n && demos[a->v.over.selected].incident;
 	bool there = false, longer = false;
 
 	a->v.menu_number = 0;
 	for (size_t i = 0; i < n; i++) {
-		longer = longer || demos[i].number / 10 == number;
-		if (demos[i].number != number || there) /* one's own has the number too */
+		int its = incidents ? demos[i].incident : demos[i].number;
+		longer = longer || its / 10 == number;
+		if (its != number || there) /* one's own has the number too */
 			continue;
 		a->v.over.selected = i;
 		there = true;

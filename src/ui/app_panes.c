@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "check/check.h"
+#include "panes/menu.h"
 #include "panes/pane.h"
 #include "panes/sheet.h"
 #include "ui/app.h"
@@ -131,28 +132,55 @@ static void move_overlay(struct app *a, const char *how)
 	}
 }
 
-/* A place in a long list needs the list: the pane gets the screen, and the place stays in view. */
-static void open_at(struct app *a, struct place *at)
+/* False: it is a move that any list makes alike. */
+static bool move_in_tree(struct app *a, const char *how)
 {
-	size_t rows = page_rows(a) * 3 / 5;
+	long page = (long)page_rows(a) / 2 + 1;
+	const struct {
+		const char *how;
+		long down;
+		int right;
+	} moves[] = {{"up", -1, 0},	    {"down", 1, 0},  {"pageup", -page, 0},
+		     {"pagedown", page, 0}, {"left", 0, -1}, {"right", 0, 1}};
 
 	a->v.zoom = true;
-	rows = rows ? rows : 1;
-	if (at->selected < at->top)
-		at->top = at->selected;
-	else if (at->selected >= at->top + rows)
-		at->top = at->selected - rows + 1;
+	for (size_t i = 0; !a->v.find[0] && i < sizeof moves / sizeof *moves; i++)
+		if (strcmp(how, moves[i].how) == 0) {
+			focused(a)->move(&a->scene, &a->v, moves[i].down, moves[i].right);
+			return true;
+		}
+	return false;
 }
 
 /* An entry of the log, which the pictures then follow. */
-static void choose_entry(struct app *a, bool right)
+static void choose_entry(struct app *a, uint64_t index)
 {
 	struct buf told = {0};
 
-	a->v.entry = sheet_entry_beside(&a->scene, right);
+	a->v.focus = PANE_MEMBERS;
+	a->v.entry = index;
 	sheet_tell_entry(&a->scene, a->v.entry, &told);
 	app_notice(a, buf_str(&told));
 	buf_free(&told);
+}
+
+static void do_entry(struct app *a, const char *arg)
+{
+	choose_entry(a, strtoull(arg, NULL, 10));
+}
+
+/* "5 311": goes to the event of step 5 that made record 311 of the trace. */
+static void do_moment(struct app *a, const char *arg)
+{
+	char *rest;
+	size_t step = strtoul(arg, &rest, 10);
+	uint64_t record = strtoull(rest, NULL, 10);
+
+	if (!step || !player_goto(a->p, step, UINT64_MAX))
+		return;
+	while (player_step_event(a->p) && player_trace(a->p)->end <= record)
+		;
+	app_moved(a);
 }
 
 void app_move(struct app *a, const char *how)
@@ -167,17 +195,17 @@ void app_move(struct app *a, const char *how)
 	if (!focused(a))
 		return;
 	if (a->v.focus == PANE_MEMBERS && (!strcmp(how, "left") || !strcmp(how, "right"))) {
-		choose_entry(a, strcmp(how, "right") == 0);
+		choose_entry(a, sheet_entry_beside(&a->scene, strcmp(how, "right") == 0));
 		return;
 	}
+	if (focused(a)->move && move_in_tree(a, how))
+		return;
 	if (at->follow && focused(a)->newest_last) /* begins where the pane is: at the end */
 		at->selected = n ? n - 1 : 0;
 	at->selected = shifted(at->selected, how, page_rows(a), n);
 	at->follow = false;
 	if (focus_moves(a, MOVES_TEXT))
 		at->top = at->selected;
-	else if (focused(a)->opens_to_move)
-		open_at(a, at);
 }
 
 void app_scroll(struct app *a, enum pane_number p, const char *how)
@@ -193,11 +221,23 @@ void app_scroll(struct app *a, enum pane_number p, const char *how)
 		app_move(a, how);
 }
 
+static void open_line(struct app *a)
+{
+	struct buf title = {0}, text = {0};
+
+	if (focused(a)->open(&a->scene, &a->v, &title, &text))
+		app_show_text(a, buf_str(&title), buf_bytes(&text));
+	buf_free(&title);
+	buf_free(&text);
+}
+
 static void do_details(struct app *a, const char *arg)
 {
 	struct place *at = &a->v.place[a->v.focus];
 
 	(void)arg;
+	if (a->v.zoom && focused(a) && focused(a)->open)
+		open_line(a);
 	at->details = !(at->details && a->v.zoom);
 	a->v.zoom = at->details || focus_moves(a, MOVES_LIST);
 }
@@ -398,6 +438,15 @@ static void do_demos(struct app *a, const char *arg)
 	open_overlay(a, OVERLAY_MENU);
 }
 
+static void do_shelf(struct app *a, const char *arg)
+{
+	const struct demo *demos;
+	size_t n = session_demos(a->session, &demos), second = menu_second_shelf(demos, n);
+
+	(void)arg;
+	a->v.over.selected = a->v.over.selected < second && second < n ? second : 0;
+}
+
 static void do_branches(struct app *a, const char *arg)
 {
 	const char *here = player_branch_name(a->p);
@@ -431,6 +480,7 @@ static void do_choose(struct app *a, const char *arg)
 /* Focus, places, overlays. */
 const struct app_command app_pane_commands[] = {
     {.name = "demos", .run = do_demos},
+    {.name = "shelf", .run = do_shelf},
     {.name = "stage", .run = do_stage},
     {.name = "focus", .run = do_focus, .takes_argument = true},
     {.name = "zoom", .run = do_zoom, .takes_argument = true},
@@ -444,5 +494,7 @@ const struct app_command app_pane_commands[] = {
     {.name = "branches", .run = do_branches},
     {.name = "choose", .run = do_choose, .takes_argument = true},
     {.name = "select", .run = do_select, .takes_argument = true},
+    {.name = "entry", .run = do_entry, .takes_argument = true},
+    {.name = "moment", .run = do_moment, .takes_argument = true},
     {.name = NULL},
 };

@@ -41,7 +41,8 @@ void send_begin(struct tty *t)
 	/* Behind the last column the cursor waits (xenl), and it may move whatever the colours are
 	 * (msgr). */
 	s->on = has("cup", "\033[%i%p1%d;%p2%dH") && has("cuf", "\033[%p1%dC") &&
-		has("el", "\033[K") && tigetflag("xenl") > 0 && tigetflag("msgr") > 0;
+		has("cub", "\033[%p1%dD") && has("cud", "\033[%p1%dB") && has("el", "\033[K") &&
+		tigetflag("xenl") > 0 && tigetflag("msgr") > 0;
 	copy_sequence(s->hide, sizeof s->hide, "civis");
 	copy_sequence(s->show, sizeof s->show, "cnorm");
 	if (s->on)
@@ -140,7 +141,7 @@ static void set_look(struct tty *t, unsigned look)
 	if (look == s->look)
 		return;
 	if (look)
-		buf_printf(&s->out, "\033[%s%sm", s->look ? "0;" : "",
+		buf_printf(&s->out, "\033[%s%sm", s->look ? ";" : "",
 			   buf_str(&s->look_parameters[look]));
 	else
 		buf_puts(&s->out, "\033[m");
@@ -213,6 +214,19 @@ static bool is_short_gap(struct tty *t, const struct cell *cell, int n)
 	return bytes <= JUMP;
 }
 
+/* Anywhere but to the right in the same row.  A short way is told in fewer bytes than its end. */
+static void jump(struct sender *s, int x, int y)
+{
+	if (s->y == y)
+		buf_printf(&s->out, "\033[%dD", s->x - x);
+	else if (s->y >= 0 && y > s->y && x == s->x)
+		buf_printf(&s->out, "\033[%dB", y - s->y);
+	else if (s->y >= 0 && y == s->y + 1)
+		buf_printf(&s->out, "\r\n\033[%dC", x);
+	else
+		buf_printf(&s->out, "\033[%d;%dH", y + 1, x + 1);
+}
+
 static void move_to(struct tty *t, const struct canvas *c, int x, int y)
 {
 	struct sender *s = &t->send;
@@ -224,7 +238,7 @@ static void move_to(struct tty *t, const struct canvas *c, int x, int y)
 		s->x = 0, s->y = y;
 	}
 	if (s->y != y || x < s->x)
-		buf_printf(&s->out, "\033[%d;%dH", y + 1, x + 1);
+		jump(s, x, y);
 	else if (is_short_gap(t, canvas_at(c, s->x, y), x - s->x))
 		put_cells(t, c, y, s->x, x);
 	else if (x > s->x)

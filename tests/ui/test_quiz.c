@@ -92,7 +92,7 @@ static void notes_show_what_comes(void **state)
 	press(s, ":set notes perhaps\r");
 	assert_shows(s, "notes takes one of on|off");
 	press(s, ":set trace ladder\r");
-	assert_shows(s, "6 TRACE pages 1");
+	assert_shows(s, "6 TRACE pages ");
 	stop(s);
 }
 

@@ -32,7 +32,7 @@ static void check_picture(struct rig *r, int columns, int rows)
 		const char *role = role_word(member_role(world_member(w, i)));
 		char tight[64];
 		snprintf(text, sizeof text, "S%u %s", i, role);
-		snprintf(tight, sizeof tight, "S%u%s", i, role);
+		snprintf(tight, sizeof tight, "S%u %.4s.", i, role);
 		if (!rig_shows(r, text) && !rig_shows(r, tight))
 			fail_msg("no %s at %dx%d:\n%s", text, columns, rows, buf_str(&r->picture));
 	}

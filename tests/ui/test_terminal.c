@@ -464,7 +464,7 @@ static void demos_by_number(void **state)
 	(void)state;
 	sync_screen(s);
 	press(s, "d");
-	assert_shows(s, "19  Reply lost, retried safely  6 steps  it worked, and nobody was told");
+	assert_shows(s, "19  Reply lost, retried safely  it worked, and nobody was told");
 	press(s, "1");
 	assert_shows(s, "1_  ENTER, or one more digit");
 	press(s, "2");
