@@ -87,3 +87,8 @@ void actor_pause(struct world *w, struct actor *a, bool paused)
 	if (!paused && a)
 		a->unread.n = 0;
 }
+
+void actor_observe(struct world *w, const struct fault_kind *f, const char *text)
+{
+	observe_fault_text(w, f, 0, text);
+}

@@ -22,6 +22,13 @@ struct actor_kind {
 	void (*answered)(struct world *w, struct actor *a, const struct call *c);
 	/* One of its watchers has got something; at the end of the event that brought it. */
 	void (*event)(struct world *w, struct actor *a, const struct watch_note *n);
+	/* For an observer: a member has applied an entry that made a revision.  May be NULL. */
+	void (*applied)(struct world *w, struct actor *a, const struct member *m,
+			const struct entry *e);
+	/* Has it work ahead that `wait quiet` waits for?  NULL: never. */
+	bool (*busy)(const void *state);
+	/* Says what `run` will do.  NULL: "a NAME's look". */
+	void (*describe)(const void *state, struct buf *out);
 	/* The state has been copied byte by byte: what it owns is still to be copied, or given
 	 * back. NULL: it owns nothing. */
 	void (*copy)(void *state);
@@ -44,5 +51,8 @@ uint32_t actor_watch(struct world *w, const struct actor *a, const struct watch_
 void actor_kill(struct world *w, struct actor *a);
 /* It stands still: answers and events wait until it goes on. */
 void actor_pause(struct world *w, struct actor *a, bool paused);
+
+/* Tells the trace what has happened to an actor; the text is constant or in the heap. */
+void actor_observe(struct world *w, const struct fault_kind *f, const char *text);
 
 #endif

@@ -28,13 +28,49 @@ int64_t actors_next_ms(const struct world *w)
 	return next;
 }
 
-void actors_run(struct world *w)
+static struct actor *first_due(const struct world *w)
 {
 	for (size_t i = 0; i < w->actors.n; i++)
-		if (next_of(w, &w->actors.v[i]) <= w->now_ms) {
-			w->actors.v[i].kind->run(w, &w->actors.v[i]);
-			return;
-		}
+		if (next_of(w, &w->actors.v[i]) <= w->now_ms)
+			return &w->actors.v[i];
+	return NULL;
+}
+
+void actors_run(struct world *w)
+{
+	struct actor *a = first_due(w);
+
+	if (a)
+		a->kind->run(w, a);
+}
+
+void actors_describe(const struct world *w, struct buf *out)
+{
+	const struct actor *a = first_due(w);
+
+	if (a->kind->describe)
+		a->kind->describe(a->state, out);
+	else
+		buf_printf(out, "a %s's look", a->kind->name);
+}
+
+bool actors_busy(const struct world *w)
+{
+	for (size_t i = 0; i < w->actors.n; i++) {
+		const struct actor *a = &w->actors.v[i];
+		if (a->kind && a->kind->busy && !a->paused && a->kind->busy(a->state))
+			return true;
+	}
+	return false;
+}
+
+void actors_applied(struct world *w, const struct member *m, const struct entry *e)
+{
+	for (size_t i = 0; i < w->actors.n; i++) {
+		struct actor *a = &w->actors.v[i];
+		if (a->kind && a->kind->applied)
+			a->kind->applied(w, a, m, e);
+	}
 }
 
 void actors_configure(struct world *w, const struct config *was)

@@ -164,6 +164,10 @@ void actor_release(struct actor *a);
 int64_t actors_next_ms(const struct world *w);
 /* The first one that is due acts. */
 void actors_run(struct world *w);
+/* What that will be; one must be due. */
+void actors_describe(const struct world *w, struct buf *out);
+bool actors_busy(const struct world *w);
+void actors_applied(struct world *w, const struct member *m, const struct entry *e);
 /* was: the settings until now; NULL: a cluster has begun. */
 void actors_configure(struct world *w, const struct config *was);
 void actors_copy(struct world *dst, const struct world *src);

@@ -223,6 +223,8 @@ static void run_apply(struct world *w, struct member *m)
 		return;
 	}
 	observe_apply(w, m, e, rev);
+	if (w->actors.n && m->store.current_rev != rev)
+		actors_applied(w, m, e);
 	if (m->snap_index != snap)
 		log_snapshot(w, m, snap);
 	if (e->type != ENTRY_NORMAL)
@@ -534,7 +536,7 @@ bool sim_under_way(const struct world *w)
 
 bool sim_quiet(const struct world *w)
 {
-	if (sim_under_way(w))
+	if (sim_under_way(w) || actors_busy(w))
 		return false;
 	for (size_t i = w->work_head; i < w->work.n; i++)
 		if (!is_void(w, &w->work.v[i]) && !stands_still(w, w->work.v[i].member))
@@ -598,6 +600,8 @@ bool sim_describe_next(const struct world *w, struct buf *out)
 	if (next_timed(w, &t)) {
 		if (t.member)
 			buf_printf(out, "%s S%u", stages[t.stage], t.member);
+		else if (t.stage == STAGE_ACTORS && compactors_next_ms(w) > w->now_ms)
+			actors_describe(w, out);
 		else
 			buf_puts(out, t.stage == STAGE_LIMITS ? "a time limit ends"
 							      : "a compactor's look");
