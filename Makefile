@@ -31,7 +31,7 @@ warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op
 
 # What pkg-config knows, else the plain names.  ncurses' own feature macros would hide what _GNU_SOURCE shows.
 # Each library as PACKAGE:NAME.
-needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md
+needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md yaml-0.1:yaml
 libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || echo $$l | sed 's/.*:/-l/'; done)
 heads = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell for l in $(1); do $(PKG_CONFIG) --cflags $${l%:*} 2>/dev/null; done))
 

@@ -162,13 +162,36 @@ bool go_unquote(struct bytes s, size_t *used, struct buf *out)
 	return true;
 }
 
+static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=";
+
+enum { PAD = 64 }; /* place of the = */
+
+bool go_read_base64(struct buf *out, struct bytes s, size_t *wrong)
+{
+	size_t i, place = 0; /* in a group of four */
+	uint32_t bits = 0;
+	bool padded = false;
+
+	for (i = 0; i < s.n; i++) {
+		const char *at = memchr(alphabet, s.p[i], PAD);
+
+		if (s.p[i] == '\n' || s.p[i] == '\r')
+			continue;
+		if (at ? padded : s.p[i] != '=' || place < 2)
+			break;
+		padded = !at;
+		bits = (bits & 0xff) << 6 | (at ? (uint32_t)(at - alphabet) : 0);
+		if (at && place)
+			buf_putc(out, (char)(bits >> (6 - 2 * place) & 0xff));
+		place = (place + 1) % 4;
+	}
+	if (wrong)
+		*wrong = i < s.n || padded ? i : i - place;
+	return i == s.n && place == 0;
+}
+
 void go_put_base64(struct buf *out, struct bytes s)
 {
-	static const char alphabet[] =
-	    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=";
-
-	enum { PAD = 64 }; /* place of the = */
-
 	buf_reserve(out, (s.n + 2) / 3 * 4);
 	char *to = out->p + out->n;
 	for (size_t i = 0; i < s.n; i += 3) {

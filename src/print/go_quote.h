@@ -17,6 +17,9 @@ void go_quote_char(struct buf *out, unsigned char c);
 bool go_unquote(struct bytes s, size_t *used, struct buf *out);
 /* Standard base64 with padding, as encoding/json writes []byte. */
 void go_put_base64(struct buf *out, struct bytes s);
+/* Appends what base64 stands for; line breaks are skipped.  False: *wrong (may be NULL) gets the
+ * place that Go's "illegal base64 data at input byte" names. */
+bool go_read_base64(struct buf *out, struct bytes s, size_t *wrong);
 /* A string of encoding/json: quoted, with <, > and & as \u003c and so on. */
 void go_put_json_string(struct buf *out, struct bytes s);
 /* etcdctl's --hex: \x2f\x72... */

@@ -53,31 +53,6 @@ void lesson_write(struct player *p, struct buf *out)
 
 /* ---- reading ---- */
 
-static int sextet(char c)
-{
-	static const char letters[] =
-	    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-	const char *at = c ? strchr(letters, c) : NULL;
-
-	return at ? (int)(at - letters) : -1;
-}
-
-static bool read_base64(const char *text, struct buf *out)
-{
-	uint32_t bits = 0;
-	int n = 0;
-
-	for (; sextet(*text) >= 0; text++) {
-		bits = bits << 6 | (uint32_t)sextet(*text);
-		n += 6;
-		if (n >= 8) {
-			n -= 8;
-			buf_putc(out, (char)(bits >> n & 0xff));
-		}
-	}
-	return text[strspn(text, "=")] == 0;
-}
-
 static bool open_script(struct session *s, const char *title, struct bytes script,
 			const cJSON *left, const cJSON *event, struct buf *err)
 {
@@ -104,7 +79,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	struct buf b = {0};
 	bool ok = cJSON_IsString(title) && cJSON_IsString(script) && cJSON_IsNumber(left) &&
 		  cJSON_IsNumber(event) && left->valuedouble >= 0 && event->valuedouble >= 0 &&
-		  read_base64(script->valuestring, &b);
+		  go_read_base64(&b, bytes_of(script->valuestring), NULL);
 
 	if (!ok)
 		buf_puts(err, "this is no lesson: title, script, left and event make one");

@@ -19,7 +19,7 @@ chmod +x "$dir/cc" "$dir/gcc"
 out=$(env -i PATH="$dir" CC=cc .ci/deps run 2>&1)
 status=$?
 [ $status = 1 ] || { echo "no manager: status $status" && exit 1; }
-for package in libncurses-dev libedit-dev libcjson-dev libmd-dev pkg-config; do
+for package in libncurses-dev libedit-dev libcjson-dev libmd-dev libyaml-dev pkg-config; do
 	case $out in
 	*$package*) ;;
 	*) echo "no manager: $package is not named: $out" && exit 1 ;;
@@ -34,7 +34,7 @@ END
 chmod +x "$dir/apt-get"
 out=$(env -i PATH="$dir" CC=cc .ci/deps build 2>&1)
 status=$?
-needs='libncurses-dev libedit-dev libcjson-dev libmd-dev'
+needs='libncurses-dev libedit-dev libcjson-dev libmd-dev libyaml-dev'
 want="etcdscope cannot be built without $needs; to install it: as root, apt-get install $needs"
 [ $status = 1 ] && [ "$out" = "$want" ] && [ ! -e "$dir/log" ] || { echo "build: status $status: $out" && exit 1; }
 

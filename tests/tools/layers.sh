@@ -11,15 +11,18 @@ BEGIN {
 	below["raft"] = below["wal"] = below["mvcc"] = below["lease"] = below["bolt"] = engine
 	below["watch"] = "mvcc " engine		# only watch reads mvcc
 	below["server"] = engine = "raft wal mvcc lease watch " engine
-	below["datadir"] = "bolt server " engine		# what real members left behind
+	below["datadir"] = "object bolt server " engine		# what real members left behind
 	below["sim"] = engine = "server " engine
 	below["check"] = engine = "sim " engine		# watches a const world
-	below["kube"] = engine				# actors of a world
-	below["explore"] = "check kube " engine
+	below["kube"] = "strategy object " engine		# actors of a world
+	below["explore"] = "object check kube " engine
 	below["print"] = "api base"
+	below["object"] = "print api base"		# what Kubernetes stores
+	below["strategy"] = "object print api base"
 	below["explain"] = "base"
-	below["cmd"] = engine = "print explain check " engine
+	below["cmd"] = engine = "object print explain check " engine
 	below["etcdctl"] = below["play"] = "cmd " engine	# reached through their rows alone
+	below["kubectl"] = "kube strategy cmd " engine
 	below["line"] = "base"
 	below["script"] = "datadir cmd " engine
 	engine = "cmd " engine
