@@ -167,3 +167,13 @@ void object_encode(struct buf *out, const cJSON *object)
 	put_text(out, 3, ""); /* contentEncoding */
 	put_text(out, 4, ""); /* contentType */
 }
+
+cJSON *object_normalized(const cJSON *object)
+{
+	struct buf value = {0};
+
+	object_encode(&value, object);
+	cJSON *again = object_decode(buf_bytes(&value), 0, NULL);
+	buf_free(&value);
+	return again;
+}

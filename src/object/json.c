@@ -218,3 +218,26 @@ void json_put_unsorted(struct buf *out, const cJSON *tree)
 {
 	put_node(out, tree, (struct style){0}, 0);
 }
+
+void json_put_go_value(struct buf *out, const cJSON *node)
+{
+	if (cJSON_IsObject(node) || cJSON_IsArray(node)) {
+		const cJSON **sorted = tree_sorted(node), **entry = sorted;
+
+		buf_puts(out, cJSON_IsObject(node) ? "map[" : "[");
+		tree_each (element, node, "") {
+			if (*entry)
+				buf_printf(out, "%s:", (*entry)->string);
+			json_put_go_value(out, *entry ? *entry++ : element);
+			buf_puts(out, element->next ? " " : "");
+		}
+		buf_putc(out, ']');
+		free(sorted);
+	} else if (cJSON_IsString(node)) {
+		tree_put_bytes(out, node->valuestring);
+	} else if (tree_get(node, "")) {
+		json_put_unsorted(out, node);
+	} else {
+		buf_puts(out, "<nil>");
+	}
+}

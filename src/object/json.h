@@ -14,4 +14,7 @@ void json_put_unsorted(struct buf *out, const cJSON *tree);
 /* Appends a number node in its shortest form, with an exponent below 10^low and from 10^high on. */
 void json_put_number(struct buf *out, const cJSON *node, int low, int high);
 
+/* Appends a tree as Go's %v prints it: map[a:1 b:[x y]]. */
+void json_put_go_value(struct buf *out, const cJSON *node);
+
 #endif

@@ -42,6 +42,8 @@ cJSON *object_decode(struct bytes value, int64_t mod_revision, struct buf *note)
 /* Appends the value that kube-apiserver stores: without resourceVersion, and as JSON if the table
  * lacks the kind.  Fields that are unknown or of the wrong type are left out. */
 void object_encode(struct buf *out, const cJSON *object);
+/* A copy of the object as it would come back from the store, for the caller. */
+cJSON *object_normalized(const cJSON *object);
 
 /* Append a tree as `kubectl get -o yaml` and `-o json` print it, with the last newline. */
 void object_put_yaml(struct buf *out, const cJSON *tree);
