@@ -4,12 +4,16 @@ S1 leads when the script begins.  Members have the ids that sort as those of etc
 What happened is kept with its time: an answer's lines, what a command left running said, what a watch saw.
 """
 
+import base64
+import glob
 import hashlib
 import json
 import os
+import pathlib
 import re
 import shutil
 import signal
+import socket
 import subprocess
 import tempfile
 import threading
@@ -18,10 +22,12 @@ import urllib.request
 
 import scope
 from member import Run, Watch, free_port
+from relay import Relay
 
 PEER = {"S1": 12380, "S2": 22380, "S3": 32380, "S4": 42380, "S5": 52380}  # as etcdscope has them
 CLIENT = {"S1": 2379, "S2": 22379, "S3": 32379, "S4": 42379, "S5": 52379}
-FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk")
+FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk", "partition", "heal")
+FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint", "--pre-vote=off": "--pre-vote=false"}  # others are etcd's own
 
 
 CLUSTERS = []  # that run
@@ -29,26 +35,51 @@ CLUSTERS = []  # that run
 
 def stop_all(*_):
     """Whoever ends this program, or its time limit, leaves no member behind."""
-    for c in CLUSTERS:
+    for c in list(CLUSTERS):
         c.stop()
     os._exit(143)
 
 
+def seconds(word):
+    return float(word[:-2]) / 1000 if word.endswith("ms") else float(word.rstrip("s"))
+
+
+def end_of_records(path):
+    """Where the zeros of a WAL's file begin.  A frame starts with 7 bytes of length and one that counts its padding."""
+    with open(path, "rb") as f:
+        while any(head := f.read(8)):
+            f.seek(int.from_bytes(head[:7], "little") + (head[7] & 7), os.SEEK_CUR)
+        return f.tell() - len(head)
+
+
 class Cluster:
-    def __init__(self, size=3, args=()):
-        self.env = dict(os.environ, ETCDCTL_API="3")
+    def __init__(self, settings=(), relayed=False):
+        """settings: the flags of `new`; relayed: there will be partitions."""
+        size = next((int(s[10:]) for s in settings if s.startswith("--members=")), 3)
+        args = [FLAGS.get(s, s) for s in settings if not s.startswith("--members=")]
+        self.env = dict(os.environ, ETCDCTL_API="3", GOMAXPROCS="1", GOGC="400")  # many clusters share few processors
+        self.reserved, self.tracers = [], []
         shm = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
         self.dir, self.args = tempfile.mkdtemp(prefix="etcdscope-real-", dir=shm), list(args)
         self.names = ["S%d" % (i + 1) for i in range(size)]
-        self.peer = {n: free_port(12000, 30000) for n in PEER}
-        self.port = {n: free_port(2400, 9999) if n == "S1" else free_port(30001, 60000) for n in CLIENT}
+        self.peer, self.port = ({n: self.reserve() for n in PEER} for _ in range(2))
+        self.listens = {n: self.reserve() if relayed and n in self.names else self.peer[n] for n in PEER}
         self.process, self.state, self.initial = {}, {}, ",".join("%s=%s" % (n, self.peer_url(n)) for n in self.names)
         self.ids, self.token = self.draw_ids()
         self.known = [(number, name) for name, number in self.ids.items()]  # those of removed members too
         self.id, self.endpoint = int(self.ids["S1"], 16), "127.0.0.1:%d" % self.port["S1"]  # as Run knows a member
+        self.relay = Relay({n: (self.peer[n], self.listens[n]) for n in self.names}, self.ids) if relayed else None
         CLUSTERS.append(self)
         for n in self.names:
             self.start(n)
+
+    def reserve(self):
+        """A port that stays bound, without listening: no other cluster takes it while its member is down."""
+        holder = socket.socket()
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        holder.bind(("127.0.0.1", free_port(12400, 22000)))
+        self.reserved.append(holder)
+        return holder.getsockname()[1]
 
     def peer_url(self, name):
         return "http://127.0.0.1:%d" % self.peer[name]
@@ -64,17 +95,25 @@ class Cluster:
     def start(self, name, extra=()):
         client = "http://127.0.0.1:%d" % self.port[name]
         args = ["--name=" + name, "--data-dir=%s/%s" % (self.dir, name), "--listen-client-urls=" + client,
-                "--advertise-client-urls=" + client, "--listen-peer-urls=" + self.peer_url(name), "--pre-vote=true",
+                "--advertise-client-urls=" + client, "--listen-peer-urls=http://127.0.0.1:%d" % self.listens[name], "--pre-vote=true",
                 "--initial-advertise-peer-urls=" + self.peer_url(name), "--initial-cluster=" + self.initial,
                 "--initial-cluster-token=" + self.token, "--log-level=error", "--bcrypt-cost=4"] + self.args + list(extra)
         log = open(os.path.join(self.dir, name + ".log"), "ab")
         self.process[name] = subprocess.Popen(["etcd"] + args, env=self.env, stdout=log, stderr=log)
         log.close()
 
-    def status(self, name, limit=1):
-        request = urllib.request.Request("http://127.0.0.1:%d/v3/maintenance/status" % self.port[name], b"{}")
-        with urllib.request.urlopen(request, timeout=limit) as answer:
-            return json.load(answer)
+    def ask(self, name, path, body=None):
+        url = "http://127.0.0.1:%d%s" % (self.port[name], path)
+        with urllib.request.urlopen(url, None if body is None else json.dumps(body).encode(), timeout=2) as answer:
+            return answer.read().decode()
+
+    def status(self, name):
+        return json.loads(self.ask(name, "/v3/maintenance/status", {}))
+
+    def has_booted(self):
+        """The cluster's version is its last entry, and may come seconds after the others."""
+        version = json.loads(self.ask("S1", "/version"))
+        return version["etcdcluster"][:3] == version["etcdserver"][:3]
 
     def wait(self):
         """Until all have been started, have told their names, and S1 leads."""
@@ -84,28 +123,59 @@ class Cluster:
                 told = [self.status(n) for n in self.names]
                 leader = "%016x" % int(told[0].get("leader", 0))
                 if min(int(t["raftIndex"]) for t in told) >= 2 * len(self.names) + 2 and leader in self.ids.values():
-                    if leader == self.ids["S1"]:
-                        self.index, self.term = int(told[0]["raftIndex"]), int(told[0]["raftTerm"])
+                    if leader == self.ids["S1"] and self.has_booted():
+                        self.index = int(self.status("S1")["raftIndex"])
                         self.cluster = "%x" % int(told[0]["header"]["cluster_id"])
                         return self
-                    every = ",".join("127.0.0.1:%d" % self.port[n] for n in self.names)
-                    subprocess.run(["etcdctl", "--endpoints=" + every, "move-leader", self.ids["S1"]], env=self.env,
-                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, timeout=30)
-            except (OSError, subprocess.TimeoutExpired):
+                    self.ask(dict(self.known)[leader], "/v3/maintenance/transfer-leadership", {"targetID": str(self.id)})
+            except OSError:
                 pass
-            time.sleep(0.05)
-        raise RuntimeError("the real cluster does not start; its files are in " + self.dir)
+            time.sleep(0.2)
+        raise RuntimeError("the real cluster does not start")
 
-    def watchers(self):
-        """How many all members have that answer."""
+    def watchers(self, names):
+        """How many these members have, as far as they answer."""
         n = 0
-        for name in self.process:
+        for name in names:
             try:
-                with urllib.request.urlopen("http://127.0.0.1:%d/metrics" % self.port[name], timeout=0.2) as answer:
-                    n += int(re.search(r"^etcd_debugging_mvcc_watcher_total (\d+)", answer.read().decode(), re.M).group(1))
+                n += int(re.search(r"^etcd_debugging_mvcc_watcher_total (-?\d+)", self.ask(name, "/metrics"), re.M).group(1))
             except OSError:
                 pass
         return n
+
+    def fill(self, n):
+        """n times `put x x` at S1.  The first go one by one, to use up the 512 messages that a follower may have in flight."""
+        body = json.dumps({field: base64.b64encode(b"x").decode() for field in ("key", "value")})
+        request = ("POST /v3/kv/put HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body)).encode()
+        lines, done = [socket.create_connection(("127.0.0.1", self.port["S1"]), 10) for _ in range(50)], 0
+        while done < n:
+            batch = lines[: 1 if done < 520 else n - done]
+            for line in batch:
+                line.sendall(request)
+            if not all(line.recv(4096).startswith(b"HTTP/1.1 200") for line in batch):
+                raise RuntimeError("the real cluster refuses a put")
+            done += len(batch)
+        for line in lines:
+            line.close()
+
+    def disk(self, name, flag):
+        what, _, value = flag.partition("=")
+        logs = sorted(glob.glob("%s/%s/member/wal/*.wal" % (self.dir, name)))
+        if what == "--wipe":
+            shutil.rmtree(os.path.join(self.dir, name), ignore_errors=True)
+        elif what == "--cut-tail":
+            os.truncate(logs[-1], end_of_records(logs[-1]) - int(value))
+        elif what == "--delay":
+            delay = "inject=fdatasync:delay_enter=%d" % (seconds(value) * 1e6)
+            self.tracers.append(subprocess.Popen(["strace", "-f", "-o", os.devnull, "-P", logs[-1], "-e", "trace=fdatasync", "-e", delay,
+                                                  "-p", str(self.process[name].pid)], stderr=subprocess.PIPE))
+            if b"attached" not in self.tracers[-1].stderr.readline():
+                raise RuntimeError("strace may not slow a member's disk")
+        elif what == "--reset":
+            for tracer in self.tracers:
+                tracer.terminate()
+        else:
+            raise RuntimeError("disk %s cannot be done to a real member" % flag)
 
     def signal(self, name, what):
         if self.process[name].poll() is None:
@@ -114,6 +184,9 @@ class Cluster:
     def fault(self, words):
         """A command of etcdscope that is no request: what it means for processes."""
         members = [m for w in words[1:] for m in w.split(",") if m in PEER]
+        if words[0] in ("partition", "heal"):
+            self.relay.apart = set(members)
+            return
         for name in members:
             if words[0] == "kill":
                 self.signal(name, signal.SIGTERM if "--term" in words else signal.SIGKILL)
@@ -125,9 +198,9 @@ class Cluster:
                 self.signal(name, signal.SIGSTOP)
             elif words[0] == "resume-member":
                 self.signal(name, signal.SIGCONT)
-            elif words[0] == "disk":  # --wipe
-                shutil.rmtree(os.path.join(self.dir, name), ignore_errors=True)
-            else:
+            elif words[0] == "disk":
+                self.disk(name, words[-1])
+            elif name not in self.process or self.process[name].poll() is not None:
                 self.start(name, [w for w in words if w.startswith("--")] + self.state.get(name, []))
 
     def added(self, name, text):
@@ -139,11 +212,29 @@ class Cluster:
             self.state[name] = ["--initial-cluster=" + initial.group(1), "--initial-cluster-state=existing"]
 
     def stop(self):
-        for p in self.process.values():
+        for p in [*self.tracers, *self.process.values()]:
             if p.poll() is None:
                 p.kill()
             p.wait()
+        if self.relay:
+            self.relay.stopped = True
+        for holder in self.reserved:
+            holder.close()
         shutil.rmtree(self.dir, ignore_errors=True)
+        if self in CLUSTERS:
+            CLUSTERS.remove(self)
+
+
+def until_it_waits(process):
+    """Returns when an etcdctl has sent its request: for some looks in a row none of its threads wants a processor."""
+    quiet = 0
+    while quiet < 3 and process.poll() is None:
+        time.sleep(0.025)
+        try:
+            states = [pathlib.Path(p).read_text().split()[2] for p in glob.glob("/proc/%d/task/*/stat" % process.pid)]
+        except OSError:
+            continue
+        quiet = quiet + 1 if set(states) <= {"S"} else 0
 
 
 class Said:
@@ -158,18 +249,20 @@ class Said:
 
 
 class ClusterRun(Run):
-    """One script on one cluster.  Events: (time, who, line); who is the command's number, "rN" or "wN"."""
+    """One script on one cluster."""
 
-    def __init__(self, cluster):
+    def __init__(self, cluster, asks_progress):
         super().__init__(cluster)
-        self.cluster, self.running, self.times = cluster, [], []
+        self.cluster, self.running, self.times, self.asks_progress = cluster, [], [], asks_progress
 
     # --- words of a script, as the real cluster has them
 
     def real_words(self, words):
         out, cluster = [], self.cluster
         member = words[0] in (b"member", b"move-leader")
-        for i, w in enumerate(super().real_words(words)):
+        if not any(w.startswith(b"--endpoints=") for w in words):  # etcdctl's default is none of this cluster's ports
+            words = words + [b"--endpoints=S1"]
+        for w in super().real_words(words):
             if w.startswith(b"--endpoints="):
                 names = w[12:].decode().split(",")
                 w = ("--endpoints=" + ",".join("127.0.0.1:%d" % cluster.port[n] if n in CLIENT else n for n in names)).encode()
@@ -211,44 +304,52 @@ class ClusterRun(Run):
         thread.join(limit)
         if thread.is_alive() and limit:
             said.lines.append((time.time(), b"(still running)\n"))
-        self.stop_process(process)
+        if thread.is_alive():
+            process.kill()
+        process.wait()
         thread.join(5)
         self.learn(line, b"".join(l for _, l in said.lines).decode("utf-8", "replace"))
 
-    @staticmethod
-    def stop_process(process):
-        if process.poll() is None:
-            process.kill()
-        process.wait()
-
     def one(self, command):
-        """Runs a command; what it says is read with said()."""
+        """Runs a command.  `fill N` stands for N puts."""
         words = command.line.split()
         began = time.time()
         if words[0] == "wait":
-            time.sleep(max(0, float(words[1])))
+            time.sleep(seconds(words[1]))
+        elif words[0] == "fill":
+            self.cluster.fill(int(words[1]))
+        elif words[0] == "progress":
+            for watch in self.watches:
+                watch.type(b"progress")
+        elif words[0] == "unwatch":
+            self.watches[int(words[1][1:]) - 1].process.kill()
         elif words[0] in FAULTS:
             self.cluster.fault(words)
         elif words[0] == "watch":
             self.open_watch(scope.words(command.line))
         elif words[-1] == "&":
             self.running.append(self.start(command.real or command))
-            time.sleep(0.06)  # etcdctl connects before the next command
+            until_it_waits(self.running[-1][1])
         else:
             started = self.start(command.real or command)
             self.finish(started, 70)
-            self.times.append((began, time.time(), started[2]))
+            self.times.append((began, time.time(), started[2], started[1].returncode))
             return
-        self.times.append((began, time.time(), None))
+        self.times.append((began, time.time(), None, None))
 
     def open_watch(self, words):
         """Returns when some member has the watcher, or its client has ended, or nobody can have it."""
-        before, until = self.cluster.watchers(), time.time() + 1.5
-        watch = Watch(self.cluster, self.real_words(words), 1 + len(self.watches))
+        asked = re.findall(r"S\d", b" ".join(words).decode()) or ["S1"]
+        before, until, argv = self.cluster.watchers(asked), time.time() + 1.5, self.real_words(words)
+        endpoints = [w for w in argv if w.startswith(b"--endpoints=")]
+        watch = Watch(self.cluster, [b"watch", b"-i"] + endpoints if self.asks_progress else argv, 1 + len(self.watches))
+        if self.asks_progress:
+            watch.type(b" ".join(w for w in argv if w not in endpoints))
         self.watches.append(watch)
-        while time.time() < until and not watch.ended() and self.cluster.watchers() <= before:
-            time.sleep(0.02)
-        time.sleep(0.05)  # its client hears of it
+        until_it_waits(watch.process)
+        while time.time() < until and not watch.ended() and self.cluster.watchers(asked) <= before:
+            time.sleep(0.1)
+        time.sleep(0.15)  # one that begins in the past catches up
 
     def close(self):
         for started in self.running:
@@ -281,3 +382,31 @@ class ClusterRun(Run):
         if errors and any(l in ("USAGE:", "Usage:") for l in lines):
             lines = errors[-1:]
         return [l.encode("utf-8", "surrogateescape") for l in lines]
+
+    def timed(self, lines):
+        return [(line.decode("utf-8", "surrogateescape"), round(at - self.begin, 3))
+                for at, raw in lines for line in self.normal(raw.rstrip(b"\n"))]
+
+    def seen(self, watch):
+        lines = list(zip(watch.times, watch.lines)) + ([(watch.failed_at, watch.canceled())] if watch.canceled() else [])
+        return self.timed((at, line.encode("utf-8", "surrogateescape")) for at, line in lines)
+
+
+def record(settings, commands):
+    """Runs a script on a new cluster.  The result is plain data: each command's lines, exit status and times in seconds, and the
+    lines of requests left running ("r") and of watches ("w"), each with its time."""
+    words = {c.line.split()[0] for c in commands}
+    cluster = Cluster(settings, relayed="partition" in words)
+    try:
+        run = ClusterRun(cluster.wait(), "progress" in words)
+        try:
+            for c in commands:
+                run.one(c)
+        finally:
+            run.close()
+    finally:
+        cluster.stop()
+    return {"index": cluster.index,
+            "commands": [{"lines": run.lines(said) if said else [], "status": status, "begin": began - run.begin, "end": ended - run.begin}
+                         for began, ended, said, status in run.times],
+            "r": [run.timed(said.lines) for _, _, said, _ in run.running], "w": [run.seen(w) for w in run.watches]}

@@ -94,13 +94,16 @@ class Watch:
         self.number, self.lines, self.taken, self.errors, self.revision = number, [], 0, [], 0
         self.times = []  # when each line came
         self.process = subprocess.Popen(["etcdctl", "-w", "json"] + argv, env=member.env,
-                                        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+                                        stdin=subprocess.PIPE if b"-i" in argv else subprocess.DEVNULL,
+                                        stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.threads = [threading.Thread(target=t, daemon=True) for t in (self.read_events, self.read_errors)]
         for t in self.threads:
             t.start()
 
     def read_events(self):
         for line in self.process.stdout:
+            if line.startswith(b"progress notify"):
+                self.lines.append(line.decode().rstrip())
             if not line.startswith(b'{"Header"'):
                 continue
             answer = json.loads(line)
@@ -108,8 +111,14 @@ class Watch:
             self.lines += [self.event(e) for e in answer.get("Events") or []]
             self.times += [time.time()] * (len(self.lines) - len(self.times))
 
+    def type(self, line):
+        """A line for `watch -i`."""
+        if not self.ended():
+            os.write(self.process.stdin.fileno(), line + b"\n")
+
     def read_errors(self):
         for line in self.process.stderr:
+            self.failed_at = time.time()
             if not line.startswith(b'{"level":'):
                 self.errors.append(line.decode("utf-8", "surrogateescape").rstrip("\n"))
 

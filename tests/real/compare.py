@@ -1,0 +1,180 @@
+"""A script run by etcdscope, and compared with its recording on a real cluster (cluster.record).
+
+README.md lists what etcd leaves to chance; nothing else is made the same here.
+"""
+
+import re
+import subprocess
+
+import scope
+from cluster import FAULTS
+from real import looks, sorted_keys
+
+IDS = {"8211f1d0f64f3269": "S1", "91bc3c398fb3c146": "S2", "fd422379fda50e48": "S3"}
+NO_REQUESTS = FAULTS + ("wait", "fill", "progress", "unwatch")
+LATE = 2.0  # seconds by which two clusters may differ
+DRAWS = 40  # of elections
+CLIENT_LIMIT = 5.0
+MARK = re.compile(r"t ([0-9.]+) term \d+ leader .*")
+LEFT = re.compile(r"remaining\((-?\d+)s\)")
+# The member gets the client's deadline with the request: etcdctl names the limit that it hears of first.
+TIMEOUTS = re.compile(r"etcdserver: request timed out(, possibly due to [a-z ]+)?|rpc error: code = Unknown desc = context deadline exceeded")
+
+
+def lines_of(command):
+    words = command.line.split()
+    if words[0] == "fill":
+        return ["put x x --endpoints=S1"] * int(words[1])
+    if words[0] in NO_REQUESTS or "--endpoints=" in command.line:
+        return command.lines()
+    return ["--endpoints=S1 " + command.line] + command.lines()[1:]
+
+
+def text_of(version, settings, commands, draw, pauses):
+    """Draw 0 has elections in their fixed order.  pauses: seconds to wait after each command."""
+    election = "--election=random --seed=%d" % draw if draw else "--election=fixed"
+    every = "S1" if "--members=1" in settings else "S1,S2,S3"
+    lines = ["new --boot=etcd --leader-send=parallel --etcd=%s %s %s" % (version, election, " ".join(settings)),
+             "move-leader S1 --endpoints=" + every, "wait %dms" % (100 + draw * 370 % 1000),
+             "endpoint status --endpoints=S1 -w json", "show counters"]
+    for command, pause in zip(commands, pauses):
+        lines += lines_of(command) + ["show exit", "wait %dms" % (pause * 1000), "show counters"]
+    return "\n".join(lines) + "\n"
+
+
+def in_slices(text):
+    """Long waits in steps of half a second, each with the time: so it is known when a line came."""
+    def slices(wait):
+        n, rest = divmod(round(float(wait.group(1)) * 1000), 500)
+        return "wait 500ms\nshow counters\n" * n + "wait %dms" % rest
+    return re.sub(r"^wait (\d\d?(\.\d+)?)$", slices, text, flags=re.M)
+
+
+def ours(program, text):
+    """What etcdscope prints, in the form of a recording."""
+    done = subprocess.run([program, "run", "--transcript", "-"], input=in_slices(text), stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                          encoding="utf-8", errors="surrogateescape", timeout=300)
+    if done.returncode:
+        raise RuntimeError("etcdscope ends with %d: %s" % (done.returncode, done.stdout[-300:]))
+    said, ids = scope.read(done.stdout), dict(IDS)
+    for c in said:
+        for m in re.finditer(r"Member +([0-9a-f]+) added", "\n".join(c.output)):
+            ids[m.group(1)] = c.line.split("add ")[1].split()[0]
+    out = {"index": int(re.search(r'"raftIndex":(\d+)', said[3].output[0]).group(1)), "commands": []}
+    zero = float(MARK.match(said[4].output[0]).group(1))
+    own, undated, others, status, begin = [], [], {}, None, 0
+    for line in (named(l, ids) for c in said[5:] for l in c.output):
+        if m := re.fullmatch(r"([rw])(\d+): (.*)", line):
+            undated.append(m)
+        elif line.startswith("exit status "):
+            status = int(line[12:])
+        elif m := MARK.match(line):
+            now = float(m.group(1)) - zero
+            for u in undated:
+                others.setdefault((u.group(1), int(u.group(2))), []).append((u.group(3), now))
+            undated = []
+            if status is not None:
+                out["commands"].append({"lines": own, "status": status, "begin": begin, "end": now})
+                own, status, begin = [], None, now
+        elif not re.fullmatch(r"watch w\d+ created", line):
+            own.append(line)
+    return dict(out, **{kind: [others[who] for who in sorted(others) if who[0] == kind] for kind in "rw"})
+
+
+def named(line, ids):
+    for number, name in ids.items():
+        line = line.replace(number, "ID-" + name).replace("%d" % int(number, 16), "ID-" + name)
+    return line.replace("ef37ad9dc622a7c4", "CLUSTER").replace("17237436991929493444", "CLUSTER")
+
+
+def plain(line, index):
+    line = looks(line, index)
+    if line.startswith("ETCD_INITIAL_CLUSTER="):  # in the order of ids, of which the new one is drawn
+        line = 'ETCD_INITIAL_CLUSTER="%s"' % ",".join(sorted(line[22:-1].split(",")))
+    line = re.sub(r'("raft_term":|"RaftTerm" : |"raftTerm":)\d+', r"\1T", line)
+    return sorted_keys(re.sub(r" +(CLUSTER|ID-)", r" \1", line))  # an id that begins with a zero is padded
+
+
+def took(command):
+    return command["end"] - command["begin"]
+
+
+class Comparison:
+    """found: what differs, as (number of the command, ours, theirs)."""
+
+    def __init__(self, commands, here, there):
+        self.here, self.there, self.found = here, there, []
+        self.leases_in_rows = any("--lease" in c.line for c in commands)
+        for i, (c, a, b) in enumerate(zip(commands, here["commands"], there["commands"], strict=True)):
+            if b["status"] is not None:
+                self.command(i, c.line, a, b)
+        self.others([(i, c.line) for i, c in enumerate(commands) if c.line.endswith("&")], "r")
+        self.others([(i, c.line) for i, c in enumerate(commands) if c.line.startswith("watch ")], "w")
+
+    def texts(self, typed, lines, side, at_limit):
+        lines = [plain(l, side["index"]) for l in lines]
+        if at_limit:
+            lines = [TIMEOUTS.sub("context deadline exceeded", l) for l in lines]
+        if "hashkv" in typed and self.leases_in_rows:  # only which of them are equal
+            hashes = re.findall(r"\d{5,}$", "\n".join(lines), re.M)
+            lines = [re.sub(r"\d{5,}$", lambda m: "HASH%d" % hashes.index(m.group()), l) for l in lines]
+        if typed.startswith(("member list", "lease list", "endpoint health")):
+            lines.sort()
+        return lines
+
+    def same(self, i, typed, mine, real, seconds):
+        at_limit = "--command-timeout" not in typed and CLIENT_LIMIT - 0.1 < seconds < CLIENT_LIMIT + 1.5
+        a, b = self.texts(typed, mine, self.here, at_limit), self.texts(typed, real, self.there, at_limit)
+        left = zip(*([int(n) for l in lines for n in LEFT.findall(l)] for lines in (a, b)))
+        if [LEFT.sub("", l) for l in a] == [LEFT.sub("", l) for l in b] and all(abs(x - y) <= LATE and (x < 0) == (y < 0) for x, y in left):
+            return True
+        self.found.append((i, a, b))
+        return False
+
+    def command(self, i, typed, a, b):
+        if self.same(i, typed, a["lines"], b["lines"], took(b)) and (a["status"] != b["status"] or abs(took(a) - took(b)) > LATE):
+            self.found.append((i, *(["(exit status %d after %.1f s)" % (x["status"], took(x))] for x in (a, b))))
+
+    def others(self, started, kind):
+        """Here those that have printed nothing are not listed."""
+        mine = list(self.here[kind])
+        surplus = len(mine) - sum(1 for lines in self.there[kind] if lines)
+        for (i, typed), real in zip(started, self.there[kind]):
+            if real or surplus > 0:
+                surplus -= not real
+                self.other(i, typed, once(mine.pop(0) if mine else []), once(real))
+
+    def other(self, i, typed, mine, real):
+        x, y = (side["commands"][i]["begin"] for side in (self.here, self.there))
+        if not self.same(i, typed, [l for l, _ in mine], [l for l, _ in real], real[-1][1] - y if real else 0):
+            return
+        for (line, at), (_, real_at) in zip(mine, real):
+            if not self.known_time_before(at) - x - LATE <= real_at - y <= at - x + LATE:
+                self.found.append((i, ["%s (after %.1f s)" % (line, at - x)], ["(after %.1f s)" % (real_at - y)]))
+                return
+
+    def known_time_before(self, at):
+        """A line that came under a command has the time of that command's end."""
+        return min([at - 0.5] + [c["begin"] for c in self.here["commands"] if c["end"] == at and c["lines"]])
+
+
+def once(lines):
+    """Keep-alives come at about every third of the lease's time: one stands for several."""
+    return [l for i, l in enumerate(lines) if not i or l[0] != lines[i - 1][0] or "keepalived" not in l[0]]
+
+
+def nearest(program, version, settings, commands, there):
+    """The differences of the draw that has fewest, and its script.
+
+    A real etcdctl takes time to start.  That time passes here too, up to a second a command."""
+    pauses = [0 if c.line.startswith("wait") or took(real) > 1 and c.line.split()[0] not in ("fill", "watch", "kill") else took(real)
+              for c, real in zip(commands, there["commands"])]
+    best = None
+    for draw in range(DRAWS + 1):
+        text = text_of(version, settings, commands, draw, pauses)
+        found = Comparison(commands, ours(program, text), there).found
+        if best is None or len(found) < len(best[0]):
+            best = found, text
+        if not found:
+            break
+    return best

@@ -1,0 +1,84 @@
+"""Partitions between real members on loopback, without privileges: their peer ports are those of a relay.
+
+A cut connection stays open and silent, as when packets are dropped.  What was sent arrives when the cut ends, unless one side has
+given the connection up.  A real kernel would deliver it up to 1.5 s later, with its next retransmission.
+"""
+
+import re
+import select
+import socket
+import threading
+
+
+class Connection:
+    def __init__(self, near, far, target):
+        self.other, self.held = {near: far, far: near}, {near: b"", far: b""}
+        self.target, self.sender, self.closed = target, None, False
+
+    def read(self, end, names):
+        try:
+            data = end.recv(1 << 16)
+        except OSError:
+            data = b""
+        self.closed |= not data
+        self.held[self.other[end]] += data
+        told = not self.sender and re.search(rb"X-Server-From: ([0-9a-f]+)", data)
+        if told:
+            self.sender = names.get(told.group(1).decode())
+
+    def is_cut(self, apart):
+        """A forwarded keep-alive does not name its sender; it counts as one from the majority."""
+        return (self.target in apart) != (self.sender in apart)
+
+    def deliver(self):
+        for end, data in self.held.items():
+            self.held[end] = b""
+            try:
+                if data and not self.closed:
+                    end.sendall(data)
+            except OSError:
+                self.closed = True
+
+
+class Relay:
+    """ports: for each member the port that its peers know, and the one on which it listens.  apart: who is cut off from the rest."""
+
+    def __init__(self, ports, ids):
+        self.names = {number: name for name, number in ids.items()}
+        self.doors = {socket.create_server(("127.0.0.1", known)): (name, own) for name, (known, own) in ports.items()}
+        self.connections, self.apart, self.stopped = [], set(), False
+        threading.Thread(target=self.run, daemon=True).start()
+
+    def accept(self, door):
+        near, (name, port) = door.accept()[0], self.doors[door]
+        try:
+            far = socket.create_connection(("127.0.0.1", port))
+        except OSError:
+            near.close()
+            return
+        for end in near, far:
+            end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self.connections.append(Connection(near, far, name))
+
+    def readable(self, sockets):
+        poll, by_number = select.poll(), {s.fileno(): s for s in sockets}
+        for number in by_number:
+            poll.register(number, select.POLLIN)
+        return [by_number[number] for number, _ in poll.poll(100)]
+
+    def run(self):
+        while not self.stopped:
+            ends = {end: c for c in self.connections if not c.closed for end in c.other}
+            for s in self.readable([*self.doors, *ends]):
+                if s in self.doors:
+                    self.accept(s)
+                else:
+                    ends[s].read(s, self.names)
+            for c in [c for c in self.connections if not c.is_cut(self.apart)]:
+                c.deliver()
+                if c.closed:
+                    self.connections.remove(c)
+                    for end in c.other:
+                        end.close()
+        for s in [*self.doors, *(end for c in self.connections for end in c.other)]:
+            s.close()
