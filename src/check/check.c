@@ -4,6 +4,8 @@
  */
 #include "check/private.h"
 
+#include "sim/sim.h"
+
 static void meet_nobody(struct seen_member *s)
 {
 	*s = (struct seen_member){0};
@@ -243,6 +245,8 @@ bool check_step(struct checker *c, const struct world *w)
 		check_calls_begin(c, w);
 	check_each(c, w, new.written, check_disk);
 	check_each(c, w, new.touched, check_raft);
+	if (w->cfg.etcd_version >= 35 && c->model.leases.n)
+		check_each(c, w, new.touched, check_stuck_leader);
 	if (w->nflights != c->nflights)
 		check_messages(c, w);
 	check_each(c, w, new.applied, check_store);
@@ -260,8 +264,37 @@ bool check_end(struct checker *c, const struct world *w)
 	for (unsigned i = 0; i < w->nmembers && !c->broken; i++)
 		if (is_watched(c, w->members[i]))
 			check_store_end(c, w->members[i]);
-	check_watches_end(c, w);
+	if (!sim_under_way(w))
+		check_watches_end(c, w);
 	return end_look(c, w);
+}
+
+/* A number that changes with everything that the rules of check_end are about. */
+static uint64_t rest_mark(const struct checker *c, const struct world *w)
+{
+	uint64_t mark = w->next_stream + c->bad_stores + c->cluster;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		mark = 31 * mark + w->members[i]->applied + w->members[i]->life +
+		       w->members[i]->condition;
+	for (size_t i = 0; i < w->watches.n; i++)
+		mark = 31 * mark + w->watches.v[i].nevents + w->watches.v[i].stalled;
+	return mark;
+}
+
+bool check_rest(struct checker *c, const struct world *w)
+{
+	enum { FREE_ROWS = 1000, ROWS_AN_EVENT = 2 };
+	uint64_t rows = (c->model.changes.end + 1) * (w->nmembers + w->watches.n);
+
+	if (rows > FREE_ROWS + ROWS_AN_EVENT * (w->events - c->rest_event))
+		return holds(c);
+	uint64_t mark = rest_mark(c, w);
+	if (mark == c->rest_mark || sim_under_way(w))
+		return holds(c);
+	c->rest_mark = mark;
+	c->rest_event = w->events;
+	return check_end(c, w);
 }
 
 const struct violation *check_violation(const struct checker *c)

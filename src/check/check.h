@@ -37,6 +37,10 @@ void check_free(struct checker *c);
 bool check_step(struct checker *c, const struct world *w);
 /* To be called when nothing is pending (sim_pending is false): also what must be true at rest. */
 bool check_end(struct checker *c, const struct world *w);
+/* To be called whenever nothing is pending: check_end, if nothing but heartbeats is under way and
+ * something has changed.  It reads all rows, so in a large store it waits until the events since
+ * the last look have paid for that. */
+bool check_rest(struct checker *c, const struct world *w);
 /* The rules that a single state can break, without a checker: who leads, which entries the logs
  * have in common, what the stores hold.  Costs as much as there is.  False: *v says which one, and
  * whether it is known damage. */

@@ -51,10 +51,81 @@ static int64_t passed_ms(const struct checker *c, unsigned member, int64_t from_
  * leader that applies an empty entry begins anew with all leases (server.go, applyEntryNormal).
  *
  * A leader that waits for its disk, or stands still, has not heard that it is replaced; what it
- * proposes then it hands on to its successor, once it goes on (etcd-io/etcd #15247). */
+ * proposes then it hands on to its successor, once it goes on (etcd-io/etcd #15247).  3.5 leaves three ticks for that: check_stuck_leader. */
 static bool was_under_way(const struct checker *c, const struct proposal *p, unsigned by)
 {
 	return p->made_ms <= c->emptied_ms || (by && p->made_ms <= c->members[by - 1].term_ms);
+}
+
+void check_stuck_leader(struct checker *c, const struct world *w, unsigned number)
+{
+	const struct member *m = world_member(w, number);
+	int64_t waited_ms = w->now_ms - m->cycle.began_ms;
+
+	if (!m->cycle.busy || waited_ms < 3 * (int64_t)w->cfg.heartbeat_ms ||
+	    w->work_head == w->work.n)
+		return;
+	const struct work *newest = &w->work.v[w->work.n - 1];
+	if (newest->kind != WORK_PROPOSE || newest->member != number)
+		return;
+	const struct proposal *p = newest->proposal;
+	if (!p->call && p->made_ms == w->now_ms && p->req->kind == REQ_LEASE_REVOKE)
+		check_break(c, "Leases Last Their Time", member_bit(number),
+			    "S%u revokes lease %llx after %lld ms of waiting for its disk, without "
+			    "asking whether it still leads",
+			    number, U(p->req->revoke.id), I(waited_ms));
+}
+
+static bool is_being_renewed(const struct checker *c, const struct world *w, int64_t id)
+{
+	for (size_t i = 0; i < c->open.n; i++) {
+		const struct call *call = world_call(w, c->open.v[i].id);
+		if (call && call->req->kind == REQ_LEASE_KEEP_ALIVE &&
+		    call->req->keep_alive.id == id)
+			return true;
+	}
+	return false;
+}
+
+/* A new leader gives every lease its time anew, whatever an old one promises meanwhile, and an
+ * election timeout on top, which a renewal takes back. */
+static void check_since_election(struct checker *c, const struct world *w,
+				 const struct model_lease *l, unsigned by)
+{
+	int64_t elected_ms = c->members[by - 1].elected_ms, owed_ms = model_sure_ttl(l) * 1000;
+	int64_t lasted = passed_ms(c, by, elected_ms, w->now_ms);
+
+	if (l->promised_ms < elected_ms && l->asked_ms < elected_ms &&
+	    !is_being_renewed(c, w, l->id))
+		owed_ms += w->cfg.election_ms;
+	if (lasted < owed_ms)
+		check_break(c, "Leases Last Their Time", member_bit(by),
+			    "S%u revokes lease %llx %lld ms after its election; a new leader owes "
+			    "it %lld ms",
+			    by, U(l->id), I(lasted), I(owed_ms));
+}
+
+void check_lease_checkpoints(struct checker *c, const struct world *w, const struct entry *e)
+{
+	const struct proposal *p = e->payload;
+	unsigned by = world_member_with_id(w, p->member);
+
+	for (size_t i = 0; i < p->req->checkpoint.n; i++) {
+		struct lease_checkpoint k = p->req->checkpoint.v[i];
+		struct model_lease *l = model_lease(&c->model, k.id);
+		if (!l || !k.remaining_ttl)
+			continue;
+		int64_t left_ms =
+		    model_sure_ttl(l) * 1000 - passed_ms(c, by, l->promised_ms, p->made_ms);
+		if (l->promised_ms < p->made_ms && l->asked_ms < p->made_ms &&
+		    !was_under_way(c, p, by) && k.remaining_ttl * 1000 < left_ms)
+			check_break(c, "Leases Last Their Time", 0,
+				    "entry %llu, a checkpoint, leaves lease %llx %lld s; it had "
+				    "%lld ms left",
+				    U(e->index), U(l->id), I(k.remaining_ttl), I(left_ms));
+		if (k.remaining_ttl < model_sure_ttl(l))
+			l->checkpoint = k.remaining_ttl;
+	}
 }
 
 void check_lease_committed(struct checker *c, const struct world *w, const struct entry *e)
@@ -66,13 +137,15 @@ void check_lease_committed(struct checker *c, const struct world *w, const struc
 	if (!l || p->call || was_under_way(c, p, by))
 		return;
 	int64_t lasted = passed_ms(c, by, l->promised_ms, w->now_ms);
-	if (lasted < l->ttl * 1000)
+	if (lasted < model_sure_ttl(l) * 1000)
 		check_break(c, "Leases Last Their Time", 0,
 			    "lease %llx is revoked by entry %llu at %lld ms as run out; promised "
 			    "were %lld s from %lld ms on, and on the clock of S%u %lld ms have "
 			    "passed",
 			    U(l->id), U(e->index), I(w->now_ms), I(l->ttl), I(l->promised_ms), by,
 			    I(lasted));
+	else if (by)
+		check_since_election(c, w, l, by);
 }
 
 /* A leader that has not heard of its successor renews leases by itself, and the successor does not
@@ -86,16 +159,6 @@ static bool of_two_leaders(const struct checker *c, const struct world *w, const
 	for (unsigned i = 0; i < w->nmembers; i++)
 		n += c->members[i].up && c->members[i].raft.role == STATE_LEADER;
 	return n > 1 || call->start_ms <= c->deposed_ms;
-}
-
-/* Had its time passed by anybody's clock? */
-static bool may_have_gone(const struct checker *c, const struct model_ended *gone, int64_t from_ms,
-			  int64_t ttl)
-{
-	for (unsigned i = 0; i <= MEMBERS_MAX; i++)
-		if (passed_ms(c, i, from_ms, gone->ms) >= ttl * 1000)
-			return true;
-	return false;
 }
 
 static void check_keep_alive(struct checker *c, const struct world *w, const struct call *call,
@@ -113,7 +176,7 @@ static void check_keep_alive(struct checker *c, const struct world *w, const str
 	else if (l && call->start_ms > l->promised_ms)
 		l->promised_ms = call->start_ms;
 	else if (!l && gone && gone->expired &&
-		 !may_have_gone(c, gone, call->start_ms, r->keep_alive.ttl))
+		 passed_ms(c, gone->by, call->start_ms, gone->ms) < gone->ttl * 1000)
 		check_break(c, "Leases Last Their Time", member_bit(call->at),
 			    "a keep-alive promises lease %llx %lld s from %lld ms on; it ran out "
 			    "at %lld ms",
@@ -144,8 +207,14 @@ static void check_time_to_live(struct checker *c, const struct world *w, const s
 void check_lease_reply(struct checker *c, const struct world *w, const struct call *call)
 {
 	const struct response *r = call->response;
+	bool renews = call->req->kind == REQ_LEASE_KEEP_ALIVE;
+	struct model_lease *l = renews ? model_lease(&c->model, call->req->keep_alive.id) : NULL;
 
-	if (call->req->kind == REQ_LEASE_KEEP_ALIVE)
+	if (l)
+		l->asked_ms = w->now_ms;
+	if (r->error)
+		return;
+	if (renews)
 		check_keep_alive(c, w, call, r);
 	else if (call->req->kind == REQ_LEASE_TIME_TO_LIVE)
 		check_time_to_live(c, w, call, r);

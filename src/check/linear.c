@@ -79,12 +79,45 @@ static bool row_agrees(const struct range_request *q, const struct version *v, c
 	return model_row_is(&bare, r);
 }
 
-/* Sorted answers come in another order: then every row must be a right one, and their number. */
+/* Does a sorted answer have a in front of b?  etcd promises no order of ties. */
+static bool sorts_before(const struct range_request *q, const struct version *a,
+			 const struct version *b)
+{
+	const int64_t differences[] = {
+	    [SORT_KEY] = bytes_cmp(a->key, b->key),
+	    [SORT_VERSION] = (int64_t)a->version - b->version,
+	    [SORT_CREATE] = a->create - b->create,
+	    [SORT_MOD] = a->rev - b->rev,
+	    [SORT_VALUE] = bytes_cmp(a->value, b->value),
+	};
+	int64_t difference = differences[q->sort_target];
+
+	return q->sort_order == SORT_DESCEND ? difference > 0 : difference < 0;
+}
+
+/* Every row is a right one, and they are in order.  *last: the last of them. */
+static bool sorted_rows_agree(const struct view *at, const struct range_request *q,
+			      const struct range_response *r, const struct version **last)
+{
+	for (size_t i = 0; i < r->n; i++) {
+		const struct version *v = model_get(at->m, row_key(r->kvs[i]), at->pos);
+		if (!v || v == *last || outside(q, v) || !row_agrees(q, v, r->kvs[i]) ||
+		    (*last && sorts_before(q, v, *last)))
+			return false;
+		*last = v;
+	}
+	return true;
+}
+
+/* A limit keeps the first rows of the order that was asked for; without --order etcd cuts first. */
 static bool rows_agree(const struct view *at, const struct range_request *q,
 		       const struct range_response *r)
 {
-	size_t n = 0;
+	const struct version *last = NULL;
+	size_t n = 0, before_last = 0;
 
+	if (is_sorted(q) && !sorted_rows_agree(at, q, r, &last))
+		return false;
 	const struct key_list *keys = &at->m->keys;
 	for (struct key_place k = keys_from(keys, q->range.key); keys_has(keys, k);
 	     keys_next(keys, &k)) {
@@ -96,13 +129,11 @@ static bool rows_agree(const struct view *at, const struct range_request *q,
 			continue;
 		if (!is_sorted(q) && n < r->n && !row_agrees(q, v, r->kvs[n]))
 			return false;
+		before_last += last && sorts_before(q, v, last);
 		n++;
 	}
-	for (size_t i = 0; is_sorted(q) && i < r->n; i++) {
-		const struct version *v = model_get(at->m, row_key(r->kvs[i]), at->pos);
-		if (!v || outside(q, v) || !row_agrees(q, v, r->kvs[i]))
-			return false;
-	}
+	if (last && q->sort_order != SORT_NONE && before_last >= r->n)
+		return false;
 	if (q->count_only)
 		return r->n == 0;
 	size_t want = q->limit > 0 && (size_t)q->limit < n ? (size_t)q->limit : n;
@@ -353,7 +384,7 @@ static void end_call(struct checker *c, const struct world *w, const struct open
 		check_write(c, o, call);
 	else if (call->req->kind == REQ_RANGE || call->req->kind == REQ_TXN)
 		check_read(c, is_left_over(w, call) ? &anything : o, call);
-	else if (!r->error)
+	else
 		check_lease_reply(c, w, call);
 	if (!r->error && r->header.revision)
 		check_seen_rev(c, r->header.revision);

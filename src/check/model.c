@@ -369,10 +369,12 @@ static enum error revoke(struct writing *t, int64_t id, int64_t now_ms, bool exp
 	for (size_t i = 0; i < l->keys.n; i++)
 		change(t, (struct version){.key = l->keys.v[i], .tombstone = true});
 	vec_free(&l->keys);
-	vec_remove(&m->leases, (size_t)(l - m->leases.v));
 	if (m->ended.n == 32)
 		vec_remove(&m->ended, 0);
-	vec_push(&m->ended, (struct model_ended){id, now_ms, expired});
+	vec_push(&m->ended,
+		 (struct model_ended){
+		     .id = id, .ms = now_ms, .expired = expired, .ttl = model_sure_ttl(l)});
+	vec_remove(&m->leases, (size_t)(l - m->leases.v));
 	return ERR_NONE;
 }
 

@@ -39,13 +39,23 @@ struct model_lease {
 	int64_t id, ttl;
 	int64_t promised_ms; /* its TTL was promised from here on: grant, or the latest keep-alive,
 				counted from the moment at which the client asked */
+	int64_t asked_ms;    /* when a keep-alive last ended, with any result */
+	int64_t checkpoint;  /* the fewest seconds that one has left it; 0: there was none */
 	VEC(struct bytes) keys; /* attached at some time, perhaps detached since */
 };
+
+/* Seconds that it is sure of after a keep-alive: the next leader may count from a checkpoint. */
+static inline int64_t model_sure_ttl(const struct model_lease *l)
+{
+	return l->checkpoint ? l->checkpoint : l->ttl;
+}
 
 /* A lease that is no more. */
 struct model_ended {
 	int64_t id, ms;
 	bool expired;
+	unsigned by; /* the member that revoked it */
+	int64_t ttl; /* seconds that a keep-alive was good for */
 };
 
 struct model {

@@ -33,7 +33,8 @@ struct seen_member {
 	struct pvec disk;  /* the same, of what is durable */
 	uint64_t wal_read; /* records of the WAL that went into disk */
 	uint64_t disk_term, disk_vote;
-	int64_t term_ms; /* when that term was written */
+	int64_t term_ms;    /* when that term was written */
+	int64_t elected_ms; /* when it last became leader */
 };
 
 /* A request of a client that has no answer yet. */
@@ -80,7 +81,9 @@ struct checker {
 	uint64_t nflights;		 /* messages sent, as seen last */
 	uint64_t next_call, calls_ended; /* of the world, as seen last */
 	int64_t known_rev;		 /* the newest revision that a client has seen */
-	VEC(struct wrong_clock) clocks;	 /* in order of time */
+	uint64_t rest_event,
+	    rest_mark; /* when the world was last looked at at rest, and how far it was */
+	VEC(struct wrong_clock) clocks; /* in order of time */
 	VEC(struct open_call) open;
 	VEC(struct seen_watch) watches;
 };
@@ -147,6 +150,9 @@ void check_seen_rev(struct checker *c, int64_t rev);
 void check_clock(struct checker *c, const struct member *m);
 /* Before the model carries out a revocation. */
 void check_lease_committed(struct checker *c, const struct world *w, const struct entry *e);
+void check_lease_checkpoints(struct checker *c, const struct world *w, const struct entry *e);
+/* Since 3.5 a leader that has waited three ticks for its disk proposes no revocation. */
+void check_stuck_leader(struct checker *c, const struct world *w, unsigned number);
 void check_lease_reply(struct checker *c, const struct world *w, const struct call *call);
 void check_leases(struct checker *c, const struct member *m, const struct fact *f);
 

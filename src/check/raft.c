@@ -180,9 +180,13 @@ void check_new_fact(struct checker *c, const struct world *w, uint64_t term, con
 		c->emptied_ms = w->now_ms;
 	if (p && p->req->kind == REQ_LEASE_REVOKE)
 		check_lease_committed(c, w, e);
+	if (p && p->req->kind == REQ_LEASE_CHECKPOINT)
+		check_lease_checkpoints(c, w, e);
 	if (c->model.unguarded && somebody_asks(w))
 		c->model.unguarded = false;
 	f->out = model_apply(&c->model, e, p ? p->req : NULL, w->now_ms, p && p->call == 0);
+	if (p && p->req->kind == REQ_LEASE_REVOKE && !f->out.error)
+		c->model.ended.v[c->model.ended.n - 1].by = world_member_with_id(w, p->member);
 	pvec_push(&c->facts, c->heap, f);
 	if (p && p->call)
 		check_call_committed(c, f);
@@ -312,7 +316,7 @@ static void check_completeness(struct checker *c, const struct member *m)
 			    m->number, U(term), U(i), U(f->entry->term), U(f->commit_term));
 }
 
-static void check_election(struct checker *c, const struct member *m, const struct seen_member *s)
+static void check_election(struct checker *c, const struct member *m, struct seen_member *s)
 {
 	uint64_t term = raft_term(m->raft);
 
@@ -329,6 +333,7 @@ static void check_election(struct checker *c, const struct member *m, const stru
 			    "S%u and S%u both became leader in term %llu", other, m->number,
 			    U(term));
 	c->leaders.v[term] = (uint8_t)m->number;
+	s->elected_ms = c->now_ms;
 	check_completeness(c, m);
 }
 
@@ -419,6 +424,22 @@ void check_raft(struct checker *c, const struct world *w, unsigned number)
 
 /* ---- promises ---- */
 
+/* The disk may be long enough and still hold the entry that the leader's replaces. */
+static void check_acknowledged_entry(struct checker *c, const struct flight *f)
+{
+	const struct seen_member *s = &c->members[f->from - 1], *leader = &c->members[f->to - 1];
+
+	if (leader->raft.term != f->m.term || leader->raft.role != STATE_LEADER ||
+	    s->disk_term != f->m.term)
+		return;
+	uint64_t sent = term_in(&leader->log, f->m.index), written = term_in(&s->disk, f->m.index);
+	if (sent && written && sent != written)
+		check_break(
+		    c, "Promised After Written", member_bit(f->from),
+		    "S%u acknowledges entry %llu of term %llu; its disk has one of term %llu there",
+		    f->from, U(f->m.index), U(sent), U(written));
+}
+
 static void check_promise(struct checker *c, const struct flight *f)
 {
 	const struct seen_member *s = &c->members[f->from - 1];
@@ -434,7 +455,9 @@ static void check_promise(struct checker *c, const struct flight *f)
 		check_break(c, "Promised After Written", member_bit(f->from),
 			    "S%u acknowledges entry %llu; its disk ends at %llu", f->from,
 			    U(m->index), U(s->disk.end - 1));
-	else if (m->type == MSG_VOTE_RESP && m->term == s->disk_term && m->to != s->disk_vote)
+	else if (m->type == MSG_APP_RESP)
+		check_acknowledged_entry(c, f);
+	else if (m->term == s->disk_term && m->to != s->disk_vote)
 		check_break(c, "Promised After Written", member_bit(f->from),
 			    "S%u grants S%u a vote in term %llu that its disk does not know of",
 			    f->from, f->to, U(m->term));

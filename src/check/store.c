@@ -40,7 +40,7 @@ static void check_numbers(struct checker *c, const struct member *m, const struc
 }
 
 static void check_row(struct checker *c, const struct member *m, const struct version *v,
-		      const struct row *r)
+		      const struct row *r, bool is_newest)
 {
 	struct version *known = (struct version *)(uintptr_t)v;
 
@@ -52,6 +52,8 @@ static void check_row(struct checker *c, const struct member *m, const struct ve
 		return;
 	}
 	known->row = r;
+	if (!is_newest) /* a transaction may delete a key and write it again */
+		return;
 	const struct row *found = mvcc_get(&m->store, v->key, 0);
 	if (found != (v->tombstone ? NULL : r))
 		check_break(c, "Equal Stores", member_bit(m->number),
@@ -69,9 +71,13 @@ static void check_applied(struct checker *c, const struct member *m, const struc
 	uint64_t n = f->out.nchanges, rows = mvcc_row_count(&m->store);
 
 	check_numbers(c, m, f);
-	for (uint64_t i = 0; i < n && !c->broken; i++)
-		check_row(c, m, model_change(&c->model, f->out.pos + i),
-			  mvcc_row(&m->store, rows - n + i));
+	for (uint64_t i = 0; i < n && n <= rows && !c->broken; i++) {
+		const struct version *v = model_change(&c->model, f->out.pos + i);
+		const struct version *newest =
+		    i + 1 < n ? model_get(&c->model, v->key, f->out.pos + n) : v;
+		check_row(c, m, v, mvcc_row(&m->store, rows - n + i),
+			  newest ? newest == v : v->tombstone);
+	}
 	if (!c->broken)
 		check_leases(c, m, f);
 }
@@ -121,7 +127,7 @@ void check_store_end(struct checker *c, const struct member *m)
 		const struct version *v = model_change(&c->model, i);
 		if (!is_left(&c->model, f->out.compact_rev, v))
 			continue;
-		if (!model_row_is(v, mvcc_row(&m->store, at++)))
+		if (at == mvcc_row_count(&m->store) || !model_row_is(v, mvcc_row(&m->store, at++)))
 			check_break(c, "Equal Stores", member_bit(m->number),
 				    "S%u has another row than the model at revision %lld.%u",
 				    m->number, I(v->rev), v->sub);

@@ -111,6 +111,8 @@ static void check_prev(struct checker *c, const struct world *w, const struct wa
 	const struct version *prev = v->prev;
 	bool gone = v->rev <= world_member(w, x->at)->store.compact_rev;
 
+	while (prev && prev->rev == v->rev) /* nobody could see it */
+		prev = prev->prev;
 	if (!x->prev_kv || !prev || prev->tombstone)
 		prev = NULL;
 	if (e->prev ? !prev || !model_row_is(prev, e->prev) : prev && !gone)
@@ -151,7 +153,7 @@ static void check_event(struct checker *c, const struct world *w, struct seen_wa
 	if (s->pos == UINT64_MAX) /* it began in the future */
 		s->pos = model_pos_of_rev(&c->model, s->next_rev - 1);
 	const struct version *v = next_change(&c->model, x, s->pos);
-	while (v && v->rev < rev && model_is_lost(&c->model, v))
+	while (v && v->rev <= rev && model_is_lost(&c->model, v) && !model_row_is(v, e->row))
 		v = next_change(&c->model, x, v->pos + 1);
 	if (!v || rev > c->model.rev || rev < v->rev)
 		check_break(c, "Watches Show What Happened", member_bit(x->at),
@@ -167,7 +169,7 @@ static void check_event(struct checker *c, const struct world *w, struct seen_wa
 			    "w%u gets another event of revision %lld than the change that was made "
 			    "(sub %u)",
 			    x->number, I(rev), v->sub);
-	if (c->broken)
+	if (c->broken || !v)
 		return;
 	check_prev(c, w, x, e, v);
 	s->pos = v->pos + 1;
@@ -293,7 +295,8 @@ void check_watches_end(struct checker *c, const struct world *w)
 		const struct watch_client *x = &w->watches.v[i];
 		const struct seen_watch *s = &c->watches.v[i];
 		if (x->gone || x->state != WATCH_LIVE || !s->placed || s->elsewhere ||
-		    s->pos == UINT64_MAX || !world_member(w, x->at)->raft || is_held_up(w, x))
+		    s->pos == UINT64_MAX || world_member(w, x->at)->condition != MEMBER_UP ||
+		    is_held_up(w, x))
 			continue;
 		const struct version *v = next_certain(&c->model, x, s->pos);
 		if (v && v->rev <= world_member(w, x->at)->store.current_rev)

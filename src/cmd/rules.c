@@ -28,6 +28,8 @@ bool rules_step(struct shell *s)
 
 	if (more)
 		rules_look(s);
+	if (more && s->checker && !s->violated && !sim_pending(s->w))
+		s->violated = !check_rest(s->checker, s->w);
 	return more;
 }
 

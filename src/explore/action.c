@@ -70,8 +70,11 @@ static size_t make_compares(struct world *w, const struct action *a, struct comp
 static void make_txn(struct world *w, const struct action *a, struct request *q)
 {
 	struct compare *c = heap_alloc(w->heap, 2 * sizeof *c);
-	struct request *yes = new_request(w, REQ_PUT, 3), *no = new_request(w, REQ_RANGE, 1);
+	struct request *first = new_request(w, REQ_DELETE_RANGE, 4), *yes = first + 1;
+	struct request *no = new_request(w, REQ_RANGE, 1);
 
+	first->del.range = (struct key_range){bytes_of(action_key(a->key)), BYTES("\0")};
+	yes[0].kind = REQ_PUT;
 	yes[0].put = (struct put_request){
 	    .key = bytes_of(action_key(a->key)), .value = value_of(w, a->value), .lease = a->lease};
 	yes[1].kind = REQ_RANGE;
@@ -81,8 +84,8 @@ static void make_txn(struct world *w, const struct action *a, struct request *q)
 	no->range.range = range_of(a);
 	q->txn = (struct txn_request){.compares = c,
 				      .ncompares = make_compares(w, a, c),
-				      .success = yes,
-				      .nsuccess = a->key == a->key2 ? 2 : 3,
+				      .success = a->twice ? first : yes,
+				      .nsuccess = (a->key == a->key2 ? 2u : 3u) + a->twice,
 				      .failure = no,
 				      .nfailure = 1};
 }
@@ -155,8 +158,8 @@ static const struct request *make_request(struct world *w, const struct action *
 						  .serializable = a->flag,
 						  .revision = a->number,
 						  .limit = a->limit};
-		if (a->how)
-			q->range.sort_order = SORT_DESCEND;
+		q->range.sort_order = (enum sort_order)a->how;
+		q->range.sort_target = (enum sort_target)a->at;
 		break;
 	case ACT_DELETE:
 		q->del = (struct delete_request){.range = range_of(a), .prev_kv = a->flag};

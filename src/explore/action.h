@@ -74,6 +74,7 @@ struct action {
 	uint8_t user;	  /* who has logged in */
 	bool flag, flag2; /* serializable, prev_kv, one way ... */
 	uint32_t value;	  /* v17 */
+	bool twice;	  /* ACT_TXN: it first deletes from its key on, so the key changes twice */
 	int64_t number;	  /* a revision, a TTL, a watcher's number */
 	int64_t lease;
 	int64_t limit;
@@ -116,6 +117,7 @@ struct plan {
 	bool contest;	  /* leaders come and go */
 	bool auth;	  /* there are users */
 	bool quota;	  /* there is little room */
+	bool long_leases; /* they last long enough for checkpoints */
 	uint32_t members;
 };
 

@@ -77,6 +77,7 @@ static void draw_txn(struct drawing *d, struct action *a)
 	a->how = (uint8_t)draw_below(d, COMPARE_LEASE + 1);
 	a->at = (uint8_t)draw_below(d, COMPARE_NOT_EQUAL + 1);
 	a->flag2 = draw_below(d, 4) == 0;
+	a->twice = draw_below(d, 6) == 0;
 	a->number = a->how == COMPARE_VERSION ? draw_below(d, 4)
 		    : a->how == COMPARE_LEASE ? some_lease(d)
 					      : some_revision(d);
@@ -112,7 +113,8 @@ static void draw_request(struct drawing *d, struct action *a)
 	case ACT_GET:
 		a->number = draw_below(d, 5) ? 0 : some_revision(d);
 		a->limit = draw_below(d, 4) ? 0 : 1 + draw_below(d, 3);
-		a->how = draw_below(d, 16) == 0;
+		a->how = draw_below(d, 4) ? SORT_NONE : (uint8_t)draw_below(d, SORT_DESCEND + 1);
+		a->at = a->how ? (uint8_t)draw_below(d, SORT_VALUE + 1) : SORT_KEY;
 		break;
 	case ACT_TXN:
 		draw_txn(d, a);
@@ -122,7 +124,7 @@ static void draw_request(struct drawing *d, struct action *a)
 		    d->sequel || draw_below(d, 3) == 0 ? 0 : some_revision(d); /* 0: newest */
 		break;
 	case ACT_GRANT:
-		a->number = 1 + draw_below(d, 4);
+		a->number = d->plan->long_leases ? 301 + draw_below(d, 400) : 1 + draw_below(d, 4);
 		d->nleases++;
 		break;
 	case ACT_AUTH:

@@ -42,7 +42,10 @@ static void print_txn(struct buf *out, const struct action *a)
 
 	buf_puts(out, "txn if ");
 	print_compares(out, a);
-	buf_printf(out, " then 'put %s v%u", action_key(a->key), a->value);
+	buf_puts(out, " then");
+	if (a->twice)
+		buf_printf(out, " 'del %s --from-key'", action_key(a->key));
+	buf_printf(out, " 'put %s v%u", action_key(a->key), a->value);
 	if (a->lease)
 		buf_printf(out, " --lease=%" PRIx64, (uint64_t)a->lease);
 	buf_printf(out, "' 'get %s%s'", action_prefix(a), range);
@@ -64,6 +67,15 @@ static void print_put(struct buf *out, const struct action *a)
 	buf_puts(out, a->flag ? " --prev-kv" : "");
 }
 
+static void print_order(struct buf *out, const struct action *a)
+{
+	static const char *const targets[] = {"KEY", "VERSION", "CREATE", "MODIFY", "VALUE"};
+
+	if (a->how)
+		buf_printf(out, " --order=%s --sort-by=%s",
+			   a->how == SORT_ASCEND ? "ASCEND" : "DESCEND", targets[a->at]);
+}
+
 static void print_request(struct buf *out, const struct action *a)
 {
 	switch (a->kind) {
@@ -78,7 +90,7 @@ static void print_request(struct buf *out, const struct action *a)
 			buf_printf(out, " --rev=%" PRId64, a->number);
 		if (a->limit)
 			buf_printf(out, " --limit=%" PRId64, a->limit);
-		buf_puts(out, a->how ? " --order=DESCEND" : "");
+		print_order(out, a);
 		break;
 	case ACT_DELETE:
 		buf_puts(out, "del");

@@ -15,6 +15,8 @@ static void draw_limits(struct config *c, struct prng *g)
 	}
 	if (chance(g, 2)) /* so small that clients that do not read become victims */
 		c->watch_channel = 1 + (uint32_t)prng_below(g, 3);
+	if (chance(g, 4)) /* so small that a watcher catches up in several rounds */
+		c->watch_batch = 1 + (uint32_t)prng_below(g, 3);
 	if (chance(g, 8)) /* so small that what a leader sends is in pieces */
 		c->max_size_per_msg = 1;
 	if (chance(g, 8)) /* an empty database is nearly as large */
@@ -42,6 +44,9 @@ static void draw_intervals(struct config *c, struct prng *g)
 	}
 	if (chance(g, 4))
 		c->progress_notify_ms = 100 + 100 * (int64_t)prng_below(g, 20);
+	else if (c->heartbeat_ms < 1000 &&
+		 chance(g, 16)) /* a report falls between two looks after victims */
+		c->progress_notify_ms = 4 + (int64_t)prng_below(g, 6);
 }
 
 /* Two classes of faults in three. */
@@ -65,6 +70,7 @@ static void draw_plan(struct plan *p, const struct config *c, const struct seed_
 	*p = (struct plan){.events = o->events,
 			   .allowed = o->classes | CLASSES_NONE,
 			   .members = c->members,
+			   .long_leases = c->lease_checkpoint,
 			   .quota = c->quota_bytes < 1 << 20};
 	p->usual = some_classes(o->classes, g);
 	p->contest = (o->classes & contest) == contest && chance(g, CONTEST);
@@ -109,6 +115,7 @@ static const char *const settings[] = {"election",
 				       "snapshot-count",
 				       "snapshot-catchup-entries",
 				       "watch-channel",
+				       "watch-batch",
 				       "quota-backend-bytes",
 				       "max-txn-ops",
 				       "max-request-bytes",

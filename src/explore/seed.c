@@ -39,6 +39,8 @@ static void step(struct run *r)
 {
 	r->steps++;
 	if (!sim_step(r->w)) {
+		if (r->check)
+			check_rest(r->check, r->w); /* the next look tells */
 		sim_advance(r->w, sim_next_ms(r->w));
 		sim_step(r->w);
 	}

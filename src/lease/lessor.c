@@ -167,7 +167,8 @@ void lessor_checkpoint(struct lessor *l, int64_t id, int64_t remaining_ttl, int6
 	schedule_checkpoint(l, x, now_ms);
 }
 
-/* A lease that was just renewed has its full TTL left: there is nothing to write down. */
+/* A lease that was just renewed has its full TTL left: there is nothing to write down, and etcd
+ * plans no other checkpoint for it (lessor.go, findDueScheduledCheckpoints). */
 size_t lessor_take_checkpoints(struct lessor *l, int64_t now_ms, struct lease_checkpoint *v,
 			       size_t max)
 {
@@ -180,9 +181,7 @@ size_t lessor_take_checkpoints(struct lessor *l, int64_t now_ms, struct lease_ch
 			continue;
 		int64_t left = (x->expiry_ms - now_ms + 999) / 1000;
 		x->checkpoint_ms = 0;
-		if (left >= x->ttl)
-			schedule_checkpoint(l, x, now_ms);
-		else
+		if (left < x->ttl)
 			v[n++] = (struct lease_checkpoint){x->id, left};
 	}
 	return n;

@@ -79,6 +79,9 @@ static void choose(struct front *f, struct mvcc *m, int64_t rev)
 		const struct row *r = f->rows[i], *prev = mvcc_row_before(m, r);
 		if (i + AHEAD < f->n && row_prev(f->rows[i + AHEAD]))
 			__builtin_prefetch(row_prev(f->rows[i + AHEAD]));
+		if (prev && prev->main == rev && m->keep_tombstone_at_compact &&
+		    row_is_tombstone(prev))
+			continue; /* deleted and written again by one transaction: both stay */
 		if (prev && !(row_is_tombstone(r) && bug_on(m->bugs, BUG_COMPACT_AT_TOMBSTONE)))
 			drop(f, m, front_find(f, m, prev));
 		if (row_is_tombstone(r) && !(m->keep_tombstone_at_compact && r->main == rev))

@@ -386,7 +386,9 @@ const struct entry *server_apply(struct member *m, struct server_env *env)
 	m->apply_head++;
 	if (m->apply_head == m->to_apply.n)
 		m->apply_head = m->to_apply.n = 0;
-	if (e->index <= m->applied) { /* already in the store: it is handed out again */
+	if (e->index <= m->applied) {	    /* already in the store: it is handed out again */
+		if (e->index == m->applied) /* a damaged log may have another entry there */
+			m->applied_term = e->term;
 		if (!e->payload && e->type == ENTRY_NORMAL)
 			first_commit_in_term(m, env);
 		return e;

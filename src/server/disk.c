@@ -196,9 +196,12 @@ bool server_damage_wal(struct member *m, enum wal_damage_kind kind, uint32_t n)
 	if (kind == WAL_FLIPPED)
 		n += m->wal.ndamages; /* another one each time: the same again would mend it */
 	write_file(m, &f);
-	record_end(&f, record, &most);
+	size_t end = record_end(&f, record, &most);
 	if (kind == WAL_CUT)
 		most = f.at.v[record + 1] - f.at.v[record];
+	if (record &&
+	    newest(&m->wal, true) == record - 1) /* a hard state, written with that entry */
+		most = (kind == WAL_CUT ? f.at.v[record + 1] : end) - f.at.v[record - 1];
 	if (n > most)
 		n = (uint32_t)most;
 	file_free(&f);

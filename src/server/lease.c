@@ -15,6 +15,28 @@ bool server_wants_lease_answer(const struct member *m)
 	return false;
 }
 
+/* etcd's loop takes no tick while it waits for the disk, and three missed ticks raise the doubt
+ * (server.go, isActive, ensureLeadership). */
+bool server_doubts_leadership(const struct member *m, const struct server_env *env)
+{
+	return env->set->etcd_version >= 35 && m->role_seen == STATE_LEADER && m->cycle.busy &&
+	       env->now_ms - m->cycle.began_ms >= 3 * env->set->heartbeat_ms;
+}
+
+/* A leader that has been replaced answers as if the lease were gone (v3_server.go, LeaseRenew). */
+void server_leadership_checked(struct member *m, struct server_env *env, struct waiting *w,
+			       bool read)
+{
+	if (read && raft_lead(m->raft) == m->id) {
+		w->phase = WAIT_LEASE;
+		w->limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
+		return;
+	}
+	struct response *r = server_response(m, REQ_LEASE_KEEP_ALIVE);
+	r->keep_alive.id = w->req->keep_alive.id;
+	server_reply(m, env, w, r);
+}
+
 /* Time left as etcdctl prints it: a moment after the grant, and cut towards 0, so TTL - 1 at once.
  * It goes on below 0 until the lease is revoked. */
 static int64_t printed_seconds(const struct lease *l, int64_t now_ms)
@@ -138,6 +160,9 @@ void server_apply_checkpoint(struct member *m, const struct server_env *env,
 size_t server_lease_look(struct member *m, struct server_env *env)
 {
 	int64_t ids[EXPIRED_A_ROUND];
+
+	if (server_doubts_leadership(m, env))
+		return 0;
 	size_t n = lessor_take_expired(&m->lessor, server_clock_ms(m, env->now_ms), REVOKE_RETRY_MS,
 				       ids, EXPIRED_A_ROUND);
 

@@ -152,6 +152,11 @@ struct proposal *server_proposal(struct member *m, uint64_t call, const struct r
 void server_propose_own(struct member *m, struct server_env *env, const struct request *req);
 
 /* lease.c */
+/* Since 3.5: has this leader waited for its disk so long that it may have been replaced? */
+bool server_doubts_leadership(const struct member *m, const struct server_env *env);
+/* The read with which a keep-alive made sure of that has ended. */
+void server_leadership_checked(struct member *m, struct server_env *env, struct waiting *w,
+			       bool read);
 /* The mistake lease-by-follower: renews in its own lessor, whoever leads. */
 void server_renew_alone(struct member *m, struct server_env *env, struct waiting *w);
 void server_apply_checkpoint(struct member *m, const struct server_env *env,

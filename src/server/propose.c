@@ -244,6 +244,8 @@ static void dispatch(struct member *m, struct server_env *env, struct waiting *w
 
 	if (req->kind == REQ_LEASE_KEEP_ALIVE && bug_on(m->bugs, BUG_LEASE_BY_FOLLOWER)) {
 		server_renew_alone(m, env, w);
+	} else if (req->kind == REQ_LEASE_KEEP_ALIVE && server_doubts_leadership(m, env)) {
+		begin_read(m, env, w);
 	} else if (req->kind == REQ_LEASE_KEEP_ALIVE || req->kind == REQ_LEASE_TIME_TO_LIVE) {
 		w->phase = WAIT_LEASE;
 	} else if (request_is_conf_change(req)) {

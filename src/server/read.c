@@ -52,13 +52,23 @@ void server_ask_read_index(struct member *m, struct server_env *env)
 	raft_read_index(m->raft, (struct bytes){(const char *)context, sizeof *context});
 }
 
+static void end_read(struct member *m, struct server_env *env, struct waiting *w, enum error e)
+{
+	if (w->req->kind == REQ_LEASE_KEEP_ALIVE)
+		server_leadership_checked(m, env, w, !e);
+	else if (e)
+		server_reply_error(m, env, w, e);
+	else
+		server_answer_read(m, env, w);
+}
+
 void server_end_reads(struct member *m, struct server_env *env, enum error e)
 {
 	if (m->read_until_ms == INT64_MAX)
 		return;
 	for (size_t i = 0; i < m->waiting.n; i++)
 		if (m->waiting.v[i].phase == WAIT_READ)
-			server_reply_error(m, env, &m->waiting.v[i], e);
+			end_read(m, env, &m->waiting.v[i], e);
 	m->read_until_ms = INT64_MAX;
 	server_ask_read_index(m, env); /* for those that came meanwhile */
 }
@@ -90,6 +100,6 @@ void server_serve_reads(struct member *m, struct server_env *env)
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *w = &m->waiting.v[i];
 		if (w->phase == WAIT_APPLIED && m->applied >= w->read_index)
-			server_answer_read(m, env, w);
+			end_read(m, env, w, ERR_NONE);
 	}
 }

@@ -63,6 +63,22 @@ static bool sends_first(const struct member *m, const struct server_env *env)
 	return env->set->send_parallel && raft_role(m->raft) == STATE_LEADER;
 }
 
+/* The raft of etcd 3.4 and 3.5 counts the only voter's entries as committed before they are written,
+ * so a hard state that says so is synced with them and is the log's last record. */
+static void write_hard_state(struct member *m)
+{
+	const struct ready_cycle *c = &m->cycle;
+	const struct conf_state *conf = server_conf(m);
+	struct hard_state hs = c->has_hard_state ? c->hard_state : m->storage.hard_state;
+	bool alone = conf->nvoters == 1 && conf->voters[0] == m->id &&
+		     m->role_seen == STATE_LEADER && !server_pending_conf(m);
+
+	if (alone && c->entries.n)
+		wal_add_state(&m->wal, hs.term, hs.vote, c->entries.v[c->entries.n - 1]->index);
+	else if (c->has_hard_state && (!alone || c->must_sync))
+		wal_add_state(&m->wal, hs.term, hs.vote, hs.commit);
+}
+
 /* Snapshot, entries and hard state go to the WAL; nothing is durable yet. */
 static void write_wal(struct member *m)
 {
@@ -72,9 +88,7 @@ static void write_wal(struct member *m)
 		wal_add_snapshot(&m->wal, c->snapshot, true);
 	for (size_t i = 0; i < c->entries.n; i++)
 		wal_add_entry(&m->wal, c->entries.v[i]);
-	if (c->has_hard_state)
-		wal_add_state(&m->wal, c->hard_state.term, c->hard_state.vote,
-			      c->hard_state.commit);
+	write_hard_state(m);
 }
 
 /* The in-memory copy of what was written, which raft reads. */
@@ -220,6 +234,7 @@ static void take_ready(struct member *m, struct server_env *env, const struct re
 	struct ready_cycle *c = &m->cycle;
 
 	c->busy = true;
+	c->began_ms = env->now_ms;
 	c->sent = c->synced = false;
 	c->must_sync = rd->must_sync || rd->snapshot;
 	if (bug_on(m->bugs, BUG_VOTE_UNSYNCED))
@@ -322,6 +337,16 @@ static bool has_lost_its_log(const struct member *m, const struct message *msg)
 	       msg->term >= raft_term(m->raft);
 }
 
+/* The leader has another entry where this member has committed one.  Only a mistake or a lost log
+ * leads here, and no append can ever succeed.  The words are those of raft's panic (log.go,
+ * maybeAppend). */
+static bool conflicts_with_commit(const struct member *m, const struct message *msg)
+{
+	return msg->type == MSG_APP && msg->index == raft_commit(m->raft) &&
+	       msg->log_term != raft_entry_term(m->raft, msg->index) &&
+	       msg->term >= raft_term(m->raft);
+}
+
 enum raft_error server_step(struct member *m, struct server_env *env, const struct message *msg)
 {
 	if (has_lost_its_log(m, msg)) {
@@ -330,6 +355,11 @@ enum raft_error server_step(struct member *m, struct server_env *env, const stru
 			    "corrupted, truncated, or lost?",
 			    (unsigned long long)msg->commit,
 			    (unsigned long long)raft_last_index(m->raft));
+		return RAFT_OK;
+	}
+	if (conflicts_with_commit(m, msg)) {
+		server_fail(m, "entry %llu conflict with committed entry [committed(%llu)]",
+			    (unsigned long long)msg->index, (unsigned long long)msg->index);
 		return RAFT_OK;
 	}
 	enum raft_error e = raft_step(m->raft, msg);

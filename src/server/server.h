@@ -103,11 +103,12 @@ enum { PEERS_MAX = 9 };
 
 /* The settings that members read. */
 struct server_settings {
-	int64_t election_ms;
+	int64_t heartbeat_ms, election_ms;
 	int64_t max_request_bytes, quota_bytes;
 	uint64_t snapshot_count, snapshot_catchup;
 	uint32_t max_txn_ops;
 	uint32_t watch_channel; /* responses that the channel of a watcher holds */
+	uint32_t watch_batch;	/* revisions that a watcher which is behind gets in a round */
 	uint32_t etcd_version;	/* 34 or 35 */
 	bool member_lease_ids;	/* the member makes the id of a lease granted without one */
 	bool send_parallel;	/* the leader sends before its own write is synced */
@@ -201,6 +202,7 @@ struct waiting {
 struct ready_cycle {
 	bool busy;
 	bool must_sync, has_hard_state, sent, synced;
+	int64_t began_ms;
 	uint32_t fsync_ms;   /* that its write takes */
 	size_t apply_after;  /* entries of the Ready that are applied only once it is written */
 	uint64_t wait_apply; /* nothing is sent before this index is applied; 0: no such thing */

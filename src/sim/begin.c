@@ -114,12 +114,14 @@ static void take_settings(struct world *w, const struct config *cfg)
 {
 	w->cfg = *cfg;
 	w->settings = (struct server_settings){.election_ms = cfg->election_ms,
+					       .heartbeat_ms = cfg->heartbeat_ms,
 					       .max_request_bytes = cfg->max_request_bytes,
 					       .quota_bytes = cfg->quota_bytes,
 					       .snapshot_count = cfg->snapshot_count,
 					       .snapshot_catchup = cfg->snapshot_catchup,
 					       .max_txn_ops = cfg->max_txn_ops,
 					       .watch_channel = cfg->watch_channel,
+					       .watch_batch = cfg->watch_batch,
 					       .etcd_version = cfg->etcd_version,
 					       .member_lease_ids = cfg->member_lease_ids,
 					       .send_parallel = cfg->send_parallel,
@@ -179,8 +181,10 @@ void sim_configure(struct world *w, const struct config *cfg)
 	for (unsigned i = 0; i < w->nmembers; i++)
 		server_set_bugs(w->members[i], cfg->bugs);
 	configure_compactors(w, &was);
-	for (unsigned i = 0; i < w->nmembers; i++)
+	for (unsigned i = 0; i < w->nmembers; i++) {
 		w->members[i]->watchable.channel = cfg->watch_channel;
+		w->members[i]->watchable.batch = cfg->watch_batch;
+	}
 	if (alike || w->events > 0 || w->next_call > 1 || w->watches.n)
 		return;
 	for (unsigned i = 0; i < w->nmembers; i++) {

@@ -166,6 +166,16 @@ static const struct field fields[] = {
      AT(watch_channel),
      .least = 1,
      .most = 128},
+    {.s = {.name = "watch-batch",
+	   .fallback = "1000",
+	   .meaning = "Revisions that a watcher which is behind gets at a time (etcd: "
+		      "watchBatchMaxRevs, fixed).",
+	   .when = SETTING_ANY,
+	   .values = "1..1000"},
+     .type = UNSIGNED,
+     AT(watch_batch),
+     .least = 1,
+     .most = 1000},
     {.s = {.name = "watch-progress-notify-interval",
 	   .fallback = "10m",
 	   .meaning = "How often a watcher that asked for it hears how far it is, if it got no "

@@ -31,6 +31,7 @@ struct config {
 				       milliseconds; 0: off */
 	int64_t kube_compact_ms;    /* etcd-compaction-interval; 0: off */
 	uint32_t watch_channel;	    /* responses that a watcher's channel holds */
+	uint32_t watch_batch;	    /* revisions that a watcher which is behind gets at a time */
 	int64_t progress_notify_ms; /* watch-progress-notify-interval; 0: never */
 	uint32_t kube_apiservers;   /* how many of them compact */
 	int64_t quota_bytes, max_request_bytes;

@@ -184,7 +184,8 @@ static void send(struct world *w, struct member *m, const struct message *msg)
 		vec_push(&w->net, (struct flight){.m = *msg,
 						  .from = (uint8_t)m->number,
 						  .to = (uint8_t)to,
-						  .due_ms = w->now_ms});
+						  .due_ms = w->now_ms,
+						  .number = ++w->nflights});
 		return;
 	}
 	struct fate fate = link_send(w, m->number, to);

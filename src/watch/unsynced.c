@@ -57,7 +57,7 @@ static bool batch_add(struct watchable *w, struct batch *b, const struct mvcc *m
 	if (b->more_rev || r->main < b->min_rev)
 		return false;
 	if (r->main != b->last_rev) {
-		if (b->nrevs == WATCH_BATCH_REVISIONS) {
+		if (b->nrevs == w->batch) {
 			b->more_rev = r->main;
 			return true;
 		}

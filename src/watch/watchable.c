@@ -17,7 +17,8 @@
 
 void watchable_init(struct watchable *w, struct heap *h)
 {
-	*w = (struct watchable){.heap = h, .channel = WATCH_CHANNEL};
+	*w =
+	    (struct watchable){.heap = h, .channel = WATCH_CHANNEL, .batch = WATCH_BATCH_REVISIONS};
 }
 
 void watchable_free(struct watchable *w)

@@ -64,6 +64,7 @@ struct watchable {
 	uint64_t next_seq;
 	size_t unsynced;  /* how many watchers are */
 	size_t channel;	  /* how many responses one holds: WATCH_CHANNEL, or fewer */
+	int64_t batch;	  /* revisions in one: WATCH_BATCH_REVISIONS, or fewer */
 	seq_list matched; /* room for one lookup */
 };
 

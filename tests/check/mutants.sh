@@ -29,7 +29,7 @@ END
 compile() { $cc -std=c11 -D_GNU_SOURCE -Isrc -O2 -w "$@"; }
 compile -c -o "$work/main.o" "$work/main.c" || exit 1
 
-# name | file | sed script that breaks it | rules that may say so, separated by commas
+# name | file | sed script that breaks it | rules that may say so, separated by commas | within so many seeds
 mutant()
 {
 	name=$1 file=$2 script=$3 rules=$4
@@ -46,7 +46,7 @@ mutant()
 		failed=$((failed + 1))
 		return
 	fi
-	timeout 120 "$work/sim" --seeds=1.."$seeds" --out="$work/found.scope" >"$work/log" 2>/dev/null
+	timeout 120 "$work/sim" --seeds=1.."${5-$seeds}" --out="$work/found.scope" >"$work/log" 2>/dev/null
 	rule=$(sed -n '1s/^seed [0-9]*: \([^:]*\).*/\1/p' "$work/log")
 	case ",$rules," in
 	*",${rule:-nothing},"*)
@@ -125,6 +125,19 @@ mutant previous-of-the-wrong-time src/server/apply.c 's/r->put.prev = p->prev_kv
 	'Strict Serializability'
 mutant applied-twice-after-a-restart src/server/apply.c 's/m->applied = e->index;/m->applied = e->index - (e->index % 7 == 0);/' \
 	'State Machine Safety,Applied Never Goes Back,Revisions Count Transactions,Equal Stores,Members Come To Agree'
+mutant acknowledged-before-overwritten src/server/ready.c \
+	's/return env->set->send_parallel &&/return (m->cycle.entries.n \&\& m->cycle.entries.v[m->cycle.entries.n - 1]->index <= storage_last_index(\&m->storage) \&\& raft_term(m->raft) == m->storage.hard_state.term) || env->set->send_parallel \&\&/' \
+	'Promised After Written' 200
+mutant order-is-not-followed src/server/range.c 's/order == SORT_DESCEND ? -1 : 1/1/' 'Linearizable Read,Serializable Read'
+mutant previous-of-the-same-revision src/watch/watchable.c 's/while (prev && prev->main == r->main)/while (false)/' \
+	'Watches Show The Previous Value'
+mutant batch-skips-a-revision src/watch/unsynced.c 's/b->more_rev ? b->more_rev :/b->more_rev ? b->more_rev + 1 :/' \
+	'Watches Are Reliable,Watches Are Bookmarkable'
+mutant report-while-behind src/watch/victims.c '/^void watchable_progress/,/^}/s/x->group != WATCHER_SYNCED/false/' \
+	'Watches Are Bookmarkable'
+mutant checkpoint-too-short src/lease/lessor.c 's/+ 999) \/ 1000/+ 999) \/ 9000/' 'Leases Last Their Time'
+mutant new-leader-adds-no-timeout src/lease/lessor.c 's/ttl \* 1000 + extend_ms/ttl * 1000/' 'Leases Last Their Time'
+mutant stuck-leader-revokes src/server/lease.c 's/if (server_doubts_leadership(m, env))/if (false)/' 'Leases Last Their Time'
 
 printf '%d passed, %d failed\n' "$passed" "$failed"
 [ "$failed" = 0 ]
