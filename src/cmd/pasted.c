@@ -8,26 +8,9 @@
  */
 #include "cmd/pasted.h"
 
-#include <stdarg.h>
-#include <stdio.h>
-
-#include "base/die.h"
 #include "cmd/command_line.h"
 #include "cmd/parse.h"
 #include "cmd/pasted_private.h"
-
-/* --- small things */
-
-bool pasted_refuse(struct reading *r, const char *fmt, ...)
-{
-	va_list ap;
-
-	va_start(ap, fmt);
-	if (r->err->n == 0)
-		buf_vprintf(r->err, fmt, ap);
-	va_end(ap);
-	return false;
-}
 
 void pasted_commands_free(struct pasted_commands *c)
 {
@@ -40,163 +23,169 @@ struct bytes pasted_command(const struct pasted_commands *c, size_t i)
 	return (struct bytes){buf_str(&c->text) + c->v.v[i].at, c->v.v[i].n};
 }
 
-static bool is_one_of(struct bytes w, const char *const *names)
+static void reading_free(struct reading *r)
 {
-	for (; *names; names++)
-		if (bytes_is(w, *names))
-			return true;
-	return false;
-}
-
-/* Programs that start another one. */
-static const char *const starters[] = {
-    "sudo", "env",  "kubectl", "docker", "podman",   "nerdctl", "crictl", "oc",	 "ssh",
-    "doas", "exec", "command", "nohup",	 "microk8s", "k3s",	"time",	  "ctr", NULL};
-static const char *const sources[] = {"echo", "printf", "cat", NULL};
-static const char *const compounds[] = {"if",	    "for", "while",  "until", "case",
-					"function", "{",   "select", "!",     NULL};
-
-/* --- how a command begins */
-
-enum beginning { OWN, FRONTED, SOURCE, VARIABLES, COMPOUND, STARTER };
-
-/* How a command begins, behind its variables.  `export plan.txt` is the program's own. */
-static enum beginning beginning_of(struct bytes s)
-{
-	bool variables = false;
-
-	for (;;) {
-		while (s.n && strchr(" \t", s.p[0]))
-			s = (struct bytes){s.p + 1, s.n - 1};
-		struct bytes w = pasted_raw_word(s);
-		struct bytes rest = {s.p + w.n, s.n - w.n};
-		if (!w.n)
-			return variables ? VARIABLES : OWN;
-		if (pasted_is_assignment(w)) {
-			variables = true;
-			s = rest;
-			continue;
-		}
-		if (bytes_is(w, "export") || bytes_is(w, "unset") || bytes_is(w, "set")) {
-			while (rest.n && strchr(" \t", rest.p[0]))
-				rest = (struct bytes){rest.p + 1, rest.n - 1};
-			struct bytes next = pasted_raw_word(rest);
-			if (bytes_is(w,
-				     "set")) /* as Windows has it; else a setting of the program */
-				return pasted_is_assignment(next) &&
-					       bytes_starts(next, BYTES("ETCDCTL_"))
-					   ? VARIABLES
-					   : OWN;
-			bool name = pasted_name(next) == next.n && next.n;
-			return pasted_is_assignment(next) || (name && bytes_is(w, "unset")) ||
-				       (name && !memchr(next.p, '.', next.n) && next.p[0] < 'a')
-				   ? VARIABLES
-				   : OWN;
-		}
-		return pasted_is_etcdctl(w)	 ? FRONTED
-		       : is_one_of(w, starters)	 ? STARTER
-		       : is_one_of(w, sources)	 ? SOURCE
-		       : is_one_of(w, compounds) ? COMPOUND
-						 : OWN;
-	}
-}
-
-bool pasted_is_own(struct bytes text)
-{
-	size_t prompt = pasted_prompt(text);
-
-	return beginning_of((struct bytes){text.p + prompt, text.n - prompt}) == OWN;
-}
-
-static struct bytes next_word(struct bytes *s)
-{
-	while (s->n && strchr(" \t", s->p[0]))
-		*s = (struct bytes){s->p + 1, s->n - 1};
-	struct bytes w = pasted_raw_word(*s);
-	*s = (struct bytes){s->p + w.n, s->n - w.n};
-	return w;
-}
-
-/* `etcdctl put`, and not what programs print: "etcdctl version: 3.4.23", "/usr/bin/etcdctl". */
-static bool calls_etcdctl(struct bytes s)
-{
-	for (struct bytes w = next_word(&s); w.n; w = next_word(&s)) {
-		if (!pasted_is_etcdctl(w))
-			continue;
-		struct bytes next = next_word(&s);
-		return next.n > 1 && next.p[next.n - 1] != ':' &&
-		       (next.p[0] == '-' || (next.p[0] >= 'a' && next.p[0] <= 'z'));
-	}
-	return false;
-}
-
-bool pasted_is_shells(struct bytes line)
-{
-	struct bytes rest = line, first = next_word(&rest);
-
-	switch (beginning_of(line)) {
-	case FRONTED:
-		return calls_etcdctl(line);
-	case STARTER:
-		return bytes_is(first, "sudo") || calls_etcdctl(line);
-	case VARIABLES:
-		return bytes_is(first, "export") || bytes_starts(first, BYTES("ETCDCTL_"));
-	default:
-		return false;
-	}
+	vec_free(&r->words);
+	buf_free(&r->words_text);
+	buf_free(&r->input);
 }
 
 /* --- a list */
 
-static bool read_command(struct reading *r, struct pasted_commands *out, enum pasted_when when)
+static bool read_list(struct reading *r, struct pasted_commands *out);
+
+/* The text of sh -c "..." is read the same way, and its first command reads what sh would. */
+static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
+		       struct pasted_commands *out)
 {
-	size_t from = out->text.n, n = out->v.n;
-	enum beginning how = beginning_of(r->s);
+	enum { DEEPEST = 8 };
+	struct reading inner = {.p = r->p ? p : NULL,
+				.err = r->err,
+				.s = text,
+				.has_input = r->has_input,
+				.depth = r->depth + 1};
+	bool ok =
+	    r->depth < DEEPEST || pasted_refuse(r, "more than %d shells start each other", DEEPEST);
+
+	buf_put_bytes(&inner.input, buf_bytes(&r->input));
+	while (ok && inner.s.n) {
+		ok = read_list(&inner, out);
+		if (ok && inner.s.n)
+			pasted_skip(&inner, inner.here && inner.here > inner.s.p
+						? (size_t)(inner.here - inner.s.p)
+						: 1);
+		inner.here = NULL;
+	}
+	r->filtered = inner.filtered;
+	reading_free(&inner);
+	return ok;
+}
+
+/* Filters behind sh -c "...", whose commands are those from n on. */
+static bool filter_inner(struct reading *r, struct pasted_commands *out, size_t n)
+{
+	size_t end =
+	    out->v.n > n ? out->v.v[out->v.n - 1].at + out->v.v[out->v.n - 1].n : out->text.n;
+	bool single = out->v.n == n + 1 && !pasted_has_any(pasted_command(out, n), "\n");
+
+	out->text.n = end;
+	if (!pasted_put_filters(r, &out->text))
+		return false;
+	return single || out->text.n == end ||
+	       pasted_refuse(r, "| or > behind several lines of a shell: type them one by one");
+}
+
+/* A command with etcdctl somewhere among its words. */
+static bool read_fronted(struct reading *r, struct pasted_commands *out)
+{
+	struct pasted here = {0};
+	struct buf script = {0};
+	size_t at = 0, n = out->v.n;
+
+	pasted_copy(&here, r->p);
+	bool ok = pasted_find_etcdctl(r, &here, &at, &script);
+	if (ok && script.n)
+		ok = read_inner(r, &here, buf_bytes(&script), out) && filter_inner(r, out, n);
+	else if (ok)
+		ok = pasted_put_command(r, &here, at + 1, &out->text);
+	buf_free(&script);
+	pasted_free(&here);
+	return ok;
+}
+
+/* NAME=VALUE in front of a command counts for it alone. */
+static bool read_own(struct reading *r, struct pasted_commands *out)
+{
 	struct pasted here = {0}, *all = r->p;
+	struct bytes rest = r->s;
+	size_t from = out->text.n;
 	bool ok = true;
 
-	r->has_input = r->silent = false;
-	if (how == COMPOUND)
-		return pasted_refuse(
-		    r,
-		    "%.*s is the shell's: type the commands one by one, nothing of it "
-		    "was run",
-		    (int)pasted_raw_word(r->s).n, r->s.p);
-	if (how == OWN && pasted_is_assignment(pasted_raw_word(r->s)) && r->p) {
-		/* NAME=VALUE in front of a command counts for it alone. */
-		struct bytes rest = r->s;
-		pasted_copy(&here, r->p);
+	if (pasted_is_assignment(rest) && all) {
+		pasted_copy(&here, all);
 		ok = pasted_cut_words(r);
 		pasted_take_variables(r, &here, 0, true);
 		r->s = rest;
+		r->here = NULL;
 		r->p = &here;
+	} else if (bytes_starts(rest, BYTES("sleep "))) { /* time passes for the cluster */
+		pasted_next_word(&r->s);
+		buf_puts(&out->text, "wait");
 	}
-	if (ok && how == OWN) {
-		ok = pasted_read_own(r, out, from);
-	} else if (ok) {
-		ok = pasted_cut_words(r);
-		while (ok && how == SOURCE) {
-			ok = pasted_take_source(r) && pasted_cut_words(r);
-			how = FRONTED;
-		}
-		if (ok && how == VARIABLES)
-			ok = !r->p || pasted_set_variables(r);
-		else if (ok)
-			ok = pasted_read_fronted(r, out, from);
-	}
+	ok = ok && pasted_read_own(r, out, from);
 	r->p = all;
 	pasted_free(&here);
+	return ok;
+}
+
+static bool read_variables(struct reading *r, enum pasted_when when)
+{
+	struct bytes powershell = BYTES("$env:");
+	bool exported = bytes_starts(r->s, powershell);
+
+	if (when != PASTED_ALWAYS)
+		return pasted_refuse(r, "a variable behind && or || cannot wait for its condition: "
+					"set it in a line of its own");
+	if (exported)
+		pasted_skip(r, powershell.n);
+	if (exported && !pasted_is_assignment(r->s))
+		return pasted_refuse(r, "$env:NAME=VALUE takes no blanks here");
+	return pasted_cut_words(r) && (!r->p || pasted_set_variables(r, exported));
+}
+
+static bool refuse_compound(struct reading *r)
+{
+	struct bytes rest = r->s;
+
+	if (bytes_is(pasted_next_word(&rest), "set"))
+		pasted_next_word(&rest);
+	return pasted_refuse(
+	    r, "%.*s is the shell's: type the commands one by one, nothing of it was run",
+	    (int)(rest.p - r->s.p), r->s.p);
+}
+
+static bool read_by_beginning(struct reading *r, struct pasted_commands *out, enum pasted_when when)
+{
+	if (bytes_is(pasted_raw_word(r->s), "true"))
+		return pasted_next_word(&r->s), true;
+	switch (pasted_beginning(r->s)) {
+	case COMPOUND:
+		return refuse_compound(r);
+	case OWN:
+		return read_own(r, out);
+	case VARIABLES:
+		return read_variables(r, when);
+	case SOURCE:
+		return pasted_cut_words(r) && pasted_take_source(r) && pasted_cut_words(r) &&
+		       read_fronted(r, out);
+	default:
+		return pasted_cut_words(r) && read_fronted(r, out);
+	}
+}
+
+static bool read_command(struct reading *r, struct pasted_commands *out, enum pasted_when when)
+{
+	size_t from = out->text.n, n = out->v.n;
+
+	r->silent = r->filtered = false;
+	bool ok = read_by_beginning(r, out, when);
+	r->has_input = false;
 	if (!ok || out->text.n == from)
 		return ok;
-	if (out->v.n == n) {
+	if (out->v.n == n) /* else sh -c has added its own */
 		vec_push(&out->v, (struct pasted_span){when, from, 0});
-		return true;
-	}
-	/* sh -c has added its own. */
 	if (when != PASTED_ALWAYS && out->v.n > n + 1)
 		return pasted_refuse(r, "&& in front of several commands: type them one by one");
 	out->v.v[n].when = when;
 	return true;
+}
+
+/* Blanks, line ends and comments may stand between && and its command. */
+static void skip_to_command(struct reading *r)
+{
+	for (bool comment = false; r->s.n && (comment || strchr(" \t\n#", r->s.p[0]));
+	     pasted_skip(r, 1))
+		comment = r->s.p[0] == '#' || (comment && r->s.p[0] != '\n');
 }
 
 /* What stands between two commands. */
@@ -209,8 +198,10 @@ static bool read_operator(struct reading *r, struct pasted_commands *out, enum p
 	if (bytes_starts(r->s, BYTES("&&")) || bytes_starts(r->s, BYTES("||"))) {
 		*when = r->s.p[0] == '&' ? PASTED_IF_OK : PASTED_IF_FAILED;
 		pasted_skip(r, 2);
-		while (r->s.n && strchr(" \t\n", r->s.p[0]))
-			pasted_skip(r, 1);
+		skip_to_command(r);
+		if (r->filtered && !bytes_is(r->s, "true"))
+			return pasted_refuse(r, "a filter such as grep cannot be the condition of "
+						"&& or ||: txn if ... then ... compares");
 		return r->s.n || pasted_refuse(r, "a command is missing at the end of the line");
 	}
 	if (r->s.p[0] == '&')
@@ -226,58 +217,40 @@ static bool read_operator(struct reading *r, struct pasted_commands *out, enum p
 }
 
 /* Commands up to the end of the line; what follows are lines that the last one reads. */
-bool pasted_read_list(struct reading *r, struct pasted_commands *out)
+static bool read_list(struct reading *r, struct pasted_commands *out)
 {
-	enum pasted_when when = PASTED_ALWAYS;
-
-	for (;;) {
+	for (enum pasted_when when = PASTED_ALWAYS, next;; when = next) {
 		pasted_skip_blanks(r);
 		if (!r->s.n || r->s.p[0] == '\n')
 			return true;
 		size_t n = out->v.n;
-		if (!read_command(r, out, when) || !read_operator(r, out, &when))
+		if (!read_command(r, out, when) || !read_operator(r, out, &next))
 			return false;
-		if (out->v.n > n && !out->v.v[n].n)
+		if (out->v.n > n)
 			out->v.v[out->v.n - 1].n = out->text.n - out->v.v[out->v.n - 1].at;
+		else if (when == PASTED_ALWAYS && next == PASTED_IF_OK)
+			next = PASTED_ALWAYS; /* NAME=VALUE always goes well */
+		else if (next != PASTED_ALWAYS)
+			return pasted_refuse(
+			    r, "&& and || need a command of etcdctl in front of them");
 		buf_putc(&out->text, '\n');
 	}
 }
 
 /* --- front door */
 
-bool pasted_is_plain(struct bytes text)
-{
-	static const char *const others[] = {"etcdctl", "export", "unset", "echo", "printf", NULL};
-	size_t n = 0;
-
-	while (n < text.n && ((text.p[n] >= 'a' && text.p[n] <= 'z') || text.p[n] == '-'))
-		n++;
-	struct bytes first = {text.p, n};
-	if (bytes_is(first, "set") && memchr(text.p, '=', text.n))
-		return false;
-	if (bytes_is(first, "why")) /* a text of somebody else's follows, as it is (words.c) */
-		return true;
-	if (n == 0 || (n < text.n && text.p[n] != ' ') || is_one_of(first, others) ||
-	    is_one_of(first, starters) || is_one_of(first, sources) || is_one_of(first, compounds))
-		return false;
-	for (; n < text.n && text.p[n] != '\n'; n++)
-		if (strchr("'\"\\;&<>$#", text.p[n]) || (text.p[n] == '|' && text.p[n - 1] == '|'))
-			return false;
-	return !bytes_starts(first, BYTES("t")) ||
-	       pasted_txn_state((struct bytes){text.p + n, text.n - n}) == PASTED_TXN_PLAIN;
-}
-
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err)
 {
 	struct pasted tried = {0};
-	size_t prompt = pasted_prompt(text);
-	struct reading r = {
-	    .p = p ? &tried : NULL, .err = err, .s = {text.p + prompt, text.n - prompt}};
+	struct buf bare = {0};
+	bool prompt = pasted_prompt(text) > 0;
 
+	text = pasted_without_page(text, &bare);
+	struct reading r = {.p = p ? &tried : NULL, .err = err, .s = text};
 	out->v.n = 0;
 	buf_clear(&out->text);
 	pasted_copy(&tried, p);
-	bool ok = pasted_read_list(&r, out);
+	bool ok = read_list(&r, out);
 	struct bytes rest = r.s;
 	if (ok && r.here)
 		rest = (struct bytes){r.here, (size_t)(text.p + text.n - r.here)};
@@ -295,12 +268,12 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 		*p = tried;
 		p->answer = was.answer;
 		was.answer = (struct buf){0};
-		p->fronted = prompt || beginning_of(text) != OWN;
+		p->prompted = prompt;
+		p->fronted = prompt || pasted_beginning(text) != OWN;
 		tried = was;
 	}
-	vec_free(&r.words);
-	buf_free(&r.words_text);
-	buf_free(&r.input);
+	reading_free(&r);
+	buf_free(&bare);
 	pasted_free(&tried);
 	return ok;
 }

@@ -22,7 +22,8 @@ struct pasted_variable {
 };
 struct pasted {
 	VEC(struct pasted_variable) variables;
-	bool fronted; /* the last command began with a prompt or etcdctl: its answer may follow */
+	bool fronted;  /* the last command began with a prompt or etcdctl: its answer may follow */
+	bool prompted; /* it began with a prompt */
 	struct buf answer; /* what it printed, as far as it has not followed yet */
 };
 void pasted_free(struct pasted *p);
@@ -65,6 +66,12 @@ enum pasted_txn pasted_txn_state(struct bytes rest);
 void pasted_answered(struct pasted *p, struct bytes output);
 /* Is the line what a page says that the last command printed? */
 bool pasted_is_answer(struct pasted *p, struct bytes line);
+/* The same for a page whose cluster answered otherwise: other ids, other keys.  It is a guess, for texts that nobody types. */
+bool pasted_is_foreign_answer(const struct pasted *p, struct bytes line);
+/* Is the line neither a command, nor a condition for one? */
+bool pasted_is_prose(struct bytes line);
+/* A line has run that needed no pasted_read: no answer is expected any more. */
+void pasted_ran_plain(struct pasted *p);
 
 /* Does the line begin with a command of the program, read by the rules of scripts? */
 bool pasted_is_own(struct bytes text);

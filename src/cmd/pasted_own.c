@@ -37,7 +37,7 @@ static bool put_known(struct reading *r, struct buf *out, char quote)
 	if (s.n > 1u + braces)
 		name.n = pasted_name((struct bytes){name.p, s.n - 1 - braces});
 	const char *value = quote == '\'' || !name.n ? NULL : pasted_value(r->p, name);
-	if (!value)
+	if (!value || (braces && (name.n + 2 == s.n || name.p[name.n] != '}')))
 		return false;
 	if (quote)
 		buf_putc(out, quote);
@@ -87,8 +87,8 @@ static bool is_redirection(struct bytes s)
 	for (w.n = 0; w.n < s.n && !strchr(" \t\n", s.p[w.n]);)
 		w.n++;
 	return bytes_is(w, "<") || bytes_is(w, ">") || bytes_is(w, ">>") || bytes_is(w, "2>&1") ||
-	       bytes_is(w, ">/dev/null") || bytes_is(w, "2>/dev/null") ||
-	       bytes_starts(w, BYTES("<<"));
+	       bytes_is(w, ">/dev/null") || bytes_is(w, "&>/dev/null") ||
+	       bytes_is(w, "2>/dev/null") || bytes_starts(w, BYTES("<<"));
 }
 
 static bool copy_own(struct reading *r, struct buf *out, bool *shell)
@@ -106,11 +106,12 @@ static bool copy_own(struct reading *r, struct buf *out, bool *shell)
 			return true;
 		if (background)
 			return true;
-		if (c == '\\' && start && r->s.n > 1 && r->s.p[1] == '\n') {
+		if (c == '\\' && start && pasted_continuation(r->s)) {
 			buf_puts(out, "\\\n"); /* scripts have that too */
-			pasted_skip(r, 2);
+			pasted_skip(r, pasted_continuation(r->s));
 			continue;
 		}
+		r->filtered = r->filtered || (start && c == '|');
 		start = c == ' ' || c == '\t';
 		if (c == '$' && put_known(r, out, 0))
 			continue;
@@ -157,7 +158,6 @@ static bool add_environment(struct reading *r, struct buf *out, size_t from)
 
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from)
 {
-	struct bytes all = r->s;
 	bool shell = false;
 
 	while (pasted_is_assignment(
@@ -165,6 +165,7 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 		pasted_skip(r, pasted_raw_word(r->s).n);
 		pasted_skip_blanks(r);
 	}
+	struct bytes all = r->s;
 	if (!copy_own(r, &out->text, &shell) || (!shell && !add_environment(r, &out->text, from)))
 		return false;
 	if (!shell) {
@@ -174,5 +175,5 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 	}
 	r->s = all;
 	out->text.n = from;
-	return pasted_read_as_shell(r, out, from);
+	return pasted_cut_words(r) && pasted_put_command(r, r->p, 0, &out->text);
 }

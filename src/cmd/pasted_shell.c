@@ -1,10 +1,31 @@
 /* A command by the rules of a shell: what it reads and where it writes, the variables that count
- * for it, and etcdctl wherever it stands in the line (sudo, kubectl exec ... --, sh -c "..."). */
+ * for it, and its words in the language of scripts. */
 #include "cmd/command_line.h"
 #include "cmd/parse.h"
 #include "cmd/pasted_private.h"
 
 /* --- < << > */
+
+/* Behind a mark without quotes, variables and backslashes have their meaning (POSIX, 2.7.4). */
+static bool put_here_line(struct reading *r, struct bytes line, bool expands)
+{
+	for (size_t i = 0, used = 1; i < line.n; i += used, used = 1) {
+		char c = expands ? line.p[i] : ' ';
+		if (c == '`')
+			return pasted_refuse_program(r);
+		if (c == '\\' && i + 1 == line.n)
+			return true;
+		if (c == '\\' && strchr("$`\\", line.p[i + 1]))
+			i++;
+		if (c != '$')
+			buf_putc(&r->input, line.p[i]);
+		else if (!pasted_expand(r, (struct bytes){line.p + i, line.n - i}, &used,
+					&r->input))
+			return false;
+	}
+	buf_putc(&r->input, '\n');
+	return true;
+}
 
 /* The lines up to MARK, which begin behind the line that is being read. */
 static bool read_here(struct reading *r, struct bytes mark, bool tabs, bool expands)
@@ -22,13 +43,8 @@ static bool read_here(struct reading *r, struct bytes mark, bool tabs, bool expa
 			r->here = at;
 			return true;
 		}
-		for (size_t i = 0, used = 1; i < line.n; i += used, used = 1)
-			if (!expands || line.p[i] != '$')
-				buf_putc(&r->input, line.p[i]);
-			else if (!pasted_expand(r, (struct bytes){line.p + i, line.n - i}, &used,
-						&r->input))
-				return false;
-		buf_putc(&r->input, '\n');
+		if (!put_here_line(r, line, expands))
+			return false;
 	}
 	return pasted_refuse(r, "the lines behind <<%.*s do not end: a line %.*s is missing",
 			     (int)mark.n, mark.p, (int)mark.n, mark.p);
@@ -96,7 +112,7 @@ static bool read_output(struct reading *r, char digit)
 
 static bool ends_command(struct bytes s)
 {
-	return s.n == 0 || strchr("\n;&|)", s.p[0]);
+	return s.n == 0 || (strchr("\n;&|)", s.p[0]) && !bytes_starts(s, BYTES("&>")));
 }
 
 /* All words of a command, and what it reads. */
@@ -105,7 +121,7 @@ bool pasted_cut_words(struct reading *r)
 	r->words.n = 0;
 	buf_clear(&r->words_text);
 	for (pasted_skip_blanks(r); !ends_command(r->s); pasted_skip_blanks(r)) {
-		bool digit = r->s.n > 1 && strchr("12", r->s.p[0]) && r->s.p[1] == '>';
+		bool digit = r->s.n > 1 && strchr("12&", r->s.p[0]) && r->s.p[1] == '>';
 		char first = r->s.p[0];
 		if (digit)
 			pasted_skip(r, 1);
@@ -128,19 +144,15 @@ bool pasted_cut_words(struct reading *r)
 /* Variables in front of a command, or all there is. */
 size_t pasted_take_variables(struct reading *r, struct pasted *p, size_t i, bool exported)
 {
-	for (; i < r->words.n && pasted_is_assignment(pasted_word(r, i)); i++) {
-		struct bytes w = pasted_word(r, i);
-		size_t n = pasted_name(w);
-		pasted_set(p, (struct bytes){w.p, n}, (struct bytes){w.p + n + 1, w.n - n - 1},
-			   exported);
-	}
+	for (; i < r->words.n && pasted_is_assignment(pasted_word(r, i)); i++)
+		pasted_assign(p, pasted_word(r, i), exported);
 	return i;
 }
 
 /* export NAME=VALUE NAME, unset NAME, NAME=VALUE */
-bool pasted_set_variables(struct reading *r)
+bool pasted_set_variables(struct reading *r, bool exported)
 {
-	size_t i = pasted_take_variables(r, r->p, 0, false);
+	size_t i = pasted_take_variables(r, r->p, 0, exported);
 
 	if (i == r->words.n)
 		return true;
@@ -200,6 +212,8 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 		const struct pasted_variable *v = &p->variables.v[i];
 		const struct flag_row *f = v->exported ? flag_of(bytes_of(v->name)) : NULL;
 		struct buf flag = {0};
+		if (!v->value[0]) /* etcdctl takes it for one that is not set */
+			continue;
 		if (v->exported && strcmp(v->name, "ETCDCTL_API") == 0 &&
 		    strcmp(v->value, "3") != 0)
 			return pasted_refuse(r, "ETCDCTL_API=%s: only version 3 is here", v->value);
@@ -218,6 +232,14 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 		buf_free(&flag);
 	}
 	return true;
+}
+
+/* A @repeat(...) that had quotes stays a text. */
+static void put_argument(struct buf *out, struct bytes word, bool quoted)
+{
+	if (quoted && bytes_starts(word, BYTES("@repeat(")))
+		buf_puts(out, "''");
+	pasted_put_word(out, word);
 }
 
 /* The words of a command in our language: its name, flags of the environment, the rest. */
@@ -246,81 +268,16 @@ static bool put_command(struct reading *r, const struct pasted *p, const struct 
 			continue;
 		if (i || used)
 			buf_putc(out, ' ');
-		pasted_put_word(out, words[i]);
+		put_argument(out, words[i], r->words.v[r->words.n - n + i].quoted);
 	}
 	return true;
 }
 
-/* sh -c "...": the text inside is read the same way. */
-static bool read_inner(struct reading *r, const struct pasted *p, struct bytes text,
-		       struct pasted_commands *out)
-{
-	struct pasted inside = {0};
-	struct reading inner = {.p = r->p ? &inside : NULL, .err = r->err, .s = text};
-
-	pasted_copy(&inside, p);
-	bool ok = pasted_read_list(&inner, out);
-	vec_free(&inner.words);
-	buf_free(&inner.words_text);
-	buf_free(&inner.input);
-	pasted_free(&inside);
-	return ok;
-}
-
-/* Where etcdctl stands behind sudo, kubectl exec ... --, docker exec NAME; words.n: nowhere. */
-static size_t find_etcdctl(struct reading *r, struct pasted *p, size_t *inner)
-{
-	size_t i = 0;
-
-	for (*inner = 0; i < r->words.n && !pasted_is_etcdctl(pasted_word(r, i)); i++) {
-		struct bytes w = pasted_word(r, i);
-		if (bytes_starts(w, BYTES("ETCDCTL_")) && pasted_is_assignment(w))
-			pasted_take_variables(r, p, i, true);
-		if (i + 1 < r->words.n && w.n >= 2 && w.p[0] == '-' && w.p[w.n - 1] == 'c' && i &&
-		    pasted_word(r, i - 1).n >= 2 &&
-		    memcmp(pasted_word(r, i - 1).p + pasted_word(r, i - 1).n - 2, "sh", 2) == 0)
-			return *inner = i + 1;
-	}
-	return i;
-}
-
-/* echo, printf and cat <<EOF are what the next command reads. */
-bool pasted_take_source(struct reading *r)
-{
-	struct bytes name = pasted_word(r, 0);
-	bool newline = bytes_is(name, "echo");
-	size_t first = newline && r->words.n > 1 && bytes_is(pasted_word(r, 1), "-n") ? 2 : 1;
-
-	if (bytes_is(name, "cat") ? r->words.n > 1 || !r->has_input : r->words.n < 2)
-		return pasted_refuse(r, "%.*s would run on the host, which is not done here",
-				     (int)name.n, name.p);
-	if (r->s.n < 2 || r->s.p[0] != '|' || r->s.p[1] == '|')
-		return pasted_refuse(
-		    r, "%.*s prints nothing here: only what it hands to etcdctl counts",
-		    (int)name.n, name.p);
-	if (!bytes_is(name, "cat"))
-		buf_clear(&r->input);
-	for (size_t i = first; i < r->words.n && !bytes_is(name, "cat"); i++) {
-		struct bytes w = pasted_word(r, i);
-		for (size_t k = 0; k < w.n; k++) {
-			bool escape =
-			    !newline && w.p[k] == '\\' && k + 1 < w.n && w.p[k + 1] == 'n';
-			buf_putc(&r->input, escape ? '\n' : w.p[k]);
-			k += escape;
-		}
-		if (i + 1 < r->words.n)
-			buf_putc(&r->input, ' ');
-	}
-	if (newline && first == 1)
-		buf_putc(&r->input, '\n');
-	r->has_input = true;
-	return pasted_skip(r, 1), true;
-}
-
-static bool put_filters(struct reading *r, struct buf *out)
+bool pasted_put_filters(struct reading *r, struct buf *out)
 {
 	while (r->s.n > 1 && r->s.p[0] == '|' && r->s.p[1] != '|') {
-		pasted_skip(r, 1);
+		pasted_skip_bar(r);
+		r->filtered = true;
 		if (!pasted_cut_words(r))
 			return false;
 		buf_puts(out, " |");
@@ -352,8 +309,15 @@ static void put_txn(struct buf *out, struct bytes input)
 	buf_puts(out, "end");
 }
 
+static bool has_dashes(const struct reading *r, size_t first)
+{
+	while (first < r->words.n && !bytes_is(pasted_word(r, first), "--"))
+		first++;
+	return first < r->words.n;
+}
+
 /* The filters behind a command, and its input: the lines of its block, or the value of a put. */
-static bool put_rest(struct reading *r, struct buf *out, size_t from)
+static bool put_rest(struct reading *r, size_t first, struct buf *out, size_t from)
 {
 	struct bytes command = {buf_str(out) + from, out->n - from};
 	enum shell_block kind = r->has_input ? shell_opens_block(command) : BLOCK_NONE;
@@ -362,10 +326,10 @@ static bool put_rest(struct reading *r, struct buf *out, size_t from)
 		return pasted_refuse(r, "%.*s reads no input: leave < or | before it out",
 				     (int)pasted_raw_word(command).n, command.p);
 	if (r->has_input && !kind) {
-		buf_puts(out, " -- ");
-		pasted_put_word(out, buf_bytes(&r->input));
+		buf_puts(out, has_dashes(r, first) ? " " : " -- ");
+		put_argument(out, buf_bytes(&r->input), true);
 	}
-	if (!put_filters(r, out))
+	if (!pasted_put_filters(r, out))
 		return false;
 	if (kind)
 		buf_putc(out, '\n');
@@ -378,45 +342,14 @@ static bool put_rest(struct reading *r, struct buf *out, size_t from)
 	return true;
 }
 
-bool pasted_read_fronted(struct reading *r, struct pasted_commands *out, size_t from)
-{
-	struct pasted here = {0};
-	size_t inner;
-	VEC(struct bytes) words = {0};
-
-	pasted_copy(&here, r->p);
-	size_t i = find_etcdctl(r, &here, &inner);
-	bool ok = i < r->words.n;
-	if (!ok)
-		pasted_refuse(r,
-			      "%.*s would run on the host, which is not done here: only etcdctl "
-			      "behind it is understood",
-			      (int)pasted_word(r, 0).n, pasted_word(r, 0).p);
-	if (ok && inner) {
-		struct buf text = {0};
-		buf_put_bytes(&text, pasted_word(r, inner));
-		ok = read_inner(r, &here, buf_bytes(&text), out);
-		buf_free(&text);
-	} else if (ok) {
-		for (i++; i < r->words.n; i++)
-			vec_push(&words, pasted_word(r, i));
-		ok = put_command(r, &here, words.v, words.n, &out->text) &&
-		     put_rest(r, &out->text, from);
-	}
-	vec_free(&words);
-	pasted_free(&here);
-	return ok;
-}
-
-/* The program's own command, with what only a shell understands. */
-bool pasted_read_as_shell(struct reading *r, struct pasted_commands *out, size_t from)
+bool pasted_put_command(struct reading *r, const struct pasted *p, size_t first, struct buf *out)
 {
 	VEC(struct bytes) words = {0};
-	bool ok = pasted_cut_words(r);
-	for (size_t i = 0; ok && i < r->words.n; i++)
+	size_t from = out->n;
+
+	for (size_t i = first; i < r->words.n; i++)
 		vec_push(&words, pasted_word(r, i));
-	ok = ok && put_command(r, r->p, words.v, words.n, &out->text) &&
-	     put_rest(r, &out->text, from);
+	bool ok = put_command(r, p, words.v, words.n, out) && put_rest(r, first, out, from);
 	vec_free(&words);
 	return ok;
 }

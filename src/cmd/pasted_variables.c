@@ -52,6 +52,14 @@ void pasted_set(struct pasted *p, struct bytes name, struct bytes value, bool ex
 	v->exported = v->exported || exported;
 }
 
+void pasted_assign(struct pasted *p, struct bytes word, bool exported)
+{
+	size_t n = (size_t)((const char *)memchr(word.p, '=', word.n) - word.p);
+
+	pasted_set(p, (struct bytes){word.p, n}, (struct bytes){word.p + n + 1, word.n - n - 1},
+		   exported);
+}
+
 void pasted_copy(struct pasted *to, const struct pasted *from)
 {
 	for (size_t i = 0; from && i < from->variables.n; i++) {

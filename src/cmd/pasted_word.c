@@ -1,12 +1,39 @@
 /* Words of a shell: quotes, backslashes, variables (POSIX shell, 2.2 and 2.6). */
-#include <stdio.h>
+#include <stdarg.h>
 
 #include "cmd/pasted_private.h"
+
+bool pasted_refuse(struct reading *r, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	if (r->err->n == 0)
+		buf_vprintf(r->err, fmt, ap);
+	va_end(ap);
+	return false;
+}
+
+bool pasted_is_one_of(struct bytes w, const char *const *names)
+{
+	for (; *names; names++)
+		if (bytes_is(w, *names))
+			return true;
+	return false;
+}
 
 static bool is_name(char c, bool first)
 {
 	return c == '_' || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
 	       (!first && c >= '0' && c <= '9');
+}
+
+bool pasted_has_any(struct bytes s, const char *signs)
+{
+	for (; s.n && *signs; signs++)
+		if (memchr(s.p, *signs, s.n))
+			return true;
+	return false;
 }
 
 size_t pasted_name(struct bytes s)
@@ -30,7 +57,7 @@ static bool read_braces(struct reading *r, struct bytes s, size_t *used, struct 
 	if (name->n && name->n == inside.n)
 		return true;
 	struct bytes rest = {inside.p + name->n, inside.n - name->n};
-	if (name->n && bytes_starts(rest, BYTES(":-"))) {
+	if (name->n && bytes_starts(rest, BYTES(":-")) && !pasted_has_any(rest, "$`'\"\\")) {
 		*fallback = (struct bytes){rest.p + 2, rest.n - 2};
 		return true;
 	}
@@ -60,7 +87,7 @@ bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *
 	if (!value && !fallback.p && r->p)
 		return pasted_refuse(r, "$%.*s is not set: %.*s=VALUE sets it", (int)name.n, name.p,
 				     (int)name.n, name.p);
-	if (value)
+	if (value && (value[0] || !fallback.p))
 		buf_puts(out, value);
 	else
 		buf_put_bytes(out, fallback.p ? fallback : BYTES("x"));
@@ -73,18 +100,28 @@ void pasted_skip(struct reading *r, size_t n)
 	r->s.n -= n;
 }
 
+size_t pasted_continuation(struct bytes s)
+{
+	size_t n = 1;
+
+	if (!s.n || s.p[0] != '\\')
+		return 0;
+	while (n < s.n && (s.p[n] == ' ' || s.p[n] == '\t'))
+		n++;
+	return n < s.n && s.p[n] == '\n' ? n + 1 : 0;
+}
+
 void pasted_skip_blanks(struct reading *r)
 {
-	for (;;) {
-		if (r->s.n && strchr(" \t", r->s.p[0]))
-			pasted_skip(r, 1);
-		else if (bytes_starts(r->s, BYTES("\\\n> "))) /* the prompt of a continued line */
-			pasted_skip(r, 4);
-		else if (bytes_starts(r->s, BYTES("\\\n")))
-			pasted_skip(r, 2);
-		else
-			return;
-	}
+	for (size_t n = 1; n && r->s.n; pasted_skip(r, n))
+		n = strchr(" \t", r->s.p[0]) ? 1 : pasted_continuation(r->s);
+}
+
+void pasted_skip_bar(struct reading *r)
+{
+	pasted_skip(r, 1);
+	while (!r->here && r->s.n && strchr(" \t\n", r->s.p[0]))
+		pasted_skip(r, 1);
 }
 
 /* A word as it stands, up to a blank or an operator outside of quotes. */
@@ -102,6 +139,15 @@ struct bytes pasted_raw_word(struct bytes s)
 	return (struct bytes){s.p, n};
 }
 
+struct bytes pasted_next_word(struct bytes *s)
+{
+	while (s->n && strchr(" \t", s->p[0]))
+		*s = (struct bytes){s->p + 1, s->n - 1};
+	struct bytes w = pasted_raw_word(*s);
+	*s = (struct bytes){s->p + w.n, s->n - w.n};
+	return w;
+}
+
 bool pasted_is_assignment(struct bytes w)
 {
 	size_t n = pasted_name(w);
@@ -109,7 +155,7 @@ bool pasted_is_assignment(struct bytes w)
 	return n && n < w.n && w.p[n] == '=';
 }
 
-/* etcdctl, ./etcdctl, /usr/bin/etcdctl, etcdctl.exe */
+/* etcdctl, ./etcdctl, /usr/bin/etcdctl, etcdctl.exe; and etcdutl, whose commands etcdctl 3.4 has. */
 bool pasted_is_etcdctl(struct bytes w)
 {
 	struct bytes windows = BYTES("etcdctl.exe");
@@ -117,7 +163,7 @@ bool pasted_is_etcdctl(struct bytes w)
 
 	if (slash)
 		w = (struct bytes){slash + 1, w.n - (size_t)(slash + 1 - w.p)};
-	return bytes_is(w, "etcdctl") ||
+	return bytes_is(w, "etcdctl") || bytes_is(w, "etcdutl") ||
 	       (w.n >= windows.n && memcmp(w.p + w.n - windows.n, windows.p, windows.n) == 0);
 }
 
@@ -125,7 +171,8 @@ bool pasted_is_etcdctl(struct bytes w)
 
 struct cutting {
 	struct shell_word w;
-	bool any; /* there is a word, though it may be empty */
+	bool any;     /* there is a word, though it may be empty */
+	bool assigns; /* NAME=VALUE that sets a variable: blanks of values do not cut it */
 };
 
 static void end_word(struct reading *r, struct cutting *c)
@@ -165,7 +212,7 @@ static bool cut_variable(struct reading *r, struct cutting *c, bool quoted)
 	return ok;
 }
 
-static bool refuse_program(struct reading *r)
+bool pasted_refuse_program(struct reading *r)
 {
 	return pasted_refuse(
 	    r, "`...` runs a program of the host, which is not done here: write its result");
@@ -177,7 +224,7 @@ static bool cut_double(struct reading *r, struct cutting *c)
 		char next = r->s.n > 1 ? r->s.p[1] : 0;
 
 		if (r->s.p[0] == '`')
-			return refuse_program(r);
+			return pasted_refuse_program(r);
 		if (r->s.p[0] == '$') {
 			if (!cut_variable(r, c, true))
 				return false;
@@ -209,6 +256,57 @@ static bool cut_single(struct reading *r)
 	return pasted_skip(r, n + 1), true;
 }
 
+/* Reads at most `most` digits, and returns how many there were. */
+static size_t read_digits(struct bytes s, size_t base, size_t most, size_t *value)
+{
+	static const char digits[] = "0123456789abcdef";
+	size_t n = 0;
+
+	for (*value = 0; n < s.n && n < most; n++) {
+		const char *at = memchr(digits, s.p[n] >= 'A' ? s.p[n] | 0x20 : s.p[n], base);
+		if (!at)
+			break;
+		*value = *value * base + (size_t)(at - digits);
+	}
+	return n;
+}
+
+size_t pasted_escape(struct reading *r, struct bytes s, bool echo, struct buf *out)
+{
+	static const char names[] = "abefnrtv\\'\"", values[] = "\a\b\033\f\n\r\t\v\\'\"";
+	char c = s.n > 1 ? s.p[1] : ' ';
+	const char *named = memchr(names, c, sizeof names - (echo ? 3 : 1));
+	size_t from = c == 'x' || echo ? 2 : 1, value = 0, n = 0;
+
+	if (named)
+		return buf_putc(out, values[named - names]), 2;
+	if (!echo || c == 'x' || c == '0')
+		n = read_digits((struct bytes){s.p + from, s.n - from}, c == 'x' ? 16 : 8,
+				c == 'x' ? 2 : 3, &value);
+	if (!n)
+		return pasted_refuse(r, "\\%c is not understood: write the character itself", c), 0;
+	buf_putc(out, (char)value);
+	return from + n;
+}
+
+/* $'a\nb' */
+static bool cut_escaped(struct reading *r)
+{
+	for (pasted_skip(r, 2); r->s.n && r->s.p[0] != '\'';) {
+		size_t n = 1;
+		if (r->s.p[0] == '\\')
+			n = pasted_escape(r, r->s, false, &r->words_text);
+		else
+			buf_putc(&r->words_text, r->s.p[0]);
+		if (!n)
+			return false;
+		pasted_skip(r, n);
+	}
+	if (!r->s.n)
+		return pasted_refuse(r, "quote is not closed: a ' is missing");
+	return pasted_skip(r, 1), true;
+}
+
 /* `@repeat(5,x)` is the program's own, and kept as it is; a shell has no such word. */
 static bool cut_repeat(struct reading *r)
 {
@@ -229,12 +327,14 @@ static bool cut_part(struct reading *r, struct cutting *c)
 {
 	char first = r->s.p[0];
 
-	if (first == '$' && r->s.n > 1 && r->s.p[1] == '\'')
-		return pasted_refuse(r, "$'...' is not understood: use \"...\"");
+	if (bytes_starts(r->s, BYTES("$'"))) {
+		c->any = c->w.quoted = true;
+		return cut_escaped(r);
+	}
 	if (first == '$')
-		return cut_variable(r, c, false);
+		return cut_variable(r, c, c->assigns);
 	if (first == '`')
-		return refuse_program(r);
+		return pasted_refuse_program(r);
 	c->any = true;
 	c->w.quoted = c->w.quoted || first == '"' || first == '\'' || first == '\\';
 	if (first == '"')
@@ -277,10 +377,24 @@ static bool is_brace_list(struct bytes s)
 	return false;
 }
 
+/* Is the next word a NAME=VALUE that sets a variable, and no argument of a command? */
+static bool assigns(const struct reading *r)
+{
+	bool exports = r->words.n && bytes_is(pasted_word(r, 0), "export");
+
+	for (size_t i = 0; i < r->words.n && !exports; i++)
+		if (!pasted_is_assignment(pasted_word(r, i)))
+			return false;
+	return pasted_is_assignment(r->s);
+}
+
 bool pasted_cut_word(struct reading *r)
 {
-	struct cutting c = {.w.at = r->words_text.n};
+	struct cutting c = {.w.at = r->words_text.n, .assigns = assigns(r)};
 
+	if (bytes_is(r->s, "^"))
+		return pasted_refuse(
+		    r, "^ continues a line on Windows: write \\ for it, or '^' for the sign");
 	if (r->s.p[0] != '\'' && r->s.p[0] != '"' && is_brace_list(first_part(r->s)))
 		return pasted_refuse(r,
 				     "{...,...} makes several words in a shell: quote it, or write "

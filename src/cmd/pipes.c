@@ -11,6 +11,20 @@ static size_t count_lines(struct bytes s)
 	return n + (s.n > 0 && s.p[s.n - 1] != '\n');
 }
 
+/* The text of grep stands for itself, but for ^ at its beginning and $ at its end. */
+static bool matches(struct bytes line, struct bytes text)
+{
+	bool front = text.n > 1 && text.p[0] == '^', back = text.n > 1 && text.p[text.n - 1] == '$';
+
+	text = (struct bytes){text.p + front, text.n - front - back};
+	if (front)
+		return back ? bytes_eq(line, text) : bytes_starts(line, text);
+	if (back)
+		return line.n >= text.n &&
+		       bytes_eq((struct bytes){line.p + line.n - text.n, text.n}, text);
+	return bytes_find(line, text) != NULL;
+}
+
 static bool keeps(const struct pipe *p, struct bytes line, uint64_t i, uint64_t n)
 {
 	switch (p->kind) {
@@ -20,7 +34,7 @@ static bool keeps(const struct pipe *p, struct bytes line, uint64_t i, uint64_t 
 		return p->count >= n - i;
 	case PIPE_GREP:
 	case PIPE_GREP_NOT:
-		return (bytes_find(line, p->text) != NULL) == (p->kind == PIPE_GREP);
+		return matches(line, p->text) == (p->kind == PIPE_GREP);
 	default:
 		return true;
 	}

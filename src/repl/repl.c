@@ -201,6 +201,8 @@ int repl_run(struct session *s)
 {
 	struct repl r = {.session = s, .interactive = isatty(STDIN_FILENO)};
 
+	if (!r.interactive)
+		session_is_piped(s);
 	signals_begin(false);
 	player_interrupt_on(session_player(s), signals_interrupt());
 	sink_init(&r.out, STDOUT_FILENO);

@@ -94,7 +94,9 @@ static bool refuse(const struct command_row *row, struct buf *err)
 	if (row->layer == LAYER_PLAYER)
 		buf_printf(err, "%s needs a history: put `set history on` before it", row->name);
 	else
-		buf_printf(err, "%s is a command of a session: leave it out of a script",
+		buf_printf(err,
+			   "%s is a command of a session: leave it out of a script, or pipe the "
+			   "lines into `etcdscope repl`",
 			   row->name);
 	return false;
 }
@@ -203,9 +205,11 @@ bool runner_command(struct runner *r, struct bytes text, struct buf *err)
 	buf_clear(&r->trace_text);
 	buf_clear(&r->several);
 	r->joined = false;
-	if (r->pasted.answer.n && pasted_is_answer(&r->pasted, text)) {
+	if (r->pasted.fronted &&
+	    (pasted_is_answer(&r->pasted, text) || pasted_is_foreign_answer(&r->pasted, text))) {
 		r->joined = true;
 	} else if (pasted_is_plain(text) && !r->pasted.variables.n) {
+		pasted_ran_plain(&r->pasted);
 		ok = run_one(r, text, err);
 	} else {
 		r->joined = true;

@@ -305,17 +305,9 @@ struct translation {
  * are, but for a shell's commands; behind an etcdctl those are that name no command. */
 static bool is_answer(const struct translation *t, const struct scope_item *it)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
-
-	if (t->prompts)
+	if (t->prompts && !bytes_find(it->text, BYTES("\n$ ")))
 		return !pasted_prompt(it->text) && !pasted_is_shells(it->text);
-	if (!t->fronted || !pasted_is_own(it->text) || memchr(it->text.p, '\n', it->text.n))
-		return false;
-	bool command = command_line_read(&l, it->text, &ignored);
-	command_line_free(&l);
-	buf_free(&ignored);
-	return !command;
+	return t->fronted && pasted_is_prose(it->text);
 }
 
 /* An item's commands; until the text moves no more their places are counted from its start. */

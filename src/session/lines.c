@@ -131,8 +131,10 @@ static enum session_result run_text(struct session *s, struct bytes text, struct
 	enum session_result result = SESSION_ERROR;
 
 	/* A journal holds what was understood. */
-	if (s->restoring || (pasted_is_plain(text) && !s->pasted.variables.n))
+	if (s->restoring || (pasted_is_plain(text) && !s->pasted.variables.n)) {
+		pasted_ran_plain(&s->pasted);
 		return run_command(s, text, out, err);
+	}
 	bool read = pasted_read(&s->pasted, text, &c, err);
 	if (read && can_run(s, &c, err))
 		result = run_each(s, &c, out, err);
@@ -151,13 +153,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	buf_clear(&s->block);
 	s->misread = false;
 	enum session_result result = run_text(s, buf_bytes(&text), out, err);
-	if (result == SESSION_ERROR && pasted_is_answer(&s->pasted, buf_bytes(&text))) {
-		buf_clear(err);
-		s->misread = false;
-		result = SESSION_OK;
-	} else {
-		pasted_answered(&s->pasted, buf_bytes(out));
-	}
+	pasted_answered(&s->pasted, buf_bytes(out));
 	if (result != SESSION_ERROR && !err->n && !s->restoring)
 		pasted_lookalikes(buf_bytes(&text), err);
 	buf_free(&text);
@@ -189,6 +185,18 @@ static bool ends_txn(const struct session *s, struct bytes line)
 	       parts_ended(s) == TXN_PARTS;
 }
 
+void session_is_piped(struct session *s)
+{
+	s->piped = true;
+}
+
+/* Somebody who types must hear of each line that is no command, so only a pipe's are guessed at. */
+static bool is_answer(struct session *s, struct bytes line)
+{
+	return pasted_is_answer(&s->pasted, line) ||
+	       (s->piped && pasted_is_foreign_answer(&s->pasted, line));
+}
+
 enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
 				 struct buf *err)
 {
@@ -203,6 +211,8 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 	if (!opened && kind != LINE_COMMAND && kind != LINE_WRONG)
 		return s->may_end = may_end, SESSION_OK;
 	if (!opened && may_end && bytes_is(line, "end"))
+		return SESSION_OK;
+	if (!opened && is_answer(s, line))
 		return SESSION_OK;
 	if (opened)
 		buf_putc(&s->block, '\n');

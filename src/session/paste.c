@@ -11,7 +11,6 @@ struct pasting {
 	struct bytes rest;
 	size_t line;	      /* number of the one that was cut last */
 	bool prompts;	      /* commands have one; other lines are what the page says they print */
-	bool fronted;	      /* there was an etcdctl: what is no command may be an answer */
 	struct pasted pasted; /* as it will be then */
 	struct pasted_commands commands;
 	struct buf *out;
@@ -86,7 +85,6 @@ static bool understand(struct pasting *p, struct bytes text, struct buf *err)
 	struct pasted_commands *c = &p->commands;
 	bool ok = pasted_read(&p->pasted, text, c, err);
 
-	p->fronted = p->fronted || p->pasted.fronted;
 	for (size_t i = 0; ok && i < c->v.n; i++) {
 		struct buf what = {0};
 		bool lone = c->v.n == 1 && !p->pasted.fronted;
@@ -141,6 +139,10 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 		struct bytes rest = p.rest, line;
 		scope_next_line(&rest, &line);
 		p.line++;
+		if (pasted_is_foreign_answer(&p.pasted, line)) {
+			p.rest = rest;
+			continue;
+		}
 		bool command = scope_line_kind(line) == LINE_COMMAND &&
 			       (!p.prompts || pasted_prompt(line) || pasted_is_shells(line));
 		if (command) {

@@ -28,6 +28,7 @@ struct session {
 	bool joined;  /* restored from a journal without `branches` */
 	bool may_end; /* a transaction has just ended: the `end` of a script may follow */
 	bool misread; /* see session_misread */
+	bool piped;   /* see session_is_piped */
 	bool has_screen;
 	struct buf for_screen; /* what it is to do */
 	struct buf notice;

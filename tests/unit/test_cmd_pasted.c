@@ -49,7 +49,7 @@ static void what_stands_in_front(void **state)
 	check("bash-5.1$ etcdctl get a", "get a");
 	check("me@host ~ % etcdctl get a", "get a");
 	check("PS C:\\etcd> .\\etcdctl.exe get a", "get a");
-	check("$ get a \\\n> --rev=2", "get a --rev=2");
+	check("$ etcdctl get a \\\n> --rev=2", "get a --rev=2");
 	check("sudo -u etcd ETCDCTL_API=3 ./etcdctl get a", "get a");
 	check("kubectl -n kube-system exec -it etcd-1 -- etcdctl get a", "get a");
 	check("kubectl exec etcd-1 -- sh -c \"ETCDCTL_API=3 etcdctl get a; etcdctl get 'b c'\"",
