@@ -102,7 +102,7 @@ struct checker *check_new(const struct world *w)
 
 	c->heap = heap_new();
 	c->next_call = w->next_call;
-	c->calls_ended = w->calls_ended;
+	c->calls_ended = w->calls_ended.n;
 	c->known_rev = 1;
 	c->deposed_ms = c->emptied_ms = -1;
 	c->nflights = w->nflights;
@@ -171,7 +171,7 @@ static void begin_anew(struct checker *c, const struct world *w)
 	begin_facts(c, w, m);
 	c->leaders.n = c->open.n = 0;
 	c->next_call = w->next_call;
-	c->calls_ended = w->calls_ended;
+	c->calls_ended = w->calls_ended.n;
 	c->known_rev = m->store.current_rev;
 	c->nflights = w->nflights;
 	for (size_t i = 0; i < c->watches.n; i++) {
@@ -192,7 +192,8 @@ struct checker *check_copy(struct checker *c)
 	*d = *c;
 	vec_copy(&d->leaders, &c->leaders);
 	vec_copy(&d->clocks, &c->clocks);
-	vec_copy(&d->open, &c->open);
+	queue_copy(&d->open, &c->open);
+	d->news = (id_list){0};
 	vec_copy(&d->watches, &c->watches);
 	model_copy(&d->model, &c->model);
 	return d;
@@ -205,7 +206,8 @@ void check_free(struct checker *c)
 	model_free(&c->model);
 	vec_free(&c->leaders);
 	vec_free(&c->clocks);
-	vec_free(&c->open);
+	queue_free(&c->open);
+	vec_free(&c->news);
 	vec_free(&c->watches);
 	heap_free(c->heap);
 	free(c);
@@ -235,7 +237,9 @@ static bool end_look(struct checker *c, const struct world *w)
 
 bool check_step(struct checker *c, const struct world *w)
 {
-	if (w->cluster != c->cluster && holds(c))
+	bool anew = w->cluster != c->cluster && holds(c);
+
+	if (anew)
 		begin_anew(c, w);
 	if (c->broken)
 		return holds(c);
@@ -250,10 +254,10 @@ bool check_step(struct checker *c, const struct world *w)
 	if (w->nflights != c->nflights)
 		check_messages(c, w);
 	check_each(c, w, new.applied, check_store);
-	if (w->calls_ended != c->calls_ended)
+	if (w->calls_ended.n != c->calls_ended)
 		check_calls(c, w);
-	if (w->watches.n)
-		check_watches(c, w);
+	if (w->watches_changed.n != c->watches_changed || anew)
+		check_watches(c, w, anew);
 	return end_look(c, w);
 }
 
@@ -265,7 +269,8 @@ bool check_end(struct checker *c, const struct world *w)
 		if (is_watched(c, w->members[i]))
 			check_store_end(c, w->members[i]);
 	if (!sim_under_way(w))
-		check_watches_end(c, w);
+		check_watches(c, w, true);
+	check_watches_end(c, w);
 	return end_look(c, w);
 }
 

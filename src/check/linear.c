@@ -390,18 +390,24 @@ static void end_call(struct checker *c, const struct world *w, const struct open
 		check_seen_rev(c, r->header.revision);
 }
 
+static struct open_call *find_open(const struct checker *c, uint64_t id)
+{
+	size_t i = ids_place(c->open.v, c->open.n, sizeof *c->open.v, id);
+
+	return i < c->open.n && c->open.v[i].id == id ? &c->open.v[i] : NULL;
+}
+
 void check_call_committed(struct checker *c, const struct fact *f)
 {
-	for (size_t i = 0; i < c->open.n; i++) {
-		struct open_call *o = &c->open.v[i];
-		if (o->id != f->entry->payload->call)
-			continue;
-		if (o->index && !retry_is_safe(f->entry->payload->req))
-			check_break(c, "Strict Serializability", 0,
-				    "one request is committed twice, as entry %llu and entry %llu",
-				    U(o->index), U(f->entry->index));
-		o->index = f->entry->index;
-	}
+	struct open_call *o = find_open(c, f->entry->payload->call);
+
+	if (!o)
+		return;
+	if (o->index && !retry_is_safe(f->entry->payload->req))
+		check_break(c, "Strict Serializability", 0,
+			    "one request is committed twice, as entry %llu and entry %llu",
+			    U(o->index), U(f->entry->index));
+	o->index = f->entry->index;
 }
 
 void check_calls_begin(struct checker *c, const struct world *w)
@@ -411,22 +417,23 @@ void check_calls_begin(struct checker *c, const struct world *w)
 	while (i > 0 && w->calls.v[i - 1].id >= c->next_call)
 		i--;
 	for (; i < w->calls.n; i++)
-		vec_push(&c->open,
-			 (struct open_call){.id = w->calls.v[i].id, .floor_rev = c->known_rev});
+		queue_push(&c->open,
+			   (struct open_call){.id = w->calls.v[i].id, .floor_rev = c->known_rev});
 	c->next_call = w->next_call;
 }
 
 void check_calls(struct checker *c, const struct world *w)
 {
-	c->calls_ended = w->calls_ended;
-	for (size_t i = 0; i < c->open.n;) {
-		const struct call *call = world_call(w, c->open.v[i].id);
-		if (call && call->state != CALL_DONE) {
-			i++;
+	if (!latest_read(&w->calls_ended, &c->calls_ended, &c->news))
+		for (size_t i = 0; i < c->open.n; i++)
+			vec_push(&c->news, c->open.v[i].id);
+	for (size_t i = 0; i < c->news.n; i++) {
+		const struct open_call *o = find_open(c, c->news.v[i]);
+		const struct call *call = world_call(w, c->news.v[i]);
+		if (!o || (call && call->state != CALL_DONE))
 			continue;
-		}
 		if (call && is_watched(c, world_member(w, call->at)))
-			end_call(c, w, &c->open.v[i], call);
-		vec_remove(&c->open, i);
+			end_call(c, w, o, call);
+		queue_remove(&c->open, (size_t)(o - c->open.v));
 	}
 }

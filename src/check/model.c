@@ -71,11 +71,16 @@ uint64_t model_pos_of_rev(const struct model *m, int64_t rev)
 
 static size_t lease_place(const struct model *m, int64_t id)
 {
-	size_t i = m->leases.n;
+	size_t lo = 0, hi = m->leases.n;
 
-	while (i > 0 && m->leases.v[i - 1].id >= id)
-		i--;
-	return i;
+	while (lo < hi) {
+		size_t mid = (lo + hi) / 2;
+		if (m->leases.v[mid].id < id)
+			lo = mid + 1;
+		else
+			hi = mid;
+	}
+	return lo;
 }
 
 struct model_lease *model_lease(const struct model *m, int64_t id)

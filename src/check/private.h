@@ -84,8 +84,10 @@ struct checker {
 	uint64_t rest_event,
 	    rest_mark; /* when the world was last looked at at rest, and how far it was */
 	VEC(struct wrong_clock) clocks; /* in order of time */
-	VEC(struct open_call) open;
+	QUEUE(struct open_call) open;	/* by id */
 	VEC(struct seen_watch) watches;
+	uint64_t watches_changed; /* of the world, as seen last */
+	id_list news;		  /* room for one look */
 };
 
 /* Has something been done to the disk that no promise covers? */
@@ -157,7 +159,8 @@ void check_lease_reply(struct checker *c, const struct world *w, const struct ca
 void check_leases(struct checker *c, const struct member *m, const struct fact *f);
 
 /* watch.c */
-void check_watches(struct checker *c, const struct world *w);
+/* Those that have changed since the last look, or all. */
+void check_watches(struct checker *c, const struct world *w, bool all);
 void check_watches_end(struct checker *c, const struct world *w);
 
 #endif

@@ -21,14 +21,40 @@ static bool passes_filter(const struct watch_client *x, const struct row *r)
 	       !(row_is_tombstone(r) ? x->no_delete : x->no_put);
 }
 
-/* The next change that the watcher is to get, or may get if it is lost; NULL: none so far. */
+/* Finds the watcher's oldest change from pos on by the keys of its range.  False: that takes more
+ * steps than these. */
+static bool next_by_keys(const struct model *m, const struct watch_client *x, uint64_t pos,
+			 uint64_t steps, const struct version **next)
+{
+	*next = NULL;
+	for (struct key_place k = keys_from(&m->keys, x->range.key); keys_has(&m->keys, k);
+	     keys_next(&m->keys, &k)) {
+		const struct version *v = keys_get(&m->keys, k);
+		if (model_range_ends(x->range, v->key))
+			break;
+		for (; --steps && v && v->pos >= pos; v = v->prev)
+			if (wants(x, v) && (!*next || v->pos < (*next)->pos))
+				*next = v;
+		if (!steps)
+			return false;
+	}
+	return true;
+}
+
+/* The next change that the watcher is to get, or may get if it is lost; NULL: none so far.  A busy
+ * watcher finds it soon among the changes, an idle one by its keys; so both ways take turns. */
 static const struct version *next_change(const struct model *m, const struct watch_client *x,
 					 uint64_t pos)
 {
-	for (; pos < m->changes.end; pos++) {
+	for (uint64_t passed = 0, turn = 16; pos < m->changes.end; pos++) {
 		const struct version *v = model_change(m, pos);
 		if (wants(x, v))
 			return v;
+		if (++passed < turn)
+			continue;
+		if (next_by_keys(m, x, pos, turn, &v))
+			return v;
+		turn *= 4;
 	}
 	return NULL;
 }
@@ -263,20 +289,26 @@ static void check_response(struct checker *c, const struct world *w, struct seen
 		check_atomic(c, s, x, rev);
 }
 
-void check_watches(struct checker *c, const struct world *w)
+static void check_watch(struct checker *c, const struct world *w, size_t i)
+{
+	const struct watch_client *x = &w->watches.v[i];
+	struct seen_watch *s = &c->watches.v[i];
+
+	if (x->stream != s->stream || !s->placed)
+		check_connection(c, w, s, x);
+	if (!s->elsewhere && (x->nevents != s->nevents || x->nprogress != s->nprogress))
+		check_response(c, w, s, x);
+	s->nevents = x->nevents;
+	s->nprogress = x->nprogress;
+}
+
+void check_watches(struct checker *c, const struct world *w, bool all)
 {
 	while (c->watches.n < w->watches.n)
 		vec_push(&c->watches, (struct seen_watch){0});
-	for (size_t i = 0; i < w->watches.n; i++) {
-		const struct watch_client *x = &w->watches.v[i];
-		struct seen_watch *s = &c->watches.v[i];
-		if (x->stream != s->stream || !s->placed)
-			check_connection(c, w, s, x);
-		if (!s->elsewhere && (x->nevents != s->nevents || x->nprogress != s->nprogress))
-			check_response(c, w, s, x);
-		s->nevents = x->nevents;
-		s->nprogress = x->nprogress;
-	}
+	all |= !latest_read(&w->watches_changed, &c->watches_changed, &c->news);
+	for (size_t i = 0; i < (all ? w->watches.n : c->news.n); i++)
+		check_watch(c, w, all ? i : (size_t)c->news.v[i] - 1);
 }
 
 /* Does it wait for its client, or for the next look after victims? */

@@ -14,6 +14,27 @@ struct buf *command_out(struct shell *s)
 	return s->scratch->to_reply ? &s->scratch->reply : &s->out;
 }
 
+size_t shell_job_place(const struct shell *s, uint64_t turn)
+{
+	for (size_t lo = 0, hi = s->bg.n; lo < hi;) {
+		size_t mid = (lo + hi) / 2;
+		if (s->bg.v[mid]->turn == turn)
+			return mid;
+		if (s->bg.v[mid]->turn < turn)
+			lo = mid + 1;
+		else
+			hi = mid;
+	}
+	return s->bg.n;
+}
+
+struct job *shell_job(const struct shell *s, uint64_t turn)
+{
+	size_t i = shell_job_place(s, turn);
+
+	return i < s->bg.n ? s->bg.v[i] : NULL;
+}
+
 void command_end(struct job *j)
 {
 	j->wait = WAIT_NOTHING;

@@ -71,6 +71,9 @@ void command_each_endpoint(struct shell *s, struct job *j, bool all_members);
 void command_no_form(struct shell *s, struct job *j);
 /* Adds a job of its own to those in the background; it prints for itself. */
 void shell_add_background(struct shell *s, struct job *j);
+/* The job in the background that has this turn, and its place; NULL, bg.n: it has ended. */
+struct job *shell_job(const struct shell *s, uint64_t turn);
+size_t shell_job_place(const struct shell *s, uint64_t turn);
 
 /* Reads "S2", an id or a URL; https and names without a scheme count too. 0: no such member. */
 unsigned command_member(const struct world *w, struct bytes name);

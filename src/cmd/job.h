@@ -48,6 +48,7 @@ struct recipe {
 	void (*next)(struct shell *s, struct job *j); /* when the step under way is done */
 	bool keeps_alive;     /* this job only renews the lease of another one's session */
 	bool expired;	      /* the session's lease is gone */
+	uint64_t holder;      /* the turn of that other job, once it is known */
 	int64_t lease;	      /* of the session; 0: none yet */
 	int64_t rev;	      /* create_revision of the key; 0: it is not there */
 	int64_t seen;	      /* mod_revision of the leader's key that was shown last */
@@ -63,6 +64,8 @@ struct job {
 	void (*resume)(struct shell *s, struct job *j);
 	enum job_wait wait;
 	bool (*changed)(const struct shell *s, const struct job *j); /* WAIT_STORE */
+	bool reads_store_only; /* `changed` does, so the job sleeps between changes */
+	uint64_t turn; /* its place in the order of the background, from 1; 0: it is not there */
 	/* Ctrl-C does this first, and the job ends with it; NULL: it ends at once, silently. */
 	void (*interrupted)(struct shell *s, struct job *j);
 	/* The job went on as another command, which has ended. */

@@ -117,24 +117,19 @@ static void print_notes(struct shell *s)
 		print_note(s, &v[(uint32_t)s->scratch->order.v[i]]);
 }
 
-/* A `watch` that is still open, and has yet to see that its watcher was created. */
-static const struct job *waiting_job(const struct shell *s, uint32_t watcher)
+static bool waits_for(const struct job *j, uint32_t watcher)
 {
-	if (s->fg && s->fg->wait == WAIT_WATCHER && s->fg->watcher == watcher)
-		return s->fg;
-	for (size_t i = 0; i < s->bg.n; i++)
-		if (s->bg.v[i]->wait == WAIT_WATCHER && s->bg.v[i]->watcher == watcher)
-			return s->bg.v[i];
-	return NULL;
+	return j && j->wait == WAIT_WATCHER && (!watcher || j->watcher == watcher);
 }
 
-static bool anybody_waits(const struct shell *s)
+/* Is a `watch` still open that has yet to see that this watcher (0: any) was created?  Such a job
+ * never sleeps. */
+static bool is_awaited(const struct shell *s, uint32_t watcher)
 {
-	bool waits = s->fg && s->fg->wait == WAIT_WATCHER;
-
-	for (size_t i = 0; !waits && i < s->bg.n; i++)
-		waits = s->bg.v[i]->wait == WAIT_WATCHER;
-	return waits;
+	for (size_t i = 0; i < s->sleepers.awake.n; i++)
+		if (waits_for(shell_job(s, s->sleepers.awake.v[i]), watcher))
+			return true;
+	return waits_for(s->fg, watcher);
 }
 
 /* Prints all notes but those that an open `watch` needs, which stay. */
@@ -144,7 +139,7 @@ static void print_some_notes(struct shell *s)
 
 	for (size_t i = 0; i < s->w->notes.n;) {
 		struct watch_note n = s->w->notes.v[i];
-		if (!waiting_job(s, n.watcher)) {
+		if (!is_awaited(s, n.watcher)) {
 			i++;
 			continue;
 		}
@@ -169,7 +164,7 @@ void shell_flush_notes(struct shell *s)
 	rules_look(s);
 	if (s->hooks.notes)
 		s->hooks.notes(s->hooks.notes_arg, s->w);
-	if (anybody_waits(s)) {
+	if (is_awaited(s, 0)) {
 		print_some_notes(s);
 		return;
 	}

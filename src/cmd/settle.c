@@ -146,18 +146,61 @@ static void resume_late(struct shell *s, struct job *j)
 	}
 }
 
+/* The job is to be looked at again when one of its calls ends.  False: one has ended already. */
+static bool sleep_on_calls(struct shell *s, const struct job *j)
+{
+	bool open = false;
+
+	for (size_t i = 0; i < j->ncalls; i++) {
+		if (j->results[i])
+			continue;
+		const struct call *c = world_call(s->w, j->calls[i]);
+		if (!c || c->state == CALL_DONE)
+			return false;
+		idmap_set(&s->sleepers.on_call, c->id, j->turn);
+		open = true;
+	}
+	return open;
+}
+
+/* A job that waits for something else stays awake: the shell asks it after every event. */
+static void put_to_sleep(struct shell *s, struct job *j)
+{
+	struct sleepers *z = &s->sleepers;
+
+	if (j->wait == WAIT_CALLS && sleep_on_calls(s, j))
+		return;
+	if (j->wait == WAIT_TIME)
+		agenda_set(&z->on_time, j->turn, j->until_ms);
+	else if (j->wait == WAIT_STORE && j->reads_store_only && !job_ready(s, j))
+		sleepers_wait_for_store(z, s->w, j->turn);
+	else if (j->wait != WAIT_SIGNAL || j->recipe.expired)
+		sleepers_wake(z, j->turn);
+}
+
+/* After something has been done to a job in the background: it ends, or waits on. */
+static void put_back(struct shell *s, struct job *j)
+{
+	sleepers_forget(&s->sleepers, j->turn);
+	if (j->wait != WAIT_NOTHING) {
+		put_to_sleep(s, j);
+		return;
+	}
+	queue_remove(&s->bg, shell_job_place(s, j->turn));
+	shell_recycle(s, j);
+}
+
 void shell_poll_background(struct shell *s)
 {
-	for (size_t i = 0; i < s->bg.n;) {
-		struct job *j = s->bg.v[i];
+	for (uint64_t turn = 0; s->bg.n && (turn = sleepers_next(&s->sleepers, s->w, turn));) {
+		struct job *j = shell_job(s, turn);
+		if (!j) {
+			sleepers_forget(&s->sleepers, turn);
+			continue;
+		}
 		if (job_ready(s, j))
 			resume_late(s, j);
-		if (j->wait == WAIT_NOTHING) {
-			vec_remove(&s->bg, i);
-			shell_recycle(s, j);
-		} else {
-			i++;
-		}
+		put_back(s, j);
 	}
 }
 
@@ -191,7 +234,7 @@ void shell_release_held(struct shell *s)
 		return;
 	s->held = false;
 	if (s->fg->wait == WAIT_CALLS || s->fg->wait == WAIT_WATCHER)
-		vec_push(&s->bg, s->fg);
+		shell_add_background(s, s->fg);
 	else
 		shell_recycle(s, s->fg);
 	s->fg = NULL;
@@ -223,7 +266,9 @@ static bool cancel_job(struct shell *s, struct job *j)
 
 void shell_add_background(struct shell *s, struct job *j)
 {
-	vec_push(&s->bg, j);
+	j->turn = ++s->turns;
+	queue_push(&s->bg, j);
+	put_to_sleep(s, j);
 }
 
 bool shell_end_request(struct shell *s, uint64_t number)
@@ -241,10 +286,8 @@ bool shell_end_request(struct shell *s, uint64_t number)
 		struct job *j = s->bg.v[i];
 		if (j->number != number)
 			continue;
-		if (!cancel_job(s, j))
-			return true;
-		vec_remove(&s->bg, i);
-		shell_recycle(s, j);
+		cancel_job(s, j);
+		put_back(s, j);
 		return true;
 	}
 	return false;
@@ -280,10 +323,9 @@ static int64_t next_stop(const struct shell *s, int64_t limit)
 		ms = limit;
 	if (s->fg && s->fg->wait == WAIT_TIME && s->fg->until_ms < ms)
 		ms = s->fg->until_ms;
-	for (size_t i = 0; i < s->bg.n; i++)
-		if (s->bg.v[i]->wait == WAIT_TIME && s->bg.v[i]->until_ms < ms)
-			ms = s->bg.v[i]->until_ms;
-	return ms < s->w->now_ms ? s->w->now_ms : ms;
+	if (agenda_first(&s->sleepers.on_time).at < ms)
+		ms = agenda_first(&s->sleepers.on_time).at;
+	return ms < s->w->now_ms || s->sleepers.due.n ? s->w->now_ms : ms;
 }
 
 /* One event; the clock moves first if nothing is left at this instant. */

@@ -50,10 +50,10 @@ struct shell *shell_copy(struct shell *s)
 	copy_buf(&c->late, &s->late);
 	copy_buf(&c->last_error, &s->last_error);
 	c->fg = s->fg ? copy_job(s->fg) : NULL;
-	c->bg.v = NULL;
-	c->bg.n = c->bg.cap = 0;
+	queue_copy(&c->bg, &s->bg);
 	for (size_t i = 0; i < s->bg.n; i++)
-		vec_push(&c->bg, copy_job(s->bg.v[i]));
+		c->bg.v[i] = copy_job(s->bg.v[i]);
+	sleepers_copy(&c->sleepers, &s->sleepers);
 	c->on_event.v = NULL;
 	c->on_event.n = c->on_event.cap = 0;
 	for (size_t i = 0; i < s->on_event.n; i++)
@@ -73,7 +73,8 @@ void shell_free(struct shell *s)
 	buf_free(&s->last_error);
 	for (size_t i = 0; i < s->bg.n; i++)
 		free(s->bg.v[i]);
-	vec_free(&s->bg);
+	queue_free(&s->bg);
+	sleepers_free(&s->sleepers);
 	vec_free(&s->on_event);
 	free(s->fg);
 	command_line_free(&s->scratch->line);
@@ -139,7 +140,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 		if (!looks) /* a kill ends what was pending at the member, without any event */
 			shell_poll_background(s);
 	} else {
-		vec_push(&s->bg, j);
+		shell_add_background(s, j);
 	}
 	shell_settle_or_flush(s, !was_stepping && !s->w->cfg.stepping && !looks);
 }

@@ -8,6 +8,7 @@
 #define CMD_SHELL_H
 
 #include "cmd/command_line.h"
+#include "cmd/sleepers.h"
 #include "sim/sim.h"
 
 struct command_row; /* cmd/table.h */
@@ -58,11 +59,13 @@ struct shell {
 	const char *format; /* -w of the program: "simple", "json", "fields", "table" */
 	struct buf out;	    /* what the command under way has printed so far */
 	struct job *fg;	    /* the command under way; NULL: none */
-	VEC(struct job *)
-	bg;	       /* requests left pending (`&`, stepping, a limit), oldest first; owned */
-	bool settling; /* the command has its reply; the instant is being run to its end */
-	bool held;     /* with `stepping on`: fg is open and waits for `step` */
-	bool in_step;  /* a `step` command drives */
+	QUEUE(struct job *)
+	bg; /* requests left pending (`&`, stepping, a limit), oldest first; owned */
+	struct sleepers sleepers; /* what they wait for */
+	uint64_t turns;		  /* jobs that have gone there */
+	bool settling;	       /* the command has its reply; the instant is being run to its end */
+	bool held;	       /* with `stepping on`: fg is open and waits for `step` */
+	bool in_step;	       /* a `step` command drives */
 	struct step_goal goal; /* where it stops */
 	struct buf late; /* lines of requests answered under another command, not yet in out */
 	uint64_t last_error_call;		  /* for `why`; 0: none */

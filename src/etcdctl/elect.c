@@ -55,6 +55,7 @@ static void leader_is(struct shell *s, struct job *j)
 	}
 	j->wait = WAIT_STORE;
 	j->changed = is_news;
+	j->reads_store_only = true;
 	j->resume = observe;
 }
 

@@ -60,14 +60,21 @@ static bool is_gone(const struct shell *s, const struct job *j)
 
 /* The session: a job of its own renews the lease every third of its TTL while it is held. */
 
-static struct job *holder(const struct shell *s, int64_t lease)
+static bool holds(const struct job *j, int64_t lease)
 {
-	if (s->fg && s->fg->recipe.lease == lease && !s->fg->recipe.keeps_alive)
-		return s->fg;
-	for (size_t i = 0; i < s->bg.n; i++)
-		if (s->bg.v[i]->recipe.lease == lease && !s->bg.v[i]->recipe.keeps_alive)
-			return s->bg.v[i];
-	return NULL;
+	return j && j->recipe.lease == lease && !j->recipe.keeps_alive;
+}
+
+/* The job whose lease k renews; NULL: it has ended. */
+static struct job *holder(const struct shell *s, struct job *k)
+{
+	struct job *j = k->recipe.holder ? shell_job(s, k->recipe.holder) : s->fg;
+
+	for (size_t i = s->bg.n; !holds(j, k->recipe.lease); j = s->bg.v[--i])
+		if (i == 0 || k->recipe.holder)
+			return NULL;
+	k->recipe.holder = j->turn;
+	return j;
 }
 
 static void renew(struct shell *s, struct job *k);
@@ -76,13 +83,15 @@ static void renewed(struct shell *s, struct job *k)
 {
 	enum { RETRY_MS = 500 };
 	const struct response *r = k->results[0];
-	struct job *j = holder(s, k->recipe.lease);
+	struct job *j = holder(s, k);
 	bool ok = r->error == ERR_NONE && r->keep_alive.ttl > 0;
 	bool gone = r->error == ERR_LEASE_NOT_FOUND || (r->error == ERR_NONE && !ok);
 
 	if (!j || gone || (!ok && s->w->now_ms >= k->deadline_ms)) {
 		if (j)
 			j->recipe.expired = true;
+		if (j && j->turn)
+			sleepers_wake(&s->sleepers, j->turn);
 		command_end(k);
 	} else if (ok) {
 		k->deadline_ms = s->w->now_ms + r->keep_alive.ttl * 1000;
@@ -94,7 +103,7 @@ static void renewed(struct shell *s, struct job *k)
 
 static void renew(struct shell *s, struct job *k)
 {
-	if (!holder(s, k->recipe.lease)) {
+	if (!holder(s, k)) {
 		command_end(k);
 		return;
 	}
@@ -205,6 +214,7 @@ static void next_older(struct shell *s, struct job *j)
 	j->recipe.before = row_key(r->range.kvs[0]);
 	j->wait = WAIT_STORE;
 	j->changed = is_gone;
+	j->reads_store_only = true;
 	j->resume = hold;
 }
 

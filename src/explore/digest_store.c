@@ -99,7 +99,7 @@ static void watcher(struct digest *d, const struct watcher *w)
 	digest_int(d, w->min_rev);
 	digest_int(d, w->start_rev);
 	digest_add(d, w->prev_kv | 2u * w->no_put | 4u * w->no_delete | 8u * w->fragment |
-			  16u * w->quiet | 32u * w->early);
+			  16u * w->quiet | 32u * w->early | 64u * w->over);
 	digest_int(d, w->progress_ms);
 	digest_add(d, w->group);
 	digest_add(d, w->seq);
@@ -129,10 +129,11 @@ void digest_watchable(struct digest *d, const struct watchable *w)
 {
 	digest_add(d, w->bugs);
 	digest_add(d, w->watchers.n);
-	for (size_t i = 0; i < w->watchers.n; i++)
+	for (size_t i = 0; i < w->watchers.n; i++) {
 		watcher(d, &w->watchers.v[i]);
+		watch_responses(d, w->watchers.v[i].unread.v, w->watchers.v[i].unread.n);
+	}
 	watch_responses(d, w->queue.v, w->queue.n);
-	watch_responses(d, w->unread.v, w->unread.n);
 	digest_add(d, w->victims.n);
 	for (size_t i = 0; i < w->victims.n; i++) {
 		digest_watch_response(d, &w->victims.v[i].response);

@@ -300,7 +300,7 @@ static void counters(struct digest *d, const struct world *w)
 	digest_add(d, w->next_call);
 	digest_add(d, w->next_number);
 	digest_add(d, w->next_stream);
-	digest_add(d, w->calls_ended);
+	digest_add(d, w->calls_ended.n);
 	digest_int(d, w->next_lease);
 }
 

@@ -20,7 +20,8 @@
 enum {
 	POINT_EVERY = 8192,
 	POINT_INSIDE = 16384, /* in the middle of an input: only of long ones */
-	PASSING_MIN = 48      /* a way back shorter than this is just run */
+	POINT_PER_THING = 32,
+	PASSING_MIN = 48 /* a way back shorter than this is just run */
 };
 
 /* --- checkpoints */
@@ -52,11 +53,24 @@ void player_save_point(struct player *p, bool passing)
 	branch_add_point(p->b, c);
 }
 
+/* A checkpoint copies all watchers, leases and open requests.  Where there are thousands it waits
+ * for so much more work that a command still pays only some hundred bytes for them. */
+static uint64_t work_for_copy(const struct shell *sh)
+{
+	const struct world *w = sh->w;
+	uint64_t things =
+	    w->watches.n + 2 * sh->bg.n + world_member(w, world_view(w))->lessor.leases.n;
+
+	return things * POINT_PER_THING;
+}
+
 static void consider_point(struct player *p)
 {
 	const struct checkpoint *last = p->b->points.v[branch_point(p->b, p->at)];
 	uint64_t every = p->under_way ? POINT_INSIDE : POINT_EVERY;
 
+	if (work_for_copy(last->stage.sh) > every)
+		every = work_for_copy(last->stage.sh);
 	if (position_cmp(last->at, p->at) != 0 && p->work - last->work >= every) {
 		player_save_point(p, false);
 		p->next_point = p->work + POINT_EVERY;

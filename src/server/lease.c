@@ -9,7 +9,7 @@ enum { EXPIRED_A_ROUND = 500, REVOKE_RETRY_MS = 7000, CHECKPOINTS_AN_ENTRY = 100
 
 bool server_wants_lease_answer(const struct member *m)
 {
-	for (size_t i = 0; i < m->waiting.n; i++)
+	for (size_t i = 0; m->asks_leader && i < m->waiting.n; i++)
 		if (m->waiting.v[i].phase == WAIT_LEASE)
 			return true;
 	return false;
@@ -29,6 +29,7 @@ void server_leadership_checked(struct member *m, struct server_env *env, struct 
 {
 	if (read && raft_lead(m->raft) == m->id) {
 		w->phase = WAIT_LEASE;
+		m->asks_leader = true;
 		w->limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 		return;
 	}

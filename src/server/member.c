@@ -73,7 +73,8 @@ static void free_volatile(struct member *m)
 	vec_free(&m->to_apply);
 	vec_free(&m->snapshots);
 	vec_free(&m->reports);
-	vec_free(&m->waiting);
+	queue_free(&m->waiting);
+	idmap_free(&m->arrivals);
 	vec_free(&m->held);
 	compactor_stop(&m->compactor);
 }
@@ -103,7 +104,8 @@ struct member *server_copy(const struct member *from)
 	vec_copy(&m->to_apply, &from->to_apply);
 	vec_copy(&m->snapshots, &from->snapshots);
 	vec_copy(&m->reports, &from->reports);
-	vec_copy(&m->waiting, &from->waiting);
+	queue_copy(&m->waiting, &from->waiting);
+	idmap_copy(&m->arrivals, &from->arrivals);
 	vec_copy(&m->held, &from->held);
 	vec_copy(&m->compactor.revs, &from->compactor.revs);
 	return m;

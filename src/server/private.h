@@ -20,7 +20,6 @@ void server_cause_events(struct member *m, struct server_env *env);
 bool server_split(const struct member *m, const struct server_env *env, struct watch_response *r,
 		  struct watch_response *part);
 
-struct waiting *server_waiting(struct member *m, uint64_t call);
 /* The answer of a waiting call: queued as WORK_REPLY. */
 void server_reply(struct member *m, struct server_env *env, struct waiting *w,
 		  const struct response *r);

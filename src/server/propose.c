@@ -5,10 +5,18 @@
 
 struct waiting *server_waiting(struct member *m, uint64_t call)
 {
-	for (size_t i = 0; i < m->waiting.n; i++)
-		if (m->waiting.v[i].call == call)
-			return &m->waiting.v[i];
-	return NULL;
+	if (m->waiting.n && m->waiting.v[0].call == call)
+		return m->waiting.v;
+	uint64_t arrival = idmap_get(&m->arrivals, call);
+	if (arrival == IDMAP_NONE)
+		return NULL;
+	return m->waiting.v + ids_place(m->waiting.v, m->waiting.n, sizeof *m->waiting.v, arrival);
+}
+
+static void remove_waiting(struct member *m, const struct waiting *w)
+{
+	idmap_take(&m->arrivals, w->call);
+	queue_remove(&m->waiting, (size_t)(w - m->waiting.v));
 }
 
 void server_forget(struct member *m, uint64_t call)
@@ -16,7 +24,7 @@ void server_forget(struct member *m, uint64_t call)
 	struct waiting *w = server_waiting(m, call);
 
 	if (w)
-		vec_remove(&m->waiting, (size_t)(w - m->waiting.v));
+		remove_waiting(m, w);
 }
 
 void server_reply(struct member *m, struct server_env *env, struct waiting *w,
@@ -42,7 +50,7 @@ const struct response *server_take_reply(struct member *m, uint64_t call)
 	if (!w || w->phase != WAIT_REPLY)
 		return NULL;
 	const struct response *r = w->response;
-	vec_remove(&m->waiting, (size_t)(w - m->waiting.v));
+	remove_waiting(m, w);
 	return r;
 }
 
@@ -248,6 +256,7 @@ static void dispatch(struct member *m, struct server_env *env, struct waiting *w
 		begin_read(m, env, w);
 	} else if (req->kind == REQ_LEASE_KEEP_ALIVE || req->kind == REQ_LEASE_TIME_TO_LIVE) {
 		w->phase = WAIT_LEASE;
+		m->asks_leader = true;
 	} else if (request_is_conf_change(req)) {
 		server_change_members(m, env, w);
 	} else if (req->kind == REQ_MOVE_LEADER) {
@@ -300,12 +309,15 @@ void server_request(struct member *m, struct server_env *env, uint64_t call,
 	struct waiting *w = server_waiting(m, call);
 
 	if (!w) {
-		vec_push(&m->waiting,
-			 (struct waiting){.call = call,
-					  .req = req,
-					  .start_ms = env->now_ms,
-					  .limit_ms = env->now_ms + server_request_timeout_ms(
-									env->set->election_ms)});
+		if (m->waiting.n)
+			idmap_set(&m->arrivals, call, m->narrivals);
+		queue_push(&m->waiting,
+			   (struct waiting){.arrival = m->narrivals++,
+					    .call = call,
+					    .req = req,
+					    .start_ms = env->now_ms,
+					    .limit_ms = env->now_ms + server_request_timeout_ms(
+									  env->set->election_ms)});
 		w = &m->waiting.v[m->waiting.n - 1];
 	}
 	if (!m->was_ready) {

@@ -89,6 +89,7 @@ void server_read_states(struct member *m, struct server_env *env, const struct r
 	for (size_t i = 0; i < m->waiting.n; i++)
 		if (m->waiting.v[i].phase == WAIT_READ) {
 			m->waiting.v[i].phase = WAIT_APPLIED;
+			m->reads_wait = true;
 			m->waiting.v[i].read_index = rs->index;
 		}
 	server_ask_read_index(m, env); /* for those that came meanwhile */
@@ -97,9 +98,13 @@ void server_read_states(struct member *m, struct server_env *env, const struct r
 
 void server_serve_reads(struct member *m, struct server_env *env)
 {
+	if (!m->reads_wait)
+		return;
+	m->reads_wait = false;
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *w = &m->waiting.v[i];
 		if (w->phase == WAIT_APPLIED && m->applied >= w->read_index)
 			end_read(m, env, w, ERR_NONE);
+		m->reads_wait |= w->phase == WAIT_APPLIED;
 	}
 }

@@ -206,6 +206,7 @@ void server_change_members(struct member *m, struct server_env *env, struct wait
 	}
 	if (w->req->kind == REQ_MEMBER_PROMOTE) {
 		w->phase = WAIT_PROMOTE;
+		m->asks_leader = true;
 		return;
 	}
 	if (w->req->kind == REQ_MEMBER_REMOVE)

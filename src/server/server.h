@@ -184,6 +184,7 @@ enum waiting_phase {
 
 /* A call that waits at this member. */
 struct waiting {
+	uint64_t arrival; /* how many came to the member before it */
 	uint64_t call;
 	const struct request *req;
 	int64_t start_ms;
@@ -279,10 +280,15 @@ struct member {
 	int64_t elected_ms; /* when it was last elected itself; INT64_MIN: it was not */
 	int64_t publish_ms; /* when it asked for its name to be published; INT64_MIN: not yet */
 	bool published;
-	int64_t started_ms; /* when the process began: its ids count from there */
-	uint64_t ids;	    /* how many requests it has given one */
-	int64_t stop_ms;    /* when the process stops by itself; INT64_MAX: not */
-	VEC(struct waiting) waiting;
+	int64_t started_ms;	       /* when the process began: its ids count from there */
+	uint64_t ids;		       /* how many requests it has given one */
+	int64_t stop_ms;	       /* when the process stops by itself; INT64_MAX: not */
+	QUEUE(struct waiting) waiting; /* in order of arrival */
+	struct idmap arrivals;	       /* from a call to that, unless it found the queue empty */
+	uint64_t narrivals;
+	/* False: none waits for the leader's answer; none is in WAIT_APPLIED.  Who looks through the
+	 * queue and finds none clears it. */
+	bool asks_leader, reads_wait;
 	VEC(const struct proposal *) held; /* proposals that wait for a leader */
 	uint64_t read_context;		   /* of the ReadIndex under way; 0: none */
 	uint64_t next_context;
@@ -388,6 +394,8 @@ void server_report_progress(struct member *m, struct server_env *env, uint64_t w
 /* The response to a call, ready to be delivered; forgets the call. */
 const struct response *server_take_reply(struct member *m, uint64_t call);
 void server_forget(struct member *m, uint64_t call);
+/* The request of a call at this member; NULL: none waits. */
+struct waiting *server_waiting(struct member *m, uint64_t call);
 /* The server's own time limits: replies with a timeout to those whose limit has passed. */
 void server_check_limits(struct member *m, struct server_env *env);
 int64_t server_next_limit(const struct member *m);

@@ -97,7 +97,7 @@ bool server_take_event(struct member *m, struct server_env *env, struct watch_re
 	if (x && x->fragment && server_split(m, env, &m->watchable.queue.v[0], out)) {
 		server_cause(m, env, WORK_EVENT, 0);
 	} else {
-		vec_remove(&m->watchable.queue, 0);
+		watchable_take(&m->watchable);
 		m->events_caused--;
 	}
 	if (out->nevents && x && x->progress_ms)

@@ -8,12 +8,10 @@ enum { KEEP_FINISHED = 16, MOST_CALLS = 64 };
 /* Forgets the oldest finished calls. */
 static void trim(struct world *w)
 {
-	size_t finished = 0, kept = 0;
+	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0;
 
-	if (w->calls.n < MOST_CALLS)
+	if (w->calls.n < MOST_CALLS || finished < open)
 		return;
-	for (size_t i = 0; i < w->calls.n; i++)
-		finished += w->calls.v[i].state == CALL_DONE;
 	for (size_t i = 0; i < w->calls.n; i++) {
 		bool done = w->calls.v[i].state == CALL_DONE;
 		if (done && finished-- > KEEP_FINISHED)
@@ -21,6 +19,26 @@ static void trim(struct world *w)
 		w->calls.v[kept++] = w->calls.v[i];
 	}
 	w->calls.n = kept;
+}
+
+/* Its own limit, when the silence of its connection is noticed, or when it is tried again. */
+static int64_t limit_of(const struct call *c)
+{
+	int64_t next = c->deadline_ms;
+
+	if (c->gives_up_ms && c->gives_up_ms < next)
+		next = c->gives_up_ms;
+	return c->again_ms && c->again_ms < next ? c->again_ms : next;
+}
+
+/* Changes one of these three, and the call's place in the agenda with it. */
+static void set_limit(struct world *w, struct call *c, int64_t *limit, int64_t ms)
+{
+	if (*limit == ms)
+		return;
+	*limit = ms;
+	if (c->state == CALL_OPEN)
+		agenda_set(&w->index.limits, c->id, limit_of(c));
 }
 
 /* The first endpoint that is up, from the given one on; else the first that takes connections and
@@ -51,7 +69,7 @@ static const struct fault_kind lost_request = {.word = "request", .print = print
 static void lose(struct world *w, struct call *c, const struct fault_kind *what)
 {
 	c->under_way = c->replied = false;
-	c->gives_up_ms = w->now_ms + CLIENT_NOTICE_MS;
+	set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
 	observe_fault_numbers(w, what, c->at, c->number, 0);
 }
 
@@ -62,7 +80,7 @@ static void send_request(struct world *w, struct call *c)
 	c->under_way = true;
 	c->due_ms = f.due_ms;
 	c->replied = false;
-	c->gives_up_ms = 0;
+	set_limit(w, c, &c->gives_up_ms, 0);
 	if (f.lost)
 		lose(w, c, &lost_request);
 	else
@@ -73,13 +91,13 @@ static void dispatch(struct world *w, struct call *c)
 {
 	unsigned at = choose(w, c);
 
-	c->again_ms = 0;
+	set_limit(w, c, &c->again_ms, 0);
 	if (c->follows_leader) {
 		at = world_default_endpoint(w);
 		c->asked[0] = (uint8_t)at;
 	}
 	if (!at || !member_alive(world_member(w, at)) || !link_client_reaches(w, at)) {
-		c->gives_up_ms = 0;
+		set_limit(w, c, &c->gives_up_ms, 0);
 		c->parked = true; /* until a member can be asked, or the limit ends it */
 		return;
 	}
@@ -113,6 +131,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 	}
 	c.at = c.asked[0];
 	vec_push(&w->calls, c);
+	agenda_set(&w->index.limits, c.id, c.deadline_ms);
 	/* One whose time is over before it begins asks nobody; its limit ends it. */
 	if (o->timeout_ms > 0)
 		dispatch(w, &w->calls.v[w->calls.n - 1]);
@@ -174,7 +193,8 @@ static void finish(struct world *w, struct call *c, const struct response *r)
 	unsigned leader = world_counters_member(w);
 
 	c->state = CALL_DONE;
-	w->calls_ended++;
+	agenda_remove(&w->index.limits, c->id);
+	latest_add(&w->calls_ended, c->id);
 	c->end_ms = w->now_ms;
 	c->done_event = w->events;
 	c->response = r;
@@ -199,7 +219,7 @@ static void end(struct world *w, struct call *c, const struct response *r)
 	else if (pause_ms == 0)
 		dispatch(w, c);
 	else
-		c->again_ms = w->now_ms + pause_ms;
+		set_limit(w, c, &c->again_ms, w->now_ms + pause_ms);
 }
 
 void client_reply(struct world *w, struct member *m, uint64_t call)
@@ -295,7 +315,7 @@ void client_member_died(struct world *w, unsigned member)
 		if (told)
 			connection_lost(w, c);
 		else if (!c->gives_up_ms)
-			c->gives_up_ms = w->now_ms + CLIENT_NOTICE_MS;
+			set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
 	}
 }
 
@@ -330,39 +350,21 @@ void client_ask_again(struct world *w)
 			dispatch(w, &w->calls.v[i]);
 }
 
-/* Its own limit, when the silence of its connection is noticed, or when it is tried again. */
-static int64_t limit_of(const struct call *c)
-{
-	int64_t next = c->deadline_ms;
-
-	if (c->gives_up_ms && c->gives_up_ms < next)
-		next = c->gives_up_ms;
-	return c->again_ms && c->again_ms < next ? c->again_ms : next;
-}
-
 int64_t client_next_limit(const struct world *w)
 {
-	int64_t next = INT64_MAX;
-
-	for (size_t i = 0; i < w->calls.n; i++)
-		if (w->calls.v[i].state == CALL_OPEN && limit_of(&w->calls.v[i]) < next)
-			next = limit_of(&w->calls.v[i]);
-	return next;
+	return agenda_first(&w->index.limits).at;
 }
 
 bool client_run_limit(struct world *w)
 {
-	for (size_t i = 0; i < w->calls.n; i++) {
-		struct call *c = &w->calls.v[i];
-		if (c->state == CALL_DONE || limit_of(c) > w->now_ms)
-			continue;
-		if (c->deadline_ms <= w->now_ms)
-			fail(w, c, ERR_DEADLINE);
-		else if (c->again_ms && c->again_ms <= w->now_ms)
-			dispatch(w, c);
-		else
-			connection_lost(w, c);
-		return true;
-	}
-	return false;
+	if (client_next_limit(w) > w->now_ms)
+		return false;
+	struct call *c = client_call(w, agenda_first(&w->index.limits).id);
+	if (c->deadline_ms <= w->now_ms)
+		fail(w, c, ERR_DEADLINE);
+	else if (c->again_ms && c->again_ms <= w->now_ms)
+		dispatch(w, c);
+	else
+		connection_lost(w, c);
+	return true;
 }

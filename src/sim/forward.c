@@ -10,10 +10,7 @@ static struct waiting *asking(struct world *w, const struct forward *f)
 {
 	struct member *m = world_member(w, f->from);
 
-	for (size_t i = 0; member_up(m) && m->life == f->life && i < m->waiting.n; i++)
-		if (m->waiting.v[i].call == f->call)
-			return &m->waiting.v[i];
-	return NULL;
+	return member_up(m) && m->life == f->life ? server_waiting(m, f->call) : NULL;
 }
 
 static void ask_leader_to_promote(struct world *w, struct member *leader, struct member *m,
@@ -129,8 +126,12 @@ static bool is_for_leader(const struct waiting *at)
 
 void client_answer_leases(struct world *w, struct member *m)
 {
+	if (!m->asks_leader)
+		return;
+	m->asks_leader = false;
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *at = &m->waiting.v[i];
+		m->asks_leader |= at->phase == WAIT_LEASE || at->phase == WAIT_PROMOTE;
 		unsigned leader = is_for_leader(at) ? whom_to_ask(w, m, at) : 0;
 		if (!leader || !member_up(world_member(w, leader)) ||
 		    !net_connected(w, m->number, leader))

@@ -37,7 +37,7 @@ void watch_client_cancel(struct world *w, struct watch_client *c, enum error rea
 
 static void listed(struct world *w, const struct call *call)
 {
-	for (size_t i = 0; i < w->watches.n; i++) {
+	for (size_t i = w->watches.n; i-- > 0;) { /* mostly the newest */
 		struct watch_client *c = &w->watches.v[i];
 		if (!c->list_call || c->list_call != call->id)
 			continue;

@@ -14,7 +14,7 @@ int64_t limits_next(const struct world *w)
 		next = retry;
 	if (call < next)
 		next = call;
-	for (unsigned i = 0; i < w->nmembers; i++) {
+	for (unsigned i = 0; i < w->nmembers && next > w->now_ms; i++) {
 		int64_t limit =
 		    member_up(w->members[i]) ? server_next_limit(w->members[i]) : INT64_MAX;
 		if (limit < next)

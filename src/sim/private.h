@@ -177,6 +177,10 @@ void actors_free(struct world *w);
 struct watch_client *watch_client_named(struct world *w, uint32_t number);
 /* NULL: the connection has been given up meanwhile. */
 struct watch_client *watch_client_of_stream(struct world *w, uint64_t stream);
+/* Must follow each change of its connection, of waits_for_leader, and of what it has received. */
+void watch_client_changed(struct world *w, const struct watch_client *c);
+/* 0: it has no connection. */
+void watch_client_set_stream(struct world *w, struct watch_client *c, uint64_t stream);
 void watch_client_tell(struct world *w, struct watch_note n);
 /* The member to connect to: the first of its endpoints that is up, without any the member that
  * requests go to. */
@@ -209,10 +213,9 @@ void watch_client_reconnect(struct world *w, struct watch_client *c);
 /* A client that is bound to no member has no connection until a member leads, and goes on there. */
 void watch_client_wait_for_leader(struct world *w, struct watch_client *c);
 /* Broken connections are made again when their time has come. */
-int64_t watch_client_next_broken(const struct world *w);
 static inline int64_t watch_client_next_retry(const struct world *w)
 {
-	return w->faulty ? watch_client_next_broken(w) : INT64_MAX;
+	return agenda_first(&w->index.retries).at;
 }
 void watch_client_retry(struct world *w);
 void watch_client_links_changed(struct world *w);

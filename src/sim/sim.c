@@ -367,12 +367,16 @@ static bool is_now(const struct world *w, const struct work *k)
 /* Work that takes time waits for its instant. */
 static void put_off(struct world *w, const struct work *k)
 {
-	size_t i = w->later.n;
+	size_t lo = 0, hi = w->later.n;
 
-	vec_push(&w->later, *k);
-	for (; i > 0 && w->later.v[i - 1].due_ms > k->due_ms; i--)
-		w->later.v[i] = w->later.v[i - 1];
-	w->later.v[i] = *k;
+	while (lo < hi) {
+		size_t mid = (lo + hi) / 2;
+		if (w->later.v[mid].due_ms <= k->due_ms)
+			lo = mid + 1;
+		else
+			hi = mid;
+	}
+	queue_insert(&w->later, lo, *k);
 }
 
 /* The head of the list is not for this instant, or for nobody, or its member stands still. */
@@ -396,14 +400,10 @@ static void settle_work(struct world *w)
 /* What was put off until now is this instant's first work. */
 static void begin_put_off(struct world *w)
 {
-	size_t n = 0;
-
-	for (; n < w->later.n && w->later.v[n].due_ms <= w->now_ms; n++)
-		vec_push(&w->work, w->later.v[n]);
-	if (!n)
-		return;
-	w->later.n -= n;
-	memmove(w->later.v, w->later.v + n, w->later.n * sizeof *w->later.v);
+	while (w->later.n && w->later.v[0].due_ms <= w->now_ms) {
+		vec_push(&w->work, w->later.v[0]);
+		queue_remove(&w->later, 0);
+	}
 }
 
 static void begin_event(struct world *w)
@@ -536,13 +536,10 @@ bool sim_under_way(const struct world *w)
 
 bool sim_quiet(const struct world *w)
 {
-	if (sim_under_way(w) || actors_busy(w))
+	if (w->index.limits.heap.n || sim_under_way(w) || actors_busy(w))
 		return false;
 	for (size_t i = w->work_head; i < w->work.n; i++)
 		if (!is_void(w, &w->work.v[i]) && !stands_still(w, w->work.v[i].member))
-			return false;
-	for (size_t i = 0; i < w->calls.n; i++)
-		if (w->calls.v[i].state == CALL_OPEN)
 			return false;
 	return true;
 }

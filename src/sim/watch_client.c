@@ -151,6 +151,7 @@ void watch_client_member_started(struct world *w, unsigned member)
 		if (c->at != member)
 			continue;
 		c->waits_for_leader = true;
+		watch_client_changed(w, c);
 		c->dial_ms = c->nasked ? next_dial_ms(c->alone_ms, w->now_ms) : 0;
 	}
 }
@@ -180,10 +181,14 @@ void watch_client_check_leader(struct world *w, struct member *m)
 {
 	bool leaderless = raft_lead(m->raft) == 0;
 
+	if (!leaderless && !w->index.awaited[m->number])
+		return;
+	w->index.awaited[m->number] = false;
 	for (size_t i = 0; i < w->watches.n; i++) {
 		struct watch_client *c = &w->watches.v[i];
 		if (!watch_client_is_connected(c) || c->at != m->number)
 			continue;
+		w->index.awaited[m->number] |= c->waits_for_leader;
 		if (c->waits_for_leader && !leaderless && !server_is_learner(m) &&
 		    w->now_ms >= c->dial_ms) {
 			c->waits_for_leader = false;

@@ -18,6 +18,16 @@ bool watch_client_is_connected(const struct watch_client *c)
 	       c->state != WATCH_IS_CANCELED;
 }
 
+/* 0: no new connection is due. */
+static void retry_at(struct world *w, struct watch_client *c, int64_t ms)
+{
+	c->retry_ms = ms;
+	if (ms)
+		agenda_set(&w->index.retries, c->number, ms);
+	else
+		agenda_remove(&w->index.retries, c->number);
+}
+
 static void print_broken(struct buf *out, const struct trace_record *r)
 {
 	buf_printf(out, " w%" PRIu64 " broken", r->b);
@@ -35,11 +45,11 @@ void watch_client_break(struct world *w, struct watch_client *c)
 		observe_fault_numbers(w, &broken, c->at, c->number, 0);
 	if (member_alive(world_member(w, c->at)))
 		watchable_cancel(&world_member(w, c->at)->watchable, c->stream);
-	c->stream = 0;
+	watch_client_set_stream(w, c, 0);
 	c->state = WATCH_WAITING;
-	c->retry_ms = w->now_ms + RETRY_MS;
+	retry_at(w, c, w->now_ms + RETRY_MS);
 	if (notice < INT64_MAX)
-		c->retry_ms = notice > w->now_ms ? notice : w->now_ms + CLIENT_NOTICE_MS;
+		retry_at(w, c, notice > w->now_ms ? notice : w->now_ms + CLIENT_NOTICE_MS);
 }
 
 void watch_client_is_alone(struct world *w, struct watch_client *c)
@@ -53,8 +63,8 @@ void watch_client_connect(struct world *w, struct watch_client *c)
 {
 	c->at = watch_client_choose(w, c);
 	c->state = WATCH_WAITING;
-	c->stream = w->next_stream++;
-	c->retry_ms = 0;
+	watch_client_set_stream(w, c, w->next_stream++);
+	retry_at(w, c, 0);
 	if (!c->at || !member_alive(world_member(w, c->at))) {
 		watch_client_is_alone(w, c);
 		return;
@@ -76,9 +86,9 @@ void watch_client_leave(struct world *w, struct watch_client *c)
 		sim_call_cancel(w, list);
 	if (c->at && member_alive(world_member(w, c->at)))
 		watchable_cancel(&world_member(w, c->at)->watchable, c->stream);
-	c->stream = 0;
+	watch_client_set_stream(w, c, 0);
 	c->parts.n = 0;
-	c->retry_ms = 0;
+	retry_at(w, c, 0);
 }
 
 /* Last seen + 1; one that has seen nothing yet still begins where it was asked to.  Who was told of
@@ -114,29 +124,13 @@ void watch_client_wait_for_leader(struct world *w, struct watch_client *c)
 	c->at = 0;
 }
 
-int64_t watch_client_next_broken(const struct world *w)
-{
-	int64_t next = INT64_MAX;
-
-	for (size_t i = 0; i < w->watches.n; i++) {
-		const struct watch_client *c = &w->watches.v[i];
-		if (c->retry_ms && c->retry_ms < next)
-			next = c->retry_ms;
-	}
-	return next;
-}
-
 void watch_client_retry(struct world *w)
 {
-	for (size_t i = 0; i < w->watches.n; i++) {
-		struct watch_client *c = &w->watches.v[i];
-		if (!c->retry_ms || c->retry_ms > w->now_ms)
-			continue;
-		c->retry_ms = 0;
-		if (watch_client_is_connected(c))
-			watch_client_reconnect(w, c);
-		return;
-	}
+	struct watch_client *c = &w->watches.v[agenda_first(&w->index.retries).id - 1];
+
+	retry_at(w, c, 0);
+	if (watch_client_is_connected(c))
+		watch_client_reconnect(w, c);
 }
 
 /* Over a link that was cut and is healed a stream goes on as if nothing had been, unless something
@@ -149,10 +143,10 @@ void watch_client_links_changed(struct world *w)
 		if (!watch_client_is_connected(c))
 			continue;
 		if (notice < INT64_MAX)
-			c->retry_ms = notice > w->now_ms ? notice : w->now_ms + RETRY_MS;
+			retry_at(w, c, notice > w->now_ms ? notice : w->now_ms + RETRY_MS);
 		else if (c->retry_ms && !c->stream)
 			watch_client_reconnect(w, c);
 		else
-			c->retry_ms = 0;
+			retry_at(w, c, 0);
 	}
 }

@@ -12,6 +12,8 @@ static void told_created(struct world *w, struct watch_client *c, const struct m
 		c->state = WATCH_WAITING; /* it has died since */
 	else
 		c->state = at && at->group != WATCHER_SYNCED ? WATCH_REPLAYING : WATCH_LIVE;
+	if (c->state == WATCH_REPLAYING)
+		vec_push(&w->index.replaying, c->number);
 	observe_watch(w, c, c->told_created ? WATCH_RESUMED : WATCH_CREATED, c->from);
 	if (c->told_created)
 		return;
@@ -44,14 +46,9 @@ static void live_if_synced(struct world *w, struct watch_client *c, struct membe
 	if (c->state != WATCH_REPLAYING)
 		return;
 	const struct watcher *at = watchable_find(&m->watchable, c->stream);
-	if (!at || at->group != WATCHER_SYNCED)
+	if (!at || at->group != WATCHER_SYNCED || at->queued || (c->stalled && at->unread.n))
 		return;
-	for (size_t i = 0; i < m->watchable.queue.n; i++)
-		if (m->watchable.queue.v[i].watcher == c->stream)
-			return;
-	if (c->stalled && watchable_channel(&m->watchable, c->stream))
-		return;
-	if (watch_client_is_under_way(w, c->stream))
+	if (w->faulty && watch_client_is_under_way(w, c->stream))
 		return;
 	c->state = WATCH_LIVE;
 	observe_watch(w, c, WATCH_SYNCED, 0);
@@ -59,9 +56,18 @@ static void live_if_synced(struct world *w, struct watch_client *c, struct membe
 
 void watch_client_synced(struct world *w, struct member *m)
 {
-	for (size_t i = 0; i < w->watches.n; i++)
-		if (!w->watches.v[i].gone && w->watches.v[i].at == m->number)
-			live_if_synced(w, &w->watches.v[i], m);
+	id_list *replaying = &w->index.replaying;
+	size_t left = 0;
+
+	ids_sort(replaying);
+	for (size_t i = 0; i < replaying->n; i++) {
+		struct watch_client *c = &w->watches.v[replaying->v[i] - 1];
+		if (!c->gone && c->at == m->number)
+			live_if_synced(w, c, m);
+		if (!c->gone && c->state == WATCH_REPLAYING)
+			replaying->v[left++] = c->number;
+	}
+	replaying->n = left;
 }
 
 /* Should the client not have got what begins at this revision? */
@@ -115,6 +121,7 @@ static void got_progress(struct world *w, struct watch_client *c, const struct w
 void watch_client_take(struct world *w, struct watch_client *c, struct member *m,
 		       const struct watch_response *r)
 {
+	watch_client_changed(w, c);
 	if (r->created)
 		told_created(w, c, m, r->revision);
 	if (r->progress)

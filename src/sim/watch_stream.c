@@ -34,7 +34,7 @@ static void receive(struct world *w, const struct delivery *d)
 		return;
 	if (d->refused) {
 		watch_client_cancel(w, c, d->refused, 0);
-		c->stream = 0;
+		watch_client_set_stream(w, c, 0);
 		return;
 	}
 	bool alive = member_alive(m);
@@ -87,6 +87,7 @@ static int64_t draw_interval(struct world *w)
 static void wait_for_promotion(struct world *w, struct watch_client *c)
 {
 	c->waits_for_leader = true;
+	watch_client_changed(w, c);
 	if (c->told_created)
 		return;
 	c->told_created = true;
@@ -134,6 +135,7 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 		c->seen = m->store.current_rev;
 		c->repeats = !c->outside;
 	}
+	watch_client_changed(w, c);
 	server_watch(m, &env, &spec);
 }
 
@@ -183,7 +185,8 @@ void watch_client_ask_progress(struct world *w, struct member *m, uint64_t strea
 
 	if (!c || c->gone || c->state == WATCH_IS_CUT || c->at != m->number)
 		return;
-	for (size_t i = 0; i < w->watches.n; i++) {
+	size_t end = c->session ? w->watches.n : c->number;
+	for (size_t i = c->session ? 0 : end - 1; i < end; i++) {
 		const struct watch_client *x = &w->watches.v[i];
 		bool same = x == c || (c->session && x->session == c->session);
 		if (same && !x->gone && x->stream && x->at == c->at &&

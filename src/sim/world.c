@@ -12,6 +12,22 @@ static void copy_watches(struct world *dst, const struct world *src)
 	}
 }
 
+static void copy_index(struct client_index *dst, const struct client_index *src)
+{
+	agenda_copy(&dst->limits, &src->limits);
+	agenda_copy(&dst->retries, &src->retries);
+	idmap_copy(&dst->streams, &src->streams);
+	vec_copy(&dst->replaying, &src->replaying);
+}
+
+static void free_index(struct client_index *x)
+{
+	agenda_free(&x->limits);
+	agenda_free(&x->retries);
+	idmap_free(&x->streams);
+	vec_free(&x->replaying);
+}
+
 struct world *world_copy(struct world *w)
 {
 	struct world *c = xmalloc(sizeof *c);
@@ -22,7 +38,7 @@ struct world *world_copy(struct world *w)
 	for (unsigned i = 0; i < w->nmembers; i++)
 		c->members[i] = server_copy(w->members[i]);
 	vec_copy(&c->work, &w->work);
-	vec_copy(&c->later, &w->later);
+	queue_copy(&c->later, &w->later);
 	vec_copy(&c->aside, &w->aside);
 	vec_copy(&c->net, &w->net);
 	vec_copy(&c->calls, &w->calls);
@@ -30,6 +46,7 @@ struct world *world_copy(struct world *w)
 	vec_copy(&c->files, &w->files);
 	vec_copy(&c->dirs, &w->dirs);
 	copy_watches(c, w);
+	copy_index(&c->index, &w->index);
 	actors_copy(c, w);
 	return c;
 }
@@ -45,9 +62,10 @@ void world_free(struct world *w)
 		vec_free(&w->watches.v[i].cache);
 	}
 	vec_free(&w->watches);
+	free_index(&w->index);
 	actors_free(w);
 	vec_free(&w->work);
-	vec_free(&w->later);
+	queue_free(&w->later);
 	vec_free(&w->aside);
 	vec_free(&w->net);
 	vec_free(&w->calls);
@@ -66,20 +84,21 @@ static bool leads_before(const struct world *w, const struct member *a, const st
 	return raft_term(a->raft) > raft_term(b->raft);
 }
 
+static struct call *find_call(const struct world *w, uint64_t id)
+{
+	size_t i = ids_place(w->calls.v, w->calls.n, sizeof *w->calls.v, id);
+
+	return i < w->calls.n && w->calls.v[i].id == id ? &w->calls.v[i] : NULL;
+}
+
 struct call *client_call(struct world *w, uint64_t id)
 {
-	for (size_t i = w->calls.n; i-- > 0;)
-		if (w->calls.v[i].id == id)
-			return &w->calls.v[i];
-	return NULL;
+	return find_call(w, id);
 }
 
 const struct call *world_call(const struct world *w, uint64_t id)
 {
-	for (size_t i = w->calls.n; i-- > 0;)
-		if (w->calls.v[i].id == id)
-			return &w->calls.v[i];
-	return NULL;
+	return find_call(w, id);
 }
 
 struct watch_client *watch_client_named(struct world *w, uint32_t number)
@@ -94,10 +113,24 @@ const struct watch_client *world_watch(const struct world *w, uint32_t number)
 
 struct watch_client *watch_client_of_stream(struct world *w, uint64_t stream)
 {
-	for (size_t i = 0; i < w->watches.n; i++)
-		if (w->watches.v[i].stream == stream)
-			return &w->watches.v[i];
-	return NULL;
+	uint64_t number = idmap_get(&w->index.streams, stream);
+
+	return number == IDMAP_NONE ? NULL : &w->watches.v[number - 1];
+}
+
+void watch_client_changed(struct world *w, const struct watch_client *c)
+{
+	latest_add(&w->watches_changed, c->number);
+	w->index.awaited[c->at] |= c->waits_for_leader;
+}
+
+void watch_client_set_stream(struct world *w, struct watch_client *c, uint64_t stream)
+{
+	idmap_take(&w->index.streams, c->stream);
+	c->stream = stream;
+	if (stream)
+		idmap_set(&w->index.streams, stream, c->number);
+	watch_client_changed(w, c);
 }
 
 void watch_client_tell(struct world *w, struct watch_note n)

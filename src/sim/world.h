@@ -208,6 +208,16 @@ struct data_dir {
 	bool unfinished;  /* restoring has failed when the database was there, and no log */
 };
 
+/* Finds the calls and watchers that an event concerns, so that the others cost nothing.  All of it
+ * follows from the calls and watchers themselves. */
+struct client_index {
+	struct agenda limits;	       /* open calls, by their next limit */
+	struct agenda retries;	       /* watchers, by retry_ms */
+	struct idmap streams;	       /* from a stream to its watcher */
+	id_list replaying;	       /* watchers that are, or were a moment ago */
+	bool awaited[MEMBERS_MAX + 1]; /* by member: a watcher there may wait for a leader */
+};
+
 struct world {
 	struct heap *heap;   /* shared by the family */
 	struct trace *trace; /* shared; NULL: nobody looks */
@@ -241,7 +251,8 @@ struct world {
 	VEC(struct watch_note) news;	      /* what their watchers have got in this event */
 	struct work_list work; /* local work due now, oldest first, from work_head on */
 	size_t work_head;
-	struct work_list later; /* work that takes time: due at a later instant; by time, then in
+	QUEUE(struct work)
+	later;			/* work that takes time: due at a later instant; by time, then in
 				   order of causing */
 	struct work_list aside; /* work of members that stand still, in order of causing */
 	VEC(struct flight) net; /* messages in order of arrival, from net_head on */
@@ -249,13 +260,15 @@ struct world {
 	uint64_t nflights; /* sent since the start; the latest has this number */
 
 	uint64_t next_call, next_number, next_stream;
-	uint64_t calls_ended;		  /* how many, since the start */
+	struct latest_ids calls_ended;
 	int64_t next_lease;		  /* id that the next granted lease gets */
 	bool numbering;			  /* client requests take numbers now (not in set-up) */
 	VEC(struct call) calls;		  /* open ones and the latest finished ones, oldest first */
 	VEC(struct watch_client) watches; /* w1 is watches.v[0] */
 	VEC(struct watch_note) notes;
-	VEC(struct world_file) files; /* in the order of their beginnings, as these: */
+	struct client_index index;
+	struct latest_ids watches_changed; /* numbers of those that connect, leave or receive */
+	VEC(struct world_file) files;	   /* in the order of their beginnings, as these: */
 	VEC(struct data_dir) dirs;
 	uint32_t cluster;   /* the one that lives now: the newest */
 	uint32_t nclusters; /* how many have begun after the first */

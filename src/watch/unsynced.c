@@ -8,7 +8,7 @@ enum { FEW = 4 };
 /* What one watcher gets in a round. */
 struct batch {
 	uint64_t seq;
-	size_t place; /* of the watcher; none is added or removed during a round */
+	struct watcher *watcher; /* none is added or removed during a round */
 	int64_t min_rev;
 	event_list events;
 	int64_t last_rev, nrevs;
@@ -20,38 +20,35 @@ typedef VEC(struct batch) batch_list;
 /* Takes the first unsynced watchers, and tells those whose history is gone, if they can be told. */
 static void choose(struct watchable *w, const struct mvcc *m, batch_list *chosen)
 {
-	for (size_t i = 0; i < w->watchers.n && chosen->n < WATCH_UNSYNCED_PER_ROUND;) {
-		struct watcher *x = &w->watchers.v[i];
-		bool gone = x->min_rev < m->compact_rev;
-		if (x->group != WATCHER_UNSYNCED || (gone && watch_channel_full(w, x->id))) {
-			i++;
-		} else if (gone) {
-			watch_queue_canceled(w, x->id, m);
-			watch_remove(w, i);
+	VEC(struct watcher *) passed = {0};
+
+	while (watchable_has_unsynced(w) && chosen->n < WATCH_UNSYNCED_PER_ROUND) {
+		struct watcher *x = watch_find(w, agenda_first(&w->unsynced).id);
+		agenda_remove(&w->unsynced, x->id);
+		if (x->min_rev >= m->compact_rev) {
+			vec_push(chosen, (struct batch){
+					     .seq = x->seq, .watcher = x, .min_rev = x->min_rev});
+		} else if (watch_channel_full(w, x)) {
+			vec_push(&passed, x);
 		} else {
-			vec_push(chosen,
-				 (struct batch){.seq = x->seq, .place = i, .min_rev = x->min_rev});
-			i++;
+			watch_queue_canceled(w, x, m);
+			watch_end(w, x);
 		}
 	}
+	for (size_t i = 0; i < passed.n; i++)
+		watch_set_group(w, passed.v[i], WATCHER_UNSYNCED);
+	vec_free(&passed);
 }
 
 static struct batch *batch_of(const batch_list *chosen, uint64_t seq)
 {
-	size_t lo = 0, hi = chosen->n;
+	size_t i = ids_place(chosen->v, chosen->n, sizeof *chosen->v, seq);
 
-	while (lo < hi) {
-		size_t mid = (lo + hi) / 2;
-		if (chosen->v[mid].seq < seq)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo < chosen->n && chosen->v[lo].seq == seq ? &chosen->v[lo] : NULL;
+	return i < chosen->n && chosen->v[i].seq == seq ? &chosen->v[i] : NULL;
 }
 
 /* Returns true if the batch has become full with this row. */
-static bool batch_add(struct watchable *w, struct batch *b, const struct mvcc *m,
+static bool batch_add(const struct watchable *w, struct batch *b, const struct mvcc *m,
 		      const struct row *r)
 {
 	if (b->more_rev || r->main < b->min_rev)
@@ -64,7 +61,7 @@ static bool batch_add(struct watchable *w, struct batch *b, const struct mvcc *m
 		b->nrevs++;
 		b->last_rev = r->main;
 	}
-	watch_add_event(&w->watchers.v[b->place], m, r, &b->events);
+	watch_add_event(b->watcher, m, r, &b->events);
 	return false;
 }
 
@@ -88,15 +85,15 @@ static size_t scan_row(struct watchable *w, const struct mvcc *m, batch_list *ch
 	if (chosen->n <= FEW) {
 		for (size_t i = 0; i < chosen->n; i++) {
 			struct batch *b = &chosen->v[i];
-			if (key_range_has(w->watchers.v[b->place].range, row_key(r)))
+			if (key_range_has(b->watcher->range, row_key(r)))
 				full += batch_add(w, b, m, r);
 		}
 		return full;
 	}
 	w->matched.n = 0;
-	watch_index_match(&w->index, row_key(r), &w->matched);
+	range_tree_match(&w->index, row_key(r), &w->matched);
 	for (size_t i = 0; i < w->matched.n; i++) {
-		struct batch *b = batch_of(chosen, w->matched.v[i]);
+		struct batch *b = batch_of(chosen, watch_find(w, w->matched.v[i])->seq);
 		full += b && batch_add(w, b, m, r);
 	}
 	return full;
@@ -118,7 +115,7 @@ static void scan(struct watchable *w, const struct mvcc *m, batch_list *chosen)
  * here (etcd: watchable_store.go, restore, syncWatchers). */
 static void send_batch(struct watchable *w, const struct mvcc *m, const struct batch *b)
 {
-	struct watcher *x = &w->watchers.v[b->place];
+	struct watcher *x = b->watcher;
 	bool sent = watch_queue_events(w, x, m->current_rev, b->more_rev, &b->events);
 
 	x->early |= x->min_rev > m->current_rev + 1;
@@ -130,13 +127,13 @@ static void send_batch(struct watchable *w, const struct mvcc *m, const struct b
 bool watchable_sync(struct watchable *w, const struct mvcc *m)
 {
 	batch_list chosen = {0};
-	size_t before = w->unsynced;
+	size_t before = w->unsynced.heap.n;
 
 	if (!before)
 		return false;
 	choose(w, m, &chosen);
 	scan(w, m, &chosen);
-	bool served = chosen.n > 0 || w->unsynced != before;
+	bool served = w->unsynced.heap.n != before;
 	for (size_t i = 0; i < chosen.n; i++) {
 		send_batch(w, m, &chosen.v[i]);
 		vec_free(&chosen.v[i].events);

@@ -20,98 +20,86 @@ static size_t place_of_arrived(const struct watch_response *v, size_t n, uint64_
 	return first;
 }
 
-static void move_last_to(struct watch_response *v, size_t n, size_t at)
+/* A response may outlive its watcher, and needs a channel all the same. */
+static struct watcher *channel_of(struct watchable *w, uint64_t id)
 {
-	struct watch_response last = v[n - 1];
+	struct watcher *x = watch_find(w, id);
 
-	memmove(v + at + 1, v + at, (n - 1 - at) * sizeof *v);
-	v[at] = last;
+	return x ? x : watch_keep(w, (struct watcher){.id = id, .over = true});
 }
 
 void watchable_keep_unread(struct watchable *w, struct watch_response r)
 {
-	size_t at = r.arrived ? place_of_arrived(w->unread.v, w->unread.n, r.watcher) : w->unread.n;
+	struct watcher *x = channel_of(w, r.watcher);
+	size_t n = x->unread.n, at = r.arrived ? place_of_arrived(x->unread.v, n, x->id) : n;
 
-	vec_push(&w->unread, r);
-	move_last_to(w->unread.v, w->unread.n, at);
+	w->reading_victims -= x->group == WATCHER_VICTIM && n == 0;
+	vec_push(&x->unread, r);
+	memmove(x->unread.v + at + 1, x->unread.v + at, (n - at) * sizeof r);
+	x->unread.v[at] = r;
 }
 
 bool watchable_keep_order(struct watchable *w, struct watch_response r)
 {
-	size_t at = place_of_arrived(w->queue.v, w->queue.n, r.watcher);
+	struct watcher *x = watch_find(w, r.watcher);
 
-	if (at == 0 || w->queue.v[at - 1].watcher != r.watcher || !w->queue.v[at - 1].arrived)
+	if (!x || !x->arrived)
 		return false;
-	vec_push(&w->queue, r);
-	move_last_to(w->queue.v, w->queue.n, at);
+	watch_queue_at(w, x, place_of_arrived(w->queue.v, w->queue.n, x->id), r);
 	return true;
 }
 
 void watchable_read_on(struct watchable *w, uint64_t id)
 {
-	VEC(struct watch_response) all = {0};
-	size_t kept = 0;
+	struct watcher *x = watch_find(w, id);
 
-	for (size_t i = 0; i < w->unread.n; i++)
-		if (w->unread.v[i].watcher == id)
-			vec_push(&all, w->unread.v[i]);
-		else
-			w->unread.v[kept++] = w->unread.v[i];
-	w->unread.n = kept;
-	for (size_t i = 0; i < w->queue.n; i++)
-		vec_push(&all, w->queue.v[i]);
-	w->queue.n = 0;
-	for (size_t i = 0; i < all.n; i++)
-		vec_push(&w->queue, all.v[i]);
-	vec_free(&all);
+	if (!x || !x->unread.n)
+		return;
+	for (size_t i = 0; i < x->unread.n; i++)
+		watch_queue_at(w, x, i, x->unread.v[i]);
+	vec_free(&x->unread);
+	w->reading_victims += x->group == WATCHER_VICTIM;
 }
 
 /* The server empties the queue by itself; unread responses stay until their client reads. */
 bool watchable_victim_waits(const struct watchable *w)
 {
-	for (size_t i = 0; i < w->victims.n; i++) {
-		uint64_t id = w->victims.v[i].response.watcher;
-		bool reads = true;
-		for (size_t k = 0; reads && k < w->unread.n; k++)
-			reads = w->unread.v[k].watcher != id;
-		if (reads)
-			return true;
-	}
-	return false;
+	return w->reading_victims > 0;
 }
 
 void watchable_retry_victims(struct watchable *w, const struct mvcc *m)
 {
-	for (size_t i = 0; i < w->victims.n;) {
+	size_t left = 0;
+
+	for (size_t i = 0; i < w->victims.n; i++) {
 		struct watch_victim v = w->victims.v[i];
 		struct watcher *x = watch_find(w, v.response.watcher);
-		if (watch_channel_full(w, x->id)) {
-			i++;
+		if (watch_channel_full(w, x)) {
+			w->victims.v[left++] = v;
 			continue;
 		}
-		vec_push(&w->queue, v.response);
-		vec_remove(&w->victims, i);
+		watch_queue(w, x, v.response);
 		watch_set_group(w, x,
 				x->min_rev <= m->current_rev ? WATCHER_UNSYNCED : WATCHER_SYNCED);
 	}
+	w->victims.n = left;
 }
 
 void watchable_tell_revision(struct watchable *w, const struct mvcc *m, uint64_t id)
 {
-	vec_push(&w->queue,
-		 (struct watch_response){
-		     .watcher = id, .revision = m->current_rev, .progress = true, .unsure = true});
+	watch_queue(
+	    w, channel_of(w, id),
+	    (struct watch_response){.revision = m->current_rev, .progress = true, .unsure = true});
 }
 
 void watchable_progress(struct watchable *w, const struct mvcc *m, uint64_t id)
 {
-	const struct watcher *x = watchable_find(w, id);
+	struct watcher *x = watch_find(w, id);
 
-	if (!x || x->group != WATCHER_SYNCED || m->current_rev < x->start_rev ||
-	    watch_channel_full(w, id))
+	if (!x || x->over || x->group != WATCHER_SYNCED || m->current_rev < x->start_rev ||
+	    watch_channel_full(w, x))
 		return;
-	vec_push(&w->queue, (struct watch_response){
-				.watcher = id, .revision = m->current_rev, .progress = true});
+	watch_queue(w, x, (struct watch_response){.revision = m->current_rev, .progress = true});
 }
 
 void watchable_report(struct watchable *w, const struct mvcc *m, uint64_t id)

@@ -23,60 +23,69 @@ void watchable_init(struct watchable *w, struct heap *h)
 
 void watchable_free(struct watchable *w)
 {
+	for (size_t i = 0; i < w->watchers.n; i++)
+		vec_free(&w->watchers.v[i].unread);
 	vec_free(&w->watchers);
-	vec_free(&w->queue);
-	vec_free(&w->unread);
-	vec_free(&w->victims);
+	idmap_free(&w->places);
+	agenda_free(&w->unsynced);
+	queue_free(&w->queue);
+	queue_free(&w->victims);
 	vec_free(&w->matched);
-	watch_index_free(&w->index);
 }
 
 void watchable_copy(struct watchable *dst, const struct watchable *src)
 {
 	*dst = *src;
 	vec_copy(&dst->watchers, &src->watchers);
-	vec_copy(&dst->queue, &src->queue);
-	vec_copy(&dst->unread, &src->unread);
-	vec_copy(&dst->victims, &src->victims);
-	watch_index_copy(&dst->index, &src->index);
-	dst->matched = (seq_list){0};
+	for (size_t i = 0; i < src->watchers.n; i++)
+		vec_copy(&dst->watchers.v[i].unread, &src->watchers.v[i].unread);
+	idmap_copy(&dst->places, &src->places);
+	agenda_copy(&dst->unsynced, &src->unsynced);
+	queue_copy(&dst->queue, &src->queue);
+	queue_copy(&dst->victims, &src->victims);
+	dst->matched = (id_list){0};
 }
 
 /* ---- watchers ---- */
 
-static struct watcher *by_seq(struct watchable *w, uint64_t seq)
+struct watcher *watch_find(const struct watchable *w, uint64_t id)
 {
-	size_t lo = 0, hi = w->watchers.n;
+	uint64_t place = idmap_get(&w->places, id);
 
-	while (lo < hi) {
-		size_t mid = (lo + hi) / 2;
-		if (w->watchers.v[mid].seq < seq)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return &w->watchers.v[lo];
-}
-
-struct watcher *watch_find(struct watchable *w, uint64_t id)
-{
-	for (size_t i = 0; i < w->watchers.n; i++)
-		if (w->watchers.v[i].id == id)
-			return &w->watchers.v[i];
-	return NULL;
+	return place == IDMAP_NONE ? NULL : &w->watchers.v[place];
 }
 
 const struct watcher *watchable_find(const struct watchable *w, uint64_t id)
 {
-	for (size_t i = 0; i < w->watchers.n; i++)
-		if (w->watchers.v[i].id == id)
-			return &w->watchers.v[i];
-	return NULL;
+	const struct watcher *x = watch_find(w, id);
+
+	return x && !x->over ? x : NULL;
+}
+
+struct watcher *watch_keep(struct watchable *w, struct watcher x)
+{
+	struct watcher *there = watch_find(w, x.id);
+
+	if (there) { /* the answer to a progress request has opened its channel already */
+		x.queued = there->queued;
+		x.arrived = there->arrived;
+		x.unread = there->unread;
+		*there = x;
+		return there;
+	}
+	idmap_set(&w->places, x.id, w->watchers.n);
+	vec_push(&w->watchers, x);
+	return &w->watchers.v[w->watchers.n - 1];
 }
 
 void watch_set_group(struct watchable *w, struct watcher *x, enum watcher_group g)
 {
-	w->unsynced += (g == WATCHER_UNSYNCED) - (size_t)(x->group == WATCHER_UNSYNCED);
+	if (g == WATCHER_UNSYNCED)
+		agenda_set(&w->unsynced, x->id, (int64_t)x->seq);
+	else
+		agenda_remove(&w->unsynced, x->id);
+	if (!x->unread.n)
+		w->reading_victims += (g == WATCHER_VICTIM) - (size_t)(x->group == WATCHER_VICTIM);
 	x->group = g;
 }
 
@@ -85,86 +94,109 @@ static struct bytes keep(struct watchable *w, struct bytes s)
 	return (struct bytes){heap_dup(w->heap, s.p, s.n), s.n};
 }
 
-void watch_queue_canceled(struct watchable *w, uint64_t id, const struct mvcc *m)
+void watch_queue_canceled(struct watchable *w, struct watcher *x, const struct mvcc *m)
 {
-	vec_push(&w->queue, (struct watch_response){.watcher = id,
-						    .revision = m->current_rev,
-						    .compact_revision = m->compact_rev,
-						    .canceled = true});
+	watch_queue(w, x,
+		    (struct watch_response){.revision = m->current_rev,
+					    .compact_revision = m->compact_rev,
+					    .canceled = true});
 }
 
-void watchable_add(struct watchable *w, const struct mvcc *m, struct watcher x)
+void watchable_add(struct watchable *w, const struct mvcc *m, struct watcher spec)
 {
-	vec_push(&w->queue, (struct watch_response){
-				.watcher = x.id, .revision = m->current_rev, .created = true});
+	spec.range = (struct key_range){keep(w, spec.range.key), keep(w, spec.range.end)};
+	struct watcher *x = watch_keep(w, spec);
+
+	watch_queue(w, x, (struct watch_response){.revision = m->current_rev, .created = true});
 	/* Where nothing was compacted that revision is -1, which a watcher may be below too. */
-	if (x.start_rev && x.start_rev < m->compact_rev) {
-		watch_queue_canceled(w, x.id, m);
+	if (x->start_rev && x->start_rev < m->compact_rev) {
+		watch_queue_canceled(w, x, m);
+		x->over = true;
 		return;
 	}
-	bool past = x.start_rev > 0 && x.start_rev <= m->current_rev;
-	x.group = past ? WATCHER_UNSYNCED : WATCHER_SYNCED;
-	x.min_rev = x.start_rev > 0 ? x.start_rev : m->current_rev + 1;
-	x.seq = w->next_seq++;
-	x.range = (struct key_range){keep(w, x.range.key), keep(w, x.range.end)};
-	x.quiet = true;
-	w->unsynced += past;
-	vec_push(&w->watchers, x);
-	watch_index_add(&w->index, x.range, x.seq);
+	x->min_rev = x->start_rev > 0 ? x->start_rev : m->current_rev + 1;
+	x->seq = w->next_seq++;
+	x->quiet = true;
+	watch_set_group(w, x, x->min_rev <= m->current_rev ? WATCHER_UNSYNCED : WATCHER_SYNCED);
+	range_tree_set(&w->index, w->heap, (struct range_item){.range = x->range, .id = x->id});
 }
 
-void watch_remove(struct watchable *w, size_t i)
+void watch_end(struct watchable *w, struct watcher *x)
 {
-	watch_set_group(w, &w->watchers.v[i], WATCHER_SYNCED);
-	watch_index_remove(&w->index, w->watchers.v[i].range, w->watchers.v[i].seq);
-	vec_remove(&w->watchers, i);
+	for (size_t i = 0; x->group == WATCHER_VICTIM && i < w->victims.n; i++)
+		if (w->victims.v[i].response.watcher == x->id) {
+			queue_remove(&w->victims, i);
+			break;
+		}
+	watch_set_group(w, x, WATCHER_SYNCED);
+	range_tree_remove(&w->index, w->heap, x->range.key, x->id);
+	x->over = true;
 }
 
 bool watchable_cancel(struct watchable *w, uint64_t id)
 {
-	const struct watcher *x = watchable_find(w, id);
+	struct watcher *x = watch_find(w, id);
 
-	for (size_t i = 0; i < w->unread.n;)
-		if (w->unread.v[i].watcher == id)
-			vec_remove(&w->unread, i);
-		else
-			i++;
-	for (size_t i = 0; i < w->victims.n; i++)
-		if (w->victims.v[i].response.watcher == id)
-			vec_remove(&w->victims, i);
-	if (x)
-		watch_remove(w, (size_t)(x - w->watchers.v));
-	return x != NULL;
+	if (!x)
+		return false;
+	bool lived = !x->over;
+	if (lived)
+		watch_end(w, x);
+	vec_free(&x->unread);
+	*x = w->watchers.v[--w->watchers.n];
+	idmap_set(&w->places, x->id, (uint64_t)(x - w->watchers.v));
+	idmap_take(&w->places, id);
+	return lived;
 }
 
 void watchable_restore(struct watchable *w)
 {
 	for (size_t i = 0; i < w->watchers.n; i++)
-		if (w->watchers.v[i].group == WATCHER_SYNCED)
+		if (w->watchers.v[i].group == WATCHER_SYNCED && !w->watchers.v[i].over)
 			watch_set_group(w, &w->watchers.v[i], WATCHER_UNSYNCED);
 }
 
 bool watchable_has_unsynced(const struct watchable *w)
 {
-	return w->unsynced > 0;
+	return w->unsynced.heap.n > 0;
 }
 
 /* ---- events ---- */
 
-size_t watchable_channel(const struct watchable *w, uint64_t id)
+void watch_queue_at(struct watchable *w, struct watcher *x, size_t at, struct watch_response r)
 {
-	size_t n = 0;
-
-	for (size_t i = 0; i < w->queue.n; i++)
-		n += w->queue.v[i].watcher == id;
-	for (size_t i = 0; i < w->unread.n; i++)
-		n += w->unread.v[i].watcher == id;
-	return n;
+	r.watcher = x->id;
+	x->queued++;
+	x->arrived += r.arrived;
+	queue_insert(&w->queue, at, r);
 }
 
-bool watch_channel_full(const struct watchable *w, uint64_t id)
+void watch_queue(struct watchable *w, struct watcher *x, struct watch_response r)
 {
-	return w->queue.n + w->unread.n >= w->channel && watchable_channel(w, id) >= w->channel;
+	watch_queue_at(w, x, w->queue.n, r);
+}
+
+void watchable_take(struct watchable *w)
+{
+	struct watcher *x = watch_find(w, w->queue.v[0].watcher);
+
+	if (x && x->queued) {
+		x->queued--;
+		x->arrived -= x->arrived && w->queue.v[0].arrived;
+	}
+	queue_remove(&w->queue, 0);
+}
+
+size_t watchable_channel(const struct watchable *w, uint64_t id)
+{
+	const struct watcher *x = watch_find(w, id);
+
+	return x ? x->queued + x->unread.n : 0;
+}
+
+bool watch_channel_full(const struct watchable *w, const struct watcher *x)
+{
+	return x->queued + x->unread.n >= w->channel;
 }
 
 /* The pair before this change, unless a compaction took it (etcd reads it at mod_revision - 1). */
@@ -197,11 +229,11 @@ bool watch_queue_events(struct watchable *w, struct watcher *x, int64_t rev, int
 	struct event *own = heap_alloc(w->heap, size);
 	memcpy(own, events->v, size);
 	r.events = own;
-	if (!watch_channel_full(w, x->id)) {
-		vec_push(&w->queue, r);
+	if (!watch_channel_full(w, x)) {
+		watch_queue(w, x, r);
 		return true;
 	}
-	vec_push(&w->victims, ((struct watch_victim){r, more_rev}));
+	queue_push(&w->victims, ((struct watch_victim){r, more_rev}));
 	watch_set_group(w, x, WATCHER_VICTIM);
 	return false;
 }
@@ -209,7 +241,7 @@ bool watch_queue_events(struct watchable *w, struct watcher *x, int64_t rev, int
 /* ---- inside a write ---- */
 
 struct hit {
-	uint64_t seq;
+	struct watcher *watcher;
 	size_t change;
 };
 
@@ -219,8 +251,8 @@ static int by_watcher(const void *a, const void *b)
 {
 	const struct hit *x = a, *y = b;
 
-	if (x->seq != y->seq)
-		return x->seq < y->seq ? -1 : 1;
+	if (x->watcher != y->watcher)
+		return x->watcher->seq < y->watcher->seq ? -1 : 1;
 	return (x->change > y->change) - (x->change < y->change);
 }
 
@@ -228,13 +260,13 @@ static int by_watcher(const void *a, const void *b)
 static size_t notify_one(struct watchable *w, const struct mvcc *m,
 			 const struct row *const *changes, const hit_list *hits, size_t i)
 {
-	struct watcher *x = by_seq(w, hits->v[i].seq);
+	struct watcher *x = hits->v[i].watcher;
 	int64_t rev = changes[0]->main;
 	event_list events = {0};
 	bool wants = x->group == WATCHER_SYNCED &&
 		     (rev >= x->min_rev || bug_on(w->bugs, BUG_WATCH_TOO_EARLY));
 
-	for (; i < hits->n && hits->v[i].seq == x->seq; i++)
+	for (; i < hits->n && hits->v[i].watcher == x; i++)
 		if (wants)
 			watch_add_event(x, m, changes[hits->v[i].change], &events);
 	if (wants) {
@@ -254,9 +286,9 @@ void watchable_notify(struct watchable *w, const struct mvcc *m, const struct ro
 		return;
 	for (size_t i = 0; i < n; i++) {
 		w->matched.n = 0;
-		watch_index_match(&w->index, row_key(changes[i]), &w->matched);
+		range_tree_match(&w->index, row_key(changes[i]), &w->matched);
 		for (size_t k = 0; k < w->matched.n; k++)
-			vec_push(&hits, (struct hit){w->matched.v[k], i});
+			vec_push(&hits, (struct hit){watch_find(w, w->matched.v[k]), i});
 	}
 	if (hits.n > 1)
 		qsort(hits.v, hits.n, sizeof *hits.v, by_watcher);

@@ -12,8 +12,10 @@
 #define WATCH_WATCHABLE_H
 
 #include "api/kv.h"
+#include "api/range_tree.h"
+#include "base/agenda.h"
+#include "base/queue.h"
 #include "mvcc/mvcc.h"
-#include "watch/watch_index.h"
 
 enum { WATCH_BATCH_REVISIONS = 1000, WATCH_UNSYNCED_PER_ROUND = 512, WATCH_CHANNEL = 128 };
 
@@ -31,6 +33,11 @@ struct watcher {
 	int64_t progress_ms; /* how often it wants to hear how far it is; 0: never */
 	enum watcher_group group;
 	uint64_t seq; /* order of creation; set by watchable_add */
+
+	/* Its channel. */
+	bool over;		  /* the watcher has ended, and only the channel is left */
+	uint32_t queued, arrived; /* responses in the queue; those of them that have arrived */
+	VEC(struct watch_response) unread; /* sent while its client did not read, oldest first */
 };
 
 /* A message to one watcher; events of one revision are never split between two (etcd's atomicity),
@@ -55,21 +62,23 @@ struct watch_victim {
 
 struct watchable {
 	struct heap *heap;
-	uint32_t bugs;			   /* mistakes that it makes (api/bug.h) */
-	VEC(struct watcher) watchers;	   /* in order of creation */
-	VEC(struct watch_response) queue;  /* to be sent, oldest first; the server empties it */
-	VEC(struct watch_response) unread; /* sent to clients that do not read, oldest first */
-	VEC(struct watch_victim) victims;  /* one of each watcher of that group */
-	struct watch_index index;	   /* from a key to those that watch it */
+	uint32_t bugs;			    /* mistakes that it makes (api/bug.h) */
+	VEC(struct watcher) watchers;	    /* in no order */
+	struct idmap places;		    /* from an id to its place among them */
+	struct range_tree index;	    /* from a key to the ids of those that watch it */
+	struct agenda unsynced;		    /* the ids of that group, by seq */
+	QUEUE(struct watch_response) queue; /* to be sent, oldest first: see watchable_take */
+	QUEUE(struct watch_victim) victims; /* one of each watcher of that group */
+	size_t reading_victims;		    /* those without unread responses */
 	uint64_t next_seq;
-	size_t unsynced;  /* how many watchers are */
-	size_t channel;	  /* how many responses one holds: WATCH_CHANNEL, or fewer */
-	int64_t batch;	  /* revisions in one: WATCH_BATCH_REVISIONS, or fewer */
-	seq_list matched; /* room for one lookup */
+	size_t channel;	 /* how many responses one holds: WATCH_CHANNEL, or fewer */
+	int64_t batch;	 /* revisions in one: WATCH_BATCH_REVISIONS, or fewer */
+	id_list matched; /* room for one lookup */
 };
 
 void watchable_init(struct watchable *w, struct heap *h);
 void watchable_free(struct watchable *w);
+/* The copy goes on independently once heap_freeze() was called. */
 void watchable_copy(struct watchable *dst, const struct watchable *src);
 
 /* Adds a watcher, of which id, range, start_rev and the flags are given.  start_rev 0 or
@@ -89,6 +98,8 @@ void watchable_notify(struct watchable *w, const struct mvcc *m, const struct ro
 bool watchable_sync(struct watchable *w, const struct mvcc *m);
 bool watchable_has_unsynced(const struct watchable *w);
 
+/* Removes the first response from the queue, which must have one. */
+void watchable_take(struct watchable *w);
 /* The client does not read: the response stays in the channel. */
 void watchable_keep_unread(struct watchable *w, struct watch_response r);
 /* If responses that have arrived wait to be read, this one, arriving now, waits behind them. */

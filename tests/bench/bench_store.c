@@ -141,7 +141,8 @@ static void replay(struct rig *g)
 	while (watchable_sync(&w, &g->m[0])) {
 		for (size_t i = 0; i < w.queue.n; i++)
 			events += w.queue.v[i].nevents;
-		w.queue.n = 0;
+		while (w.queue.n)
+			watchable_take(&w);
 	}
 	check_that(events == mvcc_row_count(&g->m[0]));
 	watchable_free(&w);
@@ -264,7 +265,8 @@ static double watched_puts(size_t watchers, bool in_range)
 	if (in_range)
 		watchable_add(&w, &g.m[0],
 			      (struct watcher){.id = watchers, .range = {{"/g0001", 6}, {"", 1}}});
-	w.queue.n = 0;
+	while (w.queue.n)
+		watchable_take(&w);
 	double t = bench_cpu();
 	for (size_t i = 0; i < GETS; i++) {
 		struct mvcc_txn txn;
@@ -275,7 +277,8 @@ static double watched_puts(size_t watchers, bool in_range)
 		mvcc_txn_end(&txn);
 		mvcc_txn_free(&txn);
 		check_that(w.queue.n == in_range);
-		w.queue.n = 0;
+		while (w.queue.n)
+			watchable_take(&w);
 	}
 	double ns = lap(&t, GETS);
 	watchable_free(&w);

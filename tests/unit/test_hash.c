@@ -21,7 +21,7 @@ static void the_world(void **state)
 	(void)state;
 	TELLS(&k, w->prng.state++);
 	TELLS(&k, w->next_stream++);
-	TELLS(&k, w->calls_ended++);
+	TELLS(&k, w->calls_ended.n++);
 	TELLS(&k, w->next_tick_ms++);
 	TELLS(&k, w->next_lessor_ms++);
 	TELLS(&k, w->cfg.bugs = 1);

@@ -19,6 +19,12 @@ struct world {
 	struct watchable w;
 };
 
+static void take_all(struct watchable *w)
+{
+	while (w->queue.n)
+		watchable_take(w);
+}
+
 static int set_up(void **state)
 {
 	struct world *w = xcalloc(1, sizeof *w);
@@ -116,7 +122,7 @@ static void assert_queue(struct world *w, const char *expected)
 		buf_puts(&b, i ? " " : "");
 		say_response(&b, &w->w.queue.v[i]);
 	}
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	assert_string_equal(buf_str(&b), expected);
 	buf_free(&b);
 }
@@ -160,7 +166,7 @@ static void watchers_are_served_in_order_of_creation(void **state)
 	watch(w, 9, from_key("a"), 0);
 	watch(w, 5, one_key("k"), 0);
 	watch(w, 7, key_to("j", "l"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "k", "v");
 	assert_queue(w, "9@2[PUT k=v] 5@2[PUT k=v] 7@2[PUT k=v]");
 	assert_true(watchable_cancel(&w->w, 5));
@@ -174,7 +180,7 @@ static void a_range_is_half_open(void **state)
 	struct world *w = *state;
 
 	watch(w, 1, key_to("a", "c"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "a", "1");
 	wput(w, "b", "1");
 	wput(w, "c", "1");
@@ -186,7 +192,7 @@ static void a_start_in_the_future_is_waited_for(void **state)
 	struct world *w = *state;
 
 	watch(w, 1, one_key("k"), 4);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	assert_int_equal(watchable_find(&w->w, 1)->group, WATCHER_SYNCED);
 	wput(w, "k", "2");
 	wput(w, "k", "3");
@@ -202,7 +208,7 @@ static void prev_kv_is_the_pair_before_if_there_was_one(void **state)
 
 	watchable_add(&w->w, &w->m,
 		      (struct watcher){.id = 1, .range = one_key("k"), .prev_kv = true});
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "k", "a");
 	wput(w, "k", "b");
 	wdel(w, one_key("k"));
@@ -221,7 +227,7 @@ static void prev_kv_is_absent_if_compacted(void **state)
 	watchable_add(
 	    &w->w, &w->m,
 	    (struct watcher){.id = 1, .range = one_key("k"), .start_rev = 3, .prev_kv = true});
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	watchable_sync(&w->w, &w->m);
 	assert_queue(w, "1@4[PUT k=b; PUT k=c was b]");
 }
@@ -236,7 +242,7 @@ static void filters_drop_events_and_empty_responses(void **state)
 	watchable_add(
 	    &w->w, &w->m,
 	    (struct watcher){.id = 2, .range = one_key("k"), .start_rev = 2, .no_delete = true});
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "k", "a");
 	wdel(w, one_key("k"));
 	watchable_sync(&w->w, &w->m);
@@ -273,14 +279,14 @@ static void a_round_holds_at_most_1000_revisions(void **state)
 	for (int i = 0; i < 2500; i++)
 		wput(w, "k", "v");
 	watch(w, 1, one_key("k"), 1);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	for (size_t i = 0; i < 3; i++) {
 		assert_true(watchable_has_unsynced(&w->w));
 		watchable_sync(&w->w, &w->m);
 		assert_int_equal(w->w.queue.n, 1);
 		assert_int_equal(w->w.queue.v[0].nevents, expected[i]);
 		assert_int_equal(w->w.queue.v[0].events[0].row->main, 2 + 1000 * i);
-		w->w.queue.n = 0;
+		take_all(&w->w);
 	}
 	assert_false(watchable_has_unsynced(&w->w));
 }
@@ -292,10 +298,10 @@ static void a_round_serves_at_most_512_watchers(void **state)
 	wput(w, "k", "v");
 	for (uint64_t id = 1; id <= 600; id++)
 		watch(w, id, one_key("k"), 2);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	watchable_sync(&w->w, &w->m);
 	assert_int_equal(w->w.queue.n, 512);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	watchable_sync(&w->w, &w->m);
 	assert_int_equal(w->w.queue.n, 88);
 }
@@ -326,7 +332,7 @@ static void a_watcher_that_compaction_overtakes_is_canceled(void **state)
 	wput(w, "k", "3");
 	wput(w, "k", "4");
 	watch(w, 1, one_key("k"), 2);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	mvcc_compact(&w->m, 4, NULL);
 	assert_true(watchable_sync(&w->w, &w->m));
 	assert_queue(w, "1@4 canceled 4");
@@ -346,7 +352,7 @@ static void k2_the_tombstone_at_the_compacted_revision(void **state)
 		wput(w, "b", "2");
 		mvcc_compact(&w->m, 4, NULL);
 		watch(w, 1, one_key("a"), 4);
-		w->w.queue.n = 0;
+		take_all(&w->w);
 		watchable_sync(&w->w, &w->m);
 		assert_queue(w, keep ? "1@5[DEL a]" : "");
 		watchable_cancel(&w->w, 1);
@@ -374,7 +380,7 @@ static void a_full_channel_makes_a_victim(void **state)
 	struct world *w = *state;
 
 	watch(w, 1, one_key("k"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	for (int i = 0; i < 130; i++)
 		wput(w, "k", "v");
 	assert_int_equal(w->w.queue.n, WATCH_CHANNEL);
@@ -382,7 +388,7 @@ static void a_full_channel_makes_a_victim(void **state)
 	watchable_retry_victims(&w->w, &w->m); /* still full */
 	assert_int_equal(watchable_find(&w->w, 1)->group, WATCHER_VICTIM);
 	assert_false(watchable_sync(&w->w, &w->m));
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "k", "last");
 	watchable_retry_victims(&w->w, &w->m);
 	assert_queue(w, "1@130[PUT k=v]");
@@ -398,10 +404,10 @@ static void a_victim_that_missed_nothing_is_synced(void **state)
 	struct world *w = *state;
 
 	watch(w, 1, one_key("k"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	for (int i = 0; i < WATCH_CHANNEL + 1; i++)
 		wput(w, "k", "v");
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	watchable_retry_victims(&w->w, &w->m);
 	assert_queue(w, "1@130[PUT k=v]");
 	assert_int_equal(watchable_find(&w->w, 1)->group, WATCHER_SYNCED);
@@ -415,10 +421,10 @@ static void a_victim_keeps_what_waits_and_loses_what_is_compacted(void **state)
 	struct world *w = *state;
 
 	watch(w, 1, one_key("k"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	for (int i = 0; i < WATCH_CHANNEL + 5; i++)
 		wput(w, "k", "v");
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	assert_int_equal(mvcc_compact(&w->m, w->m.current_rev, NULL), ERR_NONE);
 	watchable_retry_victims(&w->w, &w->m);
 	watchable_sync(&w->w, &w->m);
@@ -435,11 +441,11 @@ static void a_full_channel_in_a_round_makes_a_victim(void **state)
 		wput(w, "k", "v");
 	watch(w, 1, one_key("k"), 2);
 	while (w->w.queue.n < WATCH_CHANNEL)
-		vec_push(&w->w.queue, (struct watch_response){.watcher = 1});
+		watchable_tell_revision(&w->w, &w->m, 1);
 	assert_true(watchable_sync(&w->w, &w->m));
 	assert_int_equal(watchable_find(&w->w, 1)->group, WATCHER_VICTIM);
 	assert_int_equal(watchable_find(&w->w, 1)->min_rev, 2 + WATCH_BATCH_REVISIONS);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	watchable_retry_victims(&w->w, &w->m);
 	assert_int_equal(w->w.queue.v[0].nevents, WATCH_BATCH_REVISIONS);
 	assert_int_equal(watchable_find(&w->w, 1)->group, WATCHER_UNSYNCED);
@@ -455,15 +461,15 @@ static void what_is_unread_counts_and_comes_first(void **state)
 
 	watch(w, 1, one_key("k"), 0);
 	watch(w, 2, one_key("k"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "k", "a");
 	watchable_keep_unread(&w->w, w->w.queue.v[0]);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	wput(w, "k", "b");
 	assert_int_equal(watchable_channel(&w->w, 1), 2);
 	assert_int_equal(watchable_channel(&w->w, 2), 1);
 	watchable_read_on(&w->w, 1);
-	assert_int_equal(w->w.unread.n, 0);
+	assert_int_equal(watchable_find(&w->w, 1)->unread.n, 0);
 	assert_queue(w, "1@2[PUT k=a] 1@3[PUT k=b] 2@3[PUT k=b]");
 }
 
@@ -477,7 +483,7 @@ static void progress_is_told_to_who_is_synced(void **state)
 	watch(w, 1, one_key("other"), 0);
 	watch(w, 2, one_key("k"), 1); /* behind */
 	watch(w, 3, one_key("k"), 9); /* in the future */
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	for (uint64_t id = 1; id <= 4; id++)
 		watchable_progress(&w->w, &w->m, id);
 	assert_queue(w, "1@2 progress");
@@ -488,7 +494,7 @@ static void a_report_is_left_out_after_an_event(void **state)
 	struct world *w = *state;
 
 	watch(w, 1, one_key("k"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	watchable_report(&w->w, &w->m, 1);
 	assert_queue(w, "1@1 progress");
 	watchable_sent(&w->w, 1);
@@ -505,7 +511,7 @@ static void after_a_snapshot_watchers_go_on_from_their_next_revision(void **stat
 	wput(w, "k", "2");
 	watch(w, 1, one_key("k"), 0);
 	wput(w, "k", "3");
-	w->w.queue.n = 0;
+	take_all(&w->w);
 	heap_freeze(w->heap);
 	ahead.m = w->m; /* another member's store, two revisions further */
 	put(&ahead.m, "k", "4");
@@ -524,7 +530,8 @@ static void a_copy_goes_its_own_way(void **state)
 
 	watch(w, 1, one_key("k"), 0);
 	watch(w, 2, from_key("a"), 0);
-	w->w.queue.n = 0;
+	take_all(&w->w);
+	heap_freeze(w->heap);
 	watchable_copy(&copy, &w->w);
 	watchable_cancel(&w->w, 1);
 	wput(w, "k", "v");
@@ -589,7 +596,7 @@ static void drain(struct history *h)
 {
 	for (size_t i = 0; i < h->w->w.queue.n; i++)
 		check_response(h, &h->w->w.queue.v[i]);
-	h->w->w.queue.n = 0;
+	take_all(&h->w->w);
 }
 
 static struct key_range random_range(struct prng *g)

@@ -1,0 +1,83 @@
+#!/usr/bin/env python3
+"""Ten times as much must cost about ten times as much: growth.py PROGRAM [N [NAME]]
+
+Runs each kind of script with N things (1000) and with ten times as many, with a history and all rules watched.
+Work that goes through all things for each of them takes a hundred times as long; the bound lies between.
+Processor time counts, and a case gets three tries, so a busy machine does not fail it.
+"""
+import os
+import subprocess
+import sys
+import tempfile
+
+BOUND = 30
+
+
+def each(n, *lines):
+    """The lines for n numbers in scattered order."""
+    return "".join(line.format(i * 7919 % n + 1) + "\n" for i in range(n) for line in lines)
+
+
+def transaction(n):
+    return f"set max-txn-ops {2 * n}\nset max-request-bytes {100 * n}\n", each(n, "put /k{} v", "del /d{}")
+
+
+# name: (script of n things, a text that it prints at least n times)
+CASES = {
+    "watchers of one key": (lambda n: each(n, "watch /k") + each(10, "put /k {}"), "PUT /k 1 "),
+    "idle watchers": (lambda n: each(n, "watch /k{}") + each(n, "put /k{} v", "wait 100ms"), "PUT"),
+    "watchers that come and go": (
+        lambda n: "set etcd 3.5\n" + each(n, "put /k{}/a v", "watch /k{}/ --prefix --progress-notify")
+        + each(n, "unwatch w{}"), "created"),
+    "watchers from the past": (lambda n: "put /k v\n" + each(n, "watch /k --rev=2"), "PUT"),
+    "watchers that move": (lambda n: each(n, "watch /k") + "kill S1\nwait 5s\nput /k v\n", "PUT"),
+    "stalled watchers": (
+        lambda n: "set watch-channel 1\n" + each(n, "watch /k") + each(n, "stall w{}") + each(3, "put /k {}")
+        + each(n, "put /other {}"), "OK"),
+    "requests without a member": (
+        lambda n: "kill S2\n" + each(n, "put /k{} v --endpoints=S2 &") + "restart S2\nwait 4s\n", "OK"),
+    "requests without a majority": (lambda n: "kill S2\nkill S3\n" + each(n, "put /k{} v &") + "wait 9s\n", "Error"),
+    "reads left running": (
+        lambda n: "put /k value\nkill S2\n" + each(n, "get /k --endpoints=S2 &") + "restart S2\nwait 4s\n", "value"),
+    "leases kept alive": (lambda n: each(n, "lease grant 30") + each(n, "lease keep-alive {:x} &") + "wait 25s\n", "keepalived"),
+    "locks held": (lambda n: each(n, "lock l{} &") + "wait 5s\n", "/"),
+    "one transaction": (lambda n: "%stxn\n\n%s\nend\n" % transaction(n), "OK"),
+    "one transaction from a shell": (lambda n: "%setcdctl txn <<EOF\n\n%s\n\nEOF\n" % transaction(n), "OK"),
+    "users and roles": (
+        lambda n: each(n, "role add r{}", "user add u{}:pw", "user grant-role u{0} r{0}") + each(n, "role delete r{}"), "deleted"),
+    "permissions of one role": (lambda n: "role add r\n" + each(n, "role grant-permission r read /k{}"), "updated"),
+    "joined lines": (lambda n: "put /k \\\n" + each(10 * n, " \\") + "v" * n + "\nget /k\n", "v"),
+    "keys": (lambda n: each(n, "put /k{} v"), "OK"),
+}
+
+
+def cost(program, name, n):
+    """Seconds of processor time, and KiB at the peak."""
+    make, word = CASES[name]
+    with tempfile.TemporaryFile("w+") as script, tempfile.TemporaryFile("w+") as out:
+        script.write("set check step\nset history on\n" + make(n))
+        script.seek(0)
+        child = subprocess.Popen([program, "run", "-"], stdin=script, stdout=out)
+        _, status, used = os.wait4(child.pid, 0)
+        out.seek(0)
+        printed = out.read()
+    if status or printed.count(word) < n or (word != "Error" and "Error" in printed):
+        sys.exit(f"{name}: the script did not do its work:\n{printed[:200]}\n...\n{printed[-200:]}")
+    return used.ru_utime + used.ru_stime, used.ru_maxrss
+
+
+def grows_well(program, name, n):
+    for _ in range(3):
+        small, large = cost(program, name, n), cost(program, name, 10 * n)
+        good = all(more <= BOUND * less for less, more in zip(small, large))
+        if good:
+            break
+    print(f"{name:30} {small[0]:7.3f} s {large[0]:7.3f} s {large[1] // 1024:5} MiB", "" if good else "GROWS TOO FAST", flush=True)
+    return good
+
+
+def main(program, n="1000", part=""):
+    return not all([grows_well(program, name, int(n)) for name in CASES if part in name])
+
+
+sys.exit(main(*sys.argv[1:]))
