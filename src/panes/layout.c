@@ -73,7 +73,10 @@ void layout_members(struct members_layout *m, struct rect r, int members, bool s
 	m->slim = slim || divider < 0 || r.h < beside_height(members);
 	m->tight = members >= SMALLEST_TIGHT;
 	if (m->slim) {
-		m->log = r.y;
+		if (r.h >= beside_height(members) + members)
+			m->time = (struct rect){r.x + WIDE_BADGE, r.y, r.w - WIDE_BADGE,
+						time_height(members, m->tight, false)};
+		m->log = r.y + (m->time.h ? beside_height(members) : 0);
 		m->pitch = 1;
 	} else if (r.w >= 100 && r.h >= stacked_height(members)) {
 		stack(m, r, members);
@@ -112,10 +115,10 @@ struct gift {
 };
 
 static const struct gift tiny[] = {
-    {ROW_KEYS, 1},     {ROW_COUNTERS, 1}, {ROW_PATH, 1},   {MEMBERS, 0},
-    {CLIENT, 2},       {STORY, 1},	  {ROW_HEADER, 1}, {TITLE_MEMBERS, 1},
-    {TITLE_CLIENT, 1}, {TITLE_STORY, 1},  {STORY, 3},	   {TITLE_FACTS, 1},
-    {FACTS, 2},	       {STORY, 4},	  {CLIENT, 3},	   {FACTS, 99},
+    {ROW_KEYS, 1}, {ROW_COUNTERS, 1}, {ROW_PATH, 1},	  {MEMBERS, 0},	     {CLIENT, 2},
+    {STORY, 1},	   {ROW_HEADER, 1},   {TITLE_MEMBERS, 1}, {TITLE_CLIENT, 1}, {TITLE_STORY, 1},
+    {STORY, 3},	   {TITLE_FACTS, 1},  {FACTS, 2},	  {STORY, 4},	     {CLIENT, 3},
+    {FACTS, 4},	   {STORY, 7},	      {FACTS, 10},	  {CLIENT, 5},
 };
 
 static const struct gift stage[] = {
@@ -148,8 +151,10 @@ static int members_rows(const struct layout *l, int members)
 	enum { BESIDE = 20, AIR = 8 };
 	int stacked = stacked_height(members), room = l->rows - BESIDE + 2;
 
-	if (l->kind == LAYOUT_TINY)
-		return members;
+	if (l->kind == LAYOUT_TINY) /* a telephone is narrow and tall */
+		return members + (l->columns < 80 && room > beside_height(members) + members
+				      ? beside_height(members)
+				      : 0);
 	if (l->kind < LAYOUT_LARGE || stacked > room)
 		return beside_height(members);
 	int air = room - stacked;

@@ -21,10 +21,10 @@ struct layout_wants {
 /* How the members' pane is arranged inside its rectangle: the time picture, and the log beside it
  * or below. */
 struct members_layout {
-	bool slim;	   /* a row a member, for screens under 80x24 */
+	bool slim;	   /* the log is text, a row a member, for screens under 80x24 */
 	bool tight;	   /* no rows between the lines of the picture */
 	bool stacked;	   /* the log has rows of its own below the picture */
-	struct rect time;  /* the picture */
+	struct rect time;  /* the picture; h 0: there are no rows for it */
 	int axis;	   /* row with the steps; -1: none */
 	int log_title;	   /* -1: the log stands beside the picture */
 	int log, pitch;	   /* first row of the log's cells, and rows from member to member */

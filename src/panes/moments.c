@@ -289,8 +289,15 @@ static const char *reply_name(const struct response *p)
 
 static void read_reply(struct reader *a)
 {
+	const struct response *p = a->r->p;
+	char text[MOMENT_TEXT];
+
+	if (p && !p->error && p->kind == REQ_DELETE_RANGE)
+		snprintf(text, sizeof text, "%lld", (long long)p->del.deleted);
+	else
+		snprintf(text, sizeof text, "%s", reply_name(p));
 	if (a->r->member || a->m->clients)
-		add_client(a, true, reply_name(a->r->p));
+		add_client(a, true, text);
 }
 
 static void read_event(struct reader *a)

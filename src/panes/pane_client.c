@@ -332,7 +332,7 @@ static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, co
 					      false);
 		if (more)
 			canvas_printf(c, at.x, at.y, STYLE_HINT,
-				      h == 1 ? "… %zu more: 1 ↓" : "… %zu more lines: 1, then ↓",
+				      h == 1 ? "… %zu more (1 z)" : "… %zu more lines: 1, then ↓",
 				      left - (h == 1));
 	}
 	vec_free(&rows);

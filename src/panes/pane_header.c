@@ -430,7 +430,8 @@ void draw_path(const struct scene *s, struct canvas *c, int x, int y, int w)
 		x = canvas_puts(c, x, y, STYLE_NORMAL, "PATH  "), w -= 6;
 	t.call = t.p.call ? world_call(s->w, t.p.call) : NULL;
 	t.over = path_is_over(s->w, &t.p, t.call);
-	if (s->v->asks || t.p.kind == PATH_NONE) {
+	bool set_up = t.on_screen && player_steps(s->p) && player_step_number(s->p) == 0;
+	if (s->v->asks || t.p.kind == PATH_NONE || set_up) {
 		canvas_puts(c, x, y, STYLE_NORMAL, s->v->asks ? "?" : "no request yet");
 		return;
 	}

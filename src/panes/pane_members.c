@@ -188,12 +188,12 @@ void members_keep_page(const struct scene *s, struct view *v)
 
 	layout_members(&l, s->l.body[PANE_MEMBERS], (int)s->w->nmembers, false);
 	struct time_shape shape = shape_of(s, &l);
-	if (!l.slim)
+	if (l.time.h)
 		time_keep_page(s, &shape, v);
 }
 
 static void draw_lanes(const struct scene *s, struct canvas *c, const struct rect *r,
-		       const struct members_layout *l, struct buf *flying)
+		       const struct members_layout *l)
 {
 	struct time_shape shape = shape_of(s, l);
 	const struct place *place = &s->v->place[PANE_MEMBERS];
@@ -203,19 +203,30 @@ static void draw_lanes(const struct scene *s, struct canvas *c, const struct rec
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
 		const struct member *m = world_member(s->w, i);
 		int y = l->time.y + time_lane_row(&shape, i);
-		draw_badge(c, r->x, y, l->stacked ? 14 : 13, m, false);
-		if (!l->tight && !l->stacked)
+		draw_badge(c, r->x, y, l->stacked || l->slim ? 14 : 13, m, false);
+		if (!l->tight && !l->stacked && !l->slim)
 			draw_below_name(s, c, r->x + 2, y + 1, l->time.x - r->x - 2, m);
 		spots_add(s->spots, (struct rect){r->x, y, r->w, l->tight ? 1 : 2},
 			  "select members %u", i);
 		if (s->v->focus == PANE_MEMBERS && place->selected + 1 == i)
 			canvas_puts(c, r->x, y, STYLE_SELECTED, ">");
 	}
+}
+
+/* flying gets the words for what is on its way: they stand under the picture, or in the title. */
+static void draw_picture(const struct scene *s, struct canvas *c, const struct rect *r,
+			 const struct members_layout *l, struct buf *flying)
+{
+	struct time_shape shape = shape_of(s, l);
 	struct moments m;
+
 	time_read(s, shape.columns, shape.clients, TIME_LOOK_BACK, &m);
-	draw_time(s, c, l->time, &shape, &m, l->axis);
-	moments_put_flying(flying, &m, l->stacked ? r->w / 2 : l->time.w);
-	if (!l->stacked)
+	if (l->time.h) {
+		draw_lanes(s, c, r, l);
+		draw_time(s, c, l->time, &shape, &m, l->axis);
+	}
+	moments_put_flying(flying, &m, l->stacked ? r->w / 2 : l->slim ? r->w - 16 : l->time.w);
+	if (!l->stacked && !l->slim)
 		canvas_puts(c, l->time.x, l->disks, STYLE_NORMAL, buf_str(flying));
 	moments_free(&m);
 }
@@ -231,15 +242,11 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	if (details) /* the picture keeps what it needs, the rest is for one member */
 		all.h = r.h / 2;
 	layout_members(&l, all, n, s->l.kind == LAYOUT_TINY && !s->v->zoom);
+	draw_picture(s, c, &r, &l, &flying);
 	if (l.slim) {
-		struct moments m;
-		time_read(s, r.w, false, TIME_LOOK_BACK, &m);
-		moments_put_flying(&flying, &m, r.w - 16);
-		moments_free(&m);
-		draw_members_text(s, c, r, 1);
-		all.h = n;
+		draw_members_text(s, c, (struct rect){r.x, l.log, r.w, n}, 1);
+		all.h = l.log - r.y + n;
 	} else {
-		draw_lanes(s, c, &r, &l, &flying);
 
 		draw_sheet_rows(s, c, &r, &l);
 	}

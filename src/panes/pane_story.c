@@ -55,6 +55,39 @@ static void put_changes(const struct scene *s, struct buf *b)
 		buf_printf(b, "S%u leads no longer, and nobody leads yet. ", s->mark.leader);
 }
 
+/* Says what this step has done that no reply tells: the last thing of each kind. */
+static void put_surprises(const struct scene *s, struct buf *b)
+{
+	const struct trace *t = player_trace(s->p);
+	const struct call *c = s->call;
+	int64_t rev = world_member(s->w, world_counters_member(s->w))->store.current_rev;
+	unsigned told = 0;
+
+	if (c && c->response && !c->response->error && c->req->kind == REQ_RANGE &&
+	    c->req->range.serializable && c->at &&
+	    world_member(s->w, c->at)->store.current_rev < rev)
+		buf_printf(b, "This read is stale: S%u is at revision %lld, the cluster at %lld. ",
+			   c->at, (long long)world_member(s->w, c->at)->store.current_rev,
+			   (long long)rev);
+	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
+		const struct trace_record *r = trace_get(t, i - 1);
+		unsigned long long a = r->a;
+		if (told >> r->kind & 1)
+			continue;
+		if (r->kind == TRACE_TRUNCATE)
+			buf_printf(b, "S%u threw away its entry %llu for the leader's. ", r->member,
+				   a);
+		else if (r->kind == TRACE_LEASE && r->b == LEASE_REVOKED && r->c)
+			buf_printf(b, "Lease %llx ran out, and its keys went with it. ", a);
+		else if (r->kind == TRACE_WATCH && r->b == WATCH_RESUMED)
+			buf_printf(b, "w%llu goes on from revision %llu. ", a,
+				   (unsigned long long)r->c);
+		else
+			continue;
+		told |= 1u << r->kind;
+	}
+}
+
 /* In free play nobody narrates: what happened last, and what comes next. */
 static void put_free_play(const struct scene *s, struct buf *b)
 {
@@ -64,6 +97,7 @@ static void put_free_play(const struct scene *s, struct buf *b)
 		buf_printf(b, "Your own branch %s: F3 goes back to the lesson. ",
 			   player_branch_name(s->p));
 	put_changes(s, b);
+	put_surprises(s, b);
 	if (sim_describe_next(s->w, &next) && next.n)
 		buf_printf(b, "Next: %s.", buf_str(&next));
 	else

@@ -568,7 +568,10 @@ int watch_facts(const struct scene *s)
 	line_list l = {0};
 
 	list_facts(s, &l);
-	int n = (int)(l.n < 100 ? l.n : 100);
+	const struct line_of_pane *last = &l.v[l.n - 1];
+	bool crowded =
+	    (int)(mvcc_index_count(&world_member(s->w, scene_member(s))->store) + l.n) > 4;
+	int n = (int)l.n - (crowded && l.n > 1 && !last->lease && !last->ended); /* "leases none" */
 	vec_free(&l);
 	return n;
 }
@@ -585,6 +588,8 @@ static size_t draw_facts(const struct scene *s, struct canvas *c, struct rect r)
 		sheet_cut(&h, s, divider + 1, r.w - divider);
 	list_facts(s, &l);
 	size_t all = l.n + count_older(s, FACTS_MAX);
+	if (l.n > rows && l.n > 1 && !l.v[l.n - 1].lease && !l.v[l.n - 1].ended)
+		l.n--, all--; /* "leases none" */
 	fit_lines(s, &l, rows);
 	for (size_t i = 0; i < l.n && i < rows; i++) {
 		const struct line_of_pane *k = &l.v[i];

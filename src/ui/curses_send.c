@@ -241,7 +241,9 @@ static void move_to(struct tty *t, const struct canvas *c, int x, int y)
 		jump(s, x, y);
 	else if (is_short_gap(t, canvas_at(c, s->x, y), x - s->x))
 		put_cells(t, c, y, s->x, x);
-	else if (x > s->x)
+	else if (x == s->x + 1)
+		buf_puts(&s->out, "\033[C");
+	else
 		buf_printf(&s->out, "\033[%dC", x - s->x);
 	s->x = x, s->y = y;
 }

@@ -6,7 +6,7 @@ async function startEngine(bytes, say) {
   const decoder = new TextDecoder(), encoder = new TextEncoder();
   let calls;
   const view = () => new DataView(calls.memory.buffer); // void after the memory has grown: made anew each time
-  const EBADF = 8, ENOENT = 44, SIZE = 24;
+  const EBADF = 8, ENOENT = 44;
   const system = {
     clock_time_get(clock, precision, out) {
       view().setBigUint64(out, BigInt(Math.round(performance.now() * 1e6)), true);
@@ -46,15 +46,17 @@ async function startEngine(bytes, say) {
   calls = (await WebAssembly.instantiate(module, imports)).exports;
   calls._initialize?.();
 
+  // The call that gives the place comes first: it may make the memory grow.
+  const bytesAt = (at, n) => new Uint8Array(calls.memory.buffer, at, n);
   const put = (text) => {
     const data = typeof text === "string" ? encoder.encode(text) : text;
-    new Uint8Array(calls.memory.buffer, calls.web_room(data.length), data.length).set(data);
+    bytesAt(calls.web_room(data.length), data.length).set(data);
   };
   const get = (at) => {
     const all = new Uint8Array(calls.memory.buffer);
     return decoder.decode(all.subarray(at, all.indexOf(0, at)));
   };
-  const cellsOf = (columns, rows) => new Uint8Array(calls.memory.buffer, calls.web_draw(columns, rows), columns * rows * 12);
+  const cellsOf = (columns, rows) => bytesAt(calls.web_draw(columns, rows), columns * rows * 12);
   return { calls, put, get, cellsOf };
 }
 

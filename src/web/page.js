@@ -20,7 +20,7 @@ function keep(name, value) {
 function keepWork() {
   clearTimeout(saving);
   saving = 0;
-  if (!calls.web_is_busy()) keep(place, { lesson, work: engine.get(calls.web_lesson()) });
+  if (calls && !calls.web_is_busy()) keep(place, { lesson, work: engine.get(calls.web_lesson()) });
 }
 
 // ---- drawing
@@ -59,6 +59,7 @@ function fitScreen() {
   let size = 15;
   if (w / (size * em) < 80) size = Math.max(12, w / (80.5 * em));
   if (w / (size * em) < 48) size = w / (48.5 * em);
+  size = Math.min(size, Math.max(10, h / (24.2 * 1.25))); // a phone on its side has the rows of a terminal
   size = Math.max(size, Math.min(w / (160 * em), h / (50 * 1.25)));
   stage.style.fontSize = size + "px";
   const probe = document.createElement("span");
@@ -118,6 +119,9 @@ function show() {
   placeLine();
   offerFiles();
   $("stop").hidden = !busy;
+  $("answer").hidden = !calls.web_has_answer();
+  $("close").hidden = !calls.web_can_close();
+  $("to-lesson").hidden = !calls.web_left_lesson();
   const words = engine.get(calls.web_words()).trim();
   if (words && words !== lastWords && !busy) $("words").textContent = words;
   lastWords = words;

@@ -116,7 +116,8 @@ static uint32_t key_named(const char *name)
 		    {"PageUp", K_PAGE_UP}, {"PageDown", K_PAGE_DOWN},
 		    {"Delete", K_DELETE},  {"Backspace", K_BACKSPACE},
 		    {"Escape", K_ESC},	   {"Enter", K_ENTER},
-		    {"F1", K_F1},	   {"F2", K_F2}};
+		    {"F1", K_F1},	   {"F2", K_F2},
+		    {"F3", K_F3}};
 	uint32_t code = 0;
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
@@ -159,6 +160,23 @@ void web_key(void)
 	if (key)
 		app_key(&page.app, key);
 	done(&page.app);
+}
+
+int web_can_close(void)
+{
+	const struct view *v = &page.app.v;
+
+	return v->overlay != OVERLAY_NONE || v->typing || v->focus != PANE_STAGE;
+}
+
+int web_has_answer(void)
+{
+	return !web_can_close() && player_next_answer(page.app.p)[0];
+}
+
+int web_left_lesson(void)
+{
+	return player_left_script(page.app.p);
 }
 
 void web_click(int x, int y)

@@ -22,6 +22,10 @@ const char *web_lesson(void);
  * but to write? */
 int web_means(void);
 void web_key(void);
+/* Which buttons stand for keys now: ESC, =, F3. */
+int web_can_close(void);
+int web_has_answer(void);
+int web_left_lesson(void);
 void web_click(int x, int y);
 void web_wheel(int x, int y, int down);
 

@@ -34,6 +34,21 @@ static void press_on(struct seen *s, int button, const char *words)
 	press_below(s, button, words, 0);
 }
 
+static void words_and_cells_of_the_pictures(void **state)
+{
+	struct seen *s = start(120, 40, demo1);
+
+	(void)state;
+	sync_screen(s);
+	press(s, "        ");
+	press_on(s, 0, "fsync 2═");
+	assert_shows(s, "step 3 of 10");
+	assert_shows(s, "fsync 2═");
+	press_on(s, 0, "( 2 put");
+	assert_shows(s, "Entry 2 of term 1: put");
+	stop(s);
+}
+
 static void words_of_the_key_bar(void **state)
 {
 	struct seen *s = start(80, 24, demo1);
@@ -165,6 +180,7 @@ static void it_can_be_off(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(words_and_cells_of_the_pictures),
 	    cmocka_unit_test(words_of_the_key_bar),
 	    cmocka_unit_test(dragging_says_how_text_is_selected),
 	    cmocka_unit_test(panes_rows_and_the_timeline),

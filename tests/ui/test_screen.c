@@ -449,7 +449,7 @@ static void replies_keep_their_lines(void **state)
 	rig_type(&r, "get / --prefix");
 	rig_draw(&r, 80, 24);
 	assert_false(rig_shows(&r, "/b  2"));
-	assert_true(rig_shows(&r, "   /a … 5 more: 1 ↓\n"));
+	assert_true(rig_shows(&r, "   /a … 5 more (1 z)\n"));
 	rig_close(&r);
 }
 
