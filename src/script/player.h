@@ -186,6 +186,9 @@ void player_set_hooks(struct player *p, struct shell_hooks hooks, const char *fo
  * Outputs need everything to have run: player_write_all goes ahead for that, and what it ran counts
  * as not run yet. */
 void player_write(const struct player *p, struct buf *out, bool with_output);
+/* The same of branch i alone, without outputs: the inputs since it left its parent.  Returns how
+ * many inputs the parent has behind that place. */
+size_t player_write_own(const struct player *p, size_t i, struct buf *out);
 void player_write_all(struct player *p, struct buf *out);
 /* The number of commands of the present branch. */
 size_t player_commands(const struct player *p);

@@ -318,6 +318,18 @@ void player_write(const struct player *p, struct buf *out, bool with_output)
 		write_input(p->b->inputs.v[i], out, with_output);
 }
 
+size_t player_write_own(const struct player *p, size_t i, struct buf *out)
+{
+	const struct branch *b = p->branches.v[i];
+	size_t parent = player_branch_line(p, i).parent;
+
+	if (parent == SIZE_MAX)
+		write_settings(&p->stage.base, out);
+	for (size_t k = b->from_input; k < b->inputs.n; k++)
+		write_input(b->inputs.v[k], out, false);
+	return parent == SIZE_MAX ? 0 : p->branches.v[parent]->inputs.n - b->from_input;
+}
+
 void player_write_all(struct player *p, struct buf *out)
 {
 	struct player_position at = p->at;

@@ -35,56 +35,116 @@ static void put_string(struct buf *out, const char *text)
 	buf_free(&safe);
 }
 
-/* The place is counted from the end: in front a script may have got a line with the settings. */
-void lesson_write(struct player *p, struct buf *out)
+/* Does branch i lead to the present one, or is it that one? */
+static bool leads_here(const struct player *p, size_t i)
+{
+	size_t k = 0;
+
+	while (strcmp(player_branch_at(p, k), player_branch_name(p)) != 0)
+		k++;
+	while (k != SIZE_MAX && k != i)
+		k = player_branch_line(p, k).parent;
+	return k == i;
+}
+
+static void put_branch(struct buf *out, const struct player *p, size_t i, size_t parent)
 {
 	struct buf script = {0};
-	struct player_position at = player_at(p);
+	size_t left = player_write_own(p, i, &script);
 
-	player_write(p, &script, false);
-	buf_puts(out, "{\"title\": ");
-	put_string(out, player_title(p));
-	buf_printf(out, ", \"left\": %zu, \"event\": %llu, \"script\": \"",
-		   player_end(p).input - at.input, (unsigned long long)at.event);
+	buf_printf(out, "%s{\"parent\": %zu, \"left\": %zu, \"script\": \"", i ? ", " : "", parent,
+		   left);
 	go_put_base64(out, buf_bytes(&script));
 	buf_puts(out, "\"}");
 	buf_free(&script);
 }
 
+/* Places are counted from the end: in front a script may have got a line with the settings. */
+void lesson_write(struct player *p, bool all, struct buf *out)
+{
+	struct player_position at = player_at(p);
+	size_t written = 0, here = 0;
+
+	buf_puts(out, "{\"title\": ");
+	put_string(out, player_title(p));
+	buf_puts(out, ", \"branches\": [");
+	for (size_t i = 0; i < player_branches(p); i++) {
+		if (!all && !leads_here(p, i))
+			continue;
+		put_branch(out, p, i, all && i ? player_branch_line(p, i).parent : here);
+		here = leads_here(p, i) ? written : here;
+		written++;
+	}
+	buf_printf(out, "], \"here\": %zu, \"left\": %zu, \"event\": %llu}", here,
+		   player_end(p).input - at.input, (unsigned long long)at.event);
+}
+
 /* ---- reading ---- */
 
-static bool open_script(struct session *s, const char *title, struct bytes script,
-			const cJSON *left, const cJSON *event, struct buf *err)
+/* 0 where there is none. */
+static size_t number_of(const cJSON *object, const char *name)
 {
-	if (!script.n)
-		return true; /* free play in which nothing was done */
-	if (!session_load_text(s, title, script, err))
-		return false;
-	struct player *p = session_player(s);
-	size_t end = player_end(p).input, behind = (size_t)cJSON_GetNumberValue(left);
-	player_set_title(p, title);
-	if (behind < end) /* else it stands where a script begins */
-		player_seek(p, (struct player_position){end - behind,
-							(uint64_t)cJSON_GetNumberValue(event)});
-	return true;
+	double n = cJSON_GetNumberValue(cJSON_GetObjectItem(object, name));
+
+	return n > 0 && n < UINT32_MAX ? (size_t)n : 0;
+}
+
+static bool script_of(const cJSON *branch, struct buf *out)
+{
+	const char *text = cJSON_GetStringValue(cJSON_GetObjectItem(branch, "script"));
+
+	return text && go_read_base64(out, bytes_of(text), NULL);
+}
+
+/* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
+static void go_to(struct player *p, const cJSON *object, const char *which)
+{
+	if (number_of(object, which) < player_branches(p))
+		player_switch(p, player_branch_at(p, number_of(object, which)));
+	size_t end = player_end(p).input, left = number_of(object, "left");
+	if (left <= end)
+		player_seek(p, (struct player_position){end - left, number_of(object, "event")});
+}
+
+/* Types a branch's commands again where it left its parent. */
+static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
+{
+	struct buf text = {0}, out = {0};
+	struct command_line line = {0};
+	struct scope scope = {0};
+	bool ok = script_of(branch, &text) && scope_parse(&scope, "branch", buf_bytes(&text), err);
+
+	go_to(p, branch, "parent");
+	if (player_step_command(p)) /* only a future that has run is kept in a branch of its own */
+		go_to(p, branch, "parent");
+	for (size_t i = 0; ok && i < scope.items.n; i++)
+		if (scope.items.v[i].kind == ITEM_COMMAND)
+			ok = command_line_read(&line, scope.items.v[i].text, err) &&
+			     player_line(p, &line, &out, err) != SHELL_MALFORMED;
+	command_line_free(&line);
+	scope_free(&scope);
+	buf_free(&text);
+	buf_free(&out);
+	return ok;
 }
 
 bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 {
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
-	const cJSON *title = cJSON_GetObjectItem(root, "title"),
-		    *left = cJSON_GetObjectItem(root, "left");
-	const cJSON *event = cJSON_GetObjectItem(root, "event"),
-		    *script = cJSON_GetObjectItem(root, "script");
-	struct buf b = {0};
-	bool ok = cJSON_IsString(title) && cJSON_IsString(script) && cJSON_IsNumber(left) &&
-		  cJSON_IsNumber(event) && left->valuedouble >= 0 && event->valuedouble >= 0 &&
-		  go_read_base64(&b, bytes_of(script->valuestring), NULL);
+	const char *title = cJSON_GetStringValue(cJSON_GetObjectItem(root, "title"));
+	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
+	struct buf script = {0};
+	bool ok = title && script_of(branch, &script);
 
 	if (!ok)
-		buf_puts(err, "this is no lesson: title, script, left and event make one");
-	ok = ok && open_script(s, title->valuestring, buf_bytes(&b), left, event, err);
-	buf_free(&b);
+		buf_puts(err, "this is no lesson: a title and branches with a script make one");
+	if (ok && script.n) /* else it is free play in which nothing was done */
+		ok = session_load_text(s, title, buf_bytes(&script), err);
+	while (ok && (branch = branch->next))
+		ok = type_branch(session_player(s), branch, err);
+	if (ok)
+		go_to(session_player(s), root, "here");
+	buf_free(&script);
 	cJSON_Delete(root);
 	return ok;
 }
@@ -125,6 +185,6 @@ void lesson_put_page(struct player *p, struct bytes page, struct buf *out)
 	buf_puts(out, "etcdscope: ");
 	put_escaped(out, player_title(p));
 	copy_to(out, &page, BYTES(" id=\"lesson\">"));
-	lesson_write(p, out);
+	lesson_write(p, false, out);
 	buf_put_bytes(out, page);
 }

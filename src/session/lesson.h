@@ -1,5 +1,5 @@
-/* A lesson: the script of a player and the place where somebody stands in it.  A page begins with
- * one, and finds its work again by one.
+/* A lesson: a script, the branches that left it, and the place where somebody stands.  A page
+ * begins with one, and finds its work again by one.
  *
  * As text it is an object of JSON in ASCII without `<`, so it can stand in a page; the script is in
  * base64, since it may hold any byte.
@@ -9,8 +9,9 @@
 
 #include "session/session.h"
 
-void lesson_write(struct player *p, struct buf *out);
-/* False: err says what is wrong, and the session is as it was. */
+/* all: every branch; else those that lead to the present one. */
+void lesson_write(struct player *p, bool all, struct buf *out);
+/* False: err says what is wrong; the session has what came before that. */
 bool lesson_open(struct session *s, struct bytes text, struct buf *err);
 
 /* The page (session/ready_page.h) with the lesson of a player in place of its own. */

@@ -71,7 +71,7 @@ static void attend(struct app *a)
 
 int web_begin(int dark)
 {
-	struct session_options o = {.informer = !page.room.n};
+	struct session_options o = {.informer = !page.room.n, .keeps_lessons = true};
 	struct ui_options ui = {.theme = dark ? "dark" : "light", .said = ""};
 	struct line_calls calls = {.complete = complete, .arg = &page.app};
 	struct buf err = {0};
@@ -98,7 +98,7 @@ int web_begin(int dark)
 const char *web_lesson(void)
 {
 	buf_clear(&page.answer);
-	lesson_write(page.app.p, &page.answer);
+	lesson_write(page.app.p, true, &page.answer);
 	return answer();
 }
 
