@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "check/check.h"
+#include "object/object.h"
 #include "panes/pane.h"
 #include "panes/scene.h"
 
@@ -68,6 +69,16 @@ int draw_bytes(struct canvas *c, int x, int y, int w, enum style st, struct byte
 	put_fitting(c, &cut, text, w, keep_end);
 	x = canvas_text(c, x, y, st, 0, buf_bytes(&cut));
 	buf_free(&cut);
+	return x;
+}
+
+int draw_value(struct canvas *c, int x, int y, int w, enum style st, const struct row *row)
+{
+	struct buf summary = {0};
+
+	object_put_summary(&summary, row_value(row));
+	x = draw_bytes(c, x, y, w, st, summary.n ? buf_bytes(&summary) : row_value(row), false);
+	buf_free(&summary);
 	return x;
 }
 

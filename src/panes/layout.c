@@ -32,7 +32,7 @@ int layout_divider(int columns)
 
 /* --- the members' pane */
 
-enum { BADGE = 13, WIDE_BADGE = 15, SMALLEST_TIGHT = 4 };
+enum { BADGE = 14, WIDE_BADGE = 15, SMALLEST_TIGHT = 4 };
 
 /* Rows of the time picture, and of all that a stacked pane needs. */
 static int time_height(int members, bool tight, bool clients)
@@ -81,7 +81,7 @@ void layout_members(struct members_layout *m, struct rect r, int members, bool s
 	} else if (r.w >= 100 && r.h >= stacked_height(members)) {
 		stack(m, r, members);
 	} else {
-		m->time = (struct rect){r.x + BADGE, r.y, divider - BADGE - 1,
+		m->time = (struct rect){r.x + BADGE, r.y, divider - BADGE,
 					time_height(members, m->tight, false)};
 		m->log = r.y;
 		m->pitch = m->tight ? 1 : 2;

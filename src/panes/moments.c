@@ -75,6 +75,12 @@ static bool has_entries(const struct trace_msg *m)
 	return m->type == MSG_APP && m->first <= m->last;
 }
 
+/* With an empty MsgAppResp a member tells a leader of an older term that there is a newer one. */
+static bool tells_term(const struct trace_msg *m)
+{
+	return m->type == MSG_APP_RESP && !m->reject && m->index == 0;
+}
+
 /* It tells its receiver nothing that it does not know. */
 static bool is_quiet(struct reader *a, const struct trace_record *r)
 {
@@ -85,7 +91,7 @@ static bool is_quiet(struct reader *a, const struct trace_record *r)
 	switch (m->type) {
 	case MSG_APP_RESP:
 		known = &a->acked[r->member];
-		quiet = !m->reject && m->index <= *known;
+		quiet = !m->reject && m->index <= *known && !tells_term(m);
 		break;
 	case MSG_APP:
 		known = &a->told[r->peer];
@@ -156,6 +162,10 @@ static void put_message_text(struct moment *out, const struct trace_msg *m, enum
 		put_entries(out, m, form);
 		return;
 	}
+	if (tells_term(m)) {
+		snprintf(out->text, MOMENT_TEXT, "term %llu!", (unsigned long long)m->term);
+		return;
+	}
 	if (answer || (m->type == MSG_APP_RESP && m->reject)) {
 		snprintf(out->text, MOMENT_TEXT, "%s%s", answer ? "" : "ack ",
 			 m->reject ? "no" : "yes");
@@ -178,7 +188,8 @@ static void put_message_text(struct moment *out, const struct trace_msg *m, enum
 static bool is_minor(const struct reader *a, const struct trace_msg *m)
 {
 	return (m->type == MSG_APP && !has_entries(m)) ||
-	       (m->type == MSG_APP_RESP && !m->reject && m->index <= a->committed);
+	       (m->type == MSG_APP_RESP && !m->reject && m->index <= a->committed &&
+		!tells_term(m));
 }
 
 static void read_send(struct reader *a)

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "cmd/table.h"
+#include "object/object.h"
 #include "panes/pane.h"
 #include "panes/request_text.h"
 #include "panes/scene.h"
@@ -60,7 +61,8 @@ static void put_rows(struct buf *out, const struct range_response *r)
 	for (size_t i = 0; i < r->n; i++) {
 		buf_put_bytes(out, row_key(r->kvs[i]));
 		buf_putc(out, '\n');
-		buf_put_bytes(out, row_value(r->kvs[i]));
+		if (!object_put_summary(out, row_value(r->kvs[i])))
+			buf_put_bytes(out, row_value(r->kvs[i]));
 		buf_putc(out, '\n');
 	}
 }
@@ -296,13 +298,19 @@ enum {
 	JOINED_MAX = 3 /* rows that are tried in one: "FAILURE  /a  1" */
 };
 
-/* One row for the events of a watcher: a deletion comes first, as the store no longer shows it. */
+/* One row for the events of a watcher: the last, or a deletion, as the store no longer shows it. */
 static size_t telling_row(const row_list *rows)
 {
-	for (size_t i = 0; i < rows->n; i++)
-		if (is_watch_line(rows->v[i]) && bytes_find(rows->v[i], BYTES(": DELETE ")))
+	size_t last = 0;
+
+	for (size_t i = 0; i < rows->n; i++) {
+		if (!is_watch_line(rows->v[i]))
+			continue;
+		if (bytes_find(rows->v[i], BYTES(": DELETE ")))
 			return i;
-	return is_watch_line(rows->v[rows->n - 1]) ? rows->n - 1 : 0;
+		last = i;
+	}
+	return last;
 }
 
 /* Draws the reply in r; what does not fit is counted in the last row.  Where there is only one row,

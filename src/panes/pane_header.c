@@ -57,27 +57,40 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 		buf_puts(out, wide ? "   leader-send parallel" : "  parallel");
 }
 
+/* Where there is little room the program's name goes first, then the title's end; never the step. */
+static void put_left(struct buf *out, const struct scene *s, const struct canvas *c, int room)
+{
+	static const char program[] = "etcdscope  ", main_branch[] = "   (branch main)";
+	const char *branch = player_branch_name(s->p);
+	struct bytes title = bytes_of(player_title(s->p));
+	struct buf place = {0};
+
+	put_step(&place, s, c->columns < 80);
+	int spare = room - canvas_width(c, title) - (int)strlen(program);
+	if (strcmp(branch, "main") != 0)
+		buf_printf(&place, c->columns >= 120 ? "   (branch %s)" : "  (%s)", branch);
+	else if (c->columns >= 120 && spare >= (int)(place.n + strlen(main_branch)))
+		buf_puts(&place, main_branch);
+	if (c->columns >= 80 && spare >= (int)place.n)
+		buf_puts(out, program);
+	put_fitting(c, out, title, room - (int)place.n, false);
+	buf_put_bytes(out, buf_bytes(&place));
+	buf_free(&place);
+}
+
 void draw_header(const struct scene *s, struct canvas *c, int y)
 {
-	struct buf left = {0}, right = {0}, cut = {0};
-	const char *branch = player_branch_name(s->p);
+	struct buf left = {0}, right = {0};
 
 	if (y < 0)
 		return;
 	canvas_fill(c, (struct rect){0, y, c->columns, 1}, STYLE_HEADER, ' ');
-	buf_printf(&left, "%s%s", c->columns < 80 ? "" : "etcdscope  ", player_title(s->p));
-	put_step(&left, s, c->columns < 80);
 	put_right(&right, s, c->columns);
-	int room = c->columns - 3 - canvas_width(c, buf_bytes(&right));
-	bool fits = canvas_width(c, buf_bytes(&left)) + (int)sizeof "   (branch main)" <= room;
-	if (strcmp(branch, "main") != 0 || (c->columns >= 120 && fits))
-		buf_printf(&left, c->columns >= 120 ? "   (branch %s)" : "  (%s)", branch);
-	canvas_shorten(c, &cut, buf_bytes(&left), room - 1, false);
-	canvas_puts(c, 1, y, STYLE_HEADER, buf_str(&cut));
+	put_left(&left, s, c, c->columns - 4 - canvas_width(c, buf_bytes(&right)));
+	canvas_puts(c, 1, y, STYLE_HEADER, buf_str(&left));
 	canvas_puts_right(c, c->columns - 1, y, STYLE_HEADER, buf_str(&right));
 	buf_free(&left);
 	buf_free(&right);
-	buf_free(&cut);
 }
 
 /* A counter is a word and a number, which is bold if it moved in this step. */

@@ -205,7 +205,7 @@ static void draw_lanes(const struct scene *s, struct canvas *c, const struct rec
 		int y = l->time.y + time_lane_row(&shape, i);
 		draw_badge(c, r->x, y, l->stacked || l->slim ? 14 : 13, m, false);
 		if (!l->tight && !l->stacked && !l->slim)
-			draw_below_name(s, c, r->x + 2, y + 1, l->time.x - r->x - 2, m);
+			draw_below_name(s, c, r->x + 2, y + 1, l->time.x - r->x - 3, m);
 		spots_add(s->spots, (struct rect){r->x, y, r->w, l->tight ? 1 : 2},
 			  "select members %u", i);
 		if (s->v->focus == PANE_MEMBERS && place->selected + 1 == i)

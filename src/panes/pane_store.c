@@ -35,7 +35,7 @@ static void draw_fact(const struct scene *s, struct canvas *c, struct rect r, in
 	snprintf(numbers, sizeof numbers, "c%lld m%lld v%u", (long long)row->create,
 		 (long long)row->main, row->version);
 	int at = canvas_puts_right(c, r.x + r.w - 1, r.y, st, numbers);
-	draw_bytes(c, x, r.y, at - 1 - x, st, row_value(row), false);
+	draw_value(c, x, r.y, at - 1 - x, st, row);
 }
 
 /* "  (3,0)  /pods/web-1  v2": a row of the file, its value in the column of its entry. */
@@ -48,7 +48,7 @@ static void draw_file_row(const struct scene *s, struct canvas *c, struct rect r
 
 	x = draw_key_name(c, x, r.y, (r.x + r.w - x) * 3 / 5, STYLE_HINT, row_key(row)) + 2;
 	if (!row_is_tombstone(row))
-		draw_bytes(c, x, r.y, r.x + r.w - 1 - x, STYLE_HINT, row_value(row), false);
+		draw_value(c, x, r.y, r.x + r.w - 1 - x, STYLE_HINT, row);
 	else
 		canvas_puts(c, x, r.y, STYLE_HINT, "deleted");
 }

@@ -341,7 +341,7 @@ static void draw_event(const struct scene *s, struct canvas *c, int x, int y, in
 	int room = row_is_tombstone(row) ? limit - x : (limit - x) * 2 / 3;
 	x = draw_bytes(c, x, y, room, st, below(l->watch, row_key(row)), true);
 	if (!row_is_tombstone(row))
-		draw_bytes(c, x + 1, y, limit - x - 1, st, row_value(row), false);
+		draw_value(c, x + 1, y, limit - x - 1, st, row);
 	if (fresh)
 		canvas_puts_right(c, end, y, STYLE_CHANGED, "*new");
 }

@@ -49,6 +49,8 @@ void draw_title(const struct scene *s, struct canvas *c, const struct pane *p, i
 		const char *text, const char *right);
 /* Bytes of the world, made safe and shortened to at most w columns. */
 void put_fitting(const struct canvas *c, struct buf *out, struct bytes text, int w, bool keep_end);
+/* A value likewise; an object of Kubernetes as its kind and size. */
+int draw_value(struct canvas *c, int x, int y, int w, enum style st, const struct row *row);
 /* A key in at most w columns: a long one loses whole folders from its beginning. */
 int draw_key_name(struct canvas *c, int x, int y, int w, enum style st, struct bytes key);
 /* The text of put_fitting at (x, y); returns the column after. */

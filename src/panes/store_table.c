@@ -175,7 +175,7 @@ static void draw_narrow_row(struct canvas *c, int x, int y, int limit, enum styl
 	int room = limit - x - (int)b.n - 1;
 	x = draw_bytes(c, x, y, tomb ? room : room / 2, st, row_key(row), true) + 1;
 	if (!tomb)
-		x = draw_bytes(c, x, y, limit - x - (int)b.n - 1, st, row_value(row), false) + 1;
+		x = draw_value(c, x, y, limit - x - (int)b.n - 1, st, row) + 1;
 	if (x + (int)b.n <= limit)
 		canvas_puts(c, limit - (int)b.n > x && !tomb ? limit - (int)b.n : x, y, st,
 			    buf_str(&b));
@@ -199,7 +199,7 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct store
 	if (tomb)
 		canvas_puts(c, t->value, y, st, "delete");
 	else
-		draw_bytes(c, t->value, y, t->numbers - t->value - 2, st, row_value(row), false);
+		draw_value(c, t->value, y, t->numbers - t->value - 2, st, row);
 	if (!tomb)
 		canvas_printf(c, t->numbers, y, st, "%6lld", (long long)row->create);
 	canvas_printf(c, t->numbers + MOD, y, st, "%4lld", (long long)row->main);

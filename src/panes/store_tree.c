@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "object/object.h"
 #include "panes/store.h"
 
 enum { INDENT = 2, INDENT_MAX = 8, DEPTH_MAX = 32, WIDEST_REVISION = 5 };
@@ -269,7 +270,7 @@ static void draw_node(const struct scene *s, struct canvas *c, struct rect r, in
 		return;
 	if (s->v->cells) {
 		x = draw_key_name(c, x, y, end - x, STYLE_NORMAL, name) + 2;
-		draw_bytes(c, x, y, end - x, STYLE_HINT, row_value(k.latest), false);
+		draw_value(c, x, y, end - x, STYLE_HINT, k.latest);
 		draw_life(c, &scale, y, store_of(s), k.latest);
 	} else {
 		k.key = name;
@@ -388,7 +389,8 @@ bool store_open(const struct scene *s, struct view *v, struct buf *title, struct
 
 	if (row) {
 		text_safe(title, row_key(row), false);
-		buf_put_bytes(text, row_value(row));
+		if (!object_put_value(text, row_value(row), row->main))
+			buf_put_bytes(text, row_value(row));
 	} else if (chosen && chosen->folder) {
 		fold(s, v, true);
 	}

@@ -400,7 +400,7 @@ static void watch(struct path *p, const struct trace_record *r)
 		mark(p, RECONNECT); /* one that moves after an election does not take the strip */
 	else if (r->b == WATCH_SYNCED)
 		mark(p, LIVE);
-	else if (r->b == WATCH_CANCELED)
+	else if (r->b == WATCH_CANCELED && p->kind == PATH_RESUME)
 		fail(p, REPLAY);
 }
 

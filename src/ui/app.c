@@ -85,6 +85,8 @@ static void run_example(struct app *a)
 	size_t n = session_demos(a->session, &demos), i = menu ? a->v.over.selected : 0;
 	if (i < n)
 		example_run(&a->example, &demos[i]);
+	if (!menu && !a->v.example)
+		app_play_example(a);
 	a->v.example = &a->example;
 }
 

@@ -20,6 +20,7 @@ enum panes {
 
 /* A step that is shown event by event (app_motion.c). */
 struct motion {
+	struct player *p; /* the session's, or that of the start screen's write */
 	struct player_position end;
 	unsigned events; /* in a frame; 0: nothing moves */
 	int64_t due_ms;	 /* next frame */
@@ -108,6 +109,8 @@ void app_moved(struct app *a);
 bool app_play_step(struct app *a);
 /* The player has stepped from that position: the way is shown. */
 void app_begin_motion(struct app *a, struct player_position from);
+/* The start screen plays its write once. */
+void app_play_example(struct app *a);
 /* The next frame, if it is due. */
 void app_move_on(struct app *a);
 /* The picture to which it leads, at once. */

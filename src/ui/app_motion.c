@@ -48,7 +48,8 @@ void app_begin_motion(struct app *a, struct player_position from)
 
 	if (n < 2)
 		return;
-	*m = (struct motion){.end = player_at(a->p),
+	*m = (struct motion){.p = a->p,
+			     .end = player_at(a->p),
 			     .events = (n + FRAMES_MAX - 1) / FRAMES_MAX,
 			     .due_ms = app_clock_ms()};
 	scene_init(&a->scene, a->p, &a->v, a->session);
@@ -58,13 +59,24 @@ void app_begin_motion(struct app *a, struct player_position from)
 	app_move_on(a);
 }
 
+void app_play_example(struct app *a)
+{
+	struct player *p = a->example.p;
+
+	if (!p || !is_wanted(a))
+		return;
+	a->motion = (struct motion){
+	    .p = p, .end = player_at(p), .events = 1, .due_ms = app_clock_ms() + FRAME_MS};
+	player_goto(p, 1, 0);
+}
+
 void app_end_motion(struct app *a)
 {
 	struct motion *m = &a->motion;
 
 	if (!m->events)
 		return;
-	player_seek(a->p, m->end);
+	player_seek(m->p, m->end);
 	m->events = 0;
 	a->v.page_from = 0;
 	a->panes = PANES_CHANGED;
@@ -80,9 +92,9 @@ void app_move_on(struct app *a)
 	bool late = now > m->due_ms + SLOW_MS;
 	a->slow = a->slow || late;
 	for (unsigned i = 0; i < m->events; i++)
-		if (!player_step_event(a->p))
+		if (!player_step_event(m->p))
 			break;
-	if (late || !is_before(player_at(a->p), m->end))
+	if (late || !is_before(player_at(m->p), m->end))
 		app_end_motion(a);
 	m->due_ms = now + FRAME_MS;
 	a->panes = PANES_CHANGED;
