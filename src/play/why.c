@@ -4,7 +4,7 @@
 #include "api/bug.h"
 #include "check/check.h"
 #include "cmd/command.h"
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 #include "explain/error_log.h"
 #include "play/own_faults.h"
 #include "play/why.h"

@@ -2,7 +2,7 @@
 #ifndef SCRIPT_RUNNER_H
 #define SCRIPT_RUNNER_H
 
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 #include "script/stage.h"
 #include "script/run.h"
 #include "script/scope.h"

@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "cmd/block.h"
 #include "cmd/command_line.h"
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 
 const char scope_cr[] = "there is a CR in the line: save the file with \\n as its line end";
 

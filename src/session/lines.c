@@ -4,7 +4,7 @@
  * Such lines end as in etcdctl: an empty line ends each of the three parts of a transaction, Ctrl-D
  * the lines of watch -i.  A line `end`, as scripts have it, ends both at once.
  */
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 #include "script/from.h"
 #include "session/session_state.h"
 

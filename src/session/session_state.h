@@ -2,7 +2,7 @@
 #ifndef SESSION_SESSION_STATE_H
 #define SESSION_SESSION_STATE_H
 
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 #include "session/demos.h"
 #include "session/left_journal.h"
 #include "session/session.h"

@@ -21,6 +21,8 @@ BEGIN {
 	below["strategy"] = "object print api base"
 	below["explain"] = "base"
 	below["cmd"] = engine = "object print explain check " engine
+	below["paste"] = "cmd " engine
+	engine = "paste " engine
 	below["etcdctl"] = below["play"] = "cmd " engine	# reached through their rows alone
 	below["kubectl"] = "kube strategy cmd " engine
 	below["line"] = "base"

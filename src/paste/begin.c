@@ -1,5 +1,5 @@
 /* How a command begins: its first words decide by which rules the rest is read. */
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 static const char *const sources[] = {"echo", "printf", "cat", NULL};
 /* Words of a shell that decide whether or how other commands run. */

@@ -1,5 +1,5 @@
 /* echo, printf and cat <<EOF in front of a bar: the bytes that bash would hand to etcdctl. */
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 /* Appends the character or the escape at *i to the input, and moves behind it. */
 static bool put_next(struct reading *r, struct bytes w, size_t *i, bool echo)

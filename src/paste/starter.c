@@ -3,7 +3,7 @@
  * Their options are not known here.  A word behind an option may be its value; every other word in
  * front of etcdctl must have a reason, so that `sudo echo etcdctl del a` deletes nothing.
  */
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 static const char *const local[] = {"sudo", "env",     "doas",	   "exec", "command", "nohup",
 				    "time", "timeout", "microk8s", "k3s",  NULL};

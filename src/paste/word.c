@@ -1,7 +1,7 @@
 /* Words of a shell: quotes, backslashes, variables (POSIX shell, 2.2 and 2.6). */
 #include <stdarg.h>
 
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 bool pasted_refuse(struct reading *r, const char *fmt, ...)
 {

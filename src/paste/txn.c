@@ -8,7 +8,7 @@
  *
  * The headings say where a part begins, and an empty line behind the last part that it is over.
  */
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 int pasted_heading(struct bytes *line)
 {

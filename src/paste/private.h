@@ -1,8 +1,8 @@
-/* Shared by the files pasted*.c. */
-#ifndef CMD_PASTED_PRIVATE_H
-#define CMD_PASTED_PRIVATE_H
+/* Shared by the files of this folder. */
+#ifndef PASTE_PRIVATE_H
+#define PASTE_PRIVATE_H
 
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 
 /* A word of a shell, after quotes and variables. */
 struct shell_word {
@@ -37,7 +37,7 @@ void pasted_set(struct pasted *p, struct bytes name, struct bytes value, bool ex
 void pasted_assign(struct pasted *p, struct bytes word, bool exported);
 void pasted_unset(struct pasted *p, struct bytes name);
 
-/* --- pieces of a line (pasted_word.c) */
+/* --- pieces of a line (word.c) */
 
 void pasted_skip(struct reading *r, size_t n);
 /* Blanks, and a backslash at the end of a line. */
@@ -78,7 +78,7 @@ size_t pasted_second_prompt(struct bytes line);
 /* A command without its prompts; nothing for a fence of Markdown.  It may lie in room. */
 struct bytes pasted_without_page(struct bytes text, struct buf *room);
 
-/* --- by the rules of a shell (pasted_shell.c); false: refused */
+/* --- by the rules of a shell (shell.c); false: refused */
 
 /* All words of a command, and what it reads. */
 bool pasted_cut_words(struct reading *r);
@@ -96,7 +96,7 @@ bool pasted_put_command(struct reading *r, const struct pasted *p, size_t first,
 /* Appends the filters that follow, if any do. */
 bool pasted_put_filters(struct reading *r, struct buf *out);
 
-/* A command by the rules of scripts (pasted_own.c). */
+/* A command by the rules of scripts (own.c). */
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from);
 /* Length of NAME at the beginning of s. */
 size_t pasted_name(struct bytes s);

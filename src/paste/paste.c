@@ -1,4 +1,4 @@
-/* Lines of a shell become commands of the program (pasted.h).
+/* Lines of a shell become commands of the program (paste.h).
  *
  * A line is a list of commands between ; && || and &.  How each is read depends on how it begins:
  *
@@ -6,11 +6,11 @@
  *   put a "b c"                     as it stands, by the rules of scripts; only variables that have
  *                                   been set are put in
  */
-#include "cmd/pasted.h"
+#include "paste/paste.h"
 
 #include "cmd/command_line.h"
 #include "cmd/parse.h"
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 void pasted_commands_free(struct pasted_commands *c)
 {

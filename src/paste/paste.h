@@ -8,8 +8,8 @@
  *
  * Words behind `etcdctl` follow the shell's quotes, others those of scripts (etcdscope-script(5)).
  */
-#ifndef CMD_PASTED_H
-#define CMD_PASTED_H
+#ifndef PASTE_PASTE_H
+#define PASTE_PASTE_H
 
 #include "base/buf.h"
 #include "base/vec.h"

@@ -2,7 +2,7 @@
  * for it, and its words in the language of scripts. */
 #include "cmd/command_line.h"
 #include "cmd/parse.h"
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 /* --- < << > */
 

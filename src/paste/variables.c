@@ -1,5 +1,5 @@
 /* What earlier lines have set. */
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 static char *copy(struct bytes s)
 {

@@ -1,5 +1,5 @@
 /* Where a pasted command ends: quotes, operators, loops and lines behind << make it longer than a line. */
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 struct scan {
 	struct bytes s;

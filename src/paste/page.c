@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "cmd/command_line.h"
-#include "cmd/pasted_private.h"
+#include "paste/private.h"
 
 enum { LONGEST = 80 }; /* bytes of a prompt */
 
