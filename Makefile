@@ -18,6 +18,8 @@ PKG_CONFIG ?= pkg-config
 CFLAGS     ?= -O2 -g
 
 MAKEFLAGS += --no-print-directory
+# Targets that build everything use all processors, unless -j says how many.
+jobs = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell getconf _NPROCESSORS_ONLN))
 Q = $(if $(V),,@)
 say = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
@@ -150,14 +152,14 @@ $(B)/man-tables: $(B)/obj/tests/tools/man-tables.o $(archive)
 .PHONY: run check update format gdb help
 run:
 	@.ci/deps run
-	$(Q)$(MAKE) all
+	$(Q)$(MAKE) $(jobs) all
 	@tests/tools/run-demo.sh $(B)/etcdscope $(DEMO)
 
 # T=name picks tests by a part of their names.
 check:
 	@.ci/deps check
-	$(Q)$(MAKE) -k tests || true
-	$(Q)$(if $(and $(T),$(if $(findstring asan,$(T)),,no)),,$(MAKE) -k B=build/asan $(asan_flags) all >/dev/null || true)
+	$(Q)$(MAKE) -k $(jobs) tests || true
+	$(Q)$(if $(and $(T),$(if $(findstring asan,$(T)),,no)),,$(MAKE) -k $(jobs) B=build/asan $(asan_flags) all >/dev/null || true)
 	$(Q)$(if $(T),,if command -v emcc >/dev/null; then $(MAKE) web >/dev/null || true; fi)
 	@CC='$(CC)' MAKE='$(MAKE)' tests/run -b $(B) $(T)
 
@@ -204,12 +206,12 @@ help:
 
 # --- before handing in
 
-asan_flags = CFLAGS='-O1 -g -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=undefined'
+asan_flags = CFLAGS='-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=undefined'
 
 .PHONY: asan lint layers circles check-headers static
 asan:
 	@.ci/deps check
-	$(Q)$(MAKE) -k B=build/asan $(asan_flags) tests || true
+	$(Q)$(MAKE) -k $(jobs) B=build/asan $(asan_flags) tests || true
 	@CC='$(CC)' MAKE='$(MAKE)' tests/run -a -b build/asan $(T)
 
 layers:
@@ -239,7 +241,7 @@ static: layers circles $(tidy)
 	$(Q)mandoc -Tlint -W warning $(man)
 lint:
 	@.ci/deps lint
-	$(Q)$(MAKE) -k -j$$(getconf _NPROCESSORS_ONLN) static
+	$(Q)$(MAKE) -k $(jobs) static
 
 # --- now and then
 
@@ -300,7 +302,7 @@ page = build/web/page.html
 web:
 	@command -v emcc >/dev/null && command -v node >/dev/null || \
 		{ echo 'make web needs emcc and node (Debian: apt-get install emscripten)' >&2; exit 1; }
-	$(Q)$(MAKE) -f src/web/Makefile V=$(V)
+	$(Q)$(MAKE) $(jobs) -f src/web/Makefile V=$(V)
 site: all
 	$(Q)test -e $(page) || $(MAKE) web
 	@sh src/web/site.sh $(B)/etcdscope $(page) build/site

@@ -131,9 +131,9 @@ static void finds_in_what_has_the_focus(void **state)
 		press(s, line);
 	}
 	press(s, ":get k --prefix\r\0331");
-	assert_false(shows(s, "   v7"));
+	assert_false(shows(s, "\n   v7"));
 	press(s, ":find v7\r");
-	assert_shows(s, "   v7");
+	assert_shows(s, "\n   v7");
 	press(s, "\0334/k7\r");
 	assert_shows(s, "filter k7");
 	assert_shows(s, "> k7");
