@@ -98,6 +98,14 @@ bool pasted_is_shells(struct bytes line)
 	}
 }
 
+/* A recorded request of a real client: the signs of a shell are data in it. */
+static bool is_recorded(struct bytes first, struct bytes text)
+{
+	for (int i = 0, words = bytes_is(first, "as") ? 3 : 0; i < words; i++)
+		first = pasted_next_word(&text);
+	return bytes_is(first, "grpc");
+}
+
 bool pasted_is_plain(struct bytes text)
 {
 	static const char *const others[] = {"etcdctl", "etcdutl", "export", "unset",
@@ -110,6 +118,8 @@ bool pasted_is_plain(struct bytes text)
 	if (bytes_is(first, "set") && pasted_beginning(text) != OWN)
 		return false;
 	if (bytes_is(first, "why")) /* a text of somebody else's follows, as it is (words.c) */
+		return true;
+	if (is_recorded(first, text))
 		return true;
 	if (n == 0 || (n < text.n && text.p[n] != ' ') || pasted_is_one_of(first, others) ||
 	    pasted_is_starter(first) || pasted_is_one_of(first, sources) ||
