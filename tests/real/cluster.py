@@ -31,10 +31,12 @@ FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint", "--p
 
 
 CLUSTERS = []  # that run
+LOCK = threading.Lock()  # for taking a port, and for starting a process
 
 
 def stop_all(*_):
     """Whoever ends this program, or its time limit, leaves no member behind."""
+    LOCK.acquire()
     for c in list(CLUSTERS):
         c.stop()
     os._exit(143)
@@ -58,7 +60,7 @@ class Cluster:
         size = next((int(s[10:]) for s in settings if s.startswith("--members=")), 3)
         args = [FLAGS.get(s, s) for s in settings if not s.startswith("--members=")]
         self.env = dict(os.environ, ETCDCTL_API="3", GOMAXPROCS="1", GOGC="400")  # many clusters share few processors
-        self.reserved, self.tracers = [], []
+        self.reserved, self.tracers, self.spawned = [], [], []
         shm = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
         self.dir, self.args = tempfile.mkdtemp(prefix="etcdscope-real-", dir=shm), list(args)
         self.names = ["S%d" % (i + 1) for i in range(size)]
@@ -73,11 +75,18 @@ class Cluster:
         for n in self.names:
             self.start(n)
 
+    def spawn(self, argv, **options):
+        """In a session of its own.  Linux shares processors among sessions first: in one, all clusters would queue behind each other."""
+        with LOCK:
+            self.spawned.append(subprocess.Popen(argv, start_new_session=True, **options))
+            return self.spawned[-1]
+
     def reserve(self):
         """A port that stays bound, without listening: no other cluster takes it while its member is down."""
         holder = socket.socket()
         holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        holder.bind(("127.0.0.1", free_port(12400, 22000)))
+        with LOCK:
+            holder.bind(("127.0.0.1", free_port(12400, 22000)))
         self.reserved.append(holder)
         return holder.getsockname()[1]
 
@@ -99,7 +108,7 @@ class Cluster:
                 "--initial-advertise-peer-urls=" + self.peer_url(name), "--initial-cluster=" + self.initial,
                 "--initial-cluster-token=" + self.token, "--log-level=error", "--bcrypt-cost=4"] + self.args + list(extra)
         log = open(os.path.join(self.dir, name + ".log"), "ab")
-        self.process[name] = subprocess.Popen(["etcd"] + args, env=self.env, stdout=log, stderr=log)
+        self.process[name] = self.spawn(["etcd"] + args, env=self.env, stdout=log, stderr=log)
         log.close()
 
     def ask(self, name, path, body=None):
@@ -167,8 +176,8 @@ class Cluster:
             os.truncate(logs[-1], end_of_records(logs[-1]) - int(value))
         elif what == "--delay":
             delay = "inject=fdatasync:delay_enter=%d" % (seconds(value) * 1e6)
-            self.tracers.append(subprocess.Popen(["strace", "-f", "-o", os.devnull, "-P", logs[-1], "-e", "trace=fdatasync", "-e", delay,
-                                                  "-p", str(self.process[name].pid)], stderr=subprocess.PIPE))
+            self.tracers.append(self.spawn(["strace", "-f", "-o", os.devnull, "-P", logs[-1], "-e", "trace=fdatasync", "-e", delay,
+                                            "-p", str(self.process[name].pid)], stderr=subprocess.PIPE))
             if b"attached" not in self.tracers[-1].stderr.readline():
                 raise RuntimeError("strace may not slow a member's disk")
         elif what == "--reset":
@@ -212,7 +221,7 @@ class Cluster:
             self.state[name] = ["--initial-cluster=" + initial.group(1), "--initial-cluster-state=existing"]
 
     def stop(self):
-        for p in [*self.tracers, *self.process.values()]:
+        for p in self.spawned:
             if p.poll() is None:
                 p.kill()
             p.wait()
@@ -287,7 +296,7 @@ class ClusterRun(Run):
         words, stdin = self.real_words(scope.words(line)), b""
         if command.block is not None:
             stdin = ("".join(self.real_line(l) + "\n" for l in command.block) + "\n").encode("utf-8", "surrogateescape")
-        process = subprocess.Popen([b"etcdctl"] + words, env=self.cluster.env, cwd=self.cluster.dir, stdin=subprocess.PIPE,
+        process = self.cluster.spawn([b"etcdctl"] + words, env=self.cluster.env, cwd=self.cluster.dir, stdin=subprocess.PIPE,
                                    stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         try:
             process.stdin.write(stdin)

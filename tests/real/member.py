@@ -50,6 +50,8 @@ class Member:
         self.process = subprocess.Popen(["etcd"] + args, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.env = dict(os.environ, ETCDCTL_API="3", ETCDCTL_ENDPOINTS=self.endpoint)
 
+    spawn = staticmethod(subprocess.Popen)
+
     def post(self, path, body):
         request = urllib.request.Request("http://%s%s" % (self.endpoint, path), json.dumps(body).encode())
         with urllib.request.urlopen(request, timeout=5) as answer:
@@ -93,9 +95,9 @@ class Watch:
     def __init__(self, member, argv, number):
         self.number, self.lines, self.taken, self.errors, self.revision = number, [], 0, [], 0
         self.times = []  # when each line came
-        self.process = subprocess.Popen(["etcdctl", "-w", "json"] + argv, env=member.env,
-                                        stdin=subprocess.PIPE if b"-i" in argv else subprocess.DEVNULL,
-                                        stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.process = member.spawn(["etcdctl", "-w", "json"] + argv, env=member.env,
+                                    stdin=subprocess.PIPE if b"-i" in argv else subprocess.DEVNULL,
+                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.threads = [threading.Thread(target=t, daemon=True) for t in (self.read_events, self.read_errors)]
         for t in self.threads:
             t.start()

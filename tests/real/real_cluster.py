@@ -154,7 +154,7 @@ def main():
     if not all(shutil.which(tool) for tool in ("etcd", "etcdctl")):
         print("etcd and etcdctl are neither in %s nor in PATH" % args.etcd)
         return 77
-    for ending in signal.SIGTERM, signal.SIGINT:
+    for ending in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
         signal.signal(ending, cluster.stop_all)
     if args.keep:
         os.makedirs(args.keep, exist_ok=True)
