@@ -189,7 +189,8 @@ static void match_first(struct bytes w, bool etcdctl, struct matches *m)
 	struct name n;
 
 	for (size_t i = 0; name_at(i, &n); i++)
-		if (n.etcdctl == etcdctl && bytes_starts(first_word(n.text), w))
+		if (n.etcdctl == etcdctl && bytes_starts(first_word(n.text), w) &&
+		    (!n.row || w.n >= n.row->shortest))
 			add_match(m, first_word(n.text));
 }
 

@@ -55,6 +55,8 @@ struct job;
 struct command_row {
 	const char *name;  /* "lease grant": words separated by one blank */
 	const char *alias; /* "compaction"; NULL */
+	/* Letters that a short form must have, so that older ones keep their meaning: k is kill. */
+	size_t shortest;
 	enum command_group group;
 	enum command_layer layer;
 	const char *usage;   /* "put [options] <key> (<value> or <stdin>)" */

@@ -10,6 +10,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "kube/programs.h"
+#include "machinery/audit.h"
+
 enum { SERVERS = 3 };
 
 struct api_server {
@@ -21,6 +24,15 @@ struct api_server {
 
 static const struct bytes compact_key = BYTES("compact_rev_key");
 
+/* With a control plane the compactor is a part of one of its processes. */
+static bool is_running(const struct world *w, const struct api_server *k)
+{
+	const struct plane *plane = kube_plane(w);
+
+	return !plane || (k->server < plane->nservers &&
+			  plane->processes.v[k->server + 1].condition == KUBE_RUNS);
+}
+
 static void send(struct world *w, struct actor *a, const struct request *req)
 {
 	static const char *const names[SERVERS] = {"kube-apiserver", "kube-apiserver-2",
@@ -29,6 +41,11 @@ static void send(struct world *w, struct actor *a, const struct request *req)
 
 	k->call = actor_call(
 	    w, a, req, &(struct call_options){.client = names[k->server], .timeout_ms = INT64_MAX});
+	if (kube_is_on(w)) {
+		struct plane *plane = kube_enter(w);
+		audit_call(plane, k->call,
+			   plane_text(plane->processes.v, "%s itself", names[k->server]));
+	}
 }
 
 static struct bytes rev_text(struct world *w, int64_t rev)
@@ -101,7 +118,7 @@ static void answered(struct world *w, struct actor *a, const struct call *c)
 
 	if (c->id != k->call)
 		return;
-	if (c->req->kind == REQ_TXN && !c->response->error)
+	if (c->req->kind == REQ_TXN && !c->response->error && is_running(w, k))
 		turn_taken(w, a, c->response);
 	else
 		rest(w, k);
@@ -113,8 +130,7 @@ static int64_t next_ms(const struct world *w, const void *state)
 {
 	const struct api_server *k = state;
 
-	(void)w;
-	return k->call ? INT64_MAX : k->next_ms;
+	return k->call || !is_running(w, k) ? INT64_MAX : k->next_ms;
 }
 
 static struct actor *actor_of_server(struct world *w, size_t server)
@@ -126,6 +142,16 @@ static struct actor *actor_of_server(struct world *w, size_t server)
 			return a;
 	}
 	return NULL;
+}
+
+void kube_compactor_restart(struct world *w, size_t server)
+{
+	struct actor *a = actor_of_server(w, server);
+
+	if (!a)
+		return;
+	*(struct api_server *)a->state = (struct api_server){.server = server};
+	rest(w, a->state);
 }
 
 static void configure(struct world *w, const struct config *was)

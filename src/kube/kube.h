@@ -6,5 +6,10 @@
 
 /* An API server, as far as it compacts. */
 extern const struct actor_kind kube_compactor;
+/* That API server, from 0, has been started again: it knows nothing of earlier turns. */
+void kube_compactor_restart(struct world *w, size_t server);
+
+/* All that `kube on` starts; its parts are the rows of kube/programs.h. */
+extern const struct actor_kind kube_control_plane;
 
 #endif

@@ -1,5 +1,6 @@
 /* kill and restart: the process of a member ends, or comes back with what its disk holds. */
 #include "cmd/command.h"
+#include "play/kube.h"
 #include "print/go_number.h"
 
 enum { KILL_FLAG_POWER, KILL_FLAG_TERM, KILL_FLAG_AT, KILL_FLAGS };
@@ -72,9 +73,8 @@ static bool is_possible(struct shell *s, struct job *j, unsigned m, bool want_up
 static bool read_members(struct shell *s, struct job *j, const struct parsed *p, bool want_up,
 			 bool out[MEMBERS_MAX])
 {
-	for (size_t i = 0; i < p->args.n; i++)
-		if (!command_members(s, j, p->args.v[i], out))
-			return false;
+	if (!kube_read_targets(s, j, p, want_up ? KUBE_KILL : KUBE_RESTART, out))
+		return false;
 	for (unsigned m = 1; m <= s->w->nmembers; m++) {
 		if (out[m - 1] && !is_possible(s, j, m, want_up))
 			return false;
@@ -93,6 +93,15 @@ static bool kills_client(struct shell *s, const struct parsed *p)
 	       shell_kill_request(s, n);
 }
 
+static unsigned count(const bool members[MEMBERS_MAX])
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < MEMBERS_MAX; i++)
+		n += members[i];
+	return n;
+}
+
 static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 {
 	enum kill_how how = flag_bool(p, KILL_FLAG_POWER)  ? KILL_POWER
@@ -108,6 +117,13 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	    !read_point(s, j, flag_text(p, KILL_FLAG_AT), &at) ||
 	    !read_members(s, j, p, true, members))
 		return;
+	if (at != KILL_NOW && count(members) < p->args.n && kube_is_on(s->w)) {
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "--at is for members of etcd: step to the moment, then kill the actor");
+		return;
+	}
+	kube_strike_targets(s, p, how == KILL_TERM ? KUBE_TERMINATE : KUBE_KILL);
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (members[m - 1])
 			sim_kill(s->w, m, how, at);
@@ -138,15 +154,6 @@ static bool read_state(struct shell *s, struct job *j, struct bytes w, bool *exi
 	return false;
 }
 
-static unsigned count(const bool members[MEMBERS_MAX])
-{
-	unsigned n = 0;
-
-	for (unsigned i = 0; i < MEMBERS_MAX; i++)
-		n += members[i];
-	return n;
-}
-
 static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
 {
 	bool members[MEMBERS_MAX] = {0}, existing, alone = flag_bool(p, RESTART_FORCE);
@@ -161,6 +168,7 @@ static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
 			     "--force-new-cluster is for one member: the others are removed");
 		return;
 	}
+	kube_strike_targets(s, p, KUBE_RESTART);
 	for (unsigned m = 1; m <= s->w->nmembers; m++) {
 		if (!members[m - 1])
 			continue;

@@ -1,5 +1,6 @@
 /* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member. */
 #include "cmd/command.h"
+#include "play/kube.h"
 
 /* What prevents pausing the member, or letting it go on; false: the job has failed. */
 static bool is_possible(struct shell *s, struct job *j, unsigned m, bool pause)
@@ -43,9 +44,8 @@ static void pause_run(struct shell *s, struct job *j, const struct parsed *p, bo
 
 	if (!command_arguments(s, j, p, 1, MEMBERS_MAX))
 		return;
-	for (size_t i = 0; i < p->args.n; i++)
-		if (!command_members(s, j, p->args.v[i], members))
-			return;
+	if (!kube_read_targets(s, j, p, pause ? KUBE_PAUSE : KUBE_RESUME, members))
+		return;
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (members[m - 1] && !is_possible(s, j, m, pause))
 			return;
@@ -55,6 +55,7 @@ static void pause_run(struct shell *s, struct job *j, const struct parsed *p, bo
 		else if (members[m - 1])
 			sim_resume_member(s->w, m);
 	}
+	kube_strike_targets(s, p, pause ? KUBE_PAUSE : KUBE_RESUME);
 	command_end(j);
 }
 

@@ -3,12 +3,13 @@
 
 #include "cmd/command.h"
 #include "print/go_number.h"
+#include "play/kube.h"
 #include "play/limits.h"
 #include "play/links.h"
 #include "play/store_numbers.h"
 #include "server/database.h"
 
-enum { SHOW_WRITE_OUT, SHOW_FLAGS };
+enum { SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };
 
 static const struct flag_row show_flags[SHOW_FLAGS] = {
     [SHOW_WRITE_OUT] = {.name = "write-out",
@@ -17,6 +18,12 @@ static const struct flag_row show_flags[SHOW_FLAGS] = {
 			.fallback = "simple",
 			.values = "simple|json",
 			.help = "json: an object a line; of net and numbers"},
+    [SHOW_SINCE] = {.name = "since",
+		    .type = FLAG_INT64,
+		    .help = "of writes: from this revision on"},
+    [SHOW_FOLD] = {.name = "fold",
+		   .type = FLAG_BOOL,
+		   .help = "of writes: only count heartbeats, leader elections and Events"},
 };
 
 static void counters(struct shell *s)
@@ -180,6 +187,8 @@ static void put_views(struct buf *out)
 
 	for (int i = 0; i < VIEWS; i++)
 		buf_printf(out, "  %-9s %s\n", views[i].name, views[i].about);
+	buf_puts(out, "  writes    with kube on: each revision's key and writer\n"
+		      "  kube      with kube on: its actors, and the containers of each node\n");
 	word_list_put("@picture", &pictures);
 	for (const char *p = buf_str(&pictures); *p; p += strcspn(p, "\n") + 1)
 		buf_printf(out, "  %.*s\n", (int)strcspn(p, "\n"), p);
@@ -222,6 +231,22 @@ static void show_picture(struct shell *s, struct job *j, const struct parsed *p,
 		no_such_view(s, j, name);
 }
 
+static void show_kube(struct shell *s, struct job *j, const struct parsed *p, struct bytes name)
+{
+	if (!kube_is_on(s->w))
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "show %.*s is about Kubernetes: kube on comes first", (int)name.n,
+			     name.p);
+	else if (p->args.n > 1)
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "usage: show kube | show writes [--since=REV] [--fold]");
+	else if (bytes_is(name, "kube"))
+		kube_put_actors(command_out(s), s->w);
+	else
+		kube_put_writes(command_out(s), s->w, flag_int(p, SHOW_SINCE),
+				flag_bool(p, SHOW_FOLD));
+}
+
 static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct bytes name = p->args.n ? p->args.v[0] : BYTES("counters"),
@@ -235,6 +260,8 @@ static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "show has no form \"%.*s\" of %.*s: simple exists, and json of net",
 			     (int)form.n, form.p, (int)name.n, name.p);
+	else if (bytes_is(name, "writes") || bytes_is(name, "kube"))
+		show_kube(s, j, p, name);
 	else if (!view)
 		show_picture(s, j, p, name);
 	else if (bytes_is(form, "json"))
@@ -283,7 +310,7 @@ const struct command_row cmd_show = {
     .summary =
 	"Prints counters, a member, a pane or the screen as text; help show lists what there is",
     .example = "show counters",
-    .arguments = "counters|quorum|numbers|net|files|exit|limits|@picture|@member",
+    .arguments = "counters|quorum|numbers|net|files|exit|limits|writes|kube|@picture|@member",
     .flags = show_flags,
     .nflags = SHOW_FLAGS,
     .table = put_views,

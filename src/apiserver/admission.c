@@ -1,0 +1,131 @@
+/* What the server adds to a new object besides defaults: its first status, and the work of the
+ * admission plugins ServiceAccount, Priority, DefaultTolerationSeconds and TaintNodesByCondition.
+ */
+#include "apiserver/private.h"
+
+enum { TOLERATION_S = 300 };
+
+static const char token_path[] = "/var/run/secrets/kubernetes.io/serviceaccount";
+static const char token_volume[] =
+    "{\"projected\":{\"defaultMode\":420,\"sources\":["
+    "{\"serviceAccountToken\":{\"expirationSeconds\":3607,\"path\":\"token\"}},"
+    "{\"configMap\":{\"name\":\"kube-root-ca.crt\","
+    "\"items\":[{\"key\":\"ca.crt\",\"path\":\"ca.crt\"}]}},"
+    "{\"downwardAPI\":{\"items\":[{\"path\":\"namespace\","
+    "\"fieldRef\":{\"apiVersion\":\"v1\",\"fieldPath\":\"metadata.namespace\"}}]}}]}}";
+
+static int mount_token(cJSON *spec, const char *containers, const char *volume)
+{
+	int mounted = 0;
+
+	tree_each (c, spec, containers) {
+		if (tree_find(c, "volumeMounts", "mountPath", token_path))
+			continue;
+		tree_set_bool(tree_append(c, "volumeMounts",
+					  new_texts("name", volume, "mountPath", token_path)),
+			      "readOnly", true);
+		mounted++;
+	}
+	return mounted;
+}
+
+static void add_token(struct process *p, cJSON *spec)
+{
+	const char *volume = plane_generate_name(p, "kube-api-access-");
+
+	if (!cJSON_IsFalse(tree_get(spec, "automountServiceAccountToken")) &&
+	    mount_token(spec, "initContainers", volume) + mount_token(spec, "containers", volume))
+		tree_append(spec, "volumes", with_texts(cJSON_Parse(token_volume), "name", volume));
+}
+
+static void tolerate(cJSON *pod, const char *key)
+{
+	cJSON *toleration = new_texts("key", key, "operator", "Exists", "effect", "NoExecute");
+
+	if (meta_toleration(pod, toleration))
+		cJSON_Delete(toleration);
+	else
+		tree_set_int(tree_append(pod, "spec.tolerations", toleration), "tolerationSeconds",
+			     TOLERATION_S);
+}
+
+static const char *qos_class(const cJSON *spec)
+{
+	static const char *const resources[] = {"cpu", "memory"};
+	bool any = false, all = true;
+
+	tree_each (c, spec, "containers") {
+		for (size_t i = 0; i < 2; i++) {
+			const cJSON *request =
+			    tree_get(tree_get(c, "resources.requests"), resources[i]);
+			const cJSON *limit =
+			    tree_get(tree_get(c, "resources.limits"), resources[i]);
+			any |= request || limit;
+			all &= limit && (!request || tree_equal(request, limit));
+		}
+	}
+	return !any ? "BestEffort" : all ? "Guaranteed" : "Burstable";
+}
+
+static const char *why_no_pod(const struct process *p, const char *ns, const char *account)
+{
+	const struct cacher *cachers = server_of(p)->cachers;
+
+	if (map_count(cachers[PODS].objects) >= PODS_MAX)
+		return plane_text(p, "etcdscope admits no more Pods once there are %d", PODS_MAX);
+	if (!same(account, "default") && !cache_get(cachers[SERVICE_ACCOUNTS].objects, ns, account))
+		return plane_text(
+		    p, "error looking up service account %s/%s: serviceaccount \"%s\" not found",
+		    ns, account, account);
+	return NULL;
+}
+
+static bool admit_pod(struct process *p, const struct operation *op, cJSON *pod)
+{
+	cJSON *spec = tree_map(pod, "spec");
+
+	if (!*tree_text(spec, "serviceAccountName"))
+		with_texts(spec, "serviceAccountName", "default", "serviceAccount", "default");
+	const char *why_not = why_no_pod(p, op->request->ns, tree_text(spec, "serviceAccountName"));
+
+	if (why_not) {
+		struct operation unnamed =
+		    *op; /* the real plugins run before a name is generated */
+		if (!*tree_text(op->request->body, "metadata.name"))
+			unnamed.name = tree_text(pod, "metadata.generateName");
+		respond_forbidden(p, &unnamed, why_not);
+		return false;
+	}
+	add_token(p, spec);
+	tolerate(pod, "node.kubernetes.io/not-ready");
+	tolerate(pod, "node.kubernetes.io/unreachable");
+	tree_set_int(spec, "priority", 0);
+	tree_set_text(spec, "preemptionPolicy", "PreemptLowerPriority");
+	with_texts(pod, "status.phase", "Pending", "status.qosClass", qos_class(spec));
+	return true;
+}
+
+bool admit(struct process *p, const struct operation *op, cJSON *object)
+{
+	if (op->kind == PODS || op->kind == ENDPOINT_SLICES ||
+	    same(op->request->resource->api_version, "apps/v1"))
+		tree_set_int(object, "metadata.generation", 1);
+	switch (op->kind) {
+	case PODS:
+		return admit_pod(p, op, object);
+	case SERVICES:
+		return service_complete(p, op, object);
+	case NAMESPACES:
+		if (!tree_find(object, "spec.finalizers", "", "kubernetes"))
+			tree_append(object, "spec.finalizers", cJSON_CreateString("kubernetes"));
+		tree_set_text(object, "status.phase", "Active");
+		return true;
+	case NODES:
+		tree_append(
+		    object, "spec.taints",
+		    new_texts("key", "node.kubernetes.io/not-ready", "effect", "NoSchedule"));
+		return true;
+	default:
+		return true;
+	}
+}

@@ -1,0 +1,88 @@
+/* From objects to etcd's keys and values, and back. */
+#include "apiserver/private.h"
+
+#include "object/object.h"
+
+const char *codec_key(const struct process *p, const struct resource *r, const char *ns,
+		      const char *name)
+{
+	if (r->namespaced && *ns)
+		return plane_text(p, "/registry/%s/%s/%s", r->folder, ns, name);
+	return plane_text(p, "/registry/%s/%s", r->folder, name);
+}
+
+struct bytes codec_encode(struct process *p, const cJSON *tree)
+{
+	struct buf value = {0};
+
+	object_encode(&value, tree);
+	struct bytes kept = {heap_dup(heap_of(p), value.p, value.n), value.n};
+
+	buf_free(&value);
+	return kept;
+}
+
+bool codec_is_stored(const struct process *p, const struct operation *op)
+{
+	(void)p;
+	return bytes_eq(op->value, op->current->value);
+}
+
+const struct object *codec_cached(const struct process *p, const struct resource *r,
+				  struct bytes key)
+{
+	enum kind kind = kind_of(r);
+	struct buf text = {0};
+
+	if (kind >= CACHED_KINDS)
+		return NULL;
+	buf_put_bytes(&text, key);
+	const struct object *o = map_get(server_of(p)->cachers[kind].objects, meta_key(r, text.p));
+
+	buf_free(&text);
+	return o;
+}
+
+const struct object *codec_decode(struct process *p, const struct resource *r, struct stored stored)
+{
+	const struct object *like = codec_cached(p, r, stored.key), *o = NULL;
+	const struct object **last = &server_of(p)->last_decoded[kind_of(r)];
+
+	if (like && like->revision == stored.revision && bytes_eq(like->value, stored.value))
+		return like;
+	if (!like)
+		like = *last;
+	cJSON *tree = object_decode(stored.value, stored.revision, NULL);
+
+	if (tree_is(tree, "kind", r->kind))
+		*last = o = meta_object(heap_of(p), r, stored,
+					kube_keep(heap_of(p), tree, like ? like->tree : NULL));
+	cJSON_Delete(tree);
+	return o;
+}
+
+const char *codec_why_not(const struct process *p, const struct operation *op, struct bytes value)
+{
+	if (object_head(value).form == OBJECT_ENCRYPTED)
+		return "identity transformer tried to read encrypted data";
+	return plane_text(p, "the value of %s is no %s", op->key, op->request->resource->kind);
+}
+
+const struct object *codec_written(struct process *p, const struct operation *op, int64_t revision)
+{
+	return codec_decode(p, op->request->resource,
+			    (struct stored){bytes_of(op->key), op->value, revision});
+}
+
+const struct map *codec_decode_all(struct process *p, const struct resource *r,
+				   const struct range_response *range)
+{
+	const struct map *objects = NULL;
+
+	for (size_t i = 0; i < range->n; i++) {
+		const struct object *o = codec_decode(p, r, stored_in(range->kvs[i]));
+		if (o)
+			objects = map_put(heap_of(p), objects, o->key, o);
+	}
+	return objects;
+}

@@ -1,0 +1,20 @@
+/* How kubectl asks the API server: it sends a request, and the reply comes at a later instant. */
+#ifndef KUBE_API_H
+#define KUBE_API_H
+
+#include "machinery/request.h"
+#include "sim/world.h"
+
+/* Has `kube on` been typed? */
+bool kube_is_on(const struct world *w);
+/* The world's date, in microseconds since 1970. */
+int64_t kube_now_us(const struct world *w);
+
+/* Sends a copy of the request, its texts and its body; returns a ticket.  Needs kube_is_on. */
+uint64_t kube_ask(struct world *w, const struct kube_request *request);
+/* NULL: the reply is still to come. */
+const struct kube_reply *kube_reply_to(const struct world *w, uint64_t ticket);
+/* Gives a ticket back, answered or not.  A write that is under way still happens. */
+void kube_hang_up(struct world *w, uint64_t ticket);
+
+#endif

@@ -1,0 +1,143 @@
+/* kube on, and actors as the arguments of kill, restart, pause-member and resume-member. */
+#include "play/kube.h"
+
+#include <inttypes.h>
+
+enum { NODES_FLAG, SERVERS_FLAG, EVENT_TTL_FLAG, FLAGS };
+
+static const struct flag_row flags[FLAGS] = {
+    [NODES_FLAG] = {.name = "nodes",
+		    .type = FLAG_INT64,
+		    .fallback = "3",
+		    .help = "machines with a kubelet: 0 to 100"},
+    [SERVERS_FLAG] = {.name = "apiservers",
+		      .type = FLAG_INT64,
+		      .help = "1 to 3; 0: as the setting kube-apiservers says"},
+    [EVENT_TTL_FLAG] = {.name = "event-ttl",
+			.type = FLAG_DURATION,
+			.fallback = "1h",
+			.help = "how long etcd keeps an Event"},
+};
+
+static bool is_up(const struct shell *s, const struct job *j)
+{
+	(void)j;
+	return kube_is_up(s->w);
+}
+
+static void report(struct shell *s, struct job *j)
+{
+	buf_printf(command_out(s),
+		   "Kubernetes is up with %" PRId64 " node%s, at revision %" PRId64 "\n", j->id,
+		   j->id == 1 ? "" : "s", world_member(s->w, world_view(s->w))->store.current_rev);
+	command_end(j);
+}
+
+static void run_on(struct shell *s, struct job *j, const struct parsed *p)
+{
+	enum { YEAR_S = 8760 * 3600 };
+	int64_t nodes = flag_int(p, NODES_FLAG), servers = flag_int(p, SERVERS_FLAG),
+		ttl_s = flag_int(p, EVENT_TTL_FLAG) / 1000;
+
+	if (!command_arguments(s, j, p, 0, 0))
+		return;
+	if (kube_is_on(s->w))
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "Kubernetes is on already: show kube lists its actors, new begins without it");
+	else if (nodes < 0 || nodes > KUBE_NODES_MAX)
+		command_fail(s, j, STATUS_BAD_ARGS, "--nodes=%" PRId64 ": 0 to %d are possible",
+			     nodes, KUBE_NODES_MAX);
+	else if (servers < 0 || servers > KUBE_SERVERS_MAX)
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "--apiservers=%" PRId64 ": 1 to %d are possible", servers,
+			     KUBE_SERVERS_MAX);
+	else if (ttl_s < 1 || ttl_s > YEAR_S)
+		command_fail(s, j, STATUS_BAD_ARGS, "--event-ttl: 1s to 8760h are possible");
+	if (j->failed)
+		return;
+	kube_turn_on(s->w, &(struct kube_options){.nodes = (unsigned)nodes,
+						  .servers = servers ? (unsigned)servers
+								     : s->w->cfg.kube_apiservers,
+						  .flags.event_ttl_s = ttl_s});
+	j->id = nodes;
+	j->wait = WAIT_STORE;
+	j->changed = is_up;
+	j->resume = report;
+}
+
+const struct command_row cmd_kube_on = {
+    .name = "kube on",
+    .group = GROUP_ACTORS,
+    .shortest = 2,
+    .usage = "kube on [--nodes=3] [--apiservers=1] [--event-ttl=1h]",
+    .summary = "Starts a Kubernetes control plane on this etcd: API server, controllers, two "
+	       "schedulers, kubelets",
+    .example = "kube on --nodes=3",
+    .flags = flags,
+    .nflags = FLAGS,
+    .runs_alone = true,
+    .run = run_on,
+};
+
+/* ---- faults ---- */
+
+/* Cuts the first name off a list with commas. */
+static struct bytes next_name(struct bytes *list)
+{
+	const char *comma = memchr(list->p, ',', list->n);
+	struct bytes name = {list->p, comma ? (size_t)(comma - list->p) : list->n};
+	size_t used = name.n + (comma != NULL);
+
+	*list = (struct bytes){list->p + used, list->n - used};
+	return name;
+}
+
+static bool read_target(struct shell *s, struct job *j, struct bytes name, enum kube_fault fault,
+			bool members[MEMBERS_MAX])
+{
+	struct kube_target t = kube_target_named(s->w, name);
+	unsigned member = command_member(s->w, name);
+	struct buf why = {0};
+
+	if (member)
+		members[member - 1] = true;
+	else if (!t.index)
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "no member or actor \"%.*s\": member list and show kube have the names",
+		    (int)name.n, name.p);
+	else if (!kube_may(s->w, t, fault, &why))
+		command_fail(s, j, STATUS_BAD_ARGS, "%s", buf_str(&why));
+	buf_free(&why);
+	return !j->failed;
+}
+
+bool kube_read_targets(struct shell *s, struct job *j, const struct parsed *p,
+		       enum kube_fault fault, bool members[MEMBERS_MAX])
+{
+	for (size_t i = 0; i < p->args.n; i++) {
+		struct bytes list = p->args.v[i];
+		if (!kube_is_on(s->w) || !list.n) {
+			if (!command_members(s, j, list, members))
+				return false;
+			continue;
+		}
+		while (list.n)
+			if (!read_target(s, j, next_name(&list), fault, members))
+				return false;
+	}
+	return true;
+}
+
+void kube_strike_targets(struct shell *s, const struct parsed *p, enum kube_fault fault)
+{
+	for (size_t i = 0; i < p->args.n; i++) {
+		for (struct bytes list = p->args.v[i]; list.n;) {
+			struct bytes name = next_name(&list);
+			struct kube_target t = kube_target_named(s->w, name);
+			if (t.index && !command_member(s->w, name))
+				kube_inflict(s->w, t, fault);
+		}
+	}
+}

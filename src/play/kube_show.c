@@ -1,0 +1,107 @@
+/* show writes and show kube: who wrote which revision, and what each actor is doing. */
+#include "play/kube.h"
+
+#include <inttypes.h>
+
+#include "kube/view.h"
+#include "machinery/audit.h"
+
+/* A key is one word of the line, whatever bytes it has. */
+static void put_word(struct buf *out, struct bytes word)
+{
+	for (size_t i = 0; i < word.n; i++) {
+		unsigned char c = (unsigned char)word.p[i];
+		if (c > ' ' && c < 0x7f && c != '\\')
+			buf_putc(out, (char)c);
+		else
+			buf_printf(out, "\\x%02x", c);
+	}
+}
+
+static void put_write(struct buf *out, const struct audit_write *write, const struct row *row)
+{
+	buf_printf(out, "%" PRId64 " ", row->main);
+	put_word(out, row_key(row));
+	buf_printf(out, " %s %s\n",
+		   write->writer    ? write->writer
+		   : write->by_etcd ? "etcd (lease expired)"
+				    : "etcdctl",
+		   row_is_tombstone(row) ? "delete"
+		   : row->version == 1	 ? "create"
+					 : "update");
+}
+
+void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold)
+{
+	int64_t last = world_member(w, world_view(w))->store.current_rev,
+		first = kube_first_write(w);
+	unsigned folded[KUBE_EVENT + 1] = {0};
+
+	for (int64_t revision = since > first ? since : first; revision <= last; revision++) {
+		const struct audit_write *write = kube_write_at(w, revision);
+		for (size_t i = 0; write && i < write->nrows; i++) {
+			enum kube_noise noise =
+			    fold ? kube_noise_of_key(row_key(write->rows[i])) : KUBE_NO_NOISE;
+			if (noise)
+				folded[noise]++;
+			else
+				put_write(out, write, write->rows[i]);
+		}
+	}
+	if (fold)
+		buf_printf(out, "folded: heartbeats %u, leader elections %u, Events %u\n",
+			   folded[KUBE_HEARTBEAT], folded[KUBE_ELECTION], folded[KUBE_EVENT]);
+}
+
+static const char *const conditions[] = {[KUBE_DOWN] = "down",
+					 [KUBE_RUNS] = "running",
+					 [KUBE_PAUSED] = "paused",
+					 [KUBE_WAITS] = "not started"};
+
+static void put_actor(struct buf *out, const struct kube_actor_view *a)
+{
+	int indent = a->is_controller ? 2 : 0;
+
+	buf_printf(out, "%*s%-*s %s", indent, "", 29 - indent, a->name, conditions[a->condition]);
+	if (a->exit)
+		buf_printf(out, ": %s", a->exit);
+	else if (a->elects && a->condition != KUBE_DOWN)
+		buf_puts(out, a->leads ? ", believes that it leads" : ", waits for the Lease");
+	else if (a->watches_of_etcd)
+		buf_printf(out, ", serves %zu watches from %zu of etcd", a->watches_served,
+			   a->watches_of_etcd);
+	buf_putc(out, '\n');
+}
+
+static void put_node(struct buf *out, size_t i, const struct kube_node_view *node)
+{
+	static const char *const states[] = {"starting", "running", "stopping", "stopped"};
+
+	if (node->powered)
+		buf_printf(out, "%-29s on, kubelet-%zu %s\n", node->name, i + 1,
+			   conditions[node->kubelet]);
+	else
+		buf_printf(out, "%-29s off\n", node->name);
+	for (size_t k = 0; k < node->nsandboxes; k++) {
+		const struct kube_sandbox *box = &node->sandboxes[k];
+		size_t column = out->n + 29;
+		buf_puts(out, "  ");
+		put_word(out, bytes_of(box->pod));
+		buf_printf(out, "%*s %s ", out->n < column ? (int)(column - out->n) : 0, "",
+			   states[box->state]);
+		put_word(out, bytes_of(box->image));
+		buf_putc(out, '\n');
+	}
+}
+
+void kube_put_actors(struct buf *out, const struct world *w)
+{
+	struct kube_actor_view actor;
+	struct kube_node_view node;
+
+	for (size_t i = 0; kube_actor_at(w, i, &actor); i++)
+		if (!actor.is_kubelet)
+			put_actor(out, &actor);
+	for (size_t i = 0; kube_node_at(w, i, &node); i++)
+		put_node(out, i, &node);
+}
