@@ -34,6 +34,14 @@ warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op
 # What pkg-config knows, else the plain names.  ncurses' own feature macros would hide what _GNU_SOURCE shows.
 # Each library as PACKAGE:NAME.
 needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md yaml-0.1:yaml
+# `etcdscope serve` needs Linux and two libraries more; without them, or with SERVE=no, all the rest is built.
+SERVE := $(shell [ "$$(uname -s)" = Linux ] && $(PKG_CONFIG) --exists libnghttp2 'libssl >= 3' 2>/dev/null && echo yes)
+ifeq ($(SERVE),yes)
+needed += libnghttp2:nghttp2 libssl:ssl libcrypto:crypto
+left_out = src/serve/absent.c
+else
+left_out = $(filter-out %/absent.c %/options.c,$(wildcard src/serve/*.[ch])) tests/fuzz/frames.c
+endif
 libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || echo $$l | sed 's/.*:/-l/'; done)
 heads = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell for l in $(1); do $(PKG_CONFIG) --cflags $${l%:*} 2>/dev/null; done))
 
@@ -47,8 +55,8 @@ compile = $(CC) $(es_cppflags) $(CPPFLAGS) $(es_cflags) $(CFLAGS)
 # --- sources
 
 web     := $(sort $(wildcard src/web/*.c))
-src     := $(filter-out $(web),$(sort $(wildcard src/*/*.c))) src/commands.c
-headers := $(sort $(wildcard src/*/*.h))
+src     := $(filter-out $(web) $(left_out),$(sort $(wildcard src/*/*.c))) src/commands.c
+headers := $(filter-out $(left_out),$(sort $(wildcard src/*/*.h)))
 main    := $(wildcard src/main.c)
 demos   := $(sort $(wildcard demos/*.scope))
 incidents := $(sort $(wildcard demos/incidents/*.scope))
@@ -59,7 +67,7 @@ raft_tests := $(sort $(wildcard tests/raft/*.c))
 bench   := $(sort $(wildcard tests/bench/*.c))
 tests   := $(sort $(wildcard tests/unit/test_*.c tests/ui/test_*.c tests/demos/test_*.c))
 support := $(filter-out $(tests),$(sort $(wildcard tests/unit/*.c tests/ui/*.c tests/demos/*.c)))
-fuzzers := $(sort $(wildcard tests/fuzz/*.c))
+fuzzers := $(filter-out $(left_out),$(sort $(wildcard tests/fuzz/*.c)))
 all_c   := $(src) $(web) $(main) $(raft_tests) $(bench) $(tests) $(support) $(wildcard tests/tools/*.c)
 
 obj = $(patsubst %.c,$(B)/obj/%.o,$(1))

@@ -1,5 +1,6 @@
 #include "base/program.h"
 
+#include <stdlib.h>
 #include <unistd.h>
 
 #ifndef ETCDSCOPE_DATADIR
@@ -20,4 +21,16 @@ bool program_path(struct buf *out)
 const char *program_data(void)
 {
 	return ETCDSCOPE_DATADIR;
+}
+
+/* The second number of the file counts resident pages. */
+size_t program_memory(void)
+{
+	struct buf text = {0};
+	const char *second =
+	    buf_read_file(&text, "/proc/self/statm") == 0 ? strchr(buf_str(&text), ' ') : NULL;
+	size_t pages = second ? strtoul(second, NULL, 10) : 0;
+
+	buf_free(&text);
+	return pages * (size_t)sysconf(_SC_PAGESIZE);
 }

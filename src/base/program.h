@@ -12,4 +12,7 @@ bool program_path(struct buf *out);
 /* The folder that `make install` fills: demos, themes, the page of `export FILE.html`. */
 const char *program_data(void);
 
+/* Bytes of memory that the process holds now; 0: the system does not say. */
+size_t program_memory(void);
+
 #endif

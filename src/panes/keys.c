@@ -418,6 +418,15 @@ const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole,
 	    {"x", "explain", {'x'}}, {"t", "trace", {'t'}}, {"+ -", "speed", {'+', '-'}},
 	    {"L", "layout", {'L'}}, {"T", "theme", {'T'}}, {"Q", "quiz", {'Q'}},
 	    {"E", "export", {'E'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+	static const struct bar_item serves[] = {
+	    {"SPACE", "pause", {' '}}, {"←", "look back", {K_LEFT}}, {"+ -", "speed", {'+', '-'}},
+	    {":", "type", {':'}}, {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}},
+	    {"↓", "event", {K_DOWN}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+	static const struct bar_item holds[] = {
+	    {"SPACE", "go on", {' '}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
+	    {"[ ]", "command", {'[', ']'}}, {"←", "back", {K_LEFT}}, {":", "type", {':'}},
+	    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"?", "help", {'?'}},
+	    {"q", "quit", {'q'}}};
 	static const struct bar_item asks[] = {
 	    {"SPACE", "step and answer", {' '}}, {"←", "back", {K_LEFT}}, {"=", "answer", {'='}},
 	    {"Q", "quiz off", {'Q'}}, {":", "type", {':'}}, {"?", "help", {'?'}},
@@ -475,6 +484,8 @@ const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole,
 		return *n = COUNT(details), details;
 	if (v->focus != PANE_STAGE)
 		return *n = COUNT(pane), pane;
+	if (v->clients)
+		return v->playing ? (*n = COUNT(serves), serves) : (*n = COUNT(holds), holds);
 	if (v->asks)
 		return *n = COUNT(asks), asks;
 	return v->quiz ? (*n = COUNT(quiz), quiz) : (*n = COUNT(stage), stage);

@@ -37,6 +37,11 @@ size_t player_input_bytes(const struct player *p, size_t i)
 	return bytes;
 }
 
+size_t player_checkpoints(const struct player *p)
+{
+	return p->b->points.n;
+}
+
 static void replace_branch(struct player *p, struct branch *b)
 {
 	check_that(p->branches.n == 1);

@@ -17,6 +17,10 @@ struct bytes player_input_text(const struct player *p, size_t i);
 /* Bytes that the inputs from i on hold, texts and outputs. */
 size_t player_input_bytes(const struct player *p, size_t i);
 
+size_t player_checkpoints(const struct player *p);
+/* Does the command only look, whatever the world is like? */
+bool player_only_looks(const struct command_line *l);
+
 /* Forgets at most n of the oldest inputs, up to a checkpoint, and returns how many.  Positions and
  * steps count from there afterwards.  The player stands at its end. */
 size_t player_forget_past(struct player *p, size_t n);

@@ -11,6 +11,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "script/player_live.h"
+
 enum { RETYPED_MAX = 1000 };
 
 /* Where a line comes from. */
@@ -71,8 +73,7 @@ static void add_begun(struct player *p, struct input *in, struct player_mark mar
 
 /* --- lines that change nothing */
 
-/* Is it about looking alone, whatever the world is like? */
-static bool only_looks(const struct command_line *l)
+bool player_only_looks(const struct command_line *l)
 {
 	const struct command_row *row = l->row;
 
@@ -138,7 +139,7 @@ static struct shell *copy_aside(const struct player *p, bool looks)
 static bool try_aside(struct player *p, const struct command_line *l, enum shell_result *result,
 		      struct buf *out)
 {
-	bool looks = only_looks(l), changes = false;
+	bool looks = player_only_looks(l), changes = false;
 	struct shell *sh = copy_aside(p, looks);
 	struct traces before = traces_of(sh);
 
@@ -317,7 +318,7 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 		return SHELL_MALFORMED;
 	if (new && p->b->script)
 		return leave_script(p, l->text);
-	if ((only_looks(l) || (p->under_way && !new)) && !try_aside(p, l, &result, out))
+	if ((player_only_looks(l) || (p->under_way && !new)) && !try_aside(p, l, &result, out))
 		return result;
 	if (p->under_way)
 		leave_inside(p);

@@ -10,6 +10,7 @@
 
 struct session {
 	struct player *player;
+	const struct session_host *host; /* NULL: no real clients are served */
 	struct journal *journal;
 	bool journal_stays; /* it has what could not be written elsewhere */
 	struct settings settings;

@@ -25,11 +25,14 @@ BEGIN {
 	engine = "paste " engine
 	below["etcdctl"] = below["play"] = "cmd " engine	# reached through their rows alone
 	below["kubectl"] = "kube strategy cmd " engine
+	below["rpc"] = "print api base"
+	below["play"] = "rpc " below["play"]
 	below["line"] = "base"
 	below["script"] = "datadir cmd " engine
 	engine = "cmd " engine
 	below["session"] = engine = "script " engine
 	below["repl"] = "session line " engine
+	below["serve"] = "rpc datadir session " engine
 	below["paint"] = "base"
 	below["panes"] = engine = "paint session " engine
 	below["ui"] = engine = "panes line " engine
@@ -67,6 +70,9 @@ FNR == 1 {
 }
 /(memmem|memrchr|pipe2|strchrnul|mempcpy|prctl)\(|"\/proc\// && folder != "base" {
 	wrong("not every system has it: base/ hides that")
+}
+/^[ \t]*#[ \t]*include[ \t]*<(nghttp2|openssl|netinet|sys\/socket|sys\/epoll)/ && folder != "serve" {
+	wrong("sockets, nghttp2 and OpenSSL belong to serve/ alone")
 }
 function wrong(why)
 {

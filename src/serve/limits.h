@@ -1,0 +1,37 @@
+/* What clients may take of this process.  etcdscope-serve(1), LIMITS, tells users the same. */
+#ifndef SERVE_LIMITS_H
+#define SERVE_LIMITS_H
+
+enum {
+	KIB = 1024,
+	MIB = 1024 * KIB,
+
+	CONNECTIONS_MAX = 1024,
+	STREAMS_PER_CONNECTION = 1024,
+	STREAMS_MAX = 65536,
+	WATCHERS_MAX = 100000,
+	WAITING_MAX = 4096, /* requests that wait in a pause; requests under way in the cluster */
+	SNAPSHOTS_MAX = 4,  /* being sent */
+
+	SILENCE_MS = 10000, /* until a new connection has said what it speaks */
+	HEADERS_MAX = 16 * KIB,
+	CONTINUATIONS_MAX = 8,
+	MESSAGE_OVERHEAD = 512 * KIB, /* above max-request-bytes (etcd: grpcOverheadBytes) */
+	STREAM_WINDOW = MIB,
+	CONNECTION_WINDOW = 4 * MIB,
+	UNREAD_MAX = 256 * MIB, /* of all requests that have not entered the cluster */
+
+	/* Answers that a client has not read.  Its watchers are stalled between the first two. */
+	UNSENT_STALLS = MIB,
+	UNSENT_RESUMES = 256 * KIB,
+	UNSENT_CLOSES = 64 * MIB, /* a connection that has read nothing for UNSENT_PATIENCE_MS */
+	UNSENT_PATIENCE_MS = 2000,
+	UNSENT_MAX = 512 * MIB, /* of all connections: above it, one that lags is closed at once */
+
+	/* How far a person can look back. */
+	PAST_INPUTS = 50000,
+	PAST_BYTES = 64 * MIB,
+	PAST_CHECKPOINTS = 128
+};
+
+#endif

@@ -1,0 +1,48 @@
+/* The script of a served session, written as it grows.
+ *
+ * Lines gather in memory, and the loop flushes them before any answer leaves: whatever a client was
+ * told is in the file, also if the program is killed.  Waits that follow each other become one line.
+ * Without --record the file has no name, and `save` copies it.
+ */
+#ifndef SERVE_RECORDING_H
+#define SERVE_RECORDING_H
+
+#include "base/buf.h"
+
+/* The first line of every recording. */
+#define RECORDING_TITLE "# Recorded by etcdscope serve. It holds every value that clients wrote.\n"
+
+/* A place in a recording. */
+struct recording_mark {
+	int64_t offset;
+	int64_t waited_ms; /* that no line tells yet */
+};
+
+struct recording {
+	int fd;	    /* -1: none yet */
+	char *path; /* NULL: the file has no name */
+	struct recording_mark end;
+	struct buf unwritten;
+	int error; /* errno of the last flush; 0: it went well */
+};
+
+/* Begins an empty file without a name, in the folder of the path `near` (NULL: of temporary files).
+ * Here and below, false: err names the file and the reason. */
+bool recording_open(struct recording *r, const char *near, struct buf *err);
+void recording_close(struct recording *r);
+
+/* Adds whole lines; a last newline is added if it is missing. */
+void recording_add(struct recording *r, struct bytes lines);
+void recording_wait(struct recording *r, int64_t ms);
+/* False: r->error says why; what could not be written is kept for the next time. */
+bool recording_flush(struct recording *r);
+/* Forgets what was added behind the mark. */
+void recording_cut(struct recording *r, struct recording_mark at);
+
+/* Replaces a file by all that there is so far, with mode 0600.  follow: the recording goes on in
+ * that file, and locks it against a second server. */
+bool recording_copy(struct recording *r, const char *path, bool follow, struct buf *err);
+/* Is that the file which is being written? */
+bool recording_is_at(const struct recording *r, const char *path);
+
+#endif

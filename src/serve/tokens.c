@@ -1,0 +1,53 @@
+/* Tokens (tokens.h). */
+#include "serve/tokens.h"
+
+#include <openssl/crypto.h>
+#include <stdio.h>
+
+#include "serve/passwords.h"
+
+enum { TOKENS_MAX = 65536, TOKEN_TTL_MS = 300000, DIGITS = 32 };
+
+const char *tokens_issue(struct tokens *t, const struct world *w, unsigned member,
+			 struct bytes user)
+{
+	const struct auth_user *u = auth_find_user(&world_member(w, member)->auth, user);
+	size_t place = t->issued++ % TOKENS_MAX;
+	struct token fresh = {.used_ms = w->now_ms};
+
+	if (u) { /* else the user was deleted while the answer was under way */
+		fresh.user = u->name;
+		fresh.password = u->password;
+	}
+	random_hex(fresh.text, DIGITS + 1);
+	snprintf(fresh.text + DIGITS, sizeof fresh.text - DIGITS, ".%zu", place);
+	for (unsigned i = 0; i < w->nmembers; i++)
+		fresh.life[i] = w->members[i]->life;
+	if (place == t->ring.n)
+		vec_push(&t->ring, fresh);
+	else
+		t->ring.v[place] = fresh;
+	return t->ring.v[place].text;
+}
+
+struct bytes tokens_user(struct tokens *t, const struct world *w, unsigned member, const char *text)
+{
+	size_t place = strlen(text) > DIGITS ? strtoul(text + DIGITS + 1, NULL, 10) : SIZE_MAX;
+	const struct member *m = world_member(w, member);
+
+	if (place >= t->ring.n || CRYPTO_memcmp(text, t->ring.v[place].text, DIGITS) != 0)
+		return (struct bytes){0};
+	struct token *k = &t->ring.v[place];
+	const struct auth_user *u = auth_find_user(&m->auth, k->user);
+	if (!u || !bytes_eq(u->password, k->password) || k->life[member - 1] != m->life ||
+	    w->now_ms - k->used_ms > TOKEN_TTL_MS)
+		return (struct bytes){0};
+	k->used_ms = w->now_ms;
+	return k->user;
+}
+
+void tokens_clear(struct tokens *t)
+{
+	vec_free(&t->ring);
+	t->issued = 0;
+}
