@@ -28,9 +28,9 @@ static void logged_in(struct shell *s, struct job *j)
 	const struct response *r = j->results[0];
 	bool refused = r->error && r->error != ERR_AUTH_NOT_ENABLED;
 
+	if (refused && !j->number && (!j->row->goes_on_refused || j != s->fg))
+		j->number = sim_take_number(s->w);
 	if (refused && !j->row->goes_on_refused) {
-		if (!j->number)
-			j->number = sim_take_number(s->w);
 		command_fail(s, j, STATUS_BAD_CONNECTION, "%s", error_text(r->error));
 		return;
 	}

@@ -22,12 +22,28 @@ void rules_begin(struct shell *s)
 	s->checker = s->w->cfg.check == CHECK_STEP ? check_new(s->w) : NULL;
 }
 
+/* Whoever has switched a mistake on hears when it ends a member: no command of theirs did. */
+static void tell_panics(struct shell *s)
+{
+	unsigned ended = 0;
+
+	for (unsigned i = 0; i < s->w->nmembers; i++) {
+		const char *failure = s->w->members[i]->failure;
+		if (failure && !(s->ends_told >> i & 1))
+			buf_printf(&s->late, "S%u stops with a panic: %s\n", i + 1, failure);
+		ended |= (unsigned)(failure != NULL) << i;
+	}
+	s->ends_told = (uint16_t)ended;
+}
+
 bool rules_step(struct shell *s)
 {
 	bool more = sim_step(s->w);
 
 	if (more)
 		rules_look(s);
+	if (s->w->cfg.bugs)
+		tell_panics(s);
 	if (more && s->checker && !s->violated && !sim_pending(s->w))
 		s->violated = !check_rest(s->checker, s->w);
 	return more;

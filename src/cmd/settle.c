@@ -303,6 +303,26 @@ bool shell_kill_request(struct shell *s, uint64_t number)
 	return shell_end_request(s, number);
 }
 
+/* Requests take no time, so clients or members that answer each other for ever would hold the clock
+ * still.  The bound leaves room for what the requests so far may have piled up. */
+enum { LONG_INSTANT = 10000, ENDLESS_INSTANT = 5000000, EVENTS_A_REQUEST = 16 };
+
+static uint64_t instant_bound(const struct world *w)
+{
+	return ENDLESS_INSTANT + w->next_call * (EVENTS_A_REQUEST + w->watches.n);
+}
+
+void shell_count_anew(struct shell *s)
+{
+	s->instant_events = 0;
+	s->instant_bound = instant_bound(s->w);
+}
+
+bool shell_instant_is_long(const struct shell *s)
+{
+	return s->instant_events > LONG_INSTANT;
+}
+
 void shell_interrupt(struct shell *s)
 {
 	s->in_step = false;
@@ -310,6 +330,19 @@ void shell_interrupt(struct shell *s)
 		s->exit_status = 130;
 		end_foreground(s, cancel_job(s, s->fg));
 	}
+	if (s->settling && shell_instant_is_long(s)) { /* the rest stays pending */
+		s->exit_status = 130;
+		shell_settle_or_flush(s, false);
+	}
+}
+
+static void end_endless_instant(struct shell *s)
+{
+	buf_printf(&s->out, "interrupted: %" PRIu64 " events and no time has passed; next: ",
+		   s->instant_bound);
+	sim_describe_next(s->w, &s->out);
+	buf_puts(&s->out, " (step shows who keeps it going; kill or unwatch ends that)\n");
+	shell_interrupt(s);
 }
 
 /* Driving. */
@@ -333,7 +366,10 @@ static void run_event(struct shell *s, int64_t limit)
 {
 	if (rules_step(s))
 		return;
+	int64_t before = s->w->now_ms;
 	sim_advance(s->w, next_stop(s, limit));
+	if (s->w->now_ms > before)
+		shell_count_anew(s);
 	rules_step(s);
 }
 
@@ -362,8 +398,11 @@ static void drive(struct shell *s)
 	int64_t limit = patience_limit(s);
 
 	run_event(s, limit);
-	if (job_ready(s, s->fg))
+	if (job_ready(s, s->fg)) {
+		s->instant_bound =
+		    s->instant_events + instant_bound(s->w); /* a command of many requests */
 		resume(s, s->fg);
+	}
 	shell_poll_background(s);
 	if (shell_job_over(s, s->fg)) {
 		end_foreground(s, true);
@@ -491,6 +530,8 @@ void shell_step(struct shell *s)
 		settle(s);
 	if (s->violated && !was_violated)
 		rules_stop(s);
+	else if (++s->instant_events > s->instant_bound && shell_busy(s))
+		end_endless_instant(s);
 }
 
 bool shell_busy(const struct shell *s)

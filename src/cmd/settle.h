@@ -13,5 +13,7 @@ void shell_poll_background(struct shell *s);
 /* A command has printed what is its own.  settle: the instant is run to rest first; then what came
  * in is printed. */
 void shell_settle_or_flush(struct shell *s, bool settle);
+/* The events of an instant are counted from here on. */
+void shell_count_anew(struct shell *s);
 
 #endif

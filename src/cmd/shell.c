@@ -177,6 +177,7 @@ enum shell_result shell_run(struct shell *s, const struct command_line *l)
 	s->looked = only_looks(l->row);
 	s->exit_status = STATUS_OK;
 	s->started_watch = 0;
+	shell_count_anew(s);
 	run_job(s, new_job(s, l), l);
 	if (l->row->group == GROUP_FAULTS)
 		rules_fault(s);

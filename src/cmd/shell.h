@@ -79,6 +79,10 @@ struct shell {
 	VEC(struct watch_command) on_event;
 	struct checker *checker; /* set check step: owned; NULL: nobody watches */
 	bool violated;		 /* a rule was broken; the shell has stopped there once */
+	/* Events since the clock moved or the command began; so many may there be. */
+	uint64_t instant_events, instant_bound;
+	uint16_t
+	    ends_told; /* members that have stopped by themselves, as bits, as far as it was said */
 	struct scratch *scratch; /* owned, not part of the state */
 };
 
@@ -106,6 +110,8 @@ bool shell_busy(const struct shell *s);
  * something and nothing is pending.  With `stepping on` a command that was begun stays open after
  * each event; then shell_busy is false between events and the next `step` goes on. */
 void shell_step(struct shell *s);
+/* Has the instant had so many events that Ctrl-C should not wait for its end? */
+bool shell_instant_is_long(const struct shell *s);
 /* Ctrl-C for the command in the foreground. */
 void shell_interrupt(struct shell *s);
 

@@ -67,7 +67,8 @@ static bool may_stop(const struct player *p)
 {
 	const struct shell *sh = p->stage.sh;
 
-	return p->at.event > 0 && (sh->in_step || (sh->fg && !sh->held && !sim_pending(sh->w)));
+	return p->at.event > 0 && (sh->in_step || shell_instant_is_long(sh) ||
+				   (sh->fg && !sh->held && !sim_pending(sh->w)));
 }
 
 static void remember(struct player *p, const struct input *in)

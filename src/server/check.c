@@ -43,10 +43,14 @@ static enum error check_ops(const struct request *ops, size_t n, uint32_t max_op
 
 static enum error check_txn(const struct txn_request *t, uint32_t max_ops)
 {
+	size_t most = t->nsuccess > t->nfailure ? t->nsuccess : t->nfailure;
 	enum error e;
 
-	if (t->ncompares > max_ops || t->nsuccess > max_ops || t->nfailure > max_ops)
+	if (t->ncompares > most)
+		most = t->ncompares;
+	if (most > max_ops)
 		return ERR_TOO_MANY_OPS;
+	max_ops -= (uint32_t)most; /* what is left for each transaction inside */
 	for (size_t i = 0; i < t->ncompares; i++)
 		if (t->compares[i].range.key.n == 0)
 			return ERR_EMPTY_KEY;
@@ -64,33 +68,67 @@ static bool covers(struct key_range r, struct bytes key)
 	return bytes_cmp(r.key, key) <= 0 && bytes_cmp(key, r.end) < 0;
 }
 
-/* Orders the keys of puts. */
-static int by_key(const void *a, const void *b)
+/* A put or delete of a branch, or of a transaction inside it. */
+struct write {
+	struct key_range range;
+	size_t op;   /* the operation of the branch that holds it */
+	size_t turn; /* a put meets only the deletes of earlier turns */
+};
+typedef VEC(struct write) write_list;
+
+static void collect(write_list *puts, write_list *deletes, const struct request *ops, size_t n,
+		    struct write at)
 {
-	return bytes_cmp(*(const struct bytes *)a, *(const struct bytes *)b);
+	for (size_t i = 0; i < n; i++) {
+		if (ops[i].kind == REQ_PUT) {
+			at.range = (struct key_range){.key = ops[i].put.key};
+			vec_push(puts, at);
+		} else if (ops[i].kind == REQ_DELETE_RANGE) {
+			at.range = ops[i].del.range;
+			vec_push(deletes, at);
+		} else if (ops[i].kind == REQ_TXN) {
+			collect(puts, deletes, ops[i].txn.success, ops[i].txn.nsuccess, at);
+			collect(puts, deletes, ops[i].txn.failure, ops[i].txn.nfailure, at);
+		}
+	}
 }
 
-/* Is a key put twice, or put and deleted?  Deletes may overlap. */
+static int by_key(const void *a, const void *b)
+{
+	return bytes_cmp(((const struct write *)a)->range.key,
+			 ((const struct write *)b)->range.key);
+}
+
+/* puts: in order of their keys. */
+static bool meets_put(const write_list *puts, const struct write *delete)
+{
+	size_t i = bytes_place(puts->v, puts->n, sizeof *puts->v, delete->range.key);
+
+	for (; i < puts->n && covers(delete->range, puts->v[i].range.key); i++)
+		if (puts->v[i].turn > delete->turn)
+			return true;
+	return false;
+}
+
+/* Do two operations put one key, or put and delete it?  etcd takes the branch's deletes first, then
+ * its transactions in order, then its puts: so it misses a delete in a later transaction. */
 static bool has_conflict(const struct request *ops, size_t n)
 {
-	VEC(struct bytes) keys = {0};
+	write_list puts = {0}, deletes = {0};
 	bool found = false;
 
-	for (size_t i = 0; i < n; i++)
-		if (ops[i].kind == REQ_PUT)
-			vec_push(&keys, ops[i].put.key);
-	if (!keys.n)
-		return false;
-	qsort(keys.v, keys.n, sizeof *keys.v, by_key);
-	for (size_t i = 1; i < keys.n && !found; i++)
-		found = bytes_eq(keys.v[i - 1], keys.v[i]);
-	for (size_t i = 0; i < n && !found; i++) {
-		if (ops[i].kind != REQ_DELETE_RANGE)
-			continue;
-		size_t first = bytes_place(keys.v, keys.n, sizeof *keys.v, ops[i].del.range.key);
-		found = first < keys.n && covers(ops[i].del.range, keys.v[first]);
+	for (size_t i = 0; i < n; i++) {
+		size_t turn = ops[i].kind == REQ_TXN ? i + 1 : ops[i].kind == REQ_PUT ? n + 1 : 0;
+		collect(&puts, &deletes, &ops[i], 1, (struct write){.op = i, .turn = turn});
 	}
-	vec_free(&keys);
+	if (puts.n)
+		qsort(puts.v, puts.n, sizeof *puts.v, by_key);
+	for (size_t i = 1; i < puts.n && !found; i++)
+		found = puts.v[i - 1].op != puts.v[i].op && !by_key(&puts.v[i - 1], &puts.v[i]);
+	for (size_t i = 0; puts.n && i < deletes.n && !found; i++)
+		found = meets_put(&puts, &deletes.v[i]);
+	vec_free(&puts);
+	vec_free(&deletes);
 	return found;
 }
 

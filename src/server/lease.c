@@ -23,7 +23,7 @@ bool server_doubts_leadership(const struct member *m, const struct server_env *e
 	       env->now_ms - m->cycle.began_ms >= 3 * env->set->heartbeat_ms;
 }
 
-/* A leader that has been replaced answers as if the lease were gone (v3_server.go, LeaseRenew). */
+/* A leader that has been replaced refuses, and forwards nothing (v3_server.go, LeaseRenew). */
 void server_leadership_checked(struct member *m, struct server_env *env, struct waiting *w,
 			       bool read)
 {
@@ -33,9 +33,7 @@ void server_leadership_checked(struct member *m, struct server_env *env, struct 
 		w->limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 		return;
 	}
-	struct response *r = server_response(m, REQ_LEASE_KEEP_ALIVE);
-	r->keep_alive.id = w->req->keep_alive.id;
-	server_reply(m, env, w, r);
+	server_reply_error(m, env, w, ERR_NOT_PRIMARY);
 }
 
 /* Time left as etcdctl prints it: a moment after the grant, and cut towards 0, so TTL - 1 at once.

@@ -224,6 +224,10 @@ bool server_promote(struct member *leader, struct server_env *env, struct member
 
 	if (raft_role(leader->raft) != STATE_LEADER || !w || w->phase != WAIT_PROMOTE)
 		return false;
+	/* A follower forwards no login: the leader refuses, and the follower asks again and again (etcd:
+	 * server.go, PromoteMember). */
+	if (from != leader && leader->auth.enabled)
+		return true;
 	enum error e = may_promote(leader, env, w->req->member.id);
 	if (e) {
 		server_reply_error(from, from_env, w, e);

@@ -66,11 +66,19 @@ static void print_lost(struct buf *out, const struct trace_record *r)
 static const struct fault_kind lost_request = {.word = "request", .print = print_lost},
 			       lost_reply = {.word = "reply", .print = print_lost};
 
-static void lose(struct world *w, struct call *c, const struct fault_kind *what)
+/* TCP sends it again until the client gives the connection up.  reply NULL: the request is lost. */
+static void lose(struct world *w, struct call *c, const struct response *reply)
 {
 	c->under_way = c->replied = false;
-	set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
-	observe_fault_numbers(w, what, c->at, c->number, 0);
+	c->lost_reply = reply;
+	if (!c->gives_up_ms) {
+		c->lost_ms = w->now_ms;
+		c->lost_life = world_member(w, c->at)->life;
+		set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
+		observe_fault_numbers(w, reply ? &lost_reply : &lost_request, c->at, c->number, 0);
+	}
+	if (member_alive(world_member(w, c->at)))
+		set_limit(w, c, &c->again_ms, link_resend_ms(w, c->lost_ms));
 }
 
 static void send_request(struct world *w, struct call *c)
@@ -80,11 +88,12 @@ static void send_request(struct world *w, struct call *c)
 	c->under_way = true;
 	c->due_ms = f.due_ms;
 	c->replied = false;
+	if (f.lost) {
+		lose(w, c, NULL);
+		return;
+	}
 	set_limit(w, c, &c->gives_up_ms, 0);
-	if (f.lost)
-		lose(w, c, &lost_request);
-	else
-		sim_cause_at(w, WORK_REQUEST, c->at, c->id, f.due_ms);
+	sim_cause_at(w, WORK_REQUEST, c->at, c->id, f.due_ms);
 }
 
 static void dispatch(struct world *w, struct call *c)
@@ -92,12 +101,14 @@ static void dispatch(struct world *w, struct call *c)
 	unsigned at = choose(w, c);
 
 	set_limit(w, c, &c->again_ms, 0);
+	set_limit(w, c, &c->gives_up_ms, 0);
 	if (c->follows_leader) {
 		at = world_default_endpoint(w);
 		c->asked[0] = (uint8_t)at;
 	}
 	if (!at || !member_alive(world_member(w, at)) || !link_client_reaches(w, at)) {
-		set_limit(w, c, &c->gives_up_ms, 0);
+		if (!c->parked)
+			c->parked_ms = w->now_ms;
 		c->parked = true; /* until a member can be asked, or the limit ends it */
 		return;
 	}
@@ -172,7 +183,7 @@ void client_arrive(struct world *w, unsigned member, uint64_t call)
 	if (!c || c->at != member || !is_wanted(w, c))
 		return;
 	if (c->under_way && link_is_cut(w, LINK_CLIENT, member)) {
-		lose(w, c, &lost_request);
+		lose(w, c, NULL);
 		return;
 	}
 	struct member *m = world_member(w, member);
@@ -222,26 +233,32 @@ static void end(struct world *w, struct call *c, const struct response *r)
 		set_limit(w, c, &c->again_ms, w->now_ms + pause_ms);
 }
 
-void client_reply(struct world *w, struct member *m, uint64_t call)
+static void send_reply(struct world *w, struct call *c, const struct response *r)
 {
-	const struct response *r = server_take_reply(m, call);
-	struct call *c = client_call(w, call);
+	struct fate f = link_send(w, c->at, LINK_CLIENT);
 
-	if (!r || !c || c->state == CALL_DONE || c->at != m->number)
-		return;
-	struct fate f = link_send(w, m->number, LINK_CLIENT);
 	if (f.lost) {
-		lose(w, c, &lost_reply);
+		lose(w, c, r);
 		return;
 	}
+	set_limit(w, c, &c->gives_up_ms, 0);
 	if (f.due_ms <= w->now_ms) {
 		end(w, c, r);
 		return;
 	}
 	struct reply *reply = heap_alloc(w->heap, sizeof *reply);
-	*reply = (struct reply){call, r, m->number};
+	*reply = (struct reply){c->id, r, c->at};
 	c->replied = true;
 	sim_queue(w, (struct work){.kind = WORK_REPLY, .reply = reply, .due_ms = f.due_ms});
+}
+
+void client_reply(struct world *w, struct member *m, uint64_t call)
+{
+	const struct response *r = server_take_reply(m, call);
+	struct call *c = client_call(w, call);
+
+	if (r && c && c->state == CALL_OPEN && c->at == m->number)
+		send_reply(w, c, r);
 }
 
 void client_reply_arrives(struct world *w, const struct reply *reply)
@@ -251,7 +268,7 @@ void client_reply_arrives(struct world *w, const struct reply *reply)
 	if (!c || c->state == CALL_DONE || !c->replied || c->at != reply->from)
 		return;
 	if (link_is_cut(w, reply->from, LINK_CLIENT)) {
-		lose(w, c, &lost_reply);
+		lose(w, c, reply->response);
 		return;
 	}
 	c->replied = false;
@@ -343,11 +360,34 @@ void client_member_silent(struct world *w, unsigned member)
 	}
 }
 
+/* A client with endpoints of its own learns at its next attempt that one of them is back. */
 void client_ask_again(struct world *w)
 {
-	for (size_t i = 0; i < w->calls.n; i++)
-		if (w->calls.v[i].state == CALL_OPEN && w->calls.v[i].parked)
-			dispatch(w, &w->calls.v[i]);
+	for (size_t i = 0; i < w->calls.n; i++) {
+		struct call *c = &w->calls.v[i];
+		if (c->state != CALL_OPEN || !c->parked)
+			continue;
+		if (c->follows_leader || c->outside || c->actor)
+			dispatch(w, c);
+		else
+			set_limit(w, c, &c->again_ms, retry_dial_ms(c->parked_ms, w->now_ms + 1));
+	}
+}
+
+/* What was lost goes over the same connection, if its process still runs; else it is a new try. */
+static void try_again(struct world *w, struct call *c)
+{
+	const struct member *m = world_member(w, c->at);
+
+	set_limit(w, c, &c->again_ms, 0);
+	if (!c->gives_up_ms)
+		dispatch(w, c);
+	else if (!member_alive(m) || m->life != c->lost_life)
+		return;
+	else if (c->lost_reply)
+		send_reply(w, c, c->lost_reply);
+	else
+		send_request(w, c);
 }
 
 int64_t client_next_limit(const struct world *w)
@@ -363,7 +403,7 @@ bool client_run_limit(struct world *w)
 	if (c->deadline_ms <= w->now_ms)
 		fail(w, c, ERR_DEADLINE);
 	else if (c->again_ms && c->again_ms <= w->now_ms)
-		dispatch(w, c);
+		try_again(w, c);
 	else
 		connection_lost(w, c);
 	return true;

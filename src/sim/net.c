@@ -7,9 +7,6 @@
  */
 #include "sim/private.h"
 
-/* The first pause; each is twice as long as the one before. */
-enum { RETRANSMIT_MS = 210 };
-
 /* The sender of a snapshot is told whether it arrived. */
 void net_report_snapshot(struct world *w, struct member *sender, uint64_t to, bool ok)
 {
@@ -101,7 +98,7 @@ static bool send_again(struct world *w, struct flight f)
 		f.lost_ms = w->now_ms;
 		f.life = to->life;
 	}
-	f.due_ms = w->now_ms + (w->now_ms - f.lost_ms) + RETRANSMIT_MS;
+	f.due_ms = link_resend_ms(w, f.lost_ms);
 	if (f.due_ms - f.lost_ms > NOTICE_MS) { /* the connection is given up, and made anew */
 		w->active_ms[f.from - 1][f.to - 1] = w->now_ms;
 		w->active_ms[f.to - 1][f.from - 1] = w->now_ms;

@@ -13,6 +13,12 @@ enum { KILL_WHEN_FOLLOWER = 100, KILL_WHEN_RESUMED };
 /* etcd's limit for reading from a peer and writing to it; a silent connection is lost then. */
 enum { NOTICE_MS = 5000 };
 
+/* When TCP next sends what was first lost at lost_ms: after 210 ms, and each pause is twice the last. */
+static inline int64_t link_resend_ms(const struct world *w, int64_t lost_ms)
+{
+	return w->now_ms + (w->now_ms - lost_ms) + 210;
+}
+
 /* How long TCP goes on sending on a link whose other direction is cut: its first retransmission
  * timeout, and a heartbeat. */
 enum { STALL_MS = 300 };
@@ -120,6 +126,8 @@ void forward_arrive(struct world *w, const struct forward *f);
 /* The call has failed: after which pause it is tried again; -1: it is not.  Pauses come each time
  * that a majority of the endpoints has been asked. */
 int64_t retry_pause_ms(struct call *c, enum error e);
+/* When a client that has found no member since alone_ms next tries to connect, now or later. */
+int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms);
 
 /* client.c */
 struct call *client_call(struct world *w, uint64_t id);

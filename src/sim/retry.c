@@ -53,3 +53,16 @@ int64_t retry_pause_ms(struct call *c, enum error e)
 	c->tries++;
 	return c->tries % (c->nasked / 2 + 1u) ? 0 : PAUSE_MS;
 }
+
+/* gRPC tries again after a second, and then each time after 1.6 times as long, up to two minutes
+ * (grpc: internal/backoff; what it leaves to chance is left out). */
+int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms)
+{
+	int64_t pause = 1000, at = alone_ms + pause;
+
+	while (at < now_ms) {
+		pause = pause * 8 / 5 < 120000 ? pause * 8 / 5 : 120000;
+		at += pause;
+	}
+	return at;
+}

@@ -415,10 +415,12 @@ static void begin_event(struct world *w)
 	}
 }
 
-/* A leader that hands over stays until it knows to whom (etcd: server.go, transferLeadership). */
+/* A leader that hands over stays until it knows to whom.  etcd looks once a tick (server.go,
+ * MoveLeader), so by then the successor has committed and the others know it too. */
 static __attribute__((noinline)) void die_as_follower(struct world *w, struct member *m)
 {
-	if (member_up(m) && raft_role(m->raft) != STATE_LEADER && raft_lead(m->raft))
+	if (member_up(m) && raft_role(m->raft) != STATE_LEADER && raft_lead(m->raft) &&
+	    raft_entry_term(m->raft, raft_commit(m->raft)) == raft_term(m->raft))
 		process_die(w, m, (enum kill_how)m->kill_how);
 }
 

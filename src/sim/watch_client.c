@@ -80,6 +80,7 @@ void sim_resume(struct world *w, uint32_t number)
 	struct watch_client *c = watch_client_named(w, number);
 
 	watch_client_leave(w, c);
+	c->repeats = false; /* the application asks, not etcd's library */
 	c->from = watch_client_resumes_from(w, c);
 	if (c->informer && !c->nlists)
 		informer_list(w, c);
@@ -127,19 +128,6 @@ void watch_client_member_died(struct world *w, unsigned member)
 	watch_client_move_all(w);
 }
 
-/* gRPC tries again after a second, and then each time after 1.6 times as long, up to two minutes
- * (grpc: internal/backoff; what it leaves to chance is left out). */
-static int64_t next_dial_ms(int64_t alone_ms, int64_t now_ms)
-{
-	int64_t pause = 1000, at = alone_ms + pause;
-
-	while (at < now_ms) {
-		pause = pause * 8 / 5 < 120000 ? pause * 8 / 5 : 120000;
-		at += pause;
-	}
-	return at;
-}
-
 void watch_client_member_started(struct world *w, unsigned member)
 {
 	for (size_t i = 0; i < w->watches.n; i++) {
@@ -152,7 +140,7 @@ void watch_client_member_started(struct world *w, unsigned member)
 			continue;
 		c->waits_for_leader = true;
 		watch_client_changed(w, c);
-		c->dial_ms = c->nasked ? next_dial_ms(c->alone_ms, w->now_ms) : 0;
+		c->dial_ms = c->nasked ? retry_dial_ms(c->alone_ms, w->now_ms) : 0;
 	}
 }
 

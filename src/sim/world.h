@@ -92,9 +92,13 @@ struct call {
 	bool replied;	     /* the reply is under way */
 	int64_t gives_up_ms; /* request or reply is lost: when the client notices the silence of its
 				connection; 0: nothing is lost */
-	uint32_t tries;	     /* that have failed and may be repeated */
-	int64_t again_ms;    /* when the next one is due; 0: none is */
-	int64_t start_ms, deadline_ms; /* of the client; INT64_MAX: none */
+	int64_t parked_ms;   /* since when no member is up */
+	int64_t lost_ms;     /* when what TCP sends again was first lost */
+	uint32_t lost_life;  /* of its member then */
+	const struct response *lost_reply; /* NULL: it is the request */
+	uint32_t tries;			   /* that have failed and may be repeated */
+	int64_t again_ms;		   /* when the next one is due; 0: none is */
+	int64_t start_ms, deadline_ms;	   /* of the client; INT64_MAX: none */
 	int64_t end_ms;
 	int64_t rev_before,
 	    rev_after; /* the store's revision as the request and the reply saw it */

@@ -14,7 +14,6 @@ IDS = {"8211f1d0f64f3269": "S1", "91bc3c398fb3c146": "S2", "fd422379fda50e48": "
 NO_REQUESTS = FAULTS + ("wait", "fill", "progress", "unwatch")
 LATE = 2.0  # seconds by which two clusters may differ
 DRAWS = 40  # of elections
-CLIENT_LIMIT = 5.0
 MARK = re.compile(r"t ([0-9.]+) term \d+ leader .*")
 LEFT = re.compile(r"remaining\((-?\d+)s\)")
 # The member gets the client's deadline with the request: etcdctl names the limit that it hears of first.
@@ -95,6 +94,13 @@ def plain(line, index):
     return sorted_keys(re.sub(r" +(CLUSTER|ID-)", r" \1", line))  # an id that begins with a zero is padded
 
 
+def limit_of(typed):
+    """The client's first limit, in seconds: that of its login, else that of its request."""
+    flag, default = ("dial", 2) if "--user" in typed and "promote" not in typed else ("command", 5)
+    given = re.search(r"--%s-timeout=(\d+)s" % flag, typed)
+    return int(given.group(1)) if given else default
+
+
 def took(command):
     return command["end"] - command["begin"]
 
@@ -123,7 +129,7 @@ class Comparison:
         return lines
 
     def same(self, i, typed, mine, real, seconds):
-        at_limit = "--command-timeout" not in typed and CLIENT_LIMIT - 0.1 < seconds < CLIENT_LIMIT + 1.5
+        at_limit = -0.1 < seconds - limit_of(typed) < 1.5
         a, b = self.texts(typed, mine, self.here, at_limit), self.texts(typed, real, self.there, at_limit)
         left = zip(*([int(n) for l in lines for n in LEFT.findall(l)] for lines in (a, b)))
         if [LEFT.sub("", l) for l in a] == [LEFT.sub("", l) for l in b] and all(abs(x - y) <= LATE and (x < 0) == (y < 0) for x, y in left):

@@ -35,8 +35,8 @@ PER_SCRIPT = 40
 class Pair:
     """Both sides of a comparison.  The next member starts while the present one works."""
 
-    def __init__(self, etcdscope):
-        self.etcdscope, self.next = etcdscope, Member()
+    def __init__(self, etcdscope, version):
+        self.etcdscope, self.version, self.next = etcdscope, version, Member()
         self.dir = tempfile.mkdtemp(prefix="etcdscope-real-")
         self.commands = self.panics = 0
 
@@ -47,11 +47,11 @@ class Pair:
     def ours(self, commands):
         path = os.path.join(self.dir, "script.scope")
         with open(path, "w", encoding="utf-8", errors="surrogateescape") as f:
-            f.write(scope.write(commands))
+            f.write("set etcd %s\n" % self.version + scope.write(commands))
         done = subprocess.run([self.etcdscope, "run", "--members=1", "--transcript", path],
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=60)
         text = done.stdout.decode("utf-8", "surrogateescape")
-        said = [c.output for c in scope.read(text)] if done.returncode == 0 else [["(exit %d) " % done.returncode + text]]
+        said = [c.output for c in scope.read(text)[1:]] if done.returncode == 0 else [["(exit %d) " % done.returncode + text]]
         return said + [["(missing)"]] * (len(commands) - len(said))
 
     def first_difference(self, commands):
@@ -238,10 +238,7 @@ def main():
             print("%s is not in %s; tests/tools/real-etcd.sh 3.4 %s puts it there" % (tool, args.etcd, args.etcd))
             return 77
     version = subprocess.run(["etcdctl", "version"], env=dict(os.environ, ETCDCTL_API="3"), stdout=subprocess.PIPE).stdout
-    if b"etcdctl version: 3.4." not in version:
-        print("etcdctl is not of 3.4, which is what these scripts are compared with")
-        return 77
-    pair = Pair(args.etcdscope)
+    pair = Pair(args.etcdscope, version.decode().split()[2][:3])
     try:
         until = time.time() + args.time
         differ = run_files(pair, args.files, until) if args.files else 0
