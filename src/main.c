@@ -8,6 +8,7 @@
 #include "base/charset.h"
 #include "base/message.h"
 #include "base/program.h"
+#include "browse/browse.h"
 #include "explain/explain.h"
 #include "explore/explore.h"
 #include "session/options.h"
@@ -16,6 +17,7 @@
 #include "panes/export.h"
 #include "panes/picture.h"
 #include "panes/plain.h"
+#include "ui/open_screen.h"
 #include "ui/ui.h"
 
 /* A standard descriptor that is closed would be the number of the next file that is opened: results
@@ -121,15 +123,22 @@ static int talk(const struct options *o)
 /* What was read of a file needs no journal: the file is still there. */
 static int look_into(const struct options *o)
 {
-	struct session_options so = {.cfg = o->run.cfg, .format = o->run.format};
-	struct buf said = {0};
+	struct ui_options uo = {.theme = o->theme, .color = o->color, .ascii = o->ascii};
+	struct inspector *in = inspector_new(o->run.format);
+	struct buf why = {0};
+	int status = -1;
 
-	so.cfg.members = 1;
-	struct session *s = session_new(&so, &said);
-	if (said.n)
-		message(&said, 0);
-	buf_free(&said);
-	return open_run(s, o->words[0]);
+	in->picture = browser_picture;
+	for (size_t i = 0; status < 0 && i < o->nwords; i++)
+		if (!inspector_open(in, o->words[i], &why))
+			status = message(&why, STATUS_USAGE);
+	if (status < 0 && !o->plain && ui_can_draw())
+		status = open_screen_run(in, &uo);
+	if (status < 0)
+		status = open_run(in);
+	inspector_free(in);
+	buf_free(&why);
+	return status;
 }
 
 static int start(struct options *o)

@@ -23,9 +23,10 @@
 struct bolt {
 	struct bytes file;
 	size_t page_size;
-	uint64_t pages; /* in use, from the start of the file (bbolt: the high-water mark) */
-	uint64_t txid;	/* of the last transaction that ended */
-	uint64_t root;	/* page of the root bucket */
+	uint64_t pages;	   /* in use, from the start of the file (bbolt: the high-water mark) */
+	uint64_t txid;	   /* of the last transaction that ended */
+	uint64_t root;	   /* page of the root bucket */
+	uint64_t freelist; /* its page; all ones: none is stored, as is usual with etcd */
 };
 
 /* What walks have come by.  Begins zeroed; free with bolt_reach_free. */
@@ -65,10 +66,24 @@ struct bolt_walk {
 
 /* False: this is no bbolt file, or nothing of it can be read; why says so, with the place. */
 bool bolt_open(struct bolt *b, struct bytes file, struct bolt_reach *reach, struct buf *why);
+/* For a file without a meta page: finds the page size from pages that bear their own number.  There
+ * is no root then, only bolt_walk_stray.  False: no page size fits. */
+bool bolt_guess(struct bolt *b, struct bytes file);
+/* Has a writer ended a transaction since bolt_open? */
+bool bolt_has_moved(const struct bolt *b);
+/* Forgets all pages and faults, for new walks. */
+void bolt_reach_reset(struct bolt_reach *r, const struct bolt *b);
+
 void bolt_walk_root(struct bolt_walk *w, const struct bolt *b, struct bolt_reach *reach);
 /* The rows of the bucket that a row is. */
 void bolt_walk_bucket(struct bolt_walk *w, const struct bolt *b, struct bolt_reach *reach,
 		      const struct bolt_row *bucket);
+/* The rows of any page below b->pages, if it is a leaf: also of a free page, or one below a broken
+ * branch. */
+void bolt_walk_stray(struct bolt_walk *w, const struct bolt *b, struct bolt_reach *reach,
+		     uint64_t page);
+/* Moves a walk that has just begun to the first row of the leaf in which the key belongs. */
+void bolt_seek(struct bolt_walk *w, struct bytes key);
 /* The next row, in order of key; false: that was the last. */
 bool bolt_next(struct bolt_walk *w, struct bolt_row *row);
 

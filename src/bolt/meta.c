@@ -6,6 +6,8 @@
  */
 #include "bolt/private.h"
 
+#include <stdatomic.h>
+
 enum { META_END = 80, PAGE_MIN = 1024, PAGE_MAX = 1 << 24 };
 
 /* What is wrong with the meta page at `at`; NULL: nothing, and *b is what it says. */
@@ -23,6 +25,7 @@ static const char *read_meta(struct bolt *b, struct bytes file, uint64_t at)
 	*b = (struct bolt){.file = file,
 			   .page_size = bolt_u32(p + 24),
 			   .root = bolt_u64(p + 32),
+			   .freelist = bolt_u64(p + 48),
 			   .pages = bolt_u64(p + 56),
 			   .txid = bolt_u64(p + 64)};
 	if (b->page_size < PAGE_MIN || b->page_size > PAGE_MAX || b->page_size & (b->page_size - 1))
@@ -74,4 +77,32 @@ bool bolt_open(struct bolt *b, struct bytes file, struct bolt_reach *reach, stru
 	bolt_see(reach, 0);
 	bolt_see(reach, 1);
 	return true;
+}
+
+bool bolt_guess(struct bolt *b, struct bytes file)
+{
+	enum { LOOKS = 4096, ENOUGH = 2 };
+
+	for (size_t size = PAGE_MIN; size <= PAGE_MAX; size *= 2) {
+		size_t found = 0, pages = file.n / size;
+		for (size_t id = 2; id < pages && id < LOOKS && found < ENOUGH; id++)
+			found += bolt_is_leaf(file.p + id * size, id);
+		if (found == ENOUGH) {
+			*b = (struct bolt){.file = file, .page_size = size, .pages = pages};
+			return true;
+		}
+	}
+	return false;
+}
+
+bool bolt_has_moved(const struct bolt *b)
+{
+	struct bolt now;
+
+	/* The caller has read pages, and they count only if it read them before this look. */
+	atomic_thread_fence(memory_order_acquire);
+	for (size_t at = 0; at <= b->page_size; at += b->page_size)
+		if (!read_meta(&now, b->file, at) && now.txid > b->txid)
+			return true;
+	return false;
 }

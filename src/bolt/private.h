@@ -7,7 +7,7 @@
 
 #define MAGIC 0xED0CDAEDU
 enum { VERSION = 2 };
-enum { FLAG_BRANCH = 1, FLAG_LEAF = 2, FLAG_META = 4, FLAG_FREELIST = 16 };
+enum { FLAG_BRANCH = 1, FLAG_LEAF = 2, FLAG_META = 4 };
 enum { PAGE_HEAD = 16, ELEMENT = 16, BUCKET_HEAD = 16, LEAF_IS_BUCKET = 1 };
 
 /* FNV-1a over the fields of a meta page. */
@@ -21,28 +21,24 @@ static inline uint64_t bolt_meta_checksum(const char *page)
 }
 
 /* Little-endian, at any address. */
-static inline uint64_t bolt_number(const char *p, int bytes)
-{
-	uint64_t v = 0;
-
-	while (bytes--)
-		v = v << 8 | (unsigned char)p[bytes];
-	return v;
-}
-
 static inline uint32_t bolt_u16(const char *p)
 {
-	return (uint32_t)bolt_number(p, 2);
+	return (unsigned char)p[0] | (uint32_t)(unsigned char)p[1] << 8;
 }
 
 static inline uint32_t bolt_u32(const char *p)
 {
-	return (uint32_t)bolt_number(p, 4);
+	return bolt_u16(p) | bolt_u16(p + 2) << 16;
 }
 
 static inline uint64_t bolt_u64(const char *p)
 {
-	return bolt_number(p, 8);
+	return bolt_u32(p) | (uint64_t)bolt_u32(p + 4) << 32;
+}
+
+static inline bool bolt_is_leaf(const char *page, uint64_t id)
+{
+	return bolt_u64(page) == id && bolt_u16(page + 8) == FLAG_LEAF;
 }
 
 static inline void bolt_fault(struct bolt_reach *r, uint64_t page, const char *what)

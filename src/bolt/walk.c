@@ -17,9 +17,21 @@ void bolt_reach_free(struct bolt_reach *r)
 	*r = (struct bolt_reach){0};
 }
 
+void bolt_reach_reset(struct bolt_reach *r, const struct bolt *b)
+{
+	bolt_reach_free(r);
+	r->seen = xcalloc(b->pages / 64 + 1, sizeof *r->seen);
+	bolt_see(r, 0);
+	bolt_see(r, 1);
+}
+
 uint64_t bolt_free_pages(const struct bolt *b, const struct bolt_reach *r)
 {
-	return b->pages > r->reached ? b->pages - r->reached : 0;
+	uint64_t used = r->reached;
+
+	if (b->freelist >= 2 && b->freelist < b->pages)
+		used += 1 + (uint64_t)bolt_u32(b->file.p + b->freelist * b->page_size + 12);
+	return b->pages > used ? b->pages - used : 0;
 }
 
 /* Puts a page on top of the walk; what is wrong with it, or NULL. */
@@ -94,6 +106,61 @@ void bolt_walk_bucket(struct bolt_walk *w, const struct bolt *b, struct bolt_rea
 		bolt_fault(reach, bucket->page, wrong);
 }
 
+void bolt_walk_stray(struct bolt_walk *w, const struct bolt *b, struct bolt_reach *reach,
+		     uint64_t page)
+{
+	const char *p = b->file.p + page * b->page_size;
+	uint64_t pages = 1 + (uint64_t)bolt_u32(p + 12);
+
+	w->b = b;
+	w->reach = reach;
+	w->depth = 0;
+	if (pages > b->pages - page)
+		pages = b->pages - page;
+	if (bolt_is_leaf(p, page))
+		enter(w, (struct bytes){p, (size_t)pages * b->page_size}, page);
+}
+
+static const char *element(const struct bolt_level *l, uint32_t i)
+{
+	return l->page.p + PAGE_HEAD + (size_t)i * ELEMENT;
+}
+
+/* The first key below a branch's element; empty if it ends outside of the page. */
+static struct bytes branch_key(const struct bolt_level *l, uint32_t i)
+{
+	const char *e = element(l, i);
+	uint64_t pos = bolt_u32(e), size = bolt_u32(e + 4);
+
+	if (pos + size > l->page.n - (size_t)(e - l->page.p))
+		return BYTES("");
+	return (struct bytes){e + pos, (size_t)size};
+}
+
+void bolt_seek(struct bolt_walk *w, struct bytes key)
+{
+	for (size_t depth = 1; w->depth == depth; depth++) {
+		struct bolt_level *l = &w->levels[depth - 1];
+		if (!l->is_branch || !l->count)
+			return;
+		while (l->next + 1 < l->count && bytes_cmp(branch_key(l, l->next + 1), key) <= 0)
+			l->next++;
+		go_down(w, bolt_u64(element(l, l->next++) + 8));
+	}
+}
+
+/* Each page of a large file is a cache miss; asking early lets several of them overlap. */
+static void prefetch_child(const struct bolt *b, const struct bolt_level *l)
+{
+	enum { AHEAD = 3 };
+	uint64_t id = l->next + AHEAD < l->count ? bolt_u64(element(l, l->next + AHEAD) + 8) : 0;
+
+	if (id < b->pages) {
+		__builtin_prefetch(b->file.p + id * b->page_size);
+		__builtin_prefetch(b->file.p + id * b->page_size + 64);
+	}
+}
+
 /* Key and value of an element that begins at `at`; false: they end outside of the page. */
 static bool take(struct bolt_level *l, size_t at, struct bolt_row *row)
 {
@@ -118,12 +185,14 @@ bool bolt_next(struct bolt_walk *w, struct bolt_row *row)
 			continue;
 		}
 		size_t at = PAGE_HEAD + (size_t)l->next++ * ELEMENT;
-		if (l->is_branch)
+		if (l->is_branch) {
+			prefetch_child(w->b, l);
 			go_down(w, bolt_u64(l->page.p + at + 8));
-		else if (take(l, at, row))
+		} else if (take(l, at, row)) {
 			return true;
-		else
+		} else {
 			bolt_fault(w->reach, l->id, "a row in it ends outside of it");
+		}
 	}
 	return false;
 }

@@ -1,25 +1,31 @@
-/* What stands in a database of a real member: its buckets as the simulator's own store.
- *
- * Rows are read by the table of etcd's messages (api/schema.h).  What is broken or unknown is left
- * out, and told.
+/* A real database in memory, as the store of a simulated member: to begin a cluster with it, or to
+ * apply the member's log to it.
  */
 #ifndef DATADIR_DATABASE_H
 #define DATADIR_DATABASE_H
 
-#include "server/database.h"
+#include "datadir/source.h"
 
-struct database {
-	struct store_image image; /* image.counted: what `snapshot status` tells of the file */
-	struct database_status status;
-	uint64_t txid;	  /* of the last transaction that is in it */
-	struct buf notes; /* what whoever reads on should know, a line each */
-};
+/* The store takes about as much memory as the file.  A larger one is refused before it is read. */
+enum { DATABASE_MAX_MIB = 4096 };
 
-/* Reads a database, with or without the digest of a snapshot behind it, into the heap.  Time and
- * memory grow with the rows.  False: there is nothing to be read; why says what is wrong.  Free
- * with database_free, though the heap's part lives on. */
-bool database_read(struct database *d, struct bytes file, struct heap *h, struct buf *why);
-void database_sha256(struct bytes file, unsigned char digest[SNAPSHOT_DIGEST]);
-void database_free(struct database *d);
+/* In the next three, path is what source_open takes; false: why says what is wrong. */
+
+/* Would database_load find a database there?  It looks at a few pages. */
+bool database_is_there(const char *path, struct buf *why);
+/* The SHA-256 of the file that database_load would read, in hexadecimal. */
+bool database_digest_of(const char *path, struct buf *hex, struct buf *why);
+/* Reads all of it into the heap.  notes gets what the reader should know, a line each. */
+bool database_load(struct store_image *image, const char *path, struct heap *h, struct buf *notes,
+		   struct buf *why);
+
+/* The store of a source that is read to its end.  The rows go into the heap; the rest of the image
+ * points into the source's.  False: why says that it is too large, or that rows are gone. */
+bool database_image(struct store_image *image, struct source *s, struct heap *h, struct buf *why);
+
+/* Applies the log of a source up to an index, as its member would when it starts.  The result lies
+ * in memory and becomes the source's store.  Without a database the log must begin at entry 1.
+ * False: why says what is missing, and nothing has changed. */
+bool database_replay(struct source *s, uint64_t last, struct buf *why);
 
 #endif

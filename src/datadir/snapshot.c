@@ -1,7 +1,7 @@
 #include "datadir/snapshot.h"
 
 #include "bolt/write.h"
-#include "datadir/database.h"
+#include "datadir/mapping.h"
 
 static void write_bucket(void *writer, const char *name)
 {
@@ -23,6 +23,7 @@ void snapshot_write(struct buf *out, const struct store_image *image, uint32_t e
 	    image, etcd_version,
 	    &(struct database_visitor){.context = w, .bucket = write_bucket, .row = write_row});
 	bolt_write_end(w, (size_t)image->file_size);
-	database_sha256((struct bytes){out->p + start, out->n - start}, digest);
+	struct mapping file = {.bytes = {out->p + start, out->n - start}};
+	mapping_sha256(&file, file.bytes.n, digest);
 	buf_add(out, digest, sizeof digest);
 }

@@ -94,7 +94,7 @@ static void print_status_table(struct buf *out, const struct database_status *d)
 		buf_free(&text[i]);
 }
 
-static void print_status(struct buf *out, const struct database_status *d, enum print_format f)
+void snapshot_print_status(struct buf *out, const struct database_status *d, enum print_format f)
 {
 	if (f == FORMAT_JSON) {
 		buf_printf(out,
@@ -147,7 +147,7 @@ static void run_status(struct shell *s, struct job *j, const struct parsed *p)
 		command_no_form(s, j);
 	} else {
 		struct database_status d = database_status(f->image, s->w->cfg.etcd_version);
-		print_status(command_out(s), &d, j->format);
+		snapshot_print_status(command_out(s), &d, j->format);
 		command_end(j);
 	}
 }

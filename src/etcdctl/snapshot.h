@@ -8,5 +8,7 @@
 
 /* Since 3.5 etcdctl says that etcdutl is to be used. */
 void snapshot_deprecated(struct shell *s, const char *what);
+/* The answer of `snapshot status`. */
+void snapshot_print_status(struct buf *out, const struct database_status *d, enum print_format f);
 
 #endif

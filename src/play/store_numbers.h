@@ -1,4 +1,4 @@
-/* A store in numbers: what fills it.  Reads any store, of a member or of an opened backup. */
+/* `show numbers` for the store of a simulated member (print/numbers.h). */
 #ifndef PLAY_STORE_NUMBERS_H
 #define PLAY_STORE_NUMBERS_H
 
@@ -9,7 +9,7 @@
  * at most `top` of each.  Bytes are those of keys and values.  Time grows as n log n with the rows.
  */
 void store_numbers_put(struct buf *out, const struct mvcc *store, size_t top);
-/* All prefixes, then all keys, an object a line, those with most bytes first. */
+/* The same as one object, with all keys in its lists. */
 void store_numbers_put_json(struct buf *out, const struct mvcc *store);
 
 #endif

@@ -1,77 +1,116 @@
-/* The rows of the file stand in the store of a cluster of one member, as after `snapshot restore`;
- * so every command that reads is etcdctl's own, here as there.  Nothing is written, neither to the
- * file nor to that store.
- */
+/* Standard output gets the answers and nothing else, so that it can go into a report or to a shell.
+ * A person at a prompt, and an input without any command, get the overview. */
 #include "repl/open.h"
 
+#include <errno.h>
+#include <stdio.h>
 #include <unistd.h>
-#include <string.h>
 
 #include "base/message.h"
-#include "base/text.h"
-#include "repl/repl.h"
-#include "script/from.h"
-#include "script/run.h"
+#include "base/signals.h"
+#include "repl/terminal.h"
 #include "script/sink.h"
 
-static const char *const readers[] = {
-    "get",	 "watch",    "unwatch",	  "lease list", "lease timetolive",
-    "user list", "user get", "role list", "role get",	"snapshot status",
-    "help",	 "quit",
+struct prompt {
+	struct inspector *in;
+	struct terminal *terminal; /* NULL: lines are read as they come */
+	struct sink out;
+	bool interactive, refused;
 };
 
-static bool reads_only(const struct command_row *row, struct buf *err)
+static bool put(void *arg, struct bytes text)
 {
-	for (size_t i = 0; i < sizeof readers / sizeof *readers; i++)
-		if (strcmp(row->name, readers[i]) == 0)
-			return true;
-	if (row->group == GROUP_LOOKING)
-		return true;
-	buf_printf(err,
-		   "%s does not belong here: a file that is opened is only read (get, watch --rev, "
-		   "lease list, show numbers)",
-		   row->name);
-	return false;
+	struct prompt *p = arg;
+
+	sink_put(&p->out, text);
+	return !p->out.error && !*signals_interrupt();
 }
 
-/* It goes past the session, which would read all of the file to note down which one it was. */
-static bool begin_with(struct player *p, const char *path)
+static void tell(const struct buf *lines)
 {
-	struct buf line = {0}, err = {0};
-
-	buf_puts(&line, "new --from=");
-	text_word(&line, bytes_of(path));
-	bool good = player_type(p, buf_bytes(&line), &err) == SHELL_OK;
-	for (const char *at = buf_str(&player_shell(p)->out), *end; (end = strchr(at, '\n'));
-	     at = end + 1)
-		message_printf("%.*s", (int)(end - at), at);
-	if (err.n)
-		message_printf("%s", buf_str(&err));
-	buf_free(&line);
-	buf_free(&err);
-	return good;
-}
-
-static void print_status(struct session *s)
-{
-	struct buf text = {0}, err = {0};
-	struct sink out;
-
-	sink_init(&out, STDOUT_FILENO);
-	session_exec(s, BYTES("snapshot status " FROM_NAME), &text, &err);
-	sink_put(&out, buf_bytes(&text));
-	sink_end(&out); /* who comes next finds out that nothing can be written */
-	buf_free(&text);
-	buf_free(&err);
-}
-
-int open_run(struct session *s, const char *path)
-{
-	if (!begin_with(session_player(s), path)) {
-		session_free(s);
-		return STATUS_USAGE;
+	for (const char *at = buf_str(lines); *at; at += *at == '\n') {
+		int n = (int)strcspn(at, "\n");
+		message_printf("%.*s", n, at);
+		at += n;
 	}
-	session_allow(s, reads_only);
-	print_status(s);
-	return repl_run(s);
+}
+
+/* False: leave. */
+static bool run_line(struct prompt *p, struct bytes line)
+{
+	struct buf message = {0}, news = {0};
+
+	signals_working(true);
+	enum inspect_result result =
+	    inspector_run(p->in, line, (struct inspector_output){put, p}, &message);
+	signals_working(false);
+	sink_flush(&p->out);
+	*signals_interrupt() = 0;
+	inspector_news(p->in, &news);
+	tell(&news);
+	tell(&message);
+	p->refused = p->refused || result == INSPECT_REFUSED;
+	buf_free(&message);
+	buf_free(&news);
+	return result != INSPECT_QUIT && !p->out.error;
+}
+
+static enum line_result read_line(struct prompt *p, struct buf *line)
+{
+	int c;
+
+	buf_clear(line);
+	if (p->terminal)
+		return terminal_read(p->terminal, "open> ", false, line);
+	if (p->interactive)
+		fputs("open> ", stderr);
+	while ((c = getchar()) != EOF && c != '\n')
+		buf_putc(line, (char)c);
+	return c == EOF && !line->n ? LINE_ENDED : LINE_READ;
+}
+
+static void talk(struct prompt *p)
+{
+	struct bytes overview = p->in->n > 1 ? BYTES("compare") : BYTES("status");
+	bool on = true, asked = p->interactive;
+	struct buf line = {0};
+
+	if (p->interactive && (on = run_line(p, overview)))
+		message_put(BYTES("`help` lists the commands; `quit` or Ctrl-D leaves."));
+	for (enum line_result got;
+	     on && !signals_ending() && (got = read_line(p, &line)) != LINE_ENDED;) {
+		if (got == LINE_TOO_LONG)
+			tell(&line);
+		else if (got == LINE_READ)
+			on = run_line(p, buf_bytes(&line));
+		asked = asked || line.n;
+	}
+	if (!asked)
+		run_line(p, overview);
+	buf_free(&line);
+}
+
+static void complete(void *in, struct bytes line, size_t cursor, size_t *start, struct buf *out)
+{
+	inspector_complete(in, line, cursor, start, out);
+}
+
+int open_run(struct inspector *in)
+{
+	struct prompt p = {.in = in, .interactive = isatty(STDIN_FILENO)};
+
+	sink_init(&p.out, STDOUT_FILENO);
+	p.terminal = terminal_open_with(&(struct line_calls){.complete = complete, .arg = in});
+	if (p.terminal)
+		signals_begin(false);
+	talk(&p);
+	int error = sink_end(&p.out), ending = signals_ending();
+	if (p.terminal)
+		signals_end();
+	terminal_close(p.terminal);
+	if (ending)
+		return 128 + ending;
+	if (error)
+		message_printf("standard output cannot be written: %s", strerror(error));
+	return p.refused && !p.interactive ? 2 : error || in->failed_verify;
 }

@@ -1,11 +1,11 @@
-/* `etcdscope open`: a prompt over the database of a real member. */
+/* `etcdscope open` without a screen: commands from a prompt or a pipe. */
 #ifndef REPL_OPEN_H
 #define REPL_OPEN_H
 
-#include "session/session.h"
+#include "inspect/inspect.h"
 
-/* The session is that of a cluster of one member which has just begun; it is freed here.  Returns
- * the exit status: that of repl_run, or 2 if the file cannot be opened. */
-int open_run(struct session *s, const char *path);
+/* Returns the exit status: 2 if a piped command was refused, 1 if `verify` has found damage or the
+ * output cannot be written. */
+int open_run(struct inspector *in);
 
 #endif

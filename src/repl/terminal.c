@@ -27,7 +27,7 @@ static void complete(void *arg, struct bytes line, size_t cursor, size_t *start,
 {
 	struct terminal *t = arg;
 
-	command_complete(player_world(t->player), line, cursor, start, out);
+	t->owner.complete(t->owner.arg, line, cursor, start, out);
 }
 
 static void full(void *arg, bool first)
@@ -51,10 +51,10 @@ static bool pasted(void *arg, struct bytes text, struct buf *out, struct buf *wh
 {
 	struct terminal *t = arg;
 
-	return session_paste(t->session, text, out, why);
+	return t->owner.pasted(t->owner.arg, text, out, why);
 }
 
-struct terminal *terminal_open(struct session *s)
+struct terminal *terminal_open_with(const struct line_calls *owner)
 {
 	const char *term = getenv("TERM");
 	struct termios found;
@@ -63,11 +63,13 @@ struct terminal *terminal_open(struct session *s)
 	    strcmp(term, "dumb") == 0 || tcgetattr(STDIN_FILENO, &found) < 0)
 		return NULL;
 	struct terminal *t = xcalloc(1, sizeof *t);
-	struct line_calls calls = {
-	    .key = read_key, .complete = complete, .full = full, .pasted = pasted, .arg = t};
+	struct line_calls calls = {.key = read_key,
+				   .complete = complete,
+				   .full = full,
+				   .pasted = owner->pasted ? pasted : NULL,
+				   .arg = t};
 	charset_init(&t->charset);
-	t->session = s;
-	t->player = session_player(s);
+	t->owner = *owner;
 	t->found = t->raw_modes = found;
 	t->raw_modes.c_lflag &= ~(tcflag_t)(ICANON | ECHO | ISIG | IEXTEN);
 	t->raw_modes.c_iflag &= ~(tcflag_t)(ICRNL | IXON | ISTRIP);
@@ -76,7 +78,27 @@ struct terminal *terminal_open(struct session *s)
 		free(t);
 		return NULL;
 	}
-	load_history(t);
+	return t;
+}
+
+static void complete_in_session(void *session, struct bytes line, size_t cursor, size_t *start,
+				struct buf *out)
+{
+	command_complete(player_world(session_player(session)), line, cursor, start, out);
+}
+
+static bool paste_in_session(void *session, struct bytes text, struct buf *out, struct buf *why)
+{
+	return session_paste(session, text, out, why);
+}
+
+struct terminal *terminal_open(struct session *s)
+{
+	struct terminal *t = terminal_open_with(&(struct line_calls){
+	    .complete = complete_in_session, .pasted = paste_in_session, .arg = s});
+
+	if (t)
+		load_history(t);
 	return t;
 }
 

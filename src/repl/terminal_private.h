@@ -8,8 +8,7 @@
 
 struct terminal {
 	struct line *line;
-	struct session *session;
-	struct player *player;
+	struct line_calls owner; /* who completes, and who reads what is pasted */
 	struct termios found, raw_modes;
 	bool raw; /* the modes now */
 	struct charset charset;

@@ -1,6 +1,6 @@
 #include "script/from.h"
 
-#include "datadir/file.h"
+#include "datadir/database.h"
 #include "script/rows.h"
 #include "sim/files.h"
 #include "sim/sim.h"
@@ -63,20 +63,16 @@ bool from_fill(struct shell *sh, struct bytes path, struct buf *notes, struct bu
 {
 	struct world *w = sh->w;
 	struct buf name = {0};
-	struct database d;
+	struct store_image *image = heap_alloc(w->heap, sizeof *image);
 
 	buf_put_bytes(&name, path);
-	bool ok = database_open(&d, buf_str(&name), w->heap, why);
+	bool ok = database_load(image, buf_str(&name), w->heap, notes, why);
 	buf_free(&name);
 	if (!ok)
 		return false;
-	struct store_image *image = heap_alloc(w->heap, sizeof *image);
-	*image = d.image;
 	image->auth.enabled = false; /* its passwords are hashes: nobody could log in */
 	sim_write_file(w, BYTES(FROM_NAME), image);
 	sim_begin_with(w, image);
-	buf_put_bytes(notes, buf_bytes(&d.notes));
-	database_free(&d);
 	return true;
 }
 

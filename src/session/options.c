@@ -11,8 +11,8 @@ const char options_help[] =
     "       etcdscope demo [N|NAME]          the screen with a demo\n"
     "       etcdscope repl                   the prompt alone\n"
     "       etcdscope run FILE...            scripts without a screen (-: standard input)\n"
-    "       etcdscope open FILE|DIR          reads a real etcd's snapshot, database or data "
-    "directory\n"
+    "       etcdscope open FILE|DIR...       a real etcd's snapshot, database, log or data "
+    "directories\n"
     "       etcdscope sim [--seeds=A..B]     random faults and clients, every invariant watched\n"
     "       etcdscope theme --check NAME     contrast and colour-blind distances of a theme\n"
     "       etcdscope why ['TEXT']           what an error of a real cluster means, or those of a "
@@ -298,9 +298,9 @@ static bool check_words(const struct options *o, const struct given *g, struct b
 		return o->nwords == 1 ||
 		       wrong(err, "one theme is checked at a time: etcdscope theme --check NAME");
 	case MODE_OPEN:
-		return o->nwords == 1 ||
-		       wrong(err, "open reads one snapshot, database or data directory at a time: "
-				  "etcdscope open FILE");
+		return o->nwords > 0 ||
+		       wrong(err, "open needs a snapshot, a database, a log or data directories: "
+				  "etcdscope open FILE|DIR...");
 	case MODE_REPL:
 		return o->nwords == 0 ||
 		       wrong(err, "repl takes no script: etcdscope run FILE runs one");

@@ -7,7 +7,7 @@ CFLAGS  := -Os
 Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
-without := src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
+without := src/inspect/% src/browse/% src/ui/open_screen.c src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
 	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/script/replace.c src/session/ready_page.c
 src     := $(filter-out $(without),$(sort $(wildcard src/*/*.c))) src/commands.c
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c)

@@ -9,7 +9,7 @@ ask() # file, commands: a line each
 
 ask tests/fixtures/history.db 'get "" --prefix --keys-only\nget b --rev=12 --print-value-only\n'
 is 'status' $status 0
-is 'keys, and a value of the past' "$(tr '\n' ' ' <"$work/out")" '78c93526, 16, 23, 29 kB a  b  d  t1  t2  2 '
+is 'keys, and a value of the past' "$(tr '\n' ' ' <"$work/out")" 'a  b  d  t1  t2  2 '
 is 'messages' "$(cat "$work/err")" ''
 
 ask tests/fixtures/history.db 'watch e1 --rev=10 --prev-kv\nget a --rev=8\n'
@@ -25,7 +25,7 @@ cp tests/fixtures/plain.db "$work/S1.etcd/member/snap/db"
 ask "$work/S1.etcd" 'get key01\n'
 has "$work/out" 'value-1'
 
-try -w json open tests/fixtures/plain.db
+ask tests/fixtures/plain.db 'snapshot status -w json\n'
 is 'the status in JSON' "$(cat "$work/out")" '{"hash":3838194247,"revision":13,"totalKey":18,"totalSize":32768}'
 
 # Nothing is written
@@ -49,11 +49,11 @@ has "$work/err" 'h.db is another file than the one this began with'
 # Damage: a page that is no page, a file that ends early
 cp tests/fixtures/kubernetes.db "$work/k.db"
 dd if=/dev/zero of="$work/k.db" bs=4096 seek=9 count=1 conv=notrunc 2>/dev/null
-ask "$work/k.db" ''
+ask "$work/k.db" 'get a\n'
 is 'status of a damaged file' $status 0
 has "$work/err" 'page 9 is broken'
 head -c 300 tests/fixtures/plain.db >"$work/short.db"
-ask "$work/short.db" ''
+ask "$work/short.db" 'get a\n'
 has "$work/err" 'the file ends'
 try open
 is 'status without a file' $status 2

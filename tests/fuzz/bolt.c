@@ -5,6 +5,7 @@
 #include "base/die.h"
 #include "bolt/bolt.h"
 #include "datadir/database.h"
+#include "inspect_help.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -49,23 +50,25 @@ static void read_file(struct bytes file)
 	bolt_reach_free(&reach);
 }
 
-/* The same bytes as a store: no row of a key is newer than the one that is found. */
+/* The same bytes as a store: the index finds what the simulator's store finds. */
 static void read_store(struct bytes file)
 {
-	struct heap *h = heap_new();
+	struct source *s = source_new("fuzz", NULL);
+	struct index *x = &s->index;
+	struct store_image image;
 	struct buf why = {0};
-	struct database d;
 
-	if (database_read(&d, file, h, &why)) {
-		const struct mvcc *m = &d.image.store;
-		for (uint64_t i = 0; i < mvcc_row_count(m); i++) {
-			const struct row *r = mvcc_row(m, i), *now = mvcc_get(m, row_key(r), 0);
-			check_that(!now || now->main >= r->main);
+	if (source_set_store(s, (struct mapping){.bytes = file}, &why)) {
+		source_finish(s);
+		check_that(database_image(&image, s, s->heap, &why));
+		for (uint32_t key = 0; key < x->keys.ends.n; key++) {
+			const struct index_row *ours = index_get(x, key, x->revision);
+			const struct row *its = mvcc_get(&image.store, names_at(&x->keys, key), 0);
+			check_that(ours ? its && its->main == ours->main : !its);
 		}
 	}
-	database_free(&d);
 	buf_free(&why);
-	heap_free(h);
+	inspect_and_free(s);
 }
 
 /* What the meta pages say may be wrong and still be believed. */

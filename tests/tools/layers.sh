@@ -31,11 +31,13 @@ BEGIN {
 	below["script"] = "datadir cmd " engine
 	engine = "cmd " engine
 	below["session"] = engine = "script " engine
-	below["repl"] = "session line " engine
+	below["inspect"] = "datadir etcdctl " engine	# `open`: answers etcdctl from files
+	below["browse"] = "inspect panes paint " engine
+	below["repl"] = "inspect session line " engine
 	below["serve"] = "rpc datadir session " engine
 	below["paint"] = "base"
 	below["panes"] = engine = "paint session " engine
-	below["ui"] = engine = "panes line " engine
+	below["ui"] = engine = "browse inspect panes line " engine
 	below["web"] = "ui " engine
 	for (f in below) {
 		n = split(below[f], to, " ")

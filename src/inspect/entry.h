@@ -1,0 +1,23 @@
+/* One index of the logs, across all members that are open. */
+#ifndef INSPECT_ENTRY_H
+#define INSPECT_ENTRY_H
+
+#include "inspect/inspect.h"
+
+/* "applied", "committed", "appended", "overwritten" or "superseded". */
+const char *entry_standing(const struct source *s, const struct log_entry *e);
+/* Appends the request of an entry; `whole` as in entry_put_text. */
+void entry_put_request(struct buf *out, struct source *s, const struct log_entry *e, bool whole);
+/* The first index from this one on at which a member has or had an entry; 0: there is none. */
+uint64_t entries_next(const struct inspector *in, uint64_t index);
+
+/* A line for each different entry at the index: term, who holds it and how, request. */
+void entries_put_lines(struct buf *out, const struct inspector *in, uint64_t index);
+/* The same at length, with the state of each member when it wrote the entry. */
+void entries_put_details(struct buf *out, const struct inspector *in, uint64_t index, bool whole);
+/* The same as elements of a JSON array. */
+void entries_report(struct buf *out, const struct inspector *in, uint64_t index);
+/* A sentence, without a newline, that says how the logs part. */
+void entries_put_parting(struct buf *out, const struct inspector *in, struct log_parting p);
+
+#endif

@@ -1,0 +1,46 @@
+/* For the fuzzers of files: whatever could be read goes through the commands and the screen. */
+#ifndef TESTS_FUZZ_INSPECT_HELP_H
+#define TESTS_FUZZ_INSPECT_HELP_H
+
+#include "browse/browse.h"
+
+static bool discard(void *arg, struct bytes text)
+{
+	(void)arg, (void)text;
+	return true;
+}
+
+static void inspect_and_free(struct source *s)
+{
+	static const char *const lines[] = {
+	    "status",
+	    "wal",
+	    "log -w json",
+	    "compare",
+	    "entry",
+	    "show lanes",
+	    "get \"\" --prefix -w json",
+	    "history --patch",
+	    "deleted",
+	    "diff start --script",
+	    "undelete \"\" --prefix",
+	    "show numbers",
+	    "member list -w table",
+	    "alarm list",
+	    "role get root",
+	    "endpoint hashkv",
+	    "show changes",
+	};
+	struct inspector *in = inspector_new(NULL);
+	struct buf message = {0};
+
+	in->sources[in->n++] = s;
+	in->picture = browser_picture;
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+		inspector_run(in, bytes_of(lines[i]), (struct inspector_output){.put = discard},
+			      &message);
+	buf_free(&message);
+	inspector_free(in);
+}
+
+#endif
