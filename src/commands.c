@@ -67,6 +67,7 @@ const struct command_row *const command_table[] = {
     &cmd_stall,
     &cmd_progress,
     &cmd_as,
+    &cmd_grpc,
     &cmd_kube_on,
     &cmd_wait,
     &cmd_step,
