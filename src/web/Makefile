@@ -3,14 +3,14 @@
 # What a page has no use for is left out, and src/web/ stands in its place (parts.h).
 B       := build/web
 EMCC    ?= emcc
-CFLAGS  := -Os
+CFLAGS  := -Oz
 Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
 without := src/inspect/% src/browse/% src/ui/open_screen.c src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
 	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/script/replace.c src/session/ready_page.c
 src     := $(filter-out $(without),$(sort $(wildcard src/*/*.c))) src/commands.c
-libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c)
+libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
 demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope))
 objects := $(src:%.c=$(B)/obj/%.o) $(libs:%.c=%.o) $(B)/demos_builtin.o
 # The compiler that emcc would call, without a start of Python for each file.
@@ -23,14 +23,19 @@ blank   := $(subst ,, )
 calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/web/web.h)
 exported = $(subst $(blank),$(comma),$(strip $(calls)))
 
-$(B)/page.html: $(B)/etcdscope.wasm $(addprefix src/web/,page.html page.js engine.js style.css build.js) src/base/program.h
+$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/web/,page.html page.js engine.js style.css build.js) src/base/program.h
 	$(call say,PAGE,$@)
-	$(Q)node src/web/build.js $(B)/etcdscope.wasm $(version) >$@.new && mv $@.new $@
+	$(Q)node src/web/build.js $(filter %.wasm,$^) $(version) >$@.new && mv $@.new $@
 
 $(B)/etcdscope.wasm: $(objects) src/web/web.h src/web/Makefile
 	$(call say,LD,$@)
 	$(Q)$(EMCC) $(CFLAGS) --no-entry -sSTANDALONE_WASM -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=1MB \
 		-sEXPORTED_FUNCTIONS=$(exported) -o $@ $(objects)
+
+$(B)/unpack.wasm: src/web/unpack/unpack.c $(B)/libraries/ready
+	$(call say,LD,$@)
+	$(Q)$(EMCC) -Os -I$(B)/libraries --no-entry -sSTANDALONE_WASM -sMALLOC=emmalloc -sEXPORTED_FUNCTIONS=_unpack,_malloc \
+		-o $@ $< $(B)/libraries/lzma/LzmaDec.c
 
 $(B)/obj/%.o: %.c | $(B)/libraries/ready
 	$(call say,CC,$<)
@@ -38,8 +43,10 @@ $(B)/obj/%.o: %.c | $(B)/libraries/ready
 	$(Q)$(compile) -MMD -MP -c -o $@ $<
 $(B)/demos_builtin.o: $(B)/demos_builtin.c
 	$(Q)$(compile) -c -o $@ $<
+# A demo runs anew: what it has recorded is for tests.
 $(B)/demos_builtin.c: $(demos) tests/tools/embed.sh
-	$(Q)mkdir -p $(B) && sh tests/tools/embed.sh demos $(demos) >$@
+	$(Q)rm -rf $(B)/demos && mkdir -p $(B)/demos && for d in $(demos); do grep -v '^[|~]' $$d >$(B)/demos/$${d##*/}; done
+	$(Q)sh tests/tools/embed.sh demos $(B)/demos/* >$@
 
 $(libs): $(B)/libraries/ready
 $(B)/libraries/%.o: $(B)/libraries/%.c

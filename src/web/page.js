@@ -276,13 +276,19 @@ function listen() {
 
 // ---- start
 
-async function unpack(text) {
-  const packed = atob(text), bytes = new Uint8Array(packed.length);
-  for (let i = 0; i < packed.length; i++) bytes[i] = packed.charCodeAt(i);
-  const stream = new DecompressionStream("gzip"), writer = stream.writable.getWriter();
-  writer.write(bytes);
-  writer.close();
-  return new Response(stream.readable).arrayBuffer();
+// The program lies in the page packed with LZMA, as digits of base 85 (build.js).
+async function unpack() {
+  const unpacker = (await startEngine(Uint8Array.from(atob($("unpacker").textContent), (c) => c.charCodeAt(0)), () => {})).calls;
+  const digits = new TextEncoder().encode($("program").textContent), size = Number($("program").dataset.size);
+  const n = Math.floor(digits.length / 5) * 4, packed = unpacker.malloc(n), words = new DataView(unpacker.memory.buffer, packed, n);
+  for (let i = 0, from = 0; i < n; i += 4) {
+    let word = 0;
+    for (let k = 0; k < 5; k++, from++) word = word * 85 + digits[from] - (digits[from] < 60 ? 40 : 41);
+    words.setUint32(i, word);
+  }
+  const program = unpacker.unpack(packed, n, size);
+  if (!program) throw new Error("the file is damaged. Ask for another copy.");
+  return new Uint8Array(unpacker.memory.buffer, program, size);
 }
 
 function begin() {
@@ -294,9 +300,9 @@ function begin() {
 }
 
 async function main() {
-  if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined")
+  if (typeof WebAssembly === "undefined")
     return fail("This browser is too old for this page: Chrome 97, Firefox 113 and Safari 16.4 can show it.");
-  engine = await startEngine(await unpack($("program").textContent), (text) => (lastWords = text));
+  engine = await startEngine(await unpack(), (text) => (lastWords = text));
   calls = engine.calls;
   history = kept("etcdscope history") ?? [];
   at = history.length;

@@ -46,9 +46,7 @@ case $(etcd --version 2>/dev/null) in
 esac
 
 command -v apt-get >/dev/null && command -v dpkg-deb >/dev/null || skip "it is not installed, and this system has no apt to fetch Debian's with"
-archive=$(cat /etc/apt/sources.list /etc/apt/sources.list.d/* 2>/dev/null |
-	sed -n -e 's/^URIs:[ \t]*//p' -e 's/^deb[ \t][ \t]*\(\[[^]]*\][ \t]*\)\{0,1\}\([^ \t]*\).*/\2/p' |
-	tr ' ' '\n' | grep '/debian/*$' | head -n 1)
+archive=$("$(dirname "$0")/debian-archive.sh")
 [ -n "$archive" ] || skip "apt knows no archive of Debian"
 
 mkdir -p "$work/lists/partial" "$work/cache/archives/partial"

@@ -28,7 +28,7 @@ function screenOf(engine) {
 async function screens() {
   const engine = await start(), text = fs.readFileSync(files[0]);
   const title = text.toString().replace(/^# (Demo \d+): (.*?) - [^]*/, "$1 $2");
-  engine.put(JSON.stringify({ title, left: 1e9, event: 0, script: text.toString("base64") }));
+  engine.put(JSON.stringify({ title, left: 1e9, branches: [{ script: text.toString("base64") }] }));
   if (!engine.calls.web_begin(1)) throw new Error(engine.get(engine.calls.web_words()));
   for (let steps = text.toString().split("\n#?").length; steps-- > 0; ) {
     process.stdout.write(screenOf(engine) + "\f");
