@@ -366,6 +366,7 @@ void app_begin(struct app *a, const struct ui_options *o)
 	const char *test = getenv("ETCDSCOPE_TEST"), *mouse = session_setting(a->session, "mouse");
 
 	a->ascii = o->ascii || tty_charset(a->tty) != CHARSET_UTF8;
+	a->motion_option = o->motion;
 	a->test_mode = test && strcmp(test, "1") == 0;
 	canvas_init(&a->canvas, 1, 1, a->ascii);
 	canvas_init(&a->stage, 1, 1, a->ascii);

@@ -43,12 +43,15 @@ struct app {
 	bool opened; /* just now: BACKSPACE leaves it again */
 	wchar_t fifo[APP_FIFO]; /* keys for the editor */
 	unsigned head, tail;
-	struct { /* before the last key, if it was a letter (begin_command in app_key.c) */
-		uint32_t key; /* 0: it was none */
-		int64_t ms;
-		struct player_position at;
+	struct { /* letters that were taken for keys, and what was before them (app_key.c) */
+		char
+		    text[16]; /* a command's name begins with them, if they are several; "": none */
+		char branch[24];
+		int64_t ms; /* of the last one */
+		struct player_position at, end;
 		struct view v; /* without its buffers, which are not the copy's */
-	} letter;
+	} letters;
+	const char *motion_option; /* --motion, until `set motion`; NULL: none */
 	bool ascii, mouse, test_mode, quit;
 	unsigned barrier;
 	int64_t due_ms;	  /* next step while playing */

@@ -79,6 +79,15 @@ static bool same_position(struct player_position a, struct player_position b)
 	return a.input == b.input && a.event == b.event;
 }
 
+/* Such a refusal stands above the line, which stays open for the next try. */
+static bool is_short_error(struct bytes out)
+{
+	enum { FITS = 150 }; /* two rows of 80 columns */
+
+	return bytes_starts(out, BYTES("Error: ")) && out.n <= FITS &&
+	       !memchr(out.p, '\n', out.n - 1);
+}
+
 /* The help of a command of etcdctl: what counts here comes before etcdctl's own text. */
 static void show_output(struct app *a, const char *line, struct bytes out)
 {
@@ -87,6 +96,10 @@ static void show_output(struct app *a, const char *line, struct bytes out)
 	const char *own = word && strncmp(line, "help", word) == 0 ? strstr(out.p, here) : NULL;
 	struct buf page = {0};
 
+	if (is_short_error(out)) {
+		app_notice(a, out.p);
+		return;
+	}
 	if (own) {
 		buf_puts(&page, own + 1);
 		buf_putc(&page, '\n');
@@ -95,6 +108,13 @@ static void show_output(struct app *a, const char *line, struct bytes out)
 	}
 	app_show_text(a, line, out);
 	buf_free(&page);
+}
+
+/* A request waits because a lesson has switched stepping on, and nothing else says so. */
+static bool is_held(const struct app *a)
+{
+	return player_left_script(a->p) && player_world(a->p)->cfg.stepping &&
+	       player_shell(a->p)->held;
 }
 
 /* Shows what became of a line. */
@@ -116,6 +136,8 @@ static void show_result(struct app *a, const char *line, enum session_result r,
 		app_notice(a, buf_str(err));
 	else if (r == SESSION_OK && session_notice(a->session)[0])
 		app_notice(a, session_notice(a->session));
+	else if (r == SESSION_OK && !a->v.notice.n && is_held(a))
+		app_notice(a, "Stepping is on: SPACE runs the next event; stepping off ends that.");
 }
 
 /* line NULL: the input has ended. */

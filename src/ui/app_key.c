@@ -4,10 +4,12 @@
 #include <wctype.h>
 
 #include "base/text.h"
+#include "cmd/table.h"
 #include "ui/app.h"
 
 enum {
 	LINES_A_NOTCH = 3, /* of the wheel */
+	SURELY_A_WORD = 3, /* letters of a command's name, though each is a key */
 	WORD_MS = 700	   /* letters that follow each other faster are a word */
 };
 
@@ -103,22 +105,52 @@ static void paste(struct app *a)
 	buf_free(&why);
 }
 
-/* Remembers how things were before a letter is taken for a key. */
-static void remember_letter(struct app *a, uint32_t key)
+/* How many letters were taken for keys just now. */
+static size_t recent_letters(const struct app *a)
 {
-	a->letter.key = !a->v.typing && key >= 'a' && key <= 'z' ? key : 0;
-	a->letter.ms = app_clock_ms();
-	a->letter.at = player_at(a->p);
-	a->letter.v = a->v;
+	return app_clock_ms() - a->letters.ms < WORD_MS ? strlen(a->letters.text) : 0;
 }
 
-/* `get` on the stage: g went to the start, and e means nothing.  What the first letter did is taken
- * back, since somebody types a word. */
-static void take_letter_back(struct app *a)
+/* Do the recent letters and this key begin the name of a command? */
+static bool continues_name(const struct app *a, uint32_t key)
 {
-	const struct view *was = &a->letter.v;
+	size_t n = recent_letters(a);
 
-	player_seek(a->p, a->letter.at);
+	for (size_t i = 0; n && key >= 'a' && i < command_count(); i++) {
+		const char *name = command_table[i]->name;
+		if (strncmp(name, a->letters.text, n) == 0 && (unsigned char)name[n] == key)
+			return true;
+	}
+	return false;
+}
+
+/* Remembers how things were before letters are taken for keys. */
+static void remember_letter(struct app *a, uint32_t key)
+{
+	size_t n = a->line && continues_name(a, key) ? strlen(a->letters.text) : 0;
+
+	a->letters.text[n] = !a->v.typing && key >= 'a' && key <= 'z' ? (char)key : 0;
+	a->letters.text[n + 1] = 0;
+	a->letters.ms = app_clock_ms();
+	if (n)
+		return;
+	snprintf(a->letters.branch, sizeof a->letters.branch, "%s", player_branch_name(a->p));
+	a->letters.at = player_at(a->p);
+	a->letters.end = player_end(a->p);
+	a->letters.v = a->v;
+}
+
+/* `get` on the stage: g went to the start, and e means nothing.  What the first letters did is taken
+ * back, since somebody types a word. */
+static void take_letters_back(struct app *a)
+{
+	const struct view *was = &a->letters.v;
+
+	if (strcmp(player_branch_name(a->p), a->letters.branch) != 0)
+		player_switch(a->p, a->letters.branch);
+	/* Time that has gone on in free play stays: a command before it would begin a branch. */
+	if (player_end(a->p).input == a->letters.end.input)
+		player_seek(a->p, a->letters.at);
 	a->v.overlay = was->overlay;
 	a->v.focus = was->focus;
 	a->v.zoom = was->zoom;
@@ -131,13 +163,15 @@ static void take_letter_back(struct app *a)
 /* A key that means nothing where it was pressed: a letter begins a command, others say how. */
 static void begin_command(struct app *a, uint32_t key)
 {
-	char text[8] = {(char)a->letter.key};
+	char text[sizeof a->letters.text] = "";
 
 	if (a->line && key < KEY_CODE_FIRST && iswalpha((wint_t)key)) {
-		bool word = text[0] && app_clock_ms() - a->letter.ms < WORD_MS;
-		if (word)
-			take_letter_back(a);
-		utf8_encode(text + word, key);
+		size_t n = recent_letters(a);
+		if (n)
+			take_letters_back(a);
+		memcpy(text, a->letters.text, n);
+		utf8_encode(text + n, key);
+		a->letters.text[0] = 0;
 		app_type(a, text);
 		a->opened = false;
 	} else {
@@ -180,7 +214,7 @@ void app_key(struct app *a, uint32_t key)
 	if (key != 'q' && key != K_F10)
 		a->v.quit_asked = false;
 	if (is_menu_digit(a, key)) {
-		a->letter.key = 0;
+		a->letters.text[0] = 0;
 		tty_work(a->tty);
 		if (!menu_digit(a, key))
 			tty_beep(a->tty);
@@ -194,7 +228,9 @@ void app_key(struct app *a, uint32_t key)
 		      : a->v.typing && a->v.overlay != OVERLAY_NONE && turns_page ? IN_PAGES
 										  : where(a);
 	const char *command = own_escape ? NULL : key_command(key, at);
-	if (command) {
+	bool word =
+	    !a->v.typing && recent_letters(a) + 1 >= SURELY_A_WORD && continues_name(a, key);
+	if (command && !word) {
 		remember_letter(a, key);
 		tty_work(a->tty);
 		buf_clear(&a->v.notice); /* it has been read, or it is said again */

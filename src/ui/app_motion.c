@@ -21,6 +21,8 @@ static bool is_wanted(const struct app *a)
 {
 	const char *own = session_setting(a->session, "motion"), *env = getenv("ETCDSCOPE_MOTION");
 
+	if (a->motion_option)
+		env = a->motion_option;
 	own = env && *env ? env : own ? own : "auto";
 	if (strcmp(own, "off") == 0 || (strcmp(own, "auto") == 0 && (a->test_mode || a->slow)))
 		return false;

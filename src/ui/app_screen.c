@@ -148,6 +148,7 @@ static void do_motion(struct app *a, const char *arg)
 {
 	struct buf said = {0};
 
+	a->motion_option = NULL;
 	buf_printf(&said, "Motion %s.", arg);
 	keep(a, "motion", arg, &said);
 	app_notice(a, buf_str(&said));

@@ -11,8 +11,9 @@ struct ui_options {
 	const char *theme; /* NULL: $ETCDSCOPE_THEME, else the one chosen last, else auto */
 	/* "16", "256", "true", "never"; NULL: as the terminal and NO_COLOR say */
 	const char *color;
-	bool ascii;	  /* only bytes 0x20 to 0x7e are drawn */
-	const char *said; /* what the start had to tell, a line each; "": nothing */
+	const char *motion; /* "auto", "on", "off"; NULL: as the environment and the settings say */
+	bool ascii;	    /* only bytes 0x20 to 0x7e are drawn */
+	const char *said;   /* what the start had to tell, a line each; "": nothing */
 };
 
 /* Is the screen possible and wanted?  False for TERM=dumb, ETCDSCOPE_PLAIN, ACCESSIBLE, or where

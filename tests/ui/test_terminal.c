@@ -213,6 +213,43 @@ static void letters_begin_a_command(void **state)
 	stop(s);
 }
 
+/* a, l, r, t, x and n are keys, and begin commands too. */
+static void words_of_keys_are_commands(void **state)
+{
+	struct seen *s = start(80, 24, demo1);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":stepping off\rkill S3\r\033");
+	press(s, "restart S3\r"); /* r alone leaves the branch in which S3 is down */
+	assert_shows(s, " > restart S3\n");
+	press(s, "\033");
+	press(s, "alarm list\r");
+	assert_shows(s, " > alarm list\n");
+	press(s, "\033");
+	press(s, "lease list\r");
+	assert_shows(s, "found 0 leases");
+	assert_shows(s, "(b)");
+	press(s, "\033");
+	press(s, "txn\r");
+	assert_shows(s, "compares:");
+	stop(s);
+}
+
+static void a_slip_leaves_the_line_open(void **state)
+{
+	struct seen *s = start(80, 24, demo1);
+
+	(void)state;
+	sync_screen(s);
+	press(s, "   :kill S9\r");
+	assert_shows(s, "! Error: no member");
+	assert_shows(s, "MEMBERS");
+	press(s, "put a 1\r");
+	assert_shows(s, "! Stepping is on");
+	stop(s);
+}
+
 /* q closes one thing after the other; what was typed is kept before the program ends. */
 static void q_closes_what_lies_on_top(void **state)
 {
@@ -821,6 +858,8 @@ int main(void)
 	    cmocka_unit_test(signals_end_a_command),
 	    cmocka_unit_test(the_line_stays_open),
 	    cmocka_unit_test(letters_begin_a_command),
+	    cmocka_unit_test(words_of_keys_are_commands),
+	    cmocka_unit_test(a_slip_leaves_the_line_open),
 	    cmocka_unit_test(q_closes_what_lies_on_top),
 	    cmocka_unit_test(hang_up),
 	};
