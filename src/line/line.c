@@ -20,26 +20,6 @@
 #include "base/die.h"
 #include "base/text.h"
 
-struct line *line_of(EditLine *el)
-{
-	void *data = NULL;
-
-	el_wget(el, EL_CLIENTDATA, &data);
-	return data;
-}
-
-struct line_span line_span(const struct line *l)
-{
-	const LineInfoW *i = el_wline(l->el);
-	const wchar_t *end = i->lastchar < i->buffer ? i->buffer : i->lastchar;
-	const wchar_t *cursor = i->cursor < i->buffer ? i->buffer
-				: i->cursor > end     ? end
-						      : i->cursor;
-
-	return (struct line_span){i->buffer, (size_t)(end - i->buffer),
-				  (size_t)(cursor - i->buffer)};
-}
-
 /* vi's end-of-line on an empty line leaves the cursor before the buffer. */
 static void repair(struct line *l)
 {
@@ -60,11 +40,6 @@ static bool too_many_digits(struct line *l, wchar_t c)
 		l->digits = 0;
 	l->counted = n;
 	return c >= L'0' && c <= L'9' && ++l->digits > 3;
-}
-
-bool line_is_text(wchar_t c)
-{
-	return c >= 32 && c != 127 && !(c >= 0x80 && c < 0xa0);
 }
 
 static int get_key(EditLine *el, wchar_t *c)
@@ -299,7 +274,8 @@ struct line_view line_look(struct line *l)
 			 question + 1);
 		n = (size_t)(question - s.p);
 	}
-	wmemcpy(l->text, s.p, n);
+	for (size_t i = 0; i < n; i++) /* a pasted tab takes one cell */
+		l->text[i] = s.p[i] == L'\t' ? L' ' : s.p[i];
 	l->text[n] = 0;
 	return (struct line_view){l->prompt, l->text, n, s.cursor < n ? s.cursor : n,
 				  buf_str(&l->candidates)};

@@ -19,7 +19,7 @@ void line_drop_pasted(struct line *l)
 	l->unused_piece = false;
 }
 
-/* The newline of any system, or a blank for what cannot stand in a line. */
+/* The newline of any system, or a blank for what cannot stand in a line.  A tab stays: it may be part of a value. */
 static size_t normalise(wchar_t *out, const wchar_t *text, size_t n)
 {
 	size_t used = 0;
@@ -28,7 +28,9 @@ static size_t normalise(wchar_t *out, const wchar_t *text, size_t n)
 		if (text[i] == L'\n' && i > 0 && text[i - 1] == L'\r')
 			continue;
 		bool newline = text[i] == L'\n' || text[i] == L'\r';
-		out[used++] = newline ? L'\n' : line_is_text(text[i]) ? text[i] : L' ';
+		out[used++] = newline					  ? L'\n'
+			      : line_is_text(text[i]) || text[i] == L'\t' ? text[i]
+									  : L' ';
 	}
 	return used;
 }

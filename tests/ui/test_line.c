@@ -355,7 +355,7 @@ static void pasting(void **state)
 
 	(void)state;
 	assert_string_equal(pasted(L"put a 1\nput b\t2\r\n\rget \x1b[31m\x9b", here, 1), "put a 1");
-	assert_string_equal(typed(L"", 1), "put b 2");
+	assert_string_equal(typed(L"", 1), "put b\t2");
 	assert_string_equal(typed(L"", 1), "");
 	assert_string_equal(typed(L"x\n", 1), "get  [31m x"); /* no newline: it was under edit */
 	assert_string_equal(pasted(L"1\n2", inside, 1), "a1b");
