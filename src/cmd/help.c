@@ -166,6 +166,25 @@ static struct bytes asked_word(struct bytes name)
 	return (struct bytes){name.p + before.n, name.n - before.n};
 }
 
+static const char about_scripts[] =
+    "A script is a text file of commands, with what they print:\n\n"
+    "  # text        narration\n"
+    "  #? text       a question; it begins a step of a lesson\n"
+    "  #= text       its answer\n"
+    "  put a 1       a command, as it is typed\n"
+    "  | OK          a line that the command printed\n"
+    "  ~ text        a line of the trace\n\n"
+    "save FILE writes this session as a script, and source FILE runs one.\n"
+    "etcdscope run --verify FILE compares the output, --update records it.\n"
+    "The whole format: man 5 etcdscope-script\n"
+    "Where it is not installed: man -l man/etcdscope-script.5\n";
+
+static bool asks_for_scripts(struct bytes name)
+{
+	return bytes_is(name, "script") || bytes_is(name, "scripts") || bytes_is(name, "format") ||
+	       bytes_is(name, "scope");
+}
+
 void command_help(struct bytes name, struct buf *out)
 {
 	struct bytes asked = asked_word(name);
@@ -176,6 +195,8 @@ void command_help(struct bytes name, struct buf *out)
 		buf_puts(
 		    out,
 		    "\n`help WORD` explains one, `help words lease` one that is a command too.\n");
+	} else if (asks_for_scripts(name)) {
+		buf_puts(out, about_scripts);
 	} else if (w && (asked.n || !names_command(name))) {
 		word_explain(out, w);
 	} else if (asked.n) {

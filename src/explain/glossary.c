@@ -91,7 +91,7 @@ const struct word glossary[] = {
 		"began. To be sure, the member first asks the leader how far the log is committed "
 		"(ReadIndex). It is the default.",
      .demo = 7},
-    {.names = {"serializable"},
+    {.names = {"serializable", "stale", "stale read"},
      .page = WORDS_OF_CLUSTER,
      .brief = "a read of the member's own copy, perhaps old",
      .meaning = "A serializable read shows the member's own copy of the store. The copy may be "

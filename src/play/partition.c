@@ -95,7 +95,8 @@ const struct command_row cmd_cut = {
     .name = "cut",
     .group = GROUP_FAULTS,
     .usage = "cut <end> <end> [--oneway]",
-    .summary = "Cuts the link between two members, or between client and a member",
+    .summary = "Cuts the link between two members, or between client and a member; drop cuts off a "
+	       "watcher",
     .example = "cut S1 S2 --oneway",
     .arguments = "@end @end",
     .flags = cut_flags,

@@ -99,14 +99,17 @@ static void put_broken_rule(struct buf *out, const struct world *w, const struct
 		 "a sound cluster.\n");
 }
 
-/* The newest request, if it was a read that was answered; NULL: it was not. */
+/* The newest request, if it was a read, or a delete of nothing, that was answered; NULL: it was not. */
 static const struct call *newest_read(const struct shell *s)
 {
 	for (size_t i = s->w->calls.n; i-- > 0 && s->status_before == STATUS_OK;) {
 		const struct call *c = &s->w->calls.v[i];
 		if (!c->number)
 			continue;
-		return c->req->kind == REQ_RANGE && c->response && !c->response->error ? c : NULL;
+		if (!c->response || c->response->error)
+			return NULL;
+		bool in_vain = c->req->kind == REQ_DELETE_RANGE && !c->response->del.deleted;
+		return c->req->kind == REQ_RANGE || in_vain ? c : NULL;
 	}
 	return NULL;
 }
@@ -115,7 +118,7 @@ static bool found_nothing(const struct shell *s)
 {
 	const struct call *c = newest_read(s);
 
-	return c && c->response->range.count == 0;
+	return c && (c->req->kind != REQ_RANGE || c->response->range.count == 0);
 }
 
 /* A read that went well and surprises: it found nothing, or what is old.  False: it does not. */
@@ -126,8 +129,14 @@ static bool explain_read(const struct shell *s, struct buf *out)
 	if (!c)
 		return false;
 	struct question q = question_of(s->w, c);
-	if (c->response->range.count)
+	struct request read = {.kind = REQ_RANGE};
+	const struct call as_read = {.req = &read};
+	if (c->req->kind == REQ_DELETE_RANGE) {
+		read.range.range = c->req->del.range;
+		q.c = &as_read;
+	} else if (c->response->range.count) {
 		return why_stale(out, &q);
+	}
 	buf_puts(out, "Nothing was found.\n");
 	why_nothing(out, &q);
 	return true;
