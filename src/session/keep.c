@@ -5,6 +5,7 @@
  * each branch in which something was typed (work-1-b.scope).
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -57,6 +58,21 @@ static bool write_branches(struct session *s, const char *stem, struct buf *firs
 	return ok;
 }
 
+/* Where the journal cannot be written (a home that is read-only or full), a new folder among the temporary files takes the work.  If that cannot be made either, the present folder does. */
+static void choose_folder(const struct session *s, struct buf *folder)
+{
+	const char *tmp = getenv("TMPDIR");
+
+	if (s->journal && journal_works(s->journal) && files_state(folder))
+		return;
+	buf_clear(folder);
+	buf_printf(folder, "%s/etcdscope-XXXXXX", tmp && *tmp ? tmp : "/tmp");
+	if (!mkdtemp(folder->p)) {
+		buf_clear(folder);
+		buf_puts(folder, ".");
+	}
+}
+
 /* Writes what was typed; *what gets "Your 2 commands are ", *first the file.  False: there is
  * nothing to keep, or *what says why it could not be written. */
 static bool keep(struct session *s, struct buf *what, struct buf *first)
@@ -65,7 +81,8 @@ static bool keep(struct session *s, struct buf *what, struct buf *first)
 	size_t n = player_typed(s->player);
 	bool kept = false;
 
-	if (n && !s->restoring && s->journal && files_state(&folder)) {
+	if (n && !s->restoring && s->keeps_work) {
+		choose_folder(s, &folder);
 		free_name(&stem, buf_str(&folder));
 		buf_printf(what, "Your %zu %s ", n, n == 1 ? "command is" : "commands are");
 		mode_t was = umask(077); /* there may be passwords among them */

@@ -1,4 +1,4 @@
-/* The commands that only a session has: demo, source, share, history, quit; those that write files
+/* How a session runs a command, and those that only a session has: demo, source, share, history, quit; those that write files
  * are in write_command.c. */
 #include <errno.h>
 #include <stdio.h>
@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text_form.h"
+#include "cmd/screen_setting.h"
 #include "script/stage.h"
 #include "session/rows.h"
 #include "session/session_state.h"
@@ -182,8 +183,8 @@ const struct command_row cmd_history = {.name = "history",
 					.summary = "Lists the commands typed",
 					.example = "history"};
 
-enum session_result session_command(struct session *s, const struct command_line *l,
-				    struct buf *out, struct buf *err)
+static enum session_result session_command(struct session *s, const struct command_line *l,
+					   struct buf *out, struct buf *err)
 {
 	static const struct {
 		const struct command_row *row;
@@ -206,4 +207,72 @@ enum session_result session_command(struct session *s, const struct command_line
 		i++;
 	check_that(i < n);
 	return commands[i].run(s, &t) ? SESSION_OK : SESSION_ERROR;
+}
+
+/* --- one line */
+
+static enum session_result leave_to_screen(struct session *s, const struct command_line *l)
+{
+	struct buf *b = &s->for_screen;
+
+	buf_clear(b);
+	if (!l->row->sets)
+		buf_puts(b, l->row->name);
+	for (size_t i = 0; i < l->nargs; i++) {
+		if (b->n)
+			buf_putc(b, ' ');
+		buf_put_bytes(b, l->args[i]);
+	}
+	return SESSION_SCREEN;
+}
+
+/* `set quiz on`: the row of what is set, if there is a screen for it. */
+static const struct screen_setting *setting_of_screen(const struct session *s,
+						      const struct command_line *l)
+{
+	bool sets = s->has_screen && l->row && l->row->sets && l->nargs == 2;
+
+	return sets ? screen_setting(l->args[0]) : NULL;
+}
+
+static enum session_result run(struct session *s, const struct command_line *l, struct buf *out,
+			       struct buf *err)
+{
+	enum shell_result result = player_line(s->player, l, out, err);
+
+	if (result == SHELL_NOT_HERE && l->row->layer == LAYER_SCREEN)
+		return leave_to_screen(s, l);
+	if (result == SHELL_NOT_HERE && l->row->layer == LAYER_SESSION)
+		return session_command(s, l, out, err);
+	if (result == SHELL_NOT_HERE)
+		result = player_command(s->player, l, out, err);
+	return result == SHELL_OK ? SESSION_OK : SESSION_ERROR;
+}
+
+enum session_result session_run(struct session *s, const struct command_line *l, struct buf *out,
+				struct buf *err)
+{
+	struct buf warning = {0};
+	bool noted = l->row && l->row->layer != LAYER_SCREEN && !l->row->unnoted;
+	bool was_executing = s->executing;
+	const struct screen_setting *setting = setting_of_screen(s, l);
+
+	if (setting)
+		return screen_setting_takes(setting, l->args[1], err) ? leave_to_screen(s, l)
+								      : SESSION_ERROR;
+	if (noted) {
+		session_write_place(s, &warning);
+		journal_begin(s->journal, l->text, &warning);
+	}
+	s->executing = true;
+	enum session_result result = run(s, l, out, err);
+	s->executing = was_executing;
+	if (noted) {
+		journal_end(s->journal, result == SESSION_ERROR, &warning);
+		session_remember_place(s);
+	}
+	if (!err->n)
+		buf_put_bytes(err, buf_bytes(&warning));
+	buf_free(&warning);
+	return result;
 }

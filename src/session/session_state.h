@@ -12,10 +12,12 @@ struct session {
 	struct player *player;
 	const struct session_host *host; /* NULL: no real clients are served */
 	struct journal *journal;
+	bool keeps_work;    /* a journal was asked for, whether or not it can be written */
 	bool journal_stays; /* it has what could not be written elsewhere */
 	struct settings settings;
 	struct demo_list demos;
 	bool looked_for_demos;
+	unsigned members;	/* of a cluster whose script names no number */
 	session_export *export; /* NULL: nobody draws */
 	void *export_arg;
 	bool restoring;		  /* what a journal holds is run again */
@@ -58,9 +60,6 @@ void session_keep_typed(struct session *s, struct buf *told);
 bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err);
 /* The present branch with its outputs, as a script. */
 bool session_write_branch(struct session *s, const char *path, struct buf *err);
-/* A command of LAYER_SESSION. */
-enum session_result session_command(struct session *s, const struct command_line *l,
-				    struct buf *out, struct buf *err);
 /* own_files.c: a file that the session wrote or opened may be written over; another is refused,
  * with what to type for it, unless it is empty. */
 void session_owns(struct session *s, const char *path);
@@ -73,6 +72,10 @@ bool session_write_recording(struct session *s, struct buf *err);
 /* Runs a command; the journal has it before it runs, and has that it ended. */
 enum session_result session_run(struct session *s, const struct command_line *l, struct buf *out,
 				struct buf *err);
+/* The journal knows where the player stands now. */
+void session_remember_place(struct session *s);
+/* Tells the journal where the player stands, if keys have moved it. */
+void session_write_place(struct session *s, struct buf *err);
 /* Writes down a command that has run already, here. */
 void session_note(struct session *s, struct bytes command);
 

@@ -67,16 +67,6 @@ static bool may_write(const struct session *s, const struct typed *t, const stru
 
 /* --- save, record */
 
-bool session_write_branch(struct session *s, const char *path, struct buf *err)
-{
-	struct buf text = {0};
-
-	player_write_all(s->player, &text);
-	bool ok = replace_file(path, buf_bytes(&text), err);
-	buf_free(&text);
-	return ok;
-}
-
 static bool write_branch(struct session *s, const char *path, struct buf *err)
 {
 	bool ok = session_write_branch(s, path, err);
@@ -207,7 +197,10 @@ static bool begin_recording(struct session *s, const char *path, struct buf *err
 
 bool session_run_record(struct session *s, const struct typed *t)
 {
-	if (t->l->nargs == 0 || (t->l->nargs == 1 && bytes_is(t->l->args[0], "off")))
+	struct bytes word = t->l->nargs == 1 ? t->l->args[0] : BYTES("");
+	bool stops = s->recording.n && (bytes_is(word, "stop") || bytes_is(word, "end"));
+
+	if (t->l->nargs == 0 || bytes_is(word, "off") || stops)
 		return end_recording(s, t);
 	struct to_write w = what_to_write(t);
 	if (!w.path)
@@ -323,7 +316,7 @@ const struct command_row cmd_record = {.name = "record",
 				       .group = GROUP_SESSION,
 				       .layer = LAYER_SESSION,
 				       .unnoted = true,
-				       .usage = "record <file> [--force]",
+				       .usage = "record <file> [--force] | record off",
 				       .summary =
 					   "Records the session as a script, with its output",
 				       .example = "record lesson.scope",
