@@ -202,6 +202,8 @@ help:
 #: make real               scripts for one member on a real etcd and here, side by side
 #: make real-random N= SEED=  the same with N random commands
 #: make real-cluster N= SEED= ETCD=3.5  N random scripts with faults on clusters of three real members and here
+#: make real-kubernetes [KUBERNETES=FOLDER] [ETCD=3.5]  a real control plane on `etcdscope serve`
+#: make serve-load [SECONDS=600]  `etcdscope serve` under h2load: its speed, or so long with the screen
 #: make fuzz F=NAME        one fuzz target of tests/fuzz (TIME=60 seconds)
 #: make gdb [ARGS=...]     the program under gdb with printers
 #: make man                puts the tables of the program into the manual pages
@@ -282,6 +284,13 @@ ETCD ?= 3.4
 real-cluster: all
 	@tests/tools/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
 	@tests/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts
+
+.PHONY: real-kubernetes serve-load
+real-kubernetes: all
+	@ETCDSCOPE=$(B)/etcdscope PATH="$(if $(KUBERNETES),$(abspath $(KUBERNETES)):)$$PATH" tests/serve/kubernetes.py $(ETCD)
+serve-load: all
+	@tests/tools/real-etcd.sh 3.4 build/etcd-3.4
+	@ETCDSCOPE=$(B)/etcdscope tests/serve/load.py $(SECONDS)
 
 TIME ?= 60
 # libedit leaves its terminal's description behind at every end

@@ -18,6 +18,7 @@
 #include "panes/picture.h"
 #include "panes/plain.h"
 #include "ui/open_screen.h"
+#include "serve/serve.h"
 #include "ui/ui.h"
 
 /* A standard descriptor that is closed would be the number of the next file that is opened: results
@@ -170,6 +171,52 @@ static bool understand(struct options *o, int argc, char **argv, struct buf *err
 	return options_parse(o, argc, argv, err) && (!o->theme || ui_theme_known(o->theme, err));
 }
 
+/* The recording stands in for a journal.  A signal is a server's ordinary end. */
+static int serve_session(const struct options *o, const struct serve_options *own, struct buf *err)
+{
+	struct session *s = session_new(&(struct session_options){.cfg = o->run.cfg}, err);
+	struct shell_hooks hooks = {.picture = screen_picture_hook, .arg = session_player(s)};
+	struct ui_options uo = {
+	    .theme = o->theme, .color = o->color, .ascii = o->ascii, .said = ""};
+	int status = STATUS_USAGE;
+
+	if (err->n)
+		message(err, 0);
+	buf_clear(err);
+	session_on_export(s, screen_export, session_player(s));
+	struct serving *sv = serve_open(s, hooks, own, err);
+	if (sv) {
+		pid_t foreground = tcgetpgrp(STDIN_FILENO);
+		bool behind = foreground > 0 && foreground != getpgrp(); /* started with & */
+		if (o->plain || behind || !ui_can_draw() || ui_run(s, &uo) == UI_NO_SCREEN)
+			serve_console(sv, o->plain ||
+					      (foreground == getpgrp() && isatty(STDOUT_FILENO)));
+		status = serve_close(sv) ? 0 : STATUS_FAILED;
+	}
+	session_free(s);
+	return status;
+}
+
+static int serve(int argc, char **argv, struct buf *err)
+{
+	struct serve_options own;
+	struct options o;
+
+	if (!serve_take_options(&own, &argc, argv, err) || !understand(&o, argc, argv, err))
+		return STATUS_USAGE;
+	if (o.mode == MODE_HELP) {
+		fputs(serve_help, stdout);
+		return 0;
+	}
+	if (o.mode != MODE_SCREEN || o.restore) {
+		buf_puts(err, "serve takes options and one script or recording: `etcdscope serve "
+			      "--help` lists them");
+		return STATUS_USAGE;
+	}
+	own.script = o.nwords ? o.words[0] : NULL;
+	return serve_session(&o, &own, err);
+}
+
 int main(int argc, char **argv)
 {
 	struct options o;
@@ -181,10 +228,13 @@ int main(int argc, char **argv)
 		return finish(explore_main(argc - 1, argv + 1));
 	if (argc > 1 && strcmp(argv[1], "why") == 0)
 		return finish(why_main(argc - 1, argv + 1));
-	if (!understand(&o, argc, argv, &err)) {
-		int status = message(&err, STATUS_USAGE);
-		buf_free(&err);
-		return status;
-	}
-	return finish(start(&o));
+	int status = STATUS_USAGE;
+	if (serve_is_asked(argc, argv))
+		status = serve(argc, argv, &err);
+	else if (understand(&o, argc, argv, &err))
+		status = start(&o);
+	if (err.n)
+		message(&err, status);
+	buf_free(&err);
+	return finish(status);
 }

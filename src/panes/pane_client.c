@@ -51,6 +51,8 @@ const struct call *client_pane_call(const struct scene *s)
 	if (!c || same_text(c, command) || only_steps(player_command_row(s->p)))
 		return c;
 	bool alive = c->state == CALL_OPEN || scene_is_new(s, c->done_event);
+	if (s->v->clients || (alive && c->outside))
+		return c;
 	return alive && only_drives(player_command_row(s->p)) ? c : NULL;
 }
 
@@ -232,7 +234,7 @@ static void put_command(const struct scene *s, struct buf *out)
 		buf_puts(out, player_next_command(s->p));
 	else if (s->call && !same_text(s->call, player_command_text(s->p)))
 		put_call_text(out, s->call);
-	else
+	else if (s->call || !s->v->clients) /* with real clients it is mostly a `wait` */
 		buf_put_bytes(out, scope_shown(bytes_of(player_command_text(s->p))));
 }
 

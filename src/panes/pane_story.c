@@ -158,6 +158,8 @@ static struct story story_of(const struct scene *s)
 	struct story t = {.answered = answered};
 
 	put_violation(s, &t.told);
+	if (s->v->clients)
+		told = s->v->clients;
 	if (s->v->said[0])
 		told = s->v->said;
 	if (s->v->asked[0])

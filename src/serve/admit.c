@@ -120,7 +120,9 @@ static void deliver_answer(struct serving *sv, const struct answer *a)
 	if (sv->narrate)
 		narrate(x, a);
 	stream_wake(x->stream);
-	if (r->error)
+	if (r->error && x->service == &recipe_service) /* etcd's inner client drops the code */
+		stream_end(x->stream, RPC_UNKNOWN, rpc_status_of(r->error).text);
+	else if (r->error)
 		stream_fail(x->stream, r->error);
 	else
 		x->then(x, r);

@@ -120,6 +120,11 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 	const struct demo *list;
 	struct buf text = {0}, command = {0};
 
+	if (s->host) {
+		buf_puts(err, "a demo would take the cluster from its clients: run `etcdscope "
+			      "demo` in another terminal");
+		return false;
+	}
 	session_demos(s, &list);
 	bool then = was_then(s, &text);
 	const struct demo *d = then ? NULL : demos_named(&s->demos, which, err);

@@ -13,6 +13,7 @@ const char options_help[] =
     "       etcdscope run FILE...            scripts without a screen (-: standard input)\n"
     "       etcdscope open FILE|DIR...       a real etcd's snapshot, database, log or data "
     "directories\n"
+    "       etcdscope serve [SCRIPT]         real clients on the cluster; serve --help says more\n"
     "       etcdscope sim [--seeds=A..B]     random faults and clients, every invariant watched\n"
     "       etcdscope theme --check NAME     contrast and colour-blind distances of a theme\n"
     "       etcdscope why ['TEXT']           what an error of a real cluster means, or those of a "

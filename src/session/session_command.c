@@ -8,6 +8,7 @@
 #include "base/text_form.h"
 #include "cmd/screen_setting.h"
 #include "script/stage.h"
+#include "session/host.h"
 #include "session/rows.h"
 #include "session/session_state.h"
 #include "session/typed.h"
@@ -249,8 +250,8 @@ static enum session_result run(struct session *s, const struct command_line *l, 
 	return result == SHELL_OK ? SESSION_OK : SESSION_ERROR;
 }
 
-enum session_result session_run(struct session *s, const struct command_line *l, struct buf *out,
-				struct buf *err)
+enum session_result session_run_here(struct session *s, const struct command_line *l,
+				     struct buf *out, struct buf *err)
 {
 	struct buf warning = {0};
 	bool noted = l->row && l->row->layer != LAYER_SCREEN && !l->row->unnoted;
@@ -275,4 +276,22 @@ enum session_result session_run(struct session *s, const struct command_line *l,
 		buf_put_bytes(err, buf_bytes(&warning));
 	buf_free(&warning);
 	return result;
+}
+
+enum session_result session_run(struct session *s, const struct command_line *l, struct buf *out,
+				struct buf *err)
+{
+	if (s->host && l->row && !setting_of_screen(s, l))
+		return s->host->run(s->host->arg, l, out, err);
+	return session_run_here(s, l, out, err);
+}
+
+void session_set_host(struct session *s, const struct session_host *host)
+{
+	s->host = host;
+}
+
+const struct session_host *session_host(const struct session *s)
+{
+	return s->host;
 }

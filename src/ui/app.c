@@ -17,6 +17,7 @@
 #include "base/text.h"
 #include "cmd/table.h"
 #include "session/files.h"
+#include "session/host.h"
 #include "panes/export.h"
 #include "panes/plain.h"
 #include "base/signals.h"
@@ -95,6 +96,7 @@ static void render(void *arg)
 	struct app *a = arg;
 	int columns, rows;
 
+	app_look_at_clients(a);
 	run_example(a);
 
 	tty_size(a->tty, &columns, &rows);
@@ -188,7 +190,7 @@ static void full(void *arg, bool first)
 
 static int patience_ms(const struct app *a)
 {
-	if (!a->v.playing && !a->motion.events)
+	if (a->v.clients || (!a->v.playing && !a->motion.events))
 		return -1;
 	int64_t left = (a->motion.events ? a->motion.due_ms : a->due_ms) - app_clock_ms();
 	return left > 0 ? (int)left : 0;
@@ -196,7 +198,7 @@ static int patience_ms(const struct app *a)
 
 void app_play(struct app *a)
 {
-	if (!a->v.playing || app_clock_ms() < a->due_ms)
+	if (a->v.clients || !a->v.playing || app_clock_ms() < a->due_ms)
 		return;
 	tty_work(a->tty);
 	a->panes = PANES_CHANGED;
@@ -247,7 +249,7 @@ static int next_key(void *arg, wchar_t *c)
 			app_draw(a);
 		if (next_pasted(a, c))
 			return 1;
-		key = tty_key(a->tty, more_ms ? more_ms : patience_ms(a));
+		key = app_wait_for_key(a, more_ms ? more_ms : patience_ms(a));
 		if (a->test_mode && key == K_F12)
 			barrier(a);
 		else if (key)
@@ -433,7 +435,7 @@ int ui_run(struct session *s, const struct ui_options *o)
 	if (!a.tty) {
 		line_close(a.line);
 		fprintf(stderr, "etcdscope: no screen: %s; this is the plain form\n", why);
-		return plain_run(s);
+		return session_host(s) ? UI_NO_SCREEN : plain_run(s);
 	}
 	app_begin(&a, o);
 	player_interrupt_on(a.p, signals_interrupt());

@@ -122,4 +122,12 @@ void app_start_demo(struct app *a, const char *which);
 /* Opens a page of text over the panes. */
 void app_show_text(struct app *a, const char *title, struct bytes text);
 
+/* app_serve.c: real clients, if the session has any. */
+/* As tty_key; they are served meanwhile. */
+uint32_t app_wait_for_key(struct app *a, int timeout_ms);
+/* Brings the view up to date with them. */
+void app_look_at_clients(struct app *a);
+/* True: the command of a key means something else with them, and is done. */
+bool app_host_takes(struct app *a, const char *command);
+
 #endif

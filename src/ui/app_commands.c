@@ -68,7 +68,8 @@ static bool run_from(struct app *a, const struct app_command *table, const char 
 
 bool app_command(struct app *a, const char *command)
 {
-	return run_from(a, app_time_commands, command) || run_from(a, app_pane_commands, command) ||
+	return app_host_takes(a, command) || run_from(a, app_time_commands, command) ||
+	       run_from(a, app_pane_commands, command) ||
 	       run_from(a, app_screen_commands, command) || run_from(a, line_commands, command);
 }
 
@@ -130,7 +131,10 @@ static void show_result(struct app *a, const char *line, enum session_result r,
 		app_notice(a, "The screen does not know that command.");
 	else if (r == SESSION_QUIT)
 		app_command(a, "quit");
-	else if (r == SESSION_OK && out->n && same_position(before, player_at(a->p)))
+	else if (r == SESSION_OK && a->v.clients && out->n && strcspn(out->p, "\n") + 1 >= out->n)
+		app_notice(a, out->p); /* the client pane is soon about a real client again */
+	else if (r == SESSION_OK && out->n &&
+		 (a->v.clients || same_position(before, player_at(a->p))))
 		show_output(a, line, (struct bytes){buf_str(out), out->n});
 	if (r == SESSION_OK && err->n)
 		app_notice(a, buf_str(err));

@@ -151,6 +151,8 @@ static void take_letters_back(struct app *a)
 	/* Time that has gone on in free play stays: a command before it would begin a branch. */
 	if (player_end(a->p).input == a->letters.end.input)
 		player_seek(a->p, a->letters.at);
+	if (was->playing && app_host_takes(a, "goto end")) /* real clients go on */
+		app_host_takes(a, "continue");
 	a->v.overlay = was->overlay;
 	a->v.focus = was->focus;
 	a->v.zoom = was->zoom;

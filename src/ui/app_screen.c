@@ -223,7 +223,7 @@ static void do_close(struct app *a, const char *arg)
 		a->v.overlay = OVERLAY_NONE;
 	else if (a->v.zoom)
 		a->v.zoom = false;
-	else
+	else if (!app_host_takes(a, "quit"))
 		do_quit(a, arg);
 }
 

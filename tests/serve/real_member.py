@@ -1,0 +1,50 @@
+"""A real etcd beside the simulated one, for the tests that compare them."""
+
+import os
+import socket
+import subprocess
+
+from served import ETCD, until
+from wire import Connection
+
+
+def free_ports(n):
+    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(n)]
+    ports = [s.getsockname()[1] for s in sockets]
+    for s in sockets:
+        s.close()
+    return ports
+
+
+def answers(port):
+    try:
+        c = Connection(port)
+    except ConnectionError:
+        return False
+    status = c.start("KV/Range", {1: "a"}).status()
+    c.close()
+    return status[0] == 0
+
+
+class RealCluster:
+    """Member i has its data in FOLDER/mi, which may be there already."""
+
+    def __init__(self, folder, members=1):
+        ports = free_ports(2 * members)
+        self.ports, urls = ports[:members], ["http://127.0.0.1:%d" % p for p in ports]
+        cluster = ",".join("m%d=%s" % peer for peer in enumerate(urls[members:]))
+        self.processes = [
+            subprocess.Popen([ETCD + "/etcd", "--name=m%d" % i, "--data-dir=" + os.path.join(folder, "m%d" % i),
+                              "--listen-client-urls=" + client, "--advertise-client-urls=" + client, "--listen-peer-urls=" + peer,
+                              "--initial-advertise-peer-urls=" + peer, "--initial-cluster=" + cluster],
+                             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            for i, (client, peer) in enumerate(zip(urls, urls[members:]))]
+
+    def wait(self):
+        for port in self.ports:
+            until(lambda: answers(port))
+
+    def kill(self):
+        for p in self.processes:
+            p.kill()
+            p.wait()

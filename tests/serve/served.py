@@ -1,0 +1,138 @@
+"""An `etcdscope serve` of a test's own, on free ports of loopback, and the check that its recording replays."""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+from wire import PATIENCE, Connection
+
+ETCDSCOPE = os.path.abspath(os.environ.get("ETCDSCOPE", "build/etcdscope"))
+ETCD = os.path.abspath(os.environ.get("ETCD_DIR", "build/etcd-3.4"))
+
+
+def until(condition, patience=PATIENCE, every=0.02):
+    """The first true value of a function."""
+    end = time.monotonic() + patience
+    while not (value := condition()):
+        assert time.monotonic() < end, "it has not happened in %d s" % patience
+        time.sleep(every)
+    return value
+
+
+def run(*words, **how):
+    """Exit status, and standard output with standard error."""
+    done = subprocess.run(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="latin-1",
+                          **{"input": "", "timeout": PATIENCE, **how})
+    return done.returncode, done.stdout
+
+
+def read(path):
+    with open(path, encoding="latin-1") as f:
+        return f.read()
+
+
+def skip(why):
+    print(why)
+    sys.exit(77)
+
+
+def need_serve():
+    if "built without serve" in run(ETCDSCOPE, "serve", "--listen=nowhere")[1]:
+        skip("the program was built without nghttp2 and OpenSSL")
+
+
+class Server:
+    def __init__(self, folder, *options, name="session.scope", listen="0", **how):
+        self.folder, self.path = folder, os.path.join(folder, name)
+        self.process = subprocess.Popen([ETCDSCOPE, "serve", "--listen=" + listen, "--record=" + self.path, *options], cwd=folder,
+                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                        encoding="latin-1", **how)
+        self.greeting = self.read_until("Values, ")
+        self.urls = re.search(r"listening on (\S+)", self.greeting).group(1).split(",")
+        self.ports = [int(url.rsplit(":", 1)[1]) for url in self.urls]
+
+    def read_until(self, mark):
+        text = ""
+        while mark not in (line := self.process.stdout.readline()):
+            assert line, "the server has ended: " + text
+            text += line
+        return text
+
+    def type(self, *lines):
+        """What it prints until they have run.  The complaint about a command that does not exist marks the end."""
+        self.process.stdin.write("".join(line + "\n" for line in lines) + "end-of-the-lines\n")
+        self.process.stdin.flush()
+        return self.read_until('"end-of-the-lines"')
+
+    def shows(self, text):
+        until(lambda: text in self.type("show clients"))
+
+    def recording(self):
+        return read(self.path)
+
+    def cpu_seconds(self):
+        return int(read("/proc/%d/schedstat" % self.process.pid).split()[0]) / 1e9
+
+    def megabytes(self):
+        return int(read("/proc/%d/statm" % self.process.pid).split()[1]) * os.sysconf("SC_PAGE_SIZE") / 1e6
+
+    def stop(self, status=0):
+        self.process.terminate()
+        rest = self.process.communicate(timeout=PATIENCE)[0]
+        assert self.process.returncode == status, (self.process.returncode, rest)
+
+    def kill(self):
+        if self.process.returncode is None:
+            self.process.kill()
+            self.process.communicate()
+
+    def stop_and_replay(self, user=""):
+        """`etcdscope run` must end with the hashes, terms and indexes of the cluster that clients had; returns them."""
+        self.type("continue", "pause")
+        live = self.type("endpoint status --cluster " + user, "endpoint hashkv --cluster " + user)
+        assert re.search(r"2379, \d+$", live, re.M), live
+        self.stop()
+        status, again = run(ETCDSCOPE, "run", self.path, cwd=self.folder, timeout=600)
+        assert status == 0 and again.endswith(live), "live:\n%s\nreplayed:\n%s" % (live, again[-2000:])
+        return live
+
+
+class Case(unittest.TestCase):
+    """Each test ends with the replay of its last server, unless it has stopped that itself."""
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory(prefix="etcdscope-serve-")
+        self.addCleanup(folder.cleanup)
+        self.folder, self.server, self.user = folder.name, None, ""
+
+    def serve(self, *options, **how):
+        """Its clock nearly stands, so that a slow machine changes nothing: tests type `wait`."""
+        self.server = Server(self.folder, *options, **how)
+        self.addCleanup(self.server.kill)
+        self.server.type("play 1/64")
+        return self.server
+
+    def connect(self, member=1, **how):
+        c = Connection(self.server.ports[member - 1], **how)
+        self.addCleanup(c.close)
+        return c
+
+    def file(self, name, text=None):
+        path = os.path.join(self.folder, name)
+        if text is not None:
+            with open(path, "w") as f:
+                f.write(text)
+        return path
+
+    def tearDown(self):
+        if self.server and self.server.process.returncode is None:
+            self.server.stop_and_replay(self.user)
+
+
+def main():
+    need_serve()
+    unittest.main()

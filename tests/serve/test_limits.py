@@ -1,0 +1,143 @@
+"""Clients that ask too much, read too little or say nothing; each test ends with one that is still served."""
+
+import os
+import resource
+import socket
+
+import wire
+from served import ETCDSCOPE, Case, main, run, until
+
+
+def is_closed(s):
+    try:
+        return s.recv(1) == b""
+    except ConnectionError:
+        return True
+
+
+class Limits(Case):
+    def tearDown(self):
+        if self.server.process.returncode is None:
+            self.connect().put("still-served")
+        super().tearDown()
+
+    def plain(self, data=b""):
+        s = socket.create_connection(("127.0.0.1", self.server.ports[0]), wire.PATIENCE)
+        self.addCleanup(s.close)
+        s.sendall(data)
+        return s
+
+    def test_options(self):
+        taken = self.serve().ports[0]
+        # The script is missing, so that nothing would listen even if an address were let through.
+        for options, said in [("--listen=0.0.0.0:0 missing", "beyond loopback"), ("--listen=0,[::]:0 missing", "beyond loopback"),
+                              ("--listen=0.0.0.0:0 --insecure-listen missing", "script cannot be read"),
+                              ("--listen=%d" % taken, "S1 cannot listen"), ("--listen=70000", "is no address"),
+                              ("--listen", "wants a value"), ("--listen=0 --ca=x", "TLS takes both"),
+                              ("--listen=0 --cert=x --key=y", "--cert=x cannot be used"), ("--listen=0 --max-memory=1G", "no number")]:
+            status, text = run(ETCDSCOPE, "serve", "--record=new", *options.split(), cwd=self.folder)
+            self.assertEqual((status, text.count("\n"), os.listdir(self.folder)), (2, 1, ["session.scope"]), text)
+            self.assertIn(said, text)
+
+    def test_thousands_of_silent_connections(self):
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        s, c = self.serve(), self.connect()
+        c.ping()
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+        silent = [self.plain(wire.PREFACE[:i % 4]) for i in range(min(3000, most - 50))]
+        self.assertLessEqual(int(s.type("show clients").split()[0]), 1024)
+        c.put("meanwhile")
+        self.assertTrue(all(is_closed(one) for one in silent))
+        c.put("an-idle-client-stays")
+
+    def test_no_descriptor_left(self):
+        s = self.serve()
+        resource.prlimit(s.process.pid, resource.RLIMIT_NOFILE, (24, 24))
+        crowd = [self.plain() for _ in range(40)]
+        self.assertTrue(is_closed(crowd[-1]))
+        for one in crowd:
+            one.close()
+        until(lambda: s.type("show clients").startswith("0 connections"))
+
+    def test_half_closed(self):
+        s, c = self.serve(), self.connect()
+        c.watch({1: "a"})
+        c.open("KV/Put").send_bytes(wire.framed({1: "never-whole"})[:-1])
+        c.socket.shutdown(socket.SHUT_WR)
+        s.shows("0 connections, 0 watchers, 1 request ")
+
+    def test_bad_frames(self):
+        self.serve()
+        for data in b"\x16\x03\x01\x00\x00", b"PRI not the preface at all", b"GET /" + b"x" * 20000:
+            self.assertTrue(is_closed(self.plain(data)))
+        for frames in [[(wire.DATA, 0, 0, b"x")], [(wire.HEADERS, wire.END_HEADERS, 1, b"\xff" * 9)], [(wire.PING, 0, 0, b"x")],
+                       [(wire.HEADERS, 0, 1)] + [(wire.CONTINUATION, 0, 1)] * 9]:
+            c = self.connect()
+            for frame in frames:
+                c.frame(*frame)
+            c.wait_until_closed()
+
+    def test_resets(self):
+        self.serve()
+        c = self.connect()
+        with self.assertRaises(ConnectionError):
+            for _ in range(20000):
+                c.open("KV/Put").cancel()
+            c.ping()
+
+    def test_headers_and_streams(self):
+        self.serve()
+        c = self.connect()
+        c.put("a", padding="x" * 15000)
+        large = c.start("KV/Put", {1: "a"}, padding="x" * 17000)
+        self.assertEqual((large.status()[0], large.reset), (-1, 11))
+        for _ in range(1024):
+            c.open("Watch/Watch")
+        c.ping()
+        c.open("Watch/Watch")
+        c.wait_until_closed()
+
+    def test_waiting_in_a_pause(self):
+        s = self.serve("--members=1")
+        s.type("pause")
+        clients = [self.connect() for _ in range(5)]
+        calls = [c.start("Maintenance/Status", {}) for c in clients for _ in range(820)]
+        for c in clients:
+            c.ping()
+        s.type("continue")
+        self.assertEqual(sorted(call.status()[0] for call in calls), [0] * 4096 + [8] * 4)
+
+    def test_slow_watcher(self):
+        s, c = self.serve(), self.connect()
+        slow = self.connect(window=1000).watch({1: "a"})
+        revisions = [c.put("a", "x" * 20000) for _ in range(250)]
+        self.assertRegex(s.type("show clients"), r"stalled: it has not read 10\d\d KiB")
+        s.type("play 2")
+        slow.widen()
+        got = []
+        while len(got) < len(revisions):
+            got += [e[2, 3] for e in slow.next().all(11)]
+        self.assertEqual(got, revisions)
+        self.assertIn("stall --off w1\n", s.recording())
+
+    def test_client_that_reads_nothing(self):
+        self.serve()
+        self.connect().put("a", "x" * 1000000)
+        c = self.connect(window=0)
+        for _ in range(70):
+            c.start("KV/Range", {1: "a"})
+        c.wait_until_closed()
+
+    def test_memory(self):
+        s = self.serve()
+        most = int(s.megabytes()) + 10
+        s.stop()
+        s, c = self.serve("--max-memory=%d" % most, s.path), self.connect()
+        refused = until(lambda: c.start("KV/Put", {1: "a", 2: "x" * 500000}).status()[1])
+        self.assertEqual(refused, "etcdscope: --max-memory is reached")
+        self.assertEqual(c.start("Maintenance/Snapshot", {}).status()[0], 0)
+        s.stop_and_replay()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,214 @@
+"""What a person does to the cluster, as its clients see it; and the files that remain."""
+
+import os
+import re
+import resource
+
+from served import ETCDSCOPE, Case, main, read, run, until
+
+
+class Time(Case):
+    def test_pause(self):
+        s, c = self.serve(), self.connect(agent="app/2.0 (\x9b\x31m)")
+        s.type("pause")
+        waits, leaves = c.start("KV/Put", {1: "waits"}), c.start("KV/Put", {1: "leaves"})
+        leaves.cancel()
+        c.ping()
+        said = s.type("show clients")
+        self.assertRegex(said, r"Paused for \d+ s. 1 client waits: c1-app \(Put, \d+ s\)")
+        self.assertNotIn("\x9b", said)
+        s.type("put typed 1", "continue")
+        self.assertEqual(waits.next()[1, 3], 3)
+        self.assertNotIn("leaves", s.recording())
+
+    def test_leases_run_out_by_the_clock(self):
+        s, c = self.serve(), self.connect()
+        c.call("KV/Put", {1: "a", 3: c.call("Lease/LeaseGrant", {1: 2})[2]})
+        w = c.watch({1: "a"})
+        self.assertIn("1/64 to 2", s.type("play 4", "play 2"))
+        self.assertEqual(w.next()[11, 1], 1)
+
+    def test_fault_between_two_events(self):
+        s, c = self.serve(), self.connect()
+        s.type("pause")
+        put = c.start("KV/Put", {1: "a", 2: "unknown to its client"})
+        c.ping()
+        s.type("step", "step until commit", "kill S1", "continue", "wait leader")
+        c.wait_until_closed()
+        self.assertFalse(put.over)
+        self.assertEqual(self.connect(2).call("KV/Range", {1: "a"})[2, 5], b"unknown to its client")
+
+    def test_looking_back_tells_clients_nothing(self):
+        s, c = self.serve(), self.connect()
+        w = c.watch({1: "a"})
+        for _ in range(3):
+            c.put("a")
+        s.type("back 2", "step")
+        put = c.start("KV/Put", {1: "a"})
+        s.shows("1 client waits")
+        self.assertIn("Clients cannot go back", s.type("kill S1"))
+        s.type("continue")
+        self.assertEqual([w.next()[11, 2, 3] for _ in range(4)] + [put.next()[1, 3]], [2, 3, 4, 5, 5])
+
+    def test_going_on_from_the_past(self):
+        s, c = self.serve(), self.connect()
+        c.watch({1: "a"})
+        told = [c.put("k%d" % i) for i in range(600)][-1]
+        s.type("back 598", "put other 1", "put other 1")
+        c.wait_until_closed()
+        c = self.connect()
+        self.assertEqual([kv[1] for kv in c.call("KV/Range", {1: "\0", 2: "\0"}).all(2)], [b"k0", b"k1", b"other"])
+        self.assertGreater(c.watch({1: "a", 3: told + 1}).next()[5], told + 1)
+        self.assertNotIn("k599", s.recording())
+        self.assertIn("k599", read(s.path + ".1"))
+
+    def test_new_cluster(self):
+        s, c = self.serve("--members=1"), self.connect()
+        told = c.put("a")
+        self.assertIn("Clients cannot go back", s.type("new"))
+        self.assertIn("from its clients", s.type("demo 1"))
+        c.ping()
+        s.type("new")
+        c.wait_until_closed()
+        self.assertGreater(self.connect().put("b"), told + 1)
+
+    def test_the_oldest_past_is_forgotten(self):
+        s, c = self.serve("--members=1"), self.connect()
+        for i in range(3):
+            c.put("k%d" % i)
+            s.type("wait 1", "source " + self.file("many", "wait 0ms\n" * 20000))
+        c.put("last")
+        self.assertIn("too long", s.type("share"))
+        s.type("goto 0", "put other 1", "put other 1")
+        self.assertEqual([kv[1] for kv in self.connect().call("KV/Range", {1: "a", 2: "z"}).all(2)], [b"k0", b"other"])
+
+
+class Faults(Case):
+    def test_kill_and_restart(self):
+        s, c = self.serve(), self.connect(2)
+        c.watch({1: "a"})
+        s.type("kill S2")
+        c.wait_until_closed()
+        self.assertRaises(ConnectionRefusedError, self.connect, 2)
+        s.type("restart S2", "wait 1")
+        self.assertEqual(self.connect(2).put("a"), 2)
+        self.assertIn("unwatch w1\n", s.recording())
+
+    def test_silent_members(self):
+        s, c, other = self.serve(), self.connect(2), self.connect(1)
+        w = c.watch({1: "a"})
+        for i, (fault, mend) in enumerate([("pause-member S2", "resume-member S2"), ("cut client S2", "heal")]):
+            s.type(fault)
+            put, revision = c.start("KV/Put", {1: "late%d" % i}), other.put("a")
+            self.assertNotIn("late%d" % i, s.recording())
+            s.type(mend, "wait 1")
+            self.assertEqual((w.next()[11, 2, 3], put.next()[1, 3]), (revision, revision + 1))
+
+    def test_minority(self):
+        s, c = self.serve(), self.connect(3)
+        c.put("a", "old")
+        strict, patient = c.watch({1: "a"}, hasleader="true"), c.watch({1: "a"})
+        s.type("partition S1,S2 S3", "put a new")
+        read = c.start("KV/Range", {1: "a"})
+        self.assertEqual(c.call("KV/Range", {1: "a", 7: 1})[2, 5], b"old")
+        s.type("wait 8")
+        self.assertEqual(read.status()[0], 14)
+        self.assertEqual(strict.status(), (14, "etcdserver: no leader"))
+        self.assertEqual(c.start("KV/Put", {1: "a"}, hasleader="true").status(), (14, "etcdserver: no leader"))
+        s.type("heal", "wait 8")
+        self.assertEqual(patient.next()[11, 2, 5], b"new")
+
+    def test_overlapping_requests(self):
+        s = self.serve()
+        s.type("net delay 1-5ms", "play 2")
+        clients = [self.connect(1 + i % 3) for i in range(12)]
+        puts = [c.start("KV/Put", {1: "k%d" % i}) for i in range(25) for c in clients]
+        self.assertEqual(sorted(p.next()[1, 3] for p in puts), list(range(2, 302)))
+
+    def test_a_person_ends_what_a_client_began(self):
+        s, c = self.serve(), self.connect()
+        w = c.watch({1: "a"})
+        s.type("net delay 20s")
+        put = c.start("KV/Put", {1: "a"})
+        until(lambda: "put a" in s.recording())
+        s.type("interrupt r1", "unwatch w1")
+        self.assertEqual((put.status()[0], w.next()[4]), (1, 1))
+
+    def test_progress_of_3_5(self):
+        s, c = self.serve(self.file("start", "set etcd 3.5\n")), self.connect()
+        w = c.watch({1: "a", 4: 1})
+        w.send({1: {1: "b"}}).next()
+        revision = c.put("other")
+        self.assertEqual([(r[2], r[1, 3]) for r in [w.send({3: {}}).next()]], [(-1, revision)])
+        s.type("wait 700")
+        self.assertEqual([(r[2], r[1, 3]) for r in [w.next()]], [(0, revision)])
+
+
+class Files(Case):
+    def test_tomorrow(self):
+        s, c = self.serve("--members=5"), self.connect()
+        c.watch({1: "a"})
+        c.put("a", "--password=no password")
+        second = run(ETCDSCOPE, "serve", "--listen=0", "--record=" + s.path, s.path)
+        self.assertIn("another etcdscope serve records there", second[1])
+        s.kill()
+        self.file(s.path, s.recording() + "as c1 grpc S1 -- put a torn")
+        self.assertIn("exists", run(ETCDSCOPE, "serve", "--listen=0", "--record=" + s.path)[1])
+        s = self.serve(s.path)
+        self.assertEqual(self.connect(5).call("KV/Range", {1: "a"})[2, 5], b"--password=no password")
+        self.assertIn("unwatch w1", s.recording())
+
+    def test_demo_as_script(self):
+        self.serve(os.path.abspath(min(e.path for e in os.scandir("demos") if e.name.endswith(".scope"))))
+        self.assertGreater(self.connect().put("a"), 2)
+
+    def test_save(self):
+        s = self.serve("--plain")
+        self.connect().put("a", "1")
+        self.assertIn("r1 c1-test at S1: put a 1 -> OK at revision 2\n", s.type("pause"))
+        other = self.file("other.scope", "mine\n")
+        self.assertIn("exists", s.type("save other.scope"))
+        s.type("save other.scope --force")
+        self.assertEqual((read(other), os.stat(other).st_mode & 0o777), (s.recording(), 0o600))
+
+    def test_full_disk(self):
+        s, c = self.serve(), self.connect()
+        resource.prlimit(s.process.pid, resource.RLIMIT_FSIZE, (1000, resource.RLIM_INFINITY))
+        c.put("a", "x" * 2000)
+        self.assertEqual(c.start("KV/Put", {1: "b"}).status(), (8, "etcdscope: the recording cannot be written"))
+        resource.prlimit(s.process.pid, resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY,) * 2)
+        self.assertIn("cannot be written", s.type("wait 1"))
+        self.assertEqual(c.put("b"), 3)
+
+    def login(self, user, password):
+        return self.connect().start("Auth/Authenticate", {1: user, 2: password})
+
+    def test_passwords(self):
+        s, c = self.serve(self.file("start", "user add root:secret-of-script\nuser grant-role root root\n")), self.connect()
+        self.user = "--user root:secret-of-script"
+        c.call("Auth/UserAdd", {1: "ann", 2: "secret-of-client"})
+        s.type("user add bob", "secret typed", "secret typed", "auth enable")
+        token = self.login("root", "secret-of-script").next()[2]
+        self.connect(2).put("a", token=token)
+        self.assertEqual(c.start("KV/Put", {1: "a"}, token=self.login("bob", "secret typed").next()[2]).status()[0], 7)
+        stand_in = re.search(r"root:(stand-in-\w+)", s.recording()).group(1)
+        for wrong in "secret-unknown", "secret-of-client", stand_in, "":
+            self.assertEqual(self.login("root", wrong).status()[0], 3)
+        s.type("kill S2", "restart S2", "wait 1")
+        for member, bad in (2, token), (1, "x"), (1, "0" * 32 + ".0"):
+            self.assertEqual(self.connect(member).start("KV/Put", {1: "a"}, token=bad).status(), (16, "etcdserver: invalid auth token"))
+        s.stop_and_replay(self.user)
+        for path in s.path, s.path + ".passwords":
+            self.assertNotRegex(read(path), "secret|" + token.decode())
+            self.assertEqual(os.stat(path).st_mode & 0o777, 0o600)
+        self.serve(s.path)
+        self.assertEqual(self.login("ann", "secret-of-client").status()[0], 0)
+        self.server.stop()
+        os.remove(s.path + ".passwords")
+        self.serve(s.path).type("user add eve:first --user=root:" + stand_in)
+        self.assertEqual([self.login(name, "first").status()[0] for name in ("root", "ann", "eve")], [3, 3, 0])
+        self.user = "--user=root:" + stand_in
+
+
+if __name__ == "__main__":
+    main()
