@@ -4,6 +4,7 @@
 #include "cmd/table.h"
 
 #include "etcdctl/rows.h"
+#include "kubectl/rows.h"
 #include "panes/pane.h"
 #include "panes/picture.h"
 #include "panes/rows.h"
@@ -69,6 +70,7 @@ const struct command_row *const command_table[] = {
     &cmd_as,
     &cmd_grpc,
     &cmd_kube_on,
+    &cmd_kubectl,
     &cmd_wait,
     &cmd_step,
     &cmd_stepping,

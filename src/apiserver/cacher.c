@@ -48,8 +48,9 @@ static bool concerns(const struct process *p, const struct exchange *x, const st
 static struct kube_item item_of(const struct answer *change)
 {
 	if (!change->object)
-		return (struct kube_item){change->old->tree, KUBE_DELETED};
-	return (struct kube_item){change->object->tree, change->old ? KUBE_MODIFIED : KUBE_ADDED};
+		return (struct kube_item){change->old->tree, KUBE_DELETED, NULL};
+	return (struct kube_item){change->object->tree, change->old ? KUBE_MODIFIED : KUBE_ADDED,
+				  change->old ? change->old->tree : NULL};
 }
 
 /* Sends the changes from a position on.  False: the watch is over, because it is no stream. */

@@ -28,7 +28,7 @@ static void respond_list(struct process *p, const struct operation *op, const st
 
 	cache_each (o, objects, "")
 		if (rules_selects(op->request, o))
-			items[a.reply.nitems++] = (struct kube_item){o->tree, KUBE_ADDED};
+			items[a.reply.nitems++] = (struct kube_item){o->tree, KUBE_ADDED, NULL};
 	respond(p, op, a);
 }
 

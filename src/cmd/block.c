@@ -9,15 +9,15 @@ enum shell_block block_opens(const struct command_row *row, const struct bytes *
 	return row->block ? row->block(row, words, n) : BLOCK_NONE;
 }
 
-/* A word that begins at p: short for txn or user, or -i. */
+/* A word that begins at p: short for txn, user or kubectl, or -i. */
 static bool may_be_word(const char *p, const char *end)
 {
-	static const char *const names[] = {"txn", "user"};
+	static const char *const names[] = {"txn", "user", "kubectl"};
 	size_t dashes = end - p > 1 && p[1] == '-' ? 2 : 1;
 
 	if (*p == '-')
 		return p + dashes < end && p[dashes] == 'i';
-	for (size_t i = 0; i < 2; i++) {
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		size_t n = 0;
 		while (names[i][n] && p + n < end && p[n] == names[i][n])
 			n++;
@@ -32,7 +32,8 @@ bool block_may_open(struct bytes line)
 	const char *end = line.p + line.n;
 
 	for (const char *p = line.p; p < end; p++)
-		if ((*p == 't' || *p == 'u' || *p == '-') &&
+		if ((*p == 't' || *p == 'u' || (*p == 'k' && p + 1 < end && p[1] == 'u') ||
+		     *p == '-') &&
 		    (p == line.p || strchr(" \t\n", p[-1])) && may_be_word(p, end))
 			return true;
 	return false;
@@ -94,6 +95,8 @@ bool block_take(struct bytes *block, struct bytes rest, enum shell_block kind, s
 		buf_puts(err, kind == BLOCK_TXN
 				  ? "the transaction is not ended: a line `end` is missing (or "
 				    "write it in one line: txn if ... then ... else ...)"
+			      : kind == BLOCK_MANIFEST
+				  ? "the manifest is not ended: a line `end` is missing"
 				  : "the lines of watch -i are not ended: a line `end` is missing");
 		return false;
 	}

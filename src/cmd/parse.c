@@ -13,6 +13,7 @@ struct flag_at {
 void parsed_free(struct parsed *p)
 {
 	vec_free(&p->args);
+	vec_free(&p->given);
 }
 
 static const struct flag_row *find_in(const struct flag_row *rows, size_t n, struct bytes name,
@@ -38,6 +39,10 @@ static struct flag_at find_flag(struct parsed *p, const struct command_row *row,
 	size_t i = 0;
 	const struct flag_row *f = find_in(row->flags, row->nflags, name, shorthand, &i);
 
+	if (f && p && p->keeps_all) {
+		vec_push(&p->given, (struct flag_given){.row = f});
+		return (struct flag_at){f, &p->given.v[p->given.n - 1].value};
+	}
 	if (f && !is_too_new(p, row, f))
 		return (struct flag_at){f, p ? &p->own[i] : NULL};
 	if ((row->group != GROUP_ETCDCTL && row->group != GROUP_WATCHERS) || (p && p->own_only))
@@ -192,8 +197,10 @@ bool parse_flags(struct parsed *p, const struct command_row *row, const struct b
 {
 	p->row = row;
 	p->args.n = 0;
-	p->dash = p->help = false;
-	memset(p->own, 0, row->nflags * sizeof *p->own);
+	p->dash = row->is_program;
+	p->help = false;
+	if (!p->keeps_all)
+		memset(p->own, 0, row->nflags * sizeof *p->own);
 	memset(p->global, 0, sizeof p->global);
 	for (size_t i = 0; i < n;) {
 		struct bytes w = words[i++];

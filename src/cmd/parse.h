@@ -18,6 +18,11 @@ struct flag_value {
 	struct bytes text; /* of a string; points into the line */
 };
 
+struct flag_given {
+	const struct flag_row *row;
+	struct flag_value value;
+};
+
 enum { OWN_FLAGS_MAX = 16, GLOBAL_FLAGS_MAX = 20 };
 
 /* One parsed command line.  Lives while its command begins; what must last is copied into the
@@ -31,6 +36,8 @@ struct parsed {
 	unsigned etcd_version;	/* of etcdctl: 34 or 35 */
 	bool own_only; /* the flags of every command do not exist: a line of a transaction */
 	struct flag_value own[OWN_FLAGS_MAX], global[GLOBAL_FLAGS_MAX];
+	bool keeps_all; /* flags may be repeated: they go to `given`, not to `own` */
+	VEC(struct flag_given) given;
 	struct bytes block; /* lines of a transaction, without their `end`; p NULL: no block */
 	struct bytes text;  /* the command as typed */
 };

@@ -39,7 +39,14 @@ struct flag_row {
 };
 
 /* Lines that belong to a command line: a block that ends with `end`, or a password's one or two. */
-enum shell_block { BLOCK_NONE, BLOCK_TXN, BLOCK_WATCH, BLOCK_PASSWORD, BLOCK_PASSWORD_TWICE };
+enum shell_block {
+	BLOCK_NONE,
+	BLOCK_TXN,
+	BLOCK_WATCH,
+	BLOCK_MANIFEST,
+	BLOCK_PASSWORD,
+	BLOCK_PASSWORD_TWICE
+};
 
 /* What a command that was interrupted becomes in a script, which has no Ctrl-C. */
 enum stopped_as {
@@ -76,6 +83,10 @@ struct command_row {
 	/* Which lines must follow, from the words behind the name; NULL: none ever do. */
 	enum shell_block (*block)(const struct command_row *row, const struct bytes *words,
 				  size_t n);
+	/* Appends the paths of the host whose content it needs (script/attach.h), one a line; true:
+	 * they are manifests.  NULL: it never needs any. */
+	bool (*files)(const struct bytes *words, size_t n, struct buf *out);
+	bool is_program;      /* with flags of its own, which it gets as arguments: kubectl */
 	bool stream;	      /* opens a stream, which logs in by itself (login.h) */
 	bool goes_on_refused; /* runs although its login has failed, and tells of it itself */
 	bool runs_alone;      /* cannot be what `lock` or `watch --` run */

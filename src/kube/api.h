@@ -10,6 +10,8 @@ bool kube_is_on(const struct world *w);
 /* The world's date, in microseconds since 1970. */
 int64_t kube_now_us(const struct world *w);
 
+/* Would an API server take a connection?  `server` as in a request.  Needs kube_is_on. */
+bool kube_listens(struct world *w, unsigned server);
 /* Sends a copy of the request, its texts and its body; returns a ticket.  Needs kube_is_on. */
 uint64_t kube_ask(struct world *w, const struct kube_request *request);
 /* NULL: the reply is still to come. */

@@ -45,6 +45,11 @@ static const char *keep_text(struct world *w, const char *text, const char *abse
 	return text ? heap_dup(w->heap, text, strlen(text)) : absent;
 }
 
+bool kube_listens(struct world *w, unsigned server)
+{
+	return http_connects(&kube_enter(w)->processes.v[0], server);
+}
+
 uint64_t kube_ask(struct world *w, const struct kube_request *request)
 {
 	struct process *kubectl = &kube_enter(w)->processes.v[0];

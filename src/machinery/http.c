@@ -97,6 +97,11 @@ static uint32_t choose_server(const struct process *client, unsigned wanted)
 	return paused;
 }
 
+bool http_connects(struct process *client, unsigned server)
+{
+	return choose_server(client, server);
+}
+
 uint64_t http_send(struct process *client, struct exchange x)
 {
 	struct plane *plane = client->plane;

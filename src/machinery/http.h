@@ -19,4 +19,7 @@ void http_close(struct plane *plane, uint64_t id);
 /* A process has ended: its own exchanges close, and its clients get KUBE_BROKEN. */
 void http_disconnect(struct process *p);
 
+/* Would a request to this server (0: any) find one that listens? */
+bool http_connects(struct process *client, unsigned server);
+
 #endif

@@ -51,6 +51,7 @@ enum kube_change { KUBE_ADDED, KUBE_MODIFIED, KUBE_DELETED };
 struct kube_item {
 	const cJSON *object;
 	enum kube_change change; /* in a watch */
+	const cJSON *before;	 /* of a modified object */
 };
 
 /* A watch is answered once, as soon as there are changes; its client asks again from `revision`. */

@@ -209,6 +209,12 @@ void object_put_json(struct buf *out, const cJSON *tree)
 	buf_putc(out, '\n');
 }
 
+void json_put_indented(struct buf *out, const cJSON *tree)
+{
+	put_node(out, tree, (struct style){.indented = true}, 0);
+	buf_putc(out, '\n');
+}
+
 void object_put_compact_json(struct buf *out, const cJSON *tree)
 {
 	put_node(out, tree, (struct style){.sorted = true}, 0);

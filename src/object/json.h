@@ -11,6 +11,8 @@ cJSON *json_read(struct bytes text);
 struct bytes json_peek(struct bytes text, const char *key);
 /* Appends JSON on one line with the keys in the tree's own order, and <, > and & as they are. */
 void json_put_unsorted(struct buf *out, const cJSON *tree);
+/* The same in lines, with the last newline. */
+void json_put_indented(struct buf *out, const cJSON *tree);
 /* Appends a number node in its shortest form, with an exponent below 10^low and from 10^high on. */
 void json_put_number(struct buf *out, const cJSON *node, int low, int high);
 

@@ -165,3 +165,29 @@ void shape_put_go_type(struct buf *out, const struct shape *field)
 	else
 		buf_printf(out, "v1.%s", shape_inside(field)->name);
 }
+
+static void move_to_end(cJSON *map, const char *key)
+{
+	cJSON_AddItemToArray(map, cJSON_DetachItemViaPointer(map, tree_entry(map, key)));
+}
+
+static void arrange(const struct shape *message, cJSON *node)
+{
+	const struct shape *field;
+
+	for (int place = 0; node && (field = shape_field_at(message, place)); place++) {
+		move_to_end(node, field->name);
+		if (field->flags & (LIST | MAP))
+			tree_each (element, node, field->name)
+				arrange(shape_inside(field), element);
+		else
+			arrange(shape_inside(field), shape_value(field, node));
+	}
+}
+
+void shape_arrange(cJSON *object)
+{
+	move_to_end(object, "kind");
+	move_to_end(object, "apiVersion");
+	arrange(shape_of_object(object), object);
+}

@@ -82,4 +82,7 @@ const char *shape_merge_key(const struct shape *field);
 void shape_put_go_name(struct buf *out, const struct shape *field);
 void shape_put_go_type(struct buf *out, const struct shape *field);
 
+/* Puts the keys of an object into the order of Go's structs, in which the API server prints them. */
+void shape_arrange(cJSON *object);
+
 #endif

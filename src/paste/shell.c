@@ -337,7 +337,9 @@ static bool put_rest(struct reading *r, size_t first, struct buf *out, size_t fr
 		put_txn(out, buf_bytes(&r->input));
 	} else if (kind) {
 		buf_put_bytes(out, buf_bytes(&r->input));
-		buf_puts(out, kind == BLOCK_WATCH ? "end" : "");
+		if (kind == BLOCK_MANIFEST && out->p[out->n - 1] != '\n')
+			buf_putc(out, '\n');
+		buf_puts(out, kind < BLOCK_PASSWORD ? "end" : "");
 	}
 	return true;
 }

@@ -54,6 +54,8 @@ const char *session_asks(const struct session *s)
 		return parts[part < TXN_PARTS ? part : TXN_PARTS - 1];
 	case BLOCK_WATCH:
 		return "watch KEY ..., progress: (Ctrl-D ends them) ";
+	case BLOCK_MANIFEST:
+		return "manifest: (`end` or Ctrl-D ends it) ";
 	case BLOCK_PASSWORD:
 	case BLOCK_PASSWORD_TWICE:
 		return password_line(s) ? "password, again: " : "password: ";
@@ -167,7 +169,9 @@ bool session_misread(const struct session *s)
 
 enum session_result session_end_block(struct session *s, struct buf *out, struct buf *err)
 {
-	if (scope_block(buf_bytes(&s->block)) == BLOCK_WATCH) {
+	enum shell_block kind = scope_block(buf_bytes(&s->block));
+
+	if (kind == BLOCK_WATCH || kind == BLOCK_MANIFEST) {
 		buf_puts(&s->block, "\nend");
 		return run_block(s, out, err);
 	}

@@ -56,9 +56,9 @@ static void what_stands_in_front(void **state)
 	      "get a / get 'b c'");
 	check("docker exec -e ETCDCTL_ENDPOINTS=S2 etcd etcdctl get a", "get --endpoints=S2 a");
 	check("etcdctl --rev 2 get a", "get --rev 2 a");
-	check("kubectl get pods",
-	      "kubectl would run on the host, which is not done here: only etcdctl "
-	      "behind it is understood");
+	check("kubectl get pods", "kubectl get pods");
+	check("docker ps", "docker would run on the host, which is not done here: only etcdctl "
+			   "behind it is understood");
 }
 
 static void quotes_of_a_shell(void **state)

@@ -1,0 +1,141 @@
+/* kubectl create deployment, job and cronjob, and kubectl run: objects around an image. */
+#include "kubectl/verbs.h"
+
+static cJSON *add_container(cJSON *pod, const char *name, const char *image)
+{
+	cJSON *container = tree_append(pod, "spec.containers", cJSON_CreateObject());
+
+	tree_set_text(container, "name", name);
+	tree_set_text(container, "image", image);
+	return container;
+}
+
+/* The arguments behind the name. */
+static void add_words(const struct kubectl *k, cJSON *container, const char *path)
+{
+	for (size_t i = 1; i < k->nargs; i++)
+		tree_append(container, path, cJSON_CreateString(k->args[i]));
+}
+
+static void add_port(const struct kubectl *k, cJSON *pod)
+{
+	if (kubectl_number(k, "port", -1) >= 0)
+		tree_set_int(pod, "spec.containers.0.ports.0.containerPort",
+			     kubectl_number(k, "port", 0));
+}
+
+/* example.com/team/log:2 runs in the container `log`. */
+static const char *container_for(struct kubectl *k, const char *image)
+{
+	const char *slash = strrchr(image, '/');
+	struct buf *name = kubectl_buf(k);
+
+	for (const char *c = slash ? slash + 1 : image; *c && *c != ':' && *c != '@'; c++)
+		buf_putc(name, *c == '_' || *c == '.' ? '-' : *c);
+	return name->p;
+}
+
+static void begin_deployment(struct kubectl *k)
+{
+	cJSON *deployment = create_begin(k, "Deployment"),
+	      *pod = tree_map(deployment, "spec.template");
+	const char *name = tree_text(deployment, "metadata.name");
+
+	tree_set_text(deployment, "metadata.labels.app", name);
+	tree_set_text(deployment, "spec.selector.matchLabels.app", name);
+	tree_set_text(pod, "metadata.labels.app", name);
+	tree_set_int(deployment, "spec.replicas", kubectl_number(k, "replicas", 1));
+	tree_each (image, kubectl_list(k, "image"), "")
+		add_words(
+		    k, add_container(pod, container_for(k, image->valuestring), image->valuestring),
+		    "command");
+	if (k->nargs > 1 && tree_count(pod, "spec.containers") > 1)
+		kubectl_fail(k, "cannot specify multiple --image options and command");
+	add_port(k, pod);
+	create_send(k, deployment);
+}
+
+static void send_job(struct kubectl *k, cJSON *object, const char *template, const char *restart)
+{
+	cJSON *pod = tree_map(object, template);
+
+	add_words(k,
+		  add_container(pod, tree_text(object, "metadata.name"), kubectl_flag(k, "image")),
+		  "command");
+	tree_set_text(pod, "spec.restartPolicy", restart);
+	create_send(k, object);
+}
+
+static void begin_job(struct kubectl *k)
+{
+	cJSON *job = create_begin(k, "Job");
+
+	if (!*kubectl_flag(k, "image"))
+		kubectl_fail(k, "either --image or --from must be specified");
+	send_job(k, job, "spec.template", "Never");
+}
+
+static void begin_cron_job(struct kubectl *k)
+{
+	cJSON *cron = create_begin(k, "CronJob");
+
+	tree_set_text(cron, "spec.schedule", kubectl_flag(k, "schedule"));
+	tree_set_text(cron, "spec.jobTemplate.metadata.name", tree_text(cron, "metadata.name"));
+	send_job(k, cron, "spec.jobTemplate.spec.template", "OnFailure");
+}
+
+static void begin_run(struct kubectl *k)
+{
+	if (!k->dash) {
+		kubectl_usage(k, "NAME is required for run");
+		return;
+	}
+	cJSON *pod = create_named(k, "Pod", k->args[0]);
+	add_words(k, add_container(pod, k->args[0], kubectl_flag(k, "image")),
+		  kubectl_on(k, "command") ? "command" : "args");
+	add_port(k, pod);
+	tree_set_text(pod, "metadata.labels.run", k->args[0]);
+	create_set_labels(k, pod, "metadata.labels", kubectl_flag(k, "labels"));
+	tree_set_text(pod, "spec.dnsPolicy", "ClusterFirst");
+	tree_set_text(pod, "spec.restartPolicy",
+		      kubectl_has(k, "restart") ? kubectl_flag(k, "restart") : "Always");
+	create_send(k, pod);
+}
+
+const struct verb verb_create_deployment = {
+    .name = "create deployment",
+    .usage = "NAME --image=IMAGE [-- COMMAND...]",
+    .summary = "Creates a Deployment",
+    .flags = "image! replicas port" CREATE_FLAGS,
+    .begin = begin_deployment,
+    GENERATOR,
+};
+
+const struct verb verb_create_job = {
+    .name = "create job",
+    .usage = "NAME --image=IMAGE [-- COMMAND...]",
+    .summary = "Stores a Job; no controller runs it here",
+    .flags = "image" CREATE_FLAGS,
+    .begin = begin_job,
+    GENERATOR,
+};
+
+const struct verb verb_create_cron_job = {
+    .name = "create cronjob",
+    .usage = "NAME --image=IMAGE --schedule=WHEN [-- COMMAND...]",
+    .summary = "Stores a CronJob; no controller runs it here",
+    .flags = "image! schedule!" CREATE_FLAGS,
+    .begin = begin_cron_job,
+    GENERATOR,
+};
+
+const struct verb verb_run = {
+    .name = "run",
+    .usage = "NAME --image=IMAGE [-- ARGUMENT...]",
+    .summary = "Creates a Pod",
+    .flags = "image! port labels restart command" WRITE_FLAGS,
+    .begin = begin_run,
+    .manager = "kubectl-run",
+    .done = "created",
+    .typed = true,
+};

@@ -1,0 +1,222 @@
+#include "kubectl/targets.h"
+
+#include "kubectl/filter.h"
+#include "kubectl/manifest.h"
+#include "sim/world.h"
+
+static bool add(struct kubectl *k, const char *type, const char *name)
+{
+	const struct resource *r = resource_named(bytes_of(type));
+	bool everywhere = kubectl_on(k, "all-namespaces");
+
+	if (!r)
+		return kubectl_fail(k, "the server doesn't have a resource type \"%.*s\"",
+				    (int)strcspn(type, "."), type);
+	if (name && r->namespaced && everywhere)
+		return kubectl_fail(k,
+				    "a resource cannot be retrieved by name across all namespaces");
+	kubectl_collect(
+	    k, (struct target){.resource = r,
+			       .ns = r->namespaced && !everywhere ? kubectl_namespace(k) : "",
+			       .name = name});
+	return true;
+}
+
+static bool add_pair(struct kubectl *k, const char *pair)
+{
+	const char *slash = strchr(pair, '/');
+
+	if (strchr(slash + 1, '/'))
+		return kubectl_fail(
+		    k, "arguments in resource/name form may not have more than one slash");
+	if (slash == pair || !slash[1] || memchr(pair, ',', (size_t)(slash - pair)))
+		return kubectl_fail(
+		    k, "arguments in resource/name form must have a single resource and name");
+	return add(k, kubectl_format(k, "%.*s", (int)(slash - pair), pair), slash + 1);
+}
+
+/* Each of the types with each of the names behind the first argument. */
+static void add_types(struct kubectl *k, const char *text, size_t n)
+{
+	const cJSON *types = kubectl_split(k, text, ',');
+
+	for (const cJSON *type = types->child; type && !k->stopped; type = type->next) {
+		if (!*type->valuestring || tree_find(types, "", "", type->valuestring) != type)
+			continue;
+		if (tree_is(type, "", "all"))
+			add_types(k, "po,rc,svc,ds,deploy,rs,sts,hpa,cj,jobs", n);
+		else if (n == 1)
+			add(k, type->valuestring, NULL);
+		else
+			for (size_t i = 1; i < n; i++)
+				add(k, type->valuestring, k->args[i]);
+	}
+}
+
+static bool selects(const struct kubectl *k)
+{
+	return *kubectl_flag(k, "selector") || *kubectl_flag(k, "field-selector") ||
+	       kubectl_on(k, "all");
+}
+
+/* NULL: the arguments and flags go together. */
+static const char *contradiction(const struct kubectl *k, size_t n, size_t pairs)
+{
+	if (pairs && pairs < n)
+		return "there is no need to specify a resource type as a separate argument when "
+		       "passing arguments in resource/name form (e.g. 'kubectl get "
+		       "resource/<resource_name>' instead of 'kubectl get resource "
+		       "resource/<resource_name>'";
+	if (kubectl_has(k, "filename"))
+		return n ? "when paths, URLs, or stdin is provided as input, you may not specify "
+			   "resource arguments as well"
+			 : NULL;
+	if (selects(k)) {
+		if (pairs)
+			return "selectors and the all flag cannot be used when passing "
+			       "resource/name arguments";
+		if (n > 1)
+			return "name cannot be provided when a selector is specified";
+		return n ? NULL : "at least one resource must be specified to use a selector";
+	}
+	if (!n)
+		return "You must provide one or more resources by argument or filename.\nExample "
+		       "resource specifications include:\n   '-f rsrc.yaml'\n   "
+		       "'--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
+	return NULL;
+}
+
+bool targets_read(struct kubectl *k, size_t n, bool all)
+{
+	size_t pairs = 0;
+
+	for (size_t i = 0; i < n; i++)
+		pairs += strchr(k->args[i], '/') != NULL;
+	const char *wrong = contradiction(k, n, pairs);
+	if (wrong)
+		return kubectl_fail(k, "%s", wrong);
+	for (size_t i = 0; i < pairs; i++)
+		add_pair(k, k->args[i]);
+	if (!n)
+		manifest_collect(k);
+	else if (!pairs)
+		add_types(k, k->args[0], n);
+	if (n == 1 && !pairs && !all && !selects(k))
+		return kubectl_fail(k, "resource(s) were provided, but no name was specified");
+	for (const struct target *t = k->collected; t; t = t->earlier)
+		k->several_kinds |= t->resource != k->collected->resource;
+	k->single = k->collected && k->collected->name && !k->collected->earlier;
+	return !k->stopped;
+}
+
+const char *targets_group_version(struct kubectl *k, const struct resource *r)
+{
+	return kubectl_format(k, "%s%s", resource_group(r).n ? "" : "/", r->api_version);
+}
+
+static void found(struct kubectl *k, const cJSON *object)
+{
+	struct target t = *k->target;
+
+	t.object = object;
+	t.ns = tree_text(object, "metadata.namespace");
+	t.name = tree_text(object, "metadata.name");
+	kubectl_collect(k, t);
+}
+
+static void got(struct kubectl *k)
+{
+	if (!(k->reply->code == HTTP_NOT_FOUND && kubectl_on(k, "ignore-not-found")) &&
+	    !kubectl_refused(k, ""))
+		found(k, k->reply->object);
+}
+
+static void listed(struct kubectl *k)
+{
+	const struct resource *r = k->target->resource;
+	struct buf *context = kubectl_buf(k);
+	struct filter filter;
+
+	if (k->reply->code == HTTP_BAD_REQUEST)
+		buf_printf(context,
+			   "Unable to find \"%s, Resource=%s\" that match label selector %s, field "
+			   "selector %s: ",
+			   targets_group_version(k, r), r->plural,
+			   kubectl_quote(k, kubectl_flag(k, "selector")),
+			   kubectl_quote(k, kubectl_flag(k, "field-selector")));
+	if (kubectl_refused(k, context->p) || !filter_read(k, r, &filter, context))
+		return;
+	for (size_t i = 0; i < k->reply->nitems; i++)
+		if (filter_passes(&filter, k->reply->items[i].object))
+			found(k, k->reply->items[i].object);
+}
+
+void targets_fetch(struct kubectl *k)
+{
+	if (k->target->name)
+		kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, got);
+	else
+		kubectl_ask(k, (struct kube_request){.verb = KUBE_LIST}, listed);
+}
+
+void targets_find(struct kubectl *k, size_t n, kubectl_step *then)
+{
+	if (!k->stopped && targets_read(k, n, false))
+		kubectl_each(k, targets_fetch, then);
+}
+
+static bool is_pair(const char *word)
+{
+	return *word &&
+	       ((*word != '=' && strchr(word, '=')) || (word[1] && word[strlen(word) - 1] == '-'));
+}
+
+size_t targets_before_pairs(struct kubectl *k, const char *of_what)
+{
+	size_t n = 0;
+
+	while (n < k->nargs && !is_pair(k->args[n]))
+		n++;
+	for (size_t i = n; i < k->nargs; i++)
+		if (!is_pair(k->args[i]))
+			kubectl_fail(k, "all resources must be specified before %s changes: %s",
+				     of_what, k->args[i]);
+	return n;
+}
+
+void targets_set_deadline(struct kubectl *k, const char *flag, int64_t fallback_ms)
+{
+	int64_t ms = kubectl_number(k, flag, fallback_ms);
+
+	k->deadline_ms = ms > 0 ? k->w->now_ms + ms : 0;
+}
+
+static void look_again(struct kubectl *k)
+{
+	const struct kube_reply *r = k->reply;
+
+	if (r->code == KUBE_TIMED_OUT) {
+		const char *on =
+		    kubectl_format(k, " on %s/%s", k->target->resource->plural, k->target->name);
+		kubectl_error(k, "timed out waiting for the condition%s",
+			      strstr(k->verb->name, "rollout") ? "" : on);
+		return;
+	}
+	if (k->request.verb == KUBE_WATCH && !kube_ok(r)) { /* another server may be there */
+		targets_await(k, k->is_met);
+		return;
+	}
+	if (kubectl_refused(k, "") ||
+	    (k->request.verb == KUBE_LIST && !r->nitems && k->is_met(k, NULL)))
+		return;
+	for (size_t i = 0; i < r->nitems; i++)
+		if (k->is_met(k, r->items[i].change == KUBE_DELETED ? NULL : r->items[i].object))
+			return;
+	kubectl_watch(k, look_again);
+}
+
+void targets_await(struct kubectl *k, bool (*is_met)(struct kubectl *k, const cJSON *object))
+{
+	k->is_met = is_met;
+	kubectl_ask(k, (struct kube_request){.verb = KUBE_LIST}, look_again);
+}

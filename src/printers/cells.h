@@ -1,0 +1,29 @@
+/* What a column can show.  Each function appends the text of one cell; most read the column's path. */
+#ifndef PRINTERS_CELLS_H
+#define PRINTERS_CELLS_H
+
+#include "object/tree.h"
+
+struct cell {
+	struct buf *out;
+	const cJSON *object;
+	const char *path;
+	int64_t now_us;
+};
+
+typedef void cell_function(const struct cell *c);
+
+/* Of any kind. */
+cell_function cell_text, cell_number, cell_count, cell_truth, cell_age, cell_labels, cell_selector;
+/* Of what makes pods; the path of the last two leads to a pod template. */
+cell_function cell_ready_replicas, cell_job_status, cell_completions, cell_duration,
+    cell_containers, cell_images;
+cell_function cell_pod_ready, cell_pod_status, cell_restarts, cell_readiness_gates;
+/* The path of an address is its type. */
+cell_function cell_node_status, cell_roles, cell_node_address;
+cell_function cell_external_ip, cell_service_ports, cell_endpoints, cell_slice_ports,
+    cell_slice_endpoints, cell_parent;
+cell_function cell_first_seen, cell_last_seen, cell_involved, cell_source, cell_times_seen;
+cell_function cell_data;
+
+#endif
