@@ -34,11 +34,15 @@ static void add_item_spots(const struct scene *s, int x, int y, int w, const str
 		spots_add(s->spots, (struct rect){x, y, (w + 1) / 2, 1}, "press %u", first);
 }
 
-/* q closes a pane that has the whole screen. */
+/* q closes a pane that has the whole screen; with real clients SPACE is no step. */
 static const struct bar_item *item_for(const struct view *v, const struct bar_item *item)
 {
-	static const struct bar_item closes = {"q", "close", {'q'}};
+	static const struct bar_item closes = {"q", "close", {'q'}},
+				     pauses = {"SPACE", "pause", {' '}},
+				     goes_on = {"SPACE", "go on", {' '}};
 
+	if (v->clients && v->overlay == OVERLAY_NONE && item->press[0] == ' ')
+		return v->playing ? &pauses : &goes_on;
 	return v->zoom && item->press[0] == 'q' ? &closes : item;
 }
 

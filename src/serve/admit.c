@@ -105,6 +105,22 @@ static void note_told(struct serving *sv, int64_t revision)
 		sv->told_revision = revision;
 }
 
+/* Two errors are a client's own words for a connection that has failed.  A real client learns that
+ * from its socket, and that of a dead member closes or falls silent with its port. */
+static void deliver_error(struct exchange *x, enum error e)
+{
+	struct stream *s = x->stream;
+
+	if (e == ERR_UNAVAILABLE_34 || e == ERR_UNAVAILABLE_35) {
+		if (exchange_member(x)->raft && s->connection)
+			connection_break(s->connection);
+	} else if (x->service == &recipe_service) {
+		stream_end(s, RPC_UNKNOWN, rpc_status_of(e).text); /* etcd loses the code there */
+	} else {
+		stream_fail(s, e);
+	}
+}
+
 static void deliver_answer(struct serving *sv, const struct answer *a)
 {
 	struct exchange *x = index_find(&sv->calls, a->number);
@@ -120,10 +136,8 @@ static void deliver_answer(struct serving *sv, const struct answer *a)
 	if (sv->narrate)
 		narrate(x, a);
 	stream_wake(x->stream);
-	if (r->error && x->service == &recipe_service) /* etcd's inner client drops the code */
-		stream_end(x->stream, RPC_UNKNOWN, rpc_status_of(r->error).text);
-	else if (r->error)
-		stream_fail(x->stream, r->error);
+	if (r->error)
+		deliver_error(x, r->error);
 	else
 		x->then(x, r);
 }

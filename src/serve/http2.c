@@ -187,6 +187,8 @@ static void begin_http2(struct connection *c)
 	nghttp2_session_callbacks_set_on_frame_send_callback(calls, on_sent);
 	nghttp2_session_callbacks_set_on_stream_close_callback(calls, on_close);
 	nghttp2_option_set_no_closed_streams(option, 1);
+	/* etcd's own clients send an :authority that HTTP forbids, such as a whole URL. */
+	nghttp2_option_set_no_http_messaging(option, 1);
 	check_that(nghttp2_session_server_new2(&c->h2, calls, c, option) == 0);
 	nghttp2_session_callbacks_del(calls);
 	nghttp2_option_del(option);

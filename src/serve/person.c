@@ -22,6 +22,7 @@ static void to_present(struct serving *sv)
 static void go_on(struct serving *sv)
 {
 	to_present(sv);
+	buf_clear(&sv->asked);
 	sv->pace.paused = false;
 	if (serving_world(sv)->cfg.stepping)
 		feed_printf(&sv->feed, "stepping off");

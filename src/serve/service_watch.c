@@ -104,7 +104,7 @@ static void watch_message(struct exchange *x, struct bytes message)
 		create(x, r.create);
 	else if (r.cancel)
 		cancel(x, *r.cancel);
-	else if (r.progress)
+	else if (r.progress && !x->sv->full)
 		ask_progress(x);
 }
 

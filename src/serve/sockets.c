@@ -204,15 +204,19 @@ static bool bind_port(const struct sockets *n, struct port *p)
 	return bound;
 }
 
-/* The outbox brings a connection into the epoll set, or out of it. */
+/* A connection that thaws may have something to send; the outbox also has it polled again. */
 static void tell_connections(struct sockets *n, unsigned member, enum port_state state)
 {
 	for (struct list_link *k = n->traffic.connections.first, *next; k; k = next) {
 		struct connection *c = k->owner;
 		next = k->next;
-		if (c->member == member && state == PORT_CLOSED)
+		if (c->member != member)
+			continue;
+		if (state == PORT_CLOSED)
 			close_connection(c);
-		else if (c->member == member)
+		else if (state == PORT_FROZEN)
+			poll_for(n, c->fd, (uintptr_t)c, &c->polled, 0);
+		else
 			list_add(&n->traffic.outbox, &c->in_outbox, c);
 	}
 }

@@ -144,7 +144,8 @@ static void put_hint(const struct serving *sv, struct buf *out)
 	if (!player_is_at_end(sv->feed.player))
 		buf_puts(out, " SPACE returns to the present.");
 	else if (sv->pace.speed < 0 && !serving_world(sv)->faulty)
-		buf_puts(out, " Messages take no time: `net delay 20ms` lets you see them travel.");
+		buf_puts(out,
+			 " Messages take no time: `net --delay=20ms` lets you see them travel.");
 	else if (serving_runs(sv))
 		buf_puts(out, " `show clients` lists them.");
 }

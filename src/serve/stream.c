@@ -170,8 +170,7 @@ void stream_send(struct stream *s, struct bytes message)
 	if (!stream_is_open(s) || c->broken)
 		return;
 	if (s->traffic->unsent > UNSENT_MAX && c->unsent + message.n > UNSENT_STALLS) {
-		c->broken = true;
-		list_add(&s->traffic->outbox, &c->in_outbox, c);
+		connection_break(c);
 		return;
 	}
 	rpc_frame_put(&s->out.buf, message);

@@ -84,6 +84,12 @@ struct stream {
 	struct exchange *exchange; /* its life in the cluster; NULL: it has not entered */
 };
 
+static inline void connection_break(struct connection *c)
+{
+	c->broken = true;
+	list_add(&c->traffic->outbox, &c->in_outbox, c);
+}
+
 /* http2.c */
 struct connection *connection_new(struct traffic *t, unsigned member);
 /* Closes its streams; those that have entered the cluster join the inbox. */

@@ -7,6 +7,7 @@ usage: cases.py FILE...
 
 import os
 import re
+import subprocess
 import sys
 import tempfile
 
@@ -23,6 +24,7 @@ class Served:
     """What member.Run asks of a real member.  Our ids are those of the cases already."""
 
     cluster, id, peer = member.CLUSTER, member.MEMBER, 12380
+    spawn = subprocess.Popen
 
     def __init__(self, server):
         self.server, self.dir, self.port = server, server.folder, server.ports[0]

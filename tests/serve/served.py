@@ -62,11 +62,13 @@ class Server:
             text += line
         return text
 
-    def type(self, *lines):
+    def type(self, *lines, may_fail=False):
         """What it prints until they have run.  The complaint about a command that does not exist marks the end."""
         self.process.stdin.write("".join(line + "\n" for line in lines) + "end-of-the-lines\n")
         self.process.stdin.flush()
-        return self.read_until('"end-of-the-lines"')
+        said = self.read_until('"end-of-the-lines"')
+        assert may_fail or not re.search("^(Error|unknown command)", said, re.M), said
+        return said
 
     def shows(self, text):
         until(lambda: text in self.type("show clients"))
@@ -93,7 +95,7 @@ class Server:
     def stop_and_replay(self, user=""):
         """`etcdscope run` must end with the hashes, terms and indexes of the cluster that clients had; returns them."""
         self.type("continue", "pause")
-        live = self.type("endpoint status --cluster " + user, "endpoint hashkv --cluster " + user)
+        live = self.type("endpoint status --cluster " + user, "endpoint hashkv --cluster " + user, may_fail=True)
         assert re.search(r"2379, \d+$", live, re.M), live
         self.stop()
         status, again = run(ETCDSCOPE, "run", self.path, cwd=self.folder, timeout=600)

@@ -59,7 +59,7 @@ class Etcdctl(Case):
         typed = self.serve(name="typed.scope")
         self.serve()
         for line in lines:
-            self.assertEqual(self.etcdctl(line), typed.type(line), line)
+            self.assertEqual(self.etcdctl(line), typed.type(line, may_fail=True), line)
 
     def test_snapshot_starts_a_real_etcd(self):
         self.serve()

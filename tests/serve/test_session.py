@@ -120,7 +120,7 @@ class Faults(Case):
 
     def test_overlapping_requests(self):
         s = self.serve()
-        s.type("net delay 1-5ms", "play 2")
+        s.type("net --delay=1-5ms", "play 2")
         clients = [self.connect(1 + i % 3) for i in range(12)]
         puts = [c.start("KV/Put", {1: "k%d" % i}) for i in range(25) for c in clients]
         self.assertEqual(sorted(p.next()[1, 3] for p in puts), list(range(2, 302)))
@@ -128,11 +128,12 @@ class Faults(Case):
     def test_a_person_ends_what_a_client_began(self):
         s, c = self.serve(), self.connect()
         w = c.watch({1: "a"})
-        s.type("net delay 20s")
+        s.type("net --delay=20s")
         put = c.start("KV/Put", {1: "a"})
         until(lambda: "put a" in s.recording())
         s.type("interrupt r1", "unwatch w1")
         self.assertEqual((put.status()[0], w.next()[4]), (1, 1))
+        s.type("net --reset")
 
     def test_progress_of_3_5(self):
         s, c = self.serve(self.file("start", "set etcd 3.5\n")), self.connect()
