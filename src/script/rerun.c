@@ -89,7 +89,8 @@ static bool is_joined(struct bytes region, struct bytes output, struct bytes tra
 {
 	if (!bytes_starts(region, output))
 		return false;
-	return bytes_eq((struct bytes){region.p + output.n, region.n - output.n}, traced);
+	struct bytes rest = {region.p + output.n, region.n - output.n};
+	return rest.p == traced.p ? rest.n == traced.n : bytes_eq(rest, traced);
 }
 
 static bool is_any_record(struct bytes line)
@@ -141,7 +142,7 @@ static void put_records(struct rerun *x, const struct scope_item *it, struct buf
 	bool trace_first = it->trace.n && it->output.n && it->trace.p < it->output.p;
 
 	if (x->want_trace)
-		buf_put_bytes(trace, buf_bytes(&x->runner.trace_text));
+		buf_put_bytes(trace, runner_trace(&x->runner));
 	if (trace_first) {
 		buf_put_bytes(trace, buf_bytes(out));
 		struct buf swap = *out;
@@ -157,8 +158,7 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 {
 	struct buf out = {0}, trace = {0};
 
-	struct bytes traced =
-	    x->want_trace ? buf_bytes(&x->runner.trace_text) : (struct bytes){"", 0};
+	struct bytes traced = x->want_trace ? runner_trace(&x->runner) : (struct bytes){"", 0};
 
 	scope_put_outputs(&out, runner_output(&x->runner));
 	x->printed = x->printed || out.n;
@@ -202,6 +202,9 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	struct buf what = {0};
 
 	keep(x, cut_to(x, end_of_line(x, it->text)));
+	x->runner.expected = it->trace;
+	if (it->trace.n)
+		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);
 	bool ok = runner_command(&x->runner, it->text, &what);
 	if (!ok)
 		scope_error(err, x->scope.name, it->line, buf_str(&what));

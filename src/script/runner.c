@@ -60,6 +60,26 @@ struct bytes runner_output(const struct runner *r)
 	return r->player ? buf_bytes(&r->output) : buf_bytes(&r->stage.sh->out);
 }
 
+struct bytes runner_trace(const struct runner *r)
+{
+	return r->agreed ? (struct bytes){r->expected.p, r->agreed} : buf_bytes(&r->trace_text);
+}
+
+/* At the first record that differs, the lines before it become text after all. */
+static bool is_expected(struct runner *r, const struct trace_record *record)
+{
+	if (!r->expected.n)
+		return false;
+	size_t n = trace_match((struct bytes){r->expected.p + r->agreed, r->expected.n - r->agreed},
+			       record, &r->trace_text);
+	r->agreed += n;
+	if (n)
+		return true;
+	buf_add(&r->trace_text, r->expected.p, r->agreed);
+	r->expected.n = r->agreed = 0;
+	return false;
+}
+
 static void take_trace(struct runner *r)
 {
 	if (r->worlds != r->stage.worlds || r->traced < r->trace->first)
@@ -70,10 +90,11 @@ static void take_trace(struct runner *r)
 		return;
 	}
 	for (; r->traced < r->trace->end; r->traced++) {
-		if (!trace_is_told(trace_get(r->trace, r->traced)))
+		const struct trace_record *record = trace_get(r->trace, r->traced);
+		if (!trace_is_told(record) || is_expected(r, record))
 			continue;
 		buf_add_short(&r->trace_text, "~ ", 2);
-		trace_print(&r->trace_text, trace_get(r->trace, r->traced));
+		trace_print(&r->trace_text, record);
 		buf_add_short(&r->trace_text, "\n", 1);
 	}
 }
@@ -203,6 +224,7 @@ bool runner_command(struct runner *r, struct bytes text, struct buf *err)
 	bool ok = true;
 
 	buf_clear(&r->trace_text);
+	r->agreed = 0;
 	buf_clear(&r->several);
 	r->joined = false;
 	if (r->pasted.fronted &&

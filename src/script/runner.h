@@ -21,6 +21,10 @@ struct runner {
 	uint64_t traced;       /* number of the next trace record to print */
 	uint32_t worlds;       /* stage.worlds when it was counted */
 	struct buf trace_text; /* `~ ` lines of the command that ran last */
+	/* The trace that was recorded for the next command, if the caller has one.  While its first
+ * `agreed` bytes are the whole trace so far, trace_text stays empty. */
+	struct bytes expected;
+	size_t agreed;
 	struct player *player; /* after `set history on`: has taken over the stage's shell */
 	struct buf output;     /* what the command that ran last printed, if a player ran it */
 	bool joined;	       /* it is in `several` */
@@ -39,5 +43,7 @@ bool runner_command(struct runner *r, struct bytes text, struct buf *err);
 bool runner_end(struct runner *r, struct buf *err);
 /* What it printed; valid until the next command. */
 struct bytes runner_output(const struct runner *r);
+/* Its `~ ` lines. */
+struct bytes runner_trace(const struct runner *r);
 
 #endif

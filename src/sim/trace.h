@@ -155,6 +155,9 @@ static inline bool trace_is_told(const struct trace_record *r)
 }
 /* The text of a record without the leading "~ ": "1.000 S2 commit 2". */
 void trace_print(struct buf *out, const struct trace_record *r);
+/* Does the recording begin with the record's line, "~ " and newline included?
+ * Returns the length of that line, or 0.  empty: room to work in, empty before and after. */
+size_t trace_match(struct bytes recorded, const struct trace_record *r, struct buf *empty);
 /* "append", "send" ... */
 const char *trace_kind_name(enum trace_kind k);
 /* "story", "raft", "all" to a level; -1 if it is none. */

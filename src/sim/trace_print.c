@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "api/request.h"
-#include "base/text.h"
 #include "raft/raft.h"
 #include "server/server.h"
 #include "sim/sim.h"
+#include "sim/trace_line.h"
 
 static const char *const kind_names[] = {
     [TRACE_REQUEST] = "request",   [TRACE_APPEND] = "append", [TRACE_FSYNC] = "fsync",
@@ -35,39 +35,25 @@ int trace_level_of(const char *name)
 	return -1;
 }
 
-/* Records are printed by the million when a script's trace is verified: no printf here, and
- * literals are copied in place. */
-#define put_text(out, text) buf_add_short(out, text, strlen(text))
-
-static inline __attribute__((always_inline)) void put_n(struct buf *out, const char *before,
-							uint64_t n)
-{
-	put_text(out, before);
-	if (n < 10)
-		buf_add_short(out, &"0123456789"[n], 1);
-	else
-		buf_put_u64(out, n);
-}
-
 /* " 3" or " 3..4" */
-static void put_span(struct buf *out, uint64_t first, uint64_t last)
+static void put_span(struct trace_line *out, uint64_t first, uint64_t last)
 {
 	put_n(out, " ", first);
 	if (last != first)
 		put_n(out, "..", last);
 }
 
-static void put_range(struct buf *out, struct key_range r)
+static void put_range(struct trace_line *out, struct key_range r)
 {
-	text_word(out, r.key);
+	put_word(out, r.key);
 	if (r.end.n) {
-		buf_puts(out, "..");
-		text_word(out, r.end);
+		put_text(out, "..");
+		put_word(out, r.end);
 	}
 }
 
 /* "S2", or the id of a member without a number. */
-static void put_member_id(struct buf *out, uint64_t id)
+static void put_member_id(struct trace_line *out, uint64_t id)
 {
 	for (unsigned i = 0; i < IDENTITIES; i++)
 		if (member_ids[i] == id) {
@@ -75,10 +61,10 @@ static void put_member_id(struct buf *out, uint64_t id)
 			return;
 		}
 	if (id)
-		buf_printf(out, "%llx", (unsigned long long)id);
+		put_format(out, "%llx", (unsigned long long)id);
 }
 
-static void put_member_request(struct buf *out, const struct request *q)
+static void put_member_request(struct trace_line *out, const struct request *q)
 {
 	static const char *const words[] = {
 	    [REQ_MEMBER_ADD] = "member add",
@@ -88,19 +74,19 @@ static void put_member_request(struct buf *out, const struct request *q)
 	    [REQ_PUBLISH] = "publish",
 	};
 
-	buf_puts(out, words[q->kind]);
-	buf_putc(out, ' ');
+	put_text(out, words[q->kind]);
+	put_text(out, " ");
 	if (q->kind == REQ_PUBLISH)
-		buf_puts(out, q->member.name);
+		put_text(out, q->member.name);
 	else if (q->member.id)
 		put_member_id(out, q->member.id);
 	else
-		buf_puts(out, q->member.name ? q->member.name : "");
+		put_text(out, q->member.name ? q->member.name : "");
 	if (q->member.is_learner)
-		buf_puts(out, " learner");
+		put_text(out, " learner");
 }
 
-static void put_lease_request(struct buf *out, const struct request *q)
+static void put_lease_request(struct trace_line *out, const struct request *q)
 {
 	static const char *const words[] = {
 	    [REQ_LEASE_GRANT] = "grant",
@@ -109,11 +95,11 @@ static void put_lease_request(struct buf *out, const struct request *q)
 	    [REQ_LEASE_TIME_TO_LIVE] = "timetolive",
 	};
 
-	buf_printf(out, "lease %s", words[q->kind]);
+	put_format(out, "lease %s", words[q->kind]);
 	if (q->grant.id) /* the member that takes a grant may choose one */
-		buf_printf(out, " %llx", (unsigned long long)q->grant.id);
+		put_format(out, " %llx", (unsigned long long)q->grant.id);
 	if (q->kind == REQ_LEASE_GRANT)
-		buf_printf(out, " ttl %lld", (long long)q->grant.ttl);
+		put_format(out, " ttl %lld", (long long)q->grant.ttl);
 }
 
 /* Those of which the name says all. */
@@ -149,12 +135,12 @@ static const char *const plain_requests[REQ_KIND_COUNT] = {
     [REQ_ALARM_DEACTIVATE] = "alarm deactivate",
 };
 
-static void put_request(struct buf *out, const struct request *q)
+static void put_request(struct trace_line *out, const struct request *q)
 {
 	switch (q->kind) {
 	case REQ_PUT:
 		put_text(out, "put ");
-		text_word(out, q->put.key);
+		put_word(out, q->put.key);
 		break;
 	case REQ_DELETE_RANGE:
 		put_text(out, "del ");
@@ -165,7 +151,7 @@ static void put_request(struct buf *out, const struct request *q)
 		put_range(out, q->range.range);
 		break;
 	case REQ_COMPACTION:
-		buf_printf(out, "compact %lld", (long long)q->compaction.revision);
+		put_format(out, "compact %lld", (long long)q->compaction.revision);
 		break;
 	case REQ_LEASE_GRANT:
 	case REQ_LEASE_REVOKE:
@@ -181,28 +167,28 @@ static void put_request(struct buf *out, const struct request *q)
 		put_member_request(out, q);
 		break;
 	case REQ_CLUSTER_VERSION:
-		buf_printf(out, "cluster version %llu.%llu", (unsigned long long)q->member.id / 10,
+		put_format(out, "cluster version %llu.%llu", (unsigned long long)q->member.id / 10,
 			   (unsigned long long)q->member.id % 10);
 		break;
 	default:
-		buf_puts(out, plain_requests[q->kind]);
+		put_text(out, plain_requests[q->kind]);
 	}
 }
 
-void trace_print_entry(struct buf *out, const struct entry *e)
+static void put_entry(struct trace_line *out, const struct entry *e)
 {
 	if (e->type != ENTRY_NORMAL && !e->payload)
-		buf_puts(out, "conf change");
+		put_text(out, "conf change");
 	else if (e->payload)
 		put_request(out, e->payload->req);
 	else
-		buf_puts(out, "empty");
+		put_text(out, "empty");
 }
 
 /* "MsgApp 3..4 prev 2/t1 commit 4", without the other member. */
-static void put_msg(struct buf *out, const struct trace_msg *m)
+static void put_msg(struct trace_line *out, const struct trace_msg *m)
 {
-	put_text(out, message_type_name((enum message_type)m->type));
+	put_name(out, message_type_name((enum message_type)m->type));
 	switch ((enum message_type)m->type) {
 	case MSG_APP:
 		if (m->first == m->last)
@@ -225,7 +211,7 @@ static void put_msg(struct buf *out, const struct trace_msg *m)
 		break;
 	case MSG_VOTE_RESP:
 	case MSG_PRE_VOTE_RESP:
-		buf_puts(out, m->reject ? " no" : " yes");
+		put_text(out, m->reject ? " no" : " yes");
 		break;
 	case MSG_HEARTBEAT:
 		put_n(out, " commit ", m->commit);
@@ -241,89 +227,90 @@ static void put_msg(struct buf *out, const struct trace_msg *m)
 		put_n(out, " term ", m->term);
 }
 
-static void put_reply(struct buf *out, const struct trace_record *r)
+static void put_reply(struct trace_line *out, const struct trace_record *r)
 {
 	const struct response *p = r->p;
 
 	if (r->a)
 		put_n(out, " r", r->a);
 	if (p && p->error)
-		buf_printf(out, " %s", error_text(p->error));
+		put_format(out, " %s", error_text(p->error));
 	else if (p && p->header.revision)
 		put_n(out, " ok revision ", (uint64_t)p->header.revision);
 	else if (p)
-		buf_puts(out, " ok"); /* an answer about the cluster, not about the store */
+		put_text(out, " ok"); /* an answer about the cluster, not about the store */
 }
 
-static void put_event(struct buf *out, const struct trace_record *r)
+static void put_event(struct trace_line *out, const struct trace_record *r)
 {
 	const struct event *e = r->p;
 
-	buf_printf(out, " w%llu %s ", (unsigned long long)r->a,
+	put_format(out, " w%llu %s ", (unsigned long long)r->a,
 		   row_is_tombstone(e->row) ? "DELETE" : "PUT");
-	text_word(out, row_key(e->row));
+	put_word(out, row_key(e->row));
 	put_n(out, " revision ", r->b);
 }
 
-static void put_role(struct buf *out, const struct trace_record *r)
+static void put_role(struct trace_line *out, const struct trace_record *r)
 {
 	static const char *const names[] = {"follower", "candidate", "leader", "pre-candidate"};
 
-	buf_printf(out, " %s term %llu", names[r->a], (unsigned long long)r->b);
+	put_format(out, " %s term %llu", names[r->a], (unsigned long long)r->b);
 	if (r->c && r->a == STATE_FOLLOWER) {
-		buf_puts(out, " of ");
+		put_text(out, " of ");
 		put_member_id(out, r->c);
 	}
 }
 
-static void put_lease(struct buf *out, const struct trace_record *r)
+static void put_lease(struct trace_line *out, const struct trace_record *r)
 {
 	static const char *const news[] = {"granted", "renewed", "expired", "revoked", "promoted"};
 
 	if (r->b == LEASE_PROMOTED) {
-		buf_puts(out, " lessor promoted");
+		put_text(out, " lessor promoted");
 		return;
 	}
-	buf_printf(out, " %llx %s", (unsigned long long)r->a, news[r->b]);
+	put_format(out, " %llx %s", (unsigned long long)r->a, news[r->b]);
 	if (r->b == LEASE_GRANTED || r->b == LEASE_RENEWED)
 		put_n(out, " ttl ", r->c);
 }
 
-static void put_watch(struct buf *out, const struct trace_record *r)
+static void put_watch(struct trace_line *out, const struct trace_record *r)
 {
 	static const char *const news[] = {"created", "canceled", "cut",     "resumed", "moved",
 					   "synced",  "progress", "stalled", "reads on"};
 
-	buf_printf(out, " w%llu %s", (unsigned long long)r->a, news[r->b]);
+	put_format(out, " w%llu %s", (unsigned long long)r->a, news[r->b]);
 	if (r->c)
 		put_n(out, " revision ", r->c);
 }
 
-static void put_fault(struct buf *out, const struct trace_record *r)
+static void put_fault(struct trace_line *out, const struct trace_record *r)
 {
-	buf_putc(out, ' ');
-	buf_puts(out, r->fault->word);
+	put_text(out, " ");
+	put_text(out, r->fault->word);
 	if (r->fault->print) {
-		r->fault->print(out, r);
+		r->fault->print(out->text, r);
+		put_printed(out);
 		return;
 	}
 	if (r->peer)
 		put_n(out, " S", r->peer);
 	if (r->p)
-		buf_printf(out, " %s", (const char *)r->p);
+		put_format(out, " %s", (const char *)r->p);
 }
 
-static void put_append(struct buf *out, const struct trace_record *r)
+static void put_append(struct trace_line *out, const struct trace_record *r)
 {
 	put_span(out, r->a, r->b);
 	put_n(out, " term ", r->c);
 	if (r->a != r->b)
 		return;
 	put_text(out, " ");
-	trace_print_entry(out, r->p);
+	put_entry(out, r->p);
 }
 
-static void put_fsync(struct buf *out, const struct trace_record *r)
+static void put_fsync(struct trace_line *out, const struct trace_record *r)
 {
 	if (r->a) {
 		put_n(out, " ", r->a);
@@ -332,22 +319,22 @@ static void put_fsync(struct buf *out, const struct trace_record *r)
 	put_n(out, " term ", r->b);
 	if (!r->c)
 		return;
-	buf_puts(out, " vote ");
+	put_text(out, " vote ");
 	put_member_id(out, r->c);
 }
 
-static void put_apply(struct buf *out, const struct trace_record *r)
+static void put_apply(struct trace_line *out, const struct trace_record *r)
 {
 	put_n(out, " ", r->a);
 	put_text(out, " ");
 	if (r->p)
-		trace_print_entry(out, r->p);
+		put_entry(out, r->p);
 	else
 		put_text(out, "snapshot");
 	put_n(out, r->b != r->c ? " revision " : " revision stays ", r->b);
 }
 
-static void put_details(struct buf *out, const struct trace_record *r)
+static void put_details(struct trace_line *out, const struct trace_record *r)
 {
 	unsigned long long a = r->a, b = r->b, c = r->c;
 
@@ -369,7 +356,10 @@ static void put_details(struct buf *out, const struct trace_record *r)
 	case TRACE_LOST:
 		put_text(out, " ");
 		put_msg(out, &r->msg);
-		put_n(out, r->kind == TRACE_RECV ? " from S" : " to S", r->peer);
+		if (r->kind == TRACE_RECV)
+			put_n(out, " from S", r->peer);
+		else
+			put_n(out, " to S", r->peer);
 		break;
 	case TRACE_COMMIT:
 	case TRACE_TICK:
@@ -402,32 +392,52 @@ static void put_details(struct buf *out, const struct trace_record *r)
 		put_fault(out, r);
 		break;
 	case TRACE_LOG:
-		buf_printf(out, " %s", (const char *)r->p);
+		put_format(out, " %s", (const char *)r->p);
 		break;
 	case TRACE_STEP:
 		break;
 	case TRACE_HARD_STATE:
-		buf_printf(out, " term %llu vote ", a);
+		put_format(out, " term %llu vote ", a);
 		put_member_id(out, b);
 		put_n(out, " commit ", c);
 		break;
 	}
 }
 
-void trace_print(struct buf *out, const struct trace_record *r)
+static void put_record(struct trace_line *out, const struct trace_record *r)
 {
 	static const char digits[] = "0123456789";
 	int64_t ms = r->ms % 1000;
 	char point[5] = {'.', digits[ms / 100], digits[ms / 10 % 10], digits[ms % 10], ' '};
 
 	put_n(out, "", (uint64_t)r->ms / 1000);
-	buf_add_short(out, point, sizeof point);
+	put_bytes(out, point, sizeof point);
 	if (r->member) {
 		put_n(out, "S", r->member);
 		put_text(out, " ");
 	} else {
-		buf_puts(out, "client ");
+		put_text(out, "client ");
 	}
-	put_text(out, kind_names[r->kind]);
+	put_name(out, kind_names[r->kind]);
 	put_details(out, r);
+}
+
+void trace_print_entry(struct buf *out, const struct entry *e)
+{
+	put_entry(&(struct trace_line){.text = out}, e);
+}
+
+void trace_print(struct buf *out, const struct trace_record *r)
+{
+	put_record(&(struct trace_line){.text = out}, r);
+}
+
+size_t trace_match(struct bytes recorded, const struct trace_record *r, struct buf *empty)
+{
+	struct trace_line line = {.text = empty, .at = recorded.p, .end = recorded.p + recorded.n};
+
+	put_text(&line, "~ ");
+	put_record(&line, r);
+	put_text(&line, "\n");
+	return line.differs ? 0 : (size_t)(line.at - recorded.p);
 }

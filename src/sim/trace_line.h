@@ -1,0 +1,87 @@
+/* Where trace_print.c puts the words and numbers of a record: into a text, or beside a recorded line,
+ * with which they are compared one by one.  So one description of each record serves both, and
+ * `run --verify` prints nothing while the records agree.
+ */
+#ifndef SIM_TRACE_LINE_H
+#define SIM_TRACE_LINE_H
+
+#include "base/text.h"
+
+struct trace_line {
+	struct buf *text;     /* when comparing: empty, room for a part that must be printed */
+	const char *at, *end; /* what is left of the recording; NULL: the line is printed */
+	bool differs;
+};
+
+/* Always inline, so that a literal costs a move or a comparison of its few bytes. */
+static inline __attribute__((always_inline)) void put_bytes(struct trace_line *l, const char *p,
+							    size_t n)
+{
+	if (!l->at)
+		buf_add_short(l->text, p, n);
+	else if ((size_t)(l->end - l->at) >= n && memcmp(l->at, p, n) == 0)
+		l->at += n;
+	else
+		l->differs = true;
+}
+
+#define put_text(l, text) put_bytes(l, text, strlen(text))
+
+/* A short text whose length the compiler does not know. */
+static inline void put_name(struct trace_line *l, const char *name)
+{
+	const char *at = l->at;
+
+	if (!at) {
+		buf_puts(l->text, name);
+		return;
+	}
+	for (; *name && at < l->end && *at == *name; name++)
+		at++;
+	l->differs |= *name != 0;
+	l->at = at;
+}
+
+/* Must follow whatever prints into l->text itself. */
+static inline void put_printed(struct trace_line *l)
+{
+	if (!l->at)
+		return;
+	put_bytes(l, buf_str(l->text), l->text->n);
+	buf_clear(l->text);
+}
+
+#define put_format(l, ...) (buf_printf((l)->text, __VA_ARGS__), put_printed(l))
+#define put_word(l, word) (text_word((l)->text, word), put_printed(l))
+
+/* Reads digits until they make at least the number; whatever is put next notices more of them. */
+static inline void put_number(struct trace_line *l, uint64_t n)
+{
+	const char *at = l->at;
+	uint64_t read = 0;
+
+	if (!at || n > UINT32_MAX) {
+		buf_put_u64(l->text, n);
+		put_printed(l);
+		return;
+	}
+	while (at < l->end && (unsigned char)(*at - '0') < 10) {
+		read = 10 * read + (unsigned char)(*at++ - '0');
+		if (read - 1 >= n - 1) /* or a leading 0 */
+			break;
+	}
+	l->differs |= read != n;
+	l->at = at;
+}
+
+static inline __attribute__((always_inline)) void put_n(struct trace_line *l, const char *before,
+							uint64_t n)
+{
+	put_text(l, before);
+	if (n < 10)
+		put_bytes(l, &"0123456789"[n], 1);
+	else
+		put_number(l, n);
+}
+
+#endif
