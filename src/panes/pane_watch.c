@@ -54,11 +54,10 @@ static void list_watch(const struct scene *s, line_list *l, const struct watch_c
 	vec_push(l, (struct line_of_pane){.kind = ROW_TITLE, .watch = k});
 	if (wide)
 		vec_push(l, (struct line_of_pane){.kind = ROW_TITLE, .watch = k, .part = 1});
-	const struct recent *r = player_recent(s->p);
-	for (size_t i = 0; i < r->events.n; i++)
-		if (r->events.v[i].watcher == k->number)
-			vec_push(l, (struct line_of_pane){
-					.kind = ROW_EVENT, .watch = k, .event = &r->events.v[i]});
+	const struct got_event *last[RECENT_EVENTS];
+	for (size_t i = recent_events(player_recent(s->p), k->number, last, RECENT_EVENTS);
+	     i-- > 0;)
+		vec_push(l, (struct line_of_pane){.kind = ROW_EVENT, .watch = k, .event = last[i]});
 	if (has_note(s, k))
 		vec_push(l, (struct line_of_pane){.kind = ROW_NOTE, .watch = k});
 	if (objects && k->at)
@@ -134,13 +133,14 @@ static bool is_active(int news)
 /* Does this step concern the watcher? */
 static bool is_concerned(const struct scene *s, const struct watch_client *k)
 {
-	const struct recent *r = player_recent(s->p);
-	bool news = false;
+	const struct got_event *last;
+	bool news =
+	    recent_events(player_recent(s->p), k->number, &last, 1) && scene_is_new(s, last->at);
 
-	for (size_t i = r->events.n; i > 0 && scene_is_new(s, r->events.v[i - 1].at); i--)
-		news |= r->events.v[i - 1].watcher == k->number;
 	return news || k->state != WATCH_LIVE || lags(s, k);
 }
+
+enum { WORTH_MAX = 10 };
 
 /* How much a line is worth where there is no room for all: the least goes first. */
 static int worth(const struct scene *s, const struct line_of_pane *l)
@@ -155,7 +155,7 @@ static int worth(const struct scene *s, const struct line_of_pane *l)
 			return is_concerned(s, l->watch) ? 3 : 1;
 		return is_concerned(s, l->watch) ? 9 : l->watch->nevents ? 5 : 3;
 	case ROW_LEASE:
-		return l->ended || (l->lease && is_active(l->news)) ? 10 : l->lease ? 4 : 6;
+		return l->ended || (l->lease && is_active(l->news)) ? WORTH_MAX : l->lease ? 4 : 6;
 	}
 	return 0;
 }
@@ -186,8 +186,23 @@ static size_t least_worth(const struct scene *s, const line_list *l, size_t rows
 	return least;
 }
 
+/* Of thousands of watchers' lines only the newest of each worth can stay; this drops the others in
+ * one pass. */
+static void drop_hopeless(const struct scene *s, line_list *l, size_t rows)
+{
+	size_t seen[WORTH_MAX + 1] = {0}, first = l->n;
+
+	for (size_t i = l->n; i-- > 0;)
+		if (l->v[i].kind == ROW_LEASE || seen[worth(s, &l->v[i])]++ < rows)
+			l->v[--first] = l->v[i];
+	l->n -= first;
+	if (first)
+		memmove(l->v, l->v + first, l->n * sizeof *l->v);
+}
+
 static void fit_lines(const struct scene *s, line_list *l, size_t rows)
 {
+	drop_hopeless(s, l, rows);
 	size_t kept = 0, spare = l->n > rows ? l->n - rows : 0;
 
 	for (size_t i = 0; i < l->n;

@@ -537,12 +537,11 @@ static bool concerns(const struct mvcc *store, const struct column *col,
 /* It may have got what the store has no longer. */
 static bool got(const struct recent *r, const struct column *col, uint32_t watcher)
 {
-	for (size_t i = 0; i < r->events.n; i++) {
-		const struct got_event *g = &r->events.v[i];
-		if (g->watcher == watcher && g->e.row->main > col->before &&
-		    g->e.row->main <= col->after)
+	const struct got_event *last[RECENT_EVENTS];
+
+	for (size_t i = recent_events(r, watcher, last, RECENT_EVENTS); i-- > 0;)
+		if (last[i]->e.row->main > col->before && last[i]->e.row->main <= col->after)
 			return true;
-	}
 	return false;
 }
 

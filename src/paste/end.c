@@ -158,3 +158,13 @@ size_t pasted_line(struct bytes text, bool *open)
 	}
 	return c.at;
 }
+
+struct bytes pasted_closer(struct bytes text)
+{
+	struct scan c = {.s = text, .own = pasted_is_own(text), .at = pasted_prompt(text)};
+
+	scan_line(&c);
+	if (c.quote)
+		return c.quote == '"' ? BYTES("\"") : BYTES("'");
+	return c.at < text.n ? c.mark : BYTES("");
+}

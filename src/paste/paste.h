@@ -51,6 +51,8 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 /* Length of a command's own line, which an open quote, a last word &&, lines behind << or a loop
  * make longer than one; open: it goes on behind the text. */
 size_t pasted_line(struct bytes text, bool *open);
+/* What a line must hold to close a text that is open: a quote, or the mark of <<.  Empty: unknown. */
+struct bytes pasted_closer(struct bytes text);
 /* The lines that its command reads, if there is one. */
 enum shell_block pasted_block(struct bytes text);
 

@@ -129,7 +129,7 @@ static int read_command(struct reader *r, struct scope_item *it, struct buf *err
 {
 	size_t behind = r->at - r->start, first = it->text.n;
 
-	while (scope_wants_more(it->text)) {
+	for (struct scope_open open = {0}; scope_still_wants_more(&open, it->text);) {
 		size_t begin = 0, length = 0;
 		int got = next_line(r, &begin, &length);
 		if (got < 0)

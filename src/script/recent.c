@@ -4,22 +4,6 @@
 
 #include "server/server.h"
 
-static void got(struct recent *r, const struct trace_record *t)
-{
-	size_t n = 0, oldest = 0;
-
-	for (size_t i = r->events.n; i-- > 0;)
-		if (r->events.v[i].watcher == t->a) {
-			oldest = i;
-			n++;
-		}
-	if (n == RECENT_EVENTS)
-		vec_remove(&r->events, oldest);
-	vec_push(&r->events, (struct got_event){.watcher = (uint32_t)t->a,
-						.e = *(const struct event *)t->p,
-						.at = t->event});
-}
-
 /* --- entries */
 
 static void asks(struct recent *r, const struct trace_record *t)
@@ -64,26 +48,50 @@ const struct made *recent_entry(const struct recent *r, uint64_t index)
 
 /* --- watchers */
 
+static struct recent_watcher *watcher_of(struct recent *r, const struct trace_record *t)
+{
+	while (r->watchers.n <= t->a)
+		vec_push(&r->watchers, (struct recent_watcher){0});
+	return &r->watchers.v[t->a];
+}
+
 static void began(struct recent *r, const struct trace_record *t)
 {
 	if (t->b == WATCH_CREATED)
-		vec_push(&r->watchers,
-			 (struct began){.watcher = (uint32_t)t->a, .rev = (int64_t)t->c});
+		watcher_of(r, t)->from = (int64_t)t->c;
+}
+
+static void got(struct recent *r, struct heap *h, const struct trace_record *t)
+{
+	struct recent_watcher *x = watcher_of(r, t);
+	struct got_event *g = heap_alloc(h, sizeof *g);
+
+	*g =
+	    (struct got_event){.e = *(const struct event *)t->p, .at = t->event, .before = x->last};
+	x->last = g;
 }
 
 int64_t recent_watched_from(const struct recent *r, uint32_t watcher)
 {
-	for (size_t i = 0; i < r->watchers.n; i++)
-		if (r->watchers.v[i].watcher == watcher)
-			return r->watchers.v[i].rev;
-	return 0;
+	return watcher < r->watchers.n ? r->watchers.v[watcher].from : 0;
+}
+
+size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
+		     size_t most)
+{
+	const struct got_event *g = watcher < r->watchers.n ? r->watchers.v[watcher].last : NULL;
+	size_t n = 0;
+
+	for (; g && n < most; g = g->before)
+		out[n++] = g;
+	return n;
 }
 
 /* --- all */
 
 static void begin(struct recent *r, uint32_t world)
 {
-	r->events.n = r->watchers.n = 0;
+	r->watchers.n = 0;
 	r->path = (struct path){0};
 	r->entries = (struct pvec){0};
 	r->nasked = 0;
@@ -102,7 +110,7 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 		const struct trace_record *next = trace_get(t, r->read);
 		path_read(&r->path, next);
 		if (next->kind == TRACE_EVENT)
-			got(r, next);
+			got(r, t->heap, next);
 		else if (next->kind == TRACE_REQUEST)
 			asks(r, next);
 		else if (next->kind == TRACE_APPLY)
@@ -115,12 +123,10 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 void recent_copy(struct recent *dst, const struct recent *src)
 {
 	*dst = *src;
-	vec_copy(&dst->events, &src->events);
 	vec_copy(&dst->watchers, &src->watchers);
 }
 
 void recent_free(struct recent *r)
 {
-	vec_free(&r->events);
 	vec_free(&r->watchers);
 }

@@ -14,9 +14,9 @@
 
 /* An event as its watcher got it; at: number of the world's event. */
 struct got_event {
-	uint32_t watcher;
 	struct event e;
 	uint64_t at;
+	const struct got_event *before; /* of the same watcher */
 };
 
 /* What an entry has made of the store, as the first member that applied it saw it. */
@@ -25,10 +25,9 @@ struct made {
 	int64_t before, after; /* revisions */
 };
 
-/* The revision after which a watcher wanted to be told. */
-struct began {
-	uint32_t watcher;
-	int64_t rev;
+struct recent_watcher {
+	int64_t from;		      /* the revision after which it wanted to be told */
+	const struct got_event *last; /* in the world's heap */
 };
 
 /* A request on its way into the log: the id by which its entry knows it. */
@@ -42,9 +41,8 @@ struct recent {
 	uint64_t read;	/* records of the trace so far */
 	uint32_t world; /* number of the world that they are about */
 	struct path path;
-	VEC(struct got_event) events; /* the newest RECENT_EVENTS of each watcher, oldest first */
-	struct pvec entries;	      /* struct made, by log index; NULL: nobody applied it here */
-	VEC(struct began) watchers;
+	struct pvec entries; /* struct made, by log index; NULL: nobody applied it here */
+	VEC(struct recent_watcher) watchers; /* by number */
 	struct asked asked[RECENT_REQUESTS]; /* a ring */
 	unsigned nasked;
 };
@@ -53,6 +51,9 @@ struct recent {
 const struct made *recent_entry(const struct recent *r, uint64_t index);
 /* 0: it began before all that is known. */
 int64_t recent_watched_from(const struct recent *r, uint32_t watcher);
+/* Puts the last `most` events of a watcher into out, newest first; returns how many there are. */
+size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
+		     size_t most);
 
 /* Reads on; a world of another number begins anew. */
 void recent_read(struct recent *r, const struct trace *t, uint32_t world);

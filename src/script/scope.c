@@ -6,6 +6,7 @@
 #include "script/scope.h"
 
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/text.h"
@@ -101,6 +102,49 @@ bool scope_wants_more(struct bytes text)
 	return open || shell_block_goes_on(kind, rest);
 }
 
+static bool may_end(const struct scope_open *open, struct bytes text)
+{
+	const char *newline = open->by ? bytes_last(text, '\n') : NULL;
+
+	if (!newline)
+		return true;
+	struct bytes line = {newline + 1, (size_t)(text.p + text.n - newline - 1)};
+	if (open->by == OPEN_JOINED)
+		return !shell_continues(line);
+	if (open->by == OPEN_QUOTED)
+		return bytes_find(line, bytes_of(open->closer)) != NULL;
+	return scope_line_kind(line) != LINE_COMMAND || bytes_starts(line, BYTES("end"));
+}
+
+static struct scope_open why_open(struct bytes text)
+{
+	struct scope_open open = {.by = OPEN_JOINED};
+	enum shell_block block = scope_block(text);
+	struct bytes rest = text, line;
+
+	if (block != BLOCK_NONE)
+		return (struct scope_open){.by =
+					       block < BLOCK_PASSWORD ? OPEN_BLOCK : OPEN_UNKNOWN};
+	while (open.by == OPEN_JOINED && scope_next_line(&rest, &line))
+		if (!shell_continues(line))
+			open.by = OPEN_QUOTED;
+	if (text.p[text.n - 1] == '\n') /* an empty line, which the loop does not see */
+		open.by = OPEN_UNKNOWN;
+	struct bytes closer = pasted_closer(text);
+	if (closer.n)
+		snprintf(open.closer, sizeof open.closer, "%.*s", (int)closer.n, closer.p);
+	return open;
+}
+
+bool scope_still_wants_more(struct scope_open *open, struct bytes text)
+{
+	if (!may_end(open, text))
+		return true;
+	bool more = scope_wants_more(text);
+	*open = more && text.n ? why_open(text) : (struct scope_open){0};
+	return more;
+}
+
 bool scope_is_broken(struct bytes line)
 {
 	bool open;
@@ -178,7 +222,7 @@ static bool parse_command(struct parser *p, struct bytes line)
 	struct scope_item it = {.kind = ITEM_COMMAND, .line = p->line, .text = line};
 	struct bytes behind = p->rest;
 
-	while (scope_wants_more(it.text)) {
+	for (struct scope_open open = {0}; scope_still_wants_more(&open, it.text);) {
 		struct bytes next = {"~ ", 2};
 		bool more = scope_next_line(&p->rest, &next);
 		enum line_kind kind = scope_line_kind(next);

@@ -39,6 +39,13 @@ bool scope_next_line(struct bytes *rest, struct bytes *line);
 enum shell_block scope_block(struct bytes text);
 /* Do the lines of a command so far want more: an open block, or a trailing backslash? */
 bool scope_wants_more(struct bytes text);
+/* The same for a text that has grown by one line since the last call.  It reads the whole text again
+ * only if that line could end it.  *open is zeroed before the first line. */
+struct scope_open {
+	enum { OPEN_UNKNOWN, OPEN_JOINED, OPEN_QUOTED, OPEN_BLOCK } by;
+	char closer[16]; /* OPEN_QUOTED: the last line holds this */
+};
+bool scope_still_wants_more(struct scope_open *open, struct bytes text);
 /* Is it the line itself that is not finished (an open quote)?  If its end never comes, the line
  * alone is the command, and whoever reads it says what is wrong. */
 bool scope_is_broken(struct bytes line);
