@@ -1,17 +1,11 @@
-/* Keys, values and their versions, as etcd's mvccpb has them.
- *
- * A row is what one write left behind: bbolt's key (main, sub) and the KeyValue stored under it.
- * Rows are immutable once made, live in the world's heap, and are shared: between the past and the
- * present of a store, between members that wrote the same, and by replies and watch events that
- * mention them.
- */
+/* Revisions, events and ranges of keys, as etcd's mvccpb has them. */
 #ifndef API_KV_H
 #define API_KV_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/bytes.h"
+#include "api/row.h"
 
 /* One write transaction raises main by one; sub counts the changes inside it. */
 struct revision {
@@ -25,32 +19,9 @@ static inline int revision_cmp(struct revision a, struct revision b)
 	return (a.sub > b.sub) - (a.sub < b.sub);
 }
 
-struct row {
-	int64_t main;	/* the row's own revision; main is the KeyValue's mod_revision */
-	int64_t create; /* create_revision; 0 in a tombstone */
-	int64_t lease;	/* 0: none */
-	uint32_t sub;
-	uint32_t version; /* 0 in a tombstone */
-	uint32_t key_len; /* the top bit marks a tombstone: see row_is_tombstone */
-	uint32_t value_len;
-	char data[]; /* key, value */
-};
-
-#define ROW_TOMBSTONE 0x80000000u
-
-static inline bool row_is_tombstone(const struct row *r)
+static inline struct revision row_revision(const struct row *r)
 {
-	return r->key_len & ROW_TOMBSTONE;
-}
-
-static inline struct bytes row_key(const struct row *r)
-{
-	return (struct bytes){r->data, r->key_len & ~ROW_TOMBSTONE};
-}
-
-static inline struct bytes row_value(const struct row *r)
-{
-	return (struct bytes){r->data + (r->key_len & ~ROW_TOMBSTONE), r->value_len};
+	return (struct revision){r->main, row_sub(r)};
 }
 
 /* A change as a watcher gets it.  prev: the row before, if it was asked for and still exists. */

@@ -39,8 +39,8 @@ static void show_row(void *view, const void *from)
 	const struct row *r = *(const struct row *const *)from;
 	struct key_value *kv = view;
 
-	*kv = r ? (struct key_value){row_key(r), row_value(r), r->create,
-				     r->main,	 r->version,   r->lease}
+	*kv = r ? (struct key_value){row_key(r), row_value(r), row_create(r),
+				     r->main,	 r->version,   row_lease(r)}
 		: (struct key_value){0};
 }
 
@@ -48,19 +48,13 @@ static void show_row(void *view, const void *from)
 static void make_row(struct heap *h, const void *view, void *to)
 {
 	const struct key_value *kv = view;
-	struct row *r = heap_alloc(h, sizeof *r + kv->key.n + kv->value.n);
+	struct row_head head = {.main = kv->mod,
+				.create = kv->create,
+				.lease = kv->lease,
+				.version = (uint32_t)kv->version,
+				.tombstone = !kv->version};
 
-	*r = (struct row){.main = kv->mod,
-			  .create = kv->create,
-			  .lease = kv->lease,
-			  .version = (uint32_t)kv->version,
-			  .key_len = (uint32_t)kv->key.n | (kv->version ? 0 : ROW_TOMBSTONE),
-			  .value_len = (uint32_t)kv->value.n};
-	if (kv->key.n)
-		memcpy(r->data, kv->key.p, kv->key.n);
-	if (kv->value.n)
-		memcpy(r->data + kv->key.n, kv->value.p, kv->value.n);
-	*(const struct row **)to = r;
+	*(const struct row **)to = row_copy(h, &head, kv->key, kv->value);
 }
 
 const struct schema schema_row =

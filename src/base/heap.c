@@ -69,22 +69,38 @@ static size_t next_size(const struct heap *h, size_t n)
 	return size < LARGE ? size : (size + PAGE - 1) & ~(size_t)(PAGE - 1);
 }
 
-/* A large block gets its pages at once: one by one, on the first touch, they were a fifth of a long
+/* A large block gets its pages at once, and huge ones: one by one, on the first touch, they were a fifth of a long
  * script's time.  Where the system cannot do that it is as before. */
 static void *with_pages(size_t size)
 {
-	void *p = aligned_alloc(PAGE, size);
+	void *p = aligned_alloc(size % LARGE ? PAGE : LARGE, size);
 
 	if (!p)
 		die("out of memory");
+#ifdef MADV_HUGEPAGE
+	madvise(p, size, MADV_HUGEPAGE);
+#endif
 #ifdef MADV_POPULATE_WRITE
 	madvise(p, size, MADV_POPULATE_WRITE);
 #endif
 	return p;
 }
 
+/* A large value gets a block of its own, so that the rest of the newest block is not lost. */
+static void *alloc_alone(struct heap *h, size_t n)
+{
+	struct heap_block *b = xmalloc(sizeof *b + n);
+
+	*b = (struct heap_block){.next = h->blocks->next, .size = sizeof *b + n};
+	h->blocks->next = b;
+	h->used += n;
+	return b + 1;
+}
+
 void *heap_alloc_slow(struct heap *h, size_t n)
 {
+	if (n >= FIRST_BLOCK && h->blocks && (size_t)(h->end - h->at) >= FIRST_BLOCK)
+		return alloc_alone(h, n);
 	size_t size = next_size(h, n);
 	struct heap_block *b = size < LARGE ? xmalloc(size) : with_pages(size);
 

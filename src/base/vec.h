@@ -32,6 +32,15 @@
 		(vec)->v[(vec)->n++] = (__VA_ARGS__);                                              \
 	} while (0)
 
+/* The new element becomes number i. */
+#define vec_insert(vec, i, ...)                                                                    \
+	do {                                                                                       \
+		size_t i_ = (i);                                                                   \
+		vec_reserve(vec, (vec)->n + 1);                                                    \
+		memmove((vec)->v + i_ + 1, (vec)->v + i_, ((vec)->n++ - i_) * sizeof *(vec)->v);   \
+		(vec)->v[i_] = (__VA_ARGS__);                                                      \
+	} while (0)
+
 /* Removes element i and keeps the order of the others. */
 #define vec_remove(vec, i)                                                                         \
 	do {                                                                                       \

@@ -6,6 +6,7 @@ void model_init(struct model *m, struct heap *h, int64_t min_ttl)
 {
 	*m = (struct model){
 	    .heap = h, .rev = 1, .compact_rev = -1, .min_ttl = min_ttl, .auth = {.revision = 1}};
+	keys_init(&m->keys);
 	pvec_init(&m->changes, 0);
 	pvec_init(&m->totals, 1);
 	struct total *none = heap_alloc(h, sizeof *none);
@@ -47,11 +48,7 @@ const struct version *model_at(const struct version *v, uint64_t pos)
 
 const struct version *model_get(const struct model *m, struct bytes key, uint64_t pos)
 {
-	struct key_place k = keys_from(&m->keys, key);
-
-	if (!keys_has(&m->keys, k) || !bytes_eq(keys_get(&m->keys, k)->key, key))
-		return NULL;
-	return model_at(keys_get(&m->keys, k), pos);
+	return model_at(keys_find(&m->keys, key), pos);
 }
 
 bool model_range_ends(struct key_range r, struct bytes key)
@@ -108,9 +105,9 @@ bool model_is_lost(const struct model *m, const struct version *v)
 
 bool model_row_is(const struct version *v, const struct row *r)
 {
-	return v->row == r || (r && r->main == v->rev && r->sub == v->sub &&
-			       r->create == v->create && r->version == v->version &&
-			       r->lease == v->lease && row_is_tombstone(r) == v->tombstone &&
+	return v->row == r || (r && r->main == v->rev && row_sub(r) == v->sub &&
+			       row_create(r) == v->create && r->version == v->version &&
+			       row_lease(r) == v->lease && row_is_tombstone(r) == v->tombstone &&
 			       bytes_eq(row_key(r), v->key) && bytes_eq(row_value(r), v->value));
 }
 
@@ -198,26 +195,19 @@ void model_count(struct model *m, const struct version *v)
 static void change(struct writing *t, struct version spec)
 {
 	struct model *m = t->m;
-	struct key_place k = keys_from(&m->keys, spec.key);
-	struct version *v = heap_alloc(m->heap, sizeof *v), *prev = NULL;
-
-	if (keys_has(&m->keys, k) && bytes_eq(keys_get(&m->keys, k)->key, spec.key))
-		prev = keys_get(&m->keys, k);
+	struct version *v = heap_alloc(m->heap, sizeof *v);
 
 	*v = spec;
-	v->prev = prev;
 	v->rev = m->rev + 1;
 	v->pos = m->now.rows;
 	v->sub = (uint32_t)(v->pos - t->start);
+	keys_add(&m->keys, m->heap, v);
 	if (!v->tombstone) {
+		const struct version *prev = v->prev;
 		bool lives = prev && !prev->tombstone;
 		v->create = lives ? prev->create : v->rev;
 		v->version = lives ? prev->version + 1 : 1;
 	}
-	if (prev)
-		keys_set(&m->keys, m->heap, k, v);
-	else
-		keys_insert(&m->keys, m->heap, k, v);
 	model_count(m, v);
 	pvec_push(&m->changes, m->heap, v);
 }

@@ -21,8 +21,10 @@ struct version {
 	int64_t rev, create, lease;
 	uint32_t sub, version;
 	bool tombstone;
-	uint64_t pos;		    /* how many changes came before it, of all keys */
-	const struct version *prev; /* of the same key */
+	uint64_t pos;		/* how many changes came before it, of all keys */
+	struct version *prev;	/* of the same key */
+	struct version *before; /* of any key */
+	struct key_cell *cell;	/* of its key (keys.c) */
 	/* a row that was found equal: the next comparison is one of pointers.  Both are
 	 * immutable and live as long, so what one copy finds holds in all of them */
 	const struct row *row;

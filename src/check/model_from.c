@@ -19,9 +19,9 @@ static struct version *version_of(struct model *m, const struct row *r)
 	*v = (struct version){.key = row_key(r),
 			      .value = row_value(r),
 			      .rev = r->main,
-			      .create = r->create,
-			      .lease = r->lease,
-			      .sub = r->sub,
+			      .create = row_create(r),
+			      .lease = row_lease(r),
+			      .sub = row_sub(r),
 			      .version = r->version,
 			      .tombstone = row_is_tombstone(r),
 			      .pos = m->now.rows,
@@ -32,15 +32,9 @@ static struct version *version_of(struct model *m, const struct row *r)
 void model_take_row(struct model *m, const struct row *r)
 {
 	struct version *v = version_of(m, r);
-	struct key_place k = keys_from(&m->keys, v->key);
 
 	reach(m, r->main - 1);
-	if (keys_has(&m->keys, k) && bytes_eq(keys_get(&m->keys, k)->key, v->key)) {
-		v->prev = keys_get(&m->keys, k);
-		keys_set(&m->keys, m->heap, k, v);
-	} else {
-		keys_insert(&m->keys, m->heap, k, v);
-	}
+	keys_add(&m->keys, m->heap, v);
 	model_count(m, v);
 	pvec_push(&m->changes, m->heap, v);
 	if (m->rev < r->main) {

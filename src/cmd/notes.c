@@ -23,7 +23,7 @@ static void put_event(struct buf *out, const struct event *e, bool prev_kv)
 	else
 		buf_printf(
 		    out, " (create %" PRId64 " mod %" PRId64 " version %" PRIu32 " lease %" PRId64,
-		    row->create, row->main, row->version, row->lease);
+		    row_create(row), row->main, row->version, row_lease(row));
 	if (prev_kv && e->prev) {
 		buf_puts(out, " prev ");
 		text_word(out, row_value(e->prev));

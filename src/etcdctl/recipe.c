@@ -40,7 +40,7 @@ const struct row *recipe_oldest(const struct shell *s, const struct job *j)
 	mvcc_range(&server(s, j)->store, (struct key_range){j->recipe.prefix, buf_bytes(&end)}, 0,
 		   0, &list);
 	for (size_t i = 0; i < list.rows.n; i++)
-		if (!oldest || list.rows.v[i]->create < oldest->create)
+		if (!oldest || row_create(list.rows.v[i]) < row_create(oldest))
 			oldest = list.rows.v[i];
 	vec_free(&list.rows);
 	buf_free(&end);
@@ -235,7 +235,7 @@ static void key_is_there(struct shell *s, struct job *j)
 		return;
 	j->recipe.rev = r->header.revision;
 	if (!r->txn.succeeded)
-		j->recipe.rev = r->txn.responses[0].range.kvs[0]->create;
+		j->recipe.rev = row_create(r->txn.responses[0].range.kvs[0]);
 	hold(s, j);
 }
 

@@ -43,9 +43,9 @@ void digest_row(struct digest *d, const struct row *r)
 	if (!r)
 		return;
 	digest_int(d, r->main);
-	digest_add(d, r->sub);
-	digest_int(d, r->create);
-	digest_int(d, r->lease);
+	digest_add(d, row_sub(r));
+	digest_int(d, row_create(r));
+	digest_int(d, row_lease(r));
 	digest_add(d, r->version);
 	digest_add(d, row_is_tombstone(r));
 	digest_bytes(d, row_key(r));

@@ -24,12 +24,13 @@ const struct row *btree_find(const struct btree *t, struct bytes key)
 	return found ? x->slot[i].row : NULL;
 }
 
-static struct btree_node *node_new(struct heap *h, uint32_t level, uint32_t skip)
+static struct btree_node *node_new(const struct btree *t, struct heap *h, uint32_t level,
+				   uint32_t skip)
 {
 	size_t size = level == LEAF ? sizeof(struct btree_node) : sizeof(struct inner);
 	struct btree_node *x = heap_alloc(h, size);
 
-	x->epoch = h->epoch;
+	x->epoch = t->epoch;
 	x->n = 0;
 	x->skip = (uint16_t)skip;
 	memset(x->head, 0xff, sizeof x->head);
@@ -38,14 +39,15 @@ static struct btree_node *node_new(struct heap *h, uint32_t level, uint32_t skip
 	return x;
 }
 
-static inline struct btree_node *writable(struct heap *h, struct btree_node *x, uint32_t level)
+static inline struct btree_node *writable(const struct btree *t, struct heap *h,
+					  struct btree_node *x, uint32_t level)
 {
-	if (x->epoch == h->epoch)
+	if (x->epoch == t->epoch)
 		return x;
 	size_t size = level == LEAF ? sizeof(struct btree_node) : sizeof(struct inner);
 	struct btree_node *copy = heap_alloc(h, size);
 	memcpy(copy, x, size);
-	copy->epoch = h->epoch;
+	copy->epoch = t->epoch;
 	return copy;
 }
 
@@ -92,7 +94,7 @@ static void improve_skip(struct btree *t, struct btree_node *x, uint32_t level, 
 static struct btree_node *shrink_rim(struct btree *t, struct heap *h, struct btree_node *x,
 				     uint32_t level, bool left, bool right)
 {
-	x = writable(h, x, level);
+	x = writable(t, h, x, level);
 	if (x->skip > t->skip)
 		set_skip(x, level, t->skip);
 	if (level == LEAF)
@@ -138,7 +140,7 @@ static void split(struct btree *t, struct heap *h, struct btree_node *parent, ui
 {
 	struct btree_node *x = parent->slot[i].node;
 	uint32_t keep = at_end ? BTREE_WIDTH - 2 : BTREE_WIDTH / 2;
-	struct btree_node *y = node_new(h, level, x->skip);
+	struct btree_node *y = node_new(t, h, level, x->skip);
 
 	const struct row *sep = level == LEAF ? x->slot[keep].row : as_inner(x)->sep[keep];
 	y->n = (uint16_t)(x->n - keep);
@@ -158,7 +160,7 @@ static void split(struct btree *t, struct heap *h, struct btree_node *parent, ui
 
 static void add_root(struct btree *t, struct heap *h)
 {
-	struct btree_node *top = node_new(h, INNER, t->skip);
+	struct btree_node *top = node_new(t, h, INNER, t->skip);
 
 	top->n = 1;
 	top->slot[0].node = t->root;
@@ -197,19 +199,19 @@ static const struct row **first_key(struct btree *t, struct heap *h, struct byte
 	memcpy(sample->data, key.p, key.n);
 	*t = (struct btree){.any = sample, .leaves = 1};
 	t->skip = (uint32_t)(key.n < UINT16_MAX ? key.n : UINT16_MAX);
-	t->root = node_new(h, LEAF, t->skip);
+	t->root = node_new(t, h, LEAF, t->skip);
 	return leaf_add(t, t->root, 0, key);
 }
 
 /* The leaf where the key would be, made writable with all nodes above it. */
 static struct btree_node *writable_leaf(struct btree *t, struct heap *h, struct bytes key)
 {
-	struct btree_node *x = t->root = writable(h, t->root, t->height);
+	struct btree_node *x = t->root = writable(t, h, t->root, t->height);
 
 	for (uint32_t level = t->height; level > LEAF; level--) {
 		union slot *s = &x->slot[inner_search(x, key)];
 		fetch(s->node);
-		x = s->node = writable(h, s->node, level - 1);
+		x = s->node = writable(t, h, s->node, level - 1);
 	}
 	return x;
 }

@@ -1,8 +1,7 @@
 /* A persistent B+tree from key to the newest row of that key (etcd: server/storage/mvcc/index.go).
  *
- * Persistent: a node remembers the heap's epoch in which it was made; in a later epoch a writer
- * copies the nodes on its path before it changes them (base/heap.h).  So copying the struct after
- * heap_freeze() copies the tree.
+ * Persistent: a node remembers the tree's epoch in which it was made; in a later epoch a writer
+ * copies the nodes on its path before it changes them.  Only btree_fork begins a new epoch.
  *
  * Made for few cache misses: a slot holds eight bytes of its key, taken behind what all keys of the
  * node have in common, beside the row that holds the whole key.  A search reads a few lines of each
@@ -23,7 +22,15 @@ struct btree {
 	const struct row *any;	 /* a row with these first bytes */
 	uint64_t n;		 /* keys */
 	uint64_t leaves;
+	uint32_t epoch;
 };
+
+/* A copy in no time; both trees go on independently. */
+static inline struct btree btree_fork(struct btree *t)
+{
+	t->epoch++;
+	return *t;
+}
 
 /* The newest row of the key; NULL: the tree does not have it. */
 const struct row *btree_find(const struct btree *t, struct bytes key);

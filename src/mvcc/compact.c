@@ -13,6 +13,7 @@ struct front {
 	uint64_t n;
 	unsigned char *gone; /* a flag for each */
 	uint64_t ngone;
+	VEC(const struct row *) tombstones; /* that go */
 };
 
 static uint64_t rows_up_to(const struct mvcc *m, int64_t rev)
@@ -25,7 +26,6 @@ static void front_init(struct front *f, const struct mvcc *m, int64_t rev)
 	f->n = rows_up_to(m, rev);
 	f->rows = xmalloc((f->n + 1) * sizeof *f->rows);
 	f->gone = xcalloc(f->n + 1, 1);
-	f->ngone = 0;
 	for (uint64_t i = 0, n; i < f->n; i += n) {
 		void *const *run = rows_run(m, i, &n);
 		for (uint64_t k = 0; k < n && i + k < f->n; k++)
@@ -37,6 +37,7 @@ static void front_free(struct front *f)
 {
 	free(f->rows);
 	free(f->gone);
+	vec_free(&f->tombstones);
 }
 
 /* A guess first, as in mvcc_row_at_or_after; here it costs no look at a row. */
@@ -46,7 +47,7 @@ static uint64_t front_find(const struct front *f, const struct mvcc *m, const st
 
 	if (guess < f->n && f->rows[guess] == r)
 		return guess;
-	return mvcc_row_at_or_after(m, (struct revision){r->main, r->sub});
+	return mvcc_row_at_or_after(m, (struct revision){r->main, row_sub(r)});
 }
 
 static void drop(struct front *f, struct mvcc *m, uint64_t i)
@@ -62,7 +63,7 @@ static void drop(struct front *f, struct mvcc *m, uint64_t i)
 static void drop_tombstone(struct front *f, struct mvcc *m, uint64_t i)
 {
 	drop(f, m, i);
-	btree_remove(&m->index, m->heap, f->rows[i]);
+	vec_push(&f->tombstones, f->rows[i]);
 }
 
 enum { AHEAD = 16 }; /* rows whose pasts are fetched from memory meanwhile */
@@ -115,7 +116,7 @@ static void move_together(const struct front *f, struct mvcc *m)
 
 enum error mvcc_compact(struct mvcc *m, int64_t rev, struct row_list *dropped)
 {
-	struct front f;
+	struct front f = {0};
 
 	if (rev <= m->compact_rev)
 		return ERR_COMPACTED;
@@ -128,7 +129,7 @@ enum error mvcc_compact(struct mvcc *m, int64_t rev, struct row_list *dropped)
 		tell(&f, dropped);
 	if (f.ngone)
 		move_together(&f, m);
+	store_index_remove(&m->index, m->heap, f.tombstones.v, f.tombstones.n);
 	front_free(&f);
-	btree_tidy(&m->index, m->heap);
 	return ERR_NONE;
 }

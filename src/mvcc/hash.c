@@ -47,25 +47,25 @@ static uint32_t crc_row(uint32_t crc, const struct row *r)
 
 	put_be64(k, (uint64_t)r->main);
 	k[8] = '_';
-	put_be64(k + 9, r->sub);
+	put_be64(k + 9, row_sub(r));
 	k[17] = 't';
 	crc = crc32c(crc, k, dead ? 18 : 17);
 	crc = crc_bytes(crc, 1, row_key(r));
 	if (dead)
 		return crc;
-	crc = crc_number(crc, 2, r->create);
+	crc = crc_number(crc, 2, row_create(r));
 	crc = crc_number(crc, 3, r->main);
 	crc = crc_number(crc, 4, r->version);
 	crc = crc_bytes(crc, 5, row_value(r));
-	return crc_number(crc, 6, r->lease);
+	return crc_number(crc, 6, row_lease(r));
 }
 
 static bool any_key_at(const struct mvcc *m, int64_t rev)
 {
 	struct btree_cursor c;
 
-	btree_seek(&m->index, (struct bytes){0}, &c);
-	for (const struct row *r; (r = btree_next(&c));) {
+	store_index_seek(&m->index, (struct bytes){0}, &c);
+	for (const struct row *r; (r = store_index_next(&m->index, &c));) {
 		r = row_at(r, rev);
 		if (r && !row_is_tombstone(r))
 			return true;

@@ -15,7 +15,7 @@ void store_append(struct mvcc *m, const struct row *r);
 /* Bytes that a row adds to the file: its key, its value, and an estimate for all the rest. */
 static inline int64_t row_size(const struct row *r)
 {
-	return (int64_t)row_key(r).n + r->value_len + 64;
+	return (int64_t)(row_key(r).n + row_value(r).n) + 64;
 }
 
 /* The rows from the i-th on, as many as lie side by side; *n: how many. */

@@ -20,7 +20,7 @@ static size_t collect(const struct mvcc *m, struct key_index_view *v, const stru
 			break;
 		}
 		rows[--first] = r;
-		v->revisions[first] = (struct revision){r->main, r->sub};
+		v->revisions[first] = (struct revision){r->main, row_sub(r)};
 	}
 	return first;
 }
@@ -44,10 +44,10 @@ static struct generation generation_of(const struct key_index_view *v,
 	if (row_is_tombstone(last) && row_prev(last))
 		live = row_prev(last);
 	g.version = live->version + (live != last);
-	g.created.main = live->create;
-	for (size_t i = from; i < to && rows[i]->main <= live->create; i++)
-		if (rows[i]->main == live->create && !row_is_tombstone(rows[i]))
-			g.created.sub = rows[i]->sub;
+	g.created.main = row_create(live);
+	for (size_t i = from; i < to && rows[i]->main <= row_create(live); i++)
+		if (rows[i]->main == row_create(live) && !row_is_tombstone(rows[i]))
+			g.created.sub = row_sub(rows[i]);
 	return g;
 }
 
@@ -66,7 +66,7 @@ static void view_fill(const struct mvcc *m, const struct row *latest, struct key
 
 	v->latest = latest;
 	v->key = row_key(latest);
-	v->modified = (struct revision){latest->main, latest->sub};
+	v->modified = (struct revision){latest->main, row_sub(latest)};
 	v->more = false;
 	v->ngenerations = 0;
 	size_t first = collect(m, v, rows);
@@ -88,8 +88,8 @@ bool mvcc_index_seek(const struct mvcc *m, struct bytes from, struct key_index_v
 {
 	struct btree_cursor c;
 
-	btree_seek(&m->index, from, &c);
-	const struct row *r = btree_next(&c);
+	store_index_seek(&m->index, from, &c);
+	const struct row *r = store_index_next(&m->index, &c);
 	if (r)
 		view_fill(m, r, out);
 	return r != NULL;
@@ -99,9 +99,8 @@ bool mvcc_index_at(const struct mvcc *m, uint64_t i, struct key_index_view *out)
 {
 	struct btree_cursor c;
 
-	btree_seek(&m->index, (struct bytes){"", 0}, &c);
-	btree_skip(&c, i);
-	const struct row *r = btree_next(&c);
+	store_index_seek_nth(&m->index, i, &c);
+	const struct row *r = store_index_next(&m->index, &c);
 	if (r)
 		view_fill(m, r, out);
 	return r != NULL;
@@ -111,10 +110,10 @@ bool mvcc_index_next(const struct mvcc *m, struct bytes after, struct key_index_
 {
 	struct btree_cursor c;
 
-	btree_seek(&m->index, after, &c);
-	const struct row *r = btree_next(&c);
+	store_index_seek(&m->index, after, &c);
+	const struct row *r = store_index_next(&m->index, &c);
 	if (r && bytes_eq(row_key(r), after))
-		r = btree_next(&c);
+		r = store_index_next(&m->index, &c);
 	if (r)
 		view_fill(m, r, out);
 	return r != NULL;

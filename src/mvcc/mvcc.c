@@ -22,7 +22,7 @@ static int64_t newest_rev(const struct mvcc *m)
 
 const struct row *mvcc_get(const struct mvcc *m, struct bytes key, int64_t rev)
 {
-	const struct row *r = btree_find(&m->index, key);
+	const struct row *r = store_index_find(&m->index, key);
 
 	if (r && rev > 0)
 		r = row_at(r, rev);
@@ -60,8 +60,10 @@ enum error mvcc_range(const struct mvcc *m, struct key_range range, int64_t rev,
 			range_add(out, r, limit);
 		return ERR_NONE;
 	}
-	btree_seek(&m->index, range.key, &c);
+	store_index_seek(&m->index, range.key, &c);
 	for (const struct row *r; (r = btree_next(&c)) && !range_ends(range, row_key(r));) {
+		if (m->index.at < m->index.span->rows.end)
+			r = store_index_own_row(&m->index, r);
 		if (rev > 0)
 			r = row_at(r, rev);
 		if (r && !row_is_tombstone(r))
@@ -84,7 +86,7 @@ const struct row *mvcc_row(const struct mvcc *m, uint64_t i)
 
 static bool row_below(const struct row *r, struct revision rev)
 {
-	return r->main != rev.main ? r->main < rev.main : r->sub < rev.sub;
+	return r->main != rev.main ? r->main < rev.main : row_sub(r) < rev.sub;
 }
 
 /* A guess first: where every revision left one row, a row's place follows from its revision. */
@@ -112,7 +114,7 @@ uint64_t mvcc_row_at_or_after(const struct mvcc *m, struct revision rev)
 
 uint64_t mvcc_index_count(const struct mvcc *m)
 {
-	return m->index.n;
+	return m->index.nkeys;
 }
 
 bool row_hidden(const struct mvcc *m, const struct row *r, const struct row *next)

@@ -5,7 +5,7 @@
  * which revisions it has, in generations.  A store is a value: copying the struct copies the store
  * once heap_freeze() was called, since its trees are persistent (base/heap.h).
  *
- * The index is a tree from key to newest row (mvcc/btree.h); from there a chain leads through the
+ * The index is a tree from key to newest row (mvcc/index.h); from there a chain leads through the
  * key's older rows (mvcc/row.h).  Rows are made here only: a row of this store always has its
  * links.
  */
@@ -17,7 +17,7 @@
 #include "base/heap.h"
 #include "base/pvec.h"
 #include "base/vec.h"
-#include "mvcc/btree.h"
+#include "mvcc/index.h"
 
 /* One life of a key: from the put that created it to the tombstone that ends it. */
 struct generation {
@@ -47,7 +47,7 @@ struct mvcc {
 	int64_t current_rev; /* of the last finished write transaction; 1 in an empty store */
 	int64_t compact_rev; /* -1: never compacted */
 	struct pvec rows;    /* const struct row *, in order of revision */
-	struct btree index;
+	struct store_index index;
 	int64_t live_keys;		/* keys that exist now */
 	int64_t size;			/* bytes of the rows left: key + value + 64 each */
 	uint32_t bugs;			/* mistakes that it makes (api/bug.h) */
@@ -57,26 +57,20 @@ struct mvcc {
 
 void mvcc_init(struct mvcc *m, struct heap *h);
 
-/* Rows that another member wrote for the same entry: a member that writes an equal row shares it
- * (the bytes and the key's past are compared).  Zero-initialised; lives beside the log entry; its
- * array is the heap's. */
-struct row_memo {
-	const struct row **rows;
-	uint32_t n, cap;
-};
-
 /* A write transaction: all its changes get revision current + 1, unless there are none.  Points
  * into itself: do not copy. */
 enum { TXN_ROOM = 2 };
 
 struct mvcc_txn {
 	struct mvcc *m;
-	struct row_memo *memo; /* NULL: do not share */
+	struct row_memo *memo;
 	int64_t begin_rev;
 	VEC(const struct row *) changes;  /* in order of sub; owned by the transaction */
 	const struct row *room[TXN_ROOM]; /* the first changes stand here */
 };
 
+/* memo: that of the log entry which is applied; long values then stay in the entry, and rows point to
+ * them.  NULL: the store copies all. */
 void mvcc_txn_begin(struct mvcc_txn *t, struct mvcc *m, struct row_memo *memo);
 /* The revision that reads inside the transaction see: begin, or begin + 1 after a first change. */
 int64_t mvcc_txn_rev(const struct mvcc_txn *t);
@@ -115,7 +109,7 @@ enum error mvcc_hash(const struct mvcc *m, int64_t rev, uint32_t *hash);
 void mvcc_restore(struct mvcc *m);
 /* Adds a row behind all others, as it was found in a database: its versions and its lease are told,
  * not derived.  The revisions of the store are the caller's to set. */
-void mvcc_load(struct mvcc *m, const struct row *head, struct bytes key, struct bytes value);
+void mvcc_load(struct mvcc *m, const struct row *found, struct bytes key, struct bytes value);
 /* Damage: the i-th row gets another value, in this store alone. */
 void mvcc_corrupt(struct mvcc *m, uint64_t i, struct bytes value);
 

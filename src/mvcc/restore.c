@@ -23,20 +23,23 @@ void mvcc_restore(struct mvcc *m)
 {
 	uint64_t n = mvcc_row_count(m);
 
-	m->index = (struct btree){0};
+	m->index = (struct store_index){0};
 	m->live_keys = 0;
 	for (uint64_t i = 0; i < n; i++) {
 		const struct row *r = mvcc_row(m, i);
-		const struct row **place = btree_place(&m->index, m->heap, row_key(r));
+		const struct row **place =
+		    store_index_place(&m->index, m->heap, row_key(r), row_revision(r));
 		check_that(past_fits(m, r, *place));
 		count_key(m, *place, r);
 		*place = r;
 	}
 }
 
-void mvcc_load(struct mvcc *m, const struct row *head, struct bytes key, struct bytes value)
+void mvcc_load(struct mvcc *m, const struct row *found, struct bytes key, struct bytes value)
 {
-	const struct row **place = btree_place(&m->index, m->heap, key);
+	const struct row_head numbers = row_head(found), *head = &numbers;
+	const struct row **place =
+	    store_index_place(&m->index, m->heap, key, (struct revision){head->main, head->sub});
 	const struct row *r = row_import(m->heap, head, key, value, *place);
 
 	count_key(m, *place, r);
@@ -50,18 +53,20 @@ void mvcc_load(struct mvcc *m, const struct row *head, struct bytes key, struct 
 void mvcc_corrupt(struct mvcc *m, uint64_t i, struct bytes value)
 {
 	const struct row *bad = mvcc_row(m, i);
-	const struct row **place = btree_place(&m->index, m->heap, row_key(bad));
+	const struct row **place =
+	    store_index_place(&m->index, m->heap, row_key(bad), row_revision(bad));
 	VEC(const struct row *) newer = {0};
 
 	for (const struct row *r = *place; r != bad; r = row_prev(r))
 		vec_push(&newer, r);
-	const struct row *last = row_import(m->heap, bad, row_key(bad), value, row_prev(bad));
+	struct row_head head = row_head(bad);
+	const struct row *last = row_import(m->heap, &head, row_key(bad), value, row_prev(bad));
 	m->size += row_size(last) - row_size(bad);
 	set_row(m, i, last);
 	while (newer.n) {
 		const struct row *r = newer.v[--newer.n];
 		last = row_relink(m->heap, r, last);
-		set_row(m, mvcc_row_at_or_after(m, (struct revision){r->main, r->sub}), last);
+		set_row(m, mvcc_row_at_or_after(m, (struct revision){r->main, row_sub(r)}), last);
 	}
 	*place = last;
 	vec_free(&newer);

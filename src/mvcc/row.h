@@ -41,16 +41,17 @@ struct row_spec {
 	struct bytes key, value;
 	int64_t lease;
 	bool tombstone;
+	bool value_stays; /* its bytes live as long as the heap */
 };
 
 /* A row in the heap, linked to its key's past. */
 const struct row *row_new(struct heap *h, const struct row_spec *spec);
-/* Would row_new make exactly this row, links included? */
+/* Would row_new make this row again, which it has made before? */
 bool row_is(const struct row *r, const struct row_spec *spec);
 /* A copy with another past; its versions stay. */
 const struct row *row_relink(struct heap *h, const struct row *r, const struct row *prev);
 /* A row as it was found in a database; versions and lease are told, not derived. */
-const struct row *row_import(struct heap *h, const struct row *head, struct bytes key,
+const struct row *row_import(struct heap *h, const struct row_head *head, struct bytes key,
 			     struct bytes value, const struct row *prev);
 
 /* Newest row of the chain with main at or below rev, tombstone or not; NULL: there is none. */

@@ -16,37 +16,6 @@ int64_t mvcc_txn_rev(const struct mvcc_txn *t)
 	return t->begin_rev + (t->changes.n > 0);
 }
 
-static void memo_set(struct row_memo *memo, struct heap *h, uint32_t i, const struct row *r)
-{
-	if (i == memo->cap) {
-		uint32_t cap = memo->cap ? 2 * memo->cap : 1;
-		const struct row **rows = heap_alloc(h, cap * sizeof *rows);
-		if (memo->n)
-			memcpy(rows, memo->rows, memo->n * sizeof *rows);
-		memo->rows = rows;
-		memo->cap = cap;
-	}
-	memo->rows[i] = r;
-	if (i == memo->n)
-		memo->n++;
-}
-
-/* Members share equal rows: the first to apply a change makes its row, the others take that row if
- * theirs would be the same, byte for byte.  A member whose store differs makes its own. */
-static const struct row *row_shared(struct mvcc_txn *t, const struct row_spec *spec)
-{
-	uint32_t i = (uint32_t)t->changes.n;
-
-	if (!t->memo)
-		return row_new(t->m->heap, spec);
-	if (i < t->memo->n && row_is(t->memo->rows[i], spec))
-		return t->memo->rows[i];
-	const struct row *r = row_new(t->m->heap, spec);
-	if (i <= t->memo->n)
-		memo_set(t->memo, t->m->heap, i, r);
-	return r;
-}
-
 void store_append(struct mvcc *m, const struct row *r)
 {
 	pvec_push(&m->rows, m->heap, (void *)(uintptr_t)r);
@@ -64,12 +33,13 @@ static void more_room(struct mvcc_txn *t)
 	t->changes.cap *= 2;
 }
 
-static const struct row *write_row(struct mvcc_txn *t, const struct row **place,
-				   struct row_spec *spec)
+static inline const struct row *write_row(struct mvcc_txn *t, struct row_spec *spec)
 {
-	spec->prev = *place;
 	spec->rev = (struct revision){t->begin_rev + 1, (int64_t)t->changes.n};
-	const struct row *r = *place = row_shared(t, spec);
+	const struct row *r = store_index_write(&t->m->index, t->m->heap, spec);
+	if (!r)
+		return NULL;
+	t->m->live_keys += !spec->tombstone - (spec->prev && !row_is_tombstone(spec->prev));
 	store_append(t->m, r);
 	if (t->changes.n == t->changes.cap)
 		more_room(t);
@@ -80,25 +50,18 @@ static const struct row *write_row(struct mvcc_txn *t, const struct row **place,
 const struct row *mvcc_txn_put(struct mvcc_txn *t, struct bytes key, struct bytes value,
 			       int64_t lease)
 {
-	const struct row **place = btree_place(&t->m->index, t->m->heap, key);
-	struct row_spec spec = {.key = key, .value = value, .lease = lease};
-
-	if (!*place || row_is_tombstone(*place))
-		t->m->live_keys++;
-	return write_row(t, place, &spec);
+	if (t->memo && !t->m->index.span)
+		store_index_join(&t->m->index, t->m->heap, t->memo);
+	return write_row(
+	    t, &(struct row_spec){
+		   .key = key, .value = value, .lease = lease, .value_stays = t->memo != NULL});
 }
 
 /* 1 if the key existed, else 0. */
 static int64_t delete_key(struct mvcc_txn *t, struct bytes key)
 {
-	const struct row **place = btree_place_of_old(&t->m->index, t->m->heap, key);
-	struct row_spec spec = {.key = key, .tombstone = true};
-
-	if (!place || row_is_tombstone(*place))
-		return 0;
-	write_row(t, place, &spec);
-	t->m->live_keys--;
-	return 1;
+	return t->m->live_keys &&
+	       write_row(t, &(struct row_spec){.key = key, .tombstone = true}) != NULL;
 }
 
 int64_t mvcc_txn_delete_range(struct mvcc_txn *t, struct key_range range)

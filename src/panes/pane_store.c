@@ -32,7 +32,7 @@ static void draw_fact(const struct scene *s, struct canvas *c, struct rect r, in
 			canvas_printf(c, x, r.y, st, "deleted at %lld", (long long)row->main);
 		return;
 	}
-	snprintf(numbers, sizeof numbers, "c%lld m%lld v%u", (long long)row->create,
+	snprintf(numbers, sizeof numbers, "c%lld m%lld v%u", (long long)row_create(row),
 		 (long long)row->main, row->version);
 	int at = canvas_puts_right(c, r.x + r.w - 1, r.y, st, numbers);
 	draw_value(c, x, r.y, at - 1 - x, st, row);
@@ -43,8 +43,8 @@ static void draw_file_row(const struct scene *s, struct canvas *c, struct rect r
 			  const struct row *row)
 {
 	enum style st = s->l.divider < 0 && store_is_new(s, row) ? STYLE_CHANGED : STYLE_HINT;
-	int x = canvas_printf(c, r.x + 2, r.y, st, "(%lld,%u)%s  ", (long long)row->main, row->sub,
-			      row_is_tombstone(row) ? "t" : "");
+	int x = canvas_printf(c, r.x + 2, r.y, st, "(%lld,%u)%s  ", (long long)row->main,
+			      row_sub(row), row_is_tombstone(row) ? "t" : "");
 
 	x = draw_key_name(c, x, r.y, (r.x + r.w - x) * 3 / 5, STYLE_HINT, row_key(row)) + 2;
 	if (!row_is_tombstone(row))

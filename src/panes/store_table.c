@@ -146,7 +146,7 @@ void store_draw_key(const struct scene *s, struct canvas *c, const struct store_
 		canvas_puts(c, t->generations, y, st, buf_str(&b));
 		if (k->latest && !row_is_tombstone(k->latest)) {
 			canvas_printf(c, t->create_of_key, y, st, "%6lld",
-				      (long long)k->latest->create);
+				      (long long)row_create(k->latest));
 			canvas_printf(c, t->version_of_key, y, st, "%7u", k->latest->version);
 		}
 	}
@@ -161,15 +161,15 @@ static void draw_narrow_row(struct canvas *c, int x, int y, int limit, enum styl
 	bool tomb = row_is_tombstone(row);
 	struct buf b = {0};
 
-	x = canvas_printf(c, x, y, st, "(%lld,%u)%s ", (long long)row->main, row->sub,
+	x = canvas_printf(c, x, y, st, "(%lld,%u)%s ", (long long)row->main, row_sub(row),
 			  tomb ? "t" : "");
 	if (tomb)
 		buf_printf(&b, "delete");
 	else
-		buf_printf(&b, "c%lld m%lld v%u ", (long long)row->create, (long long)row->main,
+		buf_printf(&b, "c%lld m%lld v%u ", (long long)row_create(row), (long long)row->main,
 			   row->version);
-	if (!tomb && row->lease)
-		buf_printf(&b, "lease %llx", (unsigned long long)row->lease);
+	if (!tomb && row_lease(row))
+		buf_printf(&b, "lease %llx", (unsigned long long)row_lease(row));
 	else if (!tomb)
 		buf_puts(&b, "-");
 	int room = limit - x - (int)b.n - 1;
@@ -193,7 +193,7 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct store
 		mark_new(c, t->end, y, fresh);
 		return;
 	}
-	canvas_printf(c, t->x, y, st, "(%lld,%u)%s", (long long)row->main, row->sub,
+	canvas_printf(c, t->x, y, st, "(%lld,%u)%s", (long long)row->main, row_sub(row),
 		      tomb ? "t" : "");
 	draw_bytes(c, t->key, y, t->value - t->key - 2, st, row_key(row), true);
 	if (tomb)
@@ -201,12 +201,13 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct store
 	else
 		draw_value(c, t->value, y, t->numbers - t->value - 2, st, row);
 	if (!tomb)
-		canvas_printf(c, t->numbers, y, st, "%6lld", (long long)row->create);
+		canvas_printf(c, t->numbers, y, st, "%6lld", (long long)row_create(row));
 	canvas_printf(c, t->numbers + MOD, y, st, "%4lld", (long long)row->main);
 	if (!tomb)
 		canvas_printf(c, t->numbers + VERSION, y, st, "%7u", row->version);
-	if (row->lease)
-		canvas_printf(c, t->numbers + LEASE, y, st, "%llx", (unsigned long long)row->lease);
+	if (row_lease(row))
+		canvas_printf(c, t->numbers + LEASE, y, st, "%llx",
+			      (unsigned long long)row_lease(row));
 	else
 		canvas_puts(c, t->numbers + LEASE, y, st, "-");
 	mark_new(c, t->end, y, fresh);

@@ -57,11 +57,11 @@ static int64_t number_of(const struct row *row, enum compare_target target)
 	case COMPARE_VERSION:
 		return row->version;
 	case COMPARE_CREATE:
-		return row->create;
+		return row_create(row);
 	case COMPARE_MOD:
 		return row->main;
 	default:
-		return row->lease;
+		return row_lease(row);
 	}
 }
 
@@ -118,7 +118,7 @@ static void put_advice(struct buf *out, const struct compare *k, const struct ro
 		buf_printf(
 		    out,
 		    " 0 means \"does not exist\", but the key was created at revision %" PRId64 ".",
-		    row->create);
+		    row_create(row));
 	else if (!row && k->number > 0)
 		buf_puts(out, " The key does not exist.");
 }

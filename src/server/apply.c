@@ -47,7 +47,7 @@ struct response *server_txn_put(struct member *m, struct mvcc_txn *t, const stru
 	bool needs_old = p->prev_kv || p->ignore_value || p->ignore_lease;
 	const struct row *old = needs_old ? mvcc_get(&m->store, p->key, 0) : NULL;
 	struct bytes value = p->ignore_value ? row_value(old) : p->value;
-	int64_t lease = p->ignore_lease ? old->lease : p->lease;
+	int64_t lease = p->ignore_lease ? row_lease(old) : p->lease;
 
 	const struct row *row = mvcc_txn_put(t, p->key, value, lease);
 	if (lease || (m->lessor.leases.n && !bug_on(m->bugs, BUG_LEASE_KEPT)))

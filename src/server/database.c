@@ -180,7 +180,7 @@ static void walk_keys(struct walk *w, const struct mvcc *store)
 	bucket(w, "key");
 	for (uint64_t i = 0, n = mvcc_row_count(store); i < n; i++) {
 		const struct row *r = mvcc_row(store, i);
-		put_revision(&w->key, r->main, r->sub);
+		put_revision(&w->key, r->main, row_sub(r));
 		if (row_is_tombstone(r)) {
 			buf_putc(&w->key, 't');
 			pb_put_bytes(&w->value, 1, row_key(r));

@@ -6,8 +6,8 @@
 static bool outside(const struct range_request *q, const struct row *r)
 {
 	return (q->max_mod && r->main > q->max_mod) || (q->min_mod && r->main < q->min_mod) ||
-	       (q->max_create && r->create > q->max_create) ||
-	       (q->min_create && r->create < q->min_create);
+	       (q->max_create && row_create(r) > q->max_create) ||
+	       (q->min_create && row_create(r) < q->min_create);
 }
 
 static void prune(const struct range_request *q, struct row_list *list)
@@ -33,7 +33,7 @@ static int compare_rows(const struct row *a, const struct row *b, enum sort_targ
 	case SORT_VERSION:
 		return compare_numbers(a->version, b->version);
 	case SORT_CREATE:
-		return compare_numbers(a->create, b->create);
+		return compare_numbers(row_create(a), row_create(b));
 	case SORT_MOD:
 		return compare_numbers(a->main, b->main);
 	case SORT_VALUE:
@@ -89,11 +89,9 @@ static int64_t store_limit(const struct range_request *q)
 /* --keys-only */
 static const struct row *without_value(struct member *m, const struct row *r)
 {
-	struct row *bare = heap_alloc(m->answers, sizeof *bare + row_key(r).n);
+	struct row_head head = row_head(r);
 
-	memcpy(bare, r, sizeof *bare + row_key(r).n);
-	bare->value_len = 0;
-	return bare;
+	return row_copy(m->answers, &head, row_key(r), BYTES(""));
 }
 
 struct response *server_apply_range(struct member *m, const struct range_request *q,

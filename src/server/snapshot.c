@@ -154,8 +154,9 @@ static void restore_lessor(struct member *m, const struct store_image *image)
 		return;
 	mvcc_range(&m->store, (struct key_range){.end = {"\0", 1}}, 0, 0, &rows);
 	for (size_t i = 0; i < rows.rows.n; i++)
-		if (rows.rows.v[i]->lease)
-			lessor_attach(&m->lessor, rows.rows.v[i]->lease, row_key(rows.rows.v[i]));
+		if (row_lease(rows.rows.v[i]))
+			lessor_attach(&m->lessor, row_lease(rows.rows.v[i]),
+				      row_key(rows.rows.v[i]));
 	vec_free(&rows.rows);
 }
 

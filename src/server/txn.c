@@ -9,11 +9,11 @@ static int64_t number_of(const struct row *r, enum compare_target target)
 	case COMPARE_VERSION:
 		return r->version;
 	case COMPARE_CREATE:
-		return r->create;
+		return row_create(r);
 	case COMPARE_MOD:
 		return r->main;
 	default:
-		return r->lease;
+		return row_lease(r);
 	}
 }
 

@@ -99,7 +99,7 @@ static void gets(struct rig *g, int64_t rev, size_t n)
 
 	for (size_t i = 0; i < n; i++) {
 		const struct row *r = mvcc_get(&g->m[0], key_of(g, pick(g)), rev);
-		check_that(r && r->value_len == VALUE);
+		check_that(r && row_value(r).n == VALUE);
 		memcpy(out, row_value(r).p, VALUE);
 		__asm__ volatile("" : : "r"(out) : "memory");
 	}

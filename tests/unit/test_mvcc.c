@@ -124,7 +124,7 @@ static void a_put_raises_the_revision_and_counts_versions(void **state)
 	const struct row *r = put(m, "k", "b");
 	assert_int_equal(m->current_rev, 3);
 	assert_int_equal(r->main, 3);
-	assert_int_equal(r->create, 2);
+	assert_int_equal(row_create(r), 2);
 	assert_int_equal(r->version, 2);
 	assert_value(m, "k", 0, "b");
 	assert_value(m, "k", 2, "a");
@@ -139,7 +139,7 @@ static void a_key_created_again_starts_over(void **state)
 	del(m, "k");
 	assert_value(m, "k", 0, NULL);
 	const struct row *r = put(m, "k", "b");
-	assert_int_equal(r->create, 4);
+	assert_int_equal(row_create(r), 4);
 	assert_int_equal(r->version, 1);
 	assert_int_equal(m->live_keys, 1);
 }
@@ -159,8 +159,8 @@ static void a_transaction_is_one_revision_and_sub_counts_its_changes(void **stat
 	mvcc_txn_free(&t);
 	assert_int_equal(m->current_rev, 2);
 	assert_int_equal(b->main, 2);
-	assert_int_equal(b->sub, 1);
-	assert_int_equal(b->lease, 7);
+	assert_int_equal(row_sub(b), 1);
+	assert_int_equal(row_lease(b), 7);
 }
 
 static void later_operations_of_a_transaction_see_the_earlier_ones(void **state)
@@ -203,7 +203,7 @@ static void a_range_delete_goes_in_order_of_key_one_sub_each(void **state)
 		const struct row *r = mvcc_row(m, 3 + i);
 		assert_true(row_is_tombstone(r));
 		assert_int_equal(r->main, 5);
-		assert_int_equal(r->sub, i);
+		assert_int_equal(row_sub(r), i);
 		assert_int_equal(row_key(r).p[1], "abc"[i]);
 	}
 }
@@ -403,7 +403,7 @@ static void with_3_5_the_tombstone_at_the_compacted_revision_stays(void **state)
 	assert_generations(m, "a", "");
 	assert_int_equal(mvcc_row_count(m), 1);
 	const struct row *r = put(m, "a", "9");
-	assert_int_equal(r->create, 6);
+	assert_int_equal(row_create(r), 6);
 	assert_int_equal(r->version, 1);
 }
 

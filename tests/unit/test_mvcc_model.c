@@ -131,11 +131,11 @@ static void assert_same_row(const struct test *t, const struct row *r, const str
 	if (!r)
 		return;
 	assert_int_equal(r->main, x->main);
-	assert_int_equal(r->sub, x->sub);
+	assert_int_equal(row_sub(r), x->sub);
 	assert_int_equal(row_is_tombstone(r), x->dead);
-	assert_int_equal(r->create, x->create);
+	assert_int_equal(row_create(r), x->create);
 	assert_int_equal(r->version, x->version);
-	assert_int_equal(r->lease, x->lease);
+	assert_int_equal(row_lease(r), x->lease);
 	assert_true(bytes_eq(row_key(r), t->keys[x->key]));
 	snprintf(value, sizeof value, "%u", x->value);
 	assert_true(bytes_is(row_value(r), x->dead ? "" : value));
@@ -303,7 +303,8 @@ static void random_compaction(struct test *t, struct world *w)
 		assert_int_equal(gone.rows.n, before - w->model.rows.n);
 		for (size_t i = 1; i < gone.rows.n; i++) {
 			const struct row *a = gone.rows.v[i - 1], *b = gone.rows.v[i];
-			assert_true(a->main < b->main || (a->main == b->main && a->sub < b->sub));
+			assert_true(a->main < b->main ||
+				    (a->main == b->main && row_sub(a) < row_sub(b)));
 		}
 	}
 	vec_free(&gone.rows);
@@ -405,7 +406,7 @@ static void many_keys_come_and_go(void **state)
 	assert_int_equal(mvcc_compact(&m, m.current_rev, NULL), ERR_NONE);
 	assert_int_equal(mvcc_index_count(&m), LEFT);
 	assert_int_equal(mvcc_row_count(&m), LEFT);
-	assert_true(m.index.leaves < LEFT / 4);
+	assert_true(m.index.span->tree.leaves < LEFT / 4);
 	assert_int_equal(mvcc_index_count(&past), MANY);
 	bool more = mvcc_index_seek(&m, (struct bytes){0}, &v);
 	for (int64_t i = 0; i < MANY; i += MANY / LEFT) {

@@ -45,7 +45,7 @@ static void a_row_is_etcds(void **state)
 	(void)state;
 	assert_true(schema_decode(&schema_row, BYTES(put), &r, w.heap, &w.why));
 	assert_true(bytes_is(row_key(r), "a") && bytes_is(row_value(r), "hi"));
-	assert_true(r->create == 2 && r->main == 2 && r->version == 1 && !row_is_tombstone(r));
+	assert_true(row_create(r) == 2 && r->main == 2 && r->version == 1 && !row_is_tombstone(r));
 	encode(&w, &schema_row, &r);
 	assert_true(bytes_eq(buf_bytes(&w.out), BYTES(put)));
 	assert_true(schema_decode(&schema_row, BYTES("\x0a\x01\x61"), &r, w.heap, &w.why));
