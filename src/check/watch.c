@@ -237,12 +237,13 @@ static bool is_news(const struct watch_note *n, const struct watch_client *x)
 }
 
 /* What came with one response are the newest notes of this watcher. */
-static size_t first_note(const struct world *w, const struct watch_client *x, uint64_t n)
+static size_t first_note(const struct watch_note *notes, size_t end, const struct watch_client *x,
+			 uint64_t n)
 {
-	size_t i = w->notes.n;
+	size_t i = end;
 
 	while (i > 0 && n > 0) {
-		n -= is_news(&w->notes.v[--i], x);
+		n -= is_news(&notes[--i], x);
 	}
 	return i;
 }
@@ -265,10 +266,12 @@ static void check_response(struct checker *c, const struct world *w, struct seen
 			   const struct watch_client *x)
 {
 	uint64_t news = x->nevents - s->nevents + x->nprogress - s->nprogress;
+	const struct watch_note *notes = x->actor ? w->news.v : w->notes.v;
+	size_t end = x->actor ? w->news.n : w->notes.n;
 	int64_t rev = 0;
 
-	for (size_t i = first_note(w, x, news); i < w->notes.n && !c->broken; i++) {
-		const struct watch_note *n = &w->notes.v[i];
+	for (size_t i = first_note(notes, end, x, news); i < end && !c->broken; i++) {
+		const struct watch_note *n = &notes[i];
 		if (!is_news(n, x))
 			continue;
 		if (n->kind == NOTE_EVENT) {

@@ -51,13 +51,17 @@ uint32_t actor_watch(struct world *w, const struct actor *a, const struct watch_
 /* An actor may watch and call when it hears of an event, so it hears at the end. */
 void actors_hear(struct world *w)
 {
+	if (w->news_heard == w->news.n)
+		return;
+	w->news.n -= w->news_heard;
+	memmove(w->news.v, w->news.v + w->news_heard, w->news.n * sizeof *w->news.v);
 	for (size_t i = 0; i < w->news.n; i++) {
 		struct watch_note n = w->news.v[i];
 		struct actor *a = actor_numbered(w, world_watch(w, n.watcher)->actor);
 		if (a && a->kind->event)
 			a->kind->event(w, a, &n);
 	}
-	w->news.n = 0;
+	w->news_heard = w->news.n;
 }
 
 /* ---- its process ---- */
