@@ -4,6 +4,7 @@
 #ifndef APISERVER_APISERVER_H
 #define APISERVER_APISERVER_H
 
+#include "apiserver/flags.h"
 #include "machinery/plane.h"
 
 /* No more Pods are admitted: the world keeps every version of each. */
@@ -42,11 +43,6 @@ struct shared_lease {
 	bool asked;
 };
 enum lease_use { FOR_CORE_EVENTS, FOR_NEW_EVENTS, FOR_MASTER_LEASE, LEASE_USES };
-
-/* Its command line. */
-struct apiserver_flags {
-	int64_t event_ttl_s;
-};
 
 struct apiserver {
 	struct apiserver_flags flags;

@@ -1,6 +1,7 @@
 /* From objects to etcd's keys and values, and back. */
 #include "apiserver/private.h"
 
+#include "apiserver/aescbc.h"
 #include "object/object.h"
 
 const char *codec_key(const struct process *p, const struct resource *r, const char *ns,
@@ -11,11 +12,33 @@ const char *codec_key(const struct process *p, const struct resource *r, const c
 	return plane_text(p, "/registry/%s/%s", r->folder, name);
 }
 
+static void encrypt_value(struct process *p, struct buf *value)
+{
+	struct buf clear = *value;
+	uint8_t iv[AES_BLOCK];
+
+	for (size_t i = 0; i < sizeof iv; i++)
+		iv[i] = (uint8_t)prng_next(&p->plane->prng);
+	*value = (struct buf){0};
+	aescbc_encrypt(value, buf_bytes(&clear), iv);
+	buf_free(&clear);
+}
+
+/* The value itself, unless the server can decrypt it into `room`. */
+static struct bytes clear_text(const struct process *p, struct bytes value, struct buf *room)
+{
+	return server_of(p)->flags.encryption != IDENTITY_ONLY && aescbc_decrypt(room, value)
+		   ? buf_bytes(room)
+		   : value;
+}
+
 struct bytes codec_encode(struct process *p, const cJSON *tree)
 {
 	struct buf value = {0};
 
 	object_encode(&value, tree);
+	if (server_of(p)->flags.encryption == AESCBC_FIRST && tree_is(tree, "kind", "Secret"))
+		encrypt_value(p, &value);
 	struct bytes kept = {heap_dup(heap_of(p), value.p, value.n), value.n};
 
 	buf_free(&value);
@@ -24,8 +47,13 @@ struct bytes codec_encode(struct process *p, const cJSON *tree)
 
 bool codec_is_stored(const struct process *p, const struct operation *op)
 {
-	(void)p;
-	return bytes_eq(op->value, op->current->value);
+	struct buf a = {0}, b = {0};
+	bool equal = bytes_eq(clear_text(p, op->value, &a), clear_text(p, op->current->value, &b));
+	bool same_provider = !a.n == !b.n;
+
+	buf_free(&a);
+	buf_free(&b);
+	return equal && same_provider;
 }
 
 const struct object *codec_cached(const struct process *p, const struct resource *r,
@@ -52,8 +80,10 @@ const struct object *codec_decode(struct process *p, const struct resource *r, s
 		return like;
 	if (!like)
 		like = *last;
-	cJSON *tree = object_decode(stored.value, stored.revision, NULL);
+	struct buf room = {0};
+	cJSON *tree = object_decode(clear_text(p, stored.value, &room), stored.revision, NULL);
 
+	buf_free(&room);
 	if (tree_is(tree, "kind", r->kind))
 		*last = o = meta_object(heap_of(p), r, stored,
 					kube_keep(heap_of(p), tree, like ? like->tree : NULL));
@@ -65,7 +95,7 @@ const char *codec_why_not(const struct process *p, const struct operation *op, s
 {
 	if (object_head(value).form == OBJECT_ENCRYPTED)
 		return "identity transformer tried to read encrypted data";
-	return plane_text(p, "the value of %s is no %s", op->key, op->request->resource->kind);
+	return plane_text(p, "the stored value is no %s", op->request->resource->kind);
 }
 
 const struct object *codec_written(struct process *p, const struct operation *op, int64_t revision)

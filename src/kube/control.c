@@ -1,6 +1,7 @@
 /* Which actors a control plane has, and their faults. */
 #include "kube/control.h"
 
+#include "apiserver/apiserver.h"
 #include "kube/kube.h"
 #include "kube/programs.h"
 #include "machinery/election.h"
@@ -193,4 +194,17 @@ void kube_inflict(struct world *w, struct kube_target t, enum kube_fault fault)
 			m->sandboxes.n = 0;
 	}
 	plane_settle(p->plane);
+}
+
+void kube_set_encryption(struct world *w, enum encryption e)
+{
+	struct plane *plane = kube_enter(w);
+
+	for (uint32_t i = 1; i <= plane->nservers; i++) {
+		((struct apiserver *)plane->processes.v[i].state)->flags.encryption = e;
+		if (plane->processes.v[i].condition == KUBE_DOWN)
+			continue;
+		kube_inflict(w, (struct kube_target){.index = i}, KUBE_KILL);
+		kube_inflict(w, (struct kube_target){.index = i}, KUBE_RESTART);
+	}
 }

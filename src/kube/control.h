@@ -2,7 +2,7 @@
 #ifndef KUBE_CONTROL_H
 #define KUBE_CONTROL_H
 
-#include "apiserver/apiserver.h"
+#include "apiserver/flags.h"
 #include "kube/api.h"
 
 enum { KUBE_NODES_MAX = 100, KUBE_SERVERS_MAX = 3 };
@@ -16,6 +16,9 @@ struct kube_options {
 void kube_turn_on(struct world *w, const struct kube_options *o);
 /* Have they registered all Nodes, and nothing left to do? */
 bool kube_is_up(const struct world *w);
+
+/* Gives all API servers other providers, and restarts those that are not down. */
+void kube_set_encryption(struct world *w, enum encryption e);
 
 enum kube_fault { KUBE_KILL, KUBE_TERMINATE, KUBE_RESTART, KUBE_PAUSE, KUBE_RESUME };
 

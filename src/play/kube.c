@@ -1,4 +1,4 @@
-/* kube on, and actors as the arguments of kill, restart, pause-member and resume-member. */
+/* kube on and kube encryption; actors as the arguments of kill, restart, pause-member and resume-member. */
 #include "play/kube.h"
 
 #include <inttypes.h>
@@ -78,6 +78,38 @@ const struct command_row cmd_kube_on = {
     .nflags = FLAGS,
     .runs_alone = true,
     .run = run_on,
+};
+
+static void run_encryption(struct shell *s, struct job *j, const struct parsed *p)
+{
+	static const char *const names[] = {[IDENTITY_ONLY] = "identity",
+					    [AESCBC_FIRST] = "aescbc,identity",
+					    [IDENTITY_FIRST] = "identity,aescbc"};
+	enum encryption e = IDENTITY_ONLY;
+
+	command_end(j);
+	if (!command_arguments(s, j, p, 1, 1))
+		return;
+	while (e < IDENTITY_FIRST && !bytes_is(p->args.v[0], names[e]))
+		e++;
+	if (!bytes_is(p->args.v[0], names[e]))
+		command_fail(s, j, STATUS_BAD_ARGS, "usage: %s", j->row->usage);
+	else if (!kube_is_on(s->w))
+		command_fail(s, j, STATUS_BAD_ARGS, "there is no API server: kube on comes first");
+	else
+		kube_set_encryption(s->w, e);
+}
+
+const struct command_row cmd_kube_encryption = {
+    .name = "kube encryption",
+    .group = GROUP_ACTORS,
+    .shortest = 2,
+    .usage = "kube encryption aescbc,identity | identity,aescbc | identity",
+    .summary = "Restarts the API servers with these providers for Secrets: the first one writes, "
+	       "all of them read",
+    .example = "kube encryption aescbc,identity",
+    .arguments = "aescbc,identity|identity,aescbc|identity",
+    .run = run_encryption,
 };
 
 /* ---- faults ---- */

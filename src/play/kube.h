@@ -13,7 +13,7 @@ bool kube_read_targets(struct shell *s, struct job *j, const struct parsed *p,
 void kube_strike_targets(struct shell *s, const struct parsed *p, enum kube_fault fault);
 
 /* `show writes`, from a revision on; with `fold` without heartbeats, elections and Events. */
-void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold);
+void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold, bool json);
 /* `show kube`. */
 void kube_put_actors(struct buf *out, const struct world *w);
 

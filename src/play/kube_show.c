@@ -5,6 +5,7 @@
 
 #include "kube/view.h"
 #include "machinery/audit.h"
+#include "object/object.h"
 
 /* A key is one word of the line, whatever bytes it has. */
 static void put_word(struct buf *out, struct bytes word)
@@ -18,20 +19,44 @@ static void put_word(struct buf *out, struct bytes word)
 	}
 }
 
+static const char *writer_of(const struct audit_write *write)
+{
+	return write->writer ? write->writer : write->by_etcd ? "etcd (lease expired)" : "etcdctl";
+}
+
+static const char *change_of(const struct row *row)
+{
+	return row_is_tombstone(row) ? "delete" : row->version == 1 ? "create" : "update";
+}
+
 static void put_write(struct buf *out, const struct audit_write *write, const struct row *row)
 {
 	buf_printf(out, "%" PRId64 " ", row->main);
 	put_word(out, row_key(row));
-	buf_printf(out, " %s %s\n",
-		   write->writer    ? write->writer
-		   : write->by_etcd ? "etcd (lease expired)"
-				    : "etcdctl",
-		   row_is_tombstone(row) ? "delete"
-		   : row->version == 1	 ? "create"
-					 : "update");
+	buf_printf(out, " %s %s\n", writer_of(write), change_of(row));
 }
 
-void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold)
+static void put_write_json(struct buf *out, const struct audit_write *write, const struct row *row)
+{
+	cJSON *line = new_texts("writer", writer_of(write), "change", change_of(row));
+
+	tree_set(line, "key", tree_new_text(row_key(row)));
+	tree_set_int(line, "revision", row->main);
+	tree_set_int(line, "bytes", (int64_t)row_value(row).n);
+	meta_set_count(line, "lease", row->lease);
+	if (write->writer) {
+		const struct txn_request *txn = &write->request->txn;
+		tree_set_int(line, txn->compares[0].target == COMPARE_MOD ? "if.mod" : "if.version",
+			     txn->compares[0].number);
+		tree_set_text(line, "else", txn->nfailure ? "get" : "nothing");
+	}
+	tree_set(line, "object", object_decode(row_value(row), row->main, NULL));
+	object_put_compact_json(out, line);
+	buf_putc(out, '\n');
+	cJSON_Delete(line);
+}
+
+void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold, bool json)
 {
 	int64_t last = world_member(w, world_view(w))->store.current_rev,
 		first = kube_first_write(w);
@@ -45,10 +70,10 @@ void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool
 			if (noise)
 				folded[noise]++;
 			else
-				put_write(out, write, write->rows[i]);
+				(json ? put_write_json : put_write)(out, write, write->rows[i]);
 		}
 	}
-	if (fold)
+	if (fold && !json)
 		buf_printf(out, "folded: heartbeats %u, leader elections %u, Events %u\n",
 			   folded[KUBE_HEARTBEAT], folded[KUBE_ELECTION], folded[KUBE_EVENT]);
 }

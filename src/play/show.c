@@ -17,7 +17,7 @@ static const struct flag_row show_flags[SHOW_FLAGS] = {
 			.type = FLAG_STRING,
 			.fallback = "simple",
 			.values = "simple|json",
-			.help = "json: an object a line; of net and numbers"},
+			.help = "json: an object a line; of net, numbers and writes"},
     [SHOW_SINCE] = {.name = "since",
 		    .type = FLAG_INT64,
 		    .help = "of writes: from this revision on"},
@@ -244,7 +244,8 @@ static void show_kube(struct shell *s, struct job *j, const struct parsed *p, st
 		kube_put_actors(command_out(s), s->w);
 	else
 		kube_put_writes(command_out(s), s->w, flag_int(p, SHOW_SINCE),
-				flag_bool(p, SHOW_FOLD));
+				flag_bool(p, SHOW_FOLD),
+				bytes_is(flag_text(p, SHOW_WRITE_OUT), "json"));
 }
 
 static void run_show(struct shell *s, struct job *j, const struct parsed *p)
@@ -256,7 +257,8 @@ static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 	command_end(j);
 	if (!command_arguments(s, j, p, 0, 2))
 		return;
-	if (!bytes_is(form, "simple") && !(bytes_is(form, "json") && view && view->json))
+	if (!bytes_is(form, "simple") &&
+	    !(bytes_is(form, "json") && (view ? view->json != NULL : bytes_is(name, "writes"))))
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "show has no form \"%.*s\" of %.*s: simple exists, and json of net",
 			     (int)form.n, form.p, (int)name.n, name.p);
