@@ -16,6 +16,15 @@ void snapshot_deprecated(struct shell *s, const char *what)
 
 /* ---- save ---- */
 
+enum { SAVE_TO_HOST, SAVE_FLAGS };
+
+static const struct flag_row save_flags[SAVE_FLAGS] = {
+    [SAVE_TO_HOST] = {.name = "to-host",
+		      .type = FLAG_BOOL,
+		      .help =
+			  "etcdscope's own: also write a real file, which a real etcd restores"},
+};
+
 static void saved(struct shell *s, struct job *j)
 {
 	const struct response *r = j->results[0];
@@ -29,6 +38,27 @@ static void saved(struct shell *s, struct job *j)
 	sim_write_file(s->w, j->kept, r->snapshot.image);
 	buf_printf(command_out(s), "Snapshot saved at %.*s\n", (int)j->kept.n, j->kept.p);
 	command_end(j);
+}
+
+static void saved_for_host(struct shell *s, struct job *j)
+{
+	saved(s, j);
+	if (j->results[0]->error)
+		return;
+	s->scratch->to_host = j->kept;
+	if (j->results[0]->snapshot.image->auth.nusers)
+		buf_puts(command_out(s), "note: passwords that were set here stand in the file "
+					 "unhashed, and a real etcd accepts none of them\n");
+}
+
+/* A script may come from anybody: it must not make a file that another program would run. */
+static const char *cannot_go_to_host(const struct shell *s, const struct job *j, struct bytes name)
+{
+	if (strlen(name.p) != name.n || name.n < 3 || strcmp(name.p + name.n - 3, ".db") != 0)
+		return "--to-host needs a name that ends in .db";
+	if (j->background || s->w->cfg.stepping)
+		return "--to-host must run to its end: leave out &, or type `stepping off`";
+	return NULL;
 }
 
 static void refuse_several(struct shell *s, struct job *j)
@@ -47,6 +77,9 @@ static void refuse_several(struct shell *s, struct job *j)
 
 static void run_save(struct shell *s, struct job *j, const struct parsed *p)
 {
+	bool to_host = flag_bool(p, SAVE_TO_HOST);
+
+	s->scratch->to_host.n = 0;
 	if (p->args.n != 1) {
 		command_fail(s, j, STATUS_BAD_ARGS, "snapshot save expects one argument");
 		return;
@@ -59,6 +92,10 @@ static void run_save(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	struct bytes name = command_keep(s, p->args.v[0]);
+	if (to_host && cannot_go_to_host(s, j, name)) {
+		command_fail(s, j, STATUS_BAD_ARGS, "%s", cannot_go_to_host(s, j, name));
+		return;
+	}
 	if (j->nshown > 1) {
 		refuse_several(s, j);
 		return;
@@ -72,7 +109,7 @@ static void run_save(struct shell *s, struct job *j, const struct parsed *p)
 	if (!p->global[GLOBAL_COMMAND_TIMEOUT].set)
 		j->timeout_ms = INT64_MAX;
 	j->kept = name;
-	command_call(s, j, command_request(s, REQ_SNAPSHOT), saved);
+	command_call(s, j, command_request(s, REQ_SNAPSHOT), to_host ? saved_for_host : saved);
 }
 
 /* ---- status ---- */
@@ -160,6 +197,8 @@ const struct command_row cmd_snapshot_save = {
     .example = "snapshot save s.db --endpoints=S2",
     .cost = "Nothing: the member copies what it has.  The file is one of the world's own disk.",
     .arguments = "@snapshot",
+    .flags = save_flags,
+    .nflags = SAVE_FLAGS,
     .stream = true,
     .goes_on_refused = true,
     .run = run_save,
