@@ -52,12 +52,7 @@ bool database_digest_of(const char *path, struct buf *hex, struct buf *why)
 
 static void load_row(struct mvcc *store, const struct key_value *kv)
 {
-	struct row head = {.main = kv->rev.main,
-			   .sub = (uint32_t)kv->rev.sub,
-			   .create = kv->create,
-			   .version = (uint32_t)kv->version,
-			   .lease = kv->lease,
-			   .key_len = kv->deleted ? ROW_TOMBSTONE : 0};
+	struct row_head head = key_value_head(kv);
 
 	mvcc_load(store, &head, kv->key, kv->value);
 }

@@ -82,18 +82,19 @@ const char *key_value_read(struct key_value *kv, struct bytes row_key, struct by
 	return NULL;
 }
 
+struct row_head key_value_head(const struct key_value *kv)
+{
+	return (struct row_head){.main = kv->rev.main,
+				 .sub = (uint32_t)kv->rev.sub,
+				 .create = kv->create,
+				 .version = (uint32_t)kv->version,
+				 .lease = kv->lease,
+				 .tombstone = kv->deleted};
+}
+
 const struct row *key_value_row(const struct key_value *kv, struct heap *h)
 {
-	struct row *r = heap_alloc(h, sizeof *r + kv->key.n + kv->value.n);
+	struct row_head head = key_value_head(kv);
 
-	*r = (struct row){.main = kv->rev.main,
-			  .sub = (uint32_t)kv->rev.sub,
-			  .create = kv->create,
-			  .version = (uint32_t)kv->version,
-			  .lease = kv->lease,
-			  .key_len = (uint32_t)kv->key.n | (kv->deleted ? ROW_TOMBSTONE : 0),
-			  .value_len = (uint32_t)kv->value.n};
-	memcpy(r->data, kv->key.p, kv->key.n);
-	memcpy(r->data + kv->key.n, kv->value.p, kv->value.n);
-	return r;
+	return row_copy(h, &head, kv->key, kv->value);
 }

@@ -23,5 +23,7 @@ void revision_write(char out[REVISION_BYTES], struct revision rev);
 const char *key_value_read(struct key_value *kv, struct bytes row_key, struct bytes row_value);
 /* A copy in the form that responses and printers have. */
 const struct row *key_value_row(const struct key_value *kv, struct heap *h);
+/* Its numbers alone. */
+struct row_head key_value_head(const struct key_value *kv);
 
 #endif

@@ -43,10 +43,11 @@ struct store_index {
 	uint64_t nkeys;
 };
 
-/* Empty stores that apply the same entry find each other's index here.  Zero-initialised; lives
- * beside the log entry. */
+/* What the first store that applies an entry leaves beside it.  Zero-initialised. */
 struct row_memo {
-	struct index_span *first;
+	const struct row *const *rows; /* that it wrote; in the heap */
+	uint32_t n;
+	struct index_span *first; /* its index if it was empty: other empty stores join that */
 };
 
 /* Of the chain that begins with r the newest row that the store has; NULL: none. */

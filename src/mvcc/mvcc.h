@@ -109,7 +109,7 @@ enum error mvcc_hash(const struct mvcc *m, int64_t rev, uint32_t *hash);
 void mvcc_restore(struct mvcc *m);
 /* Adds a row behind all others, as it was found in a database: its versions and its lease are told,
  * not derived.  The revisions of the store are the caller's to set. */
-void mvcc_load(struct mvcc *m, const struct row *found, struct bytes key, struct bytes value);
+void mvcc_load(struct mvcc *m, const struct row_head *head, struct bytes key, struct bytes value);
 /* Damage: the i-th row gets another value, in this store alone. */
 void mvcc_corrupt(struct mvcc *m, uint64_t i, struct bytes value);
 

@@ -35,9 +35,8 @@ void mvcc_restore(struct mvcc *m)
 	}
 }
 
-void mvcc_load(struct mvcc *m, const struct row *found, struct bytes key, struct bytes value)
+void mvcc_load(struct mvcc *m, const struct row_head *head, struct bytes key, struct bytes value)
 {
-	const struct row_head numbers = row_head(found), *head = &numbers;
 	const struct row **place =
 	    store_index_place(&m->index, m->heap, key, (struct revision){head->main, head->sub});
 	const struct row *r = row_import(m->heap, head, key, value, *place);

@@ -80,6 +80,11 @@ int64_t mvcc_txn_delete_range(struct mvcc_txn *t, struct key_range range)
 void mvcc_txn_end(struct mvcc_txn *t)
 {
 	t->m->current_rev = mvcc_txn_rev(t);
+	if (!t->memo || t->memo->n || !t->changes.n)
+		return;
+	size_t size = t->changes.n * sizeof *t->changes.v;
+	t->memo->rows = memcpy(heap_alloc(t->m->heap, size), t->changes.v, size);
+	t->memo->n = (uint32_t)t->changes.n;
 }
 
 void mvcc_txn_free(struct mvcc_txn *t)

@@ -9,8 +9,8 @@ static int by_key(const void *a, const void *b)
 	int c = bytes_cmp(row_key(x), row_key(y));
 
 	return c ? c
-		 : revision_cmp((struct revision){x->main, x->sub},
-				(struct revision){y->main, y->sub});
+		 : revision_cmp((struct revision){x->main, row_sub(x)},
+				(struct revision){y->main, row_sub(y)});
 }
 
 /* All rows, those of a key one after the other, the newest last. */
@@ -35,7 +35,7 @@ static void count_keys(struct numbers *numbers, const struct mvcc *m)
 		const struct row *r = rows[i];
 		bool newest = i + 1 == n || !bytes_eq(row_key(r), row_key(rows[i + 1]));
 		key.name = row_key(r);
-		share_add_row(&key, r->main, r->value_len, newest && !row_is_tombstone(r));
+		share_add_row(&key, r->main, row_value(r).n, newest && !row_is_tombstone(r));
 		if (!row_is_tombstone(r)) {
 			buf_clear(&kind);
 			object_put_kind(&kind, row_value(r));

@@ -130,9 +130,9 @@ static void joined(struct exchange *x, const struct response *r)
 	const struct row *had = r->txn.succeeded ? NULL : r->txn.responses[0].range.kvs[0];
 	bool locks = service_of(x) == RPC_LOCK;
 
-	x->recipe.revision = had ? had->create : r->header.revision;
+	x->recipe.revision = had ? row_create(had) : r->header.revision;
 	x->recipe.in_line = true;
-	if (locks && r->txn.responses[1].range.kvs[0]->create == x->recipe.revision)
+	if (locks && row_create(r->txn.responses[1].range.kvs[0]) == x->recipe.revision)
 		has_turn(x, r);
 	else if (!locks && had && !bytes_eq(row_value(had), buf_bytes(&x->recipe.value)))
 		change_own(x, put_own(x), wait_in_line);
@@ -191,7 +191,7 @@ static void send_leader(struct exchange *x, struct response_header header, const
 /* An observer's recipe.revision is that of the leader that it follows; 0: there is none. */
 static void follow(struct exchange *x, const struct row *leader, int64_t known)
 {
-	x->recipe.revision = leader ? leader->create : 0;
+	x->recipe.revision = leader ? row_create(leader) : 0;
 	watch_from(x, leader ? (struct key_range){.key = row_key(leader)} : line_of(x), known + 1);
 }
 

@@ -77,7 +77,7 @@ static void describe(struct buf *out, const struct row *r)
 	struct bytes key = row_key(r), value = row_value(r);
 	bool short_text = value.n < 15;
 
-	buf_printf(out, "\n  %" PRId64 ".%u", r->main, r->sub);
+	buf_printf(out, "\n  %" PRId64 ".%u", r->main, row_sub(r));
 	for (size_t i = 0; i < key.n; i++)
 		if (key.p[i] < ' ')
 			return;
@@ -89,9 +89,9 @@ static void describe(struct buf *out, const struct row *r)
 		buf_putc(out, '\n');
 	} else if (short_text) {
 		buf_printf(out, " value=%.*s create=%" PRId64 " mod=%" PRId64 " version=%" PRIu32,
-			   (int)value.n, value.p, r->create, r->main, r->version);
-		if (r->lease)
-			buf_printf(out, " lease=%" PRIx64, (uint64_t)r->lease);
+			   (int)value.n, value.p, row_create(r), r->main, r->version);
+		if (row_lease(r))
+			buf_printf(out, " lease=%" PRIx64, (uint64_t)row_lease(r));
 		buf_putc(out, '\n');
 	}
 }
