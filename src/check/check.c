@@ -277,7 +277,7 @@ bool check_end(struct checker *c, const struct world *w)
 /* A number that changes with everything that the rules of check_end are about. */
 static uint64_t rest_mark(const struct checker *c, const struct world *w)
 {
-	uint64_t mark = w->next_stream + c->bad_stores + c->cluster;
+	uint64_t mark = w->next_stream + c->cluster;
 
 	for (unsigned i = 0; i < w->nmembers; i++)
 		mark = 31 * mark + w->members[i]->applied + w->members[i]->life +
@@ -295,7 +295,8 @@ bool check_rest(struct checker *c, const struct world *w)
 	if (rows > FREE_ROWS + ROWS_AN_EVENT * (w->events - c->rest_event))
 		return holds(c);
 	uint64_t mark = rest_mark(c, w);
-	if (mark == c->rest_mark || sim_under_way(w))
+	/* A store that is known to differ is named by what a client sees of it. */
+	if (mark == c->rest_mark || c->bad_stores || sim_under_way(w))
 		return holds(c);
 	c->rest_mark = mark;
 	c->rest_event = w->events;

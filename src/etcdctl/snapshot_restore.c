@@ -12,6 +12,9 @@ enum {
 	RESTORE_NAME,
 	RESTORE_SKIP_HASH,
 	RESTORE_WAL_DIR,
+	RESTORE_BUMP,
+	RESTORE_MARK_COMPACTED,
+	RESTORE_MAP_SIZE,
 	RESTORE_FLAGS
 };
 
@@ -45,6 +48,21 @@ static const struct flag_row flags[RESTORE_FLAGS] = {
     [RESTORE_WAL_DIR] = {.name = "wal-dir",
 			 .type = FLAG_STRING,
 			 .help = "Path to the WAL directory (use --data-dir if none given)"},
+    [RESTORE_BUMP] = {.name = "bump-revision",
+		      .type = FLAG_INT64,
+		      .since = 35,
+		      .help = "How much to increase the latest revision after restore"},
+    [RESTORE_MARK_COMPACTED] =
+	{.name = "mark-compacted",
+	 .type = FLAG_BOOL,
+	 .since = 35,
+	 .help = "Mark the latest revision after restore as the point of scheduled compaction "
+		 "(required if --bump-revision > 0, disallowed otherwise)"},
+    [RESTORE_MAP_SIZE] = {.name = "initial-memory-map-size",
+			  .type = FLAG_INT64,
+			  .since = 35,
+			  .help = "Initial memory map size of the database in bytes. It uses the "
+				  "default value if not defined or defined to 0"},
 };
 
 /* --data-dir, or NAME.etcd. */
@@ -126,20 +144,52 @@ static bool check_digest(struct shell *s, struct job *j, const struct world_file
 	return false;
 }
 
+/* The store goes on so many revisions later and is compacted there, so that no client takes a new
+ * revision for one that it has seen. */
+static const struct store_image *bumped(struct heap *heap, const struct store_image *image,
+					int64_t by)
+{
+	if (!by)
+		return image;
+	struct store_image *copy = heap_alloc(heap, sizeof *copy);
+	heap_freeze(heap); /* the rows are the file's too */
+	*copy = *image;
+	copy->store.current_rev += by;
+	mvcc_compact(&copy->store, copy->store.current_rev, NULL);
+	heap_freeze(heap);
+	return copy;
+}
+
+/* etcdctl reads the flag without a sign; revisions must stay far from overflowing here. */
+static bool check_amount(struct shell *s, struct job *j, const struct parsed *p, size_t flag)
+{
+	const long long n = flag_int(p, flag), most = 1000000000000000;
+
+	if (n < 0)
+		command_fail(s, j, STATUS_ERROR,
+			     "invalid argument \"%lld\" for \"--%s\" flag: strconv.ParseUint: "
+			     "parsing \"%lld\": invalid syntax",
+			     n, flags[flag].name, n);
+	else if (n > most)
+		command_fail(s, j, STATUS_BAD_ARGS, "--%s is at most %lld here", flags[flag].name,
+			     most);
+	return n >= 0 && n <= most;
+}
+
 static void make(struct shell *s, struct job *j, const struct parsed *p, const struct world_file *f,
 		 const struct founders *founders, struct bytes dir)
 {
 	bool good = flag_bool(p, RESTORE_SKIP_HASH) || check_digest(s, j, f);
 	const struct founder *self = founders->self;
 
-	sim_make_dir(
-	    s->w, &(struct data_dir){.name = dir.p,
-				     .id = self->id,
-				     .member_name = command_keep(s, flag_text(p, RESTORE_NAME)).p,
-				     .peer_url = command_keep(s, self->url).p,
-				     .origin = origin_of(s, founders),
-				     .image = f->image,
-				     .unfinished = !good});
+	sim_make_dir(s->w, &(struct data_dir){
+			       .name = dir.p,
+			       .id = self->id,
+			       .member_name = command_keep(s, flag_text(p, RESTORE_NAME)).p,
+			       .peer_url = command_keep(s, self->url).p,
+			       .origin = origin_of(s, founders),
+			       .image = bumped(s->w->heap, f->image, flag_int(p, RESTORE_BUMP)),
+			       .unfinished = !good});
 }
 
 static void snapshot_restore_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -148,10 +198,17 @@ static void snapshot_restore_run(struct shell *s, struct job *j, const struct pa
 			      flag_text(p, RESTORE_TOKEN), flag_text(p, RESTORE_PEER_URLS)};
 	struct founders founders;
 
+	if (!check_amount(s, j, p, RESTORE_BUMP) || !check_amount(s, j, p, RESTORE_MAP_SIZE))
+		return;
 	snapshot_deprecated(s, "restore");
 	if (p->args.n != 1) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "snapshot restore requires exactly one argument");
+		return;
+	}
+	if ((flag_int(p, RESTORE_BUMP) > 0) != flag_bool(p, RESTORE_MARK_COMPACTED)) {
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "--mark-compacted required if --revision-bump > 0");
 		return;
 	}
 	struct bytes name = p->args.v[0], dir = dir_name(s, p);

@@ -32,7 +32,7 @@ static const struct own_fault faults[] = {
 	.cause =
 	    "Only the member that has to answer looks at the reads of a transaction. The others "
 	    "leave them out and write, also if a read is refused.",
-	.releases = "Seen in 3.4.23; etcd issue 18667 is open for 3.5 too.",
+	.releases = "Seen in 3.4.23 and 3.5.16 (etcd issue 18667).",
 	.way_out = "endpoint hashkv --cluster shows it. Remove the member that differs, and add it "
 		   "with an empty disk. Read no revision inside a transaction that writes.",
     },
@@ -48,10 +48,9 @@ static const struct own_fault faults[] = {
     {
 	.of_watcher = came_early,
 	.what = "has got changes from before the revision at which it was to begin",
-	.cause =
-	    "A snapshot, or 3.4's answer to progress, makes etcd forget that a watch was to begin "
-	    "later.",
-	.releases = "Seen in 3.4.23; 3.5.16 has the same lines for the snapshot.",
+	.cause = "A snapshot, or a report of progress, makes etcd forget that a watch was to begin "
+		 "later.",
+	.releases = "Seen in 3.4.23 and 3.5.16.",
 	.way_out = "Pass over what is below the revision that was asked for.",
     },
 };

@@ -191,6 +191,13 @@ void why_no_answer(struct buf *out, const struct question *q)
 		buf_puts(out, "The leader changed while the read waited. A read changes nothing: "
 			      "repeat it.");
 		break;
+	case ERR_NOT_PRIMARY:
+		buf_printf(out,
+			   "S%u was waiting for its disk and could not make sure that it still "
+			   "leads, so it "
+			   "has renewed nothing. Repeat the keep-alive.",
+			   (unsigned)q->c->at);
+		break;
 	case ERR_NOT_LEADER:
 		buf_printf(out, "Only the leader can do this, and S%u was asked. ",
 			   (unsigned)q->c->at);

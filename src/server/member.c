@@ -75,6 +75,7 @@ static void free_volatile(struct member *m)
 	vec_free(&m->reports);
 	queue_free(&m->waiting);
 	idmap_free(&m->arrivals);
+	vec_free(&m->hashes);
 	vec_free(&m->held);
 	compactor_stop(&m->compactor);
 }
@@ -106,6 +107,7 @@ struct member *server_copy(const struct member *from)
 	vec_copy(&m->reports, &from->reports);
 	queue_copy(&m->waiting, &from->waiting);
 	idmap_copy(&m->arrivals, &from->arrivals);
+	vec_copy(&m->hashes, &from->hashes);
 	vec_copy(&m->held, &from->held);
 	vec_copy(&m->compactor.revs, &from->compactor.revs);
 	return m;

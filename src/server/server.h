@@ -219,6 +219,12 @@ struct snapshot_report {
 	int64_t fail_ms; /* silence until then means that it was lost */
 };
 
+/* What hashkv said of a revision just before the store was compacted there. */
+struct kept_hash {
+	int64_t rev, compact_rev;
+	uint32_t hash;
+};
+
 struct member {
 	unsigned number; /* 1..9: S1.. */
 	uint64_t id, cluster_id;
@@ -293,9 +299,10 @@ struct member {
 	uint64_t read_context;		   /* of the ReadIndex under way; 0: none */
 	uint64_t next_context;
 	int64_t read_asked_ms;
-	int64_t read_until_ms;	     /* when it is given up; INT64_MAX: no read waits for one */
-	int64_t leaderless_since_ms; /* INT64_MAX: it knows a leader */
-	bool was_ready;		     /* has seen a leader since its start: serves local requests */
+	int64_t read_until_ms;	      /* when it is given up; INT64_MAX: no read waits for one */
+	int64_t leaderless_since_ms;  /* INT64_MAX: it knows a leader */
+	bool was_ready;		      /* has seen a leader since its start: serves local requests */
+	VEC(struct kept_hash) hashes; /* since 3.5: of the latest compactions */
 	struct compactor compactor;
 	const char *failure; /* why the process ends or ended by itself, or refuses to start, in
 				etcd's words; in the heap; NULL: it does not */

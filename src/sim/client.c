@@ -223,7 +223,7 @@ static void finish(struct world *w, struct call *c, const struct response *r)
 
 static void end(struct world *w, struct call *c, const struct response *r)
 {
-	int64_t pause_ms = retry_pause_ms(c, r->error);
+	int64_t pause_ms = retry_pause_ms(w, c, r->error);
 
 	if (pause_ms < 0)
 		finish(w, c, r);

@@ -7,6 +7,10 @@
  */
 #include "sim/private.h"
 
+/* 3.5 sets no time limit on reading from a peer: a silent connection lasts until TCP's keep-alive ends
+ * it (pkg/transport).  Raft's messages flow as soon as a link is healed, so pauses stay short. */
+enum { KEEP_ALIVE_MS = 30000 + 9 * 15000, LONGEST_PAUSE_MS = 2000 };
+
 /* The sender of a snapshot is told whether it arrived. */
 void net_report_snapshot(struct world *w, struct member *sender, uint64_t to, bool ok)
 {
@@ -99,7 +103,10 @@ static bool send_again(struct world *w, struct flight f)
 		f.life = to->life;
 	}
 	f.due_ms = link_resend_ms(w, f.lost_ms);
-	if (f.due_ms - f.lost_ms > NOTICE_MS) { /* the connection is given up, and made anew */
+	if (f.due_ms > w->now_ms + LONGEST_PAUSE_MS)
+		f.due_ms = w->now_ms + LONGEST_PAUSE_MS;
+	if (f.due_ms - f.lost_ms > (w->cfg.etcd_version >= 35 ? KEEP_ALIVE_MS : NOTICE_MS)) {
+		/* the connection is given up, and made anew */
 		w->active_ms[f.from - 1][f.to - 1] = w->now_ms;
 		w->active_ms[f.to - 1][f.from - 1] = w->now_ms;
 		return false;

@@ -125,7 +125,7 @@ void forward_arrive(struct world *w, const struct forward *f);
 /* retry.c */
 /* The call has failed: after which pause it is tried again; -1: it is not.  Pauses come each time
  * that a majority of the endpoints has been asked. */
-int64_t retry_pause_ms(struct call *c, enum error e);
+int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e);
 /* When a client that has found no member since alone_ms next tries to connect, now or later. */
 int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms);
 

@@ -46,9 +46,17 @@ static bool is_passing(enum error e)
 	}
 }
 
-int64_t retry_pause_ms(struct call *c, enum error e)
+/* 3.4 tells the timeout of an alarm request with the code Unknown (v3rpc/maintenance.go, Alarm). */
+static bool loses_its_code(const struct world *w, const struct request *req, enum error e)
 {
-	if (!is_passing(e) || c->outside || !retry_is_safe(c->req) || c->tries + 1 >= MOST_TRIES)
+	return w->cfg.etcd_version < 35 && e != ERR_LEARNER_RPC &&
+	       (req->kind == REQ_ALARM_LIST || req->kind == REQ_ALARM_DEACTIVATE);
+}
+
+int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e)
+{
+	if (!is_passing(e) || loses_its_code(w, c->req, e) || c->outside ||
+	    !retry_is_safe(c->req) || c->tries + 1 >= MOST_TRIES)
 		return -1;
 	c->tries++;
 	return c->tries % (c->nasked / 2 + 1u) ? 0 : PAUSE_MS;

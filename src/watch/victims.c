@@ -96,10 +96,13 @@ void watchable_progress(struct watchable *w, const struct mvcc *m, uint64_t id)
 {
 	struct watcher *x = watch_find(w, id);
 
-	if (!x || x->over || x->group != WATCHER_SYNCED || m->current_rev < x->start_rev ||
-	    watch_channel_full(w, x))
+	if (!x || x->over || x->group != WATCHER_SYNCED || watch_channel_full(w, x))
 		return;
-	watch_queue(w, x, (struct watch_response){.revision = m->current_rev, .progress = true});
+	/* Also one that is to begin later hears it (seen with etcd 3.5.16). */
+	bool early = m->current_rev + 1 < x->start_rev;
+	watch_queue(
+	    w, x,
+	    (struct watch_response){.revision = m->current_rev, .progress = true, .unsure = early});
 }
 
 void watchable_report(struct watchable *w, const struct mvcc *m, uint64_t id)

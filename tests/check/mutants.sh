@@ -111,7 +111,7 @@ mutant progress-while-behind src/server/watch.c '/^void server_progress/,/^}/s/x
 	'Watches Are Bookmarkable,Watches Are Reliable'
 mutant progress-of-the-next-revision src/watch/victims.c 's/.revision = m->current_rev,/.revision = m->current_rev + 1,/' \
 	'Watches Are Bookmarkable'
-mutant progress-before-the-start src/watch/victims.c 's/m->current_rev < x->start_rev/false/' \
+mutant progress-before-the-start src/watch/victims.c 's/m->current_rev + 1 < x->start_rev/false/' \
 	'Watches Are Ordered'
 mutant progress-resumes-too-late src/sim/watch_receive.c 's/c->seen = rev;/c->seen = rev + 1;/' \
 	'Watches Are Resumable'

@@ -3,6 +3,7 @@
 README.md lists what etcd leaves to chance; nothing else is made the same here.
 """
 
+import random
 import re
 import subprocess
 
@@ -30,14 +31,19 @@ def lines_of(command):
 
 
 def text_of(version, settings, commands, draw, pauses):
-    """Draw 0 has elections in their fixed order.  pauses: seconds to wait after each command."""
+    """Draw 0 has elections in their fixed order.  pauses: the seconds of each command; the draw says when in them it acts."""
     election = "--election=random --seed=%d" % draw if draw else "--election=fixed"
     every = "S1" if "--members=1" in settings else "S1,S2,S3"
-    lines = ["new --boot=etcd --leader-send=parallel --etcd=%s %s %s" % (version, election, " ".join(settings)),
-             "move-leader S1 --endpoints=" + every, "wait %dms" % (100 + draw * 370 % 1000),
-             "endpoint status --endpoints=S1 -w json", "show counters"]
+    lines = ["new --boot=etcd --leader-send=parallel --etcd=%s %s %s" % (version, election, " ".join(settings))]
+    if draw and any("--term" in c.line for c in commands):  # a leader hands over to the peer that connected first
+        for member in random.Random(draw).sample(["S1", "S2", "S3"], 3):
+            lines += ["kill " + member, "restart " + member, "wait 4000ms"]
+    lines += ["move-leader S1 --endpoints=" + every, "wait %dms" % (100 + draw * 370 % 1000),
+              "endpoint status --endpoints=S1 -w json", "show counters"]
+    early = draw % 2 * 0.8
     for command, pause in zip(commands, pauses):
-        lines += lines_of(command) + ["show exit", "wait %dms" % (pause * 1000), "show counters"]
+        lines += ["wait %dms" % (pause * early * 1000), *lines_of(command), "show exit", "wait %dms" % (pause * (1 - early) * 1000),
+                  "show counters"]
     return "\n".join(lines) + "\n"
 
 
@@ -59,10 +65,11 @@ def ours(program, text):
     for c in said:
         for m in re.finditer(r"Member +([0-9a-f]+) added", "\n".join(c.output)):
             ids[m.group(1)] = c.line.split("add ")[1].split()[0]
-    out = {"index": int(re.search(r'"raftIndex":(\d+)', said[3].output[0]).group(1)), "commands": []}
-    zero = float(MARK.match(said[4].output[0]).group(1))
+    said = said[next(i for i, c in enumerate(said) if c.line.startswith("endpoint status")):]
+    out = {"index": int(re.search(r'"raftIndex":(\d+)', said[0].output[0]).group(1)), "commands": []}
+    zero = float(MARK.match(said[1].output[0]).group(1))
     own, undated, others, status, begin = [], [], {}, None, 0
-    for line in (named(l, ids) for c in said[5:] for l in c.output):
+    for line in (named(l, ids) for c in said[2:] for l in c.output):
         if m := re.fullmatch(r"([rw])(\d+): (.*)", line):
             undated.append(m)
         elif line.startswith("exit status "):
