@@ -10,6 +10,7 @@
 
 #include "check/check.h"
 #include "script/player.h"
+#include "script/to_host.h"
 
 static bool picture(void *arg, const char *what, int columns, int rows, struct buf *out)
 {
@@ -181,7 +182,8 @@ static bool command(struct runner *r, struct buf *err)
 static bool run_one(struct runner *r, struct bytes text, struct buf *err)
 {
 	return command_line_read(&r->line, text, err) &&
-	       (r->player ? command_with_history(r, err) : command(r, err));
+	       (r->player ? command_with_history(r, err) : command(r, err)) &&
+	       to_host_write(r->player ? player_shell(r->player) : r->stage.sh, &r->line, err);
 }
 
 static int exit_status(const struct runner *r)

@@ -8,6 +8,7 @@
 #include "base/text_form.h"
 #include "cmd/screen_setting.h"
 #include "script/stage.h"
+#include "script/to_host.h"
 #include "session/host.h"
 #include "session/rows.h"
 #include "session/session_state.h"
@@ -272,6 +273,8 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 		journal_end(s->journal, result == SESSION_ERROR, &warning);
 		session_remember_place(s);
 	}
+	if (result == SESSION_OK)
+		to_host_write(player_shell(s->player), l, err);
 	if (!err->n)
 		buf_put_bytes(err, buf_bytes(&warning));
 	buf_free(&warning);

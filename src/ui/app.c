@@ -21,25 +21,9 @@
 #include "panes/export.h"
 #include "panes/plain.h"
 #include "base/signals.h"
+#include "ui/common.h"
 
 /* ---- drawing ---- */
-
-static void put_wide(struct buf *out, const wchar_t *text, size_t n)
-{
-	char utf8[4];
-
-	for (size_t i = 0; i < n; i++) {
-		uint32_t code = (uint32_t)text[i];
-		if (text_is_unsafe(code)) {
-			struct buf raw = {0};
-			buf_add(&raw, utf8, (size_t)utf8_encode(utf8, code));
-			text_safe(out, buf_bytes(&raw), false);
-			buf_free(&raw);
-		} else {
-			buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
-		}
-	}
-}
 
 /* A password. */
 static void put_stars(struct buf *out, size_t n)
@@ -60,8 +44,8 @@ static void look_at_line(struct app *a)
 		put_stars(&a->prompt, l.length);
 		put_stars(&before, l.cursor);
 	} else {
-		put_wide(&a->prompt, l.text, l.length);
-		put_wide(&before, l.text, l.cursor);
+		ui_put_wide(&a->prompt, l.text, l.length);
+		ui_put_wide(&before, l.text, l.cursor);
 	}
 	a->v.prompt_text = buf_str(&a->prompt);
 	a->v.prompt_cursor = canvas_width(&a->canvas, buf_bytes(&before));
@@ -340,14 +324,8 @@ static void choose_theme(struct app *a, const char *name)
 {
 	struct buf err = {0};
 
-	if (!name)
-		name = getenv("ETCDSCOPE_THEME");
-	if (!name || !*name)
-		name = session_setting(a->session, "theme");
-	if (!theme_load(&a->theme, name && *name ? name : "auto", &err)) {
+	if (!ui_load_theme(&a->theme, name, session_setting(a->session, "theme"), &err))
 		app_notice(a, buf_str(&err));
-		theme_load(&a->theme, "auto", &err);
-	}
 	app_show_theme(a);
 	buf_free(&err);
 }

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "cmd/table.h"
 #include "ui/app.h"
+#include "ui/common.h"
 
 enum {
 	LINES_A_NOTCH = 3, /* of the wheel */
@@ -37,24 +38,13 @@ static unsigned where(const struct app *a)
 /* A key for the line under edit. */
 static void edit_key(struct app *a, uint32_t key)
 {
-	static const struct {
-		uint32_t key;
-		wchar_t code;
-	} map[] = {{K_UP, LINE_UP},	    {K_DOWN, LINE_DOWN}, {K_RIGHT, LINE_RIGHT},
-		   {K_LEFT, LINE_LEFT},	    {K_HOME, LINE_HOME}, {K_END, LINE_END},
-		   {K_DELETE, LINE_DELETE}, {K_BACKSPACE, 127},	 {3, LINE_CANCEL}};
+	wchar_t c = ui_editor_key(key & ~(uint32_t)KEY_ALT);
 
 	a->opened = false;
-	for (size_t i = 0; i < sizeof map / sizeof *map; i++)
-		if (map[i].key == key) {
-			push(a, map[i].code);
-			return;
-		}
 	if (key & KEY_ALT)
 		push(a, 27);
-	key &= ~(uint32_t)KEY_ALT;
-	if (key < KEY_CODE_FIRST)
-		push(a, (wchar_t)key);
+	if (c)
+		push(a, c);
 }
 
 /* A number starts its demo at once, unless a longer number can begin with it: then ENTER decides,
