@@ -6,6 +6,7 @@
 
 #include "print/go_number.h"
 #include "print/go_quote.h"
+#include "cmd/decoded.h"
 #include "cmd/scratch.h"
 #include "cmd/watch_start.h"
 
@@ -219,6 +220,15 @@ void command_no_form(struct shell *s, struct job *j)
 		     names[j->format]);
 }
 
+static void print_objects(struct shell *s, struct job *j, const struct range_response *r,
+			  const struct range_request *asked)
+{
+	buf_clear(&s->scratch->message);
+	if (!decoded_put(command_out(s), r, asked->range.end.n, j->pipes->kind == PIPE_JSON,
+			 &s->scratch->message))
+		command_fail_message(s, j, STATUS_ERROR);
+}
+
 void command_print(struct shell *s, struct job *j, const struct response *r,
 		   const struct request *req)
 {
@@ -230,7 +240,9 @@ void command_print(struct shell *s, struct job *j, const struct response *r,
 				  .id = j->id};
 
 	command_end(j);
-	if (!print_response(command_out(s), r, req, &o))
+	if (j->npipes && pipe_decodes(j->pipes))
+		print_objects(s, j, &r->range, &req->range);
+	else if (!print_response(command_out(s), r, req, &o))
 		command_no_form(s, j);
 }
 

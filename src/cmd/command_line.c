@@ -81,6 +81,19 @@ static bool check_block(struct command_line *l, struct buf *err)
 	return false;
 }
 
+static bool check_filters(const struct command_line *l, struct buf *err)
+{
+	for (size_t i = 0; i < l->cut.npipes; i++) {
+		if (pipe_decodes(&l->cut.pipes[i]) && (i || !l->row->decodes)) {
+			buf_puts(
+			    err,
+			    "auger decode comes directly behind a get: get KEY | auger decode");
+			return false;
+		}
+	}
+	return true;
+}
+
 bool command_line_read(struct command_line *l, struct bytes text, struct buf *err)
 {
 	*l = (struct command_line){.text = text, .cut = l->cut};
@@ -89,10 +102,20 @@ bool command_line_read(struct command_line *l, struct bytes text, struct buf *er
 	if (!ok || l->cut.words.n == 0)
 		return ok;
 	ok = words_can_repeat(&l->cut, l->cut.rest, err) && find_row(l, err) &&
-	     (l->row->layer != LAYER_SHELL || check_block(l, err));
+	     check_filters(l, err) && (l->row->layer != LAYER_SHELL || check_block(l, err));
 	if (!ok)
 		l->row = NULL;
 	return ok;
+}
+
+bool command_line_peek(struct command_line *l, struct bytes text)
+{
+	struct buf ignored = {0};
+
+	*l = (struct command_line){.text = text, .cut = l->cut};
+	bool found = words_cut(&l->cut, text, &ignored) && l->cut.words.n && find_row(l, &ignored);
+	buf_free(&ignored);
+	return found;
 }
 
 void command_line_free(struct command_line *l)
@@ -102,15 +125,12 @@ void command_line_free(struct command_line *l)
 
 enum shell_block shell_opens_block(struct bytes text)
 {
-	struct command_line l = {.text = text};
-	struct buf err = {0};
+	struct command_line l = {0};
 	enum shell_block opens = BLOCK_NONE;
 
-	if (block_may_open(text) && words_cut(&l.cut, text, &err) && l.cut.words.n &&
-	    find_row(&l, &err))
+	if (block_may_open(text) && command_line_peek(&l, text))
 		opens = block_opens(l.row, l.args, l.nargs);
 	command_line_free(&l);
-	buf_free(&err);
 	return opens;
 }
 

@@ -20,6 +20,8 @@ struct command_line {
 /* Reads a text, which must outlive its use; what was in l before is forgotten, its memory used
  * again.  False: err says what is wrong and what would be right. */
 bool command_line_read(struct command_line *l, struct bytes text, struct buf *err);
+/* Finds its row and arguments only, whatever lines follow.  False: it names no command. */
+bool command_line_peek(struct command_line *l, struct bytes text);
 void command_line_free(struct command_line *l);
 
 /* Does a command line open a block: one that ends with `end` (txn without if/then, watch -i), or

@@ -2,6 +2,8 @@
 
 #include <stdint.h>
 
+#include "print/go_quote.h"
+
 static size_t count_lines(struct bytes s)
 {
 	size_t n = 0;
@@ -40,12 +42,30 @@ static bool keeps(const struct pipe *p, struct bytes line, uint64_t i, uint64_t 
 	}
 }
 
+/* What is no base64 stays as it is: it may be the command's error. */
+static void decode_base64(struct buf *b, size_t from)
+{
+	struct buf raw = {0};
+
+	if (go_read_base64(&raw, (struct bytes){b->p + from, b->n - from}, NULL)) {
+		b->n = from;
+		buf_put_bytes(b, buf_bytes(&raw));
+	} else {
+		buf_printf(b, "%sbase64: invalid input\n", b->p[b->n - 1] == '\n' ? "" : "\n");
+	}
+	buf_free(&raw);
+}
+
 static void apply_one(struct buf *b, size_t from, const struct pipe *p)
 {
 	struct bytes in = {b->p + from, b->n - from};
 	uint64_t n = count_lines(in), i = 0;
 	size_t to = from;
 
+	if (p->kind == PIPE_BASE64) {
+		decode_base64(b, from);
+		return;
+	}
 	if (p->kind == PIPE_COUNT) {
 		b->n = from;
 		buf_put_u64(b, n);

@@ -24,6 +24,8 @@ enum command_group {
 
 enum flag_type { FLAG_BOOL, FLAG_INT64, FLAG_STRING, FLAG_DURATION };
 
+enum { FLAG_OURS = 1 }; /* as `since`: no etcdctl has the flag, so its help leaves it out */
+
 struct flag_row {
 	const char *name; /* "prefix" */
 	char shorthand;	  /* 'w'; 0: none */
@@ -83,10 +85,11 @@ struct command_row {
 	/* Which lines must follow, from the words behind the name; NULL: none ever do. */
 	enum shell_block (*block)(const struct command_row *row, const struct bytes *words,
 				  size_t n);
-	/* Appends the paths of the host whose content it needs (script/attach.h), one a line; true:
+	/* Appends the paths of the host whose content it needs (paste/attach.c), one a line; true:
 	 * they are manifests.  NULL: it never needs any. */
 	bool (*files)(const struct bytes *words, size_t n, struct buf *out);
 	bool is_program;      /* with flags of its own, which it gets as arguments: kubectl */
+	bool decodes;	      /* `| auger decode` may follow it (decoded.h) */
 	bool stream;	      /* opens a stream, which logs in by itself (login.h) */
 	bool goes_on_refused; /* runs although its login has failed, and tells of it itself */
 	bool runs_alone;      /* cannot be what `lock` or `watch --` run */

@@ -247,6 +247,27 @@ static void settle_words(struct words *l)
 }
 
 /* head [-N] [-n N], tail, grep [-v] TEXT, wc -l, cat: the words of one filter. */
+/* What follows `auger`, with its flag in any of the usual spellings. */
+static bool read_auger(struct pipe *p, const struct bytes *w, size_t n, struct buf *err)
+{
+	static const char *const flags[] = {"-o", "-o=", "--output", "--output="};
+	struct bytes form = n == 1 ? BYTES("yaml") : BYTES("");
+
+	for (size_t i = 0; n > 1 && i < sizeof flags / sizeof *flags; i++) {
+		struct bytes flag = bytes_of(flags[i]);
+
+		if (n == 3 && bytes_eq(w[1], flag))
+			form = w[2];
+		if (n == 2 && bytes_starts(w[1], flag))
+			form = (struct bytes){w[1].p + flag.n, w[1].n - flag.n};
+	}
+	p->kind = bytes_is(form, "json") ? PIPE_JSON : PIPE_YAML;
+	if ((bytes_is(form, "json") || bytes_is(form, "yaml")) && bytes_is(w[0], "decode"))
+		return true;
+	buf_puts(err, "of auger only `auger decode [-o yaml|json]` is built in");
+	return false;
+}
+
 static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct buf *err)
 {
 	struct pipe p = {.count = 10};
@@ -276,11 +297,18 @@ static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct b
 		p.kind = PIPE_COUNT;
 	} else if (bytes_is(w[0], "cat") && n == 1) {
 		p.kind = PIPE_CAT;
+	} else if (bytes_is(w[0], "base64") && n == 2 &&
+		   (bytes_is(w[1], "-d") || bytes_is(w[1], "--decode"))) {
+		p.kind = PIPE_BASE64;
+	} else if (bytes_is(w[0], "auger")) {
+		if (!read_auger(&p, w + 1, n - 1, err))
+			return false;
 	} else {
-		buf_printf(err,
-			   "cannot pipe into \"%.*s\": no host program is run; head [-N], tail "
-			   "[-N], grep [-v] TEXT, wc -l and cat are built in",
-			   (int)w[0].n, w[0].p);
+		buf_printf(
+		    err,
+		    "cannot pipe into \"%.*s\": no host program is run; head [-N], tail "
+		    "[-N], grep [-v] TEXT, wc -l, cat, base64 -d and auger decode are built in",
+		    (int)w[0].n, w[0].p);
 		return false;
 	}
 	if (l->npipes == PIPES_MAX) {

@@ -10,13 +10,29 @@
 #include "base/buf.h"
 #include "base/vec.h"
 
-enum pipe_kind { PIPE_HEAD, PIPE_TAIL, PIPE_GREP, PIPE_GREP_NOT, PIPE_COUNT, PIPE_CAT };
+enum pipe_kind {
+	PIPE_HEAD,
+	PIPE_TAIL,
+	PIPE_GREP,
+	PIPE_GREP_NOT,
+	PIPE_COUNT,
+	PIPE_CAT,
+	PIPE_BASE64,
+	PIPE_YAML,
+	PIPE_JSON
+};
 
 struct pipe {
 	enum pipe_kind kind;
 	uint64_t count;	   /* of head and tail */
 	struct bytes text; /* of grep; points like a word */
 };
+
+/* `auger decode` works on the answer itself, not on its text. */
+static inline bool pipe_decodes(const struct pipe *p)
+{
+	return p->kind == PIPE_YAML || p->kind == PIPE_JSON;
+}
 
 enum { PIPES_MAX = 4 };
 

@@ -12,6 +12,7 @@ enum {
 	GET_KEYS_ONLY,
 	GET_LIMIT,
 	GET_ORDER,
+	GET_OUTPUT,
 	GET_PREFIX,
 	GET_VALUE_ONLY,
 	GET_REV,
@@ -51,6 +52,12 @@ static const struct flag_row flags[GET_FLAGS] = {
 		   .type = FLAG_STRING,
 		   .values = "ASCEND|DESCEND",
 		   .help = "order of results"},
+    [GET_OUTPUT] = {.name = "output",
+		    .shorthand = 'o',
+		    .type = FLAG_STRING,
+		    .since = FLAG_OURS,
+		    .values = "yaml|json",
+		    .help = "Kubernetes' objects as kubectl prints them; not in etcdctl"},
     [GET_PREFIX] = {.name = "prefix",
 		    .etcdctl = "Get keys with matching prefix",
 		    .type = FLAG_BOOL,
@@ -124,6 +131,30 @@ static bool read_sort(struct shell *s, struct job *j, const struct parsed *p,
 	return true;
 }
 
+/* -o FORM is short for `| auger decode -o FORM`. */
+static bool read_output(struct shell *s, struct job *j, const struct parsed *p)
+{
+	struct bytes form = flag_text(p, GET_OUTPUT);
+	bool json = bytes_is(form, "json"), piped = j->npipes && pipe_decodes(j->pipes);
+
+	if (!form.n && !piped)
+		return true;
+	if (p->own_only || flag_bool(p, GET_KEYS_ONLY) || flag_bool(p, GET_COUNT_ONLY))
+		return bad(s, j,
+			   "objects are decoded from the values of a get of its own, without "
+			   "--keys-only or --count-only",
+			   BYTES(""));
+	if (piped)
+		return true;
+	if (!json && !bytes_is(form, "yaml"))
+		return bad(s, j, "-o takes yaml or json, not ", form);
+	if (j->npipes == PIPES_MAX)
+		return bad(s, j, "too many filters behind -o ", form);
+	memmove(j->pipes + 1, j->pipes, j->npipes++ * sizeof *j->pipes);
+	j->pipes[0] = (struct pipe){.kind = json ? PIPE_JSON : PIPE_YAML};
+	return true;
+}
+
 /* getGetOp; the order of the checks is etcdctl's. */
 bool get_operation(struct shell *s, struct job *j, const struct parsed *p, struct request *req)
 {
@@ -161,7 +192,7 @@ bool get_operation(struct shell *s, struct job *j, const struct parsed *p, struc
 	range->revision = flag_int(p, GET_REV) > 0 ? flag_int(p, GET_REV) : 0;
 	range->keys_only = flag_bool(p, GET_KEYS_ONLY);
 	range->count_only = flag_bool(p, GET_COUNT_ONLY);
-	if (!read_sort(s, j, p, range))
+	if (!read_sort(s, j, p, range) || !read_output(s, j, p))
 		return false;
 	range->range = prefix	  ? command_prefix(s, p->args.v[0])
 		       : from_key ? command_from_key(s, p->args.v[0])
@@ -204,5 +235,6 @@ const struct command_row cmd_get = {
     .arguments = "@key @key",
     .flags = flags,
     .nflags = GET_FLAGS,
+    .decodes = true,
     .run = get_run,
 };

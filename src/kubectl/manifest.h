@@ -1,7 +1,7 @@
 /* Files, and the objects in them.
  *
  * kubectl reads no file of the host.  The text of a file is a part of the command: its block (`-f -`, or
- * --block=NAME), or --file=NAME=BASE64.  script/attach.c puts it there when a line names a file.
+ * --block=NAME), or --file=NAME=BASE64.  paste/attach.c puts it there when a line names a file.
  */
 #ifndef KUBECTL_MANIFEST_H
 #define KUBECTL_MANIFEST_H

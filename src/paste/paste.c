@@ -87,7 +87,8 @@ static bool read_fronted(struct reading *r, struct pasted_commands *out)
 	if (ok && script.n)
 		ok = read_inner(r, &here, buf_bytes(&script), out) && filter_inner(r, out, n);
 	else if (ok)
-		ok = pasted_put_command(r, &here, at + 1, &out->text);
+		ok = pasted_put_command(r, &here, at + pasted_is_etcdctl(pasted_word(r, at)),
+					&out->text);
 	buf_free(&script);
 	pasted_free(&here);
 	return ok;
@@ -263,6 +264,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 			pasted_txn_put(&out->text, rest);
 		out->v.v[last].n = out->text.n - at;
 	}
+	ok = ok && (!p || pasted_attach_files(out, err));
 	if (ok && p) {
 		struct pasted was = *p;
 		*p = tried;

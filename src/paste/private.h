@@ -109,4 +109,7 @@ bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *
 /* A word as the program's own language has it. */
 void pasted_put_word(struct buf *out, struct bytes word);
 
+/* Puts the text of the files that the commands name into them (attach.c).  False: `err` says why not. */
+bool pasted_attach_files(struct pasted_commands *c, struct buf *err);
+
 #endif

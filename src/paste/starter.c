@@ -78,6 +78,15 @@ static void join(const struct reading *r, size_t from, struct buf *script)
 	}
 }
 
+/* `sudo kubectl get pods` and `cat <<EOF | kubectl apply -f -` mean the simulated one. */
+static bool is_own_kubectl(const struct reading *r, size_t i)
+{
+	for (size_t later = i; later < r->words.n; later++)
+		if (bytes_find(pasted_word(r, later), BYTES("etcdctl")))
+			return false;
+	return bytes_is(pasted_word(r, i), "kubectl");
+}
+
 bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct buf *script)
 {
 	bool names = false, ssh = false; /* names: of hosts and containers, which may be any word */
@@ -91,7 +100,7 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 			return join(r, i, script), true;
 		if (w.n && is_script(r, i))
 			return buf_put_bytes(script, w), true;
-		if (found)
+		if (found || (!names && is_own_kubectl(r, i)))
 			return true;
 		if (!names && !has_reason(r, i)) {
 			program = w;

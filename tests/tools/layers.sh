@@ -24,7 +24,8 @@ BEGIN {
 	below["paste"] = "cmd " engine
 	engine = "paste " engine
 	below["etcdctl"] = below["play"] = "cmd " engine	# reached through their rows alone
-	below["kubectl"] = "kube strategy cmd " engine
+	below["printers"] = "object print api base"
+	below["kubectl"] = "printers machinery kube strategy cmd " engine
 	below["rpc"] = "print api base"
 	below["play"] = "rpc " below["play"]
 	below["line"] = "base"

@@ -1,0 +1,172 @@
+/* A command never reads a file of the host: the file's text is put into the command when its line is
+ * read.  So a journal, a recording or a page runs the same anywhere, whatever became of the file.
+ *
+ *   kubectl apply -f web.yaml     becomes     kubectl --block=web.yaml apply -f web.yaml
+ *                                             apiVersion: ...
+ *                                             end
+ *
+ * A command has one block.  Further files, and those that a script cannot hold as lines, become
+ * --file=NAME=BASE64.  A file that does not exist is left out, and the command says so.
+ */
+#include <dirent.h>
+#include <errno.h>
+#include <sys/stat.h>
+
+#include "base/text.h"
+#include "base/text_form.h"
+#include "cmd/command_line.h"
+#include "paste/private.h"
+#include "print/go_quote.h"
+
+enum { MOST_MIB = 16 }; /* the API server takes 3 in one request */
+
+struct attachment {
+	struct buf flags, block, *err;
+	bool manifests;
+	bool has_block; /* of its own, or by now */
+	bool has_lines; /* below a line that names a file: they are that file */
+};
+
+static bool fits_in_block(struct bytes text)
+{
+	if (!text.n || text.p[text.n - 1] != '\n' || !utf8_valid(text) ||
+	    bytes_find(text, BYTES("@repeat")))
+		return false;
+	for (size_t i = 0; i < text.n; i++) {
+		const char *c = text.p + i;
+		bool begins_line = !i || c[-1] == '\n';
+
+		if ((unsigned char)*c < ' ' && *c != '\n' && *c != '\t')
+			return false;
+		if (begins_line && (*c == '|' || *c == '~' ||
+				    (strncmp(c, "end", 3) == 0 && strchr(" \t\n", c[3]))))
+			return false;
+	}
+	return true;
+}
+
+/* --block=PATH, or with a content --file=PATH=BASE64. */
+static void add_flag(struct attachment *a, const char *path, const struct buf *content)
+{
+	struct buf word = {0};
+
+	buf_printf(&word, content ? "--file=%s=" : "--block=%s", path);
+	if (content)
+		go_put_base64(&word, buf_bytes(content));
+	buf_putc(&a->flags, ' ');
+	pasted_put_word(&a->flags, buf_bytes(&word));
+	a->has_block |= !content;
+	buf_free(&word);
+}
+
+static void attach_file(struct attachment *a, const char *path, off_t size, bool alone)
+{
+	struct buf text = {0};
+
+	if (size + (off_t)(a->flags.n + a->block.n) > MOST_MIB << 20) {
+		buf_printf(a->err, "%s is too large: the files of a command may have %d MiB", path,
+			   MOST_MIB);
+	} else if ((a->manifests ? text_read_file(&text, path) : buf_read_file(&text, path)) < 0) {
+		buf_printf(a->err, "%s cannot be read: %s", path, strerror(errno));
+	} else {
+		if (a->manifests && text.n && text.p[text.n - 1] != '\n')
+			buf_putc(&text, '\n');
+		bool as_block = alone && !a->has_block && fits_in_block(buf_bytes(&text));
+		add_flag(a, path, as_block ? NULL : &text);
+		if (as_block)
+			buf_printf(&a->block, "\n%send", text.p);
+	}
+	buf_free(&text);
+}
+
+static int by_name(const struct dirent **a, const struct dirent **b)
+{
+	return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+static void attach_directory(struct attachment *a, const char *path)
+{
+	static const char *const endings[] = {".yaml", ".yml", ".json", NULL};
+	struct dirent **entries = NULL;
+	int n = scandir(path, &entries, NULL, by_name);
+
+	for (int i = 0; i < n; i++) {
+		const char *ending = strrchr(entries[i]->d_name, '.');
+		bool wanted =
+		    !a->manifests || (ending && pasted_is_one_of(bytes_of(ending), endings));
+		struct buf file = {0};
+		struct stat st;
+
+		buf_printf(&file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
+			   entries[i]->d_name);
+		if (wanted && !a->err->n && stat(file.p, &st) == 0 && S_ISREG(st.st_mode))
+			attach_file(a, file.p, st.st_size, false);
+		buf_free(&file);
+		free(entries[i]);
+	}
+	free(entries);
+}
+
+static void attach_path(struct attachment *a, const char *path)
+{
+	struct stat st;
+
+	if (a->has_lines && !a->has_block)
+		add_flag(a, path, NULL);
+	else if (strcmp(path, "-") == 0 || stat(path, &st) < 0)
+		return;
+	else if (S_ISDIR(st.st_mode))
+		attach_directory(a, path);
+	else if (S_ISREG(st.st_mode))
+		attach_file(a, path, st.st_size, true);
+	else
+		buf_printf(a->err, "%s is not a regular file: -f - reads the lines up to `end`",
+			   path);
+}
+
+/* Appends a command with the files that it names. */
+static void put_with_files(struct buf *out, struct bytes text, struct buf *err)
+{
+	struct attachment a = {.err = err};
+	struct command_line l = {0};
+	struct buf paths = {0};
+	size_t name_end = 0;
+	char *rest;
+
+	if (command_line_peek(&l, text) && l.row->files) {
+		a.manifests = l.row->files(l.args, l.nargs, &paths);
+		a.has_block = l.row->block(l.row, l.args, l.nargs);
+		a.has_lines = l.cut.rest.n > 1;
+		name_end = (size_t)(l.command.p - text.p) + pasted_raw_word(l.command).n;
+	}
+	for (char *path = paths.n ? strtok_r(paths.p, "\n", &rest) : NULL; path && !err->n;
+	     path = strtok_r(NULL, "\n", &rest))
+		attach_path(&a, path);
+	buf_add(out, text.p, name_end);
+	buf_put_bytes(out, buf_bytes(&a.flags));
+	buf_add(out, text.p + name_end, text.n - name_end);
+	buf_put_bytes(out, buf_bytes(&a.block));
+	command_line_free(&l);
+	buf_free(&paths);
+	buf_free(&a.flags);
+	buf_free(&a.block);
+}
+
+bool pasted_attach_files(struct pasted_commands *c, struct buf *err)
+{
+	struct buf text = {0};
+
+	if (!bytes_find(buf_bytes(&c->text), BYTES("-f"))) /* of -f, --filename and --from-file */
+		return true;
+	for (struct pasted_span *span = c->v.v; span < c->v.v + c->v.n; span++) {
+		size_t at = text.n;
+
+		put_with_files(&text, (struct bytes){c->text.p + span->at, span->n}, err);
+		span->at = at;
+		span->n = text.n - at;
+		buf_putc(&text, '\n');
+	}
+	buf_free(&c->text);
+	c->text = text;
+	return !err->n;
+}
