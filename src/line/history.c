@@ -10,10 +10,10 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file_lock.h"
 #include "line/line_private.h"
 
 enum {
@@ -77,8 +77,7 @@ static int open_locked(const char *path, struct stat *st)
 		int fd = open(path, O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC | O_NONBLOCK, 0600);
 		if (fd < 0)
 			return -1;
-		while (flock(fd, LOCK_EX) != 0 && errno == EINTR)
-			;
+		file_lock(fd);
 		if (fstat(fd, st) == 0 && stat(path, &named) == 0 && st->st_ino == named.st_ino)
 			return fd;
 		close(fd);

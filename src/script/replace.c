@@ -55,6 +55,16 @@ static bool is_something_else(const char *path)
 	return stat(path, &st) == 0 && !S_ISREG(st.st_mode);
 }
 
+/* A file with several names is written where it lies, or the others would keep the old text.  temp has the whole text meanwhile. */
+static bool take_place(const char *temp, const char *target, struct bytes text)
+{
+	struct stat st;
+
+	if (stat(target, &st) == 0 && st.st_nlink > 1 && write_file(target, O_TRUNC, target, text))
+		return unlink(temp) == 0;
+	return rename(temp, target) == 0;
+}
+
 bool replace_file(const char *path, struct bytes text, struct buf *err)
 {
 	struct buf target = {0}, temp = {0};
@@ -66,7 +76,7 @@ bool replace_file(const char *path, struct bytes text, struct buf *err)
 	follow_links(path, &target);
 	buf_printf(&temp, "%s.tmp-%ld", buf_str(&target), (long)getpid());
 	bool ok = write_file(buf_str(&temp), O_CREAT | O_EXCL, buf_str(&target), text) &&
-		  rename(buf_str(&temp), buf_str(&target)) == 0;
+		  take_place(buf_str(&temp), buf_str(&target), text);
 	/* A file that is itself mounted, as in a container, cannot be replaced, but written. */
 	if (!ok && errno == EBUSY) {
 		unlink(buf_str(&temp));

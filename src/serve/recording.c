@@ -6,11 +6,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/file.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file_lock.h"
 #include "base/die.h"
 
 /* A new file of mode 0600; name gets an ending that no other file has. */
@@ -125,7 +125,7 @@ static const char *why_kept(const char *path)
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return strerror(errno);
-	bool locked = flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+	bool locked = !file_try_lock(fd) && errno == EWOULDBLOCK;
 	close(fd);
 	return locked ? "another etcdscope serve records there" : NULL;
 }
@@ -175,7 +175,7 @@ bool recording_copy(struct recording *r, const char *path, bool follow, struct b
 		return true;
 	}
 	struct recording moved = {.fd = fd, .path = xstrdup(path), .end = r->end};
-	flock(fd, LOCK_EX | LOCK_NB);
+	file_try_lock(fd);
 	recording_close(r);
 	*r = moved;
 	return true;

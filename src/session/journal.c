@@ -11,10 +11,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "base/file_lock.h"
 #include "session/files.h"
 
 struct journal {
@@ -173,11 +173,7 @@ static bool begin(struct journal *j, const char *folder)
 {
 	if (files_make_folder(folder) < 0 || create(j, folder) < 0)
 		return false;
-	int locked;
-	do /* whoever looks for journals may have it for a moment */
-		locked = flock(j->fd, LOCK_EX);
-	while (locked != 0 && errno == EINTR);
-	if (locked == 0)
+	if (file_lock(j->fd)) /* whoever looks for journals may have it for a moment */
 		return true;
 	int why = errno;
 	unlink(buf_str(&j->path));

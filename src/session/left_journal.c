@@ -12,10 +12,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file_lock.h"
 #include "session/files.h"
 
 /* --- records */
@@ -175,7 +175,7 @@ static bool open_left(struct left_journal *l, const char *folder, const char *na
 	buf_printf(&l->path, "%s/%s", folder, name);
 	l->fd = open(buf_str(&l->path), O_RDWR | O_CLOEXEC | O_NONBLOCK);
 	bool ok = l->fd >= 0 && fstat(l->fd, &st) == 0 && S_ISREG(st.st_mode) &&
-		  flock(l->fd, LOCK_EX | LOCK_NB) == 0 && read_journal(l);
+		  file_try_lock(l->fd) && read_journal(l);
 	if (ok)
 		l->changed = files_written(&st);
 	else

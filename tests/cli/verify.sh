@@ -100,7 +100,13 @@ cmp "$work/bare" "$work/transcript" || complain '--update and --transcript diffe
 printf 'put a 1\n' >"$work/mode"
 chmod 664 "$work/mode"
 (umask 077 && "$ETCDSCOPE" run --update "$work/mode")
-is 'mode after --update' "$(stat -c %a "$work/mode")" 664
+is 'mode after --update' "$(ls -l "$work/mode" | cut -c2-10)" rw-rw-r--
+
+# A file with two names has the new text under both.
+echo 'put a 1' >"$work/first"
+ln "$work/first" "$work/second"
+try run --update "$work/first"
+has "$work/second" '| OK'
 is 'text after --update' "$(cat "$work/mode")" 'put a 1
 | OK'
 # A file that is itself mounted can be written, but not replaced.

@@ -4,18 +4,12 @@
 #include <fcntl.h>
 #include <locale.h>
 #include <poll.h>
-#if defined(__linux__)
 #if defined(__APPLE__) || defined(__OpenBSD__) || defined(__NetBSD__)
 #include <util.h>
 #elif defined(__FreeBSD__)
 #include <libutil.h>
 #else
 #include <pty.h>
-#endif
-#elif defined(__FreeBSD__)
-#include <libutil.h>
-#else
-#include <util.h>
 #endif
 #include <signal.h>
 #include <stdio.h>
