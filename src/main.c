@@ -87,8 +87,11 @@ static int show(const struct options *o)
 {
 	struct buf said = {0}, err = {0};
 	struct session *s = new_session(o, true, &said);
-	struct ui_options uo = {
-	    .theme = o->theme, .color = o->color, .ascii = o->ascii, .said = buf_str(&said)};
+	struct ui_options uo = {.theme = o->theme,
+				.color = o->color,
+				.motion = o->motion,
+				.ascii = o->ascii,
+				.said = buf_str(&said)};
 	int status;
 
 	if (!load(s, o, &err)) {
@@ -98,7 +101,9 @@ static int show(const struct options *o)
 		buf_free(&said);
 		return status;
 	}
-	buf_free(&err); /* at the start there is nothing typed that could be told of */
+	buf_put_bytes(&said, buf_bytes(&err));
+	uo.said = buf_str(&said);
+	buf_free(&err);
 	status = o->plain || !ui_can_draw() ? plain_run(s) : ui_run(s, &uo);
 	buf_free(&said);
 	/* 128 + n: a signal ended it, so there is something to restore. */

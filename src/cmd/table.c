@@ -206,6 +206,18 @@ static bool is_first_word(struct bytes w)
 
 static void complain_unknown(struct bytes w, struct buf *err)
 {
+	/* What other programs call our commands. */
+	static const struct {
+		const char *word, *ours;
+	} synonyms[] = {{"undo", "back"},
+			{"redo", "continue"},
+			{"disconnect", "drop"},
+			{"reconnect", "resume"},
+			{"delete", "del"},
+			{"rm", "del"},
+			{"ls", "get \"\" --prefix --keys-only"},
+			{"man", "help"},
+			{"reset", "new"}};
 	struct bytes best = {0};
 	size_t closest = SIZE_MAX;
 	struct name n;
@@ -217,6 +229,9 @@ static void complain_unknown(struct bytes w, struct buf *err)
 			best = first_word(n.text);
 		}
 	}
+	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++)
+		if (bytes_is(w, synonyms[i].word))
+			best = bytes_of(synonyms[i].ours);
 	buf_printf(err, "unknown command \"%.*s\": ", (int)w.n, w.p);
 	if (best.n)
 		buf_printf(err, "did you mean %.*s? ", (int)best.n, best.p);

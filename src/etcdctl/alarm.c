@@ -90,7 +90,7 @@ const struct command_row cmd_alarm_list = {
     .usage = "alarm list",
     .summary = "Lists all alarms",
     .example = "alarm list",
-    .cost = "Raft index +1 although it only reads, no revision.",
+    .cost = "Adds one log entry although it only reads, no revision.",
     .versions = "With -w json 3.4 prints no header.",
     .run = run_list,
 };
@@ -101,7 +101,7 @@ const struct command_row cmd_alarm_disarm = {
     .usage = "alarm disarm",
     .summary = "Disarms all alarms",
     .example = "alarm disarm",
-    .cost = "Raft index +1 for the list, and +1 for each alarm that is on; no revision.",
+    .cost = "Adds one log entry for the list, and one for each alarm that is on; no revision.",
     .versions = "Where authentication is on, a member of 3.4 or 3.5 that was up when NOSPACE went "
 		"on asks no user what he may write, until it is disarmed or the member starts "
 		"again. If some have started again and others not, their stores can differ. 3.6 "

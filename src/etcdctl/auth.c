@@ -86,7 +86,7 @@ const struct command_row cmd_auth_enable = {
     .usage = "auth enable",
     .summary = "Enables authentication",
     .example = "auth enable",
-    .cost = "Raft index +1, or +4 if the root user lacks the root role; no revision.",
+    .cost = "Adds one log entry, or four if the root user lacks the root role; no revision.",
     .run = run_enable,
 };
 
@@ -96,7 +96,7 @@ const struct command_row cmd_auth_disable = {
     .usage = "auth disable",
     .summary = "Disables authentication",
     .example = "auth disable --user=root:rootpw",
-    .cost = "Raft index +1, no revision.",
+    .cost = "Adds one log entry and no revision.",
     .run = run_disable,
 };
 
@@ -107,7 +107,7 @@ const struct command_row cmd_auth_status = {
     .usage = "auth status",
     .summary = "Returns authentication status",
     .example = "auth status",
-    .cost = "Raft index +1, no revision.",
+    .cost = "Adds one log entry and no revision.",
     .versions = "It came with 3.5; 3.4 prints the help of auth.",
     .run = run_status,
 };

@@ -162,7 +162,7 @@ const struct command_row cmd_endpoint_health = {
     .usage = "endpoint health",
     .summary = "Checks the healthiness of endpoints specified in `--endpoints` flag",
     .example = "endpoint health --endpoints=S1,S2,S3",
-    .cost = "Nothing under 3.4; under 3.5 raft index +1 an endpoint, for its list of alarms.",
+    .cost = "Nothing under 3.4; under 3.5 one log entry an endpoint, for its list of alarms.",
     .versions = "3.5 looks for alarms too and is unhealthy while there is one.",
     .goes_on_refused = true,
     .flags = flags,

@@ -100,8 +100,9 @@ const struct command_row cmd_lock = {
     .example = "lock mylock --ttl=5 &",
     .stream = true,
     .runs_alone = true,
-    .cost = "Raft index +2 until it is held, for the lease and the key; revision +1. Giving it "
-	    "back: index +1, revision +1.",
+    .cost = "Adds two log entries until it is held, for the lease and the key, and one revision. "
+	    "Giving it "
+	    "back: one more of each.",
     .versions =
 	"A command that fails ends etcdctl with status 1 under 3.4, with its own status under 3.5.",
     .arguments = "NAME",

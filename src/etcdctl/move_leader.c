@@ -95,7 +95,7 @@ const struct command_row cmd_move_leader = {
     .usage = "move-leader <transferee-member-id>",
     .summary = "Transfers leadership to another etcd cluster member",
     .example = "move-leader S2",
-    .cost = "Raft index +1, the new leader's empty entry; term +1; no revision.",
+    .cost = "Adds one log entry, the new leader's empty entry; one term; no revision.",
     .arguments = "@member",
     .run = move_leader_run,
 };

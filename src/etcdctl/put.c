@@ -102,8 +102,9 @@ const struct command_row cmd_put = {
     .usage = "put [options] <key> <value>",
     .summary = "Puts the given key into the store",
     .example = "put /registry/pods/default/web-1 nginx:1.25",
-    .cost = "Raft index +1, revision +1. A missing key with --ignore-value or --ignore-lease, or "
-	    "an unknown lease: index +1, no revision. An empty key: nothing.",
+    .cost = "Adds one log entry and one revision. A missing key with --ignore-value or "
+	    "--ignore-lease, or "
+	    "an unknown lease: one entry, no revision. An empty key: nothing.",
     .versions = "On a member without a leader, with a limit above 7 s: 3.4 fails after 7 s with "
 		"code = Unknown, 3.5 after the whole limit.",
     .arguments = "@key VALUE",

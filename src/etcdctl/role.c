@@ -143,7 +143,7 @@ static void run_revoke(struct shell *s, struct job *j, const struct parsed *p)
 	command_call(s, j, req, command_finish);
 }
 
-#define COST "Raft index +1, also when it fails or only reads; no revision."
+#define COST "Adds one log entry, also when it fails or only reads; no revision."
 
 const struct command_row cmd_role_add = {
     .name = "role add",

@@ -232,7 +232,7 @@ static void run_revoke(struct shell *s, struct job *j, const struct parsed *p)
 		"user revoke-role requires user name and role name as its argument");
 }
 
-#define COST "Raft index +1, also when it fails or only reads; no revision."
+#define COST "Adds one log entry, also when it fails or only reads; no revision."
 
 const struct command_row cmd_user_add = {
     .name = "user add",
@@ -264,7 +264,7 @@ const struct command_row cmd_user_get = {
     .usage = "user get <user name> [options]",
     .summary = "Gets detailed information of a user",
     .example = "user get bob --detail",
-    .cost = "Raft index +1, with --detail +1 for each of its roles; no revision.",
+    .cost = "Adds one log entry, with --detail one for each of its roles; no revision.",
     .flags = get_flags,
     .nflags = USER_GET_FLAGS,
     .run = run_get,

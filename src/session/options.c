@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/mistakes.h"
+#include "cmd/screen_setting.h"
 
 const char options_help[] =
     "usage: etcdscope [OPTIONS] [SCRIPT]     the screen; with a script, ready to step through it\n"
@@ -27,6 +28,7 @@ const char options_help[] =
     "  --check=WHEN         watch what etcd promises: off, step (at each event) or end;\n"
     "                       step, but end in run\n"
     "  --ascii              draw with ASCII characters only\n"
+    "  --motion=WHEN        show the events of a step one by one: auto, on or off\n"
     "  --plain              sentences instead of the screen\n"
     "  --restore[=NAME]     bring back the last session if it crashed or was killed\n"
     "  -h, --help           this text\n"
@@ -40,12 +42,14 @@ const char options_help[] =
     "  -w, --write-out=FORMAT  simple, json, fields or table, where a command does not say\n"
     "\n"
     "In the screen `?` shows the keys; everywhere `help` explains the commands.\n"
+    "A picture without a terminal: printf 'goto 5\\nexport x.svg\\n' | etcdscope demo 8\n"
     "Exit status: 0 all went well, 1 a verification failed, 2 a wrong option or script.\n";
 
 enum {
 	OPT_THEME = 256,
 	OPT_COLOR,
 	OPT_ASCII,
+	OPT_MOTION,
 	OPT_PLAIN,
 	OPT_RESTORE,
 	OPT_SEED,
@@ -65,6 +69,8 @@ static const struct option table[] = {
     {"restore", optional_argument, NULL, OPT_RESTORE},
     {"seed", required_argument, NULL, OPT_SEED},
     {"members", required_argument, NULL, OPT_MEMBERS},
+    {"m", required_argument, NULL, OPT_MEMBERS}, /* was short for it before --motion came */
+    {"motion", required_argument, NULL, OPT_MOTION},
     {"check", optional_argument, NULL, OPT_CHECK},
     {"transcript", no_argument, NULL, OPT_TRANSCRIPT},
     {"trace", optional_argument, NULL, OPT_TRACE},
@@ -158,6 +164,12 @@ static bool set_color(struct options *o, const char *color, struct buf *err)
 	return false;
 }
 
+static bool set_motion(struct options *o, const char *when, struct buf *err)
+{
+	o->motion = when;
+	return screen_setting_takes(screen_setting(BYTES("motion")), bytes_of(when), err);
+}
+
 /* The option that was meant, with few letters wrong; NULL: none. */
 static const char *nearest(struct bytes word)
 {
@@ -206,6 +218,8 @@ static bool take(struct options *o, struct given *g, int c, char **argv, struct 
 		return true;
 	case OPT_COLOR:
 		return set_color(o, optarg, err);
+	case OPT_MOTION:
+		return set_motion(o, optarg, err);
 	case OPT_ASCII:
 		return o->ascii = true;
 	case OPT_PLAIN:

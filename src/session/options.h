@@ -17,8 +17,8 @@ enum mode {
 
 struct options {
 	enum mode mode;
-	struct run_options run;	   /* cfg is every mode's */
-	const char *theme, *color; /* NULL: not given */
+	struct run_options run;		    /* cfg is every mode's */
+	const char *theme, *color, *motion; /* NULL: not given */
 	bool ascii, plain, restore;
 	const char *journal; /* --restore=NAME; NULL: the newest */
 	char **words; /* files, the demo's name, the theme's: what follows the mode's own word */

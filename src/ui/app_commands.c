@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "cmd/command_line.h"
+#include "panes/rows.h"
 #include "ui/app.h"
 
 /* ---- the line ---- */
@@ -93,12 +95,18 @@ static bool is_short_error(struct bytes out)
 static void show_output(struct app *a, const char *line, struct bytes out)
 {
 	static const char here[] = "\nHERE:\n";
-	size_t word = strcspn(line, " ");
-	const char *own = word && strncmp(line, "help", word) == 0 ? strstr(out.p, here) : NULL;
+	const char *own = bytes_starts(out, BYTES("NAME:\n")) ? strstr(out.p, here) : NULL;
 	struct buf page = {0};
 
 	if (is_short_error(out)) {
-		app_notice(a, out.p);
+		buf_add(&page, out.p, strcspn(out.p, "\n"));
+		if (bytes_find(out,
+			       BYTES("unknown flag"))) { /* etcdctl does not say which was meant */
+			buf_puts(&page, ". ");
+			shell_explain(player_shell(a->p), &page);
+		}
+		app_notice(a, buf_str(&page));
+		buf_free(&page);
 		return;
 	}
 	if (own) {
@@ -172,14 +180,25 @@ static bool stays_open(const struct app *a, enum pane_number focus, bool zoom)
 	       (!a->asked && v->overlay == OVERLAY_NONE && v->focus == focus && v->zoom == zoom);
 }
 
+/* Does the line look for something, on the page that is open? */
+static bool searches(const char *line)
+{
+	struct command_line l = {0};
+	struct buf ignored = {0};
+	bool finds = command_line_read(&l, bytes_of(line), &ignored) && l.row == &cmd_find;
+
+	command_line_free(&l);
+	buf_free(&ignored);
+	return finds;
+}
+
 void app_execute(struct app *a, const char *line)
 {
 	enum pane_number focus = a->v.focus;
 	bool zoom = a->v.zoom;
 
 	line += strspn(line, " ");
-	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) &&
-	    strncmp(line, "find ", 5) != 0)
+	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) && !searches(line))
 		a->v.overlay = OVERLAY_NONE;
 	if (session_asks(a->session)[0] || line[0])
 		run_line(a, line);

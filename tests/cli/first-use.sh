@@ -28,4 +28,12 @@ has "$work/out" 'nothing is being recorded'
 talk 'help script\nhelp stale'
 has "$work/out" 'man -l man/etcdscope-script.5'
 has "$work/out" 'A serializable read'
+talk undo
+has "$work/out" 'did you mean back?'
+
+talk 'member list' --m=5 --motion=off
+is '--m is short for --members' "$(grep -c ', started, ' "$work/out")" 5
+try --motion=fast
+is 'status of --motion=fast' $status 2
+has "$work/err" auto
 finish
