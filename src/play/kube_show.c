@@ -43,7 +43,7 @@ static void put_write_json(struct buf *out, const struct audit_write *write, con
 	tree_set(line, "key", tree_new_text(row_key(row)));
 	tree_set_int(line, "revision", row->main);
 	tree_set_int(line, "bytes", (int64_t)row_value(row).n);
-	meta_set_count(line, "lease", row->lease);
+	meta_set_count(line, "lease", row_lease(row));
 	if (write->writer) {
 		const struct txn_request *txn = &write->request->txn;
 		tree_set_int(line, txn->compares[0].target == COMPARE_MOD ? "if.mod" : "if.version",
