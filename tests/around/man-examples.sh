@@ -7,7 +7,7 @@ mkdir -p "$dir"
 rm -f "$dir"/*
 awk -v dir="$dir" '
 FNR == 1 { page++; inside = 0 }
-/^\.Sh/ { inside = /EXAMPLES/ }
+/^\.Sh|^\.Ss (Examples|Options)/ { inside = /EXAMPLES|Examples/ }
 inside && /^\.Bd -literal/ { n++; block = 1; next }
 /^\.Ed/ { block = 0 }
 block { gsub(/\\e/, "\\"); print >(dir "/" page "-" n) }' man/etcdscope.1 man/etcdscope-script.5

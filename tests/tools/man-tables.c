@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cmd/command_line.h"
 #include "cmd/shell.h"
 #include "cmd/table.h"
 #include "explain/glossary.h"
@@ -93,7 +94,7 @@ static void put_flags(const struct flag_row *flags, size_t n)
 	puts(".El");
 }
 
-static void put_command(const struct command_row *row)
+static void put_command(const struct command_row *row, bool flags)
 {
 	fputs(".It Li ", stdout);
 	put_argument(row->usage);
@@ -104,10 +105,12 @@ static void put_command(const struct command_row *row)
 		put_argument(row->alias);
 		putchar('\n');
 	}
-	put_flags(row->flags, row->nflags);
+	if (flags)
+		put_flags(row->flags, row->nflags);
 }
 
-static void put_commands(void)
+/* in_full: with their flags, and without the commands of etcdctl, which have put_reference. */
+static void put_groups(bool in_full)
 {
 	static const char *const titles[] = {
 	    [GROUP_ETCDCTL] = "Of etcdctl", [GROUP_WATCHERS] = "Watchers",
@@ -117,13 +120,28 @@ static void put_commands(void)
 	};
 
 	for (size_t g = 0; g < sizeof titles / sizeof *titles; g++) {
-		printf(".Ss %s\n.Bl -tag -width Ds\n", titles[g]);
+		if (in_full && g == GROUP_ETCDCTL)
+			continue;
+		printf(".Ss %s\n.Bl -tag -width Ds%s\n", titles[g], in_full ? "" : " -compact");
 		for (size_t i = 0; i < command_count(); i++)
 			if ((size_t)command_table[i]->group == g)
-				put_command(command_table[i]);
+				put_command(command_table[i], in_full);
 		puts(".El");
 	}
-	puts(".Ss Flags of all commands of etcdctl");
+}
+
+static void put_commands(void)
+{
+	put_groups(false);
+}
+
+static void put_own_commands(void)
+{
+	put_groups(true);
+}
+
+static void put_global_flags(void)
+{
 	put_flags(global_flags, global_flag_count());
 }
 
@@ -157,6 +175,31 @@ static void run_line(struct shell *sh, const char *line)
 	buf_free(&err);
 }
 
+/* Makes the users, roles, members and files that an example names, unless it adds them itself. */
+static void prepare(struct shell *sh, const struct command_row *row)
+{
+	static const struct {
+		const char *commands, *line;
+	} needs[] = {
+	    {"member promote", "member add S4 --learner --peer-urls=http://127.0.0.1:42380"},
+	    {"member promote", "start S4"},
+	    {"member promote", "wait 1"},
+	    {"snapshot", "snapshot save s.db"},
+	    {"auth", "user add root:pw"},
+	    {"auth", "role add root"},
+	    {"auth", "user grant-role root root"},
+	    {"user", "user add bob:bobpw"},
+	    {"user", "role add r1"},
+	    {"user", "user grant-role bob r1"},
+	    {"role", "role add r1"},
+	    {"role", "role grant-permission r1 readwrite /a --prefix"},
+	};
+
+	for (size_t i = 0; i < sizeof needs / sizeof *needs && !strstr(row->name, " add"); i++)
+		if (bytes_starts(bytes_of(row->name), bytes_of(needs[i].commands)))
+			run_line(sh, needs[i].line);
+}
+
 /* The example of a command, run on a cluster that has a few things to look at. */
 static void put_example(const struct command_row *row)
 {
@@ -174,7 +217,12 @@ static void put_example(const struct command_row *row)
 		run_line(sh, before[i]);
 	puts(".Bd -literal -offset indent");
 	put_text(row->example);
-	run_line(sh, row->example);
+	prepare(sh, row);
+	struct buf typed = {0};
+	bool asks = shell_opens_block(bytes_of(row->example)) == BLOCK_PASSWORD_TWICE;
+	buf_printf(&typed, "%s%s", row->example, asks ? "\nsecret\nsecret" : "");
+	run_line(sh, buf_str(&typed));
+	buf_free(&typed);
 	put_literal(&sh->out);
 	puts(".Ed");
 	shell_free(sh);
@@ -300,10 +348,11 @@ static const struct {
 	const char *name;
 	void (*put)(void);
 } tables[] = {
-    {.name = "keys", .put = put_keys},	       {.name = "commands", .put = put_commands},
-    {.name = "bugs", .put = put_bugs},	       {.name = "reference", .put = put_reference},
-    {.name = "settings", .put = put_settings}, {.name = "styles", .put = put_styles},
-    {.name = "words", .put = put_words},
+    {.name = "keys", .put = put_keys},		{.name = "commands", .put = put_commands},
+    {.name = "bugs", .put = put_bugs},		{.name = "reference", .put = put_reference},
+    {.name = "settings", .put = put_settings},	{.name = "styles", .put = put_styles},
+    {.name = "words", .put = put_words},	{.name = "own", .put = put_own_commands},
+    {.name = "flags", .put = put_global_flags},
 };
 
 /* The table that a line begins or ends; NULL: none. */
