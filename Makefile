@@ -188,6 +188,7 @@ help:
 	@sed -n 's/^#: //p' $(firstword $(MAKEFILE_LIST))
 
 #: make                    build/etcdscope and compile_commands.json
+#: make fast               build/fast/etcdscope, trained by a profile: what is installed and packaged
 #: make run [DEMO=N]       starts it (installs what is missing first)
 #: make check [T=NAME]     all tests, or those whose name contains NAME
 #: make update             records demos, scripts and the README's picture again
@@ -197,6 +198,7 @@ help:
 #: make layers circles     includes that do not go down; files of a folder that call each other in a circle
 #: make format             clang-format over all sources
 #: make bench              times, one `metric value unit` a line;  make bench-count: instructions
+#: make bench-fast         the times of `make fast`; LAYERS="cluster script" picks some
 #: make bench-bounds       makes today's instructions the bounds of `make check`
 #: make sim SEEDS=A..B      random clusters and faults, every invariant checked
 #: make real               scripts for one member on a real etcd and here, side by side
@@ -210,7 +212,7 @@ help:
 #: make docs               the manual as HTML, in build/docs
 #: make web                the page of `export FILE.html`, with emcc; make install takes it along
 #: make site               build/site: pages with all demos, and the manual
-#: make install uninstall  DESTDIR= PREFIX= bindir= mandir= datadir=
+#: make install uninstall  DESTDIR= PREFIX= bindir= mandir= datadir=; FAST=no takes the plain build
 #: make package            a Debian package, in build/package
 #: make clean              removes build/
 
@@ -324,6 +326,8 @@ site: all
 	$(Q)test -e $(page) || $(MAKE) web
 	@sh src/web/site.sh $(B)/etcdscope $(page) build/site
 
+include tests/tools/fast.mk
+
 # --- installing
 
 # What is installed knows where its demos and themes are: base/program.c is compiled for each datadir, and the program linked with that.
@@ -339,8 +343,14 @@ $(place)/etcdscope: $(filter-out %/base/program.o,$(call obj,$(main) $(src))) $(
 $(B)/etcdscope.%: $(B)/etcdscope tests/tools/completion.sh $(demos) $(themes)
 	$(Q)sh tests/tools/completion.sh $* $< >$@.$$$$ && mv $@.$$$$ $@
 
-.PHONY: install uninstall package clean
-install: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
+.PHONY: install install-built uninstall package clean
+ifeq ($(FAST),no)
+install: install-built
+else
+install: fast
+	+$(Q)$(make_fast) install-built
+endif
+install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(INSTALL) -d '$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
 		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
 		'$(DESTDIR)$(bashdir)' '$(DESTDIR)$(zshdir)'

@@ -2,7 +2,7 @@
 set -eu
 dir=${TMPDIR:-/tmp}/install
 rm -rf "$dir"
-make=${MAKE:-make}
+make="${MAKE:-make} FAST=no"
 options="bindir=/opt/bin mandir=/opt/man docdir=/opt/doc"
 $make install DESTDIR="$dir" $options >/dev/null
 for file in opt/bin/etcdscope opt/man/man1/etcdscope.1 opt/man/man5/etcdscope-script.5 opt/man/man5/etcdscope-theme.5 \
@@ -22,3 +22,5 @@ left=$(find "$dir" -type f)
 for part in bin/etcdscope share/man/man1 share/etcdscope/demos share/doc/etcdscope; do
 	$make -n install B="$dir.other" PREFIX=/elsewhere | grep -q "'/elsewhere/$part'" || { echo "PREFIX does not reach $part" && exit 1; }
 done
+# without FAST=no it is the trained program that is installed
+${MAKE:-make} -n install B="$dir.other" | grep -q -- "-m 755 $dir.other/fast/" || { echo "make install does not take the fast build" && exit 1; }

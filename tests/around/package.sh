@@ -1,7 +1,7 @@
 # `make package`: installed with dpkg into a system of its own, the program plays a demo that was installed; removed, it leaves nothing behind.
 set -eu
 command -v dpkg-shlibdeps >/dev/null || { echo 'dpkg-dev is not installed' && exit 77; }
-package=$(${MAKE:-make} --no-print-directory package 2>&1 | tail -n 1) || { echo "$package" && exit 1; }
+package=$(${MAKE:-make} --no-print-directory package FAST=no 2>&1 | tail -n 1) || { echo "$package" && exit 1; }
 package=$(echo "$package" | tail -n 1)
 
 # Outside of this tree, where the program would find the tree's demos.

@@ -22,11 +22,15 @@ void bench_report(const char *metric, double *samples, size_t n, double scale, c
 
 void bench_raft(void);	  /* bench_raft.c: Raft alone */
 void bench_store(void);	  /* bench_store.c: one member's store */
-void bench_cluster(void); /* bench_cluster.c: the whole world */
+void bench_put(void);	  /* bench_cluster.c: a put through the whole world */
+void bench_cluster(void); /* the same at other sizes, and without checks or history */
 void bench_script(void);  /* bench_script.c: the command line from end to end */
 void bench_back(void);	  /* bench_back.c: going back in time */
 void bench_seeds(void);	  /* bench_seeds.c: random clusters and faults */
 void bench_start(void);	  /* bench_start.c: the program from its start to its end */
+
+/* Scripts of all kinds, once, for the profile of `make fast`. */
+void bench_script_train(void);
 
 /* For callgrind.  n puts through a three-member cluster of 1,000 keys; n proposals through three
  * members of Raft alone; a store of n keys and then n of one operation: update, get, range, replay,

@@ -203,10 +203,14 @@ static void report_start(void)
 	bench_report("es.cluster.start", ms, runs, 1e3, "ms");
 }
 
-void bench_cluster(void)
+void bench_put(void)
 {
 	report("es.put.all3.1000", 1000, 20000, 0);
 	report("es.put.all3.100000", 100000, 20000, 0);
+}
+
+void bench_cluster(void)
+{
 	report("es.put.all3.1000000", 1000000, 20000, 0);
 	report_long_log();
 	report("es.put.nohistory", 1000, 20000, NO_HISTORY);

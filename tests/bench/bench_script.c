@@ -124,3 +124,36 @@ void bench_script(void)
 	free(puts_file);
 	free(mixed_file);
 }
+
+/* Keys and values of many lengths, with watchers, leases and compactions. */
+static void write_training(FILE *f)
+{
+	fputs("watch /pods/1 --prefix\nlease grant 600\n", f);
+	for (unsigned i = 1; i <= 20000; i++) {
+		unsigned key = i * 2654435761u % 5000;
+		fprintf(f, "put /pods/%u %0*u%s\n", key, (int)(i % 150), i,
+			i % 50 ? "" : " --lease=1");
+		if (i % 10 == 0)
+			fprintf(f, "get /pods/%u --prefix --limit=5\ndel /pods/%u\n", key, key / 2);
+		if (i % 2000 == 0)
+			fprintf(f, "compaction %u\nwait 1s\n", i - 500);
+	}
+}
+
+void bench_script_train(void)
+{
+	struct run_options o = {.format = "simple", .mode = RUN_UPDATE, .trace = TRACE_STORY};
+	char *file = bench_script_file(write_training);
+
+	config_init(&o.cfg);
+	check_that(run_quietly(&o, file) == 0);
+	o.trace = TRACE_NONE;
+	o.mode = RUN_VERIFY;
+	check_that(run_quietly(&o, file) == 0);
+	o.mode = RUN_PRINT;
+	o.cfg.check = CHECK_STEP;
+	o.cfg.history = true;
+	check_that(run_quietly(&o, file) == 0);
+	unlink(file);
+	free(file);
+}

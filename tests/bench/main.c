@@ -1,7 +1,8 @@
-/* etcdscope-bench [NAME...]: all layers, or those named (raft, store, cluster, script, back,
+/* etcdscope-bench [NAME...]: all layers, or those named (raft, store, put, cluster, script, back,
  * seeds, start).
  * etcdscope-bench count OPERATION N: N operations and nothing else, for counting instructions
  * (count.sh).
+ * etcdscope-bench train: a few seconds of all kinds of work, for the profile of `make fast`.
  */
 #include <stdbool.h>
 #include <stdio.h>
@@ -16,10 +17,10 @@ static const struct layer {
 	void (*run)(void);
 } layers[] = {
     /* first: what it starts would inherit how much memory this program has had */
-    {.name = "start", .run = bench_start},   {.name = "raft", .run = bench_raft},
-    {.name = "store", .run = bench_store},   {.name = "cluster", .run = bench_cluster},
-    {.name = "script", .run = bench_script}, {.name = "back", .run = bench_back},
-    {.name = "seeds", .run = bench_seeds},
+    {.name = "start", .run = bench_start},     {.name = "raft", .run = bench_raft},
+    {.name = "store", .run = bench_store},     {.name = "put", .run = bench_put},
+    {.name = "cluster", .run = bench_cluster}, {.name = "script", .run = bench_script},
+    {.name = "back", .run = bench_back},       {.name = "seeds", .run = bench_seeds},
 };
 
 double bench_cpu(void)
@@ -80,8 +81,18 @@ static int count(const char *operation, size_t n)
 	return 0;
 }
 
+static int train(void)
+{
+	bench_script_train();
+	bench_cluster_count(40000);
+	bench_seeds();
+	return 0;
+}
+
 int main(int argc, char **argv)
 {
+	if (argc == 2 && strcmp(argv[1], "train") == 0)
+		return train();
 	if (argc == 4 && strcmp(argv[1], "count") == 0)
 		return count(argv[2], strtoul(argv[3], NULL, 10));
 	for (size_t i = 0; i < sizeof layers / sizeof *layers; i++) {

@@ -1,0 +1,32 @@
+# `make fast`: the program optimised as a whole (-flto) and for what it does most (a profile).
+#
+# One folder is built twice: first with counters, which a short run of the benchmark and the demos fills, then with
+# what they counted.  Code that the run does not reach is optimised as usual.  clang needs llvm-profdata for that.
+
+fast = $(B)/fast
+profile = $(abspath $(fast))/profile
+PROFDATA ?= $(shell $(CC) -print-prog-name=llvm-profdata)
+ifeq ($(is_clang),0)
+fast_flags = -flto=auto -fprofile-use=$(profile) -fprofile-partial-training -Wno-missing-profile
+else
+fast_flags = -flto -fprofile-use=$(profile) -Wno-profile-instr-unprofiled -Wno-backend-plugin
+endif
+make_fast = $(MAKE) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(fast_flags))
+
+$(fast)/.trained: $(src) $(main) $(headers) $(bench) $(B)/.flags
+	$(Q)$(if $(filter 0,$(is_clang)),,command -v $(PROFDATA) >/dev/null || \
+		{ echo 'make fast needs llvm-profdata with clang (Debian: llvm); FAST=no installs the plain build' >&2; exit 1; })
+	+$(Q)$(MAKE) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) -fprofile-generate=$(profile)) $(fast)/etcdscope $(fast)/etcdscope-bench
+	$(call say,TRAIN,$(fast))
+	$(Q)rm -rf $(profile)
+	$(Q)$(fast)/etcdscope-bench train >/dev/null
+	$(Q)$(fast)/etcdscope run --verify $(demos) >/dev/null
+	$(Q)$(if $(filter 0,$(is_clang)),,$(PROFDATA) merge -o $(profile)/default.profdata $(profile)/*.profraw)
+	$(Q)touch $@
+
+.PHONY: fast bench-fast
+fast: $(fast)/.trained
+	+$(Q)$(make_fast) $(fast)/etcdscope
+bench-fast: fast
+	+$(Q)$(make_fast) $(fast)/etcdscope-bench >&2
+	@$(fast)/etcdscope-bench $(LAYERS)
