@@ -6,7 +6,7 @@ dir=$(mktemp -d /tmp/etcdscope-clone.XXXXXX) # outside of this tree, where the p
 trap 'rm -rf "$dir"' EXIT
 step() { "$@" >"$dir/log" 2>&1 || { tail -n 20 "$dir/log" && exit 1; }; }
 step git clone -q "file://$(git rev-parse --show-toplevel)" "$dir/clone"
-step ${MAKE:-make} -C "$dir/clone" -j2 CFLAGS=-O0 PREFIX="$dir/usr" install
+step ${MAKE:-make} -C "$dir/clone" -j2 CFLAGS=-O0 FAST=no PREFIX="$dir/usr" install
 mv "$dir/clone" "$dir/moved"
 sed -i '1s/.*/# Demo 3: Installed - and found/' "$dir/usr/share/etcdscope/demos/03-compaction.scope"
 (cd / && "$dir/usr/bin/etcdscope" demo 3 </dev/null) >"$dir/out" 2>&1 || { cat "$dir/out" && exit 1; }
