@@ -17,13 +17,13 @@ struct written {
 static VEC(struct written) written;
 static struct buf page;
 
-/* Settings last as long as the page: theirs is the only name that begins at the root. */
+/* Settings last as long as the page: they lie in the home that engine.js names. */
 bool replace_file(const char *path, struct bytes text, struct buf *err)
 {
 	struct written w = {0};
 
 	(void)err;
-	if (path[0] == '/')
+	if (bytes_starts(bytes_of(path), BYTES("/./.config/")))
 		return true;
 	w.name = xstrdup(path);
 	buf_put_bytes(&w.text, text);

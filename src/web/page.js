@@ -15,7 +15,14 @@ function kept(name) {
   try { return JSON.parse(localStorage.getItem(name)); } catch { return null; }
 }
 function keep(name, value) {
-  try { localStorage.setItem(name, JSON.stringify(value)); } catch { /* a private window: nothing is kept */ }
+  try { localStorage.setItem(name, JSON.stringify(value)); } catch { warnOnce(); }
+}
+let warned = false;
+function warnOnce() {
+  if (warned || !history.length) return; // who has only stepped loses nothing
+  warned = true;
+  engine.put("This browser does not keep your work: `save work.scope` downloads it.");
+  act(calls.web_notice);
 }
 function keepWork() {
   clearTimeout(saving);
@@ -100,15 +107,17 @@ function placeLine() {
   if (document.activeElement !== line) line.focus({ preventScroll: true });
 }
 
+function download(name, data) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([data]));
+  link.download = name.replace(/^.*\//, "");
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+}
+
 function offerFiles() {
-  for (let name; (name = engine.get(calls.web_file_name())); calls.web_file_taken()) {
-    const data = new Uint8Array(calls.memory.buffer, calls.web_file(), calls.web_file_size()).slice();
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(new Blob([data]));
-    link.download = name.replace(/^.*\//, "");
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 60000);
-  }
+  for (let name; (name = engine.get(calls.web_file_name())); calls.web_file_taken())
+    download(name, new Uint8Array(calls.memory.buffer, calls.web_file(), calls.web_file_size()).slice());
 }
 
 // After whatever was done.
@@ -218,14 +227,16 @@ function onKey(event) {
   event.preventDefault();
 }
 
-// Several lines are a command each, as if typed one after the other.
+// Several lines are understood as a whole, or refused; then they are typed one after the other.
 function onPaste(event) {
-  const lines = event.clipboardData.getData("text").split(/\r\n|\r|\n/);
-  if (lines.length < 2) return;
+  const text = event.clipboardData.getData("text");
+  if (!/[\r\n]/.test(text)) return;
   event.preventDefault();
+  engine.put(text.replace(/\r\n?/g, "\n"));
+  const lines = engine.get(calls.web_paste()).split("\n");
   const next = () => {
     if (calls.web_is_busy()) return setTimeout(next, 20);
-    if (lines.length === 1 && !lines[0]) return;
+    if (lines.length === 1 && !lines[0]) return act(() => {});
     const line = $("line");
     line.value = line.value + lines.shift();
     edited();
@@ -295,7 +306,7 @@ function begin() {
   const before = kept(place), back = before && before.lesson === lesson && before.work;
   const start = back || (lesson === "null" ? "" : lesson);
   engine.put(start);
-  if (!calls.web_begin(dark.matches ? 1 : 0) && back) keep(place, null);
+  if (!calls.web_begin(dark.matches ? 1 : 0) && back) download("work.json", back); // what does not run again is not thrown away
   $("anew").hidden = !back;
 }
 

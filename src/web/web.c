@@ -224,6 +224,24 @@ int web_line_complete(void)
 	return line_page_complete(page.app.line);
 }
 
+const char *web_paste(void)
+{
+	struct buf why = {0};
+
+	buf_clear(&page.answer);
+	if (!session_paste(page.app.session, buf_bytes(&page.room), &page.answer, &why)) {
+		buf_clear(&page.answer);
+		app_notice(&page.app, buf_str(&why));
+	}
+	buf_free(&why);
+	return answer();
+}
+
+void web_notice(void)
+{
+	app_notice(&page.app, buf_str(&page.room));
+}
+
 int web_line_is_secret(void)
 {
 	return session_asks_secret(page.app.session);

@@ -39,6 +39,10 @@ void web_line_edit(size_t cursor);
 /* Completes the word at the cursor; false: there was nothing to add or to list. */
 int web_line_complete(void);
 void web_line_enter(void);
+/* The lines to be typed for a pasted text in the room; "": it is refused, and the screen says why. */
+const char *web_paste(void);
+/* Shows the text in the room as a message. */
+void web_notice(void);
 int web_line_is_secret(void);
 
 /* A long command runs for a moment at a time.  Goes on with it; false: nothing is under way. */

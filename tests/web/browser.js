@@ -51,6 +51,12 @@ async function until(what, test) {
 }
 const shows = (text) => until(text, (all) => all.includes(text));
 
+const paste = (text) => value(`{
+  const clipboardData = new DataTransfer();
+  clipboardData.setData("text", ${JSON.stringify(text)});
+  document.getElementById("line").dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
+}`);
+
 async function open() {
   await ask("Page.navigate", { url: "file://" + path.resolve(page) });
   await shows("LEADER");
@@ -64,7 +70,7 @@ async function main() {
   const start = await screen();
   const first = await value("Number(document.documentElement.dataset.ms)");
   await key(" ", " ");
-  const stepped = await until("another step", (text) => text !== start);
+  await until("another step", (text) => text !== start);
   await key("ArrowLeft");
   await until("the start again", (text) => text === start);
   const times = await value(`(async () => {
@@ -82,6 +88,8 @@ async function main() {
   await shows("put /typed <b>&amp;");
   await key("Enter", "\r");
   await until("the reply", (text) => /put \/typed/.test(text) && /OK/.test(text));
+  await paste("$ etcdctl put /pasted 1\nOK\n");
+  await shows("> put /pasted 1");
   await ask("Input.insertText", { text: "wait 604800" });
   await key("Enter", "\r");
   await value("new Promise((resolve) => setTimeout(resolve, 60))");
@@ -97,7 +105,7 @@ async function main() {
   if (picture) fs.writeFileSync(picture, Buffer.from((await ask("Page.captureScreenshot")).data, "base64"));
   const median = times[times.length >> 1];
   console.log(`first picture ${first} ms, median step ${median.toFixed(1)} ms, ${fs.statSync(page).size} bytes`);
-  if (stepped === start) throw new Error("no step");
+  if (median > 16) throw new Error("a step takes more than 16 ms");
 }
 
 const end = (status) => {

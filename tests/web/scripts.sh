@@ -2,4 +2,4 @@
 . tests/web/page.inc
 need_page
 exec node tests/web/engine.js verify "$program" \
-	$(grep -L -e --from= demos/*.scope tests/scripts/*.scope tests/cluster/*.scope tests/incidents/*.scope tests/conformance/3.4/*.scope)
+	$(grep -L -e --from= demos/*.scope demos/incidents/*.scope tests/scripts/*.scope tests/cluster/*.scope tests/incidents/*.scope tests/conformance/3.4/*.scope)
