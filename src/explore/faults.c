@@ -25,15 +25,9 @@ const char *action_class_name(enum fault_class c)
 
 enum fault_class draw_class(const struct action *a)
 {
+	/* Requests that count as faults; the others have their class in their rows. */
 	static const uint8_t classes[ACT_KINDS] = {
-	    [ACT_PARTITION] = CLASS_PARTITION,
-	    [ACT_CUT] = CLASS_CUT,
-	    [ACT_TIMEOUT] = CLASS_TIMEOUT,
 	    [ACT_MOVE_LEADER] = CLASS_TIMEOUT,
-	    [ACT_LINK] = CLASS_NET,
-	    [ACT_DISK] = CLASS_DISK,
-	    [ACT_PAUSE] = CLASS_PAUSE,
-	    [ACT_CLOCK] = CLASS_CLOCK,
 	    [ACT_MEMBER_ADD] = CLASS_MEMBERS,
 	    [ACT_MEMBER_REMOVE] = CLASS_MEMBERS,
 	    [ACT_MEMBER_PROMOTE] = CLASS_MEMBERS,
@@ -41,6 +35,8 @@ enum fault_class draw_class(const struct action *a)
 
 	if (a->kind == ACT_KILL)
 		return a->how == KILL_POWER ? CLASS_POWER : CLASS_KILL;
+	if (faults[a->kind] && !faults[a->kind]->ends)
+		return (enum fault_class)faults[a->kind]->often[0].class;
 	return (enum fault_class)classes[a->kind];
 }
 

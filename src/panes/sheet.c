@@ -169,6 +169,20 @@ uint64_t sheet_entry_beside(const struct scene *s, bool right)
 	return right ? i + (i < last) : i - (i > oldest);
 }
 
+static bool belongs(const struct member *m)
+{
+	return m->condition != MEMBER_REMOVED && m->condition != MEMBER_ABSENT;
+}
+
+static unsigned count_members(const struct world *w)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		n += belongs(w->members[i]);
+	return n;
+}
+
 /* Members that have this very entry on disk. */
 static unsigned disks_of(const struct world *w, const struct entry *e)
 {
@@ -176,7 +190,8 @@ static unsigned disks_of(const struct world *w, const struct entry *e)
 
 	for (unsigned i = 0; i < w->nmembers; i++) {
 		const struct entry *own = member_entry(w->members[i], e->index);
-		n += own && own->term == e->term && e->index <= member_stable(w->members[i]);
+		n += belongs(w->members[i]) && own && own->term == e->term &&
+		     e->index <= member_stable(w->members[i]);
 	}
 	return n;
 }
@@ -194,12 +209,12 @@ void sheet_tell_entry(const struct scene *s, uint64_t index, struct buf *out)
 		   (unsigned long long)e->term, kind);
 	if (made && made->request)
 		buf_printf(out, " of request %llu", (unsigned long long)made->request);
-	buf_printf(out, ", on %u of %u disks", disks_of(s->w, e), s->w->nmembers);
+	buf_printf(out, ", on %u of %u disks", disks_of(s->w, e), count_members(s->w));
 	if (made && made->after > made->before)
 		buf_printf(out, ", revision %lld", (long long)made->after);
 	else if (made)
 		buf_puts(out, ", no revision");
-	else
+	else if (index > world_member(s->w, world_counters_member(s->w))->applied)
 		buf_puts(out, ", not applied");
 	buf_puts(out, ".");
 }
@@ -436,21 +451,20 @@ static int64_t last_change(const struct key_index_view *v, int64_t rev, bool *de
 	return 0;
 }
 
-/* What an entry has done to a key, as its request says; NULL: nothing. */
-static const char *change_by(const struct request *q, struct bytes key)
+/* The key that an entry has changed for certain, as its request says.  What a transaction or the
+ * delete of a range did only its rows tell: behind a compaction such a cell is blank. */
+static bool sure_change(const struct sheet *h, uint64_t i, struct bytes *key, bool *deleted)
 {
-	const char *last = NULL, *found;
+	const struct request *q = request_of(entry_shown(h->s->w, i));
+	const struct column *col = &h->column[i - h->first];
 
-	if (!q)
-		return NULL;
-	if (q->kind == REQ_PUT)
-		return bytes_eq(q->put.key, key) ? "put" : NULL;
-	if (q->kind == REQ_DELETE_RANGE)
-		return key_range_has(q->del.range, key) ? "del" : NULL;
-	for (size_t i = 0; q->kind == REQ_TXN && i < q->txn.nsuccess; i++)
-		if ((found = change_by(&q->txn.success[i], key)))
-			last = found;
-	return last;
+	if (!q || col->after <= col->before)
+		return false;
+	*deleted = q->kind == REQ_DELETE_RANGE && !q->del.range.end.n;
+	if (!*deleted && q->kind != REQ_PUT)
+		return false;
+	*key = *deleted ? q->del.range.key : q->put.key;
+	return true;
 }
 
 /* Up to where a compaction of this step has taken rows away; 0: there was none. */
@@ -468,15 +482,13 @@ static int64_t compacted_now(const struct sheet *h)
 static void put_gone_cells(const struct sheet *h, struct canvas *c, int y, struct bytes key)
 {
 	int64_t upto = compacted_now(h);
+	struct bytes changed;
+	bool deleted;
 
-	for (uint64_t i = h->first; upto && i <= h->last; i++) {
-		const struct column *k = &h->column[i - h->first];
-		const char *change = k->after > k->before && k->after <= upto
-					 ? change_by(request_of(entry_shown(h->s->w, i)), key)
-					 : NULL;
-		if (change)
-			put_cell(h, c, y, i, true, change, STYLE_HINT);
-	}
+	for (uint64_t i = h->first; upto && i <= h->last; i++)
+		if (h->column[i - h->first].after <= upto &&
+		    sure_change(h, i, &changed, &deleted) && bytes_eq(changed, key))
+			put_cell(h, c, y, i, true, deleted ? "del" : "put", STYLE_HINT);
 }
 
 void sheet_key(const struct sheet *h, struct canvas *c, int y, const struct mvcc *store,
@@ -510,31 +522,35 @@ void sheet_value(const struct sheet *h, struct canvas *c, int y, const struct ro
 		if (row_is_tombstone(row))
 			put_plain(h, c, y, i, h->wide ? "deleted" : "del");
 		else if (h->wide || row_value(row).n < SHEET_NARROW)
-			draw_bytes(c, cell_x(h, i) + 1, y, h->width - 1, STYLE_NORMAL,
-				   row_value(row), false);
+			draw_value(c, cell_x(h, i) + 1, y, h->width - 1, STYLE_NORMAL, row);
 	}
 }
 
 /* --- watchers and leases */
 
-/* Does the entry's transaction hold something that the watcher wants to hear of? */
-static bool concerns(const struct mvcc *store, const struct column *col,
-		     const struct watch_client *k)
+static bool wants(const struct watch_client *k, struct bytes key, bool deleted)
 {
-	struct revision from = {.main = col->before + 1};
+	return key_range_has(k->range, key) && !(deleted ? k->no_delete : k->no_put);
+}
 
-	for (uint64_t i = mvcc_row_at_or_after(store, from); i < mvcc_row_count(store); i++) {
-		const struct row *row = mvcc_row(store, i);
-		if (row->main > col->after)
-			return false;
-		if (key_range_has(k->range, row_key(row)) &&
-		    !(row_is_tombstone(row) ? k->no_delete : k->no_put))
+/* Has the entry written something that the watcher wants to hear of? */
+static bool concerns(const struct sheet *h, uint64_t i, const struct watch_client *k)
+{
+	const struct mvcc *store = &world_member(h->s->w, world_counters_member(h->s->w))->store;
+	const struct column *col = &h->column[i - h->first];
+	uint64_t at = mvcc_row_at_or_after(store, (struct revision){.main = col->before + 1});
+	struct bytes key;
+	bool deleted;
+
+	if (sure_change(h, i, &key, &deleted))
+		return wants(k, key, deleted);
+	for (; at < mvcc_row_count(store) && mvcc_row(store, at)->main <= col->after; at++)
+		if (wants(k, row_key(mvcc_row(store, at)), row_is_tombstone(mvcc_row(store, at))))
 			return true;
-	}
 	return false;
 }
 
-/* It may have got what the store has no longer. */
+/* Is an event of the column among the watcher's newest? */
 static bool got(const struct recent *r, const struct column *col, uint32_t watcher)
 {
 	const struct got_event *last[RECENT_EVENTS];
@@ -545,47 +561,29 @@ static bool got(const struct recent *r, const struct column *col, uint32_t watch
 	return false;
 }
 
-/* Compaction has taken the entry's rows before the watcher got them; its request still names them. */
-static bool is_lost(const struct sheet *h, uint64_t i, const struct mvcc *store,
-		    const struct watch_client *k)
-{
-	const struct request *q = request_of(entry_shown(h->s->w, i));
-	int64_t rev = h->column[i - h->first].after;
-
-	if (!q || rev >= store->compact_rev ||
-	    got(player_recent(h->s->p), &h->column[i - h->first], k->number))
-		return false;
-	if (rev <= k->seen && !(k->informer && k->nlists > 1 && rev <= k->listed_rev))
-		return false;
-	if (q->kind == REQ_PUT)
-		return !k->no_put && key_range_has(k->range, q->put.key);
-	if (q->kind == REQ_DELETE_RANGE)
-		return !k->no_delete && key_range_has(k->range, q->del.range.key);
-	return concerns(store, &h->column[i - h->first], k);
-}
-
 void sheet_watcher(const struct sheet *h, struct canvas *c, int y, const struct watch_client *k)
 {
 	const struct world *w = h->s->w;
-	const struct mvcc *store = &world_member(w, world_counters_member(w))->store;
+	int64_t compacted = world_member(w, world_counters_member(w))->store.compact_rev;
 	const struct recent *recent = player_recent(h->s->p);
 	int64_t from = recent_watched_from(recent, k->number);
 
 	for (uint64_t i = h->first; i <= h->last; i++) {
 		const struct column *col = &h->column[i - h->first];
 		char text[24];
-		if (col->after <= col->before || col->after < from)
+		if (col->after < from || !(concerns(h, i, k) || got(recent, col, k->number)))
 			continue;
-		if (is_lost(h, i, store, k)) {
-			snprintf(text, sizeof text, "-r%lld-", (long long)col->after);
+		/* An informer that has listed again has jumped over what it had not got. */
+		bool jumped =
+		    k->nlists > 1 && col->after <= k->listed_rev && !got(recent, col, k->number);
+		bool told = col->after <= k->seen,
+		     lost = jumped || (!told && col->after < compacted);
+		snprintf(text, sizeof text, lost ? "-r%lld-" : "r%lld", (long long)col->after);
+		if (lost)
 			put_plain(h, c, y, i, text);
-			continue;
-		}
-		if (!concerns(store, col, k) && !got(recent, col, k->number))
-			continue;
-		bool told = col->after <= k->seen;
-		snprintf(text, sizeof text, "r%lld", (long long)col->after);
-		put_cell(h, c, y, i, told, text, told ? column_style(h, i) : STYLE_UNCOMMITTED);
+		else
+			put_cell(h, c, y, i, told, text,
+				 told ? column_style(h, i) : STYLE_UNCOMMITTED);
 	}
 }
 
@@ -608,8 +606,9 @@ void sheet_lease(const struct sheet *h, struct canvas *c, int y, int64_t id)
 			bool fits = (int)strlen(text) <= h->width - 2 - h->wide;
 			put_cell(h, c, y, i, true, fits ? text : "new", column_style(h, i));
 		} else if (q && q->kind == REQ_LEASE_REVOKE && q->revoke.id == id) {
-			put_cell(h, c, y, i, true, "end", column_style(h, i));
-			ended = true;
+			ended = h->column[i - h->first].after != 0;
+			put_cell(h, c, y, i, ended, "end",
+				 ended ? column_style(h, i) : STYLE_UNCOMMITTED);
 		} else if (!ended) {
 			put_line(h, c, y, i);
 		}

@@ -8,6 +8,7 @@
 #include "ui/curses_private.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -352,7 +353,10 @@ static void flush(struct tty *t)
 
 	for (size_t sent = 0; sent < out->n;) {
 		ssize_t n = write(STDOUT_FILENO, out->p + sent, out->n - sent);
-		if (n < 0 && errno != EINTR)
+		if (n < 0 &&
+		    errno == EAGAIN) /* whoever shares the terminal has told it not to wait */
+			poll(&(struct pollfd){.fd = STDOUT_FILENO, .events = POLLOUT}, 1, -1);
+		else if (n < 0 && errno != EINTR)
 			break; /* the terminal has gone away: tty_key notices */
 		sent += n > 0 ? (size_t)n : 0;
 	}
