@@ -11,6 +11,8 @@ const struct screen_setting screen_settings[] = {
     {"layout", "auto|tiny|standard|large|wall|kinds", "form of the screen"},
     {"theme", NULL, "its colours"},
     {"pgdn", "pane|step", "what PgDn and PgUp move while a pane has the focus"},
+    {"fold", "on|off",
+     "hides Kubernetes' heartbeats, leader elections and Events, and counts them"},
     {NULL, NULL, NULL},
 };
 

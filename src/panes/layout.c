@@ -70,8 +70,8 @@ void layout_members(struct members_layout *m, struct rect r, int members, bool s
 	int divider = layout_divider(r.w);
 
 	*m = (struct members_layout){.axis = -1, .log_title = -1, .disks = -1, .askers = -1};
-	m->slim = slim || divider < 0 || r.h < beside_height(members);
-	m->tight = members >= SMALLEST_TIGHT;
+	m->slim = slim || divider < 0 || r.h < members;
+	m->tight = members >= SMALLEST_TIGHT || r.h < beside_height(members);
 	if (m->slim) {
 		if (r.h >= beside_height(members) + members)
 			m->time = (struct rect){r.x + WIDE_BADGE, r.y, r.w - WIDE_BADGE,
@@ -85,7 +85,7 @@ void layout_members(struct members_layout *m, struct rect r, int members, bool s
 					time_height(members, m->tight, false)};
 		m->log = r.y;
 		m->pitch = m->tight ? 1 : 2;
-		m->disks = r.y + beside_height(members) - 1;
+		m->disks = r.h < beside_height(members) ? -1 : r.y + beside_height(members) - 1;
 	}
 }
 
@@ -129,6 +129,14 @@ static const struct gift stage[] = {
     {CLIENT, 5},      {ROW_COUNTERS, 0},  {FACTS, 99},
 };
 
+static const struct gift kubernetes[] = {
+    {ROW_KEYS, 1},	{ROW_COUNTERS, 1}, {CLIENT, 2},	     {MEMBERS, 0},     {STORY, 2},
+    {FACTS, 3},		{ROW_HEADER, 1},   {TITLE_FACTS, 1}, {TITLE_STORY, 1}, {TITLE_CLIENT, 1},
+    {TITLE_MEMBERS, 1}, {STORY, 3},	   {FACTS, 10},	     {STORY, 4},       {TITLE_WATCH, 1},
+    {ROW_HINT, 1},	{FACTS, 12},	   {CLIENT, 3},	     {FACTS, 16},      {STORY, 6},
+    {CLIENT, 6},	{FACTS, 99},
+};
+
 struct shares {
 	int left, given[PARTS];
 };
@@ -146,11 +154,14 @@ static void give(struct shares *s, enum part p, int upto)
 
 /* Rows that the members want: their log below the picture where everything else still has a place,
  * and what the sheet says of the newest entries where there is air. */
-static int members_rows(const struct layout *l, int members)
+static int members_rows(const struct layout *l, const struct layout_wants *w)
 {
 	enum { BESIDE = 20, AIR = 8 };
+	int members = w->members;
 	int stacked = stacked_height(members), room = l->rows - BESIDE + 2;
 
+	if (w->kube)
+		return l->kind >= LAYOUT_LARGE && stacked + AIR <= room ? stacked : members;
 	if (l->kind == LAYOUT_TINY) /* a telephone is narrow and tall */
 		return members + (l->columns < 80 && room > beside_height(members) + members
 				      ? beside_height(members)
@@ -168,17 +179,19 @@ static int counters_rows(const struct layout *l)
 	return l->kind == LAYOUT_WALL ? 3 : 1;
 }
 
-static void share(struct shares *s, const struct layout *l, int members)
+static void share(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
 	bool small = l->kind == LAYOUT_TINY;
 	const struct gift *gifts = small ? tiny : stage;
 	size_t n = small ? sizeof tiny / sizeof *tiny : sizeof stage / sizeof *stage;
 
+	if (w->kube)
+		gifts = kubernetes, n = sizeof kubernetes / sizeof *kubernetes;
 	s->left = l->rows - 1; /* the prompt */
 	for (size_t i = 0; i < n; i++)
 		give(s, (enum part)gifts[i].part,
 		     gifts[i].upto		? gifts[i].upto
-		     : gifts[i].part == MEMBERS ? members_rows(l, members)
+		     : gifts[i].part == MEMBERS ? members_rows(l, w)
 						: counters_rows(l));
 }
 
@@ -201,7 +214,9 @@ static void place_facts(struct layout *l, const struct shares *s, const struct l
 {
 	int rows = s->given[FACTS], watch;
 
-	if (s->given[TITLE_WATCH])
+	if (w->kube) /* the programs, and the nodes in one row or a row each */
+		watch = rows >= 12 ? 4 : rows > 2 ? 2 : 0;
+	else if (s->given[TITLE_WATCH])
 		watch = rows * 3 / 8;
 	else
 		watch = w->facts_of_watch < rows ? w->facts_of_watch : rows - (rows > 1);
@@ -268,7 +283,7 @@ void layout_cut(struct layout *l, int columns, int rows, const struct layout_wan
 		cut_micro(l);
 		return;
 	}
-	share(&s, l, w->members);
+	share(&s, l, w);
 	place_bottom(l, &s);
 	place_panes(l, &s, w);
 }

@@ -14,6 +14,7 @@
 struct layout_wants {
 	int members;
 	int facts_of_watch;    /* rows that watchers and leases would fill beside the store's */
+	bool kube;	       /* objects, programs and nodes need the rows more than Raft does */
 	enum pane_number zoom; /* PANE_STAGE: none */
 	enum layout_choice choice;
 };

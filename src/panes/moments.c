@@ -6,10 +6,12 @@
 #include <string.h>
 
 #include "api/request.h"
+#include "kube/view.h"
+#include "panes/request_text.h"
 #include "raft/raft.h"
 
 /* A message that has left and not arrived. */
-struct flight {
+struct sent {
 	struct trace_msg msg;
 	uint8_t from, to;
 	size_t moment; /* NO_MOMENT: it is not shown */
@@ -21,7 +23,7 @@ struct reader {
 	const struct trace_record *r; /* the present one */
 	uint64_t record;	      /* its number */
 	size_t step;
-	VEC(struct flight) flights;
+	VEC(struct sent) flights;
 	uint64_t acked[LANES_MAX], told[LANES_MAX]; /* log index, commit index; in this term */
 	uint64_t committed;			    /* by the leader */
 	bool asked[LANES_MAX];			    /* a heartbeat is shown that it has to answer */
@@ -32,13 +34,14 @@ struct reader {
 
 static struct moment *add(struct reader *a, enum moment_kind kind, unsigned from, unsigned to)
 {
-	vec_push(&a->m->list, (struct moment){.ms = a->r->ms,
-					      .record = a->record,
-					      .step = a->step,
-					      .other = NO_MOMENT,
-					      .kind = (uint8_t)kind,
-					      .from = (uint8_t)from,
-					      .to = (uint8_t)to});
+	vec_push(&a->m->list,
+		 (struct moment){.ms = a->m->folded ? a->r->ms / 1000 * 1000 : a->r->ms,
+				 .record = a->record,
+				 .step = a->step,
+				 .other = NO_MOMENT,
+				 .kind = (uint8_t)kind,
+				 .from = (uint8_t)from,
+				 .to = (uint8_t)to});
 	return &a->m->list.v[a->m->list.n - 1];
 }
 
@@ -195,7 +198,7 @@ static bool is_minor(const struct reader *a, const struct trace_msg *m)
 static void read_send(struct reader *a)
 {
 	const struct trace_record *r = a->r;
-	struct flight f = {r->msg, r->member, r->peer, NO_MOMENT};
+	struct sent f = {r->msg, r->member, r->peer, NO_MOMENT};
 
 	if (!is_quiet(a, r)) {
 		f.moment = a->m->list.n;
@@ -211,7 +214,7 @@ static void read_send(struct reader *a)
 static size_t find_flight(const struct reader *a, unsigned from, unsigned to)
 {
 	for (size_t i = 0; i < a->flights.n; i++) {
-		const struct flight *f = &a->flights.v[i];
+		const struct sent *f = &a->flights.v[i];
 		if (f->from == from && f->to == to && same_message(&f->msg, &a->r->msg))
 			return i;
 	}
@@ -286,6 +289,25 @@ static struct moment *add_client(struct reader *a, bool to_client, const char *t
 	snprintf(m->text, MOMENT_TEXT, "%s", text);
 	m->other = a->m->list.n - 1; /* clients are next door: it arrives as it leaves */
 	return m;
+}
+
+/* "put"; with the client's name where it has one of its own and the picture has room: "B txn". */
+static void read_request(struct reader *a)
+{
+	enum { NAME = 24 };
+	const char *client = a->r->client ? a->r->client : "kube-apiserver";
+	struct buf text = {0};
+
+	if (a->m->folded || (a->m->clients && strcmp(client, "kube-apiserver") != 0)) {
+		struct bytes name =
+		    a->form == TIME_WALL ? bytes_of(client) : short_client_name(client);
+		for (size_t i = 0; i < name.n && i < NAME; i++)
+			buf_putc(&text, name.p[i] >= ' ' && name.p[i] <= '~' ? name.p[i] : '?');
+	}
+	if (!a->m->folded || a->r->a)
+		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->p));
+	add_client(a, false, buf_str(&text));
+	buf_free(&text);
 }
 
 /* An answer goes by the word that the client pane has for it. */
@@ -381,8 +403,8 @@ static void read_lease(struct reader *a)
 
 	if (!what)
 		return;
-	if (id < 1000)
-		add_word(a, a->r->member, "lease %llu %s", id, what);
+	if (id < 0x1000)
+		add_word(a, a->r->member, "lease %llx %s", id, what);
 	else /* an id that a server chose is sixteen digits long and says nothing */
 		add_word(a, a->r->member, "a lease %s", what);
 }
@@ -402,6 +424,8 @@ static void read_fault(struct reader *a)
 		add(a, MOMENT_WALL, 0, 0)->walls = (uint16_t)a->r->b;
 		return;
 	}
+	if (!a->r->member && a->r->p && f->brief && a->m->clients) /* a program of Kubernetes */
+		add_word(a, 0, "%s %s", f->brief, (const char *)a->r->p);
 	if (!a->r->member || !f->brief)
 		return;
 	struct moment *m = add_word(a, a->r->member, "%s", f->brief);
@@ -444,13 +468,23 @@ static void read_log(struct reader *a)
 		a->committed = a->r->a;
 }
 
+/* A control plane writes hundreds of times a minute, each time as Demo 1 shows it. */
+static bool is_routine(const struct trace_record *r)
+{
+	if (r->kind == TRACE_REQUEST)
+		return !r->a && (!request_is_write(r->p) || kube_noise_of_request(r->p));
+	if (r->kind == TRACE_ROLE)
+		return r->a == STATE_PRE_CANDIDATE;
+	return r->kind != TRACE_FAULT && r->kind != TRACE_TRUNCATE;
+}
+
 static void read_record(struct reader *a)
 {
-	if (a->r->level > TRACE_STORY)
+	if (a->r->level > TRACE_STORY || (a->m->folded && is_routine(a->r)))
 		return;
 	switch ((enum trace_kind)a->r->kind) {
 	case TRACE_REQUEST:
-		add_client(a, false, request_name(a->r->p));
+		read_request(a);
 		break;
 	case TRACE_REPLY:
 		read_reply(a);

@@ -38,7 +38,7 @@ enum moment_look {
 	LOOK_GONE /* entries are thrown away */
 };
 
-enum { LANES_MAX = 10, MOMENT_TEXT = 28 };
+enum { LANES_MAX = 10, MOMENT_TEXT = 36 };
 #define NO_MOMENT SIZE_MAX
 
 struct moment {
@@ -66,6 +66,8 @@ struct moments {
 	VEC(struct moment) list;
 	/* requests and replies are messages to and from lane 0; else they are words */
 	bool clients;
+	/* Under Kubernetes: of all the routine, only who writes what matters; the clock in seconds. */
+	bool folded;
 	bool lean; /* one step takes more than the width: its minor moments are covered */
 	bool cut;  /* its first step began before the records that were read */
 	uint8_t line[LANES_MAX]; /* the members' lines before the first of them */

@@ -246,7 +246,7 @@ static void put_remark(const struct scene *s, struct buf *out)
 	for (uint64_t i = 0; (i = next_ended_lease(s, i)); i++)
 		if (trace_get(player_trace(s->p), i)->c)
 			newest = trace_get(player_trace(s->p), i);
-	if (!newest || s->call || s->v->asks)
+	if (!newest || s->call || s->v->asks || s->kube)
 		return;
 	buf_printf(out, "(lease %llx ran out at ", (unsigned long long)newest->a);
 	put_seconds(out, newest->ms);
@@ -453,7 +453,7 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 
 	if (s->v->asks)
 		put_next_client(&b, s);
-	else
+	else if (!s->kube || (k && k->client && strcmp(k->client, "kube-apiserver") != 0))
 		text_safe(&b, bytes_of(who && who->client ? who->client : "kube-apiserver"), false);
 	if (k && k->nasked) {
 		buf_puts(&b, c->ascii ? " - asked " : " ─ asked ");
@@ -545,6 +545,26 @@ static void print(const struct scene *s, struct canvas *c, struct rect r)
 	buf_free(&reply);
 	buf_free(&numbers);
 	buf_free(&why);
+}
+
+bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r)
+{
+	struct buf reply = {0};
+
+	put_reply(s, &reply);
+	int rows = text_rows(c, buf_str(&reply), r.w - 1), room = s->l.body[PANE_CLIENT].h - 1;
+	bool joined = rows <= JOINED_MAX && (int)reply.n + rows < r.w - 4;
+	bool is_long = rows > room && !joined && r.h > room + 1;
+	if (is_long) {
+		int h = rows + 2 < r.h ? rows + 1 : r.h;
+		r = (struct rect){r.x, r.y + r.h - h, r.w, h};
+		canvas_fill(c, r, STYLE_NORMAL, ' ');
+		canvas_fill(c, (struct rect){r.x, r.y, r.w, 1}, STYLE_TITLE, 0x2500);
+		canvas_puts(c, r.x + 1, r.y, STYLE_TITLE, " THE REPLY ");
+		draw_reply(s, c, (struct rect){r.x + 1, r.y + 1, r.w - 1, h - 1}, buf_str(&reply));
+	}
+	buf_free(&reply);
+	return is_long;
 }
 
 void draw_why(const struct scene *s, struct canvas *c, struct rect r)

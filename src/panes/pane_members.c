@@ -44,6 +44,8 @@ static void draw_members_title(const struct scene *s, struct canvas *c, const st
 			buf_printf(&b, ", up %u", up);
 		put_configuration(&b, s->w);
 		put_links(&b, s->w);
+		if (s->kube && !s->v->unfolded && (up == voters || r->w >= 100))
+			buf_puts(&b, ", writes only");
 	}
 	draw_title(s, c, &members_pane, r->x, r->w, buf_str(&b), right);
 	buf_free(&b);
@@ -226,7 +228,7 @@ static void draw_picture(const struct scene *s, struct canvas *c, const struct r
 		draw_time(s, c, l->time, &shape, &m, l->axis);
 	}
 	moments_put_flying(flying, &m, l->stacked ? r->w / 2 : l->slim ? r->w - 16 : l->time.w);
-	if (!l->stacked && !l->slim)
+	if (!l->stacked && l->disks >= 0)
 		canvas_puts(c, l->time.x, l->disks, STYLE_NORMAL, buf_str(flying));
 	moments_free(&m);
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "panes/kubernetes.h"
 #include "panes/pane.h"
 #include "panes/sheet.h"
 #include "panes/store.h"
@@ -114,6 +115,10 @@ static void draw_store_title(const struct scene *s, struct canvas *c, struct rec
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
+	if (s->kube && !is_open(s)) {
+		draw_objects(s, c, r);
+		return;
+	}
 	const struct mvcc *m = store_of(s);
 	struct rect before = canvas_clip(c, r), inside = {r.x + 1, r.y, r.w - 1, r.h};
 

@@ -77,7 +77,7 @@ static void put_surprises(const struct scene *s, struct buf *b)
 		if (r->kind == TRACE_TRUNCATE)
 			buf_printf(b, "S%u threw away its entry %llu for the leader's. ", r->member,
 				   a);
-		else if (r->kind == TRACE_LEASE && r->b == LEASE_REVOKED && r->c)
+		else if (r->kind == TRACE_LEASE && r->b == LEASE_REVOKED && r->c && !s->kube)
 			buf_printf(b, "Lease %llx ran out, and its keys went with it. ", a);
 		else if (r->kind == TRACE_WATCH && r->b == WATCH_RESUMED)
 			buf_printf(b, "w%llu goes on from revision %llu. ", a,

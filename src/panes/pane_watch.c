@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "panes/kubernetes.h"
 #include "panes/pane.h"
 #include "panes/scene.h"
 #include "panes/sheet.h"
@@ -624,6 +625,10 @@ static size_t draw_facts(const struct scene *s, struct canvas *c, struct rect r)
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
+	if (s->kube && s->v->focus != PANE_WATCH) {
+		draw_machines(s, c, r);
+		return;
+	}
 	bool open = s->v->focus == PANE_WATCH && (s->v->zoom || !s->v->place[PANE_WATCH].follow);
 	struct rect before = canvas_clip(c, r);
 	size_t hidden = open ? draw_list(s, c, r) : draw_facts(s, c, r);

@@ -12,6 +12,15 @@ const char *without_actor(const char *command)
 	return command + strspn(command, " ");
 }
 
+struct bytes short_client_name(const char *name)
+{
+	const char *end = strstr(name, "-controller");
+
+	if (strncmp(name, "kube-", 5) == 0)
+		return bytes_of(name + 5);
+	return end && end > name ? (struct bytes){name, (size_t)(end - name)} : bytes_of(name);
+}
+
 /* The end of a word of a transaction, quotes and parentheses apart. */
 static size_t word_end(const char *text)
 {

@@ -1,6 +1,8 @@
 /* What panes draw from, as a player and a view have it now (scene.h). */
 #include "panes/scene.h"
 
+#include "kube/api.h"
+
 void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session)
 {
 	*s = (struct scene){.p = p, .w = player_world(p), .mark = player_mark(p), .v = v};
@@ -12,5 +14,6 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 		s->mark.ntrace = player_trace(p)->end;
 		s->mark.rev = INT64_MAX;
 	}
+	s->kube = kube_is_on(s->w);
 	s->call = client_pane_call(s);
 }

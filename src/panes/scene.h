@@ -18,6 +18,7 @@ struct scene {
 	const struct view *v;
 	const struct demo *demos;
 	size_t ndemos;
+	bool kube; /* a control plane of Kubernetes runs in the world */
 	struct layout l;
 	struct spots *spots;	 /* somebody asks what can be pressed; NULL: nobody */
 	const struct call *call; /* the request that the client pane is about; NULL: none */
@@ -119,6 +120,9 @@ struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char 
 /* Parts of panes that are asked for from elsewhere. */
 /* Why the last command failed, in the lowest rows of r; nothing if it did not. */
 void draw_why(const struct scene *s, struct canvas *c, struct rect r);
+/* A reply that the client's pane has too few rows for, under a rule in the lowest rows of r.
+ * False: there is none. */
+bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r);
 /* Rows that watchers and leases fill in the sheet, one at least. */
 int watch_facts(const struct scene *s);
 /* The one line that says how the last command went. */

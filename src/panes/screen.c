@@ -11,6 +11,7 @@ void scene_arrange(struct scene *s, int columns, int rows)
 	const struct view *v = s->v;
 	struct layout_wants w = {.members = (int)s->w->nmembers,
 				 .facts_of_watch = watch_facts(s),
+				 .kube = s->kube,
 				 .zoom = v->zoom ? v->focus : PANE_STAGE,
 				 .choice = v->layout};
 
@@ -33,7 +34,7 @@ static void draw_divider(const struct scene *s, struct canvas *c)
 {
 	const struct layout *l = &s->l;
 	struct members_layout m;
-	int x = l->divider, bottom = l->title[PANE_STORY];
+	int x = l->divider, bottom = l->title[s->kube ? PANE_STORE : PANE_STORY];
 
 	if (x < 0 || bottom < 0)
 		return;
@@ -77,7 +78,11 @@ static void draw_panes(const struct scene *s, struct canvas *c)
 	/* It takes rows of store and watchers, so that the lanes stay where they are. */
 	struct rect facts = s->l.body[PANE_STORE];
 	const struct rect *watch = &s->l.body[PANE_WATCH];
-	facts.h = watch->y + watch->h - facts.y;
+	if (s->kube && s->v->focus != PANE_STORE &&
+	    draw_long_reply(s, c, (struct rect){facts.x, facts.y - 1, facts.w, facts.h + 1}))
+		return;
+	if (!s->kube)
+		facts.h = watch->y + watch->h - facts.y;
 	draw_why(s, c, facts);
 }
 

@@ -1,6 +1,7 @@
 /* A store as two tables: what the key index knows, and the rows of bbolt (store.h). */
 #include <string.h>
 
+#include "kube/view.h"
 #include "panes/store.h"
 
 static void put_compacted(struct buf *b, const struct mvcc *m)
@@ -196,7 +197,10 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct store
 	canvas_printf(c, t->x, y, st, "(%lld,%u)%s", (long long)row->main, row_sub(row),
 		      tomb ? "t" : "");
 	draw_bytes(c, t->key, y, t->value - t->key - 2, st, row_key(row), true);
-	if (tomb)
+	const char *writer = s->v->zoom ? kube_writer(s->w, row) : NULL;
+	if (writer) /* all rows of the open store's lower half are one object */
+		draw_bytes(c, t->value, y, t->numbers - t->value - 2, st, bytes_of(writer), false);
+	else if (tomb)
 		canvas_puts(c, t->value, y, st, "delete");
 	else
 		draw_value(c, t->value, y, t->numbers - t->value - 2, st, row);
@@ -349,6 +353,8 @@ void store_draw_rows_of(const struct scene *s, struct canvas *c, struct rect r,
 	size_t total = 0, n = 0;
 	if (t.wide && r.h > 3)
 		draw_row_heads(c, &t, y++);
+	if (t.wide && r.h > 3 && kube_writer(s->w, view.latest))
+		canvas_puts(c, t.value, y - 1, STYLE_HINT, "written by");
 	for (size_t g = 0; g < view.ngenerations; g++)
 		total += view.generations[g].nrevs;
 	size_t room = (size_t)(r.y + r.h - y), skip = total > room ? total - room : 0;

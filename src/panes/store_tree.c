@@ -261,9 +261,12 @@ static void draw_node(const struct scene *s, struct canvas *c, struct rect r, in
 
 	if (n->folder) {
 		unsigned long long keys = n->end - n->first;
+		bool dead = !s->v->cells && !n->indent &&
+			    (uint64_t)store_of(s)->live_keys < mvcc_index_count(store_of(s));
 		x = canvas_puts(c, x, y, STYLE_NORMAL, n->open ? "▼ " : "► ");
 		x = draw_key_name(c, x, y, end - x - 13, STYLE_KEY, name);
-		canvas_printf(c, x + 2, y, STYLE_HINT, "%llu key%s", keys, keys == 1 ? "" : "s");
+		canvas_printf(c, x + 2, y, STYLE_HINT, "%llu key%s%s", keys, keys == 1 ? "" : "s",
+			      dead ? ", deleted ones too" : "");
 		return;
 	}
 	if (!mvcc_index_seek(store_of(s), n->path, &k))

@@ -426,11 +426,14 @@ void time_read(const struct scene *s, int columns, bool clients, uint64_t most, 
 	const struct trace *t = player_trace(s->p);
 	struct step_start starts[STARTS_MAX];
 
-	*m = (struct moments){.clients = clients, .walls = walls_now(s->w)};
+	*m = (struct moments){
+	    .clients = clients, .folded = s->kube && !s->v->unfolded, .walls = walls_now(s->w)};
 	if (!t)
 		return;
 	size_t n = list_starts(s, t, starts);
 	uint64_t first = n && starts[0].record < t->end ? starts[0].record : t->end;
+	if (m->folded) /* few of the records are shown */
+		most = TRACE_RING / 4;
 	if (t->end - first > most)
 		first = t->end - most;
 	m->cut = first > player_step_record(s->p, player_first_traced(s->p));

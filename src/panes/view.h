@@ -53,6 +53,7 @@ struct view {
 	bool page_lean;
 	bool cells;	/* the open store shows when each key has changed */
 	unsigned fold;	/* depth of the folders that the open store shows closed; 0: none */
+	bool unfolded;	/* what Kubernetes writes all the time is shown too, and Raft under it */
 	uint64_t entry; /* of the log, chosen in the members' pane; 0: none */
 	enum overlay overlay;
 	struct place over; /* in the overlay */

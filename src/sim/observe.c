@@ -73,7 +73,7 @@ bool observe_after(struct world *w, struct member *m, const struct observed *bef
 void observe_request(struct world *w, const struct call *c, unsigned member)
 {
 	record(w, TRACE_STORY, .kind = TRACE_REQUEST, .member = (uint8_t)member, .a = c->number,
-	       .b = c->id, .c = c->state == CALL_DONE, .p = c->req,
+	       .b = c->id, .c = c->state == CALL_DONE, .p = c->req, .client = c->client,
 	       .leads = member == world_leader(w), .quorum = (uint8_t)world_quorum(w));
 }
 

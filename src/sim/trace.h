@@ -106,7 +106,10 @@ struct trace_record {
 			uint64_t a, b, c;
 			const void *p;
 			uint64_t d;
-			const struct fault_kind *fault;
+			union {
+				const struct fault_kind *fault;
+				const char *client; /* of TRACE_REQUEST: its name */
+			};
 		};
 		struct trace_msg msg;
 	};

@@ -124,6 +124,14 @@ static void do_notes(struct app *a, const char *arg)
 				 : "No notes.");
 }
 
+static void do_fold(struct app *a, const char *arg)
+{
+	a->v.unfolded = !switched(!a->v.unfolded, arg);
+	app_notice(a, a->v.unfolded
+			  ? "All that Kubernetes writes is shown."
+			  : "Heartbeats, leader elections and Events of Kubernetes are folded.");
+}
+
 static void do_pgdn(struct app *a, const char *arg)
 {
 	a->v.pgdn_steps = strcmp(arg, "step") == 0;
@@ -237,6 +245,7 @@ const struct app_command app_screen_commands[] = {
     {.name = "theme", .run = do_theme, .takes_argument = true},
     {.name = "quiz", .run = do_quiz, .takes_argument = true},
     {.name = "notes", .run = do_notes, .takes_argument = true},
+    {.name = "fold", .run = do_fold, .takes_argument = true},
     {.name = "pgdn", .run = do_pgdn, .takes_argument = true},
     {.name = "mouse", .run = do_mouse, .takes_argument = true},
     {.name = "motion", .run = do_motion, .takes_argument = true},

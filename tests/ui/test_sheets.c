@@ -154,12 +154,48 @@ static void a_watcher_sees_what_compaction_took(void **state)
 	rig_close(&r);
 }
 
+/* The row of the last picture that holds a text. */
+static const char *row_with(const struct rig *r, const char *text)
+{
+	for (int y = 0; y < r->c.rows; y++)
+		if (strstr(rig_row(r, y), text))
+			return rig_row(r, y);
+	fail_msg("not on the screen: %s\n%s", text, buf_str(&r->picture));
+	return "";
+}
+
+static void kubernetes_shows_writers_and_what_runs(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r, "kube on");
+	rig_type(&r, "kubectl create deployment web --image=web:1.4 --replicas=3");
+	rig_type(&r, "wait 12");
+	rig_draw(&r, 80, 24);
+	assert_non_null(strstr(row_with(&r, " Deployment web"), "a person"));
+	assert_non_null(strstr(row_with(&r, " ReplicaSet web"), "deployment-controller"));
+	assert_non_null(strstr(row_with(&r, " Pod web"), "scheduler-1, kubelet"));
+	assert_false(rig_shows(&r, "Lease") || rig_shows(&r, " 0 folded"));
+	r.v.unfolded = true;
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "Lease"));
+	rig_type(&r, "kill S2 S3");
+	rig_type(&r, "wait 30");
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "×controller-manager DOWN"));
+	assert_true(rig_shows(&r, "node-3 [1 Pod runs]"));
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(folders_close_and_open),
 	    cmocka_unit_test(the_chosen_key_is_in_sight_under_its_folder),
 	    cmocka_unit_test(large_numbers_stay_whole),
+	    cmocka_unit_test(kubernetes_shows_writers_and_what_runs),
 	    cmocka_unit_test(the_sheet_has_every_step),
 	    cmocka_unit_test(incidents_are_the_second_shelf),
 	    cmocka_unit_test(words_say_what_is_on_its_way),
