@@ -31,6 +31,14 @@ bool browser_has_tab(const struct browser *b, enum tab tab)
 	return tab == TAB_LOG ? has_log : tab != TAB_COMPARE || has_log || b->in->n > 1;
 }
 
+bool browser_sees_damage(const struct browser *b)
+{
+	for (size_t i = 0; i < b->in->n; i++)
+		if (b->in->sources[i]->notes.damage)
+			return true;
+	return false;
+}
+
 /* ---- commands ---- */
 
 struct collector {
@@ -97,7 +105,10 @@ void browser_work(struct browser *b)
 	b->parting = logs_part(b->in->sources, b->in->n);
 	browser_show_tab(b, b->tab);
 	b->overlay = overlay;
+	size_t said = b->notice.n;
 	add_news(b);
+	if (b->tab == TAB_LOG && !said && !browser_sees_damage(b))
+		buf_clear(&b->notice); /* the lanes show where each database ends */
 }
 
 void browser_run(struct browser *b, struct bytes line)

@@ -12,10 +12,8 @@ static void draw_header(const struct browser *b, struct canvas *c)
 {
 	const struct source *s = inspector_source(b->in);
 	struct buf path = {0}, text = {0};
-	bool damaged = false;
+	bool damaged = browser_sees_damage(b);
 
-	for (size_t i = 0; i < b->in->n; i++)
-		damaged = damaged || b->in->sources[i]->notes.damage;
 	text_safe(&path, bytes_of(s->path), false);
 	buf_puts(&text, " etcdscope  ");
 	canvas_shorten(c, &text, buf_bytes(&path), c->columns > 70 ? c->columns - 58 : 12, true);

@@ -19,7 +19,7 @@ static struct columns columns_of(const struct browser *b, int width)
 	k.time =
 	    x->dates.renewals.n && width >= (b->tab == TAB_KEYS ? 100 : 72) ? k.revision + 1 : 0;
 	k.key = k.time ? k.time + CLOCK : k.revision + 2;
-	k.value = k.size - SIZE - (x->kinds.ends.n > 1 ? width / 5 : width / 3);
+	k.value = k.size - SIZE - (x->kinds.ends.n > 1 ? width / 6 : width / 3);
 	return k;
 }
 
@@ -48,6 +48,16 @@ static void draw_clock(struct canvas *c, int x, int y, struct date date)
 	buf_free(&text);
 }
 
+/* A narrow screen leaves out what all keys of Kubernetes begin with. */
+static void put_key(struct buf *out, struct bytes key, int width)
+{
+	const struct bytes registry = BYTES("/registry/");
+	size_t skip = width < 100 && bytes_starts(key, registry) ? registry.n - 1 : 0;
+
+	buf_puts(out, skip ? ".." : "");
+	text_safe(out, (struct bytes){key.p + skip, key.n - skip}, false);
+}
+
 static void draw_row(struct browser *b, struct canvas *c, int y, const struct index_row *r)
 {
 	struct index *x = shown_index(b);
@@ -65,7 +75,7 @@ static void draw_row(struct browser *b, struct canvas *c, int y, const struct in
 	canvas_printf(c, 0, y, style, "%*" PRId64, k.revision, r->main);
 	if (k.time)
 		draw_clock(c, k.time, y, dates_of(&x->dates, r->main));
-	text_safe(&text, index_key(x, r), false);
+	put_key(&text, index_key(x, r), c->columns);
 	draw_cell(c, (struct rect){k.key, y, k.value - k.key - 2, 1}, style, &text, true);
 	if (!value)
 		buf_puts(&text, b->tab == TAB_DELETED ? "compacted" : "× deleted");
@@ -116,11 +126,34 @@ static void draw_list(struct browser *b, struct canvas *c, struct rect r, size_t
 	}
 }
 
+/* A few rows must show what matters: of a patch the changed lines, of an object all but the list of
+ * its managedFields. */
+static void abridge(struct buf *text, bool is_patch)
+{
+	struct buf kept = {0};
+	bool folding = false;
+
+	for (const char *at = buf_str(text), *end; (end = strchr(at, '\n')); at = end + 1) {
+		struct bytes line = {at, (size_t)(end - at) + 1};
+		folding = folding &&
+			  (bytes_starts(line, BYTES("  -")) || bytes_starts(line, BYTES("   ")));
+		if (bytes_is(line, "  managedFields:\n")) {
+			buf_puts(&kept, "  managedFields: … ENTER shows them\n");
+			folding = true;
+		} else if (is_patch ? *at == '+' || *at == '-' : !folding) {
+			buf_put_bytes(&kept, line);
+		}
+	}
+	buf_free(text);
+	*text = kept;
+}
+
 static void draw_value(struct browser *b, struct canvas *c, struct rect r,
 		       const struct index_row *row)
 {
 	struct index *x = shown_index(b);
 	const struct index_row *before = index_before(x, row);
+	bool is_patch = b->tab == TAB_CHANGES && before && !row->deleted;
 	struct buf title = {0}, remark = {0}, text = {0};
 	struct key_value kv;
 
@@ -129,8 +162,8 @@ static void draw_value(struct browser *b, struct canvas *c, struct rect r,
 		buf_printf(&remark, "last value, of revision %" PRId64, before->main);
 		change_put_value(&text, x, before);
 	} else if (row->deleted) {
-		buf_puts(&text, "A compaction has removed the last value.");
-	} else if (b->tab == TAB_CHANGES && before) {
+		buf_puts(&text, "A compaction has removed the last value.\n");
+	} else if (is_patch) {
 		buf_printf(&remark, "changes since revision %" PRId64, before->main);
 		change_put_patch(&text, x, before, row);
 	} else {
@@ -141,6 +174,7 @@ static void draw_value(struct browser *b, struct canvas *c, struct rect r,
 			buf_printf(&remark, "  lease %" PRIx64, (uint64_t)kv.lease);
 		change_put_value(&text, x, row);
 	}
+	abridge(&text, is_patch);
 	page_draw_rule(c, r.y, buf_bytes(&title), buf_str(&remark));
 	page_draw_text(c, (struct rect){r.x, r.y + 1, r.w, r.h - 1},
 		       text.n ? buf_bytes(&text) : BYTES("The value is the same."));

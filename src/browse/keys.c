@@ -9,7 +9,7 @@ static const char help[] =
     "  ← → SPACE     a revision back and on; in the log, an entry\n"
     "  < >           a twentieth of the history; a click on the bar goes there\n"
     "  HOME END      the oldest and the newest\n"
-    "  [ ]           the chosen key's changes (┼ and × on the bar); in the log, terms\n"
+    "  [ ]           the chosen key's changes (┼ × on the bar); in the log, terms\n"
     "  =             in the log: where the members first differ\n"
     "LOOKING\n"
     "  1 to 7, TAB   the tabs                 M   the next member's store\n"
@@ -42,6 +42,8 @@ static int64_t history_length(const struct browser *b)
 static void move(struct browser *b, int64_t by)
 {
 	page_free(&b->overlay);
+	if (b->in->in_log && !b->ready) /* the ends of the logs are not known yet */
+		return;
 	if (!inspector_move(b->in, by))
 		say(b, by > 0 ? "The file ends here."
 		       : !b->in->in_log && shown_index(b)->compacted > 1

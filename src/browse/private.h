@@ -43,6 +43,7 @@ void page_draw_rule(struct canvas *c, int y, struct bytes title, const char *rem
 
 /* ---- browse.c ---- */
 
+bool browser_sees_damage(const struct browser *b);
 bool browser_has_tab(const struct browser *b, enum tab tab);
 void browser_show_tab(struct browser *b, enum tab tab);
 /* The page that is seen; NULL: a list or the lanes are. */

@@ -56,6 +56,22 @@ bool entry_names_member(uint64_t type, struct bytes payload, struct member_info 
 	return id.n && member_read(m, id, field(payload, 4).bytes, h) && m->name[0];
 }
 
+void word_put_readable(struct buf *out, struct bytes word)
+{
+	bool has_letters = false, is_plain = true;
+	uint32_t code;
+
+	for (size_t i = 0, n; is_plain && i < word.n; i += n) {
+		n = (size_t)utf8_decode(word.p + i, word.n - i, &code);
+		is_plain = n && code >= ' ' && code != '"' && code != '\\' && !text_is_unsafe(code);
+		has_letters = has_letters || n > 1;
+	}
+	if (is_plain && has_letters)
+		buf_printf(out, "\"%.*s\"", (int)word.n, word.p);
+	else
+		text_word(out, word);
+}
+
 void value_put_short(struct buf *out, struct bytes value)
 {
 	if (object_head(value).form != OBJECT_NONE) {
@@ -63,7 +79,7 @@ void value_put_short(struct buf *out, struct bytes value)
 		object_put_summary(out, value);
 		buf_putc(out, '>');
 	} else if (value.n <= SHORT_VALUE) {
-		text_word(out, value);
+		word_put_readable(out, value);
 	} else {
 		text_quote(out, (struct bytes){value.p, SHORT_VALUE / 2});
 		buf_printf(out, "...<%zu bytes>", value.n);
@@ -75,14 +91,14 @@ static void put_word(struct buf *out, struct bytes word)
 	if (!word.n)
 		return;
 	buf_putc(out, ' ');
-	text_word(out, word);
+	word_put_readable(out, word);
 }
 
 static void put_value(struct writer *w, struct bytes value)
 {
 	buf_putc(w->out, ' ');
 	if (w->whole && !object_put_value(&w->objects, value, 0))
-		text_word(w->out, value);
+		word_put_readable(w->out, value);
 	else
 		value_put_short(w->out, value);
 }
@@ -120,7 +136,7 @@ static void put_compare(struct writer *w, const struct compare *c)
 	static const char *const results[] = {"=", ">", "<", "!="};
 
 	buf_printf(w->out, "%s(", targets[c->target]);
-	text_word(w->out, c->range.key);
+	word_put_readable(w->out, c->range.key);
 	put_word(w->out, c->range.end);
 	buf_printf(w->out, ") %s", results[c->result]);
 	if (c->target == COMPARE_VALUE)

@@ -10,6 +10,8 @@
  * type is raft's: 0 normal, else a change of the configuration.  With `whole` values are not
  * shortened, and the YAML of Kubernetes' objects follows in further lines. */
 void entry_put_text(struct buf *out, uint64_t type, struct bytes payload, bool whole);
+/* As text_word, but letters beyond ASCII stay letters. */
+void word_put_readable(struct buf *out, struct bytes word);
 /* A value as one short word: itself, its beginning and size, or "<Pod, 2.9 kB>". */
 void value_put_short(struct buf *out, struct bytes value);
 /* Does the entry tell the name of a member?  The strings of m are made in the heap. */

@@ -8,9 +8,6 @@
 #include "api/pb.h"
 #include "base/crc32c.h"
 
-/* The SHA-256 of a larger snapshot is checked only on request. */
-enum { CHECKED_AT_ONCE = 16 << 20 };
-
 struct source *source_new(const char *path, struct heap *h)
 {
 	struct source *s = xcalloc(1, sizeof *s);
@@ -250,9 +247,10 @@ static void tell_unapplied(struct source *s)
 	}
 	if (requests)
 		notes_add(&s->notes,
-			  "the database ends at entry %" PRIu64 "; requests behind it in the log: "
-			  "%" PRIu64 ", surely committed: %" PRIu64,
-			  source_applied(s), requests, committed);
+			  "the log has %" PRIu64 " request%s that the database lacks (%" PRIu64
+			  " surely committed); in `open`, `log %" PRIu64
+			  "` lists and `replay` applies them",
+			  requests, requests == 1 ? "" : "s", committed, source_applied(s) + 1);
 	heap_free(h);
 	buf_free(&why);
 }
@@ -281,7 +279,7 @@ bool source_step(struct source *s)
 		return false;
 	if (index_step(&s->index) || disk_log_step(&s->log))
 		return true;
-	if (s->has_store && s->backend.file.bytes.n <= CHECKED_AT_ONCE)
+	if (s->has_store && source_is_small(s))
 		backend_check_digest(&s->backend);
 	if (source_has_log(s))
 		compare_with_log(s);

@@ -38,6 +38,12 @@ static inline bool source_has_log(const struct source *s)
 	return s->log.segments.n > 0;
 }
 
+/* A small database is checked whole at once, a large one on request. */
+static inline bool source_is_small(const struct source *s)
+{
+	return s->backend.file.bytes.n <= 16 << 20;
+}
+
 /* "snapshot of etcd 3.4" */
 void source_put_kind(struct buf *out, const struct source *s);
 /* The name that database or log give to a member; NULL: neither does. */

@@ -21,6 +21,7 @@ enum { SAVE_TO_HOST, SAVE_FLAGS };
 static const struct flag_row save_flags[SAVE_FLAGS] = {
     [SAVE_TO_HOST] = {.name = "to-host",
 		      .type = FLAG_BOOL,
+		      .since = FLAG_OURS,
 		      .help =
 			  "etcdscope's own: also write a real file, which a real etcd restores"},
 };

@@ -113,7 +113,10 @@ static void run_auth_status(struct query *q)
 }
 
 const struct reader bucket_readers[] = {
-    {.etcdctl = &cmd_lease_list, .needs = NEEDS_DATABASE, .run = run_lease_list},
+    {.etcdctl = &cmd_lease_list,
+     .own = {.summary = "Lists all leases"},
+     .needs = NEEDS_DATABASE,
+     .run = run_lease_list},
     {.etcdctl = &cmd_lease_timetolive,
      .own = {.summary = "Prints the TTL of a lease, which begins anew at a start"},
      .least = 1,

@@ -25,7 +25,7 @@ void change_put_command(struct buf *out, struct index *x, const struct index_row
 	struct key_value kv;
 
 	buf_puts(out, r->deleted ? "del " : "put ");
-	text_word(out, index_key(x, r));
+	word_put_readable(out, index_key(x, r));
 	if (r->deleted)
 		return;
 	buf_putc(out, ' ');

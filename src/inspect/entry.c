@@ -183,7 +183,7 @@ static const char *conflict_meaning(const struct inspector *in, uint64_t index)
 	if (committed > 1)
 		return "Different entries are committed there: the members did not run as one "
 		       "cluster.";
-	return committed ? "One entry is committed; a leader will overwrite the other."
+	return committed ? "One entry is committed; a leader would overwrite the other."
 			 : "None is known to be committed; the next leader's entry will win.";
 }
 

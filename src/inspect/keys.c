@@ -103,6 +103,8 @@ static void print_each(struct query *q, const struct request *req, const found_r
 			buf_puts(q->out, i ? "," : "");
 			print_message_json(q->out, &schema_row, &row);
 		} else if (row) {
+			bool is_yaml = query_decodes(q) && q->job.pipes[0].kind == PIPE_YAML;
+			buf_puts(q->out, i && is_yaml ? "---\n" : "");
 			command_print(q->shell, &q->job, &one, req);
 		}
 	}
@@ -142,6 +144,10 @@ static void run_get(struct query *q)
 	q->job.value_only = query_flag(q, "print-value-only").number;
 	if (!get_operation(q->shell, &q->job, &q->p, &req))
 		return;
+	if (query_decodes(q)) {
+		q->job.format = FORMAT_SIMPLE;
+		q->json = false;
+	}
 	if (!req.range.revision)
 		req.range.revision = inspector_revision(q->in);
 	answer.error = req.range.range.key.n ? index_check_revision(q->index, req.range.revision)

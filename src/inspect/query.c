@@ -34,7 +34,7 @@ static void hand_over(struct query *q)
  * `get "" --prefix | grep x` does not hold the whole store. */
 static void filter_early(struct query *q)
 {
-	const struct pipe *first = &q->job.pipes[0];
+	const struct pipe *first = &q->job.pipes[query_decodes(q)];
 	size_t before = q->out->n;
 
 	if (first->kind == PIPE_GREP || first->kind == PIPE_GREP_NOT)
@@ -52,7 +52,7 @@ bool query_goes_on(struct query *q)
 {
 	if (q->stopped || q->out->n - q->filtered < PIECE)
 		return !q->stopped;
-	if (!q->job.npipes)
+	if (q->job.npipes == query_decodes(q))
 		hand_over(q);
 	else if (q->out->p[q->out->n - 1] == '\n')
 		filter_early(q);
@@ -99,7 +99,7 @@ bool query_prepare(struct query *q, enum needs needs)
 		return false;
 	if ((needs == NEEDS_DATABASE || needs == NEEDS_INDEX) && !need_store(q))
 		return false;
-	if (needs == NEEDS_INDEX)
+	if (needs == NEEDS_INDEX || (needs == NEEDS_DATABASE && source_is_small(q->source)))
 		source_finish(q->source);
 	while ((needs == NEEDS_LOG || needs == NEEDS_ALL) && inspector_step(q->in))
 		;

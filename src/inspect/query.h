@@ -41,6 +41,12 @@ struct reader {
 extern const struct reader key_readers[], past_readers[], undelete_readers[], number_readers[],
     file_readers[], bucket_readers[], log_readers[], compare_readers[], place_readers[];
 
+/* Is the first filter `auger decode`?  It has done its work when the answer is printed. */
+static inline bool query_decodes(const struct query *q)
+{
+	return q->job.npipes && pipe_decodes(q->job.pipes);
+}
+
 /* Ends the command with a message.  Returns false. */
 bool query_refuse(struct query *q, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* A long command calls it between the parts of its output.  False: nobody wants more. */

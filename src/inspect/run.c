@@ -134,6 +134,14 @@ static bool read_format(struct query *q, const struct reader *r)
 			    row_of(r)->name);
 }
 
+static bool check_filters(struct query *q)
+{
+	for (size_t i = 0; i < q->job.npipes; i++)
+		if (pipe_decodes(&q->job.pipes[i]) && (i || !q->job.row->decodes))
+			return query_refuse(q, "auger decode comes directly behind a get");
+	return true;
+}
+
 static void run_reader(struct query *q, const struct reader *r, const struct bytes *args, size_t n)
 {
 	const struct command_row *row = q->job.row = row_of(r);
@@ -145,7 +153,7 @@ static void run_reader(struct query *q, const struct reader *r, const struct byt
 		explain(q->out, r);
 	else if (q->p.args.n < r->least || q->p.args.n > r->most)
 		query_refuse(q, "usage: %s; for example: %s", row->usage, row->example);
-	else if (read_format(q, r) && query_prepare(q, r->needs))
+	else if (check_filters(q) && read_format(q, r) && query_prepare(q, r->needs))
 		r->run(q);
 }
 

@@ -68,8 +68,8 @@ static void run_undelete(struct query *q)
 	if ((rev.set && !query_revision(q, rev.text, &u.rev)) ||
 	    (since.set && !query_revision(q, since.text, &u.since)))
 		return;
-	change_begin_script(&u.script, "Puts keys back. For a key that exists it prints FAILURE, "
-				       "and leaves it alone.");
+	change_begin_script(&u.script, "Puts keys back. A key that exists is left alone, "
+				       "and prints FAILURE.");
 	for (size_t i = keys.first; i < keys.end; i++)
 		add_key(q, &u, q->index->order[i], range.end.n == 0);
 	if (u.keys)

@@ -18,7 +18,8 @@ struct screen {
 	struct line *line; /* NULL: no pseudo-terminal could be had, so nothing can be typed */
 	struct canvas canvas;
 	struct theme theme;
-	uint32_t pending; /* a key that comes before the terminal's next */
+	unsigned barriers; /* for tests: see tty_barrier */
+	uint32_t pending;  /* a key that comes before the terminal's next */
 };
 
 static void look_at_line(struct screen *s)
@@ -63,6 +64,22 @@ static uint32_t work(struct screen *s, int ms)
 	return key;
 }
 
+/* False: the key is not about the terminal itself. */
+static bool terminal_key(struct screen *s, uint32_t key)
+{
+	if (key == CTRL_L) {
+		tty_redraw(s->tty);
+	} else if (key == CTRL_Z) {
+		tty_suspend(s->tty);
+	} else if (key == K_F12 && getenv("ETCDSCOPE_TEST")) {
+		draw(s);
+		tty_barrier(s->tty, ++s->barriers);
+	} else {
+		return false;
+	}
+	return true;
+}
+
 /* Keys that wait get no frame of their own.  0: the program is to end. */
 static uint32_t next_key(struct screen *s)
 {
@@ -70,9 +87,7 @@ static uint32_t next_key(struct screen *s)
 	uint32_t key = s->pending ? s->pending : tty_key(s->tty, 0);
 
 	s->pending = 0;
-	while (!is_over(s) && (!key || key == CTRL_L || key == CTRL_Z)) {
-		if (key)
-			(key == CTRL_L ? tty_redraw : tty_suspend)(s->tty);
+	while (!is_over(s) && (!key || terminal_key(s, key))) {
 		draw(s);
 		key = s->b.ready ? tty_key(s->tty, -1) : work(s, FRAME_MS);
 	}
