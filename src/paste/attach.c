@@ -156,12 +156,14 @@ bool pasted_attach_files(struct pasted_commands *c, struct buf *err)
 {
 	struct buf text = {0};
 
+	c->with_files = false;
 	if (!bytes_find(buf_bytes(&c->text), BYTES("-f"))) /* of -f, --filename and --from-file */
 		return true;
 	for (struct pasted_span *span = c->v.v; span < c->v.v + c->v.n; span++) {
 		size_t at = text.n;
 
 		put_with_files(&text, (struct bytes){c->text.p + span->at, span->n}, err);
+		c->with_files |= text.n - at > span->n;
 		span->at = at;
 		span->n = text.n - at;
 		buf_putc(&text, '\n');

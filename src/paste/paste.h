@@ -39,6 +39,7 @@ struct pasted_span {
 struct pasted_commands {
 	VEC(struct pasted_span) v;
 	struct buf text;
+	bool with_files; /* of the host, whose text was put into them */
 };
 void pasted_commands_free(struct pasted_commands *c);
 struct bytes pasted_command(const struct pasted_commands *c, size_t i);

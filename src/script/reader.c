@@ -128,8 +128,10 @@ static int unreadable(struct reader *r, struct buf *err)
 static int read_command(struct reader *r, struct scope_item *it, struct buf *err)
 {
 	size_t behind = r->at - r->start, first = it->text.n;
+	struct bytes following = {r->buf + r->at, r->end - r->at};
 
-	for (struct scope_open open = {0}; scope_still_wants_more(&open, it->text);) {
+	for (struct scope_open open = scope_open_at(it->text, following);
+	     scope_still_wants_more(&open, it->text);) {
 		size_t begin = 0, length = 0;
 		int got = next_line(r, &begin, &length);
 		if (got < 0)

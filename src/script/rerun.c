@@ -196,16 +196,30 @@ static void questions_before(struct rerun *x, size_t from, size_t to)
 			runner_question(&x->runner);
 }
 
+/* A transcript has the text of the files that a command has read, so that it runs anywhere. */
+static void put_with_files(struct rerun *x, size_t from)
+{
+	const struct pasted_commands *c = &x->runner.commands;
+
+	if (x->o->mode != RUN_TRANSCRIPT || !c->with_files || c->v.n != 1)
+		return;
+	x->out->n = from;
+	buf_put_bytes(x->out, buf_bytes(&c->text));
+}
+
 static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 {
 	const struct scope_item *it = &x->scope.items.v[i];
 	struct buf what = {0};
+	size_t from = x->out->n;
 
+	x->runner.commands.with_files = false;
 	keep(x, cut_to(x, end_of_line(x, it->text)));
 	x->runner.expected = it->trace;
 	if (it->trace.n)
 		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);
 	bool ok = runner_command(&x->runner, it->text, &what);
+	put_with_files(x, from);
 	if (!ok)
 		scope_error(err, x->scope.name, it->line, buf_str(&what));
 	else

@@ -136,8 +136,26 @@ static struct scope_open why_open(struct bytes text)
 	return open;
 }
 
+struct scope_open scope_open_at(struct bytes line, struct bytes following)
+{
+	static const char *const beginnings[] = {"apiVersion:", "kind:", "metadata:", "---", "{"};
+	struct bytes next = {0};
+
+	if (!bytes_starts(line, BYTES("kubectl ")) || !bytes_find(line, BYTES("-f")) ||
+	    scope_wants_more(line))
+		return (struct scope_open){0};
+	while (scope_next_line(&following, &next) && (!next.n || next.p[0] == '#'))
+		continue;
+	for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++)
+		if (bytes_starts(next, bytes_of(beginnings[i])))
+			return (struct scope_open){.by = OPEN_MANIFEST};
+	return (struct scope_open){.by = bytes_is(next, "end") ? OPEN_MANIFEST : OPEN_UNKNOWN};
+}
+
 bool scope_still_wants_more(struct scope_open *open, struct bytes text)
 {
+	if (open->by == OPEN_MANIFEST)
+		return shell_block_goes_on(BLOCK_MANIFEST, text);
 	if (!may_end(open, text))
 		return true;
 	bool more = scope_wants_more(text);
@@ -222,7 +240,8 @@ static bool parse_command(struct parser *p, struct bytes line)
 	struct scope_item it = {.kind = ITEM_COMMAND, .line = p->line, .text = line};
 	struct bytes behind = p->rest;
 
-	for (struct scope_open open = {0}; scope_still_wants_more(&open, it.text);) {
+	for (struct scope_open open = scope_open_at(line, p->rest);
+	     scope_still_wants_more(&open, it.text);) {
 		struct bytes next = {"~ ", 2};
 		bool more = scope_next_line(&p->rest, &next);
 		enum line_kind kind = scope_line_kind(next);
