@@ -11,6 +11,7 @@
 #include "browse/browse.h"
 #include "explain/explain.h"
 #include "explore/explore.h"
+#include "session/opening.h"
 #include "session/options.h"
 #include "repl/open.h"
 #include "repl/repl.h"
@@ -94,7 +95,11 @@ static int show(const struct options *o)
 				.said = buf_str(&said)};
 	int status;
 
-	if (!load(s, o, &err)) {
+	uo.mistake = &err;
+	bool draws = !o->plain && ui_can_draw();
+	if (draws && o->mode == MODE_SCREEN && o->nwords && !o->restore)
+		uo.opening = opening_begin(s, o->words[0]);
+	if (!uo.opening && !load(s, o, &err)) {
 		status = message(&err, STATUS_USAGE);
 		session_free(s);
 		buf_free(&err);
@@ -104,7 +109,11 @@ static int show(const struct options *o)
 	buf_put_bytes(&said, buf_bytes(&err));
 	uo.said = buf_str(&said);
 	buf_free(&err);
-	status = o->plain || !ui_can_draw() ? plain_run(s) : ui_run(s, &uo);
+	status = draws ? ui_run(s, &uo) : plain_run(s);
+	opening_free(uo.opening);
+	if (err.n)
+		status = message(&err, STATUS_USAGE);
+	buf_free(&err);
 	buf_free(&said);
 	/* 128 + n: a signal ended it, so there is something to restore. */
 	if (status > 128) {

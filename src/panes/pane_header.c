@@ -20,6 +20,8 @@ static void put_step(struct buf *out, const struct scene *s, bool narrow)
 	if (player_steps(s->p) > 0)
 		buf_printf(out, narrow ? "  %zu/%zu" : "   step %zu of %zu",
 			   player_step_number(s->p) + s->v->asks, player_steps(s->p));
+	if (s->v->more_steps)
+		buf_putc(out, '+');
 }
 
 /* "BUG: commit-half", and how many more are on: what is shown is not what etcd does. */

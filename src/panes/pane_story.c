@@ -110,8 +110,8 @@ static void put_first(const struct scene *s, struct buf *b)
 {
 	const char *next = player_next_text(s->p);
 
-	buf_printf(b, "SPACE does the first of %zu steps: %.*s", player_steps(s->p),
-		   (int)strcspn(next, "\n"), next);
+	buf_printf(b, "SPACE does the first of %zu%s steps: %.*s", player_steps(s->p),
+		   s->v->more_steps ? "+" : "", (int)strcspn(next, "\n"), next);
 }
 
 /* The first line of a demo names it; the header does that too. */

@@ -44,6 +44,7 @@ enum { VIEW_TEXT = 128 };
 struct example;
 
 struct view {
+	bool more_steps;	/* only the beginning of the script has been read */
 	enum pane_number focus; /* PANE_STAGE: none */
 	bool zoom;
 	struct place place[PANE_COUNT];

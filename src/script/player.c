@@ -130,6 +130,12 @@ void player_rest_when(struct player *p, bool (*rest)(void *arg), void *arg)
 	p->rest_arg = arg;
 }
 
+void player_on_the_way(struct player *p, void (*show)(void *arg, bool first), void *arg)
+{
+	p->show = show;
+	p->show_arg = arg;
+}
+
 bool player_is_resting(const struct player *p)
 {
 	return p->resting;
@@ -201,6 +207,12 @@ bool player_load(struct player *p, const struct scope *s, struct buf *err)
 {
 	if (!player_check(p, s, err))
 		return false;
+	player_load_checked(p, s);
+	return true;
+}
+
+void player_load_checked(struct player *p, const struct scope *s)
+{
 	end_history(p);
 	player_begin_world(p, !s->has_questions);
 	p->from_start = true;
@@ -214,7 +226,6 @@ bool player_load(struct player *p, const struct scope *s, struct buf *err)
 	p->nsteps = p->b->starts.n;
 	if (s->has_questions)
 		player_run_to(p, branch_step_end(p->b, 0));
-	return true;
 }
 
 /* --- moving */
@@ -235,6 +246,7 @@ bool player_seek(struct player *p, struct player_position at)
 {
 	if (position_cmp(at, player_end(p)) > 0)
 		return false;
+	p->may_show = true;
 	jump(p, at, false);
 	return true;
 }
@@ -363,6 +375,7 @@ bool player_goto(struct player *p, size_t step, uint64_t event)
 {
 	if (step > p->b->starts.n)
 		return false;
+	p->may_show = true;
 	if (event == 0) {
 		jump(p, branch_step_end(p->b, step), false);
 		return true;

@@ -55,6 +55,8 @@ void player_release(struct player *p);
 bool player_load(struct player *p, const struct scope *s, struct buf *err);
 /* Would it be loaded? */
 bool player_check(const struct player *p, const struct scope *s, struct buf *err);
+/* player_load for a script that player_check has passed. */
+void player_load_checked(struct player *p, const struct scope *s);
 
 /* Runs a command at the present position, to its end (or first event with `stepping on`).  If
  * nothing that follows has run yet, it is inserted there, inside the present step, and the rest of
@@ -101,6 +103,9 @@ uint64_t player_interrupts(const struct player *p);
 void player_rest_when(struct player *p, bool (*rest)(void *arg), void *arg);
 bool player_is_resting(const struct player *p);
 bool player_go_on(struct player *p); /* true: it rests again */
+/* On a long way of player_goto or player_seek the player calls show() every few milliseconds, between
+ * two events, and `first` says that a way has begun.  It may look, but not move. */
+void player_on_the_way(struct player *p, void (*show)(void *arg, bool first), void *arg);
 
 /* A step at the end of free play is a command (`wait 100ms`) that nobody has typed: told before it
  * runs. */

@@ -21,6 +21,7 @@ enum {
 	POINT_EVERY = 8192,
 	POINT_INSIDE = 16384, /* in the middle of an input: only of long ones */
 	POINT_PER_THING = 32,
+	SHOW_EVERY = 16384,
 	PASSING_MIN = 48 /* a way back shorter than this is just run */
 };
 
@@ -302,12 +303,15 @@ bool player_advance(struct player *p)
 void player_run_to(struct player *p, struct player_position target)
 {
 	uint64_t before = p->interrupts;
-	bool may_rest = p->may_rest && p->rest;
+	bool may_rest = p->may_rest && p->rest, may_show = p->may_show && p->show;
+	uint64_t events = 0;
 
-	p->may_rest = p->resting = false;
+	p->may_rest = p->may_show = p->resting = false;
 	while (position_cmp(p->at, target) < 0 && player_advance(p)) {
 		if (p->interrupts != before && !p->under_way)
 			break;
+		if (may_show && ++events % SHOW_EVERY == 0)
+			p->show(p->show_arg, events == SHOW_EVERY);
 		if (may_rest && p->rest(p->rest_arg)) {
 			p->resting = position_cmp(p->at, target) < 0;
 			p->way_to = target;

@@ -49,6 +49,10 @@ struct player {
 	bool resting;
 	struct player_position way_to; /* where it goes on to */
 
+	void (*show)(void *arg, bool first); /* NULL: nobody watches long ways */
+	void *show_arg;
+	bool may_show; /* the way that begins now */
+
 	volatile sig_atomic_t *interrupt;
 	uint64_t interrupts;
 	bool keeps_lessons;

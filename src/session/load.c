@@ -27,7 +27,7 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 
 	if (ok) {
 		session_keep_typed(s, &kept);
-		ok = player_load(s->player, &scope, err);
+		player_load_checked(s->player, &scope);
 	}
 	scope_free(&scope);
 	if (ok)
@@ -35,14 +35,16 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 	buf_free(&kept);
 	if (!ok)
 		return false;
-	demos_describe(&d, text);
+	struct bytes heading = BYTES("");
+	scope_next_line(&text, &heading);
+	demos_describe(&d, heading);
 	const char *slash = strrchr(name, '/');
 	s->recording_behind = true;
 	set_title(s, d.number, d.title[0] ? d.title : slash ? slash + 1 : name);
 	return true;
 }
 
-static void wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err)
+void session_wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err)
 {
 	struct buf whole = {0};
 
@@ -76,7 +78,7 @@ bool session_load_file(struct session *s, const char *path, struct buf *err)
 			   path, strerror(errno));
 	ok = ok && session_load_text(s, path, buf_bytes(&text), err);
 	if (ok)
-		wrote_load(s, path, buf_bytes(&text), err);
+		session_wrote_load(s, path, buf_bytes(&text), err);
 	buf_free(&text);
 	return ok;
 }

@@ -266,11 +266,15 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 		session_write_place(s, &warning);
 		journal_begin(s->journal, l->text, &warning);
 	}
+	uint64_t interrupts = player_interrupts(s->player);
 	s->executing = true;
 	enum session_result result = run(s, l, out, err);
 	s->executing = was_executing;
 	if (noted) {
 		journal_end(s->journal, result == SESSION_ERROR, &warning);
+		/* A jump that was stopped has not led where its line says. */
+		if (l->row->layer == LAYER_PLAYER && player_interrupts(s->player) != interrupts)
+			session_write_place(s, &warning);
 		session_remember_place(s);
 	}
 	if (result == SESSION_OK)

@@ -79,4 +79,7 @@ void session_write_place(struct session *s, struct buf *err);
 /* Writes down a command that has run already, here. */
 void session_note(struct session *s, struct bytes command);
 
+/* A script has been loaded: the journal gets its name and its text. */
+void session_wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err);
+
 #endif

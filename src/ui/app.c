@@ -154,6 +154,25 @@ static bool export_screen(void *arg, const char *form, struct buf *out)
 	return known;
 }
 
+/* A jump that takes longer than a moment shows where it is, ten times a second. */
+static void show_the_way(void *arg, bool first)
+{
+	struct app *a = arg;
+
+	if (first)
+		a->drawn_ms = app_clock_ms();
+	if (app_clock_ms() - a->drawn_ms < 100)
+		return;
+	bool was_typing = a->v.typing;
+	a->v.typing = false;
+	app_notice(a, "On the way. Ctrl-C stops here.");
+	a->panes = PANES_CHANGED;
+	app_draw(a);
+	a->panes = PANES_CHANGED;
+	buf_clear(&a->v.notice);
+	a->v.typing = was_typing;
+}
+
 /* ---- keys ---- */
 
 static void barrier(struct app *a)
@@ -233,7 +252,8 @@ static int next_key(void *arg, wchar_t *c)
 			app_draw(a);
 		if (next_pasted(a, c))
 			return 1;
-		key = app_wait_for_key(a, more_ms ? more_ms : patience_ms(a));
+		key = (a->opening ? app_key_while_opening
+				  : app_wait_for_key)(a, more_ms ? more_ms : patience_ms(a));
 		if (a->test_mode && key == K_F12)
 			barrier(a);
 		else if (key)
@@ -369,6 +389,7 @@ static int end(struct app *a)
 	int sig = signals_ending() ? signals_ending() : tty_is_gone(a->tty) ? SIGHUP : 0;
 
 	player_interrupt_on(a->p, NULL);
+	player_on_the_way(a->p, NULL, NULL);
 	session_on_export(a->session, screen_export, a->p);
 	tty_close(a->tty);
 	line_close(a->line);
@@ -401,6 +422,20 @@ static bool pasted(void *arg, struct bytes text, struct buf *out, struct buf *wh
 	return session_paste(a->session, text, out, why);
 }
 
+/* The plain form reads no script on the side. */
+static int run_plain(struct session *s, const struct ui_options *o)
+{
+	enum opening_state state = o->opening ? OPENING_GOES_ON : OPENING_DONE;
+
+	while (state == OPENING_GOES_ON)
+		state = opening_go_on(o->opening, o->mistake);
+	if (state == OPENING_FAILED)
+		return 0;
+	if (o->opening)
+		buf_clear(o->mistake);
+	return plain_run(s);
+}
+
 int ui_run(struct session *s, const struct ui_options *o)
 {
 	struct app a = {.session = s, .p = session_player(s)};
@@ -413,10 +448,14 @@ int ui_run(struct session *s, const struct ui_options *o)
 	if (!a.tty) {
 		line_close(a.line);
 		fprintf(stderr, "etcdscope: no screen: %s; this is the plain form\n", why);
-		return session_host(s) ? UI_NO_SCREEN : plain_run(s);
+		return session_host(s) ? UI_NO_SCREEN : run_plain(s, o);
 	}
 	app_begin(&a, o);
 	player_interrupt_on(a.p, signals_interrupt());
+	player_on_the_way(a.p, show_the_way, &a);
+	a.opening = o->opening;
+	a.mistake = o->mistake;
+	a.v.more_steps = o->opening != NULL;
 	if (a.line)
 		read_lines(&a);
 	else

@@ -6,6 +6,7 @@
 #include "line/line.h"
 #include "panes/example.h"
 #include "panes/scene.h"
+#include "session/opening.h"
 #include "ui/tty.h"
 #include "ui/ui.h"
 
@@ -27,6 +28,8 @@ struct motion {
 };
 
 struct app {
+	struct opening *opening; /* of a long script; not owned; NULL: all is read */
+	struct buf *mistake;	 /* that it has found, which ends the screen */
 	struct session *session;
 	struct player *p; /* the session's */
 	struct tty *tty;
@@ -129,5 +132,8 @@ uint32_t app_wait_for_key(struct app *a, int timeout_ms);
 void app_look_at_clients(struct app *a);
 /* True: the command of a key means something else with them, and is done. */
 bool app_host_takes(struct app *a, const char *command);
+
+/* app_opening.c: tty_key, but a long script is read on while no key comes. */
+uint32_t app_key_while_opening(struct app *a, int timeout_ms);
 
 #endif

@@ -93,9 +93,10 @@ static void do_goto_end(struct app *a, const char *arg)
 {
 	(void)arg;
 	app_moved(a);
-	if (player_steps(a->p))
-		player_goto(a->p, player_steps(a->p), 0);
+	uint64_t before = player_interrupts(a->p);
 	player_seek(a->p, player_end(a->p));
+	if (player_interrupts(a->p) != before)
+		app_notice(a, "Stopped. END goes on.");
 }
 
 /* 2^speed steps in two seconds. */

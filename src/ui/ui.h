@@ -8,7 +8,9 @@
 #include "session/session.h"
 
 struct ui_options {
-	const char *theme; /* NULL: $ETCDSCOPE_THEME, else the one chosen last, else auto */
+	struct opening *opening; /* a long script that is still to be read; NULL: none */
+	struct buf *mistake;	 /* gets the mistake in that script, which ends the screen */
+	const char *theme;	 /* NULL: $ETCDSCOPE_THEME, else the one chosen last, else auto */
 	/* "16", "256", "true", "never"; NULL: as the terminal and NO_COLOR say */
 	const char *color;
 	const char *motion; /* "auto", "on", "off"; NULL: as the environment and the settings say */

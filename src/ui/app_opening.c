@@ -1,0 +1,39 @@
+/* The screen while a long script is still being read (session/opening.h). */
+#include "ui/app.h"
+
+#include "base/signals.h"
+
+static void take_turn(struct app *a)
+{
+	enum opening_state state = opening_go_on(a->opening, a->mistake);
+
+	if (state == OPENING_GOES_ON)
+		return;
+	a->opening = NULL;
+	a->v.more_steps = false;
+	a->panes = PANES_CHANGED;
+	a->quit |= state == OPENING_FAILED;
+	if (state == OPENING_DONE && a->mistake->n) {
+		app_notice(a, buf_str(a->mistake));
+		buf_clear(a->mistake);
+	}
+}
+
+/* Are the first lines enough for what the key does? */
+static bool needs_no_more(const struct app *a, uint32_t key)
+{
+	bool steps = key == ' ' || key == K_LEFT || key == K_RIGHT;
+
+	return key == 'q' || (steps && player_step_number(a->p) + 2 < player_steps(a->p));
+}
+
+uint32_t app_key_while_opening(struct app *a, int timeout_ms)
+{
+	uint32_t key = tty_key(a->tty, timeout_ms < 0 ? 0 : timeout_ms);
+
+	if (!key && timeout_ms < 0)
+		take_turn(a);
+	while (a->opening && key && !needs_no_more(a, key) && !signals_ending())
+		take_turn(a);
+	return a->quit ? 0 : key;
+}
