@@ -32,12 +32,32 @@ static void respond_list(struct process *p, const struct operation *op, const st
 	respond(p, op, a);
 }
 
+static void respond_unreadable(struct process *p, const struct operation *op)
+{
+	const struct range_response *range = &op->response->range;
+
+	for (size_t i = 0; i < range->n; i++) {
+		struct stored s = stored_in(range->kvs[i]);
+		if (codec_decode(p, op->request->resource, s) && !memchr(s.key.p, 0, s.key.n))
+			continue;
+		respond_status(
+		    p, op, 500, "InternalError",
+		    plane_text(p, "Internal error occurred: unable to transform key \"%.*s\": %s",
+			       (int)s.key.n, s.key.p, codec_why_not(p, op, s.value)));
+		return;
+	}
+}
+
 static void listed(struct process *p, struct operation *op)
 {
 	const struct kube_request *r = op->request;
+	const struct map *objects = codec_decode_all(p, r->resource, &op->response->range);
 
-	respond_list(p, op, codec_decode_all(p, r->resource, &op->response->range),
-		     r->revision ? r->revision : op->response->header.revision);
+	if (map_count(objects) < op->response->range.n)
+		respond_unreadable(p, op);
+	else
+		respond_list(p, op, objects,
+			     r->revision ? r->revision : op->response->header.revision);
 }
 
 static void too_large(struct process *p, struct operation *op)

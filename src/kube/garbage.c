@@ -163,13 +163,15 @@ static void collect(struct sync *s)
 
 static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
 {
+	int64_t turn_ms = 0; /* dependents are taken up one after the other */
+
 	if (!gone &&
 	    (o->deleting ||
 	     (o->owners && (!old || meta_differ(o->tree, old->tree, "metadata.ownerReferences")))))
 		queue_add(p, collect, o->path, 0);
 	if (gone || (waits_for_dependents(o) && !waits_for_dependents(old)))
 		dependent_each (dependent, p, o)
-			queue_add(p, collect, dependent->path, 0);
+			queue_add(p, collect, dependent->path, turn_ms++);
 	for (const cJSON *ref = old ? old->owners : NULL; ref; ref = ref->next) {
 		const struct object *owner = cached_owner(p, old, ref);
 		if (waits_for_dependents(owner))

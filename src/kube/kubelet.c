@@ -160,10 +160,10 @@ static bool selects(const struct process *p, const struct object *o)
 
 static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
 {
-	enum { NOTICE_MS = 30 };
-
+	(void)old;
+	(void)gone;
 	if (o->kind == PODS)
-		queue_add(p, kubelet_sync_pod, o->key, old && !gone ? 0 : NOTICE_MS);
+		queue_add(p, kubelet_sync_pod, o->key, 0);
 }
 
 static void copy(void *state)

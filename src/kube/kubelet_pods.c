@@ -5,12 +5,12 @@
 
 #include "base/crc32c.h"
 
-enum { CONTAINER_MS = 1000, SLOWER_MS = 4, ADDRESSES = 253 };
+enum { CONTAINER_MS = 1000, ADDRESSES = 253 };
 
 /* No two machines are equally fast. */
 static int64_t done_ms(const struct process *p)
 {
-	return now_ms(p) + CONTAINER_MS + (p->number - 1) % 3 * SLOWER_MS;
+	return now_ms(p) + CONTAINER_MS + (p->number - 1) % 3;
 }
 
 static struct kube_sandbox *sandbox_of(const struct sync *s)
