@@ -172,9 +172,11 @@ check:
 	@CC='$(CC)' MAKE='$(MAKE)' tests/run -b $(B) $(T)
 
 # Records again what scripts of ours print; read the difference before it is committed.
+# A control plane's trace would be most of the program's size.
+kube_demos = $(shell grep -l '^kube on' $(demos))
 update: all
-	$(B)/etcdscope run --update --trace $(demos)
-	$(B)/etcdscope run --update $(incidents) $(own_scripts)
+	$(B)/etcdscope run --update --trace $(filter-out $(kube_demos),$(demos))
+	$(B)/etcdscope run --update $(kube_demos) $(incidents) $(own_scripts)
 	@tests/tools/readme-picture.sh $(B)/etcdscope >$(B)/page && { cmp -s $(B)/page README.md || cp $(B)/page README.md; }
 	git --no-pager diff --stat -- demos tests README.md
 
@@ -201,6 +203,7 @@ help:
 #: make bench-fast         the times of `make fast`; LAYERS="cluster script" picks some
 #: make bench-bounds       makes today's instructions the bounds of `make check`
 #: make sim SEEDS=A..B      random clusters and faults, every invariant checked
+#: make sim-kube SEEDS=A..B the same with Kubernetes on top: it must end as its specs ask
 #: make real               scripts for one member on a real etcd and here, side by side
 #: make real-random N= SEED=  the same with N random commands
 #: make real-cluster N= SEED= ETCD=3.5  N random scripts with faults on clusters of three real members and here
@@ -273,6 +276,9 @@ bench-bounds: $(bench_bin)
 SEEDS ?= 1..10000
 sim: all
 	$(B)/etcdscope sim --seeds=$(SEEDS)
+.PHONY: sim-kube
+sim-kube: $(B)/tests/unit/test_kube_random
+	$< $(SEEDS)
 
 cases = tests/conformance/3.4
 real: all

@@ -70,6 +70,7 @@ const struct command_row *const command_table[] = {
     &cmd_as,
     &cmd_grpc,
     &cmd_kube_on,
+    &cmd_kube_encryption,
     &cmd_kubectl,
     &cmd_wait,
     &cmd_step,

@@ -67,6 +67,7 @@ struct kubectl_scratch {
 struct kubectl {
 	/* These are set anew whenever the run goes on. */
 	struct world *w;
+	const char *writer; /* after `as NAME`; else NULL */
 	struct buf *out;
 	struct kubectl_scratch *scratch;
 

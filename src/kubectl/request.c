@@ -152,6 +152,7 @@ void kubectl_ask(struct kubectl *k, struct kube_request r, kubectl_step *next)
 	    kubectl_has(k, "field-manager") ? kubectl_flag(k, "field-manager") : k->verb->manager;
 	r.dry_run = writes && kubectl_dry_run(k) == DRY_RUN_SERVER;
 	r.server = kubectl_server(k);
+	r.writer = k->writer;
 	if (r.verb != KUBE_WATCH)
 		r.timeout_ms = kubectl_number(k, "request-timeout", 0);
 	k->request = r;

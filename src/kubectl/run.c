@@ -109,6 +109,7 @@ void kubectl_run(struct shell *s, struct job *j, struct kubectl k)
 	bool starts = k.typed && kube_is_on(s->w);
 
 	k.w = s->w;
+	k.writer = j->client;
 	k.out = command_out(s);
 	k.scratch = &scratch;
 	for (kubectl_step *step; !k.ticket && !k.stopped && (step = next_step(&k));) {

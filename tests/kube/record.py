@@ -120,7 +120,9 @@ class Cluster:
                 best = entry
                 break
             removes = entry["verb"].startswith("delete") or write.kind == "delete"
-            if (ref["resource"] == resource and ref.get("name", name) == name and asked < when and
+            # The server deletes a Service's Endpoints in the same request.
+            implied = (ref["resource"], entry["verb"], resource) == ("services", "delete", "endpoints")
+            if ((ref["resource"] == resource or implied) and ref.get("name", name) == name and asked < when and
                     (removes or ref.get("subresource") == "binding") and ref.get("subresource") != "status"):
                 best = entry
         agent = best["userAgent"].split("/") if best else ["?"]

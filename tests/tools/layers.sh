@@ -14,13 +14,15 @@ BEGIN {
 	below["datadir"] = "object bolt server " engine		# what real members left behind
 	below["sim"] = engine = "server " engine
 	below["check"] = engine = "sim " engine		# watches a const world
-	below["kube"] = "strategy object " engine		# actors of a world
-	below["explore"] = "object check kube " engine
+	below["machinery"] = "object " engine		# what all actors of Kubernetes stand on
+	below["apiserver"] = "machinery strategy object " engine
+	below["kube"] = "apiserver machinery strategy object " engine		# actors of a world
+	below["explore"] = "machinery object check kube " engine
 	below["print"] = "api base"
 	below["object"] = "print api base"		# what Kubernetes stores
 	below["strategy"] = "object print api base"
 	below["explain"] = "base"
-	below["cmd"] = engine = "object print explain check " engine
+	below["cmd"] = engine = "kube machinery object print explain check " engine
 	below["paste"] = "cmd " engine
 	engine = "paste " engine
 	below["etcdctl"] = below["play"] = "cmd " engine	# reached through their rows alone

@@ -1,0 +1,205 @@
+/* What etcd sees of a request to the API server, reads and failed compares included.  The expected
+ * requests and texts are those of kube-apiserver 1.34.3. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+#include "apiserver/aescbc.h"
+#include "kube/view.h"
+#include "machinery/meta.h"
+#include "object/object.h"
+#include "shell_help.h"
+
+struct rig {
+	struct shell *s;
+	struct buf
+	    seen; /* kubectl's calls of etcd: "range put! put"; with ! the compare has failed */
+};
+
+static int begin(void **state)
+{
+	struct rig *r = xcalloc(1, sizeof *r);
+
+	r->s = shell_with(3);
+	say(r->s, "kube on --nodes=1 --apiservers=2");
+	say(r->s, "kubectl create configmap conf --from-literal=a=1");
+	*state = r;
+	return 0;
+}
+
+static int end(void **state)
+{
+	struct rig *r = *state;
+
+	shell_free(r->s);
+	buf_free(&r->seen);
+	free(r);
+	return 0;
+}
+
+static uint64_t send(struct rig *r, struct kube_request request, const char *json)
+{
+	cJSON *body = json ? cJSON_Parse(json) : NULL;
+
+	request.resource = kind_resource(CONFIG_MAPS);
+	request.ns = "default";
+	request.name = "conf";
+	request.body = body;
+	uint64_t ticket = kube_ask(r->s->w, &request);
+
+	cJSON_Delete(body);
+	return ticket;
+}
+
+static void note_call(struct rig *r, const struct call *c)
+{
+	bool txn = c->req->kind == REQ_TXN;
+
+	buf_printf(&r->seen, "%s%s%s", r->seen.n ? " " : "",
+		   !txn					  ? "range"
+		   : c->req->txn.success->kind == REQ_PUT ? "put"
+							  : "delete",
+		   txn && !c->response->txn.succeeded ? "!" : "");
+}
+
+static const struct kube_reply *await(struct rig *r, uint64_t ticket)
+{
+	struct world *w = r->s->w;
+
+	buf_clear(&r->seen);
+	for (uint64_t next = w->next_call; !kube_reply_to(w, ticket);) {
+		if (!sim_step(w))
+			sim_advance(w, sim_next_ms(w));
+		for (const struct call *c; (c = world_call(w, next)) && c->state == CALL_DONE;
+		     next++)
+			if (same(c->client, "kubectl"))
+				note_call(r, c);
+	}
+	return kube_reply_to(w, ticket);
+}
+
+static const struct kube_reply *expect(struct rig *r, struct kube_request request, const char *json,
+				       int code, const char *calls)
+{
+	const struct kube_reply *reply = await(r, send(r, request, json));
+
+	assert_int_equal(reply->code, code);
+	assert_string_equal(buf_str(&r->seen), calls);
+	return reply;
+}
+
+#define ASK(...) ((struct kube_request){.verb = __VA_ARGS__})
+
+static void each_verb_makes_its_requests(void **state)
+{
+	expect(*state, ASK(KUBE_GET), NULL, 200, "range");
+	expect(*state, ASK(KUBE_GET, .from_cache = true), NULL, 200, "");
+	expect(*state, ASK(KUBE_LIST), NULL, 200, "range");
+	expect(*state, ASK(KUBE_LIST, .from_cache = true), NULL, 200, "");
+	expect(*state, ASK(KUBE_CREATE), "{\"metadata\":{\"name\":\"conf\"}}", 409, "put!");
+	expect(*state, ASK(KUBE_PATCH), "{\"data\":{\"a\":\"2\"}}", 200, "put");
+	expect(*state, ASK(KUBE_PATCH), "{\"data\":{\"a\":\"2\"}}", 200, "range");
+	expect(*state, ASK(KUBE_DELETE), NULL, 200, "range delete");
+	expect(*state, ASK(KUBE_PATCH), "{}", 404, "range");
+}
+
+static void an_old_version_is_refused_without_a_transaction(void **state)
+{
+	assert_string_equal(
+	    expect(*state, ASK(KUBE_UPDATE), "{\"metadata\":{\"resourceVersion\":\"3\"}}", 409,
+		   "range")
+		->message,
+	    "Operation cannot be fulfilled on configmaps \"conf\": the object has been modified; "
+	    "please apply your changes to the latest version and try again");
+}
+
+static void the_last_finalizer_takes_the_key_along(void **state)
+{
+	expect(*state, ASK(KUBE_PATCH), "{\"metadata\":{\"finalizers\":[\"example.org/hold\"]}}",
+	       200, "put");
+	assert_false(expect(*state, ASK(KUBE_DELETE), NULL, 200, "range put")->gone);
+	assert_true(expect(*state, ASK(KUBE_PATCH), "{\"metadata\":{\"finalizers\":null}}", 200,
+			   "range delete")
+			->gone);
+}
+
+static void ten_patches_at_two_servers_all_succeed(void **state)
+{
+	struct rig *r = *state;
+	uint64_t tickets[10];
+
+	for (unsigned i = 0; i < 10; i++) {
+		char patch[64];
+		snprintf(patch, sizeof patch, "{\"data\":{\"k%u\":\"v\"}}", i);
+		tickets[i] = send(r, ASK(KUBE_PATCH, .server = 1 + i % 2), patch);
+	}
+	await(r, tickets[9]);
+	assert_non_null(strstr(buf_str(&r->seen), "put!"));
+	assert_null(strstr(buf_str(&r->seen), "range"));
+	for (size_t i = 0; i < 10; i++)
+		assert_int_equal(await(r, tickets[i])->code, 200);
+	assert_int_equal(tree_count(expect(r, ASK(KUBE_GET), NULL, 200, "range")->object, "data"),
+			 11);
+}
+
+static void compaction_ends_old_lists_but_not_old_watches(void **state)
+{
+	struct rig *r = *state;
+
+	say(r->s, "compact 40");
+	assert_string_equal(expect(r, ASK(KUBE_LIST, .revision = 30), NULL, 410, "range")->message,
+			    "The resourceVersion for the provided list is too old.");
+	assert_int_equal(expect(r, ASK(KUBE_WATCH, .revision = 30), NULL, 200, "")->nitems, 1);
+}
+
+static void without_a_majority_the_cache_answers_for_34_s(void **state)
+{
+	struct rig *r = *state;
+
+	say(r->s, "kill S2 S3");
+	say(r->s, "wait 30");
+	expect(r, ASK(KUBE_LIST, .from_cache = true), NULL, 200, "");
+	say(r->s, "wait 7");
+	assert_string_equal(expect(r, ASK(KUBE_LIST, .from_cache = true), NULL, 429, "")->message,
+			    "storage is (re)initializing");
+	say(r->s, "restart S2 S3");
+	say(r->s, "wait 10");
+	expect(r, ASK(KUBE_LIST, .from_cache = true), NULL, 200, "");
+}
+
+static void a_real_encrypted_secret_is_read_and_written_again(void **state)
+{
+	struct buf real = {0}, clear = {0}, again = {0};
+
+	(void)state;
+	assert_int_equal(buf_read_file(&real, "tests/kube/secret-aescbc.bin"), 0);
+	assert_true(aescbc_decrypt(&clear, buf_bytes(&real)));
+	assert_true(bytes_is(object_head(buf_bytes(&clear)).kind, "Secret"));
+	aescbc_encrypt(&again, buf_bytes(&clear),
+		       (const uint8_t *)real.p + strlen("k8s:enc:aescbc:v1:key1:"));
+	assert_true(bytes_eq(buf_bytes(&again), buf_bytes(&real)));
+	assert_false(aescbc_decrypt(&clear, (struct bytes){real.p, real.n - 1}));
+	buf_free(&real);
+	buf_free(&clear);
+	buf_free(&again);
+}
+
+#define WITH_CLUSTER(test) cmocka_unit_test_setup_teardown(test, begin, end)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    WITH_CLUSTER(each_verb_makes_its_requests),
+	    WITH_CLUSTER(an_old_version_is_refused_without_a_transaction),
+	    WITH_CLUSTER(the_last_finalizer_takes_the_key_along),
+	    WITH_CLUSTER(ten_patches_at_two_servers_all_succeed),
+	    WITH_CLUSTER(compaction_ends_old_lists_but_not_old_watches),
+	    WITH_CLUSTER(without_a_majority_the_cache_answers_for_34_s),
+	    cmocka_unit_test(a_real_encrypted_secret_is_read_and_written_again),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
