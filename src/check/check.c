@@ -149,6 +149,7 @@ static void begin_model(struct checker *c, const struct member *m)
 	model_free(&c->model);
 	model_init(&c->model, c->heap, m->lessor.min_ttl);
 	c->model.keep_tombstone_at_compact = m->store.keep_tombstone_at_compact;
+	model_take_compacted(&c->model, m->store.compact_rev);
 	for (uint64_t i = 0; i < mvcc_row_count(&m->store); i++)
 		model_take_row(&c->model, mvcc_row(&m->store, i));
 	for (size_t i = 0; i < m->lessor.leases.n; i++)

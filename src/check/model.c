@@ -60,7 +60,7 @@ bool model_range_ends(struct key_range r, struct bytes key)
 
 uint64_t model_pos_of_rev(const struct model *m, int64_t rev)
 {
-	if (rev < 1)
+	if (rev < (int64_t)m->totals.first)
 		return 0;
 	return ((const struct total *)pvec_get(&m->totals, (uint64_t)(rev < m->rev ? rev : m->rev)))
 	    ->rows;

@@ -79,10 +79,11 @@ struct model {
 	bool unguarded;	    /* since it went on nobody asks for users (server/quota.c) */
 };
 
-/* Begins with what a store holds, in this order: its rows, oldest first, its leases, the rest. */
+/* Begins with what a store holds, in this order: its compacted revision (those below it cost nothing), its rows, oldest first, its leases, the rest. */
 struct lease;
 struct mvcc;
 struct alarm_list;
+void model_take_compacted(struct model *m, int64_t compact_rev);
 void model_take_row(struct model *m, const struct row *r);
 void model_take_lease(struct model *m, const struct lease *l);
 void model_take_rest(struct model *m, const struct mvcc *s, const struct auth *a,

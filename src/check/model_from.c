@@ -12,6 +12,15 @@ static void reach(struct model *m, int64_t rev)
 		model_end_revision(m);
 }
 
+void model_take_compacted(struct model *m, int64_t compact_rev)
+{
+	if (compact_rev <= 2)
+		return;
+	m->rev = compact_rev - 2;
+	pvec_init(&m->totals, (uint64_t)m->rev + 1);
+	model_end_revision(m);
+}
+
 static struct version *version_of(struct model *m, const struct row *r)
 {
 	struct version *v = heap_alloc(m->heap, sizeof *v);

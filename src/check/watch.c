@@ -109,6 +109,20 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 	s->placed = true;
 }
 
+/* A revision below 0 means the present, at each connection anew.  False: it has not arrived. */
+static bool place_at_present(const struct world *w, struct seen_watch *s,
+			     const struct watch_client *x)
+{
+	const struct member *m = world_member(w, x->at);
+
+	if (!watchable_find(&m->watchable, x->stream))
+		return false;
+	s->next_rev = m->store.current_rev + 1;
+	s->started = s->placed = true;
+	s->elsewhere = false;
+	return true;
+}
+
 static void check_connection(struct checker *c, const struct world *w, struct seen_watch *s,
 			     const struct watch_client *x)
 {
@@ -122,9 +136,10 @@ static void check_connection(struct checker *c, const struct world *w, struct se
 		s->elsewhere = true; /* until it comes to a member that is watched */
 		return;
 	}
-	if (x->from <= 0)
+	if (x->from > 0)
+		check_place(c, w, s, x);
+	else if (x->from == 0 || !place_at_present(w, s, x))
 		return;
-	check_place(c, w, s, x);
 	int64_t rev = s->next_rev - 1;
 	s->pos = rev <= c->model.rev ? model_pos_of_rev(&c->model, rev) : UINT64_MAX;
 }

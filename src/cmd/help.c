@@ -50,9 +50,9 @@ static void put_flags(struct buf *out, const struct flag_row *f, size_t n, bool 
 }
 
 /* etcdctl's own text, then what there is to say beyond it. */
-static void put_etcdctl_row(struct buf *out, const struct command_row *r)
+static void put_etcdctl_row(struct buf *out, const struct command_row *r, unsigned version)
 {
-	help_like_etcdctl(out, r);
+	help_like_etcdctl(out, r, version);
 	buf_puts(out, "HERE:\n");
 	if (r->etcdctl_summary)
 		buf_printf(out, "  %s\n", r->summary);
@@ -68,10 +68,10 @@ static void put_etcdctl_row(struct buf *out, const struct command_row *r)
 	buf_printf(out, "  example: %s\n", r->example);
 }
 
-static void put_row(struct buf *out, const struct command_row *r)
+static void put_row(struct buf *out, const struct command_row *r, unsigned version)
 {
 	if (r->group == GROUP_ETCDCTL) {
-		put_etcdctl_row(out, r);
+		put_etcdctl_row(out, r, version);
 		return;
 	}
 	buf_printf(out, "NAME:\n  %s - %s\n\nUSAGE:\n  %s\n", r->name, r->summary, r->usage);
@@ -123,7 +123,7 @@ static bool names_command(struct bytes name)
 	return false;
 }
 
-static void help_command(struct bytes name, struct buf *out)
+static void help_command(struct bytes name, struct buf *out, unsigned version)
 {
 	struct bytes words[2];
 	struct buf err = {0};
@@ -144,13 +144,13 @@ static void help_command(struct bytes name, struct buf *out)
 	}
 	/* A word that is a command may begin others too: check, check perf. */
 	if (n == 1 && !is_command(words[0]) &&
-	    (help_group_like_etcdctl(out, words[0]) || put_group(out, words[0], "")))
+	    (help_group_like_etcdctl(out, words[0], version) || put_group(out, words[0], "")))
 		return;
 	const struct command_row *r = command_find(words, n, &used, &err);
 	if (!r)
 		buf_printf(out, "%s\n", buf_str(&err));
 	else
-		put_row(out, r);
+		put_row(out, r, version);
 	if (r && n == 1)
 		put_group(out, words[0], "\nALSO:\n");
 	buf_free(&err);
@@ -185,7 +185,7 @@ static bool asks_for_scripts(struct bytes name)
 	       bytes_is(name, "scope");
 }
 
-void command_help(struct bytes name, struct buf *out)
+void command_help(struct bytes name, struct buf *out, unsigned version)
 {
 	struct bytes asked = asked_word(name);
 	const struct word *w = name.n ? word_find(asked.n ? asked : name) : NULL;
@@ -202,6 +202,6 @@ void command_help(struct bytes name, struct buf *out)
 	} else if (asked.n) {
 		buf_printf(out, "no such word here: `help words` lists them\n");
 	} else {
-		help_command(name, out);
+		help_command(name, out, version);
 	}
 }

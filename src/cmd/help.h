@@ -5,8 +5,8 @@
 #include "cmd/table.h"
 
 /* What `etcdctl help COMMAND` prints for a command of the table that is etcdctl's. */
-void help_like_etcdctl(struct buf *out, const struct command_row *r);
+void help_like_etcdctl(struct buf *out, const struct command_row *r, unsigned version);
 /* `etcdctl help GROUP`, of its commands that are here; false: it has no such group. */
-bool help_group_like_etcdctl(struct buf *out, struct bytes name);
+bool help_group_like_etcdctl(struct buf *out, struct bytes name, unsigned version);
 
 #endif

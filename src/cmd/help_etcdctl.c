@@ -68,7 +68,7 @@ static void put_lines(struct buf *out, flag_lines *lines)
 	vec_free(lines);
 }
 
-static void put_own_flags(struct buf *out, const struct command_row *r)
+static void put_own_flags(struct buf *out, const struct command_row *r, unsigned version)
 {
 	const char *blank = strrchr(r->name, ' ');
 	char text[64] = "help for ";
@@ -78,7 +78,7 @@ static void put_own_flags(struct buf *out, const struct command_row *r)
 	strncat(text, blank ? blank + 1 : r->name, sizeof text - sizeof "help for ");
 	add_line(&lines, &help);
 	for (size_t i = 0; i < r->nflags; i++)
-		if (!r->flags[i].of_group && !r->flags[i].since)
+		if (!r->flags[i].of_group && r->flags[i].since <= version)
 			add_line(&lines, &r->flags[i]);
 	put_lines(out, &lines);
 }
@@ -128,24 +128,25 @@ static int by_row_name(const void *a, const void *b)
 		      (*(const struct command_row *const *)b)->name);
 }
 
-/* The group's rows that 3.4 has, in the order of their names.  Returns how many. */
-static size_t rows_of(const char *group, const struct command_row *rows[GROUP_ROWS_MAX])
+/* The group's rows that this version has, in the order of their names.  Returns how many. */
+static size_t rows_of(const char *group, const struct command_row *rows[GROUP_ROWS_MAX],
+		      unsigned version)
 {
 	size_t n = 0, len = strlen(group);
 
 	for (size_t i = 0; i < command_count() && n < GROUP_ROWS_MAX; i++) {
 		const struct command_row *r = command_table[i];
-		if (strncmp(r->name, group, len) == 0 && r->name[len] == ' ' && !r->since)
+		if (strncmp(r->name, group, len) == 0 && r->name[len] == ' ' && r->since <= version)
 			rows[n++] = r;
 	}
 	qsort(rows, n, sizeof *rows, by_row_name);
 	return n;
 }
 
-static void put_commands(struct buf *out, const char *group)
+static void put_commands(struct buf *out, const char *group, unsigned version)
 {
 	const struct command_row *rows[GROUP_ROWS_MAX];
-	size_t n = rows_of(group, rows), skip = strlen(group) + 1, width = 0;
+	size_t n = rows_of(group, rows, version), skip = strlen(group) + 1, width = 0;
 
 	for (size_t i = 0; i < n; i++)
 		if (strlen(rows[i]->name + skip) >= width)
@@ -162,7 +163,7 @@ static void put_commands(struct buf *out, const char *group)
 }
 
 /* Of the group itself: --help, and what its rows have of it. */
-static void put_group_flags(struct buf *out, const char *group)
+static void put_group_flags(struct buf *out, const char *group, unsigned version)
 {
 	const struct command_row *rows[GROUP_ROWS_MAX];
 	char text[64];
@@ -171,7 +172,7 @@ static void put_group_flags(struct buf *out, const char *group)
 
 	snprintf(text, sizeof text, "help for %s", group);
 	add_line(&lines, &help);
-	if (rows_of(group, rows))
+	if (rows_of(group, rows, version))
 		for (size_t i = 0; i < rows[0]->nflags; i++)
 			if (rows[0]->flags[i].of_group)
 				add_line(&lines, &rows[0]->flags[i]);
@@ -179,7 +180,7 @@ static void put_group_flags(struct buf *out, const char *group)
 	put_lines(out, &lines);
 }
 
-bool help_group_like_etcdctl(struct buf *out, struct bytes name)
+bool help_group_like_etcdctl(struct buf *out, struct bytes name, unsigned version)
 {
 	static const struct command_row none;
 	const struct group *g = groups, *end = groups + sizeof groups / sizeof *groups;
@@ -190,15 +191,15 @@ bool help_group_like_etcdctl(struct buf *out, struct bytes name)
 		return false;
 	buf_printf(out, "NAME:\n\t%s - %s\n\nUSAGE:\n\tetcdctl %s %s [flags]\n\n", g->name,
 		   g->summary, g->name, g->usage);
-	buf_puts(out, "API VERSION:\n\t3.4\n\n\n");
-	put_commands(out, g->name);
-	put_group_flags(out, g->name);
+	buf_printf(out, "API VERSION:\n\t3.%u\n\n\n", version % 10);
+	put_commands(out, g->name, version);
+	put_group_flags(out, g->name, version);
 	buf_puts(out, "GLOBAL OPTIONS:\n");
 	put_global_flags(out, &none);
 	return true;
 }
 
-void help_like_etcdctl(struct buf *out, const struct command_row *r)
+void help_like_etcdctl(struct buf *out, const struct command_row *r, unsigned version)
 {
 	buf_printf(out, "NAME:\n\t%s - %s\n\n", r->name,
 		   r->etcdctl_summary ? r->etcdctl_summary : r->summary);
@@ -206,7 +207,7 @@ void help_like_etcdctl(struct buf *out, const struct command_row *r)
 		   r->etcdctl_usage ? r->etcdctl_usage : r->usage);
 	put_description(out, r->etcdctl_description);
 	buf_puts(out, "OPTIONS:\n");
-	put_own_flags(out, r);
+	put_own_flags(out, r, version);
 	buf_puts(out, "GLOBAL OPTIONS:\n");
 	put_global_flags(out, r);
 }

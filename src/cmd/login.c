@@ -103,8 +103,3 @@ void login_and_call(struct shell *s, struct job *j, unsigned logins, const struc
 				.logins = j->user.n ? (uint8_t)logins : 0};
 	dial(s, j);
 }
-
-unsigned login_maintenance(const struct shell *s)
-{
-	return s->w->cfg.etcd_version < 35 ? 1 : 0;
-}

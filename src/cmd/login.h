@@ -17,8 +17,8 @@ bool command_login(struct shell *s, struct job *j, const struct parsed *p);
  * many times: each login is an entry.  Without --user it makes no difference. */
 void login_and_call(struct shell *s, struct job *j, unsigned logins, const struct request *req,
 		    size_t endpoint, void (*resume)(struct shell *, struct job *));
-/* Maintenance requests are made on a connection of their own, which logs in under 3.4 (etcd:
+/* Maintenance requests are made on a connection of their own, which logs in too (etcd:
  * clientv3, Client.Dial).  How many logins that is for an endpoint. */
-unsigned login_maintenance(const struct shell *s);
+enum { MAINTENANCE_LOGINS = 1 };
 
 #endif

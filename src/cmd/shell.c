@@ -157,8 +157,11 @@ static void run_job(struct shell *s, struct job *j, const struct command_line *l
 	p->etcd_version = s->w->cfg.etcd_version;
 	if (!parse_flags(p, j->row, l->args, l->nargs, m))
 		command_fail_message(s, j, STATUS_ERROR);
+	else if (j->row->since > p->etcd_version) /* a word that its group does not know yet */
+		command_help((struct bytes){j->row->name, strcspn(j->row->name, " ")}, &s->out,
+			     p->etcd_version);
 	else if (p->help)
-		command_help(bytes_of(j->row->name), &s->out);
+		command_help(bytes_of(j->row->name), &s->out, p->etcd_version);
 	else
 		j->row->run(s, j, p);
 	place_job(s, j, was_stepping);

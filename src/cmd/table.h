@@ -137,6 +137,6 @@ void command_complete(const struct world *w, struct bytes line, size_t cursor, s
 void command_hint(struct bytes line, struct buf *out);
 
 /* `help` and `help COMMAND`. */
-void command_help(struct bytes name, struct buf *out);
+void command_help(struct bytes name, struct buf *out, unsigned version);
 
 #endif

@@ -69,15 +69,10 @@ static void run_disable(struct shell *s, struct job *j, const struct parsed *p)
 		ask(s, j, REQ_AUTH_DISABLE, disabled);
 }
 
-/* Up to 3.4 it is a word that auth does not know, and etcdctl prints its help. */
 static void run_status(struct shell *s, struct job *j, const struct parsed *p)
 {
-	if (s->w->cfg.etcd_version < 35) {
-		command_help(BYTES("auth"), command_out(s));
-		command_end(j);
-	} else if (begin(s, j, p)) {
+	if (begin(s, j, p))
 		ask(s, j, REQ_AUTH_STATUS, command_finish);
-	}
 }
 
 const struct command_row cmd_auth_enable = {

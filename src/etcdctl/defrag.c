@@ -69,7 +69,7 @@ static void defrag_answer(struct shell *s, struct job *j)
 
 static void ask_next(struct shell *s, struct job *j)
 {
-	login_and_call(s, j, login_maintenance(s), command_request(s, REQ_DEFRAGMENT), j->at,
+	login_and_call(s, j, MAINTENANCE_LOGINS, command_request(s, REQ_DEFRAGMENT), j->at,
 		       defrag_answer);
 }
 

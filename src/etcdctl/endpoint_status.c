@@ -68,7 +68,7 @@ static void ask_next(struct shell *s, struct job *j)
 
 	if (hash)
 		req->hash_kv.revision = j->id;
-	login_and_call(s, j, login_maintenance(s), req, j->at, endpoint_status_answer);
+	login_and_call(s, j, MAINTENANCE_LOGINS, req, j->at, endpoint_status_answer);
 }
 
 static void endpoint_status_run(struct shell *s, struct job *j, const struct parsed *p)

@@ -145,6 +145,8 @@ static void draw_watch(struct drawing *d, struct action *a)
 {
 	a->member = draw_below(d, 3) ? 0 : draw_member(d);
 	a->number = a->kind == ACT_WATCH && draw_below(d, 3) == 0 ? some_revision(d) : 0;
+	if (a->number && draw_below(d, 16) == 0)
+		a->number = -1;
 	a->flag = draw_below(d, 2);
 	if (a->kind == ACT_INFORMER && !a->range)
 		a->range = (uint8_t)(1 + draw_below(d, ACT_RANGES - 1));

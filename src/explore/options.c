@@ -11,7 +11,7 @@
 static const char *const usage =
     "usage: etcdscope sim [--seeds=A..B] [--time=SECONDS] [--members=N] [--events=N]\n"
     "                     [--faults=on|off|NAME,NAME...] [--check=step|off] [--jobs=N]\n"
-    "                     [--bug=NAME] [--out=FILE] [--help]";
+    "                     [--bug=NAME] [--out=FILE] [--list] [--help]";
 
 static bool number(const char *s, uint64_t *v, const char **end)
 {
@@ -96,7 +96,7 @@ static bool bug(const char *s, uint32_t *bugs)
 	return b >= 0;
 }
 
-enum { SEEDS = 256, TIME, MEMBERS, EVENTS, FAULTS, CHECK, JOBS, BUG, OUT };
+enum { SEEDS = 256, TIME, MEMBERS, EVENTS, FAULTS, CHECK, JOBS, BUG, OUT, COUNTS };
 
 static const struct option table[] = {
     {"seeds", required_argument, NULL, SEEDS},
@@ -108,6 +108,7 @@ static const struct option table[] = {
     {"jobs", required_argument, NULL, JOBS},
     {"bug", required_argument, NULL, BUG},
     {"out", required_argument, NULL, OUT},
+    {"list", no_argument, NULL, COUNTS},
     {"help", no_argument, NULL, 'h'},
     {NULL, 0, NULL, 0},
 };
@@ -126,6 +127,8 @@ static bool take(int option, const char *value, struct job *j)
 		return bug(value, &j->seed.bugs);
 	case OUT:
 		return *(j->out = value) != '\0';
+	case COUNTS:
+		return j->counts = true;
 	case TIME:
 		return count(value, 1000000000, &j->seconds);
 	case MEMBERS:
@@ -163,6 +166,7 @@ static void help(void)
 	    "  --check=off     watch no rules, only for crashes\n"
 	    "  --jobs=N        processes at a time (as many as there are processors)\n"
 	    "  --bug=NAME      switch on a known mistake, which must be found (`bug` lists them)\n"
+	    "  --list          how often each action and each answer occurred\n"
 	    "  --out=FILE      the script that shows what was found (sim-SEED.scope)\n",
 	    usage, MEMBERS_MAX, buf_str(&names));
 	buf_free(&names);

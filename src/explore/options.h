@@ -10,6 +10,7 @@ struct job {
 	uint64_t first, last;
 	uint32_t seconds; /* 0: no limit */
 	uint32_t cores;
+	bool counts;
 	const char *out; /* the script that is written; NULL: sim-SEED.scope */
 	struct seed_options seed;
 };

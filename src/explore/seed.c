@@ -30,6 +30,7 @@ struct run {
 	errand_list errands;
 	struct checker *check; /* NULL: nobody watches */
 	uint64_t steps;
+	struct tally *tally;
 	bool ok;
 };
 
@@ -37,6 +38,8 @@ struct run {
  * and there may be no event (all members are down). */
 static void step(struct run *r)
 {
+	uint64_t before = r->w->events;
+
 	r->steps++;
 	if (!sim_step(r->w)) {
 		if (r->check)
@@ -46,6 +49,8 @@ static void step(struct run *r)
 	}
 	if (r->check)
 		r->ok = check_step(r->check, r->w);
+	if (r->tally)
+		tally_answers(r->tally, r->w, before);
 	r->w->notes.n = 0;
 	if (r->errands.n)
 		errands_go_on(r->w, &r->errands);
@@ -170,7 +175,7 @@ struct seed_result seed_run(struct seed *s, bool check, struct buf *story)
 {
 	struct seed_result result = {0};
 	struct trace *trace = story ? trace_new(TRACE_STORY) : NULL;
-	struct run r = {.w = world_new(&s->cfg, trace), .ok = true};
+	struct run r = {.w = world_new(&s->cfg, trace), .tally = s->tally, .ok = true};
 
 	s->settling.n = 0;
 	r.w->numbering = true;
@@ -180,6 +185,8 @@ struct seed_result seed_run(struct seed *s, bool check, struct buf *story)
 			step(&r);
 		if (r.ok)
 			action_do(r.w, &s->actions.v[i], &r.errands);
+		if (r.ok && r.tally)
+			r.tally->actions[s->actions.v[i].kind]++;
 	}
 	if (s->settles && r.ok)
 		settle(&r, s, &result);

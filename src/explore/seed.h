@@ -3,7 +3,7 @@
 #define EXPLORE_SEED_H
 
 #include "check/check.h"
-#include "explore/action.h"
+#include "explore/tally.h"
 
 struct seed_options {
 	uint64_t events;  /* of a run */
@@ -22,6 +22,7 @@ struct seed {
 	/* What the latest run did for that: whom it started, and how much time it let pass then. */
 	action_list settling;
 	int64_t settling_ms;
+	struct tally *tally; /* a run adds to it; not owned; NULL: nobody counts */
 };
 
 struct seed_result {

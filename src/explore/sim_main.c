@@ -24,6 +24,7 @@ struct desk {
 	_Atomic uint64_t seed; /* under way */
 	_Atomic uint64_t done, events, ms, hash;
 	_Atomic bool running;
+	struct tally tally;
 };
 
 struct page {
@@ -55,6 +56,7 @@ static void run_one(struct page *p, struct desk *d, const struct job *j, uint64_
 
 	d->seed = number;
 	seed_draw(&s, number, &j->seed);
+	s.tally = j->counts ? &d->tally : NULL;
 	struct seed_result r = seed_run(&s, j->seed.check, NULL);
 	seed_free(&s);
 	if (r.broken)
@@ -197,6 +199,18 @@ static void report(const struct job *j, uint64_t number)
 	seed_free(&s);
 }
 
+static void print_counts(const struct page *p, unsigned n)
+{
+	struct tally sum = {0};
+	struct buf text = {0};
+
+	for (unsigned i = 0; i < n; i++)
+		tally_add(&sum, &p->desks[i].tally);
+	tally_print(&text, &sum);
+	fputs(buf_str(&text), stdout);
+	buf_free(&text);
+}
+
 int explore_main(int argc, char **argv)
 {
 	struct job j;
@@ -219,6 +233,8 @@ int explore_main(int argc, char **argv)
 	struct desk t = total(p, j.cores);
 	uint64_t found = p->found;
 	double s = now() - start;
+	if (j.counts)
+		print_counts(p, j.cores);
 	munmap(p, sizeof *p);
 	fprintf(stderr, "%.2f s, %.0f seeds/s, %.2f M events/s, %.0f times real time\n", s,
 		(double)t.done / s, (double)t.events / s / 1e6, (double)t.ms / 1000 / s);

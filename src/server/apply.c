@@ -113,8 +113,23 @@ static struct response *apply_delete(struct member *m, const struct delete_reque
 	return r;
 }
 
-static struct response *apply_compaction(struct member *m, const struct request *req)
+/* Since 3.5 a compaction hashes what it reads, and a process keeps ten of these (etcd: mvcc/hash.go). */
+static void keep_hash(struct member *m, int64_t rev)
 {
+	struct kept_hash h = {.rev = rev, .compact_rev = m->store.compact_rev};
+
+	if (rev <= h.compact_rev || rev <= 0 || mvcc_hash(&m->store, rev, &h.hash))
+		return;
+	if (m->hashes.n == 10)
+		vec_remove(&m->hashes, 0);
+	vec_push(&m->hashes, h);
+}
+
+static struct response *apply_compaction(struct member *m, const struct server_env *env,
+					 const struct request *req)
+{
+	if (env->set->etcd_version >= 35)
+		keep_hash(m, req->compaction.revision);
 	enum error e = mvcc_compact(&m->store, req->compaction.revision, NULL);
 	struct response *r = server_response(m, REQ_COMPACTION);
 
@@ -185,6 +200,13 @@ static struct response *status(struct member *m, const struct server_env *env)
 static struct response *hash_kv(struct member *m, int64_t rev)
 {
 	struct response *r = server_response(m, REQ_HASH_KV);
+
+	for (size_t i = 0; i < m->hashes.n; i++)
+		if (m->hashes.v[i].rev == rev) {
+			r->hash_kv.hash = m->hashes.v[i].hash;
+			r->hash_kv.compact_revision = m->hashes.v[i].compact_rev;
+			return r;
+		}
 	enum error e = mvcc_hash(&m->store, rev, &r->hash_kv.hash);
 
 	r->hash_kv.compact_revision = m->store.compact_rev;
@@ -218,7 +240,7 @@ struct response *server_execute(struct member *m, struct server_env *env, const 
 	case REQ_TXN:
 		return server_apply_txn(m, &req->txn, memo);
 	case REQ_COMPACTION:
-		return apply_compaction(m, req);
+		return apply_compaction(m, env, req);
 	case REQ_LEASE_GRANT:
 		return apply_grant(m, env, req);
 	case REQ_LEASE_REVOKE:

@@ -138,7 +138,7 @@ static enum error may_remove(const struct member *m, const struct server_env *en
 }
 
 /* A learner must have nine tenths of the leader's log.  Whether there is such a learner is asked
- * when the change is applied. */
+ * when the change is applied; 3.5 refuses an unknown member at once. */
 static enum error may_promote(const struct member *m, const struct server_env *env, uint64_t id)
 {
 	uint64_t last = 0, match = UINT64_MAX;
@@ -150,6 +150,8 @@ static enum error may_promote(const struct member *m, const struct server_env *e
 		if (p.id == id)
 			match = p.match;
 	}
+	if (match == UINT64_MAX && env->set->etcd_version >= 35)
+		return ERR_MEMBER_NOT_FOUND;
 	if (match < UINT64_MAX && 10 * match < 9 * last)
 		return ERR_LEARNER_NOT_READY;
 	return enough_started(m, env, 0, 1, 1) ? ERR_NONE : ERR_NOT_ENOUGH_STARTED;

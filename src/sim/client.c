@@ -41,7 +41,7 @@ static void set_limit(struct world *w, struct call *c, int64_t *limit, int64_t m
 		agenda_set(&w->index.limits, c->id, limit_of(c));
 }
 
-/* The first endpoint that is up, from the given one on; else the first that takes connections and
+/* The first endpoint that is up, one further with each try; else the first that takes connections and
  * stands still; 0: none.  As far as the client knows; its balancer, simplified. */
 static unsigned choose(const struct world *w, const struct call *c)
 {
@@ -50,9 +50,11 @@ static unsigned choose(const struct world *w, const struct call *c)
 	for (unsigned i = c->nasked; i-- > 0;)
 		if (stands_still(w, c->asked[i]))
 			silent = c->asked[i];
-	for (unsigned i = 0; i < c->nasked; i++)
-		if (member_up(world_member(w, c->asked[i])) && link_client_reaches(w, c->asked[i]))
-			return c->asked[i];
+	for (unsigned i = 0; i < c->nasked; i++) {
+		unsigned at = c->asked[(i + c->tries) % c->nasked];
+		if (member_up(world_member(w, at)) && link_client_reaches(w, at))
+			return at;
+	}
 	return silent;
 }
 

@@ -129,7 +129,12 @@ void sim_resume_member(struct world *w, unsigned member)
 	m->since_ms = w->now_ms;
 	roster_resume(w, m);
 	pause_end(w, m);
+	if (!w->cfg.election_random || prng_below(&w->prng, 4))
+		net_take_proposals_last(w, m);
 	observe_fault(w, &resumed, member, 0);
+	for (unsigned i = 0; i < w->nmembers; i++) /* it answers before it hears of a successor */
+		if (member_up(w->members[i]) && server_wants_lease_answer(w->members[i]))
+			client_answer_leases(w, w->members[i]);
 	if (m->kill_at == KILL_WHEN_RESUMED) {
 		m->kill_at = 0;
 		process_terminate(w, m);

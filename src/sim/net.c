@@ -145,6 +145,27 @@ static bool goes_later(struct world *w, unsigned from, unsigned to, const struct
 	return queue_behind(w, f) || (link_is_cut(w, from, to) && send_again(w, f));
 }
 
+/* Proposals have a queue of their own in etcd (rafthttp: peer.go, propc), so a replaced leader
+ * mostly hears of its successor first, and hands them on.  Under 3.4 their connection lasts 5 s. */
+void net_take_proposals_last(struct world *w, const struct member *m)
+{
+	VEC(struct flight) last = {0};
+	size_t kept = w->net_head, end = place_of(w, w->now_ms);
+
+	if (w->cfg.etcd_version < 35 && w->now_ms - m->still_ms > NOTICE_MS)
+		return;
+	for (size_t i = w->net_head; i < end; i++)
+		if (w->net.v[i].to == m->number && w->net.v[i].m.type == MSG_PROP)
+			vec_push(&last, w->net.v[i]);
+		else
+			w->net.v[kept++] = w->net.v[i];
+	for (size_t i = 0; i < last.n; i++) {
+		last.v[i].due_ms = w->now_ms;
+		w->net.v[kept++] = last.v[i];
+	}
+	vec_free(&last);
+}
+
 /* Nobody takes it: the sender notices if the connection is closed. */
 static void send_in_vain(struct world *w, struct member *m, const struct member *peer, bool full,
 			 const struct message *msg)

@@ -55,6 +55,8 @@ bool net_pending(const struct world *w);
 /* Index of the next flight that can be delivered; SIZE_MAX: none. */
 size_t net_next(const struct world *w);
 void net_deliver(struct world *w, size_t flight);
+/* A member goes on: of what has waited for it, forwarded proposals come last. */
+void net_take_proposals_last(struct world *w, const struct member *m);
 /* A member that has started connects to the others. */
 void net_introduce(struct world *w, struct member *m);
 void net_send_snapshot(struct world *w, struct member *m);

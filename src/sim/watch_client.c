@@ -80,7 +80,7 @@ void sim_resume(struct world *w, uint32_t number)
 	struct watch_client *c = watch_client_named(w, number);
 
 	watch_client_leave(w, c);
-	c->repeats = false; /* the application asks, not etcd's library */
+	c->resumed = true;
 	c->from = watch_client_resumes_from(w, c);
 	if (c->informer && !c->nlists)
 		informer_list(w, c);

@@ -135,6 +135,7 @@ struct watch_client {
 	 * for the next one: when it connects again it gets that one again (clientv3: watch.go,
 	 * serveSubstream). */
 	bool repeats;
+	bool resumed; /* the application has named the next revision itself: nothing is repeated */
 	/* etcd's own faults that it has suffered: a change came twice, or was before its start. */
 	bool got_again, got_early;
 	int64_t seen;	    /* last revision received */

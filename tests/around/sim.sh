@@ -13,6 +13,10 @@ done
 [ $? = 2 ] && grep -q 'kill, power, partition, cut, net, disk, pause, clock, timeout, members' "$TMPDIR/err" || { cat "$TMPDIR/err" && exit 1; }
 "$ETCDSCOPE" sim --help | grep -q -- '--faults=LIST' || exit 1
 
+# Every kind of action is drawn.
+"$ETCDSCOPE" sim --seeds=1..500 --list >"$TMPDIR/out" 2>/dev/null && grep -q '[1-9].* answer  no error' "$TMPDIR/out" || exit 1
+grep ' 0 action' "$TMPDIR/out" && exit 1
+
 # Its processes end with it, also when it is killed: they hold the pipe open until then.
 mkfifo "$TMPDIR/pipe"
 "$ETCDSCOPE" sim --seeds=1..20000000 --jobs=2 >"$TMPDIR/pipe" 2>/dev/null &

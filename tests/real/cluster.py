@@ -171,6 +171,8 @@ class Cluster:
         what, _, value = flag.partition("=")
         logs = sorted(glob.glob("%s/%s/member/wal/*.wal" % (self.dir, name)))
         if what == "--wipe":
+            self.process[name].kill()  # one that has found itself removed may take seconds to end
+            self.process[name].wait()
             shutil.rmtree(os.path.join(self.dir, name), ignore_errors=True)
         elif what == "--cut-tail":
             os.truncate(logs[-1], end_of_records(logs[-1]) - int(value))

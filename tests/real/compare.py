@@ -101,11 +101,10 @@ def plain(line, index):
     return sorted_keys(re.sub(r" +(CLUSTER|ID-)", r" \1", line))  # an id that begins with a zero is padded
 
 
-def limit_of(typed):
-    """The client's first limit, in seconds: that of its login, else that of its request."""
-    flag, default = ("dial", 2) if "--user" in typed and "promote" not in typed else ("command", 5)
-    given = re.search(r"--%s-timeout=(\d+)s" % flag, typed)
-    return int(given.group(1)) if given else default
+def limits_of(typed):
+    """The client's limits in seconds: of its request, and of its login."""
+    given = dict(re.findall(r"--(\w+)-timeout=(\d+)s", typed))
+    return [int(given.get("command", 5))] + [int(given.get("dial", 2))] * ("--user" in typed)
 
 
 def took(command):
@@ -128,6 +127,8 @@ class Comparison:
         lines = [plain(l, side["index"]) for l in lines]
         if at_limit:
             lines = [TIMEOUTS.sub("context deadline exceeded", l) for l in lines]
+        if at_limit and typed.startswith("member promote"):
+            lines = [l.replace("etcdserver: no leader", "context deadline exceeded") for l in lines]
         if "hashkv" in typed and self.leases_in_rows:  # only which of them are equal
             hashes = re.findall(r"\d{5,}$", "\n".join(lines), re.M)
             lines = [re.sub(r"\d{5,}$", lambda m: "HASH%d" % hashes.index(m.group()), l) for l in lines]
@@ -136,7 +137,7 @@ class Comparison:
         return lines
 
     def same(self, i, typed, mine, real, seconds):
-        at_limit = -0.1 < seconds - limit_of(typed) < 1.5
+        at_limit = any(-0.1 < seconds - limit < 1.5 for limit in limits_of(typed))
         a, b = self.texts(typed, mine, self.here, at_limit), self.texts(typed, real, self.there, at_limit)
         left = zip(*([int(n) for l in lines for n in LEFT.findall(l)] for lines in (a, b)))
         if [LEFT.sub("", l) for l in a] == [LEFT.sub("", l) for l in b] and all(abs(x - y) <= LATE and (x < 0) == (y < 0) for x, y in left):

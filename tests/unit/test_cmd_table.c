@@ -193,7 +193,7 @@ static void every_row_is_complete(void **state)
 		assert_int_equal(r->run != NULL, r->layer == LAYER_SHELL);
 		for (size_t k = 0; k < r->nflags; k++)
 			assert_true(r->flags[k].name && r->flags[k].help);
-		command_help(bytes_of(r->name), &help);
+		command_help(bytes_of(r->name), &help, 35);
 		assert_non_null(strstr(buf_str(&help), r->summary));
 		assert_non_null(strstr(buf_str(&help), r->example));
 		buf_free(&help);
