@@ -37,7 +37,8 @@ needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md yaml-0.1:yaml
 # `etcdscope serve` needs Linux and two libraries more; without them, or with SERVE=no, all the rest is built.
 SERVE := $(shell [ "$$(uname -s)" = Linux ] && $(PKG_CONFIG) --exists libnghttp2 'libssl >= 3' 2>/dev/null && echo yes)
 ifeq ($(SERVE),yes)
-needed += libnghttp2:nghttp2 libssl:ssl libcrypto:crypto
+needed += libnghttp2:nghttp2
+loaded = libssl:ssl # when serving begins: src/serve/openssl.h
 left_out = src/serve/absent.c
 else
 left_out = $(filter-out %/absent.c %/options.c,$(wildcard src/serve/*.[ch])) tests/fuzz/frames.c
@@ -45,9 +46,9 @@ endif
 libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || echo $$l | sed 's/.*:/-l/'; done)
 heads = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell for l in $(1); do $(PKG_CONFIG) --cflags $${l%:*} 2>/dev/null; done))
 
-es_cppflags := -D_GNU_SOURCE -DNCURSES_WIDECHAR=1 -Isrc -I$(B) $(call heads,$(needed))
+es_cppflags := -D_GNU_SOURCE -DNCURSES_WIDECHAR=1 -Isrc -I$(B) $(call heads,$(needed) $(loaded))
 es_cflags   := -std=c11 $(warnings) $(if $(filter 0,$(is_clang)),$(warnings_gcc))
-es_ldlibs   := $(call libs,$(needed)) -lm $(if $(filter Darwin,$(shell uname -s)),-liconv)
+es_ldlibs   := $(call libs,$(needed)) -lm $(if $(loaded),-ldl) $(if $(filter Darwin,$(shell uname -s)),-liconv)
 test_ldlibs := $(call libs,cmocka:cmocka)
 vterm_ldlibs := $(call libs,vterm:vterm)
 compile = $(CC) $(es_cppflags) $(CPPFLAGS) $(es_cflags) $(CFLAGS)

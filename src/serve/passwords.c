@@ -6,13 +6,12 @@
 #include "serve/passwords.h"
 
 #include <errno.h>
-#include <openssl/evp.h>
-#include <openssl/rand.h>
 #include <stdio.h>
 #include <sys/stat.h>
 
 #include "script/replace.h"
 #include "script/scope.h"
+#include "serve/openssl.h"
 
 #define TITLE "etcdscope passwords 1 "
 #define STAND_IN "stand-in-"
@@ -31,7 +30,7 @@ void random_hex(char *out, size_t size)
 {
 	unsigned char bytes[HASH_SIZE / 2];
 
-	check_that(size <= HASH_SIZE && RAND_bytes(bytes, (int)(size / 2)) == 1);
+	check_that(size <= HASH_SIZE && openssl.RAND_bytes(bytes, (int)(size / 2)) == 1);
 	put_hex(out, bytes, size / 2);
 }
 
@@ -49,8 +48,9 @@ struct bytes passwords_stand_in(struct passwords *p, struct bytes password, enum
 		return password;
 	if (!p->salt[0])
 		random_hex(p->salt, sizeof p->salt);
-	check_that(PKCS5_PBKDF2_HMAC(password.p, (int)password.n, (const unsigned char *)p->salt,
-				     SALT_SIZE - 1, ROUNDS, EVP_sha256(), sizeof hash, hash) == 1);
+	check_that(openssl.PKCS5_PBKDF2_HMAC(password.p, (int)password.n,
+					     (const unsigned char *)p->salt, SALT_SIZE - 1, ROUNDS,
+					     openssl.EVP_sha256(), sizeof hash, hash) == 1);
 	put_hex(fresh.hash, hash, sizeof hash);
 	for (size_t i = 0; i < p->known.n; i++)
 		if (strcmp(p->known.v[i].hash, fresh.hash) == 0)

@@ -96,8 +96,9 @@ static void free_serving(struct serving *sv)
 struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 			   const struct serve_options *o, struct buf *err)
 {
+	if (!openssl_load(err))
+		return NULL;
 	struct serving *sv = xmalloc(sizeof *sv);
-
 	*sv = (struct serving){.session = s,
 			       .options = *o,
 			       .scratch = heap_new(),

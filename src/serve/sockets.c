@@ -44,7 +44,7 @@ static void poll_for(const struct sockets *n, int fd, uintptr_t who, uint32_t *p
 
 static void close_connection(struct connection *c)
 {
-	SSL_free(c->tls);
+	openssl.SSL_free(c->tls);
 	close(c->fd);
 	connection_free(c);
 }
@@ -149,7 +149,8 @@ void sockets_write(struct sockets *n)
 {
 	for (struct connection *c; (c = list_take(&n->traffic.outbox));) {
 		bool frozen = n->ports[c->member - 1].state == PORT_FROZEN;
-		bool all = !frozen && write_connection(c) && !(c->tls && SSL_want_write(c->tls));
+		bool all = !frozen && write_connection(c) &&
+			   !(c->tls && openssl.SSL_want(c->tls) == SSL_WRITING);
 		if (c->broken || (c->closing && all))
 			close_connection(c);
 		else
@@ -261,7 +262,7 @@ void sockets_free(struct sockets *n)
 		close_connection(n->traffic.connections.first->owner);
 	for (unsigned i = 0; i < MEMBERS_MAX; i++)
 		unbind(&n->ports[i]);
-	SSL_CTX_free(n->tls);
+	openssl.SSL_CTX_free(n->tls);
 	close(n->epoll);
 	close(n->spare);
 }

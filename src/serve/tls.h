@@ -2,9 +2,7 @@
 #ifndef SERVE_TLS_H
 #define SERVE_TLS_H
 
-#include <openssl/ssl.h>
-
-#include "base/buf.h"
+#include "serve/openssl.h"
 
 /* Files in PEM; with ca, clients must show a certificate that it has signed.  NULL: err says which
  * file is wrong.  Free with SSL_CTX_free. */

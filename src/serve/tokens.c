@@ -1,9 +1,9 @@
 /* Tokens (tokens.h). */
 #include "serve/tokens.h"
 
-#include <openssl/crypto.h>
 #include <stdio.h>
 
+#include "serve/openssl.h"
 #include "serve/passwords.h"
 
 enum { TOKENS_MAX = 65536, TOKEN_TTL_MS = 300000, DIGITS = 32 };
@@ -35,7 +35,7 @@ struct bytes tokens_user(struct tokens *t, const struct world *w, unsigned membe
 	size_t place = strlen(text) > DIGITS ? strtoul(text + DIGITS + 1, NULL, 10) : SIZE_MAX;
 	const struct member *m = world_member(w, member);
 
-	if (place >= t->ring.n || CRYPTO_memcmp(text, t->ring.v[place].text, DIGITS) != 0)
+	if (place >= t->ring.n || openssl.CRYPTO_memcmp(text, t->ring.v[place].text, DIGITS) != 0)
 		return (struct bytes){0};
 	struct token *k = &t->ring.v[place];
 	const struct auth_user *u = auth_find_user(&m->auth, k->user);
