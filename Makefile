@@ -202,6 +202,7 @@ help:
 #: make format             clang-format over all sources
 #: make bench              times, one `metric value unit` a line;  make bench-count: instructions
 #: make bench-fast         the times of `make fast`; LAYERS="cluster script" picks some
+#: make bench-open         times `open` on a snapshot of 1 GiB (SNAPSHOT=FILE.db: on that one)
 #: make bench-bounds       makes today's instructions the bounds of `make check`
 #: make sim SEEDS=A..B      random clusters and faults, every invariant checked
 #: make sim-kube SEEDS=A..B the same with Kubernetes on top: it must end as its specs ask
@@ -268,6 +269,10 @@ mutants: all $(rafttest) $(addprefix $(B)/tests/unit/,test_raft_rules test_sim)
 .PHONY: bench bench-count bench-bounds sim fuzz docs man real real-random real-cluster
 bench: $(bench_bin)
 	@$(bench_bin)
+.PHONY: bench-open
+bench-open: all
+	@tests/tools/real-etcd.sh 3.5 build/etcd-3.5
+	@tests/bench/open.py $(B)/etcdscope build/etcd-3.5/etcdutl $(or $(SNAPSHOT),$(B)/large.db)
 bench-count: $(bench_bin)
 	@CC='$(CC)' tests/bench/count.sh $(bench_bin)
 bench-bounds: $(bench_bin)

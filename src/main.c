@@ -147,7 +147,7 @@ static int look_into(const struct options *o)
 	for (size_t i = 0; status < 0 && i < o->nwords; i++)
 		if (!inspector_open(in, o->words[i], &why))
 			status = message(&why, STATUS_USAGE);
-	if (status < 0 && !o->plain && ui_can_draw())
+	if (status < 0 && !o->plain && strcmp(o->run.format, "simple") == 0 && ui_can_draw())
 		status = open_screen_run(in, &uo);
 	if (status < 0)
 		status = open_run(in);

@@ -75,25 +75,13 @@ void session_cancel_block(struct session *s)
 	s->may_end = false;
 }
 
-void session_allow(struct session *s,
-		   bool (*allows)(const struct command_row *row, struct buf *err))
-{
-	s->allows = allows;
-}
-
-static bool read_command(const struct session *s, struct command_line *l, struct bytes text,
-			 struct buf *err)
-{
-	return command_line_read(l, text, err) && (!s->allows || !l->row || s->allows(l->row, err));
-}
-
 /* A command of a line that came from elsewhere.  What was typed before decides whether it runs. */
 static enum session_result run_command(struct session *s, struct bytes text, struct buf *out,
 				       struct buf *err)
 {
 	struct command_line l = {0};
 	enum session_result result =
-	    read_command(s, &l, text, err) ? session_run(s, &l, out, err) : SESSION_ERROR;
+	    command_line_read(&l, text, err) ? session_run(s, &l, out, err) : SESSION_ERROR;
 
 	command_line_free(&l);
 	return result;
@@ -115,13 +103,13 @@ static enum session_result run_each(struct session *s, const struct pasted_comma
 }
 
 /* Is every command one that can be read?  Else none of them may run. */
-static bool can_run(const struct session *s, const struct pasted_commands *c, struct buf *err)
+static bool can_run(const struct pasted_commands *c, struct buf *err)
 {
 	struct command_line l = {0};
 	bool ok = true;
 
 	for (size_t i = 0; ok && i < c->v.n; i++)
-		ok = read_command(s, &l, pasted_command(c, i), err);
+		ok = command_line_read(&l, pasted_command(c, i), err);
 	command_line_free(&l);
 	return ok;
 }
@@ -138,7 +126,7 @@ static enum session_result run_text(struct session *s, struct bytes text, struct
 		return run_command(s, text, out, err);
 	}
 	bool read = pasted_read(&s->pasted, text, &c, err);
-	if (read && can_run(s, &c, err))
+	if (read && can_run(&c, err))
 		result = run_each(s, &c, out, err);
 	else /* one command with a mistake in it is a condition of nothing */
 		s->misread = !read || c.v.n > 1 || s->pasted.fronted;

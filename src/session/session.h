@@ -53,9 +53,6 @@ const char *session_for_screen(const struct session *s);
 /* From now on a command typed in a lesson begins a branch of free play: the lesson's text is shown,
  * and would speak of another state. */
 void session_keep_lessons(struct session *s);
-/* From now on only those commands run that `allows` lets through; else it says in err why not. */
-void session_allow(struct session *s,
-		   bool (*allows)(const struct command_row *row, struct buf *err));
 /* From now on a screen is there, which shows lessons: `set quiz on` and its like are for it, and no
  * part of a world. */
 void session_has_screen(struct session *s);

@@ -26,9 +26,7 @@ struct session {
 	bool executing;		  /* session_exec has written the command down already */
 	struct buf block;	  /* lines of a command that is not finished */
 	struct pasted pasted;	  /* what typed and pasted lines have set */
-	/* NULL: every command may run (session_allow). */
-	bool (*allows)(const struct command_row *row, struct buf *err);
-	bool joined;  /* restored from a journal without `branches` */
+	bool joined;		  /* restored from a journal without `branches` */
 	bool may_end; /* a transaction has just ended: the `end` of a script may follow */
 	bool misread; /* see session_misread */
 	bool piped;   /* see session_is_piped */
