@@ -95,7 +95,7 @@ static void put_response(struct buf *out, const struct response *r)
 		}
 		break;
 	default:
-		buf_puts(out, "answered\n");
+		buf_puts(out, "(answered)\n");
 	}
 }
 
@@ -125,12 +125,13 @@ static void put_printed(struct buf *out, struct bytes text, const struct command
 	}
 }
 
-/* The reply as etcdctl prints it; "" if there is nothing to say. */
-static void put_reply(const struct scene *s, struct buf *out)
+/* The reply as etcdctl prints it, from at most so many bytes; "" if there is nothing to say. */
+static void put_reply_upto(const struct scene *s, struct buf *out, size_t most)
 {
 	const struct call *c = s->call;
 	struct bytes printed = player_output(s->p);
 
+	printed.n = printed.n < most ? printed.n : most;
 	if (s->v->asks)
 		buf_puts(out, "?");
 	else if (c && c->state == CALL_OPEN)
@@ -143,6 +144,25 @@ static void put_reply(const struct scene *s, struct buf *out)
 		put_response(out, c->response);
 	while (out->n && out->p[out->n - 1] == '\n')
 		out->p[--out->n] = 0;
+}
+
+/* Bytes of a reply that reach some pages beyond what the pane shows. */
+static size_t bytes_in_sight(const struct scene *s)
+{
+	enum { AHEAD = 32768, A_COLUMN = 4 };
+	size_t top = s->v->focus == PANE_CLIENT ? s->v->place[PANE_CLIENT].top : 0;
+
+	return AHEAD + (top + (size_t)s->l.rows) * (size_t)s->l.columns * A_COLUMN;
+}
+
+static void put_reply(const struct scene *s, struct buf *out)
+{
+	put_reply_upto(s, out, bytes_in_sight(s));
+}
+
+static void put_whole_reply(const struct scene *s, struct buf *out)
+{
+	put_reply_upto(s, out, SIZE_MAX);
 }
 
 typedef VEC(struct bytes) row_list;
@@ -163,7 +183,7 @@ static int reply_rows(const struct scene *s, int columns)
 	struct canvas measure = {.ascii = false};
 	struct buf b = {0};
 
-	put_reply(s, &b);
+	put_whole_reply(s, &b);
 	int rows = text_rows(&measure, buf_str(&b), columns - 4);
 	buf_free(&b);
 	return rows;
@@ -300,12 +320,15 @@ enum {
 	JOINED_MAX = 3 /* rows that are tried in one: "FAILURE  /a  1" */
 };
 
-/* One row for the events of a watcher: the last, or a deletion, as the store no longer shows it. */
+/* The one row of a reply that says most: why it was interrupted; of a watcher's events a deletion,
+ * as the store no longer shows it, else the last. */
 static size_t telling_row(const row_list *rows)
 {
 	size_t last = 0;
 
 	for (size_t i = 0; i < rows->n; i++) {
+		if (bytes_starts(rows->v[i], BYTES("interrupted: ")))
+			return i;
 		if (!is_watch_line(rows->v[i]))
 			continue;
 		if (bytes_find(rows->v[i], BYTES(": DELETE ")))
@@ -340,7 +363,9 @@ static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, co
 		if (!more || h == 1)
 			at.x = 1 + draw_bytes(c, r.x, at.y, r.w - hint, STYLE_NORMAL, rows.v[row],
 					      false);
-		if (more)
+		if (more && player_output(s->p).n > bytes_in_sight(s))
+			canvas_puts(c, at.x, at.y, STYLE_HINT, "… much more (1 z)");
+		else if (more)
 			canvas_printf(c, at.x, at.y, STYLE_HINT,
 				      h == 1 ? "… %zu more (1 z)" : "… %zu more lines: 1, then ↓",
 				      left - (h == 1));
@@ -518,6 +543,10 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 		draw_request(s, c, (struct rect){r.x, y++, r.w, 1});
 		draw_reply(s, c, (struct rect){r.x + 3, y, r.w - 4, r.y + r.h - y},
 			   buf_str(&reply));
+		if (!reply.n && s->call && s->call->req->kind == REQ_RANGE && s->call->response &&
+		    !s->call->response->range.count)
+			canvas_puts(c, r.x + 3, y, STYLE_HINT,
+				    "(etcdctl prints nothing: no key was found; `why` says more)");
 	}
 	canvas_clip(c, before);
 	if (titled)
@@ -531,7 +560,7 @@ static void print(const struct scene *s, struct canvas *c, struct rect r)
 	struct buf reply = {0}, numbers = {0}, why = {0};
 	int y = r.y;
 
-	put_reply(s, &reply);
+	put_whole_reply(s, &reply);
 	put_numbers(s, &numbers, s->call, true);
 	put_explanation(s, &why);
 	draw_request(s, c, (struct rect){r.x, y++, r.w, 1});
@@ -598,5 +627,5 @@ const struct pane client_pane = {
     .print = print,
     .moves = MOVES_TEXT,
     .lines = lines,
-    .text = put_reply,
+    .text = put_whole_reply,
 };

@@ -14,8 +14,9 @@ static void put_welcome(struct buf *b)
 		    "? help has all keys   q quit");
 }
 
-static void put_nothing(const struct world *w, struct buf *b)
+static void put_nothing(const struct scene *s, struct buf *b)
 {
+	const struct world *w = s->w;
 	unsigned still = 0;
 
 	for (unsigned i = w->nmembers; i > 0; i--)
@@ -24,6 +25,13 @@ static void put_nothing(const struct world *w, struct buf *b)
 	if (sim_under_way(w)) {
 		buf_puts(b, "What is under way takes its time. SPACE goes on to the next instant "
 			    "at which something happens.");
+		return;
+	}
+	if (!still && s->call && s->call->state == CALL_DONE) {
+		buf_printf(b,
+			   "The command is done. %s goes back through it event by event; `stepping "
+			   "on` stops the next one at each event.",
+			   s->v->typing ? "ESC, then ↑," : "↑");
 		return;
 	}
 	buf_puts(b, "Nothing is under way");
@@ -100,8 +108,11 @@ static void put_free_play(const struct scene *s, struct buf *b)
 	put_surprises(s, b);
 	if (sim_describe_next(s->w, &next) && next.n)
 		buf_printf(b, "Next: %s.", buf_str(&next));
+	else if (player_next_text(s->p)[0])
+		buf_puts(b, "This is the past: SPACE does your next command again, and a new one "
+			    "begins a branch.");
 	else
-		put_nothing(s->w, b);
+		put_nothing(s, b);
 	buf_free(&next);
 }
 

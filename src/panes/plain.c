@@ -166,6 +166,8 @@ int plain_run(struct session *s)
 	plain_begin(&t, s);
 	t.columns = terminal_columns();
 	t.prompts = isatty(STDIN_FILENO);
+	if (!t.prompts)
+		session_is_piped(s);
 	if (player_steps(t.p))
 		plain_start(&t);
 	else if (t.prompts)

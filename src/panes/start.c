@@ -103,8 +103,8 @@ void draw_start(const struct scene *s, struct canvas *c)
 		y = draw_left(s, c, y) + 1;
 	draw_choices(s, c, y);
 	if (s->l.prompt - y > 5)
-		canvas_puts(c, 1, y + 5, STYLE_NORMAL,
-			    "Nothing here is a drawing: three members run etcd's own rules in this "
-			    "program.");
+		canvas_puts(
+		    c, 1, y + 5, STYLE_NORMAL,
+		    "Nothing here is a drawing: this program simulates etcd, message for message.");
 	draw_demos(s, c, y + 7);
 }
