@@ -7,163 +7,10 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "cmd/table.h"
-#include "object/object.h"
 #include "panes/pane.h"
+#include "panes/reply.h"
 #include "panes/request_text.h"
 #include "panes/scene.h"
-
-/* Is it the command that made the request?  A pipe or an `&` may stand behind it. */
-static bool same_text(const struct call *c, const char *command)
-{
-	size_t n = c->text ? strlen(c->text) : 0;
-
-	command = without_actor(command);
-	return n && strncmp(c->text, command, n) == 0 && (!command[n] || command[n] == ' ');
-}
-
-/* Commands during which an older request can still be answered. */
-static bool only_drives(const struct command_row *row)
-{
-	return row->group == GROUP_TIME || row->group == GROUP_FAULTS || row->sets;
-}
-
-static bool only_steps(const struct command_row *row)
-{
-	return !row || row->stopped_as == STOPPED_STEPS || row->changes_no_state;
-}
-
-static const struct call *newest_call(const struct world *w)
-{
-	for (size_t i = w->calls.n; i > 0; i--)
-		if (w->calls.v[i - 1].text)
-			return &w->calls.v[i - 1];
-	return NULL;
-}
-
-const struct call *client_pane_call(const struct scene *s)
-{
-	const struct call *c = newest_call(s->w);
-	const char *command = player_command_text(s->p);
-
-	if (s->v->asks)
-		return NULL;
-	if (!c || same_text(c, command) || only_steps(player_command_row(s->p)))
-		return c;
-	bool alive = c->state == CALL_OPEN || scene_is_new(s, c->done_event);
-	if (s->v->clients || (alive && c->outside))
-		return c;
-	return alive && only_drives(player_command_row(s->p)) ? c : NULL;
-}
-
-/* ---- the reply ---- */
-
-static void put_rows(struct buf *out, const struct range_response *r)
-{
-	for (size_t i = 0; i < r->n; i++) {
-		buf_put_bytes(out, row_key(r->kvs[i]));
-		buf_putc(out, '\n');
-		if (!object_put_summary(out, row_value(r->kvs[i])))
-			buf_put_bytes(out, row_value(r->kvs[i]));
-		buf_putc(out, '\n');
-	}
-}
-
-/* The reply of a call whose command is no longer the present one, as etcdctl's simple format has
- * it. */
-static void put_response(struct buf *out, const struct response *r)
-{
-	if (r->error != ERR_NONE) {
-		buf_printf(out, "Error: %s\n", error_text(r->error));
-		return;
-	}
-	switch (r->kind) {
-	case REQ_PUT:
-		buf_puts(out, "OK\n");
-		break;
-	case REQ_RANGE:
-		put_rows(out, &r->range);
-		break;
-	case REQ_DELETE_RANGE:
-		buf_printf(out, "%lld\n", (long long)r->del.deleted);
-		break;
-	case REQ_TXN:
-		buf_puts(out, r->txn.succeeded ? "SUCCESS\n" : "FAILURE\n");
-		for (size_t i = 0; i < r->txn.n; i++) {
-			buf_putc(out, '\n');
-			put_response(out, &r->txn.responses[i]);
-		}
-		break;
-	default:
-		buf_puts(out, "(answered)\n");
-	}
-}
-
-/* "w1: PUT ...": what a watcher got. */
-static bool is_watch_line(struct bytes line)
-{
-	size_t i = 1;
-
-	while (i < line.n && line.p[i] >= '0' && line.p[i] <= '9')
-		i++;
-	return i > 1 && line.p[0] == 'w' && i < line.n && line.p[i] == ':';
-}
-
-/* The command's output without lines of watchers, which stand in their own pane. */
-static void put_printed(struct buf *out, struct bytes text, const struct command_row *row)
-{
-	bool all = row && (row->group == GROUP_WATCHERS || row->stream);
-
-	for (size_t i = 0, n; i < text.n; i += n + 1) {
-		const char *end = memchr(text.p + i, '\n', text.n - i);
-		n = end ? (size_t)(end - text.p) - i : text.n - i;
-		struct bytes line = {text.p + i, n};
-		if (!all && is_watch_line(line))
-			continue;
-		text_safe(out, line, true);
-		buf_putc(out, '\n');
-	}
-}
-
-/* The reply as etcdctl prints it, from at most so many bytes; "" if there is nothing to say. */
-static void put_reply_upto(const struct scene *s, struct buf *out, size_t most)
-{
-	const struct call *c = s->call;
-	struct bytes printed = player_output(s->p);
-
-	printed.n = printed.n < most ? printed.n : most;
-	if (s->v->asks)
-		buf_puts(out, "?");
-	else if (c && c->state == CALL_OPEN)
-		buf_printf(out, "waiting for the reply of S%u ...", c->at ? c->at : c->asked[0]);
-	else if (c && !same_text(c, player_command_text(s->p)) && c->response)
-		put_response(out, c->response);
-	else if (printed.n && (c || !only_steps(player_command_row(s->p))))
-		put_printed(out, printed, player_command_row(s->p));
-	else if (c && c->response)
-		put_response(out, c->response);
-	while (out->n && out->p[out->n - 1] == '\n')
-		out->p[--out->n] = 0;
-}
-
-/* Bytes of a reply that reach some pages beyond what the pane shows. */
-static size_t bytes_in_sight(const struct scene *s)
-{
-	enum { AHEAD = 32768, A_COLUMN = 4 };
-	size_t top = s->v->focus == PANE_CLIENT ? s->v->place[PANE_CLIENT].top : 0;
-
-	return AHEAD + (top + (size_t)s->l.rows) * (size_t)s->l.columns * A_COLUMN;
-}
-
-static void put_reply(const struct scene *s, struct buf *out)
-{
-	put_reply_upto(s, out, bytes_in_sight(s));
-}
-
-static void put_whole_reply(const struct scene *s, struct buf *out)
-{
-	put_reply_upto(s, out, SIZE_MAX);
-}
 
 typedef VEC(struct bytes) row_list;
 
@@ -183,7 +30,7 @@ static int reply_rows(const struct scene *s, int columns)
 	struct canvas measure = {.ascii = false};
 	struct buf b = {0};
 
-	put_whole_reply(s, &b);
+	reply_put_whole(s, &b);
 	int rows = text_rows(&measure, buf_str(&b), columns - 4);
 	buf_free(&b);
 	return rows;
@@ -252,7 +99,7 @@ static void put_command(const struct scene *s, struct buf *out)
 {
 	if (s->v->asks)
 		buf_puts(out, player_next_command(s->p));
-	else if (s->call && !same_text(s->call, player_command_text(s->p)))
+	else if (s->call && !call_has_text(s->call, player_command_text(s->p)))
 		put_call_text(out, s->call);
 	else if (s->call || !s->v->clients) /* with real clients it is mostly a `wait` */
 		buf_put_bytes(out, scope_shown(bytes_of(player_command_text(s->p))));
@@ -329,7 +176,7 @@ static size_t telling_row(const row_list *rows)
 	for (size_t i = 0; i < rows->n; i++) {
 		if (bytes_starts(rows->v[i], BYTES("interrupted: ")))
 			return i;
-		if (!is_watch_line(rows->v[i]))
+		if (!reply_is_watch_line(rows->v[i]))
 			continue;
 		if (bytes_find(rows->v[i], BYTES(": DELETE ")))
 			return i;
@@ -363,7 +210,7 @@ static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, co
 		if (!more || h == 1)
 			at.x = 1 + draw_bytes(c, r.x, at.y, r.w - hint, STYLE_NORMAL, rows.v[row],
 					      false);
-		if (more && player_output(s->p).n > bytes_in_sight(s))
+		if (more && player_output(s->p).n > reply_bytes_in_sight(s))
 			canvas_puts(c, at.x, at.y, STYLE_HINT, "… much more (1 z)");
 		else if (more)
 			canvas_printf(c, at.x, at.y, STYLE_HINT,
@@ -417,7 +264,7 @@ static void draw_other(const struct scene *s, struct canvas *c, struct rect r, c
 	if (o->state == CALL_OPEN)
 		buf_puts(&b, "waiting");
 	else if (o->response)
-		put_response(&b, o->response);
+		reply_put_response(&b, o->response);
 	one_row(&b);
 	int reply_w = canvas_width(c, buf_bytes(&b));
 	reply_w = reply_w < r.w / 3 ? reply_w : r.w / 3;
@@ -453,7 +300,7 @@ void client_reply_line(const struct scene *s, struct buf *out)
 {
 	struct buf b = {0};
 
-	put_reply(s, &b);
+	reply_put(s, &b);
 	buf_add(out, buf_str(&b), strcspn(buf_str(&b), "\n"));
 	if (out->n)
 		buf_puts(out, "  ");
@@ -473,7 +320,7 @@ static void put_next_client(struct buf *out, const struct scene *s)
 
 static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r)
 {
-	const struct call *k = s->call, *who = k ? k : newest_call(s->w);
+	const struct call *k = s->call, *who = k ? k : reply_newest_call(s->w);
 	struct buf b = {0}, right = {0};
 
 	if (s->v->asks)
@@ -536,7 +383,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	struct buf reply = {0};
 	int y = r.y;
 
-	put_reply(s, &reply);
+	reply_put(s, &reply);
 	int lines = text_rows(c, buf_str(&reply), r.w - 4);
 	if (!draw_as_list(s, c, r, &reply)) {
 		y += draw_others(s, c, r, r.h - 1 - (lines > 1 ? lines : 1));
@@ -560,7 +407,7 @@ static void print(const struct scene *s, struct canvas *c, struct rect r)
 	struct buf reply = {0}, numbers = {0}, why = {0};
 	int y = r.y;
 
-	put_whole_reply(s, &reply);
+	reply_put_whole(s, &reply);
 	put_numbers(s, &numbers, s->call, true);
 	put_explanation(s, &why);
 	draw_request(s, c, (struct rect){r.x, y++, r.w, 1});
@@ -580,7 +427,7 @@ bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r)
 {
 	struct buf reply = {0};
 
-	put_reply(s, &reply);
+	reply_put(s, &reply);
 	int rows = text_rows(c, buf_str(&reply), r.w - 1), room = s->l.body[PANE_CLIENT].h - 1;
 	bool joined = rows <= JOINED_MAX && (int)reply.n + rows < r.w - 4;
 	bool is_long = rows > room && !joined && r.h > room + 1;
@@ -627,5 +474,5 @@ const struct pane client_pane = {
     .print = print,
     .moves = MOVES_TEXT,
     .lines = lines,
-    .text = put_whole_reply,
+    .text = reply_put_whole,
 };

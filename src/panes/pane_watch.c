@@ -7,219 +7,7 @@
 #include "panes/pane.h"
 #include "panes/scene.h"
 #include "panes/sheet.h"
-
-/* Rows are made into a list first: what does not fit goes by what it is worth in this step. */
-enum row_kind { ROW_TITLE, ROW_EVENT, ROW_NOTE, ROW_LEASE };
-
-struct line_of_pane {
-	enum row_kind kind;
-	const struct watch_client *watch;
-	const struct got_event *event;
-	const struct lease *lease;
-	const struct trace_record *ended; /* a lease has */
-	int part;
-	int news; /* of a lease: enum lease_news, or -1 */
-};
-
-typedef VEC(struct line_of_pane) line_list;
-
-static const struct lessor *lessor_shown(const struct world *w)
-{
-	unsigned leader = world_leader(w);
-
-	return &world_member(w, leader ? leader : world_counters_member(w))->lessor;
-}
-
-/* The watcher at its member; NULL: there is none. */
-static const struct watcher *served(const struct scene *s, const struct watch_client *k)
-{
-	return k->at ? watchable_find(&world_member(s->w, k->at)->watchable, k->stream) : NULL;
-}
-
-/* Is the watcher behind, or does its client not read? */
-static bool lags(const struct scene *s, const struct watch_client *k)
-{
-	const struct watcher *x = served(s, k);
-
-	return k->stalled || (k->state == WATCH_LIVE && x && x->group != WATCHER_SYNCED);
-}
-
-static bool has_note(const struct scene *s, const struct watch_client *k)
-{
-	return k->state != WATCH_LIVE || lags(s, k) || (k->moved_from && s->l.kind >= LAYOUT_LARGE);
-}
-
-static void list_watch(const struct scene *s, line_list *l, const struct watch_client *k, bool wide,
-		       bool objects)
-{
-	vec_push(l, (struct line_of_pane){.kind = ROW_TITLE, .watch = k});
-	if (wide)
-		vec_push(l, (struct line_of_pane){.kind = ROW_TITLE, .watch = k, .part = 1});
-	const struct got_event *last[RECENT_EVENTS];
-	for (size_t i = recent_events(player_recent(s->p), k->number, last, RECENT_EVENTS);
-	     i-- > 0;)
-		vec_push(l, (struct line_of_pane){.kind = ROW_EVENT, .watch = k, .event = last[i]});
-	if (has_note(s, k))
-		vec_push(l, (struct line_of_pane){.kind = ROW_NOTE, .watch = k});
-	if (objects && k->at)
-		vec_push(l, (struct line_of_pane){.kind = ROW_NOTE, .watch = k, .part = -1});
-	if (objects && k->informer)
-		for (size_t i = 0; i <= k->cache.n; i++)
-			vec_push(l, (struct line_of_pane){
-					.kind = ROW_NOTE, .watch = k, .part = 1 + (int)i});
-}
-
-/* The last thing that happened to a lease in this step (enum lease_news); -1: nothing. */
-static int lease_news(const struct scene *s, const struct lease *l)
-{
-	const struct trace *t = player_trace(s->p);
-
-	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
-		const struct trace_record *r = trace_get(t, i - 1);
-		if (r->kind == TRACE_LEASE && (int64_t)r->a == l->id)
-			return (int)r->b;
-	}
-	return -1;
-}
-
-static void list_leases(const struct scene *s, line_list *l, size_t most)
-{
-	const struct lessor *lessor = lessor_shown(s->w);
-	const struct trace *t = player_trace(s->p);
-
-	for (uint64_t i = 0; (i = next_ended_lease(s, i)); i++)
-		vec_push(l, (struct line_of_pane){.kind = ROW_LEASE, .ended = trace_get(t, i)});
-	for (size_t i = lessor->leases.n > most ? lessor->leases.n - most : 0; i < lessor->leases.n;
-	     i++)
-		vec_push(l, ((struct line_of_pane){.kind = ROW_LEASE,
-						   .lease = lessor->leases.v[i],
-						   .news = lease_news(s, lessor->leases.v[i])}));
-	if (lessor->leases.n == 0 && (l->n == 0 || l->v[l->n - 1].kind != ROW_LEASE))
-		vec_push(l, (struct line_of_pane){.kind = ROW_LEASE});
-}
-
-/* Where the newest `most` watchers begin. */
-static size_t first_watch(const struct scene *s, size_t most)
-{
-	size_t i = s->w->watches.n;
-
-	while (i > 0 && most > 0)
-		most -= !s->w->watches.v[--i].gone;
-	return i;
-}
-
-/* Watchers and leases that are older than the newest `most` of their kind. */
-static size_t count_older(const struct scene *s, size_t most)
-{
-	size_t leases = lessor_shown(s->w)->leases.n, n = leases > most ? leases - most : 0;
-
-	for (size_t i = first_watch(s, most); i > 0; i--)
-		n += !s->w->watches.v[i - 1].gone;
-	return n;
-}
-
-static void list_lines(const struct scene *s, line_list *l, bool objects, bool wide, size_t most)
-{
-	for (size_t i = first_watch(s, most); i < s->w->watches.n; i++)
-		if (!s->w->watches.v[i].gone)
-			list_watch(s, l, &s->w->watches.v[i], wide, objects);
-	list_leases(s, l, most);
-}
-
-static bool is_active(int news)
-{
-	return news == LEASE_GRANTED || news == LEASE_RENEWED;
-}
-
-/* Does this step concern the watcher? */
-static bool is_concerned(const struct scene *s, const struct watch_client *k)
-{
-	const struct got_event *last;
-	bool news =
-	    recent_events(player_recent(s->p), k->number, &last, 1) && scene_is_new(s, last->at);
-
-	return news || k->state != WATCH_LIVE || lags(s, k);
-}
-
-enum { WORTH_MAX = 10 };
-
-/* How much a line is worth where there is no room for all: the least goes first. */
-static int worth(const struct scene *s, const struct line_of_pane *l)
-{
-	switch (l->kind) {
-	case ROW_EVENT:
-		return scene_is_new(s, l->event->at) ? 8 : 0;
-	case ROW_NOTE:
-		return !l->part && (l->watch->state != WATCH_LIVE || lags(s, l->watch)) ? 7 : 2;
-	case ROW_TITLE:
-		if (l->part)
-			return is_concerned(s, l->watch) ? 3 : 1;
-		return is_concerned(s, l->watch) ? 9 : l->watch->nevents ? 5 : 3;
-	case ROW_LEASE:
-		return l->ended || (l->lease && is_active(l->news)) ? WORTH_MAX : l->lease ? 4 : 6;
-	}
-	return 0;
-}
-
-/* Of two lines that are worth the same the older one is dropped, of two leases the one renewed
- * longer ago. */
-static bool goes_first(const struct line_of_pane *a, const struct line_of_pane *b)
-{
-	return a->lease && b->lease && a->lease->renewed_seq < b->lease->renewed_seq;
-}
-
-static size_t least_worth(const struct scene *s, const line_list *l, size_t rows)
-{
-	size_t least = 0, leases = 0;
-	int value = 100;
-
-	for (size_t i = 0; i < l->n; i++)
-		leases += l->v[i].kind == ROW_LEASE;
-	for (size_t i = 0; i < l->n; i++) {
-		int now = worth(s, &l->v[i]);
-		if (now == 4 && leases == 1) /* one lease stays as long as watchers do */
-			now = 6;
-		if (rows == 1 && l->v[i].kind == ROW_LEASE && now == 6 && !l->v[i].lease)
-			now = 1; /* "none" says less than any watcher */
-		if (now < value || (now == value && goes_first(&l->v[i], &l->v[least])))
-			value = now, least = i;
-	}
-	return least;
-}
-
-/* Of thousands of watchers' lines only the newest of each worth can stay; this drops the others in
- * one pass. */
-static void drop_hopeless(const struct scene *s, line_list *l, size_t rows)
-{
-	size_t seen[WORTH_MAX + 1] = {0}, first = l->n;
-
-	for (size_t i = l->n; i-- > 0;)
-		if (l->v[i].kind == ROW_LEASE || seen[worth(s, &l->v[i])]++ < rows)
-			l->v[--first] = l->v[i];
-	l->n -= first;
-	if (first)
-		memmove(l->v, l->v + first, l->n * sizeof *l->v);
-}
-
-static void fit_lines(const struct scene *s, line_list *l, size_t rows)
-{
-	drop_hopeless(s, l, rows);
-	size_t kept = 0, spare = l->n > rows ? l->n - rows : 0;
-
-	for (size_t i = 0; i < l->n;
-	     i++) /* old events go first, and may be thousands: in one pass */
-		if (spare && l->v[i].kind == ROW_EVENT && !scene_is_new(s, l->v[i].event->at))
-			spare--;
-		else
-			l->v[kept++] = l->v[i];
-	l->n = kept;
-	while (l->n > rows) {
-		size_t least = least_worth(s, l, rows);
-		if (least >= l->n)
-			break;
-		vec_remove(l, least);
-	}
-}
+#include "panes/watch_lines.h"
 
 enum { MISSING_LOOKED_AT = 1000 }; /* rows; a picture must not wait for more */
 
@@ -248,7 +36,7 @@ static void put_missing(const struct scene *s, struct buf *b, const struct watch
 static void put_group(const struct scene *s, struct buf *b, const struct watch_client *k)
 {
 	static const char *const names[] = {"synced", "unsynced", "victim"};
-	const struct watcher *x = served(s, k);
+	const struct watcher *x = watch_served(s, k);
 
 	if (k->stalled)
 		buf_puts(b, "STALLED ");
@@ -262,7 +50,7 @@ static void put_state(const struct scene *s, struct buf *b, const struct watch_c
 {
 	switch (k->state) {
 	case WATCH_LIVE:
-		if (lags(s, k)) {
+		if (watch_lags(s, k)) {
 			put_group(s, b, k);
 		} else if (k->moved_from) {
 			buf_printf(b, "(moved from S%u to S%u at ", k->moved_from, k->at);
@@ -400,7 +188,7 @@ static void draw_lease(const struct scene *s, struct canvas *c, int x, int y, in
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	int64_t left_ms = lease_left_ms(l, server_clock_ms(m, s->w->now_ms));
-	enum style st = is_active(news) ? STYLE_CHANGED : STYLE_NORMAL;
+	enum style st = lease_is_news(news) ? STYLE_CHANGED : STYLE_NORMAL;
 	struct buf b = {0};
 
 	if (news == LEASE_GRANTED) {
@@ -489,7 +277,7 @@ static size_t count_lines(const struct scene *s, int w)
 	bool open = s->v->zoom && s->v->focus == PANE_WATCH;
 	line_list l = {0};
 
-	list_lines(s, &l, open || s->v->place[PANE_WATCH].details, open || w >= 34, SIZE_MAX);
+	watch_list_lines(s, &l, open || s->v->place[PANE_WATCH].details, open || w >= 34, SIZE_MAX);
 	size_t n = l.n;
 	vec_free(&l);
 	return n;
@@ -507,14 +295,14 @@ static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r)
 	line_list l = {0};
 	size_t top = 0, hidden = 0, h = r.h > 0 ? (size_t)r.h : 0;
 
-	list_lines(s, &l, open || place->details, open || r.w >= 34,
-		   scrolled ? SIZE_MAX : LINES_MAX);
+	watch_list_lines(s, &l, open || place->details, open || r.w >= 34,
+			 scrolled ? SIZE_MAX : LINES_MAX);
 	if (scrolled) {
 		top = place->top < l.n ? place->top : l.n ? l.n - 1 : 0;
 		hidden = l.n > top + h ? l.n - top - h : 0;
 	} else {
-		hidden = things(&l) + count_older(s, LINES_MAX);
-		fit_lines(s, &l, h);
+		hidden = things(&l) + watch_count_older(s, LINES_MAX);
+		watch_fit_lines(s, &l, h);
 		hidden -= things(&l);
 	}
 	for (size_t i = 0; i < h && top + i < l.n; i++)
@@ -562,8 +350,9 @@ static void draw_watch_fact(const struct scene *s, struct canvas *c, int x, int 
 	struct buf cut = {0};
 	canvas_shorten(c, &cut, buf_bytes(&b), w, false);
 	const char *news = strstr(buf_str(&cut), "  seen");
-	size_t old =
-	    news && s->l.divider < 0 && is_concerned(s, k) ? (size_t)(news - buf_str(&cut)) : cut.n;
+	size_t old = news && s->l.divider < 0 && watch_is_concerned(s, k)
+			 ? (size_t)(news - buf_str(&cut))
+			 : cut.n;
 	x = canvas_text(c, x, y, STYLE_NORMAL, 0, (struct bytes){buf_str(&cut), old});
 	canvas_puts(c, x, y, STYLE_CHANGED, buf_str(&cut) + old);
 	buf_free(&cut);
@@ -572,11 +361,11 @@ static void draw_watch_fact(const struct scene *s, struct canvas *c, int x, int 
 
 static void list_facts(const struct scene *s, line_list *l)
 {
-	for (size_t i = first_watch(s, FACTS_MAX); i < s->w->watches.n; i++)
+	for (size_t i = watch_first_of_newest(s, FACTS_MAX); i < s->w->watches.n; i++)
 		if (!s->w->watches.v[i].gone)
 			vec_push(l, (struct line_of_pane){.kind = ROW_TITLE,
 							  .watch = &s->w->watches.v[i]});
-	list_leases(s, l, FACTS_MAX);
+	watch_list_leases(s, l, FACTS_MAX);
 }
 
 int watch_facts(const struct scene *s)
@@ -603,10 +392,10 @@ static size_t draw_facts(const struct scene *s, struct canvas *c, struct rect r)
 	if (divider > 0)
 		sheet_cut(&h, s, divider + 1, r.w - divider);
 	list_facts(s, &l);
-	size_t all = l.n + count_older(s, FACTS_MAX);
+	size_t all = l.n + watch_count_older(s, FACTS_MAX);
 	if (l.n > rows && l.n > 1 && !l.v[l.n - 1].lease && !l.v[l.n - 1].ended)
 		l.n--, all--; /* "leases none" */
-	fit_lines(s, &l, rows);
+	watch_fit_lines(s, &l, rows);
 	for (size_t i = 0; i < l.n && i < rows; i++) {
 		const struct line_of_pane *k = &l.v[i];
 		int y = r.y + (int)i;

@@ -1,5 +1,5 @@
-/* The rows of the log sheet (sheet.h). */
-#include "panes/sheet.h"
+/* The columns of the log sheet, and its upper rows: the logs of the members (sheet.h). */
+#include "panes/sheet_cells.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -42,14 +42,12 @@ static uint64_t first_that_fits(uint64_t oldest, uint64_t last, uint64_t fit)
 	return (first - oldest + block - 1) / block * block + oldest;
 }
 
-/* An entry's own request, by which the records of its way are known. */
-static const struct request *request_of(const struct entry *e)
+const struct request *sheet_request_of(const struct entry *e)
 {
 	return e && e->payload ? e->payload->req : NULL;
 }
 
-/* The newest version of an entry that some member has committed; else any. */
-static const struct entry *entry_shown(const struct world *w, uint64_t i)
+const struct entry *sheet_entry_shown(const struct world *w, uint64_t i)
 {
 	const struct entry *found = NULL;
 
@@ -138,7 +136,7 @@ static void put_kind(char out[8], const struct entry *e)
 	    {REQ_PUBLISH, "name"},
 	    {REQ_CLUSTER_VERSION, "vers"},
 	};
-	const struct request *q = request_of(e);
+	const struct request *q = sheet_request_of(e);
 
 	snprintf(out, 8, "%s", e->type != ENTRY_NORMAL ? "conf" : q ? "auth" : "empty");
 	for (size_t i = 0; q && i < sizeof names / sizeof *names; i++)
@@ -146,7 +144,7 @@ static void put_kind(char out[8], const struct entry *e)
 			snprintf(out, 8, "%s", names[i].name);
 }
 
-static int cell_x(const struct sheet *h, uint64_t i)
+int sheet_cell_x(const struct sheet *h, uint64_t i)
 {
 	return h->x + (int)(i - h->first) * h->width;
 }
@@ -198,7 +196,7 @@ static unsigned disks_of(const struct world *w, const struct entry *e)
 
 void sheet_tell_entry(const struct scene *s, uint64_t index, struct buf *out)
 {
-	const struct entry *e = entry_shown(s->w, index);
+	const struct entry *e = sheet_entry_shown(s->w, index);
 	const struct made *made = recent_entry(player_recent(s->p), index);
 	char kind[8];
 
@@ -224,41 +222,38 @@ void sheet_mark_entry(const struct sheet *h, struct canvas *c, int y, int rows)
 	uint64_t i = scene_entry(h->s);
 
 	if (i >= h->first && i <= h->last)
-		canvas_restyle_attr(c, (struct rect){cell_x(h, i), y, h->width, rows},
+		canvas_restyle_attr(c, (struct rect){sheet_cell_x(h, i), y, h->width, rows},
 				    ATTR_REVERSE);
 }
 
 /* --- cells */
 
-/* "[put]", "( r2     )" */
-static void put_cell(const struct sheet *h, struct canvas *c, int y, uint64_t i, bool done,
-		     const char *text, enum style st)
+void sheet_put_cell(const struct sheet *h, struct canvas *c, int y, uint64_t i, bool done,
+		    const char *text, enum style st)
 {
 	char cell[32];
 	int room = h->width - 2 - h->wide;
 
 	snprintf(cell, sizeof cell, "%c%s%-*.*s%c", done ? '[' : '(', h->wide ? " " : "", room,
 		 room, text, done ? ']' : ')');
-	canvas_puts(c, cell_x(h, i), y, st, cell);
+	canvas_puts(c, sheet_cell_x(h, i), y, st, cell);
 }
 
-/* Words in the column of an entry, without brackets. */
-static void put_plain(const struct sheet *h, struct canvas *c, int y, uint64_t i, const char *text)
+void sheet_put_plain(const struct sheet *h, struct canvas *c, int y, uint64_t i, const char *text)
 {
 	int w = canvas_width(c, bytes_of(text)), left = (h->width - w + 1) / 2;
 
-	canvas_puts(c, cell_x(h, i) + (left > 0 ? left : 0), y, STYLE_NORMAL, text);
+	canvas_puts(c, sheet_cell_x(h, i) + (left > 0 ? left : 0), y, STYLE_NORMAL, text);
 }
 
-static void put_line(const struct sheet *h, struct canvas *c, int y, uint64_t i)
+void sheet_put_line(const struct sheet *h, struct canvas *c, int y, uint64_t i)
 {
-	canvas_fill(c, (struct rect){cell_x(h, i), y, h->width, 1}, STYLE_NORMAL, 0x2500);
+	canvas_fill(c, (struct rect){sheet_cell_x(h, i), y, h->width, 1}, STYLE_NORMAL, 0x2500);
 }
 
-/* Filled in the colour of the column: the term of its committed entry. */
-static enum style column_style(const struct sheet *h, uint64_t i)
+enum style sheet_column_style(const struct sheet *h, uint64_t i)
 {
-	const struct entry *e = entry_shown(h->s->w, i);
+	const struct entry *e = sheet_entry_shown(h->s->w, i);
 
 	return e ? term_style(e->term) : STYLE_NORMAL;
 }
@@ -277,7 +272,7 @@ static void draw_older(const struct sheet *h, struct canvas *c, int y, const str
 			 (unsigned long long)snap);
 	else
 		snprintf(text, sizeof text, "…");
-	int x = cell_x(h, snap + 1 > h->first && snap < h->last ? snap + 1 : h->first) - 1;
+	int x = sheet_cell_x(h, snap + 1 > h->first && snap < h->last ? snap + 1 : h->first) - 1;
 	canvas_puts_right(c, x, y, STYLE_NORMAL, text);
 }
 
@@ -285,7 +280,7 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 {
 	draw_older(h, c, y, m);
 	if (h->s->v->asks) /* what the step will add is the question */
-		canvas_puts(c, cell_x(h, member_last(m) + 1) + 1, y, STYLE_NORMAL, "?");
+		canvas_puts(c, sheet_cell_x(h, member_last(m) + 1) + 1, y, STYLE_NORMAL, "?");
 	for (uint64_t i = h->first; i <= h->last; i++) {
 		const struct entry *e = member_entry(m, i);
 		char text[32], kind[8];
@@ -302,9 +297,9 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 		enum style st = done	 ? term_style(e->term)
 				: synced ? STYLE_UNCOMMITTED
 					 : STYLE_UNSYNCED;
-		put_cell(h, c, y, i, done, text, st);
-		spots_add(h->s->spots, (struct rect){cell_x(h, i), y, h->width, 1}, "entry %llu",
-			  n);
+		sheet_put_cell(h, c, y, i, done, text, st);
+		spots_add(h->s->spots, (struct rect){sheet_cell_x(h, i), y, h->width, 1},
+			  "entry %llu", n);
 	}
 }
 
@@ -329,7 +324,7 @@ void sheet_member_notes(const struct sheet *h, struct canvas *c, int y, const st
 			snprintf(text, sizeof text, "t%llu", (unsigned long long)e->term);
 		else
 			continue;
-		put_plain(h, c, y, i, text);
+		sheet_put_plain(h, c, y, i, text);
 	}
 }
 
@@ -338,13 +333,14 @@ void sheet_member_keys(const struct sheet *h, struct canvas *c, int y, const str
 {
 	for (uint64_t i = h->first; i <= h->last; i++) {
 		const struct entry *e = member_entry(m, i);
-		const struct request *q = e ? request_of(e) : NULL;
+		const struct request *q = e ? sheet_request_of(e) : NULL;
 		struct bytes key = !q				 ? (struct bytes){"", 0}
 				   : q->kind == REQ_PUT		 ? q->put.key
 				   : q->kind == REQ_DELETE_RANGE ? q->del.range.key
 								 : (struct bytes){"", 0};
 		if (key.n)
-			draw_bytes(c, cell_x(h, i) + 1, y, h->width - 1, STYLE_HINT, key, true);
+			draw_bytes(c, sheet_cell_x(h, i) + 1, y, h->width - 1, STYLE_HINT, key,
+				   true);
 	}
 }
 
@@ -378,15 +374,16 @@ void sheet_disks(const struct sheet *h, struct canvas *c, int y)
 			continue;
 		bool enough = n > voters / 2;
 		snprintf(text, sizeof text, "%u/%u", n, voters);
-		put_cell(h, c, y, i, enough, text, enough ? column_style(h, i) : STYLE_UNCOMMITTED);
+		sheet_put_cell(h, c, y, i, enough, text,
+			       enough ? sheet_column_style(h, i) : STYLE_UNCOMMITTED);
 	}
 }
 
 void sheet_askers(const struct sheet *h, struct canvas *c, int y)
 {
 	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct entry *e = entry_shown(h->s->w, i);
-		const struct request *q = request_of(e);
+		const struct entry *e = sheet_entry_shown(h->s->w, i);
+		const struct request *q = sheet_request_of(e);
 		const struct call *call =
 		    q && e->payload->call ? world_call(h->s->w, e->payload->call) : NULL;
 		uint64_t number = call ? call->number : h->column[i - h->first].request;
@@ -401,216 +398,6 @@ void sheet_askers(const struct sheet *h, struct canvas *c, int y)
 			snprintf(text, sizeof text, "expiry");
 		else if (!q && e->type == ENTRY_NORMAL)
 			snprintf(text, sizeof text, "leader");
-		put_plain(h, c, y, i, text);
-	}
-}
-
-/* --- the store */
-
-/* What no record says any more can still be told of an entry that never makes a revision. */
-static bool makes_none(const struct sheet *h, uint64_t i)
-{
-	const struct entry *e = entry_shown(h->s->w, i);
-
-	return e && !request_of(e) &&
-	       i <= member_committed(world_member(h->s->w, world_counters_member(h->s->w)));
-}
-
-void sheet_revisions(const struct sheet *h, struct canvas *c, int y, enum style rule)
-{
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct column *k = &h->column[i - h->first];
-		char text[24] = "-";
-		bool made = k->after > k->before;
-		if (!k->after && !makes_none(h, i))
-			continue;
-		canvas_fill(c, (struct rect){cell_x(h, i), y, h->width, 1}, rule, ' ');
-		if (!made) {
-			put_plain(h, c, y, i, text);
-			continue;
-		}
-		snprintf(text, sizeof text, h->wide ? " rev %lld " : "r%lld", (long long)k->after);
-		int w = (int)strlen(text),
-		    x = cell_x(h, i) + (h->wide ? (h->width - w + 1) / 2 : 1);
-		canvas_puts(c, x, y, column_style(h, i), text);
-	}
-}
-
-/* The last change of a key until a revision; 0: none is known. */
-static int64_t last_change(const struct key_index_view *v, int64_t rev, bool *dead)
-{
-	for (size_t g = v->ngenerations; g > 0; g--) {
-		const struct generation *gen = &v->generations[g - 1];
-		for (uint32_t i = gen->nrevs; i > 0; i--) {
-			if (gen->revs[i - 1].main > rev)
-				continue;
-			*dead = i == gen->nrevs && g < v->ngenerations;
-			return gen->revs[i - 1].main;
-		}
-	}
-	return 0;
-}
-
-/* The key that an entry has changed for certain, as its request says.  What a transaction or the
- * delete of a range did only its rows tell: behind a compaction such a cell is blank. */
-static bool sure_change(const struct sheet *h, uint64_t i, struct bytes *key, bool *deleted)
-{
-	const struct request *q = request_of(entry_shown(h->s->w, i));
-	const struct column *col = &h->column[i - h->first];
-
-	if (!q || col->after <= col->before)
-		return false;
-	*deleted = q->kind == REQ_DELETE_RANGE && !q->del.range.end.n;
-	if (!*deleted && q->kind != REQ_PUT)
-		return false;
-	*key = *deleted ? q->del.range.key : q->put.key;
-	return true;
-}
-
-/* Up to where a compaction of this step has taken rows away; 0: there was none. */
-static int64_t compacted_now(const struct sheet *h)
-{
-	for (uint64_t i = h->last; i >= h->first && i > h->s->mark.applied; i--) {
-		const struct request *q = request_of(entry_shown(h->s->w, i));
-		if (q && q->kind == REQ_COMPACTION && h->column[i - h->first].after)
-			return q->compaction.revision;
-	}
-	return 0;
-}
-
-/* Rows that a compaction has taken away are dim until its step ends. */
-static void put_gone_cells(const struct sheet *h, struct canvas *c, int y, struct bytes key)
-{
-	int64_t upto = compacted_now(h);
-	struct bytes changed;
-	bool deleted;
-
-	for (uint64_t i = h->first; upto && i <= h->last; i++)
-		if (h->column[i - h->first].after <= upto &&
-		    sure_change(h, i, &changed, &deleted) && bytes_eq(changed, key))
-			put_cell(h, c, y, i, true, deleted ? "del" : "put", STYLE_HINT);
-}
-
-void sheet_key(const struct sheet *h, struct canvas *c, int y, const struct mvcc *store,
-	       struct bytes key)
-{
-	struct key_index_view v;
-	bool lives = false, dead = false;
-
-	put_gone_cells(h, c, y, key);
-	if (!mvcc_index_seek(store, key, &v) || !bytes_eq(v.key, key))
-		return;
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct column *k = &h->column[i - h->first];
-		int64_t changed = last_change(&v, k->after, &dead);
-		if (k->after > store->current_rev)
-			break; /* this member's store is not so far */
-		if (k->after && changed > k->before)
-			put_cell(h, c, y, i, true, dead ? "del" : "put", column_style(h, i));
-		else if (k->after ? changed && !dead : lives)
-			put_line(h, c, y, i);
-		lives = k->after ? changed && !dead : lives;
-	}
-}
-
-void sheet_value(const struct sheet *h, struct canvas *c, int y, const struct row *row)
-{
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct column *k = &h->column[i - h->first];
-		if (row->main <= k->before || row->main > k->after)
-			continue;
-		if (row_is_tombstone(row))
-			put_plain(h, c, y, i, h->wide ? "deleted" : "del");
-		else if (h->wide || row_value(row).n < SHEET_NARROW)
-			draw_value(c, cell_x(h, i) + 1, y, h->width - 1, STYLE_NORMAL, row);
-	}
-}
-
-/* --- watchers and leases */
-
-static bool wants(const struct watch_client *k, struct bytes key, bool deleted)
-{
-	return key_range_has(k->range, key) && !(deleted ? k->no_delete : k->no_put);
-}
-
-/* Has the entry written something that the watcher wants to hear of? */
-static bool concerns(const struct sheet *h, uint64_t i, const struct watch_client *k)
-{
-	const struct mvcc *store = &world_member(h->s->w, world_counters_member(h->s->w))->store;
-	const struct column *col = &h->column[i - h->first];
-	uint64_t at = mvcc_row_at_or_after(store, (struct revision){.main = col->before + 1});
-	struct bytes key;
-	bool deleted;
-
-	if (sure_change(h, i, &key, &deleted))
-		return wants(k, key, deleted);
-	for (; at < mvcc_row_count(store) && mvcc_row(store, at)->main <= col->after; at++)
-		if (wants(k, row_key(mvcc_row(store, at)), row_is_tombstone(mvcc_row(store, at))))
-			return true;
-	return false;
-}
-
-/* Is an event of the column among the watcher's newest? */
-static bool got(const struct recent *r, const struct column *col, uint32_t watcher)
-{
-	const struct got_event *last[RECENT_EVENTS];
-
-	for (size_t i = recent_events(r, watcher, last, RECENT_EVENTS); i-- > 0;)
-		if (last[i]->e.row->main > col->before && last[i]->e.row->main <= col->after)
-			return true;
-	return false;
-}
-
-void sheet_watcher(const struct sheet *h, struct canvas *c, int y, const struct watch_client *k)
-{
-	const struct world *w = h->s->w;
-	int64_t compacted = world_member(w, world_counters_member(w))->store.compact_rev;
-	const struct recent *recent = player_recent(h->s->p);
-	int64_t from = recent_watched_from(recent, k->number);
-
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct column *col = &h->column[i - h->first];
-		char text[24];
-		if (col->after < from || !(concerns(h, i, k) || got(recent, col, k->number)))
-			continue;
-		/* An informer that has listed again has jumped over what it had not got. */
-		bool jumped =
-		    k->nlists > 1 && col->after <= k->listed_rev && !got(recent, col, k->number);
-		bool told = col->after <= k->seen,
-		     lost = jumped || (!told && col->after < compacted);
-		snprintf(text, sizeof text, lost ? "-r%lld-" : "r%lld", (long long)col->after);
-		if (lost)
-			put_plain(h, c, y, i, text);
-		else
-			put_cell(h, c, y, i, told, text,
-				 told ? column_style(h, i) : STYLE_UNCOMMITTED);
-	}
-}
-
-void sheet_lease(const struct sheet *h, struct canvas *c, int y, int64_t id)
-{
-	const struct world *w = h->s->w;
-	bool ended = false;
-
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct entry *e = entry_shown(w, i);
-		const struct request *q = e ? request_of(e) : NULL;
-		char text[24];
-		if (q && q->kind == REQ_LEASE_GRANT && q->grant.id == id) {
-			for (uint64_t k = h->first; k < i; k++) /* it did not live before */
-				canvas_fill(c, (struct rect){cell_x(h, k), y, h->width, 1},
-					    STYLE_NORMAL, ' ');
-			snprintf(text, sizeof text,
-				 h->wide || q->grant.ttl < 10 ? "%lld s" : "%llds",
-				 (long long)q->grant.ttl);
-			bool fits = (int)strlen(text) <= h->width - 2 - h->wide;
-			put_cell(h, c, y, i, true, fits ? text : "new", column_style(h, i));
-		} else if (q && q->kind == REQ_LEASE_REVOKE && q->revoke.id == id) {
-			ended = h->column[i - h->first].after != 0;
-			put_cell(h, c, y, i, ended, "end",
-				 ended ? column_style(h, i) : STYLE_UNCOMMITTED);
-		} else if (!ended) {
-			put_line(h, c, y, i);
-		}
+		sheet_put_plain(h, c, y, i, text);
 	}
 }

@@ -12,7 +12,7 @@ export XDG_STATE_HOME
 (ulimit -t 10 && "$ETCDSCOPE" repl <"$work/lines" >"$work/out" 2>"$work/err")
 is 'status with a large value' $? 0
 has "$work/big.txt" '> get big'
-has "$work/big.txt" 'more: 1'
+has "$work/big.txt" 'more (1 z)'
 has "$work/json.txt" '{"header"'
 
 # A hundred thousand keys, written down one by one in the journal.

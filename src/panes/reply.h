@@ -1,0 +1,21 @@
+/* Which request the client's pane is about, and its reply as text. */
+#ifndef PANES_REPLY_H
+#define PANES_REPLY_H
+
+#include "panes/scene.h"
+
+/* Is it the command that made the request?  A pipe or an `&` may stand behind it. */
+bool call_has_text(const struct call *c, const char *command);
+const struct call *reply_newest_call(const struct world *w);
+/* The reply of a call whose command is no longer the present one, as etcdctl's simple format has
+ * it. */
+void reply_put_response(struct buf *out, const struct response *r);
+/* "w1: PUT ...": what a watcher got. */
+bool reply_is_watch_line(struct bytes line);
+/* Bytes of a reply that reach some pages beyond what the pane shows. */
+size_t reply_bytes_in_sight(const struct scene *s);
+/* The reply as etcdctl prints it, safe for a terminal: what is in sight, and all of it. */
+void reply_put(const struct scene *s, struct buf *out);
+void reply_put_whole(const struct scene *s, struct buf *out);
+
+#endif
