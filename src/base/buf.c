@@ -4,6 +4,8 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/die.h"
@@ -111,8 +113,24 @@ void buf_printf(struct buf *b, const char *fmt, ...)
 	va_end(ap);
 }
 
+/* A large file gets its room at once, in huge pages: small ones cost more than the reading. */
+static void reserve_for_file(struct buf *b, int fd)
+{
+	enum { HUGE_PAGE = 2 << 20, MOST = 1 << 30 };
+	struct stat st;
+
+	if (fstat(fd, &st) < 0 || !S_ISREG(st.st_mode) || st.st_size / 4 < HUGE_PAGE ||
+	    st.st_size > MOST)
+		return;
+	buf_reserve(b, (size_t)st.st_size + HUGE_PAGE);
+#ifdef MADV_HUGEPAGE
+	madvise(b->p + -(uintptr_t)b->p % HUGE_PAGE, (size_t)st.st_size, MADV_HUGEPAGE);
+#endif
+}
+
 int buf_read_fd(struct buf *b, int fd)
 {
+	reserve_for_file(b, fd);
 	for (;;) {
 		buf_reserve(b, 65536);
 		ssize_t n = read(fd, b->p + b->n, 65536);

@@ -29,13 +29,15 @@ static bool may_be_word(const char *p, const char *end)
 
 bool block_may_open(struct bytes line)
 {
-	const char *end = line.p + line.n;
-
-	for (const char *p = line.p; p < end; p++)
-		if ((*p == 't' || *p == 'u' || (*p == 'k' && p + 1 < end && p[1] == 'u') ||
-		     *p == '-') &&
-		    (p == line.p || strchr(" \t\n", p[-1])) && may_be_word(p, end))
+	for (size_t i = 0; i < line.n; i++) {
+		const char *p = line.p + i;
+		bool kube = *p == 'k' && i + 1 < line.n && p[1] == 'u';
+		if ((*p == 't' || *p == 'u' || *p == '-' || kube) &&
+		    may_be_word(p, line.p + line.n))
 			return true;
+		while (i < line.n && (unsigned char)line.p[i] > ' ')
+			i++;
+	}
 	return false;
 }
 

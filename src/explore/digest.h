@@ -6,11 +6,18 @@
 
 #include "sim/world.h"
 
+enum { DIGEST_KNOWN = 251 };
+
 struct digest {
 	uint64_t h;
 	/* The image that was met last: many places hold the same one, and it is large. */
 	const struct store_image *image;
 	uint64_t image_h;
+	/* Likewise requests, by their address: each stands in every member's log and WAL. */
+	struct known_request {
+		const struct request *request;
+		uint64_t h;
+	} known[DIGEST_KNOWN];
 };
 
 /* Of all that decides the future of a world and its picture: equal worlds have equal hashes. */

@@ -15,11 +15,9 @@ static void digest_encoded(struct digest *d, const struct schema *s, const void 
 	buf_free(&b);
 }
 
-void digest_request(struct digest *d, const struct request *q)
+static void request(struct digest *d, const struct request *q)
 {
-	digest_add(d, q ? q->kind : REQ_KIND_COUNT);
-	if (!q)
-		return;
+	digest_add(d, q->kind);
 	digest_bytes(d, q->user);
 	digest_encoded(d, schema_request(q->kind), q);
 	if (!request_is_conf_change(q) && q->kind != REQ_PUBLISH && q->kind != REQ_CLUSTER_VERSION)
@@ -29,6 +27,20 @@ void digest_request(struct digest *d, const struct request *q)
 						    .name = q->member.name,
 						    .peer_url = q->member.peer_url,
 						    .client_url = q->member.client_url});
+}
+
+void digest_request(struct digest *d, const struct request *q)
+{
+	struct known_request *known = &d->known[(uintptr_t)q % DIGEST_KNOWN];
+	uint64_t before = d->h;
+
+	if (q && known->request != q) {
+		d->h = 0;
+		request(d, q);
+		*known = (struct known_request){q, d->h};
+		d->h = before;
+	}
+	digest_add(d, q ? known->h : 0);
 }
 
 void digest_response(struct digest *d, const struct response *r)

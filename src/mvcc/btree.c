@@ -197,14 +197,15 @@ static const struct row **first_key(struct btree *t, struct heap *h, struct byte
 
 	*sample = (struct row){.key_len = (uint32_t)key.n};
 	memcpy(sample->data, key.p, key.n);
-	*t = (struct btree){.any = sample, .leaves = 1};
+	*t = (struct btree){.any = sample, .first_head = head_of(key, 0), .leaves = 1};
 	t->skip = (uint32_t)(key.n < UINT16_MAX ? key.n : UINT16_MAX);
 	t->root = node_new(t, h, LEAF, t->skip);
 	return leaf_add(t, t->root, 0, key);
 }
 
 /* The leaf where the key would be, made writable with all nodes above it. */
-static struct btree_node *writable_leaf(struct btree *t, struct heap *h, struct bytes key)
+static inline __attribute__((always_inline)) struct btree_node *
+writable_leaf(struct btree *t, struct heap *h, struct bytes key)
 {
 	struct btree_node *x = t->root = writable(t, h, t->root, t->height);
 

@@ -20,6 +20,7 @@ struct btree {
 	uint32_t height;	 /* levels above the leaves */
 	uint32_t skip;		 /* bytes that all keys ever added have in common */
 	const struct row *any;	 /* a row with these first bytes */
+	uint64_t first_head;	 /* its first eight as a number */
 	uint64_t n;		 /* keys */
 	uint64_t leaves;
 	uint32_t epoch;

@@ -106,7 +106,8 @@ __attribute__((noinline)) static uint32_t among_equals(const struct btree_node *
 }
 
 /* First slot of a leaf whose key is not below; *found: it is the key. */
-static inline uint32_t leaf_search(const struct btree_node *x, struct bytes key, bool *found)
+static inline __attribute__((always_inline)) uint32_t leaf_search(const struct btree_node *x,
+								  struct bytes key, bool *found)
 {
 	uint64_t head = head_of(key, x->skip);
 	uint32_t i = first_head(x, head);
@@ -150,6 +151,11 @@ static inline void fetch(const struct btree_node *x)
 static inline int prefix_cmp(const struct btree *t, struct bytes key)
 {
 	size_t n = key.n < t->skip ? key.n : t->skip;
+
+	/* Mostly the common part is a few bytes, and the key has them. */
+	if (t->skip - 1 < 8 && key.n >= 8 &&
+	    (head_of(key, 0) ^ t->first_head) >> (64 - 8 * t->skip) == 0)
+		return 0;
 	int c = n ? memcmp(key.p, t->any->data, n) : 0;
 
 	return c ? c : key.n < t->skip ? -1 : 0;

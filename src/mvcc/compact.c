@@ -66,7 +66,8 @@ static void drop_tombstone(struct front *f, struct mvcc *m, uint64_t i)
 	vec_push(&f->tombstones, f->rows[i]);
 }
 
-enum { AHEAD = 16 }; /* rows whose pasts are fetched from memory meanwhile */
+/* Meanwhile memory fetches the rows far ahead, and the pasts of those nearer. */
+enum { AHEAD = 16, FAR_AHEAD = 48 };
 
 static void choose(struct front *f, struct mvcc *m, int64_t rev)
 {
@@ -78,6 +79,8 @@ static void choose(struct front *f, struct mvcc *m, int64_t rev)
 			drop_tombstone(f, m, i - 1);
 	for (uint64_t i = start; i < f->n; i++) {
 		const struct row *r = f->rows[i], *prev = mvcc_row_before(m, r);
+		if (i + FAR_AHEAD < f->n)
+			__builtin_prefetch(f->rows[i + FAR_AHEAD]);
 		if (i + AHEAD < f->n && row_prev(f->rows[i + AHEAD]))
 			__builtin_prefetch(row_prev(f->rows[i + AHEAD]));
 		if (prev && prev->main == rev && m->keep_tombstone_at_compact &&
@@ -98,18 +101,23 @@ static void tell(const struct front *f, struct row_list *dropped)
 	dropped->count = (int64_t)f->ngone;
 }
 
-/* Rows in front of the first that goes, or those behind the last: only the shorter side moves. */
+/* The rows that stay move up to those behind the compacted revision, a leaf at a time. */
 static void move_together(const struct front *f, struct mvcc *m)
 {
 	struct pvec *rows = &m->rows;
 	uint64_t at = rows->first + f->n;
+	void **leaf = NULL;
 
 	for (uint64_t i = f->n; i-- > 0;) {
-		if (f->gone[i])
+		if (f->gone[i] || --at == rows->first + i)
 			continue;
-		at--;
-		if (pvec_get(rows, at) != f->rows[i])
-			pvec_set(rows, m->heap, at, (void *)(uintptr_t)f->rows[i]);
+		size_t slot = (at - rows->base) % PVEC_WIDTH;
+		if (!leaf || slot == PVEC_WIDTH - 1) {
+			uint64_t n;
+			pvec_set(rows, m->heap, at, NULL); /* makes the leaf writable */
+			leaf = (void **)(uintptr_t)rows_run(m, at - rows->first, &n) - slot;
+		}
+		leaf[slot] = (void *)(uintptr_t)f->rows[i];
 	}
 	pvec_drop_front(rows, at);
 }

@@ -150,7 +150,8 @@ static bool may_append(const struct store_index *x, const struct heap *h, struct
 	return x->at == s->rows.end && s->heap == h && !full && revision_cmp(rev, s->newest) > 0;
 }
 
-static const struct row *write_shared(struct store_index *x, struct heap *h, struct row_spec *spec)
+static __attribute__((noinline)) const struct row *
+write_shared(struct store_index *x, struct heap *h, struct row_spec *spec)
 {
 	const struct row *r = follow(x, spec);
 

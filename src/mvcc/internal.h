@@ -9,13 +9,17 @@
  */
 bool row_hidden(const struct mvcc *m, const struct row *r, const struct row *next);
 
-/* Appends a row that is already in the index. */
-void store_append(struct mvcc *m, const struct row *r);
-
 /* Bytes that a row adds to the file: its key, its value, and an estimate for all the rest. */
 static inline int64_t row_size(const struct row *r)
 {
 	return (int64_t)(row_key(r).n + row_value(r).n) + 64;
+}
+
+/* Appends a row that is already in the index. */
+static inline void store_append(struct mvcc *m, const struct row *r)
+{
+	pvec_push(&m->rows, m->heap, (void *)(uintptr_t)r);
+	m->size += row_size(r);
 }
 
 /* The rows from the i-th on, as many as lie side by side; *n: how many. */

@@ -60,9 +60,10 @@ enum error mvcc_range(const struct mvcc *m, struct key_range range, int64_t rev,
 			range_add(out, r, limit);
 		return ERR_NONE;
 	}
+	bool behind = m->index.span && m->index.at < m->index.span->rows.end;
 	store_index_seek(&m->index, range.key, &c);
 	for (const struct row *r; (r = btree_next(&c)) && !range_ends(range, row_key(r));) {
-		if (m->index.at < m->index.span->rows.end)
+		if (behind)
 			r = store_index_own_row(&m->index, r);
 		if (rev > 0)
 			r = row_at(r, rev);

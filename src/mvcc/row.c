@@ -28,9 +28,9 @@ static const struct row *jump_target(const struct row *prev, int level)
 }
 
 /* A row behind its links. */
-static inline const struct row *row_make(struct heap *h, const struct row_head *head,
-					 struct bytes key, struct bytes value,
-					 const struct row *prev)
+static inline __attribute__((always_inline)) const struct row *
+row_make(struct heap *h, const struct row_head *head, struct bytes key, struct bytes value,
+	 const struct row *prev)
 {
 	int level = level_of(head->main, head->sub);
 	size_t nlinks = level ? 2 : 1, room = (nlinks * sizeof prev + 7) & ~(size_t)7;

@@ -16,12 +16,6 @@ int64_t mvcc_txn_rev(const struct mvcc_txn *t)
 	return t->begin_rev + (t->changes.n > 0);
 }
 
-void store_append(struct mvcc *m, const struct row *r)
-{
-	pvec_push(&m->rows, m->heap, (void *)(uintptr_t)r);
-	m->size += row_size(r);
-}
-
 static void more_room(struct mvcc_txn *t)
 {
 	const struct row **v = xmalloc(2 * t->changes.cap * sizeof *v);
@@ -77,14 +71,19 @@ int64_t mvcc_txn_delete_range(struct mvcc_txn *t, struct key_range range)
 	return found.count;
 }
 
+static __attribute__((noinline)) void leave_rows(const struct mvcc_txn *t)
+{
+	size_t size = t->changes.n * sizeof *t->changes.v;
+
+	t->memo->rows = memcpy(heap_alloc(t->m->heap, size), t->changes.v, size);
+	t->memo->n = (uint32_t)t->changes.n;
+}
+
 void mvcc_txn_end(struct mvcc_txn *t)
 {
 	t->m->current_rev = mvcc_txn_rev(t);
-	if (!t->memo || t->memo->n || !t->changes.n)
-		return;
-	size_t size = t->changes.n * sizeof *t->changes.v;
-	t->memo->rows = memcpy(heap_alloc(t->m->heap, size), t->changes.v, size);
-	t->memo->n = (uint32_t)t->changes.n;
+	if (t->memo && !t->memo->n && t->changes.n)
+		leave_rows(t);
 }
 
 void mvcc_txn_free(struct mvcc_txn *t)

@@ -126,9 +126,11 @@ bool pasted_is_plain(struct bytes text)
 	    pasted_is_one_of(first, compounds))
 		return false;
 	/* 0xe2 is the first byte of the arrows that prompts have. */
+	static const bool signs[256] = {
+	    [0] = 1,   ['\''] = 1, ['"'] = 1, ['\\'] = 1, [';'] = 1, ['&'] = 1, ['<'] = 1,
+	    ['>'] = 1, ['$'] = 1,  ['#'] = 1, ['%'] = 1,  ['|'] = 1, [0xe2] = 1};
 	for (; n < text.n && text.p[n] != '\n'; n++)
-		if (strchr("'\"\\;&<>$#%\xe2", text.p[n]) ||
-		    (text.p[n] == '|' && text.p[n - 1] == '|'))
+		if (signs[(unsigned char)text.p[n]] && (text.p[n] != '|' || text.p[n - 1] == '|'))
 			return false;
 	return !bytes_starts(first, BYTES("t")) ||
 	       pasted_txn_state((struct bytes){text.p + n, text.n - n}) == PASTED_TXN_PLAIN;

@@ -16,8 +16,8 @@ bool pasted_refuse(struct reading *r, const char *fmt, ...)
 
 bool pasted_is_one_of(struct bytes w, const char *const *names)
 {
-	for (; *names; names++)
-		if (bytes_is(w, *names))
+	for (char first = w.n ? w.p[0] : 0; *names; names++)
+		if (**names == first && bytes_is(w, *names))
 			return true;
 	return false;
 }

@@ -145,13 +145,14 @@ static bool heartbeat_has_no_effect(const struct world *w, const struct message 
 	return true;
 }
 
-static struct trace_msg message_facts(const struct message *m, bool no_effect)
+static struct trace_msg message_facts(const struct message *m, bool no_effect, bool repair)
 {
 	return (struct trace_msg){
 	    .type = (uint8_t)m->type,
 	    .reject = m->reject,
 	    .has_context = m->has_context,
 	    .no_effect = no_effect,
+	    .repairs = repair,
 	    .term = m->term,
 	    .index = m->snapshot ? m->snapshot->index : m->index,
 	    .log_term = m->log_term,
@@ -172,6 +173,8 @@ static bool repairs(const struct member *m, const struct message *msg)
 void observe_message(struct world *w, enum trace_kind kind, unsigned member, unsigned peer,
 		     const struct message *m)
 {
+	if (!w->trace)
+		return;
 	bool beat = m->type == MSG_HEARTBEAT || m->type == MSG_HEARTBEAT_RESP;
 	bool lost = kind == TRACE_LOST || (kind == TRACE_SEND && w->cut[member][peer]);
 	bool idle = beat && ((lost && !m->has_context) ||
@@ -179,10 +182,9 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 
 	if (!trace_wants(w->trace, idle ? TRACE_ALL : TRACE_STORY))
 		return;
-	struct trace_msg facts = message_facts(m, idle);
-	facts.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
+	bool repair = kind == TRACE_SEND && repairs(world_member(w, member), m);
 	record(w, idle ? TRACE_ALL : TRACE_STORY, .kind = (uint8_t)kind, .member = (uint8_t)member,
-	       .peer = (uint8_t)peer, .msg = facts);
+	       .peer = (uint8_t)peer, .msg = message_facts(m, idle, repair));
 }
 
 static void lease_applied(struct world *w, struct member *m, const struct entry *e)

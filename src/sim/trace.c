@@ -39,6 +39,10 @@ struct trace_record *trace_next(struct trace *t)
 		else
 			t->first++;
 	}
+	/* The ring is larger than the cache. */
+	const char *ahead = (const char *)&t->ring.v[(t->end + 16) & (t->ring.n - 1)];
+	__builtin_prefetch(ahead, 1);
+	__builtin_prefetch(ahead + 64, 1);
 	return &t->ring.v[t->end++ & (t->ring.n - 1)];
 }
 

@@ -11,6 +11,8 @@ fast_flags = -flto=auto -fprofile-use=$(profile) -fprofile-partial-training -Wno
 else
 fast_flags = -flto -fprofile-use=$(profile) -Wno-profile-instr-unprofiled -Wno-backend-plugin
 endif
+# gcc clears a small struct with `rep stos`, which takes long to start; a put has some forty of them.
+fast_flags += $(shell $(CC) -mstringop-strategy=libcall -E -x c /dev/null >/dev/null 2>&1 && echo -mstringop-strategy=libcall)
 make_fast = $(MAKE) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(fast_flags))
 
 $(fast)/.trained: $(src) $(main) $(headers) $(bench) $(B)/.flags
