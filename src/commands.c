@@ -5,9 +5,9 @@
 
 #include "etcdctl/rows.h"
 #include "kubectl/rows.h"
-#include "panes/pane.h"
-#include "panes/picture.h"
-#include "panes/rows.h"
+#include "scene/pane.h"
+#include "screen/picture.h"
+#include "screen/rows.h"
 #include "play/rows.h"
 #include "script/rows.h"
 #include "session/rows.h"

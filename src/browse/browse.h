@@ -50,7 +50,7 @@ void browser_free(struct browser *b);
 /* Reads the files for a few milliseconds; call it until b->ready. */
 void browser_work(struct browser *b);
 
-/* A key (panes/keys.h) while no line is typed.  False: it is the first character of a line. */
+/* A key (screen/keys.h) while no line is typed.  False: it is the first character of a line. */
 bool browser_key(struct browser *b, uint32_t key);
 void browser_click(struct browser *b, int x, int y);
 /* Runs a typed line: a command, or / and a filter. */

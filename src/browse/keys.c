@@ -1,5 +1,5 @@
 /* What keys and clicks do.  Small letters are left free, so that one can just type a command. */
-#include "panes/keys.h"
+#include "screen/keys.h"
 
 #include "browse/private.h"
 #include "inspect/change.h"

@@ -3,7 +3,7 @@
 #ifndef PANES_KUBERNETES_H
 #define PANES_KUBERNETES_H
 
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 /* Each draws the pane's body in r, and its title where the layout has one. */
 void draw_objects(const struct scene *s, struct canvas *c, struct rect r);

@@ -2,7 +2,7 @@
 #ifndef PANES_LANES_H
 #define PANES_LANES_H
 
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 /* The same range of indexes in all lanes, so that a column is an index. */
 struct range {

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "sim/sim.h"
 #include "sim/trace.h"
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 static int text_line(struct canvas *c, const struct rect *r, int y, struct buf *b)
 {

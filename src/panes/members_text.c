@@ -5,8 +5,8 @@
 
 #include "sim/sim.h"
 #include "panes/lanes.h"
-#include "panes/pane.h"
-#include "panes/scene.h"
+#include "scene/pane.h"
+#include "scene/scene.h"
 #include "panes/wire.h"
 
 /* Where the columns of a lane begin. */

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "panes/pane.h"
+#include "scene/pane.h"
 #include "panes/reply.h"
-#include "panes/request_text.h"
-#include "panes/scene.h"
+#include "scene/request_text.h"
+#include "scene/scene.h"
 
 typedef VEC(struct bytes) row_list;
 

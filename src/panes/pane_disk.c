@@ -1,6 +1,6 @@
 /* The state of a member's disk: a word in its lane, a line of `show disk`. */
 #include "base/text.h"
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 static void put_delay(struct buf *out, const struct disk *d)
 {

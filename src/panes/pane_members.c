@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "sim/sim.h"
-#include "panes/pane.h"
-#include "panes/scene.h"
-#include "panes/sheet.h"
-#include "panes/time_picture.h"
+#include "scene/pane.h"
+#include "scene/scene.h"
+#include "pictures/sheet.h"
+#include "pictures/time_picture.h"
 #include "panes/wire.h"
 
 /* What is the matter with it, in a word; nothing if all is well. */

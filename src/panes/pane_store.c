@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "panes/kubernetes.h"
-#include "panes/pane.h"
-#include "panes/sheet.h"
+#include "scene/pane.h"
+#include "pictures/sheet.h"
 #include "panes/store.h"
 
 static bool is_open(const struct scene *s)

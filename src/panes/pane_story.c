@@ -4,8 +4,8 @@
 
 #include "check/check.h"
 #include "sim/sim.h"
-#include "panes/pane.h"
-#include "panes/scene.h"
+#include "scene/pane.h"
+#include "scene/scene.h"
 
 static void put_welcome(struct buf *b)
 {

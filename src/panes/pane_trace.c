@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "sim/trace.h"
-#include "panes/pane.h"
-#include "panes/scene.h"
-#include "panes/time_sheet.h"
+#include "scene/pane.h"
+#include "scene/scene.h"
+#include "pictures/time_sheet.h"
 
 static size_t count(const struct scene *s)
 {

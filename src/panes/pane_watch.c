@@ -4,9 +4,9 @@
 
 #include "base/text.h"
 #include "panes/kubernetes.h"
-#include "panes/pane.h"
-#include "panes/scene.h"
-#include "panes/sheet.h"
+#include "scene/pane.h"
+#include "scene/scene.h"
+#include "pictures/sheet.h"
 #include "panes/watch_lines.h"
 
 enum { MISSING_LOOKED_AT = 1000 }; /* rows; a picture must not wait for more */

@@ -4,7 +4,7 @@
 
 #include "cmd/table.h"
 #include "object/object.h"
-#include "panes/request_text.h"
+#include "scene/request_text.h"
 
 bool call_has_text(const struct call *c, const char *command)
 {

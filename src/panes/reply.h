@@ -2,7 +2,7 @@
 #ifndef PANES_REPLY_H
 #define PANES_REPLY_H
 
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 /* Is it the command that made the request?  A pipe or an `&` may stand behind it. */
 bool call_has_text(const struct call *c, const char *command);

@@ -4,7 +4,7 @@
 #ifndef PANES_STORE_H
 #define PANES_STORE_H
 
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 enum { STORE_KEYS_MAX = 64 };
 

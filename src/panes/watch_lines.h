@@ -2,7 +2,7 @@
 #ifndef PANES_WATCH_LINES_H
 #define PANES_WATCH_LINES_H
 
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 enum row_kind { ROW_TITLE, ROW_EVENT, ROW_NOTE, ROW_LEASE };
 

@@ -2,7 +2,7 @@
 #ifndef PANES_WIRE_H
 #define PANES_WIRE_H
 
-#include "panes/scene.h"
+#include "scene/scene.h"
 
 /* One way to write messages for all members of a screen. */
 enum wire_form { WIRE_FULL, WIRE_SHORT, WIRE_BARE };

@@ -18,8 +18,8 @@
 #include "cmd/table.h"
 #include "session/files.h"
 #include "session/host.h"
-#include "panes/export.h"
-#include "panes/plain.h"
+#include "screen/export.h"
+#include "screen/plain.h"
 #include "base/signals.h"
 #include "ui/common.h"
 

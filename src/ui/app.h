@@ -4,8 +4,8 @@
 #define UI_APP_H
 
 #include "line/line.h"
-#include "panes/example.h"
-#include "panes/scene.h"
+#include "screen/example.h"
+#include "scene/scene.h"
 #include "session/opening.h"
 #include "ui/tty.h"
 #include "ui/ui.h"

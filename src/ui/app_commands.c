@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "cmd/command_line.h"
-#include "panes/rows.h"
+#include "screen/rows.h"
 #include "ui/app.h"
 
 /* ---- the line ---- */

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "check/check.h"
-#include "panes/menu.h"
-#include "panes/pane.h"
-#include "panes/sheet.h"
+#include "screen/menu.h"
+#include "scene/pane.h"
+#include "pictures/sheet.h"
 #include "ui/app.h"
 
 static void do_stage(struct app *a, const char *arg)

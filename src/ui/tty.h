@@ -7,7 +7,7 @@
 
 #include "base/charset.h"
 #include "paint/canvas.h"
-#include "panes/keys.h"
+#include "screen/keys.h"
 #include "paint/theme.h"
 
 struct tty;

@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "cmd/table.h"
-#include "panes/picture.h"
-#include "panes/plain_words.h"
+#include "screen/picture.h"
+#include "screen/plain_words.h"
 #include "paint/color.h"
 #include "script/rerun.h"
 #include "session/lesson.h"

@@ -11,7 +11,7 @@
 
 #include "explore/digest.h"
 #include "demo.h"
-#include "panes/picture.h"
+#include "screen/picture.h"
 
 static const struct {
 	int columns, rows;

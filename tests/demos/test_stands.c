@@ -12,8 +12,8 @@
 
 #include "base/text.h"
 #include "demo.h"
-#include "panes/scene.h"
-#include "panes/time_picture.h"
+#include "scene/scene.h"
+#include "pictures/time_picture.h"
 
 static const struct size {
 	int columns, rows;

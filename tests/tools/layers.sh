@@ -35,12 +35,15 @@ BEGIN {
 	engine = "cmd " engine
 	below["session"] = engine = "script " engine
 	below["inspect"] = "datadir etcdctl " engine	# `open`: answers etcdctl from files
-	below["browse"] = "inspect panes paint " engine
+	below["browse"] = "inspect screen scene paint " engine
 	below["repl"] = "inspect session line " engine
 	below["serve"] = "rpc datadir session " engine
 	below["paint"] = "base"
-	below["panes"] = engine = "paint session " engine
-	below["ui"] = engine = "browse inspect panes line " engine
+	below["scene"] = engine = "paint session " engine
+	below["pictures"] = engine = "scene " engine
+	below["panes"] = engine = "pictures " engine
+	below["screen"] = engine = "panes " engine
+	below["ui"] = engine = "browse inspect screen line " engine
 	below["web"] = "ui " engine
 	for (f in below) {
 		n = split(below[f], to, " ")

@@ -13,7 +13,7 @@
 #include "cmd/table.h"
 #include "explain/glossary.h"
 #include "sim/config.h"
-#include "panes/keys.h"
+#include "screen/keys.h"
 #include "paint/style.h"
 #include "paint/theme.h"
 

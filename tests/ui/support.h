@@ -10,8 +10,8 @@
 #include <cmocka.h>
 
 #include "script/player.h"
-#include "panes/picture.h"
-#include "panes/scene.h"
+#include "screen/picture.h"
+#include "scene/scene.h"
 
 struct rig {
 	struct player *p;

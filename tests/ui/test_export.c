@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "panes/export.h"
+#include "screen/export.h"
 
 /* The text without its escape sequences, and without blanks at the ends of lines. */
 static void strip(struct buf *out, const char *p)

@@ -1,7 +1,7 @@
 /* The screen of `etcdscope open`: as cells, and once on a terminal. */
 #include "base/prng.h"
 #include "browse/browse.h"
-#include "panes/keys.h"
+#include "screen/keys.h"
 #include "pty.h"
 
 #define FIXTURES "tests/fixtures/"

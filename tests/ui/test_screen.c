@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "panes/keys.h"
+#include "screen/keys.h"
 
 static const int sizes[][2] = {{60, 20}, {80, 24}, {100, 30}, {120, 40}, {160, 50}, {200, 60}};
 

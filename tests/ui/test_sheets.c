@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "panes/export.h"
+#include "screen/export.h"
 
 static const char *const no_args[] = {NULL};
 

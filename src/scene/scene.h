@@ -1,0 +1,150 @@
+/* The scene that panes draw: a player's world, read only, and the view.  Also helpers that several
+ * panes use. */
+#ifndef SCENE_SCENE_H
+#define SCENE_SCENE_H
+
+#include "base/text.h"
+#include "script/player.h"
+#include "session/session.h"
+#include "paint/canvas.h"
+#include "scene/layout.h"
+#include "scene/spots.h"
+#include "scene/view.h"
+
+struct scene {
+	struct player *p; /* panes only look */
+	const struct world *w;
+	struct player_mark mark;
+	const struct view *v;
+	const struct demo *demos;
+	size_t ndemos;
+	bool kube; /* a control plane of Kubernetes runs in the world */
+	struct layout l;
+	struct spots *spots;	 /* somebody asks what can be pressed; NULL: nobody */
+	const struct call *call; /* the request that the client pane is about; NULL: none */
+};
+
+/* session may be NULL: then there is no list of demos. */
+void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session);
+/* Where everything will stand on a screen of that size (s->l). */
+void scene_arrange(struct scene *s, int columns, int rows);
+/* Draws everything on a canvas of its size. */
+void scene_draw(struct scene *s, struct canvas *c);
+/* The same in two parts: the panes, which are the same while a line is typed, and what belongs to
+ * that line or lies over the panes. */
+void scene_draw_stage(struct scene *s, struct canvas *c);
+void scene_draw_line(struct scene *s, struct canvas *c);
+
+/* Did it happen in this step?  event: its number in the world. */
+static inline bool scene_is_new(const struct scene *s, uint64_t event)
+{
+	return event > s->mark.events;
+}
+
+/* Number of the trace record, from i on, by which a lease has ended in this step; 0: there is none.
+ * Of the record: a is the lease, c says whether it ran out. */
+uint64_t next_ended_lease(const struct scene *s, uint64_t i);
+
+/* A title in a rule: "─ 2 MEMBERS  quorum 2 of 3 ───── right ──". */
+void draw_title(const struct scene *s, struct canvas *c, const struct pane *p, int x, int w,
+		const char *text, const char *right);
+/* Bytes of the world, made safe and shortened to at most w columns. */
+void put_fitting(const struct canvas *c, struct buf *out, struct bytes text, int w, bool keep_end);
+/* A value likewise; an object of Kubernetes as its kind and size. */
+int draw_value(struct canvas *c, int x, int y, int w, enum style st, const struct row *row);
+/* A key in at most w columns: a long one loses whole folders from its beginning. */
+int draw_key_name(struct canvas *c, int x, int y, int w, enum style st, struct bytes key);
+/* The text of put_fitting at (x, y); returns the column after. */
+int draw_bytes(struct canvas *c, int x, int y, int w, enum style st, struct bytes text,
+	       bool keep_end);
+/* Bytes of text that go on a line of w columns, broken at a blank where there is one; *next: where
+ * the next line begins. */
+size_t line_break(const struct canvas *c, const char *text, int w, size_t *next);
+/* Rows that a text takes in lines of w columns. */
+int text_rows(const struct canvas *measure, const char *text, int w);
+/* Places that a text of so many rows can be scrolled to in a window of h rows. */
+size_t lines_to_scroll(int rows, int h);
+/* The same text on at most r.h rows; if it needs more, `more` stands at the end of the last one
+ * ("": nothing does).  Returns the rows used. */
+int draw_block(struct canvas *c, struct rect r, enum style st, unsigned attr, const char *text,
+	       const char *more);
+/* The rule that was broken, until somebody has dismissed it; NULL: none. */
+const struct violation *scene_violation(const struct scene *s);
+/* The entry that is chosen while the members have the focus; 0: none. */
+uint64_t scene_entry(const struct scene *s);
+/* The member whose store is shown. */
+unsigned scene_member(const struct scene *s);
+/* Each number becomes `?` while a quiz asks for it. */
+void hide_numbers(const struct scene *s, char *text);
+/* The commands of the next step in one line, "; " between them. */
+void put_next_commands(struct buf *out, const struct scene *s);
+
+enum role {
+	ROLE_LEADER,
+	ROLE_FOLLOWER,
+	ROLE_PRE_CANDIDATE,
+	ROLE_CANDIDATE,
+	ROLE_LEARNER,
+	ROLE_DOWN
+};
+enum role member_role(const struct member *m);
+const char *role_word(enum role r);
+const char *role_glyph(enum role r);
+enum style role_style(enum role r);
+enum style term_style(uint64_t term);
+
+/* A member's numbers, from its Raft if it runs, else from its disk. */
+uint64_t member_term(const struct member *m);
+uint64_t member_committed(const struct member *m);
+uint64_t member_first(const struct member *m);
+uint64_t member_last(const struct member *m);
+uint64_t member_stable(const struct member *m);
+const struct entry *member_entry(const struct member *m, uint64_t index); /* NULL: it has none */
+unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up);
+
+/* What is on the screen beside the panes (pane.h). */
+void draw_header(const struct scene *s, struct canvas *c, int y);
+void draw_counters(const struct scene *s, struct canvas *c, int y);
+void draw_path(const struct scene *s, struct canvas *c, int x, int y, int w);
+void draw_keys(const struct scene *s, struct canvas *c, int y);
+void draw_prompt(const struct scene *s, struct canvas *c, int y);
+/* The message of the view: on the hint row, at the end of the prompt's row, or on as many rows
+ * above it as it needs. */
+void draw_notice(const struct scene *s, struct canvas *c);
+void draw_hint(const struct scene *s, struct canvas *c, int y);
+void draw_overlay(const struct scene *s, struct canvas *c);
+/* Clears the screen for a page and draws its header; returns the space down to the key bar. */
+struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char *title,
+			    const char *right);
+
+/* Parts of panes that are asked for from elsewhere. */
+/* Why the last command failed, in the lowest rows of r; nothing if it did not. */
+void draw_why(const struct scene *s, struct canvas *c, struct rect r);
+/* A reply that the client's pane has too few rows for, under a rule in the lowest rows of r.
+ * False: there is none. */
+bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r);
+/* Rows that watchers and leases fill in the sheet, one at least. */
+int watch_facts(const struct scene *s);
+/* The one line that says how the last command went. */
+void client_reply_line(const struct scene *s, struct buf *out);
+const struct call *client_pane_call(const struct scene *s);
+/* Keeps in the view where the picture of time begins now (view.h). */
+void members_keep_page(const struct scene *s, struct view *v);
+/* A lane a member, of at most so many rows. */
+void draw_members_text(const struct scene *s, struct canvas *c, struct rect r, int most_rows);
+/* "○S2 follower", filled in the role's colour, in w columns from x + 1 on. */
+void draw_badge(struct canvas *c, int x, int y, int w, const struct member *m, bool wide);
+/* "at=fsync": what it dies before; how much its clock is wrong.  Nothing if all is well. */
+void put_member_end(struct buf *out, const struct member *m);
+void put_member_skew(struct buf *out, const char *before, const struct member *m);
+void draw_member_details(const struct scene *s, struct canvas *c, struct rect r, unsigned number);
+/* "▤full": what is the matter with its disk, in eleven columns at most; nothing if all is well. */
+void put_disk_word(struct buf *out, const struct member *m);
+/* A line a member: its WAL and its database file. */
+void draw_disks(const struct scene *s, struct canvas *c, struct rect r);
+/* Pages of help on a screen of that size: a large one has all keys on one. */
+int help_pages(int columns, int rows);
+/* Does a page of text show all that it has? */
+bool overlay_is_whole(const struct scene *s, const struct canvas *c);
+
+#endif
