@@ -7,6 +7,7 @@
 #include "sim/sim.h"
 #include "sim/trace.h"
 #include "scene/scene.h"
+#include "panes/parts.h"
 
 static int text_line(struct canvas *c, const struct rect *r, int y, struct buf *b)
 {

@@ -8,6 +8,7 @@
 #include "scene/pane.h"
 #include "scene/scene.h"
 #include "panes/wire.h"
+#include "panes/parts.h"
 
 /* Where the columns of a lane begin. */
 struct columns {

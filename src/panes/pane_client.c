@@ -11,6 +11,7 @@
 #include "panes/reply.h"
 #include "scene/request_text.h"
 #include "scene/scene.h"
+#include "panes/parts.h"
 
 typedef VEC(struct bytes) row_list;
 
@@ -135,8 +136,9 @@ static void draw_request(const struct scene *s, struct canvas *c, struct rect r)
 		x = draw_bytes(c, x, r.y, r.x + r.w - x, STYLE_NORMAL, buf_bytes(&one), false);
 	} else {
 		canvas_puts(c, x, r.y, STYLE_HINT,
-			    s->v->asks ? "no command in this step"
-				       : "no command yet: press : and type one");
+			    s->v->asks	    ? "no command in this step"
+			    : s->v->clients ? "no request yet"
+					    : "no command yet: press : and type one");
 	}
 	put_remark(s, &remark);
 	if (canvas_width(c, buf_bytes(&remark)) + 2 <= r.x + r.w - x)
@@ -325,7 +327,8 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 
 	if (s->v->asks)
 		put_next_client(&b, s);
-	else if (!s->kube || (k && k->client && strcmp(k->client, "kube-apiserver") != 0))
+	else if ((!s->kube && (who || !s->v->clients)) ||
+		 (k && k->client && strcmp(k->client, "kube-apiserver") != 0))
 		text_safe(&b, bytes_of(who && who->client ? who->client : "kube-apiserver"), false);
 	if (k && k->nasked) {
 		buf_puts(&b, c->ascii ? " - asked " : " ─ asked ");

@@ -1,6 +1,7 @@
 /* The state of a member's disk: a word in its lane, a line of `show disk`. */
 #include "base/text.h"
 #include "scene/scene.h"
+#include "panes/parts.h"
 
 static void put_delay(struct buf *out, const struct disk *d)
 {

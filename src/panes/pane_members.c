@@ -9,6 +9,7 @@
 #include "pictures/sheet.h"
 #include "pictures/time_picture.h"
 #include "panes/wire.h"
+#include "panes/parts.h"
 
 /* What is the matter with it, in a word; nothing if all is well. */
 static void put_remark(struct buf *out, const struct member *m, bool wide)

@@ -8,6 +8,7 @@
 #include "scene/scene.h"
 #include "pictures/sheet.h"
 #include "panes/watch_lines.h"
+#include "panes/parts.h"
 
 enum { MISSING_LOOKED_AT = 1000 }; /* rows; a picture must not wait for more */
 

@@ -5,6 +5,7 @@
 #include "cmd/table.h"
 #include "object/object.h"
 #include "scene/request_text.h"
+#include "panes/parts.h"
 
 bool call_has_text(const struct call *c, const char *command)
 {

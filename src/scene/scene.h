@@ -24,17 +24,6 @@ struct scene {
 	const struct call *call; /* the request that the client pane is about; NULL: none */
 };
 
-/* session may be NULL: then there is no list of demos. */
-void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session);
-/* Where everything will stand on a screen of that size (s->l). */
-void scene_arrange(struct scene *s, int columns, int rows);
-/* Draws everything on a canvas of its size. */
-void scene_draw(struct scene *s, struct canvas *c);
-/* The same in two parts: the panes, which are the same while a line is typed, and what belongs to
- * that line or lies over the panes. */
-void scene_draw_stage(struct scene *s, struct canvas *c);
-void scene_draw_line(struct scene *s, struct canvas *c);
-
 /* Did it happen in this step?  event: its number in the world. */
 static inline bool scene_is_new(const struct scene *s, uint64_t event)
 {
@@ -102,49 +91,8 @@ uint64_t member_stable(const struct member *m);
 const struct entry *member_entry(const struct member *m, uint64_t index); /* NULL: it has none */
 unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up);
 
-/* What is on the screen beside the panes (pane.h). */
-void draw_header(const struct scene *s, struct canvas *c, int y);
-void draw_counters(const struct scene *s, struct canvas *c, int y);
-void draw_path(const struct scene *s, struct canvas *c, int x, int y, int w);
-void draw_keys(const struct scene *s, struct canvas *c, int y);
-void draw_prompt(const struct scene *s, struct canvas *c, int y);
-/* The message of the view: on the hint row, at the end of the prompt's row, or on as many rows
- * above it as it needs. */
-void draw_notice(const struct scene *s, struct canvas *c);
-void draw_hint(const struct scene *s, struct canvas *c, int y);
-void draw_overlay(const struct scene *s, struct canvas *c);
 /* Clears the screen for a page and draws its header; returns the space down to the key bar. */
 struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char *title,
 			    const char *right);
-
-/* Parts of panes that are asked for from elsewhere. */
-/* Why the last command failed, in the lowest rows of r; nothing if it did not. */
-void draw_why(const struct scene *s, struct canvas *c, struct rect r);
-/* A reply that the client's pane has too few rows for, under a rule in the lowest rows of r.
- * False: there is none. */
-bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r);
-/* Rows that watchers and leases fill in the sheet, one at least. */
-int watch_facts(const struct scene *s);
-/* The one line that says how the last command went. */
-void client_reply_line(const struct scene *s, struct buf *out);
-const struct call *client_pane_call(const struct scene *s);
-/* Keeps in the view where the picture of time begins now (view.h). */
-void members_keep_page(const struct scene *s, struct view *v);
-/* A lane a member, of at most so many rows. */
-void draw_members_text(const struct scene *s, struct canvas *c, struct rect r, int most_rows);
-/* "○S2 follower", filled in the role's colour, in w columns from x + 1 on. */
-void draw_badge(struct canvas *c, int x, int y, int w, const struct member *m, bool wide);
-/* "at=fsync": what it dies before; how much its clock is wrong.  Nothing if all is well. */
-void put_member_end(struct buf *out, const struct member *m);
-void put_member_skew(struct buf *out, const char *before, const struct member *m);
-void draw_member_details(const struct scene *s, struct canvas *c, struct rect r, unsigned number);
-/* "▤full": what is the matter with its disk, in eleven columns at most; nothing if all is well. */
-void put_disk_word(struct buf *out, const struct member *m);
-/* A line a member: its WAL and its database file. */
-void draw_disks(const struct scene *s, struct canvas *c, struct rect r);
-/* Pages of help on a screen of that size: a large one has all keys on one. */
-int help_pages(int columns, int rows);
-/* Does a page of text show all that it has? */
-bool overlay_is_whole(const struct scene *s, const struct canvas *c);
 
 #endif

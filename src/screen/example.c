@@ -2,6 +2,7 @@
 
 #include "pictures/time_sheet.h"
 #include "session/demos.h"
+#include "screen/screen.h"
 
 void example_free(struct example *e)
 {

@@ -7,6 +7,7 @@
 #include "paint/color.h"
 #include "scene/scene.h"
 #include "pictures/time_sheet.h"
+#include "screen/screen.h"
 
 /* ---- what a cell looks like ---- */
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "screen/keys.h"
 #include "scene/scene.h"
+#include "screen/screen.h"
 
 static unsigned where_of(const struct view *v)
 {

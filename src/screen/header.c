@@ -5,6 +5,7 @@
 
 #include "sim/sim.h"
 #include "scene/scene.h"
+#include "screen/screen.h"
 
 static void put_speed(struct buf *out, const struct scene *s)
 {

@@ -6,6 +6,7 @@
 #include "screen/keys.h"
 #include "screen/menu.h"
 #include "scene/scene.h"
+#include "screen/screen.h"
 
 /* ---- help ---- */
 

@@ -7,6 +7,8 @@
 #include "screen/plain_words.h"
 #include "scene/scene.h"
 #include "pictures/time_picture.h"
+#include "screen/screen.h"
+#include "panes/parts.h"
 
 enum { MOST = 1000 };
 

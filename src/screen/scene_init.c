@@ -1,7 +1,9 @@
-/* What panes draw from, as a player and a view have it now (scene.h). */
+/* What panes draw from, as a player and a view have it now (screen.h). */
 #include "scene/scene.h"
 
 #include "kube/api.h"
+#include "screen/screen.h"
+#include "panes/parts.h"
 
 void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session)
 {

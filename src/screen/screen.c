@@ -1,10 +1,12 @@
-/* The whole screen: cuts it, calls the panes, joins the rules (scene.h). */
+/* The whole screen: cuts it, calls the panes, joins the rules (screen.h). */
 #include <string.h>
 
 #include "screen/example.h"
 #include "scene/pane.h"
 #include "scene/scene.h"
 #include "pictures/sheet.h"
+#include "screen/screen.h"
+#include "panes/parts.h"
 
 void scene_arrange(struct scene *s, int columns, int rows)
 {

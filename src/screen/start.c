@@ -2,6 +2,7 @@
 #include "screen/example.h"
 #include "screen/menu.h"
 #include "pictures/sheet.h"
+#include "screen/screen.h"
 
 bool shows_start(const struct scene *s)
 {

@@ -22,6 +22,7 @@
 #include "screen/plain.h"
 #include "base/signals.h"
 #include "ui/common.h"
+#include "screen/screen.h"
 
 /* ---- drawing ---- */
 

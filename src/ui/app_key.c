@@ -7,6 +7,7 @@
 #include "cmd/table.h"
 #include "ui/app.h"
 #include "ui/common.h"
+#include "screen/screen.h"
 
 enum {
 	LINES_A_NOTCH = 3, /* of the wheel */

@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "ui/app.h"
+#include "screen/screen.h"
+#include "panes/parts.h"
 
 enum { FRAME_MS = 50, FRAMES_MAX = 12, EVENTS_MAX = 400, FASTEST = 1, SLOW_MS = 100 };
 

@@ -8,6 +8,7 @@
 #include "scene/pane.h"
 #include "pictures/sheet.h"
 #include "ui/app.h"
+#include "screen/screen.h"
 
 static void do_stage(struct app *a, const char *arg)
 {

@@ -14,6 +14,7 @@
 #include "demo.h"
 #include "scene/scene.h"
 #include "pictures/time_picture.h"
+#include "screen/screen.h"
 
 static const struct size {
 	int columns, rows;

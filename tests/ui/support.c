@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "screen/screen.h"
+
 static void begin(struct rig *r, unsigned members)
 {
 	struct config cfg;
