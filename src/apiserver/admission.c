@@ -102,14 +102,37 @@ static bool admit_pod(struct process *p, const struct operation *op, cJSON *pod)
 	tree_set_int(spec, "priority", 0);
 	tree_set_text(spec, "preemptionPolicy", "PreemptLowerPriority");
 	with_texts(pod, "status.phase", "Pending", "status.qosClass", qos_class(spec));
+	if (tree_first(spec, "schedulingGates"))
+		tree_append(pod, "status.conditions",
+			    new_texts("type", "PodScheduled", "status", "False", "reason",
+				      "SchedulingGated", "message",
+				      "Scheduling is blocked due to non-empty scheduling gates",
+				      "lastTransitionTime",
+				      tree_text(pod, "metadata.creationTimestamp")));
 	return true;
+}
+
+/* A Job selects its pods by its own uid. */
+static void label_job(cJSON *job)
+{
+	const char *uid = tree_text(job, "metadata.uid"), *name = tree_text(job, "metadata.name");
+	cJSON *labels = with_texts(tree_map(job, "spec.template.metadata.labels"), "controller-uid",
+				   uid, "job-name", name, "[batch.kubernetes.io/controller-uid]",
+				   uid, "[batch.kubernetes.io/job-name]", name);
+
+	tree_set_text(job, "spec.selector.matchLabels[batch.kubernetes.io/controller-uid]", uid);
+	if (!tree_first(job, "metadata.labels"))
+		tree_set(job, "metadata.labels", tree_copy(labels, ""));
 }
 
 bool admit(struct process *p, const struct operation *op, cJSON *object)
 {
 	if (op->kind == PODS || op->kind == ENDPOINT_SLICES ||
-	    same(op->request->resource->api_version, "apps/v1"))
+	    same(op->request->resource->api_version, "apps/v1") ||
+	    same(op->request->resource->api_version, "batch/v1"))
 		tree_set_int(object, "metadata.generation", 1);
+	if (tree_is(object, "kind", "Job") && !tree_bool(object, "spec.manualSelector"))
+		label_job(object);
 	switch (op->kind) {
 	case PODS:
 		return admit_pod(p, op, object);

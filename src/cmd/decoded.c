@@ -32,7 +32,7 @@ bool decoded_put(struct buf *out, const struct range_response *r, bool is_range,
 		cJSON *object = object_decode(value, r->kvs[i]->main, &note);
 
 		if (is_range && !json) {
-			buf_puts(out, i ? "---\n# " : "# ");
+			buf_puts(out, "---\n# ");
 			text_safe(out, key, false);
 			buf_putc(out, '\n');
 		}

@@ -91,7 +91,7 @@ static void bring_in_line(struct kubectl *k, const cJSON *current, const cJSON *
 		kubectl_error(k, "%s%s", when_patching(k, NULL), err->p);
 	} else if (!patch->child || kubectl_dry_run(k) == DRY_RUN_CLIENT) {
 		warn_if_deleted(k);
-		report(k, patch->child ? "configured" : "unchanged");
+		report(k, kubectl_dry_run(k) == DRY_RUN_CLIENT ? "configured" : "unchanged");
 	} else {
 		kubectl_patch(k, patch, patched);
 	}

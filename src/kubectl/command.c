@@ -250,9 +250,11 @@ static bool put_files(const struct bytes *words, size_t n, struct buf *out)
 	struct invocation line = read_line(words, n);
 	bool manifests = tree_get(line.flags, "filename");
 
-	if (!line.err.n && !tree_get(line.flags, "block") && !tree_get(line.flags, "file"))
-		put_paths(out, tree_get(line.flags, manifests ? "filename" : "from-file"),
-			  !manifests);
+	if (!line.err.n && !tree_get(line.flags, "block") && !tree_get(line.flags, "file")) {
+		put_paths(out, tree_get(line.flags, "filename"), false);
+		put_paths(out, tree_get(line.flags, "from-file"), true);
+		put_paths(out, tree_get(line.flags, "from-env-file"), false);
+	}
 	free_line(&line);
 	return manifests;
 }

@@ -23,6 +23,8 @@ static void add_entry(struct kubectl *k, cJSON *object, const char *key, struct 
 			     "cannot add key \"%s\", another key by that name already exists in "
 			     "Data for ConfigMap \"%s\"",
 			     key, tree_text(object, "metadata.name"));
+	if (tree_count(data, "") >= MOST_ENTRIES)
+		kubectl_fail(k, "more than %d keys, which is the simulation's limit", MOST_ENTRIES);
 	if (!text)
 		go_put_base64(base64, value);
 	tree_set_entry(data, key, tree_new_text(text ? value : buf_bytes(base64)));
@@ -66,12 +68,26 @@ static void add_files(struct kubectl *k, cJSON *object, const char *source)
 	}
 }
 
+static void add_env_file(struct kubectl *k, cJSON *object, const char *path)
+{
+	existing_files(k, path);
+	tree_each (line, kubectl_split(k, manifest_text(k, path).p, '\n'), "") {
+		char *pair = line->valuestring + strspn(line->valuestring, " \t");
+
+		pair[strcspn(pair, "\r")] = 0;
+		if (*pair && *pair != '#' && !k->stopped)
+			add_literal(k, object, pair);
+	}
+}
+
 static void send_with_data(struct kubectl *k, cJSON *object)
 {
 	tree_each (source, kubectl_list(k, "from-file"), "")
 		add_files(k, object, source->valuestring);
 	tree_each (pair, k->flags, "from-literal")
 		add_literal(k, object, pair->valuestring);
+	tree_each (path, kubectl_list(k, "from-env-file"), "")
+		add_env_file(k, object, path->valuestring);
 	create_send(k, object);
 }
 
@@ -92,7 +108,7 @@ const struct verb verb_create_config_map = {
     .name = "create configmap",
     .usage = "NAME [--from-literal=KEY=VALUE]...",
     .summary = "Creates a ConfigMap",
-    .flags = "from-literal from-file" CREATE_FLAGS,
+    .flags = "from-literal from-file from-env-file" CREATE_FLAGS,
     .begin = begin_config_map,
     GENERATOR,
 };
@@ -101,7 +117,7 @@ const struct verb verb_create_secret = {
     .name = "create secret generic",
     .usage = "NAME [--from-literal=KEY=VALUE]...",
     .summary = "Creates a Secret",
-    .flags = "from-literal from-file type" CREATE_FLAGS,
+    .flags = "from-literal from-file from-env-file type" CREATE_FLAGS,
     .begin = begin_secret,
     GENERATOR,
 };

@@ -1,4 +1,5 @@
 /* kubectl create deployment, job and cronjob, and kubectl run: objects around an image. */
+#include "base/crc32c.h"
 #include "kubectl/verbs.h"
 
 static cJSON *add_container(cJSON *pod, const char *name, const char *image)
@@ -32,6 +33,15 @@ static const char *container_for(struct kubectl *k, const char *image)
 
 	for (const char *c = slash ? slash + 1 : image; *c && *c != ':' && *c != '@'; c++)
 		buf_putc(name, *c == '_' || *c == '.' ? '-' : *c);
+	/* kubectl adds five random letters to a name that it had to change. */
+	if (strncmp(name->p, slash ? slash + 1 : image, name->n) != 0) {
+		static const char letters[] = "bcdfghjklmnpqrstvwxz2456789";
+		uint32_t chance = crc32c(0, image, strlen(image));
+
+		buf_putc(name, '-');
+		for (int i = 0; i < 5; i++, chance /= sizeof letters - 1)
+			buf_putc(name, letters[chance % (sizeof letters - 1)]);
+	}
 	return name->p;
 }
 

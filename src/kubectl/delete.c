@@ -90,7 +90,14 @@ static void delete_all(struct kubectl *k)
 
 static void begin(struct kubectl *k)
 {
-	propagation(k);
+	const char *cascade = kubectl_flag(k, "cascade");
+	bool orphans = propagation(k) == KUBE_ORPHAN;
+
+	if (strcmp(cascade, orphans ? "false" : "true") == 0)
+		buf_printf(k->out,
+			   "warning: --cascade=%s is deprecated (boolean value) and can be "
+			   "replaced with --cascade=%s.\n",
+			   cascade, orphans ? "orphan" : "background");
 	if (kubectl_on(k, "now") && kubectl_has(k, "grace-period"))
 		kubectl_fail(k, "--now and --grace-period cannot be specified together");
 	if (kubectl_on(k, "all") && *kubectl_flag(k, "selector"))

@@ -22,6 +22,7 @@ static const struct flag_row table[] = {
      .help = "a file, a directory, or - for lines up to `end`"},
     {"for", .type = FLAG_STRING, .help = "condition=TYPE[=STATUS] or delete"},
     {"force", .help = "remove the key without waiting for the kubelet"},
+    {"from-env-file", .type = FLAG_STRING, .help = "a file with lines KEY=VALUE"},
     {"from-file", .type = FLAG_STRING, .help = "[KEY=]FILE"},
     {"from-literal", .type = FLAG_STRING, .help = "KEY=VALUE"},
     {"grace-period", .type = FLAG_INT64, .help = "seconds that a pod gets to stop"},
@@ -98,6 +99,20 @@ static size_t flags_of(const struct verb *verb, struct flag_row rows[N_FLAGS])
 	return n;
 }
 
+/* kubectl's numbers have 32 bits. */
+static void check_range(const struct flag_given *g, struct buf *err)
+{
+	long long n = g->value.number;
+
+	if (err->n || g->row->type != FLAG_INT64 || n == (int32_t)n)
+		return;
+	buf_printf(err, "invalid argument \"%lld\" for \"", n);
+	if (g->row->shorthand)
+		buf_printf(err, "-%c, ", g->row->shorthand);
+	buf_printf(err, "--%s\" flag: strconv.ParseInt: parsing \"%lld\": value out of range",
+		   g->row->name, n);
+}
+
 void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 {
 	struct flag_row rows[N_FLAGS];
@@ -110,6 +125,8 @@ void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 	parse_flags(&p, &row, words, n, &line->err);
 	for (size_t i = 0; i < p.given.n; i++) {
 		const struct flag_given *g = &p.given.v[i];
+
+		check_range(g, &line->err);
 		tree_append(line->flags, g->row->name,
 			    g->row->type == FLAG_STRING ? tree_new_text(g->value.text)
 							: tree_new_int(g->value.number));
@@ -127,7 +144,7 @@ bool flags_are_left_out(const char *error)
 
 	return bytes_starts(bytes_of(error), front) &&
 	       flags_list_has(
-		   "append-hash chunk-size context edit env force-conflicts from from-env-file "
+		   "append-hash chunk-size context edit env force-conflicts from "
 		   "interactive kubeconfig kustomize list local overrides patch-file prune record "
 		   "recursive revision rm server-side stdin subresource template tty v",
 		   bytes_of(error + front.n));
@@ -139,16 +156,10 @@ bool flags_check(struct kubectl *k)
 	struct buf *missing = kubectl_buf(k);
 
 	for (const struct flag_row *f = table; f < table + N_FLAGS; f++) {
-		int64_t number = kubectl_number(k, f->name, 0);
-
 		if (!kubectl_has(k, f->name) &&
 		    strstr(k->verb->flags, kubectl_format(k, "%s!", f->name)) &&
 		    flags_list_has(k->verb->flags, bytes_of(f->name)))
 			buf_printf(missing, "%s\"%s\"", missing->n ? ", " : "", f->name);
-		if (f->type == FLAG_INT64 && number != (int32_t)number)
-			kubectl_fail(
-			    k, "invalid argument \"%lld\" for \"--%s\" flag: value out of range",
-			    (long long)number, f->name);
 	}
 	if (missing->n)
 		kubectl_fail(k, "required flag(s) %s not set", missing->p);

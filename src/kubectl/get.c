@@ -34,6 +34,8 @@ static int by_key(const void *left, const void *right)
 	int order = x != y ? (x > y) - (x < y)
 			   : compare_texts(tree_text(a->key, ""), tree_text(b->key, ""));
 
+	if (!a->key && !b->key) /* kubectl turns those without the field round */
+		return (a->target < b->target) - (a->target > b->target);
 	return order ? order : (a->target > b->target) - (a->target < b->target);
 }
 
@@ -63,7 +65,9 @@ static void sort_targets(struct kubectl *k, const char *path)
 	}
 	for (size_t i = 0; i < k->ntargets; i += same_resource(k, i))
 		qsort(all + i, same_resource(k, i), sizeof *all, by_key);
-	/* kubectl shows nothing at all if no object has the field. */
+	if (!any && !get_wants_table(k)) /* a table is empty then */
+		kubectl_fail(k, "couldn't find any field with path \"{%s}\" in the list of objects",
+			     path);
 	for (size_t i = 0; any && i < k->ntargets; i++)
 		kubectl_collect(k, *all[i].target);
 	kubectl_each(k, NULL, NULL);
@@ -184,9 +188,6 @@ static void watch_target(struct kubectl *k)
 	targets_set_deadline(k, "request-timeout", 0);
 	if (k->several_kinds)
 		kubectl_fail(k, "you may only specify a single resource type");
-	else if (k->ntargets > 1)
-		kubectl_fail(k, "watch is only supported on individual resources and resource "
-				"collections - more than 1 resource was found");
 	else if (k->target->name) /* it must exist */
 		kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, list_and_watch);
 	else
@@ -214,6 +215,10 @@ static void begin(struct kubectl *k)
 		    k,
 		    "--output-watch-events option can only be used with --watch or --watch-only");
 	} else if (targets_read(k, k->nargs, true)) {
+		if (watch && !k->several_kinds && k->collected && k->collected->earlier)
+			watch = kubectl_error(
+			    k,
+			    "you may only watch a single resource or type of resource at a time");
 		kubectl_each(k, watch ? watch_target : targets_fetch, watch ? NULL : print_found);
 	}
 }

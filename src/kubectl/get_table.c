@@ -95,7 +95,8 @@ void get_put_table(struct kubectl *k, const struct target *targets, size_t n, co
 	    .custom =
 		output_is(k, "custom-columns") ? kubectl_split(k, output_template(k), ',') : NULL,
 	    .labels = kubectl_list(k, "label-columns"),
-	    .with_namespace = kubectl_on(k, "all-namespaces") && n && targets->resource->namespaced,
+	    .with_namespace = k->across_namespaces || (n && targets->resource->namespaced &&
+						       kubectl_on(k, "all-namespaces")),
 	    .with_kind = k->several_kinds || kubectl_on(k, "show-kind"),
 	    .wide = output_is(k, "wide"),
 	    .with_labels = kubectl_on(k, "show-labels"),

@@ -91,6 +91,7 @@ struct kubectl {
 	const struct failure *failures;
 	bool stopped, warned;
 	bool single, several_kinds;	   /* one object was named; more than one resource */
+	bool across_namespaces;		   /* -A, and the first resource has namespaces */
 	size_t printed;			   /* objects */
 	const struct table_widths *widths; /* of a watch's table */
 };

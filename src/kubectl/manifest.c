@@ -10,9 +10,6 @@
 #include "print/go_quote.h"
 #include "strategy/strategy.h"
 
-/* Keys and merge keys are looked up one by one, so the time grows with the square of this. */
-enum { MOST_ENTRIES = 5000 };
-
 static bool is_block(const struct kubectl *k, const char *name)
 {
 	return k->typed->block.p &&
@@ -231,8 +228,13 @@ cJSON *manifest_annotated(struct kubectl *k, const cJSON *manifest)
 	cJSON *object = kubectl_own(k, tree_copy(manifest, ""));
 	struct buf *text = kubectl_buf(k);
 
-	tree_set_entry(tree_map(object, "metadata.annotations"), LAST_APPLIED, NULL);
-	object_put_compact_json(text, object);
+	if (k->verb->typed) {
+		shape_arrange(object);
+		json_put_unsorted(text, object);
+	} else {
+		tree_set_entry(tree_map(object, "metadata.annotations"), LAST_APPLIED, NULL);
+		object_put_compact_json(text, object);
+	}
 	tree_set_textf(object, LAST_APPLIED_PATH, "%s\n", text->p);
 	return object;
 }

@@ -8,6 +8,9 @@
 
 #include "kubectl/kubectl.h"
 
+/* Keys and merge keys are looked up one by one, so the time grows with the square of this. */
+enum { MOST_ENTRIES = 5000 };
+
 /* The names of the files that a path stands for: itself, or those in it if it is a directory. */
 cJSON *manifest_files(struct kubectl *k, const char *path);
 /* The content of one of those. */

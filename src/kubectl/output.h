@@ -1,4 +1,4 @@
-/* -o: the forms in which every verb can print an object.  Tables are get's (get_table.h). */
+/* -o: the forms in which every verb can print an object.  Tables are get's (get_table.c). */
 #ifndef KUBECTL_OUTPUT_H
 #define KUBECTL_OUTPUT_H
 

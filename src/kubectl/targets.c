@@ -15,6 +15,7 @@ static bool add(struct kubectl *k, const char *type, const char *name)
 	if (name && r->namespaced && everywhere)
 		return kubectl_fail(k,
 				    "a resource cannot be retrieved by name across all namespaces");
+	k->across_namespaces |= !k->collected && r->namespaced && everywhere;
 	kubectl_collect(
 	    k, (struct target){.resource = r,
 			       .ns = r->namespaced && !everywhere ? kubectl_namespace(k) : "",

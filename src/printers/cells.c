@@ -130,6 +130,17 @@ void cell_data(const struct cell *c)
 	buf_put_i64(c->out, tree_count(c->object, "data") + tree_count(c->object, "binaryData"));
 }
 
+/* ReadWriteOnce is RWO, ReadOnlyMany ROX. */
+void cell_access_modes(const struct cell *c)
+{
+	tree_each (mode, c->object, c->path) {
+		item(c);
+		for (const char *letter = tree_text(mode, ""); *letter; letter++)
+			if (isupper((unsigned char)*letter))
+				buf_putc(c->out, *letter == 'M' ? 'X' : *letter);
+	}
+}
+
 /* --- what makes pods */
 
 void cell_ready_replicas(const struct cell *c)
@@ -306,6 +317,21 @@ void cell_slice_endpoints(const struct cell *c)
 			if (++all <= LISTED)
 				buf_puts(item(c), tree_text(address, ""));
 	put_more(c, all);
+}
+
+void cell_hosts(const struct cell *c)
+{
+	int all = 0;
+
+	tree_each (rule, c->object, "spec.rules")
+		if (tree_get(rule, "host") && ++all <= LISTED)
+			buf_puts(item(c), tree_text(rule, "host"));
+	put_more(c, all);
+}
+
+void cell_ingress_ports(const struct cell *c)
+{
+	buf_puts(c->out, tree_first(c->object, "spec.tls") ? "80, 443" : "80");
 }
 
 void cell_parent(const struct cell *c)

@@ -24,6 +24,6 @@ cell_function cell_node_status, cell_roles, cell_node_address;
 cell_function cell_external_ip, cell_service_ports, cell_endpoints, cell_slice_ports,
     cell_slice_endpoints, cell_parent;
 cell_function cell_first_seen, cell_last_seen, cell_involved, cell_source, cell_times_seen;
-cell_function cell_data;
+cell_function cell_data, cell_access_modes, cell_hosts, cell_ingress_ports;
 
 #endif

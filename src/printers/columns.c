@@ -219,6 +219,30 @@ static const struct column accounts[] = {
     {0},
 };
 
+static const struct column claims[] = {
+    {NAME},
+    {"STATUS", .put = cell_text, .path = "status.phase", .empty = "Pending"},
+    {"VOLUME", .put = cell_text, .path = "spec.volumeName"},
+    {"CAPACITY", .put = cell_text, .path = "status.capacity.storage"},
+    {"ACCESS MODES", .put = cell_access_modes, .path = "status.accessModes"},
+    {"STORAGECLASS", .put = cell_text, .path = "spec.storageClassName"},
+    {"VOLUMEATTRIBUTESCLASS", .put = cell_text, .path = "spec.volumeAttributesClassName",
+     .empty = "<unset>"},
+    {AGE},
+    {"VOLUMEMODE", .put = cell_text, .path = "spec.volumeMode", .wide = true},
+    {0},
+};
+
+static const struct column ingresses[] = {
+    {NAME},
+    {"CLASS", .put = cell_text, .path = "spec.ingressClassName", .empty = NONE},
+    {"HOSTS", .put = cell_hosts, .empty = "*"},
+    {"ADDRESS", .put = cell_external_ip},
+    {"PORTS", .put = cell_ingress_ports},
+    {AGE},
+    {0},
+};
+
 static const struct column others[] = {
     {NAME},
     {"CREATED AT", .put = cell_text, .path = "metadata.creationTimestamp"},
@@ -251,6 +275,8 @@ static const struct column *columns_of(const char *kind)
 	    {"Secret", secrets},
 	    {"ConfigMap", config_maps},
 	    {"ServiceAccount", accounts},
+	    {"PersistentVolumeClaim", claims},
+	    {"Ingress", ingresses},
 	    {NULL, others},
 	};
 	size_t i = 0;

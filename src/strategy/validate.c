@@ -7,6 +7,7 @@
 
 #include "base/die.h"
 #include "object/resource.h"
+#include "print/go_number.h"
 #include "print/go_quote.h"
 #include "strategy/strategy.h"
 
@@ -122,6 +123,23 @@ static void validate_port_use(const struct spot *port, bool inside_only)
 	}
 }
 
+/* The simulated cluster's range for Services is 10.96.0.0/12. */
+static bool is_service_address(const char *ip)
+{
+	uint64_t address = 0, part;
+
+	for (int i = 0; i < 4; i++, ip++) {
+		struct bytes digits = {ip, strspn(ip, "0123456789")};
+
+		ip += digits.n;
+		if (!go_parse_uint(digits, 10, &part, NULL) || part > UINT8_MAX ||
+		    *ip != (i < 3 ? '.' : 0))
+			return false;
+		address = address << 8 | part;
+	}
+	return address >> 20 == (10 << 24 | 96 << 16) >> 20;
+}
+
 static void validate_service(const struct spot *service, const cJSON *old)
 {
 	const struct spot *spec = AT(service, "spec"), *ports = AT(spec, "ports");
@@ -131,6 +149,11 @@ static void validate_service(const struct spot *service, const cJSON *old)
 	if (*ip && *tree_text(old, "spec.clusterIP") && !tree_is(old, "spec.clusterIP", ip))
 		cause(AT(spec, "clusterIPs[0]"), "Invalid value: [\"%s\"]: may not change once set",
 		      ip);
+	else if (*ip && !headless && !old && !is_service_address(ip))
+		cause(AT(spec, "clusterIPs"),
+		      "Invalid value: [\"%s\"]: failed to allocate IP %s: the provided network "
+		      "does not match the current range",
+		      ip, ip);
 	if (strcmp(type, "ExternalName") == 0)
 		must_be_set(AT(spec, "externalName"));
 	else if (!headless)

@@ -49,6 +49,9 @@ static void replica_sets_get_the_names_that_kubernetes_1_34_gives_them(void **st
 	(void)state;
 	expect_hash("{name: web, image: 'web:1.4'}", "66f6d65b6c");
 	expect_hash("{name: web, image: 'web:1.5', ports: [{containerPort: 8080}]}", "5586db4689");
+	expect_hash("{name: web, image: web, resources: {limits: {cpu: 500m, memory: 128Mi}, "
+		    "requests: {cpu: '0', memory: 100Mi}}}",
+		    "549945bc5d");
 }
 
 /* A recorded Deployment holds the manifest from which it was made. */

@@ -1,0 +1,79 @@
+/* Any text is a tree or a message.  A tree of a known kind takes the API server's whole way: as a new
+ * object, and as a patch for that.  The text is tried as a template of JSONPath, too. */
+#include "base/die.h"
+#include "object/json.h"
+#include "object/object.h"
+#include "object/yaml.h"
+#include "printers/jsonpath.h"
+#include "strategy/strategy.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+/* NULL: it does not fit its kind. */
+static cJSON *decoded(const cJSON *tree, bool is_patch)
+{
+	cJSON *copy = tree_copy(tree, ""), *unknown = cJSON_CreateArray();
+	struct buf err = {0};
+
+	if (!strategy_decode(copy, shape_of_object(tree), is_patch, unknown, &err)) {
+		check_that(err.n);
+		cJSON_Delete(copy);
+		copy = NULL;
+	}
+	cJSON_Delete(unknown);
+	buf_free(&err);
+	return copy;
+}
+
+static cJSON *stored(cJSON *object, const cJSON *old)
+{
+	struct buf out = {0};
+
+	strategy_default(object);
+	strategy_track_fields(object, old, "fuzz", "", 0);
+	check_that(strategy_validate(object, old, &out) || out.n);
+	strategy_template_hash(&out, tree_get(object, "spec.template"), NULL);
+	buf_free(&out);
+	return object_normalized(object);
+}
+
+static void try_object(const cJSON *tree)
+{
+	cJSON *object = decoded(tree, false), *patch = decoded(tree, true);
+	cJSON *old = object ? stored(object, NULL) : NULL;
+	struct buf err = {0};
+
+	check_that(old || !object);
+	if (old && patch) {
+		cJSON_Delete(strategy_diff(old, tree, old, &err));
+		strategy_patch(object, patch);
+		cJSON_Delete(stored(object, old));
+	}
+	cJSON_Delete(object);
+	cJSON_Delete(patch);
+	cJSON_Delete(old);
+	buf_free(&err);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	const struct bytes text = {(const char *)data, size};
+	struct buf err = {0}, out = {0};
+	cJSON *tree = yaml_read(text, &err), *template = tree_new_text(text);
+	cJSON *sample = json_read(BYTES("{\"a\":[{\"b\":1},{\"b\":\"c\"}]}"));
+
+	check_that(tree || err.n);
+	if (tree)
+		object_put_yaml(&out, tree);
+	if (shape_of_object(tree))
+		try_object(tree);
+	buf_clear(&err);
+	check_that(jsonpath_put(&out, template->valuestring, sample, &err) || err.n);
+	cJSON_Delete(json_read(text));
+	cJSON_Delete(tree);
+	cJSON_Delete(template);
+	cJSON_Delete(sample);
+	buf_free(&err);
+	buf_free(&out);
+	return 0;
+}
