@@ -76,14 +76,14 @@ static struct branch *tail_of(struct branch *b, size_t point)
 /* A few large commands may pass without a checkpoint, so this leaves one for the next time. */
 size_t player_forget_past(struct player *p, size_t n)
 {
-	size_t point = branch_point(p->b, (struct player_position){n, 0});
+	size_t point = branch_point(p->b, (struct player_position){n, 0}) + 1;
 
-	while (p->b->points.v[point]->under_way)
-		point--;
-	size_t first = p->b->points.v[point]->at.input;
-	if (position_cmp(p->b->points.v[p->b->points.n - 1]->at, p->at) != 0)
+	while (point < p->b->points.n && p->b->points.v[point]->under_way)
+		point++;
+	if (point == p->b->points.n)
 		player_save_point(p, false);
-	if (first == 0 || first == p->b->inputs.n)
+	size_t first = p->b->points.v[point]->at.input;
+	if (first == p->b->inputs.n)
 		return 0;
 	replace_branch(p, tail_of(p->b, point));
 	p->at.input -= first;

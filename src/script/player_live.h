@@ -21,7 +21,7 @@ size_t player_checkpoints(const struct player *p);
 /* Does the command only look, whatever the world is like? */
 bool player_only_looks(const struct command_line *l);
 
-/* Forgets at most n of the oldest inputs, up to a checkpoint, and returns how many.  Positions and
+/* Forgets the inputs up to the first checkpoint behind input n, which must exist, and returns how many; never all.  Positions and
  * steps count from there afterwards.  The player stands at its end. */
 size_t player_forget_past(struct player *p, size_t n);
 /* Makes the position the end; inside a command, the beginning of that command. */

@@ -156,11 +156,20 @@ void feed_catch_up(struct feed *f)
 
 /* ---- the ends ---- */
 
+/* Each has a copy of every watcher that there has been. */
+static bool has_too_many_checkpoints(const struct feed *f)
+{
+	size_t n = player_checkpoints(f->player);
+	size_t each = player_world(f->player)->watches.n * sizeof(struct watch_client);
+
+	return n > PAST_CHECKPOINTS || (n > 2 && n * each > PAST_BYTES);
+}
+
 /* An eighth at a time keeps the screen from waiting for it. */
 void feed_trim(struct feed *f)
 {
 	if (f->marks.n <= PAST_INPUTS && f->past_bytes <= PAST_BYTES &&
-	    player_checkpoints(f->player) <= PAST_CHECKPOINTS)
+	    !has_too_many_checkpoints(f))
 		return;
 	size_t gone = player_forget_past(f->player, f->marks.n / 8);
 	f->marks.n -= gone;

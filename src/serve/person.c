@@ -179,6 +179,9 @@ static enum session_result change(struct serving *sv, const struct command_line 
 		if (!save_before_cut(sv, err))
 			return SESSION_ERROR;
 		feed_cut(&sv->feed);
+		if (!serving_world(sv)
+			 ->numbering) /* the set-up of a script; answers are found by rN */
+			feed_question(&sv->feed, BYTES("What do the clients do?"));
 		anew_begin(sv);
 	}
 	return run_at_present(sv, l, out, err);

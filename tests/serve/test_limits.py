@@ -135,8 +135,14 @@ class Limits(Case):
         s, c = self.serve("--max-memory=%d" % most, s.path), self.connect()
         refused = until(lambda: c.start("KV/Put", {1: "a", 2: "x" * 500000}).status()[1])
         self.assertEqual(refused, "etcdscope: --max-memory is reached")
-        self.assertEqual(c.start("Maintenance/Snapshot", {}).status()[0], 0)
-        s.stop_and_replay()
+        snapshot = c.start("Maintenance/Snapshot", {})
+        self.assertEqual(snapshot.status()[0], 0)
+        with open(self.file("rescued.db"), "wb") as f:
+            while snapshot.data:
+                f.write(snapshot.next()[3])
+        s.stop()
+        self.serve(self.file("start", "new --from=rescued.db\n"), name="next.scope")
+        self.assertEqual(self.connect().call("KV/Range", {1: "a"})[4], 1)
 
 
 if __name__ == "__main__":

@@ -161,7 +161,10 @@ class Files(Case):
 
     def test_demo_as_script(self):
         self.serve(os.path.abspath(min(e.path for e in os.scandir("demos") if e.name.endswith(".scope"))))
-        self.assertGreater(self.connect().put("a"), 2)
+        told = self.connect().put("a")
+        self.assertGreater(told, 2)
+        self.server.type("goto 0", "wait 1", "wait 1")
+        self.assertGreater(self.connect().put("a"), told)
 
     def test_save(self):
         s = self.serve("--plain")

@@ -10,6 +10,8 @@ themes=$(ls themes | sed -n 's/\.json$//p' | tr '\n' ' ')
 {
 	echo "mode any"
 	"$program" --help
+	echo "mode serve"
+	"$program" serve --help
 	echo "mode sim"
 	"$program" sim --help
 } | awk -v shell="$shell" -v demos="$demos" -v themes="$themes" '
@@ -62,7 +64,8 @@ function bash(	i)
 			print "\t" (of[i] == "sim" ? "sim" : "*") ":" name[i] "=*) words=\"" list[i] "\" ;;"
 		all[of[i]] = name[i] (value[i] == "" ? "" : "=") " " all[of[i]]
 	}
-	print "\t*:-*=*) ;;\n\tsim:*) words=\"" all["sim"] "\" ;;\n\t*:-*) words=\"" all["any"] "\" ;;"
+	print "\t*:-*=*) ;;\n\tsim:*) words=\"" all["sim"] "\" ;;\n\tserve:-*) words=\"" all["serve"] all["any"] "\" ;;"
+	print "\t*:-*) words=\"" all["any"] "\" ;;"
 	print "\tdemo:*) words=\"" demos "\" ;;\n\ttheme:*) words=\"" themes "\" ;;\n\tany:*) words=\"" substr(modes, 2) "\" ;;\n\tesac"
 	print "\tCOMPREPLY=($(compgen -W \"$words\" -- \"${word#*=}\"))"
 	print "\tif [[ ${COMPREPLY[0]-} == *= ]]; then\n\t\tcompopt -o nospace\n\tfi\n}"
@@ -71,7 +74,7 @@ function bash(	i)
 function zsh(	i, s)
 {
 	print "#compdef etcdscope\n# What zsh completes behind etcdscope, made from its --help."
-	print "local -a any sim"
+	print "local -a any serve sim"
 	for (i = 1; i <= n; i++) {
 		s = text[i]
 		gsub(/\047/, "", s)
@@ -80,6 +83,7 @@ function zsh(	i, s)
 			(value[i] == "" ? "" : ":" value[i] ":" (list[i] != "" ? "(" list[i] ")" : value[i] == "FILE" ? "_files" : " ")) "\047)"
 	}
 	print "case $words[2] in\nsim) _arguments \"$sim[@]\" \"*: :\" ;;"
+	print "serve) _arguments \"$serve[@]\" \"$any[@]\" \"1: :\" \"2:script:_files\" ;;"
 	print "demo) _arguments \"$any[@]\" \"1: :\" \"2:demo:(" demos ")\" ;;"
 	print "theme) _arguments \"$any[@]\" \"1: :\" \"2:theme:(" themes ")\" ;;"
 	print "*) _arguments \"$any[@]\" \"1: :{_alternative \047modes:mode:(" substr(modes, 2) ")\047 files:script:_files}\" \"*:script:_files\" ;;\nesac"
