@@ -100,10 +100,10 @@ static bool looks_at_token(enum request_kind kind)
 /* Ends the stream unless the cluster can take one more.  rescues: it helps to get the data out. */
 static bool has_room(struct exchange *x, bool crowded, bool rescues)
 {
-	if (x->sv->feed.recording.error)
+	if (x->sv->unrecorded)
 		stream_end(x->stream, RPC_RESOURCE_EXHAUSTED,
 			   "etcdscope: the recording cannot be written");
-	else if (x->sv->full && !rescues)
+	else if (x->sv->full && (!rescues || x->sv->rescues == RESCUES_MAX))
 		stream_end(x->stream, RPC_RESOURCE_EXHAUSTED, "etcdscope: --max-memory is reached");
 	else if (crowded)
 		stream_fail(x->stream, ERR_TOO_MANY_REQUESTS);
@@ -111,6 +111,7 @@ static bool has_room(struct exchange *x, bool crowded, bool rescues)
 		return false;
 	x->stream->connection->requests++;
 	x->sv->requests++;
+	x->sv->rescues += x->sv->full;
 	return true;
 }
 

@@ -10,8 +10,9 @@ enum {
 	STREAMS_PER_CONNECTION = 1024,
 	STREAMS_MAX = 65536,
 	WATCHERS_MAX = 100000,
-	WAITING_MAX = 4096, /* requests that wait in a pause; requests under way in the cluster */
-	SNAPSHOTS_MAX = 4,  /* being sent */
+	WAITING_MAX = 4096,  /* requests that wait in a pause; requests under way in the cluster */
+	RESCUES_MAX = 10000, /* logins and snapshots beyond --max-memory */
+	SNAPSHOTS_MAX = 4,   /* being sent */
 
 	SILENCE_MS = 10000, /* until a new connection has said what it speaks */
 	HEADERS_MAX = 16 * KIB,

@@ -105,7 +105,8 @@ static void watch_memory(struct serving *sv)
 		buf_printf(
 		    &sv->told,
 		    "--max-memory=%zu is reached: requests are refused. `etcdctl snapshot save "
-		    "FILE` still works; serve a script with `new --from=FILE` to go on.\n",
+		    "FILE` still works; serve a script with `new --from=FILE` to go on, without "
+		    "authentication.\n",
 		    sv->options.max_memory / MIB);
 	sv->full = full;
 }

@@ -19,7 +19,7 @@ const char serve_help[] =
     "  --cert=FILE          speak TLS with this certificate\n"
     "  --key=FILE           and this private key\n"
     "  --ca=FILE            demand client certificates that this one has signed\n"
-    "  --insecure-listen    allow an address beyond loopback without TLS\n"
+    "  --insecure-listen    allow an address beyond loopback without --ca\n"
     "  --max-memory=MIB     refuse requests when the process has taken so much (2048)\n"
     "  --plain              a line for each request instead of the screen\n"
     "\n"

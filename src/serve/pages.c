@@ -10,9 +10,21 @@ static struct bytes up_to(struct bytes text, char end)
 	return (struct bytes){text.p, at ? (size_t)(at - text.p) : text.n};
 }
 
+/* "": the member is healthy, as far as the query asks. */
+static const char *why_unhealthy(const struct health *h, struct bytes query, bool v35)
+{
+	if (h->no_space && !bytes_find(query, BYTES("exclude=NOSPACE")))
+		return "ALARM NOSPACE";
+	if (h->corrupt && !bytes_find(query, BYTES("exclude=CORRUPT")))
+		return "ALARM CORRUPT";
+	return h->led || (v35 && bytes_find(query, BYTES("serializable=true"))) ? ""
+										: "RAFT NO LEADER";
+}
+
 int page_at(const struct connection *c, struct bytes path, struct buf *body)
 {
-	bool v35 = c->traffic->etcd_version >= 35, healthy = c->traffic->healthy[c->member - 1];
+	bool v35 = c->traffic->etcd_version >= 35;
+	const char *reason = why_unhealthy(&c->traffic->health[c->member - 1], path, v35);
 
 	path = up_to(path, '?');
 	if (bytes_is(path, "/version")) {
@@ -21,9 +33,11 @@ int page_at(const struct connection *c, struct bytes path, struct buf *body)
 		return HTTP_OK;
 	}
 	if (bytes_is(path, "/health")) {
-		buf_printf(body, "{\"health\":\"%s\"%s}", healthy ? "true" : "false",
-			   v35 && healthy ? ",\"reason\":\"\"" : "");
-		return healthy ? HTTP_OK : HTTP_UNAVAILABLE;
+		buf_printf(body, "{\"health\":\"%s\"", *reason ? "false" : "true");
+		if (v35)
+			buf_printf(body, ",\"reason\":\"%s\"", reason);
+		buf_putc(body, '}');
+		return *reason ? HTTP_UNAVAILABLE : HTTP_OK;
 	}
 	buf_puts(
 	    body,

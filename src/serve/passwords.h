@@ -40,6 +40,8 @@ void random_hex(char *out, size_t size);
 /* typed_passwords.c: appends a command of a person or a script with stand-ins for its passwords.
  * False: it has none, and nothing was appended. */
 bool passwords_hide(struct passwords *p, const struct command_line *l, struct buf *out);
+/* False: the command must not run, and err says why. */
+bool passwords_can_hide(const struct command_line *l, struct buf *err);
 bool password_is_stand_in(struct bytes word);
 
 #endif

@@ -159,19 +159,30 @@ static enum session_result run_at_present(struct serving *sv, const struct comma
 	return result;
 }
 
+static void warn(const struct serving *sv, bool past, struct buf *err)
+{
+	buf_puts(err, past ? "This is the past. " : "That is another cluster. ");
+	if (sv->told_revision)
+		buf_printf(err,
+			   "Clients cannot go back: they lose their connections and what they "
+			   "wrote%s; the store is compacted above revision %" PRId64
+			   ", so that they list again. ",
+			   past ? " since" : "", sv->told_revision);
+	else
+		buf_puts(err, "What came after it is dropped, and connections close. ");
+	buf_printf(err, "The same command again does it%s.",
+		   past ? "; `continue` returns to the present" : "");
+}
+
 static enum session_result change(struct serving *sv, const struct command_line *l, struct buf *out,
 				  struct buf *err)
 {
 	bool past = !player_is_at_end(sv->feed.player);
 
+	if (!passwords_can_hide(l, err))
+		return SESSION_ERROR;
 	if ((past || (l->row == &cmd_new && sv->told_revision)) && !is_repeated(sv, l->text)) {
-		buf_printf(err,
-			   "%s Clients cannot go back: they lose their connections and what they "
-			   "wrote%s; the store is compacted above revision %" PRId64
-			   ", so that they list again. The same command again does it%s.",
-			   past ? "This is the past." : "That is another cluster.",
-			   past ? " since" : "", sv->told_revision,
-			   past ? "; `continue` returns to the present" : "");
+		warn(sv, past, err);
 		return SESSION_ERROR;
 	}
 	buf_clear(&sv->asked);

@@ -21,7 +21,7 @@ static bool choose_one(struct serving *sv, struct port *p, struct bytes text, st
 		    text.p);
 	else if (bytes_starts(text, BYTES("https://")) && !sv->options.cert)
 		buf_printf(err, "--listen: %.*s needs --cert=FILE and --key=FILE", n, text.p);
-	else if (!address_is_loopback(&p->address) && !sv->options.cert && !sv->options.insecure)
+	else if (!address_is_loopback(&p->address) && !sv->options.ca && !sv->options.insecure)
 		buf_printf(err,
 			   "--listen: %.*s is beyond loopback, where others could read and write "
 			   "everything: add --cert, --key and --ca, or --insecure-listen",
@@ -87,7 +87,8 @@ static void follow_leader(struct serving *sv, const struct member *m)
 	    up && !led &&
 	    w->now_ms - m->leaderless_since_ms >= LEADERLESS_TIMEOUTS * (int64_t)w->cfg.election_ms;
 
-	sv->net.traffic.healthy[m->number - 1] = led && m->alarms.n == 0;
+	sv->net.traffic.health[m->number - 1] = (struct health){
+	    led, alarms_have(&m->alarms, ALARM_NO_SPACE), alarms_have(&m->alarms, ALARM_CORRUPT)};
 	if (leaderless && !seen->leaderless)
 		end_streams_that_need_leader(sv, m->number);
 	seen->leaderless = leaderless;

@@ -17,25 +17,39 @@ bool save_to(struct serving *sv, const char *path, bool follow, struct buf *err)
 	       passwords_save(&sv->passwords, path, err);
 }
 
-/* Time alone is not written until a client has learned something by it. */
+/* False: why says why they are not in their file. */
+static bool flush_passwords(struct serving *sv, struct buf *why)
+{
+	const char *path = sv->feed.recording.path;
+
+	if (sv->passwords.unsaved && path && !passwords_save(&sv->passwords, path, why))
+		return false;
+	sv->passwords.unsaved = false;
+	return true;
+}
+
+/* Time alone is not written until a client has learned something by it.  An answer that the files
+ * lack must not leave: its connection closes, as if the member had died. */
 void save_flush(struct serving *sv)
 {
 	struct recording *r = &sv->feed.recording;
-	bool worked = !r->error;
+	bool answered = sv->flushed_answers != sv->answers;
+	struct buf why = {0};
 
-	if (sv->passwords.unsaved && r->path) {
-		sv->passwords.unsaved = false;
-		if (!passwords_save(&sv->passwords, r->path, &sv->told))
-			buf_putc(&sv->told, '\n');
-	}
-	if (!r->unwritten.n && sv->flushed_answers == sv->answers)
-		return;
 	sv->flushed_answers = sv->answers;
-	if (!recording_flush(r) && worked)
-		buf_printf(&sv->told,
-			   "The recording cannot be written (%s): requests are refused until it "
-			   "can. `record FILE` moves it elsewhere.\n",
-			   strerror(r->error));
+	if ((r->unwritten.n || answered) && !recording_flush(r))
+		buf_printf(&why, "The recording cannot be written: %s", strerror(r->error));
+	bool failed = why.n || !flush_passwords(sv, &why);
+	if (failed && !sv->unrecorded)
+		buf_printf(
+		    &sv->told,
+		    "%s. Requests are refused until it can; `record FILE` goes on elsewhere.\n",
+		    why.p);
+	sv->unrecorded = failed;
+	for (struct list_link *k = sv->net.traffic.connections.first; failed && answered && k;
+	     k = k->next)
+		connection_break(k->owner);
+	buf_free(&why);
 }
 
 bool save_before_cut(struct serving *sv, struct buf *err)

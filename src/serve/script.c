@@ -26,7 +26,7 @@ static bool feed_line(struct serving *sv, struct command_line *l, struct bytes t
 {
 	struct buf other = {0};
 
-	if (!command_line_read(l, text, why))
+	if (!command_line_read(l, text, why) || !passwords_can_hide(l, why))
 		return false;
 	if (!l->row || l->row->layer == LAYER_SCREEN)
 		return true;

@@ -134,6 +134,9 @@ bool serve_close(struct serving *sv)
 	if (!whole)
 		message_printf("%s lacks the end of the session: %s", r->path,
 			       strerror(r->error ? r->error : errno));
+	else if (r->path && sv->unrecorded)
+		message_printf("%s.passwords lacks the newest passwords", r->path);
+	whole = whole && !(r->path && sv->unrecorded);
 	session_set_host(sv->session, NULL);
 	free_serving(sv);
 	return whole;

@@ -1,5 +1,6 @@
 /* Methods that are one request of the cluster: most of them, and with a stream around it
  * LeaseKeepAlive and Snapshot. */
+#include "api/pb.h"
 #include "datadir/snapshot.h"
 #include "serve/exchange.h"
 
@@ -15,6 +16,17 @@ static void hide_password(struct exchange *x, struct request *r)
 					      logs_in ? PASSWORD_TRIED : PASSWORD_SET);
 }
 
+/* etcd 3.5 takes a bcrypt hash in place of a new password; no login could find its stand-in. */
+static bool has_hashed_password(struct bytes message)
+{
+	enum { HASHED_PASSWORD = 3 };
+
+	for (struct pb_field f; pb_next(&message, &f) == PB_FIELD;)
+		if (f.number == HASHED_PASSWORD && f.wire == 2 && f.bytes.n)
+			return true;
+	return false;
+}
+
 static void pass_on(struct exchange *x, struct bytes message, exchange_step *then)
 {
 	struct buf why = {0};
@@ -23,6 +35,11 @@ static void pass_on(struct exchange *x, struct bytes message, exchange_step *the
 	if (!rpc_decode_request(x->stream->method->kind, message, &r, x->sv->scratch, &why)) {
 		stream_end(x->stream, RPC_INTERNAL, buf_str(&why));
 		buf_free(&why);
+		return;
+	}
+	if (r.kind == REQ_USER_PASSWD && has_hashed_password(message)) {
+		stream_end(x->stream, RPC_UNIMPLEMENTED,
+			   "etcdscope: hashedPassword is not supported: send the password");
 		return;
 	}
 	if (request_is_auth(&r))

@@ -80,6 +80,8 @@ struct serving {
 	uint64_t requests, answers; /* so far; the latter with events */
 	uint64_t flushed_answers;   /* of these, how many the file has the time of */
 	int64_t told_revision;	    /* the highest that a client may know */
+	bool unrecorded;	    /* a file cannot be written */
+	unsigned rescues;	    /* requests that were let in although memory is full */
 	bool full;		    /* --max-memory is reached */
 	struct heap *scratch;	    /* of the message that is being read */
 	struct buf message;	    /* the one that is being written */

@@ -126,7 +126,7 @@ static void put_story(const struct serving *sv, struct buf *out)
 			   sv->told_revision);
 		return;
 	}
-	if (sv->full || sv->feed.recording.error)
+	if (sv->full || sv->unrecorded)
 		buf_printf(out, "Requests are refused: %s. ",
 			   sv->full ? "--max-memory is reached"
 				    : "the recording cannot be written");

@@ -7,6 +7,8 @@
 #include "serve/passwords.h"
 
 enum { TOKENS_MAX = 65536, TOKEN_TTL_MS = 300000, DIGITS = 32 };
+/* Of a member that does not run now: it learns of the login when it catches up. */
+#define NEXT_LIFE UINT32_MAX
 
 const char *tokens_issue(struct tokens *t, const struct world *w, unsigned member,
 			 struct bytes user)
@@ -21,8 +23,9 @@ const char *tokens_issue(struct tokens *t, const struct world *w, unsigned membe
 	}
 	random_hex(fresh.text, DIGITS + 1);
 	snprintf(fresh.text + DIGITS, sizeof fresh.text - DIGITS, ".%zu", place);
-	for (unsigned i = 0; i < w->nmembers; i++)
-		fresh.life[i] = w->members[i]->life;
+	for (unsigned i = 0; i < MEMBERS_MAX; i++)
+		fresh.life[i] =
+		    i < w->nmembers && w->members[i]->raft ? w->members[i]->life : NEXT_LIFE;
 	if (place == t->ring.n)
 		vec_push(&t->ring, fresh);
 	else
@@ -39,6 +42,8 @@ struct bytes tokens_user(struct tokens *t, const struct world *w, unsigned membe
 		return (struct bytes){0};
 	struct token *k = &t->ring.v[place];
 	const struct auth_user *u = auth_find_user(&m->auth, k->user);
+	if (k->life[member - 1] == NEXT_LIFE)
+		k->life[member - 1] = m->life;
 	if (!u || !bytes_eq(u->password, k->password) || k->life[member - 1] != m->life ||
 	    w->now_ms - k->used_ms > TOKEN_TTL_MS)
 		return (struct bytes){0};

@@ -30,7 +30,9 @@ struct traffic {
 	bool paused;
 	size_t message_max;
 	unsigned etcd_version;
-	bool healthy[MEMBERS_MAX];
+	struct health {
+		bool led, no_space, corrupt;
+	} health[MEMBERS_MAX];
 };
 
 enum { NAME_SIZE = 40, PEER_SIZE = 64, AGENT_SIZE = 96, TOKEN_SIZE = 48 };

@@ -16,43 +16,64 @@ static ptrdiff_t behind(struct bytes word, char c)
 	return at ? at + 1 - word.p : NO_PASSWORD;
 }
 
-static bool has_flag(const struct command_line *l, struct bytes flag)
+static bool is_named(const struct command_line *l, const char *name)
 {
-	for (size_t i = 0; i < l->nargs; i++)
-		if (bytes_starts(l->args[i], flag))
-			return true;
-	return false;
+	return strcmp(l->row->name, name) == 0;
 }
 
-/* Of `grpc`, only the requests about users have passwords; elsewhere such a word is a value. */
-static bool may_have_passwords(const struct command_line *l)
+static bool runs_another(const struct command_line *l)
 {
-	if (strcmp(l->row->name, "grpc") != 0)
-		return true;
-	for (size_t i = 0; i + 1 < l->nargs; i++)
-		if (bytes_is(l->args[i], "--"))
-			return bytes_is(l->args[i + 1], "user") ||
-			       bytes_is(l->args[i + 1], "authenticate");
-	return false;
+	return is_named(l, "lock") || is_named(l, "watch");
+}
+
+/* The argument of `user add` that is NAME:PASSWORD, unless a flag decides the password. */
+static bool is_new_user(const struct command_line *l, struct bytes word)
+{
+	struct parsed p = {0};
+	struct buf ignored = {0};
+	bool is = is_named(l, "user add") && parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
+		  p.args.n && p.args.v[0].p == word.p;
+
+	for (size_t i = 0; is && i < l->row->nflags; i++)
+		if (strstr(l->row->flags[i].name, "password"))
+			is = l->row->flags[i].type == FLAG_BOOL ? !flag_bool(&p, i)
+								: flag_text(&p, i).n == 0;
+	parsed_free(&p);
+	buf_free(&ignored);
+	return is;
+}
+
+/* Arguments from here on are data, whatever they look like.  Behind `--` only another command has
+ * flags, and of the requests of `grpc` only those about users have passwords. */
+static size_t end_of_flags(const struct command_line *l)
+{
+	size_t i = 0;
+
+	while (i < l->nargs && !bytes_is(l->args[i], "--"))
+		i++;
+	bool about_user =
+	    is_named(l, "grpc") && i + 1 < l->nargs &&
+	    (bytes_is(l->args[i + 1], "user") || bytes_is(l->args[i + 1], "authenticate"));
+	return about_user || runs_another(l) ? l->nargs : i;
 }
 
 /* Where the password begins in argument i. */
-static ptrdiff_t password_at(const struct command_line *l, size_t i)
+static ptrdiff_t password_at(const struct command_line *l, size_t i, size_t flags_end)
 {
 	struct bytes word = l->args[i], before = i ? l->args[i - 1] : BYTES("");
 
+	if (is_new_user(l, word))
+		return behind(word, ':');
+	if (i >= flags_end)
+		return NO_PASSWORD;
 	if (bytes_is(before, "--password") || bytes_is(before, "--new-user-password"))
 		return 0;
 	if (bytes_starts(word, BYTES("--password=")) ||
 	    bytes_starts(word, BYTES("--new-user-password=")))
 		return behind(word, '=');
-	if (bytes_is(before, "--user") || bytes_starts(word, BYTES("--user=")))
-		return has_flag(l, BYTES("--password")) ? NO_PASSWORD : behind(word, ':');
-	bool new_name = strcmp(l->row->name, "user add") == 0 && !bytes_starts(word, BYTES("-")) &&
-			!(i && flag_width(l->row, l->args + i - 1, 2) == 2) &&
-			!has_flag(l, BYTES("--new-user-password")) &&
-			!has_flag(l, BYTES("--no-password"));
-	return new_name ? behind(word, ':') : NO_PASSWORD;
+	return bytes_is(before, "--user") || bytes_starts(word, BYTES("--user="))
+		   ? behind(word, ':')
+		   : NO_PASSWORD;
 }
 
 static void put_stand_in(struct passwords *p, struct bytes password, struct buf *out)
@@ -72,20 +93,23 @@ static void put_argument(struct passwords *p, struct bytes word, ptrdiff_t at, s
 	put_stand_in(p, (struct bytes){word.p + open, word.n - open}, out);
 }
 
-static void put_filters(const struct words *line, struct buf *out)
+/* Filters and & stay as they were typed: from the first bar that begins a word outside quotes. */
+static void put_filters(const struct command_line *l, struct buf *out)
 {
-	static const char *const names[] = {
-	    [PIPE_HEAD] = "head -",	  [PIPE_TAIL] = "tail -", [PIPE_GREP] = "grep ",
-	    [PIPE_GREP_NOT] = "grep -v ", [PIPE_COUNT] = "wc -l", [PIPE_CAT] = "cat"};
+	const char *end = l->cut.rest.p;
+	char quote = 0;
 
-	for (const struct pipe *f = line->pipes; f < line->pipes + line->npipes; f++) {
-		buf_printf(out, " | %s", names[f->kind]);
-		if (f->kind == PIPE_HEAD || f->kind == PIPE_TAIL)
-			buf_put_u64(out, f->count);
-		if (f->kind == PIPE_GREP || f->kind == PIPE_GREP_NOT)
-			rpc_put_word(out, f->text);
+	for (const char *c = l->text.p; l->cut.npipes && c < end; c++) {
+		if (quote == '"' && *c == '\\')
+			c++;
+		else if (quote ? *c == quote : *c == '"' || *c == '\'')
+			quote = quote ? 0 : *c;
+		else if (!quote && *c == '|' && strchr(" \t\n", c[-1])) {
+			buf_printf(out, " %.*s", (int)(end - c), c);
+			return;
+		}
 	}
-	if (line->background)
+	if (l->cut.background)
 		buf_puts(out, " &");
 }
 
@@ -97,22 +121,53 @@ static void put_words(struct passwords *p, const struct command_line *l, struct 
 		buf_putc(out, ' ');
 	}
 	buf_puts(out, l->row->name);
-	for (size_t i = 0; i < l->nargs; i++)
-		put_argument(p, l->args[i], password_at(l, i), out);
+	for (size_t i = 0, end = end_of_flags(l); i < l->nargs; i++)
+		put_argument(p, l->args[i], password_at(l, i, end), out);
+}
+
+/* Might the inner command of `lock` or `watch` have a password here that is no flag of its own? */
+static bool may_be_inner_password(const struct command_line *l, size_t i)
+{
+	static const char *const marks[] = {"--user", "password", " add ", "ETCDCTL_USER",
+					    "ETCDCTL_PASSWORD"};
+	struct bytes word = l->args[i];
+
+	if (password_at(l, i, l->nargs) != NO_PASSWORD)
+		return false;
+	for (size_t k = 0; k < sizeof marks / sizeof *marks; k++)
+		if (bytes_find(word, bytes_of(marks[k])) &&
+		    (behind(word, ' ') > 0 || word.p[0] == 'E'))
+			return true;
+	return i && word.n && bytes_starts(BYTES("add"), word) && l->args[i - 1].n &&
+	       bytes_starts(BYTES("user"), l->args[i - 1]);
+}
+
+bool passwords_can_hide(const struct command_line *l, struct buf *err)
+{
+	for (size_t i = 0; i < l->nargs && runs_another(l); i++) {
+		if (!may_be_inner_password(l, i))
+			continue;
+		buf_printf(err,
+			   "a password inside what %s runs would get into the recording: type that "
+			   "command by itself",
+			   l->row->name);
+		return false;
+	}
+	return true;
 }
 
 bool passwords_hide(struct passwords *p, const struct command_line *l, struct buf *out)
 {
-	if (!l->row || !may_have_passwords(l))
+	if (!l->row)
 		return false;
 	bool below = l->row->block && l->row->block(l->row, l->args, l->nargs) >= BLOCK_PASSWORD;
 	bool any = below;
-	for (size_t i = 0; i < l->nargs && !any; i++)
-		any = password_at(l, i) != NO_PASSWORD;
+	for (size_t i = 0, end = end_of_flags(l); i < l->nargs && !any; i++)
+		any = password_at(l, i, end) != NO_PASSWORD;
 	if (!any)
 		return false;
 	put_words(p, l, out);
-	put_filters(&l->cut, out);
+	put_filters(l, out);
 	if (!below)
 		buf_put_bytes(out, l->cut.rest);
 	for (struct bytes rest = l->block, line; below && scope_next_line(&rest, &line);) {

@@ -23,7 +23,7 @@ from real_member import free_ports
 from served import Server, need_serve, read, run, skip, until
 
 PROGRAMS = "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"
-IDLE_SECONDS = 20
+IDLE_SECONDS = 60
 
 
 def wait_for(condition):
@@ -79,11 +79,11 @@ def scale(replicas, when):
 
 
 def measure_idle(server):
-    cpu, size = server.cpu_seconds(), len(server.recording())
+    cpu, size = server.cpu_seconds(), server.megabytes()
     time.sleep(IDLE_SECONDS)
-    print("idle: %.2f %% of a core, %.0f MB, the recording grows by %.1f MB an hour; %s" % (
+    print("idle: %.2f %% of a core, %.0f MB and %.0f more an hour; %s" % (
         (server.cpu_seconds() - cpu) / IDLE_SECONDS * 100, server.megabytes(),
-        (len(server.recording()) - size) * 3600 / IDLE_SECONDS / 1e6, server.type("show clients").split("\n")[0]), flush=True)
+        (server.megabytes() - size) * 3600 / IDLE_SECONDS, server.type("show clients").split("\n")[0]), flush=True)
 
 
 def go_on_from_the_past(server):

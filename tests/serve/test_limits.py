@@ -31,6 +31,7 @@ class Limits(Case):
         taken = self.serve().ports[0]
         # The script is missing, so that nothing would listen even if an address were let through.
         for options, said in [("--listen=0.0.0.0:0 missing", "beyond loopback"), ("--listen=0,[::]:0 missing", "beyond loopback"),
+                              ("--listen=0.0.0.0:0 --cert=x --key=y missing", "beyond loopback"),
                               ("--listen=0.0.0.0:0 --insecure-listen missing", "script cannot be read"),
                               ("--listen=%d" % taken, "S1 cannot listen"), ("--listen=70000", "is no address"),
                               ("--listen", "wants a value"), ("--listen=0 --ca=x", "TLS takes both"),

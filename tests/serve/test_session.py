@@ -105,7 +105,7 @@ class Faults(Case):
             self.assertEqual((w.next()[11, 2, 3], put.next()[1, 3]), (revision, revision + 1))
 
     def test_minority(self):
-        s, c = self.serve(), self.connect(3)
+        s, c = self.serve(self.file("start", "set etcd 3.5\n")), self.connect(3)
         c.put("a", "old")
         strict, patient = c.watch({1: "a"}, hasleader="true"), c.watch({1: "a"})
         s.type("partition S1,S2 S3", "put a new")
@@ -115,6 +115,9 @@ class Faults(Case):
         self.assertEqual(read.status()[0], 14)
         self.assertEqual(strict.status(), (14, "etcdserver: no leader"))
         self.assertEqual(c.start("KV/Put", {1: "a"}, hasleader="true").status(), (14, "etcdserver: no leader"))
+        for query, status in ("", "503"), ("?serializable=true", "200"):
+            page = c.open("", **{":path": "/health" + query, "content-type": ""})
+            self.assertEqual((page.status()[0], page.headers[":status"]), (-1, status))
         s.type("heal", "wait 8")
         self.assertEqual(patient.next()[11, 2, 5], b"new")
 
@@ -178,11 +181,27 @@ class Files(Case):
     def test_full_disk(self):
         s, c = self.serve(), self.connect()
         resource.prlimit(s.process.pid, resource.RLIMIT_FSIZE, (1000, resource.RLIM_INFINITY))
-        c.put("a", "x" * 2000)
+        self.assertRaises(ConnectionError, c.put, "a", "x" * 2000)
+        c = self.connect()
         self.assertEqual(c.start("KV/Put", {1: "b"}).status(), (8, "etcdscope: the recording cannot be written"))
         resource.prlimit(s.process.pid, resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY,) * 2)
         self.assertIn("cannot be written", s.type("wait 1"))
         self.assertEqual(c.put("b"), 3)
+
+    def test_stand_ins_that_cannot_be_written(self):
+        s = self.serve()
+        os.mkdir(s.path + ".passwords")
+        self.assertRaises(ConnectionError, self.connect().call, "Auth/UserAdd", {1: "ann", 2: "pw"})
+        s.stop(status=1)
+
+    def test_typed_passwords(self):
+        s = self.serve()
+        s.type("user add al:secret --no-password=false", "user add -- bo:secret", "user add cy --new-user-password secret",
+               "get a --user=al:secret --password=secret", "put 'k | ' -- --password=value")
+        self.assertEqual(s.type("get 'k | ' --user al:secret | tail -1 | grep value"), "--password=value\n")
+        for line in "lock l etcdctl user add z:secret", 'watch a -- sh -c "etcdctl --user=al:secret get a"':
+            self.assertIn("would get into the recording", s.type(line))
+        self.assertNotIn("secret", s.recording())
 
     def login(self, user, password):
         return self.connect().start("Auth/Authenticate", {1: user, 2: password})
@@ -191,9 +210,11 @@ class Files(Case):
         s, c = self.serve(self.file("start", "user add root:secret-of-script\nuser grant-role root root\n")), self.connect()
         self.user = "--user root:secret-of-script"
         c.call("Auth/UserAdd", {1: "ann", 2: "secret-of-client"})
-        s.type("user add bob", "secret typed", "secret typed", "auth enable")
+        s.type("user add bob", "secret typed", "secret typed", "auth enable", "kill S3")
         token = self.login("root", "secret-of-script").next()[2]
-        self.connect(2).put("a", token=token)
+        s.type("restart S3", "wait 1")
+        self.connect(3).put("a", token=token)
+        self.assertEqual(c.start("Auth/UserChangePassword", {1: "ann", 3: "hash"}, token=token).status()[0], 12)
         self.assertEqual(c.start("KV/Put", {1: "a"}, token=self.login("bob", "secret typed").next()[2]).status()[0], 7)
         stand_in = re.search(r"root:(stand-in-\w+)", s.recording()).group(1)
         for wrong in "secret-unknown", "secret-of-client", stand_in, "":
