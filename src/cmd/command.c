@@ -137,7 +137,7 @@ static void start_call(struct shell *s, struct job *j, const struct request *req
 		const struct call *c = world_call(s->w, id);
 		j->number = c ? c->number : 0;
 		if (c && c->text)
-			j->text = (struct bytes){c->text, j->text.n};
+			j->text = bytes_of(c->text);
 	}
 	j->results[j->ncalls] = NULL;
 	j->calls[j->ncalls++] = id;

@@ -119,6 +119,19 @@ static void dispatch(struct world *w, struct call *c)
 	send_request(w, c);
 }
 
+static const char *keep_text(struct world *w, struct bytes text)
+{
+	size_t n = CALL_TEXT_MAX;
+
+	if (text.n <= n + sizeof "......")
+		return heap_dup(w->heap, text.p, text.n);
+	while (n < CALL_TEXT_MAX + 3 && (text.p[n] & 0xc0) == 0x80) /* the rest of a character */
+		n++;
+	char *kept = heap_dup(w->heap, text.p, n + 3);
+	memset(kept + n, '.', 3);
+	return kept;
+}
+
 uint64_t sim_call(struct world *w, const struct request *req, const struct call_options *o)
 {
 	struct call c = {.id = w->next_call++,
@@ -130,7 +143,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 
 	trim(w);
 	c.client = o->client ? heap_dup(w->heap, o->client, strlen(o->client)) : "kube-apiserver";
-	c.text = o->text.n ? heap_dup(w->heap, o->text.p, o->text.n) : NULL;
+	c.text = o->text.n ? keep_text(w, o->text) : NULL;
 	if (o->numbered && w->numbering)
 		c.number = w->next_number++;
 	c.deadline_ms =

@@ -66,6 +66,9 @@ struct delivery {
 	unsigned from;
 };
 
+/* A call keeps so much of its command, and "..." for the rest: the request has the value. */
+enum { CALL_TEXT_MAX = 256 };
+
 enum call_state { CALL_OPEN, CALL_DONE };
 
 struct world;
