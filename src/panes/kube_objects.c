@@ -70,10 +70,10 @@ static void put_changers(const struct scene *s, struct buf *out, const struct li
 	     r = mvcc_row_before(store_of(s), r)) {
 		const char *writer = writer_at(s, r->main);
 		names[n] = is_person(writer) ? BYTES("a person") : short_client_name(writer);
-		const char *node = it->count > 1 && !is_person(writer)
+		const char *node = (it->count > 1 || s->l.columns < 100) && !is_person(writer)
 				       ? memchr(names[n].p, ' ', names[n].n)
 				       : NULL;
-		if (node) /* several Pods have a kubelet each */
+		if (node) /* "kubelet": several Pods have one each, or there is little room */
 			names[n].n = (size_t)(node - names[n].p);
 		n += names[n].n > 0;
 	}
@@ -226,7 +226,9 @@ static void draw_item(const struct scene *s, struct canvas *c, const struct colu
 		canvas_puts(c, k->maker, y, STYLE_STAGE, "a person (kubectl)");
 	else
 		draw_bytes(c, k->maker, y, k->changers - k->maker - 1, STYLE_NORMAL,
-			   bytes_of(it->maker[0] ? it->maker : "no API server"), false);
+			   it->maker[0] ? (struct bytes){it->maker, strcspn(it->maker, "(")}
+					: BYTES("no API server"),
+			   false);
 	buf_clear(&b);
 	if (row_is_tombstone(it->row)) {
 		struct bytes name = short_client_name(writer_at(s, it->row->main));

@@ -14,10 +14,10 @@ const char *without_actor(const char *command)
 
 struct bytes short_client_name(const char *name)
 {
+	name += strncmp(name, "kube-", 5) == 0 ? 5 : 0;
 	const char *end = strstr(name, "-controller");
 
-	if (strncmp(name, "kube-", 5) == 0)
-		return bytes_of(name + 5);
+	end = end ? end : strstr(name, " (");
 	return end && end > name ? (struct bytes){name, (size_t)(end - name)} : bytes_of(name);
 }
 

@@ -10,7 +10,7 @@ const char *without_actor(const char *command);
 /* Appends a command in one row of w columns, as far as that can be had: of a transaction that is
  * longer `txn if mod = 2 then put v2 else get` is left. */
 void put_request(struct buf *out, const struct canvas *c, const char *command, int w);
-/* A program's name without "kube-" and "-controller". */
+/* A program's name without "kube-", "-controller" and a remark in brackets. */
 struct bytes short_client_name(const char *name);
 
 #endif

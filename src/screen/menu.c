@@ -6,7 +6,7 @@
 
 #include "screen/example.h"
 
-enum { TITLE = 7, STEPS = 35, SUMMARY = 45, PICTURE = 9 };
+enum { TITLE = 7, NARROW = 35, STEPS = 47, SUMMARY = 57, PICTURE = 9 };
 
 size_t menu_second_shelf(const struct demo *demos, size_t n)
 {
@@ -29,7 +29,11 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 {
 	enum style st = selected ? STYLE_SELECTED : STYLE_NORMAL;
 	bool counts = c->columns >= 100; /* else the summary needs the room */
-	int summary = counts ? SUMMARY : c->columns >= 76 ? STEPS : c->columns;
+	int summary = counts ? SUMMARY : c->columns >= 76 ? NARROW : c->columns;
+	int end = TITLE + canvas_width(c, bytes_of(title_of(d))) + 2;
+
+	if (!counts && end > summary) /* a long title pushes its summary aside */
+		summary = end < c->columns ? end : c->columns;
 
 	canvas_fill(c, (struct rect){1, y, c->columns - 2, 1}, st, ' ');
 	canvas_puts(c, 1, y, st, selected ? ">" : "");
