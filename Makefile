@@ -292,12 +292,12 @@ real: all
 	@tests/real/real.py $(wildcard $(cases)/*.scope) $(demos) $(own_scripts)
 SEED ?= 1
 real-random: all
-	@tests/tools/real-etcd.sh 3.4 build/etcd-3.4
-	@tests/real/real.py --random=$(or $(N),1000) --seed=$(SEED)
+	@tests/tools/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
+	@tests/real/real.py --etcd=build/etcd-$(ETCD) --random=$(or $(N),1000) --seed=$(SEED)
 ETCD ?= 3.4
 real-cluster: all
 	@tests/tools/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@tests/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts
+	@tests/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
 
 .PHONY: real-kubernetes serve-load
 real-kubernetes: all

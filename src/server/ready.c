@@ -338,8 +338,7 @@ static bool has_lost_its_log(const struct member *m, const struct message *msg)
 }
 
 /* The leader has another entry where this member has committed one.  Only a mistake or a lost log
- * leads here, and no append can ever succeed.  The words are those of raft's panic (log.go,
- * maybeAppend). */
+ * leads here, and no append can ever succeed.  etcd would refuse for ever, which here would hold the clock still; so the member ends with raft's panic for a conflict (log.go, maybeAppend). */
 static bool conflicts_with_commit(const struct member *m, const struct message *msg)
 {
 	return msg->type == MSG_APP && msg->index == raft_commit(m->raft) &&

@@ -21,6 +21,10 @@ LEFT = re.compile(r"remaining\((-?\d+)s\)")
 TIMEOUTS = re.compile(r"etcdserver: request timed out(, possibly due to [a-z ]+)?|rpc error: code = Unknown desc = context deadline exceeded")
 
 
+class OursFailed(Exception):
+    """etcdscope has crashed or broken a rule: no later run makes up for that."""
+
+
 def lines_of(command):
     words = command.line.split()
     if words[0] == "fill":
@@ -34,7 +38,7 @@ def text_of(version, settings, commands, draw, pauses):
     """Draw 0 has elections in their fixed order.  pauses: the seconds of each command; the draw says when in them it acts."""
     election = "--election=random --seed=%d" % draw if draw else "--election=fixed"
     every = "S1" if "--members=1" in settings else "S1,S2,S3"
-    lines = ["new --boot=etcd --leader-send=parallel --etcd=%s %s %s" % (version, election, " ".join(settings))]
+    lines = ["new --check=step --boot=etcd --leader-send=parallel --etcd=%s %s %s" % (version, election, " ".join(settings))]
     if draw and any("--term" in c.line for c in commands):  # a leader hands over to the peer that connected first
         for member in random.Random(draw).sample(["S1", "S2", "S3"], 3):
             lines += ["kill " + member, "restart " + member, "wait 4000ms"]
@@ -60,7 +64,7 @@ def ours(program, text):
     done = subprocess.run([program, "run", "--transcript", "-"], input=in_slices(text), stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           encoding="utf-8", errors="surrogateescape", timeout=300)
     if done.returncode:
-        raise RuntimeError("etcdscope ends with %d: %s" % (done.returncode, done.stdout[-300:]))
+        raise OursFailed("etcdscope ends with %d: %s" % (done.returncode, done.stdout[-300:]))
     said, ids = scope.read(done.stdout), dict(IDS)
     for c in said:
         for m in re.finditer(r"Member +([0-9a-f]+) added", "\n".join(c.output)):
@@ -84,7 +88,7 @@ def ours(program, text):
                 own, status, begin = [], None, now
         elif not re.fullmatch(r"watch w\d+ created", line):
             own.append(line)
-    return dict(out, **{kind: [others[who] for who in sorted(others) if who[0] == kind] for kind in "rw"})
+    return dict(out, r=[others[who] for who in sorted(others) if who[0] == "r"], w={n: lines for (kind, n), lines in others.items() if kind == "w"})
 
 
 def named(line, ids):
@@ -120,8 +124,9 @@ class Comparison:
         for i, (c, a, b) in enumerate(zip(commands, here["commands"], there["commands"], strict=True)):
             if b["status"] is not None:
                 self.command(i, c.line, a, b)
-        self.others([(i, c.line) for i, c in enumerate(commands) if c.line.endswith("&")], "r")
-        self.others([(i, c.line) for i, c in enumerate(commands) if c.line.startswith("watch ")], "w")
+        self.left_running([(i, c.line) for i, c in enumerate(commands) if c.line.endswith("&")])
+        for n, i in enumerate(i for i, c in enumerate(commands) if c.line.startswith("watch ")):
+            self.other(i, commands[i].line, here["w"].get(n + 1, []), there["w"][n])
 
     def texts(self, typed, lines, side, at_limit):
         lines = [plain(l, side["index"]) for l in lines]
@@ -149,11 +154,11 @@ class Comparison:
         if self.same(i, typed, a["lines"], b["lines"], took(b)) and (a["status"] != b["status"] or abs(took(a) - took(b)) > LATE):
             self.found.append((i, *(["(exit status %d after %.1f s)" % (x["status"], took(x))] for x in (a, b))))
 
-    def others(self, started, kind):
+    def left_running(self, started):
         """Here those that have printed nothing are not listed."""
-        mine = list(self.here[kind])
-        surplus = len(mine) - sum(1 for lines in self.there[kind] if lines)
-        for (i, typed), real in zip(started, self.there[kind]):
+        mine = list(self.here["r"])
+        surplus = len(mine) - sum(1 for lines in self.there["r"] if lines)
+        for (i, typed), real in zip(started, self.there["r"]):
             if real or surplus > 0:
                 surplus -= not real
                 self.other(i, typed, once(mine.pop(0) if mine else []), once(real))
@@ -178,7 +183,7 @@ def once(lines):
 
 
 def nearest(program, version, settings, commands, there):
-    """The differences of the draw that has fewest, and its script.
+    """The differences of the draw that has fewest, its script, and its number.
 
     A real etcdctl takes time to start.  That time passes here too, up to a second a command."""
     pauses = [0 if c.line.startswith("wait") or took(real) > 1 and c.line.split()[0] not in ("fill", "watch", "kill") else took(real)
@@ -188,7 +193,7 @@ def nearest(program, version, settings, commands, there):
         text = text_of(version, settings, commands, draw, pauses)
         found = Comparison(commands, ours(program, text), there).found
         if best is None or len(found) < len(best[0]):
-            best = found, text
+            best = found, text, draw
         if not found:
             break
     return best

@@ -27,7 +27,7 @@ import stories
 import teller
 
 Script = collections.namedtuple("Script", "name kind settings commands")
-Verdict = collections.namedtuple("Verdict", "tries found recording")
+Verdict = collections.namedtuple("Verdict", "tries found recording draw", defaults=(None, None))
 
 
 class Judge:
@@ -69,11 +69,13 @@ class Judge:
                 there = self.recording(script, attempt)
                 if not there:
                     continue
-                found, text = compare.nearest(self.args.etcdscope, self.release[:3], script.settings, script.commands, there)
+                found, text, draw = compare.nearest(self.args.etcdscope, self.release[:3], script.settings, script.commands, there)
+            except (compare.OursFailed, subprocess.TimeoutExpired) as e:
+                return Verdict(attempt, [(0, ["(%s)" % e], [])])
             except (RuntimeError, OSError) as e:
-                verdict = Verdict(attempt, [(0, ["(no comparison: %s)" % e], [])], None)
+                verdict = Verdict(attempt, [(0, [], ["(%s)" % e])])
                 continue
-            verdict = Verdict(attempt, found, there)
+            verdict = Verdict(attempt, found, there, draw)
             if not found:
                 break
             if self.args.keep:
@@ -93,7 +95,7 @@ class Judge:
                 self.counts["error", re.sub(r"\d+", "N", line)] += 1
 
     def run(self, scripts):
-        done, again, differ = 0, [], 0
+        done, again, differ, fixed = 0, [], 0, 0
         with concurrent.futures.ThreadPoolExecutor(self.args.clusters) as pool:
             for script, verdict in zip(scripts, pool.map(self.verdict, scripts)):
                 if not verdict:
@@ -106,13 +108,15 @@ class Judge:
                     show(script, verdict.found)
                 elif verdict.tries > 1:
                     again.append(script.name)
+                else:
+                    fixed += verdict.draw == 0
         for (kind, what), n in sorted(self.counts.items(), key=lambda c: (c[0][0], -c[1])) if self.args.counts else []:
             print("%6d %s %s" % (n, kind, what))
         if again:
             print("equal only with a later real run: " + ", ".join(again))
-        print("%d scripts on clusters of etcd %s: %d equal at once, %d with a later real run, %d differ" %
-              (done, self.release, done - len(again) - differ, len(again), differ))
-        return done and not differ
+        print("%d scripts on clusters of etcd %s: %d equal at once (%d with elections in their fixed order), %d with a later real run, "
+              "%d differ, %d not run" % (len(scripts), self.release, done - len(again) - differ, fixed, len(again), differ, len(scripts) - done))
+        return 0 < done == len(scripts) and not differ
 
 
 def show(script, found):
