@@ -1,5 +1,7 @@
 #include "base/names.h"
 
+#include "base/huge.h"
+
 void names_seal(struct names *s)
 {
 	free(s->slots);
@@ -25,6 +27,8 @@ static void grow(struct names *s)
 	size_t n = s->nslots ? 2 * s->nslots : 64;
 	struct name_slot *slots = xcalloc(n, sizeof *slots);
 
+	prefer_huge_pages(slots, n * sizeof *slots);
+	prefer_huge_pages(s->text.p, s->text.cap);
 	for (size_t i = 0; i < s->nslots; i++) {
 		if (!s->slots[i].number)
 			continue;
@@ -95,6 +99,10 @@ static uint64_t head_at(struct bytes name, size_t depth)
 		memcpy(&head, name.p + depth, sizeof head);
 		return (__builtin_bswap64(head) & ~(uint64_t)0xff) | HEAD;
 	}
+	if (n && name.n >= sizeof head) {
+		memcpy(&head, name.p + name.n - sizeof head, sizeof head);
+		return __builtin_bswap64(head) << (64 - 8 * n) | n;
+	}
 	for (size_t i = 0; i < n; i++)
 		head |= (uint64_t)(unsigned char)name.p[depth + i] << (56 - 8 * i);
 	return head | n;
@@ -157,9 +165,14 @@ static void sort_range(struct names_sort *s, struct range r)
 {
 	struct item *v = s->items + r.first;
 	uint64_t differ = 0;
+	bool ascends = true;
 
-	for (size_t i = 1; i < r.n; i++)
+	for (size_t i = 1; i < r.n; i++) {
+		ascends &= v[i - 1].head < v[i].head;
 		differ |= v[i].head ^ v[0].head;
+	}
+	if (ascends)
+		return;
 	if (!differ) /* names differ, so all of these go on */
 		load_heads(s, r);
 	else if (r.n <= FEW)
@@ -175,6 +188,8 @@ struct names_sort *names_sort_begin(const struct names *s)
 	sort->names = s;
 	sort->items = xcalloc(s->ends.n + 1, sizeof *sort->items);
 	sort->spare = xcalloc(s->ends.n + 1, sizeof *sort->spare);
+	prefer_huge_pages(sort->items, s->ends.n * sizeof *sort->items);
+	prefer_huge_pages(sort->spare, s->ends.n * sizeof *sort->spare);
 	for (uint32_t i = 0; i < s->ends.n; i++)
 		sort->items[i].number = i;
 	if (s->ends.n > 1)

@@ -149,8 +149,10 @@ void bolt_seek(struct bolt_walk *w, struct bytes key)
 	}
 }
 
-/* Each page of a large file is a cache miss; asking early lets several of them overlap. */
-static void prefetch_child(const struct bolt *b, const struct bolt_level *l)
+/* Each page of a large file is a cache miss; asking early lets several of them overlap.  gcc
+ * drops the call of a function that only prefetches. */
+__attribute__((always_inline)) static inline void prefetch_child(const struct bolt *b,
+								 const struct bolt_level *l)
 {
 	enum { AHEAD = 3 };
 	uint64_t id = l->next + AHEAD < l->count ? bolt_u64(element(l, l->next + AHEAD) + 8) : 0;

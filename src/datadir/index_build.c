@@ -9,6 +9,7 @@
 
 #include <inttypes.h>
 
+#include "base/huge.h"
 #include "object/object.h"
 
 enum { BATCH = 64, BATCHES_A_STEP = 64, PAGES_A_STEP = 1024 };
@@ -170,6 +171,7 @@ static size_t copy_batch(struct index *x, bool *ends_in_fault)
 		faults = b->reach.nfaults;
 		__builtin_prefetch(b->batch[n].place.key.p);
 		__builtin_prefetch(b->batch[n].place.key.p + 64);
+		__builtin_prefetch(b->batch[n].place.key.p + 128);
 	}
 	*ends_in_fault = b->reach.nfaults > faults;
 	buf_clear(&b->keys);
@@ -365,6 +367,7 @@ static void step_reading(struct index *x)
 		if (!read_batch(x))
 			b->phase = SALVAGING;
 	b->tree_rows = x->rows.n;
+	prefer_huge_pages(x->rows.v, x->rows.cap * sizeof *x->rows.v);
 }
 
 static void step_salvaging(struct index *x)

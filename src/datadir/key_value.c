@@ -6,8 +6,6 @@
  */
 #include "datadir/key_value.h"
 
-#include "api/pb.h"
-
 uint64_t read_be64(const char *p)
 {
 	uint64_t v;
@@ -37,20 +35,24 @@ void revision_write(char out[REVISION_BYTES], struct revision rev)
 }
 
 /* etcd writes the fields in order, each with a tag of one byte, and leaves out those that are 0. */
-static uint64_t take_number(struct bytes *in, char tag)
+static inline uint64_t take_number(struct bytes *in, char tag)
 {
+	enum { VARINT_MAX = 10 };
 	uint64_t v = 0;
 
-	if (in->n < 2 || in->p[0] != tag)
+	if (!in->n || in->p[0] != tag)
 		return 0;
-	struct bytes rest = {in->p + 1, in->n - 1};
-	if (pb_get_varint(&rest, &v) != PB_FIELD)
-		return 0;
-	*in = rest;
-	return v;
+	for (size_t i = 1; i < in->n && i <= VARINT_MAX; i++) {
+		v |= (uint64_t)(in->p[i] & 0x7f) << 7 * (i - 1);
+		if (!(in->p[i] & 0x80)) {
+			*in = (struct bytes){in->p + i + 1, in->n - i - 1};
+			return v;
+		}
+	}
+	return 0;
 }
 
-static struct bytes take_bytes(struct bytes *in, char tag)
+static inline struct bytes take_bytes(struct bytes *in, char tag)
 {
 	struct bytes rest = *in;
 	uint64_t n = take_number(&rest, tag);
