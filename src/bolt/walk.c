@@ -143,8 +143,13 @@ void bolt_seek(struct bolt_walk *w, struct bytes key)
 		struct bolt_level *l = &w->levels[depth - 1];
 		if (!l->is_branch || !l->count)
 			return;
-		while (l->next + 1 < l->count && bytes_cmp(branch_key(l, l->next + 1), key) <= 0)
-			l->next++;
+		for (uint32_t above = l->count; l->next + 1 < above;) {
+			uint32_t mid = (l->next + above) / 2;
+			if (bytes_cmp(branch_key(l, mid), key) <= 0)
+				l->next = mid;
+			else
+				above = mid;
+		}
 		go_down(w, bolt_u64(element(l, l->next++) + 8));
 	}
 }

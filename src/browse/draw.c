@@ -306,7 +306,7 @@ bool browser_picture(struct inspector *in, const char *view, int columns, int ro
 			b.tab = (enum tab)tab;
 			known = true;
 		}
-	if (!known)
+	if (!known || columns < COLUMNS_MIN || rows < ROWS_MIN)
 		return false;
 	while (!b.ready)
 		browser_work(&b);

@@ -60,6 +60,9 @@ bool backend_moved(struct backend *b)
 
 	if (!b->file.is_file || (!mapping_follow(&b->file) && !bolt_has_moved(&b->bolt)))
 		return false;
+	if (b->file.bytes.n < b->bolt.file.n)
+		notes_damage(b->notes, "the file was cut off at byte %zu while it was open",
+			     b->file.bytes.n);
 	if (!bolt_open(&b->bolt, b->file.bytes, &reach, &why))
 		b->bolt = (struct bolt){
 		    .file = b->file.bytes, .page_size = b->bolt.page_size, .txid = UINT64_MAX};
@@ -123,6 +126,8 @@ static void read_state(struct backend *b, struct heap *h)
 		if (b->notes->text.p)
 			b->notes->text.p[b->notes->text.n = before.text.n] = 0;
 	}
+	notes_add(b->notes, "the member wrote during each try to read its leases, users and last "
+			    "revision, so they may be wrong: `reload` tries again");
 }
 
 bool backend_open(struct backend *b, struct mapping file, struct heap *h, struct notes *notes,

@@ -156,7 +156,9 @@ bool database_replay(struct source *s, uint64_t last, struct buf *why)
 	apply_entries(m, s, last);
 	server_replay_end(m, &image);
 	image.consistent_index = last;
-	snapshot_write(&file, &image, 34);
+	const struct log_entry *newest = log_entries_at(&s->log.kept, last);
+	image.term = newest ? newest->term : image.term;
+	snapshot_write(&file, &image, image.membership.version);
 	heap_free(h);
 	check_that(source_set_store(
 	    s, (struct mapping){.bytes = {file.p, file.n - SNAPSHOT_DIGEST}}, why));

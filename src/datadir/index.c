@@ -126,16 +126,19 @@ static bool copy_by_revision(struct index *x, struct revision rev)
 
 static bool copy_row(struct index *x, const struct index_row *r)
 {
+	enum { TRIES = 1000 };
 	struct backend *b = x->backend;
 	size_t size = index_row_size(x, r);
 	bool found = !b->moves && mapping_copy(&b->file, r->offset, size, &x->fetched);
 
 	if (!backend_moved(b) && !b->moves)
 		return found;
-	do
+	for (int i = 0; i < TRIES; i++) {
 		found = copy_by_revision(x, (struct revision){r->main, r->sub});
-	while (backend_moved(b));
-	return found && x->fetched.n == size;
+		if (!backend_moved(b))
+			return found && x->fetched.n == size;
+	}
+	return false;
 }
 
 bool index_fetch(struct index *x, const struct index_row *r, struct key_value *kv)

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,6 +11,31 @@
 
 /* Linux maps 64 KiB around each page that is touched. */
 enum { WINDOW = 64 << 10, WINDOWS_KEPT = 96 };
+
+static struct sigaction unguarded;
+static size_t system_page;
+
+static void on_bus_error(int number, siginfo_t *info, void *context)
+{
+	char *page = (char *)info->si_addr - (uintptr_t)info->si_addr % system_page;
+
+	(void)context;
+	if (info->si_code == BUS_ADRERR &&
+	    mmap(page, system_page, PROT_READ, MAP_FIXED | MAP_PRIVATE | MAP_ANON, -1, 0) !=
+		MAP_FAILED)
+		return;
+	sigaction(number, &unguarded, NULL);
+	raise(number);
+}
+
+void mapping_guard(void)
+{
+	struct sigaction guard = {.sa_sigaction = on_bus_error, .sa_flags = SA_SIGINFO}, before;
+
+	system_page = (size_t)sysconf(_SC_PAGESIZE);
+	if (sigaction(SIGBUS, &guard, &before) == 0 && before.sa_sigaction != on_bus_error)
+		unguarded = before;
+}
 
 static void *address(const struct mapping *m)
 {
@@ -38,6 +64,7 @@ bool mapping_open(struct mapping *m, const char *path, struct buf *why)
 {
 	struct stat st;
 
+	mapping_guard();
 	*m = (struct mapping){.fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
 	m->is_file = m->fd >= 0;
 	bool found = m->is_file && fstat(m->fd, &st) == 0;

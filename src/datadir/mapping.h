@@ -21,6 +21,11 @@ void mapping_close(struct mapping *m);
 /* Maps the file again if its size has changed, and then returns true: all pointers are stale. */
 bool mapping_follow(struct mapping *m);
 
+/* From now on a page that the disk cannot give, or that was cut off the file, reads as zeros and so
+ * counts as damage, instead of ending the program with SIGBUS.  mapping_open calls it; call it again
+ * where signals_begin may have come between. */
+void mapping_guard(void);
+
 void mapping_touch(struct mapping *m, struct bytes part);
 /* Gives all pages back now; pointers stay good. */
 void mapping_release(struct mapping *m);

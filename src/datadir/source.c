@@ -277,6 +277,7 @@ bool source_step(struct source *s)
 {
 	if (s->ready)
 		return false;
+	mapping_guard();
 	if (index_step(&s->index) || disk_log_step(&s->log))
 		return true;
 	if (s->has_store && source_is_small(s))

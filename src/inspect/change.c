@@ -121,7 +121,7 @@ void change_report(struct buf *out, const char *name, struct index *x, const str
  * shell interprets no byte of a key or value.
  */
 
-void change_begin_script(struct buf *out, const char *purpose)
+void change_begin_script(struct buf *out, const struct index *x, const char *purpose)
 {
 	buf_printf(out,
 		   "#!/bin/sh\n"
@@ -130,6 +130,10 @@ void change_begin_script(struct buf *out, const char *purpose)
 		   "set -e\n"
 		   "export ETCDCTL_API=3\n",
 		   purpose);
+	if (x->backend->notes->damage)
+		buf_puts(
+		    out,
+		    "echo 'Made from a DAMAGED file: values may be old, wrong or missing.' >&2\n");
 }
 
 void change_put_script(struct buf *out, const struct key_value *kv, bool only_if_absent)

@@ -18,8 +18,8 @@ void change_report(struct buf *out, const char *name, struct index *x, const str
 /* The members that date a revision, if it has a date. */
 void change_report_date(struct buf *out, const struct index *x, int64_t revision);
 
-/* The first lines of a shell script, whose arguments go to etcdctl. */
-void change_begin_script(struct buf *out, const char *purpose);
+/* The first lines of a shell script, whose arguments go to etcdctl.  They warn of damage. */
+void change_begin_script(struct buf *out, const struct index *x, const char *purpose);
 /* Lines of that script which write a key, byte for byte but without its lease, or delete it. */
 void change_put_script(struct buf *out, const struct key_value *kv, bool only_if_absent);
 

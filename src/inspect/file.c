@@ -209,7 +209,7 @@ static void run_snapshot_save(struct query *q)
 
 	if (saved) {
 		image.file_size = 0;
-		snapshot_write(&file, &image, image.term ? 35 : 34);
+		snapshot_write(&file, &image, image.membership.version);
 		saved = new_file(path, buf_bytes(&file), q->message);
 	}
 	if (saved)
@@ -234,6 +234,8 @@ static void run_hashkv(struct query *q)
 		int64_t rev = asked > 0 ? asked : q->index->revision;
 		answers[n] = query_response(q, REQ_HASH_KV);
 		answers[n].error = index_check_revision(q->index, rev);
+		if (asked > 0 && asked == q->index->compacted && q->shell->w->cfg.etcd_version < 35)
+			answers[n].error = ERR_COMPACTED;
 		if (!q->source->has_store ||
 		    command_failed(q->shell, &q->job, &answers[n], STATUS_ERROR))
 			continue;

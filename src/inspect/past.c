@@ -66,7 +66,7 @@ static void run_history(struct query *q)
 	int64_t from = 0;
 	size_t found = 0;
 
-	if (since.set && !query_revision(q, since.text, &from))
+	if (since.set && !query_since(q, since.text, &from))
 		return;
 	if (q->json)
 		begin_list(q, "changes");
@@ -127,6 +127,7 @@ static void script_difference(struct query *q, struct bytes key, const struct in
 	struct key_value kv = {.key = key, .deleted = true};
 
 	if (new && !index_fetch(q->index, new, &kv)) {
+		buf_puts(q->out, "\necho 'This script is incomplete.' >&2; exit 1\n");
 		q->stopped = !query_refuse(q, "%s", error_text(ERR_COMPACTED));
 		return;
 	}
@@ -171,11 +172,18 @@ static void run_diff(struct query *q)
 	if (!query_revision(q, q->p.args.v[0], &from) ||
 	    (q->p.args.n > 1 && !query_revision(q, q->p.args.v[1], &to)))
 		return;
+	if (query_flag(q, "script").number && q->source->notes.damage) {
+		query_refuse(q,
+			     "the file is damaged, and the script would delete keys whose rows are "
+			     "lost: `undelete --rev` only adds keys");
+		return;
+	}
 	if (q->json)
 		buf_printf(q->out, "{\"from\":%" PRId64 ",\"to\":%" PRId64 ",\"changes\":[", from,
 			   to);
 	else if (query_flag(q, "script").number)
-		change_begin_script(q->out, "Overwrites and deletes keys, whatever they hold now.");
+		change_begin_script(q->out, x,
+				    "Overwrites and deletes keys, whatever they hold now.");
 	for (size_t i = keys.first; i < keys.end && query_goes_on(q); i++) {
 		const struct index_row *old = index_get(x, x->order[i], from);
 		const struct index_row *new = index_get(x, x->order[i], to);

@@ -151,10 +151,12 @@ static void run_show(struct query *q)
 		if (sscanf(word, "%3dx%3d", &columns, &rows) != 2)
 			view = word;
 	}
+	if (strcmp(view, "lanes") == 0 && !query_prepare(q, NEEDS_LOG))
+		return;
 	if (!q->in->picture || !q->in->picture(q->in, view, columns, rows, q->out))
 		query_refuse(q,
 			     "show takes numbers, screen, keys, changes, deleted or lanes, and a "
-			     "size such as 120x40");
+			     "size from 40x12 on");
 }
 
 static void run_quit(struct query *q)

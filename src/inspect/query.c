@@ -30,6 +30,13 @@ static void hand_over(struct query *q)
 	buf_putc(q->out, last);
 }
 
+static void count_lines(struct query *q)
+{
+	for (size_t i = 0; i < q->out->n; i++)
+		q->counted += q->out->p[i] == '\n';
+	buf_clear(q->out);
+}
+
 /* A first filter that gives the same when it is applied twice can be applied early, so that
  * `get "" --prefix | grep x` does not hold the whole store. */
 static void filter_early(struct query *q)
@@ -39,6 +46,8 @@ static void filter_early(struct query *q)
 
 	if (first->kind == PIPE_GREP || first->kind == PIPE_GREP_NOT)
 		pipes_apply(q->out, q->filtered, first, 1);
+	else if (first->kind == PIPE_COUNT)
+		count_lines(q);
 	else if (before < 2 * q->filtered)
 		return;
 	else if (first->kind == PIPE_HEAD || first->kind == PIPE_TAIL)
@@ -61,6 +70,11 @@ bool query_goes_on(struct query *q)
 
 void query_flush(struct query *q)
 {
+	if (q->counted) {
+		count_lines(q);
+		buf_printf(q->out, "%" PRIu64 "\n", q->counted);
+		q->job.pipes[query_decodes(q)].kind = PIPE_CAT;
+	}
 	if (q->result == INSPECT_OK)
 		pipes_apply(q->out, 0, q->job.pipes, q->job.npipes);
 	q->output.put(q->output.arg, buf_bytes(q->out));
@@ -169,6 +183,12 @@ bool query_revision(struct query *q, struct bytes word, int64_t *rev)
 	    q, "revision %" PRId64 " %s: %" PRId64 " to %" PRId64 " can be read", *rev,
 	    *rev > 0 && *rev < x->compacted ? "has been compacted" : "is not in the file",
 	    index_oldest(x), x->revision);
+}
+
+bool query_since(struct query *q, struct bytes word, int64_t *rev)
+{
+	return (go_parse_int(word, 10, rev, NULL) && *rev <= q->index->revision) ||
+	       query_revision(q, word, rev);
 }
 
 struct response query_response(const struct query *q, enum request_kind kind)

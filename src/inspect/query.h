@@ -20,7 +20,8 @@ struct query {
 	struct heap *heap; /* lasts for the command, which may clear it */
 	struct buf *out, *message;
 	struct inspector_output output;
-	size_t filtered; /* bytes of out that the first filter has passed */
+	size_t filtered;  /* bytes of out that the first filter has passed */
+	uint64_t counted; /* lines that `wc -l` has taken out of it */
 	bool stopped;
 	enum inspect_result result;
 };
@@ -64,6 +65,8 @@ struct key_range query_range(struct query *q, size_t i);
  * `start`, `end` or a time. */
 bool query_number(struct query *q, struct bytes word, int64_t *n);
 bool query_revision(struct query *q, struct bytes word, int64_t *rev);
+/* As query_revision, but a number may lie before the oldest revision. */
+bool query_since(struct query *q, struct bytes word, int64_t *rev);
 /* An answer of the shown member, with its header. */
 struct response query_response(const struct query *q, enum request_kind kind);
 /* Appends the members of a JSON object that describe the log of a source, if it has one. */

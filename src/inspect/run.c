@@ -170,8 +170,9 @@ static void run_words(struct query *q, struct words *line)
 		return;
 	}
 	memmove(words + used, words, flags * sizeof *words);
-	memcpy(q->job.pipes, line->pipes, sizeof line->pipes);
-	q->job.npipes = line->npipes;
+	for (size_t i = 0; i < line->npipes; i++)
+		if (line->pipes[i].kind != PIPE_CAT)
+			q->job.pipes[q->job.npipes++] = line->pipes[i];
 	run_reader(q, r, words + used, n - used);
 }
 
@@ -188,6 +189,7 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 			  .message = message,
 			  .output = output};
 
+	mapping_guard();
 	in->shell->exit_status = STATUS_OK;
 	if (!words_cut(&line, text, message))
 		q.result = INSPECT_REFUSED;

@@ -58,6 +58,20 @@ static void deliver(struct query *q, const struct undelete *u)
 	}
 }
 
+static void tell_what_is_missing(struct query *q, const struct undelete *u, bool is_range)
+{
+	const char *between = q->message->n ? "; " : "";
+
+	if (u->lost)
+		buf_printf(q->message, "%skeys whose last value is compacted: %zu", between,
+			   u->lost);
+	else if (is_range && !u->rev && q->index->compacted > 0 && u->since <= q->index->compacted)
+		buf_printf(q->message,
+			   "%skeys deleted up to revision %" PRId64 " are compacted, and not "
+			   "in the script",
+			   between, q->index->compacted);
+}
+
 static void run_undelete(struct query *q)
 {
 	struct flag_value rev = query_flag(q, "rev"), since = query_flag(q, "since");
@@ -66,10 +80,11 @@ static void run_undelete(struct query *q)
 	struct undelete u = {0};
 
 	if ((rev.set && !query_revision(q, rev.text, &u.rev)) ||
-	    (since.set && !query_revision(q, since.text, &u.since)))
+	    (since.set && !query_since(q, since.text, &u.since)))
 		return;
-	change_begin_script(&u.script, "Puts keys back. A key that exists is left alone, "
-				       "and prints FAILURE.");
+	change_begin_script(&u.script, q->index,
+			    "Puts keys back. A key that exists is left alone, "
+			    "and prints FAILURE.");
 	for (size_t i = keys.first; i < keys.end; i++)
 		add_key(q, &u, q->index->order[i], range.end.n == 0);
 	if (u.keys)
@@ -83,6 +98,8 @@ static void run_undelete(struct query *q)
 		query_refuse(q,
 			     "the file has no such deletion; if the keys were deleted after it was "
 			     "saved, --rev=end takes them as it has them");
+	if (q->result == INSPECT_OK)
+		tell_what_is_missing(q, &u, range.end.n > 0);
 	buf_free(&u.script);
 }
 

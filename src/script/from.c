@@ -70,10 +70,27 @@ bool from_fill(struct shell *sh, struct bytes path, struct buf *notes, struct bu
 	buf_free(&name);
 	if (!ok)
 		return false;
-	image->auth.enabled = false; /* its passwords are hashes: nobody could log in */
+	if (image->auth.enabled)
+		buf_puts(notes,
+			 "authentication is turned off, since the file has only hashes of "
+			 "the passwords: `auth enable` before you save a snapshot for real use\n");
+	image->auth.enabled = false;
 	sim_write_file(w, BYTES(FROM_NAME), image);
 	sim_begin_with(w, image);
 	return true;
+}
+
+/* out ends with the line.  At its end the flag would be part of a comment or a filter. */
+static void add_digest(struct buf *out, struct bytes line, const char *hex)
+{
+	size_t at = line.n;
+
+	if (strpbrk(out->p + out->n - line.n, "#|&;\r"))
+		for (at = (size_t)(bytes_find(line, BYTES("--from")) - line.p);
+		     at && line.p[at] > ' ';)
+			at--;
+	out->n -= line.n - at;
+	buf_printf(out, " --sha256=%s%.*s", hex, (int)(line.n - at), line.p + at);
 }
 
 void from_record(struct buf *out, struct bytes line)
@@ -95,7 +112,7 @@ void from_record(struct buf *out, struct bytes line)
 					 eq ? (struct bytes){eq + 1, w.n - n - 1} : l.args[++i]);
 		}
 		if (f.path.n && !f.sha256.n && digest(f.path, &hex, &why))
-			buf_printf(out, " --sha256=%s", buf_str(&hex));
+			add_digest(out, line, buf_str(&hex));
 	}
 	command_line_free(&l);
 	buf_free(&why);

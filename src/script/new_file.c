@@ -16,6 +16,8 @@ static int write_and_close(int fd, struct bytes content)
 		else if (errno != EINTR)
 			error = errno;
 	}
+	if (!error && fsync(fd) < 0 && errno != EINVAL)
+		error = errno;
 	return close(fd) < 0 && !error ? errno : error;
 }
 

@@ -29,9 +29,11 @@ void server_replay(struct member *m, const struct request *req, uint64_t auth_re
 
 void server_replay_end(struct member *m, struct store_image *image)
 {
-	struct membership members = image->membership;
+	const struct store_image before = *image;
 
 	*image = *server_image(m);
-	image->membership = members;
+	image->membership = before.membership;
+	image->conf = before.conf;
+	image->term = before.term;
 	server_free(m);
 }

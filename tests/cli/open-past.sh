@@ -19,6 +19,8 @@ is 'get after a move' "$(answer $db 'goto 12\nback\nget d' | tail -1)" 1
 is 'a compacted revision' "$(answer $db 'goto 3')" ''
 has "$work/err" 'revision 3 has been compacted: 9 to 16 can be read'
 is 'undelete since' "$(answer $db 'undelete "" --prefix --since=11' | grep -c '^put')" 3
+answer $db 'undelete "" --prefix' >/dev/null
+has "$work/err" 'keys deleted up to revision 9 are compacted'
 is 'undelete without a value' "$(answer tests/fixtures/tombstone-at-compact-35.db 'undelete a')" ''
 has "$work/err" 'a compaction has removed the last value'
 answer $db 'show numbers' >/dev/null
@@ -44,6 +46,10 @@ answer "$work/k.db" 'show numbers --limit=0\nhistory /registry/lease --prefix\nl
 has "$work/out" 'encrypted (aescbc)'
 has "$work/out" "$(sed -n 's/^  renewTime: "\(.*\)\..*/\1Z/p' $values/lease.yaml)  put /registry/lease <Lease, "
 has "$work/err" 'auger decode comes directly behind a get'
+
+printf 'put k%s @repeat(50000,x)\n' 1 2 3 4 5 | sed "\$a\\
+snapshot save $work/long.db --to-host" | "$ETCDSCOPE" run - >/dev/null
+is 'filters of a long answer' "$(answer "$work/long.db" 'get k --prefix | wc -l\nget k --prefix | grep k\nget k --prefix | head -1' | tr '\n' ' ')" '10 k1 k2 k3 k4 k5 k1 '
 
 # No file is replaced
 sum=$(cksum <"$work/k.db")

@@ -46,12 +46,18 @@ cp tests/fixtures/plain.db "$work/h.db"
 is 'status with another file' $? 2
 has "$work/err" 'h.db is another file than the one this began with'
 
+(cd "$work" && printf 'new --from=h.db # my backup\nsave t.scope\n' | HOME=$work "$ETCDSCOPE" repl) >"$work/out" 2>"$work/err"
+is 'the digest beside a comment' "$(grep -c '^new[^#]* --sha256=' "$work/t.scope")" 1
+
 # Damage: a page that is no page, a file that ends early
 cp tests/fixtures/kubernetes.db "$work/k.db"
 dd if=/dev/zero of="$work/k.db" bs=4096 seek=9 count=1 conv=notrunc 2>/dev/null
 ask "$work/k.db" 'get a\n'
 is 'status of a damaged file' $status 0
 has "$work/err" 'page 9 is broken'
+ask "$work/k.db" 'undelete compact_rev_key\ndiff end start --script\n'
+has "$work/out" 'Made from a DAMAGED file'
+has "$work/err" 'the script would delete keys'
 head -c 300 tests/fixtures/plain.db >"$work/short.db"
 ask "$work/short.db" 'get a\n'
 has "$work/err" 'the file ends'

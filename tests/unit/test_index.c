@@ -197,6 +197,7 @@ static void test_rows_are_found_after_they_have_moved(void **state)
 	    index_fetch(&read->index, index_version(&read->index, read->index.order[0], 0), &kv));
 	assert_non_null(strstr(buf_str(&read->notes.text), "`reload`"));
 	assert_int_equal(ftruncate(fd, 0), 0);
+	assert_int_equal(read->backend.file.bytes.p[PAGE], 0); /* no SIGBUS */
 	assert_false(index_fetch(&read->index, &read->index.rows.v[read->index.rows.n - 1], &kv));
 	close(fd);
 	source_free(read);
