@@ -84,6 +84,13 @@ const struct object *codec_decode(struct process *p, const struct resource *r, s
 	cJSON *tree = object_decode(clear_text(p, stored.value, &room), stored.revision, NULL);
 
 	buf_free(&room);
+	if (tree && object_head(stored.value).form == OBJECT_JSON) { /* put by hand: any types */
+		tree_set_text(tree, "apiVersion", r->api_version);
+		object_encode(&room, tree);
+		cJSON_Delete(tree);
+		tree = object_decode(buf_bytes(&room), stored.revision, NULL);
+		buf_free(&room);
+	}
 	if (tree_is(tree, "kind", r->kind))
 		*last = o = meta_object(heap_of(p), r, stored,
 					kube_keep(heap_of(p), tree, like ? like->tree : NULL));

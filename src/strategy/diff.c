@@ -4,8 +4,6 @@
  * this one does not is removed.  What neither says belongs to somebody else and stays: defaults, status,
  * the replicas that a person scaled.
  */
-#include <stdlib.h>
-
 #include "object/json.h"
 #include "strategy/patch.h"
 #include "strategy/strategy.h"
@@ -126,6 +124,8 @@ static cJSON *diff_map(struct three maps, const struct shape *message, bool reta
 		struct three three = {tree_entry(maps.original, name), entry,
 				      tree_entry(maps.current, name)};
 
+		if (tree_equal(entry, three.current) && tree_equal(entry, three.original))
+			continue;
 		if (cJSON_IsObject(entry) && cJSON_IsObject(three.current))
 			add_part(patch, "", name,
 				 diff_map(three, shape_inside(field),

@@ -4,6 +4,8 @@
  * and so is a node with the entry ".".  A write takes the fields that it changes from all managers and
  * gives them to its own (Kubernetes: apimachinery/pkg/util/managedfields).
  */
+#include <stdlib.h>
+
 #include "object/json.h"
 #include "object/object.h"
 #include "strategy/patch.h"
@@ -43,7 +45,7 @@ static bool has_owned_elements(const struct shape *field)
 	return field->flags & (SHAPE_MAP | SHAPE_MERGE) && !listed(field->name, whole);
 }
 
-/* Puts a node into a set (which is made if it is NULL), in the order of keys. */
+/* Puts a node into a set (which is made if it is NULL). */
 static void insert(cJSON **set, const char *prefix, const char *name, cJSON *node)
 {
 	struct buf key = {0};
@@ -55,13 +57,6 @@ static void insert(cJSON **set, const char *prefix, const char *name, cJSON *nod
 	buf_puts(&key, prefix);
 	buf_puts(&key, name);
 	cJSON_AddItemToObject(*set, key.p, node);
-	while (node != (*set)->child && strcmp(node->prev->string, key.p) > 0) {
-		cJSON *later = (*set)->child;
-
-		while (strcmp(later->string, key.p) <= 0)
-			later = later->next;
-		cJSON_AddItemToArray(*set, cJSON_DetachItemViaPointer(*set, later));
-	}
 	buf_free(&key);
 }
 
@@ -177,6 +172,20 @@ static cJSON *as_typed(cJSON *object, bool whole)
 	return typed;
 }
 
+static void sort_set(cJSON *set)
+{
+	const cJSON **sorted = tree_sorted(set);
+
+	for (const cJSON **entry = sorted; *entry; entry++) {
+		cJSON *node = tree_get(*entry, "");
+
+		cJSON_AddItemToArray(set, cJSON_DetachItemViaPointer(set, node));
+		if (node && node->child)
+			sort_set(node);
+	}
+	free(sorted);
+}
+
 static bool comes_before(const cJSON *a, const cJSON *b)
 {
 	static const char *const keys[] = {"time", "manager", "subresource"};
@@ -241,6 +250,7 @@ void strategy_track_fields(cJSON *object, const cJSON *old, const char *manager,
 	if (tree_first(written, "")) {
 		cJSON *own = entry_of(entries, object, manager, subresource);
 		unite(tree_map(own, "fieldsV1"), written);
+		sort_set(tree_get(own, "fieldsV1"));
 		if (strcmp(subresource, "scale") != 0)
 			tree_set_time(own, "time", now_us);
 	}

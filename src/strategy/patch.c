@@ -22,6 +22,8 @@ cJSON *patch_partner(const cJSON *list, const char *key, const cJSON *element)
 {
 	const cJSON *wanted = tree_get(element, key);
 
+	if (cJSON_IsString(wanted))
+		return tree_find(list, "", key, wanted->valuestring);
 	tree_each (other, list, "")
 		if (tree_equal(tree_get(other, key), wanted))
 			return other;
