@@ -4,6 +4,7 @@
 
 #include "base/text_form.h"
 #include "rpc/words.h"
+#include "script/from.h"
 #include "script/rows.h"
 #include "serve/serving.h"
 
@@ -24,18 +25,19 @@ bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf
 static bool feed_line(struct serving *sv, struct command_line *l, struct bytes text,
 		      struct buf *why)
 {
-	struct buf other = {0};
+	struct buf other = {0}, recorded = {0};
 
 	if (!command_line_read(l, text, why) || !passwords_can_hide(l, why))
 		return false;
 	if (!l->row || l->row->layer == LAYER_SCREEN)
 		return true;
-	bool ok =
-	    feed_command(&sv->feed, script_rewrite(sv, l, &other) ? buf_bytes(&other) : text, why);
+	from_record(&recorded, script_rewrite(sv, l, &other) ? buf_bytes(&other) : text);
+	bool ok = feed_command(&sv->feed, buf_bytes(&recorded), why);
 	if (!ok && !why->n)
 		buf_printf(why, "%s cannot stand in a script that is served: leave it out",
 			   l->row->name);
 	buf_free(&other);
+	buf_free(&recorded);
 	return ok;
 }
 

@@ -78,11 +78,15 @@ class Screen:
             assert select.select([self.fd], [], [], PATIENCE)[0], "the screen does not answer"
             seen += os.read(self.fd, 1 << 16)
 
+    def cpu_ms(self):
+        return int(read("/proc/%d/schedstat" % self.process.pid).split()[0]) / 1e6
+
     def answer_ms(self):
-        begin = time.monotonic()
+        """By the clock, and by the program's processor time, which says more on a busy machine."""
+        begin, cpu = time.monotonic(), self.cpu_ms()
         os.write(self.fd, b"\x1b[24~")
         self.read_until(b"\x1b]2;")
-        return (time.monotonic() - begin) * 1000
+        return (time.monotonic() - begin) * 1000, self.cpu_ms() - cpu
 
     def descriptors(self):
         self.answer_ms()
@@ -113,9 +117,9 @@ def endure(stack, seconds):
         last = c.start("KV/Put", {1: "last"})
         print("%d rounds; at the end:" % rounds, last.status()[1] or "revision %d" % last.next()[1, 3])
     print(re.search(r"VmHWM.*", read("/proc/%d/status" % screen.process.pid)).group(0))
-    times.sort()
-    print("a key is answered in %.0f ms (median), %.0f ms (99 %%), %.0f ms (slowest)" % (
-        times[len(times) // 2], times[len(times) * 99 // 100], times[-1]))
+    for name, ms in zip(("clock", "processor"), map(sorted, zip(*times))):
+        print("a key is answered in %.0f ms (median), %.0f ms (99 %%), %.0f ms (slowest) of the %s" % (
+            ms[len(ms) // 2], ms[len(ms) * 99 // 100], ms[-1], name))
     screen.process.terminate()
     assert screen.process.wait(PATIENCE) == 0
 
