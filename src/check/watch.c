@@ -99,8 +99,10 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 		s->next_rev =
 		    x->asked_rev ? x->asked_rev : world_member(w, x->at)->store.current_rev + 1;
 	}
-	if (x->repeats) /* etcd's own fault: it gets a change again, or never */
+	if (x->repeats) { /* etcd's own fault: it gets a change again, or never */
 		s->next_rev = from;
+		s->told_rev = 0;
+	}
 	if (from > s->next_rev)
 		check_break(c, "Watches Are Resumable", member_bit(x->at),
 			    "w%u goes on at revision %lld at S%u; it is complete only below %lld",

@@ -153,7 +153,7 @@ static void draw_watch(struct drawing *d, struct action *a)
 	a->how =
 	    a->kind == ACT_WATCH && draw_below(d, 4) == 0 ? (uint8_t)(1 + draw_below(d, 2)) : 0;
 	a->flag2 = a->kind == ACT_WATCH && draw_below(d, 8) == 0;
-	a->at = a->kind == ACT_WATCH && draw_below(d, 6) == 0;
+	a->at = a->kind == ACT_WATCH && draw_below(d, 4) == 0;
 	draw_user(d, a);
 	d->nwatches++;
 	d->pinned = a->member;

@@ -42,11 +42,13 @@ static void draw_intervals(struct config *c, struct prng *g)
 		c->kube_compact_ms = 300 + 100 * (int64_t)prng_below(g, 20);
 		c->kube_apiservers = 1 + (uint32_t)prng_below(g, 3);
 	}
-	if (chance(g, 4))
+	if (chance(g, 4)) {
 		c->progress_notify_ms = 100 + 100 * (int64_t)prng_below(g, 20);
-	else if (c->heartbeat_ms < 1000 &&
-		 chance(g, 16)) /* a report falls between two looks after victims */
-		c->progress_notify_ms = 4 + (int64_t)prng_below(g, 6);
+	} else if (c->heartbeat_ms < 1000 && chance(g, 16)) {
+		/* two reports fall between two looks after victims */
+		c->progress_notify_ms = 3 + (int64_t)prng_below(g, 2);
+		c->watch_channel = 1;
+	}
 }
 
 /* Two classes of faults in three. */

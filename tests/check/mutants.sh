@@ -41,7 +41,7 @@ mutant()
 		return
 	fi
 	if ! compile -iquote "$(dirname "$file")" -c -o "$work/broken.o" "$work/broken.c" ||
-		! compile -o "$work/sim" "$work/main.o" "$work/broken.o" "$build/libetcdscope.a" -Wl,-z,muldefs -lmd -lm; then
+		! compile -o "$work/sim" "$work/main.o" "$work/broken.o" "$build/libetcdscope.a" -s -Wl,-z,muldefs -lcjson -lyaml -lmd -lm; then
 		echo "FAIL $name: does not compile"
 		failed=$((failed + 1))
 		return
@@ -73,7 +73,7 @@ mutant synced-tail-lost src/wal/wal.c \
 mutant append-without-looking src/raft/log.c '/^bool log_maybe_append/,/^}/s/!log_match_term(l, m->index, m->log_term)/m->index > log_last_index(l)/' \
 	'Log Matching,State Machine Safety'
 mutant read-without-read-index src/server/propose.c \
-	's/^\tw->phase = WAIT_READ_NEXT;/\tw->phase = WAIT_APPLIED, server_serve_reads(m, env);/' 'Linearizable Read'
+	's/^\tw->phase = WAIT_READ_NEXT;/\tw->phase = WAIT_APPLIED, m->reads_wait = true, server_serve_reads(m, env);/' 'Linearizable Read'
 mutant read-rides-on-an-older-question src/server/propose.c \
 	's/w->phase = WAIT_READ_NEXT;/w->phase = m->read_until_ms == INT64_MAX ? WAIT_READ_NEXT : WAIT_READ;/' \
 	'Linearizable Read'
@@ -93,7 +93,7 @@ mutant watch-misses-a-change src/watch/watchable.c '/^static size_t notify_one/,
 	'Watches Are Atomic,Watches Are Reliable'
 mutant watch-shows-the-wrong-previous src/watch/watchable.c 's/x->prev_kv ? row_previous(m, r) : NULL/x->prev_kv ? r : NULL/' \
 	'Watches Show The Previous Value'
-mutant synced-too-early src/watch/watchable.c 's/x.min_rev = x.start_rev > 0 ? x.start_rev/x.min_rev = x.start_rev > 0 ? x.start_rev + 1/' \
+mutant synced-too-early src/watch/watchable.c 's/x->start_rev > 0 ? x->start_rev/& + 1/' \
 	'Watches Are Reliable,Watches Show What Happened'
 mutant watch-ignores-its-filter src/watch/watchable.c 's/row_is_tombstone(r) ? x->no_delete : x->no_put/false/' \
 	'Watches Are Filtered'
@@ -101,7 +101,7 @@ mutant watch-has-no-previous src/watch/watchable.c 's/x->prev_kv ? row_previous(
 	'Watches Show The Previous Value'
 mutant watch-shows-an-older-row src/watch/watchable.c 's/struct event e = {r, /struct event e = {row_previous(m, r) ? row_previous(m, r) : r, /' \
 	'Watches Show What Happened,Watches Are Ordered,Watches Are Bookmarkable'
-mutant victim-loses-what-waits src/watch/victims.c '/^void watchable_retry_victims/,/^}/s/^\t\tvec_push(&w->queue, v.response);//' \
+mutant victim-loses-what-waits src/watch/victims.c '/^void watchable_retry_victims/,/^}/s/^\t\twatch_queue(w, x, v.response);//' \
 	'Watches Are Reliable,Watches Are Bookmarkable'
 mutant victim-is-synced-at-once src/watch/victims.c 's/x->min_rev <= m->current_rev ? WATCHER_UNSYNCED : WATCHER_SYNCED/WATCHER_SYNCED/' \
 	'Watches Are Reliable,Watches Are Bookmarkable'
