@@ -12,6 +12,8 @@ bool call_has_text(const struct call *c, const char *command)
 	size_t n = c->text ? strlen(c->text) : 0;
 
 	command = without_actor(command);
+	if (n > CALL_TEXT_MAX)
+		return strncmp(c->text, command, CALL_TEXT_MAX) == 0;
 	return n && strncmp(c->text, command, n) == 0 && (!command[n] || command[n] == ' ');
 }
 

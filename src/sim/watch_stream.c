@@ -186,7 +186,7 @@ void watch_client_ask_progress(struct world *w, struct member *m, uint64_t strea
 	if (!c || c->gone || c->state == WATCH_IS_CUT || c->at != m->number)
 		return;
 	size_t end = c->session ? w->watches.n : c->number;
-	for (size_t i = c->session ? 0 : end - 1; i < end; i++) {
+	for (size_t i = (c->session ? c->session : end) - 1; i < end; i++) {
 		const struct watch_client *x = &w->watches.v[i];
 		bool same = x == c || (c->session && x->session == c->session);
 		if (same && !x->gone && x->stream && x->at == c->at &&

@@ -253,8 +253,9 @@ static int next_key(void *arg, wchar_t *c)
 			app_draw(a);
 		if (next_pasted(a, c))
 			return 1;
-		key = (a->opening ? app_key_while_opening
-				  : app_wait_for_key)(a, more_ms ? more_ms : patience_ms(a));
+		int wait_ms = more_ms ? more_ms : patience_ms(a);
+		key = a->opening ? app_key_while_opening(a, wait_ms, app_draw)
+				 : app_wait_for_key(a, wait_ms);
 		if (a->test_mode && key == K_F12)
 			barrier(a);
 		else if (key)

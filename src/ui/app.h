@@ -134,6 +134,6 @@ void app_look_at_clients(struct app *a);
 bool app_host_takes(struct app *a, const char *command);
 
 /* app_opening.c: tty_key, but a long script is read on while no key comes. */
-uint32_t app_key_while_opening(struct app *a, int timeout_ms);
+uint32_t app_key_while_opening(struct app *a, int timeout_ms, void (*draw)(struct app *));
 
 #endif

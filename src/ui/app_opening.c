@@ -27,13 +27,23 @@ static bool needs_no_more(const struct app *a, uint32_t key)
 	return key == 'q' || (steps && player_step_number(a->p) + 2 < player_steps(a->p));
 }
 
-uint32_t app_key_while_opening(struct app *a, int timeout_ms)
+static void read_to_the_end(struct app *a, void (*draw)(struct app *))
+{
+	app_notice(a, "Reading the rest of the script ...");
+	a->panes = PANES_CHANGED;
+	draw(a);
+	buf_clear(&a->v.notice);
+	while (a->opening && !signals_ending())
+		take_turn(a);
+}
+
+uint32_t app_key_while_opening(struct app *a, int timeout_ms, void (*draw)(struct app *))
 {
 	uint32_t key = tty_key(a->tty, timeout_ms < 0 ? 0 : timeout_ms);
 
 	if (!key && timeout_ms < 0)
 		take_turn(a);
-	while (a->opening && key && !needs_no_more(a, key) && !signals_ending())
-		take_turn(a);
-	return a->quit ? 0 : key;
+	if (key && !needs_no_more(a, key))
+		read_to_the_end(a, draw);
+	return a->quit || signals_ending() ? 0 : key;
 }

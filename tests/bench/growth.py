@@ -11,6 +11,7 @@ import sys
 import tempfile
 
 BOUND = 30
+KIB_A_THING = 16  # a thing takes up to four commands, or a lease and two jobs
 
 
 def each(n, *lines):
@@ -47,7 +48,7 @@ CASES = {
         lambda n: each(n, "role add r{}", "user add u{}:pw", "user grant-role u{0} r{0}") + each(n, "role delete r{}"), "deleted"),
     "permissions of one role": (lambda n: "role add r\n" + each(n, "role grant-permission r read /k{}"), "updated"),
     "joined lines": (lambda n: "put /k \\\n" + each(10 * n, " \\") + "v" * n + "\nget /k\n", "v"),
-    "keys": (lambda n: each(n, "put /k{} v"), "OK"),
+    "keys": (lambda n: each(n, "put /key{:07} " + "v" * 64), "OK"),
 }
 
 
@@ -69,15 +70,23 @@ def cost(program, name, n):
 def grows_well(program, name, n):
     for _ in range(3):
         small, large = cost(program, name, n), cost(program, name, 10 * n)
-        good = all(more <= BOUND * less for less, more in zip(small, large))
+        good = large[0] <= BOUND * small[0] and large[1] - small[1] <= KIB_A_THING * 9 * n
         if good:
             break
     print(f"{name:30} {small[0]:7.3f} s {large[0]:7.3f} s {large[1] // 1024:5} MiB", "" if good else "GROWS TOO FAST", flush=True)
     return good
 
 
+def history_is_small(program):
+    """A command of the benchmark's size keeps at most 2 KiB."""
+    kib = (cost(program, "keys", 90000)[1] - cost(program, "keys", 10000)[1]) / 80000
+    print(f"history: {kib:.2f} KiB a command", "" if kib <= 2 else "IS TOO MUCH")
+    return kib <= 2
+
+
 def main(program, n="1000", part=""):
-    return not all([grows_well(program, name, int(n)) for name in CASES if part in name])
+    good = [grows_well(program, name, int(n)) for name in CASES if part in name]
+    return not all(good + [part not in "keys" or history_is_small(program)])
 
 
 sys.exit(main(*sys.argv[1:]))

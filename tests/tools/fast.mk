@@ -15,7 +15,7 @@ endif
 fast_flags += $(shell $(CC) -mstringop-strategy=libcall -E -x c /dev/null >/dev/null 2>&1 && echo -mstringop-strategy=libcall)
 make_fast = $(MAKE) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(fast_flags))
 
-$(fast)/.trained: $(src) $(main) $(headers) $(bench) $(B)/.flags
+$(fast)/.trained: $(src) $(main) $(headers) $(bench) $(demos) $(B)/.flags
 	$(Q)$(if $(filter 0,$(is_clang)),,command -v $(PROFDATA) >/dev/null || \
 		{ echo 'make fast needs llvm-profdata with clang (Debian: llvm); FAST=no installs the plain build' >&2; exit 1; })
 	+$(Q)$(MAKE) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) -fprofile-generate=$(profile)) $(fast)/etcdscope $(fast)/etcdscope-bench
