@@ -129,7 +129,7 @@ static void draw_entries(struct browser *b, struct canvas *c)
 		buf_puts(&text, "   THE LOGS AGREE");
 	canvas_text(c, 1, ROW_PLACE, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
 	canvas_puts(c, 1, ROW_CHANGE, STYLE_HINT,
-		    "[term] committed   (term) not known to be   ×term replaced   ! conflict");
+		    "[term] committed   (term) not known to be   ×term replaced   ! logs differ");
 	buf_free(&text);
 }
 

@@ -35,16 +35,16 @@ static void draw_cell(struct canvas *c, struct rect r, enum style style, struct 
 	buf_clear(text);
 }
 
-/* Of "~2026-01-01T12:00:03Z" the sign and the time of day. */
-static void draw_clock(struct canvas *c, int x, int y, struct date date)
+/* The time of day; of a row that was written on another day than the bar shows, the date. */
+static void draw_clock(struct canvas *c, int x, int y, struct date date, struct date shown)
 {
+	const int64_t day = INT64_C(86400000000);
+	bool same_day = date.us / day == shown.us / day;
 	struct buf text = {0};
 
-	date_put(&text, date);
-	const char *clock = strchr(buf_str(&text), 'T');
-	if (clock)
-		canvas_printf(c, x, y, STYLE_HINT, "%c%.8s",
-			      date.kind == DATE_EXACT ? ' ' : text.p[0], clock + 1);
+	buf_puts(&text, date.kind == DATE_EXACT ? " " : "");
+	date_put(&text, date); /* ~2026-01-01T12:00:03Z */
+	canvas_printf(c, x, y, STYLE_HINT, "%c%.8s", text.p[0], text.p + (same_day ? 12 : 3));
 	buf_free(&text);
 }
 
@@ -74,7 +74,7 @@ static void draw_row(struct browser *b, struct canvas *c, int y, const struct in
 
 	canvas_printf(c, 0, y, style, "%*" PRId64, k.revision, r->main);
 	if (k.time)
-		draw_clock(c, k.time, y, dates_of(&x->dates, r->main));
+		draw_clock(c, k.time, y, dates_of(&x->dates, r->main), dates_of(&x->dates, rev));
 	put_key(&text, index_key(x, r), c->columns);
 	draw_cell(c, (struct rect){k.key, y, k.value - k.key - 2, 1}, style, &text, true);
 	if (!value)

@@ -144,6 +144,10 @@ bool backend_open(struct backend *b, struct mapping file, struct heap *h, struct
 		notes_damage(notes, "both meta pages are broken (%s)", buf_str(&what));
 		good = true;
 	}
+	if (good && !reach.nfaults && !b->digest && file.bytes.n % SECTOR)
+		notes_damage(notes,
+			     "byte %zu: the file ends neither with a page nor with a SHA-256",
+			     file.bytes.n);
 	if (good) {
 		backend_tell_faults(b, &reach);
 		read_state(b, h);

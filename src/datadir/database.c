@@ -167,5 +167,8 @@ bool database_replay(struct source *s, uint64_t last, struct buf *why)
 	index_finish(&s->index);
 	notes_add(&s->notes, "the store shown is made in memory, from the log up to entry %" PRIu64,
 		  last);
+	if (last < disk_log_last(&s->log))
+		notes_add(&s->notes, "`replay %" PRIu64 "` also applies the entries behind it",
+			  disk_log_last(&s->log));
 	return true;
 }

@@ -305,14 +305,19 @@ static void end_rows(struct index *x)
 {
 	struct index_build *b = x->build;
 
+	if (x->rows.n && !b->tree_rows && !x->backend->image.consistent_index)
+		notes_add(x->backend->notes,
+			  "leases, users, members and the compacted revision are lost");
 	if (x->rows.n > b->tree_rows)
 		merge_salvaged(x);
 	if (x->rows.n && x->rows.v[x->rows.n - 1].main > x->revision)
 		x->revision = x->rows.v[x->rows.n - 1].main;
 	tell_missing(x);
 	if (b->gaps.n)
-		notes_add(x->backend->notes,
-			  "rows may be lost: a key may be missing, or show an older value");
+		notes_add(
+		    x->backend->notes,
+		    "rows may be lost: a key may be missing, or show an older value; lost pages "
+		    "count as free");
 	mapping_release(&x->backend->file);
 	names_seal(&x->keys);
 	b->sort = names_sort_begin(&x->keys);

@@ -78,8 +78,11 @@ static struct response ask_auth(struct query *q, enum request_kind kind, struct 
 {
 	struct request req = {.kind = kind, .auth = {.user = name, .role = name}};
 	struct response r = query_response(q, kind);
+	struct auth auth = image_of(q)->auth;
 
-	r.error = auth_apply(&image_of(q)->auth, q->heap, &req, &r);
+	/* Whoever has the file needs no login. */
+	auth.enabled = auth.enabled && kind == REQ_AUTH_STATUS;
+	r.error = auth_apply(&auth, q->heap, &req, &r);
 	answer(q, &r, req);
 	return r;
 }

@@ -76,7 +76,8 @@ uint64_t entries_next(const struct inspector *in, uint64_t index)
 	return next;
 }
 
-void entries_put_lines(struct buf *out, const struct inspector *in, uint64_t index)
+void entries_put_lines(struct buf *out, const struct inspector *in, uint64_t index,
+		       const int *widths)
 {
 	variants list = variants_at(in, index);
 
@@ -84,7 +85,7 @@ void entries_put_lines(struct buf *out, const struct inspector *in, uint64_t ind
 		const struct variant *v = &list.v[k];
 		buf_printf(out, "%8" PRIu64 " %5" PRIu64 "  ", index, v->of[v->first]->term);
 		for (size_t i = 0; i < in->n; i++)
-			buf_printf(out, "%-12s",
+			buf_printf(out, "%-*s ", widths[i],
 				   v->of[i] ? entry_standing(in->sources[i], v->of[i]) : "-");
 		entry_put_request(out, in->sources[v->first], v->of[v->first], false);
 		buf_putc(out, '\n');

@@ -11,8 +11,9 @@ void entry_put_request(struct buf *out, struct source *s, const struct log_entry
 /* The first index from this one on at which a member has or had an entry; 0: there is none. */
 uint64_t entries_next(const struct inspector *in, uint64_t index);
 
-/* A line for each different entry at the index: term, who holds it and how, request. */
-void entries_put_lines(struct buf *out, const struct inspector *in, uint64_t index);
+/* A line for each different entry at the index: term, a column of the given width for each member, request. */
+void entries_put_lines(struct buf *out, const struct inspector *in, uint64_t index,
+		       const int *widths);
 /* The same at length, with the state of each member when it wrote the entry. */
 void entries_put_details(struct buf *out, const struct inspector *in, uint64_t index, bool whole);
 /* The same as elements of a JSON array. */

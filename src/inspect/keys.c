@@ -1,6 +1,7 @@
 /* get and watch, answered from the index as a member would answer them.  Long answers are printed a
  * key at a time. */
 #include "cmd/watch_start.h"
+#include "datadir/entry_text.h"
 #include "etcdctl/operations.h"
 #include "etcdctl/rows.h"
 #include "inspect/query.h"
@@ -103,8 +104,6 @@ static void print_each(struct query *q, const struct request *req, const found_r
 			buf_puts(q->out, i ? "," : "");
 			print_message_json(q->out, &schema_row, &row);
 		} else if (row) {
-			bool is_yaml = query_decodes(q) && q->job.pipes[0].kind == PIPE_YAML;
-			buf_puts(q->out, i && is_yaml ? "---\n" : "");
 			command_print(q->shell, &q->job, &one, req);
 		}
 	}
@@ -168,6 +167,21 @@ static void run_get(struct query *q)
 
 /* ---- watch: the past alone, so it ends ---- */
 
+/* In a line of text an object of Kubernetes stands as its kind and size. */
+static const struct row *event_row(struct query *q, const struct index_row *r)
+{
+	struct buf summary = {0};
+	struct key_value kv;
+
+	if (q->json || !r->kind || !index_fetch(q->index, r, &kv))
+		return read_row(q, r, false);
+	value_put_short(&summary, kv.value);
+	kv.value = buf_bytes(&summary);
+	const struct row *row = key_value_row(&kv, q->heap);
+	buf_free(&summary);
+	return row;
+}
+
 static void print_events(struct query *q, const struct watch_options *o)
 {
 	struct index *x = q->index;
@@ -179,8 +193,7 @@ static void print_events(struct query *q, const struct watch_options *o)
 			continue;
 		const struct index_row *before = o->prev_kv ? index_before(x, r) : NULL;
 		heap_clear(q->heap);
-		struct event e = {read_row(q, r, false),
-				  before ? read_row(q, before, false) : NULL};
+		struct event e = {event_row(q, r), before ? event_row(q, before) : NULL};
 		if (q->stopped)
 			return;
 		if (q->json) {

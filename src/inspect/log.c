@@ -4,22 +4,22 @@
 #include "inspect/entry.h"
 #include "inspect/query.h"
 
-static void begin_log(struct query *q)
+/* widths: of each member's column. */
+static void begin_log(struct query *q, int widths[SOURCES_MAX])
 {
-	enum { COLUMN = 11 };
+	enum { NARROWEST = sizeof "overwritten" - 1 };
 	struct buf name = {0};
 
 	buf_puts(q->out, q->json ? "{\"members\":[" : "   index  term  ");
 	for (size_t i = 0; i < q->in->n; i++) {
 		buf_clear(&name);
 		inspector_put_name(&name, q->in, i);
-		const char *end = name.p + (name.n > COLUMN ? name.n - COLUMN : 0);
-		while ((*end & 0xc0) == 0x80) /* inside a character */
-			end++;
+		int columns = text_columns(buf_bytes(&name));
+		widths[i] = columns > NARROWEST ? columns : NARROWEST;
 		if (q->json)
 			report_text(q->out, NULL, name.p);
 		else
-			buf_printf(q->out, "%-*s ", COLUMN, end);
+			buf_printf(q->out, "%s%*s ", name.p, widths[i] - columns, "");
 	}
 	buf_puts(q->out, q->json ? "],\"entries\":[" : "request\n");
 	buf_free(&name);
@@ -28,14 +28,18 @@ static void begin_log(struct query *q)
 static void run_log(struct query *q)
 {
 	int64_t from = 1, to = INT64_MAX;
+	int widths[SOURCES_MAX];
 
 	if ((q->p.args.n > 0 && !query_number(q, q->p.args.v[0], &from)) ||
 	    (q->p.args.n > 1 && !query_number(q, q->p.args.v[1], &to)))
 		return;
-	begin_log(q);
+	begin_log(q, widths);
 	for (uint64_t i = entries_next(q->in, (uint64_t)from);
 	     i && i <= (uint64_t)to && query_goes_on(q); i = entries_next(q->in, i + 1))
-		(q->json ? entries_report : entries_put_lines)(q->out, q->in, i);
+		if (q->json)
+			entries_report(q->out, q->in, i);
+		else
+			entries_put_lines(q->out, q->in, i, widths);
 	buf_puts(q->out, q->json ? "]}\n" : "");
 }
 

@@ -17,7 +17,8 @@ void server_replay(struct member *m, const struct request *req, uint64_t auth_re
 {
 	const struct server_settings settings = {
 	    .etcd_version = 34, .max_txn_ops = UINT32_MAX, .max_request_bytes = INT64_MAX};
-	const struct proposal p = {.req = req, .auth_revision = auth_revision};
+	/* All count as clients' calls: a real server writes its own requests as root. */
+	const struct proposal p = {.call = 1, .req = req, .auth_revision = auth_revision};
 	struct server_env env = {.set = &settings};
 
 	heap_clear(m->unheard);

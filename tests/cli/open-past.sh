@@ -41,7 +41,7 @@ for name in pod node deployment lease secret; do
 	printf 'get /registry/%s | auger decode\n' $name | "$ETCDSCOPE" open "$work/k.db" >"$work/yaml"
 	is "$name" "$(grep -v '^  resourceVersion' "$work/yaml")" "$(grep -v '^  resourceVersion' $values/$name.yaml)"
 done
-is 'documents of a range' "$(answer "$work/k.db" 'get /registry/event --prefix -o yaml' | grep -c '^---')" 1
+is 'documents of a range' "$(answer "$work/k.db" 'get /registry/event --prefix -o yaml' | grep -c '^---')" 2
 answer "$work/k.db" 'show numbers --limit=0\nhistory /registry/lease --prefix\nlease list | auger decode' >/dev/null
 has "$work/out" 'encrypted (aescbc)'
 has "$work/out" "$(sed -n 's/^  renewTime: "\(.*\)\..*/\1Z/p' $values/lease.yaml)  put /registry/lease <Lease, "
@@ -50,6 +50,15 @@ has "$work/err" 'auger decode comes directly behind a get'
 printf 'put k%s @repeat(50000,x)\n' 1 2 3 4 5 | sed "\$a\\
 snapshot save $work/long.db --to-host" | "$ETCDSCOPE" run - >/dev/null
 is 'filters of a long answer' "$(answer "$work/long.db" 'get k --prefix | wc -l\nget k --prefix | grep k\nget k --prefix | head -1' | tr '\n' ' ')" '10 k1 k2 k3 k4 k5 k1 '
+
+answer "$work/k.db" 'watch /registry/pod --rev=1' >/dev/null
+has "$work/out" 'PUT /registry/pod "<Pod, 2.9 kB>"'
+
+printf '%s\n' 'user add root:pw' 'user grant-role root root' 'auth enable' "snapshot save $work/auth.db --to-host --user=root:pw" |
+	"$ETCDSCOPE" run - >/dev/null
+is 'a user, without a login' "$(answer "$work/auth.db" 'user get root' | tail -1)" 'Roles: root'
+echo "new --from=$work/auth.db" | "$ETCDSCOPE" run - >"$work/out"
+has "$work/out" 'authentication is turned off'
 
 # No file is replaced
 sum=$(cksum <"$work/k.db")

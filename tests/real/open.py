@@ -134,6 +134,10 @@ def reading():
         size = int(m.post("maintenance/status")["dbSize"])
         assert abs(numbers[estimate] - size) < size / 10, (estimate, numbers[estimate], size)
         m.ctl("compact", "--physical", str(numbers["revision"]), check=False)
+    for line in "user add root:pw", "user grant-role root root", "auth enable", "put by-nobody 1", "put by-root 1 --user=root:pw":
+        m.ctl(*line.split(), check=False)
+    keys = m.ctl("get", "by-", "--prefix", "--user=root:pw")  # its login records the commit of the puts
+    same("a log with a refused put", ours("reading/member/wal", "get by- --prefix"), keys)
 
 
 def undeleting():
