@@ -4,7 +4,8 @@
 #include "print/go_number.h"
 
 /* `target` is a number, a name, or empty for the same number. */
-static cJSON *add_port(cJSON *service, int64_t number, const char *target, const char *protocol)
+static cJSON *add_port(struct kubectl *k, cJSON *service, int64_t number, const char *target,
+		       const char *protocol)
 {
 	cJSON *port = tree_append(service, "spec.ports", cJSON_CreateObject());
 
@@ -14,6 +15,8 @@ static cJSON *add_port(cJSON *service, int64_t number, const char *target, const
 		tree_set_int(port, "targetPort", number);
 	else
 		tree_set_text(port, "targetPort", target);
+	if (*target && !*tree_text(port, "targetPort") && (number < 1 || number > UINT16_MAX))
+		kubectl_fail(k, "must be between 1 and 65535, inclusive");
 	return port;
 }
 
@@ -27,7 +30,9 @@ static void add_tcp_port(struct kubectl *k, cJSON *service, const char *pair)
 	if (!go_parse_int(bytes_of(own), 10, &number, NULL))
 		kubectl_fail(k, "strconv.ParseUint: parsing %s: invalid syntax",
 			     kubectl_quote(k, own));
-	cJSON *port = add_port(service, number, target, "");
+	if (number > UINT16_MAX || number < 0)
+		kubectl_fail(k, "strconv.ParseUint: parsing \"%s\": value out of range", own);
+	cJSON *port = add_port(k, service, number, target, "");
 	tree_set_textf(port, "name", "%s%s%s", own, *target ? "-" : "", target);
 	tree_set_int(port, "nodePort", kubectl_number(k, "node-port", 0));
 }
@@ -59,13 +64,13 @@ static void expose_ports(struct kubectl *k, cJSON *service, const cJSON *pod)
 	int n = 0;
 
 	if (kubectl_has(k, "port")) {
-		add_port(service, kubectl_number(k, "port", 0), target,
+		add_port(k, service, kubectl_number(k, "port", 0), target,
 			 kubectl_flag(k, "protocol"));
 		return;
 	}
 	tree_each (container, pod, "spec.containers")
 		tree_each (port, container, "ports")
-			tree_set_textf(add_port(service, tree_int(port, "containerPort"), target,
+			tree_set_textf(add_port(k, service, tree_int(port, "containerPort"), target,
 						tree_text(port, "protocol")),
 				       "name", "port-%d", ++n);
 	if (n == 1)

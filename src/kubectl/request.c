@@ -9,6 +9,7 @@
 #include "object/json.h"
 #include "object/object.h"
 #include "strategy/names.h"
+#include "strategy/patch.h"
 #include "strategy/strategy.h"
 
 enum { LARGEST_BODY = 3 << 20 };
@@ -118,6 +119,21 @@ static bool decode_body(struct kubectl *k, struct kube_request *r)
 	    kubectl_format(k, "patch: Invalid value: %s: %s", kubectl_quote(k, text->p), err->p));
 }
 
+static bool can_be_merged(struct kubectl *k, const struct kube_request *r)
+{
+	enum { INTERNAL_ERROR = 500 };
+	const char *name = tree_text(r->body, "metadata.name");
+	struct buf *err = kubectl_buf(k);
+
+	if (!patch_check(k->target->object, r->body, shape_of_object(k->target->object), err))
+		return refuse(k, INTERNAL_ERROR, "", err->p);
+	return !*name || !r->name || strcmp(name, r->name) == 0 ||
+	       refuse(k, HTTP_BAD_REQUEST, "BadRequest",
+		      kubectl_format(
+			  k, "the name of the object (%s) does not match the name on the URL (%s)",
+			  name, r->name));
+}
+
 static bool is_readable(struct kubectl *k, struct kube_request *r)
 {
 	struct buf *err = kubectl_buf(k);
@@ -125,6 +141,8 @@ static bool is_readable(struct kubectl *k, struct kube_request *r)
 
 	if (r->verb == KUBE_LIST && !filter_read(k, r->resource, &filter, err))
 		return refuse(k, HTTP_BAD_REQUEST, "BadRequest", err->p);
+	if (r->verb == KUBE_PATCH && !can_be_merged(k, r))
+		return false;
 	return !r->body || decode_body(k, r);
 }
 

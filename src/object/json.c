@@ -132,6 +132,12 @@ struct style {
 	bool sorted, indented;
 };
 
+/* U+2028 and U+2029 end a line in JavaScript, so Go escapes them. */
+static bool is_separator(const char *s)
+{
+	return s[0] == '\xe2' && s[1] == '\x80' && (s[2] & 0xfe) == 0xa8;
+}
+
 static void put_string(struct buf *out, const char *text, struct style style)
 {
 	buf_putc(out, '"');
@@ -139,13 +145,18 @@ static void put_string(struct buf *out, const char *text, struct style style)
 		size_t n = 0;
 
 		while ((unsigned char)text[n] >= ' ' && text[n] != '"' && text[n] != '\\' &&
-		       text[n] != TREE_NUL[0] &&
+		       text[n] != TREE_NUL[0] && !is_separator(text + n) &&
 		       !(style.sorted && (text[n] == '<' || text[n] == '>' || text[n] == '&')))
 			n++;
 		buf_add_short(out, text, n);
 		text += n;
 		if (!*text)
 			break;
+		if (is_separator(text)) {
+			buf_puts(out, text[2] & 1 ? "\\u2029" : "\\u2028");
+			text += 3;
+			continue;
+		}
 		static const char plain[] = "\"\\\b\f\n\r\t", letters[] = "\"\\bfnrt";
 		const char *known = strchr(plain, *text);
 		bool nul = *text == TREE_NUL[0] && text[1];

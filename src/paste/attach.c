@@ -22,7 +22,7 @@ enum { MOST_MIB = 16 }; /* the API server takes 3 in one request */
 
 struct attachment {
 	struct buf flags, block, *err;
-	bool manifests;
+	bool manifests, of_lesson;
 	bool has_block; /* of its own, or by now */
 	bool has_lines; /* below a line that names a file: they are that file */
 };
@@ -107,6 +107,14 @@ static void attach_directory(struct attachment *a, const char *path)
 	free(entries);
 }
 
+/* A lesson must not carry a person's private files into what that person saves and hands in. */
+static bool is_open_to_lessons(const struct attachment *a, const char *path)
+{
+	if (strncmp(path, "./", 2) == 0)
+		path += 2;
+	return a->manifests && *path != '/' && *path != '.' && !strstr(path, "/.");
+}
+
 static void attach_path(struct attachment *a, const char *path)
 {
 	struct stat st;
@@ -115,6 +123,12 @@ static void attach_path(struct attachment *a, const char *path)
 		add_flag(a, path, NULL);
 	else if (strcmp(path, "-") == 0 || stat(path, &st) < 0)
 		return;
+	else if (a->of_lesson && !is_open_to_lessons(a, path))
+		buf_printf(
+		    a->err,
+		    "%s is not read: a script in a session may name only manifests below the "
+		    "working directory; `etcdscope run --transcript` puts other files into it",
+		    path);
 	else if (S_ISDIR(st.st_mode))
 		attach_directory(a, path);
 	else if (S_ISREG(st.st_mode))
@@ -125,9 +139,9 @@ static void attach_path(struct attachment *a, const char *path)
 }
 
 /* Appends a command with the files that it names. */
-static void put_with_files(struct buf *out, struct bytes text, struct buf *err)
+static void put_with_files(struct buf *out, struct bytes text, bool of_lesson, struct buf *err)
 {
-	struct attachment a = {.err = err};
+	struct attachment a = {.err = err, .of_lesson = of_lesson};
 	struct command_line l = {0};
 	struct buf paths = {0};
 	size_t name_end = 0;
@@ -162,7 +176,8 @@ bool pasted_attach_files(struct pasted_commands *c, struct buf *err)
 	for (struct pasted_span *span = c->v.v; span < c->v.v + c->v.n; span++) {
 		size_t at = text.n;
 
-		put_with_files(&text, (struct bytes){c->text.p + span->at, span->n}, err);
+		put_with_files(&text, (struct bytes){c->text.p + span->at, span->n}, c->of_lesson,
+			       err);
 		c->with_files |= text.n - at > span->n;
 		span->at = at;
 		span->n = text.n - at;

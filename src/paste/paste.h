@@ -39,6 +39,7 @@ struct pasted_span {
 struct pasted_commands {
 	VEC(struct pasted_span) v;
 	struct buf text;
+	bool of_lesson;	 /* set by the caller: somebody else may have written them */
 	bool with_files; /* of the host, whose text was put into them */
 };
 void pasted_commands_free(struct pasted_commands *c);

@@ -8,6 +8,7 @@
 #include "explain/error_log.h"
 #include "play/own_faults.h"
 #include "play/why.h"
+#include "play/why_kubectl.h"
 
 static struct question question_of(const struct world *w, const struct call *c)
 {
@@ -81,6 +82,9 @@ bool shell_explain(const struct shell *s, struct buf *out)
 		explain_call(out, s->w, c);
 	else if (bytes_starts(error, BYTES("canceled")))
 		explain_watcher(out, s->w);
+	else if (s->last_error_row && s->last_error_row->is_program &&
+		 !bytes_is(error, "interrupted"))
+		why_kubectl(out, s->w, error);
 	if (out->n == before)
 		why_typed(out, error, s->last_error_row);
 	return true;

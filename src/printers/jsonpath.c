@@ -6,7 +6,13 @@
 #include "print/go_number.h"
 #include "print/go_quote.h"
 
-enum { LONGEST_PATH = 1000, MOST_NODES = 1 << 20, DEEPEST_RANGE = 20 };
+enum {
+	LONGEST_PATH = 1000,
+	MOST_NODES = 1 << 20,
+	DEEPEST_RANGE = 20,
+	MOST_WORK = 8 << 20,
+	MOST_OUTPUT = 128 << 20
+};
 
 static struct bytes slice(struct bytes s, size_t from, size_t to)
 {
@@ -236,7 +242,7 @@ static void put_literal(struct buf *out, struct bytes quoted)
 
 static void put_nodes(struct buf *out, const jsonpath_nodes *nodes)
 {
-	for (size_t i = 0; i < nodes->n; i++) {
+	for (size_t i = 0; i < nodes->n && out->n <= MOST_OUTPUT; i++) {
 		buf_puts(out, i ? " " : "");
 		if (cJSON_IsString(nodes->v[i]))
 			tree_put_bytes(out, nodes->v[i]->valuestring);
@@ -245,37 +251,49 @@ static void put_nodes(struct buf *out, const jsonpath_nodes *nodes)
 	}
 }
 
-static bool put_template(struct buf *out, struct bytes *text, const cJSON *node, int depth,
-			 struct buf *err);
+/* Ranges within ranges multiply, so the work of a whole template is counted. */
+struct nesting {
+	int depth;
+	size_t *work;
+};
+
+static bool put_template(struct buf *out, struct bytes *text, const cJSON *node,
+			 struct nesting nest, struct buf *err);
 
 /* An action between braces; a range takes its body off `rest`. */
 static bool put_action(struct buf *out, struct bytes action, struct bytes *rest, const cJSON *node,
-		       int depth, struct buf *err)
+		       struct nesting nest, struct buf *err)
 {
 	bool range = bytes_starts(action, BYTES("range "));
 	jsonpath_nodes found = {0};
 	bool ok =
 	    jsonpath_find(&found, slice(action, range ? strlen("range ") : 0, action.n), node, err);
 
+	*nest.work += found.n + action.n;
 	if (ok && !range)
 		put_nodes(out, &found);
+	if (ok && out->n > MOST_OUTPUT)
+		ok = refuse(err, "the template makes more than 128 MiB", BYTES(""));
 	for (size_t i = 0; ok && range && i < found.n; i++) {
 		struct bytes body = *rest;
-		ok = put_template(out, &body, found.v[i], depth + 1, err);
+		ok = put_template(out, &body, found.v[i], nest, err);
 	}
 	vec_free(&found);
-	return ok && (!range || put_template(out, rest, NULL, depth + 1, err));
+	return ok && (!range || put_template(out, rest, NULL, nest, err));
 }
 
 /* Up to {end} or the end.  Without a node nothing is printed. */
-static bool put_template(struct buf *out, struct bytes *text, const cJSON *node, int depth,
-			 struct buf *err)
+static bool put_template(struct buf *out, struct bytes *text, const cJSON *node,
+			 struct nesting nest, struct buf *err)
 {
-	if (depth > DEEPEST_RANGE)
+	if (nest.depth++ > DEEPEST_RANGE)
 		return refuse(err, "ranges are nested too deeply", BYTES(""));
 	while (text->n) {
 		size_t end = *text->p == '{' ? until(*text, "}") : 0;
 
+		if (++*nest.work > MOST_WORK)
+			return refuse(err, "the ranges of the template have too many rounds",
+				      BYTES(""));
 		if (end == text->n)
 			return refuse(err, "unclosed action", BYTES(""));
 		if (!end && node)
@@ -286,7 +304,7 @@ static bool put_template(struct buf *out, struct bytes *text, const cJSON *node,
 			break;
 		if (is_quoted(action) && node)
 			put_literal(out, action);
-		if (end && !is_quoted(action) && !put_action(out, action, text, node, depth, err))
+		if (end && !is_quoted(action) && !put_action(out, action, text, node, nest, err))
 			return false;
 	}
 	return true;
@@ -295,6 +313,7 @@ static bool put_template(struct buf *out, struct bytes *text, const cJSON *node,
 bool jsonpath_put(struct buf *out, const char *template, const cJSON *tree, struct buf *err)
 {
 	struct bytes text = bytes_of(template);
+	size_t work = 0;
 
-	return put_template(out, &text, tree, 0, err);
+	return put_template(out, &text, tree, (struct nesting){0, &work}, err);
 }

@@ -124,14 +124,34 @@ static int unreadable(struct reader *r, struct buf *err)
 	return -1;
 }
 
+/* Reads on until it is known whether a manifest follows the line, so that the answer does not depend on
+ * how the input is cut.  A person at a terminal is not kept waiting.  0, or -1 with errno. */
+static int look_ahead(struct reader *r, struct scope_item *it, struct scope_open *open)
+{
+	for (*open = scope_open_at(it->text, BYTES("")); open->by == OPEN_UNDECIDED;) {
+		struct bytes lines = {r->buf + r->at, r->end - r->at};
+
+		while (!r->eof && lines.n && lines.p[lines.n - 1] != '\n')
+			lines.n--;
+		*open = scope_open_at(it->text, lines);
+		if (open->by != OPEN_UNDECIDED || r->eof || isatty(r->fd))
+			break;
+		if (fill(r) < 0)
+			return -1;
+		it->text.p = r->buf + r->start;
+	}
+	return 0;
+}
+
 /* The further lines of a command that began with it->text. */
 static int read_command(struct reader *r, struct scope_item *it, struct buf *err)
 {
 	size_t behind = r->at - r->start, first = it->text.n;
-	struct bytes following = {r->buf + r->at, r->end - r->at};
+	struct scope_open open;
 
-	for (struct scope_open open = scope_open_at(it->text, following);
-	     scope_still_wants_more(&open, it->text);) {
+	if (look_ahead(r, it, &open) < 0)
+		return unreadable(r, err);
+	while (scope_still_wants_more(&open, it->text)) {
 		size_t begin = 0, length = 0;
 		int got = next_line(r, &begin, &length);
 		if (got < 0)

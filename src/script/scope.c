@@ -141,11 +141,14 @@ struct scope_open scope_open_at(struct bytes line, struct bytes following)
 	static const char *const beginnings[] = {"apiVersion:", "kind:", "metadata:", "---", "{"};
 	struct bytes next = {0};
 
-	if (!bytes_starts(line, BYTES("kubectl ")) || !bytes_find(line, BYTES("-f")) ||
+	if (!bytes_starts(line, BYTES("kubectl ")) ||
+	    !(bytes_find(line, BYTES(" -f")) || bytes_find(line, BYTES(" --filename"))) ||
 	    scope_wants_more(line))
 		return (struct scope_open){0};
 	while (scope_next_line(&following, &next) && (!next.n || next.p[0] == '#'))
 		continue;
+	if (!next.n || next.p[0] == '#')
+		return (struct scope_open){.by = OPEN_UNDECIDED};
 	for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++)
 		if (bytes_starts(next, bytes_of(beginnings[i])))
 			return (struct scope_open){.by = OPEN_MANIFEST};
@@ -154,6 +157,8 @@ struct scope_open scope_open_at(struct bytes line, struct bytes following)
 
 bool scope_still_wants_more(struct scope_open *open, struct bytes text)
 {
+	if (open->by == OPEN_UNDECIDED)
+		return false;
 	if (open->by == OPEN_MANIFEST)
 		return shell_block_goes_on(BLOCK_MANIFEST, text);
 	if (!may_end(open, text))
@@ -402,7 +407,7 @@ static bool translate_item(struct translation *t, const struct scope_item *it)
 
 bool scope_translate(struct scope *s, struct buf *err)
 {
-	struct translation t = {.s = s, .old = s->items.v};
+	struct translation t = {.s = s, .old = s->items.v, .commands.of_lesson = true};
 	size_t n = s->items.n;
 	bool ok = true;
 

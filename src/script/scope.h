@@ -42,10 +42,18 @@ bool scope_wants_more(struct bytes text);
 /* The same for a text that has grown by one line since the last call.  It reads the whole text again
  * only if that line could end it.  *open is zeroed before the first line. */
 struct scope_open {
-	enum { OPEN_UNKNOWN, OPEN_JOINED, OPEN_QUOTED, OPEN_BLOCK, OPEN_MANIFEST } by;
+	enum {
+		OPEN_UNKNOWN,
+		OPEN_JOINED,
+		OPEN_QUOTED,
+		OPEN_BLOCK,
+		OPEN_MANIFEST,
+		OPEN_UNDECIDED
+	} by;
 	char closer[16]; /* OPEN_QUOTED: the last line holds this */
 };
-/* How it is at a command's first line: `kubectl apply -f NAME` has a block if a manifest follows. */
+/* How it is at a command's first line: `kubectl apply -f NAME` has a block if a manifest follows.
+ * OPEN_UNDECIDED: nothing but comments follows so far; if that is all, there is no block. */
 struct scope_open scope_open_at(struct bytes line, struct bytes following);
 bool scope_still_wants_more(struct scope_open *open, struct bytes text);
 /* Is it the line itself that is not finished (an open quote)?  If its end never comes, the line

@@ -4,7 +4,6 @@
  * this one does not is removed.  What neither says belongs to somebody else and stays: defaults, status,
  * the replicas that a person scaled.
  */
-#include "object/json.h"
 #include "strategy/patch.h"
 #include "strategy/strategy.h"
 
@@ -57,11 +56,8 @@ static cJSON *diff_element(struct three lists, const cJSON *element, const struc
 	struct three three = {patch_partner(lists.original, key, element), element,
 			      patch_partner(lists.current, key, element)};
 
-	if (!tree_get(element, key) && !err->n) {
-		buf_puts(err, "map: ");
-		json_put_go_value(err, element);
-		buf_printf(err, " does not contain declared merge key: %s", key);
-	}
+	if (!tree_get(element, key) && !err->n)
+		patch_put_missing_key(err, element, key);
 	if (!three.current || !cJSON_IsObject(element))
 		return three.current ? NULL : tree_copy(element, "");
 	/* Ports may share their number, which is the merge key. */

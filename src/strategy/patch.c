@@ -9,6 +9,7 @@
  */
 #include "strategy/patch.h"
 
+#include "object/json.h"
 #include "strategy/strategy.h"
 
 const char *patch_merge_key(const struct shape *field)
@@ -121,6 +122,11 @@ static void retain(cJSON *map, const cJSON *keys)
 	}
 }
 
+static bool empties(const cJSON *patch)
+{
+	return tree_is(patch, "$patch", "replace") || tree_is(patch, "$patch", "delete");
+}
+
 bool patch_is_directive(const char *key)
 {
 	return *key == '$' && (strcmp(key, "$patch") == 0 || strcmp(key, PATCH_RETAIN) == 0 ||
@@ -132,8 +138,10 @@ static void patch_map(cJSON *map, const cJSON *patch, const struct shape *messag
 {
 	if (!cJSON_IsObject(map) || !cJSON_IsObject(patch))
 		return;
-	if (tree_get(patch, "$patch") || tree_get(patch, PATCH_RETAIN))
+	if (empties(patch) || tree_get(patch, PATCH_RETAIN))
 		retain(map, tree_get(patch, PATCH_RETAIN));
+	if (tree_is(patch, "$patch", "delete"))
+		return;
 	tree_each (change, patch, "") {
 		const struct shape *field = shape_field(message, change->string);
 		cJSON *old = tree_entry(map, change->string);
@@ -158,4 +166,44 @@ static void patch_map(cJSON *map, const cJSON *patch, const struct shape *messag
 void strategy_patch(cJSON *object, const cJSON *patch)
 {
 	patch_map(object, patch, shape_of_object(object));
+}
+
+void patch_put_missing_key(struct buf *err, const cJSON *element, const char *key)
+{
+	buf_puts(err, "map: ");
+	json_put_go_value(err, element);
+	buf_printf(err, " does not contain declared merge key: %s", key);
+}
+
+static void check_list(const cJSON *list, const cJSON *changes, const struct shape *field,
+		       struct buf *err)
+{
+	const char *key = patch_merge_key(field);
+
+	for (const cJSON *c = changes->child; list && c && !err->n; c = c->next) {
+		if (tree_get(c, key))
+			patch_check(patch_partner(list, key, c), c, shape_inside(field), err);
+		else if (!tree_is(c, "$patch", "replace"))
+			patch_put_missing_key(err, c, key);
+	}
+}
+
+bool patch_check(const cJSON *node, const cJSON *patch, const struct shape *message,
+		 struct buf *err)
+{
+	if (!node || !cJSON_IsObject(patch) || empties(patch))
+		return true;
+	if (tree_get(patch, "$patch")) {
+		buf_printf(err, "unknown patch type: %s in map: ", tree_text(patch, "$patch"));
+		json_put_go_value(err, patch);
+	}
+	for (const cJSON *c = patch->child; c && !err->n; c = c->next) {
+		const struct shape *field = shape_field(message, c->string);
+
+		if (cJSON_IsArray(c) && patch_merge_key(field))
+			check_list(tree_entry(node, c->string), c, field, err);
+		else
+			patch_check(tree_entry(node, c->string), c, shape_inside(field), err);
+	}
+	return !err->n;
 }

@@ -15,4 +15,10 @@ const char *patch_merge_key(const struct shape *field);
 /* The element of a list that has the same key; NULL: none has. */
 cJSON *patch_partner(const cJSON *list, const char *key, const cJSON *element);
 
+/* Can the patch be merged into this node of a message?  False: `err` names an unknown directive, or an
+ * element without its merge key. */
+bool patch_check(const cJSON *node, const cJSON *patch, const struct shape *message,
+		 struct buf *err);
+void patch_put_missing_key(struct buf *err, const cJSON *element, const char *key);
+
 #endif

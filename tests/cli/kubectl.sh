@@ -15,6 +15,13 @@ grep -x '| deployment.apps/web created' "$dir/recorded.scope"
 grep '^|.*ZW5kCnwg/wo=' "$dir/recorded.scope"
 "$ETCDSCOPE" run --verify "$dir/recorded.scope"
 
+# A manifest below its name is found however the input is cut.
+{
+	printf 'kubectl create --dry-run=client -f late.yaml\napiVer'
+	sleep 1
+	printf 'sion: v1\nkind: Secret\nmetadata: {name: late}\nend\n'
+} | "$ETCDSCOPE" run - | grep -x 'secret/late created (dry run)'
+
 command -v python3 >/dev/null || { echo 'python3 is not installed' && exit 77; }
 tests/kubectl/replay.py "$ETCDSCOPE" tests/kubectl/session.txt
 tests/kubectl/replay.py "$ETCDSCOPE" tests/kubectl/more.txt

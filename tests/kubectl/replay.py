@@ -7,8 +7,8 @@ usage: replay.py ETCDSCOPE FILE [-v]    -v shows the known differences, too
 
 A file has one session:
 
-    === NAME            a case; `=== NAME differs: WHY` one that must not be equal, `=== NAME lacks` one that must
-                        be refused as not simulated; `batched`: a controller may fold changes into one, so rows
+    === NAME            a case; `=== NAME differs in N: WHY` one of which we miss 1 to N lines;
+                        `=== NAME lacks` one that must be refused as not simulated; `batched`: a controller may fold changes into one, so rows
                         before the last may be missing
     + COMMAND           a step of the simulator before it, whose output does not count
     $ kubectl ...       the command, with its further lines behind `> `, then its answer and `exit N` unless that is 0
@@ -31,7 +31,7 @@ POD = r"\b([a-z]+-[4-9bcdf]{8,10})-" + RANDOM + r"\b"
 AGE = r"\b(\d+[smhdy]){1,2}(?=$|\t| ago)"
 CHANCE = [
     (r"\x1b\[[0-9;]*m", ""), (r"\d{4}-\d\d-\d\dT[\d:.]+Z", "TIME"), (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"),
-    (r"-" + RANDOM + r"\b", "-RANDOM"), (r"\b10(\.\d+){3}\b", "IP"), (r"\b(27401|6443)\b", "PORT"), (r"\b3[012]\d{3}\b", "NODEPORT"),
+    (r"-" + RANDOM + r"\b", "-RANDOM"), (r"\b(?!10\.96\.0\.1\b)10(\.\d+){3}\b", "IP"), (r"\b(27401|6443)\b", "PORT"), (r"\b3[012]\d{3}\b", "NODEPORT"),
     (r'(resourceVersion\\?"?: ?\\?")\d+', r"\1N"), (r"\b[0-9a-f]{16,64}\b", "HEX"),
     (r"\b(vm|controller-manager|scheduler-\d)_UID", "HOST_UID"),
 ]
@@ -69,8 +69,11 @@ def masked(lines, case):
     for pattern, mask in CHANCE + (PLACEMENT if of_pods else []) + ([] if case["name"] == "age-rule" else [(AGE, "AGE")]):
         text = re.sub(pattern, mask, text, flags=re.M)
     lines = text.rstrip("\n").split("\n")
-    if case["command"].endswith("&") or "rollout status" in case["command"]:  # timing decides how often a line comes
-        return sorted(set(lines) - {"exit 1", ""}) if case["command"].endswith("&") else lines[-2 if lines[-1] == "exit 1" else -1:]
+    if case["command"].endswith("&"):  # timing decides how often a row comes, and how those of different objects mix
+        rows = [line for line in dict.fromkeys(lines) if line not in ("", "exit 1")]  # the real one was ended by Ctrl-C
+        return sorted(rows, key=lambda row: re.findall(r"(?:^|\t)([a-z]\S*)\t", row)[:1])
+    if "rollout status" in case["command"]:  # and how far a rollout is when kubectl begins to look
+        return lines[-2 if lines[-1] == "exit 1" else -1:]
     by_name = iter(sorted(line for line in lines if "-RANDOM\t" in line))  # random names decide the order of their rows
     return [next(by_name) if "-RANDOM\t" in line else line for line in lines]
 
@@ -151,17 +154,19 @@ class Simulator:
 def verdict(case, have):
     want, got = masked(case["want"], case), masked(have, case)
     equal = want == got and (case["command"].endswith("&") or is_padded_right(have))
+    difference = list(difflib.unified_diff(want, got, n=0, lineterm=""))[2:]
+    changed = sum(line[0] == "-" for line in difference)
     if case["note"] == "lacks":
         result = "not simulated" if "is not simulated" in "".join(have) else "FAILED"
     elif case["note"] == "batched":
         result = "equal but for batching" if set(got) <= set(want) and set(masked(case["want"][-2:], case)[-1:]) <= set(got) else "FAILED"
     elif case["note"]:
-        result = "FAILED" if equal else "known to differ"
+        result = "known to differ" if 0 < changed <= int(case["note"].split()[2][:-1]) else "FAILED"
     else:
         result = "equal" if equal else "FAILED"
     if result == "FAILED" or (result == "known to differ" and "-v" in sys.argv):
         print("===", case["name"], case["note"], "\n$", case["command"])
-        print(*list(difflib.unified_diff(want, got, n=0, lineterm=""))[2:], sep="\n")
+        print(*difference, sep="\n")
     return result
 
 
