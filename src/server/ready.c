@@ -346,6 +346,14 @@ static bool conflicts_with_commit(const struct member *m, const struct message *
 	       msg->term >= raft_term(m->raft);
 }
 
+/* A follower has committed more than its leader has.  Raft finds no entry to go on from, takes that
+ * for a compacted log, and panics for want of a snapshot (raft.go, maybeSendSnapshot). */
+static bool is_outrun(const struct member *m, const struct message *msg)
+{
+	return msg->type == MSG_APP_RESP && !msg->reject && msg->index > raft_last_index(m->raft) &&
+	       msg->term == raft_term(m->raft) && raft_role(m->raft) == STATE_LEADER;
+}
+
 enum raft_error server_step(struct member *m, struct server_env *env, const struct message *msg)
 {
 	if (has_lost_its_log(m, msg)) {
@@ -359,6 +367,10 @@ enum raft_error server_step(struct member *m, struct server_env *env, const stru
 	if (conflicts_with_commit(m, msg)) {
 		server_fail(m, "entry %llu conflict with committed entry [committed(%llu)]",
 			    (unsigned long long)msg->index, (unsigned long long)msg->index);
+		return RAFT_OK;
+	}
+	if (is_outrun(m, msg)) {
+		server_fail(m, "need non-empty snapshot");
 		return RAFT_OK;
 	}
 	enum raft_error e = raft_step(m->raft, msg);

@@ -45,6 +45,8 @@ random()
 	grep -q "^seed [0-9]*: $2: " "$work/log" || { fail "$1: sim should break $2: $(sed -n 1p "$work/log")"; return; }
 	"$build/etcdscope" run --check=step "$work/found.scope" 2>/dev/null | grep -q "^$2 is broken: " ||
 		{ fail "$1: what sim has written does not break $2"; return; }
+	"$build/etcdscope" sim --bug="$1" --check=off --seeds=1..200 --out="$work/found.scope" >"$work/on" 2>&1 ||
+		{ fail "$1: the program does not outlive the mistake: $(sed -n 1p "$work/on")"; return; }
 	echo "ok   $1: $(sed -n 1p "$work/log")"
 	passed=$((passed + 1))
 }

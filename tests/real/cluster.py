@@ -27,7 +27,8 @@ from relay import Relay
 PEER = {"S1": 12380, "S2": 22380, "S3": 32380, "S4": 42380, "S5": 52380}  # as etcdscope has them
 CLIENT = {"S1": 2379, "S2": 22379, "S3": 32379, "S4": 42379, "S5": 52379}
 FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk", "partition", "heal")
-FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint", "--pre-vote=off": "--pre-vote=false"}  # others are etcd's own
+# Other settings have etcd's own names.  3.4.23 crashes at its start if it has checkpoints and its default logger.
+FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint --logger=zap", "--pre-vote=off": "--pre-vote=false"}
 
 
 CLUSTERS = []  # that run
@@ -58,7 +59,7 @@ class Cluster:
     def __init__(self, settings=(), relayed=False):
         """settings: the flags of `new`; relayed: there will be partitions."""
         size = next((int(s[10:]) for s in settings if s.startswith("--members=")), 3)
-        args = [FLAGS.get(s, s) for s in settings if not s.startswith("--members=")]
+        args = [flag for s in settings if not s.startswith("--members=") for flag in FLAGS.get(s, s).split()]
         self.env = dict(os.environ, ETCDCTL_API="3", GOMAXPROCS="1", GOGC="400")  # many clusters share few processors
         self.reserved, self.tracers, self.spawned = [], [], []
         shm = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
