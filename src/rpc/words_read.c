@@ -104,7 +104,7 @@ static bool take_end(struct reader *r, struct key_range *range)
 		range->end = prefix_end(r, range->key);
 	else if (bytes_is(word, "--from-key"))
 		range->end = BYTES("\0");
-	else if (bytes_starts(word, flag))
+	else if (word.p && bytes_starts(word, flag))
 		range->end = keep(r, (struct bytes){word.p + flag.n, word.n - flag.n});
 	else
 		return false;
@@ -114,7 +114,7 @@ static bool take_end(struct reader *r, struct key_range *range)
 
 static bool read_flag(struct reader *r, const struct form *f, char *to)
 {
-	struct bytes word = take(r), name = {word.p + 2, word.n - 2}, value = {0};
+	struct bytes word = *r->next++, name = {word.p + 2, word.n - 2}, value = {0};
 	const char *equals = memchr(name.p, '=', name.n);
 
 	if (equals) {
@@ -129,7 +129,7 @@ static bool read_flag(struct reader *r, const struct form *f, char *to)
 
 static bool at_flag(const struct reader *r)
 {
-	return bytes_starts(peek(r), BYTES("--"));
+	return peek(r).p && bytes_starts(peek(r), BYTES("--"));
 }
 
 static bool read_parts(struct reader *r, const struct form *f, char *to)

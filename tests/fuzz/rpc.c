@@ -1,5 +1,6 @@
 /* Any bytes are a client's request or are refused.  A request comes back from its line of a script
  * bit for bit, and a cluster that watches all its rules carries that line out. */
+#include "check/check.h"
 #include "cmd/shell.h"
 #include "rpc/streams.h"
 
