@@ -165,7 +165,7 @@ static bool draw_joined(struct canvas *c, struct rect r, const row_list *rows, s
 }
 
 enum {
-	HINT = 16,     /* columns of "… 5 more: 1 ↓" behind the only line */
+	HINT = 19,     /* columns of "… much more (1 z)" behind the only line */
 	JOINED_MAX = 3 /* rows that are tried in one: "FAILURE  /a  1" */
 };
 
