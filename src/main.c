@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "base/program.h"
 #include "browse/browse.h"
+#include "datadir/database.h"
 #include "explain/explain.h"
 #include "explore/explore.h"
 #include "session/opening.h"
@@ -76,12 +77,28 @@ static struct session *new_session(const struct options *o, bool screen, struct 
 	return s;
 }
 
+/* A file has failed as a script: if it is a database, that is the better message. */
+static void point_to_open(const char *path, struct buf *err)
+{
+	struct buf ignored = {0};
+
+	if (database_is_there(path, &ignored)) {
+		buf_clear(err);
+		buf_printf(err, "%s holds a real etcd's data and is no script: etcdscope open %s",
+			   path, path);
+	}
+	buf_free(&ignored);
+}
+
 /* What the screen is to begin with.  Without a name `demo` shows the first one. */
 static bool load(struct session *s, const struct options *o, struct buf *err)
 {
 	if (o->mode == MODE_DEMO)
 		return session_load_demo(s, o->nwords ? o->words[0] : "1", err);
-	return o->nwords == 0 || session_load_file(s, o->words[0], err);
+	if (o->nwords == 0 || session_load_file(s, o->words[0], err))
+		return true;
+	point_to_open(o->words[0], err);
+	return false;
 }
 
 static int show(const struct options *o)

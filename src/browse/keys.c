@@ -15,7 +15,7 @@ static const char help[] =
     "  1 to 7, TAB   the tabs                 M   the next member's store\n"
     "  ↑ ↓ PGUP PGDN choose, or scroll        /   only keys that contain a text\n"
     "  ENTER         all of a value or entry  D   what this version changed\n"
-    "  H             the key's history        U   a script that puts the key back\n"
+    "  H             the key's history        U W its undelete script: show, write\n"
     "  ESC           closes a page or filter  q   leaves\n"
     "  : or a letter begins a command; `help` lists the commands\n"
     "TIMES\n"
@@ -176,7 +176,7 @@ static void show_help(struct browser *b, int64_t unused)
 
 /* ---- what is chosen ---- */
 
-enum detail { DETAIL_VALUE, DETAIL_PATCH, DETAIL_HISTORY, DETAIL_UNDELETE };
+enum detail { DETAIL_VALUE, DETAIL_PATCH, DETAIL_HISTORY, DETAIL_UNDELETE, DETAIL_WRITE };
 
 static void show_row(struct browser *b, const struct index_row *r, enum detail detail)
 {
@@ -206,18 +206,21 @@ static void run_on_key(struct browser *b, const struct index_row *r, enum detail
 {
 	const struct index *x = shown_index(b);
 	const struct index_row *value = r->deleted ? index_before(x, r) : r;
+	int64_t last_seen = r->main - r->deleted;
 	struct bytes key = index_key(x, r);
 	struct buf line = {0};
 
 	buf_puts(&line, detail == DETAIL_HISTORY ? "history " : "undelete ");
-	if (detail == DETAIL_UNDELETE && value)
+	if (detail != DETAIL_HISTORY && value)
 		buf_printf(&line, "--rev=%" PRId64 " ",
-			   value->main > x->compacted ? value->main : x->compacted);
+			   last_seen > x->compacted ? last_seen : x->compacted);
+	if (detail == DETAIL_WRITE)
+		buf_printf(&line, "--out=undelete-%" PRId64 ".%" PRIu32 ".sh ", r->main, r->sub);
 	buf_puts(&line, key.p[0] == '-' ? "-- " : "");
 	text_word(&line, key);
 	browser_run(b, buf_bytes(&line));
 	if (detail == DETAIL_UNDELETE && !b->notice.n)
-		say(b, "Type this command with --out=FILE to write the script to a file.");
+		say(b, "W writes this script to a new file in the current folder.");
 	buf_free(&line);
 }
 
@@ -264,6 +267,7 @@ static const struct action {
     {'D', show_detail, DETAIL_PATCH},
     {'H', show_detail, DETAIL_HISTORY},
     {'U', show_detail, DETAIL_UNDELETE},
+    {'W', show_detail, DETAIL_WRITE},
     {'?', show_help, 0},
     {K_F1, show_help, 0},
     {K_ESC, close_page, false},

@@ -121,6 +121,15 @@ static void put_absence(struct buf *out, const struct inspector *in, size_t sour
 		buf_puts(out, ": this entry is missing in its files\n");
 }
 
+/* Two such entries may read alike, and differ only in a request's id or deep in a value. */
+static bool shares_term(const variants *list, const struct variant *v)
+{
+	for (const struct variant *other = list->v; other < list->v + list->n; other++)
+		if (other != v && other->of[other->first]->term == v->of[v->first]->term)
+			return true;
+	return false;
+}
+
 void entries_put_details(struct buf *out, const struct inspector *in, uint64_t index, bool whole)
 {
 	variants list = variants_at(in, index);
@@ -131,6 +140,12 @@ void entries_put_details(struct buf *out, const struct inspector *in, uint64_t i
 			   v->of[v->first]->term);
 		entry_put_request(out, in->sources[v->first], v->of[v->first], whole);
 		buf_putc(out, '\n');
+		if (shares_term(&list, v))
+			buf_printf(
+			    out,
+			    "  its bytes, which include the request's id, have CRC-32C %08" PRIx32
+			    "\n",
+			    v->of[v->first]->crc);
 		for (size_t i = 0; i < in->n; i++)
 			if (v->of[i])
 				put_holder(out, in, i, v->of[i]);

@@ -215,7 +215,9 @@ def parting():
     with open(glob.glob(leader.name + "/member/wal/*.wal")[0], "rb") as wal:
         appended = b"ghost" in wal.read(1 << 20)  # on a slow machine it may have stepped down first
     same("logs", report["logs"]["result"], "conflict" if appended else "shorter")
-    same("first difference", report["logs"]["first_difference"], int(states[leader]["raftIndex"]) + 1)
+    first = report["logs"]["first_difference"]
+    assert first > int(states[leader]["raftIndex"]), report
+    same("the lone entry lies behind it", b"put k ghost" in ours("S1 S2 S3", "log %d" % first), appended)
     same("names", [m["name"] for m in report["members"]], ["S1", "S2", "S3"])
     assert all(pair["result"] != "conflict" for pair in report["stores"])
 
