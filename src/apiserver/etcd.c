@@ -9,7 +9,7 @@
 
 #include "machinery/audit.h"
 
-enum { WRITE_TIMEOUT_MS = 34000, REUSE_S = 60, REUSE_KEYS = 1000 };
+enum { WRITE_TIMEOUT_MS = 34000, KEEPALIVE_MS = 33000, REUSE_S = 60, REUSE_KEYS = 1000 };
 
 const char *etcd_writer(const struct process *p, const struct operation *op)
 {
@@ -19,19 +19,61 @@ const char *etcd_writer(const struct process *p, const struct operation *op)
 				   : p->plane->processes.v[op->x->client].writer;
 }
 
+/* etcd is paused: its connections are open, and nothing answers. */
+static bool is_frozen(const struct world *w)
+{
+	for (unsigned m = 1; m <= w->nmembers; m++)
+		if (world_member(w, m)->condition == MEMBER_UP)
+			return false;
+	return w->npaused > 0;
+}
+
+static size_t call_index(const struct process *p, uint64_t id)
+{
+	size_t i = 0;
+
+	while (i < server_of(p)->calls.n && server_of(p)->calls.v[i].id != id)
+		i++;
+	return i;
+}
+
+static bool is_answered(struct process *p, const struct mail *m)
+{
+	return call_index(p, m->id) == server_of(p)->calls.n;
+}
+
+/* The server drops the connection.  The request lies in etcd's socket, and is done when etcd goes on. */
+static void abandon(struct process *p, const struct mail *m)
+{
+	size_t i = call_index(p, m->id);
+
+	respond_status(p, server_of(p)->calls.v[i].op, 500, "",
+		       "rpc error: code = Unavailable desc = keepalive ping failed to receive ACK "
+		       "within timeout");
+	vec_remove(&server_of(p)->calls, i);
+}
+
+static const struct mail_kind keepalive = {
+    .what = "a ping goes unanswered at", .deliver = abandon, .is_void = is_answered};
+
 static void call(struct process *p, const struct operation *op, struct request request)
 {
 	struct world *w = p->plane->w;
 	struct call_options o = {.client = etcd_writer(p, op),
 				 .timeout_ms = op->x ? op->x->deadline_ms - w->now_ms : INT64_MAX};
+	bool stuck = request.kind == REQ_TXN && o.timeout_ms > KEEPALIVE_MS && is_frozen(w);
 
-	if (request.kind != REQ_RANGE && o.timeout_ms > WRITE_TIMEOUT_MS)
+	if (stuck)
+		o.timeout_ms = INT64_MAX;
+	else if (request.kind != REQ_RANGE && o.timeout_ms > WRITE_TIMEOUT_MS)
 		o.timeout_ms = WRITE_TIMEOUT_MS;
 	if (o.timeout_ms < 0)
 		o.timeout_ms = 0;
 	uint64_t id = actor_call(w, actor_numbered(w, p->plane->actor),
 				 plane_keep(p, &request, sizeof request), &o);
 
+	if (stuck)
+		plane_post(p, KEEPALIVE_MS, (struct mail){.kind = &keepalive, .id = id});
 	if (request.kind == REQ_TXN)
 		audit_call(p->plane, id, o.client);
 	vec_push(&server_of(p)->calls, (struct etcd_call){id, plane_keep(p, op, sizeof *op)});
@@ -205,16 +247,14 @@ void apiserver_answered(struct process *p, const struct call *c)
 	static const struct mail_kind mail = {.what = "etcd's reply is read by",
 					      .deliver = deliver_response};
 	struct apiserver *server = server_of(p);
+	size_t i = call_index(p, c->id);
 
-	for (size_t i = 0; i < server->calls.n; i++) {
-		if (server->calls.v[i].id != c->id)
-			continue;
-		struct operation *op = plane_keep(p, server->calls.v[i].op, sizeof *op);
-		op->response = c->response;
-		vec_remove(&server->calls, i);
-		plane_post(p, HOP_MS, (struct mail){.kind = &mail, .id = c->req->kind, .data = op});
+	if (i == server->calls.n)
 		return;
-	}
+	struct operation *op = plane_keep(p, server->calls.v[i].op, sizeof *op);
+	op->response = c->response;
+	vec_remove(&server->calls, i);
+	plane_post(p, HOP_MS, (struct mail){.kind = &mail, .id = c->req->kind, .data = op});
 }
 
 static void wake(struct process *p, const struct mail *m)

@@ -7,10 +7,10 @@
 
 enum { CONTAINER_MS = 1000, ADDRESSES = 253 };
 
-/* No two machines are equally fast. */
+/* Every third machine is a little slower, so that controllers see Pods change in groups. */
 static int64_t done_ms(const struct process *p)
 {
-	return now_ms(p) + CONTAINER_MS + (p->number - 1) % 3;
+	return now_ms(p) + CONTAINER_MS + (p->number % 3 ? 0 : 2);
 }
 
 static struct kube_sandbox *sandbox_of(const struct sync *s)

@@ -1,4 +1,4 @@
-/* The namespace controller empties a Namespace that is being deleted, object by object, and then takes
+/* The namespace controller empties a Namespace that is being deleted, its Pods first, and then takes
  * the finalizer `kubernetes` from it (Kubernetes: pkg/controller/namespace).
  */
 #include "kube/programs.h"
@@ -12,7 +12,8 @@ static void deleted(struct sync *s, const struct step *step, const struct answer
 {
 	(void)step;
 	if (a->object && !a->reply.gone)
-		note_set_number(s->p, "content remains", s->key, true);
+		note_set_number(s->p, "remaining", s->key,
+				note_number(s->p, "remaining", s->key) + 1);
 }
 
 static void listed(struct sync *s, const struct step *list, const struct answer *a)
@@ -25,16 +26,78 @@ static void listed(struct sync *s, const struct step *list, const struct answer 
 	}
 }
 
+static void set_conditions(const struct process *p, cJSON *ns)
+{
+	static const struct condition all_well[] = {
+	    {"NamespaceDeletionDiscoveryFailure", "False", "ResourcesDiscovered",
+	     "All resources successfully discovered"},
+	    {"NamespaceDeletionGroupVersionParsingFailure", "False", "ParsedGroupVersions",
+	     "All legacy kube types successfully parsed"},
+	    {"NamespaceDeletionContentFailure", "False", "ContentDeleted",
+	     "All content successfully deleted, may be waiting on finalization"},
+	    {"NamespaceContentRemaining", "False", "ContentRemoved",
+	     "All content successfully removed"},
+	    {"NamespaceFinalizersRemaining", "False", "ContentHasNoFinalizers",
+	     "All content-preserving finalizers finished"},
+	};
+
+	for (size_t i = 0; i < sizeof all_well / sizeof *all_well; i++)
+		meta_set_condition(ns, all_well[i], now_us(p));
+}
+
+/* True: the round is over, and a later one goes on. */
+static bool must_wait(struct sync *s, const struct object *ns)
+{
+	if (!ns || !ns->deleting)
+		return true;
+	if (!note_number(s->p, "remaining", s->key))
+		return false;
+	queue_timer(s->p, sync_namespace, s->key, PAUSE_MS);
+	return true;
+}
+
+static void report(struct sync *s, const struct object *ns)
+{
+	cJSON *body = meta_edit(ns);
+
+	set_conditions(s->p, body);
+	plan_status(s, ns, body);
+}
+
 static void finalize(struct sync *s, const struct step *step, const struct answer *a)
 {
 	(void)step;
-	if (note_number(s->p, "content remains", s->key)) {
-		queue_timer(s->p, sync_namespace, s->key, PAUSE_MS);
-	} else if (a->object && a->object->deleting) {
-		cJSON *body = meta_edit(a->object);
-		meta_drop(body, "spec.finalizers", "", "kubernetes");
-		plan_update(s, a->object, KUBE_FINALIZE, body);
+	if (must_wait(s, a->object))
+		return;
+	cJSON *body = meta_edit(a->object);
+
+	report(s, a->object);
+	tree_remove(body, "metadata.resourceVersion");
+	meta_drop(body, "spec.finalizers", "", "kubernetes");
+	plan_update(s, a->object, KUBE_FINALIZE, body);
+}
+
+static void delete_all(struct sync *s, const struct resource *r)
+{
+	struct step *list = plan_request(s, KUBE_LIST, PODS, s->key, "");
+
+	list->request.resource = r;
+	list->then = listed;
+}
+
+/* Pods may need the other objects for as long as they run. */
+static void delete_the_rest(struct sync *s, const struct step *step, const struct answer *a)
+{
+	(void)step;
+	if (must_wait(s, a->object)) {
+		if (a->object && a->object->deleting)
+			report(s, a->object);
+		return;
 	}
+	for (size_t i = 0; resource_at(i); i++)
+		if (resource_at(i)->namespaced && kind_of(resource_at(i)) != PODS)
+			delete_all(s, resource_at(i));
+	plan_get(s, a->object)->then = finalize;
 }
 
 static void sync_namespace(struct sync *s)
@@ -43,15 +106,9 @@ static void sync_namespace(struct sync *s)
 
 	if (!ns || !ns->deleting || !tree_find(ns->tree, "spec.finalizers", "", "kubernetes"))
 		return;
-	note_set_number(s->p, "content remains", s->key, false);
-	for (size_t i = 0; resource_at(i); i++) {
-		if (!resource_at(i)->namespaced)
-			continue;
-		struct step *list = plan_request(s, KUBE_LIST, NAMESPACES, ns->name, "");
-		list->request.resource = resource_at(i);
-		list->then = listed;
-	}
-	plan_get(s, ns)->then = finalize;
+	note_set_number(s->p, "remaining", s->key, 0);
+	delete_all(s, kind_resource(PODS));
+	plan_get(s, ns)->then = delete_the_rest;
 }
 
 static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)

@@ -245,6 +245,7 @@ static void schedule(struct sync *s)
 	struct verdict v = choose(s->p, pod);
 
 	if (!v.best) {
+		note_set_number(s->p, "backoff", "", now_ms(s->p) + BACKOFF_MS);
 		report_unschedulable(s, pod, explain(s->p, &v));
 		return;
 	}
@@ -277,7 +278,7 @@ static void changed(struct process *p, const struct object *o, const struct obje
 	else if (o->kind == PODS && differs && is_waiting(p, o))
 		queue_add(p, schedule, o->key, 0);
 	if (o->kind == NODES ? differs : leaves && *o->node) /* there may be room now */
-		queue_add(p, try_again, "#again", BACKOFF_MS);
+		queue_add(p, try_again, "#again", note_number(p, "backoff", "") - now_ms(p));
 }
 
 const struct program kube_scheduler = {

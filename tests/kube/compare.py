@@ -99,7 +99,9 @@ def histories(all_writes, real):
         is_event = write.key.startswith("events/")
         if real[0].txn == "-":  # record.py sees no transactions and no Leases, and its kubelets write the least
             played = write.writer.startswith("kubelet")
-            if "leases/" in write.key or write.key == "compact_rev_key" or (played and is_event):
+            if re.match("(master)?leases/|csinodes/|compact_rev_key", write.key) or (played and is_event):
+                continue
+            if is_event and write.kind == "delete":
                 continue
             write = write._replace(txn="-", what="-" if played else write.what)
         writer = write.writer if len(schedulers) > 1 else re.sub(r"scheduler-\d", "scheduler", write.writer)

@@ -171,6 +171,18 @@ static void without_a_majority_the_cache_answers_for_34_s(void **state)
 	expect(r, ASK(KUBE_LIST, .from_cache = true), NULL, 200, "");
 }
 
+static void a_write_that_failed_at_a_paused_etcd_is_there_afterwards(void **state)
+{
+	struct rig *r = *state;
+
+	say(r->s, "pause-member S1 S2 S3");
+	assert_string_equal(say(r->s, "kubectl create configmap late"),
+			    "error: failed to create configmap: rpc error: code = Unavailable desc "
+			    "= keepalive ping failed to receive ACK within timeout\n");
+	say(r->s, "resume-member S1 S2 S3");
+	assert_string_equal(say(r->s, "kubectl get configmap late -o name"), "configmap/late\n");
+}
+
 static void a_real_encrypted_secret_is_read_and_written_again(void **state)
 {
 	struct buf real = {0}, clear = {0}, again = {0};
@@ -199,6 +211,7 @@ int main(void)
 	    WITH_CLUSTER(ten_patches_at_two_servers_all_succeed),
 	    WITH_CLUSTER(compaction_ends_old_lists_but_not_old_watches),
 	    WITH_CLUSTER(without_a_majority_the_cache_answers_for_34_s),
+	    WITH_CLUSTER(a_write_that_failed_at_a_paused_etcd_is_there_afterwards),
 	    cmocka_unit_test(a_real_encrypted_secret_is_read_and_written_again),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
