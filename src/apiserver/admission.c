@@ -49,30 +49,52 @@ static void tolerate(cJSON *pod, const char *key)
 			     TOLERATION_S);
 }
 
-static const char *qos_class(const cJSON *spec)
-{
-	static const char *const resources[] = {"cpu", "memory"};
-	bool any = false, all = true;
+struct demands {
+	bool any, all_fixed;
+};
 
-	tree_each (c, spec, "containers") {
-		for (size_t i = 0; i < 2; i++) {
-			const cJSON *request =
-			    tree_get(tree_get(c, "resources.requests"), resources[i]);
-			const cJSON *limit =
-			    tree_get(tree_get(c, "resources.limits"), resources[i]);
-			any |= request || limit;
-			all &= limit && (!request || tree_equal(request, limit));
-		}
-	}
-	return !any ? "BestEffort" : all ? "Guaranteed" : "Burstable";
+static void add_demands(struct demands *d, const cJSON *container, const char *resource)
+{
+	const cJSON *request = tree_get(tree_get(container, "resources.requests"), resource);
+	const cJSON *limit = tree_get(tree_get(container, "resources.limits"), resource);
+
+	d->any |= request || limit;
+	d->all_fixed &= limit && (!request || tree_equal(request, limit));
 }
 
-static const char *why_no_pod(const struct process *p, const char *ns, const char *account)
+static const char *qos_class(const cJSON *spec)
 {
+	struct demands d = {.all_fixed = true};
+
+	for (int init = 0; init < 2; init++) {
+		tree_each (c, spec, init ? "initContainers" : "containers") {
+			add_demands(&d, c, "cpu");
+			add_demands(&d, c, "memory");
+		}
+	}
+	return !d.any ? "BestEffort" : d.all_fixed ? "Guaranteed" : "Burstable";
+}
+
+/* Only the two classes that every cluster has are known; -1: it names another. */
+static int64_t priority_of(const cJSON *spec)
+{
+	const char *name = tree_text(spec, "priorityClassName");
+
+	if (same(name, "system-node-critical"))
+		return 2000001000;
+	return same(name, "system-cluster-critical") ? 2000000000 : *name ? -1 : 0;
+}
+
+static const char *why_no_pod(const struct process *p, const char *ns, const cJSON *spec)
+{
+	const char *account = tree_text(spec, "serviceAccountName");
 	const struct cacher *cachers = server_of(p)->cachers;
 
 	if (map_count(cachers[PODS].objects) >= PODS_MAX)
 		return plane_text(p, "etcdscope admits no more Pods once there are %d", PODS_MAX);
+	if (priority_of(spec) < 0)
+		return plane_text(p, "no PriorityClass with name %s was found",
+				  tree_text(spec, "priorityClassName"));
 	if (!same(account, "default") && !cache_get(cachers[SERVICE_ACCOUNTS].objects, ns, account))
 		return plane_text(
 		    p, "error looking up service account %s/%s: serviceaccount \"%s\" not found",
@@ -86,7 +108,7 @@ static bool admit_pod(struct process *p, const struct operation *op, cJSON *pod)
 
 	if (!*tree_text(spec, "serviceAccountName"))
 		with_texts(spec, "serviceAccountName", "default", "serviceAccount", "default");
-	const char *why_not = why_no_pod(p, op->request->ns, tree_text(spec, "serviceAccountName"));
+	const char *why_not = why_no_pod(p, op->request->ns, spec);
 
 	if (why_not) {
 		struct operation unnamed =
@@ -99,7 +121,7 @@ static bool admit_pod(struct process *p, const struct operation *op, cJSON *pod)
 	add_token(p, spec);
 	tolerate(pod, "node.kubernetes.io/not-ready");
 	tolerate(pod, "node.kubernetes.io/unreachable");
-	tree_set_int(spec, "priority", 0);
+	tree_set_int(spec, "priority", priority_of(spec));
 	tree_set_text(spec, "preemptionPolicy", "PreemptLowerPriority");
 	with_texts(pod, "status.phase", "Pending", "status.qosClass", qos_class(spec));
 	if (tree_first(spec, "schedulingGates"))

@@ -99,7 +99,7 @@ static void dispatch(struct process *p, const struct mail *m)
 		const struct cacher *c = s->own.watcher ? &s->own : &server->cachers[s->kind];
 		uint64_t from = s->sent > c->changes.first ? s->sent : c->changes.first;
 		s->sent = c->changes.end;
-		if (from == s->sent ||
+		if ((from == s->sent && !s->own.watcher) ||
 		    (http_find(p->plane, s->x->id) && send_changes(p, s->x, c, from)))
 			i++;
 		else

@@ -68,6 +68,24 @@ static bool set_node_ports(struct process *p, const struct operation *op, cJSON 
 	return true;
 }
 
+static void refuse_address(struct process *p, const struct operation *op, const char *address,
+			   const char *why)
+{
+	respond_invalid(
+	    p, op,
+	    plane_text(p, "spec.clusterIPs: Invalid value: [\"%s\"]: failed to allocate IP %s: %s",
+		       address, address, why));
+}
+
+/* What is no address at all is left to validation. */
+static bool is_outside_range(const char *address)
+{
+	long second =
+	    bytes_starts(bytes_of(address), BYTES("10.")) ? strtol(address + 3, NULL, 10) : 0;
+
+	return !address[strspn(address, "0123456789.")] && second >> 4 != 96 >> 4;
+}
+
 static bool has_node_ports(const cJSON *spec)
 {
 	return tree_is(spec, "type", "NodePort") || tree_is(spec, "type", "LoadBalancer");
@@ -84,6 +102,11 @@ bool service_complete(struct process *p, const struct operation *op, cJSON *serv
 		tree_set_text(spec, "clusterIP",
 			      *tree_text(old, "clusterIP") ? tree_text(old, "clusterIP")
 							   : free_address(p));
+	if (!*tree_text(old, "clusterIP") && is_outside_range(tree_text(spec, "clusterIP"))) {
+		refuse_address(p, op, tree_text(spec, "clusterIP"),
+			       "the provided network does not match the current range");
+		return false;
+	}
 	tree_remove(spec, "clusterIPs");
 	tree_append(spec, "clusterIPs", tree_copy(spec, "clusterIP"));
 	if (!tree_first(spec, "ipFamilies"))
@@ -114,11 +137,7 @@ static void allocated(struct process *p, const struct exchange *x, const struct 
 	if (kube_ok(&a->reply))
 		op.next(p, &op);
 	else if (a->reply.code == 409)
-		respond_invalid(p, &op,
-				plane_text(p,
-					   "spec.clusterIPs: Invalid value: [\"%s\"]: failed to "
-					   "allocate IP %s: provided IP is already allocated",
-					   op.address, op.address));
+		refuse_address(p, &op, op.address, "provided IP is already allocated");
 	else
 		respond_status(
 		    p, &op, 500, "InternalError",

@@ -96,11 +96,19 @@ static void stored(struct process *p, struct operation *op)
 		attempt(p, op);
 }
 
+static void put(struct process *p, struct operation *op)
+{
+	etcd_put(p, op, stored);
+}
+
 static void store(struct process *p, struct operation *op, const cJSON *object)
 {
 	bool goes = op->current->deleting && rules_may_go(object);
 	bool unchanged = codec_is_stored(p, op);
 
+	op->address = op->kind == SERVICES && !service_address(p, op->current->tree)
+			  ? service_address(p, object)
+			  : NULL;
 	if ((goes || unchanged) && !op->confirmed)
 		etcd_get(p, op, attempt);
 	else if (op->request->dry_run)
@@ -109,8 +117,10 @@ static void store(struct process *p, struct operation *op, const cJSON *object)
 		delete_key(p, op);
 	else if (unchanged)
 		respond_object(p, op, 200, op->current);
+	else if (op->address) /* it was of the type ExternalName */
+		service_allocate(p, op, put);
 	else
-		etcd_put(p, op, stored);
+		put(p, op);
 }
 
 static void apply(struct process *p, struct operation *op)

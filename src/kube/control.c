@@ -202,7 +202,7 @@ void kube_set_encryption(struct world *w, enum encryption e)
 
 	for (uint32_t i = 1; i <= plane->nservers; i++) {
 		((struct apiserver *)plane->processes.v[i].state)->flags.encryption = e;
-		if (plane->processes.v[i].condition == KUBE_DOWN)
+		if (plane->processes.v[i].condition != KUBE_RUNS)
 			continue;
 		kube_inflict(w, (struct kube_target){.index = i}, KUBE_KILL);
 		kube_inflict(w, (struct kube_target){.index = i}, KUBE_RESTART);

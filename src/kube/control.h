@@ -17,7 +17,7 @@ void kube_turn_on(struct world *w, const struct kube_options *o);
 /* Have they registered all Nodes, and nothing left to do? */
 bool kube_is_up(const struct world *w);
 
-/* Gives all API servers other providers, and restarts those that are not down. */
+/* Gives all API servers other providers, and restarts those that run. */
 void kube_set_encryption(struct world *w, enum encryption e);
 
 enum kube_fault { KUBE_KILL, KUBE_TERMINATE, KUBE_RESTART, KUBE_PAUSE, KUBE_RESUME };

@@ -36,6 +36,8 @@ static const struct object *cached_owner(const struct process *p, const struct o
 static const struct object *next_dependent(const struct process *p, const struct object *owner,
 					   const struct object *after)
 {
+	if (!note_number(p, "owns", owner->uid)) /* spares most objects the search */
+		return NULL;
 	for (enum kind k = after ? after->kind : 0; k < CACHED_KINDS; k++)
 		while ((after = cache_next(cache_of(p, k), owner->ns, after)))
 			if (reference_to(after, owner->uid))
@@ -165,6 +167,8 @@ static void changed(struct process *p, const struct object *o, const struct obje
 {
 	int64_t turn_ms = 0; /* dependents are taken up one after the other */
 
+	for (const cJSON *ref = o->owners; ref; ref = ref->next)
+		note_set_number(p, "owns", tree_text(ref, "uid"), true);
 	if (!gone &&
 	    (o->deleting ||
 	     (o->owners && (!old || meta_differ(o->tree, old->tree, "metadata.ownerReferences")))))

@@ -222,6 +222,22 @@ static void stop(struct process *p, struct kube_sandbox *box, const struct objec
 		     plane_text(p, "Stopping container %s", tree_text(c, "name")));
 }
 
+/* Has somebody changed an image of the Pod since its containers were started? */
+static bool is_outdated(const struct kube_sandbox *box, const struct object *pod)
+{
+	if (!same(box->image, tree_text(pod->tree, "spec.containers.0.image")))
+		return true;
+	if (box->state != KUBE_RUNNING || !is_reported(box, pod))
+		return false;
+	tree_each (c, pod->tree, "spec.containers")
+		if (meta_differ(c,
+				tree_find(pod->tree, "status.containerStatuses", "name",
+					  tree_text(c, "name")),
+				"image"))
+			return true;
+	return false;
+}
+
 static void advance(struct sync *s, struct kube_sandbox *box, const struct object *pod)
 {
 	struct process *p = s->p;
@@ -229,8 +245,7 @@ static void advance(struct sync *s, struct kube_sandbox *box, const struct objec
 	if (!pod || pod->deleting || pod->finished) {
 		if (box->state <= KUBE_RUNNING)
 			stop(p, box, pod);
-	} else if (box->state > KUBE_RUNNING ||
-		   !same(box->image, tree_text(pod->tree, "spec.containers.0.image"))) {
+	} else if (box->state > KUBE_RUNNING || is_outdated(box, pod)) {
 		box->image = tree_text(pod->tree, "spec.containers.0.image");
 		box->restarts += box->state != KUBE_STARTING;
 		box->state = KUBE_STARTING;

@@ -17,7 +17,10 @@ static void node_read(struct sync *s, const struct step *step, const struct answ
 		if (!same(pod->node, s->key))
 			continue;
 		cJSON *patch = new_texts("status.phase", "Failed");
-		meta_set_condition(patch, why, now_us(s->p));
+		int64_t generation = tree_int(pod->tree, "metadata.generation");
+		tree_set_int(patch, "status.observedGeneration", generation);
+		tree_set_int(meta_set_condition(patch, why, now_us(s->p)), "observedGeneration",
+			     generation);
 		plan_patch(s, pod, KUBE_STATUS, patch)->accepts = 404;
 		plan_delete(s, pod)->request.has_grace = true;
 	}

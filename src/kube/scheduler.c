@@ -32,15 +32,26 @@ static int64_t quantity(const char *text)
 	return llround(1000 * fmax(0, fmin(amount, most)));
 }
 
+/* Init containers run one after the other; a sidecar among them stays. */
+static int64_t need_of(const struct object *pod, const char *resource)
+{
+	int64_t sum = 0, peak = 0;
+
+	tree_each (c, pod->tree, "spec.initContainers") {
+		int64_t with =
+		    sum + quantity(tree_text(tree_get(c, "resources.requests"), resource));
+		peak = with > peak ? with : peak;
+		if (tree_is(c, "restartPolicy", "Always"))
+			sum = with;
+	}
+	tree_each (c, pod->tree, "spec.containers")
+		sum += quantity(tree_text(tree_get(c, "resources.requests"), resource));
+	return sum > peak ? sum : peak;
+}
+
 static struct load needs_of(const struct object *pod)
 {
-	struct load needs = {{1000}};
-
-	tree_each (container, pod->tree, "spec.containers")
-		for (size_t i = 1; i < RESOURCES; i++)
-			needs.used[i] += quantity(
-			    tree_text(tree_get(container, "resources.requests"), resources[i]));
-	return needs;
+	return (struct load){{1000, need_of(pod, "cpu"), need_of(pod, "memory")}};
 }
 
 static struct load load_of(const struct process *p, const char *node)

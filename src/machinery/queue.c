@@ -4,7 +4,7 @@
 #include "machinery/http.h"
 
 /* The pause after a failure doubles up to 10 s.  (client-go goes on to 1000 s.) */
-enum { FIRST_PAUSE_MS = 5, MOST_DOUBLINGS = 11, BEHIND_MS = 1000 };
+enum { FIRST_PAUSE_MS = 5, MOST_DOUBLINGS = 11, BEHIND_MS = 1000, EXPECT_MS = 300000 };
 
 static size_t place_of(const struct process *p, const char *key)
 {
@@ -217,19 +217,28 @@ struct step *plan_status(struct sync *s, const struct object *o, cJSON *body)
 
 /* ---- expectations ---- */
 
+struct expectation {
+	int64_t revision, until_ms;
+};
+
 void sync_expect(struct sync *s, const struct step *step, const struct answer *a)
 {
+	const struct expectation *before = note_get(s->p, "expected", s->key);
+	struct expectation e = {a->reply.revision, now_ms(s->p) + EXPECT_MS};
+
 	(void)step;
-	if (a->reply.revision > note_number(s->p, "expected", s->key))
-		note_set_number(s->p, "expected", s->key, a->reply.revision);
+	if (!before || e.revision > before->revision)
+		note_set(s->p, "expected", s->key, plane_keep(s->p, &e, sizeof e));
 }
 
 bool sync_is_behind(struct sync *s, enum kind kind)
 {
-	if (s->p->informers[kind].revision >= note_number(s->p, "expected", s->key)) {
-		note_set_number(s->p, "expected", s->key, 0);
+	const struct expectation *e = note_get(s->p, "expected", s->key);
+
+	if (!e || s->p->informers[kind].revision >= e->revision || now_ms(s->p) >= e->until_ms) {
+		note_set(s->p, "expected", s->key, NULL);
 		return false;
 	}
-	queue_add(s->p, find(s->p, s->key)->sync, s->key, BEHIND_MS);
+	queue_timer(s->p, find(s->p, s->key)->sync, s->key, BEHIND_MS);
 	return true;
 }

@@ -3,6 +3,8 @@
 
 #include <inttypes.h>
 
+#include "kube/view.h"
+
 enum { NODES_FLAG, SERVERS_FLAG, EVENT_TTL_FLAG, FLAGS };
 
 static const struct flag_row flags[FLAGS] = {
@@ -111,6 +113,31 @@ const struct command_row cmd_kube_encryption = {
     .arguments = "aescbc,identity|identity,aescbc|identity",
     .run = run_encryption,
 };
+
+/* The world keeps 8 kB for each heartbeat: one wait may ask for a gigabyte, but not for all memory. */
+bool kube_may_wait(struct shell *s, struct job *j, int64_t ms)
+{
+	enum {
+		MOST_WRITES = 150000,
+		WRITES_AN_HOUR = 4320,
+		MORE_FOR_A_NODE = 360,
+		HOUR_MS = 3600000
+	};
+	struct kube_node_view node;
+	int writes = WRITES_AN_HOUR;
+
+	for (size_t i = 0; kube_node_at(s->w, i, &node); i++)
+		writes += MORE_FOR_A_NODE;
+	int hours = MOST_WRITES / writes;
+
+	if (!kube_is_on(s->w) || ms <= (int64_t)hours * HOUR_MS)
+		return true;
+	command_fail(
+	    s, j, STATUS_BAD_ARGS,
+	    "this Kubernetes makes %d writes an hour, and all stay in memory: wait %dh is the most",
+	    writes, hours);
+	return false;
+}
 
 /* ---- faults ---- */
 

@@ -1,5 +1,6 @@
 /* wait: cluster time passes, or until there is a leader, or until nothing is under way. */
 #include "cmd/command.h"
+#include "play/kube.h"
 #include "print/go_number.h"
 
 static void reached(struct shell *s, struct job *j)
@@ -44,7 +45,8 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 			     "wait takes a time (3, 3s, 500ms), leader or quiet");
 		return;
 	}
-	command_wait(j, s->w->now_ms + ms, reached);
+	if (kube_may_wait(s, j, ms))
+		command_wait(j, s->w->now_ms + ms, reached);
 }
 
 const struct command_row cmd_wait = {

@@ -2,7 +2,7 @@
 set -u
 command -v python3 >/dev/null || { echo 'python3 is not installed' && exit 77; }
 compare="python3 -B tests/kube/compare.py $ETCDSCOPE"
-$compare tests/kube/recorded/*.txt || exit 1
+$compare tests/kube/recorded/*.txt >"$TMPDIR/out" && grep -q "to judge: none" "$TMPDIR/out" || { cat "$TMPDIR/out" && exit 1; }
 
 for change in 's/root-ca-cert-publisher/kubectl/' 's/mod=0 lease/mod=0/' '/spec.nodeName/d' '/^511/{h;d;};/^512/G'; do
 	sed "$change" tests/kube/recorded/apply.txt >"$TMPDIR/changed.txt"

@@ -5,7 +5,8 @@ its writes with the real ones.
 Each object must have the history of a real one: the same writers, kinds of change, transactions and
 changed fields, in the same order.  The Events of one writer about one object count as a history too.
 Names that chance gives are masked.  How many tallies follow each other depends on timing, between two
-real runs too, so a run of them counts as one write with all their fields.
+real runs too, so a run of them counts as one write with all their fields.  But an object must not have
+more than SLACK writes more or fewer than the real one, unless it is a heartbeat.
 """
 import collections
 import json
@@ -15,9 +16,11 @@ import sys
 
 import writes
 
+SLACK = 2
 CHANCE = [
     (r"-[bcdfghjklmnpqrstvwxz2456789]{5}\b", "-*"), (r"\b10\.(?!96\.0\.1$)[\d.]+", "10.*"),
     (r"node-\d", "node-*"), (r"\S+_[0-9a-f-]{36}", "ID"), (r"^curl$", "kubectl"),
+    (r"controller-manager-1", "controller-manager"),
 ]
 
 # What must have been written before what, in any run: patterns for "KEY WRITER KIND WHAT".  {0} is what
@@ -27,7 +30,7 @@ CAUSES = [
     (r"services/specs/()\S+ \S+ create", r"ipaddresses/\S+ \S+ create"),
     (r"(?:services/endpoints|endpointslices)/(\w+/[a-z]+)", r"services/specs/{0} "),
     (r"replicasets/(\S+)-\w+ ", r"deployments/{0} kubectl"),
-    (r"deployments/(\S+) deployment-controller", r"replicasets/{0}-\w+ \S+ create"),
+    (r"deployments/(\S+) deployment-controller.*annotations", r"replicasets/{0}-\w+ \S+ create"),
     (r"pods/(\S+)-\w+ replicaset-controller", r"replicasets/{0} deployment-controller"),
     (r"events/(\S+)\.\w+ .*Scheduled:", r"pods/{0} kube-scheduler"),
     (r"events/.*Created pod: (\S+)", r"pods/\w+/{0} \S+ create"),
@@ -103,6 +106,8 @@ def histories(all_writes, real):
                 continue
             if is_event and write.kind == "delete":
                 continue
+            if write.key.startswith("pods/"):  # a real kubelet has set that before anybody else
+                write = write._replace(what=write.what.replace(" status.observedGeneration", ""))
             write = write._replace(txn="-", what="-" if played else write.what)
         writer = write.writer if len(schedulers) > 1 else re.sub(r"scheduler-\d", "scheduler", write.writer)
         key = re.sub(r"\.[0-9a-f]{16}$", "", write.key)
@@ -111,22 +116,34 @@ def histories(all_writes, real):
     return [tuple(history) for history in by_object.values()]
 
 
-def disorder(all_writes):
+def miscounted(real, ours):
+    def in_order(all_histories):
+        return sorted((fold(h), len(h)) for h in all_histories if "leases/" not in h[0].key)
+
+    for (a, m), (b, n) in zip(in_order(real), in_order(ours)):
+        if a == b and abs(m - n) > SLACK:
+            yield f"{a[0].key} has {m} writes recorded, {n} simulated"
+
+
+def disorder(all_writes, used):
     lines = [f"{w.key} {w.writer} {w.kind} {w.what}" for w in all_writes]
     for i, line in enumerate(lines):
         for effect, cause in CAUSES:
             match = re.match(effect, line)
             causes = match and [k for k, other in enumerate(lines) if re.match(cause.format(match[1]), other)]
+            if causes:
+                used.add(effect)
             if causes and causes[0] > i:
                 yield f"{line} comes before {lines[causes[0]]}"
 
 
-def compare(scenario, simulated):
+def compare(scenario, simulated, used):
     name, _, keys = scenario.name.partition(" ")
     simulated = [w for w in simulated if re.search(keys, w.key)]
     real, ours = histories(scenario.writes, scenario.writes), histories(simulated, scenario.writes)
     a, b = collections.Counter(map(fold, real)), collections.Counter(map(fold, ours))
-    wrong = [f"recorded: {text}" for text in disorder(scenario.writes)] + list(disorder(simulated))
+    wrong = [f"recorded: {text}" for text in disorder(scenario.writes, set())]
+    wrong += [*disorder(simulated, used), *miscounted(real, ours)]
     for side, surplus in ("recorded", a - b), ("simulated", b - a):
         for history, times in surplus.items():
             wrong += [f"only {side}, {times} x {history[0].key}"] + ["    " + " | ".join(w[2:]) for w in history]
@@ -137,10 +154,11 @@ def compare(scenario, simulated):
 
 
 def main(program, *paths):
-    results = []
+    results, used = [], set()
     for path in paths:
         scenarios = writes.read(path)
-        results += [compare(s, ours) for s, ours in zip(scenarios, simulate(program, scenarios)) if s.name]
+        results += [compare(s, ours, used) for s, ours in zip(scenarios, simulate(program, scenarios)) if s.name]
+    print("rules of order that found nothing to judge:", [effect for effect, _ in CAUSES if effect not in used] or "none")
     return not results or not all(results)
 
 
