@@ -6,8 +6,22 @@
 #include "cmd/command.h"
 #include "cmd/rules.h"
 #include "cmd/scratch.h"
+#include "kube/api.h"
+#include "object/object.h"
 
-static void put_event(struct buf *out, const struct event *e, bool prev_kv)
+/* Under a control plane an object is named by its kind: its bytes would fill a screen. */
+static void put_value(struct buf *out, struct bytes value, bool by_kind)
+{
+	if (!by_kind || object_head(value).form == OBJECT_NONE) {
+		text_word(out, value);
+		return;
+	}
+	buf_putc(out, '<');
+	object_put_summary(out, value);
+	buf_putc(out, '>');
+}
+
+static void put_event(struct buf *out, const struct event *e, bool prev_kv, bool by_kind)
 {
 	const struct row *row = e->row;
 	bool gone = row_is_tombstone(row);
@@ -16,7 +30,7 @@ static void put_event(struct buf *out, const struct event *e, bool prev_kv)
 	text_word(out, row_key(row));
 	if (!gone) {
 		buf_putc(out, ' ');
-		text_word(out, row_value(row));
+		put_value(out, row_value(row), by_kind);
 	}
 	if (gone)
 		buf_printf(out, " (mod %" PRId64, row->main);
@@ -26,16 +40,16 @@ static void put_event(struct buf *out, const struct event *e, bool prev_kv)
 		    row_create(row), row->main, row->version, row_lease(row));
 	if (prev_kv && e->prev) {
 		buf_puts(out, " prev ");
-		text_word(out, row_value(e->prev));
+		put_value(out, row_value(e->prev), by_kind);
 	}
 	buf_putc(out, ')');
 }
 
-void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv)
+static void put_note(struct buf *out, const struct watch_note *n, bool prev_kv, bool by_kind)
 {
 	buf_printf(out, "w%" PRIu32 ": ", n->watcher);
 	if (n->kind == NOTE_EVENT)
-		put_event(out, &n->event, prev_kv);
+		put_event(out, &n->event, prev_kv, by_kind);
 	else if (n->kind == NOTE_LISTED)
 		buf_printf(out, "listed %" PRIu64 " keys at revision %" PRId64, n->count,
 			   n->revision);
@@ -50,6 +64,11 @@ void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv)
 						 : error_text(n->reason),
 			   n->revision);
 	buf_putc(out, '\n');
+}
+
+void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv)
+{
+	put_note(out, n, prev_kv, false);
 }
 
 /* ---- in order ---- */
@@ -84,7 +103,7 @@ static void print_note(struct shell *s, const struct watch_note *n)
 	if (s->out.n && s->out.p[s->out.n - 1] != '\n') /* behind an answer in protobuf */
 		buf_putc(&s->out, '\n');
 	if (n->kind != NOTE_CREATED)
-		print_watch_note(&s->out, n, !c || c->prev_kv);
+		put_note(&s->out, n, !c || c->prev_kv, kube_is_on(s->w));
 	if (n->kind == NOTE_EVENT)
 		run_on_event(s, n);
 	if (n->kind == NOTE_CANCELED) {

@@ -197,7 +197,12 @@ static void begin(struct kubectl *k)
 	const struct verb *verb = line.verb;
 
 	keep_line(k, &line);
-	if (flags_list_has(real_words(verb), line.unknown))
+	if (verb == &root && flags_list_has("describe events", line.unknown))
+		kubectl_fail(k,
+			     "\"%s\" is not simulated: `kubectl get TYPE NAME -o yaml` and "
+			     "`kubectl get events` show its facts",
+			     word);
+	else if (flags_list_has(real_words(verb), line.unknown))
 		kubectl_lacks(k, kubectl_quote(k, word));
 	else if (*word && !verb->begin && (verb == &root || !line.err.n))
 		refuse_verb(k, word);

@@ -96,6 +96,21 @@ static void put_call_text(struct buf *out, const struct call *c)
 	buf_put_bytes(out, scope_shown(bytes_of(c->text)));
 }
 
+/* Without a password, and without the files that were put into it (paste/attach.c). */
+static void put_as_typed(struct buf *out, const char *text)
+{
+	const char *name_end = text + strcspn(text, " "), *rest = name_end;
+
+	while (strncmp(rest, " --block=", 9) == 0 || strncmp(rest, " --file=", 8) == 0)
+		rest += 1 + strcspn(rest + 1, " \n");
+	if (rest == name_end) {
+		buf_put_bytes(out, scope_shown(bytes_of(text)));
+		return;
+	}
+	buf_add(out, text, (size_t)(name_end - text));
+	buf_add(out, rest, strcspn(rest, "\n"));
+}
+
 static void put_command(const struct scene *s, struct buf *out)
 {
 	if (s->v->asks)
@@ -103,7 +118,7 @@ static void put_command(const struct scene *s, struct buf *out)
 	else if (s->call && !call_has_text(s->call, player_command_text(s->p)))
 		put_call_text(out, s->call);
 	else if (s->call || !s->v->clients) /* with real clients it is mostly a `wait` */
-		buf_put_bytes(out, scope_shown(bytes_of(player_command_text(s->p))));
+		put_as_typed(out, player_command_text(s->p));
 }
 
 /* Says that a lease ran out, beside the command that moved the clock past its end. */

@@ -22,10 +22,23 @@ enum { MOST_MIB = 16 }; /* the API server takes 3 in one request */
 
 struct attachment {
 	struct buf flags, block, *err;
+	struct buf real; /* room for on_host */
 	bool manifests, of_lesson;
 	bool has_block; /* of its own, or by now */
 	bool has_lines; /* below a line that names a file: they are that file */
 };
+
+/* The path with the home directory for its ~; valid until the next call. */
+static const char *on_host(struct attachment *a, const char *path)
+{
+	const char *home = getenv("HOME");
+
+	if (!home || strncmp(path, "~/", 2) != 0)
+		return path;
+	buf_clear(&a->real);
+	buf_printf(&a->real, "%s%s", home, path + 1);
+	return a->real.p;
+}
 
 static bool fits_in_block(struct bytes text)
 {
@@ -66,7 +79,7 @@ static void attach_file(struct attachment *a, const char *path, off_t size, bool
 	if (size + (off_t)(a->flags.n + a->block.n) > MOST_MIB << 20) {
 		buf_printf(a->err, "%s is too large: the files of a command may have %d MiB", path,
 			   MOST_MIB);
-	} else if ((a->manifests ? text_read_file(&text, path) : buf_read_file(&text, path)) < 0) {
+	} else if ((a->manifests ? text_read_file : buf_read_file)(&text, on_host(a, path)) < 0) {
 		buf_printf(a->err, "%s cannot be read: %s", path, strerror(errno));
 	} else {
 		if (a->manifests && text.n && text.p[text.n - 1] != '\n')
@@ -88,7 +101,7 @@ static void attach_directory(struct attachment *a, const char *path)
 {
 	static const char *const endings[] = {".yaml", ".yml", ".json", NULL};
 	struct dirent **entries = NULL;
-	int n = scandir(path, &entries, NULL, by_name);
+	int n = scandir(on_host(a, path), &entries, NULL, by_name);
 
 	for (int i = 0; i < n; i++) {
 		const char *ending = strrchr(entries[i]->d_name, '.');
@@ -99,7 +112,8 @@ static void attach_directory(struct attachment *a, const char *path)
 
 		buf_printf(&file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
 			   entries[i]->d_name);
-		if (wanted && !a->err->n && stat(file.p, &st) == 0 && S_ISREG(st.st_mode))
+		if (wanted && !a->err->n && stat(on_host(a, file.p), &st) == 0 &&
+		    S_ISREG(st.st_mode))
 			attach_file(a, file.p, st.st_size, false);
 		buf_free(&file);
 		free(entries[i]);
@@ -112,7 +126,7 @@ static bool is_open_to_lessons(const struct attachment *a, const char *path)
 {
 	if (strncmp(path, "./", 2) == 0)
 		path += 2;
-	return a->manifests && *path != '/' && *path != '.' && !strstr(path, "/.");
+	return a->manifests && !strchr("/.~", *path) && !strstr(path, "/.");
 }
 
 static void attach_path(struct attachment *a, const char *path)
@@ -121,7 +135,7 @@ static void attach_path(struct attachment *a, const char *path)
 
 	if (a->has_lines && !a->has_block)
 		add_flag(a, path, NULL);
-	else if (strcmp(path, "-") == 0 || stat(path, &st) < 0)
+	else if (strcmp(path, "-") == 0 || stat(on_host(a, path), &st) < 0)
 		return;
 	else if (a->of_lesson && !is_open_to_lessons(a, path))
 		buf_printf(
@@ -164,6 +178,7 @@ static void put_with_files(struct buf *out, struct bytes text, bool of_lesson, s
 	buf_free(&paths);
 	buf_free(&a.flags);
 	buf_free(&a.block);
+	buf_free(&a.real);
 }
 
 bool pasted_attach_files(struct pasted_commands *c, struct buf *err)

@@ -99,6 +99,17 @@ static bool understand(struct pasting *p, struct bytes text, struct buf *err)
 	return ok;
 }
 
+/* The lines of a manifest are no commands: they go on as they are, up to `end`. */
+static void take_manifest(struct pasting *p)
+{
+	struct bytes line = {0};
+
+	while (!bytes_is(line, "end") && scope_next_line(&p->rest, &line)) {
+		buf_add(p->out, line.p, (size_t)(p->rest.p - line.p));
+		p->line++;
+	}
+}
+
 /* A command with all its lines.  False: it is refused. */
 static bool take_command(struct pasting *p, struct buf *err)
 {
@@ -121,6 +132,8 @@ static bool take_command(struct pasting *p, struct buf *err)
 		buf_putc(p->out, '\n');
 	if (text.n < n && pasted_block(text) == BLOCK_TXN)
 		take_txn(p);
+	else if (text.n < n && pasted_block(text) == BLOCK_MANIFEST)
+		take_manifest(p);
 	return true;
 }
 

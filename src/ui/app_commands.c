@@ -197,7 +197,8 @@ void app_execute(struct app *a, const char *line)
 	enum pane_number focus = a->v.focus;
 	bool zoom = a->v.zoom;
 
-	line += strspn(line, " ");
+	if (!session_asks(a->session)[0]) /* a manifest needs its indentation */
+		line += strspn(line, " ");
 	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) && !searches(line))
 		a->v.overlay = OVERLAY_NONE;
 	if (session_asks(a->session)[0] || line[0])
