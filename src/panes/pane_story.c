@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "kube/api.h"
 #include "check/check.h"
 #include "sim/sim.h"
 #include "scene/pane.h"
@@ -22,6 +23,11 @@ static void put_nothing(const struct scene *s, struct buf *b)
 	for (unsigned i = w->nmembers; i > 0; i--)
 		if (world_member(w, i)->condition == MEMBER_PAUSED)
 			still = i;
+	if (kube_is_on(w) && !sim_quiet(w)) {
+		buf_puts(b, "Kubernetes has work to do, but time stands still. `wait 3` lets three "
+			    "seconds pass; SPACE goes on to the next instant.");
+		return;
+	}
 	if (sim_under_way(w)) {
 		buf_puts(b, "What is under way takes its time. SPACE goes on to the next instant "
 			    "at which something happens.");
