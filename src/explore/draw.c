@@ -115,6 +115,8 @@ static void draw_request(struct drawing *d, struct action *a)
 		a->limit = draw_below(d, 4) ? 0 : 1 + draw_below(d, 3);
 		a->how = draw_below(d, 4) ? SORT_NONE : (uint8_t)draw_below(d, SORT_DESCEND + 1);
 		a->at = a->how ? (uint8_t)draw_below(d, SORT_VALUE + 1) : SORT_KEY;
+		if (a->how == SORT_ASCEND && a->at == SORT_KEY) /* as etcd's client sends it */
+			a->how = SORT_NONE;
 		break;
 	case ACT_TXN:
 		draw_txn(d, a);

@@ -304,6 +304,13 @@ static struct waiting *waits_for(struct member *m, const struct proposal *p)
 	return w;
 }
 
+/* These write to the file without writing a key.  3.5 saves the index with every write. */
+static bool writes_no_key(const struct request *req)
+{
+	return req->kind == REQ_LEASE_GRANT || req->kind == REQ_LEASE_REVOKE ||
+	       req->kind == REQ_COMPACTION;
+}
+
 /* The appliers of etcd, from the outside in: the alarm refuses what takes room, before anybody asks
  * whether its user may do it; then users are asked, unless the alarm went on while this member ran.
  * What there is no room for is done nevertheless, as everybody must do the same; but it is answered
@@ -321,6 +328,8 @@ static const struct response *carry_out(struct member *m, struct server_env *env
 		return failed(server_response(m, p->req->kind), e);
 	bool room = !takes_room || server_has_room(m, env, p->req);
 	struct response *r = server_execute(m, env, p->req, p->memo);
+	if (!r->error && env->set->etcd_version >= 35 && writes_no_key(p->req))
+		m->consistent_index = m->applied;
 	return r->error || room ? r : failed(r, ERR_NO_SPACE);
 }
 

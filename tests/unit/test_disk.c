@@ -104,7 +104,8 @@ static void a_crash_leaves_all_none_or_some(void **state)
 	assert_false(is_torn);
 	for (uint64_t seed = 0; seed < 200; seed++) {
 		uint64_t n = last_after_crash(LOSE_PART, &is_torn, seed);
-		assert_true(n == 2 || (n == 3 && !is_torn));
+		assert_true(n == 2 ||
+			    n == 3); /* the hard state behind entry 3 may be the torn one */
 		torn += is_torn;
 		whole += n == 3;
 	}

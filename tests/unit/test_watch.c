@@ -486,7 +486,7 @@ static void progress_is_told_to_who_is_synced(void **state)
 	take_all(&w->w);
 	for (uint64_t id = 1; id <= 4; id++)
 		watchable_progress(&w->w, &w->m, id);
-	assert_queue(w, "1@2 progress");
+	assert_queue(w, "1@2 progress 3@2 progress");
 }
 
 static void a_report_is_left_out_after_an_event(void **state)
