@@ -300,6 +300,10 @@ static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct b
 	} else if (bytes_is(w[0], "base64") && n == 2 &&
 		   (bytes_is(w[1], "-d") || bytes_is(w[1], "--decode"))) {
 		p.kind = PIPE_BASE64;
+	} else if (bytes_is(w[0], "kubectl")) {
+		buf_puts(err, "cannot pipe into kubectl: it reads -f FILE, or with -f - the lines "
+			      "up to `end`");
+		return false;
 	} else if (bytes_is(w[0], "auger")) {
 		if (!read_auger(&p, w + 1, n - 1, err))
 			return false;

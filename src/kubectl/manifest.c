@@ -213,6 +213,10 @@ void manifest_collect(struct kubectl *k)
 	tree_each (path, paths, "") {
 		if (strstr(path->valuestring, "://"))
 			kubectl_lacks(k, "reading a URL");
+		else if (strchr(path->valuestring, '*'))
+			kubectl_error(
+			    k, "no shell expands %s here: -f takes a directory, or several files",
+			    path->valuestring);
 		else if (!manifest_files(k, path->valuestring)->child)
 			kubectl_error(k, "the path %s does not exist",
 				      kubectl_quote(k, path->valuestring));

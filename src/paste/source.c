@@ -82,8 +82,10 @@ bool pasted_take_source(struct reading *r)
 	bool echo = bytes_is(name, "echo"), prints = echo || bytes_is(name, "printf");
 
 	if (!prints && (r->words.n > 1 || !r->has_input))
-		return pasted_refuse(r, "%.*s would run on the host, which is not done here",
-				     (int)name.n, name.p);
+		return pasted_refuse(
+		    r, "%.*s would run on the host, which is not done here%s", (int)name.n, name.p,
+		    bytes_starts(r->s, BYTES("| kubectl")) ? ": kubectl reads a file with -f FILE"
+							   : "");
 	if (r->s.n < 2 || r->s.p[0] != '|' || r->s.p[1] == '|')
 		return pasted_refuse(
 		    r, "%.*s prints nothing here: only what it hands to etcdctl counts",
