@@ -6,6 +6,7 @@
 #include "cmd/screen_setting.h"
 #include "cmd/table.h"
 #include "sim/world.h"
+#include "kube/view.h"
 
 enum { WORDS_MAX = 64, CANDIDATES_MAX = 200 };
 
@@ -98,6 +99,19 @@ static void offer_members(struct asking *a)
 		offer(a, (struct bytes){(const char[]){'S', (char)('0' + m)}, 2});
 }
 
+/* Members, and with `kube on` its actors and nodes. */
+static void offer_processes(struct asking *a)
+{
+	struct kube_actor_view actor;
+	struct kube_node_view node;
+
+	offer_members(a);
+	for (size_t i = 0; kube_actor_at(a->w, i, &actor); i++)
+		offer_text(a, actor.name);
+	for (size_t i = 0; kube_node_at(a->w, i, &node); i++)
+		offer_text(a, node.name);
+}
+
 static void offer_watchers(struct asking *a)
 {
 	for (size_t i = 0; i < a->w->watches.n; i++) {
@@ -174,6 +188,8 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_leases(a);
 	else if (bytes_is(what, "@member"))
 		offer_members(a);
+	else if (bytes_is(what, "@process"))
+		offer_processes(a);
 	else if (bytes_is(what, "@end")) {
 		offer_members(a);
 		offer_text(a, "client");

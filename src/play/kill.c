@@ -191,7 +191,7 @@ const struct command_row cmd_kill = {
     .summary =
 	"Ends a member's process (SIGKILL): its connections close, requests pending there fail",
     .example = "kill S1",
-    .arguments = "@member ...",
+    .arguments = "@process ...",
     .flags = flags,
     .nflags = KILL_FLAGS,
     .run = run_kill,
@@ -203,7 +203,7 @@ const struct command_row cmd_restart = {
     .usage = "restart <member>... [--initial-cluster-state=new|existing] [--force-new-cluster]",
     .summary = "Starts a killed member again, with what its disk holds",
     .example = "restart S1",
-    .arguments = "@member ...",
+    .arguments = "@process ...",
     .flags = restart_flags,
     .nflags = RESTART_FLAGS,
     .run = run_restart,

@@ -4,6 +4,11 @@
 #include <inttypes.h>
 
 #include "kube/view.h"
+#include "object/object.h"
+#include "print/go_quote.h"
+
+/* Enough to wait for the Leases of an earlier control plane. */
+enum { START_S = 45 };
 
 enum { NODES_FLAG, SERVERS_FLAG, EVENT_TTL_FLAG, FLAGS };
 
@@ -21,14 +26,40 @@ static const struct flag_row flags[FLAGS] = {
 			.help = "how long etcd keeps an Event"},
 };
 
-static bool is_up(const struct shell *s, const struct job *j)
+/* Earlier lessons put plain texts under Kubernetes' keys. */
+static void warn_of_unreadable(struct shell *s)
 {
-	(void)j;
-	return kube_is_up(s->w);
+	struct key_range registry = {BYTES("/registry/"), BYTES("/registry0")};
+	struct row_list found = {0};
+
+	mvcc_range(&world_member(s->w, world_view(s->w))->store, registry, 0, 0, &found);
+	for (size_t i = 0; i < found.rows.n; i++) {
+		if (object_head(row_value(found.rows.v[i])).form != OBJECT_NONE)
+			continue;
+		buf_puts(command_out(s), "Warning: the value of ");
+		go_quote(command_out(s), row_key(found.rows.v[i]));
+		buf_puts(command_out(s), " is no Kubernetes object, and requests for it will fail: "
+					 "del it, or begin with new\n");
+		break;
+	}
+	vec_free(&found.rows);
+}
+
+static bool is_up_or_late(const struct shell *s, const struct job *j)
+{
+	return kube_is_up(s->w) || s->w->now_ms >= j->start_ms + START_S * 1000;
 }
 
 static void report(struct shell *s, struct job *j)
 {
+	if (!kube_is_up(s->w)) {
+		command_fail(s, j, STATUS_ERROR,
+			     "Kubernetes is on, but not up after %d s, and goes on trying: %s",
+			     START_S,
+			     sim_has_leader(s->w) ? "see show kube and kubectl get nodes"
+						  : "etcd has no leader");
+		return;
+	}
 	buf_printf(command_out(s),
 		   "Kubernetes is up with %" PRId64 " node%s, at revision %" PRId64 "\n", j->id,
 		   j->id == 1 ? "" : "s", world_member(s->w, world_view(s->w))->store.current_rev);
@@ -58,13 +89,14 @@ static void run_on(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(s, j, STATUS_BAD_ARGS, "--event-ttl: 1s to 8760h are possible");
 	if (j->failed)
 		return;
+	warn_of_unreadable(s);
 	kube_turn_on(s->w, &(struct kube_options){.nodes = (unsigned)nodes,
 						  .servers = servers ? (unsigned)servers
 								     : s->w->cfg.kube_apiservers,
 						  .flags.event_ttl_s = ttl_s});
 	j->id = nodes;
 	j->wait = WAIT_STORE;
-	j->changed = is_up;
+	j->changed = is_up_or_late;
 	j->resume = report;
 }
 

@@ -76,7 +76,7 @@ const struct command_row cmd_pause_member = {
     .summary = "Stops a member's process where it stands (SIGSTOP): memory and connections stay, "
 	       "what is sent to it waits",
     .example = "pause-member S1",
-    .arguments = "@member ...",
+    .arguments = "@process ...",
     .run = run_pause,
 };
 
@@ -87,6 +87,6 @@ const struct command_row cmd_resume_member = {
     .summary = "Lets a paused member go on (SIGCONT): first with what it was doing, then with what "
 	       "has come",
     .example = "resume-member S1",
-    .arguments = "@member ...",
+    .arguments = "@process ...",
     .run = run_resume,
 };
