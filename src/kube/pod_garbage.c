@@ -1,9 +1,10 @@
-/* The Pod garbage collector deletes the Pods of a Node that no longer exists: no kubelet is left to do
- * so (Kubernetes: pkg/controller/podgc).
+/* The Pod garbage collector deletes the Pods that no kubelet will: those of a Node that no longer
+ * exists, and those without a node whose deletion broke off between its put and its delete
+ * (Kubernetes: pkg/controller/podgc).
  */
 #include "kube/programs.h"
 
-enum { QUARANTINE_MS = 40000 };
+enum { PERIOD_MS = 20000, QUARANTINE_MS = 40000 };
 
 static void node_read(struct sync *s, const struct step *step, const struct answer *a)
 {
@@ -34,11 +35,27 @@ static void sync_missing_node(struct sync *s)
 	get->then = node_read;
 }
 
+static void sweep_unscheduled(struct sync *s)
+{
+	cache_each (pod, cache_of(s->p, PODS), "") {
+		if (!pod->deleting || *pod->node)
+			continue;
+		if (!pod->finished)
+			plan_patch(s, pod, KUBE_STATUS,
+				   new_texts("metadata.uid", pod->uid, "status.phase", "Failed"))
+			    ->accepts = 404;
+		plan_delete(s, pod)->request.has_grace = true;
+	}
+}
+
 static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
 {
 	const char *node = o->kind == NODES ? o->name : gone ? "" : o->node;
 
 	(void)old;
+	if (o->kind == PODS && o->deleting && !gone && !*node)
+		queue_timer(p, sweep_unscheduled, "#unscheduled",
+			    PERIOD_MS - now_ms(p) % PERIOD_MS);
 	if (*node && !map_get(cache_of(p, NODES), node))
 		queue_timer(p, sync_missing_node, node, QUARANTINE_MS);
 }

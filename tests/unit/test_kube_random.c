@@ -489,5 +489,6 @@ int main(int argc, char **argv)
 		failed += !holds(seed, first == last, &revisions);
 	printf("%" PRIu64 " schedules, %" PRId64 " revisions, %" PRIu64 " failed\n",
 	       last - first + 1, revisions, failed);
-	return failed != 0;
+	/* In this one a server dies between the two writes that delete a Pod without a node. */
+	return failed || (argc == 1 && !holds(477, false, &revisions));
 }
