@@ -131,6 +131,8 @@ void text_safe(struct buf *out, struct bytes s, bool keep_lines)
 
 void text_quote(struct buf *out, struct bytes s)
 {
+	static const char hex[] = "0123456789abcdef";
+
 	buf_putc(out, '"');
 	for (size_t i = 0; i < s.n; i++) {
 		unsigned char c = (unsigned char)s.p[i];
@@ -142,8 +144,8 @@ void text_quote(struct buf *out, struct bytes s)
 			buf_puts(out, "\\t");
 		else if (c == '\r')
 			buf_puts(out, "\\r");
-		else if (c < 0x20 || c > 0x7e)
-			buf_printf(out, "\\x%02x", c);
+		else if (c < 0x20 || c > 0x7e) /* megabytes of them in a recording: no printf */
+			buf_add_short(out, (char[]){'\\', 'x', hex[c >> 4], hex[c & 15]}, 4);
 		else
 			buf_putc(out, (char)c);
 	}

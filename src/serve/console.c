@@ -28,6 +28,7 @@ static void run_line(struct console *c, struct bytes line)
 	struct session *s = c->sv->session;
 	struct player *p = session_player(s);
 	struct buf out = {0}, err = {0};
+	bool ran = serving_runs(c->sv);
 
 	player_interrupt_on(p, signals_interrupt());
 	enum session_result result = session_exec(s, line, &out, &err);
@@ -35,6 +36,8 @@ static void run_line(struct console *c, struct bytes line)
 	if (result == SESSION_SCREEN)
 		buf_puts(&err,
 			 "That command belongs to the screen; show says what a pane would show.");
+	if (ran && !serving_runs(c->sv))
+		buf_puts(&out, "The cluster is paused: clients wait until `continue`.\n");
 	if (session_notice(s)[0])
 		buf_printf(&out, "%s\n", session_notice(s));
 	if (c->out.terminal)

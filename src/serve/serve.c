@@ -136,6 +136,10 @@ bool serve_close(struct serving *sv)
 			       strerror(r->error ? r->error : errno));
 	else if (r->path && sv->unrecorded)
 		message_printf("%s.passwords lacks the newest passwords", r->path);
+	else if (r->path && isatty(STDERR_FILENO))
+		message_printf(
+		    "the session is in %s: `etcdscope serve --record=%s %s` goes on with it",
+		    r->path, r->path, r->path);
 	whole = whole && !(r->path && sv->unrecorded);
 	session_set_host(sv->session, NULL);
 	free_serving(sv);

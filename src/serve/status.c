@@ -6,15 +6,20 @@
 
 enum { NAMED_MAX = 3 }; /* of those who wait */
 
+static const char *const states[] = {
+    [PORT_CLOSED] = "refuses connections", [PORT_FROZEN] = "is silent", [PORT_OPEN] = "listens"};
+
 static const char *plural(uint64_t n)
 {
 	return n == 1 ? "" : "s";
 }
 
-static void put_endpoints(const struct serving *sv, struct buf *out)
+static void put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out)
 {
-	for (unsigned i = 0; i < serving_world(sv)->nmembers; i++)
-		buf_printf(out, "%s%s", i ? "," : "", sv->net.ports[i].url);
+	for (unsigned i = 0; i < serving_world(sv)->nmembers; i++) {
+		const char *url = sv->net.ports[i].url;
+		buf_printf(out, "%s%s", i ? "," : "", with_scheme ? url : strrchr(url, '/') + 1);
+	}
 }
 
 static void put_warning(const struct serving *sv, struct buf *out)
@@ -29,7 +34,7 @@ static void put_warning(const struct serving *sv, struct buf *out)
 void status_put_start(const struct serving *sv, struct buf *out)
 {
 	buf_puts(out, "listening on ");
-	put_endpoints(sv, out);
+	put_endpoints(sv, true, out);
 	buf_putc(out, '\n');
 	put_warning(sv, out);
 	buf_putc(out, '\n');
@@ -139,6 +144,23 @@ static void put_story(const struct serving *sv, struct buf *out)
 	}
 }
 
+/* What clients meet while something is wrong. */
+static void put_faults(const struct serving *sv, struct buf *out)
+{
+	const struct world *w = serving_world(sv);
+	unsigned leader = world_leader(w);
+	size_t before = out->n;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (sv->net.ports[i].state != PORT_OPEN &&
+		    w->members[i]->condition != MEMBER_ABSENT)
+			buf_printf(out, " S%u %s.", i + 1, states[sv->net.ports[i].state]);
+	if (!leader)
+		buf_puts(out, " Nobody leads: a write that went to the old leader may time out.");
+	else if (out->n > before)
+		buf_printf(out, " S%u leads, at %s.", leader, sv->net.ports[leader - 1].url);
+}
+
 static void put_hint(const struct serving *sv, struct buf *out)
 {
 	if (!player_is_at_end(sv->feed.player))
@@ -156,12 +178,15 @@ struct host_status status_of(void *serving)
 
 	buf_clear(&sv->story);
 	if (!sv->requests && serving_runs(sv) && !sv->pace.speed) {
-		buf_printf(&sv->story, "Try: etcdctl --endpoints=%s put a 1\n",
-			   sv->net.ports[0].url);
+		buf_puts(&sv->story, "etcdctl --endpoints=");
+		put_endpoints(sv, sv->net.tls != NULL, &sv->story);
+		buf_puts(&sv->story, " put a 1\n");
 		put_warning(sv, &sv->story);
 	} else {
 		put_story(sv, &sv->story);
 		put_hint(sv, &sv->story);
+		if (serving_runs(sv))
+			put_faults(sv, &sv->story);
 	}
 	buf_clear(&sv->notice);
 	for (size_t i = 0; i + 1 < sv->told.n; i++)
@@ -198,9 +223,7 @@ static void put_connection(struct buf *out, const struct connection *c)
 
 void status_put_clients(const struct serving *sv, struct buf *out)
 {
-	static const char *const states[] = {[PORT_CLOSED] = "refuses connections",
-					     [PORT_FROZEN] = "is silent",
-					     [PORT_OPEN] = "listens"};
+
 	const struct list_link *k = sv->net.traffic.connections.first;
 
 	put_story(sv, out);
