@@ -57,6 +57,20 @@ static void fit(struct bolt *b, struct bolt_reach *reach)
 	b->pages = there;
 }
 
+/* A backup that went through a pipe may have a program's message in front. */
+static void tell_offset(struct buf *why, struct bytes file)
+{
+	enum { MESSAGES_MAX = 8192 };
+	struct bolt found;
+
+	for (size_t at = 1; at < MESSAGES_MAX; at++)
+		if (!read_meta(&found, file, at) && bolt_u64(file.p + at) == 0) {
+			buf_printf(why, "; one begins at byte %zu: `tail -c +%zu` copies it out",
+				   at, at + 1);
+			return;
+		}
+}
+
 bool bolt_open(struct bolt *b, struct bytes file, struct bolt_reach *reach, struct buf *why)
 {
 	struct bolt first = {0}, second = {0};
@@ -65,6 +79,7 @@ bool bolt_open(struct bolt *b, struct bytes file, struct bolt_reach *reach, stru
 
 	if (no_first && no_second) {
 		buf_printf(why, "no bbolt database: page 0: %s; page 1: %s", no_first, no_second);
+		tell_offset(why, file);
 		return false;
 	}
 	if (no_first)

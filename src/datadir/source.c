@@ -257,8 +257,14 @@ static void tell_unapplied(struct source *s)
 
 static void compare_with_log(struct source *s)
 {
+	const struct log_segment *newest = &s->log.segments.v[s->log.segments.n - 1];
 	uint64_t last = disk_log_last(&s->log);
 
+	if (newest->end == newest->file.bytes.n)
+		notes_add(&s->notes,
+			  "%s, byte %zu: no zeros follow, as they do in a member's last "
+			  "segment: the log may have gone on",
+			  newest->name, newest->end);
 	if (s->log.state.commit > last && s->log.kept.n)
 		notes_damage(&s->notes,
 			     "the log ends at entry %" PRIu64 ", before its commit index "

@@ -32,6 +32,7 @@ has "$work/out" 'its log ends at entry 11'
 has "$work/out" 'entry 13 of term 3: put g ghost2'
 ask compare "$work/behind.wal" $wal
 has "$work/out" 'entry 12, which not all members have'
+has "$work/err" 'byte 1504: no zeros follow'
 ask compare $wal $wal
 has "$work/out" 'The logs agree'
 

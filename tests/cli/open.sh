@@ -61,6 +61,9 @@ has "$work/err" 'the script would delete keys'
 head -c 300 tests/fixtures/plain.db >"$work/short.db"
 ask "$work/short.db" 'get a\n'
 has "$work/err" 'the file ends'
+echo Defaulted | cat - tests/fixtures/plain.db >"$work/piped.db"
+try open "$work/piped.db"
+has "$work/err" 'one begins at byte 10'
 try open
 is 'status without a file' $status 2
 try open "$work/none"
