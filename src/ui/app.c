@@ -164,13 +164,15 @@ static void show_the_way(void *arg, bool first)
 		a->drawn_ms = app_clock_ms();
 	if (app_clock_ms() - a->drawn_ms < 100)
 		return;
-	bool was_typing = a->v.typing;
+	bool was_typing = a->v.typing, was_playing = a->v.playing;
+	a->v.playing = true;
 	a->v.typing = false;
 	app_notice(a, "On the way. Ctrl-C stops here.");
 	a->panes = PANES_CHANGED;
 	app_draw(a);
 	a->panes = PANES_CHANGED;
 	buf_clear(&a->v.notice);
+	a->v.playing = was_playing;
 	a->v.typing = was_typing;
 }
 

@@ -27,14 +27,19 @@ static bool needs_no_more(const struct app *a, uint32_t key)
 	return key == 'q' || (steps && player_step_number(a->p) + 2 < player_steps(a->p));
 }
 
-static void read_to_the_end(struct app *a, void (*draw)(struct app *))
+/* False: Ctrl-C has come first, and the terminal has dropped what was typed ahead. */
+static bool read_to_the_end(struct app *a, void (*draw)(struct app *))
 {
 	app_notice(a, "Reading the rest of the script ...");
 	a->panes = PANES_CHANGED;
 	draw(a);
 	buf_clear(&a->v.notice);
-	while (a->opening && !signals_ending())
+	tty_work(a->tty);
+	while (a->opening && !signals_ending() && !*signals_interrupt())
 		take_turn(a);
+	bool stopped = *signals_interrupt();
+	*signals_interrupt() = 0;
+	return !stopped;
 }
 
 uint32_t app_key_while_opening(struct app *a, int timeout_ms, void (*draw)(struct app *))
@@ -43,7 +48,7 @@ uint32_t app_key_while_opening(struct app *a, int timeout_ms, void (*draw)(struc
 
 	if (!key && timeout_ms < 0)
 		take_turn(a);
-	if (key && !needs_no_more(a, key))
-		read_to_the_end(a, draw);
+	if (key && !needs_no_more(a, key) && !read_to_the_end(a, draw))
+		return 0;
 	return a->quit || signals_ending() ? 0 : key;
 }
