@@ -8,8 +8,8 @@ static void told_created(struct world *w, struct watch_client *c, const struct m
 {
 	const struct watcher *at = watchable_find(&m->watchable, c->stream);
 
-	if (!member_alive(m))
-		c->state = WATCH_WAITING; /* it has died since */
+	if (!member_alive(m) || (!at && c->waits_for_leader))
+		c->state = WATCH_WAITING; /* it has died since, and may have started again */
 	else
 		c->state = at && at->group != WATCHER_SYNCED ? WATCH_REPLAYING : WATCH_LIVE;
 	if (c->state == WATCH_REPLAYING)

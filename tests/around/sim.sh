@@ -13,6 +13,9 @@ done
 [ $? = 2 ] && grep -q 'kill, power, partition, cut, net, disk, pause, clock, timeout, members' "$TMPDIR/err" || { cat "$TMPDIR/err" && exit 1; }
 "$ETCDSCOPE" sim --help | grep -q -- '--faults=LIST' || exit 1
 
+# A watch is told that it exists by a process that has since been replaced.
+"$ETCDSCOPE" sim --seeds=222824 --out="$TMPDIR/found.scope" 2>/dev/null || exit 1
+
 # Every kind of action is drawn.
 "$ETCDSCOPE" sim --seeds=1..500 --list >"$TMPDIR/out" 2>/dev/null && grep -q '[1-9].* answer  no error' "$TMPDIR/out" || exit 1
 grep ' 0 action' "$TMPDIR/out" && exit 1
