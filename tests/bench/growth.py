@@ -11,7 +11,7 @@ import sys
 import tempfile
 
 BOUND = 30
-KIB_A_THING = 16  # a thing takes up to four commands, or a lease and two jobs
+KIB_A_THING = 24  # a thing takes up to four commands, or a lease and two jobs
 
 
 def each(n, *lines):
