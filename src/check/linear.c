@@ -274,10 +274,29 @@ static enum kind_of_error kind_of(enum error e)
 	}
 }
 
+/* The entry that answered the call: its last, unless the client has made it again and the first try
+ * arrived late, behind the one that was answered. */
+static const struct fact *answering_fact(const struct checker *c, const struct open_call *o,
+					 const struct call *call)
+{
+	const struct response *r = call->response;
+
+	for (uint64_t i = o->index; retry_is_safe(call->req) && fact_at(c, i); i--) {
+		const struct fact *f = fact_at(c, i);
+		const struct proposal *p = f->entry->payload;
+		if (f->out.rev < o->floor_rev)
+			break;
+		if (p && p->call == call->id && f->out.error == r->error &&
+		    (r->error || f->out.rev == r->header.revision))
+			return f;
+	}
+	return fact_at(c, o->index);
+}
+
 static void check_write(struct checker *c, const struct open_call *o, const struct call *call)
 {
 	const struct response *r = call->response;
-	const struct fact *f = fact_at(c, o->index);
+	const struct fact *f = answering_fact(c, o, call);
 	enum kind_of_error kind = kind_of(r->error);
 	const char *what = name_of(call->req->kind);
 

@@ -15,6 +15,8 @@ done
 
 # A watch is told that it exists by a process that has since been replaced.
 "$ETCDSCOPE" sim --seeds=222824 --out="$TMPDIR/found.scope" 2>/dev/null || exit 1
+# The first try of a lease grant is committed behind the second.
+"$ETCDSCOPE" sim --seeds=468783 --out="$TMPDIR/found.scope" 2>/dev/null || exit 1
 
 # Every kind of action is drawn.
 "$ETCDSCOPE" sim --seeds=1..500 --list >"$TMPDIR/out" 2>/dev/null && grep -q '[1-9].* answer  no error' "$TMPDIR/out" || exit 1
