@@ -1,5 +1,6 @@
 #include "base/heap.h"
 
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -7,6 +8,9 @@
 #include "base/die.h"
 
 enum { FIRST_BLOCK = 64 << 10, LARGEST_BLOCK = 4 << 20, LARGE = 2 << 20, PAGE = 4 << 10 };
+
+/* Huge pages are dearer to get; they pay only where searches range over much memory. */
+enum { HUGE_FROM = 64 << 20 };
 
 struct heap_block {
 	struct heap_block *next;
@@ -69,16 +73,17 @@ static size_t next_size(const struct heap *h, size_t n)
 	return size < LARGE ? size : (size + PAGE - 1) & ~(size_t)(PAGE - 1);
 }
 
-/* A large block gets its pages at once, and huge ones: one by one, on the first touch, they were a fifth of a long
+/* A large block gets its pages at once: one by one, on the first touch, they were a fifth of a long
  * script's time.  Where the system cannot do that it is as before. */
-static void *with_pages(size_t size)
+static void *with_pages(size_t size, bool huge)
 {
-	void *p = aligned_alloc(size % LARGE ? PAGE : LARGE, size);
+	void *p = aligned_alloc(huge && size % LARGE == 0 ? LARGE : PAGE, size);
 
 	if (!p)
 		die("out of memory");
 #ifdef MADV_HUGEPAGE
-	madvise(p, size, MADV_HUGEPAGE);
+	if (huge)
+		madvise(p, size, MADV_HUGEPAGE);
 #endif
 #ifdef MADV_POPULATE_WRITE
 	madvise(p, size, MADV_POPULATE_WRITE);
@@ -102,7 +107,8 @@ void *heap_alloc_slow(struct heap *h, size_t n)
 	if (n >= FIRST_BLOCK && h->blocks && (size_t)(h->end - h->at) >= FIRST_BLOCK)
 		return alloc_alone(h, n);
 	size_t size = next_size(h, n);
-	struct heap_block *b = size < LARGE ? xmalloc(size) : with_pages(size);
+	struct heap_block *b =
+	    size < LARGE ? xmalloc(size) : with_pages(size, h->used >= HUGE_FROM);
 
 	b->next = h->blocks;
 	b->size = size;
