@@ -3,7 +3,7 @@
 # What a page has no use for is left out, and src/web/ stands in its place (parts.h).
 B       := build/web
 EMCC    ?= emcc
-CFLAGS  := -Oz
+CFLAGS  := -Oz -flto
 Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
