@@ -241,8 +241,8 @@ static void draw_item(const struct scene *s, struct canvas *c, const struct colu
 }
 
 /* The title has the heads of the columns. */
-static void draw_heads(const struct scene *s, struct canvas *c, const struct columns *k,
-		       const struct listing *l)
+static void draw_heads(const struct scene *s, struct canvas *c, const struct pane *pane,
+		       const struct columns *k, const struct listing *l)
 {
 	int y = s->l.title[PANE_STORE];
 	char left[48], right[64];
@@ -251,13 +251,13 @@ static void draw_heads(const struct scene *s, struct canvas *c, const struct col
 		 l->hidden);
 	snprintf(right, sizeof right, k->end >= 120 ? "%u folded: F shows" : "%u folded",
 		 l->folded);
-	draw_title(s, c, &store_pane, 0, k->end, left, s->v->unfolded ? "F folds" : right);
+	draw_title(s, c, pane, 0, k->end, left, s->v->unfolded ? "F folds" : right);
 	canvas_puts(c, k->maker - 1, y, STYLE_TITLE, " made by ");
 	if (k->changers < k->end)
 		canvas_puts(c, k->changers - 1, y, STYLE_TITLE, " changed by ");
 }
 
-void draw_objects(const struct scene *s, struct canvas *c, struct rect r)
+void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pane, struct rect r)
 {
 	struct columns k = columns_of(r);
 	struct listing l = {0};
@@ -268,5 +268,5 @@ void draw_objects(const struct scene *s, struct canvas *c, struct rect r)
 	for (size_t i = 0; i < l.n; i++)
 		draw_item(s, c, &k, r.y + (int)i, &l.v[i]);
 	if (s->l.title[PANE_STORE] >= 0)
-		draw_heads(s, c, &k, &l);
+		draw_heads(s, c, pane, &k, &l);
 }

@@ -116,7 +116,7 @@ static void draw_store_title(const struct scene *s, struct canvas *c, struct rec
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
 	if (s->kube && !is_open(s)) {
-		draw_objects(s, c, r);
+		draw_objects(s, c, &store_pane, r);
 		return;
 	}
 	const struct mvcc *m = store_of(s);

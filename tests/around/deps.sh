@@ -52,6 +52,7 @@ update) : >"$dir/updated" ;;
 install) [ -e "$dir/updated" ] && : >"$dir/installed" ;;
 esac
 END
+cp "$dir/cc" "$dir/pkg-config"
 chmod +x "$dir"/apt-get "$dir"/sudo 2>/dev/null
 out=$(env -i PATH="$dir" CC=cc .ci/deps run 2>&1) || { echo "apt-get: failed: $out" && exit 1; }
 case $out in
