@@ -8,7 +8,7 @@ Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
 without := src/inspect/% src/browse/% src/ui/open_screen.c src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
-	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/script/replace.c src/session/ready_page.c
+	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/script/replace.c src/session/ready_page.c src/datadir/database.c
 src     := $(filter-out $(without),$(sort $(wildcard src/*/*.c))) src/commands.c
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
 demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope))
@@ -51,7 +51,7 @@ $(B)/demos_builtin.c: $(demos) tests/tools/embed.sh
 $(libs): $(B)/libraries/ready
 $(B)/libraries/%.o: $(B)/libraries/%.c
 	$(call say,CC,$<)
-	$(Q)$(compile) -c -o $@ $<
+	$(Q)$(compile) -DNDEBUG -c -o $@ $<
 $(B)/libraries/ready: src/web/libraries.sh
 	$(Q)sh $< $(@D)
 

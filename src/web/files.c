@@ -5,6 +5,7 @@
 
 #include "base/die.h"
 #include "base/vec.h"
+#include "datadir/database.h"
 #include "script/replace.h"
 #include "session/ready_page.h"
 #include "web/parts.h"
@@ -48,6 +49,27 @@ void files_page_next(void)
 	free(written.v[0].name);
 	buf_free(&written.v[0].text);
 	memmove(written.v, written.v + 1, --written.n * sizeof *written.v);
+}
+
+/* ---- new --from=FILE ---- */
+
+bool database_is_there(const char *path, struct buf *why)
+{
+	buf_printf(why, "a page cannot read %s: etcdscope in a terminal can", path);
+	return false;
+}
+
+bool database_digest_of(const char *path, struct buf *hex, struct buf *why)
+{
+	(void)hex;
+	return database_is_there(path, why);
+}
+
+bool database_load(struct store_image *image, const char *path, struct heap *h, struct buf *notes,
+		   struct buf *why)
+{
+	(void)image, (void)h, (void)notes;
+	return database_is_there(path, why);
 }
 
 /* ---- export FILE.html ---- */

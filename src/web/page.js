@@ -57,6 +57,7 @@ function spanOf(run) {
   if (run.wide) span.append(box(run.text, true));
   else for (const part of run.text.split(/([^\x20-\x7e]\p{M}*)/u))
     if (part) span.append(/^[\x20-\x7e]/.test(part) || fits(part) ? part : box(part, false));
+  span.normalize(); // one piece of text is laid out faster than one a character
   return span;
 }
 
@@ -287,15 +288,22 @@ function listen() {
 
 // ---- start
 
-// The program lies in the page packed with LZMA, as digits of base 85 (build.js).
+function gunzip(base64) {
+  const stream = new DecompressionStream("gzip"), writer = stream.writable.getWriter();
+  writer.write(Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)));
+  writer.close();
+  return new Response(stream.readable).arrayBuffer();
+}
+
+// The program lies in the page packed with LZMA, as digits of base 91 (build.js).
 async function unpack() {
-  const unpacker = (await startEngine(Uint8Array.from(atob($("unpacker").textContent), (c) => c.charCodeAt(0)), () => {})).calls;
+  const unpacker = (await startEngine(await gunzip($("unpacker").textContent), () => {})).calls;
   const digits = new TextEncoder().encode($("program").textContent), size = Number($("program").dataset.size);
-  const n = Math.floor(digits.length / 5) * 4, packed = unpacker.malloc(n), words = new DataView(unpacker.memory.buffer, packed, n);
-  for (let i = 0, from = 0; i < n; i += 4) {
-    let word = 0;
-    for (let k = 0; k < 5; k++, from++) word = word * 85 + digits[from] - (digits[from] < 60 ? 40 : 41);
-    words.setUint32(i, word);
+  const n = (digits.length * 13) >> 4, packed = unpacker.malloc(n), bytes = new Uint8Array(unpacker.memory.buffer, packed, n);
+  const digit = (i) => digits[i] - (digits[i] < 60 ? 35 : 36);
+  for (let i = 0, to = 0, bits = 0, count = 0; i < digits.length; i += 2) {
+    bits |= (digit(i) * 91 + digit(i + 1)) << count;
+    for (count += 13; count >= 8; count -= 8, bits >>= 8) bytes[to++] = bits;
   }
   const program = unpacker.unpack(packed, n, size);
   if (!program) throw new Error("the file is damaged. Ask for another copy.");
@@ -311,7 +319,7 @@ function begin() {
 }
 
 async function main() {
-  if (typeof WebAssembly === "undefined")
+  if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined")
     return fail("This browser is too old for this page: Chrome 97, Firefox 113 and Safari 16.4 can show it.");
   engine = await startEngine(await unpack(), (text) => (lastWords = text));
   calls = engine.calls;
