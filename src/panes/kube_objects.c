@@ -1,8 +1,8 @@
 /* The objects that were written last, in the order of their making, each with its writers
  * (kubernetes.h).
  *
- *   Deployment web      a person (kubectl)       deployment
- *   ReplicaSet web-5d4  deployment-controller    replicaset
+ *   Deployment web      a person (kubectl)       deployment-controller
+ *   ReplicaSet web-5d4  deployment-controller    replicaset-controller
  *   3 Pods web-5d4-*    replicaset-controller    scheduler-1, kubelet
  */
 #include <stdio.h>
@@ -60,6 +60,14 @@ static bool is_noise(const struct scene *s, const struct row *row)
 	return noise != KUBE_NO_NOISE;
 }
 
+/* A controller keeps its whole name: "deployment" alone would read like an object. */
+static struct bytes changer_name(const char *writer)
+{
+	if (is_person(writer))
+		return BYTES("a person");
+	return strncmp(writer, "kube-", 5) == 0 ? short_client_name(writer) : bytes_of(writer);
+}
+
 /* Those who have changed it since it was made, each once, in the order of their first change. */
 static void put_changers(const struct scene *s, struct buf *out, const struct listed *it)
 {
@@ -69,7 +77,7 @@ static void put_changers(const struct scene *s, struct buf *out, const struct li
 	for (const struct row *r = it->row; r && r->version > 1 && n < VERSIONS_READ;
 	     r = mvcc_row_before(store_of(s), r)) {
 		const char *writer = writer_at(s, r->main);
-		names[n] = is_person(writer) ? BYTES("a person") : short_client_name(writer);
+		names[n] = changer_name(writer);
 		const char *node = (it->count > 1 || s->l.columns < 100) && !is_person(writer)
 				       ? memchr(names[n].p, ' ', names[n].n)
 				       : NULL;
@@ -231,7 +239,7 @@ static void draw_item(const struct scene *s, struct canvas *c, const struct colu
 			   false);
 	buf_clear(&b);
 	if (row_is_tombstone(it->row)) {
-		struct bytes name = short_client_name(writer_at(s, it->row->main));
+		struct bytes name = changer_name(writer_at(s, it->row->main));
 		buf_printf(&b, "deleted%s%.*s", name.n ? ": " : "", (int)name.n, name.p);
 	} else {
 		put_changers(s, &b, it);

@@ -512,9 +512,9 @@ static void demos_by_number(void **state)
 	assert_shows(s, "Demo 1 ");
 	press(s, "d3"); /* no longer number begins with it */
 	assert_shows(s, "Demo 3 ");
-	press(s, "d15"); /* there is none */
+	press(s, "d\t19"); /* there is no such incident */
 	assert_shows(s, "type a number");
-	press(s, "1\033[B3");
+	press(s, "\t1\033[B3");
 	assert_shows(s, "Demo 3 ");
 	stop(s);
 }
