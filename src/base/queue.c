@@ -8,7 +8,7 @@ static char *move_out(struct queue_block *b, const char *v, size_t used, size_t 
 	size_t bytes = 2 * used + 8 * size;
 	char *block = xmalloc(bytes);
 
-	if (used)
+	if (v)
 		memcpy(block, v, used);
 	free(b->begin);
 	*b = (struct queue_block){block, block + bytes};

@@ -82,7 +82,7 @@ void quantity_put(struct buf *out, struct quantity q)
 		buf_putc(out, '0');
 	if (kibis)
 		buf_printf(out, "%ci", binary_suffixes[kibis - 1]);
-	else if (q.scale && (q.format == QUANTITY_EXPONENT || q.scale > EXA))
+	else if (q.scale && (q.format == QUANTITY_EXPONENT || q.scale > EXA || q.scale < NANO))
 		buf_printf(out, "e%d", q.scale);
 	else if (q.scale)
 		buf_putc(out, decimal_suffixes[(q.scale - NANO) / 3]);

@@ -66,6 +66,7 @@ async function main() {
   const { targetInfos } = await ask("Target.getTargets");
   const target = targetInfos.find((t) => t.type === "page").targetId;
   session = (await ask("Target.attachToTarget", { targetId: target, flatten: true })).sessionId;
+  if (process.env.TIMED) await new Promise((resolve) => setTimeout(resolve, 2000)); // the browser's own start is not the page's
   await open();
   const start = await screen();
   const first = await value("Number(document.documentElement.dataset.ms)");
