@@ -27,26 +27,6 @@ static int cell_width(enum cell_form f, uint64_t last)
 	return (d <= 3 ? 5 : d + 2) + 1; /* and the frame to its left */
 }
 
-static uint64_t newest_index(const struct world *w)
-{
-	uint64_t last = 0;
-
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_last(w->members[i]) > last)
-			last = member_last(w->members[i]);
-	return last;
-}
-
-static uint64_t oldest_index(const struct world *w)
-{
-	uint64_t first = UINT64_MAX;
-
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_first(w->members[i]) < first)
-			first = member_first(w->members[i]);
-	return first;
-}
-
 /* The record of entries that a member threw away in this step; NULL: it threw none away. */
 static const struct trace_record *truncated(const struct scene *s, unsigned member)
 {
@@ -153,8 +133,8 @@ static void fit_labels(const struct scene *s, struct range *r, int columns)
 
 struct range lanes_range(const struct scene *s, enum cell_form f, int columns)
 {
-	struct range r = {.last = newest_index(s->w)};
-	uint64_t oldest = oldest_index(s->w), have = r.last - oldest + 1;
+	struct range r = {.last = members_newest_index(s->w)};
+	uint64_t oldest = members_oldest_index(s->w), have = r.last - oldest + 1;
 
 	r.width = cell_width(f, r.last);
 	columns -= (f == CELLS_BOXED) + truncated_width(s, f); /* the last post, and what went */

@@ -10,27 +10,6 @@
 
 /* --- which entries, and what they did */
 
-static uint64_t newest_index(const struct world *w)
-{
-	uint64_t last = 0;
-
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_last(w->members[i]) > last)
-			last = member_last(w->members[i]);
-	return last;
-}
-
-/* The oldest entry that any member still has. */
-static uint64_t oldest_index(const struct world *w)
-{
-	uint64_t first = UINT64_MAX;
-
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_first(w->members[i]) < first)
-			first = member_first(w->members[i]);
-	return first;
-}
-
 /* A full sheet moves on by a third of its columns, so that its cells stand still meanwhile. */
 static uint64_t first_that_fits(uint64_t oldest, uint64_t last, uint64_t fit)
 {
@@ -88,7 +67,8 @@ static int narrow_width(const struct world *w, uint64_t last)
 
 void sheet_cut(struct sheet *h, const struct scene *s, int x, int w)
 {
-	uint64_t oldest = oldest_index(s->w), last = newest_index(s->w), have = last - oldest + 1;
+	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w),
+		 have = last - oldest + 1;
 
 	*h = (struct sheet){.s = s, .x = x, .width = narrow_width(s->w, last), .last = last};
 	h->wide =
@@ -151,7 +131,8 @@ int sheet_cell_x(const struct sheet *h, uint64_t i)
 
 uint64_t scene_entry(const struct scene *s)
 {
-	uint64_t oldest = oldest_index(s->w), last = newest_index(s->w), i = s->v->entry;
+	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w),
+		 i = s->v->entry;
 
 	if (!i || s->v->focus != PANE_MEMBERS)
 		return 0;
@@ -160,7 +141,8 @@ uint64_t scene_entry(const struct scene *s)
 
 uint64_t sheet_entry_beside(const struct scene *s, bool right)
 {
-	uint64_t oldest = oldest_index(s->w), last = newest_index(s->w), i = scene_entry(s);
+	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w),
+		 i = scene_entry(s);
 
 	if (!i)
 		return last;

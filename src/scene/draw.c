@@ -294,6 +294,26 @@ const struct entry *member_entry(const struct member *m, uint64_t index)
 	return m->raft ? raft_entry(m->raft, index) : pvec_get(&m->storage.entries, index);
 }
 
+uint64_t members_newest_index(const struct world *w)
+{
+	uint64_t last = 0;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (member_last(w->members[i]) > last)
+			last = member_last(w->members[i]);
+	return last;
+}
+
+uint64_t members_oldest_index(const struct world *w)
+{
+	uint64_t first = UINT64_MAX;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (member_first(w->members[i]) < first)
+			first = member_first(w->members[i]);
+	return first;
+}
+
 unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up)
 {
 	const struct conf_state *conf = world_conf(w);

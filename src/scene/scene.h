@@ -89,6 +89,9 @@ uint64_t member_first(const struct member *m);
 uint64_t member_last(const struct member *m);
 uint64_t member_stable(const struct member *m);
 const struct entry *member_entry(const struct member *m, uint64_t index); /* NULL: it has none */
+/* The newest and the oldest entry that any member has. */
+uint64_t members_newest_index(const struct world *w);
+uint64_t members_oldest_index(const struct world *w);
 unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up);
 
 /* Clears the screen for a page and draws its header; returns the space down to the key bar. */
