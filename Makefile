@@ -38,10 +38,10 @@ needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md yaml-0.1:yaml
 SERVE := $(shell [ "$$(uname -s)" = Linux ] && $(PKG_CONFIG) --exists libnghttp2 'libssl >= 3' 2>/dev/null && echo yes)
 ifeq ($(SERVE),yes)
 needed += libnghttp2:nghttp2
-loaded = libssl:ssl # when serving begins: src/serve/openssl.h
+loaded = libssl:ssl # when serving begins: src/serve/transport/openssl.h
 left_out = src/serve/absent.c
 else
-left_out = $(filter-out %/absent.c %/options.c,$(wildcard src/serve/*.[ch])) tests/fuzz/frames.c
+left_out = $(filter-out %/absent.c %/options.c,$(wildcard src/serve/*.[ch] src/serve/*/*.[ch])) tests/fuzz/frames.c
 endif
 libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || echo $$l | sed 's/.*:/-l/'; done)
 heads = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell for l in $(1); do $(PKG_CONFIG) --cflags $${l%:*} 2>/dev/null; done))
@@ -56,8 +56,8 @@ compile = $(CC) $(es_cppflags) $(CPPFLAGS) $(es_cflags) $(CFLAGS)
 # --- sources
 
 web     := $(sort $(wildcard src/web/*.c))
-src     := $(filter-out $(web) $(left_out),$(sort $(wildcard src/*/*.c))) src/commands.c
-headers := $(filter-out $(left_out),$(sort $(wildcard src/*/*.h)))
+src     := $(filter-out src/web/% $(left_out),$(sort $(wildcard src/*/*.c src/*/*/*.c))) src/commands.c
+headers := $(filter-out $(left_out),$(sort $(wildcard src/*/*.h src/*/*/*.h)))
 main    := $(wildcard src/main.c)
 demos   := $(sort $(wildcard demos/*.scope))
 incidents := $(sort $(wildcard demos/incidents/*.scope))
@@ -342,14 +342,14 @@ include tests/tools/fast.mk
 
 # --- installing
 
-# What is installed knows where its demos and themes are: base/program.c is compiled for each datadir, and the program linked with that.
+# What is installed knows where its demos and themes are: base/os/program.c is compiled for each datadir, and the program linked with that.
 # build/etcdscope finds them in the tree and is left alone.
 blank := $(subst ,, )
 place = $(B)/for$(subst $(blank),_,$(datadir))
 $(place)/program.o: es_extra = -DETCDSCOPE_DATADIR='"$(datadir)/etcdscope"'
-$(place)/program.o: src/base/program.c $(B)/.flags
+$(place)/program.o: src/base/os/program.c $(B)/.flags
 	$(compile_one)
-$(place)/etcdscope: $(filter-out %/base/program.o,$(call obj,$(main) $(src))) $(embedded) $(place)/program.o
+$(place)/etcdscope: $(filter-out %/base/os/program.o,$(call obj,$(main) $(src))) $(embedded) $(place)/program.o
 	$(call link)
 
 $(B)/etcdscope.%: $(B)/etcdscope tests/tools/completion.sh $(demos) $(themes)

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/charset.h"
-#include "base/message.h"
-#include "base/program.h"
+#include "base/os/charset.h"
+#include "base/os/message.h"
+#include "base/os/program.h"
 #include "browse/browse.h"
 #include "datadir/database.h"
 #include "explain/explain.h"

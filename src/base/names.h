@@ -5,7 +5,7 @@
 #define BASE_NAMES_H
 
 #include "base/buf.h"
-#include "base/hash.h"
+#include "base/sum/hash.h"
 #include "base/vec.h"
 
 /* All names together may have so many bytes. */

@@ -13,7 +13,7 @@
 #include "base/pvec.h"
 #include "base/vec.h"
 #include "check/keys.h"
-#include "server/auth.h"
+#include "server/auth/auth.h"
 
 /* One change of one key. */
 struct version {

@@ -4,7 +4,7 @@
 #define CMD_COMMAND_H
 
 #include "cmd/job.h"
-#include "cmd/parse.h"
+#include "cmd/syntax/parse.h"
 
 /* etcdctl's exit statuses (etcd: etcdctl/ctlv3/command/error.go). */
 enum exit_status {

@@ -10,7 +10,7 @@
 
 #include "print/print.h"
 #include "cmd/shell.h"
-#include "cmd/words.h"
+#include "cmd/syntax/words.h"
 
 struct command_row;
 struct parsed;

@@ -3,8 +3,8 @@
 #ifndef CMD_SCRATCH_H
 #define CMD_SCRATCH_H
 
-#include "cmd/command_line.h"
-#include "cmd/parse.h"
+#include "cmd/syntax/command_line.h"
+#include "cmd/syntax/parse.h"
 
 struct scratch {
 	struct command_line line;

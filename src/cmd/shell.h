@@ -7,7 +7,7 @@
 #ifndef CMD_SHELL_H
 #define CMD_SHELL_H
 
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "cmd/sleepers.h"
 #include "sim/sim.h"
 

@@ -1,6 +1,6 @@
 #include "cmd/sleepers.h"
 
-#include "base/hash.h"
+#include "base/sum/hash.h"
 
 static size_t place_of(const turn_list *l, uint64_t turn)
 {

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/mistakes.h"
-#include "cmd/parse.h"
+#include "cmd/syntax/parse.h"
 
 const struct flag_row global_flags[] = {
     [GLOBAL_WRITE_OUT] = {.name = "write-out",

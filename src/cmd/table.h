@@ -57,7 +57,7 @@ enum stopped_as {
 	STOPPED_STEPS	 /* a step for each event that ran */
 };
 
-struct parsed; /* cmd/parse.h: words and flags of one command line */
+struct parsed; /* cmd/syntax/parse.h: words and flags of one command line */
 struct shell;
 struct job;
 

@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 #include "datadir/buckets.h"
 #include "datadir/key_value.h"
 

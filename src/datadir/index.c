@@ -1,7 +1,7 @@
 /* Questions to an index that is ready. */
 #include "datadir/index.h"
 
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 
 enum error index_check_revision(const struct index *x, int64_t rev)
 {

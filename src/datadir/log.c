@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "api/pb.h"
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 #include "datadir/entry_text.h"
 
 enum {

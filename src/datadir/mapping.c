@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/sha256.h"
+#include "base/sum/sha256.h"
 
 /* Linux maps 64 KiB around each page that is touched. */
 enum { WINDOW = 64 << 10, WINDOWS_KEPT = 96 };

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 #include "api/pb.h"
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 
 struct source *source_new(const char *path, struct heap *h)
 {

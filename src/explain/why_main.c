@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/message.h"
+#include "base/os/message.h"
 #include "explain/error_log.h"
 
 enum { STATUS_EXPLAINED, STATUS_NOT_KNOWN, STATUS_USAGE };

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/message.h"
+#include "base/os/message.h"
 
 static const char *const usage =
     "usage: etcdscope sim [--seeds=A..B] [--time=SECONDS] [--members=N] [--events=N]\n"

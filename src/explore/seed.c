@@ -1,6 +1,6 @@
 #include "explore/seed.h"
 
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "explore/profile.h"
 
 #include <inttypes.h>

@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/message.h"
+#include "base/os/message.h"
 #include "explore/minimise.h"
 #include "explore/options.h"
 

@@ -2,10 +2,10 @@
 #include "datadir/database.h"
 #include "datadir/snapshot.h"
 #include "etcdctl/rows.h"
-#include "etcdctl/snapshot.h"
+#include "etcdctl/snapshot/snapshot.h"
 #include "inspect/change.h"
 #include "inspect/query.h"
-#include "script/new_file.h"
+#include "base/os/new_file.h"
 
 static const char *const digests[] = {[DIGEST_NONE] = "none",
 				      [DIGEST_UNCHECKED] = "not checked",

@@ -5,7 +5,7 @@
  */
 #include "inspect/change.h"
 #include "inspect/query.h"
-#include "script/new_file.h"
+#include "base/os/new_file.h"
 
 struct undelete {
 	int64_t rev;   /* not 0: the keys that existed then; else those that are deleted now */

@@ -3,7 +3,7 @@
  */
 #include "kube/kubelet.h"
 
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 
 enum { CONTAINER_MS = 1000, ADDRESSES = 253 };
 

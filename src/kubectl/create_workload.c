@@ -1,5 +1,5 @@
 /* kubectl create deployment, job and cronjob, and kubectl run: objects around an image. */
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 #include "kubectl/verbs.h"
 
 static cJSON *add_container(cJSON *pod, const char *name, const char *image)

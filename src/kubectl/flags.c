@@ -1,6 +1,6 @@
 #include "kubectl/flags.h"
 
-#include "cmd/parse.h"
+#include "cmd/syntax/parse.h"
 
 #define GLOBAL_FLAGS "namespace server request-timeout as block file"
 

@@ -1,7 +1,7 @@
 #include "kubectl/manifest.h"
 
-#include "cmd/parse.h"
-#include "cmd/words.h"
+#include "cmd/syntax/parse.h"
+#include "cmd/syntax/words.h"
 #include "kube/api.h"
 #include "kubectl/filter.h"
 #include "object/json.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/die.h"
-#include "base/hash.h"
+#include "base/sum/hash.h"
 
 enum { SMALLEST = 16 };
 

@@ -13,7 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_lock.h"
+#include "base/os/file_lock.h"
 #include "line/line_private.h"
 
 enum {

@@ -1,7 +1,7 @@
 /* The map is a treap (Seidel and Aragon, 1996) whose priorities are the hashes of the keys. */
 #include "machinery/map.h"
 
-#include "base/hash.h"
+#include "base/sum/hash.h"
 
 const void *map_get(const struct map *m, const char *key)
 {

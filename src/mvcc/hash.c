@@ -5,7 +5,7 @@
  *     row value  mvccpb.KeyValue: 1 key 2 create_revision 3 mod_revision 4 version 5 value 6 lease,
  *                without the fields that are zero or empty; of a tombstone the key alone
  */
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 #include "mvcc/internal.h"
 
 enum { FIELD_VARINT = 0, FIELD_BYTES = 2 };

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "base/hash.h"
+#include "base/sum/hash.h"
 
 enum { LEVEL_BITS = 3 }; /* each level has an eighth of the rows of the one below */
 

@@ -13,7 +13,7 @@
 #include <cjson/cJSON.h>
 
 #include "base/text_form.h"
-#include "base/program.h"
+#include "base/os/program.h"
 #include "base/text.h"
 #include "paint/theme.h"
 

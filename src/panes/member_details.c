@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "sim/sim.h"
-#include "sim/trace.h"
+#include "sim/trace/trace.h"
 #include "scene/scene.h"
 #include "panes/parts.h"
 

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/trace.h"
+#include "sim/trace/trace.h"
 #include "scene/pane.h"
 #include "scene/scene.h"
 #include "pictures/time_sheet.h"

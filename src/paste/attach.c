@@ -14,7 +14,7 @@
 
 #include "base/text.h"
 #include "base/text_form.h"
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "paste/private.h"
 #include "print/go_quote.h"
 

@@ -1,6 +1,6 @@
 /* A command of the program's own: it is copied as it stands, by the rules of scripts; only
  * variables that have been set are put in. */
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "paste/private.h"
 
 /* What ends it, at the beginning of a word: ; && || & and a comment. */

@@ -2,7 +2,7 @@
 #include <ctype.h>
 
 #include "base/text.h"
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "paste/private.h"
 
 enum { LONGEST = 80 }; /* bytes of a prompt */

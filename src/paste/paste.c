@@ -8,8 +8,8 @@
  */
 #include "paste/paste.h"
 
-#include "cmd/command_line.h"
-#include "cmd/parse.h"
+#include "cmd/syntax/command_line.h"
+#include "cmd/syntax/parse.h"
 #include "paste/private.h"
 
 void pasted_commands_free(struct pasted_commands *c)

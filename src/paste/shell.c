@@ -1,7 +1,7 @@
 /* A command by the rules of a shell: what it reads and where it writes, the variables that count
  * for it, and its words in the language of scripts. */
-#include "cmd/command_line.h"
-#include "cmd/parse.h"
+#include "cmd/syntax/command_line.h"
+#include "cmd/syntax/parse.h"
 #include "paste/private.h"
 
 /* --- < << > */

@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "sim/trace.h"
+#include "sim/trace/trace.h"
 
 /* How many words there is room for. */
 enum time_form { TIME_SHORT, TIME_FULL, TIME_WALL };

@@ -6,7 +6,7 @@
 
 #include "api/request.h"
 #include "raft/raft.h"
-#include "sim/trace.h"
+#include "sim/trace/trace.h"
 
 /* --- which entries, and what they did */
 

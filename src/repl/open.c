@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "base/message.h"
-#include "base/signals.h"
+#include "base/os/message.h"
+#include "base/os/signals.h"
 #include "repl/terminal.h"
 #include "script/sink.h"
 

@@ -7,9 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/echo.h"
-#include "base/message.h"
-#include "base/signals.h"
+#include "base/os/echo.h"
+#include "base/os/message.h"
+#include "base/os/signals.h"
 #include "repl/terminal.h"
 #include "script/sink.h"
 

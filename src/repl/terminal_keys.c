@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/signals.h"
+#include "base/os/signals.h"
 #include "base/text.h"
 
 enum { CTRL_C = 3, BELL = 7, CTRL_Z = 26, ESCAPE = 27, ESCAPE_WAIT_MS = 30, PASTE_WAIT_MS = 500 };

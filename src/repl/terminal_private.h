@@ -2,7 +2,7 @@
 #ifndef REPL_TERMINAL_PRIVATE_H
 #define REPL_TERMINAL_PRIVATE_H
 
-#include "base/charset.h"
+#include "base/os/charset.h"
 #include "base/vec.h"
 #include "repl/terminal.h"
 

@@ -4,7 +4,7 @@
 #define SCENE_SCENE_H
 
 #include "base/text.h"
-#include "script/player.h"
+#include "script/player/player.h"
 #include "session/session.h"
 #include "paint/canvas.h"
 #include "scene/layout.h"

@@ -3,7 +3,7 @@
 #ifndef SCREEN_EXPORT_H
 #define SCREEN_EXPORT_H
 
-#include "script/player.h"
+#include "script/player/player.h"
 #include "paint/canvas.h"
 #include "paint/theme.h"
 

@@ -2,7 +2,7 @@
 #ifndef SCREEN_PICTURE_H
 #define SCREEN_PICTURE_H
 
-#include "script/player.h"
+#include "script/player/player.h"
 
 /* Draws what is shown of a player at columns x rows and appends it, a line a row, without blanks at
  * the ends of lines.  what: "screen", a name that screen_put_pictures lists, or a member: "S1".

@@ -9,7 +9,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/echo.h"
+#include "base/os/echo.h"
 #include "screen/plain_words.h"
 
 /* Columns of the terminal; 0: there is none. */

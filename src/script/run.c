@@ -11,10 +11,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/message.h"
+#include "base/os/message.h"
 #include "base/text_form.h"
 #include "script/reader.h"
-#include "script/replace.h"
+#include "base/os/replace.h"
 #include "script/rerun.h"
 #include "script/runner.h"
 

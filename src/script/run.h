@@ -3,7 +3,7 @@
 #define SCRIPT_RUN_H
 
 #include "sim/config.h"
-#include "sim/trace.h"
+#include "sim/trace/trace.h"
 
 enum run_mode {
 	RUN_PRINT,	/* what the commands print */

@@ -9,7 +9,7 @@
 #include <inttypes.h>
 
 #include "check/check.h"
-#include "script/player.h"
+#include "script/player/player.h"
 #include "script/to_host.h"
 
 static bool picture(void *arg, const char *what, int columns, int rows, struct buf *out)

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 
 #include "base/text.h"
-#include "cmd/block.h"
-#include "cmd/command_line.h"
+#include "cmd/syntax/block.h"
+#include "cmd/syntax/command_line.h"
 #include "paste/paste.h"
 
 const char scope_cr[] = "there is a CR in the line: save the file with \\n as its line end";

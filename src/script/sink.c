@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/signals.h"
+#include "base/os/signals.h"
 #include "base/text.h"
 
 enum { SINK_SIZE = 64 << 10 };

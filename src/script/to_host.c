@@ -3,7 +3,7 @@
 #include "cmd/scratch.h"
 #include "datadir/mapping.h"
 #include "datadir/snapshot.h"
-#include "script/new_file.h"
+#include "base/os/new_file.h"
 #include "sim/files.h"
 
 static bool is_there(const char *path, struct bytes content)

@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <unistd.h>
 
-#include "base/echo.h"
-#include "base/message.h"
-#include "base/signals.h"
+#include "base/os/echo.h"
+#include "base/os/message.h"
+#include "base/os/signals.h"
 #include "script/sink.h"
 #include "serve/serving.h"
 

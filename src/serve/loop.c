@@ -3,8 +3,8 @@
 #include <poll.h>
 #include <time.h>
 
-#include "base/program.h"
-#include "base/signals.h"
+#include "base/os/program.h"
+#include "base/os/signals.h"
 #include "check/check.h"
 #include "serve/serving.h"
 

@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-#include "script/replace.h"
+#include "base/os/replace.h"
 #include "script/scope.h"
-#include "serve/openssl.h"
+#include "serve/transport/openssl.h"
 
 #define TITLE "etcdscope passwords 1 "
 #define STAND_IN "stand-in-"

@@ -8,7 +8,7 @@
 #define SERVE_PASSWORDS_H
 
 #include "base/vec.h"
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 
 enum { STAND_IN_SIZE = sizeof "stand-in-" + 16, SALT_SIZE = 32 + 1, HASH_SIZE = 64 + 1 };
 

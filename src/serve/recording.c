@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_lock.h"
+#include "base/os/file_lock.h"
 #include "base/die.h"
 
 /* A new file of mode 0600; name gets an ending that no other file has. */

@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/message.h"
+#include "base/os/message.h"
 #include "serve/serving.h"
 
 static bool serve_screen(void *serving, int ms)

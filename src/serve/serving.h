@@ -2,12 +2,12 @@
 #ifndef SERVE_SERVING_H
 #define SERVE_SERVING_H
 
-#include "script/player_live.h"
+#include "script/player/live.h"
 #include "serve/index.h"
 #include "serve/passwords.h"
 #include "serve/recording.h"
 #include "serve/serve.h"
-#include "serve/sockets.h"
+#include "serve/transport/sockets.h"
 #include "serve/tokens.h"
 #include "session/host.h"
 

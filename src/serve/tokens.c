@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "serve/openssl.h"
+#include "serve/transport/openssl.h"
 #include "serve/passwords.h"
 
 enum { TOKENS_MAX = 65536, TOKEN_TTL_MS = 300000, DIGITS = 32 };

@@ -7,7 +7,7 @@
 #ifndef SERVE_TOKENS_H
 #define SERVE_TOKENS_H
 
-#include "serve/traffic.h"
+#include "serve/transport/traffic.h"
 #include "sim/world.h"
 
 struct token {

@@ -2,7 +2,7 @@
  * that `user add root:secret` at the prompt lets a real etcdctl log in.  The line is written anew
  * from its words.  A stand-in stays as it is: recordings have them.
  */
-#include "cmd/parse.h"
+#include "cmd/syntax/parse.h"
 #include "rpc/words.h"
 #include "script/scope.h"
 #include "serve/passwords.h"

@@ -21,7 +21,7 @@
 #include "api/pb.h"
 #include "api/schema.h"
 #include "base/buf.h"
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 
 struct made_row {
 	struct buf key, value;

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/text_form.h"
-#include "base/program.h"
+#include "base/os/program.h"
 #include "session/builtin.h"
 #include "session/files.h"
 

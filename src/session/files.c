@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/program.h"
+#include "base/os/program.h"
 
 static bool xdg(struct buf *out, const char *variable, const char *under_home)
 {

@@ -4,7 +4,7 @@
  * that cannot be understood is refused as a whole: what stood before it may have been its
  * condition.
  */
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "session/session_state.h"
 
 struct pasting {

@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/program.h"
+#include "base/os/program.h"
 #include "session/files.h"
 
 #define MADE_BY "content=\"etcdscope "

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/die.h"
-#include "base/message.h"
+#include "base/os/message.h"
 #include "script/stage.h"
 #include "session/session_state.h"
 

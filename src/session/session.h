@@ -5,7 +5,7 @@
 #ifndef SESSION_SESSION_H
 #define SESSION_SESSION_H
 
-#include "script/player.h"
+#include "script/player/player.h"
 
 struct session;
 

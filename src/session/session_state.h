@@ -4,7 +4,7 @@
 
 #include "paste/paste.h"
 #include "session/demos.h"
-#include "session/left_journal.h"
+#include "session/journal/left_journal.h"
 #include "session/session.h"
 #include "session/settings.h"
 

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/file_lock.h"
+#include "base/os/file_lock.h"
 #include "base/text_form.h"
 #include "base/text.h"
-#include "script/replace.h"
+#include "base/os/replace.h"
 #include "session/files.h"
 
 static bool path_of(struct buf *out)

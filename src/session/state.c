@@ -1,7 +1,7 @@
 /* Where a session stands: what all its files ask, and how the journal follows the player. */
 #include <stdio.h>
 
-#include "script/replace.h"
+#include "base/os/replace.h"
 #include "session/session_state.h"
 
 void session_remember_place(struct session *s)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "print/go_quote.h"
-#include "script/replace.h"
+#include "base/os/replace.h"
 #include "session/files.h"
 #include "session/lesson.h"
 #include "session/ready_page.h"

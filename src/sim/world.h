@@ -17,7 +17,7 @@
 #include "raft/raft.h"
 #include "server/server.h"
 #include "sim/config.h"
-#include "sim/trace.h"
+#include "sim/trace/trace.h"
 #include "watch/watchable.h"
 
 /* The ends of links: numbers of members, and one for all clients. */

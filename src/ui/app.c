@@ -20,7 +20,7 @@
 #include "session/host.h"
 #include "screen/export.h"
 #include "screen/plain.h"
-#include "base/signals.h"
+#include "base/os/signals.h"
 #include "ui/common.h"
 #include "screen/screen.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "screen/rows.h"
 #include "ui/app.h"
 

@@ -1,7 +1,7 @@
 /* The screen while a long script is still being read (session/opening.h). */
 #include "ui/app.h"
 
-#include "base/signals.h"
+#include "base/os/signals.h"
 
 static void take_turn(struct app *a)
 {

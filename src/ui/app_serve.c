@@ -1,6 +1,6 @@
 /* The screen of a session that has real clients (session/host.h): they are served while it waits
  * for a key, and their host decides whether time passes. */
-#include "base/signals.h"
+#include "base/os/signals.h"
 #include "session/host.h"
 #include "ui/app.h"
 

@@ -16,7 +16,7 @@
 #undef lines
 
 #include "base/die.h"
-#include "base/signals.h"
+#include "base/os/signals.h"
 
 enum charset_kind tty_charset(const struct tty *t)
 {

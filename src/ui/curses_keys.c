@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/signals.h"
+#include "base/os/signals.h"
 #include "line/line.h"
 #include "ui/curses_private.h"
 

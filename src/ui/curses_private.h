@@ -8,7 +8,7 @@
 #include <curses.h>
 
 #include "base/buf.h"
-#include "base/charset.h"
+#include "base/os/charset.h"
 #include "base/vec.h"
 #include "ui/tty.h"
 

@@ -3,8 +3,8 @@
 
 #include <unistd.h>
 
-#include "base/message.h"
-#include "base/signals.h"
+#include "base/os/message.h"
+#include "base/os/signals.h"
 #include "browse/browse.h"
 #include "session/settings.h"
 #include "ui/app.h"

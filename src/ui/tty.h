@@ -5,7 +5,7 @@
 
 #include <wchar.h>
 
-#include "base/charset.h"
+#include "base/os/charset.h"
 #include "paint/canvas.h"
 #include "screen/keys.h"
 #include "paint/theme.h"

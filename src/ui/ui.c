@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/message.h"
+#include "base/os/message.h"
 #include "paint/theme.h"
 
 static bool is_set(const char *name)

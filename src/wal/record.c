@@ -1,7 +1,7 @@
 #include "wal/record.h"
 
 #include "api/pb.h"
-#include "base/crc32c.h"
+#include "base/sum/crc32c.h"
 
 enum { FRAME_HEAD = 8, SECTOR = 512, MOST = 10 << 20 };
 

@@ -8,22 +8,22 @@ Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
 without := src/inspect/% src/browse/% src/ui/open_screen.c src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
-	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/script/replace.c src/session/ready_page.c src/datadir/database.c
-src     := $(filter-out $(without),$(sort $(wildcard src/*/*.c))) src/commands.c
+	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/base/os/replace.c src/session/ready_page.c src/datadir/database.c
+src     := $(filter-out $(without) src/web/unpack/%,$(sort $(wildcard src/*/*.c src/*/*/*.c))) src/commands.c
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
 demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope))
 objects := $(src:%.c=$(B)/obj/%.o) $(libs:%.c=%.o) $(B)/demos_builtin.o
 # The compiler that emcc would call, without a start of Python for each file.
 clang   := $(shell em-config LLVM_ROOT)/clang $(shell $(EMCC) --cflags)
 compile  = $(clang) -std=gnu11 -D_GNU_SOURCE -Isrc -I$(B)/libraries $(CFLAGS)
-version := $(shell sed -n 's/.define PROGRAM_VERSION "\(.*\)"/\1/p' src/base/program.h)
+version := $(shell sed -n 's/.define PROGRAM_VERSION "\(.*\)"/\1/p' src/base/os/program.h)
 # Every function of web.h.
 comma   := ,
 blank   := $(subst ,, )
 calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/web/web.h)
 exported = $(subst $(blank),$(comma),$(strip $(calls)))
 
-$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/web/,page.html page.js engine.js style.css build.js) src/base/program.h
+$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/web/,page.html page.js engine.js style.css build.js) src/base/os/program.h
 	$(call say,PAGE,$@)
 	$(Q)node src/web/build.js $(filter %.wasm,$^) $(version) >$@.new && mv $@.new $@
 

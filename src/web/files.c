@@ -6,7 +6,7 @@
 #include "base/die.h"
 #include "base/vec.h"
 #include "datadir/database.h"
-#include "script/replace.h"
+#include "base/os/replace.h"
 #include "session/ready_page.h"
 #include "web/parts.h"
 

@@ -1,5 +1,5 @@
 /* What stands in a page for the terminal, the line editor and the files; the interfaces are
- * ui/tty.h, line/line.h and script/replace.h, and here is what the page does with them. */
+ * ui/tty.h, line/line.h and base/os/replace.h, and here is what the page does with them. */
 #ifndef WEB_PARTS_H
 #define WEB_PARTS_H
 

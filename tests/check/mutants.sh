@@ -85,9 +85,9 @@ mutant lease-renewed-while-revoked src/server/lease.c 's/lease_left_ms(l, now_ms
 	'Leases Last Their Time'
 mutant key-keeps-its-old-lease src/lease/lessor.c '/^enum error lessor_attach/,/^}/s/^\tlessor_detach(l, key);//' \
 	'Equal Stores,A Key Has One Lease,Revisions Count Transactions'
-mutant watch-resumes-at-last-seen src/sim/watch_connection.c 's/c->seen + 1 : c->asked_rev/c->seen : c->asked_rev/' \
+mutant watch-resumes-at-last-seen src/sim/client/watch_connection.c 's/c->seen + 1 : c->asked_rev/c->seen : c->asked_rev/' \
 	'Watches Are Ordered'
-mutant watch-resumes-too-late src/sim/watch_connection.c 's/c->seen + 1 : c->asked_rev/c->seen + 2 : c->asked_rev/' \
+mutant watch-resumes-too-late src/sim/client/watch_connection.c 's/c->seen + 1 : c->asked_rev/c->seen + 2 : c->asked_rev/' \
 	'Watches Are Resumable'
 mutant watch-misses-a-change src/watch/watchable.c '/^static size_t notify_one/,/^}/s/^\t\tif (wants)/\t\tif (wants \&\& !events.n)/' \
 	'Watches Are Atomic,Watches Are Reliable'
@@ -105,7 +105,7 @@ mutant victim-loses-what-waits src/watch/victims.c '/^void watchable_retry_victi
 	'Watches Are Reliable,Watches Are Bookmarkable'
 mutant victim-is-synced-at-once src/watch/victims.c 's/x->min_rev <= m->current_rev ? WATCHER_UNSYNCED : WATCHER_SYNCED/WATCHER_SYNCED/' \
 	'Watches Are Reliable,Watches Are Bookmarkable'
-mutant progress-overtakes-events src/sim/watch_stream.c 's/^\tif (c->stalled)$/\tif (c->stalled \&\& !r.progress)/' \
+mutant progress-overtakes-events src/sim/client/watch_stream.c 's/^\tif (c->stalled)$/\tif (c->stalled \&\& !r.progress)/' \
 	'Watches Are Bookmarkable'
 mutant progress-while-behind src/server/watch.c '/^void server_progress/,/^}/s/x->group != WATCHER_SYNCED/(x->group = WATCHER_SYNCED, false)/;s/const struct watcher \*x = watchable_find(&m->watchable, watchers/struct watcher *x = (struct watcher *)watchable_find(\&m->watchable, watchers/' \
 	'Watches Are Bookmarkable,Watches Are Reliable'
@@ -113,7 +113,7 @@ mutant progress-of-the-next-revision src/watch/victims.c 's/.revision = m->curre
 	'Watches Are Bookmarkable'
 mutant progress-before-the-start src/watch/victims.c 's/m->current_rev + 1 < x->start_rev/false/' \
 	'Watches Are Ordered'
-mutant progress-resumes-too-late src/sim/watch_receive.c 's/c->seen = rev;/c->seen = rev + 1;/' \
+mutant progress-resumes-too-late src/sim/client/watch_receive.c 's/c->seen = rev;/c->seen = rev + 1;/' \
 	'Watches Are Resumable'
 mutant compaction-keeps-tombstones src/mvcc/compact.c 's/if (row_is_tombstone(r) \&\& /if (false \&\& /' \
 	'Equal Stores'

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "demo.h"
 #include "screen/picture.h"
 

@@ -30,6 +30,7 @@ BEGIN {
 	below["kubectl"] = "printers machinery kube strategy cmd " engine
 	below["rpc"] = "print api base"
 	below["play"] = "rpc " below["play"]
+	below["faults"] = "play " below["play"]
 	below["line"] = "base"
 	below["script"] = "datadir cmd " engine
 	engine = "cmd " engine
@@ -53,7 +54,7 @@ BEGIN {
 }
 FNR == 1 {
 	n = split(FILENAME, part, "/")
-	folder = n == 3 ? part[2] : "main"
+	folder = n >= 3 ? part[2] : "main"
 	if (folder != "main" && !(folder in below)) {
 		print FILENAME ": no folder of the design is called " folder
 		bad = 1
@@ -87,4 +88,4 @@ function wrong(why)
 	printf "%s:%d: %s: %s\n", FILENAME, FNR, $0, why
 	bad = 1
 }
-END { exit bad }' src/*/*.[ch] $(ls src/*.[ch] 2>/dev/null)
+END { exit bad }' $(find src -name '*.[ch]' ! -path 'src/web/unpack/*' | sort)

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cmd/command_line.h"
+#include "cmd/syntax/command_line.h"
 #include "cmd/shell.h"
 #include "cmd/table.h"
 #include "explain/glossary.h"

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "script/player.h"
+#include "script/player/player.h"
 #include "screen/picture.h"
 #include "scene/scene.h"
 

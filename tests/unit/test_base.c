@@ -7,8 +7,8 @@
 
 #include "base/buf.h"
 #include "base/bytes.h"
-#include "base/crc32c.h"
-#include "base/hash.h"
+#include "base/sum/crc32c.h"
+#include "base/sum/hash.h"
 #include "base/heap.h"
 #include "base/prng.h"
 #include "base/pvec.h"

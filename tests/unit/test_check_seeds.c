@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "explore/seed.h"
 #include "script/runner.h"
 

@@ -1,5 +1,5 @@
 /* Clocks that run wrong; and copies of a world in which clocks do and processes stand still. */
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "talk.h"
 
 static void clocks_and_the_world_agree(void **state)

@@ -1,6 +1,6 @@
 /* Time travel: a world copied in the middle of anything goes on as its original does, event by
  * event. */
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "talk.h"
 
 #include <string.h>

@@ -8,7 +8,7 @@
 
 #include "api/range_tree.h"
 #include "base/agenda.h"
-#include "base/hash.h"
+#include "base/sum/hash.h"
 #include "base/queue.h"
 
 enum { IDS = 200, ROUNDS = 20000 };

@@ -2,7 +2,7 @@
  * reads when it starts is what its disk holds. */
 #include "check/check.h"
 #include "server/server.h"
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "talk.h"
 
 static void crash_at_fsync(struct talk *k, unsigned member)

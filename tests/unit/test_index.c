@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/prng.h"
-#include "base/sha256.h"
+#include "base/sum/sha256.h"
 #include "datadir/parting.h"
 #include "datadir/snapshot.h"
 

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "base/hash.h"
+#include "base/sum/hash.h"
 #include "mvcc/mvcc.h"
 
 enum { STORES = 5, STEPS = 3000, KEYS = 150 };

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "script/rerun.h"
 #include "session/demos.h"
 #include "session/session.h"

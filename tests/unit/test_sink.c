@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "base/signals.h"
+#include "base/os/signals.h"
 #include "script/sink.h"
 
 enum { MUCH = 300000 }; /* more than a pipe holds */

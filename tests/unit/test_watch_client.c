@@ -1,7 +1,7 @@
 /* Watchers as their clients see them: who does not read, who is told how far he is, responses in
  * parts, several endpoints.  (etcd: v3rpc/watch.go, clientv3/watch.go)
  */
-#include "explore/digest.h"
+#include "explore/digest/digest.h"
 #include "talk.h"
 
 static uint32_t start(struct talk *k, struct watch_options o)

@@ -1,0 +1,93 @@
+#include "base/os/replace.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static bool write_all(int fd, struct bytes text)
+{
+	while (text.n) {
+		ssize_t n = write(fd, text.p, text.n);
+		if (n < 0 && errno == EINTR)
+			continue;
+		if (n < 0)
+			return false;
+		text.p += n;
+		text.n -= (size_t)n;
+	}
+	return true;
+}
+
+/* Writes a file.  like: one whose mode it gets, whatever the umask is; it need not be there. */
+static bool write_file(const char *path, int flags, const char *like, struct bytes text)
+{
+	struct stat st;
+	int fd = open(path, O_WRONLY | O_CLOEXEC | flags, 0666);
+
+	if (fd < 0)
+		return false;
+	if (stat(like, &st) == 0)
+		fchmod(fd, st.st_mode & 07777); /* some file systems know no modes */
+	bool ok = write_all(fd, text) && fsync(fd) == 0;
+	int saved = errno;
+	ok = close(fd) == 0 && ok;
+	errno = ok ? 0 : saved;
+	return ok;
+}
+
+/* The file that a symbolic link leads to is replaced, not the link. */
+static void follow_links(const char *path, struct buf *out)
+{
+	char *real = realpath(path, NULL);
+
+	buf_puts(out, real ? real : path);
+	free(real);
+}
+
+static bool is_something_else(const char *path)
+{
+	struct stat st;
+
+	return stat(path, &st) == 0 && !S_ISREG(st.st_mode);
+}
+
+/* A file with several names is written where it lies, or the others would keep the old text.  temp has the whole text meanwhile. */
+static bool take_place(const char *temp, const char *target, struct bytes text)
+{
+	struct stat st;
+
+	if (stat(target, &st) == 0 && st.st_nlink > 1 && write_file(target, O_TRUNC, target, text))
+		return unlink(temp) == 0;
+	return rename(temp, target) == 0;
+}
+
+bool replace_file(const char *path, struct bytes text, struct buf *err)
+{
+	struct buf target = {0}, temp = {0};
+
+	if (is_something_else(path)) {
+		buf_printf(err, "%s is not a file: give the name of a file", path);
+		return false;
+	}
+	follow_links(path, &target);
+	buf_printf(&temp, "%s.tmp-%ld", buf_str(&target), (long)getpid());
+	bool ok = write_file(buf_str(&temp), O_CREAT | O_EXCL, buf_str(&target), text) &&
+		  take_place(buf_str(&temp), buf_str(&target), text);
+	/* A file that is itself mounted, as in a container, cannot be replaced, but written. */
+	if (!ok && errno == EBUSY) {
+		unlink(buf_str(&temp));
+		ok = write_file(buf_str(&target), O_TRUNC, buf_str(&target), text);
+	}
+	if (!ok) {
+		int why = errno;
+		unlink(buf_str(&temp));
+		buf_printf(err, "%s cannot be written: %s", path, strerror(why));
+	}
+	buf_free(&target);
+	buf_free(&temp);
+	return ok;
+}

@@ -1,0 +1,132 @@
+#include "script/player/recent.h"
+
+#include <string.h>
+
+#include "server/server.h"
+
+/* --- entries */
+
+static void asks(struct recent *r, const struct trace_record *t)
+{
+	r->asked[r->nasked++ % RECENT_REQUESTS] = (struct asked){.id = t->b, .number = t->a};
+}
+
+static uint64_t request_number(const struct recent *r, const struct entry *e)
+{
+	uint64_t id = e->payload ? e->payload->call : 0;
+
+	for (int i = 0; id && i < RECENT_REQUESTS; i++)
+		if (r->asked[i].id == id)
+			return r->asked[i].number;
+	return 0;
+}
+
+static void applied(struct recent *r, struct heap *h, const struct trace_record *t)
+{
+	struct pvec *v = &r->entries;
+	struct made *m;
+
+	if (!t->p || t->a < v->end)
+		return; /* a snapshot, or another member was faster */
+	if (!v->end || t->a - v->end >= RECENT_ENTRIES)
+		pvec_init(v, t->a);
+	while (v->end < t->a)
+		pvec_push(v, h, NULL);
+	m = heap_alloc(h, sizeof *m);
+	*m = (struct made){
+	    .request = request_number(r, t->p), .before = (int64_t)t->c, .after = (int64_t)t->b};
+	pvec_push(v, h, m);
+	if (pvec_len(v) > RECENT_ENTRIES)
+		pvec_drop_front(v, v->end - RECENT_ENTRIES);
+}
+
+const struct made *recent_entry(const struct recent *r, uint64_t index)
+{
+	return index >= r->entries.first && index < r->entries.end ? pvec_get(&r->entries, index)
+								   : NULL;
+}
+
+/* --- watchers */
+
+static struct recent_watcher *watcher_of(struct recent *r, const struct trace_record *t)
+{
+	while (r->watchers.n <= t->a)
+		vec_push(&r->watchers, (struct recent_watcher){0});
+	return &r->watchers.v[t->a];
+}
+
+static void began(struct recent *r, const struct trace_record *t)
+{
+	if (t->b == WATCH_CREATED)
+		watcher_of(r, t)->from = (int64_t)t->c;
+}
+
+static void got(struct recent *r, struct heap *h, const struct trace_record *t)
+{
+	struct recent_watcher *x = watcher_of(r, t);
+	struct got_event *g = heap_alloc(h, sizeof *g);
+
+	*g =
+	    (struct got_event){.e = *(const struct event *)t->p, .at = t->event, .before = x->last};
+	x->last = g;
+}
+
+int64_t recent_watched_from(const struct recent *r, uint32_t watcher)
+{
+	return watcher < r->watchers.n ? r->watchers.v[watcher].from : 0;
+}
+
+size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
+		     size_t most)
+{
+	const struct got_event *g = watcher < r->watchers.n ? r->watchers.v[watcher].last : NULL;
+	size_t n = 0;
+
+	for (; g && n < most; g = g->before)
+		out[n++] = g;
+	return n;
+}
+
+/* --- all */
+
+static void begin(struct recent *r, uint32_t world)
+{
+	r->watchers.n = 0;
+	r->path = (struct path){0};
+	r->entries = (struct pvec){0};
+	r->nasked = 0;
+	memset(r->asked, 0, sizeof r->asked);
+	r->read = 0;
+	r->world = world;
+}
+
+void recent_read(struct recent *r, const struct trace *t, uint32_t world)
+{
+	if (world != r->world || t->end < r->read)
+		begin(r, world);
+	if (r->read < t->first)
+		r->read = t->first;
+	for (; r->read < t->end; r->read++) {
+		const struct trace_record *next = trace_get(t, r->read);
+		path_read(&r->path, next);
+		if (next->kind == TRACE_EVENT)
+			got(r, t->heap, next);
+		else if (next->kind == TRACE_REQUEST)
+			asks(r, next);
+		else if (next->kind == TRACE_APPLY)
+			applied(r, t->heap, next);
+		else if (next->kind == TRACE_WATCH)
+			began(r, next);
+	}
+}
+
+void recent_copy(struct recent *dst, const struct recent *src)
+{
+	*dst = *src;
+	vec_copy(&dst->watchers, &src->watchers);
+}
+
+void recent_free(struct recent *r)
+{
+	vec_free(&r->watchers);
+}

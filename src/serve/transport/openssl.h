@@ -1,0 +1,61 @@
+/* OpenSSL, loaded when serving begins.  Linked in the usual way it would cost every start of the
+ * program, also of `run` and the screen, five million instructions in the dynamic linker. */
+#ifndef SERVE_TRANSPORT_OPENSSL_H
+#define SERVE_TRANSPORT_OPENSSL_H
+
+#include <openssl/err.h>
+#include <openssl/rand.h>
+#include <openssl/ssl.h>
+
+#include "base/buf.h"
+
+#define OPENSSL_USED(X)                                                                            \
+	X(ASN1_STRING_to_UTF8)                                                                     \
+	X(CRYPTO_free)                                                                             \
+	X(CRYPTO_memcmp)                                                                           \
+	X(ERR_clear_error)                                                                         \
+	X(ERR_get_error)                                                                           \
+	X(ERR_reason_error_string)                                                                 \
+	X(EVP_sha256)                                                                              \
+	X(PKCS5_PBKDF2_HMAC)                                                                       \
+	X(RAND_bytes)                                                                              \
+	X(SSL_CTX_check_private_key)                                                               \
+	X(SSL_CTX_ctrl)                                                                            \
+	X(SSL_CTX_free)                                                                            \
+	X(SSL_CTX_load_verify_locations)                                                           \
+	X(SSL_CTX_new)                                                                             \
+	X(SSL_CTX_set_alpn_select_cb)                                                              \
+	X(SSL_CTX_set_num_tickets)                                                                 \
+	X(SSL_CTX_set_options)                                                                     \
+	X(SSL_CTX_set_verify)                                                                      \
+	X(SSL_CTX_use_PrivateKey_file)                                                             \
+	X(SSL_CTX_use_certificate_chain_file)                                                      \
+	X(SSL_free)                                                                                \
+	X(SSL_get0_peer_certificate)                                                               \
+	X(SSL_get_error)                                                                           \
+	X(SSL_new)                                                                                 \
+	X(SSL_read)                                                                                \
+	X(SSL_select_next_proto)                                                                   \
+	X(SSL_set_accept_state)                                                                    \
+	X(SSL_set_fd)                                                                              \
+	X(SSL_want)                                                                                \
+	X(SSL_write)                                                                               \
+	X(TLS_server_method)                                                                       \
+	X(X509_NAME_ENTRY_get_data)                                                                \
+	X(X509_NAME_get_entry)                                                                     \
+	X(X509_NAME_get_index_by_NID)                                                              \
+	X(X509_get_subject_name)
+
+#define X(name) __typeof__(name) *name;
+struct openssl {
+	OPENSSL_USED(X)
+};
+#undef X
+
+/* A call is openssl.SSL_read(...).  Only openssl_load writes to it. */
+extern struct openssl openssl;
+
+/* False: err says what is missing. */
+bool openssl_load(struct buf *err);
+
+#endif
