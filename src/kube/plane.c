@@ -57,6 +57,7 @@ uint64_t kube_ask(struct world *w, const struct kube_request *request)
 
 	r->ns = keep_text(w, r->ns, "");
 	r->name = keep_text(w, r->name, "");
+	r->continue_token = keep_text(w, r->continue_token, NULL);
 	r->writer = keep_text(w, r->writer, NULL);
 	r->manager = keep_text(w, r->manager, r->writer);
 	r->body = kube_keep(w->heap, r->body, NULL);

@@ -34,8 +34,11 @@ struct kube_request {
 	const char *writer;  /* who asks, for `show writes`; NULL: kubectl */
 	const char *manager; /* for managedFields: kubectl-create; NULL: the writer */
 	bool dry_run;
-	bool from_cache;  /* get and list: resourceVersion=0 */
-	int64_t revision; /* watch: the changes after it; list: exactly this one, 0: the newest */
+	bool from_cache; /* get and list: any version that is not older than `revision` */
+	/* Watch: the changes after it.  A list that is not from_cache: exactly this one; 0: the newest. */
+	int64_t revision;
+	int64_t limit;		    /* of a list's items; 0: none */
+	const char *continue_token; /* from the page before; NULL or "": this is the first */
 	enum kube_propagation propagation;
 	bool has_grace;
 	int64_t grace_s;
@@ -62,7 +65,9 @@ struct kube_reply {
 	bool gone;		       /* the request has removed the key */
 	const struct kube_item *items; /* list: in the order of keys; watch: of revisions */
 	size_t nitems;
-	int64_t revision; /* of the object or the list, or up to which a watch has come */
+	int64_t revision;	    /* of the object or the list, or up to which a watch has come */
+	const char *continue_token; /* of a list with more pages, and of its 410; else NULL */
+	int64_t remaining;	    /* items behind this page */
 };
 
 static inline bool kube_ok(const struct kube_reply *r)
