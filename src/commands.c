@@ -4,6 +4,7 @@
 #include "cmd/table.h"
 
 #include "etcdctl/rows.h"
+#include "faults/faults.h"
 #include "kubectl/rows.h"
 #include "scene/pane.h"
 #include "screen/picture.h"
@@ -75,7 +76,6 @@ const struct command_row *const command_table[] = {
     &cmd_wait,
     &cmd_step,
     &cmd_stepping,
-    &cmd_timeout,
     &cmd_interrupt,
     &cmd_terminate,
     &cmd_back,
@@ -84,17 +84,8 @@ const struct command_row *const command_table[] = {
     &cmd_branch,
     &cmd_play,
     &cmd_pause,
-    &cmd_kill,
-    &cmd_restart,
-    &cmd_start,
-    &cmd_pause_member,
-    &cmd_resume_member,
-    &cmd_clock,
-    &cmd_partition,
-    &cmd_cut,
-    &cmd_heal,
-    &cmd_net,
-    &cmd_disk,
+#define FAULT(NAME, name) &cmd_##name,
+#include "faults/faults.def"
     &cmd_bug,
     &cmd_show,
     &cmd_trace,

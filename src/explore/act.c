@@ -82,16 +82,12 @@ void action_do(struct world *w, struct action *a, errand_list *e)
 		do_interrupt(w, a);
 		errands_go_on(w, e);
 		break;
-	case ACT_START:
-		action_fault(w, a);
-		errands_go_on(w, e);
-		break;
 	default:
-		if (!action_is_fault(a->kind)) {
+		if (!fault_name(a->kind)) {
 			do_request(w, a, e);
 			break;
 		}
-		action_fault(w, a);
+		fault_strike(w, a);
 		errands_go_on(w, e);
 	}
 }

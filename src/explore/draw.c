@@ -178,7 +178,7 @@ static enum action_kind draw_kind(struct drawing *d)
 	if (p->quota && draw_below(d, 8) == 0)
 		return PICK(d, quotas);
 	if (p->usual != CLASSES_NONE && draw_below(d, 4) == 0)
-		return draw_fault_kind(d);
+		return fault_draw_kind(d);
 	return PICK(d, clients);
 }
 
@@ -214,17 +214,17 @@ static struct action draw_one(struct drawing *d)
 	a.key = (uint8_t)draw_below(d, ACT_KEYS);
 	a.key2 = (uint8_t)draw_below(d, ACT_KEYS);
 	a.range = draw_below(d, 2) ? 0 : (uint8_t)(1 + draw_below(d, ACT_RANGES - 1));
-	if (action_is_fault(a.kind))
-		draw_fault(d, &a);
+	if ((a.kind >= ACT_MEMBER_ADD && a.kind <= ACT_MEMBER_PROMOTE) || a.kind == ACT_START)
+		draw_membership(d, &a);
+	else if (fault_name(a.kind))
+		fault_draw(d, &a);
 	else if (a.kind == ACT_WATCH || a.kind == ACT_INFORMER)
 		draw_watch(d, &a);
 	else if (a.kind >= ACT_DROP && a.kind <= ACT_PROGRESS)
 		a.number = d->sequel ? d->stalled : 1 + draw_below(d, d->nwatches + 1);
-	else if (a.kind >= ACT_MEMBER_ADD && a.kind <= ACT_START)
-		draw_membership(d, &a);
 	else if (a.kind != ACT_NOTHING && a.kind != ACT_INTERRUPT)
 		draw_request(d, &a);
-	if (!(d->plan->allowed & (1u << draw_class(&a))))
+	if (!(d->plan->allowed & (1u << fault_class_of(&a))))
 		a.kind = ACT_NOTHING;
 	go_on(d, &a);
 	return a;

@@ -60,7 +60,7 @@ static bool choice(const char *s, const char *yes, const char *no, bool *v)
 static int class_named(const char *s, size_t n)
 {
 	for (int c = 1; c < CLASSES; c++) {
-		const char *name = action_class_name((enum fault_class)c);
+		const char *name = fault_class_name((enum fault_class)c);
 		if (strlen(name) == n && memcmp(name, s, n) == 0)
 			return c;
 	}
@@ -145,7 +145,7 @@ static bool take(int option, const char *value, struct job *j)
 static void put_classes(struct buf *out)
 {
 	for (int c = 1; c < CLASSES; c++)
-		buf_printf(out, "%s%s", c > 1 ? ", " : "", action_class_name((enum fault_class)c));
+		buf_printf(out, "%s%s", c > 1 ? ", " : "", fault_class_name((enum fault_class)c));
 }
 
 static void help(void)

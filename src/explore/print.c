@@ -187,8 +187,8 @@ void action_print(struct buf *out, const struct action *a)
 			buf_printf(out, "interrupt r%" PRId64 "\n", a->number);
 		break;
 	default:
-		if (action_is_fault(a->kind) || a->kind == ACT_START)
-			action_print_fault(out, a);
+		if (fault_name(a->kind))
+			fault_print(out, a);
 		else
 			print_request(out, a);
 	}

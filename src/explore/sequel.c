@@ -34,7 +34,7 @@ static const struct sequel after_grant = {{ACT_KEEP_ALIVE, ACT_PARTITION, ACT_KE
 					  0};
 /* When a paused leader goes on, another leads; clients ask the old one before it learns of that. */
 static const struct sequel after_pause = {
-    {ACT_PUT, ACT_GO_ON, ACT_GET, ACT_PUT, ACT_GET, ACT_KINDS}, 0, 12, 60};
+    {ACT_PUT, ACT_RESUME_MEMBER, ACT_GET, ACT_PUT, ACT_GET, ACT_KINDS}, 0, 12, 60};
 
 const struct sequel *draw_sequel(struct drawing *d, const struct action *a)
 {
@@ -49,7 +49,7 @@ const struct sequel *draw_sequel(struct drawing *d, const struct action *a)
 		return draw_below(d, 2) ? NULL : &after_stall;
 	case ACT_PARTITION:
 		return draw_below(d, 2) ? NULL : &after_partition;
-	case ACT_PAUSE:
+	case ACT_PAUSE_MEMBER:
 		return draw_below(d, 2) ? NULL : &after_pause;
 	case ACT_CUT:
 		return draw_below(d, 8) == 0 ? &after_cut : NULL;

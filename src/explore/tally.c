@@ -29,18 +29,6 @@ static const char *const names[ACT_KINDS] = {
     [ACT_MEMBER_ADD] = "member add",
     [ACT_MEMBER_REMOVE] = "member remove",
     [ACT_MEMBER_PROMOTE] = "member promote",
-    [ACT_START] = "start",
-    [ACT_KILL] = "kill",
-    [ACT_RESTART] = "restart",
-    [ACT_PARTITION] = "partition",
-    [ACT_CUT] = "cut",
-    [ACT_HEAL] = "heal",
-    [ACT_TIMEOUT] = "timeout",
-    [ACT_LINK] = "net",
-    [ACT_DISK] = "disk",
-    [ACT_PAUSE] = "pause-member",
-    [ACT_GO_ON] = "resume-member",
-    [ACT_CLOCK] = "clock",
 };
 
 void tally_answers(struct tally *t, const struct world *w, uint64_t since)
@@ -62,7 +50,7 @@ void tally_print(struct buf *out, const struct tally *t)
 {
 	for (size_t i = 0; i < ACT_KINDS; i++)
 		buf_printf(out, "%10" PRIu64 " action  %s\n", t->actions[i],
-			   names[i] ? names[i] : "other");
+			   names[i] ? names[i] : fault_name((enum action_kind)i));
 	for (size_t i = 0; i < ERR_COUNT; i++)
 		buf_printf(out, "%10" PRIu64 " answer  %s\n", t->answers[i],
 			   i ? error_text((enum error)i) : "no error");

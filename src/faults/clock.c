@@ -1,5 +1,8 @@
 /* clock: how fast a member's own clock runs, by which it ticks and counts leases. */
+#include <inttypes.h>
+
 #include "cmd/command.h"
+#include "faults/faults.h"
 
 enum { CLOCK_SKEW, CLOCK_FLAGS };
 enum { SLOWEST = CLOCK_RIGHT / 10, FASTEST = CLOCK_RIGHT * 10 };
@@ -96,4 +99,44 @@ const struct command_row cmd_clock = {
     .flags = flags,
     .nflags = CLOCK_FLAGS,
     .run = clock_run,
+};
+
+/* ---- in random schedules ---- */
+
+static void draw_clock(struct drawing *d, struct action *a)
+{
+	static const int16_t some[] = {0, 0, 1, -1, 10, -10, 50, -50, 100, 400, -80};
+
+	a->number = some[draw_below(d, sizeof some / sizeof *some)];
+}
+
+static bool skew(struct world *w, struct action *a)
+{
+	if (world_member(w, a->member)->condition == MEMBER_ABSENT)
+		return false;
+	sim_skew(w, a->member, CLOCK_RIGHT + a->number * (CLOCK_RIGHT / 100));
+	return true;
+}
+
+static void print_clock(struct buf *out, const struct action *a)
+{
+	buf_printf(out, "clock S%u --skew=", a->member);
+	if (a->number)
+		buf_printf(out, "%+" PRId64 "%%\n", a->number);
+	else
+		buf_puts(out, "0\n");
+}
+
+static bool end_skew(const struct world *w, unsigned member, struct action *a)
+{
+	a->kind = ACT_CLOCK;
+	return member && world_member(w, member)->clock.rate_ppm;
+}
+
+const struct fault fault_clock = {
+    .often = {{ACT_CLOCK, 3, CLASS_CLOCK}},
+    .draw = draw_clock,
+    .strike = skew,
+    .print = print_clock,
+    .end = end_skew,
 };

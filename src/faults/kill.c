@@ -1,5 +1,6 @@
 /* kill and restart: the process of a member ends, or comes back with what its disk holds. */
 #include "cmd/command.h"
+#include "faults/faults.h"
 #include "play/kube.h"
 #include "print/go_number.h"
 
@@ -208,3 +209,52 @@ const struct command_row cmd_restart = {
     .nflags = RESTART_FLAGS,
     .run = run_restart,
 };
+
+/* ---- in random schedules ---- */
+
+static void draw_kill(struct drawing *d, struct action *a)
+{
+	static const uint8_t hows[] = {KILL_PROCESS, KILL_POWER, KILL_PROCESS, KILL_POWER,
+				       KILL_TERM};
+	unsigned allowed = d->plan->allowed;
+
+	d->struck = a->member;
+	a->how = hows[draw_below(d, 5)];
+	if (!(allowed & 1u << CLASS_POWER) && a->how == KILL_POWER)
+		a->how = KILL_PROCESS;
+	if (!(allowed & 1u << CLASS_KILL))
+		a->how = KILL_POWER;
+	a->at = draw_below(d, 2) ? KILL_NOW : (uint8_t)(1 + draw_below(d, KILL_REPLY));
+}
+
+static bool kill_member(struct world *w, struct action *a)
+{
+	sim_kill(w, a->member, (enum kill_how)a->how, (enum kill_point)a->at);
+	return true;
+}
+
+static void print_kill(struct buf *out, const struct action *a)
+{
+	static const char *const hows[] = {"", " --power", " --term"};
+
+	buf_printf(out, "kill S%u%s", a->member, hows[a->how]);
+	if (a->at)
+		buf_printf(out, " --at=%s", kill_point_name((enum kill_point)a->at));
+	buf_putc(out, '\n');
+}
+
+const struct fault fault_kill = {
+    .often = {{ACT_KILL, 3, CLASS_KILL}, {ACT_KILL, 2, CLASS_POWER}},
+    .draw = draw_kill,
+    .strike = kill_member,
+    .print = print_kill,
+};
+
+static bool restart(struct world *w, struct action *a)
+{
+	sim_restart(w, a->member);
+	return true;
+}
+
+const struct fault fault_restart = {
+    .often = {{ACT_RESTART, 8, 0}}, .strike = restart, .ends = true};

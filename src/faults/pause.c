@@ -1,5 +1,6 @@
 /* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member. */
 #include "cmd/command.h"
+#include "faults/faults.h"
 #include "play/kube.h"
 
 /* What prevents pausing the member, or letting it go on; false: the job has failed. */
@@ -89,4 +90,53 @@ const struct command_row cmd_resume_member = {
     .example = "resume-member S1",
     .arguments = "@process ...",
     .run = run_resume,
+};
+
+/* ---- in random schedules ---- */
+
+static void draw_pause(struct drawing *d, struct action *a)
+{
+	d->struck = a->member;
+}
+
+static bool is(const struct world *w, const struct action *a, enum member_condition c)
+{
+	return world_member(w, a->member)->condition == c;
+}
+
+static bool pause_member(struct world *w, struct action *a)
+{
+	bool up = is(w, a, MEMBER_UP);
+
+	if (up)
+		sim_pause_member(w, a->member);
+	return up;
+}
+
+const struct fault fault_pause_member = {
+    .often = {{ACT_PAUSE_MEMBER, 3, CLASS_PAUSE}},
+    .draw = draw_pause,
+    .strike = pause_member,
+};
+
+static bool go_on(struct world *w, struct action *a)
+{
+	bool paused = is(w, a, MEMBER_PAUSED);
+
+	if (paused)
+		sim_resume_member(w, a->member);
+	return paused;
+}
+
+static bool end_pause(const struct world *w, unsigned member, struct action *a)
+{
+	a->kind = ACT_RESUME_MEMBER;
+	return member && is(w, a, MEMBER_PAUSED);
+}
+
+const struct fault fault_resume_member = {
+    .often = {{ACT_RESUME_MEMBER, 4, CLASS_PAUSE}},
+    .ends = true,
+    .strike = go_on,
+    .end = end_pause,
 };

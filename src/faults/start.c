@@ -1,6 +1,7 @@
 /* start: the process of a member runs for the first time: one that was added, with nothing on its
  * disk, or one whose data directory was made by restoring a snapshot. */
 #include "cmd/command.h"
+#include "faults/faults.h"
 #include "sim/files.h"
 
 enum { START_DATA_DIR, START_FLAGS };
@@ -150,3 +151,26 @@ const struct command_row cmd_start = {
     .nflags = START_FLAGS,
     .run = start_run,
 };
+
+/* ---- in random schedules ---- */
+
+/* On a machine from which a member was removed somebody has to clear up first. */
+static bool start(struct world *w, struct action *a)
+{
+	const char *why;
+
+	a->flag = a->member <= w->nmembers && world_member(w, a->member)->disk.left_over;
+	if (a->flag)
+		sim_disk(w, a->member, &(struct disk_change){.wipe = true}, &why);
+	sim_start(w, a->member);
+	return true;
+}
+
+static void print_start(struct buf *out, const struct action *a)
+{
+	if (a->flag)
+		buf_printf(out, "disk S%u --wipe\n", a->member);
+	buf_printf(out, "start S%u\n", a->member);
+}
+
+const struct fault fault_start = {.strike = start, .print = print_start};

@@ -1,5 +1,6 @@
 /* timeout: a member's election timer fires now. */
 #include "cmd/command.h"
+#include "faults/faults.h"
 
 static void timeout_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -32,4 +33,17 @@ const struct command_row cmd_timeout = {
     .example = "timeout S2",
     .arguments = "@member",
     .run = timeout_run,
+};
+
+/* ---- in random schedules ---- */
+
+static bool campaign(struct world *w, struct action *a)
+{
+	sim_timeout(w, a->member);
+	return true;
+}
+
+const struct fault fault_timeout = {
+    .often = {{ACT_TIMEOUT, 3, CLASS_TIMEOUT}, {ACT_MOVE_LEADER, 1, CLASS_TIMEOUT}},
+    .strike = campaign,
 };

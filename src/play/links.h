@@ -1,11 +1,8 @@
-/* Links on the command line: their ends, and how they are shown. */
+/* show net. */
 #ifndef PLAY_LINKS_H
 #define PLAY_LINKS_H
 
-#include "cmd/job.h"
-
-/* Reads a member, or client.  False: the job has failed. */
-bool command_link_end(struct shell *s, struct job *j, struct bytes name, unsigned *end);
+#include "sim/sim.h"
 
 /* The links that are cut or set, one a line; "" if there is none.  json: an object a line, a
  * direction each. */

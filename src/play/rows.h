@@ -5,9 +5,8 @@
 #include "cmd/table.h"
 
 extern const struct command_row cmd_watcher, cmd_informer, cmd_unwatch, cmd_drop, cmd_resume,
-    cmd_as, cmd_grpc, cmd_wait, cmd_step, cmd_stepping, cmd_timeout, cmd_interrupt, cmd_terminate,
-    cmd_kill, cmd_restart, cmd_start, cmd_partition, cmd_cut, cmd_heal, cmd_net, cmd_disk, cmd_bug,
-    cmd_show, cmd_trace, cmd_why, cmd_check, cmd_help, cmd_set, cmd_stall, cmd_pause_member,
-    cmd_resume_member, cmd_clock, cmd_kube_on, cmd_kube_encryption;
+    cmd_as, cmd_grpc, cmd_wait, cmd_step, cmd_stepping, cmd_interrupt, cmd_terminate, cmd_bug,
+    cmd_show, cmd_trace, cmd_why, cmd_check, cmd_help, cmd_set, cmd_stall, cmd_kube_on,
+    cmd_kube_encryption;
 
 #endif

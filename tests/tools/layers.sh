@@ -17,7 +17,7 @@ BEGIN {
 	below["machinery"] = "object " engine		# what all actors of Kubernetes stand on
 	below["apiserver"] = "machinery strategy object " engine
 	below["kube"] = "apiserver machinery strategy object " engine		# actors of a world
-	below["explore"] = "machinery object check kube " engine
+	below["explore"] = "faults machinery object check kube " engine
 	below["print"] = "api base"
 	below["object"] = "print api base"		# what Kubernetes stores
 	below["strategy"] = "object print api base"

@@ -1,5 +1,5 @@
 /* What chance decides in a schedule, by weights. */
-#include "explore/private.h"
+#include "faults/schedule.h"
 
 static unsigned weight(const struct drawing *d, const struct weight *w)
 {

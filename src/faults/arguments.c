@@ -1,5 +1,4 @@
-/* Times that a fault takes, as typed. */
-#include "faults/delay.h"
+#include "faults/arguments.h"
 
 #include "cmd/command.h"
 #include "print/go_number.h"
@@ -58,4 +57,17 @@ bool command_delay(struct shell *s, struct job *j, struct bytes text, int32_t *l
 		     "smaller time first (20-80ms); at most 1h",
 		     (int)text.n, text.p);
 	return false;
+}
+
+bool command_link_end(struct shell *s, struct job *j, struct bytes name, unsigned *end)
+{
+	*end = LINK_CLIENT;
+	if (bytes_is(name, "client") || bytes_is(name, "clients"))
+		return true;
+	*end = command_member(s->w, name);
+	if (!*end)
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "no member \"%.*s\": a link is between two of S1 to S%u and client",
+			     (int)name.n, name.p, s->w->nmembers);
+	return *end != 0;
 }

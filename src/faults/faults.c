@@ -3,27 +3,36 @@
  * A schedule has only some classes of faults, drawn anew for each seed: with all of them at once
  * nothing would ever get far (Groce et al., Swarm Testing, 2012).
  */
-#include "explore/private.h"
+#include "faults/faults.h"
 
-/* A new one is its file, its name in action.h, and its line here. */
 static const struct fault *const faults[ACT_KINDS] = {
-    [ACT_START] = &fault_start,		[ACT_KILL] = &fault_kill,   [ACT_RESTART] = &fault_restart,
-    [ACT_PARTITION] = &fault_partition, [ACT_CUT] = &fault_cut,	    [ACT_HEAL] = &fault_heal,
-    [ACT_TIMEOUT] = &fault_timeout,	[ACT_LINK] = &fault_link,   [ACT_DISK] = &fault_disk,
-    [ACT_PAUSE] = &fault_pause,		[ACT_GO_ON] = &fault_go_on, [ACT_CLOCK] = &fault_clock,
+#define FAULT(NAME, name) [ACT_##NAME] = &fault_##name,
+#include "faults/faults.def"
 };
+
+const char *fault_name(enum action_kind kind)
+{
+	static const struct command_row *const commands[ACT_KINDS] = {
+#define FAULT(NAME, name) [ACT_##NAME] = &cmd_##name,
+#include "faults/faults.def"
+	};
+
+	return commands[kind] ? commands[kind]->name : NULL;
+}
 
 /* ---- drawing ---- */
 
-const char *action_class_name(enum fault_class c)
+const char *fault_class_name(enum fault_class c)
 {
-	static const char *const names[CLASSES] = {NULL,    "kill",    "power",	 "partition",
-						   "cut",   "net",     "disk",	 "pause",
-						   "clock", "timeout", "members"};
+	static const char *const names[CLASSES] = {
+#define CLASS(NAME, word) [CLASS_##NAME] = (word),
+#include "faults/faults.def"
+	};
+
 	return names[c];
 }
 
-enum fault_class draw_class(const struct action *a)
+enum fault_class fault_class_of(const struct action *a)
 {
 	/* Requests that count as faults; the others have their class in their rows. */
 	static const uint8_t classes[ACT_KINDS] = {
@@ -41,7 +50,7 @@ enum fault_class draw_class(const struct action *a)
 }
 
 /* What ends faults is as frequent as what makes them. */
-enum action_kind draw_fault_kind(struct drawing *d)
+enum action_kind fault_draw_kind(struct drawing *d)
 {
 	struct weight all[2 * ACT_KINDS];
 	size_t n = 0;
@@ -53,7 +62,7 @@ enum action_kind draw_fault_kind(struct drawing *d)
 	return draw_weighted(d, all, n);
 }
 
-void draw_fault(struct drawing *d, struct action *a)
+void fault_draw(struct drawing *d, struct action *a)
 {
 	const struct fault *f = faults[a->kind];
 	bool same = d->sequel && d->struck && f->ends;
@@ -76,7 +85,7 @@ static unsigned victim(const struct world *w, const struct action *a)
 	return m >= 1 && m <= w->nmembers ? m : 0;
 }
 
-void action_fault(struct world *w, struct action *a)
+void fault_strike(struct world *w, struct action *a)
 {
 	const struct fault *f = faults[a->kind];
 
@@ -102,12 +111,12 @@ bool fault_end(const struct world *w, struct fault_place *at, struct action *a)
 
 /* ---- writing ---- */
 
-void action_print_fault(struct buf *out, const struct action *a)
+void fault_print(struct buf *out, const struct action *a)
 {
 	const struct fault *f = faults[a->kind];
 
 	if (f->print)
 		f->print(out, a);
 	else
-		buf_printf(out, "%s S%u\n", f->verb, a->member);
+		buf_printf(out, "%s S%u\n", fault_name(a->kind), a->member);
 }
