@@ -120,7 +120,7 @@ void watch_client_reconnect(struct world *w, struct watch_client *c)
 void watch_client_wait_for_leader(struct world *w, struct watch_client *c)
 {
 	watch_client_leave(w, c);
-	c->state = WATCH_WAITING;
+	watch_client_is_alone(w, c);
 	c->at = 0;
 }
 
