@@ -1,24 +1,6 @@
 /* The server's front door: a request finds its verb.  Also what the process owns. */
 #include "apiserver/private.h"
 
-/* Without a leader etcd cancels every watch.  The caches renew theirs for so long, then give up. */
-enum { LEADERLESS_MS = 34000 };
-
-/* The world's watch client waits for a leader by itself, so the caches are reset here, when somebody
- * could first notice. */
-static void reset_leaderless_caches(struct process *p)
-{
-	const struct world *w = p->plane->w;
-	const struct member *m = world_member(w, world_default_endpoint(w));
-
-	if (m->condition != MEMBER_UP || raft_lead(m->raft) ||
-	    w->now_ms - m->leaderless_since_ms < LEADERLESS_MS)
-		return;
-	for (enum kind k = 0; k < CACHED_KINDS; k++)
-		if (cacher_of(p, k))
-			cacher_start(p, k);
-}
-
 void apiserver_serve(struct process *p, const struct exchange *x)
 {
 	static continuation *const verbs[] = {
@@ -35,7 +17,7 @@ void apiserver_serve(struct process *p, const struct exchange *x)
 	bool needs_cache = r->verb == KUBE_WATCH || (r->verb == KUBE_LIST && r->from_cache);
 	bool needs_body = r->verb == KUBE_CREATE || r->verb == KUBE_UPDATE || r->verb == KUBE_PATCH;
 
-	reset_leaderless_caches(p);
+	cachers_check(p);
 	if (needs_cache && op.kind < CACHED_KINDS && !cacher_of(p, op.kind))
 		respond_not_ready(p, &op);
 	else if (needs_body && !cJSON_IsObject(r->body))
@@ -67,8 +49,7 @@ void apiserver_count_watches(const struct process *p, size_t *served, size_t *of
 
 void apiserver_start(struct process *p)
 {
-	for (enum kind k = 0; k < CACHED_KINDS; k++)
-		cacher_start(p, k);
+	cachers_start(p);
 }
 
 void apiserver_stop(struct process *p)
@@ -84,6 +65,8 @@ void apiserver_stop(struct process *p)
 	for (size_t i = 0; i < server->subscribers.n; i++)
 		if (server->subscribers.v[i].own.watcher)
 			sim_unwatch(w, server->subscribers.v[i].own.watcher);
+	if (server->compactions)
+		sim_unwatch(w, server->compactions);
 	apiserver_release(server);
 	*server = (struct apiserver){.flags = server->flags};
 }

@@ -18,8 +18,9 @@ struct operation;
 /* The watch cache of one kind, fed by one watch of etcd. */
 struct cacher {
 	const struct map *objects;
-	int64_t revision;    /* 0: it has not listed yet */
-	int64_t oldest;	     /* the first revision that a watch may name */
+	int64_t revision; /* 0: it has not listed yet */
+	int64_t oldest;	  /* the first revision that a watch may name */
+	const struct map *at_oldest;
 	struct pvec changes; /* those after `oldest` */
 	uint32_t watcher;
 };
@@ -47,6 +48,8 @@ enum lease_use { FOR_CORE_EVENTS, FOR_NEW_EVENTS, FOR_MASTER_LEASE, LEASE_USES }
 struct apiserver {
 	struct apiserver_flags flags;
 	struct cacher cachers[CACHED_KINDS];
+	uint32_t compactions; /* the watcher of compact_rev_key */
+	int64_t compacted;    /* what that key says */
 	struct shared_lease leases[LEASE_USES];
 	const struct object *last_decoded[OTHER_KIND + 1]; /* a new object shares memory with it */
 	VEC(struct subscriber) subscribers;

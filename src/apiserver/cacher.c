@@ -6,8 +6,13 @@
 
 #include <inttypes.h>
 
+#include "print/go_number.h"
+
 /* The window holds 100 changes, and more if they are younger than 75 s. */
 enum { WINDOW = 100, WINDOW_MS = 75000, RELIST_MS = 1000, LIST_LIMIT = 10000 };
+
+/* Without a leader etcd refuses every watch.  A cache tries again for so long. */
+enum { REFUSED_MS = 30000 };
 
 struct change {
 	struct answer answer;
@@ -19,6 +24,27 @@ const struct cacher *cacher_of(const struct process *p, enum kind kind)
 	const struct cacher *cachers = server_of(p)->cachers;
 
 	return kind < CACHED_KINDS && cachers[kind].revision ? &cachers[kind] : NULL;
+}
+
+bool cacher_snapshot(const struct process *p, enum kind kind, int64_t revision,
+		     const struct map **objects)
+{
+	const struct cacher *c = cacher_of(p, kind);
+
+	if (!c || revision > c->revision)
+		return false;
+	int64_t taken = c->oldest;
+
+	*objects = c->at_oldest;
+	for (uint64_t i = c->changes.end; i-- > c->changes.first;) {
+		const struct change *change = pvec_get(&c->changes, i);
+		if (change->answer.reply.revision <= revision) {
+			taken = change->answer.reply.revision;
+			*objects = change->answer.objects;
+			break;
+		}
+	}
+	return taken <= revision && taken >= server_of(p)->compacted;
 }
 
 static uint32_t watch_etcd(struct process *p, const char *prefix, int64_t after)
@@ -142,6 +168,7 @@ static void listed(struct process *p, struct operation *op)
 	    (struct cacher){.objects = objects,
 			    .revision = revision,
 			    .oldest = revision,
+			    .at_oldest = objects,
 			    .watcher = watch_etcd(p, op->key, revision)};
 }
 
@@ -157,7 +184,8 @@ static void list_later(struct process *p, struct operation *op)
 	etcd_wait(p, op, RELIST_MS, list);
 }
 
-void cacher_start(struct process *p, enum kind kind)
+/* Empties the cache, ends its watches, and lists. */
+static void cacher_start(struct process *p, enum kind kind)
 {
 	struct apiserver *server = server_of(p);
 	struct operation op = {
@@ -178,6 +206,33 @@ void cacher_start(struct process *p, enum kind kind)
 	server->cachers[kind] = (struct cacher){0};
 }
 
+static void watch_compactions(struct process *p)
+{
+	struct world *w = p->plane->w;
+	struct bytes key = BYTES("compact_rev_key");
+	struct watch_options o = {.client = p->writer, .range.key = key, .shown = key};
+
+	server_of(p)->compactions = actor_watch(w, actor_numbered(w, p->plane->actor), &o);
+}
+
+void cachers_start(struct process *p)
+{
+	for (enum kind k = 0; k < CACHED_KINDS; k++)
+		cacher_start(p, k);
+	watch_compactions(p);
+}
+
+void cachers_check(struct process *p)
+{
+	for (enum kind k = 0; k < CACHED_KINDS; k++) {
+		const struct cacher *c = cacher_of(p, k);
+		const struct watch_client *own = c ? world_watch(p->plane->w, c->watcher) : NULL;
+		if (own && !own->at && own->alone_ms >= 0 &&
+		    now_ms(p) - own->alone_ms >= REFUSED_MS)
+			cacher_start(p, k);
+	}
+}
+
 /* ---- etcd's events ---- */
 
 static void move_window(struct cacher *c, int64_t now)
@@ -187,6 +242,7 @@ static void move_window(struct cacher *c, int64_t now)
 		if (now - first->ms < WINDOW_MS)
 			return;
 		c->oldest = first->answer.reply.revision;
+		c->at_oldest = first->answer.objects;
 		pvec_drop_front(&c->changes, c->changes.first + 1);
 	}
 }
@@ -244,11 +300,23 @@ static void note_for_client(struct process *p, size_t i, const struct watch_note
 	}
 }
 
+static void note_compaction(struct process *p, const struct watch_note *n)
+{
+	if (n->kind == NOTE_EVENT) {
+		go_parse_int(row_value(n->event.row), 10, &server_of(p)->compacted, NULL);
+	} else if (n->kind == NOTE_CANCELED) {
+		sim_unwatch(p->plane->w, n->watcher);
+		watch_compactions(p);
+	}
+}
+
 static void deliver_note(struct process *p, const struct mail *m)
 {
 	const struct apiserver *server = server_of(p);
 	const struct watch_note *n = m->data;
 
+	if (n->watcher == server->compactions)
+		note_compaction(p, n);
 	for (enum kind k = 0; k < CACHED_KINDS; k++)
 		if (server->cachers[k].watcher == n->watcher)
 			note_for_cache(p, k, n);

@@ -9,14 +9,13 @@ static bool generates_name(const struct kube_request *r)
 	       *tree_text(r->body, "metadata.generateName");
 }
 
-static void respond_exists(struct process *p, const struct operation *op)
+static void respond_exists(struct process *p, struct operation *op)
 {
-	const struct object *o = codec_cached(p, op->request->resource, bytes_of(op->key));
-
-	respond_status(p, op, 409, "AlreadyExists",
-		       plane_text(p, "%s%s already exists",
-				  o && o->deleting ? "object is being deleted: " : "",
-				  respond_subject(p, op)));
+	respond_status(
+	    p, op, 409, "AlreadyExists",
+	    plane_text(p, "%s%s already exists",
+		       op->current && op->current->deleting ? "object is being deleted: " : "",
+		       respond_subject(p, op)));
 }
 
 static void stored(struct process *p, struct operation *op)
@@ -30,7 +29,7 @@ static void stored(struct process *p, struct operation *op)
 	if (generates_name(op->request))
 		serve_create(p, op);
 	else
-		respond_exists(p, op);
+		etcd_get(p, op, respond_exists);
 }
 
 static void store(struct process *p, struct operation *op)

@@ -19,15 +19,6 @@ const char *etcd_writer(const struct process *p, const struct operation *op)
 				   : p->plane->processes.v[op->x->client].writer;
 }
 
-/* etcd is paused: its connections are open, and nothing answers. */
-static bool is_frozen(const struct world *w)
-{
-	for (unsigned m = 1; m <= w->nmembers; m++)
-		if (world_member(w, m)->condition == MEMBER_UP)
-			return false;
-	return w->npaused > 0;
-}
-
 static size_t call_index(const struct process *p, uint64_t id)
 {
 	size_t i = 0;
@@ -42,28 +33,41 @@ static bool is_answered(struct process *p, const struct mail *m)
 	return call_index(p, m->id) == server_of(p)->calls.n;
 }
 
-/* The server drops the connection.  The request lies in etcd's socket, and is done when etcd goes on. */
-static void abandon(struct process *p, const struct mail *m)
+static void give_up(struct process *p, const struct mail *m)
 {
-	size_t i = call_index(p, m->id);
+	sim_call_cancel(p->plane->w, m->id);
+}
 
+/* If nobody has even read the write, the server drops the connection.  The request then lies in etcd's
+ * socket, and is done when etcd goes on. */
+static void ping(struct process *p, const struct mail *m)
+{
+	static const struct mail_kind limit = {
+	    .what = "a write's time limit ends at", .deliver = give_up, .is_void = is_answered};
+	size_t i = call_index(p, m->id);
+	const struct call *own = world_call(p->plane->w, m->id);
+
+	if (own->parked || !own->under_way) {
+		plane_post(p, WRITE_TIMEOUT_MS - KEEPALIVE_MS,
+			   (struct mail){.kind = &limit, .id = m->id});
+		return;
+	}
 	respond_status(p, server_of(p)->calls.v[i].op, 500, "",
 		       "rpc error: code = Unavailable desc = keepalive ping failed to receive ACK "
 		       "within timeout");
 	vec_remove(&server_of(p)->calls, i);
 }
 
-static const struct mail_kind keepalive = {
-    .what = "a ping goes unanswered at", .deliver = abandon, .is_void = is_answered};
-
 static void call(struct process *p, const struct operation *op, struct request request)
 {
+	static const struct mail_kind keepalive = {
+	    .what = "a ping goes unanswered at", .deliver = ping, .is_void = is_answered};
 	struct world *w = p->plane->w;
 	struct call_options o = {.client = etcd_writer(p, op),
 				 .timeout_ms = op->x ? op->x->deadline_ms - w->now_ms : INT64_MAX};
-	bool stuck = request.kind == REQ_TXN && o.timeout_ms > KEEPALIVE_MS && is_frozen(w);
+	bool pings = request.kind == REQ_TXN && o.timeout_ms > KEEPALIVE_MS;
 
-	if (stuck)
+	if (pings)
 		o.timeout_ms = INT64_MAX;
 	else if (request.kind != REQ_RANGE && o.timeout_ms > WRITE_TIMEOUT_MS)
 		o.timeout_ms = WRITE_TIMEOUT_MS;
@@ -72,8 +76,9 @@ static void call(struct process *p, const struct operation *op, struct request r
 	uint64_t id = actor_call(w, actor_numbered(w, p->plane->actor),
 				 plane_keep(p, &request, sizeof request), &o);
 
-	if (stuck)
-		plane_post(p, KEEPALIVE_MS, (struct mail){.kind = &keepalive, .id = id});
+	if (pings)
+		plane_post(p, KEEPALIVE_MS,
+			   (struct mail){.kind = &keepalive, .id = id, .routine = true});
 	if (request.kind == REQ_TXN)
 		audit_call(p->plane, id, o.client);
 	vec_push(&server_of(p)->calls, (struct etcd_call){id, plane_keep(p, op, sizeof *op)});
@@ -228,12 +233,26 @@ static bool take_response(struct process *p, struct operation *op)
 	return true;
 }
 
+/* The object may fit without its managedFields. */
+static void put_unmanaged(struct process *p, struct operation *op)
+{
+	cJSON *object = tree_copy(codec_written(p, op, 0)->tree, "");
+
+	tree_remove(object, "metadata.managedFields");
+	op->value = codec_encode(p, object);
+	op->unmanaged = true;
+	cJSON_Delete(object);
+	etcd_put(p, op, op->next);
+}
+
 static void deliver_response(struct process *p, const struct mail *m)
 {
 	struct operation op = *(const struct operation *)m->data;
 
 	if (m->id == REQ_LEASE_GRANT)
 		granted(p, &op);
+	else if (op.response->error == ERR_REQUEST_TOO_LARGE && op.value.n && !op.unmanaged)
+		put_unmanaged(p, &op);
 	else if (op.response->error && op.failed)
 		op.failed(p, &op);
 	else if (op.response->error)

@@ -7,6 +7,15 @@
 
 typedef void continuation(struct process *p, struct operation *op);
 
+/* The part of a list that a request asks for. */
+struct page {
+	const char *prefix; /* of the keys in etcd */
+	const char
+	    *after; /* the last key of the page before, without the prefix; NULL: there is none */
+	int64_t revision; /* 0: the newest */
+	int64_t limit;	  /* 0: none */
+};
+
 /* A request that is being served.  While it waits, a copy of it lies in the heap. */
 struct operation {
 	const struct exchange *x; /* NULL: the server's own */
@@ -20,9 +29,12 @@ struct operation {
 	const struct object *current; /* the version to compare with; NULL: the key is absent */
 	bool confirmed;		      /* etcd has said so, not the cache */
 	bool reads_current;	      /* the range under way is to find it */
+	bool unmanaged;		      /* a second try, without managedFields */
 	struct bytes value;	      /* to put */
 	enum lease_use lease_use;
+	int waited_ms;	     /* for the cache */
 	const char *address; /* allocated for a new Service */
+	const struct page *page;
 };
 
 static inline struct apiserver *server_of(const struct process *p)
@@ -83,9 +95,20 @@ const char *etcd_writer(const struct process *p, const struct operation *op);
 /* cacher.c */
 /* NULL: the kind has none, or it has not listed yet. */
 const struct cacher *cacher_of(const struct process *p, enum kind kind);
-/* Empties it, ends its watches, and lists. */
-void cacher_start(struct process *p, enum kind kind);
+/* The objects as they were at a revision.  False: the cache does not have that, or not yet. */
+bool cacher_snapshot(const struct process *p, enum kind kind, int64_t revision,
+		     const struct map **objects);
+/* Starts all caches, and the watch that tells them of compactions. */
+void cachers_start(struct process *p);
+/* Starts those again whose watch etcd has refused for too long. */
+void cachers_check(struct process *p);
 void cacher_watch(struct process *p, struct operation *op);
+
+/* page.c */
+/* Returns the message of a bad request, or NULL. */
+const char *page_read(const struct process *p, const struct kube_request *r, struct page *page);
+/* For the page behind that key.  The revision -1 stands for the newest. */
+const char *page_token(const struct process *p, int64_t revision, const char *after);
 
 /* admission.c: gives a new object what the server adds.  False: it has been refused. */
 bool admit(struct process *p, const struct operation *op, cJSON *object);

@@ -71,7 +71,7 @@ void respond_etcd_error(struct process *p, const struct operation *op)
 	if (e == ERR_COMPACTED)
 		respond_status(p, op, 410, "Expired",
 			       "The resourceVersion for the provided list is too old.");
-	else if (e == ERR_DEADLINE)
+	else if (e == ERR_DEADLINE || e == ERR_CANCELED)
 		respond_status(p, op, 504, "Timeout",
 			       "Timeout: request did not complete within requested timeout - "
 			       "context deadline exceeded");

@@ -1,11 +1,13 @@
 /* kube-apiserver.  How it serves requests stands in src/apiserver; here is what it writes by itself:
  * the system's namespaces, the Service `kubernetes`, and two signs of life every 10 s.  One is a Lease
  * object.  The other is a key under masterleases/ with a new lease of etcd each time; the keys that
- * exist there become the Endpoints of that Service.
+ * exist there become the Endpoints of that Service.  A server deletes its key when it ends in good
+ * order, and when it finds it at its start.
  */
 #include "apiserver/apiserver.h"
 #include "kube/programs.h"
 #include "machinery/heartbeat.h"
+#include "machinery/process.h"
 
 enum { PERIOD_MS = 10000, NOT_READY_MS = 100, SECURE_PORT = 6443, LEAK_US = 60000000 };
 
@@ -55,10 +57,15 @@ static void publish(struct sync *s, enum kind kind, cJSON *body, const char *pat
 		cJSON_Delete(body);
 }
 
+static bool is_leaving(const struct process *p)
+{
+	return note_number(p, "leaving", "");
+}
+
 static void publish_servers(struct sync *s, const struct step *step, const struct answer *a)
 {
 	(void)step;
-	if (!a->objects)
+	if (!a->objects && !(kube_ok(&a->reply) && is_leaving(s->p)))
 		return;
 	cJSON *endpoints =
 	    with_texts(meta_new(ENDPOINTS, "default", "kubernetes"),
@@ -76,25 +83,59 @@ static void publish_servers(struct sync *s, const struct step *step, const struc
 	}
 	add_port(subset, "ports", SECURE_PORT);
 	add_port(slice, "ports", SECURE_PORT);
+	if (!a->objects)
+		tree_remove(endpoints, "subsets");
 	publish(s, ENDPOINTS, endpoints, "subsets");
 	publish(s, ENDPOINT_SLICES, slice, "endpoints");
 }
 
+static struct step *plan_master_lease(struct sync *s, enum kube_verb verb)
+{
+	const char *name =
+	    verb == KUBE_LIST ? "" : plane_text(s->p, "192.0.2.%u", 9 + s->p->number);
+	struct step *step = plan_request(s, verb, MASTER_LEASES, "", name);
+
+	step->request.writer = plane_text(s->p, "%s itself", s->p->writer);
+	step->accepts = ANY_STATUS;
+	return step;
+}
+
 static void announce(struct sync *s)
 {
-	const char *address = plane_text(s->p, "192.0.2.%u", 9 + s->p->number);
+	struct step *put = plan_master_lease(s, KUBE_UPDATE);
 	cJSON *lease = meta_new(MASTER_LEASES, "", "");
 
 	tree_set_int(lease, "metadata.generation", 1);
 	tree_append(tree_append(lease, "subsets", cJSON_CreateObject()), "addresses",
-		    new_texts("ip", address));
-	struct step *put =
-	    plan_body(s, plan_request(s, KUBE_UPDATE, MASTER_LEASES, "", address), lease);
-	struct step *list = plan_request(s, KUBE_LIST, MASTER_LEASES, "", "");
+		    new_texts("ip", put->request.name));
+	plan_body(s, put, lease);
+	plan_master_lease(s, KUBE_LIST)->then = publish_servers;
+}
 
-	put->request.writer = list->request.writer = plane_text(s->p, "%s itself", s->p->writer);
-	put->accepts = list->accepts = ANY_STATUS;
-	list->then = publish_servers;
+static void withdrawn(struct sync *s, const struct step *step, const struct answer *a)
+{
+	(void)step;
+	if (a->reply.gone)
+		plan_master_lease(s, KUBE_LIST)->then = publish_servers;
+}
+
+static void leave(struct sync *s)
+{
+	process_end(s->p, NULL);
+}
+
+static void withdraw_and_leave(struct sync *s)
+{
+	plan_master_lease(s, KUBE_DELETE)->then = withdrawn;
+	queue_add(s->p, leave, s->key, 0);
+}
+
+/* It waits for etcd for two periods at most. */
+static void terminate(struct process *p)
+{
+	note_set_number(p, "leaving", "", 1);
+	queue_add(p, withdraw_and_leave, "#withdraw", 0);
+	queue_timer(p, leave, "#leave", 2 * PERIOD_MS);
 }
 
 static void ensure_service(struct sync *s)
@@ -131,7 +172,7 @@ static void maintain(struct sync *s)
 	bool ready = apiserver_is_ready(p);
 
 	queue_timer(p, maintain, s->key, ready ? PERIOD_MS : NOT_READY_MS);
-	if (!ready)
+	if (!ready || is_leaving(p))
 		return;
 	for (size_t i = 0; i < sizeof namespaces / sizeof *namespaces; i++)
 		if (!map_get(cached(p, NAMESPACES), namespaces[i]))
@@ -140,6 +181,7 @@ static void maintain(struct sync *s)
 	if (!note_get(p, "identity", "")) {
 		note_set(p, "identity", "", plane_uid(p));
 		queue_add(p, renew_identity, "#identity", 10);
+		plan_master_lease(s, KUBE_DELETE)->then = withdrawn;
 	}
 	ensure_service(s);
 	announce(s);
@@ -158,6 +200,7 @@ const struct program kube_apiserver = {
     .manager = "kube-apiserver",
     .start = start,
     .stop = apiserver_stop,
+    .terminate = terminate,
     .serve = apiserver_serve,
     .size = sizeof(struct apiserver),
     .copy = apiserver_copy,

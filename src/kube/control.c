@@ -155,7 +155,7 @@ static void inflict(struct process *p, enum kube_fault fault)
 		process_end(p, NULL);
 		break;
 	case KUBE_TERMINATE:
-		election_resign(p);
+		(p->program->terminate ? p->program->terminate : election_resign)(p);
 		break;
 	case KUBE_RESTART:
 		process_launch(p, 1);

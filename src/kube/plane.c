@@ -105,6 +105,7 @@ static void answered(struct world *w, struct actor *a, const struct call *c)
 	(void)a;
 	for (uint32_t i = 1; i <= plane->nservers; i++)
 		apiserver_answered(&plane->processes.v[i], c);
+	plane_settle(plane);
 }
 
 static void notified(struct world *w, struct actor *a, const struct watch_note *n)

@@ -9,7 +9,7 @@
 #include "object/selector.h"
 #include "strategy/quantity.h"
 
-enum { BACKOFF_MS = 1000, RESOURCES = 3 };
+enum { BACKOFF_MS = 1000, LONGEST_BACKOFF_MS = 10000, RESOURCES = 3 };
 
 static const char *const resources[RESOURCES] = {"pods", "cpu", "memory"};
 
@@ -247,6 +247,21 @@ static bool is_waiting(const struct process *p, const struct object *pod)
 	       !tree_first(pod->tree, "spec.schedulingGates");
 }
 
+static void schedule(struct sync *s);
+
+/* A cluster without nodes is an error, not a verdict that a change could overturn.  So the Pod waits out
+ * a pause that doubles, and ends on a full second, whatever happens meanwhile. */
+static void back_off(struct sync *s, const struct object *pod)
+{
+	int64_t before = note_number(s->p, "pause", pod->uid);
+	int64_t pause_ms = !before			     ? BACKOFF_MS
+			   : 2 * before < LONGEST_BACKOFF_MS ? 2 * before
+							     : LONGEST_BACKOFF_MS;
+
+	note_set_number(s->p, "pause", pod->uid, pause_ms);
+	queue_timer(s->p, schedule, s->key, pause_ms + 1000 - now_ms(s->p) % 1000);
+}
+
 static void schedule(struct sync *s)
 {
 	const struct object *pod = map_get(cache_of(s->p, PODS), s->key);
@@ -255,6 +270,10 @@ static void schedule(struct sync *s)
 		return;
 	struct verdict v = choose(s->p, pod);
 
+	if (cache_of(s->p, NODES))
+		note_set_number(s->p, "pause", pod->uid, 0);
+	else
+		back_off(s, pod);
 	if (!v.best) {
 		note_set_number(s->p, "backoff", "", now_ms(s->p) + BACKOFF_MS);
 		report_unschedulable(s, pod, explain(s->p, &v));
@@ -269,7 +288,7 @@ static void schedule(struct sync *s)
 static void queue_waiting(struct process *p)
 {
 	cache_each (pod, cache_of(p, PODS), "")
-		if (is_waiting(p, pod))
+		if (is_waiting(p, pod) && !note_number(p, "pause", pod->uid))
 			queue_add(p, schedule, pod->key, 0);
 }
 

@@ -1,12 +1,17 @@
-/* The holder updates the version that it wrote last, and reads only at its start or after a failure. */
+/* The holder updates the version that it wrote last.  It reads only at its start, after a conflict, or
+ * after five failures in a row (k8s.io/component-helpers: apimachinery/lease). */
 #include "machinery/heartbeat.h"
 
-enum { REQUEST_MS = 10000 };
+enum { REQUEST_MS = 10000, TRIES = 5 };
 
 static void written(struct sync *s, const struct step *step, const struct answer *a)
 {
-	(void)step;
-	note_set(s->p, "heartbeat", "", a->object);
+	int64_t failures = note_number(s->p, "heartbeat", "failures") + 1;
+	bool repeats =
+	    !a->object && a->reply.code != 409 && a->reply.code != 404 && failures < TRIES;
+
+	note_set_number(s->p, "heartbeat", "failures", repeats ? failures : 0);
+	note_set(s->p, "heartbeat", "", repeats ? step->about : a->object);
 }
 
 static void write_over(struct sync *s, const struct object *last, cJSON *lease)

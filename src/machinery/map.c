@@ -27,6 +27,15 @@ const void *map_after(const struct map *m, const char *key)
 	return best;
 }
 
+uint32_t map_rank(const struct map *m, const char *key)
+{
+	if (!m)
+		return 0;
+	if (strcmp(m->key, key) > 0)
+		return map_rank(m->left, key);
+	return map_count(m->left) + 1 + map_rank(m->right, key);
+}
+
 static const struct map *node(struct heap *h, struct map entry, const struct map *left,
 			      const struct map *right)
 {

@@ -18,6 +18,8 @@ struct map {
 const void *map_get(const struct map *m, const char *key);
 /* The value of the first key behind `key`; NULL: there is none. */
 const void *map_after(const struct map *m, const char *key);
+/* How many keys are not behind `key`. */
+uint32_t map_rank(const struct map *m, const char *key);
 /* The key must live as long as the heap.  A NULL value removes it. */
 const struct map *map_put(struct heap *h, const struct map *m, const char *key, const void *value);
 

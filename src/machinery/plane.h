@@ -41,6 +41,7 @@ struct program {
 	/* Its informers have listed, and work can begin.  May be NULL, as all that follow. */
 	void (*start)(struct process *p);
 	void (*stop)(struct process *p);
+	void (*terminate)(struct process *p); /* it ends itself, in good order */
 	const char *lease; /* in kube-system, by which its replicas elect a leader */
 	bool releases;	   /* it gives that back when it ends in good order */
 	void (*lead)(struct process *p);

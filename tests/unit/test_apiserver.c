@@ -100,7 +100,7 @@ static void each_verb_makes_its_requests(void **state)
 	expect(*state, ASK(KUBE_GET, .from_cache = true), NULL, 200, "");
 	expect(*state, ASK(KUBE_LIST), NULL, 200, "range");
 	expect(*state, ASK(KUBE_LIST, .from_cache = true), NULL, 200, "");
-	expect(*state, ASK(KUBE_CREATE), "{\"metadata\":{\"name\":\"conf\"}}", 409, "put!");
+	expect(*state, ASK(KUBE_CREATE), "{\"metadata\":{\"name\":\"conf\"}}", 409, "put! range");
 	expect(*state, ASK(KUBE_PATCH), "{\"data\":{\"a\":\"2\"}}", 200, "put");
 	expect(*state, ASK(KUBE_PATCH), "{\"data\":{\"a\":\"2\"}}", 200, "range");
 	expect(*state, ASK(KUBE_DELETE), NULL, 200, "range delete");
@@ -151,9 +151,47 @@ static void compaction_ends_old_lists_but_not_old_watches(void **state)
 	struct rig *r = *state;
 
 	say(r->s, "compact 40");
+	expect(r, ASK(KUBE_LIST, .revision = 30), NULL, 200, "");
+	say(r->s, "put compact_rev_key 40"); /* as an API server announces it */
 	assert_string_equal(expect(r, ASK(KUBE_LIST, .revision = 30), NULL, 410, "range")->message,
 			    "The resourceVersion for the provided list is too old.");
 	assert_int_equal(expect(r, ASK(KUBE_WATCH, .revision = 30), NULL, 200, "")->nitems, 1);
+}
+
+static void a_page_from_the_cache_keeps_to_its_namespace(void **state)
+{
+	struct rig *r = *state;
+	struct kube_request list =
+	    ASK(KUBE_LIST, .resource = kind_resource(CONFIG_MAPS), .ns = "default", .limit = 1);
+	const struct kube_reply *first = await(r, kube_ask(r->s->w, &list));
+
+	assert_int_equal(first->remaining, 1);
+	list.continue_token = first->continue_token;
+	const struct kube_reply *last = await(r, kube_ask(r->s->w, &list));
+
+	assert_string_equal(buf_str(&r->seen), "");
+	assert_int_equal(last->nitems, 1);
+	assert_true(tree_is(last->items->object, "metadata.name", "kube-root-ca.crt"));
+	assert_null(last->continue_token);
+}
+
+static void a_token_is_checked_and_an_expired_one_replaced(void **state)
+{
+	static const char *const bad[] = {"!", "a", "e30", "bnVsbA"};
+	struct rig *r = *state;
+
+	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
+		expect(r, ASK(KUBE_LIST, .continue_token = bad[i]), NULL, 400, "");
+	say(r->s, "wait 180");
+	say(r->s, "compact 249");
+	assert_string_equal(
+	    expect(r,
+		   ASK(KUBE_LIST,
+		       .continue_token =
+			   "eyJ2IjoibWV0YS5rOHMuaW8vdjEiLCJydiI6MjQ0LCJzdGFydCI6InAyXHUwMDAwIn0"),
+		   NULL, 410, "range")
+		->continue_token,
+	    "eyJ2IjoibWV0YS5rOHMuaW8vdjEiLCJydiI6LTEsInN0YXJ0IjoicDJcdTAwMDAifQ");
 }
 
 static void without_a_majority_the_cache_answers_for_34_s(void **state)
@@ -210,6 +248,8 @@ int main(void)
 	    WITH_CLUSTER(the_last_finalizer_takes_the_key_along),
 	    WITH_CLUSTER(ten_patches_at_two_servers_all_succeed),
 	    WITH_CLUSTER(compaction_ends_old_lists_but_not_old_watches),
+	    WITH_CLUSTER(a_page_from_the_cache_keeps_to_its_namespace),
+	    WITH_CLUSTER(a_token_is_checked_and_an_expired_one_replaced),
 	    WITH_CLUSTER(without_a_majority_the_cache_answers_for_34_s),
 	    WITH_CLUSTER(a_write_that_failed_at_a_paused_etcd_is_there_afterwards),
 	    cmocka_unit_test(a_real_encrypted_secret_is_read_and_written_again),
