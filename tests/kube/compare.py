@@ -6,7 +6,7 @@ Each object must have the history of a real one: the same writers, kinds of chan
 changed fields, in the same order.  The Events of one writer about one object count as a history too.
 Names that chance gives are masked.  How many tallies follow each other depends on timing, between two
 real runs too, so a run of them counts as one write with all their fields.  But an object must not have
-more than SLACK writes more or fewer than the real one, unless it is a heartbeat.
+more than SLACK writes more or fewer than the real one.
 """
 import collections
 import json
@@ -20,7 +20,7 @@ SLACK = 2
 CHANCE = [
     (r"-[bcdfghjklmnpqrstvwxz2456789]{5}\b", "-*"), (r"\b10\.(?!96\.0\.1$)[\d.]+", "10.*"),
     (r"node-\d", "node-*"), (r"\S+_[0-9a-f-]{36}", "ID"), (r"^curl$", "kubectl"),
-    (r"controller-manager-1", "controller-manager"),
+    (r"controller-manager-1", "controller-manager"), (r"203\.0\.113\.", "192.0.2."),
 ]
 
 # What must have been written before what, in any run: patterns for "KEY WRITER KIND WHAT".  {0} is what
@@ -83,7 +83,9 @@ def is_tally(write):
         return False
     if write.key.startswith(("deployments/", "replicasets/")):
         return all(field.startswith("status.") for field in write.what.split())
-    return write.what == "spec.renewTime" or write.key.startswith(("endpointslices/", "services/endpoints/", "masterleases/"))
+    if write.key.startswith(("endpointslices/", "services/endpoints/")):
+        return write.writer.endswith("controller")
+    return write.what == "spec.renewTime" or write.key.startswith(("masterleases/", "compact_rev_key"))
 
 
 def fold(history):
@@ -95,20 +97,23 @@ def fold(history):
     return tuple(folded)
 
 
-def histories(all_writes, real):
+def histories(all_writes, scenario):
+    real = scenario.writes
     schedulers = {w.writer.split()[0] for w in real if w.writer.startswith("kube-scheduler")}
     by_object = collections.defaultdict(list)
     for write in all_writes:
         is_event = write.key.startswith("events/")
-        if real[0].txn == "-":  # record.py sees no transactions and no Leases, and its kubelets write the least
-            played = write.writer.startswith("kubelet")
-            if re.match("(master)?leases/|csinodes/|compact_rev_key", write.key) or (played and is_event):
+        if scenario.partial:  # record.py keeps no Leases, and its kubelets write the least
+            played, no_object = write.writer.startswith("kubelet"), re.match("masterleases/|compact_rev_key", write.key)
+            if re.match("leases/|csinodes/", write.key) or (played and is_event):
+                continue
+            if no_object and not any(w.key.startswith("masterleases/") for w in real):
                 continue
             if is_event and write.kind == "delete":
                 continue
             if write.key.startswith("pods/"):  # a real kubelet has set that before anybody else
                 write = write._replace(what=write.what.replace(" status.observedGeneration", ""))
-            write = write._replace(txn="-", what="-" if played else write.what)
+            write = write._replace(txn="-" if real[0].txn == "-" else write.txn, what="-" if played or no_object else write.what)
         writer = write.writer if len(schedulers) > 1 else re.sub(r"scheduler-\d", "scheduler", write.writer)
         key = re.sub(r"\.[0-9a-f]{16}$", "", write.key)
         by_object[key, is_event and writer].append(
@@ -118,7 +123,7 @@ def histories(all_writes, real):
 
 def miscounted(real, ours):
     def in_order(all_histories):
-        return sorted((fold(h), len(h)) for h in all_histories if "leases/" not in h[0].key)
+        return sorted((fold(h), len(h)) for h in all_histories)
 
     for (a, m), (b, n) in zip(in_order(real), in_order(ours)):
         if a == b and abs(m - n) > SLACK:
@@ -140,7 +145,7 @@ def disorder(all_writes, used):
 def compare(scenario, simulated, used):
     name, _, keys = scenario.name.partition(" ")
     simulated = [w for w in simulated if re.search(keys, w.key)]
-    real, ours = histories(scenario.writes, scenario.writes), histories(simulated, scenario.writes)
+    real, ours = histories(scenario.writes, scenario), histories(simulated, scenario)
     a, b = collections.Counter(map(fold, real)), collections.Counter(map(fold, ours))
     wrong = [f"recorded: {text}" for text in disorder(scenario.writes, set())]
     wrong += [*disorder(simulated, used), *miscounted(real, ours)]

@@ -1,5 +1,6 @@
 """The files in recorded/: commands, and the writes that a real control plane made for them.
 
+    # TEXT        the first line says how it was recorded
     $ COMMAND     typed; `> TEXT` lines are its block
     == NAME KEYS  begins a scenario; with KEYS, a pattern, only those keys were kept;
                   what is typed before the first one only prepares
@@ -11,16 +12,17 @@ message, or the fields that an update has changed.
 import collections
 
 Write = collections.namedtuple("Write", "revision key writer kind txn what")
-Scenario = collections.namedtuple("Scenario", "name commands writes")
+Scenario = collections.namedtuple("Scenario", "name commands writes partial")
 
 
 def read(path):
     """The first scenario has no name: it is the preparation."""
-    scenarios = [Scenario("", [], [])]
     with open(path, encoding="utf-8") as file:
+        partial = "record.py" in file.readline()
+        scenarios = [Scenario("", [], [], partial)]
         for line in file.read().splitlines():
             if line.startswith("== "):
-                scenarios.append(Scenario(line[3:], [], []))
+                scenarios.append(Scenario(line[3:], [], [], partial))
             elif line.startswith(("$ ", "> ")):
                 scenarios[-1].commands.append(line[2:])
             elif not line.startswith("#"):
