@@ -224,18 +224,21 @@ static void run(struct shell *s, struct job *j, const struct parsed *p)
 	kubectl_run(s, j, (struct kubectl){.typed = p, .next = begin});
 }
 
+/* Every start of the program asks this of each line of its demos, so it only glances at the words.
+ * Any flag may stand before the dash: a mistyped one must not turn a manifest into commands. */
 static enum shell_block opens_block(const struct command_row *row, const struct bytes *words,
 				    size_t n)
 {
-	struct invocation line = read_line(words, n);
-	bool opens = tree_get(line.flags, "block") || tree_find(line.flags, "filename", "", "-");
-
 	(void)row;
-	/* A wrong flag must not turn the lines of the manifest into commands. */
-	for (size_t i = 0; line.err.n && i < n; i++)
-		opens |= bytes_is(words[i], "-");
-	free_line(&line);
-	return opens ? BLOCK_MANIFEST : BLOCK_NONE;
+	for (const struct bytes *w = words; w < words + n && !bytes_is(*w, "--"); w++) {
+		if (!bytes_starts(*w, BYTES("-")))
+			continue;
+		if ((w + 1 < words + n && bytes_is(w[1], "-")) ||
+		    bytes_starts(*w, BYTES("--block")) || bytes_is(*w, "-f-") ||
+		    bytes_is(*w, "-f=-") || bytes_is(*w, "--filename=-"))
+			return BLOCK_MANIFEST;
+	}
+	return BLOCK_NONE;
 }
 
 static void put_paths(struct buf *out, const cJSON *values, bool with_keys)

@@ -9,6 +9,7 @@ static const struct flag_row table[] = {
     {"all-namespaces", 'A', .help = "in all namespaces"},
     {"cascade", .type = FLAG_STRING, .bare = "background",
      .help = "background, foreground or orphan"},
+    {"chunk-size", .type = FLAG_INT64, .help = "objects in a page of a list; 0: all"},
     {"client", .help = "do not ask the server"},
     {"cluster-ip", .type = FLAG_STRING, .help = "an address, or None"},
     {"clusterip", .type = FLAG_STRING, .help = "an address, or None"},
@@ -144,7 +145,7 @@ bool flags_are_left_out(const char *error)
 
 	return bytes_starts(bytes_of(error), front) &&
 	       flags_list_has(
-		   "append-hash chunk-size context edit env force-conflicts from "
+		   "append-hash context edit env force-conflicts from "
 		   "interactive kubeconfig kustomize list local overrides patch-file prune record "
 		   "recursive revision rm server-side stdin subresource template tty v",
 		   bytes_of(error + front.n));

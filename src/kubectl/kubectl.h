@@ -81,6 +81,8 @@ struct kubectl {
 	size_t ntargets;
 	const struct target *collected; /* the last one */
 	kubectl_step *next, *visit, *then;
+	kubectl_step *got;		  /* of targets_get */
+	const struct kube_reply *missing; /* its 404, while it asks for the namespace */
 
 	struct kube_request request; /* the last one */
 	const struct kube_reply *reply;
@@ -163,7 +165,7 @@ unsigned kubectl_server(const struct kubectl *k);
 /* --- requests (request.c) */
 
 /* Sends a request about the present target, with what the flags say; `next` finds k->reply.  A
- * request that names a resource is about that one in the target's namespace. */
+ * request that names a resource is about that one, in the target's namespace unless it names another. */
 void kubectl_ask(struct kubectl *k, struct kube_request request, kubectl_step *next);
 void kubectl_patch(struct kubectl *k, const cJSON *patch, kubectl_step *next);
 /* Asks for the changes since the last reply, a list or a watch, until k->deadline_ms. */

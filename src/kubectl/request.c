@@ -162,9 +162,10 @@ void kubectl_ask(struct kubectl *k, struct kube_request r, kubectl_step *next)
 {
 	bool writes = r.body || r.verb == KUBE_DELETE;
 
-	r.name = r.verb == KUBE_CREATE || r.resource ? NULL : k->target->name;
+	if (r.verb != KUBE_CREATE && !r.resource)
+		r.name = k->target->name;
 	r.resource = r.resource ? r.resource : k->target->resource;
-	r.ns = k->target->ns;
+	r.ns = r.ns ? r.ns : k->target->ns;
 	r.body = kubectl_keep_tree(k, r.body);
 	r.manager =
 	    kubectl_has(k, "field-manager") ? kubectl_flag(k, "field-manager") : k->verb->manager;

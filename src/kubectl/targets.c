@@ -125,6 +125,35 @@ static void found(struct kubectl *k, const cJSON *object)
 	kubectl_collect(k, t);
 }
 
+static void got_namespace(struct kubectl *k)
+{
+	if (k->reply->code != HTTP_NOT_FOUND)
+		k->reply = k->missing;
+	k->got(k);
+}
+
+static void check_namespace(struct kubectl *k)
+{
+	const char *ns = k->target->ns;
+
+	k->missing = k->reply;
+	if (k->reply->code == HTTP_NOT_FOUND && *ns && strcmp(ns, "default") != 0)
+		kubectl_ask(k,
+			    (struct kube_request){.verb = KUBE_GET,
+						  .resource = resource_of_kind("Namespace"),
+						  .ns = "",
+						  .name = ns},
+			    got_namespace);
+	else
+		k->got(k);
+}
+
+void targets_get(struct kubectl *k, kubectl_step *next)
+{
+	k->got = next;
+	kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, check_namespace);
+}
+
 static void got(struct kubectl *k)
 {
 	if (!(k->reply->code == HTTP_NOT_FOUND && kubectl_on(k, "ignore-not-found")) &&
@@ -150,14 +179,25 @@ static void listed(struct kubectl *k)
 	for (size_t i = 0; i < k->reply->nitems; i++)
 		if (filter_passes(&filter, k->reply->items[i].object))
 			found(k, k->reply->items[i].object);
+	if (k->reply->continue_token)
+		kubectl_ask(k,
+			    (struct kube_request){.verb = KUBE_LIST,
+						  .limit = k->request.limit,
+						  .continue_token = k->reply->continue_token},
+			    listed);
 }
 
 void targets_fetch(struct kubectl *k)
 {
+	int64_t page =
+	    strstr(k->verb->flags, "chunk-size") ? kubectl_number(k, "chunk-size", 500) : 0;
+
 	if (k->target->name)
-		kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, got);
+		targets_get(k, got);
 	else
-		kubectl_ask(k, (struct kube_request){.verb = KUBE_LIST}, listed);
+		kubectl_ask(k,
+			    (struct kube_request){.verb = KUBE_LIST, .limit = page > 0 ? page : 0},
+			    listed);
 }
 
 void targets_find(struct kubectl *k, size_t n, kubectl_step *then)

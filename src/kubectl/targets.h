@@ -8,6 +8,8 @@
 /* Collects what the first n arguments and the flags name.  `all`: a type alone means all its objects.
  * False: the run has stopped. */
 bool targets_read(struct kubectl *k, size_t n, bool all);
+/* Asks for the present target by its name.  If its namespace is missing too, that is the reply. */
+void targets_get(struct kubectl *k, kubectl_step *next);
 /* A visit: asks for the target, and collects its objects. */
 kubectl_step targets_fetch;
 /* Both, and `then` follows. */

@@ -3,6 +3,7 @@
  *   /api/v1/namespaces/default/pods?resourceVersion=0               from the cache, however old
  *   /api/v1/pods?resourceVersion=5&resourceVersionMatch=Exact       as it was
  *   /apis/apps/v1/deployments?watch=1&resourceVersion=5             the changes since
+ *   /api/v1/pods?limit=2&continue=TOKEN                             page by page
  */
 #include <inttypes.h>
 
@@ -76,6 +77,10 @@ static cJSON *list_of(const struct kube_reply *r, const struct resource *resourc
 	tree_set_textf(list, "kind", "%sList", resource->kind);
 	tree_set_text(list, "apiVersion", resource->api_version);
 	tree_set_textf(list, "metadata.resourceVersion", "%" PRId64, r->revision);
+	if (r->continue_token)
+		tree_set_text(list, "metadata.continue", r->continue_token);
+	if (r->remaining)
+		tree_set_int(list, "metadata.remainingItemCount", r->remaining);
 	tree_set(list, "items", cJSON_CreateArray());
 	for (size_t i = 0; i < r->nitems; i++) {
 		cJSON *item = tree_append(list, "items", as_served(r->items[i].object));
@@ -107,7 +112,9 @@ static void ask(struct kubectl *k)
 {
 	const cJSON *q = query(k),
 		    *known = kubectl_split(
-			k, "watch resourceVersion resourceVersionMatch timeoutSeconds", ' ');
+			k,
+			"watch resourceVersion resourceVersionMatch timeoutSeconds limit continue",
+			' ');
 	bool watch = !k->target->name && (tree_is(q, "watch", "1") || tree_is(q, "watch", "true"));
 	int64_t version = number_in(k, q, "resourceVersion"),
 		limit_ms = 1000 * number_in(k, q, "timeoutSeconds");
@@ -118,9 +125,13 @@ static void ask(struct kubectl *k)
 	tree_each (parameter, q, "")
 		if (!tree_find(known, "", "", parameter->string))
 			kubectl_lacks(k, kubectl_format(k, "the parameter %s", parameter->string));
-	if (watch || tree_is(q, "resourceVersionMatch", "Exact"))
-		r.revision = version;
-	r.from_cache = tree_is(q, "resourceVersion", "0");
+	r.revision = version;
+	r.limit = watch ? 0 : number_in(k, q, "limit");
+	r.continue_token = kubectl_keep_text(k, tree_text(q, "continue"));
+	bool exact = tree_get(q, "resourceVersionMatch")
+			 ? tree_is(q, "resourceVersionMatch", "Exact")
+			 : r.limit && version;
+	r.from_cache = *tree_text(q, "resourceVersion") && !exact && r.verb != KUBE_WATCH;
 	targets_set_deadline(k, "request-timeout", limit_ms);
 	r.timeout_ms = k->deadline_ms ? k->deadline_ms - k->w->now_ms : 0;
 	if (!k->stopped)

@@ -117,7 +117,7 @@ static void apply_target(struct kubectl *k)
 	if (*prefix && !*k->target->name)
 		kubectl_error(k, "from %s: cannot use generate name with apply", prefix);
 	else
-		kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, got);
+		targets_get(k, got);
 }
 
 static void begin(struct kubectl *k)

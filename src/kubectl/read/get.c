@@ -229,6 +229,7 @@ const struct verb verb_get = {
     .summary = "Shows objects, or watches them",
     .flags =
 	"all-namespaces selector field-selector filename ignore-not-found label-columns no-headers "
-	"show-kind show-labels sort-by watch watch-only output-watch-events raw" PRINT_FLAGS,
+	"show-kind show-labels sort-by watch watch-only output-watch-events raw "
+	"chunk-size" PRINT_FLAGS,
     .begin = begin,
 };

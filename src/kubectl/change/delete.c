@@ -36,9 +36,16 @@ static bool is_gone(struct kubectl *k, const cJSON *object)
 	       !tree_is(object, "metadata.uid", tree_text(k->target->object, "metadata.uid"));
 }
 
+static void await_if_present(struct kubectl *k)
+{
+	if (k->reply->code != HTTP_NOT_FOUND && !kubectl_refused(k, "") &&
+	    !is_gone(k, k->reply->object))
+		targets_await(k, is_gone);
+}
+
 static void await_target(struct kubectl *k)
 {
-	targets_await(k, is_gone);
+	kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, await_if_present);
 }
 
 static void await_all(struct kubectl *k)
@@ -64,8 +71,7 @@ static void deleted(struct kubectl *k)
 			   *t.ns ? kubectl_format(k, " from %s namespace", t.ns) : "",
 			   output_dry_run(k));
 	t.object = k->reply->object;
-	if (!k->reply->gone)
-		kubectl_collect(k, t);
+	kubectl_collect(k, t);
 }
 
 static void delete_target(struct kubectl *k)
