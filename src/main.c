@@ -32,7 +32,7 @@ static void fill_descriptors(void)
 
 	for (int fd = 0; fd <= STDERR_FILENO; fd++)
 		if (fcntl(fd, F_GETFD) < 0 && errno == EBADF && open("/dev/null", mode[fd]) != fd)
-			_exit(STATUS_FAILED);
+			_exit(PROGRAM_FAILED);
 }
 
 static int message(const struct buf *text, int status)
@@ -51,7 +51,7 @@ static int finish(int status)
 		return status;
 	message_printf("standard output cannot be written%s%s", errno ? ": " : "",
 		       errno ? strerror(errno) : "");
-	return STATUS_FAILED;
+	return PROGRAM_FAILED;
 }
 
 /* said: what there was to tell of on the way, a line each. */
@@ -117,7 +117,7 @@ static int show(const struct options *o)
 	if (draws && o->mode == MODE_SCREEN && o->nwords && !o->restore)
 		uo.opening = opening_begin(s, o->words[0]);
 	if (!uo.opening && !load(s, o, &err)) {
-		status = message(&err, STATUS_USAGE);
+		status = message(&err, PROGRAM_USAGE);
 		session_free(s);
 		buf_free(&err);
 		buf_free(&said);
@@ -129,7 +129,7 @@ static int show(const struct options *o)
 	status = draws ? ui_run(s, &uo) : plain_run(s);
 	opening_free(uo.opening);
 	if (err.n)
-		status = message(&err, STATUS_USAGE);
+		status = message(&err, PROGRAM_USAGE);
 	buf_free(&err);
 	buf_free(&said);
 	/* 128 + n: a signal ended it, so there is something to restore. */
@@ -163,7 +163,7 @@ static int look_into(const struct options *o)
 	in->picture = browser_picture;
 	for (size_t i = 0; status < 0 && i < o->nwords; i++)
 		if (!inspector_open(in, o->words[i], &why))
-			status = message(&why, STATUS_USAGE);
+			status = message(&why, PROGRAM_USAGE);
 	if (status < 0 && !o->plain && strcmp(o->run.format, "simple") == 0 && ui_can_draw())
 		status = open_screen_run(in, &uo);
 	if (status < 0)
@@ -209,7 +209,7 @@ static int serve_session(const struct options *o, const struct serve_options *ow
 	struct shell_hooks hooks = {.picture = screen_picture_hook, .arg = session_player(s)};
 	struct ui_options uo = {
 	    .theme = o->theme, .color = o->color, .ascii = o->ascii, .said = ""};
-	int status = STATUS_USAGE;
+	int status = PROGRAM_USAGE;
 
 	if (err->n)
 		message(err, 0);
@@ -222,7 +222,7 @@ static int serve_session(const struct options *o, const struct serve_options *ow
 		if (o->plain || behind || !ui_can_draw() || ui_run(s, &uo) == UI_NO_SCREEN)
 			serve_console(sv, o->plain ||
 					      (foreground == getpgrp() && isatty(STDOUT_FILENO)));
-		status = serve_close(sv) ? 0 : STATUS_FAILED;
+		status = serve_close(sv) ? 0 : PROGRAM_FAILED;
 	}
 	session_free(s);
 	return status;
@@ -234,7 +234,7 @@ static int serve(int argc, char **argv, struct buf *err)
 	struct options o;
 
 	if (!serve_take_options(&own, &argc, argv, err) || !understand(&o, argc, argv, err))
-		return STATUS_USAGE;
+		return PROGRAM_USAGE;
 	if (o.mode == MODE_HELP) {
 		fputs(serve_help, stdout);
 		return 0;
@@ -242,7 +242,7 @@ static int serve(int argc, char **argv, struct buf *err)
 	if (o.mode != MODE_SCREEN || o.restore) {
 		buf_puts(err, "serve takes options and one script or recording: `etcdscope serve "
 			      "--help` lists them");
-		return STATUS_USAGE;
+		return PROGRAM_USAGE;
 	}
 	own.script = o.nwords ? o.words[0] : NULL;
 	return serve_session(&o, &own, err);
@@ -259,7 +259,7 @@ int main(int argc, char **argv)
 		return finish(explore_main(argc - 1, argv + 1));
 	if (argc > 1 && strcmp(argv[1], "why") == 0)
 		return finish(why_main(argc - 1, argv + 1));
-	int status = STATUS_USAGE;
+	int status = PROGRAM_USAGE;
 	if (serve_is_asked(argc, argv))
 		status = serve(argc, argv, &err);
 	else if (understand(&o, argc, argv, &err))

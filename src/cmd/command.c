@@ -4,11 +4,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "print/go_number.h"
-#include "print/go_quote.h"
 #include "cmd/decoded.h"
+#include "cmd/labels.h"
 #include "cmd/scratch.h"
 #include "cmd/watch_start.h"
+#include "print/go_number.h"
+#include "print/go_quote.h"
 
 struct buf *command_out(struct shell *s)
 {
@@ -130,15 +131,11 @@ static void start_call(struct shell *s, struct job *j, const struct request *req
 		       struct call_options *o, void (*resume)(struct shell *, struct job *))
 {
 	o->client = j->client;
-	o->text = j->text;
 	o->timeout_ms = j->timeout_ms;
 	uint64_t id = sim_call(s->w, as_user(s, j, req), o);
-	if (o->numbered) {
-		const struct call *c = world_call(s->w, id);
-		j->number = c ? c->number : 0;
-		if (c && c->text)
-			j->text = bytes_of(c->text);
-	}
+	label_add(s, j, id);
+	if (o->numbered)
+		j->number = world_call(s->w, id)->number;
 	j->results[j->ncalls] = NULL;
 	j->calls[j->ncalls++] = id;
 	j->wait = WAIT_CALLS;

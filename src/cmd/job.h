@@ -2,8 +2,7 @@
  *
  * A command never blocks.  Its run function starts what it has to and says what it waits for; when
  * that has happened the shell calls resume, which prints, waits for the next thing, or says that it
- * is done.  All that a job points to lives in the world's heap, so copying the struct copies the
- * job.
+ * is done.  All that a job and its states point to lives in the world's heap.
  */
 #ifndef CMD_JOB_H
 #define CMD_JOB_H
@@ -27,36 +26,9 @@ enum job_wait {
 	WAIT_TO_BEGIN /* for nothing: its client has logged in, and its command begins once more */
 };
 
-struct job;
-
-/* What check perf and check datascale count (check_load.c): the command's job, and each of its
- * clients. */
-struct load {
-	uint64_t number;  /* the same in the job and its clients; 0: no such command */
-	uint32_t clients; /* still at work; of a client: which one it is */
-	uint32_t rate;	  /* writes wanted a second; 0: as many as can be */
-	uint32_t left;	  /* of a client: writes to go; 0: until the end */
-	uint32_t done, failed;
-	int64_t begin_ms, end_ms, sent_ms, next_us, every_us, slowest_ms;
-	double sum, squares; /* of the times, in milliseconds */
-	uint8_t model;
-	bool is_client, compact, defrag;
-};
-
-/* What the recipes for locks and elections keep (recipe.c). */
-struct recipe {
-	void (*next)(struct shell *s, struct job *j); /* when the step under way is done */
-	bool keeps_alive;     /* this job only renews the lease of another one's session */
-	bool expired;	      /* the session's lease is gone */
-	uint64_t holder;      /* the turn of that other job, once it is known */
-	int64_t lease;	      /* of the session; 0: none yet */
-	int64_t rev;	      /* create_revision of the key; 0: it is not there */
-	int64_t seen;	      /* mod_revision of the leader's key that was shown last */
-	struct bytes prefix;  /* "NAME/" */
-	struct bytes key;     /* "NAME/LEASEHEX" */
-	struct bytes value;   /* of an election: the proposal */
-	struct bytes before;  /* the key that must go first */
-	struct bytes command; /* what is run while the lock is held */
+/* A struct that only one command knows, and keeps with its job: a constant in that command's file. */
+struct job_state_kind {
+	size_t size;
 };
 
 struct job {
@@ -70,8 +42,8 @@ struct job {
 	void (*interrupted)(struct shell *s, struct job *j);
 	/* The job went on as another command, which has ended. */
 	void (*after)(struct shell *s, struct job *j);
-	struct recipe recipe;
-	struct load load;
+	struct job_state *states;	 /* owned; two where one command runs another */
+	bool expired;			 /* the lease of its session is gone: ends WAIT_SIGNAL */
 	bool background;		 /* typed with & */
 	uint64_t number;		 /* rN of its first call; 0: none */
 	uint64_t calls[MEMBERS_MAX + 1]; /* under way, or just answered */
@@ -89,7 +61,9 @@ struct job {
 	int64_t login_ms;    /* the same of a login: --dial-timeout */
 	int64_t deadline_ms; /* the command's own: see lease keep-alive */
 	const char *client;  /* NULL: kube-apiserver */
-	struct bytes text;   /* as typed */
+	struct bytes
+	    text; /* as typed; it lasts only while the command begins, unless that keeps it */
+	const char *label; /* the beginning of the text, once a call was made (labels.h) */
 	enum print_format format;
 	struct bytes user;	    /* who has logged in; n == 0: nobody */
 	uint8_t login;		    /* enum login (login.h) */
@@ -106,5 +80,18 @@ struct job {
 	struct pipe pipes[PIPES_MAX];
 	size_t npipes;
 };
+
+/* A new job for the background that calls as j's client does; its calls take no number. */
+struct job *job_new_helper(const struct shell *s, const struct job *j);
+struct job *job_copy(const struct job *j);
+/* Frees its states. */
+void job_clear(struct job *j);
+/* j may be NULL. */
+void job_free(struct job *j);
+
+/* Gives the job a state of that kind, zeroed, and returns it. */
+void *job_add_state(struct job *j, const struct job_state_kind *kind);
+/* NULL: the job has none of that kind. */
+void *job_state(const struct job *j, const struct job_state_kind *kind);
 
 #endif

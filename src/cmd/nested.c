@@ -63,7 +63,7 @@ static bool may_run(const struct command_row *row, struct buf *err)
 bool nested_run(struct shell *s, struct job *j, struct bytes text)
 {
 	struct command_line l = {0};
-	struct parsed p = {.text = text, .etcd_version = s->w->cfg.etcd_version};
+	struct parsed p = {.etcd_version = s->w->cfg.etcd_version};
 	struct buf err = {0};
 	bool ok = command_line_read(&l, text, &err) && may_run(l.row, &err) &&
 		  parse_flags(&p, l.row, l.args, l.nargs, &err);

@@ -36,3 +36,10 @@ bool screen_setting_takes(const struct screen_setting *row, struct bytes value, 
 	buf_printf(err, "%s takes one of %s", row->name, row->values);
 	return false;
 }
+
+unsigned world_view(const struct world *w)
+{
+	if (w->cfg.view && w->cfg.view <= w->nmembers)
+		return w->cfg.view;
+	return world_counters_member(w);
+}

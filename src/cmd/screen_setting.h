@@ -4,6 +4,7 @@
 #define CMD_SCREEN_SETTING_H
 
 #include "base/buf.h"
+#include "sim/world.h"
 
 struct screen_setting {
 	const char *name;
@@ -17,5 +18,8 @@ extern const struct screen_setting screen_settings[];
 const struct screen_setting *screen_setting(struct bytes name);
 /* False: err says which values there are. */
 bool screen_setting_takes(const struct screen_setting *row, struct bytes value, struct buf *err);
+
+/* The member whose store is shown: that of `set view`, else the leader. */
+unsigned world_view(const struct world *w);
 
 #endif

@@ -18,6 +18,7 @@
 /* An ended job's memory is the next one's. */
 void shell_recycle(struct shell *s, struct job *j)
 {
+	job_clear(j);
 	free(s->scratch->spare);
 	s->scratch->spare = j;
 }
@@ -80,7 +81,7 @@ static bool job_ready(const struct shell *s, struct job *j)
 	case WAIT_STORE:
 		return j->changed(s, j);
 	case WAIT_SIGNAL:
-		return j->recipe.expired;
+		return j->expired;
 	}
 	return false;
 }
@@ -100,7 +101,7 @@ bool shell_job_over(struct shell *s, struct job *j)
 static void begin_again(struct shell *s, struct job *j)
 {
 	struct command_line l = {0};
-	struct parsed p = {.text = j->text, .etcd_version = s->w->cfg.etcd_version};
+	struct parsed p = {.etcd_version = s->w->cfg.etcd_version};
 	struct buf err = {0};
 
 	check_that(command_line_read(&l, j->text, &err));
@@ -174,7 +175,7 @@ static void put_to_sleep(struct shell *s, struct job *j)
 		agenda_set(&z->on_time, j->turn, j->until_ms);
 	else if (j->wait == WAIT_STORE && j->reads_store_only && !job_ready(s, j))
 		sleepers_wait_for_store(z, s->w, j->turn);
-	else if (j->wait != WAIT_SIGNAL || j->recipe.expired)
+	else if (j->wait != WAIT_SIGNAL || j->expired)
 		sleepers_wake(z, j->turn);
 }
 

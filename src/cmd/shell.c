@@ -31,14 +31,6 @@ static void copy_buf(struct buf *dst, const struct buf *src)
 		buf_add(dst, src->p, src->n);
 }
 
-static struct job *copy_job(const struct job *j)
-{
-	struct job *c = xmalloc(sizeof *c);
-
-	*c = *j;
-	return c;
-}
-
 struct shell *shell_copy(struct shell *s)
 {
 	struct shell *c = xmalloc(sizeof *c);
@@ -49,15 +41,13 @@ struct shell *shell_copy(struct shell *s)
 	copy_buf(&c->out, &s->out);
 	copy_buf(&c->late, &s->late);
 	copy_buf(&c->last_error, &s->last_error);
-	c->fg = s->fg ? copy_job(s->fg) : NULL;
+	c->fg = s->fg ? job_copy(s->fg) : NULL;
 	queue_copy(&c->bg, &s->bg);
 	for (size_t i = 0; i < s->bg.n; i++)
-		c->bg.v[i] = copy_job(s->bg.v[i]);
+		c->bg.v[i] = job_copy(s->bg.v[i]);
 	sleepers_copy(&c->sleepers, &s->sleepers);
-	c->on_event.v = NULL;
-	c->on_event.n = c->on_event.cap = 0;
-	for (size_t i = 0; i < s->on_event.n; i++)
-		vec_push(&c->on_event, s->on_event.v[i]);
+	vec_copy(&c->on_event, &s->on_event);
+	vec_copy(&c->labels, &s->labels);
 	c->scratch = xcalloc(1, sizeof *c->scratch);
 	return c;
 }
@@ -72,11 +62,12 @@ void shell_free(struct shell *s)
 	buf_free(&s->late);
 	buf_free(&s->last_error);
 	for (size_t i = 0; i < s->bg.n; i++)
-		free(s->bg.v[i]);
+		job_free(s->bg.v[i]);
 	queue_free(&s->bg);
 	sleepers_free(&s->sleepers);
 	vec_free(&s->on_event);
-	free(s->fg);
+	vec_free(&s->labels);
+	job_free(s->fg);
 	command_line_free(&s->scratch->line);
 	parsed_free(&s->scratch->parsed);
 	buf_free(&s->scratch->reply);
@@ -152,7 +143,6 @@ static void run_job(struct shell *s, struct job *j, const struct command_line *l
 	bool was_stepping = s->w->cfg.stepping;
 
 	buf_clear(m);
-	p->text = j->text;
 	p->block = l->block;
 	p->etcd_version = s->w->cfg.etcd_version;
 	if (!parse_flags(p, j->row, l->args, l->nargs, m))

@@ -52,6 +52,13 @@ struct watch_command {
 	struct bytes line; /* in the world's heap */
 };
 
+/* The command that made a call (labels.h). */
+struct label {
+	uint64_t call;
+	const struct command_row *row;
+	const char *text; /* without `as NAME`; in the world's heap */
+};
+
 struct shell {
 	struct world *w;     /* owned */
 	struct trace *trace; /* not owned; shared with the world */
@@ -77,8 +84,9 @@ struct shell {
 	int status_before; /* of the last one that did more than look (show exit) */
 	bool looked;	   /* the last one only looked */
 	VEC(struct watch_command) on_event;
-	struct checker *checker; /* set check step: owned; NULL: nobody watches */
-	bool violated;		 /* a rule was broken; the shell has stopped there once */
+	VEC(struct label) labels; /* in order of their calls */
+	struct checker *checker;  /* set check step: owned; NULL: nobody watches */
+	bool violated;		  /* a rule was broken; the shell has stopped there once */
 	/* Events since the clock moved or the command began; so many may there be. */
 	uint64_t instant_events, instant_bound;
 	uint16_t

@@ -60,11 +60,32 @@ static bool is_scale(const struct job *j)
 	return j->row == &cmd_check_datascale;
 }
 
+/* The state of the command's job, and of each of its clients. */
+struct load {
+	uint64_t number;  /* the same in the job and its clients */
+	uint32_t clients; /* still at work; of a client: which one it is */
+	uint32_t rate;	  /* writes wanted a second; 0: as many as can be */
+	uint32_t left;	  /* of a client: writes to go; 0: until the end */
+	uint32_t done, failed;
+	int64_t begin_ms, end_ms, sent_ms, next_us, every_us, slowest_ms;
+	double sum, squares; /* of the times, in milliseconds */
+	struct bytes prefix, value;
+	const struct model *model;
+	bool is_client, compact, defrag;
+};
+
+static const struct job_state_kind load_kind = {sizeof(struct load)};
+
+static struct load *load(const struct job *j)
+{
+	return job_state(j, &load_kind);
+}
+
 /* The clients. */
 
 static bool owns(const struct job *j, const struct job *client)
 {
-	return !j->load.is_client && j->load.number == client->load.number;
+	return load(j) && !load(j)->is_client && load(j)->number == load(client)->number;
 }
 
 static struct job *owner(const struct shell *s, const struct job *client)
@@ -86,30 +107,30 @@ static void leave(struct shell *s, struct job *c)
 	command_end(c);
 	if (!j)
 		return;
-	j->load.done += c->load.done;
-	j->load.failed += c->load.failed;
-	j->load.sum += c->load.sum;
-	j->load.squares += c->load.squares;
-	if (c->load.slowest_ms > j->load.slowest_ms)
-		j->load.slowest_ms = c->load.slowest_ms;
-	j->load.clients--;
+	load(j)->done += load(c)->done;
+	load(j)->failed += load(c)->failed;
+	load(j)->sum += load(c)->sum;
+	load(j)->squares += load(c)->squares;
+	if (load(c)->slowest_ms > load(j)->slowest_ms)
+		load(j)->slowest_ms = load(c)->slowest_ms;
+	load(j)->clients--;
 }
 
 static void answered(struct shell *s, struct job *c)
 {
-	int64_t took = s->w->now_ms - c->load.sent_ms;
+	int64_t took = s->w->now_ms - load(c)->sent_ms;
 
 	if (c->results[0]->error == ERR_NONE)
-		c->load.done++;
+		load(c)->done++;
 	else
-		c->load.failed++;
-	c->load.sum += (double)took;
-	c->load.squares += (double)took * (double)took;
-	if (took > c->load.slowest_ms)
-		c->load.slowest_ms = took;
-	c->load.next_us += c->load.every_us;
-	int64_t next = c->load.next_us / 1000;
-	if ((c->load.left && --c->load.left == 0) || next >= c->load.end_ms)
+		load(c)->failed++;
+	load(c)->sum += (double)took;
+	load(c)->squares += (double)took * (double)took;
+	if (took > load(c)->slowest_ms)
+		load(c)->slowest_ms = took;
+	load(c)->next_us += load(c)->every_us;
+	int64_t next = load(c)->next_us / 1000;
+	if ((load(c)->left && --load(c)->left == 0) || next >= load(c)->end_ms)
 		leave(s, c);
 	else if (next > s->w->now_ms)
 		command_wait(c, next, put_next);
@@ -122,16 +143,16 @@ static void put_next(struct shell *s, struct job *c)
 	struct request *req = command_request(s, REQ_PUT);
 	struct buf key = {0};
 
-	if (s->w->now_ms >= c->load.end_ms || !owner(s, c)) {
+	if (s->w->now_ms >= load(c)->end_ms || !owner(s, c)) {
 		leave(s, c);
 		return;
 	}
-	buf_put_bytes(&key, c->recipe.prefix);
-	buf_printf(&key, "%" PRIu32 "/%" PRIu32, c->load.clients, c->load.done + c->load.failed);
+	buf_put_bytes(&key, load(c)->prefix);
+	buf_printf(&key, "%" PRIu32 "/%" PRIu32, load(c)->clients, load(c)->done + load(c)->failed);
 	req->put.key = command_keep(s, buf_bytes(&key));
-	req->put.value = c->recipe.value;
+	req->put.value = load(c)->value;
 	buf_free(&key);
-	c->load.sent_ms = s->w->now_ms;
+	load(c)->sent_ms = s->w->now_ms;
 	c->ncalls = 0;
 	command_call(s, c, req, answered);
 }
@@ -139,24 +160,20 @@ static void put_next(struct shell *s, struct job *c)
 static void add_client(struct shell *s, const struct job *j, uint32_t i, uint32_t clients,
 		       uint32_t rate, uint32_t left)
 {
-	struct job *c = xcalloc(1, sizeof *c);
+	struct job *c = job_new_helper(s, j);
+	struct load *own = job_add_state(c, &load_kind);
 
-	c->row = j->row;
-	c->client = j->client;
-	c->background = true;
-	c->phase = 1; /* its calls take no number */
-	c->start_ms = s->w->now_ms;
-	c->nshown = j->nshown;
-	memcpy(c->endpoints, j->endpoints, sizeof c->endpoints);
 	c->timeout_ms = INT64_MAX;
-	c->recipe.prefix = j->recipe.prefix;
-	c->recipe.value = j->recipe.value;
-	c->load =
-	    (struct load){.is_client = true, .number = j->load.number, .clients = i, .left = left};
-	c->load.end_ms = j->load.end_ms;
-	c->load.every_us = rate ? ((int64_t)clients * 1000000 + rate - 1) / rate : 0;
-	c->load.next_us = s->w->now_ms * 1000 + c->load.every_us * i / clients;
-	command_wait(c, c->load.next_us / 1000, put_next);
+	*own = (struct load){.is_client = true,
+			     .number = load(j)->number,
+			     .clients = i,
+			     .left = left,
+			     .end_ms = load(j)->end_ms,
+			     .prefix = load(j)->prefix,
+			     .value = load(j)->value};
+	load(c)->every_us = rate ? ((int64_t)clients * 1000000 + rate - 1) / rate : 0;
+	load(c)->next_us = s->w->now_ms * 1000 + load(c)->every_us * i / clients;
+	command_wait(c, load(c)->next_us / 1000, put_next);
 	shell_add_background(s, c);
 }
 
@@ -164,14 +181,14 @@ static void add_client(struct shell *s, const struct job *j, uint32_t i, uint32_
 
 static void finished(struct shell *s, struct job *j)
 {
-	if (j->load.failed || j->failed)
+	if (load(j)->failed || j->failed)
 		s->exit_status = STATUS_ERROR;
 	command_end(j);
 }
 
 static void defragment(struct shell *s, struct job *j)
 {
-	if (!j->load.defrag) {
+	if (!load(j)->defrag) {
 		finished(s, j);
 		return;
 	}
@@ -183,7 +200,7 @@ static void deleted(struct shell *s, struct job *j)
 {
 	struct request *req = command_request(s, REQ_COMPACTION);
 
-	if (!j->load.compact || j->results[0]->error != ERR_NONE) {
+	if (!load(j)->compact || j->results[0]->error != ERR_NONE) {
 		defragment(s, j);
 		return;
 	}
@@ -196,7 +213,7 @@ static void delete_keys(struct shell *s, struct job *j)
 {
 	struct request *req = command_request(s, REQ_DELETE_RANGE);
 
-	req->del.range = command_prefix(s, j->recipe.prefix);
+	req->del.range = command_prefix(s, load(j)->prefix);
 	j->timeout_ms = INT64_MAX;
 	j->ncalls = 0;
 	command_call(s, j, req, deleted);
@@ -204,7 +221,7 @@ static void delete_keys(struct shell *s, struct job *j)
 
 static void judge_perf(struct shell *s, struct job *j)
 {
-	const struct load *l = &j->load;
+	const struct load *l = load(j);
 	struct buf *out = command_out(s);
 	double n = l->done + l->failed, mean = n > 0 ? l->sum / n : 0;
 	double deviation = n > 1 ? sqrt(fmax(0, (l->squares - n * mean * mean) / n)) / 1000 : 0;
@@ -237,10 +254,10 @@ static void size_is_known(struct shell *s, struct job *j)
 
 	if (r->error != ERR_NONE)
 		command_fail(s, j, STATUS_ERROR, "%s", error_text(r->error));
-	else if (j->load.failed)
+	else if (load(j)->failed)
 		buf_printf(command_out(s),
 			   "FAIL: too many errors\nFAIL: %" PRIu32 " writes failed\n",
-			   j->load.failed);
+			   load(j)->failed);
 	else
 		buf_printf(command_out(s), "PASS: Approximate store size used : %.2f MB.\n",
 			   (double)(r->status->db_size - j->id) / 1e6);
@@ -253,7 +270,7 @@ static void collect(struct shell *s, struct job *j)
 {
 	enum { LOOK_AGAIN_MS = 100 };
 
-	if (j->load.clients && s->w->now_ms < j->load.end_ms + LATE_MS) {
+	if (load(j)->clients && s->w->now_ms < load(j)->end_ms + LATE_MS) {
 		command_wait(j, s->w->now_ms + LOOK_AGAIN_MS, collect);
 	} else if (is_scale(j)) {
 		j->ncalls = 0;
@@ -266,20 +283,20 @@ static void collect(struct shell *s, struct job *j)
 
 static void begin(struct shell *s, struct job *j, uint32_t clients, uint32_t rate, uint32_t total)
 {
-	j->load.begin_ms = s->w->now_ms;
-	j->load.end_ms = rate ? s->w->now_ms + PERF_MS : INT64_MAX - LATE_MS;
-	j->load.number = j->calls[0];
-	j->load.clients = clients;
-	j->load.rate = rate;
+	load(j)->begin_ms = s->w->now_ms;
+	load(j)->end_ms = rate ? s->w->now_ms + PERF_MS : INT64_MAX - LATE_MS;
+	load(j)->number = j->calls[0];
+	load(j)->clients = clients;
+	load(j)->rate = rate;
 	for (uint32_t i = 0; i < clients; i++)
 		add_client(s, j, i, clients, rate, total / clients);
 	j->ncalls = 0; /* it waits for time, not for an answer: no patience is lost */
-	command_wait(j, rate ? j->load.end_ms : s->w->now_ms + 1, collect);
+	command_wait(j, rate ? load(j)->end_ms : s->w->now_ms + 1, collect);
 }
 
 static void start(struct shell *s, struct job *j)
 {
-	const struct model *m = &models[j->load.model];
+	const struct model *m = load(j)->model;
 
 	if (is_scale(j)) {
 		j->id = j->results[0]->error == ERR_NONE ? j->results[0]->status->db_size : 0;
@@ -301,7 +318,7 @@ static void prefix_is_looked_at(struct shell *s, struct job *j)
 	if (r->error != ERR_NONE) {
 		command_fail(s, j, STATUS_ERROR, "%s", error_text(r->error));
 	} else if (r->range.n) {
-		struct bytes p = j->recipe.prefix;
+		struct bytes p = load(j)->prefix;
 		command_fail(
 		    s, j, STATUS_INVALID_INPUT,
 		    "prefix \"%.*s\" has keys. Delete with etcdctl del --prefix %.*s first",
@@ -314,28 +331,32 @@ static void prefix_is_looked_at(struct shell *s, struct job *j)
 	}
 }
 
-static bool read_model(struct shell *s, struct job *j, struct bytes name)
+/* NULL: there is none of that name, and the job has failed. */
+static const struct model *read_model(struct shell *s, struct job *j, struct bytes name)
 {
 	for (size_t i = 0; i < sizeof models / sizeof *models; i++)
 		if (bytes_is(name, models[i].name) || bytes_is(name, models[i].full_name))
-			return j->load.model = (uint8_t)i, true;
+			return &models[i];
 	command_fail(s, j, STATUS_BAD_FEATURE, "unknown load option %.*s", (int)name.n, name.p);
-	return false;
+	return NULL;
 }
 
 static void check_perf_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct request *req = command_request(s, REQ_RANGE);
+	const struct model *model = read_model(s, j, flag_text(p, LOAD_LOAD));
 	char value[VALUE_SIZE];
 
-	if (!read_model(s, j, flag_text(p, LOAD_LOAD)) || !command_client(s, j, p))
+	if (!model || !command_client(s, j, p))
 		return;
+	job_add_state(j, &load_kind);
+	load(j)->model = model;
 	memset(value, 'x', sizeof value);
-	j->recipe.value = command_keep(s, (struct bytes){value, sizeof value});
-	j->recipe.prefix = command_keep(s, flag_text(p, LOAD_PREFIX));
-	j->load.compact = flag_bool(p, LOAD_AUTO_COMPACT);
-	j->load.defrag = flag_bool(p, LOAD_AUTO_DEFRAG);
-	req->range.range = command_prefix(s, j->recipe.prefix);
+	load(j)->value = command_keep(s, (struct bytes){value, sizeof value});
+	load(j)->prefix = command_keep(s, flag_text(p, LOAD_PREFIX));
+	load(j)->compact = flag_bool(p, LOAD_AUTO_COMPACT);
+	load(j)->defrag = flag_bool(p, LOAD_AUTO_DEFRAG);
+	req->range.range = command_prefix(s, load(j)->prefix);
 	req->range.limit = 1;
 	command_call(s, j, req, prefix_is_looked_at);
 }

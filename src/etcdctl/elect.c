@@ -36,7 +36,7 @@ static bool is_news(const struct shell *s, const struct job *j)
 {
 	const struct row *leader = recipe_oldest(s, j);
 
-	return j->recipe.expired || (leader && leader->main != j->recipe.seen);
+	return j->expired || (leader && leader->main != recipe(j)->seen);
 }
 
 static void observe(struct shell *s, struct job *j);
@@ -47,8 +47,8 @@ static void leader_is(struct shell *s, struct job *j)
 
 	if (command_failed(s, j, j->results[0], STATUS_ERROR))
 		return;
-	if (r->range.n && r->range.kvs[0]->main != j->recipe.seen) {
-		j->recipe.seen = r->range.kvs[0]->main;
+	if (r->range.n && r->range.kvs[0]->main != recipe(j)->seen) {
+		recipe(j)->seen = r->range.kvs[0]->main;
 		command_print(s, j, r, command_asked(s, j));
 		if (j->failed)
 			return;
@@ -61,7 +61,7 @@ static void leader_is(struct shell *s, struct job *j)
 
 static void observe(struct shell *s, struct job *j)
 {
-	if (j->recipe.expired)
+	if (j->expired)
 		command_fail(s, j, STATUS_ERROR, "elect: observer lost");
 	else
 		recipe_ask_oldest(s, j, leader_is);
@@ -87,9 +87,9 @@ static void elect_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	if (!command_client(s, j, p))
 		return;
-	if (!listen)
-		j->recipe.value = command_keep(s, p->args.v[1]);
 	recipe_open(s, j, p->args.v[0], SESSION_TTL, listen ? observe : campaign);
+	if (!listen)
+		recipe(j)->value = command_keep(s, p->args.v[1]);
 }
 
 const struct command_row cmd_elect = {

@@ -49,17 +49,17 @@ static void run_command(struct shell *s, struct job *j)
 
 	snprintf(revision, sizeof revision, "%" PRId64, j->results[0]->header.revision);
 	const struct nested_variable v[] = {
-	    {"$ETCD_LOCK_KEY", j->recipe.key},
+	    {"$ETCD_LOCK_KEY", recipe(j)->key},
 	    {"$ETCD_LOCK_REV", bytes_of(revision)},
 	};
 	j->after = unlock;
-	if (!nested_run(s, j, nested_fill(s, j->recipe.command, v, sizeof v / sizeof *v)))
+	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v)))
 		j->failed = false; /* it has not lock_run, so it has no exit status */
 }
 
 static void won(struct shell *s, struct job *j)
 {
-	if (j->recipe.command.n) {
+	if (recipe(j)->command.n) {
 		run_command(s, j);
 	} else if (j->results[0]->range.n == 0) {
 		command_fail(s, j, STATUS_ERROR, "lock lost on init");
@@ -88,8 +88,8 @@ static void lock_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	if (!command_client(s, j, p))
 		return;
-	j->recipe.command = nested_line(s, p->args.v + 1, p->args.n - 1);
 	recipe_open(s, j, p->args.v[0], ttl > 0 ? ttl : DEFAULT_TTL, opened);
+	recipe(j)->command = nested_line(s, p->args.v + 1, p->args.n - 1);
 }
 
 const struct command_row cmd_lock = {

@@ -3,6 +3,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+static const struct job_state_kind recipe_kind = {sizeof(struct recipe)};
+
+struct recipe *recipe(const struct job *j)
+{
+	return job_state(j, &recipe_kind);
+}
+
 static void hold(struct shell *s, struct job *j);
 
 static void call(struct shell *s, struct job *j, const struct request *req,
@@ -25,7 +32,7 @@ static const struct member *server(const struct shell *s, const struct job *j)
 
 static struct key_range under_prefix(struct shell *s, const struct job *j)
 {
-	return command_prefix(s, j->recipe.prefix);
+	return command_prefix(s, recipe(j)->prefix);
 }
 
 const struct row *recipe_oldest(const struct shell *s, const struct job *j)
@@ -35,9 +42,9 @@ const struct row *recipe_oldest(const struct shell *s, const struct job *j)
 	/* "NAME/" ends with a slash, so the prefix's end is "NAME0". */
 	struct buf end = {0};
 
-	buf_add(&end, j->recipe.prefix.p, j->recipe.prefix.n - 1);
+	buf_add(&end, recipe(j)->prefix.p, recipe(j)->prefix.n - 1);
 	buf_putc(&end, '/' + 1);
-	mvcc_range(&server(s, j)->store, (struct key_range){j->recipe.prefix, buf_bytes(&end)}, 0,
+	mvcc_range(&server(s, j)->store, (struct key_range){recipe(j)->prefix, buf_bytes(&end)}, 0,
 		   0, &list);
 	for (size_t i = 0; i < list.rows.n; i++)
 		if (!oldest || row_create(list.rows.v[i]) < row_create(oldest))
@@ -52,7 +59,7 @@ static bool is_gone(const struct shell *s, const struct job *j)
 	struct row_list list = {0};
 	bool gone;
 
-	mvcc_range(&server(s, j)->store, (struct key_range){.key = j->recipe.before}, 0, 1, &list);
+	mvcc_range(&server(s, j)->store, (struct key_range){.key = recipe(j)->before}, 0, 1, &list);
 	gone = list.rows.n == 0;
 	vec_free(&list.rows);
 	return gone;
@@ -62,18 +69,18 @@ static bool is_gone(const struct shell *s, const struct job *j)
 
 static bool holds(const struct job *j, int64_t lease)
 {
-	return j && j->recipe.lease == lease && !j->recipe.keeps_alive;
+	return j && recipe(j) && recipe(j)->lease == lease && !recipe(j)->keeps_alive;
 }
 
 /* The job whose lease k renews; NULL: it has ended. */
 static struct job *holder(const struct shell *s, struct job *k)
 {
-	struct job *j = k->recipe.holder ? shell_job(s, k->recipe.holder) : s->fg;
+	struct job *j = recipe(k)->holder ? shell_job(s, recipe(k)->holder) : s->fg;
 
-	for (size_t i = s->bg.n; !holds(j, k->recipe.lease); j = s->bg.v[--i])
-		if (i == 0 || k->recipe.holder)
+	for (size_t i = s->bg.n; !holds(j, recipe(k)->lease); j = s->bg.v[--i])
+		if (i == 0 || recipe(k)->holder)
 			return NULL;
-	k->recipe.holder = j->turn;
+	recipe(k)->holder = j->turn;
 	return j;
 }
 
@@ -89,7 +96,7 @@ static void renewed(struct shell *s, struct job *k)
 
 	if (!j || gone || (!ok && s->w->now_ms >= k->deadline_ms)) {
 		if (j)
-			j->recipe.expired = true;
+			j->expired = true;
 		if (j && j->turn)
 			sleepers_wake(&s->sleepers, j->turn);
 		command_end(k);
@@ -108,7 +115,7 @@ static void renew(struct shell *s, struct job *k)
 		return;
 	}
 	struct request *req = command_request(s, REQ_LEASE_KEEP_ALIVE);
-	req->keep_alive.id = k->recipe.lease;
+	req->keep_alive.id = recipe(k)->lease;
 	k->timeout_ms = k->deadline_ms - s->w->now_ms;
 	if (k->timeout_ms < 1)
 		k->timeout_ms = 1;
@@ -117,16 +124,10 @@ static void renew(struct shell *s, struct job *k)
 
 static void keep_alive(struct shell *s, const struct job *j, int64_t ttl)
 {
-	struct job *k = xcalloc(1, sizeof *k);
+	struct job *k = job_new_helper(s, j);
+	struct recipe *own = job_add_state(k, &recipe_kind);
 
-	k->row = j->row;
-	k->client = j->client;
-	k->background = true;
-	k->phase = 1; /* its calls take no number */
-	k->start_ms = s->w->now_ms;
-	k->nshown = j->nshown;
-	memcpy(k->endpoints, j->endpoints, sizeof k->endpoints);
-	k->recipe = (struct recipe){.keeps_alive = true, .lease = j->recipe.lease};
+	*own = (struct recipe){.keeps_alive = true, .lease = recipe(j)->lease};
 	k->deadline_ms = s->w->now_ms + ttl * 1000;
 	renew(s, k);
 	if (k->wait == WAIT_NOTHING)
@@ -141,12 +142,12 @@ static void granted(struct shell *s, struct job *j)
 
 	if (command_failed(s, j, j->results[0], STATUS_ERROR))
 		return;
-	j->recipe.lease = r->grant.id;
-	buf_put_bytes(&key, j->recipe.prefix);
+	recipe(j)->lease = r->grant.id;
+	buf_put_bytes(&key, recipe(j)->prefix);
 	buf_printf(&key, "%" PRIx64, (uint64_t)r->grant.id);
-	j->recipe.key = command_keep(s, buf_bytes(&key));
+	recipe(j)->key = command_keep(s, buf_bytes(&key));
 	buf_free(&key);
-	j->recipe.next(s, j);
+	recipe(j)->next(s, j);
 	keep_alive(s, j, r->grant.ttl);
 }
 
@@ -156,11 +157,12 @@ void recipe_open(struct shell *s, struct job *j, struct bytes name, int64_t ttl,
 	struct request *req = command_request(s, REQ_LEASE_GRANT);
 	char *prefix = heap_alloc(s->w->heap, name.n + 1);
 
+	job_add_state(j, &recipe_kind);
 	memcpy(prefix, name.p, name.n);
 	prefix[name.n] = '/';
-	j->recipe.prefix = (struct bytes){prefix, name.n + 1};
+	recipe(j)->prefix = (struct bytes){prefix, name.n + 1};
 	j->timeout_ms = INT64_MAX;
-	j->recipe.next = opened;
+	recipe(j)->next = opened;
 	req->grant.ttl = ttl;
 	call(s, j, req, granted);
 }
@@ -188,7 +190,7 @@ static void ask_for_key(struct shell *s, struct job *j,
 {
 	struct request *req = command_request(s, REQ_RANGE);
 
-	req->range.range.key = j->recipe.key;
+	req->range.range.key = recipe(j)->key;
 	call(s, j, req, resume);
 }
 
@@ -196,7 +198,7 @@ static void ask_for_key(struct shell *s, struct job *j,
 static void have_it(struct shell *s, struct job *j)
 {
 	if (!command_failed(s, j, j->results[0], STATUS_ERROR))
-		j->recipe.next(s, j);
+		recipe(j)->next(s, j);
 }
 
 /* waitDeletes: the newest of the keys that are older than ours must go, then again, until there is
@@ -211,7 +213,7 @@ static void next_older(struct shell *s, struct job *j)
 		ask_for_key(s, j, have_it);
 		return;
 	}
-	j->recipe.before = row_key(r->range.kvs[0]);
+	recipe(j)->before = row_key(r->range.kvs[0]);
 	j->wait = WAIT_STORE;
 	j->changed = is_gone;
 	j->reads_store_only = true;
@@ -223,7 +225,7 @@ static void hold(struct shell *s, struct job *j)
 	struct request *req = oldest_request(s, j);
 
 	req->range.sort_order = SORT_DESCEND;
-	req->range.max_create = j->recipe.rev - 1;
+	req->range.max_create = recipe(j)->rev - 1;
 	call(s, j, req, next_older);
 }
 
@@ -233,9 +235,9 @@ static void key_is_there(struct shell *s, struct job *j)
 
 	if (command_failed(s, j, j->results[0], STATUS_ERROR))
 		return;
-	j->recipe.rev = r->header.revision;
+	recipe(j)->rev = r->header.revision;
 	if (!r->txn.succeeded)
-		j->recipe.rev = row_create(r->txn.responses[0].range.kvs[0]);
+		recipe(j)->rev = row_create(r->txn.responses[0].range.kvs[0]);
 	hold(s, j);
 }
 
@@ -245,16 +247,16 @@ void recipe_acquire(struct shell *s, struct job *j, void (*won)(struct shell *, 
 	struct compare *c = heap_alloc(s->w->heap, sizeof *c);
 	struct request *put = command_request(s, REQ_PUT), *get = command_request(s, REQ_RANGE);
 
-	*c = (struct compare){.target = COMPARE_CREATE, .range.key = j->recipe.key};
-	put->put.key = get->range.range.key = j->recipe.key;
-	put->put.value = j->recipe.value;
-	put->put.lease = j->recipe.lease;
+	*c = (struct compare){.target = COMPARE_CREATE, .range.key = recipe(j)->key};
+	put->put.key = get->range.range.key = recipe(j)->key;
+	put->put.value = recipe(j)->value;
+	put->put.lease = recipe(j)->lease;
 	req->txn.compares = c;
 	req->txn.success = put;
 	req->txn.failure = get;
 	req->txn.ncompares = req->txn.nsuccess = req->txn.nfailure = 1;
 	j->interrupted = recipe_release;
-	j->recipe.next = won;
+	recipe(j)->next = won;
 	call(s, j, req, key_is_there);
 }
 
@@ -268,10 +270,10 @@ void recipe_release(struct shell *s, struct job *j)
 {
 	struct request *req = command_request(s, REQ_DELETE_RANGE);
 
-	if (j->recipe.rev == 0)
+	if (recipe(j)->rev == 0)
 		return;
-	j->recipe.rev = 0;
+	recipe(j)->rev = 0;
 	j->interrupted = NULL;
-	req->del.range.key = j->recipe.key;
+	req->del.range.key = recipe(j)->key;
 	call(s, j, req, released);
 }

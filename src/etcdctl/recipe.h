@@ -11,6 +11,24 @@
 
 #include "cmd/command.h"
 
+/* The state of such a job. */
+struct recipe {
+	void (*next)(struct shell *s, struct job *j); /* when the step under way is done */
+	bool keeps_alive;     /* this job only renews the lease of another one's session */
+	uint64_t holder;      /* the turn of that other job, once it is known */
+	int64_t lease;	      /* of the session; 0: none yet */
+	int64_t rev;	      /* create_revision of the key; 0: it is not there */
+	int64_t seen;	      /* mod_revision of the leader's key that was shown last */
+	struct bytes prefix;  /* "NAME/" */
+	struct bytes key;     /* "NAME/LEASEHEX" */
+	struct bytes value;   /* of an election: the proposal */
+	struct bytes before;  /* the key that must go first */
+	struct bytes command; /* what is run while the lock is held */
+};
+
+/* NULL until recipe_open. */
+struct recipe *recipe(const struct job *j);
+
 /* Opens a session with a lease of ttl seconds, then calls opened.  The job's name is that of the
  * lock or election. */
 void recipe_open(struct shell *s, struct job *j, struct bytes name, int64_t ttl,

@@ -9,7 +9,7 @@
 #include "base/os/message.h"
 #include "explain/error_log.h"
 
-enum { STATUS_EXPLAINED, STATUS_NOT_KNOWN, STATUS_USAGE };
+enum { STATUS_EXPLAINED, STATUS_NOT_KNOWN, PROGRAM_USAGE };
 
 static const char usage[] =
     "usage: etcdscope why 'TEXT'             an error, a log line, or a part of one\n"
@@ -31,7 +31,7 @@ static int explain_input(struct buf *out)
 	while ((n = getline(&line, &size, stdin)) > 0)
 		error_log_line(l, (struct bytes){line, (size_t)n - (line[n - 1] == '\n')});
 	free(line);
-	int status = STATUS_USAGE;
+	int status = PROGRAM_USAGE;
 	if (ferror(stdin))
 		message_printf("why: standard input cannot be read: %s", strerror(errno));
 	else

@@ -40,7 +40,7 @@ static bool count(const char *s, uint32_t most, uint32_t *v)
 	return true;
 }
 
-static bool seeds(const char *s, struct job *j)
+static bool seeds(const char *s, struct sim_run *j)
 {
 	const char *end;
 
@@ -114,7 +114,7 @@ static const struct option table[] = {
 };
 
 /* False: the value of the option is none for it. */
-static bool take(int option, const char *value, struct job *j)
+static bool take(int option, const char *value, struct sim_run *j)
 {
 	switch (option) {
 	case SEEDS:
@@ -191,14 +191,14 @@ static void complain(int option, const char *arg)
 	buf_free(&text);
 }
 
-enum options_result options_read(int argc, char **argv, struct job *j)
+enum options_result options_read(int argc, char **argv, struct sim_run *j)
 {
 	long cores = sysconf(_SC_NPROCESSORS_ONLN);
 	int option, at = 1;
 
-	*j = (struct job){.first = 1,
-			  .last = 1000,
-			  .seed = {.events = 1000, .classes = CLASSES_ALL, .check = true}};
+	*j = (struct sim_run){.first = 1,
+			      .last = 1000,
+			      .seed = {.events = 1000, .classes = CLASSES_ALL, .check = true}};
 	j->cores = cores < 1 ? 1 : cores > CORES_MAX ? CORES_MAX : (unsigned)cores;
 	opterr = 0;
 	for (; (option = getopt_long(argc, argv, "+:h", table, NULL)) != -1; at = optind) {

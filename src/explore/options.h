@@ -6,7 +6,7 @@
 
 enum { CORES_MAX = 64 };
 
-struct job {
+struct sim_run {
 	uint64_t first, last;
 	uint32_t seconds; /* 0: no limit */
 	uint32_t cores;
@@ -18,6 +18,6 @@ struct job {
 enum options_result { OPTIONS_READ, OPTIONS_HELP, OPTIONS_WRONG };
 
 /* argv[0] is "sim".  What is wrong has been said, and help has been printed. */
-enum options_result options_read(int argc, char **argv, struct job *j);
+enum options_result options_read(int argc, char **argv, struct sim_run *j);
 
 #endif

@@ -17,7 +17,7 @@
 #include "explore/minimise.h"
 #include "explore/options.h"
 
-enum { STATUS_FOUND = 1, STATUS_USAGE = 2 };
+enum { STATUS_FOUND = 1, PROGRAM_USAGE = 2 };
 
 /* What one process says of itself. */
 struct desk {
@@ -50,7 +50,7 @@ static void note_found(struct page *p, uint64_t seed)
 		;
 }
 
-static void run_one(struct page *p, struct desk *d, const struct job *j, uint64_t number)
+static void run_one(struct page *p, struct desk *d, const struct sim_run *j, uint64_t number)
 {
 	struct seed s;
 
@@ -68,7 +68,7 @@ static void run_one(struct page *p, struct desk *d, const struct job *j, uint64_
 }
 
 /* It ends with the process that waits for it, even if that was killed. */
-static _Noreturn void work(struct page *p, const struct job *j, unsigned i, double start,
+static _Noreturn void work(struct page *p, const struct sim_run *j, unsigned i, double start,
 			   pid_t parent)
 {
 	struct desk *d = &p->desks[i];
@@ -97,7 +97,7 @@ static struct desk total(const struct page *p, unsigned n)
 	return t;
 }
 
-static void progress(const struct page *p, const struct job *j, double start)
+static void progress(const struct page *p, const struct sim_run *j, double start)
 {
 	struct desk t = total(p, j->cores);
 	double s = now() - start;
@@ -108,7 +108,7 @@ static void progress(const struct page *p, const struct job *j, double start)
 }
 
 /* A process that did not say goodbye has crashed, in the seed that it was at. */
-static void collect(struct page *p, const struct job *j, const pid_t *pids, double start)
+static void collect(struct page *p, const struct sim_run *j, const pid_t *pids, double start)
 {
 	bool terminal = isatty(STDERR_FILENO);
 	unsigned left = j->cores;
@@ -134,7 +134,7 @@ static void collect(struct page *p, const struct job *j, const pid_t *pids, doub
 		fputs("\r\033[K", stderr);
 }
 
-static void run_all(struct page *p, const struct job *j, double start)
+static void run_all(struct page *p, const struct sim_run *j, double start)
 {
 	pid_t pids[CORES_MAX], self = getpid();
 
@@ -152,7 +152,7 @@ static void run_all(struct page *p, const struct job *j, double start)
 
 /* ---- what was found ---- */
 
-static void name_script(const struct job *j, uint64_t seed, struct buf *name)
+static void name_script(const struct sim_run *j, uint64_t seed, struct buf *name)
 {
 	if (j->out)
 		buf_puts(name, j->out);
@@ -177,7 +177,7 @@ static bool write_script(const char *name, struct seed *s, const struct verdict 
 	return ok;
 }
 
-static void report(const struct job *j, uint64_t number)
+static void report(const struct sim_run *j, uint64_t number)
 {
 	struct buf name = {0};
 	struct seed s;
@@ -213,14 +213,14 @@ static void print_counts(const struct page *p, unsigned n)
 
 int explore_main(int argc, char **argv)
 {
-	struct job j;
+	struct sim_run j;
 	double start = now();
 
 	switch (options_read(argc, argv, &j)) {
 	case OPTIONS_HELP:
 		return 0;
 	case OPTIONS_WRONG:
-		return STATUS_USAGE;
+		return PROGRAM_USAGE;
 	case OPTIONS_READ:
 		break;
 	}

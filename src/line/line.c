@@ -182,7 +182,7 @@ struct line *line_open(const struct line_calls *calls, const struct termios *use
 	line_source(l->el);
 	bind_keys(l);
 	grow_buffer(l);
-	el_set(l->el, EL_GETCFN, get_key);
+	el_wset(l->el, EL_GETCFN, get_key);
 	return l;
 }
 

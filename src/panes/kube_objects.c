@@ -13,7 +13,6 @@
 #include "machinery/audit.h"
 #include "object/object.h"
 #include "panes/kubernetes.h"
-#include "scene/request_text.h"
 #include "panes/store.h"
 
 /* A picture waits for no more than so many rows, objects, and versions of each. */

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "scene/pane.h"
 #include "panes/reply.h"
-#include "scene/request_text.h"
+#include "cmd/labels.h"
 #include "scene/scene.h"
 #include "panes/parts.h"
 
@@ -63,17 +63,21 @@ static void put_numbers(const struct scene *s, struct buf *out, const struct cal
 		buf_puts(out, "rev ?  log ?  term ?");
 		return;
 	}
-	if (c && !c->log_before) /* it has not reached a member */
-		rev0 = rev, log0 = log;
-	else if (c)
-		rev0 = c->rev_before, log0 = c->log_before;
-	if (done && c->log_after) {
-		rev = c->rev_after, log = c->log_after;
+	const struct asked *asked = c ? recent_call(player_recent(s->p), c->id) : NULL;
+	if (c) {
+		rev0 = c->arrived || done ? c->rev_before : rev;
+		log0 = asked ? asked->log_before : log;
+	}
+	if (done) {
+		const struct response *r = c->response;
+		rev = !r->error && r->header.revision ? r->header.revision : rev0;
+		log = asked && asked->log_after ? asked->log_after : log;
 		term = c->term ? c->term : term;
 	}
 	/* Behind an election the log has grown by the new leader's entry, which is not the request's. */
 	const struct entry *last = member_entry(m, log);
-	if (c && log > log0 && last && last->type == ENTRY_NORMAL && !last->payload)
+	bool elected = log > log0 && last && last->type == ENTRY_NORMAL && !last->payload;
+	if (c && (elected || (c->arrived && !asked)))
 		buf_printf(out, "rev %lld  log %llu  term %llu", (long long)rev,
 			   (unsigned long long)log, (unsigned long long)term);
 	else
@@ -88,12 +92,16 @@ static void put_numbers(const struct scene *s, struct buf *out, const struct cal
 
 /* ---- the rows ---- */
 
-/* A request as its client typed it. */
-static void put_call_text(struct buf *out, const struct call *c)
+/* Appends a request as its client typed it; returns the command's row. */
+static const struct command_row *put_call_text(const struct scene *s, struct buf *out,
+					       const struct call *c)
 {
+	const struct label *label = label_of(player_shell(s->p), c);
+
 	if (c->client && strcmp(c->client, "kube-apiserver") != 0)
 		buf_printf(out, "as %s ", c->client);
-	buf_put_bytes(out, scope_shown(bytes_of(c->text)));
+	buf_put_bytes(out, scope_shown(bytes_of(label->text)));
+	return label->row;
 }
 
 /* Without a password, and without the files that were put into it (paste/attach.c). */
@@ -111,14 +119,31 @@ static void put_as_typed(struct buf *out, const char *text)
 	buf_add(out, rest, strcspn(rest, "\n"));
 }
 
-static void put_command(const struct scene *s, struct buf *out)
+/* Appends the command that the pane is about; returns its row, which may be NULL. */
+static const struct command_row *put_command(const struct scene *s, struct buf *out)
 {
-	if (s->v->asks)
+	if (s->v->asks) {
 		buf_puts(out, player_next_command(s->p));
-	else if (s->call && !call_has_text(s->call, player_command_text(s->p)))
-		put_call_text(out, s->call);
-	else if (s->call || !s->v->clients) /* with real clients it is mostly a `wait` */
+		return command_row_of(buf_bytes(out));
+	}
+	if (s->call && !call_is_of_last_command(s, s->call))
+		return put_call_text(s, out, s->call);
+	if (s->call || !s->v->clients) /* with real clients it is mostly a `wait` */
 		put_as_typed(out, player_command_text(s->p));
+	return player_command_row(s->p);
+}
+
+/* Appends a command as one line; its brief form, if it has one and needs more than w columns. */
+static void put_request(struct buf *out, const struct canvas *c, const struct command_row *row,
+			struct buf *command, int w)
+{
+	for (size_t i = 0; i < command->n; i++)
+		if (command->p[i] == '\n')
+			command->p[i] = ' ';
+	if (row && row->put_brief && canvas_width(c, buf_bytes(command)) > w)
+		row->put_brief(out, buf_str(command));
+	else
+		buf_puts(out, buf_str(command));
 }
 
 /* Says that a lease ran out, beside the command that moved the clock past its end. */
@@ -144,8 +169,8 @@ static void draw_request(const struct scene *s, struct canvas *c, struct rect r)
 	if (s->call && s->call->number && r.w >= 100)
 		x = canvas_printf(c, x, r.y, STYLE_NORMAL, "%llu ",
 				  (unsigned long long)s->call->number);
-	put_command(s, &command);
-	put_request(&one, c, buf_str(&command), r.x + r.w - x - 2);
+	const struct command_row *row = put_command(s, &command);
+	put_request(&one, c, row, &command, r.x + r.w - x - 2);
 	if (one.n) {
 		x = canvas_puts(c, x, r.y, STYLE_NORMAL, "> ");
 		x = draw_bytes(c, x, r.y, r.x + r.w - x, STYLE_NORMAL, buf_bytes(&one), false);
@@ -246,7 +271,8 @@ static int other_calls(const struct scene *s, const struct call **out, int max, 
 
 	for (size_t i = s->w->calls.n; i > 0 && n < max; i--) {
 		const struct call *c = &s->w->calls.v[i - 1];
-		if (c != s->call && c->text && c->number && (finished || c->state == CALL_OPEN))
+		if (c != s->call && c->number && (finished || c->state == CALL_OPEN) &&
+		    label_of(player_shell(s->p), c))
 			out[n++] = c;
 	}
 	return n;
@@ -286,8 +312,8 @@ static void draw_other(const struct scene *s, struct canvas *c, struct rect r, c
 	int reply_w = canvas_width(c, buf_bytes(&b));
 	reply_w = reply_w < r.w / 3 ? reply_w : r.w / 3;
 	struct buf text = {0}, one = {0};
-	put_call_text(&text, o);
-	put_request(&one, c, buf_str(&text), end - reply_w - x - 2);
+	const struct command_row *row = put_call_text(s, &text, o);
+	put_request(&one, c, row, &text, end - reply_w - x - 2);
 	draw_bytes(c, x, r.y, end - reply_w - x - 2, STYLE_NORMAL, buf_bytes(&one), false);
 	buf_free(&text);
 	buf_free(&one);
@@ -328,16 +354,16 @@ void client_reply_line(const struct scene *s, struct buf *out)
 /* The client that will send the next command, as `as NAME ...` says. */
 static void put_next_client(struct buf *out, const struct scene *s)
 {
-	char name[64];
+	struct command_line next = {0};
 
-	if (sscanf(player_next_command(s->p), "as %63s ", name) != 1)
-		snprintf(name, sizeof name, "kube-apiserver");
-	text_safe(out, bytes_of(name), false);
+	command_line_peek(&next, bytes_of(player_next_command(s->p)));
+	text_safe(out, next.client.n ? next.client : BYTES("kube-apiserver"), false);
+	command_line_free(&next);
 }
 
 static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r)
 {
-	const struct call *k = s->call, *who = k ? k : reply_newest_call(s->w);
+	const struct call *k = s->call, *who = k ? k : reply_newest_call(player_shell(s->p));
 	struct buf b = {0}, right = {0};
 
 	if (s->v->asks)

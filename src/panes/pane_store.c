@@ -5,10 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cmd/screen_setting.h"
 #include "panes/kubernetes.h"
-#include "scene/pane.h"
-#include "pictures/sheet.h"
 #include "panes/store.h"
+#include "pictures/sheet.h"
+#include "scene/pane.h"
 
 static bool is_open(const struct scene *s)
 {

@@ -49,13 +49,15 @@ static void put_group(const struct scene *s, struct buf *b, const struct watch_c
 
 static void put_state(const struct scene *s, struct buf *b, const struct watch_client *k)
 {
+	struct recent_watcher past = recent_watcher(player_recent(s->p), k->number);
+
 	switch (k->state) {
 	case WATCH_LIVE:
 		if (watch_lags(s, k)) {
 			put_group(s, b, k);
-		} else if (k->moved_from) {
-			buf_printf(b, "(moved from S%u to S%u at ", k->moved_from, k->at);
-			put_seconds(b, k->moved_ms);
+		} else if (past.moved_from) {
+			buf_printf(b, "(moved from S%u to S%u at ", past.moved_from, k->at);
+			put_seconds(b, past.moved_ms);
 			buf_puts(b, ")");
 		}
 		break;

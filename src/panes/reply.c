@@ -4,17 +4,18 @@
 
 #include "cmd/table.h"
 #include "object/object.h"
-#include "scene/request_text.h"
+#include "cmd/labels.h"
 #include "panes/parts.h"
 
-bool call_has_text(const struct call *c, const char *command)
+bool call_is_of_last_command(const struct scene *s, const struct call *c)
 {
-	size_t n = c->text ? strlen(c->text) : 0;
+	const char *label = label_of(player_shell(s->p), c)->text,
+		   *command = player_command_alone(s->p);
+	size_t n = strlen(label);
 
-	command = without_actor(command);
-	if (n > CALL_TEXT_MAX)
-		return strncmp(c->text, command, CALL_TEXT_MAX) == 0;
-	return n && strncmp(c->text, command, n) == 0 && (!command[n] || command[n] == ' ');
+	if (n > LABEL_MAX)
+		return strncmp(label, command, LABEL_MAX) == 0;
+	return strncmp(label, command, n) == 0 && (!command[n] || command[n] == ' ');
 }
 
 /* Commands during which an older request can still be answered. */
@@ -28,22 +29,21 @@ static bool only_steps(const struct command_row *row)
 	return !row || row->stopped_as == STOPPED_STEPS || row->changes_no_state;
 }
 
-const struct call *reply_newest_call(const struct world *w)
+const struct call *reply_newest_call(const struct shell *sh)
 {
-	for (size_t i = w->calls.n; i > 0; i--)
-		if (w->calls.v[i - 1].text)
-			return &w->calls.v[i - 1];
+	for (size_t i = sh->w->calls.n; i > 0; i--)
+		if (label_of(sh, &sh->w->calls.v[i - 1]))
+			return &sh->w->calls.v[i - 1];
 	return NULL;
 }
 
 const struct call *client_pane_call(const struct scene *s)
 {
-	const struct call *c = reply_newest_call(s->w);
-	const char *command = player_command_text(s->p);
+	const struct call *c = reply_newest_call(player_shell(s->p));
 
 	if (s->v->asks)
 		return NULL;
-	if (!c || call_has_text(c, command) || only_steps(player_command_row(s->p)))
+	if (!c || call_is_of_last_command(s, c) || only_steps(player_command_row(s->p)))
 		return c;
 	bool alive = c->state == CALL_OPEN || scene_is_new(s, c->done_event);
 	if (s->v->clients || (alive && c->outside))
@@ -128,7 +128,7 @@ static void put_reply_upto(const struct scene *s, struct buf *out, size_t most)
 		buf_puts(out, "?");
 	else if (c && c->state == CALL_OPEN)
 		buf_printf(out, "waiting for the reply of S%u ...", c->at ? c->at : c->asked[0]);
-	else if (c && !call_has_text(c, player_command_text(s->p)) && c->response)
+	else if (c && !call_is_of_last_command(s, c) && c->response)
 		reply_put_response(out, c->response);
 	else if (printed.n && (c || !only_steps(player_command_row(s->p))))
 		put_printed(out, printed, player_command_row(s->p));

@@ -4,9 +4,10 @@
 
 #include "scene/scene.h"
 
-/* Is it the command that made the request?  A pipe or an `&` may stand behind it. */
-bool call_has_text(const struct call *c, const char *command);
-const struct call *reply_newest_call(const struct world *w);
+/* Did the command that ran last make this call, which has a label? */
+bool call_is_of_last_command(const struct scene *s, const struct call *c);
+/* The newest call that a command made; NULL: there is none. */
+const struct call *reply_newest_call(const struct shell *sh);
 /* The reply of a call whose command is no longer the present one, as etcdctl's simple format has
  * it. */
 void reply_put_response(struct buf *out, const struct response *r);

@@ -22,7 +22,8 @@ bool watch_lags(const struct scene *s, const struct watch_client *k)
 static bool has_note(const struct scene *s, const struct watch_client *k)
 {
 	return k->state != WATCH_LIVE || watch_lags(s, k) ||
-	       (k->moved_from && s->l.kind >= LAYOUT_LARGE);
+	       (recent_watcher(player_recent(s->p), k->number).moved_from &&
+		s->l.kind >= LAYOUT_LARGE);
 }
 
 static void list_watch(const struct scene *s, line_list *l, const struct watch_client *k, bool wide,

@@ -7,8 +7,8 @@
 
 #include "api/request.h"
 #include "kube/view.h"
-#include "scene/request_text.h"
 #include "raft/raft.h"
+#include "scene/scene.h"
 
 /* A message that has left and not arrived. */
 struct sent {

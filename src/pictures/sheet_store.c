@@ -166,7 +166,7 @@ void sheet_watcher(const struct sheet *h, struct canvas *c, int y, const struct 
 	const struct world *w = h->s->w;
 	int64_t compacted = world_member(w, world_counters_member(w))->store.compact_rev;
 	const struct recent *recent = player_recent(h->s->p);
-	int64_t from = recent_watched_from(recent, k->number);
+	int64_t from = recent_watcher(recent, k->number).from;
 
 	for (uint64_t i = h->first; i <= h->last; i++) {
 		const struct column *col = &h->column[i - h->first];

@@ -5,6 +5,7 @@
  * always runs in the background, since other requests come before its answer.
  */
 #include "cmd/command.h"
+#include "cmd/labels.h"
 #include "cmd/scratch.h"
 #include "rpc/words.h"
 
@@ -44,7 +45,7 @@ static void interrupted(struct shell *s, struct job *j)
 		s->hooks.answered(s->hooks.notes_arg, j->number, &canceled);
 }
 
-/* The call's text is for the screen, so it is the brief one: the script has the values. */
+/* The call's label is for the screen, so it is the brief one: the script has the values. */
 static bool start_call(struct shell *s, struct job *j, const struct parsed *p, uint8_t member)
 {
 	struct request *req = command_request(s, REQ_RANGE);
@@ -55,7 +56,6 @@ static bool start_call(struct shell *s, struct job *j, const struct parsed *p, u
 	req->user = user_of(s, p);
 	rpc_put_brief(text, req);
 	struct call_options o = {.client = j->client,
-				 .text = buf_bytes(text),
 				 .endpoints = {member},
 				 .nendpoints = 1,
 				 .timeout_ms = INT64_MAX,
@@ -64,7 +64,8 @@ static bool start_call(struct shell *s, struct job *j, const struct parsed *p, u
 	j->calls[j->ncalls++] = sim_call(s->w, req, &o);
 	const struct call *c = world_call(s->w, j->calls[0]);
 	j->number = c->number;
-	j->text = bytes_of(c->text);
+	j->text = buf_bytes(text);
+	label_add(s, j, c->id);
 	j->background = true;
 	j->wait = WAIT_CALLS;
 	j->resume = answered;

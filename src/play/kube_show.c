@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "cmd/screen_setting.h"
 #include "kube/view.h"
 #include "machinery/audit.h"
 #include "object/object.h"

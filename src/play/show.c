@@ -2,11 +2,12 @@
 #include <inttypes.h>
 
 #include "cmd/command.h"
-#include "print/go_number.h"
+#include "cmd/screen_setting.h"
 #include "play/kube.h"
 #include "play/limits.h"
 #include "play/links.h"
 #include "play/store_numbers.h"
+#include "print/go_number.h"
 #include "server/database.h"
 
 enum { SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };

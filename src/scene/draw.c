@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "check/check.h"
+#include "cmd/screen_setting.h"
 #include "object/object.h"
 #include "scene/pane.h"
 #include "scene/scene.h"
@@ -354,4 +355,13 @@ struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char 
 	if (canvas_width(c, bytes_of(right)) + x + 2 < c->columns)
 		canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, right);
 	return (struct rect){0, 1, c->columns, bottom - 1};
+}
+
+struct bytes short_client_name(const char *name)
+{
+	name += strncmp(name, "kube-", 5) == 0 ? 5 : 0;
+	const char *end = strstr(name, "-controller");
+
+	end = end ? end : strstr(name, " (");
+	return end && end > name ? (struct bytes){name, (size_t)(end - name)} : bytes_of(name);
 }

@@ -98,4 +98,7 @@ unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up);
 struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char *title,
 			    const char *right);
 
+/* A program's name without "kube-", "-controller" and a remark in brackets. */
+struct bytes short_client_name(const char *name);
+
 #endif

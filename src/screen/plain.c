@@ -81,7 +81,7 @@ static bool run_line(struct plain *t, struct bytes line)
 {
 	struct buf out = {0}, err = {0};
 	struct player_position before = player_at(t->p);
-	struct player *was = t->p;
+	unsigned loads = session_loads(t->session);
 	enum session_result r = line.p ? session_exec(t->session, line, &out, &err)
 				       : session_end_block(t->session, &out, &err);
 
@@ -89,7 +89,7 @@ static bool run_line(struct plain *t, struct bytes line)
 	t->asked = t->asked && same_position(before, player_at(t->p));
 	if (r == SESSION_OK && err.n)
 		plain_prose(t, "", buf_str(&err));
-	if (r == SESSION_OK && (t->p != was || (line.p && bytes_starts(line, BYTES("demo "))))) {
+	if (r == SESSION_OK && session_loads(t->session) != loads) {
 		plain_put(t, buf_bytes(&out));
 		plain_start(t);
 	} else if (r == SESSION_OK) {

@@ -54,7 +54,7 @@ static int open_script(struct run *r, const char *name)
 	struct buf text = {0};
 	buf_printf(&text, "%s:1: the script cannot be read (%s): name a file that can", name,
 		   strerror(why));
-	complain(r, buf_bytes(&text), STATUS_USAGE);
+	complain(r, buf_bytes(&text), PROGRAM_USAGE);
 	buf_free(&text);
 	if (fd > STDIN_FILENO)
 		close(fd);
@@ -111,7 +111,7 @@ static bool print_item(struct run *r, struct runner *x, const struct reader *in,
 		}
 	} else {
 		scope_error(&where, in->name, it->line, buf_str(&what));
-		complain(r, buf_bytes(&where), STATUS_USAGE);
+		complain(r, buf_bytes(&where), PROGRAM_USAGE);
 	}
 	buf_free(&what);
 	buf_free(&where);
@@ -148,11 +148,11 @@ static void print_script(struct run *r, const char *name, int fd)
 		got = -1;
 	}
 	if (got < 0)
-		complain(r, buf_bytes(&err), STATUS_USAGE);
+		complain(r, buf_bytes(&err), PROGRAM_USAGE);
 	buf_clear(&err);
 	buf_printf(&err, "%s: ", name);
 	if (!runner_end(&x, &err))
-		complain(r, buf_bytes(&err), STATUS_FAILED);
+		complain(r, buf_bytes(&err), PROGRAM_FAILED);
 	buf_free(&err);
 	runner_free(&x);
 	reader_free(&in);
@@ -169,12 +169,12 @@ static void count(struct run *r, const char *name, enum rerun_result result, str
 	r->passed += !bad;
 	r->failed += bad;
 	if (bad)
-		worse(r, STATUS_FAILED);
+		worse(r, PROGRAM_FAILED);
 	if (r->o->mode == RUN_UPDATE && result == RERUN_DIFFERS) {
 		struct buf err = {0}, file = {0};
 		text_give_back(&file, buf_bytes(out), form);
 		if (!replace_file(name, buf_bytes(&file), &err))
-			complain(r, buf_bytes(&err), STATUS_USAGE);
+			complain(r, buf_bytes(&err), PROGRAM_USAGE);
 		buf_free(&file);
 		buf_free(&err);
 	}
@@ -188,7 +188,7 @@ static void rerun_script(struct run *r, const char *name, int fd)
 	struct buf file = {0}, text = {0}, out = {0}, err = {0};
 	struct text_form form = {0};
 	bool flow = r->o->mode == RUN_TRANSCRIPT;
-	int status = STATUS_USAGE;
+	int status = PROGRAM_USAGE;
 
 	if (buf_read_fd(&file, fd) < 0) {
 		buf_printf(&err, "%s:1: the script cannot be read (%s): name a file that can", name,
@@ -202,7 +202,7 @@ static void rerun_script(struct run *r, const char *name, int fd)
 			sink_put(&r->out, buf_bytes(&out));
 		count(r, name, result, &out, &form);
 		if (result == RERUN_VIOLATED)
-			status = STATUS_FAILED;
+			status = PROGRAM_FAILED;
 	}
 	if (err.n)
 		complain(r, buf_bytes(&err), status);
@@ -244,7 +244,7 @@ int run_files(const struct run_options *o, char *const *files, size_t n)
 	int error = sink_end(&r.out);
 	if (error) {
 		message_printf("standard output cannot be written: %s", strerror(error));
-		worse(&r, STATUS_FAILED);
+		worse(&r, PROGRAM_FAILED);
 	}
 	return r.status;
 }

@@ -23,7 +23,7 @@ struct run_options {
 	bool (*picture)(struct player *p, const char *what, int columns, int rows, struct buf *out);
 };
 
-enum program_status { STATUS_FINE = 0, STATUS_FAILED = 1, STATUS_USAGE = 2 };
+enum program_status { PROGRAM_FINE = 0, PROGRAM_FAILED = 1, PROGRAM_USAGE = 2 };
 
 /* Results go to standard output, messages to standard error.  "-" is standard input.  Returns the
  * exit status: 0, 1 (a verification failed, or output cannot be written), 2 (a script error). */

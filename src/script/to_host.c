@@ -23,7 +23,7 @@ bool to_host_write(const struct shell *sh, const struct command_line *l, struct 
 	struct buf file = {0};
 
 	sh->scratch->to_host.n = 0;
-	if (!name.n || !l->row || strcmp(l->row->name, "snapshot save") != 0 || sh->exit_status)
+	if (!name.n || !l->row || !l->row->writes_to_host || sh->exit_status)
 		return true;
 	snapshot_write(&file, world_file(sh->w, name)->image, sh->w->cfg.etcd_version);
 	bool written =

@@ -5,6 +5,8 @@
  */
 #include <inttypes.h>
 
+#include "play/rows.h"
+#include "screen/rows.h"
 #include "script/rows.h"
 #include "serve/exchange.h"
 #include "session/rows.h"
@@ -200,11 +202,6 @@ static enum session_result change(struct serving *sv, const struct command_line 
 
 /* ---- all commands ---- */
 
-static bool is_named(const struct command_line *l, const char *name)
-{
-	return strcmp(l->row->name, name) == 0;
-}
-
 static bool exports(const struct command_line *l, const char *ending)
 {
 	for (size_t i = 0; l->row == &cmd_export && i < l->nargs; i++) {
@@ -221,15 +218,15 @@ static bool exports(const struct command_line *l, const char *ending)
 static bool run_own(struct serving *sv, const struct command_line *l, struct buf *out,
 		    struct buf *err)
 {
-	if (l->row == &cmd_continue || is_named(l, "play")) {
+	if (l->row == &cmd_continue || l->row == &cmd_play) {
 		if (l->nargs == 0 || set_speed(sv, l->args[0], err))
 			go_on(sv);
-	} else if (is_named(l, "pause") && l->nargs) {
+	} else if (l->row == &cmd_pause && l->nargs) {
 		buf_puts(err, "pause stops the whole cluster and takes no argument: pause-member "
 			      "S1 stops one member");
-	} else if (is_named(l, "pause")) {
+	} else if (l->row == &cmd_pause) {
 		sv->pace.paused = true;
-	} else if (is_named(l, "show") && l->nargs == 1 && bytes_is(l->args[0], "clients")) {
+	} else if (l->row == &cmd_show && l->nargs == 1 && bytes_is(l->args[0], "clients")) {
 		status_put_clients(sv, out);
 	} else if (l->row == &cmd_save || l->row == &cmd_record || exports(l, ".scope")) {
 		save_command(sv, l, err);

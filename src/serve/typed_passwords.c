@@ -3,6 +3,8 @@
  * from its words.  A stand-in stays as it is: recordings have them.
  */
 #include "cmd/syntax/parse.h"
+#include "etcdctl/rows.h"
+#include "play/rows.h"
 #include "rpc/words.h"
 #include "script/scope.h"
 #include "serve/passwords.h"
@@ -16,14 +18,9 @@ static ptrdiff_t behind(struct bytes word, char c)
 	return at ? at + 1 - word.p : NO_PASSWORD;
 }
 
-static bool is_named(const struct command_line *l, const char *name)
-{
-	return strcmp(l->row->name, name) == 0;
-}
-
 static bool runs_another(const struct command_line *l)
 {
-	return is_named(l, "lock") || is_named(l, "watch");
+	return l->row == &cmd_lock || l->row == &cmd_watch;
 }
 
 /* The argument of `user add` that is NAME:PASSWORD, unless a flag decides the password. */
@@ -31,7 +28,7 @@ static bool is_new_user(const struct command_line *l, struct bytes word)
 {
 	struct parsed p = {0};
 	struct buf ignored = {0};
-	bool is = is_named(l, "user add") && parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
+	bool is = l->row == &cmd_user_add && parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
 		  p.args.n && p.args.v[0].p == word.p;
 
 	for (size_t i = 0; is && i < l->row->nflags; i++)
@@ -52,7 +49,7 @@ static size_t end_of_flags(const struct command_line *l)
 	while (i < l->nargs && !bytes_is(l->args[i], "--"))
 		i++;
 	bool about_user =
-	    is_named(l, "grpc") && i + 1 < l->nargs &&
+	    l->row == &cmd_grpc && i + 1 < l->nargs &&
 	    (bytes_is(l->args[i + 1], "user") || bytes_is(l->args[i + 1], "authenticate"));
 	return about_user || runs_another(l) ? l->nargs : i;
 }

@@ -299,7 +299,7 @@ static struct waiting *waits_for(struct member *m, const struct proposal *p)
 	uint64_t call = p->refused ? p->refused : p->call;
 	struct waiting *w = call && p->member == m->id ? server_waiting(m, call) : NULL;
 
-	if (!w || w->phase == WAIT_REPLY || (!p->refused && w->proposal != p->id))
+	if (!w || w->phase == AWAITS_REPLY || (!p->refused && w->proposal != p->id))
 		return NULL;
 	return w;
 }

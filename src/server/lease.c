@@ -5,12 +5,12 @@
 
 #include <stdlib.h>
 
-enum { EXPIRED_A_ROUND = 500, REVOKE_RETRY_MS = 7000, CHECKPOINTS_AN_ENTRY = 1000 };
+enum { REVOKE_RETRY_MS = 7000, CHECKPOINTS_AN_ENTRY = 1000 };
 
 bool server_wants_lease_answer(const struct member *m)
 {
 	for (size_t i = 0; m->asks_leader && i < m->waiting.n; i++)
-		if (m->waiting.v[i].phase == WAIT_LEASE)
+		if (m->waiting.v[i].phase == AWAITS_LEASE)
 			return true;
 	return false;
 }
@@ -28,7 +28,7 @@ void server_leadership_checked(struct member *m, struct server_env *env, struct 
 			       bool read)
 {
 	if (read && raft_lead(m->raft) == m->id) {
-		w->phase = WAIT_LEASE;
+		w->phase = AWAITS_LEASE;
 		m->asks_leader = true;
 		w->limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 		return;
@@ -124,7 +124,7 @@ void server_answer(struct member *m, struct server_env *env, uint64_t call,
 {
 	struct waiting *w = server_waiting(m, call);
 
-	if (w && w->phase == WAIT_LEASE)
+	if (w && w->phase == AWAITS_LEASE)
 		server_reply(m, env, w, r);
 }
 
@@ -156,10 +156,8 @@ void server_apply_checkpoint(struct member *m, const struct server_env *env,
 				  server_clock_ms(m, env->now_ms));
 }
 
-size_t server_lease_look(struct member *m, struct server_env *env)
+size_t server_lease_look(struct member *m, struct server_env *env, int64_t ids[EXPIRED_A_ROUND])
 {
-	int64_t ids[EXPIRED_A_ROUND];
-
 	if (server_doubts_leadership(m, env))
 		return 0;
 	size_t n = lessor_take_expired(&m->lessor, server_clock_ms(m, env->now_ms), REVOKE_RETRY_MS,

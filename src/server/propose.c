@@ -31,7 +31,7 @@ void server_reply(struct member *m, struct server_env *env, struct waiting *w,
 		  const struct response *r)
 {
 	w->response = r;
-	w->phase = WAIT_REPLY;
+	w->phase = AWAITS_REPLY;
 	server_cause(m, env, WORK_REPLY, w->call);
 }
 
@@ -47,7 +47,7 @@ const struct response *server_take_reply(struct member *m, uint64_t call)
 {
 	struct waiting *w = server_waiting(m, call);
 
-	if (!w || w->phase != WAIT_REPLY)
+	if (!w || w->phase != AWAITS_REPLY)
 		return NULL;
 	const struct response *r = w->response;
 	remove_waiting(m, w);
@@ -114,7 +114,7 @@ void server_propose_own(struct member *m, struct server_env *env, const struct r
 void server_begin_write(struct member *m, struct server_env *env, struct waiting *w)
 {
 	w->req = with_lease_id(m, env, w->req);
-	w->phase = WAIT_PROPOSE;
+	w->phase = AWAITS_PROPOSE;
 	w->start_ms = env->now_ms; /* a login has been a read before */
 	w->limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 	server_cause_proposal(m, env, server_proposal(m, w->call, w->req));
@@ -191,7 +191,7 @@ bool server_propose(struct member *m, struct server_env *env, const struct propo
 		return false;
 	}
 	if (w)
-		w->phase = WAIT_APPLY;
+		w->phase = AWAITS_APPLY;
 	size_t before = env->work->n;
 	server_poll(m, env);
 	/* The Ready of this proposal is appended in the same event (the lesson's "append"). */
@@ -237,7 +237,7 @@ static bool txn_is_serializable(const struct txn_request *t)
 
 static void begin_read(struct member *m, struct server_env *env, struct waiting *w)
 {
-	w->phase = WAIT_READ_NEXT;
+	w->phase = AWAITS_READ_NEXT;
 	w->read_index = 0;
 	w->limit_ms = INT64_MAX; /* the question has one (read.c) */
 	if (bug_on(m->bugs, BUG_READ_UNCONFIRMED))
@@ -255,7 +255,7 @@ static void dispatch(struct member *m, struct server_env *env, struct waiting *w
 	} else if (req->kind == REQ_LEASE_KEEP_ALIVE && server_doubts_leadership(m, env)) {
 		begin_read(m, env, w);
 	} else if (req->kind == REQ_LEASE_KEEP_ALIVE || req->kind == REQ_LEASE_TIME_TO_LIVE) {
-		w->phase = WAIT_LEASE;
+		w->phase = AWAITS_LEASE;
 		m->asks_leader = true;
 	} else if (request_is_conf_change(req)) {
 		server_change_members(m, env, w);
@@ -321,10 +321,10 @@ void server_request(struct member *m, struct server_env *env, uint64_t call,
 		w = &m->waiting.v[m->waiting.n - 1];
 	}
 	if (!m->was_ready) {
-		w->phase = WAIT_READY;
+		w->phase = AWAITS_READY;
 		return;
 	}
-	if (w->phase == WAIT_READY) { /* the server sees it only now */
+	if (w->phase == AWAITS_READY) { /* the server sees it only now */
 		w->start_ms = env->now_ms;
 		w->limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 	}
@@ -354,12 +354,12 @@ static enum error timeout_error(const struct member *m, const struct server_env 
 {
 	if (w->no_space)
 		return ERR_NO_SPACE;
-	if (w->phase == WAIT_LEASE)
+	if (w->phase == AWAITS_LEASE)
 		return raft_lead(m->raft) ? ERR_TIMEOUT : ERR_NO_LEADER;
-	if (w->phase == WAIT_APPLY)
+	if (w->phase == AWAITS_APPLY)
 		return lost_proposal(m, env, w);
 	/* While there is no leader etcd does not even hand it to raft, and answers otherwise. */
-	return w->phase == WAIT_PROPOSE ? ERR_DEADLINE_UNKNOWN : ERR_TIMEOUT;
+	return w->phase == AWAITS_PROPOSE ? ERR_DEADLINE_UNKNOWN : ERR_TIMEOUT;
 }
 
 void server_check_limits(struct member *m, struct server_env *env)
@@ -368,7 +368,8 @@ void server_check_limits(struct member *m, struct server_env *env)
 		server_end_reads(m, env, ERR_TIMEOUT);
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *w = &m->waiting.v[i];
-		if (w->limit_ms > env->now_ms || w->phase == WAIT_REPLY || w->phase == WAIT_READY)
+		if (w->limit_ms > env->now_ms || w->phase == AWAITS_REPLY ||
+		    w->phase == AWAITS_READY)
 			continue;
 		if (w->req->kind == REQ_LEASE_TIME_TO_LIVE) { /* etcdctl asks again, for ever */
 			w->limit_ms =
@@ -390,7 +391,7 @@ int64_t server_next_limit(const struct member *m)
 
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		const struct waiting *w = &m->waiting.v[i];
-		if (w->phase != WAIT_REPLY && w->phase != WAIT_READY && w->limit_ms < next)
+		if (w->phase != AWAITS_REPLY && w->phase != AWAITS_READY && w->limit_ms < next)
 			next = w->limit_ms;
 	}
 	return next;

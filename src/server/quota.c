@@ -97,7 +97,7 @@ void server_raise_no_space(struct member *m, struct server_env *env, struct wait
 	*p = (struct proposal){.member = m->id, .req = req, .refused = w ? w->call : 0};
 	if (w) {
 		w->no_space = true;
-		w->phase = WAIT_APPLY;
+		w->phase = AWAITS_APPLY;
 	}
 	server_cause_proposal(m, env, p);
 }

@@ -15,8 +15,8 @@ static bool board(struct member *m)
 	bool any = false;
 
 	for (size_t i = 0; i < m->waiting.n; i++)
-		if (m->waiting.v[i].phase == WAIT_READ_NEXT) {
-			m->waiting.v[i].phase = WAIT_READ;
+		if (m->waiting.v[i].phase == AWAITS_READ_NEXT) {
+			m->waiting.v[i].phase = AWAITS_READ;
 			any = true;
 		}
 	return any;
@@ -67,7 +67,7 @@ void server_end_reads(struct member *m, struct server_env *env, enum error e)
 	if (m->read_until_ms == INT64_MAX)
 		return;
 	for (size_t i = 0; i < m->waiting.n; i++)
-		if (m->waiting.v[i].phase == WAIT_READ)
+		if (m->waiting.v[i].phase == AWAITS_READ)
 			end_read(m, env, &m->waiting.v[i], e);
 	m->read_until_ms = INT64_MAX;
 	server_ask_read_index(m, env); /* for those that came meanwhile */
@@ -87,8 +87,8 @@ void server_read_states(struct member *m, struct server_env *env, const struct r
 		return; /* an answer to a question that was asked again since */
 	m->read_until_ms = INT64_MAX;
 	for (size_t i = 0; i < m->waiting.n; i++)
-		if (m->waiting.v[i].phase == WAIT_READ) {
-			m->waiting.v[i].phase = WAIT_APPLIED;
+		if (m->waiting.v[i].phase == AWAITS_READ) {
+			m->waiting.v[i].phase = AWAITS_APPLIED;
 			m->reads_wait = true;
 			m->waiting.v[i].read_index = rs->index;
 		}
@@ -103,8 +103,8 @@ void server_serve_reads(struct member *m, struct server_env *env)
 	m->reads_wait = false;
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *w = &m->waiting.v[i];
-		if (w->phase == WAIT_APPLIED && m->applied >= w->read_index)
+		if (w->phase == AWAITS_APPLIED && m->applied >= w->read_index)
 			end_read(m, env, w, ERR_NONE);
-		m->reads_wait |= w->phase == WAIT_APPLIED;
+		m->reads_wait |= w->phase == AWAITS_APPLIED;
 	}
 }

@@ -219,7 +219,7 @@ static void leader_changed(struct member *m, struct server_env *env)
 		m->was_ready = true;
 		server_publish(m, env);
 		for (size_t i = 0; i < m->waiting.n; i++)
-			if (m->waiting.v[i].phase == WAIT_READY)
+			if (m->waiting.v[i].phase == AWAITS_READY)
 				server_cause(m, env, WORK_REQUEST, m->waiting.v[i].call);
 	}
 	/* Proposals that waited for a leader go on; reads fail, and the client may try again. */

@@ -169,17 +169,17 @@ struct store_image {
 
 /* What a call waits for at its member. */
 enum waiting_phase {
-	WAIT_READY,	/* the member has not seen a leader since its start: it serves nobody yet */
-	WAIT_PROPOSE,	/* a write: in the queue of proposals, or held until there is a leader */
-	WAIT_APPLY,	/* a write: handed to raft; the reply is made when this member applies it */
-	WAIT_READ_NEXT, /* a linearizable read that came while a ReadIndex was under way: the next
+	AWAITS_READY,	/* the member has not seen a leader since its start: it serves nobody yet */
+	AWAITS_PROPOSE, /* a write: in the queue of proposals, or held until there is a leader */
+	AWAITS_APPLY,	/* a write: handed to raft; the reply is made when this member applies it */
+	AWAITS_READ_NEXT, /* a linearizable read that came while a ReadIndex was under way: the next
 			   one is its */
-	WAIT_READ,	/* a linearizable read: its ReadIndex is under way */
-	WAIT_APPLIED,	/* a read: applied must reach read_index */
-	WAIT_LEASE,	/* keep-alive or time-to-live: the leader is to answer */
-	WAIT_PROMOTE,	/* member promote: the leader is to look how far the learner is */
-	WAIT_TRANSFER,	/* move-leader: until the target leads */
-	WAIT_REPLY	/* the response is made and on its way */
+	AWAITS_READ,	  /* a linearizable read: its ReadIndex is under way */
+	AWAITS_APPLIED,	  /* a read: applied must reach read_index */
+	AWAITS_LEASE,	  /* keep-alive or time-to-live: the leader is to answer */
+	AWAITS_PROMOTE,	  /* member promote: the leader is to look how far the learner is */
+	AWAITS_TRANSFER,  /* move-leader: until the target leads */
+	AWAITS_REPLY	  /* the response is made and on its way */
 };
 
 /* A call that waits at this member. */
@@ -196,7 +196,7 @@ struct waiting {
 	uint8_t asked;	     /* the leader that has been asked; 0: none */
 	uint32_t asked_life; /* of that member */
 	enum waiting_phase phase;
-	const struct response *response; /* WAIT_REPLY */
+	const struct response *response; /* AWAITS_REPLY */
 };
 
 /* The Ready under way, as far as it is still to be carried out. */
@@ -292,7 +292,7 @@ struct member {
 	QUEUE(struct waiting) waiting; /* in order of arrival */
 	struct idmap arrivals;	       /* from a call to that, unless it found the queue empty */
 	uint64_t narrivals;
-	/* False: none waits for the leader's answer; none is in WAIT_APPLIED.  Who looks through the
+	/* False: none waits for the leader's answer; none is in AWAITS_APPLIED.  Who looks through the
 	 * queue and finds none clears it. */
 	bool asks_leader, reads_wait;
 	VEC(const struct proposal *) held; /* proposals that wait for a leader */
@@ -406,9 +406,11 @@ struct waiting *server_waiting(struct member *m, uint64_t call);
 /* The server's own time limits: replies with a timeout to those whose limit has passed. */
 void server_check_limits(struct member *m, struct server_env *env);
 int64_t server_next_limit(const struct member *m);
+enum { EXPIRED_A_ROUND = 500 };
 /* The lessor's look, twice a second, at the primary: proposes to revoke what has run out, and to
- * write down the time left of what has long to go.  Returns how many run out. */
-size_t server_lease_look(struct member *m, struct server_env *env);
+ * write down the time left of what has long to go.  Returns how many ids it has put, of leases
+ * that have run out. */
+size_t server_lease_look(struct member *m, struct server_env *env, int64_t ids[EXPIRED_A_ROUND]);
 /* The compactor begins anew with these settings, if they are others than before
  * (server/compactor.h). */
 void server_configure_compactor(struct member *m, const struct compactor_settings *s,

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/text_form.h"
+#include "script/rows.h"
 #include "session/files.h"
 #include "session/session_state.h"
 
@@ -40,6 +41,7 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 	demos_describe(&d, heading);
 	const char *slash = strrchr(name, '/');
 	s->recording_behind = true;
+	s->loads++;
 	set_title(s, d.number, d.title[0] ? d.title : slash ? slash + 1 : name);
 	return true;
 }
@@ -83,6 +85,11 @@ bool session_load_file(struct session *s, const char *path, struct buf *err)
 	return ok;
 }
 
+unsigned session_loads(const struct session *s)
+{
+	return s->loads;
+}
+
 size_t session_demos(struct session *s, const struct demo **list)
 {
 	if (!s->looked_for_demos)
@@ -103,7 +110,7 @@ static void name_members(struct buf *text)
 
 	while (scope_next_line(&rest, &line)) {
 		enum line_kind kind = scope_line_kind(line);
-		bool is_new = bytes_is(line, "new") || bytes_starts(line, BYTES("new "));
+		bool is_new = kind == LINE_COMMAND && command_row_of(line) == &cmd_new;
 		bool begins = kind == LINE_COMMAND || kind == LINE_QUESTION;
 		if (begins && !begun && !is_new)
 			buf_printf(&out, "new --members=%d\n", DEMO_MEMBERS);

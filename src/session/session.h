@@ -90,6 +90,8 @@ struct demo {
 	char path[512];
 };
 size_t session_demos(struct session *s, const struct demo **list);
+/* Counts the scripts and demos that have taken the player's place. */
+unsigned session_loads(const struct session *s);
 
 /* Who draws for `export FILE`: form is "txt", "ans", "svg", "cast",
  * or "sheet.txt" ... for all that has happened; false: there is no such

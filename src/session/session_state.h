@@ -31,6 +31,7 @@ struct session {
 	bool misread; /* see session_misread */
 	bool piped;   /* see session_is_piped */
 	bool has_screen;
+	unsigned loads;	       /* see session_loads */
 	struct buf for_screen; /* what it is to do */
 	struct buf notice;
 	VEC(char *) own_files; /* absolute paths that it wrote or opened */

@@ -41,12 +41,15 @@ struct config {
 	bool member_lease_ids; /* lease-ids: false counter, true member */
 	int64_t next_lease;    /* id of the next lease granted; 0: continue counting */
 	uint32_t endpoint;     /* member that requests go to; 0: the leader */
-	uint32_t view;	       /* member whose store is shown; 0: the leader */
+	uint32_t bugs;	       /* not a setting: mistakes that are switched on (api/bug.h) */
+
+	/* Settings of the floors above.  They stand here so that one table holds all settings, and so
+	 * that they go back in time with the rest.  No file of the world reads them (layers.sh). */
+	uint32_t view; /* member whose store is shown; 0: the leader */
 	uint32_t patience_s;
 	bool stepping;
 	bool history;	/* back, goto and branch work */
 	uint32_t check; /* enum check_when */
-	uint32_t bugs;	/* not a setting: mistakes that are switched on (api/bug.h) */
 };
 
 void config_init(struct config *c);

@@ -207,13 +207,6 @@ uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
 	return (uint8_t)world_default_endpoint(w);
 }
 
-unsigned world_view(const struct world *w)
-{
-	if (w->cfg.view && w->cfg.view <= w->nmembers)
-		return w->cfg.view;
-	return world_counters_member(w);
-}
-
 unsigned world_member_with_id(const struct world *w, uint64_t id)
 {
 	for (unsigned i = 0; i < w->nmembers && id; i++)

@@ -66,9 +66,6 @@ struct delivery {
 	unsigned from;
 };
 
-/* A call keeps so much of its command, and "..." for the rest: the request has the value. */
-enum { CALL_TEXT_MAX = 256 };
-
 enum call_state { CALL_OPEN, CALL_DONE };
 
 struct world;
@@ -81,7 +78,6 @@ struct call {
 	uint64_t id;	    /* unique in the world */
 	uint64_t number;    /* rN; 0: it takes no number (set-up, an informer's list) */
 	const char *client; /* "kube-apiserver", "node-a"; in the heap */
-	const char *text; /* the command as typed, for the client pane; in the heap; may be NULL */
 	const struct request *req;
 	uint8_t asked[MEMBERS_MAX], nasked; /* endpoints, in the order given; at least one */
 	uint8_t at;			    /* the member that has it now */
@@ -103,10 +99,8 @@ struct call {
 	int64_t again_ms;		   /* when the next one is due; 0: none is */
 	int64_t start_ms, deadline_ms;	   /* of the client; INT64_MAX: none */
 	int64_t end_ms;
-	int64_t rev_before,
-	    rev_after; /* the store's revision as the request and the reply saw it */
-	uint64_t log_before, log_after; /* end of the leader's log likewise */
-	uint64_t term;
+	int64_t rev_before;		 /* the revision that the request found, for `why` */
+	uint64_t term;			 /* that it found, then that of the response */
 	uint64_t index;			 /* log index its entry got; 0: none (yet) */
 	uint64_t done_event;		 /* event number at which it ended */
 	const struct response *response; /* set when done; error inside */
@@ -149,9 +143,7 @@ struct watch_client {
 	int64_t cancel_compact;		    /* revision told with the cancellation; 0: none */
 	uint8_t asked[MEMBERS_MAX], nasked; /* --endpoints; none: it follows the leader */
 	uint8_t at;			    /* member that serves it; 0: none */
-	uint8_t moved_from;		    /* member it was moved away from last; 0: never */
-	int64_t moved_ms;
-	uint64_t listed_count; /* informer: of its newest list */
+	uint64_t listed_count;		    /* informer: of its newest list */
 	int64_t listed_rev;
 	uint32_t nlists;
 	uint64_t list_call;    /* informer: the list under way; 0: none */
@@ -297,8 +289,6 @@ unsigned world_leader(const struct world *w);
 unsigned world_counters_member(const struct world *w);
 /* The member that the next request without --endpoints goes to. */
 unsigned world_default_endpoint(const struct world *w);
-/* The member whose store is shown. */
-unsigned world_view(const struct world *w);
 /* 1..9 for "S1".."S9", a member's name, its id in hexadecimal, or its client URL; 0: no such
  * member. */
 unsigned world_member_named(const struct world *w, struct bytes name);

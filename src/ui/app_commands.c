@@ -180,18 +180,6 @@ static bool stays_open(const struct app *a, enum pane_number focus, bool zoom)
 	       (!a->asked && v->overlay == OVERLAY_NONE && v->focus == focus && v->zoom == zoom);
 }
 
-/* Does the line look for something, on the page that is open? */
-static bool searches(const char *line)
-{
-	struct command_line l = {0};
-	struct buf ignored = {0};
-	bool finds = command_line_read(&l, bytes_of(line), &ignored) && l.row == &cmd_find;
-
-	command_line_free(&l);
-	buf_free(&ignored);
-	return finds;
-}
-
 void app_execute(struct app *a, const char *line)
 {
 	enum pane_number focus = a->v.focus;
@@ -199,7 +187,8 @@ void app_execute(struct app *a, const char *line)
 
 	if (!session_asks(a->session)[0]) /* a manifest needs its indentation */
 		line += strspn(line, " ");
-	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) && !searches(line))
+	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) &&
+	    command_row_of(bytes_of(line)) != &cmd_find)
 		a->v.overlay = OVERLAY_NONE;
 	if (session_asks(a->session)[0] || line[0])
 		run_line(a, line);

@@ -4,11 +4,12 @@
 #include <string.h>
 
 #include "check/check.h"
-#include "screen/menu.h"
-#include "scene/pane.h"
+#include "cmd/screen_setting.h"
 #include "pictures/sheet.h"
-#include "ui/app.h"
+#include "scene/pane.h"
+#include "screen/menu.h"
 #include "screen/screen.h"
+#include "ui/app.h"
 
 static void do_stage(struct app *a, const char *arg)
 {

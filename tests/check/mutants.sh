@@ -73,9 +73,9 @@ mutant synced-tail-lost src/wal/wal.c \
 mutant append-without-looking src/raft/log.c '/^bool log_maybe_append/,/^}/s/!log_match_term(l, m->index, m->log_term)/m->index > log_last_index(l)/' \
 	'Log Matching,State Machine Safety'
 mutant read-without-read-index src/server/propose.c \
-	's/^\tw->phase = WAIT_READ_NEXT;/\tw->phase = WAIT_APPLIED, m->reads_wait = true, server_serve_reads(m, env);/' 'Linearizable Read'
+	's/^\tw->phase = AWAITS_READ_NEXT;/\tw->phase = AWAITS_APPLIED, m->reads_wait = true, server_serve_reads(m, env);/' 'Linearizable Read'
 mutant read-rides-on-an-older-question src/server/propose.c \
-	's/w->phase = WAIT_READ_NEXT;/w->phase = m->read_until_ms == INT64_MAX ? WAIT_READ_NEXT : WAIT_READ;/' \
+	's/w->phase = AWAITS_READ_NEXT;/w->phase = m->read_until_ms == INT64_MAX ? AWAITS_READ_NEXT : AWAITS_READ;/' \
 	'Linearizable Read'
 mutant read-index-without-a-round src/raft/read_index.c 's/r->cfg.read_only == READ_ONLY_LEASE_BASED/r->cfg.id/' \
 	'Linearizable Read'

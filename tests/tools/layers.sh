@@ -5,6 +5,7 @@ set -eu
 cd "$(dirname "$0")/../.."
 awk '
 BEGIN {
+	core = "^(api|raft|wal|mvcc|lease|watch|server|sim|check|machinery|apiserver|kube|cmd|etcdctl|kubectl|play|faults)$"
 	below["base"] = ""
 	below["api"] = "base"
 	engine = "api base"
@@ -68,6 +69,10 @@ FNR == 1 {
 		next
 	}
 	split(quote[2], to, "/")
+	if (to[2] == "os" && folder ~ core)
+		wrong("the core does no input or output")
+	if (folder == "serve" && to[2] == "rows.h")	# it gives commands of all rooms another meaning
+		next
 	if (folder != "main" && to[1] != folder && !((folder, to[1]) in may))
 		wrong(folder "/ may not include " to[1] "/")
 }
@@ -82,6 +87,12 @@ FNR == 1 {
 }
 /^[ \t]*#[ \t]*include[ \t]*<(nghttp2|openssl|netinet|sys\/socket|sys\/epoll)/ && folder != "serve" {
 	wrong("sockets, nghttp2 and OpenSSL belong to serve/ alone")
+}
+/strn?cmp\([a-z]+(->|\.)row->name/ && folder != "kubectl" {
+	wrong("compare the row, or give it a member")
+}
+/cfg(\.|->)(view|patience_s|stepping|history)/ && folder ~ /^(server|sim|machinery|apiserver|kube)$/ {
+	wrong("the world knows no screen")
 }
 function wrong(why)
 {

@@ -236,7 +236,6 @@ static void what_a_watcher_has_got(void **state)
 	TELLS(&k, w->watches.v[0].asked_rev++);
 	TELLS(&k, w->watches.v[0].user = BYTES("root"));
 	TELLS(&k, w->watches.v[0].list_call++);
-	TELLS(&k, w->watches.v[0].moved_ms++);
 	TELLS(&k, vec_push(&w->watches.v[0].parts, first));
 	vec_push(&c->parts, first);
 	TELLS(&k, w->watches.v[0].parts.v[0] = second);

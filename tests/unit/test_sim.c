@@ -279,7 +279,6 @@ static void a_watcher_moves_to_the_new_leader_from_last_seen_plus_one(void **sta
 	const struct watch_client *c = world_watch(k.w, 1);
 	assert_int_equal(c->at, 2);
 	assert_int_equal(c->from, 3);
-	assert_int_equal(c->moved_from, 1);
 	put(&k, "a", "2", 0);
 	rest(&k);
 	assert_int_equal(world_watch(k.w, 1)->seen, 3);

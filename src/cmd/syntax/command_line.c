@@ -118,6 +118,15 @@ bool command_line_peek(struct command_line *l, struct bytes text)
 	return found;
 }
 
+const struct command_row *command_row_of(struct bytes text)
+{
+	struct command_line l = {0};
+
+	command_line_peek(&l, text);
+	command_line_free(&l);
+	return l.row;
+}
+
 void command_line_free(struct command_line *l)
 {
 	words_free(&l->cut);

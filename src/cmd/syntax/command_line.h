@@ -22,6 +22,8 @@ struct command_line {
 bool command_line_read(struct command_line *l, struct bytes text, struct buf *err);
 /* Finds its row and arguments only, whatever lines follow.  False: it names no command. */
 bool command_line_peek(struct command_line *l, struct bytes text);
+/* The same where only the row of a line that does not run now is wanted; NULL: it has none. */
+const struct command_row *command_row_of(struct bytes text);
 void command_line_free(struct command_line *l);
 
 /* Does a command line open a block: one that ends with `end` (txn without if/then, watch -i), or

@@ -39,7 +39,6 @@ struct parsed {
 	bool keeps_all; /* flags may be repeated: they go to `given`, not to `own` */
 	VEC(struct flag_given) given;
 	struct bytes block; /* lines of a transaction, without their `end`; p NULL: no block */
-	struct bytes text;  /* the command as typed */
 };
 
 void parsed_free(struct parsed *p);

@@ -192,6 +192,7 @@ static void run_status(struct shell *s, struct job *j, const struct parsed *p)
 
 const struct command_row cmd_snapshot_save = {
     .name = "snapshot save",
+    .writes_to_host = true,
     .group = GROUP_ETCDCTL,
     .usage = "snapshot save <filename>",
     .summary = "Stores an etcd node backend snapshot to a given file",

@@ -17,7 +17,7 @@ enum { RUNS_MAX = 1000 }; /* in one instant */
 
 static void begin(struct shell *s, struct job *j)
 {
-	nested_run(s, j, j->recipe.command);
+	nested_run(s, j, j->text);
 }
 
 /* A job that begins as soon as the instant is at rest. */
@@ -27,7 +27,7 @@ static void start(struct shell *s, struct bytes line)
 
 	j->row = &cmd_put; /* of etcdctl's group; the line names its own */
 	j->background = true;
-	j->text = j->recipe.command = line;
+	j->text = line;
 	j->start_ms = s->w->now_ms;
 	j->timeout_ms = 5000;
 	command_wait(j, s->w->now_ms, begin);

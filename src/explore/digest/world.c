@@ -121,9 +121,6 @@ static void call(struct digest *d, const struct call *c)
 	digest_int(d, c->deadline_ms);
 	digest_int(d, c->end_ms);
 	digest_int(d, c->rev_before);
-	digest_int(d, c->rev_after);
-	digest_add(d, c->log_before);
-	digest_add(d, c->log_after);
 	digest_add(d, c->term);
 	digest_add(d, c->index);
 	digest_add(d, c->done_event);
@@ -152,8 +149,6 @@ static void watch_connection(struct digest *d, const struct watch_client *c)
 	digest_add(d, c->cancel_reason);
 	digest_int(d, c->cancel_compact);
 	digest_add(d, c->at);
-	digest_add(d, c->moved_from);
-	digest_int(d, c->moved_ms);
 	digest_add(d, c->stream);
 	digest_int(d, c->retry_ms);
 	digest_add(d, c->waits_for_leader | 2u * c->told_created);

@@ -4,11 +4,13 @@
 #include "api/bug.h"
 #include "check/check.h"
 #include "cmd/command.h"
-#include "paste/paste.h"
+#include "cmd/labels.h"
+#include "cmd/screen_setting.h"
 #include "explain/error_log.h"
+#include "paste/paste.h"
 #include "play/own_faults.h"
-#include "play/why/why.h"
 #include "play/why/kubectl.h"
+#include "play/why/why.h"
 
 static struct question question_of(const struct world *w, const struct call *c)
 {
@@ -153,8 +155,8 @@ static bool explain_signs(const struct shell *s, struct buf *out)
 	const struct call *c = s->w->calls.n ? &s->w->calls.v[s->w->calls.n - 1] : NULL;
 	size_t before = out->n;
 
-	if (c && c->text)
-		pasted_lookalikes(bytes_of(c->text), out);
+	if (c && label_of(s, c))
+		pasted_lookalikes(bytes_of(label_of(s, c)->text), out);
 	if (out->n > before)
 		buf_putc(out, '\n');
 	return out->n > before;

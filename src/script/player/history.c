@@ -32,8 +32,15 @@ struct input *input_new(enum item_kind kind, struct bytes text, size_t line)
 	return in;
 }
 
+void input_was_read(struct input *in, const struct command_line *l)
+{
+	in->row = l->row;
+	in->command_at = l->row ? (uint32_t)(l->command.p - l->text.p) : 0;
+}
+
 void input_set_text(struct input *in, struct bytes text)
 {
+	in->command_at = 0;
 	free(in->text);
 	in->text = copy_text(text);
 	in->ntext = text.n;

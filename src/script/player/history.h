@@ -21,6 +21,7 @@ struct input {
 	bool rewinds;	  /* back or goto of a script: the world is that before input rewind_to */
 	bool free_play;	  /* it ends a script: requests take numbers from here on */
 	uint32_t refs;	  /* branches that hold it */
+	uint32_t command_at; /* in its text, behind `as NAME`; known with its row */
 	size_t rewind_to;
 	size_t line; /* in its script */
 	char *text, *output;
@@ -61,6 +62,8 @@ struct branch {
 struct input *input_new(enum item_kind kind, struct bytes text, size_t line);
 struct bytes input_text(const struct input *in);
 void input_set_text(struct input *in, struct bytes text);
+/* Keeps what was found when its text was read into l. */
+void input_was_read(struct input *in, const struct command_line *l);
 
 int position_cmp(struct player_position a, struct player_position b);
 

@@ -11,7 +11,7 @@
  * the history itself that is written anew, and run again, and not what is saved of it: going back,
  * branches, the journal and the file all know one past.
  */
-#include "script/player/state.h"
+#include "script/player/insert.h"
 
 #include <stdlib.h>
 
@@ -21,7 +21,7 @@ static void type(struct player *p, struct buf *line)
 {
 	struct buf ignored = {0};
 
-	player_type(p, buf_bytes(line), &ignored);
+	player_insert_text(p, buf_bytes(line), FROM_SCRIPT, &ignored);
 	buf_clear(line);
 	buf_free(&ignored);
 }

@@ -135,20 +135,27 @@ const char *player_end_text(const struct player *p)
 
 /* --- commands */
 
-const char *player_command_text(const struct player *p)
+static const struct input *last_command(const struct player *p)
 {
 	for (size_t i = p->at.input + p->under_way; i > 0; i--)
 		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
-			return p->b->inputs.v[i - 1]->text;
-	return "";
+			return p->b->inputs.v[i - 1];
+	return NULL;
+}
+
+const char *player_command_text(const struct player *p)
+{
+	return last_command(p) ? last_command(p)->text : "";
+}
+
+const char *player_command_alone(const struct player *p)
+{
+	return last_command(p) ? last_command(p)->text + last_command(p)->command_at : "";
 }
 
 const struct command_row *player_command_row(const struct player *p)
 {
-	for (size_t i = p->at.input + p->under_way; i > 0; i--)
-		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
-			return p->b->inputs.v[i - 1]->row;
-	return NULL;
+	return last_command(p) ? last_command(p)->row : NULL;
 }
 
 const char *player_next_text(const struct player *p)

@@ -6,19 +6,39 @@
 
 /* --- entries */
 
+const struct asked *recent_call(const struct recent *r, uint64_t id)
+{
+	for (unsigned back = 1; id && id <= r->highest_call && back <= RECENT_REQUESTS; back++) {
+		const struct asked *a = &r->asked[(r->nasked - back) % RECENT_REQUESTS];
+		if (a->id == id)
+			return a;
+	}
+	return NULL;
+}
+
 static void asks(struct recent *r, const struct trace_record *t)
 {
-	r->asked[r->nasked++ % RECENT_REQUESTS] = (struct asked){.id = t->b, .number = t->a};
+	if (recent_call(r, t->b)) /* another try */
+		return;
+	if (t->b > r->highest_call)
+		r->highest_call = t->b;
+	r->asked[r->nasked++ % RECENT_REQUESTS] =
+	    (struct asked){.id = t->b, .number = t->a, .log_before = t->d};
+}
+
+static void replied(struct recent *r, const struct trace_record *t)
+{
+	const struct asked *a = recent_call(r, t->b);
+
+	if (a)
+		r->asked[a - r->asked].log_after = t->d;
 }
 
 static uint64_t request_number(const struct recent *r, const struct entry *e)
 {
-	uint64_t id = e->payload ? e->payload->call : 0;
+	const struct asked *a = e->payload ? recent_call(r, e->payload->call) : NULL;
 
-	for (int i = 0; id && i < RECENT_REQUESTS; i++)
-		if (r->asked[i].id == id)
-			return r->asked[i].number;
-	return 0;
+	return a ? a->number : 0;
 }
 
 static void applied(struct recent *r, struct heap *h, const struct trace_record *t)
@@ -55,10 +75,14 @@ static struct recent_watcher *watcher_of(struct recent *r, const struct trace_re
 	return &r->watchers.v[t->a];
 }
 
-static void began(struct recent *r, const struct trace_record *t)
+static void connected(struct recent *r, const struct trace_record *t)
 {
 	if (t->b == WATCH_CREATED)
 		watcher_of(r, t)->from = (int64_t)t->c;
+	if (t->b == WATCH_MOVED) {
+		watcher_of(r, t)->moved_from = (unsigned)t->d;
+		watcher_of(r, t)->moved_ms = t->ms;
+	}
 }
 
 static void got(struct recent *r, struct heap *h, const struct trace_record *t)
@@ -71,15 +95,15 @@ static void got(struct recent *r, struct heap *h, const struct trace_record *t)
 	x->last = g;
 }
 
-int64_t recent_watched_from(const struct recent *r, uint32_t watcher)
+struct recent_watcher recent_watcher(const struct recent *r, uint32_t number)
 {
-	return watcher < r->watchers.n ? r->watchers.v[watcher].from : 0;
+	return number < r->watchers.n ? r->watchers.v[number] : (struct recent_watcher){0};
 }
 
 size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
 		     size_t most)
 {
-	const struct got_event *g = watcher < r->watchers.n ? r->watchers.v[watcher].last : NULL;
+	const struct got_event *g = recent_watcher(r, watcher).last;
 	size_t n = 0;
 
 	for (; g && n < most; g = g->before)
@@ -95,6 +119,7 @@ static void begin(struct recent *r, uint32_t world)
 	r->path = (struct path){0};
 	r->entries = (struct pvec){0};
 	r->nasked = 0;
+	r->highest_call = 0;
 	memset(r->asked, 0, sizeof r->asked);
 	r->read = 0;
 	r->world = world;
@@ -113,10 +138,12 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 			got(r, t->heap, next);
 		else if (next->kind == TRACE_REQUEST)
 			asks(r, next);
+		else if (next->kind == TRACE_REPLY)
+			replied(r, next);
 		else if (next->kind == TRACE_APPLY)
 			applied(r, t->heap, next);
 		else if (next->kind == TRACE_WATCH)
-			began(r, next);
+			connected(r, next);
 	}
 }
 

@@ -28,11 +28,15 @@ struct made {
 struct recent_watcher {
 	int64_t from;		      /* the revision after which it wanted to be told */
 	const struct got_event *last; /* in the world's heap */
+	unsigned moved_from;	      /* the member that it left last; 0: it never moved */
+	int64_t moved_ms;
 };
 
-/* A request on its way into the log: the id by which its entry knows it. */
+/* A call that has reached a member. */
 struct asked {
 	uint64_t id, number;
+	/* The end of the leader's log at its first arrival, and at its reply (0: none yet). */
+	uint64_t log_before, log_after;
 };
 
 enum { RECENT_EVENTS = 64, RECENT_ENTRIES = 4096, RECENT_REQUESTS = 64 };
@@ -45,12 +49,15 @@ struct recent {
 	VEC(struct recent_watcher) watchers; /* by number */
 	struct asked asked[RECENT_REQUESTS]; /* a ring */
 	unsigned nasked;
+	uint64_t highest_call; /* of them: a new call needs no search */
 };
 
 /* NULL: no member has applied it yet, or more than RECENT_ENTRIES have come since. */
 const struct made *recent_entry(const struct recent *r, uint64_t index);
-/* 0: it began before all that is known. */
-int64_t recent_watched_from(const struct recent *r, uint32_t watcher);
+/* NULL: it has reached no member, or more than RECENT_REQUESTS have come since. */
+const struct asked *recent_call(const struct recent *r, uint64_t id);
+/* All zeros for one that began before all that is known. */
+struct recent_watcher recent_watcher(const struct recent *r, uint32_t number);
 /* Puts the last `most` events of a watcher into out, newest first; returns how many there are. */
 size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
 		     size_t most);

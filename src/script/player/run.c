@@ -16,6 +16,7 @@
 #include <stdlib.h>
 
 #include "base/die.h"
+#include "cmd/screen_setting.h"
 
 enum {
 	POINT_EVERY = 8192,
@@ -187,7 +188,7 @@ static bool read_command(struct player *p, struct input *in)
 	bool ok = command_line_read(&p->line, input_text(in), &err);
 
 	buf_clear(&p->stage.sh->out);
-	in->row = p->line.row;
+	input_was_read(in, &p->line);
 	if (!ok)
 		print_mistake(p, in, &err);
 	return ok;

@@ -1,4 +1,4 @@
-/* Inside a player; only the files player*.c know it. */
+/* Inside a player; only the files of this folder know it. */
 #ifndef SCRIPT_PLAYER_STATE_H
 #define SCRIPT_PLAYER_STATE_H
 

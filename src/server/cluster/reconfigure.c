@@ -178,7 +178,7 @@ static uint64_t new_id(const struct member *m, const struct server_env *env, con
 
 static void propose_change(struct member *m, struct server_env *env, struct waiting *w)
 {
-	w->phase = WAIT_PROPOSE;
+	w->phase = AWAITS_PROPOSE;
 	server_cause_proposal(m, env, server_proposal(m, w->call, w->req));
 }
 
@@ -207,7 +207,7 @@ void server_change_members(struct member *m, struct server_env *env, struct wait
 		return;
 	}
 	if (w->req->kind == REQ_MEMBER_PROMOTE) {
-		w->phase = WAIT_PROMOTE;
+		w->phase = AWAITS_PROMOTE;
 		m->asks_leader = true;
 		return;
 	}
@@ -224,7 +224,7 @@ bool server_promote(struct member *leader, struct server_env *env, struct member
 {
 	struct waiting *w = server_waiting(from, call);
 
-	if (raft_role(leader->raft) != STATE_LEADER || !w || w->phase != WAIT_PROMOTE)
+	if (raft_role(leader->raft) != STATE_LEADER || !w || w->phase != AWAITS_PROMOTE)
 		return false;
 	/* A follower forwards no login: the leader refuses, and the follower asks again and again (etcd:
 	 * server.go, PromoteMember). */
@@ -236,7 +236,7 @@ bool server_promote(struct member *leader, struct server_env *env, struct member
 		return true;
 	}
 	/* The leader proposes; the reply is made where the request came in. */
-	w->phase = WAIT_APPLY;
+	w->phase = AWAITS_APPLY;
 	server_cause_proposal(leader, env, server_proposal(from, call, w->req));
 	return true;
 }
@@ -303,7 +303,7 @@ const struct response *server_apply_conf_change(struct member *m, struct server_
 
 static bool has_transferred(const struct member *m, const struct waiting *w)
 {
-	return w->req->kind == REQ_MOVE_LEADER && w->phase == WAIT_TRANSFER &&
+	return w->req->kind == REQ_MOVE_LEADER && w->phase == AWAITS_TRANSFER &&
 	       raft_lead(m->raft) == w->req->move_leader.target;
 }
 
@@ -327,7 +327,7 @@ void server_move_leader(struct member *m, struct server_env *env, struct waiting
 		server_reply_error(m, env, w, ERR_BAD_TRANSFEREE);
 		return;
 	}
-	w->phase = WAIT_TRANSFER;
+	w->phase = AWAITS_TRANSFER;
 	w->limit_ms = INT64_MAX;
 	raft_transfer_leader(m->raft, target->id);
 	server_transferred(m, env);

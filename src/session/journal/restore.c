@@ -9,6 +9,7 @@
  */
 #include "base/text_form.h"
 #include "session/files.h"
+#include "session/rows.h"
 #include "session/session_state.h"
 
 #include <string.h>
@@ -112,7 +113,7 @@ static bool run_command(struct restoring *g, const struct record *r)
 	player_interrupt_typed(g->s->player, UINT64_MAX);
 
 	g->commands += ok && !r->refused;
-	if (!ok && bytes_starts(buf_bytes(&r->text), BYTES("record "))) {
+	if (!ok && command_row_of(buf_bytes(&r->text)) == &cmd_record) {
 		buf_clear(&g->aside);
 		buf_put_bytes(&g->aside, buf_bytes(&g->why));
 		ok = true;

@@ -119,19 +119,6 @@ static void dispatch(struct world *w, struct call *c)
 	send_request(w, c);
 }
 
-static const char *keep_text(struct world *w, struct bytes text)
-{
-	size_t n = CALL_TEXT_MAX;
-
-	if (text.n <= n + sizeof "......")
-		return heap_dup(w->heap, text.p, text.n);
-	while (n < CALL_TEXT_MAX + 3 && (text.p[n] & 0xc0) == 0x80) /* the rest of a character */
-		n++;
-	char *kept = heap_dup(w->heap, text.p, n + 3);
-	memset(kept + n, '.', 3);
-	return kept;
-}
-
 uint64_t sim_call(struct world *w, const struct request *req, const struct call_options *o)
 {
 	struct call c = {.id = w->next_call++,
@@ -143,7 +130,6 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 
 	trim(w);
 	c.client = o->client ? heap_dup(w->heap, o->client, strlen(o->client)) : "kube-apiserver";
-	c.text = o->text.n ? keep_text(w, o->text) : NULL;
 	if (o->numbered && w->numbering)
 		c.number = w->next_number++;
 	c.deadline_ms =
@@ -166,19 +152,9 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 	return c.id;
 }
 
-/* The end of a member's log; of one that is down, what its disk has. */
-static uint64_t end_of_log(const struct member *m)
+static void note_before(struct call *c, const struct member *m)
 {
-	return m->raft ? raft_last_index(m->raft) : storage_last_index(&m->storage);
-}
-
-/* The numbers of the client pane: what the store and the log are when the request arrives. */
-static void note_before(struct world *w, struct call *c, const struct member *m)
-{
-	unsigned leader = world_counters_member(w);
-
-	c->rev_before = c->rev_after = m->store.current_rev;
-	c->log_before = c->log_after = end_of_log(world_member(w, leader));
+	c->rev_before = m->store.current_rev;
 	c->term = m->applied_term;
 }
 
@@ -207,7 +183,7 @@ void client_arrive(struct world *w, unsigned member, uint64_t call)
 	struct server_env env =
 	    request_is_conf_change(c->req) ? roster_env(w, m->number, active) : sim_env(w);
 	if (!c->arrived)
-		note_before(w, c, m);
+		note_before(c, m);
 	c->arrived = true;
 	observe_request(w, c, m->number);
 	server_request(m, &env, call, c->req);
@@ -216,8 +192,6 @@ void client_arrive(struct world *w, unsigned member, uint64_t call)
 
 static void finish(struct world *w, struct call *c, const struct response *r)
 {
-	unsigned leader = world_counters_member(w);
-
 	c->state = CALL_DONE;
 	agenda_remove(&w->index.limits, c->id);
 	latest_add(&w->calls_ended, c->id);
@@ -225,12 +199,9 @@ static void finish(struct world *w, struct call *c, const struct response *r)
 	c->done_event = w->events;
 	c->response = r;
 	if (!c->arrived)
-		note_before(w, c, world_member(w, leader));
-	if (!r->error && r->header.revision)
-		c->rev_after = r->header.revision;
+		note_before(c, world_member(w, world_counters_member(w)));
 	if (r->header.raft_term)
 		c->term = r->header.raft_term;
-	c->log_after = end_of_log(world_member(w, leader));
 	observe_reply(w, c);
 	if (c->answered)
 		c->answered(w, c);

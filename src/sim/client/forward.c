@@ -90,12 +90,12 @@ static void reach_leader(struct world *w, const struct forward *f, struct waitin
 	at->forwarded = false;
 	if (!member_up(leader) || link_is_cut(w, f->from, f->to))
 		return;
-	if (at->phase == WAIT_PROMOTE) {
+	if (at->phase == AWAITS_PROMOTE) {
 		ask_leader_to_promote(w, leader, m, f->call);
 		return;
 	}
 	struct forward back = *f;
-	back.answer = at->phase == WAIT_LEASE ? ask_lessor(w, leader, m, at) : NULL;
+	back.answer = at->phase == AWAITS_LEASE ? ask_lessor(w, leader, m, at) : NULL;
 	if (back.answer)
 		send(w, at, &back);
 	else
@@ -121,7 +121,7 @@ void forward_arrive(struct world *w, const struct forward *f)
 
 static bool is_for_leader(const struct waiting *at)
 {
-	return (at->phase == WAIT_LEASE || at->phase == WAIT_PROMOTE) && !at->forwarded;
+	return (at->phase == AWAITS_LEASE || at->phase == AWAITS_PROMOTE) && !at->forwarded;
 }
 
 void client_answer_leases(struct world *w, struct member *m)
@@ -131,7 +131,7 @@ void client_answer_leases(struct world *w, struct member *m)
 	m->asks_leader = false;
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *at = &m->waiting.v[i];
-		m->asks_leader |= at->phase == WAIT_LEASE || at->phase == WAIT_PROMOTE;
+		m->asks_leader |= at->phase == AWAITS_LEASE || at->phase == AWAITS_PROMOTE;
 		unsigned leader = is_for_leader(at) ? whom_to_ask(w, m, at) : 0;
 		if (!leader || !member_up(world_member(w, leader)) ||
 		    !net_connected(w, m->number, leader))
@@ -142,7 +142,7 @@ void client_answer_leases(struct world *w, struct member *m)
 					       .from = m->number,
 					       .to = leader,
 					       .life = m->life});
-		} else if (at->phase == WAIT_PROMOTE) {
+		} else if (at->phase == AWAITS_PROMOTE) {
 			ask_leader_to_promote(w, world_member(w, leader), m, at->call);
 		} else {
 			const struct response *r = ask_lessor(w, world_member(w, leader), m, at);

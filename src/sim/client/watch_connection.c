@@ -110,11 +110,8 @@ void watch_client_reconnect(struct world *w, struct watch_client *c)
 	if (c->told_created && c->seen)
 		c->from = watch_client_resumes_from(w, c);
 	watch_client_connect(w, c);
-	if (c->at != was) {
-		c->moved_from = was;
-		c->moved_ms = w->now_ms;
-		observe_watch(w, c, WATCH_MOVED, c->from);
-	}
+	if (c->at != was)
+		observe_moved(w, c, was);
 }
 
 void watch_client_wait_for_leader(struct world *w, struct watch_client *c)

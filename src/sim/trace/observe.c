@@ -70,11 +70,20 @@ bool observe_after(struct world *w, struct member *m, const struct observed *bef
 	return role;
 }
 
+/* Where the leader's log ends; of a member that is down, what its disk has. */
+static uint64_t end_of_log(const struct world *w)
+{
+	const struct member *m = world_member(w, world_counters_member(w));
+
+	return m->raft ? raft_last_index(m->raft) : storage_last_index(&m->storage);
+}
+
 void observe_request(struct world *w, const struct call *c, unsigned member)
 {
 	record(w, TRACE_STORY, .kind = TRACE_REQUEST, .member = (uint8_t)member, .a = c->number,
-	       .b = c->id, .c = c->state == CALL_DONE, .p = c->req, .client = c->client,
-	       .leads = member == world_leader(w), .quorum = (uint8_t)world_quorum(w));
+	       .b = c->id, .c = c->state == CALL_DONE, .d = end_of_log(w), .p = c->req,
+	       .client = c->client, .leads = member == world_leader(w),
+	       .quorum = (uint8_t)world_quorum(w));
 }
 
 void observe_step(struct world *w, enum trace_step step, unsigned member, const void *p)
@@ -238,7 +247,7 @@ void observe_log(struct world *w, const struct member *m, const char *fmt, ...)
 void observe_reply(struct world *w, const struct call *c)
 {
 	record(w, TRACE_STORY, .kind = TRACE_REPLY, .member = c->at, .a = c->number, .b = c->id,
-	       .p = c->response);
+	       .d = end_of_log(w), .p = c->response);
 }
 
 void observe_event(struct world *w, const struct watch_client *c, const struct event *e)
@@ -263,6 +272,12 @@ void observe_watch(struct world *w, const struct watch_client *c, enum watch_new
 {
 	record(w, TRACE_STORY, .kind = TRACE_WATCH, .member = c->at, .a = c->number, .b = news,
 	       .c = (uint64_t)rev);
+}
+
+void observe_moved(struct world *w, const struct watch_client *c, unsigned from)
+{
+	record(w, TRACE_STORY, .kind = TRACE_WATCH, .member = c->at, .a = c->number,
+	       .b = WATCH_MOVED, .c = (uint64_t)c->from, .d = from);
 }
 
 void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news news,

@@ -28,6 +28,7 @@ void observe_stall(struct world *w, const struct watch_client *c);
 void observe_progress(struct world *w, const struct watch_client *c, int64_t rev);
 void observe_watch(struct world *w, const struct watch_client *c, enum watch_news news,
 		   int64_t rev);
+void observe_moved(struct world *w, const struct watch_client *c, unsigned from);
 void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news news,
 		   int64_t seconds);
 void observe_truncate(struct world *w, struct member *m, const struct message *msg);

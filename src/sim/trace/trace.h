@@ -18,7 +18,7 @@
 enum trace_kind {
 	/* level story */
 	TRACE_REQUEST, /* call a (its id: b) arrives at member; c: its client has given up; p:
-			  struct request */
+			  struct request; d: end of the leader's log */
 	TRACE_APPEND,  /* entries a..b of term c handed to the WAL; p: first entry */
 	TRACE_FSYNC,  /* the WAL of member is durable up to index a; 0: only its hard state, term b,
 			 vote c; d: a snapshot is */
@@ -29,12 +29,12 @@ enum trace_kind {
 	TRACE_APPLY,  /* entry a (p; NULL: a snapshot up to a) applied; b: revision afterwards, c:
 			 revision before */
 	TRACE_REPLY,  /* call a (its id: b) answered by member (0: by its own limit); p: struct
-			 response */
+			 response; d: end of the leader's log */
 	TRACE_EVENT,  /* watcher a got an event; p: struct event; b: its revision */
 	TRACE_ROLE,   /* a: enum raft_state, b: term, c: leader's id, d: end of the log */
 	TRACE_LEASE,  /* lease a; b: enum lease_news; c: seconds, of one revoked 1 if it ran out */
 	TRACE_TRUNCATE, /* entries a..b of term c thrown away by member */
-	TRACE_WATCH,	/* watcher a; b: enum watch_news; c: revision */
+	TRACE_WATCH,	/* watcher a; b: enum watch_news; c: revision; d: member that it left */
 	TRACE_FAULT,	/* fault; peer: other member or 0; p: a text or NULL; b, c: see its print */
 	/* level raft */
 	TRACE_LOG, /* p: NUL-terminated line of raft's own log, in the heap */
