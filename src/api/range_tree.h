@@ -26,7 +26,7 @@ struct range_tree {
 size_t range_tree_count(const struct range_tree *t);
 /* The i-th item by key and id, from 0; i must be below the count. */
 const struct range_item *range_tree_at(const struct range_tree *t, size_t i);
-/* Of the items that begin at the key the one with the lowest id; NULL: there is none. */
+/* Returns the item with the lowest id that begins at the key; NULL: there is none. */
 const struct range_item *range_tree_find(const struct range_tree *t, struct bytes key);
 /* Appends the ids of the items whose range holds the key. */
 void range_tree_match(const struct range_tree *t, struct bytes key, id_list *out);

@@ -113,7 +113,7 @@ struct outcome model_apply(struct model *m, const struct entry *e, const struct 
 /* How it is now, as if an entry had changed nothing. */
 struct outcome model_outcome(const struct model *m);
 
-/* Of the model itself (model.c, model_from.c): a change is there; its revision is complete. */
+/* model.c and model_from.c call these after each change, and when a revision is complete. */
 void model_count(struct model *m, const struct version *v);
 void model_end_revision(struct model *m);
 

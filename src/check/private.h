@@ -159,7 +159,7 @@ void check_lease_reply(struct checker *c, const struct world *w, const struct ca
 void check_leases(struct checker *c, const struct member *m, const struct fact *f);
 
 /* watch.c */
-/* Those that have changed since the last look, or all. */
+/* Checks the watchers that have changed since the last look, or all. */
 void check_watches(struct checker *c, const struct world *w, bool all);
 void check_watches_end(struct checker *c, const struct world *w);
 

@@ -467,7 +467,7 @@ void check_messages(struct checker *c, const struct world *w)
 {
 	uint64_t newer = w->nflights - c->nflights;
 
-	/* Those that were sent just now are not the last ones where a link is slow. */
+	/* With a slow link, the messages sent just now need not be last in the queue. */
 	for (size_t i = w->net.n; newer && i-- > w->net_head;) {
 		if (w->net.v[i].number <= c->nflights)
 			continue;

@@ -22,7 +22,7 @@ void rules_begin(struct shell *s)
 	s->checker = s->w->cfg.check == CHECK_STEP ? check_new(s->w) : NULL;
 }
 
-/* Whoever has switched a mistake on hears when it ends a member: no command of theirs did. */
+/* Tells the person when a `bug` ends a member, since no command did that. */
 static void tell_panics(struct shell *s)
 {
 	unsigned ended = 0;

@@ -44,7 +44,7 @@ static const struct flag_row scale_flags[LOAD_FLAGS] =
 
 extern const struct command_row cmd_check_datascale;
 
-/* Of s, m, l and xl: writes a second in perf, writes in all in datascale; clients. */
+/* The loads s, m, l and xl: writes a second in perf, writes in all in datascale; clients. */
 static const struct model {
 	const char *name, *full_name;
 	uint32_t rate, perf_clients, total, scale_clients;

@@ -55,7 +55,7 @@ const struct known_error *error_by_part(struct bytes text)
 		for (size_t k = 0; k < ERROR_FORMS && e->says[k]; k++) {
 			if (!part_holds(e->says[k], text, &letters))
 				continue;
-			/* Of "etcdserver: permission denied" most leave out the first word. */
+			/* Most people leave out the "etcdserver: " of an error. */
 			if (letters == text.n + strlen(OF_SERVER) &&
 			    strncmp(e->says[k], OF_SERVER, strlen(OF_SERVER)) == 0)
 				return e;

@@ -104,7 +104,7 @@ void profile_draw(struct config *c, struct plan *plan, const struct seed_options
 	}
 }
 
-/* Those that may be drawn; the rest has its default. */
+/* A seed draws these settings; the others keep their defaults. */
 static const char *const settings[] = {"election",
 				       "pre-vote",
 				       "check-quorum",

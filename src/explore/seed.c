@@ -111,7 +111,7 @@ static void settle_do(struct run *r, struct seed *s, struct place *at, struct ac
 	vec_push(&s->settling, a);
 }
 
-/* Those too whose end was set for later (kill --at). */
+/* Starts every member that is down, also one that `kill --at` has struck meanwhile. */
 static void start_all(struct run *r, struct seed *s, struct place *at)
 {
 	for (unsigned i = 1; i <= r->w->nmembers; i++) {

@@ -26,7 +26,7 @@ static void add_holder(variants *list, size_t source, const struct log_entry *e)
 	list->v[i].of[source] = e;
 }
 
-/* Those that were lost come first.  The caller frees the list. */
+/* Lists the entries at an index, lost ones first.  The caller frees the list. */
 static variants variants_at(const struct inspector *in, uint64_t index)
 {
 	variants list = {0};

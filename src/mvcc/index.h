@@ -50,7 +50,7 @@ struct row_memo {
 	struct index_span *first; /* its index if it was empty: other empty stores join that */
 };
 
-/* Of the chain that begins with r the newest row that the store has; NULL: none. */
+/* Returns the newest row that the store has, of r and its key's older rows; NULL: none. */
 const struct row *store_index_own_row(const struct store_index *x, const struct row *r);
 
 /* The newest row of the key, a tombstone too; NULL: none. */

@@ -286,7 +286,7 @@ static size_t count_lines(const struct scene *s, int w)
 	return n;
 }
 
-/* Of watchers, and of leases, the newest so many compete for the rows: of the list, of the sheet. */
+/* Only so many of the newest watchers, and leases, compete for rows: in the list, on the sheet. */
 enum { LINES_MAX = 200, FACTS_MAX = 24 };
 
 /* Returns the number of watchers and leases that there was no room for. */

@@ -69,7 +69,7 @@ struct election_answer {
 
 extern const struct schema schema_watch_request, schema_watch_answer, schema_snapshot_answer,
     schema_word_answer, schema_campaign_answer, schema_leader_answer;
-/* Of a service from RPC_LOCK on. */
+/* The service must be RPC_LOCK or a later one. */
 const struct schema *schema_recipe_request(enum rpc_service service);
 
 #endif

@@ -58,7 +58,7 @@ static bool read_choice(struct reader *r, const char *const *choices, struct byt
 	return false;
 }
 
-/* Of a range it reads the key. */
+/* Reads one field from a word; for a range, its key. */
 static bool read_field(struct reader *r, const struct part *p, struct bytes word, void *field)
 {
 	if (p->type == PART_BOOL)

@@ -7,7 +7,7 @@
 #include "serve/passwords.h"
 
 enum { TOKENS_MAX = 65536, TOKEN_TTL_MS = 300000, DIGITS = 32 };
-/* Of a member that does not run now: it learns of the login when it catches up. */
+/* A member that does not run now learns of the login when it catches up. */
 #define NEXT_LIFE UINT32_MAX
 
 const char *tokens_issue(struct tokens *t, const struct world *w, unsigned member,

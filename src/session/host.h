@@ -1,4 +1,4 @@
-/* Who runs a session for real clients (src/serve).  The session and the screen know only this.
+/* A host runs a session for real clients (src/serve).  The session and the screen know only this.
  *
  * With a host the cluster moves by itself.  The end of the player's branch is the present, where
  * clients live; every other position is a look back, during which they wait.

@@ -93,7 +93,7 @@ size_t session_demos(struct session *s, const struct demo **list);
 /* Counts the scripts and demos that have taken the player's place. */
 unsigned session_loads(const struct session *s);
 
-/* Who draws for `export FILE`: form is "txt", "ans", "svg", "cast",
+/* The function that draws for `export FILE`: form is "txt", "ans", "svg", "cast",
  * or "sheet.txt" ... for all that has happened; false: there is no such
  * picture. */
 typedef bool session_export(void *arg, const char *form, struct buf *out);

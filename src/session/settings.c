@@ -130,7 +130,7 @@ static bool write_all(const struct settings *s, const char *path, struct buf *er
 	return ok;
 }
 
-/* Who has the folder's lock is the only one to read and write the file; a file system without locks
+/* Only the process with the folder's lock reads and writes the file; a file system without locks
  * does without. */
 static int lock_folder(const char *folder)
 {

@@ -1,4 +1,4 @@
-/* Who acts in a world besides its members and the viewer: API servers, controllers, kubelets.
+/* Actors act in a world besides its members and the viewer: API servers, controllers, kubelets.
  *
  * An actor is a client of etcd like any other: it calls and watches, and acts when its time has
  * come. Its state belongs to the world, is copied with it, and so goes back in time.  A kind of

@@ -89,7 +89,7 @@ bool disk_lets_join(struct world *w, struct member *m, bool existing)
 
 	if (!existing && is_bootstrapped(w, m, peer))
 		return refuse(w, m, already_bootstrapped(w, m));
-	/* Who was added was told that its cluster exists. */
+	/* An added member was told that its cluster exists. */
 	if (existing || !roster_is_first(w, m->number))
 		return joins_existing(w, m, peer);
 	roster_boot_again(w, m->number); /* nobody says that it has run */

@@ -76,7 +76,7 @@ void world_free(struct world *w)
 	free(w);
 }
 
-/* Who leads the cluster that lives now comes before whoever leads what is left of another. */
+/* A leader of the newest cluster comes before a leader of what is left of an older one. */
 static bool leads_before(const struct world *w, const struct member *a, const struct member *b)
 {
 	if (a->cluster != b->cluster)

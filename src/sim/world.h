@@ -180,7 +180,7 @@ struct watch_note {
 	bool unsure;	  /* NOTE_PROGRESS: see struct watch_response */
 };
 
-/* Somebody who acts by himself (sim/actor.h). */
+/* A program that acts by itself (sim/actor.h). */
 struct actor {
 	const struct actor_kind *kind; /* NULL: it has been killed */
 	uint32_t number;	       /* from 1 on; it stays its own */

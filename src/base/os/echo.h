@@ -4,8 +4,8 @@
 
 #include <stdbool.h>
 
-/* Of the terminal that is standard input; nothing if it is none.  Whatever ends the program puts it
- * right. */
+/* Sets the echo of standard input, if that is a terminal.  The program restores it however it
+ * ends. */
 void echo_hide(bool on);
 
 #endif

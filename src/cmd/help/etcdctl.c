@@ -162,7 +162,7 @@ static void put_commands(struct buf *out, const char *group, unsigned version)
 	buf_putc(out, '\n');
 }
 
-/* Of the group itself: --help, and what its rows have of it. */
+/* The group's own flags: --help, and those that its rows mark as of_group. */
 static void put_group_flags(struct buf *out, const char *group, unsigned version)
 {
 	const struct command_row *rows[GROUP_ROWS_MAX];

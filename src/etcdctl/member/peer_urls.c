@@ -57,7 +57,7 @@ static bool is_port(struct bytes colon_port)
 	return colon_port.n == 0 || colon_port.p[0] == ':';
 }
 
-/* Of the bytes that may be written as %XX, a host has only those that are not ASCII, and %. */
+/* A host may use %XX only for % and for bytes that are not ASCII. */
 static bool is_escape(struct bytes s)
 {
 	return s.n >= 3 && isxdigit((unsigned char)s.p[1]) && isxdigit((unsigned char)s.p[2]) &&

@@ -20,7 +20,7 @@ struct digest {
 	} known[DIGEST_KNOWN];
 };
 
-/* Of all that decides the future of a world and its picture: equal worlds have equal hashes. */
+/* Hashes all that decides the future of a world: equal worlds have equal hashes. */
 uint64_t world_hash(const struct world *w);
 
 void digest_add(struct digest *d, uint64_t v);

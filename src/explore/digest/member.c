@@ -21,7 +21,7 @@ static void process(struct digest *d, const struct member *m)
 	digest_add(d, m->bugs);
 }
 
-/* Of a clock that is right: how far it is ahead. */
+/* A clock at the right rate counts only with how far it is ahead. */
 static void its_clock(struct digest *d, const struct clock *c)
 {
 	digest_int(d, c->rate_ppm);

@@ -36,7 +36,7 @@ struct input {
 struct checkpoint {
 	struct player_position at;
 	uint64_t work;
-	/* Of the trace, which is not part of a world. */
+	/* Where the trace stood: a world does not hold it. */
 	uint64_t ntrace, trace_event;
 	int64_t trace_ms;
 	enum trace_level level;

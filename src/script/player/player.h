@@ -156,7 +156,7 @@ void player_set_title(struct player *p, const char *title);
 const char *player_question(const struct player *p);
 const char *player_narration(const struct player *p);
 const char *player_answer(const struct player *p);
-/* Of the next step: a question is asked before it; "" if there is none. */
+/* The question before the next step; "" if there is none. */
 const char *player_next_question(const struct player *p);
 const char *player_next_answer(const struct player *p);
 /* "" or what to say when nothing is left to step to: "This is the end of branch b: `branch main`

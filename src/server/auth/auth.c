@@ -361,7 +361,7 @@ static bool covers(struct walk w, struct key_range r)
 {
 	struct place at = {.key = r.key};
 
-	/* Of a range that is empty or runs backwards etcd's intervals ask for its first key. */
+	/* etcd checks only the first key of a range that is empty or runs backwards. */
 	if (r.end.n == 0 || (!is_open(r.end) && bytes_cmp(r.end, r.key) <= 0))
 		return farthest(w, at) != NULL;
 	while (is_open(r.end) || compare_place(at, r.end) < 0) {

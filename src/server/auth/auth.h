@@ -60,7 +60,7 @@ enum error auth_check_password(const struct auth *a, struct bytes user, struct b
 
 /* These return why the user is refused; ERR_NONE while authentication is off. */
 enum error auth_check_admin(const struct auth *a, struct bytes user);
-/* Of an entry: most changes of users and roles are for administrators. */
+/* Checks an entry as it is applied: most changes of users and roles are for administrators. */
 enum error auth_check_admin_entry(const struct auth *a, const struct request *req);
 /* The keys that a put, delete, range or transaction touches.  revision: of the member that took it;
  * heard: its answer is (see server_is_heard). */

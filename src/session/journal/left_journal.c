@@ -215,7 +215,7 @@ static void name_others(struct left_journal *taken, found_list *found)
 		buf_printf(&taken->others, " and %zu more", found->n - NAMED_MAX - 1);
 }
 
-/* Of two journals the newer one stays in *best. */
+/* Keeps the newer of two journals in *best. */
 static void choose(struct left_journal *best, struct left_journal *l, found_list *found)
 {
 	struct found f = {.changed = l->changed};

@@ -102,7 +102,7 @@ static void put_lease_request(struct trace_line *out, const struct request *q)
 		put_format(out, " ttl %lld", (long long)q->grant.ttl);
 }
 
-/* Those of which the name says all. */
+/* Requests that are printed by their name alone. */
 static const char *const plain_requests[REQ_KIND_COUNT] = {
     [REQ_TXN] = "txn",
     [REQ_LEASE_LEASES] = "lease list",
