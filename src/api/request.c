@@ -49,3 +49,40 @@ bool request_is_write(const struct request *r)
 		return request_is_conf_change(r) || request_is_auth(r); /* lists and gets too */
 	}
 }
+
+int64_t compare_number(const struct row *r, enum compare_target target)
+{
+	if (!r)
+		return 0; /* a key that does not exist has version, create and mod 0, no lease */
+	switch (target) {
+	case COMPARE_VERSION:
+		return r->version;
+	case COMPARE_CREATE:
+		return row_create(r);
+	case COMPARE_MOD:
+		return r->main;
+	default:
+		return row_lease(r);
+	}
+}
+
+bool compare_holds(const struct compare *c, const struct row *r)
+{
+	if (c->target == COMPARE_VALUE && !r)
+		return false;
+	int64_t n = compare_number(r, c->target);
+	int order = c->target == COMPARE_VALUE ? bytes_cmp(row_value(r), c->value)
+					       : (n > c->number) - (n < c->number);
+
+	switch (c->result) {
+	case COMPARE_EQUAL:
+		return order == 0;
+	case COMPARE_NOT_EQUAL:
+		return order != 0;
+	case COMPARE_GREATER:
+		return order > 0;
+	case COMPARE_LESS:
+		return order < 0;
+	}
+	return false;
+}

@@ -279,4 +279,9 @@ struct response {
 	};
 };
 
+/* The number of a row that a compare looks at, and its result (etcd: apply.go, compareKV).  r NULL:
+ * the key does not exist. */
+int64_t compare_number(const struct row *r, enum compare_target target);
+bool compare_holds(const struct compare *c, const struct row *r);
+
 #endif

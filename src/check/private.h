@@ -124,9 +124,7 @@ static inline const struct fact *fact_at(const struct checker *c, uint64_t index
 	return pvec_get(&c->facts, index);
 }
 
-/* raft.c: what is known of an entry that some log has or had. */
-const struct seen_entry *check_seen_entry(const struct checker *c, const struct entry *e);
-/* What has become durable; then a member after an event, by the rules of the Raft paper. */
+/* raft.c: what has become durable; then a member after an event, by the rules of the Raft paper. */
 void check_disk(struct checker *c, const struct world *w, unsigned number);
 void check_raft(struct checker *c, const struct world *w, unsigned number);
 /* An entry is committed, in this term. */

@@ -21,7 +21,8 @@ static bool same_entry(const struct entry *a, const struct entry *b)
 
 /* ---- Log Matching ---- */
 
-const struct seen_entry *check_seen_entry(const struct checker *c, const struct entry *e)
+/* What is known of an entry that some log has or had. */
+static const struct seen_entry *check_seen_entry(const struct checker *c, const struct entry *e)
 {
 	const struct seen_entry *s =
 	    e->index < c->entries.end ? pvec_get(&c->entries, e->index) : NULL;

@@ -313,9 +313,7 @@ bool command_arguments(struct shell *s, struct job *j, const struct parsed *p, s
 {
 	if (p->args.n >= least && p->args.n <= most)
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "usage: %s; for example: %s", j->row->usage,
-		     j->row->example);
-	return false;
+	return command_refuse(s, j, "usage: %s; for example: %s", j->row->usage, j->row->example);
 }
 
 bool command_lease(struct shell *s, struct job *j, struct bytes text, int64_t *id)

@@ -26,6 +26,8 @@ void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv)
 /* Prints "Error: " and the text, and ends the job.  The text is kept for `why`. */
 void command_fail(struct shell *s, struct job *j, enum exit_status status, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
+/* The same for bad arguments, as an expression that is false: `return command_refuse(...)`. */
+#define command_refuse(s, j, ...) (command_fail(s, j, STATUS_BAD_ARGS, __VA_ARGS__), false)
 /* The same with a text in the shell's scratch.message, which may hold any bytes. */
 void command_fail_message(struct shell *s, struct job *j, enum exit_status status);
 

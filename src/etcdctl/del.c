@@ -39,24 +39,18 @@ bool del_operation(struct shell *s, struct job *j, const struct parsed *p, struc
 	bool prefix = flag_bool(p, DEL_PREFIX), from_key = flag_bool(p, DEL_FROM_KEY);
 
 	req->kind = REQ_DELETE_RANGE;
-	if (p->args.n == 0 || p->args.n > 2) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
+	if (p->args.n == 0 || p->args.n > 2)
+		return command_refuse(
+		    s, j,
 		    "del command needs one argument as key and an optional argument as range_end");
-		return false;
-	}
-	if (prefix && from_key) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "`--prefix` and `--from-key` cannot be set at the same time, choose one");
-		return false;
-	}
-	if (p->args.n > 1 && (prefix || from_key)) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "too many arguments, only accept one argument when `--prefix` or "
-			     "`--from-key` is set");
-		return false;
-	}
+	if (prefix && from_key)
+		return command_refuse(
+		    s, j, "`--prefix` and `--from-key` cannot be set at the same time, choose one");
+	if (p->args.n > 1 && (prefix || from_key))
+		return command_refuse(
+		    s, j,
+		    "too many arguments, only accept one argument when `--prefix` or "
+		    "`--from-key` is set");
 	req->del.prev_kv = flag_bool(p, DEL_PREV_KV);
 	req->del.range = prefix	    ? command_prefix(s, p->args.v[0])
 			 : from_key ? command_from_key(s, p->args.v[0])

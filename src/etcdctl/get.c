@@ -162,32 +162,24 @@ bool get_operation(struct shell *s, struct job *j, const struct parsed *p, struc
 	bool prefix = flag_bool(p, GET_PREFIX), from_key = flag_bool(p, GET_FROM_KEY);
 
 	req->kind = REQ_RANGE;
-	if (p->args.n == 0) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
+	if (p->args.n == 0)
+		return command_refuse(
+		    s, j,
 		    "get command needs one argument as key and an optional argument as range_end");
-		return false;
-	}
-	if (prefix && from_key) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "`--prefix` and `--from-key` cannot be set at the same time, choose one");
-		return false;
-	}
-	if (flag_bool(p, GET_KEYS_ONLY) && flag_bool(p, GET_COUNT_ONLY)) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
+	if (prefix && from_key)
+		return command_refuse(
+		    s, j, "`--prefix` and `--from-key` cannot be set at the same time, choose one");
+	if (flag_bool(p, GET_KEYS_ONLY) && flag_bool(p, GET_COUNT_ONLY))
+		return command_refuse(
+		    s, j,
 		    "`--keys-only` and `--count-only` cannot be set at the same time, choose one");
-		return false;
-	}
 	if (!read_consistency(s, j, flag_text(p, GET_CONSISTENCY), &range->serializable))
 		return false;
-	if (p->args.n > 1 && (prefix || from_key)) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "too many arguments, only accept one argument when `--prefix` or "
-			     "`--from-key` is set");
-		return false;
-	}
+	if (p->args.n > 1 && (prefix || from_key))
+		return command_refuse(
+		    s, j,
+		    "too many arguments, only accept one argument when `--prefix` or "
+		    "`--from-key` is set");
 	range->limit = flag_int(p, GET_LIMIT);
 	range->revision = flag_int(p, GET_REV) > 0 ? flag_int(p, GET_REV) : 0;
 	range->keys_only = flag_bool(p, GET_KEYS_ONLY);

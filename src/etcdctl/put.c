@@ -49,16 +49,12 @@ bool put_operation(struct shell *s, struct job *j, const struct parsed *p, struc
 
 	req->kind = REQ_PUT;
 	put->ignore_value = flag_bool(p, PUT_IGNORE_VALUE);
-	if (p->args.n > 1 && put->ignore_value) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "put command needs only 1 argument when 'ignore-value' is set");
-		return false;
-	}
-	if (p->args.n == 0 || (p->args.n == 1 && !put->ignore_value)) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "put command needs 1 argument and input from stdin or 2 arguments");
-		return false;
-	}
+	if (p->args.n > 1 && put->ignore_value)
+		return command_refuse(
+		    s, j, "put command needs only 1 argument when 'ignore-value' is set");
+	if (p->args.n == 0 || (p->args.n == 1 && !put->ignore_value))
+		return command_refuse(
+		    s, j, "put command needs 1 argument and input from stdin or 2 arguments");
 	if (!put_lease(s, j, flag_text(p, PUT_LEASE), &put->lease))
 		return false;
 	put->prev_kv = flag_bool(p, PUT_PREV_KV);

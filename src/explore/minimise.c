@@ -32,7 +32,8 @@ static _Noreturn void child(struct seed *s, bool check, int fd)
 	_exit(write(fd, &r, sizeof r) == (ssize_t)sizeof r ? 0 : 3);
 }
 
-struct verdict seed_try(struct seed *s, bool check)
+/* Runs a seed in a child, so that a crash is a result too. */
+static struct verdict seed_try(struct seed *s, bool check)
 {
 	struct verdict v = {0};
 	int fd[2], status = 0;

@@ -11,9 +11,6 @@ struct verdict {
 	struct seed_result result;
 };
 
-/* Runs a seed in a child, so that a crash is a result too. */
-struct verdict seed_try(struct seed *s, bool check);
-
 /* Leaves out actions and events as long as the run still fails in the same way.  The verdict is
  * that of what is left. */
 struct verdict seed_minimise(struct seed *s, bool check);

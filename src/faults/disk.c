@@ -80,9 +80,8 @@ static bool read_lose(struct shell *s, struct job *j, const struct parsed *p, st
 	for (size_t i = 0; i <= LOSE_PART; i++)
 		if (bytes_is(w, lose_names[i]))
 			return c->lose = (enum lose_unsynced)i, true;
-	command_fail(s, j, STATUS_BAD_ARGS, "--lose-unsynced=%.*s: all, none and part exist",
-		     (int)w.n, w.p);
-	return false;
+	return command_refuse(s, j, "--lose-unsynced=%.*s: all, none and part exist", (int)w.n,
+			      w.p);
 }
 
 static bool read_tail(struct shell *s, struct job *j, const struct parsed *p, size_t flag,
@@ -93,9 +92,8 @@ static bool read_tail(struct shell *s, struct job *j, const struct parsed *p, si
 	*out = (uint32_t)n;
 	if (!is_given(p, flag) || (n >= 1 && n <= INT32_MAX))
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "--%s=%lld: a number of bytes, 1 or more",
-		     flags[flag].name, (long long)n);
-	return false;
+	return command_refuse(s, j, "--%s=%lld: a number of bytes, 1 or more", flags[flag].name,
+			      (long long)n);
 }
 
 static bool read_damage(struct shell *s, struct job *j, const struct parsed *p,
@@ -106,19 +104,14 @@ static bool read_damage(struct shell *s, struct job *j, const struct parsed *p,
 	c->flip_wal = bytes_is(flip, "wal");
 	c->flip_db = bytes_is(flip, "db");
 	c->wipe = flag_bool(p, DISK_WIPE);
-	if (is_given(p, DISK_FLIP) && !c->flip_wal && !c->flip_db) {
-		command_fail(s, j, STATUS_BAD_ARGS, "--flip=%.*s: wal and db exist", (int)flip.n,
-			     flip.p);
-		return false;
-	}
+	if (is_given(p, DISK_FLIP) && !c->flip_wal && !c->flip_db)
+		return command_refuse(s, j, "--flip=%.*s: wal and db exist", (int)flip.n, flip.p);
 	if (!read_tail(s, j, p, DISK_ZERO_TAIL, &c->zero_tail) ||
 	    !read_tail(s, j, p, DISK_CUT_TAIL, &c->cut_tail))
 		return false;
 	if (c->flip_wal + c->flip_db + c->wipe + !!c->zero_tail + !!c->cut_tail <= 1)
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "one of --flip, --zero-tail, --cut-tail and --wipe at a time");
-	return false;
+	return command_refuse(s, j, "one of --flip, --zero-tail, --cut-tail and --wipe at a time");
 }
 
 static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
@@ -133,11 +126,10 @@ static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
 				  .full = flag_bool(p, DISK_FULL)};
 	if (any)
 		return read_delay(s, j, p, c) && read_lose(s, j, p, c) && read_damage(s, j, p, c);
-	command_fail(
-	    s, j, STATUS_BAD_ARGS,
+	return command_refuse(
+	    s, j,
 	    "disk says what happens to a disk: --delay=20ms, --full, --lose-unsynced=part, "
 	    "--flip, --wipe ...; show disk says how it is");
-	return false;
 }
 
 /* A file of the world's own disk: a snapshot. */

@@ -25,10 +25,8 @@ static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill
 	for (int i = KILL_NOW; i <= KILL_REPLY; i++)
 		if (bytes_is(w, kill_point_name((enum kill_point)i)))
 			return *at = (enum kill_point)i, true;
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "--at=%.*s: append, fsync, send, commit, apply and reply exist", (int)w.n,
-		     w.p);
-	return false;
+	return command_refuse(s, j, "--at=%.*s: append, fsync, send, commit, apply and reply exist",
+			      (int)w.n, w.p);
 }
 
 /* Can the member be killed, or restarted? False: the job has failed. */
@@ -41,20 +39,16 @@ static bool is_possible(struct shell *s, struct job *j, unsigned m, bool want_up
 				     "S%u is down already: restart S%u brings it back", m, m);
 		return !want_up;
 	case MEMBER_UNSTARTED:
-		command_fail(s, j, STATUS_BAD_ARGS, "S%u has not been started: start S%u does it",
-			     m, m);
-		return false;
+		return command_refuse(s, j, "S%u has not been started: start S%u does it", m, m);
 	case MEMBER_REMOVED:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u has been permanently removed from the cluster: it stops again "
-			     "at once, member add S%u comes first",
-			     m, m);
-		return false;
+		return command_refuse(
+		    s, j,
+		    "S%u has been permanently removed from the cluster: it stops again "
+		    "at once, member add S%u comes first",
+		    m, m);
 	case MEMBER_ABSENT:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u does not belong to the cluster: member add S%u comes first", m,
-			     m);
-		return false;
+		return command_refuse(
+		    s, j, "S%u does not belong to the cluster: member add S%u comes first", m, m);
 	case MEMBER_PAUSED:
 		if (!want_up)
 			command_fail(s, j, STATUS_BAD_ARGS,
@@ -150,9 +144,8 @@ static bool read_state(struct shell *s, struct job *j, struct bytes w, bool *exi
 	*existing = bytes_is(w, "existing");
 	if (*existing || bytes_is(w, "new"))
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "--initial-cluster-state=%.*s: new and existing exist",
-		     (int)w.n, w.p);
-	return false;
+	return command_refuse(s, j, "--initial-cluster-state=%.*s: new and existing exist",
+			      (int)w.n, w.p);
 }
 
 static void run_restart(struct shell *s, struct job *j, const struct parsed *p)

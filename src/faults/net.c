@@ -70,10 +70,9 @@ static bool percent_flag(struct shell *s, struct job *j, const struct parsed *p,
 		*out = (uint8_t)n;
 		return true;
 	}
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "--%s=%.*s: a whole number of percent is right, 0%% to 100%%: --%s=20%%",
-		     flags[flag].name, (int)text.n, text.p, flags[flag].name);
-	return false;
+	return command_refuse(
+	    s, j, "--%s=%.*s: a whole number of percent is right, 0%% to 100%%: --%s=20%%",
+	    flags[flag].name, (int)text.n, text.p, flags[flag].name);
 }
 
 /* ---- which link ---- */
@@ -115,19 +114,18 @@ static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
 	    !percent_flag(s, j, p, NET_DUPLICATE, LINK_DUPLICATE, &l->duplicate, c) ||
 	    !percent_flag(s, j, p, NET_REORDER, LINK_REORDER, &l->reorder, c))
 		return false;
-	if (flag_bool(p, NET_RESET) && c->fields) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--reset takes back delay, loss, duplicate and reorder: it goes with "
-			     "none of them");
-		return false;
-	}
+	if (flag_bool(p, NET_RESET) && c->fields)
+		return command_refuse(
+		    s, j,
+		    "--reset takes back delay, loss, duplicate and reorder: it goes with "
+		    "none of them");
 	if (flag_bool(p, NET_RESET))
 		c->fields = LINK_ALL;
 	else if (touches_client(c) && (c->fields & (LINK_DUPLICATE | LINK_REORDER))) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "a client's link takes --delay and --loss: its gRPC runs over TCP, "
-			     "where nothing comes twice or in another order");
-		return false;
+		return command_refuse(
+		    s, j,
+		    "a client's link takes --delay and --loss: its gRPC runs over TCP, "
+		    "where nothing comes twice or in another order");
 	}
 	return true;
 }

@@ -29,11 +29,9 @@ static bool read_part(struct shell *s, struct job *j, struct bytes list, uint8_t
 
 		if (!command_link_end(s, j, one, &end))
 			return false;
-		if (parts->of[end] && parts->of[end] != number) {
-			command_fail(s, j, STATUS_BAD_ARGS, "%.*s is named in two parts",
-				     (int)one.n, one.p);
-			return false;
-		}
+		if (parts->of[end] && parts->of[end] != number)
+			return command_refuse(s, j, "%.*s is named in two parts", (int)one.n,
+					      one.p);
 		parts->of[end] = number;
 		if (!comma)
 			return true;

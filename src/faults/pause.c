@@ -19,24 +19,18 @@ static bool is_possible(struct shell *s, struct job *j, unsigned m, bool pause)
 				     m);
 		return !pause;
 	case MEMBER_DOWN:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u is down, there is no process: restart S%u brings it back", m, m);
-		return false;
+		return command_refuse(
+		    s, j, "S%u is down, there is no process: restart S%u brings it back", m, m);
 	case MEMBER_UNSTARTED:
-		command_fail(s, j, STATUS_BAD_ARGS, "S%u has not been started: start S%u does it",
-			     m, m);
-		return false;
+		return command_refuse(s, j, "S%u has not been started: start S%u does it", m, m);
 	case MEMBER_REMOVED:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u has been permanently removed from the cluster and has stopped",
-			     m);
-		return false;
+		return command_refuse(
+		    s, j, "S%u has been permanently removed from the cluster and has stopped", m);
 	case MEMBER_ABSENT:
 		break;
 	}
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "S%u does not belong to the cluster: member add S%u comes first", m, m);
-	return false;
+	return command_refuse(
+	    s, j, "S%u does not belong to the cluster: member add S%u comes first", m, m);
 }
 
 static void pause_run(struct shell *s, struct job *j, const struct parsed *p, bool pause)

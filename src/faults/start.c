@@ -78,23 +78,20 @@ static bool may_start(struct shell *s, struct job *j, unsigned m)
 	case MEMBER_UNSTARTED:
 		return true;
 	case MEMBER_DOWN:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u has been started before: restart S%u brings it back", m, m);
-		return false;
+		return command_refuse(
+		    s, j, "S%u has been started before: restart S%u brings it back", m, m);
 	case MEMBER_REMOVED:
 	case MEMBER_ABSENT:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u does not belong to the cluster: member add S%u --peer-urls=%s "
-			     "comes first",
-			     m, m, member_peer_url(m));
-		return false;
+		return command_refuse(
+		    s, j,
+		    "S%u does not belong to the cluster: member add S%u --peer-urls=%s "
+		    "comes first",
+		    m, m, member_peer_url(m));
 	case MEMBER_PAUSED:
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u is paused, not down: resume-member S%u lets it go on", m, m);
-		return false;
+		return command_refuse(
+		    s, j, "S%u is paused, not down: resume-member S%u lets it go on", m, m);
 	default:
-		command_fail(s, j, STATUS_BAD_ARGS, "S%u is running", m);
-		return false;
+		return command_refuse(s, j, "S%u is running", m);
 	}
 }
 

@@ -41,7 +41,8 @@ static variants variants_at(const struct inspector *in, uint64_t index)
 	return list;
 }
 
-const char *entry_standing(const struct source *s, const struct log_entry *e)
+/* "applied", "committed", "appended", "overwritten" or "superseded". */
+static const char *entry_standing(const struct source *s, const struct log_entry *e)
 {
 	if (e->fate != FATE_KEPT)
 		return e->fate == FATE_OVERWRITTEN ? "overwritten" : "superseded";
@@ -50,7 +51,9 @@ const char *entry_standing(const struct source *s, const struct log_entry *e)
 	return e->index <= source_commit(s) ? "committed" : "appended";
 }
 
-void entry_put_request(struct buf *out, struct source *s, const struct log_entry *e, bool whole)
+/* Appends the request of an entry; `whole` as in entry_put_text. */
+static void entry_put_request(struct buf *out, struct source *s, const struct log_entry *e,
+			      bool whole)
 {
 	struct log_fields f = disk_log_fields(&s->log, e->record);
 

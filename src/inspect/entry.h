@@ -4,10 +4,6 @@
 
 #include "inspect/inspect.h"
 
-/* "applied", "committed", "appended", "overwritten" or "superseded". */
-const char *entry_standing(const struct source *s, const struct log_entry *e);
-/* Appends the request of an entry; `whole` as in entry_put_text. */
-void entry_put_request(struct buf *out, struct source *s, const struct log_entry *e, bool whole);
 /* The first index from this one on at which a member has or had an entry; 0: there is none. */
 uint64_t entries_next(const struct inspector *in, uint64_t index);
 

@@ -33,9 +33,8 @@ static bool read_filter(struct shell *s, struct job *j, struct bytes filter,
 	o->no_delete = bytes_is(filter, "nodelete");
 	if (o->no_put || o->no_delete || filter.n == 0)
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "unknown filter \"%.*s\": noput and nodelete exist",
-		     (int)filter.n, filter.p);
-	return false;
+	return command_refuse(s, j, "unknown filter \"%.*s\": noput and nodelete exist",
+			      (int)filter.n, filter.p);
 }
 
 static bool is_number_of_watcher(struct bytes name)
@@ -55,21 +54,19 @@ static bool read_name(struct shell *s, struct job *j, struct bytes name, struct 
 		return true;
 	for (size_t i = 0; i < name.n; i++)
 		plain = plain && name.p[i] > ' ' && name.p[i] < 0x7f;
-	if (!plain || name.n > 32 || is_number_of_watcher(name)) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "\"%.*s\" is no name for a watcher: up to 32 letters, digits and "
-			     "signs, and not one of w1, w2 ...",
-			     (int)name.n, name.p);
-		return false;
-	}
+	if (!plain || name.n > 32 || is_number_of_watcher(name))
+		return command_refuse(
+		    s, j,
+		    "\"%.*s\" is no name for a watcher: up to 32 letters, digits and "
+		    "signs, and not one of w1, w2 ...",
+		    (int)name.n, name.p);
 	for (size_t i = 0; i < s->w->watches.n; i++) {
 		const struct watch_client *c = &s->w->watches.v[i];
 		if (c->gone || !c->name || !bytes_is(name, c->name))
 			continue;
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "w%u has the name \"%.*s\" already: choose another one, or unwatch it",
-			     c->number, (int)name.n, name.p);
-		return false;
+		return command_refuse(
+		    s, j, "w%u has the name \"%.*s\" already: choose another one, or unwatch it",
+		    c->number, (int)name.n, name.p);
 	}
 	o->name = name;
 	return true;

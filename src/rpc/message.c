@@ -45,7 +45,9 @@ bool rpc_decode(const struct schema *s, struct bytes in, void *to, struct heap *
 	return false;
 }
 
-void rpc_put_message(struct buf *out, unsigned field, const struct schema *s, const void *from)
+/* Appends a message as a field of another. */
+static void rpc_put_message(struct buf *out, unsigned field, const struct schema *s,
+			    const void *from)
 {
 	pb_put_length(out, field, schema_size(s, from));
 	schema_encode(out, s, from);

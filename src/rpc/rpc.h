@@ -74,7 +74,5 @@ bool rpc_decode_request(enum request_kind kind, struct bytes in, struct request 
 			struct buf *why);
 /* Appends a response that is no error. */
 void rpc_encode_response(struct buf *out, const struct response *r);
-/* Appends a message as a field of another. */
-void rpc_put_message(struct buf *out, unsigned field, const struct schema *s, const void *from);
 
 #endif

@@ -252,7 +252,8 @@ void plain_prose(struct plain *t, const char *before, const char *text)
 }
 
 /* A question is asked before its step. */
-void plain_question(struct plain *t)
+/* The question of the next step. */
+static void plain_question(struct plain *t)
 {
 	plain_prose(t, "Question: ", player_next_question(t->p));
 	t->asked = player_next_question(t->p)[0] && player_next_answer(t->p)[0];

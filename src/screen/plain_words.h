@@ -48,8 +48,6 @@ void plain_prose(struct plain *t, const char *before, const char *text);
 void plain_put_sentence(struct buf *b, const struct trace_record *r);
 /* How the members stand; all of them, or those that are not as they were. */
 void plain_members(struct plain *t, bool all);
-/* The question of the next step. */
-void plain_question(struct plain *t);
 /* The step that has run; with its events, or only what came of them. */
 void plain_step(struct plain *t, bool events);
 /* Why the last command failed. */

@@ -1,41 +1,6 @@
 /* Transactions: compares decide which branch runs, all in one revision (etcd: apply.go, Txn). */
 #include "server/private.h"
 
-static int64_t number_of(const struct row *r, enum compare_target target)
-{
-	if (!r)
-		return 0; /* a key that does not exist has version, create and mod 0, no lease */
-	switch (target) {
-	case COMPARE_VERSION:
-		return r->version;
-	case COMPARE_CREATE:
-		return row_create(r);
-	case COMPARE_MOD:
-		return r->main;
-	default:
-		return row_lease(r);
-	}
-}
-
-static bool holds(const struct compare *c, const struct row *r)
-{
-	int64_t n = number_of(r, c->target);
-	int order = c->target == COMPARE_VALUE ? bytes_cmp(row_value(r), c->value)
-					       : (n > c->number) - (n < c->number);
-
-	switch (c->result) {
-	case COMPARE_EQUAL:
-		return order == 0;
-	case COMPARE_NOT_EQUAL:
-		return order != 0;
-	case COMPARE_GREATER:
-		return order > 0;
-	case COMPARE_LESS:
-		return order < 0;
-	}
-	return false;
-}
-
 static bool compare(struct member *m, const struct compare *c)
 {
 	struct row_list list = {0};
@@ -43,9 +8,9 @@ static bool compare(struct member *m, const struct compare *c)
 
 	mvcc_range(&m->store, c->range, 0, 0, &list);
 	if (list.rows.n == 0)
-		all = c->target != COMPARE_VALUE && holds(c, NULL);
+		all = compare_holds(c, NULL);
 	for (size_t i = 0; i < list.rows.n && all; i++)
-		all = holds(c, list.rows.v[i]);
+		all = compare_holds(c, list.rows.v[i]);
 	vec_free(&list.rows);
 	return all;
 }

@@ -18,7 +18,7 @@ void session_owns(struct session *s, const char *path)
 	buf_free(&whole);
 }
 
-bool session_owned(const struct session *s, const char *path)
+static bool session_owned(const struct session *s, const char *path)
 {
 	struct buf whole = {0};
 	bool found = false;

@@ -62,7 +62,6 @@ bool session_write_branch(struct session *s, const char *path, struct buf *err);
 /* own_files.c: a file that the session wrote or opened may be written over; another is refused,
  * with what to type for it, unless it is empty. */
 void session_owns(struct session *s, const char *path);
-bool session_owned(const struct session *s, const char *path);
 bool session_may_write(const struct session *s, const char *path, const char *command,
 		       struct buf *err);
 void session_free_own_files(struct session *s);

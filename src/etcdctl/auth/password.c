@@ -38,15 +38,12 @@ static bool ask_twice(struct shell *s, struct job *j, const struct parsed *p, st
 {
 	*password = take_line(&lines);
 	ask(s, p, "Password of ", ": \n");
-	if (!password->n) {
-		command_fail(s, j, STATUS_BAD_ARGS, "empty password");
-		return false;
-	}
+	if (!password->n)
+		return command_refuse(s, j, "empty password");
 	ask(s, p, "Type password of ", " again for confirmation: \n");
 	if (bytes_eq(*password, take_line(&lines)))
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "given passwords are different");
-	return false;
+	return command_refuse(s, j, "given passwords are different");
 }
 
 bool password_read(struct shell *s, struct job *j, const struct parsed *p, unsigned n)

@@ -69,16 +69,11 @@ static bool read_range(struct shell *s, struct job *j, const struct parsed *p,
 {
 	bool prefix = flag_bool(p, PERM_PREFIX), from_key = flag_bool(p, PERM_FROM_KEY);
 
-	if (n > 1 && (prefix || from_key)) {
-		command_fail(s, j, STATUS_BAD_ARGS, "unexpected endkey argument with --%s flag",
-			     prefix ? "prefix" : "from-key");
-		return false;
-	}
-	if (prefix && from_key) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--from-key and --prefix flags are mutually exclusive");
-		return false;
-	}
+	if (n > 1 && (prefix || from_key))
+		return command_refuse(s, j, "unexpected endkey argument with --%s flag",
+				      prefix ? "prefix" : "from-key");
+	if (prefix && from_key)
+		return command_refuse(s, j, "--from-key and --prefix flags are mutually exclusive");
 	*r = (struct key_range){.key = v[0].n ? command_keep(s, v[0]) : BYTES("\0")};
 	if (prefix && v[0].n)
 		r->end = command_prefix(s, v[0]).end;
@@ -98,8 +93,7 @@ static bool read_kind(struct shell *s, struct job *j, struct bytes name, enum pe
 			*kind = (enum permission_kind)i;
 			return true;
 		}
-	command_fail(s, j, STATUS_BAD_ARGS, "invalid permission type: %.*s", (int)name.n, name.p);
-	return false;
+	return command_refuse(s, j, "invalid permission type: %.*s", (int)name.n, name.p);
 }
 
 static void run_grant(struct shell *s, struct job *j, const struct parsed *p)

@@ -7,10 +7,8 @@ bool member_argument(struct shell *s, struct job *j, const struct parsed *p, uin
 {
 	struct buf *m = &s->scratch->message;
 
-	if (p->args.n != 1) {
-		command_fail(s, j, STATUS_BAD_ARGS, "member ID is not provided");
-		return false;
-	}
+	if (p->args.n != 1)
+		return command_refuse(s, j, "member ID is not provided");
 	unsigned member = command_member(s->w, p->args.v[0]);
 	if (member && s->w->peers[member - 1].id) {
 		*id = s->w->peers[member - 1].id;

@@ -49,43 +49,6 @@ void why_put_range(struct buf *out, struct key_range r)
 
 /* ---- a transaction ---- */
 
-static int64_t number_of(const struct row *row, enum compare_target target)
-{
-	if (!row)
-		return 0;
-	switch (target) {
-	case COMPARE_VERSION:
-		return row->version;
-	case COMPARE_CREATE:
-		return row_create(row);
-	case COMPARE_MOD:
-		return row->main;
-	default:
-		return row_lease(row);
-	}
-}
-
-/* (etcd: applierV3backend.applyCompare) */
-static bool holds(const struct compare *k, const struct row *row)
-{
-	int64_t now = number_of(row, k->target);
-	int order = k->target == COMPARE_VALUE ? (row ? bytes_cmp(row_value(row), k->value) : 0)
-					       : (now > k->number) - (now < k->number);
-
-	if (k->target == COMPARE_VALUE && !row)
-		return false;
-	switch (k->result) {
-	case COMPARE_EQUAL:
-		return order == 0;
-	case COMPARE_NOT_EQUAL:
-		return order != 0;
-	case COMPARE_GREATER:
-		return order > 0;
-	default:
-		return order < 0;
-	}
-}
-
 static void put_value_compare(struct buf *out, const struct compare *k, const struct row *row)
 {
 	buf_puts(out, "Compare failed: ");
@@ -139,7 +102,7 @@ void why_failure(struct buf *out, const struct question *q)
 		const struct compare *k = &t->compares[i];
 		const struct row *row = mvcc_get(&q->m->store, k->range.key, q->c->rev_before);
 
-		if (k->range.end.n || holds(k, row))
+		if (k->range.end.n || compare_holds(k, row))
 			continue;
 		if (k->target == COMPARE_VALUE) {
 			put_value_compare(out, k, row);
@@ -148,7 +111,7 @@ void why_failure(struct buf *out, const struct question *q)
 		buf_printf(out, "Compare failed: %s of ", names[k->target]);
 		why_put_key(out, k->range.key);
 		buf_printf(out, " is %" PRId64 ", compared with %s%" PRId64 ".",
-			   number_of(row, k->target), operators[k->result], k->number);
+			   compare_number(row, k->target), operators[k->result], k->number);
 		put_advice(out, k, row);
 		return;
 	}
