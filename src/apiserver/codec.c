@@ -71,13 +71,21 @@ const struct object *codec_cached(const struct process *p, const struct resource
 	return o;
 }
 
+static bool is_version(const struct object *o, struct stored stored)
+{
+	return o && o->revision == stored.revision && bytes_is(stored.key, o->path) &&
+	       bytes_eq(o->value, stored.value);
+}
+
 const struct object *codec_decode(struct process *p, const struct resource *r, struct stored stored)
 {
 	const struct object *like = codec_cached(p, r, stored.key), *o = NULL;
 	const struct object **last = &server_of(p)->last_decoded[kind_of(r)];
 
-	if (like && like->revision == stored.revision && bytes_eq(like->value, stored.value))
+	if (is_version(like, stored))
 		return like;
+	if (is_version(*last, stored)) /* a write's reply, and then its watch event */
+		return *last;
 	if (!like)
 		like = *last;
 	struct buf room = {0};
