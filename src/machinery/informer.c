@@ -2,6 +2,7 @@
 #include "machinery/informer.h"
 
 #include "machinery/http.h"
+#include "machinery/index.h"
 
 enum { RETRY_MS = 1000 };
 
@@ -57,6 +58,7 @@ static void tell(struct process *p, const struct object *old, const struct objec
 {
 	const struct object *o = now ? now : old;
 
+	index_update(p, old, now);
 	if (!p->program->selects || p->program->selects(p, o))
 		p->program->changed(p, o, old, !now);
 }

@@ -87,11 +87,6 @@ static inline bool same(const char *a, const char *b)
 	return strcmp(a, b) == 0;
 }
 
-static inline bool meta_controls(const struct object *owner, const struct object *o)
-{
-	return o->controller && same(o->controller_uid, owner->uid);
-}
-
 static inline bool meta_differ(const cJSON *a, const cJSON *b, const char *path)
 {
 	return !tree_equal(tree_get(a, path), tree_get(b, path));

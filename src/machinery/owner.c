@@ -8,6 +8,11 @@ static bool selects(const struct object *owner, const struct object *o)
 	return selector_matches(tree_get(owner->tree, "spec.selector"), o->labels);
 }
 
+const char *owner_index(const struct object *o, int i)
+{
+	return i ? NULL : o->controller_uid;
+}
+
 void queue_owner(struct process *p, sync_function *sync, enum kind kind, const struct object *o)
 {
 	if (o && o->controller) {
@@ -48,17 +53,18 @@ bool plan_claims(struct sync *s, const struct object *owner, enum kind kind)
 
 	if (owner->deleting)
 		return false;
-	cache_each (o, cache_of(s->p, kind), owner->ns) {
-		if (o->deleting || o->finished)
+	index_each (o, s->p, kind, owner->ns, "") {
+		if (o->deleting || o->finished || o->controller ||
+		    !selector_matches(selector, o->labels))
 			continue;
-		if (!o->controller && selector_matches(selector, o->labels)) {
-			struct step *get = plan_get(s, owner);
-			get->about = o;
-			get->text = owner->uid;
-			get->then = adopt;
-		} else if (meta_controls(owner, o) && !selector_matches(selector, o->labels)) {
-			plan_release(s, o, owner->uid);
-		}
+		struct step *get = plan_get(s, owner);
+		get->about = o;
+		get->text = owner->uid;
+		get->then = adopt;
 	}
+	owned_each (o, s->p, kind, owner)
+		if (o->controller && !o->deleting && !o->finished &&
+		    !selector_matches(selector, o->labels))
+			plan_release(s, o, owner->uid);
 	return s->last != before;
 }

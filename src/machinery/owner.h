@@ -4,7 +4,13 @@
 #ifndef MACHINERY_OWNER_H
 #define MACHINERY_OWNER_H
 
+#include "machinery/index.h"
 #include "machinery/queue.h"
+
+/* The `topic` of a program that uses owned_each or plan_claims: its controller's uid, or "". */
+const char *owner_index(const struct object *o, int i);
+/* Runs over the objects of a kind that an owner controls. */
+#define owned_each(o, p, kind, owner) index_each (o, p, kind, (owner)->ns, (owner)->uid)
 
 /* Queues the object's controller if that is of the kind; for an orphan, all that could adopt it.  `o`
  * may be NULL. */

@@ -35,6 +35,8 @@ struct program {
 	unsigned watches;      /* a bit for each kind that it has an informer for */
 	/* Its field selector; NULL: it hears of all objects of these kinds. */
 	bool (*selects)(const struct process *p, const struct object *o);
+	/* The i-th text under which its index lists an object; NULL behind the last.  May be NULL. */
+	const char *(*topic)(const struct object *o, int i);
 	/* An informer's handler.  `o` is the newest version; `old` is NULL if it is new. */
 	void (*changed)(struct process *p, const struct object *o, const struct object *old,
 			bool gone);
@@ -117,6 +119,7 @@ struct process {
 	enum kube_condition condition;
 	const char *exit; /* why it has ended by itself; else NULL */
 	struct informer informers[CACHED_KINDS];
+	const struct map *indexes[CACHED_KINDS];
 	struct election election;
 	const struct map *notes;
 	VEC(struct task) tasks; /* by key */
@@ -133,6 +136,7 @@ struct plane {
 	VEC(struct mail) mail;		/* a binary heap, the next one first */
 	VEC(struct exchange) exchanges; /* by id */
 	uint64_t serial;		/* the last id or order given out */
+	int64_t requests;		/* that its clients have made, without watches */
 	struct pvec calls, writes;	/* see audit.h */
 };
 

@@ -29,6 +29,7 @@ static void forget(struct process *p, enum kube_condition condition)
 		p->program->stop(p);
 	http_disconnect(p);
 	memset(p->informers, 0, sizeof p->informers);
+	memset(p->indexes, 0, sizeof p->indexes);
 	p->election = (struct election){0};
 	p->notes = NULL;
 	p->tasks.n = p->held.n = 0;

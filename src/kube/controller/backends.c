@@ -5,6 +5,15 @@
 
 #define TRIGGER_TIME "metadata.annotations[endpoints.kubernetes.io/last-change-trigger-time]"
 
+const char *backends_topic(const struct object *o, int i)
+{
+	if (o->kind == PODS)
+		return cJSON_GetStringValue(cJSON_GetArrayItem(o->labels, i));
+	if (o->kind == SERVICES && !i)
+		return tree_text(tree_first(o->tree, "spec.selector"), "");
+	return owner_index(o, i);
+}
+
 bool backends_are_selected(const struct object *service)
 {
 	return tree_first(service->tree, "spec.selector") &&
@@ -78,6 +87,19 @@ void backends_stamp(struct sync *s, cJSON *object, const struct object *service)
 		tree_remove(object, TRIGGER_TIME);
 }
 
+static void queue_services(struct process *p, sync_function *sync, const struct object *pod,
+			   int64_t trigger_us)
+{
+	tree_each (label, pod->labels, "") {
+		index_each (service, p, SERVICES, pod->ns, tree_text(label, "")) {
+			if (!backends_are_selected(service) || !backends_include(service, pod))
+				continue;
+			note_set_number(p, "trigger", service->key, trigger_us);
+			queue_add(p, sync, service->key, 0);
+		}
+	}
+}
+
 void backends_changed(struct process *p, sync_function *sync, const struct object *o,
 		      const struct object *old)
 {
@@ -89,11 +111,7 @@ void backends_changed(struct process *p, sync_function *sync, const struct objec
 			 ? tree_time(meta_condition(o->tree, "Ready"), "lastTransitionTime")
 			 : 0;
 
-	cache_each (service, cache_of(p, SERVICES), o->ns) {
-		if (backends_are_selected(service) &&
-		    (backends_include(service, o) || (old && backends_include(service, old)))) {
-			note_set_number(p, "trigger", service->key, us);
-			queue_add(p, sync, service->key, 0);
-		}
-	}
+	queue_services(p, sync, o, us);
+	if (old)
+		queue_services(p, sync, old, us);
 }

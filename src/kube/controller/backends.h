@@ -3,6 +3,13 @@
 #define KUBE_BACKENDS_H
 
 #include "kube/programs.h"
+#include "machinery/owner.h"
+
+/* The `topic` of both controllers.  A Pod is listed under the values of its labels, a Service under one
+ * value of its selector, and so each finds the candidates for the other. */
+const char *backends_topic(const struct object *o, int i);
+#define candidate_each(pod, p, service)                                                            \
+	index_each (pod, p, PODS, (service)->ns, backends_topic(service, 0))
 
 /* Does the Service select Pods at all? */
 bool backends_are_selected(const struct object *service);

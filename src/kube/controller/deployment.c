@@ -62,8 +62,8 @@ static struct rollout begin(struct sync *s, const struct object *d, const struct
 			    .replicas = replicas_of(d),
 			    .newest = written};
 
-	cache_each (rs, cache_of(s->p, REPLICA_SETS), d->ns)
-		if (meta_controls(d, rs) && !(written && same(rs->name, written->name)))
+	owned_each (rs, s->p, REPLICA_SETS, d)
+		if (!written || !same(rs->name, written->name))
 			vec_push(&r.sets, rs);
 	if (written)
 		vec_push(&r.sets, written);
@@ -135,8 +135,8 @@ static bool stop_old(struct rollout *r)
 		if (rs == r->newest)
 			continue;
 		left |= rollout_resize(r, rs, 0) || tree_int(rs->tree, "status.replicas");
-		cache_each (pod, cache_of(r->s->p, PODS), rs->ns)
-			left |= meta_controls(rs, pod) && !pod->finished;
+		owned_each (pod, r->s->p, PODS, rs)
+			left |= !pod->finished;
 	}
 	return left;
 }
@@ -319,5 +319,6 @@ static void changed(struct process *p, const struct object *o, const struct obje
 const struct program deployment_controller = {
     .name = "deployment-controller",
     .watches = 1 << DEPLOYMENTS | 1 << REPLICA_SETS | 1 << PODS,
+    .topic = owner_index,
     .changed = changed,
 };

@@ -35,7 +35,7 @@ static void fill(const struct process *p, cJSON *endpoints, const struct object 
 	bool all = tree_bool(service->tree, "spec.publishNotReadyAddresses");
 	VEC(const struct object *) pods = {0};
 
-	cache_each (pod, cache_of(p, PODS), service->ns)
+	candidate_each (pod, p, service)
 		if (backends_include(service, pod) && (all || !pod->deleting))
 			vec_push(&pods, pod);
 	if (pods.n)
@@ -88,5 +88,6 @@ static void changed(struct process *p, const struct object *o, const struct obje
 const struct program endpoint_controller = {
     .name = "endpoint-controller",
     .watches = 1 << SERVICES | 1 << PODS | 1 << ENDPOINTS,
+    .topic = backends_topic,
     .changed = changed,
 };

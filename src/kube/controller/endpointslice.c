@@ -109,15 +109,15 @@ static void sync_slices(struct sync *s)
 	if (!c.service || c.service->deleting || !backends_are_selected(c.service) ||
 	    sync_is_behind(s, ENDPOINT_SLICES))
 		return;
-	cache_each (pod, cache_of(s->p, PODS), c.service->ns)
+	candidate_each (pod, s->p, c.service)
 		if (backends_include(c.service, pod))
 			vec_push(&c.backends,
 				 (struct backend){.name = bytes_of(pod->name),
 						  .pod = pod,
 						  .ports = backends_ports(c.service, pod, true)});
 	c.unplaced = c.backends.n;
-	cache_each (old, cache_of(s->p, ENDPOINT_SLICES), c.service->ns)
-		if (meta_controls(c.service, old) && !old->deleting)
+	owned_each (old, s->p, ENDPOINT_SLICES, c.service)
+		if (!old->deleting)
 			vec_push(&slices, refreshed(&c, old));
 	for (size_t i = 0; i < slices.n; i++)
 		write_slice(s, &c, slices.v[i], i == 0);
@@ -141,5 +141,6 @@ static void changed(struct process *p, const struct object *o, const struct obje
 const struct program endpointslice_controller = {
     .name = "endpointslice-controller",
     .watches = 1 << SERVICES | 1 << PODS | 1 << ENDPOINT_SLICES,
+    .topic = backends_topic,
     .changed = changed,
 };

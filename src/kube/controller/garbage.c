@@ -32,16 +32,22 @@ static const struct object *cached_owner(const struct process *p, const struct o
 	return owner && tree_is(ref, "uid", owner->uid) ? owner : NULL;
 }
 
+static const char *owner_at(const struct object *o, int i)
+{
+	const cJSON *ref = o->owners;
+
+	while (ref && i--)
+		ref = ref->next;
+	return ref ? tree_text(ref, "uid") : NULL;
+}
+
 /* The dependent behind `after`, or the first; NULL behind the last. */
 static const struct object *next_dependent(const struct process *p, const struct object *owner,
 					   const struct object *after)
 {
-	if (!note_number(p, "owns", owner->uid)) /* spares most objects the search */
-		return NULL;
 	for (enum kind k = after ? after->kind : 0; k < CACHED_KINDS; k++)
-		while ((after = cache_next(cache_of(p, k), owner->ns, after)))
-			if (reference_to(after, owner->uid))
-				return after;
+		if ((after = index_next(p, k, owner->ns, owner->uid, after)))
+			return after;
 	return NULL;
 }
 
@@ -165,17 +171,17 @@ static void collect(struct sync *s)
 
 static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
 {
-	int64_t turn_ms = 0; /* dependents are taken up one after the other */
+	enum { LAST_TURN_MS = 10 };
+	int64_t turn_ms = 0; /* the first dependents are taken up one after the other */
 
-	for (const cJSON *ref = o->owners; ref; ref = ref->next)
-		note_set_number(p, "owns", tree_text(ref, "uid"), true);
 	if (!gone &&
 	    (o->deleting ||
 	     (o->owners && (!old || meta_differ(o->tree, old->tree, "metadata.ownerReferences")))))
 		queue_add(p, collect, o->path, 0);
 	if (gone || (waits_for_dependents(o) && !waits_for_dependents(old)))
 		dependent_each (dependent, p, o)
-			queue_add(p, collect, dependent->path, turn_ms++);
+			queue_add(p, collect, dependent->path,
+				  turn_ms < LAST_TURN_MS ? turn_ms++ : turn_ms);
 	for (const cJSON *ref = old ? old->owners : NULL; ref; ref = ref->next) {
 		const struct object *owner = cached_owner(p, old, ref);
 		if (waits_for_dependents(owner))
@@ -187,5 +193,6 @@ const struct program garbage_collector = {
     .name = "garbage-collector",
     .writer = "generic-garbage-collector",
     .watches = (1 << CACHED_KINDS) - 1,
+    .topic = owner_at,
     .changed = changed,
 };

@@ -15,9 +15,9 @@ struct candidate {
 
 static void sync_replica_set(struct sync *s);
 
-static bool is_active_in(const struct object *rs, const struct object *pod)
+static bool is_active(const struct object *pod)
 {
-	return meta_controls(rs, pod) && !pod->deleting && !pod->finished;
+	return !pod->deleting && !pod->finished;
 }
 
 static bool is_available(struct sync *s, const struct object *pod, int64_t min_ready_s)
@@ -40,8 +40,8 @@ static cJSON *counted(struct sync *s, const struct object *rs)
 	int64_t active = 0, labeled = 0, ready = 0, available = 0;
 	cJSON *body = meta_edit(rs);
 
-	cache_each (pod, cache_of(s->p, PODS), rs->ns) {
-		if (!is_active_in(rs, pod))
+	owned_each (pod, s->p, PODS, rs) {
+		if (!is_active(pod))
 			continue;
 		active++;
 		labeled += selector_map_matches(labels, pod->labels);
@@ -121,32 +121,32 @@ static int64_t age_class(const struct process *p, const struct object *pod)
 	return bits;
 }
 
-static int64_t neighbours(const struct process *p, const struct object *rs,
-			  const struct object *pod)
+/* For each node, how many Pods of this ReplicaSet and its siblings it has: an int64_t in `room`. */
+static const struct map *count_neighbours(const struct process *p, const struct object *rs,
+					  struct heap *room)
 {
-	int64_t n = 0;
+	const struct map *counts = NULL;
 
-	if (!*pod->node)
-		return 0;
-	cache_each (other, cache_of(p, PODS), rs->ns) {
-		if (other->deleting || !same(other->node, pod->node))
-			continue;
-		const struct object *set = cache_get(cache_of(p, REPLICA_SETS), rs->ns,
-						     tree_text(other->controller, "name"));
-		n += set && same(set->controller_uid, rs->controller_uid);
+	index_each (set, p, REPLICA_SETS, rs->ns, rs->controller_uid) {
+		owned_each (pod, p, PODS, set) {
+			const int64_t *before = map_get(counts, pod->node);
+			int64_t *n = heap_alloc(room, sizeof *n);
+			*n = (before ? *before : 0) + (*pod->node && !pod->deleting);
+			counts = map_put(room, counts, pod->node, n);
+		}
 	}
-	return n;
+	return counts;
 }
 
-static struct candidate ranked(const struct process *p, const struct object *rs,
-			       const struct object *pod)
+static struct candidate ranked(const struct process *p, const struct object *pod,
+			       const int64_t *neighbours)
 {
 	const char *cost = tree_text(
 	    pod->tree, "metadata.annotations[controller.kubernetes.io/pod-deletion-cost]");
 
 	return (struct candidate){pod,
 				  {*pod->node != 0, tree_is(pod->tree, "status.phase", "Running"),
-				   pod->ready, strtoll(cost, NULL, 10), -neighbours(p, rs, pod),
+				   pod->ready, strtoll(cost, NULL, 10), -*neighbours,
 				   age_class(p, pod)}};
 }
 
@@ -170,11 +170,14 @@ static void deleted(struct sync *s, const struct step *step, const struct answer
 
 static void delete_pods(struct sync *s, const struct object *rs, size_t n)
 {
+	struct heap *room = heap_new();
+	const struct map *neighbours = count_neighbours(s->p, rs, room);
 	VEC(struct candidate) all = {0};
 
-	cache_each (pod, cache_of(s->p, PODS), rs->ns)
-		if (is_active_in(rs, pod))
-			vec_push(&all, ranked(s->p, rs, pod));
+	owned_each (pod, s->p, PODS, rs)
+		if (is_active(pod))
+			vec_push(&all, ranked(s->p, pod, map_get(neighbours, pod->node)));
+	heap_free(room);
 	if (all.n)
 		qsort(all.v, all.n, sizeof *all.v, compare_candidates);
 	for (size_t i = 0; i < n && i < all.n; i++) {
@@ -218,5 +221,6 @@ static void changed(struct process *p, const struct object *o, const struct obje
 const struct program replicaset_controller = {
     .name = "replicaset-controller",
     .watches = 1 << REPLICA_SETS | 1 << PODS,
+    .topic = owner_index,
     .changed = changed,
 };
