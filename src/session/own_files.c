@@ -8,16 +8,6 @@
 #include "session/files.h"
 #include "session/session_state.h"
 
-void session_owns(struct session *s, const char *path)
-{
-	struct buf whole = {0};
-
-	files_absolute(&whole, path);
-	if (!session_owned(s, path))
-		vec_push(&s->own_files, xstrdup(buf_str(&whole)));
-	buf_free(&whole);
-}
-
 static bool session_owned(const struct session *s, const char *path)
 {
 	struct buf whole = {0};
@@ -28,6 +18,16 @@ static bool session_owned(const struct session *s, const char *path)
 		found = strcmp(s->own_files.v[i], buf_str(&whole)) == 0;
 	buf_free(&whole);
 	return found;
+}
+
+void session_owns(struct session *s, const char *path)
+{
+	struct buf whole = {0};
+
+	files_absolute(&whole, path);
+	if (!session_owned(s, path))
+		vec_push(&s->own_files, xstrdup(buf_str(&whole)));
+	buf_free(&whole);
 }
 
 bool session_may_write(const struct session *s, const char *path, const char *command,
