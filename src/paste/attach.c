@@ -24,7 +24,8 @@ struct attachment {
 	struct buf flags, block, *err;
 	struct buf real; /* room for on_host */
 	bool manifests, of_lesson;
-	bool has_block; /* of its own, or by now */
+	bool deep; /* a directory stands for those in it, too */
+bool has_block; /* of its own, or by now */
 	bool has_lines; /* below a line that names a file: they are that file */
 };
 
@@ -92,6 +93,37 @@ static void attach_file(struct attachment *a, const char *path, off_t size, bool
 	buf_free(&text);
 }
 
+static bool is_link(const char *path)
+{
+struct stat st;
+
+return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}
+
+/* Does it stay below the working directory, with no hidden name and no link on its way? */
+static bool is_in_plain_sight(const char *path)
+{
+struct buf way = {0};
+bool plain = *path != '/' && *path != '~';
+
+for (size_t n; plain && *path; path += n + strspn(path + n, "/")) {
+n = strcspn(path, "/");
+buf_printf(&way, "%s%.*s", way.n ? "/" : "", (int)n, path);
+plain = (*path != '.' || n == 1) && !is_link(way.p);
+}
+buf_free(&way);
+return plain;
+}
+
+/* Somebody else's script must not carry a person's private files into what that person hands in. */
+static bool may_read(const struct attachment *a, const char *path)
+{
+if (!a->of_lesson || (a->manifests && is_in_plain_sight(path)))
+return true;
+buf_printf(a->err, "%s is not read: a script may name only manifests below the working directory, and no hidden ones or links; if you trust it, `etcdscope run --transcript - <SCRIPT` puts the files into it", path);
+return false;
+}
+
 static int by_name(const struct dirent **a, const struct dirent **b)
 {
 	return strcmp((*a)->d_name, (*b)->d_name);
@@ -112,38 +144,34 @@ static void attach_directory(struct attachment *a, const char *path)
 
 		buf_printf(&file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
 			   entries[i]->d_name);
-		if (wanted && !a->err->n && stat(on_host(a, file.p), &st) == 0 &&
-		    S_ISREG(st.st_mode))
-			attach_file(a, file.p, st.st_size, false);
+		bool there = !a->err->n && stat(on_host(a, file.p), &st) == 0;
+if (there && wanted && S_ISREG(st.st_mode) && may_read(a, file.p))
+attach_file(a, file.p, st.st_size, false);
+else if (there && a->deep && S_ISDIR(st.st_mode) && *entries[i]->d_name != '.' && !is_link(on_host(a, file.p)))
+attach_directory(a, file.p);
 		buf_free(&file);
 		free(entries[i]);
 	}
 	free(entries);
 }
 
-/* A lesson must not carry a person's private files into what that person saves and hands in. */
-static bool is_open_to_lessons(const struct attachment *a, const char *path)
-{
-	if (strncmp(path, "./", 2) == 0)
-		path += 2;
-	return a->manifests && !strchr("/.~", *path) && !strstr(path, "/.");
-}
 
-static void attach_path(struct attachment *a, const char *path)
+
+/* A tab behind the path stands for --recursive. */
+static void attach_path(struct attachment *a, char *path)
 {
-	struct stat st;
+char *last = path + strlen(path) - 1;
+struct stat st;
+
+a->deep = *last == '\t';
+if (a->deep)
+*last = 0;
 
 	if (a->has_lines && !a->has_block)
 		add_flag(a, path, NULL);
-	else if (strcmp(path, "-") == 0 || stat(on_host(a, path), &st) < 0)
-		return;
-	else if (a->of_lesson && !is_open_to_lessons(a, path))
-		buf_printf(
-		    a->err,
-		    "%s is not read: a script in a session may name only manifests below the "
-		    "working directory; `etcdscope run --transcript` puts other files into it",
-		    path);
-	else if (S_ISDIR(st.st_mode))
+	else if (strcmp(path, "-") == 0 || stat(on_host(a, path), &st) < 0 || !may_read(a, path))
+return;
+else if (S_ISDIR(st.st_mode))
 		attach_directory(a, path);
 	else if (S_ISREG(st.st_mode))
 		attach_file(a, path, st.st_size, true);
@@ -186,7 +214,7 @@ bool pasted_attach_files(struct pasted_commands *c, struct buf *err)
 	struct buf text = {0};
 
 	c->with_files = false;
-	if (!bytes_find(buf_bytes(&c->text), BYTES("-f"))) /* of -f, --filename and --from-file */
+	if (!bytes_find(buf_bytes(&c->text), BYTES("-f")) && !bytes_find(buf_bytes(&c->text), BYTES("-Rf"))) /* of -f, --filename and --from-file */
 		return true;
 	for (struct pasted_span *span = c->v.v; span < c->v.v + c->v.n; span++) {
 		size_t at = text.n;
