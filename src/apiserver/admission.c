@@ -147,11 +147,21 @@ static void label_job(cJSON *job)
 		tree_set(job, "metadata.labels", tree_copy(labels, ""));
 }
 
+static bool has_generation(const struct resource *r)
+{
+	static const char *const kinds[] = {
+	    "Pod",	     "EndpointSlice",	    "Ingress",
+	    "NetworkPolicy", "PodDisruptionBudget", "PriorityClass"};
+
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		if (same(r->kind, kinds[i]))
+			return true;
+	return same(r->api_version, "apps/v1") || same(r->api_version, "batch/v1");
+}
+
 bool admit(struct process *p, const struct operation *op, cJSON *object)
 {
-	if (op->kind == PODS || op->kind == ENDPOINT_SLICES ||
-	    same(op->request->resource->api_version, "apps/v1") ||
-	    same(op->request->resource->api_version, "batch/v1"))
+	if (has_generation(op->request->resource))
 		tree_set_int(object, "metadata.generation", 1);
 	if (tree_is(object, "kind", "Job") && !tree_bool(object, "spec.manualSelector"))
 		label_job(object);

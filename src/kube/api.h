@@ -10,6 +10,10 @@ bool kube_is_on(const struct world *w);
 /* The world's date, in microseconds since 1970. */
 int64_t kube_now_us(const struct world *w);
 
+/* The namespace of kubectl's context; "": none is set.  Setting it needs kube_is_on. */
+const char *kube_context_namespace(const struct world *w);
+void kube_set_context_namespace(struct world *w, const char *ns);
+
 /* Would an API server take a connection?  `server` as in a request.  Needs kube_is_on. */
 bool kube_listens(struct world *w, unsigned server);
 /* Sends a copy of the request, its texts and its body; returns a ticket.  Needs kube_is_on. */

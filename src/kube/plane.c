@@ -45,6 +45,18 @@ static const char *keep_text(struct world *w, const char *text, const char *abse
 	return text ? heap_dup(w->heap, text, strlen(text)) : absent;
 }
 
+const char *kube_context_namespace(const struct world *w)
+{
+	const char *ns = kube_is_on(w) ? note_get(&find(w)->processes.v[0], "context", "") : NULL;
+
+	return ns ? ns : "";
+}
+
+void kube_set_context_namespace(struct world *w, const char *ns)
+{
+	note_set(&kube_enter(w)->processes.v[0], "context", "", keep_text(w, ns, ""));
+}
+
 bool kube_listens(struct world *w, unsigned server)
 {
 	return http_connects(&kube_enter(w)->processes.v[0], server);

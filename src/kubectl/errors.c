@@ -25,7 +25,11 @@ __attribute__((format(printf, 2, 0))) static void note_own(struct kubectl *k, co
 
 	buf_vprintf(text, format, ap);
 	if (!k->stopped)
-		note(k, text->p, kubectl_format(k, "error: %s", text->p), text->p);
+		note(k, text->p,
+		     bytes_starts(buf_bytes(text), BYTES("error: "))
+			 ? text->p
+			 : kubectl_format(k, "error: %s", text->p),
+		     text->p);
 }
 
 bool kubectl_error(struct kubectl *k, const char *format, ...)
@@ -45,6 +49,14 @@ bool kubectl_fail(struct kubectl *k, const char *format, ...)
 	va_start(ap, format);
 	note_own(k, format, ap);
 	va_end(ap);
+	k->stopped = true;
+	return false;
+}
+
+bool kubectl_fail_plainly(struct kubectl *k, const char *text)
+{
+	if (!k->stopped)
+		note(k, text, text, text);
 	k->stopped = true;
 	return false;
 }
@@ -69,7 +81,7 @@ unsigned kubectl_server(const struct kubectl *k)
 	return isdigit((unsigned char)*digit) && !digit[1] ? (unsigned)(*digit - '0') : 0;
 }
 
-static const char *address(struct kubectl *k)
+const char *kubectl_address(struct kubectl *k)
 {
 	enum { PORT = 6443 };
 	unsigned server = kubectl_server(k);
@@ -80,13 +92,14 @@ static const char *address(struct kubectl *k)
 static const char *network_error(struct kubectl *k, int code)
 {
 	if (code == KUBE_REFUSED)
-		return kubectl_format(k, "dial tcp %s: connect: connection refused", address(k));
+		return kubectl_format(k, "dial tcp %s: connect: connection refused",
+				      kubectl_address(k));
 	return code == KUBE_BROKEN ? "unexpected EOF" : "context deadline exceeded";
 }
 
 const char *kubectl_no_answer(struct kubectl *k, const char *method, const char *path, int code)
 {
-	return kubectl_format(k, "%s \"https://%s%s\": %s", method, address(k), path,
+	return kubectl_format(k, "%s \"https://%s%s\": %s", method, kubectl_address(k), path,
 			      network_error(k, code));
 }
 
@@ -149,14 +162,12 @@ static const char *no_server_text(struct kubectl *k)
 	return kubectl_format(
 	    k,
 	    "The connection to the server %s was refused - did you specify the right host or port?",
-	    address(k));
+	    kubectl_address(k));
 }
 
 void kubectl_no_server(struct kubectl *k)
 {
-	const char *text = no_server_text(k);
-
-	note(k, text, text, text);
+	kubectl_fail_plainly(k, no_server_text(k));
 }
 
 bool kubectl_refused(struct kubectl *k, const char *context)

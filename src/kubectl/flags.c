@@ -1,38 +1,65 @@
 #include "kubectl/flags.h"
 
 #include "cmd/syntax/parse.h"
+#include "print/go_number.h"
 
-#define GLOBAL_FLAGS "namespace server request-timeout as block file"
+#define GLOBAL_FLAGS "namespace server request-timeout as context block file"
 
 static const struct flag_row table[] = {
     {"all", .help = "all objects of the type"},
     {"all-namespaces", 'A', .help = "in all namespaces"},
-    {"cascade", .type = FLAG_STRING, .bare = "background",
+    {"annotation", .type = FLAG_STRING, .help = "KEY=VALUE"},
+{"api-group", .type = FLAG_STRING, .help = "only those of this group"},
+{"append-hash", .help = "put a hash of the data behind the name"},
+{"cascade", .type = FLAG_STRING, .bare = "background",
      .help = "background, foreground or orphan"},
     {"chunk-size", .type = FLAG_INT64, .help = "objects in a page of a list; 0: all"},
-    {"client", .help = "do not ask the server"},
+    {"class", .type = FLAG_STRING, .help = "of the Ingress"},
+{"client", .help = "do not ask the server"},
     {"cluster-ip", .type = FLAG_STRING, .help = "an address, or None"},
     {"clusterip", .type = FLAG_STRING, .help = "an address, or None"},
-    {"command", .help = "the words behind -- are the command"},
-    {"current-replicas", .type = FLAG_INT64, .help = "only if it has so many now"},
-    {"dry-run", .type = FLAG_STRING, .bare = "client", .help = "client or server: write nothing"},
+    {"clusterrole", .type = FLAG_STRING, .help = "the ClusterRole to grant"},
+{"command", .help = "the words behind -- are the command"},
+    {"cpu", .type = FLAG_STRING, .help = "the load to keep: 80% or 500m"},
+{"cpu-percent", .type = FLAG_INT64, .help = "--cpu, as a number"},
+{"current", .help = "the context in use"},
+{"current-replicas", .type = FLAG_INT64, .help = "only if it has so many now"},
+    {"delete-emptydir-data", .help = "also pods that have an emptyDir"},
+{"description", .type = FLAG_STRING, .help = "what it is for"},
+{"disable-eviction", .help = "delete the pods instead"},
+{"docker-email", .type = FLAG_STRING, .help = "for the registry"},
+{"docker-password", .type = FLAG_STRING, .help = "for the registry"},
+{"docker-server", .type = FLAG_STRING, .help = "the registry"},
+{"docker-username", .type = FLAG_STRING, .help = "for the registry"},
+{"dry-run", .type = FLAG_STRING, .bare = "client", .help = "client or server: write nothing"},
     {"external-name", .type = FLAG_STRING, .help = "the name in DNS"},
     {"field-manager", .type = FLAG_STRING, .help = "the writer's name in managedFields"},
     {"field-selector", .type = FLAG_STRING, .help = "by fields: status.phase=Running"},
     {"filename", 'f', .type = FLAG_STRING,
      .help = "a file, a directory, or - for lines up to `end`"},
-    {"for", .type = FLAG_STRING, .help = "condition=TYPE[=STATUS] or delete"},
-    {"force", .help = "remove the key without waiting for the kubelet"},
-    {"from-env-file", .type = FLAG_STRING, .help = "a file with lines KEY=VALUE"},
+    {"for", .type = FLAG_STRING, .help = "wait: condition=TYPE or delete; events: TYPE/NAME"},
+    {"force", .help = "delete: do not wait for the kubelet; else: insist"},
+    {"from", .type = FLAG_STRING, .help = "cronjob/NAME"},
+{"from-env-file", .type = FLAG_STRING, .help = "a file with lines KEY=VALUE"},
     {"from-file", .type = FLAG_STRING, .help = "[KEY=]FILE"},
     {"from-literal", .type = FLAG_STRING, .help = "KEY=VALUE"},
-    {"grace-period", .type = FLAG_INT64, .help = "seconds that a pod gets to stop"},
-    {"ignore-not-found", .help = "a missing object is no error"},
+    {"global-default", .help = "for pods that name no class"},
+{"grace-period", .type = FLAG_INT64, .help = "seconds that a pod gets to stop"},
+    {"group", .type = FLAG_STRING, .help = "who gets the role"},
+{"hard", .type = FLAG_STRING, .help = "cpu=1,pods=2"},
+{"ignore-daemonsets", .help = "leave their pods there"},
+{"ignore-not-found", .help = "a missing object is no error"},
     {"image", .type = FLAG_STRING, .help = "the container's image"},
     {"label-columns", 'L', .type = FLAG_STRING, .help = "labels that get a column"},
     {"labels", 'l', .type = FLAG_STRING, .help = "KEY=VALUE,..."},
-    {"name", .type = FLAG_STRING, .help = "the Service's name"},
-    {"no-headers", .help = "leave the header out"},
+    {"local", .help = "change the manifest, and ask no server"},
+{"max", .type = FLAG_INT64, .help = "the most pods"},
+{"max-unavailable", .type = FLAG_STRING, .help = "a number or a percentage"},
+{"min", .type = FLAG_INT64, .help = "the fewest pods"},
+{"min-available", .type = FLAG_STRING, .help = "a number or a percentage"},
+{"name", .type = FLAG_STRING, .help = "the new object's name"},
+    {"namespaced", .help = "only those with, or =false without, namespaces"},
+{"no-headers", .help = "leave the header out"},
     {"node-port", .type = FLAG_INT64, .help = "the port on every node"},
     {"now", .help = "--grace-period=1"},
     {"output", 'o', .type = FLAG_STRING,
@@ -43,32 +70,47 @@ static const struct flag_row table[] = {
     {"port", .type = FLAG_INT64, .help = "the port's number"},
     {"protocol", .type = FLAG_STRING, .help = "TCP, UDP or SCTP"},
     {"raw", .type = FLAG_STRING, .help = "/api/v1/pods?watch=1&resourceVersion=5"},
-    {"replicas", 'r', .type = FLAG_INT64, .help = "how many pods"},
-    {"resource-version", .type = FLAG_STRING, .help = "only if the key has this mod revision"},
+    {"record", .help = "note the command in an annotation"},
+{"recursive", 'R', .help = "with the directories inside a directory"},
+{"replicas", 'r', .type = FLAG_INT64, .help = "how many pods"},
+    {"resource", .type = FLAG_STRING, .help = "pods,deployments"},
+{"resource-name", .type = FLAG_STRING, .help = "only the objects of this name"},
+{"resource-version", .type = FLAG_STRING, .help = "only if the key has this mod revision"},
     {"restart", .type = FLAG_STRING, .help = "Always, OnFailure or Never"},
-    {"save-config", .help = "keep the manifest for a later apply"},
+    {"revision", .type = FLAG_INT64, .help = "show the pod template of this one"},
+{"role", .type = FLAG_STRING, .help = "the Role to grant"},
+{"rule", .type = FLAG_STRING, .help = "HOST/PATH[*]=SERVICE:PORT[,tls[=SECRET]]"},
+{"save-config", .help = "keep the manifest for a later apply"},
     {"schedule", .type = FLAG_STRING, .help = "as in a crontab"},
     {"selector", 'l', .type = FLAG_STRING, .help = "by labels: app=web,tier!=db"},
-    {"show-kind", .help = "put the kind before each name"},
+    {"serviceaccount", .type = FLAG_STRING, .help = "NAMESPACE:NAME"},
+{"show-events", .help = "=false: leave the Events out"},
+{"show-kind", .help = "put the kind before each name"},
     {"show-labels", .help = "add a column with all labels"},
     {"show-managed-fields", .help = "do not hide managedFields"},
     {"sort-by", .type = FLAG_STRING, .help = "a path: .metadata.name"},
     {"subresource", .type = FLAG_STRING, .help = "status"},
     {"target-port", .type = FLAG_STRING, .help = "the container's port"},
     {"tcp", .type = FLAG_STRING, .help = "PORT[:TARGET]"},
-    {"timeout", .type = FLAG_DURATION, .help = "how long to wait"},
+    {"template", .type = FLAG_STRING, .help = "for -o go-template or jsonpath"},
+{"timeout", .type = FLAG_DURATION, .help = "how long to wait"},
     {"to-revision", .type = FLAG_INT64, .help = "a revision of `rollout history`"},
     {"type", .type = FLAG_STRING, .help = "of a Service or Secret; a patch: strategic or merge"},
-    {"validate", .type = FLAG_STRING, .bare = "strict",
+    {"types", .type = FLAG_STRING, .help = "Normal or Warning"},
+{"user", .type = FLAG_STRING, .help = "who gets the role"},
+{"validate", .type = FLAG_STRING, .bare = "strict",
      .help = "unknown fields: strict, warn or ignore"},
-    {"wait", .help = "=false: do not wait until it is gone"},
+    {"value", .type = FLAG_INT64, .help = "the priority"},
+{"verb", .type = FLAG_STRING, .help = "get,list,watch"},
+{"wait", .help = "=false: do not wait until it is gone"},
     {"watch", 'w', .help = "go on with every change"},
     {"watch-only", .help = "only the changes"},
     {"namespace", 'n', .type = FLAG_STRING, .help = "the namespace, if not `default`"},
     {"server", 's', .type = FLAG_STRING, .help = "one API server: apiserver-2"},
-    {"request-timeout", .type = FLAG_DURATION, .help = "give up, or end a watch, after so long"},
+    {"request-timeout", .type = FLAG_STRING, .help = "give up, or end a watch, after so long"},
     {"as", .type = FLAG_STRING, .help = "another user, who has no rights"},
-    {"block", .type = FLAG_STRING, .help = "the lines up to `end` are the file of this name"},
+    {"context", .type = FLAG_STRING, .help = "there is one: " KUBECTL_CONTEXT},
+{"block", .type = FLAG_STRING, .help = "the lines up to `end` are the file of this name"},
     {"file", .type = FLAG_STRING, .help = "NAME=BASE64: a file that the command brings along"},
 };
 
@@ -114,6 +156,20 @@ static void check_range(const struct flag_given *g, struct buf *err)
 		   g->row->name, n);
 }
 
+/* --request-timeout takes plain seconds, too.  One that cannot be read stays a text. */
+static cJSON *value_of(const struct flag_given *g)
+{
+int64_t n = g->value.number;
+
+if (g->row->type != FLAG_STRING)
+return g->row->type == FLAG_BOOL ? cJSON_CreateBool(n != 0) : tree_new_int(n);
+if (strcmp(g->row->name, "request-timeout") != 0)
+return tree_new_text(g->value.text);
+if (go_parse_int(g->value.text, 10, &n, NULL) && n == (int32_t)n)
+return tree_new_int(1000 * n);
+return go_parse_duration(g->value.text, &n, NULL) ? tree_new_int(n) : tree_new_text(g->value.text);
+}
+
 void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 {
 	struct flag_row rows[N_FLAGS];
@@ -129,8 +185,7 @@ void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 
 		check_range(g, &line->err);
 		tree_append(line->flags, g->row->name,
-			    g->row->type == FLAG_STRING ? tree_new_text(g->value.text)
-							: tree_new_int(g->value.number));
+			    value_of(g));
 	}
 	for (size_t i = 0; i < p.args.n; i++)
 		cJSON_AddItemToArray(line->args, tree_new_text(p.args.v[i]));
@@ -143,12 +198,24 @@ bool flags_are_left_out(const char *error)
 {
 	struct bytes front = BYTES("unknown flag: --");
 
-	return bytes_starts(bytes_of(error), front) &&
-	       flags_list_has(
-		   "append-hash context edit env force-conflicts from "
-		   "interactive kubeconfig kustomize list local overrides patch-file prune record "
-		   "recursive revision rm server-side stdin subresource template tty v",
+	struct bytes letter = BYTES("unknown shorthand flag: '");
+
+if (bytes_starts(bytes_of(error), letter))
+return strchr("kv", error[letter.n]) || strstr(error, " in -it");
+return bytes_starts(bytes_of(error), front) && flags_list_has("allow-missing-template-keys as-group cluster default-backend edit env force-conflicts insecure-skip-tls-verify interactive kubeconfig kustomize list local memory non-resource-url overrides patch-file pod-selector preemption-policy prune record revision rm scopes server-print server-side stdin subresource token tty user v verbs",
 		   bytes_of(error + front.n));
+}
+
+static void check_connection(struct kubectl *k)
+{
+const char *context = kubectl_flag(k, "context");
+
+if (*context && strcmp(context, KUBECTL_CONTEXT) != 0)
+kubectl_fail_plainly(k, kubectl_format(k, "Error in configuration: context was not found for specified context: %s", context));
+if (*kubectl_flag(k, "request-timeout"))
+kubectl_fail(k, "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)");
+if (kubectl_has(k, "server") && !kubectl_server(k))
+kubectl_fail(k, "--server names an API server of the simulation, as in --server=apiserver-2");
 }
 
 bool flags_check(struct kubectl *k)
@@ -162,7 +229,9 @@ bool flags_check(struct kubectl *k)
 		    flags_list_has(k->verb->flags, bytes_of(f->name)))
 			buf_printf(missing, "%s\"%s\"", missing->n ? ", " : "", f->name);
 	}
-	if (missing->n)
+	if (kubectl_has(k, "record"))
+buf_puts(k->out, "Flag --record has been deprecated, --record will be removed in the future\n");
+if (missing->n)
 		kubectl_fail(k, "required flag(s) %s not set", missing->p);
 	if (kubectl_dry_run(k) == DRY_RUN_WRONG)
 		kubectl_fail(
@@ -173,11 +242,8 @@ bool flags_check(struct kubectl *k)
 			     "invalid - validate option \"%s\"; must be one of: strict (or true), "
 			     "warn, ignore (or false)",
 			     validate);
-	if (kubectl_has(k, "server") && !kubectl_server(k))
-		kubectl_fail(
-		    k,
-		    "--server names an API server of the simulation, as in --server=apiserver-2");
-	return !k->stopped;
+	check_connection(k);
+return !k->stopped;
 }
 
 void flags_put_help(struct buf *out, const struct verb *verb)

@@ -56,6 +56,9 @@ enum {
 	HTTP_INVALID = 422
 };
 
+#define KUBECTL_CONTEXT "local"
+#define CHANGE_CAUSE "metadata.annotations[kubernetes.io/change-cause]"
+
 struct failure; /* errors.c */
 
 /* Memory that lasts until the run next waits. */
@@ -79,6 +82,9 @@ struct kubectl {
 
 	const struct target *targets, *target; /* of kubectl_each; the one whose turn it is */
 	size_t ntargets;
+	const struct target
+	    *outer; /* earlier targets, put aside by a verb that visits others for them */
+	size_t nouter;
 	const struct target *collected; /* the last one */
 	kubectl_step *next, *visit, *then;
 	kubectl_step *got;		  /* of targets_get */
@@ -87,6 +93,7 @@ struct kubectl {
 	struct kube_request request; /* the last one */
 	const struct kube_reply *reply;
 	uint64_t ticket;     /* 0: no request is under way */
+	int64_t pause_ms;    /* before the next step */
 	int64_t deadline_ms; /* of waiting and watching; 0: none */
 	bool (*is_met)(struct kubectl *k, const cJSON *object); /* of kubectl_await */
 
@@ -122,7 +129,11 @@ int64_t kubectl_number(const struct kubectl *k, const char *flag, int64_t fallba
 bool kubectl_on(const struct kubectl *k, const char *flag);
 /* All values, cut at their commas. */
 cJSON *kubectl_list(struct kubectl *k, const char *flag);
+/* That of -n, or else of the context. */
 const char *kubectl_namespace(const struct kubectl *k);
+
+/* With --record it notes the command line in the object, as the cause of the change. */
+void kubectl_record(struct kubectl *k, cJSON *object);
 
 enum dry_run { DRY_RUN_NONE, DRY_RUN_CLIENT, DRY_RUN_SERVER, DRY_RUN_WRONG };
 enum dry_run kubectl_dry_run(const struct kubectl *k);
@@ -136,6 +147,9 @@ void kubectl_collect(struct kubectl *k, struct target target);
 /* The collected targets become k->targets.  Each gets its `visit`, and `then` follows; both may be NULL. */
 void kubectl_each(struct kubectl *k, kubectl_step *visit, kubectl_step *then);
 
+/* The collected targets become k->outer. */
+void kubectl_put_aside(struct kubectl *k);
+
 /* --- errors (errors.c).  They are printed at the end; those that return bool return false. */
 
 /* The run goes on. */
@@ -144,6 +158,8 @@ bool kubectl_error(struct kubectl *k, const char *format, ...)
 /* The run stops; kubectl_usage points to the help, too. */
 bool kubectl_fail(struct kubectl *k, const char *format, ...) __attribute__((format(printf, 2, 3)));
 bool kubectl_usage(struct kubectl *k, const char *text);
+/* The run stops with a text that has no "error: " before it. */
+bool kubectl_fail_plainly(struct kubectl *k, const char *text);
 /* Something that kubectl has and this program has not. */
 bool kubectl_lacks(struct kubectl *k, const char *what);
 /* Is the reply a failure?  Then it is noted, with `context` before its message. */
@@ -161,9 +177,12 @@ const char *kubectl_take_errors(struct kubectl *k);
 void kubectl_put_errors(struct kubectl *k, struct buf *out);
 /* From 1 on as --server names it; 0: any. */
 unsigned kubectl_server(const struct kubectl *k);
+const char *kubectl_address(struct kubectl *k);
 
 /* --- requests (request.c) */
 
+/* Fails unless `kube on` has been typed. */
+bool kubectl_has_cluster(struct kubectl *k);
 /* Sends a request about the present target, with what the flags say; `next` finds k->reply.  A
  * request that names a resource is about that one, in the target's namespace unless it names another. */
 void kubectl_ask(struct kubectl *k, struct kube_request request, kubectl_step *next);

@@ -3,6 +3,7 @@
 #include "cmd/command.h"
 #include "kube/api.h"
 #include "kubectl/kubectl.h"
+#include "strategy/strategy.h"
 
 /* A real kubectl needs about so long before its first request.  In that time the controllers have
  * begun to act on the command before it. */
@@ -23,6 +24,20 @@ static void hang_up(struct shell *s, struct job *j)
 	kube_hang_up(s->w, waiting(j)->ticket);
 }
 
+/* A real server sends its warnings in the headers of the reply. */
+static void put_warnings(struct buf *out, struct kubectl *k)
+{
+	const struct kube_request *r = &k->request;
+
+	if (k->reply->code > 0 && !k->warned && strcmp(r->resource->kind, "Endpoints") == 0) {
+		buf_puts(out, "Warning: v1 Endpoints is deprecated in v1.33+; use "
+			      "discovery.k8s.io/v1 EndpointSlice\n");
+		k->warned = true;
+	}
+	if (kube_ok(k->reply) && (r->verb == KUBE_CREATE || tree_get(r->body, "spec.template")))
+		strategy_put_warnings(out, k->reply->object, r->verb == KUBE_CREATE);
+}
+
 static void take_reply(struct shell *s, struct job *j)
 {
 	struct kubectl k = *waiting(j);
@@ -30,11 +45,7 @@ static void take_reply(struct shell *s, struct job *j)
 	k.reply = kube_reply_to(s->w, k.ticket);
 	k.ticket = 0;
 	hang_up(s, j);
-	if (k.reply->code > 0 && !k.warned && strcmp(k.request.resource->kind, "Endpoints") == 0) {
-		buf_puts(command_out(s), "Warning: v1 Endpoints is deprecated in v1.33+; use "
-					 "discovery.k8s.io/v1 EndpointSlice\n");
-		k.warned = true;
-	}
+	put_warnings(command_out(s), &k);
 	kubectl_run(s, j, k);
 }
 
@@ -56,7 +67,7 @@ static kubectl_step *next_step(struct kubectl *k)
 	return step;
 }
 
-static void started(struct shell *s, struct job *j)
+static void wake(struct shell *s, struct job *j)
 {
 	kubectl_run(s, j, *waiting(j));
 }
@@ -67,7 +78,8 @@ static void suspend(struct shell *s, struct job *j, struct kubectl *k)
 		j->number = sim_take_number(s->w);
 	j->kept = (struct bytes){kubectl_keep(k, k, sizeof *k), sizeof *k};
 	if (!k->ticket) {
-		command_wait(j, s->w->now_ms + START_MS, started);
+		j->interrupted = NULL;
+		command_wait(j, s->w->now_ms + k->pause_ms, wake);
 		return;
 	}
 	j->wait = WAIT_STORE;
@@ -106,18 +118,18 @@ static void free_scratch(struct kubectl_scratch *scratch)
 void kubectl_run(struct shell *s, struct job *j, struct kubectl k)
 {
 	struct kubectl_scratch scratch = {0};
-	bool starts = k.typed && kube_is_on(s->w);
 
 	k.w = s->w;
 	k.writer = j->client;
 	k.out = command_out(s);
 	k.scratch = &scratch;
+	k.pause_ms = k.typed && kube_is_on(s->w) ? START_MS : 0;
 	for (kubectl_step *step; !k.ticket && !k.stopped && (step = next_step(&k));) {
 		step(&k);
-		if (starts)
+		if (k.pause_ms)
 			break;
 	}
-	if (k.ticket || (starts && !k.stopped && (k.next || k.visit)))
+	if (k.ticket || (k.pause_ms && !k.stopped && (k.next || k.visit)))
 		suspend(s, j, &k);
 	else
 		finish(s, j, &k);

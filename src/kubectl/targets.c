@@ -2,7 +2,12 @@
 
 #include "kubectl/filter.h"
 #include "kubectl/manifest.h"
+#include "object/object.h"
 #include "sim/world.h"
+
+#define NOT_ONE_NAME "arguments in resource/name form must have a single resource and name"
+
+enum { RETRY_MS = 1000 };
 
 static bool add(struct kubectl *k, const char *type, const char *name)
 {
@@ -31,8 +36,7 @@ static bool add_pair(struct kubectl *k, const char *pair)
 		return kubectl_fail(
 		    k, "arguments in resource/name form may not have more than one slash");
 	if (slash == pair || !slash[1] || memchr(pair, ',', (size_t)(slash - pair)))
-		return kubectl_fail(
-		    k, "arguments in resource/name form must have a single resource and name");
+		return kubectl_fail(k, NOT_ONE_NAME);
 	return add(k, kubectl_format(k, "%.*s", (int)(slash - pair), pair), slash + 1);
 }
 
@@ -42,6 +46,10 @@ static void add_types(struct kubectl *k, const char *text, size_t n)
 	const cJSON *types = kubectl_split(k, text, ',');
 
 	for (const cJSON *type = types->child; type && !k->stopped; type = type->next) {
+		if (n > 1 && !*type->valuestring)
+			kubectl_fail(k, NOT_ONE_NAME);
+		if (n > 1 && strcmp(text, "all") == 0)
+			kubectl_fail(k, "you must specify only one resource");
 		if (!*type->valuestring || tree_find(types, "", "", type->valuestring) != type)
 			continue;
 		if (tree_is(type, "", "all"))
@@ -72,6 +80,10 @@ static const char *contradiction(const struct kubectl *k, size_t n, size_t pairs
 		return n ? "when paths, URLs, or stdin is provided as input, you may not specify "
 			   "resource arguments as well"
 			 : NULL;
+	if (n && kubectl_on(k, "local"))
+		return "you must specify resources by --filename when --local is set.\nExample "
+		       "resource specifications include:\n   '-f rsrc.yaml'\n   "
+		       "'--filename=rsrc.json'";
 	if (selects(k)) {
 		if (pairs)
 			return "selectors and the all flag cannot be used when passing "
@@ -192,12 +204,38 @@ void targets_fetch(struct kubectl *k)
 	int64_t page =
 	    strstr(k->verb->flags, "chunk-size") ? kubectl_number(k, "chunk-size", 500) : 0;
 
-	if (k->target->name)
+	if (kubectl_on(k, "local"))
+		found(k,
+		      kubectl_keep_tree(k, kubectl_own(k, object_normalized(k->target->manifest))));
+	else if (k->target->name)
 		targets_get(k, got);
 	else
 		kubectl_ask(k,
 			    (struct kube_request){.verb = KUBE_LIST, .limit = page > 0 ? page : 0},
 			    listed);
+}
+
+void targets_collect_kind(struct kubectl *k, const char *kind, const char *ns)
+{
+	kubectl_collect(k, (struct target){.resource = resource_of_kind(kind), .ns = ns});
+}
+
+static void listed_all(struct kubectl *k)
+{
+	k->stopped = kubectl_refused(k, "");
+	for (size_t i = 0; i < k->reply->nitems; i++)
+		found(k, k->reply->items[i].object);
+}
+
+void targets_list(struct kubectl *k)
+{
+	kubectl_ask(k, (struct kube_request){.verb = KUBE_LIST}, listed_all);
+}
+
+bool targets_is_gone(struct kubectl *k, const cJSON *object)
+{
+	return !object ||
+	       !tree_is(object, "metadata.uid", tree_text(k->target->object, "metadata.uid"));
 }
 
 void targets_find(struct kubectl *k, size_t n, kubectl_step *then)
@@ -232,19 +270,37 @@ void targets_set_deadline(struct kubectl *k, const char *flag, int64_t fallback_
 	k->deadline_ms = ms > 0 ? k->w->now_ms + ms : 0;
 }
 
+static void time_out(struct kubectl *k)
+{
+	const struct target *t = k->target;
+
+	if (strcmp(k->verb->name, "scale") == 0)
+		kubectl_fail(k, "timed out waiting for \"%s\" to be synced", t->name);
+	else if (strstr(k->verb->name, "rollout"))
+		kubectl_error(k, "timed out waiting for the condition");
+	else
+		kubectl_error(k, "timed out waiting for the condition on %s/%s",
+			      t->resource->plural, t->name);
+}
+
+static void await_again(struct kubectl *k)
+{
+	targets_await(k, k->is_met);
+}
+
 static void look_again(struct kubectl *k)
 {
 	const struct kube_reply *r = k->reply;
 
-	if (r->code == KUBE_TIMED_OUT) {
-		const char *on =
-		    kubectl_format(k, " on %s/%s", k->target->resource->plural, k->target->name);
-		kubectl_error(k, "timed out waiting for the condition%s",
-			      strstr(k->verb->name, "rollout") ? "" : on);
+	if (r->code == KUBE_TIMED_OUT ||
+	    (r->code < 0 && k->deadline_ms && k->w->now_ms >= k->deadline_ms)) {
+		time_out(k);
 		return;
 	}
-	if (k->request.verb == KUBE_WATCH && !kube_ok(r)) { /* another server may be there */
-		targets_await(k, k->is_met);
+	/* Another server may be there, or this one may come back. */
+	if (r->code < 0 || (k->request.verb == KUBE_WATCH && !kube_ok(r))) {
+		k->pause_ms = r->code == KUBE_REFUSED ? RETRY_MS : 0;
+		k->next = await_again;
 		return;
 	}
 	if (kubectl_refused(k, "") ||

@@ -14,12 +14,17 @@ void targets_get(struct kubectl *k, kubectl_step *next);
 kubectl_step targets_fetch;
 /* Both, and `then` follows. */
 void targets_find(struct kubectl *k, size_t n, kubectl_step *then);
+/* For lists that a verb needs by itself: the target, and a visit to which selectors do not apply. */
+void targets_collect_kind(struct kubectl *k, const char *kind, const char *ns);
+kubectl_step targets_list;
 /* How many arguments stand before the first KEY=VALUE or KEY-; fails if a name follows those. */
 size_t targets_before_pairs(struct kubectl *k, const char *of_what);
 
 /* Watches the present target until `is_met` says so of its object (NULL: there is none), or until
  * k->deadline_ms. */
 void targets_await(struct kubectl *k, bool (*is_met)(struct kubectl *k, const cJSON *object));
+/* One such condition: there is no object, or a new one with that name. */
+bool targets_is_gone(struct kubectl *k, const cJSON *object);
 /* Sets k->deadline_ms from a flag; 0 is no limit. */
 void targets_set_deadline(struct kubectl *k, const char *flag, int64_t fallback_ms);
 

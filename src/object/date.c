@@ -45,6 +45,19 @@ const char *date_format(char text[DATE_SIZE], int64_t us, bool fraction)
 	return text;
 }
 
+void date_put_in_words(struct buf *out, int64_t us)
+{
+	static const char days[] = "MonTueWedThuFriSatSun",
+			  months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
+	uint64_t day = (uint64_t)(us / MILLION - DATE_FIRST) / DAY;
+	char text[DATE_SIZE];
+
+	date_format(text, us, false);
+	int month = (text[5] - '0') * 10 + (text[6] - '0');
+	buf_printf(out, "%.3s, %.2s %.3s %.4s %.8s +0000", &days[3 * (day % 7)], text + 8,
+		   &months[3 * (month - 1)], text, text + 11);
+}
+
 /* Reads the numbers of a form in which 0 stands for a digit; the rest of the text, or NULL. */
 static const char *scan(const char *text, const char *form, int *number)
 {

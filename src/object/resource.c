@@ -3,7 +3,7 @@
 #include <ctype.h>
 #include <strings.h>
 
-/* kind, api_version, plural, short_name, folder, namespaced; in the order of `kubectl api-resources` */
+/* kind, api_version, plural, short_name, folder, namespaced */
 static const struct resource resources[] = {
     {"ConfigMap", "v1", "configmaps", "cm", "configmaps", true},
     {"Endpoints", "v1", "endpoints", "ep", "services/endpoints", true},
@@ -25,7 +25,7 @@ static const struct resource resources[] = {
      "mutatingwebhookconfigurations", "", "mutatingwebhookconfigurations", false},
     {"ValidatingWebhookConfiguration", "admissionregistration.k8s.io/v1",
      "validatingwebhookconfigurations", "", "validatingwebhookconfigurations", false},
-    {"CustomResourceDefinition", "apiextensions.k8s.io/v1", "customresourcedefinitions", "crd",
+    {"CustomResourceDefinition", "apiextensions.k8s.io/v1", "customresourcedefinitions", "crd,crds",
      "apiextensions.k8s.io/customresourcedefinitions", false},
     {"APIService", "apiregistration.k8s.io/v1", "apiservices", "",
      "apiregistration.k8s.io/apiservices", false},
@@ -65,11 +65,39 @@ static const struct resource resources[] = {
     {"VolumeAttachment", "storage.k8s.io/v1", "volumeattachments", "", "volumeattachments", false},
 };
 
+/* A real server has these, too.  Those without a folder have no keys of their own. */
+static const struct resource others[] = {
+{"Binding", "v1", "bindings", "", "", true},
+{"ComponentStatus", "v1", "componentstatuses", "cs", "", false},
+{"ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1", "validatingadmissionpolicies", "", "validatingadmissionpolicies", false},
+{"ValidatingAdmissionPolicyBinding", "admissionregistration.k8s.io/v1", "validatingadmissionpolicybindings", "", "validatingadmissionpolicybindings", false},
+{"SelfSubjectReview", "authentication.k8s.io/v1", "selfsubjectreviews", "", "", false},
+{"TokenReview", "authentication.k8s.io/v1", "tokenreviews", "", "", false},
+{"LocalSubjectAccessReview", "authorization.k8s.io/v1", "localsubjectaccessreviews", "", "", true},
+{"SelfSubjectAccessReview", "authorization.k8s.io/v1", "selfsubjectaccessreviews", "", "", false},
+{"SelfSubjectRulesReview", "authorization.k8s.io/v1", "selfsubjectrulesreviews", "", "", false},
+{"SubjectAccessReview", "authorization.k8s.io/v1", "subjectaccessreviews", "", "", false},
+{"Event", "events.k8s.io/v1", "events", "ev", "", true},
+{"DeviceClass", "resource.k8s.io/v1", "deviceclasses", "", "deviceclasses", false},
+{"ResourceClaim", "resource.k8s.io/v1", "resourceclaims", "", "resourceclaims", true},
+{"ResourceClaimTemplate", "resource.k8s.io/v1", "resourceclaimtemplates", "", "resourceclaimtemplates", true},
+{"ResourceSlice", "resource.k8s.io/v1", "resourceslices", "", "resourceslices", false},
+{"CSIStorageCapacity", "storage.k8s.io/v1", "csistoragecapacities", "", "csistoragecapacities", true},
+{"VolumeAttributesClass", "storage.k8s.io/v1", "volumeattributesclasses", "vac", "volumeattributesclasses", false},
+};
+
 enum { N_RESOURCES = sizeof resources / sizeof *resources };
 
 const struct resource *resource_at(size_t i)
 {
 	return i < N_RESOURCES ? &resources[i] : NULL;
+}
+
+const struct resource *resource_served(size_t i)
+{
+if (i < N_RESOURCES)
+return &resources[i];
+return i - N_RESOURCES < sizeof others / sizeof *others ? &others[i - N_RESOURCES] : NULL;
 }
 
 const struct resource *resource_of_kind(const char *kind)
@@ -92,6 +120,13 @@ static bool spelled(struct bytes word, const char *name)
 	return word.n == strlen(name) && strncasecmp(word.p, name, word.n) == 0;
 }
 
+static bool is_short_for(struct bytes word, const struct resource *r)
+{
+size_t n = strcspn(r->short_name, ",");
+
+return bytes_eq(word, (struct bytes){r->short_name, n}) || (r->short_name[n] && bytes_is(word, r->short_name + n + 1));
+}
+
 /* "apps", "v1.apps", or the beginning of the group. */
 static bool in_group(const struct resource *r, struct bytes said)
 {
@@ -107,14 +142,15 @@ const struct resource *resource_named(struct bytes name)
 {
 	const char *dot = bytes_find(name, BYTES("."));
 	struct bytes group = {0};
+const struct resource *r;
 
 	if (dot) {
 		group = (struct bytes){dot + 1, name.n - (size_t)(dot + 1 - name.p)};
 		name.n -= group.n + 1;
 	}
-	for (const struct resource *r = resources; name.n && r < resources + N_RESOURCES; r++)
+	for (size_t i = 0; name.n && (r = resource_served(i)); i++)
 		if ((spelled(name, r->plural) || spelled(name, r->kind) ||
-		     bytes_is(name, r->short_name)) &&
+		     is_short_for(name, r)) &&
 		    in_group(r, group))
 			return r;
 	return NULL;

@@ -8,13 +8,15 @@ struct resource {
 	const char *kind;	 /* Deployment */
 	const char *api_version; /* apps/v1 */
 	const char *plural;	 /* deployments */
-	const char *short_name;	 /* deploy; "" if it has none */
+	const char *short_name;	 /* deploy, or crd,crds; "" if it has none */
 	const char *folder;	 /* its keys are /registry/FOLDER/[NAMESPACE/]NAME */
 	bool namespaced;
 };
 
 /* Row i of the table; NULL behind the last. */
 const struct resource *resource_at(size_t i);
+/* The same with those behind it that only kubectl knows by name: all of `kubectl api-resources`. */
+const struct resource *resource_served(size_t i);
 /* NULL: there is none. */
 const struct resource *resource_of_kind(const char *kind);
 /* By any name that kubectl takes: po, pod, Pods, deploy.apps, deployments.v1.apps. */

@@ -34,3 +34,11 @@ bool selector_matches(const cJSON *label_selector, const cJSON *labels)
 	return label_selector &&
 	       selector_map_matches(tree_get(label_selector, "matchLabels"), labels);
 }
+
+const cJSON *selector_controller(const cJSON *object)
+{
+	tree_each (owner, object, "metadata.ownerReferences")
+		if (tree_bool(owner, "controller"))
+			return owner;
+	return NULL;
+}

@@ -9,4 +9,7 @@ bool selector_matches(const cJSON *label_selector, const cJSON *labels);
 /* A plain map, as a Service has it: are all its entries among the labels? */
 bool selector_map_matches(const cJSON *map, const cJSON *labels);
 
+/* The other way to name one: the ownerReference that says `controller`.  NULL: there is none. */
+const cJSON *selector_controller(const cJSON *object);
+
 #endif

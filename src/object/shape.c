@@ -68,7 +68,7 @@ const struct shape *shape_of_object(const cJSON *object)
 const struct shape *shape_of_any_kind(void)
 {
 	static const struct shape any[] = {
-	    {.name = "PartialObjectMetadata"},
+	    {.name = "metadataOnlyObject"},
 	    {.name = "metadata", .go = "", .type = SHAPE_ObjectMeta, .flags = SHOWN, .number = 1},
 	    {0},
 	};

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "object/json.h"
 #include "printers/pod_status.h"
 
 enum { MINUTE = 60, HOUR = 60 * MINUTE, DAY = 24 * HOUR, YEAR = 365 * DAY };
@@ -81,6 +82,24 @@ void cell_text(const struct cell *c)
 	buf_puts(c->out, tree_text(c->object, c->path));
 }
 
+void cell_value(const struct cell *c)
+{
+	if (tree_get(c->object, c->path))
+		json_put_go_value(c->out, tree_get(c->object, c->path));
+}
+
+void cell_list(const struct cell *c)
+{
+	put_items(c, tree_get(c->object, c->path), "");
+}
+
+void cell_reference(const struct cell *c)
+{
+	const cJSON *to = tree_get(c->object, c->path);
+
+	buf_printf(c->out, "%s/%s", tree_text(to, "kind"), tree_text(to, "name"));
+}
+
 void cell_number(const struct cell *c)
 {
 	buf_put_i64(c->out, tree_int(c->object, c->path));
@@ -110,19 +129,42 @@ void cell_labels(const struct cell *c)
 	free(labels);
 }
 
+static void put_requirement(struct buf *out, const cJSON *r)
+{
+	cJSON *set = cJSON_CreateObject();
+
+	buf_printf(out, "%s%s", tree_is(r, "operator", "DoesNotExist") ? "!" : "",
+		   tree_text(r, "key"));
+	tree_each (value, r, "values")
+		cJSON_AddNullToObject(set, tree_text(value, ""));
+	const cJSON **values = tree_sorted(set);
+	if (*values)
+		buf_puts(out, tree_is(r, "operator", "In") ? " in (" : " notin (");
+	for (const cJSON **v = values; *v; v++)
+		buf_printf(out, "%s%c", (*v)->string, v[1] ? ',' : ')');
+	free(values);
+	cJSON_Delete(set);
+}
+
+/* Labels and expressions stand in one order, that of their keys. */
 void cell_selector(const struct cell *c)
 {
 	const cJSON *selector = tree_get(c->object, c->path);
+	cJSON *all = cJSON_CreateObject();
 
-	cell_labels(&(struct cell){.out = c->out, .object = selector, .path = "matchLabels"});
-	tree_each (r, selector, "matchExpressions") {
-		buf_printf(item(c), "%s%s", tree_is(r, "operator", "DoesNotExist") ? "!" : "",
-			   tree_text(r, "key"));
-		if (tree_first(r, "values"))
-			buf_puts(c->out, tree_is(r, "operator", "In") ? " in (" : " notin (");
-		tree_each (value, r, "values")
-			buf_printf(c->out, "%s%c", tree_text(value, ""), value->next ? ',' : ')');
+	tree_each (label, selector, "matchLabels")
+		cJSON_AddItemReferenceToObject(all, label->string, label);
+	tree_each (r, selector, "matchExpressions")
+		cJSON_AddItemReferenceToObject(all, tree_text(r, "key"), r);
+	const cJSON **sorted = tree_sorted(all);
+	for (const cJSON **r = sorted; *r; r++) {
+		if (cJSON_IsString(*r))
+			buf_printf(item(c), "%s=%s", (*r)->string, (*r)->valuestring);
+		else
+			put_requirement(item(c), *r);
 	}
+	free(sorted);
+	cJSON_Delete(all);
 }
 
 void cell_data(const struct cell *c)
@@ -141,7 +183,70 @@ void cell_access_modes(const struct cell *c)
 	}
 }
 
+void cell_phase(const struct cell *c)
+{
+	buf_puts(c->out, tree_get(c->object, "metadata.deletionTimestamp")
+			     ? "Terminating"
+			     : tree_text(c->object, "status.phase"));
+}
+
+static void put_key(struct buf *out, const cJSON *reference)
+{
+	const char *ns = tree_text(reference, "namespace");
+
+	buf_printf(out, "%s%s%s", ns, *ns ? "/" : "", tree_text(reference, "name"));
+}
+
+void cell_claim(const struct cell *c)
+{
+	put_key(c->out, tree_get(c->object, "spec.claimRef"));
+}
+
+void cell_quota(const struct cell *c)
+{
+	const cJSON **bounds = tree_sorted(tree_get(c->object, "status.hard"));
+
+	for (const cJSON **b = bounds; *b; b++) {
+		const cJSON *used = tree_entry(tree_get(c->object, "status.used"), (*b)->string);
+
+		if (bytes_starts(bytes_of((*b)->string), BYTES("limits.")) == (c->path != NULL))
+			buf_printf(c->out, "%s%s: %s/%s", c->out->n ? ", " : "", (*b)->string,
+				   used ? tree_text(used, "") : "0", tree_text(*b, ""));
+	}
+	free(bounds);
+}
+
+void cell_subjects(const struct cell *c)
+{
+	tree_each (subject, c->object, "subjects") {
+		if (tree_is(subject, "kind", c->path)) {
+			buf_puts(c->out, c->out->n ? ", " : "");
+			put_key(c->out, subject);
+		}
+	}
+}
+
 /* --- what makes pods */
+
+/* Nothing measures in this cluster, as in one without a metrics server. */
+void cell_metrics(const struct cell *c)
+{
+	tree_each (metric, c->object, "spec.metrics") {
+		tree_each (source, metric, "") {
+			const cJSON *target = tree_get(source, "target");
+			const char *name = tree_text(source, "name");
+
+			if (!target)
+				continue;
+			buf_printf(c->out, "%s%s%s<unknown>/%s%s", c->out->n ? ", " : "", name,
+				   *name ? ": " : "", tree_text(target, "averageValue"),
+				   tree_text(target, "value"));
+			if (tree_get(target, "averageUtilization"))
+				buf_printf(c->out, "%" PRId64 "%%",
+					   tree_int(target, "averageUtilization"));
+		}
+	}
+}
 
 void cell_ready_replicas(const struct cell *c)
 {
@@ -381,4 +486,18 @@ void cell_times_seen(const struct cell *c)
 	    tree_int(c->object, tree_get(c->object, "series") ? "series.count" : "count");
 
 	buf_put_i64(c->out, count ? count : 1);
+}
+
+void cell_seen(const struct cell *c)
+{
+	if (!tree_get(c->object, "series") && tree_int(c->object, "count") < 2) {
+		cell_first_seen(c);
+		return;
+	}
+	cell_last_seen(c);
+	buf_puts(c->out, " (x");
+	cell_times_seen(c);
+	buf_puts(c->out, " over ");
+	cell_first_seen(c);
+	buf_putc(c->out, ')');
 }

@@ -221,7 +221,7 @@ static const struct column accounts[] = {
 
 static const struct column claims[] = {
     {NAME},
-    {"STATUS", .put = cell_text, .path = "status.phase", .empty = "Pending"},
+    {"STATUS", .put = cell_phase},
     {"VOLUME", .put = cell_text, .path = "spec.volumeName"},
     {"CAPACITY", .put = cell_text, .path = "status.capacity.storage"},
     {"ACCESS MODES", .put = cell_access_modes, .path = "status.accessModes"},
@@ -240,6 +240,83 @@ static const struct column ingresses[] = {
     {"ADDRESS", .put = cell_external_ip},
     {"PORTS", .put = cell_ingress_ports},
     {AGE},
+    {0},
+};
+
+static const struct column volumes[] = {
+    {NAME},
+    {"CAPACITY", .put = cell_text, .path = "spec.capacity.storage"},
+    {"ACCESS MODES", .put = cell_access_modes, .path = "spec.accessModes"},
+    {"RECLAIM POLICY", .put = cell_text, .path = "spec.persistentVolumeReclaimPolicy"},
+    {"STATUS", .put = cell_phase},
+    {"CLAIM", .put = cell_claim},
+    {"STORAGECLASS", .put = cell_text, .path = "spec.storageClassName"},
+    {"VOLUMEATTRIBUTESCLASS", .put = cell_text, .path = "spec.volumeAttributesClassName",
+     .empty = "<unset>"},
+    {"REASON", .put = cell_text, .path = "status.reason"},
+    {AGE},
+    {"VOLUMEMODE", .put = cell_text, .path = "spec.volumeMode", .wide = true},
+    {0},
+};
+
+static const struct column storage_classes[] = {
+    {NAME},
+    {"PROVISIONER", .put = cell_text, .path = "provisioner"},
+    {"RECLAIMPOLICY", .put = cell_text, .path = "reclaimPolicy"},
+    {"VOLUMEBINDINGMODE", .put = cell_text, .path = "volumeBindingMode"},
+    {"ALLOWVOLUMEEXPANSION", .put = cell_value, .path = "allowVolumeExpansion", .empty = "false"},
+    {AGE},
+    {0},
+};
+
+static const struct column network_policies[] = {
+    {NAME},
+    {"POD-SELECTOR", .put = cell_selector, .path = "spec.podSelector", .empty = NONE},
+    {AGE},
+    {0},
+};
+
+static const struct column bindings[] = {
+    {NAME},
+    {"ROLE", .put = cell_reference, .path = "roleRef"},
+    {AGE},
+    {"USERS", .put = cell_subjects, .path = "User", .wide = true},
+    {"GROUPS", .put = cell_subjects, .path = "Group", .wide = true},
+    {"SERVICEACCOUNTS", .put = cell_subjects, .path = "ServiceAccount", .wide = true},
+    {0},
+};
+
+static const struct column autoscalers[] = {
+    {NAME},
+    {"REFERENCE", .put = cell_reference, .path = "spec.scaleTargetRef"},
+    {"TARGETS", .put = cell_metrics, .empty = NONE},
+    {"MINPODS", .put = cell_number, .path = "spec.minReplicas"},
+    {"MAXPODS", .put = cell_number, .path = "spec.maxReplicas"},
+    {"REPLICAS", .put = cell_number, .path = "status.currentReplicas"},
+    {AGE},
+    {0},
+};
+
+static const struct column budgets[] = {
+    {NAME},
+    {"MIN AVAILABLE", .put = cell_value, .path = "spec.minAvailable", .empty = "N/A"},
+    {"MAX UNAVAILABLE", .put = cell_value, .path = "spec.maxUnavailable", .empty = "N/A"},
+    {"ALLOWED DISRUPTIONS", .put = cell_number, .path = "status.disruptionsAllowed"},
+    {AGE},
+    {0},
+};
+
+static const struct column priority_classes[] = {
+    {NAME},
+    {"VALUE", .put = cell_number, .path = "value"},
+    {"GLOBAL-DEFAULT", .put = cell_value, .path = "globalDefault", .empty = "false"},
+    {AGE},
+    {"PREEMPTIONPOLICY", .put = cell_text, .path = "preemptionPolicy"},
+    {0},
+};
+
+static const struct column quotas[] = {
+    {NAME}, {"REQUEST", .put = cell_quota}, {"LIMIT", .put = cell_quota, .path = "limits."}, {AGE},
     {0},
 };
 
@@ -277,6 +354,15 @@ static const struct column *columns_of(const char *kind)
 	    {"ServiceAccount", accounts},
 	    {"PersistentVolumeClaim", claims},
 	    {"Ingress", ingresses},
+	    {"PersistentVolume", volumes},
+	    {"StorageClass", storage_classes},
+	    {"NetworkPolicy", network_policies},
+	    {"RoleBinding", bindings},
+	    {"ClusterRoleBinding", bindings},
+	    {"HorizontalPodAutoscaler", autoscalers},
+	    {"PodDisruptionBudget", budgets},
+	    {"PriorityClass", priority_classes},
+	    {"ResourceQuota", quotas},
 	    {NULL, others},
 	};
 	size_t i = 0;
@@ -293,6 +379,13 @@ void columns_put_headers(struct buf *rows, const char *kind, bool wide)
 			table_cell(rows, c->header);
 }
 
+static bool is_default_class(const cJSON *object)
+{
+	return tree_is(object, "kind", "StorageClass") &&
+	       tree_is(object, "metadata.annotations[storageclass.kubernetes.io/is-default-class]",
+		       "true");
+}
+
 void columns_put_cells(struct buf *rows, const cJSON *object, const char *name, bool wide,
 		       int64_t now_us)
 {
@@ -305,7 +398,8 @@ void columns_put_cells(struct buf *rows, const cJSON *object, const char *name, 
 		if (c->put)
 			c->put(&(struct cell){&text, object, c->path, now_us});
 		else
-			buf_puts(&text, name);
+			buf_printf(&text, "%s%s", name,
+				   is_default_class(object) ? " (default)" : "");
 		table_cell(rows, !text.n && c->empty ? c->empty : buf_str(&text));
 	}
 	buf_free(&text);

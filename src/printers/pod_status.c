@@ -102,7 +102,12 @@ struct pod_status pod_status_of(const cJSON *pod)
 		look_at_containers(&s, pod);
 	}
 	if (tree_get(pod, "metadata.deletionTimestamp") &&
-	    !tree_is(pod, "status.phase", "Succeeded") && !tree_is(pod, "status.phase", "Failed"))
+	    !pod_status_is_final(pod))
 		say(&s, "", "Terminating");
 	return s;
+}
+
+bool pod_status_is_final(const cJSON *pod)
+{
+	return tree_is(pod, "status.phase", "Succeeded") || tree_is(pod, "status.phase", "Failed");
 }

@@ -16,5 +16,7 @@ struct pod_status {
 };
 
 struct pod_status pod_status_of(const cJSON *pod);
+/* Has it succeeded or failed? */
+bool pod_status_is_final(const cJSON *pod);
 
 #endif

@@ -137,6 +137,29 @@ static void default_stateful_set(cJSON *spec)
 	     "whenDeleted=Retain whenScaled=Retain");
 }
 
+static void default_autoscaler(cJSON *spec)
+{
+if (!tree_first(spec, "metrics"))
+fill(tree_append(spec, "metrics", cJSON_CreateObject()), "type=Resource resource.name=cpu resource.target.type=Utilization resource.target.averageUtilization=80");
+}
+
+static void default_network_policy(cJSON *spec)
+{
+fill(spec, tree_first(spec, "egress") ? "policyTypes=[\"Ingress\",\"Egress\"]" : "policyTypes=[\"Ingress\"]");
+}
+
+static void default_node(cJSON *spec)
+{
+if (*tree_text(spec, "podCIDR") && !tree_first(spec, "podCIDRs"))
+tree_append(spec, "podCIDRs", tree_copy(spec, "podCIDR"));
+}
+
+static void default_rbac_group(cJSON *reference)
+{
+if (!tree_is(reference, "kind", "ServiceAccount"))
+fill(reference, "apiGroup=rbac.authorization.k8s.io");
+}
+
 static void default_volume(cJSON *volume)
 {
 	if (tree_count(volume, "") == 1)
@@ -155,7 +178,8 @@ static const struct rule {
     {"CronJobSpec",
      "concurrencyPolicy=Allow suspend=false successfulJobsHistoryLimit=3 failedJobsHistoryLimit=1",
      NULL},
-    {"DaemonSetSpec", "updateStrategy.type=RollingUpdate revisionHistoryLimit=10",
+    {"DaemonSet", "metadata.annotations[deprecated.daemonset.template.generation]=\"1\"", NULL},
+{"DaemonSetSpec", "updateStrategy.type=RollingUpdate revisionHistoryLimit=10",
      default_daemon_set},
     {"DeploymentSpec",
      "replicas=1 strategy.type=RollingUpdate revisionHistoryLimit=10 progressDeadlineSeconds=600",
@@ -164,24 +188,31 @@ static const struct rule {
     {"EndpointPort", "protocol=TCP", NULL},
     {"GRPCAction", "service=", NULL},
     {"HTTPGetAction", "path=/ scheme=HTTP", NULL},
-    {"HostPathVolumeSource", "type=", NULL},
+    {"HorizontalPodAutoscalerSpec", "minReplicas=1", default_autoscaler},
+{"HostPathVolumeSource", "type=", NULL},
     {"Job",
      "spec.backoffLimit=6 spec.completionMode=NonIndexed spec.suspend=false "
      "spec.manualSelector=false spec.podReplacementPolicy=TerminatingOrFailed",
      default_job},
     {"Namespace", "", default_namespace},
-    {"ObjectFieldSelector", "apiVersion=v1", NULL},
-    {"PersistentVolumeClaim", "spec.volumeMode=Filesystem status.phase=Pending", NULL},
+    {"NetworkPolicyPort", "protocol=TCP", NULL},
+{"NetworkPolicySpec", "", default_network_policy},
+{"NodeSpec", "", default_node},
+{"ObjectFieldSelector", "apiVersion=v1", NULL},
+    {"PersistentVolume", "spec.volumeMode=Filesystem spec.persistentVolumeReclaimPolicy=Retain status.phase=Pending", NULL},
+{"PersistentVolumeClaim", "spec.volumeMode=Filesystem status.phase=Pending", NULL},
     {"Pod", "spec.enableServiceLinks=true", default_pod},
     {"PodSpec",
      "dnsPolicy=ClusterFirst restartPolicy=Always schedulerName=default-scheduler "
      "securityContext={} terminationGracePeriodSeconds=30",
      default_pod_spec},
-    {"Probe", "timeoutSeconds=1 periodSeconds=10 successThreshold=1 failureThreshold=3", NULL},
+    {"PriorityClass", "preemptionPolicy=PreemptLowerPriority", NULL},
+{"Probe", "timeoutSeconds=1 periodSeconds=10 successThreshold=1 failureThreshold=3", NULL},
     {"ProjectedVolumeSource", "defaultMode=420", NULL},
     {"ReplicaSetSpec", "replicas=1", NULL},
     {"ReplicationController", "spec.replicas=1", default_controller},
-    {"Secret", "type=Opaque", default_secret},
+    {"RoleRef", "", default_rbac_group},
+{"Secret", "type=Opaque", default_secret},
     {"SecretVolumeSource", "defaultMode=420", NULL},
     {"ServiceAccountTokenProjection", "expirationSeconds=3600", NULL},
     {"ServicePort", "protocol=TCP", default_service_port},
@@ -189,7 +220,9 @@ static const struct rule {
     {"SliceEndpointPort", "name= protocol=TCP", NULL},
     {"StatefulSetSpec", "replicas=1 podManagementPolicy=OrderedReady revisionHistoryLimit=10",
      default_stateful_set},
-    {"Volume", "", default_volume},
+    {"StorageClass", "reclaimPolicy=Delete volumeBindingMode=Immediate", NULL},
+{"Subject", "", default_rbac_group},
+{"Volume", "", default_volume},
 };
 
 static int by_message(const void *name, const void *rule)

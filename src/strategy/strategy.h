@@ -32,6 +32,11 @@ void strategy_track_fields(cJSON *object, const cJSON *old, const char *manager,
 /* `old` is NULL for a new object.  False: 422, and `message` gets `Deployment.apps "web" is invalid: ...`. */
 bool strategy_validate(const cJSON *object, const cJSON *old, struct buf *message);
 
+/* Appends a line "Warning: ..." for each thing that is allowed in the object and seldom meant. */
+void strategy_put_warnings(struct buf *out, const cJSON *object, bool is_new);
+/* Where its kind has the spec of a pod, if it has one. */
+const char *strategy_pod_spec_path(const cJSON *object);
+
 /* Appends the pod-template-hash of a defaulted template; `collision_count` may be NULL. */
 void strategy_template_hash(struct buf *out, const cJSON *template, const cJSON *collision_count);
 

@@ -1,4 +1,4 @@
-/* What the API server refuses with 422: the rules for all metadata, for Services, ConfigMaps and Secrets,
+/* What the API server refuses with 422: the rules for all metadata, for the kinds that make no pods,
  * and the table of kinds.  Causes come in the real server's order. */
 #include "strategy/validate.h"
 
@@ -220,6 +220,44 @@ static void validate_secret(const struct spot *secret, const cJSON *old)
 		if (tree_is(secret->node, "type", types[i].type) &&
 		    !tree_get(secret->node, types[i].needs))
 			must_be_set(AT(secret, types[i].needs));
+	if (tree_is(secret->node, "type", "kubernetes.io/basic-auth") &&
+	    !tree_get(secret->node, "data.username") && !tree_get(secret->node, "data.password")) {
+		must_be_set(AT(secret, "data[username]"));
+		must_be_set(AT(secret, "data[password]"));
+	}
+}
+
+static void validate_claim(const struct spot *claim, const cJSON *old)
+{
+	const struct spot *modes = AT(claim, "spec.accessModes");
+
+	(void)old;
+	if (!tree_first(modes->node, ""))
+		cause(modes, "Required value: at least 1 access mode is required");
+	tree_each (mode, modes->node, "") {
+		struct spot one = *modes;
+		one.node = mode;
+		must_be_one_of(
+		    &one,
+		    "\"ReadOnlyMany\", \"ReadWriteMany\", \"ReadWriteOnce\", \"ReadWriteOncePod\"");
+	}
+	if (!tree_get(claim->node, "spec.resources.requests.storage"))
+		must_be_set(AT(claim, "spec.resources[storage]"));
+}
+
+static void validate_ingress(const struct spot *ingress, const cJSON *old)
+{
+	(void)old;
+	spot_each (rule, AT(ingress, "spec.rules")) {
+		spot_each (path, AT(rule, "http.paths")) {
+			if (tree_get(path->node, "pathType"))
+				must_be_one_of(AT(path, "pathType"),
+					       "\"Exact\", \"ImplementationSpecific\", \"Prefix\"");
+			else
+				cause(AT(path, "pathType"),
+				      "Required value: pathType must be specified");
+		}
+	}
 }
 
 static const struct rules {
@@ -232,7 +270,10 @@ static const struct rules {
     {"Deployment", NAME_SUBDOMAIN, validate_deployment},
     {"ReplicaSet", NAME_SUBDOMAIN, validate_set},
     {"DaemonSet", NAME_SUBDOMAIN, validate_set},
-    {"StatefulSet", NAME_LABEL, validate_set},
+    {"StatefulSet", NAME_LABEL, validate_stateful_set},
+    {"CronJob", NAME_SUBDOMAIN, validate_cron_job},
+    {"PersistentVolumeClaim", NAME_SUBDOMAIN, validate_claim},
+    {"Ingress", NAME_SUBDOMAIN, validate_ingress},
     {"Job", NAME_SUBDOMAIN, validate_job},
     {"Service", NAME_SERVICE, validate_service},
     {"ConfigMap", NAME_SUBDOMAIN, validate_config_map},

@@ -10,8 +10,10 @@ void validate_pod(const struct spot *pod, const cJSON *old);
 
 /* validate_workload.c */
 void validate_deployment(const struct spot *deployment, const cJSON *old);
-/* A ReplicaSet, StatefulSet or DaemonSet. */
+void validate_stateful_set(const struct spot *set, const cJSON *old);
+/* A ReplicaSet or DaemonSet. */
 void validate_set(const struct spot *set, const cJSON *old);
+void validate_cron_job(const struct spot *cron, const cJSON *old);
 void validate_job(const struct spot *job, const cJSON *old);
 
 #endif

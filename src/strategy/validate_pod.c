@@ -45,6 +45,14 @@ static void validate_port(const struct spot *port)
 	must_be_protocol(AT(port, "protocol"));
 }
 
+static void validate_key_reference(const struct spot *reference)
+{
+	if (!reference->node)
+		return;
+	must_be_name(AT(reference, "name"), NAME_SUBDOMAIN, tree_text(reference->node, "name"));
+	must_be_set(AT(reference, "key"));
+}
+
 static void validate_variable(const struct spot *variable)
 {
 	const struct spot *name = AT(variable, "name");
@@ -57,6 +65,8 @@ static void validate_variable(const struct spot *variable)
 			break;
 		}
 	}
+	validate_key_reference(AT(variable, "valueFrom.configMapKeyRef"));
+	validate_key_reference(AT(variable, "valueFrom.secretKeyRef"));
 	if (tree_first(variable->node, "valueFrom") && *tree_text(variable->node, "value"))
 		cause_invalid_text(AT(variable, "valueFrom"), "",
 				   "may not be specified when `value` is not empty");
@@ -113,6 +123,9 @@ static void validate_probe(const struct spot *probe)
 	}
 	if (probe->node && !found)
 		cause(probe, "Required value: must specify a handler type");
+	if (tree_int(probe->node, "successThreshold") > 1 &&
+	    strcmp(probe->name, "readinessProbe") != 0)
+		cause_invalid(AT(probe, "successThreshold"), "must be 1");
 }
 
 static void validate_container(const struct spot *c, const cJSON *spec)
@@ -127,7 +140,10 @@ static void validate_container(const struct spot *c, const cJSON *spec)
 		if (must_be_set(AT(mount, "name")) &&
 		    !tree_find(spec, "volumes", "name", tree_text(mount->node, "name")))
 			cause_with_value(AT(mount, "name"), "Not found", "");
-		must_be_set(AT(mount, "mountPath"));
+		if (must_be_set(AT(mount, "mountPath")) &&
+		    tree_find(c->node, "volumeMounts", "mountPath",
+			      tree_text(mount->node, "mountPath")) != mount->node)
+			cause_invalid(AT(mount, "mountPath"), "must be unique");
 	}
 	must_be_one_of(AT(c, "imagePullPolicy"), "\"Always\", \"IfNotPresent\", \"Never\"");
 	validate_amounts(AT(c, "resources.limits"));
@@ -139,6 +155,27 @@ static void validate_container(const struct spot *c, const cJSON *spec)
 	validate_probe(AT(c, "startupProbe"));
 }
 
+static void validate_toleration(const struct spot *t)
+{
+	const struct spot *op = AT(t, "operator"), *effect = AT(t, "effect");
+	bool exists = tree_is(op->node, "", "Exists");
+
+	if (!exists && !*tree_text(t->node, "key"))
+		cause_invalid_text(op, spot_text(op),
+				   "operator must be Exists when `key` is empty, which means "
+				   "\"match all values and all keys\"");
+	if (tree_get(t->node, "tolerationSeconds") && !tree_is(effect->node, "", "NoExecute"))
+		cause_invalid_text(effect, spot_text(effect),
+				   "effect must be 'NoExecute' when `tolerationSeconds` is set");
+	if (exists && *tree_text(t->node, "value"))
+		cause_invalid_text(op, tree_text(t->node, "value"),
+				   "value must be empty when `operator` is 'Exists'");
+	if (*spot_text(op))
+		must_be_one_of(op, "\"Equal\", \"Exists\"");
+	if (*spot_text(effect))
+		must_be_one_of(effect, "\"NoSchedule\", \"PreferNoSchedule\", \"NoExecute\"");
+}
+
 void validate_pod_spec(const struct spot *spec)
 {
 	spot_each (volume, AT(spec, "volumes"))
@@ -146,12 +183,17 @@ void validate_pod_spec(const struct spot *spec)
 	must_be_set(AT(spec, "containers"));
 	spot_each (c, AT(spec, "containers"))
 		validate_container(c, spec->node);
-	spot_each (c, AT(spec, "initContainers"))
+	spot_each (c, AT(spec, "initContainers")) {
 		validate_container(c, spec->node);
+		if (tree_find(spec->node, "containers", "name", tree_text(c->node, "name")))
+			cause_with_value(AT(c, "name"), "Duplicate value", "");
+	}
 	must_be_one_of(AT(spec, "restartPolicy"), "\"Always\", \"OnFailure\", \"Never\"");
 	must_be_one_of(AT(spec, "dnsPolicy"),
 		       "\"ClusterFirstWithHostNet\", \"ClusterFirst\", \"Default\", \"None\"");
 	must_be_labels(AT(spec, "nodeSelector"));
+	spot_each (toleration, AT(spec, "tolerations"))
+		validate_toleration(toleration);
 }
 
 /* The pod with its spec cut down to what may not change; the caller frees it. */
@@ -171,6 +213,14 @@ static cJSON *fixed_part(const cJSON *pod, bool bound)
 	return fixed;
 }
 
+static void must_be_trimmed(const struct spot *s)
+{
+	const char *text = spot_text(s);
+
+	if (*text && (strchr(" \t\n", *text) || strchr(" \t\n", text[strlen(text) - 1])))
+		cause_invalid(s, "must not have leading or trailing whitespace");
+}
+
 void validate_pod(const struct spot *pod, const cJSON *old)
 {
 	const struct spot *spec = AT(pod, "spec");
@@ -178,6 +228,8 @@ void validate_pod(const struct spot *pod, const cJSON *old)
 	if (old && tree_equal(spec->node, tree_get(old, "spec")))
 		return;
 	validate_pod_spec(spec);
+	spot_each (c, AT(spec, "containers"))
+		must_be_trimmed(AT(c, "image"));
 	if (!old)
 		return;
 	bool bound = *tree_text(old, "spec.nodeName");

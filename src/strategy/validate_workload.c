@@ -1,6 +1,7 @@
 /* The rules for objects that make pods from a template (Kubernetes: pkg/apis/apps/validation). */
 #include <stdlib.h>
 
+#include "object/object.h"
 #include "object/selector.h"
 #include "strategy/validate.h"
 
@@ -123,6 +124,24 @@ void validate_set(const struct spot *set, const cJSON *old)
 	must_be_unchanged(set, old, "spec.selector");
 }
 
+void validate_stateful_set(const struct spot *set, const cJSON *old)
+{
+	static const char *const fixed[] = {"spec.selector", "spec.serviceName",
+					    "spec.volumeClaimTemplates",
+					    "spec.podManagementPolicy"};
+	cJSON *now = object_normalized(set->node);
+
+	validate_set(set, NULL);
+	for (size_t i = 0; old && i < sizeof fixed / sizeof *fixed; i++)
+		if (!tree_equal(tree_get(now, fixed[i]), tree_get(old, fixed[i])))
+			cause(AT(set, "spec"),
+			      "Forbidden: updates to statefulset spec for fields other than "
+			      "'replicas', 'ordinals', 'template', 'updateStrategy', "
+			      "'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and "
+			      "'minReadySeconds' are forbidden");
+	cJSON_Delete(now);
+}
+
 void validate_job(const struct spot *job, const cJSON *old)
 {
 	const struct spot *pod = AT(job, "spec.template.spec");
@@ -132,4 +151,55 @@ void validate_job(const struct spot *job, const cJSON *old)
 		cause(AT(pod, "restartPolicy"),
 		      "Required value: valid values: \"OnFailure\", \"Never\"");
 	must_be_unchanged(job, old, "spec.completions");
+	if (!old)
+		return;
+	cJSON *now = object_normalized(job->node);
+	must_be_unchanged(&(struct spot){.node = now, .causes = job->causes}, old, "spec.template");
+	cJSON_Delete(now);
+}
+
+/* The numbers of `1-5,7,10-30/2`, but for the steps, must be in the field's range. */
+static void put_range_fault(struct buf *why, const char *field, int least, int most)
+{
+	for (const char *part = field, *c = field; *c && *c != ' ' && !why->n; c++) {
+		part = *c == ',' ? c + 1 : part;
+		if (*c < '0' || *c > '9' || (c > part && c[-1] != '-'))
+			continue;
+		long long n = strtoll(c, NULL, 10);
+		if (n < least || n > most)
+			buf_printf(why,
+				   n < least ? "beginning of range (%lld) below minimum (%d): %.*s"
+					     : "end of range (%lld) above maximum (%d): %.*s",
+				   n, n < least ? least : most, (int)strcspn(part, ", "), part);
+	}
+}
+
+static void validate_schedule(const struct spot *schedule)
+{
+	enum { FIELDS = 5 };
+	static const int ranges[FIELDS][2] = {{0, 59}, {0, 23}, {1, 31}, {1, 12}, {0, 6}};
+	const char *text = spot_text(schedule);
+	struct buf why = {0};
+	int n = 0;
+
+	if (!must_be_set(schedule) || *text == '@')
+		return;
+	for (const char *c = text; *(c += strspn(c, " ")); c += strcspn(c, " "), n++)
+		if (n < FIELDS)
+			put_range_fault(&why, c, ranges[n][0], ranges[n][1]);
+	if (n != FIELDS) {
+		buf_clear(&why);
+		buf_printf(&why, "expected exactly 5 fields, found %d: [%s]", n, text);
+	}
+	if (why.n)
+		cause_invalid(schedule, why.p);
+	buf_free(&why);
+}
+
+void validate_cron_job(const struct spot *cron, const cJSON *old)
+{
+	(void)old;
+	validate_schedule(AT(cron, "spec.schedule"));
+	must_be_one_of(AT(cron, "spec.concurrencyPolicy"), "\"Allow\", \"Forbid\", \"Replace\"");
+	validate_job(AT(cron, "spec.jobTemplate"), NULL);
 }

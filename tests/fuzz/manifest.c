@@ -1,9 +1,12 @@
 /* Any text is a tree or a message.  A tree of a known kind takes the API server's whole way: as a new
- * object, and as a patch for that.  The text is tried as a template of JSONPath, too. */
+ * object, and as a patch for that.  The text is tried as a template of JSONPath and of Go, too. */
 #include "base/die.h"
+#include "describe/describe.h"
 #include "object/json.h"
 #include "object/object.h"
 #include "object/yaml.h"
+#include "printers/columns.h"
+#include "printers/go_template.h"
 #include "printers/jsonpath.h"
 #include "strategy/strategy.h"
 
@@ -37,6 +40,22 @@ static cJSON *stored(cJSON *object, const cJSON *old)
 	return object_normalized(object);
 }
 
+/* Any value may have been put into etcd, so the tree need not fit its kind. */
+static void try_printers(const cJSON *tree)
+{
+	static const char *const kinds[] = {"Pod", "Event", "ReplicaSet", "EndpointSlice", "Lease"};
+	cJSON *others = cJSON_CreateObject();
+	struct buf out = {0};
+
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		tree_append(others, kinds[i], tree_copy(tree, ""));
+	describe_put(&out, tree, others, 0);
+	columns_put_cells(&out, tree, "", true, 0);
+	strategy_put_warnings(&out, tree, true);
+	cJSON_Delete(others);
+	buf_free(&out);
+}
+
 static void try_object(const cJSON *tree)
 {
 	cJSON *object = decoded(tree, false), *patch = decoded(tree, true);
@@ -65,10 +84,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	check_that(tree || err.n);
 	if (tree)
 		object_put_yaml(&out, tree);
+	if (cJSON_IsObject(tree))
+		try_printers(tree);
 	if (shape_of_object(tree))
 		try_object(tree);
 	buf_clear(&err);
 	check_that(jsonpath_put(&out, template->valuestring, sample, &err) || err.n);
+	buf_clear(&err);
+	check_that(go_template_put(&out, template->valuestring, sample, &err) || err.n);
 	cJSON_Delete(json_read(text));
 	cJSON_Delete(tree);
 	cJSON_Delete(template);

@@ -2,14 +2,14 @@
 """Types what was typed to a real kubectl 1.34.3, and compares the answers but for time and chance.
 
 usage: replay.py ETCDSCOPE FILE [-v]    -v shows the known differences, too
-       replay.py --record FILE          asks the kubectl of PATH and writes its answers into FILE.  KUBECONFIG
-                                        must name a kube-apiserver that is there for this alone.
+       replay.py --record FILE          asks the kubectl of PATH and writes its answers into FILE.  record.sh
+                                        calls it with a kube-apiserver that is there for this alone.
 
 A file has one session:
 
     === NAME            a case; `=== NAME differs in N: WHY` one of which we miss 1 to N lines;
                         `=== NAME lacks` one that must be refused as not simulated; `batched`: a controller may fold changes into one, so rows
-                        before the last may be missing
+                        before the last may be missing; `reordered: WHY`: the same lines in another order
     + COMMAND           a step of the simulator before it, whose output does not count
     $ kubectl ...       the command, with its further lines behind `> `, then its answer and `exit N` unless that is 0
 
@@ -28,12 +28,12 @@ import tempfile
 
 RANDOM = "[bcdfghjklmnpqrstvwxz2456789]{5}"
 POD = r"\b([a-z]+-[4-9bcdf]{8,10})-" + RANDOM + r"\b"
-AGE = r"\b(\d+[smhdy]){1,2}(?=$|\t| ago)"
+AGE = r"\b(\d+[smhdy]){1,2}(?=$|\t| ago| \(x|\)\t)"
 CHANCE = [
     (r"\x1b\[[0-9;]*m", ""), (r"\d{4}-\d\d-\d\dT[\d:.]+Z", "TIME"), (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"),
     (r"-" + RANDOM + r"\b", "-RANDOM"), (r"\b(?!10\.96\.0\.1\b)10(\.\d+){3}\b", "IP"), (r"\b(27401|6443)\b", "PORT"), (r"\b3[012]\d{3}\b", "NODEPORT"),
     (r'(resourceVersion\\?"?: ?\\?")\d+', r"\1N"), (r"\b[0-9a-f]{16,64}\b", "HEX"),
-    (r"\b(vm|controller-manager|scheduler-\d)_UID", "HOST_UID"),
+    (r"\b(vm|controller-manager|scheduler-\d)_UID", "HOST_UID"), (r"(?<=default-scheduler-)(vm|scheduler-\d)", "HOST"),
 ]
 PLACEMENT = [(r"\bnode-\d", "NODE"), (r"192\.0\.2\.10\d", "NODEIP")]
 
@@ -63,10 +63,20 @@ def is_padded_right(lines):
     return True
 
 
+def masked_description(text):
+    """Its padding counts as it is, but in the table of Events, where ages change the widths."""
+    text = re.sub(r"\w{3}, \d\d \w{3} \d{4} [\d:]{8} \+0000", "DATE", text)
+    text = re.sub(r"(%\) +)\w+$", r"\1AGE", text, flags=re.M)
+    text = re.sub(r"(Resource Version: +)\d+", r"\1N", text)
+    return re.sub(r"(?<=^Events:\n)(  .*\n?)+", lambda rows: re.sub(AGE, "AGE", re.sub(r"(?<=\S)  +", "\t", rows[0])), text, flags=re.M)
+
+
 def masked(lines, case):
-    text = re.sub(r"(?<=\S)   +", "\t", "\n".join(lines))
+    describes = case["command"].startswith("kubectl describe")
+    text = "\n".join(lines)
+    text = masked_description(text) if describes else re.sub(r"(?<=\S)   +", "\t", text)
     of_pods = re.search(POD, text)
-    for pattern, mask in CHANCE + (PLACEMENT if of_pods else []) + ([] if case["name"] == "age-rule" else [(AGE, "AGE")]):
+    for pattern, mask in CHANCE + (PLACEMENT if of_pods else []) + ([] if describes or case["name"] == "age-rule" else [(AGE, "AGE")]):
         text = re.sub(pattern, mask, text, flags=re.M)
     lines = text.rstrip("\n").split("\n")
     if case["command"].endswith("&"):  # timing decides how often a row comes, and how those of different objects mix
@@ -160,6 +170,8 @@ def verdict(case, have):
         result = "not simulated" if "is not simulated" in "".join(have) else "FAILED"
     elif case["note"] == "batched":
         result = "equal but for batching" if set(got) <= set(want) and set(masked(case["want"][-2:], case)[-1:]) <= set(got) else "FAILED"
+    elif case["note"].startswith("reordered"):
+        result = "equal but for their order" if sorted(got) == sorted(want) else "FAILED"
     elif case["note"]:
         result = "known to differ" if 0 < changed <= int(case["note"].split()[2][:-1]) else "FAILED"
     else:

@@ -13,15 +13,18 @@ KINDS = {
     "core/v1": "ConfigMap Endpoints Event LimitRange Namespace Node PersistentVolume PersistentVolumeClaim Pod PodTemplate "
                "RangeAllocation ReplicationController ResourceQuota Secret Service ServiceAccount",
     "apps/v1": "ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet",
+    "autoscaling/v2": "HorizontalPodAutoscaler",
     "batch/v1": "CronJob Job",
     "coordination/v1": "Lease",
     "discovery/v1": "EndpointSlice",
     "networking/v1": "Ingress IPAddress NetworkPolicy ServiceCIDR",
+    "policy/v1": "PodDisruptionBudget",
     "rbac/v1": "ClusterRole ClusterRoleBinding Role RoleBinding",
     "scheduling/v1": "PriorityClass",
     "storage/v1": "CSINode StorageClass",
 }
-GROUPS = {"core": "", "apps": "apps/", "batch": "batch/", "rbac": "rbac.authorization.k8s.io/"}
+GROUPS = {"core": "", "apps": "apps/", "autoscaling": "autoscaling/", "batch": "batch/", "policy": "policy/",
+          "rbac": "rbac.authorization.k8s.io/"}
 LEAVES = {"v1.Time": "TIME", "v1.MicroTime": "MICRO_TIME", "resource.Quantity": "QUANTITY", "[]uint8": "BYTES",
           "intstr.IntOrString": "INT_OR_STRING", "v1.FieldsV1": "JSON", "runtime.RawExtension": "JSON"}
 SCALARS = {1: "bool", 5: "int32", 6: "int64", 24: "string"}

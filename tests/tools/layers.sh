@@ -28,7 +28,8 @@ BEGIN {
 	engine = "paste " engine
 	below["etcdctl"] = below["play"] = "cmd " engine	# reached through their rows alone
 	below["printers"] = "object print api base"
-	below["kubectl"] = "printers machinery kube strategy cmd " engine
+	below["describe"] = "printers strategy object print api base"
+	below["kubectl"] = "describe printers machinery kube strategy cmd " engine
 	below["rpc"] = "print api base"
 	below["play"] = "rpc " below["play"]
 	below["faults"] = "play " below["play"]

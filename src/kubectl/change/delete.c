@@ -30,17 +30,13 @@ static enum kube_propagation propagation(struct kubectl *k)
 	return KUBE_BACKGROUND;
 }
 
-static bool is_gone(struct kubectl *k, const cJSON *object)
-{
-	return !object ||
-	       !tree_is(object, "metadata.uid", tree_text(k->target->object, "metadata.uid"));
-}
+
 
 static void await_if_present(struct kubectl *k)
 {
 	if (k->reply->code != HTTP_NOT_FOUND && !kubectl_refused(k, "") &&
-	    !is_gone(k, k->reply->object))
-		targets_await(k, is_gone);
+	    !targets_is_gone(k, k->reply->object))
+		targets_await(k, targets_is_gone);
 }
 
 static void await_target(struct kubectl *k)

@@ -1,4 +1,4 @@
-/* kubectl patch, and cordon and uncordon, which are patches of one field. */
+/* kubectl patch sends a patch as it was typed. */
 #include "kubectl/manifest.h"
 #include "kubectl/output.h"
 #include "kubectl/targets.h"
@@ -69,37 +69,6 @@ static void begin_patch(struct kubectl *k)
 	targets_find(k, k->nargs, patch_all);
 }
 
-static void cordon_target(struct kubectl *k)
-{
-	cJSON *patch = kubectl_own(k, cJSON_CreateObject());
-	bool closed = k->verb == &verb_cordon;
-
-	tree_set(patch, "spec.unschedulable", closed ? cJSON_CreateTrue() : cJSON_CreateNull());
-	if (tree_bool(k->target->object, "spec.unschedulable") == closed)
-		output_object(k, k->target->object, kubectl_format(k, "already %s", k->verb->done));
-	else
-		kubectl_patch(k, patch, output_reply);
-}
-
-static void cordon_all(struct kubectl *k)
-{
-	kubectl_each(k, cordon_target, NULL);
-}
-
-static void begin_cordon(struct kubectl *k)
-{
-	if (!k->nargs)
-		kubectl_usage(k, kubectl_format(k, "USAGE: %s NODE [flags]", k->verb->name));
-	for (size_t i = 0; i < k->nargs; i++) {
-		size_t type =
-		    bytes_starts(bytes_of(k->args[i]), BYTES("node/")) ? strlen("node/") : 0;
-		kubectl_collect(k, (struct target){.resource = resource_of_kind("Node"),
-						   .ns = "",
-						   .name = k->args[i] + type});
-	}
-	kubectl_each(k, targets_fetch, cordon_all);
-}
-
 const struct verb verb_patch = {
     .name = "patch",
     .usage = "TYPE NAME -p PATCH",
@@ -109,20 +78,3 @@ const struct verb verb_patch = {
     .manager = "kubectl-patch",
 };
 
-const struct verb verb_cordon = {
-    .name = "cordon",
-    .usage = "NODE...",
-    .summary = "Keeps new pods off a node",
-    .flags = "dry-run",
-    .begin = begin_cordon,
-    .done = "cordoned",
-};
-
-const struct verb verb_uncordon = {
-    .name = "uncordon",
-    .usage = "NODE...",
-    .summary = "Lets new pods onto a node again",
-    .flags = "dry-run",
-    .begin = begin_cordon,
-    .done = "uncordoned",
-};

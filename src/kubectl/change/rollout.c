@@ -2,13 +2,14 @@
  * Deployment's status, and its history is the ReplicaSets that the Deployment has left behind. */
 #include <inttypes.h>
 
+#include "describe/describe.h"
 #include "kube/api.h"
 #include "kubectl/output.h"
 #include "kubectl/targets.h"
 #include "kubectl/verbs.h"
 
 #define REVISION "metadata.annotations[deployment.kubernetes.io/revision]"
-#define CHANGE_CAUSE "metadata.annotations[kubernetes.io/change-cause]"
+
 
 /* NULL: nothing. */
 static const char *what_is_left(struct kubectl *k, const cJSON *d)
@@ -101,10 +102,29 @@ static const cJSON *set_after(const struct kubectl *k, int64_t revision)
 	return next;
 }
 
+static void print_revision(struct kubectl *k, int64_t revision)
+{
+const cJSON *set = set_after(k, revision - 1);
+cJSON *template = kubectl_own(k, tree_copy(set, "spec.template"));
+
+if (revision_of(set) != revision || !template) {
+kubectl_error(k, "unable to find the specified revision");
+return;
+}
+tree_set(template, CHANGE_CAUSE, tree_copy(set, CHANGE_CAUSE));
+buf_printf(k->out, "%s with revision #%" PRId64 "\n", kubectl_name(k, k->target->object), revision);
+describe_put_template(k->out, template);
+buf_putc(k->out, '\n');
+}
+
 static void print_history(struct kubectl *k)
 {
 	if (kubectl_refused(k, ""))
 		return;
+if (kubectl_number(k, "revision", 0)) {
+print_revision(k, kubectl_number(k, "revision", 0));
+return;
+}
 	buf_printf(k->out, "%s \n%s", kubectl_name(k, k->target->object),
 		   set_after(k, 0) ? "REVISION  CHANGE-CAUSE\n" : "No rollout history found.");
 	for (const cJSON *set = NULL; (set = set_after(k, revision_of(set)));)
@@ -198,7 +218,7 @@ const struct verb verb_rollout_history = {
     .name = "rollout history",
     .usage = "deployment/NAME",
     .summary = "Lists the revisions of a Deployment",
-    .flags = "filename selector",
+    .flags = "filename selector revision",
     .begin = begin,
 };
 

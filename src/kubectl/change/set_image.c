@@ -4,15 +4,6 @@
 #include "kubectl/verbs.h"
 #include "strategy/strategy.h"
 
-static cJSON *pod_spec(const cJSON *object)
-{
-	if (tree_is(object, "kind", "Pod"))
-		return tree_get(object, "spec");
-	return tree_get(object, tree_is(object, "kind", "CronJob")
-				    ? "spec.jobTemplate.spec.template.spec"
-				    : "spec.template.spec");
-}
-
 /* Returns how many containers have the name; * is any. */
 static int set_in(cJSON *containers, const char *name, const char *image)
 {
@@ -39,7 +30,8 @@ static void updated(struct kubectl *k)
 static void update_target(struct kubectl *k)
 {
 	const cJSON *object = k->target->object;
-	cJSON *changed = kubectl_own(k, tree_copy(object, "")), *spec = pod_spec(changed);
+	cJSON *changed = kubectl_own(k, tree_copy(object, "")),
+	      *spec = tree_get(changed, strategy_pod_spec_path(changed));
 
 	if (!spec) {
 		kubectl_error(
@@ -54,9 +46,10 @@ static void update_target(struct kubectl *k)
 		if (set_in(tree_get(spec, "initContainers"), name, image) +
 			set_in(tree_get(spec, "containers"), name, image) ==
 		    0)
-			kubectl_error(k, "unable to find container named %s",
+			kubectl_error(k, "error: unable to find container named %s",
 				      kubectl_quote(k, name));
 	}
+	kubectl_record(k, changed);
 	const cJSON *patch = kubectl_own(k, strategy_diff(object, changed, object, kubectl_buf(k)));
 	if (tree_first(patch, ""))
 		kubectl_patch(k, patch, updated);
@@ -85,7 +78,7 @@ const struct verb verb_set_image = {
     .name = "set image",
     .usage = "TYPE/NAME CONTAINER=IMAGE...",
     .summary = "Changes images, which starts a rollout",
-    .flags = SELECT_FLAGS WRITE_FLAGS,
+    .flags = "local record" SELECT_FLAGS WRITE_FLAGS,
     .begin = begin,
     .manager = "kubectl-set",
     .done = "image updated",

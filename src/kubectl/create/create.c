@@ -3,16 +3,12 @@
 #include "kubectl/output.h"
 #include "kubectl/verbs.h"
 #include "object/object.h"
+#include "print/go_number.h"
 
 /* How kubectl begins the error of a `create KIND`; NULL: it passes the server's on. */
 static const char *failure_of(struct kubectl *k)
 {
-	static const char *const words[][2] = {{"Deployment", "deployment:"},
-					       {"ConfigMap", "configmap:"},
-					       {"Secret", "secret"},
-					       {"ServiceAccount", "serviceaccount:"},
-					       {"Job", "job:"},
-					       {"CronJob", "cronjob:"}};
+	static const char *const words[][2] = {{"Deployment", "deployment:"}, {"ConfigMap", "configmap:"}, {"Secret", "secret"}, {"ServiceAccount", "serviceaccount:"}, {"Job", "job:"}, {"CronJob", "cronjob:"}, {"Ingress", "ingress:"}, {"RoleBinding", "rolebinding:"}, {"ClusterRoleBinding", "clusterrolebinding:"}, {"ResourceQuota", "quota:"}, {"PriorityClass", "priorityclass:"}, {"PodDisruptionBudget", "poddisruptionbudgets:"}};
 
 	if (strstr(k->verb->name, "create service "))
 		return kubectl_format(k,
@@ -89,6 +85,13 @@ void create_set_labels(struct kubectl *k, cJSON *object, const char *path, const
 	}
 }
 
+cJSON *create_number_or_text(const char *text)
+{
+int64_t n;
+
+return go_parse_int(bytes_of(text), 10, &n, NULL) && n == (int32_t)n ? tree_new_int(n) : cJSON_CreateString(text);
+}
+
 void create_from_files(struct kubectl *k, kubectl_step *visit, kubectl_step *then)
 {
 	if (k->nargs) {
@@ -154,7 +157,7 @@ const struct verb verb_create = {
     .name = "create",
     .usage = "-f FILE",
     .summary = "Creates the objects of a manifest",
-    .flags = "filename selector" CREATE_FLAGS,
+    .flags = "filename recursive selector record" CREATE_FLAGS,
     .begin = begin_create,
     .manager = "kubectl-create",
     .done = "created",

@@ -1,4 +1,7 @@
-/* kubectl create configmap and create secret generic: keys and values from flags and files. */
+/* kubectl create configmap and create secret: keys and values from flags and files. */
+#include "base/sum/sha256.h"
+#include "object/json.h"
+#include "object/object.h"
 #include "base/text.h"
 #include "kubectl/manifest.h"
 #include "kubectl/verbs.h"
@@ -57,6 +60,11 @@ static void add_files(struct kubectl *k, cJSON *object, const char *source)
 {
 	const char *sign = strchr(source, '=');
 
+	if (sign == source)
+		kubectl_fail(k, "key name for file path %s missing", sign + 1);
+	if (sign && !sign[1])
+		kubectl_fail(k, "file path for key name %.*s missing", (int)(sign - source),
+			     source);
 	tree_each (file, existing_files(k, sign ? sign + 1 : source), "") {
 		const char *name = file->valuestring, *slash = strrchr(name, '/');
 
@@ -80,14 +88,41 @@ static void add_env_file(struct kubectl *k, cJSON *object, const char *path)
 	}
 }
 
+/* Ten digits of a SHA-256, with letters in place of those that could spell a word. */
+static void append_hash(struct kubectl *k, cJSON *object)
+{
+	cJSON *hashed = kubectl_own(k, tree_copy(object, ""));
+	struct buf *json = kubectl_buf(k), *name = kubectl_buf(k);
+	uint8_t sum[SHA256_DIGEST_LENGTH];
+	SHA2_CTX sha;
+
+	tree_remove(hashed, "apiVersion");
+	tree_remove(hashed, "metadata");
+	tree_map(hashed, "data");
+	tree_set(hashed, "name", tree_copy(object, "metadata.name"));
+	object_put_compact_json(json, hashed);
+	SHA256Init(&sha);
+	sha256_update(&sha, buf_bytes(json));
+	SHA256Final(sum, &sha);
+	buf_printf(name, "%s-", tree_text(hashed, "name"));
+	for (int i = 0; i < 10; i++)
+		buf_putc(name, "gh2k456789mbcdtf"[sum[i / 2] >> (i % 2 ? 0 : 4) & 15]);
+	tree_set_text(object, "metadata.name", name->p);
+}
+
 static void send_with_data(struct kubectl *k, cJSON *object)
 {
+	if (kubectl_has(k, "from-env-file") &&
+	    (kubectl_has(k, "from-file") || kubectl_has(k, "from-literal")))
+		kubectl_fail(k, "from-env-file cannot be combined with from-file or from-literal");
 	tree_each (source, kubectl_list(k, "from-file"), "")
 		add_files(k, object, source->valuestring);
 	tree_each (pair, k->flags, "from-literal")
 		add_literal(k, object, pair->valuestring);
 	tree_each (path, kubectl_list(k, "from-env-file"), "")
 		add_env_file(k, object, path->valuestring);
+	if (kubectl_on(k, "append-hash"))
+		append_hash(k, object);
 	create_send(k, object);
 }
 
@@ -104,11 +139,37 @@ static void begin_secret(struct kubectl *k)
 	send_with_data(k, secret);
 }
 
+static void begin_registry_secret(struct kubectl *k)
+{
+	const char *user = kubectl_flag(k, "docker-username"),
+		   *password = kubectl_flag(k, "docker-password"),
+		   *server = kubectl_flag(k, "docker-server");
+	cJSON *secret = create_begin(k, "Secret"), *config = kubectl_own(k, cJSON_CreateObject());
+	cJSON *login =
+	    tree_set_entry(tree_map(config, "auths"),
+			   *server ? server : "https://index.docker.io/v1/", cJSON_CreateObject());
+	struct buf *both = kubectl_buf(k), *json = kubectl_buf(k);
+
+	tree_set_text(login, "username", user);
+	tree_set_text(login, "password", password);
+	tree_set(login, "email", tree_copy(k->flags, "docker-email.0"));
+	go_put_base64(both, bytes_of(kubectl_format(k, "%s:%s", user, password)));
+	tree_set_text(login, "auth", both->p);
+	json_put_unsorted(json, config);
+	if (*user && *password)
+		add_entry(k, secret, ".dockerconfigjson", buf_bytes(json));
+	else if (!kubectl_has(k, "from-file"))
+		kubectl_fail(k, "either --from-file or the combination of --docker-username, "
+				"--docker-password and --docker-server is required");
+	tree_set_text(secret, "type", "kubernetes.io/dockerconfigjson");
+	send_with_data(k, secret);
+}
+
 const struct verb verb_create_config_map = {
     .name = "create configmap",
     .usage = "NAME [--from-literal=KEY=VALUE]...",
     .summary = "Creates a ConfigMap",
-    .flags = "from-literal from-file from-env-file" CREATE_FLAGS,
+    .flags = "from-literal from-file from-env-file append-hash" CREATE_FLAGS,
     .begin = begin_config_map,
     GENERATOR,
 };
@@ -117,7 +178,17 @@ const struct verb verb_create_secret = {
     .name = "create secret generic",
     .usage = "NAME [--from-literal=KEY=VALUE]...",
     .summary = "Creates a Secret",
-    .flags = "from-literal from-file from-env-file type" CREATE_FLAGS,
+    .flags = "from-literal from-file from-env-file type append-hash" CREATE_FLAGS,
     .begin = begin_secret,
+    GENERATOR,
+};
+
+const struct verb verb_create_registry_secret = {
+    .name = "create secret docker-registry",
+    .usage = "NAME --docker-username=USER --docker-password=PASSWORD",
+    .summary = "Creates a Secret for pulling images",
+    .flags = "docker-server docker-username docker-password docker-email from-file "
+	     "append-hash" CREATE_FLAGS,
+    .begin = begin_registry_secret,
     GENERATOR,
 };

@@ -1,6 +1,8 @@
 /* kubectl create deployment, job and cronjob, and kubectl run: objects around an image. */
 #include "base/sum/crc32c.h"
+#include "kubectl/targets.h"
 #include "kubectl/verbs.h"
+#include "strategy/strategy.h"
 
 static cJSON *add_container(cJSON *pod, const char *name, const char *image)
 {
@@ -76,13 +78,42 @@ static void send_job(struct kubectl *k, cJSON *object, const char *template, con
 	create_send(k, object);
 }
 
+static void send_from_cron_job(struct kubectl *k)
+{
+if (!k->collected)
+return;
+kubectl_each(k, NULL, NULL);
+const cJSON *cron = k->targets->object;
+cJSON *job = create_begin(k, "Job");
+
+strategy_patch(job, tree_get(cron, "spec.jobTemplate"));
+tree_set_text(job, "metadata.name", k->args[0]);
+tree_set_text(job, "metadata.annotations[cronjob.kubernetes.io/instantiate]", "manual");
+cJSON *owner = tree_append(job, "metadata.ownerReferences", cJSON_CreateObject());
+tree_set_text(owner, "apiVersion", "batch/v1");
+tree_set_text(owner, "kind", "CronJob");
+tree_set_text(owner, "name", k->targets->name);
+tree_set(owner, "uid", tree_copy(cron, "metadata.uid"));
+tree_set_bool(owner, "controller", true);
+create_send(k, job);
+}
+
 static void begin_job(struct kubectl *k)
 {
-	cJSON *job = create_begin(k, "Job");
+const char *from = kubectl_flag(k, "from"), *slash = strchr(from, '/');
+const struct resource *r = resource_named((struct bytes){from, strcspn(from, "/")});
+cJSON *job = create_begin(k, "Job");
 
-	if (!*kubectl_flag(k, "image"))
-		kubectl_fail(k, "either --image or --from must be specified");
-	send_job(k, job, "spec.template", "Never");
+if (!*kubectl_flag(k, "image") == !*from) {
+kubectl_fail(k, "either --image or --from must be specified");
+} else if (!*from) {
+send_job(k, job, "spec.template", "Never");
+} else if (!slash || r != resource_of_kind("CronJob")) {
+kubectl_fail(k, "from must be an existing cronjob");
+} else {
+kubectl_collect(k, (struct target){.resource = r, .ns = kubectl_namespace(k), .name = slash + 1});
+kubectl_each(k, targets_fetch, send_from_cron_job);
+}
 }
 
 static void begin_cron_job(struct kubectl *k)
@@ -91,7 +122,7 @@ static void begin_cron_job(struct kubectl *k)
 
 	tree_set_text(cron, "spec.schedule", kubectl_flag(k, "schedule"));
 	tree_set_text(cron, "spec.jobTemplate.metadata.name", tree_text(cron, "metadata.name"));
-	send_job(k, cron, "spec.jobTemplate.spec.template", "OnFailure");
+	send_job(k, cron, "spec.jobTemplate.spec.template", kubectl_has(k, "restart") ? kubectl_flag(k, "restart") : "OnFailure");
 }
 
 static void begin_run(struct kubectl *k)
@@ -125,7 +156,7 @@ const struct verb verb_create_job = {
     .name = "create job",
     .usage = "NAME --image=IMAGE [-- COMMAND...]",
     .summary = "Stores a Job; no controller runs it here",
-    .flags = "image" CREATE_FLAGS,
+    .flags = "image from" CREATE_FLAGS,
     .begin = begin_job,
     GENERATOR,
 };
@@ -134,7 +165,7 @@ const struct verb verb_create_cron_job = {
     .name = "create cronjob",
     .usage = "NAME --image=IMAGE --schedule=WHEN [-- COMMAND...]",
     .summary = "Stores a CronJob; no controller runs it here",
-    .flags = "image! schedule!" CREATE_FLAGS,
+    .flags = "image! schedule! restart" CREATE_FLAGS,
     .begin = begin_cron_job,
     GENERATOR,
 };

@@ -84,8 +84,12 @@ static void print_tables(struct kubectl *k, bool in_namespace)
 		k->widths = NULL;
 		get_put_table(k, k->targets + i, same_resource(k, i), NULL);
 	}
-	if (k->ntargets || k->failures || kubectl_on(k, "ignore-not-found"))
-		return;
+	if (!k->ntargets && !k->failures && !kubectl_on(k, "ignore-not-found"))
+		get_put_none(k, in_namespace);
+}
+
+void get_put_none(struct kubectl *k, bool in_namespace)
+{
 	if (in_namespace)
 		buf_printf(k->out, "No resources found in %s namespace.\n", kubectl_namespace(k));
 	else
@@ -214,6 +218,9 @@ static void begin(struct kubectl *k)
 		kubectl_fail(
 		    k,
 		    "--output-watch-events option can only be used with --watch or --watch-only");
+	} else if (kubectl_has(k, "subresource") &&
+		   strcmp(kubectl_flag(k, "subresource"), "status") != 0) {
+		kubectl_lacks(k, "this subresource");
 	} else if (targets_read(k, k->nargs, true)) {
 		if (watch && !k->several_kinds && k->collected && k->collected->earlier)
 			watch = kubectl_error(
@@ -230,6 +237,6 @@ const struct verb verb_get = {
     .flags =
 	"all-namespaces selector field-selector filename ignore-not-found label-columns no-headers "
 	"show-kind show-labels sort-by watch watch-only output-watch-events raw "
-	"chunk-size" PRINT_FLAGS,
+	"chunk-size recursive subresource" PRINT_FLAGS,
     .begin = begin,
 };
