@@ -9,17 +9,17 @@ static const struct verb root = {.name = "", .flags = ""};
 
 static const struct verb *const verbs[] = {
     &verb_get,
-&verb_describe,
-&verb_events,
+    &verb_describe,
+    &verb_events,
     &verb_apply,
-&verb_view_last_applied,
+    &verb_view_last_applied,
     &verb_create,
     &verb_create_namespace,
     &verb_create_deployment,
     &verb_create_config_map,
     &(const struct verb){.name = "create secret", .flags = ""},
     &verb_create_secret,
-&verb_create_registry_secret,
+    &verb_create_registry_secret,
     &(const struct verb){.name = "create service", .flags = ""},
     &verb_create_cluster_ip,
     &verb_create_node_port,
@@ -29,15 +29,15 @@ static const struct verb *const verbs[] = {
     &verb_create_job,
     &verb_create_cron_job,
     &verb_create_ingress,
-&verb_create_role,
-&verb_create_cluster_role,
-&verb_create_binding,
-&verb_create_cluster_binding,
-&verb_create_quota,
-&verb_create_priority_class,
-&verb_create_budget,
-&verb_autoscale,
-&verb_run,
+    &verb_create_role,
+    &verb_create_cluster_role,
+    &verb_create_binding,
+    &verb_create_cluster_binding,
+    &verb_create_quota,
+    &verb_create_priority_class,
+    &verb_create_budget,
+    &verb_autoscale,
+    &verb_run,
     &verb_expose,
     &verb_delete,
     &verb_scale,
@@ -49,8 +49,8 @@ static const struct verb *const verbs[] = {
     &verb_annotate,
     &verb_cordon,
     &verb_uncordon,
-&verb_drain,
-&verb_taint,
+    &verb_drain,
+    &verb_taint,
     &(const struct verb){.name = "rollout", .flags = ""},
     &verb_rollout_status,
     &verb_rollout_history,
@@ -61,16 +61,16 @@ static const struct verb *const verbs[] = {
     &verb_wait,
     &verb_api_resources,
     &verb_api_versions,
-&verb_version,
-&verb_cluster_info,
-&verb_top,
-&(const struct verb){.name = "auth", .flags = ""},
-&verb_can_i,
-&(const struct verb){.name = "config", .flags = ""},
-&verb_current_context,
-&verb_get_contexts,
-&verb_set_context,
-&verb_use_context,
+    &verb_version,
+    &verb_cluster_info,
+    &verb_top,
+    &(const struct verb){.name = "auth", .flags = ""},
+    &verb_can_i,
+    &(const struct verb){.name = "config", .flags = ""},
+    &verb_current_context,
+    &verb_get_contexts,
+    &verb_set_context,
+    &verb_use_context,
     NULL,
 };
 
@@ -85,11 +85,14 @@ static const char *real_words(const struct verb *verb)
 		       "api-versions api-resources options";
 	if (verb == &verb_create)
 		return "token";
-if (verb == &verb_apply)
-return "edit-last-applied set-last-applied";
-if (verb == &verb_cluster_info)
-return "dump";
-return verb->begin ? "" : "tls env resources selector serviceaccount subject whoami reconcile view set unset get-clusters get-users set-cluster set-credentials delete-context rename-context";
+	if (verb == &verb_apply)
+		return "edit-last-applied set-last-applied";
+	if (verb == &verb_cluster_info)
+		return "dump";
+	return verb->begin ? ""
+			   : "tls env resources selector serviceaccount subject whoami reconcile "
+			     "view set unset get-clusters get-users set-cluster set-credentials "
+			     "delete-context rename-context";
 }
 
 /* What a verb's name has behind that of a group; NULL: it is not of the group. */
@@ -111,7 +114,8 @@ static const struct verb *find_below(const struct verb *group, struct bytes word
 		    name && group == &verb_create ? resource_named(bytes_of(name)) : NULL;
 
 		if (name && word.n &&
-		    (bytes_is(word, name) || (r && bytes_is(word, r->short_name)) || (*v == &verb_create_quota && bytes_is(word, "resourcequota"))))
+		    (bytes_is(word, name) || (r && bytes_is(word, r->short_name)) ||
+		     (*v == &verb_create_quota && bytes_is(word, "resourcequota"))))
 			return *v;
 	}
 	return NULL;
@@ -224,7 +228,9 @@ static void begin(struct kubectl *k)
 	const struct verb *verb = line.verb;
 
 	keep_line(k, &line);
-	if (flags_list_has(real_words(verb), line.unknown))
+	if (!verb->flags)
+		verb->begin(k);
+	else if (flags_list_has(real_words(verb), line.unknown))
 		kubectl_lacks(k, kubectl_quote(k, word));
 	else if (*word && !verb->begin && (verb == &root || !line.err.n))
 		refuse_verb(k, word);
@@ -269,7 +275,8 @@ static void put_paths(struct buf *out, const cJSON *values, bool with_keys, bool
 		for (const char *path = value->valuestring; *path; path += *path == ',') {
 			if (with_keys && path[strcspn(path, "=,")] == '=')
 				path = strchr(path, '=') + 1;
-			buf_printf(out, "%.*s%s\n", (int)strcspn(path, ","), path, deep ? "\t" : "");
+			buf_printf(out, "%.*s%s\n", (int)strcspn(path, ","), path,
+				   deep ? "\t" : "");
 			path += strcspn(path, ",");
 		}
 	}
@@ -281,7 +288,8 @@ static bool put_files(const struct bytes *words, size_t n, struct buf *out)
 	bool manifests = tree_get(line.flags, "filename");
 
 	if (!line.err.n && !tree_get(line.flags, "block") && !tree_get(line.flags, "file")) {
-		put_paths(out, tree_get(line.flags, "filename"), false, tree_bool(line.flags, "recursive.0"));
+		put_paths(out, tree_get(line.flags, "filename"), false,
+			  tree_bool(line.flags, "recursive.0"));
 		put_paths(out, tree_get(line.flags, "from-file"), true, false);
 		put_paths(out, tree_get(line.flags, "from-env-file"), false, false);
 	}
@@ -301,10 +309,11 @@ const struct command_row cmd_kubectl = {
     .usage = "kubectl <verb> [arguments]",
     .summary = "Asks the API server of `kube on`, with kubectl's own output and errors",
     .example = "kubectl create deployment web --image=web:1.4 --dry-run=client -o yaml",
-    .arguments = "get|describe|apply|create|delete|scale|set|rollout|expose|run|replace|patch|label|"
-		 "annotate|cordon|uncordon|drain|taint|events|wait "
-		 "pods|deployment|replicasets|service|endpoints|endpointslices|nodes|namespace|"
-		 "configmap|secret|leases|events|all|image|status",
+    .arguments =
+	"get|describe|apply|create|delete|scale|set|rollout|expose|run|replace|patch|label|"
+	"annotate|cordon|uncordon|drain|taint|events|wait "
+	"pods|deployment|replicasets|service|endpoints|endpointslices|nodes|namespace|"
+	"configmap|secret|leases|events|all|image|status",
     .table = put_all_verbs,
     .block = opens_block,
     .files = put_files,

@@ -8,6 +8,7 @@ Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
 without := src/inspect/% src/browse/% src/ui/open_screen.c src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
+	src/describe/% src/printers/go_% $(addprefix src/kubectl/,create/role.c create/policy.c create/ingress.c read/events.c) \
 	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/base/os/replace.c src/session/ready_page.c src/datadir/database.c
 src     := $(filter-out $(without) src/web/unpack/%,$(sort $(wildcard src/*/*.c src/*/*/*.c))) src/commands.c
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
