@@ -2,10 +2,12 @@
  * go to its API servers.  Also kubectl's way in.
  */
 #include "apiserver/apiserver.h"
+#include "kube/control.h"
 #include "kube/kube.h"
 #include "kube/programs.h"
 #include "machinery/audit.h"
 #include "machinery/http.h"
+#include "machinery/process.h"
 
 static struct plane *find(const struct world *w)
 {
@@ -101,12 +103,23 @@ static int64_t next_ms(const struct world *w, const void *state)
 	return plane->mail.n ? plane->mail.v[0].due_ms : INT64_MAX;
 }
 
+static void end_all(struct plane *plane)
+{
+	for (size_t i = 1; i < plane->processes.n; i++) {
+		struct process *p = &plane->processes.v[i];
+		if (!p->parent && p->condition != KUBE_DOWN)
+			process_end(p, "etcdscope's limit of requests is reached");
+	}
+}
+
 static void run(struct world *w, struct actor *a)
 {
 	struct plane *plane = kube_enter(w);
 
 	(void)a;
 	plane_deliver(plane);
+	if (plane->requests >= KUBE_REQUESTS_MAX)
+		end_all(plane);
 	plane_settle(plane);
 }
 

@@ -147,28 +147,25 @@ const struct command_row cmd_kube_encryption = {
     .run = run_encryption,
 };
 
-/* The world keeps 8 kB for each heartbeat: one wait may ask for a gigabyte, but not for all memory. */
+/* Heartbeats alone must not use up the control plane's requests. */
 bool kube_may_wait(struct shell *s, struct job *j, int64_t ms)
 {
-	enum {
-		MOST_WRITES = 150000,
-		WRITES_AN_HOUR = 4320,
-		MORE_FOR_A_NODE = 360,
-		HOUR_MS = 3600000
-	};
+	enum { FOR_ELECTIONS = 80, FOR_A_SERVER = 18, FOR_A_NODE = 7, MINUTE_MS = 60000 };
+	int64_t a_minute = FOR_ELECTIONS + FOR_A_SERVER * (int64_t)s->w->cfg.kube_apiservers;
 	struct kube_node_view node;
-	int writes = WRITES_AN_HOUR;
 
-	for (size_t i = 0; kube_node_at(s->w, i, &node); i++)
-		writes += MORE_FOR_A_NODE;
-	int hours = MOST_WRITES / writes;
-
-	if (!kube_is_on(s->w) || ms <= (int64_t)hours * HOUR_MS)
+	if (!kube_is_on(s->w))
 		return true;
-	command_fail(
-	    s, j, STATUS_BAD_ARGS,
-	    "this Kubernetes makes %d writes an hour, and all stay in memory: wait %dh is the most",
-	    writes, hours);
+	for (size_t i = 0; kube_node_at(s->w, i, &node); i++)
+		a_minute += FOR_A_NODE;
+	int64_t minutes = kube_requests_left(s->w) / a_minute;
+
+	if (ms <= minutes * MINUTE_MS)
+		return true;
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "all requests of Kubernetes stay in memory, and there is room for %" PRId64
+		     "h%" PRId64 "m more: wait less, or begin with new",
+		     minutes / 60, minutes % 60);
 	return false;
 }
 
