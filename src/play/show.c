@@ -3,6 +3,7 @@
 
 #include "cmd/command.h"
 #include "cmd/screen_setting.h"
+#include "play/copies.h"
 #include "play/kube.h"
 #include "play/limits.h"
 #include "play/links.h"
@@ -188,7 +189,8 @@ static void put_views(struct buf *out)
 
 	for (int i = 0; i < VIEWS; i++)
 		buf_printf(out, "  %-9s %s\n", views[i].name, views[i].about);
-	buf_puts(out, "  writes    with kube on: each revision's key and writer\n"
+	buf_puts(out, "  copies    where a text stands in values on disk: copies hunter2\n"
+		      "  writes    with kube on: each revision's key and writer\n"
 		      "  kube      with kube on: its actors, and the containers of each node\n");
 	word_list_put("@picture", &pictures);
 	for (const char *p = buf_str(&pictures); *p; p += strcspn(p, "\n") + 1)
@@ -249,6 +251,14 @@ static void show_kube(struct shell *s, struct job *j, const struct parsed *p, st
 				bytes_is(flag_text(p, SHOW_WRITE_OUT), "json"));
 }
 
+static void show_copies(struct shell *s, struct job *j, const struct parsed *p)
+{
+	if (p->args.n < 2 || !p->args.v[1].n)
+		command_fail(s, j, STATUS_BAD_ARGS, "usage: show copies <text>");
+	else
+		copies_put(command_out(s), s->w, shown_member(s), p->args.v[1]);
+}
+
 static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct bytes name = p->args.n ? p->args.v[0] : BYTES("counters"),
@@ -265,6 +275,8 @@ static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 			     (int)form.n, form.p, (int)name.n, name.p);
 	else if (bytes_is(name, "writes") || bytes_is(name, "kube"))
 		show_kube(s, j, p, name);
+	else if (bytes_is(name, "copies"))
+		show_copies(s, j, p);
 	else if (!view)
 		show_picture(s, j, p, name);
 	else if (bytes_is(form, "json"))
@@ -313,7 +325,8 @@ const struct command_row cmd_show = {
     .summary =
 	"Prints counters, a member, a pane or the screen as text; help show lists what there is",
     .example = "show counters",
-    .arguments = "counters|quorum|numbers|net|files|exit|limits|writes|kube|@picture|@member",
+    .arguments =
+	"counters|quorum|numbers|net|files|exit|limits|copies|writes|kube|@picture|@member",
     .flags = show_flags,
     .nflags = SHOW_FLAGS,
     .table = put_views,

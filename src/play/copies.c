@@ -1,0 +1,89 @@
+/* A value outlives its key: in old revisions until a compaction, in the WAL until its file is removed, and
+ * in backups.  This is what grep would find there, but only in values.
+ */
+#include "play/copies.h"
+
+#include <inttypes.h>
+
+struct finds {
+	uint64_t count, first;
+};
+
+static void count(struct finds *f, uint64_t place)
+{
+	if (!f->count++)
+		f->first = place;
+}
+
+static void put_finds(struct buf *out, const char *unit, struct finds f)
+{
+	if (f.count)
+		buf_printf(out, "found in %s %" PRIu64, unit, f.first);
+	else
+		buf_puts(out, "not found");
+	if (f.count > 1)
+		buf_printf(out, " and %" PRIu64 " more", f.count - 1);
+	buf_putc(out, '\n');
+}
+
+static bool holds(struct bytes value, struct bytes text)
+{
+	return value.n && memmem(value.p, value.n, text.p, text.n);
+}
+
+static bool carries(const struct request *r, struct bytes text)
+{
+	bool found = r->kind == REQ_PUT && holds(r->put.value, text);
+
+	if (r->kind != REQ_TXN)
+		return found;
+	for (size_t i = 0; i < r->txn.ncompares; i++)
+		found |= holds(r->txn.compares[i].value, text);
+	for (size_t i = 0; i < r->txn.nsuccess; i++)
+		found |= carries(&r->txn.success[i], text);
+	for (size_t i = 0; i < r->txn.nfailure; i++)
+		found |= carries(&r->txn.failure[i], text);
+	return found;
+}
+
+static void search_store(struct buf *out, const struct mvcc *store, struct bytes text)
+{
+	struct finds f = {0};
+
+	for (uint64_t i = 0; i < mvcc_row_count(store); i++)
+		if (holds(row_value(mvcc_row(store, i)), text))
+			count(&f, (uint64_t)mvcc_row(store, i)->main);
+	put_finds(out, "revision", f);
+}
+
+static void search_wal(struct buf *out, const struct wal *wal, struct bytes text)
+{
+	struct finds f = {0};
+
+	for (uint64_t i = wal->records.first; i < wal->records.end; i++) {
+		const struct wal_record *r = pvec_get(&wal->records, i);
+		if (r->type == WAL_ENTRY && r->entry->payload && r->entry->payload->req &&
+		    carries(r->entry->payload->req, text))
+			count(&f, r->entry->index);
+	}
+	put_finds(out, "entry", f);
+	if (wal->base)
+		buf_printf(out,
+			   "older WAL     not simulated; real files may keep entries up to %" PRIu64
+			   "\n",
+			   wal->base->index);
+}
+
+void copies_put(struct buf *out, const struct world *w, const struct member *m, struct bytes text)
+{
+	buf_printf(out, "store of S%u   ", m->number);
+	search_store(out, &m->store, text);
+	buf_printf(out, "WAL of S%u     ", m->number);
+	search_wal(out, &m->wal, text);
+	for (size_t i = 0; i < w->files.n; i++) {
+		buf_printf(out, "%-13s ", w->files.v[i].name);
+		search_store(out, &w->files.v[i].image->store, text);
+	}
+	buf_puts(out,
+		 "free pages    not simulated; real ones keep old values until they are reused\n");
+}
