@@ -56,6 +56,11 @@ const char *kube_writer(const struct world *w, const struct row *row)
 		   : NULL;
 }
 
+const char *kube_sender(const struct world *w, const struct entry *e)
+{
+	return kube_is_on(w) && e->payload ? audit_caller(kube_plane(w), e->payload->call) : NULL;
+}
+
 bool kube_actor_at(const struct world *w, size_t i, struct kube_actor_view *out)
 {
 	const struct plane *plane = kube_plane(w);

@@ -16,6 +16,8 @@ enum kube_noise kube_noise_of_request(const struct request *req);
 /* Who has asked an API server for the write that made this row: "kubectl", "kubelet node-1".  NULL:
  * nobody has; etcdctl wrote it, or a lease ran out. */
 const char *kube_writer(const struct world *w, const struct row *row);
+/* For whom an API server has sent the entry; NULL: none has. */
+const char *kube_sender(const struct world *w, const struct entry *e);
 
 /* All about a revision (machinery/audit.h), also a compacted one; NULL: it is not known. */
 const struct audit_write *kube_write_at(const struct world *w, int64_t revision);

@@ -22,6 +22,11 @@ void audit_call(struct plane *plane, uint64_t call, const char *writer)
 	set(&plane->calls, plane->w->heap, call, heap_dup(plane->w->heap, writer, strlen(writer)));
 }
 
+const char *audit_caller(const struct plane *plane, uint64_t call)
+{
+	return at(&plane->calls, call);
+}
+
 const struct audit_write *audit_at(const struct plane *plane, int64_t revision)
 {
 	return at(&plane->writes, (uint64_t)revision);
@@ -45,7 +50,7 @@ void audit_applied(struct plane *plane, const struct member *m, const struct ent
 	struct audit_write *write =
 	    heap_alloc(plane->w->heap, sizeof *write + n * sizeof *write->rows);
 
-	*write = (struct audit_write){.writer = at(&plane->calls, e->payload->call),
+	*write = (struct audit_write){.writer = audit_caller(plane, e->payload->call),
 				      .request = e->payload->req,
 				      .by_etcd = !e->payload->call,
 				      .nrows = n};

@@ -16,6 +16,8 @@ struct audit_write {
 
 /* An API server has just made this call for a writer. */
 void audit_call(struct plane *plane, uint64_t call, const char *writer);
+/* The writer that audit_call has noted; NULL: none. */
+const char *audit_caller(const struct plane *plane, uint64_t call);
 /* A member has applied the entry, which has made its newest revision. */
 void audit_applied(struct plane *plane, const struct member *m, const struct entry *e);
 /* NULL: the revision is older than the control plane, or not made yet. */

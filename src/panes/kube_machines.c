@@ -25,7 +25,18 @@ static enum style put_program(struct buf *out, const struct kube_actor_view *a, 
 	buf_puts(out, a->elects || role == ROLE_DOWN ? role_glyph(role) : "");
 	buf_puts(out, a->name);
 	buf_puts(out, brief && role == ROLE_DOWN ? "" : trouble);
-	return role_style(trouble[0] ? ROLE_DOWN : role);
+	return trouble[0] ? STYLE_ERROR : a->leads ? STYLE_CHANGED : STYLE_NORMAL;
+}
+
+/* Does another replica of its program believe that it leads, too? */
+static bool has_rival(const struct scene *s, const struct kube_actor_view *a)
+{
+	struct kube_actor_view other;
+	int leaders = 0;
+
+	for (size_t i = 0; a->leads && kube_actor_at(s->w, i, &other); i++)
+		leaders += other.leads && strncmp(other.name, a->name, strlen(a->name) - 1) == 0;
+	return leaders > 1;
 }
 
 /* A controller is named only where it is in trouble and its manager is not.  Returns the column
@@ -44,6 +55,8 @@ static int draw_program_list(const struct scene *s, struct canvas *c, int x, int
 			continue;
 		buf_clear(&b);
 		enum style st = put_program(&b, &a, brief);
+		if (a.condition == KUBE_RUNS && has_rival(s, &a))
+			st = STYLE_CANDIDATE;
 		if (y >= 0)
 			canvas_puts(c, x, y, st, buf_str(&b));
 		x += canvas_width(c, buf_bytes(&b)) + 1;
@@ -84,9 +97,9 @@ static int draw_node(struct canvas *c, int x, int y, const struct kube_node_view
 {
 	x = canvas_puts(c, x, y, STYLE_NORMAL, n->name) + 1;
 	if (!n->powered)
-		return canvas_puts(c, x, y, STYLE_DOWN, "OFF") + 1;
+		return canvas_puts(c, x, y, STYLE_ERROR, "OFF") + 1;
 	if (trouble_of(n->kubelet)[0])
-		return canvas_printf(c, x, y, STYLE_DOWN, "kubelet%s", trouble_of(n->kubelet)) + 1;
+		return canvas_printf(c, x, y, STYLE_ERROR, "kubelet%s", trouble_of(n->kubelet)) + 1;
 	return x;
 }
 

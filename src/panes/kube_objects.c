@@ -13,6 +13,7 @@
 #include "machinery/audit.h"
 #include "object/object.h"
 #include "panes/kubernetes.h"
+#include "panes/parts.h"
 #include "panes/store.h"
 
 /* A picture waits for no more than so many rows, objects, and versions of each. */
@@ -25,11 +26,13 @@ struct listed {
 	const char *maker;
 	struct bytes name; /* of several: what their names begin with */
 	unsigned count;
+	bool made; /* in this step */
 };
 
 struct listing {
 	struct listed v[OBJECTS_MAX]; /* the newest first */
 	size_t n, hidden;
+	bool grew;	 /* this step has made one of them */
 	unsigned folded; /* writes of this step */
 };
 
@@ -114,10 +117,12 @@ static void add_item(const struct scene *s, struct listing *l, const struct row 
 	for (size_t i = 0; i < l->n; i++)
 		if (bytes_eq(row_key(l->v[i].row), it.name))
 			return;
-	if (object_head(row_value(it.live)).kind.n)
+	if (object_head(row_value(it.live)).form != OBJECT_NONE)
 		it.name =
 		    (struct bytes){it.name.p + folder_of(row).n, it.name.n - folder_of(row).n};
 	it.maker = writer_at(s, row_create(it.live));
+	it.made = row_create(it.live) > s->mark.rev;
+	l->grew |= it.made;
 	l->v[l->n++] = it;
 }
 
@@ -149,7 +154,7 @@ static void take_out(struct listing *l, size_t i)
 static bool are_alike(const struct listed *a, const struct listed *b)
 {
 	return bytes_eq(folder_of(a->row), folder_of(b->row)) && strcmp(a->maker, b->maker) == 0 &&
-	       row_is_tombstone(a->row) == row_is_tombstone(b->row) &&
+	       a->made == b->made && row_is_tombstone(a->row) == row_is_tombstone(b->row) &&
 	       (a->row->version > 1) == (b->row->version > 1);
 }
 
@@ -218,21 +223,23 @@ static void put_name(struct buf *out, const struct listed *it)
 	buf_puts(out, it->count > 1 ? "*" : "");
 }
 
+/* The colour goes to what this step has made; if it has made nothing, to those who changed something. */
 static void draw_item(const struct scene *s, struct canvas *c, const struct columns *k, int y,
-		      const struct listed *it)
+		      const struct listed *it, bool grew)
 {
 	enum style st = store_is_new(s, it->row) ? STYLE_CHANGED : STYLE_NORMAL;
 	struct buf b = {0};
 
 	put_name(&b, it);
-	draw_bytes(c, 1, y, k->size - 2, st, buf_bytes(&b), false);
+	draw_bytes(c, 1, y, k->size - 2, it->made ? STYLE_TERM1 : st, buf_bytes(&b), false);
 	if (k->size < k->maker)
 		canvas_printf(c, k->size, y, STYLE_HINT, "%5zu B  rev %lld", row_value(it->row).n,
 			      (long long)it->row->main);
 	if (is_person(it->maker))
 		canvas_puts(c, k->maker, y, STYLE_STAGE, "a person (kubectl)");
 	else
-		draw_bytes(c, k->maker, y, k->changers - k->maker - 1, STYLE_NORMAL,
+		draw_bytes(c, k->maker, y, k->changers - k->maker - 1,
+			   it->made ? STYLE_TERM1 : STYLE_NORMAL,
 			   it->maker[0] ? (struct bytes){it->maker, strcspn(it->maker, "(")}
 					: BYTES("no API server"),
 			   false);
@@ -243,7 +250,8 @@ static void draw_item(const struct scene *s, struct canvas *c, const struct colu
 	} else {
 		put_changers(s, &b, it);
 	}
-	draw_bytes(c, k->changers, y, k->end - k->changers, st, buf_bytes(&b), false);
+	draw_bytes(c, k->changers, y, k->end - k->changers,
+		   st == STYLE_CHANGED && !grew ? STYLE_TERM1 : st, buf_bytes(&b), false);
 	buf_free(&b);
 }
 
@@ -268,12 +276,16 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 {
 	struct columns k = columns_of(r);
 	struct listing l = {0};
+	int covered = long_reply_rows(s, c, (struct rect){r.x, r.y - 1, r.w, r.h + 1});
 
+	if (covered < r.h)
+		r.h -= covered;
 	collect(s, &l);
 	fit(s, &l, (size_t)r.h);
 	qsort(l.v, l.n, sizeof *l.v, by_making);
 	for (size_t i = 0; i < l.n; i++)
-		draw_item(s, c, &k, r.y + (int)i, &l.v[i]);
+		draw_item(s, c, &k, r.y + (int)i, &l.v[i], l.grew);
+	draw_transactions(s, c, (struct rect){r.x, r.y + (int)l.n + 1, r.w, r.h - (int)l.n - 1});
 	if (s->l.title[PANE_STORE] >= 0)
 		draw_heads(s, c, pane, &k, &l);
 }

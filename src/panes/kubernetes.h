@@ -8,5 +8,7 @@
 /* Each draws the pane's body in r, and its title where the layout has one. */
 void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pane, struct rect r);
 void draw_machines(const struct scene *s, struct canvas *c, struct rect r);
+/* This step's transactions, a row each; nothing unless all fit. */
+void draw_transactions(const struct scene *s, struct canvas *c, struct rect r);
 
 #endif

@@ -467,24 +467,35 @@ static void print(const struct scene *s, struct canvas *c, struct rect r)
 	buf_free(&why);
 }
 
-bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r)
+int long_reply_rows(const struct scene *s, struct canvas *c, struct rect r)
 {
 	struct buf reply = {0};
 
 	reply_put(s, &reply);
 	int rows = text_rows(c, buf_str(&reply), r.w - 1), room = s->l.body[PANE_CLIENT].h - 1;
 	bool joined = rows <= JOINED_MAX && (int)reply.n + rows < r.w - 4;
-	bool is_long = rows > room && !joined && r.h > room + 1;
-	if (is_long) {
-		int h = rows + 2 < r.h ? rows + 1 : r.h;
-		r = (struct rect){r.x, r.y + r.h - h, r.w, h};
-		canvas_fill(c, r, STYLE_NORMAL, ' ');
-		canvas_fill(c, (struct rect){r.x, r.y, r.w, 1}, STYLE_TITLE, 0x2500);
-		canvas_puts(c, r.x + 1, r.y, STYLE_TITLE, " THE REPLY ");
-		draw_reply(s, c, (struct rect){r.x + 1, r.y + 1, r.w - 1, h - 1}, buf_str(&reply));
-	}
+
 	buf_free(&reply);
-	return is_long;
+	if (rows <= room || joined || r.h <= room + 1)
+		return 0;
+	return rows + 2 < r.h ? rows + 1 : r.h;
+}
+
+bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r)
+{
+	int h = long_reply_rows(s, c, r);
+	struct buf reply = {0};
+
+	if (!h)
+		return false;
+	reply_put(s, &reply);
+	r = (struct rect){r.x, r.y + r.h - h, r.w, h};
+	canvas_fill(c, r, STYLE_NORMAL, ' ');
+	canvas_fill(c, (struct rect){r.x, r.y, r.w, 1}, STYLE_TITLE, 0x2500);
+	canvas_puts(c, r.x + 1, r.y, STYLE_TITLE, " THE REPLY ");
+	draw_reply(s, c, (struct rect){r.x + 1, r.y + 1, r.w - 1, h - 1}, buf_str(&reply));
+	buf_free(&reply);
+	return true;
 }
 
 void draw_why(const struct scene *s, struct canvas *c, struct rect r)

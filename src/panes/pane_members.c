@@ -129,7 +129,9 @@ static void draw_raft_text(struct canvas *c, int x, int y, int w, const struct m
 /* The rule above the log, which its pane does not end at. */
 static void draw_log_title(const struct sheet *h, struct canvas *c, const struct rect *r, int y)
 {
-	const char *legend = "[n] committed, colour of its term   (n) not yet";
+	const char *legend = sheet_is_muted(h->s)
+				 ? "[n] committed   (n) not yet"
+				 : "[n] committed, colour of its term   (n) not yet";
 
 	canvas_fill(c, (struct rect){r->x, y, r->w, 1}, STYLE_TITLE, 0x2500);
 	int x = canvas_puts(c, r->x + 1, y, STYLE_TITLE, " LOG   one column is one entry ");
@@ -206,7 +208,11 @@ static void draw_lanes(const struct scene *s, struct canvas *c, const struct rec
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
 		const struct member *m = world_member(s->w, i);
 		int y = l->time.y + time_lane_row(&shape, i);
-		draw_badge(c, r->x, y, l->stacked || l->slim ? 14 : 13, m, false);
+		int w = l->stacked || l->slim ? 14 : 13;
+		draw_badge(c, r->x, y, w, m, false);
+		if (sheet_is_muted(s))
+			canvas_restyle(c, (struct rect){r->x + 1, y, w - 1, 1},
+				       m->condition == MEMBER_UP ? STYLE_NORMAL : STYLE_ERROR, 0);
 		if (!l->tight && !l->stacked && !l->slim)
 			draw_below_name(s, c, r->x + 2, y + 1, l->time.x - r->x - 3, m);
 		spots_add(s->spots, (struct rect){r->x, y, r->w, l->tight ? 1 : 2},

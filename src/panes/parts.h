@@ -9,6 +9,8 @@ void draw_why(const struct scene *s, struct canvas *c, struct rect r);
 /* A reply that the client's pane has too few rows for, under a rule in the lowest rows of r.
  * False: there is none. */
 bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r);
+/* How many rows at the end of r that covers. */
+int long_reply_rows(const struct scene *s, struct canvas *c, struct rect r);
 /* Rows that watchers and leases fill in the sheet, one at least. */
 int watch_facts(const struct scene *s);
 /* The one line that says how the last command went. */

@@ -298,6 +298,9 @@ static void read_request(struct reader *a)
 	const char *client = a->r->client ? a->r->client : "kube-apiserver";
 	struct buf text = {0};
 
+	/* Beside a control plane, a numbered request is one that a person has typed. */
+	if (a->m->folded && a->r->a && strcmp(client, "kube-apiserver") == 0)
+		client = "etcdctl";
 	if (a->m->folded || (a->m->clients && strcmp(client, "kube-apiserver") != 0)) {
 		struct bytes name =
 		    a->form == TIME_WALL ? bytes_of(client) : short_client_name(client);

@@ -242,6 +242,11 @@ enum style sheet_column_style(const struct sheet *h, uint64_t i)
 
 /* --- members */
 
+bool sheet_is_muted(const struct scene *s)
+{
+	return s->kube && !s->v->unfolded && s->v->focus != PANE_MEMBERS;
+}
+
 static void draw_older(const struct sheet *h, struct canvas *c, int y, const struct member *m)
 {
 	uint64_t snap = member_first(m) - 1;
@@ -256,6 +261,11 @@ static void draw_older(const struct sheet *h, struct canvas *c, int y, const str
 		snprintf(text, sizeof text, "…");
 	int x = sheet_cell_x(h, snap + 1 > h->first && snap < h->last ? snap + 1 : h->first) - 1;
 	canvas_puts_right(c, x, y, STYLE_NORMAL, text);
+}
+
+static enum style committed_style(const struct scene *s, const struct entry *e)
+{
+	return sheet_is_muted(s) ? STYLE_HINT : term_style(e->term);
 }
 
 void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct member *m)
@@ -276,7 +286,7 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 			snprintf(text, sizeof text, "%llu%s %s", n, tilde, kind);
 		else
 			snprintf(text, sizeof text, i < 10 ? " %llu%s" : "%llu%s", n, tilde);
-		enum style st = done	 ? term_style(e->term)
+		enum style st = done	 ? committed_style(h->s, e)
 				: synced ? STYLE_UNCOMMITTED
 					 : STYLE_UNSYNCED;
 		sheet_put_cell(h, c, y, i, done, text, st);

@@ -58,4 +58,7 @@ void sheet_value(const struct sheet *h, struct canvas *c, int y, const struct ro
 void sheet_watcher(const struct sheet *h, struct canvas *c, int y, const struct watch_client *k);
 void sheet_lease(const struct sheet *h, struct canvas *c, int y, int64_t id);
 
+/* Under Kubernetes the objects have the colours, and members and log have them only in the focus. */
+bool sheet_is_muted(const struct scene *s);
+
 #endif

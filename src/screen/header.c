@@ -61,14 +61,15 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 }
 
 /* Where there is little room the program's name goes first, then the title's end; never the step. */
-static void put_left(struct buf *out, const struct scene *s, const struct canvas *c, int room)
+static void put_left(struct buf *out, const struct scene *s, const struct canvas *c, int room,
+		     int columns)
 {
 	static const char program[] = "etcdscope  ", main_branch[] = "   (branch main)";
 	const char *branch = player_branch_name(s->p);
 	struct bytes title = bytes_of(player_title(s->p));
 	struct buf place = {0};
 
-	put_step(&place, s, c->columns < 80);
+	put_step(&place, s, columns < 80);
 	int spare = room - canvas_width(c, title) - (int)strlen(program);
 	if (strcmp(branch, "main") != 0)
 		buf_printf(&place, c->columns >= 120 ? "   (branch %s)" : "  (%s)", branch);
@@ -83,13 +84,19 @@ static void put_left(struct buf *out, const struct scene *s, const struct canvas
 
 void draw_header(const struct scene *s, struct canvas *c, int y)
 {
+	enum { BESIDE_TITLE = 40 };
 	struct buf left = {0}, right = {0};
 
 	if (y < 0)
 		return;
 	canvas_fill(c, (struct rect){0, y, c->columns, 1}, STYLE_HEADER, ' ');
-	put_right(&right, s, c->columns);
-	put_left(&left, s, c, c->columns - 4 - canvas_width(c, buf_bytes(&right)));
+	/* A long title is worth more than the words around the numbers. */
+	bool crowded = c->columns < 100 && !s->v->speed && !s->w->cfg.send_parallel &&
+		       c->columns - canvas_width(c, bytes_of(player_title(s->p))) < BESIDE_TITLE;
+	int columns = crowded ? 0 : c->columns;
+
+	put_right(&right, s, columns);
+	put_left(&left, s, c, c->columns - 4 - canvas_width(c, buf_bytes(&right)), columns);
 	canvas_puts(c, 1, y, STYLE_HEADER, buf_str(&left));
 	canvas_puts_right(c, c->columns - 1, y, STYLE_HEADER, buf_str(&right));
 	buf_free(&left);

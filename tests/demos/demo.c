@@ -9,7 +9,8 @@
 
 #include "demo.h"
 
-const int demo_numbers[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 17, 18, 19, 20, 21, 0};
+const int demo_numbers[] = {1,	2,  3,	4,  5,	6,  7,	8,  9,	10, 11, 12, 13, 14, 15,
+			    16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 0};
 
 void demo_open(struct demo_rig *d, int number)
 {

@@ -10,13 +10,38 @@
 #include <cmocka.h>
 
 #include "demo.h"
+#include "kube/view.h"
+#include "object/object.h"
 
-enum { T, TERM, LEADER, LOG, COMMITTED, REVISION, EVENTS, SEEN, EVENTS2, REVISION3, COLUMNS };
+enum {
+	T,
+	TERM,
+	LEADER,
+	LOG,
+	COMMITTED,
+	REVISION,
+	EVENTS,
+	SEEN,
+	EVENTS2,
+	REVISION3,
+	PODS,
+	BOUND,
+	RUNNING,
+	LEADING,
+	KUBE_EVENTS,
+	COLUMNS
+};
 
 /* The first ones are words of `show counters`, the others are looked up in the world. */
 static const char *const column_names[COLUMNS] = {
-    "t",	"term",	  "leader", "log",	 "committed",
-    "revision", "events", "seen",   "w2 events", "S3 revision",
+    "t",	  "term",
+    "leader",	  "log",
+    "committed",  "revision",
+    "events",	  "seen",
+    "w2 events",  "S3 revision",
+    "Pods",	  "Pods with a node",
+    "containers", "leading programs",
+    "Events",
 };
 
 struct line {
@@ -24,7 +49,7 @@ struct line {
 	char cell[COLUMNS][16];
 };
 
-static struct line lines[256];
+static struct line lines[512];
 static size_t nlines;
 
 static int read_table(void **state)
@@ -46,9 +71,9 @@ static int read_table(void **state)
 		for (int c = 0; c < COLUMNS; c++) {
 			const char *word = strtok_r(NULL, "\t\n", &save);
 
-			if (!word)
+			if (!word && c < PODS)
 				return -1;
-			snprintf(l->cell[c], sizeof l->cell[c], "%s", word);
+			snprintf(l->cell[c], sizeof l->cell[c], "%s", word ? word : "-");
 		}
 		nlines++;
 	}
@@ -92,11 +117,49 @@ static void word_after(const char *text, const char *name, char word[16])
 	}
 }
 
+/* The objects of a range that have a field. */
+static int count_objects(const struct world *w, const char *from, const char *to, const char *field)
+{
+	struct row_list found = {0};
+	int n = 0;
+
+	mvcc_range(&world_member(w, 1)->store, (struct key_range){bytes_of(from), bytes_of(to)}, 0,
+		   0, &found);
+	for (size_t i = 0; i < found.rows.n; i++) {
+		cJSON *object = object_decode(row_value(found.rows.v[i]), 0, NULL);
+		n += *tree_text(object, field) != 0;
+		cJSON_Delete(object);
+	}
+	vec_free(&found.rows);
+	return n;
+}
+
+static int count_in_kubernetes(const struct world *w, int column)
+{
+	struct kube_actor_view actor;
+	struct kube_node_view node;
+	int n = 0;
+
+	if (column == PODS || column == BOUND)
+		return count_objects(w, "/registry/pods/", "/registry/pods0",
+				     column == PODS ? "kind" : "spec.nodeName");
+	if (column == KUBE_EVENTS)
+		return count_objects(w, "/registry/events/", "/registry/events0", "kind");
+	for (size_t i = 0; column == LEADING && kube_actor_at(w, i, &actor); i++)
+		n += actor.leads;
+	for (size_t i = 0; column == RUNNING && kube_node_at(w, i, &node); i++)
+		for (size_t k = 0; k < node.nsandboxes; k++)
+			n += node.sandboxes[k].state == KUBE_RUNNING;
+	return n;
+}
+
 static void look_up(const struct world *w, int column, char word[16])
 {
 	long long n = -1;
 
-	if (column == REVISION3)
+	if (column >= PODS)
+		n = count_in_kubernetes(w, column);
+	else if (column == REVISION3)
 		n = world_member(w, 3)->store.current_rev;
 	else if (column == SEEN && world_watch(w, 1))
 		n = world_watch(w, 1)->seen;
@@ -169,11 +232,23 @@ DEMO(9, a_write_that_failed_is_there_when_a_majority_is_back)
 DEMO(10, no_space_needs_three_steps)
 DEMO(11, a_snapshot_brings_a_follower_from_2_to_12)
 DEMO(12, a_learner_counts_for_nothing_until_it_is_promoted)
+DEMO(13, pods_are_created_then_bound_then_run)
+DEMO(14, a_409_takes_no_entry_and_a_silent_retry_takes_two)
+DEMO(15, two_schedulers_lead_for_a_while)
+DEMO(16, containers_run_on_without_a_majority)
 DEMO(17, a_token_refuses_the_old_holder)
 DEMO(18, a_follower_answers_after_it_has_applied)
 DEMO(19, a_write_on_a_majority_survives_its_leader)
 DEMO(20, of_two_leaders_one_commits)
 DEMO(21, a_checkpoint_shortens_what_a_new_leader_gives)
+DEMO(22, a_restore_goes_back_to_the_backup)
+DEMO(23, restarted_programs_finish_what_was_begun)
+DEMO(24, a_silent_node_runs_a_fourth_container)
+DEMO(25, watches_and_compaction_unseat_no_leader)
+DEMO(26, events_expire_and_their_pod_stays)
+DEMO(27, encryption_needs_a_new_revision)
+DEMO(28, a_pod_stays_until_the_alarm_ends)
+DEMO(29, a_hundred_informers_survive_their_server)
 
 int main(void)
 {
@@ -190,11 +265,23 @@ int main(void)
 	    cmocka_unit_test(no_space_needs_three_steps),
 	    cmocka_unit_test(a_snapshot_brings_a_follower_from_2_to_12),
 	    cmocka_unit_test(a_learner_counts_for_nothing_until_it_is_promoted),
+	    cmocka_unit_test(pods_are_created_then_bound_then_run),
+	    cmocka_unit_test(a_409_takes_no_entry_and_a_silent_retry_takes_two),
+	    cmocka_unit_test(two_schedulers_lead_for_a_while),
+	    cmocka_unit_test(containers_run_on_without_a_majority),
 	    cmocka_unit_test(a_token_refuses_the_old_holder),
 	    cmocka_unit_test(a_follower_answers_after_it_has_applied),
 	    cmocka_unit_test(a_write_on_a_majority_survives_its_leader),
 	    cmocka_unit_test(of_two_leaders_one_commits),
 	    cmocka_unit_test(a_checkpoint_shortens_what_a_new_leader_gives),
+	    cmocka_unit_test(a_restore_goes_back_to_the_backup),
+	    cmocka_unit_test(restarted_programs_finish_what_was_begun),
+	    cmocka_unit_test(a_silent_node_runs_a_fourth_container),
+	    cmocka_unit_test(watches_and_compaction_unseat_no_leader),
+	    cmocka_unit_test(events_expire_and_their_pod_stays),
+	    cmocka_unit_test(encryption_needs_a_new_revision),
+	    cmocka_unit_test(a_pod_stays_until_the_alarm_ends),
+	    cmocka_unit_test(a_hundred_informers_survive_their_server),
 	};
 	return cmocka_run_group_tests(tests, read_table, NULL);
 }

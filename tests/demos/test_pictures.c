@@ -124,8 +124,8 @@ static void by_steps(void **state)
 	}
 }
 
-/* Half an hour of heartbeats: too many events to draw each of them. */
-enum { LONG_DEMO = 21 };
+/* Demo 21 and those of Kubernetes, but for 14, have too many heartbeats to draw each event. */
+static const int short_demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 17, 18, 19, 20, 22, 0};
 
 /* The page of a step's end; pages[0] is the beginning, so it is the page of that number. */
 static void must_end_like(const struct album *a, size_t step, const struct seen *now)
@@ -139,7 +139,7 @@ static void must_end_like(const struct album *a, size_t step, const struct seen 
 static void by_events(void **state)
 {
 	(void)state;
-	for (const int *n = demo_numbers; *n && *n != LONG_DEMO; n++) {
+	for (const int *n = short_demos; *n; n++) {
 		struct album a = {0};
 		struct seen last, now;
 		size_t step = 0;
@@ -179,7 +179,7 @@ static bool is_a_state_of(const struct album *a, uint64_t hash)
 static void back_by_events(void **state)
 {
 	(void)state;
-	for (const int *n = demo_numbers; *n && *n != LONG_DEMO; n++) {
+	for (const int *n = short_demos; *n; n++) {
 		struct album a = {0};
 
 		demo_open(&a.d, *n);
