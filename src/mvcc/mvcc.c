@@ -45,11 +45,47 @@ static void range_add(struct row_list *out, const struct row *r, int64_t limit)
 	out->count++;
 }
 
+/* A longer range looks for its end once, which costs as much as comparing this many keys with it. */
+enum { KEYS_COMPARED = 12 };
+
+/* The row of the tree at which a range of several keys ends; NULL: it goes to the last key. */
+static const struct row *row_behind(const struct mvcc *m, struct key_range range)
+{
+	struct btree_cursor c;
+
+	if (key_range_is_from_key(range))
+		return NULL;
+	store_index_seek(&m->index, range.end, &c);
+	return btree_next(&c);
+}
+
+static void range_walk(const struct mvcc *m, struct key_range range, int64_t rev, int64_t limit,
+		       struct row_list *out)
+{
+	bool behind = m->index.span && m->index.at < m->index.span->rows.end;
+	const struct row *r, *end = NULL;
+	unsigned to_compare = KEYS_COMPARED;
+	struct btree_cursor c;
+
+	store_index_seek(&m->index, range.key, &c);
+	while ((r = btree_next(&c)) != end) {
+		if (to_compare && range_ends(range, row_key(r)))
+			break;
+		if (to_compare && --to_compare == 0)
+			end = row_behind(m, range);
+		if (behind)
+			r = store_index_own_row(&m->index, r);
+		if (rev > 0)
+			r = row_at(r, rev);
+		if (r && !row_is_tombstone(r))
+			range_add(out, r, limit);
+	}
+}
+
 enum error mvcc_range(const struct mvcc *m, struct key_range range, int64_t rev, int64_t limit,
 		      struct row_list *out)
 {
 	enum error e = check_rev(m, rev);
-	struct btree_cursor c;
 
 	out->count = 0;
 	if (e != ERR_NONE)
@@ -60,16 +96,7 @@ enum error mvcc_range(const struct mvcc *m, struct key_range range, int64_t rev,
 			range_add(out, r, limit);
 		return ERR_NONE;
 	}
-	bool behind = m->index.span && m->index.at < m->index.span->rows.end;
-	store_index_seek(&m->index, range.key, &c);
-	for (const struct row *r; (r = btree_next(&c)) && !range_ends(range, row_key(r));) {
-		if (behind)
-			r = store_index_own_row(&m->index, r);
-		if (rev > 0)
-			r = row_at(r, rev);
-		if (r && !row_is_tombstone(r))
-			range_add(out, r, limit);
-	}
+	range_walk(m, range, rev, limit, out);
 	return ERR_NONE;
 }
 

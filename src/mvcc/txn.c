@@ -27,7 +27,8 @@ static void more_room(struct mvcc_txn *t)
 	t->changes.cap *= 2;
 }
 
-static inline const struct row *write_row(struct mvcc_txn *t, struct row_spec *spec)
+static inline __attribute__((always_inline)) const struct row *write_row(struct mvcc_txn *t,
+									 struct row_spec *spec)
 {
 	spec->rev = (struct revision){t->begin_rev + 1, (int64_t)t->changes.n};
 	const struct row *r = store_index_write(&t->m->index, t->m->heap, spec);
