@@ -43,13 +43,19 @@ static struct bytes trimmed(struct bytes s)
 	return s;
 }
 
+/* One word says too little, unless it is the name of an alarm. */
+static bool is_alarm(struct bytes word)
+{
+	return bytes_is(word, "NOSPACE") || bytes_is(word, "CORRUPT");
+}
+
 const struct known_error *error_by_part(struct bytes text)
 {
 	const struct known_error *e, *best = NULL;
 	size_t least = SIZE_MAX, letters;
 
 	text = trimmed(text);
-	if (!text.n || !memchr(text.p, ' ', text.n))
+	if (!text.n || !(memchr(text.p, ' ', text.n) || is_alarm(text)))
 		return NULL;
 	for (size_t i = 0; (e = error_at(i)); i++)
 		for (size_t k = 0; k < ERROR_FORMS && e->says[k]; k++) {

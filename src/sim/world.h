@@ -101,7 +101,7 @@ struct call {
 	int64_t end_ms;
 	int64_t rev_before;		 /* the revision that the request found, for `why` */
 	uint64_t term;			 /* that it found, then that of the response */
-	uint64_t index;			 /* log index its entry got; 0: none (yet) */
+	uint64_t index, entry_term;	 /* of its entry in the log; 0: it has none (yet) */
 	uint64_t done_event;		 /* event number at which it ended */
 	const struct response *response; /* set when done; error inside */
 	call_end *answered;		 /* NULL: nobody in the world waits for it */

@@ -36,6 +36,10 @@ is 'status of an empty log' $? 1
 is 'status of a log that cannot be read' $? 2
 has "$work/err" 'standard input cannot be read'
 
+try why NOSPACE
+is 'status of the name of an alarm' $status 0
+has "$work/out" 'alarm'
+
 try why --help
 is 'status of why --help' $status 0
 has "$work/out" 'Exit status: 0'

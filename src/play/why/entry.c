@@ -43,7 +43,7 @@ static bool is_passed(const struct world *w, uint64_t index)
 static bool is_in_a_log(const struct world *w, const struct call *c)
 {
 	for (unsigned m = 1; m <= w->nmembers; m++)
-		if (term_in_log(world_member(w, m), c->index) == c->term)
+		if (term_in_log(world_member(w, m), c->index) == c->entry_term)
 			return true;
 	return false;
 }
@@ -56,7 +56,8 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 		if (m->type == MSG_PROP)
 			return true;
 		for (size_t k = 0; k < m->nentries; k++)
-			if (m->entries[k]->index == c->index && m->entries[k]->term == c->term)
+			if (m->entries[k]->index == c->index &&
+			    m->entries[k]->term == c->entry_term)
 				return true;
 	}
 	return false;
@@ -66,7 +67,7 @@ bool why_entry_is_done(const struct world *w, const struct call *c)
 {
 	uint64_t term = committed_term(w, c->index);
 
-	return term ? term == c->term : is_passed(w, c->index);
+	return term ? term == c->entry_term : is_passed(w, c->index);
 }
 
 /* How many members hold the entry, and their names. */
@@ -75,7 +76,7 @@ static void put_holders(struct buf *out, const struct world *w, const struct cal
 	unsigned n = 0;
 
 	for (unsigned m = 1; m <= w->nmembers; m++) {
-		if (term_in_log(world_member(w, m), c->index) != c->term)
+		if (term_in_log(world_member(w, m), c->index) != c->entry_term)
 			continue;
 		buf_printf(out, "%sS%u", n++ ? ", " : "", m);
 	}
@@ -88,7 +89,7 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 	uint64_t term = committed_term(w, c->index);
 
 	buf_printf(out, "Entry %" PRIu64 " ", c->index);
-	if (term == c->term) {
+	if (term == c->entry_term) {
 		buf_puts(out, "is committed, in ");
 		put_holders(out, w, c);
 		buf_puts(out, ": the write is done, and only the answer was lost. The client "
@@ -97,7 +98,7 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 		buf_printf(out,
 			   "of term %" PRIu64 " was replaced by entry %" PRIu64 " of term %" PRIu64
 			   "; it will never be committed: repeat it.",
-			   c->term, c->index, term);
+			   c->entry_term, c->index, term);
 	} else if (is_passed(w, c->index)) {
 		buf_puts(out, "is older than what the logs still hold: read to see whether the "
 			      "write was done.");

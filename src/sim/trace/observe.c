@@ -111,8 +111,10 @@ void observe_append(struct world *w, struct member *m)
 		const struct entry *e = m->cycle.entries.v[i];
 		struct call *c =
 		    e->payload && e->payload->call ? client_call(w, e->payload->call) : NULL;
-		if (c)
+		if (c) {
 			c->index = e->index;
+			c->entry_term = e->term;
+		}
 		if (i && e->payload)
 			observe_step(w, STEP_ENTRY, m->number, e);
 	}
