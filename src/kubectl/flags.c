@@ -38,7 +38,7 @@ static const struct flag_row table[] = {
     {"filename", 'f', .type = FLAG_STRING,
      .help = "a file, a directory, or - for lines up to `end`"},
     {"for", .type = FLAG_STRING, .help = "wait: condition=TYPE or delete; events: TYPE/NAME"},
-    {"force", .help = "delete: do not wait for the kubelet; else: insist"},
+    {"force", .help = "delete: without the kubelet; drain: bare pods, too"},
     {"from", .type = FLAG_STRING, .help = "cronjob/NAME"},
     {"from-env-file", .type = FLAG_STRING, .help = "a file with lines KEY=VALUE"},
     {"from-file", .type = FLAG_STRING, .help = "[KEY=]FILE"},

@@ -47,7 +47,7 @@ BEGIN {
 	below["panes"] = engine = "pictures " engine
 	below["screen"] = engine = "panes " engine
 	below["ui"] = engine = "browse inspect screen line " engine
-	below["web"] = "datadir ui " engine
+	below["web"] = "kubectl describe printers datadir ui " engine
 	for (f in below) {
 		n = split(below[f], to, " ")
 		for (i = 1; i <= n; i++)
