@@ -15,7 +15,7 @@ enum entry_type { ENTRY_NORMAL, ENTRY_CONF_CHANGE, ENTRY_CONF_CHANGE_V2 };
 struct entry {
 	uint64_t term, index;
 	const char *data; /* encoded payload; may be NULL although size is not 0: see request */
-	/* the server's decoded payload (server/proposal.h); raft only passes it on */
+	/* the server's decoded payload (server/server.h); raft only passes it on */
 	const struct proposal *payload;
 	uint32_t size; /* bytes of the payload */
 	uint8_t type;  /* enum entry_type */

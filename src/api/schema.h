@@ -3,7 +3,7 @@
  *
  *     its length, its protobuf, and back           codec.c
  *     JSON and `-w fields`, as etcdctl has them    print/
- *     a digest                                     sim/digest_api.c
+ *     a digest                                     explore/digest/api.c
  *
  * A row says where in the C struct the field lies, so a new message is a struct and its rows.
  */

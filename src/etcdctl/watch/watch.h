@@ -4,9 +4,9 @@
 
 #include "cmd/watch_start.h"
 
-/* watch_command.c: behind -- stands a command that the watcher runs at each event. */
+/* command.c: behind -- stands a command that the watcher runs at each event. */
 void watch_run_command(struct shell *s, const struct job *j, const struct parsed *p);
-/* watch_interactive.c: watch -i. */
+/* interactive.c: watch -i. */
 void watch_interactive(struct shell *s, struct job *j, const struct parsed *p);
 
 #endif

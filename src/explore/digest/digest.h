@@ -29,7 +29,7 @@ void digest_bytes(struct digest *d, struct bytes s);
 /* NULL differs from "". */
 void digest_text(struct digest *d, const char *s);
 
-/* digest_api.c: NULL is a value too. */
+/* api.c: NULL is a value too. */
 void digest_range(struct digest *d, struct key_range r);
 void digest_row(struct digest *d, const struct row *r);
 void digest_event(struct digest *d, const struct event *e);
@@ -38,7 +38,7 @@ void digest_response(struct digest *d, const struct response *r);
 void digest_member_info(struct digest *d, const struct member_info *m);
 void digest_permissions(struct digest *d, const struct permission *v, size_t n);
 
-/* digest_log.c */
+/* log.c */
 void digest_conf(struct digest *d, const struct conf_state *c);
 void digest_proposal(struct digest *d, const struct proposal *p);
 void digest_entry(struct digest *d, const struct entry *e);
@@ -47,7 +47,7 @@ void digest_message(struct digest *d, const struct message *m);
 void digest_wal(struct digest *d, const struct wal *w);
 void digest_raft(struct digest *d, const struct raft *r);
 
-/* digest_store.c */
+/* store.c */
 void digest_store(struct digest *d, const struct mvcc *s);
 void digest_membership(struct digest *d, const struct membership *c);
 void digest_origin(struct digest *d, const struct origin *o);
@@ -58,7 +58,7 @@ void digest_watch_response(struct digest *d, const struct watch_response *r);
 void digest_watchable(struct digest *d, const struct watchable *w);
 void digest_image(struct digest *d, const struct store_image *image);
 
-/* digest_member.c */
+/* member.c */
 void digest_member(struct digest *d, const struct member *m);
 
 #endif

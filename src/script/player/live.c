@@ -1,4 +1,4 @@
-/* Cutting a player's only branch at either end (player_live.h). */
+/* Cutting a player's only branch at either end (live.h). */
 #include "script/player/live.h"
 
 #include "script/player/state.h"

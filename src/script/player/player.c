@@ -1,4 +1,4 @@
-/* A script or a session that can be moved through: see player.h; player_run.c has the machinery. */
+/* A script or a session that can be moved through: see player.h; run.c has the machinery. */
 #include "script/player/state.h"
 
 #include <stdio.h>

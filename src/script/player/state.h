@@ -89,12 +89,12 @@ void player_run_to(struct player *p, struct player_position target);
 void player_jump(struct player *p, struct player_position target, bool afresh);
 /* A new world in the start state, as the player's past begins; the old one goes. */
 void player_begin_world(struct player *p, bool numbering);
-/* player_rewind.c: where back or goto as a line of a script leads, into in->rewind_to; p->line has
+/* rewind.c: where back or goto as a line of a script leads, into in->rewind_to; p->line has
  * been read.  False: nowhere, and err says why. */
 bool player_find_rewind(const struct player *p, struct input *in, struct buf *err);
 /* Before an event of an input: interrupts it if Ctrl-C has come. */
 void player_consider_interrupt(struct player *p, struct input *in);
-/* player_interrupt.c: writes an input that was interrupted as what it has been. */
+/* interrupt.c: writes an input that was interrupted as what it has been. */
 void player_write_interrupt(struct player *p);
 /* Keeps a checkpoint of the present position. */
 void player_save_point(struct player *p, bool passing);

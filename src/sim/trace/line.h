@@ -1,4 +1,4 @@
-/* Where trace_print.c puts the words and numbers of a record: into a text, or beside a recorded line,
+/* Where print.c puts the words and numbers of a record: into a text, or beside a recorded line,
  * with which they are compared one by one.  So one description of each record serves both, and
  * `run --verify` prints nothing while the records agree.
  */
