@@ -4,7 +4,7 @@
 #include "kube/controller/backends.h"
 #include "machinery/owner.h"
 
-enum { SLICE_SIZE = 100 };
+enum { SLICE_SIZE = 100, RETRY_MS = 10000 };
 
 struct backend {
 	struct bytes name;
@@ -101,6 +101,27 @@ static void write_slice(struct sync *s, struct slicing *c, cJSON *slice, bool is
 	cJSON_Delete(slice);
 }
 
+static void sync_slices(struct sync *s);
+
+/* A Pod whose Node is gone is left out, with a warning. */
+static bool has_node(struct sync *s, const struct object *service, const struct object *pod)
+{
+	if (map_get(cache_of(s->p, NODES), pod->node) ||
+	    tree_bool(service->tree, "spec.publishNotReadyAddresses"))
+		return true;
+	const char *message = plane_text(s->p,
+					 "Error updating Endpoint Slices for Service %s: skipping "
+					 "Pod %s for Service %s: Node %s Not Found",
+					 s->key, pod->name, s->key, pod->node);
+
+	record(s->p, (struct report){.about = service,
+				     .warning = true,
+				     .reason = "FailedToUpdateEndpointSlices",
+				     .message = message});
+	queue_timer(s->p, sync_slices, s->key, RETRY_MS);
+	return false;
+}
+
 static void sync_slices(struct sync *s)
 {
 	struct slicing c = {.service = map_get(cache_of(s->p, SERVICES), s->key)};
@@ -110,7 +131,7 @@ static void sync_slices(struct sync *s)
 	    sync_is_behind(s, ENDPOINT_SLICES))
 		return;
 	candidate_each (pod, s->p, c.service)
-		if (backends_include(c.service, pod))
+		if (backends_include(c.service, pod) && has_node(s, c.service, pod))
 			vec_push(&c.backends,
 				 (struct backend){.name = bytes_of(pod->name),
 						  .pod = pod,
@@ -132,15 +153,16 @@ static void sync_slices(struct sync *s)
 static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
 {
 	(void)gone;
-	if (o->kind != ENDPOINT_SLICES)
+	if (o->kind == SERVICES || o->kind == PODS)
 		backends_changed(p, sync_slices, o, old);
-	else if (o->controller)
+	else if (o->kind == ENDPOINT_SLICES && o->controller)
 		queue_owner(p, sync_slices, SERVICES, o);
 }
 
 const struct program endpointslice_controller = {
     .name = "endpointslice-controller",
-    .watches = 1 << SERVICES | 1 << PODS | 1 << ENDPOINT_SLICES,
+    .component = "endpoint-slice-controller",
+    .watches = 1 << SERVICES | 1 << PODS | 1 << NODES | 1 << ENDPOINT_SLICES,
     .topic = backends_topic,
     .changed = changed,
 };
