@@ -7,7 +7,7 @@
 
 enum { KUBE_NODES_MAX = 100, KUBE_SERVERS_MAX = 3 };
 
-/* The world keeps about 5 kB of each request, to be able to step back.  After so many all actors exit. */
+/* The world keeps 5 to 7 kB of each request, to be able to step back.  After so many all actors exit. */
 enum { KUBE_REQUESTS_MAX = 300000 };
 
 struct kube_options {

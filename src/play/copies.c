@@ -26,19 +26,14 @@ static void put_finds(struct buf *out, const char *unit, struct finds f)
 	buf_putc(out, '\n');
 }
 
-static bool holds(struct bytes value, struct bytes text)
-{
-	return value.n && memmem(value.p, value.n, text.p, text.n);
-}
-
 static bool carries(const struct request *r, struct bytes text)
 {
-	bool found = r->kind == REQ_PUT && holds(r->put.value, text);
+	bool found = r->kind == REQ_PUT && bytes_find(r->put.value, text);
 
 	if (r->kind != REQ_TXN)
 		return found;
 	for (size_t i = 0; i < r->txn.ncompares; i++)
-		found |= holds(r->txn.compares[i].value, text);
+		found |= bytes_find(r->txn.compares[i].value, text) != NULL;
 	for (size_t i = 0; i < r->txn.nsuccess; i++)
 		found |= carries(&r->txn.success[i], text);
 	for (size_t i = 0; i < r->txn.nfailure; i++)
@@ -51,7 +46,7 @@ static void search_store(struct buf *out, const struct mvcc *store, struct bytes
 	struct finds f = {0};
 
 	for (uint64_t i = 0; i < mvcc_row_count(store); i++)
-		if (holds(row_value(mvcc_row(store, i)), text))
+		if (bytes_find(row_value(mvcc_row(store, i)), text))
 			count(&f, (uint64_t)mvcc_row(store, i)->main);
 	put_finds(out, "revision", f);
 }

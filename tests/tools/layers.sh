@@ -16,7 +16,7 @@ BEGIN {
 	below["sim"] = engine = "server " engine
 	below["check"] = engine = "sim " engine		# watches a const world
 	below["machinery"] = "object " engine		# what all actors of Kubernetes stand on
-	below["apiserver"] = "machinery strategy object " engine
+	below["apiserver"] = "machinery strategy object print " engine
 	below["kube"] = "apiserver machinery strategy object " engine		# actors of a world
 	below["explore"] = "faults machinery object check kube " engine
 	below["print"] = "api base"
