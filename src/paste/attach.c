@@ -10,6 +10,7 @@
  */
 #include <dirent.h>
 #include <errno.h>
+#include <libgen.h>
 #include <sys/stat.h>
 
 #include "base/text.h"
@@ -23,9 +24,10 @@ enum { MOST_MIB = 16 }; /* the API server takes 3 in one request */
 struct attachment {
 	struct buf flags, block, *err;
 	struct buf real; /* room for on_host */
-	bool manifests, of_lesson;
-	bool deep; /* a directory stands for those in it, too */
-bool has_block; /* of its own, or by now */
+	const struct pasted_commands *from;
+	bool manifests;
+	bool deep;	/* a directory stands for those in it, too */
+	bool has_block; /* of its own, or by now */
 	bool has_lines; /* below a line that names a file: they are that file */
 };
 
@@ -95,33 +97,41 @@ static void attach_file(struct attachment *a, const char *path, off_t size, bool
 
 static bool is_link(const char *path)
 {
-struct stat st;
+	struct stat st;
 
-return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+	return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
 }
 
-/* Does it stay below the working directory, with no hidden name and no link on its way? */
-static bool is_in_plain_sight(const char *path)
+/* Is it, wherever its links lead, below the folder of a script and behind no hidden name? */
+static bool is_in_sight(const char *path, const char *script)
 {
-struct buf way = {0};
-bool plain = *path != '/' && *path != '~';
+	char *copy = xstrdup(script), *folder = realpath(dirname(copy), NULL),
+	     *real = realpath(path, NULL);
+	size_t n = folder && folder[1] ? strlen(folder) : 0;
+	bool below = folder && real && strncmp(real, folder, n) == 0 &&
+		     (!real[n] || real[n] == '/') && !strstr(real + n, "/.");
 
-for (size_t n; plain && *path; path += n + strspn(path + n, "/")) {
-n = strcspn(path, "/");
-buf_printf(&way, "%s%.*s", way.n ? "/" : "", (int)n, path);
-plain = (*path != '.' || n == 1) && !is_link(way.p);
-}
-buf_free(&way);
-return plain;
+	free(copy);
+	free(folder);
+	free(real);
+	return below;
 }
 
 /* Somebody else's script must not carry a person's private files into what that person hands in. */
-static bool may_read(const struct attachment *a, const char *path)
+static bool may_read(struct attachment *a, const char *path)
 {
-if (!a->of_lesson || (a->manifests && is_in_plain_sight(path)))
-return true;
-buf_printf(a->err, "%s is not read: a script may name only manifests below the working directory, and no hidden ones or links; if you trust it, `etcdscope run --transcript - <SCRIPT` puts the files into it", path);
-return false;
+	const char *script = a->from->script, *real = on_host(a, path);
+
+	if (script ? is_in_sight(real, ".") || is_in_sight(real, script)
+		   : !a->from->of_lesson || (a->manifests && is_in_sight(real, ".")))
+		return true;
+	buf_printf(a->err,
+		   "%s is not read: a script may name only %s, and no hidden ones; if you trust "
+		   "it, `etcdscope run --transcript - <SCRIPT` puts the files into it",
+		   path,
+		   script ? "files below its own folder or the working directory"
+			  : "manifests below the working directory");
+	return false;
 }
 
 static int by_name(const struct dirent **a, const struct dirent **b)
@@ -145,33 +155,32 @@ static void attach_directory(struct attachment *a, const char *path)
 		buf_printf(&file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
 			   entries[i]->d_name);
 		bool there = !a->err->n && stat(on_host(a, file.p), &st) == 0;
-if (there && wanted && S_ISREG(st.st_mode) && may_read(a, file.p))
-attach_file(a, file.p, st.st_size, false);
-else if (there && a->deep && S_ISDIR(st.st_mode) && *entries[i]->d_name != '.' && !is_link(on_host(a, file.p)))
-attach_directory(a, file.p);
+		if (there && wanted && S_ISREG(st.st_mode) && may_read(a, file.p))
+			attach_file(a, file.p, st.st_size, false);
+		else if (there && a->deep && S_ISDIR(st.st_mode) && *entries[i]->d_name != '.' &&
+			 !is_link(on_host(a, file.p)))
+			attach_directory(a, file.p);
 		buf_free(&file);
 		free(entries[i]);
 	}
 	free(entries);
 }
 
-
-
 /* A tab behind the path stands for --recursive. */
 static void attach_path(struct attachment *a, char *path)
 {
-char *last = path + strlen(path) - 1;
-struct stat st;
+	char *last = path + strlen(path) - 1;
+	struct stat st;
 
-a->deep = *last == '\t';
-if (a->deep)
-*last = 0;
+	a->deep = *last == '\t';
+	if (a->deep)
+		*last = 0;
 
 	if (a->has_lines && !a->has_block)
 		add_flag(a, path, NULL);
 	else if (strcmp(path, "-") == 0 || stat(on_host(a, path), &st) < 0 || !may_read(a, path))
-return;
-else if (S_ISDIR(st.st_mode))
+		return;
+	else if (S_ISDIR(st.st_mode))
 		attach_directory(a, path);
 	else if (S_ISREG(st.st_mode))
 		attach_file(a, path, st.st_size, true);
@@ -181,9 +190,10 @@ else if (S_ISDIR(st.st_mode))
 }
 
 /* Appends a command with the files that it names. */
-static void put_with_files(struct buf *out, struct bytes text, bool of_lesson, struct buf *err)
+static void put_with_files(struct buf *out, struct bytes text, const struct pasted_commands *from,
+			   struct buf *err)
 {
-	struct attachment a = {.err = err, .of_lesson = of_lesson};
+	struct attachment a = {.err = err, .from = from};
 	struct command_line l = {0};
 	struct buf paths = {0};
 	size_t name_end = 0;
@@ -214,13 +224,13 @@ bool pasted_attach_files(struct pasted_commands *c, struct buf *err)
 	struct buf text = {0};
 
 	c->with_files = false;
-	if (!bytes_find(buf_bytes(&c->text), BYTES("-f")) && !bytes_find(buf_bytes(&c->text), BYTES("-Rf"))) /* of -f, --filename and --from-file */
+	if (!bytes_find(buf_bytes(&c->text), BYTES("-f")) &&
+	    !bytes_find(buf_bytes(&c->text), BYTES("-Rf"))) /* of -f, --filename and --from-file */
 		return true;
 	for (struct pasted_span *span = c->v.v; span < c->v.v + c->v.n; span++) {
 		size_t at = text.n;
 
-		put_with_files(&text, (struct bytes){c->text.p + span->at, span->n}, c->of_lesson,
-			       err);
+		put_with_files(&text, (struct bytes){c->text.p + span->at, span->n}, c, err);
 		c->with_files |= text.n - at > span->n;
 		span->at = at;
 		span->n = text.n - at;

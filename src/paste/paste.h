@@ -39,8 +39,9 @@ struct pasted_span {
 struct pasted_commands {
 	VEC(struct pasted_span) v;
 	struct buf text;
-	bool of_lesson;	 /* set by the caller: somebody else may have written them */
-	bool with_files; /* of the host, whose text was put into them */
+	bool of_lesson;	    /* set by the caller: somebody else may have written them */
+	const char *script; /* set by the caller: the file that `run` has them from; NULL: none */
+	bool with_files;    /* of the host, whose text was put into them */
 };
 void pasted_commands_free(struct pasted_commands *c);
 struct bytes pasted_command(const struct pasted_commands *c, size_t i);

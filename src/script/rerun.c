@@ -259,7 +259,7 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	x->left = x->scope.text;
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
 	runner_init(&x->runner, x->o, !x->scope.has_questions, x->want_trace);
-	x->runner.commands.of_lesson = strcmp(x->scope.name, "-") != 0;
+	x->runner.commands.script = strcmp(x->scope.name, "-") == 0 ? NULL : x->scope.name;
 	diff_init(&x->diff, x->scope.name, x->out);
 	bool ok = rerun_items(x, flow, err);
 	struct buf rule = {0};

@@ -137,7 +137,7 @@ static void print_script(struct run *r, const char *name, int fd)
 
 	reader_init(&in, name, fd);
 	runner_init(&x, r->o, !has_question(fd), r->o->trace != TRACE_NONE);
-	x.commands.of_lesson = !is_standard_input(name);
+	x.commands.script = is_standard_input(name) ? NULL : name;
 	do {
 		if (r->out.terminal || !reader_has_line(&in))
 			sink_flush(&r->out);

@@ -22,14 +22,17 @@ grep '^|.*ZW5kCnwg/wo=' "$dir/recorded.scope"
 	printf 'sion: v1\nkind: Secret\nmetadata: {name: late}\nend\n'
 } | "$ETCDSCOPE" run - | grep -x 'secret/late created (dry run)'
 
-# A script that is named reads manifests below the working directory, and nothing else.
+# A script that is named reads files below the working directory or its own folder, and nothing else.
 program=$(realpath "$ETCDSCOPE")
 mkdir "$dir/work" "$dir/work/linked"
 for copy in out.yaml work/in.yaml work/.hidden.yaml; do cp tests/kubectl/files/conf.yaml "$dir/$copy"; done
 ln -s ../../out.yaml "$dir/work/linked/link.yaml"
 create() (cd "$dir/work" && echo "kubectl create --dry-run=client $1" >script && shift && "$program" run "$@" <script 2>&1)
 create '-f ./in.yaml' script | grep created
-for what in "-f $dir/out.yaml" '-f ../out.yaml' '-f .hidden.yaml' '-f linked' '-Rf .' 'cm a --from-file=in.yaml'; do
+create 'cm a --from-file=in.yaml' script | grep created
+create "-f $dir/work/in.yaml" script | grep created
+(cd "$dir/work/linked" && "$program" run ../script) | grep created
+for what in "-f $dir/out.yaml" '-f ../out.yaml' '-f .hidden.yaml' '-f linked' '-Rf .' 'cm a --from-file=../out.yaml'; do
 	create "$what" script | grep 'is not read'
 	create "$what" --transcript script | grep 'is not read'
 	create "$what" - | grep created

@@ -1,6 +1,6 @@
 #!/bin/sh
 # record.sh FILE: writes the answers of the real kubectl into FILE, from an API server that runs for this alone.
-# PATH must have etcd, kube-apiserver, kubectl and openssl.
+# Controller manager and scheduler run too, unless FILE kills ours.  PATH must have them all, etcd and openssl.
 set -eu
 dir=$(mktemp -d)
 pids=
@@ -32,4 +32,13 @@ until kubectl get --raw /readyz >/dev/null 2>&1; do
 	[ $((tries += 1)) -lt 90 ] || { tail "$dir"/*.log && exit 1; }
 	sleep 1
 done
+if ! grep -qx '+ kill controller-manager' "$1"; then
+	for program in kube-controller-manager kube-scheduler; do
+		$program --kubeconfig "$KUBECONFIG" --secure-port 0 2>"$dir/$program.log" &
+		pids="$pids $!"
+	done
+	kubectl wait --for=create serviceaccount/default --timeout=90s
+	sleep 5
+fi
 "$(dirname "$0")/replay.py" --record "$1"
+sed -i "s/\b$port\b/6443/g" "$1" # the free port is chance

@@ -25,6 +25,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 
 RANDOM = "[bcdfghjklmnpqrstvwxz2456789]{5}"
 POD = r"\b([a-z]+-[4-9bcdf]{8,10})-" + RANDOM + r"\b"
@@ -185,6 +186,7 @@ def verdict(case, have):
 def record(path):
     lines = [path.read_text().split("=== ")[0][:-1]]
     for case in read_cases(path):
+        time.sleep(sum(int(step[5:]) for step in case["before"] if step.startswith("wait ")))
         real = subprocess.run(["sh", "-c", case["command"]], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         lines += case["head"] + real.stdout.splitlines() + [f"exit {real.returncode}"] * bool(real.returncode)
     path.write_text("\n".join(lines) + "\n")
