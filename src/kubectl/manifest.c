@@ -125,8 +125,8 @@ static bool place_in_namespace(struct kubectl *k, cJSON *object, const struct re
 	if (!r->namespaced)
 		tree_remove(object, "metadata.namespace");
 	else if (kubectl_on(k, "local"))
-return true;
-else if (!*own)
+		return true;
+	else if (!*own)
 		tree_set_text(object, "metadata.namespace", kubectl_namespace(k));
 	else if (*asked && strcmp(own, asked) != 0)
 		return kubectl_error(
@@ -140,19 +140,20 @@ else if (!*own)
 /* NULL: there is none.  kubectl also takes a kind in small letters. */
 static const struct resource *resource_of(const cJSON *object)
 {
-const char *kind = tree_text(object, "kind");
-bool small = !strpbrk(kind, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-const struct resource *r;
+	const char *kind = tree_text(object, "kind");
+	bool small = !strpbrk(kind, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+	const struct resource *r;
 
-for (size_t i = 0; (r = resource_served(i)); i++)
-if ((small ? strcasecmp : strcmp)(kind, r->kind) == 0 && tree_is(object, "apiVersion", r->api_version))
-break;
-return r;
+	for (size_t i = 0; (r = resource_served(i)); i++)
+		if ((small ? strcasecmp : strcmp)(kind, r->kind) == 0 &&
+		    tree_is(object, "apiVersion", r->api_version))
+			break;
+	return r;
 }
 
 static void collect_object(struct kubectl *k, const char *file, cJSON *object)
 {
-const struct resource *r = resource_of(object);
+	const struct resource *r = resource_of(object);
 	struct buf *err = kubectl_buf(k);
 	struct filter filter;
 
@@ -173,7 +174,7 @@ const struct resource *r = resource_of(object);
 			     kubectl_flag(k, "selector"), err->p);
 	} else if (filter_passes(&filter, object) && place_in_namespace(k, object, r)) {
 		kubectl_record(k, object);
-const cJSON *kept = kubectl_keep_tree(k, object);
+		const cJSON *kept = kubectl_keep_tree(k, object);
 		kubectl_collect(k, (struct target){.resource = r,
 						   .ns = tree_text(kept, "metadata.namespace"),
 						   .name = tree_text(kept, "metadata.name"),
@@ -199,9 +200,12 @@ static bool collect_document(struct kubectl *k, const char *file, struct bytes t
 	struct buf *err = kubectl_buf(k);
 	cJSON *document = manifest_parse(k, text, err);
 
-/* Such documents are one to kubectl, which takes the first and loses the others without a word. */
-if (bytes_find(text, BYTES("\r---")))
-return kubectl_error(k, "error parsing %s: its lines end with CR alone, which does not part documents: save it with LF or CR LF", file);
+	/* Such documents are one to kubectl, which takes the first and loses the others without a word. */
+	if (bytes_find(text, BYTES("\r---")))
+		return kubectl_error(k,
+				     "error parsing %s: its lines end with CR alone, which does "
+				     "not part documents: save it with LF or CR LF",
+				     file);
 
 	if (!document)
 		return kubectl_error(k, "error parsing %s: error converting YAML to JSON: %s", file,

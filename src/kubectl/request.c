@@ -36,8 +36,9 @@ static bool fits_in_path(struct kubectl *k, const char *what, const char *name)
 static bool has_address(struct kubectl *k, const struct kube_request *r)
 {
 	if (!*r->resource->folder)
-return kubectl_fail(k, "%s is not simulated: etcd has no keys of that name", kubectl_plural(k, r->resource));
-if (r->name && !*r->name)
+		return kubectl_fail(k, "%s is not simulated: etcd has no keys of that name",
+				    kubectl_plural(k, r->resource));
+	if (r->name && !*r->name)
 		return refuse(k, 0, "", "resource name may not be empty");
 	return fits_in_path(k, "namespace", r->ns) && fits_in_path(k, "resource name", r->name);
 }
@@ -86,7 +87,13 @@ static void report_unknown(struct kubectl *k, const cJSON *unknown, struct buf *
 /* kubectl finds the resource of `kind: pod`, and the server does not. */
 static bool refuse_spelling(struct kubectl *k, const char *kind, const struct resource *r)
 {
-return refuse(k, HTTP_BAD_REQUEST, "BadRequest", kubectl_format(k, "%s in version \"%s\" cannot be handled as a %s: no kind \"%s\" is registered for version \"%s\" in scheme \"pkg/api/legacyscheme/scheme.go:30\"", kind, strrchr(r->api_version, 'v'), r->kind, kind, r->api_version));
+	return refuse(
+	    k, HTTP_BAD_REQUEST, "BadRequest",
+	    kubectl_format(
+		k,
+		"%s in version \"%s\" cannot be handled as a %s: no kind \"%s\" is registered for "
+		"version \"%s\" in scheme \"pkg/api/legacyscheme/scheme.go:30\"",
+		kind, strrchr(r->api_version, 'v'), r->kind, kind, r->api_version));
 }
 
 static bool decode_body(struct kubectl *k, struct kube_request *r)
@@ -99,13 +106,15 @@ static bool decode_body(struct kubectl *k, struct kube_request *r)
 	struct buf *text = kubectl_buf(k), *err = kubectl_buf(k);
 
 	if (!shape)
-		return refuse(k, 0, "",
-			      kubectl_format(k,
-					     "the kind %s is not simulated: etcdscope-kubectl(7) lists those that are",
-					     kind));
+		return refuse(
+		    k, 0, "",
+		    kubectl_format(
+			k,
+			"the kind %s is not simulated: etcdscope-kubectl(7) lists those that are",
+			kind));
 	if (r->verb != KUBE_PATCH && !tree_is(body, "kind", kind))
-return refuse_spelling(k, tree_text(body, "kind"), r->resource);
-object_put_compact_json(text, body);
+		return refuse_spelling(k, tree_text(body, "kind"), r->resource);
+	object_put_compact_json(text, body);
 	if (text->n > LARGEST_BODY)
 		return refuse(
 		    k, HTTP_TOO_LARGE, "RequestEntityTooLarge",
@@ -169,7 +178,8 @@ static void pretend(struct kubectl *k, const struct kube_request *r)
 
 bool kubectl_has_cluster(struct kubectl *k)
 {
-return kube_is_on(k->w) || kubectl_fail(k, "there is no Kubernetes on this cluster yet: `kube on` starts one");
+	return kube_is_on(k->w) ||
+	       kubectl_fail(k, "there is no Kubernetes on this cluster yet: `kube on` starts one");
 }
 
 void kubectl_ask(struct kubectl *k, struct kube_request r, kubectl_step *next)
@@ -192,7 +202,8 @@ void kubectl_ask(struct kubectl *k, struct kube_request r, kubectl_step *next)
 	k->next = next;
 	if (writes && (kubectl_dry_run(k) == DRY_RUN_CLIENT || kubectl_on(k, "local")))
 		pretend(k, &r);
-	else if (kubectl_has_cluster(k) && has_address(k, &r) && is_allowed(k, &r) && is_readable(k, &r))
+	else if (kubectl_has_cluster(k) && has_address(k, &r) && is_allowed(k, &r) &&
+		 is_readable(k, &r))
 		k->ticket = kube_ask(k->w, &r);
 }
 

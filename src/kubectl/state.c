@@ -95,7 +95,7 @@ int64_t kubectl_number(const struct kubectl *k, const char *flag, int64_t fallba
 {
 	const cJSON *value = last_value(k, flag);
 
-return !value ? fallback : cJSON_IsTrue(value) ? 1 : tree_int(value, "");
+	return !value ? fallback : cJSON_IsTrue(value) ? 1 : tree_int(value, "");
 }
 
 bool kubectl_on(const struct kubectl *k, const char *flag)
@@ -115,27 +115,27 @@ cJSON *kubectl_list(struct kubectl *k, const char *flag)
 const char *kubectl_namespace(const struct kubectl *k)
 {
 	if (*kubectl_flag(k, "namespace"))
-return kubectl_flag(k, "namespace");
-return *kube_context_namespace(k->w) ? kube_context_namespace(k->w) : "default";
+		return kubectl_flag(k, "namespace");
+	return *kube_context_namespace(k->w) ? kube_context_namespace(k->w) : "default";
 }
 
 void kubectl_record(struct kubectl *k, cJSON *object)
 {
-if (!kubectl_on(k, "record"))
-return;
-struct buf *line = kubectl_buf(k);
+	if (!kubectl_on(k, "record"))
+		return;
+	struct buf *line = kubectl_buf(k);
 
-for (size_t i = 0; i < k->nargs; i++)
-buf_printf(line, " %s", k->args[i]);
-tree_each (flag, k->flags, "") {
-if (tree_get(k->flags, "block") == flag || tree_get(k->flags, "file") == flag)
-continue;
-tree_each (value, flag, "") {
-buf_printf(line, " --%s=", flag->string);
-json_put_go_value(line, value);
-}
-}
-tree_set_textf(object, CHANGE_CAUSE, "kubectl %s%s", k->verb->name, line->p);
+	for (size_t i = 0; i < k->nargs; i++)
+		buf_printf(line, " %s", k->args[i]);
+	tree_each (flag, k->flags, "") {
+		if (tree_get(k->flags, "block") == flag || tree_get(k->flags, "file") == flag)
+			continue;
+		tree_each (value, flag, "") {
+			buf_printf(line, " --%s=", flag->string);
+			json_put_go_value(line, value);
+		}
+	}
+	tree_set_textf(object, CHANGE_CAUSE, "kubectl %s%s", k->verb->name, line->p);
 }
 
 enum dry_run kubectl_dry_run(const struct kubectl *k)
@@ -196,7 +196,7 @@ void kubectl_each(struct kubectl *k, kubectl_step *visit, kubectl_step *then)
 
 void kubectl_put_aside(struct kubectl *k)
 {
-kubectl_each(k, NULL, NULL);
-k->outer = k->targets;
-k->nouter = k->ntargets;
+	kubectl_each(k, NULL, NULL);
+	k->outer = k->targets;
+	k->nouter = k->ntargets;
 }

@@ -18,8 +18,10 @@ extern const struct verb verb_events;
 extern const struct verb verb_create, verb_replace, verb_create_namespace, verb_create_account;
 extern const struct verb verb_create_deployment, verb_create_job, verb_create_cron_job, verb_run;
 extern const struct verb verb_create_config_map, verb_create_secret, verb_create_registry_secret;
-extern const struct verb verb_create_role, verb_create_cluster_role, verb_create_binding, verb_create_cluster_binding;
-extern const struct verb verb_create_quota, verb_create_priority_class, verb_create_budget, verb_autoscale;
+extern const struct verb verb_create_role, verb_create_cluster_role, verb_create_binding,
+    verb_create_cluster_binding;
+extern const struct verb verb_create_quota, verb_create_priority_class, verb_create_budget,
+    verb_autoscale;
 extern const struct verb verb_create_ingress;
 extern const struct verb verb_create_cluster_ip, verb_create_node_port, verb_create_load_balancer,
     verb_create_external_name, verb_expose;
@@ -34,8 +36,10 @@ extern const struct verb verb_taint;
 extern const struct verb verb_rollout_status, verb_rollout_restart, verb_rollout_pause,
     verb_rollout_resume, verb_rollout_history, verb_rollout_undo;
 extern const struct verb verb_wait;
-extern const struct verb verb_api_resources, verb_api_versions, verb_version, verb_cluster_info, verb_can_i, verb_top;
-extern const struct verb verb_current_context, verb_get_contexts, verb_set_context, verb_use_context;
+extern const struct verb verb_api_resources, verb_api_versions, verb_version, verb_cluster_info,
+    verb_can_i, verb_top;
+extern const struct verb verb_current_context, verb_get_contexts, verb_set_context,
+    verb_use_context;
 
 /* --- for the verbs that make an object from flags (create.c) */
 

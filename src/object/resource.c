@@ -67,23 +67,30 @@ static const struct resource resources[] = {
 
 /* A real server has these, too.  Those without a folder have no keys of their own. */
 static const struct resource others[] = {
-{"Binding", "v1", "bindings", "", "", true},
-{"ComponentStatus", "v1", "componentstatuses", "cs", "", false},
-{"ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1", "validatingadmissionpolicies", "", "validatingadmissionpolicies", false},
-{"ValidatingAdmissionPolicyBinding", "admissionregistration.k8s.io/v1", "validatingadmissionpolicybindings", "", "validatingadmissionpolicybindings", false},
-{"SelfSubjectReview", "authentication.k8s.io/v1", "selfsubjectreviews", "", "", false},
-{"TokenReview", "authentication.k8s.io/v1", "tokenreviews", "", "", false},
-{"LocalSubjectAccessReview", "authorization.k8s.io/v1", "localsubjectaccessreviews", "", "", true},
-{"SelfSubjectAccessReview", "authorization.k8s.io/v1", "selfsubjectaccessreviews", "", "", false},
-{"SelfSubjectRulesReview", "authorization.k8s.io/v1", "selfsubjectrulesreviews", "", "", false},
-{"SubjectAccessReview", "authorization.k8s.io/v1", "subjectaccessreviews", "", "", false},
-{"Event", "events.k8s.io/v1", "events", "ev", "", true},
-{"DeviceClass", "resource.k8s.io/v1", "deviceclasses", "", "deviceclasses", false},
-{"ResourceClaim", "resource.k8s.io/v1", "resourceclaims", "", "resourceclaims", true},
-{"ResourceClaimTemplate", "resource.k8s.io/v1", "resourceclaimtemplates", "", "resourceclaimtemplates", true},
-{"ResourceSlice", "resource.k8s.io/v1", "resourceslices", "", "resourceslices", false},
-{"CSIStorageCapacity", "storage.k8s.io/v1", "csistoragecapacities", "", "csistoragecapacities", true},
-{"VolumeAttributesClass", "storage.k8s.io/v1", "volumeattributesclasses", "vac", "volumeattributesclasses", false},
+    {"Binding", "v1", "bindings", "", "", true},
+    {"ComponentStatus", "v1", "componentstatuses", "cs", "", false},
+    {"ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1", "validatingadmissionpolicies",
+     "", "validatingadmissionpolicies", false},
+    {"ValidatingAdmissionPolicyBinding", "admissionregistration.k8s.io/v1",
+     "validatingadmissionpolicybindings", "", "validatingadmissionpolicybindings", false},
+    {"SelfSubjectReview", "authentication.k8s.io/v1", "selfsubjectreviews", "", "", false},
+    {"TokenReview", "authentication.k8s.io/v1", "tokenreviews", "", "", false},
+    {"LocalSubjectAccessReview", "authorization.k8s.io/v1", "localsubjectaccessreviews", "", "",
+     true},
+    {"SelfSubjectAccessReview", "authorization.k8s.io/v1", "selfsubjectaccessreviews", "", "",
+     false},
+    {"SelfSubjectRulesReview", "authorization.k8s.io/v1", "selfsubjectrulesreviews", "", "", false},
+    {"SubjectAccessReview", "authorization.k8s.io/v1", "subjectaccessreviews", "", "", false},
+    {"Event", "events.k8s.io/v1", "events", "ev", "", true},
+    {"DeviceClass", "resource.k8s.io/v1", "deviceclasses", "", "deviceclasses", false},
+    {"ResourceClaim", "resource.k8s.io/v1", "resourceclaims", "", "resourceclaims", true},
+    {"ResourceClaimTemplate", "resource.k8s.io/v1", "resourceclaimtemplates", "",
+     "resourceclaimtemplates", true},
+    {"ResourceSlice", "resource.k8s.io/v1", "resourceslices", "", "resourceslices", false},
+    {"CSIStorageCapacity", "storage.k8s.io/v1", "csistoragecapacities", "", "csistoragecapacities",
+     true},
+    {"VolumeAttributesClass", "storage.k8s.io/v1", "volumeattributesclasses", "vac",
+     "volumeattributesclasses", false},
 };
 
 enum { N_RESOURCES = sizeof resources / sizeof *resources };
@@ -95,9 +102,9 @@ const struct resource *resource_at(size_t i)
 
 const struct resource *resource_served(size_t i)
 {
-if (i < N_RESOURCES)
-return &resources[i];
-return i - N_RESOURCES < sizeof others / sizeof *others ? &others[i - N_RESOURCES] : NULL;
+	if (i < N_RESOURCES)
+		return &resources[i];
+	return i - N_RESOURCES < sizeof others / sizeof *others ? &others[i - N_RESOURCES] : NULL;
 }
 
 const struct resource *resource_of_kind(const char *kind)
@@ -122,9 +129,10 @@ static bool spelled(struct bytes word, const char *name)
 
 static bool is_short_for(struct bytes word, const struct resource *r)
 {
-size_t n = strcspn(r->short_name, ",");
+	size_t n = strcspn(r->short_name, ",");
 
-return bytes_eq(word, (struct bytes){r->short_name, n}) || (r->short_name[n] && bytes_is(word, r->short_name + n + 1));
+	return bytes_eq(word, (struct bytes){r->short_name, n}) ||
+	       (r->short_name[n] && bytes_is(word, r->short_name + n + 1));
 }
 
 /* "apps", "v1.apps", or the beginning of the group. */
@@ -142,15 +150,14 @@ const struct resource *resource_named(struct bytes name)
 {
 	const char *dot = bytes_find(name, BYTES("."));
 	struct bytes group = {0};
-const struct resource *r;
+	const struct resource *r;
 
 	if (dot) {
 		group = (struct bytes){dot + 1, name.n - (size_t)(dot + 1 - name.p)};
 		name.n -= group.n + 1;
 	}
 	for (size_t i = 0; name.n && (r = resource_served(i)); i++)
-		if ((spelled(name, r->plural) || spelled(name, r->kind) ||
-		     is_short_for(name, r)) &&
+		if ((spelled(name, r->plural) || spelled(name, r->kind) || is_short_for(name, r)) &&
 		    in_group(r, group))
 			return r;
 	return NULL;

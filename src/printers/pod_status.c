@@ -101,8 +101,7 @@ struct pod_status pod_status_of(const cJSON *pod)
 		s.restarts = of_sidecars;
 		look_at_containers(&s, pod);
 	}
-	if (tree_get(pod, "metadata.deletionTimestamp") &&
-	    !pod_status_is_final(pod))
+	if (tree_get(pod, "metadata.deletionTimestamp") && !pod_status_is_final(pod))
 		say(&s, "", "Terminating");
 	return s;
 }

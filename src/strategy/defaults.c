@@ -139,25 +139,28 @@ static void default_stateful_set(cJSON *spec)
 
 static void default_autoscaler(cJSON *spec)
 {
-if (!tree_first(spec, "metrics"))
-fill(tree_append(spec, "metrics", cJSON_CreateObject()), "type=Resource resource.name=cpu resource.target.type=Utilization resource.target.averageUtilization=80");
+	if (!tree_first(spec, "metrics"))
+		fill(tree_append(spec, "metrics", cJSON_CreateObject()),
+		     "type=Resource resource.name=cpu resource.target.type=Utilization "
+		     "resource.target.averageUtilization=80");
 }
 
 static void default_network_policy(cJSON *spec)
 {
-fill(spec, tree_first(spec, "egress") ? "policyTypes=[\"Ingress\",\"Egress\"]" : "policyTypes=[\"Ingress\"]");
+	fill(spec, tree_first(spec, "egress") ? "policyTypes=[\"Ingress\",\"Egress\"]"
+					      : "policyTypes=[\"Ingress\"]");
 }
 
 static void default_node(cJSON *spec)
 {
-if (*tree_text(spec, "podCIDR") && !tree_first(spec, "podCIDRs"))
-tree_append(spec, "podCIDRs", tree_copy(spec, "podCIDR"));
+	if (*tree_text(spec, "podCIDR") && !tree_first(spec, "podCIDRs"))
+		tree_append(spec, "podCIDRs", tree_copy(spec, "podCIDR"));
 }
 
 static void default_rbac_group(cJSON *reference)
 {
-if (!tree_is(reference, "kind", "ServiceAccount"))
-fill(reference, "apiGroup=rbac.authorization.k8s.io");
+	if (!tree_is(reference, "kind", "ServiceAccount"))
+		fill(reference, "apiGroup=rbac.authorization.k8s.io");
 }
 
 static void default_volume(cJSON *volume)
@@ -179,7 +182,7 @@ static const struct rule {
      "concurrencyPolicy=Allow suspend=false successfulJobsHistoryLimit=3 failedJobsHistoryLimit=1",
      NULL},
     {"DaemonSet", "metadata.annotations[deprecated.daemonset.template.generation]=\"1\"", NULL},
-{"DaemonSetSpec", "updateStrategy.type=RollingUpdate revisionHistoryLimit=10",
+    {"DaemonSetSpec", "updateStrategy.type=RollingUpdate revisionHistoryLimit=10",
      default_daemon_set},
     {"DeploymentSpec",
      "replicas=1 strategy.type=RollingUpdate revisionHistoryLimit=10 progressDeadlineSeconds=600",
@@ -189,30 +192,32 @@ static const struct rule {
     {"GRPCAction", "service=", NULL},
     {"HTTPGetAction", "path=/ scheme=HTTP", NULL},
     {"HorizontalPodAutoscalerSpec", "minReplicas=1", default_autoscaler},
-{"HostPathVolumeSource", "type=", NULL},
+    {"HostPathVolumeSource", "type=", NULL},
     {"Job",
      "spec.backoffLimit=6 spec.completionMode=NonIndexed spec.suspend=false "
      "spec.manualSelector=false spec.podReplacementPolicy=TerminatingOrFailed",
      default_job},
     {"Namespace", "", default_namespace},
     {"NetworkPolicyPort", "protocol=TCP", NULL},
-{"NetworkPolicySpec", "", default_network_policy},
-{"NodeSpec", "", default_node},
-{"ObjectFieldSelector", "apiVersion=v1", NULL},
-    {"PersistentVolume", "spec.volumeMode=Filesystem spec.persistentVolumeReclaimPolicy=Retain status.phase=Pending", NULL},
-{"PersistentVolumeClaim", "spec.volumeMode=Filesystem status.phase=Pending", NULL},
+    {"NetworkPolicySpec", "", default_network_policy},
+    {"NodeSpec", "", default_node},
+    {"ObjectFieldSelector", "apiVersion=v1", NULL},
+    {"PersistentVolume",
+     "spec.volumeMode=Filesystem spec.persistentVolumeReclaimPolicy=Retain status.phase=Pending",
+     NULL},
+    {"PersistentVolumeClaim", "spec.volumeMode=Filesystem status.phase=Pending", NULL},
     {"Pod", "spec.enableServiceLinks=true", default_pod},
     {"PodSpec",
      "dnsPolicy=ClusterFirst restartPolicy=Always schedulerName=default-scheduler "
      "securityContext={} terminationGracePeriodSeconds=30",
      default_pod_spec},
     {"PriorityClass", "preemptionPolicy=PreemptLowerPriority", NULL},
-{"Probe", "timeoutSeconds=1 periodSeconds=10 successThreshold=1 failureThreshold=3", NULL},
+    {"Probe", "timeoutSeconds=1 periodSeconds=10 successThreshold=1 failureThreshold=3", NULL},
     {"ProjectedVolumeSource", "defaultMode=420", NULL},
     {"ReplicaSetSpec", "replicas=1", NULL},
     {"ReplicationController", "spec.replicas=1", default_controller},
     {"RoleRef", "", default_rbac_group},
-{"Secret", "type=Opaque", default_secret},
+    {"Secret", "type=Opaque", default_secret},
     {"SecretVolumeSource", "defaultMode=420", NULL},
     {"ServiceAccountTokenProjection", "expirationSeconds=3600", NULL},
     {"ServicePort", "protocol=TCP", default_service_port},
@@ -221,8 +226,8 @@ static const struct rule {
     {"StatefulSetSpec", "replicas=1 podManagementPolicy=OrderedReady revisionHistoryLimit=10",
      default_stateful_set},
     {"StorageClass", "reclaimPolicy=Delete volumeBindingMode=Immediate", NULL},
-{"Subject", "", default_rbac_group},
-{"Volume", "", default_volume},
+    {"Subject", "", default_rbac_group},
+    {"Volume", "", default_volume},
 };
 
 static int by_message(const void *name, const void *rule)

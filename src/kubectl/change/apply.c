@@ -60,18 +60,19 @@ static void warn_if_deleted(struct kubectl *k)
 
 static void patched(struct kubectl *k)
 {
-if (kubectl_refused(k, when_patching(k, k->request.body)))
-return;
-warn_if_deleted(k);
-report(k, "configured");
+	if (kubectl_refused(k, when_patching(k, k->request.body)))
+		return;
+	warn_if_deleted(k);
+	report(k, "configured");
 }
 
 static void patched_with_force(struct kubectl *k)
 {
-if (k->reply->code == HTTP_INVALID)
-kubectl_fail(k, "deleting and creating by --force is not simulated: `kubectl delete -f` and a new apply do the same");
-else
-patched(k);
+	if (k->reply->code == HTTP_INVALID)
+		kubectl_fail(k, "deleting and creating by --force is not simulated: `kubectl "
+				"delete -f` and a new apply do the same");
+	else
+		patched(k);
 }
 
 static void created(struct kubectl *k)
@@ -131,28 +132,30 @@ static void apply_target(struct kubectl *k)
 static void begin(struct kubectl *k)
 {
 	if (!kubectl_number(k, "overwrite", true))
-kubectl_lacks(k, "--overwrite=false");
-create_from_files(k, apply_target, print_all);
+		kubectl_lacks(k, "--overwrite=false");
+	create_from_files(k, apply_target, print_all);
 }
 
 static void view(struct kubectl *k)
 {
-const cJSON *last = kubectl_own(k, json_read(bytes_of(tree_text(k->target->object, LAST_APPLIED_PATH))));
+	const cJSON *last =
+	    kubectl_own(k, json_read(bytes_of(tree_text(k->target->object, LAST_APPLIED_PATH))));
 
-if (last)
-object_put_yaml(k->out, last);
-else
-kubectl_fail(k, "no last-applied-configuration annotation found on resource: %s", k->target->name);
+	if (last)
+		object_put_yaml(k->out, last);
+	else
+		kubectl_fail(k, "no last-applied-configuration annotation found on resource: %s",
+			     k->target->name);
 }
 
 static void view_all(struct kubectl *k)
 {
-kubectl_each(k, view, NULL);
+	kubectl_each(k, view, NULL);
 }
 
 static void begin_view(struct kubectl *k)
 {
-targets_find(k, k->nargs, view_all);
+	targets_find(k, k->nargs, view_all);
 }
 
 const struct verb verb_apply = {
@@ -166,9 +169,9 @@ const struct verb verb_apply = {
 };
 
 const struct verb verb_view_last_applied = {
-.name = "apply view-last-applied",
-.usage = "TYPE/NAME",
-.summary = "Shows the manifest of the last apply",
-.flags = SELECT_FLAGS,
-.begin = begin_view,
+    .name = "apply view-last-applied",
+    .usage = "TYPE/NAME",
+    .summary = "Shows the manifest of the last apply",
+    .flags = SELECT_FLAGS,
+    .begin = begin_view,
 };

@@ -30,8 +30,6 @@ static enum kube_propagation propagation(struct kubectl *k)
 	return KUBE_BACKGROUND;
 }
 
-
-
 static void await_if_present(struct kubectl *k)
 {
 	if (k->reply->code != HTTP_NOT_FOUND && !kubectl_refused(k, "") &&

@@ -77,4 +77,3 @@ const struct verb verb_patch = {
     .begin = begin_patch,
     .manager = "kubectl-patch",
 };
-

@@ -10,7 +10,6 @@
 
 #define REVISION "metadata.annotations[deployment.kubernetes.io/revision]"
 
-
 /* NULL: nothing. */
 static const char *what_is_left(struct kubectl *k, const cJSON *d)
 {
@@ -104,27 +103,28 @@ static const cJSON *set_after(const struct kubectl *k, int64_t revision)
 
 static void print_revision(struct kubectl *k, int64_t revision)
 {
-const cJSON *set = set_after(k, revision - 1);
-cJSON *template = kubectl_own(k, tree_copy(set, "spec.template"));
+	const cJSON *set = set_after(k, revision - 1);
+	cJSON *template = kubectl_own(k, tree_copy(set, "spec.template"));
 
-if (revision_of(set) != revision || !template) {
-kubectl_error(k, "unable to find the specified revision");
-return;
-}
-tree_set(template, CHANGE_CAUSE, tree_copy(set, CHANGE_CAUSE));
-buf_printf(k->out, "%s with revision #%" PRId64 "\n", kubectl_name(k, k->target->object), revision);
-describe_put_template(k->out, template);
-buf_putc(k->out, '\n');
+	if (revision_of(set) != revision || !template) {
+		kubectl_error(k, "unable to find the specified revision");
+		return;
+	}
+	tree_set(template, CHANGE_CAUSE, tree_copy(set, CHANGE_CAUSE));
+	buf_printf(k->out, "%s with revision #%" PRId64 "\n", kubectl_name(k, k->target->object),
+		   revision);
+	describe_put_template(k->out, template);
+	buf_putc(k->out, '\n');
 }
 
 static void print_history(struct kubectl *k)
 {
 	if (kubectl_refused(k, ""))
 		return;
-if (kubectl_number(k, "revision", 0)) {
-print_revision(k, kubectl_number(k, "revision", 0));
-return;
-}
+	if (kubectl_number(k, "revision", 0)) {
+		print_revision(k, kubectl_number(k, "revision", 0));
+		return;
+	}
 	buf_printf(k->out, "%s \n%s", kubectl_name(k, k->target->object),
 		   set_after(k, 0) ? "REVISION  CHANGE-CAUSE\n" : "No rollout history found.");
 	for (const cJSON *set = NULL; (set = set_after(k, revision_of(set)));)

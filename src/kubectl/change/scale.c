@@ -7,37 +7,37 @@
 
 static void report(struct kubectl *k)
 {
-/* kubectl shows the object as it has read it before. */
-output_object(k, k->target->object, "scaled");
+	/* kubectl shows the object as it has read it before. */
+	output_object(k, k->target->object, "scaled");
 }
 
 static bool has_size(struct kubectl *k, const cJSON *object)
 {
-if (object && tree_int(object, "status.replicas") != tree_int(object, "spec.replicas"))
-return false;
-report(k);
-return true;
+	if (object && tree_int(object, "status.replicas") != tree_int(object, "spec.replicas"))
+		return false;
+	report(k);
+	return true;
 }
 
 static void recorded(struct kubectl *k)
 {
-targets_set_deadline(k, "timeout", 0);
-if (k->deadline_ms && kubectl_dry_run(k) == DRY_RUN_NONE)
-targets_await(k, has_size);
-else
-report(k);
+	targets_set_deadline(k, "timeout", 0);
+	if (k->deadline_ms && kubectl_dry_run(k) == DRY_RUN_NONE)
+		targets_await(k, has_size);
+	else
+		report(k);
 }
 
 static void scaled(struct kubectl *k)
 {
-cJSON *patch = kubectl_own(k, cJSON_CreateObject());
+	cJSON *patch = kubectl_own(k, cJSON_CreateObject());
 
-k->stopped = kubectl_refused(k, "");
-kubectl_record(k, patch);
-if (!k->stopped && patch->child)
-kubectl_patch(k, patch, recorded);
-else
-k->next = recorded;
+	k->stopped = kubectl_refused(k, "");
+	kubectl_record(k, patch);
+	if (!k->stopped && patch->child)
+		kubectl_patch(k, patch, recorded);
+	else
+		k->next = recorded;
 }
 
 static void scale_target(struct kubectl *k)
@@ -57,8 +57,8 @@ static void scale_target(struct kubectl *k)
 	if (expected >= 0 || *version)
 		tree_set_text(patch, "metadata.resourceVersion", present);
 	if (kubectl_dry_run(k) == DRY_RUN_CLIENT) {
-report(k);
-} else if (!tree_get(object, "spec.replicas")) {
+		report(k);
+	} else if (!tree_get(object, "spec.replicas")) {
 		k->reply = &no_scale;
 		scaled(k);
 	} else if (expected >= 0 && expected != replicas) {
@@ -97,6 +97,7 @@ const struct verb verb_scale = {
     .name = "scale",
     .usage = "TYPE NAME... --replicas=N",
     .summary = "Sets the number of pods",
-    .flags = "replicas! current-replicas resource-version record timeout dry-run" SELECT_FLAGS PRINT_FLAGS,
+    .flags = "replicas! current-replicas resource-version record timeout dry-run" SELECT_FLAGS
+	PRINT_FLAGS,
     .begin = begin,
 };

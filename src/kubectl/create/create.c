@@ -8,7 +8,18 @@
 /* How kubectl begins the error of a `create KIND`; NULL: it passes the server's on. */
 static const char *failure_of(struct kubectl *k)
 {
-	static const char *const words[][2] = {{"Deployment", "deployment:"}, {"ConfigMap", "configmap:"}, {"Secret", "secret"}, {"ServiceAccount", "serviceaccount:"}, {"Job", "job:"}, {"CronJob", "cronjob:"}, {"Ingress", "ingress:"}, {"RoleBinding", "rolebinding:"}, {"ClusterRoleBinding", "clusterrolebinding:"}, {"ResourceQuota", "quota:"}, {"PriorityClass", "priorityclass:"}, {"PodDisruptionBudget", "poddisruptionbudgets:"}};
+	static const char *const words[][2] = {{"Deployment", "deployment:"},
+					       {"ConfigMap", "configmap:"},
+					       {"Secret", "secret"},
+					       {"ServiceAccount", "serviceaccount:"},
+					       {"Job", "job:"},
+					       {"CronJob", "cronjob:"},
+					       {"Ingress", "ingress:"},
+					       {"RoleBinding", "rolebinding:"},
+					       {"ClusterRoleBinding", "clusterrolebinding:"},
+					       {"ResourceQuota", "quota:"},
+					       {"PriorityClass", "priorityclass:"},
+					       {"PodDisruptionBudget", "poddisruptionbudgets:"}};
 
 	if (strstr(k->verb->name, "create service "))
 		return kubectl_format(k,
@@ -87,9 +98,11 @@ void create_set_labels(struct kubectl *k, cJSON *object, const char *path, const
 
 cJSON *create_number_or_text(const char *text)
 {
-int64_t n;
+	int64_t n;
 
-return go_parse_int(bytes_of(text), 10, &n, NULL) && n == (int32_t)n ? tree_new_int(n) : cJSON_CreateString(text);
+	return go_parse_int(bytes_of(text), 10, &n, NULL) && n == (int32_t)n
+		   ? tree_new_int(n)
+		   : cJSON_CreateString(text);
 }
 
 void create_from_files(struct kubectl *k, kubectl_step *visit, kubectl_step *then)

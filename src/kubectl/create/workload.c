@@ -80,40 +80,42 @@ static void send_job(struct kubectl *k, cJSON *object, const char *template, con
 
 static void send_from_cron_job(struct kubectl *k)
 {
-if (!k->collected)
-return;
-kubectl_each(k, NULL, NULL);
-const cJSON *cron = k->targets->object;
-cJSON *job = create_begin(k, "Job");
+	if (!k->collected)
+		return;
+	kubectl_each(k, NULL, NULL);
+	const cJSON *cron = k->targets->object;
+	cJSON *job = create_begin(k, "Job");
 
-strategy_patch(job, tree_get(cron, "spec.jobTemplate"));
-tree_set_text(job, "metadata.name", k->args[0]);
-tree_set_text(job, "metadata.annotations[cronjob.kubernetes.io/instantiate]", "manual");
-cJSON *owner = tree_append(job, "metadata.ownerReferences", cJSON_CreateObject());
-tree_set_text(owner, "apiVersion", "batch/v1");
-tree_set_text(owner, "kind", "CronJob");
-tree_set_text(owner, "name", k->targets->name);
-tree_set(owner, "uid", tree_copy(cron, "metadata.uid"));
-tree_set_bool(owner, "controller", true);
-create_send(k, job);
+	strategy_patch(job, tree_get(cron, "spec.jobTemplate"));
+	tree_set_text(job, "metadata.name", k->args[0]);
+	tree_set_text(job, "metadata.annotations[cronjob.kubernetes.io/instantiate]", "manual");
+	cJSON *owner = tree_append(job, "metadata.ownerReferences", cJSON_CreateObject());
+	tree_set_text(owner, "apiVersion", "batch/v1");
+	tree_set_text(owner, "kind", "CronJob");
+	tree_set_text(owner, "name", k->targets->name);
+	tree_set(owner, "uid", tree_copy(cron, "metadata.uid"));
+	tree_set_bool(owner, "controller", true);
+	create_send(k, job);
 }
 
 static void begin_job(struct kubectl *k)
 {
-const char *from = kubectl_flag(k, "from"), *slash = strchr(from, '/');
-const struct resource *r = resource_named((struct bytes){from, strcspn(from, "/")});
-cJSON *job = create_begin(k, "Job");
+	const char *from = kubectl_flag(k, "from"), *slash = strchr(from, '/');
+	const struct resource *r = resource_named((struct bytes){from, strcspn(from, "/")});
+	cJSON *job = create_begin(k, "Job");
 
-if (!*kubectl_flag(k, "image") == !*from) {
-kubectl_fail(k, "either --image or --from must be specified");
-} else if (!*from) {
-send_job(k, job, "spec.template", "Never");
-} else if (!slash || r != resource_of_kind("CronJob")) {
-kubectl_fail(k, "from must be an existing cronjob");
-} else {
-kubectl_collect(k, (struct target){.resource = r, .ns = kubectl_namespace(k), .name = slash + 1});
-kubectl_each(k, targets_fetch, send_from_cron_job);
-}
+	if (!*kubectl_flag(k, "image") == !*from) {
+		kubectl_fail(k, "either --image or --from must be specified");
+	} else if (!*from) {
+		send_job(k, job, "spec.template", "Never");
+	} else if (!slash || r != resource_of_kind("CronJob")) {
+		kubectl_fail(k, "from must be an existing cronjob");
+	} else {
+		kubectl_collect(
+		    k,
+		    (struct target){.resource = r, .ns = kubectl_namespace(k), .name = slash + 1});
+		kubectl_each(k, targets_fetch, send_from_cron_job);
+	}
 }
 
 static void begin_cron_job(struct kubectl *k)
@@ -122,7 +124,8 @@ static void begin_cron_job(struct kubectl *k)
 
 	tree_set_text(cron, "spec.schedule", kubectl_flag(k, "schedule"));
 	tree_set_text(cron, "spec.jobTemplate.metadata.name", tree_text(cron, "metadata.name"));
-	send_job(k, cron, "spec.jobTemplate.spec.template", kubectl_has(k, "restart") ? kubectl_flag(k, "restart") : "OnFailure");
+	send_job(k, cron, "spec.jobTemplate.spec.template",
+		 kubectl_has(k, "restart") ? kubectl_flag(k, "restart") : "OnFailure");
 }
 
 static void begin_run(struct kubectl *k)
