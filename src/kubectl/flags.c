@@ -1,5 +1,6 @@
 #include "kubectl/flags.h"
 
+#include "base/text.h"
 #include "cmd/syntax/parse.h"
 #include "print/go_number.h"
 
@@ -185,6 +186,11 @@ void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 		const struct flag_given *g = &p.given.v[i];
 
 		check_range(g, &line->err);
+		if (!line->err.n && g->row->type == FLAG_STRING && !utf8_valid(g->value.text))
+			buf_printf(&line->err,
+				   "a value of --%s that is not UTF-8 is not simulated: "
+				   "--from-file takes any bytes",
+				   g->row->name);
 		tree_append(line->flags, g->row->name, value_of(g));
 	}
 	for (size_t i = 0; i < p.args.n; i++)

@@ -86,6 +86,7 @@ struct kubectl {
 	const struct target
 	    *outer; /* earlier targets, put aside by a verb that visits others for them */
 	size_t nouter;
+	const cJSON *pending;		/* of drain: the errors of each node that it gave up */
 	const struct target *collected; /* the last one */
 	kubectl_step *next, *visit, *then;
 	kubectl_step *got;		  /* of targets_get */

@@ -1,9 +1,32 @@
-/* The functions of Go templates.  Go stops at an argument of the wrong type; these take its zero value. */
+/* The functions of Go templates.  As in Go, an argument of the wrong type stops the template. */
 #include <stdlib.h>
 
+#include "base/text.h"
 #include "object/json.h"
 #include "print/go_quote.h"
 #include "printers/go_template.h"
+
+#define COMPARISONS " eq ne lt le gt ge "
+
+/* Each word has a blank before and behind it. */
+static bool is_among(struct bytes name, const char *words)
+{
+	for (; words[1]; words = strchr(words + 1, ' '))
+		if (bytes_eq(name, (struct bytes){words + 1, strcspn(words + 1, " ")}))
+			return true;
+	return false;
+}
+
+bool go_template_has(struct bytes name, struct buf *err)
+{
+	if (is_among(name,
+		     " block break call continue define exists html js slice template urlquery "))
+		buf_printf(err, "\"%.*s\" is not simulated", (int)name.n, name.p);
+	else if (!is_among(name,
+			   COMPARISONS "and or not len index print println printf base64decode "))
+		buf_printf(err, "function \"%.*s\" not defined", (int)name.n, name.p);
+	return !err->n;
+}
 
 bool go_template_is_true(const cJSON *value)
 {
@@ -11,14 +34,29 @@ bool go_template_is_true(const cJSON *value)
 	       tree_bool(value, "");
 }
 
-static const cJSON *indexed(const cJSON *arguments)
+static const cJSON *indexed(const cJSON *value, struct buf *err)
 {
-	const cJSON *value = arguments->child;
-
-	for (const cJSON *key = value ? value->next : NULL; key; key = key->next)
-		value = cJSON_IsString(key) ? tree_entry(value, key->valuestring)
-					    : cJSON_GetArrayItem(value, key->valueint);
+	for (const cJSON *key = value->next; key && !err->n; key = key->next) {
+		if (cJSON_IsObject(value) && cJSON_IsString(key))
+			value = tree_entry(value, key->valuestring);
+		else if (!cJSON_IsArray(value) || !tree_is_int(key))
+			buf_puts(err, "index takes a map and a text, or a list and a number");
+		else if (!(value = cJSON_GetArrayItem(value, key->valueint)))
+			buf_printf(err, "index out of range: %d", key->valueint);
+	}
 	return value;
+}
+
+static int64_t length_of(const cJSON *value, struct buf *err)
+{
+	struct buf text = {0};
+
+	if (!cJSON_IsString(value) && !cJSON_IsArray(value) && !cJSON_IsObject(value))
+		buf_puts(err, "len takes a text, a list or a map");
+	tree_put_bytes(&text, tree_text(value, ""));
+	int64_t n = tree_count(value, "") + (int64_t)text.n;
+	buf_free(&text);
+	return n;
 }
 
 /* `and` gives its first false argument, `or` its first true one, and both else their last. */
@@ -29,23 +67,30 @@ static const cJSON *first_that_is(const cJSON *value, bool truth)
 	return value;
 }
 
-/* NULL: the name is that of no comparison. */
-static cJSON *compared(struct bytes name, const cJSON *a)
+static bool are_comparable(const cJSON *a, const cJSON *b, bool by_order)
 {
-	const cJSON *b = a ? a->next : NULL;
+	if ((cJSON_IsString(a) && cJSON_IsString(b)) || (tree_is_int(a) && tree_is_int(b)))
+		return true;
+	return !by_order &&
+	       (cJSON_IsNull(a) || cJSON_IsNull(b) || (cJSON_IsBool(a) && cJSON_IsBool(b)));
+}
+
+static bool compare(struct bytes name, const cJSON *a, struct buf *err)
+{
+	const cJSON *b = a->next;
 	int64_t x = tree_int(a, ""), y = tree_int(b, "");
 	int order = x != y ? (x > y) - (x < y) : strcmp(tree_text(a, ""), tree_text(b, ""));
 	bool equal = false;
 
+	if (!b || !are_comparable(a, b, !is_among(name, " eq ne ")))
+		buf_puts(err, b ? "incompatible types for comparison"
+				: "missing argument for comparison");
 	for (; b; b = b->next)
 		equal |= tree_equal(a, b);
-	if (bytes_is(name, "eq") || bytes_is(name, "ne"))
-		return cJSON_CreateBool(equal == bytes_is(name, "eq"));
-	if (bytes_is(name, "lt") || bytes_is(name, "ge"))
-		return cJSON_CreateBool((order < 0) == bytes_is(name, "lt"));
-	if (bytes_is(name, "gt") || bytes_is(name, "le"))
-		return cJSON_CreateBool((order > 0) == bytes_is(name, "gt"));
-	return NULL;
+	if (is_among(name, " eq ne "))
+		return equal == bytes_is(name, "eq");
+	return is_among(name, " lt ge ") ? (order < 0) == bytes_is(name, "lt")
+					 : (order > 0) == bytes_is(name, "gt");
 }
 
 /* %s, %d, %v, %t and %q, with a width. */
@@ -63,9 +108,8 @@ static void put_formatted(struct buf *out, const char *format, const cJSON *valu
 		long width = strtol(format, &verb, 10);
 		if (!*verb || !strchr("sdvtq", *verb) || *format == '0' || width > WIDEST ||
 		    width < -WIDEST) {
-			buf_puts(
-			    err,
-			    "printf is not simulated beyond %s, %d, %v, %t and %q with a width");
+			buf_puts(err, "printf is not simulated beyond %s, %d, %v, %t and %q padded "
+				      "with blanks");
 			break;
 		}
 		buf_clear(&text);
@@ -91,18 +135,6 @@ static void put_printed(struct buf *out, const cJSON *value, bool as_line)
 	buf_puts(out, as_line ? "\n" : "");
 }
 
-static bool is_left_out(struct bytes name)
-{
-	static const char *const words[] = {"block",  "break",	  "call",    "continue",
-					    "define", "exists",	  "html",    "js",
-					    "slice",  "template", "urlquery"};
-
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-		if (bytes_is(name, words[i]))
-			return true;
-	return false;
-}
-
 static cJSON *text_of(struct bytes name, const cJSON *first, struct buf *err)
 {
 	struct buf text = {0};
@@ -111,12 +143,12 @@ static cJSON *text_of(struct bytes name, const cJSON *first, struct buf *err)
 		put_formatted(&text, tree_text(first, ""), first ? first->next : NULL, err);
 	else if (bytes_is(name, "print") || bytes_is(name, "println"))
 		put_printed(&text, first, bytes_is(name, "println"));
-	else if (is_left_out(name))
-		buf_printf(err, "\"%.*s\" is not simulated", (int)name.n, name.p);
-	else if (!bytes_is(name, "base64decode"))
-		buf_printf(err, "function \"%.*s\" not defined", (int)name.n, name.p);
-	else if (!go_read_base64(&text, bytes_of(tree_text(first, "")), NULL))
+	else if (!cJSON_IsString(first) ||
+		 !go_read_base64(&text, bytes_of(tree_text(first, "")), NULL))
 		buf_puts(err, "base64 decode failed");
+	else if (!utf8_valid(buf_bytes(&text)))
+		buf_puts(err, "base64decode of what is not UTF-8 is not simulated: -o jsonpath "
+			      "with `| base64 -d` gives the bytes");
 	cJSON *result = err->n ? NULL : tree_new_text(buf_bytes(&text));
 	buf_free(&text);
 	return result;
@@ -125,16 +157,19 @@ static cJSON *text_of(struct bytes name, const cJSON *first, struct buf *err)
 cJSON *go_template_call(struct bytes name, const cJSON *arguments, struct buf *err)
 {
 	const cJSON *first = arguments->child;
-	cJSON *truth = compared(name, first);
 
-	if (truth)
-		return truth;
+	if (!first && !is_among(name, " print println ")) {
+		buf_printf(err, "wrong number of args for %.*s", (int)name.n, name.p);
+		return NULL;
+	}
+	if (is_among(name, COMPARISONS))
+		return cJSON_CreateBool(compare(name, first, err));
 	if (bytes_is(name, "not"))
 		return cJSON_CreateBool(!go_template_is_true(first));
 	if (bytes_is(name, "len"))
-		return tree_new_int(tree_count(first, "") + (int64_t)strlen(tree_text(first, "")));
+		return tree_new_int(length_of(first, err));
 	if (bytes_is(name, "index"))
-		return tree_copy(indexed(arguments), "");
+		return tree_copy(indexed(first, err), "");
 	if (bytes_is(name, "and") || bytes_is(name, "or"))
 		return tree_copy(first_that_is(first, bytes_is(name, "or")), "");
 	return text_of(name, first, err);

@@ -84,15 +84,14 @@ static struct bytes read_name(struct run *r)
 	return (struct bytes){start, (size_t)(r->at - start)};
 }
 
-static const cJSON *read_variable(struct run *r)
+/* Its place among r->variables. */
+static size_t find_variable(struct run *r, struct bytes name)
 {
-	struct bytes name = read_name(r);
-
 	for (size_t i = r->variables.n; i-- > 0 && spend(r, 1);)
 		if (bytes_eq(r->variables.v[i].name, name))
-			return r->out ? r->variables.v[i].value : NULL;
+			return i;
 	fail(r, "undefined variable");
-	return NULL;
+	return 0;
 }
 
 static const cJSON *read_literal(struct run *r)
@@ -101,14 +100,17 @@ static const cJSON *read_literal(struct run *r)
 	cJSON *value = NULL;
 	size_t used = 0;
 	int64_t number;
+	int sign = accept(r, "-") ? -1 : 1;
 
 	if (go_unquote(bytes_of(r->at), &used, &text))
 		value = tree_new_text(buf_bytes(&text));
 	else if (go_parse_int(read_name(r), 10, &number, NULL))
-		value = tree_new_int(number);
+		value = tree_new_int(sign * number);
 	else
 		fail(r, "unexpected sign in operand");
 	r->at += value ? used : 0;
+	if (*r->at == '.')
+		fail(r, "a number with a fraction is not simulated");
 	buf_free(&text);
 	return made(r, value);
 }
@@ -126,7 +128,8 @@ static const cJSON *read_operand(struct run *r, const cJSON *dot)
 		if (!accept(r, ")"))
 			fail(r, "unclosed left paren");
 	} else if (accept(r, "$")) {
-		value = read_variable(r);
+		size_t place = find_variable(r, read_name(r));
+		value = r->out ? r->variables.v[place].value : NULL;
 	} else if (accept(r, "true")) {
 		value = made(r, cJSON_CreateTrue());
 	} else if (accept(r, "false")) {
@@ -153,6 +156,27 @@ static void add_argument(struct run *r, struct bytes function, cJSON *arguments,
 		cJSON_AddItemToArray(arguments, cJSON_CreateNull());
 }
 
+static bool at_operand(struct run *r)
+{
+	r->at += strspn(r->at, BLANKS);
+	return !r->err->n && !strchr("|)}", r->at[*r->at == '-']);
+}
+
+/* Behind the argument that decides an `and` or an `or`, the others are only read. */
+static void read_arguments(struct run *r, const cJSON *dot, struct bytes function, cJSON *arguments)
+{
+	struct buf *out = r->out;
+
+	while (at_operand(r)) {
+		const cJSON *value = read_operand(r, dot);
+
+		add_argument(r, function, arguments, value);
+		if (bytes_is(function, go_template_is_true(value) ? "or" : "and"))
+			r->out = NULL;
+	}
+	r->out = out;
+}
+
 /* `piped` is the value before a bar, which becomes the last argument; NULL: there is no bar. */
 static const cJSON *read_command(struct run *r, const cJSON *dot, const cJSON *const *piped)
 {
@@ -163,11 +187,12 @@ static const cJSON *read_command(struct run *r, const cJSON *dot, const cJSON *c
 	struct bytes name = read_name(r);
 	cJSON *arguments = cJSON_CreateArray();
 
-	while (!r->err->n && !strchr("|)}-", r->at[strspn(r->at, BLANKS)]))
-		add_argument(r, name, arguments, read_operand(r, dot));
+	read_arguments(r, dot, name, arguments);
 	if (piped)
 		add_argument(r, name, arguments, *piped);
-	cJSON *result = r->err->n ? NULL : go_template_call(name, arguments, r->err);
+	cJSON *result = !r->err->n && go_template_has(name, r->err) && r->out
+			    ? go_template_call(name, arguments, r->err)
+			    : NULL;
 	cJSON_Delete(arguments);
 	return made(r, result);
 }
@@ -243,6 +268,9 @@ static void put_block(struct run *r, const cJSON *dot, enum block block)
 	const cJSON *value = read_action(r, dot);
 	bool done = go_template_is_true(value);
 
+	if (block == RANGE && r->out && tree_get(value, "") && !cJSON_IsArray(value) &&
+	    !cJSON_IsObject(value))
+		fail(r, "range over anything but a list or a map is not simulated");
 	if (block == RANGE)
 		put_rounds(r, value, r->variables.n - scope);
 	enum ending ending = put_part(r, block == IF ? dot : value, done && block != RANGE);
@@ -275,11 +303,36 @@ static void put_value(struct run *r, const cJSON *dot)
 		buf_puts(r->out, "<no value>");
 }
 
+/* $v = PIPELINE.  False: the action is something else, and still unread. */
+static bool assign(struct run *r, const cJSON *dot)
+{
+	const char *start = r->at;
+	struct bytes name = accept(r, "$") ? read_name(r) : BYTES("");
+
+	if (!name.n || !accept(r, "=")) {
+		r->at = start;
+		return false;
+	}
+	size_t place = find_variable(r, name);
+	const cJSON *value = read_action(r, dot);
+	if (r->out)
+		r->variables.v[place].value = value;
+	return true;
+}
+
+static void skip_comment(struct run *r)
+{
+	const char *end = strstr(r->at, "*/");
+
+	r->at = end ? end + 2 : r->at + strlen(r->at);
+	close_action(r);
+}
+
 /* Prints the text up to the next action, and enters that.  False: there is none. */
 static bool open_action(struct run *r)
 {
 	const char *open = strstr(r->at, "{{"), *end = open ? open : r->at + strlen(r->at);
-	bool trims = open && open[2] == '-';
+	bool trims = open && open[2] == '-' && isspace((unsigned char)open[3]);
 
 	while (trims && end > r->at && strchr(BLANKS, end[-1]))
 		end--;
@@ -309,7 +362,9 @@ static enum ending put_part(struct run *r, const cJSON *dot, bool chosen)
 			put_block(r, dot, WITH);
 		else if (accept(r, "range"))
 			put_block(r, dot, RANGE);
-		else
+		else if (accept(r, "/*"))
+			skip_comment(r);
+		else if (!assign(r, dot))
 			put_value(r, dot);
 	}
 	r->depth--;

@@ -11,6 +11,8 @@
  * says what is wrong or not simulated. */
 bool go_template_put(struct buf *out, const char *template, const cJSON *tree, struct buf *err);
 
+/* Is there such a function?  If not, `err` says so. */
+bool go_template_has(struct bytes name, struct buf *err);
 /* Calls a function of templates with a list of arguments; the caller frees the result.
  *  NULL is no value, and a failure if `err` has a text (go_functions.c). */
 cJSON *go_template_call(struct bytes name, const cJSON *arguments, struct buf *err);

@@ -43,14 +43,29 @@ static bool is_on_node(const struct kubectl *k, const struct target *t)
 
 static void give_up(struct kubectl *k)
 {
+	cJSON *pending =
+	    kubectl_own(k, k->pending ? tree_copy(k->pending, "") : cJSON_CreateObject());
 	struct buf *lines = kubectl_buf(k);
 
 	kubectl_put_errors(k, lines);
 	const char *all = kubectl_take_errors(k);
-	kubectl_fail(k,
-		     "unable to drain node \"%s\" due to error: %s, continuing command...\nThere "
-		     "are pending nodes to be drained:\n %s\n%s",
-		     k->outer->name, all, k->outer->name, *all == '[' ? lines->p : all);
+	buf_printf(k->out,
+		   "error: unable to drain node \"%s\" due to error: %s, continuing command...\n",
+		   k->outer->name, all);
+	cJSON_AddStringToObject(pending, k->outer->name, *all == '[' ? lines->p : all);
+	k->pending = kubectl_keep_tree(k, pending);
+}
+
+static void report_pending(struct kubectl *k)
+{
+	struct buf *text = kubectl_buf(k);
+
+	buf_puts(text, "There are pending nodes to be drained:");
+	tree_each (node, k->pending, "")
+		buf_printf(text, "\n %s", node->string);
+	tree_each (node, k->pending, "")
+		buf_printf(text, "\n%s", node->valuestring);
+	kubectl_fail_plainly(k, text->p);
 }
 
 static void raise_doubts(struct kubectl *k)
@@ -69,9 +84,7 @@ static void raise_doubts(struct kubectl *k)
 			buf_printf(warnings, "%s%s: %s", warnings->n ? "; " : "", doubts[d].warning,
 				   pods->p);
 	}
-	if (k->failures)
-		give_up(k);
-	else if (warnings->n)
+	if (!k->failures && warnings->n)
 		buf_printf(k->out, "Warning: %s\n", warnings->p);
 }
 
@@ -139,11 +152,10 @@ static kubectl_step drain_next;
 
 static void drained(struct kubectl *k)
 {
-	if (k->failures) {
+	if (k->failures)
 		give_up(k);
-		return;
-	}
-	output_object(k, k->outer->object, "drained");
+	else
+		output_object(k, k->outer->object, "drained");
 	k->outer++;
 	k->nouter--;
 	drain_next(k);
@@ -161,7 +173,8 @@ static void choose_pods(struct kubectl *k)
 	kubectl_each(k, NULL, NULL);
 	raise_doubts(k);
 	for (const struct target *t = k->targets; t < k->targets + k->ntargets; t++) {
-		if (is_on_node(k, t) && doubt_about(k, t->object) != OF_DAEMON_SET) {
+		if (!k->failures && is_on_node(k, t) &&
+		    doubt_about(k, t->object) != OF_DAEMON_SET) {
 			refuse_budgets(k, t);
 			kubectl_collect(k, *t);
 		}
@@ -171,6 +184,8 @@ static void choose_pods(struct kubectl *k)
 
 static void drain_next(struct kubectl *k)
 {
+	if (!k->nouter && k->pending)
+		report_pending(k);
 	if (!k->nouter || k->failures)
 		return;
 	if (!kubectl_on(k, "disable-eviction"))
@@ -207,8 +222,11 @@ static void begin_cordon(struct kubectl *k)
 	else if (!k->nargs)
 		kubectl_usage(k, kubectl_format(k, "USAGE: %s NODE [flags]", k->verb->name));
 	for (size_t i = 0; i < k->nargs; i++) {
-		size_t type =
-		    bytes_starts(bytes_of(k->args[i]), BYTES("node/")) ? strlen("node/") : 0;
+		size_t n = strcspn(k->args[i], "/");
+		size_t type = k->args[i][n] && resource_named((struct bytes){k->args[i], n}) ==
+						   resource_of_kind("Node")
+				  ? n + 1
+				  : 0;
 		kubectl_collect(k, (struct target){.resource = resource_of_kind("Node"),
 						   .ns = "",
 						   .name = k->args[i] + type});

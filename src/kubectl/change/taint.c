@@ -82,6 +82,7 @@ static void taint_node(struct kubectl *k)
 {
 	cJSON *patch = kubectl_own(k, cJSON_CreateObject()),
 	      *taints = tree_set(patch, "spec.taints", cJSON_CreateArray());
+	const struct failure *before = k->failures;
 	cJSON *old = kubectl_own(k, tree_copy(k->target->object, "spec.taints"));
 
 	for (size_t i = before_taints(k); i < k->nargs; i++) {
@@ -90,19 +91,19 @@ static void taint_node(struct kubectl *k)
 		bool present = take_out(old, taint), adds = !removes(k->args[i]);
 
 		if (!adds && !present)
-			kubectl_fail(k, "taint \"%s%s%s\" not found", key, *effect ? ":" : "",
-				     effect);
+			kubectl_error(k, "taint \"%s%s%s\" not found", key, *effect ? ":" : "",
+				      effect);
 		if (adds && ((present && !kubectl_on(k, "overwrite")) || take_out(taints, taint)))
-			kubectl_fail(k,
-				     "node %s already has %s taint(s) with same effect(s) and "
-				     "--overwrite is false",
-				     k->target->name, key);
+			kubectl_error(k,
+				      "node %s already has %s taint(s) with same effect(s) and "
+				      "--overwrite is false",
+				      k->target->name, key);
 		if (adds)
 			cJSON_AddItemToArray(taints, tree_copy(taint, ""));
 	}
 	tree_each (taint, old, "")
 		cJSON_AddItemToArray(taints, tree_copy(taint, ""));
-	if (!k->stopped)
+	if (k->failures == before)
 		kubectl_patch(k, patch, tainted);
 }
 

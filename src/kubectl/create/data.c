@@ -78,11 +78,16 @@ static void add_files(struct kubectl *k, cJSON *object, const char *source)
 
 static void add_env_file(struct kubectl *k, cJSON *object, const char *path)
 {
+	struct bytes text = manifest_text(k, path);
+
 	existing_files(k, path);
-	tree_each (line, kubectl_split(k, manifest_text(k, path).p, '\n'), "") {
+	if (!utf8_valid(text) || strlen(text.p) < text.n)
+		kubectl_fail(k, "env file %s contains invalid utf8 bytes", path);
+	tree_each (line, kubectl_split(k, text.p, '\n'), "") {
 		char *pair = line->valuestring + strspn(line->valuestring, " \t");
 
-		pair[strcspn(pair, "\r")] = 0;
+		if (*pair && pair[strlen(pair) - 1] == '\r')
+			pair[strlen(pair) - 1] = 0;
 		if (*pair && *pair != '#' && !k->stopped)
 			add_literal(k, object, pair);
 	}

@@ -32,9 +32,9 @@ static void begin_role(struct kubectl *k)
 	cJSON *role = create_begin(k, k->verb == &verb_create_role ? "Role" : "ClusterRole");
 	cJSON *rules = kubectl_own(k, cJSON_CreateObject());
 
-	if (!kubectl_has(k, "verb") || !kubectl_has(k, "resource"))
+	if (!*kubectl_flag(k, "verb") || !*kubectl_flag(k, "resource"))
 		kubectl_fail(k, "at least one %s must be specified",
-			     kubectl_has(k, "verb") ? "resource" : "verb");
+			     *kubectl_flag(k, "verb") ? "resource" : "verb");
 	tree_each (word, kubectl_list(k, "resource"), "")
 		add_resource(k, rules, word->valuestring);
 	const cJSON **sorted = tree_sorted(rules);

@@ -59,6 +59,8 @@ static void list_versions(struct kubectl *k)
 {
 	cJSON *set = kubectl_own(k, cJSON_CreateObject());
 
+	if (!connects(k))
+		return;
 	cJSON_AddTrueToObject(set, "autoscaling/v1"); /* the one group that is served in two */
 	for (size_t i = 0; resource_served(i); i++)
 		tree_set_entry(set, resource_served(i)->api_version, cJSON_CreateTrue());
@@ -91,12 +93,16 @@ static void refuse_top(struct kubectl *k)
 		kubectl_fail(k, "Metrics API not available");
 }
 
+static void refuse_roles(struct kubectl *k)
+{
+	kubectl_fail(k, "what roles allow is not simulated: they are stored, and have no effect");
+}
+
 /* No user but the administrator has a right unless a binding gives one, and those are not evaluated. */
 static void answer_for_others(struct kubectl *k)
 {
 	if (k->collected)
-		kubectl_fail(
-		    k, "what roles allow is not simulated: they are stored, and have no effect");
+		refuse_roles(k);
 	kubectl_fail_plainly(k, "no");
 }
 
@@ -110,6 +116,10 @@ static void can_i(struct kubectl *k)
 	} else if (*kubectl_flag(k, "as")) {
 		cJSON *flags = kubectl_own(k, tree_copy(k->flags, ""));
 
+		/* The roles that every real cluster has are about these. */
+		if (strstr(kubectl_flag(k, "as"), "system:") || *k->args[1] == '/' ||
+		    strstr(k->args[1], "selfsubject"))
+			refuse_roles(k);
 		tree_remove(flags, "as");
 		k->flags = kubectl_keep_tree(k, flags);
 		targets_collect_kind(k, "RoleBinding", kubectl_namespace(k));
