@@ -293,6 +293,10 @@ static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct b
 	} else if (bytes_is(w[0], "grep") && (n == 2 || (n == 3 && bytes_is(w[1], "-v")))) {
 		p.kind = n == 3 ? PIPE_GREP_NOT : PIPE_GREP;
 		p.text = w[n - 1];
+	} else if (bytes_is(w[0], "grep")) {
+		buf_puts(err, "the built-in grep takes one text and no flag but -v: `grep TEXT | "
+			      "wc -l` counts");
+		return false;
 	} else if (bytes_is(w[0], "wc") && n == 2 && bytes_is(w[1], "-l")) {
 		p.kind = PIPE_COUNT;
 	} else if (bytes_is(w[0], "cat") && n == 1) {
