@@ -38,7 +38,8 @@ void apiserver_count_watches(const struct process *p, size_t *served, size_t *of
 {
 	const struct apiserver *server = server_of(p);
 
-	*served = *of_etcd = 0;
+	*served = 0;
+	*of_etcd = server->compactions != 0;
 	for (enum kind k = 0; k < CACHED_KINDS; k++)
 		*of_etcd += server->cachers[k].watcher != 0;
 	for (size_t i = 0; i < server->subscribers.n; i++) {

@@ -4,6 +4,9 @@
 #include "apiserver/aescbc.h"
 #include "object/object.h"
 
+/* So many bytes of an object take as much of the world's memory as a small request. */
+enum { BYTES_A_REQUEST = 1500 };
+
 const char *codec_key(const struct process *p, const struct resource *r, const char *ns,
 		      const char *name)
 {
@@ -37,6 +40,7 @@ struct bytes codec_encode(struct process *p, const cJSON *tree)
 	struct buf value = {0};
 
 	object_encode(&value, tree);
+	p->plane->requests += (int64_t)(value.n / BYTES_A_REQUEST);
 	if (server_of(p)->flags.encryption == AESCBC_FIRST && tree_is(tree, "kind", "Secret"))
 		encrypt_value(p, &value);
 	struct bytes kept = {heap_dup(heap_of(p), value.p, value.n), value.n};

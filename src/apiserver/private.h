@@ -10,10 +10,9 @@ typedef void continuation(struct process *p, struct operation *op);
 /* The part of a list that a request asks for. */
 struct page {
 	const char *prefix; /* of the keys in etcd */
-	const char
-	    *after; /* the last key of the page before, without the prefix; NULL: there is none */
-	int64_t revision; /* 0: the newest */
-	int64_t limit;	  /* 0: none */
+	const char *after;  /* the last key before it, without the prefix; NULL: none */
+	int64_t revision;   /* 0: the newest */
+	int64_t limit;	    /* 0: none */
 };
 
 /* A request that is being served.  While it waits, a copy of it lies in the heap. */

@@ -57,15 +57,10 @@ static void publish(struct sync *s, enum kind kind, cJSON *body, const char *pat
 		cJSON_Delete(body);
 }
 
-static bool is_leaving(const struct process *p)
-{
-	return note_number(p, "leaving", "");
-}
-
 static void publish_servers(struct sync *s, const struct step *step, const struct answer *a)
 {
 	(void)step;
-	if (!a->objects && !(kube_ok(&a->reply) && is_leaving(s->p)))
+	if (!a->objects && !(kube_ok(&a->reply) && s->p->leaving))
 		return;
 	cJSON *endpoints =
 	    with_texts(meta_new(ENDPOINTS, "default", "kubernetes"),
@@ -133,7 +128,6 @@ static void withdraw_and_leave(struct sync *s)
 /* It waits for etcd for two periods at most. */
 static void terminate(struct process *p)
 {
-	note_set_number(p, "leaving", "", 1);
 	queue_add(p, withdraw_and_leave, "#withdraw", 0);
 	queue_timer(p, leave, "#leave", 2 * PERIOD_MS);
 }
@@ -172,7 +166,7 @@ static void maintain(struct sync *s)
 	bool ready = apiserver_is_ready(p);
 
 	queue_timer(p, maintain, s->key, ready ? PERIOD_MS : NOT_READY_MS);
-	if (!ready || is_leaving(p))
+	if (!ready || p->leaving)
 		return;
 	for (size_t i = 0; i < sizeof namespaces / sizeof *namespaces; i++)
 		if (!map_get(cached(p, NAMESPACES), namespaces[i]))

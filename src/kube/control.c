@@ -151,7 +151,7 @@ bool kube_may(const struct world *w, struct kube_target t, enum kube_fault fault
 		    name);
 	else if (p->condition == KUBE_PAUSED && !kills && fault != KUBE_RESUME)
 		buf_printf(why, "%s is paused: resume-member %s lets it go on", name, name);
-	else if (p->condition == KUBE_RUNS && fault == KUBE_RESTART)
+	else if (p->condition == KUBE_RUNS && fault == KUBE_RESTART && !p->leaving)
 		buf_printf(why, "%s is running: kill %s ends it", name, name);
 	else if (p->condition == KUBE_RUNS && fault == KUBE_RESUME)
 		buf_printf(why, "%s is not paused: pause-member %s pauses it", name, name);
@@ -167,9 +167,12 @@ static void inflict(struct process *p, enum kube_fault fault)
 		process_end(p, NULL);
 		break;
 	case KUBE_TERMINATE:
+		p->leaving = true;
 		(p->program->terminate ? p->program->terminate : election_resign)(p);
 		break;
 	case KUBE_RESTART:
+		if (p->leaving)
+			process_end(p, NULL);
 		process_launch(p, 1);
 		if (p->program == &kube_apiserver)
 			kube_compactor_restart(p->plane->w, p->number - 1);

@@ -75,6 +75,7 @@ bool kube_actor_at(const struct world *w, size_t i, struct kube_actor_view *out)
 					.is_kubelet = p->program == &kubelet,
 					.elects = p->program->lease != NULL,
 					.leads = p->election.leads,
+					.leaving = p->leaving,
 					.exit = p->exit};
 	if (p->program == &kube_apiserver)
 		apiserver_count_watches(p, &out->watches_served, &out->watches_of_etcd);

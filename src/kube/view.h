@@ -29,6 +29,7 @@ struct kube_actor_view {
 	enum kube_condition condition;
 	bool is_controller; /* a part of the controller manager */
 	bool is_kubelet;
+	bool leaving;	    /* after kill --term */
 	bool elects, leads; /* it runs for a Lease; it believes that it holds it */
 	size_t watches_served, watches_of_etcd; /* of an API server */
 	const char *exit;			/* why it has ended by itself; NULL: it has not */

@@ -117,6 +117,7 @@ struct process {
 	uint32_t parent; /* the index of a controller's manager; else 0 */
 	uint32_t life;
 	enum kube_condition condition;
+	bool leaving;	  /* it has been told to end in good order */
 	const char *exit; /* why it has ended by itself; else NULL */
 	struct informer informers[CACHED_KINDS];
 	const struct map *indexes[CACHED_KINDS];
@@ -136,7 +137,7 @@ struct plane {
 	VEC(struct mail) mail;		/* a binary heap, the next one first */
 	VEC(struct exchange) exchanges; /* by id */
 	uint64_t serial;		/* the last id or order given out */
-	int64_t requests;		/* that its clients have made, without watches */
+	int64_t requests;		/* made so far; a large write counts as several */
 	struct pvec calls, writes;	/* see audit.h */
 };
 

@@ -24,6 +24,7 @@ void process_launch(struct process *p, int64_t delay_ms)
 static void forget(struct process *p, enum kube_condition condition)
 {
 	p->condition = condition;
+	p->leaving = false;
 	p->life++;
 	if (p->program->stop)
 		p->program->stop(p);

@@ -24,7 +24,8 @@ struct listed {
 	const struct row *row;	/* the newest; may be a tombstone */
 	const struct row *live; /* the newest with a value; `row` if compaction has left none */
 	const char *maker;
-	struct bytes name; /* of several: what their names begin with */
+	struct bytes deleter; /* if `row` is a tombstone */
+	struct bytes name;    /* of several: what their names begin with */
 	unsigned count;
 	bool made; /* in this step */
 };
@@ -70,13 +71,14 @@ static struct bytes changer_name(const char *writer)
 	return strncmp(writer, "kube-", 5) == 0 ? short_client_name(writer) : bytes_of(writer);
 }
 
-/* Those who have changed it since it was made, each once, in the order of their first change. */
+/* Those who have changed it since it was made, each once: a person, then programs in the order
+ * of their first change. */
 static void put_changers(const struct scene *s, struct buf *out, const struct listed *it)
 {
 	struct bytes names[VERSIONS_READ];
-	size_t n = 0;
+	size_t n = 0, read = 0;
 
-	for (const struct row *r = it->row; r && r->version > 1 && n < VERSIONS_READ;
+	for (const struct row *r = it->row; r && r->version > 1 && read++ < VERSIONS_READ;
 	     r = mvcc_row_before(store_of(s), r)) {
 		const char *writer = writer_at(s, r->main);
 		names[n] = changer_name(writer);
@@ -85,7 +87,9 @@ static void put_changers(const struct scene *s, struct buf *out, const struct li
 				       : NULL;
 		if (node) /* "kubelet": several Pods have one each, or there is little room */
 			names[n].n = (size_t)(node - names[n].p);
-		n += names[n].n > 0;
+		if (is_person(writer) && !out->n)
+			buf_put_bytes(out, names[n]);
+		n += names[n].n > 0 && !is_person(writer);
 	}
 	for (size_t i = n; i-- > 0;) {
 		size_t k = i + 1;
@@ -121,6 +125,7 @@ static void add_item(const struct scene *s, struct listing *l, const struct row 
 		it.name =
 		    (struct bytes){it.name.p + folder_of(row).n, it.name.n - folder_of(row).n};
 	it.maker = writer_at(s, row_create(it.live));
+	it.deleter = changer_name(writer_at(s, row->main));
 	it.made = row_create(it.live) > s->mark.rev;
 	l->grew |= it.made;
 	l->v[l->n++] = it;
@@ -167,6 +172,11 @@ static void join_alike(struct listing *l, size_t i)
 			continue;
 		while (!bytes_starts(l->v[k].name, a->name))
 			a->name.n--;
+		if (!bytes_eq(a->deleter, l->v[k].deleter))
+			a->deleter = bytes_starts(a->deleter, BYTES("kubelet")) &&
+					     bytes_starts(l->v[k].deleter, BYTES("kubelet"))
+					 ? BYTES("kubelets")
+					 : BYTES("several");
 		a->count += l->v[k].count;
 		take_out(l, k);
 	}
@@ -240,12 +250,10 @@ static void draw_item(const struct scene *s, struct canvas *c, const struct colu
 	else
 		draw_bytes(c, k->maker, y, k->changers - k->maker - 1,
 			   it->made ? STYLE_TERM1 : STYLE_NORMAL,
-			   it->maker[0] ? (struct bytes){it->maker, strcspn(it->maker, "(")}
-					: BYTES("no API server"),
-			   false);
+			   it->maker[0] ? changer_name(it->maker) : BYTES("no API server"), false);
 	buf_clear(&b);
 	if (row_is_tombstone(it->row)) {
-		struct bytes name = changer_name(writer_at(s, it->row->main));
+		struct bytes name = it->deleter;
 		buf_printf(&b, "deleted%s%.*s", name.n ? ": " : "", (int)name.n, name.p);
 	} else {
 		put_changers(s, &b, it);
@@ -278,6 +286,8 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	struct listing l = {0};
 	int covered = long_reply_rows(s, c, (struct rect){r.x, r.y - 1, r.w, r.h + 1});
 
+	if (!covered)
+		covered = why_rows(s, c, r.w);
 	if (covered < r.h)
 		r.h -= covered;
 	collect(s, &l);

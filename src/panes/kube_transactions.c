@@ -22,6 +22,14 @@ static const char *sender_of(const struct scene *s, const struct entry *e)
 	return sender && q->txn.compares->target == COMPARE_MOD ? sender : NULL;
 }
 
+/* The key without as many of its first folders as it takes to fit. */
+static struct bytes tail_of(struct bytes key, int columns)
+{
+	for (const char *slash; (int)key.n > columns && (slash = memchr(key.p, '/', key.n));)
+		key = (struct bytes){slash + 1, key.n - (size_t)(slash + 1 - key.p)};
+	return key;
+}
+
 static void draw_transaction(const struct scene *s, struct canvas *c, int y, const struct entry *e)
 {
 	enum { REQUEST = 34, OUTCOME = 12 }; /* columns from the left and from the right */
@@ -34,7 +42,8 @@ static void draw_transaction(const struct scene *s, struct canvas *c, int y, con
 	x = canvas_printf(c, REQUEST, y, STYLE_NORMAL, "if mod = %lld then %s ",
 			  (long long)txn->compares->number,
 			  txn->success->kind == REQ_PUT ? "put" : "delete");
-	draw_bytes(c, x, y, end - x - 1, STYLE_NORMAL, txn->compares->range.key, true);
+	draw_bytes(c, x, y, end - x - 1, STYLE_NORMAL,
+		   tail_of(txn->compares->range.key, end - x - 1), false);
 	if (!made)
 		canvas_puts(c, end, y, STYLE_UNCOMMITTED, "not applied");
 	else if (made->after > made->before)

@@ -498,6 +498,17 @@ bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r)
 	return true;
 }
 
+int why_rows(const struct scene *s, struct canvas *c, int columns)
+{
+	struct buf why = {0};
+
+	put_explanation(s, &why);
+	int n = explanation_rows(c, &why, columns);
+
+	buf_free(&why);
+	return n;
+}
+
 void draw_why(const struct scene *s, struct canvas *c, struct rect r)
 {
 	struct buf why = {0};

@@ -46,7 +46,7 @@ static void draw_members_title(const struct scene *s, struct canvas *c, const st
 		put_configuration(&b, s->w);
 		put_links(&b, s->w);
 		if (s->kube && !s->v->unfolded && (up == voters || r->w >= 100))
-			buf_puts(&b, ", writes only");
+			buf_puts(&b, ", folded");
 	}
 	draw_title(s, c, &members_pane, r->x, r->w, buf_str(&b), right);
 	buf_free(&b);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "kube/api.h"
+#include "kube/view.h"
 #include "check/check.h"
 #include "sim/sim.h"
 #include "scene/pane.h"
@@ -15,6 +16,27 @@ static void put_welcome(struct buf *b)
 		    "? help has all keys   q quit");
 }
 
+/* Says what stands still because no running replica of a program leads.  False: one does. */
+static bool put_vacancy(const struct world *w, struct buf *b, const char *program,
+			const char *effect)
+{
+	struct kube_actor_view a;
+	bool waits = false;
+
+	for (size_t i = 0; kube_actor_at(w, i, &a); i++) {
+		if (!strstr(a.name, program) || a.condition != KUBE_RUNS)
+			continue;
+		if (a.leads)
+			return false;
+		waits = true;
+	}
+	buf_printf(b, "No %s leads, so %s. %s", program, effect,
+		   waits
+		       ? "One takes the Lease when it has seen no change of it for 15 s: `wait 20`."
+		       : "None runs: see `show kube`.");
+	return true;
+}
+
 static void put_nothing(const struct scene *s, struct buf *b)
 {
 	const struct world *w = s->w;
@@ -23,6 +45,10 @@ static void put_nothing(const struct scene *s, struct buf *b)
 	for (unsigned i = w->nmembers; i > 0; i--)
 		if (world_member(w, i)->condition == MEMBER_PAUSED)
 			still = i;
+	if (kube_is_on(w) && sim_has_leader(w) &&
+	    (put_vacancy(w, b, "controller-manager", "nobody creates or replaces Pods") ||
+	     put_vacancy(w, b, "scheduler", "new Pods stay Pending")))
+		return;
 	if (kube_is_on(w) && !sim_quiet(w)) {
 		buf_puts(b, "Kubernetes has work to do, but time stands still. `wait 3` lets three "
 			    "seconds pass; SPACE goes on to the next instant.");

@@ -6,6 +6,8 @@
 
 /* Why the last command failed, in the lowest rows of r; nothing if it did not. */
 void draw_why(const struct scene *s, struct canvas *c, struct rect r);
+/* How many rows that needs. */
+int why_rows(const struct scene *s, struct canvas *c, int columns);
 /* A reply that the client's pane has too few rows for, under a rule in the lowest rows of r.
  * False: there is none. */
 bool draw_long_reply(const struct scene *s, struct canvas *c, struct rect r);

@@ -23,7 +23,6 @@ static void put_finds(struct buf *out, const char *unit, struct finds f)
 		buf_puts(out, "not found");
 	if (f.count > 1)
 		buf_printf(out, " and %" PRIu64 " more", f.count - 1);
-	buf_putc(out, '\n');
 }
 
 static bool carries(const struct request *r, struct bytes text)
@@ -63,22 +62,23 @@ static void search_wal(struct buf *out, const struct wal *wal, struct bytes text
 	}
 	put_finds(out, "entry", f);
 	if (wal->base)
-		buf_printf(out,
-			   "older WAL     not simulated; real files may keep entries up to %" PRIu64
-			   "\n",
-			   wal->base->index);
+		buf_printf(out, " (entries up to %" PRIu64 " not searched)", wal->base->index);
 }
 
-void copies_put(struct buf *out, const struct world *w, const struct member *m, struct bytes text)
+void copies_put(struct buf *out, const struct world *w, struct bytes text)
 {
-	buf_printf(out, "store of S%u   ", m->number);
-	search_store(out, &m->store, text);
-	buf_printf(out, "WAL of S%u     ", m->number);
-	search_wal(out, &m->wal, text);
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		buf_printf(out, "S%-10u store: ", i);
+		search_store(out, &world_member(w, i)->store, text);
+		buf_puts(out, "   WAL: ");
+		search_wal(out, &world_member(w, i)->wal, text);
+		buf_putc(out, '\n');
+	}
 	for (size_t i = 0; i < w->files.n; i++) {
-		buf_printf(out, "%-13s ", w->files.v[i].name);
+		buf_printf(out, "%-11s store: ", w->files.v[i].name);
 		search_store(out, &w->files.v[i].image->store, text);
+		buf_putc(out, '\n');
 	}
 	buf_puts(out,
-		 "free pages    not simulated; real ones keep old values until they are reused\n");
+		 "free pages  not simulated; real ones keep old values until they are reused\n");
 }

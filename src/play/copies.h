@@ -4,7 +4,7 @@
 
 #include "sim/world.h"
 
-/* A line each for the member's store, its WAL and its free pages, and for each snapshot file. */
-void copies_put(struct buf *out, const struct world *w, const struct member *m, struct bytes text);
+/* A line for each member and each snapshot file, and what could not be searched. */
+void copies_put(struct buf *out, const struct world *w, struct bytes text);
 
 #endif

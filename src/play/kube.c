@@ -154,11 +154,11 @@ bool kube_may_wait(struct shell *s, struct job *j, int64_t ms)
 	int64_t a_minute = FOR_ELECTIONS + FOR_A_SERVER * (int64_t)s->w->cfg.kube_apiservers;
 	struct kube_node_view node;
 
-	if (!kube_is_on(s->w))
+	if (!kube_is_on(s->w) || !kube_requests_left(s->w))
 		return true;
 	for (size_t i = 0; kube_node_at(s->w, i, &node); i++)
 		a_minute += FOR_A_NODE;
-	int64_t minutes = kube_requests_left(s->w) / a_minute;
+	int64_t minutes = kube_requests_left(s->w) / a_minute + 1;
 
 	if (ms <= minutes * MINUTE_MS)
 		return true;
@@ -167,6 +167,14 @@ bool kube_may_wait(struct shell *s, struct job *j, int64_t ms)
 		     "h%" PRId64 "m more: wait less, or begin with new",
 		     minutes / 60, minutes % 60);
 	return false;
+}
+
+void kube_warn_of_limit(struct shell *s)
+{
+	if (kube_is_on(s->w) && !kube_requests_left(s->w))
+		buf_puts(command_out(s),
+			 "Warning: Kubernetes has made all the requests that memory allows, and "
+			 "has exited: show writes lists them, new begins again\n");
 }
 
 /* ---- faults ---- */

@@ -14,6 +14,8 @@ void kube_strike_targets(struct shell *s, const struct parsed *p, enum kube_faul
 
 /* May so much more time pass?  False: the job has failed. */
 bool kube_may_wait(struct shell *s, struct job *j, int64_t ms);
+/* Says so if the control plane has ended at its limit. */
+void kube_warn_of_limit(struct shell *s);
 
 /* `show writes`, from a revision on; with `fold` without heartbeats, elections and Events. */
 void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold, bool json);

@@ -8,16 +8,22 @@
 #include "machinery/audit.h"
 #include "object/object.h"
 
-/* A key is one word of the line, whatever bytes it has. */
-static void put_word(struct buf *out, struct bytes word)
+/* Escapes all bytes but the printable ones from `lowest` on. */
+static void put_escaped(struct buf *out, struct bytes word, unsigned char lowest)
 {
 	for (size_t i = 0; i < word.n; i++) {
 		unsigned char c = (unsigned char)word.p[i];
-		if (c > ' ' && c < 0x7f && c != '\\')
+		if (c >= lowest && c < 0x7f && c != '\\')
 			buf_putc(out, (char)c);
 		else
 			buf_printf(out, "\\x%02x", c);
 	}
+}
+
+/* A key is one word of the line, whatever bytes it has. */
+static void put_word(struct buf *out, struct bytes word)
+{
+	put_escaped(out, word, '!');
 }
 
 static const char *writer_of(const struct audit_write *write)
@@ -34,7 +40,9 @@ static void put_write(struct buf *out, const struct audit_write *write, const st
 {
 	buf_printf(out, "%" PRId64 " ", row->main);
 	put_word(out, row_key(row));
-	buf_printf(out, " %s %s\n", writer_of(write), change_of(row));
+	buf_putc(out, ' ');
+	put_escaped(out, bytes_of(writer_of(write)), ' ');
+	buf_printf(out, " %s\n", change_of(row));
 }
 
 static void put_write_json(struct buf *out, const struct audit_write *write, const struct row *row)
@@ -91,6 +99,8 @@ static void put_actor(struct buf *out, const struct kube_actor_view *a)
 	buf_printf(out, "%*s%-*s %s", indent, "", 29 - indent, a->name, conditions[a->condition]);
 	if (a->exit)
 		buf_printf(out, ": %s", a->exit);
+	else if (a->leaving)
+		buf_puts(out, ", about to end");
 	else if (a->elects && a->condition != KUBE_DOWN)
 		buf_puts(out, a->leads ? ", believes that it leads" : ", waits for the Lease");
 	else if (a->watches_of_etcd)

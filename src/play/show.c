@@ -256,7 +256,7 @@ static void show_copies(struct shell *s, struct job *j, const struct parsed *p)
 	if (p->args.n < 2 || !p->args.v[1].n)
 		command_fail(s, j, STATUS_BAD_ARGS, "usage: show copies <text>");
 	else
-		copies_put(command_out(s), s->w, shown_member(s), p->args.v[1]);
+		copies_put(command_out(s), s->w, p->args.v[1]);
 }
 
 static void run_show(struct shell *s, struct job *j, const struct parsed *p)

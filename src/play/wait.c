@@ -5,7 +5,7 @@
 
 static void reached(struct shell *s, struct job *j)
 {
-	(void)s;
+	kube_warn_of_limit(s);
 	command_end(j);
 }
 

@@ -29,6 +29,8 @@ enum {
 	RUNNING,
 	LEADING,
 	KUBE_EVENTS,
+	WATCHES,
+	COMPACTED,
 	COLUMNS
 };
 
@@ -41,7 +43,8 @@ static const char *const column_names[COLUMNS] = {
     "w2 events",  "S3 revision",
     "Pods",	  "Pods with a node",
     "containers", "leading programs",
-    "Events",
+    "Events",	  "watches of etcd",
+    "compacted",
 };
 
 struct line {
@@ -143,6 +146,10 @@ static int count_in_kubernetes(const struct world *w, int column)
 	if (column == PODS || column == BOUND)
 		return count_objects(w, "/registry/pods/", "/registry/pods0",
 				     column == PODS ? "kind" : "spec.nodeName");
+	if (column == COMPACTED)
+		return (int)world_member(w, 1)->store.compact_rev;
+	for (size_t i = 0; column == WATCHES && i < w->watches.n; i++)
+		n += !w->watches.v[i].gone;
 	if (column == KUBE_EVENTS)
 		return count_objects(w, "/registry/events/", "/registry/events0", "kind");
 	for (size_t i = 0; column == LEADING && kube_actor_at(w, i, &actor); i++)
@@ -244,11 +251,11 @@ DEMO(21, a_checkpoint_shortens_what_a_new_leader_gives)
 DEMO(22, a_restore_goes_back_to_the_backup)
 DEMO(23, restarted_programs_finish_what_was_begun)
 DEMO(24, a_silent_node_runs_a_fourth_container)
-DEMO(25, watches_and_compaction_unseat_no_leader)
+DEMO(25, the_api_server_compacts_between_30_and_75)
 DEMO(26, events_expire_and_their_pod_stays)
 DEMO(27, encryption_needs_a_new_revision)
 DEMO(28, a_pod_stays_until_the_alarm_ends)
-DEMO(29, a_hundred_informers_survive_their_server)
+DEMO(29, a_hundred_informers_need_15_watches_of_etcd)
 
 int main(void)
 {
@@ -277,11 +284,11 @@ int main(void)
 	    cmocka_unit_test(a_restore_goes_back_to_the_backup),
 	    cmocka_unit_test(restarted_programs_finish_what_was_begun),
 	    cmocka_unit_test(a_silent_node_runs_a_fourth_container),
-	    cmocka_unit_test(watches_and_compaction_unseat_no_leader),
+	    cmocka_unit_test(the_api_server_compacts_between_30_and_75),
 	    cmocka_unit_test(events_expire_and_their_pod_stays),
 	    cmocka_unit_test(encryption_needs_a_new_revision),
 	    cmocka_unit_test(a_pod_stays_until_the_alarm_ends),
-	    cmocka_unit_test(a_hundred_informers_survive_their_server),
+	    cmocka_unit_test(a_hundred_informers_need_15_watches_of_etcd),
 	};
 	return cmocka_run_group_tests(tests, read_table, NULL);
 }

@@ -227,8 +227,8 @@ static void all_actors_exit_at_the_limit_of_requests(void **state)
 	struct rig *r = *state;
 
 	kube_enter(r->s->w)->requests = KUBE_REQUESTS_MAX - 10;
-	assert_non_null(strstr(say(r->s, "wait 60"), "stay in memory"));
-	say(r->s, "kubectl wait --for=delete configmap/conf --timeout=20s");
+	assert_non_null(strstr(say(r->s, "wait 120"), "stay in memory"));
+	assert_non_null(strstr(say(r->s, "wait 20"), "has exited"));
 	assert_null(strstr(say(r->s, "show kube"), "running"));
 	assert_non_null(strstr(say(r->s, "restart apiserver-1"), "begin with new"));
 }

@@ -1,7 +1,7 @@
 /* Why kubectl has failed: what the API server's answer means in terms of etcd. */
 #include "play/why/kubectl.h"
 
-#define OUTCOME "A write may still happen: read before you try again."
+#define OUTCOME "If it was a write, it may still happen."
 
 /* The first row whose text stands in the error counts. */
 static const struct {
