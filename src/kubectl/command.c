@@ -228,9 +228,7 @@ static void begin(struct kubectl *k)
 	const struct verb *verb = line.verb;
 
 	keep_line(k, &line);
-	if (!verb->flags)
-		verb->begin(k);
-	else if (flags_list_has(real_words(verb), line.unknown))
+	if (flags_list_has(real_words(verb), line.unknown))
 		kubectl_lacks(k, kubectl_quote(k, word));
 	else if (*word && !verb->begin && (verb == &root || !line.err.n))
 		refuse_verb(k, word);

@@ -131,7 +131,7 @@ static size_t flags_of(const struct verb *verb, struct flag_row rows[N_FLAGS])
 {
 	size_t n = 0;
 
-	for (const struct flag_row *f = table; verb->flags && f < table + N_FLAGS; f++) {
+	for (const struct flag_row *f = table; f < table + N_FLAGS; f++) {
 		if (!flags_list_has(verb->flags, bytes_of(f->name)) &&
 		    !flags_list_has(GLOBAL_FLAGS, bytes_of(f->name)))
 			continue;

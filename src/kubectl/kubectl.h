@@ -28,8 +28,7 @@ struct verb {
 	const char *name;    /* "create deployment" */
 	const char *usage;   /* what follows the name */
 	const char *summary; /* NULL: it only groups other verbs */
-	const char *
-	    flags; /* their names, with blanks between; NAME! is required.  NULL: `begin` only refuses */
+	const char *flags;   /* their names, with blanks between; NAME! is required */
 	const char *manager; /* for managedFields */
 	const char *done;    /* "created" */
 	bool typed;	     /* it works on the structs of Go, whose order its JSON has */

@@ -8,7 +8,6 @@ Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
 without := src/inspect/% src/browse/% src/ui/open_screen.c src/serve/% $(addprefix src/rpc/,message.c method.c status.c streams.c) \
-	src/describe/% src/printers/go_% $(addprefix src/kubectl/,create/role.c create/policy.c create/ingress.c read/events.c) \
 	src/line/% src/ui/curses% src/ui/ui.c src/repl/% src/explore/% src/base/os/replace.c src/session/ready_page.c src/datadir/database.c
 src     := $(filter-out $(without) src/web/unpack/%,$(sort $(wildcard src/*/*.c src/*/*/*.c))) src/commands.c
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
@@ -30,7 +29,8 @@ $(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/web/,page.h
 
 $(B)/etcdscope.wasm: $(objects) src/web/web.h src/web/Makefile
 	$(call say,LD,$@)
-	$(Q)$(EMCC) $(CFLAGS) --no-entry -sSTANDALONE_WASM -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=1MB \
+	$(Q)$(EMCC) $(CFLAGS) --no-entry -sSTANDALONE_WASM -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=1MB -sINLINING_LIMIT \
+		-sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=0,-Oz \
 		-sEXPORTED_FUNCTIONS=$(exported) -o $@ $(objects)
 
 $(B)/unpack.wasm: src/web/unpack/unpack.c $(B)/libraries/ready

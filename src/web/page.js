@@ -295,17 +295,12 @@ function gunzip(base64) {
   return new Response(stream.readable).arrayBuffer();
 }
 
-// The program lies in the page packed with LZMA, as digits of base 91 (build.js).
+// The program lies in the page packed with LZMA, as digits of base 93 (build.js).
 async function unpack() {
   const unpacker = (await startEngine(await gunzip($("unpacker").textContent), () => {})).calls;
-  const digits = new TextEncoder().encode($("program").textContent), size = Number($("program").dataset.size);
-  const n = (digits.length * 13) >> 4, packed = unpacker.malloc(n), bytes = new Uint8Array(unpacker.memory.buffer, packed, n);
-  const digit = (i) => digits[i] - (digits[i] < 60 ? 35 : 36);
-  for (let i = 0, to = 0, bits = 0, count = 0; i < digits.length; i += 2) {
-    bits |= (digit(i) * 91 + digit(i + 1)) << count;
-    for (count += 13; count >= 8; count -= 8, bits >>= 8) bytes[to++] = bits;
-  }
-  const program = unpacker.unpack(packed, n, size);
+  const digits = $("program").textContent, size = Number($("program").dataset.size), at = unpacker.malloc(digits.length);
+  new TextEncoder().encodeInto(digits, new Uint8Array(unpacker.memory.buffer, at, digits.length));
+  const program = unpacker.unpack(at, digits.length, size);
   if (!program) throw new Error("the file is damaged. Ask for another copy.");
   return new Uint8Array(unpacker.memory.buffer, program, size);
 }
