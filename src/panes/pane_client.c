@@ -49,45 +49,72 @@ static bool is_error(const struct scene *s)
 
 /* ---- the numbers ---- */
 
-/* Of an open request: what holds so far, and how long it has waited.  Without a request: what the
- * step has brought, and how long it took. */
+struct numbers {
+	int64_t rev, rev_before;
+	uint64_t log, log_before, term;
+	bool has_log;	 /* false: the call is too old */
+	bool has_growth; /* the differences are known, and are the call's own */
+};
+
+/* What the step has brought. */
+static struct numbers numbers_of_step(const struct scene *s, const struct member *m)
+{
+	return (struct numbers){.rev = m->store.current_rev,
+				.rev_before = s->mark.rev,
+				.log = member_last(m),
+				.log_before = s->mark.log,
+				.term = member_term(m),
+				.has_log = true,
+				.has_growth = true};
+}
+
+/* What the reply saw; while the call is open, what holds so far. */
+static struct numbers numbers_of_call(const struct scene *s, const struct member *m,
+				      const struct call *c)
+{
+	const struct asked *known = recent_call(player_recent(s->p), c->id);
+	struct asked asked = known ? *known : (struct asked){0};
+	struct numbers n = numbers_of_step(s, m);
+
+	n.rev_before = c->arrived || c->state == CALL_DONE ? c->rev_before : n.rev;
+	if (c->state == CALL_DONE) {
+		const struct response *r = c->response;
+		n.rev = !r->error && r->header.revision ? r->header.revision : n.rev_before;
+		n.log = asked.log_after;
+		n.has_log = known != NULL;
+		n.term = c->term ? c->term : n.term;
+	}
+	n.log_before = c->arrived ? asked.log_before : n.log;
+	/* Behind an election the log has grown by the new leader's entry, which is not the call's. */
+	const struct entry *last = member_entry(m, n.log);
+	bool elected = n.log > n.log_before && last && last->type == ENTRY_NORMAL && !last->payload;
+	n.has_growth = n.log_before && !elected;
+	return n;
+}
+
+/* c NULL: of the step.  time: also how long it has taken. */
 static void put_numbers(const struct scene *s, struct buf *out, const struct call *c, bool time)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
-	int64_t rev = m->store.current_rev, rev0 = s->mark.rev,
-		began = c ? c->start_ms : s->mark.ms;
-	uint64_t log = member_last(m), log0 = s->mark.log, term = member_term(m);
-	bool done = c && c->state == CALL_DONE;
+	struct numbers n = c ? numbers_of_call(s, m, c) : numbers_of_step(s, m);
+	int64_t began = c ? c->start_ms : s->mark.ms;
 
 	if (s->v->asks) {
 		buf_puts(out, "rev ?  log ?  term ?");
 		return;
 	}
-	const struct asked *asked = c ? recent_call(player_recent(s->p), c->id) : NULL;
-	if (c) {
-		rev0 = c->arrived || done ? c->rev_before : rev;
-		log0 = asked ? asked->log_before : log;
-	}
-	if (done) {
-		const struct response *r = c->response;
-		rev = !r->error && r->header.revision ? r->header.revision : rev0;
-		log = asked && asked->log_after ? asked->log_after : log;
-		term = c->term ? c->term : term;
-	}
-	/* Behind an election the log has grown by the new leader's entry, which is not the request's. */
-	const struct entry *last = member_entry(m, log);
-	bool elected = log > log0 && last && last->type == ENTRY_NORMAL && !last->payload;
-	if (c && (elected || (c->arrived && !asked)))
-		buf_printf(out, "rev %lld  log %llu  term %llu", (long long)rev,
-			   (unsigned long long)log, (unsigned long long)term);
-	else
-		buf_printf(out, "rev %lld (%+lld)  log %llu (%+lld)  term %llu", (long long)rev,
-			   (long long)(rev - rev0), (unsigned long long)log,
-			   (long long)(log - log0), (unsigned long long)term);
+	buf_printf(out, "rev %lld", (long long)n.rev);
+	if (n.has_growth)
+		buf_printf(out, " (%+lld)", (long long)(n.rev - n.rev_before));
+	if (n.has_log)
+		buf_printf(out, "  log %llu", (unsigned long long)n.log);
+	if (n.has_growth)
+		buf_printf(out, " (%+lld)", (long long)(n.log - n.log_before));
+	buf_printf(out, "  term %llu", (unsigned long long)n.term);
 	if (!time)
 		return;
 	buf_puts(out, "  ");
-	put_seconds(out, (done ? c->end_ms : s->w->now_ms) - began);
+	put_seconds(out, (c && c->state == CALL_DONE ? c->end_ms : s->w->now_ms) - began);
 }
 
 /* ---- the rows ---- */
@@ -227,6 +254,26 @@ static size_t telling_row(const row_list *rows)
 	return last;
 }
 
+/* The keys of a hint would be typed into an open command line. */
+static const char *leave_line(const struct scene *s)
+{
+	return s->v->typing ? "ESC " : "";
+}
+
+/* Says how many lines are out of sight, and the keys that show them. */
+static void draw_more(const struct scene *s, struct canvas *c, struct rect at, size_t n, bool brief)
+{
+	const char *esc = leave_line(s);
+
+	if (player_output(s->p).n > reply_bytes_in_sight(s))
+		canvas_printf(c, at.x, at.y, STYLE_HINT, "… much more (%s1 z)", esc);
+	else if (brief)
+		canvas_printf(c, at.x, at.y, STYLE_HINT, "… %zu more (%s1 z)", n, esc);
+	else
+		canvas_printf(c, at.x, at.y, STYLE_HINT, "… %zu more lines: %s%s↓", n, esc,
+			      s->v->focus == PANE_CLIENT ? "" : "1, then ");
+}
+
 /* Draws the reply in r; what does not fit is counted in the last row.  Where there is only one row,
  * a short reply is joined in it.  Returns the rows used. */
 static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, const char *text)
@@ -247,17 +294,13 @@ static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, co
 		size_t left = rows.n - top - y;
 		if (more && h == 1 && left <= JOINED_MAX && draw_joined(c, at, &rows, top + y))
 			continue;
-		int hint = more && h == 1 ? HINT : 0;
+		int hint = more && h == 1 ? HINT + (int)strlen(leave_line(s)) : 0;
 		size_t row = hint && !focused ? telling_row(&rows) : top + y;
 		if (!more || h == 1)
 			at.x = 1 + draw_bytes(c, r.x, at.y, r.w - hint, STYLE_NORMAL, rows.v[row],
 					      false);
-		if (more && player_output(s->p).n > reply_bytes_in_sight(s))
-			canvas_puts(c, at.x, at.y, STYLE_HINT, "… much more (1 z)");
-		else if (more)
-			canvas_printf(c, at.x, at.y, STYLE_HINT,
-				      h == 1 ? "… %zu more (1 z)" : "… %zu more lines: 1, then ↓",
-				      left - (h == 1));
+		if (more)
+			draw_more(s, c, at, left - (h == 1), h == 1);
 	}
 	vec_free(&rows);
 	return y > 0 ? (int)y : s->call != NULL;

@@ -16,22 +16,26 @@ const struct asked *recent_call(const struct recent *r, uint64_t id)
 	return NULL;
 }
 
-static void asks(struct recent *r, const struct trace_record *t)
+/* The call of a request's or reply's record; a new one takes the place of the oldest. */
+static struct asked *call_of(struct recent *r, const struct trace_record *t)
 {
-	if (recent_call(r, t->b)) /* another try */
-		return;
+	const struct asked *known = recent_call(r, t->b);
+
+	if (known)
+		return &r->asked[known - r->asked];
 	if (t->b > r->highest_call)
 		r->highest_call = t->b;
-	r->asked[r->nasked++ % RECENT_REQUESTS] =
-	    (struct asked){.id = t->b, .number = t->a, .log_before = t->d};
+	struct asked *a = &r->asked[r->nasked++ % RECENT_REQUESTS];
+	*a = (struct asked){.id = t->b, .number = t->a};
+	return a;
 }
 
-static void replied(struct recent *r, const struct trace_record *t)
+static void asks(struct recent *r, const struct trace_record *t)
 {
-	const struct asked *a = recent_call(r, t->b);
+	struct asked *a = call_of(r, t);
 
-	if (a)
-		r->asked[a - r->asked].log_after = t->d;
+	if (!a->log_before) /* else it is another try */
+		a->log_before = t->d;
 }
 
 static uint64_t request_number(const struct recent *r, const struct entry *e)
@@ -139,7 +143,7 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 		else if (next->kind == TRACE_REQUEST)
 			asks(r, next);
 		else if (next->kind == TRACE_REPLY)
-			replied(r, next);
+			call_of(r, next)->log_after = next->d;
 		else if (next->kind == TRACE_APPLY)
 			applied(r, t->heap, next);
 		else if (next->kind == TRACE_WATCH)

@@ -32,10 +32,10 @@ struct recent_watcher {
 	int64_t moved_ms;
 };
 
-/* A call that has reached a member. */
+/* A call that has reached a member, or has ended. */
 struct asked {
 	uint64_t id, number;
-	/* The end of the leader's log at its first arrival, and at its reply (0: none yet). */
+	/* The end of the leader's log at its first arrival, and at its reply (0: not seen). */
 	uint64_t log_before, log_after;
 };
 
@@ -54,7 +54,7 @@ struct recent {
 
 /* NULL: no member has applied it yet, or more than RECENT_ENTRIES have come since. */
 const struct made *recent_entry(const struct recent *r, uint64_t index);
-/* NULL: it has reached no member, or more than RECENT_REQUESTS have come since. */
+/* NULL: it is still on its way, or more than RECENT_REQUESTS have come since. */
 const struct asked *recent_call(const struct recent *r, uint64_t id);
 /* All zeros for one that began before all that is known. */
 struct recent_watcher recent_watcher(const struct recent *r, uint32_t number);
