@@ -181,8 +181,9 @@ update: all
 	@tests/tools/readme-picture.sh $(B)/etcdscope >$(B)/page && { cmp -s $(B)/page README.md || cp $(B)/page README.md; }
 	git --no-pager diff --stat -- demos tests README.md
 
+all_sources = $(all_c) $(headers) $(wildcard tests/*/*.h) $(fuzzers)
 format:
-	clang-format -i $(all_c) $(headers) $(wildcard tests/*/*.h) $(fuzzers)
+	clang-format -i $(all_sources)
 
 gdb: all
 	gdb -x tests/tools/etcdscope.gdb --args $(B)/etcdscope $(ARGS)
@@ -197,7 +198,7 @@ help:
 #: make update             records demos, scripts and the README's picture again
 #: make asan               the tests with address and undefined-behaviour checks
 #: make mutants [N=NUMBER] changes one rule of Raft at a time: a test must notice each
-#: make lint               compilers, static analysis, manual pages, layers
+#: make lint               compilers, static analysis, manual pages, layers, format
 #: make layers circles     includes that do not go down; files of a folder that call each other in a circle
 #: make format             clang-format over all sources
 #: make bench              times, one `metric value unit` a line;  make bench-count: instructions
@@ -225,7 +226,7 @@ help:
 
 asan_flags = CFLAGS='-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=undefined'
 
-.PHONY: asan lint layers circles check-headers static
+.PHONY: asan lint layers circles formatted check-headers static
 asan:
 	@.ci/deps check
 	$(Q)$(MAKE) -k $(jobs) B=build/asan $(asan_flags) tests || true
@@ -254,7 +255,12 @@ $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 circles: $(call obj,$(src))
 	@sh tests/tools/circles.sh $^
 
-static: layers circles $(tidy)
+# Each release of clang-format breaks some lines otherwise.
+formatted:
+	$(Q)if clang-format --version | grep -q ' 14\.'; then clang-format --dry-run -Werror $(all_sources); \
+		else echo 'the format is not checked: that needs clang-format 14'; fi
+
+static: layers circles formatted $(tidy)
 	$(Q)mandoc -Tlint -W warning $(man)
 lint:
 	@.ci/deps lint

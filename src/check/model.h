@@ -70,9 +70,8 @@ struct model {
 	struct key_list keys;		/* every key ever seen */
 	VEC(struct model_lease) leases; /* by id */
 	VEC(struct model_ended) ended;	/* the latest few */
-	VEC(int64_t)
-	lossy; /* revisions with tombstones that were compacted and their tombstones
-		* dropped, ascending */
+	/* revisions with tombstones that were compacted and their tombstones * dropped, ascending */
+	VEC(int64_t) lossy;
 	/* users and roles: the server's own code, as they decide what is refused */
 	struct auth auth;
 	VEC(uint64_t) full; /* ids of the members whose NOSPACE alarm is on */

@@ -61,8 +61,8 @@ struct job {
 	int64_t login_ms;    /* the same of a login: --dial-timeout */
 	int64_t deadline_ms; /* the command's own: see lease keep-alive */
 	const char *client;  /* NULL: kube-apiserver */
-	struct bytes
-	    text; /* as typed; it lasts only while the command begins, unless that keeps it */
+	/* as typed; it lasts only while the command begins, unless that keeps it */
+	struct bytes text;
 	const char *label; /* the beginning of the text, once a call was made (labels.h) */
 	enum print_format format;
 	struct bytes user;	    /* who has logged in; n == 0: nobody */

@@ -66,8 +66,8 @@ struct shell {
 	const char *format; /* -w of the program: "simple", "json", "fields", "table" */
 	struct buf out;	    /* what the command under way has printed so far */
 	struct job *fg;	    /* the command under way; NULL: none */
-	QUEUE(struct job *)
-	bg; /* requests left pending (`&`, stepping, a limit), oldest first; owned */
+	/* requests left pending (`&`, stepping, a limit), oldest first; owned */
+	QUEUE(struct job *) bg;
 	struct sleepers sleepers; /* what they wait for */
 	uint64_t turns;		  /* jobs that have gone there */
 	bool settling;	       /* the command has its reply; the instant is being run to its end */
@@ -89,8 +89,8 @@ struct shell {
 	bool violated;		  /* a rule was broken; the shell has stopped there once */
 	/* Events since the clock moved or the command began; so many may there be. */
 	uint64_t instant_events, instant_bound;
-	uint16_t
-	    ends_told; /* members that have stopped by themselves, as bits, as far as it was said */
+	/* members that have stopped by themselves, as bits, as far as it was said */
+	uint16_t ends_told;
 	struct scratch *scratch; /* owned, not part of the state */
 };
 

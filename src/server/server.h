@@ -279,8 +279,8 @@ struct member {
 	VEC(const struct entry *) to_apply; /* from apply_head on */
 	size_t apply_head;
 	const struct snapshot *install; /* written, its store not yet in place; NULL: none */
-	VEC(struct message)
-	snapshots; /* MsgSnap that wait until all that is committed has been applied */
+	/* MsgSnap that wait until all that is committed has been applied */
+	VEC(struct message) snapshots;
 	VEC(struct snapshot_report) reports; /* snapshots under way to others */
 	int64_t compact_pause_ms;	     /* the log is not compacted before */
 	int64_t elected_ms; /* when it was last elected itself; INT64_MIN: it was not */

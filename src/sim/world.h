@@ -116,8 +116,8 @@ struct watch_client {
 	const char *client;
 	const char *name; /* watcher --name; NULL: none */
 	bool informer;
-	bool
-	    outside; /* a real client's: it stays at a member without a leader; nothing prints it */
+	/* a real client's: it stays at a member without a leader; nothing prints it */
+	bool outside;
 	uint32_t actor; /* whose it is; 0: no actor's */
 	bool gone;	/* unwatched: keeps its number */
 	struct key_range range;
@@ -154,8 +154,8 @@ struct watch_client {
 	bool waits_for_leader; /* its member has started again and has no leader yet, or is a
 				  learner */
 	bool told_created;     /* its client has been told that it exists */
-	VEC(const struct event *)
-	parts;			       /* of a response whose last fragment is still to come */
+	/* of a response whose last fragment is still to come */
+	VEC(const struct event *) parts;
 	VEC(const struct row *) cache; /* informer: existing objects in order of key */
 };
 
@@ -252,9 +252,8 @@ struct world {
 	size_t news_heard;		      /* so much of it the actors have been told */
 	struct work_list work; /* local work due now, oldest first, from work_head on */
 	size_t work_head;
-	QUEUE(struct work)
-	later;			/* work that takes time: due at a later instant; by time, then in
-				   order of causing */
+	/* work that takes time: due at a later instant; by time, then in order of causing */
+	QUEUE(struct work) later;
 	struct work_list aside; /* work of members that stand still, in order of causing */
 	VEC(struct flight) net; /* messages in order of arrival, from net_head on */
 	size_t net_head;

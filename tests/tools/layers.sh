@@ -57,6 +57,12 @@ BEGIN {
 FNR == 1 {
 	n = split(FILENAME, part, "/")
 	folder = n >= 3 ? part[2] : "main"
+	dir = FILENAME
+	sub(/[^\/]*$/, "", dir)
+	if (++files[dir] == 33) {
+		print dir ": more than 32 files: give some of them a folder inside it"
+		bad = 1
+	}
 	if (folder != "main" && !(folder in below)) {
 		print FILENAME ": no folder of the design is called " folder
 		bad = 1
@@ -89,7 +95,7 @@ FNR == 1 {
 /^[ \t]*#[ \t]*include[ \t]*<(nghttp2|openssl|netinet|sys\/socket|sys\/epoll)/ && folder != "serve" {
 	wrong("sockets, nghttp2 and OpenSSL belong to serve/ alone")
 }
-/strn?cmp\([a-z]+(->|\.)row->name/ && folder != "kubectl" {
+/(strn?cmp|strstr|bytes_is|bytes_starts)\(.*row->name\)?, (BYTES\()?("|name\))/ && folder != "kubectl" {
 	wrong("compare the row, or give it a member")
 }
 /cfg(\.|->)(view|patience_s|stepping|history)/ && folder ~ /^(server|sim|machinery|apiserver|kube)$/ {

@@ -66,8 +66,8 @@ struct connection {
 
 struct stream {
 	struct traffic *traffic;
-	struct connection
-	    *connection; /* NULL: the stream is closed, and waits for stream_release */
+	/* NULL: the stream is closed, and waits for stream_release */
+	struct connection *connection;
 	struct list_link in_connection, in_inbox;
 	int32_t id;
 	const struct rpc_method *method; /* NULL: its headers are not in yet, or name none */
