@@ -47,76 +47,6 @@ static bool is_error(const struct scene *s)
 	return player_shell(s->p)->exit_status != 0 && player_output(s->p).n > 0;
 }
 
-/* ---- the numbers ---- */
-
-struct numbers {
-	int64_t rev, rev_before;
-	uint64_t log, log_before, term;
-	bool has_log;	 /* false: the call is too old */
-	bool has_growth; /* the differences are known, and are the call's own */
-};
-
-/* What the step has brought. */
-static struct numbers numbers_of_step(const struct scene *s, const struct member *m)
-{
-	return (struct numbers){.rev = m->store.current_rev,
-				.rev_before = s->mark.rev,
-				.log = member_last(m),
-				.log_before = s->mark.log,
-				.term = member_term(m),
-				.has_log = true,
-				.has_growth = true};
-}
-
-/* What the reply saw; while the call is open, what holds so far. */
-static struct numbers numbers_of_call(const struct scene *s, const struct member *m,
-				      const struct call *c)
-{
-	const struct asked *known = recent_call(player_recent(s->p), c->id);
-	struct asked asked = known ? *known : (struct asked){0};
-	struct numbers n = numbers_of_step(s, m);
-
-	n.rev_before = c->arrived || c->state == CALL_DONE ? c->rev_before : n.rev;
-	if (c->state == CALL_DONE) {
-		const struct response *r = c->response;
-		n.rev = !r->error && r->header.revision ? r->header.revision : n.rev_before;
-		n.log = asked.log_after;
-		n.has_log = known != NULL;
-		n.term = c->term ? c->term : n.term;
-	}
-	n.log_before = c->arrived ? asked.log_before : n.log;
-	/* Behind an election the log has grown by the new leader's entry, which is not the call's. */
-	const struct entry *last = member_entry(m, n.log);
-	bool elected = n.log > n.log_before && last && last->type == ENTRY_NORMAL && !last->payload;
-	n.has_growth = n.log_before && !elected;
-	return n;
-}
-
-/* c NULL: of the step.  time: also how long it has taken. */
-static void put_numbers(const struct scene *s, struct buf *out, const struct call *c, bool time)
-{
-	const struct member *m = world_member(s->w, world_counters_member(s->w));
-	struct numbers n = c ? numbers_of_call(s, m, c) : numbers_of_step(s, m);
-	int64_t began = c ? c->start_ms : s->mark.ms;
-
-	if (s->v->asks) {
-		buf_puts(out, "rev ?  log ?  term ?");
-		return;
-	}
-	buf_printf(out, "rev %lld", (long long)n.rev);
-	if (n.has_growth)
-		buf_printf(out, " (%+lld)", (long long)(n.rev - n.rev_before));
-	if (n.has_log)
-		buf_printf(out, "  log %llu", (unsigned long long)n.log);
-	if (n.has_growth)
-		buf_printf(out, " (%+lld)", (long long)(n.log - n.log_before));
-	buf_printf(out, "  term %llu", (unsigned long long)n.term);
-	if (!time)
-		return;
-	buf_puts(out, "  ");
-	put_seconds(out, (c && c->state == CALL_DONE ? c->end_ms : s->w->now_ms) - began);
-}
-
 /* ---- the rows ---- */
 
 /* Appends a request as its client typed it; returns the command's row. */
@@ -155,6 +85,10 @@ static const struct command_row *put_command(const struct scene *s, struct buf *
 	}
 	if (s->call && !call_is_of_last_command(s, s->call))
 		return put_call_text(s, out, s->call);
+	if (s->kube && player_waited_after(s->p)[0]) { /* actors take time to react */
+		put_as_typed(out, player_waited_after(s->p));
+		buf_puts(out, "; ");
+	}
 	if (s->call || !s->v->clients) /* with real clients it is mostly a `wait` */
 		put_as_typed(out, player_command_text(s->p));
 	return player_command_row(s->p);
@@ -164,6 +98,13 @@ static const struct command_row *put_command(const struct scene *s, struct buf *
 static void put_request(struct buf *out, const struct canvas *c, const struct command_row *row,
 			struct buf *command, int w)
 {
+	const char *text = buf_str(command), *first = strchr(text, '\n'),
+		   *last = strrchr(text, '\n');
+
+	if (row && row->is_program && first && strcmp(last, "\nend") == 0) {
+		buf_printf(out, "%.*s  (with a manifest)", (int)(first - text), text);
+		return;
+	}
 	for (size_t i = 0; i < command->n; i++)
 		if (command->p[i] == '\n')
 			command->p[i] = ' ';
@@ -344,7 +285,7 @@ static void draw_other(const struct scene *s, struct canvas *c, struct rect r, c
 	int end = r.x + r.w - 1, x = canvas_printf(c, r.x + 1, r.y, STYLE_NORMAL, "%llu > ",
 						   (unsigned long long)o->number);
 
-	put_numbers(s, &numbers, o, true);
+	reply_put_numbers(s, &numbers, o, true);
 	if (r.w >= 100)
 		end = canvas_puts_right(c, end, r.y, STYLE_NORMAL, buf_str(&numbers)) - 3;
 	if (o->state == CALL_OPEN)
@@ -390,7 +331,7 @@ void client_reply_line(const struct scene *s, struct buf *out)
 	buf_add(out, buf_str(&b), strcspn(buf_str(&b), "\n"));
 	if (out->n)
 		buf_puts(out, "  ");
-	put_numbers(s, out, s->call, true);
+	reply_put_numbers(s, out, s->call, true);
 	buf_free(&b);
 }
 
@@ -421,7 +362,7 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 		if (k->nasked == 1 && k->at && k->at != k->asked[0])
 			buf_printf(&b, ", served by S%u", k->at);
 	}
-	put_numbers(s, &right, k, r.w >= 100);
+	reply_put_numbers(s, &right, k, r.w >= 100);
 	size_t numbers = right.n;
 	if (is_error(s))
 		buf_printf(&right, "  exit %d",
@@ -495,7 +436,7 @@ static void print(const struct scene *s, struct canvas *c, struct rect r)
 	int y = r.y;
 
 	reply_put_whole(s, &reply);
-	put_numbers(s, &numbers, s->call, true);
+	reply_put_numbers(s, &numbers, s->call, true);
 	put_explanation(s, &why);
 	draw_request(s, c, (struct rect){r.x, y++, r.w, 1});
 	y += draw_reply(s, c, (struct rect){r.x + 3, y, r.w - 4, r.y + r.h - y}, buf_str(&reply));

@@ -19,4 +19,7 @@ size_t reply_bytes_in_sight(const struct scene *s);
 void reply_put(const struct scene *s, struct buf *out);
 void reply_put_whole(const struct scene *s, struct buf *out);
 
+/* Appends the numbers of a call, or (c NULL) of the step.  time: also how long it has taken. */
+void reply_put_numbers(const struct scene *s, struct buf *out, const struct call *c, bool time);
+
 #endif

@@ -450,6 +450,9 @@ static void replies_keep_their_lines(void **state)
 	rig_draw(&r, 80, 24);
 	assert_false(rig_shows(&r, "/b  2"));
 	assert_true(rig_shows(&r, "   /a … 5 more (1 z)\n"));
+	r.v.typing = true;
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "5 more (ESC 1 z)\n"));
 	rig_close(&r);
 }
 

@@ -189,6 +189,23 @@ static void kubernetes_shows_writers_and_what_runs(void **state)
 	rig_close(&r);
 }
 
+static void a_kubernetes_step_shows_its_command(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 16);
+	player_goto(r.p, 1, 0);
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "> kill S2 S3; wait 2.5\n"));
+	rig_close(&r);
+	rig_open_demo(&r, 13);
+	player_goto(r.p, 1, 0);
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "> kubectl apply -f -  (with a manifest)\n"));
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -196,6 +213,7 @@ int main(void)
 	    cmocka_unit_test(the_chosen_key_is_in_sight_under_its_folder),
 	    cmocka_unit_test(large_numbers_stay_whole),
 	    cmocka_unit_test(kubernetes_shows_writers_and_what_runs),
+	    cmocka_unit_test(a_kubernetes_step_shows_its_command),
 	    cmocka_unit_test(the_sheet_has_every_step),
 	    cmocka_unit_test(incidents_are_the_second_shelf),
 	    cmocka_unit_test(words_say_what_is_on_its_way),
