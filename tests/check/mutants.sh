@@ -119,7 +119,7 @@ mutant compaction-keeps-tombstones src/mvcc/compact.c 's/if (row_is_tombstone(r)
 	'Equal Stores'
 mutant revision-without-a-change src/mvcc/txn.c 's/return t->begin_rev + (t->changes.n > 0);/return t->begin_rev + 1;/' \
 	'Revisions Count Transactions,Strict Serializability'
-mutant compare-greater-or-equal src/server/txn.c 's/return order > 0;/return order >= 0;/' \
+mutant compare-greater-or-equal src/api/request.c 's/return order > 0;/return order >= 0;/' \
 	'Revisions Count Transactions,Equal Stores,Strict Serializability'
 mutant previous-of-the-wrong-time src/server/apply.c 's/r->put.prev = p->prev_kv ? old : NULL;/r->put.prev = p->prev_kv ? row : NULL;/' \
 	'Strict Serializability'
