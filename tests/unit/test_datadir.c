@@ -37,6 +37,7 @@ static void begin(struct opened *o, const char *name)
 	snprintf(path, sizeof path, "tests/fixtures/%s.txt", name);
 	assert_int_equal(buf_read_file(&o->about, path), 0);
 	assert_string_equal(buf_str(&why), "");
+	buf_free(&why);
 }
 
 static void end(struct opened *o)
