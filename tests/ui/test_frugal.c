@@ -17,7 +17,7 @@ static int compare(const void *a, const void *b)
 /* Bytes of each step of a demo; returns how many steps there were. */
 static size_t steps_of(int demo, int columns, int rows, size_t *bytes)
 {
-	char number[8];
+	char number[12];
 	const char *const args[] = {"demo", number, NULL};
 	size_t n = 0;
 

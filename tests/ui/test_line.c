@@ -17,7 +17,8 @@
 #include "line/line.h"
 
 /* libedit asks terminfo about its private terminal and keeps the answer for ever. */
-const char *__lsan_default_suppressions(void); /* NOLINT(bugprone-reserved-identifier): its name */
+/* NOLINTNEXTLINE(clang-diagnostic-reserved-identifier): the sanitizer asks for this name */
+const char *__lsan_default_suppressions(void);
 const char *__lsan_default_suppressions(void)
 {
 	return "leak:_nc_setupterm\nleak:libtinfo\n";
