@@ -61,26 +61,29 @@ static const struct command_row *put_call_text(const struct scene *s, struct buf
 	return label->row;
 }
 
-/* Without a password, and without the files that were put into it (paste/attach.c). */
+/* Without a password, a manifest, or the files that were put into it (paste/attach.c). */
 static void put_as_typed(struct buf *out, const char *text)
 {
 	const char *name_end = text + strcspn(text, " "), *rest = name_end;
 
 	while (strncmp(rest, " --block=", 9) == 0 || strncmp(rest, " --file=", 8) == 0)
 		rest += 1 + strcspn(rest + 1, " \n");
-	if (rest == name_end) {
+	bool manifest = strchr(text, '\n') && shell_opens_block(bytes_of(text)) == BLOCK_MANIFEST;
+	if (rest == name_end && !manifest) {
 		buf_put_bytes(out, scope_shown(bytes_of(text)));
 		return;
 	}
 	buf_add(out, text, (size_t)(name_end - text));
 	buf_add(out, rest, strcspn(rest, "\n"));
+	if (rest == name_end)
+		buf_puts(out, "  (with a manifest)");
 }
 
 /* Appends the command that the pane is about; returns its row, which may be NULL. */
 static const struct command_row *put_command(const struct scene *s, struct buf *out)
 {
 	if (s->v->asks) {
-		buf_puts(out, player_next_command(s->p));
+		put_as_typed(out, player_next_command(s->p));
 		return command_row_of(buf_bytes(out));
 	}
 	if (s->call && !call_is_of_last_command(s, s->call))
@@ -98,13 +101,6 @@ static const struct command_row *put_command(const struct scene *s, struct buf *
 static void put_request(struct buf *out, const struct canvas *c, const struct command_row *row,
 			struct buf *command, int w)
 {
-	const char *text = buf_str(command), *first = strchr(text, '\n'),
-		   *last = strrchr(text, '\n');
-
-	if (row && row->is_program && first && strcmp(last, "\nend") == 0) {
-		buf_printf(out, "%.*s  (with a manifest)", (int)(first - text), text);
-		return;
-	}
 	for (size_t i = 0; i < command->n; i++)
 		if (command->p[i] == '\n')
 			command->p[i] = ' ';
