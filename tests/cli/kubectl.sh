@@ -24,21 +24,21 @@ grep '^|.*ZW5kCnwg/wo=' "$dir/recorded.scope"
 
 # A script that is named reads files below the working directory or its own folder, and nothing else.
 program=$(realpath "$ETCDSCOPE")
-mkdir "$dir/work" "$dir/work/linked"
-for copy in out.yaml work/in.yaml work/.hidden.yaml; do cp tests/kubectl/files/conf.yaml "$dir/$copy"; done
-ln -s ../../out.yaml "$dir/work/linked/link.yaml"
-create() (cd "$dir/work" && echo "kubectl create --dry-run=client $1" >script && shift && "$program" run "$@" <script 2>&1)
+mkdir "$dir/course" "$dir/course/linked"
+for copy in out.yaml course/in.yaml course/.hidden.yaml; do cp tests/kubectl/files/conf.yaml "$dir/$copy"; done
+ln -s ../../out.yaml "$dir/course/linked/link.yaml"
+create() (cd "$dir/course" && echo "kubectl create --dry-run=client $1" >script && shift && "$program" run "$@" <script 2>&1)
 create '-f ./in.yaml' script | grep created
 create 'cm a --from-file=in.yaml' script | grep created
-create "-f $dir/work/in.yaml" script | grep created
-(cd "$dir/work/linked" && "$program" run ../script) | grep created
+create "-f $dir/course/in.yaml" script | grep created
+(cd "$dir/course/linked" && "$program" run ../script) | grep created
 for what in "-f $dir/out.yaml" '-f ../out.yaml' '-f .hidden.yaml' '-f linked' '-Rf .' 'cm a --from-file=../out.yaml'; do
 	create "$what" script | grep 'is not read'
 	create "$what" --transcript script | grep 'is not read'
 	create "$what" - | grep created
 done
 
-tr '\n' '\r' <tests/kubectl/files/web.yaml >"$dir/work/cr.yaml"
+tr '\n' '\r' <tests/kubectl/files/web.yaml >"$dir/course/cr.yaml"
 create '-f cr.yaml' - | grep 'end with CR alone'
 
 command -v python3 >/dev/null || { echo 'python3 is not installed' && exit 77; }
