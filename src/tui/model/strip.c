@@ -366,6 +366,12 @@ static int64_t lease_of_step(struct player *p, const struct touch *t, const stru
 	return lease_next_to_expire(w);
 }
 
+/* A repair that has changed no log, or that the heartbeats of a read happened to start. */
+static bool is_incidental_repair(const struct path *path, const struct call *call)
+{
+	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
+}
+
 void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		   const struct call *call, enum subject subject)
 {
@@ -381,9 +387,8 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && !call && !raft_moved)
 		watch_strip(s, p, world_watch(player_world(p), t->watcher));
-	else if (call && path->kind == PATH_REPAIR && !path->index &&
-		 request_path_read(&own, p, call))
-		strip_of_path(s, player_world(p), &own.path); /* no member has been repaired */
+	else if (call && is_incidental_repair(path, call) && request_path_read(&own, p, call))
+		strip_of_path(s, player_world(p), &own.path);
 	else if (moved || path->open || (call && call->id == path->call) ||
 		 (!path->call && sim_pending(player_world(p))))
 		strip_of_newest_path(s, p);

@@ -85,6 +85,41 @@ static void a_watcher_on_a_lagging_member_is_named(void **state)
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
+static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"partition S3"}, "has 2 of 3 voters. That is a quorum", NULL},
+	    {{"kill S2"}, "has 2 of 3 voters", NULL},
+	    {{"partition S1"}, "S1, is cut off from a quorum", NULL},
+	    {{"kill S2", "cut S3 S1 --oneway"}, "S1, is cut off from a quorum", NULL},
+	    {{"kill S2", "kill S3"}, "With 1 of 3 voters running", NULL},
+	    {{"kill S1"}, "An election starts after a timeout", NULL},
+	    {{"kill S1 S2"}, "With 1 of 3 voters running", "election"},
+	    {{"cut S2 S3"}, "Nothing is in flight", "quorum"},
+	    {{"partition S3", "put k v", "heal"}, "S3 is connected to the leader but still", NULL},
+	    {{"partition S3", "put k v", "heal", "wait 1"}, "Nothing is in flight", "behind"},
+	    {{"kill S1 --at=send"}, "until just before its next send", NULL},
+	    {{"watch a", "watch b"}, "w2 is synced: it gets each change when S1 applies", NULL},
+	    {{"watch a", "watch b", "drop w1"}, "w1 is disconnected", "w2"},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void a_read_keeps_its_path_while_a_member_catches_up(void **state)
+{
+	static const struct session_case read = {
+	    .commands = {"kill S2", "put k v", "restart S2", "get k"}};
+	struct rig r;
+
+	(void)state;
+	play(&r, &read);
+	assert_true(rig_shows(&r, "ReadIndex"));
+	assert_false(rig_shows(&r, "REPAIR"));
+	rig_close(&r);
+}
+
 static void an_event_is_described_with_its_stage(void **state)
 {
 	static const struct session_case cases[] = {
@@ -166,6 +201,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_story_of_a_lease_follows_its_keys),
 	    cmocka_unit_test(a_watcher_on_a_lagging_member_is_named),
+	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
+	    cmocka_unit_test(a_read_keeps_its_path_while_a_member_catches_up),
 	    cmocka_unit_test(an_event_is_described_with_its_stage),
 	    cmocka_unit_test(a_command_with_several_failed_requests_is_explained),
 	    cmocka_unit_test(a_rejected_line_does_not_explain_the_step_before_it),

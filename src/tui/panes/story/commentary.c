@@ -145,7 +145,7 @@ static void put_idle_hint(const struct scene *s, struct buf *out)
 			   "Nothing is in flight except messages for S%u, which is paused "
 			   "(resume-member S%u). SPACE advances the clock to the next event.",
 			   paused, paused);
-	else if (put_lease_hint(s, out))
+	else if (commentary_put_fault(s, out) || put_lease_hint(s, out))
 		return;
 	else if (s->call && s->call->state == CALL_DONE)
 		buf_printf(out,

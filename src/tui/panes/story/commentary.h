@@ -13,4 +13,8 @@ bool commentary_put_failure(const struct scene *s, struct buf *out);
  * Returns false if there is none. */
 bool commentary_put_side_effects(const struct scene *s, struct buf *out);
 
+/* faults.c: appends the consequence of a fault that the step injected or repaired, or of a watcher
+ * that it started.  Returns false if there is nothing to say, or if time has passed since. */
+bool commentary_put_fault(const struct scene *s, struct buf *out);
+
 #endif
