@@ -12,7 +12,7 @@
 #: make bench-open         time `open` on a 1 GiB snapshot, or on SNAPSHOT=FILE.db
 #: make bench-memory-serve [PUTS=2000000]  measure memory, pauses and throughput of `serve` beside real etcd
 #: make bench-memory-kube [HOURS=168]  measure the memory of an idle Kubernetes
-#: make stress-collector [EVERY=20]  verify all demos and golden scripts with a garbage collection at every N-th event
+#: make stress-collector [EVERY=200] verify all demos and golden scripts with a garbage collection at every N-th event
 #: make serve-load [SECONDS=600]  measure `serve` under h2load
 #: make real               compare single-member scripts with a real etcd
 #: make real-random N= SEED=  compare N random commands with a real etcd

@@ -60,7 +60,7 @@ def expand_repeat(text):
 
 
 def words(line):
-    """A command line cut into words of bytes (conformance/etcdctl/README.md, "Words of a command line")."""
+    """A command line cut into words of bytes, as etcdscope-script(5) describes under Quoting."""
     out, at, n = [], 0, len(line)
     while at < n:
         if line[at] in " \t":
