@@ -92,8 +92,8 @@ const struct command_row cmd_alarm_list = {
     .usage = "alarm list",
     .summary = "Lists all alarms",
     .example = "alarm list",
-    .cost = "Adds one log entry, although it only reads, and no revision.",
-    .versions = "With -w json 3.4 prints no header.",
+    .cost = "Adds one log entry and no revision: etcd sends this read through the Raft log.",
+    .versions = "In 3.4, the JSON output has no response header.",
     .run = run_list,
 };
 

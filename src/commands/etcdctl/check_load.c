@@ -366,7 +366,8 @@ const struct command_row cmd_check_perf = {
     .name = "check perf",
     .group = GROUP_ETCDCTL,
     .usage = "check perf [options]",
-    .summary = "Check the performance of the etcd cluster",
+    .summary = "Measures the cluster's write performance under load",
+    .etcdctl_summary = "Check the performance of the etcd cluster",
     .example = "check perf",
     .cost = "Adds one log entry and revision per write (9000 with --load=s), and one for the final "
 	    "delete.",
@@ -382,8 +383,10 @@ const struct command_row cmd_check_datascale = {
 	"first endpoint will be used.\n",
     .group = GROUP_ETCDCTL,
     .usage = "check datascale [options]",
-    .summary = "Check the memory usage of holding data for different workloads on a given server "
-	       "endpoint.",
+    .summary = "Measures how much storage a workload needs",
+    .etcdctl_summary =
+	"Check the memory usage of holding data for different workloads on a given server "
+	"endpoint.",
     .example = "check datascale",
     .cost = "Adds one log entry and revision per write (10000 with --load=s), and one for the "
 	    "final delete.",

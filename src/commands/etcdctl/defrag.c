@@ -20,7 +20,7 @@ static const struct flag_row flags[DEFRAG_FLAGS] = {
 	 .values = "@dir",
 	 .removed = ETCD_3_6,
 	 .help =
-	     "defragment an unused data directory: a restored one, or S1.etcd while S1 is down"},
+	     "defragment a data directory that is not in use, such as S1.etcd while S1 is down"},
 };
 
 /* etcdctl crashes where there is no database.  Where a member has it open it waits until that has
@@ -108,7 +108,8 @@ const struct command_row cmd_defrag = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "defrag",
-    .summary = "Defragments the storage of the etcd members with given endpoints",
+    .summary = "Rewrites a member's database file to release its free space",
+    .etcdctl_summary = "Defragments the storage of the etcd members with given endpoints",
     .example = "defrag --cluster",
     .cost = "No log entry. A real member blocks reads and writes until it has finished.",
     .flags = flags,

@@ -113,10 +113,11 @@ const struct command_row cmd_del = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "del [options] <key> [range_end]",
-    .summary = "Removes the specified key or range of keys [key, range_end)",
+    .summary = "Deletes a key or a range of keys",
+    .etcdctl_summary = "Removes the specified key or range of keys [key, range_end)",
     .example = "del /registry/pods/default/web-1 --prev-kv",
-    .cost =
-	"Adds one log entry. Adds one revision for any number of keys, or none if no key matched.",
+    .cost = "Adds one log entry. All deleted keys share one new revision. If no key matches, no "
+	    "revision is added.",
     .versions = "3.6 waits 2 s before it deletes a range, unless --range is given.",
     .arguments = "@key @key",
     .flags = flags,

@@ -9,7 +9,8 @@ static const struct flag_row flags[ELECT_FLAGS] = {
     [ELECT_LISTEN] = {.name = "listen",
 		      .shorthand = 'l',
 		      .type = FLAG_BOOL,
-		      .help = "observation mode"},
+		      .help = "print each leader instead of campaigning",
+		      .etcdctl = "observation mode"},
 };
 
 static void expired(struct shell *s, struct job *j)
@@ -96,11 +97,13 @@ const struct command_row cmd_elect = {
     .name = "elect",
     .group = GROUP_ETCDCTL,
     .usage = "elect <election-name> [proposal]",
-    .summary = "Observes and participates in leader election",
+    .summary = "Campaigns in a named election among clients, or observes it",
+    .etcdctl_summary = "Observes and participates in leader election",
     .example = "elect myelection candidate1 &",
     .stream = true,
     .runs_alone = true,
-    .cost = "The same as lock. With -l, adds only one log entry, for the lease.",
+    .cost = "A campaign has the same cost as acquiring a lock. Observing with -l adds only one log "
+	    "entry, which grants the session's lease.",
     .arguments = "NAME VALUE",
     .flags = flags,
     .nflags = ELECT_FLAGS,

@@ -16,7 +16,8 @@ static const struct flag_row flags[LOCK_FLAGS] = {
     [LOCK_TTL] = {.name = "ttl",
 		  .type = FLAG_INT64,
 		  .fallback = "10",
-		  .help = "timeout for session"},
+		  .help = "set the TTL of the session's lease, in seconds",
+		  .etcdctl = "timeout for session"},
 };
 
 static void expired(struct shell *s, struct job *j)
@@ -106,8 +107,8 @@ const struct command_row cmd_lock = {
     .runs_alone = true,
     .cost = "Acquiring adds two log entries (the lease and the key) and one revision. Releasing "
 	    "adds one entry and one revision.",
-    .versions =
-	"If the command fails, etcdctl 3.4 exits with status 1, and 3.5 with the command's status.",
+    .versions = "If the command that runs under the lock fails, etcdctl 3.4 exits with status 1, "
+		"and etcdctl 3.5 exits with that command's status.",
     .arguments = "NAME",
     .flags = flags,
     .nflags = LOCK_FLAGS,

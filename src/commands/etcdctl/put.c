@@ -99,10 +99,11 @@ const struct command_row cmd_put = {
     .usage = "put [options] <key> <value>",
     .summary = "Puts the given key into the store",
     .example = "put /registry/pods/default/web-1 nginx:1.25",
-    .cost = "Adds one log entry and one revision. With an unknown lease, or --ignore-value or "
-	    "--ignore-lease on a missing key, it adds no revision. An empty key adds neither.",
-    .versions = "Without a leader, 3.4 fails after at most 7 s (code = Unknown); 3.5 waits for the "
-		"whole command timeout.",
+    .cost = "Adds one log entry and one revision. The entry adds no revision if the lease is "
+	    "unknown, or if --ignore-value or --ignore-lease names a missing key. A put with an "
+	    "empty key is rejected before it reaches the log.",
+    .versions = "If there is no leader, a put on 3.4 fails after at most 7 s with the gRPC code "
+		"Unknown. On 3.5 it waits until the command timeout.",
     .arguments = "@key VALUE",
     .flags = flags,
     .nflags = PUT_FLAGS,

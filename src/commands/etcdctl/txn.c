@@ -10,7 +10,7 @@ static const struct flag_row flags[TXN_FLAGS] = {
 			 .etcdctl = "Input transaction in interactive mode",
 			 .shorthand = 'i',
 			 .type = FLAG_BOOL,
-			 .help = "print the prompts"},
+			 .help = "prompt for the comparisons and the operations"},
 };
 
 enum part { PART_COMPARES, PART_SUCCESS, PART_FAILURE, PARTS };
@@ -201,10 +201,11 @@ const struct command_row cmd_txn = {
     .group = GROUP_ETCDCTL,
     .usage = "txn [options], then compares, an empty line, operations, an empty line, operations, "
 	     "end; or in one line: txn if COMPARE ... then OPERATION ... else OPERATION ...",
-    .summary = "Txn processes all the requests in one transaction",
+    .summary = "Runs comparisons and then one of two lists of operations, atomically",
+    .etcdctl_summary = "Txn processes all the requests in one transaction",
     .example = "txn if 'mod(\"/a\") = \"2\"' then 'put /a b' else 'get /a'",
-    .cost = "A transaction that contains writes adds one log entry, and one revision if it changes "
-	    "anything. A read-only or invalid transaction adds neither.",
+    .cost = "A transaction that contains writes adds one log entry. It also adds one revision if "
+	    "it changes a key. A read-only or invalid transaction adds no entry and no revision.",
     .arguments = "if COMPARE then OPERATION else OPERATION",
     .flags = flags,
     .nflags = TXN_FLAGS,

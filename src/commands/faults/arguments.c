@@ -52,11 +52,12 @@ bool command_delay(struct shell *s, struct job *j, struct bytes text, int32_t *l
 {
 	if (read_delay(text, least, most))
 		return true;
-	return command_refuse(
-	    s, j,
-	    "--delay=%.*s: a time is right (50ms, 0.05s; 50 is 50ms), or a range, the "
-	    "smaller time first (20-80ms); at most 1h",
-	    (int)text.n, text.p);
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "--delay=%.*s: a time is right (50ms, 0.05s; 50 is 50ms), or a range, the "
+		     "smaller time first (20-80ms); at most 1h",
+		     (int)text.n, text.p);
+	command_advise(s, "expected a duration such as 50ms, or a range such as 20-80ms");
+	return false;
 }
 
 bool command_link_end(struct shell *s, struct job *j, struct bytes name, unsigned *end)

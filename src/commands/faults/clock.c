@@ -8,10 +8,11 @@ enum { CLOCK_SKEW, CLOCK_FLAGS };
 enum { SLOWEST = CLOCK_RIGHT / 10, FASTEST = CLOCK_RIGHT * 10 };
 
 static const struct flag_row flags[CLOCK_FLAGS] = {
-    [CLOCK_SKEW] = {.name = "skew",
-		    .type = FLAG_STRING,
-		    .values = "+10%|-5%|2x|0",
-		    .help = "set the clock rate, as a percentage offset or a factor; 0 resets it"},
+    [CLOCK_SKEW] =
+	{.name = "skew",
+	 .type = FLAG_STRING,
+	 .values = "+10%|-5%|2x|0",
+	 .help = "set the clock's speed, such as +10%, -5% or 2x; 0 restores the normal speed"},
 };
 
 /* "12.5" in millionths; at most six digits count on either side.  False: not a number. */
@@ -66,24 +67,25 @@ static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 	m = command_need_member(s, j, p->args.v[0]);
 	if (!m)
 		return;
-	if (skew.n == 0)
+	if (skew.n == 0) {
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,
 		    "clock takes --skew: clock S%u --skew=+10%%; show S%u says how it runs", m, m);
-	else if (!read_rate(skew, &rate_ppm))
+	} else if (!read_rate(skew, &rate_ppm)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "--skew=%.*s: +10%% (faster), -5%% (slower), 2x (twice as fast) and 0 "
 			     "(right) are understood",
 			     (int)skew.n, skew.p);
-	else if (rate_ppm < SLOWEST || rate_ppm > FASTEST)
+		command_advise(s, "expected a percentage or a factor; --skew=0 removes the skew");
+	} else if (rate_ppm < SLOWEST || rate_ppm > FASTEST) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "--skew=%.*s: a clock runs at 0.1x to 10x (-90%% to +900%%)",
 			     (int)skew.n, skew.p);
-	else if (world_member(s->w, m)->condition == MEMBER_ABSENT)
+	} else if (world_member(s->w, m)->condition == MEMBER_ABSENT) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "S%u does not belong to the cluster: member add S%u comes first", m,
 			     m);
-	else {
+	} else {
 		sim_skew(s->w, m, rate_ppm);
 		command_end(j);
 	}
@@ -93,7 +95,8 @@ const struct command_row cmd_clock = {
     .name = "clock",
     .group = GROUP_FAULTS,
     .usage = "clock <member> --skew=RATE",
-    .summary = "Skews a member's clock, which drives its Raft ticks and lease timers",
+    .summary = "Makes a member's clock run fast or slow",
+    .description = "The clock drives the member's Raft ticks and lease timers.",
     .example = "clock S1 --skew=+10%",
     .arguments = "@member",
     .flags = flags,

@@ -31,26 +31,28 @@ static const struct flag_row flags[DISK_FLAGS] = {
 		   .type = FLAG_STRING,
 		   .fallback = "all",
 		   .values = "all|none|part",
-		   .help = "set how much unsynced WAL a crash loses; part loses a random amount "
-			   "and may tear the last record"},
+		   .help = "set how much of the WAL that was not fsynced is lost in a crash; "
+			   "`part` means a random amount"},
     [DISK_FLIP] = {.name = "flip",
 		   .type = FLAG_STRING,
 		   .bare = "wal",
 		   .values = "wal|db",
-		   .help = "flip a bit of the newest WAL entry; with db, corrupt the newest value "
-			   "in the database or snapshot file"},
+		   .help = "corrupt the newest WAL entry (wal), or the newest value in the "
+			   "database or snapshot file (db)"},
     [DISK_ZERO_TAIL] = {.name = "zero-tail",
 			.type = FLAG_INT64,
-			.help = "overwrite the end of the last WAL record with zeros"},
-    [DISK_CUT_TAIL] = {.name = "cut-tail",
-		       .type = FLAG_INT64,
-		       .help = "truncate the WAL by this many bytes, tearing its last record"},
+			.help = "overwrite this many bytes at the end of the WAL with zeros"},
+    [DISK_CUT_TAIL] =
+	{.name = "cut-tail",
+	 .type = FLAG_INT64,
+	 .help = "remove this many bytes from the end of the WAL, leaving an incomplete record"},
     [DISK_WIPE] = {.name = "wipe",
 		   .type = FLAG_BOOL,
 		   .help = "empty the data directory of a member that is down"},
     [DISK_RESET] = {.name = "reset",
 		    .type = FLAG_BOOL,
-		    .help = "undo --delay, --full and --lose-unsynced; corruption remains"},
+		    .help =
+			"undo --delay, --full and --lose-unsynced; corrupted data is not repaired"},
 };
 
 static bool is_given(const struct parsed *p, size_t flag)
@@ -112,7 +114,10 @@ static bool read_damage(struct shell *s, struct job *j, const struct parsed *p,
 		return false;
 	if (c->flip_wal + c->flip_db + c->wipe + !!c->zero_tail + !!c->cut_tail <= 1)
 		return true;
-	return command_refuse(s, j, "one of --flip, --zero-tail, --cut-tail and --wipe at a time");
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "one of --flip, --zero-tail, --cut-tail and --wipe at a time");
+	command_advise(s, "these flags are mutually exclusive");
+	return false;
 }
 
 static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
@@ -127,10 +132,12 @@ static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
 				  .full = flag_bool(p, DISK_FULL)};
 	if (any)
 		return read_delay(s, j, p, c) && read_lose(s, j, p, c) && read_damage(s, j, p, c);
-	return command_refuse(
-	    s, j,
+	command_fail(
+	    s, j, STATUS_BAD_ARGS,
 	    "disk says what happens to a disk: --delay=20ms, --full, --lose-unsynced=part, "
 	    "--flip, --wipe ...; show disk says how it is");
+	command_advise(s, "expected at least one flag; `help disk` lists them");
+	return false;
 }
 
 /* A file of the world's own disk: a snapshot. */
@@ -146,16 +153,18 @@ static void damage_file(struct shell *s, struct job *j, const struct parsed *p)
 
 	for (size_t i = 0; i < DISK_FLAGS; i++)
 		other |= i != DISK_FLIP && is_given(p, i);
-	if (other || !is_given(p, DISK_FLIP) || bytes_is(flag_text(p, DISK_FLIP), "wal"))
+	if (other || !is_given(p, DISK_FLIP) || bytes_is(flag_text(p, DISK_FLIP), "wal")) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%.*s is a file: disk %.*s --flip=db damages it, and nothing else can "
 			     "be done to it",
 			     (int)name.n, name.p, (int)name.n, name.p);
-	else if (!bytes_is(flag_text(p, DISK_FLIP), "db"))
+	} else if (!bytes_is(flag_text(p, DISK_FLIP), "db")) {
 		command_fail(s, j, STATUS_BAD_ARGS, "--flip: db exists, for a file");
-	else if (!sim_damage_file(s->w, name))
+		command_advise(s, "a snapshot file supports only --flip=db");
+	} else if (!sim_damage_file(s->w, name)) {
 		command_fail(s, j, STATUS_BAD_ARGS, "there is no value in %.*s", (int)name.n,
 			     name.p);
+	}
 }
 
 static void change_events_disk(struct shell *s, struct job *j, const struct parsed *p)
@@ -209,7 +218,7 @@ const struct command_row cmd_disk = {
     .group = GROUP_FAULTS,
     .usage = "disk <member or file>... [--delay=TIME] [--full] [--lose-unsynced=all|none|part] "
 	     "[--flip[=wal|db] | --zero-tail=N | --cut-tail=N | --wipe] [--reset]",
-    .summary = "Injects a disk fault: latency, no space, lost writes, corruption or a wipe",
+    .summary = "Injects a disk fault, such as latency, a full disk or corruption",
     .example = "disk S1 --delay=20ms",
     .arguments = "@disk ...",
     .flags = flags,

@@ -17,8 +17,7 @@ static const struct flag_row flags[KILL_FLAGS] = {
     [KILL_FLAG_AT] = {.name = "at",
 		      .type = FLAG_STRING,
 		      .values = "append|fsync|send|commit|apply|reply",
-		      .help =
-			  "defer the kill until just before the member's next event of this type"},
+		      .help = "wait, and kill the member just before its next event of this type"},
 };
 
 static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill_point *at)
@@ -121,6 +120,7 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,
 		    "--at is for members of etcd: step to the moment, then kill the actor");
+		command_advise(s, "--at cannot be used to kill a Kubernetes component");
 		return;
 	}
 	endpoint_targets_kill(s, &endpoints);
@@ -134,11 +134,13 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 enum { RESTART_STATE, RESTART_FORCE, RESTART_FLAGS };
 
 static const struct flag_row restart_flags[RESTART_FLAGS] = {
-    [RESTART_STATE] = {.name = "initial-cluster-state",
-		       .type = FLAG_STRING,
-		       .fallback = "new",
-		       .values = "new|existing",
-		       .help = "with an empty data directory, bootstrap a cluster or join one"},
+    [RESTART_STATE] =
+	{.name = "initial-cluster-state",
+	 .type = FLAG_STRING,
+	 .fallback = "new",
+	 .values = "new|existing",
+	 .help =
+	     "if the data directory is empty, bootstrap a new cluster or join the existing one"},
     [RESTART_FORCE] = {.name = "force-new-cluster",
 		       .type = FLAG_BOOL,
 		       .help = "restart as a one-member cluster, removing all other members"},
@@ -149,8 +151,10 @@ static bool read_state(struct shell *s, struct job *j, struct bytes w, bool *exi
 	*existing = bytes_is(w, "existing");
 	if (*existing || bytes_is(w, "new"))
 		return true;
-	return command_refuse(s, j, "--initial-cluster-state=%.*s: new and existing exist",
-			      (int)w.n, w.p);
+	command_fail(s, j, STATUS_BAD_ARGS, "--initial-cluster-state=%.*s: new and existing exist",
+		     (int)w.n, w.p);
+	command_advise(s, "expected new or existing");
+	return false;
 }
 
 static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
@@ -192,7 +196,10 @@ const struct command_row cmd_kill = {
     .name = "kill",
     .group = GROUP_FAULTS,
     .usage = "kill [--power | --term] [--at=POINT] <member>... | kill <rN>",
-    .summary = "Kills a member (SIGKILL): its connections close and its pending requests fail",
+    .summary = "Kills a member's process with SIGKILL",
+    .description = "The member's connections close and its pending requests fail. Its data "
+		   "directory is kept, so `restart` can start it again. `kill r1` kills the client "
+		   "of the background request r1 instead.",
     .example = "kill S1",
     .arguments = "@process ...",
     .flags = flags,

@@ -20,20 +20,21 @@ static const struct flag_row flags[NET_FLAGS] = {
 		  .fallback = "0%",
 		  .values = "5%|20%|50%|0%",
 		  .help = "drop this percentage of messages"},
-    [NET_DUPLICATE] = {.name = "duplicate",
-		       .type = FLAG_STRING,
-		       .fallback = "0%",
-		       .values = "5%|20%|50%|0%",
-		       .help =
-			   "deliver this percentage of messages twice, except forwarded proposals"},
+    [NET_DUPLICATE] =
+	{.name = "duplicate",
+	 .type = FLAG_STRING,
+	 .fallback = "0%",
+	 .values = "5%|20%|50%|0%",
+	 .help =
+	     "deliver this percentage of messages twice; forwarded proposals are never duplicated"},
     [NET_REORDER] = {.name = "reorder",
 		     .type = FLAG_STRING,
 		     .fallback = "0%",
 		     .values = "5%|20%|50%|0%",
-		     .help = "let this percentage of messages overtake others on the same link"},
+		     .help = "deliver this percentage of messages out of order"},
     [NET_ONEWAY] = {.name = "oneway",
 		    .type = FLAG_BOOL,
-		    .help = "affect only messages from the first end to the second"},
+		    .help = "change only the direction from the first argument to the second"},
     [NET_RESET] = {.name = "reset",
 		   .type = FLAG_BOOL,
 		   .help = "remove the latency and all other faults set by net"},
@@ -69,9 +70,11 @@ static bool percent_flag(struct shell *s, struct job *j, const struct parsed *p,
 		*out = (uint8_t)n;
 		return true;
 	}
-	return command_refuse(
-	    s, j, "--%s=%.*s: a whole number of percent is right, 0%% to 100%%: --%s=20%%",
-	    flags[flag].name, (int)text.n, text.p, flags[flag].name);
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "--%s=%.*s: a whole number of percent is right, 0%% to 100%%: --%s=20%%",
+		     flags[flag].name, (int)text.n, text.p, flags[flag].name);
+	command_advise(s, "expected a whole percentage from 0% to 100%");
+	return false;
 }
 
 /* ---- which link ---- */
@@ -87,16 +90,19 @@ static bool read_link(struct shell *s, struct job *j, const struct parsed *p, st
 	c->from = (uint8_t)end[0];
 	c->to = (uint8_t)end[1];
 	c->oneway = flag_bool(p, NET_ONEWAY);
-	if (end[0] == end[1] && p->args.n == 2)
+	if (end[0] == end[1] && p->args.n == 2) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "a link has two ends: net S1 S2, net client S1; net S1 is all links "
 			     "of S1 with members");
-	else if (c->oneway && p->args.n == 0)
+		return false;
+	}
+	if (c->oneway && p->args.n == 0) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "--oneway wants to know from where: net S1 S2 --oneway --delay=50ms");
-	else
-		return true;
-	return false;
+		command_advise(s, "--oneway needs a sender, such as S1 or client");
+		return false;
+	}
+	return true;
 }
 
 static bool touches_client(const struct link_change *c)
@@ -113,18 +119,21 @@ static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
 	    !percent_flag(s, j, p, NET_DUPLICATE, LINK_DUPLICATE, &l->duplicate, c) ||
 	    !percent_flag(s, j, p, NET_REORDER, LINK_REORDER, &l->reorder, c))
 		return false;
-	if (flag_bool(p, NET_RESET) && c->fields)
-		return command_refuse(
-		    s, j,
-		    "--reset takes back delay, loss, duplicate and reorder: it goes with "
-		    "none of them");
-	if (flag_bool(p, NET_RESET))
+	if (flag_bool(p, NET_RESET) && c->fields) {
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "--reset takes back delay, loss, duplicate and reorder: it goes with "
+			     "none of them");
+		command_advise(s, "--reset cannot be combined with a flag that sets a fault");
+		return false;
+	}
+	if (flag_bool(p, NET_RESET)) {
 		c->fields = LINK_ALL;
-	else if (touches_client(c) && (c->fields & (LINK_DUPLICATE | LINK_REORDER))) {
-		return command_refuse(
-		    s, j,
-		    "a client's link takes --delay and --loss: its gRPC runs over TCP, "
-		    "where nothing comes twice or in another order");
+	} else if (touches_client(c) && (c->fields & (LINK_DUPLICATE | LINK_REORDER))) {
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "a client's link takes --delay and --loss: its gRPC runs over TCP, "
+			     "where nothing comes twice or in another order");
+		command_advise(s, "--duplicate and --reorder apply only to links between members");
+		return false;
 	}
 	return true;
 }
@@ -141,6 +150,7 @@ static void net_run(struct shell *s, struct job *j, const struct parsed *p)
 			     "net takes what is to change: --delay=50ms, --loss=20%%, "
 			     "--duplicate=5%%, --reorder=10%% or --reset; show net prints the "
 			     "links as they are");
+		command_advise(s, "expected at least one of these flags");
 		return;
 	}
 	sim_set_link(s->w, &c);
@@ -152,8 +162,11 @@ const struct command_row cmd_net = {
     .group = GROUP_FAULTS,
     .usage = "net [<end> [<end>]] [--oneway] [--delay=TIME] [--loss=N%] [--duplicate=N%] "
 	     "[--reorder=N%] | net [<end> [<end>]] --reset",
-    .summary = "Adds latency or loss to one link, a member's links, or all peer links. Undo it "
-	       "with --reset, not heal",
+    .summary = "Adds latency or message loss to network links",
+    .description = "With two ends, the command changes the link between them. With one end, it "
+		   "changes all of that end's links to members. Without an end, it changes all "
+		   "links between members. An end is a member, or the word client for all clients. "
+		   "`net --reset` removes these faults; `heal` does not.",
     .example = "net S1 S2 --delay=50ms",
     .arguments = "@end @end",
     .flags = flags,

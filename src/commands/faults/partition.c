@@ -11,7 +11,7 @@ enum { CUT_ONEWAY, CUT_FLAGS };
 static const struct flag_row cut_flags[CUT_FLAGS] = {
     [CUT_ONEWAY] = {.name = "oneway",
 		    .type = FLAG_BOOL,
-		    .help = "drop only messages from the first end to the second"},
+		    .help = "cut only the direction from the first argument to the second"},
 };
 
 /* The parts of a partition: 0 is for those who are not named. */
@@ -30,9 +30,12 @@ static bool read_part(struct shell *s, struct job *j, struct bytes list, uint8_t
 
 		if (!command_link_end(s, j, one, &end))
 			return false;
-		if (parts->of[end] && parts->of[end] != number)
-			return command_refuse(s, j, "%.*s is named in two parts", (int)one.n,
-					      one.p);
+		if (parts->of[end] && parts->of[end] != number) {
+			command_fail(s, j, STATUS_BAD_ARGS, "%.*s is named in two parts",
+				     (int)one.n, one.p);
+			command_advise(s, "each member can be in only one group of the partition");
+			return false;
+		}
 		parts->of[end] = number;
 		if (!comma)
 			return true;
@@ -87,8 +90,11 @@ const struct command_row cmd_partition = {
     .name = "partition",
     .group = GROUP_FAULTS,
     .usage = "partition <members>...",
-    .summary = "Partitions the network into the listed groups; unlisted members form another "
-	       "group. If a group includes client, clients reach only that group",
+    .summary = "Splits the network into groups that cannot reach each other",
+    .description =
+	"Each argument is a group: a comma-separated list of members. The members that you do not "
+	"list form one more group, so `partition S3` isolates S3. Clients still reach every "
+	"member, unless you add the word client to a group. `heal` removes the partition.",
     .example = "partition S1,S2 S3",
     .arguments = "@member ...",
     .run = run_partition,
@@ -98,8 +104,10 @@ const struct command_row cmd_cut = {
     .name = "cut",
     .group = GROUP_FAULTS,
     .usage = "cut <end> <end> [--oneway]",
-    .summary = "Cuts the link between two members, or between client and a member. To disconnect a "
-	       "watcher, use drop. In serve, cut CLIENT [MEMBER] cuts off a real client until heal",
+    .summary = "Cuts one network link",
+    .description = "Each end of the link is a member, or the word client for all clients. `heal` "
+		   "repairs the link. To disconnect only a watcher, use `drop`. In `etcdscope "
+		   "serve`, `cut CLIENT [MEMBER]` disconnects one real client.",
     .example = "cut S1 S2 --oneway",
     .arguments = "@end|@client @end",
     .flags = cut_flags,
@@ -111,7 +119,8 @@ const struct command_row cmd_heal = {
     .name = "heal",
     .group = GROUP_FAULTS,
     .usage = "heal",
-    .summary = "Removes all partitions and cuts. Latency and loss remain until net --reset",
+    .summary = "Removes all partitions and repairs all cut links",
+    .description = "Latency and message loss are not affected. To remove them, use `net --reset`.",
     .example = "heal",
     .run = run_heal,
 };

@@ -68,7 +68,9 @@ const struct command_row cmd_pause_member = {
     .name = "pause-member",
     .group = GROUP_FAULTS,
     .usage = "pause-member <member>...",
-    .summary = "Pauses a member (SIGSTOP); its connections stay open and incoming messages queue",
+    .summary = "Freezes a member's process with SIGSTOP",
+    .description =
+	"The member's connections stay open, and messages for it queue until `resume-member`.",
     .example = "pause-member S1",
     .arguments = "@process ...",
     .run = run_pause,
@@ -78,8 +80,9 @@ const struct command_row cmd_resume_member = {
     .name = "resume-member",
     .group = GROUP_FAULTS,
     .usage = "resume-member <member>...",
-    .summary =
-	"Resumes a paused member (SIGCONT); it finishes its work, then handles queued messages",
+    .summary = "Resumes a paused member with SIGCONT",
+    .description = "The member first finishes the work that was interrupted, and then handles the "
+		   "queued messages.",
     .example = "resume-member S1",
     .arguments = "@process ...",
     .run = run_resume,

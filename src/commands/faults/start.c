@@ -7,11 +7,11 @@
 enum { START_DATA_DIR, START_FLAGS };
 
 static const struct flag_row flags[START_FLAGS] = {
-    [START_DATA_DIR] = {.name = "data-dir",
-			.type = FLAG_STRING,
-			.values = "@dir",
-			.help =
-			    "use this restored directory (default: the newest one for the member)"},
+    [START_DATA_DIR] =
+	{.name = "data-dir",
+	 .type = FLAG_STRING,
+	 .values = "@dir",
+	 .help = "start from this restored data directory (default: the member's newest)"},
 };
 
 /* ---- a restored one ---- */
@@ -42,21 +42,23 @@ static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned
 	const struct data_dir *d = world_dir(s->w, name);
 	unsigned own = d ? number_of(d->member_name) : 0;
 
-	if (!d)
+	if (!d) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "no data directory \"%.*s\": snapshot restore makes one", (int)name.n,
 			     name.p);
-	else if (d->unfinished)
+	} else if (d->unfinished) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s is what a restore that failed has left, without a log: restore "
 			     "into another directory",
 			     d->name);
-	else if (d->cluster)
+		command_advise(s, "a failed restore left this directory without a WAL");
+	} else if (d->cluster) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "a member has been started from %s: restart brings it back", d->name);
-	else if (own && own != m)
+	} else if (own && own != m) {
 		command_fail(s, j, STATUS_BAD_ARGS, "%s was made for S%u, not for S%u", d->name,
 			     own, m);
+	}
 	return j->failed ? NULL : d;
 }
 
@@ -127,13 +129,15 @@ static void start_run(struct shell *s, struct job *j, const struct parsed *p)
 	d = name.n ? named_dir(s, j, m, name) : newest_dir(s->w, m);
 	if (j->failed)
 		return;
-	if (d)
+	if (d) {
 		sim_start_from(s->w, m, d);
-	else if (may_start(s, j, m) && !sim_start(s->w, m))
+	} else if (may_start(s, j, m) && !sim_start(s->w, m)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "S%u finds the data of the member that was removed, takes itself for "
 			     "it, and stops again at once: disk S%u --wipe comes first",
 			     m, m);
+		command_advise(s, "the data directory still has the ID of the removed member");
+	}
 	command_end(j);
 }
 
@@ -141,7 +145,9 @@ const struct command_row cmd_start = {
     .name = "start",
     .group = GROUP_FAULTS,
     .usage = "start [--data-dir=DIR] <member>",
-    .summary = "Starts a member after member add or snapshot restore",
+    .summary = "Starts a member for the first time",
+    .description = "Use it after `member add` or `snapshot restore`. For a member that has run "
+		   "before, use `restart`.",
     .example = "start S4",
     .arguments = "@member",
     .flags = flags,

@@ -12,7 +12,10 @@ const struct command_row cmd_as = {
     .name = "as",
     .group = GROUP_ACTORS,
     .usage = "as <name> <command> ...",
-    .summary = "Sends the command as another client (default: kube-apiserver)",
+    .summary = "Runs a command under another client name",
+    .description = "The name appears on the screen and in the trace, so that you can tell clients "
+		   "apart. Commands without `as` come from the client kube-apiserver. To log in as "
+		   "an etcd user, use --user instead.",
     .example = "as node-a put /registry/leases/node-a alive",
     .arguments = "NAME @command",
     .run = as_run,

@@ -13,7 +13,8 @@ static const struct flag_row bug_flags[BUG_FLAGS] = {
 		 .help = "disable the bug, or all bugs if none is named"},
     [BUG_CONTINUE] = {.name = "continue",
 		      .type = FLAG_BOOL,
-		      .help = "print the first violation and continue, to show its consequences"},
+		      .help =
+			  "keep running after an invariant is violated, to show the consequences"},
 };
 
 static void put_bug(struct buf *out, enum bug b, const char *state)
@@ -94,7 +95,9 @@ const struct command_row cmd_bug = {
     .name = "bug",
     .group = GROUP_FAULTS,
     .usage = "bug [name] [--off] [--continue]",
-    .summary = "Enables a known bug, or lists the bugs with the invariant that each violates",
+    .summary = "Injects a known implementation bug",
+    .description =
+	"Without a name, the command lists the bugs, each with the invariant that it violates.",
     .example = "bug watch-from-last-seen",
     .arguments = "@bug",
     .flags = bug_flags,

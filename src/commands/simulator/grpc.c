@@ -113,8 +113,9 @@ const struct command_row cmd_grpc = {
     .name = "grpc",
     .group = GROUP_ACTORS,
     .usage = "grpc <member> [--logged-in=USER] -- <request>",
-    .summary = "Sends one gRPC request in the format that `etcdscope serve` records, without "
-	       "login, retry or timeout",
+    .summary = "Sends one raw gRPC request to a member",
+    .description = "`etcdscope serve` records the requests of real clients as grpc commands. "
+		   "Unlike an etcdctl command, the request has no login, retry or timeout.",
     .example = "grpc S1 -- get /registry/ --prefix --count-only",
     .arguments = "@member",
     .flags = flags,

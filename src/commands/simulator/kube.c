@@ -35,14 +35,14 @@ static const struct flag_row flags[FLAGS] = {
     [SERVERS_FLAG] =
 	{.name = "apiservers",
 	 .type = FLAG_INT64,
-	 .help = "set the number of API servers, 1 to 3; 0 uses the kube-apiservers setting"},
+	 .help = "set the number of API servers, 1 to 3 (default: the kube-apiservers setting)"},
     [EVENT_TTL_FLAG] = {.name = "event-ttl",
 			.type = FLAG_DURATION,
 			.fallback = "1h",
 			.help = "set the TTL of Events"},
     [KUBELETS_ONLY_FLAG] = {.name = "kubelets-only",
 			    .type = FLAG_BOOL,
-			    .help = "simulate only the nodes, for a real control plane"},
+			    .help = "simulate only the nodes, for use with a real control plane"},
     [DATE_FLAG] = {.name = "date",
 		   .type = FLAG_STRING,
 		   .help = "set the current date, as in 2026-01-01T00:00:00Z"},
@@ -221,8 +221,9 @@ const struct command_row cmd_kube_on = {
     .group = GROUP_ACTORS,
     .shortest = 2,
     .usage = "kube on [--nodes=3] [--apiservers=1] [--event-ttl=1h]",
-    .summary = "Starts a Kubernetes control plane on this etcd: API server, controllers, two "
-	       "schedulers, kubelets",
+    .summary = "Starts a simulated Kubernetes control plane on this cluster",
+    .description = "The control plane has an API server, a controller manager and two schedulers, "
+		   "and each node has a kubelet. Type kubectl commands to use it.",
     .example = "kube on --nodes=3",
     .flags = flags,
     .nflags = FLAGS,

@@ -17,19 +17,18 @@ enum { FILENAME_FLAG, BLOCK_FLAG, FILE_FLAG, FLAGS };
 
 /* shell/paste/attach.c adds --block or --file. */
 static const struct flag_row flags[FLAGS] = {
-    [FILENAME_FLAG] =
-	{.name = "filename",
-	 .shorthand = 'f',
-	 .type = FLAG_STRING,
-	 .help =
-	     "read an EncryptionConfiguration; - reads the following lines, up to the line `end`"},
-    [BLOCK_FLAG] =
-	{.name = "block",
-	 .type = FLAG_STRING,
-	 .help = "read the file from the following lines, up to the line `end` (in recordings)"},
+    [FILENAME_FLAG] = {.name = "filename",
+		       .shorthand = 'f',
+		       .type = FLAG_STRING,
+		       .help = "read an EncryptionConfiguration from this file; with -, read the "
+			       "following lines up to `end`"},
+    [BLOCK_FLAG] = {.name = "block",
+		    .type = FLAG_STRING,
+		    .help = "read this file's content from the following lines up to `end`; "
+			    "recordings use this flag"},
     [FILE_FLAG] = {.name = "file",
 		   .type = FLAG_STRING,
-		   .help = "take the file from NAME=BASE64 (in recordings)"},
+		   .help = "give a file's content as NAME=BASE64; recordings use this flag"},
 };
 
 static bool check_providers(const cJSON *config, struct buf *err)
@@ -133,8 +132,9 @@ const struct command_row cmd_kube_encryption = {
     .group = GROUP_ACTORS,
     .shortest = 2,
     .usage = "kube encryption aescbc,identity | identity,aescbc | identity",
-    .summary = "Restarts the API servers with these providers for Secrets, or with the "
-	       "EncryptionConfiguration in -f FILE",
+    .summary = "Configures the encryption of Secrets, and restarts the API servers",
+    .description = "Give a list of providers, or an EncryptionConfiguration with -f FILE. The "
+		   "first provider in the list encrypts new writes; identity stores plain text.",
     .example = "kube encryption aescbc,identity",
     .arguments = "aescbc,identity|identity,aescbc|identity",
     .flags = flags,

@@ -47,6 +47,7 @@ static void change(struct shell *s, struct job *j, const struct setting *row, co
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s shapes the cluster from its start: new --%s=%s begins a fresh one",
 			     row->name, row->name, value);
+		command_advise(s, "this setting can change only before the first command");
 		return;
 	}
 	if (!config_set(&cfg, row->name, follower ? member : value, &err))

@@ -24,14 +24,14 @@ static const struct flag_row show_flags[SHOW_FLAGS] = {
 	 .type = FLAG_STRING,
 	 .fallback = "simple",
 	 .values = "simple|json",
-	 .help = "with json, print one object per line (counters, locks, net, numbers, writes)"},
+	 .help = "set the format; only counters, locks, net, numbers and writes support json"},
     [SHOW_SINCE] = {.name = "since",
 		    .type = FLAG_INT64,
-		    .help = "start show writes at this revision"},
+		    .help = "in `show writes`, start at this revision"},
     [SHOW_FOLD] = {.name = "fold",
 		   .type = FLAG_BOOL,
-		   .help = "make show writes count heartbeats, leader elections and Events instead "
-			   "of listing them"},
+		   .help = "in `show writes`, count heartbeats, leader elections and Events "
+			   "instead of listing them"},
 };
 
 static void counters(struct shell *s)
@@ -225,14 +225,13 @@ static const struct view {
      counters_json},
     {"quorum", "how many members may fail, and how many are up", quorum, NULL},
     {"quorums", "majority and failures tolerated, for 1 to 9 members", quorums, NULL},
-    {"numbers", "store usage: prefixes, largest values, most frequently written keys", numbers,
+    {"numbers", "store usage by prefix, the largest values, and the most written keys", numbers,
      numbers_json},
-    {"locks", "locks and elections: holder, queue, leases, and the last hand-over", locks,
-     locks_json},
+    {"locks", "each lock or election, with its holder and its waiting clients", locks, locks_json},
     {"net", "links with latency or loss", net, net_json},
     {"files", "snapshots and data directories", files, NULL},
     {"exit", "the exit status of the last command", exit_status, NULL},
-    {"limits", "limits and defaults in force", limits, NULL},
+    {"limits", "etcd's limits and timeouts, with their current values", limits, NULL},
 };
 
 enum { VIEWS = sizeof views / sizeof *views };
@@ -415,7 +414,9 @@ const struct command_row cmd_show = {
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
     .usage = "show [what] [COLUMNSxROWS]",
-    .summary = "Prints counters, a member, a pane or the screen as text; help show lists the views",
+    .summary = "Prints the cluster's state, a pane or the screen as text",
+    .description =
+	"`help show` lists the views that can be printed. The default is the view `counters`.",
     .example = "show counters",
     .arguments = "counters|quorum|quorums|numbers|locks|net|files|exit|limits|copies|writes|kube|@"
 		 "picture|@member",
@@ -429,7 +430,10 @@ const struct command_row cmd_trace = {
     .name = "trace",
     .group = GROUP_LOOKING,
     .usage = "trace [story | raft | all]",
-    .summary = "Prints the trace, or sets its level of detail",
+    .summary = "Prints the log of internal events, or sets its level of detail",
+    .description =
+	"The level story records requests, messages, commits and faults. The level raft adds the "
+	"log lines of etcd's Raft library, and the level all adds every tick and heartbeat.",
     .example = "trace raft",
     .changes_from = 1,
     .arguments = "story|raft|all",

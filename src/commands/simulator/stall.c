@@ -24,8 +24,10 @@ const struct command_row cmd_stall = {
     .name = "stall",
     .group = GROUP_WATCHERS,
     .usage = "stall [--off] <wN>",
-    .summary = "Stops a watcher's client from reading. After 128 queued responses the watcher "
-	       "becomes a victim",
+    .summary = "Makes a watcher's client stop reading its responses",
+    .description =
+	"The responses queue in a channel at the member. When the channel is full (128 responses "
+	"by default), etcd marks the watcher as a victim and keeps retrying the delivery.",
     .example = "stall w1",
     .arguments = "@watcher",
     .flags = flags,

@@ -102,7 +102,12 @@ const struct command_row cmd_step = {
     .name = "step",
     .group = GROUP_TIME,
     .usage = "step [N | request | commit | command | until KIND]",
-    .summary = "Runs one or more events, such as a message delivery, an fsync, an apply or a tick",
+    .summary = "Runs the simulation one event at a time",
+    .description =
+	"An event is, for example, a message delivery, an fsync, an apply or a tick. `step N` runs "
+	"N events. `step request` runs until the pending request has its response, and `step "
+	"command` also runs the events that follow at the same instant. `step commit` runs until a "
+	"member commits an entry. `step until KIND` runs until the next event of that kind.",
     .example = "step until commit",
     .arguments = "request|commit|command|until",
     .table = put_table,
@@ -114,7 +119,9 @@ const struct command_row cmd_stepping = {
     .name = "stepping",
     .group = GROUP_TIME,
     .usage = "stepping on | off",
-    .summary = "Sets whether commands pause after each event; `step` advances them",
+    .summary = "Turns event-by-event execution on or off",
+    .description = "With stepping on, a command pauses after its first event. Use `step` to run "
+		   "its remaining events.",
     .example = "stepping on",
     .arguments = "on|off",
     .changes_no_state = true,

@@ -18,7 +18,10 @@ const struct command_row cmd_drop = {
     .name = "drop",
     .group = GROUP_WATCHERS,
     .usage = "drop <wN>",
-    .summary = "Disconnects a watcher until resume",
+    .summary = "Disconnects a watcher, to simulate a lost connection",
+    .description =
+	"The watcher gets no events until you reconnect it with `resume`. Watchers are named w1, "
+	"w2 and so on in the order of their creation, and the watch pane lists them.",
     .example = "drop w1",
     .arguments = "@watcher",
     .run = unwatch_run,
@@ -28,7 +31,10 @@ const struct command_row cmd_resume = {
     .name = "resume",
     .group = GROUP_WATCHERS,
     .usage = "resume <wN>",
-    .summary = "Reconnects a dropped watcher, starting after the last revision that it received",
+    .summary = "Reconnects a watcher that `drop` has disconnected",
+    .description = "The watch continues after the last revision that the watcher received, so the "
+		   "member first replays the missed events. If those revisions have been "
+		   "compacted, the watch is canceled.",
     .example = "resume w1",
     .arguments = "@watcher",
     .run = unwatch_run,

@@ -61,8 +61,11 @@ const struct command_row cmd_wait = {
     .modes = IN_ANY_MODE,
     .group = GROUP_TIME,
     .usage = "wait <time> | leader | quiet",
-    .summary = "Advances the clock by a duration (3, 3s, 500ms), until a leader is elected, or "
-	       "until the cluster is idle",
+    .summary = "Advances the virtual clock",
+    .description =
+	"The time is a duration such as 3s or 500ms; a number without a unit means seconds. `wait "
+	"leader` advances the clock until a leader has been elected. `wait quiet` advances it "
+	"until no request or message is in flight, apart from heartbeats.",
     .example = "wait 3",
     .arguments = "1|3|10|leader|quiet",
     .stopped_as = STOPPED_TIME,

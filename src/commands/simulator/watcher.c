@@ -17,13 +17,14 @@ static const struct flag_row flags[WATCHER_FLAGS] = {
     [WATCHER_FILTER] = {.name = "filter",
 			.type = FLAG_STRING,
 			.values = "noput|nodelete",
-			.help = "leave out puts or deletes"},
+			.help = "omit put events or delete events"},
     [WATCHER_FRAGMENT] = {.name = "fragment",
 			  .type = FLAG_BOOL,
 			  .help = "split responses that are too large for one message"},
-    [WATCHER_NAME] = {.name = "name",
-		      .type = FLAG_STRING,
-		      .help = "name the watcher; commands accept the name in place of wN"},
+    [WATCHER_NAME] =
+	{.name = "name",
+	 .type = FLAG_STRING,
+	 .help = "give the watcher a name that other commands accept instead of w1, w2, ..."},
 };
 
 static bool read_filter(struct shell *s, struct job *j, struct bytes filter,
@@ -121,8 +122,10 @@ const struct command_row cmd_informer = {
     .name = "informer",
     .group = GROUP_WATCHERS,
     .usage = "informer <prefix>",
-    .summary = "Lists a prefix into a cache, then watches it from the next revision. It relists if "
-	       "that revision is compacted",
+    .summary = "Lists a prefix into a cache, then watches it for changes",
+    .description =
+	"An informer works like a Kubernetes client. Its watch starts at the revision after the "
+	"list. If that revision has been compacted, the informer lists the prefix again.",
     .example = "informer /registry/pods/",
     .stream = true,
     .arguments = "@key",

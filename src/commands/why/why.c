@@ -243,7 +243,7 @@ const struct command_row cmd_why = {
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
     .usage = "why [text]",
-    .summary = "Explains the last error, or the given error of a real cluster",
+    .summary = "Explains the last error, or an error message that you give",
     .example = "why etcdserver: mvcc: database space exceeded",
     .run = why_run,
 };

@@ -119,7 +119,7 @@ const struct command_row cmd_history = {
     .unnoted = true,
     .with_arguments = &cmd_key_history,
     .usage = "history [key [--prefix] [--patch] [--since=REV]]",
-    .summary = "Lists the commands typed, or the changes of a key",
+    .summary = "Lists the commands that you typed; with a key, lists that key's changes",
     .arguments = "@key",
     .example = "history",
     .on_session = run_history,

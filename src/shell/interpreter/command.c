@@ -71,6 +71,11 @@ void command_fail(struct shell *s, struct job *j, enum exit_status status, const
 	command_fail_message(s, j, status);
 }
 
+void command_advise(struct shell *s, const char *text)
+{
+	buf_printf(&s->late, "note: %s\n", text);
+}
+
 unsigned command_member(const struct world *w, struct bytes name)
 {
 	char url[64];

@@ -30,6 +30,10 @@ void command_fail(struct shell *s, struct job *j, enum exit_status status, const
 #define command_refuse(s, j, ...) (command_fail(s, j, STATUS_BAD_ARGS, __VA_ARGS__), false)
 /* The same with a text in the shell's scratch.message, which may hold any bytes. */
 void command_fail_message(struct shell *s, struct job *j, enum exit_status status);
+/* Prints an advisory line after an error, bypassing filters.  Recordings compare the text of a
+ * released error exactly, but not advisory lines, so a clearer explanation goes here.  Not for
+ * etcdctl's commands, in whose output --verify would take the line for a key. */
+void command_advise(struct shell *s, const char *text);
 
 /* etcdctl's mustClientFromCmd: takes over --write-out, --hex, --endpoints and --command-timeout.
  * False: it has failed. */

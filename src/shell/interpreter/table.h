@@ -103,8 +103,9 @@ struct command_row {
 	unsigned modes;
 	/* The row that handles the line instead if it has arguments; NULL: this one does. */
 	const struct command_row *with_arguments;
-	const char *usage;   /* "put [options] <key> (<value> or <stdin>)" */
-	const char *summary; /* one sentence */
+	const char *usage;	 /* "put [options] <key> (<value> or <stdin>)" */
+	const char *summary;	 /* one sentence */
+	const char *description; /* further sentences, for a command of the simulator; NULL: none */
 	const char *etcdctl_usage,
 	    *etcdctl_summary;		 /* as etcdctl's help has them; NULL: the same */
 	const char *etcdctl_description; /* more that it says there, in lines; NULL: nothing */

@@ -131,6 +131,10 @@ static void put_command(const struct command_row *row)
 		put_argument(row->alias);
 		putchar('\n');
 	}
+	if (row->description) {
+		puts(".Pp");
+		put_sentences(row->description);
+	}
 	put_flags(row->flags, row->nflags, row->group);
 }
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/split.h"
 #include "base/text.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "tui/app/app.h"
@@ -36,26 +37,45 @@ static bool same_position(struct player_position a, struct player_position b)
 	return a.input == b.input && a.event == b.event;
 }
 
-/* Such a refusal stands above the line, which stays open for the next try. */
-static bool is_short_error(struct bytes out)
+/* An error that is shown above the prompt, which stays open for the next try. */
+struct short_error {
+	struct bytes line;
+	struct bytes advice; /* the text of its advisory line; empty if it has none */
+};
+
+static bool read_short_error(struct bytes out, struct short_error *error)
 {
 	enum { FITS = 150 }; /* two rows of 80 columns */
+	const struct bytes prefix = BYTES("note: ");
+	struct bytes note;
 
-	return bytes_starts(out, BYTES("Error: ")) && out.n <= FITS &&
-	       !memchr(out.p, '\n', out.n - 1);
+	*error = (struct short_error){0};
+	if (!bytes_starts(out, BYTES("Error: ")) || !bytes_split(&out, '\n', &error->line))
+		return false;
+	if (bytes_starts(out, prefix) && bytes_split(&out, '\n', &note))
+		error->advice = (struct bytes){note.p + prefix.n, note.n - prefix.n};
+	return error->line.n < FITS && out.n == 0;
 }
 
-/* Adds the explanation if both fit three rows, or two on a narrow screen, with room to wrap. */
-static void show_short_error(struct app *a, struct bytes error)
+/* The characters that fit three rows, or two on a narrow screen, with room to wrap. */
+static size_t notice_room(const struct app *a)
 {
 	size_t columns = (size_t)a->canvas.columns;
-	size_t room = (columns >= COLUMNS_STANDARD ? 3 : 2) * (columns - columns / 12);
+
+	return (columns >= COLUMNS_STANDARD ? 3 : 2) * (columns - columns / 12);
+}
+
+/* Adds the advice, or else the explanation of `why` if that fits. */
+static void show_short_error(struct app *a, struct bytes error, struct bytes advice)
+{
 	const struct shell *sh = player_shell(a->p);
 	struct buf text = {0}, why = {0};
 
 	buf_put_bytes(&text, error);
-	if (bytes_find(error, buf_bytes(&sh->last_error)) && shell_explain(sh, &why) &&
-	    text.n + why.n <= room)
+	if (advice.n)
+		buf_printf(&text, ". Note: %.*s", (int)advice.n, advice.p);
+	else if (bytes_find(error, buf_bytes(&sh->last_error)) && shell_explain(sh, &why) &&
+		 text.n + why.n <= notice_room(a))
 		buf_printf(&text, "%s %s", error.p[error.n - 1] == '.' ? "" : ".", buf_str(&why));
 	app_notice(a, buf_str(&text));
 	buf_free(&text);
@@ -68,9 +88,10 @@ static void show_output(struct app *a, const char *line, struct bytes out)
 	static const char here[] = "\nHERE:\n";
 	const char *own = bytes_starts(out, BYTES("NAME:\n")) ? strstr(out.p, here) : NULL;
 	struct buf page = {0};
+	struct short_error error;
 
-	if (is_short_error(out)) {
-		show_short_error(a, (struct bytes){out.p, strcspn(out.p, "\n")});
+	if (read_short_error(out, &error) && (!error.advice.n || out.n <= notice_room(a))) {
+		show_short_error(a, error.line, error.advice);
 		return;
 	}
 	if (own) {
@@ -175,7 +196,7 @@ const struct command_row cmd_type = {
     .name = "type",
     KEY_COMMAND,
     .usage = "type [text]",
-    .summary = "Opens the command line with the text already typed",
+    .summary = "Opens the prompt, with the given text already typed",
     .example = "type goto",
     .arguments = "TEXT",
     .on_screen = do_type,
@@ -185,7 +206,9 @@ const struct command_row cmd_leave = {
     .name = "leave",
     KEY_COMMAND,
     .usage = "leave [always | unused]",
-    .summary = "Closes the command line; `leave unused` closes it only if nothing was typed",
+    .summary = "Closes the prompt",
+    .description =
+	"`leave unused` closes the prompt only if nothing has been typed since it was opened.",
     .example = "leave",
     .arguments = "always|unused",
     .on_screen = do_leave,

@@ -109,7 +109,7 @@ const struct command_row cmd_shelf = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "shelf",
-    .summary = "Switches the menu between demos and incidents",
+    .summary = "Switches the demo menu between the demos and the incidents",
     .example = "shelf",
     .on_screen = do_shelf,
 };

@@ -191,7 +191,8 @@ const struct command_row cmd_play = {
     .group = GROUP_TIME,
     .layer = LAYER_SCREEN,
     .usage = "play [0.25 | 0.5 | 1 | 2 | 4 | 8 | 16 | toggle]",
-    .summary = "Plays the script automatically; speed 1 is one step every two seconds",
+    .summary = "Steps through the script automatically",
+    .description = "The argument is the speed. At speed 1, a step is shown every two seconds.",
     .example = "play 2",
     .arguments = "0.25|0.5|1|2|4|8|16|toggle",
     .on_screen = do_play,
@@ -203,7 +204,7 @@ const struct command_row cmd_pause = {
     .group = GROUP_TIME,
     .layer = LAYER_SCREEN,
     .usage = "pause",
-    .summary = "Stops playing",
+    .summary = "Stops the automatic stepping that `play` started",
     .example = "pause",
     .on_screen = do_pause,
 };
@@ -253,7 +254,7 @@ const struct command_row cmd_rewind = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "rewind",
-    .summary = "Returns from a branch to its demo; otherwise goes to the start",
+    .summary = "Returns from your branch to the demo, or else goes back to the start",
     .example = "rewind",
     .on_screen = do_rewind,
 };
@@ -263,7 +264,7 @@ const struct command_row cmd_lesson = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "lesson",
-    .summary = "Returns from a branch to its demo",
+    .summary = "Returns from your branch to the demo",
     .example = "lesson",
     .on_screen = do_lesson,
 };

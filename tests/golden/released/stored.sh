@@ -3,7 +3,7 @@ set -u
 cp tests/golden/released/4b10b4f/* "$TMPDIR" && cd "$TMPDIR" || exit 1
 mkdir -p "$XDG_STATE_HOME/etcdscope" && mv journal-1 "$XDG_STATE_HOME/etcdscope"
 
-"$ETCDSCOPE" run --verify kubernetes.scope || exit 1
+"$ETCDSCOPE" run --verify kubernetes.scope errors.scope || exit 1
 {
 	printf '%s\n' 'branch' 'show counters' 'get a -w json' 'lease timetolive 1' 'branch main' 'continue' 'get a' | "$ETCDSCOPE" --restore repl
 	{ cat serve.scope && printf '%s\n' 'show counters' 'show store'; } | "$ETCDSCOPE" run -

@@ -83,7 +83,8 @@ const struct command_row cmd_auth_enable = {
     .usage = "auth enable",
     .summary = "Enables authentication",
     .example = "auth enable",
-    .cost = "Adds one log entry, or four if the root user lacks the root role; no revision.",
+    .cost = "Adds one log entry and no revision. If the root user lacks the root role, etcdctl "
+	    "creates and grants it, which makes four entries in total.",
     .run = run_enable,
 };
 
@@ -107,6 +108,6 @@ const struct command_row cmd_auth_status = {
     .summary = "Returns authentication status",
     .example = "auth status",
     .cost = "Adds one log entry and no revision.",
-    .versions = "New in 3.5; 3.4 prints the help of auth.",
+    .versions = "New in 3.5. In 3.4 the command prints the help text of `auth`.",
     .run = run_status,
 };

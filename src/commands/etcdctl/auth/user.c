@@ -10,7 +10,9 @@ static const struct flag_row add_flags[USER_ADD_FLAGS] = {
     [USER_INTERACTIVE] = {.name = "interactive",
 			  .type = FLAG_BOOL,
 			  .fallback = "true",
-			  .help = "Read password from stdin instead of interactive terminal"},
+			  .help =
+			      "ask for the password twice; with --interactive=false, read it once",
+			  .etcdctl = "Read password from stdin instead of interactive terminal"},
     [USER_NEW_PASSWORD] = {.name = "new-user-password",
 			   .type = FLAG_STRING,
 			   .help = "Supply password from the command line flag"},
@@ -32,6 +34,8 @@ static const struct flag_row passwd_flags[] = {
 			  .type = FLAG_BOOL,
 			  .fallback = "true",
 			  .help =
+			      "ask for the password twice; with --interactive=false, read it once",
+			  .etcdctl =
 			      "If true, read password from stdin instead of interactive terminal"},
 };
 
@@ -265,9 +269,11 @@ const struct command_row cmd_user_get = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user get <user name> [options]",
-    .summary = "Gets detailed information of a user",
+    .summary = "Prints a user's roles",
+    .etcdctl_summary = "Gets detailed information of a user",
     .example = "user get bob --detail",
-    .cost = "Adds one log entry, and with --detail one more per role; no revision.",
+    .cost = "Adds one log entry and no revision. With --detail, each of the user's roles adds "
+	    "another entry.",
     .flags = get_flags,
     .nflags = USER_GET_FLAGS,
     .run = run_get,

@@ -47,9 +47,10 @@ const struct command_row cmd_lease_revoke = {
     .etcdctl_summary = "Revokes leases",
     .group = GROUP_ETCDCTL,
     .usage = "lease revoke <leaseID>",
-    .summary = "Revokes leases: their keys are deleted in one revision",
+    .summary = "Revokes a lease, and deletes its keys in one revision",
     .example = "lease revoke 1",
-    .cost = "Adds one log entry, and one revision if the lease had keys. Expiry costs the same.",
+    .cost = "Adds one log entry, and one revision if the lease had keys. A lease that expires has "
+	    "the same cost.",
     .arguments = "@lease",
     .run = lease_revoke_run,
 };

@@ -11,10 +11,12 @@ enum { ADD_PEER_URLS, ADD_LEARNER, ADD_FLAGS };
 static const struct flag_row flags[ADD_FLAGS] = {
     [ADD_PEER_URLS] = {.name = "peer-urls",
 		       .type = FLAG_STRING,
-		       .help = "comma separated peer URLs for the new member."},
+		       .help = "give the new member's peer URLs, separated by commas",
+		       .etcdctl = "comma separated peer URLs for the new member."},
     [ADD_LEARNER] = {.name = "learner",
 		     .type = FLAG_BOOL,
-		     .help = "indicates if the new member is raft learner"},
+		     .help = "add the member as a learner, which does not vote",
+		     .etcdctl = "indicates if the new member is raft learner"},
 };
 
 /* "S1=http://...,S4=http://...": every member by id, the new one under its new name. */
@@ -97,8 +99,8 @@ const struct command_row cmd_member_add = {
     .usage = "member add <memberName> [options]",
     .summary = "Adds a member into the cluster",
     .example = "member add S4 --peer-urls=http://127.0.0.1:42380",
-    .cost = "Adds one log entry and no revision, even for a URL in use. An unhealthy cluster "
-	    "rejects it without an entry.",
+    .cost = "Adds one log entry and no revision, even if it fails because the peer URL is already "
+	    "in use. An unhealthy cluster rejects the request before it reaches the log.",
     .arguments = "NAME",
     .flags = flags,
     .nflags = ADD_FLAGS,

@@ -5,13 +5,14 @@
 enum { LIST_CONSISTENCY, LIST_FLAGS };
 
 static const struct flag_row flags[LIST_FLAGS] = {
-    [LIST_CONSISTENCY] = {.name = "consistency",
-			  .etcdctl = "Linearizable(l) or Serializable(s)",
-			  .type = FLAG_STRING,
-			  .fallback = "l",
-			  .since = ETCD_3_6,
-			  .values = "l|s",
-			  .help = "with s, list the member's local view, which needs no quorum"},
+    [LIST_CONSISTENCY] =
+	{.name = "consistency",
+	 .etcdctl = "Linearizable(l) or Serializable(s)",
+	 .type = FLAG_STRING,
+	 .fallback = "l",
+	 .since = ETCD_3_6,
+	 .values = "l|s",
+	 .help = "with s (serializable), return the member's local list, which needs no quorum"},
 };
 
 static void member_list_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -39,7 +40,8 @@ const struct command_row cmd_member_list = {
     .summary = "Lists all members in the cluster",
     .example = "member list -w table",
     .cost = "No log entry and no revision.",
-    .versions = "3.4 responds from local state; 3.5 needs a quorum; 3.6 has --consistency.",
+    .versions = "In 3.4 the member responds from its local state. From 3.5 on, the request needs a "
+		"quorum. 3.6 adds --consistency=s, which avoids that.",
     .flags = flags,
     .nflags = LIST_FLAGS,
     .run = member_list_run,

@@ -12,9 +12,10 @@ const struct command_row cmd_member_promote = {
     .etcdctl_description = "Promotes a non-voting learner member to a voting one in the cluster.\n",
     .group = GROUP_ETCDCTL,
     .usage = "member promote <memberID>",
-    .summary = "Promotes a non-voting member in the cluster",
+    .summary = "Promotes a learner to a voting member",
+    .etcdctl_summary = "Promotes a non-voting member in the cluster",
     .example = "member promote S4",
-    .cost = "Adds one log entry, unless it is rejected, and no revision.",
+    .cost = "Adds one log entry and no revision. A rejected promotion adds no entry.",
     .arguments = "@member",
     .run = member_promote_run,
 };

@@ -13,8 +13,8 @@ const struct command_row cmd_member_remove = {
     .usage = "member remove <memberID>",
     .summary = "Removes a member from the cluster",
     .example = "member remove S3",
-    .cost = "Adds one log entry and no revision, even for an unknown ID. An unhealthy cluster "
-	    "rejects it without an entry.",
+    .cost = "Adds one log entry and no revision, even if it fails because the member ID is "
+	    "unknown. An unhealthy cluster rejects the request before it reaches the log.",
     .arguments = "@member",
     .run = member_remove_run,
 };

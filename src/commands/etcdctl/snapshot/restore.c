@@ -236,10 +236,11 @@ const struct command_row cmd_snapshot_restore = {
     .name = "snapshot restore",
     .group = GROUP_ETCDCTL,
     .usage = "snapshot restore <filename> [options]",
-    .summary = "Restores an etcd member snapshot to an etcd directory",
+    .summary = "Creates a member's data directory from a snapshot file",
+    .etcdctl_summary = "Restores an etcd member snapshot to an etcd directory",
     .example = "snapshot restore s.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "
 	       "--initial-advertise-peer-urls=http://127.0.0.1:12380",
-    .cost = "No log entry: it works offline. The command start S1 starts a member from the "
+    .cost = "No log entry: it works offline. Afterwards, `start S1` starts that member from the "
 	    "restored directory.",
     .versions = "Deprecated in 3.5 and removed in 3.6: use etcdutl.",
     .removed = ETCD_3_6,

@@ -37,8 +37,9 @@ const struct command_row cmd_progress = {
     .modes = IN_ANY_MODE,
     .group = GROUP_WATCHERS,
     .usage = "progress [wN]",
-    .summary =
-	"Requests a progress notification for one watcher or all; an unsynced watcher gets none",
+    .summary = "Requests a progress notification for one watcher, or for all",
+    .description = "The notification reports the member's current revision. A watcher that is "
+		   "still catching up (unsynced) gets no notification.",
     .example = "progress w1",
     .arguments = "@watcher",
     .run = progress_run,

@@ -47,7 +47,9 @@ const struct command_row cmd_grpc_proxy_start = {
     .shortest = sizeof "grpc-" - 1,
     .group = GROUP_ACTORS,
     .usage = "grpc-proxy start [--namespace=PREFIX] [--endpoints=S1,S2]",
-    .summary = "Starts etcd's gRPC proxy as P1, P2 or P3; commands reach it with --endpoints=P1",
+    .summary = "Starts a simulated etcd gRPC proxy",
+    .description = "The proxies are named P1, P2 and P3. To send a command through the first "
+		   "proxy, add --endpoints=P1.",
     .example = "grpc-proxy start --namespace=/team/",
     .flags = flags,
     .nflags = PROXY_FLAGS,

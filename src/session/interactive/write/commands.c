@@ -376,9 +376,13 @@ static const struct flag_row export_flags[] = {
     {.name = "whole", .type = FLAG_BOOL, .help = "export the whole timeline instead of the screen"},
     {.name = "worksheet",
      .type = FLAG_BOOL,
-     .help = "write the demo's pictures and questions for printing (.html)"},
-    {.name = "answer-key", .type = FLAG_BOOL, .help = "write the worksheet's answers (.html)"},
-    {.name = "no-answers", .type = FLAG_BOOL, .help = "leave the answers out of the page (.html)"},
+     .help = "write a printable handout with the demo's pictures and questions (.html)"},
+    {.name = "answer-key",
+     .type = FLAG_BOOL,
+     .help = "write the same handout with the answers (.html)"},
+    {.name = "no-answers",
+     .type = FLAG_BOOL,
+     .help = "omit the answers from the interactive page (.html)"},
 };
 
 const struct command_row cmd_record = {
@@ -387,7 +391,7 @@ const struct command_row cmd_record = {
     .layer = LAYER_SESSION,
     .unnoted = true,
     .usage = "record <file> [--force] | record off",
-    .summary = "Records the session as a script, with its output",
+    .summary = "Writes the session to a script, and updates the file after each command",
     .example = "record lesson.scope",
     .arguments = "@file",
     .flags = force,
@@ -401,7 +405,7 @@ const struct command_row cmd_save = {
     .layer = LAYER_SESSION,
     .unnoted = true,
     .usage = "save <file> [--all] [--force]",
-    .summary = "Saves the current branch as a script",
+    .summary = "Saves the commands of the current branch, with their output, as a script",
     .example = "save lesson.scope",
     .arguments = "@file",
     .flags = save_flags,
@@ -416,8 +420,12 @@ const struct command_row cmd_export = {
     .layer = LAYER_SESSION,
     .unnoted = true,
     .usage = "export <file> [--whole | --worksheet | --answer-key | --no-answers] [--force]",
-    .summary = "Exports the screen (.txt, .ans, .svg), an asciicast (.cast), the script (.scope) "
-	       "or an interactive web page (.html)",
+    .summary = "Exports the screen or the session to a file",
+    .description =
+	"The file name's extension selects the format. A .txt, .ans or .svg file is a picture of "
+	"the screen, a .cast file is an asciinema recording, and a .scope file is the script. An "
+	".html file is an interactive web page, which needs `make web` first. The printable "
+	"handouts of --worksheet and --answer-key do not need it.",
     .example = "export screen.txt",
     .arguments = "@file",
     .flags = export_flags,

@@ -151,7 +151,9 @@ const struct command_row cmd_back = {
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,
     .usage = "back [step | event | command] [N]",
-    .summary = "Steps backward",
+    .summary = "Goes back by one or N steps, events or commands",
+    .description = "The simulation returns to its earlier state. A command that you type there "
+		   "starts a new branch, and the original commands are kept.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,
@@ -164,7 +166,7 @@ const struct command_row cmd_goto = {
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,
     .usage = "goto <step>[.<event>] | start | end",
-    .summary = "Goes to a step, or to an event inside it",
+    .summary = "Goes to a step, or to an event within a step",
     .example = "goto 12.3",
     .arguments = "start|end",
     .rewinds = REWIND_TO_STEP,
@@ -177,7 +179,7 @@ const struct command_row cmd_continue = {
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,
     .usage = "continue",
-    .summary = "Runs the script to the end of its next step",
+    .summary = "Runs the next step of the script",
     .example = "continue",
     .on_player = go_on,
 };
@@ -188,6 +190,8 @@ const struct command_row cmd_branch = {
     .layer = LAYER_PLAYER,
     .usage = "branch [name]",
     .summary = "Lists the branches, or switches to one",
+    .description = "A branch is an alternative sequence of commands. Typing a command in a demo, "
+		   "or after going back, creates one. The original sequence is the branch main.",
     .example = "branch main",
     .arguments = "@branch",
     .on_player = change_branch,

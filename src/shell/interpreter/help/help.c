@@ -65,9 +65,13 @@ static void put_row(struct buf *out, const struct command_row *r, unsigned versi
 	}
 	buf_printf(out, "NAME:\n  %s - %s\n\nUSAGE:\n  %s\n", r->name, r->summary, r->usage);
 	if (takes_member(r))
-		buf_puts(
-		    out,
-		    "  A member is S1, S2, ..., leader, or follower (the first running one).\n");
+		buf_puts(out,
+			 "  Name a member as S1, S2, ..., `leader`, or `follower` for the first "
+			 "running\n  follower.\n");
+	if (r->description) {
+		buf_puts(out, "\nDESCRIPTION:\n  ");
+		say_wrapped(out, r->description, 2);
+	}
 	if (r->alias)
 		buf_printf(out, "\nALSO:\n  %s\n", r->alias);
 	if (r->nflags) {
