@@ -10,25 +10,28 @@ const char connect_help[] =
     "usage: etcdscope connect --endpoints=URL,... [OPTIONS]\n"
     "       etcdscope run [--verify|--update] --endpoints=URL,... [OPTIONS] FILE\n"
     "\n"
-    "Observe a real etcd cluster, or run a script on it. Read-only without --allow.\n"
+    "Observe a real etcd cluster, or run a script on it. Both modes are read-only\n"
+    "unless --allow is given.\n"
     "\n"
     "options:\n"
-    "  --endpoints=URLS     the members to dial; there is no default\n"
-    "  --cluster            also dial the client URLs that other members advertise\n"
-    "  --allow=LEVEL        allow changes: write (keys and leases) or admin (all)\n"
-    "  --cacert=FILE        verify members with this CA\n"
+    "  --endpoints=URLS     connect to these members; there is no default\n"
+    "  --cluster            also connect to the cluster's other members\n"
+    "  --allow=write        allow changes to keys and leases\n"
+    "  --allow=admin        allow administrative commands as well as writes\n"
+    "  --cacert=FILE        verify the members' certificates with this CA\n"
     "  --cert=FILE          present this client certificate\n"
     "  --key=FILE           use this private key for --cert\n"
     "  --insecure-skip-tls-verify  do not verify members' certificates\n"
-    "  --user=NAME          log in as NAME, which may end in :PASSWORD\n"
+    "  --user=NAME          log in as this user; NAME:PASSWORD is also accepted\n"
     "  --password=PASSWORD  use this password for --user\n"
-    "  --dial-timeout=TIME  wait this long for the first responses (5s)\n"
+    "  --dial-timeout=TIME  wait up to this long for each member's first response\n"
+    "                       (default 5s)\n"
     "  --show-secrets       do not hide Kubernetes Secrets\n"
     "\n"
     "options of connect:\n"
-    "  --prefix=PREFIX      observe only these keys\n"
-    "  --rev=N              load the changes after revision N\n"
-    "  --plain              print a line for each event instead of the screen\n"
+    "  --prefix=PREFIX      observe only the keys that have this prefix\n"
+    "  --rev=N              load the keys as of revision N, and all later changes\n"
+    "  --plain              print a line for each event instead of drawing the screen\n"
     "\n"
     "Without a terminal, connect reads commands from standard input.\n"
     "More: man etcdscope-connect\n";
@@ -76,18 +79,18 @@ static bool check(struct connect_options *o, const struct unparsed *u, struct bu
 	else if (u->dial_timeout &&
 		 (!go_parse_duration(bytes_of(u->dial_timeout), &o->dial_timeout_ms, NULL) ||
 		  o->dial_timeout_ms <= 0))
-		buf_printf(err, "invalid --dial-timeout=%s: expected a time such as 5s",
+		buf_printf(err, "invalid --dial-timeout=%s: expected a duration such as 5s",
 			   u->dial_timeout);
 	else if (u->revision &&
 		 (!go_parse_int(bytes_of(u->revision), 10, &o->revision, NULL) || o->revision <= 0))
 		buf_printf(err, "invalid --rev=%s: expected a positive revision", u->revision);
 	else if (!o->cert != !o->key)
-		buf_puts(err, "a client certificate takes both --cert=FILE and --key=FILE");
+		buf_puts(err, "a client certificate needs both --cert=FILE and --key=FILE");
 	else if (o->password && !o->user)
 		buf_puts(err, "--password needs --user=NAME");
 	else if (!o->is_session && (o->prefix || u->revision))
 		buf_puts(err,
-			 "--prefix and --rev apply only to connect: they do not restrict a script");
+			 "--prefix and --rev apply only to `etcdscope connect`, not to a script");
 	else if (u->allow)
 		o->allow = strcmp(u->allow, "admin") == 0 ? ACCESS_ADMIN : ACCESS_WRITE;
 	return err->n == 0;

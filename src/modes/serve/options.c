@@ -11,26 +11,33 @@ const char serve_help[] =
     "usage: etcdscope serve [OPTIONS] [SCRIPT]\n"
     "\n"
     "Serve etcd's gRPC API, JSON gateway and /metrics from the simulated cluster.\n"
-    "SCRIPT runs first; if it is a recording, its session continues.\n"
+    "SCRIPT runs before clients are accepted. To continue a recorded session, give\n"
+    "the recording as SCRIPT.\n"
     "\n"
     "options:\n"
-    "  --listen=ADDRESSES   listen on one HOST:PORT per member; port 0 picks a free one\n"
-    "                       (127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379)\n"
+    "  --listen=ADDRESSES   listen on these HOST:PORT addresses, one per member;\n"
+    "                       port 0 selects a free port (default\n"
+    "                       127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379)\n"
     "  --record=FILE        record the session as a script for `etcdscope run`\n"
     "  --control=PATH       accept commands from `etcdscope ctl` on this Unix socket\n"
     "  --cert=FILE          use TLS with this certificate\n"
     "  --key=FILE           use this private key for --cert\n"
     "  --ca=FILE            require client certificates signed by this CA\n"
-    "  --insecure-listen    allow an address beyond loopback without --ca\n"
+    "  --insecure-listen    allow a non-loopback address without --ca\n"
     "  --allow-host=NAMES   accept these host names in HTTP requests\n"
-    "  --auth-token-ttl=SECONDS  expire tokens that are unused for this long (300)\n"
-    "  --max-memory=MIB     reject requests above this memory use (2048)\n"
-    "  --plain              print a line for each request and event instead of the screen\n"
+    "  --auth-token-ttl=SECONDS\n"
+    "                       expire an authentication token that has not been used\n"
+    "                       for this long (default 300)\n"
+    "  --max-memory=MIB     reject requests while the process uses more than this\n"
+    "                       much memory (default 2048)\n"
+    "  --plain              print a line for each request and event instead of\n"
+    "                       drawing the screen\n"
     "  --kube-nodes=N       simulate N nodes for a real Kubernetes control plane\n"
     "\n"
-    "--members, --seed, --check, --theme, --color and --ascii: see `etcdscope --help`.\n"
-    "Without a terminal it prints its URLs, reads commands from standard input,\n"
-    "and exits on SIGTERM. More: man etcdscope-serve\n";
+    "`etcdscope --help` describes --members, --seed, --check, --theme, --color and\n"
+    "--ascii. Without a terminal, serve prints the members' URLs, reads commands\n"
+    "from standard input, and runs until it receives SIGTERM, SIGINT or `quit`.\n"
+    "More: man etcdscope-serve\n";
 
 static int first_word(int argc, char **argv)
 {
@@ -102,7 +109,7 @@ static bool check(struct serve_options *o, const struct numbers *numbers, struct
 			   "by commas",
 			   o->allow_host);
 	else if (!o->cert != !o->key || (o->ca && !o->cert))
-		buf_puts(err, "TLS, including --ca, needs both --cert=FILE and --key=FILE");
+		buf_puts(err, "TLS needs both --cert=FILE and --key=FILE, and --ca needs TLS");
 	o->token_ttl_ms = (int64_t)(ttl_s * 1000);
 	o->kube_nodes = (unsigned)nodes;
 	o->max_memory = (size_t)mib * MIB;

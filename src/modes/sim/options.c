@@ -10,8 +10,8 @@
 
 static const char *const usage =
     "usage: etcdscope sim [--seeds=A..B] [--time=SECONDS] [--members=N] [--events=N]\n"
-    "                     [--faults=on|off|NAME,NAME...] [--check=step|off] [--jobs=N]\n"
-    "                     [--bug=NAME] [--out=FILE] [--list] [--help]";
+    "                     [--faults=on|off|NAME,NAME...] [--check=step|off]\n"
+    "                     [--jobs=N] [--bug=NAME] [--out=FILE] [--list] [--help]";
 
 static bool number(const char *s, uint64_t *v, const char **end)
 {
@@ -156,20 +156,23 @@ static void help(void)
 	put_classes(&names);
 	printf("%s\n"
 	       "\n"
-	       "Checks the invariants on random clusters, clients and faults, one run per seed.\n"
-	       "A failing run is minimised and saved as a script.\n"
+	       "Run one simulation per seed, with a random cluster, random client requests and\n"
+	       "random faults, and check etcd's invariants after every event. A failing\n"
+	       "simulation is minimised and saved as a script that reproduces the failure.\n"
 	       "\n"
 	       "  --seeds=A..B    run these seeds (default 1..1000)\n"
-	       "  --time=SECONDS  stop after this time\n"
+	       "  --time=SECONDS  start no more simulations after this much real time\n"
 	       "  --members=N     set the cluster size, 1 to %d (default random, usually 3)\n"
-	       "  --events=N      set the number of events per run (default 1000)\n"
-	       "  --faults=LIST   inject only these comma-separated faults (default all):\n"
-	       "                  %s\n"
-	       "  --check=off     skip the invariants and detect only crashes\n"
+	       "  --events=N      set the number of events per simulation (default 1000)\n"
+	       "  --faults=LIST   inject only these comma-separated fault types (default all)\n"
+	       "  --check=off     do not check invariants; detect only crashes of etcdscope\n"
 	       "  --jobs=N        run this many processes (default one per processor)\n"
-	       "  --bug=NAME      enable a known bug (the bug command lists them)\n"
-	       "  --list          count the operations, faults and responses\n"
-	       "  --out=FILE      save a failing run here (default sim-SEED.scope)\n",
+	       "  --bug=NAME      enable a known bug; `bug` at the prompt lists the names\n"
+	       "  --list          print how often each operation, fault and response occurred\n"
+	       "  --out=FILE      save a failing simulation to FILE (default sim-SEED.scope)\n"
+	       "\n"
+	       "fault types:\n"
+	       "  %s\n",
 	       usage, MEMBERS_MAX, buf_str(&names));
 	buf_free(&names);
 }

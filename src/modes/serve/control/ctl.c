@@ -21,13 +21,15 @@ enum {
 static const char help[] =
     "usage: etcdscope ctl [OPTIONS] COMMAND...\n"
     "\n"
-    "Run one command in `etcdscope serve --control=PATH`, print its result, and exit with\n"
-    "its status once it has taken effect. A single argument is read as a whole command line.\n"
+    "Send one command to a running `etcdscope serve --control=PATH`. When the command\n"
+    "has taken effect, ctl prints the output and exits with the command's status.\n"
+    "If COMMAND is a single argument, it is parsed as a whole command line.\n"
     "\n"
     "options:\n"
-    "  --control=PATH       use this socket (default: $ETCDSCOPE_CONTROL)\n"
-    "  -w, --write-out=FORMAT  print the result as: simple, json\n"
-    "  --wait=DURATION      wait this long for the server to start, as in 10s\n"
+    "  --control=PATH          connect to this socket (default $ETCDSCOPE_CONTROL)\n"
+    "  -w, --write-out=FORMAT  set the output format: simple (default) or json\n"
+    "  --wait=DURATION         wait up to this long, for example 10s, for the server\n"
+    "                          to start\n"
     "\n"
     "Commands to try: show endpoints, show locks, kill leader, cut c1, heal, quit.\n"
     "More: man etcdscope-serve\n";
@@ -63,7 +65,8 @@ static const char *parse_options(struct ctl_options *o, int argc, char **argv)
 	if (strcmp(o->format, "simple") != 0 && strcmp(o->format, "json") != 0)
 		return "invalid -w: expected simple or json";
 	if (!o->path || !*o->path)
-		return "expected --control=PATH before the command, or ETCDSCOPE_CONTROL";
+		return "no control socket: give --control=PATH before the command, or set "
+		       "ETCDSCOPE_CONTROL";
 	return optind < argc ? NULL : "expected a command, such as: kill leader";
 }
 
