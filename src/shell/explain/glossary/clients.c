@@ -3,15 +3,16 @@
 
 static const struct word words[] = {
     {.names = {"timeout", "deadline", "timed out"},
-     .brief = "the end of the wait for a response",
-     .meaning = "A request times out when no response arrives before its deadline, by default 5 s "
-		"in etcdctl. A write that timed out may still succeed.",
+     .brief = "a response did not arrive before the deadline",
+     .meaning = "A request times out when no response arrives before its deadline. In etcdctl, the "
+		"default timeout is 5 s. A write that timed out may still succeed.",
      .demo = 19},
     {.names = {"fencing", "fencing token", "token"},
-     .brief = "rejects writes of a former lock holder",
+     .brief = "rejects writes from a former holder of a lock",
      .meaning =
-	 "A fencing token is a number that increases with each holder of a lock, such as the lock "
-	 "key's create_revision. The protected resource checks it to reject a former holder.",
+	 "A fencing token is a number that increases each time a lock is acquired. In etcd, the "
+	 "create_revision of the lock's key can serve as the token. The resource that the lock "
+	 "protects checks the token, and rejects requests from a former holder of the lock.",
      .demo = 17},
     {.names = {"endpoint", "gRPC", "etcdctl", "client", "rpc"},
      .brief = "the address of etcd's API",
@@ -20,25 +21,29 @@ static const struct word words[] = {
      .demo = 18},
     {.names = {"canceled", "gap", "gone", "cancellation"},
      .brief = "a watch that has ended and may have missed changes",
-     .meaning = "etcd cancels a watch whose next revision has been compacted. The missed changes "
-		"are a gap that cannot be replayed, so the client must read the keys again.",
+     .meaning =
+	 "etcd cancels a watch if the next revision that the watch needs has been compacted. The "
+	 "missed changes cannot be replayed, so the client must read the keys again.",
      .demo = 4},
     {.names = {"revoke", "grant", "attach", "expire", "revocation", "detach"},
      .brief = "deletes a lease and its keys",
-     .meaning = "A grant creates a lease, and put --lease attaches a key to it; a plain put "
-		"detaches the key. A revoke deletes the lease and its keys in one revision. The "
-		"leader proposes a revoke when the lease expires.",
+     .meaning = "Revoking a lease deletes the lease and all keys attached to it, in one revision. "
+		"When a lease expires, the leader revokes it through the Raft log. A lease is "
+		"created with `lease grant`, and `put --lease` attaches a key to it. A later put "
+		"without --lease detaches the key.",
      .demo = 6},
     {.names = {"session", "holder", "lock"},
-     .brief = "the lease of a lock's client",
-     .meaning = "A session is a lease that a client keeps alive. Each contender for a lock "
-		"attaches a key to its session, and the oldest key holds the lock. A session of "
-		"etcdscope is one run of the program.",
+     .brief = "a lease that a client keeps alive, as for a lock",
+     .meaning =
+	 "A session is a lease that a client keeps alive. Each client that wants a lock creates a "
+	 "key attached to its session, and the client with the oldest key holds the lock. An "
+	 "etcdscope session is unrelated: it lasts from when you start the program until you quit.",
      .demo = 17},
     {.names = {"retry", "retries", "retried", "idempotent"},
      .brief = "sends a request again",
-     .meaning = "Retrying a write after a timeout can apply it twice. A transaction that compares "
-		"the key's mod_revision makes the retry safe.",
+     .meaning =
+	 "Retrying a write after a timeout can apply the write twice. To make the retry safe, send "
+	 "the write in a transaction that checks that the key's mod_revision has not changed.",
      .demo = 19},
     {.names = {"proxy", "grpc proxy"},
      .brief = "a stateless server in front of the cluster",
@@ -47,22 +52,23 @@ static const struct word words[] = {
      .demo = 32},
     {.names = {"request", "read", "write", "in flight", "recv"},
      .brief = "one call of etcd's API",
-     .meaning =
-	 "A request is one call of etcd's API. A write goes through the Raft log; a read does not. "
-	 "A message is in flight from when it is sent until it is received (recv in the trace).",
+     .meaning = "A request is one call of etcd's API. A write goes through the Raft log; a read "
+		"does not. A message is in flight if it has been sent but not yet received. The "
+		"trace shows the receipt of a message as recv.",
      .demo = 1},
     {.names = {"status code", "InvalidArgument", "Unimplemented", "NotFound", "Unavailable",
 	       "DeadlineExceeded", "ResourceExhausted", "Unauthenticated"},
      .brief = "the gRPC class of an error",
-     .meaning = "Each gRPC error has a status code. InvalidArgument, NotFound, Unauthenticated and "
-		"Unimplemented reject the request, and ResourceExhausted reports a limit. After "
-		"Unavailable or DeadlineExceeded, a write may still succeed.",
+     .meaning = "Each gRPC error has a status code. The codes InvalidArgument, NotFound, "
+		"Unauthenticated and Unimplemented mean that the request was rejected. "
+		"ResourceExhausted means that a limit was exceeded. A write that returned "
+		"Unavailable or DeadlineExceeded may still take effect.",
      .demo = 19},
     {.names = {"stream", "fragment"},
      .brief = "a long-lived gRPC call",
      .meaning = "A stream is a gRPC call that carries many messages. Watches and keep-alives use "
-		"streams, and several watchers can share one. On request, etcd splits a large "
-		"watch response into fragments.",
+		"streams, and several watchers can share one stream. If the client asks for "
+		"fragmentation, etcd splits a large watch response into fragments.",
      .demo = 4},
     {.names = {"protobuf", "JSON", "YAML", "base64", "gateway", "JSON gateway"},
      .brief = "the binary encoding of etcd's API",
@@ -71,15 +77,16 @@ static const struct word words[] = {
 		"serves the API over HTTP, with keys and values in base64."},
     {.names = {"TLS", "CA", "certificate", "PEM", "handshake", "common name"},
      .brief = "encrypts and authenticates connections",
-     .meaning = "TLS encrypts a connection. In its handshake, the server and optionally the client "
-		"present a certificate (a PEM file) signed by a certificate authority (CA). etcd "
-		"can use a client certificate's common name as the user."},
+     .meaning = "TLS encrypts a connection. In the TLS handshake, the server and optionally the "
+		"client present a certificate (a PEM file) signed by a certificate authority (CA). "
+		"etcd can use a client certificate's common name as the user name."},
     {.names = {"authentication", "RBAC", "permission", "credentials", "auth token", "auth revision",
 	       "root"},
      .brief = "users, roles and permissions",
-     .meaning = "After auth enable, a client exchanges its credentials for an auth token. A user's "
-		"roles grant permissions on key ranges, and the root role grants all. The auth "
-		"revision counts changes to users and roles."},
+     .meaning =
+	 "Once `auth enable` has turned authentication on, a client exchanges its credentials for "
+	 "an auth token. A user's roles grant permissions on key ranges, and the root role grants "
+	 "all permissions. The auth revision counts changes to users and roles."},
 };
 
 const struct glossary_section glossary_clients = {

@@ -6,35 +6,38 @@ static const struct word words[] = {
 	       "component", "stateless"},
      .brief = "the Kubernetes component that uses etcd",
      .meaning = "kube-apiserver stores every Kubernetes object in etcd. The other components of "
-		"the control plane read and write through it. All are stateless: they rebuild "
-		"their caches after a restart.",
+		"the control plane read and write objects through kube-apiserver. All these "
+		"components are stateless: they rebuild their caches after a restart.",
      .demo = 13},
     {.names = {"controller", "controller manager", "reconcile", "controller-manager",
 	       "deployment-controller", "replicaset-controller", "kube-controller-manager"},
      .brief = "a loop that reconciles objects",
      .meaning = "A controller watches objects, compares their actual state with the desired state, "
-		"and acts to reconcile them.",
+		"and acts to remove any difference. This is called reconciling.",
      .demo = 13},
     {.names = {"informer", "relist", "410"},
      .brief = "lists and watches objects into a cache",
      .meaning = "An informer lists objects once, then watches them to keep a local cache current. "
-		"If its revision is no longer available (410 Gone), it lists again.",
+		"If the revision that the watch needs is no longer available (410 Gone), the "
+		"informer lists the objects again.",
      .demo = 4},
     {.names = {"watch cache", "cacher", "cache"},
      .brief = "the API server's copy of a resource",
-     .meaning = "The API server keeps one etcd watch per resource, and serves its clients' watches "
-		"and many lists from the resulting cache.",
+     .meaning = "The watch cache is the API server's in-memory copy of a resource's objects. The "
+		"API server keeps the cache current with one etcd watch per resource. It serves "
+		"its clients' watches, and many of their list requests, from the cache.",
      .demo = 29},
     {.names = {"bookmark", "progress notification"},
-     .brief = "reports a watch's revision without a change",
-     .meaning =
-	 "A progress notification tells a watcher that it has received all events up to a "
-	 "revision, from which it can later resume. The Kubernetes equivalent is a bookmark."},
+     .brief = "tells an idle watcher the current revision",
+     .meaning = "A progress notification tells a watcher that it has received all events up to a "
+		"given revision. The watcher can later resume from that revision. The Kubernetes "
+		"equivalent is a bookmark."},
     {.names = {"409", "optimistic concurrency", "Conflict", "race"},
-     .brief = "a rejected update of a changed object",
-     .meaning = "With optimistic concurrency, an update succeeds only if the object is unchanged "
-		"since it was read. A client that loses the race gets 409 Conflict from "
-		"Kubernetes, and must read again and retry.",
+     .brief = "the error for an update that conflicts with another",
+     .meaning =
+	 "With optimistic concurrency, an update succeeds only if the object is unchanged since it "
+	 "was read. If another client has changed the object, Kubernetes rejects the update with "
+	 "409 Conflict, and the client must read the object again and retry.",
      .demo = 14},
     {.names = {"Pod", "Deployment", "ReplicaSet", "container", "replica", "image", "template",
 	       "scale", "rollout"},
@@ -46,41 +49,44 @@ static const struct word words[] = {
      .demo = 13},
     {.names = {"CRD", "custom resource", "CustomResourceDefinition"},
      .brief = "adds a kind of object to Kubernetes",
-     .meaning = "A CustomResourceDefinition (CRD) adds a kind to the Kubernetes API. Its objects, "
-		"the custom resources, are stored in etcd as JSON."},
+     .meaning = "A CustomResourceDefinition (CRD) adds a kind to the Kubernetes API. Objects of "
+		"that kind are called custom resources, and are stored in etcd as JSON."},
     {.names = {"kubelet", "scheduler", "node", "kube-scheduler", "bind", "Scheduled",
 	       "FailedScheduling", "DefaultBinder"},
      .brief = "the agent that runs Pods on a node",
-     .meaning = "The scheduler binds each Pod to a node, or reports FailedScheduling if none fits. "
-		"That node's kubelet starts the containers and reports their status.",
+     .meaning = "The scheduler binds each Pod to a node, or reports FailedScheduling if no node is "
+		"suitable. The kubelet is the agent on each node. It starts the containers of the "
+		"node's Pods and reports their status.",
      .demo = 13},
     {.names = {"object", "resource", "kind", "manifest", "spec", "status", "apiVersion"},
      .brief = "a Kubernetes record, stored under one key",
      .meaning = "An object has a kind, such as Pod, and usually a spec (desired state) and a "
-		"status (observed state). A resource is the collection of one kind's objects. A "
-		"manifest describes objects in YAML or JSON.",
+		"status (observed state). A resource is the collection of all objects of one kind. "
+		"A manifest describes objects in YAML or JSON.",
      .demo = 13},
     {.names = {"metadata", "uid", "label", "selector", "annotation", "managedFields", "FieldsV1",
 	       "matchLabels", "fieldsType", "creationTimestamp", "annotate"},
      .brief = "the fields that every object has",
-     .meaning = "An object's metadata holds its name, creation time, a unique ID (uid), labels "
-		"that selectors match, and free-form annotations. Its managedFields record which "
-		"client set each field."},
+     .meaning = "An object's metadata holds its name, its creation time, a unique ID (uid), labels "
+		"and free-form annotations. Selectors find objects by their labels. The "
+		"managedFields section records which client set each field."},
     {.names = {"namespace", "kube-system", "kube-public"},
      .brief = "a scope for object names",
-     .meaning = "A namespace groups objects and is part of their keys: "
-		"/registry/pods/NAMESPACE/NAME. Kubernetes itself creates the namespaces default "
-		"and kube-*. In the gRPC proxy, a namespace is a prefix added to every key."},
+     .meaning = "A namespace groups objects, and its name is part of their etcd keys, as in "
+		"/registry/pods/NAMESPACE/NAME. Kubernetes itself creates the namespace "
+		"\"default\" and those whose names begin with \"kube-\". In the gRPC proxy, a "
+		"namespace is a prefix added to every key."},
     {.names = {"ConfigMap", "Secret"},
      .brief = "an object that holds configuration",
-     .meaning = "A ConfigMap holds configuration, and a Secret holds credentials. Both are "
-		"plaintext in etcd unless encryption at rest is enabled.",
+     .meaning = "A ConfigMap holds configuration, and a Secret holds credentials. Both are stored "
+		"in etcd as plaintext unless encryption at rest is enabled.",
      .demo = 27},
     {.names = {"Service", "EndpointSlice", "endpoint-controller", "endpointslice-controller",
 	       "IPAddress"},
      .brief = "a stable address for a set of Pods",
-     .meaning = "A Service selects Pods by label, and an IPAddress object reserves its cluster IP. "
-		"Controllers keep the Pods' addresses in Endpoints and EndpointSlice objects."},
+     .meaning = "A Service gives a stable address to a set of Pods, which it selects by label. An "
+		"IPAddress object reserves the Service's cluster IP. Controllers keep the Pods' "
+		"addresses in Endpoints and EndpointSlice objects."},
     {.names = {"ServiceAccount", "root-ca-cert-publisher", "kube-root-ca",
 	       "service-account-controller"},
      .brief = "a Pod's identity at the API server",
@@ -90,77 +96,83 @@ static const struct word words[] = {
     {.names = {"taint", "toleration", "evict", "eviction", "NotReady", "node-controller",
 	       "untolerated"},
      .brief = "keeps Pods off a node",
-     .meaning = "A taint keeps Pods without a matching toleration off a node. When a kubelet's "
-		"heartbeats stop, its Node becomes NotReady and is tainted. By default its Pods "
-		"are evicted (deleted) 300 s later.",
+     .meaning = "A taint on a node keeps Pods off that node, unless they have a matching "
+		"toleration. When a kubelet's heartbeats stop, its Node becomes NotReady and is "
+		"tainted. By default, the Pods on that node are evicted (deleted) 300 s later.",
      .demo = 24},
     {.names = {"finalizer", "deletionTimestamp", "Terminating", "grace period"},
      .brief = "delays the deletion of an object",
-     .meaning = "Deleting an object that has finalizers or a grace period first sets its "
-		"deletionTimestamp, which is a put in etcd. It is Terminating until the cleanup "
-		"ends and its key is deleted.",
+     .meaning = "A finalizer names cleanup work that must finish before an object is removed. When "
+		"you delete an object that has finalizers or a grace period, the API server first "
+		"sets the object's deletionTimestamp, which requires a put in etcd. The object is "
+		"shown as Terminating until the cleanup ends and its key is deleted.",
      .demo = 28},
     {.names = {"owner", "ownerReference", "garbage collector", "garbage collection",
 	       "generic-garbage-collector"},
      .brief = "the object on which another depends",
-     .meaning = "An object's ownerReferences name its owners, such as a Pod's ReplicaSet. The "
-		"garbage collector deletes an object whose owners no longer exist."},
+     .meaning =
+	 "An object's ownerReferences name its owners. For example, a ReplicaSet owns the Pods "
+	 "that it creates. The garbage collector deletes an object whose owners no longer exist."},
     {.names = {"compact_rev_key", "compactor"},
      .brief = "coordinates the API servers' compactions",
-     .meaning = "Every five minutes, each API server tries a compare-and-swap on compact_rev_key. "
-		"The API server that succeeds compacts etcd.",
+     .meaning = "Every five minutes, each API server tries a compare-and-swap on the etcd key "
+		"compact_rev_key. The API server that succeeds compacts etcd.",
      .demo = 25},
     {.names = {"CSINode", "ttl-controller"},
      .brief = "lists a node's storage drivers",
-     .meaning =
-	 "A kubelet creates a CSINode object to list its storage drivers. The ttl-controller "
-	 "annotates each Node with how long its kubelet may cache Secrets and ConfigMaps."},
+     .meaning = "A kubelet creates a CSINode object that lists the node's storage drivers. The "
+		"ttl-controller annotates each Node with the length of time for which its kubelet "
+		"may cache Secrets and ConfigMaps."},
     {.names = {"encryption", "encrypt", "aescbc", "identity", "encryption at rest", "ciphertext",
 	       "EncryptionConfiguration", "provider", "plaintext"},
      .brief = "kube-apiserver encrypts values; etcd does not",
-     .meaning = "With encryption at rest, kube-apiserver encrypts an object before it writes it to "
-		"etcd. `kube encryption -f FILE` loads an EncryptionConfiguration. The provider "
-		"aescbc stores AES ciphertext, and identity stores plaintext.",
+     .meaning = "With encryption at rest, kube-apiserver encrypts an object before writing the "
+		"object to etcd. `kube encryption -f FILE` loads an EncryptionConfiguration. In "
+		"that configuration, the provider \"aescbc\" encrypts objects with AES, and the "
+		"provider \"identity\" stores them as plaintext.",
      .demo = 27},
     {.names = {"kine", "SQL", "SQLite", "prev_revision", "old_value", "INSERT", "POLL"},
      .brief = "etcd's API on an SQL database",
-     .meaning = "kine implements the part of etcd's API that Kubernetes uses, on an SQL database "
-		"and without Raft. Each change inserts a row, which also holds the key's previous "
-		"revision and value. kine polls the table for watch events.",
+     .meaning = "kine implements the part of etcd's API that Kubernetes uses. It stores its data "
+		"in an SQL table and does not use Raft. Each change of a key inserts a row, which "
+		"also holds the key's previous revision and value. kine produces watch events by "
+		"polling the table for new rows.",
      .demo = 34},
     {.names = {"Pod status", "Pending", "Running", "READY", "UP-TO-DATE", "Pulled"},
      .brief = "Pending, Running, READY",
      .meaning = "A Pod is Pending until it is scheduled, its images are pulled and its containers "
-		"start; then it is Running. READY counts a Pod's ready containers or a "
-		"Deployment's ready Pods. UP-TO-DATE counts the Pods with the current template.",
+		"have started. The Pod is then Running. In kubectl's output, the READY column "
+		"counts a Pod's ready containers or a Deployment's ready Pods. The UP-TO-DATE "
+		"column counts the Pods that match the Deployment's current template.",
      .demo = 13},
     {.names = {"registry", "minions", "masterleases"},
      .brief = "the prefix of Kubernetes keys in etcd",
      .meaning = "Kubernetes stores objects under /registry/. Nodes are under /registry/minions/, "
-		"because they were once called minions. Each API server keeps its address under "
-		"/registry/masterleases/, attached to an etcd lease.",
+		"because they were once called minions. Each API server stores its address in a "
+		"key under /registry/masterleases/, and attaches that key to an etcd lease.",
      .demo = 13},
     {.names = {"Lease object", "kube-node-lease", "leaderelection", "holderIdentity", "renewTime"},
      .brief = "a Kubernetes heartbeat; not an etcd lease",
-     .meaning = "A Lease object holds an owner (holderIdentity) and a renewal time (renewTime). "
-		"Each renewal is a write, and etcd never expires the object. Kubernetes uses these "
-		"objects "
-		"for leader election and, in the namespace kube-node-lease, for node heartbeats.",
+     .meaning = "A Lease object records its current holder (holderIdentity) and the time of its "
+		"last renewal (renewTime). It is an ordinary object, not an etcd lease: each "
+		"renewal is a write, and etcd never expires the object. Kubernetes uses Lease "
+		"objects for leader election and for node heartbeats. The Lease objects of nodes "
+		"are in the namespace kube-node-lease.",
      .demo = 15},
     {.names = {"patch"},
      .brief = "changes some fields of an object",
-     .meaning =
-	 "A patch contains only the fields to change. The API server applies it to the current "
-	 "object, writes the whole result to etcd, and retries if another write came first.",
+     .meaning = "A patch contains only the fields to change. The API server applies the patch to "
+		"the current object and writes the whole object to etcd. If another write changed "
+		"the object in the meantime, the API server retries.",
      .demo = 14},
     {.names = {"JSONPath", "custom-columns"},
      .brief = "selects fields of an object",
-     .meaning = "A JSONPath such as .metadata.name selects fields of an object. kubectl prints "
-		"them with -o jsonpath, or as a table with -o custom-columns."},
+     .meaning = "A JSONPath such as .metadata.name selects fields of an object. kubectl prints the "
+		"selected fields with -o jsonpath, or as a table with -o custom-columns."},
     {.names = {"cordon", "uncordon", "drain"},
      .brief = "marks a node as unschedulable",
-     .meaning = "kubectl cordon stops the scheduler from placing Pods on a node, and uncordon "
-		"reverses that. kubectl drain cordons the node and evicts its Pods."},
+     .meaning = "`kubectl cordon` stops the scheduler from placing Pods on a node, and `kubectl "
+		"uncordon` allows it again. `kubectl drain` cordons the node and evicts its Pods."},
 };
 
 const struct glossary_section glossary_kubernetes = {

@@ -4,13 +4,15 @@
 static const struct word words[] = {
     {.names = {"proposal", "MsgProp", "propose", "forward"},
      .brief = "a write submitted to Raft",
-     .meaning = "A proposal is a write submitted to Raft. A follower forwards it to the leader in "
-		"a MsgProp. It can be lost until it is committed.",
+     .meaning =
+	 "A proposal is a write submitted to Raft. A follower forwards proposals to the leader in "
+	 "a MsgProp message. A proposal can be lost at any time before it is committed.",
      .demo = 18},
     {.names = {"ReadIndex", "read index", "MsgReadIndex", "MsgReadIndexResp"},
-     .brief = "the check behind a linearizable read",
-     .meaning = "For ReadIndex, the leader notes its commit index and confirms its leadership with "
-		"a quorum. The member serves the read once it has applied that index.",
+     .brief = "the protocol for linearizable reads",
+     .meaning = "ReadIndex is the protocol for linearizable reads. The leader notes its commit "
+		"index, and confirms with a quorum that it is still the leader. The member that "
+		"received the read responds once it has applied the log up to that index.",
      .demo = 7},
     {.names = {"check-quorum", "split brain", "CheckQuorum"},
      .brief = "makes an isolated leader step down",
@@ -20,17 +22,20 @@ static const struct word words[] = {
      .demo = 20},
     {.names = {"MsgTimeoutNow", "MsgTransferLeader", "leadership transfer"},
      .brief = "transfers leadership",
-     .meaning = "To transfer leadership, the leader brings a follower up to date and sends "
-		"MsgTimeoutNow. The follower starts an election immediately."},
+     .meaning = "To transfer leadership, the leader brings a follower up to date and sends it a "
+		"MsgTimeoutNow message. The follower then starts an election immediately."},
     {.names = {"match index", "match", "next index", "probe", "replicate"},
      .brief = "the leader's record of a follower's log",
-     .meaning = "For each follower, the leader tracks the last entry known to match and the next "
-		"entry to send. It probes until it finds the match, then streams entries.",
+     .meaning = "A follower's match index is the index of the last entry that the leader knows to "
+		"be the same in both their logs. The follower's next index is the index of the "
+		"next entry to send to it. The leader probes the follower until it finds where "
+		"their logs match, and then sends entries continuously.",
      .demo = 11},
     {.names = {"diverge", "divergence", "truncate", "overwritten", "inconsistency", "conflicting"},
      .brief = "to hold different entries at one index",
-     .meaning = "Logs diverge when a deposed leader has uncommitted entries; the new leader "
-		"overwrites them. Stores diverge only through a bug or corruption.",
+     .meaning = "Two logs diverge when they hold different entries at the same index. This happens "
+		"when a deposed leader has uncommitted entries, which the new leader then "
+		"overwrites. The members' stores diverge only as a result of a bug or corruption.",
      .demo = 8},
     {.names = {"ConfChange", "membership", "conf change"},
      .brief = "a log entry that changes the membership",
@@ -39,13 +44,15 @@ static const struct word words[] = {
      .demo = 12},
     {.names = {"hard state", "HardState"},
      .brief = "the term, vote and commit index in the WAL",
-     .meaning = "The hard state is a member's term, vote and commit index. The WAL stores it, so a "
-		"restarted member cannot vote twice in a term.",
+     .meaning = "The hard state is a member's term, vote and commit index. The hard state is "
+		"stored in the WAL, so that a member remembers its vote after a restart and cannot "
+		"vote twice in a term.",
      .demo = 30},
     {.names = {"consistent index", "consistent_index"},
      .brief = "the last entry saved in the database",
      .meaning = "The consistent index is the index of the last entry whose result is in the "
-		"database file. WAL replay skips entries up to it, so none is applied twice.",
+		"database file. When a member replays its WAL, it skips the entries up to this "
+		"index, so that no entry is applied twice.",
      .demo = 30},
     {.names = {"data directory", "data-dir"},
      .brief = "a member's files",
@@ -54,27 +61,31 @@ static const struct word words[] = {
      .demo = 22},
     {.names = {"crash", "power failure", "power cut", "power loss", "power"},
      .brief = "a member stops without shutting down",
-     .meaning = "A member that crashes loses its memory; a power failure can also lose what it has "
-		"not fsynced. It replays its WAL when it restarts, so acknowledged writes survive. "
-		"Try kill S1 --power --at=fsync before a put.",
+     .meaning =
+	 "A member that crashes loses everything that it held in memory. In a power failure, the "
+	 "member can also lose data that it wrote but did not fsync. Acknowledged writes survive, "
+	 "because they were fsynced to the WAL, which the member replays when it restarts. To "
+	 "simulate a power failure, run `kill S1 --power --at=fsync` and then a put.",
      .demo = 30},
     {.names = {"restore", "disaster recovery", "bump", "recovery"},
      .brief = "creates a cluster from a snapshot",
-     .meaning = "snapshot restore creates the data directories of a new cluster from a backup. "
-		"Later writes are lost, and the revision goes back unless it is bumped. To recover "
-		"a session of etcdscope, see help journal.",
+     .meaning = "The command `snapshot restore` creates the data directories of a new cluster from "
+		"a backup. Writes made after the backup are lost. The revision returns to that of "
+		"the backup, unless you raise it with --bump-revision (since etcd 3.4.28 and "
+		"3.5.10). To restore an etcdscope session instead, see `help journal`.",
      .demo = 22},
     {.names = {"corruption", "corrupt", "damage", "CRC", "checksum", "torn", "hash", "hashkv"},
      .brief = "data that differs from what was written",
-     .meaning = "etcd detects WAL corruption with a CRC in each record, and repairs only a torn "
-		"(partly written) last record. Its optional corruption check compares hashes of "
-		"the stores and raises the CORRUPT alarm."},
+     .meaning = "etcd detects WAL corruption with a CRC in each record. The only corruption that "
+		"etcd repairs is a torn (partly written) record at the end of the WAL. An optional "
+		"corruption check compares hashes of the members' stores, and raises the CORRUPT "
+		"alarm if the hashes differ."},
     {.names = {"latency", "p99", "p50", "round trip", "delay"},
      .brief = "the time that an operation takes",
-     .meaning = "Write latency consists mainly of WAL fsyncs and the network round trip to the "
-		"fastest quorum. In the simulator both are zero until you set them with disk or "
-		"net. p50 is "
-		"the median, and p99 the 99th percentile.",
+     .meaning = "Write latency consists mainly of WAL fsyncs and the network round trip from the "
+		"leader to the fastest followers that complete a quorum. In the simulator, disk "
+		"and network latency are zero until you set them with the disk and net commands. "
+		"p50 is the median latency, and p99 is the 99th percentile.",
      .demo = 31},
     {.names = {"partition", "link", "unreachable", "isolated"},
      .brief = "a network failure between members",
@@ -83,63 +94,70 @@ static const struct word words[] = {
      .demo = 20},
     {.names = {"empty entry", "empty", "no-op"},
      .brief = "a new leader's first log entry",
-     .meaning = "A new leader appends an empty entry. Committing it also commits the entries of "
-		"earlier terms. It creates no revision.",
+     .meaning =
+	 "A new leader appends an empty entry to its log. Committing that entry also commits the "
+	 "entries from earlier terms. An empty entry does not create a revision.",
      .demo = 8},
     {.names = {"publish"},
      .brief = "the log entry that announces a member",
-     .meaning = "A starting member publishes its name and client URLs through the Raft log. It "
-		"serves clients once that entry is applied."},
+     .meaning = "A starting member publishes its name and client URLs through the Raft log. The "
+		"member begins to serve clients once that entry is applied."},
     {.names = {"batch", "backend commit"},
      .brief = "applied writes not yet in the database file",
      .meaning = "etcd commits applied writes to bbolt in batches, by default every 100 ms. A crash "
-		"loses the open batch, and WAL replay applies its entries again. The simulator "
-		"batches only if backend-batch-interval is set.",
+		"loses the batch that has not been committed yet, and the member applies those "
+		"writes again when it replays its WAL. The simulator uses batches only if you set "
+		"backend-batch-interval.",
      .demo = 30},
     {.names = {"lag", "catch-up", "catch up"},
      .brief = "how far a member or a watcher is behind",
-     .meaning = "A member lags by the committed entries that it has not applied. A watcher lags by "
-		"the changes that it has not received.",
+     .meaning = "A member's lag is the number of committed entries that it has not yet applied. A "
+		"watcher's lag is the number of changes that it has not yet received.",
      .demo = 11},
     {.names = {"unhealthy", "health", "unhealthy cluster", "healthy"},
      .brief = "unable to serve, or to change membership safely",
-     .meaning = "An endpoint is unhealthy if it cannot serve a linearizable read, or from 3.5 if "
-		"an alarm is active. etcd rejects a membership change with \"unhealthy cluster\" "
-		"while too few members are connected."},
+     .meaning =
+	 "An endpoint is unhealthy if it cannot serve a linearizable read. In etcd 3.5 and later, "
+	 "an endpoint is also unhealthy while an alarm is active. If too few members are "
+	 "connected, etcd rejects a membership change with the error \"unhealthy cluster\"."},
     {.names = {"availability", "fault tolerance", "tolerate"},
      .brief = "the ability to serve requests",
-     .meaning = "A cluster is available while a quorum of its voters can communicate. Three or "
-		"four voters tolerate one failure, and five tolerate two.",
+     .meaning = "A cluster is available while a quorum of its voters can communicate. A cluster of "
+		"three or four voters tolerates the failure of one voter, and a cluster of five "
+		"tolerates two failures.",
      .demo = 9},
     {.names = {"bootstrap", "ETCD_NAME", "ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE",
 	       "ETCD_INITIAL_ADVERTISE_PEER_URLS", "peer URL", "client URL", "cluster ID",
 	       "member ID"},
      .brief = "the first start of a member",
-     .meaning = "A member without data bootstraps from its name and the initial cluster, a list of "
-		"names and peer URLs. The initial cluster state is new to create a cluster, or "
-		"existing to join one. The data directory then stores the member ID and cluster "
-		"ID. Members connect to peer URLs, and clients to client URLs.",
+     .meaning = "Bootstrapping is the first start of a member, when it has no data yet. The member "
+		"needs its own name and the initial cluster, which is a list of all members' names "
+		"and peer URLs. Set the initial cluster state to \"new\" to create a cluster, or "
+		"to \"existing\" to join one. After the first start, the member ID and the cluster "
+		"ID are stored in the data directory. Members connect to each other's peer URLs, "
+		"and clients connect to the client URLs.",
      .demo = 12},
     {.names = {"cluster version", "storage version"},
      .brief = "the etcd version that all members support",
-     .meaning = "The cluster version is normally the lowest major.minor version among the members, "
-		"and determines the enabled features. From 3.6, the storage version identifies the "
-		"format of a member's data."},
+     .meaning = "The cluster version is normally the lowest major.minor version among the members. "
+		"It determines which features are enabled. In etcd 3.6 and later, the storage "
+		"version identifies the format of a member's data."},
     {.names = {"metrics", "livez", "readyz"},
      .brief = "a member's HTTP endpoints for monitoring",
-     .meaning = "A member serves Prometheus metrics at /metrics. In current releases, /livez "
-		"reports whether it needs a restart, and /readyz whether it can serve requests.",
+     .meaning = "A member serves Prometheus metrics at /metrics. In current etcd releases, /livez "
+		"reports whether the member needs a restart, and /readyz reports whether the "
+		"member can serve requests.",
      .demo = 31},
     {.names = {"clock skew", "skew"},
      .brief = "a clock that runs too fast or too slow",
-     .meaning =
-	 "With clock skew, members' clocks run at different rates. That shifts election timeouts "
-	 "and lease expiry, but does not affect Raft's safety. The clock command injects it."},
+     .meaning = "With clock skew, members' clocks run at different rates. Election timeouts and "
+		"lease expiries then occur too early or too late, but Raft's safety is not "
+		"affected. The clock command injects clock skew."},
     {.names = {"signal", "SIGKILL", "SIGTERM", "SIGSTOP", "SIGCONT", "SIGINT"},
      .brief = "ends, pauses or resumes a process",
-     .meaning =
-	 "SIGKILL ends a process immediately. SIGTERM and SIGINT (Ctrl-C) let it shut down, so a "
-	 "leader first transfers leadership. SIGSTOP pauses a process, and SIGCONT resumes it."},
+     .meaning = "SIGKILL ends a process immediately. SIGTERM and SIGINT (Ctrl-C) let the process "
+		"shut down cleanly. During a clean shutdown, a leader transfers leadership before "
+		"it exits. SIGSTOP pauses a process, and SIGCONT resumes it."},
 };
 
 const struct glossary_section glossary_operations = {

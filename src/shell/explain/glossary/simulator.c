@@ -4,57 +4,66 @@
 static const struct word words[] = {
     {.names = {"event", "involvedObject"},
      .brief = "the smallest unit of the simulation",
-     .meaning = "A simulation event is one message delivery, fsync, apply, tick or response; a "
-		"step consists of events. A watch event reports one change of a key. A Kubernetes "
-		"Event is an object that logs what happened to another object, its involvedObject.",
+     .meaning =
+	 "A simulation event is one message delivery, fsync, apply, clock tick or response. Each "
+	 "step of a demo or session consists of such events. A watch event reports one change of a "
+	 "key. A Kubernetes Event is an object that records something that happened to another "
+	 "object. The Event's involvedObject field names that other object.",
      .demo = 1},
     {.names = {"branch"},
      .brief = "an alternative sequence of commands",
-     .meaning = "A command typed in a demo or after stepping back starts a branch. The original "
-		"sequence is kept, and the branch command switches between the branches."},
+     .meaning = "A branch is an alternative history of a session. You start a branch when you type "
+		"a command in a demo or after stepping back. The original history is kept, and the "
+		"branch command switches between branches."},
     {.names = {"invariant", "rule", "checker", "violation"},
      .brief = "a property that must always hold",
      .meaning = "An invariant is a guarantee that must always hold, such as at most one leader per "
-		"term. The check command reports violations, and the bug command provokes them."},
+		"term. The check command reports violations, and the bug command enables "
+		"deliberate bugs that cause violations."},
     {.names = {"seed", "deterministic", "virtual time"},
      .brief = "determines all random choices",
      .meaning = "The simulation is deterministic: its clock is virtual and all randomness comes "
 		"from the seed. The same commands and seed give the same output."},
     {.names = {"timeline", "ladder"},
      .brief = "the diagram of messages between members",
-     .meaning =
-	 "In the timeline, each member is a horizontal line and each message an arrow. The "
-	 "t key opens it on the whole screen; that format of the trace pane is named ladder.",
+     .meaning = "In the timeline, each member is a horizontal line and each message an arrow. The "
+		"t key opens the timeline on the whole screen, in the trace pane. In `trace-pane "
+		"ladder` and `set trace ladder`, the word \"ladder\" means the timeline.",
      .demo = 1},
     {.names = {"worksheet", "homework", "handout", "answer key"},
      .brief = "a demo's questions, for printing",
-     .meaning = "In a demo, export sheet.html --worksheet writes its pictures and questions for "
-		"printing. --answer-key writes the teacher's copy."},
+     .meaning = "A worksheet is a printable page with a demo's pictures and questions. To write "
+		"one, run `export sheet.html --worksheet` in the demo. Use --answer-key instead of "
+		"--worksheet to write the teacher's copy, which has the answers."},
     {.names = {"pane", "story", "overlay"},
      .brief = "a numbered part of the screen",
      .meaning =
-	 "The panes show the client, the members, watches and leases, and the store. The story "
-	 "pane below them explains the current step. TAB moves the focus, and z zooms. An overlay, "
-	 "such as the key help, covers the panes until you close it."},
+	 "A pane is a numbered part of the screen. Panes 1 to 4 show the client, the members, the "
+	 "watches and leases, and the store. Pane 5, the story pane, explains the current step. "
+	 "TAB moves the focus to the next pane, and z enlarges the focused pane. An overlay, such "
+	 "as the key help, covers the panes until you close it."},
     {.names = {"tutorial", "incident"},
      .brief = "a guided introduction",
-     .meaning = "man etcdscope-tutorial is a twenty-minute introduction. The demo command lists "
-		"the demos and the incidents, which reproduce production failures.",
+     .meaning =
+	 "For a twenty-minute introduction, read `man etcdscope-tutorial`. The demo command lists "
+	 "the demos and the incidents. An incident is a demo that reproduces a production failure.",
      .demo = 1},
     {.names = {"journal"},
      .brief = "the file from which a session is restored",
-     .meaning = "The journal records the commands of a running session. After a crash, etcdscope "
-		"--restore replays it."},
+     .meaning =
+	 "The journal is a file that records the commands of a running etcdscope session. If "
+	 "etcdscope crashes, `etcdscope --restore` replays the journal to restore the session."},
     {.names = {"fault", "fault injection"},
      .brief = "an injected failure",
-     .meaning =
-	 "A fault is a failure that you inject with kill, pause-member, partition, cut, net, disk "
-	 "or clock. The message \"etcd's own fault\" reports a reproduced bug of real etcd.",
+     .meaning = "A fault is a failure that you inject with one of the commands kill, pause-member, "
+		"partition, cut, net, disk and clock. The message \"etcd's own fault\" means "
+		"something else: the simulation has reproduced a bug that exists in real etcd.",
      .demo = 8},
     {.names = {"actor"},
      .brief = "a simulated process other than a member",
      .meaning = "An actor is a simulated process other than a member, such as a Kubernetes "
-		"controller. show kube lists the names that kill and restart accept."},
+		"controller. `show kube` lists the actors' names, which you can pass to the kill "
+		"and restart commands."},
 };
 
 const struct glossary_section glossary_simulator = {

@@ -15,101 +15,110 @@ static const struct word words[] = {
      .demo = 2},
     {.names = {"create_revision", "create revision", "createrevision", "create"},
      .brief = "the revision at which the key was created",
-     .meaning = "A key's create_revision is the revision at which it was created. In a "
-		"transaction's compare, 0 means that the key does not exist.",
+     .meaning =
+	 "A key's create_revision is the revision at which it was created. In a transaction's "
+	 "comparison, a create_revision of 0 means that the key does not exist.",
      .demo = 2},
     {.names = {"mod_revision", "resourceVersion", "mod revision", "modrevision", "mod"},
      .brief = "the revision at which the key was last changed",
-     .meaning = "A key's mod_revision is the revision of its last change. Kubernetes exposes it as "
-		"resourceVersion. A writer compares it to detect concurrent changes.",
+     .meaning = "A key's mod_revision is the revision of its last change. Kubernetes exposes this "
+		"number as resourceVersion. To detect a concurrent change, a client checks in a "
+		"transaction that the mod_revision is still the one that it read.",
      .demo = 5},
     {.names = {"version"},
      .brief = "the number of puts since the key was created",
-     .meaning = "A key's version counts the puts since it was created. After a delete, the next "
-		"put starts again at version 1.",
+     .meaning = "A key's version is the number of puts to the key since the key was created. After "
+		"a delete, the next put starts again at version 1.",
      .demo = 2},
     {.names = {"bbolt", "row", "txid", "database file", "database", "backend", "db", "bucket",
 	       "sub", "sub revision"},
      .brief = "the database file: one row per change of a key",
      .meaning =
-	 "bbolt is the B+tree library that manages a member's database file. Its key bucket "
-	 "holds one row per change of a key, ordered by revision. Row (6,1) is the second "
-	 "change (sub revision 1) of revision 6. The txid counts bbolt's write transactions.",
+	 "bbolt is the B+tree library that manages a member's database file. The bucket named "
+	 "\"key\" holds one record, called a row here, for each change of a key. Rows are ordered "
+	 "by revision. For example, row (6,1) is the second change (sub revision 1) made in "
+	 "revision 6. The transaction ID (txid) counts bbolt's write transactions.",
      .demo = 3},
     {.names = {"key index", "keyindex", "treeIndex", "generation"},
      .brief = "maps each key to its revisions, in memory",
      .meaning = "The in-memory key index maps each key to its revisions. A generation lasts from a "
-		"key's creation to its deletion: {2 3 4t} means written at 2 and 3, deleted at 4.",
+		"key's creation to its deletion. For example, the generation {2 3 4t} means that "
+		"the key was written at revisions 2 and 3 and deleted at revision 4.",
      .demo = 3},
     {.names = {"tombstone", "delete", "deletion"},
      .brief = "the row that records a delete",
-     .meaning = "A delete adds a row called a tombstone. The key is absent from that revision on, "
-		"but remains readable at older revisions.",
+     .meaning = "Deleting a key adds a record called a tombstone to the database. The key is "
+		"absent from that revision on, but remains readable at older revisions.",
      .demo = 2},
     {.names = {"compaction", "compacted", "compact_revision", "compact_rev", "compact"},
-     .brief = "deletes history, never current values",
+     .brief = "deletes old versions of keys",
      .meaning = "Compaction deletes old versions of keys. Revisions below the compaction revision "
-		"can no longer be read or watched. Current values remain.",
+		"can no longer be read or watched. The current value of each key is always kept.",
      .demo = 3},
     {.names = {"defragmentation", "fragmentation", "defragment", "page", "free page", "freelist"},
      .brief = "shrinks the database file",
      .meaning = "Defragmentation rewrites a member's database file without its free pages. "
-		"Compaction only adds pages to bbolt's freelist, and does not shrink the file.",
+		"Compaction alone does not shrink the file: it only frees pages for reuse, by "
+		"adding them to bbolt's freelist.",
      .demo = 10},
     {.names = {"quota", "nospace", "alarm", "disarm"},
      .brief = "the database size at which etcd rejects puts",
-     .meaning = "The quota limits a member's database file, by default to 2 GiB. Exceeding it "
-		"raises the NOSPACE alarm, and the whole cluster rejects puts and lease grants "
-		"until the alarm is disarmed.",
+     .meaning = "The quota limits the size of a member's database file, by default to 2 GiB. A "
+		"member that exceeds the quota raises the NOSPACE alarm. The whole cluster then "
+		"rejects puts and lease grants until the alarm is disarmed.",
      .demo = 10},
     {.names = {"transaction", "txn", "compare", "compare-and-swap", "CAS", "SUCCESS", "FAILURE",
 	       "comparison", "atomic"},
-     .brief = "an atomic if, then, else",
-     .meaning = "A transaction evaluates its compares, then runs either its then or its else "
-		"operations, atomically. All its writes share one revision. etcdctl prints SUCCESS "
-		"if all compares held, and otherwise FAILURE.",
+     .brief = "an atomic if-then-else",
+     .meaning =
+	 "A transaction is an atomic if-then-else. If all its comparisons are true, it runs one "
+	 "list of operations, and etcdctl prints SUCCESS. Otherwise it runs a second list, and "
+	 "etcdctl prints FAILURE. All writes in a transaction have the same revision.",
      .demo = 5},
     {.names = {"prefix", "range", "key", "value"},
      .brief = "a way to select several keys",
      .meaning = "Keys and values are byte strings, and keys are sorted in one flat key space. A "
-		"range selects keys from a start up to, but excluding, an end. A prefix selects "
-		"all keys that begin with it.",
+		"range selects the keys from a start key up to, but not including, an end key. A "
+		"prefix selects all keys that begin with it.",
      .demo = 2},
     {.names = {"header", "reply", "response", "header.revision"},
-     .brief = "the responding member and its revision",
+     .brief = "the part of a response with the member ID and revision",
      .meaning = "A response header holds the cluster ID, the member ID, the store's revision and "
-		"the Raft term. -w json and -w fields print it.",
+		"the Raft term. To print the header, add -w json or -w fields to a command.",
      .demo = 2},
     {.names = {"watch", "watcher"},
      .brief = "a subscription to changes of keys",
-     .meaning = "A watch is a subscription to a key or a range. The client receives an event for "
-		"every change, in revision order.",
+     .meaning = "A watch is a subscription to the changes of a key or a range of keys. The client "
+		"receives an event for every change, in revision order.",
      .demo = 4},
     {.names = {"synced", "unsynced", "replay"},
      .brief = "whether a watcher has caught up",
-     .meaning = "A synced watcher receives events as writes are applied. An unsynced watcher is "
-		"behind, and the member replays stored rows until it catches up. For WAL data, "
-		"unsynced means not yet fsynced.",
+     .meaning =
+	 "A synced watcher receives events as writes are applied. An unsynced watcher is behind, "
+	 "so the member sends it past events from the database until the watcher has caught up. "
+	 "When the word describes WAL data, \"unsynced\" means not yet fsynced.",
      .demo = 4},
     {.names = {"victim", "stalled", "channel"},
      .brief = "a watcher whose channel is full",
-     .meaning = "If a client stops reading, its watcher's channel fills and the watcher becomes a "
-		"victim. etcd retries the delivery later, without blocking writes."},
+     .meaning = "If a client stops reading, the channel that buffers its watcher's events fills "
+		"up. etcd calls such a watcher a victim. etcd retries the delivery later, without "
+		"blocking writes."},
     {.names = {"lease", "ttl", "expiry", "time to live"},
      .brief = "a time to live shared by keys",
-     .meaning = "A lease has a time to live (TTL). Unless a client renews it in time, it expires "
-		"and etcd deletes all keys attached to it.",
+     .meaning = "A lease has a time to live (TTL). Unless a client renews the lease within the "
+		"TTL, the lease expires and etcd deletes all keys attached to it.",
      .demo = 6},
     {.names = {"keep-alive", "keepalive", "renew", "renewal"},
      .brief = "a request that renews a lease",
      .meaning = "A keep-alive resets a lease's remaining time to its full TTL. The leader handles "
-		"it in memory, normally without a log entry.",
+		"a keep-alive in memory, normally without writing a log entry.",
      .demo = 6},
     {.names = {"lessor", "checkpoint"},
      .brief = "the component that manages leases",
-     .meaning = "Each member's lessor stores the leases, but only the leader's lessor tracks their "
-		"expiry. A new leader restarts each TTL, unless a checkpoint has recorded the "
-		"remaining time in the log.",
+     .meaning =
+	 "The lessor is the part of a member that manages leases. Every member's lessor stores the "
+	 "leases, but only the leader's lessor tracks their expiry. A new leader resets each lease "
+	 "to its full TTL, unless a checkpoint has recorded the remaining time in the log.",
      .demo = 21},
 };
 
