@@ -64,7 +64,8 @@ static const struct field fields[] = {
      .most = 60000},
     {.s = {.name = "election-timeout",
 	   .fallback = "1000",
-	   .meaning = "Election timeout in milliseconds; at least five ticks.",
+	   .meaning =
+	       "Election timeout in milliseconds, which must be at least five heartbeat intervals.",
 	   .values = "50..50000"},
      .type = UNSIGNED,
      AT(election_ms),
@@ -72,15 +73,16 @@ static const struct field fields[] = {
      .most = 50000},
     {.s = {.name = "election",
 	   .fallback = "fixed",
-	   .meaning = "Order of election timeouts: fixed (S2, S3, ..., S1) or random.",
+	   .meaning = "Order in which the members' election timeouts fire: fixed (S2, S3 and so "
+		      "on, with S1 last) or random.",
 	   .values = "fixed|random"},
      .type = CHOICE,
      AT(election_random),
      .choices = {{"fixed", 0}, {"random", 1}}},
     {.s = {.name = "leader-send",
 	   .fallback = "after-fsync",
-	   .meaning =
-	       "Whether the leader replicates an entry after its own fsync or in parallel with it.",
+	   .meaning = "Whether the leader replicates an entry after fsyncing the entry or in "
+		      "parallel with the fsync.",
 	   .when = SETTING_ANY,
 	   .values = "after-fsync|parallel"},
      .type = CHOICE,
@@ -103,8 +105,8 @@ static const struct field fields[] = {
      .least = 1},
     {.s = {.name = "max-size-per-msg",
 	   .fallback = "1048576",
-	   .meaning = "Maximum bytes of entries per MsgApp; one entry always fits (etcd's constant "
-		      "maxSizePerMsg).",
+	   .meaning = "Maximum total size of the entries in one MsgApp (maxSizePerMsg in etcd); a "
+		      "larger entry is sent on its own.",
 	   .values = "bytes"},
      .type = UNSIGNED,
      AT(max_size_per_msg),
@@ -128,30 +130,33 @@ static const struct field fields[] = {
      AT(lease_checkpoint)},
     {.s = {.name = "auto-compaction-mode",
 	   .fallback = "periodic",
-	   .meaning = "Unit of auto-compaction-retention: hours or revisions.",
+	   .meaning = "Whether auto-compaction-retention is measured in hours (periodic) or in "
+		      "revisions (revision).",
 	   .when = SETTING_ANY,
 	   .values = "periodic|revision"},
      .type = CHOICE,
      AT(compact_by_revision),
      .choices = {{"periodic", 0}, {"revision", 1}}},
-    {.s = {.name = "auto-compaction-retention",
-	   .fallback = "0",
-	   .meaning = "History that automatic compaction keeps; 0 disables it.",
-	   .when = SETTING_ANY,
-	   .values = "a number or a time such as 30m"},
+    {.s =
+	 {.name = "auto-compaction-retention",
+	  .fallback = "0",
+	  .meaning =
+	      "Amount of history that automatic compaction keeps; 0 disables automatic compaction.",
+	  .when = SETTING_ANY,
+	  .values = "a number or a time such as 30m"},
      .type = RETENTION,
      AT(compact_retention)},
     {.s = {.name = "etcd-compaction-interval",
 	   .fallback = "0",
-	   .meaning = "Interval of kube-apiserver's compactions; 0 disables them, but kube on "
-		      "replaces 0 with 5m.",
+	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never; the command "
+		      "`kube on` changes a value of 0 to 5m.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 5m"},
      .type = DURATION,
      AT(kube_compact_ms)},
     {.s = {.name = "kube-apiservers",
 	   .fallback = "1",
-	   .meaning = "Number of API servers that compact.",
+	   .meaning = "Number of Kubernetes API servers that try to compact etcd.",
 	   .when = SETTING_ANY,
 	   .values = "1..3"},
      .type = UNSIGNED,
@@ -160,7 +165,7 @@ static const struct field fields[] = {
      .most = 3},
     {.s = {.name = "watch-channel",
 	   .fallback = "128",
-	   .meaning = "Capacity of a watcher's channel, in responses.",
+	   .meaning = "Number of watch responses that a watcher's channel can buffer.",
 	   .when = SETTING_ANY,
 	   .values = "1..128"},
      .type = UNSIGNED,
@@ -169,8 +174,8 @@ static const struct field fields[] = {
      .most = 128},
     {.s = {.name = "watch-batch",
 	   .fallback = "1000",
-	   .meaning = "Maximum revisions per batch for an unsynced watcher (etcd's constant "
-		      "watchBatchMaxRevs).",
+	   .meaning = "Maximum number of revisions sent to an unsynced watcher in one batch "
+		      "(watchBatchMaxRevs in etcd).",
 	   .when = SETTING_ANY,
 	   .values = "1..1000"},
      .type = UNSIGNED,
@@ -179,8 +184,8 @@ static const struct field fields[] = {
      .most = 1000},
     {.s = {.name = "watch-progress-notify-interval",
 	   .fallback = "10m",
-	   .meaning = "Interval of progress notifications to idle watchers that request them; 0 "
-		      "disables them.",
+	   .meaning = "Interval at which progress notifications are sent to idle watchers that "
+		      "requested them, or 0 for never.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 10m"},
      .type = DURATION,
@@ -188,7 +193,7 @@ static const struct field fields[] = {
     {.s = {.name = "snapshot-count",
 	   .fallback = "100000",
 	   .meaning = "Number of applied entries after which a member takes a snapshot and "
-		      "compacts its log; 3.6 starts with 10000.",
+		      "compacts its log (with etcd 3.6, the default is 10000).",
 	   .when = SETTING_ANY,
 	   .values = "a number"},
      .type = UNSIGNED,
@@ -203,24 +208,24 @@ static const struct field fields[] = {
      AT(snapshot_catchup)},
     {.s = {.name = "backend-batch-interval",
 	   .fallback = "0",
-	   .meaning = "How often applied writes are committed to the database file (etcd: 100ms); "
-		      "0: at once.",
+	   .meaning = "Interval at which applied writes are committed to the database file, or 0 "
+		      "to commit each write immediately (real etcd uses 100ms).",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 100ms"},
      .type = DURATION,
      AT(backend_batch_ms)},
     {.s = {.name = "corrupt-check-time",
 	   .fallback = "0",
-	   .meaning = "How often the leader compares the members' hashes, and raises the CORRUPT "
-		      "alarm if they differ; 0: never.",
+	   .meaning = "Interval at which the leader compares hashes of the members' stores, or 0 "
+		      "for never; a mismatch raises the CORRUPT alarm.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 1m"},
      .type = DURATION,
      AT(corrupt_check_ms)},
     {.s = {.name = "watch-output",
 	   .fallback = "line",
-	   .meaning = "How new watches print events: one line each, or in etcdctl's format, which "
-		      "-w selects.",
+	   .meaning = "Whether new watches print each event on one line (line) or as etcdctl does, "
+		      "in the format selected by -w (etcdctl).",
 	   .when = SETTING_ANY,
 	   .values = "line|etcdctl"},
      .type = CHOICE,
@@ -228,8 +233,8 @@ static const struct field fields[] = {
      .choices = {{"line", 0}, {"etcdctl", 1}}},
     {.s = {.name = "boot",
 	   .fallback = "settled",
-	   .meaning =
-	       "Initial state: a leader already elected in term 1, or etcd's real bootstrap.",
+	   .meaning = "Whether the cluster starts with a leader already elected in term 1 "
+		      "(settled) or goes through etcd's real bootstrap (etcd).",
 	   .values = "settled|etcd"},
      .type = CHOICE,
      AT(boot_etcd),
@@ -257,7 +262,8 @@ static const struct field fields[] = {
      AT(endpoint)},
     {.s = {.name = "view",
 	   .fallback = "leader",
-	   .meaning = "Member whose store is shown; E1 for the etcd for Events.",
+	   .meaning = "Member whose store is shown, or E1 to show the separate etcd that stores "
+		      "Kubernetes Events.",
 	   .when = SETTING_ANY,
 	   .values = "S1..S9|leader"},
      .type = MEMBER,
@@ -265,8 +271,8 @@ static const struct field fields[] = {
      .most = ADDRESS_E1},
     {.s = {.name = "lease-ids",
 	   .fallback = "counter",
-	   .meaning =
-	       "Source of lease IDs: a global counter, or the member's ID and clock as in etcd.",
+	   .meaning = "Whether lease IDs are 1, 2, 3 and so on (counter) or are derived from the "
+		      "member's ID and clock, as in real etcd (member).",
 	   .when = SETTING_ANY,
 	   .values = "counter|member"},
      .type = CHOICE,
@@ -274,14 +280,16 @@ static const struct field fields[] = {
      .choices = {{"counter", 0}, {"member", 1}}},
     {.s = {.name = "next-lease",
 	   .fallback = "0",
-	   .meaning = "ID of the next lease, in hexadecimal; 0 continues the sequence.",
+	   .meaning = "ID to give the next lease, in hexadecimal, or 0 to continue the current "
+		      "sequence of IDs.",
 	   .when = SETTING_ANY,
 	   .values = "hexadecimal"},
      .type = HEX,
      AT(next_lease)},
     {.s = {.name = "patience",
 	   .fallback = "60",
-	   .meaning = "Seconds of virtual time after which a command is interrupted.",
+	   .meaning = "Seconds of virtual time after which a command that is still waiting for a "
+		      "result is interrupted.",
 	   .when = SETTING_ANY,
 	   .values = "seconds"},
      .type = UNSIGNED,
@@ -297,14 +305,16 @@ static const struct field fields[] = {
      AT(stepping)},
     {.s = {.name = "history",
 	   .fallback = "off",
-	   .meaning = "Whether earlier states are kept for back, goto and branch.",
+	   .meaning =
+	       "Whether earlier states are kept, which the commands back, goto and branch require.",
 	   .when = SETTING_ANY,
 	   .values = "on|off"},
      .type = ON_OFF,
      AT(history)},
     {.s = {.name = "check",
 	   .fallback = "off",
-	   .meaning = "When invariants are checked: never, after each event, or at the end.",
+	   .meaning = "When the invariants are checked: never (off), after each event (step), or "
+		      "at the end of the script (end).",
 	   .values = "off|step|end"},
      .type = CHOICE,
      AT(check),
