@@ -27,15 +27,16 @@ static void a_step_has_two_halves(void **state)
 	assert_shows(s, "LEADER    revision ?");
 	assert_shows(s, "STORE of S1  revision ?");
 	assert_false(shows(s, "►"));
-	assert_shows(s, "? B adds a label the same way. What will log index and revision be?");
-	assert_false(shows(s, "= The log at 4, the revision at 3"));
+	assert_shows(
+	    s, "? B sends a similar txn to add a label. What will log index and revision be?");
+	assert_false(shows(s, "= Log index 4 and revision 3"));
 	press(s, "=");
-	assert_shows(s, "= The log at 4, the revision at 3");
+	assert_shows(s, "= Log index 4 and revision 3");
 	press(s, "=");
 	press(s, " ");
 	assert_shows(s, "step 4 of 7");
 	assert_shows(s, "revision 3    [1 empty ][2 put   ][3 txn   ][4 txn   ]");
-	assert_shows(s, "= The log at 4, the revision at 3: an entry that changes nothing.");
+	assert_shows(s, "= Log index 4 and revision 3, because B's entry changes nothing.");
 	assert_shows(s, "\n B's entry is replicated"); /* what has happened goes
 									  before the question */
 	press(s, " ");
@@ -80,13 +81,13 @@ static void notes_show_what_comes(void **state)
 	(void)state;
 	sync_screen(s);
 	press(s, "   ");
-	assert_false(shows(s, "= The log at 4"));
+	assert_false(shows(s, "= Log index 4"));
 	press(s, "O");
-	assert_shows(s, "? B adds a label");
-	assert_shows(s, "\n = The log at 4, the revision at 3: an entry that changes nothing.\n");
+	assert_shows(s, "? B sends a similar txn");
+	assert_shows(s, "\n = Log index 4 and revision 3, because B's entry changes nothing.\n");
 	assert_shows(s, "\n > as B txn if 'mod(");
 	press(s, ":set notes off\r");
-	assert_false(shows(s, "= The log at 4"));
+	assert_false(shows(s, "= Log index 4"));
 	press(s, ":set notes perhaps\r");
 	assert_shows(s, "notes takes one of on|off");
 	press(s, ":set trace ladder\r");

@@ -114,7 +114,7 @@ static void the_story_asks_first(void **state)
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
 	assert_true(rig_shows(
-	    &r, "\n S1 and S2 have the entry on disk: a majority. Every later majority includes"));
+	    &r, "\n S1 and S2, a majority, have the entry on disk. Every later majority includes"));
 	assert_true(rig_shows(&r, "\n ? "));
 	assert_true(rig_shows(&r, player_next_question(r.p)));
 	assert_false(rig_shows(&r, player_question(r.p)));
