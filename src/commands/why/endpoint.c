@@ -12,10 +12,10 @@ static const struct {
     {"in txn request",
      "kine accepts only the four transactions of kube-apiserver: create, update and delete on "
      "mod(KEY), and one on compact_rev_key. Locks and elections need etcd."},
-    {"= delete ",
-     "Kubernetes never sends a plain delete, so kine has none. Use txn then 'get KEY' 'del KEY'."},
-    {"= lease ",
-     "kine stores no leases. A lease id is only a TTL, which starts at each write of a key."},
+    {"= delete ", "Kubernetes never sends a plain delete, so kine does not support it. Use txn "
+		  "then 'get KEY' 'del KEY'."},
+    {"= lease ", "kine stores no leases. It treats a lease ID as a TTL, which restarts at each "
+		 "write of a key."},
     {"= snapshot ",
      "kine's data is in its SQL database. Back that up with the database's own tools."},
     {"", "kine implements only the part of etcd's API that Kubernetes uses. Nothing was changed."},
@@ -32,8 +32,8 @@ static void put_kine_error(struct buf *out, const char *error)
 
 static void put_full_events_etcd(struct buf *out)
 {
-	buf_puts(out, "E1 has exceeded its own quota, so only Events fail. Run del, compact, "
-		      "defrag and alarm disarm, each with --endpoints=E1.");
+	buf_puts(out, "E1 has exceeded its own quota, so only writes of Events fail. Run del, "
+		      "compact, defrag and alarm disarm, each with --endpoints=E1.");
 }
 
 bool why_endpoint(struct buf *out, const struct world *w, const struct call *c)
@@ -43,8 +43,8 @@ bool why_endpoint(struct buf *out, const struct world *w, const struct call *c)
 
 	if (!c->arrived || c->parked)
 		buf_printf(out,
-			   "%s did not accept the connection in time. It is a single process, so "
-			   "nothing takes over: `restart %s` if it is down.",
+			   "%s did not accept the connection in time. It is a single process "
+			   "without failover. If it is down, run `restart %s`.",
 			   name, name);
 	else if (error == ERR_UNAVAILABLE_34 || error == ERR_UNAVAILABLE_35)
 		buf_printf(out,
@@ -94,7 +94,7 @@ bool why_kubectl_store(struct buf *out, const struct world *w, struct bytes erro
 			  mentions(error, "[-]etcd");
 
 	if (w->sole_endpoint && !endpoint_is_up(w, w->sole_endpoint) && unanswered)
-		buf_puts(out, "K1 is down, and kine has no election: `restart K1`.");
+		buf_puts(out, "K1 is down, and kine has no failover. Run `restart K1`.");
 	else if (!events)
 		return false;
 	else if (events->condition != MEMBER_UP && (unanswered || mentions(error, "was refused")))

@@ -80,7 +80,7 @@ static void put_holders(struct buf *out, const struct world *w, const struct cal
 			continue;
 		buf_printf(out, "%sS%u", n++ ? ", " : "", m);
 	}
-	buf_printf(out, n ? " (%u of %u logs, %u needed)" : "no log (%u of %u, %u needed)", n,
+	buf_printf(out, n ? " (%u of %u members, quorum %u)" : "no member (%u of %u, quorum %u)", n,
 		   (unsigned)world_conf(w)->nvoters, world_quorum(w));
 }
 
@@ -90,23 +90,23 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 
 	buf_printf(out, "Entry %" PRIu64 " ", c->index);
 	if (term == c->entry_term) {
-		buf_puts(out, "is committed, in ");
+		buf_puts(out, "is committed. It is stored on ");
 		put_holders(out, w, c);
-		buf_puts(out, ": the write succeeded, and only the response was lost. The client "
-			      "must read to find that out.");
+		buf_puts(out, ". The write succeeded, and only the response was lost. The client "
+			      "can confirm that with a read.");
 	} else if (term) {
 		buf_printf(out,
 			   "of term %" PRIu64 " was replaced by entry %" PRIu64 " of term %" PRIu64
 			   "; it will never be committed. Retry the write.",
 			   c->entry_term, c->index, term);
 	} else if (is_passed(w, c->index)) {
-		buf_puts(out, "is no longer in the compacted logs. Read the key to check whether "
+		buf_puts(out, "has been compacted out of the logs. Read the key to check whether "
 			      "the write succeeded.");
 	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c)) {
 		buf_puts(out, "is neither in a log nor in flight; it will never be committed. "
 			      "Retry the write.");
 	} else {
-		buf_puts(out, "is in ");
+		buf_puts(out, "is stored on ");
 		put_holders(out, w, c);
 		buf_puts(
 		    out,

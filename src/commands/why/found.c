@@ -71,11 +71,11 @@ static void put_advice(struct buf *out, const struct compare *k, const struct ro
 		return;
 	if (k->target == COMPARE_MOD && row && row->main > k->number && k->number > 0)
 		buf_puts(out, " Another write changed the key first. Kubernetes calls this 409 "
-			      "Conflict. Read the key and decide again.");
+			      "Conflict. Read the key, and decide whether to retry.");
 	else if (k->target == COMPARE_MOD && row && k->number > 0)
 		buf_printf(out,
 			   " The key was last changed at revision %" PRId64 ", not %" PRId64
-			   ". Read it and decide again.",
+			   ". Read it, and decide whether to retry.",
 			   row->main, k->number);
 	else if (row && k->number == 0 && k->target != COMPARE_LEASE)
 		buf_printf(
@@ -142,7 +142,9 @@ static bool put_deleted(struct buf *out, const struct mvcc *store, struct key_ra
 		return true;
 	}
 	if (!view.latest || !row_is_tombstone(view.latest)) {
-		buf_printf(out, " existed before, and exists now, but not at revision %" PRId64 ".",
+		buf_printf(out,
+			   " existed earlier and exists now, but did not exist at revision %" PRId64
+			   ".",
 			   rev);
 		return true;
 	}

@@ -24,10 +24,10 @@ static const struct {
     {"encrypted data", "The value is encrypted, and the API server does not have its key."},
     {"no matching key", "The value is encrypted with a key that the EncryptionConfiguration lacks. "
 			"Add the old key again, after the new one."},
-    {"no matching prefix", "No configured provider reads this value. Keep the old provider, or "
-			   "identity, until all objects are rewritten."},
+    {"no matching prefix", "No configured encryption provider can read this value. Keep the old "
+			   "provider, or identity, until all objects are rewritten."},
     {"invalid PKCS7",
-     "The key has the right name but a different secret, or the value is corrupt."},
+     "The encryption key has the right name but a different secret, or the value is corrupt."},
     {"is not simulated", "This is a limit of etcdscope, not an error of Kubernetes. "
 			 "etcdscope-serve(1) shows how to run a real control plane."},
     {"already exists", "A create requires mod_revision 0, but the key exists. `kubectl apply` "
@@ -59,8 +59,9 @@ void why_kubectl(struct buf *out, const struct world *w, struct bytes error)
 		}
 	}
 	if (!is_timeout(error))
-		buf_puts(out,
-			 "`show writes` lists the writes, and `kubectl VERB --help` the options.");
+		buf_puts(
+		    out,
+		    "`show writes` lists the writes, and `kubectl VERB --help` lists the options.");
 	else if (w->sole_endpoint || sim_has_leader(w))
 		buf_puts(out, "The API server or etcd did not respond in time. " OUTCOME);
 	else

@@ -38,7 +38,7 @@ static void put_existing(struct buf *out, const struct lessor *l)
 	enum { SHOWN = 5 };
 
 	if (l->leases.n == 0) {
-		buf_puts(out, " No lease exists now: lease grant creates one.");
+		buf_puts(out, " No lease exists now. `lease grant` creates one.");
 		return;
 	}
 	buf_puts(out, " Existing leases:");

@@ -44,7 +44,7 @@ static void put_in_the_way(struct buf *out, const struct question *q)
 			continue;
 		buf_printf(out, "S%u %s. ", m, why);
 		if (world_member(q->w, m)->condition == MEMBER_UNSTARTED)
-			buf_printf(out, "start S%u, or member remove S%u. ", m, m);
+			buf_printf(out, "Run `start S%u` or `member remove S%u`. ", m, m);
 	}
 }
 
@@ -76,14 +76,14 @@ static void put_learner(struct buf *out, const struct question *q)
 		if (p.id == q->c->req->member.id)
 			has = p.match;
 	}
-	buf_printf(
-	    out,
-	    "S%u has %" PRIu64 " of the leader's %" PRIu64 " entries, and needs 90 percent: ", m,
-	    has, last);
+	buf_printf(out,
+		   "S%u has %" PRIu64 " of the leader's %" PRIu64
+		   " entries, and needs 90 percent of them. ",
+		   m, has, last);
 	if (world_member(q->w, m)->condition == MEMBER_UNSTARTED)
-		buf_printf(out, "start S%u, and wait. ", m);
+		buf_printf(out, "Run `start S%u`, and let it catch up. ", m);
 	else
-		buf_puts(out, "wait. ");
+		buf_puts(out, "Wait until it has caught up. ");
 	buf_puts(out, "Promoting it earlier could raise the quorum without adding a usable voter.");
 }
 
@@ -95,14 +95,14 @@ static void put_url(struct buf *out, const struct question *q)
 		const struct member_info *info = &q->m->membership.members[i];
 		if (url && info->peer_url && strcmp(info->peer_url, url) == 0 &&
 		    number_of(q->w, info->id)) {
-			buf_printf(
-			    out,
-			    "S%u has the peer URL %s. To replace it, run member remove S%u first.",
-			    number_of(q->w, info->id), url, number_of(q->w, info->id));
+			buf_printf(out,
+				   "S%u has the peer URL %s. To replace it, run `member remove "
+				   "S%u` first.",
+				   number_of(q->w, info->id), url, number_of(q->w, info->id));
 			return;
 		}
 	}
-	buf_puts(out, "Another member has this peer URL: member list shows them.");
+	buf_puts(out, "Another member has this peer URL. `member list` shows the members' URLs.");
 }
 
 static void put_unknown(struct buf *out, const struct question *q)
@@ -114,7 +114,7 @@ static void put_unknown(struct buf *out, const struct question *q)
 		buf_printf(out, "%" PRIx64 " was removed, and member IDs are never reused. ", id);
 	else
 		buf_printf(out, "No member has the ID %" PRIx64 ". ", id);
-	buf_puts(out, "member list shows the current members.");
+	buf_puts(out, "`member list` shows the current members.");
 }
 
 void why_member(struct buf *out, const struct question *q)
@@ -136,9 +136,10 @@ void why_member(struct buf *out, const struct question *q)
 		put_unknown(out, q);
 		break;
 	case ERR_MEMBER_EXISTS:
-		buf_puts(out,
-			 "The same peer URL was added twice within a second, so both would get "
-			 "one id. member list shows whether the first one worked.");
+		buf_puts(
+		    out,
+		    "The same peer URL was added twice within a second, so both members would get "
+		    "the same ID. `member list` shows whether the first request succeeded.");
 		break;
 	case ERR_PEER_URL_EXISTS:
 		put_url(out, q);
@@ -166,10 +167,10 @@ void why_member(struct buf *out, const struct question *q)
 	case ERR_LEARNER_RPC:
 		buf_printf(out,
 			   "S%u is a learner: it serves only endpoint status and reads with "
-			   "--consistency=s. Use ",
+			   "--consistency=s. Send the request to ",
 			   q->m->number);
 		put_members(out, q, false);
-		buf_puts(out, ", or promote it.");
+		buf_puts(out, ", or promote the learner.");
 		break;
 	case ERR_BAD_TRANSFEREE:
 		buf_puts(out, "Leadership can be transferred only to a voting member: ");

@@ -86,20 +86,20 @@ static bool put_unreached(struct buf *out, const struct question *q)
 		return false;
 	if (condition == MEMBER_PAUSED)
 		buf_printf(out,
-			   "S%u is paused, and the request is queued there. Run resume-member S%u, "
-			   "or choose another member with --endpoints.",
+			   "S%u is paused, and the request is queued there. Run `resume-member "
+			   "S%u`, or choose another member with --endpoints.",
 			   at, at);
 	else if (condition != MEMBER_UP)
 		buf_printf(
 		    out,
-		    "S%u %s, so the request was not delivered: %s S%u, or choose another member "
-		    "with --endpoints.",
+		    "S%u %s, so the request was not delivered. Run `%s S%u`, or choose another "
+		    "member with --endpoints.",
 		    at, condition == MEMBER_UNSTARTED ? "has not been started" : "is not running",
 		    condition == MEMBER_UNSTARTED ? "start" : "restart", at);
 	else if (q->w->cut[LINK_CLIENT][at] && !q->c->arrived)
 		buf_printf(out,
-			   "The link between client and S%u is cut, so S%u never got the request. "
-			   "Run heal, or choose another member with --endpoints.",
+			   "The link between the client and S%u is cut, so S%u never got the "
+			   "request. Run `heal`, or choose another member with --endpoints.",
 			   at, at);
 	else
 		return false;
@@ -133,7 +133,7 @@ static void put_deadline(struct buf *out, const struct question *q)
 	if (request_is_write(q->c->req))
 		put_lost_write(out, q);
 	else if (q->w->cut[at][LINK_CLIENT])
-		buf_puts(out, "heal repairs it.");
+		buf_puts(out, "`heal` repairs the link.");
 	else if (q->c->req->kind == REQ_RANGE)
 		put_read_index(out, q);
 	else if (!put_missing_majority(out, q->w, at))
@@ -215,8 +215,8 @@ void why_no_answer(struct buf *out, const struct question *q)
 			   (unsigned)q->c->at);
 		break;
 	case ERR_CANCELED:
-		buf_puts(out, "The command was interrupted before its response. The request may "
-			      "still succeed: read before you retry.");
+		buf_puts(out, "The command was interrupted before the response arrived. The "
+			      "request may still succeed: read before you retry.");
 		break;
 	default:
 		break;

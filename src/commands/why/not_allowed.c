@@ -123,7 +123,8 @@ static void put_denied(struct buf *out, const struct question *q)
 	struct missing m;
 
 	if (!find_missing(a, q->c->req, user, &m)) {
-		buf_puts(out, "Only a user with the role root may do this: --user=root:PASSWORD.");
+		buf_puts(out,
+			 "Only a user with the role root may do this. Add --user=root:PASSWORD.");
 		return;
 	}
 	put_name(out, user);
@@ -135,7 +136,7 @@ static void put_denied(struct buf *out, const struct question *q)
 	if (u && has_plain_range(a, u))
 		buf_puts(out, " Keys are compared byte by byte: \"k2\" comes after \"k10\".");
 	else
-		buf_puts(out, " role grant-permission adds a permission.");
+		buf_puts(out, " `role grant-permission` adds a permission.");
 }
 
 /* ---- names ---- */
@@ -153,7 +154,7 @@ static void put_users(struct buf *out, const struct auth *a)
 
 static void put_role_names(struct buf *out, const struct auth *a)
 {
-	buf_puts(out, a->nroles ? " Roles:" : " There is no role yet: role add creates one.");
+	buf_puts(out, a->nroles ? " Roles:" : " There is no role yet. `role add` creates one.");
 	for (size_t i = 0; i < a->nroles; i++) {
 		buf_puts(out, i ? ", " : " ");
 		put_name(out, auth_role_at(a, i)->name);
@@ -215,7 +216,7 @@ static void put_invalid_change(struct buf *out, const struct question *q)
 			 "The permission's key range is empty: its end must sort after its key.");
 	else
 		buf_puts(out, "The root user and role cannot be removed while authentication is "
-			      "enabled: run auth disable first.");
+			      "enabled: run `auth disable` first.");
 }
 
 void why_not_allowed(struct buf *out, const struct question *q)
@@ -243,7 +244,7 @@ void why_not_allowed(struct buf *out, const struct question *q)
 		break;
 	case ERR_AUTH_NO_PASSWORD_USER:
 		buf_puts(out, "The user was added with --no-password, and can log in only with a "
-			      "certificate. user passwd gives it a password.");
+			      "certificate. `user passwd` sets a password.");
 		break;
 	case ERR_USER_NOT_FOUND:
 		put_not_found(out, q, false);
@@ -252,10 +253,10 @@ void why_not_allowed(struct buf *out, const struct question *q)
 		put_not_found(out, q, true);
 		break;
 	case ERR_USER_EXISTS:
-		buf_puts(out, "The user already exists: user passwd changes the password.");
+		buf_puts(out, "The user already exists. `user passwd` changes the password.");
 		break;
 	case ERR_ROLE_EXISTS:
-		buf_puts(out, "The role already exists: role get lists its permissions.");
+		buf_puts(out, "The role already exists. `role get` lists its permissions.");
 		break;
 	case ERR_ROLE_EMPTY:
 		buf_puts(out, "A role needs a name.");
@@ -265,16 +266,16 @@ void why_not_allowed(struct buf *out, const struct question *q)
 		put_not_granted(out, q);
 		break;
 	case ERR_NO_ROOT_USER:
-		buf_puts(out,
-			 "Authentication requires a root user: user add root, then auth enable.");
+		buf_puts(out, "Authentication requires a root user. Run `user add root`, then "
+			      "`auth enable`.");
 		break;
 	case ERR_NO_ROOT_ROLE:
-		buf_puts(out, "The user root lacks the role root: user grant-role root root, then "
-			      "auth enable.");
+		buf_puts(out, "The user root lacks the role root. Run `user grant-role root root`, "
+			      "then `auth enable`.");
 		break;
 	case ERR_AUTH_NOT_ENABLED:
 		buf_puts(out, "Credentials were sent, but authentication is disabled: omit --user, "
-			      "or run auth enable.");
+			      "or run `auth enable`.");
 		break;
 	case ERR_AUTH_OLD_REVISION:
 		buf_printf(

@@ -23,18 +23,18 @@ static void put_compacted(struct buf *out, const struct question *q)
 
 	if (asked > 0 && q->c->req->kind == REQ_COMPACTION)
 		buf_printf(out,
-			   "Revision %" PRId64 " is not above %" PRId64
-			   ", which is compacted already.",
+			   "Cannot compact at revision %" PRId64
+			   ": the store is already compacted at revision %" PRId64 ".",
 			   asked, compacted);
 	else if (asked > 0)
 		buf_printf(out,
 			   "Revision %" PRId64 " is below the compaction revision, %" PRId64
-			   ". Oldest readable: %" PRId64 ".",
+			   ". The oldest readable revision is %" PRId64 ".",
 			   asked, compacted, compacted);
 	else
 		buf_printf(out,
 			   "Everything below revision %" PRId64
-			   " has been compacted. Oldest readable: %" PRId64 ".",
+			   " has been compacted. The oldest readable revision is %" PRId64 ".",
 			   compacted, compacted);
 }
 
@@ -44,15 +44,15 @@ static void put_future(struct buf *out, const struct question *q)
 
 	buf_printf(out, "The store is at revision %" PRId64 "; ", now);
 	if (asked > 0)
-		buf_printf(out, "%" PRId64 " does not exist yet.", asked);
+		buf_printf(out, "revision %" PRId64 " does not exist yet.", asked);
 	else
 		buf_puts(out, "the requested revision does not exist yet.");
 	for (unsigned m = 1; m <= q->w->nmembers; m++)
 		if (world_member(q->w, m)->store.current_rev > newest)
 			newest = world_member(q->w, m)->store.current_rev;
 	if (newest >= asked && newest > now)
-		buf_printf(out, " S%u lags behind: others are at %" PRId64 ".", q->m->number,
-			   newest);
+		buf_printf(out, " S%u lags behind: other members are at revision %" PRId64 ".",
+			   q->m->number, newest);
 }
 
 /* The way out of NOSPACE as far as it is still to go. */
@@ -74,14 +74,15 @@ static void put_no_space(struct buf *out, const struct question *q)
 		buf_puts(out, "Alarm NOSPACE is set. ");
 	buf_printf(out, "S%u's database file has %" PRId64 " bytes", at, largest);
 	if (quota)
-		buf_printf(out, " of %" PRId64, quota);
+		buf_printf(out, " (quota %" PRId64 ")", quota);
 	if (compacted < q->m->store.current_rev)
 		buf_printf(out,
-			   ". Deleting is not enough: compact %" PRId64
-			   ", defrag each member with --endpoints, then alarm disarm.",
+			   ". Deleting keys is not enough. Run `compact %" PRId64
+			   "`, `defrag` on each member (--endpoints), then `alarm disarm`.",
 			   q->m->store.current_rev);
 	else
-		buf_puts(out, ". Next, defrag each member with --endpoints, then alarm disarm.");
+		buf_puts(out,
+			 ". Next, run `defrag` on each member (--endpoints), then `alarm disarm`.");
 }
 
 /* The first key that a branch writes twice. */
@@ -109,7 +110,9 @@ static void put_duplicate(struct buf *out, const struct question *q)
 		why_put_key(out, key);
 		buf_puts(out, " twice. ");
 	}
-	buf_puts(out, "A transaction may write a key once: all its writes share one revision.");
+	buf_puts(
+	    out,
+	    "A transaction may write a key only once, because all its writes share one revision.");
 }
 
 static void put_missing_key(struct buf *out, const struct question *q)
@@ -119,7 +122,7 @@ static void put_missing_key(struct buf *out, const struct question *q)
 		why_put_key(out, q->c->req->put.key);
 	else
 		buf_puts(out, "the key");
-	buf_puts(out, " does not exist. Put it once without the option.");
+	buf_puts(out, " does not exist. Create the key with a plain put first.");
 }
 
 static void put_too_many(struct buf *out, const struct question *q)
@@ -127,8 +130,8 @@ static void put_too_many(struct buf *out, const struct question *q)
 	const struct txn_request *t = &q->c->req->txn;
 
 	buf_printf(out,
-		   "The transaction has %zu compares, and %zu and %zu operations. At most %" PRIu32
-		   " of each are allowed (max-txn-ops).",
+		   "The transaction has %zu compares, %zu success operations and %zu failure "
+		   "operations. At most %" PRIu32 " of each are allowed (max-txn-ops).",
 		   t->ncompares, t->nsuccess, t->nfailure, q->w->cfg.max_txn_ops);
 }
 

@@ -25,34 +25,35 @@ static void put_flag(struct buf *out, struct bytes text)
 		}
 	}
 	if (best && closest == 0 && (best->removed || owner->removed) && !best->since)
-		buf_printf(out, "%s has --%s; since 3.6 only in etcdutl.", owner->name, best->name);
+		buf_printf(out, "%s has --%s, but since 3.6 only etcdutl accepts it.", owner->name,
+			   best->name);
 	else if (best && closest == 0 && best->since)
 		buf_printf(out, "etcdctl has --%s from 3.%u on (new --etcd=3.%u).", best->name,
 			   best->since % 10, best->since % 10);
 	else if (best && closest == 0)
 		buf_printf(out, "%s has --%s, but this command does not.", owner->name, best->name);
 	else if (best)
-		buf_printf(out, "The nearest flag is --%s, of %s.", best->name, owner->name);
+		buf_printf(out, "The most similar flag is --%s, which belongs to %s.", best->name,
+			   owner->name);
 	else
 		buf_puts(out, "etcdctl has no such flag.");
-	buf_puts(out, " help COMMAND lists the flags of a command.");
+	buf_puts(out, " `help COMMAND` lists the flags of a command.");
 }
 
 /* A process that does not start from its disk. */
 static void put_refusal(struct buf *out, const char *text)
 {
 	if (strstr(text, "crc mismatch"))
-		buf_puts(out,
-			 "A WAL record fails its checksum. etcd repairs only a torn last "
-			 "record, because any other may have been acknowledged. If the others are "
-			 "a healthy majority, replace it: member remove, then member add.");
+		buf_puts(out, "A WAL record fails its checksum. etcd repairs only a torn last "
+			      "record, because any other record may have been acknowledged. If the "
+			      "other members are a healthy majority, replace this one with `member "
+			      "remove`, then `member add`.");
 	else if (strstr(text, "bootstrapped"))
-		buf_puts(
-		    out,
-		    "The data directory is empty, but the cluster knows that this member has run "
-		    "before, so entries that it acknowledged are lost. Replace it: member remove, "
-		    "then member add. In the simulator, --initial-cluster-state=existing shows "
-		    "what happens if it rejoins under its old ID.");
+		buf_puts(out, "The data directory is empty, but the cluster knows that this member "
+			      "has run before. The member has lost entries that it acknowledged. "
+			      "Replace it with `member remove`, then `member add`. In the "
+			      "simulator, --initial-cluster-state=existing shows what happens if "
+			      "it rejoins under its old ID.");
 	else if (strstr(text, "cluster info"))
 		buf_puts(out, "The data directory is empty, and no peer is reachable to supply the "
 			      "cluster's membership.");
@@ -67,8 +68,8 @@ void why_typed(struct buf *out, struct bytes error, const struct command_row *ro
 			 "`lease keep-alive ID &` renews in the background; --once renews once. "
 			 "In the foreground it never ends, so it was interrupted.");
 	else if (bytes_is(error, "interrupted"))
-		buf_puts(out, "The awaited condition was not reached. `show counters` and `show "
-			      "members` print the cluster's state.");
+		buf_puts(out, "The condition that the command waited for was not met. `show "
+			      "counters` and `show members` print the cluster's state.");
 	else if (bytes_find(error, BYTES("refuses to start")))
 		put_refusal(out, error.p);
 	else if (bytes_starts(error, BYTES("unknown flag: --")))

@@ -62,8 +62,9 @@ static bool explain_watcher(struct buf *out, const struct world *w)
 			continue;
 		if (c->cancel_compact > 0)
 			buf_printf(out,
-				   "w%" PRIu32 " asked for %" PRId64 "; everything below %" PRId64
-				   " is compacted. Kubernetes: 410 Gone. List again, then watch "
+				   "w%" PRIu32 " asked for revision %" PRId64
+				   ", but the history below %" PRId64
+				   " is compacted (410 Gone in Kubernetes). List again, then watch "
 				   "from the list's revision + 1.",
 				   c->number, c->from > 0 ? c->from : c->asked_rev,
 				   c->cancel_compact);
@@ -109,8 +110,8 @@ static void put_broken_rule(struct buf *out, const struct world *w, const struct
 		if (bug_on(w->cfg.bugs, (enum bug)b))
 			buf_printf(out, "The bug %s is enabled: %s\n", bug_row((enum bug)b)->name,
 				   bug_row((enum bug)b)->what);
-	buf_puts(out, "From here on the cluster does not behave like a correct etcd. Use back to "
-		      "undo this, or new to start again.\n");
+	buf_puts(out, "From here on the cluster does not behave like a correct etcd. Use `back` to "
+		      "undo this, or `new` to start again.\n");
 }
 
 /* The newest request, if it was a read, or a delete of nothing, that was answered; NULL: it was not. */

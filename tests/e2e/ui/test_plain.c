@@ -84,9 +84,9 @@ static void errors_are_explained(void **state)
 	    "--plain", "put /a 1\\nget /a --rev=9\\nput \"/x\" \"\\\\x1b[31m\\\\x9b\"\\nget /x\\n");
 
 	(void)state;
-	assert_non_null(strstr(text,
-			       "Error: etcdserver: mvcc: required revision is a future revision\n"
-			       "Why: The store is at revision 2; 9 does not exist yet.\n"));
+	assert_non_null(
+	    strstr(text, "Error: etcdserver: mvcc: required revision is a future revision\n"
+			 "Why: The store is at revision 2; revision 9 does not exist yet.\n"));
 	for (const unsigned char *p = (const unsigned char *)text; *p; p++)
 		assert_true(*p == '\n' || (*p >= 0x20 && *p != 0x7f));
 	assert_non_null(strstr(text, "\\x1b[31m\\x9b"));

@@ -223,7 +223,8 @@ static void numbers_of_the_client(void **state)
 	assert_true(rig_shows(&r, "exit 1"));
 	assert_true(
 	    rig_shows(&r, "   Error: etcdserver: mvcc: required revision is a future revision"));
-	assert_true(rig_shows(&r, "\n ! The store is at revision 2; 9 does not exist yet."));
+	assert_true(
+	    rig_shows(&r, "\n ! The store is at revision 2; revision 9 does not exist yet."));
 	rig_close(&r);
 }
 
@@ -359,8 +360,9 @@ static void errors_are_explained_without_covering_a_pane(void **state)
 	rig_type(&r, "get /a --rev=9");
 	for (size_t i = 1; i < sizeof sizes / sizeof *sizes; i++) {
 		rig_draw(&r, sizes[i][0], sizes[i][1]);
-		assert_non_null(strstr(rig_row(&r, r.s.l.body[PANE_STORY].y),
-				       " ! The store is at revision 2; 9 does not exist yet."));
+		assert_non_null(
+		    strstr(rig_row(&r, r.s.l.body[PANE_STORY].y),
+			   " ! The store is at revision 2; revision 9 does not exist yet."));
 		assert_true(rig_shows(&r, "(2,0)"));
 	}
 	rig_close(&r);

@@ -24,7 +24,7 @@ static const struct known_error rows[] = {
 	.cause = "Requests or peer messages are slow or fail. A slow Defragment is expected, and "
 		 "before 3.4.16 a canceled Watch counted as failed.",
 	.commands = {CHECK_STATUS},
-	.fix = "For other methods, check disk latency, CPU and the peer network.",
+	.fix = "If another gRPC method is affected, check disk latency, CPU and the peer network.",
     },
     {
 	.title = "an alert reports leader trouble",
@@ -35,7 +35,8 @@ static const struct known_error rows[] = {
 	.cause = "The member has no leader, or leaders change often. Common reasons are slow "
 		 "disks, a lossy network and members that are down.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check that a majority runs, then disk latency and the peer network.",
+	.fix = "Check that a majority of the members is running, then check disk latency and the "
+	       "peer network.",
     },
     {
 	.title = "an alert reports the database size",
@@ -47,7 +48,7 @@ static const struct known_error rows[] = {
 		 "rejects writes.",
 	.commands = {CHECK_STATUS},
 	.fix =
-	    "Compare dbSize with dbSizeInUse (-w json). A large gap needs defragmentation. "
+	    "Compare dbSize with dbSizeInUse (-w json). If dbSize is much larger, defragment. "
 	    "Otherwise check compaction, and find what grows with `etcdscope open` on a snapshot.",
     },
     {

@@ -5,8 +5,8 @@ static const struct known_error rows[] = {
     {
 	.title = "the annotations are too long",
 	.patterns = {"metadata.annotations: Too long: m<text> 262144 bytes"},
-	.cause = "The annotations exceed kube-apiserver's limit of 256 KiB, not one of etcd. "
-		 "Usually `kubectl apply` has put a copy of the object there.",
+	.cause = "The annotations exceed 256 KiB, which is a limit of kube-apiserver, not of etcd. "
+		 "Usually `kubectl apply` has put a copy of the object into an annotation.",
 	.fix = "Use `kubectl apply --server-side`, or shorten the large annotation.",
     },
     {
@@ -30,8 +30,8 @@ static const struct known_error rows[] = {
 	.cause = "A Kubernetes controller gave up its leadership. It could not renew its Lease in "
 		 "time, or was shutting down.",
 	.commands = {CHECK_STATUS},
-	.fix = "Read its preceding error. For a timeout, check kube-apiserver, etcd's disk latency "
-	       "and the controller's CPU at that time.",
+	.fix = "Read the controller's preceding error. For a timeout, check kube-apiserver, etcd's "
+	       "disk latency and the controller's CPU at that time.",
 	.avoid = "Disabling leader election with several replicas.",
 	.demos = {15, 17},
     },
@@ -47,8 +47,8 @@ static const struct known_error rows[] = {
 	.cause = "The Node or its Lease was not written. By default, after 40 to 50 s without a "
 		 "heartbeat the Node is NotReady, and 5 minutes later its Pods are evicted.",
 	.commands = {"kubectl get nodes"},
-	.fix = "For one node, check that it and its kubelet run and reach kube-apiserver. For all "
-	       "nodes, check kube-apiserver and etcd.",
+	.fix = "If one node is affected, check that the node and its kubelet are running and can "
+	       "reach kube-apiserver. If all nodes are affected, check kube-apiserver and etcd.",
 	.demos = {24},
     },
     {
@@ -58,7 +58,7 @@ static const struct known_error rows[] = {
 	.unless = "\"kube-system\" not found|kube-node-lease",
 	.rank = RANK_WRAPPER,
 	.cause = "A kubelet or kube-apiserver could not write its own Lease object, and retries. "
-		 "For a kubelet, the Node becomes NotReady if that lasts.",
+		 "If a kubelet keeps failing, its Node becomes NotReady.",
 	.commands = {"kubectl get --raw '/readyz?verbose'"},
 	.fix =
 	    "If it repeats, check the connection to kube-apiserver, and that etcd accepts writes.",
@@ -83,8 +83,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "The watch closed within a second without an event, as when kube-apiserver "
 		 "restarts or refills its cache.",
-	.fix = "Clients list again. If it repeats, read kube-apiserver's log and check proxies in "
-	       "between.",
+	.fix = "Clients list again. If it repeats, read kube-apiserver's log and check any proxy "
+	       "between the client and kube-apiserver.",
     },
     {
 	.title = "kube-apiserver refuses connections",
@@ -98,10 +98,10 @@ static const struct known_error rows[] = {
 	.rank = RANK_ROOT_CAUSE,
 	.cause =
 	    "kube-apiserver or its load balancer is not listening, or the client has the wrong "
-	    "address. One possible reason is etcd, without which kube-apiserver does not start.",
+	    "address. etcd may be the cause, because kube-apiserver does not start without it.",
 	.commands = {"kubectl config view --minify", "crictl ps -a"},
 	.fix = "Check the address. On the control plane node, read kube-apiserver's log, or the "
-	       "kubelet's if there is no container.",
+	       "kubelet's log if there is no kube-apiserver container.",
 	.demos = {16},
     },
     {
@@ -115,7 +115,7 @@ static const struct known_error rows[] = {
 	.cause = "kube-apiserver, an aggregated API server such as metrics-server, or a proxy "
 		 "returned a server error. The line does not show whether etcd is involved.",
 	.commands = {"kubectl get --raw '/readyz?verbose'", "kubectl get apiservices"},
-	.fix = "If one API group fails, check its server. If all do, read the logs of "
+	.fix = "If one API group fails, check its server. If all groups fail, read the logs of "
 	       "kube-apiserver and etcd.",
     },
     {
@@ -141,8 +141,8 @@ static const struct known_error rows[] = {
 		 "involved.",
 	.commands = {"kubectl get --raw '/readyz?verbose'"},
 	.fix = "If the check lists etcd as failed, examine etcd. If it passes, examine this "
-	       "client's address and permissions. Without a response, check the load balancer and "
-	       "kube-apiserver's log.",
+	       "client's address and permissions. If the check gets no response, look at the load "
+	       "balancer and kube-apiserver's log.",
 	.demos = {16},
     },
     {
@@ -163,8 +163,8 @@ static const struct known_error rows[] = {
 	.is_universal = true,
 	.cause = "kube-apiserver's authorization rejected this user; etcd's permissions are not "
 		 "involved. It also happens briefly while kube-apiserver starts.",
-	.fix = "If it lasts, check the user's role bindings. If all have gone, check whether etcd "
-	       "started with an empty data directory.",
+	.fix = "If it lasts, check the user's role bindings. If all role bindings have "
+	       "disappeared, check whether etcd started with an empty data directory.",
     },
     {
 	.title = "the resource type is not installed",
@@ -184,7 +184,7 @@ static const struct known_error rows[] = {
 		     "lock is held by <name> and has not yet expired"},
 	.severity = SEVERITY_WARNING,
 	.cause = "Another replica holds the Lease, which is normal for a standby, or the request "
-		 "for it failed.",
+		 "for the Lease failed.",
 	.fix = "If no replica leads, look for request errors in the lines before.",
 	.demos = {15},
     },
@@ -202,8 +202,9 @@ static const struct known_error rows[] = {
 	.patterns = {"You must be logged in to the server", "Unable to authenticate the request",
 		     "the server has asked for the client to provide credentials"},
 	.rank = RANK_WRAPPER,
-	.cause = "kube-apiserver got no token or certificate that it could verify. It may be "
-		 "missing, expired or from another cluster, or its lookup failed.",
+	.cause =
+	    "kube-apiserver got no token or certificate that it could verify. The credential may "
+	    "be missing, expired or from another cluster, or kube-apiserver failed to look it up.",
 	.fix = "Read the reason in kube-apiserver's log, and check the certificates' dates.",
     },
     {

@@ -11,8 +11,9 @@ static const struct known_error rows[] = {
 		     "update endpoint: <url> to unhealthy", "no healthy etcd endpoint available",
 		     "v3.lua:<line>request_chunk(): <url>Retrying"},
 	.rank = RANK_WRAPPER,
-	.cause = "At least one configured etcd host gave no usable response. If none does, a "
-		 "running APISIX keeps its last configuration, and a new one cannot start.",
+	.cause =
+	    "At least one configured etcd host gave no usable response. If no host responds, a "
+	    "running APISIX keeps its last configuration, and a new APISIX instance cannot start.",
 	.commands = {CHECK_STATUS},
 	.fix = "Request /version of each host from APISIX's machine, and check the scheme and "
 	       "certificates.",
@@ -26,8 +27,8 @@ static const struct known_error rows[] = {
 		     "config_etcd.lua<line>failed to fetch data from etcd",
 		     "failed to get latest revision, res:"},
 	.rank = RANK_WRAPPER,
-	.cause = "A request to etcd failed, or APISIX did not handle the response. APISIX retries; "
-		 "only if the line repeats do configuration changes fail to arrive.",
+	.cause = "A request to etcd failed, or APISIX did not handle the response. APISIX retries. "
+		 "It misses configuration changes only if the line repeats.",
 	.commands = {CHECK_STATUS},
 	.fix = "Check the reason in the line, the etcd prefix, credentials and TLS settings, and "
 	       "that the "
@@ -39,8 +40,9 @@ static const struct known_error rows[] = {
 		     "only supports external etcd version", "etcd3 is required: etcd2 is running"},
 	.cause = "The version that etcd reports is below the program's minimum.",
 	.commands = {CHECK_STATUS},
-	.fix = "If the members' versions are too old, upgrade one minor version at a time. "
-	       "Otherwise start all members: a new cluster reports 3.0 until then.",
+	.fix =
+	    "If the members' versions are too old, upgrade one minor version at a time. Otherwise "
+	    "start all members: a new cluster reports version 3.0 until all of them have started.",
     },
     {
 	.title = "flannel cannot read its network configuration",
@@ -48,8 +50,9 @@ static const struct known_error rows[] = {
 		     "flannel config not found in etcd"},
 	.unless = "network configuration",
 	.rank = RANK_WRAPPER,
-	.cause = "flannel could not fetch or parse PREFIX/config (default prefix "
-		 "/coreos.com/network). Old versions use the v2 API, new ones v3.",
+	.cause =
+	    "flannel could not fetch or parse PREFIX/config (default prefix /coreos.com/network). "
+	    "Old versions of flannel use the v2 API, and new versions use v3.",
 	.fix = "Read the key with flannel's endpoints, certificates and API version. Write it only "
 	       "if it is missing.",
     },
@@ -68,7 +71,7 @@ static const struct known_error rows[] = {
 	.cause = "Calico's datastore, etcd or the Kubernetes API, is not configured, not "
 		 "initialized or does not respond.",
 	.fix = "Check DATASTORE_TYPE. For etcdv3, try ETCD_ENDPOINTS with Calico's certificates. "
-	       "For kubernetes, check its token and its access to kube-apiserver.",
+	       "For kubernetes, check Calico's token and its access to kube-apiserver.",
     },
     {
 	.title = "APISIX rejects a stored item",
@@ -109,11 +112,12 @@ static const struct known_error rows[] = {
 	     "waiting for lock, forcefully unlocking", "Forcefully unlocking local kvstore lock",
 	     "unable to renew etcd <~>session", "Unable to {unlock|acquire} kvstore lock"},
 	.rank = RANK_WRAPPER,
-	.cause = "Cilium is still connecting to the local or a remote etcd, its requests there "
-		 "fail or are slow, or its heartbeat key is not being updated.",
+	.cause =
+	    "Cilium is still connecting to the local or a remote etcd. Alternatively, its requests "
+	    "to that etcd fail or are slow, or its heartbeat key is not being updated.",
 	.commands = {"cilium-dbg status --verbose"},
-	.fix = "Check that etcd's address, certificates and quorum, and that cilium-operator or "
-	       "clustermesh-apiserver is running.",
+	.fix = "Check the address, certificates and quorum of that etcd. Also check that "
+	       "cilium-operator or clustermesh-apiserver is running.",
     },
     {
 	.title = "the client reached another cluster",
@@ -121,7 +125,7 @@ static const struct known_error rows[] = {
 		     "The UUID of the cluster changed"},
 	.severity = SEVERITY_WARNING,
 	.cause = "The endpoint now belongs to another cluster: etcd was recreated or restored, or "
-		 "the address serves several.",
+		 "the address serves several clusters.",
 	.commands = {CHECK_STATUS},
 	.fix = "The client must read everything again. With Cilium's clustermesh-apiserver that is "
 	       "normal after a restart.",
@@ -159,8 +163,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.cause = "The component is starting, has stopped or is unreachable. The line does not show "
 		 "whether etcd is involved.",
-	.fix = "Check its address, and read the first error in its log. It needs etcd, object "
-	       "storage and the message queue.",
+	.fix = "Check its address, and read the first error in its log. The component needs etcd, "
+	       "object storage and the message queue.",
     },
     {
 	.title = "the program's etcd requests are slow",
@@ -180,10 +184,10 @@ static const struct known_error rows[] = {
 		     "health|leadership lost|failed to read seal configuration}",
 		     "storage migration check error"},
 	.rank = RANK_WRAPPER,
-	.cause = "Vault could not set up or use its storage backend, which need not be etcd, or "
-		 "lost its lock there.",
-	.fix = "If the backend is etcd, check its quorum, and address, etcd_api and the TLS files "
-	       "in the storage stanza.",
+	.cause = "Vault could not set up or use its storage backend, or lost its lock in that "
+		 "backend. The backend is not necessarily etcd.",
+	.fix = "If the backend is etcd, check its quorum. Then check the address, etcd_api and TLS "
+	       "settings in Vault's storage stanza.",
     },
     {
 	.title = "the program finds no such key",
@@ -201,7 +205,8 @@ static const struct known_error rows[] = {
 	.patterns = {"make sure rpc service <name> is alread"},
 	.rank = RANK_ROOT_CAUSE,
 	.cause = "go-zero could not connect to the service. If the target starts with discov:// or "
-		 "etcd://, it is not registered in etcd, or its registered address is unreachable.",
+		 "etcd://, the service is not registered in etcd, or its registered address is "
+		 "unreachable.",
 	.commands = {"etcdctl get --prefix SERVICE_KEY"},
 	.fix = "Start the service, and check the address that it registers.",
     },
@@ -227,15 +232,16 @@ static const struct known_error rows[] = {
     {
 	.title = "the endpoint is not PD",
 	.patterns = {"unknown service pdpb.PD"},
-	.cause = "TiDB's PD uses etcd's port, and another server, usually a plain etcd, responded "
-		 "there.",
-	.fix = "Correct the address, or give one of them other ports.",
+	.cause = "TiDB's PD uses the same port as etcd. Another server, usually a plain etcd, "
+		 "responded on that port.",
+	.fix = "Correct the address, or move one of the two servers to other ports.",
     },
     {
 	.title = "a TiDB component's etcd request failed",
 	.patterns = {"[PD:etcd:Err", "CDC:Err{PDEtcdAPIError|Etcd|LeaseExpired|CaptureSuicide}"},
 	.rank = RANK_STEP,
-	.cause = "An operation on the etcd inside PD failed. The error code names it.",
+	.cause =
+	    "An operation on the etcd inside PD failed. The error code identifies the operation.",
 	.commands = {CHECK_STATUS},
 	.fix = "For a TLS or URL code, check the configuration. Otherwise check PD's quorum, disk "
 	       "latency and log.",
@@ -251,7 +257,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.cause = "fleet's requests to etcd fail or exceed its etcd_request_timeout.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check that etcd runs and has a quorum, then its latency.",
+	.fix = "Check that etcd runs and has a quorum, then check its latency.",
     },
     {
 	.title = "APISIX reloads its configuration",

@@ -23,8 +23,8 @@ static const struct known_error rows[] = {
 	.patterns = {"snapshot path does not exist", "snapshot path must be a file",
 		     "etcdsnapshots.rke.cattle.io \"<name>\" not found"},
 	.cause = "There is no snapshot under the given path or name.",
-	.fix = "For a restore, give the full path of a local file, or only the name of one in S3. "
-	       "Rancher's snapshot object can be missing while the file exists.",
+	.fix = "For a restore, give the full path of a local file, or only the file name for a "
+	       "snapshot in S3. Rancher's snapshot object can be missing while the file exists.",
     },
     {
 	.title = "the list of snapshots was not updated",

@@ -40,8 +40,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.is_universal = true,
 	.cause = "The container did not pass its health check, or the probe could not run. An etcd "
-		 "member fails it while it starts, has no leader, is slow or has an alarm. Status "
-		 "404 means that the probe's path is wrong.",
+		 "member fails the check while it starts, has no leader, is slow or has an alarm. "
+		 "Status 404 means that the probe's path is wrong.",
 	.commands = {"kubectl describe pod POD"},
 	.fix = "Read the container's log at that time. If it shows no problem, check the probe's "
 	       "path, port, scheme and timeout.",
@@ -85,10 +85,10 @@ static const struct known_error rows[] = {
 	.unless = "\"oomkilled\": "
 		  "false|\"oomkilled\":false|oomkilled:false|oomkilled=false|oomkilled: false",
 	.is_universal = true,
-	.cause =
-	    "The kernel killed the container at its memory limit, or because the node was full.",
-	.fix = "Compare its usage with its limit and the node's memory. etcd's memory grows with "
-	       "the database, large range requests and watchers.",
+	.cause = "The kernel killed the container at its memory limit, or because the node ran out "
+		 "of memory.",
+	.fix = "Compare the container's memory usage with its limit and the node's memory. etcd's "
+	       "memory grows with the database, large range requests and watchers.",
     },
     {
 	.title = "Docker's health check of etcd fails",
@@ -106,8 +106,8 @@ static const struct known_error rows[] = {
 		     "found|stat /bin}"},
 	.rank = RANK_ROOT_CAUSE,
 	.is_universal = true,
-	.cause = "The program is not installed there. The etcd project's current images have no "
-		 "shell, curl or tar.",
+	.cause = "The program is not installed in the image. The etcd project's current images "
+		 "have no shell, curl or tar.",
 	.fix = "In an etcd container, run etcdctl directly, and use a volume to exchange files.",
     },
     {
@@ -175,8 +175,8 @@ static const struct known_error rows[] = {
 		     "outside of section}",
 		     "Ignoring invalid environment assignment"},
 	.is_universal = true,
-	.cause = "systemd rejects or ignores a line of the unit or its environment file: a "
-		 "misspelt or too new setting, or a broken continuation line.",
+	.cause = "systemd rejects or ignores a line of the unit or its environment file. A setting "
+		 "is misspelt or too new for this systemd, or a continuation line is broken.",
 	.commands = {"systemd-analyze verify UNIT"},
 	.fix = "Correct the line, and run `systemctl daemon-reload`.",
     },
@@ -195,8 +195,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_STEP,
 	.is_universal = true,
 	.cause = "No node meets the Pod's requirements. The line counts the nodes by reason.",
-	.fix = "Compare them with the Pod's requests, tolerations and anti-affinity, which may "
-	       "need one node per member.",
+	.fix = "Compare those reasons with the Pod's requests, tolerations and anti-affinity, "
+	       "which may need one node per member.",
     },
     {
 	.title = "the Pod's sandbox was recreated",
@@ -205,8 +205,8 @@ static const struct known_error rows[] = {
 	.is_universal = true,
 	.cause =
 	    "The kubelet restarts the Pod, as is normal after a reboot or a failed network set-up.",
-	.fix = "If control plane Pods do so every few minutes, compare SystemdCgroup in "
-	       "containerd's configuration with the kubelet's cgroupDriver.",
+	.fix = "If control plane Pods restart in this way every few minutes, compare SystemdCgroup "
+	       "in containerd's configuration with the kubelet's cgroupDriver.",
     },
     {
 	.title = "a lifecycle hook failed",
@@ -223,7 +223,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_STEP,
 	.is_universal = true,
 	.cause = "kubeadm, kubectl, Helm or a controller gave up waiting for something to become "
-		 "ready. The text before it names the step.",
+		 "ready. The text before this message names the step.",
 	.fix = "Read the events and logs of what it waited for.",
     },
     {
@@ -260,7 +260,8 @@ static const struct known_error rows[] = {
     {
 	.title = "etcd is blocked in the kernel",
 	.patterns = {"task etcd:<pid> blocked for more than"},
-	.cause = "A thread has waited that long in the kernel, usually for the disk.",
+	.cause =
+	    "A thread has been blocked in the kernel for the time shown, usually for the disk.",
 	.fix = "Check the disk or storage network, and the rest of `dmesg`.",
     },
     {
@@ -268,8 +269,8 @@ static const struct known_error rows[] = {
 	.patterns = {": unbound variable"},
 	.is_generic = true,
 	.cause = "The script uses a variable that is not set.",
-	.fix = "Set the named variable. With a Helm chart, check that the image is the one it was "
-	       "released with.",
+	.fix = "Set the named variable. With a Helm chart, check that you use the image that the "
+	       "chart was released with.",
     },
     {
 	.title = "the etcd binary is missing",
@@ -277,8 +278,8 @@ static const struct known_error rows[] = {
 		     "fork/exec <path>/etcd: no such file or directory",
 		     "No such file or directory: {b|}'<~>/bin/etcd'"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "The program runs etcd, which is not at that path.",
-	.fix = "Install it, and set PATH, or KUBEBUILDER_ASSETS for envtest.",
+	.cause = "The program tries to run etcd, but there is no etcd binary at that path.",
+	.fix = "Install etcd and add it to PATH. For envtest, set KUBEBUILDER_ASSETS.",
     },
     {
 	.title = "the service is still starting",
@@ -286,11 +287,11 @@ static const struct known_error rows[] = {
 	.rank = RANK_STEP,
 	.severity = SEVERITY_WARNING,
 	.is_universal = true,
-	.cause = "The service has not reported that it is ready. etcd does so only once a majority "
-		 "of its members are connected.",
+	.cause = "The service has not reported that it is ready. etcd reports that only once a "
+		 "majority of its members are connected.",
 	.commands = {"journalctl -u SERVICE -n 200 | etcdscope why"},
-	.fix =
-	    "Read the service's log. If it is etcd and repeats elections, start the other members.",
+	.fix = "Read the service's log. If the service is etcd and the log shows repeated "
+	       "elections, start the other members.",
     },
     {
 	.title = "the Pod's network was not set up",

@@ -68,8 +68,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.cause = "Talos could not prepare or query etcd, or etcd exited and is being restarted.",
 	.commands = {"talosctl service etcd", "talosctl logs etcd", "talosctl etcd members"},
-	.fix =
-	    "Read etcd's last lines, and check on a healthy node that this one is still a member.",
+	.fix = "Read etcd's last lines, and check on a healthy node that the failing node is still "
+	       "a member.",
     },
     {
 	.title = "Talos holds back the upgrade",
@@ -77,8 +77,8 @@ static const struct known_error rows[] = {
 		     "insufficient to maintain quorum if upgrade",
 		     "all members must be {healthy|running} to perform an upgrade",
 		     "only 1 etcd member found"},
-	.cause = "Talos could not confirm that etcd survives without this node: a member is "
-		 "unhealthy, or there are fewer than three.",
+	.cause = "Talos could not confirm that etcd keeps its quorum without this node: a member "
+		 "is unhealthy, or there are fewer than three members.",
 	.commands = {"talosctl etcd members", "talosctl etcd status"},
 	.fix = "Repair the named member first. For a smaller cluster, save a snapshot and follow "
 	       "Talos's upgrade guide.",
@@ -121,7 +121,7 @@ static const struct known_error rows[] = {
 	.patterns = {"must issue restore-backup command to proceed",
 		     "no cluster spec set - must seed new cluster"},
 	.cause = "etcd-manager got no member list, or has no cluster specification. The data may "
-		 "be intact: it also says so when no member responds.",
+		 "be intact: etcd-manager also logs this when no member responds.",
 	.fix = "Check the volumes, certificates and backup store first. Follow kOps's restore "
 	       "guide only if the data is gone.",
     },
@@ -143,8 +143,8 @@ static const struct known_error rows[] = {
 	.title = "talosctl's node list does not fit",
 	.patterns = {"expected a response with <n> node(s), got",
 		     "etcd member ips <list> are not subset of control plane node ips"},
-	.cause = "The health check expects other control plane nodes or addresses than it found. "
-		 "etcd may be healthy.",
+	.cause = "The health check found control plane nodes or addresses that differ from the "
+		 "expected ones. etcd may be healthy.",
 	.fix = "Compare --control-plane-nodes with `talosctl etcd members`. Look for a stale "
 	       "member, or one that advertises another address.",
     },
@@ -152,8 +152,8 @@ static const struct known_error rows[] = {
 	.title = "Talos interrupted its wait for etcd",
 	.patterns = {"service[etcd](Failed): Condition failed: context canceled"},
 	.severity = SEVERITY_WARNING,
-	.cause =
-	    "The service was stopped before it ran, as `talosctl bootstrap` and a shutdown do.",
+	.cause = "The service was stopped before it ran. `talosctl bootstrap` and a shutdown both "
+		 "cause this.",
 	.fix = "Read the following lines about the service.",
     },
     {
@@ -173,8 +173,8 @@ static const struct known_error rows[] = {
     {
 	.title = "the OpenShift node is not a member",
 	.patterns = {"check operator logs for possible scaling problems"},
-	.cause = "The Pod's peer URL is not in the member list: the operator has not added it, it "
-		 "was removed, or the address changed.",
+	.cause = "The Pod's peer URL is not in the member list: the operator has not added the "
+		 "member, the member was removed, or the address changed.",
 	.commands = {CHECK_MEMBERS},
 	.fix = "Read the log of the Pod in openshift-etcd-operator.",
     },
@@ -184,7 +184,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_HARMLESS,
 	.cause = "The start script waits until the previous etcd has released the ports. It logs "
 		 "this at every start.",
-	.fix = "If nothing follows, find the process with `ss -tlnp`.",
+	.fix =
+	    "If the log stops at this line, find the process that holds the ports with `ss -tlnp`.",
     },
     {
 	.title = "k0s keeps its etcd data",

@@ -6,8 +6,8 @@
 static const struct known_error rows[] = {
     {
 	.patterns = {"/var/lib/etcd is not empty", "DirAvailable-<path>etcd<path> is not empty"},
-	.cause = "kubeadm requires an empty data directory. It holds an earlier member's data, or "
-		 "only lost+found on a new volume.",
+	.cause = "kubeadm requires an empty data directory. This directory holds an earlier "
+		 "member's data, or only lost+found on a new volume.",
 	.commands = {"etcdscope open /var/lib/etcd"},
 	.fix = "Find out what it holds. If no member uses it, move it aside and keep it.",
     },
@@ -22,8 +22,8 @@ static const struct known_error rows[] = {
 	.cause = "The program could not confirm that etcd is healthy. A listed member may be down "
 		 "or unreachable, or its certificates may not match.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check each listed member from this node, and read the log of one that does not "
-	       "respond.",
+	.fix = "Check each listed member from this node, and read the log of any member that does "
+	       "not respond.",
 	.demos = {12},
     },
     {
@@ -55,8 +55,8 @@ static const struct known_error rows[] = {
 	.patterns = {"manifests/etcd.yaml already exists",
 		     "ERROR FileAvailable--etc-kubernetes-manifests"},
 	.cause = "kubeadm has run on this node before.",
-	.fix = "Check whether it belongs to a cluster. Save a snapshot before any `kubeadm reset`, "
-	       "which deletes the member's data.",
+	.fix = "Check whether the node belongs to a cluster. Save a snapshot before any `kubeadm "
+	       "reset`, which deletes the member's data.",
     },
     {
 	.title = "kubeadm chose another etcd version",
@@ -88,9 +88,9 @@ static const struct known_error rows[] = {
 	     "failed to load existing certificate <~>etcd", "!MISSING! {etcd|apiserver-etcd}",
 	     "[ERROR FileExisting--etc-kubernetes-pki-etcd"},
 	.rank = RANK_WRAPPER,
-	.cause =
-	    "A certificate or key for etcd is missing on this node, has expired, or does not fit "
-	    "the CA or the node's names. kubeadm does not manage those of an external etcd.",
+	.cause = "A certificate or key for etcd is missing on this node, has expired, or does not "
+		 "fit the CA or the node's names. kubeadm does not manage the certificates of an "
+		 "external etcd.",
 	.fix = "Check the named file. Every control plane node needs the same etcd CA, but its own "
 	       "server and peer certificates.",
     },
@@ -110,8 +110,9 @@ static const struct known_error rows[] = {
 	.cause = "The installer did not see a healthy kubelet or kube-apiserver in time. The line "
 		 "does not show whether etcd is involved.",
 	.commands = {"journalctl -u kubelet", "crictl ps -a"},
-	.fix = "Without containers, read the kubelet's log. If one exits, read its log, etcd's "
-	       "first. If all run, check the control plane address and its load balancer.",
+	.fix = "If there are no containers, read the kubelet's log. If containers exit, read their "
+	       "logs, starting with etcd's. If all are running, check the control plane address "
+	       "and its load balancer.",
     },
     {
 	.title = "the installer's etcd health check failed",
@@ -143,8 +144,8 @@ static const struct known_error rows[] = {
 		     "{dict object|HostVarsVars object}' has no attribute"},
 	.is_universal = true,
 	.cause = "The playbook uses a variable, group, host fact or result that is not defined.",
-	.fix = "Find where the named one should be set: in the inventory, by a skipped task, or by "
-	       "a host that was unreachable or left out by --limit.",
+	.fix = "Find out where the missing value should come from: the inventory, a skipped task, "
+	       "or a host that was unreachable or left out by --limit.",
     },
     {
 	.title = "the playbook lacks a certificate file",
@@ -170,8 +171,8 @@ static const struct known_error rows[] = {
     {
 	.title = "a control plane port is in use",
 	.patterns = {"ERROR Port-{6443|102}<port>is in use"},
-	.cause = "Another process listens there: a component of an earlier kubeadm run, another "
-		 "Kubernetes distribution or a load balancer.",
+	.cause = "Another process listens on that port: a component of an earlier kubeadm run, "
+		 "another Kubernetes distribution or a load balancer.",
 	.commands = {"ss -tlnp"},
 	.fix = "Check whether the node belongs to a cluster. Save a snapshot before any `kubeadm "
 	       "reset`, which deletes the member's data.",
@@ -184,7 +185,7 @@ static const struct known_error rows[] = {
 	.cause = "kubeadm has no cluster configuration or finds no local etcd, so it does not "
 		 "remove a member from the cluster.",
 	.commands = {CHECK_MEMBERS},
-	.fix = "If this node was a member, check the list on another control plane node.",
+	.fix = "If this node was a member, check the member list on another control plane node.",
     },
     {
 	.title = "kubeadm waits for the control plane",
@@ -193,7 +194,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_STEP,
 	.severity = SEVERITY_HARMLESS,
 	.cause = "kubeadm waits for the kubelet to start etcd and kube-apiserver. That normally "
-		 "takes under a minute once the images are there.",
+		 "takes under a minute once the images have been pulled.",
 	.commands = {"journalctl -u kubelet", "crictl ps -a"},
 	.fix = "If it lasts, read the log of the first container that exits.",
     },
@@ -216,8 +217,8 @@ static const struct known_error rows[] = {
 	.title = "Kubespray needs an odd number of etcd hosts",
 	.patterns = {"etcd<~>length is not divisibleby 2"},
 	.unless = "evaluated_to\": true",
-	.cause = "The etcd group is empty or has an even number of hosts, which tolerates no more "
-		 "failures than one host fewer.",
+	.cause = "The etcd group is empty or has an even number of hosts. An even number of hosts "
+		 "tolerates no more failures than the odd number below it.",
 	.fix = "List 1, 3 or 5 hosts. To replace a member, follow Kubespray's guide to adding and "
 	       "removing nodes.",
     },

@@ -28,8 +28,8 @@ static const struct known_error rows[] = {
 		     "Container for etcd not found"},
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_WARNING,
-	.cause = "The server has not seen a ready etcd: it has not started, has no quorum or fails "
-		 "its probe. That is normal for a short time after a start.",
+	.cause = "The server has not found etcd ready: etcd has not started, has no quorum or "
+		 "fails its probe. That is normal for a short time after a start.",
 	.fix = "If it lasts, read etcd's log. If RKE2 has no etcd container, read the logs of the "
 	       "kubelet and containerd.",
 	.demos = {9},
@@ -61,8 +61,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "The server waits for kube-apiserver or its own node. That is normal for a short "
 		 "time after a start.",
-	.fix = "If it lasts, find the first error of etcd, kube-apiserver or the kubelet: in the "
-	       "journal for k3s, in /var/log/pods and agent/logs for RKE2.",
+	.fix = "If it lasts, find the first error of etcd, kube-apiserver or the kubelet. For k3s, "
+	       "look in the journal. For RKE2, look in /var/log/pods and agent/logs.",
     },
     {
 	.title = "k3s or RKE2 failed to start",
@@ -100,8 +100,8 @@ static const struct known_error rows[] = {
 	.title = "the server token does not fit the data",
 	.patterns = {"bootstrap data <~>already found and encrypted with <~>different token"},
 	.severity = SEVERITY_FATAL,
-	.cause = "k3s and RKE2 encrypt their certificates in the datastore with the server token, "
-		 "and this token is another.",
+	.cause = "k3s and RKE2 encrypt their certificates in the datastore with the server token. "
+		 "The given token differs from the one that encrypted them.",
 	.fix = "Give --token the original cluster's token, from server/token on one of its servers "
 	       "or from a backup.",
     },
@@ -111,9 +111,9 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_FATAL,
 	.cause = "The named files on this k3s or RKE2 server differ from the datastore's copies, "
 		 "and are newer.",
-	.fix = "Check that the datastore is the right one. Then move the files aside and keep "
+	.fix = "Check that the server uses the right datastore. Then move the files aside and keep "
 	       "them: a newer encryption configuration may hold the only copy of a key. The next "
-	       "start uses the datastore's.",
+	       "start uses the datastore's copies.",
     },
     {
 	.title = "the bootstrap data is stored already",
@@ -130,7 +130,7 @@ static const struct known_error rows[] = {
 	.cause = "k3s and RKE2 expect exactly one complete key under /bootstrap. Another server is "
 		 "still writing it, the first start was interrupted, or the token or datastore is "
 		 "wrong.",
-	.fix = "Start one server first, and give all of them the original token.",
+	.fix = "Start one server first, and give all servers the original token.",
     },
     {
 	.title = "the cluster was reset",
@@ -169,9 +169,9 @@ static const struct known_error rows[] = {
 		     "not yet been promoted from learner"},
 	.severity = SEVERITY_WARNING,
 	.cause = "A joining member is still a learner, which is normal briefly. k3s and RKE2 "
-		 "remove one that makes no progress.",
+		 "remove a learner that makes no progress.",
 	.commands = {CHECK_MEMBERS},
-	.fix = "Read its log, and check ports 2379 and 2380 in both directions.",
+	.fix = "Read the learner's log, and check ports 2379 and 2380 in both directions.",
     },
     {
 	.title = "the embedded etcd is not running",
@@ -179,7 +179,8 @@ static const struct known_error rows[] = {
 	.cause = "The server uses SQLite or an external database, its etcd has not started yet, or "
 		 "the data directory given is wrong.",
 	.fix = "Look for server/db/etcd/member in the data directory. If it is there, read the "
-	       "server's log. Back up another database with its own tools.",
+	       "server's log. If the server uses another database, back it up with that database's "
+	       "own tools.",
     },
     {
 	.title = "a Kubernetes component exited",
@@ -192,16 +193,16 @@ static const struct known_error rows[] = {
 	.title = "the datastore flags do not fit",
 	.patterns = {"cannot use --disable-etcd with", "--server is required with --disable-etcd"},
 	.severity = SEVERITY_FATAL,
-	.cause = "A server without etcd must join one that has it, and cannot use an external "
-		 "datastore or reset the cluster.",
+	.cause = "A server without etcd must join a server that runs etcd. It cannot use an "
+		 "external datastore or reset the cluster.",
 	.fix = "Correct the flags and config.yaml.",
     },
     {
 	.title = "the command skips a setting",
 	.patterns = {"Unknown flag <name> found in config.yaml, skipping"},
 	.severity = SEVERITY_WARNING,
-	.cause =
-	    "This subcommand has no such flag. etcd-snapshot says so for ordinary server settings.",
+	.cause = "This subcommand has no such flag. etcd-snapshot prints this message for ordinary "
+		 "server settings.",
 	.fix = "If the server itself logs it, check the spelling.",
     },
     {
@@ -224,8 +225,8 @@ static const struct known_error rows[] = {
 	.title = "the joining server got no member list",
 	.patterns = {"joining etcd cluster: etcdclient: no available endpoints"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "The server that it joins gave no etcd addresses, for example because it does not "
-		 "run the embedded etcd.",
+	.cause = "The server that this node is joining returned no etcd addresses, for example "
+		 "because it does not run the embedded etcd.",
 	.fix = "Check that the first server was started with cluster-init and is ready.",
     },
 };

@@ -19,8 +19,8 @@ static const struct known_error rows[] = {
 	.patterns = {"too old resource version",
 		     "The resourceVersion for the provided <request> is too old"},
 	.severity = SEVERITY_WARNING,
-	.cause = "The requested changes are no longer kept. Informers list again and continue; "
-		 "occasionally that is normal.",
+	.cause = "The requested changes are no longer kept. Informers list again and continue. It "
+		 "is normal for this to happen occasionally.",
 	.fix = "Your own program must list, then watch from the list's resourceVersion.",
 	.demos = {25, 4},
     },
@@ -93,11 +93,11 @@ static const struct known_error rows[] = {
 	.unless = OF_A_REQUEST
 	"|byte 30|byte 31|byte 32|byte 33|byte 34|byte 35|byte 36|byte 37|byte 38|byte 39",
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "An older kube-apiserver fails at this byte of a value that starts with "
-		 "\"k8s:enc:\", if it has no encryption configuration for the resource.",
+	.cause = "An older kube-apiserver reports this error when it reads a value that starts "
+		 "with \"k8s:enc:\" and has no encryption configuration for the resource.",
 	.commands = {"etcdctl get KEY --print-value-only | head -c 40"},
-	.fix = "If it starts so, give every kube-apiserver the original EncryptionConfiguration. "
-	       "Otherwise the value is corrupt.",
+	.fix = "If the value starts with that prefix, give every kube-apiserver the original "
+	       "EncryptionConfiguration. Otherwise the value is corrupt.",
 	.avoid = "Deleting the objects from etcd.",
 	.demos = {27},
     },
@@ -133,7 +133,7 @@ static const struct known_error rows[] = {
 		     "stored in database|Listing from storage done}"},
 	.severity = SEVERITY_WARNING,
 	.cause = "The request was slow enough to be traced (usually over 500 ms). The time may "
-		 "have gone to etcd, or to admission, encryption or decoding.",
+		 "have been spent in etcd, or in admission, encryption or decoding.",
 	.inspect = "Metric etcd_disk_wal_fsync_duration_seconds.",
 	.fix = "Find the longest step of the trace. For a transaction, check etcd's quorum and "
 	       "disk latency. For a list, check its size.",
@@ -144,8 +144,8 @@ static const struct known_error rows[] = {
 	.unless = "timed out|timeout|deadline",
 	.severity = SEVERITY_HARMLESS,
 	.cause = "The object was deleted, and perhaps recreated, while a client was updating it.",
-	.fix = "The controller reads it again. Look further only if it repeats, or if the line has "
-	       "another error.",
+	.fix = "The controller reads it again. Investigate only if the error repeats, or if the "
+	       "line has another error.",
 	.demos = {14},
     },
     {
@@ -176,8 +176,8 @@ static const struct known_error rows[] = {
 	.cause = "kube-apiserver's list or watch of one resource ended or failed, and clients must "
 		 "watch again. That is normal when a CRD changes.",
 	.commands = {CHECK_STATUS},
-	.fix = "If it repeats for all resources, check etcd. For one resource, check its "
-	       "conversion webhook and stored objects.",
+	.fix = "If it repeats for all resources, check etcd. If only one resource is affected, "
+	       "check its conversion webhook and stored objects.",
     },
     {
 	.title = "a stored object cannot be decoded",
@@ -194,11 +194,11 @@ static const struct known_error rows[] = {
 	     "current and previous objects: unexpected EOF"},
 	.unless = OF_A_REQUEST,
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "kube-apiserver cannot parse an object. On a read, a value in etcd is corrupt or "
-		 "in another format. One is enough to fail the whole list, and kubectl cannot "
-		 "delete it either.",
+	.cause = "kube-apiserver cannot parse an object. If the request was a read, a value in "
+		 "etcd is corrupt or in another format. One such value makes the whole list fail, "
+		 "and kubectl cannot delete that object.",
 	.fix = "If many objects fail, check kube-apiserver's version and encryption settings. "
-	       "Otherwise remove the corrupt one.",
+	       "Otherwise remove the corrupt object.",
 	.procedure = PROCEDURE_REMOVE,
     },
     {
@@ -207,8 +207,8 @@ static const struct known_error rows[] = {
 		     "conversion webhook for <kind> failed", "must appear in spec.versions"},
 	.cause = "Objects may be stored in an API version that the CRD no longer lists, or whose "
 		 "conversion webhook does not work. etcd is not at fault.",
-	.fix = "Repair the webhook, or list the version again. Migrate the stored objects before "
-	       "removing a version.",
+	.fix = "Repair the webhook, or add the version to the CRD again. Migrate the stored "
+	       "objects before removing a version.",
     },
     {
 	.title = "kube-apiserver did not finish starting",
@@ -284,7 +284,8 @@ static const struct known_error rows[] = {
 		     "Forcing <kind>watcher close due to unresponsiveness"},
 	.severity = SEVERITY_WARNING,
 	.cause = "Events arrive faster than kube-apiserver or its client processes them.",
-	.fix = "If it repeats, find the resource that changes so often, and check the CPU of both.",
+	.fix = "If it repeats, find the resource that changes so often, and check the CPU usage of "
+	       "kube-apiserver and the client.",
     },
     {
 	.title = "the watch cache differs from etcd",
@@ -317,7 +318,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_WARNING,
 	.cause = "kube-apiserver and its clients trace operations that take long. \"Reflector\" "
-		 "and \"DeltaFIFO\" traces are a client's.",
+		 "and \"DeltaFIFO\" traces come from a client.",
 	.fix = "Find the longest step in the lines that follow. If it is a storage step, check "
 	       "etcd's latency.",
     },

@@ -66,8 +66,8 @@ static const struct known_error rows[] = {
 	     "h2 protocol error"},
 	.rank = RANK_WRAPPER,
 	.is_universal = true,
-	.cause = "Possible reasons: the server is down or unreachable, either side or a proxy "
-		 "closed the connection, or the TLS settings differ.",
+	.cause = "Possible reasons: the server is down or unreachable; the client, the server or a "
+		 "proxy closed the connection; or the TLS settings differ.",
 	.fix = "If it never works, check the address, scheme and certificates. Otherwise read the "
 	       "server's log at that time. Read before retrying a write.",
     },
@@ -84,10 +84,10 @@ static const struct known_error rows[] = {
 	.unless = "sudo: unable",
 	.rank = RANK_ROOT_CAUSE,
 	.is_universal = true,
-	.cause =
-	    "The host name gives no address: it is wrong, or DNS does not work for this client.",
-	.fix = "Check the name with `getent hosts` where the client runs. Some libraries take a "
-	       "host without a scheme.",
+	.cause = "The host name does not resolve: the name is wrong, or DNS does not work for this "
+		 "client.",
+	.fix = "Check the name with `getent hosts` where the client runs. Some libraries expect a "
+	       "host name without a scheme.",
     },
     {
 	.title = "the gRPC resolver found no address",
@@ -138,9 +138,9 @@ static const struct known_error rows[] = {
 		     "failed to {watch|read} <~>response code: 404"},
 	.unless = "/v2/",
 	.is_generic = true,
-	.cause =
-	    "The server has no such path. It is not etcd's client port, the gateway is disabled, "
-	    "or the version has another prefix: /v3alpha in 3.2, /v3beta in 3.3, /v3 since 3.4.",
+	.cause = "The server has no such path. The port is not etcd's client port, the gateway is "
+		 "disabled, or this etcd version uses another prefix: /v3alpha in 3.2, /v3beta in "
+		 "3.3, /v3 since 3.4.",
 	.fix = "Match the prefix to the version. In a configuration file, set enable-grpc-gateway: "
 	       "true.",
     },
@@ -148,8 +148,8 @@ static const struct known_error rows[] = {
 	.title = "the text is not base64",
 	.patterns = {"illegal base64 data at input byte"},
 	.is_universal = true,
-	.cause = "A field that must be base64 is not: for example a key or value for etcd's JSON "
-		 "gateway, or a certificate in a Secret or kubeconfig.",
+	.cause = "A field is not valid base64. It may be a key or value for etcd's JSON gateway, "
+		 "or a certificate in a Secret or kubeconfig.",
 	.fix = "Encode it with `printf %s TEXT | base64`.",
     },
     {
@@ -210,7 +210,7 @@ static const struct known_error rows[] = {
 		     "Bad gRPC response"},
 	.is_universal = true,
 	.cause = "gRPC needs HTTP/2 and a gRPC server. A proxy, the wrong scheme or port, or a TLS "
-		 "library without ALPN prevents that.",
+		 "library without ALPN can prevent such a connection.",
 	.fix = "Connect directly to the client port, with the scheme that it serves.",
     },
     {
@@ -253,7 +253,7 @@ static const struct known_error rows[] = {
 	.title = "the lock was not acquired",
 	.patterns = {"EtcdLockFailedError", "Failed to acquire a lock on", "EtcdLockExpired"},
 	.is_generic = true,
-	.cause = "Another client holds the lock, or this client's hold has expired.",
+	.cause = "Another client holds the lock, or this client's lock has expired.",
 	.fix = "Retry with a delay. Do not continue the protected work without the lock.",
     },
     {
@@ -272,8 +272,8 @@ static const struct known_error rows[] = {
 	.patterns = {"No module named <quote>etcd", "Cannot find module 'etcd",
 		     "module 'resty.etcd' not found"},
 	.cause = "The interpreter that runs the program does not find the package.",
-	.fix = "Install it for that interpreter. In Python, etcd comes from python-etcd (v2 API) "
-	       "and etcd3 from etcd3.",
+	.fix = "Install it for that interpreter. In Python, the module etcd comes from the package "
+	       "python-etcd (v2 API), and the module etcd3 from the package etcd3.",
     },
     {
 	.title = "the certificate lacks the host name",
@@ -292,8 +292,8 @@ static const struct known_error rows[] = {
 	.title = "python-etcd got an unexpected response",
 	.patterns = {"EtcdException<text>{Bad response|Server response was not valid JSON}"},
 	.rank = RANK_WRAPPER,
-	.cause = "The response is not one of etcd's v2 API. With 404, that API is disabled, which "
-		 "is the default since 3.4.",
+	.cause = "The response did not come from etcd's v2 API. Status 404 means that this API is "
+		 "disabled, which is the default since 3.4.",
 	.fix = "For 404, use a v3 client (etcd3 in Patroni). Otherwise check the scheme, the port "
 	       "and any proxy.",
     },
@@ -306,8 +306,8 @@ static const struct known_error rows[] = {
     {
 	.title = "the Python module lacks the name",
 	.patterns = {"module 'etcd<version>' has no attribute"},
-	.cause = "The name is misspelt or belongs to another package: several install a module of "
-		 "this name, and a local etcd.py or etcd3.py hides them all.",
+	.cause = "The name is misspelt or belongs to another package. Several packages install a "
+		 "module of this name, and a local etcd.py or etcd3.py hides all of them.",
 	.fix =
 	    "Print the module's __file__, and keep only the package that the code was written for.",
     },
@@ -319,7 +319,8 @@ static const struct known_error rows[] = {
 	.is_universal = true,
 	.cause = "A file or program is missing, or access was denied. If it happens while "
 		 "connecting, suspect a certificate or key.",
-	.fix = "Check the configured paths as that user, including the directories above them.",
+	.fix = "Check the configured paths and their parent directories as the user that runs the "
+	       "client.",
     },
     {
 	.title = "python-etcd3 does not fit tenacity",
@@ -352,8 +353,8 @@ static const struct known_error rows[] = {
 		     "VertxException: Thread blocked"},
 	.severity = SEVERITY_WARNING,
 	.is_universal = true,
-	.cause = "A Vert.x thread was blocked or paused. With jetcd, waiting for a request inside "
-		 "a watch callback does that.",
+	.cause = "A Vert.x thread was blocked or paused. With jetcd, this happens when a watch "
+		 "callback waits for a request.",
 	.fix = "Find the call in the stack trace, and move it to another thread.",
     },
     {
@@ -362,7 +363,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.is_universal = true,
 	.cause = "etcd's client crates need the protobuf compiler to build.",
-	.fix = "Read the script's stderr. If it names protoc, install that, or set PROTOC.",
+	.fix = "Read the script's stderr. If it names protoc, install protoc, or set PROTOC.",
     },
     {
 	.title = "the response is a 404 page",

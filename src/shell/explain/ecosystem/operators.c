@@ -15,9 +15,9 @@ static const struct known_error rows[] = {
 	     "Waiting for control plane to pass preflight checks<text>etcd",
 	     "{Failed to|unable to} <~>hosting the etcd"},
 	.rank = RANK_WRAPPER,
-	.cause =
-	    "The control plane controller found an unhealthy member, or cannot reach it through "
-	    "kube-apiserver's port forwarding. It does not scale or upgrade meanwhile.",
+	.cause = "The control plane controller found an unhealthy member, or cannot reach it "
+		 "through kube-apiserver's port forwarding. Until that is resolved, the controller "
+		 "does not scale or upgrade the cluster.",
 	.commands = {"clusterctl describe cluster NAME --show-conditions all"},
 	.fix = "Check that Machine's Node and etcd Pod in the workload cluster.",
     },
@@ -70,12 +70,12 @@ static const struct known_error rows[] = {
 		     "Disaster recovery is disabled, the cluster {will try|cannot be}",
 		     "Failed to add self to cluster", "There are no enough active endpoints"},
 	.severity = SEVERITY_WARNING,
-	.cause = "The Pod expects a running cluster. Too few members pass its health check, or "
-		 "they did not add it.",
+	.cause = "The Pod expects a running cluster. Too few members pass the script's health "
+		 "check, or they did not add this Pod as a member.",
 	.commands = {CHECK_STATUS},
-	.fix = "If the others are healthy, check this Pod's DNS, certificates and root password. "
-	       "Otherwise read their logs. Keep the volumes; initialClusterState=new is only for a "
-	       "cluster that has never run.",
+	.fix = "If the other members are healthy, check this Pod's DNS, certificates and root "
+	       "password. Otherwise read their logs. Keep the volumes; initialClusterState=new is "
+	       "only for a cluster that has never run.",
     },
     {
 	.title = "the headless Service lacks addresses",
@@ -98,7 +98,8 @@ static const struct known_error rows[] = {
 	.title = "Bitnami's image needs a password",
 	.patterns = {"The ETCD_ROOT_PASSWORD environment variable is empty"},
 	.severity = SEVERITY_FATAL,
-	.cause = "The image does not start without a choice about authentication.",
+	.cause =
+	    "The image does not start until authentication is configured or explicitly disabled.",
 	.fix = "Set ETCD_ROOT_PASSWORD.",
     },
     {

@@ -12,8 +12,9 @@ static const struct known_error rows[] = {
 		     "INFO{:|]| -} waiting on etcd", "ERROR{:|]| -} {get_cluster|refresh_lease}"},
 	.unless = "get_cluster_|get_clusters",
 	.rank = RANK_WRAPPER,
-	.cause = "A request to Patroni's configuration store (etcd, or another such as the "
-		 "Kubernetes API) failed. If that outlasts retry_timeout, the primary is demoted.",
+	.cause =
+	    "A request to Patroni's configuration store (etcd, or another such as the Kubernetes "
+	    "API) failed. If the failure lasts longer than retry_timeout, the primary is demoted.",
 	.commands = {CHECK_STATUS},
 	.fix = "Check the server that Patroni is configured to use. For etcd, check the quorum and "
 	       "disk latency, and list all members in Patroni's hosts.",
@@ -24,7 +25,7 @@ static const struct known_error rows[] = {
 		     "Request to server http<url> failed"},
 	.rank = RANK_WRAPPER,
 	.cause = "The library, which Patroni also uses, got no usable response from a member. It "
-		 "tries the others that it knows, then gives up.",
+		 "tries the other members that it knows, then gives up.",
 	.commands = {CHECK_STATUS},
 	.fix = "Run the check from the client's host. The members' advertised client URLs must be "
 	       "reachable from there too.",
@@ -33,7 +34,7 @@ static const struct known_error rows[] = {
 	.title = "Patroni cannot confirm the leader key",
 	.patterns = {"self because failed to update leader lock", "DCS is not accessible"},
 	.cause = "Patroni could not read or update the key in its configuration store. A primary "
-		 "then becomes read-only, to prevent two primaries; a replica stays one.",
+		 "then becomes read-only, to prevent two primaries. A replica remains a replica.",
 	.commands = {CHECK_STATUS},
 	.fix = "Restore that store's quorum or the connection; Patroni then elects a primary. "
 	       "Consider failsafe_mode. Do not promote PostgreSQL by hand.",
@@ -42,8 +43,8 @@ static const struct known_error rows[] = {
 	.title = "Patroni saw an older Raft term",
 	.patterns = {"Connected to Etcd node with term", "StaleEtcdNode"},
 	.severity = SEVERITY_WARNING,
-	.cause =
-	    "The member reported a lower term than Patroni has seen, so Patroni tries another.",
+	.cause = "The member reported a lower term than Patroni has seen, so Patroni tries another "
+		 "member.",
 	.commands = {CHECK_STATUS},
 	.fix =
 	    "If it persists, compare the members' terms. After a restore of etcd, restart Patroni.",
@@ -71,10 +72,10 @@ static const struct known_error rows[] = {
 	.title = "Patroni's lease has expired",
 	.patterns = {"Our lease disappeared from Etcd",
 		     "I am the leader but not owner of the lease"},
-	.cause = "Patroni's keys are not attached to a lease that it holds: it restarted, or could "
-		 "not renew the lease within ttl. It takes a new one.",
+	.cause = "Patroni's keys are not attached to a lease that it holds: Patroni restarted, or "
+		 "could not renew the lease within ttl. It requests a new lease.",
 	.commands = {CHECK_STATUS},
-	.fix = "If it repeats, check etcd's latency and pauses of Patroni's host.",
+	.fix = "If it repeats, check etcd's latency, and whether Patroni's host was paused.",
     },
     {
 	.title = "Patroni cannot log in to etcd",
@@ -89,10 +90,10 @@ static const struct known_error rows[] = {
 	.title = "the PostgreSQL data belongs to another cluster",
 	.patterns = {"system ID mismatch, node <name> belongs to a different cluster"},
 	.severity = SEVERITY_FATAL,
-	.cause = "The initialize key of this scope holds another system identifier than the local "
-		 "PostgreSQL data. etcd works.",
+	.cause = "The initialize key of this scope holds a system identifier that differs from "
+		 "that of the local PostgreSQL data. etcd is not at fault.",
 	.commands = {"pg_controldata PGDATA", "patronictl list"},
-	.fix = "Check the scope and data_dir. Find out which data is the right one before removing "
+	.fix = "Check the scope and data_dir. Find out which data is correct before removing "
 	       "anything.",
     },
     {
@@ -144,11 +145,11 @@ static const struct known_error rows[] = {
 	.patterns = {"do not have the lock and i was a leader", "Could not take out TTL lock",
 		     "because i am not the healthiest node"},
 	.severity = SEVERITY_WARNING,
-	.cause = "The lock expired or is another node's, or this node is not fit to take it, for "
-		 "example because it lags. There may be no leader at all.",
+	.cause = "The lock has expired or belongs to another node, or this node is not eligible to "
+		 "take it, for example because it lags. There may be no leader at all.",
 	.commands = {"patronictl list"},
 	.fix = "If that was unexpected, read the earlier lines for store errors, replication lag "
-	       "or a gap in time.",
+	       "or a gap in the timestamps.",
     },
     {
 	.title = "Patroni cannot reach another node",
@@ -172,7 +173,7 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause =
 	    "Nobody holds the leader key. That is normal at the first start and during a failover.",
-	.fix = "Read the next line, which says why this node takes the key or does not.",
+	.fix = "Read the next line, which says why this node does or does not take the key.",
     },
     {
 	.title = "Patroni skips another store's module",

@@ -25,8 +25,8 @@ static const struct known_error rows[] = {
     {
 	.title = "RKE's port check failed",
 	.patterns = {"is not able to connect to the following ports"},
-	.cause = "The listed ports are unreachable: a firewall or wrong address, or the container "
-		 "that should listen there has stopped.",
+	.cause = "The listed ports are unreachable: a firewall blocks them, the address is wrong, "
+		 "or the container that should listen there has stopped.",
 	.fix = "Check `docker ps -a` on the target, and open the ports between the nodes.",
     },
     {
@@ -40,9 +40,9 @@ static const struct known_error rows[] = {
     {
 	.title = "RKE's comparison of the hosts' snapshots failed",
 	.patterns = {"etcd snapshots are not consistent"},
-	.cause = "RKE restores only if the snapshot has the same checksum on every etcd host. It "
-		 "is missing or different on one, or an etcd-checksum-checker container of an "
-		 "earlier run is in the way.",
+	.cause = "RKE restores only if the snapshot has the same checksum on every etcd host. The "
+		 "snapshot is missing or different on one host, or an etcd-checksum-checker "
+		 "container from an earlier run still exists.",
 	.fix = "Compare the file in /opt/rke/etcd-snapshots on each host. Give the name without a "
 	       "path or .zip. If the files are equal, remove that container.",
     },

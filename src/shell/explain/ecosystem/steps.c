@@ -19,12 +19,12 @@ static const struct known_error rows[] = {
 	.unless = "finalizer",
 	.rank = RANK_WRAPPER,
 	.cause = "Adding, starting or promoting a new member failed or is being retried. The "
-		 "member list shows how far it got.",
+		 "member list shows how far the join has progressed.",
 	.commands = {CHECK_MEMBERS "  # needs a quorum", CHECK_STORED_MEMBERS},
-	.fix = "Not listed: check its access to port 2379, and that no other member is down or "
-	       "joining. Unstarted or still a learner: read its own log, and check port 2380 in "
-	       "both directions. A second voter that does not start costs the quorum: start it, "
-	       "or " SEE_NO_LEADER ".",
+	.fix = "If the member is not listed, check its access to port 2379, and that no other "
+	       "member is down or joining. If it is unstarted or still a learner, read its own "
+	       "log, and check port 2380 in both directions. A second voter that does not start "
+	       "costs the quorum: start it, or " SEE_NO_LEADER ".",
     },
     {
 	.title = "a member could not be removed",
@@ -39,8 +39,8 @@ static const struct known_error rows[] = {
 	.cause = "The removal was rejected or not confirmed, or the member was gone already. A "
 		 "member that stays listed still counts towards the majority.",
 	.commands = {CHECK_MEMBERS},
-	.fix =
-	    "Check on a remaining member whether it is still listed, before removing another node.",
+	.fix = "Before removing another node, check on a remaining member whether the removed "
+	       "member is still listed.",
 	.demos = {12},
     },
     {
@@ -112,7 +112,7 @@ static const struct known_error rows[] = {
 		 "cannot reach it.",
 	.commands = {CHECK_STATUS},
 	.fix = "If the members respond and have a leader, check the program's endpoints and "
-	       "certificates. Otherwise read etcd's log, or its Pod's events if it has none.",
+	       "certificates. Otherwise read etcd's log, or its Pod's events if there is no log.",
     },
     {
 	.title = "a snapshot was not saved or restored",
@@ -128,7 +128,7 @@ static const struct known_error rows[] = {
 	.is_generic = true,
 	.cause = "A step of a backup or restore failed.",
 	.fix = "Read the job's log. Keep the older snapshots and the data directory, and check any "
-	       "file that it wrote with `etcdscope open FILE verify`.",
+	       "file that the job wrote with `etcdscope open FILE verify`.",
     },
     {
 	.title = "the program's etcd request failed",
@@ -169,8 +169,8 @@ static const struct known_error rows[] = {
 	.cause = "A lease could not be granted, renewed or revoked. When a lease expires, etcd "
 		 "deletes its keys, such as registrations and locks.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check the quorum, and pauses of the program at that time. If the lease has "
-	       "expired, the program must take a new one and write its keys again.",
+	.fix = "Check the quorum, and whether the program was paused at that time. If the lease "
+	       "has expired, the program must take a new one and write its keys again.",
     },
     {
 	.title = "the program could not get its lock",
@@ -181,7 +181,7 @@ static const struct known_error rows[] = {
 	.cause = "Another client holds the lock or leadership, or the request to etcd failed.",
 	.commands = {CHECK_STATUS},
 	.fix = "If the lock is in etcd, list the keys under its name. With etcd's own lock API, "
-	       "the oldest one is the holder.",
+	       "the oldest key belongs to the holder.",
     },
     {
 	.title = "the program could not load etcd's certificates",
@@ -195,8 +195,8 @@ static const struct known_error rows[] = {
 	.patterns = {FAILED_TO " {move|forfeit} <~>leader"},
 	.rank = RANK_STEP,
 	.is_universal = true,
-	.cause = "A leadership transfer failed. Programs request one from etcd before they stop or "
-		 "remove its leader.",
+	.cause = "A leadership transfer failed. Programs request a transfer before they stop or "
+		 "remove etcd's leader.",
 	.commands = {CHECK_STATUS},
 	.fix = "Check that the target is a healthy voting member, and that the request goes to the "
 	       "leader.",
@@ -209,7 +209,8 @@ static const struct known_error rows[] = {
 	.cause = "Compaction or defragmentation failed or timed out. A defragmentation continues "
 		 "after its client gives up.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check the member's log and free disk space before retrying, one member at a time.",
+	.fix =
+	    "Check the member's log and its free disk space. Then retry on one member at a time.",
     },
     {
 	.title = "the program waits for etcd",
@@ -278,7 +279,7 @@ static const struct known_error rows[] = {
 		     "etcdctl<text>{returned non-zero exit status|non-zero return code|failed with "
 		     "exit|returned 1 instead}"},
 	.rank = RANK_STEP,
-	.cause = "etcdctl could not be run, or it or another command of the same script failed.",
+	.cause = "The script could not run etcdctl, or one of the script's commands failed.",
 	.fix = "Give the command's standard error to `etcdscope why`.",
     },
 };

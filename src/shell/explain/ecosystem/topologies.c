@@ -28,8 +28,8 @@ static const struct known_error rows[] = {
 	.title = "etcd-override-0 failed",
 	.patterns = {"etcd-override-<number> failed"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "kube-apiserver's check of an etcd in --etcd-servers-overrides, usually the one "
-		 "for Events, failed. Other resources are served if their own etcd works.",
+	.cause = "kube-apiserver's health check failed for an etcd in --etcd-servers-overrides, "
+		 "usually the etcd for Events. Other resources are served if their own etcd works.",
 	.commands = {CHECK_HEALTH "  # the endpoints in --etcd-servers-overrides"},
 	.fix = "Bring that etcd back.",
 	.avoid = "Restarting kube-apiserver: it does not start while that etcd is down.",
@@ -49,9 +49,9 @@ static const struct known_error rows[] = {
     {
 	.patterns = {"panic: runtime error: index out of range [0] with length 0"},
 	.is_universal = true,
-	.cause = "A bug in the Go program; the stack trace shows where. One known case: "
-		 "kube-apiserver 1.34 panics in storage/etcd3/compact.go after its etcd was "
-		 "emptied (Kubernetes issue 139252).",
+	.cause = "This is a bug in the Go program. The stack trace shows where it occurred. One "
+		 "known case: kube-apiserver 1.34 panics in storage/etcd3/compact.go after its "
+		 "etcd was emptied (Kubernetes issue 139252).",
 	.fix = "In that case, start kube-apiserver again, and find out why etcd was empty. "
 	       "Otherwise report the trace to the program's authors.",
 	.demos = {33},
@@ -74,7 +74,7 @@ static const struct known_error rows[] = {
 	.cause = "SQLite found a corrupt file. etcd does not use SQLite; kine, the default "
 		 "datastore of k3s, does.",
 	.fix = "Stop the server and copy the database with its -wal file. Use SQLite's tools or a "
-	       "backup; etcd's do not apply.",
+	       "backup. etcd's tools cannot read this file.",
     },
     {
 	.title = "kine is not running",

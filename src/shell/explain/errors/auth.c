@@ -22,7 +22,7 @@ static const struct known_error rows[] = {
 	.patterns = {"etcdserver: user name is empty", "auth: user name is empty"},
 	.cause = "The request needs a user and carries none. The client has no credentials or an "
 		 "empty password, connected before authentication was enabled, or did not send its "
-		 "token. `user add` with an empty name gets this too.",
+		 "token. `user add` with an empty name also returns this error.",
 	.fix = "Use --user=NAME; over HTTP, send the token in the Authorization header. A "
 	       "certificate's common name counts only over gRPC, with --client-cert-auth.",
     },
@@ -32,8 +32,9 @@ static const struct known_error rows[] = {
 		     "invalid user name <~> for permission checking",
 		     "'has-role' requested for non-existing user",
 		     "tried to check user <~> has role"},
-	.cause = "No user has this name. With a client certificate, the name is its common name. "
-		 "Before 3.4, an administrative request without credentials gets this too.",
+	.cause =
+	    "No user has this name. With a client certificate, the name is its common name. Before "
+	    "3.4, an administrative request without credentials also returns this error.",
 	.commands = {"etcdctl user list"},
 	.fix = "Give --user, correct the name, or add the user. Users of the v2 API are separate.",
     },
@@ -62,7 +63,7 @@ static const struct known_error rows[] = {
 	.cause = "The user does not exist or the password is wrong. etcd does not say which.",
 	.fix = "Correct the credentials. As root, `etcdctl user passwd NAME` sets a new password. "
 	       "etcd keeps the password in its data, so changing a chart's Secret or a variable "
-	       "does not change it.",
+	       "does not change the password.",
     },
     {
 	.patterns = {"auth: authentication failed, password was given for no password user"},
@@ -71,16 +72,16 @@ static const struct known_error rows[] = {
     },
     {
 	.patterns = {"etcdserver: permission not given", "auth: permission not given"},
-	.cause = "The request to grant a permission contains none.",
+	.cause = "The request to grant a permission contains no permission.",
 	.fix = "Give the type (read, write or readwrite) and the key.",
     },
     {
 	.patterns = {"etcdserver: permission denied", "auth: permission denied"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause =
-	    "The user's roles do not cover this key or range, or the request needs root, as "
-	    "defrag, snapshot save and membership changes do. With client certificates, the user "
-	    "is the common name. A watch also gets this when its token is missing or has expired.",
+	.cause = "The user's roles do not cover this key or range, or the request needs the role "
+		 "root. Defrag, snapshot save and membership changes need that role. With client "
+		 "certificates, the user is the common name. A watch also gets this error when its "
+		 "token is missing or has expired.",
 	.commands = {"etcdctl user get NAME", "etcdctl role get ROLE"},
 	.fix =
 	    "Grant the smallest permission that covers the whole requested range. If only watches "
@@ -109,9 +110,9 @@ static const struct known_error rows[] = {
 		     "etcd<text>invalid JWT token", "auth: failed to parse jwt token",
 		     "{auth: |\"|etcd<text>|desc = }invalid auth token",
 		     "Invalid auth token: ", "failed to obtain {user|revision} claims from jwt"},
-	.cause =
-	    "The member does not accept the token: it has expired (simple tokens: after 5 idle "
-	    "minutes), the member has restarted or never knew it, or its signature is wrong.",
+	.cause = "The member does not accept the token: the token has expired, its signature is "
+		 "wrong, or the member has restarted or never knew it. A simple token expires "
+		 "after 5 idle minutes.",
 	.inspect = "--auth-token and --auth-token-ttl.",
 	.fix = "Authenticate again, and reopen watch streams: they keep the token that they began "
 	       "with. With JWT, give all members the same keys and synchronised clocks.",

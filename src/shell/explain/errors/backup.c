@@ -17,12 +17,12 @@ static const struct known_error rows[] = {
 	.title = "the snapshot file is corrupt",
 	.patterns = {"expected sha256 [<bytes>], got [<bytes>]",
 		     "snapshot file integrity check failed"},
-	.cause = "The snapshot fails its checksum or page check. It was damaged in storage or "
-		 "transfer, was changed by a tool that opened it for writing (as some old "
-		 "`snapshot status` versions do), or came from a corrupt member.",
+	.cause = "The snapshot fails its checksum or page check. It was corrupted in storage or "
+		 "transfer, came from a corrupt member, or was changed by a tool. Some old "
+		 "versions of `snapshot status` open the file for writing.",
 	.commands = {"etcdscope open FILE verify"},
-	.fix = "Use another backup, or keep this file and write what is readable to a new one with "
-	       "`etcdscope open FILE snapshot save rescued.db`.",
+	.fix = "Use another backup, or keep this file and write its readable data to a new file "
+	       "with `etcdscope open FILE snapshot save rescued.db`.",
 	.demos = {22},
     },
     {

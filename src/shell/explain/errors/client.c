@@ -4,11 +4,11 @@
 static const struct known_error rows[] = {
     {
 	.patterns = {"trying to send message larger than max", "grpc: message too large ("},
-	.cause = "The message exceeds the gRPC sender's limit, the second number. etcd's Go "
-		 "client, which kube-apiserver uses too, sends at most 2 MiB by default; a "
-		 "response can have 2 GiB.",
+	.cause = "The message exceeds the gRPC sender's limit, which is the second number in the "
+		 "error. etcd's Go client, which kube-apiserver uses too, sends at most 2 MiB by "
+		 "default; a response may be up to 2 GiB.",
 	.fix = "Make the value smaller. For a response, read the range in pages.",
-	.avoid = "Raising only the client's limit: the server's is lower.",
+	.avoid = "Raising only the client's limit: the server's limit is lower.",
 	.is_universal = true,
     },
     {
@@ -90,8 +90,8 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_HEALTH},
 	.fix = "Check the endpoint, its scheme and the certificates. An etcd member logs "
 	       "\"rejected connection\" for TLS failures. With \"authentication handshake "
-	       "failed\", TCP did connect: a timeout there can also mean an overloaded member, or "
-	       "one that started without a quorum.",
+	       "failed\", the TCP connection succeeded. A timeout in the handshake can also mean "
+	       "that the member is overloaded, or that it started without a quorum.",
 	.unless = "context canceled|operation was canceled",
 	.is_universal = true,
     },
@@ -111,8 +111,8 @@ static const struct known_error rows[] = {
 	.patterns = {"keepalive ping failed to receive ACK within timeout"},
 	.cause = "The connection is open, but the member does not respond: it is frozen, or the "
 		 "network drops packets. A write may still succeed.",
-	.fix = "Use another member, and check this one's process and disk. Read before retrying a "
-	       "write.",
+	.fix = "Use another member, and check the unresponsive member's process and disk. Read "
+	       "before retrying a write.",
 	.demos = {19},
 	.is_universal = true,
     },
@@ -129,14 +129,14 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "The program does not read the channel that KeepAlive returns. The lease is still "
 		 "renewed.",
-	.fix = "Drain the channel. Its closing also signals that the lease is lost.",
+	.fix = "Drain the channel. When the channel closes, the lease is lost.",
 	.demos = {6},
     },
     {
 	.patterns = {"election: no leader"},
 	.cause =
 	    "No candidate has won this election yet. This is your program's election, not Raft's.",
-	.fix = "Wait, or campaign.",
+	.fix = "Wait for a leader, or call Campaign.",
 	.demos = {6},
     },
     {
@@ -156,8 +156,8 @@ static const struct known_error rows[] = {
     {
 	.patterns = {"mutex: session is expired"},
 	.cause = "The session's lease expired or was revoked while the program waited for the "
-		 "lock. Its keep-alives did not reach etcd, or none were sent: a lock request "
-		 "without a lease gets one of 60 s that nobody renews.",
+		 "lock. Its keep-alives did not reach etcd, or none were sent. A lock request "
+		 "without a lease gets a 60 s lease that nobody renews.",
 	.fix = "Lock again with a new lease, and keep that lease alive while waiting.",
 	.demos = {17},
     },
@@ -188,9 +188,10 @@ static const struct known_error rows[] = {
 		 "etcd, it is unreachable, has no leader, is slow, or needs TLS settings that were "
 		 "not given.",
 	.commands = {CHECK_STATUS "  # with --user, needs a quorum", CHECK_LEADER},
-	.fix = "Check the endpoint, then the scheme and certificates, then the quorum; without "
-	       "one, " SEE_NO_LEADER ". Read before retrying a write. If only defrag, compact or a "
-	       "large read fails, raise --command-timeout.",
+	.fix =
+	    "Check the endpoint, then the scheme and certificates, then the quorum. Without a "
+	    "quorum, " SEE_NO_LEADER ". Read before retrying a write. If only defrag, compact or a "
+	    "large read fails, raise --command-timeout.",
 	.demos = {9, 19},
 	.is_universal = true,
     },
@@ -220,9 +221,10 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.cause = "The v2 client reports every failed request in this way, even if the cluster is "
 		 "healthy. Each \"error #\" gives one endpoint's reason.",
-	.fix = "Start from those reasons. \"exceeded header timeout\" usually means a member "
-	       "without a quorum or a dropped connection, and \"EOF\" http on an https port. "
-	       "Without a reason, check the endpoints, TLS settings and quorum.",
+	.fix =
+	    "Start from those reasons. \"exceeded header timeout\" usually means a member without "
+	    "a quorum or a dropped connection, and \"EOF\" usually means that http was used on an "
+	    "https port. If no reason is given, check the endpoints, TLS settings and quorum.",
     },
     {
 	.title = "the v2 API has no such key",
@@ -237,9 +239,9 @@ static const struct known_error rows[] = {
 		     "Could not get the list of servers, maybe you provided"},
 	.rank = RANK_WRAPPER,
 	.commands = {CHECK_STATUS},
-	.cause =
-	    "Patroni or python-etcd got no usable response. The member is down, unreachable, slow "
-	    "or without a quorum, has other TLS settings, or does not serve the API in the URL.",
+	.cause = "Patroni or python-etcd got no usable response. The member may be down, "
+		 "unreachable, slow or without a quorum. It may also have different TLS settings, "
+		 "or not serve the API in the URL.",
 	.fix = "Check the members, the scheme and their --advertise-client-urls. For a 404, use "
 	       "Patroni's etcd3 section, and set enable-grpc-gateway in etcd's configuration file.",
     },
@@ -277,7 +279,7 @@ static const struct known_error rows[] = {
 	.cause =
 	    "The message is larger than the gRPC receiver accepts, which is the second number.",
 	.fix = "Write smaller values, or read in pages. etcd's limit is --max-request-bytes; a "
-	       "client has its own.",
+	       "client has its own limit.",
     },
     {
 	.title = "the client could not refresh its endpoints",

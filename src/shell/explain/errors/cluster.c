@@ -11,14 +11,14 @@ static const struct known_error rows[] = {
 		     "trace[<~>] {'|linearizable|range|put|transaction|compact}<step>(duration: "},
 	.severity = SEVERITY_WARNING,
 	.cause = "A request took longer than the warning threshold (default 100 ms). A few such "
-		 "lines are normal. Many mean a slow disk, too little CPU, large reads, slow peers "
-		 "or a missing leader.",
+		 "lines are normal. Many such lines indicate a slow disk, too little CPU, large "
+		 "reads, slow peers or a missing leader.",
 	.inspect = "Metrics etcd_disk_wal_fsync_duration_seconds and "
 		   "etcd_disk_backend_commit_duration_seconds; the request in the line.",
-	.fix = "With \"slow fdatasync\" or late heartbeats nearby, give etcd a faster disk and "
-	       "enough CPU. If the response is large, read in pages. If the result is an error, or "
-	       "the time went to \"agreement among raft nodes\", check the leader and the peer "
-	       "network. \"authenticate\" is slow by design: reuse tokens.",
+	.fix = "If nearby lines report \"slow fdatasync\" or late heartbeats, give etcd a faster "
+	       "disk and enough CPU. If the response is large, read in pages. If the result is an "
+	       "error, or the time was spent in \"agreement among raft nodes\", check the leader "
+	       "and the peer network. \"authenticate\" is slow by design: reuse tokens.",
 	.demos = {31},
     },
     {
@@ -39,7 +39,7 @@ static const struct known_error rows[] = {
 		     "etcdHighFsyncDurations", "etcdHighCommitDurations"},
 	.severity = SEVERITY_WARNING,
 	.cause =
-	    "Syncing to disk is slow. Every write waits for it, and so do the leader's heartbeats.",
+	    "Syncing to disk is slow. Every write and the leader's heartbeats wait for the sync.",
 	.commands = {"iostat -x 1"},
 	.fix = "Put the data directory on a local SSD without other load.",
 	.avoid = "--unsafe-no-fsync: it can lose acknowledged writes.",
@@ -52,8 +52,8 @@ static const struct known_error rows[] = {
 		     "failed to get read index from Raft"},
 	.severity = SEVERITY_WARNING,
 	.cause = "A linearizable read needs the leader to confirm its commit index with a "
-		 "majority, and that is late. A member's disk or CPU is slow, the network is slow, "
-		 "or there is no leader.",
+		 "majority, and the confirmation is late. A member's disk or CPU is slow, the "
+		 "network is slow, or there is no leader.",
 	.commands = {CHECK_STATUS},
 	.fix = "If there is a leader, check disk latency and CPU on the members, then the peer "
 	       "latency. Otherwise " SEE_NO_LEADER ".",
@@ -66,23 +66,24 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cleared_by = "elected leader",
 	.cause = "The member heard from no leader for an election timeout. That is normal at "
-		 "start-up and after a leader fails. Repeated elections mean that it reaches no "
-		 "majority, or that leaders stall.",
+		 "start-up and after a leader fails. Repeated elections mean that the member "
+		 "cannot reach a majority, or that leaders stall.",
 	.commands = {CHECK_STATUS},
 	.fix = "If it repeats, check that the other members run and are reachable, and check the "
-	       "leader's disk. If it asks unexpected members for votes, its data directory holds "
-	       "an old member list. If no leader follows, " SEE_NO_LEADER ".",
+	       "leader's disk. If the member asks unexpected members for votes, its data directory "
+	       "holds an old member list. If no leader is elected, " SEE_NO_LEADER ".",
 	.demos = {8},
 	.unless = OTHER_RAFT_USERS,
     },
     {
 	.patterns = {"raft.node: <id> lost leader <id> at term", "etcdHighNumberOfLeaderChanges"},
 	.severity = SEVERITY_WARNING,
-	.cause = "The member no longer has a leader. The leader stopped, stalled or handed over, "
-		 "this member was cut off from it, or another member forced an election.",
+	.cause = "The member no longer has a leader. The leader stopped, stalled or transferred "
+		 "its leadership; this member was cut off from the leader; or another member "
+		 "forced an election.",
 	.inspect = "Metric etcd_server_leader_changes_seen_total.",
-	.fix = "Once is normal when a member restarts. If it is frequent, check the old leader's "
-	       "disk latency and the peer network.",
+	.fix = "A single occurrence is normal when a member restarts. If it is frequent, check the "
+	       "old leader's disk latency and the peer network.",
 	.demos = {8},
 	.cleared_by = "elected leader",
     },
@@ -101,8 +102,8 @@ static const struct known_error rows[] = {
 	.title = "a vote request is ignored",
 	.patterns = {"ignored Msg<vote> from <id>lease is not expired"},
 	.severity = SEVERITY_WARNING,
-	.cause = "Another member asked for a vote while this one still hears from the leader. That "
-		 "member is not receiving heartbeats.",
+	.cause = "Another member asked for a vote while this one still hears from the leader. The "
+		 "member that asked is not receiving heartbeats.",
 	.fix = "If it repeats, check the connection from the leader to that member.",
 	.demos = {20},
     },
@@ -112,13 +113,14 @@ static const struct known_error rows[] = {
 		     "etcdserver: publish error: context deadline exceeded",
 		     "{etcdserver:|etcd:|etcd[<~>]:} publish error:"},
 	.cleared_by = "elected leader",
-	.cause =
-	    "The member has started but cannot commit its first entry. Usually it has no leader, "
-	    "because a majority is not running or not connected; a very slow disk does the same.",
+	.cause = "The member has started but cannot commit its first entry. Usually it has no "
+		 "leader, because a majority is not running or not connected. A very slow disk has "
+		 "the same effect.",
 	.inspect = "The other members' logs.",
 	.fix = "Start the other members. If they are running, check peer URLs, firewall and "
-	       "certificates. A member alone can wait for peers in its stored member list, which "
-	       "overrides --initial-cluster: see `etcdscope open DATA_DIR member list`.",
+	       "certificates. A member that should run alone may be waiting for peers in its "
+	       "stored member list, which overrides --initial-cluster. To see that list, run "
+	       "`etcdscope open DATA_DIR member list`.",
 	.avoid = "Deleting data directories.",
 	.demos = {9},
 	.procedure = PROCEDURE_RESCUE,
@@ -132,15 +134,15 @@ static const struct known_error rows[] = {
 	.cause = "The health check failed: the member has no leader, a read timed out (a slow "
 		 "disk, or a defragmentation), or an alarm is active.",
 	.commands = {CHECK_STATUS "  # ERRORS"},
-	.fix = "Fix the reason in the line. Without one, check the quorum, then disk latency. "
-	       "Restarting the member rarely helps.",
+	.fix = "Fix the reason in the line. If the line gives no reason, check the quorum, then "
+	       "disk latency. Restarting the member rarely helps.",
 	.demos = {9},
     },
     {
 	.patterns = {"etcdHighNumberOfFailedGRPCRequests"},
 	.severity = SEVERITY_WARNING,
 	.cause = "Many gRPC requests end with an error status. Before 3.4.16, a watch that its "
-		 "client canceled counted as one.",
+		 "client canceled counted as a failed request.",
 	.fix = "Check the alert's grpc_method. If it is not Watch, read the members' logs.",
     },
     {
@@ -163,7 +165,7 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_STATUS},
 	.cause = "A member is down, unreachable, without a leader or under an alarm, or the "
 		 "checker has a wrong address or certificate.",
-	.fix = "Check each member, and read the log of one that does not respond.",
+	.fix = "Check each member, and read the log of any member that does not respond.",
 	.unless = "ceph|elastic|redis|mongo|kafka|rabbit",
     },
     {
@@ -172,8 +174,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_WARNING,
 	.commands = {CHECK_STATUS},
-	.cause = "A stopping leader could not hand over to a follower. The others must elect a "
-		 "leader after a timeout.",
+	.cause = "A stopping leader could not transfer its leadership to a follower. The other "
+		 "members must elect a leader after a timeout.",
 	.fix = "Stop members one at a time, and only while all others are healthy.",
     },
     {
@@ -209,7 +211,7 @@ static const struct known_error rows[] = {
 	.title = "the member cannot stand for election",
 	.patterns = {"cannot campaign at term", "is unpromotable and can not campaign"},
 	.severity = SEVERITY_WARNING,
-	.cause = "It has membership changes left to apply, or is not a voter.",
+	.cause = "The member has membership changes left to apply, or is not a voter.",
 	.fix = "Wait until it has caught up. If it persists, check the member list and the disk.",
 	.cleared_by = "elected leader",
     },
@@ -221,8 +223,8 @@ static const struct known_error rows[] = {
 	.cleared_by = "elected leader",
 	.cause =
 	    "This member has already voted in that term, or its log is newer than the candidate's.",
-	.fix = "No action is needed if a leader follows. Otherwise check the peer network in both "
-	       "directions.",
+	.fix = "No action is needed if a leader is then elected. Otherwise check the peer network "
+	       "in both directions.",
     },
     {
 	.title = "the member is not ready yet",
@@ -232,28 +234,28 @@ static const struct known_error rows[] = {
 	.demos = {9},
 	.commands = {CHECK_STATUS},
 	.cause = "The member has not joined a quorum within the time allowed.",
-	.fix = "Start the other members, and read this one's log.",
+	.fix = "Start the other members, and read this member's log.",
     },
     {
 	.title = "the member discards its membership",
 	.patterns = {"forcing restart {of |}member", "discarding <~>uncommitted WAL entries"},
 	.severity = SEVERITY_WARNING,
 	.cause = "--force-new-cluster removes all other members from this data directory and drops "
-		 "uncommitted entries. k3s and RKE2 do that at a normal restart, to a temporary "
-		 "copy in etcd-tmp.",
-	.fix = "After \"Starting temporary etcd\", no action is needed. Only if you forced a new "
-	       "cluster, remove the flag before the next start, and do not start the old members "
-	       "on their old data.",
+		 "uncommitted entries. At a normal restart, k3s and RKE2 apply this flag to a "
+		 "temporary copy in etcd-tmp.",
+	.fix = "If the line follows \"Starting temporary etcd\", no action is needed. If you "
+	       "forced a new cluster yourself, remove the flag before the next start, and do not "
+	       "start the old members on their old data.",
     },
     {
 	.title = "etcd logged a request's duration",
 	.patterns = {"\"request stats\"<fields>time spent", "\"msg\":\"request stats\""},
-	.cause =
-	    "etcd logs this for a request above its warning threshold (default 300 ms), and for "
-	    "all at debug level. Embedded without that threshold, it warns about every request.",
-	.fix =
-	    "Read \"time spent\". A few milliseconds, or a slow defragmentation, need no action. "
-	    "For many slow requests, check disk latency, CPU, response sizes and the leader.",
+	.cause = "etcd logs this for a request above its warning threshold (default 300 ms), and "
+		 "for every request at debug level. An embedded etcd that is configured without "
+		 "that threshold warns about every request.",
+	.fix = "Read \"time spent\". No action is needed if it is a few milliseconds, or if the "
+	       "request is a defragmentation. For many slow requests, check disk latency, CPU, "
+	       "response sizes and the leader.",
 	.severity = SEVERITY_WARNING,
 	.demos = {31},
     },

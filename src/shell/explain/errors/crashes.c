@@ -10,11 +10,11 @@ static const struct known_error rows[] = {
 		     "{cannot begin tx (|\"error\":\"}database not open"},
 	.severity = SEVERITY_FATAL,
 	.commands = {CHECK_DATA_DIR},
-	.cause = "Usually a bbolt transaction or database was used after its end, as in known bugs "
-		 "of etcd around shutdown, snapshots and defragmentation. This alone does not mean "
-		 "that the file is corrupt.",
+	.cause = "Usually a bbolt transaction or database was used after it was closed, as in "
+		 "known bugs of etcd around shutdown, snapshots and defragmentation. This alone "
+		 "does not mean that the file is corrupt.",
 	.fix = "Verify the data directory, restart the member, and upgrade to the newest patch "
-	       "release. If it returns at every start, a stored row is probably damaged.",
+	       "release. If the panic recurs at every start, a stored record is probably corrupt.",
     },
     {
 	.title = "etcd panicked in a transaction",
@@ -37,7 +37,7 @@ static const struct known_error rows[] = {
 		 "the database file is probably truncated or corrupt, or its storage failed. "
 		 "Otherwise suspect a bug, a damaged binary or faulty memory.",
 	.fix = "Check kernel messages. For etcd, copy the data directory or snapshot and verify "
-	       "it: the result names the next step.",
+	       "the copy. The result names the next step.",
 	.is_universal = true,
     },
     {
@@ -46,10 +46,11 @@ static const struct known_error rows[] = {
 	.is_universal = true,
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_FATAL,
-	.cause = "The line does not say where; the stack trace below it does. Frames in bolt or "
-		 "wal point to a corrupt file or a tool of the wrong version, others to a bug.",
-	.fix = "For those frames, run `etcdscope open PATH verify`. Otherwise upgrade the program, "
-	       "or report the trace.",
+	.cause = "The stack trace below the line shows where the invalid index was used. Frames in "
+		 "bolt or wal point to a corrupt file or a tool of the wrong version. Other frames "
+		 "point to a bug.",
+	.fix = "For frames in bolt or wal, run `etcdscope open PATH verify`. Otherwise upgrade the "
+	       "program, or report the trace.",
     },
     {
 	.title = "a Go program used a nil value",
@@ -60,7 +61,7 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_FATAL,
 	.cause = "The program used an invalid pointer; the stack trace below the line says where. "
 		 "It is usually a bug, often set off by an earlier error. Frames in bolt can mean "
-		 "a corrupt database, and frames in sync/atomic a 32-bit system.",
+		 "a corrupt database, and frames in sync/atomic can mean a 32-bit system.",
 	.fix = "Fix any error logged before it. If etcd crashes at every start, run `etcdscope "
 	       "open DATA_DIR verify`. Otherwise upgrade the program, or report the trace.",
     },
@@ -134,8 +135,8 @@ static const struct known_error rows[] = {
 	.is_universal = true,
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_FATAL,
-	.cause = "This is a bug in the program: a value had another type than it assumed. The "
-		 "stack trace below the line says where.",
+	.cause = "This is a bug in the program: a value did not have the type that the program "
+		 "assumed. The stack trace below the line says where.",
 	.fix = "Upgrade the program, or report the trace.",
     },
     {

@@ -9,8 +9,9 @@ static const struct known_error rows[] = {
 	.cause = "Defragmentation failed, or took longer than the 5 s that etcdctl waits. After a "
 		 "timeout it may still be running.",
 	.fix = "After a timeout, check that the endpoint responds, and look for \"finished "
-	       "defragmenting\" in its log before retrying with --command-timeout=5m. It needs "
-	       "disk space for a second copy of the database; --data-dir needs a stopped member.",
+	       "defragmenting\" in its log before retrying with --command-timeout=5m. "
+	       "Defragmentation needs disk space for a second copy of the database. With "
+	       "--data-dir, the member must be stopped.",
 	.demos = {10},
     },
     {
@@ -38,8 +39,9 @@ static const struct known_error rows[] = {
     },
     {
 	.patterns = {"Error: unhealthy cluster", "==> Unhealthy endpoint!"},
-	.cause = "At least one endpoint failed `endpoint health`. The cluster may still work: "
-		 "wrong endpoints, certificates or credentials of etcdctl give the same result.",
+	.cause =
+	    "At least one endpoint failed `endpoint health`. The cluster may still work: you get "
+	    "the same error if etcdctl has the wrong endpoints, certificates or credentials.",
 	.fix = "Read the reason for each endpoint in the preceding lines.",
 	.demos = {9},
 	.unless = "grep -v 'error: unhealthy|grep -q -v 'error: unhealthy",
@@ -161,8 +163,8 @@ static const struct known_error rows[] = {
 	.title = "etcdctl could not read the password",
 	.patterns = {"failed to ask password", "given passwords are different",
 		     "Error: empty password"},
-	.cause =
-	    "The prompt needs a terminal and a password that is not empty, the same both times.",
+	.cause = "The prompt needs a terminal. The password must not be empty, and must be typed "
+		 "identically both times.",
 	.fix = "In a script, use --interactive=false with the password on standard input, or "
 	       "ETCDCTL_USER to log in.",
     },
@@ -210,15 +212,15 @@ static const struct known_error rows[] = {
 	.title = "the check's key prefix is in use",
 	.patterns = {"has keys. Delete with {'|}etcdctl del"},
 	.cause = "`etcdctl check perf` and `check datascale` need an empty prefix. An interrupted "
-		 "or running check has keys there, or they are yours.",
+		 "or running check has left keys under the prefix, or the keys are your own.",
 	.fix = "Give it another --prefix. Read the keys before deleting any.",
     },
     {
 	.title = "the health check could not list the alarms",
 	.patterns = {"Unable to fetch the alarm list"},
 	.cause = "The read of `endpoint health` got a response, but its alarm request failed. That "
-		 "request needs a commit, so a slow disk or a lost quorum times it out; it can "
-		 "also lack credentials.",
+		 "request needs a commit, so a slow disk or a lost quorum makes it time out. The "
+		 "request may also lack credentials.",
 	.commands = {CHECK_STATUS},
 	.fix = "Run `etcdctl alarm list` with the same flags to see the reason.",
     },

@@ -44,7 +44,8 @@ static const struct known_error rows[] = {
 		 "3.4, that is an error.",
 	.commands = {"env | grep ETCD"},
 	.fix = "Remove one of the two. Variables also come from a systemd EnvironmentFile or the "
-	       "container image. etcdctl 3.6.0 also reports this without a flag: upgrade it.",
+	       "container image. etcdctl 3.6.0 reports this even if no flag is given, so upgrade "
+	       "that version.",
     },
     {
 	.title = "--election-timeout or --heartbeat-interval is out of range",
@@ -113,7 +114,7 @@ static const struct known_error rows[] = {
 		 "variable may be meant for something else: ETCD_VERSION is read as --version.",
 	.commands = {"env | grep ETCD_"},
 	.fix = "Unset or rename the variable, or correct its value: sizes are plain bytes, and "
-	       "heartbeat and election times plain milliseconds. Variables also come from a "
+	       "heartbeat and election times are plain milliseconds. Variables also come from a "
 	       "systemd EnvironmentFile or the container image.",
 	.rank = RANK_ROOT_CAUSE,
     },
@@ -138,7 +139,7 @@ static const struct known_error rows[] = {
 		     "cannot specify both flags: --<flag> at the same time"},
 	.severity = SEVERITY_FATAL,
 	.cause = "One of the named settings needs or excludes the other.",
-	.fix = "Change one of them, in the flags and the ETCD_ variables.",
+	.fix = "Change one of the two settings. Check both the flags and the ETCD_ variables.",
     },
     {
 	.title = "the configuration file overrides all flags",

@@ -40,7 +40,7 @@ static const struct known_error rows[] = {
 	.cause = "Something registers itself twice. With etcd, the binary usually has a package "
 		 "under two import or vendor paths. For metrics, the program may also have started "
 		 "a component twice.",
-	.fix = "Find both with `go mod graph`, and keep one.",
+	.fix = "Find both copies of the package with `go mod graph`, and keep one.",
     },
     {
 	.title = "the Go client was called wrongly",

@@ -41,11 +41,11 @@ static const struct known_error rows[] = {
 		     "TLS handshake error from <~>: EOF"},
 	.severity = SEVERITY_HARMLESS,
 	.rank = RANK_WRAPPER,
-	.cause = "The other side closed the connection during the TLS handshake: a TCP health "
-		 "check, a client that gave up or timed out, or one that rejects this certificate "
-		 "without saying so.",
+	.cause = "The other side closed the connection during the TLS handshake. It may be a TCP "
+		 "health check, a client that gave up or timed out, or a client that rejects this "
+		 "certificate without saying so.",
 	.fix = "No action is needed, unless the address is that of a client or member that fails. "
-	       "Then read its log.",
+	       "In that case, read the log of that client or member.",
     },
     {
 	.title = "unknown file in the data directory",
@@ -64,7 +64,7 @@ static const struct known_error rows[] = {
 		     "Allowed{CN|Hostname} is deprecated", "Deprecated '--<~>' flag"},
 	.severity = SEVERITY_HARMLESS,
 	.cause = "The setting still works, but a later version removes it. etcd prints some of "
-		 "these for its own defaults.",
+		 "these warnings for its own defaults.",
 	.fix = "If you set it, replace it before the next upgrade. It does not cause a failure.",
     },
     {
@@ -80,8 +80,8 @@ static const struct known_error rows[] = {
 	.patterns = {"unrecognized environment variable{<$>|<name>ETCD_|<name>ETCDCTL_}"},
 	.severity = SEVERITY_HARMLESS,
 	.cause = "The variable begins with ETCD_ or ETCDCTL_ but matches no flag of this version. "
-		 "Start scripts, and Kubernetes for a Service named etcd, set such variables. "
-		 "ETCD_UNSUPPORTED_ARCH works despite the warning. etcdctl 3.6 ignores "
+		 "Start scripts set such variables, and Kubernetes sets them if a Service is named "
+		 "etcd. ETCD_UNSUPPORTED_ARCH works despite the warning. etcdctl 3.6 ignores "
 		 "ETCDCTL_API: it has only the v3 API.",
 	.fix = "Check its spelling if you meant it as a setting.",
     },
@@ -104,7 +104,7 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_HARMLESS,
 	.cause = "etcd uses a default name or data directory. The directory is relative to the "
 		 "working directory.",
-	.fix = "Set --name and --data-dir for a lasting installation.",
+	.fix = "Set --name and --data-dir for a permanent installation.",
     },
     {
 	.patterns = {"already initialized as member before", "server has been already initialized",
@@ -121,8 +121,8 @@ static const struct known_error rows[] = {
 		     "received {terminated|interrupt} signal, shutting down"},
 	.severity = SEVERITY_HARMLESS,
 	.cause = "Another process told the program to stop. It did not crash.",
-	.fix = "If that was unexpected, check systemd or the kubelet: a failed liveness probe, or "
-	       "a cgroup driver that differs from the container runtime's.",
+	.fix = "If that was unexpected, check systemd or the kubelet. Look for a failed liveness "
+	       "probe, or a cgroup driver that differs from the container runtime's.",
     },
     {
 	.title = "Raft reconciles the members' logs",
@@ -153,8 +153,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_HARMLESS,
 	.cause = "The database lacks a field from which etcd 3.6 derives its storage version, as "
 		 "on a new member or with data from an older release. A running member retries.",
-	.fix = "No action is needed if it stops. If it keeps repeating, upgrade to the newest "
-	       "patch release.",
+	.fix = "No action is needed if the message stops appearing. If it keeps repeating, upgrade "
+	       "to the newest patch release.",
 	.unless = "error: cannot detect",
     },
     {
@@ -179,9 +179,9 @@ static const struct known_error rows[] = {
 	.patterns = {"accept tcp <address>:23<port>use of closed network connection"},
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_WARNING,
-	.cause =
-	    "This is normal when etcd is told to stop. If etcd exits with it by itself, serving "
-	    "that port failed: one reason is --cipher-suites without a suite that HTTP/2 requires.",
+	.cause = "This is normal when etcd is told to stop. If etcd exits on its own with this "
+		 "message, it failed to serve that port. One reason is --cipher-suites without a "
+		 "suite that HTTP/2 requires.",
 	.fix = "If the stop was unexpected, read the lines around it. With --cipher-suites, "
 	       "include TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256.",
 	.unless = "grpc server due to error",
@@ -201,10 +201,10 @@ static const struct known_error rows[] = {
 	     "interrupted due to stop signal"},
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_HARMLESS,
-	.cause = "etcd is closing its listeners and background tasks. This follows from a stop and "
-		 "is not its cause.",
+	.cause = "etcd is closing its listeners and background tasks. This is a result of the "
+		 "shutdown, not its cause.",
 	.fix = "If the stop was unexpected, read the lines around it: a start-up error is logged "
-	       "after the close.",
+	       "after the listeners are closed.",
     },
     {
 	.title = "a peer stream was replaced or closed",
@@ -215,7 +215,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_HARMLESS,
 	.cause = "A peer reconnected or was removed, or this member is stopping.",
-	.fix = "No action is needed unless it repeats. Then check the peer network.",
+	.fix = "No action is needed unless it repeats. If it does, check the peer network.",
     },
     {
 	.title = "a setting is ignored",
@@ -280,7 +280,7 @@ static const struct known_error rows[] = {
 	.patterns = {"established {a |}TCP streaming connection with"},
 	.severity = SEVERITY_HARMLESS,
 	.cause = "A stream to another member is open. Some versions log this as a warning.",
-	.fix = "No action is needed unless it repeats. Then check the peer network.",
+	.fix = "No action is needed unless it repeats. If it does, check the peer network.",
     },
     {
 	.title = "no Raft snapshot was found",
@@ -306,8 +306,8 @@ static const struct known_error rows[] = {
 		     "connection"},
 	.severity = SEVERITY_HARMLESS,
 	.is_universal = true,
-	.cause = "The client gave up an attempt: it closed, another attempt won, or the address "
-		 "did not respond in time.",
+	.cause = "The client abandoned a connection attempt: the client was closed, another "
+		 "attempt succeeded first, or the address did not respond in time.",
 	.fix = "No action is needed while requests succeed. If it repeats for one address, check "
 	       "that a member runs there, and remove former members from the client's endpoints.",
 	.unless = "prober|health check for peer|reach the peer",

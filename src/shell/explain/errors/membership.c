@@ -17,8 +17,8 @@ static const struct known_error rows[] = {
 		 "being replaced.",
 	.commands = {CHECK_MEMBERS},
 	.fix = "If the entry is unstarted, an earlier `member add` succeeded: start the new member "
-	       "with it. If a running member has the URL, correct yours. Only if the entry's "
-	       "member has lost its data, replace it.",
+	       "with that URL. If a running member has the URL, correct the new member's URL. Only "
+	       "if the listed member has lost its data, replace it.",
 	.demos = {12},
     },
     {
@@ -64,13 +64,13 @@ static const struct known_error rows[] = {
 		 "Installers retry, so a few such lines during a join are normal.",
 	.commands = {CHECK_STATUS "  # RAFT INDEX"},
 	.fix = "Start the learner, wait until it has caught up, and promote it again. If it never "
-	       "does, read its log, and check its peer URL, firewall and certificates.",
+	       "catches up, read its log, and check its peer URL, firewall and certificates.",
 	.demos = {12},
     },
     {
 	.patterns = {"etcdserver: too many learner members in cluster"},
 	.cause = "The cluster already has as many learners as it allows (default 1). Another join "
-		 "is in progress, or a failed one left its entry.",
+		 "is in progress, or a failed join left its entry in the member list.",
 	.commands = {CHECK_MEMBERS "  # IS LEARNER"},
 	.fix = "Promote the existing learner first, or wait for the installer to do so. If its "
 	       "machine is gone, remove it with `member remove`: a learner has no vote.",
@@ -81,12 +81,12 @@ static const struct known_error rows[] = {
 		     "rejecting member remove request", "not healthy for reconfigure",
 		     "reconfigure breaks active quorum", "rejecting member promote request"},
 	.cause = "The membership change could cost the quorum: this member has not been connected "
-		 "to enough voters for the last 5 s. Most releases reject an add while any voter "
-		 "is down or unstarted; 3.5.30 allows it with one down.",
+		 "to enough voters for the last 5 s. Most releases reject `member add` while any "
+		 "voter is down or unstarted; 3.5.30 allows it while one voter is down.",
 	.commands = {CHECK_STATUS, CHECK_MEMBERS "  # needs a quorum"},
 	.fix = "After a start, wait 5 s. Start members that are down, and check the peer "
-	       "connections of those that run. If one is gone for good and the rest are a "
-	       "majority, remove it before adding its successor.",
+	       "connections of those that run. If a member is permanently lost and the others are "
+	       "a majority, remove it before adding its replacement.",
 	.avoid = "Disabling --strict-reconfig-check.",
 	.demos = {12},
 	.unless = "leadership",
@@ -120,13 +120,14 @@ static const struct known_error rows[] = {
 		     "conflicting cluster ID with the target"},
 	.rank = RANK_ROOT_CAUSE,
 	.procedure = PROCEDURE_REPLACE,
-	.cause = "Two members belong to different clusters. One has an old data directory, started "
-		 "empty with --initial-cluster-state=new, had a different --initial-cluster or "
-		 "token, or was restored alone. Or a former member still contacts a reused "
-		 "address. Both sides log this line.",
+	.cause = "Two members belong to different clusters. One of them has an old data directory, "
+		 "started empty with --initial-cluster-state=new, had a different "
+		 "--initial-cluster or token, or was restored alone. Alternatively, a former "
+		 "member still contacts an address that has been reused. Both sides log this line.",
 	.commands = {"etcdctl --endpoints=A,B,C endpoint status -w json  # cluster_id, revision"},
 	.fix = "Compare the cluster IDs, and find out which cluster holds your data. Stop the "
-	       "member of the other one. If it should join, replace it.",
+	       "member that belongs to the other cluster. If that member should join your cluster, "
+	       "replace it.",
 	.avoid = "Assuming that the member that logs the line is the wrong one.",
 	.demos = {12},
 	.unless = "[pd:|tikv",
@@ -164,9 +165,10 @@ static const struct known_error rows[] = {
 		     "member has been permanently removed{<$>| from the cluster}",
 		     "cannot process message from removed member", "etcdserver: server removed"},
 	.procedure = PROCEDURE_REPLACE,
-	.cause = "A member's ID was removed from the cluster, and cannot be used again. etcd never "
-		 "does that by itself: a person, an operator, a stop hook or --force-new-cluster "
-		 "did. HTTP 403 from a proxy between the peers gives the same message.",
+	.cause =
+	    "A member's ID was removed from the cluster, and cannot be used again. etcd never "
+	    "removes a member by itself, so the cause is a person, an operator, a stop hook or "
+	    "--force-new-cluster. HTTP 403 from a proxy between the peers gives the same message.",
 	.commands = {CHECK_MEMBERS},
 	.fix = "If the ID is still listed, check HTTP_PROXY and NO_PROXY, and keep the data. "
 	       "Otherwise stop the removed member. If it should rejoin, replace it.",
@@ -178,8 +180,8 @@ static const struct known_error rows[] = {
 		     "cannot fetch cluster info from peer urls",
 		     "failed to get raft cluster member(s)"},
 	.severity = SEVERITY_FATAL,
-	.cause = "etcd got no member list from any peer in --initial-cluster. A member needs one "
-		 "to join with --initial-cluster-state=existing.",
+	.cause = "etcd got no member list from any peer in --initial-cluster. A member needs the "
+		 "list to join with --initial-cluster-state=existing.",
 	.inspect = "The preceding log lines have the reason for each peer.",
 	.fix = "Start the others, or correct the peer URLs, firewall or certificates. Use state "
 	       "\"new\" only for a cluster that has never run.",
@@ -216,8 +218,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "A member does not know the peer that contacts it. That is normal while a member "
 		 "starts or stops, and just after `member add`. If it persists, the member lists "
-		 "differ, or, if the remote ID is the member's own, another member's peer URL "
-		 "leads back to it.",
+		 "differ. If the remote ID is this member's own ID, another member's peer URL "
+		 "points to this member.",
 	.commands = {CHECK_STATUS "  # ID"},
 	.fix = "A joining member needs --initial-cluster-state=existing. Compare the ID that each "
 	       "member reports with the member list, and check its --data-dir and "
@@ -228,8 +230,9 @@ static const struct known_error rows[] = {
     {
 	.title = "this server is not a member of the etcd cluster",
 	.patterns = {"this server is <a>not a member of the etcd cluster"},
-	.cause = "This k3s or RKE2 node's name and address are not in etcd's member list. Usually "
-		 "its IP address has changed or it picked another interface; or it was removed.",
+	.cause =
+	    "This k3s or RKE2 node's name and address are not in etcd's member list. Usually its "
+	    "IP address has changed or it picked another interface. It may also have been removed.",
 	.inspect = "The \"Found\" and \"expect\" lists in the line.",
 	.fix = "Give the node its old address again (--node-ip). Otherwise back up the data "
 	       "directory, and update the entry's peer URL with `member update`, which needs a "
@@ -321,8 +324,9 @@ static const struct known_error rows[] = {
 	.patterns = {"ignored streaming request; ID mismatch",
 		     "rejected Raft message to mismatch member",
 		     "streaming request ignored (ID mismatch"},
-	.cause = "Two entries of the member list lead to this process, it has taken over another "
-		 "member's address, or it runs on an old or another member's data directory.",
+	.cause = "Two entries of the member list may point to this process, or it has taken over "
+		 "another member's address. It may also be running on an old data directory, or on "
+		 "that of another member.",
 	.commands = {CHECK_STATUS},
 	.fix = "Compare its ID with the member list, and check its --data-dir and peer URL.",
 	.demos = {12},

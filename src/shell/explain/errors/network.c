@@ -8,11 +8,11 @@ static const struct known_error rows[] = {
 		     "Only one usage of each socket address"},
 	.rank = RANK_ROOT_CAUSE,
 	.severity = SEVERITY_FATAL,
-	.cause = "Another socket has this port. For etcd, that is another instance, or its own "
-		 "listen URLs overlap, as 0.0.0.0 and 127.0.0.1 do.",
+	.cause = "Another socket has this port. For etcd, the usual reasons are another running "
+		 "instance, or listen URLs that overlap, for example 0.0.0.0 and 127.0.0.1.",
 	.commands = {"ss -ltnp"},
-	.fix = "Find out what it is: often a packaged etcd service or an earlier installation. "
-	       "Stop it if nothing needs it, or choose other ports.",
+	.fix = "Find out which process has the port. It is often a packaged etcd service or an "
+	       "earlier installation. Stop it if nothing needs it, or choose other ports.",
 	.is_universal = true,
     },
     {
@@ -21,12 +21,13 @@ static const struct known_error rows[] = {
 		     "requested address is not valid in its context"},
 	.rank = RANK_ROOT_CAUSE,
 	.severity = SEVERITY_FATAL,
-	.cause = "No network interface has the listen address. It is another machine's, has "
-		 "changed, or is a public or host address that a VM or container does not own.",
+	.cause =
+	    "No network interface has the listen address. The address belongs to another machine, "
+	    "has changed, or is a public or host address that a VM or container does not own.",
 	.commands = {"ip addr"},
 	.inspect = "--listen-peer-urls and --listen-client-urls.",
-	.fix = "Listen on a local address. Put the public one only in the advertise flags. If it "
-	       "fails only at boot, start after the network is up.",
+	.fix = "Listen on a local address. Put the public address only in the advertise flags. If "
+	       "it fails only at boot, start after the network is up.",
 	.is_universal = true,
     },
     {
@@ -35,14 +36,14 @@ static const struct known_error rows[] = {
 		     "port 2379<~>: Connection refused", ":2379; Connection refused",
 		     ":2379: connectex: No connection could be made"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause =
-	    "The connection to the client port was refused: etcd is not running or not up yet, or "
-	    "listens on another address. A firewall, or a Service without ready pods, refuses too.",
+	.cause = "The connection to the client port was refused: etcd is not running or not up "
+		 "yet, or listens on another address. A firewall, or a Service without ready pods, "
+		 "can also refuse connections.",
 	.commands = {"ss -ltnp  # on that machine"},
 	.fix = "If etcd is down, its log says why. If the address is not the intended one, set the "
 	       "client's endpoints: 127.0.0.1 is the default, and in a container it is the "
-	       "container itself. Otherwise check --listen-client-urls, and "
-	       "--advertise-client-urls, to which some clients switch.",
+	       "container itself. Otherwise check --listen-client-urls. Also check "
+	       "--advertise-client-urls, because some clients switch to those URLs.",
 	.demos = {9},
     },
     {
@@ -50,7 +51,7 @@ static const struct known_error rows[] = {
 		     "{connect|getsockopt}: connection refused", "curl: (7) ",
 		     "connectex: No connection could be made", "desc = connection refused"},
 	.cause = "The connection failed. Usually nothing listens on this address and port; a "
-		 "firewall, or a Service without ready pods, refuses too.",
+		 "firewall, or a Service without ready pods, can also refuse connections.",
 	.fix = "Start the server that should listen there, or correct the address. etcd's ports "
 	       "are 2379 (clients) and 2380 (peers); 6443 is kube-apiserver. A v2 etcdctl also "
 	       "tries 4001, where a refusal is normal.",
@@ -91,12 +92,12 @@ static const struct known_error rows[] = {
 		     "no answer from DNS server", "lookup <~>: Try again"},
 	.rank = RANK_ROOT_CAUSE,
 	.cause = "The name is wrong, lacks its domain or is not published yet, or the DNS server "
-		 "failed. A timeout or a refused connection points to the server. \"server "
-		 "misbehaving\" can be either.",
+		 "failed. A timeout or a refused connection points to the DNS server. \"server "
+		 "misbehaving\" can mean a wrong name or a failed server.",
 	.commands = {"getent hosts NAME"},
-	.fix = "Correct the name or the resolver. An etcd client may have taken it from a member's "
-	       "--advertise-client-urls. In Kubernetes, the pod must exist, and its headless "
-	       "Service needs publishNotReadyAddresses: true.",
+	.fix = "Correct the name or the resolver. An etcd client may have taken the name from a "
+	       "member's --advertise-client-urls. In Kubernetes, the pod must exist, and its "
+	       "headless Service needs publishNotReadyAddresses: true.",
 	.is_universal = true,
 	.unless = "dns srv records|lookup _etcd-|does not match any of dnsnames",
     },
@@ -107,8 +108,8 @@ static const struct known_error rows[] = {
 		     "timeout awaiting response headers", "curl: (28) ",
 		     "Client.Timeout exceeded while"},
 	.rank = RANK_WRAPPER,
-	.cause = "It is overloaded or gone, or the network drops packets. An etcd member without a "
-		 "quorum also leaves requests unanswered.",
+	.cause = "The other side is overloaded or down, or the network drops packets. An etcd "
+		 "member without a quorum also leaves requests unanswered.",
 	.fix = "Check the other side's log and load, then firewalls, packet loss and the MTU.",
 	.is_universal = true,
     },
@@ -123,10 +124,10 @@ static const struct known_error rows[] = {
 		     "transport connection broken", "server closed idle connection",
 		     "SSL_ERROR_SYSCALL", "broken pipe", "software caused connection abort"},
 	.rank = RANK_WRAPPER,
-	.cause = "The other side, or a proxy between, closed the connection.",
-	.fix =
-	    "Read the other side's log: a server may have restarted or rejected the TLS handshake, "
-	    "a client may have timed out. If it always fails, check that both use the same scheme.",
+	.cause = "The other side, or a proxy in between, closed the connection.",
+	.fix = "Read the other side's log: a server may have restarted or rejected the TLS "
+	       "handshake, or a client may have timed out. If it always fails, check that both "
+	       "sides use the same scheme.",
 	.is_universal = true,
     },
     {
@@ -240,8 +241,8 @@ static const struct known_error rows[] = {
 	.patterns = {"{connect|bind}: invalid argument"},
 	.is_universal = true,
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "The address cannot be used as written. Typical are a link-local IPv6 address "
-		 "(fe80::) without its interface, and a socket path that is too long.",
+	.cause = "The address cannot be used as written. Typical causes are a link-local IPv6 "
+		 "address (fe80::) without its interface, and a socket path that is too long.",
 	.fix = "Use a routable address, or a shorter path. If it is intermittent, look for a "
 	       "neighbour table overflow in `dmesg`.",
     },

@@ -17,10 +17,10 @@ static const struct known_error rows[] = {
 	    "Nothing listens on another member's peer port: that member is not running, or listens "
 	    "on another address. That is normal while members start one after another.",
 	.commands = {CHECK_STATUS, "ss -ltnp  # on that machine"},
-	.fix =
-	    "Start that member; its log says why it stopped. Check its --listen-peer-urls. An "
-	    "outdated address comes from the stored member list: correct it with `member update`. "
-	    "That needs a quorum; without one, bring back the old addresses, or " SEE_NO_LEADER ".",
+	.fix = "Start that member; its log says why it stopped. Check its --listen-peer-urls. An "
+	       "outdated address comes from the stored member list: correct it with `member "
+	       "update`. That command needs a quorum. Without a quorum, restore the old addresses, "
+	       "or " SEE_NO_LEADER ".",
 	.demos = {9},
 	.unless = "read udp|proxyconnect",
     },
@@ -127,8 +127,8 @@ static const struct known_error rows[] = {
 	.patterns = {"failed to parse type <~> in msgappv2 stream",
 		     "rafthttp: error limit exceeded"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause =
-	    "Bytes from a peer are not a valid Raft message, or announce one above the size limit.",
+	.cause = "Bytes from a peer are not a valid Raft message, or announce a message above the "
+		 "size limit.",
 	.fix = "Check the network cards, memory and any proxy between the members. Peer TLS "
 	       "detects changed bytes.",
     },

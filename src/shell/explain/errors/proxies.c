@@ -76,7 +76,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_STEP,
 	.cause =
 	    "An HTTP server responded, but serves nothing at this path. In etcd, /v2 is disabled "
-	    "by default since 3.4, and the JSON gateway was /v3alpha or /v3beta before that.",
+	    "by default since 3.4, and the JSON gateway was at /v3alpha or /v3beta before 3.4.",
 	.fix = "Check the port and the path. `curl URL/version` shows etcd's version.",
     },
 };

@@ -10,8 +10,9 @@ static const struct known_error rows[] = {
     },
     {
 	.patterns = {"etcdserver: key not found"},
-	.cause = "The key does not exist. etcd returns this for `put --ignore-value` and `put "
-		 "--ignore-lease`. Some programs report an empty result of a get with it too.",
+	.cause =
+	    "The key does not exist. etcd returns this for `put --ignore-value` and `put "
+	    "--ignore-lease`. Some programs also report this error when a get returns nothing.",
 	.commands = {"etcdctl get KEY -w fields"},
 	.fix = "Check the key's name and prefix. If they are right, create it with a plain put. "
 	       "Keys of the v2 API are not visible in v3.",
@@ -49,11 +50,12 @@ static const struct known_error rows[] = {
 		     "mvcc: required revision has been compacted", "RevisionCompactedError",
 		     "CompactedException", "required revision has been compacted"},
 	.cause = "The requested revision is older than the last compaction. That history is "
-		 "deleted; current values are not. Occasional lines are normal for clients that "
-		 "list again by themselves, as Kubernetes does.",
+		 "deleted, but current values are kept. Occasional lines are normal for clients "
+		 "that list again by themselves, as Kubernetes does.",
 	.commands = {"etcdctl get KEY -w fields  # the current revision"},
-	.fix = "Read the range again, then watch from that response's revision + 1. For `compact`, "
-	       "the work is already done. If it is frequent, keep history longer.",
+	.fix = "Read the range again, then watch from that response's revision + 1. If `compact` "
+	       "returned the error, the store is already compacted. If the error is frequent, keep "
+	       "history longer.",
 	.avoid = "Resuming a watch at the compact revision: it silently skips changes.",
 	.demos = {3, 4},
 	.unless = "hash kv|fetch hash|hash-kv|hash of peer|get hashkv",
@@ -63,7 +65,7 @@ static const struct known_error rows[] = {
 		     "mvcc: required revision is a future revision"},
 	.cause = "The store has not reached the requested revision. The number is wrong or from "
 		 "another cluster, the member lags, or a restore has moved the revision back. If "
-		 "the members' revisions stay apart, their data has diverged.",
+		 "the members' revisions remain different, their data has diverged.",
 	.commands = {"etcdctl --endpoints=A,B,C endpoint status -w json  # revision"},
 	.fix = "Request revision 0 (the newest); the Raft index is not a revision. After a "
 	       "restore, restart clients that remember revisions, or restore with --bump-revision "
@@ -81,9 +83,9 @@ static const struct known_error rows[] = {
 		 "deleting keys, defragmenting or a higher quota does not clear it.",
 	.commands = {"etcdctl alarm list", CHECK_STATUS "  # DB SIZE",
 		     "etcdscope open backup.db show numbers  # what fills it"},
-	.fix = "Reclaim space. To prevent it, set --auto-compaction-retention (off by default; "
-	       "Kubernetes compacts by itself), find what writes so much, or raise "
-	       "--quota-backend-bytes.",
+	.fix = "Reclaim space. To prevent a recurrence, set --auto-compaction-retention (off by "
+	       "default; Kubernetes compacts by itself), find the client that writes so much, or "
+	       "raise --quota-backend-bytes.",
 	.avoid = "Only disarming the alarm: it returns at the next write.",
 	.demos = {10, 28},
     },
@@ -96,9 +98,10 @@ static const struct known_error rows[] = {
 	.cause = "No lease has this ID: it expired, was revoked or never existed. Its keys are "
 		 "deleted too.",
 	.commands = {"etcdctl lease timetolive ID --keys"},
-	.fix = "Grant a new lease and write the keys again. A program that held a lock with the "
-	       "old lease must stop its work first. If it expired despite keepalives, look for a "
-	       "stall of etcd or the client. For a revoke, no action is needed.",
+	.fix =
+	    "Grant a new lease and write the keys again. A program that held a lock with the old "
+	    "lease must stop its work first. If the lease expired despite keepalives, look for a "
+	    "stall of etcd or the client. If a revoke returned the error, no action is needed.",
 	.demos = {6, 17},
     },
     {
@@ -162,8 +165,8 @@ static const struct known_error rows[] = {
     },
     {
 	.patterns = {"etcdserver: not leader"},
-	.cause = "The request needs the leader, as a leadership transfer or a promotion does, and "
-		 "this member is not the leader, or no longer.",
+	.cause = "Only the leader can serve this request, for example a leadership transfer or a "
+		 "promotion. This member is not the leader, or is no longer the leader.",
 	.commands = {CHECK_STATUS "  # IS LEADER"},
 	.fix = "Send the request to the leader.",
     },
@@ -210,32 +213,34 @@ static const struct known_error rows[] = {
 	.cause = "The request timed out around a leader election, so its outcome is unknown. The "
 		 "old leader stopped, stalled or was cut off, or the cluster has just started.",
 	.inspect = "The old leader's log.",
-	.fix = "Read, and retry the write if it is missing. If it is frequent, check disk latency "
-	       "and the peer network.",
+	.fix = "Read the key, and retry the write if it did not take effect. If the error is "
+	       "frequent, check disk latency and the peer network.",
 	.demos = {8, 19},
     },
     {
 	.patterns = {"etcdserver: request timed out, possibly due to connection lost"},
 	.cause = "The request timed out, and the member was not connected to the leader or a "
-		 "majority all that time. The others are down, restarting or unreachable.",
+		 "majority for the whole duration of the request. The others are down, restarting "
+		 "or unreachable.",
 	.commands = {CHECK_STATUS},
 	.fix = "Check that the other members run, then the peer URLs, firewall (port 2380) and "
-	       "certificates. If they are lost, " SEE_NO_LEADER ". Read before retrying a write.",
+	       "certificates. If the other members are permanently lost, " SEE_NO_LEADER
+	       ". Read before retrying a write.",
 	.demos = {20},
     },
     {
 	.patterns = {"etcdserver: request timed out, waiting for the applied index took too long",
 		     "waiting for node to catch up its applied index"},
 	.cause = "Before it serves a lease request, the leader waits up to 1 s for its store to "
-		 "catch up. That was not enough.",
+		 "catch up. The store did not catch up in that time.",
 	.inspect =
 	    "Metrics etcd_server_slow_apply_total and etcd_disk_backend_commit_duration_seconds.",
 	.fix = "Retry. If it persists, look for a slow disk or very large reads.",
     },
     {
 	.patterns = {"etcdserver: request canceled", "etcdserver: request cancelled"},
-	.cause = "The request was canceled before it finished: by its client, or, if it is the "
-		 "member's own request, because the member is stopping.",
+	.cause = "The request was canceled before it finished. Either its client canceled it, or "
+		 "it was the member's own request and the member is stopping.",
 	.fix = "In a client, read before retrying a write. In a member's log, the earlier lines "
 	       "say why it stops, for example that it was removed from the cluster.",
 	.demos = {19},

@@ -32,8 +32,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_FATAL,
 	.cause = "The member's own peer URL in --initial-cluster does not match "
 		 "--initial-advertise-peer-urls.",
-	.fix = "Give both flags the same URL, at which the other members reach this one. The "
-	       "default of both is localhost. `snapshot restore` needs both too.",
+	.fix = "Give both flags the same URL, at which the other members reach this one. Both "
+	       "flags default to localhost. `snapshot restore` also needs both flags.",
     },
     {
 	.patterns = {"initial cluster <members> has duplicate url",
@@ -49,8 +49,8 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_FATAL,
 	.cause = "This etcd version does not support the processor architecture.",
 	.commands = {"etcd --version"},
-	.fix = "Use a version that does (arm64: 3.5), or set ETCD_UNSUPPORTED_ARCH to the "
-	       "architecture.",
+	.fix = "Use a version that supports it (3.5 for arm64), or set ETCD_UNSUPPORTED_ARCH to "
+	       "the architecture.",
     },
     {
 	.title = "the discovery token cannot be used",
@@ -64,9 +64,9 @@ static const struct known_error rows[] = {
 	     "discovery cluster <members> has duplicate url", "was used, but failed to bootstrap",
 	     "generate a new discovery token"},
 	.severity = SEVERITY_FATAL,
-	.cause = "A discovery token bootstraps one cluster, once. This one is used up or unknown, "
-		 "two members have the same name or URL, or a registered member lost its data "
-		 "directory. \"failed to bootstrap\" also follows a network error.",
+	.cause = "A discovery token bootstraps one cluster, once. This token is already used or "
+		 "unknown, two members have the same name or URL, or a registered member lost its "
+		 "data directory. \"failed to bootstrap\" also follows a network error.",
 	.fix =
 	    "Read the preceding lines, and check --name and --data-dir. For a new cluster, create "
 	    "a new token. To join a running cluster, use `member add` without --discovery.",
@@ -78,10 +78,11 @@ static const struct known_error rows[] = {
 		     "resolve during SRV discovery", "dns lookup errors:",
 		     "from DNS for <name> has scheme mismatch", "lookup _etcd-"},
 	.cause = "An SRV record of --discovery-srv is missing, or does not match this member's "
-		 "peer URL. etcd asks for both the plain and the TLS name; one is enough, except "
-		 "in 3.4.0 to 3.4.3, which fail without the TLS name.",
-	.fix = "If discovery fails, publish _etcd-server._tcp (TLS: _etcd-server-ssl._tcp) for "
-	       "every member, and _etcd-client._tcp for clients. On those releases, upgrade.",
+		 "peer URL. etcd asks for both the plain and the TLS record. One of them is "
+		 "enough, except in 3.4.0 to 3.4.3, which fail without the TLS record.",
+	.fix =
+	    "If discovery fails, publish _etcd-server._tcp (TLS: _etcd-server-ssl._tcp) for every "
+	    "member, and _etcd-client._tcp for clients. If you run 3.4.0 to 3.4.3, upgrade.",
     },
     {
 	.title = "etcd could not start",
@@ -121,7 +122,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.cause = "The unit failed to start, or etcd exited. This line does not say why.",
 	.commands = {"journalctl -u etcd | etcdscope why"},
-	.fix = "Read etcd's own log. If it has nothing, run the unit's command by hand, as the "
+	.fix = "Read etcd's own log. If that log is empty, run the unit's command by hand, as the "
 	       "unit's user.",
     },
     {
@@ -225,8 +226,8 @@ static const struct known_error rows[] = {
 		     "Unit etcd.service <could>not <be>found",
 		     "{etcd|etcdctl}' is not recognized as", "command not found: etcd",
 		     "Command 'etcd{|ctl|utl}' not found"},
-	.cause = "The program is not in PATH (sudo has its own), or it or its unit is not "
-		 "installed. kubeadm and RKE2 run etcd in a container; k3s embeds it.",
+	.cause = "The program is not in PATH (sudo has its own PATH), or the program or its unit "
+		 "is not installed. kubeadm and RKE2 run etcd in a container; k3s embeds it.",
 	.fix = "Run the command in etcd's container, or install etcd's release and add it to PATH.",
     },
     {
@@ -274,7 +275,7 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_FATAL,
 	.commands = {"ls -ldn DATA_DIR"},
 	.cause = "etcd could not read the directory. The message omits the reason, which is "
-		 "usually its owner.",
+		 "usually that the directory has the wrong owner.",
 	.fix = "Check that it is a directory, and run `chown -R USER DATA_DIR`.",
     },
 };

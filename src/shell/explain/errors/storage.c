@@ -31,8 +31,8 @@ static const struct known_error rows[] = {
 		 "because it was copied while in use, or through a bug. Other programs, such as "
 		 "containerd, use bbolt too; the stack trace shows whose file it is.",
 	.commands = {CHECK_DATA_DIR, "dmesg  # disk errors"},
-	.fix = "If it is etcd's and `verify` confirms the damage, check the disk and replace the "
-	       "member. If the file is a backup, rescue its data or use another one.",
+	.fix = "If the file is etcd's and `verify` confirms the damage, check the disk and replace "
+	       "the member. If the file is a backup, rescue its data or use another one.",
 	.avoid = "Deleting single files of the data directory.",
 	.demos = {12, 22},
 	.rank = RANK_ROOT_CAUSE,
@@ -57,8 +57,8 @@ static const struct known_error rows[] = {
 	.patterns = {"failed to open database", "cannot open database at"},
 	.severity = SEVERITY_FATAL,
 	.rank = RANK_WRAPPER,
-	.cause = "A database file could not be opened; in etcd, member/snap/db or a snapshot. This "
-		 "alone does not mean that the file is corrupt.",
+	.cause = "A database file could not be opened. In etcd, that file is member/snap/db or a "
+		 "snapshot. This alone does not mean that the file is corrupt.",
 	.commands = {"ls -l DATA_DIR/member/snap", CHECK_DATA_DIR},
 	.fix = "Fix the reason in this line or the one before. Leave the data directory as it is.",
 	.unless = "sql|leveldb|rocksdb|postgres",
@@ -72,8 +72,9 @@ static const struct known_error rows[] = {
 	.cause = "A member's database reached its quota. The whole cluster rejects puts and lease "
 		 "grants until the alarm is disarmed.",
 	.commands = {"etcdctl alarm list", CHECK_STATUS "  # DB SIZE"},
-	.fix = "Reclaim space. Then find what writes so much, or raise --quota-backend-bytes. The "
-	       "alarm stays until it is disarmed, even with a higher quota.",
+	.fix = "Reclaim space. Then find the client that writes so much, or raise "
+	       "--quota-backend-bytes. The alarm stays until it is disarmed, even with a higher "
+	       "quota.",
 	.avoid = "Only disarming the alarm: it returns at the next write.",
 	.demos = {10, 28},
 	.unless = "disarmed",
@@ -84,8 +85,8 @@ static const struct known_error rows[] = {
 		     "etcdExcessiveDatabaseGrowth"},
 	.severity = SEVERITY_WARNING,
 	.procedure = PROCEDURE_RECLAIM,
-	.cause = "The database is near its quota, or at its recent growth would reach it soon. At "
-		 "the quota, etcd rejects writes.",
+	.cause = "The database is near its quota, or will reach it soon at its recent rate of "
+		 "growth. At the quota, etcd rejects writes.",
 	.commands = {CHECK_STATUS "  # DB SIZE", "etcdscope open backup.db show numbers"},
 	.fix = "Find what fills it, and check that compaction runs.",
 	.demos = {10},
@@ -96,8 +97,9 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "More than half of the database file is free pages. etcd reuses them, but they "
 		 "count towards the quota.",
-	.fix = "If the file is large, run `etcdctl defrag` on one member at a time. Each blocks "
-	       "while it runs, and needs disk space for a copy.",
+	.fix =
+	    "If the file is large, run `etcdctl defrag` on one member at a time. Each member "
+	    "blocks during its defragmentation, and needs disk space for a copy of the database.",
 	.demos = {10},
     },
     {
@@ -108,9 +110,9 @@ static const struct known_error rows[] = {
 	     "database file <path>{of the backend is missing|does not match with snapshot}"},
 	.severity = SEVERITY_FATAL,
 	.procedure = PROCEDURE_REPLACE,
-	.cause = "The database is missing or older than the newest Raft snapshot: after a power "
-		 "loss, a partial copy of the data directory, an upgrade without v3 data, or a bug "
-		 "in early 3.5 releases.",
+	.cause = "The database is missing or older than the newest Raft snapshot. Possible causes "
+		 "are a power loss, a partial copy of the data directory, an upgrade without v3 "
+		 "data, or a bug in early 3.5 releases.",
 	.commands = {CHECK_DATA_DIR},
 	.fix = "If it began with an upgrade from v2 data, copy the data directory, start the old "
 	       "version and write one v3 key first. Otherwise replace the member; for a single "
@@ -128,9 +130,10 @@ static const struct known_error rows[] = {
 		     "failed compaction hash check",
 		     "found different hash values from remote peer"},
 	.procedure = PROCEDURE_REPLACE,
-	.cause = "A hash check found that members differ, or its CORRUPT alarm is still active and "
-		 "rejects requests. Causes are storage faults, a member restored alone, and bugs, "
-		 "as in 3.5.0 to 3.5.2. The member that is named may be the sound one.",
+	.cause =
+	    "A hash check found that members differ, or its CORRUPT alarm is still active and "
+	    "rejects requests. Causes are storage faults, a member restored alone, and bugs, as in "
+	    "3.5.0 to 3.5.2. The member that the alarm names may be the one with the correct data.",
 	.commands = {"etcdctl --endpoints=A,B,C endpoint hashkv --rev=REVISION",
 		     "etcdscope open a.db b.db  # the keys that differ"},
 	.fix = "Compare the hashes at one revision. Replace the member whose hash differs from the "
@@ -159,9 +162,9 @@ static const struct known_error rows[] = {
 	.cause = "Another process, usually a running etcd, holds the lock on a WAL file. On NFS, "
 		 "the lock of a process that has ended can remain after an outage.",
 	.commands = {"fuser DATA_DIR/member/wal/*.wal"},
-	.fix = "Do not stop a member that serves: stop the second etcd or the tool. If no process "
-	       "on any machine has the files open, clear the lock at the NFS server, and move the "
-	       "data directory to a local disk.",
+	.fix = "Do not stop a member that serves clients. Stop the second etcd or the tool. If no "
+	       "process on any machine has the files open, clear the lock at the NFS server, and "
+	       "move the data directory to a local disk.",
 	.avoid = "Deleting the file.",
 	.unless = "purge.go|failed to lock file",
     },
@@ -176,10 +179,10 @@ static const struct known_error rows[] = {
 	.cause = "Another process has the data directory open, or opening a large database on a "
 		 "slow disk takes over 10 s.",
 	.commands = {"fuser DATA_DIR/member/snap/db"},
-	.fix = "Do not stop a member that serves. If a tool printed this, end the tool: --data-dir "
-	       "needs a stopped member, and `etcdctl defrag` works on a running one. If a second "
-	       "etcd did, stop that one. Without another process, wait, and give a start-up probe "
-	       "more time. Do not keep the data directory on NFS.",
+	.fix = "Do not stop a member that serves clients. If a tool printed this, end the tool. "
+	       "Its --data-dir needs a stopped member; for a running member, use `etcdctl defrag`. "
+	       "If a second etcd did, stop that one. If no other process has the directory open, "
+	       "wait, and give a start-up probe more time. Do not keep the data directory on NFS.",
 	.avoid = "Deleting the file.",
 	.unless = "purge.go|failed to lock file",
     },
@@ -213,8 +216,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.severity = SEVERITY_WARNING,
 	.commands = {CHECK_STATUS},
-	.cause = "A scheduled compaction did not go through: etcd was unreachable, slow or without "
-		 "a leader. It is retried.",
+	.cause = "A scheduled compaction failed: etcd was unreachable, slow or without a leader. "
+		 "It is retried.",
 	.fix = "If it repeats, check the connection and the quorum, and watch the database size.",
     },
     {
@@ -256,8 +259,8 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_DATA_DIR},
 	.cause = "There is a Raft snapshot, but the database records no applied entry. That is "
 		 "expected only after an upgrade from etcd 2.",
-	.fix = "Otherwise check whether member/snap/db was replaced, and compare the members' "
-	       "revisions.",
+	.fix = "Unless you upgraded from etcd 2, check whether member/snap/db was replaced, and "
+	       "compare the members' revisions.",
     },
     {
 	.title = "a key refers to a missing lease",

@@ -70,8 +70,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_ROOT_CAUSE,
 	.cause = "The disk, volume or file system failed an operation.",
 	.commands = {"dmesg", CHECK_DATA_DIR},
-	.fix = "Repair or reattach the storage. If it holds etcd's data directory, verify that "
-	       "before starting etcd.",
+	.fix = "Repair or reattach the storage. If it holds etcd's data directory, verify the "
+	       "directory before starting etcd.",
 	.is_universal = true,
     },
     {
@@ -83,8 +83,8 @@ static const struct known_error rows[] = {
 	.cause = "The process ran out of memory or address space. etcd maps its whole database, "
 		 "and holds each range response in memory.",
 	.fix = "Find what uses the memory: a large database, large reads, many watchers, or "
-	       "another process. Then raise the limit, or reduce that. A 32-bit system cannot map "
-	       "a large database.",
+	       "another process. Then raise the limit, or reduce the usage. A 32-bit system cannot "
+	       "map a large database.",
 	.is_universal = true,
     },
     {
@@ -108,8 +108,8 @@ static const struct known_error rows[] = {
 	.cause = "A file or directory does not exist at this path.",
 	.commands = {"ls -l PATH"},
 	.fix = "Correct the path or the mount, or check the step that should have created the "
-	       "file. In a container, the path is the one inside it. If the file vanished while in "
-	       "use, find what deleted it.",
+	       "file. In a container, the path refers to the container's file system. If the file "
+	       "vanished while in use, find what deleted it.",
 	.unless = "dial unix",
 	.is_universal = true,
     },
@@ -171,7 +171,7 @@ static const struct known_error rows[] = {
 		     "expected \"<path>\" to be empty, got"},
 	.rank = RANK_ROOT_CAUSE,
 	.cause = "A directory that should be new or empty already has content.",
-	.fix = "Look at what it holds, and choose a new path. Keep the old one.",
+	.fix = "Look at what it holds, and choose a new path. Keep the existing directory.",
 	.is_universal = true,
     },
     {

@@ -10,12 +10,14 @@ static const struct known_error rows[] = {
 		     "alert certificate {expired|unknown}",
 		     "remote error: tls: {unsupported|revoked} certificate"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "The other side rejected this side's certificate: it does not trust the CA, or "
-		 "the certificate is missing, expired, or lacks the address or key usage. In "
-		 "\"rejected connection\", a client or peer rejected this member's certificate.",
+	.cause =
+	    "The other side rejected this side's certificate: it does not trust the CA, or the "
+	    "certificate is missing, expired, or lacks the address or key usage. If the line says "
+	    "\"rejected connection\", a client or peer rejected this member's certificate.",
 	.commands = {CHECK_CERTIFICATE},
-	.fix = "Find the exact reason in the other side's log; it may only have a wrong or old CA "
-	       "file. etcd's peer and server certificates need both serverAuth and clientAuth.",
+	.fix =
+	    "Find the exact reason in the other side's log. That side may simply have a wrong or "
+	    "old CA file. etcd's peer and server certificates need both serverAuth and clientAuth.",
 	.is_universal = true,
     },
     {
@@ -30,8 +32,8 @@ static const struct known_error rows[] = {
 		 "certificate, or an intermediate is missing.",
 	.commands = {"openssl verify -CAfile CA CERTIFICATE"},
 	.fix = "Give this side the signing CA (--cacert, --trusted-ca-file, "
-	       "--peer-trusted-ca-file, or kube-apiserver's --etcd-cafile), or the other side a "
-	       "certificate from the trusted one. Kubernetes has a separate CA for etcd.",
+	       "--peer-trusted-ca-file, or kube-apiserver's --etcd-cafile), or give the other side "
+	       "a certificate from the trusted CA. Kubernetes has a separate CA for etcd.",
 	.avoid = "Disabling verification.",
 	.is_universal = true,
     },
@@ -52,9 +54,9 @@ static const struct known_error rows[] = {
 		     "x509: certificate relies on legacy Common Name field",
 		     "no alternative certificate subject name matches"},
 	.rank = RANK_ROOT_CAUSE,
-	.cause = "The address is not among the certificate's subject alternative names. It is the "
-		 "dialled address; in \"rejected connection\", the source address of a peer, which "
-		 "NAT or a second interface can change.",
+	.cause = "The address is not among the certificate's subject alternative names. Normally "
+		 "it is the address that was dialled. In a \"rejected connection\" line, it is the "
+		 "source address of a peer, which NAT or a second interface can change.",
 	.commands = {CHECK_CERTIFICATE},
 	.fix = "Use a listed address, or issue a certificate that includes this one.",
 	.is_universal = true,
@@ -72,7 +74,7 @@ static const struct known_error rows[] = {
 	.patterns = {"x509: certificate specifies an incompatible key usage"},
 	.rank = RANK_ROOT_CAUSE,
 	.cause = "The certificate lacks an extended key usage. etcd also uses its server and peer "
-		 "certificates as a client.",
+		 "certificates as client certificates.",
 	.commands = {CHECK_CERTIFICATE},
 	.fix = "Issue it with both serverAuth and clientAuth.",
 	.is_universal = true,
@@ -91,8 +93,8 @@ static const struct known_error rows[] = {
 	.cause = "One side uses TLS and the other does not.",
 	.inspect = "The remote address in the line. It may be a load balancer's health check.",
 	.fix = "Use the same scheme on both sides. Peer URLs are stored in the member list, and "
-	       "`member update` needs a quorum. If the change has cost it, go back to the old "
-	       "scheme first; then update and restart one member at a time.",
+	       "`member update` needs a quorum. If changing the scheme has cost the quorum, go "
+	       "back to the old scheme first; then update and restart one member at a time.",
 	.is_universal = true,
     },
     {
@@ -155,7 +157,7 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "Certificates are configured, but this URL is http, so it has no encryption or "
 		 "client authentication.",
-	.fix = "Change the URL to https, unless that is intended.",
+	.fix = "Change the URL to https, unless you want unencrypted traffic.",
     },
     {
 	.title = "the certificate's name is not allowed",
@@ -206,7 +208,8 @@ static const struct known_error rows[] = {
 	.rank = RANK_ROOT_CAUSE,
 	.cause = "The other side had an error of its own, often because it could not load its "
 		 "certificate or key.",
-	.fix = "Read its log. etcd reads these files at each handshake.",
+	.fix = "Read the other side's log. etcd reads its certificate and key files at each "
+	       "handshake.",
     },
     {
 	.title = "the certificate's algorithm is not accepted",

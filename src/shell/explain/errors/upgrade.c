@@ -5,12 +5,12 @@ static const struct known_error rows[] = {
     {
 	.patterns = {"membership: too many learner members in cluster"},
 	.cause = "The member list has, or would have, more learners than allowed (default 1). If "
-		 "3.6 fails to start with this: 3.5.1 to 3.5.19 did not write promotions to the "
-		 "database, so voters are still recorded as learners.",
+		 "3.6 fails to start with this error, voters are still recorded as learners, "
+		 "because 3.5.1 to 3.5.19 did not write promotions to the database.",
 	.commands = {"etcdscope open DATA_DIR member list"},
-	.fix =
-	    "After `member add`, promote the existing learner first. After an upgrade, start 3.5 "
-	    "again on this member, upgrade every member to 3.5.26 or later, and only then to 3.6.",
+	.fix = "If `member add` returned the error, promote the existing learner first. If it "
+	       "followed an upgrade, start 3.5 again on this member, upgrade every member to "
+	       "3.5.26 or later, and only then to 3.6.",
 	.demos = {12},
     },
     {
@@ -52,8 +52,9 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_FATAL,
 	.cause = "The WAL has a v2 request after the last Raft snapshot, and 3.6 cannot replay it. "
 		 "etcdutl's check of the v2 store misses this in older releases.",
-	.fix = "Back up the data directory and start 3.5 again, without --enable-v2. Upgrade after "
-	       "it has taken a new Raft snapshot; a small --snapshot-count brings that forward.",
+	.fix =
+	    "Back up the data directory and start 3.5 again, without --enable-v2. Upgrade after it "
+	    "has taken a new Raft snapshot; a small --snapshot-count makes that happen sooner.",
     },
     {
 	.patterns = {"detected disallowed custom content in v2store", "illegal v2store content",
@@ -135,8 +136,8 @@ static const struct known_error rows[] = {
     },
     {
 	.patterns = {"No help topic for '<word>'"},
-	.cause = "The program lacks the command. For etcdctl, it is using the v2 API or is too "
-		 "old, or a stray word was taken for the command.",
+	.cause = "The program lacks the command. If the program is etcdctl, it is using the v2 API "
+		 "or is too old, or a stray word was taken for the command.",
 	.fix = "Run `export ETCDCTL_API=3`, or install a current etcdctl.",
     },
     {
@@ -154,7 +155,7 @@ static const struct known_error rows[] = {
 	.patterns = {"client: response is invalid json. The endpoint is probably not valid etcd "
 		     "cluster endpoint",
 		     "/v2: EtcdException(<text>404 page not found"},
-	.cause = "The response is not that of the v2 API. That API is disabled by default since "
+	.cause = "The response did not come from the v2 API. That API is disabled by default since "
 		 "3.4 and removed in 3.6, or the URL leads to the peer port or a proxy.",
 	.fix = "Check the URL, and use a v3 client (Patroni: the etcd3 section).",
     },
@@ -234,8 +235,8 @@ static const struct known_error rows[] = {
     {
 	.title = "the database lists a former member",
 	.patterns = {"member only in v3store but missing in v2store"},
-	.cause = "The database has a member that the cluster no longer has. 3.5 runs with it, but "
-		 "3.6 would count it.",
+	.cause = "The database has a member that the cluster no longer has. 3.5 runs despite that "
+		 "entry, but 3.6 would count it as a member.",
 	.fix = "Upgrade every member to 3.5.26 or later before upgrading to 3.6.",
 	.severity = SEVERITY_WARNING,
     },

@@ -15,16 +15,16 @@ static const struct known_error rows[] = {
 	.patterns = {"101: Compare failed", "105: Key already exists", "EtcdCompareFailed",
 		     "EtcdAlreadyExist", "\"errorCode\":101,<~>Compare failed",
 		     "\"errorCode\":105,<~>Key already exists"},
-	.cause = "The key exists already, or has another value or index than the request required. "
-		 "Nothing was written.",
-	.fix = "Read the key, and decide again.",
+	.cause = "The key exists already, or its value or index differs from what the request "
+		 "required. Nothing was written.",
+	.fix = "Read the key again, and decide whether to retry.",
     },
     {
 	.title = "the v2 key is of the other kind",
 	.patterns = {"102: Not a file", "104: Not a directory", "108: Directory not empty",
 		     "\"errorCode\":{102|104},<~>Not a "},
-	.cause =
-	    "The v2 store tells directories from keys, and the operation does not fit this one.",
+	.cause = "The v2 store distinguishes directories from keys. The requested operation does "
+		 "not apply to what is stored at this path.",
 	.fix = "Inspect it with `ETCDCTL_API=2 etcdctl ls -p`.",
     },
     {
@@ -59,17 +59,17 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_STATUS},
 	.cause = "This etcd runs as a v2 proxy. It knows no member, or its request to a member's "
 		 "advertised URL failed or was canceled.",
-	.fix = "If it persists, check that the members run, their --advertise-client-urls, and the "
-	       "proxy's member list.",
+	.fix = "If it persists, check that the members are running. Then check their "
+	       "--advertise-client-urls and the proxy's member list.",
     },
     {
 	.title = "a v2 request got a server error",
 	.patterns = {"etcd member <url> has no leader", "etcd member <url> returns server error"},
 	.demos = {9},
 	.commands = {CHECK_STATUS},
-	.cause = "The member responded with HTTP 5xx. The v2 client calls every 500 or 503 \"no "
-		 "leader\". Usually the quorum is lost, but a timeout or a rejected membership "
-		 "change looks the same.",
+	.cause = "The member responded with HTTP 5xx. The v2 client reports every status 500 or "
+		 "503 as \"no leader\". Usually the quorum is lost, but a timeout or a rejected "
+		 "membership change looks the same.",
 	.fix = "Check that all members, including newly added ones, are running, and read this "
 	       "member's log.",
     },
@@ -98,8 +98,8 @@ static const struct known_error rows[] = {
 	.patterns = {"discovery cluster <~>full, falling back to proxy",
 		     "already initialized as proxy before"},
 	.severity = SEVERITY_WARNING,
-	.cause = "The discovery token already had all its members, or the data directory is a "
-		 "proxy's, so this etcd only forwards requests.",
+	.cause = "The discovery token already had all its members, or the data directory belongs "
+		 "to a proxy, so this etcd only forwards requests.",
 	.fix = "To make it a member, run `member add` and start it with a new data directory, "
 	       "without --discovery.",
     },

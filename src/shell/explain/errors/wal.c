@@ -8,7 +8,7 @@ static const struct known_error rows[] = {
 	.severity = SEVERITY_WARNING,
 	.cause = "etcd could not lock an old WAL file to delete it. Usually it holds the lock "
 		 "itself, because it needs the file until the next Raft snapshot.",
-	.fix = "No action is needed unless WAL files pile up. Then lower --snapshot-count.",
+	.fix = "No action is needed unless WAL files pile up. If they do, lower --snapshot-count.",
 	.avoid = "Deleting WAL files.",
     },
     {
@@ -125,8 +125,9 @@ static const struct known_error rows[] = {
 	.cause = "The member stopped in the middle of a WAL write. etcd cuts off the incomplete "
 		 "record and keeps a .broken copy. That is safe, unless the file also lost entries "
 		 "that the database has applied: then the member starts, but skips new writes.",
-	.fix = "If writes succeed and `verify` finds no damage, only find out why the member "
-	       "stopped. Otherwise replace the member; for a single member, rescue the data.",
+	.fix =
+	    "If writes succeed and `verify` finds no damage, you only need to find out why the "
+	    "member stopped. Otherwise replace the member; for a single member, rescue the data.",
 	.procedure = PROCEDURE_REPLACE,
     },
     {
