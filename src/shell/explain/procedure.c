@@ -15,14 +15,15 @@ static const struct step reclaim[] = {
      .commands = {"etcdctl --endpoints=A,B,C endpoint status -w json"}},
     {.text = "Save a snapshot, because compaction deletes history.",
      .commands = {"etcdctl --endpoints=A snapshot save backup.db"}},
-    {.text = "Compact to that revision. If it \"has been compacted\" already, continue.",
+    {.text =
+	 "Compact to that revision. If the error says \"has been compacted\", go to the next step.",
      .commands = {"etcdctl --endpoints=A --command-timeout=5m compact --physical REVISION"}},
     {.text = "Check that A's disk has room for a copy of the database: before 3.5.17, a full disk "
-	     "crashes the member. Defragment A, which blocks meanwhile. Only if that succeeds, "
-	     "repeat this step for B, then C.",
+	     "crashes the member. Defragment A, which serves no requests in the meantime. Only if "
+	     "the defragmentation succeeds, repeat this step for B, then C.",
      .commands = {"df -h DATA_DIR", "etcdctl --endpoints=A --command-timeout=5m defrag"}},
-    {.text = "If DB SIZE is still near the quota, live keys fill it: delete some and start over, "
-	     "or restart each member with a larger --quota-backend-bytes.",
+    {.text = "If DB SIZE is still near the quota, live keys fill the database. Either delete some "
+	     "and start over, or restart each member with a larger --quota-backend-bytes.",
      .commands = {"etcdctl --endpoints=A,B,C endpoint status -w table"}},
     {.text = "Disarm the alarm.", .commands = {"etcdctl --endpoints=A alarm disarm"}},
     {0},
@@ -35,31 +36,34 @@ static const struct step replace[] = {
      .commands = {"etcdctl --endpoints=A,B endpoint status -w table"}},
     {.text = "Save a snapshot from one of them.",
      .commands = {"etcdctl --endpoints=A snapshot save backup.db"}},
-    {.text =
-	 "Stop the faulty member so that nothing restarts it, or it may form a new, empty cluster "
-	 "(systemd: stop the unit; kubeadm: move etcd.yaml out of /etc/kubernetes/manifests). Move "
-	 "what data it has, and any --wal-dir, to a new directory on a persistent disk.",
+    {.text = "Stop the faulty member so that nothing restarts it (systemd: stop the unit; kubeadm: "
+	     "move etcd.yaml out of /etc/kubernetes/manifests). If it restarts, it may form a new, "
+	     "empty cluster. Move its remaining data, and any --wal-dir, to a new directory on a "
+	     "persistent disk.",
      .commands = {"mkdir OLD_DIR && mv DATA_DIR/member OLD_DIR"}},
-    {.text = "Remove the member if it is listed, and add it again. After \"unhealthy cluster\", "
-	     "retry in 5 s. If that persists, another member is down: start or remove it first.",
+    {.text =
+	 "Remove the member if it is listed, and add it again. If you get \"unhealthy cluster\", "
+	 "retry in 5 s. If the error persists, another member is down: start or remove it first.",
      .commands = {"etcdctl --endpoints=A member list", "etcdctl --endpoints=A member remove ID",
 		  "etcdctl --endpoints=A member add NAME --peer-urls=PEER_URL"}},
-    {.text = "Start it with the values that `member add` prints in place of the old ones. etcd "
-	     "rejects an option that is both a flag and a variable."},
+    {.text = "Start the member with the settings that `member add` prints, in place of the old "
+	     "settings. etcd rejects an option that is set both as a flag and as an environment "
+	     "variable."},
     {0},
 };
 
 static const struct step rescue[] = {
     {.text = "Stop all members so that nothing restarts them (kubeadm: move etcd.yaml out of "
-	     "/etc/kubernetes/manifests), and keep their data directories. Check each, and choose "
-	     "the one with the highest commit or applied index, not the largest file. If it is "
-	     "corrupt, compare it with the others and a backup. If etcd has a --wal-dir, give it "
-	     "to every `etcdscope open`.",
+	     "/etc/kubernetes/manifests), and keep their data directories. Check each directory, "
+	     "and choose the one with the highest commit or applied index, not the largest file. "
+	     "If that directory is corrupt, compare it with the others and with a backup. If etcd "
+	     "runs with --wal-dir, pass that flag to every `etcdscope open`.",
      .commands = {"etcdscope open DATA_DIR status", "etcdscope open DATA_DIR verify"}},
-    {.text = "Write its data to a snapshot, and read any warning about lost data.",
+    {.text =
+	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
-    {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. "
-	     "Include them.",
+    {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. Run "
+	     "these commands to include them.",
      .commands = {"mv rescued.db partial.db",
 		  "printf 'replay INDEX\\nsnapshot save rescued.db\\n' | \\",
 		  "  etcdscope open DATA_DIR"}},
@@ -68,21 +72,23 @@ static const struct step rescue[] = {
      .commands = {"etcdutl snapshot restore rescued.db --data-dir=NEW_DIR --name=NAME \\",
 		  "  --initial-cluster=NAME=PEER_URL \\",
 		  "  --initial-advertise-peer-urls=PEER_URL"}},
-    {.text =
-	 "Give the directory to etcd's user and start one member on it, without its old --wal-dir.",
+    {.text = "Make etcd's user the owner of the new directory, and start one member on it, without "
+	     "the old --wal-dir.",
      .commands = {"chown -R USER NEW_DIR"}},
-    {.text = "Add the others one at a time with `member add`, and start each with the values it "
-	     "prints and empty directories. Writes block until the second member runs."},
+    {.text = "Add the other members one at a time with `member add`. Start each one with empty "
+	     "directories and the settings that the command prints. Writes block until the second "
+	     "member runs."},
     {0},
 };
 
 static const struct step remove_object[] = {
     {.text = "Save a snapshot, and keep it.",
      .commands = {"etcdctl --endpoints=A snapshot save backup.db"}},
-    {.text = "Find the key that cannot be decoded. Stop if there is none, or if it is encrypted.",
+    {.text = "Find the key that cannot be decoded. Stop if there is no such key, or if its value "
+	     "is encrypted.",
      .commands = {"etcdscope open backup.db kubectl get KIND -A"}},
     {.text = "Delete that key, and create the object again. Kubernetes may delete the objects that "
-	     "it owns.",
+	     "the deleted object owns.",
      .commands = {"etcdctl --endpoints=A del KEY"}},
     {0},
 };

@@ -38,9 +38,9 @@ def begin_step(steps, prose):
         steps.stop("ABCD")
     if "the highest commit or applied index" in prose and "CANDIDATES" in steps.bed.values:
         steps.let("DATA_DIR=" + max(steps.bed.values["CANDIDATES"].split(","), key=lambda path: highest_index(steps, path)))
-    if "give it to every `etcdscope open`" in prose and (wal := wal_directory(steps)):
+    if "pass that flag to every `etcdscope open`" in prose and (wal := wal_directory(steps)):
         steps.bed.values["open"] = "open --wal-dir=" + wal
-    if "Move what data it has" in prose:
+    if "Move its remaining data" in prose:
         return steps.bed.run("test -e DATA_DIR/member")[0] == 0
     if "If a warning names `replay INDEX`" in prose:
         if not (replay := REPLAY.search(steps.output)):
@@ -57,7 +57,7 @@ def run_command(steps, prose, command):
     try:
         steps(command)
     except Failure as failure:
-        allowed = re.search('If it "(.*?)" already, continue', prose)
+        allowed = re.search('If the error says "(.*?)", go to the next step', prose)
         is_verdict = command.endswith((" verify", "DATA_DIR status"))
         if not is_verdict and not (allowed and allowed[1] in str(failure)):
             raise
@@ -68,9 +68,9 @@ def finish_step(steps, prose):
         steps.let("REVISION=" + re.search(r'"revision":(\d+)', steps.output)[1])
     if "and any --wal-dir" in prose and (wal := wal_directory(steps)):
         steps("mv %s OLD_DIR" % wal)
-    if "Start it with the values" in prose:
+    if "Start the member with the settings" in prose:
         steps.join("C")
     if "start one member on it" in prose:
-        steps.roll("C --data-dir=NEW_DIR" + (" --wal-dir=" if "without its old --wal-dir" in prose else ""))
-    if "Add the others" in prose:
+        steps.roll("C --data-dir=NEW_DIR" + (" --wal-dir=" if "without the old --wal-dir" in prose else ""))
+    if "Add the other members" in prose:
         steps("regrow")
