@@ -46,7 +46,7 @@ static void replay_invalid_permission(struct member *m, const struct request *r,
 		notes_add(
 		    notes,
 		    "the WAL grants a permission with an invalid key range, which only older etcd "
-		    "releases accept; it was %s: check the roles",
+		    "releases accept; the grant was %s: check the roles",
 		    accepted ? "applied" : "skipped");
 }
 
@@ -88,8 +88,9 @@ static void grant_lost_lease(struct applier *a, int64_t id)
 		return;
 	replay_unchecked(a->member, &grant);
 	notes_add(&a->source->notes,
-		  "WARNING: lost leases that the WAL uses were granted again for a year; `lease "
-		  "list` names all leases, and `lease revoke` deletes one with its keys");
+		  "WARNING: leases that the database has lost but the WAL uses were granted again "
+		  "for a year; after the restore, `etcdctl lease list` lists all leases, and "
+		  "`etcdctl lease revoke` deletes a lease with its keys");
 }
 
 static void grant_lost_leases(struct applier *a, const struct request *r, size_t n)
@@ -129,7 +130,8 @@ static void apply_request(struct applier *a, const struct request *r,
 		replay_unchecked(a->member, r);
 		notes_add(&a->source->notes,
 			  "WARNING: users or roles are lost, so their writes in the "
-			  "WAL were applied unchecked; etcd may have denied some");
+			  "WAL were applied without a permission check; etcd may have denied some "
+			  "of them");
 	} else {
 		server_replay(a->member, r, header->auth_revision);
 	}

@@ -147,8 +147,9 @@ static void read_state(struct backend *b, struct heap *h)
 			return;
 		notes_roll_back(b->notes, &before);
 	}
-	notes_add(b->notes, "the member wrote during every attempt to read its leases, users and "
-			    "last revision, so they may be wrong: `reload` tries again");
+	notes_add(b->notes,
+		  "the leases, users and last revision may be wrong, because the member changed "
+		  "the file during every attempt to read them: `reload` tries again");
 }
 
 bool backend_open(struct backend *b, struct mapping file, struct heap *h, struct notes *notes,
@@ -243,10 +244,9 @@ static struct database_status read_status(struct backend *b, bool with_hash)
 	if (sound)
 		backend_tell_faults(b, &reach);
 	else
-		notes_add(
-		    b->notes,
-		    "the member writes faster than the whole file can be read, so hash and free "
-		    "pages are not exact: `etcdctl snapshot save` makes a consistent copy");
+		notes_add(b->notes, "the member writes faster than the whole file can be read, so "
+				    "the hash and the number of free pages are not exact: `etcdctl "
+				    "snapshot save` makes a consistent copy");
 	bolt_reach_free(&reach);
 	return s;
 }

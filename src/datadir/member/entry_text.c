@@ -317,7 +317,7 @@ void entry_put_text(struct buf *out, uint64_t type, struct bytes payload, bool w
 	if (type == 1)
 		put_conf_change(out, payload, h);
 	else if (type)
-		buf_puts(out, "(a joint change of the membership)");
+		buf_puts(out, "(a joint-consensus membership change)");
 	else if (!payload.n)
 		buf_puts(out, "(empty entry of a new leader)");
 	else if (is_v2(payload))

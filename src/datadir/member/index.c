@@ -152,7 +152,7 @@ bool index_fetch(struct index *x, const struct index_row *r, struct key_value *k
 	    kv->rev.main == r->main && bytes_eq(kv->key, index_key(x, r)))
 		return true;
 	notes_add(x->backend->notes, "the file was compacted or replaced after it was opened, and "
-				     "some values are gone: `reload` reads it again");
+				     "some values are gone: `reload` reads the file again");
 	*kv = (struct key_value){.rev = {r->main, r->sub},
 				 .deleted = r->deleted,
 				 .key = index_key(x, r),

@@ -278,7 +278,8 @@ static void merge_salvaged(struct index *x)
 			v[n++] = v[i];
 	x->rows.n = n;
 	notes_add(x->backend->notes,
-		  "rows recovered from unreachable pages: %zu; some may have been compacted",
+		  "rows recovered from unreachable pages: %zu; some may be old rows that a "
+		  "compaction had removed",
 		  n - x->build->tree_rows);
 }
 
@@ -299,8 +300,8 @@ static void tell_missing(struct index *x)
 	}
 	x->lost_rows = x->build->gaps.n || (missing && !x->backend->moves);
 	if (missing && x->backend->moves)
-		notes_add(x->backend->notes, "the member has compacted while its file was read: "
-					     "`reload` reads it again");
+		notes_add(x->backend->notes, "the member compacted its history while the file was "
+					     "being read: `reload` reads the file again");
 	else if (missing)
 		notes_damage(x->backend->notes,
 			     "missing revisions: %" PRId64 ", the first is %" PRId64, missing,
@@ -320,10 +321,8 @@ static void end_rows(struct index *x)
 		x->revision = x->rows.v[x->rows.n - 1].main;
 	tell_missing(x);
 	if (b->gaps.n)
-		notes_add(
-		    x->backend->notes,
-		    "rows may be lost: a key may be missing, or show an older value; lost pages "
-		    "count as free");
+		notes_add(x->backend->notes, "rows may be lost: a key may be missing, or show an "
+					     "older value; the lost pages are counted as free");
 	mapping_release(&x->backend->file);
 	names_seal(&x->keys);
 	b->sort = names_sort_begin(&x->keys);

@@ -126,7 +126,7 @@ static void tell_unapplied(struct source *s)
 		notes_add(&s->notes,
 			  "the log has %" PRIu64 " request%s that the database lacks (%" PRIu64
 			  " known to be committed); in `open`, `log %" PRIu64
-			  "` lists and `%s` applies them",
+			  "` lists them and `%s` applies them",
 			  requests, requests == 1 ? "" : "s", committed, source_applied(s) + 1,
 			  has_gap ? "snapshot save" : "replay");
 }

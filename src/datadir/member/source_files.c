@@ -95,7 +95,8 @@ bool source_add_file(struct source *s, const char *path, struct mapping file, st
 	} else if (ends_with(path, ".snap.db")) {
 		s->received_snapshot = strtoull(base_name(path), NULL, 16);
 		notes_add(&s->notes,
-			  "%s came from a leader and has not replaced db: open it separately",
+			  "%s is a snapshot from a leader that has not yet replaced the member's "
+			  "database: open it separately",
 			  path);
 	} else {
 		return add_database_or_log(s, path, file, why);
@@ -294,8 +295,9 @@ static bool check_log_matches(struct source *s, struct buf *why)
 
 	if (mismatch)
 		buf_printf(why,
-			   "the WAL in %s is of member %" PRIx64 ", but %s %s: check --wal-dir. If "
-			   "it is right, open a copy of the directory with the WAL in member/wal",
+			   "the WAL in %s is of member %" PRIx64
+			   ", but %s %s: check --wal-dir. If the flag is correct, copy the data "
+			   "directory, put the WAL in its member/wal, and open the copy",
 			   s->wal_directory, s->log.member, s->path, mismatch);
 	return !mismatch;
 }

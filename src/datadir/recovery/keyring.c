@@ -134,9 +134,9 @@ static const char *decrypt(struct keyring *k, struct key_value *kv, struct objec
 	const char *failure = "the configuration has no such key";
 
 	if (!bytes_is(head.provider, "aescbc") && !bytes_is(head.provider, "aesgcm"))
-		return "the provider is not supported; aescbc and aesgcm are";
+		return "only the providers aescbc and aesgcm are supported";
 	if (!k)
-		return "--encryption-provider-config=FILE or `decrypt FILE` supplies the key";
+		return "give the key with --encryption-provider-config=FILE or `decrypt FILE`";
 	for (size_t i = 0; head.key_name.n && i < k->keys.n; i++) {
 		const struct encryption_key *key = &k->keys.v[i];
 		size_t prefix = (size_t)(head.key_name.p - kv->value.p) + head.key_name.n + 1;
@@ -147,8 +147,8 @@ static const char *decrypt(struct keyring *k, struct key_value *kv, struct objec
 			kv->value = buf_bytes(&k->plain);
 			return NULL;
 		}
-		failure =
-		    "the configuration has another secret under that name, or the value is corrupt";
+		failure = "the configuration has a different secret for that key name, or the "
+			  "value is corrupt";
 	}
 	return failure;
 }

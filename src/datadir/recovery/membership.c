@@ -99,11 +99,12 @@ static void note_differences(struct source *s, const struct membership *recovere
 		const char *logged = role_in(recovered, id),
 			   *stored = role_in(&s->backend.image.membership, id);
 		if (strcmp(logged, stored) != 0)
-			notes_add(&s->notes,
-				  "member %" PRIx64
-				  " is %s in the log but %s in the database, which etcd 3.6 relies "
-				  "on: run the latest 3.5 release before upgrading",
-				  id, logged, stored);
+			notes_add(
+			    &s->notes,
+			    "member %" PRIx64
+			    " is %s in the log but %s in the database; etcd 3.6 reads the members "
+			    "from the database, so run the latest 3.5 release before upgrading",
+			    id, logged, stored);
 	}
 }
 
@@ -140,8 +141,9 @@ void membership_note_differences(struct source *s, const struct membership *reco
 	if (!stored->n || stored->version != ETCD_3_5)
 		return;
 	if (!source_has_log(s) && s->backend.image.conf.nlearners)
-		notes_add(&s->notes, "learners may have been promoted: etcd 3.5.1 to 3.5.19 do not "
-				     "record that in the database; a data directory has it");
+		notes_add(&s->notes,
+			  "learners may have been promoted: etcd 3.5.1 to 3.5.19 do not record "
+			  "promotions in the database; open the data directory to see them");
 	note_differences(s, recovered, recovered);
 	note_differences(s, recovered, stored);
 }

@@ -94,13 +94,15 @@ static void patch(struct store_image *image, struct source *s, uint64_t after, u
 		}
 	}
 	buf_printf(report,
-		   "WARNING: the WAL cannot be replayed %s. Keys set to their last "
-		   "change in the WAL, under new revisions: %zu. Other writes may be lost: prefer "
+		   "WARNING: the WAL cannot be replayed %s. Keys that were set to their last state "
+		   "in the WAL, at new revisions: %zu. Other writes may be lost: prefer "
 		   "a healthy member's snapshot\n",
 		   s->lost_rows ? "on this database" : "across a gap", patched);
 	if (assumed)
-		buf_printf(report, "WARNING: %zu of them by a request that may have failed:%s%s\n",
-			   assumed, names.p, assumed > KEYS_NAMED ? " ..." : "");
+		buf_printf(
+		    report,
+		    "WARNING: %zu of these keys were set by a request that may have failed:%s%s\n",
+		    assumed, names.p, assumed > KEYS_NAMED ? " ..." : "");
 	buf_free(&names);
 	wal_history_free(h);
 }
@@ -128,7 +130,7 @@ static void compact_missing(struct store_image *image, const struct index *x, st
 	if (x->last_missing && mvcc_compact(&image->store, x->last_missing, NULL) == ERR_NONE)
 		buf_printf(report,
 			   "the snapshot is compacted at revision %" PRId64
-			   ", the last that is missing; keep the original for older values\n",
+			   ", the last missing revision; keep the original file for older values\n",
 			   x->last_missing);
 }
 
@@ -163,7 +165,7 @@ static void report_left_out(uint64_t first, uint64_t last, bool has_gap, struct 
 		   " are not in the snapshot and may be committed. To keep them: ",
 		   first, last);
 	if (has_gap)
-		buf_puts(report, "open it again, and run `snapshot save` without `replay`\n");
+		buf_puts(report, "open the path again, and run `snapshot save` without `replay`\n");
 	else
 		buf_printf(
 		    report,
@@ -202,11 +204,11 @@ static void report_no_log(const struct source *s, struct buf *report)
 	if (s->is_data_directory)
 		buf_puts(report,
 			 "WARNING: no WAL was read, so committed writes may be missing. To keep "
-			 "them, open it again with --wal-dir=DIRECTORY\n");
+			 "them, open the data directory again with --wal-dir=DIRECTORY\n");
 	else if (s->notes.damage)
 		buf_puts(report, "WARNING: the file is corrupt, so keys may be missing or "
 				 "wrong. If it is a member's db, open the whole data "
-				 "directory: its WAL may have them\n");
+				 "directory: its WAL may have those keys\n");
 }
 
 bool rescue_image(struct store_image *image, struct source *s, struct heap *h, struct buf *report)

@@ -18,10 +18,11 @@ static void check_segment_names(struct source *s, uint64_t snapshot)
 			continue;
 		}
 		if (index > snapshot && !i)
-			notes_damage(&s->notes,
-				     "%s: no valid .snap file reaches the start of the WAL (wal: "
-				     "file not found)",
-				     name);
+			notes_damage(
+			    &s->notes,
+			    "%s: no valid .snap file covers the entries before this segment (wal: "
+			    "file not found)",
+			    name);
 		else if (index > snapshot && sequence != expected)
 			notes_damage(&s->notes, "%s: the segment before it is missing", name);
 		expected = sequence + 1;

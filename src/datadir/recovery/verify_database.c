@@ -176,5 +176,5 @@ void verify_database(struct backend *b)
 		notes_roll_back(b->notes, &before);
 	}
 	notes_add(b->notes, "the member keeps writing, so its freelist and small buckets were not "
-			    "checked: verify a snapshot of it");
+			    "checked: save a snapshot, and verify the snapshot");
 }

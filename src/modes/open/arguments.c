@@ -9,7 +9,7 @@ const char open_help[] =
     "\n"
     "Reads a real etcd's files, and never writes to them. A PATH is a snapshot, a\n"
     "database, a data directory, a WAL, an archive of these, or - for standard input.\n"
-    "Without a COMMAND it shows a screen, or reads commands from a pipe.\n"
+    "Without a COMMAND, it shows a full-screen browser or reads commands from a pipe.\n"
     "\n"
     "examples:\n"
     "  etcdscope open backup.db help          list the commands\n"
@@ -24,7 +24,8 @@ const char open_help[] =
     "  --plain                 show a prompt instead of the screen\n"
     "  -w, --write-out=FORMAT  set the default format: simple, json, fields or table\n"
     "\n"
-    "--theme, --color and --ascii: see `etcdscope --help`. Manual: etcdscope-open(1).\n"
+    "For --theme, --color and --ascii, see `etcdscope --help`.\n"
+    "The manual is etcdscope-open(1).\n"
     "Exit status: 0 success, 1 failed verify, 2 unreadable path or rejected command.\n";
 
 /* Reads FLAG=VALUE or FLAG VALUE at argv[*i], and moves *i to its last word.  A missing value is "". */
@@ -125,9 +126,8 @@ bool open_load_files(struct inspector *in, const struct open_arguments *argument
 			 : inspector_open(in, paths[i], why);
 		if (!ok && i && !strpbrk(paths[i], "./") && access(paths[i], F_OK) != 0 &&
 		    strcmp(paths[i], "-") != 0)
-			buf_puts(
-			    why,
-			    "; it is not a command either: `etcdscope open PATH help` lists them");
+			buf_puts(why, "; it is not a command either: `etcdscope open PATH help` "
+				      "lists the commands");
 	}
 	return ok;
 }

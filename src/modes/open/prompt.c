@@ -68,7 +68,7 @@ static void talk(struct prompt *p)
 
 	if (p->loop.interactive) {
 		run_line(p, overview);
-		message_put(BYTES("`help` lists the commands; `quit` or Ctrl-D leaves."));
+		message_put(BYTES("`help` lists the commands; `quit` or Ctrl-D exits."));
 	}
 	prompt_loop_run(&p->loop, &ops, p);
 	if (!p->has_run)

@@ -108,8 +108,8 @@ for revision in 2 3; do
 	decrypt $right $revision
 	is 'a decrypted Secret' "$(sed '/^kind/q' "$work/out")" "$(sed '/^kind/q' $values/secret.yaml)"
 	decrypt B${right#A} $revision
-	has "$work/err" 'another secret under that name'
+	has "$work/err" 'a different secret for that key name'
 done
 decrypt $right 4
-has "$work/err" 'cannot decrypt secretbox, key key1: the provider is not supported'
+has "$work/err" 'cannot decrypt secretbox, key key1: only the providers aescbc and aesgcm are supported'
 finish

@@ -20,12 +20,12 @@ restored() # arguments of open
 
 # which source and revision are saved
 try open $files/monday.db $files/tuesday.db snapshot save "$work/first.db"
-has "$work/err" 'monday.db alone'
-has "$work/err" "tuesday.db is newer. To save that one: printf 'use 2"
+has "$work/err" "only the data of $files/monday.db"
+has "$work/err" "tuesday.db is newer. To save it instead: printf 'use 2"
 try open $files/tuesday.db $files/monday.db snapshot save "$work/newest.db"
 is 'warnings for the newest' "$(grep -c WARNING "$work/err")" 0
 printf 'goto 3\nsnapshot save %s\n' "$work/goto.db" | "$ETCDSCOPE" open $files/monday.db >"$work/out" 2>&1
-has "$work/out" 'not at the chosen revision 3'
+has "$work/out" 'not at the selected revision 3'
 
 # where nothing is written
 for line in 'snapshot save ' 'undelete -n shop --out=' 'status > '; do

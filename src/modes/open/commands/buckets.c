@@ -124,7 +124,7 @@ const struct reader bucket_readers[] = {
      .needs = NEEDS_DATABASE,
      .run = run_lease_list},
     {.etcdctl = &cmd_lease_timetolive,
-     .own = {.summary = "Prints a lease's TTL, which restarts when etcd starts"},
+     .own = {.summary = "Prints the TTL with which a lease was granted"},
      .least = 1,
      .most = 1,
      .needs = NEEDS_INDEX,

@@ -96,7 +96,9 @@ static void put_votes(struct query *q)
 	struct table t = {.q = q};
 	uint64_t term = term_below(q->in, UINT64_MAX, states);
 
-	buf_puts(q->out, "\nVotes, newest term first (empty: the member never wrote that term):\n");
+	buf_puts(
+	    q->out,
+	    "\nVotes, newest term first (an empty cell: the member has no record of that term):\n");
 	vec_push(&t.cells, BYTES("TERM"));
 	for (size_t i = 0; i < q->in->n; i++) {
 		inspector_put_name(&t.cell, q->in, i);
@@ -108,7 +110,7 @@ static void put_votes(struct query *q)
 			add_vote(&t, states[i]);
 	}
 	end_table(&t, q->in->n + 1);
-	buf_puts(q->out, term ? "`compare -w json` has the older terms too.\n" : "");
+	buf_puts(q->out, term ? "`compare -w json` also lists the older terms.\n" : "");
 }
 
 /* ---- logs ---- */
@@ -159,7 +161,7 @@ static void compare_logs(struct query *q, bool one_cluster)
 		buf_puts(q->out, "]}");
 		return;
 	}
-	buf_puts(q->out, one_cluster ? "\n" : "\nThe members have different cluster ids.\n");
+	buf_puts(q->out, one_cluster ? "\n" : "\nThe members have different cluster IDs.\n");
 	entries_put_parting(q->out, q->in, p);
 	buf_putc(q->out, '\n');
 	if (p.index)
@@ -185,7 +187,7 @@ static void put_key_differences(struct query *q, const size_t pair[2])
 	buf_printf(q->out, "Keys: %zu added, %zu changed, %zu deleted. `diff %s %s` lists them.\n",
 		   n.added, n.changed, n.deleted, first, second);
 	if (n.deleted && pair[0] == q->in->shown)
-		buf_printf(q->out, "`undelete --missing-in=%s` restores the deleted ones.\n",
+		buf_printf(q->out, "`undelete --missing-in=%s` restores the deleted keys.\n",
 			   second);
 }
 
@@ -207,7 +209,8 @@ static void put_store_parting(struct query *q, const size_t pair[2], const struc
 		buf_puts(q->out, " have no revision in common.\n");
 	else if (p->kind != PARTING_CONFLICT)
 		buf_printf(q->out, " agree from revision %" PRId64 " to %" PRId64 ", where %s.\n",
-			   p->from, p->revision, p->kind == PARTING_NONE ? "both end" : "one ends");
+			   p->from, p->revision,
+			   p->kind == PARTING_NONE ? "both end" : "one of them ends");
 	else
 		buf_printf(q->out, " first differ at revision %" PRId64 "%s:\n", p->revision,
 			   p->revision == p->from ? " or before" : "");
@@ -219,7 +222,7 @@ static void put_store_parting(struct query *q, const size_t pair[2], const struc
 			buf_printf(q->out, " at %" PRId64 ": ", p->rows[i]->main);
 			change_put_command(q->out, &store, change_of_row(p->rows[i]));
 		}
-		buf_puts(q->out, p->rows[i] ? "\n" : ": no such row\n");
+		buf_puts(q->out, p->rows[i] ? "\n" : ": has no such change\n");
 	}
 }
 
@@ -304,7 +307,7 @@ const struct reader compare_readers[] = {
     {.own = {.name = "compare",
 	     .alias = "show members",
 	     .usage = "compare",
-	     .summary = "Compares members and finds where logs and stores diverge",
+	     .summary = "Finds where the members' logs and stores diverge",
 	     .example = "compare -w json"},
      .needs = NEEDS_ALL,
      .run = run_compare},

@@ -119,9 +119,9 @@ static void put_absence(struct buf *out, const struct inspector *in, size_t sour
 	if (index > disk_log_last(l))
 		buf_printf(out, ": its log ends at entry %" PRIu64 "\n", disk_log_last(l));
 	else if (index <= l->snapshot_index)
-		buf_puts(out, ": a snapshot covers this index\n");
+		buf_puts(out, ": this entry was compacted into a Raft snapshot\n");
 	else
-		buf_puts(out, ": this entry is missing in its files\n");
+		buf_puts(out, ": this entry is missing from its WAL files\n");
 }
 
 /* Two such entries may read alike, and differ only in a request's id or deep in a value. */
@@ -144,11 +144,10 @@ void entries_put_details(struct buf *out, const struct inspector *in, uint64_t i
 		entry_put_request(out, in->sources[v->first], v->of[v->first], whole);
 		buf_putc(out, '\n');
 		if (shares_term(&list, v))
-			buf_printf(
-			    out,
-			    "  its bytes, which include the request's id, have CRC-32C %08" PRIx32
-			    "\n",
-			    v->of[v->first]->crc);
+			buf_printf(out,
+				   "  the entry's data, which includes the request ID, has the "
+				   "CRC-32C %08" PRIx32 "\n",
+				   v->of[v->first]->crc);
 		for (size_t i = 0; i < in->n; i++)
 			if (v->of[i])
 				put_holder(out, in, i, v->of[i]);
@@ -200,10 +199,12 @@ static const char *conflict_meaning(const struct inspector *in, uint64_t index)
 	size_t committed = committed_variants(in, index);
 
 	if (committed > 1)
-		return "Different entries are committed there: the members did not run as one "
+		return "Different entries are committed at that index: the members did not run as "
+		       "one "
 		       "cluster.";
 	return committed ? "One entry is committed; a leader would overwrite the other."
-			 : "None is known to be committed; the next leader's entry will win.";
+			 : "No entry at that index is known to be committed; the next leader's "
+			   "entry will replace the others.";
 }
 
 void entries_put_parting(struct buf *out, const struct inspector *in, struct log_parting p)
@@ -218,8 +219,7 @@ void entries_put_parting(struct buf *out, const struct inspector *in, struct log
 			   "No entries conflict.",
 			   p.index);
 	else
-		buf_puts(out, p.kind == PARTING_NONE
-				  ? "The logs agree in every entry that they share, "
-				    "and end at the same one."
-				  : "No two logs have an index in common.");
+		buf_puts(out, p.kind == PARTING_NONE ? "The logs agree in every entry that they "
+						       "share, and end at the same index."
+						     : "No two logs have an index in common.");
 }

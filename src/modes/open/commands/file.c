@@ -45,7 +45,7 @@ static void put_history(struct buf *out, const struct index *x)
 	date_put(out, dates_of(&x->dates, index_oldest(x)));
 	buf_puts(out, " to ");
 	date_put(out, dates_of(&x->dates, x->revision));
-	buf_puts(out, ", by Lease objects\n");
+	buf_puts(out, ", according to Lease objects\n");
 }
 
 static void put_database(struct query *q)
@@ -66,7 +66,7 @@ static void put_database(struct query *q)
 		   s.rows);
 	if (b->digest)
 		buf_printf(out, "SHA-256    %s%s\n", digests[b->digest],
-			   b->digest == DIGEST_UNCHECKED ? ": `verify` does it" : "");
+			   b->digest == DIGEST_UNCHECKED ? ": run `verify` to check it" : "");
 	buf_printf(out, "applied    entry %" PRIu64 " (consistent_index)\nmembers   ",
 		   image->consistent_index);
 	for (size_t i = 0; i < cluster.n; i++) {
@@ -290,7 +290,8 @@ const struct reader file_readers[] = {
      .needs = NEEDS_ALL,
      .run = run_verify},
     {.etcdctl = &cmd_snapshot_status,
-     .own = {.usage = "snapshot status", .summary = "Prints hash, revision, total keys and size"},
+     .own = {.usage = "snapshot status",
+	     .summary = "Prints the hash, revision, number of keys and size"},
      .most = 1,
      .needs = NEEDS_DATABASE,
      .run = run_snapshot_status},

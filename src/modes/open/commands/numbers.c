@@ -51,7 +51,7 @@ static void put_estimate(struct buf *out, const char *what, int64_t now, int64_t
 {
 	buf_printf(out, "%s would leave about ", what);
 	print_size(out, then);
-	buf_puts(out, " and give back ");
+	buf_puts(out, " and free ");
 	print_size(out, now > then ? now - then : 0);
 	buf_putc(out, '\n');
 }

@@ -61,7 +61,7 @@ static void run_entry(struct query *q)
 	if (q->p.args.n && !query_number(q, q->p.args.v[0], &index))
 		return;
 	if (first > last)
-		query_refuse(q, "the log has no entry: `wal` lists its records");
+		query_refuse(q, "the log has no entries: `wal` lists its records");
 	else if ((uint64_t)index < first || (uint64_t)index > last)
 		query_refuse(
 		    q, "there is no entry %" PRId64 ": the logs go from %" PRIu64 " to %" PRIu64,
@@ -176,7 +176,7 @@ static void run_quit(struct query *q)
 const struct reader place_readers[] = {
     {.own = {.name = "goto",
 	     .usage = "goto <revision | time | start | end>",
-	     .summary = "Reads the store at this revision from now on",
+	     .summary = "Selects the revision at which later commands read",
 	     .example = "goto 2026-01-31T14:05:00Z"},
      .least = 1,
      .most = 1,
@@ -204,7 +204,7 @@ const struct reader place_readers[] = {
      .run = run_back},
     {.own = {.name = "use",
 	     .usage = "use <member | path | number>",
-	     .summary = "Chooses the member whose store is read",
+	     .summary = "Selects the member whose store is read",
 	     .example = "use 2"},
      .least = 1,
      .most = 1,

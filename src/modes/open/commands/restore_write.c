@@ -40,7 +40,8 @@ static void warn_of_rival(struct restore_plan *plan, const struct restore_item *
 	if (!entry)
 		return;
 	buf_printf(&text,
-		   "%s put in WAL entry %" PRIu64 " probably failed, but may have its last value; "
+		   "%s put in WAL entry %" PRIu64
+		   " probably failed, but if it succeeded it holds the key's last value; "
 		   "`entry %" PRIu64 "` shows it",
 		   item->value ? "a later" : "left out: the", entry, entry);
 	restore_plan_warn(plan, item->last.key, text.p);
@@ -107,10 +108,11 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 {
 	size_t written = 0, unread = 0;
 
-	change_begin_script(out, plan->store,
-			    "Puts keys back. A key that exists is left alone, and prints FAILURE.\n"
-			    "# etcdctl cannot prompt for a password here: give "
-			    "--user=NAME:PASSWORD, or set ETCDCTL_USER.");
+	change_begin_script(
+	    out, plan->store,
+	    "Restores keys. If a key exists, it is left unchanged and FAILURE is printed.\n"
+	    "# etcdctl cannot prompt for a password here: give "
+	    "--user=NAME:PASSWORD, or set ETCDCTL_USER.");
 	for (size_t i = 0; i < plan->items.n; i++) {
 		written += put_transaction(out, plan, &plan->items.v[i]);
 		unread += plan->items.v[i].encrypted && !plan->items.v[i].identity;
@@ -119,7 +121,7 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 		buf_printf(
 		    &plan->warnings,
 		    "WARNING: encrypted values that were not checked for a deletionTimestamp or an "
-		    "owner: %zu; --encryption-provider-config=FILE allows that\n",
+		    "owner: %zu; to check them, give --encryption-provider-config=FILE\n",
 		    unread);
 	if (plan->warnings.n) /* whoever runs the script sees them after the last SUCCESS */
 		buf_printf(out, "\ncat >&2 <<'END'\n%sEND\n", plan->warnings.p);
@@ -148,7 +150,7 @@ static cJSON *read_whole_object(struct restore_plan *plan, const struct restore_
 	store_read(plan->store, item->value, &kv);
 	cJSON *object = object_decode(kv.value, 0, &note);
 	if (note.n) {
-		buf_puts(&note, "; left out, but undelete without -o restores its bytes");
+		buf_puts(&note, "; the object is left out, but undelete without -o can restore it");
 		restore_plan_warn(plan, kv.key, note.p);
 		cJSON_Delete(object);
 		object = NULL;
@@ -163,13 +165,13 @@ static void warn_of_manifest(struct restore_plan *plan, const struct restore_ite
 	if (item->terminating)
 		restore_plan_warn(plan, item->last.key, only_terminating);
 	if (tree_is(object, "kind", "CustomResourceDefinition"))
-		restore_plan_warn(
-		    plan, item->last.key,
-		    "kubectl needs it before its custom resources: apply the file twice");
+		restore_plan_warn(plan, item->last.key,
+				  "this CRD must exist before kubectl can create its custom "
+				  "resources: apply the file twice");
 	if (tree_is(object, "kind", "PersistentVolumeClaim") && tree_get(object, "spec.volumeName"))
 		restore_plan_warn(plan, item->last.key,
-				  "it gets a new UID, so a Released volume binds only after its "
-				  "spec.claimRef.uid is removed");
+				  "this claim gets a new UID, so a Released volume binds to it "
+				  "only after you remove the volume's spec.claimRef.uid");
 }
 
 size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)

@@ -110,7 +110,7 @@ static const struct reader *find_reader(const struct bytes *words, size_t n, siz
 		buf_clear(err);
 		buf_printf(err,
 			   "%s is not available: open files are read-only. In the simulator, `new "
-			   "--from=FILE` starts a cluster from one",
+			   "--from=FILE` starts a cluster from a copy of a file",
 			   simulated->name);
 		return NULL;
 	}
@@ -186,7 +186,7 @@ static bool read_format(struct query *q, const struct reader *r)
 	if (is_of_etcdctl(r) ? q->job.format != FORMAT_UNKNOWN
 			     : !w->set || q->job.format <= FORMAT_JSON)
 		return true;
-	return query_refuse(q, "unsupported output format: %s has -w simple and -w json",
+	return query_refuse(q, "unsupported output format: %s supports only -w simple and -w json",
 			    row_of(r)->name);
 }
 
@@ -194,8 +194,8 @@ static bool check_filters(struct query *q)
 {
 	for (size_t i = 0; i < q->job.npipes; i++) {
 		if (q->job.pipes[i].kind == PIPE_KUBECTL)
-			return query_refuse(q, "no cluster is connected: write a file with `> "
-					       "FILE`, and give that to kubectl");
+			return query_refuse(q, "no cluster is connected: save the output with `> "
+					       "FILE`, and give the file to kubectl");
 		if (pipe_decodes(&q->job.pipes[i]) && (i || !q->job.row->decodes))
 			return query_refuse(q, "auger decode must directly follow a get");
 	}

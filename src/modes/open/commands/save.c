@@ -29,10 +29,10 @@ static bool check_destination(struct query *q, const char *path)
 		const struct source *s = q->in->sources[i];
 		if ((s->is_data_directory && is_inside(path, s->path)) ||
 		    (s->wal_directory && is_inside(path, s->wal_directory)))
-			return query_refuse(
-			    q,
-			    "%s is among the files of %s: name a file outside the data directory",
-			    path, s->path);
+			return query_refuse(q,
+					    "%s would be among the files of %s: name a file "
+					    "outside the data directory",
+					    path, s->path);
 	}
 	return inspector_may_write(q->in, path, q->message);
 }
@@ -57,11 +57,11 @@ static void report_source(struct query *q)
 	for (size_t i = 0; i < in->n; i++)
 		if (is_ahead(in->sources[i], in->sources[newest]))
 			newest = i;
-	buf_printf(q->message, "the snapshot is of %s alone\n", q->source->path);
+	buf_printf(q->message, "the snapshot contains only the data of %s\n", q->source->path);
 	if (newest != in->shown)
 		buf_printf(
 		    q->message,
-		    "WARNING: %s is newer. To save that one: printf 'use %zu\\nsnapshot save "
+		    "WARNING: %s is newer. To save it instead: printf 'use %zu\\nsnapshot save "
 		    "NEWEST.db\\n' | etcdscope open ...\n",
 		    in->sources[newest]->path, newest + 1);
 }
@@ -73,9 +73,8 @@ static void report_saved(struct query *q, const char *path, int64_t revision)
 	if (inspector_revision(q->in) < q->index->revision)
 		buf_printf(q->message,
 			   "WARNING: the snapshot is at the newest revision, %" PRId64
-			   ", not at the chosen "
-			   "revision %" PRId64 "; `diff end %" PRId64
-			   " --script` rolls a cluster back\n",
+			   ", not at the selected revision %" PRId64 "; `diff end %" PRId64
+			   " --script` prints a script that rolls a cluster back\n",
 			   revision, inspector_revision(q->in), inspector_revision(q->in));
 	buf_printf(q->json ? q->message : q->out, "Snapshot saved at %s\n", path);
 }

@@ -282,7 +282,7 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 	if (u->expiring || u->unsearched)
 		return "no key is left to restore";
 	if (u->target.data != u->store.data)
-		return "the later file lacks no such key";
+		return "none of the selected keys is missing from the later file";
 	if (u->rev)
 		return "the file has no such key at that revision: `deleted` lists what can be "
 		       "restored";
@@ -344,7 +344,7 @@ static const struct flag_row flags[] = {
      .help = "restore every key as it was at this revision or time"},
     {.name = "missing-in",
      .type = FLAG_STRING,
-     .help = "restore the keys that this other open file lacks"},
+     .help = "restore the keys that are missing from this open file"},
     {.name = "output",
      .shorthand = 'o',
      .type = FLAG_STRING,

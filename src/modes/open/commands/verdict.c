@@ -60,7 +60,7 @@ static const char *will_start(const struct source *s)
 	if (is_incomplete(s))
 		return "unknown: files are missing or unreadable";
 	if (needs_rescue(s))
-		return "not safely: etcd may refuse it, or serve wrong data";
+		return "not safely: etcd may reject it, or serve wrong data";
 	if (!source_has_log(s))
 		return "after a restore";
 	if (!s->is_data_directory)
@@ -77,7 +77,7 @@ static const char *will_restore(const struct source *s)
 	if (s->backend.digest == DIGEST_WRONG)
 		return "no: etcdutl rejects its SHA-256";
 	if (needs_rescue(s))
-		return "not safely: etcdutl may refuse it, or copy the corruption";
+		return "not safely: etcdutl may reject it, or copy the corruption";
 	if (s->backend.digest)
 		return s->is_packed ? "yes, after unpacking" : "yes";
 	return s->is_packed
@@ -91,7 +91,7 @@ static void put_next_steps(struct buf *out, const struct source *s)
 		return;
 	if (is_incomplete(s))
 		buf_puts(out, "Check file permissions, mounts and --wal-dir, then verify again.\n"
-			      "Only if files are really lost:\n");
+			      "Only if files are really lost, follow these steps:\n");
 	if (source_has_log(s) || s->is_data_directory)
 		buf_puts(out, "1. Stop this member and keep a copy of its data directory.\n"
 			      "2. If the other members are a healthy majority: `etcdctl member\n"

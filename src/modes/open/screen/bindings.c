@@ -7,23 +7,23 @@ static const struct binding bindings[] = {
      .where = ON_SCREEN,
      .command = "backward",
      .label = "←",
-     .help = "previous revision or log entry",
+     .help = "go to the previous revision or log entry",
      .heading = "MOVING IN TIME"},
     {.key = {K_RIGHT},
      .where = ON_SCREEN,
      .command = "forward",
      .label = "→",
-     .help = "next revision or log entry"},
+     .help = "go to the next revision or log entry"},
     {.key = {K_BACKSPACE},
      .where = ON_SCREEN,
      .command = "backward page",
      .label = "BACKSPACE",
-     .help = "as ←; in a text, go to the previous page"},
+     .help = "same as ←; in text, scroll up a page"},
     {.key = {' '},
      .where = ON_SCREEN,
      .command = "forward page",
      .label = "SPACE",
-     .help = "as →; in a text, go to the next page"},
+     .help = "same as →; in text, scroll down a page"},
     {.key = {'<'},
      .where = ON_SCREEN,
      .command = "backward leap",
@@ -38,39 +38,39 @@ static const struct binding bindings[] = {
      .where = ON_SCREEN,
      .command = "backward end",
      .label = "HOME",
-     .help = "oldest revision, or top of a text"},
+     .help = "go to the oldest revision, or to the top"},
     {.key = {K_END},
      .where = ON_SCREEN,
      .command = "forward end",
      .label = "END",
-     .help = "newest revision, or end of a text"},
+     .help = "go to the newest revision, or to the end"},
     {.key = {'['},
      .where = ON_SCREEN,
      .command = "backward change",
      .label = "[",
-     .help = "previous key change (┼ ×) or Raft term"},
+     .help = "go to the previous change (┼ ×) or term"},
     {.key = {']'},
      .where = ON_SCREEN,
      .command = "forward change",
      .label = "]",
-     .help = "next key change or Raft term"},
+     .help = "go to the key's next change, or next term"},
     {.key = {'='},
      .where = ON_SCREEN,
      .command = "divergence",
      .label = "=",
-     .help = "first entry in which the logs differ"},
+     .help = "go to the entry where the logs diverge"},
     {.key = {K_TAB},
      .where = ON_SCREEN,
      .command = "tab next",
      .label = "TAB",
-     .help = "next tab (1 to 7 select one)",
+     .help = "go to the next tab (1 to 7 select a tab)",
      .heading = "INSPECTING"},
     {.key = {K_BACK_TAB}, .where = ON_SCREEN, .command = "tab previous"},
     {.key = {K_UP},
      .where = ON_SCREEN,
      .command = "scroll up",
      .label = "↑ ↓",
-     .help = "select, or scroll"},
+     .help = "select a line, or scroll"},
     {.key = {K_DOWN}, .where = ON_SCREEN, .command = "scroll down"},
     {.key = {K_PAGE_UP},
      .where = ON_SCREEN,
@@ -102,7 +102,7 @@ static const struct binding bindings[] = {
      .where = ON_SCREEN,
      .command = "details write",
      .label = "W",
-     .help = "write that script to a file"},
+     .help = "write the undelete script to a file"},
     {.key = {'M'},
      .where = ON_SCREEN,
      .command = "next-store",
@@ -112,7 +112,7 @@ static const struct binding bindings[] = {
      .where = ON_SCREEN,
      .command = "stage",
      .label = "ESC",
-     .help = "close a page or filter"},
+     .help = "close a page, or clear the filter"},
     {.key = {'q', K_F10},
      .where = ON_SCREEN,
      .command = "close",
@@ -138,8 +138,7 @@ void browser_put_key_help(struct buf *out)
 {
 	enum { LABEL_WIDTH = 9, HELP_WIDTH = 42 };
 
-	buf_puts(out,
-		 ": or a letter begins a command, and `help` lists them. / filters the keys.\n");
+	buf_puts(out, "Press : to type a command (`help` lists them), or / to filter the keys.\n");
 	for (const struct binding *b = bindings; b < bindings + BINDINGS; b++) {
 		if (b->heading)
 			buf_printf(out, "%s\n", b->heading);
@@ -149,6 +148,7 @@ void browser_put_key_help(struct buf *out)
 		put_column(out, b->help, HELP_WIDTH);
 		buf_printf(out, "  :%s\n", b->command);
 	}
-	buf_puts(out, "TIMES\n  They come from Kubernetes' Lease objects: ~ is an estimate between "
-		      "two\n  renewals, < is before the first and > after the last.\n");
+	buf_puts(out,
+		 "TIMES\n  Times come from the renewals of Kubernetes' Lease objects. ~ marks an\n "
+		 " estimate, < a revision before the first renewal, and > one after the last.\n");
 }

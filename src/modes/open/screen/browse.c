@@ -91,8 +91,10 @@ static void run_into(struct browser *b, struct page *p, struct bytes line)
 		  INSPECT_QUIT;
 	page_set(p, c.text.n ? line : BYTES(""), buf_bytes(&c.text));
 	if (c.cut)
-		buf_printf(&b->notice, "A page holds %d MiB; `etcdscope --plain open` prints all.",
-			   PAGE_MAX_MIB);
+		buf_printf(
+		    &b->notice,
+		    "The output is cut off at %d MiB; `etcdscope --plain open` prints all of it.",
+		    PAGE_MAX_MIB);
 	add_news(b);
 	buf_free(&c.text);
 }

@@ -67,7 +67,7 @@ static void draw_change(const struct browser *b, struct canvas *c, int64_t rev)
 
 	if (!n) {
 		canvas_puts(c, 1, ROW_CHANGE, STYLE_HINT,
-			    rev > 1 ? "The file has no row of this revision."
+			    rev > 1 ? "The file has no change at this revision."
 				    : "The store is empty.");
 		return;
 	}
@@ -130,7 +130,7 @@ static void draw_entries(struct browser *b, struct canvas *c)
 		buf_puts(&text, "   THE LOGS AGREE");
 	canvas_text(c, 1, ROW_PLACE, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
 	canvas_puts(c, 1, ROW_CHANGE, STYLE_HINT,
-		    "[term] committed   (term) not known to be   ×term replaced   ! logs differ");
+		    "[term] committed   (term) maybe uncommitted   ×term replaced   ! logs differ");
 	buf_free(&text);
 }
 
@@ -216,7 +216,8 @@ static int draw_notice(const struct browser *b, struct canvas *c, int below)
 		canvas_text(c, 1, below - n + i, completes ? STYLE_HINT : STYLE_CHANGED, 0,
 			    p.lines.v[i]);
 	if (p.lines.n > LINES && !completes)
-		canvas_puts_right(c, c->columns, below - 1, STYLE_HINT, " … 5 FILE has all notes ");
+		canvas_puts_right(c, c->columns, below - 1, STYLE_HINT,
+				  " … tab 5 lists all notes ");
 	page_free(&p);
 	return below - n;
 }

@@ -228,8 +228,8 @@ static void draw_value(struct browser *b, struct canvas *c, struct rect r,
 void browser_draw_store(struct browser *b, struct canvas *c, struct rect r)
 {
 	static const char *const empty[LISTS] = {
-	    "No key exists at this revision.", "The file holds no change.",
-	    "The database holds no deletion. `deleted` also searches the WAL."};
+	    "No key exists at this revision.", "The file holds no changes.",
+	    "The database holds no deletions. `deleted` also searches the WAL."};
 	size_t chosen = list_chosen(b);
 	/* A prefix has no value to show; a notice takes its rows from the value. */
 	int lines = list_prefix(b, chosen) ? r.h : (c->rows - r.y) / 2;
@@ -238,7 +238,7 @@ void browser_draw_store(struct browser *b, struct canvas *c, struct rect r)
 	draw_titles(b, c, r.y);
 	if (chosen == NO_PLACE) {
 		canvas_puts(c, 1, r.y + 1, STYLE_NORMAL,
-			    b->filter.n ? "No key contains this text. ESC shows all."
+			    b->filter.n ? "No key contains this text. ESC clears the filter."
 					: empty[b->tab]);
 		return;
 	}

@@ -89,7 +89,7 @@ static void go_to_parting(struct browser *b, int unused)
 {
 	(void)unused;
 	if (!b->parting.index) {
-		say(b, "No logs differ here.");
+		say(b, "The logs do not differ.");
 		return;
 	}
 	b->in->entry = b->parting.index;
@@ -387,8 +387,9 @@ bool browser_key(struct browser *b, uint32_t key)
 	else if (key == K_WHEEL_UP || key == K_WHEEL_DOWN)
 		scroll(b, key == K_WHEEL_UP ? -LINES_A_NOTCH : LINES_A_NOTCH);
 	else
-		say(b, key == K_DRAG ? "Hold SHIFT to select text."
-				     : "This key does nothing here. ? shows the keys, q quits.");
+		say(b, key == K_DRAG
+			   ? "Hold SHIFT to select text."
+			   : "This key does nothing here. ? lists the key bindings, q quits.");
 	return true;
 }
 
