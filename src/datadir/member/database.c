@@ -145,6 +145,8 @@ bool database_replay(struct source *s, uint64_t last, struct buf *why)
 		heap_free(h);
 		return false;
 	}
+	if (!s->replayed.n)
+		s->replayed_after = source_applied(s);
 	database_apply_log(&image, s, last, s->lost, h);
 	snapshot_write(&file, &image, image.membership.version);
 	heap_free(h);

@@ -80,6 +80,26 @@ uint32_t entry_cluster_version(uint64_t type, struct bytes payload)
 		   : 0;
 }
 
+static bool is_outside_store(struct bytes payload)
+{
+	enum { V2 = 2 }; /* a wrapped request of API v2, or the method of a bare one */
+
+	return pb_find(payload, V2).number || pb_find(payload, CLUSTER_VERSION_SET).number ||
+	       pb_find(payload, MEMBER_ATTRIBUTES_SET).number ||
+	       pb_find(payload, DOWNGRADE_INFO_SET).number;
+}
+
+bool entry_is_undecodable(uint64_t type, struct bytes payload, struct heap *h)
+{
+	struct entry_header header;
+	struct buf ignored = {0};
+	struct request r;
+	bool rejected = !type && payload.n && !request_decode(payload, &r, &header, h, &ignored);
+
+	buf_free(&ignored);
+	return rejected && !is_outside_store(payload);
+}
+
 void word_put_readable(struct buf *out, struct bytes word)
 {
 	bool has_letters = false, is_plain = true;
@@ -304,7 +324,7 @@ static void put_v3(struct writer *w, struct bytes payload, struct heap *h)
 			put_word(w->out, header.user);
 		}
 	} else if (!put_cluster_request(w->out, payload)) {
-		buf_printf(w->out, "(%zu bytes: %s)", payload.n, buf_str(&why));
+		buf_printf(w->out, "(cannot decode %zu bytes: %s)", payload.n, buf_str(&why));
 	}
 	buf_free(&why);
 }

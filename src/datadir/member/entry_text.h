@@ -18,5 +18,8 @@ void value_put_short(struct buf *out, struct bytes value);
 bool entry_names_member(uint64_t type, struct bytes payload, struct member_info *m, struct heap *h);
 /* The cluster version that an entry sets, as 10 * major + minor; 0: it sets none. */
 uint32_t entry_cluster_version(uint64_t type, struct bytes payload);
+/* Does the entry hold a request that may change the store, but that request_decode rejects?  Empty
+ * entries, requests of API v2 and what members tell each other do not.  The heap is scratch space. */
+bool entry_is_undecodable(uint64_t type, struct bytes payload, struct heap *h);
 
 #endif

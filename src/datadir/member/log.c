@@ -113,6 +113,14 @@ static void lose_from(struct disk_log *l, uint64_t index, enum entry_fate fate)
 	}
 }
 
+static bool is_undecodable(struct disk_log *l, struct log_fields f)
+{
+	if (!l->scratch)
+		l->scratch = heap_new();
+	heap_clear(l->scratch);
+	return entry_is_undecodable(f.number[0], f.payload, l->scratch);
+}
+
 static void take_entry(struct disk_log *l, struct log_fields f)
 {
 	struct member_info member;
@@ -126,6 +134,7 @@ static void take_entry(struct disk_log *l, struct log_fields f)
 					      .index = f.number[2],
 					      .record = (uint32_t)l->records.n,
 					      .changes_members = names_member || f.number[0] == 1,
+					      .undecodable = is_undecodable(l, f),
 					      .crc = crc32c(0, f.payload.p, f.payload.n)});
 	if (names_member)
 		vec_push(&l->named, member);
@@ -370,4 +379,6 @@ void disk_log_free(struct disk_log *l)
 	vec_free(&l->votes);
 	vec_free(&l->named);
 	buf_free(&l->data);
+	if (l->scratch)
+		heap_free(l->scratch);
 }

@@ -51,6 +51,7 @@ struct log_entry {
 	uint32_t crc; /* of its payload alone, so that members can be compared */
 	enum entry_fate fate;
 	bool changes_members; /* a configuration change, or a member's name */
+	bool undecodable;     /* see entry_is_undecodable */
 };
 typedef VEC(struct log_entry) log_entries;
 
@@ -75,8 +76,9 @@ struct disk_log {
 
 	size_t reading; /* the segment; segments.n: all are read */
 	struct record_reader reader;
-	uint64_t searched; /* bytes that were tried in the search for a record behind damage */
-	struct buf data;   /* of the record that disk_log_fields has read last */
+	uint64_t searched;    /* bytes that were tried in the search for a record behind damage */
+	struct buf data;      /* of the record that disk_log_fields has read last */
+	struct heap *scratch; /* for decoding an entry; NULL: none was read yet */
 };
 
 /* Does a file begin as a segment does? */

@@ -109,7 +109,8 @@ uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last)
 	for (size_t i = log_entries_from(kept, after + 1); i < kept->n && kept->v[i].index <= last;
 	     i++) {
 		heap_clear(h);
-		n += disk_log_request(&s->log, &kept->v[i], &r, &header, h);
+		n += kept->v[i].undecodable ||
+		     disk_log_request(&s->log, &kept->v[i], &r, &header, h);
 	}
 	heap_free(h);
 	return n;

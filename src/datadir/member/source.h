@@ -34,9 +34,10 @@ struct source {
 	struct lost_buckets lost; /* likewise, as backend.lost */
 	bool lacks_access;	  /* a file or directory could not be read */
 	bool verified;
-	bool replay_is_chosen; /* the user has named the last entry to apply */
-	struct buf replayed;   /* the database, if it was made from the log (database.h) */
-	bool ready;	       /* source_step has done all */
+	bool replay_is_chosen;	 /* the user has named the last entry to apply */
+	struct buf replayed;	 /* the database, if it was made from the log (database.h) */
+	uint64_t replayed_after; /* with `replayed`: the last entry that the file had applied */
+	bool ready;		 /* source_step has done all */
 };
 
 /* An empty one; what it reads lives in the heap, which it shares.  NULL: in a heap of its own. */
@@ -81,7 +82,7 @@ uint64_t source_applied(const struct source *s);
 /* The last index that is surely committed.  The log's own record of it lags behind. */
 uint64_t source_commit(const struct source *s);
 
-/* The number of requests in the entries after `after`, up to `last`. */
+/* The number of requests in the entries after `after`, up to `last`; undecodable ones count. */
 uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last);
 /* The snapshot from which etcd would start: the newest committed one that the WAL records.  NULL: none. */
 const struct snap_file *source_start_snapshot(struct source *s);

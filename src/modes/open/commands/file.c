@@ -193,6 +193,7 @@ static void put_verified(struct query *q, size_t i)
 	struct membership cluster = membership_recover(s);
 
 	verify_source(s);
+	query_use_entries(q, i, 0, disk_log_last(&s->log));
 	membership_note_differences(s, &cluster);
 	note_if_unusable(s);
 	if (q->json) {

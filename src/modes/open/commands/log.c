@@ -61,6 +61,8 @@ static void run_log(struct query *q)
 	if ((q->p.args.n > 0 && !query_number(q, q->p.args.v[0], &from)) ||
 	    (q->p.args.n > 1 && !query_number(q, q->p.args.v[1], &to)))
 		return;
+	for (size_t i = 0; key.set && i < q->in->n; i++)
+		query_use_entries(q, i, from ? (uint64_t)from - 1 : 0, (uint64_t)to);
 	begin_log(q, widths);
 	for (uint64_t i = entries_next(q->in, (uint64_t)from);
 	     i && i <= (uint64_t)to && query_goes_on(q); i = entries_next(q->in, i + 1)) {
@@ -162,6 +164,7 @@ static void run_replay(struct query *q)
 		query_refuse(q, ": nothing was replayed");
 		return;
 	}
+	query_use_replayed(q, q->in->shown);
 	q->source->replay_is_chosen = q->p.args.n > 0;
 	q->in->revision = 0;
 	buf_printf(q->out,

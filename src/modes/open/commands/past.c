@@ -22,7 +22,7 @@ static struct history_call call_on(struct query *q, const struct store *store)
 
 static void run_history(struct query *q)
 {
-	struct store store = inspector_store_with_wal(q->in, q->in->shown);
+	struct store store = query_store_with_wal(q, q->in->shown);
 	struct history_call call = call_on(q, &store);
 
 	if (!history_list_changes(&call))
@@ -31,7 +31,7 @@ static void run_history(struct query *q)
 
 static void run_deleted(struct query *q)
 {
-	struct store store = inspector_store_with_wal(q->in, q->in->shown);
+	struct store store = query_store_with_wal(q, q->in->shown);
 	struct history_call call = call_on(q, &store);
 	struct flag_value since = query_flag(q, "since");
 	int64_t from = 0;

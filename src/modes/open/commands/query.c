@@ -3,6 +3,7 @@
 #include "shell/interpreter/pipes.h"
 #include "datadir/member/database.h"
 #include "base/go/number.h"
+#include "datadir/recovery/membership.h"
 #include "datadir/recovery/verify.h"
 
 enum { PIECE = 64 << 10 };
@@ -118,6 +119,10 @@ bool query_prepare(struct query *q, enum needs needs)
 		source_finish(q->source);
 	while ((needs == NEEDS_LOG || needs == NEEDS_ALL) && inspector_step(q->in))
 		;
+	if (needs == NEEDS_DATABASE || needs == NEEDS_INDEX)
+		query_use_replayed(q, q->in->shown);
+	for (size_t i = 0; needs == NEEDS_ALL && i < q->in->n; i++)
+		query_use_replayed(q, i);
 	q->store = inspector_store(q->in, q->in->shown);
 	return true;
 }
@@ -125,7 +130,18 @@ bool query_prepare(struct query *q, enum needs needs)
 bool query_read_store(struct query *q, size_t source)
 {
 	source_finish(q->in->sources[source]);
-	return need_store(q, q->in->sources[source]);
+	if (!need_store(q, q->in->sources[source]))
+		return false;
+	query_use_replayed(q, source);
+	return true;
+}
+
+struct store query_store_with_wal(struct query *q, size_t source)
+{
+	struct store store = inspector_store_with_wal(q->in, source);
+
+	query_use_entries(q, source, 0, membership_commit(q->in->sources[source]));
+	return store;
 }
 
 /* ---- arguments ---- */

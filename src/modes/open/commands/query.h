@@ -10,6 +10,11 @@
 #include "shell/output/report.h"
 #include "commands/history/selection.h"
 
+/* The entries after `after`, up to `last`; with last 0, none. */
+struct entry_span {
+	uint64_t after, last;
+};
+
 struct query {
 	struct inspector *in;
 	struct source *source; /* that is shown */
@@ -24,8 +29,9 @@ struct query {
 	struct heap *heap; /* lasts for the command, which may clear it */
 	struct buf *out, *message;
 	struct inspector_output output;
-	size_t filtered;  /* bytes of out that the first filter has passed */
-	uint64_t counted; /* lines that `wc -l` has taken out of it */
+	size_t filtered;		     /* bytes of out that the first filter has passed */
+	uint64_t counted;		     /* lines that `wc -l` has taken out of it */
+	struct entry_span used[SOURCES_MAX]; /* see query_use_entries */
 	bool stopped;
 	enum inspect_result result;
 };
@@ -68,6 +74,16 @@ void query_flush(struct query *q);
 bool query_prepare(struct query *q, enum needs needs);
 /* The same as NEEDS_INDEX, for any source. */
 bool query_read_store(struct query *q, size_t source);
+/* inspector_store_with_wal; it also records the use of the WAL's entries. */
+struct store query_store_with_wal(struct query *q, size_t source);
+
+/* Records that the result depends on the requests of a source's entries after `after`, up to `last`. */
+void query_use_entries(struct query *q, size_t source, uint64_t after, uint64_t last);
+/* The same for the entries from which the source's store was replayed, if it was. */
+void query_use_replayed(struct query *q, size_t source);
+/* Appends a warning for each source that has undecodable entries among the used ones, and forgets
+ * the uses.  Every command ends with it. */
+void query_warn_of_undecodable(struct query *q, struct buf *out);
 
 /* A flag of the command, by name; it is not set if the command has no such flag. */
 struct flag_value query_flag(const struct query *q, const char *name);

@@ -292,6 +292,7 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 		q.result = INSPECT_REFUSED;
 	else if (line.words.n)
 		run_words(&q, &line);
+	query_warn_of_undecodable(&q, message);
 	query_flush(&q);
 	parsed_free(&q.p);
 	words_free(&line);

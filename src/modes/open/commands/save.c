@@ -66,8 +66,19 @@ static void report_source(struct query *q)
 		    in->sources[newest]->path, newest + 1);
 }
 
+/* The rescue of a corrupt source may also use the entries that its database has applied. */
+static void use_rescued_entries(struct query *q)
+{
+	const struct source *s = q->source;
+	bool is_corrupt = s->lost_rows || s->notes.damage > s->log.torn;
+
+	query_use_entries(q, q->in->shown, is_corrupt ? 0 : source_applied(s),
+			  disk_log_last(&s->log));
+}
+
 static void report_saved(struct query *q, const char *path, int64_t revision)
 {
+	use_rescued_entries(q);
 	if (q->in->n > 1)
 		report_source(q);
 	if (inspector_revision(q->in) < q->index->revision)

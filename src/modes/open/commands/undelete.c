@@ -72,8 +72,8 @@ static bool read_options(struct query *q, struct undelete *u)
 		    "invalid --missing-in: expected the second path of `etcdscope open OLD NEW`");
 	if (!read_destination(q, u) || !query_read_store(q, target))
 		return false;
-	u->store = inspector_store_with_wal(q->in, q->in->shown);
-	u->target = inspector_store_with_wal(q->in, target);
+	u->store = query_store_with_wal(q, q->in->shown);
+	u->target = query_store_with_wal(q, target);
 	if (!selection_check(&u->selection, &u->store, &u->target, q->message))
 		return false;
 	file_store_check_digest(&u->store);
@@ -318,6 +318,7 @@ static void run_undelete(struct query *q)
 	select_keys(q, &u);
 	if (!u.rev)
 		file_store_warn_of_untraced(&u.store, u.selection.range, u.since, &u.plan.warnings);
+	query_warn_of_undecodable(q, &u.plan.warnings); /* the script repeats these warnings */
 	u.written = (u.as_yaml ? restore_put_manifests : restore_put_script)(&text, &u.plan);
 	for (size_t i = 0; i < u.plan.items.n; i++)
 		u.lost += !u.plan.items.v[i].value;
