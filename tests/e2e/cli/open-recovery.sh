@@ -19,6 +19,7 @@ is_damaged() # path, reason
 	is "verify $1" $status 1
 	has "$work/out" "$2"
 	has "$work/out" 'snapshot save NEW.db'
+	has "$work/out" 'kubelet or systemd restarts'
 }
 
 for archive in $files/*.tar.gz; do
@@ -46,6 +47,13 @@ try open "$work/no-hash.db" verify
 has "$work/out" 'only with --skip-hash-check'
 head -c 40960 $files/monday.db >"$work/cut.db"
 is_damaged "$work/cut.db" 'cut off at 40960 of 65536 bytes'
+
+# compare advises the replacement once, and only for members of one cluster.
+cp -R "$work/undecodable" "$work/diverged"
+python3 -c 'import sys; sys.stdout.buffer.write(sys.stdin.buffer.read().replace(b"gone", b"done"))' \
+	<"$work/undecodable/member/snap/db" >"$work/diverged/member/snap/db"
+is 'advice for a diverged member' "$(ask "$work/undecodable" "$work/undecodable" "$work/diverged" compare | grep -c 'kubelet or systemd restarts')" 1
+is 'advice for databases' "$(ask "$work/undecodable/member/snap/db" "$work/diverged/member/snap/db" compare | grep -c 'member remove')" 0
 
 # Release 4b10b4f recorded this note in other words.
 printf 'new --from=%s\n| page 4 is broken: it bears the number of another page\n' "$work/zero-page" >"$work/old.scope"

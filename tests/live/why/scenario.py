@@ -56,6 +56,8 @@ def check_diagnosis(steps, scenario):
     bed = steps.bed
     if "verify" in scenario:
         steps.advice = bed.run("etcdscope open %s verify" % scenario["verify"])[1]
+    elif "compare" in scenario:
+        steps.advice = bed.run("etcdscope open %s compare" % scenario["compare"])[1]
     elif "finding" in scenario:
         title, steps.advice = first_finding(ask_why(bed, steps.evidence))
         require(re.search(scenario["finding"], title), "the first finding is: " + title)

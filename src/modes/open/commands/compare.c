@@ -3,6 +3,7 @@
 #include "commands/history/change.h"
 #include "modes/open/commands/entry.h"
 #include "modes/open/commands/query.h"
+#include "modes/open/commands/verdict.h"
 #include "commands/history/history.h"
 
 static const char *const parting_names[] = {[PARTING_NONE] = "equal",
@@ -226,46 +227,51 @@ static void put_store_parting(struct query *q, const size_t pair[2], const struc
 	}
 }
 
-static void put_next_steps(struct query *q, const size_t pair[2])
+/* Leaves the object open. */
+static void report_store_parting(struct query *q, const size_t pair[2],
+				 const struct store_parting *p)
 {
-	const struct source *a = q->in->sources[pair[0]], *b = q->in->sources[pair[1]];
-
-	buf_printf(q->out, "`diff %s %s` lists the keys that differ; `verify` checks the files.\n",
-		   a->path, b->path);
-	if (a->log.cluster && a->log.cluster == b->log.cluster)
-		buf_puts(q->out, "If a healthy majority agrees, replace the other member: stop it, "
-				 "keep a copy of\n"
-				 "its data directory, `etcdctl member remove`, `member add`, and "
-				 "start it with a\n"
-				 "new directory.\n");
+	report_open(q->out, NULL, '{');
+	report_text(q->out, "a", q->in->sources[pair[0]]->path);
+	report_text(q->out, "b", q->in->sources[pair[1]]->path);
+	report_text(q->out, "result", parting_names[p->kind]);
+	report_int(q->out, "from", p->from);
+	report_int(q->out, "revision", p->revision);
+	report_row(q, "row_of_a", pair[0], p->rows[0]);
+	report_row(q, "row_of_b", pair[1], p->rows[1]);
 }
 
-static void compare_stores(struct query *q, const size_t pair[2])
+static void put_next_steps(struct buf *out)
+{
+	buf_puts(
+	    out,
+	    "\nIf a majority of the members agree, replace the member that differs from them:\n");
+	verdict_put_replacement(out);
+	buf_puts(out, "3. If etcd has raised a CORRUPT alarm, it rejects writes until you run\n"
+		      "   `etcdctl --endpoints=A alarm disarm`.\n");
+}
+
+/* Returns whether they are members of one cluster whose stores conflict. */
+static bool compare_stores(struct query *q, const size_t pair[2])
 {
 	struct source *a = q->in->sources[pair[0]], *b = q->in->sources[pair[1]];
 
 	if (!a->has_store || !b->has_store)
-		return;
+		return false;
 	struct store_parting p = stores_part(&a->index, &b->index);
-	if (!q->json) {
+	if (q->json)
+		report_store_parting(q, pair, &p);
+	else
 		put_store_parting(q, pair, &p);
-		if (p.kind == PARTING_APART)
-			put_key_differences(q, pair);
-		if (p.kind == PARTING_CONFLICT)
-			put_next_steps(q, pair);
-		return;
-	}
-	report_open(q->out, NULL, '{');
-	report_text(q->out, "a", a->path);
-	report_text(q->out, "b", b->path);
-	report_text(q->out, "result", parting_names[p.kind]);
-	report_int(q->out, "from", p.from);
-	report_int(q->out, "revision", p.revision);
-	report_row(q, "row_of_a", pair[0], p.rows[0]);
-	report_row(q, "row_of_b", pair[1], p.rows[1]);
 	if (p.kind == PARTING_APART)
 		put_key_differences(q, pair);
-	buf_putc(q->out, '}');
+	if (q->json)
+		buf_putc(q->out, '}');
+	else if (p.kind == PARTING_CONFLICT)
+		buf_printf(q->out,
+			   "`diff %s %s` lists the keys that differ; `verify` checks the files.\n",
+			   a->path, b->path);
+	return p.kind == PARTING_CONFLICT && a->log.cluster && a->log.cluster == b->log.cluster;
 }
 
 static void report_members(struct query *q)
@@ -285,7 +291,7 @@ static void report_members(struct query *q)
 
 static void run_compare(struct query *q)
 {
-	bool one_cluster;
+	bool one_cluster, diverged = false;
 	size_t logs = count_logs(q->in, &one_cluster);
 
 	(q->json ? report_members : put_members)(q);
@@ -296,7 +302,9 @@ static void run_compare(struct query *q)
 	buf_puts(q->out, q->json ? ",\"stores\":[" : q->in->n > 1 ? "\n" : "");
 	for (size_t a = 0; a < q->in->n; a++)
 		for (size_t b = a + 1; b < q->in->n; b++)
-			compare_stores(q, (const size_t[]){a, b});
+			diverged |= compare_stores(q, (const size_t[]){a, b});
+	if (diverged && !q->json)
+		put_next_steps(q->out);
 	if (q->json)
 		buf_puts(q->out, "]}\n");
 	else if (logs)

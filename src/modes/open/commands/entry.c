@@ -200,8 +200,7 @@ static const char *conflict_meaning(const struct inspector *in, uint64_t index)
 
 	if (committed > 1)
 		return "Different entries are committed at that index: the members did not run as "
-		       "one "
-		       "cluster.";
+		       "one cluster.";
 	return committed ? "One entry is committed; a leader would overwrite the other."
 			 : "No entry at that index is known to be committed; the next leader's "
 			   "entry will replace the others.";

@@ -85,28 +85,53 @@ static const char *will_restore(const struct source *s)
 		   : "only with --skip-hash-check, or after `snapshot save NEW.db`";
 }
 
+static const char restart_warning[] =
+    "   kubelet or systemd restarts a member that is only killed. With\n"
+    "   kubeadm, move etcd.yaml out of /etc/kubernetes/manifests. With\n"
+    "   systemd, stop the unit.\n";
+
+/* With its old --initial-cluster-state the member would take its removed ID again, and exit. */
+void verdict_put_replacement(struct buf *out)
+{
+	buf_puts(out, "1. Stop the faulty member, and keep a copy of its data directory.\n");
+	buf_puts(out, restart_warning);
+	buf_puts(out, "2. If the other members are a healthy majority, remove the faulty\n"
+		      "   member and add it again. A is the URL of a healthy member:\n"
+		      "     `etcdctl --endpoints=A member list` shows the ID\n"
+		      "     `etcdctl --endpoints=A member remove ID`\n"
+		      "     `etcdctl --endpoints=A member add NAME --peer-urls=PEER_URL`\n"
+		      "   If a command fails with \"unhealthy cluster\", retry after 5 s.\n"
+		      "   Start the member with the values that `member add` prints in\n"
+		      "   place of the old ones, and with a new, empty data directory.\n"
+		      "   If it has a --wal-dir, that directory must be empty too.\n");
+}
+
 static void put_next_steps(struct buf *out, const struct source *s)
 {
+	bool is_member = source_has_log(s) || s->is_data_directory;
+
 	if (!needs_rescue(s))
 		return;
 	if (is_incomplete(s))
 		buf_puts(out, "Check file permissions, mounts and --wal-dir, then verify again.\n"
 			      "Only if files are really lost, follow these steps:\n");
-	if (source_has_log(s) || s->is_data_directory)
-		buf_puts(out, "1. Stop this member and keep a copy of its data directory.\n"
-			      "2. If the other members are a healthy majority: `etcdctl member\n"
-			      "   remove`, `member add`, and start it with a new directory.\n");
+	if (is_member)
+		verdict_put_replacement(out);
 	else
 		buf_puts(out,
 			 "1. Keep this file.\n"
 			 "2. Prefer a healthy member's snapshot, or a backup that verifies.\n");
-	buf_puts(out, "3. Otherwise `snapshot save NEW.db` rescues what can be read. Give it\n"
-		      "   to `etcdutl snapshot restore` (3.4: etcdctl) with a new --data-dir\n"
-		      "   and the member's --name, --initial-cluster=NAME=PEER_URL and\n"
+	buf_puts(out, "3. Otherwise `snapshot save NEW.db` rescues what can be read. Give\n"
+		      "   NEW.db to `etcdutl snapshot restore` (3.4: etcdctl) with a new\n"
+		      "   --data-dir and the member's --name,\n"
+		      "   --initial-cluster=NAME=PEER_URL and\n"
 		      "   --initial-advertise-peer-urls. For Kubernetes add\n"
 		      "   --bump-revision=1000000000 --mark-compacted (since 3.4.28 and\n"
 		      "   3.5.10). Make etcd's user the owner of the new directory.\n"
-		      "   That makes a new cluster: stop all old members before starting it.\n");
+		      "   The restore creates a new cluster. Before you start it, stop all\n"
+		      "   old members");
+	buf_puts(out, is_member ? " as in step 1.\n" : ".\n");
+	buf_puts(out, is_member ? "" : restart_warning);
 }
 
 static void put_section(struct buf *out, const char *name, const char *text, bool json)
