@@ -98,7 +98,7 @@ def rescuing_lost_buckets():
     for marker in b"LEASE", b"u" * 100:
         zero_pages("buckets/member/snap/db", marker)
     warnings = notes("buckets", "snapshot", "save", "locked-out.db")
-    assert b"applied unchecked" in warnings and b"granted again" in warnings and b"locked out" in warnings, warnings
+    assert b"applied without a permission check" in warnings and b"granted again" in warnings and b"locked out" in warnings, warnings
     assert b"no user has the root role" in ours("locked-out.db", "verify")
     m = Etcd("new-cluster").start().ready()
     run("sh", "-s", "--", "--endpoints", m.url, text=ours("locked-out.db", "undelete '' --prefix --rev=end"))
