@@ -372,6 +372,17 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
+/* A step after the end of a request, such as the followers' apply, is at none of its stations. */
+static void leave_finished_path(struct strip *s, struct player *p)
+{
+	const struct path *path = &player_recent(p)->path;
+	uint64_t step_start = player_mark(p).events;
+
+	if (!path->open && path->event <= step_start && player_world(p)->events > step_start &&
+	    s->current >= 0 && s->stations[s->current].state == STATION_CURRENT)
+		s->stations[s->current].state = STATION_PASSED;
+}
+
 void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		   const struct call *call, enum subject subject)
 {
@@ -394,6 +405,8 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		strip_of_newest_path(s, p);
 	else
 		begin(s, STRIP_NONE, 0, "");
+	if (s->kind == STRIP_RAFT)
+		leave_finished_path(s, p);
 }
 
 /* ---- reading ---- */

@@ -120,6 +120,22 @@ static void a_read_keeps_its_path_while_a_member_catches_up(void **state)
 	rig_close(&r);
 }
 
+static void a_step_after_the_response_is_at_no_stage(void **state)
+{
+	static const struct session_case reply = {
+	    .commands = {"stepping on", "put k v", "step request"}};
+	struct rig r;
+
+	(void)state;
+	play(&r, &reply);
+	assert_true(rig_shows(&r, "►REPLY◄"));
+	rig_type(&r, "step command");
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "reply√"));
+	assert_false(rig_shows(&r, "◄"));
+	rig_close(&r);
+}
+
 static void an_event_is_described_with_its_stage(void **state)
 {
 	static const struct session_case cases[] = {
@@ -203,6 +219,7 @@ int main(void)
 	    cmocka_unit_test(a_watcher_on_a_lagging_member_is_named),
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
 	    cmocka_unit_test(a_read_keeps_its_path_while_a_member_catches_up),
+	    cmocka_unit_test(a_step_after_the_response_is_at_no_stage),
 	    cmocka_unit_test(an_event_is_described_with_its_stage),
 	    cmocka_unit_test(a_command_with_several_failed_requests_is_explained),
 	    cmocka_unit_test(a_rejected_line_does_not_explain_the_step_before_it),
