@@ -3,23 +3,23 @@
 enum { SIGN_COLUMNS = 14 };
 
 const struct legend_entry legend[] = {
-    {STYLE_ACCENT, "► (3,0)", "what this step touched"},
+    {STYLE_ACCENT, "► (3,0)", "used in this step"},
     {STYLE_ERROR, "× removed", "lost, cut or rejected"},
-    {STYLE_STAGE, "►ACK◄", "current stage; √ passed"},
-    {STYLE_LEADER, "▲S1 LEADER", "its line is ═"},
-    {STYLE_FOLLOWER, "○S2 follower", "its line is ─"},
-    {STYLE_CANDIDATE, "◆S2 candidate", "asks for votes; ◇ pre-vote"},
-    {STYLE_DOWN, "×S3 DOWN", "its line is dotted"},
+    {STYLE_STAGE, "►ACK◄", "current stage; √ is done"},
+    {STYLE_LEADER, "▲S1 LEADER", "leader, drawn as ═══"},
+    {STYLE_FOLLOWER, "○S2 follower", "follower, drawn as ───"},
+    {STYLE_CANDIDATE, "◆S2 candidate", "candidate; ◇ in pre-vote"},
+    {STYLE_DOWN, "×S3 DOWN", "down, drawn as dots"},
     {STYLE_NORMAL, "┬ ▼ ┴ ▲ ×", "a message; × if lost"},
-    {STYLE_HINT, "╎1 s", "the clock has moved"},
-    {STYLE_HINT, "░░░░", "partition; lease: no leader"},
-    {STYLE_TERM1, "[3 put]", "committed; coloured by term"},
+    {STYLE_HINT, "╎1 s", "the clock has advanced"},
+    {STYLE_HINT, "░░░░", "partition, or no leader"},
+    {STYLE_TERM1, "[3 put]", "committed; colour = term"},
     {STYLE_UNCOMMITTED, "(3 put)", "not known to be committed"},
-    {STYLE_UNSYNCED, "(3~put)", "not yet on its disk"},
-    {STYLE_NORMAL, "[PUT] (PUT)", "event received; pending"},
-    {STYLE_NORMAL, "5───4───3", "a lease's seconds left"},
-    {STYLE_NORMAL, "{2 3 4t} {5}", "generations; t: tombstone"},
-    {STYLE_NORMAL, "(6,1)", "row: revision 6, 2nd change"},
+    {STYLE_UNSYNCED, "(3~put)", "not yet fsynced"},
+    {STYLE_NORMAL, "[PUT] (PUT)", "[received] (pending) event"},
+    {STYLE_NORMAL, "5───4───3", "remaining TTL of a lease"},
+    {STYLE_NORMAL, "{2 3 4t} {5}", "revisions; t = tombstone"},
+    {STYLE_NORMAL, "(6,1)", "revision 6, sub-revision 1"},
 };
 
 const int legend_count = sizeof legend / sizeof *legend;

@@ -111,7 +111,7 @@ static void draw_colours(const struct scene *s, struct canvas *c, int y)
 		      "Theme %s: [ ] = committed, coloured by term; %s = pending.", name, open);
 }
 
-enum { WHOLE_COLUMNS = 120, WHOLE_ROWS = 38, LEGEND = 41 };
+enum { WHOLE_COLUMNS = 120, WHOLE_ROWS = 38, LEGEND = 40 };
 
 /* Where there is room: all keys, and the legend, on one page. */
 static void draw_whole_help(const struct scene *s, struct canvas *c)
