@@ -164,15 +164,13 @@ static void help(void)
 	       "  --time=SECONDS  start no more simulations after this much real time\n"
 	       "  --members=N     set the cluster size, 1 to %d (default random, usually 3)\n"
 	       "  --events=N      set the number of events per simulation (default 1000)\n"
-	       "  --faults=LIST   inject only these comma-separated fault types (default all)\n"
+	       "  --faults=LIST   inject only these comma-separated fault types (default all):\n"
+	       "        %s\n"
 	       "  --check=off     do not check invariants; detect only crashes of etcdscope\n"
 	       "  --jobs=N        run this many processes (default one per processor)\n"
 	       "  --bug=NAME      enable a known bug; `bug` at the prompt lists the names\n"
 	       "  --list          print how often each operation, fault and response occurred\n"
-	       "  --out=FILE      save a failing simulation to FILE (default sim-SEED.scope)\n"
-	       "\n"
-	       "fault types:\n"
-	       "  %s\n",
+	       "  --out=FILE      save a failing simulation to FILE (default sim-SEED.scope)\n",
 	       usage, MEMBERS_MAX, buf_str(&names));
 	buf_free(&names);
 }

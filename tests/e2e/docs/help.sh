@@ -12,7 +12,10 @@ say() { printf '%s\n' "$@" | "$ETCDSCOPE" repl 2>&1; }
 
 [ "$(say help | wc -l)" -le 22 ] || fail 'help does not fit 24 rows'
 say help 'help all' 'help words' 'kubectl help' 'kubectl help get' | grep '.\{80\}' && fail 'help is wider than the screen'
-"$ETCDSCOPE" --help | grep '.\{81\}' && fail '--help is wider than the screen'
+for mode in '' open serve connect ctl sim why; do
+	# shellcheck disable=SC2086
+	"$ETCDSCOPE" $mode --help | grep '.\{81\}' && fail "$mode --help is wider than the screen"
+done
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'
 [ "$(say 'help etcdctl put')" = "$(say 'help put')" ] || fail 'help does not accept the word etcdctl'
 

@@ -18,7 +18,10 @@ is modes "$(offer '')" 'demo repl run open serve connect ctl sim theme why'
 is 'a part' "$(offer --col)" --color=
 is 'a part of a value' "$(offer --color=t)" true
 is 'options of sim' "$(offer 'sim --fa')" --faults=
+is 'faults of sim' "$(offer 'sim --faults=pa')" 'partition pause'
 if "$ETCDSCOPE" ctl --help >/dev/null 2>&1; then
+	is 'a long option of serve' "$(offer 'serve --auth')" --auth-token-ttl=
+	is 'levels of connect' "$(offer 'connect --allow=')" 'write admin'
 	is 'options of ctl' "$(offer 'ctl --')" '--control= --write-out= --wait='
 	is 'formats of ctl' "$(offer 'ctl --write-out=')" 'simple json'
 fi

@@ -70,7 +70,7 @@ static struct command_row described(const struct reader *r)
 		row.example = r->own.example;
 	if (row.usage && strcmp(row.usage, row.name) == 0)
 		row.example = row.name;
-	row.cost = NULL;
+	row.cost = row.description = NULL;
 	return row;
 }
 
