@@ -90,9 +90,17 @@ static bool is_error(struct bytes output)
 /* The error for an unknown name lists the known names, and releases add to them. */
 static struct bytes without_choices(struct bytes line)
 {
-	const char *choices = is_error(line) ? bytes_find(line, BYTES(": there are ")) : NULL;
+	static const char *const introductions[] = {": there are ",
+						    ": simple exists, and json of "};
 
-	return choices ? (struct bytes){line.p, (size_t)(choices - line.p)} : line;
+	for (size_t i = 0; is_error(line) && i < sizeof introductions / sizeof *introductions;
+	     i++) {
+		const char *choices = bytes_find(line, bytes_of(introductions[i]));
+
+		if (choices)
+			return (struct bytes){line.p, (size_t)(choices - line.p)};
+	}
+	return line;
 }
 
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
