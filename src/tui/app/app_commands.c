@@ -57,29 +57,25 @@ static bool read_short_error(struct bytes out, struct short_error *error)
 	return error->line.n < FITS && out.n == 0;
 }
 
-/* The characters that fit three rows, or two on a narrow screen, with room to wrap. */
-static size_t notice_room(const struct app *a)
+/* Adds the advice, or else what `why` says, if both fit three rows, or two on a narrow screen, with
+ * room to wrap. */
+static void show_short_error(struct app *a, const struct short_error *error)
 {
 	size_t columns = (size_t)a->canvas.columns;
-
-	return (columns >= COLUMNS_STANDARD ? 3 : 2) * (columns - columns / 12);
-}
-
-/* Adds the advice, or else the explanation of `why` if that fits. */
-static void show_short_error(struct app *a, struct bytes error, struct bytes advice)
-{
+	size_t room = (columns >= COLUMNS_STANDARD ? 3 : 2) * (columns - columns / 12);
 	const struct shell *sh = player_shell(a->p);
-	struct buf text = {0}, why = {0};
+	struct buf text = {0}, more = {0};
 
-	buf_put_bytes(&text, error);
-	if (advice.n)
-		buf_printf(&text, ". Note: %.*s", (int)advice.n, advice.p);
-	else if (bytes_find(error, buf_bytes(&sh->last_error)) && shell_explain(sh, &why) &&
-		 text.n + why.n <= notice_room(a))
-		buf_printf(&text, "%s %s", error.p[error.n - 1] == '.' ? "" : ".", buf_str(&why));
+	buf_put_bytes(&text, error->line);
+	if (error->advice.n)
+		buf_printf(&more, "Note: %.*s", (int)error->advice.n, error->advice.p);
+	else if (bytes_find(error->line, buf_bytes(&sh->last_error)))
+		shell_explain(sh, &more);
+	if (more.n && text.n + more.n <= room)
+		buf_printf(&text, "%s %s", text.p[text.n - 1] == '.' ? "" : ".", buf_str(&more));
 	app_notice(a, buf_str(&text));
 	buf_free(&text);
-	buf_free(&why);
+	buf_free(&more);
 }
 
 /* The help of a command of etcdctl: what counts here comes before etcdctl's own text. */
@@ -90,8 +86,8 @@ static void show_output(struct app *a, const char *line, struct bytes out)
 	struct buf page = {0};
 	struct short_error error;
 
-	if (read_short_error(out, &error) && (!error.advice.n || out.n <= notice_room(a))) {
-		show_short_error(a, error.line, error.advice);
+	if (read_short_error(out, &error)) {
+		show_short_error(a, &error);
 		return;
 	}
 	if (own) {
