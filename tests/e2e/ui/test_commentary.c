@@ -91,14 +91,27 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	    {{"partition S3"}, "has 2 of 3 voters. That is a quorum", NULL},
 	    {{"kill S2"}, "has 2 of 3 voters", NULL},
 	    {{"partition S1"}, "S1, is cut off from a quorum", NULL},
-	    {{"kill S2", "cut S3 S1 --oneway"}, "S1, is cut off from a quorum", NULL},
+	    {{"cut S1 S2", "cut S3 S1 --oneway"}, "S1, is cut off from a quorum", NULL},
 	    {{"kill S2", "kill S3"}, "With 1 of 3 voters running", NULL},
 	    {{"kill S1"}, "An election starts after a timeout", NULL},
 	    {{"kill S1 S2"}, "With 1 of 3 voters running", "election"},
 	    {{"cut S2 S3"}, "Nothing is in flight", "quorum"},
 	    {{"partition S3", "put k v", "heal"}, "S3 is connected to the leader but still", NULL},
 	    {{"partition S3", "put k v", "heal", "wait 1"}, "Nothing is in flight", "behind"},
-	    {{"kill S1 --at=send"}, "until just before its next send", NULL},
+	    {{"kill S1 S2 S3"}, "No voter is running", NULL},
+	    {{"kill S1 S2 S3", "restart S1 --force-new-cluster"}, "Nothing is in flight", "quorum"},
+	    {{"put a b", "kill S3", "restart S3 --force-new-cluster", "kill S2"},
+	     "S2 went down",
+	     "quorum"},
+	    {{"net S2 --loss=100%", "kill S3"}, "No member can reach a quorum", NULL},
+	    {{"partition S2", "kill S1"}, "No member can reach a quorum", "election"},
+	    {{"kill S1 --at=send", "kill S2 --at=apply"},
+	     "S1 just before its next send. Also S2 just before its next apply",
+	     NULL},
+	    {{"watch a --rev=100"}, "Nothing is in flight", "each change"},
+	    {{"watch a", "drop w1", "put a 2", "put a 3", "compact 3", "resume w1"},
+	     "w1 is canceled: it needs revision 2",
+	     "resumes"},
 	    {{"watch a", "watch b"}, "w2 is synced: it gets each change when S1 applies", NULL},
 	    {{"watch a", "watch b", "drop w1"}, "w1 is disconnected", "w2"},
 	};
@@ -134,6 +147,23 @@ static void a_step_after_the_response_is_at_no_stage(void **state)
 	assert_true(rig_shows(&r, "reply√"));
 	assert_false(rig_shows(&r, "◄"));
 	rig_close(&r);
+}
+
+static void advice_appears_above_the_prompt_where_it_fits(void **state)
+{
+	static const char *const no_arguments[] = {NULL};
+
+	(void)state;
+	for (int columns = 60; columns <= 80; columns += 20) {
+		struct seen *s = start(columns, 24, no_arguments);
+
+		sync_screen(s);
+		press(s, ":net --loss=x\r");
+		assert_shows(s, "Error: --loss=x");
+		assert_shows(s, "S1>");
+		assert_int_equal(shows(s, "Note:"), columns == 80);
+		stop(s);
+	}
 }
 
 static void an_event_is_described_with_its_stage(void **state)
@@ -220,6 +250,7 @@ int main(void)
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
 	    cmocka_unit_test(a_read_keeps_its_path_while_a_member_catches_up),
 	    cmocka_unit_test(a_step_after_the_response_is_at_no_stage),
+	    cmocka_unit_test(advice_appears_above_the_prompt_where_it_fits),
 	    cmocka_unit_test(an_event_is_described_with_its_stage),
 	    cmocka_unit_test(a_command_with_several_failed_requests_is_explained),
 	    cmocka_unit_test(a_rejected_line_does_not_explain_the_step_before_it),

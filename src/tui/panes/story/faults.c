@@ -20,74 +20,129 @@ static bool changes_connectivity(const struct scene *s)
 	return false;
 }
 
+static bool is_running(const struct world *w, unsigned member)
+{
+	return member && world_member(w, member)->condition == MEMBER_UP;
+}
+
+/* False around a restore or --force-new-cluster: running members belong to different clusters, or
+ * one has yet to apply the entries that change its membership. */
+static bool has_one_membership(const struct world *w)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+
+		if (is_running(w, i) &&
+		    (m->cluster != w->cluster || m->applied < raft_commit(m->raft)))
+			return false;
+	}
+	return true;
+}
+
+static bool delivers(const struct world *w, unsigned from, unsigned to)
+{
+	return from == to || (!w->cut[from][to] && w->link[from][to].loss < 100);
+}
+
+/* The voters as one running member sees them. */
 struct voter_count {
-	unsigned running;
-	unsigned connected; /* running, with both directions of its link to the leader intact */
-	unsigned lagging;   /* a connected voter whose store is behind the leader's; 0: none */
+	unsigned all, quorum, running;
+	unsigned connected; /* running, and able to exchange messages with that member */
+	unsigned lagging;   /* a connected voter whose store is behind that member's; 0: none */
 };
 
-/* leader is 0 if there is none. */
-static struct voter_count count_voters(const struct world *w, unsigned leader)
+static struct voter_count count_voters(const struct world *w, unsigned member)
 {
-	const struct conf_state *conf = world_conf(w);
-	struct voter_count count = {0};
+	const struct member *m = world_member(w, member);
+	const struct conf_state *conf = server_conf(m);
+	struct voter_count count = {.all = conf->nvoters, .quorum = conf->nvoters / 2U + 1};
 
 	for (size_t i = 0; i < conf->nvoters; i++) {
 		unsigned voter = world_member_with_id(w, conf->voters[i]);
 
-		if (!voter || world_member(w, voter)->condition != MEMBER_UP)
+		if (!is_running(w, voter))
 			continue;
 		count.running++;
-		if (!leader || w->cut[leader][voter] || w->cut[voter][leader])
+		if (!delivers(w, member, voter) || !delivers(w, voter, member))
 			continue;
 		count.connected++;
-		if (world_member(w, voter)->store.current_rev <
-		    world_member(w, leader)->store.current_rev)
+		if (world_member(w, voter)->store.current_rev < m->store.current_rev)
 			count.lagging = voter;
 	}
 	return count;
 }
 
-static void put_quorum(const struct world *w, struct buf *out)
+/* The count of the running member that reaches most voters; all zero if none is running. */
+static struct voter_count best_count(const struct world *w)
 {
-	unsigned leader = world_leader(w), voters = world_conf(w)->nvoters;
+	struct voter_count best = {0};
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		if (!is_running(w, i))
+			continue;
+		struct voter_count count = count_voters(w, i);
+
+		if (count.connected > best.connected)
+			best = count;
+	}
+	return best;
+}
+
+static void put_leader_side(const struct world *w, unsigned leader, struct buf *out)
+{
 	struct voter_count count = count_voters(w, leader);
 
-	if (count.running < world_quorum(w))
-		buf_printf(out,
-			   "With %u of %u voters running, there is no quorum to commit writes.",
-			   count.running, voters);
-	else if (!leader)
-		buf_puts(out, "An election starts after a timeout: `wait 3` advances the clock.");
-	else if (count.connected < world_quorum(w))
+	if (count.connected < count.quorum)
 		buf_printf(
 		    out,
-		    "The leader, S%u, is cut off from a quorum, so it cannot commit. `wait 3` "
-		    "lets the election timers run.",
+		    "The leader, S%u, is cut off from a quorum, so it cannot commit. `wait N` "
+		    "lets the election timers run for N seconds.",
 		    leader);
 	else if (count.lagging)
 		buf_printf(out,
 			   "S%u is connected to the leader but still behind it. `wait 1` lets them "
 			   "exchange heartbeats.",
 			   count.lagging);
-	else if (count.connected < voters)
+	else if (count.connected < count.all)
 		buf_printf(
 		    out,
 		    "The leader's side has %u of %u voters. That is a quorum, so it can still "
 		    "commit.",
-		    count.connected, voters);
+		    count.connected, count.all);
 }
 
-static void put_deferred_kill(const struct world *w, struct buf *out)
+static void put_quorum(const struct world *w, struct buf *out)
 {
-	for (unsigned i = 1; i <= w->nmembers; i++) {
-		const struct member *m = world_member(w, i);
-		const char *point = kill_point_name((enum kill_point)m->kill_at);
+	struct voter_count best = best_count(w);
+	unsigned leader = world_leader(w);
 
-		if (m->condition == MEMBER_UP && point[0]) {
-			buf_printf(out, "S%u keeps running until just before its next %s event.", i,
-				   point);
-			return;
+	if (!has_one_membership(w))
+		return;
+	if (!best.all)
+		buf_puts(out, "No voter is running.");
+	else if (best.running < best.quorum)
+		buf_printf(out,
+			   "With %u of %u voters running, there is no quorum to commit writes.",
+			   best.running, best.all);
+	else if (best.connected < best.quorum)
+		buf_puts(out, "No member can reach a quorum, so no write can be committed.");
+	else if (is_running(w, leader))
+		put_leader_side(w, leader, out);
+	else
+		buf_puts(out,
+			 "An election starts after a timeout: `wait leader` advances the clock.");
+}
+
+static void put_deferred_kills(const struct world *w, struct buf *out)
+{
+	const char *separator = "Pending kill: ";
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const char *point = kill_point_name((enum kill_point)world_member(w, i)->kill_at);
+
+		if (is_running(w, i) && point[0]) {
+			buf_printf(out, "%sS%u just before its next %s.", separator, i, point);
+			separator = " Also ";
 		}
 	}
 }
@@ -104,7 +159,7 @@ static void put_watcher(const struct scene *s, struct buf *out)
 		    "Watcher w%u is disconnected and gets no events. `resume w%u` reconnects "
 		    "it at the first revision that it missed.",
 		    k->number, k->number);
-	else if (command == &cmd_watch && phase == PHASE_SYNCED && k->at)
+	else if (command == &cmd_watch && phase == PHASE_SYNCED && k->at && !k->asked_rev)
 		buf_printf(out,
 			   "Watcher w%u is synced: it gets each change when S%u applies it. "
 			   "`drop w%u` disconnects it.",
@@ -120,7 +175,7 @@ bool commentary_put_fault(const struct scene *s, struct buf *out)
 	if (changes_connectivity(s))
 		put_quorum(s->w, out);
 	else if (player_command_row(s->p) == &cmd_kill)
-		put_deferred_kill(s->w, out);
+		put_deferred_kills(s->w, out);
 	else if (s->touch.watcher)
 		put_watcher(s, out);
 	return out->n > before;

@@ -104,6 +104,19 @@ static void put_expiries(const struct scene *s, struct buf *out)
 			 "Several leases expired, and any keys attached to them were deleted. ");
 }
 
+static void put_resumed(const struct scene *s, struct buf *out, const struct trace_record *r)
+{
+	const struct watch_client *k = world_watch(s->w, (uint32_t)r->a);
+
+	if (k && k->state == WATCH_IS_CANCELED && k->cancel_compact > (int64_t)r->c)
+		buf_printf(out,
+			   "w%" PRIu64 " is canceled: it needs revision %" PRIu64
+			   ", which has been compacted. ",
+			   r->a, r->c);
+	else
+		buf_printf(out, "w%" PRIu64 " resumes from revision %" PRIu64 ". ", r->a, r->c);
+}
+
 /* The last record of each kind. */
 static void put_records(const struct scene *s, struct buf *out)
 {
@@ -119,8 +132,7 @@ static void put_records(const struct scene *s, struct buf *out)
 			buf_printf(out, "S%u replaced its entry %" PRIu64 " with the leader's. ",
 				   r->member, r->a);
 		else if (r->kind == TRACE_WATCH && r->b == WATCH_RESUMED)
-			buf_printf(out, "w%" PRIu64 " resumes from revision %" PRIu64 ". ", r->a,
-				   r->c);
+			put_resumed(s, out, r);
 		else
 			continue;
 		kinds_seen |= 1U << r->kind;
