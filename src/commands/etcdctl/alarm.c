@@ -104,9 +104,11 @@ const struct command_row cmd_alarm_disarm = {
     .usage = "alarm disarm",
     .summary = "Disarms all alarms",
     .example = "alarm disarm",
-    .cost = "Adds one log entry to list the alarms, and one for each active alarm; no revision.",
-    .versions = "In 3.4 and 3.5, a member that was running when NOSPACE was raised skips write "
-		"permission checks until the alarm is disarmed or it restarts. If only some "
-		"members restart, their stores can diverge. 3.6 fixes this.",
+    .cost = "Adds one log entry to list the alarms, and one entry to disarm each active alarm. "
+	    "Adds no revision.",
+    .versions =
+	"In 3.4 and 3.5, a member that is running when NOSPACE is raised stops checking write "
+	"permissions. The checks resume when the alarm is disarmed or the member restarts, so "
+	"restarting only some members can make the stores diverge. 3.6 fixes this bug.",
     .run = run_disarm,
 };

@@ -52,7 +52,7 @@ const struct command_row cmd_compact = {
     .summary = "Discards the history before a revision",
     .etcdctl_summary = "Compacts the event history in etcd",
     .example = "compact 3",
-    .cost = "Adds one log entry and no revision, even if it is rejected.",
+    .cost = "Adds one log entry and no revision, even if the compaction fails.",
     .versions = "If a key was deleted at exactly the compaction revision, 3.5 keeps its tombstone "
 		"and 3.4 removes it.",
     .arguments = "REVISION",

@@ -97,13 +97,13 @@ const struct command_row cmd_elect = {
     .name = "elect",
     .group = GROUP_ETCDCTL,
     .usage = "elect <election-name> [proposal]",
-    .summary = "Campaigns in a named election among clients, or observes it",
+    .summary = "Campaigns in a leader election among clients, or observes the election",
     .etcdctl_summary = "Observes and participates in leader election",
     .example = "elect myelection candidate1 &",
     .stream = true,
     .runs_alone = true,
-    .cost = "A campaign has the same cost as acquiring a lock. Observing with -l adds only one log "
-	    "entry, which grants the session's lease.",
+    .cost = "A campaign has the same cost as acquiring a lock. Observing with -l adds one log "
+	    "entry, which creates the observer's lease.",
     .arguments = "NAME VALUE",
     .flags = flags,
     .nflags = ELECT_FLAGS,

@@ -32,7 +32,7 @@ static const struct flag_row flags[GET_FLAGS] = {
 	 .type = FLAG_STRING,
 	 .fallback = "l",
 	 .values = "l|s",
-	 .help = "choose a linearizable (l) or a serializable (s) read; s may be stale"},
+	 .help = "choose a linearizable (l) or a serializable, possibly stale (s) read"},
     [GET_COUNT_ONLY] = {.name = "count-only",
 			.etcdctl = "Get only the count",
 			.type = FLAG_BOOL,

@@ -105,8 +105,8 @@ const struct command_row cmd_lock = {
     .example = "lock mylock --ttl=5 &",
     .stream = true,
     .runs_alone = true,
-    .cost = "Acquiring adds two log entries (the lease and the key) and one revision. Releasing "
-	    "adds one entry and one revision.",
+    .cost = "Acquiring the lock adds two log entries (for the lease and the key) and one revision. "
+	    "Releasing the lock adds one entry and one revision.",
     .versions = "If the command that runs under the lock fails, etcdctl 3.4 exits with status 1, "
 		"and etcdctl 3.5 exits with that command's status.",
     .arguments = "NAME",

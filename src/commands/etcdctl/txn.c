@@ -201,7 +201,7 @@ const struct command_row cmd_txn = {
     .group = GROUP_ETCDCTL,
     .usage = "txn [options], then compares, an empty line, operations, an empty line, operations, "
 	     "end; or in one line: txn if COMPARE ... then OPERATION ... else OPERATION ...",
-    .summary = "Runs comparisons and then one of two lists of operations, atomically",
+    .summary = "Runs an atomic if-then-else transaction",
     .etcdctl_summary = "Txn processes all the requests in one transaction",
     .example = "txn if 'mod(\"/a\") = \"2\"' then 'put /a b' else 'get /a'",
     .cost = "A transaction that contains writes adds one log entry. It also adds one revision if "

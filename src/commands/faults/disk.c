@@ -31,7 +31,7 @@ static const struct flag_row flags[DISK_FLAGS] = {
 		   .type = FLAG_STRING,
 		   .fallback = "all",
 		   .values = "all|none|part",
-		   .help = "set how much of the WAL that was not fsynced is lost in a crash; "
+		   .help = "set how much unsynced WAL data a crash loses; "
 			   "`part` means a random amount"},
     [DISK_FLIP] = {.name = "flip",
 		   .type = FLAG_STRING,

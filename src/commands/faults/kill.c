@@ -17,7 +17,8 @@ static const struct flag_row flags[KILL_FLAGS] = {
     [KILL_FLAG_AT] = {.name = "at",
 		      .type = FLAG_STRING,
 		      .values = "append|fsync|send|commit|apply|reply",
-		      .help = "wait, and kill the member just before its next event of this type"},
+		      .help =
+			  "defer the kill until just before the member's next event of this type"},
 };
 
 static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill_point *at)

@@ -163,10 +163,11 @@ const struct command_row cmd_net = {
     .usage = "net [<end> [<end>]] [--oneway] [--delay=TIME] [--loss=N%] [--duplicate=N%] "
 	     "[--reorder=N%] | net [<end> [<end>]] --reset",
     .summary = "Adds latency or message loss to network links",
-    .description = "With two ends, the command changes the link between them. With one end, it "
-		   "changes all of that end's links to members. Without an end, it changes all "
-		   "links between members. An end is a member, or the word client for all clients. "
-		   "`net --reset` removes these faults; `heal` does not.",
+    .description =
+	"Each <end> is a member, or `client` for all clients. If you give two ends, the command "
+	"changes the link between them. If you give one, it changes the links between that end and "
+	"every member. By default it changes all links between members. "
+	"`net --reset` removes these faults; `heal` does not.",
     .example = "net S1 S2 --delay=50ms",
     .arguments = "@end @end",
     .flags = flags,

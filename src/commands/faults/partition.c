@@ -94,7 +94,8 @@ const struct command_row cmd_partition = {
     .description =
 	"Each argument is a group: a comma-separated list of members. The members that you do not "
 	"list form one more group, so `partition S3` isolates S3. Clients still reach every "
-	"member, unless you add the word client to a group. `heal` removes the partition.",
+	"member, unless you add `client` to a group, which confines all clients to that group. "
+	"`heal` removes the partition.",
     .example = "partition S1,S2 S3",
     .arguments = "@member ...",
     .run = run_partition,
@@ -105,7 +106,7 @@ const struct command_row cmd_cut = {
     .group = GROUP_FAULTS,
     .usage = "cut <end> <end> [--oneway]",
     .summary = "Cuts one network link",
-    .description = "Each end of the link is a member, or the word client for all clients. `heal` "
+    .description = "Each end of the link is a member, or `client` for all clients. `heal` "
 		   "repairs the link. To disconnect only a watcher, use `drop`. In `etcdscope "
 		   "serve`, `cut CLIENT [MEMBER]` disconnects one real client.",
     .example = "cut S1 S2 --oneway",

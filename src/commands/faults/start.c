@@ -7,11 +7,11 @@
 enum { START_DATA_DIR, START_FLAGS };
 
 static const struct flag_row flags[START_FLAGS] = {
-    [START_DATA_DIR] =
-	{.name = "data-dir",
-	 .type = FLAG_STRING,
-	 .values = "@dir",
-	 .help = "start from this restored data directory (default: the member's newest)"},
+    [START_DATA_DIR] = {.name = "data-dir",
+			.type = FLAG_STRING,
+			.values = "@dir",
+			.help = "start from this restored data directory (default: the one last "
+				"restored for the member)"},
 };
 
 /* ---- a restored one ---- */

@@ -71,7 +71,7 @@ static const struct flag_row deleted_flags[] = {PREFIX_FLAG, SINCE_FLAG, SELECTI
 static const struct flag_row diff_flags[] = {
     PREFIX_FLAG,
     PATCH_FLAG,
-    {.name = "script", .type = FLAG_BOOL, .help = "print a shell script that makes these changes"},
+    {.name = "script", .type = FLAG_BOOL, .help = "print a script that applies the differences"},
     SELECTION_FLAGS,
     FORMAT_FLAG,
 };

@@ -319,8 +319,7 @@ const struct command_row cmd_kubectl = {
     .shortest = 7,
     .group = GROUP_ACTORS,
     .usage = "kubectl <verb> [arguments]",
-    .summary =
-	"Sends a request to the API server of `kube on`, with kubectl's own output and errors",
+    .summary = "Runs a kubectl command against the simulated API server that `kube on` starts",
     .example = "kubectl create deployment web --image=web:1.4 --dry-run=client -o yaml",
     .arguments =
 	"get|describe|apply|create|delete|scale|set|rollout|expose|run|replace|patch|label|"

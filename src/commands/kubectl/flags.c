@@ -42,8 +42,8 @@ static const struct flag_row table[] = {
     {"field-selector", .type = FLAG_STRING, .help = "select by field, as in status.phase=Running"},
     {"filename", 'f', .type = FLAG_STRING,
      .help = "read a file, a directory or - (lines up to `end`)"},
-    {"for", .type = FLAG_STRING, .help = "give condition=TYPE or delete; in events, TYPE/NAME"},
-    {"force", .help = "skip graceful deletion; in drain, evict bare Pods"},
+    {"for", .type = FLAG_STRING, .help = "wait: condition=TYPE or delete; events: TYPE/NAME"},
+    {"force", .help = "delete at once; drain: also evict unmanaged Pods"},
     {"from", .type = FLAG_STRING, .help = "copy the Job template of cronjob/NAME"},
     {"from-env-file", .type = FLAG_STRING, .help = "add the KEY=VALUE lines of a file"},
     {"from-file", .type = FLAG_STRING, .help = "add a file, given as [KEY=]FILE"},
@@ -102,7 +102,7 @@ static const struct flag_row table[] = {
     {"template", .type = FLAG_STRING, .help = "use this template for -o go-template or jsonpath"},
     {"timeout", .type = FLAG_DURATION, .help = "wait at most this long"},
     {"to-revision", .type = FLAG_INT64, .help = "roll back to this revision of `rollout history`"},
-    {"type", .type = FLAG_STRING, .help = "set the object's type; in patch, strategic or merge"},
+    {"type", .type = FLAG_STRING, .help = "set the object or patch type (strategic or merge)"},
     {"types", .type = FLAG_STRING, .help = "show only these types: Normal, Warning"},
     {"user", .type = FLAG_STRING, .help = "bind the role to this user"},
     {"validate", .type = FLAG_STRING, .bare = "strict",
@@ -118,7 +118,7 @@ static const struct flag_row table[] = {
     {"as", .type = FLAG_STRING, .help = "impersonate a user, who has no permissions here"},
     {"context", .type = FLAG_STRING,
      .help = "select the context; the only one is " KUBECTL_CONTEXT},
-    {"block", .type = FLAG_STRING, .help = "take this file from the lines up to `end`"},
+    {"block", .type = FLAG_STRING, .help = "read this file's content from lines up to `end`"},
     {"file", .type = FLAG_STRING, .help = "embed a file as NAME=BASE64 (in recordings)"},
 };
 

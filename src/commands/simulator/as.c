@@ -14,7 +14,7 @@ const struct command_row cmd_as = {
     .usage = "as <name> <command> ...",
     .summary = "Runs a command under another client name",
     .description = "The name appears on the screen and in the trace, so that you can tell clients "
-		   "apart. Commands without `as` come from the client kube-apiserver. To log in as "
+		   "apart. The default client name is kube-apiserver. To log in as "
 		   "an etcd user, use --user instead.",
     .example = "as node-a put /registry/leases/node-a alive",
     .arguments = "NAME @command",

@@ -115,7 +115,7 @@ const struct command_row cmd_grpc = {
     .usage = "grpc <member> [--logged-in=USER] -- <request>",
     .summary = "Sends one raw gRPC request to a member",
     .description = "`etcdscope serve` records the requests of real clients as grpc commands. "
-		   "Unlike an etcdctl command, the request has no login, retry or timeout.",
+		   "Unlike etcdctl, grpc does not log in, retry or time out.",
     .example = "grpc S1 -- get /registry/ --prefix --count-only",
     .arguments = "@member",
     .flags = flags,

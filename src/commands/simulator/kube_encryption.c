@@ -24,11 +24,11 @@ static const struct flag_row flags[FLAGS] = {
 			       "following lines up to `end`"},
     [BLOCK_FLAG] = {.name = "block",
 		    .type = FLAG_STRING,
-		    .help = "read this file's content from the following lines up to `end`; "
-			    "recordings use this flag"},
+		    .help = "use the following lines, up to `end`, as the content of this file "
+			    "(for recorded scripts)"},
     [FILE_FLAG] = {.name = "file",
 		   .type = FLAG_STRING,
-		   .help = "give a file's content as NAME=BASE64; recordings use this flag"},
+		   .help = "give a file's name and content as NAME=BASE64 (for recorded scripts)"},
 };
 
 static bool check_providers(const cJSON *config, struct buf *err)
@@ -133,8 +133,9 @@ const struct command_row cmd_kube_encryption = {
     .shortest = 2,
     .usage = "kube encryption aescbc,identity | identity,aescbc | identity",
     .summary = "Configures the encryption of Secrets, and restarts the API servers",
-    .description = "Give a list of providers, or an EncryptionConfiguration with -f FILE. The "
-		   "first provider in the list encrypts new writes; identity stores plain text.",
+    .description =
+	"Give a list of providers, or an EncryptionConfiguration with -f FILE. New writes use the "
+	"first provider in the list. The provider `identity` does not encrypt.",
     .example = "kube encryption aescbc,identity",
     .arguments = "aescbc,identity|identity,aescbc|identity",
     .flags = flags,

@@ -250,10 +250,9 @@ static void put_views(struct buf *out)
 
 	for (int i = 0; i < VIEWS; i++)
 		buf_printf(out, "  %-9s %s\n", views[i].name, views[i].about);
-	buf_puts(out, "  copies    where a string occurs in stores, WALs and snapshots: copies "
-		      "TEXT\n  writes    with "
-		      "kube on: each revision's key and writer\n  kube      with kube on: the "
-		      "components, and the containers of each node\n");
+	buf_puts(out, "  copies    `copies TEXT` finds TEXT in stores, WALs and snapshots\n  "
+		      "writes    after `kube on`: the key and the writer of each revision\n  kube  "
+		      "    after `kube on`: the components, and each node's containers\n");
 	word_list_put("@picture", &pictures);
 	for (const char *p = buf_str(&pictures); *p; p += strcspn(p, "\n") + 1)
 		buf_printf(out, "  %.*s\n", (int)strcspn(p, "\n"), p);
@@ -416,7 +415,7 @@ const struct command_row cmd_show = {
     .usage = "show [what] [COLUMNSxROWS]",
     .summary = "Prints the cluster's state, a pane or the screen as text",
     .description =
-	"`help show` lists the views that can be printed. The default is the view `counters`.",
+	"Without an argument, the command is `show counters`. `help show` lists all arguments.",
     .example = "show counters",
     .arguments = "counters|quorum|quorums|numbers|locks|net|files|exit|limits|copies|writes|kube|@"
 		 "picture|@member",
@@ -432,8 +431,8 @@ const struct command_row cmd_trace = {
     .usage = "trace [story | raft | all]",
     .summary = "Prints the log of internal events, or sets its level of detail",
     .description =
-	"The level story records requests, messages, commits and faults. The level raft adds the "
-	"log lines of etcd's Raft library, and the level all adds every tick and heartbeat.",
+	"The level `story` records requests, messages, commits and faults. The level `raft` adds "
+	"the log lines of etcd's Raft library, and the level `all` adds every tick and heartbeat.",
     .example = "trace raft",
     .changes_from = 1,
     .arguments = "story|raft|all",

@@ -105,8 +105,9 @@ const struct command_row cmd_step = {
     .summary = "Runs the simulation one event at a time",
     .description =
 	"An event is, for example, a message delivery, an fsync, an apply or a tick. `step N` runs "
-	"N events. `step request` runs until the pending request has its response, and `step "
-	"command` also runs the events that follow at the same instant. `step commit` runs until a "
+	"N events. `step request` runs until the client has its response. `step command` continues "
+	"after the response, until no event is left at the current virtual time. `step commit` "
+	"runs until a "
 	"member commits an entry. `step until KIND` runs until the next event of that kind.",
     .example = "step until commit",
     .arguments = "request|commit|command|until",

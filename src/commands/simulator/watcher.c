@@ -123,9 +123,9 @@ const struct command_row cmd_informer = {
     .group = GROUP_WATCHERS,
     .usage = "informer <prefix>",
     .summary = "Lists a prefix into a cache, then watches it for changes",
-    .description =
-	"An informer works like a Kubernetes client. Its watch starts at the revision after the "
-	"list. If that revision has been compacted, the informer lists the prefix again.",
+    .description = "Like a Kubernetes client, the informer lists the keys at some revision N and "
+		   "then watches from revision N+1. If a revision that the watch needs has been "
+		   "compacted, the informer lists the keys again.",
     .example = "informer /registry/pods/",
     .stream = true,
     .arguments = "@key",

@@ -7,9 +7,10 @@ static const struct bug_row rows[BUG_COUNT] = {
 			       .what = "A leader commits an entry of an older term by counting its "
 				       "replicas (Raft paper, figure 8).",
 			       .rule = "Leader Completeness"},
-    [BUG_COMMIT_HALF] = {.name = "commit-half",
-			 .what = "Half of the members, rounded down, counts as a quorum.",
-			 .rule = "Committed Is Durable"},
+    [BUG_COMMIT_HALF] =
+	{.name = "commit-half",
+	 .what = "A quorum is only half of the members, rounded down, instead of a majority.",
+	 .rule = "Committed Is Durable"},
     [BUG_COMMIT_SENT] = {.name = "commit-sent",
 			 .what =
 			     "A leader counts an entry as replicated as soon as it has sent it.",
@@ -38,15 +39,15 @@ static const struct bug_row rows[BUG_COUNT] = {
 	 .rule = "Leases Last Their Time"},
     [BUG_LEASE_BY_OLD_LEADER] =
 	{.name = "lease-by-old-leader",
-	 .what = "A deposed leader continues to revoke leases by its own clock.",
+	 .what = "A deposed leader still revokes leases when its own timers for them expire.",
 	 .rule = "Leases Last Their Time"},
     [BUG_LEASE_KEPT] = {.name = "lease-kept",
-			.what = "A put without a lease leaves the key on its old lease.",
+			.what = "A put without a lease leaves the key attached to its old lease.",
 			.rule = "A Key Has One Lease"},
-    [BUG_WATCH_FROM_LAST_SEEN] =
-	{.name = "watch-from-last-seen",
-	 .what = "A watch resumes at the last revision that it received instead of the next one.",
-	 .rule = "Watches Are Ordered"},
+    [BUG_WATCH_FROM_LAST_SEEN] = {.name = "watch-from-last-seen",
+				  .what = "A watch resumes at the last revision that it received, "
+					  "instead of at the following revision.",
+				  .rule = "Watches Are Ordered"},
     [BUG_WATCH_TOO_EARLY] = {.name = "watch-too-early",
 			     .what = "A watch from a future revision receives earlier events.",
 			     .rule = "Watches Are Ordered"},
@@ -56,17 +57,19 @@ static const struct bug_row rows[BUG_COUNT] = {
 	 .rule = "Watches Are Reliable"},
     [BUG_COMPACT_AT_TOMBSTONE] =
 	{.name = "compact-at-tombstone",
-	 .what = "A compaction removes a key's tombstone but keeps the row before it.",
+	 .what = "A compaction removes a key's tombstone but keeps the key's previous version.",
 	 .rule = "Equal Stores"},
-    [BUG_REVISION_AFTER_CRASH] = {.name = "revision-after-crash",
-				  .what = "A restarted member takes its revision from its last "
-					  "row, although compaction may have removed newer rows.",
-				  .rule = "Revisions Never Go Back",
-				  .issue = 17780,
-				  .releases = "before 3.4.32 and 3.5.14"},
+    [BUG_REVISION_AFTER_CRASH] =
+	{.name = "revision-after-crash",
+	 .what = "A restarted member takes its current revision from the newest record in its "
+		 "database, although compaction may have removed newer records.",
+	 .rule = "Revisions Never Go Back",
+	 .issue = 17780,
+	 .releases = "before 3.4.32 and 3.5.14"},
     [BUG_INDEX_BEFORE_APPLY] = {.name = "index-before-apply",
-				.what = "The consistent index is saved before its entry is "
-					"applied, so a crash in between skips the entry.",
+				.what =
+				    "The consistent index is saved before the entry is applied, so "
+				    "a member that crashes in between skips the entry.",
 				.rule = "Equal Stores",
 				.issue = 13766,
 				.releases = "3.5.0 to 3.5.2"},
@@ -78,8 +81,8 @@ static const struct bug_row rows[BUG_COUNT] = {
 	 .releases = "before 3.4.21 and 3.5.5"},
     [BUG_STUCK_LEADER_REVOKES] =
 	{.name = "stuck-leader-revokes",
-	 .what = "A leader that is blocked on its disk revokes leases that "
-		 "its successor keeps alive. The simulated 3.4 always has this bug.",
+	 .what = "A leader that is blocked on its disk revokes leases that clients are renewing "
+		 "with the new leader. The simulated etcd 3.4 always has this bug.",
 	 .rule = "Leases Last Their Time",
 	 .issue = 15247,
 	 .releases = "before 3.4.31 and 3.5.13"},

@@ -39,7 +39,7 @@ static const struct boundary_row rows[] = {
     {BOUNDARY_STORED, .kinds = "Ingress NetworkPolicy",
      .effect = "there is no Pod network: no traffic is routed or filtered"},
     {BOUNDARY_STORED, .kinds = "ServiceCIDR",
-     .effect = "a ServiceCIDR is only stored: Services keep the default range"},
+     .effect = "a ServiceCIDR is only stored: Services use the default IP range"},
     {BOUNDARY_STORED, .kinds = "Role RoleBinding ClusterRole ClusterRoleBinding",
      .effect = "roles and bindings are only stored: they grant nothing"},
     {BOUNDARY_STORED, .kinds = "CustomResourceDefinition",
@@ -101,7 +101,7 @@ static const struct boundary_row rows[] = {
     {BOUNDARY_STORED, .kinds = "Endpoints", .fields = "subsets",
      .effect = "hand-written Endpoints are not mirrored to EndpointSlices"},
     {BOUNDARY_STORED, .kinds = ANY_STORED, .fields = "metadata.ownerReferences",
-     .effect = "ownerReferences of this kind are ignored: no garbage collection"},
+     .effect = "this kind is not garbage-collected: ownerReferences are ignored"},
     {BOUNDARY_REJECTED,
      .kinds = "MutatingWebhookConfiguration ValidatingWebhookConfiguration "
 	      "ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding APIService",

@@ -20,7 +20,7 @@ const char open_help[] =
     "\n"
     "options:\n"
     "  --encryption-provider-config=FILE  decrypt Secrets with these keys\n"
-    "  --wal-dir=DIRECTORY     read the WAL from DIRECTORY; repeat for each PATH\n"
+    "  --wal-dir=DIRECTORY     read the WAL from DIRECTORY (one option per PATH)\n"
     "  --plain                 show a prompt instead of the screen\n"
     "  -w, --write-out=FORMAT  set the default format: simple, json, fields or table\n"
     "\n"

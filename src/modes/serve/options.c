@@ -23,7 +23,7 @@ const char serve_help[] =
     "  --cert=FILE          use TLS with this certificate\n"
     "  --key=FILE           use this private key for --cert\n"
     "  --ca=FILE            require client certificates signed by this CA\n"
-    "  --insecure-listen    allow a non-loopback address without --ca\n"
+    "  --insecure-listen    allow a non-loopback address even without --ca\n"
     "  --allow-host=NAMES   accept these host names in HTTP requests\n"
     "  --auth-token-ttl=SECONDS  expire an authentication token that has not been\n"
     "                       used for this long (default 300)\n"

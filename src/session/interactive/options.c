@@ -28,7 +28,7 @@ const char options_help[] =
     "                       or a path such as ./mine.json\n"
     "  --color=DEPTH        set the colour depth: 16, 256, true or never\n"
     "  --check=WHEN         set when invariants are checked: off, step or end\n"
-    "                       (step: after each event; default: end for run, else step)\n"
+    "                       (default: end in `run`; elsewhere step, after each event)\n"
     "  --ascii              draw with ASCII characters only\n"
     "  --motion=WHEN        animate the events of a step: auto, on or off\n"
     "  --plain              print plain text, for screen readers and pipes\n"

@@ -12,12 +12,12 @@
 enum { STATUS_EXPLAINED, STATUS_NOT_KNOWN, PROGRAM_USAGE };
 
 static const char usage[] =
-    "usage: etcdscope why 'TEXT'              an error, a log line, or part of one\n"
-    "       etcdscope why FILE...             whole logs, fatal causes first\n"
-    "       kubectl logs POD | etcdscope why  a log on standard input\n"
+    "usage: etcdscope why 'TEXT'              explain an error or a log line\n"
+    "       etcdscope why FILE...             explain logs, fatal errors first\n"
+    "       kubectl logs POD | etcdscope why  explain a log from standard input\n"
     "\n"
-    "Explains errors of a real cluster: the cause, what to check, the fix, and a\n"
-    "demo. In the commands it suggests, A, B and C are the members' client URLs.\n"
+    "Explains a real cluster's errors: the cause, what to check, a fix and a related\n"
+    "demo. In the suggested commands, A, B and C stand for the members' client URLs.\n"
     "Logs may be UTF-16, compressed (gzip, xz, zstd, bzip2), or in tar or zip files.\n"
     "Exit status: 0 explained, 1 unknown or unrelated to etcd, 2 usage error or\n"
     "unreadable input.\n";

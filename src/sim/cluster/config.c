@@ -81,8 +81,8 @@ static const struct field fields[] = {
      .choices = {{"fixed", 0}, {"random", 1}}},
     {.s = {.name = "leader-send",
 	   .fallback = "after-fsync",
-	   .meaning = "Whether the leader replicates an entry after fsyncing the entry or in "
-		      "parallel with the fsync.",
+	   .meaning = "Whether the leader sends an entry to followers after its own fsync of the "
+		      "entry, or in parallel with that fsync.",
 	   .when = SETTING_ANY,
 	   .values = "after-fsync|parallel"},
      .type = CHOICE,
@@ -148,8 +148,8 @@ static const struct field fields[] = {
      AT(compact_retention)},
     {.s = {.name = "etcd-compaction-interval",
 	   .fallback = "0",
-	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never; the command "
-		      "`kube on` changes a value of 0 to 5m.",
+	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never. If the "
+		      "value is 0, `kube on` sets it to 5m.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 5m"},
      .type = DURATION,
@@ -224,8 +224,8 @@ static const struct field fields[] = {
      AT(corrupt_check_ms)},
     {.s = {.name = "watch-output",
 	   .fallback = "line",
-	   .meaning = "Whether new watches print each event on one line (line) or as etcdctl does, "
-		      "in the format selected by -w (etcdctl).",
+	   .meaning = "Output format of new watches: `line` prints one line per event, and "
+		      "`etcdctl` uses etcdctl's format, which -w selects.",
 	   .when = SETTING_ANY,
 	   .values = "line|etcdctl"},
      .type = CHOICE,
@@ -262,8 +262,8 @@ static const struct field fields[] = {
      AT(endpoint)},
     {.s = {.name = "view",
 	   .fallback = "leader",
-	   .meaning = "Member whose store is shown, or E1 to show the separate etcd that stores "
-		      "Kubernetes Events.",
+	   .meaning =
+	       "Member whose store is shown. E1 selects the separate etcd for Kubernetes Events.",
 	   .when = SETTING_ANY,
 	   .values = "S1..S9|leader"},
      .type = MEMBER,
@@ -305,8 +305,8 @@ static const struct field fields[] = {
      AT(stepping)},
     {.s = {.name = "history",
 	   .fallback = "off",
-	   .meaning =
-	       "Whether earlier states are kept, which the commands back, goto and branch require.",
+	   .meaning = "Whether the simulator keeps its earlier states, so that you can use `back`, "
+		      "`goto` and `branch`.",
 	   .when = SETTING_ANY,
 	   .values = "on|off"},
      .type = ON_OFF,

@@ -429,7 +429,7 @@ static void put_boundary_row(const struct boundary_row *row)
 static void put_boundary(void)
 {
 	static const char *const titles[] = {[BOUNDARY_SIMULATED] = "Simulated",
-					     [BOUNDARY_STORED] = "Stored with a note",
+					     [BOUNDARY_STORED] = "Stored but not simulated",
 					     [BOUNDARY_REJECTED] = "Rejected"};
 
 	for (enum boundary_class class = 0; class <= BOUNDARY_REJECTED; class ++) {

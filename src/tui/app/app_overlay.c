@@ -109,7 +109,7 @@ const struct command_row cmd_shelf = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "shelf",
-    .summary = "Switches the demo menu between the demos and the incidents",
+    .summary = "Switches the demo menu between ordinary demos and production incidents",
     .example = "shelf",
     .on_screen = do_shelf,
 };

@@ -311,7 +311,7 @@ const struct command_row cmd_stage = {
     .name = "stage",
     KEY_COMMAND,
     .usage = "stage",
-    .summary = "Returns to the main view from an overlay, or a zoomed or focused pane",
+    .summary = "Returns to the main view from an overlay or a zoomed or focused pane",
     .example = "stage",
     .on_screen = do_stage,
 };
@@ -339,7 +339,7 @@ const struct command_row cmd_follow = {
     .name = "follow",
     KEY_COMMAND,
     .usage = "follow [CLIENT | PREFIX | off]",
-    .summary = "Toggles automatic scrolling of the focused pane to new changes",
+    .summary = "Toggles whether the focused pane scrolls to each new change",
     .description = "In `etcdscope serve`, `follow CLIENT` or `follow PREFIX` limits the display to "
 		   "one client or one key prefix.",
     .example = "follow",

@@ -382,7 +382,7 @@ const struct command_row cmd_trace_pane = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "trace-pane [list | ladder | off]",
-    .summary = "Opens the trace pane, or changes its format",
+    .summary = "Opens the trace pane, or switches between its list and timeline",
     .example = "trace-pane list",
     .arguments = "list|ladder|off",
     .on_screen = do_trace_pane,
@@ -419,7 +419,7 @@ const struct command_row cmd_close = {
     .name = "close",
     KEY_COMMAND,
     .usage = "close",
-    .summary = "Closes an overlay or a zoomed pane; in the main view, quits",
+    .summary = "Closes an overlay or a zoomed pane, or quits if neither is open",
     .example = "close",
     .on_screen = do_close,
 };

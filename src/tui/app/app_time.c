@@ -234,7 +234,7 @@ const struct command_row cmd_faster = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "faster",
-    .summary = "Doubles the speed of play",
+    .summary = "Doubles the playback speed",
     .example = "faster",
     .on_screen = do_faster,
 };
@@ -244,7 +244,7 @@ const struct command_row cmd_slower = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "slower",
-    .summary = "Halves the speed of play",
+    .summary = "Halves the playback speed",
     .example = "slower",
     .on_screen = do_slower,
 };
@@ -254,7 +254,7 @@ const struct command_row cmd_rewind = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "rewind",
-    .summary = "Returns from your branch to the demo, or else goes back to the start",
+    .summary = "Returns to the demo if you are on a branch, or else to the start",
     .example = "rewind",
     .on_screen = do_rewind,
 };

@@ -73,7 +73,7 @@ static const struct picture {
      .draw = draw_disks,
      .is_list = true},
     {.name = "wal",
-     .about = "a member's WAL, memory and database file: wal S2",
+     .about = "a member's WAL, memory and database file, as in `wal S2`",
      .draw = draw_durability},
     {.name = "latency",
      .about = "commit and fsync latency, watch lag, writes by client and prefix",
@@ -105,11 +105,12 @@ void screen_put_pictures(struct buf *out)
 		const struct pane *p = pane_row((enum pane_number)i);
 		buf_printf(out, "%-9s %s\n", p->name, p->about);
 		if (p->alias)
-			buf_printf(out, "%-9s the same\n", p->alias);
+			buf_printf(out, "%-9s same as the line above\n", p->alias);
 	}
 	for (const struct picture *p = pictures; p->name; p++)
 		buf_printf(out, "%-9s %s\n", p->name, p->about);
-	buf_puts(out, "screen    the whole screen, optionally at a size: screen 120x40\n");
+	buf_puts(out,
+		 "screen    the whole screen, optionally with a size, as in `screen 120x40`\n");
 }
 
 /* ---- drawing ---- */

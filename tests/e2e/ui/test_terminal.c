@@ -370,7 +370,7 @@ static void overlays_open_and_close(void **state)
 	assert_shows(s, "Help   2 of 5");
 	press(s, "\033[6~\033[6~\033[6~\033[6~");
 	assert_shows(s, "Help   5 of 5");
-	assert_shows(s, "tombstone         the row that records a delete");
+	assert_shows(s, "tombstone         the database record of a deletion");
 	press(s, "\033");
 	assert_shows(s, "S2 follower");
 	press(s, "d");

@@ -84,7 +84,7 @@ const struct command_row cmd_auth_enable = {
     .summary = "Enables authentication",
     .example = "auth enable",
     .cost = "Adds one log entry and no revision. If the root user lacks the root role, etcdctl "
-	    "creates and grants it, which makes four entries in total.",
+	    "creates and grants that role, and the command adds four entries in total.",
     .run = run_enable,
 };
 

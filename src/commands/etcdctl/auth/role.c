@@ -11,13 +11,13 @@ enum { PERM_PREFIX, PERM_FROM_KEY, PERM_FLAGS };
 		[PERM_PREFIX] = {.name = "prefix",                                                 \
 				 .etcdctl = what " a prefix permission",                           \
 				 .type = FLAG_BOOL,                                                \
-				 .help = "cover all keys with the given prefix"},                  \
+				 .help = "apply to all keys with the given prefix"},               \
 		[PERM_FROM_KEY] = {                                                                \
 		    .name = "from-key",                                                            \
 		    .etcdctl = what " a permission of keys that are greater than or "              \
 				    "equal to the given key using byte compare",                   \
 		    .type = FLAG_BOOL,                                                             \
-		    .help = "cover all keys greater than or equal to the given key"},              \
+		    .help = "apply to all keys greater than or equal to the given key"},           \
 	}
 
 static const struct flag_row grant_flags[PERM_FLAGS] = PERMISSION_FLAGS("grant");

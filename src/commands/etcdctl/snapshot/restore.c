@@ -240,7 +240,8 @@ const struct command_row cmd_snapshot_restore = {
     .etcdctl_summary = "Restores an etcd member snapshot to an etcd directory",
     .example = "snapshot restore s.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "
 	       "--initial-advertise-peer-urls=http://127.0.0.1:12380",
-    .cost = "No log entry: it works offline. Afterwards, `start S1` starts that member from the "
+    .cost = "No log entry: the command works offline. Afterwards, `start S1` starts the member S1 "
+	    "from the "
 	    "restored directory.",
     .versions = "Deprecated in 3.5 and removed in 3.6: use etcdutl.",
     .removed = ETCD_3_6,

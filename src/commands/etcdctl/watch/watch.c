@@ -82,7 +82,7 @@ const struct command_row cmd_watch = {
     .etcdctl_summary = "Watches events stream on keys or prefixes",
     .group = GROUP_ETCDCTL,
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
-    .summary = "Watches a key or prefix in the background, as watcher w1, w2, ...",
+    .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
     .example = "watch /registry/pods/ --prefix --rev=5",
     .stream = true,
     .runs_alone = true,

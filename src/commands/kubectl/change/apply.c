@@ -171,7 +171,7 @@ const struct verb verb_apply = {
 const struct verb verb_view_last_applied = {
     .name = "apply view-last-applied",
     .usage = "TYPE/NAME",
-    .summary = "Shows the manifest of the last apply",
+    .summary = "Shows the last applied manifest",
     .flags = SELECT_FLAGS,
     .begin = begin_view,
 };

@@ -57,7 +57,7 @@ const struct verb verb_current_context = {
 const struct verb verb_get_contexts = {
     .name = "config get-contexts",
     .usage = "",
-    .summary = "Lists the only context, with its namespace",
+    .summary = "Lists the single context and its namespace",
     .flags = "",
     .begin = print_table,
 };
@@ -65,7 +65,7 @@ const struct verb verb_get_contexts = {
 const struct verb verb_set_context = {
     .name = "config set-context",
     .usage = "--current --namespace=NAME",
-    .summary = "Sets the namespace for commands without -n",
+    .summary = "Sets the default namespace",
     .flags = "current",
     .begin = set,
 };

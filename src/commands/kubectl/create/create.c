@@ -169,7 +169,7 @@ static void begin_account(struct kubectl *k)
 const struct verb verb_create = {
     .name = "create",
     .usage = "-f FILE",
-    .summary = "Creates the objects of a manifest",
+    .summary = "Creates the objects in a manifest",
     .flags = "filename recursive selector record" CREATE_FLAGS,
     .begin = begin_create,
     .manager = "kubectl-create",
@@ -179,7 +179,7 @@ const struct verb verb_create = {
 const struct verb verb_replace = {
     .name = "replace",
     .usage = "-f FILE",
-    .summary = "Replaces objects, checking any resourceVersion",
+    .summary = "Replaces objects; checks resourceVersion if set",
     .flags = "filename" CREATE_FLAGS,
     .begin = begin_replace,
     .manager = "kubectl-replace",

@@ -345,18 +345,19 @@ static const struct flag_row flags[] = {
      .help = "restore every key as it was at this revision or time"},
     {.name = "missing-in",
      .type = FLAG_STRING,
-     .help = "restore the keys that are missing from this open file"},
+     .help =
+	 "restore the keys that are missing from this file, which must be one of the opened paths"},
     {.name = "output",
      .shorthand = 'o',
      .type = FLAG_STRING,
-     .help = "yaml: print manifests for kubectl apply"},
+     .help = "with -o yaml, print manifests for kubectl apply instead of a script"},
     {.name = "out", .type = FLAG_STRING, .help = "write to this new file"},
 };
 
 const struct reader undelete_readers[] = {
     {.own = {.name = "undelete",
 	     .usage = "undelete [key] [options]",
-	     .summary = "Prints a script or manifests that put deleted keys back",
+	     .summary = "Prints a script or manifests that restore deleted keys",
 	     .example = "undelete -n shop --out=undelete.sh",
 	     FLAGS(flags)},
      .most = 1,

@@ -38,22 +38,22 @@ static const struct binding bindings[] = {
      .where = ON_SCREEN,
      .command = "backward end",
      .label = "HOME",
-     .help = "go to the oldest revision, or to the top"},
+     .help = "go to the oldest revision, or top of text"},
     {.key = {K_END},
      .where = ON_SCREEN,
      .command = "forward end",
      .label = "END",
-     .help = "go to the newest revision, or to the end"},
+     .help = "go to the newest revision, or end of text"},
     {.key = {'['},
      .where = ON_SCREEN,
      .command = "backward change",
      .label = "[",
-     .help = "go to the previous change (┼ ×) or term"},
+     .help = "go to the previous key change or Raft term"},
     {.key = {']'},
      .where = ON_SCREEN,
      .command = "forward change",
      .label = "]",
-     .help = "go to the key's next change, or next term"},
+     .help = "go to next key change (┼ ×) or Raft term"},
     {.key = {'='},
      .where = ON_SCREEN,
      .command = "divergence",
@@ -149,6 +149,6 @@ void browser_put_key_help(struct buf *out)
 		buf_printf(out, "  :%s\n", b->command);
 	}
 	buf_puts(out,
-		 "TIMES\n  Times come from the renewals of Kubernetes' Lease objects. ~ marks an\n "
-		 " estimate, < a revision before the first renewal, and > one after the last.\n");
+		 "TIMES\n  Times are taken from the renewals of Kubernetes Lease objects. ~ marks "
+		 "an\n  estimate. < means before the first renewal, and > means after the last.\n");
 }

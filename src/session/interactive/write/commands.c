@@ -379,7 +379,7 @@ static const struct flag_row export_flags[] = {
      .help = "write a printable handout with the demo's pictures and questions (.html)"},
     {.name = "answer-key",
      .type = FLAG_BOOL,
-     .help = "write the same handout with the answers (.html)"},
+     .help = "write a printable handout that includes the answers (.html)"},
     {.name = "no-answers",
      .type = FLAG_BOOL,
      .help = "omit the answers from the interactive page (.html)"},
@@ -424,8 +424,8 @@ const struct command_row cmd_export = {
     .description =
 	"The file name's extension selects the format. A .txt, .ans or .svg file is a picture of "
 	"the screen, a .cast file is an asciinema recording, and a .scope file is the script. An "
-	".html file is an interactive web page, which needs `make web` first. The printable "
-	"handouts of --worksheet and --answer-key do not need it.",
+	".html file is an interactive web page, or a printable handout if you give --worksheet or "
+	"--answer-key. The interactive page requires that you have run `make web`.",
     .example = "export screen.txt",
     .arguments = "@file",
     .flags = export_flags,

@@ -151,9 +151,9 @@ const struct command_row cmd_back = {
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,
     .usage = "back [step | event | command] [N]",
-    .summary = "Goes back by one or N steps, events or commands",
-    .description = "The simulation returns to its earlier state. A command that you type there "
-		   "starts a new branch, and the original commands are kept.",
+    .summary = "Goes back N steps, events or commands (default: one step)",
+    .description = "The simulation returns to its earlier state. If you then type a command, it "
+		   "starts a new branch, and the original commands stay in their own branch.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,
@@ -190,8 +190,9 @@ const struct command_row cmd_branch = {
     .layer = LAYER_PLAYER,
     .usage = "branch [name]",
     .summary = "Lists the branches, or switches to one",
-    .description = "A branch is an alternative sequence of commands. Typing a command in a demo, "
-		   "or after going back, creates one. The original sequence is the branch main.",
+    .description =
+	"A branch is an alternative sequence of commands. You create a branch when you type a "
+	"command in a demo or after going back. The original branch is named main.",
     .example = "branch main",
     .arguments = "@branch",
     .on_player = change_branch,

@@ -20,7 +20,7 @@ static const struct word words[] = {
 		"command-line client, and its --endpoints flag selects the members to contact.",
      .demo = 18},
     {.names = {"canceled", "gap", "gone", "cancellation"},
-     .brief = "a watch that has ended and may have missed changes",
+     .brief = "a watch that etcd ended because of a compaction",
      .meaning =
 	 "etcd cancels a watch if the next revision that the watch needs has been compacted. The "
 	 "missed changes cannot be replayed, so the client must read the keys again.",
@@ -33,11 +33,11 @@ static const struct word words[] = {
 		"without --lease detaches the key.",
      .demo = 6},
     {.names = {"session", "holder", "lock"},
-     .brief = "a lease that a client keeps alive, as for a lock",
+     .brief = "a lease that a client keeps alive to hold locks",
      .meaning =
 	 "A session is a lease that a client keeps alive. Each client that wants a lock creates a "
-	 "key attached to its session, and the client with the oldest key holds the lock. An "
-	 "etcdscope session is unrelated: it lasts from when you start the program until you quit.",
+	 "key attached to its session, and the client with the oldest key holds the lock. In "
+	 "etcdscope, \"session\" also means one interactive run of the program.",
      .demo = 17},
     {.names = {"retry", "retries", "retried", "idempotent"},
      .brief = "sends a request again",
@@ -52,8 +52,8 @@ static const struct word words[] = {
      .demo = 32},
     {.names = {"request", "read", "write", "in flight", "recv"},
      .brief = "one call of etcd's API",
-     .meaning = "A request is one call of etcd's API. A write goes through the Raft log; a read "
-		"does not. A message is in flight if it has been sent but not yet received. The "
+     .meaning = "A request is one call of etcd's API. Writes go through the Raft log, but reads of "
+		"keys do not. A message is in flight if it has been sent but not yet received. The "
 		"trace shows the receipt of a message as recv.",
      .demo = 1},
     {.names = {"status code", "InvalidArgument", "Unimplemented", "NotFound", "Unavailable",

@@ -4,7 +4,7 @@
 static const struct word words[] = {
     {.names = {"Raft safety", "Election Safety", "Leader Append-Only", "Log Matching",
 	       "Leader Completeness", "State Machine Safety", "One Vote A Term"},
-     .brief = "the properties of the Raft paper",
+     .brief = "the safety properties in the Raft paper",
      .meaning = "Election Safety: a term has at most one leader. One Vote A Term: a member votes "
 		"at most once per term. Leader Append-Only: a leader never overwrites its own log. "
 		"Log Matching: if two logs contain the same entry, all their earlier entries are "
@@ -64,8 +64,8 @@ static const struct word words[] = {
      .demo = 6},
     {.names = {"known damage"},
      .brief = "a violation caused by injected corruption",
-     .meaning = "The check command labels a violation \"known damage\" if the violation results "
-		"from corruption that you injected with the disk command. Such a violation does "
+     .meaning = "If corruption that you injected with `disk` violates an invariant, `check` labels "
+		"the violation \"known damage\". Such a violation does "
 		"not stop a script."},
 };
 

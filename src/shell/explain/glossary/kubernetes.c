@@ -30,8 +30,8 @@ static const struct word words[] = {
     {.names = {"bookmark", "progress notification"},
      .brief = "tells an idle watcher the current revision",
      .meaning = "A progress notification tells a watcher that it has received all events up to a "
-		"given revision. The watcher can later resume from that revision. The Kubernetes "
-		"equivalent is a bookmark."},
+		"given revision. The watcher can later resume from that revision. Kubernetes calls "
+		"such a notification a bookmark."},
     {.names = {"409", "optimistic concurrency", "Conflict", "race"},
      .brief = "the error for an update that conflicts with another",
      .meaning =
@@ -104,12 +104,13 @@ static const struct word words[] = {
      .brief = "delays the deletion of an object",
      .meaning = "A finalizer names cleanup work that must finish before an object is removed. When "
 		"you delete an object that has finalizers or a grace period, the API server first "
-		"sets the object's deletionTimestamp, which requires a put in etcd. The object is "
+		"sets the object's deletionTimestamp, so etcd receives a put instead of a delete. "
+		"The object is "
 		"shown as Terminating until the cleanup ends and its key is deleted.",
      .demo = 28},
     {.names = {"owner", "ownerReference", "garbage collector", "garbage collection",
 	       "generic-garbage-collector"},
-     .brief = "the object on which another depends",
+     .brief = "an object on which other objects depend",
      .meaning =
 	 "An object's ownerReferences name its owners. For example, a ReplicaSet owns the Pods "
 	 "that it creates. The garbage collector deletes an object whose owners no longer exist."},
@@ -139,7 +140,7 @@ static const struct word words[] = {
 		"polling the table for new rows.",
      .demo = 34},
     {.names = {"Pod status", "Pending", "Running", "READY", "UP-TO-DATE", "Pulled"},
-     .brief = "Pending, Running, READY",
+     .brief = "a Pod's phase and readiness",
      .meaning = "A Pod is Pending until it is scheduled, its images are pulled and its containers "
 		"have started. The Pod is then Running. In kubectl's output, the READY column "
 		"counts a Pod's ready containers or a Deployment's ready Pods. The UP-TO-DATE "
@@ -153,7 +154,8 @@ static const struct word words[] = {
      .demo = 13},
     {.names = {"Lease object", "kube-node-lease", "leaderelection", "holderIdentity", "renewTime"},
      .brief = "a Kubernetes heartbeat; not an etcd lease",
-     .meaning = "A Lease object records its current holder (holderIdentity) and the time of its "
+     .meaning = "A Kubernetes Lease object records its current holder (holderIdentity) and the "
+		"time of its "
 		"last renewal (renewTime). It is an ordinary object, not an etcd lease: each "
 		"renewal is a write, and etcd never expires the object. Kubernetes uses Lease "
 		"objects for leader election and for node heartbeats. The Lease objects of nodes "

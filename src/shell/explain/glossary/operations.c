@@ -25,11 +25,11 @@ static const struct word words[] = {
      .meaning = "To transfer leadership, the leader brings a follower up to date and sends it a "
 		"MsgTimeoutNow message. The follower then starts an election immediately."},
     {.names = {"match index", "match", "next index", "probe", "replicate"},
-     .brief = "the leader's record of a follower's log",
-     .meaning = "A follower's match index is the index of the last entry that the leader knows to "
-		"be the same in both their logs. The follower's next index is the index of the "
-		"next entry to send to it. The leader probes the follower until it finds where "
-		"their logs match, and then sends entries continuously.",
+     .brief = "the last entry known to be replicated to a follower",
+     .meaning = "The leader keeps two indexes for each follower. The match index is the last entry "
+		"known to be replicated to the follower, and the next index is the next entry to "
+		"send. The leader probes a follower until it finds the last entry that the two "
+		"logs share, and then sends entries continuously.",
      .demo = 11},
     {.names = {"diverge", "divergence", "truncate", "overwritten", "inconsistency", "conflicting"},
      .brief = "to hold different entries at one index",
@@ -82,9 +82,10 @@ static const struct word words[] = {
 		"alarm if the hashes differ."},
     {.names = {"latency", "p99", "p50", "round trip", "delay"},
      .brief = "the time that an operation takes",
-     .meaning = "Write latency consists mainly of WAL fsyncs and the network round trip from the "
-		"leader to the fastest followers that complete a quorum. In the simulator, disk "
-		"and network latency are zero until you set them with the disk and net commands. "
+     .meaning = "Write latency consists mainly of WAL fsyncs and the round trip between the leader "
+		"and its followers. The leader waits only until a quorum has the entry. In the "
+		"simulator, disk "
+		"and network latency are zero until you set them with `disk` and `net`. "
 		"p50 is the median latency, and p99 is the 99th percentile.",
      .demo = 31},
     {.names = {"partition", "link", "unreachable", "isolated"},
@@ -150,8 +151,8 @@ static const struct word words[] = {
      .demo = 31},
     {.names = {"clock skew", "skew"},
      .brief = "a clock that runs too fast or too slow",
-     .meaning = "With clock skew, members' clocks run at different rates. Election timeouts and "
-		"lease expiries then occur too early or too late, but Raft's safety is not "
+     .meaning = "With clock skew, members' clocks run at different rates. Election timers and "
+		"leases then expire too early or too late, but Raft's safety is not "
 		"affected. The clock command injects clock skew."},
     {.names = {"signal", "SIGKILL", "SIGTERM", "SIGSTOP", "SIGCONT", "SIGINT"},
      .brief = "ends, pauses or resumes a process",

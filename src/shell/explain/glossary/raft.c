@@ -93,7 +93,7 @@ static const struct word words[] = {
 		"from deposing a healthy leader.",
      .demo = 8},
     {.names = {"linearizable", "linearizability", "consistency"},
-     .brief = "a read that is up to date, or fails",
+     .brief = "a read that never returns stale data",
      .meaning = "A linearizable read reflects every write that completed before the read began. "
 		"Reads are linearizable by default. They use ReadIndex, which needs a leader that "
 		"can reach a quorum.",

@@ -4,11 +4,11 @@
 static const struct word words[] = {
     {.names = {"event", "involvedObject"},
      .brief = "the smallest unit of the simulation",
-     .meaning =
-	 "A simulation event is one message delivery, fsync, apply, clock tick or response. Each "
-	 "step of a demo or session consists of such events. A watch event reports one change of a "
-	 "key. A Kubernetes Event is an object that records something that happened to another "
-	 "object. The Event's involvedObject field names that other object.",
+     .meaning = "\"Event\" has three meanings. A simulation event is the smallest unit of a step: "
+		"one message delivery, fsync, apply, clock tick or response. A watch event reports "
+		"one change of a "
+		"key. A Kubernetes Event is an object that records something that happened to the "
+		"object named in its involvedObject field.",
      .demo = 1},
     {.names = {"branch"},
      .brief = "an alternative sequence of commands",
@@ -26,9 +26,9 @@ static const struct word words[] = {
 		"from the seed. The same commands and seed give the same output."},
     {.names = {"timeline", "ladder"},
      .brief = "the diagram of messages between members",
-     .meaning = "In the timeline, each member is a horizontal line and each message an arrow. The "
-		"t key opens the timeline on the whole screen, in the trace pane. In `trace-pane "
-		"ladder` and `set trace ladder`, the word \"ladder\" means the timeline.",
+     .meaning = "In the timeline, each member is a horizontal line and each message an arrow. "
+		"Press t to open the timeline in the full-screen trace pane. The commands "
+		"`trace-pane` and `set trace` call the timeline \"ladder\".",
      .demo = 1},
     {.names = {"worksheet", "homework", "handout", "answer key"},
      .brief = "a demo's questions, for printing",
@@ -38,8 +38,9 @@ static const struct word words[] = {
     {.names = {"pane", "story", "overlay"},
      .brief = "a numbered part of the screen",
      .meaning =
-	 "A pane is a numbered part of the screen. Panes 1 to 4 show the client, the members, the "
-	 "watches and leases, and the store. Pane 5, the story pane, explains the current step. "
+	 "A pane is a numbered part of the screen. Pane 1 shows the client, pane 2 the members, "
+	 "pane 3 the watches and leases, and pane 4 the store. Pane 5, the story pane, explains "
+	 "the current step. "
 	 "TAB moves the focus to the next pane, and z enlarges the focused pane. An overlay, such "
 	 "as the key help, covers the panes until you close it."},
     {.names = {"tutorial", "incident"},
@@ -56,8 +57,9 @@ static const struct word words[] = {
     {.names = {"fault", "fault injection"},
      .brief = "an injected failure",
      .meaning = "A fault is a failure that you inject with one of the commands kill, pause-member, "
-		"partition, cut, net, disk and clock. The message \"etcd's own fault\" means "
-		"something else: the simulation has reproduced a bug that exists in real etcd.",
+		"partition, cut, net, disk and clock. The message \"etcd's own fault\" is not "
+		"about an injected fault: it means that the simulation has reproduced a bug that "
+		"exists in real etcd.",
      .demo = 8},
     {.names = {"actor"},
      .brief = "a simulated process other than a member",

@@ -32,21 +32,22 @@ static const struct word words[] = {
      .demo = 2},
     {.names = {"bbolt", "row", "txid", "database file", "database", "backend", "db", "bucket",
 	       "sub", "sub revision"},
-     .brief = "the database file: one row per change of a key",
-     .meaning =
-	 "bbolt is the B+tree library that manages a member's database file. The bucket named "
-	 "\"key\" holds one record, called a row here, for each change of a key. Rows are ordered "
-	 "by revision. For example, row (6,1) is the second change (sub revision 1) made in "
-	 "revision 6. The transaction ID (txid) counts bbolt's write transactions.",
+     .brief = "the library that manages the database file",
+     .meaning = "bbolt is the B+tree library that manages a member's database file. The bucket "
+		"named \"key\" holds one record for each change of a key; etcdscope calls these "
+		"records rows. Rows are ordered "
+		"by revision. For example, row (6,1) is the second change (sub revision 1) made in "
+		"revision 6. The transaction ID (txid) counts bbolt's write transactions.",
      .demo = 3},
     {.names = {"key index", "keyindex", "treeIndex", "generation"},
      .brief = "maps each key to its revisions, in memory",
-     .meaning = "The in-memory key index maps each key to its revisions. A generation lasts from a "
-		"key's creation to its deletion. For example, the generation {2 3 4t} means that "
+     .meaning = "The in-memory key index maps each key to its revisions. The revisions from a "
+		"key's creation to its deletion form a generation. For example, the generation {2 "
+		"3 4t} means that "
 		"the key was written at revisions 2 and 3 and deleted at revision 4.",
      .demo = 3},
     {.names = {"tombstone", "delete", "deletion"},
-     .brief = "the row that records a delete",
+     .brief = "the database record of a deletion",
      .meaning = "Deleting a key adds a record called a tombstone to the database. The key is "
 		"absent from that revision on, but remains readable at older revisions.",
      .demo = 2},
@@ -96,7 +97,7 @@ static const struct word words[] = {
      .meaning =
 	 "A synced watcher receives events as writes are applied. An unsynced watcher is behind, "
 	 "so the member sends it past events from the database until the watcher has caught up. "
-	 "When the word describes WAL data, \"unsynced\" means not yet fsynced.",
+	 "Unsynced WAL data is data that has not been fsynced yet.",
      .demo = 4},
     {.names = {"victim", "stalled", "channel"},
      .brief = "a watcher whose channel is full",

@@ -183,15 +183,16 @@ static struct bytes asked_word(struct bytes name)
 }
 
 static const char about_scripts[] =
-    "A script is a text file of commands, with their output:\n\n"
+    "A script is a text file of commands and their output:\n\n"
     "  # text        narration\n"
     "  #? text       a question; it starts a step of a demo\n"
-    "  #= text       its answer\n"
+    "  #= text       the answer to the question\n"
     "  put a 1       a command, as it is typed\n"
     "  | OK          a line that the command printed\n"
     "  ~ text        a line of the trace\n\n"
-    "save FILE writes this session as a script, and source FILE runs one.\n"
-    "etcdscope run --verify FILE compares the output, --update records it.\n"
+    "`save FILE` writes this session as a script, and `source FILE` runs a script.\n"
+    "`etcdscope run --verify FILE` checks the output against the recorded output.\n"
+    "`etcdscope run --update FILE` records the output in FILE.\n"
     "The whole format: man 5 etcdscope-script\n"
     "In the source tree: man -l man/etcdscope-script.5\n";
 
@@ -199,7 +200,7 @@ static const char about_serve[] =
     "`etcdscope serve` lets real clients connect, and adds these commands:\n\n"
     "  show clients | endpoints | activity   list connections, ports or events\n"
     "  follow CLIENT | PREFIX | off          show only one client or key prefix\n"
-    "  cut CLIENT [MEMBER]                   cut a client off until heal\n\n"
+    "  cut CLIENT [MEMBER]                   disconnect a client until `heal`\n\n"
     "With serve --control=PATH, a test can run commands from outside:\n\n"
     "  etcdscope ctl --control=PATH kill leader\n\n"
     "More: etcdscope ctl --help, man etcdscope-serve\n";
