@@ -66,9 +66,12 @@ bool command_link_end(struct shell *s, struct job *j, struct bytes name, unsigne
 	if (bytes_is(name, "client") || bytes_is(name, "clients"))
 		return true;
 	*end = command_member(s->w, name);
-	if (!*end)
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "no member \"%.*s\": a link is between two of S1 to S%u and client",
-			     (int)name.n, name.p, s->w->nmembers);
-	return *end != 0;
+	if (*end)
+		return true;
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "no member \"%.*s\": a link is between two of S1 to S%u and client",
+		     (int)name.n, name.p, s->w->nmembers);
+	if (!name.n)
+		command_advise(s, "a name is empty; write a list without spaces, as in S1,S2");
+	return false;
 }

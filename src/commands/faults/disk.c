@@ -95,8 +95,11 @@ static bool read_tail(struct shell *s, struct job *j, const struct parsed *p, si
 	*out = (uint32_t)n;
 	if (!is_given(p, flag) || (n >= 1 && n <= INT32_MAX))
 		return true;
-	return command_refuse(s, j, "--%s=%lld: a number of bytes, 1 or more", flags[flag].name,
-			      (long long)n);
+	command_fail(s, j, STATUS_BAD_ARGS, "--%s=%lld: a number of bytes, 1 or more",
+		     flags[flag].name, (long long)n);
+	if (n > INT32_MAX)
+		command_advise(s, "expected less than 2 GiB");
+	return false;
 }
 
 static bool read_damage(struct shell *s, struct job *j, const struct parsed *p,

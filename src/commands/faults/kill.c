@@ -121,7 +121,7 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,
 		    "--at is for members of etcd: step to the moment, then kill the actor");
-		command_advise(s, "--at cannot be used to kill a Kubernetes component");
+		command_advise(s, "--at accepts no Kubernetes component, and no member twice");
 		return;
 	}
 	endpoint_targets_kill(s, &endpoints);

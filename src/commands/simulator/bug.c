@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "etcd/api/bug.h"
+#include "shell/explain/say.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
 
@@ -20,12 +21,16 @@ static const struct flag_row bug_flags[BUG_FLAGS] = {
 static void put_bug(struct buf *out, enum bug b, const char *state)
 {
 	const struct bug_row *row = bug_row(b);
+	size_t start = out->n;
 
-	buf_printf(out, "  %-22s %s%s\n  %-22s %sviolates: %s\n", row->name, state, row->what, "",
-		   state[0] ? "    " : "", row->rule);
+	buf_printf(out, "  %-22s %s", row->name, state);
+	int indent = (int)(out->n - start);
+
+	say_wrapped(out, row->what, (size_t)indent);
+	buf_printf(out, "%*sviolates: %s\n", indent, "", row->rule);
 	if (row->issue)
-		buf_printf(out, "  %-22s %setcd issue %u, releases %s\n", "",
-			   state[0] ? "    " : "", row->issue, row->releases);
+		buf_printf(out, "%*setcd issue %u, releases %s\n", indent, "", row->issue,
+			   row->releases);
 }
 
 static void list(const struct shell *s, struct buf *out)

@@ -12,7 +12,8 @@ static void list(struct shell *s)
 		buf_clear(&value);
 		config_get(&s->w->cfg, row->name, &value);
 		buf_printf(out, "%-26s %-14s %s (default %s%s)\n", row->name, buf_str(&value),
-			   row->meaning, row->fallback,
+			   row->meaning,
+			   row->default_by_mode ? "depends on the mode" : row->fallback,
 			   row->when == SETTING_START ? "; only before the first command" : "");
 	}
 	buf_free(&value);

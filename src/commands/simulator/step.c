@@ -1,5 +1,6 @@
 /* step runs events one at a time, or up to one of a kind; stepping makes every command stop after
  * its first event. */
+#include "shell/explain/say.h"
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 
@@ -27,9 +28,13 @@ static void put_kinds(struct buf *out)
 /* For `help step`. */
 static void put_table(struct buf *out)
 {
-	buf_puts(out, "  KIND is one of");
-	put_kinds(out);
-	buf_putc(out, '\n');
+	struct buf text = {0};
+
+	buf_puts(&text, "KIND is one of:");
+	put_kinds(&text);
+	buf_puts(out, "  ");
+	say_wrapped(out, buf_str(&text), 2);
+	buf_free(&text);
 }
 
 static void complain(struct shell *s, struct job *j)

@@ -142,7 +142,7 @@ int why_main(int argc, char **argv)
 	struct buf out = {0};
 	int status = STATUS_EXPLAINED, first = 1;
 
-	if (argc == 2 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0)) {
+	if (argc > 1 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0)) {
 		fputs(usage, stdout);
 		return status;
 	}

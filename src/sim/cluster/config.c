@@ -305,6 +305,7 @@ static const struct field fields[] = {
      AT(stepping)},
     {.s = {.name = "history",
 	   .fallback = "off",
+	   .default_by_mode = true,
 	   .meaning = "Whether the simulator keeps its earlier states, so that you can use `back`, "
 		      "`goto` and `branch`.",
 	   .when = SETTING_ANY,
@@ -313,6 +314,7 @@ static const struct field fields[] = {
      AT(history)},
     {.s = {.name = "check",
 	   .fallback = "off",
+	   .default_by_mode = true,
 	   .meaning = "When the invariants are checked: never (off), after each event (step), or "
 		      "at the end of the script (end).",
 	   .values = "off|step|end"},

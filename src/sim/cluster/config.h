@@ -72,6 +72,7 @@ struct setting {
 	enum setting_when when;
 	const char *values; /* what is accepted, for messages and completion: "on|off", "a number",
 			       "S1..S9|leader" */
+	bool default_by_mode; /* each mode of the program overrides the fallback */
 };
 
 size_t config_nsettings(void);

@@ -287,10 +287,9 @@ static void put_reference(void)
 	}
 }
 
-/* Each mode overrides the table's default of two settings. */
 static void put_default(const struct setting *s)
 {
-	if (strcmp(s->name, "check") == 0 || strcmp(s->name, "history") == 0) {
+	if (s->default_by_mode) {
 		puts("See\n.Sx Defaults by mode .");
 		return;
 	}

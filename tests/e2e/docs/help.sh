@@ -16,6 +16,13 @@ for mode in '' open serve connect ctl sim why; do
 	# shellcheck disable=SC2086
 	"$ETCDSCOPE" $mode --help | grep '.\{81\}' && fail "$mode --help is wider than the screen"
 done
+# Not etcdctl's own text, which precedes HERE, or examples, which must stay one line.
+say 'help all' | sed -n 's/^  \([a-z][a-z -]*[a-z]\)  *[A-Z].*/help \1/p' | "$ETCDSCOPE" repl >"$TMPDIR/commands"
+[ "$(grep -c '^NAME:' "$TMPDIR/commands")" -ge 100 ] || fail 'the commands of help all were not found'
+awk '/^NAME:/ { getline; own = /^  / } /^HERE:/ { own = 1 } own && !/^  example:/ && previous != "EXAMPLE:"; { previous = $0 }' "$TMPDIR/commands" |
+	grep '.\{81\}' && fail 'the help of a command is wider than the screen'
+say 'help raft mvcc' | grep -q 'expected one' || fail 'help accepts two topics'
+say set | grep -q '^check .*default depends on the mode' || fail 'set prints a default that no mode uses'
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'
 [ "$(say 'help etcdctl put')" = "$(say 'help put')" ] || fail 'help does not accept the word etcdctl'
 

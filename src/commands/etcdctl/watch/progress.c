@@ -38,8 +38,8 @@ const struct command_row cmd_progress = {
     .group = GROUP_WATCHERS,
     .usage = "progress [wN]",
     .summary = "Requests a progress notification for one watcher, or for all",
-    .description = "The notification reports the member's current revision. A watcher that is "
-		   "still catching up (unsynced) gets no notification.",
+    .description = "The notification reports the member's current revision. From etcd 3.5 on, a "
+		   "watcher that is still catching up (unsynced) gets no notification.",
     .example = "progress w1",
     .arguments = "@watcher",
     .run = progress_run,

@@ -9,26 +9,39 @@
 #include "sim/cluster/config.h"
 #include "shell/interpreter/help/real_cluster.h"
 
-#include <stdio.h>
+enum { FLAG_COLUMNS = 26 };
 
-/* own: only those that are said in words of ours. */
-static void put_flags(struct buf *out, const struct flag_row *f, size_t n, bool own)
+/* The description starts on the next line if the name is too long for its column. */
+static void put_flag(struct buf *out, const struct flag_row *f, bool with_values)
 {
-	for (size_t i = 0; i < n; i++) {
-		char left[64];
-		int len = f[i].shorthand
-			      ? snprintf(left, sizeof left, "-%c, --%s", f[i].shorthand, f[i].name)
-			      : snprintf(left, sizeof left, "    --%s", f[i].name);
-		if (own && !f[i].etcdctl)
-			continue;
-		if (f[i].type != FLAG_BOOL)
-			snprintf(left + len, sizeof left - (size_t)len, "=%s",
-				 *flag_default(&f[i]) ? flag_default(&f[i]) : "\"\"");
-		buf_printf(out, "  %-34s %s", left, f[i].help);
-		if (!own && f[i].values && f[i].values[0] != '@')
-			buf_printf(out, " (%s)", f[i].values);
+	size_t start = out->n;
+	struct buf text = {0};
+
+	if (f->shorthand)
+		buf_printf(out, "  -%c, --%s", f->shorthand, f->name);
+	else
+		buf_printf(out, "      --%s", f->name);
+	if (f->type != FLAG_BOOL)
+		buf_printf(out, "=%s", *flag_default(f) ? flag_default(f) : "\"\"");
+	if (out->n - start + 2 > FLAG_COLUMNS) {
 		buf_putc(out, '\n');
+		start = out->n;
 	}
+	buf_printf(out, "%*s", (int)(FLAG_COLUMNS - (out->n - start)), "");
+	buf_puts(&text, f->help);
+	if (with_values && f->values && f->values[0] != '@')
+		buf_printf(&text, " (%s)", f->values);
+	say_wrapped(out, buf_str(&text), FLAG_COLUMNS);
+	buf_free(&text);
+}
+
+/* Appends an indented label, and beside it the wrapped text; nothing if text is NULL. */
+static void put_labelled(struct buf *out, const char *label, const char *text)
+{
+	if (!text)
+		return;
+	buf_printf(out, "  %s", label);
+	say_wrapped(out, text, 2 + strlen(label));
 }
 
 /* etcdctl's own text, then what there is to say beyond it. */
@@ -36,17 +49,14 @@ static void put_etcdctl_row(struct buf *out, const struct command_row *r, unsign
 {
 	help_like_etcdctl(out, r, version);
 	buf_puts(out, "HERE:\n");
-	if (r->etcdctl_summary)
-		buf_printf(out, "  %s\n", r->summary);
-	if (r->etcdctl_usage)
-		buf_printf(out, "  usage: %s\n", r->usage);
-	if (r->alias)
-		buf_printf(out, "  also: %s\n", r->alias);
-	put_flags(out, r->flags, r->nflags, true);
-	if (r->cost)
-		buf_printf(out, "  cost: %s\n", r->cost);
-	if (r->versions)
-		buf_printf(out, "  versions: %s\n", r->versions);
+	put_labelled(out, "", r->etcdctl_summary ? r->summary : NULL);
+	put_labelled(out, "usage: ", r->etcdctl_usage ? r->usage : NULL);
+	put_labelled(out, "also: ", r->alias);
+	for (size_t i = 0; i < r->nflags; i++)
+		if (r->flags[i].etcdctl)
+			put_flag(out, &r->flags[i], false);
+	put_labelled(out, "cost: ", r->cost);
+	put_labelled(out, "versions: ", r->versions);
 	buf_printf(out, "  example: %s\n", r->example);
 }
 
@@ -63,21 +73,24 @@ static void put_row(struct buf *out, const struct command_row *r, unsigned versi
 		put_etcdctl_row(out, r, version);
 		return;
 	}
-	buf_printf(out, "NAME:\n  %s - %s\n\nUSAGE:\n  %s\n", r->name, r->summary, r->usage);
+	buf_printf(out, "NAME:\n  %s - ", r->name);
+	say_wrapped(out, r->summary, strlen(r->name) + strlen("   - "));
+	buf_puts(out, "\nUSAGE:\n");
+	put_labelled(out, "", r->usage);
 	if (takes_member(r))
-		buf_puts(out,
-			 "  Name a member as S1, S2, ..., `leader`, or `follower` for the first "
-			 "running\n  follower.\n");
+		put_labelled(out, "",
+			     "Name a member as S1, S2, ..., `leader`, or `follower` for the first "
+			     "running follower.");
 	if (r->description) {
 		buf_puts(out, "\nDESCRIPTION:\n  ");
 		say_wrapped(out, r->description, 2);
 	}
 	if (r->alias)
 		buf_printf(out, "\nALSO:\n  %s\n", r->alias);
-	if (r->nflags) {
+	if (r->nflags)
 		buf_puts(out, "\nOPTIONS:\n");
-		put_flags(out, r->flags, r->nflags, false);
-	}
+	for (size_t i = 0; i < r->nflags; i++)
+		put_flag(out, &r->flags[i], true);
 	buf_printf(out, "\nEXAMPLE:\n  %s\n", r->example);
 	if (r->table) {
 		buf_puts(out, "\nVALUES:\n");
@@ -163,7 +176,9 @@ static void help_command(struct command_table table, struct bytes name, struct b
 	     put_group(table, out, words[0], "")))
 		return;
 	const struct command_row *r = command_find_in(table, words, n, &used, &err);
-	if (!r)
+	if (!r && n > 1 && !names_command(table, words[0]))
+		buf_puts(out, "unknown topic: expected one command, term or setting\n");
+	else if (!r)
 		buf_printf(out, "%s\n", buf_str(&err));
 	else
 		put_row_in_mode(out, r, version);
