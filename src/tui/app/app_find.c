@@ -91,7 +91,8 @@ static bool find_in_focus(struct app *a, const char *how)
 		return true;
 	}
 	if (a->v.overlay == OVERLAY_TEXT) {
-		find_in_text(a, &a->v.over, buf_str(&a->v.over_text), a->canvas.columns - 2, how);
+		find_in_text(a, &a->v.over, buf_str(&a->v.over_text),
+			     overlay_text_columns(&a->canvas), how);
 		return true;
 	}
 	if (!app_focused(a) || !app_focused(a)->text)

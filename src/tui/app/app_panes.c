@@ -118,9 +118,9 @@ static void move_overlay(struct app *a, const char *how)
 		o->selected = shifted(o->selected, how, page_rows(a), player_branches(a->p));
 		break;
 	default:
-		o->top = shifted(
-		    o->top, how, page_rows(a),
-		    (size_t)text_rows(&a->canvas, buf_str(&a->v.over_text), a->canvas.columns - 2));
+		o->top = shifted(o->top, how, page_rows(a),
+				 (size_t)text_rows(&a->canvas, buf_str(&a->v.over_text),
+						   overlay_text_columns(&a->canvas)));
 	}
 }
 

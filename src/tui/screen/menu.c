@@ -86,7 +86,7 @@ void draw_menu(const struct scene *s, struct canvas *c)
 
 	snprintf(typed, sizeof typed, "%d_  ENTER, or one more digit", s->v->menu_number);
 	struct rect r = draw_page_frame(
-	    s, c, "Demos", s->v->menu_number ? typed : "type a number, or ↑ ↓ and ENTER");
+	    s, c, "Demos", s->v->menu_number ? typed : "a number opens a demo; or ↑ ↓ and ENTER");
 	if (s->ndemos == 0) {
 		canvas_puts(c, 3, 2, STYLE_NORMAL, "No demos were found.");
 		return;

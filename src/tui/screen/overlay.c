@@ -186,10 +186,15 @@ static int page_rows(const struct scene *s, const struct canvas *c)
 	return bottom - 1;
 }
 
+int overlay_text_columns(const struct canvas *c)
+{
+	return c->columns - 1;
+}
+
 bool overlay_is_whole(const struct scene *s, const struct canvas *c)
 {
 	return s->v->overlay == OVERLAY_TEXT &&
-	       text_rows(c, buf_str(&s->v->over_text), c->columns - 2) <= page_rows(s, c);
+	       text_rows(c, buf_str(&s->v->over_text), overlay_text_columns(c)) <= page_rows(s, c);
 }
 
 /* Lines that are wider than the screen go on in the next row. */
@@ -197,7 +202,7 @@ static void draw_text(const struct scene *s, struct canvas *c)
 {
 	struct rect r = draw_page_frame(s, c, s->v->over_title, "ESC closes"),
 		    before = canvas_clip(c, r);
-	int w = c->columns - 2, top = (int)s->v->over.top;
+	int w = overlay_text_columns(c), top = (int)s->v->over.top;
 	const char *text = buf_str(&s->v->over_text);
 
 	draw_block(c, (struct rect){1, r.y - top, w, top + r.h}, STYLE_NORMAL, 0, text, "");

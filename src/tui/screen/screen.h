@@ -32,6 +32,8 @@ void draw_overlay(const struct scene *s, struct canvas *c);
 
 /* Pages of help on a screen of that size: a large one has all keys on one. */
 int help_pages(int columns, int rows);
+/* The width of a page of text: at 80 columns, help that is wrapped at 79 is not wrapped again. */
+int overlay_text_columns(const struct canvas *c);
 /* Does a page of text show all that it has? */
 bool overlay_is_whole(const struct scene *s, const struct canvas *c);
 

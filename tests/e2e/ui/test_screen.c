@@ -462,6 +462,19 @@ static void free_play_is_told(void **state)
 	rig_close(&r);
 }
 
+static void wrapped_help_is_not_wrapped_again(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, 3);
+	r.v.overlay = OVERLAY_TEXT;
+	buf_printf(&r.v.over_text, "%075d end\n", 0);
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows(&r, "0 end"));
+	rig_close(&r);
+}
+
 static void help_fits(void **state)
 {
 	struct rig r;
@@ -511,6 +524,7 @@ int main(void)
 	    cmocka_unit_test(long_responses_are_joined_or_cut),
 	    cmocka_unit_test(free_play_is_told),
 	    cmocka_unit_test(help_fits),
+	    cmocka_unit_test(wrapped_help_is_not_wrapped_again),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -374,7 +374,7 @@ static void overlays_open_and_close(void **state)
 	press(s, "\033");
 	assert_shows(s, "S2 follower");
 	press(s, "d");
-	assert_shows(s, "type a number, or ↑ ↓ and ENTER");
+	assert_shows(s, "a number opens a demo; or ↑ ↓ and ENTER");
 	press(s, "3");
 	assert_shows(s, "Demo 3 Compaction");
 	press(s, " "); /* else 4 would select Demo 34 */
@@ -522,7 +522,7 @@ static void demos_by_number(void **state)
 	press(s, "d4"); /* no longer number begins with it */
 	assert_shows(s, "Demo 4 ");
 	press(s, "d\t19"); /* there is no such incident */
-	assert_shows(s, "type a number");
+	assert_shows(s, "a number opens");
 	press(s, "\t1\033[B4");
 	assert_shows(s, "Demo 4 ");
 	stop(s);
