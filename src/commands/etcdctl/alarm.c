@@ -106,9 +106,9 @@ const struct command_row cmd_alarm_disarm = {
     .example = "alarm disarm",
     .cost = "Adds one log entry to list the alarms, and one entry to disarm each active alarm. "
 	    "Adds no revision.",
-    .versions =
-	"In 3.4 and 3.5, a member that is running when NOSPACE is raised stops checking write "
-	"permissions. The checks resume when the alarm is disarmed or the member restarts, so "
-	"restarting only some members can make the stores diverge. 3.6 fixes this bug.",
+    .versions = "In etcd 3.4 and 3.5, raising the NOSPACE alarm makes every running member stop "
+		"checking write permissions. The checks resume when the alarm is disarmed or the "
+		"member restarts, so restarting only some members can make the members' data "
+		"diverge. This bug is fixed in etcd 3.6.",
     .run = run_disarm,
 };

@@ -369,8 +369,8 @@ const struct command_row cmd_check_perf = {
     .summary = "Measures the cluster's write performance under load",
     .etcdctl_summary = "Check the performance of the etcd cluster",
     .example = "check perf",
-    .cost = "Adds one log entry and revision per write (9000 with --load=s), and one for the final "
-	    "delete.",
+    .cost = "Each write adds one log entry and one revision, and so does the final delete. With "
+	    "--load=s, there are 9000 writes.",
     .flags = perf_flags,
     .nflags = LOAD_FLAGS,
     .run = check_perf_run,
@@ -388,8 +388,8 @@ const struct command_row cmd_check_datascale = {
 	"Check the memory usage of holding data for different workloads on a given server "
 	"endpoint.",
     .example = "check datascale",
-    .cost = "Adds one log entry and revision per write (10000 with --load=s), and one for the "
-	    "final delete.",
+    .cost = "Each write adds one log entry and one revision, and so does the final delete. With "
+	    "--load=s, there are 10000 writes.",
     .flags = scale_flags,
     .nflags = LOAD_FLAGS,
     .run = check_perf_run,

@@ -53,8 +53,8 @@ const struct command_row cmd_compact = {
     .etcdctl_summary = "Compacts the event history in etcd",
     .example = "compact 3",
     .cost = "Adds one log entry and no revision, even if the compaction fails.",
-    .versions = "If a key was deleted at exactly the compaction revision, 3.5 keeps its tombstone "
-		"and 3.4 removes it.",
+    .versions = "If a key was deleted at exactly the compaction revision, etcd 3.5 keeps the key's "
+		"tombstone, but etcd 3.4 removes it.",
     .arguments = "REVISION",
     .flags = flags,
     .nflags = COMPACT_FLAGS,

@@ -25,7 +25,7 @@ static const struct flag_row flags[DEL_FLAGS] = {
 		   .etcdctl = "delete range of keys",
 		   .type = FLAG_BOOL,
 		   .since = ETCD_3_5,
-		   .help = "delete a range without a warning"},
+		   .help = "do not warn or wait when range_end is given"},
 };
 
 /* etcdctl warns for each such line, on stderr. */
@@ -118,7 +118,8 @@ const struct command_row cmd_del = {
     .example = "del /registry/pods/default/web-1 --prev-kv",
     .cost = "Adds one log entry. All deleted keys share one new revision. If no key matches, no "
 	    "revision is added.",
-    .versions = "3.6 waits 2 s before it deletes a range, unless --range is given.",
+    .versions = "If you give range_end without --range, etcdctl 3.6 prints a warning and waits 2 s "
+		"before deleting the keys.",
     .arguments = "@key @key",
     .flags = flags,
     .nflags = DEL_FLAGS,

@@ -6,11 +6,12 @@ enum { ELECT_LISTEN, ELECT_FLAGS };
 enum { SESSION_TTL = 60 };
 
 static const struct flag_row flags[ELECT_FLAGS] = {
-    [ELECT_LISTEN] = {.name = "listen",
-		      .shorthand = 'l',
-		      .type = FLAG_BOOL,
-		      .help = "print each leader instead of campaigning",
-		      .etcdctl = "observation mode"},
+    [ELECT_LISTEN] =
+	{.name = "listen",
+	 .shorthand = 'l',
+	 .type = FLAG_BOOL,
+	 .help = "do not campaign; print the election's current leader and each new leader",
+	 .etcdctl = "observation mode"},
 };
 
 static void expired(struct shell *s, struct job *j)

@@ -174,8 +174,8 @@ const struct command_row cmd_endpoint_health = {
     .summary = "Checks the health of each endpoint",
     .etcdctl_summary = "Checks the healthiness of endpoints specified in `--endpoints` flag",
     .example = "endpoint health --endpoints=S1,S2,S3",
-    .cost = "No log entry in 3.4. In 3.5 and later, the check also lists the alarms, which adds "
-	    "one entry per endpoint.",
+    .cost = "Adds no log entry in etcd 3.4. In 3.5 and later, the check also requests the list of "
+	    "alarms, and that request adds one entry per endpoint.",
     .versions = "From 3.5, an active alarm makes the endpoint unhealthy.",
     .goes_on_refused = true,
     .flags = flags,

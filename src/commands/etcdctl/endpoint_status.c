@@ -98,9 +98,9 @@ const struct command_row cmd_endpoint_status = {
     .summary = "Prints each endpoint's version, database size and Raft state",
     .etcdctl_summary = "Prints out the status of endpoints specified in `--endpoints` flag",
     .example = "endpoint status --cluster -w table",
-    .cost = "No log entry: the member responds from its local state.",
-    .versions = "From 3.5 on, --cluster needs a quorum. 3.6 also prints the storage version, the "
-		"size in use, the quota and the downgrade status.",
+    .cost = "Adds no log entry, because the member responds from its local state.",
+    .versions = "From 3.5 on, --cluster needs a quorum. In etcd 3.6, the output also includes the "
+		"storage version, the size in use, the quota and the downgrade status.",
     .flags = status_flags,
     .nflags = 1,
     .run = endpoint_status_run,
@@ -115,8 +115,8 @@ const struct command_row cmd_endpoint_hashkv = {
     .etcdctl_summary = "Prints the KV history hash for each endpoint in --endpoints",
     .example = "endpoint hashkv --cluster",
     .cost = "No log entry. The member reads its whole store.",
-    .versions =
-	"If --rev equals the compaction revision, 3.4 returns an error and 3.5 returns the hash.",
+    .versions = "If --rev equals the compaction revision, etcd 3.4 returns an error, but etcd 3.5 "
+		"and later return the hash.",
     .flags = hash_flags,
     .nflags = 2,
     .run = endpoint_status_run,

@@ -132,7 +132,8 @@ const struct command_row cmd_etcdutl = {
     .summary = "Inspects and restores snapshot files, and defragments data directories",
     .example = "etcdutl snapshot status s.db -w table",
     .cost = "No log entry: the command works offline.",
-    .versions = "3.4 has no etcdutl, so this command runs etcdctl instead. hashkv is new in 3.6.",
+    .versions = "etcd 3.4 does not include etcdutl, so with that version the simulator runs the "
+		"equivalent etcdctl command. The hashkv subcommand is new in 3.6.",
     .arguments = "snapshot|hashkv|defrag|version status|restore @snapshot",
     .table = put_subcommands,
     .is_program = true,

@@ -26,13 +26,13 @@ enum {
 };
 
 static const struct flag_row flags[GET_FLAGS] = {
-    [GET_CONSISTENCY] =
-	{.name = "consistency",
-	 .etcdctl = "Linearizable(l) or Serializable(s)",
-	 .type = FLAG_STRING,
-	 .fallback = "l",
-	 .values = "l|s",
-	 .help = "choose a linearizable (l) or a serializable, possibly stale (s) read"},
+    [GET_CONSISTENCY] = {.name = "consistency",
+			 .etcdctl = "Linearizable(l) or Serializable(s)",
+			 .type = FLAG_STRING,
+			 .fallback = "l",
+			 .values = "l|s",
+			 .help = "set the read consistency: l (linearizable) or s (serializable, "
+				 "which may return stale data)"},
     [GET_COUNT_ONLY] = {.name = "count-only",
 			.etcdctl = "Get only the count",
 			.type = FLAG_BOOL,

@@ -99,11 +99,11 @@ const struct command_row cmd_put = {
     .usage = "put [options] <key> <value>",
     .summary = "Puts the given key into the store",
     .example = "put /registry/pods/default/web-1 nginx:1.25",
-    .cost = "Adds one log entry and one revision. The entry adds no revision if the lease is "
-	    "unknown, or if --ignore-value or --ignore-lease names a missing key. A put with an "
-	    "empty key is rejected before it reaches the log.",
-    .versions = "If there is no leader, a put on 3.4 fails after at most 7 s with the gRPC code "
-		"Unknown. On 3.5 it waits until the command timeout.",
+    .cost = "Adds one log entry and one revision. No revision is added if the lease does not "
+	    "exist, or if you use --ignore-value or --ignore-lease on a key that does not exist. A "
+	    "put with an empty key is rejected before it reaches the log.",
+    .versions = "In etcd 3.4, a put to a cluster that has no leader fails within 7 s with the gRPC "
+		"code Unknown. In etcd 3.5, the put waits until the command times out.",
     .arguments = "@key VALUE",
     .flags = flags,
     .nflags = PUT_FLAGS,

@@ -199,8 +199,9 @@ const struct command_row cmd_txn = {
     .modes = IN_ANY_MODE,
     .etcdctl_usage = "txn [options]",
     .group = GROUP_ETCDCTL,
-    .usage = "txn [options], then compares, an empty line, operations, an empty line, operations, "
-	     "end; or in one line: txn if COMPARE ... then OPERATION ... else OPERATION ...",
+    .usage = "txn if COMPARE ... then OPERATION ... else OPERATION ... (on one line), or txn "
+	     "[options] followed by these lines: the comparisons, an empty line, the success "
+	     "operations, an empty line, the failure operations, and the keyword end",
     .summary = "Runs an atomic if-then-else transaction",
     .etcdctl_summary = "Txn processes all the requests in one transaction",
     .example = "txn if 'mod(\"/a\") = \"2\"' then 'put /a b' else 'get /a'",

@@ -22,11 +22,12 @@ static const struct flag_row flags[DISK_FLAGS] = {
     [DISK_DELAY] = {.name = "delay",
 		    .type = FLAG_STRING,
 		    .fallback = "0",
-		    .help =
-			"set the fsync latency: 20ms, or a random value in a range such as 5-30ms"},
+		    .help = "set the fsync latency to a fixed value such as 20ms, or to a random "
+			    "value in a range such as 5-30ms"},
     [DISK_FULL] = {.name = "full",
 		   .type = FLAG_BOOL,
-		   .help = "prevent files from growing; --full=false frees the space"},
+		   .help =
+		       "simulate a full disk, so that files cannot grow; --full=false undoes this"},
     [DISK_LOSE] = {.name = "lose-unsynced",
 		   .type = FLAG_STRING,
 		   .fallback = "all",
@@ -37,8 +38,8 @@ static const struct flag_row flags[DISK_FLAGS] = {
 		   .type = FLAG_STRING,
 		   .bare = "wal",
 		   .values = "wal|db",
-		   .help = "corrupt the newest WAL entry (wal), or the newest value in the "
-			   "database or snapshot file (db)"},
+		   .help = "corrupt data: `wal` corrupts the newest WAL entry, and `db` corrupts "
+			   "the newest value in the database or snapshot file"},
     [DISK_ZERO_TAIL] = {.name = "zero-tail",
 			.type = FLAG_INT64,
 			.help = "overwrite this many bytes at the end of the WAL with zeros"},

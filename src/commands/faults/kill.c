@@ -14,11 +14,11 @@ static const struct flag_row flags[KILL_FLAGS] = {
     [KILL_FLAG_TERM] = {.name = "term",
 			.type = FLAG_BOOL,
 			.help = "send SIGTERM: a leader transfers leadership before it exits"},
-    [KILL_FLAG_AT] = {.name = "at",
-		      .type = FLAG_STRING,
-		      .values = "append|fsync|send|commit|apply|reply",
-		      .help =
-			  "defer the kill until just before the member's next event of this type"},
+    [KILL_FLAG_AT] =
+	{.name = "at",
+	 .type = FLAG_STRING,
+	 .values = "append|fsync|send|commit|apply|reply",
+	 .help = "kill the member not now, but just before it next performs this operation"},
 };
 
 static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill_point *at)
@@ -135,13 +135,12 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 enum { RESTART_STATE, RESTART_FORCE, RESTART_FLAGS };
 
 static const struct flag_row restart_flags[RESTART_FLAGS] = {
-    [RESTART_STATE] =
-	{.name = "initial-cluster-state",
-	 .type = FLAG_STRING,
-	 .fallback = "new",
-	 .values = "new|existing",
-	 .help =
-	     "if the data directory is empty, bootstrap a new cluster or join the existing one"},
+    [RESTART_STATE] = {.name = "initial-cluster-state",
+		       .type = FLAG_STRING,
+		       .fallback = "new",
+		       .values = "new|existing",
+		       .help = "choose whether a member with an empty data directory bootstraps a "
+			       "new cluster or joins the existing one"},
     [RESTART_FORCE] = {.name = "force-new-cluster",
 		       .type = FLAG_BOOL,
 		       .help = "restart as a one-member cluster, removing all other members"},
@@ -199,8 +198,8 @@ const struct command_row cmd_kill = {
     .usage = "kill [--power | --term] [--at=POINT] <member>... | kill <rN>",
     .summary = "Kills a member's process with SIGKILL",
     .description = "The member's connections close and its pending requests fail. Its data "
-		   "directory is kept, so `restart` can start it again. `kill r1` kills the client "
-		   "of the background request r1 instead.",
+		   "directory is kept, so `restart` can start it again. Given a background "
+		   "request, as in `kill r1`, the command kills the client that sent it.",
     .example = "kill S1",
     .arguments = "@process ...",
     .flags = flags,

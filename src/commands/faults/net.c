@@ -9,12 +9,12 @@
 enum { NET_DELAY, NET_LOSS, NET_DUPLICATE, NET_REORDER, NET_ONEWAY, NET_RESET, NET_FLAGS };
 
 static const struct flag_row flags[NET_FLAGS] = {
-    [NET_DELAY] =
-	{.name = "delay",
-	 .type = FLAG_STRING,
-	 .fallback = "0ms",
-	 .values = "10ms|50ms|20-80ms|1s|0ms",
-	 .help = "set the one-way latency: 50ms, or a random value in a range such as 20-80ms"},
+    [NET_DELAY] = {.name = "delay",
+		   .type = FLAG_STRING,
+		   .fallback = "0ms",
+		   .values = "10ms|50ms|20-80ms|1s|0ms",
+		   .help = "set the one-way latency to a fixed value such as 50ms, or to a random "
+			   "value in a range such as 20-80ms"},
     [NET_LOSS] = {.name = "loss",
 		  .type = FLAG_STRING,
 		  .fallback = "0%",
@@ -34,7 +34,7 @@ static const struct flag_row flags[NET_FLAGS] = {
 		     .help = "deliver this percentage of messages out of order"},
     [NET_ONEWAY] = {.name = "oneway",
 		    .type = FLAG_BOOL,
-		    .help = "change only the direction from the first argument to the second"},
+		    .help = "affect only messages sent from the first <end> to the second"},
     [NET_RESET] = {.name = "reset",
 		   .type = FLAG_BOOL,
 		   .help = "remove the latency and all other faults set by net"},

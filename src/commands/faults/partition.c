@@ -11,7 +11,7 @@ enum { CUT_ONEWAY, CUT_FLAGS };
 static const struct flag_row cut_flags[CUT_FLAGS] = {
     [CUT_ONEWAY] = {.name = "oneway",
 		    .type = FLAG_BOOL,
-		    .help = "cut only the direction from the first argument to the second"},
+		    .help = "block only messages sent from the first <end> to the second"},
 };
 
 /* The parts of a partition: 0 is for those who are not named. */
@@ -91,11 +91,10 @@ const struct command_row cmd_partition = {
     .group = GROUP_FAULTS,
     .usage = "partition <members>...",
     .summary = "Splits the network into groups that cannot reach each other",
-    .description =
-	"Each argument is a group: a comma-separated list of members. The members that you do not "
-	"list form one more group, so `partition S3` isolates S3. Clients still reach every "
-	"member, unless you add `client` to a group, which confines all clients to that group. "
-	"`heal` removes the partition.",
+    .description = "Each argument is a group: a comma-separated list of members. The members that "
+		   "you do not list form one more group, so `partition S3` isolates S3. By "
+		   "default, clients can still reach every member. If you add `client` to a group, "
+		   "they can reach only the members of that group. `heal` removes the partition.",
     .example = "partition S1,S2 S3",
     .arguments = "@member ...",
     .run = run_partition,

@@ -10,8 +10,8 @@ static const struct flag_row flags[START_FLAGS] = {
     [START_DATA_DIR] = {.name = "data-dir",
 			.type = FLAG_STRING,
 			.values = "@dir",
-			.help = "start from this restored data directory (default: the one last "
-				"restored for the member)"},
+			.help = "use this data directory, created by `snapshot restore` (default: "
+				"the newest unused directory restored for this member)"},
 };
 
 /* ---- a restored one ---- */

@@ -61,7 +61,7 @@ static void run_diff(struct shell *s, struct job *j, const struct parsed *p)
 /* clang-format off */
 #define PATCH_FLAG {.name = "patch", .shorthand = 'p', .type = FLAG_BOOL, .help = "show the lines that changed in each value"}
 #define FORMAT_FLAG {.name = "write-out", .shorthand = 'w', .type = FLAG_STRING, .help = "set the output format", .values = "simple|json"}
-#define SINCE_FLAG {.name = "since", .type = FLAG_STRING, .help = "begin at this revision or time"}
+#define SINCE_FLAG {.name = "since", .type = FLAG_STRING, .help = "list only changes from this revision or time onward"}
 /* clang-format on */
 
 static const struct flag_row history_flags[] = {PREFIX_FLAG, PATCH_FLAG, SINCE_FLAG,

@@ -14,8 +14,8 @@ struct selection {
 /* clang-format off */
 #define PREFIX_FLAG {.name = "prefix", .type = FLAG_BOOL, .help = "select every key with the given prefix"}
 #define SELECTION_FLAGS \
-	{.name = "namespace", .shorthand = 'n', .type = FLAG_STRING, .help = "select a namespace and its objects"}, \
-	{.name = "kind", .type = FLAG_STRING, .help = "select these kinds, such as deploy,secrets"}, \
+	{.name = "namespace", .shorthand = 'n', .type = FLAG_STRING, .help = "select the objects in this Kubernetes namespace, and the Namespace object itself"}, \
+	{.name = "kind", .type = FLAG_STRING, .help = "select Kubernetes objects of these kinds, such as deploy,secrets"}, \
 	{.name = "exclude", .type = FLAG_STRING, .help = "leave out these kinds, such as events,leases"}, \
 	{.name = "contains", .type = FLAG_STRING, .help = "select values that contain this text"}
 /* clang-format on */

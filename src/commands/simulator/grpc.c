@@ -14,7 +14,8 @@ enum { GRPC_USER, GRPC_FLAGS };
 static const struct flag_row flags[GRPC_FLAGS] = {
     [GRPC_USER] = {.name = "logged-in",
 		   .type = FLAG_STRING,
-		   .help = "send the request as this authenticated user"},
+		   .help =
+		       "send the request as this etcd user, as if the user had already logged in"},
 };
 
 static struct bytes user_of(struct shell *s, const struct parsed *p)

@@ -29,8 +29,9 @@ const struct command_row cmd_interrupt = {
     .group = GROUP_TIME,
     .usage = "interrupt <rN>",
     .summary = "Sends Ctrl-C (SIGINT) to a background command",
-    .description = "A command that ends with & runs in the background. Requests are named r1, r2 "
-		   "and so on, in the order in which they were sent.",
+    .description =
+	"A command that ends with & runs in the background. Identify it by the name of its "
+	"request: requests are named r1, r2 and so on, in the order in which they were sent.",
     .example = "interrupt r1",
     .arguments = "rN",
     .run = interrupt_run,

@@ -32,10 +32,10 @@ static const struct flag_row flags[FLAGS] = {
 		    .type = FLAG_INT64,
 		    .fallback = "3",
 		    .help = "set the number of nodes, 0 to 100"},
-    [SERVERS_FLAG] =
-	{.name = "apiservers",
-	 .type = FLAG_INT64,
-	 .help = "set the number of API servers, 1 to 3 (default: the kube-apiservers setting)"},
+    [SERVERS_FLAG] = {.name = "apiservers",
+		      .type = FLAG_INT64,
+		      .help = "set the number of API servers, 1 to 3; without this flag, the "
+			      "`kube-apiservers` setting decides (1 by default)"},
     [EVENT_TTL_FLAG] = {.name = "event-ttl",
 			.type = FLAG_DURATION,
 			.fallback = "1h",
@@ -50,10 +50,11 @@ static const struct flag_row flags[FLAGS] = {
 			.type = FLAG_STRING,
 			.values = "/events#E1",
 			.help = "store Kubernetes Events in a second etcd, named E1"},
-    [EVENTS_QUOTA_FLAG] = {.name = "events-quota-bytes",
-			   .type = FLAG_INT64,
-			   .fallback = "2147483648",
-			   .help = "set the quota of E1, the etcd for Events"},
+    [EVENTS_QUOTA_FLAG] =
+	{.name = "events-quota-bytes",
+	 .type = FLAG_INT64,
+	 .fallback = "2147483648",
+	 .help = "set the storage quota of E1, the second etcd, which stores Kubernetes Events"},
 };
 
 /* Earlier lessons put plain texts under Kubernetes' keys. */
@@ -222,8 +223,9 @@ const struct command_row cmd_kube_on = {
     .shortest = 2,
     .usage = "kube on [--nodes=3] [--apiservers=1] [--event-ttl=1h]",
     .summary = "Starts a simulated Kubernetes control plane on this cluster",
-    .description = "The control plane has an API server, a controller manager and two schedulers, "
-		   "and each node has a kubelet. Type kubectl commands to use it.",
+    .description =
+	"The control plane has an API server, a controller manager and two schedulers, and each "
+	"node has a kubelet. Type kubectl commands to use the Kubernetes cluster.",
     .example = "kube on --nodes=3",
     .flags = flags,
     .nflags = FLAGS,

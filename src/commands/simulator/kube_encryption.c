@@ -20,15 +20,16 @@ static const struct flag_row flags[FLAGS] = {
     [FILENAME_FLAG] = {.name = "filename",
 		       .shorthand = 'f',
 		       .type = FLAG_STRING,
-		       .help = "read an EncryptionConfiguration from this file; with -, read the "
-			       "following lines up to `end`"},
+		       .help = "read an EncryptionConfiguration from the named file; `-f -` reads "
+			       "it from the lines after the command, up to `end`"},
     [BLOCK_FLAG] = {.name = "block",
 		    .type = FLAG_STRING,
-		    .help = "use the following lines, up to `end`, as the content of this file "
-			    "(for recorded scripts)"},
+		    .help = "embed the named file in a recorded script; the lines after the "
+			    "command, up to `end`, are the file's content"},
     [FILE_FLAG] = {.name = "file",
 		   .type = FLAG_STRING,
-		   .help = "give a file's name and content as NAME=BASE64 (for recorded scripts)"},
+		   .help = "embed a file in the command as NAME=BASE64; recorded scripts use this "
+			   "flag so that they need no external files"},
 };
 
 static bool check_providers(const cJSON *config, struct buf *err)

@@ -30,8 +30,8 @@ static const struct flag_row show_flags[SHOW_FLAGS] = {
 		    .help = "in `show writes`, start at this revision"},
     [SHOW_FOLD] = {.name = "fold",
 		   .type = FLAG_BOOL,
-		   .help = "in `show writes`, count heartbeats, leader elections and Events "
-			   "instead of listing them"},
+		   .help = "in `show writes`, count the writes for Kubernetes heartbeats, leader "
+			   "election and Event objects instead of listing them"},
 };
 
 static void counters(struct shell *s)
@@ -221,11 +221,11 @@ static const struct view {
 	void (*print)(struct shell *s);
 	void (*json)(struct shell *s); /* NULL: it has no such form */
 } views[] = {
-    {"counters", "clock, term, leader, log, revision and events, in one line", counters,
+    {"counters", "one line: time, term, leader, log indexes, revision, watch events", counters,
      counters_json},
     {"quorum", "how many members may fail, and how many are up", quorum, NULL},
-    {"quorums", "majority and failures tolerated, for 1 to 9 members", quorums, NULL},
-    {"numbers", "store usage by prefix, the largest values, and the most written keys", numbers,
+    {"quorums", "quorum size and failure tolerance for clusters of 1 to 9 members", quorums, NULL},
+    {"numbers", "space used per prefix, largest values and most often written keys", numbers,
      numbers_json},
     {"locks", "each lock or election, with its holder and its waiting clients", locks, locks_json},
     {"net", "links with latency or loss", net, net_json},
@@ -250,13 +250,15 @@ static void put_views(struct buf *out)
 
 	for (int i = 0; i < VIEWS; i++)
 		buf_printf(out, "  %-9s %s\n", views[i].name, views[i].about);
-	buf_puts(out, "  copies    `copies TEXT` finds TEXT in stores, WALs and snapshots\n  "
-		      "writes    after `kube on`: the key and the writer of each revision\n  kube  "
-		      "    after `kube on`: the components, and each node's containers\n");
+	buf_puts(
+	    out,
+	    "  copies    `copies TEXT` finds TEXT in stores, WALs and snapshots\n"
+	    "  writes    which key each revision changed and who wrote it (needs `kube on`)\n"
+	    "  kube      Kubernetes components and each node's containers (needs `kube on`)\n");
 	word_list_put("@picture", &pictures);
 	for (const char *p = buf_str(&pictures); *p; p += strcspn(p, "\n") + 1)
 		buf_printf(out, "  %.*s\n", (int)strcspn(p, "\n"), p);
-	buf_puts(out, "  S1        a member: its log, its peers, its disk\n");
+	buf_puts(out, "  S1        the log, peers and disk of the named member\n");
 	buf_free(&pictures);
 }
 
@@ -414,8 +416,7 @@ const struct command_row cmd_show = {
     .group = GROUP_LOOKING,
     .usage = "show [what] [COLUMNSxROWS]",
     .summary = "Prints the cluster's state, a pane or the screen as text",
-    .description =
-	"Without an argument, the command is `show counters`. `help show` lists all arguments.",
+    .description = "The default argument is `counters`. `help show` lists all arguments.",
     .example = "show counters",
     .arguments = "counters|quorum|quorums|numbers|locks|net|files|exit|limits|copies|writes|kube|@"
 		 "picture|@member",

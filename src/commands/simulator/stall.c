@@ -25,9 +25,9 @@ const struct command_row cmd_stall = {
     .group = GROUP_WATCHERS,
     .usage = "stall [--off] <wN>",
     .summary = "Makes a watcher's client stop reading its responses",
-    .description =
-	"The responses queue in a channel at the member. When the channel is full (128 responses "
-	"by default), etcd marks the watcher as a victim and keeps retrying the delivery.",
+    .description = "The member buffers the unread responses in a channel. When the channel is full "
+		   "(128 responses by default), etcd marks the watcher as blocked (a victim, in "
+		   "etcd's terms) and keeps trying to deliver its events.",
     .example = "stall w1",
     .arguments = "@watcher",
     .flags = flags,

@@ -108,12 +108,11 @@ const struct command_row cmd_step = {
     .group = GROUP_TIME,
     .usage = "step [N | request | commit | command | until KIND]",
     .summary = "Runs the simulation one event at a time",
-    .description =
-	"An event is, for example, a message delivery, an fsync, an apply or a tick. `step N` runs "
-	"N events. `step request` runs until the client has its response. `step command` continues "
-	"after the response, until no event is left at the current virtual time. `step commit` "
-	"runs until a "
-	"member commits an entry. `step until KIND` runs until the next event of that kind.",
+    .description = "An event is, for example, a message delivery, an fsync, an apply or a tick. "
+		   "`step N` runs N events. `step request` runs until the client has its response. "
+		   "`step command` runs past the response, until no more events are due at the "
+		   "current virtual time. `step commit` runs until a member commits an entry. "
+		   "`step until KIND` runs until the next event of that kind.",
     .example = "step until commit",
     .arguments = "request|commit|command|until",
     .table = put_table,
@@ -126,8 +125,8 @@ const struct command_row cmd_stepping = {
     .group = GROUP_TIME,
     .usage = "stepping on | off",
     .summary = "Turns event-by-event execution on or off",
-    .description = "With stepping on, a command pauses after its first event. Use `step` to run "
-		   "its remaining events.",
+    .description = "When stepping is on, the simulation pauses after the first event of each "
+		   "command. Use `step` to continue, one event at a time.",
     .example = "stepping on",
     .arguments = "on|off",
     .changes_no_state = true,

@@ -122,7 +122,7 @@ const struct command_row cmd_informer = {
     .name = "informer",
     .group = GROUP_WATCHERS,
     .usage = "informer <prefix>",
-    .summary = "Lists a prefix into a cache, then watches it for changes",
+    .summary = "Caches the keys under a prefix, then watches them for changes",
     .description = "Like a Kubernetes client, the informer lists the keys at some revision N and "
 		   "then watches from revision N+1. If a revision that the watch needs has been "
 		   "compacted, the informer lists the keys again.",

@@ -7,10 +7,10 @@ static const struct bug_row rows[BUG_COUNT] = {
 			       .what = "A leader commits an entry of an older term by counting its "
 				       "replicas (Raft paper, figure 8).",
 			       .rule = "Leader Completeness"},
-    [BUG_COMMIT_HALF] =
-	{.name = "commit-half",
-	 .what = "A quorum is only half of the members, rounded down, instead of a majority.",
-	 .rule = "Committed Is Durable"},
+    [BUG_COMMIT_HALF] = {.name = "commit-half",
+			 .what = "A leader commits an entry once half of the members (rounded "
+				 "down) have it, instead of a majority.",
+			 .rule = "Committed Is Durable"},
     [BUG_COMMIT_SENT] = {.name = "commit-sent",
 			 .what =
 			     "A leader counts an entry as replicated as soon as it has sent it.",
@@ -44,10 +44,10 @@ static const struct bug_row rows[BUG_COUNT] = {
     [BUG_LEASE_KEPT] = {.name = "lease-kept",
 			.what = "A put without a lease leaves the key attached to its old lease.",
 			.rule = "A Key Has One Lease"},
-    [BUG_WATCH_FROM_LAST_SEEN] = {.name = "watch-from-last-seen",
-				  .what = "A watch resumes at the last revision that it received, "
-					  "instead of at the following revision.",
-				  .rule = "Watches Are Ordered"},
+    [BUG_WATCH_FROM_LAST_SEEN] =
+	{.name = "watch-from-last-seen",
+	 .what = "A watch resumes from the last revision it received instead of the next one.",
+	 .rule = "Watches Are Ordered"},
     [BUG_WATCH_TOO_EARLY] = {.name = "watch-too-early",
 			     .what = "A watch from a future revision receives earlier events.",
 			     .rule = "Watches Are Ordered"},
@@ -61,8 +61,8 @@ static const struct bug_row rows[BUG_COUNT] = {
 	 .rule = "Equal Stores"},
     [BUG_REVISION_AFTER_CRASH] =
 	{.name = "revision-after-crash",
-	 .what = "A restarted member takes its current revision from the newest record in its "
-		 "database, although compaction may have removed newer records.",
+	 .what = "A restarted member takes its revision from the newest record left in its "
+		 "database. If compaction removed newer records, the revision decreases.",
 	 .rule = "Revisions Never Go Back",
 	 .issue = 17780,
 	 .releases = "before 3.4.32 and 3.5.14"},
@@ -75,7 +75,7 @@ static const struct bug_row rows[BUG_COUNT] = {
 				.releases = "3.5.0 to 3.5.2"},
     [BUG_REPLY_BEFORE_FSYNC] =
 	{.name = "reply-before-fsync",
-	 .what = "The only member of a cluster responds to a write before the WAL is fsynced.",
+	 .what = "A single-member cluster acknowledges a write before the WAL is fsynced.",
 	 .rule = "Acknowledged Is Durable",
 	 .issue = 14370,
 	 .releases = "before 3.4.21 and 3.5.5"},

@@ -8,11 +8,9 @@ enum { DIAL_TIMEOUT_MS = 5000 };
 
 const char connect_help[] =
     "usage: etcdscope connect --endpoints=URL,... [OPTIONS]\n"
-    "       etcdscope run [--verify|--update] --endpoints=URL,... [OPTIONS] FILE\n"
-    "\n"
+    "       etcdscope run [--verify|--update] --endpoints=URL,... [OPTIONS] FILE\n\n"
     "Observe a real etcd cluster, or run a script on it. Both modes are read-only\n"
-    "unless --allow is given.\n"
-    "\n"
+    "unless --allow is given.\n\n"
     "options:\n"
     "  --endpoints=URLS     connect to these members; there is no default\n"
     "  --cluster            also connect to the URLs that the other members advertise\n"
@@ -26,13 +24,11 @@ const char connect_help[] =
     "  --password=PASSWORD  use this password for --user\n"
     "  --dial-timeout=TIME  wait up to this long for each member's first response\n"
     "                       (default 5s)\n"
-    "  --show-secrets       do not hide Kubernetes Secrets\n"
-    "\n"
+    "  --show-secrets       do not hide Kubernetes Secrets\n\n"
     "options of connect:\n"
     "  --prefix=PREFIX      observe only the keys that have this prefix\n"
     "  --rev=N              load the keys as of revision N, and all later changes\n"
-    "  --plain              print a line for each event instead of drawing the screen\n"
-    "\n"
+    "  --plain              print a line per event instead of the full-screen view\n\n"
     "Without a terminal, connect reads commands from standard input.\n"
     "More: man etcdscope-connect\n";
 

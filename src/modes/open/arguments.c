@@ -5,28 +5,25 @@
 #include "base/text.h"
 
 const char open_help[] =
-    "usage: etcdscope open [OPTIONS] PATH... [COMMAND [ARGUMENT...]]\n"
-    "\n"
+    "usage: etcdscope open [OPTIONS] PATH... [COMMAND [ARGUMENT...]]\n\n"
     "Reads a real etcd's files, and never writes to them. A PATH is a snapshot, a\n"
     "database, a data directory, a WAL, an archive of these, or - for standard input.\n"
-    "Without a COMMAND, it shows a full-screen browser or reads commands from a pipe.\n"
-    "\n"
+    "Without a COMMAND, it shows a full-screen browser or reads commands from a pipe.\n\n"
     "examples:\n"
     "  etcdscope open backup.db help          list the commands\n"
     "  etcdscope open backup.db verify        check that the backup can be restored\n"
     "  etcdscope open mon.db tue.db diff      list the keys that differ\n"
     "  etcdscope open backup.db kubectl get pods -A\n"
-    "  etcdscope open /var/lib/etcd undelete -n shop --out=undelete.sh\n"
-    "\n"
+    "  etcdscope open /var/lib/etcd undelete -n shop --out=undelete.sh\n\n"
     "options:\n"
-    "  --encryption-provider-config=FILE  decrypt Secrets with these keys\n"
-    "  --wal-dir=DIRECTORY     read the WAL from DIRECTORY (one option per PATH)\n"
-    "  --plain                 show a prompt instead of the screen\n"
-    "  -w, --write-out=FORMAT  set the default format: simple, json, fields or table\n"
-    "\n"
+    "  --encryption-provider-config=FILE  decrypt Secrets with the keys in FILE\n"
+    "  --wal-dir=DIRECTORY     read the WAL from DIRECTORY; repeat for each PATH\n"
+    "  --plain                 show a prompt instead of the full-screen browser\n"
+    "  -w, --write-out=FORMAT  set the default format: simple, json, fields or table\n\n"
     "For --theme, --color and --ascii, see `etcdscope --help`.\n"
     "The manual is etcdscope-open(1).\n"
-    "Exit status: 0 success, 1 failed verify, 2 unreadable path or rejected command.\n";
+    "Exit status: 0 success, 1 `verify` found corruption or missing files,\n"
+    "2 unreadable path or rejected command.\n";
 
 /* Reads FLAG=VALUE or FLAG VALUE at argv[*i], and moves *i to its last word.  A missing value is "". */
 static bool read_flag(char **argv, int *i, const char *flag, const char **value)

@@ -13,14 +13,14 @@ enum { STATUS_EXPLAINED, STATUS_NOT_KNOWN, PROGRAM_USAGE };
 
 static const char usage[] =
     "usage: etcdscope why 'TEXT'              explain an error or a log line\n"
-    "       etcdscope why FILE...             explain logs, fatal errors first\n"
-    "       kubectl logs POD | etcdscope why  explain a log from standard input\n"
-    "\n"
+    "       etcdscope why FILE...             explain logs; list fatal errors first\n"
+    "       kubectl logs POD | etcdscope why  explain a log from standard input\n\n"
     "Explains a real cluster's errors: the cause, what to check, a fix and a related\n"
     "demo. In the suggested commands, A, B and C stand for the members' client URLs.\n"
-    "Logs may be UTF-16, compressed (gzip, xz, zstd, bzip2), or in tar or zip files.\n"
-    "Exit status: 0 explained, 1 unknown or unrelated to etcd, 2 usage error or\n"
-    "unreadable input.\n";
+    "A log may be encoded in UTF-16, compressed (gzip, xz, zstd, bzip2), or stored\n"
+    "in a tar or zip archive.\n"
+    "Exit status: 0 an error was explained, 1 the input was not recognised or is\n"
+    "unrelated to etcd, 2 usage error or unreadable input.\n";
 
 static int unreadable(const char *name, const char *reason)
 {

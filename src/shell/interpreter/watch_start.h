@@ -25,7 +25,8 @@ enum { WATCH_PREFIX, WATCH_PREV_KV, WATCH_REV, WATCH_PROGRESS, WATCH_COMMON };
 			    .etcdctl = "get periodic watch progress notification from server",     \
 			    .since = ETCD_3_5,                                                     \
 			    .type = FLAG_BOOL,                                                     \
-			    .help = "request a progress notification after ten idle minutes"}
+			    .help = "request progress notifications while the watch is idle "      \
+				    "(every ten minutes by default)"}
 
 /* How many arguments are key and range_end. */
 size_t watch_arguments(const struct parsed *p);

@@ -148,8 +148,8 @@ static const struct field fields[] = {
      AT(compact_retention)},
     {.s = {.name = "etcd-compaction-interval",
 	   .fallback = "0",
-	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never. If the "
-		      "value is 0, `kube on` sets it to 5m.",
+	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never. Starting "
+		      "Kubernetes with `kube on` changes a value of 0 to 5m.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 5m"},
      .type = DURATION,
@@ -225,7 +225,7 @@ static const struct field fields[] = {
     {.s = {.name = "watch-output",
 	   .fallback = "line",
 	   .meaning = "Output format of new watches: `line` prints one line per event, and "
-		      "`etcdctl` uses etcdctl's format, which -w selects.",
+		      "`etcdctl` prints events as etcdctl does, in the format chosen with -w.",
 	   .when = SETTING_ANY,
 	   .values = "line|etcdctl"},
      .type = CHOICE,
@@ -241,14 +241,16 @@ static const struct field fields[] = {
      .choices = {{"settled", 0}, {"etcd", 1}}},
     {.s = {.name = "store",
 	   .fallback = "etcd",
-	   .meaning = "Storage backend: an etcd cluster, or a model of kine.",
+	   .meaning = "Storage backend: an etcd cluster, or a simulation of kine, which implements "
+		      "part of etcd's API on an SQL database.",
 	   .values = "etcd|kine"},
      .type = CHOICE,
      AT(kine),
      .choices = {{"etcd", 0}, {"kine", 1}}},
     {.s = {.name = "compact-min-retain",
 	   .fallback = "1000",
-	   .meaning = "Number of recent revisions that kine never compacts.",
+	   .meaning = "Number of recent revisions that are kept when the kine backend compacts its "
+		      "history.",
 	   .when = SETTING_ANY,
 	   .values = "a number"},
      .type = SIGNED,
@@ -262,8 +264,8 @@ static const struct field fields[] = {
      AT(endpoint)},
     {.s = {.name = "view",
 	   .fallback = "leader",
-	   .meaning =
-	       "Member whose store is shown. E1 selects the separate etcd for Kubernetes Events.",
+	   .meaning = "Member whose store is shown. If Kubernetes stores its Events in a second "
+		      "etcd, the value E1 selects that etcd.",
 	   .when = SETTING_ANY,
 	   .values = "S1..S9|leader"},
      .type = MEMBER,

@@ -309,7 +309,7 @@ static void put_settings(void)
 		putchar('\n');
 		if (s->when == SETTING_START)
 			puts(".Em Startup only.");
-		put_text(s->meaning);
+		put_sentences(s->meaning);
 		put_default(s);
 	}
 	puts(".El");

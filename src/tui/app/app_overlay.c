@@ -88,7 +88,7 @@ const struct command_row cmd_keys = {
     .name = "keys",
     KEY_COMMAND,
     .usage = "keys",
-    .summary = "Toggles the key help",
+    .summary = "Toggles the list of keyboard shortcuts",
     .example = "keys",
     .on_screen = do_keys,
 };
@@ -119,7 +119,7 @@ const struct command_row cmd_branches = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "branches",
-    .summary = "Toggles the list of branches",
+    .summary = "Toggles the list of the session's branches (alternative histories)",
     .example = "branches",
     .on_screen = do_branches,
 };
@@ -128,7 +128,7 @@ const struct command_row cmd_choose = {
     .name = "choose",
     KEY_COMMAND,
     .usage = "choose [number]",
-    .summary = "Opens the selected demo or branch",
+    .summary = "Opens the item that is selected in the demo menu or the branch list",
     .example = "choose",
     .arguments = "TEXT",
     .on_screen = do_choose,

@@ -311,7 +311,8 @@ const struct command_row cmd_stage = {
     .name = "stage",
     KEY_COMMAND,
     .usage = "stage",
-    .summary = "Returns to the main view from an overlay or a zoomed or focused pane",
+    .summary =
+	"Returns to the main view by closing an overlay, unzooming a pane or clearing the focus",
     .example = "stage",
     .on_screen = do_stage,
 };
@@ -330,7 +331,7 @@ const struct command_row cmd_details = {
     .name = "details",
     KEY_COMMAND,
     .usage = "details",
-    .summary = "Shows the details of the selected line",
+    .summary = "Shows details of the line that is selected in the focused pane",
     .example = "details",
     .on_screen = do_details,
 };
@@ -361,7 +362,7 @@ const struct command_row cmd_next_store = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "next-store",
-    .summary = "Shows the store of the next member",
+    .summary = "Switches the store pane to the next member",
     .example = "next-store",
     .on_screen = do_next_store,
 };
@@ -392,8 +393,8 @@ const struct command_row cmd_moment = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "moment <step> <record>",
-    .summary = "Goes to the event that produced a trace record",
-    .description = "A mouse click on the timeline runs this command.",
+    .summary = "Jumps to the event that produced the given record in the trace",
+    .description = "Clicking the timeline in the trace pane runs this command.",
     .example = "moment 1 20",
     .arguments = "TEXT",
     .on_screen = do_moment,

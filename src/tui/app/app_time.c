@@ -254,7 +254,7 @@ const struct command_row cmd_rewind = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "rewind",
-    .summary = "Returns to the demo if you are on a branch, or else to the start",
+    .summary = "Goes back to the start, or returns to the demo if you have branched off from one",
     .example = "rewind",
     .on_screen = do_rewind,
 };
@@ -264,7 +264,7 @@ const struct command_row cmd_lesson = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "lesson",
-    .summary = "Returns from your branch to the demo",
+    .summary = "Returns to the demo after you have branched off by typing your own commands",
     .example = "lesson",
     .on_screen = do_lesson,
 };

@@ -76,7 +76,7 @@ static const struct picture {
      .about = "a member's WAL, memory and database file, as in `wal S2`",
      .draw = draw_durability},
     {.name = "latency",
-     .about = "commit and fsync latency, watch lag, writes by client and prefix",
+     .about = "commit and fsync latency; watch lag; writes per client and prefix",
      .draw = draw_latency},
     {.name = NULL},
 };
@@ -105,7 +105,7 @@ void screen_put_pictures(struct buf *out)
 		const struct pane *p = pane_row((enum pane_number)i);
 		buf_printf(out, "%-9s %s\n", p->name, p->about);
 		if (p->alias)
-			buf_printf(out, "%-9s same as the line above\n", p->alias);
+			buf_printf(out, "%-9s an alias for `watch`\n", p->alias);
 	}
 	for (const struct picture *p = pictures; p->name; p++)
 		buf_printf(out, "%-9s %s\n", p->name, p->about);

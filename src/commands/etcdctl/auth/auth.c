@@ -83,8 +83,9 @@ const struct command_row cmd_auth_enable = {
     .usage = "auth enable",
     .summary = "Enables authentication",
     .example = "auth enable",
-    .cost = "Adds one log entry and no revision. If the root user lacks the root role, etcdctl "
-	    "creates and grants that role, and the command adds four entries in total.",
+    .cost =
+	"Adds one log entry and no revision. If the root user lacks the root role, etcdctl also "
+	"creates the role and grants it to that user. The command then adds four entries in total.",
     .run = run_enable,
 };
 

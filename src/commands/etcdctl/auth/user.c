@@ -10,8 +10,8 @@ static const struct flag_row add_flags[USER_ADD_FLAGS] = {
     [USER_INTERACTIVE] = {.name = "interactive",
 			  .type = FLAG_BOOL,
 			  .fallback = "true",
-			  .help =
-			      "ask for the password twice; with --interactive=false, read it once",
+			  .help = "prompt for the password and a confirmation (the default); "
+				  "--interactive=false reads the password without confirmation",
 			  .etcdctl = "Read password from stdin instead of interactive terminal"},
     [USER_NEW_PASSWORD] = {.name = "new-user-password",
 			   .type = FLAG_STRING,
@@ -33,8 +33,8 @@ static const struct flag_row passwd_flags[] = {
     [USER_INTERACTIVE] = {.name = "interactive",
 			  .type = FLAG_BOOL,
 			  .fallback = "true",
-			  .help =
-			      "ask for the password twice; with --interactive=false, read it once",
+			  .help = "prompt for the password and a confirmation (the default); "
+				  "--interactive=false reads the password without confirmation",
 			  .etcdctl =
 			      "If true, read password from stdin instead of interactive terminal"},
 };

@@ -23,6 +23,6 @@ const struct command_row cmd_lease_list = {
     .usage = "lease list",
     .summary = "Lists all active leases, in order of expiry",
     .example = "lease list",
-    .cost = "No log entry: the member responds from its local state.",
+    .cost = "Adds no log entry, because the member responds from its local state.",
     .run = lease_list_run,
 };

@@ -99,8 +99,9 @@ const struct command_row cmd_member_add = {
     .usage = "member add <memberName> [options]",
     .summary = "Adds a member into the cluster",
     .example = "member add S4 --peer-urls=http://127.0.0.1:42380",
-    .cost = "Adds one log entry and no revision, even if it fails because the peer URL is already "
-	    "in use. An unhealthy cluster rejects the request before it reaches the log.",
+    .cost = "Adds one log entry and no revision, even if the command fails because the peer URL is "
+	    "already in use. If too few members are connected, etcd rejects the request "
+	    "(\"unhealthy cluster\") and adds no entry.",
     .arguments = "NAME",
     .flags = flags,
     .nflags = ADD_FLAGS,

@@ -5,14 +5,14 @@
 enum { LIST_CONSISTENCY, LIST_FLAGS };
 
 static const struct flag_row flags[LIST_FLAGS] = {
-    [LIST_CONSISTENCY] =
-	{.name = "consistency",
-	 .etcdctl = "Linearizable(l) or Serializable(s)",
-	 .type = FLAG_STRING,
-	 .fallback = "l",
-	 .since = ETCD_3_6,
-	 .values = "l|s",
-	 .help = "with s (serializable), return the member's local list, which needs no quorum"},
+    [LIST_CONSISTENCY] = {.name = "consistency",
+			  .etcdctl = "Linearizable(l) or Serializable(s)",
+			  .type = FLAG_STRING,
+			  .fallback = "l",
+			  .since = ETCD_3_6,
+			  .values = "l|s",
+			  .help = "set the read consistency: l (linearizable) or s (serializable, "
+				  "which returns the member's local list and needs no quorum)"},
 };
 
 static void member_list_run(struct shell *s, struct job *j, const struct parsed *p)

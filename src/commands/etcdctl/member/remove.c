@@ -13,8 +13,9 @@ const struct command_row cmd_member_remove = {
     .usage = "member remove <memberID>",
     .summary = "Removes a member from the cluster",
     .example = "member remove S3",
-    .cost = "Adds one log entry and no revision, even if it fails because the member ID is "
-	    "unknown. An unhealthy cluster rejects the request before it reaches the log.",
+    .cost = "Adds one log entry and no revision, even if the command fails because the member ID "
+	    "is unknown. If too few members are connected, etcd rejects the request (\"unhealthy "
+	    "cluster\") and adds no entry.",
     .arguments = "@member",
     .run = member_remove_run,
 };

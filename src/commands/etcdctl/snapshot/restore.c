@@ -240,9 +240,8 @@ const struct command_row cmd_snapshot_restore = {
     .etcdctl_summary = "Restores an etcd member snapshot to an etcd directory",
     .example = "snapshot restore s.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "
 	       "--initial-advertise-peer-urls=http://127.0.0.1:12380",
-    .cost = "No log entry: the command works offline. Afterwards, `start S1` starts the member S1 "
-	    "from the "
-	    "restored directory.",
+    .cost = "Adds no log entry, because the command works offline. After the restore, `start S1` "
+	    "starts member S1 from the restored directory.",
     .versions = "Deprecated in 3.5 and removed in 3.6: use etcdutl.",
     .removed = ETCD_3_6,
     .arguments = "@snapshot",

@@ -232,7 +232,7 @@ const struct command_row cmd_snapshot_save = {
     .summary = "Saves a member's database to a snapshot file",
     .etcdctl_summary = "Stores an etcd node backend snapshot to a given file",
     .example = "snapshot save s.db --endpoints=S2",
-    .cost = "No log entry: the member copies its local database to a simulated file.",
+    .cost = "Adds no log entry. The member copies its local database to a simulated file.",
     .arguments = "@snapshot",
     .flags = save_flags,
     .nflags = SAVE_FLAGS,

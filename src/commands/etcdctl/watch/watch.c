@@ -11,7 +11,8 @@ static const struct flag_row watch_flags[WATCH_FLAGS] = {
 			   .etcdctl = "Interactive mode",
 			   .shorthand = 'i',
 			   .type = FLAG_BOOL,
-			   .help = "read \"watch KEY ...\" and \"progress\" lines until \"end\""},
+			   .help = "read \"watch KEY ...\" and \"progress\" commands, one per "
+				   "line, until you type \"end\""},
 };
 
 /* "-i", "--interactive", "-i=1", "--interactive=T"; *on: what it says. */

@@ -83,7 +83,7 @@ static void begin_binding(struct kubectl *k)
 const struct verb verb_create_role = {
     .name = "create role",
     .usage = "NAME --verb=VERB --resource=TYPE",
-    .summary = "Stores a Role; it has no effect here",
+    .summary = "Stores a Role; RBAC is not simulated",
     .flags = "verb resource resource-name" CREATE_FLAGS,
     .begin = begin_role,
     GENERATOR,

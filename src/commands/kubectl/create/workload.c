@@ -158,7 +158,7 @@ const struct verb verb_create_deployment = {
 const struct verb verb_create_job = {
     .name = "create job",
     .usage = "NAME --image=IMAGE [-- COMMAND...]",
-    .summary = "Stores a Job; no controller runs it here",
+    .summary = "Stores a Job; the simulation never runs it",
     .flags = "image from" CREATE_FLAGS,
     .begin = begin_job,
     GENERATOR,
@@ -167,7 +167,7 @@ const struct verb verb_create_job = {
 const struct verb verb_create_cron_job = {
     .name = "create cronjob",
     .usage = "NAME --image=IMAGE --schedule=WHEN [-- COMMAND...]",
-    .summary = "Stores a CronJob; no controller runs it here",
+    .summary = "Stores a CronJob; the simulation never runs it",
     .flags = "image! schedule! restart" CREATE_FLAGS,
     .begin = begin_cron_job,
     GENERATOR,

@@ -137,7 +137,7 @@ static void can_i(struct kubectl *k)
 const struct verb verb_api_resources = {
     .name = "api-resources",
     .usage = "",
-    .summary = "Lists the resource types of a real API server",
+    .summary = "Lists resource types, even those not simulated",
     .flags = "api-group namespaced no-headers output",
     .begin = list_resources,
 };

@@ -9,7 +9,8 @@ enum { PROXY_NAMESPACE, PROXY_ENDPOINTS, PROXY_FLAGS };
 static const struct flag_row flags[PROXY_FLAGS] = {
     [PROXY_NAMESPACE] = {.name = "namespace",
 			 .type = FLAG_STRING,
-			 .help = "add this prefix to every key of the proxy's clients"},
+			 .help =
+			     "add this prefix to every key that clients access through the proxy"},
     [PROXY_ENDPOINTS] = {.name = "endpoints",
 			 .type = FLAG_STRING,
 			 .values = "@member",

@@ -19,19 +19,17 @@ enum {
 };
 
 static const char help[] =
-    "usage: etcdscope ctl [OPTIONS] COMMAND...\n"
-    "\n"
+    "usage: etcdscope ctl [OPTIONS] COMMAND...\n\n"
     "Send one command to a running `etcdscope serve --control=PATH`. When the command\n"
     "has taken effect, ctl prints the output and exits with the command's status.\n"
-    "If COMMAND is a single argument, it is parsed as a whole command line.\n"
-    "\n"
+    "If COMMAND is a single argument, it is parsed as a whole command line.\n\n"
     "options:\n"
     "  --control=PATH          connect to this socket (default $ETCDSCOPE_CONTROL)\n"
     "  -w, --write-out=FORMAT  set the output format: simple (default) or json\n"
     "  --wait=DURATION         wait up to this long, for example 10s, for the server\n"
-    "                          to start\n"
-    "\n"
-    "Commands to try: show endpoints, show locks, kill leader, cut c1, heal, quit.\n"
+    "                          to start\n\n"
+    "Commands to try: `show endpoints`, `show locks`, `kill leader`,\n"
+    "`cut c1` (disconnects client c1), `heal` (repairs the network), `quit`.\n"
     "More: man etcdscope-serve\n";
 
 struct ctl_options {

@@ -368,12 +368,16 @@ bool session_write_targets(const struct session *s, const struct command_line *l
 static const struct flag_row force[] = {FORCE};
 static const struct flag_row save_flags[] = {
     FORCE,
-    {.name = "all", .type = FLAG_BOOL, .help = "also save the other branches, as FILE-NAME.scope"},
+    {.name = "all",
+     .type = FLAG_BOOL,
+     .help = "also save each of the session's other branches, as FILE-BRANCH.scope"},
 };
 
 static const struct flag_row export_flags[] = {
     FORCE,
-    {.name = "whole", .type = FLAG_BOOL, .help = "export the whole timeline instead of the screen"},
+    {.name = "whole",
+     .type = FLAG_BOOL,
+     .help = "export the whole timeline (the message diagram) instead of the screen"},
     {.name = "worksheet",
      .type = FLAG_BOOL,
      .help = "write a printable handout with the demo's pictures and questions (.html)"},
@@ -405,7 +409,8 @@ const struct command_row cmd_save = {
     .layer = LAYER_SESSION,
     .unnoted = true,
     .usage = "save <file> [--all] [--force]",
-    .summary = "Saves the commands of the current branch, with their output, as a script",
+    .summary = "Saves the session's commands and their output as a script (current branch only; "
+	       "see `help branch`)",
     .example = "save lesson.scope",
     .arguments = "@file",
     .flags = save_flags,
@@ -423,9 +428,9 @@ const struct command_row cmd_export = {
     .summary = "Exports the screen or the session to a file",
     .description =
 	"The file name's extension selects the format. A .txt, .ans or .svg file is a picture of "
-	"the screen, a .cast file is an asciinema recording, and a .scope file is the script. An "
-	".html file is an interactive web page, or a printable handout if you give --worksheet or "
-	"--answer-key. The interactive page requires that you have run `make web`.",
+	"the screen, a .cast file is an asciinema recording, and a .scope file is a script of the "
+	"session. An .html file is an interactive web page, or a printable handout if you give "
+	"--worksheet or --answer-key. To export the interactive page, run `make web` first.",
     .example = "export screen.txt",
     .arguments = "@file",
     .flags = export_flags,

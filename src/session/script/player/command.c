@@ -191,8 +191,8 @@ const struct command_row cmd_branch = {
     .usage = "branch [name]",
     .summary = "Lists the branches, or switches to one",
     .description =
-	"A branch is an alternative sequence of commands. You create a branch when you type a "
-	"command in a demo or after going back. The original branch is named main.",
+	"A branch is an alternative history of the session. Typing a command during a demo, or "
+	"after stepping back, creates a new branch. The original branch is named main.",
     .example = "branch main",
     .arguments = "@branch",
     .on_player = change_branch,

@@ -3,16 +3,15 @@
 
 static const struct word words[] = {
     {.names = {"timeout", "deadline", "timed out"},
-     .brief = "a response did not arrive before the deadline",
+     .brief = "a failure to receive a response before the deadline",
      .meaning = "A request times out when no response arrives before its deadline. In etcdctl, the "
 		"default timeout is 5 s. A write that timed out may still succeed.",
      .demo = 19},
     {.names = {"fencing", "fencing token", "token"},
      .brief = "rejects writes from a former holder of a lock",
-     .meaning =
-	 "A fencing token is a number that increases each time a lock is acquired. In etcd, the "
-	 "create_revision of the lock's key can serve as the token. The resource that the lock "
-	 "protects checks the token, and rejects requests from a former holder of the lock.",
+     .meaning = "A fencing token is a number that increases each time a lock is acquired. In etcd, "
+		"the create_revision of the lock's key can serve as the token. The protected "
+		"resource checks the token and rejects requests from former holders of the lock.",
      .demo = 17},
     {.names = {"endpoint", "gRPC", "etcdctl", "client", "rpc"},
      .brief = "the address of etcd's API",
@@ -53,12 +52,12 @@ static const struct word words[] = {
     {.names = {"request", "read", "write", "in flight", "recv"},
      .brief = "one call of etcd's API",
      .meaning = "A request is one call of etcd's API. Writes go through the Raft log, but reads of "
-		"keys do not. A message is in flight if it has been sent but not yet received. The "
-		"trace shows the receipt of a message as recv.",
+		"keys do not. A message is in flight if it has been sent but not yet received. In "
+		"the trace, recv means that a message was received.",
      .demo = 1},
     {.names = {"status code", "InvalidArgument", "Unimplemented", "NotFound", "Unavailable",
 	       "DeadlineExceeded", "ResourceExhausted", "Unauthenticated"},
-     .brief = "the gRPC class of an error",
+     .brief = "the gRPC code that classifies an error",
      .meaning = "Each gRPC error has a status code. The codes InvalidArgument, NotFound, "
 		"Unauthenticated and Unimplemented mean that the request was rejected. "
 		"ResourceExhausted means that a limit was exceeded. A write that returned "
@@ -72,14 +71,16 @@ static const struct word words[] = {
      .demo = 4},
     {.names = {"protobuf", "JSON", "YAML", "base64", "gateway", "JSON gateway"},
      .brief = "the binary encoding of etcd's API",
-     .meaning = "Protobuf is the binary encoding of gRPC messages and of most stored Kubernetes "
-		"objects. JSON and YAML are text formats for the same data. etcd's JSON gateway "
-		"serves the API over HTTP, with keys and values in base64."},
+     .meaning =
+	 "Protobuf is the binary encoding of gRPC messages and of most stored Kubernetes objects. "
+	 "These messages and objects can also be represented as text, in JSON or YAML. etcd's JSON "
+	 "gateway serves the API over HTTP, with keys and values in base64."},
     {.names = {"TLS", "CA", "certificate", "PEM", "handshake", "common name"},
      .brief = "encrypts and authenticates connections",
-     .meaning = "TLS encrypts a connection. In the TLS handshake, the server and optionally the "
-		"client present a certificate (a PEM file) signed by a certificate authority (CA). "
-		"etcd can use a client certificate's common name as the user name."},
+     .meaning =
+	 "TLS encrypts a connection. In the TLS handshake, the server presents a certificate (a "
+	 "PEM file) signed by a certificate authority (CA). The client may also present one. etcd "
+	 "can use a client certificate's common name as the user name."},
     {.names = {"authentication", "RBAC", "permission", "credentials", "auth token", "auth revision",
 	       "root"},
      .brief = "users, roles and permissions",

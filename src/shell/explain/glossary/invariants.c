@@ -13,7 +13,7 @@ static const struct word words[] = {
      .demo = 8},
     {.names = {"disk safety", "Committed Is Durable", "Acknowledged Is Durable", "Match Is Durable",
 	       "Durable Stays Durable", "Promised After Written"},
-     .brief = "guarantees about what is on disk",
+     .brief = "invariants about the durability of writes",
      .meaning = "Committed Is Durable: a committed entry is on the disks of a quorum. Acknowledged "
 		"Is Durable: a write is fsynced before its client gets a response. Match Is "
 		"Durable: a leader counts an entry as replicated to a follower only if the entry "
@@ -32,38 +32,39 @@ static const struct word words[] = {
     {.names = {"store safety", "Equal Stores", "Revisions Count Transactions",
 	       "Strict Serializability", "Linearizable Read", "Serializable Read",
 	       "Members Come To Agree"},
-     .brief = "guarantees about stored data and reads",
-     .meaning = "Equal Stores: members that have applied the same entries hold the same data. "
-		"Revisions Count Transactions: each request that changes keys increments the "
-		"revision by one. Strict Serializability: each write takes effect at most once, "
-		"and all responses are consistent with the order of the entries in the log. "
-		"Linearizable Read: a read reflects every write that completed before it began. "
-		"Serializable Read: a read, even a stale one, returns the data that the store held "
-		"at the revision of that read. Members Come To Agree: the members converge once "
-		"the faults have ended (checked only by `etcdscope sim`).",
+     .brief = "invariants about stored data and reads",
+     .meaning =
+	 "Equal Stores: members that have applied the same entries hold the same data. Revisions "
+	 "Count Transactions: each request that changes keys increments the revision by one. "
+	 "Strict Serializability: each write takes effect at most once, and all responses are "
+	 "consistent with the order of the entries in the log. Linearizable Read: a read reflects "
+	 "every write that completed before it began. Serializable Read: a read may be stale, but "
+	 "it returns exactly the data that the store held at the revision that the read reports. "
+	 "Members Come To Agree: all members reach the same applied index once the injected faults "
+	 "have ended (checked only by `etcdscope sim`).",
      .demo = 7},
     {.names = {"watch guarantees", "Watches Are Ordered", "Watches Are Reliable",
 	       "Watches Are Atomic", "Watches Are Resumable", "Watches Are Bookmarkable",
 	       "Watches Are Filtered", "Watches Show What Happened",
 	       "Watches Show The Previous Value"},
      .brief = "what a watcher can rely on",
-     .meaning =
-	 "Watches Are Ordered: events arrive in revision order, and no event arrives twice. "
-	 "Watches Are Reliable: no event is skipped. Watches Are Atomic: all events of one "
-	 "revision are delivered together. Watches Are Resumable: a watch that reconnects misses "
-	 "no events. Watches Are Bookmarkable: a progress notification for a revision arrives only "
-	 "after all events up to that revision. Watches Are Filtered: only the requested events "
-	 "arrive. Watches Show What Happened: each event matches the change that was stored. "
-	 "Watches Show The Previous Value: an event's prev_kv is the value before that change.",
+     .meaning = "Watches Are Ordered: events arrive in revision order, and no event arrives twice. "
+		"Watches Are Reliable: no event is skipped. Watches Are Atomic: all events of one "
+		"revision are delivered together. Watches Are Resumable: a watch that reconnects "
+		"misses no events. Watches Are Bookmarkable: a progress notification for a "
+		"revision arrives only after all events up to that revision. Watches Are Filtered: "
+		"only the requested events arrive. Watches Show What Happened: each event matches "
+		"the change that was stored. Watches Show The Previous Value: an event's prev_kv "
+		"holds the value that the key had before the event.",
      .demo = 4},
     {.names = {"lease guarantees", "Leases Last Their Time", "A Key Has One Lease"},
      .brief = "what a lease's holder can rely on",
      .meaning = "Leases Last Their Time: a lease does not expire until its TTL has passed since "
 		"the last grant or keep-alive. A Key Has One Lease: a key is attached only to the "
-		"lease that was given in the last put of that key.",
+		"lease specified in the key's most recent put.",
      .demo = 6},
     {.names = {"known damage"},
-     .brief = "a violation caused by injected corruption",
+     .brief = "an invariant violation due to corruption you injected",
      .meaning = "If corruption that you injected with `disk` violates an invariant, `check` labels "
 		"the violation \"known damage\". Such a violation does "
 		"not stop a script."},

@@ -10,9 +10,10 @@ static const struct word words[] = {
      .demo = 18},
     {.names = {"ReadIndex", "read index", "MsgReadIndex", "MsgReadIndexResp"},
      .brief = "the protocol for linearizable reads",
-     .meaning = "ReadIndex is the protocol for linearizable reads. The leader notes its commit "
-		"index, and confirms with a quorum that it is still the leader. The member that "
-		"received the read responds once it has applied the log up to that index.",
+     .meaning =
+	 "ReadIndex is the protocol for linearizable reads. The leader notes its commit index, and "
+	 "confirms with a quorum that it is still the leader. The member that is serving the read "
+	 "waits until it has applied the log up to that index, and then responds.",
      .demo = 7},
     {.names = {"check-quorum", "split brain", "CheckQuorum"},
      .brief = "makes an isolated leader step down",
@@ -26,13 +27,13 @@ static const struct word words[] = {
 		"MsgTimeoutNow message. The follower then starts an election immediately."},
     {.names = {"match index", "match", "next index", "probe", "replicate"},
      .brief = "the last entry known to be replicated to a follower",
-     .meaning = "The leader keeps two indexes for each follower. The match index is the last entry "
-		"known to be replicated to the follower, and the next index is the next entry to "
-		"send. The leader probes a follower until it finds the last entry that the two "
-		"logs share, and then sends entries continuously.",
+     .meaning = "The leader keeps two indexes for each follower. The match index identifies the "
+		"last entry known to be replicated to the follower. The next index identifies the "
+		"next entry to send. The leader first probes the follower to find the last entry "
+		"that their logs share. The leader then sends entries continuously.",
      .demo = 11},
     {.names = {"diverge", "divergence", "truncate", "overwritten", "inconsistency", "conflicting"},
-     .brief = "to hold different entries at one index",
+     .brief = "(of logs) to have different entries at the same index",
      .meaning = "Two logs diverge when they hold different entries at the same index. This happens "
 		"when a deposed leader has uncommitted entries, which the new leader then "
 		"overwrites. The members' stores diverge only as a result of a bug or corruption.",
@@ -43,13 +44,13 @@ static const struct word words[] = {
 		"etcd allows one pending ConfChange at a time.",
      .demo = 12},
     {.names = {"hard state", "HardState"},
-     .brief = "the term, vote and commit index in the WAL",
+     .brief = "a member's term, vote and commit index, stored in the WAL",
      .meaning = "The hard state is a member's term, vote and commit index. The hard state is "
 		"stored in the WAL, so that a member remembers its vote after a restart and cannot "
 		"vote twice in a term.",
      .demo = 30},
     {.names = {"consistent index", "consistent_index"},
-     .brief = "the last entry saved in the database",
+     .brief = "the index of the last entry applied to the database file",
      .meaning = "The consistent index is the index of the last entry whose result is in the "
 		"database file. When a member replays its WAL, it skips the entries up to this "
 		"index, so that no entry is applied twice.",
@@ -60,7 +61,7 @@ static const struct word words[] = {
 	 "A data directory holds a member's WAL in member/wal and its database in member/snap/db.",
      .demo = 22},
     {.names = {"crash", "power failure", "power cut", "power loss", "power"},
-     .brief = "a member stops without shutting down",
+     .brief = "an abrupt stop of a member, without a clean shutdown",
      .meaning =
 	 "A member that crashes loses everything that it held in memory. In a power failure, the "
 	 "member can also lose data that it wrote but did not fsync. Acknowledged writes survive, "
@@ -69,10 +70,11 @@ static const struct word words[] = {
      .demo = 30},
     {.names = {"restore", "disaster recovery", "bump", "recovery"},
      .brief = "creates a cluster from a snapshot",
-     .meaning = "The command `snapshot restore` creates the data directories of a new cluster from "
-		"a backup. Writes made after the backup are lost. The revision returns to that of "
-		"the backup, unless you raise it with --bump-revision (since etcd 3.4.28 and "
-		"3.5.10). To restore an etcdscope session instead, see `help journal`.",
+     .meaning =
+	 "The command `snapshot restore` creates the data directories of a new cluster from a "
+	 "backup. Writes made after the backup are lost. The new cluster starts at the backup's "
+	 "revision, unless you raise the revision with --bump-revision (added in etcd 3.4.28 and "
+	 "3.5.10). To restore an etcdscope session instead, see `help journal`.",
      .demo = 22},
     {.names = {"corruption", "corrupt", "damage", "CRC", "checksum", "torn", "hash", "hashkv"},
      .brief = "data that differs from what was written",
@@ -100,15 +102,15 @@ static const struct word words[] = {
 	 "entries from earlier terms. An empty entry does not create a revision.",
      .demo = 8},
     {.names = {"publish"},
-     .brief = "the log entry that announces a member",
-     .meaning = "A starting member publishes its name and client URLs through the Raft log. The "
-		"member begins to serve clients once that entry is applied."},
+     .brief = "the log entry that announces a member's name and client URLs",
+     .meaning = "When a member starts, it publishes its name and client URLs in a Raft log entry. "
+		"The member begins to serve clients once it has applied that entry."},
     {.names = {"batch", "backend commit"},
-     .brief = "applied writes not yet in the database file",
+     .brief = "writes that are committed to the database file together",
      .meaning = "etcd commits applied writes to bbolt in batches, by default every 100 ms. A crash "
 		"loses the batch that has not been committed yet, and the member applies those "
-		"writes again when it replays its WAL. The simulator uses batches only if you set "
-		"backend-batch-interval.",
+		"writes again when it replays its WAL. The simulator batches writes only if you "
+		"change the backend-batch-interval setting from its default of 0.",
      .demo = 30},
     {.names = {"lag", "catch-up", "catch up"},
      .brief = "how far a member or a watcher is behind",
@@ -116,7 +118,7 @@ static const struct word words[] = {
 		"watcher's lag is the number of changes that it has not yet received.",
      .demo = 11},
     {.names = {"unhealthy", "health", "unhealthy cluster", "healthy"},
-     .brief = "unable to serve, or to change membership safely",
+     .brief = "unable to serve requests or to change membership safely",
      .meaning =
 	 "An endpoint is unhealthy if it cannot serve a linearizable read. In etcd 3.5 and later, "
 	 "an endpoint is also unhealthy while an alarm is active. If too few members are "
@@ -132,11 +134,11 @@ static const struct word words[] = {
 	       "member ID"},
      .brief = "the first start of a member",
      .meaning = "Bootstrapping is the first start of a member, when it has no data yet. The member "
-		"needs its own name and the initial cluster, which is a list of all members' names "
-		"and peer URLs. Set the initial cluster state to \"new\" to create a cluster, or "
-		"to \"existing\" to join one. After the first start, the member ID and the cluster "
-		"ID are stored in the data directory. Members connect to each other's peer URLs, "
-		"and clients connect to the client URLs.",
+		"must be configured with its own name and with the initial cluster (a list of all "
+		"members' names and peer URLs). Set the initial cluster state to \"new\" to create "
+		"a cluster, or to \"existing\" to join one. After the first start, the member ID "
+		"and the cluster ID are stored in the data directory. Members connect to each "
+		"other's peer URLs, and clients connect to the client URLs.",
      .demo = 12},
     {.names = {"cluster version", "storage version"},
      .brief = "the etcd version that all members support",
@@ -144,8 +146,8 @@ static const struct word words[] = {
 		"It determines which features are enabled. In etcd 3.6 and later, the storage "
 		"version identifies the format of a member's data."},
     {.names = {"metrics", "livez", "readyz"},
-     .brief = "a member's HTTP endpoints for monitoring",
-     .meaning = "A member serves Prometheus metrics at /metrics. In current etcd releases, /livez "
+     .brief = "monitoring data that a member serves over HTTP",
+     .meaning = "A member serves Prometheus metrics at /metrics. In etcd 3.5.16 and 3.6, /livez "
 		"reports whether the member needs a restart, and /readyz reports whether the "
 		"member can serve requests.",
      .demo = 31},

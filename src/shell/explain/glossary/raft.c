@@ -10,7 +10,7 @@ static const struct word words[] = {
      .demo = 1},
     {.names = {"member", "cluster", "peer", "voter", "etcd", "etcdserver", "memberID", "voting",
 	       "server"},
-     .brief = "one etcd server of the cluster: S1, S2, S3",
+     .brief = "an etcd server in the cluster, such as S1, S2 or S3",
      .meaning = "etcd is a replicated key-value store, and a member is one server in an etcd "
 		"cluster. Each member has its own Raft log and store. Every member that is not a "
 		"learner is a voter.",
@@ -33,7 +33,7 @@ static const struct word words[] = {
 		"are identical on all members that have them.",
      .demo = 1},
     {.names = {"term", "raft term", "depose"},
-     .brief = "an election number; it only increases",
+     .brief = "a numbered period that begins with an election",
      .meaning = "A term is a numbered period that begins with an election and has at most one "
 		"leader. Each log entry records the term in which it was created. A leader that "
 		"learns of a higher term is deposed, which means that it becomes a follower.",
@@ -56,15 +56,16 @@ static const struct word words[] = {
 		"can lose the data.",
      .demo = 1},
     {.names = {"commit", "committed", "uncommitted", "commit index"},
-     .brief = "to make an entry final once a quorum has it on disk",
+     .brief = "to make a log entry final once a quorum has it on disk",
      .meaning = "The leader commits an entry from its current term once a quorum has stored that "
 		"entry on disk. Committing an entry also commits all earlier entries. Every later "
 		"leader is guaranteed to have the committed entries.",
      .demo = 1},
     {.names = {"apply", "applied", "applied index", "state machine", "applies"},
      .brief = "to execute a committed entry on the store",
-     .meaning = "A member applies a committed entry by executing it on its own store. All members "
-		"apply the same entries in the same order, so their stores converge.",
+     .meaning =
+	 "A member applies a committed entry by executing the entry's request on the local store. "
+	 "All members apply the same entries in the same order, so their stores converge.",
      .demo = 1},
     {.names = {"MsgApp", "MsgAppResp", "AppendEntries", "ack", "acknowledge", "acknowledgement"},
      .brief = "carries new entries to a follower",
@@ -74,12 +75,12 @@ static const struct word words[] = {
      .demo = 1},
     {.names = {"heartbeat", "MsgHeartbeat", "MsgHeartbeatResp", "tick"},
      .brief = "the leader's periodic message to followers",
-     .meaning = "The leader sends each follower a heartbeat on every tick of its clock, by default "
-		"every 100 ms. A heartbeat resets the follower's election timer.",
+     .meaning = "On every clock tick (every 100 ms by default), the leader sends a heartbeat to "
+		"each follower. A heartbeat resets the follower's election timer.",
      .demo = 8},
     {.names = {"election", "election timeout", "candidate", "vote", "MsgVote", "MsgVoteResp",
 	       "failover", "leader election", "elected"},
-     .brief = "a vote for a new leader",
+     .brief = "the process by which members choose a leader",
      .meaning = "A follower that has not heard from a leader for 1 to 2 s (by default) becomes a "
 		"candidate: it increments the term and requests votes. The candidate wins if a "
 		"quorum votes for it. A member votes at most once per term, and only for a "
@@ -88,15 +89,16 @@ static const struct word words[] = {
     {.names = {"pre-vote", "prevote", "pre-candidate", "MsgPreVote", "MsgPreVoteResp",
 	       "PreCandidate", "pre-cand"},
      .brief = "a trial election that does not change the term",
-     .meaning = "In a pre-vote, a member asks whether it could win an election before it "
-		"increments the term. Pre-vote prevents a member that rejoins after a partition "
-		"from deposing a healthy leader.",
+     .meaning =
+	 "Before a member increments the term and starts an election, it asks the other members "
+	 "whether they would vote for it. This check is called a pre-vote. With pre-vote, a member "
+	 "that rejoins after a partition does not depose a healthy leader.",
      .demo = 8},
     {.names = {"linearizable", "linearizability", "consistency"},
      .brief = "a read that never returns stale data",
      .meaning = "A linearizable read reflects every write that completed before the read began. "
-		"Reads are linearizable by default. They use ReadIndex, which needs a leader that "
-		"can reach a quorum.",
+		"Reads are linearizable by default. Linearizable reads use the ReadIndex protocol, "
+		"so they succeed only if the leader can reach a quorum.",
      .demo = 7},
     {.names = {"serializable", "stale", "stale read", "serializably"},
      .brief = "a local read, which may be stale",

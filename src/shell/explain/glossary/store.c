@@ -3,15 +3,16 @@
 
 static const struct word words[] = {
     {.names = {"MVCC", "store"},
-     .brief = "the store, which keeps old versions of keys",
+     .brief = "multi-version concurrency control: keeps old key versions",
      .meaning = "With multi-version concurrency control (MVCC), a write adds a new version of a "
 		"key instead of overwriting it. Reads and watches can start at any revision that "
 		"has not been compacted.",
      .demo = 2},
     {.names = {"revision", "rev"},
      .brief = "a counter of changes to the whole store",
-     .meaning = "The revision is the store's logical clock. Each request that changes keys "
-		"increments it by one. Older revisions remain readable until they are compacted.",
+     .meaning =
+	 "The revision is the store's logical clock. Each request that changes keys increments the "
+	 "revision by one. Older revisions remain readable until they are compacted.",
      .demo = 2},
     {.names = {"create_revision", "create revision", "createrevision", "create"},
      .brief = "the revision at which the key was created",
@@ -22,8 +23,9 @@ static const struct word words[] = {
     {.names = {"mod_revision", "resourceVersion", "mod revision", "modrevision", "mod"},
      .brief = "the revision at which the key was last changed",
      .meaning = "A key's mod_revision is the revision of its last change. Kubernetes exposes this "
-		"number as resourceVersion. To detect a concurrent change, a client checks in a "
-		"transaction that the mod_revision is still the one that it read.",
+		"number as resourceVersion. To detect a concurrent change, a client uses a "
+		"transaction that compares the key's current mod_revision with the mod_revision "
+		"that the client read earlier.",
      .demo = 5},
     {.names = {"version"},
      .brief = "the number of puts since the key was created",
@@ -64,9 +66,9 @@ static const struct word words[] = {
      .demo = 10},
     {.names = {"quota", "nospace", "alarm", "disarm"},
      .brief = "the database size at which etcd rejects puts",
-     .meaning = "The quota limits the size of a member's database file, by default to 2 GiB. A "
-		"member that exceeds the quota raises the NOSPACE alarm. The whole cluster then "
-		"rejects puts and lease grants until the alarm is disarmed.",
+     .meaning = "The quota limits the size of a member's database file. The default quota is 2 "
+		"GiB. A member that exceeds the quota raises the NOSPACE alarm. The whole cluster "
+		"then rejects puts and lease grants until the alarm is disarmed.",
      .demo = 10},
     {.names = {"transaction", "txn", "compare", "compare-and-swap", "CAS", "SUCCESS", "FAILURE",
 	       "comparison", "atomic"},
@@ -77,7 +79,7 @@ static const struct word words[] = {
 	 "etcdctl prints FAILURE. All writes in a transaction have the same revision.",
      .demo = 5},
     {.names = {"prefix", "range", "key", "value"},
-     .brief = "a way to select several keys",
+     .brief = "selects all keys that begin with a given string",
      .meaning = "Keys and values are byte strings, and keys are sorted in one flat key space. A "
 		"range selects the keys from a start key up to, but not including, an end key. A "
 		"prefix selects all keys that begin with it.",
@@ -94,18 +96,18 @@ static const struct word words[] = {
      .demo = 4},
     {.names = {"synced", "unsynced", "replay"},
      .brief = "whether a watcher has caught up",
-     .meaning =
-	 "A synced watcher receives events as writes are applied. An unsynced watcher is behind, "
-	 "so the member sends it past events from the database until the watcher has caught up. "
-	 "Unsynced WAL data is data that has not been fsynced yet.",
+     .meaning = "A synced watcher receives events as writes are applied. An unsynced watcher is "
+		"behind the current revision. The member reads past events from the database and "
+		"sends them until the watcher has caught up. Unsynced WAL data is data that has "
+		"not been fsynced yet.",
      .demo = 4},
     {.names = {"victim", "stalled", "channel"},
      .brief = "a watcher whose channel is full",
-     .meaning = "If a client stops reading, the channel that buffers its watcher's events fills "
-		"up. etcd calls such a watcher a victim. etcd retries the delivery later, without "
-		"blocking writes."},
+     .meaning = "A watcher's events are buffered in a channel, which fills up if the client stops "
+		"reading. A watcher whose channel is full is called a victim. etcd tries to send "
+		"the victim's pending events again later, without blocking writes."},
     {.names = {"lease", "ttl", "expiry", "time to live"},
-     .brief = "a time to live shared by keys",
+     .brief = "a time to live (TTL) to which keys can be attached",
      .meaning = "A lease has a time to live (TTL). Unless a client renews the lease within the "
 		"TTL, the lease expires and etcd deletes all keys attached to it.",
      .demo = 6},
@@ -116,10 +118,10 @@ static const struct word words[] = {
      .demo = 6},
     {.names = {"lessor", "checkpoint"},
      .brief = "the component that manages leases",
-     .meaning =
-	 "The lessor is the part of a member that manages leases. Every member's lessor stores the "
-	 "leases, but only the leader's lessor tracks their expiry. A new leader resets each lease "
-	 "to its full TTL, unless a checkpoint has recorded the remaining time in the log.",
+     .meaning = "The lessor is the part of a member that manages leases. Every member's lessor "
+		"stores the leases, but only the leader's lessor tracks their expiry. A new leader "
+		"resets each lease to its full TTL, unless the lease's remaining time was saved in "
+		"the Raft log (a lease checkpoint).",
      .demo = 21},
 };
 

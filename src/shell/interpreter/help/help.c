@@ -11,6 +11,13 @@
 
 enum { FLAG_COLUMNS = 26 };
 
+static const char *default_or_placeholder(const struct flag_row *f)
+{
+	if (f->fallback && f->fallback[0])
+		return f->fallback;
+	return f->type == FLAG_INT64 ? "N" : "VALUE";
+}
+
 /* The description starts on the next line if the name is too long for its column. */
 static void put_flag(struct buf *out, const struct flag_row *f, bool with_values)
 {
@@ -22,7 +29,7 @@ static void put_flag(struct buf *out, const struct flag_row *f, bool with_values
 	else
 		buf_printf(out, "      --%s", f->name);
 	if (f->type != FLAG_BOOL)
-		buf_printf(out, "=%s", *flag_default(f) ? flag_default(f) : "\"\"");
+		buf_printf(out, "=%s", default_or_placeholder(f));
 	if (out->n - start + 2 > FLAG_COLUMNS) {
 		buf_putc(out, '\n');
 		start = out->n;
@@ -200,16 +207,16 @@ static struct bytes asked_word(struct bytes name)
 static const char about_scripts[] =
     "A script is a text file of commands and their output:\n\n"
     "  # text        narration\n"
-    "  #? text       a question; it starts a step of a demo\n"
+    "  #? text       a question for the audience; it starts a demo step\n"
     "  #= text       the answer to the question\n"
     "  put a 1       a command, as it is typed\n"
     "  | OK          a line that the command printed\n"
-    "  ~ text        a line of the trace\n\n"
+    "  ~ text        an internal event, as recorded by --trace\n\n"
     "`save FILE` writes this session as a script, and `source FILE` runs a script.\n"
     "`etcdscope run --verify FILE` checks the output against the recorded output.\n"
     "`etcdscope run --update FILE` records the output in FILE.\n"
-    "The whole format: man 5 etcdscope-script\n"
-    "In the source tree: man -l man/etcdscope-script.5\n";
+    "For the full format, see: man 5 etcdscope-script\n"
+    "Or, from the source tree: man -l man/etcdscope-script.5\n";
 
 static const char about_serve[] =
     "`etcdscope serve` lets real clients connect, and adds these commands:\n\n"

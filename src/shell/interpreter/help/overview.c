@@ -14,14 +14,14 @@ static const struct {
     {"txn", "txn", "compare, then write, atomically"},
     {"compaction", "compact 3", "delete the history before revision 3"},
     {"watch", "watch /a", "print every change of a key"},
-    {"drop", "drop w1", "disconnect a watcher; resume w1 reconnects it"},
-    {"lease grant", "lease grant 5", "create a lease; lease keep-alive ID & renews it"},
+    {"drop", "drop w1", "disconnect a watcher; `resume w1` reconnects it"},
+    {"lease grant", "lease grant 5", "create a lease; `lease keep-alive ID &` renews it"},
     {"wait", "wait 3", "let three seconds pass"},
-    {"kill", "kill S1", "crash a member; restart S1 restarts it"},
-    {"partition", "partition S3", "isolate a member; heal repairs the network"},
+    {"kill", "kill S1", "crash a member; `restart S1` restarts it"},
+    {"partition", "partition S3", "isolate a member; `heal` repairs the network"},
     {"why", "why", "explain the last error"},
-    {"new", "back", "go back one step; new resets the cluster"},
-    {"demo", "demo", "list the demos; demo 1 starts the first"},
+    {"new", "back", "go back one step; `new` starts a new cluster"},
+    {"demo", "demo", "list the demos; `demo 1` starts the first"},
     {"save", "save my.scope", "save the session as a script"},
 };
 
@@ -59,7 +59,7 @@ void help_overview(struct command_table table, struct buf *out)
 		 "More help\n"
 		 "  help all         list every command\n"
 		 "  help COMMAND     show a command's flags and an example\n"
-		 "  help TERM        define a term, such as raft or mvcc; help words lists them\n"
+		 "  help TERM        define a term, such as raft; `help words` lists all terms\n"
 		 "  help script      describe the script format\n");
 }
 
