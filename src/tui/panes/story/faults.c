@@ -25,17 +25,32 @@ static bool is_running(const struct world *w, unsigned member)
 	return member && world_member(w, member)->condition == MEMBER_UP;
 }
 
-/* False around a restore or --force-new-cluster: running members belong to different clusters, or
- * one has yet to apply the entries that change its membership. */
-static bool has_one_membership(const struct world *w)
+static bool have_same_voters(const struct member *a, const struct member *b)
 {
-	for (unsigned i = 1; i <= w->nmembers; i++) {
-		const struct member *m = world_member(w, i);
+	const struct conf_state *x = server_conf(a), *y = server_conf(b);
 
-		if (is_running(w, i) &&
-		    (m->cluster != w->cluster || m->applied < raft_commit(m->raft)))
+	return a->cluster == b->cluster && x->nvoters == y->nvoters &&
+	       memcmp(x->voters, y->voters, x->nvoters * sizeof *x->voters) == 0;
+}
+
+/* Whether the links and the running voters alone decide what the member can do.  Not so if it has
+ * entries to apply, which may change its membership, a deferred kill, or a slow link. */
+static bool is_predictable(const struct world *w, unsigned member)
+{
+	const struct member *m = world_member(w, member);
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (w->link[member][i].delay_max_ms ||
+		    (is_running(w, i) && !have_same_voters(m, world_member(w, i))))
 			return false;
-	}
+	return m->applied >= raft_commit(m->raft) && m->kill_at == KILL_NOW;
+}
+
+static bool all_are_predictable(const struct world *w)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (is_running(w, i) && !is_predictable(w, i))
+			return false;
 	return true;
 }
 
@@ -46,6 +61,7 @@ static bool delivers(const struct world *w, unsigned from, unsigned to)
 
 /* The voters as one running member sees them. */
 struct voter_count {
+	bool includes_self; /* false for a learner or a removed member */
 	unsigned all, quorum, running;
 	unsigned connected; /* running, and able to exchange messages with that member */
 	unsigned lagging;   /* a connected voter whose store is behind that member's; 0: none */
@@ -63,6 +79,7 @@ static struct voter_count count_voters(const struct world *w, unsigned member)
 		if (!is_running(w, voter))
 			continue;
 		count.running++;
+		count.includes_self = count.includes_self || voter == member;
 		if (!delivers(w, member, voter) || !delivers(w, voter, member))
 			continue;
 		count.connected++;
@@ -72,7 +89,7 @@ static struct voter_count count_voters(const struct world *w, unsigned member)
 	return count;
 }
 
-/* The count of the running member that reaches most voters; all zero if none is running. */
+/* The count of the running voter that reaches most voters; all zero if none is running. */
 static struct voter_count best_count(const struct world *w)
 {
 	struct voter_count best = {0};
@@ -82,7 +99,7 @@ static struct voter_count best_count(const struct world *w)
 			continue;
 		struct voter_count count = count_voters(w, i);
 
-		if (count.connected > best.connected)
+		if (count.includes_self && count.connected > best.connected)
 			best = count;
 	}
 	return best;
@@ -92,6 +109,8 @@ static void put_leader_side(const struct world *w, unsigned leader, struct buf *
 {
 	struct voter_count count = count_voters(w, leader);
 
+	if (!count.includes_self)
+		return;
 	if (count.connected < count.quorum)
 		buf_printf(
 		    out,
@@ -116,7 +135,7 @@ static void put_quorum(const struct world *w, struct buf *out)
 	struct voter_count best = best_count(w);
 	unsigned leader = world_leader(w);
 
-	if (!has_one_membership(w))
+	if (!all_are_predictable(w))
 		return;
 	if (!best.all)
 		buf_puts(out, "No voter is running.");
