@@ -54,6 +54,12 @@ static void put_refusal(struct buf *out, const char *text)
 			      "Replace it with `member remove`, then `member add`. In the "
 			      "simulator, --initial-cluster-state=existing shows what happens if "
 			      "it rejoins under its old ID.");
+	else if (strstr(text, "removed all voters"))
+		buf_puts(out, "This member is a learner, so removing the other members would leave "
+			      "no voter. Use --force-new-cluster on a voting member.");
+	else if (strstr(text, "own log does not list"))
+		buf_puts(out, "This member stopped before it received the log entry that adds it. "
+			      "Use --force-new-cluster on a member that has the cluster's data.");
 	else if (strstr(text, "cluster info"))
 		buf_puts(out, "The data directory is empty, and no peer is reachable to supply the "
 			      "cluster's membership.");

@@ -5,6 +5,9 @@
 #include "etcd/server/private.h"
 
 #include "base/die.h"
+#include "etcd/raft/conf_set.h"
+#include "etcd/raft/confchange.h"
+#include "etcd/raft/storage.h"
 
 static struct request *about(struct member *m, enum request_kind kind, uint64_t id)
 {
@@ -89,6 +92,41 @@ static void remove_member(struct member *m, uint64_t id)
 	e->term = m->storage.hard_state.term;
 	storage_append(&m->storage, m->heap, &one, 1);
 	wal_add_entry(&m->wal, e);
+}
+
+/* The change that defines the member's own role once it has applied its committed entries. */
+static enum conf_change_type own_role(const struct member *m)
+{
+	const struct conf_state *conf = &m->storage.snapshot.conf;
+	uint64_t commit = wal_commit(&m->wal), last = storage_last_index(&m->storage);
+
+	for (uint64_t i = commit < last ? commit : last;
+	     i > m->applied && i > m->storage.dummy_index; i--) {
+		const struct entry *e = storage_entry(&m->storage, i);
+
+		if (e->type == ENTRY_NORMAL)
+			continue;
+		struct conf_change_single change = conf_change_of(e).changes[0];
+
+		if (change.node == m->id && change.type != CONF_CHANGE_UPDATE_NODE)
+			return change.type;
+	}
+	if (conf_set_has(conf->learners, conf->nlearners, m->id))
+		return CONF_CHANGE_ADD_LEARNER;
+	return conf_is_voter(conf, m->id) ? CONF_CHANGE_ADD_NODE : CONF_CHANGE_REMOVE_NODE;
+}
+
+const char *server_force_new_cluster_error(const struct member *m)
+{
+	switch (own_role(m)) {
+	case CONF_CHANGE_ADD_NODE:
+		return NULL;
+	case CONF_CHANGE_ADD_LEARNER:
+		return "panic: removed all voters";
+	default:
+		return "--force-new-cluster is not simulated for a member that its own log does "
+		       "not list";
+	}
 }
 
 uint64_t server_force_new_cluster(struct member *m)

@@ -344,6 +344,9 @@ struct member *server_new_booted(unsigned number, uint64_t id, struct heap *h,
  * its log begins with the entries that add the members. */
 struct member *server_new_restored(unsigned number, uint64_t id, struct heap *h,
 				   const struct origin *origin, const struct store_image *image);
+/* Why --force-new-cluster would leave this member's cluster without a voter (a static string); NULL if
+ * it would not. */
+const char *server_force_new_cluster_error(const struct member *m);
 /* --force-new-cluster: a member that is down throws away the entries that its log does not know to
  * be committed, and removes all others.  Returns how many entries it threw away. */
 uint64_t server_force_new_cluster(struct member *m);

@@ -39,6 +39,15 @@ bool disk_lets_start(struct world *w, struct member *m)
 	return refuse(w, m, why);
 }
 
+bool disk_lets_force_new_cluster(struct world *w, struct member *m)
+{
+	if (!disk_lets_start(w, m))
+		return false;
+	const char *error = server_force_new_cluster_error(m);
+
+	return !error || refuse(w, m, error);
+}
+
 /* The first that answers what it asks about the cluster; NULL: nobody does. */
 static const struct member *heard(const struct world *w, const struct member *m)
 {

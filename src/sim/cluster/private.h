@@ -216,6 +216,8 @@ bool process_strikes(struct world *w, struct member *m, enum kill_point point);
 /* disk.c */
 /* May a process start from this disk?  What has to be repaired is.  False: it has a failure. */
 bool disk_lets_start(struct world *w, struct member *m);
+/* The same with --force-new-cluster. */
+bool disk_lets_force_new_cluster(struct world *w, struct member *m);
 /* The same of one with nothing on it, for a process that takes its cluster to be new, or to exist.
  * A new one may be made anew. */
 bool disk_lets_join(struct world *w, struct member *m, bool existing);

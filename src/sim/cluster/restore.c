@@ -98,7 +98,7 @@ void sim_restart_alone(struct world *w, unsigned member)
 		sim_restart(w, member);
 		return;
 	}
-	if (!disk_lets_start(w, m))
+	if (!disk_lets_force_new_cluster(w, m))
 		return;
 	int64_t lost = forgotten(w, m->store.current_rev);
 	uint64_t last = server_last_index(m), discarded = server_force_new_cluster(m);
