@@ -18,7 +18,7 @@ static const struct flag_row flags[KILL_FLAGS] = {
 	{.name = "at",
 	 .type = FLAG_STRING,
 	 .values = "append|fsync|send|commit|apply|reply",
-	 .help = "kill the member not now, but just before it next performs this operation"},
+	 .help = "delay the kill until just before the member next performs the given operation"},
 };
 
 static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill_point *at)

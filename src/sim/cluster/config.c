@@ -148,8 +148,8 @@ static const struct field fields[] = {
      AT(compact_retention)},
     {.s = {.name = "etcd-compaction-interval",
 	   .fallback = "0",
-	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never. Starting "
-		      "Kubernetes with `kube on` changes a value of 0 to 5m.",
+	   .meaning = "Interval at which kube-apiserver compacts etcd, or 0 for never. If this "
+		      "setting is 0, `kube on` sets it to 5m.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 5m"},
      .type = DURATION,

@@ -251,9 +251,10 @@ static void put_bugs(void)
 
 		printf(".It Ic bug Cm %s\n", row->name);
 		put_sentences(row->what);
-		printf("Violates\n.Em %s .\n", row->rule);
+		printf("This bug violates the invariant\n.Em %s .\n", row->rule);
 		if (row->issue)
-			printf("etcd issue %u, releases %s.\n", row->issue, row->releases);
+			printf("It is etcd issue %u, and affects releases %s.\n", row->issue,
+			       row->releases);
 	}
 	puts(".El");
 }

@@ -394,7 +394,7 @@ const struct command_row cmd_cancel = {
     .name = "cancel",
     KEY_COMMAND,
     .usage = "cancel",
-    .summary = "Stops the automatic stepping of `play`, as Ctrl-C does",
+    .summary = "Stops the playback that `play` started, as Ctrl-C does",
     .example = "cancel",
     .on_screen = do_cancel,
 };

@@ -204,7 +204,7 @@ const struct command_row cmd_pause = {
     .group = GROUP_TIME,
     .layer = LAYER_SCREEN,
     .usage = "pause",
-    .summary = "Stops the automatic stepping that `play` started",
+    .summary = "Pauses the playback that `play` started",
     .example = "pause",
     .on_screen = do_pause,
 };
