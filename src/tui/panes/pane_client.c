@@ -324,6 +324,12 @@ static void put_watch_request(struct buf *out, const struct scene *s)
 		buf_printf(out, ": last seen %lld, plus 1", from - 1);
 }
 
+/* Scripts play the part of Kubernetes, unless a control plane runs; typed commands do not. */
+static const char *default_client(const struct scene *s)
+{
+	return s->kube || player_steps(s->p) == 0 ? "etcdctl" : "kube-apiserver";
+}
+
 /* "kube-apiserver asks S1" */
 static void put_parties(struct buf *out, const struct scene *s)
 {
@@ -337,11 +343,7 @@ static void put_parties(struct buf *out, const struct scene *s)
 		return;
 	bool unnamed = !k->client || strcmp(k->client, "kube-apiserver") == 0;
 	if (!unnamed || s->l.columns >= COLUMNS_STANDARD) {
-		text_safe(out,
-			  bytes_of(!unnamed  ? k->client
-				   : s->kube ? "etcdctl"
-					     : "kube-apiserver"),
-			  false);
+		text_safe(out, bytes_of(unnamed ? default_client(s) : k->client), false);
 		buf_putc(out, ' ');
 	}
 	for (int i = 0; i < k->nasked; i++)

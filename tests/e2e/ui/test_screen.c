@@ -211,7 +211,7 @@ static void numbers_of_the_client(void **state)
 	rig_open(&r, 3);
 	rig_type(&r, "put /registry/pods/default/web-1 v1");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "─ 1 CLIENT kube-apiserver asks S1 ─"));
+	assert_true(rig_shows(&r, "─ 1 CLIENT etcdctl asks S1 ─"));
 	assert_true(rig_shows(&r, "─ header.revision 2 ─\n"
 				  " > put /registry/pods/default/web-1 v1\n   OK\n"));
 	assert_true(rig_shows(&r, "[PUT]")); /* the watcher has been told */

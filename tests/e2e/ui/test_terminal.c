@@ -439,7 +439,7 @@ static void a_touched_lesson_stays_true(void **state)
 	sync_screen(s);
 	press(s, "    :kill S1\r");
 	assert_shows(s, "free play  (b)");
-	assert_shows(s, "Your own branch b: F3 returns to the demo.");
+	assert_shows(s, "You left the demo; F3 returns to it.");
 	press(s, "    ");
 	assert_false(shows(s, "? "));
 	press(s, "\033OR"); /* F3, with the line still open */

@@ -159,7 +159,7 @@ async function main() {
   if (!(await value("!calls.web_is_busy()"))) throw new Error("ESC does not stop a long command");
   await value("keepWork()");
   await open();
-  await shows("Your own branch");
+  await shows("You left the demo");
   await shows("/typed");
   await value("document.getElementById('to-lesson').click()");
   await until("the lesson, behind a reload", (text) => text.includes("Demo 8") && !text.includes("/typed"));

@@ -176,8 +176,8 @@ void commentary_put(const struct scene *s, struct buf *out)
 	struct buf next = {0};
 
 	if (player_left_script(s->p))
-		buf_printf(out, "Your own branch %s%s. ", player_branch_name(s->p),
-			   scene_is_phone(s) ? "" : ": F3 returns to the demo");
+		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
+						: "You left the demo; F3 returns to it. ");
 	put_changes(s, out);
 	if (commentary_put_failure(s, out))
 		return;
