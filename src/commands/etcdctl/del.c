@@ -21,11 +21,12 @@ static const struct flag_row flags[DEL_FLAGS] = {
 		     .etcdctl = "return deleted key-value pairs",
 		     .type = FLAG_BOOL,
 		     .help = "print the deleted pairs"},
-    [DEL_RANGE] = {.name = "range",
-		   .etcdctl = "delete range of keys",
-		   .type = FLAG_BOOL,
-		   .since = ETCD_3_5,
-		   .help = "do not warn or wait when range_end is given"},
+    [DEL_RANGE] =
+	{.name = "range",
+	 .etcdctl = "delete range of keys",
+	 .type = FLAG_BOOL,
+	 .since = ETCD_3_5,
+	 .help = "delete a range without the warning and the 2 s delay that etcdctl 3.6 adds"},
 };
 
 /* etcdctl warns for each such line, on stderr. */

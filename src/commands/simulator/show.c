@@ -223,7 +223,7 @@ static const struct view {
 } views[] = {
     {"counters", "one line: time, term, leader, log indexes, revision, watch events", counters,
      counters_json},
-    {"quorum", "how many members may fail, and how many are up", quorum, NULL},
+    {"quorum", "the number of failures tolerated, and of running members", quorum, NULL},
     {"quorums", "quorum size and failure tolerance for clusters of 1 to 9 members", quorums, NULL},
     {"numbers", "space used per prefix, largest values and most often written keys", numbers,
      numbers_json},

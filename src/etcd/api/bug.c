@@ -12,8 +12,8 @@ static const struct bug_row rows[BUG_COUNT] = {
 				 "down) have it, instead of a majority.",
 			 .rule = "Committed Is Durable"},
     [BUG_COMMIT_SENT] = {.name = "commit-sent",
-			 .what =
-			     "A leader counts an entry as replicated as soon as it has sent it.",
+			 .what = "A leader counts an entry as replicated when the entry is sent, "
+				 "without waiting for an acknowledgement.",
 			 .rule = "Committed Is Durable"},
     [BUG_VOTE_UNSYNCED] = {.name = "vote-unsynced",
 			   .what = "A member grants a vote before persisting it.",

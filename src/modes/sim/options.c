@@ -154,12 +154,10 @@ static void help(void)
 	struct buf names = {0};
 
 	put_classes(&names);
-	printf("%s\n"
-	       "\n"
+	printf("%s\n\n"
 	       "Run one simulation per seed, with a random cluster, random client requests and\n"
 	       "random faults, and check etcd's invariants after every event. A failing\n"
-	       "simulation is minimised and saved as a script that reproduces the failure.\n"
-	       "\n"
+	       "simulation is minimised and saved as a script that reproduces the failure.\n\n"
 	       "  --seeds=A..B    run these seeds (default 1..1000)\n"
 	       "  --time=SECONDS  start no more simulations after this much real time\n"
 	       "  --members=N     set the cluster size, 1 to %d (default random, usually 3)\n"
@@ -168,7 +166,8 @@ static void help(void)
 	       "        %s\n"
 	       "  --check=off     do not check invariants; detect only crashes of etcdscope\n"
 	       "  --jobs=N        run this many processes (default one per processor)\n"
-	       "  --bug=NAME      enable a known bug; `bug` at the prompt lists the names\n"
+	       "  --bug=NAME      inject a known bug; to list the bugs, start etcdscope and\n"
+	       "                  type `bug`\n"
 	       "  --list          print how often each operation, fault and response occurred\n"
 	       "  --out=FILE      save a failing simulation to FILE (default sim-SEED.scope)\n",
 	       usage, MEMBERS_MAX, buf_str(&names));

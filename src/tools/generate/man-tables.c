@@ -77,16 +77,10 @@ static void put_argument(const char *s)
 	putchar('"');
 }
 
-/* Other flags' values are only suggestions for completion: @key, 50ms. */
-static bool has_keyword_values(const struct flag_row *f)
-{
-	return f->values && strchr(f->values, '|') && !strpbrk(f->values, "@0123456789");
-}
-
 static void put_flag(const struct flag_row *f)
 {
 	printf(".It Fl -%s", f->name);
-	if (has_keyword_values(f))
+	if (flag_has_keyword_values(f))
 		printf(" Ns = Ns Cm %s", f->values);
 	else if (f->type != FLAG_BOOL)
 		printf(" Ns = Ns Ar %s", f->type == FLAG_INT64	    ? "n"

@@ -340,7 +340,7 @@ const struct command_row cmd_follow = {
     .name = "follow",
     KEY_COMMAND,
     .usage = "follow [CLIENT | PREFIX | off]",
-    .summary = "Toggles whether the focused pane scrolls to each new change",
+    .summary = "Turns automatic scrolling on or off in the focused pane",
     .description = "In `etcdscope serve`, `follow CLIENT` or `follow PREFIX` limits the display to "
 		   "one client or one key prefix.",
     .example = "follow",

@@ -426,11 +426,11 @@ const struct command_row cmd_export = {
     .unnoted = true,
     .usage = "export <file> [--whole | --worksheet | --answer-key | --no-answers] [--force]",
     .summary = "Exports the screen or the session to a file",
-    .description =
-	"The file name's extension selects the format. A .txt, .ans or .svg file is a picture of "
-	"the screen, a .cast file is an asciinema recording, and a .scope file is a script of the "
-	"session. An .html file is an interactive web page, or a printable handout if you give "
-	"--worksheet or --answer-key. To export the interactive page, run `make web` first.",
+    .description = "The file name's extension selects the format. A .txt, .ans or .svg file is a "
+		   "picture of the screen, a .cast file is an asciinema recording, and a .scope "
+		   "file is a script of the session. An .html file is an interactive web page, or "
+		   "a printable handout if you give --worksheet or --answer-key. Before you export "
+		   "the interactive page, run `make web` in etcdscope's source directory.",
     .example = "export screen.txt",
     .arguments = "@file",
     .flags = export_flags,

@@ -36,7 +36,7 @@ static void put_flag(struct buf *out, const struct flag_row *f, bool with_values
 	}
 	buf_printf(out, "%*s", (int)(FLAG_COLUMNS - (out->n - start)), "");
 	buf_puts(&text, f->help);
-	if (with_values && f->values && f->values[0] != '@')
+	if (with_values && flag_has_keyword_values(f))
 		buf_printf(&text, " (%s)", f->values);
 	say_wrapped(out, buf_str(&text), FLAG_COLUMNS);
 	buf_free(&text);

@@ -249,6 +249,11 @@ const char *flag_default(const struct flag_row *f)
 	return f->fallback ? f->fallback : zero[f->type];
 }
 
+bool flag_has_keyword_values(const struct flag_row *f)
+{
+	return f->values && strchr(f->values, '|') && !strpbrk(f->values, "@0123456789");
+}
+
 /* The flag's value; its default if it was not given. */
 static struct flag_value value_of(const struct parsed *p, size_t i)
 {

@@ -52,6 +52,8 @@ size_t flag_width(const struct command_row *row, const struct bytes *w, size_t n
 
 /* What it is if it is not given, as etcdctl's help writes it. */
 const char *flag_default(const struct flag_row *f);
+/* Whether `values` lists all valid values, and not only suggestions such as @key or 50ms. */
+bool flag_has_keyword_values(const struct flag_row *f);
 
 /* Values by position in the row's table; the row's default if the flag was not given. */
 bool flag_bool(const struct parsed *p, size_t i);
