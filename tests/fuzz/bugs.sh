@@ -52,8 +52,8 @@ random()
 }
 
 printf 'bug\n' | "$build/etcdscope" run - | sed -n '
-	/^ *etcd issue/d
 	s/^  \([a-z-]*\) *off .*/\1/; t name
+	/^ *violates: /!d
 	s/^ *violates: \(.*\)/\1/; H; x; s/\n/|/; p; d
 	:name
 	h; d' >"$work/bugs"

@@ -181,6 +181,17 @@ static void flags(void **state)
 }
 
 /* Every row can be found by its name, explains itself, and its example begins with it. */
+/* Replaces each line break, with the indentation after it, by one space. */
+static void unwrap(struct buf *text)
+{
+	struct buf joined = {0};
+
+	for (const char *c = buf_str(text); *c; c += *c == '\n' ? 1 + strspn(c + 1, " ") : 1)
+		buf_putc(&joined, *c == '\n' ? ' ' : *c);
+	buf_free(text);
+	*text = joined;
+}
+
 static void every_row_is_complete(void **state)
 {
 	(void)state;
@@ -197,8 +208,9 @@ static void every_row_is_complete(void **state)
 		for (size_t k = 0; k < r->nflags; k++)
 			assert_true(r->flags[k].name && r->flags[k].help);
 		command_help(bytes_of(r->name), &help, 35);
-		assert_non_null(strstr(buf_str(&help), r->summary));
 		assert_non_null(strstr(buf_str(&help), r->example));
+		unwrap(&help);
+		assert_non_null(strstr(buf_str(&help), r->summary));
 		buf_free(&help);
 	}
 }

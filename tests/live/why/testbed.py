@@ -149,7 +149,8 @@ class Testbed:
             status, output = self.run(command, patient=True)
             if status == 0:
                 return output
-            require(TRANSIENT.search(output) and time.monotonic() < deadline, "%s: %s" % (command, output.strip().rpartition("\n")[2]))
+            is_transient = "etcdctl" in command and TRANSIENT.search(output)  # etcdscope's advice quotes such errors
+            require(is_transient and time.monotonic() < deadline, "%s: %s" % (command, output.strip().rpartition("\n")[2]))
             time.sleep(1)
 
     def wait_ready(self, members):
