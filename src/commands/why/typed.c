@@ -55,7 +55,8 @@ static void put_refusal(struct buf *out, const char *text)
 			      "simulator, --initial-cluster-state=existing shows what happens if "
 			      "it rejoins under its old ID.");
 	else if (strstr(text, "removed all voters"))
-		buf_puts(out, "This member is a learner, so removing the other members would leave "
+		buf_puts(out, "In its own log this member is a learner, so removing the other "
+			      "members would leave "
 			      "no voter. Use --force-new-cluster on a voting member.");
 	else if (strstr(text, "own log does not list"))
 		buf_puts(out, "This member stopped before it received the log entry that adds it. "

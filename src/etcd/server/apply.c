@@ -467,6 +467,10 @@ const struct entry *server_apply(struct member *m, struct server_env *env)
 
 	if (m->disk.full && !may_write(m, e))
 		return NULL;
+	if (e->type != ENTRY_NORMAL && e->index > m->applied && !server_keeps_a_voter(m, e)) {
+		server_fail(m, "removed all voters");
+		return NULL;
+	}
 	m->apply_head++;
 	if (m->apply_head == m->to_apply.n)
 		m->apply_head = m->to_apply.n = 0;

@@ -151,6 +151,8 @@ void server_go_on(struct member *m, struct server_env *env);
 void server_change_members(struct member *m, struct server_env *env, struct waiting *w);
 void server_move_leader(struct member *m, struct server_env *env, struct waiting *w);
 void server_transferred(struct member *m, struct server_env *env);
+/* Whether Raft still has a voter after this configuration change.  If not, etcd panics. */
+bool server_keeps_a_voter(const struct member *m, const struct entry *e);
 const struct response *server_apply_conf_change(struct member *m, struct server_env *env,
 						const struct entry *e);
 /* The members, as `member list` tells them. */

@@ -94,14 +94,26 @@ static void remove_member(struct member *m, uint64_t id)
 	wal_add_entry(&m->wal, e);
 }
 
-/* The change that defines the member's own role once it has applied its committed entries. */
+/* Appending an entry also writes the commit index to etcd's WAL, so an applied entry that has a
+ * successor counts, even if a simulated restart has kept the index from being written again. */
+static uint64_t last_known_committed(const struct member *m)
+{
+	uint64_t commit = wal_commit(&m->wal), last = storage_last_index(&m->storage);
+
+	if (commit >= last)
+		return last;
+	uint64_t applied = m->applied < last ? m->applied : last - 1;
+
+	return applied > commit ? applied : commit;
+}
+
+/* The change that defines the member's own role.  etcd rebuilds Raft's configuration from the
+ * committed entries, so a promotion that was applied but is about to be discarded does not count. */
 static enum conf_change_type own_role(const struct member *m)
 {
 	const struct conf_state *conf = &m->storage.snapshot.conf;
-	uint64_t commit = wal_commit(&m->wal), last = storage_last_index(&m->storage);
 
-	for (uint64_t i = commit < last ? commit : last;
-	     i > m->applied && i > m->storage.dummy_index; i--) {
+	for (uint64_t i = last_known_committed(m); i > m->storage.dummy_index; i--) {
 		const struct entry *e = storage_entry(&m->storage, i);
 
 		if (e->type == ENTRY_NORMAL)

@@ -10,6 +10,7 @@
 
 #include "base/die.h"
 #include "etcd/api/version.h"
+#include "etcd/raft/conf_set.h"
 #include "etcd/raft/confchange.h"
 
 enum { HEALTHY_MS = 5000, STOP_DELAY_MS = 1000 };
@@ -278,6 +279,19 @@ void server_propose_version(struct member *m, struct server_env *env)
 }
 
 /* ---- applying ---- */
+
+bool server_keeps_a_voter(const struct member *m, const struct entry *e)
+{
+	const struct conf_state *conf = server_conf(m);
+	struct conf_change_single change = conf_change_of(e).changes[0];
+
+	if (membership_check(&m->membership, e->payload->req) ||
+	    change.type == CONF_CHANGE_UPDATE_NODE)
+		return conf->nvoters > 0;
+	if (change.type == CONF_CHANGE_ADD_NODE)
+		return true;
+	return conf->nvoters > (conf_is_voter(conf, change.node) ? 1 : 0);
+}
 
 const struct response *server_apply_conf_change(struct member *m, struct server_env *env,
 						const struct entry *e)
