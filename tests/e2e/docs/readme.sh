@@ -22,6 +22,9 @@ awk '/^```/ { n++; next } n == 1' README.md >"$dir/example.scope"
 grep -q '^|' "$dir/example.scope" || fail 'no script was found'
 "$ETCDSCOPE" run --verify=all "$dir/example.scope" || status=1
 
+grep '^| follow a write' README.md | grep -o '`[^`]*`' | tr -d '`' >"$dir/stepping.scope"
+[ -z "$("$ETCDSCOPE" run "$dir/stepping.scope")" ] || fail 'follow a write: the put did not pause'
+{ cat "$dir/stepping.scope" && echo 'step command'; } | "$ETCDSCOPE" run - | grep -q 'OK$' || fail 'follow a write: the put did not finish'
 first_step 'read an old value' 'OK k a$'
 first_step 'compare and swap' 'SUCCESS'
 first_step 'disconnect and resume' 'w1: PUT k a'

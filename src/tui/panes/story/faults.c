@@ -1,4 +1,4 @@
-/* What a fault means for the cluster, before any request or timer has shown it. */
+/* What a fault or a new watcher means for the cluster, before any request or timer has shown it. */
 #include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/rows.h"
