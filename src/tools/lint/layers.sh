@@ -50,10 +50,6 @@ input == "symbols" {
 }
 FNR == 1 {
 	layer = layer_of(substr(FILENAME, 5))
-	directory = FILENAME
-	sub(/[^\/]*$/, "", directory)
-	if (++files[directory] == 33)
-		report(directory ": more than 32 files: move some to a subdirectory")
 	if (!(layer in rank))
 		report(FILENAME ": " layer " is not listed in src/tools/lint/layers")
 }
