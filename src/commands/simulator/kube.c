@@ -126,12 +126,12 @@ static bool is_up_or_late(const struct shell *s, const struct job *j)
 static void report(struct shell *s, struct job *j)
 {
 	if (!kube_is_up(s->w)) {
-		command_fail(s, j, STATUS_ERROR,
-			     "Kubernetes is on, but not up after %d s, and goes on trying: %s",
-			     START_S,
-			     sim_has_leader(s->w) || s->w->sole_endpoint
-				 ? "see show kube and kubectl get nodes"
-				 : "etcd has no leader");
+		command_fail_own(s, j, STATUS_ERROR,
+				 "Kubernetes is on, but not up after %d s, and goes on trying: %s",
+				 START_S,
+				 sim_has_leader(s->w) || s->w->sole_endpoint
+				     ? "see show kube and kubectl get nodes"
+				     : "etcd has no leader");
 		return;
 	}
 	buf_printf(command_out(s),

@@ -9,8 +9,9 @@
 /* The other views of `show` print state, in a stable format. */
 static bool is_explanatory_view(struct bytes name)
 {
-	static const char *const views[] = {"screen", "client", "1",	"story",  "5",	 "trace",
-					    "6",      "path",	"time", "limits", "wal", "latency"};
+	static const char *const views[] = {"screen", "client",	 "1",	    "story", "5",
+					    "trace",  "6",	 "path",    "time",  "limits",
+					    "wal",    "latency", "members", "2"};
 
 	for (size_t i = 0; i < sizeof views / sizeof *views; i++)
 		if (bytes_is(name, views[i]))
@@ -87,24 +88,31 @@ static bool is_error(struct bytes output)
 			    BYTES("| Error: "));
 }
 
-/* The error for an unknown name lists the known names, and releases add to them. */
-static struct bytes without_choices(struct bytes line)
+/* The start of an output line up to its kind of message: "| Error:", "| r2: Error:" or
+ * "| interrupted:".  Empty unless the rest of the line is one of own_messages. */
+static struct bytes own_message_label(struct bytes line, struct bytes own_messages)
 {
-	static const char *const introductions[] = {": there are ",
-						    ": simple exists, and json of "};
+	struct bytes own;
 
-	for (size_t i = 0; is_error(line) && i < sizeof introductions / sizeof *introductions;
-	     i++) {
-		const char *choices = bytes_find(line, bytes_of(introductions[i]));
+	while (scope_next_line(&own_messages, &own)) {
+		const char *colon = own.n ? memchr(own.p, ':', own.n) : NULL;
 
-		if (choices)
-			return (struct bytes){line.p, (size_t)(choices - line.p)};
+		if (colon && line.n > own.n &&
+		    bytes_eq((struct bytes){line.p + line.n - own.n, own.n}, own))
+			return (struct bytes){line.p, line.n - own.n + (size_t)(colon - own.p) + 1};
 	}
-	return line;
+	return BYTES("");
+}
+
+static bool lines_agree(struct bytes recorded, struct bytes actual, struct bytes own_messages)
+{
+	struct bytes label = own_message_label(actual, own_messages);
+
+	return label.n ? bytes_starts(recorded, label) : bytes_eq(recorded, actual);
 }
 
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
-			    struct bytes actual, struct bytes lookalikes)
+			    struct bytes actual, struct bytes lookalikes, struct bytes own_messages)
 {
 	struct note_context context = {prints_data(command), lookalikes};
 	struct bytes line;
@@ -112,8 +120,8 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 	if (command && only_explains(command))
 		return is_error(recorded) || !is_error(actual);
 	do {
-		line = without_choices(next_result_line(&context, &recorded));
-		if (!bytes_eq(line, without_choices(next_result_line(&context, &actual))))
+		line = next_result_line(&context, &recorded);
+		if (!lines_agree(line, next_result_line(&context, &actual), own_messages))
 			return false;
 	} while (line.n);
 	return true;

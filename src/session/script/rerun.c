@@ -166,7 +166,7 @@ static bool is_tolerated(const struct rerun *x, struct bytes region, struct byte
 	    !x->scope.has_output)
 		return false;
 	return explanatory_difference(is_single ? &r->line : NULL, region, output,
-				      buf_bytes(&x->lookalikes));
+				      buf_bytes(&x->lookalikes), buf_bytes(&r->own_messages));
 }
 
 /* What stands between a command and the next one, with the recorded lines brought up to date. */

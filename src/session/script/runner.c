@@ -53,6 +53,7 @@ void runner_free(struct runner *r)
 	pasted_free(&r->pasted);
 	pasted_commands_free(&r->commands);
 	buf_free(&r->several);
+	buf_free(&r->own_messages);
 	buf_free(&r->relocated);
 	buf_free(&r->trace_text);
 	buf_free(&r->output);
@@ -213,6 +214,8 @@ static bool run_one(struct runner *r, struct bytes text, struct buf *err)
 	bool ok =
 	    command_line_read(&r->line, text, err) && dispatch(r, err) &&
 	    to_host_write(r->player ? player_shell(r->player) : r->stage.sh, &r->line, &note, err);
+	buf_put_bytes(&r->own_messages,
+		      shell_own_messages(r->player ? player_shell(r->player) : r->stage.sh));
 	if (note.n) {
 		message_put(buf_bytes(&note));
 		buf_free(&note);
@@ -274,6 +277,7 @@ bool runner_command(struct runner *r, struct bytes text, struct buf *err)
 	buf_clear(&r->trace_text);
 	r->agreed = 0;
 	buf_clear(&r->several);
+	buf_clear(&r->own_messages);
 	r->joined = false;
 	if (r->pasted.fronted &&
 	    (pasted_is_answer(&r->pasted, text) || pasted_is_foreign_answer(&r->pasted, text))) {

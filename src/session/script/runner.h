@@ -19,6 +19,7 @@ struct runner {
 	struct pasted pasted;
 	struct pasted_commands commands; /* of a line that holds several */
 	struct buf several;		 /* what they printed */
+	struct buf own_messages;	 /* shell_own_messages of all commands of the line */
 	struct trace *trace;
 	bool (*picture)(struct player *p, const char *what, int columns, int rows, struct buf *out);
 	struct progress_report progress;

@@ -26,12 +26,13 @@ static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 			member = endpoint_named(s->w, one);
 		if (!member && s->w->sole_endpoint)
 			return command_need_member(s, j, one);
-		if (!member || j->nshown == MEMBERS_MAX)
-			return command_refuse(
-			    s, j,
-			    "no member at endpoint \"%.*s\": S1 to S%u, their ids and "
-			    "their client URLs are known",
-			    (int)one.n, one.p, s->w->nmembers);
+		if (!member || j->nshown == MEMBERS_MAX) {
+			command_fail_own(s, j, STATUS_BAD_ARGS,
+					 "no member at endpoint \"%.*s\": S1 to S%u, their ids and "
+					 "their client URLs are known",
+					 (int)one.n, one.p, s->w->nmembers);
+			return false;
+		}
 		j->endpoints[j->nshown] = (uint8_t)member;
 		j->shown[j->nshown++] = command_keep(s, one);
 		list = comma ? (struct bytes){comma + 1, (size_t)(list.p + list.n - comma - 1)}

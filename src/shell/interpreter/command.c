@@ -43,14 +43,22 @@ void command_end(struct job *j)
 	j->wait = WAIT_NOTHING;
 }
 
-void command_fail_message(struct shell *s, struct job *j, enum exit_status status)
+void shell_mark_own(struct shell *s, const struct buf *out, size_t from)
+{
+	buf_add(&s->scratch->own_messages, out->p + from, out->n - from);
+}
+
+static void fail(struct shell *s, struct job *j, enum exit_status status, bool is_own)
 {
 	struct buf *out = command_out(s);
 	struct bytes text = buf_bytes(&s->scratch->message);
+	size_t from = out->n;
 
 	buf_puts(out, "Error: ");
 	buf_put_bytes(out, text);
 	buf_putc(out, '\n');
+	if (is_own)
+		shell_mark_own(s, out, from);
 	buf_clear(&s->last_error);
 	buf_put_bytes(&s->last_error, text);
 	s->last_error_call = j->ncalls ? j->calls[j->ncalls - 1] : 0;
@@ -58,6 +66,24 @@ void command_fail_message(struct shell *s, struct job *j, enum exit_status statu
 	s->exit_status = (int)status;
 	j->failed = true;
 	command_end(j);
+}
+
+void command_fail_message(struct shell *s, struct job *j, enum exit_status status)
+{
+	fail(s, j, status, status == STATUS_BAD_ARGS && j->row && command_is_own(j->row));
+}
+
+void command_fail_own(struct shell *s, struct job *j, enum exit_status status, const char *fmt, ...)
+{
+	struct buf text = {0}; /* an argument may point into scratch->message */
+	va_list ap;
+
+	va_start(ap, fmt);
+	buf_vprintf(&text, fmt, ap);
+	va_end(ap);
+	buf_free(&s->scratch->message);
+	s->scratch->message = text;
+	fail(s, j, status, true);
 }
 
 void command_fail(struct shell *s, struct job *j, enum exit_status status, const char *fmt, ...)
@@ -348,18 +374,19 @@ unsigned command_need_member(struct shell *s, struct job *j, struct bytes name)
 	unsigned m = command_member(s->w, name);
 
 	if (endpoint_named(s->w, name))
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "%s expects a member of the cluster, and %.*s is not one",
-			     j->row->name, (int)name.n, name.p);
+		command_fail_own(s, j, STATUS_BAD_ARGS,
+				 "%s expects a member of the cluster, and %.*s is not one",
+				 j->row->name, (int)name.n, name.p);
 	else if (s->w->sole_endpoint)
-		command_fail(s, j, STATUS_BAD_ARGS, "no member \"%.*s\": there is only %s",
-			     (int)name.n, name.p, address_name(s->w->sole_endpoint));
+		command_fail_own(s, j, STATUS_BAD_ARGS, "no member \"%.*s\": there is only %s",
+				 (int)name.n, name.p, address_name(s->w->sole_endpoint));
 	else if (!m && (bytes_is(name, "leader") || bytes_is(name, "follower")))
-		command_fail(s, j, STATUS_BAD_ARGS, "the cluster has no %.*s now", (int)name.n,
-			     name.p);
+		command_fail_own(s, j, STATUS_BAD_ARGS, "the cluster has no %.*s now", (int)name.n,
+				 name.p);
 	else if (!m)
-		command_fail(s, j, STATUS_BAD_ARGS, "no member \"%.*s\": the members are S1 to S%u",
-			     (int)name.n, name.p, s->w->nmembers);
+		command_fail_own(s, j, STATUS_BAD_ARGS,
+				 "no member \"%.*s\": the members are S1 to S%u", (int)name.n,
+				 name.p, s->w->nmembers);
 	return m;
 }
 
@@ -428,7 +455,7 @@ uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
 		if (!c->gone && c->name && bytes_is(name, c->name))
 			return c->number;
 	}
-	command_fail(
+	command_fail_own(
 	    s, j, STATUS_BAD_ARGS,
 	    "no watcher \"%.*s\": watchers are named w1, w2 and so on, in the order of their start",
 	    (int)name.n, name.p);

@@ -30,6 +30,12 @@ void command_fail(struct shell *s, struct job *j, enum exit_status status, const
 #define command_refuse(s, j, ...) (command_fail(s, j, STATUS_BAD_ARGS, __VA_ARGS__), false)
 /* The same with a text in the shell's scratch.message, which may hold any bytes. */
 void command_fail_message(struct shell *s, struct job *j, enum exit_status status);
+/* Like command_fail, for a usage error in etcdscope's own words.  Its wording may change between
+ * releases.  STATUS_BAD_ARGS from a command of the simulator counts as such an error anyway. */
+void command_fail_own(struct shell *s, struct job *j, enum exit_status status, const char *fmt, ...)
+    __attribute__((format(printf, 4, 5)));
+/* Declares the lines of out from byte `from` on as etcdscope's own (shell_own_messages). */
+void shell_mark_own(struct shell *s, const struct buf *out, size_t from);
 /* Prints an advisory line after an error, bypassing filters.  Recordings compare the text of a
  * released error exactly, but not advisory lines, so a clearer explanation goes here.  Not for
  * etcdctl's commands, in whose output --verify would take the line for a key. */

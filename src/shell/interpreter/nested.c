@@ -75,7 +75,7 @@ bool nested_run(struct shell *s, struct job *j, struct bytes text)
 	if (ok)
 		j->row = l.row;
 	else
-		command_fail(s, j, STATUS_ERROR, "%s", buf_str(&err));
+		command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&err));
 	ok = ok && command_parse(s, j, &l, &p);
 	if (ok)
 		l.row->run(s, j, &p);

@@ -1,4 +1,4 @@
-/* Memory of a shell that is used again from command to command.  It holds nothing between commands,
+/* Memory of a shell that is used again from command to command.  It is no part of the state,
  * so a copy of a shell begins with an empty one. */
 #ifndef CMD_SCRATCH_H
 #define CMD_SCRATCH_H
@@ -15,7 +15,8 @@ struct scratch {
 	struct buf message; /* an error text under construction */
 	struct bytes
 	    to_host; /* a file of the world that is to become real (session/script/to_host.h) */
-	VEC(uint64_t) order; /* of watch notes */
+	struct buf own_messages; /* of the last command: see shell_own_messages */
+	VEC(uint64_t) order;	 /* of watch notes */
 };
 
 #endif

@@ -352,10 +352,13 @@ void shell_interrupt(struct shell *s)
 
 static void end_endless_instant(struct shell *s)
 {
+	size_t from = s->out.n;
+
 	buf_printf(&s->out, "interrupted: %" PRIu64 " events and no time has passed; next: ",
 		   s->instant_bound);
 	sim_describe_next(s->w, &s->out);
 	buf_puts(&s->out, " (step shows who keeps it going; kill or unwatch ends that)\n");
+	shell_mark_own(s, &s->out, from);
 	shell_interrupt(s);
 }
 
@@ -396,10 +399,13 @@ static int64_t patience_limit(const struct shell *s)
 
 static void lose_patience(struct shell *s)
 {
+	size_t from = s->out.n;
+
 	buf_printf(&s->out,
 		   "interrupted: no end after %" PRIu32
 		   " s (set patience N waits longer; COMMAND & leaves it running)\n",
 		   s->w->cfg.patience_s);
+	shell_mark_own(s, &s->out, from);
 	buf_clear(&s->last_error);
 	buf_puts(&s->last_error, "interrupted");
 	s->last_error_row = s->fg->row;
@@ -525,10 +531,14 @@ static void step_once(struct shell *s)
 
 	if (!reached && !over)
 		return;
-	if (!reached)
+	if (!reached) {
+		size_t from = s->out.n;
+
 		buf_printf(&s->out,
 			   "stopped: that has not happened in %" PRIu32 " s (set patience)\n",
 			   s->w->cfg.patience_s);
+		shell_mark_own(s, &s->out, from);
+	}
 	s->in_step = false;
 	shell_flush_notes(s);
 }

@@ -77,6 +77,7 @@ void shell_free(struct shell *s)
 	parsed_free(&s->scratch->parsed);
 	buf_free(&s->scratch->reply);
 	buf_free(&s->scratch->message);
+	buf_free(&s->scratch->own_messages);
 	vec_free(&s->scratch->order);
 	free(s->scratch->spare);
 	free(s->scratch);
@@ -161,6 +162,7 @@ void shell_run(struct shell *s, const struct command_line *l)
 	check_that(!shell_busy(s));
 	check_that(!l->row || l->row->layer == LAYER_SHELL);
 	buf_clear(&s->out);
+	buf_clear(&s->scratch->own_messages);
 	if (!l->row)
 		return;
 	if (!s->looked)
@@ -172,6 +174,11 @@ void shell_run(struct shell *s, const struct command_line *l)
 	run_job(s, new_job(s, l), l);
 	if (l->row->group == GROUP_FAULTS)
 		rules_fault(s);
+}
+
+struct bytes shell_own_messages(const struct shell *s)
+{
+	return buf_bytes(&s->scratch->own_messages);
 }
 
 enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *err)

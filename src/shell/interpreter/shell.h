@@ -120,6 +120,9 @@ void shell_run(struct shell *s, const struct command_line *l);
 /* The same for a text that is not read yet: the line, or the line, the block's lines and `end`,
  * separated by newlines.  SHELL_MALFORMED puts one message into err. */
 enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *err);
+/* The lines of the last command's output that are etcdscope's own usage errors and interruption
+ * notices, not messages of etcd, etcdctl or kubectl.  Valid until the next command. */
+struct bytes shell_own_messages(const struct shell *s);
 /* Is the command still under way (or its instant not at rest)? */
 bool shell_busy(const struct shell *s);
 /* Runs one event for the command under way, moving the clock first if its command waits for

@@ -152,6 +152,12 @@ struct command_row {
 	};
 };
 
+/* Whether a command is the simulator's own, not one of etcdctl or kubectl. */
+static inline bool command_is_own(const struct command_row *row)
+{
+	return row->group != GROUP_ETCDCTL && !row->is_program;
+}
+
 /* The registered commands, in the order of `help`; i < command_count(). */
 const struct command_row *command_at(size_t i);
 size_t command_count(void);

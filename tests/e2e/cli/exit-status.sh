@@ -13,7 +13,7 @@ usage() # message, arguments...
 
 try --version
 is 'status of --version' $status 0
-is --version "$(cat "$work/out")" 'etcdscope 0.2.0 (etcd 3.4.23)'
+is --version "$(cat "$work/out")" 'etcdscope 0.3.0 (etcd 3.4.23)'
 try --help
 is 'status of --help' $status 0
 has "$work/out" 'usage: etcdscope [OPTIONS] [SCRIPT]'

@@ -168,6 +168,19 @@ verifies 1 --verify 'kubectl version --client' '| old result'
 verifies 1 --verify 'kubectl rollout mistyped' '| old error'
 verifies 1 --verify 'show counters' '| old numbers'
 verifies 1 --verify 'bug removed-since' 'put a 1' '| OK'
+for command in 'kill S9' 'net --delay=x' 'disk S1 --slow' 'get a --endpoints=S9' 'drop w7'; do
+	verifies 0 --verify "$command" '| Error: old wording'
+	verifies 1 --verify "$command" '| Error: old wording' "$release"
+	verifies 1 --verify "$command" '| OK'
+done
+verifies 0 --verify 'kill S9; put a 1' '| Error: old wording' '| OK'
+verifies 1 --verify 'kill S9; put a' '| Error: old wording' '| Error: old wording'
+verifies 1 --verify 'kill S2' '| Error: old wording'
+verifies 0 --verify 'kill S1 S2' 'wait leader' '| interrupted: old wording'
+verifies 0 --verify 'show members' '| old drawing'
+for command in put 'get a --rev=9' 'get a --slow' 'lease revoke x' 'kubectl get --slow'; do
+	verifies 1 --verify "$command" '| Error: old wording'
+done
 verifies 2 --verify=some 'put a 1' '| OK'
 verifies 0 --update '# recorded by etcdscope 0.1.9' 'put a 1'
 is 'the release after --update' "$(grep '^#' "$work/old.scope")" "$release"

@@ -172,8 +172,8 @@ static bool check_amount(struct shell *s, struct job *j, const struct parsed *p,
 			     "parsing \"%lld\": invalid syntax",
 			     n, flags[flag].name, n);
 	else if (n > most)
-		command_fail(s, j, STATUS_BAD_ARGS, "--%s is at most %lld here", flags[flag].name,
-			     most);
+		command_fail_own(s, j, STATUS_BAD_ARGS, "--%s is at most %lld here",
+				 flags[flag].name, most);
 	return n >= 0 && n <= most;
 }
 

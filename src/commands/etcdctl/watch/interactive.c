@@ -126,8 +126,8 @@ static void read_on(struct shell *s, struct job *j)
 void watch_interactive(struct shell *s, struct job *j, const struct parsed *p)
 {
 	if (p->args.n) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "watch -i takes no key: its lines name them, each as in watch");
+		command_fail_own(s, j, STATUS_BAD_ARGS,
+				 "watch -i takes no key: its lines name them, each as in watch");
 		return;
 	}
 	if (!command_client(s, j, p))

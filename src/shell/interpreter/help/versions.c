@@ -54,7 +54,10 @@ bool command_parse(struct shell *s, struct job *j, const struct command_line *l,
 	}
 	if (parse_flags(p, l->row, l->args, l->nargs, &s->scratch->message))
 		return true;
-	command_fail_message(s, j, STATUS_ERROR);
+	if (command_is_own(l->row))
+		command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&s->scratch->message));
+	else
+		command_fail_message(s, j, STATUS_ERROR);
 	if (p->other_version && p->other_version->since > p->etcd_version)
 		command_hint_version(s, "--", p->other_version->name, p->other_version->since);
 	return false;
