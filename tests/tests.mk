@@ -85,11 +85,9 @@ asan:
 	@$(run_tests) -a -b build/asan $(or $(T),-s quick)
 
 # Rewrites golden output only, never tests/conformance or a release.  Read the diff before committing it.
-# A control plane's trace would be most of the program's size.
-kube_demos = $(shell grep -l '^kube on' $(demos))
 update: all
-	$(B)/etcdscope run --update --trace $(filter-out $(kube_demos),$(demos))
-	$(B)/etcdscope run --update $(kube_demos) $(incidents) $(own_scripts)
+	$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
+	ETCDSCOPE=$(B)/etcdscope sh tests/golden/traces/demos.sh --update
 	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
 	git --no-pager diff --stat -- demos tests man/screen.svg
 

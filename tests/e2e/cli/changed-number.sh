@@ -2,9 +2,8 @@
 set -u
 copy=${TMPDIR:-/tmp}/changed.scope
 for mark in '|' '~'; do
-	for demo in demos/*.scope; do
-		# a control plane's trace would be megabytes: those demos record only what they print
-		[ "$mark" = '~' ] && grep -q '^kube on' "$demo" && continue
+	if [ "$mark" = '|' ]; then set -- demos/*.scope; else set -- tests/golden/traces/*.trace; fi
+	for demo; do
 		# the last recorded line with a digit that is no part of the time
 		awk -v mark="$mark" '
 		BEGIN { skip = mark == "~" ? 11 : 1 }
