@@ -61,6 +61,10 @@ struct known_error {
 #define NO_LEADER "etcdserver: no leader"
 #define SEE_NO_LEADER "see `etcdscope why 'no leader'`"
 
+/* A read before the retry is not enough, because the first attempt can be applied after both. */
+#define SAFE_RETRY                                                                                 \
+	"Retry a write only if every attempt, including the first, compares mod_revision."
+
 /* For `unless`: other programs that use etcd's Raft library or a port of it. */
 #define OTHER_RAFT_USERS "raft.rs|cockroach|module=raft|swarmkit|dgraph|orderer.consensus"
 

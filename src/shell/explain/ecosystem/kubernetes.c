@@ -163,7 +163,8 @@ static const struct known_error rows[] = {
 		 "webhook or aggregated API, and an overloaded kube-apiserver. A write may still "
 		 "have succeeded.",
 	.commands = {CHECK_STATUS},
-	.fix = "Find what is slow in kube-apiserver's log. Read before retrying a write.",
+	.fix = "Find what is slow in kube-apiserver's log. To retry an update safely, give every "
+	       "attempt the same resourceVersion.",
 	.demos = {16, 19},
     },
     {

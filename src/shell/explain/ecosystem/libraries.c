@@ -38,8 +38,8 @@ static const struct known_error rows[] = {
 	.cause = "No response arrived in time. If the server is etcd, the member is unreachable, "
 		 "has no leader or is slow, or a watch was idle.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check the address in the line. For etcd, run the check from the client's host. "
-	       "Read before retrying a write.",
+	.fix = "Check the address in the line. For etcd, run the check from the client's "
+	       "host. " SAFE_RETRY,
     },
     {
 	.title = "the client's connection failed or was closed",
@@ -69,7 +69,7 @@ static const struct known_error rows[] = {
 	.cause = "Possible reasons: the server is down or unreachable; the client, the server or a "
 		 "proxy closed the connection; or the TLS settings differ.",
 	.fix = "If it never works, check the address, scheme and certificates. Otherwise read the "
-	       "server's log at that time. Read before retrying a write.",
+	       "server's log at that time. " SAFE_RETRY,
     },
     {
 	.title = "the client library cannot resolve the name",
@@ -172,8 +172,7 @@ static const struct known_error rows[] = {
 	.cause = "The program's deadline passed. If the call went to etcd, the member is "
 		 "unreachable, has no leader, or is slow.",
 	.commands = {CHECK_STATUS},
-	.fix =
-	    "Check the endpoint and certificates, then the quorum. Read before retrying a write.",
+	.fix = "Check the endpoint and certificates, then the quorum. " SAFE_RETRY,
     },
     {
 	.title = "the gRPC channel is not connected",

@@ -154,7 +154,7 @@ static const struct known_error rows[] = {
 	.cause = "A read, write or watch failed, or did not return what the program expected.",
 	.commands = {CHECK_STATUS},
 	.fix = "If the members respond and have a leader, read the key with the program's "
-	       "credentials. Read before retrying a write.",
+	       "credentials. " SAFE_RETRY,
     },
     {
 	.title = "a request for a lease or session failed",

@@ -46,8 +46,8 @@ static const struct known_error rows[] = {
 	.cause = "The connection closed while the request was in flight: the server stopped or "
 		 "crashed, a proxy cut it, or the TLS settings differ. A write may have succeeded.",
 	.commands = {CHECK_HEALTH},
-	.fix = "Read the server's log. If every request fails, check the scheme and any proxy. "
-	       "Read before retrying a write.",
+	.fix = "Read the server's log. If every request fails, check the scheme and any "
+	       "proxy. " SAFE_RETRY,
 	.demos = {19},
 	.unless = "loopywriter|failed to write status|grpc stream",
 	.is_universal = true,
@@ -111,8 +111,8 @@ static const struct known_error rows[] = {
 	.patterns = {"keepalive ping failed to receive ACK within timeout"},
 	.cause = "The connection is open, but the member does not respond: it is frozen, or the "
 		 "network drops packets. A write may still succeed.",
-	.fix = "Use another member, and check the unresponsive member's process and disk. Read "
-	       "before retrying a write.",
+	.fix =
+	    "Use another member, and check the unresponsive member's process and disk. " SAFE_RETRY,
 	.demos = {19},
 	.is_universal = true,
     },
@@ -190,8 +190,8 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_STATUS "  # with --user, needs a quorum", CHECK_LEADER},
 	.fix =
 	    "Check the endpoint, then the scheme and certificates, then the quorum. Without a "
-	    "quorum, " SEE_NO_LEADER ". Read before retrying a write. If only defrag, compact or a "
-	    "large read fails, raise --command-timeout.",
+	    "quorum, " SEE_NO_LEADER
+	    ". If only defrag, compact or a large read fails, raise --command-timeout. " SAFE_RETRY,
 	.demos = {9, 19},
 	.is_universal = true,
     },
@@ -202,7 +202,7 @@ static const struct known_error rows[] = {
 		 "unreachable, has no leader, or is slow.",
 	.commands = {CHECK_STATUS},
 	.fix = "Check the endpoint and certificates, then the quorum and disk latency. Without a "
-	       "quorum, " SEE_NO_LEADER ". Read before retrying a write.",
+	       "quorum, " SEE_NO_LEADER ". " SAFE_RETRY,
 	.demos = {9, 19},
 	.is_universal = true,
     },

@@ -187,8 +187,7 @@ static const struct known_error rows[] = {
 	.rank = RANK_WRAPPER,
 	.cause = "The HTTP/2 stream was reset or closed: one side canceled it or is stopping, a "
 		 "proxy timed it out, or the network failed.",
-	.fix = "Reconnect, and resume watches after the last revision seen. Read before retrying a "
-	       "write.",
+	.fix = "Reconnect, and resume watches after the last revision seen. " SAFE_RETRY,
 	.is_universal = true,
 	.unless = "grpc stream",
     },

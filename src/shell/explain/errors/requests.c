@@ -190,8 +190,7 @@ static const struct known_error rows[] = {
 	.patterns = {"etcdserver: server stopped", "raft: stopped"},
 	.cause = "The member is shutting down, or was just removed from the cluster.",
 	.commands = {CHECK_HEALTH},
-	.fix = "Use another member. Read before retrying a write: it may have succeeded. If the "
-	       "stop was unexpected, read the member's log.",
+	.fix = "Use another member. If the stop was unexpected, read the member's log. " SAFE_RETRY,
 	.demos = {19},
 	.unless = "failed to process raft message",
     },
@@ -204,7 +203,7 @@ static const struct known_error rows[] = {
 	.inspect = "Metrics etcd_disk_wal_fsync_duration_seconds and "
 		   "etcd_network_peer_round_trip_time_seconds.",
 	.fix = "If some requests succeed, check disk latency and CPU. If all fail, " SEE_NO_LEADER
-	       ". Read before retrying a write, or use a txn.",
+	       ". " SAFE_RETRY,
 	.avoid = "Only raising timeouts.",
 	.demos = {9, 19},
     },
@@ -213,8 +212,7 @@ static const struct known_error rows[] = {
 	.cause = "The request timed out around a leader election, so its outcome is unknown. The "
 		 "old leader stopped, stalled or was cut off, or the cluster has just started.",
 	.inspect = "The old leader's log.",
-	.fix = "Read the key, and retry the write if it did not take effect. If the error is "
-	       "frequent, check disk latency and the peer network.",
+	.fix = "If the error is frequent, check disk latency and the peer network. " SAFE_RETRY,
 	.demos = {8, 19},
     },
     {
@@ -225,7 +223,7 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_STATUS},
 	.fix = "Check that the other members run, then the peer URLs, firewall (port 2380) and "
 	       "certificates. If the other members are permanently lost, " SEE_NO_LEADER
-	       ". Read before retrying a write.",
+	       ". " SAFE_RETRY,
 	.demos = {20},
     },
     {
@@ -241,8 +239,8 @@ static const struct known_error rows[] = {
 	.patterns = {"etcdserver: request canceled", "etcdserver: request cancelled"},
 	.cause = "The request was canceled before it finished. Either its client canceled it, or "
 		 "it was the member's own request and the member is stopping.",
-	.fix = "In a client, read before retrying a write. In a member's log, the earlier lines "
-	       "say why it stops, for example that it was removed from the cluster.",
+	.fix = "In a member's log, the earlier lines say why it stops, for example that it was "
+	       "removed from the cluster. " SAFE_RETRY,
 	.demos = {19},
     },
     {
@@ -257,8 +255,8 @@ static const struct known_error rows[] = {
 	.cause =
 	    "The request timed out in the server. If that is etcd, it is slow or has no leader.",
 	.commands = {CHECK_STATUS},
-	.fix = "Check the quorum, then disk latency. Without a quorum, " SEE_NO_LEADER
-	       ". Read before retrying a write.",
+	.fix =
+	    "Check the quorum, then disk latency. Without a quorum, " SEE_NO_LEADER ". " SAFE_RETRY,
 	.demos = {9, 16},
 	.is_universal = true,
     },

@@ -47,7 +47,8 @@ static const struct known_error rows[] = {
 	.commands = {CHECK_STATUS},
 	.cause = "The member could not complete a v2 request, usually because it has no leader or "
 		 "timed out.",
-	.fix = "Check the quorum and disk latency. Read before retrying a write.",
+	.fix = "Check the quorum and disk latency. To retry a write safely, give every attempt the "
+	       "same prevIndex, including the first.",
     },
     {
 	.title = "the v2 proxy cannot reach a member",

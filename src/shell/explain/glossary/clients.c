@@ -40,9 +40,11 @@ static const struct word words[] = {
      .demo = 17},
     {.names = {"retry", "retries", "retried", "idempotent"},
      .brief = "sends a request again",
-     .meaning =
-	 "Retrying a write after a timeout can apply the write twice. To make the retry safe, send "
-	 "the write in a transaction that checks that the key's mod_revision has not changed.",
+     .meaning = "A write that timed out may be applied later, even after the retry and after newer "
+		"writes. A read cannot rule that out. Send every attempt, including the first, as "
+		"a transaction that compares the key's mod_revision with the same value. At most "
+		"one attempt then succeeds, unless the write creates the key and it is deleted "
+		"again in between.",
      .demo = 19},
     {.names = {"proxy", "grpc proxy"},
      .brief = "a stateless server in front of the cluster",
