@@ -92,7 +92,8 @@ static const struct word words[] = {
      .meaning =
 	 "Before a member increments the term and starts an election, it asks the other members "
 	 "whether they would vote for it. This check is called a pre-vote. With pre-vote, a member "
-	 "that rejoins after a partition does not depose a healthy leader.",
+	 "that rejoins after a partition does not depose a healthy leader. It is the default from "
+	 "etcd 3.5 on. The simulator also turns it on for 3.4, whose default is off.",
      .demo = 8},
     {.names = {"linearizable", "linearizability", "consistency"},
      .brief = "a read that never returns stale data",
