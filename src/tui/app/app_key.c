@@ -260,7 +260,7 @@ static void click(struct app *a, int x, int y)
 		app_key(a, key);
 	else if (command[0])
 		app_run_binding(a, command);
-	vec_free(&spots.v);
+	spots_free(&spots);
 }
 
 /* The wheel moves what lies under it. */

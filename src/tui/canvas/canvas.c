@@ -18,7 +18,8 @@ static const struct {
     {0x25c4, "<"},  {0x221a, "+"}, {0x2026, ".."}, {0x00b7, "."},  {0x2588, "#"}, {0x2591, "."},
     {0x25bc, "v"},  {0x254e, "/"}, {0x2190, "<-"}, {0x2192, "->"}, {0x2191, "^"}, {0x2193, "v"},
     {0x25a4, "D:"}, {0x2550, "="}, {0x2564, "+"},  {0x2567, "+"},  {0x256a, "+"}, {0x2580, "#"},
-    {0x2584, "#"},
+    {0x2584, "#"},  {0x256d, "+"}, {0x256e, "+"},  {0x256f, "+"},  {0x2570, "+"}, {0x2501, "="},
+    {0x254c, "-"},  {0x25cf, "*"},
 };
 
 /* The ASCII twin of a glyph of the frame; NULL: it has none. */
@@ -54,7 +55,7 @@ void canvas_reset(struct canvas *c, int columns, int rows)
 	rows = rows < 1 ? 1 : rows;
 	if (!c->cells || columns != c->columns || rows != c->rows)
 		c->cells = xrealloc(c->cells, (size_t)columns * (size_t)rows * sizeof *c->cells);
-	c->columns = columns, c->rows = rows;
+	c->columns = c->stride = columns, c->rows = rows;
 	c->clip = (struct rect){0, 0, columns, rows};
 	c->cursor_x = c->cursor_y = -1;
 	for (int x = 0; x < columns; x++)
@@ -71,6 +72,16 @@ void canvas_copy(struct canvas *dst, const struct canvas *src)
 	dst->cursor_x = src->cursor_x, dst->cursor_y = src->cursor_y;
 	memcpy(dst->cells, src->cells,
 	       (size_t)src->columns * (size_t)src->rows * sizeof *src->cells);
+}
+
+struct canvas canvas_window(const struct canvas *c, int x, int w)
+{
+	struct canvas window = *c;
+
+	window.cells += x;
+	window.columns = w;
+	window.clip = (struct rect){0, 0, w, c->rows};
+	return window;
 }
 
 static int max(int a, int b)

@@ -31,6 +31,7 @@ struct rect {
 
 struct canvas {
 	int columns, rows;
+	int stride; /* cells from one row to the next: more than `columns` in a window */
 	bool ascii;
 	bool letters; /* with ascii: what has no twin is drawn as it is, not as its number */
 	struct rect clip;
@@ -48,8 +49,12 @@ void canvas_copy(struct canvas *dst, const struct canvas *src);
 
 static inline struct cell *canvas_at(const struct canvas *c, int x, int y)
 {
-	return c->cells + (long)y * c->columns + x;
+	return c->cells + (long)y * c->stride + x;
 }
+
+/* A canvas for drawing in columns x .. x + w - 1 of c, which must lie inside c.  It shares c's cells
+ * and rows, and is neither reset, copied nor freed. */
+struct canvas canvas_window(const struct canvas *c, int x, int w);
 
 /* Limits drawing to a part of the screen; returns the clip before, for putting it back. */
 struct rect canvas_clip(struct canvas *c, struct rect r);

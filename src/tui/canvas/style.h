@@ -32,12 +32,17 @@ enum style {
 	STYLE_TERM7,
 	STYLE_TERM8,
 	STYLE_UNCOMMITTED,
-	STYLE_UNSYNCED, /* not yet on disk */
-	STYLE_ERROR,	/* also what was lost */
-	STYLE_ACCENT,	/* what this step read, wrote or sent */
-	/* The first of STYLE_TERMS styles for entries in a step that is not about the log. */
-	STYLE_MUTED,
-	STYLE_COUNT = STYLE_MUTED + STYLE_TERMS
+	STYLE_UNSYNCED,	   /* not yet on disk */
+	STYLE_ERROR,	   /* also what was lost */
+	STYLE_ACCENT,	   /* what this step read, wrote or sent */
+	STYLE_ACCENT_TEXT, /* the same without a fill, for long text */
+	STYLE_ERROR_TEXT,
+	STYLE_FRAME1, /* the frame of pane 1, 2 ... */
+	STYLE_FRAME2,
+	STYLE_FRAME3,
+	STYLE_FRAME4,
+	STYLE_FRAME5,
+	STYLE_COUNT
 };
 
 #endif

@@ -38,7 +38,13 @@ static const char *const names[STYLE_COUNT] = {
     [STYLE_ERROR] = "error",
     [STYLE_RULE] = "rule",
     [STYLE_ACCENT] = "accent",
-    [STYLE_MUTED] = "muted",
+    [STYLE_ACCENT_TEXT] = "accent-text",
+    [STYLE_ERROR_TEXT] = "error-text",
+    [STYLE_FRAME1] = "frame1",
+    [STYLE_FRAME2] = "frame2",
+    [STYLE_FRAME3] = "frame3",
+    [STYLE_FRAME4] = "frame4",
+    [STYLE_FRAME5] = "frame5",
 };
 
 const char *style_name(enum style s)
@@ -56,12 +62,18 @@ const char *style_name(enum style s)
 	[STYLE_REMOVED] = {DEF, DEF, ATTR_DIM}, [STYLE_HINT] = {DEF, DEF, ATTR_DIM},               \
 	[STYLE_NEXT] = {DEF, DEF, ATTR_BOLD}, [STYLE_PRE_CANDIDATE] = {DEF, DEF, ATTR_UNDERLINE}
 
+/* Text colours without a fill, as the terminal's own palette has them. */
+#define BASIC_TEXT                                                                                 \
+	[STYLE_ACCENT_TEXT] = {DEF, DEF, ATTR_BOLD}, [STYLE_ERROR_TEXT] = {1, DEF, ATTR_BOLD},     \
+	[STYLE_FRAME1] = {4, DEF, 0}, [STYLE_FRAME2] = {2, DEF, 0}, [STYLE_FRAME3] = {5, DEF, 0},  \
+	[STYLE_FRAME4] = {6, DEF, 0}, [STYLE_FRAME5] = {DEF, DEF, 0}
+
 static const struct look dark[STYLE_COUNT] = {
     FRAME,
     [STYLE_LEADER] = {WHITE, 29, ATTR_BOLD},
-    [STYLE_FOLLOWER] = {DEF, DEF, 0},
+    [STYLE_FOLLOWER] = {BLACK, 248, 0},
     [STYLE_CANDIDATE] = {BLACK, 214, 0},
-    [STYLE_LEARNER] = {DEF, DEF, 0},
+    [STYLE_LEARNER] = {BLACK, 248, 0},
     [STYLE_DOWN] = {WHITE, 238, 0},
     [STYLE_TERM1] = {BLACK, 117, 0},
     [STYLE_TERM2] = {BLACK, 223, 0},
@@ -75,15 +87,23 @@ static const struct look dark[STYLE_COUNT] = {
     [STYLE_UNSYNCED] = {BLACK, WHITE, ATTR_DIM},
     [STYLE_ERROR] = {WHITE, 160, 0},
     [STYLE_ACCENT] = {BLACK, 220, 0},
-    [STYLE_MUTED] = {DEF, 235, 0},
+    /* Medium tones, since the terminal's background may be light. */
+    [STYLE_ACCENT_TEXT] = {172, DEF, ATTR_BOLD},
+    [STYLE_ERROR_TEXT] = {167, DEF, ATTR_BOLD},
+    [STYLE_FRAME1] = {33, DEF, 0},
+    [STYLE_FRAME2] = {35, DEF, 0},
+    [STYLE_FRAME3] = {170, DEF, 0},
+    [STYLE_FRAME4] = {37, DEF, 0},
+    [STYLE_FRAME5] = {245, DEF, 0},
 };
 
 /* Sixteen colours: cyan, bright yellow, blue and red are the only four that stay apart for
  * everybody, so terms 5 to 8 are underlined. */
 static const struct look sixteen[STYLE_COUNT] = {
     FRAME,
+    BASIC_TEXT,
     [STYLE_LEADER] = {0, 2, 0},
-    [STYLE_FOLLOWER] = {DEF, DEF, 0},
+    [STYLE_FOLLOWER] = {0, 7, 0},
     [STYLE_CANDIDATE] = {0, 11, 0},
     [STYLE_LEARNER] = {DEF, DEF, 0},
     [STYLE_DOWN] = {15, 8, 0},
@@ -103,6 +123,7 @@ static const struct look sixteen[STYLE_COUNT] = {
 
 static const struct look eight[STYLE_COUNT] = {
     FRAME,
+    BASIC_TEXT,
     [STYLE_LEADER] = {0, 2, 0},
     [STYLE_FOLLOWER] = {DEF, DEF, 0},
     [STYLE_CANDIDATE] = {0, 3, 0},
@@ -141,6 +162,13 @@ static const struct look mono[STYLE_COUNT] = {
     [STYLE_UNSYNCED] = {DEF, DEF, ATTR_DIM},
     [STYLE_ERROR] = {DEF, DEF, ATTR_REVERSE | ATTR_BOLD},
     [STYLE_ACCENT] = {DEF, DEF, ATTR_UNDERLINE | ATTR_BOLD},
+    [STYLE_ACCENT_TEXT] = {DEF, DEF, ATTR_BOLD},
+    [STYLE_ERROR_TEXT] = {DEF, DEF, ATTR_BOLD},
+    [STYLE_FRAME1] = {DEF, DEF, 0},
+    [STYLE_FRAME2] = {DEF, DEF, 0},
+    [STYLE_FRAME3] = {DEF, DEF, 0},
+    [STYLE_FRAME4] = {DEF, DEF, 0},
+    [STYLE_FRAME5] = {DEF, DEF, 0},
 };
 
 static void set(struct theme *t, enum style s, int fg, int bg, unsigned attr)
@@ -153,6 +181,13 @@ static void make_light(struct theme *t)
 {
 	set(t, STYLE_UNCOMMITTED, DEF, DEF, ATTR_UNDERLINE);
 	set(t, STYLE_UNSYNCED, DEF, DEF, ATTR_UNDERLINE | ATTR_DIM);
+	set(t, STYLE_ACCENT_TEXT, 130, DEF, ATTR_BOLD);
+	set(t, STYLE_ERROR_TEXT, 160, DEF, ATTR_BOLD);
+	set(t, STYLE_FRAME1, 26, DEF, 0);
+	set(t, STYLE_FRAME2, 28, DEF, 0);
+	set(t, STYLE_FRAME3, 127, DEF, 0);
+	set(t, STYLE_FRAME4, 30, DEF, 0);
+	set(t, STYLE_FRAME5, 241, DEF, 0);
 }
 
 /* Black, white and the four safe colours. */
@@ -172,15 +207,15 @@ static void make_contrast(struct theme *t)
 	set(t, STYLE_UNSYNCED, BLACK, WHITE, ATTR_UNDERLINE);
 	set(t, STYLE_ERROR, WHITE, 1, ATTR_BOLD);
 	set(t, STYLE_ACCENT, BLACK, 11, ATTR_BOLD);
+	for (enum style s = STYLE_ACCENT_TEXT; s < STYLE_COUNT; s++)
+		t->look[s] = mono[s];
 }
 
 /* For a class whose lesson has a green leader and an orange candidate. */
 static void make_page(struct theme *t)
 {
 	set(t, STYLE_LEADER, WHITE, 28, ATTR_BOLD);
-	set(t, STYLE_FOLLOWER, BLACK, 248, 0);
 	set(t, STYLE_CANDIDATE, BLACK, 208, 0);
-	set(t, STYLE_LEARNER, BLACK, 248, 0);
 	set(t, STYLE_DOWN, WHITE, 239, 0);
 }
 
@@ -199,8 +234,6 @@ bool theme_builtin(struct theme *t, const char *name)
 		make_page(&n);
 	else if (strcmp(name, "dark") != 0)
 		return false;
-	if (strcmp(name, "dark") != 0)
-		set(&n, STYLE_MUTED, DEF, DEF, 0);
 	strcpy(n.name, name);
 	*t = n;
 	return true;
@@ -219,7 +252,7 @@ static int32_t to_256(int32_t color)
 	return 16 + 36 * level(r) + 6 * level(g) + level(b);
 }
 
-static struct look look_at_depth(const struct theme *t, enum style s, enum depth d)
+struct look theme_look(const struct theme *t, enum style s, enum depth d)
 {
 	struct look l = t->look[s];
 
@@ -232,16 +265,4 @@ static struct look look_at_depth(const struct theme *t, enum style s, enum depth
 	if (d == DEPTH_256)
 		l.fg = to_256(l.fg), l.bg = to_256(l.bg);
 	return l;
-}
-
-struct look theme_look(const struct theme *t, enum style s, enum depth d)
-{
-	if (s < STYLE_MUTED)
-		return look_at_depth(t, s, d);
-
-	struct look term = look_at_depth(t, (enum style)(STYLE_TERM1 + s - STYLE_MUTED), d);
-	int32_t fill = d >= DEPTH_256 ? look_at_depth(t, STYLE_MUTED, d).bg : DEF;
-
-	/* Only a fill with black text is bright enough to distract, and to be read as text. */
-	return fill != DEF && term.fg == BLACK ? (struct look){term.bg, fill, term.attr} : term;
 }

@@ -36,8 +36,7 @@ bool theme_builtin(struct theme *t, const char *name);
  * a built-in one; a name with a slash is a file.  False: *t is unchanged and err has one message.
  */
 bool theme_load(struct theme *t, const char *name, struct buf *err);
-/* Reads a theme from the text of its file; items that are not named keep what *t has,
- * except "muted". */
+/* Reads a theme from the text of its file; items that are not named keep what *t has. */
 bool theme_parse(struct theme *t, const char *file, const char *text, struct buf *err);
 
 /* The look of a style on a terminal of that depth: colours below the depth, or default. */

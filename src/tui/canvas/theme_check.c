@@ -48,21 +48,6 @@ static int check_row(const char *name, const struct look *l, struct buf *out)
 	return contrast < 4.45;
 }
 
-static int check_muted(const struct theme *t, struct buf *out)
-{
-	int warnings = 0;
-
-	for (int i = 0; i < STYLE_TERMS; i++) {
-		struct look muted = theme_look(t, (enum style)(STYLE_MUTED + i), DEPTH_TRUE);
-		char name[sizeof "muted term1"];
-
-		snprintf(name, sizeof name, "muted term%c", '1' + i);
-		if (muted.bg != t->look[STYLE_TERM1 + i].bg)
-			warnings += check_row(name, &muted, out);
-	}
-	return warnings;
-}
-
 static int check_vision(const struct theme *t, const struct group *g, enum vision v,
 			struct buf *out)
 {
@@ -94,9 +79,8 @@ int theme_check(const struct theme *t, struct buf *out)
 	int warnings = 0;
 
 	buf_printf(out, "theme %s\n", t->name);
-	for (enum style s = STYLE_LEADER; s < STYLE_MUTED; s++)
+	for (enum style s = STYLE_LEADER; s <= STYLE_ACCENT; s++)
 		warnings += check_row(style_name(s), &t->look[s], out);
-	warnings += check_muted(t, out);
 	for (size_t i = 0; i < sizeof groups / sizeof *groups; i++) {
 		buf_printf(out, "smallest distance between %s (CIEDE2000)\n", groups[i]->what);
 		for (int v = 0; v < VISION_COUNT; v++)

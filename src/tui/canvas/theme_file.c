@@ -141,6 +141,8 @@ static bool read_item(const struct reading *r, const cJSON *item, struct theme *
 {
 	int s = style_named(item->string);
 
+	if (strcmp(item->string, "muted") == 0) /* themes of earlier releases have it */
+		return true;
 	if (s < 0) {
 		wrong(r, item->string, NULL);
 		buf_printf(r->err, "unknown item \"%s\":", item->string);
@@ -181,9 +183,6 @@ bool theme_parse(struct theme *t, const char *file, const char *text, struct buf
 		buf_puts(err, "a theme must be a JSON object that holds one object per item");
 	}
 	struct theme n = *t;
-	if (ok &&
-	    root->child) /* a palette may be meant for a light terminal, so muting is opt-in */
-		n.look[STYLE_MUTED].bg = COLOR_DEFAULT;
 	for (const cJSON *i = ok ? root->child : NULL; ok && i; i = i->next)
 		ok = read_item(&r, i, &n);
 	if (ok)

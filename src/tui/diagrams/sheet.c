@@ -266,15 +266,6 @@ static void put_cell_text(struct buf *out, const struct sheet *h, const struct e
 		buf_puts(out, sheet_entry_kind(e));
 }
 
-/* Rows of bright cells would outshine the accent in the pane that the step is about. */
-static enum style committed_style(const struct scene *s, uint64_t term)
-{
-	bool about_log = (s->subject == SUBJECT_RAFT && !s->kube) || s->v->focus == PANE_MEMBERS;
-
-	return about_log ? term_style(term)
-			 : (enum style)(STYLE_MUTED + term_style(term) - STYLE_TERM1);
-}
-
 void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct member *m)
 {
 	struct buf text = {0};
@@ -292,7 +283,7 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 		buf_clear(&text);
 		put_cell_text(&text, h, e, synced);
 		sheet_put_cell(h, c, y, i, done, buf_str(&text),
-			       done ? committed_style(h->s, e->term) : pending);
+			       done ? term_style(e->term) : pending);
 		spots_add(h->s->spots, (struct rect){sheet_cell_x(h, i), y, h->width, 1},
 			  "entry %llu", (unsigned long long)i);
 	}

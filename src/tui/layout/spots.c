@@ -14,6 +14,7 @@ void spots_add(struct spots *spots, struct rect r, const char *fmt, ...)
 	va_start(args, fmt);
 	vsnprintf(s.command, sizeof s.command, fmt, args);
 	va_end(args);
+	s.r.x += spots->origin;
 	vec_push(&spots->v, s);
 }
 
@@ -25,4 +26,25 @@ const char *spots_at(const struct spots *spots, int x, int y)
 			return s->command;
 	}
 	return "";
+}
+
+void spots_anchor(struct spots *spots, enum anchor_kind kind, uint64_t id, int x, int y)
+{
+	if (spots)
+		vec_push(&spots->anchors, ((struct anchor){kind, id, x + spots->origin, y}));
+}
+
+const struct anchor *spots_find_anchor(const struct spots *spots, enum anchor_kind kind,
+				       uint64_t id)
+{
+	for (size_t i = spots->anchors.n; i-- > 0;)
+		if (spots->anchors.v[i].kind == kind && spots->anchors.v[i].id == id)
+			return &spots->anchors.v[i];
+	return NULL;
+}
+
+void spots_free(struct spots *spots)
+{
+	vec_free(&spots->v);
+	vec_free(&spots->anchors);
 }

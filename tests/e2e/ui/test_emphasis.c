@@ -25,7 +25,7 @@ static void the_subject_of_a_step_stands_out(void **state)
 		enum style style;
 	} cases[] = {
 	    {6, 7, "2 s left", STYLE_ACCENT},
-	    {6, 7, "[2 grant", STYLE_MUTED},
+	    {6, 7, "[2 grant", STYLE_TERM1},
 	    {6, 8, "lease 1 (node-a)", STYLE_NORMAL},
 	    {7, 3, "link cut", STYLE_ERROR},
 	    {7, 5, "stale: the cluster is at revision 3", STYLE_ERROR},
@@ -33,8 +33,8 @@ static void the_subject_of_a_step_stands_out(void **state)
 	    {10, 4, "alarm NOSPACE", STYLE_ERROR},
 	    {12, 1, "WRITE", STYLE_TITLE},
 	    {13, 3, "replicaset-controller√ append√ commit√ apply√ ►WATCH◄", STYLE_NORMAL},
-	    {16, 2, "×APPEND", STYLE_ERROR},	  /* there is no leader */
-	    {21, 2, "[4 empty", STYLE_MUTED + 1}, /* term 2 */
+	    {16, 2, "×APPEND", STYLE_ERROR}, /* there is no leader */
+	    {21, 2, "[4 empty", STYLE_TERM2},
 	    {27, 4, "→ Snapshot saved at backup.db; show", STYLE_NORMAL},
 	    {28, 2, "×APPLY", STYLE_ERROR}, /* the alarm rejects it */
 	};
@@ -81,19 +81,16 @@ static void a_table_of_four_rows_moves_no_pane_on_a_large_screen(void **state)
 	rig_close(&r);
 }
 
-static void muted_cells_keep_the_colour_of_their_term(void **state)
+static void an_old_theme_with_muted_loads(void **state)
 {
 	struct buf err = {0};
 	struct theme t;
 
 	(void)state;
 	assert_true(theme_builtin(&t, "dark"));
-	assert_int_equal(theme_look(&t, STYLE_MUTED, DEPTH_256).fg, t.look[STYLE_TERM1].bg);
-	assert_int_equal(theme_look(&t, STYLE_MUTED, DEPTH_16).bg,
-			 theme_look(&t, STYLE_TERM1, DEPTH_16).bg);
-	assert_true(
-	    theme_parse(&t, "old.json", "{\"term1\": {\"fg\": \"black\", \"bg\": 51}}", &err));
-	assert_int_equal(theme_look(&t, STYLE_MUTED, DEPTH_256).bg, 51);
+	assert_true(theme_parse(&t, "old.json",
+				"{\"muted\": {\"bg\": 235}, \"term1\": {\"bg\": 51}}", &err));
+	assert_int_equal(theme_look(&t, STYLE_TERM1, DEPTH_256).bg, 51);
 	buf_free(&err);
 }
 
@@ -103,7 +100,7 @@ int main(void)
 	    cmocka_unit_test(the_subject_of_a_step_stands_out),
 	    cmocka_unit_test(a_current_serializable_read_is_not_called_stale),
 	    cmocka_unit_test(a_table_of_four_rows_moves_no_pane_on_a_large_screen),
-	    cmocka_unit_test(muted_cells_keep_the_colour_of_their_term),
+	    cmocka_unit_test(an_old_theme_with_muted_loads),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

@@ -1,0 +1,103 @@
+#include "tui/layout/card.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+enum { GLYPH_SIDE = 0x2502, GLYPH_HEAVY_RULE = 0x2501 };
+
+static void draw_edge(struct canvas *c, struct rect r, int y, enum style st, bool top)
+{
+	canvas_fill(c, (struct rect){r.x, y, r.w, 1}, st, GLYPH_RULE);
+	canvas_puts(c, r.x, y, st, top ? "╭" : "╰");
+	canvas_puts(c, r.x + r.w - 1, y, st, top ? "╮" : "╯");
+}
+
+void draw_frame(struct canvas *c, struct rect r, enum style st, bool open)
+{
+	canvas_fill(c, (struct rect){r.x, r.y, 1, r.h}, st, GLYPH_SIDE);
+	canvas_fill(c, (struct rect){r.x + r.w - 1, r.y, 1, r.h}, st, GLYPH_SIDE);
+	draw_edge(c, r, r.y, st, true);
+	if (!open)
+		draw_edge(c, r, r.y + r.h - 1, st, false);
+}
+
+struct card_line *card_add(struct card *card, const char *fmt, ...)
+{
+	va_list args;
+
+	assert(card->nlines < CARD_LINES);
+	struct card_line *line = &card->lines[card->nlines++];
+	va_start(args, fmt);
+	vsnprintf(line->left, sizeof line->left, fmt, args);
+	va_end(args);
+	return line;
+}
+
+struct rect card_place(struct rect r, int i, int n)
+{
+	enum { WIDEST = 40 };
+	int pitch = r.w / n, w = min_int(pitch - (pitch > CARD_MIN_COLUMNS), WIDEST);
+
+	return (struct rect){r.x + r.w % n / 2 + i * pitch + (pitch - w) / 2, r.y, w, r.h};
+}
+
+int card_text_columns(int width)
+{
+	return width - 4;
+}
+
+static void draw_gauge(struct canvas *c, struct rect r, const struct card_line *line)
+{
+	int64_t part = line->part < line->whole ? line->part : line->whole;
+
+	canvas_fill(c, r, STYLE_RULE, GLYPH_RULE);
+	r.w = (int)((double)part / (double)line->whole * r.w + 0.5);
+	canvas_fill(c, r, line->right_style, GLYPH_HEAVY_RULE);
+}
+
+static void draw_line(struct canvas *c, struct rect r, const struct card_line *line)
+{
+	int right = min_int(canvas_width(c, bytes_of(line->right)), r.w), end = r.x + r.w - right;
+	int x = draw_bytes(c, r.x, r.y, end - r.x - (right > 0), line->left_style,
+			   bytes_of(line->left), false);
+
+	draw_bytes(c, end, r.y, right, line->right_style, bytes_of(line->right), false);
+	if (line->whole > 0)
+		draw_gauge(c, (struct rect){x + 1, r.y, end - x - 2, 1}, line);
+}
+
+/* The role and the term, on the top edge. */
+static void draw_badges(struct canvas *c, struct rect r, const struct card *card)
+{
+	enum { PADDED_FROM = 27 };
+	const char *pad = r.w >= PADDED_FROM ? " " : "";
+	struct buf text = {0};
+	int end = r.x + r.w - 1;
+
+	if (card->term) {
+		buf_printf(&text, "%sterm %" PRIu64 "%s", pad, card->term, pad);
+		end = canvas_puts_right(c, end, r.y, term_style(card->term), buf_str(&text)) - 1;
+		buf_clear(&text);
+	}
+	buf_printf(&text, "%s%s%s %s%s", pad, role_glyph(card->role), card->name,
+		   card->role_text ? card->role_text : role_word(card->role), pad);
+	draw_bytes(c, r.x + 1, r.y, end - r.x - 1, role_style(card->role), buf_bytes(&text), false);
+	buf_free(&text);
+}
+
+static enum style border_style(enum role role)
+{
+	if (role == ROLE_CANDIDATE || role == ROLE_PRE_CANDIDATE)
+		return STYLE_ACCENT_TEXT;
+	return role == ROLE_LEADER ? STYLE_FRAME2 : role == ROLE_DOWN ? STYLE_RULE : STYLE_FRAME5;
+}
+
+void draw_card(struct canvas *c, struct rect r, const struct card *card)
+{
+	draw_frame(c, r, border_style(card->role), false);
+	draw_badges(c, r, card);
+	for (int i = 0; i < card->nlines && i < r.h - 2; i++)
+		draw_line(c, (struct rect){r.x + 2, r.y + 1 + i, card_text_columns(r.w), 1},
+			  &card->lines[i]);
+}

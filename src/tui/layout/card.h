@@ -1,0 +1,44 @@
+/* Frames, and the cards of members.  A card is plain data, so it can show a real member too.
+ *
+ *     ╭ ○S1 follower ────────── term 2 ╮
+ *     │ timeout ━━━━━━━━━━──────  0.8 s │
+ *     │ log 3  committed 2  applied 2  │
+ *     ╰────────────────────────────────╯
+ */
+#ifndef TUI_LAYOUT_CARD_H
+#define TUI_LAYOUT_CARD_H
+
+#include "tui/layout/scene.h"
+
+enum { CARD_LINES = 6, CARD_TEXT = 64, CARD_MIN_COLUMNS = 22 };
+
+/* Texts may be any bytes: they are escaped, and cut to the card's width. */
+struct card_line {
+	char left[CARD_TEXT], right[CARD_TEXT];
+	enum style left_style, right_style;
+	int64_t part, whole; /* a gauge between the texts; whole 0: none */
+};
+
+struct card {
+	const char *name;
+	enum role role;
+	const char *role_text; /* NULL: the role's word */
+	uint64_t term;	       /* 0: unknown */
+	struct card_line lines[CARD_LINES];
+	int nlines;
+};
+
+/* Draws the border of r.  An open frame has no bottom edge: its sides reach down to r's last row. */
+void draw_frame(struct canvas *c, struct rect r, enum style st, bool open);
+
+/* Appends a line with that left text and returns it.  The card must have room for it. */
+struct card_line *card_add(struct card *card, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+/* The place of card i of n (from 0) in a row of cards that fills r. */
+struct rect card_place(struct rect r, int i, int n);
+/* The columns for a line's text in a card of that width. */
+int card_text_columns(int width);
+/* Draws the first r.h - 2 lines. */
+void draw_card(struct canvas *c, struct rect r, const struct card *card);
+
+#endif
