@@ -41,8 +41,6 @@ static void counters(struct shell *s)
 	unsigned at = world_counters_member(w), leader = world_leader(w);
 	const struct member *m = world_member(w, at ? at : 1);
 	const struct watch_client *c = world_watch(w, 1);
-	uint64_t log = m->raft ? raft_last_index(m->raft) : storage_last_index(&m->storage);
-	uint64_t commit = m->raft ? raft_commit(m->raft) : m->storage.hard_state.commit;
 
 	if (w->sole_endpoint) {
 		describe_counters(out, w, w->sole_endpoint);
@@ -50,8 +48,7 @@ static void counters(struct shell *s)
 		return;
 	}
 	buf_printf(out, "t %" PRId64 ".%03d term %" PRIu64 " leader ", w->now_ms / 1000,
-		   (int)(w->now_ms % 1000),
-		   m->raft ? raft_term(m->raft) : m->storage.hard_state.term);
+		   (int)(w->now_ms % 1000), server_term(m));
 	if (leader)
 		buf_printf(out, "S%u", leader);
 	else
@@ -59,7 +56,8 @@ static void counters(struct shell *s)
 	buf_printf(out,
 		   " log %" PRIu64 " committed %" PRIu64 " applied %" PRIu64 " revision %" PRId64
 		   " events %" PRIu64 "\n",
-		   log, commit, m->applied, m->store.current_rev, c ? c->nevents : 0);
+		   server_last_index(m), server_commit_index(m), m->applied, m->store.current_rev,
+		   c ? c->nevents : 0);
 }
 
 static void counters_json(struct shell *s)
@@ -69,11 +67,10 @@ static void counters_json(struct shell *s)
 
 	buf_putc(out, '{');
 	report_int(out, "time_ms", s->w->now_ms);
-	report_uint(out, "term", m->raft ? raft_term(m->raft) : m->storage.hard_state.term);
+	report_uint(out, "term", server_term(m));
 	report_member(out, "leader", world_leader(s->w));
 	report_uint(out, "log", server_last_index(m));
-	report_uint(out, "committed",
-		    m->raft ? raft_commit(m->raft) : m->storage.hard_state.commit);
+	report_uint(out, "committed", server_commit_index(m));
 	report_uint(out, "applied", m->applied);
 	report_int(out, "revision", m->store.current_rev);
 	buf_puts(out, "}\n");

@@ -478,6 +478,14 @@ uint64_t server_pending_conf(const struct member *m);
  * compacted or is what a snapshot ended with (0: nothing was ever dropped). */
 uint64_t server_first_index(const struct member *m);
 uint64_t server_last_index(const struct member *m);
+/* The entry at an index of its log; NULL if it has none there. */
+const struct entry *server_entry(const struct member *m, uint64_t index);
+/* Its term and commit index: from Raft while it runs, otherwise from the hard state on its disk. */
+uint64_t server_term(const struct member *m);
+uint64_t server_commit_index(const struct member *m);
+/* The last entry that it knows to be committed.  The hard state of a member that is down may lag
+ * behind what it has applied. */
+uint64_t server_committed(const struct member *m);
 
 /* Bytes of a database file that holds rows of this many bytes.  An estimate: an empty bbolt file,
  * and a page for each 4096 of rows. */

@@ -19,8 +19,8 @@ const struct entry *sheet_entry_shown(const struct world *w, uint64_t i)
 	const struct entry *found = NULL;
 
 	for (unsigned k = 0; k < w->nmembers; k++) {
-		const struct entry *e = member_entry(w->members[k], i);
-		if (e && i <= member_committed(w->members[k]))
+		const struct entry *e = server_entry(w->members[k], i);
+		if (e && i <= server_committed(w->members[k]))
 			return e;
 		if (e && (!found || e->term > found->term))
 			found = e;
@@ -167,9 +167,9 @@ static unsigned disks_of(const struct world *w, const struct entry *e)
 	unsigned n = 0;
 
 	for (unsigned i = 0; i < w->nmembers; i++) {
-		const struct entry *own = member_entry(w->members[i], e->index);
+		const struct entry *own = server_entry(w->members[i], e->index);
 		n += belongs(w->members[i]) && own && own->term == e->term &&
-		     e->index <= member_stable(w->members[i]);
+		     e->index <= w->members[i]->wal.durable;
 	}
 	return n;
 }
@@ -226,7 +226,7 @@ void sheet_put_cell(const struct sheet *h, struct canvas *c, int y, uint64_t ind
 /* What precedes a member's cells: older entries, or a snapshot. */
 static void draw_older(const struct sheet *h, struct canvas *c, int y, const struct member *m)
 {
-	unsigned long long snapshot = member_first(m) - 1, last = member_last(m);
+	unsigned long long snapshot = server_first_index(m) - 1, last = server_last_index(m);
 	char text[40];
 
 	if (last && last < h->first) {
@@ -243,7 +243,7 @@ static void draw_older(const struct sheet *h, struct canvas *c, int y, const str
 static bool is_disputed(const struct world *w, const struct entry *e)
 {
 	for (unsigned i = 0; i < w->nmembers; i++) {
-		const struct entry *other = member_entry(w->members[i], e->index);
+		const struct entry *other = server_entry(w->members[i], e->index);
 		if (other && other->term != e->term)
 			return true;
 	}
@@ -271,13 +271,14 @@ void sheet_member(const struct sheet *h, struct canvas *c, int y, const struct m
 	struct buf text = {0};
 
 	draw_older(h, c, y, m);
-	if (h->s->v->asks && member_last(m) >= h->first) /* what the step adds is the question */
-		canvas_puts(c, sheet_cell_x(h, member_last(m) + 1), y, STYLE_NORMAL, "?");
+	if (h->s->v->asks &&
+	    server_last_index(m) >= h->first) /* what the step adds is the question */
+		canvas_puts(c, sheet_cell_x(h, server_last_index(m) + 1), y, STYLE_NORMAL, "?");
 	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct entry *e = member_entry(m, i);
+		const struct entry *e = server_entry(m, i);
 		if (!e)
 			continue;
-		bool done = i <= member_committed(m), synced = i <= member_stable(m);
+		bool done = i <= server_committed(m), synced = i <= m->wal.durable;
 		enum style pending = synced ? STYLE_UNCOMMITTED : STYLE_UNSYNCED;
 
 		buf_clear(&text);
@@ -295,7 +296,7 @@ void sheet_conflicts(const struct sheet *h, struct canvas *c, int y, const struc
 	int used = 0;
 
 	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct entry *e = member_entry(m, i);
+		const struct entry *e = server_entry(m, i);
 		if (e && is_disputed(h->s->w, e) && sheet_cell_x(h, i) > used)
 			used = canvas_printf(c, sheet_cell_x(h, i), y, STYLE_CHANGED, "term %llu",
 					     (unsigned long long)e->term);
@@ -314,7 +315,7 @@ static unsigned disks_known(const struct world *w, uint64_t index, unsigned *vot
 		if (p.is_learner)
 			continue;
 		++*voters;
-		n += (p.id == m->id ? member_stable(m) : p.match) >= index;
+		n += (p.id == m->id ? m->wal.durable : p.match) >= index;
 	}
 	return n;
 }
@@ -327,8 +328,8 @@ void sheet_acks(const struct sheet *h, struct canvas *c, int y)
 	if (!world_leader(w))
 		return;
 	const struct member *leader = world_member(w, world_leader(w));
-	uint64_t index = member_committed(leader) + 1;
-	if (index < h->first || index > h->last || index > member_last(leader))
+	uint64_t index = server_committed(leader) + 1;
+	if (index < h->first || index > h->last || index > server_last_index(leader))
 		return;
 	unsigned disks = disks_known(w, index, &voters);
 	canvas_printf(c, sheet_cell_x(h, index), y, STYLE_CHANGED, "%u of %u", disks, voters);

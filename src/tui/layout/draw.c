@@ -289,48 +289,13 @@ enum style term_style(uint64_t term)
 	return (enum style)(STYLE_TERM1 + (int)((term + STYLE_TERMS - 1) % STYLE_TERMS));
 }
 
-uint64_t member_term(const struct member *m)
-{
-	return m->raft ? raft_term(m->raft) : m->storage.hard_state.term;
-}
-
-uint64_t member_committed(const struct member *m)
-{
-	if (m->raft)
-		return raft_commit(m->raft);
-	return m->storage.hard_state.commit > m->applied ? m->storage.hard_state.commit
-							 : m->applied;
-}
-
-uint64_t member_first(const struct member *m)
-{
-	return m->raft ? raft_first_index(m->raft) : storage_first_index(&m->storage);
-}
-
-uint64_t member_last(const struct member *m)
-{
-	return m->raft ? raft_last_index(m->raft) : storage_last_index(&m->storage);
-}
-
-uint64_t member_stable(const struct member *m)
-{
-	return m->wal.durable;
-}
-
-const struct entry *member_entry(const struct member *m, uint64_t index)
-{
-	if (index < member_first(m) || index > member_last(m))
-		return NULL;
-	return m->raft ? raft_entry(m->raft, index) : pvec_get(&m->storage.entries, index);
-}
-
 uint64_t members_newest_index(const struct world *w)
 {
 	uint64_t last = 0;
 
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_last(w->members[i]) > last)
-			last = member_last(w->members[i]);
+		if (server_last_index(w->members[i]) > last)
+			last = server_last_index(w->members[i]);
 	return last;
 }
 
@@ -339,8 +304,8 @@ uint64_t members_oldest_index(const struct world *w)
 	uint64_t first = UINT64_MAX;
 
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_first(w->members[i]) < first)
-			first = member_first(w->members[i]);
+		if (server_first_index(w->members[i]) < first)
+			first = server_first_index(w->members[i]);
 	return first;
 }
 

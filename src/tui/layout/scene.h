@@ -97,13 +97,6 @@ const char *role_glyph(enum role r);
 enum style role_style(enum role r);
 enum style term_style(uint64_t term);
 
-/* A member's numbers, from its Raft if it runs, else from its disk. */
-uint64_t member_term(const struct member *m);
-uint64_t member_committed(const struct member *m);
-uint64_t member_first(const struct member *m);
-uint64_t member_last(const struct member *m);
-uint64_t member_stable(const struct member *m);
-const struct entry *member_entry(const struct member *m, uint64_t index); /* NULL: it has none */
 /* The newest and the oldest entry that any member has. */
 uint64_t members_newest_index(const struct world *w);
 uint64_t members_oldest_index(const struct world *w);

@@ -60,15 +60,15 @@ static int draw_progress(const struct scene *s, struct canvas *c, const struct r
 static void draw_log_tail(struct canvas *c, const struct rect *r, int y, const struct member *m,
 			  struct buf *b)
 {
-	uint64_t first = member_first(m), last = member_last(m);
+	uint64_t first = server_first_index(m), last = server_last_index(m);
 	uint64_t room = (uint64_t)(r->y + r->h - y > 0 ? r->y + r->h - y : 0);
 
 	if (last >= first && last - first + 1 > room)
 		first = last - room + 1;
 	for (uint64_t i = first; i <= last; i++) {
-		const struct entry *e = member_entry(m, i);
-		buf_printf(b, "%c%llu%c t%llu  ", i <= member_committed(m) ? '[' : '(',
-			   (unsigned long long)i, i <= member_committed(m) ? ']' : ')',
+		const struct entry *e = server_entry(m, i);
+		buf_printf(b, "%c%llu%c t%llu  ", i <= server_committed(m) ? '[' : '(',
+			   (unsigned long long)i, i <= server_committed(m) ? ']' : ')',
 			   (unsigned long long)(e ? e->term : 0));
 		if (e)
 			trace_print_entry(b, e);
@@ -103,9 +103,10 @@ void draw_member_details(const struct scene *s, struct canvas *c, struct rect r,
 	buf_printf(&b,
 		   "log %llu..%llu   on disk %llu   committed %llu   applied %llu   hard state "
 		   "term %llu commit %llu",
-		   (unsigned long long)member_first(m), (unsigned long long)member_last(m),
-		   (unsigned long long)member_stable(m), (unsigned long long)member_committed(m),
-		   (unsigned long long)m->applied, (unsigned long long)m->storage.hard_state.term,
+		   (unsigned long long)server_first_index(m),
+		   (unsigned long long)server_last_index(m), (unsigned long long)m->wal.durable,
+		   (unsigned long long)server_committed(m), (unsigned long long)m->applied,
+		   (unsigned long long)m->storage.hard_state.term,
 		   (unsigned long long)m->storage.hard_state.commit);
 	y = text_line(c, &r, y, &b);
 	buf_printf(&b, "store revision %lld   keys %lld   rows %llu   file %lld bytes",

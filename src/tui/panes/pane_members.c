@@ -8,7 +8,6 @@
 #include "tui/layout/scene.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/diagrams/time_picture.h"
-#include "tui/panes/wire.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/endpoints/endpoints.h"
 
@@ -49,10 +48,10 @@ static bool has_started(const struct member *m)
 /* The term of all members; 0 if they differ. */
 static uint64_t common_term(const struct world *w)
 {
-	uint64_t term = member_term(world_member(w, world_counters_member(w)));
+	uint64_t term = server_term(world_member(w, world_counters_member(w)));
 
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (has_started(w->members[i]) && member_term(w->members[i]) != term)
+		if (has_started(w->members[i]) && server_term(w->members[i]) != term)
 			return 0;
 	return term;
 }
@@ -126,12 +125,12 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 	}
 	put_remark(&text, m, r.w);
 	if (!common_term(s->w))
-		title_add(&text, r.w, "term %" PRIu64, member_term(m));
+		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;
 	if (!title_add(&text, r.w, "revision %" PRId64, m->store.current_rev))
 		title_add(&text, r.w, "rev %" PRId64, m->store.current_rev);
 	if (r.w > 24 && !title_add(&text, r.w, "committed %" PRIu64 "  applied %" PRIu64,
-				   member_committed(m), m->applied))
+				   server_committed(m), m->applied))
 		title_add(&text, r.w, "applied %" PRIu64, m->applied);
 	if (text.n)
 		hide_numbers(s, text.p + public);
@@ -163,7 +162,7 @@ static void draw_badges(const struct scene *s, struct canvas *c, const struct me
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
 		int y = l->time.h ? l->time.y + time_lane_row(&shape, i) : l->log + (int)i - 1;
 
-		draw_badge(c, 0, y, BADGE_END, world_member(s->w, i), false);
+		draw_badge(c, 0, y, BADGE_END, world_member(s->w, i));
 		spots_add(s->spots, (struct rect){0, y, c->columns, l->time.h && !l->tight ? 2 : 1},
 			  "select members %u", i);
 		if (s->v->focus == PANE_MEMBERS && s->v->place[PANE_MEMBERS].selected + 1 == i)
@@ -254,7 +253,6 @@ const struct pane members_pane = {
     .title = "MEMBERS",
     .about = "each member's role, latest message and Raft log",
     .draw = draw,
-    .print = draw_members_text,
     .moves = MOVES_CHOICE,
     .lines = lines,
     .has_details = true,

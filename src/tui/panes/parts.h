@@ -13,10 +13,10 @@ void client_reply_line(const struct scene *s, struct buf *out);
 const struct call *client_pane_call(const struct scene *s);
 /* Keeps in the view where the picture of time begins now (view.h). */
 void members_keep_page(const struct scene *s, struct view *v);
-/* The text of `show members`. */
-void draw_members_text(const struct scene *s, struct canvas *c, struct rect r);
 /* "○S2 follower", filled in the role's colour, in w columns from x + 1 on. */
-void draw_badge(struct canvas *c, int x, int y, int w, const struct member *m, bool wide);
+void draw_badge(struct canvas *c, int x, int y, int w, const struct member *m);
+/* ", cut S1-S2, links: 2 slow"; nothing if all links are healthy. */
+void put_links(struct buf *out, const struct world *w);
 /* "dies at fsync", shortened to fit the columns; how much its clock is wrong.  Nothing if all is well. */
 void put_member_end(struct buf *out, const struct member *m, int columns);
 void put_member_skew(struct buf *out, const char *before, const struct member *m);

@@ -14,9 +14,9 @@ static struct numbers numbers_of_step(const struct scene *s, const struct member
 {
 	return (struct numbers){.rev = m->store.current_rev,
 				.rev_before = s->mark.rev,
-				.log = member_last(m),
+				.log = server_last_index(m),
 				.log_before = s->mark.log,
-				.term = member_term(m),
+				.term = server_term(m),
 				.has_log = true,
 				.has_growth = true};
 }
@@ -39,7 +39,7 @@ static struct numbers numbers_of_call(const struct scene *s, const struct member
 	}
 	n.log_before = c->arrived ? asked.log_before : n.log;
 	/* Behind an election the log has grown by the new leader's entry, which is not the call's. */
-	const struct entry *last = member_entry(m, n.log);
+	const struct entry *last = server_entry(m, n.log);
 	bool elected = n.log > n.log_before && last && last->type == ENTRY_NORMAL && !last->payload;
 	n.has_growth = n.log_before && !elected;
 	return n;

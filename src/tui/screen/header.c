@@ -132,7 +132,7 @@ void draw_counters(const struct scene *s, struct canvas *c, int y)
 		return;
 	}
 	snprintf(text, sizeof text, "rev %lld log %llu term %llu", (long long)m->store.current_rev,
-		 (unsigned long long)member_last(m), (unsigned long long)member_term(m));
+		 (unsigned long long)server_last_index(m), (unsigned long long)server_term(m));
 	hide_numbers(s, text);
 	int x = canvas_puts(c, 0, y, STYLE_NORMAL, text);
 	if (world_leader(s->w))

@@ -194,6 +194,29 @@ static void draw_screen(struct scene *s, int columns, int rows, struct buf *out)
 	canvas_free(&c);
 }
 
+/* Prints a pane that depends on the layout: draws the whole screen and cuts the pane out. */
+static void cut_from_screen(struct scene *s, enum pane_number pane, int columns, int rows,
+			    struct buf *out)
+{
+	enum { LEAST_COLUMNS = 40, LEAST_ROWS = 24 }; /* a smaller screen may omit the pane */
+	struct canvas screen, part;
+	size_t from = out->n;
+
+	canvas_init(&screen, max_int(columns, LEAST_COLUMNS), max_int(rows, LEAST_ROWS), false);
+	scene_draw_stage(s, &screen);
+	struct rect r = s->l.body[pane];
+	int top = s->l.title[pane] >= 0 ? s->l.title[pane] : r.y;
+
+	canvas_init(&part, min_int(r.w, columns), min_int(r.y + r.h - top, rows), false);
+	for (int y = 0; y < part.rows; y++)
+		memcpy(canvas_at(&part, 0, y), canvas_at(&screen, r.x, top + y),
+		       (size_t)part.columns * sizeof *part.cells);
+	canvas_print(&part, out);
+	trim_blank_lines(out, from);
+	canvas_free(&part);
+	canvas_free(&screen);
+}
+
 bool screen_picture(struct player *p, const char *what, int columns, int rows, struct buf *out)
 {
 	struct view v = {.trace = TRACE_PANE_LIST};
@@ -212,6 +235,8 @@ bool screen_picture(struct player *p, const char *what, int columns, int rows, s
 	scene_init(&s, p, &v, NULL);
 	if (whole)
 		draw_screen(&s, limited(columns, 80), limited(rows, 24), out);
+	else if (wish.pane == &members_pane)
+		cut_from_screen(&s, PANE_MEMBERS, limited(columns, 80), limited(rows, 24), out);
 	else
 		draw_wish(&s, &wish, limited(columns, 80), limited(rows, PICTURE_ROWS), out);
 	return true;

@@ -46,9 +46,9 @@ static struct said look_at(const struct member *m)
 	return (struct said){.role = member_role(m),
 			     .paused = m->condition == MEMBER_PAUSED,
 			     .rate_ppm = m->clock.rate_ppm,
-			     .term = member_term(m),
-			     .last = member_last(m),
-			     .committed = member_committed(m),
+			     .term = server_term(m),
+			     .last = server_last_index(m),
+			     .committed = server_committed(m),
 			     .applied = m->applied,
 			     .rev = m->store.current_rev};
 }

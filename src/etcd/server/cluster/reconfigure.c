@@ -380,6 +380,30 @@ uint64_t server_last_index(const struct member *m)
 	return m->raft ? raft_last_index(m->raft) : storage_last_index(&m->storage);
 }
 
+const struct entry *server_entry(const struct member *m, uint64_t index)
+{
+	if (index < server_first_index(m) || index > server_last_index(m))
+		return NULL;
+	return m->raft ? raft_entry(m->raft, index) : pvec_get(&m->storage.entries, index);
+}
+
+uint64_t server_term(const struct member *m)
+{
+	return m->raft ? raft_term(m->raft) : m->storage.hard_state.term;
+}
+
+uint64_t server_commit_index(const struct member *m)
+{
+	return m->raft ? raft_commit(m->raft) : m->storage.hard_state.commit;
+}
+
+uint64_t server_committed(const struct member *m)
+{
+	uint64_t commit = server_commit_index(m);
+
+	return m->raft || commit > m->applied ? commit : m->applied;
+}
+
 uint64_t server_pending_conf(const struct member *m)
 {
 	for (uint64_t i = m->applied + 1; m->raft && i <= raft_last_index(m->raft); i++) {

@@ -89,7 +89,7 @@ static void draw_write(const struct durability *d, int y, uint64_t index, const 
 
 static void draw_applied(const struct durability *d, int y, uint64_t index, bool is_new)
 {
-	const struct entry *e = member_entry(d->m, index);
+	const struct entry *e = server_entry(d->m, index);
 	const struct row_memo *memo = e && e->payload ? e->payload->memo : NULL;
 
 	if (!memo || !memo->rev)
@@ -104,7 +104,7 @@ static void draw_applied(const struct durability *d, int y, uint64_t index, bool
 static void draw_column(const struct durability *d, uint64_t index)
 {
 	const struct member *m = d->m;
-	const struct entry *e = member_entry(m, index);
+	const struct entry *e = server_entry(m, index);
 	bool synced = index <= m->wal.durable, is_new = index > d->applied_before;
 	char text[32];
 

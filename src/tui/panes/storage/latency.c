@@ -122,7 +122,7 @@ static void count_write(writer_list *list, const char *client, struct bytes pref
 static void count_writers(writer_list *list, const struct member *m)
 {
 	for (uint64_t i = m->applied; i > 0 && m->applied - i < ENTRIES_COUNTED; i--) {
-		const struct entry *e = member_entry(m, i);
+		const struct entry *e = server_entry(m, i);
 		if (!e || !e->payload || !e->payload->client)
 			continue;
 		struct bytes key = request_written_key(e->payload->req);

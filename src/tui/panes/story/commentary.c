@@ -28,7 +28,7 @@ static void put_changes(const struct scene *s, struct buf *b)
 			buf_printf(b, "S%u went down. ", i);
 	if (leader != s->mark.leader && leader)
 		buf_printf(b, "S%u leads now, in term %llu. ", leader,
-			   (unsigned long long)member_term(world_member(s->w, leader)));
+			   (unsigned long long)server_term(world_member(s->w, leader)));
 	else if (leader != s->mark.leader)
 		buf_printf(b, "S%u is no longer the leader, and none has been elected yet. ",
 			   s->mark.leader);

@@ -1,0 +1,91 @@
+/* Short labels for the state of members and of the links between them (parts.h). */
+#include <string.h>
+
+#include "sim/cluster/sim.h"
+#include "tui/panes/parts.h"
+
+/* What a member is, in a word. */
+static const char *member_word(const struct member *m, int w)
+{
+	if (m->condition == MEMBER_REMOVED)
+		return "REMOVED";
+	if (m->condition == MEMBER_PAUSED)
+		return "PAUSED"; /* the glyph says what it believes to be */
+	if (m->condition == MEMBER_UNSTARTED)
+		return w >= 11 ? "not started" : "new";
+	return member_role(m) == ROLE_CANDIDATE && w < 9 ? "cand." : role_word(member_role(m));
+}
+
+void draw_badge(struct canvas *c, int x, int y, int w, const struct member *m)
+{
+	enum style st = role_style(m->condition == MEMBER_PAUSED ? ROLE_DOWN : member_role(m));
+	const char *word = member_word(m, w - 5);
+
+	canvas_fill(c, (struct rect){x + 1, y, w - 1, 1}, st, ' ');
+	canvas_printf(c, x + 1, y, st, "%sS%u%s%s", role_glyph(member_role(m)), m->number,
+		      (int)strlen(word) > w - 5 ? "" : " ", word);
+}
+
+void put_member_skew(struct buf *out, const char *before, const struct member *m)
+{
+	if (!m->clock.rate_ppm)
+		return;
+	buf_puts(out, before);
+	clock_put_skew(out, &m->clock);
+}
+
+void put_member_end(struct buf *out, const struct member *m, int columns)
+{
+	const char *point = kill_point_name((enum kill_point)m->kill_at);
+
+	if (point[0] && m->raft && !title_add(out, columns, "dies at %s", point) &&
+	    !title_add(out, columns, "dies: %s", point))
+		buf_printf(out, "dies:%s", point);
+}
+
+/* ", cut S1-S2 S1-S3"; where there are too many to be named, how many. */
+static void put_cut_links(struct buf *out, const struct world *w)
+{
+	enum { NAMED = 3 };
+	unsigned n = 0;
+	size_t begin = out->n;
+
+	for (unsigned a = 0; a <= w->nmembers; a++)
+		for (unsigned b = a + 1; b <= w->nmembers; b++) {
+			if (!w->cut[a][b] && !w->cut[b][a])
+				continue;
+			buf_puts(out, n++ ? " " : ", cut ");
+			if (a == LINK_CLIENT)
+				buf_printf(out, "client-S%u", b);
+			else
+				buf_printf(out, "S%u-S%u", a, b);
+		}
+	if (n <= NAMED)
+		return;
+	out->n = begin;
+	buf_printf(out, ", cut %u links", n);
+}
+
+void put_links(struct buf *out, const struct world *w)
+{
+	unsigned slow = 0, lossy = 0, other = 0;
+
+	if (!w->faulty)
+		return;
+	put_cut_links(out, w);
+	for (unsigned a = 0; a <= w->nmembers; a++)
+		for (unsigned b = a + 1; b <= w->nmembers; b++) {
+			const struct link *x = &w->link[a][b], *y = &w->link[b][a];
+			slow += x->delay_max_ms || y->delay_max_ms;
+			lossy += x->loss || y->loss;
+			other += x->duplicate || y->duplicate || x->reorder || y->reorder;
+		}
+	if (slow || lossy || other)
+		buf_puts(out, ", links:");
+	if (slow)
+		buf_printf(out, " %u slow", slow);
+	if (lossy)
+		buf_printf(out, " %u lossy", lossy);
+	if (other)
+		buf_printf(out, " %u faulty", other);
+}
