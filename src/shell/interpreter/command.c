@@ -165,6 +165,7 @@ static void start_call(struct shell *s, struct job *j, const struct request *req
 		       struct call_options *o, void (*resume)(struct shell *, struct job *))
 {
 	o->client = j->client;
+	o->command = j->command;
 	o->timeout_ms = j->timeout_ms;
 	if (req->kind == REQ_LEASE_KEEP_ALIVE && !j->connection)
 		j->connection = (uint32_t)s->w->next_call;

@@ -14,6 +14,7 @@ struct job *job_new_helper(const struct shell *s, const struct job *j)
 
 	helper->row = j->row;
 	helper->client = j->client;
+	helper->command = j->command;
 	helper->background = true;
 	helper->phase = 1;
 	helper->start_ms = s->w->now_ms;

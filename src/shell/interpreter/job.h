@@ -45,6 +45,7 @@ struct job {
 	struct job_state *states;	 /* owned; two where one command runs another */
 	bool expired;			 /* the lease of its session is gone: ends WAIT_SIGNAL */
 	bool background;		 /* typed with & */
+	uint32_t command;		 /* the number of its command in the shell */
 	uint64_t number;		 /* rN of its first call; 0: none */
 	uint64_t calls[MEMBERS_MAX + 1]; /* under way, or just answered */
 	uint8_t ncalls;

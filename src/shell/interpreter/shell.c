@@ -92,6 +92,7 @@ static struct job *new_job(struct shell *s, const struct command_line *l)
 	x->spare = NULL;
 	memset(j, 0, sizeof *j);
 	j->row = l->row;
+	j->command = ++s->commands;
 	j->text = l->command;
 	if (l->client.n)
 		j->client = command_keep(s, l->client).p;

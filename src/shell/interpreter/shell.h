@@ -75,6 +75,7 @@ struct shell {
 	/* requests left pending (`&`, stepping, a limit), oldest first; owned */
 	QUEUE(struct job *) bg;
 	struct sleepers sleepers; /* what they wait for */
+	uint32_t commands;	  /* begun so far; each job has the number of its own */
 	uint64_t turns;		  /* jobs that have gone there */
 	bool settling;	       /* the command has its reply; the instant is being run to its end */
 	bool held;	       /* with `stepping on`: fg is open and waits for `step` */

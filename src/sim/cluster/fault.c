@@ -22,7 +22,7 @@ static void print_end(struct buf *out, uint8_t end)
 /* " S1 S2 delay 20-80ms loss 5%" */
 static void print_net(struct buf *out, const struct trace_record *r)
 {
-	const struct link_change *c = r->p;
+	const struct link_change *c = r->fault.link;
 
 	print_end(out, c->from);
 	print_end(out, c->to);
@@ -46,19 +46,26 @@ static void client_links_changed(struct world *w)
 	watch_client_links_changed(w);
 }
 
-static uint64_t neighbours_cut(const struct world *w)
+static uint16_t neighbours_cut(const struct world *w)
 {
-	uint64_t bits = 0;
+	uint16_t bits = 0;
 
 	for (unsigned i = 1; i < w->nmembers; i++)
 		if (w->cut[i][i + 1] || w->cut[i + 1][i])
-			bits |= (uint64_t)1 << i;
+			bits |= (uint16_t)(1U << i);
 	return bits;
+}
+
+static void observe_cut(struct world *w, const struct fault_kind *kind, unsigned member,
+			unsigned peer, uint16_t before)
+{
+	observe_fault(w, member, peer,
+		      (struct trace_fault){.kind = kind, .cuts = {before, neighbours_cut(w)}});
 }
 
 void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 {
-	uint64_t before = neighbours_cut(w);
+	uint16_t before = neighbours_cut(w);
 
 	for (unsigned i = 0; i < w->nmembers; i++)
 		for (unsigned j = 0; j < w->nmembers; j++)
@@ -68,35 +75,37 @@ void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 			}
 	for (unsigned i = 0; i < w->nmembers; i++)
 		if (group[i] != group[0] || w->nmembers == 1)
-			observe_cut(w, &parted, i + 1, 0, neighbours_cut(w), before);
+			observe_cut(w, &parted, i + 1, 0, before);
 }
 
 void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)
 {
-	uint64_t before = neighbours_cut(w);
+	uint16_t before = neighbours_cut(w);
 
 	roster_cut(w, from, to);
 	w->cut[from][to] = true;
 	if (!oneway)
 		w->cut[to][from] = true;
-	observe_cut(w, &cut, from, to, neighbours_cut(w), before);
+	observe_cut(w, &cut, from, to, before);
 	client_links_changed(w);
 }
 
 void sim_heal(struct world *w)
 {
-	uint64_t before = neighbours_cut(w);
+	uint16_t before = neighbours_cut(w);
 
 	roster_heal(w);
 	memset(w->cut, 0, sizeof w->cut);
-	observe_cut(w, &healed, 0, 0, 0, before);
+	observe_cut(w, &healed, 0, 0, before);
 	client_links_changed(w);
 }
 
 void sim_set_link(struct world *w, const struct link_change *c)
 {
 	link_set(w, c);
-	observe_fault_text(w, &net, 0, heap_dup(w->heap, c, sizeof *c));
+	observe_fault(w, 0, 0,
+		      (struct trace_fault){.kind = &net,
+					   .link = (const void *)heap_dup(w->heap, c, sizeof *c)});
 	client_links_changed(w);
 }
 
@@ -115,7 +124,7 @@ void sim_pause_member(struct world *w, unsigned member)
 	m->condition = MEMBER_PAUSED;
 	m->since_ms = m->still_ms = w->now_ms;
 	pause_begin(w, m);
-	observe_fault(w, &paused, member, 0);
+	observe_fault_text(w, &paused, member, NULL);
 }
 
 void sim_resume_member(struct world *w, unsigned member)
@@ -131,7 +140,7 @@ void sim_resume_member(struct world *w, unsigned member)
 	pause_end(w, m);
 	if (!w->cfg.election_random || prng_below(&w->prng, 4))
 		net_take_proposals_last(w, m);
-	observe_fault(w, &resumed, member, 0);
+	observe_fault_text(w, &resumed, member, NULL);
 	for (unsigned i = 0; i < w->nmembers; i++) /* it answers before it hears of a successor */
 		if (member_up(w->members[i]) && server_wants_lease_answer(w->members[i]))
 			client_answer_leases(w, w->members[i]);

@@ -155,7 +155,7 @@ void process_start(struct world *w, unsigned member, bool again)
 	server_start(m, &cfg, sim_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
 	compactor_configure(w, m);
 	roster_connect_all(w, member);
-	observe_fault(w, again ? &restarted : &started, member, 0);
+	observe_fault_text(w, again ? &restarted : &started, member, NULL);
 	net_introduce(w, m);
 	/* Whoever still waited for the old process hears from the new one that it knows nothing of
 	 * the request. */

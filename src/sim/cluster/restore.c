@@ -55,7 +55,8 @@ static void put_in_place(struct world *w, unsigned number, const struct data_dir
 /* " from revision 5, 2 forgotten" */
 static void print_restored(struct buf *out, const struct trace_record *r)
 {
-	buf_printf(out, " from revision %" PRIu64 ", %" PRIu64 " forgotten", r->b, r->c);
+	buf_printf(out, " from revision %" PRId64 ", %" PRId64 " forgotten",
+		   r->fault.new_cluster.revision, r->fault.new_cluster.forgotten_revisions);
 }
 
 static const struct fault_kind restored = {.word = "new cluster", .print = print_restored};
@@ -63,9 +64,10 @@ static const struct fault_kind restored = {.word = "new cluster", .print = print
 /* ", 1 discarded, 2 forgotten": entries, and revisions */
 static void print_alone(struct buf *out, const struct trace_record *r)
 {
-	buf_printf(out, ", %" PRIu64 " discarded", r->b);
-	if (r->c)
-		buf_printf(out, ", %" PRIu64 " forgotten", r->c);
+	buf_printf(out, ", %" PRIu64 " discarded", r->fault.new_cluster.discarded_entries);
+	if (r->fault.new_cluster.forgotten_revisions)
+		buf_printf(out, ", %" PRId64 " forgotten",
+			   r->fault.new_cluster.forgotten_revisions);
 }
 
 static const struct fault_kind alone = {.word = "new cluster alone", .print = print_alone};
@@ -85,7 +87,10 @@ void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir
 	roster_reach(w, member);
 	put_in_place(w, member, d);
 	if (!cluster)
-		observe_fault_numbers(w, &restored, member, (uint64_t)rev, (uint64_t)lost);
+		observe_fault(w, member, 0,
+			      (struct trace_fault){
+				  .kind = &restored,
+				  .new_cluster = {.revision = rev, .forgotten_revisions = lost}});
 	process_start(w, member, false);
 }
 
@@ -110,6 +115,9 @@ void sim_restart_alone(struct world *w, unsigned member)
 			    (unsigned long long)last - discarded + 1,
 			    (unsigned long long)last - discarded, (unsigned long long)discarded);
 	m->cluster = w->cluster = ++w->nclusters;
-	observe_fault_numbers(w, &alone, member, discarded, (uint64_t)lost);
+	observe_fault(w, member, 0,
+		      (struct trace_fault){.kind = &alone,
+					   .new_cluster = {.forgotten_revisions = lost,
+							   .discarded_entries = discarded}});
 	process_start(w, member, true);
 }

@@ -332,7 +332,7 @@ static void log_line(void *arg, enum log_level level, const char *text)
 	trace_add(t, &(struct trace_record){.kind = TRACE_LOG,
 					    .level = level < LOG_INFO ? TRACE_ALL : TRACE_RAFT,
 					    .member = sink->member,
-					    .p = heap_dup(t->heap, text, strlen(text))});
+					    .log_line = heap_dup(t->heap, text, strlen(text))});
 }
 
 struct raft_logger sim_logger(struct world *w, unsigned number)

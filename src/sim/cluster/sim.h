@@ -40,6 +40,7 @@ struct call_options {
 	bool numbered;				    /* takes an rN, if the world numbers now */
 	bool outside;				    /* see struct call */
 	call_end *answered;			    /* is told of its end; may be NULL */
+	uint32_t command;			    /* see struct call */
 	uint32_t actor;				    /* see actor_call */
 	uint32_t connection;			    /* see sim_disconnect; 0: none */
 };

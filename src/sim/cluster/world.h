@@ -106,10 +106,13 @@ struct call {
 	uint64_t index, entry_term;	 /* of its entry in the log; 0: it has none (yet) */
 	uint64_t done_event;		 /* event number at which it ended */
 	const struct response *response; /* set when done; error inside */
-	call_end *answered;		 /* NULL: nobody in the world waits for it */
-	uint32_t actor;			 /* whose it is; 0: no actor's */
-	uint32_t connection;		 /* see sim_disconnect */
-	uint64_t forwarded;		 /* the call that its endpoint made for it; 0: none */
+	enum call_ending ending;
+	struct obstacle obstacle; /* what held it when it failed */
+	uint32_t command;	  /* the shell command that made it; 0: none did */
+	call_end *answered;	  /* NULL: nobody in the world waits for it */
+	uint32_t actor;		  /* whose it is; 0: no actor's */
+	uint32_t connection;	  /* see sim_disconnect */
+	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
 };
 
 enum watch_state { WATCH_LIVE, WATCH_REPLAYING, WATCH_IS_CUT, WATCH_IS_CANCELED, WATCH_WAITING };
@@ -336,6 +339,10 @@ static inline unsigned world_default_address(const struct world *w)
 unsigned world_member_named(const struct world *w, struct bytes name);
 unsigned world_member_with_id(const struct world *w, uint64_t id);
 const struct call *world_call(const struct world *w, uint64_t id);
+/* What holds an open call now; OBSTACLE_NONE if nothing does. */
+struct obstacle call_obstacle(const struct world *w, const struct call *c);
+/* What keeps a member from completing writes and linearizable reads now. */
+struct obstacle member_obstacle(const struct world *w, unsigned member);
 /* May a client make the request again without harm, if it does not know what became of it? */
 bool retry_is_safe(const struct request *req);
 const struct watch_client *world_watch(const struct world *w, uint32_t number);

@@ -20,20 +20,20 @@ static void forget_progress(struct moment_reader *a)
 static void read_role(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
-	unsigned long long term = r->b;
+	unsigned long long term = r->role.term;
 	bool led = a->leads[r->member];
 
-	a->leads[r->member] = r->a == STATE_LEADER;
-	if (r->a == STATE_LEADER) {
+	a->leads[r->member] = r->role.state == STATE_LEADER;
+	if (r->role.state == STATE_LEADER) {
 		struct moment *m = moment_add_word(
 		    a, r->member, a->form == TIME_SHORT ? "▲LEADER" : "▲LEADER term %llu", term);
 		m->look = LOOK_LEADER, m->line = LINE_LEADS;
 		forget_progress(a);
-	} else if (r->a == STATE_CANDIDATE) {
+	} else if (r->role.state == STATE_CANDIDATE) {
 		moment_add_word(a, r->member,
 				a->form == TIME_SHORT ? "◆candidate" : "◆candidate term %llu", term)
 		    ->look = LOOK_CANDIDATE;
-	} else if (r->a == STATE_PRE_CANDIDATE) {
+	} else if (r->role.state == STATE_PRE_CANDIDATE) {
 		moment_add_word(a, r->member,
 				a->form == TIME_SHORT ? "◇pre-vote" : "◇pre-candidate");
 	} else if (led) {
@@ -45,22 +45,22 @@ static void read_fsync(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
 
-	if (r->a && a->form != TIME_SHORT)
-		moment_add_word(a, r->member, "fsync %llu", (unsigned long long)r->a);
-	else if (r->a)
+	if (r->fsync.index && a->form != TIME_SHORT)
+		moment_add_word(a, r->member, "fsync %llu", (unsigned long long)r->fsync.index);
+	else if (r->fsync.index)
 		moment_add_word(a, r->member, "fsync");
-	else if (r->c)
+	else if (r->fsync.vote)
 		moment_add_word(a, r->member, "vote");
 	else
-		moment_add_word(a, r->member, "term %llu", (unsigned long long)r->b);
+		moment_add_word(a, r->member, "term %llu", (unsigned long long)r->fsync.term);
 }
 
 static void read_lease(struct moment_reader *a)
 {
-	unsigned long long id = a->r->a;
-	const char *what = a->r->b == LEASE_EXPIRED   ? "expired"
-			   : a->r->b == LEASE_RENEWED ? "renewed"
-						      : NULL;
+	unsigned long long id = (uint64_t)a->r->lease.id;
+	const char *what = a->r->lease.news == LEASE_EXPIRED   ? "expired"
+			   : a->r->lease.news == LEASE_RENEWED ? "renewed"
+							       : NULL;
 
 	if (!what)
 		return;
@@ -76,17 +76,18 @@ static void read_fault(struct moment_reader *a)
 					[FAULT_ENDS] = LINE_DOWN,
 					[FAULT_KEEPS_DOWN] = LINE_DOWN,
 					[FAULT_STARTS] = LINE_FOLLOWS};
-	const struct fault_kind *f = a->r->fault;
+	const struct fault_kind *f = a->r->fault.kind;
 
 	if (f->cuts) {
 		if (!a->saw_cut)
-			a->m->walls = (uint16_t)a->r->c;
+			a->m->walls = a->r->fault.cuts.before;
 		a->saw_cut = true;
-		moment_add(a, MOMENT_WALL, 0, 0)->walls = (uint16_t)a->r->b;
+		moment_add(a, MOMENT_WALL, 0, 0)->walls = a->r->fault.cuts.after;
 		return;
 	}
-	if (!a->r->member && a->r->p && f->brief && a->m->clients) /* a program of Kubernetes */
-		moment_add_word(a, 0, "%s %s", f->brief, (const char *)a->r->p);
+	if (!a->r->member && a->r->fault.text && f->brief &&
+	    a->m->clients) /* a program of Kubernetes */
+		moment_add_word(a, 0, "%s %s", f->brief, a->r->fault.text);
 	if (!a->r->member || !f->brief)
 		return;
 	struct moment *m = moment_add_word(a, a->r->member, "%s", f->brief);
@@ -98,7 +99,7 @@ static void read_fault(struct moment_reader *a)
 
 static void read_truncate(struct moment_reader *a)
 {
-	unsigned long long from = a->r->a, to = a->r->b;
+	unsigned long long from = a->r->entries.first, to = a->r->entries.last;
 
 	if (from == to)
 		moment_add_word(a, a->r->member, "×drops %llu", from)->look = LOOK_GONE;
@@ -116,27 +117,36 @@ static void cover_first_half(struct moment_reader *a)
 		a->m->list.v[before - 1].covered = true;
 }
 
+static uint64_t log_index(const struct trace_record *r)
+{
+	if (r->kind == TRACE_APPEND)
+		return r->entries.first;
+	return r->kind == TRACE_COMMIT ? r->commit.index : r->apply.index;
+}
+
 /* "commit 3"; without the number where there is little room. */
 static void read_log(struct moment_reader *a)
 {
 	const char *what = trace_kind_name((enum trace_kind)a->r->kind);
-	struct moment *m = a->form == TIME_SHORT ? moment_add_word(a, a->r->member, "%s", what)
-						 : moment_add_word(a, a->r->member, "%s %llu", what,
-								   (unsigned long long)a->r->a);
+	struct moment *m = a->form == TIME_SHORT
+			       ? moment_add_word(a, a->r->member, "%s", what)
+			       : moment_add_word(a, a->r->member, "%s %llu", what,
+						 (unsigned long long)log_index(a->r));
 
 	m->minor = a->r->kind != TRACE_APPEND && !a->leads[a->r->member];
 	m->commits = a->r->kind == TRACE_COMMIT && a->leads[a->r->member];
 	if (m->commits)
-		a->committed = a->r->a;
+		a->committed = a->r->commit.index;
 }
 
 /* A control plane writes hundreds of times a minute, each time as Demo 1 shows it. */
 static bool is_routine(const struct trace_record *r)
 {
 	if (r->kind == TRACE_REQUEST)
-		return !r->a && (!request_is_write(r->p) || kube_noise_of_request(r->p));
+		return !r->request.number &&
+		       (!request_is_write(r->request.req) || kube_noise_of_request(r->request.req));
 	if (r->kind == TRACE_ROLE)
-		return r->a == STATE_PRE_CANDIDATE;
+		return r->role.state == STATE_PRE_CANDIDATE;
 	return r->kind != TRACE_FAULT && r->kind != TRACE_TRUNCATE;
 }
 
@@ -148,8 +158,7 @@ static void read_endpoint(struct moment_reader *a)
 
 	if (r->endpoint != ADDRESS_K1) {
 		if (r->kind == TRACE_LOG && a->m->clients)
-			moment_add_word(a, 0, "%s %s", address_name(r->endpoint),
-					(const char *)r->p);
+			moment_add_word(a, 0, "%s %s", address_name(r->endpoint), r->log_line);
 		return;
 	}
 	on_lane.member = 1;
@@ -161,7 +170,7 @@ static void read_endpoint(struct moment_reader *a)
 	else if (r->kind == TRACE_EVENT)
 		moments_read_event(a);
 	else if (r->kind == TRACE_LOG)
-		moment_add_word(a, on_lane.member, "%s", (const char *)r->p);
+		moment_add_word(a, on_lane.member, "%s", r->log_line);
 	a->r = r;
 }
 
@@ -169,16 +178,17 @@ static void read_endpoint(struct moment_reader *a)
 static bool is_left_out(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
-	const struct request *request = r->kind == TRACE_REQUEST ? r->p : NULL;
-	const struct response *response = r->kind == TRACE_REPLY ? r->p : NULL;
+	const struct request *request = r->kind == TRACE_REQUEST ? r->request.req : NULL;
+	const struct response *response = r->kind == TRACE_REPLY ? r->reply.response : NULL;
 
 	if (request)
-		a->unfollowed = follows_request(a->m->followed, r->client, request) ? NULL : r;
+		a->unfollowed =
+		    follows_request(a->m->followed, r->request.client, request) ? NULL : r;
 	if (a->unfollowed && a->unfollowed->ms == r->ms)
 		return r->kind != TRACE_FAULT && r->kind != TRACE_ROLE;
 	return (request && request->kind == REQ_LEASE_KEEP_ALIVE) ||
 	       (response && response->kind == REQ_LEASE_KEEP_ALIVE && !response->error) ||
-	       (r->kind == TRACE_LEASE && r->b == LEASE_RENEWED);
+	       (r->kind == TRACE_LEASE && r->lease.news == LEASE_RENEWED);
 }
 
 static void read_record(struct moment_reader *a)
@@ -239,7 +249,10 @@ static void read_record(struct moment_reader *a)
 	case TRACE_LOG:
 	case TRACE_TICK:
 	case TRACE_HARD_STATE:
-	case TRACE_STEP:
+	case TRACE_ENTRY:
+	case TRACE_LESSOR:
+	case TRACE_WATCH_REQUEST:
+	case TRACE_COMPACTION:
 		return;
 	}
 	a->first_half[a->r->member] = 0;

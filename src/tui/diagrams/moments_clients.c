@@ -55,11 +55,11 @@ static struct moment *add_client(struct moment_reader *a, bool to_client, const 
 void moments_read_request(struct moment_reader *a)
 {
 	enum { NAME = 24 };
-	const char *client = a->r->client ? a->r->client : "kube-apiserver";
+	const char *client = a->r->request.client ? a->r->request.client : "kube-apiserver";
 	struct buf text = {0};
 
 	/* Beside a control plane, a numbered request is one that a person has typed. */
-	if (a->m->folded && a->r->a && strcmp(client, "kube-apiserver") == 0)
+	if (a->m->folded && a->r->request.number && strcmp(client, "kube-apiserver") == 0)
 		client = "etcdctl";
 	if (a->m->folded || (a->m->clients && strcmp(client, "kube-apiserver") != 0)) {
 		struct bytes name =
@@ -67,8 +67,8 @@ void moments_read_request(struct moment_reader *a)
 		for (size_t i = 0; i < name.n && i < NAME; i++)
 			buf_putc(&text, name.p[i] >= ' ' && name.p[i] <= '~' ? name.p[i] : '?');
 	}
-	if (!a->m->folded || a->r->a)
-		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->p));
+	if (!a->m->folded || a->r->request.number)
+		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->request.req));
 	add_client(a, false, buf_str(&text));
 	buf_free(&text);
 }
@@ -85,7 +85,7 @@ static const char *reply_name(const struct response *p)
 
 void moments_read_reply(struct moment_reader *a)
 {
-	const struct response *p = a->r->p;
+	const struct response *p = a->r->reply.response;
 	char text[MOMENT_TEXT];
 
 	if (p && p->error == ERR_DEADLINE && a->r->member) { /* no member sent this */
@@ -102,25 +102,25 @@ void moments_read_reply(struct moment_reader *a)
 
 void moments_read_event(struct moment_reader *a)
 {
-	const struct event *e = a->r->p;
+	const struct event *e = a->r->delivery.event;
 	char text[MOMENT_TEXT];
 
-	snprintf(text, sizeof text, "w%llu %s", (unsigned long long)a->r->a,
+	snprintf(text, sizeof text, "w%llu %s", (unsigned long long)a->r->delivery.watcher,
 		 row_is_tombstone(e->row) ? "DELETE" : "PUT");
 	add_client(a, true, text)->optional = true;
 }
 
 void moments_read_watch(struct moment_reader *a)
 {
-	unsigned long long w = a->r->a, rev = a->r->c;
+	unsigned long long w = a->r->watch.watcher, rev = (uint64_t)a->r->watch.revision;
 	char text[MOMENT_TEXT];
 
-	if (a->r->b == WATCH_CUT) {
+	if (a->r->watch.news == WATCH_CUT) {
 		moment_add_word(a, a->m->clients ? 0 : a->r->member, "w%llu cut", w);
-	} else if (a->r->b == WATCH_CANCELED) {
+	} else if (a->r->watch.news == WATCH_CANCELED) {
 		snprintf(text, sizeof text, "w%llu canceled", w);
 		add_client(a, true, text);
-	} else if (a->r->b == WATCH_RESUMED) {
+	} else if (a->r->watch.news == WATCH_RESUMED) {
 		snprintf(text, sizeof text, "w%llu from %llu", w, rev);
 		add_client(a, false, text);
 	}

@@ -65,12 +65,12 @@ static int puts_at(const struct drawing *d, int x, int y, enum style st, unsigne
 static enum line line_after(const struct trace_record *r)
 {
 	if (r->kind == TRACE_ROLE)
-		return r->a == STATE_LEADER ? LINE_LEADS : LINE_FOLLOWS;
+		return r->role.state == STATE_LEADER ? LINE_LEADS : LINE_FOLLOWS;
 	if (r->kind != TRACE_FAULT)
 		return LINE_SAME;
-	if (r->fault->effect == FAULT_LEAVES)
+	if (r->fault.kind->effect == FAULT_LEAVES)
 		return LINE_SAME;
-	return r->fault->effect == FAULT_STARTS ? LINE_FOLLOWS : LINE_DOWN;
+	return r->fault.kind->effect == FAULT_STARTS ? LINE_FOLLOWS : LINE_DOWN;
 }
 
 static enum line line_now(const struct member *m)

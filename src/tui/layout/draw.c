@@ -330,7 +330,8 @@ uint64_t next_ended_lease(const struct scene *s, uint64_t i)
 
 	for (i = i > first ? i : first; i < t->end; i++) {
 		const struct trace_record *r = trace_get(t, i);
-		if (r->kind == TRACE_LEASE && r->b == LEASE_REVOKED && scene_is_new(s, r->event))
+		if (r->kind == TRACE_LEASE && r->lease.news == LEASE_REVOKED &&
+		    scene_is_new(s, r->event))
 			return i;
 	}
 	return 0;

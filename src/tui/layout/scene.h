@@ -37,8 +37,7 @@ static inline bool scene_is_new(const struct scene *s, uint64_t event)
 	return event > s->mark.events;
 }
 
-/* Number of the trace record, from i on, by which a lease has ended in this step; 0: there is none.
- * Of the record: a is the lease, c says whether it ran out. */
+/* Number of the trace record, from i on, by which a lease has ended in this step; 0: there is none. */
 uint64_t next_ended_lease(const struct scene *s, uint64_t i);
 
 /* A title in a rule: "─ 2 MEMBERS  quorum 2 of 3 ───── right ──".  Returns the column after

@@ -4,11 +4,11 @@
 
 static void put_entries(struct buf *out, const struct trace_record *r)
 {
-	if (r->a == r->b)
-		buf_printf(out, "entry %llu", (unsigned long long)r->a);
+	if (r->entries.first == r->entries.last)
+		buf_printf(out, "entry %llu", (unsigned long long)r->entries.first);
 	else
-		buf_printf(out, "entries %llu to %llu", (unsigned long long)r->a,
-			   (unsigned long long)r->b);
+		buf_printf(out, "entries %llu to %llu", (unsigned long long)r->entries.first,
+			   (unsigned long long)r->entries.last);
 }
 
 static void put_message(struct buf *out, const struct trace_record *r)
@@ -38,9 +38,9 @@ bool event_put_sentence(struct buf *out, const struct trace_record *r)
 		put_entries(out, r);
 		break;
 	case TRACE_FSYNC:
-		if (r->a)
+		if (r->fsync.index)
 			buf_printf(out, "S%u has entry %llu on its disk", r->member,
-				   (unsigned long long)r->a);
+				   (unsigned long long)r->fsync.index);
 		break;
 	case TRACE_SEND:
 		buf_printf(out, "S%u sent S%u ", r->member, r->peer);
@@ -50,16 +50,18 @@ bool event_put_sentence(struct buf *out, const struct trace_record *r)
 		buf_printf(out, "A message from S%u to S%u was lost", r->member, r->peer);
 		break;
 	case TRACE_COMMIT:
-		buf_printf(out, "S%u committed entry %llu", r->member, (unsigned long long)r->a);
+		buf_printf(out, "S%u committed entry %llu", r->member,
+			   (unsigned long long)r->commit.index);
 		break;
 	case TRACE_APPLY:
 		buf_printf(out, "S%u applied entry %llu, revision %llu", r->member,
-			   (unsigned long long)r->a, (unsigned long long)r->b);
+			   (unsigned long long)r->apply.index,
+			   (unsigned long long)r->apply.revision_after);
 		break;
 	case TRACE_ROLE:
 		buf_printf(out, "S%u is %s in term %llu", r->member,
-			   raft_state_name((enum raft_state)r->a) + strlen("State"),
-			   (unsigned long long)r->b);
+			   raft_state_name(r->role.state) + strlen("State"),
+			   (unsigned long long)r->role.term);
 		break;
 	case TRACE_TRUNCATE:
 		buf_printf(out, "S%u truncated ", r->member);

@@ -9,11 +9,11 @@ enum { RECORDS_SEARCHED = 4096 };
 
 static bool writes_object(const struct trace_record *r)
 {
-	const struct request *request = r->p;
-	bool typed = r->a != 0;
+	const struct request *request = r->request.req;
+	bool typed = r->request.number != 0;
 
-	return !typed && r->client && request->kind == REQ_TXN && request_is_write(request) &&
-	       kube_noise_of_request(request) == KUBE_NO_NOISE;
+	return !typed && r->request.client && request->kind == REQ_TXN &&
+	       request_is_write(request) && kube_noise_of_request(request) == KUBE_NO_NOISE;
 }
 
 /* The number of the request's record; the trace's end if there is none. */
@@ -27,9 +27,9 @@ static uint64_t find_request(const struct trace *t, uint64_t step_start, const s
 		if (i < step_start && found != t->end)
 			break;
 		if (r->kind != TRACE_REQUEST || r->endpoint ||
-		    !(call ? r->b == call->id : writes_object(r)))
+		    !(call ? r->request.call == call->id : writes_object(r)))
 			continue;
-		if (call || strcmp(r->client, "kubectl") == 0)
+		if (call || strcmp(r->request.client, "kubectl") == 0)
 			return i;
 		if (found == t->end)
 			found = i;
@@ -61,9 +61,9 @@ bool request_path_read(struct request_path *out, struct player *p, const struct 
 
 	if (!t || first == t->end)
 		return false;
-	uint64_t id = trace_get(t, first)->b;
+	uint64_t id = trace_get(t, first)->request.call;
 
-	*out = (struct request_path){.client = trace_get(t, first)->client};
+	*out = (struct request_path){.client = trace_get(t, first)->request.client};
 	for (uint64_t i = first; i < t->end; i++) {
 		const struct trace_record *r = trace_get(t, i);
 		struct path next = out->path;
@@ -71,8 +71,8 @@ bool request_path_read(struct request_path *out, struct player *p, const struct 
 		path_read(&next, r);
 		if (next.call == id && concerns_path(player_recent(p), &next, r))
 			out->path = next;
-		if (r->kind == TRACE_REPLY && r->b == id)
-			out->compare_failed = is_failed_compare(r->p);
+		if (r->kind == TRACE_REPLY && r->reply.call == id)
+			out->compare_failed = is_failed_compare(r->reply.response);
 	}
 	return call || out->path.open || out->path.event > player_mark(p).events;
 }

@@ -210,13 +210,14 @@ static void read_call(const struct reader *r, const struct call *call)
 
 /* ---- the trace ---- */
 
-static void read_apply(const struct reader *r, const struct trace_record *apply)
+static void read_apply(const struct reader *r, const struct trace_apply *apply)
 {
 	uint64_t i =
-	    mvcc_row_at_or_after(r->store, (struct revision){.main = (int64_t)apply->b + 1});
+	    mvcc_row_at_or_after(r->store, (struct revision){.main = apply->revision_after + 1});
 
-	for (; i > 0 && !is_full(r->t) && mvcc_row(r->store, i - 1)->main > (int64_t)apply->c; i--)
-		add(r->t, mvcc_row(r->store, i - 1), TOUCH_WRITTEN, (int64_t)apply->a);
+	for (; i > 0 && !is_full(r->t) && mvcc_row(r->store, i - 1)->main > apply->revision_before;
+	     i--)
+		add(r->t, mvcc_row(r->store, i - 1), TOUCH_WRITTEN, (int64_t)apply->index);
 }
 
 static void read_compaction(const struct reader *r, const struct compaction_sample *sample)
@@ -235,19 +236,19 @@ static void read_store_records(const struct reader *r)
 
 		if (record->member != r->t->member)
 			continue;
-		if (record->kind == TRACE_APPLY && record->p)
-			read_apply(r, record);
-		else if (record->kind == TRACE_STEP && record->a == STEP_COMPACT)
-			read_compaction(r, record->p);
-		else if (record->kind == TRACE_EVENT && record->c)
-			add_copies(r, &((const struct event *)record->p)->row, 1, TOUCH_REPLAYED,
-				   (int64_t)record->a);
+		if (record->kind == TRACE_APPLY && record->apply.entry)
+			read_apply(r, &record->apply);
+		else if (record->kind == TRACE_COMPACTION)
+			read_compaction(r, record->compaction);
+		else if (record->kind == TRACE_EVENT && record->delivery.replayed)
+			add_copies(r, &record->delivery.event->row, 1, TOUCH_REPLAYED,
+				   record->delivery.watcher);
 	}
 }
 
-static void note_watcher(const struct reader *r, uint64_t number)
+static void note_watcher(const struct reader *r, uint32_t number)
 {
-	const struct watch_client *k = world_watch(r->w, (uint32_t)number);
+	const struct watch_client *k = world_watch(r->w, number);
 
 	if (k && !k->gone && !k->actor)
 		r->t->watcher = k->number;
@@ -268,14 +269,12 @@ static void read_subjects(const struct reader *r)
 
 		if (record->kind == TRACE_EVENT) {
 			r->t->events++;
-			r->t->event_revision = (int64_t)record->b;
+			r->t->event_revision = record->delivery.revision;
 		}
-		if (record->kind == TRACE_WATCH)
-			note_watcher(r, record->a);
-		else if (record->kind == TRACE_STEP && record->a == STEP_WATCH)
-			note_watcher(r, record->b);
-		else if (record->kind == TRACE_LEASE && is_known_lease(r, (int64_t)record->a))
-			r->t->lease = (int64_t)record->a;
+		if (record->kind == TRACE_WATCH || record->kind == TRACE_WATCH_REQUEST)
+			note_watcher(r, record->watch.watcher);
+		else if (record->kind == TRACE_LEASE && is_known_lease(r, record->lease.id))
+			r->t->lease = record->lease.id;
 		else if (record->kind == TRACE_TRUNCATE)
 			r->t->truncation = record;
 	}

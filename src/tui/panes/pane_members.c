@@ -63,7 +63,7 @@ static void put_timeline_news(struct buf *out, const struct scene *s, int column
 	struct moments m;
 
 	if (dropped) {
-		buf_printf(out, "S%u ×drops %" PRIu64, dropped->member, dropped->a);
+		buf_printf(out, "S%u ×drops %" PRIu64, dropped->member, dropped->entries.first);
 	} else if (s->w->net_head < s->w->net.n && !s->kube) {
 		time_read(s, columns, false, TIME_LOOK_BACK, &m);
 		moments_put_flying(out, &m, columns);

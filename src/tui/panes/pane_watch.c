@@ -218,8 +218,8 @@ static void draw_lease_line(const struct scene *s, struct canvas *c, int x, int 
 		return;
 	}
 	if (l->ended) {
-		buf_printf(&b, "lease %llx  %s at ", (unsigned long long)l->ended->a,
-			   l->ended->c ? "EXPIRED" : "revoked");
+		buf_printf(&b, "lease %llx  %s at ", (unsigned long long)l->ended->lease.id,
+			   l->ended->lease.expired ? "EXPIRED" : "revoked");
 		put_seconds(&b, l->ended->ms);
 		draw_bytes(c, x, y, end - x, STYLE_CHANGED, buf_bytes(&b), false);
 	} else if (s->v->focus == PANE_WATCH) {

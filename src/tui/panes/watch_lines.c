@@ -43,8 +43,8 @@ static int lease_news(const struct scene *s, const struct lease *l)
 
 	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
 		const struct trace_record *r = trace_get(t, i - 1);
-		if (r->kind == TRACE_LEASE && (int64_t)r->a == l->id)
-			return (int)r->b;
+		if (r->kind == TRACE_LEASE && r->lease.id == l->id)
+			return (int)r->lease.news;
 	}
 	return -1;
 }

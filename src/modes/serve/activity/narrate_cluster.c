@@ -9,10 +9,10 @@ static const struct activity_subject everybody;
 
 static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 {
-	const struct lease_use *use = lease_uses_find(&sv->leases, (int64_t)r->a);
+	const struct lease_use *use = lease_uses_find(&sv->leases, r->lease.id);
 	struct buf text = {0};
 
-	buf_printf(&text, "lease %" PRIx64 "%s%s expired", r->a, use ? " of " : "",
+	buf_printf(&text, "lease %" PRIx64 "%s%s expired", (uint64_t)r->lease.id, use ? " of " : "",
 		   use ? use->client : "");
 	if (use && use->renewals) {
 		buf_printf(&text, " after %" PRIu64 " keep-alive%s, the last ", use->renewals,
@@ -41,13 +41,13 @@ static void narrate_record(struct serving *sv, const struct trace_record *r)
 	sv->activity.now_ms = r->ms;
 	if (r->kind == TRACE_FAULT) {
 		narrate_fault(sv, r);
-	} else if (r->kind == TRACE_ROLE && r->a == STATE_LEADER) {
+	} else if (r->kind == TRACE_ROLE && r->role.state == STATE_LEADER) {
 		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody,
-			     "S%u is the leader in term %" PRIu64, r->member, r->b);
-	} else if (r->kind == TRACE_LEASE && r->b == LEASE_REVOKED) {
-		if (r->c)
+			     "S%u is the leader in term %" PRIu64, r->member, r->role.term);
+	} else if (r->kind == TRACE_LEASE && r->lease.news == LEASE_REVOKED) {
+		if (r->lease.expired)
 			narrate_expiry(sv, r);
-		lease_uses_remove(&sv->leases, (int64_t)r->a);
+		lease_uses_remove(&sv->leases, r->lease.id);
 	}
 }
 

@@ -43,21 +43,23 @@ static void read_lease(struct lease_history *h, struct heap *heap, const struct 
 	    [LEASE_PROMOTED] = LEASE_CHANGE_NEW_LEADER,
 	};
 
-	if ((r->b == LEASE_GRANTED || r->b == LEASE_REVOKED) && !h->changed_leases)
+	if ((r->lease.news == LEASE_GRANTED || r->lease.news == LEASE_REVOKED) &&
+	    !h->changed_leases)
 		return; /* the request failed */
-	struct lease_change *change = append(h, heap, r, kinds[r->b]);
+	struct lease_change *change = append(h, heap, r, kinds[r->lease.news]);
 
-	change->lease = (int64_t)r->a;
-	change->seconds = (int64_t)r->c;
+	change->lease = r->lease.id;
+	change->seconds = r->lease.ttl_s;
+	change->expired = r->lease.expired;
 }
 
 static void read_apply(struct lease_history *h, struct heap *heap, const struct trace_record *r)
 {
-	const struct entry *e = r->p;
+	const struct entry *e = r->apply.entry;
 	const struct request *q = e && e->payload ? e->payload->req : NULL;
 
-	h->applied = r->a;
-	h->changed_leases = r->d;
+	h->applied = r->apply.index;
+	h->changed_leases = r->apply.changed_leases;
 	if (!q || q->kind != REQ_LEASE_CHECKPOINT)
 		return;
 	for (size_t i = 0; i < q->checkpoint.n; i++) {
@@ -70,8 +72,8 @@ static void read_apply(struct lease_history *h, struct heap *heap, const struct 
 
 static bool ends_leadership(const struct trace_record *r)
 {
-	return (r->kind == TRACE_ROLE && r->a != STATE_LEADER) ||
-	       (r->kind == TRACE_FAULT && r->fault->effect == FAULT_ENDS);
+	return (r->kind == TRACE_ROLE && r->role.state != STATE_LEADER) ||
+	       (r->kind == TRACE_FAULT && r->fault.kind->effect == FAULT_ENDS);
 }
 
 void lease_history_read(struct lease_history *h, struct heap *heap, const struct trace_record *r)

@@ -24,6 +24,7 @@ struct lease_change {
 	uint64_t event;	 /* its number in the world */
 	int64_t seconds; /* grant, keep-alive: the TTL; checkpoint: the time left */
 	uint64_t entry;	 /* grant, checkpoint, revoke: the log index */
+	bool expired;	 /* revoke: by the lessor, not by a client */
 };
 
 enum { LEASE_HISTORY_KEPT = 4096 };

@@ -160,10 +160,10 @@ static enum path_kind kind_of(const struct request *q, bool of_leader)
 
 static void request(struct path *p, const struct trace_record *r)
 {
-	begin(p, kind_of(r->p, r->leads), r);
-	p->call = r->b;
-	p->req = r->p;
-	p->open = !r->c;
+	begin(p, kind_of(r->request.req, r->leads), r);
+	p->call = r->request.call;
+	p->req = r->request.req;
+	p->open = !r->request.abandoned;
 	mark(p, CLIENT);
 }
 
@@ -192,9 +192,9 @@ static void refused(struct path *p, enum error e)
 
 static void reply(struct path *p, const struct trace_record *r)
 {
-	enum error e = ((const struct response *)r->p)->error;
+	enum error e = r->reply.response->error;
 
-	if (!p->call || p->call != r->b)
+	if (!p->call || p->call != r->reply.call)
 		return;
 	p->open = false;
 	if (p->kind == PATH_READ_LINEARIZABLE && e != ERR_DEADLINE) {
@@ -228,20 +228,20 @@ static void entry(struct path *p, const struct entry *e)
 static void append(struct path *p, const struct trace_record *r)
 {
 	if (r->leads)
-		entry(p, r->p);
+		entry(p, r->entries.entry);
 	if (p->kind == PATH_REPAIR && r->member == p->member) {
 		mark(p, APPEND);
-		p->index = r->b;
+		p->index = r->entries.last;
 	}
 }
 
 static void fsync_done(struct path *p, const struct trace_record *r)
 {
-	if (r->leads && p->index && r->a >= p->index) {
+	if (r->leads && p->index && r->fsync.index >= p->index) {
 		mark(p, FSYNC);
 		count(p, r->member);
 	}
-	if (r->d && p->kind == PATH_SNAPSHOT && r->member == p->member)
+	if (r->fsync.snapshot && p->kind == PATH_SNAPSHOT && r->member == p->member)
 		mark(p, FSYNC);
 }
 
@@ -249,17 +249,19 @@ static void applied(struct path *p, const struct trace_record *r)
 {
 	bool own = p->kind == PATH_EXPIRY ? r->leads : r->member == p->member;
 
-	if (r->p && r->leads &&
+	if (r->apply.entry && r->leads &&
 	    !p->index) { /* a lone member may apply before its append is traced */
-		entry(p, r->p);
+		entry(p, r->apply.entry);
 		if (p->index)
 			mark(p, COMMIT);
 	}
-	if (!r->p && p->kind == PATH_SNAPSHOT && own)
+	if (!r->apply.entry && p->kind == PATH_SNAPSHOT && own)
 		mark(p, RESTORE);
-	if (r->p && p->index == r->a && own) {
+	if (r->apply.entry && p->index == r->apply.index && own) {
 		mark(p, APPLY);
-		p->revision = r->b > r->c ? r->b : 0;
+		p->revision = r->apply.revision_after > r->apply.revision_before
+				  ? r->apply.revision_after
+				  : 0;
 	}
 }
 
@@ -369,35 +371,28 @@ static void role(struct path *p, const struct trace_record *r)
 {
 	if (!r->quorum)
 		return;
-	if (r->a == STATE_PRE_CANDIDATE || (r->a == STATE_CANDIDATE && p->kind != PATH_ELECTION)) {
+	if (r->role.state == STATE_PRE_CANDIDATE ||
+	    (r->role.state == STATE_CANDIDATE && p->kind != PATH_ELECTION)) {
 		begin(p, PATH_ELECTION, r);
 		mark(p, TIMEOUT);
 		count(p, r->member);
-	} else if (r->a == STATE_CANDIDATE) {
+	} else if (r->role.state == STATE_CANDIDATE) {
 		mark(p, PRE_VOTE);
 		count_anew(p);
 		count(p, r->member);
-	} else if (r->a == STATE_LEADER) {
+	} else if (r->role.state == STATE_LEADER) {
 		mark(p, VOTE);
 		mark(p, LEADER);
 		mark(p, EMPTY);
-		p->index = r->d;
+		p->index = r->role.log_end;
 		count_anew(p);
 	}
 }
 
 static void event(struct path *p, const struct trace_record *r)
 {
-	if (r->b == p->revision)
+	if (r->delivery.revision == p->revision)
 		mark(p, WATCH);
-}
-
-static void step(struct path *p, const struct trace_record *r)
-{
-	if (r->a == STEP_ENTRY)
-		entry(p, r->p);
-	else if (r->a == STEP_LESSOR)
-		mark(p, LESSOR);
 }
 
 /* ---- reading ---- */
@@ -424,7 +419,7 @@ void path_read(struct path *p, const struct trace_record *r)
 		received(p, r);
 		break;
 	case TRACE_COMMIT:
-		if (r->leads && p->index && r->a >= p->index)
+		if (r->leads && p->index && r->commit.index >= p->index)
 			mark(p, COMMIT);
 		break;
 	case TRACE_APPLY:
@@ -440,7 +435,7 @@ void path_read(struct path *p, const struct trace_record *r)
 		role(p, r);
 		break;
 	case TRACE_LEASE:
-		if (r->b == LEASE_EXPIRED) {
+		if (r->lease.news == LEASE_EXPIRED) {
 			begin(p, PATH_EXPIRY, r);
 			mark(p, EXPIRY);
 		}
@@ -449,8 +444,11 @@ void path_read(struct path *p, const struct trace_record *r)
 		mark(p, CONFLICT);
 		mark(p, TRUNCATE);
 		break;
-	case TRACE_STEP:
-		step(p, r);
+	case TRACE_ENTRY:
+		entry(p, r->entries.entry);
+		break;
+	case TRACE_LESSOR:
+		mark(p, LESSOR);
 		break;
 	default:
 		break;

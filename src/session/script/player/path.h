@@ -29,7 +29,7 @@ struct path {
 	bool open;		   /* the call has no reply yet */
 	uint64_t index;		   /* log index it is about */
 	uint64_t read_index;	   /* of a linearizable read; 0: not known */
-	uint64_t revision;	   /* that its entry created; 0: none yet */
+	int64_t revision;	   /* that its entry created; 0: none yet */
 	uint64_t event;		   /* of the world, in which it last moved */
 	uint64_t reading;	   /* the event of the record in hand */
 	uint32_t done;		   /* bit i: stage i has happened */

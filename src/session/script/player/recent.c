@@ -16,26 +16,26 @@ const struct asked *recent_call(const struct recent *r, uint64_t id)
 	return NULL;
 }
 
-/* The call of a request's or reply's record; a new one takes the place of the oldest. */
-static struct asked *call_of(struct recent *r, const struct trace_record *t)
+/* A new call takes the place of the oldest. */
+static struct asked *call_of(struct recent *r, uint64_t id, uint64_t number)
 {
-	const struct asked *known = recent_call(r, t->b);
+	const struct asked *known = recent_call(r, id);
 
 	if (known)
 		return &r->asked[known - r->asked];
-	if (t->b > r->highest_call)
-		r->highest_call = t->b;
+	if (id > r->highest_call)
+		r->highest_call = id;
 	struct asked *a = &r->asked[r->nasked++ % RECENT_REQUESTS];
-	*a = (struct asked){.id = t->b, .number = t->a};
+	*a = (struct asked){.id = id, .number = number};
 	return a;
 }
 
 static void asks(struct recent *r, const struct trace_record *t)
 {
-	struct asked *a = call_of(r, t);
+	struct asked *a = call_of(r, t->request.call, t->request.number);
 
 	if (!a->log_before) /* else it is another try */
-		a->log_before = t->d;
+		a->log_before = t->request.log_end;
 }
 
 static uint64_t request_number(const struct recent *r, const struct entry *e)
@@ -48,26 +48,26 @@ static uint64_t request_number(const struct recent *r, const struct entry *e)
 static void applied(struct recent *r, struct heap *h, const struct trace_record *t)
 {
 	struct pvec *v = &r->entries;
-	const struct entry *e = t->p;
+	const struct entry *e = t->apply.entry;
 	struct made *m;
 
 	if (!e)
 		return; /* a snapshot */
 	uint64_t call = e->payload ? e->payload->call : 0;
-	if (t->a < v->end) {
-		const struct made *known = recent_entry(r, t->a);
+	if (t->apply.index < v->end) {
+		const struct made *known = recent_entry(r, t->apply.index);
 		if (!known || (known->term == e->term && known->call == call))
-			return;		/* another member was faster */
-		pvec_truncate(v, t->a); /* a restored cluster uses the index again */
+			return;			  /* another member was faster */
+		pvec_truncate(v, t->apply.index); /* a restored cluster uses the index again */
 	}
-	if (!v->end || t->a - v->end >= RECENT_ENTRIES)
-		pvec_init(v, t->a);
-	while (v->end < t->a)
+	if (!v->end || t->apply.index - v->end >= RECENT_ENTRIES)
+		pvec_init(v, t->apply.index);
+	while (v->end < t->apply.index)
 		pvec_push(v, h, NULL);
 	m = heap_alloc_as(h, sizeof *m, HEAP_BYTES);
-	*m = (struct made){.request = request_number(r, t->p),
-			   .before = (int64_t)t->c,
-			   .after = (int64_t)t->b,
+	*m = (struct made){.request = request_number(r, e),
+			   .before = t->apply.revision_before,
+			   .after = t->apply.revision_after,
 			   .term = e->term,
 			   .call = call,
 			   .at = t->event};
@@ -84,26 +84,26 @@ const struct made *recent_entry(const struct recent *r, uint64_t index)
 
 /* --- watchers */
 
-static struct recent_watcher *watcher_of(struct recent *r, const struct trace_record *t)
+static struct recent_watcher *watcher_of(struct recent *r, uint32_t number)
 {
-	while (r->watchers.n <= t->a)
+	while (r->watchers.n <= number)
 		vec_push(&r->watchers, (struct recent_watcher){0});
-	return &r->watchers.v[t->a];
+	return &r->watchers.v[number];
 }
 
 static void connected(struct recent *r, const struct trace_record *t)
 {
-	struct recent_watcher *x = watcher_of(r, t);
+	struct recent_watcher *x = watcher_of(r, t->watch.watcher);
 
-	if (t->b == WATCH_CREATED)
-		x->from = (int64_t)t->c;
-	if (t->b == WATCH_CREATED || t->b == WATCH_RESUMED)
-		x->requested = (int64_t)t->c;
-	if (t->b == WATCH_MOVED) {
-		x->moved_from = (unsigned)t->d;
+	if (t->watch.news == WATCH_CREATED)
+		x->from = t->watch.revision;
+	if (t->watch.news == WATCH_CREATED || t->watch.news == WATCH_RESUMED)
+		x->requested = t->watch.revision;
+	if (t->watch.news == WATCH_MOVED) {
+		x->moved_from = t->watch.moved_from;
 		x->moved_ms = t->ms;
 	}
-	if (t->b == WATCH_CANCELED && t->c) {
+	if (t->watch.news == WATCH_CANCELED && t->watch.revision) {
 		int64_t next = x->last ? x->last->e.row->main + 1 : 0;
 
 		x->rejected = next > x->requested ? next : x->requested;
@@ -125,11 +125,13 @@ static const struct got_event *copy_newest(struct heap *h, const struct got_even
 
 static void got(struct recent *r, struct heap *h, const struct trace_record *t)
 {
-	struct recent_watcher *x = watcher_of(r, t);
+	struct recent_watcher *x = watcher_of(r, t->delivery.watcher);
 	struct got_event *g = heap_alloc(h, sizeof *g);
 
-	*g = (struct got_event){
-	    .e = *(const struct event *)t->p, .at = t->event, .replayed = t->c, .before = x->last};
+	*g = (struct got_event){.e = *t->delivery.event,
+				.at = t->event,
+				.replayed = t->delivery.replayed,
+				.before = x->last};
 	x->last = ++x->nevents % (4 * RECENT_EVENTS) ? g : copy_newest(h, g, RECENT_EVENTS);
 }
 
@@ -179,7 +181,8 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 		else if (next->kind == TRACE_REQUEST)
 			asks(r, next);
 		else if (next->kind == TRACE_REPLY)
-			call_of(r, next)->log_after = next->d;
+			call_of(r, next->reply.call, next->reply.number)->log_after =
+			    next->reply.log_end;
 		else if (next->kind == TRACE_APPLY)
 			applied(r, t->heap, next);
 		else if (next->kind == TRACE_WATCH)

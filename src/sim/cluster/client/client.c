@@ -63,8 +63,8 @@ static unsigned choose(const struct world *w, const struct call *c)
 
 static void print_lost(struct buf *out, const struct trace_record *r)
 {
-	if (r->b)
-		buf_printf(out, " r%" PRIu64, r->b);
+	if (r->fault.request_number)
+		buf_printf(out, " r%" PRIu64, r->fault.request_number);
 	buf_puts(out, " lost");
 }
 
@@ -80,7 +80,9 @@ static void lose(struct world *w, struct call *c, const struct response *reply)
 		c->lost_ms = w->now_ms;
 		c->lost_life = world_member(w, c->at)->life;
 		set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
-		observe_fault_numbers(w, reply ? &lost_reply : &lost_request, c->at, c->number, 0);
+		observe_fault(w, c->at, 0,
+			      (struct trace_fault){.kind = reply ? &lost_reply : &lost_request,
+						   .request_number = c->number});
 	}
 	if (member_alive(world_member(w, c->at)))
 		set_limit(w, c, &c->again_ms, link_resend_ms(w, c->lost_ms));
@@ -155,6 +157,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 			 .outside = o->outside,
 			 .answered = o->answered,
 			 .connection = o->connection,
+			 .command = o->command,
 			 .actor = o->actor};
 
 	trim(w);
@@ -272,8 +275,10 @@ void client_reply(struct world *w, struct member *m, uint64_t call)
 	const struct response *r = server_take_reply(m, call);
 	struct call *c = client_call(w, call);
 
-	if (r && c && c->state == CALL_OPEN && c->at == m->number)
-		send_reply(w, c, r);
+	if (!r || !c || c->state != CALL_OPEN || c->at != m->number)
+		return;
+	c->obstacle = r->error ? member_obstacle(w, m->number) : (struct obstacle){0};
+	send_reply(w, c, r);
 }
 
 void client_reply_arrives(struct world *w, const struct reply *reply)
@@ -290,10 +295,12 @@ void client_reply_arrives(struct world *w, const struct reply *reply)
 	end(w, c, reply->response);
 }
 
-static void fail(struct world *w, struct call *c, enum error e)
+static void fail(struct world *w, struct call *c, enum error e, enum call_ending ending)
 {
 	struct response *r = heap_alloc(w->heap, sizeof *r);
 
+	c->ending = ending;
+	c->obstacle = call_obstacle(w, c);
 	*r = (struct response){.kind = c->req->kind, .error = e};
 	if (c->endpoint)
 		endpoint_cancel(w, c);
@@ -312,7 +319,7 @@ void sim_call_cancel(struct world *w, uint64_t call)
 	struct call *c = client_call(w, call);
 
 	if (c && c->state == CALL_OPEN)
-		fail(w, c, ERR_CANCELED);
+		fail(w, c, ERR_CANCELED, ENDED_BY_INTERRUPT);
 }
 
 /* May it have reached its member, and is not repeated? */
@@ -325,19 +332,20 @@ static bool is_sent_once(const struct call *c)
 }
 
 /* Such a one ends with the Unavailable text. */
-static bool end_if_once(struct world *w, struct call *c)
+static bool end_if_once(struct world *w, struct call *c, enum call_ending ending)
 {
 	if (!is_sent_once(c))
 		return false;
 	fail(w, c,
 	     etcd_has(w->cfg.etcd_version, ETCD_LOST_CONNECTION_IS_EOF) ? ERR_UNAVAILABLE_35
-									: ERR_UNAVAILABLE_34);
+									: ERR_UNAVAILABLE_34,
+	     ending);
 	return true;
 }
 
-static void connection_lost(struct world *w, struct call *c)
+static void connection_lost(struct world *w, struct call *c, enum call_ending ending)
 {
-	if (!end_if_once(w, c))
+	if (!end_if_once(w, c, ending))
 		dispatch(w, c);
 }
 
@@ -350,7 +358,7 @@ void client_member_died(struct world *w, unsigned member)
 		if (c->state == CALL_DONE || c->at != member || c->parked || c->replied)
 			continue;
 		if (told)
-			connection_lost(w, c);
+			connection_lost(w, c, ENDED_BY_EXIT);
 		else if (!c->gives_up_ms)
 			set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
 	}
@@ -361,7 +369,7 @@ void client_endpoint_died(struct world *w, unsigned address)
 	for (size_t i = 0; i < w->calls.n; i++) {
 		struct call *c = &w->calls.v[i];
 		if (c->state == CALL_OPEN && c->endpoint == address && !c->parked && !c->replied)
-			connection_lost(w, c);
+			connection_lost(w, c, ENDED_BY_EXIT);
 	}
 }
 
@@ -382,7 +390,7 @@ void client_member_silent(struct world *w, unsigned member)
 		if (c->state == CALL_DONE || c->at != member || c->parked || !c->arrived ||
 		    c->replied)
 			continue;
-		if (!end_if_once(w, c) && choose(w, c) != member) {
+		if (!end_if_once(w, c, ENDED_BY_SILENCE) && choose(w, c) != member) {
 			server_forget(world_member(w, member), c->id);
 			dispatch(w, c);
 		}
@@ -418,6 +426,11 @@ static void try_again(struct world *w, struct call *c)
 		send_request(w, c);
 }
 
+static bool link_is_faulty(const struct world *w, unsigned member)
+{
+	return !net_connected(w, LINK_CLIENT, member) || !link_is_plain(w, LINK_CLIENT, member);
+}
+
 int64_t client_next_limit(const struct world *w)
 {
 	return agenda_first(&w->index.limits).at;
@@ -429,10 +442,10 @@ bool client_run_limit(struct world *w)
 		return false;
 	struct call *c = client_call(w, agenda_first(&w->index.limits).id);
 	if (c->deadline_ms <= w->now_ms)
-		fail(w, c, ERR_DEADLINE);
+		fail(w, c, ERR_DEADLINE, ENDED_BY_DEADLINE);
 	else if (c->again_ms && c->again_ms <= w->now_ms)
 		try_again(w, c);
 	else
-		connection_lost(w, c);
+		connection_lost(w, c, link_is_faulty(w, c->at) ? ENDED_BY_CUT : ENDED_BY_SILENCE);
 	return true;
 }

@@ -162,7 +162,7 @@ void endpoint_log(struct world *w, unsigned address, const char *format, ...)
 	trace_add(w->trace, &(struct trace_record){.kind = TRACE_LOG,
 						   .level = TRACE_STORY,
 						   .endpoint = (uint8_t)address,
-						   .p = heap_dup(w->heap, line.p, line.n)});
+						   .log_line = heap_dup(w->heap, line.p, line.n)});
 	buf_free(&line);
 }
 

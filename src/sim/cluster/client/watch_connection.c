@@ -32,7 +32,7 @@ static void retry_at(struct world *w, struct watch_client *c, int64_t ms)
 
 static void print_broken(struct buf *out, const struct trace_record *r)
 {
-	buf_printf(out, " w%" PRIu64 " broken", r->b);
+	buf_printf(out, " w%" PRIu32 " broken", r->fault.watcher);
 }
 
 static const struct fault_kind broken = {.word = "connection of", .print = print_broken};
@@ -44,7 +44,8 @@ void watch_client_break(struct world *w, struct watch_client *c)
 	int64_t notice = link_client_notices_ms(w, c->at);
 
 	if (c->state != WATCH_WAITING && !watch_is_relay(c))
-		observe_fault_numbers(w, &broken, c->at, c->number, 0);
+		observe_fault(w, c->at, 0,
+			      (struct trace_fault){.kind = &broken, .watcher = c->number});
 	if (member_alive(world_member(w, c->at)))
 		watchable_cancel(&world_member(w, c->at)->watchable, c->stream);
 	watch_client_set_stream(w, c, 0);

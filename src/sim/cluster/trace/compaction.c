@@ -19,17 +19,10 @@ struct compaction_sample *observe_before_compaction(struct world *w, const struc
 	    heap_alloc(w->heap, sizeof *sample + n * sizeof *sample->rows);
 
 	sample->revision = revision;
+	sample->proposal = next;
 	sample->rows_before = mvcc_row_count(&m->store);
 	sample->n = n;
 	for (size_t i = 0; i < n; i++)
 		sample->rows[i] = mvcc_row(&m->store, end - 1 - i);
 	return sample;
-}
-
-void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample)
-{
-	if (m->store.compact_rev != sample->revision)
-		return;
-	sample->rows_after = mvcc_row_count(&m->store);
-	observe_step(w, STEP_COMPACT, m->number, sample);
 }

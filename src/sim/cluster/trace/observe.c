@@ -2,11 +2,12 @@
  * recorded.
  */
 #include "sim/cluster/private.h"
+#include "sim/cluster/trace/compaction.h"
 
 /* Makes a record, in its place in the trace, if somebody looks that closely. */
 #define record(w, wanted, ...)                                                                     \
 	do {                                                                                       \
-		if (trace_wants((w)->trace, (wanted)))                                             \
+		if (trace_wants((w)->trace, (wanted) == TRACE_UNTOLD ? TRACE_STORY : (wanted)))    \
 			*trace_next((w)->trace) =                                                  \
 			    (struct trace_record){.ms = (w)->trace->now_ms,                        \
 						  .event = (w)->trace->event,                      \
@@ -18,8 +19,7 @@
 	do {                                                                                       \
 		if ((w)->trace && !watch_is_relay(watcher))                                        \
 			record(w, wanted, .member = (watcher)->at,                                 \
-			       .endpoint = (watcher)->endpoint, .a = (watcher)->number,            \
-			       __VA_ARGS__);                                                       \
+			       .endpoint = (watcher)->endpoint, __VA_ARGS__);                      \
 	} while (0)
 
 struct observed observe_before(const struct member *m)
@@ -49,9 +49,12 @@ static void role_changed(struct world *w, struct member *m, const struct observe
 	enum raft_state role = raft_role(m->raft);
 	bool news = role != before->raft.role && reaches_majority(w, m);
 
-	record(w, TRACE_STORY, .kind = TRACE_ROLE, .member = (uint8_t)m->number, .a = role,
-	       .b = raft_term(m->raft), .c = known_id(w, raft_lead(m->raft)),
-	       .d = raft_last_index(m->raft), .quorum = news ? (uint8_t)world_quorum(w) : 0);
+	record(w, TRACE_STORY, .kind = TRACE_ROLE, .member = (uint8_t)m->number,
+	       .role = {.state = role,
+			.term = raft_term(m->raft),
+			.leader_id = known_id(w, raft_lead(m->raft)),
+			.log_end = raft_last_index(m->raft)},
+	       .quorum = news ? (uint8_t)world_quorum(w) : 0);
 }
 
 static bool leads(const struct member *m)
@@ -62,7 +65,7 @@ static bool leads(const struct member *m)
 static void committed(struct world *w, const struct member *m)
 {
 	record(w, TRACE_STORY, .kind = TRACE_COMMIT, .member = (uint8_t)m->number,
-	       .a = raft_commit(m->raft), .leads = leads(m));
+	       .commit.index = raft_commit(m->raft), .leads = leads(m));
 }
 
 bool observe_after(struct world *w, struct member *m, const struct observed *before)
@@ -89,21 +92,29 @@ static uint64_t end_of_log(const struct world *w)
 void observe_request(struct world *w, const struct call *c, unsigned member)
 {
 	record(w, TRACE_STORY, .kind = TRACE_REQUEST, .member = (uint8_t)member,
-	       .endpoint = c->endpoint, .a = c->number, .b = c->id, .c = c->state == CALL_DONE,
-	       .d = end_of_log(w), .p = c->req, .client = c->client,
+	       .endpoint = c->endpoint,
+	       .request = {.call = c->id,
+			   .number = c->number,
+			   .log_end = end_of_log(w),
+			   .req = c->req,
+			   .client = c->client,
+			   .command = c->command,
+			   .abandoned = c->state == CALL_DONE},
 	       .leads = member == world_leader(w), .quorum = (uint8_t)world_quorum(w));
 }
 
-void observe_step(struct world *w, enum trace_step step, unsigned member, const void *p)
+void observe_lessor(struct world *w, unsigned member)
 {
-	if (trace_wants(w->trace, TRACE_STORY))
-		*trace_next(w->trace) = (struct trace_record){.ms = w->trace->now_ms,
-							      .event = w->trace->event,
-							      .kind = TRACE_STEP,
-							      .level = TRACE_UNTOLD,
-							      .member = (uint8_t)member,
-							      .a = step,
-							      .p = p};
+	record(w, TRACE_UNTOLD, .kind = TRACE_LESSOR, .member = (uint8_t)member);
+}
+
+void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample)
+{
+	if (m->store.compact_rev != sample->revision)
+		return;
+	sample->rows_after = mvcc_row_count(&m->store);
+	record(w, TRACE_UNTOLD, .kind = TRACE_COMPACTION, .member = (uint8_t)m->number,
+	       .compaction = sample);
 }
 
 void observe_append(struct world *w, struct member *m)
@@ -114,7 +125,7 @@ void observe_append(struct world *w, struct member *m)
 		return;
 	const struct entry *first = m->cycle.entries.v[0], *last = m->cycle.entries.v[n - 1];
 	record(w, TRACE_STORY, .kind = TRACE_APPEND, .member = (uint8_t)m->number,
-	       .a = first->index, .b = last->index, .c = last->term, .p = first, .leads = leads(m));
+	       .entries = {first->index, last->index, last->term, first}, .leads = leads(m));
 	for (size_t i = 0; i < n && leads(m); i++) {
 		const struct entry *e = m->cycle.entries.v[i];
 		struct call *c =
@@ -124,7 +135,8 @@ void observe_append(struct world *w, struct member *m)
 			c->entry_term = e->term;
 		}
 		if (i && e->payload)
-			observe_step(w, STEP_ENTRY, m->number, e);
+			record(w, TRACE_UNTOLD, .kind = TRACE_ENTRY, .member = (uint8_t)m->number,
+			       .entries = {e->index, e->index, e->term, e});
 	}
 }
 
@@ -135,9 +147,12 @@ void observe_fsync(struct world *w, struct member *m)
 			: c->snapshot ? c->snapshot->index
 				      : 0;
 
-	record(w, TRACE_STORY, .kind = TRACE_FSYNC, .member = (uint8_t)m->number, .a = last,
-	       .b = c->hard_state.term, .c = known_id(w, c->hard_state.vote),
-	       .d = c->snapshot != NULL, .leads = leads(m));
+	record(w, TRACE_STORY, .kind = TRACE_FSYNC, .member = (uint8_t)m->number,
+	       .fsync = {.index = last,
+			 .term = c->hard_state.term,
+			 .vote = known_id(w, c->hard_state.vote),
+			 .snapshot = c->snapshot != NULL},
+	       .leads = leads(m));
 }
 
 /* Would the message change more than clocks?  Heartbeats that do not are left out of the story. */
@@ -217,17 +232,23 @@ static void lease_applied(struct world *w, struct member *m, const struct entry 
 		if (l)
 			observe_lease(w, m->number, l->id, LEASE_GRANTED, l->ttl);
 	} else if (q->kind == REQ_LEASE_REVOKE) {
-		bool expired = e->payload->call == 0;
-		observe_lease(w, m->number, q->revoke.id, LEASE_REVOKED, expired);
+		record(w, TRACE_STORY, .kind = TRACE_LEASE, .member = (uint8_t)m->number,
+		       .lease = {.id = q->revoke.id,
+				 .news = LEASE_REVOKED,
+				 .expired = e->payload->call == 0});
 	}
 }
 
 void observe_apply(struct world *w, struct member *m, const struct entry *e, int64_t rev_before,
 		   size_t leases_before)
 {
-	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number, .a = e->index,
-	       .b = (uint64_t)m->store.current_rev, .c = (uint64_t)rev_before,
-	       .d = m->lessor.leases.n != leases_before, .p = e, .leads = leads(m));
+	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number,
+	       .apply = {.index = e->index,
+			 .entry = e,
+			 .revision_before = rev_before,
+			 .revision_after = m->store.current_rev,
+			 .changed_leases = m->lessor.leases.n != leases_before},
+	       .leads = leads(m));
 	lease_applied(w, m, e);
 	if (!e->payload && leads(m) && m->lessor.leases.n)
 		observe_lease(w, m->number, 0, LEASE_PROMOTED, 0);
@@ -236,8 +257,10 @@ void observe_apply(struct world *w, struct member *m, const struct entry *e, int
 void observe_install(struct world *w, struct member *m, const struct snapshot *s,
 		     int64_t rev_before)
 {
-	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number, .a = s->index,
-	       .b = (uint64_t)m->store.current_rev, .c = (uint64_t)rev_before);
+	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number,
+	       .apply = {.index = s->index,
+			 .revision_before = rev_before,
+			 .revision_after = m->store.current_rev});
 }
 
 void observe_log(struct world *w, const struct member *m, const char *fmt, ...)
@@ -251,65 +274,72 @@ void observe_log(struct world *w, const struct member *m, const char *fmt, ...)
 	buf_vprintf(&text, fmt, args);
 	va_end(args);
 	record(w, TRACE_RAFT, .kind = TRACE_LOG, .member = (uint8_t)m->number,
-	       .p = heap_dup(w->heap, text.p, text.n));
+	       .log_line = heap_dup(w->heap, text.p, text.n));
 	buf_free(&text);
 }
 
 void observe_reply(struct world *w, const struct call *c)
 {
 	record(w, TRACE_STORY, .kind = TRACE_REPLY, .member = c->at, .endpoint = c->endpoint,
-	       .a = c->number, .b = c->id, .d = end_of_log(w), .p = c->response);
+	       .reply = {.call = c->id,
+			 .number = c->number,
+			 .log_end = end_of_log(w),
+			 .req = c->req,
+			 .response = c->response,
+			 .command = c->command,
+			 .ending = (uint8_t)c->ending,
+			 .obstacle = c->obstacle});
 }
 
 void observe_event(struct world *w, const struct watch_client *c, const struct event *e,
 		   bool replayed)
 {
-	record_watcher(w, TRACE_STORY, c, .kind = TRACE_EVENT, .b = (uint64_t)e->row->main,
-		       .c = replayed, .p = e);
+	record_watcher(
+	    w, TRACE_STORY, c, .kind = TRACE_EVENT,
+	    .delivery = {
+		.watcher = c->number, .replayed = replayed, .revision = e->row->main, .event = e});
 }
 
 void observe_watch_request(struct world *w, const struct watch_client *c)
 {
-	if (trace_wants(w->trace, TRACE_STORY) && !watch_is_relay(c))
-		*trace_next(w->trace) = (struct trace_record){.ms = w->trace->now_ms,
-							      .event = w->trace->event,
-							      .kind = TRACE_STEP,
-							      .level = TRACE_UNTOLD,
-							      .member = c->at,
-							      .endpoint = c->endpoint,
-							      .a = STEP_WATCH,
-							      .b = c->number,
-							      .c = (uint64_t)c->from};
+	record_watcher(w, TRACE_UNTOLD, c, .kind = TRACE_WATCH_REQUEST,
+		       .watch = {.watcher = c->number, .revision = c->from});
 }
 
 void observe_stall(struct world *w, const struct watch_client *c)
 {
-	record_watcher(w, TRACE_RAFT, c, .kind = TRACE_WATCH,
-		       .b = c->stalled ? WATCH_STALLED : WATCH_READS);
+	record_watcher(
+	    w, TRACE_RAFT, c, .kind = TRACE_WATCH,
+	    .watch = {.watcher = c->number, .news = c->stalled ? WATCH_STALLED : WATCH_READS});
 }
 
 void observe_progress(struct world *w, const struct watch_client *c, int64_t rev)
 {
-	record_watcher(w, TRACE_RAFT, c, .kind = TRACE_WATCH, .b = WATCH_TOLD_PROGRESS,
-		       .c = (uint64_t)rev);
+	record_watcher(
+	    w, TRACE_RAFT, c, .kind = TRACE_WATCH,
+	    .watch = {.watcher = c->number, .news = WATCH_TOLD_PROGRESS, .revision = rev});
 }
 
 void observe_watch(struct world *w, const struct watch_client *c, enum watch_news news, int64_t rev)
 {
-	record_watcher(w, TRACE_STORY, c, .kind = TRACE_WATCH, .b = news, .c = (uint64_t)rev);
+	record_watcher(w, TRACE_STORY, c, .kind = TRACE_WATCH,
+		       .watch = {.watcher = c->number, .news = news, .revision = rev});
 }
 
 void observe_moved(struct world *w, const struct watch_client *c, unsigned from)
 {
-	record_watcher(w, TRACE_STORY, c, .kind = TRACE_WATCH, .b = WATCH_MOVED,
-		       .c = (uint64_t)c->from, .d = from);
+	record_watcher(w, TRACE_STORY, c, .kind = TRACE_WATCH,
+		       .watch = {.watcher = c->number,
+				 .news = WATCH_MOVED,
+				 .revision = c->from,
+				 .moved_from = (uint8_t)from});
 }
 
 void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news news,
-		   int64_t seconds)
+		   int64_t ttl_s)
 {
-	record(w, TRACE_STORY, .kind = TRACE_LEASE, .member = (uint8_t)member, .a = (uint64_t)id,
-	       .b = news, .c = (uint64_t)seconds,
+	record(w, TRACE_STORY, .kind = TRACE_LEASE, .member = (uint8_t)member,
+	       .lease = {.id = id, .news = news, .ttl_s = ttl_s},
 	       .quorum = news == LEASE_EXPIRED ? (uint8_t)world_quorum(w) : 0);
 }
 
@@ -330,36 +360,21 @@ void observe_truncate(struct world *w, struct member *m, const struct message *m
 		if (raft_entry_term(m->raft, msg->index) != msg->log_term)
 			return; /* it will be refused, not taken */
 		record(w, TRACE_STORY, .kind = TRACE_TRUNCATE, .member = (uint8_t)m->number,
-		       .a = index, .b = last, .c = term);
+		       .entries = {.first = index, .last = last, .term = term});
 		return;
 	}
 }
 
-void observe_fault(struct world *w, const struct fault_kind *f, unsigned member, unsigned peer)
+void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace_fault fault)
 {
 	record(w, TRACE_STORY, .kind = TRACE_FAULT, .member = (uint8_t)member,
-	       .peer = (uint8_t)peer, .fault = f);
+	       .peer = (uint8_t)peer, .fault = fault);
 }
 
-void observe_fault_text(struct world *w, const struct fault_kind *f, unsigned member,
-			const void *text)
+void observe_fault_text(struct world *w, const struct fault_kind *kind, unsigned member,
+			const char *text)
 {
-	record(w, TRACE_STORY, .kind = TRACE_FAULT, .member = (uint8_t)member, .fault = f,
-	       .p = text);
-}
-
-void observe_fault_numbers(struct world *w, const struct fault_kind *f, unsigned member, uint64_t b,
-			   uint64_t c)
-{
-	record(w, TRACE_STORY, .kind = TRACE_FAULT, .member = (uint8_t)member, .fault = f, .b = b,
-	       .c = c);
-}
-
-void observe_cut(struct world *w, const struct fault_kind *f, unsigned member, unsigned peer,
-		 uint64_t after, uint64_t before)
-{
-	record(w, TRACE_STORY, .kind = TRACE_FAULT, .member = (uint8_t)member,
-	       .peer = (uint8_t)peer, .fault = f, .b = after, .c = before);
+	observe_fault(w, member, 0, (struct trace_fault){.kind = kind, .text = text});
 }
 
 void observe_tick(struct world *w, unsigned member)

@@ -33,19 +33,14 @@ void observe_watch(struct world *w, const struct watch_client *c, enum watch_new
 		   int64_t rev);
 void observe_moved(struct world *w, const struct watch_client *c, unsigned from);
 void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news news,
-		   int64_t seconds);
+		   int64_t ttl_s);
 void observe_truncate(struct world *w, struct member *m, const struct message *msg);
-void observe_fault(struct world *w, const struct fault_kind *f, unsigned member, unsigned peer);
-/* text: in the heap, or constant; NULL: none.  What the kind's print takes if it has one. */
-void observe_fault_text(struct world *w, const struct fault_kind *f, unsigned member,
-			const void *text);
-void observe_fault_numbers(struct world *w, const struct fault_kind *f, unsigned member, uint64_t b,
-			   uint64_t c);
-/* Links between members were cut or mended (struct fault_kind). */
-void observe_cut(struct world *w, const struct fault_kind *f, unsigned member, unsigned peer,
-		 uint64_t after, uint64_t before);
+/* member and peer may be 0. */
+void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace_fault fault);
+/* For a fault without further fields.  text is constant, in the heap, or NULL. */
+void observe_fault_text(struct world *w, const struct fault_kind *kind, unsigned member,
+			const char *text);
 void observe_tick(struct world *w, unsigned member);
-/* What no line tells. */
-void observe_step(struct world *w, enum trace_step step, unsigned member, const void *p);
+void observe_lessor(struct world *w, unsigned member);
 
 #endif

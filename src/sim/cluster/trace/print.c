@@ -12,13 +12,28 @@
 #include "etcd/api/request_name.h"
 
 static const char *const kind_names[] = {
-    [TRACE_REQUEST] = "request",   [TRACE_APPEND] = "append", [TRACE_FSYNC] = "fsync",
-    [TRACE_SEND] = "send",	   [TRACE_RECV] = "recv",     [TRACE_LOST] = "lost",
-    [TRACE_COMMIT] = "commit",	   [TRACE_APPLY] = "apply",   [TRACE_REPLY] = "reply",
-    [TRACE_EVENT] = "event",	   [TRACE_ROLE] = "role",     [TRACE_LEASE] = "lease",
-    [TRACE_TRUNCATE] = "truncate", [TRACE_WATCH] = "watch",   [TRACE_FAULT] = "fault",
-    [TRACE_LOG] = "log",	   [TRACE_TICK] = "tick",     [TRACE_HARD_STATE] = "state",
-    [TRACE_STEP] = "step",
+    [TRACE_REQUEST] = "request",
+    [TRACE_APPEND] = "append",
+    [TRACE_FSYNC] = "fsync",
+    [TRACE_SEND] = "send",
+    [TRACE_RECV] = "recv",
+    [TRACE_LOST] = "lost",
+    [TRACE_COMMIT] = "commit",
+    [TRACE_APPLY] = "apply",
+    [TRACE_REPLY] = "reply",
+    [TRACE_EVENT] = "event",
+    [TRACE_ROLE] = "role",
+    [TRACE_LEASE] = "lease",
+    [TRACE_TRUNCATE] = "truncate",
+    [TRACE_WATCH] = "watch",
+    [TRACE_FAULT] = "fault",
+    [TRACE_LOG] = "log",
+    [TRACE_TICK] = "tick",
+    [TRACE_HARD_STATE] = "state",
+    [TRACE_ENTRY] = "entry",
+    [TRACE_LESSOR] = "lessor",
+    [TRACE_WATCH_REQUEST] = "watch request",
+    [TRACE_COMPACTION] = "compaction",
 };
 
 const char *trace_kind_name(enum trace_kind k)
@@ -208,10 +223,10 @@ static void put_msg(struct trace_line *out, const struct trace_msg *m)
 
 static void put_reply(struct trace_line *out, const struct trace_record *r)
 {
-	const struct response *p = r->p;
+	const struct response *p = r->reply.response;
 
-	if (r->a)
-		put_n(out, " r", r->a);
+	if (r->reply.number)
+		put_n(out, " r", r->reply.number);
 	if (p && p->error)
 		put_format(out, " %s", response_error_text(p));
 	else if (p && p->header.revision)
@@ -222,22 +237,22 @@ static void put_reply(struct trace_line *out, const struct trace_record *r)
 
 static void put_event(struct trace_line *out, const struct trace_record *r)
 {
-	const struct event *e = r->p;
+	const struct event *e = r->delivery.event;
 
-	put_format(out, " w%llu %s ", (unsigned long long)r->a,
+	put_format(out, " w%llu %s ", (unsigned long long)r->delivery.watcher,
 		   row_is_tombstone(e->row) ? "DELETE" : "PUT");
 	put_word(out, row_key(e->row));
-	put_n(out, " revision ", r->b);
+	put_n(out, " revision ", (uint64_t)r->delivery.revision);
 }
 
 static void put_role(struct trace_line *out, const struct trace_record *r)
 {
 	static const char *const names[] = {"follower", "candidate", "leader", "pre-candidate"};
 
-	put_format(out, " %s term %llu", names[r->a], (unsigned long long)r->b);
-	if (r->c && r->a == STATE_FOLLOWER) {
+	put_format(out, " %s term %llu", names[r->role.state], (unsigned long long)r->role.term);
+	if (r->role.leader_id && r->role.state == STATE_FOLLOWER) {
 		put_text(out, " of ");
-		put_member_id(out, r->c);
+		put_member_id(out, r->role.leader_id);
 	}
 }
 
@@ -245,13 +260,13 @@ static void put_lease(struct trace_line *out, const struct trace_record *r)
 {
 	static const char *const news[] = {"granted", "renewed", "expired", "revoked", "promoted"};
 
-	if (r->b == LEASE_PROMOTED) {
+	if (r->lease.news == LEASE_PROMOTED) {
 		put_text(out, " lessor promoted");
 		return;
 	}
-	put_format(out, " %llx %s", (unsigned long long)r->a, news[r->b]);
-	if (r->b == LEASE_GRANTED || r->b == LEASE_RENEWED)
-		put_n(out, " ttl ", r->c);
+	put_format(out, " %llx %s", (unsigned long long)r->lease.id, news[r->lease.news]);
+	if (r->lease.news == LEASE_GRANTED || r->lease.news == LEASE_RENEWED)
+		put_n(out, " ttl ", (uint64_t)r->lease.ttl_s);
 }
 
 static void put_watch(struct trace_line *out, const struct trace_record *r)
@@ -259,70 +274,71 @@ static void put_watch(struct trace_line *out, const struct trace_record *r)
 	static const char *const news[] = {"created", "canceled", "cut",     "resumed", "moved",
 					   "synced",  "progress", "stalled", "reads on"};
 
-	put_format(out, " w%llu %s", (unsigned long long)r->a, news[r->b]);
-	if (r->c)
-		put_n(out, " revision ", r->c);
+	put_format(out, " w%llu %s", (unsigned long long)r->watch.watcher, news[r->watch.news]);
+	if (r->watch.revision)
+		put_n(out, " revision ", (uint64_t)r->watch.revision);
 }
 
 static void put_fault(struct trace_line *out, const struct trace_record *r)
 {
 	put_text(out, " ");
-	put_text(out, r->fault->word);
-	if (r->fault->print) {
-		r->fault->print(out->text, r);
+	put_text(out, r->fault.kind->word);
+	if (r->fault.kind->print) {
+		r->fault.kind->print(out->text, r);
 		put_printed(out);
 		return;
 	}
 	if (r->peer)
 		put_n(out, " S", r->peer);
-	if (r->p)
-		put_format(out, " %s", (const char *)r->p);
+	if (r->fault.text)
+		put_format(out, " %s", r->fault.text);
 }
 
 static void put_append(struct trace_line *out, const struct trace_record *r)
 {
-	put_span(out, r->a, r->b);
-	put_n(out, " term ", r->c);
-	if (r->a != r->b)
+	put_span(out, r->entries.first, r->entries.last);
+	put_n(out, " term ", r->entries.term);
+	if (r->entries.first != r->entries.last)
 		return;
 	put_text(out, " ");
-	put_entry(out, r->p);
+	put_entry(out, r->entries.entry);
 }
 
 static void put_fsync(struct trace_line *out, const struct trace_record *r)
 {
-	if (r->a) {
-		put_n(out, " ", r->a);
+	if (r->fsync.index) {
+		put_n(out, " ", r->fsync.index);
 		return;
 	}
-	put_n(out, " term ", r->b);
-	if (!r->c)
+	put_n(out, " term ", r->fsync.term);
+	if (!r->fsync.vote)
 		return;
 	put_text(out, " vote ");
-	put_member_id(out, r->c);
+	put_member_id(out, r->fsync.vote);
 }
 
 static void put_apply(struct trace_line *out, const struct trace_record *r)
 {
-	put_n(out, " ", r->a);
+	put_n(out, " ", r->apply.index);
 	put_text(out, " ");
-	if (r->p)
-		put_entry(out, r->p);
+	if (r->apply.entry)
+		put_entry(out, r->apply.entry);
 	else
 		put_text(out, "snapshot");
-	put_n(out, r->b != r->c ? " revision " : " revision stays ", r->b);
+	put_n(out,
+	      r->apply.revision_after != r->apply.revision_before ? " revision "
+								  : " revision stays ",
+	      (uint64_t)r->apply.revision_after);
 }
 
 static void put_details(struct trace_line *out, const struct trace_record *r)
 {
-	unsigned long long a = r->a, b = r->b, c = r->c;
-
 	switch ((enum trace_kind)r->kind) {
 	case TRACE_REQUEST:
-		if (a)
-			put_n(out, " r", a);
+		if (r->request.number)
+			put_n(out, " r", r->request.number);
 		put_text(out, " ");
-		put_request(out, r->p);
+		put_request(out, r->request.req);
 		break;
 	case TRACE_APPEND:
 		put_append(out, r);
@@ -341,9 +357,8 @@ static void put_details(struct trace_line *out, const struct trace_record *r)
 			put_n(out, " to S", r->peer);
 		break;
 	case TRACE_COMMIT:
-	case TRACE_TICK:
-		if (a)
-			put_n(out, " ", a);
+		if (r->commit.index)
+			put_n(out, " ", r->commit.index);
 		break;
 	case TRACE_APPLY:
 		put_apply(out, r);
@@ -361,8 +376,8 @@ static void put_details(struct trace_line *out, const struct trace_record *r)
 		put_lease(out, r);
 		break;
 	case TRACE_TRUNCATE:
-		put_span(out, a, b);
-		put_n(out, " term ", c);
+		put_span(out, r->entries.first, r->entries.last);
+		put_n(out, " term ", r->entries.term);
 		break;
 	case TRACE_WATCH:
 		put_watch(out, r);
@@ -371,14 +386,19 @@ static void put_details(struct trace_line *out, const struct trace_record *r)
 		put_fault(out, r);
 		break;
 	case TRACE_LOG:
-		put_format(out, " %s", (const char *)r->p);
+		put_format(out, " %s", r->log_line);
 		break;
-	case TRACE_STEP:
+	case TRACE_TICK:
+	case TRACE_ENTRY:
+	case TRACE_LESSOR:
+	case TRACE_WATCH_REQUEST:
+	case TRACE_COMPACTION:
 		break;
 	case TRACE_HARD_STATE:
-		put_format(out, " term %llu vote ", a);
-		put_member_id(out, b);
-		put_n(out, " commit ", c);
+		put_n(out, " term ", r->hard_state.term);
+		put_text(out, " vote ");
+		put_member_id(out, r->hard_state.vote);
+		put_n(out, " commit ", r->hard_state.commit);
 		break;
 	}
 }

@@ -14,44 +14,40 @@
 #include "base/buf.h"
 #include "base/heap.h"
 #include "base/vec.h"
+#include "etcd/raft/raft.h"
+#include "sim/cluster/trace/cause.h"
 
+/* Each kind names the member of trace_record's union that holds its fields. */
 enum trace_kind {
 	/* level story */
-	TRACE_REQUEST, /* call a (its id: b) arrives at member; c: its client has given up; p:
-			  struct request; d: end of the leader's log */
-	TRACE_APPEND,  /* entries a..b of term c handed to the WAL; p: first entry */
-	TRACE_FSYNC,  /* the WAL of member is durable up to index a; 0: only its hard state, term b,
-			 vote c; d: a snapshot is */
-	TRACE_SEND,   /* msg to peer */
-	TRACE_RECV,   /* msg from peer */
-	TRACE_LOST,   /* msg to peer will not arrive: the link is cut, or the peer is down */
-	TRACE_COMMIT, /* a: new commit index */
-	TRACE_APPLY, /* entry a (p; NULL: a snapshot up to a) applied; b: revision afterwards, c: revision before; d: it added or removed a lease */
-	TRACE_REPLY, /* call a (its id: b) answered by member (0: by its own limit); p: struct
-			 response; d: end of the leader's log */
-	TRACE_EVENT, /* watcher a got an event; p: struct event; b: its revision; c: replayed */
-	TRACE_ROLE,  /* a: enum raft_state, b: term, c: leader's id, d: end of the log */
-	TRACE_LEASE, /* lease a; b: enum lease_news; c: seconds, of one revoked 1 if it ran out */
-	TRACE_TRUNCATE, /* entries a..b of term c thrown away by member */
-	TRACE_WATCH,	/* watcher a; b: enum watch_news; c: revision; d: member that it left */
-	TRACE_FAULT,	/* fault; peer: other member or 0; p: a text or NULL; b, c: see its print */
+	TRACE_REQUEST,	/* request: a call arrives at a member or endpoint */
+	TRACE_APPEND,	/* entries: they are handed to the WAL */
+	TRACE_FSYNC,	/* fsync: the WAL is durable */
+	TRACE_SEND,	/* msg: to peer */
+	TRACE_RECV,	/* msg: from peer */
+	TRACE_LOST,	/* msg: to peer; the link is cut, or the peer is down */
+	TRACE_COMMIT,	/* commit */
+	TRACE_APPLY,	/* apply */
+	TRACE_REPLY,	/* reply: a call ends */
+	TRACE_EVENT,	/* delivery: a watcher receives an event */
+	TRACE_ROLE,	/* role: a member's role, term or leader changes */
+	TRACE_LEASE,	/* lease */
+	TRACE_TRUNCATE, /* entries: a follower discards them */
+	TRACE_WATCH,	/* watch */
+	TRACE_FAULT,	/* fault: peer is the other member, or 0 */
 	/* level raft */
-	TRACE_LOG, /* p: NUL-terminated line of raft's own log, in the heap */
+	TRACE_LOG, /* log_line */
 	/* level all */
 	TRACE_TICK,
-	TRACE_HARD_STATE, /* a term, b vote, c commit written to the WAL */
-	/* made with the story, for those who follow a request; no line tells it */
-	TRACE_STEP /* a: enum trace_step */
+	TRACE_HARD_STATE, /* hard_state: it is written to the WAL */
+	/* Made with the story, but never printed. */
+	TRACE_ENTRY,	     /* entries: one that follows the first of a leader's TRACE_APPEND */
+	TRACE_LESSOR,	     /* the leader's lessor responds */
+	TRACE_WATCH_REQUEST, /* watch: a client asks to watch from `revision` (0: from now) */
+	TRACE_COMPACTION     /* compaction: a member has compacted its store */
 };
 
 enum trace_level { TRACE_NONE, TRACE_STORY, TRACE_RAFT, TRACE_ALL, TRACE_UNTOLD };
-
-enum trace_step {
-	STEP_ENTRY,  /* the leader appends entry p, behind the first of a TRACE_APPEND */
-	STEP_LESSOR, /* the leader's lessor answers */
-	STEP_WATCH,  /* watcher b asks for a watch from revision c (0: from now) */
-	STEP_COMPACT /* p: struct compaction_sample */
-};
 
 enum lease_news { LEASE_GRANTED, LEASE_RENEWED, LEASE_EXPIRED, LEASE_REVOKED, LEASE_PROMOTED };
 enum watch_news {
@@ -66,8 +62,13 @@ enum watch_news {
 	WATCH_READS	     /* it does again; level raft */
 };
 
-struct buf;
+struct compaction_sample;
+struct event;
+struct link_change;
+struct request;
+struct response;
 struct trace_record;
+
 /* What is done to a world from outside, or goes wrong: a row in the file that knows it. */
 struct fault_kind {
 	const char *word; /* in the trace: "clock" */
@@ -76,9 +77,7 @@ struct fault_kind {
 	/* For a picture of time: in a word or two, and what becomes of the member's process. */
 	const char *brief;
 	enum fault_effect { FAULT_LEAVES, FAULT_ENDS, FAULT_KEEPS_DOWN, FAULT_STARTS } effect;
-	/* It cuts links or mends them: b and c are the neighbours that are cut off from each other
-	 * afterwards and before; bit i: S(i) from S(i + 1). */
-	bool cuts;
+	bool cuts; /* it cuts or repairs links, and its record has fault.cuts */
 };
 
 /* What a message record keeps of its message. */
@@ -89,6 +88,89 @@ struct trace_msg {
 	bool repairs;  /* sent by a leader that has committed the entries already */
 	uint64_t term, index, log_term, commit, hint;
 	uint64_t first, last; /* entries; first > last: none */
+};
+
+/* A call is one request of a client, with its retries. */
+struct trace_request {
+	uint64_t call, number; /* number: rN; 0: none */
+	uint64_t log_end;      /* of the leader */
+	const struct request *req;
+	const char *client;
+	uint32_t command; /* the shell command that made the call; 0: none did */
+	bool abandoned;	  /* the client has given up already */
+};
+
+struct trace_reply {
+	uint64_t call, number, log_end;
+	const struct request *req;
+	const struct response *response;
+	uint32_t command;
+	uint8_t ending;		  /* enum call_ending */
+	struct obstacle obstacle; /* of a call that timed out or lost its connection */
+};
+
+struct trace_entries {
+	uint64_t first, last;
+	uint64_t term;		   /* of the last one appended, or the first one discarded */
+	const struct entry *entry; /* the first; NULL if discarded */
+};
+
+struct trace_fsync {
+	uint64_t index; /* of the last entry or the snapshot; 0: only the hard state was written */
+	uint64_t term, vote;
+	bool snapshot;
+};
+
+struct trace_apply {
+	uint64_t index;
+	const struct entry *entry; /* NULL: a snapshot up to index */
+	int64_t revision_before, revision_after;
+	bool changed_leases; /* it added or removed one */
+};
+
+struct trace_delivery {
+	uint32_t watcher;
+	bool replayed; /* from stored rows, not by the write itself */
+	int64_t revision;
+	const struct event *event;
+};
+
+struct trace_role {
+	enum raft_state state;
+	uint64_t term, leader_id, log_end;
+};
+
+struct trace_lease {
+	int64_t id; /* 0 with LEASE_PROMOTED, which concerns all leases */
+	enum lease_news news;
+	bool expired;  /* LEASE_REVOKED: by the lessor, not by a client */
+	int64_t ttl_s; /* LEASE_GRANTED, LEASE_RENEWED */
+};
+
+struct trace_watch {
+	uint32_t watcher;
+	enum watch_news news;
+	/* Created, resumed, moved: where it starts.  Cut, progress: how far it has got.  Canceled: the
+	 * compaction revision, or 0. */
+	int64_t revision;
+	uint8_t moved_from; /* WATCH_MOVED: the member that it left */
+};
+
+struct trace_fault {
+	const struct fault_kind *kind;
+	const char *text; /* constant or in the heap; may be NULL */
+	union {		  /* chosen by the kind */
+		struct {
+			uint16_t before, after; /* bit i: S(i) is cut off from S(i + 1) */
+		} cuts;
+		const struct link_change *link;
+		uint64_t request_number; /* of a lost request or response; 0: it has none */
+		uint32_t watcher;	 /* whose connection broke */
+		struct {
+			int64_t revision, forgotten_revisions;
+			uint64_t discarded_entries;
+		} new_cluster;
+	};
 };
 
 struct trace_record {
@@ -103,18 +185,27 @@ struct trace_record {
 	uint8_t quorum;	  /* where something begins that a majority decides: how many that is; of
 			   TRACE_ROLE 0: the role is the same, or nobody hears the member */
 	union {
+		struct trace_request request;
+		struct trace_reply reply;
+		struct trace_entries entries;
+		struct trace_fsync fsync;
 		struct {
-			uint64_t a, b, c;
-			const void *p;
-			uint64_t d;
-			union {
-				const struct fault_kind *fault;
-				const char *client; /* of TRACE_REQUEST: its name */
-			};
-		};
+			uint64_t index;
+		} commit;
+		struct trace_apply apply;
+		struct trace_delivery delivery;
+		struct trace_role role;
+		struct trace_lease lease;
+		struct trace_watch watch;
+		struct trace_fault fault;
+		const char *log_line; /* in the heap */
+		struct hard_state hard_state;
+		const struct compaction_sample *compaction;
 		struct trace_msg msg;
 	};
 };
+
+_Static_assert(sizeof(struct trace_record) <= 88, "every event writes records: keep them small");
 
 enum { TRACE_RING = 1 << 16 };
 

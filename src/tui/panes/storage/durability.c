@@ -51,7 +51,7 @@ static uint64_t applied_before(const struct scene *s, const struct member *m, ui
 		if (r->ms <= after_ms || t->end - i == RECORDS_SEARCHED)
 			break;
 		if (r->kind == TRACE_APPLY && r->member == m->number)
-			applied = r->a - 1;
+			applied = r->apply.index - 1;
 	}
 	return applied;
 }

@@ -19,7 +19,7 @@ static void put_changes(const struct scene *s, struct buf *b)
 
 	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
 		const struct trace_record *r = trace_get(t, i - 1);
-		bool ends = r->kind == TRACE_FAULT && r->fault->effect == FAULT_ENDS;
+		bool ends = r->kind == TRACE_FAULT && r->fault.kind->effect == FAULT_ENDS;
 		if (ends && member_role(world_member(s->w, r->member)) == ROLE_DOWN)
 			gone |= 1U << r->member;
 	}

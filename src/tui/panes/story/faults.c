@@ -14,7 +14,8 @@ static bool changes_connectivity(const struct scene *s)
 	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
 		const struct trace_record *r = trace_get(t, i - 1);
 
-		if (r->kind == TRACE_FAULT && (r->fault->cuts || r->fault->effect != FAULT_LEAVES))
+		if (r->kind == TRACE_FAULT &&
+		    (r->fault.kind->cuts || r->fault.kind->effect != FAULT_LEAVES))
 			return true;
 	}
 	return false;

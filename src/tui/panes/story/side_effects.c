@@ -92,8 +92,8 @@ static void put_expiries(const struct scene *s, struct buf *out)
 	for (uint64_t i = 0; !s->kube && (i = next_ended_lease(s, i)); i++) {
 		const struct trace_record *r = trace_get(t, i);
 
-		if (r->c && (int64_t)r->a != lease) {
-			lease = (int64_t)r->a;
+		if (r->lease.expired && r->lease.id != lease) {
+			lease = r->lease.id;
 			n++;
 		}
 	}
@@ -106,15 +106,16 @@ static void put_expiries(const struct scene *s, struct buf *out)
 
 static void put_resumed(const struct scene *s, struct buf *out, const struct trace_record *r)
 {
-	const struct watch_client *k = world_watch(s->w, (uint32_t)r->a);
+	const struct watch_client *k = world_watch(s->w, r->watch.watcher);
 
-	if (k && k->state == WATCH_IS_CANCELED && k->cancel_compact > (int64_t)r->c)
+	if (k && k->state == WATCH_IS_CANCELED && k->cancel_compact > r->watch.revision)
 		buf_printf(out,
-			   "w%" PRIu64 " is canceled: it needs revision %" PRIu64
+			   "w%" PRIu32 " is canceled: it needs revision %" PRId64
 			   ", which has been compacted. ",
-			   r->a, r->c);
+			   r->watch.watcher, r->watch.revision);
 	else
-		buf_printf(out, "w%" PRIu64 " resumes from revision %" PRIu64 ". ", r->a, r->c);
+		buf_printf(out, "w%" PRIu32 " resumes from revision %" PRId64 ". ",
+			   r->watch.watcher, r->watch.revision);
 }
 
 /* The last record of each kind. */
@@ -130,8 +131,8 @@ static void put_records(const struct scene *s, struct buf *out)
 			continue;
 		if (r->kind == TRACE_TRUNCATE)
 			buf_printf(out, "S%u replaced its entry %" PRIu64 " with the leader's. ",
-				   r->member, r->a);
-		else if (r->kind == TRACE_WATCH && r->b == WATCH_RESUMED)
+				   r->member, r->entries.first);
+		else if (r->kind == TRACE_WATCH && r->watch.news == WATCH_RESUMED)
 			put_resumed(s, out, r);
 		else
 			continue;

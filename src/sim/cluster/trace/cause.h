@@ -1,0 +1,46 @@
+/* Causes that the engine records when a request or a connection ends, so that nobody has to infer
+ * them from an error text. */
+#ifndef SIM_TRACE_CAUSE_H
+#define SIM_TRACE_CAUSE_H
+
+#include <stdint.h>
+
+/* What ended a call.  The last three give the client the same gRPC error. */
+enum call_ending {
+	ENDED_BY_RESPONSE,
+	ENDED_BY_DEADLINE,  /* the client's own timeout */
+	ENDED_BY_INTERRUPT, /* the client canceled it */
+	ENDED_BY_EXIT,	    /* the server's process exited, which closed the connection */
+	ENDED_BY_CUT,	    /* the client closed a connection whose link had carried nothing */
+	ENDED_BY_SILENCE    /* the same, for a paused process or a host without power */
+};
+
+enum obstacle_kind {
+	OBSTACLE_NONE,
+	/* The process at `address`: */
+	OBSTACLE_DOWN,
+	OBSTACLE_POWERED_OFF,
+	OBSTACLE_NOT_STARTED,
+	OBSTACLE_REMOVED,
+	OBSTACLE_PAUSED,
+	OBSTACLE_DISK,	    /* waits for an fsync */
+	OBSTACLE_NO_LEADER, /* knows no leader, although it reaches a quorum */
+	OBSTACLE_NO_QUORUM, /* reaches too few voters */
+	OBSTACLE_BEHIND,    /* has yet to apply entries that its leader has committed */
+	OBSTACLE_ENDPOINT,  /* is not a member, and has the request */
+	/* The link from `from` to `address`; 0 is the client: */
+	OBSTACLE_LINK_CUT,
+	OBSTACLE_LINK_LOSSY,
+	OBSTACLE_LINK_SLOW
+};
+
+/* The first thing on a request's path that keeps it from completing. */
+struct obstacle {
+	uint8_t kind; /* enum obstacle_kind */
+	uint8_t address, from;
+	/* OBSTACLE_NO_QUORUM: the number of voters, and those that do not respond.  Bit i is S(i). */
+	uint8_t voters;
+	uint16_t down, paused, cut_off, slow;
+};
+
+#endif
