@@ -109,7 +109,7 @@ $(B)/etcdscope: $(call obj,$(main) $(src)) $(embedded) $(B)/.files
 compile_commands.json: $(B)/.flags $(B)/.files
 	$(Q)sh src/tools/build/compile-commands.sh $(call quoted,$(compile)) $(all_c) >$@
 
-$(B)/man-tables: $(B)/obj/src/tools/generate/man-tables.o $(archive)
+$(B)/man-tables $(B)/completion: $(B)/%: $(B)/obj/src/tools/generate/%.o $(archive)
 	$(call link)
 
 # --- running
@@ -188,8 +188,8 @@ $(place)/program.o: src/base/os/program.c $(B)/.flags
 $(place)/etcdscope: $(filter-out %/base/os/program.o,$(call obj,$(main) $(src))) $(embedded) $(place)/program.o
 	$(call link)
 
-$(B)/etcdscope.%: $(B)/etcdscope src/tools/generate/completion.sh $(demos) $(themes)
-	$(Q)sh src/tools/generate/completion.sh $* $< >$@.$$$$ && mv $@.$$$$ $@
+$(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion
+	$(Q)$< $* $(notdir $(demos:.scope=)) >$@.$$$$ && mv $@.$$$$ $@
 
 # The README's picture and the pages that it links to keep their relative paths.
 linked_docs = man/screen.svg $(wildcard $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))

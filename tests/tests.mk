@@ -58,7 +58,7 @@ $(B)/tests/unit/demos/%: $(B)/obj/tests/unit/demos/%.o $(B)/obj/tests/unit/regis
 	$(call link,$(test_ldlibs))
 
 .PHONY: tests
-tests: all $(rafttest) $(test_bins) $(bench_bin) $(B)/man-tables
+tests: all $(rafttest) $(test_bins) $(bench_bin) $(B)/man-tables $(B)/completion
 
 # --- suites
 

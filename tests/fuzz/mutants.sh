@@ -20,10 +20,12 @@ trap 'rm -rf "$work"' EXIT
 passed=0 failed=0 cc=${CC:-cc}
 
 cat >"$work/main.c" <<'END'
+#include <stdlib.h>
 #include "modes/sim/explore.h"
 int main(int argc, char **argv)
 {
-	return explore_main(argc, argv);
+	struct seed_options seed = {.events = 1000, .classes = CLASSES_ALL, .check = true};
+	return explore_seeds((struct sim_run){.first = 1, .last = atoi(argv[1]), .out = argv[2], .seed = seed});
 }
 END
 compile() { $cc -std=c11 -D_GNU_SOURCE -Isrc -O2 -w "$@"; }
@@ -46,7 +48,7 @@ mutant()
 		failed=$((failed + 1))
 		return
 	fi
-	timeout 120 "$work/sim" --seeds=1.."${5-$seeds}" --out="$work/found.scope" >"$work/log" 2>/dev/null
+	timeout 120 "$work/sim" "${5-$seeds}" "$work/found.scope" >"$work/log" 2>/dev/null
 	rule=$(sed -n '1s/^seed [0-9]*: \([^:]*\).*/\1/p' "$work/log")
 	case ",$rules," in
 	*",${rule:-nothing},"*)

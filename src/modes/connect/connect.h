@@ -3,7 +3,7 @@
 #define CONNECT_CONNECT_H
 
 #include "modes/connect/options.h"
-#include "session/interactive/options.h"
+#include "modes/options.h"
 
 int connect_run_script(const struct options *common, const struct connect_options *o,
 		       struct buf *err);

@@ -25,9 +25,9 @@ bool serve_close(struct serving *sv)
 	return true;
 }
 
-int ctl_main(int argc, char **argv)
+int ctl_send(const struct ctl_options *o, char **words, int n)
 {
-	(void)argc, (void)argv;
+	(void)o, (void)words, (void)n;
 	message_printf("%s", missing);
 	return PROGRAM_USAGE;
 }

@@ -13,12 +13,6 @@ struct serve_options {
 	size_t max_memory; /* bytes */
 };
 
-extern const char serve_help[];
-/* Is `serve` the first word that is no option? */
-bool serve_is_asked(int argc, char **argv);
-/* Takes that word and the options that only it has out of argv.  False: err says what is wrong. */
-bool serve_take_options(struct serve_options *o, int *argc, char **argv, struct buf *err);
-
 struct serving;
 
 /* Runs the script, listens, and becomes the host of the session, which is new and has no journal.
@@ -32,7 +26,12 @@ void serve_console(struct serving *sv, bool narrate);
 /* False: the recording is not whole, and a message has said so. */
 bool serve_close(struct serving *sv);
 
-/* `etcdscope ctl`; argv[0] is "ctl".  Returns the exit status. */
-int ctl_main(int argc, char **argv);
+struct ctl_options {
+	const char *path, *format;
+	int64_t wait_ms;
+};
+
+/* Sends the words to the control socket as one command.  Returns the exit status. */
+int ctl_send(const struct ctl_options *o, char **words, int n);
 
 #endif

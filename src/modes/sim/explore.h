@@ -4,8 +4,10 @@
 #ifndef EXPLORE_EXPLORE_H
 #define EXPLORE_EXPLORE_H
 
-/* `etcdscope sim ARGUMENTS`; argv[0] is "sim".  Returns the program's exit status: 0 nothing was
- * found, 1 a rule is broken (a script that shows it has been written), 2 usage. */
-int explore_main(int argc, char **argv);
+#include "modes/sim/options.h"
+
+/* Returns the program's exit status: 0 nothing was found, 1 an invariant is violated, and a script
+ * that shows it has been written. */
+int explore_seeds(struct sim_run j);
 
 #endif

@@ -17,7 +17,7 @@
 #include "modes/sim/minimise.h"
 #include "modes/sim/options.h"
 
-enum { STATUS_FOUND = 1, PROGRAM_USAGE = 2 };
+enum { STATUS_FOUND = 1 };
 
 /* What one process says of itself. */
 struct desk {
@@ -212,19 +212,13 @@ static void print_counts(const struct page *p, unsigned n)
 	buf_free(&text);
 }
 
-int explore_main(int argc, char **argv)
+int explore_seeds(struct sim_run j)
 {
-	struct sim_run j;
 	double start = now();
+	long cores = sysconf(_SC_NPROCESSORS_ONLN);
 
-	switch (options_read(argc, argv, &j)) {
-	case OPTIONS_HELP:
-		return 0;
-	case OPTIONS_WRONG:
-		return PROGRAM_USAGE;
-	case OPTIONS_READ:
-		break;
-	}
+	if (!j.cores)
+		j.cores = cores < 1 ? 1 : cores > CORES_MAX ? CORES_MAX : (unsigned)cores;
 	struct page *p =
 	    mmap(NULL, sizeof *p, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (p == MAP_FAILED)

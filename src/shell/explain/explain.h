@@ -6,8 +6,8 @@
 
 #include "base/buf.h"
 
-/* `etcdscope why ARGUMENTS`; argv[0] is "why".  Returns the program's exit status: 0 an error was
+/* `etcdscope why WORD...`.  Returns the program's exit status: 0 an error was
  * explained, 1 none was found, 2 usage. */
-int why_main(int argc, char **argv);
+int why_main(int n, char **words);
 
 #endif

@@ -11,17 +11,6 @@
 
 enum { STATUS_EXPLAINED, STATUS_NOT_KNOWN, PROGRAM_USAGE };
 
-static const char usage[] =
-    "usage: etcdscope why 'TEXT'              explain an error or a log line\n"
-    "       etcdscope why FILE...             explain logs; list fatal errors first\n"
-    "       kubectl logs POD | etcdscope why  explain a log from standard input\n\n"
-    "Explains a real cluster's errors: the cause, what to check, a fix and a related\n"
-    "demo. In the suggested commands, A, B and C stand for the members' client URLs.\n"
-    "A log may be encoded in UTF-16, compressed (gzip, xz, zstd, bzip2), or stored\n"
-    "in a tar or zip archive.\n"
-    "Exit status: 0 an error was explained, 1 the input was not recognised or is\n"
-    "unrelated to etcd, 2 usage error or unreadable input.\n";
-
 static int unreadable(const char *name, const char *reason)
 {
 	message_printf("why: %s cannot be read: %s", name, reason);
@@ -137,25 +126,19 @@ static int explain_after_dash(int n, char **words, struct buf *out)
 	return PROGRAM_USAGE;
 }
 
-int why_main(int argc, char **argv)
+int why_main(int n, char **words)
 {
 	struct buf out = {0};
-	int status = STATUS_EXPLAINED, first = 1;
+	int status, first = n > 1 && strcmp(words[0], "--") == 0;
 
-	if (argc > 1 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0)) {
-		fputs(usage, stdout);
-		return status;
-	}
-	if (argc > 2 && strcmp(argv[1], "--") == 0)
-		first = 2;
-	if (argc == 1 || (argc == 2 && strcmp(argv[1], "-") == 0))
+	if (n == 0 || (n == 1 && strcmp(words[0], "-") == 0))
 		status = explain_stream(stdin, "standard input", &out);
-	else if (all_name_files(argc - 1, argv + 1))
-		status = explain_files(argc - 1, argv + 1, &out);
-	else if (first == 1 && argv[1][0] == '-' && !strchr(argv[1], ' '))
-		status = explain_after_dash(argc - 1, argv + 1, &out);
+	else if (all_name_files(n, words))
+		status = explain_files(n, words, &out);
+	else if (!first && words[0][0] == '-' && !strchr(words[0], ' '))
+		status = explain_after_dash(n, words, &out);
 	else
-		status = explain_words(argc - first, argv + first, &out);
+		status = explain_words(n - first, words + first, &out);
 	fwrite(buf_str(&out), 1, out.n, stdout);
 	buf_free(&out);
 	return status;

@@ -21,5 +21,5 @@ $(B)/llhttp/%.o: /usr/share/llhttp/%.c $(B)/.flags
 endif
 
 else
-left_out = $(filter-out %/absent.c %/options.c,$(network_sources))
+left_out = $(filter-out %/absent.c %/options.h,$(network_sources))
 endif

@@ -1,9 +1,11 @@
 /* Writes a manual page again with its tables filled in from the tables in C.
  *
  * What stands in the page between the lines  .\" begin NAME  and  .\" end NAME  is replaced; NAME
- * is one of `tables` below.  `make man` puts the result in place, a test compares it
+ * is one of `tables` below, or "options of MODE".
+ *  `make man` puts the result in place, a test compares it
  * with what is there.
  */
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +21,7 @@
 #include "tui/screen/keys.h"
 #include "tui/canvas/style.h"
 #include "tui/canvas/theme.h"
+#include "modes/cli/cli.h"
 #include "modes/commands.h"
 #include "session/interactive/demos.h"
 #include "kube/strategy/boundary.h"
@@ -435,6 +438,89 @@ static void put_boundary(void)
 	}
 }
 
+/* Prints a help text as sentences, with the first in upper case. */
+static void put_help(struct buf *text)
+{
+	text->p[0] = (char)toupper(text->p[0]);
+	buf_putc(text, '.');
+	put_sentences(buf_str(text));
+	buf_free(text);
+}
+
+static void put_mode_words(const struct mode_row *row)
+{
+	if (row->name)
+		printf(" Cm %s", row->name);
+	if (row->required)
+		printf(" Fl %s", row->required + 1);
+	if (row->operands) {
+		fputs(" Ar ", stdout);
+		put_argument(row->operands);
+	}
+	putchar('\n');
+}
+
+static void put_modes(void)
+{
+	puts(".Bl -tag -width Ds -compact");
+	for (enum mode m = MODE_SCREEN + 1; m < MODE_COUNT; m++) {
+		const struct mode_row *row = &mode_table[m];
+		struct buf text = {0};
+
+		fputs(".It", stdout);
+		put_mode_words(row);
+		buf_puts(&text, row->summary);
+		put_help(&text);
+		if (row->page)
+			printf("See\n.Xr %s 1 .\n", row->page);
+	}
+	puts(".El");
+}
+
+static void put_option(const struct option_row *row)
+{
+	struct buf text = {0};
+
+	fputs(".It", stdout);
+	if (row->letter)
+		printf(" Fl %c ,", row->letter);
+	printf(" Fl -%s", row->name);
+	if (row->value && row->kind != OPTION_SWITCH)
+		printf(" Ns %s= Ns Ar %s", row->is_optional ? "Op " : "", row->value);
+	putchar('\n');
+	option_put_help(&text, row);
+	put_help(&text);
+	if (row->details)
+		put_sentences(row->details);
+}
+
+static void put_options(enum mode mode)
+{
+	puts(".Bl -tag -width Ds");
+	for (const struct option_row *row = option_table; row->name; row++)
+		if (option_is_described_in(row, mode))
+			put_option(row);
+	puts(".El");
+}
+
+/* The mode of a line `.\" begin options of MODE`; MODE_COUNT for other lines. */
+static enum mode mode_of(const char *line, const char *edge)
+{
+	struct buf mark = {0};
+	enum mode mode = 0;
+
+	for (; mode < MODE_COUNT; mode++) {
+		buf_clear(&mark);
+		buf_printf(&mark, ".\\\" %s options of ", edge);
+		mode_put_name(&mark, mode);
+		buf_putc(&mark, '\n');
+		if (strcmp(line, buf_str(&mark)) == 0)
+			break;
+	}
+	buf_free(&mark);
+	return mode;
+}
+
 static const struct {
 	const char *name;
 	void (*put)(void);
@@ -444,7 +530,7 @@ static const struct {
     {.name = "styles", .put = put_styles},	 {.name = "words", .put = put_words},
     {.name = "own", .put = put_own_commands},	 {.name = "flags", .put = put_global_flags},
     {.name = "boundary", .put = put_boundary},	 {.name = "demos", .put = put_demos},
-    {.name = "incidents", .put = put_incidents},
+    {.name = "incidents", .put = put_incidents}, {.name = "modes", .put = put_modes},
 };
 
 /* The table that a line begins or ends; NULL: none. */
@@ -474,15 +560,17 @@ int main(int argc, char **argv)
 	}
 	while (getline(&line, &size, page) != -1) {
 		void (*put)(void) = table_of(line, "begin");
+		enum mode mode = mode_of(line, "begin");
 
-		if (table_of(line, "end"))
+		if (table_of(line, "end") || mode_of(line, "end") != MODE_COUNT)
 			inside = false;
 		if (!inside)
 			fputs(line, stdout);
-		if (put) {
+		if (put)
 			put();
-			inside = true;
-		}
+		if (mode != MODE_COUNT)
+			put_options(mode);
+		inside |= put || mode != MODE_COUNT;
 	}
 	free(line);
 	fclose(page);

@@ -14,6 +14,11 @@ usage() # message, arguments...
 try --version
 is 'status of --version' $status 0
 is --version "$(cat "$work/out")" 'etcdscope 0.3.0 (etcd 3.4.23)'
+version=$(cat "$work/out")
+for mode in run serve connect ctl sim why; do
+	try $mode --version
+	is "$mode --version" "$status $(cat "$work/out")" "0 $version"
+done
 try --help
 is 'status of --help' $status 0
 has "$work/out" 'usage: etcdscope [OPTIONS] [SCRIPT]'
@@ -23,30 +28,28 @@ usage 'unknown option --bogus: see `etcdscope --help`' --bogus
 usage 'unknown option --membres: did you mean --members? see `etcdscope --help`' --membres=3
 usage 'unknown option --memory: see `etcdscope --help`' --memory=3
 usage 'unknown option -x: see `etcdscope --help`' -x
-usage '--seed requires a value: --seed=VALUE' --seed
+usage '--seed requires a value: --seed=N' --seed
 usage '--ascii takes no value' --ascii=yes
 usage 'invalid value --color=blue: expected 16, 256, true or never' --color=blue
 usage 'invalid value --members=0: expected a number from 1 to 9' --members=0
 usage 'invalid value --seed=-1: expected a non-negative integer' --seed=-1
 usage 'dmeo is neither a mode nor a file: did you mean demo? see `etcdscope --help`' dmeo 1
 usage 'unknown mode help: use `etcdscope --help`' help run
-usage 'sim: invalid argument: --jobs=0
---jobs takes a number from 1 to 64' sim --jobs=0
-usage 'sim: invalid argument: --seeds=5..1
---seeds takes a non-negative integer, or a range A..B with A <= B' sim --seeds=5..1
+usage 'invalid value --jobs=0: expected a number from 1 to 64' sim --jobs=0
+usage 'invalid value --seeds=5..1: expected a non-negative integer, or a range A..B with A <= B' sim --seeds=5..1
 usage 'run requires a script: etcdscope run FILE... (- for standard input)' run
 usage '--verify and --update are mutually exclusive' run --verify --update x
 usage '--update cannot write to standard input: name the file' run --update -
 usage 'invalid value --trace=some: expected story, raft or all' run --trace=some x
-usage 'invalid format -w yaml: expected simple, json, fields or table' run -w yaml x
-usage '--transcript, --trace, --verify, --update and -w are options of run: etcdscope run FILE...' --verify
+usage 'invalid value --write-out=yaml: expected simple, json, fields or table' run -w yaml x
+usage '--verify is not an option of etcdscope without a mode: it applies to run, run --endpoints' --verify
 usage 'repl takes no script: etcdscope run FILE runs one' repl x
 usage 'expected one script; to run several: etcdscope run FILE...' a b
 usage 'demo takes one number, name or file: etcdscope demo 1' demo 1 2
-usage 'sim must be the first argument: etcdscope sim --seeds=A..B' --seed=1 sim
-usage '--restore requires an interactive mode: etcdscope --restore, or etcdscope --restore repl' run --restore x
+usage 'invalid argument 5: sim takes only options, such as --seeds=A..B' sim 5
+usage '--restore is not an option of run: it applies to demo, repl' run --restore x
 usage 'theme requires --check: etcdscope theme --check NAME' theme dark
-usage '--check requires a value (off, step or end), except in: etcdscope theme --check NAME' run --check x
+usage 'invalid value --check=x: expected off, step or end' run --check x
 usage 'nothing:1: the script cannot be read (No such file or directory): see `etcdscope --help`' nothing
 
 for mode in repl '--plain demo' 'run x' --version; do

@@ -93,7 +93,7 @@ is 'an empty WAL directory' $status 1
 try open "$member" verify --wal-dir="$work/denied/member/wal"
 has "$work/err" 'does not list'
 try open "$member" verify --wal-dir
-has "$work/err" 'invalid --wal-dir'
+has "$work/err" '--wal-dir requires a value'
 try open "$member" "$work/denied" --wal-dir="$work/wal" verify
 has "$work/err" 'one --wal-dir for each path'
 mv "$work/wal" "$member/member/wal"

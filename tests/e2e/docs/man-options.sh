@@ -1,7 +1,12 @@
-# Every option that the program's own help names stands in the manual, and the other way round.
+# Each mode's man page lists the options that its --help describes, and no others.
 set -u
-dir=${TMPDIR:-/tmp}
-{ "$ETCDSCOPE" --help; "$ETCDSCOPE" sim --help 2>&1; } | grep -o -- '--[a-z-]*[a-z]' | sort -u >"$dir/help"
-awk '/^\.Sh (SCREEN|COMMANDS)/ { exit } { print }' man/etcdscope.1 | grep -o 'Fl -[a-z-]*[a-z]' | sed 's/^Fl -/--/' | sort -u >"$dir/manual"
-[ "$(wc -l <"$dir/help")" -gt 10 ] || { echo 'no options were found' && exit 1; }
-diff "$dir/help" "$dir/manual"
+status=0
+for pair in etcdscope: etcdscope-open:open etcdscope-serve:'serve ctl' etcdscope-connect:connect etcdscope-sim:sim; do
+	modes=${pair#*:}
+	for mode in ${modes:-demo}; do "$ETCDSCOPE" "$mode" --help; done |
+		sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | sort -u >"$TMPDIR/help"
+	sed -n '/begin options of/,/end options of/s/^\.It.* Fl \(-[a-z-]*\).*/-\1/p' "man/${pair%:*}.1" | sort -u >"$TMPDIR/manual"
+	[ "$(wc -l <"$TMPDIR/help")" -gt 3 ] || { echo "no options were found for $pair" && status=1; }
+	diff "$TMPDIR/help" "$TMPDIR/manual" || status=1
+done
+exit $status

@@ -79,7 +79,7 @@ class BadInput(Case):
     def test_options_of_the_simulator_are_rejected(self):
         member = self.member()
         for option in "--members=3", "--mem=5", "--seed=2", "--check=step":
-            self.assertIn("only to the simulator", self.pipe(member, "", option))
+            self.assertIn("is not an option of connect", self.pipe(member, "", option))
 
     def test_switches_take_a_value_as_in_etcdctl(self):
         member = self.member()

@@ -40,8 +40,8 @@ class Limits(Case):
                               ("--listen=0.0.0.0:0 --cert=x --key=y missing", "not a loopback address"),
                               ("--listen=0.0.0.0:0 --insecure-listen missing", "script cannot be read"),
                               ("--listen=%d" % taken, "S1 cannot listen"), ("--listen=70000", "invalid address"),
-                              ("--listen", "needs a value"), ("--listen=0 --ca=x", "needs both"),
-                              ("--listen=0 --cert=x --key=y", "--cert=x cannot be used"), ("--listen=0 --max-memory=1G", "invalid --max-memory")]:
+                              ("--listen", "requires a value"), ("--listen=0 --ca=x", "needs both"),
+                              ("--listen=0 --cert=x --key=y", "--cert=x cannot be used"), ("--listen=0 --max-memory=1G", "invalid value --max-memory")]:
             status, text = run(ETCDSCOPE, "serve", "--record=new", *options.split(), cwd=self.folder)
             self.assertEqual((status, text.count("\n"), os.listdir(self.folder)), (2, 1, ["session.scope"]), text)
             self.assertIn(said, text)

@@ -1,14 +1,11 @@
 /* `etcdscope ctl`: the client of the control socket (control.h). */
 #include <errno.h>
-#include <getopt.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <unistd.h>
 
-#include "base/go/number.h"
 #include "base/os/message.h"
-#include "session/script/run.h"
 #include "base/text.h"
 #include "etcd/grpc/words.h"
 #include "modes/serve/control/control.h"
@@ -17,56 +14,6 @@ enum {
 	CTL_UNREACHABLE = 69, /* EX_UNAVAILABLE; no command has this status */
 	RETRY_MS = 20
 };
-
-static const char help[] =
-    "usage: etcdscope ctl [OPTIONS] COMMAND...\n\n"
-    "Send one command to a running `etcdscope serve --control=PATH`. When the command\n"
-    "has taken effect, ctl prints the output and exits with the command's status.\n"
-    "If COMMAND is a single argument, it is parsed as a whole command line.\n\n"
-    "options:\n"
-    "  --control=PATH          connect to this socket (default $ETCDSCOPE_CONTROL)\n"
-    "  -w, --write-out=FORMAT  set the output format: simple (default) or json\n"
-    "  --wait=DURATION         wait up to this long, for example 10s, for the server\n"
-    "                          to start\n\n"
-    "Commands to try: `show endpoints`, `show locks`, `kill leader`,\n"
-    "`cut c1` (disconnects client c1), `heal` (repairs the network), `quit`.\n"
-    "More: man etcdscope-serve\n";
-
-struct ctl_options {
-	const char *path, *format;
-	int64_t wait_ms;
-	bool help;
-};
-
-/* Returns what is invalid, or NULL. */
-static const char *parse_options(struct ctl_options *o, int argc, char **argv)
-{
-	static const struct option names[] = {{"control", required_argument, NULL, 'c'},
-					      {"write-out", required_argument, NULL, 'w'},
-					      {"wait", required_argument, NULL, 't'},
-					      {"help", no_argument, NULL, 'h'},
-					      {0}};
-
-	for (int c; (c = getopt_long(argc, argv, "+:w:h", names, NULL)) != -1;) {
-		if (c == 'c')
-			o->path = optarg;
-		else if (c == 'w')
-			o->format = optarg;
-		else if (c == 'h')
-			o->help = true;
-		else if (c != 't')
-			return "invalid option: expected --control=PATH, -w FORMAT or "
-			       "--wait=DURATION";
-		else if (!go_parse_duration(bytes_of(optarg), &o->wait_ms, NULL))
-			return "invalid --wait: expected a duration such as 10s";
-	}
-	if (strcmp(o->format, "simple") != 0 && strcmp(o->format, "json") != 0)
-		return "invalid -w: expected simple or json";
-	if (!o->path || !*o->path)
-		return "no control socket: give --control=PATH before the command, or set "
-		       "ETCDSCOPE_CONTROL";
-	return optind < argc ? NULL : "expected a command, such as: kill leader";
-}
 
 static void put_command(struct buf *out, char **words, int n)
 {
@@ -131,7 +78,7 @@ static int print_response(const struct buf *response)
 	return status;
 }
 
-static int send_command(const struct ctl_options *o, char **words, int n)
+int ctl_send(const struct ctl_options *o, char **words, int n)
 {
 	struct buf request = {0}, response = {0};
 	int fd = connect_within(o->path, o->wait_ms);
@@ -153,20 +100,4 @@ static int send_command(const struct ctl_options *o, char **words, int n)
 	buf_free(&request);
 	buf_free(&response);
 	return status < 0 ? CTL_UNREACHABLE : status;
-}
-
-int ctl_main(int argc, char **argv)
-{
-	struct ctl_options o = {.path = getenv("ETCDSCOPE_CONTROL"), .format = "simple"};
-	const char *invalid = parse_options(&o, argc, argv);
-
-	if (o.help) {
-		fputs(help, stdout);
-		return 0;
-	}
-	if (invalid) {
-		message_printf("ctl: %s", invalid);
-		return PROGRAM_USAGE;
-	}
-	return send_command(&o, argv + optind, argc - optind);
 }

@@ -1,0 +1,214 @@
+/* Starts each mode with the parsed command line. */
+#include <unistd.h>
+
+#include "base/os/message.h"
+#include "modes/cli/cli.h"
+#include "modes/connect/connect.h"
+#include "modes/open/loop.h"
+#include "modes/open/prompt.h"
+#include "modes/open/screen/browse.h"
+#include "modes/repl/plain.h"
+#include "modes/repl/repl.h"
+#include "modes/sim/explore.h"
+#include "session/interactive/opening.h"
+#include "session/script/progress.h"
+#include "shell/explain/explain.h"
+#include "tui/app/ui.h"
+#include "tui/screen/export.h"
+#include "tui/screen/picture.h"
+
+static int message(const struct buf *text, int status)
+{
+	message_printf("%s", buf_str(text));
+	return status;
+}
+
+/* said: what there was to tell of on the way, a line each. */
+static struct session *new_session(const struct arguments *a, struct buf *said)
+{
+	const struct options *o = &a->common;
+	struct session_options so = {.cfg = o->run.cfg,
+				     .format = o->run.format,
+				     .picture = screen_picture_hook,
+				     .restore = o->restore,
+				     .journal_name = o->journal,
+				     .offer = isatty(STDIN_FILENO) && isatty(STDERR_FILENO),
+				     .remembers_version = isatty(STDIN_FILENO),
+				     .journal = true};
+
+	/* A script or a demo brings its own informer; alone, the screen begins with one. */
+	so.informer = a->mode == MODE_SCREEN && o->nwords == 0;
+	struct session *s = session_new(&so, said);
+	if (said->n)
+		message(said, 0);
+	if (session_notice(s)[0])
+		message_printf("%s", session_notice(s));
+	session_on_export(s, screen_export, session_player(s));
+	return s;
+}
+
+/* What the screen is to begin with.  Without a name `demo` shows the first one. */
+static bool load(struct session *s, const struct arguments *a, struct buf *err)
+{
+	const struct options *o = &a->common;
+	struct progress_report progress = {0};
+
+	progress_follow(&progress, session_player(s));
+	bool ok = a->mode == MODE_DEMO ? session_load_demo(s, o->nwords ? o->words[0] : "1", err)
+				       : o->nwords == 0 || session_load_file(s, o->words[0], err);
+	player_on_the_way(session_player(s), NULL, NULL);
+	return ok;
+}
+
+int start_screen(struct arguments *a, struct buf *err)
+{
+	const struct options *o = &a->common;
+	struct buf said = {0};
+	struct session *s = new_session(a, &said);
+	struct ui_options uo = {.theme = o->theme,
+				.color = o->color,
+				.motion = o->motion,
+				.ascii = o->ascii,
+				.said = buf_str(&said)};
+	int status;
+
+	uo.mistake = err;
+	bool draws = !o->plain && ui_can_draw();
+	if (draws && a->mode == MODE_SCREEN && o->nwords && !o->restore)
+		uo.opening = opening_begin(s, o->words[0]);
+	if (!uo.opening && !load(s, a, err)) {
+		status = message(err, PROGRAM_USAGE);
+		if (session_was_restored(s))
+			message_printf(
+			    "The restored session is kept: `etcdscope --restore` recovers it");
+		session_abandon(s);
+		buf_free(err);
+		buf_free(&said);
+		return status;
+	}
+	buf_put_bytes(&said, buf_bytes(err));
+	uo.said = buf_str(&said);
+	buf_free(err);
+	status = draws ? ui_run(s, &uo) : UI_NO_SCREEN;
+	if (status == UI_NO_SCREEN)
+		status = plain_run(s);
+	opening_free(uo.opening);
+	if (err->n)
+		status = message(err, PROGRAM_USAGE);
+	buf_free(err);
+	buf_free(&said);
+	/* 128 + n: a signal ended it, so there is something to restore. */
+	if (status > 128) {
+		session_abandon(s);
+		return status;
+	}
+	if (isatty(STDIN_FILENO) || session_was_restored(s))
+		session_tell_kept(s);
+	if (!status && !isatty(STDIN_FILENO) && session_restore_failed(s))
+		status = PROGRAM_USAGE;
+	session_free(s);
+	return status;
+}
+
+int start_repl(struct arguments *a, struct buf *err)
+{
+	struct buf said = {0};
+	struct session *s = new_session(a, &said);
+
+	(void)err;
+	buf_free(&said);
+	return repl_run(s);
+}
+
+int start_run(struct arguments *a, struct buf *err)
+{
+	(void)err;
+	a->common.run.picture = screen_picture;
+	return run_files(&a->common.run, a->common.words, a->common.nwords);
+}
+
+/* What was read of a file needs no journal: the file is still there. */
+int start_open(struct arguments *a, struct buf *err)
+{
+	const struct options *o = &a->common;
+	struct ui_options uo = {.theme = o->theme, .color = o->color, .ascii = o->ascii};
+	struct inspector *in = inspector_new(o->run.format);
+	struct buf command = {0};
+	size_t npaths = open_split_words(o->words, o->nwords, &command);
+	int status = -1;
+
+	in->picture = browser_picture;
+	if (!open_load_files(in, &a->open, o->words, npaths, err))
+		status = PROGRAM_USAGE;
+	if (status < 0 && command.n)
+		status = open_run_line(in, buf_bytes(&command));
+	if (status < 0 && !o->plain && strcmp(o->run.format, "simple") == 0 && ui_can_draw())
+		status = open_screen_run(in, &uo);
+	if (status < 0)
+		status = open_run(in);
+	inspector_free(in);
+	buf_free(&command);
+	return status;
+}
+
+/* The recording stands in for a journal.  A signal is a server's ordinary end. */
+int start_serve(struct arguments *a, struct buf *err)
+{
+	const struct options *o = &a->common;
+	struct session *s = session_new(&(struct session_options){.cfg = o->run.cfg}, err);
+	struct shell_hooks hooks = {.picture = screen_picture_hook, .arg = session_player(s)};
+	struct ui_options uo = {
+	    .theme = o->theme, .color = o->color, .ascii = o->ascii, .said = ""};
+	int status = PROGRAM_USAGE;
+
+	if (err->n)
+		message(err, 0);
+	buf_clear(err);
+	session_on_export(s, screen_export, session_player(s));
+	a->serve.script = o->nwords ? o->words[0] : NULL;
+	struct serving *sv = serve_open(s, hooks, &a->serve, err);
+	if (sv) {
+		pid_t foreground = tcgetpgrp(STDIN_FILENO);
+		bool behind = foreground > 0 && foreground != getpgrp(); /* started with & */
+		if (o->plain || behind || !ui_can_draw() || ui_run(s, &uo) == UI_NO_SCREEN)
+			serve_console(sv, o->plain ||
+					      (foreground == getpgrp() && isatty(STDOUT_FILENO)));
+		status = serve_close(sv) ? 0 : PROGRAM_FAILED;
+	}
+	session_free(s);
+	return status;
+}
+
+int start_connect(struct arguments *a, struct buf *err)
+{
+	return connect_run_session(&a->common, &a->connect, err);
+}
+
+int start_real_run(struct arguments *a, struct buf *err)
+{
+	return connect_run_script(&a->common, &a->connect, err);
+}
+
+int start_ctl(struct arguments *a, struct buf *err)
+{
+	(void)err;
+	return ctl_send(&a->ctl, a->common.words, (int)a->common.nwords);
+}
+
+int start_sim(struct arguments *a, struct buf *err)
+{
+	(void)err;
+	return explore_seeds(a->sim);
+}
+
+int start_theme(struct arguments *a, struct buf *err)
+{
+	(void)err;
+	return ui_theme_check(a->common.words[0]);
+}
+
+int start_why(struct arguments *a, struct buf *err)
+{
+	(void)err;
+	return why_main((int)a->common.nwords, a->common.words);
+}

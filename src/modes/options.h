@@ -1,0 +1,17 @@
+/* The options that several modes share.  modes/cli reads them from the command line. */
+#ifndef MODES_OPTIONS_H
+#define MODES_OPTIONS_H
+
+#include "session/script/run.h"
+
+/* Strings point into argv; NULL: not given. */
+struct options {
+	struct run_options run; /* cfg is every mode's */
+	const char *theme, *color, *motion;
+	bool ascii, plain, restore;
+	const char *journal; /* --restore=NAME; NULL: the newest */
+	char **words;	     /* the operands, without the mode's name */
+	size_t nwords;
+};
+
+#endif
