@@ -64,8 +64,8 @@ static const char *example_of(const struct option_row *row, enum mode mode)
 	const char *last = strrchr(buf_str(&values), '|');
 	/* A mode's name is the value most likely to be mistaken for something else. */
 	snprintf(example, sizeof example, "%s",
-		 last	    ? last + 1
-		 : values.n ? buf_str(&values)
+		 last		    ? last + 1
+		 : values.n	    ? buf_str(&values)
 		 : mode == MODE_SIM ? "serve"
 				    : "sim");
 	buf_free(&values);
@@ -202,8 +202,8 @@ static void released_abbreviations_keep_their_meaning(void **state)
 		     m += strlen(mode) + (m[strlen(mode)] == ','))
 			for (const char *o = released[i].options; o; o = strchr(o + 1, ' ')) {
 				*value = '\0';
-				assert_true(sscanf(o, " %15[^[][%15[^]]]%31[^ ]", stem, rest,
-						   value) >= 2);
+				assert_true(
+				    sscanf(o, " %15[^[][%15[^]]]%31[^ ]", stem, rest, value) >= 2);
 				parse(&full, "%s --%s%s%s", mode, stem, rest, value);
 				for (int n = 0; rest[n]; n++) {
 					parse(&cut, "%s --%s%.*s%s", mode, stem, n, rest, value);

@@ -80,7 +80,8 @@ static bool check_run(const struct arguments *a, struct buf *err)
 		    err, "run requires a script: etcdscope run FILE... (- for standard input)");
 	for (size_t i = 0; i < o->nwords; i++)
 		if (o->run.mode == RUN_UPDATE && strcmp(o->words[i], "-") == 0)
-			return invalid(err, "--update cannot write to standard input: name the file");
+			return invalid(err,
+				       "--update cannot write to standard input: name the file");
 	return true;
 }
 
@@ -95,7 +96,8 @@ static bool check_serve(const struct arguments *a, struct buf *err)
 	const struct serve_options *o = &a->serve;
 
 	if (!o->cert != !o->key || (o->ca && !o->cert))
-		return invalid(err, "TLS needs both --cert=FILE and --key=FILE, and --ca needs TLS");
+		return invalid(err,
+			       "TLS needs both --cert=FILE and --key=FILE, and --ca needs TLS");
 	return a->common.nwords <= 1 ||
 	       invalid(err, "serve takes one script or recording: etcdscope serve SCRIPT");
 }
@@ -127,7 +129,8 @@ static bool check_ctl(const struct arguments *a, struct buf *err)
 	if (!a->ctl.path)
 		return invalid(err, "ctl: no control socket: give --control=PATH before the "
 				    "command, or set ETCDSCOPE_CONTROL");
-	return a->common.nwords > 0 || invalid(err, "ctl: expected a command, such as: kill leader");
+	return a->common.nwords > 0 ||
+	       invalid(err, "ctl: expected a command, such as: kill leader");
 }
 
 static bool check_sim(const struct arguments *a, struct buf *err)

@@ -6,12 +6,14 @@
 #define MEMBER(field) (((struct arguments *)0)->field)
 #define AT(field) .offset = offsetof(struct arguments, field), .size = sizeof MEMBER(field)
 /* These do not compile if the field has another type. */
-#define FLAG(field) .kind = _Generic(MEMBER(field), bool: OPTION_FLAG), AT(field)
+#define FLAG(field) .kind = _Generic(MEMBER(field), bool : OPTION_FLAG), AT(field)
 #define SWITCH(field)                                                                              \
-	.kind = _Generic(MEMBER(field), bool: OPTION_SWITCH), .value = "BOOL", .is_optional = true, AT(field)
-#define TEXT(field) .kind = _Generic(MEMBER(field), const char *: OPTION_TEXT), AT(field)
+	.kind = _Generic(MEMBER(field), bool                                                       \
+			 : OPTION_SWITCH),                                                         \
+	.value = "BOOL", .is_optional = true, AT(field)
+#define TEXT(field) .kind = _Generic(MEMBER(field), const char * : OPTION_TEXT), AT(field)
 #define DURATION(field)                                                                            \
-	.kind = _Generic(MEMBER(field), int64_t: OPTION_DURATION), .value = "DURATION", AT(field)
+	.kind = _Generic(MEMBER(field), int64_t : OPTION_DURATION), .value = "DURATION", AT(field)
 #define NUMBER(field, maximum) .kind = OPTION_NUMBER, .most = (maximum), AT(field)
 #define CUSTOM(function) .kind = OPTION_CUSTOM, .set = (function)
 
@@ -79,7 +81,8 @@ static bool set_run_mode(struct run_options *o, enum run_mode mode, struct buf *
 	    [RUN_TRANSCRIPT] = "transcript", [RUN_VERIFY] = "verify", [RUN_UPDATE] = "update"};
 
 	if (o->mode != RUN_PRINT && o->mode != mode) {
-		buf_printf(err, "--%s and --%s are mutually exclusive", names[o->mode], names[mode]);
+		buf_printf(err, "--%s and --%s are mutually exclusive", names[o->mode],
+			   names[mode]);
 		return false;
 	}
 	o->mode = mode;
@@ -144,7 +147,8 @@ static bool set_faults(struct arguments *a, const char *list, struct buf *err)
 {
 	if (sim_parse_faults(list, &a->sim.seed.classes))
 		return true;
-	buf_printf(err, "invalid value --faults=%s: expected on, off, or a comma-separated list of ",
+	buf_printf(err,
+		   "invalid value --faults=%s: expected on, off, or a comma-separated list of ",
 		   list);
 	sim_put_fault_classes(err, ", ");
 	return false;

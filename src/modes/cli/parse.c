@@ -128,7 +128,8 @@ static const char *nearest(enum mode mode, struct bytes name)
 
 	for (const struct option_row *row = option_table; row->name; row++) {
 		struct bytes full = bytes_of(row->name);
-		size_t mistakes = name.n > 1 && bytes_starts(full, name) ? 0 : mistakes_between(name, full);
+		size_t mistakes =
+		    name.n > 1 && bytes_starts(full, name) ? 0 : mistakes_between(name, full);
 		if (option_is_in(row, mode) && mistakes < closest &&
 		    mistakes_are_few(name, mistakes)) {
 			closest = mistakes;
@@ -274,7 +275,8 @@ static bool read_rest(struct parser *p, bool ended)
 			continue;
 		}
 		ended |= end == OPTIONS_END_AT_OPERAND;
-		in_command |= end == OPTIONS_END_AT_COMMAND && o->nwords && open_starts_command(word);
+		in_command |=
+		    end == OPTIONS_END_AT_COMMAND && o->nwords && open_starts_command(word);
 		o->words[o->nwords++] = word;
 	}
 	return true;

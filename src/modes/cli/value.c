@@ -32,18 +32,19 @@ static bool store(const struct option_row *row, const char *value, struct argume
 		  struct buf *err)
 {
 	void *field = (char *)a + row->offset;
+	const char *text = value ? value : "true"; /* of a flag or a switch */
 
 	switch (row->kind) {
 	case OPTION_FLAG:
 	case OPTION_SWITCH:
-		return go_parse_bool(bytes_of(value ? value : "true"), field, NULL);
+		return go_parse_bool(bytes_of(text), field, NULL);
 	case OPTION_TEXT:
 		*(const char **)field = value;
 		return true;
 	case OPTION_NUMBER:
-		return store_number(row, value, field);
+		return store_number(row, text, field);
 	case OPTION_DURATION:
-		return go_parse_duration(bytes_of(value), field, NULL) &&
+		return go_parse_duration(bytes_of(text), field, NULL) &&
 		       (row->allows_zero || *(int64_t *)field > 0);
 	case OPTION_CUSTOM:
 		break;
@@ -70,7 +71,8 @@ static void put_expected(struct buf *out, const struct option_row *row)
 bool option_store(const struct option_row *row, const char *value, struct arguments *a,
 		  struct buf *err)
 {
-	bool is_listed = !value || !row->choices || choice_index(row->choices, bytes_of(value)) >= 0;
+	bool is_listed =
+	    !value || !row->choices || choice_index(row->choices, bytes_of(value)) >= 0;
 
 	if (is_listed && store(row, value, a, err))
 		return true;

@@ -61,5 +61,6 @@ bool sim_parse_faults(const char *s, unsigned *classes)
 void sim_put_fault_classes(struct buf *out, const char *separator)
 {
 	for (int c = 1; c < CLASSES; c++)
-		buf_printf(out, "%s%s", c > 1 ? separator : "", fault_class_name((enum fault_class)c));
+		buf_printf(out, "%s%s", c > 1 ? separator : "",
+			   fault_class_name((enum fault_class)c));
 }

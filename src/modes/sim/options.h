@@ -9,7 +9,7 @@ enum { CORES_MAX = 64 };
 struct sim_run {
 	uint64_t first, last;
 	uint32_t seconds; /* 0: no limit */
-	uint32_t cores; /* 0: one per processor */
+	uint32_t cores;	  /* 0: one per processor */
 	bool counts;
 	const char *out; /* the script that is written; NULL: sim-SEED.scope */
 	struct seed_options seed;

@@ -33,7 +33,9 @@ static void put_mode_names(const char *separator)
 /* The value of the shell variable `mode`. */
 static const char *mode_key(enum mode mode)
 {
-	return mode == MODE_SCREEN ? "none" : mode == MODE_REAL_RUN ? "real" : mode_table[mode].name;
+	return mode == MODE_SCREEN     ? "none"
+	       : mode == MODE_REAL_RUN ? "real"
+				       : mode_table[mode].name;
 }
 
 /* Prints the words that the mode's operand can be, other than files. */
@@ -54,7 +56,8 @@ static void put_operands(enum mode mode, char **demos)
 /* Prints code that sets $mode from the given words, in the syntax of both shells. */
 static void put_mode_search(const char *words)
 {
-	printf("\tlocal mode=none earlier\n\tfor earlier in %s; do\n\t\tcase $earlier in\n\t\t", words);
+	printf("\tlocal mode=none earlier\n\tfor earlier in %s; do\n\t\tcase $earlier in\n\t\t",
+	       words);
 	put_mode_names("|");
 	printf(") mode=$earlier; break ;;\n\t\tesac\n\tdone\n"
 	       "\tfor earlier in %s; do\n"
@@ -115,7 +118,8 @@ static void put_zsh_option(const struct option_row *row)
 		put_values(row);
 		putchar(')');
 	} else if (row->value) {
-		fputs(choice_index("FILE|PATH|DIRECTORY", bytes_of(row->value)) >= 0 ? "_files" : " ",
+		fputs(choice_index("FILE|PATH|DIRECTORY", bytes_of(row->value)) >= 0 ? "_files"
+										     : " ",
 		      stdout);
 	}
 	puts("' \\");
