@@ -9,9 +9,9 @@ a tap their transactions (relay.py).  The watches and the kubelets use the last 
 import contextlib
 import datetime
 import json
+import os
 import re
 import shlex
-import socket
 import ssl
 import subprocess
 import sys
@@ -22,6 +22,9 @@ import urllib.request
 import relay
 import writes
 from played_kubelet import Kubelet, background
+
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../live"))
+from realetcd import free_port, member_flags, start_etcd
 
 FOLDERS = {
     "/api/v1/namespaces": "namespaces", "/api/v1/nodes": "minions", "/api/v1/pods": "pods",
@@ -34,12 +37,6 @@ FOLDERS = {
 KINDS = {"ADDED": "create", "MODIFIED": "update", "DELETED": "delete"}
 POLICY = {"apiVersion": "audit.k8s.io/v1", "kind": "Policy", "omitStages": ["RequestReceived"], "rules": [
     {"level": "RequestResponse", "verbs": ["create", "update", "patch", "delete", "deletecollection"]}]}
-
-
-def free_port():
-    with socket.socket() as s:
-        s.bind(("127.0.0.1", 0))
-        return s.getsockname()[1]
 
 
 class Cluster:
@@ -102,8 +99,10 @@ class Cluster:
                                                    "certificate-authority": "apiserver.crt"}}],
             "users": [{"name": "c", "user": {"token": self.token}}],
             "contexts": [{"name": "c", "context": {"cluster": "c", "user": "c"}}]}))
-        self.spawn(f"{etcd} --listen-client-urls={url} --advertise-client-urls={url} "
-                   f"--listen-peer-urls=http://127.0.0.1:{free_port()}")
+        flags = member_flags("default", "default.etcd", url, f"http://127.0.0.1:{free_port()}")
+        process = start_etcd(flags, os.path.dirname(etcd), f"{self.dir}/etcd.log", cwd=self.dir)
+        self.stack.callback(process.wait)
+        self.stack.callback(process.kill)
         for n in range(len(self.hosts)):
             self.start_server(n + 1)
         background(self.watch_etcd)

@@ -15,8 +15,8 @@ import threading
 import unittest
 
 sys.path.append("tests/live/serve")
-from real_member import free_ports
-from served import ETCD, ETCDSCOPE, run, until
+from served import ETCD, ETCDSCOPE, run
+from realetcd import free_ports, member_flags, start_etcd, until
 from wire import PATIENCE, Connection
 
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith(("ETCD_", "ETCDCTL_", "XDG_"))}
@@ -36,12 +36,9 @@ class Member:
 
     def start(self):
         self.log = self.data.with_suffix(".log")
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen(
-                [self.programs + "/etcd", "--name=" + self.name, "--data-dir=%s" % self.data, "--bcrypt-cost=4", "--unsafe-no-fsync",
-                 "--listen-client-urls=" + self.url, "--advertise-client-urls=" + self.url, "--listen-peer-urls=" + self.peer_url,
-                 "--initial-advertise-peer-urls=" + self.peer_url, *self.flags],
-                stdout=log, stderr=log, cwd=self.case.directory, env=ENVIRONMENT)
+        self.log.write_text("")
+        flags = member_flags(self.name, self.data, self.url, self.peer_url) + ["--bcrypt-cost=4", "--unsafe-no-fsync", *self.flags]
+        self.process = start_etcd(flags, self.programs, self.log, cwd=self.case.directory, env=ENVIRONMENT)
         self.case.addCleanup(end_process, self.process)
 
     def wait(self):

@@ -5,15 +5,12 @@ ids of leases and members, the term, log lines, and the usage that follows a ref
 """
 
 import base64
-import collections
-import contextlib
 import json
 import os
-import random
 import re
 import shutil
-import socket
 import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -21,21 +18,11 @@ import urllib.request
 
 import scope
 
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from realetcd import free_port, member_flags, start_etcd
+
 CLUSTER, MEMBER = 17237436991929493444, 9372538179322589801
 PATIENCE = 3.0  # seconds for events that the other side has seen
-RECENT_PORTS = collections.deque(maxlen=500)  # their servers may not have bound them yet, or be restarting
-
-
-def free_port(low, high):
-    """A loopback port from low to high that is unbound and was not returned recently."""
-    while True:
-        port = random.SystemRandom().randint(low, high)
-        if port in RECENT_PORTS:
-            continue
-        RECENT_PORTS.append(port)
-        with contextlib.suppress(OSError), socket.socket() as probe:
-            probe.bind(("127.0.0.1", port))
-            return port
 
 
 class Member:
@@ -48,10 +35,7 @@ class Member:
         self.port, self.peer = free_port(2380, 9999), free_port(12380, 30000)
         self.endpoint = "127.0.0.1:%d" % self.port
         client, peers = "http://" + self.endpoint, "http://127.0.0.1:%d" % self.peer
-        args = ["--name=S1", "--data-dir=" + self.dir + "/data", "--listen-client-urls=" + client]
-        args += ["--advertise-client-urls=" + client, "--listen-peer-urls=" + peers]
-        args += ["--initial-advertise-peer-urls=" + peers, "--initial-cluster=S1=" + peers, "--log-level=error"]
-        self.process = subprocess.Popen(["etcd"] + args, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.process = start_etcd(member_flags("S1", self.dir + "/data", client, peers) + ["--initial-cluster=S1=" + peers])
         self.env = dict(os.environ, ETCDCTL_API="3", ETCDCTL_ENDPOINTS=self.endpoint)
 
     spawn = staticmethod(subprocess.Popen)

@@ -260,7 +260,7 @@ def rescuing_roles():
     zero_pages("roles/member/snap/db", page_filler.encode())
     assert b"was rebuilt" in save_without_libxcrypt("roles", "rebuilt.db")
     m = restored("rebuilt", "rebuilt.db", wait=False)
-    until("the write of app", lambda: m.ctl("--user=app:secret", "get", "k", check=False) == b"k\nkept\n")
+    until(lambda: m.ctl("--user=app:secret", "get", "k", check=False) == b"k\nkept\n", "the write of app")
 
     shutil.copy("no-users.db", "roles/member/snap/db")
     warnings = save_without_libxcrypt("roles", "locked.db")
@@ -283,7 +283,7 @@ def matching_wal():
     old.start(flags=["--wal-dir=unrestored-wal", "--snapshot-count=3"]).ready()
     for n in range(10):
         old.put(b"k", b"%d" % n)
-    until("a later Raft snapshot", lambda: len(glob.glob("unrestored/member/snap/*.snap")) > 2)
+    until(lambda: len(glob.glob("unrestored/member/snap/*.snap")) > 2, "a later Raft snapshot")
     old.kill()
     for _ in range(2):  # with the .snap file of the restore, and after etcd has purged it
         assert b"no damage" in ours("unrestored --wal-dir=unrestored-wal", "verify")

@@ -7,10 +7,11 @@ import http.client
 import json
 import os
 import subprocess
+import sys
 import tempfile
-import time
 
-from member import free_port
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from realetcd import free_port, member_flags, start_etcd, until
 
 options = argparse.Namespace()
 cleanup = contextlib.ExitStack()
@@ -36,13 +37,6 @@ def same(what, got, wanted):
     assert got == wanted, "%s:\n%.600r\ninstead of\n%.600r" % (what, got, wanted)
 
 
-def until(what, condition):
-    end = time.time() + 60
-    while not condition():
-        assert time.time() < end, "waited in vain for " + what
-        time.sleep(0.05)
-
-
 class Etcd:
     """Its data directory has its name."""
 
@@ -56,14 +50,13 @@ class Etcd:
                 "--initial-advertise-peer-urls", self.peer]
 
     def start(self, cluster=None, flags=()):
-        urls = ["--listen-peer-urls", self.peer, "--listen-client-urls", self.url, "--advertise-client-urls", self.url]
-        self.process = subprocess.Popen(["etcd", "--backend-batch-interval=5ms", *flags] + self.identity(cluster) + urls,
-                                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.process = start_etcd([*member_flags(self.name, self.name, self.url, self.peer), "--backend-batch-interval=5ms", *flags,
+                                   *self.identity(cluster)])
         cleanup.callback(self.kill)
         return self
 
     def ready(self):
-        until(self.name, lambda: self.ctl("get", "x", "-w", "json", check=False))
+        until(lambda: self.ctl("get", "x", "-w", "json", check=False), self.name)
         return self
 
     def responds(self):

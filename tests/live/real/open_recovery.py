@@ -138,7 +138,7 @@ def rescuing_from_wal_alone():
     version = run("etcdctl", "version").split()[2][:3]
     assert b"snapshot of etcd " + version in ours("alone.db", "status")
     m = restored("alone-again", "alone.db", wait=False)
-    until("the same value", lambda: m.ctl("--user=root:pw", "get", "secret", check=False) == wanted)
+    until(lambda: m.ctl("--user=root:pw", "get", "secret", check=False) == wanted, "the same value")
 
 
 def undeleting_rejected_writes():
@@ -232,7 +232,7 @@ def undeleting_unapplied_requests():
     m.ctl("--user=root:pw", "snapshot", "save", "unapplied-origin.db")
     m.kill()
     m = restored("unapplied", "unapplied-origin.db", wait=False)
-    until(m.name, m.responds)
+    until(m.responds, m.name)
     token = m.post("auth/authenticate", name="root", password="pw")["token"]
     m.put(b"stored", b"1", token=token)
     m.ctl("--user=root:pw", "snapshot", "save", "unapplied.db")

@@ -48,7 +48,7 @@ class Workload:
 
     def start(self, member):
         self.member, self.tokens = member.start(flags=FLAGS), {}
-        until(member.name, member.responds)
+        until(member.responds, member.name)
         self.log_in()
 
     def log_in(self):

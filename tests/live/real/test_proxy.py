@@ -18,7 +18,8 @@ import urllib.request
 sys.dont_write_bytecode = True
 import real
 import scope
-from member import Member, Run, free_port
+from member import Member, Run
+from realetcd import free_port, start_etcd
 from scope import Command
 
 THROUGH_PROXY = " --endpoints=P1"
@@ -104,9 +105,8 @@ class ProxiedMember(Member):
     def start_proxy(self, namespace):
         port = free_port(23790, 30000)
         self.address = f"127.0.0.1:{port}"
-        self.proxy = subprocess.Popen(["etcd", "grpc-proxy", "start", "--endpoints=" + self.endpoint, "--listen-addr=" + self.address,
-                                       "--advertise-client-url=" + self.address, "--namespace=" + namespace],
-                                      cwd=self.dir, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.proxy = start_etcd(["grpc-proxy", "start", "--endpoints=" + self.endpoint, "--listen-addr=" + self.address,
+                                 "--advertise-client-url=" + self.address, "--namespace=" + namespace], cwd=self.dir)
         while self.proxy.poll() is None:
             with socket.socket() as probe:
                 if probe.connect_ex(("127.0.0.1", port)) == 0:

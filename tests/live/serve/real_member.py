@@ -1,22 +1,11 @@
 """A real etcd beside the simulated one, for the tests that compare them."""
 
 import os
-import subprocess
-import sys
 
 from certificates import client_context
 from served import ETCD, until
 from wire import Connection
-
-sys.path.append(os.path.join(os.path.dirname(__file__), "..", "real"))
-from member import free_port
-
-# Below the ephemeral range, so that no connection or listener on port 0 takes one before its server has bound it.
-PORTS = (30001, 32767)
-
-
-def free_ports(n):
-    return [free_port(*PORTS) for _ in range(n)]
+from realetcd import free_ports, member_flags, start_etcd
 
 
 def answers(port, tls):
@@ -41,10 +30,8 @@ class RealCluster:
             urls[:members] = [url.replace("http", "https") for url in urls[:members]]
         cluster = ",".join("m%d=%s" % peer for peer in enumerate(urls[members:]))
         self.processes = [
-            subprocess.Popen([directory + "/etcd", "--name=m%d" % i, "--data-dir=" + os.path.join(folder, "m%d" % i),
-                              "--listen-client-urls=" + client, "--advertise-client-urls=" + client, "--listen-peer-urls=" + peer,
-                              "--initial-advertise-peer-urls=" + peer, "--initial-cluster=" + cluster, *options],
-                             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            start_etcd([*member_flags("m%d" % i, os.path.join(folder, "m%d" % i), client, peer), "--initial-cluster=" + cluster, *options],
+                       directory)
             for i, (client, peer) in enumerate(zip(urls, urls[members:]))]
 
     def wait(self):

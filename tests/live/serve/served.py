@@ -5,22 +5,15 @@ import re
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 
-from wire import PATIENCE, Connection
+from wire import Connection
+
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from realetcd import PATIENCE, skip, until
 
 ETCDSCOPE = os.path.abspath(os.environ.get("ETCDSCOPE", "build/etcdscope"))
 ETCD = os.path.abspath(os.environ.get("ETCD_DIR", "build/etcd-3.4"))
-
-
-def until(condition, patience=PATIENCE, every=0.02):
-    """The first true value of a function."""
-    end = time.monotonic() + patience
-    while not (value := condition()):
-        assert time.monotonic() < end, "it has not happened in %d s" % patience
-        time.sleep(every)
-    return value
 
 
 def run(*words, **how):
@@ -33,11 +26,6 @@ def run(*words, **how):
 def read(path):
     with open(path, encoding="latin-1") as f:
         return f.read()
-
-
-def skip(why):
-    print(why)
-    sys.exit(77)
 
 
 def need_serve():

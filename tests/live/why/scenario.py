@@ -11,7 +11,8 @@ import re
 import sys
 
 from steps import Steps
-from testbed import SERIES, Failure, Testbed, Unavailable, require
+from testbed import SERIES, Failure, Testbed, require
+from realetcd import Unavailable
 
 DATA = {"data/1": "first", "data/2": "precious", "data/3": "last"}
 FINDING = re.compile(r"^(?:FATAL|ERROR|WARNING): (.*) \(\d+ lines?\)$", re.M)

@@ -8,7 +8,8 @@ import signal
 import time
 
 import procedure
-from testbed import TRANSIENT, Member, Unavailable, require, until
+from testbed import TRANSIENT, Member, require, until
+from realetcd import Unavailable
 
 HEAD_BYTES = 1 << 20  # covers the used part of the scenarios' WAL and database files
 PAGE_BYTES = 4096

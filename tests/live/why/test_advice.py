@@ -3,7 +3,7 @@
 import unittest
 
 import scenario
-from testbed import Unavailable
+from realetcd import Unavailable
 
 
 class Advice(unittest.TestCase):

@@ -8,7 +8,8 @@ import unittest
 
 import catalogue
 from steps import Steps
-from testbed import SERIES, Testbed, Unavailable, programs
+from testbed import SERIES, Testbed, programs
+from realetcd import Unavailable
 
 FLAG = re.compile(r"(?<![\w-])--[a-z][a-z0-9-]*[a-z0-9](?![\w-])")
 VERSION = re.compile(r"\b3\.\d\b")

@@ -11,8 +11,9 @@ import sys
 import tempfile
 import time
 
-sys.path.append(str(pathlib.Path(__file__).parent.parent / "real"))
-from member import free_port
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+import realetcd
+from realetcd import Failure, free_port, member_flags, programs, start_etcd
 
 ETCDSCOPE = os.path.abspath(os.environ.get("ETCDSCOPE", "build/etcdscope"))
 SERIES = ("3.4", "3.5")
@@ -21,36 +22,12 @@ TIMEOUT_S = int(os.environ.get("ADVICE_TIMEOUT", 300))
 # Errors of the first seconds after a start or an election.
 TRANSIENT = re.compile("unhealthy cluster|timed out|deadline exceeded|leader changed|no leader|not capable|in sync with leader")
 
-
-class Failure(AssertionError):
-    pass
-
-
-class Unavailable(Exception):
-    """This machine lacks something that the scenario needs."""
+until = functools.partial(realetcd.until, patience=TIMEOUT_S, every=0.25)
 
 
 def require(condition, message):
     if not condition:
         raise Failure(message)
-
-
-def until(condition, what):
-    deadline = time.monotonic() + TIMEOUT_S
-    while not condition():
-        require(time.monotonic() < deadline, "timed out waiting for " + what)
-        time.sleep(0.25)
-
-
-@functools.cache
-def programs(series):
-    """The directory with a series' binaries.  Those of SERIES are fetched; others must be there."""
-    directory = os.path.abspath("build/etcd-" + series)
-    if series in SERIES:
-        subprocess.run(["tests/live/real-etcd.sh", series, directory])
-    if not os.path.exists(directory + "/etcd"):
-        raise Unavailable("build/etcd-%s has no etcd" % series)
-    return directory
 
 
 def loopback_url(scheme):
@@ -63,9 +40,8 @@ class Member:
         self.url, self.peer_url = loopback_url(scheme), loopback_url(scheme)
         self.log = directory / (name + ".log")
         self.run_offset = 0  # where the log of the latest start begins
-        self.settings = {"series": series, "--name": name, "--data-dir": "lib/" + name,
-                         "--listen-client-urls": self.url, "--advertise-client-urls": self.url,
-                         "--listen-peer-urls": self.peer_url, "--initial-advertise-peer-urls": self.peer_url}
+        self.settings = {"series": series}
+        self.configure(member_flags(name, "lib/" + name, self.url, self.peer_url))
 
     def configure(self, words):
         """Takes --flag=value, ETCD_VARIABLE=value, series=X.Y and user=NAME.  An empty value removes the setting."""
@@ -75,10 +51,9 @@ class Member:
     def start(self):
         flags = ["%s=%s" % item for item in self.settings.items() if item[0].startswith("--")]
         variables = {key: value for key, value in self.settings.items() if key.startswith("ETCD_")}
-        with self.log.open("a") as log:
-            self.run_offset = log.tell()
-            self.process = subprocess.Popen([programs(self.settings["series"]) + "/etcd", *flags], cwd=self.directory, env=variables,
-                                            user=self.settings.get("user"), stdout=log, stderr=log)
+        self.run_offset = self.log.stat().st_size if self.log.exists() else 0
+        self.process = start_etcd(flags, programs(self.settings["series"]), self.log, cwd=self.directory, env=variables,
+                                  user=self.settings.get("user"))
 
     def is_running(self):
         return self.process is not None and self.process.poll() is None
