@@ -270,8 +270,8 @@ static void wheel(struct app *a, int x, int y, const char *how)
 
 	if (a->v.overlay == OVERLAY_NONE)
 		for (int p = PANE_CLIENT; p < PANE_COUNT; p++) {
-			const struct rect *r = &l->body[p];
-			if (x >= r->x && x < r->x + r->w && y >= r->y && y < r->y + r->h)
+			struct rect r = layout_pane_area(l, (enum pane_number)p);
+			if (x >= r.x && x < r.x + r.w && y >= r.y && y < r.y + r.h)
 				app_scroll(a, (enum pane_number)p, how);
 		}
 	else

@@ -41,7 +41,6 @@ void app_begin_motion(struct app *a, struct player_position from)
 			     .due_ms = app_clock_ms()};
 	scene_init(&a->scene, a->p, &a->v, a->session);
 	scene_arrange(&a->scene, a->canvas.columns, a->canvas.rows);
-	members_keep_page(&a->scene, &a->v);
 	player_seek(a->p, from);
 	app_move_on(a);
 }
@@ -71,7 +70,6 @@ void app_end_motion(struct app *a)
 		return;
 	player_seek(m->p, m->end);
 	m->events = 0;
-	a->v.page_from = 0;
 	a->panes = PANES_CHANGED;
 }
 

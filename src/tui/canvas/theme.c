@@ -54,13 +54,17 @@ const char *style_name(enum style s)
 
 /* Styles without colours, the same in all themes and at all depths. */
 #define FRAME                                                                                      \
-	[STYLE_NORMAL] = {DEF, DEF, 0}, [STYLE_HEADER] = {DEF, DEF, ATTR_REVERSE},                 \
-	[STYLE_TITLE] = {DEF, DEF, ATTR_BOLD}, [STYLE_RULE] = {DEF, DEF, ATTR_DIM},                \
-	[STYLE_TITLE_FOCUSED] = {DEF, DEF, ATTR_REVERSE},                                          \
+	[STYLE_NORMAL] = {DEF, DEF, 0}, [STYLE_TITLE] = {DEF, DEF, ATTR_BOLD},                     \
+	[STYLE_RULE] = {DEF, DEF, ATTR_DIM}, [STYLE_TITLE_FOCUSED] = {DEF, DEF, ATTR_REVERSE},     \
 	[STYLE_STAGE] = {DEF, DEF, ATTR_REVERSE}, [STYLE_SELECTED] = {DEF, DEF, ATTR_REVERSE},     \
 	[STYLE_KEY] = {DEF, DEF, ATTR_BOLD}, [STYLE_CHANGED] = {DEF, DEF, ATTR_BOLD},              \
 	[STYLE_REMOVED] = {DEF, DEF, ATTR_DIM}, [STYLE_HINT] = {DEF, DEF, ATTR_DIM},               \
-	[STYLE_NEXT] = {DEF, DEF, ATTR_BOLD}, [STYLE_PRE_CANDIDATE] = {DEF, DEF, ATTR_UNDERLINE}
+	[STYLE_NEXT] = {DEF, DEF, ATTR_BOLD}
+
+/* The same where there are fewer than 256 colours. */
+#define PLAIN_FRAME                                                                                \
+	FRAME, [STYLE_HEADER] = {DEF, DEF, ATTR_REVERSE},                                          \
+	       [STYLE_PRE_CANDIDATE] = {DEF, DEF, ATTR_UNDERLINE}
 
 /* Text colours without a fill, as the terminal's own palette has them. */
 #define BASIC_TEXT                                                                                 \
@@ -70,7 +74,9 @@ const char *style_name(enum style s)
 
 static const struct look dark[STYLE_COUNT] = {
     FRAME,
+    [STYLE_HEADER] = {15, 24, 0},
     [STYLE_LEADER] = {WHITE, 29, ATTR_BOLD},
+    [STYLE_PRE_CANDIDATE] = {BLACK, 180, 0},
     [STYLE_FOLLOWER] = {BLACK, 248, 0},
     [STYLE_CANDIDATE] = {BLACK, 214, 0},
     [STYLE_LEARNER] = {BLACK, 248, 0},
@@ -100,7 +106,7 @@ static const struct look dark[STYLE_COUNT] = {
 /* Sixteen colours: cyan, bright yellow, blue and red are the only four that stay apart for
  * everybody, so terms 5 to 8 are underlined. */
 static const struct look sixteen[STYLE_COUNT] = {
-    FRAME,
+    PLAIN_FRAME,
     BASIC_TEXT,
     [STYLE_LEADER] = {0, 2, 0},
     [STYLE_FOLLOWER] = {0, 7, 0},
@@ -122,7 +128,7 @@ static const struct look sixteen[STYLE_COUNT] = {
 };
 
 static const struct look eight[STYLE_COUNT] = {
-    FRAME,
+    PLAIN_FRAME,
     BASIC_TEXT,
     [STYLE_LEADER] = {0, 2, 0},
     [STYLE_FOLLOWER] = {DEF, DEF, 0},
@@ -144,7 +150,7 @@ static const struct look eight[STYLE_COUNT] = {
 };
 
 static const struct look mono[STYLE_COUNT] = {
-    FRAME,
+    PLAIN_FRAME,
     [STYLE_LEADER] = {DEF, DEF, ATTR_REVERSE | ATTR_BOLD},
     [STYLE_FOLLOWER] = {DEF, DEF, 0},
     [STYLE_CANDIDATE] = {DEF, DEF, ATTR_UNDERLINE | ATTR_BOLD},

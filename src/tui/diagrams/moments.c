@@ -35,7 +35,8 @@ static void read_role(struct moment_reader *a)
 		    ->look = LOOK_CANDIDATE;
 	} else if (r->role.state == STATE_PRE_CANDIDATE) {
 		moment_add_word(a, r->member,
-				a->form == TIME_SHORT ? "◇pre-vote" : "◇pre-candidate");
+				a->form == TIME_SHORT ? "◇pre-vote" : "◇pre-candidate")
+		    ->routine = true;
 	} else if (led) {
 		moment_add_word(a, r->member, "○steps down")->line = LINE_FOLLOWS;
 	}
@@ -107,13 +108,12 @@ static void read_truncate(struct moment_reader *a)
 		moment_add_word(a, a->r->member, "×drops %llu..%llu", from, to)->look = LOOK_GONE;
 }
 
-/* Where there is no wall to write on, fsync says that there was an append, and apply that there was
- * a commit, if one directly follows the other. */
+/* fsync says that there was an append, and apply that there was a commit, if one directly follows the other. */
 static void cover_first_half(struct moment_reader *a)
 {
 	size_t before = a->first_half[a->r->member];
 
-	if (before && a->form != TIME_WALL && a->m->list.v[before - 1].step == a->step)
+	if (before && a->m->list.v[before - 1].step == a->step)
 		a->m->list.v[before - 1].covered = true;
 }
 

@@ -17,7 +17,7 @@
 #include "sim/cluster/trace/trace.h"
 
 /* How many words there is room for. */
-enum time_form { TIME_SHORT, TIME_FULL, TIME_WALL };
+enum time_form { TIME_SHORT, TIME_FULL };
 
 enum moment_kind {
 	MOMENT_WORD,	/* something that a member does: "fsync 2" */
@@ -51,12 +51,13 @@ struct moment {
 	uint16_t walls;	  /* MOMENT_WALL: between which lanes; bit i: i and i + 1 */
 	uint16_t also_to; /* bit i: the same arrow also delivers to lane i, which it crosses */
 	bool optional;	  /* another pane shows it too: it goes with the minor ones */
-	bool rejects;	  /* a negative response */
-	bool commits;	  /* the leader's commit */
-	uint8_t from, to; /* lanes: 0 the clients, 1..9 members; a word has one lane */
-	bool lost;	  /* a message that never arrives */
-	bool covered;	  /* the next thing that its member does says it too: not drawn */
-	bool minor;	  /* the first to go where one step needs more than the whole width */
+	bool routine; /* a heartbeat or a pre-vote: it gives way to a change of a role or a log */
+	bool rejects; /* a negative response */
+	bool commits; /* the leader's commit */
+	uint8_t from, to;	/* lanes: 0 the clients, 1..9 members; a word has one lane */
+	bool lost;		/* a message that never arrives */
+	bool covered;		/* the next thing that its member does says it too: not drawn */
+	bool minor;		/* the first to go where one step needs more than the whole width */
 	char text[MOMENT_TEXT]; /* "MsgApp 2", "ack 2", "fsync 2"; safe for a terminal */
 };
 
@@ -72,10 +73,9 @@ struct moments {
 	bool clients;
 	/* Under Kubernetes: of all the routine, only who writes what matters; the clock in seconds. */
 	bool folded;
-	bool served;	       /* real clients: their keep-alives are left out */
-	struct bytes followed; /* and all but the requests of this client or key prefix */
-	bool lean; /* one step takes more than the width: its minor moments are covered */
-	bool cut;  /* its first step began before the records that were read */
+	bool served;		 /* real clients: their keep-alives are left out */
+	struct bytes followed;	 /* and all but the requests of this client or key prefix */
+	bool cut;		 /* its first step began before the records that were read */
 	uint8_t line[LANES_MAX]; /* the members' lines before the first of them */
 	uint16_t walls;		 /* likewise; the caller's, where none of them is another */
 };

@@ -28,10 +28,13 @@ static const char *request_name(const struct request *q)
 	case REQ_MOVE_LEADER:
 		return "move-leader";
 	case REQ_MEMBER_ADD:
+		return "member add";
 	case REQ_MEMBER_REMOVE:
+		return "member remove";
 	case REQ_MEMBER_UPDATE:
+		return "member update";
 	case REQ_MEMBER_PROMOTE:
-		return "member";
+		return "member promote";
 	default:
 		return "request";
 	}
@@ -62,8 +65,7 @@ void moments_read_request(struct moment_reader *a)
 	if (a->m->folded && a->r->request.number && strcmp(client, "kube-apiserver") == 0)
 		client = "etcdctl";
 	if (a->m->folded || (a->m->clients && strcmp(client, "kube-apiserver") != 0)) {
-		struct bytes name =
-		    a->form == TIME_WALL ? bytes_of(client) : short_client_name(client);
+		struct bytes name = short_client_name(client);
 		for (size_t i = 0; i < name.n && i < NAME; i++)
 			buf_putc(&text, name.p[i] >= ' ' && name.p[i] <= '~' ? name.p[i] : '?');
 	}
@@ -121,7 +123,7 @@ void moments_read_watch(struct moment_reader *a)
 		snprintf(text, sizeof text, "w%llu canceled", w);
 		add_client(a, true, text);
 	} else if (a->r->watch.news == WATCH_RESUMED) {
-		snprintf(text, sizeof text, "w%llu from %llu", w, rev);
+		snprintf(text, sizeof text, "w%llu resumes at rev %llu", w, rev);
 		add_client(a, false, text);
 	}
 }

@@ -67,25 +67,25 @@ static void put_entries(struct moment *out, const struct trace_msg *m)
 	out->first_entry = m->first, out->last_entry = m->last;
 }
 
-/* How a kind of message is called where there is little room, where there is more, and on a wall;
+/* How a kind of message is called where there is little room, and where there is more;
  * %llu: the number that matters. */
 struct message_name {
 	uint8_t type;
-	const char *name[TIME_WALL + 1];
+	const char *name[TIME_FULL + 1];
 };
 
 static const struct message_name message_names[] = {
-    {MSG_APP, {"commit %llu", "commit %llu", "MsgApp commit %llu"}},
-    {MSG_APP_RESP, {"ack %llu", "ack %llu", "MsgAppResp %llu"}},
-    {MSG_PRE_VOTE, {"pre-vote?", "pre-vote?", "MsgPreVote term %llu"}},
-    {MSG_VOTE, {"vote?", "vote? term %llu", "MsgVote term %llu"}},
-    {MSG_HEARTBEAT, {"heartbeat", "heartbeat", "MsgHeartbeat"}},
-    {MSG_HEARTBEAT_RESP, {"ack", "ack", "MsgHeartbeatResp"}},
-    {MSG_READ_INDEX, {"ReadIndex?", "ReadIndex?", "MsgReadIndex"}},
-    {MSG_READ_INDEX_RESP, {"index %llu", "ReadIndex %llu", "MsgReadIndexResp %llu"}},
-    {MSG_TIMEOUT_NOW, {"TimeoutNow", "TimeoutNow", "MsgTimeoutNow"}},
-    {MSG_SNAP, {"snapshot %llu", "snapshot %llu", "MsgSnap %llu"}},
-    {MSG_PROP, {"forward", "forward", "MsgProp"}},
+    {MSG_APP, {"commit %llu", "commit %llu"}},
+    {MSG_APP_RESP, {"ack %llu", "ack %llu"}},
+    {MSG_PRE_VOTE, {"pre-vote?", "pre-vote?"}},
+    {MSG_VOTE, {"vote?", "vote? term %llu"}},
+    {MSG_HEARTBEAT, {"heartbeat", "heartbeat"}},
+    {MSG_HEARTBEAT_RESP, {"ack", "ack"}},
+    {MSG_READ_INDEX, {"ReadIndex?", "ReadIndex?"}},
+    {MSG_READ_INDEX_RESP, {"index %llu", "ReadIndex %llu"}},
+    {MSG_TIMEOUT_NOW, {"TimeoutNow", "TimeoutNow"}},
+    {MSG_SNAP, {"snapshot %llu", "snapshot %llu"}},
+    {MSG_PROP, {"forward", "forward"}},
 };
 
 static uint64_t number_that_matters(const struct trace_msg *m)
@@ -135,6 +135,12 @@ static bool is_minor(const struct moment_reader *a, const struct trace_msg *m)
 		!tells_term(m));
 }
 
+static bool is_routine(const struct trace_msg *m)
+{
+	return m->type == MSG_PRE_VOTE || m->type == MSG_PRE_VOTE_RESP ||
+	       m->type == MSG_HEARTBEAT || m->type == MSG_HEARTBEAT_RESP;
+}
+
 void moments_read_send(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
@@ -146,6 +152,7 @@ void moments_read_send(struct moment_reader *a)
 		put_message_text(m, &r->msg, a->form);
 		m->minor = is_minor(a, &r->msg);
 		m->rejects = r->msg.reject;
+		m->routine = is_routine(&r->msg);
 		a->first_half[r->member] = 0;
 	}
 	vec_push(&a->flights, f);

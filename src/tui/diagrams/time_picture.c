@@ -476,7 +476,7 @@ static uint16_t walls_now(const struct world *w)
 
 static enum time_form form_for(int columns)
 {
-	return columns >= 140 ? TIME_WALL : columns >= 84 ? TIME_FULL : TIME_SHORT;
+	return columns >= 84 ? TIME_FULL : TIME_SHORT;
 }
 
 void time_read(const struct scene *s, int columns, bool clients, uint64_t most, struct moments *m)
@@ -527,29 +527,11 @@ void time_draw_page(const struct scene *s, struct canvas *c, struct rect r,
 	time_page_free(&p);
 }
 
-void time_read_summary(const struct scene *s, const struct time_shape *shape, struct moments *m)
+size_t time_view_limit(const struct time_view *view, const struct trace *t)
 {
-	time_read(s, shape->columns, shape->clients, TIME_LOOK_BACK, m);
-	if (!scene_entry(s))
-		moments_summarise(m);
-}
+	size_t limit = view->m.list.n;
 
-void draw_time(const struct scene *s, struct canvas *c, struct rect r,
-	       const struct time_shape *shape, struct moments *m)
-{
-	size_t start = s->v->page_from ? time_page_at(m, s->v->page_from, s->v->page_lean)
-				       : time_page_start(shape, m);
-
-	time_draw_page(s, c, r, shape, m, start, m->list.n, -1);
-}
-
-void time_keep_page(const struct scene *s, const struct time_shape *shape, struct view *v)
-{
-	struct moments m;
-
-	time_read_summary(s, shape, &m);
-	size_t start = time_page_start(shape, &m);
-	v->page_from = start < m.list.n ? m.list.v[start].record : 0;
-	v->page_lean = m.lean;
-	moments_free(&m);
+	while (limit > view->start && view->m.list.v[limit - 1].record >= t->end)
+		limit--;
+	return limit;
 }

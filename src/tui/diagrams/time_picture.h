@@ -65,8 +65,8 @@ void time_place(struct time_page *p, const struct time_shape *s, const struct mo
 /* The moment with which the page of the newest one begins.  A step that is wider than the picture
  * loses what matters least (it becomes `covered`), then its beginning. */
 size_t time_page_start(const struct time_shape *s, struct moments *m);
-/* The same for a page that is known to begin with a record. */
-size_t time_page_at(struct moments *m, uint64_t record, bool lean);
+/* The moment with which the page before the one at `start` begins. */
+size_t time_page_before(const struct time_shape *s, const struct moments *m, size_t start);
 void time_page_free(struct time_page *p);
 
 /* What has happened lately, of at most so many records; free with moments_free. */
@@ -78,12 +78,13 @@ void time_draw_page(const struct scene *s, struct canvas *c, struct rect r,
 		    const struct time_shape *shape, const struct moments *m, size_t start,
 		    size_t limit, int axis);
 
-/* Keeps in the view the page that is shown now. */
-void time_keep_page(const struct scene *s, const struct time_shape *shape, struct view *v);
-/* The moments of the main view: without set-up, and finished steps in their short form. */
-void time_read_summary(const struct scene *s, const struct time_shape *shape, struct moments *m);
-/* Draws the newest page. */
-void draw_time(const struct scene *s, struct canvas *c, struct rect r,
-	       const struct time_shape *shape, struct moments *m);
+/* The moments of the MEMBERS pane, and the one with which its page begins. */
+struct time_view {
+	struct moments m;
+	size_t start;
+};
+
+/* The end of the moments that have happened: an animation draws its last page all along. */
+size_t time_view_limit(const struct time_view *view, const struct trace *t);
 
 #endif

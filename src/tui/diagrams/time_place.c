@@ -116,7 +116,7 @@ static int place_tight_word(struct placing *a, size_t i, enum fate fate)
 	int row = time_lane_row(a->s, a->m->list.v[i].from), x = a->free[row];
 
 	add_sign(a, i, x)->fate = (uint8_t)fate;
-	occupy(a, row, x + columns_of(a->m->list.v[i].text) + 4);
+	occupy(a, row, x + columns_of(a->m->list.v[i].text) + 5);
 	return x;
 }
 
@@ -305,13 +305,13 @@ static int width_of(struct time_page *p, const struct time_shape *s, const struc
 
 /* Half of what is too much goes at a time, so a long step costs little more than what is shown. */
 static size_t drop_oldest(struct time_page *p, const struct time_shape *s, const struct moments *m,
-			  size_t start)
+			  size_t start, size_t limit)
 {
-	size_t from = start, to = m->list.n;
+	size_t from = start, to = limit;
 
 	while (from + 1 < to) {
 		size_t middle = from + (to - from) / 2;
-		if (width_of(p, s, m, middle, m->list.n) > s->columns)
+		if (width_of(p, s, m, middle, limit) > s->columns)
 			from = middle;
 		else
 			to = middle;
@@ -321,32 +321,76 @@ static size_t drop_oldest(struct time_page *p, const struct time_shape *s, const
 
 static void cover_minor(struct moments *m, size_t start)
 {
-	m->lean = true;
 	for (size_t i = start; i < m->list.n; i++)
 		m->list.v[i].covered =
 		    m->list.v[i].covered || m->list.v[i].minor || m->list.v[i].optional;
 }
 
-size_t time_page_at(struct moments *m, uint64_t record, bool lean)
+size_t time_page_before(const struct time_shape *s, const struct moments *m, size_t start)
 {
-	size_t start = 0;
+	enum { MOMENTS_MAX = 256 };
+	struct time_page p = {0};
+	size_t first = start > MOMENTS_MAX ? start - MOMENTS_MAX : 0;
 
-	while (start < m->list.n && m->list.v[start].record < record)
-		start++;
-	if (lean)
-		cover_minor(m, start);
-	return start;
+	if (width_of(&p, s, m, first, start) > s->columns)
+		first = drop_oldest(&p, s, m, first, start);
+	time_page_free(&p);
+	return first;
+}
+
+static bool changes_role_or_log(const struct moments *m, size_t start)
+{
+	for (size_t i = start; i < m->list.n; i++)
+		if (m->list.v[i].look != LOOK_PLAIN || m->list.v[i].line != LINE_SAME)
+			return true;
+	return false;
+}
+
+static bool is_routine(const struct moment *m)
+{
+	return m->routine;
+}
+
+static bool is_between_members(const struct moment *m)
+{
+	return m->kind == MOMENT_MESSAGE && m->from && m->to;
+}
+
+static bool is_lost_or_without_entries(const struct moment *m)
+{
+	return is_between_members(m) && (m->lost || m->look != LOOK_ENTRY);
+}
+
+/* Covers the matching moments, except messages that are still in flight. */
+static void cover(struct moments *m, size_t start, bool (*matches)(const struct moment *))
+{
+	for (size_t i = start; i < m->list.n; i++) {
+		struct moment *x = &m->list.v[i];
+
+		if (!matches(x) || (x->kind == MOMENT_MESSAGE && x->other == NO_MOMENT))
+			continue;
+		x->covered = true;
+		if (x->kind == MOMENT_MESSAGE)
+			m->list.v[x->other].covered = true;
+	}
 }
 
 static size_t fit_one_step(struct time_page *p, const struct time_shape *s, struct moments *m,
 			   size_t start)
 {
+	static bool (*const lesser[])(const struct moment *) = {is_routine,
+								is_lost_or_without_entries};
+
 	if (width_of(p, s, m, start, m->list.n) <= s->columns)
 		return start;
 	cover_minor(m, start);
+	for (size_t i = 0; i < sizeof lesser / sizeof *lesser && changes_role_or_log(m, start) &&
+			   width_of(p, s, m, start, m->list.n) > s->columns;
+	     i++)
+		cover(m, start, lesser[i]);
 	if (width_of(p, s, m, start, m->list.n) <= s->columns)
 		return start;
-	return drop_oldest(p, s, m, start);
+	return drop_oldest(p, s, m, start, m->list.n);
 }
 
 /* Whole steps are added while they fit.  When one does not, a page begins with the earliest step

@@ -1,9 +1,11 @@
 /* Gives out the rows of the screen (layout.h). */
 #include "tui/layout/layout.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "tui/canvas/minmax.h"
+#include "tui/layout/card.h"
 
 enum { MICRO_COLUMNS = 40, MICRO_ROWS = 10 };
 
@@ -40,7 +42,7 @@ int layout_right_column(int columns)
 
 /* --- the MEMBERS pane */
 
-enum { BADGE = 14, TIGHT_FROM = 4 };
+enum { BADGE = 14, REVISION = 7, TIGHT_FROM = 4 };
 
 /* With Kubernetes the timeline has few arrows between members, and kubectl needs the rows. */
 static bool is_tight(int members, bool kube)
@@ -48,40 +50,40 @@ static bool is_tight(int members, bool kube)
 	return members >= TIGHT_FROM || kube;
 }
 
-static int time_height(int members, bool kube, bool clients)
+static int time_height(int members, bool tight, bool clients)
 {
-	return is_tight(members, kube) ? members + clients : 2 * (members + clients) - 1;
+	return tight ? members + clients : 2 * (members + clients) - 1;
 }
 
-static int stacked_height(int members, bool kube, int columns)
+static int stacked_height(int members, bool tight, int columns)
 {
-	return time_height(members, kube, columns >= COLUMNS_STANDARD) + 1 + members;
+	return time_height(members, tight, columns >= COLUMNS_STANDARD) + 1 + members;
 }
 
-static int beside_height(int members, bool kube)
+static int beside_height(int members, bool tight)
 {
-	return time_height(members, kube, false) + 1;
+	return time_height(members, tight, false) + 1;
 }
 
 void layout_members(struct members_layout *m, struct rect r, int members, bool kube)
 {
-	*m = (struct members_layout){.tight = is_tight(members, kube),
-				     .log = r.y,
-				     .pitch = 1,
-				     .notes = -1,
-				     .cells = layout_right_column(r.w)};
-	if (r.h >= stacked_height(members, kube, r.w)) {
+	bool tight = is_tight(members, kube) && (kube || r.h < stacked_height(members, false, r.w));
+
+	*m = (struct members_layout){
+	    .tight = tight, .log = r.y, .pitch = 1, .notes = -1, .cells = layout_right_column(r.w)};
+	if (r.h >= stacked_height(members, tight, r.w)) {
 		m->form = MEMBERS_STACKED;
 		m->clients = r.w >= COLUMNS_STANDARD;
 		m->time = (struct rect){r.x + BADGE + 1, r.y, r.w - BADGE - 2,
-					time_height(members, kube, m->clients)};
+					time_height(members, tight, m->clients)};
 		m->notes = r.y + m->time.h;
 		m->log = m->notes + 1;
-	} else if (r.w >= COLUMNS_STANDARD && r.h >= beside_height(members, kube)) {
+	} else if (r.w >= COLUMNS_STANDARD && r.h >= beside_height(members, tight)) {
 		m->form = MEMBERS_BESIDE;
 		m->cells = r.w - r.w / 4 - 1;
-		m->time = (struct rect){r.x + BADGE, r.y, m->cells - BADGE - 2,
-					time_height(members, kube, false)};
+		m->time = (struct rect){r.x + BADGE, r.y,
+					m->cells - BADGE - 2 - (m->tight ? REVISION : 0),
+					time_height(members, tight, false)};
 		m->pitch = m->tight ? 1 : 2;
 		m->notes = r.y + m->time.h;
 	}
@@ -93,8 +95,9 @@ struct shares {
 	int left; /* rows not yet allocated */
 	int header, path, hint, keys;
 	int lanes_above, lanes_below;
+	int cards, network, padding, earlier; /* of MEMBERS, beside its body */
 	bool no_timeline;
-	int title[PANE_COUNT], body[PANE_COUNT];
+	int title[PANE_COUNT], body[PANE_COUNT], bottom[PANE_COUNT];
 };
 
 /* Raises a part to `rows`, or as far as the remaining rows allow. */
@@ -141,6 +144,15 @@ static void share_minimum(struct shares *s, const struct layout_wants *w)
 		give(s, &s->body[PANE_STORE], 6);
 }
 
+/* Raises pane 3 or 4, but not beyond what it has to show. */
+static void give_content(struct shares *s, const struct layout_wants *w, enum pane_number pane,
+			 int rows)
+{
+	int needed = pane == PANE_WATCH ? w->watch_rows : w->store_rows;
+
+	give(s, &s->body[pane], needed ? min_int(rows, needed) : rows);
+}
+
 /* With three members this uses up 80x24. */
 static void share_by_subject(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
@@ -152,36 +164,115 @@ static void share_by_subject(struct shares *s, const struct layout *l, const str
 	};
 
 	if (w->subject == SUBJECT_RAFT && !w->kube && l->columns < COLUMNS_STANDARD)
-		give_timeline(s, stacked_height(w->members, w->kube, l->columns), 4);
+		give_timeline(
+		    s, stacked_height(w->members, is_tight(w->members, w->kube), l->columns), 4);
 	else if (w->subject == SUBJECT_RAFT && !w->kube && l->kind != LAYOUT_TINY)
-		give_timeline(s, beside_height(w->members, w->kube), 0);
+		give_timeline(s, beside_height(w->members, is_tight(w->members, w->kube)), 0);
 	if (w->subject == SUBJECT_LEASE && w->lease_ended)
 		give(s, &s->body[PANE_STORE], rows[SUBJECT_LEASE].store + 1);
 	give(s, &s->body[PANE_WATCH],
 	     rows[w->subject].watch + (w->kube && w->subject == SUBJECT_WATCH ? 2 : 0));
-	give(s, &s->body[PANE_STORE], w->kube ? 8 : rows[w->subject].store);
+	give_content(s, w, PANE_STORE, w->kube ? 8 : rows[w->subject].store);
 }
 
-/* With three members every pane has its full form from 120x40. */
+/* The rows in which a large screen shows all of a demo's subject. */
+static void share_large_subject(struct shares *s, const struct layout_wants *w)
+{
+	static const struct {
+		int watch, store;
+	} rows[SUBJECT_COUNT] = {
+	    [SUBJECT_RAFT] = {2, 4},  [SUBJECT_STORE] = {3, 11}, [SUBJECT_WATCH] = {6, 8},
+	    [SUBJECT_LEASE] = {9, 5}, [SUBJECT_DISK] = {3, 10},	 [SUBJECT_LATENCY] = {3, 10},
+	};
+
+	give_content(s, w, PANE_WATCH, w->kube ? 4 : rows[w->subject].watch);
+	give_content(s, w, PANE_STORE, w->kube ? 8 : rows[w->subject].store);
+}
+
+enum { CARD_ROWS = 5, NETWORK_ROWS = 2, CARD_MEMBERS_MAX = 5 };
+
+/* Cards and the network come together or not at all. */
+static void give_cards(struct shares *s, const struct layout *l, const struct layout_wants *w)
+{
+	if (!l->framed || w->kube || w->no_raft || w->lanes_above ||
+	    w->members > CARD_MEMBERS_MAX || w->members * CARD_MIN_COLUMNS > l->columns ||
+	    s->left < CARD_ROWS + NETWORK_ROWS)
+		return;
+	give(s, &s->cards, CARD_ROWS);
+	give(s, &s->network, NETWORK_ROWS);
+}
+
+/* In a demo about the store, a watch or a lease, the timeline is the first to give way. */
+static void share_members(struct shares *s, const struct layout *l, const struct layout_wants *w)
+{
+	enum { LEASE_ROWS = 6 };
+	bool narrow = l->columns < COLUMNS_STANDARD;
+	bool content_known = w->store_rows > 0;
+
+	if (w->subject != SUBJECT_RAFT && !content_known)
+		give_cards(s, l, w);
+	if (l->kind >= LAYOUT_LARGE || (narrow && !w->kube && w->subject != SUBJECT_LEASE))
+		give_timeline(s,
+			      stacked_height(w->members, is_tight(w->members, w->kube), l->columns),
+			      w->kube ? 2 : 0);
+	if (!narrow && !w->kube && l->kind != LAYOUT_TINY && content_known)
+		give_timeline(s, beside_height(w->members, is_tight(w->members, w->kube)), 0);
+	if (w->has_leases && !w->kube)
+		give(s, &s->body[PANE_WATCH], LEASE_ROWS);
+	if (!s->cards)
+		give_cards(s, l, w);
+}
+
+/* What makes a tall screen complete: closed frames, a fuller card, the timeline's previous page. */
+static void share_spare(struct shares *s, const struct layout *l, const struct layout_wants *w)
+{
+	enum { CONTENT_RESERVE = 3 };
+	int page = time_height(w->members, false, true) + 1;
+
+	if (l->two_columns && s->left >= 2) {
+		give(s, &s->bottom[PANE_MEMBERS], 1);
+		give(s, &s->bottom[PANE_WATCH], 1);
+	}
+	if (s->cards) {
+		give(s, &s->network, NETWORK_ROWS + 1);
+		give(s, &s->cards, CARD_ROWS + 1);
+		give(s, &s->network, clamp_int(w->members, NETWORK_ROWS + 1, 4));
+	}
+	if (w->subject == SUBJECT_RAFT && !w->kube && !w->lanes_above) {
+		int loose = stacked_height(w->members, false, l->columns);
+
+		give_timeline(s, loose, 0);
+		if (s->body[PANE_MEMBERS] >= loose && s->left >= page + CONTENT_RESERVE)
+			give(s, &s->earlier, page);
+	}
+	if (s->cards && s->left >= 2 + CONTENT_RESERVE)
+		give(s, &s->padding, 2);
+}
+
 static void share_rest(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
 	bool narrow = l->columns < COLUMNS_STANDARD;
 
 	give(s, &s->path, 1);
 	give(s, &s->body[PANE_STORY], narrow || w->notes ? 6 : 3);
-	give(s, &s->body[PANE_WATCH], w->kube ? 4 : 3);
-	give(s, &s->body[PANE_STORE], narrow ? 7 : 5);
-	give(s, &s->body[PANE_CLIENT], w->kube ? 6 : 3);
-	if (l->kind >= LAYOUT_LARGE || (narrow && !w->kube && w->subject != SUBJECT_LEASE))
-		give_timeline(s, stacked_height(w->members, w->kube, l->columns), w->kube ? 2 : 0);
-	if (w->subject == SUBJECT_LEASE && !w->kube)
-		give(s, &s->body[PANE_WATCH], 8);
-	give(s, &s->body[PANE_STORE], w->kube ? 9 : 7);
-	give(s, &s->body[PANE_WATCH], 7);
+	if (l->kind >= LAYOUT_LARGE) {
+		give(s, &s->body[PANE_CLIENT], w->kube ? 6 : max_int(w->client_rows, 3));
+		share_large_subject(s, w);
+	} else {
+		give_content(s, w, PANE_WATCH, w->kube ? 4 : 3);
+		give_content(s, w, PANE_STORE, narrow ? 7 : 5);
+		give(s, &s->body[PANE_CLIENT], w->kube ? 6 : narrow ? 3 : w->client_rows);
+	}
+	share_members(s, l, w);
+	give(s, &s->body[PANE_WATCH], w->subject == SUBJECT_LEASE && !w->kube ? 8 : 3);
+	give(s, &s->body[PANE_STORE], w->kube ? 9 : 6);
+	give(s, &s->body[PANE_CLIENT], 4);
+	give(s, &s->bottom[PANE_STORY], l->framed && !l->two_columns);
+	share_spare(s, l, w);
 	give(s, &s->hint, 1);
 	give(s, &s->body[PANE_STORY], 4);
-	give(s, &s->body[PANE_CLIENT], 3 + s->left / 5);
-	give(s, &s->body[PANE_WATCH], 7 + s->left / 3);
+	give(s, &s->body[PANE_CLIENT], 4 + s->left / 3);
+	give(s, &s->body[PANE_WATCH], s->body[PANE_WATCH] + (s->left + 1) / 3);
 	give(s, &s->body[PANE_STORE], l->rows);
 }
 
@@ -194,30 +285,121 @@ static void borrow_from_store(struct shares *s, enum pane_number pane, int rows,
 	s->body[PANE_STORE] -= borrowed;
 }
 
+/* CLIENT and STORY have a column of their own, so they ask for none of the rows. */
+static void exempt_left_column(struct shares *s, const struct layout *l)
+{
+	s->title[PANE_CLIENT] = s->title[PANE_STORY] = 1;
+	s->body[PANE_CLIENT] = s->body[PANE_STORY] = INT_MAX;
+	give(s, &s->bottom[PANE_STORE], l->framed);
+}
+
 static void share(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
+	enum { STORE_KEPT_IN_DEMO = 4 };
+
 	s->left = l->rows - 1; /* the prompt */
 	s->no_timeline = w->no_raft;
+	if (l->two_columns)
+		exempt_left_column(s, l);
 	share_minimum(s, w);
 	share_by_subject(s, l, w);
 	share_rest(s, l, w);
-	s->body[PANE_MEMBERS] += s->lanes_above + s->lanes_below;
+	s->body[PANE_MEMBERS] +=
+	    s->lanes_above + s->lanes_below + s->cards + s->network + s->padding + s->earlier;
 
-	borrow_from_store(s, PANE_CLIENT, w->response_rows + 1, 1);
+	borrow_from_store(s, PANE_CLIENT, w->client_rows, w->fixed ? STORE_KEPT_IN_DEMO : 1);
 	if (s->body[PANE_WATCH])
 		borrow_from_store(s, PANE_WATCH, w->watch_rows, w->store_rows);
 }
+
+/* --- columns */
+
+/* The width of the left column with its frame; 0 if there is only one column. */
+static int left_columns(int columns, int rows, const struct layout_wants *w)
+{
+	enum {
+		FROM_COLUMNS = 132,
+		FROM_ROWS = 30,
+		LEFT_MIN = 44,
+		LEFT_MAX = 60,
+		RIGHT_MIN = 82,
+		AROUND_TABLE = 6
+	};
+	int left = max_int(clamp_int(columns - COLUMNS_WIDE - 2, LEFT_MIN, LEFT_MAX),
+			   w->client_columns + AROUND_TABLE);
+
+	return columns >= FROM_COLUMNS && rows >= FROM_ROWS && columns - left >= RIGHT_MIN ? left
+											   : 0;
+}
+
+static void cut_columns(struct layout *l, int columns, const struct layout_wants *w)
+{
+	l->framed = l->kind >= LAYOUT_LARGE && w->zoom == PANE_STAGE;
+	int left = l->framed ? left_columns(columns, l->rows, w) : 0;
+
+	l->two_columns = left > 0;
+	l->columns = columns - left - 2 * l->framed;
+	for (int p = PANE_CLIENT; p < PANE_COUNT; p++) {
+		bool is_left = left && (p == PANE_CLIENT || p == PANE_STORY);
+
+		l->origin[p] = (is_left ? 0 : left) + l->framed;
+		l->body[p].w = is_left ? left - 2 : l->columns;
+	}
+}
+
+/* --- places */
 
 static int place_row(int rows, int *y)
 {
 	return rows ? (*y)++ : -1;
 }
 
-static void place(struct layout *l, enum pane_number p, int titled, int rows, int *y)
+static void place(struct layout *l, enum pane_number p, int titled, int rows, bool closed, int *y)
 {
 	l->title[p] = place_row(titled, y);
-	l->body[p] = (struct rect){0, *y, l->columns, rows};
-	*y += rows;
+	l->body[p].y = *y;
+	l->body[p].h = rows;
+	l->closed[p] = closed;
+	*y += rows + closed;
+}
+
+static void place_left_column(struct layout *l)
+{
+	enum { EDGES = 4, STORY_MIN = 10, STORY_MAX = 15 };
+	int y = l->header + 1, rows = l->prompt - y - EDGES;
+	int story = clamp_int(rows * 2 / 5, STORY_MIN, STORY_MAX);
+
+	place(l, PANE_CLIENT, 1, rows - story, true, &y);
+	place(l, PANE_STORY, 1, story, true, &y);
+}
+
+/* Takes rows from the top of r. */
+static struct rect take_rows(struct rect *r, int rows)
+{
+	struct rect top = {r->x, r->y, r->w, rows};
+
+	r->y += rows;
+	r->h -= rows;
+	return top;
+}
+
+static void place_members(struct layout *l, const struct shares *s, const struct layout_wants *w)
+{
+	struct rect r = l->body[PANE_MEMBERS];
+
+	l->lanes_above = s->lanes_above;
+	l->lanes_below = s->lanes_below;
+	r.h -= s->lanes_below;
+	take_rows(&r, s->lanes_above + s->padding / 2);
+	struct rect cards = take_rows(&r, s->cards);
+	struct rect network = take_rows(&r, s->network);
+	take_rows(&r, s->padding / 2);
+	struct rect earlier = take_rows(&r, w->zoom == PANE_STAGE ? s->earlier : 0);
+
+	layout_members(&l->members, r, w->members, w->kube);
+	l->members.cards = cards;
+	l->members.network = network;
+	l->members.earlier = earlier;
 }
 
 static void place_panes(struct layout *l, const struct shares *s, const struct layout_wants *w)
@@ -227,17 +409,13 @@ static void place_panes(struct layout *l, const struct shares *s, const struct l
 	l->header = place_row(s->header, &y);
 	l->path = place_row(s->path, &y);
 	if (w->zoom != PANE_STAGE)
-		place(l, w->zoom, 1, max_int(l->prompt - y - 1, 0), &y);
-	else
-		for (enum pane_number p = PANE_CLIENT; p <= PANE_STORY; p++)
-			place(l, p, s->title[p], s->body[p], &y);
-	struct rect members = l->body[PANE_MEMBERS];
-
-	l->lanes_above = s->lanes_above;
-	l->lanes_below = s->lanes_below;
-	members.y += s->lanes_above;
-	members.h -= s->lanes_above + s->lanes_below;
-	layout_members(&l->members, members, w->members, w->kube);
+		place(l, w->zoom, 1, max_int(l->prompt - y - 1, 0), false, &y);
+	else if (l->two_columns)
+		place_left_column(l);
+	for (enum pane_number p = PANE_CLIENT; w->zoom == PANE_STAGE && p <= PANE_STORY; p++)
+		if (l->title[p] < 0)
+			place(l, p, s->title[p], s->body[p], s->bottom[p], &y);
+	place_members(l, s, w);
 }
 
 static void place_bottom(struct layout *l, const struct shares *s)
@@ -279,7 +457,16 @@ void layout_cut(struct layout *l, int columns, int rows, const struct layout_wan
 		cut_micro(l);
 		return;
 	}
+	cut_columns(l, columns, w);
 	share(&s, l, w);
 	place_bottom(l, &s);
 	place_panes(l, &s, w);
+}
+
+struct rect layout_pane_area(const struct layout *l, enum pane_number p)
+{
+	int titled = l->title[p] >= 0;
+
+	return (struct rect){l->origin[p], l->body[p].y - titled, l->body[p].w,
+			     l->body[p].h + titled};
 }

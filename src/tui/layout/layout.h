@@ -19,11 +19,13 @@ struct layout_wants {
 	bool no_raft;		      /* so no timeline */
 	enum subject subject;	      /* not SUBJECT_AUTO */
 	bool kube;	  /* objects, programs and nodes need the rows more than Raft does */
+	bool has_leases;  /* outside a demo: their lines come before the cards */
 	bool lease_ended; /* the store takes a row from the leases, for the keys that remain */
-	int watch_rows;	  /* that pane 3 takes from the store, which keeps store_rows; 0: none */
-	int store_rows;
-	bool notes;	       /* STORY also holds the answer and the next command */
-	int response_rows;     /* of kubectl's output, which borrows rows from the store; else 0 */
+	int watch_rows, store_rows; /* that hold all that panes 3 and 4 have to show; 0: unknown */
+	bool notes;		    /* STORY also holds the answer and the next command */
+	int client_rows;	    /* that CLIENT takes from the store, if it has fewer */
+	int client_columns;	    /* of the widest table in CLIENT */
+	bool fixed;	       /* those two hold for all steps, so the store lends fewer rows */
 	enum pane_number zoom; /* PANE_STAGE: none */
 	enum layout_choice choice;
 };
@@ -36,18 +38,25 @@ enum members_form {
 
 struct members_layout {
 	enum members_form form;
-	bool tight;	  /* no rows between the lifelines */
-	bool clients;	  /* the clients have a lifeline */
-	struct rect time; /* the timeline; h 0: none */
-	int log, pitch;	  /* first row of log cells, and rows from one member to the next */
-	int notes; /* row for messages in flight and the count of acknowledgements; -1: none */
-	int cells; /* column of the first log cell; revisions and events line up with it */
+	struct rect cards, network; /* h 0: none */
+	bool tight;		    /* no rows between the lifelines */
+	bool clients;		    /* the clients have a lifeline */
+	struct rect time;	    /* the timeline; h 0: none */
+	struct rect earlier;	    /* its previous page; h 0: none */
+	int log, pitch; /* first row of log cells, and rows from one member to the next */
+	int notes;	/* row for messages in flight and the count of acknowledgements; -1: none */
+	int cells;	/* column of the first log cell; revisions and events line up with it */
 };
 
 struct layout {
 	enum layout_choice kind; /* never LAYOUT_AUTO */
 	bool micro;		 /* too small for panes */
-	int columns, rows;
+	bool framed;		 /* the panes have sides */
+	bool two_columns;	 /* CLIENT and STORY are left of the other panes */
+	int columns, rows;	 /* columns: of panes 2 to 4, inside their frames */
+	/* A pane is drawn on a window of the canvas that begins at this column, so its body has x 0. */
+	int origin[PANE_COUNT];
+	bool closed[PANE_COUNT];      /* its frame has a bottom edge, below the body */
 	int header, path;	      /* rows; -1: not shown */
 	struct rect body[PANE_COUNT]; /* without the title; h 0: not shown */
 	int title[PANE_COUNT];	      /* row; -1: none */
@@ -57,8 +66,10 @@ struct layout {
 };
 
 void layout_cut(struct layout *l, int columns, int rows, const struct layout_wants *w);
-/* The fullest form of the MEMBERS pane that fits r. */
+/* The fullest form of the timeline and the logs that fits r. */
 void layout_members(struct members_layout *m, struct rect r, int members, bool kube);
+/* A pane with its title, in the coordinates of the screen. */
+struct rect layout_pane_area(const struct layout *l, enum pane_number p);
 /* The column at which wide cells, lease lines and bbolt rows begin. */
 int layout_right_column(int columns);
 /* The kind that fits a size by itself. */

@@ -43,17 +43,15 @@ struct place {
 enum { VIEW_TEXT = 128 };
 
 struct example;
+struct moving;
 
 struct view {
 	bool more_steps;	/* only the beginning of the script has been read */
 	enum pane_number focus; /* PANE_STAGE: none */
 	bool zoom;
 	struct place place[PANE_COUNT];
-	/* While a step is shown event by event: the record with which its last picture begins, and
-	 * whether that leaves out what matters least; 0: it is found anew. */
-	uint64_t page_from;
-	bool page_lean;
-	bool cells;	/* the open store shows when each key has changed */
+	const struct moving *moving; /* while a step is animated; else NULL */
+	bool cells;		     /* the open store shows when each key has changed */
 	unsigned fold;	/* depth of the folders that the open store shows closed; 0: none */
 	bool unfolded;	/* what Kubernetes writes all the time is shown too, and Raft under it */
 	uint64_t entry; /* of the log, chosen in the members' pane; 0: none */

@@ -77,3 +77,10 @@ bool condense(struct buf *out, enum condense_kind kind, const char *text, int co
 	}
 	return false;
 }
+
+void condense_keys(struct buf *out, const char *text)
+{
+	buf_clear(out);
+	put_level(out, (struct bytes){text, strnlen(text, BYTES_READ)}, CONDENSE_RESPONSE,
+		  CONDENSE_PREFIX);
+}

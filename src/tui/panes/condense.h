@@ -17,5 +17,7 @@ enum condense_kind { CONDENSE_COMMAND, CONDENSE_RESPONSE };
 /* Replaces out with the least condensed form of text that takes at most `columns`.  If there is
  * none, returns false and leaves the most condensed one. */
 bool condense(struct buf *out, enum condense_kind kind, const char *text, int columns);
+/* Replaces out with the text at CONDENSE_PREFIX. */
+void condense_keys(struct buf *out, const char *text);
 
 #endif

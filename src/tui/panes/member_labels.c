@@ -2,10 +2,10 @@
 #include <string.h>
 
 #include "sim/cluster/sim.h"
+#include "tui/diagrams/network.h"
 #include "tui/panes/parts.h"
 
-/* What a member is, in a word. */
-static const char *member_word(const struct member *m, int w)
+const char *member_word(const struct member *m, int w)
 {
 	if (m->condition == MEMBER_REMOVED)
 		return "REMOVED";
@@ -26,7 +26,7 @@ void draw_badge(struct canvas *c, int x, int y, int w, const struct member *m)
 		      (int)strlen(word) > w - 5 ? "" : " ", word);
 }
 
-void put_member_skew(struct buf *out, const char *before, const struct member *m)
+static void put_member_skew(struct buf *out, const char *before, const struct member *m)
 {
 	if (!m->clock.rate_ppm)
 		return;
@@ -34,7 +34,7 @@ void put_member_skew(struct buf *out, const char *before, const struct member *m
 	clock_put_skew(out, &m->clock);
 }
 
-void put_member_end(struct buf *out, const struct member *m, int columns)
+static void put_member_end(struct buf *out, const struct member *m, int columns)
 {
 	const char *point = kill_point_name((enum kill_point)m->kill_at);
 
@@ -43,16 +43,36 @@ void put_member_end(struct buf *out, const struct member *m, int columns)
 		buf_printf(out, "dies:%s", point);
 }
 
-/* ", cut S1-S2 S1-S3"; where there are too many to be named, how many. */
+void put_member_fault(struct buf *out, const struct member *m, int columns)
+{
+	put_disk_word(out, m);
+	if (!out->n)
+		put_member_end(out, m, columns);
+	if (!out->n && m->condition != MEMBER_UNSTARTED)
+		put_member_skew(out, columns > 24 ? "clock " : "", m);
+}
+
+bool member_has_started(const struct member *m)
+{
+	return m->condition != MEMBER_UNSTARTED && m->condition != MEMBER_ABSENT;
+}
+
+/* The sides of a partition, and the other cut links: ", cut S1-S2", or their number if they are many. */
 static void put_cut_links(struct buf *out, const struct world *w)
 {
 	enum { NAMED = 3 };
+	struct sides sides = network_sides(w);
 	unsigned n = 0;
-	size_t begin = out->n;
 
+	if (sides.count > 1) {
+		buf_puts(out, ", partition ");
+		sides_put(out, &sides, w->nmembers);
+	}
+	size_t begin = out->n;
 	for (unsigned a = 0; a <= w->nmembers; a++)
 		for (unsigned b = a + 1; b <= w->nmembers; b++) {
-			if (!w->cut[a][b] && !w->cut[b][a])
+			if ((!w->cut[a][b] && !w->cut[b][a]) ||
+			    (a != LINK_CLIENT && sides.of[a] != sides.of[b]))
 				continue;
 			buf_puts(out, n++ ? " " : ", cut ");
 			if (a == LINK_CLIENT)

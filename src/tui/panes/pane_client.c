@@ -1,188 +1,66 @@
-/* CLIENT: the step's commands, and the newest one's response as etcdctl prints it. */
-#include <stdio.h>
+/* CLIENT: the transcript of the session, as much of it as fits. */
 #include <string.h>
 
-#include "base/text.h"
-#include "tui/layout/pane.h"
-#include "tui/panes/reply.h"
-#include "shell/interpreter/labels.h"
-#include "tui/layout/scene.h"
-#include "tui/panes/parts.h"
+#include "base/table_size.h"
 #include "commands/why/last_error.h"
-#include "tui/panes/condense.h"
 #include "session/script/player/inputs.h"
+#include "session/script/player/outputs.h"
+#include "tui/layout/pane.h"
 #include "tui/model/watch_status.h"
+#include "tui/panes/condense.h"
+#include "tui/panes/parts.h"
+#include "tui/panes/reply.h"
+#include "tui/panes/transcript_rows.h"
 
 enum { INDENT = 3, MORE_COLUMNS = 11 /* of " more (1 z)" */ };
 
-typedef VEC(struct bytes) row_list;
+/* ---- rows ---- */
 
-/* The reply as rows of w columns; tight: without the blank ones. */
-static void list_rows(const struct canvas *c, row_list *rows, const char *text, int w, bool tight)
+static struct transcript_rows rows_for(const struct canvas *c, int columns)
 {
-	rows->n = 0;
-	for (size_t next; *text; text += next) {
-		size_t n = line_break(c, text, w > 1 ? w : 1, &next);
-		if (n || !tight)
-			vec_push(rows, ((struct bytes){text, n}));
+	return (struct transcript_rows){.measure = c, .columns = max_int(columns - INDENT, 1)};
+}
+
+/* Colours each error in a text that was drawn from column x. */
+static void mark_errors(struct canvas *c, int x, int y, const char *text)
+{
+	for (const char *at = text, *end; (at = strstr(at, "Error")) != NULL; at = end) {
+		end = strstr(at, "; ") ? strstr(at, "; ") : at + strlen(at);
+		if (at == text || (at[-1] == ' ' && at[strlen("Error")] == ':'))
+			canvas_text(c,
+				    x + canvas_width(c, (struct bytes){text, (size_t)(at - text)}),
+				    y, STYLE_ERROR_TEXT, 0, (struct bytes){at, (size_t)(end - at)});
 	}
 }
 
-static int reply_rows(const struct scene *s, int columns)
+static void draw_text(struct canvas *c, struct rect r, enum style st, struct bytes text)
 {
-	struct canvas measure = {.ascii = false};
-	struct buf b = {0};
+	struct buf shown = {0};
 
-	reply_put_whole(s, &b);
-	int rows = text_rows(&measure, buf_str(&b), columns - 4);
-	buf_free(&b);
-	return rows;
+	put_fitting(c, &shown, text, r.w, false);
+	canvas_puts(c, r.x, r.y, st, buf_str(&shown));
+	if (st != STYLE_HINT)
+		mark_errors(c, r.x, r.y, buf_str(&shown));
+	buf_free(&shown);
 }
 
-static bool is_error(const struct scene *s)
+static void draw_row(struct canvas *c, struct rect r, const struct transcript_rows *rows, size_t i)
 {
-	if (s->v->asks)
-		return false;
-	if (s->call)
-		return s->call->state == CALL_DONE && s->call->response &&
-		       s->call->response->error != ERR_NONE;
-	return player_shell(s->p)->exit_status != 0 && player_output(s->p).n > 0;
+	const struct transcript_row *row = &rows->list.v[i];
+	struct bytes text = {rows->text.p + row->at, row->length};
+	enum style st = row->earlier					      ? STYLE_HINT
+			: row->kind < ROW_OF_REPLY && rows->list.v[0].earlier ? STYLE_CHANGED
+									      : STYLE_NORMAL;
+	int indent = row->kind == ROW_OF_COMMAND_CONTINUED ? INDENT + 2 : INDENT;
+
+	if (row->kind == ROW_OF_COMMAND)
+		canvas_puts(c, r.x + 1, r.y, st, ">");
+	else if (row->kind == ROW_OF_WIDE_TABLE)
+		indent = 1;
+	draw_text(c, (struct rect){r.x + indent, r.y, r.w - indent, 1}, st, text);
 }
 
-/* ---- the rows ---- */
-
-/* Without a password, a manifest, or the files that were put into it (shell/paste/attach.c). */
-static void put_as_typed(struct buf *out, const char *text)
-{
-	const char *name_end = text + strcspn(text, " "), *rest = name_end;
-
-	while (strncmp(rest, " --block=", 9) == 0 || strncmp(rest, " --file=", 8) == 0)
-		rest += 1 + strcspn(rest + 1, " \n");
-	bool manifest = strchr(text, '\n') && shell_opens_block(bytes_of(text)) == BLOCK_MANIFEST;
-	if (rest == name_end && !manifest) {
-		buf_put_bytes(out, scope_shown(bytes_of(text)));
-		return;
-	}
-	buf_add(out, text, (size_t)(name_end - text));
-	buf_add(out, rest, strcspn(rest, "\n"));
-	if (rest == name_end)
-		buf_puts(out, "  (with a manifest)");
-}
-
-/* The command that the pane is about.  The title names its client. */
-static void put_command(const struct scene *s, struct buf *out)
-{
-	size_t newest = reply_command_before(s, player_inputs_begun(s->p));
-
-	if (s->v->asks)
-		put_as_typed(out, player_next_command(s->p));
-	else if (s->call && !call_is_of_last_command(s, s->call))
-		buf_put_bytes(out,
-			      scope_shown(bytes_of(label_of(player_shell(s->p), s->call)->text)));
-	else if (s->call)
-		put_as_typed(out, player_command_alone(s->p));
-	else if (!s->v->clients) /* with real clients it is usually a `wait` */
-		put_as_typed(out, newest ? player_input_at(s->p, newest - 1).text
-					 : player_command_text(s->p));
-}
-
-/* A report takes the rows of the response, which then follows its command: "put a 1 → OK; check". */
-static void put_inline_response(const struct scene *s, struct buf *out, size_t input, int columns)
-{
-	enum { RESPONSE_MIN = 7, RESPONSE_MAX = 28 };
-	struct canvas measure = {.ascii = false};
-	struct buf response = {0};
-
-	reply_put_before_report(s, &response, input);
-	if (response.n) {
-		buf_puts(out, " → ");
-		canvas_shorten(&measure, out, buf_bytes(&response),
-			       clamp_int(columns - (int)out->n, RESPONSE_MIN, RESPONSE_MAX), false);
-	}
-	buf_free(&response);
-}
-
-/* Puts the step's earlier commands in front of `line`, as many as fit. */
-static void prepend_commands(const struct scene *s, struct buf *line, int columns)
-{
-	size_t i = reply_command_before(s, player_inputs_begun(s->p));
-	/* In a list, the newest command needs its "as NAME" back. */
-	int client =
-	    s->call ? (int)(strlen(player_command_text(s->p)) - strlen(player_command_alone(s->p)))
-		    : 0;
-	struct buf longer = {0}, condensed = {0};
-
-	if (!i || s->v->asks || s->v->clients || (s->call && !call_is_of_last_command(s, s->call)))
-		return;
-	while ((i = reply_command_before(s, i - 1)) > player_step_input(s->p)) {
-		buf_clear(&longer);
-		put_as_typed(&longer, player_input_at(s->p, i - 1).text);
-		put_inline_response(s, &longer, i - 1, columns - (int)(line->n + strlen("; ")));
-		buf_printf(&longer, "; %.*s%s", client, player_command_text(s->p), buf_str(line));
-		client = 0;
-		if (!condense(&condensed, CONDENSE_COMMAND, buf_str(&longer), columns))
-			break;
-		buf_clear(line);
-		buf_put_bytes(line, buf_bytes(&longer));
-	}
-	buf_free(&longer);
-	buf_free(&condensed);
-}
-
-/* Appends the faults and waits that followed the request in this step: the newest that fit. */
-static void append_commands(const struct scene *s, struct buf *line, int columns)
-{
-	static const char omitted[] = "; ..";
-	const char *request = label_of(player_shell(s->p), s->call)->text;
-	struct buf longer = {0}, condensed = {0};
-	size_t head = line->n;
-	bool fits = true;
-
-	for (size_t i = reply_command_before(s, player_inputs_begun(s->p));
-	     fits && i > player_step_input(s->p); i = reply_command_before(s, i - 1)) {
-		const char *text = player_input_at(s->p, i - 1).text;
-
-		if (strstr(text, request))
-			break;
-		buf_clear(&longer);
-		buf_printf(&longer, "%.*s; ", (int)head, buf_str(line));
-		put_as_typed(&longer, text);
-		buf_puts(&longer, buf_str(line) + head);
-		fits = condense(&condensed, CONDENSE_COMMAND, buf_str(&longer),
-				columns - (int)strlen(omitted));
-		if (!fits) {
-			buf_clear(&longer);
-			buf_printf(&longer, "%.*s%s%s", (int)head, buf_str(line),
-				   line->n > head ? omitted : "", buf_str(line) + head);
-		}
-		buf_clear(line);
-		buf_put_bytes(line, buf_bytes(&longer));
-	}
-	buf_free(&longer);
-	buf_free(&condensed);
-}
-
-static void draw_request(const struct scene *s, struct canvas *c, struct rect r)
-{
-	struct buf command = {0}, line = {0};
-	int room = r.w - INDENT;
-
-	put_command(s, &command);
-	prepend_commands(s, &command, room);
-	if (s->call && !s->v->clients && !s->call->outside && !call_is_of_last_command(s, s->call))
-		append_commands(s, &command, room);
-	condense(&line, CONDENSE_COMMAND, buf_str(&command), room);
-	if (line.n)
-		draw_bytes(c, canvas_puts(c, r.x + 1, r.y, STYLE_NORMAL, "> "), r.y, room,
-			   STYLE_NORMAL, buf_bytes(&line), false);
-	else
-		canvas_puts(c, r.x + 1, r.y, STYLE_HINT,
-			    s->v->asks	    ? "no command in this step"
-			    : s->v->clients ? "no recent request (keep-alives are not shown)"
-					    : "no command yet: press : and type one");
-	buf_free(&command);
-	buf_free(&line);
-}
+/* ---- a reply that does not fit ---- */
 
 /* Where a response that is cut to one row begins: at an interruption or cancellation, else at a
  * watcher's first deletion, else at its start. */
@@ -228,7 +106,7 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 	bool whole = condense(&line, CONDENSE_RESPONSE, text, r.w);
 
 	if (whole) {
-		draw_bytes(c, r.x, r.y, r.w, STYLE_NORMAL, buf_bytes(&line), false);
+		draw_text(c, r, STYLE_NORMAL, buf_bytes(&line));
 	} else if (r.h == 1) {
 		int room = r.w - MORE_COLUMNS - (int)strlen(leave_line(s));
 		condense(&line, CONDENSE_RESPONSE, telling_part(text), room);
@@ -242,31 +120,42 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 	return whole || r.h == 1;
 }
 
-/* Draws the response in r; the last row counts what does not fit.  Returns the rows used. */
+/* Draws a reply in r, which includes the indent.  The last row counts what does not fit.  Returns
+ * the rows used. */
 static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, const char *text)
 {
+	struct transcript_rows rows = rows_for(c, r.w);
+	struct rect inside = {r.x + INDENT, r.y, r.w - INDENT - 1, r.h};
 	size_t h = (size_t)max_int(r.h, 0), top = 0, y = 0;
 	bool focused = s->v->focus == PANE_CLIENT;
-	row_list rows = {0};
 
-	list_rows(c, &rows, text, r.w, false);
-	if (rows.n > h && !focused)
-		list_rows(c, &rows, text, r.w, true);
-	if (rows.n > h && focused)
-		top = s->v->place[PANE_CLIENT].top < rows.n - h ? s->v->place[PANE_CLIENT].top
-								: rows.n - h;
-	if (h && rows.n > h && !focused && draw_condensed(s, c, r, text))
+	rows_add_reply(&rows, text, !focused);
+	size_t n = rows.list.n;
+	if (n > h && focused)
+		top = s->v->place[PANE_CLIENT].top < n - h ? s->v->place[PANE_CLIENT].top : n - h;
+	if (h && n > h && !focused && draw_condensed(s, c, inside, text))
 		y = h = 1;
-	for (; y < h && top + y < rows.n; y++) {
-		struct rect at = {r.x, r.y + (int)y, r.w, 1};
-
-		if (y && y == h - 1 && rows.n - top > h)
-			draw_more(s, c, at, rows.n - top - y);
+	for (; y < h && top + y < n; y++) {
+		if (y && y == h - 1 && n - top > h)
+			draw_more(s, c, (struct rect){inside.x, r.y + (int)y, inside.w, 1},
+				  n - top - y);
 		else
-			draw_bytes(c, at.x, at.y, at.w, STYLE_NORMAL, rows.v[top + y], false);
+			draw_row(c, (struct rect){r.x, r.y + (int)y, r.w, 1}, &rows, top + y);
 	}
-	vec_free(&rows);
-	return y > 0 ? (int)y : s->call != NULL;
+	rows_free(&rows);
+	return (int)y;
+}
+
+/* ---- what other parts of the screen ask ---- */
+
+static bool has_failed(const struct scene *s)
+{
+	struct transcript t;
+
+	transcript_read(&t, s, 0);
+	bool failed = transcript_failed(&t, s);
+	transcript_free(&t);
+	return failed;
 }
 
 void client_put_explanation(const struct scene *s, struct buf *out)
@@ -277,7 +166,7 @@ void client_put_explanation(const struct scene *s, struct buf *out)
 	bool is_shown =
 	    sh->last_error_call || bytes_find(player_output(s->p), buf_bytes(&sh->last_error));
 
-	if (!is_error(s) && (!interrupted || s->v->asks))
+	if (!has_failed(s) && (!interrupted || s->v->asks))
 		return;
 	if (is_shown)
 		shell_explain(sh, out);
@@ -298,6 +187,29 @@ void client_reply_line(const struct scene *s, struct buf *out)
 	reply_put_numbers(s, out, s->call, true);
 	buf_free(&b);
 }
+
+void client_measure(const struct scene *s, int columns, struct layout_wants *w)
+{
+	const struct canvas measure = {.ascii = false};
+	struct transcript_rows rows = rows_for(&measure, columns - 2);
+	struct transcript t;
+
+	if (s->v->clients)
+		return;
+	transcript_read(&t, s, 0);
+	transcript_drop_events(&t);
+	const char *reply = buf_str(&t.list.v[0].reply);
+	rows_add_reply(&rows, reply, true);
+	w->client_columns = text_table_size(bytes_of(reply)).columns;
+	/* A short reply that is not a table is joined into one row, rather than move the panes. */
+	if (w->client_columns ||
+	    (!player_is_lesson(s->p) && (int)(strlen(reply) + rows.list.n) >= rows.columns))
+		w->client_rows = (int)rows.list.n + 1;
+	rows_free(&rows);
+	transcript_free(&t);
+}
+
+/* ---- the title ---- */
 
 /* The client that will send the next command, as `as NAME ...` says. */
 static void put_next_client(struct buf *out, const struct scene *s)
@@ -352,14 +264,14 @@ static void put_parties(struct buf *out, const struct scene *s)
 		buf_printf(out, ", served by S%u", k->at);
 }
 
-static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r)
+static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r, bool failed)
 {
 	const struct call *k = s->call && s->call->response ? s->call : NULL;
 	struct buf left = {0}, right = {0};
 
 	put_parties(&left, s);
 	int room = title_room(s, c, &client_pane, buf_str(&left));
-	if (is_error(s))
+	if (failed)
 		title_add(&right, room, "exit %d", max_int(player_shell(s->p)->exit_status, 1));
 	else if (k && k->response->header.revision &&
 		 k->req->kind != REQ_DEFRAGMENT) /* etcd sends that response without a header */
@@ -368,7 +280,7 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 	if (k && k->end_ms > k->start_ms)
 		title_add(&right, room, "after %lld ms", (long long)(k->end_ms - k->start_ms));
 	draw_title(s, c, &client_pane, r.x, r.w, buf_str(&left), buf_str(&right));
-	if (is_error(s) && right.n)
+	if (failed && right.n)
 		canvas_restyle(c,
 			       (struct rect){r.x + r.w - 3 - (int)right.n, s->l.title[PANE_CLIENT],
 					     (int)right.n + 2, 1},
@@ -377,84 +289,112 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 	buf_free(&right);
 }
 
-/* Other requests in flight, newest first, in the rows that the response leaves. */
-static void draw_pending(const struct scene *s, struct canvas *c, struct rect r)
+/* ---- the pane ---- */
+
+/* A hint in place of a missing command or reply; NULL if none is due. */
+static const char *hint_for(const struct scene *s, const struct exchange *newest)
 {
-	for (size_t i = s->w->calls.n; i > 0 && r.h > 0; i--) {
-		const struct call *k = &s->w->calls.v[i - 1];
-		if (k == s->call || !k->number || k->state != CALL_OPEN)
-			continue;
-		const struct label *label = label_of(player_shell(s->p), k);
-		if (!label)
-			continue;
-		int x = canvas_printf(c, r.x, r.y, STYLE_HINT,
-				      "request %llu is waiting: ", (unsigned long long)k->number);
-		draw_bytes(c, x, r.y++, r.x + r.w - x, STYLE_HINT,
-			   scope_shown(bytes_of(label->text)), false);
-		r.h--;
+	const struct call *k = s->call;
+
+	if (!newest->command.n)
+		return s->v->asks      ? "no command in this step"
+		       : s->v->clients ? "no recent request (keep-alives are not shown)"
+				       : "no command yet: press : and type one";
+	if (!newest->reply.n && k && k->req->kind == REQ_RANGE && k->response &&
+	    !k->response->error && !k->response->range.count && call_is_of_last_command(s, k))
+		return "  (no key was found, so nothing is printed)";
+	return NULL;
+}
+
+/* Lists the step's exchanges in full, below as many earlier ones as fit.  Returns false if the step
+ * alone needs more than h rows. */
+static bool list_in_full(struct transcript_rows *rows, const struct transcript *t, int h)
+{
+	rows->list.n = 0;
+	rows_add_exchanges(rows, t, 0, t->current);
+	if ((int)rows->list.n > h)
+		return false;
+	if ((int)rows->list.n < h && t->list.n > t->current) {
+		rows->list.n = 0;
+		rows_add_exchanges(rows, t, 0, t->list.n);
 	}
+	return true;
 }
 
-/* A get that finds nothing prints nothing. */
-static void draw_silence(const struct scene *s, struct canvas *c, int y)
+/* The first row to draw, so that the last ones fit and the pane begins with a command. */
+static size_t first_row(const struct transcript_rows *rows, int h)
 {
-	if (s->call && s->call->req->kind == REQ_RANGE && s->call->response &&
-	    !s->call->response->range.count)
-		canvas_puts(c, INDENT, y, STYLE_HINT,
-			    "(etcdctl prints nothing: no key was found; `why` says more)");
+	size_t first = (int)rows->list.n > h ? rows->list.n - (size_t)h : 0;
+
+	while (first < rows->list.n && rows->list.v[first].earlier &&
+	       rows->list.v[first].kind != ROW_OF_COMMAND)
+		first++;
+	return first;
 }
 
-int client_response_rows(const struct scene *s, int columns)
+static void draw_transcript(const struct scene *s, struct canvas *c, struct rect r,
+			    struct transcript *t)
 {
-	struct canvas measure = {.ascii = false};
-	struct buf reply = {0};
+	struct transcript_rows rows = rows_for(c, r.w);
+	const char *hint = hint_for(s, &t->list.v[0]);
+	int h = r.h - (hint && r.h > 1), y = r.y;
+	bool reply_apart = false;
 
-	reply_put(s, &reply);
-	int rows = text_rows(&measure, buf_str(&reply), columns - 1);
-	if (rows <= 3 && (int)reply.n + rows < columns - INDENT - 1 &&
-	    !strstr(buf_str(&reply), "  "))
-		rows = 1; /* short, and not a table */
-	buf_free(&reply);
-	return rows;
+	if (!list_in_full(&rows, t, h) &&
+	    (s->v->focus == PANE_CLIENT || !transcript_drop_events(t) ||
+	     !list_in_full(&rows, t, h)))
+		reply_apart = rows_pack_step(&rows, t, h);
+	for (size_t i = first_row(&rows, h); i < rows.list.n; i++)
+		draw_row(c, (struct rect){r.x, y++, r.w, 1}, &rows, i);
+	if (reply_apart)
+		y += draw_reply(s, c, (struct rect){r.x, y, r.w, r.y + h - y},
+				buf_str(&t->list.v[0].reply));
+	if (hint)
+		canvas_puts(c, r.x + 1, y, STYLE_HINT, hint);
+	spots_anchor(s->spots, ANCHOR_CLIENT, 0, r.x + r.w / 2, max_int(y - 1, r.y));
+	rows_free(&rows);
 }
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
-	struct rect before = canvas_clip(c, r),
-		    below = {r.x + INDENT, r.y + 1, r.w - INDENT - 1, r.h - 1};
-	struct buf reply = {0};
+	enum { EARLIER_FROM_ROWS = 3 };
+	struct rect before = canvas_clip(c, r);
+	struct transcript t;
 
-	reply_put(s, &reply);
-	if (s->kube && s->v->focus != PANE_CLIENT) /* kubectl's tables need the full width */
-		below = (struct rect){r.x + 1, below.y, r.w - 1, below.h};
-	draw_request(s, c, r);
-	int used = max_int(draw_reply(s, c, below, buf_str(&reply)), 1);
-	if (!reply.n)
-		draw_silence(s, c, below.y);
-	draw_pending(s, c, (struct rect){below.x, below.y + used, below.w, below.h - used});
+	transcript_read(&t, s, titled && r.h >= EARLIER_FROM_ROWS ? (size_t)r.h - 1 : 0);
+	bool failed = transcript_failed(&t, s);
+	draw_transcript(s, c, r, &t);
 	canvas_clip(c, before);
 	if (titled)
-		draw_client_title(s, c, r);
-	buf_free(&reply);
+		draw_client_title(s, c, r, failed);
+	transcript_free(&t);
 }
 
-/* All of it, a line under the other. */
+/* The newest command with its reply, its numbers, and why it failed. */
 static void print(const struct scene *s, struct canvas *c, struct rect r)
 {
-	struct buf reply = {0}, numbers = {0}, why = {0};
+	struct buf command = {0}, line = {0}, reply = {0}, numbers = {0}, why = {0};
 	int y = r.y;
 
+	put_scene_command(s, &command);
+	condense(&line, CONDENSE_COMMAND, buf_str(&command), r.w - INDENT);
 	reply_put_whole(s, &reply);
 	reply_put_numbers(s, &numbers, s->call, true);
 	client_put_explanation(s, &why);
-	draw_request(s, c, (struct rect){r.x, y++, r.w, 1});
-	y += draw_reply(s, c, (struct rect){r.x + 3, y, r.w - 4, r.y + r.h - y}, buf_str(&reply));
-	draw_bytes(c, r.x + 3, y++, r.w - 3, STYLE_NORMAL, buf_bytes(&numbers), false);
+	canvas_puts(c, r.x + 1, y, STYLE_NORMAL,
+		    line.n ? ">" : "no command yet: press : and type one");
+	draw_bytes(c, r.x + INDENT, y++, r.w - INDENT, STYLE_NORMAL, buf_bytes(&line), false);
+	y += draw_block(c, (struct rect){r.x + INDENT, y, r.w - INDENT - 1, r.y + r.h - y},
+			STYLE_NORMAL, 0, buf_str(&reply), "");
+	y += !reply.n && s->call;
+	draw_bytes(c, r.x + INDENT, y++, r.w - INDENT, STYLE_NORMAL, buf_bytes(&numbers), false);
 	if (why.n) {
 		canvas_puts(c, r.x + 1, y, STYLE_CHANGED, "! ");
 		draw_block(c, (struct rect){r.x + 3, y, r.w - 4, r.y + r.h - y}, STYLE_NORMAL, 0,
 			   buf_str(&why), "");
 	}
+	buf_free(&command);
+	buf_free(&line);
 	buf_free(&reply);
 	buf_free(&numbers);
 	buf_free(&why);
@@ -462,7 +402,16 @@ static void print(const struct scene *s, struct canvas *c, struct rect r)
 
 static size_t lines(const struct scene *s, struct rect body)
 {
-	return lines_to_scroll(reply_rows(s, body.w), body.h - 2);
+	const struct canvas measure = {.ascii = false};
+	struct transcript_rows rows = rows_for(&measure, body.w);
+	struct buf reply = {0};
+
+	reply_put_whole(s, &reply);
+	rows_add_reply(&rows, buf_str(&reply), false);
+	size_t n = lines_to_scroll((int)rows.list.n, body.h - 2);
+	rows_free(&rows);
+	buf_free(&reply);
+	return n;
 }
 
 const struct pane client_pane = {

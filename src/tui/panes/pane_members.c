@@ -1,27 +1,19 @@
-/* One lane a member, always in the order S1, S2, ...: what it does in the time picture, and its log
- * as cells of the sheet, beside the picture or below it. */
+/* MEMBERS: a card for each member with the network below, the timeline, and the Raft logs, as far
+ * as the layout has rows for them. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "sim/cluster/sim.h"
 #include "tui/layout/pane.h"
 #include "tui/layout/scene.h"
+#include "tui/diagrams/network.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/diagrams/time_picture.h"
+#include "tui/diagrams/moving.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/endpoints/endpoints.h"
 
 enum { BADGE_END = 13 };
-
-/* What is the matter with it, in a word; nothing if all is well. */
-static void put_remark(struct buf *out, const struct member *m, int columns)
-{
-	put_disk_word(out, m);
-	if (!out->n)
-		put_member_end(out, m, columns);
-	if (!out->n && m->condition != MEMBER_UNSTARTED)
-		put_member_skew(out, columns > 24 ? "clock " : "", m);
-}
 
 /* Says that a change of the members' configuration is under way. */
 static void put_configuration(struct buf *out, const struct world *w)
@@ -40,18 +32,13 @@ static bool is_narrow(const struct canvas *c)
 	return c->columns < COLUMNS_STANDARD;
 }
 
-static bool has_started(const struct member *m)
-{
-	return m->condition != MEMBER_UNSTARTED && m->condition != MEMBER_ABSENT;
-}
-
 /* The term of all members; 0 if they differ. */
 static uint64_t common_term(const struct world *w)
 {
 	uint64_t term = server_term(world_member(w, world_counters_member(w)));
 
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (has_started(w->members[i]) && server_term(w->members[i]) != term)
+		if (member_has_started(w->members[i]) && server_term(w->members[i]) != term)
 			return 0;
 	return term;
 }
@@ -64,7 +51,7 @@ static void put_timeline_news(struct buf *out, const struct scene *s, int column
 
 	if (dropped) {
 		buf_printf(out, "S%u ×drops %" PRIu64, dropped->member, dropped->entries.first);
-	} else if (s->w->net_head < s->w->net.n && !s->kube) {
+	} else if (s->w->net_head < s->w->net.n && !s->kube && !s->l.members.network.h) {
 		time_read(s, columns, false, TIME_LOOK_BACK, &m);
 		moments_put_flying(out, &m, columns);
 		moments_free(&m);
@@ -119,11 +106,11 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 {
 	struct buf text = {0};
 
-	if (!has_started(m)) {
+	if (!member_has_started(m)) {
 		draw_bytes(c, r.x, r.y, r.w, STYLE_NORMAL, BYTES("not started"), false);
 		return;
 	}
-	put_remark(&text, m, r.w);
+	put_member_fault(&text, m, r.w);
 	if (!common_term(s->w))
 		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;
@@ -147,17 +134,22 @@ static struct time_shape shape_of(const struct scene *s, const struct members_la
 				   .columns = l->time.w};
 }
 
-void members_keep_page(const struct scene *s, struct view *v)
+void members_read_timeline(const struct scene *s, const struct members_layout *l,
+			   struct time_view *view)
 {
-	struct time_shape shape = shape_of(s, &s->l.members);
+	struct time_shape shape = shape_of(s, l);
 
-	if (s->l.members.time.h)
-		time_keep_page(s, &shape, v);
+	time_read(s, shape.columns, shape.clients, TIME_LOOK_BACK, &view->m);
+	if (!scene_entry(s))
+		moments_summarise(&view->m);
+	view->start = l->time.h ? time_page_start(&shape, &view->m) : 0;
 }
 
+/* In a partition each member has the letter of its side. */
 static void draw_badges(const struct scene *s, struct canvas *c, const struct members_layout *l)
 {
 	struct time_shape shape = shape_of(s, l);
+	struct sides sides = network_sides(s->w);
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
 		int y = l->time.h ? l->time.y + time_lane_row(&shape, i) : l->log + (int)i - 1;
@@ -165,26 +157,86 @@ static void draw_badges(const struct scene *s, struct canvas *c, const struct me
 		draw_badge(c, 0, y, BADGE_END, world_member(s->w, i));
 		spots_add(s->spots, (struct rect){0, y, c->columns, l->time.h && !l->tight ? 2 : 1},
 			  "select members %u", i);
+		if (!l->cards.h)
+			spots_anchor(s->spots, ANCHOR_MEMBER, i, BADGE_END, y);
+		if (sides.count > 1)
+			canvas_printf(c, 0, y, sides.of[i] % 2 ? STYLE_ERROR : STYLE_ERROR_TEXT,
+				      "%c", 'A' + sides.of[i]);
 		if (s->v->focus == PANE_MEMBERS && s->v->place[PANE_MEMBERS].selected + 1 == i)
 			canvas_puts(c, 0, y, STYLE_SELECTED, ">");
 	}
 }
 
-static void draw_timeline(const struct scene *s, struct canvas *c, const struct members_layout *l)
+/* The page before the one that begins with moment `start`. */
+static void draw_earlier_page(const struct scene *s, struct canvas *c,
+			      const struct members_layout *l, const struct moments *m, size_t start)
+{
+	struct time_shape shape = shape_of(s, l);
+	struct rect r = {l->time.x, l->earlier.y, l->time.w, l->time.h};
+
+	if (!start)
+		return;
+	canvas_puts(c, 1, r.y, STYLE_HINT, "earlier");
+	for (unsigned i = 1; i <= s->w->nmembers; i++)
+		canvas_printf(c, 2, r.y + time_lane_row(&shape, i), STYLE_HINT, "S%u", i);
+	time_draw_page(s, c, r, &shape, m, time_page_before(&shape, m, start), start, -1);
+}
+
+static void draw_timeline(const struct scene *s, struct canvas *c, const struct members_layout *l,
+			  const struct time_view *view)
 {
 	struct time_shape shape = shape_of(s, l);
 	struct buf in_flight = {0};
-	struct moments m;
+	int x = l->form == MEMBERS_BESIDE ? l->time.x + 1 : 1;
 
 	if (l->clients)
 		canvas_puts(c, 1, l->time.y, STYLE_NORMAL, "clients");
-	time_read_summary(s, &shape, &m);
-	draw_time(s, c, l->time, &shape, &m);
-	int x = l->form == MEMBERS_BESIDE ? l->time.x + 1 : 1;
-	moments_put_flying(&in_flight, &m, (is_narrow(c) ? c->columns : l->cells) - x - 1);
+	if (l->earlier.h)
+		draw_earlier_page(s, c, l, &view->m, view->start);
+	time_draw_page(s, c, l->time, &shape, &view->m, view->start,
+		       time_view_limit(view, player_trace(s->p)), -1);
+	if (!l->network.h && !s->v->moving)
+		moments_put_flying(&in_flight, &view->m,
+				   (is_narrow(c) ? c->columns : l->cells) - x - 1);
 	canvas_puts(c, x, l->notes, STYLE_NORMAL, buf_str(&in_flight));
 	buf_free(&in_flight);
-	moments_free(&m);
+}
+
+/* One row for each message in flight; those that find no row are counted. */
+static void draw_resting_messages(const struct scene *s, struct canvas *c,
+				  const struct members_layout *l, const struct moments *all)
+{
+	int lane = 0;
+
+	for (size_t i = 0; i < all->list.n; i++) {
+		const struct moment *m = &all->list.v[i];
+
+		if (m->kind != MOMENT_MESSAGE || m->other != NO_MOMENT || lane++ >= l->network.h)
+			continue;
+		draw_network_message(
+		    c, l, s->w->nmembers,
+		    &(struct network_message){m->from, m->to, m->text,
+					      m->minor ? STYLE_STAGE : STYLE_ACCENT, lane - 1,
+					      RESTING_PERCENT});
+	}
+	if (lane > l->network.h)
+		canvas_printf(c, 1, l->network.y + l->network.h - 1, STYLE_NORMAL, "+%d more",
+			      lane - l->network.h);
+}
+
+static void draw_messages(const struct scene *s, struct canvas *c, const struct members_layout *l)
+{
+	bool resting = l->network.h && !s->v->moving && s->w->net_head < s->w->net.n;
+	const struct time_view *view = s->v->moving ? &s->v->moving->timeline : NULL;
+	struct time_view own = {0};
+
+	if (!view && (resting || l->time.h))
+		members_read_timeline(s, l, &own);
+	if (l->time.h)
+		draw_timeline(s, c, l, view ? view : &own);
+	if (resting)
+		draw_resting_messages(s, c, l, &own.m);
+	moments_free(&own.m);
 }
 
 static void draw_logs(const struct scene *s, struct canvas *c, const struct members_layout *l)
@@ -197,11 +249,19 @@ static void draw_logs(const struct scene *s, struct canvas *c, const struct memb
 		int y = l->log + (int)(i - 1) * l->pitch, x = BADGE_END + 1;
 
 		sheet_member(&h, c, y, m);
+		if (l->cards.h && l->form != MEMBERS_BESIDE) {
+			canvas_printf(c, l->cells - (int)sizeof "log of S1 ", y, STYLE_HINT,
+				      "log of S%u", i);
+			continue;
+		}
 		if (l->form == MEMBERS_STACKED)
 			x = canvas_printf(c, 2, y, STYLE_NORMAL, "S%u ", i);
 		if (l->form != MEMBERS_BESIDE) {
 			draw_numbers(s, c, (struct rect){x + 1, y, l->cells - x - 2, 1}, m);
-		} else if (!l->tight) {
+		} else if (l->tight) {
+			x = l->time.x + l->time.w + 1;
+			draw_numbers(s, c, (struct rect){x, y, l->cells - x - 1, 1}, m);
+		} else {
 			draw_numbers(s, c, (struct rect){1, y + 1, l->time.x - 1, 1}, m);
 			sheet_conflicts(&h, c, y + 1, m);
 		}
@@ -232,9 +292,12 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 		draw_member_details(s, c, (struct rect){r.x, r.y + half, r.w, r.h - half},
 				    (unsigned)place->selected + 1);
 	}
+	if (l.cards.h) {
+		draw_member_cards(s, c, l.cards);
+		draw_network(s->w, c, &l);
+	}
 	draw_badges(s, c, &l);
-	if (l.time.h)
-		draw_timeline(s, c, &l);
+	draw_messages(s, c, &l);
 	draw_logs(s, c, &l);
 	canvas_clip(c, before);
 	if (titled)

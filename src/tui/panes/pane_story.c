@@ -191,6 +191,8 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	bool focused = s->v->focus == PANE_STORY;
 	struct story t = story_of(s);
 
+	if (titled && all_rows(c, &t, inside.w) + 3 < r.h && s->l.two_columns)
+		inside.y++, inside.h--;
 	if (focused && all_rows(c, &t, inside.w) > r.h)
 		draw_scrolled(c, inside, &t, s->v->place[PANE_STORY].top);
 	else

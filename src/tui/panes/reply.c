@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/split.h"
 #include "shell/output/print.h"
 #include "shell/interpreter/table.h"
 #include "kube/object/object.h"
@@ -193,73 +192,6 @@ static void put_printed(struct buf *out, struct bytes text, const struct command
 	}
 }
 
-/* What input i printed when it ran, taken from the "| " lines of the recording. */
-static void put_recorded_output(const struct scene *s, struct buf *out, size_t i, size_t most)
-{
-	enum { INPUTS_WRITTEN_MAX = 1024, MARK = sizeof "| " - 1 };
-	size_t command = strlen(player_input_at(s->p, i).text) + 1;
-	struct buf script = {0};
-
-	if (player_end(s->p).input - i > INPUTS_WRITTEN_MAX)
-		return;
-	player_write_from(s->p, i, &script);
-	struct bytes rest = {script.p + command, script.n - command}, line;
-	while (out->n < most && bytes_split(&rest, '\n', &line) && bytes_starts(line, BYTES("|")))
-		if (line.n > MARK)
-			put_printed(out, (struct bytes){line.p + MARK, line.n - MARK}, NULL);
-	buf_free(&script);
-}
-
-bool reply_is_report(const struct scene *s)
-{
-	for (size_t i = player_inputs_begun(s->p); i > 0; i--) {
-		const struct command_row *row = player_input_at(s->p, i - 1).row;
-		if (row)
-			return row->group == GROUP_LOOKING;
-	}
-	return false;
-}
-
-static bool has_line(struct bytes text, struct bytes wanted)
-{
-	for (struct bytes line; bytes_split(&text, '\n', &line);)
-		if (line.n == wanted.n && bytes_starts(line, wanted))
-			return true;
-	return false;
-}
-
-void reply_put_before_report(const struct scene *s, struct buf *out, size_t i)
-{
-	struct buf printed = {0};
-	size_t start = out->n;
-
-	if (!reply_is_report(s) || only_drives(player_input_at(s->p, i).row))
-		return;
-	put_recorded_output(s, &printed, i, (size_t)s->l.columns);
-	for (struct bytes rest = buf_bytes(&printed), line; bytes_split(&rest, '\n', &line);)
-		if (line.n && !has_line(player_output(s->p), line)) {
-			buf_puts(out, out->n > start ? " " : "");
-			buf_put_bytes(out, line);
-		}
-	buf_free(&printed);
-}
-
-/* The output of the step's newest request, if only waits and faults followed it. */
-static void put_earlier_response(const struct scene *s, struct buf *out, size_t most)
-{
-	size_t newest = reply_command_before(s, player_inputs_begun(s->p));
-
-	for (size_t i = newest; i > player_step_input(s->p); i = reply_command_before(s, i - 1)) {
-		const struct command_row *row = player_input_at(s->p, i - 1).row;
-
-		if (only_drives(row))
-			continue;
-		if (i != newest)
-			put_recorded_output(s, out, i - 1, most);
-		return;
-	}
-}
-
 /* The reply as etcdctl prints it, from at most so many bytes; "" if there is nothing to say. */
 static void put_reply_upto(const struct scene *s, struct buf *out, size_t most)
 {
@@ -267,8 +199,6 @@ static void put_reply_upto(const struct scene *s, struct buf *out, size_t most)
 	struct bytes printed = player_output(s->p);
 
 	printed.n = printed.n < most ? printed.n : most;
-	if (!c && !s->v->asks && !s->v->clients && player_step_number(s->p))
-		put_earlier_response(s, out, most);
 	if (s->v->asks)
 		buf_puts(out, "?");
 	else if (c && c->state == CALL_OPEN)

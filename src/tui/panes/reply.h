@@ -18,12 +18,6 @@ size_t reply_bytes_in_sight(const struct scene *s);
 void reply_put(const struct scene *s, struct buf *out);
 void reply_put_whole(const struct scene *s, struct buf *out);
 
-/* Is the newest command a report, such as `show` or `check`? */
-bool reply_is_report(const struct scene *s);
-/* If the step ends with a report, appends on one line what input i printed, except the lines that
- * the report repeats.  Appends nothing for a wait or a fault. */
-void reply_put_before_report(const struct scene *s, struct buf *out, size_t i);
-
 /* Appends the numbers of a call, or (c NULL) of the step.  time: also how long it has taken. */
 void reply_put_numbers(const struct scene *s, struct buf *out, const struct call *c, bool time);
 

@@ -66,7 +66,7 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 	put_bugs(out, s->w->cfg.bugs);
 	put_version(out, s, columns);
 	if (s->w->cfg.send_parallel && columns >= 80)
-		buf_puts(out, columns >= 120 ? "leader-send parallel  " : "parallel  ");
+		buf_puts(out, columns >= 120 ? "leader-send parallel  " : "parallel send  ");
 	if (s->w->cfg.seed != 1 && columns >= 120)
 		buf_printf(out, "seed %llu  ", (unsigned long long)s->w->cfg.seed);
 	if (s->v->playing || s->v->quiz || s->v->clients)
@@ -99,6 +99,17 @@ static void put_left(struct buf *out, const struct scene *s, const struct canvas
 	buf_free(&place);
 }
 
+/* One dot for each step of a demo, filled up to the present one. */
+static void draw_progress(const struct scene *s, struct canvas *c, struct rect r)
+{
+	size_t steps = player_steps(s->p), done = player_step_number(s->p) + s->v->asks;
+
+	if (!s->l.framed || c->ascii || s->v->more_steps || 2 * steps > (size_t)max_int(r.w, 0))
+		return;
+	for (size_t i = 0; i < steps; i++)
+		canvas_puts(c, r.x + 2 * (int)i, r.y, STYLE_HEADER, i < done ? "●" : "·");
+}
+
 void draw_header(const struct scene *s, struct canvas *c, int y)
 {
 	enum { BESIDE_TITLE = 34 };
@@ -116,8 +127,9 @@ void draw_header(const struct scene *s, struct canvas *c, int y)
 		put_revisions(&right, s);
 	put_right(&right, s, columns);
 	put_left(&left, s, c, c->columns - 4 - canvas_width(c, buf_bytes(&right)), columns);
-	canvas_puts(c, 1, y, STYLE_HEADER, buf_str(&left));
-	canvas_puts_right(c, c->columns - 1, y, STYLE_HEADER, buf_str(&right));
+	int x = canvas_puts(c, 1, y, STYLE_HEADER, buf_str(&left)) + 3;
+	int end = canvas_puts_right(c, c->columns - 1, y, STYLE_HEADER, buf_str(&right)) - 2;
+	draw_progress(s, c, (struct rect){x, y, end - x, 1});
 	buf_free(&left);
 	buf_free(&right);
 }

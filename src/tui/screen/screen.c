@@ -3,6 +3,7 @@
 
 #include "session/script/player/inputs.h"
 #include "tui/screen/example.h"
+#include "tui/layout/card.h"
 #include "tui/layout/pane.h"
 #include "tui/layout/scene.h"
 #include "tui/model/lease_life.h"
@@ -11,7 +12,6 @@
 #include "tui/panes/observed/observed.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/pane.h"
-#include "tui/panes/reply.h"
 #include "tui/panes/endpoints/endpoints.h"
 #include "tui/panes/watch_overview.h"
 
@@ -51,11 +51,9 @@ void scene_arrange(struct scene *s, int columns, int rows)
 				 .lanes_below = endpoint_rows_below(s->w),
 				 .no_raft = s->w->sole_endpoint != 0,
 				 .subject = s->subject,
-				 .response_rows =
-				     (s->kube || reply_is_report(s)) && v->focus != PANE_STORE
-					 ? client_response_rows(s, columns)
-					 : 0,
 				 .kube = s->kube,
+				 .has_leases =
+				     panes_may_move(s) && lessor_in_charge(s->w)->leases.n > 0,
 				 .lease_ended = ended_lease_at_prompt(s),
 				 .notes = v->notes,
 				 .zoom = v->zoom ? v->focus : PANE_STAGE,
@@ -64,6 +62,8 @@ void scene_arrange(struct scene *s, int columns, int rows)
 	if (observation_of(s->w))
 		w.members = (int)observation_of(s->w)->nmembers;
 	lend_empty_store_rows(s, &w);
+	if (v->focus != PANE_STORE || player_is_lesson(s->p))
+		client_measure(s, columns, &w);
 	layout_cut(&s->l, columns, rows, &w);
 	if (v->focus != PANE_STAGE && !v->zoom && s->l.body[v->focus].h == 0 && !s->l.micro) {
 		w.zoom = v->focus; /* a pane that is not on this screen is opened in full */
@@ -82,27 +82,56 @@ static void mark_selected_entry(const struct scene *s, struct canvas *c)
 	sheet_mark_entry(&h, c, l->members.log, bottom - l->members.log);
 }
 
-/* A pane with its title can be pressed, and in it the things that it adds itself. */
-static void add_pane_spot(const struct scene *s, enum pane_number p)
+/* Closes the rule of a pane's title, which the pane has drawn, to a frame in the pane's colour. */
+static void frame_pane(const struct scene *s, struct canvas *c, enum pane_number p)
 {
-	struct rect r = s->l.body[p];
+	enum style st = (enum style)(STYLE_FRAME1 + p - PANE_CLIENT);
+	struct rect r = layout_pane_area(&s->l, p), before;
 
-	if (s->l.title[p] >= 0 && s->l.title[p] < r.y)
-		r.h += r.y - s->l.title[p], r.y = s->l.title[p];
-	spots_add(s->spots, r, "focus %s", pane_row(p)->name);
+	for (int x = r.x; x < r.x + r.w; x++) {
+		struct cell *cell = canvas_at(c, x, r.y);
+
+		cell->attr |= cell->style == STYLE_TITLE ? ATTR_BOLD : 0;
+		if (cell->style == STYLE_RULE || cell->style == STYLE_TITLE)
+			cell->style = (uint8_t)st;
+	}
+	r = (struct rect){r.x - 1, r.y, r.w + 2, r.h + s->l.closed[p]};
+	before = canvas_clip(c, (struct rect){r.x, r.y + 1, r.w, r.h - 1});
+	draw_frame(c, r, st, !s->l.closed[p]);
+	canvas_clip(c, before);
+	canvas_puts(c, r.x, r.y, st, "╭");
+	canvas_puts(c, r.x + r.w - 1, r.y, st, "╮");
+}
+
+static struct canvas pane_window(const struct scene *s, const struct canvas *c, enum pane_number p)
+{
+	return canvas_window(c, s->l.origin[p], s->l.body[p].w);
+}
+
+void scene_draw_pane(const struct scene *s, struct canvas *c, enum pane_number p)
+{
+	struct canvas window = pane_window(s, c, p);
+
+	spots_add(s->spots, layout_pane_area(&s->l, p), "focus %s", pane_row(p)->name);
+	if (s->spots)
+		s->spots->origin = s->l.origin[p];
+	pane_row(p)->draw(s, &window, s->l.body[p], s->l.title[p] >= 0);
+	if (s->spots)
+		s->spots->origin = 0;
+	if (s->l.framed && s->l.title[p] >= 0)
+		frame_pane(s, c, p);
 }
 
 static void draw_panes(const struct scene *s, struct canvas *c)
 {
-	for (int i = PANE_STAGE + 1; i < PANE_COUNT; i++) {
-		enum pane_number p = (enum pane_number)i;
-		if (s->l.body[p].h <= 0)
-			continue;
-		add_pane_spot(s, p);
-		pane_row(p)->draw(s, c, s->l.body[p], s->l.title[p] >= 0);
+	for (enum pane_number p = PANE_CLIENT; p < PANE_COUNT; p++)
+		if (s->l.body[p].h > 0)
+			scene_draw_pane(s, c, p);
+	if (!s->v->zoom && scene_entry(s)) {
+		struct canvas window = pane_window(s, c, PANE_MEMBERS);
+
+		mark_selected_entry(s, &window);
 	}
-	if (!s->v->zoom && scene_entry(s))
-		mark_selected_entry(s, c);
 }
 
 /* Too small for panes: counters, the last reply, a word about size. */
@@ -153,7 +182,7 @@ static void draw_stage(const struct scene *s, struct canvas *c)
 	draw_header(s, c, s->l.header);
 	draw_panes(s, c);
 	if (s->l.path >= 0)
-		draw_strip(&s->strip, c, 1, s->l.path);
+		draw_strip(&s->strip, c, s->l.origin[PANE_MEMBERS] + 1, s->l.path);
 	else
 		draw_strip_in_title(s, c);
 }

@@ -14,6 +14,8 @@ void scene_draw(struct scene *s, struct canvas *c);
  * that line or lies over the panes. */
 void scene_draw_stage(struct scene *s, struct canvas *c);
 void scene_draw_line(struct scene *s, struct canvas *c);
+/* One pane with its frame, where s->l has placed it. */
+void scene_draw_pane(const struct scene *s, struct canvas *c, enum pane_number p);
 
 /* What is on the screen beside the panes (pane.h). */
 void draw_header(const struct scene *s, struct canvas *c, int y);

@@ -35,7 +35,7 @@ static void the_subject_of_a_step_stands_out(void **state)
 	    {13, 3, "replicaset-controller√ append√ commit√ apply√ ►WATCH◄", STYLE_NORMAL},
 	    {16, 2, "×APPEND", STYLE_ERROR}, /* there is no leader */
 	    {21, 2, "[4 empty", STYLE_TERM2},
-	    {27, 4, "→ Snapshot saved at backup.db; show", STYLE_NORMAL},
+	    {27, 4, "Snapshot saved at backup.db", STYLE_NORMAL},
 	    {28, 2, "×APPLY", STYLE_ERROR}, /* the alarm rejects it */
 	};
 

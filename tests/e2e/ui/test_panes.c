@@ -406,7 +406,7 @@ static void demos_draw_what_happened(void **state)
 	    {35, 1, "pod/late created"},
 	    {35, 5, "error."},
 	    {35, 6, "11 more"},
-	    {8, 4, "web-1 v2; wait 1"},
+	    {8, 4, "put ../web-1 v2: waiting for S1"},
 	    {13, 5, "/registry/deployments/  synced  [PUT"},
 	    {13, 5, "3 Pods web"},
 	    {21, 5, "202──102"}, /* at 500 s and 600 s; it ends at 702 s */

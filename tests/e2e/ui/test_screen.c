@@ -42,7 +42,8 @@ static void every_step_at_every_size(void **state)
 			for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
 				check_picture(&r, sizes[i][0], sizes[i][1]);
 				if (player_next_question(r.p)[0] && sizes[i][0] >= 80)
-					assert_true(rig_shows(&r, "\n ? "));
+					assert_true(
+					    rig_shows(&r, r.s.l.framed ? "\n│ ? " : "\n ? "));
 			}
 		while (player_step(r.p));
 		rig_close(&r);
@@ -361,9 +362,8 @@ static void errors_are_explained_without_covering_a_pane(void **state)
 	rig_type(&r, "get /a --rev=9");
 	for (size_t i = 1; i < sizeof sizes / sizeof *sizes; i++) {
 		rig_draw(&r, sizes[i][0], sizes[i][1]);
-		assert_non_null(
-		    strstr(rig_row(&r, r.s.l.body[PANE_STORY].y),
-			   " ! The store is at revision 2; revision 9 does not exist yet."));
+		assert_non_null(strstr(rig_row(&r, r.s.l.body[PANE_STORY].y + r.s.l.two_columns),
+				       " ! The store is at revision 2; revision 9"));
 		assert_true(rig_shows(&r, "(2,0)"));
 	}
 	rig_close(&r);
@@ -424,10 +424,10 @@ static void long_responses_are_joined_or_cut(void **state)
 	assert_true(rig_shows(&r, "   /a  1  /b  2  /c  3\n"));
 	rig_type(&r, "get / --prefix -w fields");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, ".. more (1 z)\n"));
+	assert_true(rig_shows(&r, " more lines: 1, then ↓\n"));
 	r.v.typing = true;
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "more (ESC 1 z)\n"));
+	assert_true(rig_shows(&r, " more lines: ESC 1, then ↓\n"));
 	rig_close(&r);
 }
 

@@ -120,7 +120,8 @@ static void words_say_what_is_on_its_way(void **state)
 	player_goto(r.p, 5, 0);
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
 		rig_draw(&r, sizes[i][0], sizes[i][1]);
-		assert_true(rig_shows(&r, "in flight: ack 2 S2,S3►S1"));
+		assert_true(rig_shows(&r, r.s.l.members.network.h ? "╌ ack 2 ╌"
+								  : "in flight: ack 2 S2,S3►S1"));
 		assert_int_equal(rig_shows(&r, "▲ack 2"), sizes[i][1] > 20);
 	}
 	rig_close(&r);
@@ -197,7 +198,7 @@ static void a_kubernetes_step_shows_its_command(void **state)
 	rig_open_demo(&r, 16);
 	player_goto(r.p, 1, 0);
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "> kill S2 S3; wait 2.5\n"));
+	assert_true(rig_shows(&r, "> kill S2 S3\n > wait 2.5\n"));
 	rig_close(&r);
 	rig_open_demo(&r, 13);
 	player_goto(r.p, 1, 0);

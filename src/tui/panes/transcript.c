@@ -1,0 +1,227 @@
+#include "tui/panes/transcript.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/split.h"
+#include "shell/interpreter/labels.h"
+#include "session/script/player/inputs.h"
+#include "session/script/player/outputs.h"
+#include "tui/panes/condense.h"
+#include "tui/panes/reply.h"
+
+enum {
+	STEP_EXCHANGES_MAX = 64,
+	CALLS_SEARCHED = 256,
+	PENDING_MAX = 4,
+	EARLIER_BYTES = 2048, /* read of each reply but the newest */
+	NAME_COLUMNS = 32
+};
+
+/* Without a password, a manifest, or the files that were put into it (shell/paste/attach.c). */
+static void put_as_typed(struct buf *out, const char *text)
+{
+	const char *name_end = text + strcspn(text, " "), *rest = name_end;
+
+	while (strncmp(rest, " --block=", 9) == 0 || strncmp(rest, " --file=", 8) == 0)
+		rest += 1 + strcspn(rest + 1, " \n");
+	bool manifest = strchr(text, '\n') && shell_opens_block(bytes_of(text)) == BLOCK_MANIFEST;
+	if (rest == name_end && !manifest) {
+		struct bytes shown = scope_shown(bytes_of(text));
+
+		shown.n = shown.n < EARLIER_BYTES ? shown.n : EARLIER_BYTES;
+		text_safe(out, shown, true);
+		return;
+	}
+	text_safe(out, (struct bytes){text, (size_t)(name_end - text)}, false);
+	text_safe(out, (struct bytes){rest, strcspn(rest, "\n")}, false);
+	if (rest == name_end)
+		buf_puts(out, "  (with a manifest)");
+}
+
+void put_scene_command(const struct scene *s, struct buf *out)
+{
+	size_t newest = reply_command_before(s, player_inputs_begun(s->p));
+
+	if (s->v->asks)
+		put_as_typed(out, player_next_command(s->p));
+	else if (s->call && !call_is_of_last_command(s, s->call))
+		put_as_typed(out, label_of(player_shell(s->p), s->call)->text);
+	else if (s->call)
+		put_as_typed(out, player_command_alone(s->p));
+	else if (!s->v->clients) /* with real clients it is usually a `wait` */
+		put_as_typed(out, newest ? player_input_at(s->p, newest - 1).text
+					 : player_command_text(s->p));
+}
+
+/* Appends "put /a 2: ", unless that is the exchange's own command. */
+static void put_origin(struct exchange *e, const char *label)
+{
+	struct buf typed = {0}, brief = {0};
+
+	put_as_typed(&typed, label);
+	if (!bytes_find(buf_bytes(&e->command),
+			(struct bytes){typed.p, typed.n < LABEL_MAX ? typed.n : LABEL_MAX})) {
+		const struct canvas measure = {.ascii = false};
+
+		condense(&brief, CONDENSE_COMMAND, buf_str(&typed), NAME_COLUMNS);
+		canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
+		buf_puts(&e->reply, ": ");
+	}
+	buf_free(&typed);
+	buf_free(&brief);
+}
+
+/* For a line "r2: ...": the command that made request 2.  NULL if it is not known. */
+static const struct label *label_of_line(const struct scene *s, struct bytes line, size_t *skip)
+{
+	uint64_t number = 0;
+	size_t i = 1;
+
+	if (!line.n || line.p[0] != 'r')
+		return NULL;
+	for (; i < line.n && line.p[i] >= '0' && line.p[i] <= '9'; i++)
+		number = number * 10 + (uint64_t)(line.p[i] - '0');
+	if (!number || i == line.n || line.p[i] != ':')
+		return NULL;
+	*skip = i + 1 + (i + 1 < line.n);
+	for (size_t k = s->w->calls.n; k-- > 0 && s->w->calls.n - k < CALLS_SEARCHED;)
+		if (s->w->calls.v[k].number == number)
+			return label_of(player_shell(s->p), &s->w->calls.v[k]);
+	return NULL;
+}
+
+static void add_output(struct exchange *e, const struct scene *s, struct bytes output, size_t most)
+{
+	for (struct bytes line; e->reply.n < most && bytes_split(&output, '\n', &line);) {
+		size_t skip = 0;
+		const struct label *label = label_of_line(s, line, &skip);
+
+		if (label) {
+			line = (struct bytes){line.p + skip, line.n - skip};
+			put_origin(e, label->text);
+		}
+		line.n = line.n < most ? line.n : most;
+		text_safe(&e->reply, line, true);
+		buf_putc(&e->reply, '\n');
+	}
+}
+
+static void add_pending(struct exchange *e, const struct scene *s)
+{
+	const struct world *w = s->w;
+	int shown = 0;
+
+	for (size_t k = w->calls.n;
+	     k-- > 0 && w->calls.n - k < CALLS_SEARCHED && shown < PENDING_MAX;) {
+		const struct call *call = &w->calls.v[k];
+		bool waits = call->state == CALL_OPEN && (call->number || call == s->call);
+		const struct label *label = waits ? label_of(player_shell(s->p), call) : NULL;
+
+		if (!label)
+			continue;
+		put_origin(e, label->text);
+		buf_printf(&e->reply, "waiting for %s to respond ...\n",
+			   address_name(call_address(call)));
+		shown++;
+	}
+}
+
+/* The exchange of input `first`, with the output of the inputs up to `end`. */
+static struct exchange read_exchange(const struct scene *s, size_t first, size_t end)
+{
+	const struct command_row *row = player_input_at(s->p, first).row;
+	bool newest = end == player_inputs_begun(s->p);
+	struct exchange e = {.events_apart = row->group != GROUP_WATCHERS &&
+					     row->stopped_as != STOPPED_TIME && !row->stream};
+
+	put_as_typed(&e.command, player_input_at(s->p, first).text);
+	for (size_t i = first; i < end; i++)
+		add_output(&e, s, player_input_output(s->p, i),
+			   newest ? reply_bytes_in_sight(s) : EARLIER_BYTES);
+	if (newest)
+		add_pending(&e, s);
+	while (e.reply.n && e.reply.p[e.reply.n - 1] == '\n')
+		e.reply.p[--e.reply.n] = 0;
+	return e;
+}
+
+/* A quiz's question, a real client's request, or the last command of a script that is being run. */
+static void add_single_exchange(struct transcript *t, const struct scene *s)
+{
+	struct exchange e = {0};
+
+	put_scene_command(s, &e.command);
+	reply_put(s, &e.reply);
+	vec_push(&t->list, e);
+	t->current = 1;
+}
+
+void transcript_read(struct transcript *t, const struct scene *s, size_t earlier)
+{
+	size_t end = player_inputs_begun(s->p), step = player_step_input(s->p);
+	bool single = s->v->asks || s->v->clients || !reply_command_before(s, end);
+
+	*t = (struct transcript){0};
+	if (single)
+		add_single_exchange(t, s);
+	if (s->v->clients)
+		return;
+	for (size_t i; (i = reply_command_before(s, end)) > 0; end = i - 1) {
+		bool current =
+		    !single && (!t->list.n || (i > step && t->current < STEP_EXCHANGES_MAX));
+
+		if (!current && t->list.n - t->current >= earlier)
+			break;
+		vec_push(&t->list, read_exchange(s, i - 1, end));
+		t->current += current;
+	}
+}
+
+void transcript_free(struct transcript *t)
+{
+	for (size_t i = 0; i < t->list.n; i++) {
+		buf_free(&t->list.v[i].command);
+		buf_free(&t->list.v[i].reply);
+	}
+	vec_free(&t->list);
+}
+
+static bool drop_events(struct buf *reply)
+{
+	struct buf kept = {0};
+	bool dropped = false;
+
+	for (struct bytes rest = buf_bytes(reply), line; bytes_split(&rest, '\n', &line);) {
+		if (reply_is_watch_line(line)) {
+			dropped = true;
+			continue;
+		}
+		buf_puts(&kept, kept.n ? "\n" : "");
+		buf_put_bytes(&kept, line);
+	}
+	buf_free(reply);
+	*reply = kept;
+	return dropped;
+}
+
+bool transcript_drop_events(struct transcript *t)
+{
+	bool dropped = false;
+
+	for (size_t i = 0; i < t->list.n; i++)
+		if (t->list.v[i].events_apart && drop_events(&t->list.v[i].reply))
+			dropped = true;
+	return dropped;
+}
+
+bool transcript_failed(const struct transcript *t, const struct scene *s)
+{
+	const char *reply = buf_str(&t->list.v[0].reply);
+
+	if (s->v->asks || !reply[0])
+		return false;
+	if (s->call && s->call->response && s->call->response->error && strstr(reply, "Error"))
+		return true;
+	return !s->v->clients && player_shell(s->p)->exit_status != 0 && player_output(s->p).n > 0;
+}

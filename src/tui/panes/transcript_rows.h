@@ -1,0 +1,34 @@
+/* Fits a transcript into the rows of the CLIENT pane. */
+#ifndef TUI_PANES_TRANSCRIPT_ROWS_H
+#define TUI_PANES_TRANSCRIPT_ROWS_H
+
+#include "tui/panes/transcript.h"
+
+enum row_kind { ROW_OF_COMMAND, ROW_OF_COMMAND_CONTINUED, ROW_OF_REPLY, ROW_OF_WIDE_TABLE };
+
+struct transcript_row {
+	enum row_kind kind;
+	bool earlier;	   /* of an earlier step */
+	size_t at, length; /* in the text of the rows */
+};
+
+struct transcript_rows {
+	const struct canvas *measure;
+	int columns; /* for a row's text */
+	VEC(struct transcript_row) list;
+	struct buf text;
+};
+
+/* Appends the rows of a reply.  The lines of a table stay whole, and may be too wide; other lines
+ * are wrapped.  tight: without blank lines. */
+void rows_add_reply(struct transcript_rows *rows, const char *reply, bool tight);
+/* Appends the exchanges first .. first + n - 1 in full, oldest first. */
+void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t, size_t first,
+			size_t n);
+/* Replaces the rows with the step's commands, several on a row and each followed by its reply, in at
+ * most h rows.  The oldest commands are left out if necessary.  Returns true if the newest reply is
+ * not included; at least one row then remains for it, unless h is 1. */
+bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, int h);
+void rows_free(struct transcript_rows *rows);
+
+#endif

@@ -1,0 +1,179 @@
+/* Frames, cards, the network and the transcript: where they are, and that they agree with the
+ * simulation. */
+#include "support.h"
+
+#include <stdio.h>
+
+static void expect(struct rig *r, const char *text)
+{
+	if (!rig_shows(r, text))
+		fail_msg("no \"%s\" in\n%s", text, buf_str(&r->picture));
+}
+
+static void type_all(struct rig *r, const char *const *commands)
+{
+	while (*commands)
+		rig_type(r, *commands++);
+}
+
+static void no_title_moves_within_a_demo(void **state)
+{
+	static const int sizes[][2] = {{80, 24}, {120, 40}, {200, 55}};
+	static const int demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 17, 20};
+
+	(void)state;
+	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {
+		struct layout first[3];
+		struct rig r;
+
+		rig_open_demo(&r, demos[d]);
+		do
+			for (size_t i = 0; i < 3; i++) {
+				rig_draw(&r, sizes[i][0], sizes[i][1]);
+				if (!player_step_number(r.p))
+					first[i] = r.s.l;
+				if (memcmp(first[i].title, r.s.l.title, sizeof r.s.l.title) != 0 ||
+				    first[i].columns != r.s.l.columns)
+					fail_msg("a title has moved:\n%s", buf_str(&r.picture));
+			}
+		while (player_step(r.p));
+		rig_close(&r);
+	}
+}
+
+static void panes_never_overlap(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, 5);
+	rig_type(&r, "put /a 1");
+	for (int columns = 98; columns <= 210; columns += 7)
+		for (int rows = 28; rows <= 60; rows += 3) {
+			rig_draw(&r, columns, rows);
+			for (enum pane_number p = PANE_CLIENT; p <= PANE_STORY; p++) {
+				struct rect a = layout_pane_area(&r.s.l, p);
+
+				assert_true(a.h > 1 && a.x + a.w <= columns &&
+					    a.y + a.h <= r.s.l.prompt);
+				for (enum pane_number q = PANE_CLIENT; q < p; q++) {
+					struct rect b = layout_pane_area(&r.s.l, q);
+
+					assert_true(a.x >= b.x + b.w || b.x >= a.x + a.w ||
+						    a.y >= b.y + b.h || b.y >= a.y + a.h);
+				}
+			}
+		}
+	rig_close(&r);
+}
+
+static void a_card_shows_what_its_own_member_has(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	type_all(&r, (const char *[]){"put k old", "partition S3", "put k new", NULL});
+	rig_draw(&r, 200, 55);
+	assert_true(r.s.l.two_columns);
+	expect(&r, "log 3  committed 3  applied 3");
+	expect(&r, "log 2  committed 2  applied 2");
+	expect(&r, "k = new │");
+	expect(&r, "k = old  behind │");
+	expect(&r, "× cut off");
+	rig_close(&r);
+}
+
+static void a_partition_of_five_is_drawn(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 5);
+	rig_type(&r, "partition S1,S2");
+	rig_draw(&r, 80, 24);
+	expect(&r, "partition S1 S2 | S3 S4 S5");
+	expect(&r, "A○S2");
+	expect(&r, "B○S3");
+	expect(&r, "rev 1");
+	rig_draw(&r, 200, 55);
+	expect(&r, "× partition");
+	rig_close(&r);
+}
+
+static void each_command_of_a_step_has_its_own_reply(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 20);
+	player_goto(r.p, 4, 0);
+	rig_draw(&r, 80, 24);
+	expect(&r, "--consistency=s → v1");
+	expect(&r, "get web-1 --endpoints=S1\n   Error: context deadline");
+	rig_draw(&r, 200, 55);
+	expect(&r, "put ../web-1 x --endpoints=S1 &: Error: context");
+	rig_close(&r);
+}
+
+/* etcdctl prints this line and exits with 0, although its last request has timed out. */
+static void client_shows_what_the_command_printed(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	type_all(&r, (const char *[]){"lease grant 4", "lease keep-alive 1 &", "wait 1",
+				      "kill S2 S3", "wait 9", NULL});
+	rig_draw(&r, 120, 40);
+	expect(&r, "expired or revoked.");
+	assert_false(rig_shows(&r, "exit 1"));
+	rig_close(&r);
+}
+
+static void a_table_is_whole_or_cut_at_the_edge(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r, "endpoint status --cluster -w table");
+	for (int columns = 80; columns <= 200; columns += 40) {
+		int borders = 0;
+
+		rig_draw(&r, columns, 40);
+		for (int y = 0; y < r.c.rows; y++)
+			borders += strstr(rig_row(&r, y), " +--") != NULL;
+		assert_int_equal(borders, 3);
+		assert_int_equal(rig_shows(&r, "ERRORS |"), columns >= 160);
+	}
+	rig_close(&r);
+}
+
+static void the_timeline_appears_whenever_it_fits(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	type_all(&r, (const char *[]){"put a 1", "get a", "put a 2", NULL});
+	rig_draw(&r, 100, 30);
+	expect(&r, "MsgApp 3");
+	rig_close(&r);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(no_title_moves_within_a_demo),
+	    cmocka_unit_test(panes_never_overlap),
+	    cmocka_unit_test(a_card_shows_what_its_own_member_has),
+	    cmocka_unit_test(a_partition_of_five_is_drawn),
+	    cmocka_unit_test(each_command_of_a_step_has_its_own_reply),
+	    cmocka_unit_test(client_shows_what_the_command_printed),
+	    cmocka_unit_test(a_table_is_whole_or_cut_at_the_edge),
+	    cmocka_unit_test(the_timeline_appears_whenever_it_fits),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
