@@ -13,7 +13,8 @@ struct http1 {
 	struct fifo unparsed;
 	struct buf name, value; /* of the header being read; `value` first holds the URL */
 	struct stream *stream;	/* NULL: the response has been sent */
-	bool in_head, expects_continue, chunked;
+	bool in_head, in_body, expects_continue, chunked;
+	bool after_cr; /* the last byte that was parsed */
 };
 
 /* ---- requests ---- */
@@ -47,6 +48,8 @@ static int collect(struct http1 *h, struct buf *to, const char *at, size_t n)
 
 static int on_name(llhttp_t *parser, const char *at, size_t n)
 {
+	if (memchr(at, ' ', n)) /* llhttp 8 accepts it */
+		return HPE_USER;
 	return collect(state_of(parser), &state_of(parser)->name, at, n);
 }
 
@@ -91,6 +94,7 @@ static int on_headers_complete(llhttp_t *parser)
 
 	parser->upgrade = 0; /* an offer of h2c is ignored */
 	h->in_head = false;
+	h->in_body = true;
 	s->last = parser->http_minor == 0 || !llhttp_should_keep_alive(parser);
 	request_route(s);
 	if (h->expects_continue && s->ended)
@@ -113,6 +117,7 @@ static int on_message_complete(llhttp_t *parser)
 {
 	struct stream *s = state_of(parser)->stream;
 
+	state_of(parser)->in_body = false;
 	if (!s)
 		return HPE_OK;
 	request_end(s);
@@ -137,20 +142,38 @@ static void reject_malformed(struct connection *c)
 	buf_free(&why);
 }
 
-static void parse(struct connection *c)
+/* Parses a part of `in`, and returns its size.  Like etcd, it accepts header lines that end without
+ * CR, as from `printf ... | nc`.  llhttp 8 does that only in a mode that accepts invalid headers. */
+static size_t parse_part(struct connection *c, struct bytes in)
 {
 	struct http1 *h = c->http1;
-	struct bytes in = fifo_bytes(&h->unparsed);
+	const char *newline = h->in_body ? NULL : memchr(in.p, '\n', in.n);
+	bool adds_cr = newline == in.p && !h->after_cr;
 
-	if (!in.n || llhttp_get_errno(&h->parser) != HPE_OK)
-		return;
+	if (adds_cr)
+		in = BYTES("\r");
+	else if (newline)
+		in.n = newline == in.p ? 1 : (size_t)(newline - in.p);
 	llhttp_errno_t result = llhttp_execute(&h->parser, in.p, in.n);
 	if (result == HPE_PAUSED)
 		in.n = (size_t)(llhttp_get_error_pos(&h->parser) - in.p);
 	else if (result != HPE_OK)
 		reject_malformed(c);
-	c->traffic->unread -= in.n;
-	fifo_take(&h->unparsed, in.n);
+	h->after_cr = in.n && in.p[in.n - 1] == '\r';
+	if (result != HPE_OK && result != HPE_PAUSED)
+		return fifo_bytes(&h->unparsed).n;
+	return adds_cr ? 0 : in.n;
+}
+
+static void parse(struct connection *c)
+{
+	struct http1 *h = c->http1;
+
+	while (fifo_bytes(&h->unparsed).n && llhttp_get_errno(&h->parser) == HPE_OK) {
+		size_t n = parse_part(c, fifo_bytes(&h->unparsed));
+		c->traffic->unread -= n;
+		fifo_take(&h->unparsed, n);
+	}
 }
 
 static void receive(struct connection *c, struct bytes in)
@@ -233,16 +256,6 @@ static void produce(struct connection *c)
 	}
 }
 
-/* Like etcd, accept lines that end without CR, as from `printf ... | nc`. */
-static void accept_bare_newlines(llhttp_t *parser)
-{
-#if LLHTTP_VERSION_MAJOR * 100 + LLHTTP_VERSION_MINOR >= 901
-	llhttp_set_lenient_optional_cr_before_lf(parser, 1);
-#else
-	llhttp_set_lenient_headers(parser, 1);
-#endif
-}
-
 static void begin(struct connection *c)
 {
 	static const llhttp_settings_t callbacks = {
@@ -259,7 +272,6 @@ static void begin(struct connection *c)
 
 	c->http1 = xcalloc(1, sizeof *c->http1);
 	llhttp_init(&c->http1->parser, HTTP_REQUEST, &callbacks);
-	accept_bare_newlines(&c->http1->parser);
 	c->http1->parser.data = c;
 }
 
