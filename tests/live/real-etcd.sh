@@ -1,7 +1,7 @@
 #!/bin/sh
-# A real etcd and etcdctl (from 3.5 on also etcdutl) to compare with, in a folder: real-etcd.sh 3.4|3.5 DIR
+# A real etcd and etcdctl (from 3.5 on also etcdutl) to compare with, in a folder: real-etcd.sh 3.4|3.5|unstable DIR
 #
-# They are the ones installed here if these are of that series, else Debian's packages (12 has 3.4.23, 13 has 3.5.16), fetched by apt from the
+# They are the ones installed here if these are of that series, else Debian's packages (12 has 3.4.23, 13 has 3.5.16, unstable 3.5.30 or later), fetched by apt from the
 # archive that this system uses already, and unpacked: nothing is installed and no service starts.  A second call finds them in DIR and is done.
 # Where that cannot be, one line says why, and the exit status is 77: a test that asks for it is skipped.
 set -u
@@ -9,6 +9,7 @@ series=${1-} dir=${2-}
 case $series in
 3.4) release=bookworm programs='etcd etcdctl' ;;
 3.5) release=trixie programs='etcd etcdctl etcdutl' ;;
+unstable) release=sid programs='etcd etcdctl' ;;
 *) sed -n '2s/^.*: /usage: /p' "$0" >&2 && exit 2 ;;
 esac
 [ -n "$dir" ] || { sed -n '2s/^.*: /usage: /p' "$0" >&2 && exit 2; }

@@ -111,7 +111,7 @@ static bool check_credentials(const struct connect_options *o, struct buf *err)
 
 static bool check_connect(const struct arguments *a, struct buf *err)
 {
-	if (!a->connect.endpoints || a->common.nwords)
+	if (!*a->connect.endpoints || a->common.nwords)
 		return invalid(err, "connect needs --endpoints=URL, and takes no script: see "
 				    "`etcdscope connect --help`");
 	return check_credentials(&a->connect, err);
@@ -119,7 +119,7 @@ static bool check_connect(const struct arguments *a, struct buf *err)
 
 static bool check_real_run(const struct arguments *a, struct buf *err)
 {
-	if (!a->connect.endpoints)
+	if (!*a->connect.endpoints)
 		return invalid(err, "--endpoints requires a value: --endpoints=URLS");
 	return check_credentials(&a->connect, err) && check_run(a, err);
 }

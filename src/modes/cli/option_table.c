@@ -1,4 +1,6 @@
 /* Every option of the program, in the order of --help. */
+#include <stdio.h>
+
 #include "kube/components/control.h"
 #include "modes/cli/cli.h"
 #include "modes/serve/limits.h"
@@ -121,6 +123,16 @@ static bool add_wal_directory(struct arguments *a, const char *path, struct buf 
 		a->open.wal_directories[a->open.nwal_directories] = path;
 	a->open.nwal_directories++;
 	return true;
+}
+
+static bool add_endpoints(struct arguments *a, const char *urls, struct buf *err)
+{
+	char *all = a->connect.endpoints;
+	size_t used = strlen(all), room = sizeof a->connect.endpoints - used;
+
+	if ((size_t)snprintf(all + used, room, "%s%s", used ? "," : "", urls) >= room)
+		buf_printf(err, "--endpoints is too long: expected at most %d URLs", MEMBERS_MAX);
+	return !err->n;
 }
 
 static bool set_allowed_hosts(struct arguments *a, const char *names, struct buf *err)
@@ -251,7 +263,7 @@ const struct option_row option_table[] = {
     {.name = "write-out", .letter = 'w', .shortest = 1, .modes = RUN | REAL_RUN | OPEN, .value = "FORMAT",
      TEXT(common.run.format), .choices = "simple|json|fields|table",
      .help = "set the default output format"},
-    {.name = "endpoints", .modes = RUN, .value = "URLS", TEXT(connect.endpoints),
+    {.name = "endpoints", .modes = RUN, .value = "URLS", CUSTOM(add_endpoints),
      .help = "run a script on a real cluster; see `etcdscope connect --help`"},
 
     {.name = "encryption-provider-config", .modes = OPEN, .in_command = true, .value = "FILE",
@@ -298,6 +310,10 @@ const struct option_row option_table[] = {
     {.name = "max-memory", .modes = SERVE, .value = "MIB", NUMBER(serve.max_memory, SIZE_MAX / MIB),
      .unit = MIB, .initial = "2048", .expected = "a positive number of MiB",
      .help = "reject requests while the process uses more than this many MiB of memory"},
+    {.name = "lease-ids", .modes = SERVE, .value = "KIND", TEXT(serve.lease_ids), .choices = "counter|member",
+     .help = "number leases 1, 2, 3 (counter, the default), or give them 63-bit IDs as etcd does (member)",
+     .details = "Use member to test a client: one that stores an ID as a floating-point number works "
+		"with small IDs, but fails on etcd."},
     {.name = "kube-nodes", .modes = SERVE, .value = "N", NUMBER(serve.kube_nodes, KUBE_NODES_MAX),
      .help = "simulate 1 to 100 Kubernetes nodes that run the Pods of a real control plane"},
     {.name = "plain", .shortest = 1, .modes = SERVE, FLAG(common.plain),
@@ -315,10 +331,10 @@ const struct option_row option_table[] = {
     {.name = "wait", .shortest = 2, .modes = CTL, DURATION(ctl.wait_ms), .allows_zero = true,
      .help = "wait up to this long, for example 10s, for the server to start"},
 
-    {.name = "endpoints", .modes = REAL, .value = "URLS", TEXT(connect.endpoints),
+    {.name = "endpoints", .modes = REAL, .value = "URLS", CUSTOM(add_endpoints),
      .variable = "ETCDCTL_ENDPOINTS",
      .help = "connect to these members; there is no default",
-     .details = "Give at most nine, separated by commas, each as [http://|https://]HOST:PORT. An "
+     .details = "Give at most nine, separated by commas or in several options, each as [http://|https://]HOST:PORT. An "
 		"endpoint without a scheme uses https if any TLS option is given, and http "
 		"otherwise."},
     {.name = "cluster", .modes = REAL, SWITCH(connect.discover),
@@ -333,7 +349,11 @@ const struct option_row option_table[] = {
     {.name = "key", .modes = REAL, .value = "FILE", TEXT(connect.key), .variable = "ETCDCTL_KEY",
      .help = "use this private key for --cert"},
     {.name = "insecure-skip-tls-verify", .modes = REAL, SWITCH(connect.skip_verify),
+     .variable = "ETCDCTL_INSECURE_SKIP_TLS_VERIFY",
      .help = "do not verify the members' certificates"},
+    {.name = "insecure-transport", .modes = REAL, SWITCH(connect.insecure_transport), .initial = "true",
+     .variable = "ETCDCTL_INSECURE_TRANSPORT",
+     .help = "if false, use https for endpoints without a scheme"},
     {.name = "user", .modes = REAL, .value = "NAME", TEXT(connect.user), .variable = "ETCDCTL_USER",
      .help = "log in as this user; NAME:PASSWORD is also accepted",
      .details = "The login is repeated when the token expires. Without a password, the program "
@@ -345,8 +365,14 @@ const struct option_row option_table[] = {
      .variable = "ETCDCTL_DIAL_TIMEOUT",
      .help = "wait up to this long for each member's first response",
      .details = "The same timeout applies when `watch` waits for etcd to create the watcher."},
+    {.name = "command-timeout", .modes = REAL, DURATION(connect.command_timeout_ms),
+     .variable = "ETCDCTL_COMMAND_TIMEOUT",
+     .help = "set the timeout of etcdctl commands (default 5s)"},
     {.name = "show-secrets", .modes = REAL, SWITCH(connect.show_secrets),
      .help = "do not hide Kubernetes Secrets"},
+    {.name = "hide-values", .modes = CONNECT, SWITCH(connect.hide_values),
+     .help = "hide all values, for sharing the screen (connect only)",
+     .details = "This includes the output of `get`. What you type is still visible."},
     {.name = "prefix", .modes = CONNECT, .value = "PREFIX", TEXT(connect.prefix),
      .help = "observe only the keys that have this prefix (connect only)",
      .details = "Commands that you enter can still access keys outside the prefix."},

@@ -5,7 +5,7 @@
 #include "base/os/signals.h"
 #include "modes/connect/client/cluster.h"
 
-enum { COMMAND_TURN_MS = 20, PANE_OUTPUT_MAX = 4096 };
+enum { COMMAND_TURN_MS = 20, FETCH_WAIT_MS = 3000, PANE_OUTPUT_MAX = 4096 };
 
 bool live_set_output(struct live *lv, struct bytes output)
 {
@@ -47,6 +47,24 @@ static void turn(struct live *lv, int timeout_ms)
 void live_turn(struct live *lv)
 {
 	turn(lv, COMMAND_TURN_MS);
+}
+
+bool live_wait(void *live)
+{
+	live_turn(live);
+	return !live_is_interrupted(live);
+}
+
+void live_fetch_shown(void *live)
+{
+	struct live *lv = live;
+	int64_t start_ms = lv->remote.now_ms;
+
+	heap_freeze(lv->remote.heap); /* the world still shows a copy of the observation */
+	turn(lv, 0);
+	while (lv->observer.fetching && lv->remote.now_ms - start_ms < FETCH_WAIT_MS &&
+	       live_wait(lv))
+		;
 }
 
 static void set_flag(void *flag)

@@ -17,6 +17,7 @@ struct live {
 	struct buf log;		    /* lines that are still to be printed */
 	struct buf unconfirmed;	    /* the command that runs if it is typed again */
 	int64_t confirm_by_ms;	    /* later, its count of keys is out of date */
+	int64_t announced_keys;	    /* that it would delete; -1: unknown */
 	bool question_unread;	    /* the lines that arrive were entered before it was asked */
 	struct buf unread_error;    /* likewise for the first error, after which no write is sent */
 	const char *failed_command; /* the name of this line's last command, if it failed */
@@ -28,7 +29,11 @@ struct live {
 
 /* Waits for the network for a moment, and advances the commands and the observation. */
 void live_turn(struct live *lv);
-/* The same, but standard input also ends the wait.  Returns whether that is readable. */
+/* The same for a `struct live`.  Returns false if the wait should end (live_is_interrupted). */
+bool live_wait(void *live);
+/* Waits a few seconds at most for what the STORE pane lacks.  The argument is a `struct live`. */
+void live_fetch_shown(void *live);
+/* As live_turn, but standard input also ends the wait.  Returns whether it is readable. */
 bool live_turn_with_input(struct live *lv, int timeout_ms);
 /* Has a signal or a fatal error asked to stop waiting? */
 bool live_is_interrupted(const struct live *lv);

@@ -32,6 +32,8 @@ struct script {
 	struct heap *heap;
 	/* The check runs before connecting, and again once the members are known. */
 	bool connected, has_commands, writes, needs_confirmation;
+	struct buf effects;	   /* of the commands that need confirmation, a line each */
+	VEC(int64_t) deleted_keys; /* by each of them */
 	const char *name;
 	const struct scope_item *item;
 	/* What its first lines require of the cluster; 0: nothing. */
@@ -80,14 +82,13 @@ static bool turn_while_counting(void *remote)
 	return true;
 }
 
-static void announce(struct script *s, const struct dry_run *d)
+static void note_effect(struct script *s)
 {
-	struct buf text = {0};
-
-	buf_printf(&text, "%s:%zu: ", s->name, s->item->line);
-	confirm_describe(&text, &s->remote, s->line.row->name, d, turn_while_counting, &s->remote);
-	message_put(buf_bytes(&text));
-	buf_free(&text);
+	buf_printf(&s->effects, "%s:%zu: %s: ", s->name, s->item->line, s->line.row->name);
+	int64_t keys =
+	    confirm_describe(&s->effects, &s->remote, &s->line, turn_while_counting, &s->remote);
+	vec_push(&s->deleted_keys, keys);
+	buf_putc(&s->effects, '\n');
 }
 
 static bool check_requests(struct script *s, struct buf *err)
@@ -106,7 +107,7 @@ static bool check_requests(struct script *s, struct buf *err)
 	s->writes |= d.needed != ACCESS_READ;
 	s->needs_confirmation |= confirm_is_needed(&d);
 	if (s->connected && confirm_is_needed(&d))
-		announce(s, &d);
+		note_effect(s);
 	vec_free(&d.deletes);
 	return allowed;
 }
@@ -150,6 +151,8 @@ static bool check_script(struct script *s, const struct scope *scope, struct buf
 
 	s->name = scope->name;
 	s->has_commands = false;
+	s->deleted_keys.n = 0;
+	buf_clear(&s->effects);
 	for (size_t i = 0; i < scope->items.n && !err->n; i++) {
 		const struct scope_item *item = &scope->items.v[i];
 		s->item = item;
@@ -169,7 +172,12 @@ static bool check_cluster(const struct script *s, const char *name, struct buf *
 	const struct remote *r = &s->remote;
 	bool needs_empty = s->needs_empty_store || (uses_recording(s) && s->writes);
 
-	if (s->version && s->version != r->version)
+	if ((s->version || needs_empty) && !r->knows_version)
+		buf_printf(err,
+			   "%s cannot run: checking its requirements needs Status, which this user "
+			   "may not read",
+			   name);
+	else if (s->version && s->version != r->version)
 		buf_printf(err, "%s is for etcd %s, and the cluster runs %s", name,
 			   etcd_release(s->version)->name, etcd_release(r->version)->name);
 	else if (s->needs_one_member && r->nmembers != 1)
@@ -184,13 +192,36 @@ static bool check_cluster(const struct script *s, const char *name, struct buf *
 	return !err->n;
 }
 
-static bool confirm(struct script *s, struct buf *err)
+static bool ask(const struct script *s, struct buf *err)
 {
+	struct bytes effects = buf_bytes(&s->effects), line;
 	char answer[ANSWER_MAX];
 
+	while (scope_next_line(&effects, &line))
+		message_put(line);
 	fputs("Run the script on the real cluster? Type yes: ", stderr);
 	if (!fgets(answer, sizeof answer, stdin) || strcmp(answer, "yes\n") != 0)
 		buf_printf(err, "%s was not confirmed, so none of its commands was sent", s->name);
+	return !err->n;
+}
+
+/* Asks again if a command would now delete more keys than were announced. */
+static bool confirm(struct script *s, const struct scope *scope, struct buf *err)
+{
+	bool grown = true;
+
+	while (grown && ask(s, err)) {
+		VEC(int64_t) announced;
+		vec_copy(&announced, &s->deleted_keys);
+		remote_turn(&s->remote, 0); /* the timeouts count from now */
+		grown = false;
+		check_script(s, scope, err);
+		for (size_t i = 0; !err->n && i < announced.n && i < s->deleted_keys.n; i++)
+			grown |= s->deleted_keys.v[i] > announced.v[i];
+		if (grown)
+			message_put(BYTES("the keys have changed"));
+		vec_free(&announced);
+	}
 	return !err->n;
 }
 
@@ -237,7 +268,7 @@ static int prepare(void *script, const struct scope *scope, struct buf *err)
 		return status;
 	s->connected = true;
 	if (!check_cluster(s, scope->name, err) || !check_script(s, scope, err) ||
-	    (s->needs_confirmation && !confirm(s, err)))
+	    (s->needs_confirmation && !confirm(s, scope, err)))
 		return PROGRAM_USAGE;
 	signals_begin(false);
 	bridge_init(&s->bridge, &s->remote);
@@ -387,6 +418,8 @@ int connect_run_script(const struct options *common, const struct connect_option
 	if (s.remote.options)
 		remote_close(&s.remote);
 	heap_free(s.heap);
+	buf_free(&s.effects);
+	vec_free(&s.deleted_keys);
 	command_line_free(&s.line);
 	if (stop_signal()) /* so that a calling shell stops too */
 		raise(stop_signal());

@@ -219,6 +219,8 @@ static int host_session(struct live *lv, const struct options *common, struct bu
 	observer_init(&lv->observer, &lv->remote,
 		      command_prefix(lv->bridge.shell, bytes_of(prefix ? prefix : "")),
 		      narrates ? &lv->log : NULL);
+	lv->observer.browser.wait = live_fetch_shown;
+	lv->observer.browser.arg = lv;
 	lv->session = new_session(lv->remote.version, err);
 	session_set_host(lv->session, &host);
 	live_show(lv);

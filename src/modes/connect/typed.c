@@ -11,6 +11,7 @@
 #include "commands/simulator/rows.h"
 #include "modes/connect/commands/confirm.h"
 #include "modes/connect/commands/target.h"
+#include "modes/connect/past.h"
 #include "session/interactive/rows.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
@@ -25,8 +26,8 @@ static const char keys_help[] =
     "HOME END     the oldest second that is kept; the present\n"
     ":            type a command; `help` lists them\n"
     "TAB, 1 to 6  focus a pane; the arrows then scroll it, and ESC leaves it\n"
-    "z            zoom; the store becomes a tree, where ENTER shows a value\n"
-    "/            find among the keys that are loaded\n"
+    "z            zoom; in the store, Right opens a prefix and ENTER shows a value\n"
+    "/            find among the keys that are listed\n"
     "E T L        export the screen; next theme; next layout\n"
     "q            close or quit\n"
     "\n"
@@ -126,15 +127,6 @@ static bool is_drawn(struct live *lv, struct bytes name)
 	return bytes_is(name, "screen") || (pane != PANE_STAGE && pane != PANE_COUNT);
 }
 
-static void put_coverage(struct buf *out, const struct observation *o)
-{
-	buf_printf(out, "note: observed revisions %" PRId64 " to %" PRId64 ", ",
-		   o->store.compact_rev, o->store.current_rev);
-	observation_put_keys(out, o);
-	if (o->store.compact_rev > 1)
-		buf_puts(out, "; `connect --rev=N` begins earlier");
-}
-
 /* For `why`: an error that did not come from the cluster. */
 static void remember_error(struct live *lv, struct bytes text)
 {
@@ -154,33 +146,80 @@ static void explain(struct live *lv, const struct command_line *l, struct buf *o
 }
 
 /* These commands run on the session's world, which has no connection. */
-static bool look(struct live *lv, const struct command_line *l, struct buf *out, struct buf *err)
+static void run_offline(struct live *lv, const struct command_line *l, struct buf *out)
 {
 	struct shell *shell = player_shell(session_player(lv->session));
-	bool reads_history = l->row != &cmd_show && l->row != &cmd_help;
 
-	if (l->row != &cmd_help)
-		catch_up(lv);
-	const struct observation *o = live_show(lv);
-	if (l->row == &cmd_show && !(l->nargs && is_drawn(lv, l->args[0]))) {
+	shell_run(shell, l);
+	buf_put_bytes(out, buf_bytes(&shell->out));
+	if (shell->exit_status)
+		remember_error(lv, buf_bytes(&shell->last_error));
+}
+
+/* Drawing finds out what is missing, and a listing may bring up more prefixes and values. */
+static void fetch_for_picture(struct live *lv, const struct command_line *l)
+{
+	enum { ROUNDS_MAX = 8 };
+	const struct key_browser *b = &lv->observer.browser;
+
+	catch_up(lv);
+	for (int i = 0; i < ROUNDS_MAX && !live_is_interrupted(lv); i++) {
+		live_show(lv);
+		shell_run(player_shell(session_player(lv->session)), l);
+		bool lists = b->wanted_children;
+		live_fetch_shown(lv);
+		if (!lists)
+			break;
+	}
+	live_show(lv);
+}
+
+static void show(struct live *lv, const struct command_line *l, struct buf *out, struct buf *err)
+{
+	if (!l->nargs || !is_drawn(lv, l->args[0])) {
 		buf_puts(err, "on a real cluster, show takes screen or a pane: ");
 		pane_put_names(err);
-	} else if (reads_history && o->store_problem) {
-		buf_puts(err, o->store_problem);
-	} else if (l->row == &cmd_diff && has_argument(l, "--script") &&
-		   (lv->observer.mirror.hid_secret || lv->observer.mirror.skipped_keys)) {
-		buf_puts(err, "diff --script needs every key and value: connect with a narrower "
-			      "--prefix, or with --show-secrets");
-	} else {
-		shell_run(shell, l);
-		buf_put_bytes(out, buf_bytes(&shell->out));
-		if (shell->exit_status)
-			remember_error(lv, buf_bytes(&shell->last_error));
-		if (reads_history)
-			put_coverage(err, o);
-		return true;
+		return;
 	}
-	return false;
+	fetch_for_picture(lv, l);
+	run_offline(lv, l, out);
+}
+
+static bool read_history(struct live *lv, const struct command_line *l, struct buf *out,
+			 struct buf *err)
+{
+	const struct mirror *mirror = &lv->observer.mirror;
+
+	catch_up(lv);
+	if (live_show(lv)->store_problem) {
+		buf_puts(err, live_show(lv)->store_problem);
+		return false;
+	}
+	struct past past = past_for_command(lv, l);
+	bool refused = l->row == &cmd_diff && has_argument(l, "--script") &&
+		       (mirror->hid_secret || mirror->skipped_keys || past.missing);
+	if (refused) {
+		buf_printf(err, "diff --script needs every key and value: %s",
+			   past.missing
+			       ? "some earlier values could not be fetched"
+			       : "connect with a narrower --prefix, or with --show-secrets");
+	} else {
+		world_member(player_shell(session_player(lv->session))->w, 1)->store = past.store;
+		run_offline(lv, l, out);
+		buf_put_bytes(err, buf_bytes(&past.note));
+	}
+	buf_free(&past.note);
+	return !refused;
+}
+
+static enum session_result export(struct live *lv, const struct command_line *l, struct buf *out,
+				  struct buf *err) {
+	struct command_line screen = {0};
+
+	if (lv->console && command_line_peek(&screen, BYTES("show screen")))
+	    fetch_for_picture(lv, &screen);
+	command_line_free(&screen);
+	return session_run_here(lv->session, l, out, err);
 }
 
 static bool exports_picture(const struct command_line *l)
@@ -197,21 +236,26 @@ static bool exports_picture(const struct command_line *l)
 
 /* ---- sending ---- */
 
-static bool turn_unless_interrupted(void *live)
-{
-	live_turn(live);
-	return !live_is_interrupted(live);
-}
-
-/* "Alone": repeating a line of several commands would send the earlier ones again. */
-static void ask_to_confirm(struct live *lv, const struct command_line *l, const struct dry_run *d,
+/* Returns false if the command was confirmed, and would delete no more keys than were announced.
+ * "Alone": repeating a line of several commands would send the earlier ones again. */
+static bool ask_to_confirm(struct live *lv, const struct command_line *l, bool confirmed,
 			   struct buf *err)
 {
-	confirm_describe(err, &lv->remote, l->row->name, d, turn_unless_interrupted, lv);
-	buf_printf(err, " Not sent: to confirm, enter this %s again, alone.", l->row->name);
-	buf_put_bytes(&lv->unconfirmed, l->text);
-	lv->confirm_by_ms = lv->remote.now_ms + CONFIRM_MS;
-	lv->question_unread = true;
+	struct buf effect = {0};
+	int64_t keys = confirm_describe(&effect, &lv->remote, l, live_wait, lv);
+	bool asks =
+	    !confirmed || keys > lv->announced_keys || (keys < 0 && lv->announced_keys >= 0);
+
+	if (asks) {
+		buf_printf(err, "%s%s Not sent: to confirm, enter this %s again, alone.",
+			   confirmed ? "The keys have changed. " : "", effect.p, l->row->name);
+		buf_put_bytes(&lv->unconfirmed, l->text);
+		lv->announced_keys = keys;
+		lv->confirm_by_ms = lv->remote.now_ms + CONFIRM_MS;
+		lv->question_unread = true;
+	}
+	buf_free(&effect);
+	return asks || live_is_interrupted(lv);
 }
 
 static bool may_send(struct live *lv, const struct command_line *l, bool confirmed, struct buf *err)
@@ -235,9 +279,7 @@ static bool may_send(struct live *lv, const struct command_line *l, bool confirm
 			   lv->unread_error.p);
 		allowed = false;
 	}
-	bool asks = allowed && !confirmed && confirm_is_needed(&d);
-	if (asks)
-		ask_to_confirm(lv, l, &d, err);
+	bool asks = allowed && confirm_is_needed(&d) && ask_to_confirm(lv, l, confirmed, err);
 	vec_free(&d.deletes);
 	return allowed && !asks;
 }
@@ -249,6 +291,8 @@ static bool is_sensitive(const struct live *lv, const struct command_line *l)
 
 	for (size_t i = 0; i < l->nargs; i++)
 		secret |= mentions_secret(l->args[i]);
+	if (lv->remote.options->hide_values && (l->row == &cmd_put || l->row == &cmd_txn))
+		return true;
 	return (secret && !lv->remote.options->show_secrets) || has_argument(l, "--user") ||
 	       has_argument(l, "--password") || l->row == &cmd_user_add ||
 	       l->row == &cmd_user_passwd;
@@ -322,12 +366,18 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 	else if (l->row == &cmd_export && !exports_picture(l))
 		buf_puts(err,
 			 "on a real cluster, export writes only the screen: .txt, .ans or .svg");
+	else if (l->row == &cmd_export)
+		return export(lv, l, out, err);
 	else if (l->row->layer != LAYER_SHELL)
 		return session_run_here(lv->session, l, out, err);
 	else if (l->row == &cmd_why)
 		explain(lv, l, out);
-	else if (l->row->group == GROUP_LOOKING || l->row == &cmd_help)
-		return look(lv, l, out, err) ? SESSION_OK : SESSION_ERROR;
+	else if (l->row == &cmd_help)
+		run_offline(lv, l, out);
+	else if (l->row == &cmd_show)
+		show(lv, l, out, err);
+	else if (l->row->group == GROUP_LOOKING)
+		return read_history(lv, l, out, err) ? SESSION_OK : SESSION_ERROR;
 	else if (may_send(lv, l, confirmed, err))
 		run_on_cluster(lv, l, out);
 	return err->n > before ? SESSION_ERROR : SESSION_OK;

@@ -115,6 +115,9 @@ static bool run_script(struct serving *sv, struct buf *err)
 		return false;
 	if (serving_world(sv)->cfg.stepping)
 		feed_printf(&sv->feed, "stepping off");
+	if (sv->options.lease_ids && serving_world(sv)->cfg.member_lease_ids !=
+					 (strcmp(sv->options.lease_ids, "member") == 0))
+		feed_printf(&sv->feed, "set lease-ids %s", sv->options.lease_ids);
 	anew_end_leftovers(sv);
 	if (sv->options.kube_nodes && !start_kubelets(sv, err))
 		return false;

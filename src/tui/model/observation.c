@@ -34,24 +34,28 @@ const struct observation *observation_of(const struct world *w)
 
 const struct observed_member *observed_leader(const struct observation *o)
 {
-	const struct observed_member *leader = NULL;
+	const struct observed_member *end = o->members + o->nmembers, *witness = NULL;
 
-	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
-		if (m->role == OBSERVED_LEADER &&
-		    (!leader || m->status->raft_term > leader->status->raft_term))
-			leader = m;
-	return leader;
+	for (const struct observed_member *m = o->members; m < end; m++)
+		if (m->role >= OBSERVED_LEARNER && (!witness || m->term > witness->term))
+			witness = m;
+	for (const struct observed_member *m = o->members; witness && m < end; m++)
+		if (m->id == witness->status->leader)
+			return m;
+	return NULL;
 }
 
-void observation_put_keys(struct buf *out, const struct observation *o)
+void observation_put_keys(struct buf *out, const struct observation *o, int64_t known)
 {
+	int64_t total = o->keys.root->count;
+
 	if (o->store_problem) {
 		buf_puts(out, "keys not loaded");
 		return;
 	}
-	if (o->store.live_keys != o->total_keys)
-		buf_printf(out, "%" PRId64 " of ", o->store.live_keys);
-	buf_printf(out, "%" PRId64 " key%s%s", o->total_keys, o->total_keys == 1 ? "" : "s",
+	if (known != total)
+		buf_printf(out, "%" PRId64 " of ", known);
+	buf_printf(out, "%" PRId64 " key%s%s", total, total == 1 ? "" : "s",
 		   *o->prefix ? " in " : "");
 	text_safe(out, bytes_of(o->prefix), false);
 }

@@ -4,6 +4,8 @@
 #define TUI_MODEL_OBSERVATION_H
 
 #include "sim/cluster/world.h"
+#include "tui/model/key_browser.h"
+#include "tui/model/key_tree.h"
 
 enum { OBSERVED_SECONDS = 120, OBSERVED_LEASES = 8, OBSERVED_STORY = 100 };
 
@@ -11,6 +13,7 @@ enum observed_role {
 	OBSERVED_NOT_DIALED,
 	OBSERVED_SILENT,
 	OBSERVED_LEADERLESS,
+	OBSERVED_HAS_LEADER, /* or is the leader: only Status would tell */
 	OBSERVED_LEARNER,
 	OBSERVED_FOLLOWER,
 	OBSERVED_LEADER
@@ -24,23 +27,34 @@ struct member_sample {
 struct observed_member {
 	const char *name, *url; /* url: NULL if it is not dialed */
 	const char *failure;	/* may be NULL */
+	uint64_t id;		/* 0: unknown */
+	bool listed;		/* in the member list; else it is only an endpoint */
+	bool started, is_learner;
 	enum observed_role role;
 	const struct member_status *status; /* the last one; NULL: none */
-	int64_t revision, latency_ms, silent_ms;
+	uint64_t term;
+	int64_t revision, latency_ms;
+	int64_t silent_ms; /* -1: it has never responded */
 	uint64_t lag; /* entries that were committed a second earlier and are not applied here */
 	struct member_sample samples[OBSERVED_SECONDS]; /* newest first */
 };
 
 struct observed_lease {
 	int64_t id;
-	int64_t granted_s;  /* 0: not yet known */
-	int64_t expires_ms; /* unless it is renewed */
+	int64_t granted_s; /* 0: not yet known */
+	int64_t left_s;	   /* at polled_ms, rounded down */
+	int64_t polled_ms;
+	bool renewed;	  /* between the last two polls */
+	struct bytes key; /* one of its keys in the store; empty: none */
+	size_t nkeys;
 };
 
 struct observation {
 	int64_t now_ms;
 	char clock[sizeof "23:59:59"];
-	const char *access; /* "read-only", "WRITE" or "ADMIN" */
+	const char *endpoint; /* the first that was given, as HOST:PORT */
+	bool login_blocked;   /* by a member that has no leader */
+	const char *access;   /* "read-only", "WRITE" or "ADMIN" */
 	bool writable;
 	bool held; /* it is not the present */
 	int64_t age_ms;
@@ -48,12 +62,14 @@ struct observation {
 	struct observed_member members[MEMBERS_MAX];
 	unsigned nmembers;
 
-	struct mvcc store;	    /* compact_rev: after which its changes are known */
-	const char *prefix;	    /* of the observed keys */
-	const char *store_problem;  /* why there is no store; else NULL */
-	const char *watched_member; /* NULL: the watch is not live */
-	int64_t total_keys;	    /* of which the store may have only some */
-	int64_t previous_revision;  /* a sample ago */
+	struct mvcc store;	 /* compact_rev: after which its changes are known */
+	int64_t listed_revision; /* rows up to this one were listed, and have no values */
+	struct key_tree keys;
+	struct key_browser *browser; /* shared by all observations */
+	const char *prefix;	     /* of the observed keys */
+	const char *store_problem;   /* why there is no store; else NULL */
+	const char *watched_member;  /* NULL: the watch is not live */
+	int64_t previous_revision;   /* a sample ago */
 	uint64_t changes;
 	unsigned gaps;
 
@@ -69,10 +85,16 @@ struct observation {
 void observation_show(struct world *w, const struct observation *o);
 /* Returns NULL for a simulated world. */
 const struct observation *observation_of(const struct world *w);
-/* Returns the member that reports itself as leader in the highest term; NULL if none does. */
+/* Returns the member that the responding member with the highest term names as its leader; NULL if
+ * there is none.  The leader may have no `status`. */
 const struct observed_member *observed_leader(const struct observation *o);
-/* Appends "3 keys" or "312 of 100000 keys", and the prefix. */
-void observation_put_keys(struct buf *out, const struct observation *o);
+/* Does a row of the store or the tree hold its value? */
+static inline bool observation_has_value(const struct observation *o, const struct row *row)
+{
+	return row->main > o->listed_revision;
+}
+/* Appends "3 keys", or "312 of 100000 keys" if only some are known, and the prefix. */
+void observation_put_keys(struct buf *out, const struct observation *o, int64_t known);
 /* Appends a row as "8408 PUT /app/mode blue". */
 void observation_put_change(struct buf *out, const struct row *row);
 

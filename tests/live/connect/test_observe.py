@@ -104,7 +104,7 @@ class Store(Case):
     def test_only_a_small_store_is_listed(self):
         member = self.member()
         member.fill(["k%05d" % i for i in range(20001)])
-        self.assertIn("0 of 20001 keys", self.pipe(member, "show store\n"))
+        self.assertRegex(self.pipe(member, "show store\n"), r"^ \d{1,3} of 20001 keys")
         self.assertRegex(self.pipe(member, "show store\n", "--prefix=k1"), "^ 10000 keys in k1")
 
 

@@ -32,6 +32,18 @@ class Released(Case):
             c.sendall(b"GET /health HTTP/1.1\nHost: localhost\n\n")
             self.assertEqual(c.recv(12), b"HTTP/1.1 200")
 
+    def test_invalid_headers_are_rejected(self):
+        """etcd responds to each with 400."""
+        port = self.serve().ports[0]
+        for header in b"X: a\0b", b"X: a\x1bb", b"X : a", b"X: a\rb":
+            with socket.create_connection(("127.0.0.1", port), PATIENCE) as c:
+                c.sendall(b"GET /health HTTP/1.1\r\nHost: localhost\r\n" + header + b"\r\n\r\n")
+                self.assertEqual(c.recv(12), b"HTTP/1.1 400", header)
+
+    def test_lease_ids_of_a_member_do_not_fit_a_double(self):
+        self.assertNotIn("--lease-ids", self.serve("--lease-ids=member").greeting)
+        self.assertGreater(self.connect().call("Lease/LeaseGrant", {1: 600})[2], 2 ** 53)
+
     def test_a_recorded_lease_id_collision_stays_an_error(self):
         self.serve(self.file("old.scope", "as c1 grpc S1 -- lease grant 600 --id=1\nas c1 grpc S1 -- lease grant 600\n"))
         self.assertEqual([lease[1] for lease in self.connect().call("Lease/LeaseLeases", {}).all(2)], [1])

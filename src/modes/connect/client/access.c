@@ -1,5 +1,7 @@
 #include "modes/connect/client/access.h"
 
+#include <inttypes.h>
+
 static bool only_reads(const struct request *operations, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
@@ -81,4 +83,23 @@ void access_put_refusal(struct buf *out, const char *what, enum access needed)
 bool mentions_secret(struct bytes text)
 {
 	return bytes_find(text, BYTES("/secrets/")) != NULL;
+}
+
+bool hides_value(const struct connect_options *o, struct bytes key)
+{
+	return o->hide_values || (!o->show_secrets && mentions_secret(key));
+}
+
+const struct row *mask_row(struct heap *heap, const struct row *row, bool has_value)
+{
+	struct row_head head = row_head(row);
+	struct buf text = {0};
+
+	buf_puts(&text, "(hidden, ");
+	if (has_value)
+		buf_printf(&text, "%zu B, ", row_value(row).n);
+	buf_printf(&text, "mod %" PRId64 ")", row->main);
+	const struct row *masked = row_copy(heap, &head, row_key(row), buf_bytes(&text));
+	buf_free(&text);
+	return masked;
 }

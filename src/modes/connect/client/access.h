@@ -13,5 +13,10 @@ enum access access_needed_for_call(const struct rpc_method *method, const struct
 void access_put_refusal(struct buf *out, const char *what, enum access needed);
 /* Does a key, command line or encoded message name a Kubernetes Secret, under any storage prefix? */
 bool mentions_secret(struct bytes text);
+/* Must this key's value be kept off the screen? */
+bool hides_value(const struct connect_options *o, struct bytes key);
+/* Returns a copy of a put, in the heap, whose value is "(hidden, 541 B, mod 77)".  The size is left
+ * out unless the row has its value. */
+const struct row *mask_row(struct heap *heap, const struct row *row, bool has_value);
 
 #endif

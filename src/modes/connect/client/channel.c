@@ -36,16 +36,18 @@ static void abort_stream(struct channel_stream *s, enum rpc_code code, const cha
 	detach(s);
 }
 
-void channel_disconnect(struct channel *c, const char *reason)
+static void disconnect(struct channel *c, const char *reason)
 {
 	while (c->streams.first) {
 		struct channel_stream *s = c->streams.first->owner;
+		s->refused = c->identified && !s->has_sent;
 		detach(s);
 		abort_stream(s, RPC_UNAVAILABLE, reason);
 	}
 	nghttp2_session_del(c->session);
 	c->session = NULL;
 	c->identified = false;
+	c->generation++;
 	fifo_take(&c->out, fifo_bytes(&c->out).n);
 	dialer_close(&c->dialer);
 }
@@ -91,6 +93,18 @@ static void put_percent_decoded(struct buf *out, struct bytes text)
 	}
 }
 
+/* A proxy responds with 502, 503 or 504 if it cannot reach the member. */
+static void reject_http_status(struct channel_stream *s, struct bytes status)
+{
+	struct buf text = {0};
+
+	buf_printf(&text, "HTTP status %.*s: %s", (int)status.n, status.p,
+		   bytes_starts(status, BYTES("5")) ? "a proxy got no response from etcd"
+						    : "expected etcd's client port");
+	abort_stream(s, RPC_UNAVAILABLE, text.p);
+	buf_free(&text);
+}
+
 static int on_header(nghttp2_session *session, const nghttp2_frame *frame,
 		     const uint8_t *name_bytes, size_t name_size, const uint8_t *value_bytes,
 		     size_t value_size, uint8_t flags, void *channel)
@@ -103,22 +117,25 @@ static int on_header(nghttp2_session *session, const nghttp2_frame *frame,
 
 	(void)session, (void)flags;
 	c->spoke_http2 = true;
+	if (s)
+		s->has_response = true;
 	if (s && bytes_is(name, "grpc-status") && go_parse_uint(value, 10, &code, NULL))
 		s->code = code < RPC_CODES ? (enum rpc_code)code : RPC_UNKNOWN;
 	else if (s && bytes_is(name, "grpc-message") && !s->status_text.n)
 		put_percent_decoded(&s->status_text, value);
 	else if (s && bytes_is(name, ":status") && !bytes_is(value, "200"))
-		abort_stream(s, RPC_UNAVAILABLE,
-			     "not a gRPC response: expected etcd's client port");
+		reject_http_status(s, value);
 	return 0;
 }
 
 static int on_data(nghttp2_session *session, uint8_t flags, int32_t id, const uint8_t *data,
 		   size_t size, void *channel)
 {
-	struct channel_stream *s = find_stream(channel, id);
+	struct channel *c = channel;
+	struct channel_stream *s = find_stream(c, id);
 
 	(void)flags, (void)session;
+	c->received += size;
 	if (s && fifo_bytes(&s->in).n > BUFFERED_MAX)
 		abort_stream(s, RPC_UNAVAILABLE, "too many unread responses");
 	else if (s)
@@ -131,11 +148,13 @@ static int on_close(nghttp2_session *session, int32_t id, uint32_t error, void *
 	struct channel_stream *s = find_stream(channel, id);
 
 	(void)session;
-	if (s && !s->status_text.n)
+	if (!s)
+		return 0;
+	if (!s->status_text.n)
 		buf_printf(&s->status_text, "stream closed without a response (%s)",
 			   nghttp2_http2_strerror(error));
-	if (s)
-		detach(s);
+	s->refused = error == NGHTTP2_REFUSED_STREAM && !s->has_response; /* RFC 9113, 8.7 */
+	detach(s);
 	return 0;
 }
 
@@ -151,6 +170,7 @@ static ssize_t read_body(nghttp2_session *session, int32_t id, uint8_t *to, size
 	size_t n = body.n < room ? body.n : room;
 	memcpy(to, body.p, n);
 	fifo_take(&s->out, n);
+	s->has_sent = true;
 	if (n == body.n && !s->stays_open)
 		*flags |= NGHTTP2_DATA_FLAG_EOF;
 	return (ssize_t)n;
@@ -187,13 +207,39 @@ static bool write_frames(struct channel *c)
 	return n >= 0 && nghttp2_session_want_read(c->session);
 }
 
+/* Moves the connection and its streams to c->older.  The resolved addresses stay. */
+static void retire(struct channel *c)
+{
+	struct channel *old = xmalloc(sizeof *old);
+
+	*old = (struct channel){.session = c->session,
+				.streams = c->streams,
+				.out = c->out,
+				.spoke_http2 = true,
+				.retired = true,
+				.older = c->older};
+	dialer_move_connection(&old->dialer, &c->dialer, old);
+	nghttp2_session_set_user_data(old->session, old);
+	for (struct list_link *link = old->streams.first; link; link = link->next)
+		((struct channel_stream *)link->owner)->channel = old;
+	request_flush(old);
+	c->session = NULL;
+	c->streams = (struct list){0};
+	c->out = (struct fifo){0};
+	c->identified = false;
+	c->generation++;
+	c->older = old;
+}
+
 static void on_ready(void *channel)
 {
 	struct channel *c = channel;
 
 	if (!(c->dialer.connected ? read_frames(c) && write_frames(c)
 				  : dialer_continue(&c->dialer)))
-		channel_disconnect(c, failure_of(c));
+		disconnect(c, failure_of(c));
+	else if (!c->retired && !nghttp2_session_check_request_allowed(c->session))
+		retire(c);
 }
 
 static bool start_session(struct channel *c)
@@ -230,10 +276,47 @@ struct channel *channel_new(const struct url *url, struct poller *poller, SSL_CT
 
 void channel_free(struct channel *c)
 {
-	channel_disconnect(c, "closed");
-	dialer_free(&c->dialer);
-	buf_free(&c->out.buf);
-	free(c);
+	for (struct channel *older; c; c = older) {
+		older = c->older;
+		disconnect(c, "closed");
+		dialer_free(&c->dialer);
+		buf_free(&c->out.buf);
+		free(c);
+	}
+}
+
+static void end_watches(struct channel *c)
+{
+	for (struct list_link *link = c->streams.first, *next; link; link = next) {
+		struct channel_stream *s = link->owner;
+		next = link->next;
+		if (s->is_watch)
+			abort_stream(s, RPC_UNAVAILABLE, "no response");
+	}
+}
+
+void channel_abandon(struct channel *c)
+{
+	if (c->dialer.connected)
+		retire(c);
+	else
+		disconnect(c, "no response");
+	for (struct channel *old = c->older; old; old = old->older)
+		end_watches(old);
+}
+
+void channel_sweep(struct channel *c)
+{
+	for (struct channel **at = &c->older; *at;) {
+		struct channel *old = *at;
+		if (old->streams.n) {
+			at = &old->older;
+			continue;
+		}
+		*at = old->older;
+		old->older = NULL;
+		channel_free(old);
+	}
 }
 
 /* ---- streams ---- */
@@ -247,9 +330,10 @@ static nghttp2_nv header(const char *name, const char *value)
 }
 
 struct channel_stream *channel_call(struct channel *c, const struct rpc_method *method,
-				    const char *token, struct bytes message)
+				    struct call_metadata metadata, struct bytes message)
 {
-	const nghttp2_nv headers[] = {
+	enum { FIXED_HEADERS = 7, OPTIONAL_HEADERS = 2 };
+	nghttp2_nv headers[FIXED_HEADERS + OPTIONAL_HEADERS] = {
 	    header(":method", "POST"),
 	    header(":scheme", c->dialer.url.tls ? "https" : "http"),
 	    header(":authority", url_authority(&c->dialer.url)),
@@ -257,19 +341,24 @@ struct channel_stream *channel_call(struct channel *c, const struct rpc_method *
 	    header("content-type", "application/grpc"),
 	    header("te", "trailers"),
 	    header("user-agent", "etcdscope"),
-	    header("token", token),
 	};
+	size_t nheaders = FIXED_HEADERS;
 	struct channel_stream *s = xmalloc(sizeof *s);
 
+	if (*metadata.token)
+		headers[nheaders++] = header("token", metadata.token);
+	if (metadata.needs_leader)
+		headers[nheaders++] = header("hasleader", "true");
 	*s = (struct channel_stream){.code = RPC_UNAVAILABLE,
+				     .is_watch = method->service == RPC_WATCH,
 				     .stays_open = rpc_streams_requests(method)};
 	if (c->session || start_session(c))
-		s->id = nghttp2_submit_request(
-		    c->session, NULL, headers, sizeof headers / sizeof *headers - !*token,
-		    &(nghttp2_data_provider){.read_callback = read_body}, NULL);
+		s->id = nghttp2_submit_request(c->session, NULL, headers, nheaders,
+					       &(nghttp2_data_provider){.read_callback = read_body},
+					       NULL);
 	if (s->id <= 0) {
 		abort_stream(s, RPC_UNAVAILABLE, failure_of(c));
-		channel_disconnect(c, failure_of(c));
+		disconnect(c, failure_of(c));
 		return s;
 	}
 	s->channel = c;

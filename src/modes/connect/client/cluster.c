@@ -15,14 +15,22 @@
 
 enum {
 	STATUS_INTERVAL_MS = 1000,
-	LIST_INTERVAL_MS = 10000,
+	IDENTIFY_INTERVAL_MS = 20, /* between polls that only check a new connection */
+	SILENCE_MS = 5000,	   /* after which a connection is replaced */
+	LIST_INTERVAL_MS = 3000,
 	LOGIN_INTERVAL_MS = 1000,
 	CALL_TIMEOUT_MS = 10000,
 	OPENING_TURN_MS = 10,
 	PASSWORD_MAX = 1024
 };
 
-/* ---- Status ---- */
+static const struct request list_members = {.kind = REQ_MEMBER_LIST,
+					    .member_list.serializable = true};
+
+/* ---- polls ----
+ *
+ * From etcd 3.5.28 on, Status may need the root role.  For another user the poll is a MemberList
+ * that demands a leader: it tells the member's ID, its term and whether it has a leader. */
 
 /* "3.5.16" is 35.  An unknown version counts as the newest. */
 static unsigned version_of(const char *text)
@@ -33,52 +41,101 @@ static unsigned version_of(const char *text)
 	return etcd_version_named(series) ? etcd_version_named(series) : ETCD_NEWEST;
 }
 
-static void take_status(struct remote *r, struct remote_member *m, const struct response *response)
+static void identify(struct remote *r, struct remote_member *m, const struct response_header *h)
 {
 	if (!r->version) {
-		r->cluster_id = response->header.cluster_id;
-		r->version = version_of(response->status->version);
+		r->cluster_id = h->cluster_id;
+		r->version = ETCD_NEWEST;
 	}
-	if (response->header.cluster_id != r->cluster_id && !r->fatal.n)
+	if (h->cluster_id != r->cluster_id && !r->fatal.n)
 		buf_printf(&r->fatal,
 			   "%s belongs to another cluster: its cluster ID is %" PRIx64
 			   ", expected %" PRIx64,
-			   m->channel->dialer.url.text, response->header.cluster_id, r->cluster_id);
-	if (m->id != response->header.member_id) {
+			   m->channel->dialer.url.text, h->cluster_id, r->cluster_id);
+	if (m->id != h->member_id) {
 		m->name = NULL;
+		m->removed = false;
 		r->listed_ms = 0;
 	}
-	m->channel->identified = m->channel->session && !r->fatal.n;
-	m->id = response->header.member_id;
-	m->last = response;
+	m->channel->identified |= m->poll.generation == m->channel->generation && !r->fatal.n;
+	m->id = h->member_id;
+	m->term = h->raft_term;
+}
+
+static void note_response(struct remote *r, struct remote_member *m, bool has_leader)
+{
+	m->has_leader = has_leader;
+	m->failure = NULL;
 	m->heard_ms = r->now_ms;
 	m->latency_ms = r->now_ms - m->polled_ms;
 }
 
-static void poll_status(struct remote *r, unsigned index)
+static void take_status(struct remote *r, struct remote_member *m, const struct response *response)
+{
+	if (!r->knows_version)
+		r->version = version_of(response->status->version);
+	r->knows_version = true;
+	m->status = response->status;
+	m->revision = response->header.revision;
+	m->term = m->status->raft_term;
+	m->is_learner = m->status->is_learner;
+	note_response(r, m, m->status->leader != 0);
+}
+
+static const char *explain_failure(const struct remote *r, const struct response *response)
+{
+	enum error e = response->error;
+
+	if ((e == ERR_USER_EMPTY || e == ERR_MAINTENANCE_NO_USER) && !r->options->user)
+		return "the cluster requires a login: give --user";
+	if (e == ERR_USER_NOT_FOUND && !r->options->user)
+		return "the name in the client certificate is not an etcd user: give --user";
+	if (e == ERR_DEADLINE && r->polls_need_token && !r->token && r->login_failure)
+		return r->login_failure;
+	return response_error_text(response);
+}
+
+static void take_poll(struct remote *r, struct remote_member *m, const struct response *response)
+{
+	if (!response->error)
+		identify(r, m, &response->header);
+	if (!response->error && !m->status_denied) {
+		take_status(r, m, response);
+	} else if (m->poll.needs_leader && (!response->error || response->error == ERR_NO_LEADER)) {
+		note_response(r, m, !response->error);
+	} else if (!response->error) { /* it has only identified the connection */
+		m->polled_ms = 0;
+	} else if (response->error == ERR_PERMISSION_DENIED && !m->status_denied) {
+		m->status_denied = true;
+		m->status = NULL;
+		m->revision = m->polled_ms = 0;
+	} else {
+		m->failure = explain_failure(r, response);
+	}
+	if (response->error == ERR_DEADLINE && m->poll.in_doubt &&
+	    m->channel->received == m->received_at_poll)
+		channel_abandon(m->channel);
+}
+
+static void poll_member(struct remote *r, struct remote_member *m)
 {
 	static const struct request status = {.kind = REQ_STATUS};
-	struct remote_member *m = &r->members[index];
+	int64_t interval_ms =
+	    m->channel->identified || m->failure ? STATUS_INTERVAL_MS : IDENTIFY_INTERVAL_MS;
 
-	if (!m->poll.request &&
-	    r->now_ms / STATUS_INTERVAL_MS != m->polled_ms / STATUS_INTERVAL_MS) {
-		m->poll = (struct remote_call){.request = &status,
-					       .members = 1u << index,
-					       .timeout_ms = m->last ? CALL_TIMEOUT_MS
-								     : r->options->dial_timeout_ms};
-		m->polled_ms = r->now_ms;
-	}
+	channel_sweep(m->channel);
 	const struct response *response = remote_call_poll(r, &m->poll);
-	if (!response)
+	if (response)
+		take_poll(r, m, response);
+	if (m->poll.request || r->now_ms / interval_ms == m->polled_ms / interval_ms)
 		return;
-	m->failure = response->error ? response_error_text(response) : NULL;
-	if (response->error == ERR_USER_EMPTY && !r->options->user)
-		m->failure = "the cluster requires a login: give --user";
-	if (!response->error)
-		take_status(r, m, response);
-	else if (response->error == ERR_DEADLINE &&
-		 !m->channel->streams.n) /* not during a defrag */
-		channel_disconnect(m->channel, m->failure);
+	m->poll = (struct remote_call){.request = m->status_denied ? &list_members : &status,
+				       .needs_leader = m->status_denied && m->channel->identified,
+				       .timeout_ms =
+					   m->heard_ms ? SILENCE_MS : r->options->dial_timeout_ms};
+	m->polled_ms = r->now_ms;
+	m->received_at_poll = m->channel->received;
+	remote_call_poll(r, &m->poll); /* sends it */
 }
 
 /* ---- the member list ---- */
@@ -102,6 +159,9 @@ static struct remote_member *find_member(struct remote *r, const struct member_i
 			return m;
 	if (at_url && !at_url->id)
 		return at_url;
+	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (!m->channel && !m->id)
+			return m;
 	return r->nmembers < MEMBERS_MAX ? &r->members[r->nmembers++] : NULL;
 }
 
@@ -114,17 +174,42 @@ static void discover(struct remote *r, struct remote_member *m, const char *adve
 		m->channel = channel_new(&url, &r->poller, r->tls);
 }
 
+static bool is_listed(const struct member_info *list, size_t n, uint64_t id)
+{
+	for (size_t i = 0; i < n; i++)
+		if (list[i].id == id || !list[i].id)
+			return true;
+	return false;
+}
+
+/* A given endpoint is still polled, since a new member may take over its URL. */
+static void drop_removed(struct remote *r, const struct member_info *list, size_t n)
+{
+	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
+		m->listed = false;
+		m->removed = n && m->id && !is_listed(list, n, m->id);
+		if (m < r->members + r->ngiven || (m->channel && !m->removed))
+			continue;
+		remote_call_cancel(&m->poll);
+		channel_free(m->channel);
+		*m = (struct remote_member){0};
+	}
+	while (!r->members[r->nmembers - 1].channel)
+		r->nmembers--;
+}
+
 static void take_members(struct remote *r, const struct member_info *list, size_t n)
 {
-	while (!r->members[r->nmembers - 1].channel)
-		r->members[--r->nmembers] = (struct remote_member){0};
+	drop_removed(r, list, n);
 	for (const struct member_info *info = list; n--; info++) {
 		struct remote_member *m = find_member(r, info);
 		if (!m)
 			continue;
-		if (!m->last)
+		if (!m->heard_ms)
 			m->id = info->id;
 		m->name = info->name;
+		m->is_learner = info->is_learner;
+		m->listed = true;
 		if (!m->channel && r->options->discover && !dialed_at(r, info->client_url))
 			discover(r, m, info->client_url);
 	}
@@ -132,11 +217,9 @@ static void take_members(struct remote *r, const struct member_info *list, size_
 
 static void poll_members(struct remote *r)
 {
-	static const struct request list = {.kind = REQ_MEMBER_LIST,
-					    .member_list.serializable = true};
-
 	if (!r->listing.request && (!r->listed_ms || r->now_ms - r->listed_ms >= LIST_INTERVAL_MS))
-		r->listing = (struct remote_call){.request = &list, .timeout_ms = CALL_TIMEOUT_MS};
+		r->listing =
+		    (struct remote_call){.request = &list_members, .timeout_ms = LIST_INTERVAL_MS};
 	const struct response *response = remote_call_poll(r, &r->listing);
 	if (!response)
 		return;
@@ -153,6 +236,8 @@ unsigned remote_member_named(const struct remote *r, struct bytes name)
 
 	for (unsigned i = 0; i < r->nmembers; i++) {
 		const struct remote_member *m = &r->members[i];
+		if (!remote_member_exists(m))
+			continue;
 		if ((is_id && id == m->id) ||
 		    (m->channel && url_matches(&m->channel->dialer.url, name)))
 			return i + 1;
@@ -164,17 +249,31 @@ unsigned remote_member_named(const struct remote *r, struct bytes name)
 	return namesakes == 1 ? found : 0;
 }
 
+const char *remote_member_url(const struct remote *r, unsigned member, bool discovered)
+{
+	const struct remote_member *m = &r->members[member - 1];
+
+	if (!m->channel || (discovered ? m->removed : member > r->ngiven))
+		return NULL;
+	const char *url = m->channel->dialer.url.text;
+	return heap_dup_bytes(r->heap, url, strlen(url));
+}
+
 /* ---- the login ---- */
 
 static void poll_login(struct remote *r)
 {
 	if (!r->token && !r->login.request && r->now_ms >= r->next_login_ms)
-		r->login = (struct remote_call){
-		    .request = &r->credentials, .token = "", .timeout_ms = CALL_TIMEOUT_MS};
+		r->login = (struct remote_call){.request = &r->credentials,
+						.token = "",
+						.timeout_ms = CALL_TIMEOUT_MS,
+						.needs_leader = true};
 	const struct response *response = remote_call_poll(r, &r->login);
 	if (!response)
 		return;
 	r->next_login_ms = r->now_ms + LOGIN_INTERVAL_MS;
+	r->login_attempts++;
+	r->login_failure = NULL;
 	if (!response->error || response->error == ERR_AUTH_NOT_ENABLED) {
 		r->token = response->error ? "" : remote_call_token(r, &r->login);
 		r->logins++;
@@ -182,6 +281,8 @@ static void poll_login(struct remote *r)
 		   response->error == ERR_AUTH_NO_PASSWORD_USER) {
 		buf_printf(&r->fatal, "%s: check --user and --password",
 			   response_error_text(response));
+	} else if (response->error == ERR_NO_LEADER) {
+		r->login_failure = "the login needs a quorum, and the member has no leader";
 	}
 }
 
@@ -227,7 +328,7 @@ void remote_turn(struct remote *r, int timeout_ms)
 	r->now_ms = app_clock_ms();
 	for (unsigned i = 0; i < r->nmembers; i++)
 		if (r->members[i].channel)
-			poll_status(r, i);
+			poll_member(r, &r->members[i]);
 	poll_login(r);
 	poll_members(r);
 	collector_poll();
@@ -257,7 +358,8 @@ static bool add_endpoints(struct remote *r, struct buf *err)
 
 	while (bytes_split(&rest, ',', &text)) {
 		if (r->nmembers == MEMBERS_MAX ||
-		    !url_parse(&url, text, o->cacert || o->cert || o->skip_verify)) {
+		    !url_parse(&url, text,
+			       o->cacert || o->cert || o->skip_verify || !o->insecure_transport)) {
 			buf_printf(err,
 				   "invalid endpoint \"%.*s\": expected at most %d of the form "
 				   "[http://|https://]HOST:PORT",
@@ -275,7 +377,7 @@ static bool add_endpoints(struct remote *r, struct buf *err)
 static bool is_opening(struct remote *r)
 {
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
-		if (m->channel && !m->last && !m->failure)
+		if (m->channel && !m->heard_ms && !m->failure)
 			return true;
 	return remote_choose(r, 0) && !r->listed_ms;
 }
@@ -302,8 +404,7 @@ void remote_close(struct remote *r)
 	remote_call_cancel(&r->listing);
 	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
 		remote_call_cancel(&m->poll);
-		if (m->channel)
-			channel_free(m->channel);
+		channel_free(m->channel);
 	}
 	if (r->tls)
 		openssl.SSL_CTX_free(r->tls);

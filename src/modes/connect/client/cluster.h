@@ -12,5 +12,8 @@ void remote_close(struct remote *r);
 void remote_turn(struct remote *r, int timeout_ms);
 /* Returns the number, from 1, of the member with this ID, URL or unique name; 0 if none. */
 unsigned remote_member_named(const struct remote *r, struct bytes name);
+/* Returns the URL of that member, in the heap, if it was given as an endpoint or, with `discovered`,
+ * is any dialed member; else NULL. */
+const char *remote_member_url(const struct remote *r, unsigned member, bool discovered);
 
 #endif

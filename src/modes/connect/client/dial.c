@@ -19,6 +19,20 @@ void dialer_close(struct dialer *d)
 	d->connected = false;
 }
 
+void dialer_move_connection(struct dialer *to, struct dialer *from, void *arg)
+{
+	poller_watch(from->poller, &from->source, 0);
+	*to = (struct dialer){
+	    .url = from->url,
+	    .poller = from->poller,
+	    .source = {.fd = from->source.fd, .ready = from->source.ready, .arg = arg},
+	    .tls = from->tls,
+	    .connected = true};
+	from->source.fd = -1;
+	from->tls = NULL;
+	from->connected = false;
+}
+
 void dialer_free(struct dialer *d)
 {
 	dialer_close(d);

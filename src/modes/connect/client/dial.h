@@ -29,6 +29,9 @@ ssize_t dialer_read(struct dialer *d, void *to, size_t room);
 ssize_t dialer_write(struct dialer *d, struct bytes out);
 /* Tells the poller which events to wait for. */
 void dialer_await(struct dialer *d, bool has_output);
+/* Initialises `to` with the open connection of `from`, which can then be started again.  The poller
+ * passes `arg` to the callback of `to`, and does not watch it yet. */
+void dialer_move_connection(struct dialer *to, struct dialer *from, void *arg);
 /* Closes the connection; it can be started again. */
 void dialer_close(struct dialer *d);
 void dialer_free(struct dialer *d);

@@ -2,20 +2,24 @@
 
 #include "etcd/lease/lessor.h"
 
-enum { STATUS_LATE_MS = 2000 };
+enum { STATUS_LATE_MS = 2000, REFUSALS_MAX = 5 };
 
 /* ---- members ---- */
 
+bool remote_member_exists(const struct remote_member *m)
+{
+	return m->listed || (m->channel && !m->removed);
+}
+
 bool remote_is_responsive(const struct remote *r, const struct remote_member *m)
 {
-	return m->channel && m->channel->identified && !m->failure &&
+	return m->channel && m->heard_ms && !m->failure &&
 	       (!m->poll.request || r->now_ms - m->polled_ms < STATUS_LATE_MS);
 }
 
 bool remote_is_healthy(const struct remote *r, const struct remote_member *m)
 {
-	return remote_is_responsive(r, m) && m->last->status->leader &&
-	       !m->last->status->is_learner;
+	return remote_is_responsive(r, m) && m->has_leader && !m->is_learner && !m->removed;
 }
 
 static int preference(const struct remote *r, const struct remote_member *m)
@@ -23,7 +27,7 @@ static int preference(const struct remote *r, const struct remote_member *m)
 	enum { UNUSABLE, RESPONSIVE, LEADER, FOLLOWER };
 
 	if (remote_is_healthy(r, m))
-		return m->last->status->leader == m->id ? LEADER : FOLLOWER;
+		return m->status && m->status->leader == m->id ? LEADER : FOLLOWER;
 	return remote_is_responsive(r, m) ? RESPONSIVE : UNUSABLE;
 }
 
@@ -38,13 +42,18 @@ struct remote_member *remote_choose(struct remote *r, member_set members)
 	return best;
 }
 
+struct channel *remote_channel_of(const struct remote_member *m)
+{
+	return m && m->channel->identified ? m->channel : NULL;
+}
+
 int64_t remote_revision(const struct remote *r)
 {
 	int64_t revision = 0;
 
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
-		if (remote_is_healthy(r, m) && m->last->header.revision > revision)
-			revision = m->last->header.revision;
+		if (remote_is_healthy(r, m) && m->revision > revision)
+			revision = m->revision;
 	return revision;
 }
 
@@ -126,7 +135,7 @@ static struct response *stream_failure(struct remote *r, struct remote_call *cal
 	if (!from_etcd && s->code != RPC_UNAVAILABLE)
 		buf_printf(&text, "rpc error: code = %s desc = ", rpc_code_name(s->code));
 	buf_put_bytes(&text, buf_bytes(&s->status_text));
-	call->in_doubt = !is_rejection(s->code);
+	call->in_doubt = !is_rejection(s->code) && !s->refused;
 	return failure(r, call, &text);
 }
 
@@ -149,27 +158,33 @@ bool remote_renew_token(struct remote *r, unsigned login)
 	return r->options->user != NULL;
 }
 
-/* A login needs a quorum, so Status does without one where it can.  NULL: wait for the login. */
+/* A login needs a quorum.  So that a lost quorum can be seen, Status and MemberList do not wait for
+ * the login where etcd allows that.  NULL: wait for it. */
 static const char *token_for(const struct remote *r, const struct remote_call *call)
 {
 	enum request_kind kind = call->request->kind;
 
-	if (kind == REQ_AUTHENTICATE || (kind == REQ_STATUS && !r->status_needs_token))
+	if (kind == REQ_AUTHENTICATE)
 		return "";
-	return call->token ? call->token : r->token;
+	if (call->token || r->token)
+		return call->token ? call->token : r->token;
+	return (kind == REQ_STATUS || kind == REQ_MEMBER_LIST) && !r->polls_need_token ? "" : NULL;
 }
 
-/* A request that was rejected for its token had no effect, so it may be sent with a new one. */
+/* A request that was rejected for its token had no effect, so it may be sent with a new one.
+ * Without a token, etcd takes the name in the client certificate for the user. */
 static bool retry_after_login(struct remote *r, struct remote_call *call, enum error e)
 {
 	bool stale = call->stream->code == RPC_UNAUTHENTICATED || e == ERR_USER_EMPTY ||
 		     e == ERR_AUTH_OLD_REVISION || e == ERR_MAINTENANCE_NO_USER;
 
+	if (call->anonymous && (stale || e == ERR_USER_NOT_FOUND || e == ERR_PERMISSION_DENIED)) {
+		r->polls_need_token = true;
+		return true;
+	}
 	if (!stale || call->renewed || call->token || !remote_renew_token(r, call->login))
 		return false;
-	r->status_needs_token |= call->request->kind == REQ_STATUS;
 	call->renewed = true;
-	channel_stream_close(&call->stream);
 	return true;
 }
 
@@ -186,22 +201,30 @@ static const struct rpc_method *method_for(enum request_kind kind)
 	return NULL;
 }
 
-/* Only Status, and a login that it needs, use a connection whose cluster ID is not yet checked. */
-static struct channel *channel_for(struct remote *r, const struct remote_call *call)
+/* While the polls wait for the login, each attempt goes to the next member that has been reached. */
+static struct channel *channel_for_first_login(const struct remote *r)
 {
-	const struct remote_member *chosen = remote_choose(r, call->members);
-
-	if (chosen)
-		return chosen->channel;
-	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
-		if (call == &m->poll || (call == &r->login && m->poll.request && !m->poll.stream &&
-					 m->channel->dialer.connected))
+	for (unsigned i = 0; i < r->nmembers; i++) {
+		const struct remote_member *m = &r->members[(r->login_attempts + i) % r->nmembers];
+		if (m->poll.request && !m->poll.stream &&
+		    (m->channel->dialer.connected || m->channel->spoke_http2))
 			return m->channel;
+	}
 	return NULL;
 }
 
+/* Only a poll, and a login that it needs, use a connection whose cluster ID is not yet checked. */
+static struct channel *channel_for(struct remote *r, const struct remote_call *call)
+{
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (call == &m->poll)
+			return m->channel;
+	struct channel *channel = remote_channel_of(remote_choose(r, call->members));
+	return !channel && call == &r->login ? channel_for_first_login(r) : channel;
+}
+
 struct channel_stream *remote_send(const struct remote *r, struct channel *channel,
-				   const char *token, const struct request *request,
+				   struct call_metadata metadata, const struct request *request,
 				   const struct watch_request *watch)
 {
 	const struct rpc_method *method =
@@ -214,7 +237,8 @@ struct channel_stream *remote_send(const struct remote *r, struct channel *chann
 		schema_encode(&message, schema_request(request->kind), request);
 	else
 		schema_encode(&message, &schema_watch_request, watch);
-	struct channel_stream *stream = channel_call(channel, method, token, buf_bytes(&message));
+	struct channel_stream *stream =
+	    channel_call(channel, method, metadata, buf_bytes(&message));
 	buf_free(&message);
 	return stream;
 }
@@ -228,7 +252,10 @@ static struct response *send_request(struct remote *r, struct remote_call *call)
 
 	if (!channel || !token || r->fatal.n)
 		return NULL;
-	call->stream = remote_send(r, channel, token, call->request, NULL);
+	call->generation = channel->generation;
+	call->anonymous = !call->token && !r->token;
+	call->stream = remote_send(r, channel, (struct call_metadata){token, call->needs_leader},
+				   call->request, NULL);
 	if (!call->stream) {
 		access_put_refusal(&text, "this request", access_needed(call->request));
 		return failure(r, call, &text);
@@ -247,7 +274,12 @@ static struct response *receive_response(struct remote *r, struct remote_call *c
 	if (call->stream->channel)
 		return NULL;
 	struct response *response = stream_failure(r, call);
-	return retry_after_login(r, call, response->error) ? NULL : response;
+	if (call->stream->refused ? ++call->refusals > REFUSALS_MAX
+				  : !retry_after_login(r, call, response->error))
+		return response;
+	call->in_doubt = false;
+	channel_stream_close(&call->stream);
+	return NULL;
 }
 
 struct response *remote_call_poll(struct remote *r, struct remote_call *call)
@@ -273,4 +305,17 @@ void remote_call_cancel(struct remote_call *call)
 {
 	channel_stream_close(&call->stream);
 	call->request = NULL;
+}
+
+const struct response *remote_request(struct remote *r, const struct request *request,
+				      int64_t timeout_ms, bool (*wait)(void *arg), void *arg)
+{
+	static const struct response canceled = {.error = ERR_CANCELED};
+	struct remote_call call = {.request = request, .timeout_ms = timeout_ms};
+	const struct response *response;
+
+	while (!(response = remote_call_poll(r, &call)) && wait(arg))
+		;
+	remote_call_cancel(&call);
+	return response ? response : &canceled;
 }

@@ -1,5 +1,7 @@
 #include "modes/connect/client/watch.h"
 
+#include <stdlib.h>
+
 enum { RETRY_MS = 1000 };
 
 void remote_watch_close(struct remote_watch *w)
@@ -11,16 +13,35 @@ void remote_watch_close(struct remote_watch *w)
 static void open_stream(struct remote *r, struct remote_watch *w)
 {
 	const struct remote_member *member = remote_choose(r, w->members);
+	struct channel *channel = remote_channel_of(member);
 	const char *token = w->token ? w->token : r->token;
 	struct watch_create_request create = {.watch = w->spec};
 
-	if (!member || !token || r->fatal.n || r->now_ms < w->retry_ms)
+	if (!channel || !token || r->fatal.n || r->now_ms < w->retry_ms)
 		return;
-	w->stream = remote_send(r, member->channel, token, NULL,
+	w->stream = remote_send(r, channel, (struct call_metadata){.token = token}, NULL,
 				&(struct watch_request){.create = &create});
 	w->member = member;
 	w->login = r->logins;
+	w->heard_ms = r->now_ms;
 	w->retry_ms = r->now_ms + RETRY_MS;
+}
+
+/* Corrected in 3.4.31 and 3.5.13 (etcd issue 15220, pull request 17557).  Only later releases deny
+ * Status. */
+bool remote_watch_has_safe_progress(const struct remote_watch *w)
+{
+	enum { FIRST_3_4 = 31, FIRST_3_5 = 13 };
+	char *end;
+
+	if (!w->member || !w->member->status)
+		return w->member && w->member->status_denied;
+	if (!bytes_starts(bytes_of(w->member->status->version), BYTES("3.")))
+		return false;
+	long minor = strtol(w->member->status->version + strlen("3."), &end, 10),
+	     patch = *end == '.' ? strtol(end + 1, NULL, 10) : 0;
+	return minor > 5 || (minor == 5 && patch >= FIRST_3_5) ||
+	       (minor == 4 && patch >= FIRST_3_4);
 }
 
 void remote_watch_request_progress(struct remote_watch *w)
@@ -79,8 +100,13 @@ static bool track(struct remote *r, struct remote_watch *w, struct watch_answer 
 		w->renewed = false;
 		return first;
 	}
-	if (!answer->nevents)
+	if (!answer
+		 ->nevents) { /* a periodic notification has the watcher's ID, and is always safe */
+		if ((answer->id != WATCH_ID_NONE || remote_watch_has_safe_progress(w)) &&
+		    answer->header.revision >= w->spec.revision)
+			w->spec.revision = answer->header.revision + 1;
 		return true;
+	}
 	/* A member that catches up from a snapshot may send earlier events (etcd issue 20221). */
 	for (; answer->nevents && answer->events->row->main < w->spec.revision; answer->nevents--)
 		answer->events++;
@@ -94,6 +120,7 @@ bool remote_watch_poll(struct remote *r, struct remote_watch *w, struct watch_an
 	struct bytes message;
 
 	while (w->stream && channel_stream_receive(w->stream, &message)) {
+		w->heard_ms = r->now_ms;
 		decode(r, message, answer);
 		if (track(r, w, answer))
 			return true;

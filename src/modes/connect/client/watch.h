@@ -7,13 +7,14 @@
 
 /* To begin one, zero it and set `spec` and any of the next two fields. */
 struct remote_watch {
-	struct watch_create spec; /* spec.revision advances with the events */
+	struct watch_create
+	    spec; /* spec.revision advances with events and progress notifications */
 	member_set members;
 	const char *token; /* NULL: that of --user */
 
 	const struct remote_member *member; /* that serves it; NULL: none */
 	struct channel_stream *stream;
-	int64_t retry_ms;
+	int64_t retry_ms, heard_ms; /* heard_ms: when it was opened or last got a response */
 	unsigned login;
 	bool created, renewed;
 };
@@ -21,6 +22,8 @@ struct remote_watch {
 /* Advances the watch.  True: *answer is its next response, in the heap.  Only the first is
  * `created`.  After a `canceled` one, close the watch. */
 bool remote_watch_poll(struct remote *r, struct remote_watch *w, struct watch_answer *answer);
+/* Does its member send a requested progress notification only after all earlier events? */
+bool remote_watch_has_safe_progress(const struct remote_watch *w);
 void remote_watch_request_progress(struct remote_watch *w);
 void remote_watch_close(struct remote_watch *w);
 

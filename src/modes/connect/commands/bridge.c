@@ -1,7 +1,9 @@
 #include "modes/connect/commands/bridge.h"
 
+#include "base/go/number.h"
 #include "modes/connect/client/cluster.h"
 #include "modes/connect/commands/dry_run.h"
+#include "modes/connect/commands/mask.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/settle.h"
 
@@ -10,16 +12,6 @@
 static struct bridge *bridge_of(const void *state)
 {
 	return *(void *const *)state;
-}
-
-static member_set members_of(const uint8_t *addresses, size_t n)
-{
-	member_set members = 0;
-
-	for (size_t i = 0; i < n; i++)
-		if (!address_is_endpoint(addresses[i]))
-			members |= 1u << (addresses[i] - 1);
-	return members;
 }
 
 static const char *token_of(const struct bridge *b, struct bytes user)
@@ -40,7 +32,7 @@ static void queue_request(struct world *w, void *state, const struct call *c)
 		request->grant.id = b->next_lease;
 	vec_push(&b->calls, (struct bridged_call){c->id,
 						  {.request = request,
-						   .members = members_of(c->asked, c->nasked),
+						   .members = members_at(c->asked, c->nasked),
 						   .token = token_of(b, request->user)}});
 }
 
@@ -53,6 +45,11 @@ static void note_doubt(struct bridge *b, const struct request *request, bool in_
 			    "may take effect\n");
 }
 
+static const char *why_not_sent(const struct remote *r)
+{
+	return !r->token && r->login_failure ? r->login_failure : "no member was available";
+}
+
 static void cancel_request(struct world *w, void *state, const struct call *c)
 {
 	struct bridge *b = bridge_of(state);
@@ -63,8 +60,8 @@ static void cancel_request(struct world *w, void *state, const struct call *c)
 		if (b->calls.v[i].id != c->id)
 			continue;
 		if (!call->stream)
-			buf_puts(&b->notes,
-				 "note: the request was not sent: no member was available\n");
+			buf_printf(&b->notes, "note: the request was not sent: %s\n",
+				   why_not_sent(b->remote));
 		if (!call->stream && (!call->members || access_needed(c->req) != ACCESS_READ))
 			b->lost_request = true;
 		note_doubt(b, c->req, call->in_doubt);
@@ -80,7 +77,7 @@ static void queue_watch(struct world *w, void *state, const struct watch_client 
 					      .revision = c->from,
 					      .prev_kv = c->prev_kv,
 					      .progress_notify = c->progress_notify},
-				     .members = members_of(c->asked, c->nasked),
+				     .members = members_at(c->asked, c->nasked),
 				     .token = token_of(b, c->user)};
 
 	(void)w;
@@ -124,10 +121,7 @@ static unsigned member_named(const void *state, struct bytes name)
 
 static const char *member_url(const void *state, unsigned member, bool discovered)
 {
-	const struct remote *r = bridge_of(state)->remote;
-	const struct channel *channel = r->members[member - 1].channel;
-
-	return channel && (discovered || member <= r->ngiven) ? channel->dialer.url.text : NULL;
+	return remote_member_url(bridge_of(state)->remote, member, discovered);
 }
 
 static int64_t next_stop(const struct world *w, const void *state)
@@ -172,6 +166,8 @@ static bool poll_call(struct bridge *b, struct bridged_call *c)
 		b->next_lease++;
 	if (!response->error && b->rewrite)
 		b->rewrite(b->shell->w, response);
+	if (!response->error && b->remote->options->hide_values)
+		mask_response(b->remote->heap, response);
 	if (response->header.revision)
 		b->newest_revision = response->header.revision;
 	b->saw_secret |= mentions_secret(c->call.message);
@@ -189,6 +185,8 @@ static void deliver(struct bridge *b, const struct bridged_watch *w, const struc
 				   .events = a->events,
 				   .nevents = a->nevents}};
 
+	if (b->remote->options->hide_values)
+		d.r.events = mask_events(b->remote->heap, a->events, a->nevents);
 	/* The shell reports an empty range by itself. */
 	if (a->canceled && !a->compact_revision && !key_range_is_empty(w->watch.spec.range))
 		d.refused = remote_error_named(a->cancel_reason);
@@ -268,21 +266,40 @@ static void note_undialed(struct bridge *b, const struct command_line *l)
 	for (size_t i = 0; i < l->nargs; i++)
 		for (unsigned m = 0;
 		     bytes_starts(l->args[i], BYTES("--cluster")) && m < r->nmembers; m++)
-			if (!r->members[m].channel)
+			if (r->members[m].listed && !r->members[m].channel)
 				buf_printf(&b->notes,
 					   "note: %s was left out: start etcdscope with --cluster "
 					   "to dial it\n",
 					   r->members[m].name);
 }
 
+/* Puts the program's --command-timeout first, so that the line's own has priority. */
+static struct command_line with_timeout(struct remote *r, struct command_line l)
+{
+	struct buf flag = {0};
+
+	if (!r->options->command_timeout_ms || l.row->group != GROUP_ETCDCTL)
+		return l;
+	struct bytes *args = heap_alloc(r->heap, (l.nargs + 1) * sizeof *args);
+	buf_puts(&flag, "--command-timeout=");
+	go_put_duration(&flag, r->options->command_timeout_ms);
+	args[0] = (struct bytes){heap_dup_bytes(r->heap, flag.p, flag.n), flag.n};
+	for (size_t i = 0; i < l.nargs; i++)
+		args[i + 1] = l.args[i];
+	l.args = args;
+	l.nargs++;
+	buf_free(&flag);
+	return l;
+}
+
 void bridge_begin(struct bridge *b, const struct command_line *l)
 {
 	remote_turn(b->remote, 0); /* its timeout counts from now */
 	advance_shell(b);
-	for (unsigned i = 0; i < MEMBERS_MAX; i++)
-		b->shell->w->peers[i].id = b->remote->members[i].id;
+	shell_set_member_ids(b->shell, b->remote);
 	note_undialed(b, l);
-	shell_run(b->shell, l);
+	struct command_line line = with_timeout(b->remote, *l);
+	shell_run(b->shell, &line);
 	bridge_turn(b);
 }
 

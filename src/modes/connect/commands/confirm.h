@@ -1,4 +1,4 @@
-/* What a terminal is told before a ranged delete or an admin command. */
+/* What a terminal is told before a ranged delete, a lease revoke or an admin command. */
 #ifndef CONNECT_CONFIRM_H
 #define CONNECT_CONFIRM_H
 
@@ -7,9 +7,9 @@
 
 /* Is standard input a terminal, and has the dry run found such a request? */
 bool confirm_is_needed(const struct dry_run *d);
-/* Appends a sentence about the command with this name and dry run.  While it counts keys it calls
- * turn(arg), which must call remote_turn, and returns false to give up. */
-void confirm_describe(struct buf *out, struct remote *r, const char *name, const struct dry_run *d,
-		      bool (*turn)(void *arg), void *arg);
+/* Appends what the command would destroy or block.  Returns the number of keys that it would delete,
+ * or -1 if the cluster does not tell.  `wait` and `arg` are those of remote_request. */
+int64_t confirm_describe(struct buf *out, struct remote *r, const struct command_line *l,
+			 bool (*wait)(void *arg), void *arg);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
+#include "modes/connect/client/cluster.h"
 #include "shell/paste/paste.h"
 
 enum { STEPS_MAX = 200 }; /* a keep-alive never ends by itself */
@@ -19,6 +20,22 @@ struct shell *shell_for_endpoint(const struct endpoint_kind *kind, void *owner, 
 	endpoint_replace_members(shell->w, ADDRESS_REAL);
 	endpoint_start(shell->w, ADDRESS_REAL);
 	return shell;
+}
+
+void shell_set_member_ids(struct shell *shell, const struct remote *r)
+{
+	for (unsigned i = 0; i < MEMBERS_MAX; i++)
+		shell->w->peers[i].id = r->members[i].id;
+}
+
+member_set members_at(const uint8_t *addresses, size_t n)
+{
+	member_set members = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (!address_is_endpoint(addresses[i]))
+			members |= 1u << (addresses[i] - 1);
+	return members;
 }
 
 static struct bytes copy(struct heap *heap, struct bytes b)
@@ -66,6 +83,10 @@ static void request(struct world *w, void *state, const struct call *c)
 
 	if (access_needed(c->req) > d->needed)
 		d->needed = access_needed(c->req);
+	if (access_needed(c->req) != ACCESS_READ) {
+		d->last = *c->req;
+		d->members |= members_at(c->asked, c->nasked);
+	}
 	d->sends = true;
 	find_deletes(d, c->req, 1);
 	*response = response_to(kind);
@@ -74,13 +95,17 @@ static void request(struct world *w, void *state, const struct call *c)
 
 static unsigned member_named(const void *state, struct bytes name)
 {
-	(void)state, (void)name;
-	return 1;
+	const struct dry_run *d = *(void *const *)state;
+
+	return d->remote ? remote_member_named(d->remote, name) : 1;
 }
 
 static const char *member_url(const void *state, unsigned member, bool discovered)
 {
-	(void)state, (void)discovered;
+	const struct dry_run *d = *(void *const *)state;
+
+	if (d->remote)
+		return remote_member_url(d->remote, member, discovered);
 	return member == 1 ? "" : NULL;
 }
 
@@ -94,6 +119,8 @@ static bool run_as_version(struct dry_run *d, struct command_line l, unsigned ve
 	    .member_url = member_url};
 	struct shell *shell = shell_for_endpoint(&kind, d, version);
 
+	if (d->remote)
+		shell_set_member_ids(shell, d->remote);
 	l.cut.background = false;
 	shell_run(shell, &l);
 	d->valid |= !shell->last_error.n;

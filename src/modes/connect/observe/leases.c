@@ -29,6 +29,36 @@ static void take_list(struct observation *o, const int64_t *ids, size_t n)
 	o->total_leases = n;
 }
 
+/* etcd rounds a TTL down, so a second more than predicted is no renewal. */
+static void take_ttl(struct observed_lease *lease, const struct response *r, int64_t now_ms)
+{
+	bool known = !r->error && r->time_to_live.ttl >= 0 && r->time_to_live.ttl <= TTL_MAX_S;
+	int64_t left_s = known ? r->time_to_live.ttl : -1;
+
+	lease->renewed = known && lease->granted_s &&
+			 left_s > lease->left_s - (now_ms - lease->polled_ms) / 1000 + 1;
+	if (known || r->error)
+		lease->granted_s = known ? r->time_to_live.granted_ttl : 0;
+	lease->left_s = left_s;
+	lease->polled_ms = now_ms;
+}
+
+/* TimeToLive could name the keys, but without a limit. */
+static void find_keys(struct observation *o)
+{
+	for (size_t i = 0; i < o->nleases; i++) {
+		o->leases[i].key = (struct bytes){0};
+		o->leases[i].nkeys = 0;
+	}
+	for (uint64_t at = 0; o->nleases && at < mvcc_row_count(&o->store); at++) {
+		const struct row *row = mvcc_row(&o->store, at);
+		for (size_t i = 0; row_lease(row) && i < o->nleases; i++)
+			if (row_lease(row) == o->leases[i].id &&
+			    mvcc_get(&o->store, row_key(row), 0) == row && !o->leases[i].nkeys++)
+				o->leases[i].key = row_key(row);
+	}
+}
+
 static void take_response(struct lease_poll *p, struct observation *o, const struct response *r)
 {
 	if (r->kind == REQ_LEASE_LEASES) {
@@ -37,10 +67,9 @@ static void take_response(struct lease_poll *p, struct observation *o, const str
 		p->list_ms = o->total_leases > MANY_LEASES ? o->now_ms + MANY_LEASES_LIST_MS : 0;
 		return;
 	}
-	struct observed_lease *lease = &o->leases[p->next++];
-	bool known = !r->error && r->time_to_live.ttl >= 0 && r->time_to_live.ttl <= TTL_MAX_S;
-	lease->granted_s = known ? r->time_to_live.granted_ttl : 0;
-	lease->expires_ms = known ? o->now_ms + (r->time_to_live.ttl + 1) * 1000 : 0;
+	take_ttl(&o->leases[p->next++], r, o->now_ms);
+	if (p->next == o->nleases)
+		find_keys(o);
 }
 
 static void start_call(struct lease_poll *p, struct request request)

@@ -5,13 +5,16 @@
 enum {
 	LIST_KEYS_MAX = 20000,
 	LIST_BYTES_MAX = 64 << 20,
-	FIRST_PAGE_KEYS = 32,
-	PAGE_KEYS_MAX = 1000,
-	PAGE_BYTES = 2 << 20,
+	PAGE_KEYS_MIN = 16,
+	PAGE_KEYS_UNKNOWN = 64, /* if the size of the database is unknown */
+	PAGE_KEYS_MAX = 256,
+	PAGE_BYTES = 4 << 20,
 	TRIM_BYTES = 8 << 20, /* the store keeps between once and twice this much of changes */
 	ROW_OVERHEAD = 128,
 	RETRY_MS = 5000,
 	TIMEOUT_MS = 10000,
+	PROGRESS_MS = 2000,
+	STALL_MS = 15000,
 	RESTORE_CHECK_MS = 5000
 };
 
@@ -19,31 +22,29 @@ enum {
 
 static const struct row *load(struct mirror *m, const struct row *row)
 {
-	struct mvcc *store = &m->story->now.store;
-	uint64_t n = mvcc_row_count(store);
-	const struct row *last = n ? mvcc_row(store, n - 1) : NULL;
+	struct observation *o = &m->story->now;
+	uint64_t n = mvcc_row_count(&o->store);
+	const struct row *last = n ? mvcc_row(&o->store, n - 1) : NULL;
 	struct row_head head = row_head(row);
-	struct bytes value = row_value(row);
-	struct buf hidden = {0};
 
 	head.sub = last && last->main == row->main ? row_sub(last) + 1 : 0;
-	if (!head.tombstone && !m->remote->options->show_secrets && mentions_secret(row_key(row))) {
-		buf_printf(&hidden, "(hidden, %zu B, mod %" PRId64 ")", value.n, row->main);
-		value = buf_bytes(&hidden);
+	if (!head.tombstone && hides_value(m->remote->options, row_key(row))) {
+		row = mask_row(m->remote->heap, row, observation_has_value(o, row));
 		m->hid_secret = true;
 	}
-	mvcc_load(store, &head, row_key(row), value);
-	m->loaded_bytes += row_key(row).n + value.n + ROW_OVERHEAD;
-	buf_free(&hidden);
-	return mvcc_row(store, n);
+	mvcc_load(&o->store, &head, row_key(row), row_value(row));
+	m->loaded_bytes += row_key(row).n + row_value(row).n + ROW_OVERHEAD;
+	return mvcc_row(&o->store, n);
 }
 
-static void clear_store(struct mirror *m, int64_t revision)
+static void clear_store(struct mirror *m, int64_t revision, int64_t keys)
 {
 	struct observation *o = &m->story->now;
 
 	mvcc_init(&o->store, m->remote->heap);
-	o->store.current_rev = o->store.compact_rev = o->previous_revision = revision;
+	o->keys = key_tree_new(m->remote->heap, bytes_of(o->prefix), keys);
+	o->store.current_rev = o->store.compact_rev = revision;
+	o->listed_revision = o->previous_revision = revision;
 	m->trimmed_revision = revision;
 	m->checked_revision = 0;
 }
@@ -59,7 +60,7 @@ static void trim(struct mirror *m)
 	m->trimmed_bytes = m->loaded_bytes;
 	if (store->size > LIST_BYTES_MAX + 3 * TRIM_BYTES ||
 	    store->live_keys > LIST_KEYS_MAX + 2 * TRIM_BYTES / ROW_OVERHEAD) {
-		clear_store(m, store->current_rev);
+		clear_store(m, store->current_rev, m->story->now.keys.root->count);
 		m->skipped_keys = true;
 		story_add(m->story,
 			  "Memory limit: keeping only keys that change after revision %" PRId64 ".",
@@ -90,42 +91,103 @@ static int compare_revisions(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-static void start_watching(struct mirror *m)
+/* Does a complete listing have exactly the versions that the store has? */
+static bool is_unchanged(const struct mirror *m)
+{
+	const struct observation *o = &m->story->now;
+
+	for (size_t i = 0; i < m->listed.n; i++)
+		if (m->listed.v[i]->main > o->store.current_rev)
+			return false;
+	return (int64_t)m->listed.n == m->count && m->count == o->keys.root->count;
+}
+
+static void replace_store(struct mirror *m, int64_t revision)
 {
 	struct observation *o = &m->story->now;
-	int64_t revision = m->request.range.revision;
 	struct buf keys = {0};
 
-	if (o->gaps && revision > o->store.current_rev)
-		story_add(m->story, "GAP: revisions %" PRId64 " to %" PRId64 " were not seen.",
-			  o->store.current_rev + 1, revision);
-	clear_store(m, revision);
+	clear_store(m, revision, m->count);
+	if ((int64_t)m->listed.n == m->count)
+		key_tree_add_keys(&o->keys, o->keys.root->path, m->listed.v, m->listed.n,
+				  (struct bytes){0});
 	if (m->listed.n)
 		qsort(m->listed.v, m->listed.n, sizeof *m->listed.v, compare_revisions);
 	for (size_t i = 0; i < m->listed.n && m->listed.v[i]->main <= revision; i++)
 		load(m, m->listed.v[i]);
-	vec_free(&m->listed);
 	m->trimmed_bytes = m->loaded_bytes;
-	m->phase = MIRROR_WATCHING;
-	m->watch = (struct remote_watch){.spec = {.range = m->range, .revision = revision + 1}};
-	m->skipped_keys |= o->store.live_keys != o->total_keys;
-	o->store_problem = NULL;
-	observation_put_keys(&keys, o);
-	story_add(m->story, "Loaded %s at revision %" PRId64 ".", keys.p, revision);
+	m->skipped_keys |= o->store.live_keys != m->count;
+	observation_put_keys(&keys, o, m->count);
+	story_add(m->story, "%s %s at revision %" PRId64 ".",
+		  o->store.live_keys == m->count ? "Loaded" : "Counted", keys.p, revision);
 	buf_free(&keys);
+}
+
+static void start_watching(struct mirror *m)
+{
+	struct observation *o = &m->story->now;
+	int64_t revision = m->request.range.revision, seen = o->store.current_rev;
+
+	o->store_problem = NULL;
+	if (m->may_be_intact && revision > seen && is_unchanged(m)) {
+		story_add(m->story,
+			  "The keys at revision %" PRId64 " are those of revision %" PRId64
+			  ". Only a key that was created and deleted in between could be missing.",
+			  revision, seen);
+		o->store.current_rev = revision;
+		o->gaps--;
+	} else {
+		if (o->gaps && revision > seen)
+			story_add(m->story,
+				  "GAP: revisions %" PRId64 " to %" PRId64 " were not seen.",
+				  seen + 1, revision);
+		replace_store(m, revision);
+	}
+	vec_free(&m->listed);
+	m->phase = MIRROR_WATCHING;
+	m->watch = (struct remote_watch){
+	    .spec = {.range = m->range, .revision = revision + 1, .progress_notify = true}};
+}
+
+int64_t mirror_page_keys(const struct mirror *m)
+{
+	const struct remote_member *member = remote_choose(m->remote, 0);
+
+	if (!member || !member->status || !m->count)
+		return PAGE_KEYS_UNKNOWN;
+	int64_t average = member->status->db_size_in_use / m->count,
+		fitting = average > 0 ? PAGE_BYTES / average : PAGE_KEYS_MAX;
+	return fitting < PAGE_KEYS_MIN ? PAGE_KEYS_MIN
+				       : (fitting < PAGE_KEYS_MAX ? fitting : PAGE_KEYS_MAX);
+}
+
+bool range_fits_request(const struct range_response *page, const struct range_request *request)
+{
+	for (size_t i = 0; i < page->n; i++)
+		if (!key_range_has(request->range, row_key(page->kvs[i])) ||
+		    (i && bytes_cmp(row_key(page->kvs[i - 1]), row_key(page->kvs[i])) >= 0))
+			return false;
+	return page->count >= 0 && page->count < INT64_MAX / 2;
+}
+
+struct bytes key_after(struct heap *heap, struct bytes key)
+{
+	return (struct bytes){heap_dup_bytes(heap, key.p, key.n),
+			      key.n + 1}; /* with the final NUL */
 }
 
 static void take_count(struct mirror *m, const struct response *response)
 {
 	struct range_request *next = &m->request.range;
 
-	m->story->now.total_keys = response->range.count;
+	m->count = response->range.count;
 	if (!next->revision)
 		next->revision = response->header.revision;
 	next->count_only = false;
-	next->limit = FIRST_PAGE_KEYS;
+	next->keys_only = true;
+	next->limit = mirror_page_keys(m);
 	m->phase = MIRROR_LISTING;
-	if (!response->range.count || response->range.count > LIST_KEYS_MAX)
+	if (!m->count || m->count > LIST_KEYS_MAX)
 		start_watching(m);
 }
 
@@ -134,23 +196,19 @@ static void take_page(struct mirror *m, const struct range_response *page)
 	for (size_t i = 0; i < page->n; i++)
 		vec_push(&m->listed, page->kvs[i]);
 	m->listed_bytes += m->call.message.n;
-	if (!page->more || !page->n || m->listed_bytes >= LIST_BYTES_MAX) {
+	if (!page->more || !page->n || m->listed_bytes >= LIST_BYTES_MAX)
 		start_watching(m);
-		return;
-	}
-	struct bytes last = row_key(page->kvs[page->n - 1]);
-	uint64_t fitting = 1 + (uint64_t)PAGE_BYTES * page->n / m->call.message.n;
-	/* The copy's final NUL makes it the next possible key. */
-	m->request.range.range.key =
-	    (struct bytes){heap_dup_bytes(m->remote->heap, last.p, last.n), last.n + 1};
-	m->request.range.limit = fitting < PAGE_KEYS_MAX ? (int64_t)fitting : PAGE_KEYS_MAX;
+	else
+		m->request.range.range.key =
+		    key_after(m->remote->heap, row_key(page->kvs[page->n - 1]));
 }
 
 /* Returns what to change if trying again cannot help; else NULL. */
 static const char *advice_for(const struct mirror *m, enum error e)
 {
 	if (e == ERR_PERMISSION_DENIED)
-		return "give a --prefix that this user may read";
+		return "give a --prefix that this user may read; `user get NAME` and `role get "
+		       "ROLE` list them";
 	if (e == ERR_USER_EMPTY)
 		return "the cluster requires a login: give --user";
 	if ((e == ERR_COMPACTED || e == ERR_FUTURE_REV) && m->remote->options->revision &&
@@ -176,16 +234,13 @@ static void take_error(struct mirror *m, const struct response *response)
 		restart(m, 0);
 }
 
-/* A revision must have a successor, and a page must advance, or the listing would never end. */
+/* A revision must have a successor. */
 static bool is_valid_listing(const struct mirror *m, const struct response *response)
 {
-	const struct range_response *page = &response->range;
-
-	if (m->phase == MIRROR_COUNTING)
-		return response->header.revision > 0 && response->header.revision < INT64_MAX &&
-		       page->count >= 0;
-	return !page->more || !page->n ||
-	       bytes_cmp(row_key(page->kvs[page->n - 1]), m->request.range.range.key) >= 0;
+	if (m->phase == MIRROR_LISTING)
+		return range_fits_request(&response->range, &m->request.range);
+	return response->header.revision > 0 && response->header.revision < INT64_MAX &&
+	       response->range.count >= 0 && response->range.count < INT64_MAX / 2;
 }
 
 static void reject_listing(struct mirror *m)
@@ -223,6 +278,7 @@ static void report_gap(struct mirror *m, const char *reason)
 	    story_add(m->story, "The watch ended after revision %" PRId64 ": %s. Listing again.",
 		      o->store.current_rev, reason);
 	o->gaps++;
+	m->may_be_intact = false;
 	restart(m, 0);
 	if (m->remote->now_ms < m->watch.retry_ms && o->gaps > 1) /* it has only just been opened */
 		m->retry_ms = m->remote->now_ms + RETRY_MS;
@@ -234,14 +290,15 @@ static void take_events(struct mirror *m, const struct event *events, size_t n)
 
 	for (size_t i = 0; i < n; i++) {
 		const struct row *row = events[i].row;
-		if (row->main < o->store.current_rev ||
+		if (row->main < o->store.current_rev || !key_range_has(m->range, row_key(row)) ||
 		    (!*o->prefix && row->main > o->store.current_rev + 1)) {
 			report_gap(m, "revisions were not consecutive");
 			return;
 		}
-		story_log_change(m->story, load(m, row));
+		row = load(m, row);
+		story_log_change(m->story, row);
+		key_tree_apply(&o->keys, row);
 		o->store.current_rev = row->main;
-		o->total_keys += row_is_tombstone(row) ? -1 : row_create(row) == row->main;
 		o->changes++;
 	}
 	trim(m);
@@ -252,6 +309,8 @@ static void check_for_restore(struct mirror *m)
 {
 	const struct observed_member *leader = observed_leader(&m->story->now);
 
+	if (leader && leader->role != OBSERVED_LEADER)
+		leader = NULL;
 	if (!leader)
 		m->checked_ms = m->remote->now_ms;
 	if (!leader || m->remote->now_ms - m->checked_ms < RESTORE_CHECK_MS)
@@ -263,6 +322,40 @@ static void check_for_restore(struct mirror *m)
 	m->checked_revision = m->story->now.store.current_rev;
 }
 
+/* Progress notifications keep a quiet prefix ahead of compactions.  A watch that stays behind in
+ * silence, as through a proxy that has lost it, is opened again. */
+static void keep_up(struct mirror *m)
+{
+	struct remote_watch *w = &m->watch;
+	int64_t now_ms = m->remote->now_ms;
+	bool quiet = *m->story->now.prefix, asks = quiet && remote_watch_has_safe_progress(w),
+	     behind = w->member && w->member->revision >= w->spec.revision;
+
+	if (!behind || (quiet && !asks))
+		m->in_step_ms = now_ms;
+	if (now_ms - m->in_step_ms >= STALL_MS && now_ms - w->heard_ms >= STALL_MS) {
+		remote_watch_close(w);
+	} else if (asks && w->created && (behind || w->member->status_denied) &&
+		   now_ms - m->progress_ms >= PROGRESS_MS) {
+		remote_watch_request_progress(w);
+		m->progress_ms = now_ms;
+	}
+}
+
+static void take_response(struct mirror *m, const struct watch_answer *answer)
+{
+	struct observation *o = &m->story->now;
+
+	if (answer->canceled) {
+		report_gap(m, answer->compact_revision ? "compacted" : answer->cancel_reason);
+		m->may_be_intact = answer->compact_revision && *o->prefix;
+	} else if (answer->nevents) {
+		take_events(m, answer->events, answer->nevents);
+	} else if (*o->prefix) {
+		o->store.current_rev = m->watch.spec.revision - 1;
+	}
+}
+
 void mirror_turn(struct mirror *m)
 {
 	struct watch_answer answer;
@@ -270,19 +363,17 @@ void mirror_turn(struct mirror *m)
 	poll_listing(m);
 	if (m->phase == MIRROR_WATCHING)
 		check_for_restore(m);
-	while (m->phase == MIRROR_WATCHING && remote_watch_poll(m->remote, &m->watch, &answer)) {
-		if (answer.canceled)
-			report_gap(m, answer.compact_revision ? "compacted" : answer.cancel_reason);
-		else
-			take_events(m, answer.events, answer.nevents);
-	}
+	while (m->phase == MIRROR_WATCHING && remote_watch_poll(m->remote, &m->watch, &answer))
+		take_response(m, &answer);
+	if (m->phase == MIRROR_WATCHING)
+		keep_up(m);
 }
 
 void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct key_range range)
 {
 	*m = (struct mirror){.remote = r, .story = story, .range = range};
 	story->now.store_problem = "Listing keys.";
-	clear_store(m, 1);
+	clear_store(m, 1, 0);
 	restart(m, r->options->revision);
 }
 

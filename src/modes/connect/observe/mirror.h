@@ -1,5 +1,5 @@
-/* Keeps the observation's store: counts the keys, lists them at that revision if they are few
- * enough, and watches from the next one.  A Secret's value is replaced before it is stored. */
+/* Keeps the observation's store: counts the keys, lists them without values at that revision if
+ * they are few enough, and watches from the next one.  A hidden value is masked before it is stored. */
 #ifndef CONNECT_MIRROR_H
 #define CONNECT_MIRROR_H
 
@@ -18,6 +18,10 @@ struct mirror {
 	int64_t retry_ms;
 	VEC(const struct row *) listed;
 	size_t listed_bytes;
+	int64_t count;	     /* of the keys, when the listing began */
+	bool may_be_intact;  /* the watch ended only because a quiet prefix was compacted */
+	int64_t progress_ms; /* when progress was last requested */
+	int64_t in_step_ms;  /* when the watch was last known to have all events */
 	struct remote_watch watch;
 
 	uint64_t loaded_bytes;	/* since the start */
@@ -30,6 +34,12 @@ struct mirror {
 /* The range must outlive the mirror. */
 void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct key_range range);
 void mirror_free(struct mirror *m);
+/* Returns how many keys a page should have.  A member reads their values, though it sends none. */
+int64_t mirror_page_keys(const struct mirror *m);
+/* Are the keys ascending and inside the range?  Otherwise a listing might never end. */
+bool range_fits_request(const struct range_response *page, const struct range_request *request);
+/* Returns the next possible key, in the heap. */
+struct bytes key_after(struct heap *heap, struct bytes key);
 /* Call after remote_turn. */
 void mirror_turn(struct mirror *m);
 

@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "tui/model/health.h"
+
 enum { SAMPLE_MS = 1000, SAMPLES_MAX = 600, PAST_BYTES_MAX = 32 << 20 };
 
 /* ---- members ---- */
@@ -11,26 +13,43 @@ static enum observed_role role_of(const struct remote *r, const struct remote_me
 {
 	if (!remote_is_responsive(r, m))
 		return m->channel ? OBSERVED_SILENT : OBSERVED_NOT_DIALED;
-	const struct member_status *status = m->last->status;
-	if (!status->leader)
+	if (!m->has_leader)
 		return OBSERVED_LEADERLESS;
-	if (status->leader == m->id)
+	if (!m->status)
+		return OBSERVED_HAS_LEADER;
+	if (m->status->leader == m->id)
 		return OBSERVED_LEADER;
-	return status->is_learner ? OBSERVED_LEARNER : OBSERVED_FOLLOWER;
+	return m->is_learner ? OBSERVED_LEARNER : OBSERVED_FOLLOWER;
 }
 
-static const char *name_of(const struct remote_member *m)
+/* An observation outlives the channel of a removed member, so it needs a copy of the URL. */
+static const char *url_of(struct observer *ob, const struct remote_member *m)
+{
+	const char *known = ob->members[m - ob->remote->members].url,
+		   *url = m->channel ? m->channel->dialer.url.text : NULL;
+
+	if (!url || (known && strcmp(known, url) == 0))
+		return url ? known : NULL;
+	return heap_dup_bytes(ob->remote->heap, url, strlen(url));
+}
+
+static const char *name_of(struct observer *ob, const struct remote_member *m)
 {
 	if (m->name && *m->name)
 		return m->name;
-	return m->channel ? url_authority(&m->channel->dialer.url) : "unstarted";
+	if (!m->channel)
+		return "unstarted";
+	const struct url *url = &m->channel->dialer.url;
+	return url_of(ob, m) + (url_authority(url) - url->text);
 }
 
-static const char *leader_name(const struct remote *r, const struct member_status *status)
+static const char *leader_name(struct observer *ob, const struct member_status *status)
 {
+	const struct remote *r = ob->remote;
+
 	for (unsigned i = 0; i < r->nmembers; i++)
 		if (r->members[i].id == status->leader)
-			return name_of(&r->members[i]);
+			return name_of(ob, &r->members[i]);
 	return "an unlisted member";
 }
 
@@ -43,17 +62,10 @@ static void report_role(struct observer *ob, const struct observed_member *m)
 		story_add(&ob->story, "%s has no leader.", m->name);
 	else if (m->role == OBSERVED_LEADER)
 		story_add(&ob->story, "%s reports that it is the leader.", m->name);
+	else if (m->role == OBSERVED_HAS_LEADER)
+		story_add(&ob->story, "%s responds, and has a leader.", m->name);
 	else if (m->role != OBSERVED_NOT_DIALED)
-		story_add(&ob->story, "%s follows %s.", m->name,
-			  leader_name(ob->remote, m->status));
-}
-
-static void report_alarms(struct observer *ob, const struct observed_member *m,
-			  const struct member_status *before)
-{
-	for (size_t i = before ? before->nerrors : 0; i < m->status->nerrors; i++)
-		if (remote_error_named(m->status->errors[i]) != ERR_NO_LEADER)
-			story_add(&ob->story, "%s reports %s", m->name, m->status->errors[i]);
+		story_add(&ob->story, "%s follows %s.", m->name, leader_name(ob, m->status));
 }
 
 /* Members are asked at different moments, so only an index seen before this poll shows lag. */
@@ -62,10 +74,11 @@ static uint64_t lag_of(const struct observer *ob, const struct remote_member *m)
 	const struct observation *before =
 	    ob->samples.n ? observer_step(ob, m->polled_ms, -1) : NULL;
 	const struct observed_member *leader = before ? observed_leader(before) : NULL;
-	uint64_t applied = m->last->status->raft_applied_index;
+	uint64_t applied = m->status->raft_applied_index,
+		 committed =
+		     leader && leader->role == OBSERVED_LEADER ? leader->status->raft_index : 0;
 
-	return leader && leader->status->raft_index > applied ? leader->status->raft_index - applied
-							      : 0;
+	return committed > applied ? committed - applied : 0;
 }
 
 static void report_lag(struct observer *ob, const struct observed_member *m, uint64_t before)
@@ -75,7 +88,8 @@ static void report_lag(struct observer *ob, const struct observed_member *m, uin
 	if (m->lag && !before)
 		story_add(&ob->story, "%s lags by at least %" PRIu64 " committed %s.", m->name,
 			  m->lag, m->lag == 1 ? "entry" : "entries");
-	else if (!m->lag && before && observed_leader(o)) /* without a leader, lag is unknown */
+	else if (!m->lag && before && m->status &&
+		 observed_leader(o)) /* without a leader, lag is unknown */
 		story_add(&ob->story, "%s has applied index %" PRIu64 " and shows no lag.", m->name,
 			  m->status->raft_applied_index);
 }
@@ -88,22 +102,67 @@ static void observe_member(struct observer *ob, struct observed_member *seen,
 	bool changed = role != seen->role;
 	uint64_t lag_before = seen->lag;
 
-	seen->name = name_of(m);
-	seen->url = m->channel ? m->channel->dialer.url.text : NULL;
+	seen->url = url_of(ob, m);
+	seen->name = name_of(ob, m);
 	seen->failure = m->failure;
+	seen->id = m->id;
+	seen->listed = m->listed;
+	seen->started = !m->name || *m->name;
+	seen->is_learner = m->is_learner;
 	seen->role = role;
-	seen->silent_ms = ob->remote->now_ms - m->heard_ms;
-	if (m->last && m->last->status != before) {
-		seen->status = m->last->status;
-		seen->revision = m->last->header.revision;
-		seen->latency_ms = m->latency_ms;
-		seen->lag = lag_of(ob, m);
-		changed |= before && before->leader != seen->status->leader;
-		report_alarms(ob, seen, before);
+	seen->silent_ms = m->heard_ms ? ob->remote->now_ms - m->heard_ms : -1;
+	seen->latency_ms = m->latency_ms;
+	seen->term = m->term;
+	seen->revision = m->revision;
+	if (m->status != before) {
+		seen->status = m->status;
+		seen->lag = m->status ? lag_of(ob, m) : 0;
+		changed |= before && m->status && before->leader != m->status->leader;
 	}
 	if (changed)
 		report_role(ob, seen);
 	report_lag(ob, seen, lag_before);
+}
+
+static bool has_member(const struct remote *r, uint64_t id)
+{
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (m->listed && m->id == id)
+			return true;
+	return false;
+}
+
+/* Behind a load balancer, an endpoint's ID changes until the members are listed again. */
+static void observe_members(struct observer *ob)
+{
+	struct observation *o = &ob->story.now;
+	const struct remote *r = ob->remote;
+
+	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
+		if (m->listed && m->id && r->listed_ms && !has_member(r, m->id))
+			story_add(&ob->story, "%s (%" PRIx64 ") was removed from the cluster.",
+				  m->name, m->id);
+	for (unsigned i = 0; i < MEMBERS_MAX; i++)
+		if (remote_member_exists(&r->members[i]))
+			observe_member(ob, &ob->members[i], &r->members[i]);
+		else
+			ob->members[i] = (struct observed_member){0};
+	o->nmembers = 0;
+	for (unsigned i = 0; i < MEMBERS_MAX; i++)
+		if (remote_member_exists(&r->members[i]))
+			o->members[o->nmembers++] = ob->members[i];
+	o->login_blocked = !r->token && r->login_failure;
+}
+
+static void report_verdict(struct observer *ob)
+{
+	struct buf verdict = {0};
+
+	health_put_verdict(&verdict, &ob->story.now);
+	if (!bytes_eq(buf_bytes(&verdict), buf_bytes(&ob->verdict)))
+		story_add(&ob->story, "Verdict: %s.", verdict.p);
+	buf_free(&ob->verdict);
+	ob->verdict = verdict;
 }
 
 static void observe_watch(struct observer *ob)
@@ -114,12 +173,12 @@ static void observe_watch(struct observer *ob)
 	if (at && !(watch->created && remote_is_healthy(ob->remote, at)))
 		at = NULL;
 	if (at && at != ob->watched)
-		story_add(&ob->story, "Watching at %s from revision %" PRId64 ".", name_of(at),
+		story_add(&ob->story, "Watching at %s from revision %" PRId64 ".", name_of(ob, at),
 			  watch->spec.revision);
 	else if (at != ob->watched && ob->mirror.phase == MIRROR_WATCHING)
 		story_add(&ob->story, "The watch is interrupted; the keys may be out of date.");
 	ob->watched = at;
-	ob->story.now.watched_member = at ? name_of(at) : NULL;
+	ob->story.now.watched_member = at ? name_of(ob, at) : NULL;
 }
 
 /* ---- samples ---- */
@@ -129,7 +188,7 @@ static void take_sample(struct observer *ob)
 	struct observation *o = &ob->story.now;
 	struct sample *sample = xmalloc(sizeof *sample);
 
-	for (struct observed_member *m = o->members; m < o->members + o->nmembers; m++) {
+	for (struct observed_member *m = ob->members; m < ob->members + MEMBERS_MAX; m++) {
 		memmove(m->samples + 1, m->samples, sizeof m->samples - sizeof *m->samples);
 		enum observed_role role =
 		    m->url && m->silent_ms > SAMPLE_MS * 3 / 2 ? OBSERVED_SILENT : m->role;
@@ -169,10 +228,13 @@ void observer_turn(struct observer *ob)
 
 	o->now_ms = r->now_ms;
 	strftime(o->clock, sizeof o->clock, "%H:%M:%S", localtime_r(&(time_t){time(NULL)}, &local));
-	o->nmembers = r->nmembers;
-	for (unsigned i = 0; i < r->nmembers; i++)
-		observe_member(ob, &o->members[i], &r->members[i]);
-	mirror_turn(&ob->mirror);
+	observe_members(ob);
+	report_verdict(ob);
+	if (!prefix_lister_turn(&ob->lister, &ob->mirror, &ob->browser))
+		mirror_turn(&ob->mirror);
+	if (!ob->lister.call.request) /* the next page need not wait for a turn */
+		prefix_lister_turn(&ob->lister, &ob->mirror, &ob->browser);
+	ob->fetching = values_turn(&ob->fetch, r, &ob->browser) || ob->lister.call.request;
 	observe_watch(ob);
 	lease_poll_turn(&ob->leases, r, o);
 	if (new_second)
@@ -186,6 +248,8 @@ void observer_init(struct observer *ob, struct remote *r, struct key_range range
 	const struct connect_options *options = r->options;
 
 	*ob = (struct observer){.remote = r, .story = {.heap = r->heap, .log = log}};
+	ob->story.now.browser = &ob->browser;
+	ob->story.now.endpoint = url_authority(&r->members->channel->dialer.url);
 	ob->story.now.access = access_names[options->allow];
 	ob->story.now.writable = options->allow != ACCESS_READ;
 	ob->story.now.prefix = options->prefix ? options->prefix : "";
@@ -197,6 +261,10 @@ void observer_free(struct observer *ob)
 {
 	mirror_free(&ob->mirror);
 	remote_call_cancel(&ob->leases.call);
+	remote_call_cancel(&ob->lister.call);
+	remote_call_cancel(&ob->fetch.call);
+	key_browser_free(&ob->browser);
+	buf_free(&ob->verdict);
 	for (size_t i = 0; i < ob->samples.n; i++)
 		free(ob->samples.v[i]);
 	vec_free(&ob->samples);

@@ -3,7 +3,8 @@
 #define CONNECT_OBSERVER_H
 
 #include "modes/connect/observe/leases.h"
-#include "modes/connect/observe/mirror.h"
+#include "modes/connect/observe/prefixes.h"
+#include "modes/connect/observe/values.h"
 
 struct sample {
 	struct observation observation;
@@ -15,7 +16,13 @@ struct observer {
 	struct story story; /* story.now is the present */
 	struct mirror mirror;
 	struct lease_poll leases;
-	VEC(struct sample *) samples; /* oldest first; owned; never empty */
+	struct key_browser browser;
+	struct prefix_lister lister;
+	struct value_fetch fetch;
+	bool fetching;				     /* something that the browser wants */
+	struct observed_member members[MEMBERS_MAX]; /* by the index in remote->members */
+	struct buf verdict;			     /* as last reported */
+	VEC(struct sample *) samples;		     /* oldest first; owned; never empty */
 	const struct remote_member *watched;
 };
 

@@ -10,8 +10,14 @@ extern const struct pane *const observed_panes[PANE_COUNT];
 extern const struct pane observed_members_pane, observed_watch_pane, observed_store_pane;
 
 void observed_draw_header(const struct observation *o, struct canvas *c, int y);
-/* Leader, term, commit index and revision. */
+/* Endpoint, leader, term and revision. */
 void observed_draw_summary(const struct observation *o, struct canvas *c, int y);
+
+/* A row that was written in the last second stands out. */
+static inline enum style observed_row_style(const struct observation *o, const struct row *row)
+{
+	return row->main > o->previous_revision ? STYLE_CHANGED : STYLE_NORMAL;
+}
 
 /* Draws untrusted text in a row of r, if r has that row. */
 static inline void observed_draw_row(struct canvas *c, struct rect r, int row, enum style style,

@@ -1,0 +1,20 @@
+/* The stores that `history`, `diff` and `deleted` read: the observed changes, with the values and
+ * the older versions that the command needs fetched from the cluster.  While the screen shows the
+ * past, nothing is fetched. */
+#ifndef CONNECT_PAST_H
+#define CONNECT_PAST_H
+
+#include "modes/connect/live.h"
+
+struct past {
+	struct mvcc store; /* in the client's heap */
+	size_t missing;	   /* versions that are left out, because their values were not fetched */
+	struct buf note;   /* what the store lacks, for the user; the caller frees it */
+};
+
+/* Blocks while it fetches; Ctrl-C ends that early. */
+struct past past_for_command(struct live *lv, const struct command_line *l);
+/* The same for all versions of one key.  Must not be called while the screen shows the past. */
+struct past past_of_key(struct live *lv, struct bytes key);
+
+#endif

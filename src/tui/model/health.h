@@ -1,0 +1,12 @@
+/* The health of a real cluster in a few words, from its members' last responses. */
+#ifndef TUI_MODEL_HEALTH_H
+#define TUI_MODEL_HEALTH_H
+
+#include "tui/model/observation.h"
+
+enum health { HEALTH_UNKNOWN, HEALTH_GOOD, HEALTH_DEGRADED, HEALTH_ALARM, HEALTH_NO_QUORUM };
+
+/* Appends the verdict, such as "DEGRADED: m3 does not respond".  Names are not escaped. */
+enum health health_put_verdict(struct buf *out, const struct observation *o);
+
+#endif

@@ -1,0 +1,61 @@
+/* The header with the verdict, and the row below it. */
+#include <inttypes.h>
+
+#include "tui/model/health.h"
+#include "tui/panes/observed/observed.h"
+
+static const enum style health_styles[] = {
+    [HEALTH_UNKNOWN] = STYLE_DOWN,	 [HEALTH_GOOD] = STYLE_LEADER,
+    [HEALTH_DEGRADED] = STYLE_CANDIDATE, [HEALTH_ALARM] = STYLE_ERROR,
+    [HEALTH_NO_QUORUM] = STYLE_ERROR,
+};
+
+/* The verdict has priority over the time, and --allow over both. */
+void observed_draw_header(const struct observation *o, struct canvas *c, int y)
+{
+	struct buf verdict = {0}, time = {0}, access = {0};
+
+	if (y < 0)
+		return;
+	enum style style = health_styles[health_put_verdict(&verdict, o)];
+	if (o->held)
+		buf_printf(&time, " %s  %" PRId64 " s ago ", o->clock, o->age_ms / 1000);
+	else
+		buf_printf(&time, " %s  live ", o->clock);
+	buf_printf(&access, " %s ", o->access);
+	canvas_fill(c, (struct rect){0, y, c->columns, 1}, style, ' ');
+	int end = c->columns - (int)access.n,
+	    x = canvas_printf(c, 0, y, STYLE_HEADER, " %sREAL%s ",
+			      c->columns >= COLUMNS_WIDE ? "etcdscope  " : "",
+			      c->columns >= COLUMNS_STANDARD ? " CLUSTER" : "");
+	x = draw_bytes(c, x + 1, y, end - x - 1, style, buf_bytes(&verdict), false);
+	if (o->held || x + (int)time.n <= end)
+		canvas_puts_right(c, end, y, style, time.p);
+	canvas_puts(c, end, y, o->writable ? STYLE_CANDIDATE : STYLE_HEADER, access.p);
+	buf_free(&verdict);
+	buf_free(&time);
+	buf_free(&access);
+}
+
+void observed_draw_summary(const struct observation *o, struct canvas *c, int y)
+{
+	const struct observed_member *leader = observed_leader(o), *newest = NULL;
+	struct buf text = {0};
+
+	if (y < 0)
+		return;
+	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
+		if (m->role > OBSERVED_SILENT && (!newest || m->revision > newest->revision))
+			newest = m;
+	buf_puts(&text, o->endpoint);
+	if (leader)
+		buf_printf(&text, "  leader %s", leader->name);
+	if (newest)
+		buf_printf(&text, "  term %" PRIu64 "  revision %" PRId64, newest->term,
+			   newest->revision > o->store.current_rev ? newest->revision
+								   : o->store.current_rev);
+	if (newest && newest->status)
+		buf_printf(&text, "  etcd %s", newest->status->version);
+	observed_draw_row(c, (struct rect){0, y, c->columns, 1}, 0, STYLE_NORMAL, text.p);
+	buf_free(&text);
+}

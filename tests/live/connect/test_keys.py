@@ -1,0 +1,128 @@
+"""Keys are listed without values, prefixes on demand, and older versions when a command needs them."""
+
+import re
+import unittest
+
+from harness import Case, endpoints
+from proxies import Relay
+from realetcd import programs
+
+
+class Listing(Case):
+    def test_large_values_are_fetched_only_when_shown(self):
+        member = self.member()
+        member.fill(["/roles/%02d" % i for i in range(40)], "small")
+        for i in range(40):
+            member.fill(["/values/%02d" % i], "x" * 500000)
+        relay = Relay(self, member)
+        self.assertRegex(self.pipe(relay, "show store\n"), "/roles/ +40 keys.*\n.*/values/ +40 keys")
+        self.assertLess(relay.received, 100000)
+        self.assertRegex(self.pipe(relay, "show store\n", "--prefix=/values/"), "00 +xxx")
+        self.assertLess(relay.received, 4000000)
+
+    def test_a_large_store_is_listed_by_prefix(self):
+        member = self.member()
+        member.fill(["/a/%05d" % i for i in range(20000)] + ["/b/x/%03d" % i for i in range(300)] + ["/c/1", "/c/2", "/d"], "early")
+        relay = Relay(self, member)
+        text = self.pipe(relay, "show store\ndel /a/001 --prefix\nput /b/y 1\nput /b/x/000 1\ndel /c/1\nput /e late\nshow store\n", "--allow=write")
+        before, after = ([" ".join(line) for line in re.findall(r"(/[a-e]\S*) +(\w+)", part)] for part in text.split("OK\n", 1))
+        self.assertEqual(before, ["/a/ 20000", "/b/ 300", "/c/ 2", "/d early"])
+        self.assertEqual(after, ["/a/ 19900", "/b/ 301", "/c/2 early", "/d early", "/e late"])
+        self.assertLess(relay.received, 50000)
+
+    def test_a_prefix_is_opened_and_a_value_shown(self):
+        member = self.member()
+        member.fill(["/a/%05d" % i for i in range(20001)])
+        member.fill(["/b/%03d" % i for i in range(100)], "first line\n" + "x" * 200 + "\nlastline")
+        session = self.connect([member], terminal=True)
+        session.expect("100 keys")
+        session.send(":zoom store\rj\r")
+        session.expect("first")
+        session.send("j\r")
+        session.expect("lastline")
+
+
+class Past(Case):
+    def test_history_reaches_the_versions_that_the_cluster_has(self):
+        writes = "put a 1\nput a 2\nput b 1\ndel a\nput a 3\nput a 4\ndel b\n"
+        for series in "3.4", "3.5":
+            member = self.member(programs=programs(series))
+            for lines in writes, "compact 4\n":
+                self.pipe(member, lines, "--allow=admin")
+                script = writes if lines == writes else writes + lines
+                for key in "ab":
+                    with self.subTest(series=series, key=key, compacted=script != writes):
+                        simulated = self.etcdscope("run", "-", lines=script + "history %s\n" % key)[1]
+                        changes = re.compile(r"(?m)^ +\d+ +(?:put|del) .*")
+                        self.assertTrue(changes.search(simulated))
+                        self.assertEqual(changes.findall(self.pipe(member, "history %s\n" % key)), changes.findall(simulated))
+
+    def test_earlier_values_are_fetched_until_they_are_compacted(self):
+        member = self.member()
+        member.fill(["a", "b"], "early")
+        text = self.pipe(member, 'del a\nput b late\ndeleted\ndiff 2 4\nhistory "" --prefix\ncompact 4\ndeleted\ndiff 4 2 --script\n', "--allow=admin")
+        fetched, compacted = text.split("compacted revision 4")
+        self.assertEqual(fetched.count("early"), 5, text)
+        self.assertRegex(compacted, "(?s)value was not observed.*could not be fetched.*diff --script needs")
+
+    def test_hide_values(self):
+        member = self.member()
+        member.fill(["/app/password"], "hunter2")
+        lines = ("show screen\nget / --prefix\nwatch /app/ --prefix --prev-kv\nput /app/password hunter3 --prev-kv\nshow screen\n"
+                 "txn\n\nget /app/password\n\nend\nhistory /app/password --patch\ndiff 2 3\ndel /app/password --prev-kv\ndeleted\nexport a.txt\n")
+        text = self.pipe(member, lines, "--hide-values", "--allow=write", "--plain")
+        self.assertGreater(text.count("(hidden, 7 B"), 6, text)
+        self.assertNotIn("hunter", text + (self.home / "a.txt").read_text())
+
+
+class Questions(Case):
+    def test_a_question_says_what_is_lost(self):
+        first, second = members = self.cluster(2)
+        first.client().call("Lease/LeaseGrant", {1: 3600, 2: 1})
+        for key in "ab":
+            first.ctl("put", key, "1", "--lease=1")
+        session = self.connect(members, "--allow=admin", "--plain", terminal=True)
+        for line, expected in (("lease revoke 1", "ends lease 0+1 and deletes its 2 keys"), ("compact 2", "history before revision 2"),
+                               ("defrag", r"on m1 \(.*B\), then m2"), ("defrag --endpoints=m2", r"on m2 \(\d+ kB\)\."),
+                               ("member remove m2", r"member %x \(m2\).*quorum is then 1 of 1" % second.status()["header"]["member_id"])):
+            session.send(line + "\n")
+            session.expect(expected + r".*Not sent.*\n")
+            session.expect("ADMIN> ")
+        self.assertEqual(first.status()["header"]["revision"], 3)
+
+    def test_a_range_that_has_grown_is_confirmed_again(self):
+        member = self.member()
+        member.fill(["a1"])
+        session = self.connect([member], "--allow=write", "--plain", terminal=True)
+        session.send("del a --prefix\n")
+        session.expect("range of 1 key")
+        member.fill(["a2", "a3"])
+        session.send("del a --prefix\n")
+        session.expect("have changed.*range of 3 keys")
+        self.assertEqual(member.status()["header"]["revision"], 3)
+        session.send("del a --prefix\n")
+        session.expect("4 DELETE a3")
+
+
+class Flags(Case):
+    def test_repeated_endpoints_and_the_command_timeout(self):
+        first, second = self.cluster(2)
+        text = self.pipe(first, "endpoint status\n", endpoints([second]))
+        self.assertEqual(re.findall("(?m)^http[^,]*", text), [first.url, second.url])
+        second.process.kill()
+        session = self.connect([first], "--allow=write", "--command-timeout=1h", "--plain", terminal=True)
+        session.send("put a 1 --command-timeout=100ms\n")
+        session.expect("deadline exceeded")
+        self.assertIn("deadline exceeded", self.pipe(first, "get a\n", "--command-timeout=100ms"))
+
+    def test_tls_variables(self):
+        member = self.member()
+        self.environment["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "true"
+        address = "--endpoints=127.0.0.1:%d" % member.port
+        self.assertIn("the scheme is http://", self.etcdscope("connect", address)[1])
+        self.assertEqual(self.etcdscope("run", address, "-", lines="get a\n"), (0, ""))
+        self.assertIn("the scheme is http://", self.etcdscope("run", address, "--insecure-transport=false", "-", lines="get a\n")[1])
+
+
+if __name__ == "__main__":
+    unittest.main()
