@@ -31,6 +31,7 @@ struct lease {
 	/* Only for display; etcd does not store these (etcd/server/locks/locks.h). */
 	const char *owner; /* the client that granted it; NULL: unknown */
 	bool has_held_lock;
+	const struct fixed_lock *fixed_locks; /* in the heap; see etcd/server/locks */
 };
 
 struct lessor {

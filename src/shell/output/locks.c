@@ -7,7 +7,7 @@
 
 static const char *kind_of(const struct contender *c)
 {
-	return c->value.n ? "election" : "lock";
+	return c->value.n && !c->fixed ? "election" : "lock";
 }
 
 static void put_owner(struct buf *out, const struct contender *c)

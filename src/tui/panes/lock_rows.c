@@ -5,10 +5,13 @@
 
 enum { LOCK_ROWS = 3, LABEL_WIDTH = 8, NAMED_WAITERS = 2 };
 
+/* A lock on a fixed key that the user typed is drawn as what it is: a lease and its key. */
 static bool is_shown(const struct scene *s, const struct lock *lock)
 {
 	struct key_range keys = {.key = {lock->queue->name.p, lock->queue->name.n + 1}};
 
+	if (lock->queue->fixed && !s->v->clients)
+		return false;
 	for (size_t i = 0; i < lock->n; i++)
 		if (follows_keys(s->v->followed, lock->queue[i].owner, keys))
 			return true;
@@ -18,7 +21,7 @@ static bool is_shown(const struct scene *s, const struct lock *lock)
 static void put_waiters(struct buf *out, const struct lock *lock)
 {
 	if (lock->n == 1)
-		buf_puts(out, "nobody waits");
+		buf_puts(out, lock->queue->fixed ? "whoever retries first" : "nobody waits");
 	for (size_t i = 1; i < lock->n && i <= NAMED_WAITERS; i++) {
 		buf_puts(out, i > 1 ? ", then " : "");
 		print_contender(out, &lock->queue[i]);

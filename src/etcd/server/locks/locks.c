@@ -2,6 +2,13 @@
 
 #include "base/go/number.h"
 
+/* A key that a transaction has created for a lease as a lock.  The list is immutable. */
+struct fixed_lock {
+	struct bytes key;
+	int64_t revision;
+	const struct fixed_lock *next;
+};
+
 static bool spells(struct bytes text, int base, int64_t lease)
 {
 	int64_t number;
@@ -28,8 +35,23 @@ static struct contender contender_of(const struct member *m, const struct row *r
 	if (!name.p)
 		return (struct contender){0};
 	const struct lease *lease = lessor_find(&m->lessor, row_lease(row));
-	return (struct contender){name, row_value(row), row_lease(row), row_create(row),
-				  lease ? lease->owner : NULL};
+	return (struct contender){name,
+				  row_value(row),
+				  row_lease(row),
+				  row_create(row),
+				  lease ? lease->owner : NULL,
+				  .fixed = false};
+}
+
+/* Returns nobody unless the lease holds this version of the key as a fixed lock. */
+static struct contender fixed_holder_of(const struct lease *lease, const struct row *row)
+{
+	for (const struct fixed_lock *l = lease->fixed_locks; l && row; l = l->next)
+		if (l->revision == row_create(row) && row_lease(row) == lease->id &&
+		    bytes_eq(l->key, row_key(row)))
+			return (struct contender){l->key,      row_value(row), lease->id,
+						  l->revision, lease->owner,   .fixed = true};
+	return (struct contender){0};
 }
 
 /* ---- listing ---- */
@@ -41,6 +63,8 @@ static int by_name_and_age(const void *left, const void *right)
 
 	if (order)
 		return order;
+	if (a->fixed != b->fixed)
+		return a->fixed - b->fixed;
 	if (a->revision != b->revision)
 		return a->revision < b->revision ? -1 : 1;
 	return (a->lease > b->lease) - (a->lease < b->lease);
@@ -61,6 +85,11 @@ static void add_contenders(const struct member *m, const struct lease *lease, st
 			continue;
 		struct contender c = contender_of(m, mvcc_get(&m->store, lease->keys.v[i], 0));
 		if (c.lease)
+			vec_push(&out->contenders, c);
+	}
+	for (const struct fixed_lock *l = lease->fixed_locks; l; l = l->next) {
+		struct contender c = fixed_holder_of(lease, mvcc_get(&m->store, l->key, 0));
+		if (c.lease && c.revision == l->revision)
 			vec_push(&out->contenders, c);
 	}
 }
@@ -84,9 +113,10 @@ void locks_find(const struct member *m, struct lock_list *out)
 		      by_name_and_age);
 	for (size_t i = 0, n; i < out->contenders.n; i += n) {
 		const struct contender *queue = &out->contenders.v[i];
-		for (n = 1; i + n < out->contenders.n && bytes_eq(queue[n].name, queue->name);)
+		for (n = 1; i + n < out->contenders.n && !queue[n].fixed &&
+			    bytes_eq(queue[n].name, queue->name);)
 			n++;
-		if (followed_recipe(m, queue))
+		if (queue->fixed || followed_recipe(m, queue))
 			vec_push(&out->locks, (struct lock){queue, n, change_to(m, queue)});
 	}
 }
@@ -129,26 +159,82 @@ static void add_change(struct member *m, struct contender from, struct contender
 	*change = (struct lock_change){from, to, cause, m->store.current_rev};
 	memmove(m->lock_changes + 1, m->lock_changes, (LOCK_CHANGES - 1) * sizeof *m->lock_changes);
 	m->lock_changes[0] = change;
-	if (lease)
+	if (lease && !to.fixed)
 		lease->has_held_lock = true;
 }
 
-static void note_created(struct member *m, const struct row *row)
+/* Kubernetes creates its Events with a lease too, but compares the mod revision. */
+static bool takes_fixed_lock(const struct request *req, const struct row *row)
+{
+	for (size_t i = 0; req->kind == REQ_TXN && i < req->txn.ncompares; i++) {
+		const struct compare *c = &req->txn.compares[i];
+		if (c->target == COMPARE_CREATE && c->result == COMPARE_EQUAL && !c->number &&
+		    bytes_eq(c->range.key, row_key(row)))
+			return true;
+	}
+	return false;
+}
+
+/* Drops the newest locks of the lease that were released, so that taking turns does not add up. */
+static void remember_fixed_lock(struct member *m, struct lease *lease, const struct row *row)
+{
+	struct fixed_lock *lock = heap_alloc(m->heap, sizeof *lock);
+	struct bytes key = row_key(row);
+
+	*lock = (struct fixed_lock){
+	    {heap_dup_bytes(m->heap, key.p, key.n), key.n}, row->main, lease->fixed_locks};
+	for (; lock->next; lock->next = lock->next->next) {
+		const struct row *current = mvcc_get(&m->store, lock->next->key, 0);
+		if (current && row_create(current) == lock->next->revision)
+			break;
+	}
+	lease->fixed_locks = lock;
+}
+
+/* The lock is free between two holders, so the hand-over has the cause of the last release. */
+static void note_fixed_lock_taken(struct member *m, const struct row *row)
+{
+	struct lease *lease = lessor_edit(&m->lessor, row_lease(row));
+
+	remember_fixed_lock(m, lease, row);
+	struct contender c = fixed_holder_of(lease, row);
+	for (size_t i = 0; i < LOCK_CHANGES && m->lock_changes[i]; i++) {
+		const struct lock_change *last = m->lock_changes[i];
+		if (!last->to.fixed || !bytes_eq(last->to.name, c.name))
+			continue;
+		if (last->to.lease)
+			break;
+		add_change(m, last->from, c, last->cause);
+		return;
+	}
+	add_change(m, (struct contender){.name = c.name, .fixed = true}, c, LOCK_WAS_FREE);
+}
+
+static void note_created(struct member *m, const struct request *req, const struct row *row)
 {
 	struct contender c = contender_of(m, row);
 
 	if (c.lease && holder_of(m, c.name).lease == c.lease)
 		add_change(m, (struct contender){.name = c.name}, c, LOCK_WAS_FREE);
+	else if (!c.lease && takes_fixed_lock(req, row) && lessor_find(&m->lessor, row_lease(row)))
+		note_fixed_lock_taken(m, row);
 }
 
 /* `ended`: a copy of the lease that was revoked, if one was. */
 static void note_deleted(struct member *m, const struct row *tombstone, const struct lease *ended,
 			 enum lock_cause cause)
 {
-	struct contender c = contender_of(m, mvcc_row_before(&m->store, tombstone));
-	const struct lease *lease = ended->id ? ended : lessor_find(&m->lessor, c.lease);
+	const struct row *row = mvcc_row_before(&m->store, tombstone);
+	const struct lease *lease =
+	    ended->id || !row ? ended : lessor_find(&m->lessor, row_lease(row));
 
-	if (!c.lease || !lease || !lease->has_held_lock)
+	if (!lease)
+		return;
+	struct contender c = fixed_holder_of(lease, row);
+	if (c.lease)
+		add_change(m, c, (struct contender){.name = c.name, .fixed = true}, cause);
+	c = contender_of(m, row);
+	if (!c.lease || !lease->has_held_lock)
 		return;
 	struct contender next = holder_of(m, c.name);
 	c.owner = lease->owner;
@@ -180,6 +266,6 @@ void locks_note_applied(struct member *m, const struct proposal *p,
 			note_deleted(m, row, &before->revoked,
 				     before->revoked.id ? end : LOCK_KEY_DELETED);
 		else if (row->version == 1)
-			note_created(m, row);
+			note_created(m, p->req, row);
 	}
 }

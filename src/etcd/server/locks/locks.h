@@ -2,7 +2,10 @@
  *
  * etcd itself has no locks.  Clients follow a recipe (etcd: clientv3/concurrency): each puts the key
  * NAME/LEASE, attached to that lease, and the key with the lowest create revision holds the lock.
- * In an election the keys have values.  Nothing in the simulation depends on this file.
+ * In an election the keys have values.  Other clients, such as Patroni, compete for one fixed key:
+ * "if its create revision is 0, put it with my lease".  That lock has no queue.
+ *
+ * Nothing in the simulation depends on this file.
  */
 #ifndef SERVER_LOCKS_H
 #define SERVER_LOCKS_H
@@ -10,11 +13,12 @@
 #include "etcd/server/server.h"
 
 struct contender {
-	struct bytes name; /* of the lock; points into a key, so the slash follows it */
+	struct bytes name; /* of the lock; a slash follows it, or a NUL if it is fixed */
 	struct bytes value;
 	int64_t lease;	   /* 0: nobody */
 	int64_t revision;  /* at which its key was created */
 	const char *owner; /* the client that granted the lease; NULL: unknown */
+	bool fixed;	   /* the name is the whole key */
 };
 
 enum lock_cause { LOCK_WAS_FREE, LOCK_KEY_DELETED, LOCK_LEASE_REVOKED, LOCK_LEASE_EXPIRED };
