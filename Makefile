@@ -31,6 +31,14 @@ warnings = -Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wformat=2 -Wst
 	-Wmissing-prototypes -Wcast-qual -Wwrite-strings -Wundef -Wvla -Wpointer-arith
 warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op
 
+# The first start should be quick, so its build is not optimised and has no warnings.
+quick = $(B)/quick
+ifeq ($(notdir $(B)),quick)
+override CFLAGS = -O0 -pipe -w -fno-builtin -fno-asynchronous-unwind-tables
+warnings =
+warnings_gcc =
+endif
+
 # What pkg-config knows, else the plain names.  ncurses' own feature macros would hide what _GNU_SOURCE shows.
 # Each library as PACKAGE:NAME.
 needed = ncursesw:ncursesw libedit:edit libcjson:cjson libmd:md yaml-0.1:yaml
@@ -114,17 +122,14 @@ $(B)/man-tables $(B)/completion: $(B)/%: $(B)/obj/src/tools/generate/%.o $(archi
 
 # --- running
 
-# The first start should be quick, so it is not optimised.  The copy is dated back so that `make` replaces it.
-quick = $(B)/quick
-quick_flags = -O0 -pipe -w -fno-builtin -fno-asynchronous-unwind-tables
-
+# The copy of the quick build is dated back, so that `make` replaces it.
 .PHONY: run gdb help man docs
 run:
 	@src/tools/build/deps run
 ifneq ($(wildcard $(archive)),)
 	$(Q)$(progress) $(MAKE) $(jobs) all
 else
-	$(Q)$(progress) $(MAKE) $(jobs) B=$(quick) CFLAGS='$(quick_flags)' warnings= warnings_gcc= $(quick)/etcdscope
+	$(Q)$(progress) $(MAKE) $(jobs) B=$(quick) $(quick)/etcdscope
 	$(Q)rm -f $(program) && cp $(quick)/etcdscope $(program) && touch -t 200001010000 $(program)
 	@echo '$(program) is a quick build; `make` builds the optimised program.'
 endif
@@ -136,15 +141,13 @@ gdb: all
 help:
 	@sed -n 's/^#: //p' $(filter-out %.d,$(MAKEFILE_LIST))
 
-#: make                    build build/etcdscope and compile_commands.json
+#: make                    build build/etcdscope (V=1 shows the commands)
 #: make run [DEMO=N]       install missing libraries, build quickly and start
 #: make fast               build the profile-guided build/fast/etcdscope
-#: make install uninstall  take DESTDIR= PREFIX= bindir= mandir= datadir=; install uses build/fast if it is current (FAST=yes|no decides)
-#: make package            build a Debian package in build/package
-#: make web                build the page for `export FILE.html` (needs emcc)
-#: make site               build pages of all demos and the manual in build/site
-#: make man                regenerate the lists in the man pages
-#: make docs               render the man pages as HTML in build/docs
+#: make install uninstall  take DESTDIR= PREFIX= bindir= mandir= datadir= FAST=
+#: make package [WEB=no]   build a Debian package; WEB=no omits the web page
+#: make web site           build the page for `export FILE.html`; all demos
+#: make man docs           regenerate the man pages' lists; render them as HTML
 #: make gdb [ARGS=...]     run the program under gdb, with pretty-printers
 #: make clean              remove build/
 
@@ -194,10 +197,13 @@ $(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion
 # The README's picture and the pages that it links to keep their relative paths.
 linked_docs = man/screen.svg $(wildcard $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
 
+# WEB=no leaves the page out, even if it has been built.  FAST=yes or no decides whether build/fast is installed; by default it is, if it is current.
+with_page = $(filter-out no,$(or $(WEB),yes))
+
 .PHONY: install install-built uninstall package clean
 install: $(if $(filter yes,$(FAST)),fast)
 	+$(Q)$(if $(filter yes,$(or $(FAST),$(fast_is_current))),$(make_fast),$(MAKE) $(jobs)) install-built
-	@test -e $(page) || echo 'note: the web page is left out, so `export FILE.html` will fail; `make web` builds it (needs emcc)' >&2
+	@test -z "$(with_page)" || test -e $(page) || echo 'note: the web page is left out, so `export FILE.html` will fail; `make web` builds it (needs emcc)' >&2
 install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(INSTALL) -d '$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
 		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
@@ -208,7 +214,7 @@ install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(INSTALL) -m 644 $(demos) '$(DESTDIR)$(datadir)/etcdscope/demos'
 	$(INSTALL) -m 644 $(incidents) '$(DESTDIR)$(datadir)/etcdscope/demos/incidents'
 	$(INSTALL) -m 644 $(themes) '$(DESTDIR)$(datadir)/etcdscope/themes'
-	$(if $(wildcard $(page)),$(INSTALL) -m 644 $(page) '$(DESTDIR)$(datadir)/etcdscope')
+	$(if $(and $(with_page),$(wildcard $(page))),$(INSTALL) -m 644 $(page) '$(DESTDIR)$(datadir)/etcdscope')
 	$(INSTALL) -m 644 README.md LICENSE '$(DESTDIR)$(docdir)'
 	for f in $(linked_docs); do $(INSTALL) -d '$(DESTDIR)$(docdir)'/$${f%/*} && $(INSTALL) -m 644 $$f '$(DESTDIR)$(docdir)'/$$f || exit 1; done
 	$(INSTALL) -m 644 $(B)/etcdscope.bash '$(DESTDIR)$(bashdir)/etcdscope'
@@ -223,7 +229,7 @@ uninstall:
 
 package:
 	$(Q)rm -rf '$(B)/package'
-	$(Q)if command -v emcc >/dev/null && command -v node >/dev/null; then $(MAKE) web >/dev/null; fi
+	$(Q)if [ -n "$(with_page)" ] && command -v emcc >/dev/null && command -v node >/dev/null; then $(MAKE) web >/dev/null; fi
 	$(Q)$(MAKE) install DESTDIR=$(B)/package/root PREFIX=/usr zshdir=/usr/share/zsh/vendor-completions >/dev/null
 	@sh src/tools/package/package.sh $(B)/package
 

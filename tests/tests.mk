@@ -1,26 +1,16 @@
 # Tests and benchmarks.  Included by the top Makefile; README.md describes the suites.
 
-#: make check [T=NAME]     run the tests of every feature, or all tests whose name contains NAME
-#: make check-all          also run the slow suites: sanitizers, valgrind, mutants, packaging, browser (alone: check-slow)
+#: make check [T=NAME]     test every feature, or run the tests that match NAME
+#: make check-all          also run the slow suites (alone: make check-slow)
 #: make update             rewrite golden output and the README's picture
-#: make asan               run the tests of `make check` under the address and undefined-behaviour sanitizers
-#: make mutants [N=NUMBER] change one Raft rule at a time; a test must detect each
-#: make fuzz F=NAME        run one fuzzer of tests/fuzz (TIME=60 seconds)
-#: make sim SEEDS=A..B     check the invariants on random clusters with random faults (sim-kube: with Kubernetes)
-#: make bench              print timings (bench-fast: of the profile-guided build; LAYERS="cluster script" selects)
-#: make bench-count        print instruction counts (bench-bounds: make them the limits)
-#: make bench-open         time `open` on a 1 GiB snapshot, or on SNAPSHOT=FILE.db
-#: make bench-memory-serve [PUTS=2000000]  measure memory, pauses and throughput of `serve` beside real etcd
-#: make bench-memory-kube [HOURS=168]  measure the memory of an idle Kubernetes
-#: make stress-collector [EVERY=200] verify all demos and golden scripts with a garbage collection at every N-th event
-#: make serve-load [SECONDS=600]  measure `serve` under h2load
-#: make real               compare single-member scripts with a real etcd
-#: make real-random N= SEED=  compare N random commands with a real etcd
-#: make real-cluster N= SEED= ETCD=3.5  compare N random scripts with faults with real clusters
-#: make real-clients [ETCD=3.5]  compare Node, Python, Patroni, curl and promtool on `serve` and on a real etcd
-#: make connect-scripts    verify all single-member conformance scripts on real etcd 3.4 and 3.5
-#: make connect-load [CHANGES=N]  measure `connect` on a real member with 100,000 keys
-#: make real-kubernetes [KUBERNETES=DIRECTORY] [ETCD=3.5]  run a real control plane on `serve`
+#: make asan               run the tests of `make check` under sanitizers
+#: make stress-collector   verify scripts, collecting at EVERY=200 events
+#: make mutants [N=NUMBER] change one Raft rule at a time; a test must notice
+#: make fuzz F=NAME        run a fuzzer of tests/fuzz for TIME=60 seconds
+#: make sim SEEDS=A..B     simulate random faults (sim-kube: with Kubernetes)
+#: make restore-sessions   kill and restore SESSIONS=1000 random sessions
+#: make real [T=NAME]      compare with real etcd; T=list shows the names
+#: make bench [T=NAME]     run a benchmark; T=list shows the names
 
 # --- test programs
 
@@ -30,7 +20,7 @@ bench   := $(sort $(wildcard tests/bench/*.c))
 tests   := $(sort $(wildcard tests/unit/test_*.c tests/e2e/ui/test_*.c tests/unit/demos/test_*.c))
 support := $(filter-out $(tests),$(sort $(wildcard tests/unit/*.c tests/e2e/ui/*.c tests/unit/demos/*.c)))
 fuzzers := $(filter-out $(left_out),$(sort $(wildcard tests/fuzz/*.c)))
-test_c  := $(raft_tests) $(bench) $(tests) $(support)
+test_c  := $(wildcard tests/fuzz/tools/*.c) $(raft_tests) $(bench) $(tests) $(support)
 
 test_ldlibs = $(call libs,cmocka:cmocka)
 vterm_ldlibs = $(call libs,vterm:vterm)
@@ -43,6 +33,7 @@ $(B)/rafttest: $(call obj,$(raft_tests)) $(archive)
 $(B)/etcdscope-bench: $(call obj,$(bench)) $(archive)
 	$(call link)
 
+test_start = $(call obj,tests/unit/register.c tests/unit/filter.c)
 # One binary a test file.  Other files of a test folder are help for its tests: an archive, used where asked for.
 support_of = $(call obj,$(filter $(wildcard tests/$(1)/*.c),$(support)))
 $(B)/tests/%/support.a: $(B)/.files
@@ -50,12 +41,19 @@ $(B)/tests/%/support.a: $(B)/.files
 $(B)/tests/unit/support.a: $(call support_of,unit)
 $(B)/tests/e2e/ui/support.a: $(call support_of,e2e/ui)
 $(B)/tests/unit/demos/support.a: $(call support_of,unit/demos)
-$(B)/tests/unit/%: $(B)/obj/tests/unit/%.o $(B)/obj/tests/unit/register.o $(B)/tests/unit/support.a $(archive)
+$(B)/tests/unit/%: $(B)/obj/tests/unit/%.o $(test_start) $(B)/tests/unit/support.a $(archive)
 	$(call link,$(test_ldlibs))
-$(B)/tests/e2e/ui/%: $(B)/obj/tests/e2e/ui/%.o $(B)/obj/tests/unit/register.o $(B)/tests/e2e/ui/support.a $(archive)
+$(B)/tests/e2e/ui/%: $(B)/obj/tests/e2e/ui/%.o $(test_start) $(B)/tests/e2e/ui/support.a $(archive)
 	$(call link,$(test_ldlibs) $(vterm_ldlibs) -lutil)
-$(B)/tests/unit/demos/%: $(B)/obj/tests/unit/demos/%.o $(B)/obj/tests/unit/register.o $(B)/tests/unit/demos/support.a $(archive)
+$(B)/tests/unit/demos/%: $(B)/obj/tests/unit/demos/%.o $(test_start) $(B)/tests/unit/demos/support.a $(archive)
 	$(call link,$(test_ldlibs))
+
+# All fuzzers in one program, which replays their seeds in the build with sanitizers.
+$(call obj,$(fuzzers)): es_extra = -DLLVMFuzzerTestOneInput=fuzz_$(basename $(notdir $@))
+$(B)/fuzz-replay: $(call obj,tests/fuzz/tools/replay.c tests/unit/register.c $(fuzzers)) $(archive)
+	$(call link,-rdynamic)
+$(B)/fuzz-seeds: $(call obj,tests/fuzz/tools/seeds.c) $(archive)
+	$(call link)
 
 .PHONY: tests
 tests: all $(rafttest) $(test_bins) $(bench_bin) $(B)/man-tables $(B)/completion
@@ -71,11 +69,18 @@ test-programs:
 	@src/tools/build/deps check
 	$(Q)$(progress) $(MAKE) -k $(jobs) tests
 slow-programs: test-programs
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) all
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 
-check: $(if $(findstring asan,$(T)),slow-programs,test-programs)
+# As for `make run`, the quick build serves until `make` has built the optimised one.  The slow suites need the latter.
+ifeq ($(wildcard $(archive))$(T),)
+check:
+	@echo 'Testing the quick build; after `make`, this tests the optimised program.'
+	$(Q)$(MAKE) B=$(quick) T='-s quick' check
+else
+check: $(if $(findstring asan,$(T))$(findstring collector,$(T)),slow-programs,test-programs)
 	@$(run_tests) -b $(B) $(or $(T),-s quick)
+endif
 check-slow: slow-programs
 	@$(run_tests) -b $(B) -s slow
 check-all: slow-programs
@@ -91,112 +96,123 @@ update: all
 	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
 	git --no-pager diff --stat -- demos tests man/screen.svg
 
-# --- long runs and benchmarks
+# --- long runs
 
-.PHONY: mutants
+SEEDS ?= 1..10000
+TIME  ?= 60
+
+.PHONY: mutants sim sim-kube restore-sessions stress-collector fuzz
 mutants: all $(rafttest) $(addprefix $(B)/tests/unit/,test_raft_rules test_sim)
 	@CC='$(CC)' LDLIBS='$(es_ldlibs) $(LDLIBS)' sh tests/fuzz/raft/mutants.sh $(B) $(N)
+sim: all
+	$(B)/etcdscope sim --seeds=$(SEEDS)
+sim-kube: $(B)/tests/unit/test_kube_random
+	$< $(SEEDS)
+restore-sessions: all $(B)/tests/e2e/ui/test_restore
+	ETCDSCOPE="$$PWD/$(B)/etcdscope" $(B)/tests/e2e/ui/test_restore $(or $(SESSIONS),1000)
+stress-collector: all
+	@ETCDSCOPE_COLLECT_EVERY=$(or $(EVERY),200) $(B)/etcdscope run --verify $(demos) $(incidents) $(own_scripts)
 
-.PHONY: bench bench-count bench-bounds sim fuzz real real-random real-cluster
-bench: $(bench_bin)
+# libedit leaves its terminal's description behind at every end
+fuzz_env = $(if $(filter keys,$(F)),ASAN_OPTIONS=detect_leaks=0)
+# These inputs are short lists of changes.  Each covers so much code that libFuzzer's entropic schedule would take most of the time.
+fuzz_flags = $(if $(filter bolt wal directory,$(F)),-max_len=64 -len_control=0 -entropic=0,-max_len=4096)
+fuzz: $(if $(F),$(B)/fuzz-seeds)
+	$(Q)$(if $(F),,echo "F= one of: $(notdir $(fuzzers:.c=))"; exit 2)
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/fuzz CC=clang CFLAGS='-O1 -g -fsanitize=fuzzer-no-link,address,undefined' build/fuzz/libetcdscope.a
+	$(Q)BUILD=$(B) tests/fuzz/seeds $(F) build/fuzz/$(F).corpus
+	clang $(es_cppflags) -std=c11 -O1 -g -fsanitize=fuzzer,address,undefined -o build/fuzz/$(F) \
+		tests/fuzz/$(F).c tests/unit/register.c build/fuzz/libetcdscope.a $(es_ldlibs)
+	$(fuzz_env) build/fuzz/$(F) -max_total_time=$(TIME) $(fuzz_flags) build/fuzz/$(F).corpus
+
+# --- `make real T=NAME` is the target real-NAME, and `make bench T=NAME` is bench-NAME.  A line `#real: NAME text` declares a name.
+
+ETCD ?= 3.4
+SEED ?= 1
+hash := \#
+described = sed -n 's/^$(hash)$(1): //p' tests/tests.mk
+names_of = $(shell $(call described,$(1)) | cut -d ' ' -f 1)
+chosen = $(addprefix $(1)-,$(filter $(or $(T),$(2)),$(call names_of,$(1))))
+real_targets  := $(addprefix real-,$(call names_of,real))
+bench_targets := $(addprefix bench-,$(call names_of,bench))
+
+.PHONY: real bench $(real_targets) $(bench_targets)
+real: $(call chosen,real,scripts)
+bench: $(call chosen,bench,timings)
+real bench:
+	@$(if $^,:,echo 'make $@ takes T= one of:'; $(call described,$@) | sed 's/^/  /'; test '$(T)' = list)
+
+etcd-%:
+	@tests/live/real-etcd.sh $* build/etcd-$*
+
+python = ETCDSCOPE=$(B)/etcdscope ETCD_DIR=build/etcd-$(ETCD) PATH="$(if $(KUBERNETES),$(abspath $(KUBERNETES)):)$$PATH" python3 -B
+with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
+
+#real: scripts     single-member scripts (the default)
+#real: random      random commands [N=1000 SEED= ETCD=3.5]
+#real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
+#real: proxy       random scripts through `etcd grpc-proxy` [N=200 SEED= ETCD=]
+#real: clients     Node, Python, Patroni, curl and promtool on `serve` [ETCD=]
+#real: kubernetes  a real control plane on `serve` [KUBERNETES=DIRECTORY ETCD=]
+#real: connect     all single-member conformance scripts by `run --endpoints`
+#real: advice      follow the advice of `why` and `verify` [ONLY=PATTERN]
+#real: verify      `open verify` on corrupted files [N=500 SEED=]
+#real: undelete    `open undelete` on random workloads [N=100 SEED= ETCD=]
+#real: recovery    undelete under a real control plane [KUBERNETES=DIRECTORY]
+$(real_targets): all
+real-scripts: etcd-3.4
+	@tests/live/real/real.py $(wildcard tests/conformance/etcdctl/3.4/*.scope) $(demos) $(own_scripts)
+real-random: etcd-$(ETCD)
+	@tests/live/real/real.py --etcd=build/etcd-$(ETCD) --random=$(or $(N),1000) --seed=$(SEED)
+real-cluster: etcd-$(ETCD)
+	@tests/live/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
+real-proxy: etcd-$(ETCD)
+	@$(python) tests/live/real/test_proxy.py --etcd=$(ETCD) --scripts=$(or $(N),200) --seed=$(SEED)
+real-clients: etcd-$(ETCD)
+	@tests/live/serve/clients/install.sh build/clients
+	@$(python) tests/live/serve/real_clients.py build/clients $(ETCD)
+real-kubernetes: real-recovery
+	@$(python) tests/live/serve/kubernetes.py $(ETCD)
+real-connect:
+	@ALL_SCRIPTS=1 $(python) tests/live/connect/test_scripts.py Conformance
+real-advice:
+	@$(python) tests/live/why/scenario.py '$(or $(ONLY),$(filter-out advice,$(T)))'
+real-verify: etcd-3.5
+	@$(python) tests/live/real/corruptions.py $(call with_etcd,3.5) --count=$(or $(N),500) --seed=$(SEED)
+real-undelete: etcd-$(ETCD)
+	@$(python) tests/live/real/open_undelete.py $(call with_etcd,$(ETCD)) --count=$(or $(N),100) --seed=$(SEED)
+real-recovery: etcd-3.5
+	@$(python) tests/live/real/recovery.py $(call with_etcd,3.5)
+
+#bench: timings       timings of each layer (the default)
+#bench: fast          timings of the profile-guided build [LAYERS="cluster script"]
+#bench: count         instruction counts
+#bench: bounds        make today's instruction counts the limits
+#bench: open          `open` on a 1 GiB snapshot [SNAPSHOT=FILE.db]
+#bench: serve         `serve` under h2load [SECONDS=600]
+#bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]
+#bench: memory-serve  memory and pauses of `serve` beside real etcd [PUTS=2000000]
+#bench: memory-kube   memory of an idle Kubernetes [HOURS=168]
+bench-timings: $(bench_bin)
 	@$(bench_bin)
-.PHONY: bench-open
-bench-open: all
-	@tests/live/real-etcd.sh 3.5 build/etcd-3.5
-	@tests/bench/open.py $(B)/etcdscope build/etcd-3.5/etcdutl $(or $(SNAPSHOT),$(B)/large.db)
 bench-count: $(bench_bin)
 	@CC='$(CC)' tests/bench/count.sh $(bench_bin)
 bench-bounds: $(bench_bin)
 	@CC='$(CC)' tests/bench/count.sh $(bench_bin) >$(B)/counts && cp $(B)/counts tests/bench/bounds
 	git --no-pager diff -- tests/bench/bounds
-
-SEEDS ?= 1..10000
-sim: all
-	$(B)/etcdscope sim --seeds=$(SEEDS)
-#: make restore-sessions [SESSIONS=1000]  kill and restore random sessions of the screen
-.PHONY: restore-sessions
-restore-sessions: all $(B)/tests/e2e/ui/test_restore
-	ETCDSCOPE="$$PWD/$(B)/etcdscope" $(B)/tests/e2e/ui/test_restore $(or $(SESSIONS),1000)
-.PHONY: sim-kube
-sim-kube: $(B)/tests/unit/test_kube_random
-	$< $(SEEDS)
-
-cases = tests/conformance/etcdctl/3.4
-real: all
-	@tests/live/real-etcd.sh 3.4 build/etcd-3.4
-	@tests/live/real/real.py $(wildcard $(cases)/*.scope) $(demos) $(own_scripts)
-SEED ?= 1
-real-random: all
-	@tests/live/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@tests/live/real/real.py --etcd=build/etcd-$(ETCD) --random=$(or $(N),1000) --seed=$(SEED)
-ETCD ?= 3.4
-real-cluster: all
-	@tests/live/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@tests/live/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
-
-.PHONY: connect-scripts connect-load
-connect-scripts: all
-	@ETCDSCOPE=$(B)/etcdscope ALL_SCRIPTS=1 python3 -B tests/live/connect/test_scripts.py Conformance
-connect-load: all
-	@tests/live/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@ETCDSCOPE=$(B)/etcdscope ETCD_DIR=build/etcd-$(ETCD) python3 -B tests/live/connect/load.py
-
-#: make real-advice [T=PATTERN]  break real clusters, and follow the advice of `why` and `verify`
-.PHONY: real-advice
-real-advice: all
-	@ETCDSCOPE=$(B)/etcdscope python3 -B tests/live/why/scenario.py '$(T)'
-
-.PHONY: real-clients
-real-clients: all
-	@tests/live/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@tests/live/serve/clients/install.sh build/clients
-	@ETCDSCOPE=$(B)/etcdscope ETCD_DIR=build/etcd-$(ETCD) tests/live/serve/real_clients.py build/clients $(ETCD)
-
-.PHONY: real-kubernetes serve-load
-#: make real-recovery [KUBERNETES=DIRECTORY]  undelete namespaces under a real control plane
-#: make real-verify [N=500] [SEED=1]  compare `verify` with real etcd on corrupted files
-.PHONY: real-recovery real-verify
-real-verify: all
-	@tests/live/real-etcd.sh 3.5 build/etcd-3.5
-	@python3 -B tests/live/real/corruptions.py --etcdscope=$(B)/etcdscope --etcd=build/etcd-3.5 --count=$(or $(N),500) --seed=$(SEED)
-#: make real-undelete [N=100] [SEED=1] [ETCD=3.4]  compare `undelete` with real etcd on random workloads
-.PHONY: real-undelete
-real-undelete: all
-	@tests/live/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@python3 -B tests/live/real/open_undelete.py --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(ETCD) --count=$(or $(N),100) --seed=$(SEED)
-real-recovery: all
-	@tests/live/real-etcd.sh 3.5 build/etcd-3.5
-	@PATH="$(if $(KUBERNETES),$(abspath $(KUBERNETES)):)$$PATH" python3 -B tests/live/real/recovery.py --etcdscope=$(B)/etcdscope --etcd=build/etcd-3.5
-real-kubernetes: all real-recovery
-	@ETCDSCOPE=$(B)/etcdscope PATH="$(if $(KUBERNETES),$(abspath $(KUBERNETES)):)$$PATH" tests/live/serve/kubernetes.py $(ETCD)
-serve-load: all
-	@tests/live/real-etcd.sh 3.4 build/etcd-3.4
-	@ETCDSCOPE=$(B)/etcdscope tests/live/serve/load.py $(SECONDS)
-
-.PHONY: bench-memory-serve bench-memory-kube stress-collector
-bench-memory-serve: all
-	@tests/live/real-etcd.sh 3.4 build/etcd-3.4
-	@ETCDSCOPE=$(B)/etcdscope tests/bench/memory.py serve $(PUTS)
+bench-open: all etcd-3.5
+	@tests/bench/open.py $(B)/etcdscope build/etcd-3.5/etcdutl $(or $(SNAPSHOT),$(B)/large.db)
+bench-serve: all etcd-$(ETCD)
+	@$(python) tests/live/serve/load.py $(SECONDS)
+bench-connect: all etcd-$(ETCD)
+	@$(python) tests/live/connect/load.py
+bench-memory-serve: all etcd-$(ETCD)
+	@$(python) tests/bench/memory.py serve $(PUTS)
 bench-memory-kube: all
-	@ETCDSCOPE=$(B)/etcdscope tests/bench/memory.py kube $(HOURS)
-stress-collector: all
-	@ETCDSCOPE_COLLECT_EVERY=$(or $(EVERY),200) $(B)/etcdscope run --verify $(demos) $(incidents) $(own_scripts)
+	@$(python) tests/bench/memory.py kube $(HOURS)
 
-TIME ?= 60
-# libedit leaves its terminal's description behind at every end
-fuzz_env = $(if $(filter keys,$(F)),ASAN_OPTIONS=detect_leaks=0)
-# These inputs are short lists of changes.  Each covers so much code that libFuzzer's entropic schedule would take most of the time.
-fuzz_flags = $(if $(filter bolt wal directory,$(F)),-max_len=64 -len_control=0 -entropic=0,-max_len=4096)
-fuzz:
-	$(Q)$(if $(F),,echo "F= one of: $(notdir $(fuzzers:.c=))"; exit 2)
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/fuzz CC=clang CFLAGS='-O1 -g -fsanitize=fuzzer-no-link,address,undefined' build/fuzz/libetcdscope.a
-	$(Q)tests/fuzz/seeds $(F) build/fuzz/$(F).corpus
-	clang $(es_cppflags) -std=c11 -O1 -g -fsanitize=fuzzer,address,undefined -o build/fuzz/$(F) \
-		tests/fuzz/$(F).c tests/unit/register.c build/fuzz/libetcdscope.a $(es_ldlibs)
-	$(fuzz_env) build/fuzz/$(F) -max_total_time=$(TIME) $(fuzz_flags) build/fuzz/$(F).corpus
-
-#: make real-proxy [N=200] [ETCD=3.4]  compare random scripts with a real `etcd grpc-proxy`
-.PHONY: real-proxy
-real-proxy: all
-	@tests/live/real-etcd.sh $(ETCD) build/etcd-$(ETCD)
-	@ETCDSCOPE=$(B)/etcdscope tests/live/real/test_proxy.py --etcd=$(ETCD) --scripts=$(or $(N),200) --seed=$(SEED)
+# Names from earlier releases.
+.PHONY: connect-scripts connect-load serve-load
+connect-scripts: real-connect
+connect-load: bench-connect
+serve-load: bench-serve

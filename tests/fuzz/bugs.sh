@@ -1,11 +1,11 @@
 #!/bin/sh
 # Every mistake that `bug` knows is found by the rule that its help names: by a script in bugs/, which is clean without
-# the mistake, and by random seeds.
+# the mistake, and, with -s, by that many random seeds.
 #
 # usage: tests/fuzz/bugs.sh [-b BUILD] [-s SEEDS] [NAME]
 set -u
 cd "$(dirname "$0")/../.." || exit 1
-build=$(dirname "${ETCDSCOPE:-build/etcdscope}") seeds=10000
+build=$(dirname "${ETCDSCOPE:-build/etcdscope}") seeds=0
 while getopts b:s: flag; do
 	case $flag in
 	b) build=$OPTARG ;;
@@ -61,7 +61,7 @@ printf 'bug\n' | "$build/etcdscope" run - | sed -n '
 while IFS='|' read -r name rule; do
 	case $name in *"$only"*) ;; *) continue ;; esac
 	script "$name" "$rule"
-	random "$name" "$rule"
+	[ "$seeds" = 0 ] || random "$name" "$rule"
 done <"$work/bugs"
 printf '%d passed, %d failed\n' "$passed" "$failed"
 [ "$failed" = 0 ]

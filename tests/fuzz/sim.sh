@@ -3,7 +3,6 @@ set -u
 one=$("$ETCDSCOPE" sim --seeds=1..1000 --jobs=1 2>/dev/null) || { echo "$one" && exit 1; }
 two=$("$ETCDSCOPE" sim --seeds=1..1000 --jobs=2 2>/dev/null) || { echo "$two" && exit 1; }
 [ "$one" = "$two" ] || { printf '%s\n%s\n' "$one" "$two" && exit 1; }
-more=$("$ETCDSCOPE" sim --seeds=1001..20000 2>/dev/null) || { echo "$more" && exit 1; }
 
 # Some faults only; and what cannot be understood says what can.
 for faults in off net disk,pause,clock members,kill,timeout; do

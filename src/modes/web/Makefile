@@ -19,10 +19,10 @@ objects := $(src:%.c=$(B)/obj/%.o) $(libs:%.c=%.o)
 clang   := $(shell em-config LLVM_ROOT)/clang $(shell $(EMCC) --cflags)
 compile  = $(clang) -std=gnu11 -D_GNU_SOURCE -Isrc -I$(B)/libraries $(CFLAGS)
 version := $(shell sed -n 's/.define PROGRAM_VERSION "\(.*\)"/\1/p' src/base/os/program.h)
-# Every function of web.h.
+# Every function of web.h, and one for tests.
 comma   := ,
 blank   := $(subst ,, )
-calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/modes/web/web.h)
+calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/modes/web/web.h) _collector_stress
 exported = $(subst $(blank),$(comma),$(strip $(calls)))
 
 $(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/modes/web/,page.html page.js engine.js style.css build.js) src/base/os/program.h $(demos)

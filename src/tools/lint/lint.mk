@@ -1,10 +1,9 @@
 # Static checks.  Included by the top Makefile.
 
-#: make lint               run clang-tidy and check layers, format and man pages
-#: make layers circles     find upward dependencies; find call cycles between files
-#: make format             run clang-format on all sources
-#: make portability        cross-compile for macOS and aarch64 musl; run the build scripts with a BSD awk
-.PHONY: portability objects format lint layers circles formatted check-headers static
+#: make lint format        run the linters; reformat the C sources
+#: make layers circles     find upward dependencies; find cycles between files
+#: make portability        cross-compile for macOS and aarch64 musl
+.PHONY: portability objects format lint layers circles formatted check-headers scripts static
 
 all_sources = $(all_c) $(headers) $(wildcard tests/*/*.h tests/*/*/*.h) $(fuzzers)
 format:
@@ -38,7 +37,10 @@ formatted:
 	$(Q)if clang-format --version | grep -q ' 14\.'; then clang-format --dry-run -Werror $(all_sources); \
 		else echo 'the format is not checked: that needs clang-format 14'; fi
 
-static: layers circles formatted $(tidy)
+scripts:
+	@src/tools/lint/scripts.sh
+
+static: scripts layers circles formatted $(tidy)
 	$(Q)mandoc -Tlint -W warning $(man)
 lint:
 	@src/tools/build/deps lint

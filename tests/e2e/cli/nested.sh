@@ -7,6 +7,8 @@ first_line() # the command; numbers are left out, because the lock changes the s
 }
 
 for command in 'check datascale' 'endpoint hashkv' 'alarm list x' 'auth enable x'; do
-	is "lock l -- $command" "$(first_line "lock l -- $command")" "$(first_line "$command")"
+	alone=$(first_line "$command")
+	[ -n "$alone" ] || complain "$command prints nothing"
+	is "lock l -- $command" "$(first_line "lock l -- $command")" "$alone"
 done
 finish

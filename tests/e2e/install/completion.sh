@@ -53,5 +53,5 @@ done
 for theme in $(offer 'theme --check '); do
 	"$ETCDSCOPE" theme --check "$theme" >"$TMPDIR/out" 2>&1 || { cat "$TMPDIR/out" && exit 1; }
 done
-command -v zsh >/dev/null || exit 0
+command -v zsh >/dev/null || { echo 'skip: zsh is not installed' && exit 0; }
 completion zsh >"$TMPDIR/zsh" && zsh -n "$TMPDIR/zsh"

@@ -30,3 +30,7 @@ fi
 manage --remove etcdscope
 left=$(find "$system" -name '*etcdscope*' ! -path "$system")
 [ -z "$left" ] || { echo "left behind: $left" && exit 1; }
+
+package=$(${MAKE:-make} --no-print-directory package FAST=no WEB=no | tail -n 1)
+dpkg-deb --contents "$package" >"$system/log"
+! grep page.html "$system/log" || { echo 'WEB=no does not leave the page out' && exit 1; }

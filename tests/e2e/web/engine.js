@@ -29,6 +29,7 @@ function screenOf(engine) {
 async function screens() {
   const engine = await start(), text = fs.readFileSync(files[0]);
   const title = text.toString().replace(/^# (Demo \d+): (.*?) - [^]*/, "$1 $2");
+  if (process.env.ETCDSCOPE_COLLECT_EVERY) engine.calls.collector_stress(1);
   engine.put(JSON.stringify({ title, left: 1e9, branches: [{ script: text.toString("base64") }] }));
   if (!engine.calls.web_begin(1)) throw new Error(engine.get(engine.calls.web_words()));
   for (let steps = text.toString().split("\n#?").length; steps-- > 0; ) {
