@@ -189,23 +189,21 @@ void change_begin_script(struct buf *out, const struct store *s, const char *pur
 		    "echo 'Made from a DAMAGED file: values may be old, wrong or missing.' >&2\n");
 }
 
-void change_put_script(struct buf *out, const struct key_value *kv, bool only_if_absent)
+void change_put_lease_comment(struct buf *out, const struct key_value *kv)
 {
 	if (kv->lease)
 		buf_printf(out,
 			   "# It had lease %" PRIx64 ". It gets none, so it will not expire.\n",
 			   (uint64_t)kv->lease);
-	buf_puts(out, "etcdctl \"$@\" txn <<'END'\n");
-	if (only_if_absent) {
-		buf_puts(out, "create(");
-		text_quote(out, kv->key);
-		buf_puts(out, ") = \"0\"\n");
-	}
-	buf_puts(out, kv->deleted ? "\ndel -- " : "\nput -- ");
+}
+
+void change_put_request(struct buf *out, const struct key_value *kv)
+{
+	buf_puts(out, kv->deleted ? "del -- " : "put -- ");
 	text_quote(out, kv->key);
 	if (!kv->deleted) {
 		buf_putc(out, ' ');
 		text_quote(out, kv->value);
 	}
-	buf_puts(out, "\n\n\nEND\n");
+	buf_putc(out, '\n');
 }

@@ -30,7 +30,9 @@ void change_report_origin(struct buf *out, const struct change_head *head);
 
 /* The first lines of a shell script, whose arguments go to etcdctl.  They warn of damage. */
 void change_begin_script(struct buf *out, const struct store *s, const char *purpose);
-/* Lines of that script which write a key, byte for byte but without its lease, or delete it. */
-void change_put_script(struct buf *out, const struct key_value *kv, bool only_if_absent);
+/* Appends a comment line of that script if the key had a lease. */
+void change_put_lease_comment(struct buf *out, const struct key_value *kv);
+/* Appends a line for `etcdctl txn` that puts a key, without its lease, or deletes it. */
+void change_put_request(struct buf *out, const struct key_value *kv);
 
 #endif

@@ -121,7 +121,10 @@ static bool put_script(const struct history_call *call, const struct merge *m)
 		return false;
 	}
 	buf_putc(call->out, '\n');
-	change_put_script(call->out, &kv, false);
+	change_put_lease_comment(call->out, &kv);
+	buf_puts(call->out, "etcdctl \"$@\" txn <<'END'\n\n");
+	change_put_request(call->out, &kv);
+	buf_puts(call->out, "\n\nEND\n");
 	return true;
 }
 

@@ -4,7 +4,7 @@
 #include "kube/object/object.h"
 
 enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1 };
-enum { DELETION_TIMESTAMP = 9, DELETION_GRACE_PERIOD = 10, FINALIZERS = 14 };
+enum { DELETION_TIMESTAMP = 9, DELETION_GRACE_PERIOD = 10, OWNER_REFERENCES = 13, FINALIZERS = 14 };
 
 static bool is_added_by_deletion(struct bytes finalizer)
 {
@@ -41,24 +41,32 @@ static bool is_deletion_field(struct pb_field f)
 	       (f.number == FINALIZERS && is_added_by_deletion(f.bytes));
 }
 
-/* Edits the bytes, so that fields which we do not know survive.  path leads to the metadata, and ends with 0. */
-static void copy_message(struct buf *out, struct bytes message, const unsigned *path)
+static bool is_owner_field(struct pb_field f)
+{
+	return f.number == OWNER_REFERENCES;
+}
+
+/* path leads to the metadata, and ends with 0. */
+static void copy_message(struct buf *out, struct bytes message, const unsigned *path,
+			 bool (*is_dropped)(struct pb_field))
 {
 	struct pb_field f = {0};
 
 	for (const char *start = message.p; pb_next(&message, &f) == PB_FIELD; start = message.p) {
 		struct buf inner = {0};
 		if (*path && f.number == *path) {
-			copy_message(&inner, f.bytes, path + 1);
+			copy_message(&inner, f.bytes, path + 1, is_dropped);
 			pb_put_bytes(out, *path, buf_bytes(&inner));
-		} else if (*path || !is_deletion_field(f)) {
+		} else if (*path || !is_dropped(f)) {
 			buf_add(out, start, (size_t)(message.p - start));
 		}
 		buf_free(&inner);
 	}
 }
 
-void revive_value(struct buf *out, struct bytes value)
+/* Protobuf is edited as bytes, so that fields which we do not know survive. */
+static void edit_value(struct buf *out, struct bytes value, bool (*is_dropped)(struct pb_field),
+		       void (*edit)(cJSON *object))
 {
 	struct object_head head = object_head(value);
 
@@ -66,13 +74,28 @@ void revive_value(struct buf *out, struct bytes value)
 		buf_put_bytes(out, OBJECT_MAGIC);
 		copy_message(out,
 			     (struct bytes){value.p + OBJECT_MAGIC.n, value.n - OBJECT_MAGIC.n},
-			     (const unsigned[]){ENVELOPE_OBJECT, OBJECT_METADATA, 0});
+			     (const unsigned[]){ENVELOPE_OBJECT, OBJECT_METADATA, 0}, is_dropped);
 		return;
 	}
 	cJSON *object = object_decode(value, 0, NULL);
-	undo_deletion(object);
+	edit(object);
 	(head.form == OBJECT_JSON ? object_put_compact_json : object_encode)(out, object);
 	cJSON_Delete(object);
+}
+
+void revive_value(struct buf *out, struct bytes value)
+{
+	edit_value(out, value, is_deletion_field, undo_deletion);
+}
+
+static void remove_owners(cJSON *object)
+{
+	tree_remove(object, "metadata.ownerReferences");
+}
+
+void revive_without_owners(struct buf *out, struct bytes value)
+{
+	edit_value(out, value, is_owner_field, remove_owners);
 }
 
 /* ---- manifests ---- */
@@ -115,6 +138,13 @@ void revive_served_version(cJSON *object)
 {
 	if (tree_is(object, "kind", "PersistentVolumeClaim") && !tree_get(object, "status.phase"))
 		tree_set_text(object, "status.phase", "Pending");
+	if (tree_is(object, "kind", "StatefulSet"))
+		tree_each (claim, object, "spec.volumeClaimTemplates") {
+			if (!cJSON_IsObject(claim))
+				continue;
+			tree_set_text(claim, "apiVersion", "v1");
+			tree_set_text(claim, "kind", "PersistentVolumeClaim");
+		}
 	if (tree_is(object, "apiVersion", "apiregistration.k8s.io/v1beta1"))
 		tree_set_text(object, "apiVersion", "apiregistration.k8s.io/v1");
 	if (tree_is(object, "apiVersion", "apiextensions.k8s.io/v1beta1")) {

@@ -78,7 +78,8 @@ def undeleting():
     m.ctl("snapshot", "save", "undeleting.db")
     m.put(b"-k", b"newer")
     ours("undeleting.db", 'undelete "" --prefix --out=undelete.sh')
-    run("sh", "undelete.sh", "--endpoints", m.url)
+    same("the script's output", run("sh", "undelete.sh", "--endpoints", m.url).decode(),
+         'skipped, because it exists: "-k"\nkeys: %d, restored: %d, skipped: 1\n' % (len(before), len(before) - 1))
     same("after undelete", m.values(), {**before, b64(b"-k"): b64(b"newer")})
     run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleting.db", "diff %d end --script" % (revision - 1)))
     same("after diff --script", m.values(), {})

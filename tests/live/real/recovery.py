@@ -13,12 +13,14 @@ import sys
 import time
 import types
 
+from kubelet import Kubelet
 from open_harness import b64, cleanup, ours, restored, run, same, tests, workspace
 
 sys.path.insert(0, tests + "/live/serve")
 from kubernetes import PROGRAMS, kubectl, skip, start_control_plane, wait_for, write
 
 OBJECTS = "deployment/web service/web pvc/data secret/password widget/one job/once"
+APPLICATION_KINDS = "sa,secret,cm,rolebinding,pvc,svc,pdb,deploy,rs,sts,ds,job,cj,widget"
 SETTLE_SECONDS = 60
 ENCRYPTION = {"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": [
     {"resources": ["secrets"], "providers": [{"aesgcm": {"keys": [{"name": "k", "secret": b64(os.urandom(32))}]}}]}]}
@@ -100,6 +102,72 @@ def save_while_terminating(m):
     wait_for(lambda: not kubectl("get namespace late"))
 
 
+def manifest(name):
+    with open("%s/fixtures/applications/%s.yaml" % (tests, name)) as file:
+        return file.read()
+
+
+def listed(ns, kinds):
+    return json.loads(kubectl("get -o json -n %s %s" % (ns, kinds)))["items"]
+
+
+def running(ns):
+    return sum(p["status"]["phase"] == "Running" and "deletionTimestamp" not in p["metadata"] for p in listed(ns, "pods"))
+
+
+def application_state(ns):
+    """Controllers may replace a Pod, but no other object."""
+    objects = listed(ns, APPLICATION_KINDS) + [v for v in listed(ns, "pv") if v["spec"].get("claimRef", {}).get("namespace") == ns]
+    return {(o["kind"], o["metadata"]["name"], o["metadata"]["uid"], o["metadata"].get("deletionTimestamp"), str(o.get("imagePullSecrets")),
+             o.get("spec", {}).get("volumeName"), o.get("status", {}).get("phase"), o.get("status", {}).get("failed"))
+            for o in objects} | {("running Pods", running(ns))}
+
+
+def deploy_shop(ns):
+    wait_for(lambda: kubectl("apply --validate=false -f -", input=manifest("shop").replace("shop", ns).replace("manual", ns)))
+
+
+def deploy_applications():
+    """Returns the arguments of `kubectl delete` for each namespace."""
+    for ns in "shop", "set-only", "operated", "operated-namespace":
+        deploy_shop(ns)
+    for ns in "operated", "operated-namespace":
+        create("shop.example/v1", "Widget", {"name": "database", "namespace": ns})
+        owner = {"apiVersion": "shop.example/v1", "kind": "Widget", "name": "database", "uid": listed(ns, "widgets")[0]["metadata"]["uid"]}
+        patch = json.dumps({"metadata": {"ownerReferences": [owner]}}, separators=(",", ":"))
+        assert kubectl("patch sts pg -n %s --type=merge -p %s" % (ns, patch))
+    wait_for(lambda: kubectl("apply --validate=false -f -", input=manifest("wiki")))
+    deletions = {"shop": "namespace shop", "set-only": "sts pg", "operated": "widget database",
+                 "operated-namespace": "namespace operated-namespace", "wiki": "-l app=wiki pv," + APPLICATION_KINDS}
+    for ns in deletions:
+        wait_for(lambda: running(ns) == (3 if ns == "wiki" else 2) and listed(ns, "pvc")[0]["status"]["phase"] == "Bound")
+    wait_for(lambda: all(listed(ns, "pvc")[0]["metadata"].get("ownerReferences") for ns in deletions if ns != "wiki"))
+    return deletions
+
+
+def undelete_applications(m):
+    """Returns their states from before the deletion."""
+    deletions = deploy_applications()
+    before = {ns: application_state(ns) for ns in deletions}
+    since = m.put(b"tick", b"")["header"]["revision"]
+    for ns, arguments in deletions.items():
+        assert kubectl("delete --wait=false -n %s %s" % (ns, arguments))
+    wait_for(lambda: not any(listed(ns, "pvc,sts,deploy") for ns in deletions) and not kubectl("get pv pv-wiki") and
+             not kubectl("get namespace shop operated-namespace --ignore-not-found") and not listed("wiki", "pods"))
+    compact(m)
+    selections = ["-n " + ns + ("" if "namespace " in deletions[ns] else " --since=" + since) for ns in deletions] + ["--kind=pv"]
+    for selection in selections:
+        output = run("sh", "-s", "--", "--endpoints", m.url, text=undelete(m.name, selection))
+        print("undelete %s: %s" % (selection, output.decode()), end="", flush=True)
+    return before
+
+
+def check_applications(before):
+    lost = {ns: state - application_state(ns) for ns, state in before.items()}
+    assert not any(lost.values()), lost
+    print("a minute after undelete %d applications are unchanged" % len(before), flush=True)
+
+
 def main():
     write("encryption.json", json.dumps(ENCRYPTION))
     m = restored("member", tests + "/fixtures/plain.db")
@@ -107,24 +175,27 @@ def main():
                         "--etcd-compaction-interval=0")
     define("Widget")
     define("Gadget")
-    populate("shop")
+    populate("scripted")
     populate("applied")
     wait_for(lambda: kubectl("get pods -A -o name").count("web-") == 4)
-    before = state("shop", True), state("applied", False)
-    assert kubectl("delete --wait=false namespace/shop namespace/applied crd/gadgets.shop.example")
-    wait_for(lambda: not kubectl("get namespace shop applied --ignore-not-found"))
+    before = state("scripted", True), state("applied", False)
+    assert kubectl("delete --wait=false namespace/scripted namespace/applied crd/gadgets.shop.example")
+    wait_for(lambda: not kubectl("get namespace scripted applied --ignore-not-found"))
     check_wal_against_database(m)
     save_while_terminating(m)
+    cleanup.enter_context(Kubelet())
+    applications = undelete_applications(m)
 
-    for script in undelete(m.name, "-n shop"), undelete("terminating.db", "-n late --rev=end"):
+    for script in undelete(m.name, "-n scripted"), undelete("terminating.db", "-n late --rev=end"):
         run("sh", "-s", "--", "--endpoints", m.url, text=script)
     for selection in "-n applied", "--kind=crd":
         run("kubectl", "--kubeconfig=config", "--cache-dir=cache", "apply", "-f", "-", text=undelete(m.name, selection + " -o yaml"))
     time.sleep(SETTLE_SECONDS)
-    same("the namespaces", (state("shop", True), state("applied", False)), before)
+    same("the namespaces", (state("scripted", True), state("applied", False)), before)
     same("pods", kubectl("get pods -A -o name").count("web-"), 4)
-    assert not kubectl("get configmap obsolete -n shop")
+    assert not kubectl("get configmap obsolete -n scripted")
     assert kubectl("get -n late configmap/held crd/gadgets.shop.example") and kubectl("create configmap new -n late")
+    check_applications(applications)
     print("a minute after undelete all objects are there", flush=True)
     check_decoding()
 

@@ -7,15 +7,34 @@
 
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
 
+/* In the order in which a script writes them; restore_order.c gives the reasons. */
+enum restore_stage {
+	STAGE_DEFINITION,
+	STAGE_ACCOUNT,
+	STAGE_DATA,
+	STAGE_WORKLOAD,
+	STAGE_REFERRER, /* a PersistentVolume, or the token Secret of a ServiceAccount */
+	STAGE_NAMESPACE
+};
+
 struct restore_item {
 	struct change_head last;    /* the change by which the key was selected */
 	const struct change *value; /* NULL: it is compacted */
 	cJSON *identity;	    /* uid and ownerReferences; NULL: it is not a readable object */
 	bool terminating;	    /* no version without a deletionTimestamp is left */
 	bool encrypted;
+	bool detached; /* the script writes it without its ownerReferences */
 	enum owner_state owner;
-	int stage; /* lower ones are written first */
+	enum restore_stage stage;
+	/* A family is an object and the dependents that the script writes with it or after it. */
+	struct family {
+		struct bytes key; /* of that object */
+		enum restore_stage stage;
+		int generation; /* 0: that object; 1: it owns this one; ... */
+	} family;
 };
+
+enum restore_format { RESTORE_SCRIPT, RESTORE_MANIFESTS };
 
 /* Begin with {.store = ...}. */
 struct restore_plan {
@@ -26,12 +45,29 @@ struct restore_plan {
 
 /* Adds a key by its deletion, or by a put. */
 void restore_plan_add(struct restore_plan *plan, const struct change *c);
-/* Sorts the items.  `target` is the store that they will be written to, as far as it is known. */
-void restore_plan_finish(struct restore_plan *plan, const struct store *target);
+/* Warns of missing namespaces and CRDs.  `target` is the store that the items will be written to, as
+ * far as it is known. */
+void restore_plan_check(struct restore_plan *plan, const struct store *target);
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text);
 void restore_plan_free(struct restore_plan *plan);
-/* The revision at which the object of a deletion began to terminate; 0: that is not known. */
-int64_t restore_termination_start(const struct store *s, const struct change *deletion);
+
+/* The change with which a deleted namespace began to terminate; NULL: that is not known. */
+const struct change *restore_termination_start(const struct store *s,
+					       const struct change *deletion);
+/* Did change a happen before change b? */
+bool restore_precedes(const struct store *s, const struct change *a, const struct change *b);
+/* The caller frees the object.  NULL: c is NULL, or its value is not a readable object. */
+cJSON *restore_read_object(const struct store *s, const struct change *c);
+/* Appends the key of the namespace of an object. */
+void restore_put_namespace_key(struct buf *out, struct bytes key);
+
+/* restore_order.c */
+
+/* Finds the owners, and sorts the items. */
+void restore_plan_order(struct restore_plan *plan, const struct store *target,
+			enum restore_format format);
+/* May the script write this item in the transaction that begins with `first`? */
+bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first);
 
 /* restore_write.c.  Both append to out, may add warnings, and return the number of keys written. */
 size_t restore_put_script(struct buf *out, struct restore_plan *plan);

@@ -71,25 +71,86 @@ static void put_comment(struct buf *out, struct restore_plan *plan, const struct
 
 /* ---- script ---- */
 
-static bool put_transaction(struct buf *out, struct restore_plan *plan, struct restore_item *item)
-{
-	struct buf revived = {0};
-	struct key_value kv;
+/* etcdctl has no nested transactions, so after a failure the script asks for each key. */
+static const char script_functions[] =
+    "\n"
+    "keys_of() {\n"
+    "\tprintf '%s\\n' \"$1\" | sed -E 's/^put -- (\"([^\"\\\\]|\\\\.)*\") .*/\\1/'\n"
+    "}\n"
+    "\n"
+    "# if_absent KEYS REQUESTS ARGUMENT...: runs the requests if none of the keys exists.\n"
+    "if_absent() {\n"
+    "\tcompares=$(printf '%s\\n' \"$1\" | sed 's/.*/create(&) = \"0\"/') requests=$2\n"
+    "\tshift 2\n"
+    "\treply=$(printf '%s\\n\\n%s\\n\\n\\n' \"$compares\" \"$requests\" |\n"
+    "\t\tetcdctl \"$@\" txn --write-out=simple) || exit\n"
+    "\t[ \"${reply#SUCCESS}\" != \"$reply\" ]\n"
+    "}\n"
+    "\n"
+    "# Runs the puts on standard input in one transaction, except those whose keys exist.\n"
+    "restore() {\n"
+    "\tputs=$(cat)\n"
+    "\tuntil [ -z \"$puts\" ] || if_absent \"$(keys_of \"$puts\")\" \"$puts\" \"$@\"; do\n"
+    "\t\twhile IFS= read -r key; do\n"
+    "\t\t\tif_absent \"$key\" '' \"$@\" && continue\n"
+    "\t\t\tprintf 'skipped, because it exists: %s\\n' \"$key\"\n"
+    "\t\t\tskipped=$((skipped + 1))\n"
+    "\t\t\tputs=$(printf '%s\\n' \"$puts\" | grep -vF \"put -- $key \") || :\n"
+    "\t\tdone <<KEYS\n"
+    "$(keys_of \"$puts\")\n"
+    "KEYS\n"
+    "\tdone\n"
+    "\trestored=$((restored + $(printf '%s' \"$puts\" | grep -c ^put || :)))\n"
+    "}\n"
+    "\n"
+    "report() {\n"
+    "\techo \"keys: $total, restored: $restored, skipped: $skipped\"\n"
+    "\t[ $((restored + skipped)) = $total ] ||\n"
+    "\t\techo 'Stopped early. It is safe to run the script again.' >&2\n"
+    "}\n"
+    "\n"
+    "restored=0 skipped=0\n"
+    "trap report EXIT\n"
+    "restore_all \"$@\"\n";
 
-	if (item->value && !plan->store->ops->fetch(plan->store, item->value, &kv))
-		item->value = NULL;
-	if (item->terminating && item->encrypted) {
-		restore_plan_warn(plan, item->last.key,
-				  "left out: only a terminating version is left, and it is "
-				  "encrypted; `undelete -o yaml` restores it");
-		return false;
-	}
-	warn_of_rival(plan, item);
-	buf_putc(out, '\n');
-	put_comment(out, plan, item);
-	/* The comment may have read another value. */
-	if (!item->value || !plan->store->ops->fetch(plan->store, item->value, &kv))
-		return false;
+/* etcd's default limits are 128 operations and 1.5 MiB; the rest is for the request's framing. */
+enum { TRANSACTION_PUTS_MAX = 128, TRANSACTION_BYTES_MAX = 1 << 20 };
+
+struct transaction {
+	const struct restore_item *first; /* NULL: it is empty */
+	struct buf comments, puts;
+	size_t count, bytes;
+};
+
+static void end_transaction(struct buf *out, struct transaction *t)
+{
+	if (t->comments.n)
+		buf_printf(out, "\n%s", t->comments.p);
+	if (t->puts.n)
+		buf_printf(out, "restore \"$@\" <<'END'\n%sEND\n", t->puts.p);
+	buf_free(&t->comments);
+	buf_free(&t->puts);
+	*t = (struct transaction){0};
+}
+
+/* Ends the transaction unless the item, whose compare and put have so many bytes, can join it. */
+static void make_room(struct buf *out, struct transaction *t, const struct restore_item *item,
+		      size_t bytes)
+{
+	if (t->first && (!restore_belongs_with(item, t->first) || t->count == TRANSACTION_PUTS_MAX ||
+			 t->bytes + bytes > TRANSACTION_BYTES_MAX))
+		end_transaction(out, t);
+	if (!t->first)
+		t->first = item;
+	t->count++;
+	t->bytes += bytes;
+}
+
+static void put_request(struct transaction *t, struct restore_plan *plan,
+			const struct restore_item *item, struct key_value kv)
+{
+	struct buf revived = {0}, detached = {0};
+
 	if (item->owner == OWNER_MISSING)
 		restore_plan_warn(plan, kv.key,
 				  "its owner is gone, so Kubernetes will delete it again: undelete "
@@ -99,31 +160,66 @@ static bool put_transaction(struct buf *out, struct restore_plan *plan, struct r
 		revive_value(&revived, kv.value);
 		kv.value = buf_bytes(&revived);
 	}
-	change_put_script(out, &kv, true);
+	if (item->detached) {
+		revive_without_owners(&detached, kv.value);
+		kv.value = buf_bytes(&detached);
+	}
+	change_put_lease_comment(&t->comments, &kv);
+	change_put_request(&t->puts, &kv);
 	buf_free(&revived);
+	buf_free(&detached);
+}
+
+/* False: the key is left out. */
+static bool add_item(struct buf *out, struct transaction *t, struct restore_plan *plan,
+		     struct restore_item *item)
+{
+	struct key_value kv = {0};
+
+	if (item->value && !plan->store->ops->fetch(plan->store, item->value, &kv))
+		item->value = NULL;
+	if (item->terminating && item->encrypted) {
+		restore_plan_warn(plan, item->last.key,
+				  "left out: only a terminating version is left, and it is "
+				  "encrypted; `undelete -o yaml` restores it");
+		return false;
+	}
+	make_room(out, t, item, 2 * kv.key.n + kv.value.n);
+	warn_of_rival(plan, item);
+	put_comment(&t->comments, plan, item);
+	/* The comment may have read another value. */
+	if (!item->value || !plan->store->ops->fetch(plan->store, item->value, &kv))
+		return false;
+	put_request(t, plan, item, kv);
 	return true;
 }
 
 size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 {
+	struct transaction t = {0};
+	struct buf body = {0};
 	size_t written = 0, unread = 0;
 
-	change_begin_script(
-	    out, plan->store,
-	    "Restores keys. If a key exists, it is left unchanged and FAILURE is printed.\n"
-	    "# etcdctl cannot prompt for a password here: give "
-	    "--user=NAME:PASSWORD, or set ETCDCTL_USER.");
 	for (size_t i = 0; i < plan->items.n; i++) {
-		written += put_transaction(out, plan, &plan->items.v[i]);
+		written += add_item(&body, &t, plan, &plan->items.v[i]);
 		unread += plan->items.v[i].encrypted && !plan->items.v[i].identity;
 	}
+	end_transaction(&body, &t);
+	change_begin_script(out, plan->store,
+			    "Restores keys. A key that exists is named and left unchanged.\n"
+			    "# etcdctl cannot prompt for a password here: give "
+			    "--user=NAME:PASSWORD, or set ETCDCTL_USER.");
+	buf_printf(out, "total=%zu\n\nrestore_all() {", written);
+	buf_put_bytes(out, buf_bytes(&body));
+	buf_printf(out, "}\n%s", script_functions);
+	buf_free(&body);
 	if (unread)
 		buf_printf(
 		    &plan->warnings,
 		    "WARNING: encrypted values that were not checked for a deletionTimestamp or an "
 		    "owner: %zu; to check them, give --encryption-provider-config=FILE\n",
 		    unread);
-	if (plan->warnings.n) /* whoever runs the script sees them after the last SUCCESS */
+	if (plan->warnings.n) /* for whoever runs the script */
 		buf_printf(out, "\ncat >&2 <<'END'\n%sEND\n", plan->warnings.p);
 	return written;
 }

@@ -150,7 +150,7 @@ static void select_deleted(struct undelete *u, bool stop_at_namespace)
 	const struct store *s = &u->store;
 	struct change_cursor cursor = {.from = u->since};
 	change_list deletions = {0};
-	int64_t start = 0;
+	const struct change *start = NULL;
 
 	for (const struct change *c; (c = s->ops->next(s, &cursor));) {
 		struct change_head head = s->ops->head(s, c);
@@ -162,7 +162,7 @@ static void select_deleted(struct undelete *u, bool stop_at_namespace)
 			start = restore_termination_start(s, c);
 	}
 	for (size_t i = 0; i < deletions.n; i++)
-		if (s->ops->head(s, deletions.v[i]).rev.main < start)
+		if (start && restore_precedes(s, deletions.v[i], start))
 			u->earlier++;
 		else
 			add_if_matching(u, deletions.v[i]);
@@ -182,7 +182,8 @@ static void select_keys(struct query *q, struct undelete *u)
 		add_if_matching(u, named);
 	else
 		select_deleted(u, u->selection.ns.n && !query_flag(q, "since").set);
-	restore_plan_finish(&u->plan, &u->target);
+	restore_plan_order(&u->plan, &u->target, u->as_yaml ? RESTORE_MANIFESTS : RESTORE_SCRIPT);
+	restore_plan_check(&u->plan, &u->target);
 }
 
 /* ---- reporting ---- */
