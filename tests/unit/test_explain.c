@@ -159,7 +159,7 @@ static void repeated_elections_without_a_leader_are_a_lost_quorum(void **state)
 {
 	(void)state;
 	assert_report(ELECTION ELECTION ELECTION,
-		      "*1 error*ERROR: etcdserver: no leader*rescue the data*");
+		      "*1 error*ERROR: etcdserver: no leader*why rescue-data*");
 	assert_report(ELECTION ELECTION WON, "4 lines: no known problem*");
 	assert_report(ELECTION WON ELECTION ELECTION, "*0 errors*");
 }

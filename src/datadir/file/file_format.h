@@ -19,5 +19,7 @@ const struct file_format *file_format_of(struct bytes file);
 /* Is it an archive, or compressed? */
 bool file_is_packed(struct bytes file);
 bool file_is_database(struct bytes file);
+/* Has each LF become CR LF, as it does on the way through a terminal?  The file must not be empty. */
+bool file_has_only_crlf(struct bytes file);
 
 #endif

@@ -42,9 +42,21 @@ void notes_damage(struct notes *n, const char *fmt, ...)
 	va_end(ap);
 }
 
+void notes_obstacle(struct notes *n, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	bool is_new = add(n, fmt, ap) && n->damage < PLACES_TOLD;
+	va_end(ap);
+	n->damage += is_new;
+	n->obstacles += is_new;
+}
+
 void notes_roll_back(struct notes *n, const struct notes *before)
 {
 	n->damage = before->damage;
+	n->obstacles = before->obstacles;
 	if (n->text.p)
 		n->text.p[n->text.n = before->text.n] = 0;
 }

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/sum/crc32c.h"
+#include "datadir/file/file_format.h"
 #include "datadir/member/buckets.h"
 #include "datadir/member/key_value.h"
 
@@ -129,6 +130,7 @@ static void read_small_buckets(struct backend *b, struct heap *h)
 		has_roles |= strcmp(name, "authRoles") == 0;
 	}
 	b->lost = (struct lost_buckets){.leases = !has_leases, .users = !has_users || !has_roles};
+	b->storage_version = buckets_storage_version(buckets);
 	b->scheduled_compaction = buckets_end(buckets);
 	b->image.file_size = (int64_t)(b->bolt.pages * b->bolt.page_size);
 	backend_tell_faults(b, &reach);
@@ -159,9 +161,13 @@ bool backend_open(struct backend *b, struct mapping file, struct heap *h, struct
 	struct buf what = {0};
 
 	/* Pages are whole sectors: so what is left over is a digest. */
-	*b = (struct backend){.file = file, .notes = notes};
+	*b = (struct backend){.file = file, .notes = notes, .storage_version = ""};
 	b->digest = file.bytes.n % SECTOR == SNAPSHOT_DIGEST ? DIGEST_UNCHECKED : DIGEST_NONE;
 	bool good = bolt_open(&b->bolt, file.bytes, &reach, &what);
+	b->is_mangled = file_is_database(file.bytes) && file_has_only_crlf(file.bytes);
+	if (b->is_mangled)
+		notes_damage(notes, "every LF in the file has become CR LF, as happens when a "
+				    "snapshot passes through a terminal (`exec -t`, `ssh -t`)");
 	if (!good && bolt_guess(&b->bolt, file.bytes)) {
 		notes_damage(notes, "both meta pages are corrupt (%s)", buf_str(&what));
 		good = true;

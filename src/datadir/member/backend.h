@@ -27,11 +27,13 @@ struct backend {
 	struct bolt bolt;
 	struct notes *notes;
 	enum digest_state digest; /* the SHA-256 behind a snapshot */
+	bool is_mangled;	  /* a terminal has converted its line ends */
 	uint64_t moves;		  /* how often the file was seen to have changed */
 
 	/* The state when the file was opened.  The store of the image has revisions, but no rows. */
 	struct store_image image;
 	int64_t scheduled_compaction;
+	const char *storage_version; /* as the file states it; "" before etcd 3.6 */
 	struct lost_buckets lost;
 };
 

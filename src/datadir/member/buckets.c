@@ -1,5 +1,6 @@
 #include "datadir/member/buckets.h"
 
+#include "base/text.h"
 #include "datadir/member/key_value.h"
 #include "datadir/member/members.h"
 
@@ -12,6 +13,7 @@ struct buckets {
 	const struct bucket_kind *kind;
 	struct buf wrong;  /* with the row that is being read */
 	int64_t scheduled; /* a compaction that was asked for */
+	const char *storage_version;
 	VEC(struct lease_image) leases;
 	VEC(struct alarm) alarms;
 	VEC(struct member_info) members;
@@ -103,6 +105,16 @@ static void read_cluster(struct buckets *b, const struct bolt_row *row)
 		b->image->membership.version = cluster_version_read(row->value);
 }
 
+static const char *safe_copy(struct heap *h, struct bytes text)
+{
+	struct buf safe = {0};
+
+	text_safe(&safe, text, false);
+	const char *copy = heap_dup(h, buf_str(&safe), safe.n);
+	buf_free(&safe);
+	return copy;
+}
+
 static void read_meta(struct buckets *b, const struct bolt_row *row)
 {
 	struct store_image *image = b->image;
@@ -116,6 +128,8 @@ static void read_meta(struct buckets *b, const struct bolt_row *row)
 		image->store.compact_rev = rev.main;
 	else if (bytes_is(row->key, "scheduledCompactRev") && revision_read(row->value, &rev))
 		b->scheduled = rev.main;
+	else if (bytes_is(row->key, "storageVersion"))
+		b->storage_version = safe_copy(b->heap, row->value);
 }
 
 static const struct bucket_kind {
@@ -153,6 +167,11 @@ const char *buckets_read(struct buckets *b, const struct bolt_row *row)
 	buf_clear(&b->wrong);
 	b->kind->read(b, row);
 	return b->wrong.n ? buf_str(&b->wrong) : NULL;
+}
+
+const char *buckets_storage_version(const struct buckets *b)
+{
+	return b->storage_version ? b->storage_version : "";
 }
 
 /* Moves a list into the heap. */

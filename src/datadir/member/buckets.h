@@ -14,5 +14,7 @@ const char *buckets_choose(struct buckets *b, struct bytes name);
 const char *buckets_read(struct buckets *b, const struct bolt_row *row);
 /* Completes the image and frees b.  Returns the revision of the last compaction that began, or 0. */
 int64_t buckets_end(struct buckets *b);
+/* The row storageVersion, in the heap and safe for a terminal; "" if there is none. */
+const char *buckets_storage_version(const struct buckets *b);
 
 #endif

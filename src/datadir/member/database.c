@@ -131,10 +131,41 @@ void database_apply_log(struct store_image *image, struct source *s, uint64_t la
 	image->term = newest ? newest->term : image->term;
 }
 
+/* Frees the image's heap. */
+static void replace_store(struct source *s, const struct store_image *image, struct heap *h)
+{
+	struct buf file = {0};
+
+	snapshot_write(&file, image, image->membership.version);
+	heap_free(h);
+	check_that(source_set_store(
+	    s, (struct mapping){.bytes = {file.p, file.n - SNAPSHOT_DIGEST}}, NULL));
+	buf_free(&s->replayed);
+	s->replayed = file;
+	index_finish(&s->index);
+}
+
+void database_add_empty(struct source *s)
+{
+	struct store_image image = {.auth.revision = 1, .membership.version = s->log.etcd_version};
+	struct heap *h = heap_new();
+
+	mvcc_init(&image.store, h);
+	replace_store(s, &image, h);
+}
+
+void database_remove_empty(struct source *s)
+{
+	index_free(&s->index);
+	s->index = (struct index){0};
+	s->backend = (struct backend){0};
+	s->has_store = false;
+	buf_free(&s->replayed);
+}
+
 bool database_replay(struct source *s, uint64_t last, struct buf *why)
 {
 	struct store_image image = {.auth.revision = 1};
-	struct buf file = {0};
 
 	source_finish(s);
 	if (!can_replay(s, last, why))
@@ -148,13 +179,7 @@ bool database_replay(struct source *s, uint64_t last, struct buf *why)
 	if (!s->replayed.n)
 		s->replayed_after = source_applied(s);
 	database_apply_log(&image, s, last, s->lost, h);
-	snapshot_write(&file, &image, image.membership.version);
-	heap_free(h);
-	check_that(source_set_store(
-	    s, (struct mapping){.bytes = {file.p, file.n - SNAPSHOT_DIGEST}}, why));
-	buf_free(&s->replayed);
-	s->replayed = file;
-	index_finish(&s->index);
+	replace_store(s, &image, h);
 	notes_add(&s->notes, "the store was rebuilt in memory from the log up to entry %" PRIu64,
 		  last);
 	if (last < disk_log_continues_to(&s->log, last))

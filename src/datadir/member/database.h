@@ -32,5 +32,8 @@ void database_apply_log(struct store_image *image, struct source *s, uint64_t la
  * in memory and becomes the source's store.  Without a database the log must begin at entry 1.
  * False: why says what is missing, and nothing has changed. */
 bool database_replay(struct source *s, uint64_t last, struct buf *why);
+/* Gives a source without a database an empty one, as a start of etcd does, or takes that away. */
+void database_add_empty(struct source *s);
+void database_remove_empty(struct source *s);
 
 #endif

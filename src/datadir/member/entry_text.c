@@ -25,7 +25,7 @@ struct writer {
 	struct buf objects; /* follows the line */
 };
 
-static bool is_v2(struct bytes payload)
+bool entry_is_v2(struct bytes payload)
 {
 	return payload.n && payload.p[0] == 1 << 3 && pb_find(payload, 2).bytes.n;
 }
@@ -58,7 +58,7 @@ bool entry_names_member(uint64_t type, struct bytes payload, struct member_info 
 
 	if (type) {
 		id.n = (size_t)snprintf(hex, sizeof hex, "%" PRIx64, pb_find(payload, 3).value);
-	} else if (is_v2(payload)) {
+	} else if (entry_is_v2(payload)) {
 		struct bytes path = pb_find(payload, 3).bytes;
 		if (bytes_starts(path, before) && path.n > before.n + behind.n)
 			id = (struct bytes){path.p + before.n, path.n - before.n - behind.n};
@@ -72,7 +72,7 @@ uint32_t entry_cluster_version(uint64_t type, struct bytes payload)
 {
 	if (type)
 		return 0;
-	if (!is_v2(payload))
+	if (!entry_is_v2(payload))
 		return cluster_version_read(
 		    pb_find(pb_find(payload, CLUSTER_VERSION_SET).bytes, 1).bytes);
 	return bytes_is(pb_find(payload, 3).bytes, "/0/version")
@@ -340,7 +340,7 @@ void entry_put_text(struct buf *out, uint64_t type, struct bytes payload, bool w
 		buf_puts(out, "(a joint-consensus membership change)");
 	else if (!payload.n)
 		buf_puts(out, "(empty entry of a new leader)");
-	else if (is_v2(payload))
+	else if (entry_is_v2(payload))
 		put_v2(&w, payload, h);
 	else
 		put_v3(&w, payload, h);

@@ -14,6 +14,8 @@ void entry_put_text(struct buf *out, uint64_t type, struct bytes payload, bool w
 void word_put_readable(struct buf *out, struct bytes word);
 /* A value as one short word: itself, its beginning and size, or "<Pod, 2.9 kB>". */
 void value_put_short(struct buf *out, struct bytes value);
+/* Is the payload of a normal entry a request of API v2? */
+bool entry_is_v2(struct bytes payload);
 /* Does the entry tell the name of a member?  The strings of m are made in the heap. */
 bool entry_names_member(uint64_t type, struct bytes payload, struct member_info *m, struct heap *h);
 /* The cluster version that an entry sets, as 10 * major + minor; 0: it sets none. */

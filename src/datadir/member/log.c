@@ -134,6 +134,7 @@ static void take_entry(struct disk_log *l, struct log_fields f)
 					      .index = f.number[2],
 					      .record = (uint32_t)l->records.n,
 					      .changes_members = names_member || f.number[0] == 1,
+					      .is_v2 = !f.number[0] && entry_is_v2(f.payload),
 					      .undecodable = is_undecodable(l, f),
 					      .crc = crc32c(0, f.payload.p, f.payload.n)});
 	if (names_member)
@@ -284,6 +285,7 @@ static bool pass_damage(struct disk_log *l, enum record_result got)
 	if ((got == RECORD_END && blank) || record_next(&again, &r) == RECORD_OK)
 		return false; /* the end, or what was the end before a running member wrote on */
 	l->torn = !found && got == RECORD_TORN && l->reading + 1 == l->segments.n;
+	l->corrupt |= !l->torn;
 	if (found && at == 0 && l->reading && got == RECORD_CRC_MISMATCH)
 		notes_damage(l->notes, "%s, byte 0: records are missing before this segment", name);
 	else if (found)
@@ -313,7 +315,9 @@ static bool read_record(struct disk_log *l)
 		return pass_damage(l, got);
 	size_t head = r.data.n ? (size_t)(r.data.p - s->file.bytes.p) - at : 0;
 	s->end = l->reader.at;
-	if (head <= UINT8_MAX && take_record(l, &r))
+	bool is_valid = head <= UINT8_MAX && take_record(l, &r);
+	l->corrupt |= !is_valid;
+	if (is_valid)
 		vec_push(&l->records, (struct log_record){.at = (uint32_t)at,
 							  .size = (uint32_t)r.data.n,
 							  .segment = (uint16_t)l->reading,
@@ -361,11 +365,34 @@ void disk_log_add(struct disk_log *l, const char *name, struct mapping file)
 	if (l->segments.n > UINT16_MAX || file.bytes.n > INT32_MAX) {
 		notes_damage(l->notes, "%s is skipped: the limit is 65536 segments of 2 GiB each",
 			     name);
+		l->corrupt = true;
 		mapping_close(&file);
 		return;
 	}
 	vec_push(&l->segments,
 		 (struct log_segment){.name = heap_dup(l->heap, name, strlen(name)), .file = file});
+}
+
+bool disk_log_is_segment_name(const char *name)
+{
+	static const char hex[] = "0123456789abcdefABCDEF";
+	size_t sequence = strspn(name, hex);
+	size_t index = name[sequence] == '-' ? strspn(name + sequence + 1, hex) : 0;
+
+	return sequence && index &&
+	       bytes_starts(bytes_of(name + sequence + 1 + index), BYTES(".wal"));
+}
+
+void disk_log_skip_misnamed(struct disk_log *l)
+{
+	for (size_t i = l->segments.n; i-- > 0;) {
+		if (disk_log_is_segment_name(l->segments.v[i].name))
+			continue;
+		notes_add(l->notes, "%s is skipped: etcd ignores a WAL file with such a name",
+			  l->segments.v[i].name);
+		mapping_close(&l->segments.v[i].file);
+		vec_remove(&l->segments, i);
+	}
 }
 
 void disk_log_free(struct disk_log *l)

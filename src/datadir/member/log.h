@@ -51,7 +51,8 @@ struct log_entry {
 	uint32_t crc; /* of its payload alone, so that members can be compared */
 	enum entry_fate fate;
 	bool changes_members; /* a configuration change, or a member's name */
-	bool undecodable;     /* see entry_is_undecodable */
+	bool is_v2;
+	bool undecodable; /* see entry_is_undecodable */
 };
 typedef VEC(struct log_entry) log_entries;
 
@@ -71,6 +72,7 @@ struct disk_log {
 	uint64_t snapshot_index, snapshot_term;
 	uint32_t etcd_version; /* the last cluster version that an entry sets; 0: none does */
 	bool torn;	       /* the last record is incomplete, which etcd repairs */
+	bool corrupt;	       /* other records may be missing */
 	bool restored;	       /* its cluster began with `snapshot restore` */
 	VEC(struct member_info) named; /* members whose names the entries tell */
 
@@ -87,6 +89,10 @@ bool disk_log_is_segment(struct bytes file);
 /* Begin with (struct disk_log){.heap = ..., .notes = ...}, and add the segments in order.  The log
  * takes the mapping over. */
 void disk_log_add(struct disk_log *l, const char *name, struct mapping file);
+/* Does etcd read a segment of this name? */
+bool disk_log_is_segment_name(const char *name);
+/* Removes the segments that etcd ignores, with a note.  Call it before the first step. */
+void disk_log_skip_misnamed(struct disk_log *l);
 /* Reads for a few milliseconds; false: all is read. */
 bool disk_log_step(struct disk_log *l);
 void disk_log_free(struct disk_log *l);

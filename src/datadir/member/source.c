@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "datadir/member/members.h"
 #include "etcd/api/version.h"
 
 struct source *source_new(const char *path, struct heap *h)
@@ -33,6 +34,9 @@ void source_free(struct source *s)
 	backend_close(&s->backend);
 	disk_log_free(&s->log);
 	vec_free(&s->snap_files);
+	for (size_t i = 0; i < s->received.n; i++)
+		source_free(s->received.v[i]);
+	vec_free(&s->received);
 	buf_free(&s->replayed);
 	buf_free(&s->notes.text);
 	heap_free(s->heap);
@@ -41,12 +45,22 @@ void source_free(struct source *s)
 
 /* ---- database and log together ---- */
 
+bool source_is_too_new(const struct source *s)
+{
+	return s->log.etcd_version > ETCD_3_6 ||
+	       (s->has_store &&
+		(s->backend.image.membership.version > ETCD_3_6 ||
+		 cluster_version_read(bytes_of(s->backend.storage_version)) > ETCD_3_6));
+}
+
 void source_put_kind(struct buf *out, const struct source *s)
 {
 	uint32_t version = s->backend.image.membership.version;
 
 	if (s->replayed.n)
 		buf_puts(out, "replayed log");
+	else if (source_has_log(s) && s->has_store && s->wal_directory && !s->is_data_directory)
+		buf_puts(out, "backup and write-ahead log");
 	else if (source_has_log(s))
 		buf_puts(out, s->has_store ? "data directory" : "write-ahead log");
 	else
@@ -80,6 +94,14 @@ uint64_t source_commit(const struct source *s)
 	return applied > s->log.state.commit && applied <= disk_log_last(&s->log)
 		   ? applied
 		   : s->log.state.commit;
+}
+
+bool source_has_other_term(const struct source *s)
+{
+	const struct log_entry *last = log_entries_at(&s->log.kept, source_applied(s));
+
+	return last && last->index <= s->log.state.commit && s->backend.image.term &&
+	       last->term != s->backend.image.term;
 }
 
 const struct snap_file *source_start_snapshot(struct source *s)
@@ -142,6 +164,8 @@ static void compare_with_log(struct source *s)
 			  "%s, byte %zu: the last segment has no zero padding, so later records or "
 			  "segments may be missing",
 			  newest->name, newest->end);
+	s->log.corrupt |=
+	    s->log.state.commit > last || (source_applied(s) > last && !s->backend.moves);
 	if (s->log.state.commit > last && s->log.kept.n)
 		notes_damage(&s->notes,
 			     "the log ends at entry %" PRIu64 ", before its commit index "
@@ -167,6 +191,9 @@ bool source_step(struct source *s)
 		backend_check_digest(&s->backend);
 	if (source_has_log(s))
 		compare_with_log(s);
+	if (source_is_too_new(s))
+		notes_add(&s->notes, "the files are from a later etcd than 3.6, but are read and "
+				     "checked by the rules of 3.6");
 	s->lost_rows = s->index.lost_rows;
 	s->lost = s->backend.lost;
 	s->ready = true;
@@ -181,13 +208,12 @@ void source_finish(struct source *s)
 
 struct database_status source_status(struct source *s, uint32_t etcd_version)
 {
-	const struct store_image *image = &s->backend.image;
 	struct database_status status = backend_status(&s->backend);
 
 	if (etcd_has(etcd_version, ETCD_STORAGE_VERSION)) {
 		source_finish(s);
 		status.live_keys = (uint64_t)s->index.live_keys;
-		status.storage_version = database_storage_version(image, image->membership.version);
+		status.storage_version = s->backend.storage_version;
 	}
 	return status;
 }

@@ -25,7 +25,7 @@ struct source {
 	struct index index;
 	struct disk_log log; /* it has no segments if there is none */
 	VEC(struct snap_file) snap_files;
-	uint64_t received_snapshot; /* the index of the newest .snap.db file; 0: there is none */
+	VEC(struct source *) received; /* the .snap.db files that begin as a database; owned */
 	bool has_database_file;
 	bool is_data_directory;	  /* and not only a part of one */
 	bool is_unpacked;	  /* from an archive or a pipe, so it cannot be opened again */
@@ -47,7 +47,8 @@ bool source_set_store(struct source *s, struct mapping file, struct buf *why);
 /* Finds the files and reads a few pages.  NULL: why says what is wrong, and what would be right. */
 struct source *source_open(const char *path, struct heap *h, struct buf *why);
 /* The same for a data directory whose WAL is elsewhere, as with etcd's --wal-dir.  It rejects a WAL
- * of another cluster where the files show that.  The string wal_directory must outlive the source. */
+ * of another cluster where the files show that.  The path may also be a backup, which the WAL then
+ * continues.  The string wal_directory must outlive the source. */
 struct source *source_open_with_wal(const char *path, const char *wal_directory, struct buf *why);
 /* Is the path a data directory, or a regular file that begins as a database, a WAL or an archive? */
 bool source_is_recognized(const char *path);
@@ -56,6 +57,14 @@ bool source_wants_file(const char *name);
 /* Adds a file by its name and content, and takes the mapping over.  WAL segments must come in order.
  * False: why says what is wrong. */
 bool source_add_file(struct source *s, const char *path, struct mapping file, struct buf *why);
+/* Both add a member's files: those with that suffix, or all that are below the source's path.
+ * False: there is no such directory. */
+bool source_add_directory(struct source *s, const char *directory, const char *suffix);
+bool source_add_subdirectory(struct source *s, const char *below);
+/* Records that one of its files cannot be read. */
+void source_note_bad_file(struct source *s, const char *name, const char *why);
+/* Call it after the last source_add_file. */
+void source_end_files(struct source *s);
 void source_free(struct source *s);
 
 /* Reads log and index for a few milliseconds; false: all is read. */
@@ -73,6 +82,8 @@ static inline bool source_is_small(const struct source *s)
 	return s->backend.file.bytes.n <= 16 << 20;
 }
 
+/* Was it written by a later etcd than this program knows? */
+bool source_is_too_new(const struct source *s);
 /* "snapshot of etcd 3.4" */
 void source_put_kind(struct buf *out, const struct source *s);
 /* The name that database or log give to a member; NULL: neither does. */
@@ -81,6 +92,12 @@ const char *source_member_name(const struct source *s, uint64_t id);
 uint64_t source_applied(const struct source *s);
 /* The last index that is surely committed.  The log's own record of it lags behind. */
 uint64_t source_commit(const struct source *s);
+
+/* Does the database (since 3.5) record another term for its last entry than the log does? */
+bool source_has_other_term(const struct source *s);
+/* Do the log's applied entries change keys, although none has the database's last put?  That is rare
+ * unless the two are from different histories.  The source must be read to its end. */
+bool source_log_lacks_last_put(struct source *s);
 
 /* The number of requests in the entries after `after`, up to `last`; undecodable ones count. */
 uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last);

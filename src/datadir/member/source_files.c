@@ -1,8 +1,6 @@
 /* Finds the files of a source. */
 #include <dirent.h>
 #include <errno.h>
-#include <inttypes.h>
-#include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -31,6 +29,8 @@ static bool add_database_or_log(struct source *s, const char *path, struct mappi
 				struct buf *why)
 {
 	const struct file_format *format = file_format_of(file.bytes);
+	bool is_utf16 = bytes_starts(file.bytes, BYTES("\xff\xfe")) ||
+			bytes_starts(file.bytes, BYTES("\xfe\xff"));
 	struct buf what = {0};
 
 	if (ends_with(path, ".wal") || disk_log_is_segment(file.bytes)) {
@@ -44,6 +44,11 @@ static bool add_database_or_log(struct source *s, const char *path, struct mappi
 		buf_printf(
 		    why, "%s is a Raft snapshot, which has no keys: open db in the same directory",
 		    path);
+	else if (is_utf16)
+		buf_printf(why,
+			   "%s is UTF-16 text: PowerShell's `>` has probably converted it, which "
+			   "cannot be undone; save the snapshot again, and copy it as a file",
+			   path);
 	else if (format && !strstr(buf_str(&what), "tail -c"))
 		buf_printf(why, "%s is %s: %s", path, format->name, format->advice);
 	else
@@ -80,6 +85,22 @@ static bool add_snap_file(struct source *s, const char *path, struct bytes file,
 	return valid;
 }
 
+static void add_received(struct source *s, const char *path, struct mapping file)
+{
+	struct source *received = source_new(base_name(path), NULL);
+	struct buf ignored = {0};
+
+	notes_add(&s->notes,
+		  "%s is a snapshot from a leader that has not yet replaced the member's "
+		  "database: open it separately",
+		  path);
+	if (source_set_store(received, file, &ignored))
+		vec_push(&s->received, received);
+	else
+		source_free(received);
+	buf_free(&ignored);
+}
+
 bool source_wants_file(const char *name)
 {
 	return name[0] != '.' && (strcmp(name, "db") == 0 || ends_with(name, ".wal") ||
@@ -93,16 +114,29 @@ bool source_add_file(struct source *s, const char *path, struct mapping file, st
 	if (ends_with(path, ".snap")) {
 		added = add_snap_file(s, path, file.bytes, why);
 	} else if (ends_with(path, ".snap.db")) {
-		s->received_snapshot = strtoull(base_name(path), NULL, 16);
-		notes_add(&s->notes,
-			  "%s is a snapshot from a leader that has not yet replaced the member's "
-			  "database: open it separately",
-			  path);
+		add_received(s, path, file);
+		return true;
 	} else {
 		return add_database_or_log(s, path, file, why);
 	}
 	mapping_close(&file);
 	return added;
+}
+
+void source_note_bad_file(struct source *s, const char *name, const char *why)
+{
+	s->log.corrupt |= ends_with(name, ".wal");
+	(ends_with(name, ".snap") ? notes_obstacle : notes_damage)(&s->notes, "%s", why);
+}
+
+void source_end_files(struct source *s)
+{
+	bool has_named = s->is_data_directory;
+
+	for (size_t i = 0; i < s->log.segments.n; i++)
+		has_named |= disk_log_is_segment_name(s->log.segments.v[i].name);
+	if (has_named)
+		disk_log_skip_misnamed(&s->log);
 }
 
 /* ---- a directory ---- */
@@ -115,7 +149,7 @@ static void look_at_file(struct source *s, const char *folder, const char *name)
 	buf_printf(&path, "%s/%s", folder, name);
 	s->lacks_access |= access(path.p, R_OK) != 0;
 	if (!mapping_open(&file, path.p, &why) || !source_add_file(s, path.p, file, &why))
-		notes_damage(&s->notes, "%s", buf_str(&why));
+		source_note_bad_file(s, name, buf_str(&why));
 	buf_free(&path);
 	buf_free(&why);
 }
@@ -125,8 +159,7 @@ static int by_name(const struct dirent **a, const struct dirent **b)
 	return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-/* Adds a member's files with that suffix.  False: there is no such directory. */
-static bool add_files(struct source *s, const char *directory, const char *suffix)
+bool source_add_directory(struct source *s, const char *directory, const char *suffix)
 {
 	struct dirent **files = NULL;
 	int n = scandir(directory, &files, NULL, by_name);
@@ -145,12 +178,12 @@ static bool add_files(struct source *s, const char *directory, const char *suffi
 	return true;
 }
 
-static bool add_subdirectory(struct source *s, const char *below)
+bool source_add_subdirectory(struct source *s, const char *below)
 {
 	struct buf directory = {0};
 
 	buf_printf(&directory, "%s%s", s->path, below);
-	bool exists = add_files(s, buf_str(&directory), "");
+	bool exists = source_add_directory(s, buf_str(&directory), "");
 	buf_free(&directory);
 	return exists;
 }
@@ -199,8 +232,9 @@ static bool open_directory(struct source *s, struct buf *why)
 
 	for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {
 		for (size_t k = 0; k < 2 && layouts[i][k]; k++)
-			add_subdirectory(s, layouts[i][k]);
+			source_add_subdirectory(s, layouts[i][k]);
 		s->is_data_directory = layouts[i][1] != NULL;
+		source_end_files(s);
 		if (s->has_store || source_has_log(s))
 			return true;
 	}
@@ -222,103 +256,6 @@ struct source *source_open(const char *path, struct heap *h, struct buf *why)
 
 	if (stat(path, &st) == 0 && S_ISDIR(st.st_mode) ? open_directory(s, why)
 							: open_file(s, path, why))
-		return s;
-	source_free(s);
-	return NULL;
-}
-
-/* ---- a separate WAL directory ---- */
-
-static bool database_lists(const struct membership *cluster, uint64_t member)
-{
-	for (size_t i = 0; i < cluster->n; i++)
-		if (cluster->members[i].id == member)
-			return true;
-	for (size_t i = 0; i < cluster->nremoved; i++)
-		if (cluster->removed[i] == member)
-			return true;
-	return false;
-}
-
-/* Its data is the v2 store as JSON. */
-static bool snapshot_lists(const struct snap_file *snap, uint64_t member)
-{
-	char path[sizeof "/members/ffffffffffffffff/"];
-
-	snprintf(path, sizeof path, "/members/%" PRIx64 "/", member);
-	return bytes_find(snap->data, bytes_of(path)) != NULL;
-}
-
-/* NULL: no .snap file is valid. */
-static const struct snap_file *newest_snap_file(const struct source *s)
-{
-	for (size_t i = s->snap_files.n; i-- > 0;)
-		if (s->snap_files.v[i].index)
-			return &s->snap_files.v[i];
-	return NULL;
-}
-
-/* A WAL that has lost its first segment no longer shows a restore. */
-static bool misses_restore(const struct source *s, const struct snap_file *newest)
-{
-	enum { RESTORE_TERM = 1 };
-
-	return !s->log.restored &&
-	       (newest->term == RESTORE_TERM ||
-		(s->snap_files.v[0].term == RESTORE_TERM && log_entries_at(&s->log.kept, 1)));
-}
-
-/* Replaying another cluster's WAL would mix two stores.  Returns static text; NULL: no mismatch.
- * After a restore, the database cannot decide it: 3.4 keeps the old members, and IDs may repeat. */
-static const char *find_mismatch(struct source *s)
-{
-	const struct membership *cluster = &s->backend.image.membership;
-	const struct snap_file *newest = newest_snap_file(s);
-
-	while (disk_log_step(&s->log))
-		;
-	if (!s->log.member)
-		return NULL;
-	if (newest && misses_restore(s, newest))
-		return "was made by a restore that this WAL does not record";
-	if (newest ? !snapshot_lists(newest, s->log.member)
-		   : cluster->n && !database_lists(cluster, s->log.member))
-		return "does not list that member";
-	if (newest && !source_start_snapshot(s) && s->notes.damage <= s->log.torn)
-		return "has only Raft snapshots that this WAL does not record";
-	return NULL;
-}
-
-static bool check_log_matches(struct source *s, struct buf *why)
-{
-	const char *mismatch = find_mismatch(s);
-
-	if (mismatch)
-		buf_printf(why,
-			   "the WAL in %s is of member %" PRIx64
-			   ", but %s %s: check --wal-dir. If the flag is correct, copy the data "
-			   "directory, put the WAL in its member/wal, and open the copy",
-			   s->wal_directory, s->log.member, s->path, mismatch);
-	return !mismatch;
-}
-
-struct source *source_open_with_wal(const char *path, const char *wal_directory, struct buf *why)
-{
-	struct source *s = source_new(path, NULL);
-
-	s->wal_directory = wal_directory;
-	s->is_data_directory = add_subdirectory(s, "/member/snap") || add_subdirectory(s, "/snap");
-	if (!s->is_data_directory)
-		buf_printf(why, "%s has no member/snap: --wal-dir needs an unpacked data directory",
-			   path);
-	else if (!add_files(s, wal_directory, ".wal"))
-		buf_printf(why,
-			   "invalid --wal-dir \"%s\": expected the directory of the .wal files",
-			   wal_directory);
-	else if (!s->has_store && !source_has_log(s))
-		buf_printf(why, "%s has no readable database, and %s no readable WAL", path,
-			   wal_directory);
-	else if (check_log_matches(s, why))
 		return s;
 	source_free(s);
 	return NULL;

@@ -35,6 +35,8 @@ struct libraries {
 	int (*archive_format)(void *archive);
 	const char *(*archive_error_string)(void *archive);
 	const char *(*archive_entry_pathname)(void *entry);
+	const char *(*archive_entry_symlink)(void *entry);
+	const char *(*archive_entry_hardlink)(void *entry);
 	void *(*gzdopen)(int fd, const char *mode);
 	int (*gzread)(void *file, void *to, unsigned n);
 	const char *(*gzerror)(void *file, int *code);
@@ -79,6 +81,8 @@ static bool load_libraries(struct libraries *lib)
 	    LIBRARY_SYMBOL(lib, archive_format),
 	    LIBRARY_SYMBOL(lib, archive_error_string),
 	    LIBRARY_SYMBOL(lib, archive_entry_pathname),
+	    LIBRARY_SYMBOL(lib, archive_entry_symlink),
+	    LIBRARY_SYMBOL(lib, archive_entry_hardlink),
 	    {0}};
 	const struct library_symbol zlib_symbols[] = {LIBRARY_SYMBOL(lib, gzdopen),
 						      LIBRARY_SYMBOL(lib, gzread),
@@ -127,6 +131,19 @@ static ssize_t read_entry(void *decoder, void *to, size_t n, struct buf *err)
 
 /* ---- entries ---- */
 
+/* False: the entry is not a link. */
+static bool visit_link(struct extraction *x, void *entry)
+{
+	const char *name = x->lib.archive_entry_pathname(entry),
+		   *target = x->lib.archive_entry_symlink(entry);
+
+	if (!target)
+		target = x->lib.archive_entry_hardlink(entry);
+	if (target && name && x->visitor.link)
+		x->visitor.link(x->visitor.arg, name, target);
+	return target != NULL;
+}
+
 static bool extract_entries(struct extraction *x, struct decoder *d)
 {
 	struct mapping content;
@@ -136,6 +153,8 @@ static bool extract_entries(struct extraction *x, struct decoder *d)
 		int status = x->lib.archive_read_next_header(d->handle, &entry);
 		if (status != ARCHIVE_OK && status != ARCHIVE_WARN)
 			return status == ARCHIVE_EOF || fail(d, x->spool->err);
+		if (visit_link(x, entry))
+			continue;
 		if (!spool_copy(x->spool, (struct stream){read_entry, d}, &content))
 			return false;
 		const char *name = x->lib.archive_entry_pathname(entry);

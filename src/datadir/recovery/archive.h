@@ -8,6 +8,8 @@
 struct archive_visitor {
 	/* Takes the mapping over.  The name is "" if the file is only compressed. */
 	void (*visit)(void *arg, const char *name, struct mapping content);
+	/* Gets the symbolic and hard links, which have no content.  May be NULL. */
+	void (*link)(void *arg, const char *name, const char *target);
 	void *arg;
 };
 

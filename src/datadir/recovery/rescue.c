@@ -13,8 +13,14 @@
 #include "datadir/member/database.h"
 #include "datadir/recovery/membership.h"
 #include "datadir/recovery/passwords.h"
+#include "datadir/recovery/v2_keys.h"
 #include "datadir/recovery/verify.h"
 #include "datadir/recovery/wal_history.h"
+
+static bool has_lost_data(const struct source *s)
+{
+	return s->notes.damage > s->log.torn + s->notes.obstacles;
+}
 
 static bool has_lease(const struct store_image *image, int64_t id)
 {
@@ -97,7 +103,8 @@ static void patch(struct store_image *image, struct source *s, uint64_t after, u
 		   "WARNING: the WAL cannot be replayed %s. Keys that were set to their last state "
 		   "in the WAL, at new revisions: %zu. Other writes may be lost: prefer "
 		   "a healthy member's snapshot\n",
-		   s->lost_rows ? "on this database" : "across a gap", patched);
+		   s->lost_rows || !source_applied(s) ? "on this database" : "across a gap",
+		   patched);
 	if (assumed)
 		buf_printf(
 		    report,
@@ -134,21 +141,29 @@ static void compact_missing(struct store_image *image, const struct index *x, st
 			   x->last_missing);
 }
 
-/* Adds the entries up to `last`, which is not below the applied index. */
-static void add_entries(struct store_image *image, struct source *s, uint64_t last, struct heap *h,
+/* The database is empty, and the WAL does not begin with an empty store. */
+static bool lacks_beginning(const struct source *s)
+{
+	return !source_applied(s) && (s->log.restored || !disk_log_continues_to(&s->log, 0));
+}
+
+/* Adds the entries up to `last`, which is not below the applied index.  Returns whether the store was
+ * rebuilt without the database. */
+static bool add_entries(struct store_image *image, struct source *s, uint64_t last, struct heap *h,
 			struct buf *report)
 {
 	uint64_t applied = source_applied(s), before_gap = disk_log_continues_to(&s->log, applied),
 		 exact = before_gap < last ? before_gap : last;
 	bool is_whole = !s->log.restored && exact && disk_log_continues_to(&s->log, 0) >= exact;
+	bool rebuilt = has_lost_data(s) && is_whole && rebuild(image, s, exact, h);
 
-	if (s->notes.damage > s->log.torn && is_whole && rebuild(image, s, exact, h)) {
+	if (rebuilt) {
 		buf_printf(report, "the store was rebuilt from WAL entries 1 to %" PRIu64 "\n",
 			   exact);
-	} else if (s->lost_rows) {
+	} else if (s->lost_rows || lacks_beginning(s)) {
 		patch(image, s, 0, last, report);
 		compact_missing(image, &s->index, report);
-		return;
+		return false;
 	} else if (source_count_requests(s, applied, exact)) {
 		database_apply_log(image, s, exact, s->lost, h);
 		buf_printf(report, "%sWAL entries %" PRIu64 " to %" PRIu64 " were applied\n",
@@ -156,6 +171,7 @@ static void add_entries(struct store_image *image, struct source *s, uint64_t la
 	}
 	if (exact < last)
 		patch(image, s, exact, last, report);
+	return rebuilt;
 }
 
 static void report_left_out(uint64_t first, uint64_t last, bool has_gap, struct buf *report)
@@ -185,8 +201,13 @@ static void add_log(struct store_image *image, struct source *s, struct heap *h,
 
 	if (s->replay_is_chosen || last < applied)
 		last = applied;
-	add_entries(image, s, last, h, report);
-	if (s->notes.damage > s->log.torn)
+	bool rebuilt = add_entries(image, s, last, h, report);
+	if (s->lost_rows ? !rebuilt : lacks_beginning(s))
+		buf_puts(report,
+			 "WARNING: keys that were last written before the WAL begins may be "
+			 "missing. If you have a backup, add the WAL to it instead: "
+			 "`etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save NEW.db`\n");
+	else if (s->log.corrupt || (!rebuilt && has_lost_data(s)))
 		buf_puts(report, "WARNING: files are corrupt or unreadable, so committed writes "
 				 "may be missing: check the snapshot with `diff` against a "
 				 "backup or another member\n");
@@ -211,6 +232,17 @@ static void report_no_log(const struct source *s, struct buf *report)
 				 "directory: its WAL may have those keys\n");
 }
 
+static void report_v2_keys(struct source *s, struct buf *report)
+{
+	size_t count = v2_keys_count(s);
+
+	if (count)
+		buf_printf(report,
+			   "WARNING: about %zu keys of API v2 are left out, because a snapshot "
+			   "cannot hold them: keep the data directory\n",
+			   count);
+}
+
 bool rescue_image(struct store_image *image, struct source *s, struct heap *h, struct buf *report)
 {
 	verify_source(s);
@@ -225,5 +257,6 @@ bool rescue_image(struct store_image *image, struct source *s, struct heap *h, s
 	}
 	passwords_hash(&image->auth, &s->log, h, report);
 	verify_usable(image, report);
+	report_v2_keys(s, report);
 	return true;
 }

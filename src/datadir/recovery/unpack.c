@@ -12,6 +12,8 @@
 struct unpacked_file {
 	char *name; /* in its archive; "" for a bare stream */
 	struct mapping content;
+	char *target;	 /* of a link; else NULL */
+	size_t position; /* in its archive */
 };
 typedef VEC(struct unpacked_file) unpacked_files;
 
@@ -35,12 +37,28 @@ static bool may_be_database(const char *name, struct bytes content)
 static void keep_if_wanted(void *list, const char *name, struct mapping content)
 {
 	unpacked_files *files = list;
+	size_t position = files->n;
 
 	if (!*name || source_wants_file(base_name(name)) ||
 	    may_be_database(base_name(name), content.bytes))
-		vec_push(files, (struct unpacked_file){xstrdup(name), content});
+		vec_push(files, (struct unpacked_file){.name = xstrdup(name),
+						       .content = content,
+						       .position = position});
 	else
 		mapping_close(&content);
+}
+
+/* Only a link in the place of a member's file or directory matters. */
+static void keep_link(void *list, const char *name, const char *target)
+{
+	unpacked_files *files = list;
+	size_t position = files->n;
+
+	if ((source_wants_file(base_name(name)) || strcmp(base_name(name), "wal") == 0) &&
+	    strcmp(name, target) != 0)
+		vec_push(files, (struct unpacked_file){.name = xstrdup(name),
+						       .target = xstrdup(target),
+						       .position = position});
 }
 
 /* ---- pipes ---- */
@@ -87,7 +105,9 @@ static struct bytes source_name(const char *name, bool *is_data_directory)
 	    directory.n ? bytes_last((struct bytes){name, directory.n - 1}, '/') : NULL;
 	const char *parent = slash ? slash + 1 : name;
 
-	*is_data_directory = false;
+	*is_data_directory = strcmp(base_name(name), "wal") == 0;
+	if (*is_data_directory)
+		return directory;
 	if (!source_wants_file(base_name(name)))
 		return bytes_of(name);
 	*is_data_directory = bytes_starts(bytes_of(parent), BYTES("snap/")) ||
@@ -116,24 +136,37 @@ static struct source *source_for(source_list *sources, const char *path, const c
 static int by_name(const void *a, const void *b)
 {
 	const struct unpacked_file *x = a, *y = b;
+	int order = strcmp(x->name, y->name);
 
-	return strcmp(x->name, y->name);
+	return order ? order : (x->position > y->position) - (x->position < y->position);
 }
 
-/* Takes the mappings over.  err gets the last problem. */
+static void add_file(struct source *s, struct unpacked_file *f, struct buf *err)
+{
+	const char *name = *f->name ? f->name : "its content";
+
+	buf_clear(err);
+	s->lacks_access |= f->target != NULL;
+	if (f->target)
+		buf_printf(err, "%s is a link to %s, which is not followed: unpack the archive",
+			   name, f->target);
+	else if (!f->content.bytes.n)
+		buf_printf(err, "%s is empty", name);
+	if (err->n || !source_add_file(s, name, f->content, err))
+		source_note_bad_file(s, name, buf_str(err));
+	f->content = (struct mapping){0};
+}
+
+/* Takes the mappings over.  Of entries with one name the last counts, as for tar.  err gets the last
+ * problem. */
 static void assemble(source_list *sources, const char *path, unpacked_files *files, struct buf *err)
 {
 	qsort(files->v, files->n, sizeof *files->v, by_name);
-	for (struct unpacked_file *f = files->v; f < files->v + files->n; f++) {
-		struct source *s = source_for(sources, path, f->name);
-		const char *name = *f->name ? f->name : "its content";
-		buf_clear(err);
-		if (!f->content.bytes.n)
-			buf_printf(err, "%s is empty", name);
-		if (err->n || !source_add_file(s, name, f->content, err))
-			notes_damage(&s->notes, "%s", buf_str(err));
-		f->content = (struct mapping){0};
-	}
+	for (size_t i = 0; i < files->n; i++)
+		if (i + 1 == files->n || strcmp(files->v[i].name, files->v[i + 1].name) != 0)
+			add_file(source_for(sources, path, files->v[i].name), &files->v[i], err);
+	for (size_t i = 0; i < sources->n; i++)
+		source_end_files(sources->v[i]);
 }
 
 /* Appends a line for each corrupt file of the sources that are removed. */
@@ -163,10 +196,10 @@ static bool read_files(const char *path, unpacked_files *files, bool *packed, st
 	*packed = ok && file_is_packed(input.bytes);
 	if (*packed) {
 		ok = archive_extract(&input, &spool,
-				     (struct archive_visitor){keep_if_wanted, files});
+				     (struct archive_visitor){keep_if_wanted, keep_link, files});
 		mapping_close(&input);
 	} else if (ok) {
-		vec_push(files, (struct unpacked_file){xstrdup(""), input});
+		vec_push(files, (struct unpacked_file){.name = xstrdup(""), .content = input});
 	}
 	spool_end(&spool);
 	return ok;
@@ -184,7 +217,7 @@ static bool is_packed(const char *path)
 	return packed;
 }
 
-bool unpack_sources(source_list *sources, const char *path, struct buf *why)
+static bool unpack_all(source_list *sources, const char *path, struct buf *why)
 {
 	unpacked_files files = {0};
 	struct buf err = {0}, unreadable = {0};
@@ -210,10 +243,65 @@ bool unpack_sources(source_list *sources, const char *path, struct buf *why)
 				   "not unpacked");
 	for (size_t i = 0; i < files.n; i++) {
 		free(files.v[i].name);
+		free(files.v[i].target);
 		mapping_close(&files.v[i].content);
 	}
 	vec_free(&files);
 	buf_free(&unreadable);
 	buf_free(&err);
 	return sources->n > 0;
+}
+
+/* For ARCHIVE:NAME it returns ARCHIVE, which the caller frees; NULL: the path has another form. */
+static char *archive_of(const char *path)
+{
+	char *archive = xstrdup(path);
+
+	for (char *colon; access(path, F_OK) != 0 && (colon = strrchr(archive, ':'));) {
+		*colon = 0;
+		if (!is_stream(archive) && is_packed(archive))
+			return archive;
+	}
+	free(archive);
+	return NULL;
+}
+
+void unpack_put_names(struct buf *out, const source_list *sources)
+{
+	for (size_t i = 0; i < sources->n; i++)
+		buf_printf(out, "\n  %s", sources->v[i]->path);
+}
+
+static bool keep_named(source_list *sources, const char *path, struct buf *why)
+{
+	size_t named = 0;
+
+	while (named < sources->n && strcmp(sources->v[named]->path, path) != 0)
+		named++;
+	if (named == sources->n) {
+		buf_printf(why, "%s is not in the archive; expected one of:", path);
+		unpack_put_names(why, sources);
+		return false;
+	}
+	for (size_t i = 0; i < sources->n; i++)
+		if (i != named)
+			source_free(sources->v[i]);
+	sources->v[0] = sources->v[named];
+	sources->n = 1;
+	return true;
+}
+
+bool unpack_sources(source_list *sources, const char *path, struct buf *why)
+{
+	char *archive = archive_of(path);
+	struct buf report = {0};
+	bool opened = unpack_all(sources, archive ? archive : path, archive ? &report : why);
+
+	if (archive && opened)
+		opened = keep_named(sources, path, why);
+	else
+		buf_put_bytes(why, buf_bytes(&report));
+	buf_free(&report);
+	free(archive);
+	return opened;
 }

@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "datadir/recovery/membership.h"
+
 /* A segment is named SEQUENCE-FIRSTINDEX.wal.  etcd reads from the last one that begins at or before
  * the snapshot. */
 static void check_segment_names(struct source *s, uint64_t snapshot)
@@ -12,11 +14,8 @@ static void check_segment_names(struct source *s, uint64_t snapshot)
 
 	for (size_t i = 0; i < s->log.segments.n; i++) {
 		const char *name = s->log.segments.v[i].name;
-		if (sscanf(name, "%16" SCNx64 "-%16" SCNx64, &sequence, &index) != 2) {
-			notes_damage(&s->notes, "%s: etcd ignores a WAL file with such a name",
-				     name);
+		if (sscanf(name, "%16" SCNx64 "-%16" SCNx64, &sequence, &index) != 2)
 			continue;
-		}
 		if (index > snapshot && !i)
 			notes_damage(
 			    &s->notes,
@@ -48,6 +47,79 @@ static void check_log(struct source *s, uint64_t snapshot)
 					"the member would skip new writes");
 }
 
+/* etcd moves the .snap.db file of its Raft snapshot over an older database, without a check. */
+static void check_database_age(struct source *s, uint64_t snapshot)
+{
+	if (source_applied(s) >= snapshot || s->backend.moves)
+		return;
+	for (size_t i = 0; i < s->received.n; i++) {
+		struct source *received = s->received.v[i];
+		if (strtoull(received->path, NULL, 16) != snapshot)
+			continue;
+		verify_source(received);
+		if (received->notes.damage)
+			notes_obstacle(&s->notes,
+				       "%s is corrupt, and a start replaces the database with it: "
+				       "%.*s",
+				       received->path, (int)strcspn(received->notes.text.p, "\n"),
+				       received->notes.text.p);
+		return;
+	}
+	notes_obstacle(&s->notes,
+		       "the database ends at entry %" PRIu64
+		       ", before the Raft snapshot at entry %" PRIu64
+		       " (failed to recover v3 backend from snapshot)",
+		       source_applied(s), snapshot);
+}
+
+static bool lists_as_removed(const struct membership *c, uint64_t id)
+{
+	for (size_t i = 0; i < c->nremoved; i++)
+		if (c->removed[i] == id)
+			return true;
+	return false;
+}
+
+/* A restore by etcd 3.4 leaves the old lists of members in the database. */
+void verify_not_removed(struct source *s, struct source *witness)
+{
+	uint64_t id = s->log.member;
+
+	if (!id || witness->log.cluster != s->log.cluster)
+		return;
+	struct membership recovered = membership_recover(witness);
+	if (!membership_find(&recovered, id) &&
+	    (lists_as_removed(&recovered, id) ||
+	     lists_as_removed(&witness->backend.image.membership, id)))
+		notes_obstacle(&s->notes,
+			       "member %" PRIx64 " has been permanently removed from the cluster, "
+			       "so etcd exits",
+			       id);
+}
+
+static bool has_only_strangers(struct source *s)
+{
+	const struct membership *stored = &s->backend.image.membership;
+	struct membership recovered = membership_recover(s);
+
+	for (size_t i = 0; i < stored->n; i++)
+		if (membership_find(&recovered, stored->members[i].id) ||
+		    lists_as_removed(&recovered, stored->members[i].id))
+			return false;
+	return stored->n && recovered.n && source_applied(s) > recovered.n;
+}
+
+static void check_same_history(struct source *s, uint64_t snapshot)
+{
+	if (!source_has_other_term(s) && !has_only_strangers(s) &&
+	    !(source_applied(s) < snapshot && source_log_lacks_last_put(s)))
+		return;
+	s->log.corrupt = true;
+	notes_damage(&s->notes,
+		     "the database and the WAL do not belong together: their members, or "
+		     "the entries that the database has applied, differ");
+}
+
 static void check_directory(struct source *s)
 {
 	const struct snap_file *snap = source_start_snapshot(s);
@@ -67,12 +139,10 @@ static void check_directory(struct source *s)
 	check_log(s, snapshot);
 	if (!s->has_database_file && !s->notes.damage && !snapshot)
 		notes_add(&s->notes, "member/snap/db is missing: etcd rebuilds it from the WAL");
-	if (source_applied(s) < snapshot && s->received_snapshot != snapshot && !s->backend.moves)
-		notes_damage(&s->notes,
-			     "the database ends at entry %" PRIu64
-			     ", before the Raft snapshot at entry %" PRIu64
-			     " (failed to recover v3 backend from snapshot)",
-			     source_applied(s), snapshot);
+	check_database_age(s, snapshot);
+	verify_not_removed(s, s);
+	if (s->has_store)
+		check_same_history(s, snapshot);
 }
 
 void verify_source(struct source *s)

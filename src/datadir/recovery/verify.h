@@ -12,6 +12,9 @@
  * the database that is to be checked. */
 void verify_source(struct source *s);
 
+/* Adds a damage note to s if the witness, a member of the same cluster, has recorded its removal. */
+void verify_not_removed(struct source *s, struct source *witness);
+
 /* The part of verify_source that concerns the database alone. */
 void verify_database(struct backend *b);
 

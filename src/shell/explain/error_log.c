@@ -230,7 +230,6 @@ struct report {
 	const struct error_log *log;
 	struct buf *out;
 	const char *program;
-	bool printed[PROCEDURE_COUNT];
 };
 
 static enum error_severity severity_of(const struct finding *f)
@@ -286,11 +285,6 @@ static void put_advice(struct report *r, const struct finding *f)
 			 "  The line does not mention etcd, so it may be about another program.\n");
 	buf_put_bytes(r->out, buf_bytes(&f->caveats));
 	say_error(r->out, e, r->program);
-	if (!r->printed[e->procedure])
-		procedure_print(r->out, e->procedure);
-	r->printed[e->procedure] = true;
-	if (e->procedure == PROCEDURE_REPLACE)
-		r->printed[PROCEDURE_RESCUE] = true;
 }
 
 /* Lasting root causes come first, and general symptoms such as a timeout last. */
@@ -422,6 +416,10 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 bool error_text_explain_with(struct pattern_index *index, struct bytes text, struct buf *out,
 			     const char *program)
 {
+	if (procedure_find(text)) {
+		procedure_print(out, procedure_find(text));
+		return true;
+	}
 	if (!bytes_find(text, BYTES("\n")))
 		return explain_whole(index, text, out, program);
 	struct error_log *l = error_log_new(index);

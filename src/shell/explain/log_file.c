@@ -206,7 +206,8 @@ static bool explain_archive(struct input *in, struct buf *out)
 
 	if (spool_begin(&spool, in->err) &&
 	    spool_copy(&spool, (struct stream){read_input, in}, &packed) &&
-	    archive_extract(&packed, &spool, (struct archive_visitor){explain_entry, &report}) &&
+	    archive_extract(&packed, &spool,
+			    (struct archive_visitor){.visit = explain_entry, .arg = &report}) &&
 	    out->n == before)
 		buf_puts(out, "not known: the archive holds no log\n");
 	spool_end(&spool);

@@ -2,7 +2,7 @@
 
 #include "shell/explain/say.h"
 
-enum { STEP_COMMANDS = 3, STEP_INDENT = 7 };
+enum { PROCEDURE_PARTS = 3, STEP_COMMANDS = 3, STEP_INDENT = 3 };
 
 /* A list of steps ends with one without text. */
 struct step {
@@ -49,27 +49,43 @@ static const struct step replace[] = {
     {.text = "Start the member with the settings that `member add` prints, in place of the old "
 	     "settings. etcd rejects an option that is set both as a flag and as an environment "
 	     "variable."},
+    {.text = "If etcd has raised a CORRUPT alarm, disarm it once the member serves.",
+     .commands = {"etcdctl --endpoints=A alarm disarm"}},
+    {0},
+};
+
+static const struct step stop_all[] = {
+    {.text =
+	 "Stop all members so that nothing restarts them (systemd: stop the unit; kubeadm: move "
+	 "etcd.yaml out of /etc/kubernetes/manifests), and keep their data directories."},
     {0},
 };
 
 static const struct step rescue[] = {
-    {.text = "Stop all members so that nothing restarts them (kubeadm: move etcd.yaml out of "
-	     "/etc/kubernetes/manifests), and keep their data directories. Check each directory, "
-	     "and choose the one with the highest commit or applied index, not the largest file. "
-	     "If that directory is corrupt, compare it with the others and with a backup. If etcd "
-	     "runs with --wal-dir, pass that flag to every `etcdscope open`.",
+    {.text =
+	 "Check each directory, and choose the one with the highest commit or applied index, not "
+	 "the largest file. If that directory is corrupt, compare it with the others and with a "
+	 "backup. If etcd runs with --wal-dir, pass that flag to every `etcdscope open`.",
      .commands = {"etcdscope open DATA_DIR status", "etcdscope open DATA_DIR verify"}},
     {.text =
 	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
-    {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. Run "
-	     "these commands to include them.",
+    {.text = "If a warning says that keys may be missing and you have a backup, add the WAL to the "
+	     "backup instead.",
+     .commands = {"rm -f rescued.db",
+		  "etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save rescued.db"}},
+    {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. To "
+	     "include them, save again, with the same arguments of `open` as before.",
      .commands = {"mv rescued.db partial.db",
 		  "printf 'replay INDEX\\nsnapshot save rescued.db\\n' | \\",
 		  "  etcdscope open DATA_DIR"}},
-    {.text = "Restore into a new directory (3.4: use etcdctl). For Kubernetes, add "
+    {0},
+};
+
+static const struct step restore[] = {
+    {.text = "Restore the snapshot into a new directory (3.4: use etcdctl). For Kubernetes, add "
 	     "--bump-revision=1000000000 --mark-compacted (since 3.4.28 and 3.5.10).",
-     .commands = {"etcdutl snapshot restore rescued.db --data-dir=NEW_DIR --name=NAME \\",
+     .commands = {"etcdutl snapshot restore SNAPSHOT --data-dir=NEW_DIR --name=NAME \\",
 		  "  --initial-cluster=NAME=PEER_URL \\",
 		  "  --initial-advertise-peer-urls=PEER_URL"}},
     {.text = "Make etcd's user the owner of the new directory, and start one member on it, without "
@@ -81,38 +97,80 @@ static const struct step rescue[] = {
     {0},
 };
 
-static const struct step remove_object[] = {
+static const struct step repair[] = {
     {.text = "Save a snapshot, and keep it.",
      .commands = {"etcdctl --endpoints=A snapshot save backup.db"}},
-    {.text = "Find the key that cannot be decoded. Stop if there is no such key, or if its value "
-	     "is encrypted.",
-     .commands = {"etcdscope open backup.db kubectl get KIND -A"}},
-    {.text = "Delete that key, and create the object again. Kubernetes may delete the objects that "
-	     "the deleted object owns.",
+    {.text =
+	 "Find the key that cannot be decoded. Stop if there is no such key. An encrypted value "
+	 "is checked only if you add --encryption-provider-config=FILE.",
+     .commands = {"etcdscope open backup.db verify"}},
+    {.text = "List the key's versions, and note the revision of the last good one.",
+     .commands = {"etcdscope open backup.db history KEY --patch"}},
+    {.text = "Write that version over the corrupt one. If only an older backup has a good version, "
+	     "use `etcdscope open backup.db OLD diff backup.db OLD KEY --script`.",
+     .commands = {"etcdscope open backup.db diff end REVISION KEY --script >repair.sh",
+		  "sh repair.sh --endpoints=A"}},
+    {.text = "Only if no good version is left, delete the key, and create the object again. "
+	     "Kubernetes then deletes the objects that it owns, such as a Deployment's Pods.",
      .commands = {"etcdctl --endpoints=A del KEY"}},
     {0},
 };
 
-static void print_steps(struct buf *out, const char *heading, const struct step *steps)
+static const struct step copy[] = {
+    {.text =
+	 "Stop the clients. Write a script that puts all keys of a member with the newest data. "
+	 "It has no users, roles, leases or history.",
+     .commands = {"etcdscope open DATA_DIR undelete '' --prefix --rev=end --out=keys.sh"}},
+    {.text = "Start a new cluster with new data directories, and keep the old ones. Run the script "
+	     "against it. Then create the users again.",
+     .commands = {"sh keys.sh --endpoints=NEW_URL"}},
+    {0},
+};
+
+static const struct {
+	const char *name, *heading;
+	const struct step *parts[PROCEDURE_PARTS];
+} procedures[PROCEDURE_COUNT] = {
+    [PROCEDURE_RECLAIM] = {"reclaim-space", "To reclaim space", {reclaim}},
+    [PROCEDURE_REPLACE] = {"replace-member", "To replace a member", {replace}},
+    [PROCEDURE_RESCUE] = {"rescue-data",
+			  "Only if no majority can be brought back, rescue the data",
+			  {stop_all, rescue, restore}},
+    [PROCEDURE_RESTORE] = {"restore-snapshot",
+			   "To restore a snapshot, which loses all later writes",
+			   {stop_all, restore}},
+    [PROCEDURE_REPAIR] = {"repair-object", "To repair a corrupt Kubernetes object", {repair}},
+    [PROCEDURE_COPY] = {"copy-keys", "To copy the keys to a new cluster", {copy}},
+};
+
+const char *procedure_name(enum procedure procedure)
 {
-	buf_printf(out, "  %s:\n", heading);
-	for (size_t i = 0; steps[i].text; i++) {
-		buf_printf(out, "%*zu. ", STEP_INDENT - 2, i + 1);
-		say_wrapped(out, steps[i].text, STEP_INDENT);
-		for (size_t k = 0; k < STEP_COMMANDS && steps[i].commands[k]; k++)
-			buf_printf(out, "%*s%s\n", STEP_INDENT + 2, "", steps[i].commands[k]);
-	}
+	return procedures[procedure].name;
+}
+
+enum procedure procedure_find(struct bytes name)
+{
+	for (enum procedure p = PROCEDURE_NONE + 1; p < PROCEDURE_COUNT; p++)
+		if (bytes_is(name, procedures[p].name))
+			return p;
+	return PROCEDURE_NONE;
+}
+
+static void print_step(struct buf *out, int number, const struct step *step)
+{
+	buf_printf(out, "%d. ", number);
+	say_wrapped(out, step->text, STEP_INDENT);
+	for (size_t i = 0; i < STEP_COMMANDS && step->commands[i]; i++)
+		buf_printf(out, "%*s%s\n", STEP_INDENT + 2, "", step->commands[i]);
 }
 
 void procedure_print(struct buf *out, enum procedure procedure)
 {
-	if (procedure == PROCEDURE_RECLAIM)
-		print_steps(out, "To reclaim space", reclaim);
-	if (procedure == PROCEDURE_REMOVE)
-		print_steps(out, "To remove a corrupt object", remove_object);
-	if (procedure == PROCEDURE_REPLACE)
-		print_steps(out, "To replace a member", replace);
-	if (procedure == PROCEDURE_REPLACE || procedure == PROCEDURE_RESCUE)
-		print_steps(out, "Only if no majority can be brought back, rescue the data",
-			    rescue);
+	const struct step *const *parts = procedures[procedure].parts;
+	int number = 0;
+
+	buf_printf(out, "%s:\n", procedures[procedure].heading);
+	for (size_t i = 0; i < PROCEDURE_PARTS && parts[i]; i++)
+		for (const struct step *step = parts[i]; step->text; step++)
+			print_step(out, ++number, step);
 }

@@ -7,13 +7,19 @@
 enum procedure {
 	PROCEDURE_NONE,
 	PROCEDURE_RECLAIM, /* compact, defragment, disarm */
-	PROCEDURE_REPLACE, /* replace a member; without a majority, rescue its data */
+	PROCEDURE_REPLACE, /* replace a member */
 	PROCEDURE_RESCUE,  /* make a new cluster from one member's data */
-	PROCEDURE_REMOVE,  /* delete a corrupt Kubernetes object; has no scenario there */
+	PROCEDURE_RESTORE, /* make a new cluster from a snapshot */
+	PROCEDURE_REPAIR,  /* repair or delete a corrupt Kubernetes object */
+	PROCEDURE_COPY,	   /* copy the keys to a new cluster, without the users */
 	PROCEDURE_COUNT
 };
 
-/* Appends the numbered steps; nothing for PROCEDURE_NONE. */
+/* The word that `etcdscope why` takes for it, such as "replace-member"; static text. */
+const char *procedure_name(enum procedure procedure);
+/* PROCEDURE_NONE: no procedure has that name. */
+enum procedure procedure_find(struct bytes name);
+/* Appends its heading and numbered steps. */
 void procedure_print(struct buf *out, enum procedure procedure);
 
 #endif

@@ -48,6 +48,12 @@ void say_error(struct buf *out, const struct known_error *e, const char *program
 	say_wrapped(out, e->cause, 2);
 	say_commands(out, e);
 	say_labelled(out, "Fix", e->fix);
+	if (e->procedure)
+		buf_printf(out, "  %-*s%swhy %s\n", LABEL - 2, "Steps", program,
+			   procedure_name(e->procedure));
+	if (e->procedure == PROCEDURE_REPLACE)
+		buf_printf(out, "%*s%swhy %s  # only if no majority can be brought back\n", LABEL,
+			   "", program, procedure_name(PROCEDURE_RESCUE));
 	if (e->avoid)
 		say_labelled(out, "Avoid", e->avoid);
 	for (size_t i = 0; i < ERROR_DEMOS && e->demos[i]; i++)

@@ -18,8 +18,8 @@ is_damaged() # path, reason
 	try open "$1" verify
 	is "verify $1" $status 1
 	has "$work/out" "$2"
-	has "$work/out" 'snapshot save NEW.db'
-	has "$work/out" 'kubelet or systemd restarts'
+	[ -d "$1" ] && procedure=rescue-data || procedure=restore-snapshot
+	has "$work/out" "etcdscope why $procedure"
 }
 
 for archive in $files/*.tar.gz; do
@@ -52,8 +52,8 @@ is_damaged "$work/cut.db" 'cut off at 40960 of 65536 bytes'
 cp -R "$work/undecodable" "$work/diverged"
 python3 -c 'import sys; sys.stdout.buffer.write(sys.stdin.buffer.read().replace(b"gone", b"done"))' \
 	<"$work/undecodable/member/snap/db" >"$work/diverged/member/snap/db"
-is 'advice for a diverged member' "$(ask "$work/undecodable" "$work/undecodable" "$work/diverged" compare | grep -c 'kubelet or systemd restarts')" 1
-is 'advice for databases' "$(ask "$work/undecodable/member/snap/db" "$work/diverged/member/snap/db" compare | grep -c 'member remove')" 0
+is 'advice for a diverged member' "$(ask "$work/undecodable" "$work/undecodable" "$work/diverged" compare | grep -c 'why replace-member')" 1
+is 'advice for databases' "$(ask "$work/undecodable/member/snap/db" "$work/diverged/member/snap/db" compare | grep -c 'why replace-member')" 0
 
 # Release 4b10b4f recorded this note in other words.
 printf 'new --from=%s\n| page 4 is broken: it bears the number of another page\n' "$work/zero-page" >"$work/old.scope"
@@ -87,7 +87,7 @@ has "$work/out" '"result":"incomplete"'
 has "$work/out" 'the same --wal-dir=DIRECTORY'
 printf 'reload\nverify\n' | "$ETCDSCOPE" open --wal-dir "$work/wal" "$member" >"$work/out"
 is 'verify with --wal-dir' $? 0
-has "$work/out" 'starts     yes'
+has "$work/out" 'starts     no obstacle'
 try open "$member" verify --wal-dir="$work/old-db/member/wal"
 is 'an empty WAL directory' $status 1
 try open "$member" verify --wal-dir="$work/denied/member/wal"
@@ -121,7 +121,7 @@ is 'a denied write' "$(ask "$work/denied" undelete '' --prefix | grep ^put)" 'pu
 put -- "own" "allowed"'
 try open $files/monday.db undelete /registry/namespaces/shop
 has "$work/out" 'the value of revision 2'
-is 'the namespace comes first' "$(restored_keys "$work/compacted" undelete -n shop)" 'namespaces/shop ingress/shop/i '
+is 'the namespace comes last' "$(restored_keys "$work/compacted" undelete -n shop)" 'ingress/shop/i namespaces/shop '
 has "$work/out" 'from WAL entry 19'
 is 'bytes from the WAL' "$(ask "$work/compacted" undelete --kind=ing | grep ^put)" \
 	"$(ask $files/monday.db undelete /registry/ingress/shop/i | grep ^put)"
@@ -158,10 +158,20 @@ put_widget() # name, more metadata
 	put_widget d ',"ownerReferences":[{"uid":"gone"}]'
 	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/owners.db"
 } | "$ETCDSCOPE" run - >/dev/null
-is 'owners first' "$(restored_keys "$work/owners.db" undelete --kind=widget | sed 's|a.b/widgets/||g')" 'c d b a '
+is 'owners first' "$(restored_keys "$work/owners.db" undelete --kind=widget | sed 's|a.b/widgets/||g')" 'c b a d '
 has "$work/err" 'widgets/c: only a terminating version is left'
 has "$work/err" 'widgets/d: its owner is gone'
 is 'deletionTimestamps' "$(grep -c '^put.*deletionTimestamp' "$work/out")" 0
+is 'transactions' "$(grep -c '^restore "' "$work/out")" 3
+try open $files/monday.db undelete -n shop -o yaml
+is 'the first manifest' "$(grep -m 1 '^kind:' "$work/out")" 'kind: Namespace'
+{
+	printf "put /registry/statefulsets/n/s '{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"metadata\":{\"uid\":\"s\"}}'\n"
+	put_widget c ',"ownerReferences":[{"uid":"s"}]' | sed 's|a.b/widgets|persistentvolumeclaims/n|'
+	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/claim.db"
+} | "$ETCDSCOPE" run - >/dev/null
+try open "$work/claim.db" undelete --kind=sts
+has "$work/err" 'persistentvolumeclaims/n/c: it is not selected'
 
 # kubectl and selections
 try open $files/monday.db kubectl get widget/early ing/i -n shop -o name

@@ -1,9 +1,10 @@
-"""Corrupts real snapshots and data directories; `verify` must not pass one that real etcd or etcdutl refuses.
+"""Gives faults to real snapshots and data directories.  `verify` must not pass one that real etcd or etcdutl refuses,
+and `snapshot save` must not lose a key without a warning.
 
     corruptions.py --etcdscope=PROGRAM --etcd=DIRECTORY [--count=500] [--seed=1] [--keep=DIRECTORY] [--passed-only]
 
-A corrupted snapshot gets a matching SHA-256, as one saved from a corrupt member has.
-Every member is alone in its cluster, so it dials nobody.  With --passed-only etcd sees only what `verify` passes.
+Two of three faults change bytes; the others are those of state_faults.py.  A corrupted snapshot gets a matching SHA-256,
+as one saved from a corrupt member has.  With --passed-only etcd sees only what `verify` passes.
 """
 
 import argparse
@@ -12,6 +13,7 @@ import contextlib
 import glob
 import hashlib
 import http.client
+import json
 import os
 import pathlib
 import random
@@ -21,11 +23,13 @@ import subprocess
 import sys
 import time
 
-from open_harness import Etcd, options, run, tests, workspace
+import state_faults
+from open_harness import ALL, Etcd, b64, options, run, tests, workspace
 
 PAGE, SECTOR, DIGEST = 4096, 512, 32
 QUICK = "--heartbeat-interval=5", "--election-timeout=25", "--snapshot-count=40", "--unsafe-no-fsync"
 START_SECONDS = 20
+VERDICT = "%s: verify %s, etcd %s, the rescue %s"
 MEMORY_LIMIT = 2 << 30  # a corrupt length can make bbolt allocate without end
 
 
@@ -36,11 +40,12 @@ def make_directory():
         m.put(b"key%d" % (n % 40), b"v" * (n * 7), lease=7 * (n % 2))
     for line in "del key1 --prefix", "role add r", "user add u --no-password", "compact --physical 30", "snapshot save sound.db":
         m.ctl(*line.split())
+    keys = set(m.values())
     m.process.terminate()
     m.process.wait()
     for path in glob.glob("sound/member/wal/*") + ["sound/member/snap/db"]:
         os.truncate(path, 1 << 18)  # the rest is preallocated
-    return m.name
+    return m.name, keys
 
 
 def corrupt(data, chance):
@@ -95,16 +100,19 @@ def serves(m):
     return False
 
 
-def etcd_accepts(path):
+def served_keys(path):
+    """None: etcd refuses the path."""
     m = Etcd("trial")
     shutil.rmtree(m.name, ignore_errors=True)
     if os.path.isdir(path):
         shutil.copytree(path, m.name)
     elif not (succeeds("etcdutl", "snapshot", "status", path) and succeeds("etcdutl", "snapshot", "restore", path, *m.identity())):
-        return False
-    accepted = serves(m.start(flags=QUICK))
+        return None
+    keys = None
+    if serves(m.start(flags=QUICK)):
+        keys = {kv["key"] for kv in json.loads(m.ctl(*ALL, check=False) or "{}").get("kvs", [])} - {b64(b"probe")}
     m.kill()
-    return accepted
+    return keys
 
 
 def verify_passes(path):
@@ -113,28 +121,58 @@ def verify_passes(path):
     return status == 0
 
 
+def lost_silently(path, keys):
+    """Returns the keys that a rescue lacks, unless it fails or warns."""
+    pathlib.Path("rescued.db").unlink(missing_ok=True)
+    done = subprocess.run([options.etcdscope, "open", path, "snapshot", "save", "rescued.db"], capture_output=True)
+    assert done.returncode in (0, 2), (path, done)
+    if done.returncode or b"WARNING" in done.stderr:
+        return set()
+    return keys - {kv["key"] for kv in json.loads(run(options.etcdscope, "open", "rescued.db", *ALL)).get("kvs", [])}
+
+
+def judge(path, keys, etcd_accepts):
+    """Returns the verdicts of verify, etcd and the rescue."""
+    ours = "passes" if verify_passes(path) else "fails"
+    real = "not asked" if options.passed_only and ours == "fails" else "accepts" if etcd_accepts(path) else "refuses"
+    if not (lost := lost_silently(path, keys)):
+        return ours, real, "is complete, warns or fails"
+    served = served_keys(path)  # no checksum covers a key's name
+    return ours, real, "lacks what etcd lacks" if served is not None and not lost & served else "LOSES KEYS"
+
+
 def main():
     resource.setrlimit(resource.RLIMIT_DATA, (MEMORY_LIMIT, MEMORY_LIMIT))
-    directory = make_directory()
+    directory, written = make_directory()
     snapshots = sorted(glob.glob(tests + "/fixtures/*.db")) + [tests + "/fixtures/recovery/freelist.db", "sound.db"]
-    for path in snapshots + [directory]:
-        assert verify_passes(path) and etcd_accepts(path), path
-    print("%d sound files pass" % (len(snapshots) + 1), flush=True)
+    keys = {path: served_keys(path) for path in snapshots + [directory]}
+    copies = state_faults.make_copies()
+    assert keys[directory] == written and None not in keys.values()
+    for path in list(keys) + [copy.path for copy in copies[:-1]]:
+        assert verify_passes(path), path
+    print("%d sound files pass" % (len(keys) + len(copies) - 1), flush=True)
     counts = collections.Counter()
     for seed in range(options.seed, options.seed + options.count):
         chance, copy = random.Random(seed), "case-%d" % seed
-        original = directory if chance.random() < 0.4 else chance.choice(snapshots)
-        how = corrupt_copy(original, copy, chance)
-        ours = "passes" if verify_passes(copy) else "fails"
-        real = "not asked" if options.passed_only and ours == "fails" else "accepts" if etcd_accepts(copy) else "refuses"
-        counts[ours, real] += 1
-        if (ours, real) == ("passes", "refuses"):
-            print("MISSED seed %d: %s, %s" % (seed, os.path.basename(original), how), flush=True)
+        if seed % 3:
+            original = directory if chance.random() < 0.4 else chance.choice(snapshots)
+            how = "%s, %s" % (os.path.basename(original), corrupt_copy(original, copy, chance))
+            verdict = "bytes", *judge(copy, keys[original], lambda path: served_keys(path) is not None)
+        else:
+            had, how = state_faults.mix(copies, copy, chance)
+            verdict = "state", *judge(copy, had, state_faults.survives_start)
+        counts[verdict] += 1
+        if is_miss(verdict):
+            print("MISSED seed %d: %s: %s" % (seed, how, VERDICT % verdict), flush=True)
         else:
             run("rm", "-r", copy)
-    for (ours, real), n in sorted(counts.items()):
-        print("verify %s, etcd %s: %d" % (ours, real, n))
-    return counts["passes", "refuses"] > 0
+    for verdict, n in sorted(counts.items()):
+        print("%s: %d" % (VERDICT % verdict, n))
+    return any(map(is_miss, counts))
+
+
+def is_miss(verdict):
+    return verdict[1:3] == ("passes", "refuses") or verdict[3] == "LOSES KEYS"
 
 
 parser = argparse.ArgumentParser(usage=__doc__)

@@ -1,12 +1,13 @@
 """Cases of open.py: rescues and undelete on members whose WAL holds requests that failed."""
 
 import glob
+import json
 import os
 import re
 import shutil
 import subprocess
 
-from open_harness import Etcd, b64, options, ours, restored, run, same, tests, until, zero_pages
+from open_harness import ALL, Etcd, b64, offline_tool, options, ours, restored, run, same, tests, until, zero_pages
 
 PAGE = os.sysconf("SC_PAGE_SIZE")
 
@@ -268,6 +269,53 @@ def undeleting_kubernetes_traffic():
         same(key, undeleted(m, key), (b"right", b""))
 
 
+def undeleting_families():
+    """An owner and its dependents get one revision, as far as etcd's limits allow, also if one of them exists."""
+    m = Etcd("families").start().ready()
+
+    def put_widget(name, owner=None, size=0):
+        metadata = {"uid": name, "ownerReferences": [{"uid": owner}] if owner else []}
+        m.put(b"/registry/a.b/widgets/" + name.encode(),
+              json.dumps({"apiVersion": "a.b/v1", "kind": "Widget", "metadata": metadata, "spec": "x" * size}).encode())
+
+    for owner, dependents, size in ("few", 3, 0), ("many", 140, 0), ("large", 4, 450000):
+        put_widget(owner)
+        for n in range(dependents):
+            put_widget("%s-%d" % (owner, n), owner, size)
+    m.ctl("del", "/registry/", "--prefix")
+    script = ours(m.name, "undelete /registry/ --prefix")
+    put_widget("few-1")
+    same("the output", run("sh", "-s", "--", "--endpoints", m.url, text=script),
+         b'skipped, because it exists: "/registry/a.b/widgets/few-1"\nkeys: 150, restored: 149, skipped: 1\n')
+    for owner, revisions in ("few", 2), ("many", 2), ("large", 2):
+        kvs = json.loads(m.ctl("get", "/registry/a.b/widgets/" + owner, "--prefix", "--keys-only", "-w", "json"))["kvs"]
+        same("revisions of " + owner, len({kv["mod_revision"] for kv in kvs}), revisions)
+
+
+def rolling_forward():
+    """A backup and the later WAL give the member's keys and revisions; a backup from before a restore is rejected."""
+    m = Etcd("forward").start().ready()
+    for n in range(10):
+        m.put(b"old%d" % n, b"1")
+    m.ctl("snapshot", "save", "forward-origin.db")
+    m.kill()
+    shutil.rmtree(m.name)
+    run(offline_tool(), "snapshot", "restore", "forward-origin.db", *m.identity())
+    m.start().ready()
+    for n in range(20):
+        revision = revision_of(m.put(b"new%d" % n, b"2"))
+        if n == 5:
+            m.ctl("snapshot", "save", "forward.db")
+    assert put_if(m, b"new19", b"3", target="MOD", mod_revision=revision)
+    m.ctl("del", "old3")
+    kvs = json.loads(m.ctl(*ALL))["kvs"]
+    m.kill()
+    os.remove("forward/member/snap/db")
+    assert b"WARNING" not in notes("forward.db", "--wal-dir=forward", "snapshot", "save", "rolled.db")
+    same("the keys", json.loads(restored("rolled", "rolled.db").ctl(*ALL))["kvs"], kvs)
+    assert b"does not continue" in attempt("forward-origin.db", "--wal-dir=forward", "snapshot", "save", "wrong.db").stderr
+
+
 def restoring_alarm():
     """A restore keeps a NOSPACE alarm, which rejects puts from the WAL's first entry on."""
     m = Etcd("alarm").start().ready()
@@ -284,4 +332,4 @@ def restoring_alarm():
 
 CASES = (rescuing_failed_requests, rescuing_lost_buckets, rescuing_across_gap, rescuing_from_wal_alone,
          undeleting_rejected_writes, undeleting_after_restore, undeleting_uncertain_requests,
-         undeleting_unapplied_requests, undeleting_kubernetes_traffic, restoring_alarm)
+         undeleting_unapplied_requests, undeleting_kubernetes_traffic, undeleting_families, rolling_forward, restoring_alarm)

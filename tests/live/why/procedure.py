@@ -7,13 +7,13 @@ from testbed import Failure, require
 REPLAY = re.compile(r"replay (\d+)")
 
 
-def follow(steps, heading):
-    found = re.search(heading + r":\n((?:    .*\n)+)", steps.advice)
-    require(found, "the advice has no procedure to " + heading)
-    for step in re.split(r"^ +\d\. ", found[1].replace("\\\n", ""), flags=re.M)[1:]:
+def follow(steps, name):
+    require(re.search(r"etcdscope why %s\b" % name, steps.advice), "the advice does not name the procedure " + name)
+    text = steps.bed.succeed("etcdscope why " + name)
+    for step in re.split(r"^\d\. ", text.replace("\\\n", ""), flags=re.M)[1:]:
         prose = " ".join(step.split())
         if begin_step(steps, prose):
-            for command in re.findall(r"^ {9}(\S.*)", step, re.M):
+            for command in re.findall(r"^ {5}(\S.*)", step, re.M):
                 run_command(steps, prose, command)
                 if "repeat this step for B, then C" in prose and "--endpoints=A " in command:
                     for letter in "BC":
@@ -42,6 +42,18 @@ def begin_step(steps, prose):
         steps.bed.values["open"] = "open --wal-dir=" + wal
     if "Move its remaining data" in prose:
         return steps.bed.run("test -e DATA_DIR/member")[0] == 0
+    if "Write the chosen directory's data to a snapshot" in prose:
+        steps.let("SNAPSHOT=rescued.db")
+    if "If a warning says that keys may be missing and you have a backup" in prose:
+        return "BACKUP" in steps.bed.values and "keys that were last written before the WAL begins may be missing" in steps.output
+    if "If etcd has raised a CORRUPT alarm" in prose:
+        steps.ready("C")
+        return "CORRUPT" in steps.bed.succeed("etcdctl --endpoints=A alarm list")
+    if "Only if no good version is left" in prose:
+        return False
+    if "Start a new cluster with new data directories" in prose:
+        steps.roll("C --data-dir=NEW_DIR")
+        steps.let("NEW_URL=" + steps.bed.members["C"].url)
     if "If a warning names `replay INDEX`" in prose:
         if not (replay := REPLAY.search(steps.output)):
             return False
@@ -66,6 +78,10 @@ def run_command(steps, prose, command):
 def finish_step(steps, prose):
     if "note the current revision" in prose:
         steps.let("REVISION=" + re.search(r'"revision":(\d+)', steps.output)[1])
+    if "Find the key that cannot be decoded" in prose:
+        steps.let("KEY=" + re.search(r"cannot decode: 1: (\S+);", steps.output)[1])
+    if "note the revision of the last good one" in prose:
+        steps.let("REVISION=" + re.findall(r"^ *(\d+) +put", steps.output, re.M)[-2])
     if "and any --wal-dir" in prose and (wal := wal_directory(steps)):
         steps("mv %s OLD_DIR" % wal)
     if "Start the member with the settings" in prose:

@@ -186,9 +186,9 @@ class Steps:
         require(found, "the advice has no command " + start)
         self(found[1])
 
-    def follow(self, heading):
-        """follow HEADING: runs a numbered procedure of the advice."""
-        procedure.follow(self, heading)
+    def follow(self, name):
+        """follow NAME: runs a procedure that the advice names."""
+        procedure.follow(self, name)
 
     def rescue(self, path):
         """rescue PATH: writes NEW.db, and does what the warning about entries that may be committed says."""

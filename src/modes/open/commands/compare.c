@@ -3,7 +3,7 @@
 #include "commands/history/change.h"
 #include "modes/open/commands/entry.h"
 #include "modes/open/commands/query.h"
-#include "modes/open/commands/verdict.h"
+#include "shell/explain/procedure.h"
 #include "commands/history/history.h"
 
 static const char *const parting_names[] = {[PARTING_NONE] = "equal",
@@ -243,12 +243,10 @@ static void report_store_parting(struct query *q, const size_t pair[2],
 
 static void put_next_steps(struct buf *out)
 {
-	buf_puts(
-	    out,
-	    "\nIf a majority of the members agree, replace the member that differs from them:\n");
-	verdict_put_replacement(out);
-	buf_puts(out, "3. If etcd has raised a CORRUPT alarm, it rejects writes until you run\n"
-		      "   `etcdctl --endpoints=A alarm disarm`.\n");
+	buf_printf(out,
+		   "\nIf a majority of the members agree, replace the member that differs from "
+		   "them.\nSteps: `etcdscope why %s`\n",
+		   procedure_name(PROCEDURE_REPLACE));
 }
 
 /* Returns whether they are members of one cluster whose stores conflict. */

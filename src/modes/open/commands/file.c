@@ -5,9 +5,13 @@
 #include "commands/history/change.h"
 #include "modes/open/commands/query.h"
 #include "datadir/recovery/membership.h"
+#include "datadir/recovery/v2_keys.h"
 #include "datadir/recovery/verify.h"
 #include "modes/open/commands/verdict.h"
 #include "etcd/api/version.h"
+#include "kube/object/key_path.h"
+#include "kube/object/object.h"
+#include "shell/explain/procedure.h"
 
 static const char *const digests[] = {[DIGEST_NONE] = "none",
 				      [DIGEST_UNCHECKED] = "not checked",
@@ -128,12 +132,25 @@ static void report_database(struct buf *out, struct source *source)
 	report_bool(out, "auth_enabled", b->image.auth.enabled);
 }
 
+static void note_v2_keys(struct source *s)
+{
+	size_t count = v2_keys_count(s);
+
+	if (count)
+		notes_add(
+		    &s->notes,
+		    "about %zu keys of API v2 are in the WAL and the .snap files; no snapshot "
+		    "holds them, and only `log` shows them",
+		    count);
+}
+
 static void run_status(struct query *q)
 {
 	struct source *s = q->source;
 	struct buf kind = {0};
 
 	source_put_kind(&kind, s);
+	note_v2_keys(s);
 	if (q->json) {
 		report_open(q->out, NULL, '{');
 		report_text(q->out, "path", s->path);
@@ -163,6 +180,44 @@ static void note_if_unusable(struct source *s)
 	for (struct bytes rest = buf_bytes(&warnings), line; bytes_split(&rest, '\n', &line);)
 		notes_add(&s->notes, "%.*s", (int)line.n, line.p);
 	buf_free(&warnings);
+}
+
+/* Without the key that encrypted it, or in CBOR, a value cannot be checked. */
+static bool is_corrupt_object(const struct store *store, const struct change *c)
+{
+	struct key_value kv;
+
+	if (!store_read(store, c, &kv) || object_head(kv.value).form == OBJECT_ENCRYPTED ||
+	    bytes_starts(kv.value, BYTES("\xd9\xd9\xf7")) || !key_path_of(kv.key).name.n)
+		return false;
+	cJSON *object = object_decode(kv.value, 0, NULL);
+	cJSON_Delete(object);
+	return !object;
+}
+
+static void note_corrupt_objects(struct inspector *in, size_t source)
+{
+	enum { KEYS_NAMED = 10 };
+	struct store store = inspector_store(in, source);
+	change_list live = {0};
+	struct buf keys = {0};
+	size_t corrupt = 0;
+
+	store.ops->list(&store, (struct key_range){BYTES("/registry/"), BYTES("/registry0")},
+			store.revision, &live);
+	for (size_t i = 0; i < live.n; i++)
+		if (is_corrupt_object(&store, live.v[i]) && corrupt++ < KEYS_NAMED) {
+			buf_putc(&keys, ' ');
+			text_word(&keys, store.ops->head(&store, live.v[i]).key);
+		}
+	if (corrupt && corrupt < live.n) /* otherwise the store is not of Kubernetes */
+		notes_add(&in->sources[source]->notes,
+			  "WARNING: objects that Kubernetes cannot decode: %zu:%s%s; see "
+			  "`etcdscope why %s`",
+			  corrupt, keys.p, corrupt > KEYS_NAMED ? " ..." : "",
+			  procedure_name(PROCEDURE_REPAIR));
+	buf_free(&keys);
+	vec_free(&live);
 }
 
 static void put_unreadable(struct query *q)
@@ -196,6 +251,11 @@ static void put_verified(struct query *q, size_t i)
 	query_use_entries(q, i, 0, disk_log_last(&s->log));
 	membership_note_differences(s, &cluster);
 	note_if_unusable(s);
+	note_v2_keys(s);
+	if (s->has_store)
+		note_corrupt_objects(q->in, i);
+	for (size_t other = 0; s->is_data_directory && other < q->in->n; other++)
+		verify_not_removed(s, q->in->sources[other]);
 	if (q->json) {
 		report_open(q->out, NULL, '{');
 		report_text(q->out, "path", s->path);
@@ -286,7 +346,7 @@ const struct reader file_readers[] = {
      .run = run_status},
     {.own = {.name = "verify",
 	     .usage = "verify",
-	     .summary = "Checks whether etcd can start from the file or restore it",
+	     .summary = "Looks for faults that prevent a start or a restore",
 	     .example = "verify"},
      .needs = NEEDS_ALL,
      .run = run_verify},

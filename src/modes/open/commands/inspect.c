@@ -46,7 +46,11 @@ bool inspector_open(struct inspector *in, const char *path, struct buf *why)
 
 	buf_put_bytes(opened ? &in->unreadable : why, buf_bytes(&report));
 	buf_free(&report);
-	opened = opened && has_room(in, found.n, why);
+	if (opened && !has_room(in, found.n, why)) {
+		opened = false;
+		buf_puts(why, "; name some of these instead:");
+		unpack_put_names(why, &found);
+	}
 	for (size_t i = 0; i < found.n; i++)
 		if (opened)
 			add_source(in, found.v[i]);

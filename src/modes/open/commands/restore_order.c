@@ -119,9 +119,10 @@ static void detach_if_racing(struct restore_plan *plan, struct restore_item *ite
 	if (!item->detached)
 		return;
 	item->family = own_family(item);
-	restore_plan_warn(plan, item->last.key,
-			  "it is restored without its ownerReferences, so that it exists before its "
-			  "owner can create an empty claim");
+	restore_plan_warn(
+	    plan, item->last.key,
+	    "it is restored without its ownerReferences, so that it exists before its "
+	    "owner can create an empty claim");
 }
 
 /* The revision of the first deletion among the items; INT64_MAX: there is none. */
@@ -195,7 +196,8 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct restore_item *item = &plan->items.v[i];
 		item->owner = owner_state_of(item, &owners);
-		item->family = format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
+		item->family =
+		    format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
 		detach_if_racing(plan, item, target);
 	}
 	warn_of_unselected_claims(plan, &owners);
@@ -208,5 +210,6 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first)
 {
 	return bytes_eq(item->family.key, first->family.key) &&
-	       (item->family.generation <= 1 || item->family.generation == first->family.generation);
+	       (item->family.generation <= 1 ||
+		item->family.generation == first->family.generation);
 }

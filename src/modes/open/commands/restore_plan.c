@@ -90,8 +90,9 @@ static void choose_version(struct restore_plan *plan, struct restore_item *item)
 		item->terminating = !live;
 		item->value = live ? live : first;
 	} else if (start && restore_precedes(s, start, item->value)) {
-		restore_plan_warn(plan, item->last.key,
-				  "no version from before the termination of its namespace is left");
+		restore_plan_warn(
+		    plan, item->last.key,
+		    "no version from before the termination of its namespace is left");
 	}
 }
 

@@ -137,8 +137,9 @@ static void end_transaction(struct buf *out, struct transaction *t)
 static void make_room(struct buf *out, struct transaction *t, const struct restore_item *item,
 		      size_t bytes)
 {
-	if (t->first && (!restore_belongs_with(item, t->first) || t->count == TRANSACTION_PUTS_MAX ||
-			 t->bytes + bytes > TRANSACTION_BYTES_MAX))
+	if (t->first &&
+	    (!restore_belongs_with(item, t->first) || t->count == TRANSACTION_PUTS_MAX ||
+	     t->bytes + bytes > TRANSACTION_BYTES_MAX))
 		end_transaction(out, t);
 	if (!t->first)
 		t->first = item;

@@ -147,9 +147,12 @@ static void explain(struct query *q, struct bytes name)
 	struct command_table table = fill_table(&t);
 
 	/* etcdctl's own help would be wrong for a command that differs here. */
-	for (size_t i = 0; i < table.n; i++)
+	for (size_t i = 0; i < table.n; i++) {
 		if (t.readers[i]->own.usage || t.readers[i]->own.summary)
 			t.rows[i].group = GROUP_LOOKING;
+		if (t.readers[i]->etcdctl && t.rows[i].writes_to_host)
+			t.rows[i].nflags = 0; /* --to-host is the simulator's */
+	}
 	command_help_in(table, name, q->out, q->p.etcd_version);
 	if (bytes_is(name, "get"))
 		buf_puts(

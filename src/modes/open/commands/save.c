@@ -4,8 +4,11 @@
 
 #include "base/os/new_file.h"
 #include "commands/etcdctl/rows.h"
+#include "datadir/member/database.h"
 #include "datadir/member/snapshot.h"
 #include "datadir/recovery/rescue.h"
+#include "datadir/recovery/v2_keys.h"
+#include "datadir/recovery/verify.h"
 #include "modes/open/commands/query.h"
 
 /* Would the file be in that directory, or below it? */
@@ -76,7 +79,7 @@ static void use_rescued_entries(struct query *q)
 			  disk_log_last(&s->log));
 }
 
-static void report_saved(struct query *q, const char *path, int64_t revision)
+static void report_saved(struct query *q, const char *path, int64_t keys, int64_t revision)
 {
 	use_rescued_entries(q);
 	if (q->in->n > 1)
@@ -87,27 +90,61 @@ static void report_saved(struct query *q, const char *path, int64_t revision)
 			   ", not at the selected revision %" PRId64 "; `diff end %" PRId64
 			   " --script` prints a script that rolls a cluster back\n",
 			   revision, inspector_revision(q->in), inspector_revision(q->in));
+	buf_printf(q->message, "%" PRId64 " key%s, revision %" PRId64 "\n", keys,
+		   keys == 1 ? "" : "s", revision);
 	buf_printf(q->json ? q->message : q->out, "Snapshot saved at %s\n", path);
+}
+
+/* An empty snapshot restores without an error, so only an empty and intact store may give one. */
+static bool check_not_lost(struct query *q, const char *path, int64_t keys)
+{
+	struct source *s = q->source;
+	bool is_intact = s->notes.damage <= s->log.torn && (source_applied(s) || !s->replayed.n);
+
+	if (keys || (is_intact && !s->index.live_keys && !v2_keys_count(s)))
+		return true;
+	return query_refuse(q, "%s is not written, because it would have no keys; %s", path,
+			    s->index.live_keys ? "the WAL deletes them all: see `undelete`"
+					       : "`verify` says what is wrong");
+}
+
+static bool save(struct query *q, const char *path)
+{
+	struct store_image image;
+	struct buf file = {0};
+
+	if (!rescue_image(&image, q->source, q->heap, q->message))
+		return false;
+	int64_t keys = image.store.live_keys;
+	if (!check_not_lost(q, path, keys))
+		return false;
+	image.file_size = 0;
+	snapshot_write(&file, &image, image.membership.version);
+	bool saved = new_file(path, buf_bytes(&file), q->message);
+	buf_free(&file);
+	if (saved)
+		report_saved(q, path, keys, image.store.current_rev);
+	return saved;
 }
 
 static void run_snapshot_save(struct query *q)
 {
 	const char *path = heap_dup(q->heap, q->p.args.v[0].p, q->p.args.v[0].n);
-	struct store_image image;
-	struct buf file = {0};
-	bool saved =
-	    check_destination(q, path) && rescue_image(&image, q->source, q->heap, q->message);
+	struct source *s = q->source;
+	struct buf ignored = {0};
 
-	if (saved) {
-		image.file_size = 0;
-		snapshot_write(&file, &image, image.membership.version);
-		saved = new_file(path, buf_bytes(&file), q->message);
-	}
-	if (saved)
-		report_saved(q, path, image.store.current_rev);
-	else
+	verify_source(s);
+	/* A database that is missing counts as the empty one that a start of etcd would make. */
+	bool is_missing = !s->has_store && !database_replay(s, source_commit(s), &ignored);
+	buf_free(&ignored);
+	if (is_missing)
+		database_add_empty(s);
+	if (!query_prepare(q, NEEDS_INDEX) || !check_destination(q, path) || !save(q, path))
 		q->result = INSPECT_REFUSED;
-	buf_free(&file);
+	if (is_missing) {
+		inspector_invalidate(q->in, q->in->shown);
+		database_remove_empty(s);
+	}
 }
 
 const struct reader save_readers[] = {
@@ -116,7 +153,6 @@ const struct reader save_readers[] = {
 	     .example = "snapshot save rescued.db"},
      .least = 1,
      .most = 1,
-     .needs = NEEDS_INDEX,
      .run = run_snapshot_save},
     {0},
 };

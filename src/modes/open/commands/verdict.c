@@ -1,6 +1,9 @@
 #include "modes/open/commands/verdict.h"
 
+#include <inttypes.h>
+
 #include "base/split.h"
+#include "shell/explain/procedure.h"
 #include "shell/output/report.h"
 
 /* etcd cuts a torn last record off by itself. */
@@ -50,7 +53,8 @@ static void put_checks(struct buf *out, const struct source *s)
 	if (source_has_log(s))
 		buf_puts(out, "WAL records and checksums, commit index\n");
 	if (source_has_log(s) && s->is_data_directory)
-		buf_puts(out, "WAL file names, missing entries, .snap files, applied index\n");
+		buf_puts(out, "WAL file names, missing entries, .snap files, applied index\n"
+			      "the member's removal, the database's cluster\n");
 }
 
 static const char *will_start(const struct source *s)
@@ -65,19 +69,26 @@ static const char *will_start(const struct source *s)
 		return "after a restore";
 	if (!s->is_data_directory)
 		return "unknown: open the whole data directory";
-	return "yes; flags, file permissions and peers were not checked";
+	if (source_is_too_new(s))
+		return "unknown: the files are from a later etcd than 3.6";
+	return "no obstacle in these files; not checked: flags, permissions,\n"
+	       "etcd's version, and what the other members have recorded";
 }
 
 static const char *will_restore(const struct source *s)
 {
 	if (is_incomplete(s))
 		return "unknown: files are missing or unreadable";
+	if (source_has_log(s) && needs_rescue(s))
+		return "perhaps in part, from the file that `snapshot save NEW.db` writes";
 	if (source_has_log(s))
 		return "from the file that `snapshot save NEW.db` writes";
 	if (s->backend.digest == DIGEST_WRONG)
 		return "no: etcdutl rejects its SHA-256";
 	if (needs_rescue(s))
 		return "not safely: etcdutl may reject it, or copy the corruption";
+	if (source_is_too_new(s))
+		return "unknown: the file is from a later etcd than 3.6";
 	if (s->backend.digest)
 		return s->is_packed ? "yes, after unpacking" : "yes";
 	return s->is_packed
@@ -85,53 +96,42 @@ static const char *will_restore(const struct source *s)
 		   : "only with --skip-hash-check, or after `snapshot save NEW.db`";
 }
 
-static const char restart_warning[] =
-    "   kubelet or systemd restarts a member that is only killed. With\n"
-    "   kubeadm, move etcd.yaml out of /etc/kubernetes/manifests. With\n"
-    "   systemd, stop the unit.\n";
-
-/* With its old --initial-cluster-state the member would take its removed ID again, and exit. */
-void verdict_put_replacement(struct buf *out)
-{
-	buf_puts(out, "1. Stop the faulty member, and keep a copy of its data directory.\n");
-	buf_puts(out, restart_warning);
-	buf_puts(out, "2. If the other members are a healthy majority, remove the faulty\n"
-		      "   member and add it again. A is the URL of a healthy member:\n"
-		      "     `etcdctl --endpoints=A member list` shows the ID\n"
-		      "     `etcdctl --endpoints=A member remove ID`\n"
-		      "     `etcdctl --endpoints=A member add NAME --peer-urls=PEER_URL`\n"
-		      "   If a command fails with \"unhealthy cluster\", retry after 5 s.\n"
-		      "   Start the member with the values that `member add` prints in\n"
-		      "   place of the old ones, and with a new, empty data directory.\n"
-		      "   If it has a --wal-dir, that directory must be empty too.\n");
-}
-
 static void put_next_steps(struct buf *out, const struct source *s)
 {
-	bool is_member = source_has_log(s) || s->is_data_directory;
-
 	if (!needs_rescue(s))
 		return;
+	if (s->backend.is_mangled) {
+		buf_puts(out, "Undo the conversion, and verify the result:\n"
+			      "  `perl -pe 's/\\r$//' FILE >NEW.db`\n");
+		return;
+	}
 	if (is_incomplete(s))
 		buf_puts(out, "Check file permissions, mounts and --wal-dir, then verify again.\n"
-			      "Only if files are really lost, follow these steps:\n");
-	if (is_member)
-		verdict_put_replacement(out);
+			      "Only if files are really lost, continue as follows.\n");
+	if (s->is_data_directory || (source_has_log(s) && !s->has_store))
+		buf_printf(out,
+			   "Keep the files. If the other members are a healthy majority,\n"
+			   "replace this one: `etcdscope why %s`\n"
+			   "Otherwise: `etcdscope why %s`\n",
+			   procedure_name(PROCEDURE_REPLACE), procedure_name(PROCEDURE_RESCUE));
 	else
-		buf_puts(out,
-			 "1. Keep this file.\n"
-			 "2. Prefer a healthy member's snapshot, or a backup that verifies.\n");
-	buf_puts(out, "3. Otherwise `snapshot save NEW.db` rescues what can be read. Give\n"
-		      "   NEW.db to `etcdutl snapshot restore` (3.4: etcdctl) with a new\n"
-		      "   --data-dir and the member's --name,\n"
-		      "   --initial-cluster=NAME=PEER_URL and\n"
-		      "   --initial-advertise-peer-urls. For Kubernetes add\n"
-		      "   --bump-revision=1000000000 --mark-compacted (since 3.4.28 and\n"
-		      "   3.5.10). Make etcd's user the owner of the new directory.\n"
-		      "   The restore creates a new cluster. Before you start it, stop all\n"
-		      "   old members");
-	buf_puts(out, is_member ? " as in step 1.\n" : ".\n");
-	buf_puts(out, is_member ? "" : restart_warning);
+		buf_printf(out,
+			   "Keep this file. Prefer a healthy member's snapshot, or a backup that\n"
+			   "verifies. Otherwise `snapshot save NEW.db` rescues what can be read.\n"
+			   "To restore either: `etcdscope why %s`\n",
+			   procedure_name(PROCEDURE_RESTORE));
+}
+
+static void put_contents(struct buf *out, const struct source *s, bool json)
+{
+	if (json) {
+		report_int(out, "keys", s->index.live_keys);
+		report_int(out, "revision", s->index.revision);
+	} else {
+		buf_printf(out, "database   %" PRId64 " key%s, revision %" PRId64 "\n",
+			   s->index.live_keys, s->index.live_keys == 1 ? "" : "s",
+			   s->index.revision);
+	}
 }
 
 static void put_section(struct buf *out, const char *name, const char *text, bool json)
@@ -150,6 +150,8 @@ void verdict_put(struct buf *out, const struct source *s, bool json)
 
 	if (json)
 		report_text(out, "result", result_name(s));
+	if (s->has_store)
+		put_contents(out, s, json);
 	put_checks(&checks, s);
 	put_next_steps(&steps, s);
 	put_section(out, "checked", buf_str(&checks), json);

@@ -12,7 +12,4 @@ bool verdict_is_damaged(const struct source *s);
 /* The result for a verified source in a few words; static text. */
 const char *verdict_summary(const struct source *s);
 
-/* Appends the numbered steps that replace a faulty member, which `compare` advises too. */
-void verdict_put_replacement(struct buf *out);
-
 #endif

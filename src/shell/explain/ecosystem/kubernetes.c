@@ -200,7 +200,7 @@ static const struct known_error rows[] = {
 		 "and kubectl cannot delete that object.",
 	.fix = "If many objects fail, check kube-apiserver's version and encryption settings. "
 	       "Otherwise remove the corrupt object.",
-	.procedure = PROCEDURE_REMOVE,
+	.procedure = PROCEDURE_REPAIR,
     },
     {
 	.title = "a stored object cannot be converted",

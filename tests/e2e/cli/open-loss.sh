@@ -1,0 +1,116 @@
+# `etcdscope open` reports data that it loses, and states from which etcd does not start.  The fixtures' README has the facts.
+. tests/e2e/cli/expect.inc
+files=tests/fixtures/recovery
+backup=$files/lost-db-backup.db
+
+for name in v2-keys removed cut-snap-db lost-db; do
+	tar xzf $files/$name.tar.gz -C "$work"
+done
+
+# keys that no snapshot holds
+try open "$work/v2-keys" status
+has "$work/out" 'about 31 keys of API v2'
+try open "$work/v2-keys" snapshot save "$work/v2.db"
+has "$work/err" 'WARNING: about 31 keys of API v2'
+has "$work/err" '1 key, revision 2'
+
+# a snapshot that has passed through a terminal
+perl -pe 's/\n/\r\n/' $backup >"$work/mangled.db"
+try open "$work/mangled.db" snapshot save "$work/empty.db"
+is 'a rescue of no keys' $status 2
+[ ! -e "$work/empty.db" ] || complain 'an empty snapshot was written'
+try open "$work/mangled.db" verify
+has "$work/out" 'every LF in the file has become CR LF'
+advice=$(sed -n 's/^ *`\(perl.*\)`$/\1/p' "$work/out")
+(cd "$work" && mv mangled.db FILE && sh -c "$advice")
+try open "$work/NEW.db" verify
+has "$work/out" 'its SHA-256 is right'
+has "$work/out" '40 keys, revision 41'
+printf 'put k v\ndel k\nsnapshot save %s --to-host\n' "$work/no-keys.db" | "$ETCDSCOPE" run - >/dev/null
+try open "$work/no-keys.db" snapshot save "$work/empty.db"
+is 'a copy of an empty store' $status 0
+has "$work/err" '0 keys, revision 3'
+
+# states that etcd rejects
+try open "$work/removed" verify
+is 'a removed member' $status 1
+has "$work/out" 'permanently removed'
+try open "$work/cut-snap-db" verify
+is 'a truncated .snap.db' $status 1
+has "$work/out" '.snap.db is corrupt'
+
+# a later etcd
+perl -0777 -pe 's/3\.6\.0/3.7.0/g; substr($_, -32) = ""' $files/history-36.db >"$work/37.db"
+try open "$work/37.db" snapshot status
+has "$work/out" ', 3.7.0'
+has "$work/err" 'a later etcd than 3.6'
+
+# an object that does not decode
+printf 'new --from=%s\nput /registry/secrets/shop/bad "k8s\\x00\\xff"\nsnapshot save %s --to-host\n' $files/monday.db "$work/bad.db" | "$ETCDSCOPE" run - >/dev/null
+try open "$work/bad.db" verify
+has "$work/out" 'cannot decode: 1: /registry/secrets/shop/bad;'
+
+# a lost database, with and without a backup
+for directory in "$work/lost-db" "$work/lost-db/member/wal"; do
+	rm -f "$work/forward.db"
+	try open $backup --wal-dir="$directory" snapshot save "$work/forward.db"
+	has "$work/err" '69 keys'
+	is 'warnings of an exact replay' "$(grep -c WARNING "$work/err")" 0
+done
+try open $backup --wal-dir="$work/removed" status
+has "$work/err" 'no member in common'
+try open "$work/forward.db" --wal-dir="$work/v2-keys/member/snap" status
+has "$work/err" 'invalid --wal-dir'
+for state in empty missing; do
+	try open "$work/lost-db" snapshot save "$work/$state-db.db"
+	is "a rescue with a database that is $state" $status 0
+	has "$work/err" 'etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save'
+	rm -f "$work/lost-db/member/snap/db"
+done
+cp $backup "$work/lost-db/member/snap/db"
+try open "$work/lost-db" snapshot save "$work/copied.db"
+has "$work/err" '69 keys'
+is 'warnings with an old database' "$(grep -c WARNING "$work/err")" 0
+
+# files that etcd ignores, and other formats
+mkdir "$work/sound" "$work/many" && tar xzf $files/denied.tar.gz -C "$work/sound"
+cp "$work"/sound/member/wal/*.wal "$work/sound/member/wal/backup.wal"
+try open "$work/sound" verify
+is 'a copy beside the WAL' $status 0
+has "$work/out" 'backup.wal is skipped'
+perl -0777 -pe 's/\xed\xda\x0c\xed/\xed\x0c\xda\xed/g; $_ = substr($_, 0, 8192)' $backup >"$work/s390x.db"
+try open "$work/s390x.db"
+has "$work/err" big-endian
+iconv -f ISO-8859-1 -t UTF-16 $backup >"$work/utf16.db"
+try open "$work/utf16.db"
+has "$work/err" UTF-16
+
+# archives
+tar cf "$work/twice.tar" -C "$work/sound" member && tar rf "$work/twice.tar" -C "$work/sound" member
+try open "$work/twice.tar" verify
+grep -q 'install libarchive' "$work/err" && finish
+is 'names that occur twice' $status 0
+mv "$work/sound/member/wal" "$work/sound/disk2" && ln -s ../disk2 "$work/sound/member/wal"
+tar cf "$work/link.tar" -C "$work/sound" member disk2
+try open "$work/link.tar" verify
+has "$work/out" 'member/wal is a link to ../disk2'
+for n in 0 1 2 3 4 5 6 7 8 9; do
+	cp $backup "$work/many/$n.db"
+done
+ln -s 0.db "$work/many/latest.db"
+tar cf "$work/latest.tar" -C "$work/many" 0.db latest.db
+try open "$work/latest.tar" verify
+is 'a link to a snapshot' $status 0
+tar cf "$work/many.tar" -C "$work" many
+try open "$work/many.tar" verify
+has "$work/err" "$work/many.tar:many/9.db"
+try open "$work/many.tar:many/9.db" verify
+is 'one of ten snapshots' $status 0
+try open "$work/many.tar:many/10.db" verify
+has "$work/err" 'is not in the archive'
+if command -v zstd >/dev/null; then
+	(printf 'P*M\030\004\0\0\0skip' && zstd -c $backup) >"$work/skippable.zst"
+	try open "$work/skippable.zst" verify
+	is 'zstd with a skippable frame' $status 0
+fi
+finish
