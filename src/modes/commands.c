@@ -14,7 +14,9 @@
 #include "commands/simulator/rows.h"
 #include "session/script/rows.h"
 #include "session/interactive/demos.h"
+#include "session/interactive/files.h"
 #include "session/interactive/rows.h"
+#include "tui/canvas/theme.h"
 #include "tui/panes/pane.h"
 #include "commands/history/rows.h"
 
@@ -100,6 +102,7 @@ static const struct command_row *const command_table[] = {
     &cmd_show,
     &cmd_trace,
     &cmd_why,
+    &cmd_jobs,
     &cmd_check,
     &cmd_diff,
     &cmd_deleted,
@@ -169,11 +172,16 @@ static void put_panes(struct buf *out)
 	buf_puts(out, "stage\n");
 }
 
+static void put_themes(struct buf *out)
+{
+	for (size_t i = 0; theme_names[i]; i++)
+		buf_printf(out, "%s\n", theme_names[i]);
+}
+
 static const struct word_list word_lists[] = {
-    {"@demo", demos_put_numbers},
-    {"@pane", put_panes},
-    {"@picture", screen_put_pictures},
-    {NULL, NULL},
+    {.name = "@demo", .put = demos_put_numbers},	   {.name = "@pane", .put = put_panes},
+    {.name = "@picture", .put = screen_put_pictures},	   {.name = "@theme", .put = put_themes},
+    {.name = "@file", .put_matching = files_put_matching}, {0},
 };
 
 void commands_register(void)

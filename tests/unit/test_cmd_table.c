@@ -81,15 +81,23 @@ static void ambiguous_and_unknown_names(void **state)
 	    {"e", "ambiguous"},
 	    {"pit", "did you mean put?"},
 	    {"sliip", "unknown command \"sliip\""},
-	    {"lease", "which one?"},
-	    {"lease x", "which one?"},
+	    {"lease", "needs a subcommand: expected grant, "},
+	    {"lease x", "unknown command \"lease x\": expected grant, "},
 	    {"endpoint h", "health, hashkv"},
-	    {"make-mirror a", "not in this version"},
+	    {"make-mirror a", "is not simulated"},
 	    {"snapshot x", "save, status, restore"},
 	    {"qitu", "unknown command"},
 	    {"hlep", "did you mean help?"},
 	    {"foo", "\"foo\": `help` lists"}, /* two of three letters are wrong in goto */
 	    {"partiton", "did you mean partition?"},
+	    {"stop", "`kill S1`"},
+	    {"unlock", "`interrupt r1`"},
+	    {"unpartition", "`heal`"},
+	    {"leader", "`endpoint status"},
+	    {"replay", "`demo FILE`"},
+	    {"PUT", "did you mean put?"},
+	    {"grant", "did you mean lease grant?"},
+	    {"terminat3", "`help` lists"}, /* a hidden command is not suggested */
 	};
 	struct buf out = {0};
 
@@ -229,7 +237,7 @@ static void examples_run(void **state)
 		else
 			assert_non_null(strstr(got, "does not act on a cluster"));
 		assert_null(strstr(got, "unknown flag"));
-		assert_null(strstr(got, "for example"));
+		assert_null(strstr(got, ": expected `"));
 		shell_free(s);
 	}
 }
@@ -239,7 +247,7 @@ static const char *complete(struct buf *out, struct shell *s, const char *line)
 	size_t start;
 
 	buf_clear(out);
-	command_complete(s->w, bytes_of(line), strlen(line), &start, out);
+	command_complete(s, bytes_of(line), strlen(line), &start, out);
 	assert_true(start <= strlen(line));
 	return buf_str(out);
 }
@@ -283,6 +291,22 @@ static void completion(void **state)
 	assert_string_equal(complete(&out, s, "show st"), "store\nstory\n");
 	assert_string_equal(complete(&out, s, "show S"), "S1\nS2\nS3\n");
 	assert_string_equal(complete(&out, s, "nonsense x"), "");
+	assert_string_equal(complete(&out, s, "termi"), "");
+	assert_string_equal(complete(&out, s, "partition S1,S"), "S1,S1\nS1,S2\nS1,S3\n");
+	assert_string_equal(complete(&out, s, "get a --endpoints=S1,l"), "--endpoints=S1,leader\n");
+	assert_string_equal(complete(&out, s, "etcdctl lease gr"), "grant\n");
+	assert_string_equal(complete(&out, s, "./etcdctl --endpoints S1 -w json pu"), "put\n");
+	assert_string_equal(complete(&out, s, "etcdctl --endp"), "--endpoints=\n");
+	assert_string_equal(complete(&out, s, "new --memb"), "--members=\n");
+	assert_string_equal(complete(&out, s, "new --store="), "--store=etcd\n--store=kine\n");
+	assert_string_equal(complete(&out, s, "help quor"), "quorum\n");
+	assert_string_equal(complete(&out, s, "help lease gr"), "grant\n");
+	assert_string_equal(complete(&out, s, "set theme da"), "dark\n");
+	assert_string_equal(complete(&out, s, "source tests/unit/test_cmd_tab"),
+			    "tests/unit/test_cmd_table.c\n");
+	assert_string_equal(complete(&out, s, "save theme"), "themes/\n");
+	say(s, "lock m &");
+	assert_string_equal(complete(&out, s, "interrupt "), "r6\n");
 	shell_free(s);
 	buf_free(&out);
 }
@@ -339,7 +363,7 @@ static void a_mode_hides_the_commands_of_others(void **state)
 	command_set_mode(IN_CONNECT);
 	assert_non_null(strstr(say(s, "k S1"), "kill is not available"));
 	assert_string_equal(complete(&out, s, "kil"), "");
-	assert_string_equal(complete(&out, s, "zoo"), "zoom\n");
+	assert_string_equal(complete(&out, s, "them"), "theme\n");
 	command_help(BYTES(""), &out, 35);
 	assert_null(strstr(buf_str(&out), "partition"));
 	command_set_mode(IN_SIMULATOR);

@@ -58,7 +58,8 @@ static void compares(void **state)
 	    {"txn if 'lease(\"k\") = \"zz\"' then 'get k'",
 	     "Error: invalid txn compare request: lease(\"k\") = \"zz\"\n"},
 	    {"txn if 'val(\"k\") == \"v\"' then 'get k'",
-	     "Error: unknown operator == at column 10 of val(\"k\") == \"v\": = != < > exist\n"},
+	     "Error: invalid operator == at column 10 of val(\"k\") == \"v\": expected =, !=, < or "
+	     ">\n"},
 	    {"txn if 'val(`k`) = `v`' then 'get k'", "SUCCESS\n\nk\nv\n"},
 	    {"txn if 'val(\"k\")' then 'get k'",
 	     "Error: malformed comparison: val(\"k\"); got val(\"k\")  \"\"\n"},
@@ -128,7 +129,7 @@ static void blocks(void **state)
 	assert_string_equal(say(s, "txn\n\n\nend"), "SUCCESS\n");
 	assert_string_equal(say(s, "txn foo\n\n\nend"),
 			    "Error: txn command does not accept argument\n");
-	assert_non_null(strstr(say(s, "txn\n\nput a 1"), "`end` is missing"));
+	assert_non_null(strstr(say(s, "txn\n\nput a 1"), "expected a line `end`"));
 	assert_non_null(strstr(say(s, "put a 1\nput b 2"), "this command takes no block"));
 	shell_free(s);
 }

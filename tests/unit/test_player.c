@@ -897,7 +897,7 @@ static void the_commands_that_move(void **state)
 
 	(void)state;
 	command_line(p, "continue 3", SHELL_MALFORMED, "",
-		     "invalid arguments for continue; usage: continue");
+		     "invalid arguments: expected `continue`");
 	assert_int_equal(player_step_number(p), 0);
 	for (int i = 0; i < 3; i++)
 		command_line(p, "continue", SHELL_OK, "", "");

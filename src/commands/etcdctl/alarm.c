@@ -90,7 +90,7 @@ const struct command_row cmd_alarm_list = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "alarm list",
-    .summary = "Lists all alarms",
+    .summary = "Prints the active alarms, such as NOSPACE",
     .example = "alarm list",
     .cost = "Adds one log entry and no revision: etcd sends this read through the Raft log.",
     .versions = "In 3.4, the JSON output has no response header.",
@@ -102,7 +102,7 @@ const struct command_row cmd_alarm_disarm = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "alarm disarm",
-    .summary = "Disarms all alarms",
+    .summary = "Clears every active alarm",
     .example = "alarm disarm",
     .cost = "Adds one log entry to list the alarms, and one entry to disarm each active alarm. "
 	    "Adds no revision.",

@@ -14,33 +14,27 @@
 enum { LOAD_AUTO_COMPACT, LOAD_AUTO_DEFRAG, LOAD_LOAD, LOAD_PREFIX, LOAD_FLAGS };
 enum { PERF_MS = 60000, LATE_MS = 10000, VALUE_SIZE = 1024, EVENTS_A_WRITE_MAX = 256 };
 
-#define LOAD_FLAG_ROWS(what, prefix)                                                               \
+#define LOAD_FLAG_ROWS(prefix)                                                                     \
 	{                                                                                          \
-		[LOAD_AUTO_COMPACT] =                                                              \
-		    {.name = "auto-compact",                                                       \
-		     .type = FLAG_BOOL,                                                            \
-		     .help = "Compact storage with last revision after test is finished."},        \
+		[LOAD_AUTO_COMPACT] = {.name = "auto-compact",                                     \
+				       .type = FLAG_BOOL,                                          \
+				       .help = "compact the history afterwards"},                  \
 		[LOAD_AUTO_DEFRAG] = {.name = "auto-defrag",                                       \
 				      .type = FLAG_BOOL,                                           \
-				      .help = "Defragment storage after test is finished."},       \
+				      .help = "defragment the members afterwards"},                \
 		[LOAD_LOAD] = {.name = "load",                                                     \
 			       .type = FLAG_STRING,                                                \
 			       .fallback = "s",                                                    \
 			       .values = "s|m|l|xl",                                               \
-			       .help =                                                             \
-				   "The " what                                                     \
-				   "'s workload model. Accepted workloads: s(small), m(medium), "  \
-				   "l(large), xl(xLarge)"},                                        \
+			       .help = "set the size of the workload"},                            \
 		[LOAD_PREFIX] = {.name = "prefix",                                                 \
 				 .type = FLAG_STRING,                                              \
 				 .fallback = prefix,                                               \
-				 .help = "The prefix for writing the " what "'s keys."},           \
+				 .help = "write the keys under this prefix"},                      \
 	}
 
-static const struct flag_row perf_flags[LOAD_FLAGS] =
-    LOAD_FLAG_ROWS("performance check", "/etcdctl-check-perf/");
-static const struct flag_row scale_flags[LOAD_FLAGS] =
-    LOAD_FLAG_ROWS("datascale check", "/etcdctl-check-datascale/");
+static const struct flag_row perf_flags[LOAD_FLAGS] = LOAD_FLAG_ROWS("/etcdctl-check-perf/");
+static const struct flag_row scale_flags[LOAD_FLAGS] = LOAD_FLAG_ROWS("/etcdctl-check-datascale/");
 
 extern const struct command_row cmd_check_datascale;
 
@@ -367,7 +361,6 @@ const struct command_row cmd_check_perf = {
     .group = GROUP_ETCDCTL,
     .usage = "check perf [options]",
     .summary = "Measures the cluster's write performance under load",
-    .etcdctl_summary = "Check the performance of the etcd cluster",
     .example = "check perf",
     .cost = "Each write adds one log entry and one revision, and so does the final delete. With "
 	    "--load=s, there are 9000 writes.",
@@ -378,15 +371,9 @@ const struct command_row cmd_check_perf = {
 
 const struct command_row cmd_check_datascale = {
     .name = "check datascale",
-    .etcdctl_description =
-	"If no endpoint is provided, localhost will be used. If multiple endpoints are provided, "
-	"first endpoint will be used.\n",
     .group = GROUP_ETCDCTL,
     .usage = "check datascale [options]",
     .summary = "Measures how much storage a workload needs",
-    .etcdctl_summary =
-	"Check the memory usage of holding data for different workloads on a given server "
-	"endpoint.",
     .example = "check datascale",
     .cost = "Each write adds one log entry and one revision, and so does the final delete. With "
 	    "--load=s, there are 10000 writes.",

@@ -8,11 +8,10 @@
 enum { COMPACT_PHYSICAL, COMPACT_FLAGS };
 
 static const struct flag_row flags[COMPACT_FLAGS] = {
-    [COMPACT_PHYSICAL] =
-	{.name = "physical",
-	 .etcdctl = "'true' to wait for compaction to physically remove all old revisions",
-	 .type = FLAG_BOOL,
-	 .help = "respond only after the old revisions are removed from the database"},
+    [COMPACT_PHYSICAL] = {.name = "physical",
+			  .type = FLAG_BOOL,
+			  .help =
+			      "respond only after the old revisions are removed from the database"},
 };
 
 static void compact_answer(struct shell *s, struct job *j)
@@ -50,7 +49,6 @@ const struct command_row cmd_compact = {
     .group = GROUP_ETCDCTL,
     .usage = "compaction [options] <revision>",
     .summary = "Discards the history before a revision",
-    .etcdctl_summary = "Compacts the event history in etcd",
     .example = "compact 3",
     .cost = "Adds one log entry and no revision, even if the compaction fails.",
     .versions = "If a key was deleted at exactly the compaction revision, etcd 3.5 keeps the key's "

@@ -8,14 +8,9 @@
 enum { DEFRAG_CLUSTER, DEFRAG_DATA_DIR, DEFRAG_FLAGS };
 
 static const struct flag_row flags[DEFRAG_FLAGS] = {
-    [DEFRAG_CLUSTER] = {.name = "cluster",
-			.etcdctl = "use all endpoints from the cluster member list",
-			.type = FLAG_BOOL,
-			.help = "defragment all members"},
+    [DEFRAG_CLUSTER] = {.name = "cluster", .type = FLAG_BOOL, .help = "defragment all members"},
     [DEFRAG_DATA_DIR] =
 	{.name = "data-dir",
-	 .etcdctl = "Optional. If present, defragments a data directory not in use "
-		    "by etcd.",
 	 .type = FLAG_STRING,
 	 .values = "@dir",
 	 .removed = ETCD_3_6,
@@ -109,7 +104,6 @@ const struct command_row cmd_defrag = {
     .group = GROUP_ETCDCTL,
     .usage = "defrag",
     .summary = "Rewrites a member's database file to release its free space",
-    .etcdctl_summary = "Defragments the storage of the etcd members with given endpoints",
     .example = "defrag --cluster",
     .cost = "No log entry. A real member blocks reads and writes during the defragmentation.",
     .flags = flags,
@@ -120,7 +114,7 @@ const struct command_row cmd_defrag = {
 static const struct flag_row etcdutl_data_dir = {
     .name = "data-dir",
     .type = FLAG_STRING,
-    .help = "Required. Defragments a data directory not in use by etcd."};
+    .help = "name the data directory; its member must be down"};
 
 static void etcdutl_defrag_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -133,7 +127,7 @@ static void etcdutl_defrag_run(struct shell *s, struct job *j, const struct pars
 const struct command_row etcdutl_defrag = {
     .name = "defrag",
     .usage = "defrag",
-    .summary = "Defragments the storage of the etcd",
+    .summary = "Releases the free space in a stopped member's database",
     .flags = &etcdutl_data_dir,
     .nflags = 1,
     .run = etcdutl_defrag_run,

@@ -7,23 +7,15 @@
 enum { DEL_FROM_KEY, DEL_PREFIX, DEL_PREV_KV, DEL_RANGE, DEL_FLAGS };
 
 static const struct flag_row flags[DEL_FLAGS] = {
-    [DEL_FROM_KEY] =
-	{.name = "from-key",
-	 .etcdctl =
-	     "delete keys that are greater than or equal to the given key using byte compare",
-	 .type = FLAG_BOOL,
-	 .help = "delete all keys greater than or equal to the given key"},
+    [DEL_FROM_KEY] = {.name = "from-key",
+		      .type = FLAG_BOOL,
+		      .help = "delete all keys from the given key on"},
     [DEL_PREFIX] = {.name = "prefix",
-		    .etcdctl = "delete keys with matching prefix",
 		    .type = FLAG_BOOL,
-		    .help = "delete all keys with the given prefix"},
-    [DEL_PREV_KV] = {.name = "prev-kv",
-		     .etcdctl = "return deleted key-value pairs",
-		     .type = FLAG_BOOL,
-		     .help = "print the deleted pairs"},
+		    .help = "delete all keys that start with the given key"},
+    [DEL_PREV_KV] = {.name = "prev-kv", .type = FLAG_BOOL, .help = "print the deleted pairs"},
     [DEL_RANGE] =
 	{.name = "range",
-	 .etcdctl = "delete range of keys",
 	 .type = FLAG_BOOL,
 	 .since = ETCD_3_5,
 	 .help = "delete a range without the warning and the 2 s delay that etcdctl 3.6 adds"},
@@ -115,7 +107,6 @@ const struct command_row cmd_del = {
     .group = GROUP_ETCDCTL,
     .usage = "del [options] <key> [range_end]",
     .summary = "Deletes a key or a range of keys",
-    .etcdctl_summary = "Removes the specified key or range of keys [key, range_end)",
     .example = "del /registry/pods/default/web-1 --prev-kv",
     .cost = "Adds one log entry. All deleted keys share one new revision. If no key matches, no "
 	    "revision is added.",

@@ -10,8 +10,7 @@ static const struct flag_row flags[ELECT_FLAGS] = {
 	{.name = "listen",
 	 .shorthand = 'l',
 	 .type = FLAG_BOOL,
-	 .help = "do not campaign; print the election's current leader and each new leader",
-	 .etcdctl = "observation mode"},
+	 .help = "do not campaign; print the election's current leader and each new leader"},
 };
 
 static void expired(struct shell *s, struct job *j)
@@ -99,9 +98,9 @@ const struct command_row cmd_elect = {
     .group = GROUP_ETCDCTL,
     .usage = "elect <election-name> [proposal]",
     .summary = "Campaigns in a leader election among clients, or observes the election",
-    .etcdctl_summary = "Observes and participates in leader election",
     .example = "elect myelection candidate1 &",
     .stream = true,
+    .holds = "the leadership",
     .runs_alone = true,
     .cost = "A campaign has the same cost as acquiring a lock. Observing with -l adds one log "
 	    "entry, which creates the observer's lease.",

@@ -7,10 +7,7 @@
 enum { HEALTH_CLUSTER, HEALTH_FLAGS };
 
 static const struct flag_row flags[HEALTH_FLAGS] = {
-    [HEALTH_CLUSTER] = {.name = "cluster",
-			.of_group = true,
-			.type = FLAG_BOOL,
-			.help = "use all endpoints from the cluster member list"},
+    [HEALTH_CLUSTER] = {.name = "cluster", .type = FLAG_BOOL, .help = "check every member"},
 };
 
 /* A permission that is denied has gone through the cluster too. */
@@ -172,7 +169,6 @@ const struct command_row cmd_endpoint_health = {
     .group = GROUP_ETCDCTL,
     .usage = "endpoint health",
     .summary = "Checks the health of each endpoint",
-    .etcdctl_summary = "Checks the healthiness of endpoints specified in `--endpoints` flag",
     .example = "endpoint health --endpoints=S1,S2,S3",
     .cost = "Adds no log entry in etcd 3.4. In 3.5 and later, the check also requests the list of "
 	    "alarms, and that request adds one entry per endpoint.",

@@ -9,8 +9,7 @@ enum { EP_CLUSTER, EP_REV };
 
 #define CLUSTER_FLAG                                                                               \
 	{                                                                                          \
-		.name = "cluster", .of_group = true, .type = FLAG_BOOL,                            \
-		.help = "use all endpoints from the cluster member list"                           \
+		.name = "cluster", .type = FLAG_BOOL, .help = "ask every member"                   \
 	}
 
 static const struct flag_row status_flags[] = {[EP_CLUSTER] = CLUSTER_FLAG};
@@ -18,7 +17,7 @@ static const struct flag_row hash_flags[] = {
     [EP_CLUSTER] = CLUSTER_FLAG,
     [EP_REV] = {.name = "rev",
 		.type = FLAG_INT64,
-		.help = "maximum revision to hash (default: all revisions)"},
+		.help = "hash only the history up to this revision"},
 };
 
 extern const struct command_row cmd_endpoint_hashkv;
@@ -88,15 +87,9 @@ static void endpoint_status_run(struct shell *s, struct job *j, const struct par
 const struct command_row cmd_endpoint_status = {
     .name = "endpoint status",
     .modes = IN_ANY_MODE,
-    .etcdctl_description =
-	"When --write-out is set to simple, this command prints out comma-separated status lists "
-	"for each endpoint.\n"
-	"The items in the lists are endpoint, ID, version, db size, is leader, is learner, raft "
-	"term, raft index, raft applied index, errors.\n",
     .group = GROUP_ETCDCTL,
     .usage = "endpoint status",
     .summary = "Prints each endpoint's version, database size and Raft state",
-    .etcdctl_summary = "Prints out the status of endpoints specified in `--endpoints` flag",
     .example = "endpoint status --cluster -w table",
     .cost = "Adds no log entry, because the member responds from its local state.",
     .versions = "From 3.5 on, --cluster needs a quorum. In etcd 3.6, the output also includes the "
@@ -112,7 +105,6 @@ const struct command_row cmd_endpoint_hashkv = {
     .group = GROUP_ETCDCTL,
     .usage = "endpoint hashkv",
     .summary = "Prints a hash of each endpoint's key-value history",
-    .etcdctl_summary = "Prints the KV history hash for each endpoint in --endpoints",
     .example = "endpoint hashkv --cluster",
     .cost = "No log entry. The member reads its whole store.",
     .versions = "If --rev equals the compaction revision, etcd 3.4 returns an error, but etcd 3.5 "

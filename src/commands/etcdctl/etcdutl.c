@@ -5,6 +5,7 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/nested.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/help/help.h"
 
 static const struct command_row *const subcommands[] = {&etcdutl_defrag, &etcdutl_hashkv,
 							&etcdutl_snapshot_restore,
@@ -37,14 +38,6 @@ static void put_subcommands(struct buf *out)
 	}
 }
 
-static void put_usage(struct buf *out, const struct command_row *row)
-{
-	buf_printf(out, "Usage:\n  etcdutl %s [flags]\n\nFlags:\n", row->usage);
-	for (size_t i = 0; i < row->nflags; i++)
-		buf_printf(out, "      --%-28s %s\n", row->flags[i].name, row->flags[i].help);
-	buf_printf(out, "  -w, --%-28s %s\n", "write-out", global_flags[GLOBAL_WRITE_OUT].etcdctl);
-}
-
 /* Parses a subcommand's flags; the only global one is --write-out. */
 static bool parse(struct parsed *p, const struct command_row *row, const struct bytes *words,
 		  size_t n, struct buf *err)
@@ -70,7 +63,7 @@ static void run_subcommand(struct shell *s, struct job *j, const struct command_
 	} else if (!parse(&p, row, line->args.v, line->args.n, &s->scratch->message)) {
 		command_fail_message(s, j, STATUS_ERROR);
 	} else if (p.help) {
-		put_usage(command_out(s), row);
+		help_put_command(command_out(s), row, "etcdutl ", p.etcd_version);
 	} else {
 		for (size_t i = 0; i < name_words && p.args.n; i++)
 			vec_remove(&p.args, 0);
@@ -85,8 +78,7 @@ static void no_subcommand(struct shell *s, struct job *j, const struct bytes *wo
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "In order to download snapshot use: `etcdctl snapshot save ...`");
 	} else if (!n || match_name("help", words, n) || match_name("snapshot", words, n)) {
-		buf_puts(command_out(s), "Usage:\n  etcdutl [command]\n\nAvailable Commands:\n");
-		put_subcommands(command_out(s));
+		help_put_command(command_out(s), &cmd_etcdutl, "", s->w->cfg.etcd_version);
 	} else if (bytes_is(words[0], "backup") || bytes_is(words[0], "migrate") ||
 		   bytes_is(words[0], "completion")) {
 		command_fail(
@@ -128,7 +120,7 @@ const struct command_row cmd_etcdutl = {
     .name = "etcdutl",
     .shortest = sizeof "etcdu" - 1,
     .group = GROUP_ETCDCTL,
-    .usage = "etcdutl snapshot status|snapshot restore|hashkv|defrag|version [options]",
+    .usage = "etcdutl <subcommand> [options]",
     .summary = "Inspects and restores snapshot files, and defragments data directories",
     .example = "etcdutl snapshot status s.db -w table",
     .cost = "No log entry: the command works offline.",

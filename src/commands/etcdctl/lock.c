@@ -16,8 +16,7 @@ static const struct flag_row flags[LOCK_FLAGS] = {
     [LOCK_TTL] = {.name = "ttl",
 		  .type = FLAG_INT64,
 		  .fallback = "10",
-		  .help = "set the TTL of the session's lease, in seconds",
-		  .etcdctl = "timeout for session"},
+		  .help = "set the TTL of the session's lease, in seconds"},
 };
 
 static void expired(struct shell *s, struct job *j)
@@ -101,9 +100,10 @@ const struct command_row cmd_lock = {
     .name = "lock",
     .group = GROUP_ETCDCTL,
     .usage = "lock <lockname> [exec-command arg1 arg2 ...]",
-    .summary = "Acquires a named lock",
+    .summary = "Waits for a named lock, and holds it until interrupted or while a command runs",
     .example = "lock mylock --ttl=5 &",
     .stream = true,
+    .holds = "the lock",
     .runs_alone = true,
     .cost = "Acquiring the lock adds two log entries (for the lease and the key) and one revision. "
 	    "Releasing the lock adds one entry and one revision.",

@@ -90,10 +90,9 @@ static void move_leader_run(struct shell *s, struct job *j, const struct parsed 
 const struct command_row cmd_move_leader = {
     .name = "move-leader",
     .modes = IN_ANY_MODE,
-    .etcdctl_summary = "Transfers leadership to another etcd cluster member.",
     .group = GROUP_ETCDCTL,
     .usage = "move-leader <transferee-member-id>",
-    .summary = "Transfers leadership to another etcd cluster member",
+    .summary = "Makes the leader hand over to another member",
     .example = "move-leader S2",
     .cost =
 	"Starts a new term and adds one log entry (the new leader's empty entry), but no revision.",

@@ -7,21 +7,17 @@ enum { PUT_IGNORE_LEASE, PUT_IGNORE_VALUE, PUT_LEASE, PUT_PREV_KV, PUT_FLAGS };
 
 static const struct flag_row flags[PUT_FLAGS] = {
     [PUT_IGNORE_LEASE] = {.name = "ignore-lease",
-			  .etcdctl = "updates the key using its current lease",
 			  .type = FLAG_BOOL,
 			  .help = "keep the key's current lease"},
     [PUT_IGNORE_VALUE] = {.name = "ignore-value",
-			  .etcdctl = "updates the key using its current value",
 			  .type = FLAG_BOOL,
 			  .help = "keep the key's current value"},
     [PUT_LEASE] = {.name = "lease",
-		   .etcdctl = "lease ID (in hexadecimal) to attach to the key",
 		   .type = FLAG_STRING,
 		   .fallback = "0",
 		   .values = "@lease",
-		   .help = "lease ID (in hexadecimal) to attach to the key"},
+		   .help = "attach the key to this lease (a hexadecimal ID)"},
     [PUT_PREV_KV] = {.name = "prev-kv",
-		     .etcdctl = "return the previous key-value pair before modification",
 		     .type = FLAG_BOOL,
 		     .help = "print the previous key-value pair"},
 };
@@ -73,31 +69,20 @@ static void put_run(struct shell *s, struct job *j, const struct parsed *p)
 		command_call(s, j, req, command_finish);
 }
 
+static void warn_of_extra_words(const struct parsed *p, struct buf *out)
+{
+	if (p->args.n > 2)
+		buf_puts(out, "warning: put stores only the first word after the key; quote a "
+			      "value that contains spaces, as in `put a \"hello world\"`");
+}
+
 const struct command_row cmd_put = {
     .name = "put",
     .modes = IN_ANY_MODE,
-    .etcdctl_usage = "put [options] <key> <value> (<value> can also be given from stdin)",
-    .etcdctl_description =
-	"Puts the given key into the store.\n"
-	"\n"
-	"When <value> begins with '-', <value> is interpreted as a flag.\n"
-	"Insert '--' for workaround:\n"
-	"\n"
-	"$ put <key> -- <value>\n"
-	"$ put -- <key> <value>\n"
-	"\n"
-	"If <value> isn't given as a command line argument and '--ignore-value' is not specified,\n"
-	"this command tries to read the value from standard input.\n"
-	"\n"
-	"If <lease> isn't given as a command line argument and '--ignore-lease' is not specified,\n"
-	"this command tries to read the value from standard input.\n"
-	"\n"
-	"For example,\n"
-	"$ cat file | put <key>\n"
-	"will store the content of the file to <key>.\n",
     .group = GROUP_ETCDCTL,
     .usage = "put [options] <key> <value>",
-    .summary = "Puts the given key into the store",
+    .summary = "Writes a value to a key",
+    .description = "Quote a value that contains spaces, and put -- before one that starts with -.",
     .example = "put /registry/pods/default/web-1 nginx:1.25",
     .cost = "Adds one log entry and one revision. No revision is added if the lease does not "
 	    "exist, or if you use --ignore-value or --ignore-lease on a key that does not exist. A "
@@ -107,5 +92,6 @@ const struct command_row cmd_put = {
     .arguments = "@key VALUE",
     .flags = flags,
     .nflags = PUT_FLAGS,
+    .warn = warn_of_extra_words,
     .run = put_run,
 };

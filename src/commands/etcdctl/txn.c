@@ -1,13 +1,14 @@
 /* txn (etcd: txn_command.go): compares, operations of success, operations of failure, as three
- * groups of lines, or in one line: txn if 'mod("/a") = "2"' then 'put /a b' else 'get /a'. */
+ * groups of lines, or in one line: txn if mod("/a") = "2" then put /a b else get /a.  In that form,
+ * each comparison or operation may also be one quoted word. */
 #include "commands/etcdctl/operations.h"
 #include "commands/etcdctl/txn_parse.h"
+#include "base/go/quote.h"
 
 enum { TXN_INTERACTIVE, TXN_FLAGS };
 
 static const struct flag_row flags[TXN_FLAGS] = {
     [TXN_INTERACTIVE] = {.name = "interactive",
-			 .etcdctl = "Input transaction in interactive mode",
 			 .shorthand = 'i',
 			 .type = FLAG_BOOL,
 			 .help = "prompt for the comparisons and the operations"},
@@ -105,21 +106,98 @@ static bool read_block(struct reader *r, bool prompts)
 	return true;
 }
 
+/* --- the one-line form.  The shell has removed the quotes, so they are put back for etcdctl's parser. */
+
+static bool is_operation(struct bytes word)
+{
+	return bytes_is(word, "put") || bytes_is(word, "get") || bytes_is(word, "del");
+}
+
+/* Flags after an unquoted operation belong to it. */
+static bool has_unquoted_operation(const struct parsed *p)
+{
+	for (size_t i = 0; i < p->args.n; i++)
+		if (is_operation(p->args.v[i]))
+			return true;
+	return false;
+}
+
+/* Joins the three words TARGET(KEY) OP VALUE.  Returns how many it has used: 3, or 0. */
+static size_t join_comparison(struct buf *line, const struct bytes *w, size_t n)
+{
+	const char *open = memchr(w[0].p, '(', w[0].n);
+
+	if (n < 3 || !open || w[0].p[w[0].n - 1] != ')' || !w[1].n || !strchr("=!<>", w[1].p[0]))
+		return 0;
+	size_t target = (size_t)(open - w[0].p) + 1;
+
+	buf_add(line, w[0].p, target);
+	go_quote(line, (struct bytes){open + 1, w[0].n - target - 1});
+	buf_printf(line, ") %.*s ", (int)w[1].n, w[1].p);
+	go_quote(line, w[2]);
+	return 3;
+}
+
+/* Joins an operation's words, up to `else` or the next operation.  Returns how many it has used. */
+static size_t join_operation(struct buf *line, const struct bytes *w, size_t n)
+{
+	size_t needed = bytes_is(w[0], "put") ? 2 : 1, given = 0, i;
+
+	buf_put_bytes(line, w[0]);
+	for (i = 1; i < n && !bytes_is(w[i], "else"); i++) {
+		if (given >= needed && is_operation(w[i]))
+			break;
+		given += !bytes_starts(w[i], BYTES("--")) || bytes_is(w[i], "--ignore-value");
+		buf_putc(line, ' ');
+		go_quote(line, w[i]);
+	}
+	return i;
+}
+
+/* Whether the word is what the shell leaves of an unquoted comparison, such as value(a)=1. */
+static bool is_incomplete_comparison(struct bytes word)
+{
+	return bytes_find(word, BYTES("(")) && !bytes_find(word, BYTES("\"")) &&
+	       !bytes_find(word, BYTES(") "));
+}
+
+/* Reads one comparison or operation.  Returns how many words it has used; 0 if the job has failed. */
+static size_t read_item(struct reader *r, enum part part, const struct bytes *w, size_t n)
+{
+	size_t used = 0;
+
+	buf_clear(&r->line);
+	if (part == PART_COMPARES)
+		used = join_comparison(&r->line, w, n);
+	else if (is_operation(w[0]))
+		used = join_operation(&r->line, w, n);
+	if (used)
+		return take_item(r, part, buf_bytes(&r->line)) ? used : 0;
+	if (part == PART_COMPARES && is_incomplete_comparison(w[0])) {
+		command_fail_own(
+		    r->s, r->j, STATUS_INVALID_INPUT,
+		    "invalid comparison \"%.*s\": expected TARGET(KEY) OPERATOR VALUE, as in `%s`",
+		    (int)w[0].n, w[0].p, r->j->row->example);
+		return 0;
+	}
+	return take_item(r, part, trim(w[0]));
+}
+
 /* if ITEM ... then ITEM ... else ITEM ... */
 static bool read_items(struct reader *r, const struct parsed *p)
 {
 	static const char *const words[PARTS] = {"if", "then", "else"};
 	int part = -1;
 
-	for (size_t i = 0; i < p->args.n; i++) {
-		struct bytes w = p->args.v[i];
+	for (size_t i = 0, used; i < p->args.n; i += used) {
 		int next = part + 1;
 
-		while (next < PARTS && !bytes_is(w, words[next]))
+		while (next < PARTS && !bytes_is(p->args.v[i], words[next]))
 			next++;
-		if (next < PARTS)
-			part = next;
-		else if (!take_item(r, (enum part)part, trim(w)))
+		part = next < PARTS ? next : part;
+		used =
+		    next < PARTS ? 1 : read_item(r, (enum part)part, p->args.v + i, p->args.n - i);
+		if (!used)
 			return false;
 	}
 	return true;
@@ -197,19 +275,21 @@ static void txn_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_txn = {
     .name = "txn",
     .modes = IN_ANY_MODE,
-    .etcdctl_usage = "txn [options]",
     .group = GROUP_ETCDCTL,
-    .usage = "txn if COMPARE ... then OPERATION ... else OPERATION ... (on one line), or txn "
-	     "[options] followed by these lines: the comparisons, an empty line, the success "
-	     "operations, an empty line, the failure operations, and the keyword end",
+    .usage = "txn [if COMPARISON...] then OPERATION... [else OPERATION...] | txn [-i]",
     .summary = "Runs an atomic if-then-else transaction",
-    .etcdctl_summary = "Txn processes all the requests in one transaction",
-    .example = "txn if 'mod(\"/a\") = \"2\"' then 'put /a b' else 'get /a'",
+    .description = "A comparison applies =, !=, < or > to a key's value, version, create revision, "
+		   "mod revision or lease, as in value(\"a\") = \"1\" or create(\"a\") = \"0\". An "
+		   "operation is a put, get or del. Without `if` or `then`, txn reads the "
+		   "following lines as etcdctl does: the comparisons, an empty line, the "
+		   "operations for success, an empty line, the operations for failure, and `end`.",
+    .example = "txn if mod(\"/a\") = \"2\" then put /a b else get /a",
     .cost = "A transaction that contains writes adds one log entry. It also adds one revision if "
 	    "it changes a key. A read-only or invalid transaction adds no entry and no revision.",
-    .arguments = "if COMPARE then OPERATION else OPERATION",
+    .arguments = "if|then",
     .flags = flags,
     .nflags = TXN_FLAGS,
     .block = txn_block,
+    .passes_flags = has_unquoted_operation,
     .run = txn_run,
 };

@@ -155,10 +155,10 @@ static bool make_compare(struct shell *s, struct job *j, struct bytes line, stru
 	    !go_parse_int(value, out->target == COMPARE_LEASE ? 16 : 10, &out->number, NULL))
 		return fail(s, j, STATUS_INVALID_INPUT, "invalid txn compare request: ", line, "");
 	if (!read_operator(r->op, &out->result)) {
-		command_fail_own(s, j, STATUS_INVALID_INPUT,
-				 "unknown operator %.*s at column %zu of %.*s: = != < > exist",
-				 (int)r->op.n, r->op.p, (size_t)(r->op.p - line.p) + 1, (int)line.n,
-				 line.p);
+		command_fail_own(
+		    s, j, STATUS_INVALID_INPUT,
+		    "invalid operator %.*s at column %zu of %.*s: expected =, !=, < or >",
+		    (int)r->op.n, r->op.p, (size_t)(r->op.p - line.p) + 1, (int)line.n, line.p);
 		return false;
 	}
 	out->range = (struct key_range){.key = command_keep(s, buf_bytes(&r->key))};

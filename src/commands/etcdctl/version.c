@@ -17,7 +17,7 @@ const struct command_row cmd_version = {
     .name = "version",
     .group = GROUP_ETCDCTL,
     .usage = "version",
-    .summary = "Prints the version of etcdctl",
+    .summary = "Prints the simulated etcd version",
     .example = "version",
     .looks = true,
     .cost = "No log entry and no revision.",
@@ -28,6 +28,6 @@ const struct command_row cmd_version = {
 const struct command_row etcdutl_version = {
     .name = "version",
     .usage = "version",
-    .summary = "Prints the version of etcdutl",
+    .summary = "Prints the simulated etcd version",
     .run = version_run,
 };

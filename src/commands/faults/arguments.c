@@ -53,10 +53,9 @@ bool command_delay(struct shell *s, struct job *j, struct bytes text, int32_t *l
 	if (read_delay(text, least, most))
 		return true;
 	command_fail(s, j, STATUS_BAD_ARGS,
-		     "--delay=%.*s: a time is right (50ms, 0.05s; 50 is 50ms), or a range, the "
-		     "smaller time first (20-80ms); at most 1h",
+		     "invalid --delay \"%.*s\": expected a duration of at most 1h, such as 50ms, "
+		     "or a range such as 20-80ms",
 		     (int)text.n, text.p);
-	command_advise(s, "expected a duration such as 50ms, or a range such as 20-80ms");
 	return false;
 }
 
@@ -68,10 +67,35 @@ bool command_link_end(struct shell *s, struct job *j, struct bytes name, unsigne
 	*end = command_member(s->w, name);
 	if (*end)
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "no member \"%.*s\": a link is between two of S1 to S%u and client",
-		     (int)name.n, name.p, s->w->nmembers);
-	if (!name.n)
-		command_advise(s, "a name is empty; write a list without spaces, as in S1,S2");
-	return false;
+	if (!name.n || bytes_is(name, "leader") || bytes_is(name, "follower"))
+		return command_need_member(s, j, name);
+	return command_refuse(s, j, "unknown member \"%.*s\": expected %s or client, as in `%s`",
+			      (int)name.n, name.p, command_member_range(s->w), j->row->example);
+}
+
+bool command_reject_member_state(struct shell *s, struct job *j, unsigned m)
+{
+	switch (world_member(s->w, m)->condition) {
+	case MEMBER_UP:
+		return command_refuse(s, j, "S%u is already running: type `kill S%u` first", m, m);
+	case MEMBER_PAUSED:
+		return command_refuse(s, j, "S%u is paused: type `resume S%u` to resume it", m, m);
+	case MEMBER_DOWN:
+		return command_refuse(s, j, "S%u is down: type `restart S%u` to start it", m, m);
+	case MEMBER_UNSTARTED:
+		return command_refuse(s, j, "S%u has not been started: type `start S%u`", m, m);
+	case MEMBER_REMOVED:
+	case MEMBER_ABSENT:
+		break;
+	}
+	return command_reject_non_member(s, j, m);
+}
+
+bool command_reject_non_member(struct shell *s, struct job *j, unsigned m)
+{
+	bool removed = m <= s->w->nmembers && world_member(s->w, m)->condition == MEMBER_REMOVED;
+
+	return command_refuse(s, j, "S%u %s: add it with `member add S%u --peer-urls=%s`", m,
+			      removed ? "was removed from the cluster" : "is not a member", m,
+			      member_peer_url(m));
 }

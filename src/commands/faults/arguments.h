@@ -9,5 +9,10 @@ bool command_delay(struct shell *s, struct job *j, struct bytes text, int32_t *l
 		   int32_t *most);
 /* Reads a member, or client.  False: the job has failed. */
 bool command_link_end(struct shell *s, struct job *j, struct bytes name, unsigned *end);
+/* Fails the job with the condition of member m (running, down, ...) and the command that changes it.
+ * Returns false. */
+bool command_reject_member_state(struct shell *s, struct job *j, unsigned m);
+/* The same for S1 to S9 if it was removed or never added. */
+bool command_reject_non_member(struct shell *s, struct job *j, unsigned m);
 
 #endif

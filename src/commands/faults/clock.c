@@ -3,8 +3,9 @@
 
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
+#include "commands/faults/arguments.h"
 
-enum { CLOCK_SKEW, CLOCK_FLAGS };
+enum { CLOCK_SKEW, CLOCK_RESET, CLOCK_FLAGS };
 enum { SLOWEST = CLOCK_RIGHT / 10, FASTEST = CLOCK_RIGHT * 10 };
 
 static const struct flag_row flags[CLOCK_FLAGS] = {
@@ -13,6 +14,7 @@ static const struct flag_row flags[CLOCK_FLAGS] = {
 	 .type = FLAG_STRING,
 	 .values = "+10%|-5%|2x|0",
 	 .help = "set the clock's speed, such as +10%, -5% or 2x; 0 restores the normal speed"},
+    [CLOCK_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --skew=0"},
 };
 
 /* "12.5" in millionths; at most six digits count on either side.  False: not a number. */
@@ -58,7 +60,7 @@ static bool read_rate(struct bytes w, int64_t *rate_ppm)
 
 static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct bytes skew = flag_text(p, CLOCK_SKEW);
+	struct bytes skew = flag_bool(p, CLOCK_RESET) ? BYTES("0") : flag_text(p, CLOCK_SKEW);
 	int64_t rate_ppm;
 	unsigned m;
 
@@ -68,23 +70,19 @@ static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (!m)
 		return;
 	if (skew.n == 0) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "clock takes --skew: clock S%u --skew=+10%%; show S%u says how it runs", m, m);
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "clock needs --skew, as in `clock S%u --skew=+10%%`", m);
 	} else if (!read_rate(skew, &rate_ppm)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--skew=%.*s: +10%% (faster), -5%% (slower), 2x (twice as fast) and 0 "
-			     "(right) are understood",
+			     "invalid --skew \"%.*s\": expected a percentage such as +10%% or "
+			     "-5%%, a factor such as 2x, or 0",
 			     (int)skew.n, skew.p);
-		command_advise(s, "expected a percentage or a factor; --skew=0 removes the skew");
 	} else if (rate_ppm < SLOWEST || rate_ppm > FASTEST) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--skew=%.*s: a clock runs at 0.1x to 10x (-90%% to +900%%)",
+			     "invalid --skew \"%.*s\": expected 0.1x to 10x, or -90%% to +900%%",
 			     (int)skew.n, skew.p);
 	} else if (world_member(s->w, m)->condition == MEMBER_ABSENT) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u does not belong to the cluster: member add S%u comes first", m,
-			     m);
+		command_reject_non_member(s, j, m);
 	} else {
 		sim_skew(s->w, m, rate_ppm);
 		command_end(j);

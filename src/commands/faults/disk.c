@@ -84,8 +84,8 @@ static bool read_lose(struct shell *s, struct job *j, const struct parsed *p, st
 	for (size_t i = 0; i <= LOSE_PART; i++)
 		if (bytes_is(w, lose_names[i]))
 			return c->lose = (enum lose_unsynced)i, true;
-	return command_refuse(s, j, "--lose-unsynced=%.*s: all, none and part exist", (int)w.n,
-			      w.p);
+	return command_refuse(s, j, "invalid --lose-unsynced \"%.*s\": expected all, none or part",
+			      (int)w.n, w.p);
 }
 
 static bool read_tail(struct shell *s, struct job *j, const struct parsed *p, size_t flag,
@@ -96,10 +96,9 @@ static bool read_tail(struct shell *s, struct job *j, const struct parsed *p, si
 	*out = (uint32_t)n;
 	if (!is_given(p, flag) || (n >= 1 && n <= INT32_MAX))
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "--%s=%lld: a number of bytes, 1 or more",
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "invalid --%s \"%lld\": expected a positive number of bytes, less than 2 GiB",
 		     flags[flag].name, (long long)n);
-	if (n > INT32_MAX)
-		command_advise(s, "expected less than 2 GiB");
 	return false;
 }
 
@@ -112,15 +111,15 @@ static bool read_damage(struct shell *s, struct job *j, const struct parsed *p,
 	c->flip_db = bytes_is(flip, "db");
 	c->wipe = flag_bool(p, DISK_WIPE);
 	if (is_given(p, DISK_FLIP) && !c->flip_wal && !c->flip_db)
-		return command_refuse(s, j, "--flip=%.*s: wal and db exist", (int)flip.n, flip.p);
+		return command_refuse(s, j, "invalid --flip \"%.*s\": expected wal or db",
+				      (int)flip.n, flip.p);
 	if (!read_tail(s, j, p, DISK_ZERO_TAIL, &c->zero_tail) ||
 	    !read_tail(s, j, p, DISK_CUT_TAIL, &c->cut_tail))
 		return false;
 	if (c->flip_wal + c->flip_db + c->wipe + !!c->zero_tail + !!c->cut_tail <= 1)
 		return true;
 	command_fail(s, j, STATUS_BAD_ARGS,
-		     "one of --flip, --zero-tail, --cut-tail and --wipe at a time");
-	command_advise(s, "these flags are mutually exclusive");
+		     "--flip, --zero-tail, --cut-tail and --wipe are mutually exclusive");
 	return false;
 }
 
@@ -136,11 +135,8 @@ static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
 				  .full = flag_bool(p, DISK_FULL)};
 	if (any)
 		return read_delay(s, j, p, c) && read_lose(s, j, p, c) && read_damage(s, j, p, c);
-	command_fail(
-	    s, j, STATUS_BAD_ARGS,
-	    "disk says what happens to a disk: --delay=20ms, --full, --lose-unsynced=part, "
-	    "--flip, --wipe ...; show disk says how it is");
-	command_advise(s, "expected at least one flag; `help disk` lists them");
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "disk needs a flag, as in `disk S1 --delay=20ms`; `help disk` lists them");
 	return false;
 }
 
@@ -157,17 +153,13 @@ static void damage_file(struct shell *s, struct job *j, const struct parsed *p)
 
 	for (size_t i = 0; i < DISK_FLAGS; i++)
 		other |= i != DISK_FLIP && is_given(p, i);
-	if (other || !is_given(p, DISK_FLIP) || bytes_is(flag_text(p, DISK_FLIP), "wal")) {
+	if (other || !bytes_is(flag_text(p, DISK_FLIP), "db")) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "%.*s is a file: disk %.*s --flip=db damages it, and nothing else can "
-			     "be done to it",
+			     "%.*s is a snapshot file, which supports only `disk %.*s --flip=db`",
 			     (int)name.n, name.p, (int)name.n, name.p);
-	} else if (!bytes_is(flag_text(p, DISK_FLIP), "db")) {
-		command_fail(s, j, STATUS_BAD_ARGS, "--flip: db exists, for a file");
-		command_advise(s, "a snapshot file supports only --flip=db");
 	} else if (!sim_damage_file(s->w, name)) {
-		command_fail(s, j, STATUS_BAD_ARGS, "there is no value in %.*s", (int)name.n,
-			     name.p);
+		command_fail(s, j, STATUS_BAD_ARGS, "%.*s contains no value to corrupt",
+			     (int)name.n, name.p);
 	}
 }
 
@@ -177,7 +169,7 @@ static void change_events_disk(struct shell *s, struct job *j, const struct pars
 	const char *why = read_change(s, j, p, &c) ? events_etcd_disk(s->w, &c) : NULL;
 
 	if (why)
-		command_fail(s, j, STATUS_BAD_ARGS, "the disk of E1: %s", why);
+		command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of E1: %s", why);
 }
 
 static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -206,13 +198,15 @@ static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 	for (unsigned m = 1; m <= s->w->nmembers; m++) {
 		why = members[m - 1] ? sim_disk_why_not(s->w, m, &c) : NULL;
 		if (why) {
-			command_fail(s, j, STATUS_BAD_ARGS, "the disk of S%u: %s", m, why);
+			command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of S%u: %s", m,
+				     why);
 			return;
 		}
 	}
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (members[m - 1] && !sim_disk(s->w, m, &c, &why)) {
-			command_fail(s, j, STATUS_BAD_ARGS, "the disk of S%u: %s", m, why);
+			command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of S%u: %s", m,
+				     why);
 			return;
 		}
 }
@@ -220,8 +214,7 @@ static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_disk = {
     .name = "disk",
     .group = GROUP_FAULTS,
-    .usage = "disk <member or file>... [--delay=TIME] [--full] [--lose-unsynced=all|none|part] "
-	     "[--flip[=wal|db] | --zero-tail=N | --cut-tail=N | --wipe] [--reset]",
+    .usage = "disk <member or file>... <flags>",
     .summary = "Injects a disk fault, such as latency, a full disk or corruption",
     .example = "disk S1 --delay=20ms",
     .arguments = "@disk ...",

@@ -2,8 +2,9 @@
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/kube.h"
-#include "base/go/number.h"
 #include "commands/simulator/endpoints/targets.h"
+#include "commands/faults/arguments.h"
+#include "shell/interpreter/background.h"
 
 enum { KILL_FLAG_POWER, KILL_FLAG_TERM, KILL_FLAG_AT, KILL_FLAGS };
 
@@ -26,42 +27,23 @@ static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill
 	for (int i = KILL_NOW; i <= KILL_REPLY; i++)
 		if (bytes_is(w, kill_point_name((enum kill_point)i)))
 			return *at = (enum kill_point)i, true;
-	return command_refuse(s, j, "--at=%.*s: append, fsync, send, commit, apply and reply exist",
-			      (int)w.n, w.p);
+	return command_refuse(
+	    s, j, "invalid --at \"%.*s\": expected append, fsync, send, commit, apply or reply",
+	    (int)w.n, w.p);
 }
 
-/* Can the member be killed, or restarted? False: the job has failed. */
+/* Whether the member can be killed (want_up), or restarted.  If not, the job has failed. */
 static bool is_possible(struct shell *s, struct job *j, unsigned m, bool want_up)
 {
-	switch (world_member(s->w, m)->condition) {
-	case MEMBER_DOWN:
-		if (want_up)
-			command_fail(s, j, STATUS_BAD_ARGS,
-				     "S%u is down already: restart S%u brings it back", m, m);
-		return !want_up;
-	case MEMBER_UNSTARTED:
-		return command_refuse(s, j, "S%u has not been started: start S%u does it", m, m);
-	case MEMBER_REMOVED:
-		return command_refuse(
-		    s, j,
-		    "S%u has been permanently removed from the cluster: it stops again "
-		    "at once, member add S%u comes first",
-		    m, m);
-	case MEMBER_ABSENT:
-		return command_refuse(
-		    s, j, "S%u does not belong to the cluster: member add S%u comes first", m, m);
-	case MEMBER_PAUSED:
-		if (!want_up)
-			command_fail(s, j, STATUS_BAD_ARGS,
-				     "S%u is paused, not down: resume-member S%u lets it go on", m,
-				     m);
-		return want_up;
-	default:
-		if (!want_up)
-			command_fail(s, j, STATUS_BAD_ARGS, "S%u is running: kill S%u ends it", m,
-				     m);
-		return want_up;
-	}
+	enum member_condition condition = world_member(s->w, m)->condition;
+
+	if (want_up ? condition == MEMBER_UP || condition == MEMBER_PAUSED
+		    : condition == MEMBER_DOWN)
+		return true;
+	if (condition == MEMBER_DOWN)
+		return command_refuse(s, j, "S%u is already down: type `restart S%u` to start it",
+				      m, m);
+	return command_reject_member_state(s, j, m);
 }
 
 /* All members that the arguments name, in the order of their numbers; want_up: they must run, or
@@ -78,15 +60,16 @@ static bool read_members(struct shell *s, struct job *j, const struct parsed *p,
 	return true;
 }
 
-/* r1: the client of a request that was left running; it has no time for a last word. */
-static bool kills_client(struct shell *s, const struct parsed *p)
+/* Handles `kill rN`, which gives the client no time to clean up.  False: the line is another one. */
+static bool kills_client(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct bytes name = p->args.n == 1 ? p->args.v[0] : (struct bytes){0};
 	uint64_t n;
 
-	return name.n > 1 && name.p[0] == 'r' &&
-	       go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL) &&
-	       shell_kill_request(s, n, flag_bool(p, KILL_FLAG_POWER));
+	if (p->args.n != 1 || !background_number(p->args.v[0], &n))
+		return false;
+	if (!shell_kill_request(s, n, flag_bool(p, KILL_FLAG_POWER)))
+		background_reject(s, j, p->args.v[0]);
+	return true;
 }
 
 static unsigned count(const bool members[MEMBERS_MAX])
@@ -108,7 +91,7 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	struct endpoint_targets endpoints = endpoint_targets_read(s, p);
 
 	command_end(j);
-	if (kills_client(s, p))
+	if (kills_client(s, j, p))
 		return;
 	if (!command_arguments(s, j, p, 1, MEMBERS_MAX) ||
 	    !read_point(s, j, flag_text(p, KILL_FLAG_AT), &at) ||
@@ -118,12 +101,12 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	    !read_members(s, j, &endpoints.rest, true, members))
 		return;
 	if (at != KILL_NOW && count(members) < p->args.n && kube_is_on(s->w)) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "--at is for members of etcd: step to the moment, then kill the actor");
-		command_advise(s, "--at accepts no Kubernetes component, and no member twice");
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "--at applies only to etcd members, each named once");
 		return;
 	}
+	if (flag_bool(p, KILL_FLAG_POWER) && flag_bool(p, KILL_FLAG_TERM))
+		command_note(s, "--term was ignored, because --power was also given");
 	endpoint_targets_kill(s, &endpoints);
 	kube_strike_targets(s, p, how == KILL_TERM ? KUBE_TERMINATE : KUBE_KILL);
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
@@ -151,9 +134,9 @@ static bool read_state(struct shell *s, struct job *j, struct bytes w, bool *exi
 	*existing = bytes_is(w, "existing");
 	if (*existing || bytes_is(w, "new"))
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS, "--initial-cluster-state=%.*s: new and existing exist",
-		     (int)w.n, w.p);
-	command_advise(s, "expected new or existing");
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "invalid --initial-cluster-state \"%.*s\": expected new or existing", (int)w.n,
+		     w.p);
 	return false;
 }
 
@@ -172,7 +155,8 @@ static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	if (alone && count(members) > 1) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--force-new-cluster is for one member: the others are removed");
+			     "--force-new-cluster needs exactly one member, as in `restart S1 "
+			     "--force-new-cluster`");
 		return;
 	}
 	endpoint_targets_restart(s, j, &endpoints);

@@ -70,10 +70,10 @@ static bool percent_flag(struct shell *s, struct job *j, const struct parsed *p,
 		*out = (uint8_t)n;
 		return true;
 	}
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "--%s=%.*s: a whole number of percent is right, 0%% to 100%%: --%s=20%%",
-		     flags[flag].name, (int)text.n, text.p, flags[flag].name);
-	command_advise(s, "expected a whole percentage from 0% to 100%");
+	command_fail(
+	    s, j, STATUS_BAD_ARGS,
+	    "invalid --%s \"%.*s\": expected a whole percentage from 0%% to 100%%, as in --%s=20%%",
+	    flags[flag].name, (int)text.n, text.p, flags[flag].name);
 	return false;
 }
 
@@ -92,14 +92,13 @@ static bool read_link(struct shell *s, struct job *j, const struct parsed *p, st
 	c->oneway = flag_bool(p, NET_ONEWAY);
 	if (end[0] == end[1] && p->args.n == 2) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "a link has two ends: net S1 S2, net client S1; net S1 is all links "
-			     "of S1 with members");
+			     "net needs two different ends, as in `net S1 S2 --delay=50ms`; with "
+			     "one end, it changes all links of that end");
 		return false;
 	}
 	if (c->oneway && p->args.n == 0) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--oneway wants to know from where: net S1 S2 --oneway --delay=50ms");
-		command_advise(s, "--oneway needs a sender, such as S1 or client");
+			     "--oneway needs a sender, as in `net S1 S2 --oneway --delay=50ms`");
 		return false;
 	}
 	return true;
@@ -120,19 +119,16 @@ static bool read_change(struct shell *s, struct job *j, const struct parsed *p,
 	    !percent_flag(s, j, p, NET_REORDER, LINK_REORDER, &l->reorder, c))
 		return false;
 	if (flag_bool(p, NET_RESET) && c->fields) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--reset takes back delay, loss, duplicate and reorder: it goes with "
-			     "none of them");
-		command_advise(s, "--reset cannot be combined with a flag that sets a fault");
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "--reset cannot be combined with --delay, --loss, --duplicate or --reorder");
 		return false;
 	}
 	if (flag_bool(p, NET_RESET)) {
 		c->fields = LINK_ALL;
 	} else if (touches_client(c) && (c->fields & (LINK_DUPLICATE | LINK_REORDER))) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "a client's link takes --delay and --loss: its gRPC runs over TCP, "
-			     "where nothing comes twice or in another order");
-		command_advise(s, "--duplicate and --reorder apply only to links between members");
+			     "--duplicate and --reorder apply only to links between members");
 		return false;
 	}
 	return true;
@@ -146,11 +142,9 @@ static void net_run(struct shell *s, struct job *j, const struct parsed *p)
 	    !read_change(s, j, p, &c))
 		return;
 	if (!c.fields) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "net takes what is to change: --delay=50ms, --loss=20%%, "
-			     "--duplicate=5%%, --reorder=10%% or --reset; show net prints the "
-			     "links as they are");
-		command_advise(s, "expected at least one of these flags");
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "net needs a flag, as in `net --delay=50ms`; `show net` lists the links");
 		return;
 	}
 	sim_set_link(s->w, &c);
@@ -160,8 +154,7 @@ static void net_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_net = {
     .name = "net",
     .group = GROUP_FAULTS,
-    .usage = "net [<end> [<end>]] [--oneway] [--delay=TIME] [--loss=N%] [--duplicate=N%] "
-	     "[--reorder=N%] | net [<end> [<end>]] --reset",
+    .usage = "net [<end> [<end>]] <flags>",
     .summary = "Adds latency or message loss to network links",
     .description =
 	"Each <end> is a member, or `client` for all clients. If you give two ends, the command "

@@ -31,9 +31,10 @@ static bool read_part(struct shell *s, struct job *j, struct bytes list, uint8_t
 		if (!command_link_end(s, j, one, &end))
 			return false;
 		if (parts->of[end] && parts->of[end] != number) {
-			command_fail(s, j, STATUS_BAD_ARGS, "%.*s is named in two parts",
+			command_fail(s, j, STATUS_BAD_ARGS,
+				     "%.*s is in two groups: name each member once, as in "
+				     "`partition S1,S2 S3`",
 				     (int)one.n, one.p);
-			command_advise(s, "each member can be in only one group of the partition");
 			return false;
 		}
 		parts->of[end] = number;
@@ -41,6 +42,14 @@ static bool read_part(struct shell *s, struct job *j, struct bytes list, uint8_t
 			return true;
 		list = (struct bytes){comma + 1, (size_t)(list.p + list.n - comma - 1)};
 	}
+}
+
+static bool separates(const struct world *w, const struct parts *parts)
+{
+	for (unsigned m = 2; m <= w->nmembers; m++)
+		if (parts->of[m] != parts->of[1])
+			return true;
+	return parts->of[LINK_CLIENT] && parts->of[LINK_CLIENT] != parts->of[1];
 }
 
 /* partition S3: S3 alone; partition S1,S2 S3: two parts, and who is not named stays with the rest.
@@ -56,6 +65,9 @@ static void run_partition(struct shell *s, struct job *j, const struct parsed *p
 			return;
 	if (!follower_is_distinct(s, j, p->args.v, p->args.n))
 		return;
+	if (!separates(s->w, &parts))
+		command_note(s, "all members are in one group, so no link is cut; separate the "
+				"groups with spaces, as in `partition S1,S2 S3`");
 	sim_partition(s->w, parts.of + 1);
 	for (unsigned m = 1; parts.of[LINK_CLIENT] && m <= s->w->nmembers; m++)
 		if (parts.of[m] != parts.of[LINK_CLIENT])
@@ -71,7 +83,8 @@ static void run_cut(struct shell *s, struct job *j, const struct parsed *p)
 	    !command_link_end(s, j, p->args.v[1], &b))
 		return;
 	if (a == b) {
-		command_fail(s, j, STATUS_BAD_ARGS, "cut takes two ends: cut S1 S2, cut client S1");
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "cut needs two different ends, as in `cut S1 S2` or `cut client S1`");
 		return;
 	}
 	sim_cut(s->w, a, b, flag_bool(p, CUT_ONEWAY));

@@ -1,36 +1,23 @@
-/* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member. */
+/* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member.  `resume` takes
+ * a watcher or a member. */
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/kube.h"
+#include "commands/faults/arguments.h"
+#include "commands/simulator/name_list.h"
+#include "commands/simulator/rows.h"
 
-/* What prevents pausing the member, or letting it go on; false: the job has failed. */
+/* Whether the member can be paused, or resumed.  If not, the job has failed. */
 static bool is_possible(struct shell *s, struct job *j, unsigned m, bool pause)
 {
-	switch (world_member(s->w, m)->condition) {
-	case MEMBER_UP:
-		if (!pause)
-			command_fail(s, j, STATUS_BAD_ARGS,
-				     "S%u is not paused: pause-member S%u pauses it", m, m);
-		return pause;
-	case MEMBER_PAUSED:
-		if (pause)
-			command_fail(s, j, STATUS_BAD_ARGS,
-				     "S%u is paused already: resume-member S%u lets it go on", m,
-				     m);
-		return !pause;
-	case MEMBER_DOWN:
-		return command_refuse(
-		    s, j, "S%u is down, there is no process: restart S%u brings it back", m, m);
-	case MEMBER_UNSTARTED:
-		return command_refuse(s, j, "S%u has not been started: start S%u does it", m, m);
-	case MEMBER_REMOVED:
-		return command_refuse(
-		    s, j, "S%u has been permanently removed from the cluster and has stopped", m);
-	case MEMBER_ABSENT:
-		break;
-	}
-	return command_refuse(
-	    s, j, "S%u does not belong to the cluster: member add S%u comes first", m, m);
+	enum member_condition condition = world_member(s->w, m)->condition;
+
+	if (condition == (pause ? MEMBER_UP : MEMBER_PAUSED))
+		return true;
+	if (condition == MEMBER_UP)
+		return command_refuse(s, j, "S%u is not paused: `pause-member S%u` pauses it", m,
+				      m);
+	return command_reject_member_state(s, j, m);
 }
 
 static void pause_run(struct shell *s, struct job *j, const struct parsed *p, bool pause)
@@ -70,7 +57,7 @@ const struct command_row cmd_pause_member = {
     .usage = "pause-member <member>...",
     .summary = "Freezes a member's process with SIGSTOP",
     .description =
-	"The member's connections stay open, and messages for it queue until `resume-member`.",
+	"The member's connections stay open, and messages for it queue until it is resumed.",
     .example = "pause-member S1",
     .arguments = "@process ...",
     .run = run_pause,
@@ -86,6 +73,43 @@ const struct command_row cmd_resume_member = {
     .example = "resume-member S1",
     .arguments = "@process ...",
     .run = run_resume,
+};
+
+static bool names_process(const struct world *w, struct bytes list)
+{
+	struct bytes name = name_list_next(&list);
+
+	return command_member(w, name) || bytes_is(name, "leader") ||
+	       kube_target_named(w, name).index;
+}
+
+static void resume_watcher_or_member(struct shell *s, struct job *j, const struct parsed *p)
+{
+	if (p->args.n && !command_find_watcher(s, p->args.v[0]) &&
+	    names_process(s->w, p->args.v[0])) {
+		j->row = &cmd_resume_member;
+		run_resume(s, j, p);
+		return;
+	}
+	uint32_t watcher =
+	    command_arguments(s, j, p, 1, 1) ? command_watcher(s, j, p->args.v[0]) : 0;
+
+	if (watcher)
+		sim_resume(s->w, watcher);
+	command_end(j);
+}
+
+const struct command_row cmd_resume = {
+    .name = "resume",
+    .group = GROUP_WATCHERS,
+    .usage = "resume <wN> | <member>...",
+    .summary = "Reconnects a dropped watcher, or resumes a paused member",
+    .description = "The watch continues after the last revision that the watcher received, so the "
+		   "member first replays the missed events. If those revisions have been "
+		   "compacted, the watch is canceled.",
+    .example = "resume w1",
+    .arguments = "@watcher|@process ...",
+    .run = resume_watcher_or_member,
 };
 
 /* ---- in random schedules ---- */

@@ -3,6 +3,7 @@
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "sim/cluster/files.h"
+#include "commands/faults/arguments.h"
 
 enum { START_DATA_DIR, START_FLAGS };
 
@@ -44,20 +45,23 @@ static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned
 
 	if (!d) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "no data directory \"%.*s\": snapshot restore makes one", (int)name.n,
-			     name.p);
+			     "unknown data directory \"%.*s\": create one with `snapshot restore`; "
+			     "`show files` lists them",
+			     (int)name.n, name.p);
 	} else if (d->unfinished) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "%s is what a restore that failed has left, without a log: restore "
-			     "into another directory",
-			     d->name);
-		command_advise(s, "a failed restore left this directory without a WAL");
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "%s has no WAL, because its restore failed: restore into another directory",
+		    d->name);
 	} else if (d->cluster) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "a member has been started from %s: restart brings it back", d->name);
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "a member has already started from %s: use `restart` to start it again",
+		    d->name);
 	} else if (own && own != m) {
-		command_fail(s, j, STATUS_BAD_ARGS, "%s was made for S%u, not for S%u", d->name,
-			     own, m);
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "%s was restored for S%u, not for S%u: restore again with --name=S%u",
+			     d->name, own, m, m);
 	}
 	return j->failed ? NULL : d;
 }
@@ -76,40 +80,21 @@ static bool has_ended(const struct world *w, unsigned m)
 
 static bool may_start(struct shell *s, struct job *j, unsigned m)
 {
-	switch (world_member(s->w, m)->condition) {
-	case MEMBER_UNSTARTED:
-		return true;
-	case MEMBER_DOWN:
-		return command_refuse(
-		    s, j, "S%u has been started before: restart S%u brings it back", m, m);
-	case MEMBER_REMOVED:
-	case MEMBER_ABSENT:
-		return command_refuse(
-		    s, j,
-		    "S%u does not belong to the cluster: member add S%u --peer-urls=%s "
-		    "comes first",
-		    m, m, member_peer_url(m));
-	case MEMBER_PAUSED:
-		return command_refuse(
-		    s, j, "S%u is paused, not down: resume-member S%u lets it go on", m, m);
-	default:
-		return command_refuse(s, j, "S%u is running", m);
-	}
+	return world_member(s->w, m)->condition == MEMBER_UNSTARTED ||
+	       command_reject_member_state(s, j, m);
 }
 
-/* A member of the world, or one of a cluster that begins. */
+/* A member of the cluster, or one for which a snapshot was restored.  0: the job has failed. */
 static unsigned read_member(struct shell *s, struct job *j, struct bytes name)
 {
 	unsigned m = command_member(s->w, name);
 
-	for (unsigned n = 1; n <= MEMBERS_MAX && !m; n++)
-		if (bytes_is(name, member_name(n)) && newest_dir(s->w, n))
-			m = n;
-	if (!m)
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "no member \"%.*s\": member add comes first, then start", (int)name.n,
-			     name.p);
-	return m;
+	for (unsigned n = 1; n <= MEMBERS_MAX && !m; n++) {
+		if (!bytes_is(name, member_name(n)))
+			continue;
+		return newest_dir(s->w, n) ? n : command_reject_non_member(s, j, n);
+	}
+	return m ? m : command_need_member(s, j, name);
 }
 
 static void start_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -132,11 +117,9 @@ static void start_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (d) {
 		sim_start_from(s->w, m, d);
 	} else if (may_start(s, j, m) && !sim_start(s->w, m)) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u finds the data of the member that was removed, takes itself for "
-			     "it, and stops again at once: disk S%u --wipe comes first",
-			     m, m);
-		command_advise(s, "the data directory still has the ID of the removed member");
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "S%u still has the removed member's data: type `disk S%u --wipe` first", m, m);
 	}
 	command_end(j);
 }

@@ -1,6 +1,7 @@
 /* timeout: a member's election timer fires now. */
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
+#include "commands/faults/arguments.h"
 
 static void timeout_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -11,16 +12,13 @@ static void timeout_run(struct shell *s, struct job *j, const struct parsed *p)
 	m = command_need_member(s, j, p->args.v[0]);
 	if (!m)
 		return;
-	if (world_member(s->w, m)->condition == MEMBER_PAUSED) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "S%u is paused: its clock does not run before resume-member S%u", m,
-			     m);
-		return;
-	}
 	if (world_member(s->w, m)->condition != MEMBER_UP) {
-		command_fail(s, j, STATUS_BAD_ARGS, "S%u is not running: restart S%u first", m, m);
+		command_reject_member_state(s, j, m);
 		return;
 	}
+	if (raft_role(world_member(s->w, m)->raft) == STATE_LEADER)
+		command_note(s, "S%u is a leader, so it starts no election; try `timeout follower`",
+			     m);
 	sim_timeout(s->w, m);
 	command_end(j);
 }

@@ -5,7 +5,8 @@
 static void as_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	(void)p;
-	command_fail(s, j, STATUS_BAD_ARGS, "as NAME COMMAND cannot be said twice in a line");
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "`as` cannot be nested: give one client name, as in `as node-a get /a`");
 }
 
 const struct command_row cmd_as = {

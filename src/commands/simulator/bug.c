@@ -6,12 +6,13 @@
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
 
-enum { BUG_OFF, BUG_CONTINUE, BUG_FLAGS };
+enum { BUG_OFF, BUG_RESET, BUG_CONTINUE, BUG_FLAGS };
 
 static const struct flag_row bug_flags[BUG_FLAGS] = {
     [BUG_OFF] = {.name = "off",
 		 .type = FLAG_BOOL,
 		 .help = "disable the bug, or all bugs if none is named"},
+    [BUG_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --off"},
     [BUG_CONTINUE] = {.name = "continue",
 		      .type = FLAG_BOOL,
 		      .help =
@@ -47,15 +48,11 @@ static void put_table(struct buf *out)
 
 static int need_bug(struct shell *s, struct job *j, struct bytes name)
 {
-	struct buf all = {0};
 	int b = bug_find(command_keep(s, name).p);
 
-	for (int i = 0; i < BUG_COUNT; i++)
-		buf_printf(&all, "%s%s", i ? ", " : "", bug_row((enum bug)i)->name);
 	if (b < 0)
-		command_fail(s, j, STATUS_BAD_ARGS, "no bug \"%.*s\": there are %s", (int)name.n,
-			     name.p, buf_str(&all));
-	buf_free(&all);
+		command_fail(s, j, STATUS_BAD_ARGS, "unknown bug \"%.*s\": `bug` lists the bugs",
+			     (int)name.n, name.p);
 	return b;
 }
 
@@ -74,7 +71,7 @@ static void change(struct shell *s, uint32_t bugs)
 
 static void bug_run(struct shell *s, struct job *j, const struct parsed *p)
 {
-	bool off = flag_bool(p, BUG_OFF);
+	bool off = flag_bool(p, BUG_OFF) || flag_bool(p, BUG_RESET);
 	uint32_t bugs = s->w->cfg.bugs;
 
 	if (!command_arguments(s, j, p, 0, 1))

@@ -1,6 +1,5 @@
 /* help, as a command. */
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/help/help.h"
 
 static void help_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -13,7 +12,6 @@ static void help_run(struct shell *s, struct job *j, const struct parsed *p)
 		buf_put_bytes(&name, p->args.v[i]);
 	}
 	command_help(buf_bytes(&name), command_out(s), s->w->cfg.etcd_version);
-	help_term_of_command(buf_bytes(&name), command_out(s));
 	buf_free(&name);
 	command_end(j);
 }
@@ -22,11 +20,12 @@ const struct command_row cmd_help = {
     .name = "help",
     .modes = IN_ANY_MODE,
     .group = GROUP_SESSION,
-    .usage = "help [all | words | command | term]",
+    .usage = "help [all | flags | script | words | <command> | <term>]",
     .summary = "Explains a command or a term",
-    .description = "`help all` lists every command, and `help words` lists every term.",
+    .description = "`help all` lists the commands, `help flags` the flags that all etcdctl "
+		   "commands share, and `help words` the terms.",
     .example = "help put",
     .looks = true,
-    .arguments = "@command",
+    .arguments = "@topic",
     .run = help_run,
 };

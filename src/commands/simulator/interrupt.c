@@ -1,27 +1,38 @@
-/* interrupt and terminate: Ctrl-C and SIGTERM for a request that was left running.  etcdctl then
- * ends without a word; what the request has set in motion goes on. */
+/* Commands for background commands: jobs lists them; interrupt and terminate send Ctrl-C and
+ * SIGTERM.  etcdctl then exits silently, and a request that it has already sent may still succeed. */
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
-#include "base/go/number.h"
 
 static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct bytes name;
 	uint64_t n;
 
 	if (!command_arguments(s, j, p, 1, 1))
 		return;
-	name = p->args.v[0];
-	if (name.n < 2 || name.p[0] != 'r' ||
-	    !go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL) ||
-	    !shell_end_request(s, n)) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "no request \"%.*s\" is running: r1, r2 and so on are the requests in "
-			     "their order",
-			     (int)name.n, name.p);
-		return;
-	}
+	if (!background_number(p->args.v[0], &n) || !shell_end_request(s, n))
+		background_reject(s, j, p->args.v[0]);
 	command_end(j);
 }
+
+static void jobs_run(struct shell *s, struct job *j, const struct parsed *p)
+{
+	if (command_arguments(s, j, p, 0, 0))
+		background_list(s, command_out(s));
+	command_end(j);
+}
+
+const struct command_row cmd_jobs = {
+    .name = "jobs",
+    .modes = IN_ANY_MODE,
+    .group = GROUP_LOOKING,
+    .usage = "jobs",
+    .summary = "Lists the background commands and the watchers",
+    .description = "A command that ends with & runs in the background. Every command that sends a "
+		   "request takes the next of the names r1, r2 and so on, so the first background "
+		   "command is not always r1.",
+    .example = "jobs",
+    .run = jobs_run,
+};
 
 const struct command_row cmd_interrupt = {
     .name = "interrupt",
@@ -29,20 +40,19 @@ const struct command_row cmd_interrupt = {
     .group = GROUP_TIME,
     .usage = "interrupt <rN>",
     .summary = "Sends Ctrl-C (SIGINT) to a background command",
-    .description =
-	"A command that ends with & runs in the background. Identify it by the name of its "
-	"request: requests are named r1, r2 and so on, in the order in which they were sent.",
+    .description = "`jobs` lists the background commands with their names.",
     .example = "interrupt r1",
-    .arguments = "rN",
+    .arguments = "@job",
     .run = interrupt_run,
 };
 
 const struct command_row cmd_terminate = {
     .name = "terminate",
+    .hidden = true,
     .group = GROUP_TIME,
     .usage = "terminate <rN>",
     .summary = "Sends SIGTERM to a background command",
     .example = "terminate r1",
-    .arguments = "rN",
+    .arguments = "@job",
     .run = interrupt_run,
 };

@@ -127,10 +127,10 @@ static void report(struct shell *s, struct job *j)
 {
 	if (!kube_is_up(s->w)) {
 		command_fail_own(s, j, STATUS_ERROR,
-				 "Kubernetes is on, but not up after %d s, and goes on trying: %s",
+				 "Kubernetes is not ready after %d s, and is still starting: %s",
 				 START_S,
 				 sim_has_leader(s->w) || s->w->sole_endpoint
-				     ? "see show kube and kubectl get nodes"
+				     ? "see `show kube` and `kubectl get nodes`"
 				     : "etcd has no leader");
 		return;
 	}
@@ -189,18 +189,19 @@ static void run_on(struct shell *s, struct job *j, const struct parsed *p)
 	if (!command_arguments(s, j, p, 0, 0))
 		return;
 	if (kube_is_on(s->w))
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "Kubernetes is on already: show kube lists its actors, new begins without it");
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "Kubernetes is already on: `show kube` lists its components, and "
+			     "`new` starts a cluster without it");
 	else if (nodes < 0 || nodes > KUBE_NODES_MAX)
-		command_fail(s, j, STATUS_BAD_ARGS, "--nodes=%" PRId64 ": 0 to %d are possible",
-			     nodes, KUBE_NODES_MAX);
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "invalid --nodes \"%" PRId64 "\": expected 0 to %d", nodes,
+			     KUBE_NODES_MAX);
 	else if (servers < 0 || servers > KUBE_SERVERS_MAX)
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "--apiservers=%" PRId64 ": 1 to %d are possible", servers,
+			     "invalid --apiservers \"%" PRId64 "\": expected 1 to %d", servers,
 			     KUBE_SERVERS_MAX);
 	else if (ttl_s < 1 || ttl_s > YEAR_S)
-		command_fail(s, j, STATUS_BAD_ARGS, "--event-ttl: 1s to 8760h are possible");
+		command_fail(s, j, STATUS_BAD_ARGS, "invalid --event-ttl: expected 1s to 8760h");
 	else if (!date_us)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "invalid --date: expected a time from 1971 to 2999, as in "
@@ -248,14 +249,14 @@ static bool read_target(struct shell *s, struct job *j, struct bytes name, enum 
 		 bytes_is(name, "follower"))
 		command_need_member(s, j, name);
 	else if (!t.index)
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "no member or actor \"%.*s\": member list and show kube have the names",
-		    (int)name.n, name.p);
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "unknown member or component \"%.*s\": `member list` and `show kube` "
+			     "list the names",
+			     (int)name.n, name.p);
 	else if (!kube_may(s->w, t, fault, &why))
 		command_fail(s, j, STATUS_BAD_ARGS, "%s", buf_str(&why));
 	if (j->failed && bytes_starts(j->text, BYTES("k ")))
-		buf_puts(&s->late, "note: k is short for kill here; type kubectl in full\n");
+		command_note(s, "k is short for kill here; type kubectl in full");
 	buf_free(&why);
 	return !j->failed;
 }

@@ -52,9 +52,10 @@ static void configure(struct shell *s, struct job *j, struct bytes text)
 	cJSON *config = text.p ? encryption_read(text, &err) : NULL;
 
 	if (!kube_is_on(s->w))
-		command_fail(s, j, STATUS_BAD_ARGS, "there is no API server: kube on comes first");
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "no API server is running: type `kube on` first");
 	else if (err.n || !check_providers(config, &err))
-		command_fail(s, j, STATUS_BAD_ARGS, "EncryptionConfiguration: %s", err.p);
+		command_fail(s, j, STATUS_BAD_ARGS, "invalid EncryptionConfiguration: %s", err.p);
 	else
 		kube_set_encryption(s->w, config);
 	cJSON_Delete(config);
@@ -73,7 +74,8 @@ static void configure_from_file(struct shell *s, struct job *j, const struct par
 				NULL))
 		configure(s, j, (struct bytes){buf_str(&text), text.n});
 	else
-		command_fail(s, j, STATUS_BAD_ARGS, "no such file: %.*s", (int)name.n, name.p);
+		command_fail(s, j, STATUS_BAD_ARGS, "cannot read %.*s: no such file", (int)name.n,
+			     name.p);
 	buf_free(&text);
 }
 
@@ -93,7 +95,10 @@ static void run(struct shell *s, struct job *j, const struct parsed *p)
 	else if (bytes_is(p->args.v[0], "identity"))
 		configure(s, j, (struct bytes){0});
 	else
-		command_fail(s, j, STATUS_BAD_ARGS, "usage: %s", j->row->usage);
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "invalid providers \"%.*s\": expected aescbc,identity or "
+			     "identity,aescbc or identity",
+			     (int)p->args.v[0].n, p->args.v[0].p);
 }
 
 /* Empty if the flag is absent or the line is invalid. */

@@ -25,5 +25,7 @@ bool follower_is_distinct(struct shell *s, struct job *j, const struct bytes *li
 	if (!by_role || mentions == 1)
 		return true;
 	return command_refuse(
-	    s, j, "follower is S%u, which is already listed: name the others by number", follower);
+	    s, j,
+	    "follower means S%u, which is already listed: name the members as S1, S2 and so on",
+	    follower);
 }

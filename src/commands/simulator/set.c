@@ -22,15 +22,14 @@ static void list(struct shell *s)
 static const struct setting *find(struct shell *s, struct job *j, const char *name)
 {
 	int i = config_find(name);
-	struct buf near = {0};
+	struct config unused = s->w->cfg;
+	struct buf err = {0};
 
 	if (i >= 0)
 		return config_setting((size_t)i);
-	for (size_t k = 0; k < config_nsettings(); k++)
-		buf_printf(&near, "%s%s", k ? ", " : "", config_setting(k)->name);
-	command_fail(s, j, STATUS_BAD_ARGS, "no setting \"%s\": there are %s", name,
-		     buf_str(&near));
-	buf_free(&near);
+	config_set(&unused, name, "", &err); /* fails, and suggests a similar name */
+	command_fail(s, j, STATUS_BAD_ARGS, "%s, and `put` writes a key", buf_str(&err));
+	buf_free(&err);
 	return NULL;
 }
 
@@ -46,9 +45,8 @@ static void change(struct shell *s, struct job *j, const struct setting *row, co
 
 	if (row->when == SETTING_START && !rules_may_begin(s)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "%s shapes the cluster from its start: new --%s=%s begins a fresh one",
-			     row->name, row->name, value);
-		command_advise(s, "this setting can change only before the first command");
+			     "%s cannot change in a running cluster: type `new --%s=%s`", row->name,
+			     row->name, value);
 		return;
 	}
 	if (!config_set(&cfg, row->name, follower ? member : value, &err))

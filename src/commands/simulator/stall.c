@@ -1,10 +1,11 @@
 /* stall: a watcher's client stops reading, so that its channel at the member fills up. */
 #include "shell/interpreter/command.h"
 
-enum { STALL_OFF, STALL_FLAGS };
+enum { STALL_OFF, STALL_RESET, STALL_FLAGS };
 
 static const struct flag_row flags[STALL_FLAGS] = {
     [STALL_OFF] = {.name = "off", .type = FLAG_BOOL, .help = "resume reading"},
+    [STALL_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --off"},
 };
 
 static void stall_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -16,7 +17,11 @@ static void stall_run(struct shell *s, struct job *j, const struct parsed *p)
 	w = command_watcher(s, j, p->args.v[0]);
 	if (!w)
 		return;
-	sim_stall(s->w, w, !flag_bool(p, STALL_OFF));
+	bool stalls = !flag_bool(p, STALL_OFF) && !flag_bool(p, STALL_RESET);
+
+	if (world_watch(s->w, w)->stalled == stalls)
+		command_note(s, "w%u was %s stalled", w, stalls ? "already" : "not");
+	sim_stall(s->w, w, stalls);
 	command_end(j);
 }
 

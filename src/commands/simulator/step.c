@@ -37,15 +37,19 @@ static void put_table(struct buf *out)
 	buf_free(&text);
 }
 
-static void complain(struct shell *s, struct job *j)
+static void complain(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct buf m = {0};
+	struct bytes last = p->args.v[p->args.n - 1];
 
-	buf_puts(&m,
-		 "step takes a number of events, request, commit, command, or until and one of:");
-	put_kinds(&m);
-	command_fail(s, j, STATUS_BAD_ARGS, "%s", buf_str(&m));
-	buf_free(&m);
+	if (bytes_is(p->args.v[0], "until"))
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "step until needs one kind of event, as in `step until commit`; `help "
+			     "step` lists the kinds");
+	else
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "invalid argument \"%.*s\": expected a positive number of events, "
+			     "request, commit, command or until KIND",
+			     (int)last.n, last.p);
 }
 
 static bool read_goal(const struct shell *s, const struct parsed *p, struct step_goal *g)
@@ -80,7 +84,7 @@ static void run_step(struct shell *s, struct job *j, const struct parsed *p)
 	struct step_goal g;
 
 	if (!read_goal(s, p, &g)) {
-		complain(s, j);
+		complain(s, j, p);
 		return;
 	}
 	shell_begin_step(s, g);
@@ -93,7 +97,8 @@ static void run_stepping(struct shell *s, struct job *j, const struct parsed *p)
 	bool on = p->args.n == 1 && bytes_is(p->args.v[0], "on");
 
 	if (p->args.n != 1 || !(on || bytes_is(p->args.v[0], "off"))) {
-		command_fail(s, j, STATUS_BAD_ARGS, "stepping takes on or off");
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "stepping needs on or off, as in `stepping on`");
 		return;
 	}
 	if (!on)
@@ -114,7 +119,7 @@ const struct command_row cmd_step = {
 		   "current virtual time. `step commit` runs until a member commits an entry. "
 		   "`step until KIND` runs until the next event of that kind.",
     .example = "step until commit",
-    .arguments = "request|commit|command|until",
+    .arguments = "request|commit|command|until append|fsync|send|commit|apply|reply",
     .table = put_table,
     .stopped_as = STOPPED_STEPS,
     .run = run_step,

@@ -1,4 +1,4 @@
-/* Commands for a watcher: unwatch ends it, drop cuts its connection, resume reconnects it. */
+/* Commands for a watcher: unwatch ends it, and drop cuts its connection. */
 #include "shell/interpreter/command.h"
 
 static void unwatch_run(struct shell *s, struct job *j, const struct parsed *p);
@@ -27,18 +27,13 @@ const struct command_row cmd_drop = {
     .run = unwatch_run,
 };
 
-const struct command_row cmd_resume = {
-    .name = "resume",
-    .group = GROUP_WATCHERS,
-    .usage = "resume <wN>",
-    .summary = "Reconnects a watcher that `drop` has disconnected",
-    .description = "The watch continues after the last revision that the watcher received, so the "
-		   "member first replays the missed events. If those revisions have been "
-		   "compacted, the watch is canceled.",
-    .example = "resume w1",
-    .arguments = "@watcher",
-    .run = unwatch_run,
-};
+static void drop(struct shell *s, uint32_t watcher)
+{
+	if (world_watch(s->w, watcher)->state == WATCH_IS_CUT)
+		command_note(s, "w%u was already disconnected; `resume w%u` reconnects it", watcher,
+			     watcher);
+	sim_drop(s->w, watcher);
+}
 
 static void unwatch_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -55,9 +50,7 @@ static void unwatch_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	if (j->row == &cmd_unwatch)
 		sim_unwatch(s->w, w);
-	else if (j->row == &cmd_drop)
-		sim_drop(s->w, w);
 	else
-		sim_resume(s->w, w);
+		drop(s, w);
 	command_end(j);
 }

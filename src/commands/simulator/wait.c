@@ -1,4 +1,6 @@
 /* wait: cluster time passes, or until there is a leader, or until nothing is under way. */
+#include <inttypes.h>
+
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 #include "kube/components/control.h"
@@ -45,14 +47,19 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	if (p->args.n == 0 || p->args.n > 2 || !read_time(p, &ms)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "wait takes a time (3, 3s, 500ms), leader or quiet");
+			     "wait needs a duration, leader or quiet, as in `wait 3` (seconds) or "
+			     "`wait 500ms`");
 		return;
 	}
 	if (kube_is_on(s->w) && ms > (int64_t)KUBE_WAIT_MAX_HOURS * HOUR_MS) {
-		command_fail(s, j, STATUS_BAD_ARGS, "with Kubernetes, one wait takes at most %dh",
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "the duration is too long: with Kubernetes, expected at most %dh",
 			     KUBE_WAIT_MAX_HOURS);
 		return;
 	}
+	if (p->args.n == 2 && go_parse_uint(p->args.v[0], 10, &(uint64_t){0}, NULL) &&
+	    go_parse_uint(p->args.v[1], 10, &(uint64_t){0}, NULL))
+		command_note(s, "the two numbers were read as one: %" PRId64 " s", ms / 1000);
 	command_wait(j, s->w->now_ms + ms, reached);
 }
 

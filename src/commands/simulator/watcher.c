@@ -34,7 +34,7 @@ static bool read_filter(struct shell *s, struct job *j, struct bytes filter,
 	o->no_delete = bytes_is(filter, "nodelete");
 	if (o->no_put || o->no_delete || filter.n == 0)
 		return true;
-	return command_refuse(s, j, "unknown filter \"%.*s\": noput and nodelete exist",
+	return command_refuse(s, j, "invalid --filter \"%.*s\": expected noput or nodelete",
 			      (int)filter.n, filter.p);
 }
 
@@ -56,18 +56,16 @@ static bool read_name(struct shell *s, struct job *j, struct bytes name, struct 
 	for (size_t i = 0; i < name.n; i++)
 		plain = plain && name.p[i] > ' ' && name.p[i] < 0x7f;
 	if (!plain || name.n > 32 || is_number_of_watcher(name))
-		return command_refuse(
-		    s, j,
-		    "\"%.*s\" is no name for a watcher: up to 32 letters, digits and "
-		    "signs, and not one of w1, w2 ...",
-		    (int)name.n, name.p);
+		return command_refuse(s, j,
+				      "invalid --name \"%.*s\": expected at most 32 ASCII "
+				      "characters without spaces, and not a name such as w1",
+				      (int)name.n, name.p);
 	for (size_t i = 0; i < s->w->watches.n; i++) {
 		const struct watch_client *c = &s->w->watches.v[i];
 		if (c->gone || !c->name || !bytes_is(name, c->name))
 			continue;
-		return command_refuse(
-		    s, j, "w%u has the name \"%.*s\" already: choose another one, or unwatch it",
-		    c->number, (int)name.n, name.p);
+		return command_refuse(s, j, "w%u is already named \"%.*s\": choose another name",
+				      c->number, (int)name.n, name.p);
 	}
 	o->name = name;
 	return true;
@@ -106,6 +104,7 @@ static void run_informer(struct shell *s, struct job *j, const struct parsed *p)
 
 const struct command_row cmd_watcher = {
     .name = "watcher",
+    .hidden = true,
     .group = GROUP_WATCHERS,
     .usage = "watcher [options] <key or prefix> [range_end]",
     .summary =

@@ -19,9 +19,9 @@ static bool wrong(struct reader *r, struct bytes word, const char *right)
 	if (word.p) {
 		rpc_put_word(r->err,
 			     (struct bytes){word.p, word.n < QUOTED_MAX ? word.n : QUOTED_MAX});
-		buf_printf(r->err, " stands where %s belongs", right);
+		buf_printf(r->err, " is invalid here: expected %s", right);
 	} else {
-		buf_printf(r->err, "the line ends where %s belongs", right);
+		buf_printf(r->err, "the request is incomplete: expected %s", right);
 	}
 	return false;
 }
@@ -230,7 +230,7 @@ static bool read_branch(struct reader *r, const struct request **ops, size_t *n)
 static bool read_txn(struct reader *r, struct txn_request *t)
 {
 	if (r->depth == DEEPEST) {
-		buf_printf(r->err, "more than %d transactions stand inside each other", DEEPEST);
+		buf_printf(r->err, "transactions are nested too deeply: the limit is %d", DEEPEST);
 		return false;
 	}
 	r->depth++;

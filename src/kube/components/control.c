@@ -138,19 +138,20 @@ bool kube_may(const struct world *w, struct kube_target t, enum kube_fault fault
 	bool kills = fault == KUBE_KILL || fault == KUBE_TERMINATE;
 
 	if (is_off(p) && !(t.machine && fault == KUBE_RESTART))
-		buf_printf(why, "%s is down: restart %s brings it back", p->host, p->host);
+		buf_printf(why, "%s is down: type `restart %s` to start it", p->host, p->host);
 	else if (p->condition == KUBE_DOWN && fault != KUBE_RESTART && !(t.machine && kills))
-		buf_printf(why, "%s is down: restart %s brings it back", p->name, p->name);
+		buf_printf(why, "%s is down: type `restart %s` to start it", p->name, p->name);
 	else if (p->condition == KUBE_WAITS && !kills)
-		buf_printf(
-		    why, "%s starts when controller-manager runs and has its Lease: see show kube",
-		    name);
+		buf_printf(why,
+			   "%s has not started: it waits until controller-manager runs and holds "
+			   "its Lease",
+			   name);
 	else if (p->condition == KUBE_PAUSED && !kills && fault != KUBE_RESUME)
-		buf_printf(why, "%s is paused: resume-member %s lets it go on", name, name);
+		buf_printf(why, "%s is paused: type `resume %s` to resume it", name, name);
 	else if (p->condition == KUBE_RUNS && fault == KUBE_RESTART && !p->leaving)
-		buf_printf(why, "%s is running: kill %s ends it", name, name);
+		buf_printf(why, "%s is already running: type `kill %s` first", name, name);
 	else if (p->condition == KUBE_RUNS && fault == KUBE_RESUME)
-		buf_printf(why, "%s is not paused: pause-member %s pauses it", name, name);
+		buf_printf(why, "%s is not paused: `pause-member %s` pauses it", name, name);
 	else
 		return true;
 	return false;

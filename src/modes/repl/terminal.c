@@ -75,7 +75,7 @@ struct terminal *terminal_open_with(const struct line_calls *owner)
 static void complete_in_session(void *session, struct bytes line, size_t cursor, size_t *start,
 				struct buf *out)
 {
-	command_complete(player_world(session_player(session)), line, cursor, start, out);
+	command_complete(player_shell(session_player(session)), line, cursor, start, out);
 }
 
 static bool paste_in_session(void *session, struct bytes text, struct buf *out, struct buf *why)

@@ -1,6 +1,7 @@
 #include "session/interactive/files.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -120,4 +121,29 @@ int files_make_folder(const char *path)
 	}
 	buf_free(&part);
 	return result;
+}
+
+static bool needs_quotes(const char *path)
+{
+	for (const char *c = path; *c; c++)
+		if ((unsigned char)*c <= ' ' || strchr("'\"\\|&;<>$*?[\x7f", *c))
+			return true;
+	return false;
+}
+
+void files_put_matching(struct bytes prefix, struct buf *out)
+{
+	struct buf pattern = {0};
+	glob_t found = {0};
+
+	buf_put_bytes(&pattern, prefix);
+	bool is_plain = !needs_quotes(buf_str(&pattern));
+	buf_putc(&pattern, '*');
+	if (is_plain && glob(buf_str(&pattern), GLOB_MARK, NULL, &found) == 0) {
+		for (size_t i = 0; i < found.gl_pathc; i++)
+			if (!needs_quotes(found.gl_pathv[i]))
+				buf_printf(out, "%s\n", found.gl_pathv[i]);
+		globfree(&found);
+	}
+	buf_free(&pattern);
 }

@@ -21,6 +21,10 @@ bool files_build_tree(struct buf *out);
 /* Appends the path as it is called from every folder; a file that is not there keeps its name. */
 void files_absolute(struct buf *out, const char *path);
 
+/* Appends the paths that begin with prefix, sorted, one on each line; a directory ends with /.  Hidden
+ * files need a prefix with their dot, and names that would need quotes are omitted. */
+void files_put_matching(struct bytes prefix, struct buf *out);
+
 /* When the file was last written. */
 struct timespec files_written(const struct stat *st);
 /* Is a later than b? */

@@ -102,6 +102,7 @@ const struct command_row cmd_demo = {
 
 const struct command_row cmd_share = {
     .name = "share",
+    .hidden = true,
     .group = GROUP_SESSION,
     .layer = LAYER_SESSION,
     .unnoted = true,

@@ -111,6 +111,14 @@ static bool lines_agree(struct bytes recorded, struct bytes actual, struct bytes
 	return label.n ? bytes_starts(recorded, label) : bytes_eq(recorded, actual);
 }
 
+/* etcdctl prints help for a subcommand that its version lacks, and etcdutl does if it gets none. */
+static bool is_help(struct bytes output)
+{
+	struct bytes line = next_result_line(&(struct note_context){0}, &output);
+
+	return bytes_is(line, "| NAME:") || bytes_starts(line, BYTES("| Usage:"));
+}
+
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
 			    struct bytes actual, struct bytes lookalikes, struct bytes own_messages)
 {
@@ -119,6 +127,8 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 
 	if (command && only_explains(command))
 		return is_error(recorded) || !is_error(actual);
+	if (command && !context.prints_data && is_help(recorded) && is_help(actual))
+		return true;
 	do {
 		line = next_result_line(&context, &recorded);
 		if (!lines_agree(line, next_result_line(&context, &actual), own_messages))

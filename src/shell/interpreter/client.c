@@ -9,6 +9,23 @@ static bool is_dialed(const struct world *w, unsigned member)
 	       endpoint_real(w)->member_url(endpoint_state(w, w->sole_endpoint), member, true);
 }
 
+static bool reject_endpoint(struct shell *s, struct job *j, struct bytes name)
+{
+	struct buf addresses = {0};
+
+	if (bytes_is(name, "leader") || bytes_is(name, "follower"))
+		return command_need_member(s, j, name);
+	for (unsigned m = 1; m <= s->w->nmembers; m++)
+		if (s->w->peers[m - 1].id)
+			buf_printf(&addresses, "%s%s", addresses.n ? "," : "",
+				   s->w->peers[m - 1].client_url + strlen("http://"));
+	command_fail_own(s, j, STATUS_BAD_ARGS,
+			 "unknown endpoint \"%.*s\": expected %s, a member ID, or one of %s",
+			 (int)name.n, name.p, command_member_range(s->w), buf_str(&addresses));
+	buf_free(&addresses);
+	return false;
+}
+
 /* --endpoints: a list of names, ids and URLs, kept as typed. */
 static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 {
@@ -16,6 +33,7 @@ static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 		const char *comma = memchr(list.p, ',', list.n);
 		struct bytes one = {list.p, comma ? (size_t)(comma - list.p) : list.n};
 		unsigned member = command_member(s->w, one);
+		char resolved[64];
 
 		if (endpoint_real(s->w) && !is_dialed(s->w, member))
 			return command_refuse(
@@ -23,14 +41,14 @@ static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 			    "\"%.*s\" is not among the endpoints that etcdscope was started with",
 			    (int)one.n, one.p);
 		if (!member)
-			member = endpoint_named(s->w, one);
+			member = endpoint_named(s->w, command_resolve_localhost(one, resolved));
 		if (!member && s->w->sole_endpoint)
 			return command_need_member(s, j, one);
-		if (!member || j->nshown == MEMBERS_MAX) {
+		if (!member)
+			return reject_endpoint(s, j, one);
+		if (j->nshown == MEMBERS_MAX) {
 			command_fail_own(s, j, STATUS_BAD_ARGS,
-					 "no member at endpoint \"%.*s\": S1 to S%u, their ids and "
-					 "their client URLs are known",
-					 (int)one.n, one.p, s->w->nmembers);
+					 "too many endpoints: the limit is %d", MEMBERS_MAX);
 			return false;
 		}
 		j->endpoints[j->nshown] = (uint8_t)member;

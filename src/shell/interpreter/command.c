@@ -11,6 +11,8 @@
 #include "base/go/number.h"
 #include "base/go/quote.h"
 #include "sim/cluster/client/endpoint.h"
+#include "shell/interpreter/background.h"
+#include "shell/interpreter/help/usage.h"
 
 struct buf *command_out(struct shell *s)
 {
@@ -97,19 +99,47 @@ void command_fail(struct shell *s, struct job *j, enum exit_status status, const
 	command_fail_message(s, j, status);
 }
 
-void command_advise(struct shell *s, const char *text)
+void command_note(struct shell *s, const char *fmt, ...)
 {
-	buf_printf(&s->late, "note: %s\n", text);
+	va_list ap;
+
+	buf_puts(&s->late, "note: ");
+	va_start(ap, fmt);
+	buf_vprintf(&s->late, fmt, ap);
+	va_end(ap);
+	buf_putc(&s->late, '\n');
+}
+
+struct bytes command_resolve_localhost(struct bytes address, char storage[static 64])
+{
+	const struct bytes host = BYTES("localhost:");
+	const char *at = address.n < 64 ? bytes_find(address, host) : NULL;
+
+	if (!at || (at > address.p && at[-1] != '/'))
+		return address;
+	memcpy(storage, address.p, address.n);
+	memcpy(storage + (at - address.p), "127.0.0.1:", host.n);
+	return (struct bytes){storage, address.n};
+}
+
+const char *command_member_range(const struct world *w)
+{
+	static const char *const ranges[MEMBERS_MAX] = {"S1",	    "S1 to S2", "S1 to S3",
+							"S1 to S4", "S1 to S5", "S1 to S6",
+							"S1 to S7", "S1 to S8", "S1 to S9"};
+
+	return ranges[w->nmembers - 1];
 }
 
 unsigned command_member(const struct world *w, struct bytes name)
 {
-	char url[64];
+	char url[64], resolved[64];
 	struct bytes secure = BYTES("https://");
 	struct bytes rest = {0}; /* host and port of a URL that is not written with http:// */
 
 	if (endpoint_real(w))
 		return endpoint_real(w)->member_named(endpoint_state(w, w->sole_endpoint), name);
+	name = command_resolve_localhost(name, resolved);
 	if (bytes_starts(name, secure))
 		rest = (struct bytes){name.p + secure.n, name.n - secure.n};
 	else if (!bytes_starts(name, BYTES("http://")) && name.n && memchr(name.p, ':', name.n))
@@ -370,24 +400,42 @@ void command_each_endpoint(struct shell *s, struct job *j, bool all_members)
 	}
 }
 
+static void explain_missing_member(const struct shell *s, const struct job *j, struct bytes name,
+				   struct buf *out)
+{
+	int n = (int)name.n;
+
+	if (endpoint_named(s->w, name))
+		buf_printf(out, "%.*s is not a member of the cluster, so %s does not apply to it",
+			   n, name.p, j->row->name);
+	else if (s->w->sole_endpoint)
+		buf_printf(out, "unknown member \"%.*s\": expected %s", n, name.p,
+			   address_name(s->w->sole_endpoint));
+	else if (bytes_is(name, "leader"))
+		buf_puts(out,
+			 "the cluster has no leader: name a member, or type `wait leader` first");
+	else if (bytes_is(name, "follower"))
+		buf_printf(out, "no follower is running: expected %s", command_member_range(s->w));
+	else if (!name.n)
+		buf_puts(out, "a member name is empty: write a list without spaces, as in S1,S2");
+	else if (command_find_watcher(s, name))
+		buf_printf(out, "%.*s is a watcher, not a member: use `drop`, `stall` or `unwatch`",
+			   n, name.p);
+	else
+		buf_printf(out, "unknown member \"%.*s\": expected %s, leader or follower", n,
+			   name.p, command_member_range(s->w));
+}
+
 unsigned command_need_member(struct shell *s, struct job *j, struct bytes name)
 {
 	unsigned m = command_member(s->w, name);
+	struct buf text = {0};
 
-	if (endpoint_named(s->w, name))
-		command_fail_own(s, j, STATUS_BAD_ARGS,
-				 "%s expects a member of the cluster, and %.*s is not one",
-				 j->row->name, (int)name.n, name.p);
-	else if (s->w->sole_endpoint)
-		command_fail_own(s, j, STATUS_BAD_ARGS, "no member \"%.*s\": there is only %s",
-				 (int)name.n, name.p, address_name(s->w->sole_endpoint));
-	else if (!m && (bytes_is(name, "leader") || bytes_is(name, "follower")))
-		command_fail_own(s, j, STATUS_BAD_ARGS, "the cluster has no %.*s now", (int)name.n,
-				 name.p);
-	else if (!m)
-		command_fail_own(s, j, STATUS_BAD_ARGS,
-				 "no member \"%.*s\": the members are S1 to S%u", (int)name.n,
-				 name.p, s->w->nmembers);
+	if (m && !s->w->sole_endpoint)
+		return m;
+	explain_missing_member(s, j, name, &text);
+	command_fail_own(s, j, STATUS_BAD_ARGS, "%s", buf_str(&text));
+	buf_free(&text);
 	return m;
 }
 
@@ -410,9 +458,19 @@ bool command_members(struct shell *s, struct job *j, struct bytes list, bool out
 bool command_arguments(struct shell *s, struct job *j, const struct parsed *p, size_t least,
 		       size_t most)
 {
+	struct buf text = {0};
+
 	if (p->args.n >= least && p->args.n <= most)
 		return true;
-	return command_refuse(s, j, "usage: %s; for example: %s", j->row->usage, j->row->example);
+	if (p->args.n < least)
+		buf_puts(&text, "missing argument");
+	else
+		buf_printf(&text, "unexpected argument \"%.*s\"", (int)p->args.v[most].n,
+			   p->args.v[most].p);
+	usage_put_expected(&text, j->row);
+	command_fail_own(s, j, STATUS_BAD_ARGS, "%s", buf_str(&text));
+	buf_free(&text);
+	return false;
 }
 
 bool command_lease(struct shell *s, struct job *j, struct bytes text, int64_t *id)
@@ -445,7 +503,7 @@ bool command_watcher_never_was(const struct shell *s, struct bytes name)
 	return c && c->gone && key_range_is_empty(c->range); /* cancelled at once */
 }
 
-uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
+uint32_t command_find_watcher(const struct shell *s, struct bytes name)
 {
 	const struct watch_client *c = numbered_watcher(s, name);
 
@@ -456,9 +514,14 @@ uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
 		if (!c->gone && c->name && bytes_is(name, c->name))
 			return c->number;
 	}
-	command_fail_own(
-	    s, j, STATUS_BAD_ARGS,
-	    "no watcher \"%.*s\": watchers are named w1, w2 and so on, in the order of their start",
-	    (int)name.n, name.p);
 	return 0;
+}
+
+uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
+{
+	uint32_t number = command_find_watcher(s, name);
+
+	if (!number)
+		background_reject_watcher(s, j, name);
+	return number;
 }

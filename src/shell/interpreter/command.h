@@ -36,10 +36,9 @@ void command_fail_own(struct shell *s, struct job *j, enum exit_status status, c
     __attribute__((format(printf, 4, 5)));
 /* Declares the lines of out from byte `from` on as etcdscope's own (shell_own_messages). */
 void shell_mark_own(struct shell *s, const struct buf *out, size_t from);
-/* Prints an advisory line after an error, bypassing filters.  Recordings compare the text of a
- * released error exactly, but not advisory lines, so a clearer explanation goes here.  Not for
- * etcdctl's commands, in whose output --verify would take the line for a key. */
-void command_advise(struct shell *s, const char *text);
+/* Prints a `note:` line after the command's output, bypassing filters: for a mistake that is not an
+ * error.  Not for put, get, del and txn, in whose output --verify would take the line for a key. */
+void command_note(struct shell *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
 /* etcdctl's mustClientFromCmd: takes over --write-out, --hex, --endpoints and --command-timeout.
  * False: it has failed. */
@@ -97,7 +96,11 @@ size_t shell_job_place(const struct shell *s, uint64_t turn);
 
 /* Reads "S2", an id or a URL; https and names without a scheme count too. 0: no such member. */
 unsigned command_member(const struct world *w, struct bytes name);
-/* The same for a member that a fault command names: an error (not etcdctl's) if there is none. */
+/* Replaces the host localhost in an address by 127.0.0.1.  The result may point into storage. */
+struct bytes command_resolve_localhost(struct bytes address, char storage[static 64]);
+/* "S1 to S3", for an error message. */
+const char *command_member_range(const struct world *w);
+/* Like command_member, but fails the job if there is no such member. */
 unsigned command_need_member(struct shell *s, struct job *j, struct bytes name);
 /* Reads a list S1,S2,...; out[i]: member i + 1 is in it. */
 bool command_members(struct shell *s, struct job *j, struct bytes list, bool out[MEMBERS_MAX]);
@@ -123,6 +126,8 @@ bool shell_end_request(struct shell *s,
 bool shell_kill_request(struct shell *s, uint64_t number, bool silently);
 uint32_t command_watcher(struct shell *s, struct job *j,
 			 struct bytes name); /* "w1"; 0: it has failed */
+/* The same without an error. */
+uint32_t command_find_watcher(const struct shell *s, struct bytes name);
 /* Was the watcher of that number cancelled as soon as it was there? */
 bool command_watcher_never_was(const struct shell *s, struct bytes name);
 

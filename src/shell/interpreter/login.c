@@ -8,10 +8,8 @@ static bool read_user(struct shell *s, struct job *j, const struct parsed *p, st
 	const char *colon = user.n ? memchr(user.p, ':', user.n) : NULL;
 
 	if (password.n == 0 && !colon) {
-		command_fail_own(
-		    s, j, STATUS_ERROR,
-		    "nobody is asked for a password here: give --user=NAME:PASSWORD, or "
-		    "--password");
+		command_fail_own(s, j, STATUS_ERROR,
+				 "a password is required: use --user=NAME:PASSWORD or --password");
 		return false;
 	}
 	if (password.n == 0) {

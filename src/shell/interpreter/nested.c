@@ -55,7 +55,7 @@ static bool may_run(const struct command_row *row, struct buf *err)
 {
 	if (row && row->group == GROUP_ETCDCTL && !row->runs_alone)
 		return true;
-	buf_printf(err, "%s cannot be run by another command: etcdctl's that end by themselves can",
+	buf_printf(err, "cannot run %s here: expected an etcdctl command that exits, such as put",
 		   row ? row->name : "an empty line");
 	return false;
 }

@@ -3,17 +3,44 @@
 #include <string.h>
 
 const struct screen_setting screen_settings[] = {
-    {"quiz", "quiz", "on|off", "asks before each step and hides the numbers"},
-    {"notes", "notes", "on|off", "shows the answer and the next command, for the teacher"},
-    {"mouse", "mouse", "on|off", "the mouse presses and scrolls; off: the terminal has it"},
-    {"motion", "motion", "auto|on|off", "SPACE shows the events of its step one after another"},
-    {"trace", "trace-pane", "list|ladder|off", "form of the trace pane"},
-    {"layout", "layout", "auto|raft|store|watch|lease|disk|latency|tiny|standard|large|wall|kinds",
-     "which pane gets the rows"},
-    {"theme", "theme", NULL, "its colours"},
-    {"pgdn", "pgdn", "pane|step", "what PgDn and PgUp move while a pane has the focus"},
-    {"fold", "fold", "on|off",
-     "hides Kubernetes' heartbeats, leader elections and Events, and counts them"},
+    {.name = "quiz",
+     .command = "quiz",
+     .values = "on|off",
+     .meaning = "asks before each step and hides the numbers"},
+    {.name = "notes",
+     .command = "notes",
+     .values = "on|off",
+     .meaning = "shows the answer and the next command, for the teacher"},
+    {.name = "mouse",
+     .command = "mouse",
+     .values = "on|off",
+     .meaning = "the mouse presses and scrolls; off: the terminal has it"},
+    {.name = "motion",
+     .command = "motion",
+     .values = "auto|on|off",
+     .meaning = "SPACE shows the events of its step one after another"},
+    {.name = "trace",
+     .command = "trace-pane",
+     .values = "list|ladder|off",
+     .meaning = "form of the trace pane"},
+    {.name = "layout",
+     .command = "layout",
+     .values = "auto|raft|store|watch|lease|disk|latency|tiny|standard|large|wall|kinds",
+     .meaning = "which pane gets the most rows",
+     .offered = LISTED_LAYOUTS},
+    {.name = "theme",
+     .command = "theme",
+     .values = NULL,
+     .meaning = "the colour theme",
+     .offered = "@theme"},
+    {.name = "pgdn",
+     .command = "pgdn",
+     .values = "pane|step",
+     .meaning = "what PgDn and PgUp move while a pane has the focus"},
+    {.name = "fold",
+     .command = "fold",
+     .values = "on|off",
+     .meaning = "hides Kubernetes' heartbeats, leader elections and Events, and counts them"},
     {0},
 };
 
@@ -40,7 +67,8 @@ bool screen_setting_takes(const struct screen_setting *row, struct bytes value, 
 {
 	if (!row->values || choice_index(row->values, value) >= 0)
 		return true;
-	buf_printf(err, "%s takes one of %s", row->name, row->values);
+	buf_printf(err, "invalid value \"%.*s\" for %s: expected %s", (int)value.n, value.p,
+		   row->name, row->offered ? row->offered : row->values);
 	return false;
 }
 

@@ -6,10 +6,14 @@
 #include "base/buf.h"
 #include "sim/cluster/world.h"
 
+/* The names tiny, standard, large and wall also work. */
+#define LISTED_LAYOUTS "auto|raft|store|watch|lease|disk|latency"
+
 struct screen_setting {
 	const char *name;
 	const char *command; /* of the screen, which applies it */
 	const char *values;  /* "on|off"; NULL: any */
+	const char *offered; /* what completion and errors list; NULL: `values` */
 	const char *meaning;
 };
 

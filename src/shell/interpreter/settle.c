@@ -357,7 +357,7 @@ static void end_endless_instant(struct shell *s)
 	buf_printf(&s->out, "interrupted: %" PRIu64 " events and no time has passed; next: ",
 		   s->instant_bound);
 	sim_describe_next(s->w, &s->out);
-	buf_puts(&s->out, " (step shows who keeps it going; kill or unwatch ends that)\n");
+	buf_puts(&s->out, "; `step` shows what causes them, and `kill` or `unwatch` stops it\n");
 	shell_mark_own(s, &s->out, from);
 	shell_interrupt(s);
 }
@@ -397,14 +397,33 @@ static int64_t patience_limit(const struct shell *s)
 	return s->fg->start_ms + (int64_t)s->w->cfg.patience_s * 1000;
 }
 
+static void put_interruption(struct shell *s)
+{
+	const struct job *j = s->fg;
+	unsigned seconds = s->w->cfg.patience_s;
+
+	buf_puts(&s->out, "interrupted: ");
+	if (j->wait == WAIT_SIGNAL && j->row->holds)
+		buf_printf(
+		    &s->out,
+		    "%s was acquired, and is released after %u s; end the line with & to keep it\n",
+		    j->row->holds, seconds);
+	else if (j->row->stream || j->row->is_program)
+		buf_printf(&s->out,
+			   "%s was still running after %u s; end the line with & to keep it "
+			   "running in the background\n",
+			   j->row->name, seconds);
+	else
+		buf_printf(&s->out,
+			   "%s was still waiting after %u s; `set patience N` raises this limit\n",
+			   j->row->name, seconds);
+}
+
 static void lose_patience(struct shell *s)
 {
 	size_t from = s->out.n;
 
-	buf_printf(&s->out,
-		   "interrupted: no end after %" PRIu32
-		   " s (set patience N waits longer; COMMAND & leaves it running)\n",
-		   s->w->cfg.patience_s);
+	put_interruption(s);
 	shell_mark_own(s, &s->out, from);
 	buf_clear(&s->last_error);
 	buf_puts(&s->last_error, "interrupted");
@@ -535,7 +554,8 @@ static void step_once(struct shell *s)
 		size_t from = s->out.n;
 
 		buf_printf(&s->out,
-			   "stopped: that has not happened in %" PRIu32 " s (set patience)\n",
+			   "stopped: no such event occurred within %" PRIu32
+			   " s; `set patience N` raises this limit\n",
 			   s->w->cfg.patience_s);
 		shell_mark_own(s, &s->out, from);
 	}

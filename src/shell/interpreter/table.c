@@ -8,117 +8,65 @@
 
 #include <string.h>
 
-#include "base/mistakes.h"
 #include "etcd/api/version.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/help/lookup.h"
 
 const struct flag_row global_flags[] = {
     [GLOBAL_WRITE_OUT] = {.name = "write-out",
-			  .etcdctl =
-			      "set the output format (fields, json, protobuf, simple, table)",
 			  .shorthand = 'w',
 			  .type = FLAG_STRING,
 			  .fallback = "simple",
 			  .values = "simple|json|fields|table",
 			  .help = "set the output format"},
     [GLOBAL_ENDPOINTS] = {.name = "endpoints",
-			  .etcdctl = "gRPC endpoints",
 			  .type = FLAG_STRING,
 			  .fallback = "127.0.0.1:2379",
 			  .values = "@member",
 			  .help =
 			      "send to these members: comma-separated names, IDs or client URLs"},
     [GLOBAL_HEX] = {.name = "hex",
-		    .etcdctl = "print byte strings as hex encoded strings",
 		    .type = FLAG_BOOL,
-		    .help = "print byte strings as hex encoded strings"},
+		    .help = "print keys and values in hexadecimal"},
     [GLOBAL_COMMAND_TIMEOUT] = {.name = "command-timeout",
-				.etcdctl =
-				    "timeout for short running command (excluding dial timeout)",
 				.type = FLAG_DURATION,
 				.fallback = "5s",
-				.help = "set the timeout of short-running commands"},
+				.help = "give up after this time"},
     [GLOBAL_DIAL_TIMEOUT] =
 	{.name = "dial-timeout",
-	 .etcdctl = "dial timeout for client connections",
 	 .type = FLAG_DURATION,
 	 .fallback = "2s",
 	 .help = "set the connection timeout; simulated connections open instantly"},
-    [GLOBAL_KEEPALIVE_TIME] = {.name = "keepalive-time",
-			       .etcdctl = "keepalive time for client connections",
-			       .type = FLAG_DURATION,
-			       .fallback = "2s",
-			       .help = "ignored by the simulator"},
+    [GLOBAL_KEEPALIVE_TIME] = {.name = "keepalive-time", .type = FLAG_DURATION, .fallback = "2s"},
     [GLOBAL_KEEPALIVE_TIMEOUT] = {.name = "keepalive-timeout",
-				  .etcdctl = "keepalive timeout for client connections",
 				  .type = FLAG_DURATION,
-				  .fallback = "6s",
-				  .help = "ignored by the simulator"},
-    [GLOBAL_DEBUG] = {.name = "debug",
-		      .etcdctl = "enable client-side debug logging",
-		      .type = FLAG_BOOL,
-		      .help = "ignored by the simulator"},
-    [GLOBAL_USER] =
-	{.name = "user",
-	 .etcdctl = "username[:password] for authentication (prompt if password is not supplied)",
-	 .type = FLAG_STRING,
-	 .help = "log in as name[:password]"},
+				  .fallback = "6s"},
+    [GLOBAL_DEBUG] = {.name = "debug", .type = FLAG_BOOL},
+    [GLOBAL_USER] = {.name = "user", .type = FLAG_STRING, .help = "log in as name[:password]"},
     [GLOBAL_PASSWORD] = {.name = "password",
-			 .etcdctl = "password for authentication (if this option is used, --user "
-				    "option shouldn't include password)",
 			 .type = FLAG_STRING,
 			 .help = "give the password separately from --user"},
-    [GLOBAL_DISCOVERY_SRV] =
-	{.name = "discovery-srv",
-	 .etcdctl = "domain name to query for SRV records describing cluster endpoints",
-	 .shorthand = 'd',
-	 .type = FLAG_STRING,
-	 .help = "ignored by the simulator"},
-    [GLOBAL_DISCOVERY_SRV_NAME] = {.name = "discovery-srv-name",
-				   .etcdctl = "service name to query when using DNS discovery",
-				   .type = FLAG_STRING,
-				   .help = "ignored by the simulator"},
+    [GLOBAL_DISCOVERY_SRV] = {.name = "discovery-srv", .shorthand = 'd', .type = FLAG_STRING},
+    [GLOBAL_DISCOVERY_SRV_NAME] = {.name = "discovery-srv-name", .type = FLAG_STRING},
     [GLOBAL_INSECURE_DISCOVERY] = {.name = "insecure-discovery",
-				   .etcdctl =
-				       "accept insecure SRV records describing cluster endpoints",
 				   .type = FLAG_BOOL,
-				   .fallback = "true",
-				   .help = "ignored by the simulator"},
-    [GLOBAL_MAX_REQUEST_BYTES] = {.name = "max-request-bytes",
-				  .type = FLAG_INT64,
-				  .since = ETCD_3_6,
-				  .help = "client-side request send limit in bytes (0: 2 MiB)"},
+				   .fallback = "true"},
+    [GLOBAL_MAX_REQUEST_BYTES] =
+	{.name = "max-request-bytes",
+	 .type = FLAG_INT64,
+	 .since = ETCD_3_6,
+	 .help = "reject requests larger than this many bytes (default: 2 MiB)"},
     [GLOBAL_MAX_RECV_BYTES] = {.name = "max-recv-bytes",
 			       .type = FLAG_INT64,
 			       .since = ETCD_3_6,
-			       .help = "client-side response receive limit in bytes (0: none)"},
-    [GLOBAL_CACERT] = {.name = "cacert",
-		       .etcdctl =
-			   "verify certificates of TLS-enabled secure servers using this CA bundle",
-		       .type = FLAG_STRING,
-		       .values = "@file",
-		       .help = "ignored by the simulator"},
-    [GLOBAL_CERT] = {.name = "cert",
-		     .etcdctl = "identify secure client using this TLS certificate file",
-		     .type = FLAG_STRING,
-		     .values = "@file",
-		     .help = "ignored by the simulator"},
-    [GLOBAL_KEY] = {.name = "key",
-		    .etcdctl = "identify secure client using this TLS key file",
-		    .type = FLAG_STRING,
-		    .values = "@file",
-		    .help = "ignored by the simulator"},
-    [GLOBAL_INSECURE_SKIP] = {.name = "insecure-skip-tls-verify",
-			      .etcdctl = "skip server certificate verification (CAUTION: this "
-					 "option should be enabled only for testing purposes)",
-			      .type = FLAG_BOOL,
-			      .help = "ignored by the simulator"},
+			       .help = "reject responses larger than this many bytes"},
+    [GLOBAL_CACERT] = {.name = "cacert", .type = FLAG_STRING, .values = "@file"},
+    [GLOBAL_CERT] = {.name = "cert", .type = FLAG_STRING, .values = "@file"},
+    [GLOBAL_KEY] = {.name = "key", .type = FLAG_STRING, .values = "@file"},
+    [GLOBAL_INSECURE_SKIP] = {.name = "insecure-skip-tls-verify", .type = FLAG_BOOL},
     [GLOBAL_INSECURE_TRANSPORT] = {.name = "insecure-transport",
-				   .etcdctl = "disable transport security for client connections",
 				   .type = FLAG_BOOL,
-				   .fallback = "true",
-				   .help = "ignored by the simulator"},
+				   .fallback = "true"},
 };
 
 /* Written at start-up, constant afterwards. */
@@ -154,6 +102,23 @@ bool command_is_available(const struct command_row *row)
 	return registered.mode == IN_SIMULATOR || row->layer == LAYER_SCREEN;
 }
 
+bool command_is_listed(const struct command_row *row)
+{
+	return command_is_available(row) && !row->hidden &&
+	       (row->group != GROUP_KEYS || row->without_screen);
+}
+
+bool command_is_group(struct bytes word)
+{
+	for (size_t i = 0; i < registered.n; i++) {
+		const char *name = registered.rows[i]->name;
+
+		if (bytes_starts(bytes_of(name), word) && name[word.n] == ' ')
+			return true;
+	}
+	return false;
+}
+
 struct command_table command_table_registered(void)
 {
 	return (struct command_table){registered.rows, registered.n};
@@ -171,9 +136,19 @@ const struct command_row *command_at(size_t i)
 
 void word_list_put(const char *name, struct buf *out)
 {
-	for (const struct word_list *l = registered.lists; l->name; l++)
-		if (strcmp(l->name, name) == 0)
+	word_list_put_matching(name, BYTES(""), out);
+}
+
+void word_list_put_matching(const char *name, struct bytes prefix, struct buf *out)
+{
+	for (const struct word_list *l = registered.lists; l->name; l++) {
+		if (strcmp(l->name, name) != 0)
+			continue;
+		if (l->put)
 			l->put(out);
+		else
+			l->put_matching(prefix, out);
+	}
 }
 
 size_t global_flag_count(void)
@@ -264,57 +239,6 @@ static bool is_first_word(struct command_table table, struct bytes w)
 	return false;
 }
 
-/* What to type here for a step that exercises do on the host; NULL for other words. */
-static const char *exercise_hint(struct bytes w)
-{
-	if (bytes_is(w, "systemctl") || bytes_is(w, "service") || bytes_is(w, "crictl"))
-		return "use `kill S1` and `start S1 [--data-dir=DIR]`";
-	if (bytes_is(w, "vi") || bytes_is(w, "vim") || bytes_is(w, "nano"))
-		return "for etcd.yaml use `kill S1` and `start S1 --data-dir=DIR`, for "
-		       "kube-apiserver.yaml `kube encryption -f FILE`";
-	if (bytes_is(w, "apiVersion:") || bytes_is(w, "kind:"))
-		return "put YAML after `kubectl apply -f -` or `kube encryption -f -`, and finish "
-		       "with `end`";
-	return NULL;
-}
-
-static void complain_unknown(struct command_table table, struct bytes w, struct buf *err)
-{
-	/* What other programs call our commands. */
-	static const struct {
-		const char *word, *ours;
-	} synonyms[] = {{"undo", "back"},
-			{"redo", "continue"},
-			{"disconnect", "drop"},
-			{"reconnect", "resume"},
-			{"delete", "del"},
-			{"rm", "del"},
-			{"ls", "get \"\" --prefix --keys-only"},
-			{"man", "help"},
-			{"reset", "new"}};
-	struct bytes best = {0};
-	size_t closest = SIZE_MAX;
-	struct name n;
-
-	for (size_t i = 0; name_at(table, i, &n); i++) {
-		size_t d = n.row ? mistakes_between(w, first_word(n.text)) : SIZE_MAX;
-		if (d < closest && mistakes_are_few(w, d)) {
-			closest = d;
-			best = first_word(n.text);
-		}
-	}
-	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++)
-		if (bytes_is(w, synonyms[i].word) &&
-		    is_first_word(table, first_word(synonyms[i].ours)))
-			best = bytes_of(synonyms[i].ours);
-	buf_printf(err, "unknown command \"%.*s\": ", (int)w.n, w.p);
-	if (exercise_hint(w))
-		buf_printf(err, "%s; ", exercise_hint(w));
-	else if (best.n)
-		buf_printf(err, "did you mean %.*s? ", (int)best.n, best.p);
-	buf_puts(err, "`help` lists all commands");
-}
-
 /* The full first word that w stands for; n == 0: none, and err says why. */
 static struct bytes expand_first(struct command_table table, struct bytes w, struct buf *err)
 {
@@ -326,9 +250,9 @@ static struct bytes expand_first(struct command_table table, struct bytes w, str
 	if (m.n == 0)
 		match_first(table, w, false, &m);
 	if (m.n == 0)
-		complain_unknown(table, w, err);
+		command_suggest(table, w, err);
 	else if (m.n > 1)
-		buf_printf(err, "\"%.*s\" is ambiguous: %s begin with it", (int)w.n, w.p,
+		buf_printf(err, "ambiguous command \"%.*s\": it could mean %s", (int)w.n, w.p,
 			   buf_str(&m.all));
 	buf_free(&m.all);
 	return m.n == 1 ? m.found : (struct bytes){0};
@@ -336,8 +260,31 @@ static struct bytes expand_first(struct command_table table, struct bytes w, str
 
 static const struct command_row *not_here(const char *name, struct buf *err)
 {
-	buf_printf(err, "etcdctl's command %s is not in this version: `help` lists what is", name);
+	buf_printf(err,
+		   "etcdctl's command %s is not simulated: `help all` lists the commands that are",
+		   name);
 	return NULL;
+}
+
+static void reject_subcommand(struct command_table table, struct bytes group, struct bytes word,
+			      struct buf *err)
+{
+	const char *separator = ": expected ";
+
+	buf_printf(err, "unknown command \"%.*s %.*s\"", (int)group.n, group.p, (int)word.n,
+		   word.p);
+	if (bytes_is(group, "kube") && bytes_is(word, "off")) {
+		buf_puts(err, ": `new` starts a cluster without Kubernetes");
+		return;
+	}
+	for (size_t i = 0; i < table.n; i++) {
+		const char *name = table.rows[i]->name;
+
+		if (!bytes_eq(first_word(name), group))
+			continue;
+		buf_printf(err, "%s%s", separator, name + group.n + 1);
+		separator = ", ";
+	}
 }
 
 /* The second word of a command whose first word is a group: lease, member, endpoint ... */
@@ -360,14 +307,14 @@ static const struct command_row *find_second(struct command_table table, struct 
 			break;
 		}
 	}
-	if (m.n == 0) {
-		find_second(table, group, words, 1, err); /* tells what may follow */
-	} else if (m.n > 1 || n == 1) {
-		buf_printf(err, "%.*s", (int)group.n, group.p);
-		if (n > 1)
-			buf_printf(err, " %.*s", (int)words[1].n, words[1].p);
-		buf_printf(err, ": which one? %s", buf_str(&m.all));
-	}
+	if (n == 1)
+		buf_printf(err, "%.*s needs a subcommand: expected %s", (int)group.n, group.p,
+			   buf_str(&m.all));
+	else if (m.n > 1)
+		buf_printf(err, "ambiguous command \"%.*s %.*s\": it could mean %s", (int)group.n,
+			   group.p, (int)words[1].n, words[1].p, buf_str(&m.all));
+	else if (m.n == 0)
+		reject_subcommand(table, group, words[1], err);
 	buf_free(&m.all);
 	if (m.n != 1 || n == 1)
 		return NULL;
@@ -411,7 +358,7 @@ const struct command_row *command_find_in(struct command_table table, const stru
 
 	*used = 1;
 	if (n == 0 || words[0].n == 0) {
-		buf_puts(err, "a command is missing: `help` lists all commands");
+		buf_puts(err, "missing command: `help` lists the commands");
 		return NULL;
 	}
 	row = find_exact(table, words[0]);

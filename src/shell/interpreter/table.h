@@ -39,7 +39,7 @@ enum command_group {
 
 enum flag_type { FLAG_BOOL, FLAG_INT64, FLAG_STRING, FLAG_DURATION };
 
-enum { FLAG_OURS = 1 }; /* as `since`: no etcdctl has the flag, so its help leaves it out */
+enum { FLAG_OURS = 1 }; /* as `since`: no etcdctl has the flag */
 
 struct flag_row {
 	const char *name; /* "prefix" */
@@ -47,12 +47,10 @@ struct flag_row {
 	enum flag_type type;
 	const char *fallback; /* NULL: as in Go, false, 0 or "" (flag_default) */
 	const char *bare;     /* its value where none is given (--flip); NULL: it needs one */
-	const char *help;
-	const char *etcdctl; /* what etcdctl's own help says; NULL: the same */
-	bool of_group;	  /* of the group (endpoint ...): etcdctl lists it among the global ones */
-	unsigned since;	  /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
-	unsigned removed; /* the first version in which only etcdutl has it; 0: none */
-	const char *values; /* for completion: "simple|json|fields|table", "@key", "@member",
+	const char *help;     /* NULL: a global flag that the simulator ignores */
+	unsigned since;	      /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
+	unsigned removed;     /* the first version in which only etcdutl has it; 0: none */
+	const char *values;   /* for completion: "simple|json|fields|table", "@key", "@member",
 			       "@lease", "@watcher"; NULL */
 };
 
@@ -103,13 +101,14 @@ struct command_row {
 	unsigned modes;
 	/* The row that handles the line instead if it has arguments; NULL: this one does. */
 	const struct command_row *with_arguments;
+	bool hidden; /* it works, but `help all`, completion and suggestions omit it */
+	/* Of an action of a key: the command that runs instead if there is no screen.  Only actions that
+	 * have one are listed. */
+	const char *without_screen;
 	const char *usage;	 /* "put [options] <key> (<value> or <stdin>)" */
 	const char *summary;	 /* one sentence */
-	const char *description; /* further sentences, for a command of the simulator; NULL: none */
-	const char *etcdctl_usage,
-	    *etcdctl_summary;		 /* as etcdctl's help has them; NULL: the same */
-	const char *etcdctl_description; /* more that it says there, in lines; NULL: nothing */
-	const char *example;		 /* a command line that works */
+	const char *description; /* further sentences; NULL: none */
+	const char *example;	 /* a command line that works */
 	const char *cost;     /* of etcdctl's: what it does to the raft index and to the revision */
 	unsigned since;	      /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
 	unsigned removed;     /* the first version in which only etcdutl has it; 0: none */
@@ -125,10 +124,15 @@ struct command_row {
 	/* Appends the paths of the host whose content it needs (shell/paste/attach.c), one a line; true:
 	 * they are manifests.  NULL: it never needs any. */
 	bool (*files)(const struct bytes *words, size_t n, struct buf *out);
-	bool writes_to_host;  /* may ask for a real file (session/script/to_host.h) */
-	bool is_program;      /* with flags of its own, which it gets as arguments: kubectl */
-	bool decodes;	      /* `| auger decode` may follow it (decoded.h) */
-	bool stream;	      /* opens a stream, which logs in by itself (login.h) */
+	/* Whether, after the arguments so far, an unknown flag is an argument too; NULL: never. */
+	bool (*passes_flags)(const struct parsed *p);
+	/* Appends a warning about a third or later argument that etcdctl silently ignores; may be NULL. */
+	void (*warn)(const struct parsed *p, struct buf *out);
+	const char *holds;   /* what it has acquired once it waits for a signal: "the lock"; NULL */
+	bool writes_to_host; /* may ask for a real file (session/script/to_host.h) */
+	bool is_program;     /* with flags of its own, which it gets as arguments: kubectl */
+	bool decodes;	     /* `| auger decode` may follow it (decoded.h) */
+	bool stream;	     /* opens a stream, which logs in by itself (login.h) */
 	bool goes_on_refused; /* runs although its login has failed, and tells of it itself */
 	bool runs_alone;      /* cannot be what `lock` or `watch --` run */
 	/* For the floors above.  A command that only looks is printed, and becomes no part of a
@@ -167,6 +171,8 @@ size_t command_count(void);
 struct word_list {
 	const char *name;
 	void (*put)(struct buf *out); /* a word a line; what follows it in its line is about it */
+	/* Instead of put, for a list that depends on what has been typed of the word. */
+	void (*put_matching)(struct bytes prefix, struct buf *out);
 };
 /* Sets the commands of this process.  The entry point calls it before any line is parsed; both arrays must be static. */
 void command_register(const struct command_row *const *rows, size_t n,
@@ -176,8 +182,14 @@ void command_register(const struct command_row *const *rows, size_t n,
 void command_set_mode(enum command_mode mode);
 enum command_mode command_mode(void);
 bool command_is_available(const struct command_row *row);
+/* Whether `help all`, completion and suggestions offer the command. */
+bool command_is_listed(const struct command_row *row);
+/* Whether the word begins the two-word names of some commands, as lease does. */
+bool command_is_group(struct bytes word);
 /* The lines of a list; nothing where there is none of that name. */
 void word_list_put(const char *name, struct buf *out);
+/* The same for completion: lines that do not begin with prefix may be omitted. */
+void word_list_put_matching(const char *name, struct bytes prefix, struct buf *out);
 
 /* Flags that every etcdctl command takes (--endpoints, -w, --command-timeout, --hex ...). */
 extern const struct flag_row global_flags[];
@@ -190,8 +202,7 @@ const struct command_row *command_find(const struct bytes *words, size_t n, size
 
 /* Completion for the word that begins at or before the cursor: candidates are appended to out, one
  * a line. *start gets the offset in the line of the word that they replace. */
-struct world;
-void command_complete(const struct world *w, struct bytes line, size_t cursor, size_t *start,
+void command_complete(const struct shell *s, struct bytes line, size_t cursor, size_t *start,
 		      struct buf *out);
 
 /* The dim rest of the syntax after what was typed ("KEY VALUE [--lease=ID] ..."), "" if there is

@@ -10,19 +10,15 @@ enum { WATCH_PREFIX, WATCH_PREV_KV, WATCH_REV, WATCH_PROGRESS, WATCH_COMMON };
 
 #define WATCH_COMMON_FLAGS                                                                         \
 	[WATCH_PREFIX] = {.name = "prefix",                                                        \
-			  .etcdctl = "Watch on a prefix if prefix is set",                         \
 			  .type = FLAG_BOOL,                                                       \
 			  .help = "watch every key with the given prefix"},                        \
 	[WATCH_PREV_KV] = {.name = "prev-kv",                                                      \
-			   .etcdctl = "get the previous key-value pair before the event happens",  \
 			   .type = FLAG_BOOL,                                                      \
 			   .help = "also print the previous key-value pair"},                      \
 	[WATCH_REV] = {.name = "rev",                                                              \
-		       .etcdctl = "Revision to start watching",                                    \
 		       .type = FLAG_INT64,                                                         \
-		       .help = "revision to start watching from"},                                 \
+		       .help = "start at this revision, which may be in the past"},                \
 	[WATCH_PROGRESS] = {.name = "progress-notify",                                             \
-			    .etcdctl = "get periodic watch progress notification from server",     \
 			    .since = ETCD_3_5,                                                     \
 			    .type = FLAG_BOOL,                                                     \
 			    .help = "request progress notifications while the watch is idle "      \

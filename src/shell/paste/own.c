@@ -75,7 +75,7 @@ static bool put_quoted(struct reading *r, struct buf *out)
 		pasted_skip(r, 1);
 	}
 	if (!r->s.n)
-		return pasted_refuse(r, "quote is not closed: a %c is missing", quote);
+		return pasted_refuse(r, "unterminated quote: expected a closing %c", quote);
 	buf_putc(out, quote);
 	return pasted_skip(r, 1), true;
 }
@@ -93,6 +93,14 @@ static bool is_redirection(struct bytes s)
 	       bytes_is(w, "2>/dev/null") || bytes_starts(w, BYTES("<<"));
 }
 
+/* Whether the text ends like `txn if mod("a") `, so that < and > are comparisons. */
+static bool expects_operator(struct bytes text)
+{
+	while (text.n && text.p[text.n - 1] == ' ')
+		text.n--;
+	return text.n && text.p[text.n - 1] == ')' && bytes_find(text, BYTES(" if "));
+}
+
 static bool copy_own(struct reading *r, struct buf *out, bool *shell)
 {
 	bool start = true;
@@ -100,7 +108,7 @@ static bool copy_own(struct reading *r, struct buf *out, bool *shell)
 	while (r->s.n && r->s.p[0] != '\n') {
 		char c = r->s.p[0];
 		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';
-		if (start && is_redirection(r->s))
+		if (start && is_redirection(r->s) && !expects_operator(buf_bytes(out)))
 			return *shell = true;
 		if ((start || c == ';') && ends_own(r->s))
 			return true;

@@ -266,7 +266,7 @@ static bool cut_double(struct reading *r, struct cutting *c)
 		pasted_skip(r, 1);
 	}
 	if (!r->s.n)
-		return pasted_refuse(r, "quote is not closed: a \" is missing");
+		return pasted_refuse(r, "unterminated quote: expected a closing \"");
 	return pasted_skip(r, 1), true;
 }
 
@@ -275,7 +275,7 @@ static bool cut_single(struct reading *r)
 	const char *end = memchr(r->s.p + 1, '\'', r->s.n - 1);
 
 	if (!end)
-		return pasted_refuse(r, "quote is not closed: a ' is missing");
+		return pasted_refuse(r, "unterminated quote: expected a closing '");
 	size_t n = (size_t)(end - r->s.p);
 	buf_add(&r->words_text, r->s.p + 1, n - 1);
 	return pasted_skip(r, n + 1), true;
@@ -328,7 +328,7 @@ static bool cut_escaped(struct reading *r)
 		pasted_skip(r, n);
 	}
 	if (!r->s.n)
-		return pasted_refuse(r, "quote is not closed: a ' is missing");
+		return pasted_refuse(r, "unterminated quote: expected a closing '");
 	return pasted_skip(r, 1), true;
 }
 

@@ -468,6 +468,21 @@ static const char *nearest(const char *name)
 	return best;
 }
 
+/* "1..9" becomes "1 to 9", and "a|b|c" becomes "a, b or c". */
+static void put_expected(struct buf *out, const char *values)
+{
+	for (const char *p = values; *p; p++) {
+		if (*p == '|') {
+			buf_puts(out, strchr(p + 1, '|') ? ", " : " or ");
+		} else if (p[0] == '.' && p[1] == '.') {
+			buf_puts(out, p[2] ? " to " : " or more");
+			p++;
+		} else {
+			buf_putc(out, *p);
+		}
+	}
+}
+
 bool config_set(struct config *c, const char *name, const char *value, struct buf *err)
 {
 	int i = config_find(name);
@@ -478,11 +493,12 @@ bool config_set(struct config *c, const char *name, const char *value, struct bu
 		buf_printf(err, "unknown setting \"%s\": ", name);
 		if (near)
 			buf_printf(err, "did you mean %s? ", near);
-		buf_puts(err, "`set` lists them all");
+		buf_puts(err, "`set` lists the settings");
 		return false;
 	}
 	if (!read_value(&fields[i], value, &v)) {
-		buf_printf(err, "\"%s\" is no value for %s: %s", value, name, fields[i].s.values);
+		buf_printf(err, "invalid value \"%s\" for %s: expected ", value, name);
+		put_expected(err, fields[i].s.values);
 		return false;
 	}
 	store(c, &fields[i], v);
@@ -497,9 +513,8 @@ bool config_check(const struct config *c, struct buf *err)
 	if (c->election_ms >= 5 * c->heartbeat_ms && c->election_ms % c->heartbeat_ms == 0)
 		return true;
 	buf_printf(err,
-		   "election-timeout %u and heartbeat-interval %u do not fit: the timeout must be "
-		   "a whole number "
-		   "of heartbeats, at least five (%u or more)",
+		   "invalid election-timeout %u: expected a multiple of heartbeat-interval (%u) "
+		   "that is at least %u",
 		   c->election_ms, c->heartbeat_ms, 5 * c->heartbeat_ms);
 	return false;
 }

@@ -116,31 +116,31 @@ const char *sim_disk_why_not(const struct world *w, unsigned member, const struc
 	case MEMBER_UNSTARTED:
 		if (c->wipe && m->disk.left_over)
 			return NULL;
-		return "it has no disk: it does not run as a member";
+		return "it is not a started member of the cluster";
 	case MEMBER_ABSENT:
 	case MEMBER_REMOVED:
-		return "it has no disk: it does not run as a member";
+		return "it is not a started member of the cluster";
 	case MEMBER_DOWN:
 		break;
 	default:
 		if (at_rest)
-			return "its process is running and has the files open: kill it first";
+			return "the member is running, so `kill` it first";
 	}
 	if ((c->flip_wal || c->zero_tail || c->cut_tail) && m->wal.ndamages == WAL_DAMAGES)
-		return "its log is damaged in four places already: that is enough";
+		return "the WAL is already corrupted in four places, which is the limit";
 	if (m->disk.empty && (c->flip_wal || c->flip_db || at_rest))
-		return "there is nothing on it";
+		return "the data directory is empty";
 	return NULL;
 }
 
 static bool damage(struct member *m, const struct disk_change *c, const char **why)
 {
-	*why = "there is no entry in its log";
+	*why = "the WAL contains no entry to corrupt";
 	if ((c->flip_wal && !server_damage_wal(m, WAL_FLIPPED, 1)) ||
 	    (c->zero_tail && !server_damage_wal(m, WAL_ZEROED, c->zero_tail)) ||
 	    (c->cut_tail && !server_damage_wal(m, WAL_CUT, c->cut_tail)))
 		return false;
-	*why = "there is no value in its store";
+	*why = "the store contains no value to corrupt";
 	return !c->flip_db || server_damage_store(m);
 }
 

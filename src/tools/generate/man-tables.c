@@ -92,7 +92,7 @@ static void put_flag(const struct flag_row *f)
 	if (f->shorthand)
 		printf(" , Fl %c", f->shorthand);
 	putchar('\n');
-	put_sentences(f->help ? f->help : "");
+	put_sentences(f->help ? f->help : "ignored by the simulator");
 }
 
 static void put_flag_versions(const struct flag_row *f)

@@ -271,7 +271,7 @@ static void complete(void *arg, struct bytes line, size_t cursor, size_t *start,
 {
 	struct app *a = arg;
 
-	command_complete(player_world(a->p), line, cursor, start, out);
+	command_complete(player_shell(a->p), line, cursor, start, out);
 }
 
 /* ---- lines ---- */

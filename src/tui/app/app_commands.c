@@ -78,26 +78,14 @@ static void show_short_error(struct app *a, const struct short_error *error)
 	buf_free(&more);
 }
 
-/* The help of a command of etcdctl: what counts here comes before etcdctl's own text. */
 static void show_output(struct app *a, const char *line, struct bytes out)
 {
-	static const char here[] = "\nHERE:\n";
-	const char *own = bytes_starts(out, BYTES("NAME:\n")) ? strstr(out.p, here) : NULL;
-	struct buf page = {0};
 	struct short_error error;
 
-	if (read_short_error(out, &error)) {
+	if (read_short_error(out, &error))
 		show_short_error(a, &error);
-		return;
-	}
-	if (own) {
-		buf_puts(&page, own + 1);
-		buf_putc(&page, '\n');
-		buf_add(&page, out.p, (size_t)(own - out.p));
-		out = buf_bytes(&page);
-	}
-	app_show_text(a, line, out);
-	buf_free(&page);
+	else
+		app_show_text(a, line, out);
 }
 
 /* A request waits because a lesson has switched stepping on, and nothing else says so. */

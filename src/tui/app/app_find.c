@@ -132,6 +132,7 @@ static void do_find(struct app *a, const char *arg)
 
 const struct command_row cmd_find = {
     .name = "find",
+    .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
     .usage = "find <text>",

@@ -287,6 +287,7 @@ static void do_next_store(struct app *a, const char *arg)
 
 const struct command_row cmd_focus = {
     .name = "focus",
+    .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
     .usage = "focus <pane>",
@@ -298,6 +299,7 @@ const struct command_row cmd_focus = {
 
 const struct command_row cmd_zoom = {
     .name = "zoom",
+    .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
     .usage = "zoom [pane]",

@@ -40,7 +40,7 @@ is 'output before an open transaction' "$(cat "$work/out")" OK
 # No number of steps that nobody can stop.
 talk 'continue 4294967296\n'
 is 'status of continue N' $status 2
-has "$work/err" 'invalid arguments for continue; usage: continue'
+has "$work/err" 'invalid arguments: expected `continue`'
 
 # Ctrl-C ends a command that runs, and the session goes on.  (A shell starts what stands before `&` with SIGINT ignored.)
 mkfifo "$work/in"

@@ -16,11 +16,10 @@ for mode in '' open serve connect ctl sim why; do
 	# shellcheck disable=SC2086
 	"$ETCDSCOPE" $mode --help | grep '.\{81\}' && fail "$mode --help is wider than the screen"
 done
-# Not etcdctl's own text, which precedes HERE, or examples, which must stay one line.
+# Examples must stay on one line.
 say 'help all' | sed -n 's/^  \([a-z][a-z -]*[a-z]\)  *[A-Z].*/help \1/p' | "$ETCDSCOPE" repl >"$TMPDIR/commands"
-[ "$(grep -c '^NAME:' "$TMPDIR/commands")" -ge 100 ] || fail 'the commands of help all were not found'
-awk '/^NAME:/ { getline; own = /^  / } /^HERE:/ { own = 1 } own && !/^  example:/ && previous != "EXAMPLE:"; { previous = $0 }' "$TMPDIR/commands" |
-	grep '.\{81\}' && fail 'the help of a command is wider than the screen'
+[ "$(grep -c '^Usage:' "$TMPDIR/commands")" -ge 100 ] || fail 'the commands of help all were not found'
+grep -v '^Example:' "$TMPDIR/commands" | grep '.\{81\}' && fail 'the help of a command is wider than the screen'
 say 'help raft mvcc' | grep -q 'expected one' || fail 'help accepts two topics'
 say set | grep -q '^check .*default depends on the mode' || fail 'set prints a default that no mode uses'
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'
@@ -44,15 +43,19 @@ awk -F '[:,] ' '/^[^#]/ { for (i = 2; i <= NF; i++) print "# " $1 "\nhelp " $i }
 
 messages=$(grep -oh 'Msg[A-Z][A-Za-z]*' demos/*.scope | sort -u)
 for term in raft mvcc $messages; do
-	say "help $term" | grep -E 'unknown|ambiguous|^NAME:' && fail "help $term has no definition"
+	say "help $term" | grep -E 'unknown|ambiguous|^Usage:' && fail "help $term has no definition"
 done
 invariants=$(grep -ohE '"[A-Z][a-z]*( [A-Z][A-Za-z-]*)+"' src/sim/invariants/*.c src/modes/sim/*.c | tr -d '"' | sort -u)
 [ "$(echo "$invariants" | wc -l)" -ge 30 ] || fail 'the names of the invariants were not found'
-echo "$invariants" | sed 's/^/help /' | "$ETCDSCOPE" repl 2>&1 | grep -E 'unknown|ambiguous|^NAME:' && fail 'an invariant has no definition'
+echo "$invariants" | sed 's/^/help /' | "$ETCDSCOPE" repl 2>&1 | grep -E 'unknown|ambiguous|^Usage:' && fail 'an invariant has no definition'
 # A term, then a word of its definition.
 for pair in fsynced:durable revoked:lease publish:URLs batch:bbolt NotReady:taint Secrets:credentials lag:applied leader-send:fsync; do
 	say "help ${pair%:*}" | grep -q "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
 say 'help lease' | grep -q 'time to live' || fail 'help lease does not define the term'
-[ "$(say 'help compact' | grep -c '^HERE:')" = 1 ] || fail 'the help of an alias repeats its heading'
+for command in put txn 'lease grant' lease kill new save theme; do
+	[ "$(say "$command --help")" = "$(say "help $command")" ] || fail "$command --help differs from help $command"
+done
+say 'help all' | grep -E '^  (continue|previous|watcher|terminate|share|focus|scroll) ' && fail 'help all lists a hidden command'
+say 'help terminate' | grep -q SIGTERM || fail 'a hidden command has no help'
 exit $status

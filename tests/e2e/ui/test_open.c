@@ -155,7 +155,7 @@ static void test_commands_are_found_as_in_the_simulator(void **state)
 	line_shows(&b, "w a --rev=16", "PUT");
 	line_shows(&b, "gte a", "did you mean get?");
 	line_shows(&b, "del a", "are read-only");
-	line_shows(&b, "member x", "which one? list");
+	line_shows(&b, "member x", "expected list");
 	line_shows(&b, "help undel", "--since");
 	line_shows(&b, "close", "REVISION 16");
 	line_shows(&b, "backward end", "REVISION 9");

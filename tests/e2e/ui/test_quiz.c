@@ -89,7 +89,7 @@ static void notes_show_what_comes(void **state)
 	press(s, ":set notes off\r");
 	assert_false(shows(s, "= Log index 4"));
 	press(s, ":set notes perhaps\r");
-	assert_shows(s, "notes takes one of on|off");
+	assert_shows(s, "for notes: expected on|off");
 	press(s, ":set trace ladder\r");
 	assert_shows(s, "6 TRACE pages ");
 	stop(s);

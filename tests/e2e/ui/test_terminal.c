@@ -141,8 +141,8 @@ static void finds_in_what_has_the_focus(void **state)
 	press(s, "\033?/if lost\r"); /* the page that has it, not the store */
 	assert_shows(s, "what the screen means");
 	press(s, "\033:help put\r");
-	assert_shows(s, "ESC closes\n HERE:");
-	assert_shows(s, "example: put");
+	assert_shows(s, "ESC closes\n Usage: put");
+	assert_shows(s, "Example: put");
 	stop(s);
 }
 
@@ -244,7 +244,7 @@ static void a_slip_leaves_the_line_open(void **state)
 	(void)state;
 	sync_screen(s);
 	press(s, "   :kill S9\r");
-	assert_shows(s, "! Error: no member");
+	assert_shows(s, "! Error: unknown member");
 	assert_shows(s, "MEMBERS");
 	press(s, "stepping on\rput a 1\r");
 	assert_shows(s, "! Stepping is on");

@@ -108,8 +108,8 @@ def same(ours, theirs, run, command):
         ours, theirs = ([re.sub(r" *\b\d+(\.\d+)?[mµ]?s \||-----*| +TOOK +", "TOOK", l) for l in lines] for lines in (ours, theirs))
     if command.line.startswith("lease"):
         ours, theirs = sorted_key_lines(ours), sorted_key_lines(theirs)
-    if theirs[:1] == ["NAME:"]:  # help: ours says more below etcdctl's
-        ours = ours[: len(theirs)]
+    if theirs[:1] == ["NAME:"]:  # help, whose text is our own
+        return bool(ours) and ours[0].startswith("Usage:")
     if len(ours) != len(theirs):
         return False
     for a, b in zip(ours, theirs):

@@ -81,7 +81,7 @@ const struct command_row cmd_auth_enable = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "auth enable",
-    .summary = "Enables authentication",
+    .summary = "Turns authentication on; the user root must exist",
     .example = "auth enable",
     .cost =
 	"Adds one log entry and no revision. If the root user lacks the root role, etcdctl also "
@@ -94,7 +94,7 @@ const struct command_row cmd_auth_disable = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "auth disable",
-    .summary = "Disables authentication",
+    .summary = "Turns authentication off",
     .example = "auth disable --user=root:rootpw",
     .cost = "Adds one log entry and no revision.",
     .run = run_disable,
@@ -106,7 +106,7 @@ const struct command_row cmd_auth_status = {
     .group = GROUP_ETCDCTL,
     .since = ETCD_3_5,
     .usage = "auth status",
-    .summary = "Returns authentication status",
+    .summary = "Prints whether authentication is on",
     .example = "auth status",
     .cost = "Adds one log entry and no revision.",
     .versions = "New in 3.5. In 3.4 the command prints the help text of `auth`.",

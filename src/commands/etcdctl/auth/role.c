@@ -6,22 +6,19 @@
 enum { PERM_PREFIX, PERM_FROM_KEY, PERM_FLAGS };
 
 /* what: grant or revoke, as etcdctl's help says it */
-#define PERMISSION_FLAGS(what)                                                                     \
+#define PERMISSION_FLAGS                                                                           \
 	{                                                                                          \
 		[PERM_PREFIX] = {.name = "prefix",                                                 \
-				 .etcdctl = what " a prefix permission",                           \
 				 .type = FLAG_BOOL,                                                \
 				 .help = "apply to all keys with the given prefix"},               \
 		[PERM_FROM_KEY] = {                                                                \
 		    .name = "from-key",                                                            \
-		    .etcdctl = what " a permission of keys that are greater than or "              \
-				    "equal to the given key using byte compare",                   \
 		    .type = FLAG_BOOL,                                                             \
 		    .help = "apply to all keys greater than or equal to the given key"},           \
 	}
 
-static const struct flag_row grant_flags[PERM_FLAGS] = PERMISSION_FLAGS("grant");
-static const struct flag_row revoke_flags[PERM_FLAGS] = PERMISSION_FLAGS("revoke");
+static const struct flag_row grant_flags[PERM_FLAGS] = PERMISSION_FLAGS;
+static const struct flag_row revoke_flags[PERM_FLAGS] = PERMISSION_FLAGS;
 
 static void run_one(struct shell *s, struct job *j, const struct parsed *p, size_t n,
 		    enum request_kind kind, const char *complaint)
@@ -145,7 +142,7 @@ const struct command_row cmd_role_add = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "role add <role name>",
-    .summary = "Adds a new role",
+    .summary = "Creates a role that has no permissions",
     .example = "role add r1",
     .cost = COST,
     .run = run_add,
@@ -156,7 +153,7 @@ const struct command_row cmd_role_delete = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "role delete <role name>",
-    .summary = "Deletes a role",
+    .summary = "Removes a role, and takes it away from its users",
     .example = "role delete r1",
     .cost = COST,
     .run = run_delete,
@@ -168,7 +165,6 @@ const struct command_row cmd_role_get = {
     .group = GROUP_ETCDCTL,
     .usage = "role get <role name>",
     .summary = "Prints a role's permissions",
-    .etcdctl_summary = "Gets detailed information of a role",
     .example = "role get r1",
     .cost = COST,
     .run = run_get,
@@ -179,7 +175,7 @@ const struct command_row cmd_role_list = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "role list",
-    .summary = "Lists all roles",
+    .summary = "Prints the names of the roles",
     .example = "role list",
     .cost = COST,
     .run = run_list,
@@ -191,7 +187,6 @@ const struct command_row cmd_role_grant_permission = {
     .group = GROUP_ETCDCTL,
     .usage = "role grant-permission [options] <role name> <permission type> <key> [endkey]",
     .summary = "Gives a role access to a key or a range of keys",
-    .etcdctl_summary = "Grants a key to a role",
     .example = "role grant-permission r1 readwrite /a --prefix",
     .arguments = "ROLE read|write|readwrite @key @key",
     .cost = COST,
@@ -206,7 +201,6 @@ const struct command_row cmd_role_revoke_permission = {
     .group = GROUP_ETCDCTL,
     .usage = "role revoke-permission <role name> <key> [endkey]",
     .summary = "Removes a role's access to a key or a range of keys",
-    .etcdctl_summary = "Revokes a key from a role",
     .example = "role revoke-permission r1 /a --prefix",
     .arguments = "ROLE @key @key",
     .cost = COST,

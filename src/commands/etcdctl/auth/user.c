@@ -10,15 +10,13 @@ static const struct flag_row add_flags[USER_ADD_FLAGS] = {
     [USER_INTERACTIVE] = {.name = "interactive",
 			  .type = FLAG_BOOL,
 			  .fallback = "true",
-			  .help = "prompt for the password and a confirmation (the default); "
-				  "--interactive=false reads the password without confirmation",
-			  .etcdctl = "Read password from stdin instead of interactive terminal"},
+			  .help = "with =false, ask for the password only once"},
     [USER_NEW_PASSWORD] = {.name = "new-user-password",
 			   .type = FLAG_STRING,
-			   .help = "Supply password from the command line flag"},
+			   .help = "use this password, without a prompt"},
     [USER_NO_PASSWORD] = {.name = "no-password",
 			  .type = FLAG_BOOL,
-			  .help = "Create a user without password (CN based auth only)"},
+			  .help = "create a user who cannot log in with a password"},
 };
 
 enum { USER_DETAIL, USER_GET_FLAGS };
@@ -26,17 +24,14 @@ enum { USER_DETAIL, USER_GET_FLAGS };
 static const struct flag_row get_flags[USER_GET_FLAGS] = {
     [USER_DETAIL] = {.name = "detail",
 		     .type = FLAG_BOOL,
-		     .help = "Show permissions of roles granted to the user"},
+		     .help = "also print the permissions of each role"},
 };
 
 static const struct flag_row passwd_flags[] = {
     [USER_INTERACTIVE] = {.name = "interactive",
 			  .type = FLAG_BOOL,
 			  .fallback = "true",
-			  .help = "prompt for the password and a confirmation (the default); "
-				  "--interactive=false reads the password without confirmation",
-			  .etcdctl =
-			      "If true, read password from stdin instead of interactive terminal"},
+			  .help = "with =false, ask for the password only once"},
 };
 
 /* user add without a password in its arguments, and user passwd always. */
@@ -243,7 +238,6 @@ const struct command_row cmd_user_add = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user add <user name or user:password> [options]",
-    .etcdctl_summary = "Adds a new user",
     .summary = "Adds a user; asks for the password twice if none is given",
     .example = "user add bob:bobpw",
     .cost = COST,
@@ -258,7 +252,7 @@ const struct command_row cmd_user_delete = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user delete <user name>",
-    .summary = "Deletes a user",
+    .summary = "Removes a user account",
     .example = "user delete bob",
     .cost = COST,
     .run = run_delete,
@@ -270,7 +264,6 @@ const struct command_row cmd_user_get = {
     .group = GROUP_ETCDCTL,
     .usage = "user get <user name> [options]",
     .summary = "Prints a user's roles",
-    .etcdctl_summary = "Gets detailed information of a user",
     .example = "user get bob --detail",
     .cost = "Adds one log entry and no revision. With --detail, each of the user's roles adds "
 	    "another entry.",
@@ -284,7 +277,7 @@ const struct command_row cmd_user_list = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user list",
-    .summary = "Lists all users",
+    .summary = "Prints the names of the users",
     .example = "user list",
     .cost = COST,
     .run = run_list,
@@ -295,7 +288,6 @@ const struct command_row cmd_user_passwd = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user passwd <user name> [options]",
-    .etcdctl_summary = "Changes password of user",
     .summary = "Changes a user's password; asks for the new password twice",
     .example = "user passwd bob",
     .cost = COST,
@@ -310,7 +302,7 @@ const struct command_row cmd_user_grant_role = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user grant-role <user name> <role name>",
-    .summary = "Grants a role to a user",
+    .summary = "Gives a user the permissions of a role",
     .example = "user grant-role bob r1",
     .cost = COST,
     .run = run_grant,
@@ -321,7 +313,7 @@ const struct command_row cmd_user_revoke_role = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "user revoke-role <user name> <role name>",
-    .summary = "Revokes a role from a user",
+    .summary = "Takes a role away from a user",
     .example = "user revoke-role bob r1",
     .cost = COST,
     .run = run_revoke,

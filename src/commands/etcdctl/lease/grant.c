@@ -40,7 +40,6 @@ const struct command_row cmd_lease_grant = {
     .group = GROUP_ETCDCTL,
     .usage = "lease grant <ttl>",
     .summary = "Creates a lease with a TTL in seconds",
-    .etcdctl_summary = "Creates leases",
     .example = "lease grant 60",
     .cost = "Adds one log entry and no revision, even if the TTL is too large.",
     .arguments = "SECONDS",

@@ -12,11 +12,7 @@ enum { PHASE_ONCE = 0, PHASE_AGAIN = 1 };
 enum { FIRST_ANSWER_MS = 3000, RETRY_MS = 500 };
 
 static const struct flag_row flags[KEEP_FLAGS] = {
-    [KEEP_ONCE] = {.name = "once",
-		   .etcdctl =
-		       "Resets the keep-alive time to its original value and exits immediately",
-		   .type = FLAG_BOOL,
-		   .help = "renew once and exit"},
+    [KEEP_ONCE] = {.name = "once", .type = FLAG_BOOL, .help = "renew once and exit"},
 };
 
 static void answer_again(struct shell *s, struct job *j);
@@ -104,7 +100,6 @@ const struct command_row cmd_lease_keep_alive = {
     .group = GROUP_ETCDCTL,
     .usage = "lease keep-alive [options] <leaseID>",
     .summary = "Renews a lease until interrupted; end the line with & to run it in the background",
-    .etcdctl_summary = "Keeps leases alive (renew)",
     .example = "lease keep-alive 1 --once",
     .stream = true,
     .cost = "No log entry and no revision.",

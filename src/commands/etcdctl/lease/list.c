@@ -18,10 +18,9 @@ static void lease_list_run(struct shell *s, struct job *j, const struct parsed *
 const struct command_row cmd_lease_list = {
     .name = "lease list",
     .modes = IN_ANY_MODE,
-    .etcdctl_summary = "List all active leases",
     .group = GROUP_ETCDCTL,
     .usage = "lease list",
-    .summary = "Lists all active leases, in order of expiry",
+    .summary = "Prints the lease IDs, in order of expiry",
     .example = "lease list",
     .cost = "Adds no log entry, because the member responds from its local state.",
     .run = lease_list_run,

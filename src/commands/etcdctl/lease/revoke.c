@@ -44,7 +44,6 @@ static void lease_revoke_run(struct shell *s, struct job *j, const struct parsed
 const struct command_row cmd_lease_revoke = {
     .name = "lease revoke",
     .modes = IN_ANY_MODE,
-    .etcdctl_summary = "Revokes leases",
     .group = GROUP_ETCDCTL,
     .usage = "lease revoke <leaseID>",
     .summary = "Revokes a lease, and deletes its keys in one revision",

@@ -5,10 +5,7 @@
 enum { TTL_KEYS, TTL_FLAGS };
 
 static const struct flag_row flags[TTL_FLAGS] = {
-    [TTL_KEYS] = {.name = "keys",
-		  .etcdctl = "Get keys attached to this lease",
-		  .type = FLAG_BOOL,
-		  .help = "list the attached keys too"},
+    [TTL_KEYS] = {.name = "keys", .type = FLAG_BOOL, .help = "list the attached keys too"},
 };
 
 static void lease_timetolive_answer(struct shell *s, struct job *j)
@@ -36,7 +33,6 @@ static void lease_timetolive_run(struct shell *s, struct job *j, const struct pa
 const struct command_row cmd_lease_timetolive = {
     .name = "lease timetolive",
     .modes = IN_ANY_MODE,
-    .etcdctl_summary = "Get lease information",
     .group = GROUP_ETCDCTL,
     .usage = "lease timetolive <leaseID> [options]",
     .summary = "Prints a lease's granted and remaining TTL",

@@ -11,12 +11,10 @@ enum { ADD_PEER_URLS, ADD_LEARNER, ADD_FLAGS };
 static const struct flag_row flags[ADD_FLAGS] = {
     [ADD_PEER_URLS] = {.name = "peer-urls",
 		       .type = FLAG_STRING,
-		       .help = "give the new member's peer URLs, separated by commas",
-		       .etcdctl = "comma separated peer URLs for the new member."},
+		       .help = "give the new member's peer URLs, separated by commas"},
     [ADD_LEARNER] = {.name = "learner",
 		     .type = FLAG_BOOL,
-		     .help = "add the member as a learner, which does not vote",
-		     .etcdctl = "indicates if the new member is raft learner"},
+		     .help = "add the member as a learner, which does not vote"},
 };
 
 /* "S1=http://...,S4=http://...": every member by id, the new one under its new name. */
@@ -97,7 +95,7 @@ const struct command_row cmd_member_add = {
     .name = "member add",
     .group = GROUP_ETCDCTL,
     .usage = "member add <memberName> [options]",
-    .summary = "Adds a member into the cluster",
+    .summary = "Registers a new member, which `start` can then run",
     .example = "member add S4 --peer-urls=http://127.0.0.1:42380",
     .cost = "Adds one log entry and no revision, even if the command fails because the peer URL is "
 	    "already in use. If too few members are connected, etcd rejects the request "

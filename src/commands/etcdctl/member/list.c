@@ -6,7 +6,6 @@ enum { LIST_CONSISTENCY, LIST_FLAGS };
 
 static const struct flag_row flags[LIST_FLAGS] = {
     [LIST_CONSISTENCY] = {.name = "consistency",
-			  .etcdctl = "Linearizable(l) or Serializable(s)",
 			  .type = FLAG_STRING,
 			  .fallback = "l",
 			  .since = ETCD_3_6,
@@ -31,13 +30,9 @@ static void member_list_run(struct shell *s, struct job *j, const struct parsed 
 const struct command_row cmd_member_list = {
     .name = "member list",
     .modes = IN_ANY_MODE,
-    .etcdctl_description =
-	"When --write-out is set to simple, this command prints out comma-separated member lists "
-	"for each endpoint.\n"
-	"The items in the lists are ID, Status, Name, Peer Addrs, Client Addrs, Is Learner.\n",
     .group = GROUP_ETCDCTL,
     .usage = "member list",
-    .summary = "Lists all members in the cluster",
+    .summary = "Prints each member's ID, name and URLs",
     .example = "member list -w table",
     .cost = "No log entry and no revision.",
     .versions = "In 3.4 the member responds from its local state. From 3.5 on, the request needs a "

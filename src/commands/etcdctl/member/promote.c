@@ -9,11 +9,9 @@ static void member_promote_run(struct shell *s, struct job *j, const struct pars
 const struct command_row cmd_member_promote = {
     .name = "member promote",
     .modes = IN_ANY_MODE,
-    .etcdctl_description = "Promotes a non-voting learner member to a voting one in the cluster.\n",
     .group = GROUP_ETCDCTL,
     .usage = "member promote <memberID>",
     .summary = "Promotes a learner to a voting member",
-    .etcdctl_summary = "Promotes a non-voting member in the cluster",
     .example = "member promote S4",
     .cost = "Adds one log entry and no revision. A rejected promotion adds no entry.",
     .arguments = "@member",

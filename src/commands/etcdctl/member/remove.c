@@ -11,7 +11,7 @@ const struct command_row cmd_member_remove = {
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
     .usage = "member remove <memberID>",
-    .summary = "Removes a member from the cluster",
+    .summary = "Ends a member's membership, which stops its process",
     .example = "member remove S3",
     .cost = "Adds one log entry and no revision, even if the command fails because the member ID "
 	    "is unknown. If too few members are connected, etcd rejects the request (\"unhealthy "

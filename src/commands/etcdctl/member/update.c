@@ -7,8 +7,7 @@ enum { UPDATE_PEER_URLS };
 static const struct flag_row flags[] = {
     [UPDATE_PEER_URLS] = {.name = "peer-urls",
 			  .type = FLAG_STRING,
-			  .help = "give the member's new peer URLs, separated by commas",
-			  .etcdctl = "comma separated peer URLs for the updated member."},
+			  .help = "give the member's new peer URLs, separated by commas"},
 };
 
 static void member_update_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -34,7 +33,6 @@ const struct command_row cmd_member_update = {
     .group = GROUP_ETCDCTL,
     .usage = "member update <memberID> [options]",
     .summary = "Changes a member's peer URLs",
-    .etcdctl_summary = "Updates a member in the cluster",
     .example = "member update S3 --peer-urls=http://127.0.0.1:33380",
     .cost = "Adds one log entry and no revision.",
     .arguments = "@member",

@@ -10,7 +10,7 @@ enum { COLUMNS = 3 };
 static const struct flag_row flags[HASH_FLAGS] = {
     [HASH_REV] = {.name = "rev",
 		  .type = FLAG_INT64,
-		  .help = "maximum revision to hash (default: latest revision)"},
+		  .help = "hash only the history up to this revision"},
 };
 
 static void print_hash_table(struct buf *out, const int64_t values[COLUMNS])
@@ -70,7 +70,7 @@ static void hashkv_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row etcdutl_hashkv = {
     .name = "hashkv",
     .usage = "hashkv <filename>",
-    .summary = "Prints the KV history hash of a given file",
+    .summary = "Hashes the key-value history in a snapshot file",
     .since = ETCD_3_6,
     .flags = flags,
     .nflags = HASH_FLAGS,

@@ -22,48 +22,42 @@ enum {
 static const struct flag_row flags[RESTORE_FLAGS] = {
     [RESTORE_DATA_DIR] = {.name = "data-dir",
 			  .type = FLAG_STRING,
-			  .help = "Path to the data directory"},
+			  .help = "create this data directory"},
     [RESTORE_PEER_URLS] = {.name = "initial-advertise-peer-urls",
 			   .type = FLAG_STRING,
 			   .fallback = "http://localhost:2380",
-			   .help = "List of this member's peer URLs to advertise to the rest of "
-				   "the cluster"},
+			   .help = "give this member's peer URLs"},
     [RESTORE_CLUSTER] = {.name = "initial-cluster",
 			 .type = FLAG_STRING,
 			 .fallback = "default=http://localhost:2380",
-			 .help = "Initial cluster configuration for restore bootstrap"},
+			 .help = "list the new cluster's members as NAME=URL,..."},
     [RESTORE_TOKEN] = {.name = "initial-cluster-token",
 		       .type = FLAG_STRING,
 		       .fallback = "etcd-cluster",
-		       .help =
-			   "Initial cluster token for the etcd cluster during restore bootstrap"},
+		       .help = "derive the cluster and member IDs from this token"},
     [RESTORE_NAME] = {.name = "name",
 		      .type = FLAG_STRING,
 		      .fallback = "default",
 		      .values = "@member",
-		      .help = "Human-readable name for this member"},
+		      .help = "restore for this member of --initial-cluster"},
     [RESTORE_SKIP_HASH] = {.name = "skip-hash-check",
 			   .type = FLAG_BOOL,
-			   .help = "Ignore snapshot integrity hash value (required if copied from "
-				   "data directory)"},
+			   .help = "accept a file whose checksum is missing or wrong"},
     [RESTORE_WAL_DIR] = {.name = "wal-dir",
 			 .type = FLAG_STRING,
-			 .help = "Path to the WAL directory (use --data-dir if none given)"},
+			 .help = "put the WAL in this directory"},
     [RESTORE_BUMP] = {.name = "bump-revision",
 		      .type = FLAG_INT64,
 		      .since = ETCD_3_5,
-		      .help = "How much to increase the latest revision after restore"},
-    [RESTORE_MARK_COMPACTED] =
-	{.name = "mark-compacted",
-	 .type = FLAG_BOOL,
-	 .since = ETCD_3_5,
-	 .help = "Mark the latest revision after restore as the point of scheduled compaction "
-		 "(required if --bump-revision > 0, disallowed otherwise)"},
+		      .help = "add this number to the revision"},
+    [RESTORE_MARK_COMPACTED] = {.name = "mark-compacted",
+				.type = FLAG_BOOL,
+				.since = ETCD_3_5,
+				.help = "compact at the new revision; needs --bump-revision"},
     [RESTORE_MAP_SIZE] = {.name = "initial-memory-map-size",
 			  .type = FLAG_INT64,
 			  .since = ETCD_3_5,
-			  .help = "Initial memory map size of the database in bytes. It uses the "
-				  "default value if not defined or defined to 0"},
+			  .help = "ignored by the simulator"},
 };
 
 /* --data-dir, or NAME.etcd. */
@@ -237,7 +231,6 @@ const struct command_row cmd_snapshot_restore = {
     .group = GROUP_ETCDCTL,
     .usage = "snapshot restore <filename> [options]",
     .summary = "Creates a member's data directory from a snapshot file",
-    .etcdctl_summary = "Restores an etcd member snapshot to an etcd directory",
     .example = "snapshot restore s.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "
 	       "--initial-advertise-peer-urls=http://127.0.0.1:12380",
     .cost = "Adds no log entry, because the command works offline. After the restore, `start S1` "
@@ -261,8 +254,8 @@ static void etcdutl_restore_run(struct shell *s, struct job *j, const struct par
 
 const struct command_row etcdutl_snapshot_restore = {
     .name = "snapshot restore",
-    .usage = "snapshot restore <filename> --data-dir {output dir} [options]",
-    .summary = "Restores an etcd member snapshot to an etcd directory",
+    .usage = "snapshot restore <filename> --data-dir=DIR [options]",
+    .summary = "Creates a member's data directory from a snapshot file",
     .flags = flags,
     .nflags = RESTORE_FLAGS,
     .run = etcdutl_restore_run,

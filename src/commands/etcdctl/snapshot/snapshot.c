@@ -230,7 +230,6 @@ const struct command_row cmd_snapshot_save = {
     .group = GROUP_ETCDCTL,
     .usage = "snapshot save <filename>",
     .summary = "Saves a member's database to a snapshot file",
-    .etcdctl_summary = "Stores an etcd node backend snapshot to a given file",
     .example = "snapshot save s.db --endpoints=S2",
     .cost = "Adds no log entry. The member copies its local database to a simulated file.",
     .arguments = "@snapshot",
@@ -243,14 +242,9 @@ const struct command_row cmd_snapshot_save = {
 
 const struct command_row cmd_snapshot_status = {
     .name = "snapshot status",
-    .etcdctl_description =
-	"When --write-out is set to simple, this command prints out comma-separated status lists "
-	"for each endpoint.\n"
-	"The items in the lists are hash, revision, total keys, total size.\n",
     .group = GROUP_ETCDCTL,
     .usage = "snapshot status <filename>",
     .summary = "Prints the hash, revision, key count and size of a snapshot file",
-    .etcdctl_summary = "Gets backend snapshot status of a given file",
     .example = "snapshot status s.db -w table",
     .cost = "No log entry: the command works offline.",
     .versions = "Deprecated in 3.5 and removed in 3.6: use etcdutl.",
@@ -262,6 +256,6 @@ const struct command_row cmd_snapshot_status = {
 const struct command_row etcdutl_snapshot_status = {
     .name = "snapshot status",
     .usage = "snapshot status <filename>",
-    .summary = "Gets backend snapshot status of a given file",
+    .summary = "Prints a snapshot file's hash, revision, key count and size",
     .run = run_status,
 };

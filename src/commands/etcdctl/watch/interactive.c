@@ -127,7 +127,7 @@ void watch_interactive(struct shell *s, struct job *j, const struct parsed *p)
 {
 	if (p->args.n) {
 		command_fail_own(s, j, STATUS_BAD_ARGS,
-				 "watch -i takes no key: its lines name them, each as in watch");
+				 "watch -i takes no key: type `watch KEY` on the following lines");
 		return;
 	}
 	if (!command_client(s, j, p))

@@ -29,6 +29,8 @@ static void progress_run(struct shell *s, struct job *j, const struct parsed *p)
 		if (!c->gone && c->state != WATCH_IS_CANCELED && is_first_of_stream(s->w, c))
 			sim_progress(s->w, c->number);
 	}
+	if (!s->w->watches.n)
+		command_note(s, "there is no watcher to notify; `watch KEY` starts one");
 	command_end(j);
 }
 

@@ -8,7 +8,6 @@ enum { WATCH_INTERACTIVE = WATCH_COMMON, WATCH_FLAGS };
 static const struct flag_row watch_flags[WATCH_FLAGS] = {
     WATCH_COMMON_FLAGS,
     [WATCH_INTERACTIVE] = {.name = "interactive",
-			   .etcdctl = "Interactive mode",
 			   .shorthand = 'i',
 			   .type = FLAG_BOOL,
 			   .help = "read \"watch KEY ...\" and \"progress\" commands, one per "
@@ -78,9 +77,6 @@ static void watch_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_watch = {
     .name = "watch",
     .modes = IN_ANY_MODE,
-    .etcdctl_usage =
-	"watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]",
-    .etcdctl_summary = "Watches events stream on keys or prefixes",
     .group = GROUP_ETCDCTL,
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",

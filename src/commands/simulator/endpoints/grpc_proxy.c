@@ -39,8 +39,9 @@ static void start_proxy(struct shell *s, struct job *j, const struct parsed *p)
 		buf_printf(command_out(s), "proxy %s started at %s\n", address_name(address),
 			   address_url(address));
 	else
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "P1, P2 and P3 exist already, and three proxies are the limit");
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "too many proxies: the limit is three, and P1, P2 and P3 already exist");
 }
 
 const struct command_row cmd_grpc_proxy_start = {

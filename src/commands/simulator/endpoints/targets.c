@@ -47,10 +47,11 @@ bool endpoint_targets_are(struct shell *s, struct job *j, const struct endpoint_
 	for (unsigned address = ADDRESS_FIRST_ENDPOINT; address < ADDRESS_END; address++) {
 		const char *name = address_name(address);
 		if (t->named[address] && endpoint_is_up(s->w, address) != up)
-			return command_refuse(s, j,
-					      up ? "%s is down already: restart %s brings it back"
-						 : "%s is running: kill %s ends it",
-					      name, name);
+			return command_refuse(
+			    s, j,
+			    up ? "%s is already down: type `restart %s` to start it"
+			       : "%s is already running: type `kill %s` first",
+			    name, name);
 	}
 	return true;
 }
@@ -60,7 +61,7 @@ bool endpoint_targets_lack(struct shell *s, struct job *j, const struct endpoint
 {
 	if (!t->count || !t->rest.own[flag].set)
 		return true;
-	return command_refuse(s, j, "--%s is only for the members S1 to S9",
+	return command_refuse(s, j, "--%s applies only to the members S1 to S9",
 			      j->row->flags[flag].name);
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/go/number.h"
 #include "session/script/player/long_runs.h"
+#include "shell/interpreter/help/usage.h"
 
 static bool nothing_before(struct buf *err)
 {
@@ -23,12 +24,9 @@ static bool nothing_after(const struct player *p, struct buf *err)
 	return false;
 }
 
-static bool usage(const struct command_row *row, struct buf *err)
+static bool usage(const struct command_line *l, struct buf *err)
 {
-	buf_printf(err, "invalid arguments for %s; usage: %s", row->name, row->usage);
-	if (row->example && strcmp(row->example, row->usage) != 0)
-		buf_printf(err, ", as in %s", row->example);
-	return false;
+	return usage_reject(err, l->row, l->nargs);
 }
 
 static bool number(struct bytes word, uint64_t *n)
@@ -54,9 +52,9 @@ static bool go_back(struct player *p, const struct command_line *l, struct buf *
 		back = player_back_command;
 	i += i < n && (back != player_back || bytes_is(w[i], "step"));
 	if (i < n && (!number(w[i++], &times) || times == 0))
-		return usage(l->row, err);
+		return usage(l, err);
 	if (i < n)
-		return usage(l->row, err);
+		return usage(l, err);
 	if (!back(p))
 		return nothing_before(err);
 	while (--times && !(p->interrupt && *p->interrupt) && back(p))
@@ -75,7 +73,7 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 
 	(void)out;
 	if (n != 1)
-		return usage(l->row, err);
+		return usage(l, err);
 	if (bytes_is(w[0], "start"))
 		return player_goto(p, 0, UINT64_MAX);
 	if (bytes_is(w[0], "end"))
@@ -83,9 +81,9 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 	const char *dot = memchr(w[0].p, '.', w[0].n);
 	struct bytes head = {w[0].p, dot ? (size_t)(dot - w[0].p) : w[0].n};
 	if (!number(head, &step))
-		return usage(l->row, err);
+		return usage(l, err);
 	if (dot && !number((struct bytes){dot + 1, w[0].n - head.n - 1}, &event))
-		return usage(l->row, err);
+		return usage(l, err);
 	if (dot && event == 0)
 		event = UINT64_MAX;
 	if (player_goto(p, step, event))
@@ -108,7 +106,7 @@ static bool go_on(struct player *p, const struct command_line *l, struct buf *ou
 {
 	(void)out;
 	if (l->nargs)
-		return usage(l->row, err);
+		return usage(l, err);
 	return player_step(p) || nothing_after(p, err);
 }
 
@@ -128,7 +126,7 @@ static bool change_branch(struct player *p, const struct command_line *l, struct
 			  struct buf *err)
 {
 	if (l->nargs > 1)
-		return usage(l->row, err);
+		return usage(l, err);
 	if (l->nargs == 0) {
 		list_branches(p, out);
 		return true;
@@ -176,6 +174,7 @@ const struct command_row cmd_goto = {
 
 const struct command_row cmd_continue = {
     .name = "continue",
+    .hidden = true,
     .modes = IN_ANY_MODE,
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,

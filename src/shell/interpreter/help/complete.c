@@ -9,6 +9,8 @@
 #include "kube/components/view.h"
 #include "shell/interpreter/help/lookup.h"
 #include "sim/cluster/client/endpoint.h"
+#include "shell/interpreter/background.h"
+#include "shell/explain/glossary.h"
 
 enum { WORDS_MAX = 64, CANDIDATES_MAX = 200 };
 
@@ -37,6 +39,7 @@ static void cut(struct typed *t, struct bytes s)
 
 struct asking {
 	struct command_table table;
+	const struct shell *shell; /* may be NULL */
 	const struct world *w;
 	struct bytes word; /* what the candidates must begin with */
 	const char *lead;  /* stands before each candidate: "--write-out=" */
@@ -135,6 +138,30 @@ static void offer_watchers(struct asking *a)
 	}
 }
 
+static void offer_jobs(struct asking *a)
+{
+	size_t position = 0;
+
+	for (const struct job *j; a->shell && (j = background_next(a->shell, &position));) {
+		char name[24];
+
+		snprintf(name, sizeof name, "r%" PRIu64, j->number);
+		offer_text(a, name);
+	}
+}
+
+/* The flags of `new`. */
+static void offer_setting_flags(struct asking *a)
+{
+	for (size_t i = 0; i < config_nsettings(); i++) {
+		char flag[48];
+
+		snprintf(flag, sizeof flag, "--%s=", config_setting(i)->name);
+		offer_text(a, flag);
+	}
+	offer_text(a, "--from=");
+}
+
 static void offer_files(struct asking *a)
 {
 	for (size_t i = 0; i < a->w->files.n; i++)
@@ -167,7 +194,7 @@ static void offer_list(struct asking *a, struct bytes name)
 	struct buf words = {0};
 
 	snprintf(list, sizeof list, "%.*s", (int)name.n, name.p);
-	word_list_put(list, &words);
+	word_list_put_matching(list, a->word, &words);
 	for (const char *p = buf_str(&words); *p; p += strcspn(p, "\n") + 1)
 		offer(a, (struct bytes){p, strcspn(p, " \n")});
 	buf_free(&words);
@@ -205,7 +232,7 @@ static void offer_commands(struct asking *a, const struct bytes *before)
 		const char *name = a->table.rows[i]->name, *blank = strchr(name, ' ');
 		struct bytes first = {name, blank ? (size_t)(blank - name) : strlen(name)};
 
-		if (!command_is_available(a->table.rows[i]) ||
+		if (!command_is_listed(a->table.rows[i]) ||
 		    (before && (!blank || !bytes_eq(first, *before))))
 			continue;
 		if (!before && is_offered(a, first))
@@ -214,9 +241,47 @@ static void offer_commands(struct asking *a, const struct bytes *before)
 	}
 }
 
+/* Terms of one word: a longer one would need quotes. */
+static void offer_topics(struct asking *a)
+{
+	static const char *const pages[] = {"all", "flags", "script", "serve", "words"};
+
+	offer_commands(a, NULL);
+	for (size_t i = 0; i < sizeof pages / sizeof *pages; i++)
+		offer_once(a, pages[i]);
+	for (size_t page = 0; a->word.n && page < WORD_PAGES; page++)
+		for (size_t i = 0; i < glossary[page]->count; i++)
+			if (!strchr(glossary[page]->words[i].names[0], ' '))
+				offer_once(a, glossary[page]->words[i].names[0]);
+	for (size_t i = 0; a->word.n && i < config_nsettings(); i++)
+		offer_once(a, config_setting(i)->name);
+}
+
+/* Makes the first n bytes of the word a part of every candidate. */
+static void keep_start(struct asking *a, size_t n)
+{
+	a->lead = a->word.p - a->lead_n;
+	a->lead_n += n;
+	a->word = (struct bytes){a->word.p + n, a->word.n - n};
+}
+
+/* In a list of members such as S1,S2, only the last one is completed. */
+static void skip_listed_members(struct asking *a, struct bytes what)
+{
+	bool is_list = bytes_find(what, BYTES("@member")) || bytes_find(what, BYTES("@process")) ||
+		       bytes_is(what, "@disk");
+
+	for (size_t n = a->word.n; is_list && n > 0; n--)
+		if (a->word.p[n - 1] == ',') {
+			keep_start(a, n);
+			return;
+		}
+}
+
 /* "simple|json|fields", "@key", "@member" ... */
 static void offer_values(struct asking *a, struct bytes what, const struct bytes *setting)
 {
+	skip_listed_members(a, what);
 	if (bytes_is(what, "@key"))
 		offer_keys(a);
 	else if (bytes_is(what, "@lease"))
@@ -239,6 +304,10 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_dirs(a);
 	else if (bytes_is(what, "@watcher"))
 		offer_watchers(a);
+	else if (bytes_is(what, "@job"))
+		offer_jobs(a);
+	else if (bytes_is(what, "@topic"))
+		offer_topics(a);
 	else if (bytes_is(what, "@setting"))
 		offer_settings(a);
 	else if (bytes_is(what, "@bug"))
@@ -247,8 +316,9 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_commands(a, NULL);
 	else if (bytes_is(what, "@value") && setting) {
 		for (const struct screen_setting *s = screen_settings; s->name; s++)
-			if (bytes_is(*setting, s->name) && s->values)
-				offer_values(a, bytes_of(s->values), NULL);
+			if (bytes_is(*setting, s->name))
+				offer_values(a, bytes_of(s->offered ? s->offered : s->values),
+					     NULL);
 		for (size_t i = 0; i < config_nsettings(); i++)
 			if (bytes_is(*setting, config_setting(i)->name) &&
 			    config_setting(i)->values)
@@ -260,7 +330,7 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 			struct bytes one = {what.p, n};
 			if (what.p[0] == '@')
 				offer_values(a, one, NULL);
-			else
+			else if (!bytes_find(one, BYTES("..")))
 				offer(a, one);
 			what = bar ? (struct bytes){bar + 1, what.n - n - 1} : (struct bytes){0};
 		}
@@ -341,6 +411,21 @@ static size_t positionals(const struct command_row *row, const struct bytes *w, 
 	return count;
 }
 
+/* --SETTING=VALUE */
+static void complete_setting_flag(struct asking *a)
+{
+	const char *equals = memchr(a->word.p, '=', a->word.n);
+
+	if (!equals || !bytes_starts(a->word, BYTES("--"))) {
+		offer_setting_flags(a);
+		return;
+	}
+	struct bytes name = {a->word.p + 2, (size_t)(equals - a->word.p) - 2};
+
+	keep_start(a, name.n + 3);
+	offer_values(a, bytes_is(name, "from") ? BYTES("@file") : BYTES("@value"), &name);
+}
+
 static void complete_argument(struct asking *a, const struct command_row *row,
 			      const struct typed *t, size_t used)
 {
@@ -348,11 +433,13 @@ static void complete_argument(struct asking *a, const struct command_row *row,
 	const struct bytes *last;
 	const struct flag_row *f = flag_of(row, a->word, &name_n);
 
+	if (bytes_is(argument(row, 0), "--@setting")) {
+		complete_setting_flag(a);
+		return;
+	}
 	if (a->word.n && a->word.p[0] == '-') {
 		if (f && name_n < a->word.n && f->values) {
-			a->lead = a->word.p;
-			a->lead_n = name_n + 1;
-			a->word = (struct bytes){a->word.p + name_n + 1, a->word.n - name_n - 1};
+			keep_start(a, name_n + 1);
 			offer_values(a, bytes_of(f->values), NULL);
 		} else {
 			offer_flags(a, row);
@@ -368,36 +455,65 @@ static void complete_argument(struct asking *a, const struct command_row *row,
 	offer_values(a, argument(row, i), last);
 }
 
-void command_complete_in(struct command_table table, const struct world *w, struct bytes line,
-			 size_t cursor, size_t *start, struct buf *out)
+static bool is_etcdctl(struct bytes word)
 {
+	size_t n = strlen("etcdctl");
+
+	return word.n >= n && memcmp(word.p + word.n - n, "etcdctl", n) == 0;
+}
+
+/* Removes `as NAME`, `etcdctl` and flags before the command's name, but never the last word. */
+static void drop_words_in_front(struct typed *t)
+{
+	size_t skip = t->n > 2 && bytes_is(t->words[0], "as") ? 2 : 0, width;
+
+	skip += skip + 1 < t->n && is_etcdctl(t->words[skip]);
+	while ((width = flag_width(NULL, t->words + skip, t->n - skip)) > 0 && skip + width < t->n)
+		skip += width;
+	t->n -= skip;
+	memmove(t->words, t->words + skip, t->n * sizeof *t->words);
+}
+
+static void complete(struct asking a, struct bytes line, size_t cursor, size_t *start)
+{
+	static const struct command_row before_name = {.group = GROUP_ETCDCTL};
 	struct typed t;
 	struct buf err = {0};
 	size_t used = 0;
 
 	cut(&t, (struct bytes){line.p, cursor < line.n ? cursor : line.n});
-	struct asking a = {
-	    .table = table, .w = w, .word = t.words[t.n - 1], .lead = "", .out = out};
+	a.word = t.words[t.n - 1];
+	a.lead = "";
 	*start = (size_t)(a.word.p - line.p);
-	size_t skip = t.n > 3 && bytes_is(t.words[0], "as") ? 2 : 0;
-	if (skip)
-		memmove(t.words, t.words + skip, (t.n -= skip) * sizeof *t.words);
+	drop_words_in_front(&t);
+	if (bytes_starts(t.words[0], BYTES("-"))) {
+		complete_argument(&a, &before_name, &t, 0);
+		return;
+	}
 	if (t.n == 1) {
 		offer_commands(&a, NULL);
 		return;
 	}
-	const struct command_row *row = command_find_in(table, t.words, t.n - 1, &used, &err);
+	const struct command_row *row = command_find_in(a.table, t.words, t.n - 1, &used, &err);
 	if (row)
 		complete_argument(&a, row, &t, used);
-	if (t.n == 2)
-		offer_commands(&a, &t.words[0]);
+	if (t.n == 2 || (t.n == 3 && bytes_is(t.words[0], "help")))
+		offer_commands(&a, &t.words[t.n - 2]);
 	buf_free(&err);
 }
 
-void command_complete(const struct world *w, struct bytes line, size_t cursor, size_t *start,
+void command_complete_in(struct command_table table, const struct world *w, struct bytes line,
+			 size_t cursor, size_t *start, struct buf *out)
+{
+	complete((struct asking){.table = table, .w = w, .out = out}, line, cursor, start);
+}
+
+void command_complete(const struct shell *s, struct bytes line, size_t cursor, size_t *start,
 		      struct buf *out)
 {
-	command_complete_in(command_table_registered(), w, line, cursor, start, out);
+	complete(
+	    (struct asking){.table = command_table_registered(), .shell = s, .w = s->w, .out = out},
+	    line, cursor, start);
 }
 
 /* Bytes of one part of a usage: a word, or what stands in brackets. */

@@ -8,116 +8,128 @@
 #include "shell/interpreter/help/overview.h"
 #include "sim/cluster/config.h"
 #include "shell/interpreter/help/real_cluster.h"
+#include "etcd/api/version.h"
 
 enum { FLAG_COLUMNS = 26 };
 
-static const char *default_or_placeholder(const struct flag_row *f)
+/* What follows "--flag=": the choices, else the default, else the type. */
+static const char *value_label(const struct flag_row *f)
 {
-	if (f->fallback && f->fallback[0])
+	if (flag_has_keyword_values(f))
+		return f->values;
+	if (f->fallback && f->fallback[0] && strcmp(f->fallback, "0") != 0)
 		return f->fallback;
 	return f->type == FLAG_INT64 ? "N" : "VALUE";
 }
 
 /* The description starts on the next line if the name is too long for its column. */
-static void put_flag(struct buf *out, const struct flag_row *f, bool with_values)
+static void put_flag(struct buf *out, const struct flag_row *f, unsigned version)
 {
 	size_t start = out->n;
 	struct buf text = {0};
 
+	buf_puts(out, "  ");
 	if (f->shorthand)
-		buf_printf(out, "  -%c, --%s", f->shorthand, f->name);
-	else
-		buf_printf(out, "      --%s", f->name);
+		buf_printf(out, "-%c, ", f->shorthand);
+	buf_printf(out, "--%s", f->name);
 	if (f->type != FLAG_BOOL)
-		buf_printf(out, "=%s", default_or_placeholder(f));
+		buf_printf(out, "=%s", value_label(f));
 	if (out->n - start + 2 > FLAG_COLUMNS) {
 		buf_putc(out, '\n');
 		start = out->n;
 	}
 	buf_printf(out, "%*s", (int)(FLAG_COLUMNS - (out->n - start)), "");
 	buf_puts(&text, f->help);
-	if (with_values && flag_has_keyword_values(f))
-		buf_printf(&text, " (%s)", f->values);
+	if (f->since > version)
+		buf_printf(&text, " (since %s)", etcd_release(f->since)->name);
+	else if (!command_in_version(f->since, f->removed, version))
+		buf_puts(&text, " (only in etcdutl)");
 	say_wrapped(out, buf_str(&text), FLAG_COLUMNS);
 	buf_free(&text);
 }
 
-/* Appends an indented label, and beside it the wrapped text; nothing if text is NULL. */
+/* Appends a label, and beside it the wrapped text; nothing if text is NULL. */
 static void put_labelled(struct buf *out, const char *label, const char *text)
 {
 	if (!text)
 		return;
-	buf_printf(out, "  %s", label);
-	say_wrapped(out, text, 2 + strlen(label));
-}
-
-/* etcdctl's own text, then what there is to say beyond it. */
-static void put_etcdctl_row(struct buf *out, const struct command_row *r, unsigned version)
-{
-	help_like_etcdctl(out, r, version);
-	buf_puts(out, "HERE:\n");
-	put_labelled(out, "", r->etcdctl_summary ? r->summary : NULL);
-	put_labelled(out, "usage: ", r->etcdctl_usage ? r->usage : NULL);
-	put_labelled(out, "also: ", r->alias);
-	for (size_t i = 0; i < r->nflags; i++)
-		if (r->flags[i].etcdctl)
-			put_flag(out, &r->flags[i], false);
-	put_labelled(out, "cost: ", r->cost);
-	put_labelled(out, "versions: ", r->versions);
-	buf_printf(out, "  example: %s\n", r->example);
+	buf_puts(out, label);
+	say_wrapped(out, text, strlen(label));
 }
 
 static bool takes_member(const struct command_row *r)
 {
 	const char *kinds = r->arguments ? r->arguments : "";
 
-	return strstr(kinds, "@member") || strstr(kinds, "@process") || strstr(kinds, "@end");
+	return r->group == GROUP_FAULTS &&
+	       (strstr(kinds, "@member") || strstr(kinds, "@process") || strstr(kinds, "@end"));
 }
 
-static void put_row(struct buf *out, const struct command_row *r, unsigned version)
+static void put_introduction(struct buf *out, const struct command_row *r, const char *program)
 {
-	if (r->group == GROUP_ETCDCTL && !r->is_program) {
-		put_etcdctl_row(out, r, version);
-		return;
-	}
-	buf_printf(out, "NAME:\n  %s - ", r->name);
-	say_wrapped(out, r->summary, strlen(r->name) + strlen("   - "));
-	buf_puts(out, "\nUSAGE:\n");
-	put_labelled(out, "", r->usage);
+	struct buf text = {0};
+
+	buf_printf(&text, "%s%s", program, r->usage);
+	put_labelled(out, "Usage: ", buf_str(&text));
+	buf_clear(&text);
+	buf_printf(&text, "%s.", r->summary);
+	if (r->description)
+		buf_printf(&text, " %s", r->description);
 	if (takes_member(r))
-		put_labelled(out, "",
-			     "Name a member as S1, S2, ..., `leader`, or `follower` for the first "
-			     "running follower.");
-	if (r->description) {
-		buf_puts(out, "\nDESCRIPTION:\n  ");
-		say_wrapped(out, r->description, 2);
-	}
+		buf_puts(&text, " A member is S1, S2, ..., `leader`, or `follower` for the first "
+				"running follower.");
 	if (r->alias)
-		buf_printf(out, "\nALSO:\n  %s\n", r->alias);
-	if (r->nflags)
-		buf_puts(out, "\nOPTIONS:\n");
+		buf_printf(&text, " It is also named %s.", r->alias);
+	say_wrapped(out, buf_str(&text), 0);
+	buf_free(&text);
+}
+
+void help_put_command(struct buf *out, const struct command_row *r, const char *program,
+		      unsigned version)
+{
+	put_introduction(out, r, program);
+	if (r->example)
+		buf_printf(out, "Example: %s\n", r->example);
+	if (r->nflags || r->table || r->cost || r->versions)
+		buf_putc(out, '\n');
 	for (size_t i = 0; i < r->nflags; i++)
-		put_flag(out, &r->flags[i], true);
-	buf_printf(out, "\nEXAMPLE:\n  %s\n", r->example);
-	if (r->table) {
-		buf_puts(out, "\nVALUES:\n");
+		put_flag(out, &r->flags[i], command_is_own(r) ? ETCD_NEWEST : version);
+	if (r->table)
 		r->table(out);
+	if ((r->nflags || r->table) && (r->cost || r->versions))
+		buf_putc(out, '\n');
+	put_labelled(out, "Cost: ", r->cost);
+	put_labelled(out, "Versions: ", r->versions);
+	if (r->group == GROUP_ETCDCTL && r->cost && !r->is_program)
+		buf_puts(out, "`help flags` lists the global flags, such as --endpoints and -w.\n");
+}
+
+static void put_global_flags(struct buf *out, unsigned version)
+{
+	struct buf ignored = {0};
+
+	buf_puts(out, "Every etcdctl command accepts these flags:\n");
+	for (size_t i = 0; i < global_flag_count(); i++) {
+		if (global_flags[i].help)
+			put_flag(out, &global_flags[i], version);
+		else
+			buf_printf(&ignored, " --%s", global_flags[i].name);
 	}
+	put_labelled(out, "Ignored: ", buf_str(&ignored) + 1);
+	buf_free(&ignored);
 }
 
 static void put_row_in_mode(struct buf *out, const struct command_row *r, unsigned version)
 {
 	struct command_row shown = help_row_in_mode(r);
 
-	if (command_mode() == IN_SIMULATOR)
-		put_row(out, r, version);
-	else if (command_is_available(r))
-		put_row(out, &shown, version);
+	if (command_mode() == IN_SIMULATOR || command_is_available(r))
+		help_put_command(out, &shown, "", version);
 	else
 		buf_printf(out, "%s is not available on a real cluster.\n", r->name);
 }
 
-/* A group's first word (lease, member ...) lists its commands. */
+/* Lists the commands of a group such as lease, below the title.  False: there is none. */
 static bool put_group(struct command_table table, struct buf *out, struct bytes word,
 		      const char *title)
 {
@@ -127,7 +139,8 @@ static bool put_group(struct command_table table, struct buf *out, struct bytes 
 		const struct command_row *r = table.rows[i];
 		if (!bytes_starts(bytes_of(r->name), word) || r->name[word.n] != ' ')
 			continue;
-		buf_printf(out, "%s  %-18s %s\n", any ? "" : title, r->name, r->summary);
+		buf_printf(out, "%s  %-*s", any ? "" : title, FLAG_COLUMNS - 2, r->name);
+		say_wrapped(out, r->summary, FLAG_COLUMNS);
 		any = true;
 	}
 	return any;
@@ -178,9 +191,8 @@ static void help_command(struct command_table table, struct bytes name, struct b
 	}
 	/* A word that is a command may begin others too: check, check perf. */
 	if (n == 1 && !is_command(table, words[0]) &&
-	    ((table.rows == command_table_registered().rows &&
-	      help_group_like_etcdctl(out, words[0], version)) ||
-	     put_group(table, out, words[0], "")))
+	    put_group(table, out, words[0],
+		      "Usage: one of these commands; `help COMMAND` describes each\n"))
 		return;
 	const struct command_row *r = command_find_in(table, words, n, &used, &err);
 	if (!r && n > 1 && !names_command(table, words[0]))
@@ -190,7 +202,7 @@ static void help_command(struct command_table table, struct bytes name, struct b
 	else
 		put_row_in_mode(out, r, version);
 	if (r && n == 1)
-		put_group(table, out, words[0], "\nALSO:\n");
+		put_group(table, out, words[0], "\nRelated commands:\n");
 	buf_free(&err);
 }
 
@@ -212,7 +224,8 @@ static const char about_scripts[] =
     "  put a 1       a command, as it is typed\n"
     "  | OK          a line that the command printed\n"
     "  ~ text        an internal event, as recorded by --trace\n\n"
-    "`save FILE` writes this session as a script, and `source FILE` runs a script.\n"
+    "`save FILE` writes this session as a script; `record FILE` keeps it up to date.\n"
+    "`source FILE` runs a script, and `demo FILE` steps through one.\n"
     "`etcdscope run --verify FILE` checks the output against the recorded output.\n"
     "`etcdscope run --update FILE` records the output in FILE.\n"
     "For the full format, see: man 5 etcdscope-script\n"
@@ -261,6 +274,8 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 	} else if (bytes_is(name, "words") || bytes_is(name, "glossary")) {
 		words_list(out);
 		buf_puts(out, "\n`help TERM` defines a term.\n");
+	} else if (bytes_is(name, "flags")) {
+		put_global_flags(out, version);
 	} else if (asks_for_scripts(name)) {
 		buf_puts(out, about_scripts);
 	} else if (bytes_is(name, "serve") || bytes_is(name, "ctl")) {
@@ -277,22 +292,14 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 		buf_printf(out, "unknown term: `help words` lists them\n");
 	} else {
 		help_command(table, name, out, version);
+		if (w) { /* a term too, such as lease */
+			buf_putc(out, '\n');
+			word_explain(out, w);
+		}
 	}
 }
 
 void command_help(struct bytes name, struct buf *out, unsigned version)
 {
 	command_help_in(command_table_registered(), name, out, version);
-}
-
-void help_term_of_command(struct bytes name, struct buf *out)
-{
-	struct command_table table = command_table_registered();
-	const struct word *w = word_find(name);
-
-	if (!w || !names_command(table, name))
-		return;
-	/* etcdctl's help for a group has no section of ours yet. */
-	buf_puts(out, is_command(table, name) ? "\n" : "HERE:\n");
-	word_explain(out, w);
 }

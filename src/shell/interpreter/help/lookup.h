@@ -5,6 +5,8 @@
 
 #include "shell/interpreter/table.h"
 
+struct world;
+
 struct command_table {
 	const struct command_row *const *rows; /* not owned */
 	size_t n;
@@ -14,10 +16,12 @@ struct command_table command_table_registered(void);
 /* As command_find. */
 const struct command_row *command_find_in(struct command_table table, const struct bytes *words,
 					  size_t n, size_t *used, struct buf *err);
+/* Appends the error for an unknown first word, with a suggestion. */
+void command_suggest(struct command_table table, struct bytes word, struct buf *err);
 /* As command_help. */
 void command_help_in(struct command_table table, struct bytes name, struct buf *out,
 		     unsigned version);
-/* As command_complete. */
+/* As command_complete, without the names of background commands. */
 void command_complete_in(struct command_table table, const struct world *w, struct bytes line,
 			 size_t cursor, size_t *start, struct buf *out);
 

@@ -22,7 +22,7 @@ static const struct {
     {"why", "why", "explain the last error"},
     {"new", "back", "go back one step; `new` starts a new cluster"},
     {"demo", "demo", "list the demos; `demo 1` starts the first"},
-    {"save", "save my.scope", "save the session as a script"},
+    {"save", "save my.scope", "save the session as a script; `record` keeps it up to date"},
 };
 
 const char *help_group_title(enum command_group group)
@@ -57,10 +57,15 @@ void help_overview(struct command_table table, struct buf *out)
 			 "This is a real cluster: changes need --allow and are permanent.\n");
 	buf_puts(out,
 		 "More help\n"
-		 "  help all         list every command\n"
+		 "  help all         list the other commands\n"
 		 "  help COMMAND     show a command's flags and an example\n"
 		 "  help TERM        define a term, such as raft; `help words` lists all terms\n"
 		 "  help script      describe the script format\n");
+}
+
+static enum command_group listed_group(const struct command_row *row)
+{
+	return row->without_screen ? GROUP_TIME : row->group;
 }
 
 static void put_group(struct command_table table, enum command_group group, struct buf *out)
@@ -69,7 +74,7 @@ static void put_group(struct command_table table, enum command_group group, stru
 
 	for (size_t i = 0; i < table.n; i++) {
 		const struct command_row *row = table.rows[i];
-		if (row->group != group || !command_is_available(row))
+		if (listed_group(row) != group || !command_is_listed(row))
 			continue;
 		if (!any)
 			buf_printf(out, "%s\n", help_group_title(group));
@@ -83,8 +88,10 @@ static void put_group(struct command_table table, enum command_group group, stru
 
 void help_all(struct command_table table, struct buf *out)
 {
-	for (enum command_group group = 0; group <= GROUP_KEYS; group++)
+	for (enum command_group group = 0; group < GROUP_KEYS; group++)
 		put_group(table, group, out);
-	buf_puts(out, "Names can be abbreviated. COMMAND & runs a command in the background.\n"
-		      "Output can be piped to the built-in head, tail, grep and wc -l.\n");
+	buf_puts(out,
+		 "Names can be abbreviated. COMMAND & runs a command in the background.\n"
+		 "Output can be piped to the built-in head, tail, grep and wc -l.\n"
+		 "On the screen, ? lists the keys. etcdscope-commands(7) has the rare commands.\n");
 }

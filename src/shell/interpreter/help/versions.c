@@ -2,6 +2,7 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/help/usage.h"
 
 void command_hint_version(struct shell *s, const char *prefix, const char *name, unsigned since)
 {
@@ -43,6 +44,15 @@ static void run_missing(struct shell *s, struct job *j, const struct command_lin
 			   etcd_release(row->removed)->name, row->name);
 }
 
+static void reject_flag(struct shell *s, struct job *j, const struct parsed *p)
+{
+	struct buf text = {0};
+
+	usage_put_flag_error(&text, p);
+	command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&text));
+	buf_free(&text);
+}
+
 bool command_parse(struct shell *s, struct job *j, const struct command_line *l, struct parsed *p)
 {
 	buf_clear(&s->scratch->message);
@@ -55,7 +65,7 @@ bool command_parse(struct shell *s, struct job *j, const struct command_line *l,
 	if (parse_flags(p, l->row, l->args, l->nargs, &s->scratch->message))
 		return true;
 	if (command_is_own(l->row))
-		command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&s->scratch->message));
+		reject_flag(s, j, p);
 	else
 		command_fail_message(s, j, STATUS_ERROR);
 	if (p->other_version && p->other_version->since > p->etcd_version)

@@ -95,11 +95,11 @@ bool block_take(struct bytes *block, struct bytes rest, enum shell_block kind, s
 		rest.n--;
 	if (!ends_with_end(rest)) {
 		buf_puts(err, kind == BLOCK_TXN
-				  ? "the transaction is not ended: a line `end` is missing (or "
-				    "write it in one line: txn if ... then ... else ...)"
+				  ? "unterminated transaction: expected a line `end`, or one line "
+				    "such as `txn if mod(\"a\") = \"0\" then put a 1`"
 			      : kind == BLOCK_MANIFEST
 				  ? "unterminated manifest: expected a line `end`"
-				  : "the lines of watch -i are not ended: a line `end` is missing");
+				  : "unterminated watch -i: expected a line `end`");
 		return false;
 	}
 	/* From behind the first newline to the one before `end`, that one included. */

@@ -2,6 +2,7 @@
 
 #include "shell/interpreter/syntax/block.h"
 #include "shell/interpreter/syntax/parse.h"
+#include "etcd/api/version.h"
 
 /* The text from the command's first word on, without the end of the line. */
 static struct bytes command_text(struct bytes text, struct bytes word)
@@ -22,8 +23,9 @@ static bool read_client(struct command_line *l, size_t *skip, struct buf *err)
 	if (line->words.n == 0 || !bytes_is(line->words.v[0], "as"))
 		return true;
 	if (line->words.n < 3) {
-		buf_puts(err, "as NAME COMMAND: a command must follow, as in: as node-a "
-			      "get /registry/pods/ --prefix");
+		buf_puts(
+		    err,
+		    "missing argument: expected `as <name> <command>`, as in `as node-a get /a`");
 		return false;
 	}
 	l->client = line->words.v[1];
@@ -41,25 +43,65 @@ static size_t flags_in_front(const struct words *line, size_t skip)
 	return at - skip;
 }
 
+static bool is_help_flag(struct bytes word)
+{
+	return bytes_is(word, "--help") || bytes_is(word, "-h");
+}
+
+/* Turns `NAME --help` into `help NAME`, for commands that do not parse flags and for groups such as
+ * lease. */
+static bool find_help(struct command_line *l, const struct bytes *words, size_t n)
+{
+	struct buf ignored = {0};
+	size_t used;
+
+	if (n == 0 || n > 2 || !is_help_flag(words[n - 1]) ||
+	    (l->row ? l->row->layer == LAYER_SHELL : n == 2 && !command_is_group(words[0])))
+		return false;
+	l->row = command_find(&BYTES("help"), 1, &used, &ignored);
+	l->args = words;
+	l->nargs = n - 1;
+	buf_free(&ignored);
+	return l->row;
+}
+
 /* Finds the row that the line names, and moves flags from in front of the name behind it. */
 static bool find_row(struct command_line *l, struct buf *err)
 {
 	size_t skip = 0, used = 0;
+	struct buf unknown = {0};
 
 	if (!read_client(l, &skip, err))
 		return false;
 	struct bytes *words = l->cut.words.v + skip;
 	size_t flags = flags_in_front(&l->cut, skip), n = l->cut.words.n - skip;
-	l->row = command_find(words + flags, n - flags, &used, err);
-	if (!l->row)
-		return false;
+	l->row = command_find(words + flags, n - flags, &used, &unknown);
 	l->command = command_text(l->text, words[0]);
+	bool helps = find_help(l, words, n);
+	if (!l->row)
+		buf_put_bytes(err, buf_bytes(&unknown));
+	buf_free(&unknown);
+	if (helps || !l->row)
+		return helps;
 	memmove(words + used, words, flags * sizeof *words);
 	l->args = words + used;
 	l->nargs = n - used;
 	if (l->nargs && l->row->with_arguments)
 		l->row = l->row->with_arguments;
 	return true;
+}
+
+void command_line_warn(const struct command_line *l, struct buf *out)
+{
+	struct parsed p = {.etcd_version = ETCD_NEWEST};
+	struct buf ignored = {0};
+
+	if (!l->row || !l->row->warn || l->nargs <= 2)
+		return;
+	if (parse_flags(&p, l->row, l->args, l->nargs, &ignored))
+		l->row->warn(&p, out);
+	parsed_free(&p);
+	buf_free(&ignored);
 }
 
 static bool check_mode(const struct command_row *row, struct buf *err)

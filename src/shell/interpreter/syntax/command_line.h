@@ -24,6 +24,8 @@ bool command_line_read(struct command_line *l, struct bytes text, struct buf *er
 bool command_line_peek(struct command_line *l, struct bytes text);
 /* The same where only the row of a line that does not run now is wanted; NULL: it has none. */
 const struct command_row *command_row_of(struct bytes text);
+/* Appends a warning if etcdctl would accept the line but ignore a part of it. */
+void command_line_warn(const struct command_line *l, struct buf *out);
 void command_line_free(struct command_line *l);
 
 /* Does a command line open a block: one that ends with `end` (txn without if/then, watch -i), or

@@ -92,13 +92,15 @@ static bool read_value(struct flag_at f, struct bytes text, struct buf *err)
 	return ok;
 }
 
-static bool set_flag(struct flag_at f, struct bytes text, struct buf *err)
+static bool set_flag(struct parsed *p, struct flag_at f, struct bytes text, struct buf *err)
 {
 	struct buf why = {0};
 	bool ok = read_value(f, text, &why);
 
 	f.value->set = ok;
 	if (!ok) {
+		p->error.flag = f.row;
+		p->error.value = text;
 		buf_puts(err, "invalid argument ");
 		go_quote(err, text);
 		if (f.row->shorthand)
@@ -124,7 +126,7 @@ static bool set_help(struct parsed *p, struct bytes text, struct buf *err)
 	static const struct flag_row row = {.name = "help", .shorthand = 'h', .type = FLAG_BOOL};
 	struct flag_value value = {0};
 
-	if (!set_flag((struct flag_at){&row, &value}, text, err))
+	if (!set_flag(p, (struct flag_at){&row, &value}, text, err))
 		return false;
 	p->help = value.number;
 	return true;
@@ -148,18 +150,23 @@ static bool long_flag(struct parsed *p, struct bytes s, const struct bytes *word
 				    ? (struct bytes){equals + 1, (size_t)(s.p + s.n - equals - 1)}
 				    : BYTES("true"),
 				err);
+	if (!f.row && p->row->passes_flags && p->row->passes_flags(p)) {
+		vec_push(&p->args, s);
+		return true;
+	}
 	if (!f.row)
 		return fail(err, "unknown flag: --", name);
 	if (equals)
-		return set_flag(f, (struct bytes){equals + 1, (size_t)(s.p + s.n - equals - 1)},
+		return set_flag(p, f, (struct bytes){equals + 1, (size_t)(s.p + s.n - equals - 1)},
 				err);
 	if (f.row->type == FLAG_BOOL)
-		return set_flag(f, BYTES("true"), err);
+		return set_flag(p, f, BYTES("true"), err);
 	if (f.row->bare)
-		return set_flag(f, bytes_of(f.row->bare), err);
-	if (*next == n)
-		return fail(err, "flag needs an argument: ", s);
-	return set_flag(f, words[(*next)++], err);
+		return set_flag(p, f, bytes_of(f.row->bare), err);
+	if (*next < n)
+		return set_flag(p, f, words[(*next)++], err);
+	p->error.flag = f.row;
+	return fail(err, "flag needs an argument: ", s);
 }
 
 /* -w json, -wjson, -w=json; booleans may be joined: -ab. */
@@ -181,16 +188,17 @@ static bool short_flags(struct parsed *p, struct bytes s, const struct bytes *wo
 			return fail(err, " in -", all);
 		}
 		if (all.n > 2 && all.p[1] == '=')
-			return set_flag(f, (struct bytes){all.p + 2, all.n - 2}, err);
+			return set_flag(p, f, (struct bytes){all.p + 2, all.n - 2}, err);
 		if (f.row->type == FLAG_BOOL) {
-			if (!set_flag(f, BYTES("true"), err))
+			if (!set_flag(p, f, BYTES("true"), err))
 				return false;
 			continue;
 		}
 		if (all.n > 1)
-			return set_flag(f, (struct bytes){all.p + 1, all.n - 1}, err);
+			return set_flag(p, f, (struct bytes){all.p + 1, all.n - 1}, err);
 		if (*next < n)
-			return set_flag(f, words[(*next)++], err);
+			return set_flag(p, f, words[(*next)++], err);
+		p->error.flag = f.row;
 		buf_puts(err, "flag needs an argument: ");
 		go_quote_char(err, (unsigned char)all.p[0]);
 		return fail(err, " in -", all);
@@ -206,12 +214,14 @@ bool parse_flags(struct parsed *p, const struct command_row *row, const struct b
 	p->dash = row->is_program;
 	p->help = false;
 	p->other_version = NULL;
+	memset(&p->error, 0, sizeof p->error);
 	if (!p->keeps_all)
 		memset(p->own, 0, row->nflags * sizeof *p->own);
 	memset(p->global, 0, sizeof p->global);
 	for (size_t i = 0; i < n;) {
 		struct bytes w = words[i++];
 
+		p->error.word = w;
 		if (p->dash || w.n < 2 || w.p[0] != '-') {
 			vec_push(&p->args, w);
 		} else if (w.p[1] != '-') {

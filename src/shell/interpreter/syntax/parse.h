@@ -40,6 +40,11 @@ struct parsed {
 	bool keeps_all; /* flags may be repeated: they go to `given`, not to `own` */
 	VEC(struct flag_given) given;
 	struct bytes block; /* lines of a transaction, without their `end`; p NULL: no block */
+	struct {	    /* valid after parse_flags has failed */
+		struct bytes word;
+		const struct flag_row *flag; /* NULL: the flag is unknown */
+		struct bytes value;	     /* p NULL: the value is missing */
+	} error;
 };
 
 void parsed_free(struct parsed *p);

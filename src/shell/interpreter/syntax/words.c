@@ -129,12 +129,13 @@ static bool cut_escape(struct cutter *c)
 		return skip(c, 3), true;
 	}
 	if (e == 'x')
-		buf_puts(c->err, "bad escape \\x: two hexadecimal digits must follow, as in \\x0a");
+		buf_puts(c->err,
+			 "invalid escape \\x: expected two hexadecimal digits, as in \\x0a");
 	else if (e)
 		buf_printf(c->err, "unknown escape \\%c: expected \\\" \\\\ \\n \\t \\r or \\xHH",
 			   e);
 	else
-		buf_puts(c->err, "quote is not closed: the line ends inside \"...");
+		buf_puts(c->err, "unterminated quote: expected a closing \"");
 	return false;
 }
 
@@ -156,7 +157,7 @@ static bool cut_double(struct cutter *c)
 		if (!cut_escape(c))
 			return false;
 	}
-	buf_puts(c->err, "quote is not closed: a \" is missing");
+	buf_puts(c->err, "unterminated quote: expected a closing \"");
 	return false;
 }
 
@@ -165,7 +166,7 @@ static bool cut_single(struct cutter *c)
 	const char *end = memchr(c->s.p + 1, '\'', c->s.n - 1);
 
 	if (!end) {
-		buf_puts(c->err, "quote is not closed: a ' is missing");
+		buf_puts(c->err, "unterminated quote: expected a closing '");
 		return false;
 	}
 	size_t n = (size_t)(end - c->s.p);
@@ -287,8 +288,10 @@ static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct b
 			number = number.p[1] == 'n' ? (struct bytes){number.p + 2, number.n - 2}
 						    : (struct bytes){number.p + 1, number.n - 1};
 		if (n > 1 && !go_parse_uint(number, 10, &p.count, NULL)) {
-			buf_printf(err, "%s takes -N, a number of lines: %s -5",
-				   head ? "head" : "tail", head ? "head" : "tail");
+			buf_printf(
+			    err,
+			    "invalid argument for %s: expected a number of lines, as in `%s -5`",
+			    head ? "head" : "tail", head ? "head" : "tail");
 			return false;
 		}
 	} else if (bytes_is(w[0], "grep")) {

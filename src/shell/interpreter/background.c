@@ -1,0 +1,130 @@
+#include "shell/interpreter/background.h"
+
+#include <inttypes.h>
+
+#include "base/go/number.h"
+#include "base/text.h"
+#include "shell/interpreter/command.h"
+
+enum { NAMES_IN_ERROR = 4 };
+
+bool background_number(struct bytes name, uint64_t *number)
+{
+	return name.n > 1 && name.p[0] == 'r' &&
+	       go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, number, NULL);
+}
+
+const struct job *background_next(const struct shell *s, size_t *position)
+{
+	while (*position < s->bg.n) {
+		const struct job *j = s->bg.v[(*position)++];
+
+		if (j->number)
+			return j;
+	}
+	return (*position)++ == s->bg.n && s->fg && s->held && s->fg->number ? s->fg : NULL;
+}
+
+/* The first line of the command, without its &. */
+static void put_command(struct buf *out, const struct job *j)
+{
+	const char *text = j->label ? j->label : j->row->name;
+	size_t n = strcspn(text, "\n");
+
+	if (n > 2 && strncmp(text + n - 2, " &", 2) == 0)
+		n -= 2;
+	text_safe(out, (struct bytes){text, n}, false);
+}
+
+static const char *job_status(const struct job *j)
+{
+	switch (j->wait) {
+	case WAIT_CALLS:
+		return "pending";
+	case WAIT_SIGNAL:
+		return j->row->holds ? "acquired" : "pending";
+	case WAIT_STORE:
+		return "waiting";
+	default:
+		return "running";
+	}
+}
+
+static const char *watcher_status(const struct watch_client *c)
+{
+	if (c->state == WATCH_IS_CANCELED)
+		return "canceled";
+	if (c->state == WATCH_IS_CUT)
+		return "dropped";
+	if (c->stalled)
+		return "stalled";
+	return watch_address(c) ? "running" : "waiting";
+}
+
+/* Kubernetes' own watchers are not the user's. */
+static bool is_listed(const struct watch_client *c)
+{
+	return !c->gone && !c->actor;
+}
+
+void background_list(const struct shell *s, struct buf *out)
+{
+	size_t before = out->n, position = 0;
+
+	for (const struct job *j; (j = background_next(s, &position));) {
+		buf_printf(out, "r%-4" PRIu64 " %-9s ", j->number, job_status(j));
+		put_command(out, j);
+		buf_putc(out, '\n');
+	}
+	for (size_t i = 0; i < s->w->watches.n; i++) {
+		const struct watch_client *c = &s->w->watches.v[i];
+
+		if (!is_listed(c))
+			continue;
+		buf_printf(out, "w%-4" PRIu32 " %-9s %s ", c->number, watcher_status(c),
+			   c->informer ? "informer" : "watch");
+		text_word(out, c->shown);
+		buf_putc(out, '\n');
+	}
+	if (out->n == before)
+		buf_puts(out, "no background commands or watchers\n");
+}
+
+/* Starts the next item of a list in an error.  Returns false once the list is full. */
+static bool start_item(struct buf *list, size_t *count)
+{
+	if (*count == NAMES_IN_ERROR)
+		buf_puts(list, " and more; see `jobs`");
+	else if (*count && *count < NAMES_IN_ERROR)
+		buf_puts(list, ", ");
+	return (*count)++ < NAMES_IN_ERROR;
+}
+
+void background_reject(struct shell *s, struct job *j, struct bytes name)
+{
+	struct buf list = {0};
+	size_t position = 0, count = 0;
+
+	for (const struct job *running; (running = background_next(s, &position));)
+		if (start_item(&list, &count))
+			buf_printf(&list, "r%" PRIu64 " (%s)", running->number, running->row->name);
+	command_fail_own(s, j, STATUS_BAD_ARGS, "unknown background command \"%.*s\": %s%s%s",
+			 (int)name.n, name.p, count ? "expected " : "none is running",
+			 buf_str(&list),
+			 command_find_watcher(s, name) ? "; `unwatch` ends a watcher" : "");
+	buf_free(&list);
+}
+
+void background_reject_watcher(struct shell *s, struct job *j, struct bytes name)
+{
+	struct buf list = {0};
+	size_t count = 0;
+
+	for (size_t i = 0; i < s->w->watches.n; i++)
+		if (is_listed(&s->w->watches.v[i]) && start_item(&list, &count))
+			buf_printf(&list, "w%" PRIu32, s->w->watches.v[i].number);
+	command_fail_own(s, j, STATUS_BAD_ARGS, "unknown watcher \"%.*s\": %s%s", (int)name.n,
+			 name.p, count ? "expected " : "none is running; `watch KEY` starts one",
+			 buf_str(&list));
+	buf_free(&list);
+}

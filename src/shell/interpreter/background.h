@@ -1,0 +1,19 @@
+/* The background commands (r1, r2, ...) and watchers (w1, w2, ...) as the user knows them. */
+#ifndef SHELL_INTERPRETER_BACKGROUND_H
+#define SHELL_INTERPRETER_BACKGROUND_H
+
+#include "shell/interpreter/job.h"
+
+/* Reads a name such as r4.  Returns false if the word has another form. */
+bool background_number(struct bytes name, uint64_t *number);
+/* Iterates over the unfinished commands that have a name, oldest first.  Start with *position at 0.
+ * Returns NULL after the last one. */
+const struct job *background_next(const struct shell *s, size_t *position);
+/* Appends the output of `jobs`. */
+void background_list(const struct shell *s, struct buf *out);
+/* Fails the job because no such command is running, and names those that are. */
+void background_reject(struct shell *s, struct job *j, struct bytes name);
+/* The same for a watcher. */
+void background_reject_watcher(struct shell *s, struct job *j, struct bytes name);
+
+#endif

@@ -1,0 +1,112 @@
+/* What to type instead of an unknown command. */
+#include <ctype.h>
+
+#include "base/mistakes.h"
+#include "shell/interpreter/help/lookup.h"
+#include "shell/interpreter/screen_setting.h"
+
+/* Words that people know from other programs.  The advice is given if `command` is available. */
+static const struct {
+	const char *words, *command, *advice;
+} familiar[] = {
+    {"stop|crash|fail|shutdown|down", "kill",
+     "`kill S1` stops a member, `interrupt r1` a background command, and `record off` a recording"},
+    {"isolate|split", "partition", "`partition S3` isolates a member"},
+    {"unpartition|uncut|repair|recover|fix", "heal",
+     "`heal` repairs the network, and `restart S1` starts a killed member"},
+    {"unpause|unfreeze", "resume", "`resume S1` resumes a paused member"},
+    {"freeze", "pause-member", "`pause-member S1` freezes a member"},
+    {"delay|latency|slow|loss", "net", "try `net --delay=50ms` or `disk S1 --delay=20ms`"},
+    {"unlock|release|resign", "lock",
+     "`interrupt r1` releases the lock of the background command r1; see `jobs`"},
+    {"leader|status|state|info", "endpoint status",
+     "`endpoint status --cluster -w table` shows each member's state, and which one is the leader"},
+    {"election|campaign|vote", "timeout", "`timeout S2` makes S2 start an election"},
+    {"replay|load|open|run", "source",
+     "`demo FILE` steps through a script, and `source FILE` runs it"},
+    {"ps|fg|bg|watches|watchers", "jobs", "`jobs` lists the background commands and the watchers"},
+    {"sleep|tick", "wait", "`wait 3` lets three seconds pass"},
+    {"undo", "back", "`back` goes back one step"},
+    {"redo|forward", "continue", "`next` goes forward one step"},
+    {"disconnect", "drop", "`drop w1` disconnects a watcher, and `partition S3` a member"},
+    {"reconnect", "resume", "`resume w1` reconnects a watcher, and `heal` repairs the network"},
+    {"delete|rm|remove", "del", "`del KEY` deletes a key"},
+    {"write|create|insert|mk", "put", "`put KEY VALUE` writes a key"},
+    {"read|cat", "get", "`get KEY` reads a key"},
+    {"ls|list|dir|range", "get", "`get \"\" --prefix --keys-only` lists all keys"},
+    {"ttl|renew|keepalive", "lease keep-alive", "see `help lease`"},
+    {"man|?|commands", "help", "`help` lists the common commands, and `help all` the others"},
+    {"clear|cls", "new", "Ctrl-L clears the terminal, and `new` starts a new cluster"},
+    {"reset|init|etcd|goreman", "new", "a cluster is already running; `new` starts a new one"},
+    {"systemctl|service|crictl", "start", "use `kill S1` and `start S1 [--data-dir=DIR]`"},
+    {"vi|vim|nano", "start",
+     "for etcd.yaml use `kill S1` and `start S1 --data-dir=DIR`, for kube-apiserver.yaml `kube "
+     "encryption -f FILE`"},
+    {"apiVersion:|kind:", "kubectl",
+     "put YAML after `kubectl apply -f -` or `kube encryption -f -`, and finish with `end`"},
+};
+
+static bool has_command(struct command_table table, const char *name)
+{
+	for (size_t i = 0; i < table.n; i++)
+		if (strcmp(table.rows[i]->name, name) == 0)
+			return command_is_available(table.rows[i]);
+	return false;
+}
+
+static const char *advice_for(struct command_table table, struct bytes word)
+{
+	for (size_t i = 0; i < sizeof familiar / sizeof *familiar; i++)
+		if (choice_index(familiar[i].words, word) >= 0 &&
+		    has_command(table, familiar[i].command))
+			return familiar[i].advice;
+	return NULL;
+}
+
+/* The listed name that is most similar to the word, which may also be a name's second word: `grant`
+ * finds `lease grant`.  Empty if none is close. */
+static struct bytes similar_name(struct command_table table, struct bytes word)
+{
+	struct bytes best = {0};
+	size_t fewest = SIZE_MAX;
+
+	for (size_t i = 0; i < table.n; i++) {
+		const char *name = table.rows[i]->name;
+		struct bytes first = {name, strcspn(name, " ")};
+		size_t mistakes = mistakes_between(word, first);
+
+		if (table.rows[i]->alias &&
+		    mistakes_between(word, bytes_of(table.rows[i]->alias)) < mistakes) {
+			mistakes = mistakes_between(word, bytes_of(table.rows[i]->alias));
+			first = bytes_of(table.rows[i]->alias);
+		} else if (name[first.n] && bytes_is(word, name + first.n + 1)) {
+			mistakes = 0;
+			first = bytes_of(name);
+		}
+		if (command_is_listed(table.rows[i]) && mistakes < fewest &&
+		    mistakes_are_few(word, mistakes)) {
+			fewest = mistakes;
+			best = first;
+		}
+	}
+	return best;
+}
+
+void command_suggest(struct command_table table, struct bytes word, struct buf *err)
+{
+	struct buf lower = {0};
+
+	for (size_t i = 0; i < word.n; i++)
+		buf_putc(&lower, (char)tolower((unsigned char)word.p[i]));
+	const char *advice = advice_for(table, word);
+	struct bytes similar = similar_name(table, buf_bytes(&lower));
+
+	buf_printf(err, "unknown command \"%.*s\": ", (int)word.n, word.p);
+	if (advice)
+		buf_puts(err, advice);
+	else if (similar.n)
+		buf_printf(err, "did you mean %.*s?", (int)similar.n, similar.p);
+	else
+		buf_puts(err, "`help` lists the commands");
+	buf_free(&lower);
+}

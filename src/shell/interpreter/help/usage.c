@@ -1,0 +1,89 @@
+#include "shell/interpreter/help/usage.h"
+
+#include "base/mistakes.h"
+
+enum { FLAGS_IN_ERROR = 6 };
+
+void usage_put_expected(struct buf *out, const struct command_row *row)
+{
+	buf_printf(out, ": expected `%s`", row->usage);
+	if (row->example && strcmp(row->example, row->usage) != 0)
+		buf_printf(out, ", as in `%s`", row->example);
+}
+
+bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs)
+{
+	buf_puts(out, nargs ? "invalid arguments" : "missing argument");
+	usage_put_expected(out, row);
+	return false;
+}
+
+const struct flag_row *usage_similar_flag(const struct command_row *row, struct bytes name)
+{
+	size_t globals =
+	    row->group == GROUP_ETCDCTL || row->group == GROUP_WATCHERS ? GLOBAL_COUNT : 0;
+	const struct flag_row *best = NULL;
+	size_t fewest = SIZE_MAX;
+
+	for (size_t i = 0; i < row->nflags + globals; i++) {
+		const struct flag_row *f =
+		    i < row->nflags ? &row->flags[i] : &global_flags[i - row->nflags];
+		bool is_prefix = name.n > 2 && bytes_starts(bytes_of(f->name), name);
+		size_t mistakes = is_prefix ? 1 : mistakes_between(name, bytes_of(f->name));
+
+		if (mistakes < fewest && mistakes_are_few(name, mistakes)) {
+			fewest = mistakes;
+			best = f;
+		}
+	}
+	return best;
+}
+
+static void put_unknown_flag(struct buf *out, const struct command_row *row, struct bytes word)
+{
+	size_t dashes = word.p[1] == '-' ? 2 : 1;
+	const char *equals = memchr(word.p, '=', word.n);
+	size_t n = equals ? (size_t)(equals - word.p) : word.n;
+	const struct flag_row *similar =
+	    usage_similar_flag(row, (struct bytes){word.p + dashes, n - dashes});
+
+	if (word.p[1] >= '0' && word.p[1] <= '9') {
+		buf_printf(out, "invalid argument \"%.*s\"", (int)word.n, word.p);
+		usage_put_expected(out, row);
+		return;
+	}
+	buf_printf(out, "unknown flag %.*s for %s", (int)n, word.p, row->name);
+	if (similar) {
+		buf_printf(out, ": did you mean --%s?", similar->name);
+	} else if (!row->nflags) {
+		usage_put_expected(out, row);
+	} else if (row->nflags > FLAGS_IN_ERROR) {
+		buf_printf(out, ": `help %s` lists the flags", row->name);
+	} else {
+		for (size_t i = 0; i < row->nflags; i++)
+			buf_printf(out, "%s--%s",
+				   !i			 ? ": expected "
+				   : i + 1 < row->nflags ? ", "
+							 : " or ",
+				   row->flags[i].name);
+	}
+}
+
+void usage_put_flag_error(struct buf *out, const struct parsed *p)
+{
+	static const char *const expected[] = {[FLAG_BOOL] = "no value, true or false",
+					       [FLAG_INT64] = "an integer",
+					       [FLAG_STRING] = "a value",
+					       [FLAG_DURATION] =
+						   "a duration with a unit, such as 30s"};
+	const struct flag_row *f = p->error.flag;
+
+	if (!f)
+		put_unknown_flag(out, p->row, p->error.word);
+	else if (p->error.value.p)
+		buf_printf(out, "invalid --%s \"%.*s\": expected %s", f->name,
+			   (int)p->error.value.n, p->error.value.p, expected[f->type]);
+	else
+		buf_printf(out, "--%s needs %s: see `help %s`", f->name, expected[f->type],
+			   p->row->name);
+}

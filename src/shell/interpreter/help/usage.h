@@ -1,0 +1,16 @@
+/* The wording of usage errors that all of etcdscope's own commands share. */
+#ifndef SHELL_INTERPRETER_HELP_USAGE_H
+#define SHELL_INTERPRETER_HELP_USAGE_H
+
+#include "shell/interpreter/syntax/parse.h"
+
+/* Appends ": expected `USAGE`, as in `EXAMPLE`" to the statement of what is wrong. */
+void usage_put_expected(struct buf *out, const struct command_row *row);
+/* Appends "invalid arguments" or "missing argument", and what is expected.  Returns false. */
+bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs);
+/* Appends why parse_flags has failed, in place of the message of Go's pflag. */
+void usage_put_flag_error(struct buf *out, const struct parsed *p);
+/* The flag of the row that is most similar to a mistyped name; NULL if none is close. */
+const struct flag_row *usage_similar_flag(const struct command_row *row, struct bytes name);
+
+#endif
