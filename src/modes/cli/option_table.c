@@ -311,9 +311,9 @@ const struct option_row option_table[] = {
      .unit = MIB, .initial = "2048", .expected = "a positive number of MiB",
      .help = "reject requests while the process uses more than this many MiB of memory"},
     {.name = "lease-ids", .modes = SERVE, .value = "KIND", TEXT(serve.lease_ids), .choices = "counter|member",
-     .help = "number leases 1, 2, 3 (counter, the default), or give them 63-bit IDs as etcd does (member)",
-     .details = "Use member to test a client: one that stores an ID as a floating-point number works "
-		"with small IDs, but fails on etcd."},
+     .help = "number the leases, or give them etcd's 63-bit IDs",
+     .details = "The default, counter, gives 1, 2, 3. To test a client, use member, which gives 63-bit IDs "
+		"as etcd does: a client that stores an ID as a floating-point number then fails here too."},
     {.name = "kube-nodes", .modes = SERVE, .value = "N", NUMBER(serve.kube_nodes, KUBE_NODES_MAX),
      .help = "simulate 1 to 100 Kubernetes nodes that run the Pods of a real control plane"},
     {.name = "plain", .shortest = 1, .modes = SERVE, FLAG(common.plain),

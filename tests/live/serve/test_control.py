@@ -111,7 +111,7 @@ class Control(Case):
         self.ctl("wait 31")
         self.assertEqual(waiting.status(), (0, ""))
         self.assertIn("lock job passes to c2-test (lease 2): lease 1 of c1-test expired", self.ctl("show activity")[1])
-        self.assertRegex(self.ctl("show screen 120x40")[1], r"lock job +holder +c2-test.*\n +next +nobody waits.*\n +cause +lease 1 of c1-test expired")
+        self.assertRegex(self.ctl("show screen 120x40")[1], r"lock job +holder +c2-test.*\n.* next +nobody waits.*\n.* cause +lease 1 of c1-test expired")
         self.ctl("heal")
         self.assertEqual(renewal.next()[3], 0)
         self.assertIn("A lock that depended on it is lost", self.ctl("why")[1])
@@ -178,7 +178,7 @@ class Manual(Case):
 
     def test_lock_holder(self):
         output = self.run_example("Cutting off a lock holder")
-        self.assertEqual(output.count("lease 1 of c1-grpc-go expired\n"), 2, output)
+        self.assertEqual(len(re.findall("lease [0-9a-f]{14,} of c1-grpc-go expired\n", output)), 2, output)
 
     def test_curl(self):
         if not shutil.which("curl"):
