@@ -63,7 +63,8 @@ static void remove_child(struct key_node *node, size_t at)
 	node->children[at] = NULL;
 }
 
-struct bytes key_tree_child_prefix(struct bytes parent, struct bytes key)
+/* Returns the child prefix that holds the key; empty if the key itself is the child. */
+static struct bytes child_prefix(struct bytes parent, struct bytes key)
 {
 	unsigned depth = 0;
 
@@ -78,7 +79,7 @@ struct bytes key_tree_child_prefix(struct bytes parent, struct bytes key)
 /* Returns the change of the node's count. */
 static int apply(struct heap *heap, struct key_node *node, const struct row *row)
 {
-	struct bytes key = row_key(row), prefix = key_tree_child_prefix(node->path, key);
+	struct bytes key = row_key(row), prefix = child_prefix(node->path, key);
 	int change = row_is_tombstone(row) ? -1 : 1;
 	size_t at;
 
@@ -121,7 +122,7 @@ const struct key_node *key_tree_find(const struct key_tree *t, struct bytes path
 	const struct key_node *node = t->root;
 
 	for (size_t at; !bytes_eq(node->path, path); node = node->children[at]) {
-		struct bytes prefix = key_tree_child_prefix(node->path, path);
+		struct bytes prefix = child_prefix(node->path, path);
 		if (!prefix.n || !find_child(node, prefix, &at))
 			return NULL;
 	}
@@ -133,22 +134,35 @@ static struct key_node *writable_prefix(struct key_tree *t, struct bytes path)
 	struct key_node *node = writable(t->heap, &t->root);
 
 	for (size_t at; !bytes_eq(node->path, path); node = writable(t->heap, &node->children[at]))
-		find_child(node, key_tree_child_prefix(node->path, path), &at);
+		find_child(node, child_prefix(node->path, path), &at);
 	return node;
 }
 
-void key_tree_add_keys(struct key_tree *t, struct bytes path, const struct row *const *rows,
-		       size_t n, struct bytes resume)
+struct key_range key_node_unlisted_range(struct heap *heap, const struct key_node *node)
+{
+	struct key_range range = key_range_of_prefix(heap, node->path);
+
+	return (struct key_range){node->resume.n ? node->resume : range.key, range.end};
+}
+
+struct bytes key_tree_add_page(struct key_tree *t, struct bytes path, const struct row *const *rows,
+			       size_t n, bool more)
 {
 	struct key_node *node = writable_prefix(t, path);
-	int64_t count = node->count, unlisted = node->unlisted - (int64_t)n;
+	struct bytes last = more && n ? row_key(rows[n - 1]) : (struct bytes){0},
+		     child = child_prefix(path, last);
 
+	while (child.n && n && bytes_starts(row_key(rows[n - 1]), child))
+		n--;
+	int64_t count = node->count, unlisted = node->unlisted - (int64_t)n;
 	node->unlisted = 0;
 	for (size_t i = 0; i < n; i++)
 		apply(t->heap, node, rows[i]);
 	node->count = count;
-	node->unlisted = resume.n && unlisted > 0 ? unlisted : 0;
-	node->resume = resume;
+	node->unlisted = last.n && unlisted > 0 ? unlisted : 0;
+	if (last.n)
+		node->resume = child.n ? child : key_after(t->heap, last);
+	return child;
 }
 
 void key_tree_add_prefix(struct key_tree *t, struct bytes path, struct bytes child, int64_t count)
@@ -185,4 +199,10 @@ struct key_range key_range_of_prefix(struct heap *heap, struct bytes prefix)
 	char *end = heap_dup_bytes(heap, prefix.p, n);
 	end[n - 1] = (char)((unsigned char)end[n - 1] + 1);
 	return (struct key_range){prefix, {end, n}};
+}
+
+struct bytes key_after(struct heap *heap, struct bytes key)
+{
+	return (struct bytes){heap_dup_bytes(heap, key.p, key.n),
+			      key.n + 1}; /* with the final NUL */
 }

@@ -34,17 +34,20 @@ struct key_tree key_tree_new(struct heap *heap, struct bytes prefix, int64_t unl
 void key_tree_apply(struct key_tree *t, const struct row *row);
 /* Returns the prefix with this path; NULL if the tree has none. */
 const struct key_node *key_tree_find(const struct key_tree *t, struct bytes path);
-/* Returns the path of the child prefix that holds the key; empty if the key itself is the child. */
-struct bytes key_tree_child_prefix(struct bytes parent, struct bytes key);
-/* Records the next n unlisted keys of a prefix that the tree has.  Its listing continues at `resume`,
- * or is complete if that is empty.  Keeps the rows and `resume`. */
-void key_tree_add_keys(struct key_tree *t, struct bytes path, const struct row *const *rows,
-		       size_t n, struct bytes resume);
+/* Returns the range of a prefix's unlisted keys. */
+struct key_range key_node_unlisted_range(struct heap *heap, const struct key_node *node);
+/* Records the first n unlisted keys of a prefix that the tree has, and keeps the rows.  If there are
+ * more and the last one lies in a child prefix, that child is left unlisted and returned: count its
+ * keys for key_tree_add_prefix.  Otherwise the result is empty. */
+struct bytes key_tree_add_page(struct key_tree *t, struct bytes path, const struct row *const *rows,
+			       size_t n, bool more);
 /* Records that the next `count` unlisted keys of a prefix are those of its child prefix. */
 void key_tree_add_prefix(struct key_tree *t, struct bytes path, struct bytes child, int64_t count);
 /* Returns the number of keys at or under a node whose names are known. */
 int64_t key_node_listed(const struct key_node *node);
 /* Returns the range of the keys that start with a prefix; its end is in the heap. */
 struct key_range key_range_of_prefix(struct heap *heap, struct bytes prefix);
+/* Returns the next possible key, in the heap. */
+struct bytes key_after(struct heap *heap, struct bytes key);
 
 #endif

@@ -7,6 +7,7 @@ import time
 import unittest
 
 from harness import Case
+from proxies import Relay
 
 KEYS, CHANGES, IDLE_S = 100000, int(os.environ.get("CHANGES", 1000000)), 15
 
@@ -26,6 +27,19 @@ def resident_mib(process):
 
 
 class Load(Case):
+    def test_start_up_with_200_mb_of_values(self):
+        member = self.member()
+        member.fill(["/k/%03d/%03d" % divmod(i, 1000) for i in range(KEYS)], "x" * 2000)
+        relay, before = Relay(self, member), cpu_ms(member.process)
+        session = self.connect([relay], terminal=True)
+        session.expect("001/")
+        time.sleep(2)
+        print("start-up: %d bytes, %d ms of the member's CPU" % (relay.received, cpu_ms(member.process) - before), flush=True)
+        session.send("4zj\r")
+        session.expect("xxxx")
+        time.sleep(2)
+        print("after opening a prefix: %d bytes, %d ms" % (relay.received, cpu_ms(member.process) - before), flush=True)
+
     def test_large_store(self):
         member, keys = self.member(), ["/k/%03d/%03d" % divmod(i, 1000) for i in range(KEYS)]
         member.fill(keys)

@@ -84,6 +84,9 @@ void lease_poll_turn(struct lease_poll *p, struct remote *r, struct observation 
 
 	if (response)
 		take_response(p, o, response);
+	if (p->listed_revision != o->listed_revision)
+		find_keys(o);
+	p->listed_revision = o->listed_revision;
 	if (p->call.request)
 		return;
 	if (p->next < o->nleases) {

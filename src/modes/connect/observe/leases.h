@@ -11,6 +11,7 @@ struct lease_poll {
 	struct remote_call call;
 	size_t next;		   /* the lease to ask about */
 	int64_t round_ms, list_ms; /* when these are due */
+	int64_t listed_revision;   /* of the store in which their keys were looked up */
 };
 
 /* Call after remote_turn. */

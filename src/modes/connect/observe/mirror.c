@@ -109,8 +109,7 @@ static void replace_store(struct mirror *m, int64_t revision)
 
 	clear_store(m, revision, m->count);
 	if ((int64_t)m->listed.n == m->count)
-		key_tree_add_keys(&o->keys, o->keys.root->path, m->listed.v, m->listed.n,
-				  (struct bytes){0});
+		key_tree_add_page(&o->keys, o->keys.root->path, m->listed.v, m->listed.n, false);
 	if (m->listed.n)
 		qsort(m->listed.v, m->listed.n, sizeof *m->listed.v, compare_revisions);
 	for (size_t i = 0; i < m->listed.n && m->listed.v[i]->main <= revision; i++)
@@ -168,12 +167,6 @@ bool range_fits_request(const struct range_response *page, const struct range_re
 		    (i && bytes_cmp(row_key(page->kvs[i - 1]), row_key(page->kvs[i])) >= 0))
 			return false;
 	return page->count >= 0 && page->count < INT64_MAX / 2;
-}
-
-struct bytes key_after(struct heap *heap, struct bytes key)
-{
-	return (struct bytes){heap_dup_bytes(heap, key.p, key.n),
-			      key.n + 1}; /* with the final NUL */
 }
 
 static void take_count(struct mirror *m, const struct response *response)

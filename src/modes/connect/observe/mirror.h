@@ -38,8 +38,6 @@ void mirror_free(struct mirror *m);
 int64_t mirror_page_keys(const struct mirror *m);
 /* Are the keys ascending and inside the range?  Otherwise a listing might never end. */
 bool range_fits_request(const struct range_response *page, const struct range_request *request);
-/* Returns the next possible key, in the heap. */
-struct bytes key_after(struct heap *heap, struct bytes key);
 /* Call after remote_turn. */
 void mirror_turn(struct mirror *m);
 

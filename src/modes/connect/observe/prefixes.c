@@ -14,12 +14,10 @@ static void send_range(struct prefix_lister *l, struct mirror *m, struct range_r
 
 static void ask_for_page(struct prefix_lister *l, struct mirror *m, const struct key_node *node)
 {
-	struct key_range range = key_range_of_prefix(m->remote->heap, node->path);
+	struct key_range range = key_node_unlisted_range(m->remote->heap, node);
 	int64_t limit = mirror_page_keys(m);
 
 	l->path = node->path;
-	if (node->resume.n)
-		range.key = node->resume;
 	send_range(l, m,
 		   (struct range_request){.range = range,
 					  .revision = m->story->now.store.current_rev,
@@ -30,16 +28,9 @@ static void ask_for_page(struct prefix_lister *l, struct mirror *m, const struct
 static void take_page(struct prefix_lister *l, struct mirror *m, const struct range_response *page)
 {
 	struct heap *heap = m->remote->heap;
-	struct bytes resume = {0}, child = {0};
-	size_t n = page->n;
+	struct bytes child =
+	    key_tree_add_page(&m->story->now.keys, l->path, page->kvs, page->n, page->more);
 
-	if (page->more && n) {
-		child = key_tree_child_prefix(l->path, row_key(page->kvs[n - 1]));
-		resume = child.n ? child : key_after(heap, row_key(page->kvs[n - 1]));
-	}
-	while (child.n && n && bytes_starts(row_key(page->kvs[n - 1]), child))
-		n--;
-	key_tree_add_keys(&m->story->now.keys, l->path, page->kvs, n, resume);
 	if (child.n)
 		send_range(l, m,
 			   (struct range_request){.range = key_range_of_prefix(heap, child),
