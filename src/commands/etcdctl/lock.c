@@ -1,6 +1,6 @@
 /* lock (etcd: lock_command.go, clientv3/concurrency/mutex.go): holds a named lock until it is
  * interrupted, or while a command runs.  etcdctl gives the lock to the command in its environment;
- * here the words $ETCD_LOCK_KEY and $ETCD_LOCK_REV of the line stand for it. */
+ * here $ETCD_LOCK_KEY and $ETCD_LOCK_REV are expanded in the line. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -53,8 +53,8 @@ static void run_command(struct shell *s, struct job *j)
 
 	snprintf(revision, sizeof revision, "%" PRId64, j->results[0]->header.revision);
 	const struct nested_variable v[] = {
-	    {"$ETCD_LOCK_KEY", recipe(j)->key},
-	    {"$ETCD_LOCK_REV", bytes_of(revision)},
+	    {"ETCD_LOCK_KEY", recipe(j)->key},
+	    {"ETCD_LOCK_REV", bytes_of(revision)},
 	};
 	j->after = unlock;
 	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v)))
@@ -63,9 +63,13 @@ static void run_command(struct shell *s, struct job *j)
 
 static void won(struct shell *s, struct job *j)
 {
-	if (recipe(j)->command.n) {
+	bool key_is_gone = j->results[0]->range.n == 0;
+
+	if (key_is_gone && etcd_has(s->w->cfg.etcd_version, ETCDCTL_LOCK_CHECKS_SESSION)) {
+		command_fail(s, j, STATUS_ERROR, "mutex: session is expired");
+	} else if (recipe(j)->command.n) {
 		run_command(s, j);
-	} else if (j->results[0]->range.n == 0) {
+	} else if (key_is_gone) {
 		command_fail(s, j, STATUS_ERROR, "lock lost on init");
 	} else {
 		command_print(s, j, j->results[0], command_asked(s, j));

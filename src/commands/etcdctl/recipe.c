@@ -67,15 +67,20 @@ const struct row *recipe_oldest(const struct shell *s, const struct job *j)
 	return namespace_strip_row(proxy_namespace(s->w, server_address(s, j)), oldest);
 }
 
-static bool is_gone(const struct shell *s, const struct job *j)
+static bool exists(const struct shell *s, const struct job *j, struct bytes key)
 {
 	struct row_list list = {0};
-	bool gone;
+	bool found;
 
-	peek(s, j, (struct key_range){.key = recipe(j)->before}, &list);
-	gone = list.rows.n == 0;
+	peek(s, j, (struct key_range){.key = key}, &list);
+	found = list.rows.n > 0;
 	vec_free(&list.rows);
-	return gone;
+	return found;
+}
+
+static bool is_gone(const struct shell *s, const struct job *j)
+{
+	return !exists(s, j, recipe(j)->before);
 }
 
 /* The session: a job of its own renews the lease every third of its TTL while it is held. */
@@ -149,18 +154,34 @@ static void keep_alive(struct shell *s, const struct job *j, int64_t ttl)
 	shell_add_background(s, k);
 }
 
+/* Returns NAME/LEASE in the world's heap.  Simulated lease IDs count from 1, so unlike a real one the
+ * ID can be the name of a user's key, such as jobs/1.  Leading zeros then keep the two apart. */
+static struct bytes own_key(struct shell *s, const struct job *j)
+{
+	enum { ID_DIGITS = 16 };
+	struct buf text = {0};
+	int digits = 1;
+
+	do {
+		buf_clear(&text);
+		buf_put_bytes(&text, recipe(j)->prefix);
+		buf_printf(&text, "%0*" PRIx64, digits, (uint64_t)recipe(j)->lease);
+		digits = digits < ID_DIGITS ? ID_DIGITS : digits + 1;
+	} while (exists(s, j, buf_bytes(&text)));
+	struct bytes key = command_keep(s, buf_bytes(&text));
+
+	buf_free(&text);
+	return key;
+}
+
 static void granted(struct shell *s, struct job *j)
 {
 	const struct response *r = j->results[0];
-	struct buf key = {0};
 
 	if (command_failed(s, j, j->results[0], STATUS_ERROR))
 		return;
 	recipe(j)->lease = r->grant.id;
-	buf_put_bytes(&key, recipe(j)->prefix);
-	buf_printf(&key, "%" PRIx64, (uint64_t)r->grant.id);
-	recipe(j)->key = command_keep(s, buf_bytes(&key));
-	buf_free(&key);
+	recipe(j)->key = own_key(s, j);
 	recipe(j)->next(s, j);
 	keep_alive(s, j, r->grant.ttl);
 }

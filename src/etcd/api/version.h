@@ -68,6 +68,7 @@ enum etcd_behavior {
 	ETCDCTL_ALARM_HAS_HEADER       = IN(0,  1,  1),
 	ETCDCTL_HEALTH_CHECKS_ALARMS   = IN(0,  1,  1),
 	ETCDCTL_LOCK_PASSES_STATUS     = IN(0,  1,  1), /* exits as its command did */
+	ETCDCTL_LOCK_CHECKS_SESSION    = IN(0,  1,  1), /* a waiter whose key is gone fails */
 	ETCDCTL_RESTORES_TO_EMPTY_DIR  = IN(0,  1,  1),
 	ETCDCTL_OFFLINE_DEPRECATED     = IN(0,  1,  0), /* snapshot status, restore: use etcdutl */
 	ETCDCTL_DEL_RANGE_NOTICE       = IN(0,  1,  0), /* announces the delay of 3.6 */

@@ -29,22 +29,58 @@ struct bytes nested_line(struct shell *s, const struct bytes *words, size_t n)
 	return kept;
 }
 
+static bool is_name_character(char c)
+{
+	return c == '_' || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') ||
+	       (c >= 'a' && c <= 'z');
+}
+
+/* Returns the length of $NAME or ${NAME} at the start of the text; 0 if it is not there. */
+static size_t reference_length(struct bytes text, const char *name)
+{
+	if (text.n < 2 || text.p[0] != '$')
+		return 0;
+	bool braces = text.p[1] == '{';
+	size_t start = braces ? 2 : 1, end = start + strlen(name);
+
+	if (!bytes_starts((struct bytes){text.p + start, text.n - start}, bytes_of(name)))
+		return 0;
+	if (braces)
+		return end < text.n && text.p[end] == '}' ? end + 1 : 0;
+	return end < text.n && is_name_character(text.p[end]) ? 0 : end;
+}
+
+static void expand(struct buf *out, struct bytes word, const struct nested_variable *v, size_t n)
+{
+	while (word.n) {
+		struct bytes value = {word.p, 1};
+		size_t length = 0;
+
+		for (size_t i = 0; i < n && !length; i++)
+			if ((length = reference_length(word, v[i].name)))
+				value = v[i].value;
+		buf_put_bytes(out, value);
+		length += !length;
+		word = (struct bytes){word.p + length, word.n - length};
+	}
+}
+
 struct bytes nested_fill(struct shell *s, struct bytes line, const struct nested_variable *v,
 			 size_t n)
 {
 	struct words l = {0};
-	struct buf err = {0};
+	struct buf err = {0}, word = {0};
 	struct bytes done = line;
 
 	if (words_cut(&l, line, &err)) {
-		for (size_t i = 0; i < l.words.n; i++)
-			for (size_t k = 0; k < n; k++)
-				if (bytes_is(l.words.v[i], v[k].name)) {
-					l.words.v[i] = v[k].value;
-					break;
-				}
+		for (size_t i = 0; i < l.words.n; i++) {
+			buf_clear(&word);
+			expand(&word, l.words.v[i], v, n);
+			l.words.v[i] = command_keep(s, buf_bytes(&word));
+		}
 		done = nested_line(s, l.words.v, l.words.n);
 	}
+	buf_free(&word);
 	words_free(&l);
 	buf_free(&err);
 	return done;

@@ -6,11 +6,12 @@
 
 /* What stands for a variable of the environment in which etcdctl would run the command. */
 struct nested_variable {
-	const char *name; /* with its $ */
+	const char *name; /* without $ */
 	struct bytes value;
 };
 
-/* The line with the words that are such names replaced. */
+/* Returns the line, in the world's heap, with each $NAME and ${NAME} replaced, also inside words and
+ * quotes.  A value never splits its word, and is not expanded again. */
 struct bytes nested_fill(struct shell *s, struct bytes line, const struct nested_variable *v,
 			 size_t n);
 /* Words as one line again, each quoted, in the world's heap. */

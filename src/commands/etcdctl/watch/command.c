@@ -1,6 +1,6 @@
 /* The commands of `watch KEY -- COMMAND` (etcd: watch_command.go, printWatchCh).  etcdctl gives the
- * event to the command in its environment; here the words $ETCD_WATCH_KEY, $ETCD_WATCH_VALUE,
- * $ETCD_WATCH_REVISION and $ETCD_WATCH_EVENT_TYPE of the line stand for it.
+ * event to the command in its environment; here $ETCD_WATCH_KEY, $ETCD_WATCH_VALUE,
+ * $ETCD_WATCH_REVISION and $ETCD_WATCH_EVENT_TYPE are expanded in the line.
  *
  * Such a command may cause an event of its own watcher, without end and without time passing: it is
  * stopped then.
@@ -43,10 +43,10 @@ static struct bytes filled_in(struct shell *s, struct bytes text, const struct e
 
 	snprintf(revision, sizeof revision, "%" PRId64, row->main);
 	const struct nested_variable v[] = {
-	    {"$ETCD_WATCH_KEY", row_key(row)},
-	    {"$ETCD_WATCH_VALUE", row_is_tombstone(row) ? (struct bytes){0} : row_value(row)},
-	    {"$ETCD_WATCH_REVISION", bytes_of(revision)},
-	    {"$ETCD_WATCH_EVENT_TYPE", row_is_tombstone(row) ? BYTES("DELETE") : BYTES("PUT")},
+	    {"ETCD_WATCH_KEY", row_key(row)},
+	    {"ETCD_WATCH_VALUE", row_is_tombstone(row) ? (struct bytes){0} : row_value(row)},
+	    {"ETCD_WATCH_REVISION", bytes_of(revision)},
+	    {"ETCD_WATCH_EVENT_TYPE", row_is_tombstone(row) ? BYTES("DELETE") : BYTES("PUT")},
 	};
 	return nested_fill(s, text, v, sizeof v / sizeof *v);
 }
