@@ -27,6 +27,11 @@ static bool came_early(const struct watch_client *c)
 	return c->got_early;
 }
 
+static bool missed_delete(const struct watch_client *c)
+{
+	return c->missed_delete;
+}
+
 static const struct own_fault faults[] = {
     {
 	.of_member = has_split,
@@ -53,6 +58,15 @@ static const struct own_fault faults[] = {
 		 "revision.",
 	.releases = "Seen in 3.4.23 and 3.5.16; fixed in 3.6.2 (etcd issue 20221).",
 	.way_out = "Ignore events below the requested revision.",
+    },
+    {
+	.of_watcher = missed_delete,
+	.what = "has missed a delete at the compacted revision",
+	.cause = "A compaction removes the tombstones at its own revision, but a watch can still "
+		 "start at that revision. The watch gets no error and no DELETE event.",
+	.releases = "Seen in 3.4.23; fixed in 3.5.16 (etcd issue 18089).",
+	.way_out = "Upgrade etcd. To repair the watcher's cache, list the keys again and watch "
+		   "from the list's revision plus one.",
     },
 };
 

@@ -110,6 +110,23 @@ static void tell(const struct front *f, const struct mvcc *m, struct row_list *d
 	dropped->count = (int64_t)f->ngone;
 }
 
+static void note_lost_deletes(const struct front *f, struct mvcc *m)
+{
+	size_t first = f->tombstones.n;
+
+	while (first > 0 && f->tombstones.v[first - 1]->main == m->compact_rev)
+		first--;
+	size_t n = f->tombstones.n - first;
+	struct bytes *keys = n ? heap_alloc(m->heap, n * sizeof *keys) : NULL;
+
+	for (size_t i = 0; i < n; i++) {
+		struct bytes key = row_key(f->tombstones.v[first + i]);
+		keys[i] = (struct bytes){heap_dup_bytes(m->heap, key.p, key.n), key.n};
+	}
+	m->lost_deletes = keys;
+	m->nlost_deletes = n;
+}
+
 /* The rows before the last dropped one move up into the gaps, a leaf at a time. */
 static void move_up(const struct front *f, struct mvcc *m)
 {
@@ -164,6 +181,7 @@ enum error mvcc_compact(struct mvcc *m, int64_t rev, struct row_list *dropped)
 	front_init(&f, m, rev);
 	choose(&f, m, rev);
 	m->compact_rev = rev;
+	note_lost_deletes(&f, m);
 	if (dropped)
 		tell(&f, m, dropped);
 	if (f.ngone)

@@ -53,6 +53,10 @@ struct mvcc {
 	uint32_t bugs;			/* mistakes that it makes (etcd/api/bug.h) */
 	bool keep_tombstone_at_compact; /* `set etcd 3.5`: the tombstone at the compacted revision
 					 * stays, and a hash at exactly that revision is answered */
+	/* Without that: the keys that revision compact_rev deleted.  A watch may still start at that
+	 * revision, but gets no event for them (etcd issue 18089).  In the heap. */
+	const struct bytes *lost_deletes;
+	size_t nlost_deletes;
 };
 
 void mvcc_init(struct mvcc *m, struct heap *h);

@@ -78,8 +78,6 @@ static uint32_t draw_timeout(struct raft *r)
 	struct prng id = {c->id}, draw = {++r->timeout_draws};
 	struct prng g = {c->seed ^ prng_next(&id) ^ prng_next(&draw)};
 
-	if (c->fixed_election_timeout)
-		return c->fixed_election_timeout;
 	return c->election_tick + (uint32_t)prng_below(&g, c->election_tick);
 }
 
@@ -360,7 +358,7 @@ static void step_local(struct raft *r, enum message_type type)
 static void tick_election(struct raft *r)
 {
 	r->election_elapsed++;
-	if (!raft_promotable(r) || r->election_elapsed < r->randomized_election_timeout)
+	if (!raft_promotable(r) || r->election_elapsed < raft_randomized_timeout(r))
 		return;
 	r->election_elapsed = 0;
 	step_local(r, MSG_HUP);
@@ -386,6 +384,8 @@ static void tick_heartbeat(struct raft *r)
 
 void raft_tick(struct raft *r)
 {
+	if (r->lead)
+		r->elections = 0;
 	if (r->state == STATE_LEADER)
 		tick_heartbeat(r);
 	else

@@ -44,7 +44,8 @@ struct raft_logger {
 struct raft_config {
 	uint64_t id;
 	uint32_t election_tick, heartbeat_tick;
-	/* Ticks at every reset; 0: election_tick + [0, election_tick), drawn from seed and id. */
+	/* Ticks until an election; 0: election_tick + [0, election_tick), drawn from seed and id at
+	 * every reset.  After a failed election the timeout is drawn until there is a leader again. */
 	uint32_t fixed_election_timeout;
 	uint64_t seed;
 	uint64_t applied;	   /* last applied index of a restarted member; 0: unknown */

@@ -88,6 +88,10 @@ struct raft {
 
 	uint32_t election_elapsed, heartbeat_elapsed, randomized_election_timeout;
 	uint64_t timeout_draws;
+	/* Elections in which a peer has contacted this member since it last had a leader, and the term
+	 * of the latest. */
+	uint32_t elections;
+	uint64_t election_term;
 
 	struct raft_log log;
 	struct tracker trk;

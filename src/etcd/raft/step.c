@@ -116,8 +116,18 @@ static enum raft_error step_by_role(struct raft *r, const struct message *m)
 	return r->state == STATE_FOLLOWER ? raft_step_follower(r, m) : raft_step_candidate(r, m);
 }
 
+static void count_election(struct raft *r, const struct message *m)
+{
+	if (m->from == r->cfg.id || m->term <= r->election_term)
+		return;
+	r->election_term = m->term;
+	r->elections++;
+}
+
 enum raft_error raft_step_any(struct raft *r, const struct message *m)
 {
+	if (m->type == MSG_VOTE || m->type == MSG_VOTE_RESP)
+		count_election(r, m);
 	if (m->term > r->term) {
 		if (in_lease(r, m))
 			return RAFT_OK;

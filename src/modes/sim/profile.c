@@ -96,8 +96,6 @@ void profile_draw(struct config *c, struct plan *plan, const struct seed_options
 	c->election_random = prng_below(g, 2);
 	c->send_parallel = prng_below(g, 2);
 	c->pre_vote = prng_below(g, 8) != 0;
-	/* Without pre-vote and with a fixed order, a member with an old log disturbs for ever. */
-	c->election_random |= !c->pre_vote;
 	c->etcd_version = ETCD_OLDEST + (uint32_t)prng_below(g, ETCD_NEWEST - ETCD_OLDEST + 1);
 	c->snapshot_count = etcd_release(c->etcd_version)->snapshot_count;
 	c->boot_etcd = chance(g, 8);

@@ -96,6 +96,7 @@ void sim_heal(struct world *w)
 
 	roster_heal(w);
 	memset(w->cut, 0, sizeof w->cut);
+	w->failed_endpoint = 0;
 	observe_cut(w, &healed, 0, 0, before);
 	client_links_changed(w);
 }

@@ -191,6 +191,21 @@ void net_introduce(struct world *w, struct member *m)
 			turns_away(w, m, w->members[i]);
 }
 
+/* A follower that has lost acknowledged entries rejects every append, and its leader sends the same
+ * one again at once, because Raft never lowers Next below Match + 1. */
+static bool rejects_acknowledged_entry(const struct member *leader, const struct message *msg)
+{
+	if (msg->type != MSG_APP_RESP || !msg->reject || raft_role(leader->raft) != STATE_LEADER ||
+	    raft_term(leader->raft) != msg->term)
+		return false;
+	for (size_t i = 0; i < raft_nprogress(leader->raft); i++) {
+		struct progress_view p = raft_progress(leader->raft, i);
+		if (p.id == msg->from)
+			return p.state == PROGRESS_PROBE && msg->index <= p.match;
+	}
+	return false;
+}
+
 static void send(struct world *w, struct member *m, const struct message *msg)
 {
 	unsigned to = world_member_with_id(w, msg->to);
@@ -209,7 +224,8 @@ static void send(struct world *w, struct member *m, const struct message *msg)
 		send_in_vain(w, m, peer, full, msg);
 		return;
 	}
-	if (!w->faulty) {
+	if (!w->faulty && !msg->reject &&
+	    (!w->net.n || w->net.v[w->net.n - 1].due_ms <= w->now_ms)) {
 		vec_push(&w->net, (struct flight){.m = *msg,
 						  .from = (uint8_t)m->number,
 						  .to = (uint8_t)to,
@@ -218,6 +234,9 @@ static void send(struct world *w, struct member *m, const struct message *msg)
 		return;
 	}
 	struct fate fate = link_send(w, m->number, to);
+	/* Without latency that exchange would stop the clock, so each round waits for a tick. */
+	if (!fate.lost && fate.due_ms == w->now_ms && rejects_acknowledged_entry(peer, msg))
+		fate = (struct fate){.due_ms = w->next_tick_ms};
 	if (!fate.lost)
 		put_on_link(w, &fate, m->number, to, msg);
 	else if (!send_again(w, flight_of(m->number, to, msg)))

@@ -40,8 +40,8 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 			raft_report_unreachable(peer->raft, m->id);
 			server_poll(peer, &env);
 		}
-		(how == KILL_REMOVED ? client_member_removed : client_member_died)(w, m->number);
 	}
+	(how == KILL_REMOVED ? client_member_removed : client_member_died)(w, m->number);
 	watch_client_member_died(w, m->number);
 }
 
@@ -160,6 +160,8 @@ void process_start(struct world *w, unsigned member, bool again)
 	/* Whoever still waited for the old process hears from the new one that it knows nothing of
 	 * the request. */
 	client_member_died(w, member);
+	if (w->failed_endpoint == member)
+		w->failed_endpoint = 0;
 	client_ask_again(w);
 	watch_client_member_started(w, member);
 }

@@ -280,6 +280,7 @@ static inline __attribute__((always_inline)) void run_work(struct world *w, cons
 		break;
 	case WORK_SYNC: {
 		struct server_env env = sim_env(w);
+		watch_client_note_missed_deletes(w, m);
 		server_sync_watchers(m, &env);
 		watch_client_synced(w, m);
 		break;

@@ -64,9 +64,9 @@ struct watch_options {
 	bool prev_kv, no_put, no_delete, informer;
 	bool fragment; /* a large response may come in parts */
 	bool progress_notify;
-	bool outside;	  /* see struct watch_client */
-	bool relay;	  /* see FIRST_RELAY; needs an actor */
-	uint32_t actor;	  /* see actor_watch */
+	bool outside, leader_optional; /* see struct watch_client */
+	bool relay;		       /* see FIRST_RELAY; needs an actor */
+	uint32_t actor;		       /* see actor_watch */
 	uint32_t session; /* a watcher whose stream it shares; 0: it has one of its own */
 	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: it follows the leader */
 };

@@ -80,7 +80,7 @@ struct call {
 	uint64_t number;    /* rN; 0: it takes no number (set-up, an informer's list) */
 	const char *client; /* "kube-apiserver", "node-a"; in the heap */
 	const struct request *req;
-	uint8_t asked[MEMBERS_MAX], nasked; /* endpoints, in the order given; at least one */
+	uint8_t asked[MEMBERS_MAX], nasked; /* endpoints, in the order tried; at least one */
 	uint8_t at;			    /* the member that has it now; 0: an endpoint has */
 	uint8_t endpoint;		    /* the address of that endpoint; 0: a member has it */
 	enum call_state state;
@@ -125,8 +125,9 @@ struct watch_client {
 	bool informer;
 	/* a real client's: it stays at a member without a leader; nothing prints it */
 	bool outside;
-	uint32_t actor; /* whose it is; 0: no actor's */
-	bool gone;	/* unwatched: keeps its number */
+	bool leader_optional; /* it stays at a member without a leader, and is not canceled */
+	uint32_t actor;	      /* whose it is; 0: no actor's */
+	bool gone;	      /* unwatched: keeps its number */
 	struct key_range range;
 	struct bytes user;  /* who has logged in; n == 0: nobody */
 	struct bytes shown; /* the key or prefix as typed */
@@ -140,8 +141,8 @@ struct watch_client {
 	 * serveSubstream). */
 	bool repeats;
 	bool resumed; /* the application has named the next revision itself: nothing is repeated */
-	/* etcd's own faults that it has suffered: a change came twice, or was before its start. */
-	bool got_again, got_early;
+	/* etcd's bugs that it has met: an event came twice, before its start, or not at all. */
+	bool got_again, got_early, missed_delete;
 	int64_t seen;	    /* last revision received */
 	uint64_t nevents;   /* received since it began */
 	uint64_t nprogress; /* reports of progress likewise */
@@ -175,6 +176,11 @@ enum { FIRST_RELAY = 1 << 30 };
 static inline bool watch_is_relay(const struct watch_client *c)
 {
 	return c->number >= FIRST_RELAY;
+}
+
+static inline bool watch_requires_leader(const struct watch_client *c)
+{
+	return !c->outside && !c->leader_optional;
 }
 
 /* Returns the member or endpoint that serves the watcher; 0 if none does. */
@@ -298,6 +304,9 @@ struct world {
 
 	uint64_t next_call, next_number, next_stream;
 	struct latest_ids calls_ended;
+	/* The latest list of several endpoints that a client was given, and the address in it that failed
+	 * last; 0: none has. */
+	uint8_t endpoint_list[MEMBERS_MAX], failed_endpoint;
 	int64_t next_lease;		  /* id that the next granted lease gets */
 	bool numbering;			  /* client requests take numbers now (not in set-up) */
 	VEC(struct call) calls;		  /* open ones and the latest finished ones, oldest first */

@@ -167,7 +167,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 	c.deadline_ms =
 	    o->timeout_ms >= INT64_MAX - w->now_ms ? INT64_MAX : w->now_ms + o->timeout_ms;
 	c.nasked = o->nendpoints;
-	memcpy(c.asked, o->endpoints, sizeof c.asked);
+	retry_order_endpoints(w, c.asked, o->endpoints, o->nendpoints);
 	if (!c.nasked) {
 		c.nasked = 1;
 		c.asked[0] = (uint8_t)world_default_address(w);
@@ -234,6 +234,8 @@ static void finish(struct world *w, struct call *c, const struct response *r)
 		note_before(c, world_member(w, world_counters_member(w)));
 	if (r->header.raft_term)
 		c->term = r->header.raft_term;
+	if (c->nasked > 1 && !c->parked)
+		retry_note_failure(w, call_address(c), r->error);
 	observe_reply(w, c);
 	if (c->answered)
 		c->answered(w, c);
@@ -351,7 +353,7 @@ static void connection_lost(struct world *w, struct call *c, enum call_ending en
 
 void client_member_died(struct world *w, unsigned member)
 {
-	bool told = !link_is_cut(w, member, LINK_CLIENT);
+	bool told = !world_member(w, member)->silent && !link_is_cut(w, member, LINK_CLIENT);
 
 	for (size_t i = 0; i < w->calls.n; i++) {
 		struct call *c = &w->calls.v[i];

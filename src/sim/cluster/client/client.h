@@ -21,6 +21,11 @@ void endpoint_run_wake(struct world *w, unsigned address);
 /* The call has failed: after which pause it is tried again; -1: it is not.  Pauses come each time
  * that a majority of the endpoints has been asked. */
 int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e);
+/* Copies n addresses in the order in which a client tries them: as listed, but starting after the
+ * one that failed last.  A real client balances its requests, so it does not stay with that one. */
+void retry_order_endpoints(struct world *w, uint8_t *order, const uint8_t *listed, unsigned n);
+/* A request or watch with several endpoints has ended at the address, with e or without an error. */
+void retry_note_failure(struct world *w, unsigned address, enum error e);
 /* When a client that has found no member since alone_ms next tries to connect, now or later. */
 int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms);
 
@@ -32,7 +37,8 @@ void client_arrive(struct world *w, unsigned member, uint64_t call);
 void client_reply(struct world *w, struct member *m, uint64_t call);
 /* The reply reaches the client. */
 void client_reply_arrives(struct world *w, const struct reply *r);
-/* Its member has gone: reads try another, writes end with the Unavailable text. */
+/* Its member has gone: reads try another, writes end with the Unavailable text.  After a power
+ * failure or across a cut link, that happens when the client's keep-alive times out. */
 void client_member_died(struct world *w, unsigned member);
 void client_endpoint_died(struct world *w, unsigned address);
 /* It stops in good order: what it has taken is not answered, and the client waits for its own limit
@@ -118,6 +124,8 @@ void watch_client_cancel(struct world *w, struct watch_client *c, enum error rea
 /* watch_receive.c: what a response means to the client.  m is NULL if an endpoint sent it. */
 void watch_client_take(struct world *w, struct watch_client *c, struct member *m,
 		       const struct watch_response *r);
+/* Before the member serves its unsynced watchers: marks those whose delete event is compacted. */
+void watch_client_note_missed_deletes(struct world *w, const struct member *m);
 /* Watchers that had nothing to replay are live at once. */
 void watch_client_synced(struct world *w, struct member *m);
 

@@ -23,6 +23,8 @@ void informer_list(struct world *w, struct watch_client *c)
 void watch_client_cancel(struct world *w, struct watch_client *c, enum error reason,
 			 int64_t compact)
 {
+	if (c->nasked > 1)
+		retry_note_failure(w, watch_address(c), reason);
 	c->state = WATCH_IS_CANCELED;
 	c->cancel_reason = reason;
 	c->cancel_compact = compact;

@@ -67,6 +67,28 @@ int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e)
 	return c->tries % (c->nasked / 2 + 1u) ? 0 : PAUSE_MS;
 }
 
+void retry_order_endpoints(struct world *w, uint8_t *order, const uint8_t *listed, unsigned n)
+{
+	unsigned first = 0;
+
+	if (n > 1 && memcmp(listed, w->endpoint_list, n) != 0) { /* another client */
+		memcpy(w->endpoint_list, listed, n);
+		w->failed_endpoint = 0;
+	}
+	for (unsigned i = 0; i < n; i++)
+		if (listed[i] == w->failed_endpoint)
+			first = i + 1;
+	for (unsigned i = 0; i < n; i++)
+		order[i] = listed[(first + i) % n];
+}
+
+void retry_note_failure(struct world *w, unsigned address, enum error e)
+{
+	if (is_passing(e) || e == ERR_DEADLINE || e == ERR_UNAVAILABLE_34 ||
+	    e == ERR_UNAVAILABLE_35)
+		w->failed_endpoint = (uint8_t)address;
+}
+
 /* gRPC tries again after a second, and then each time after 1.6 times as long, up to two minutes
  * (grpc: internal/backoff; what it leaves to chance is left out). */
 int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms)

@@ -12,6 +12,7 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.name = o->name.n ? heap_dup(w->heap, o->name.p, o->name.n) : NULL;
 	c.informer = o->informer;
 	c.outside = o->outside;
+	c.leader_optional = o->leader_optional;
 	c.actor = o->actor;
 	c.range.key =
 	    (struct bytes){heap_dup(w->heap, o->range.key.p, o->range.key.n), o->range.key.n};
@@ -27,7 +28,7 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.session = o->session;
 	c.asked_rev = c.from = o->rev;
 	c.nasked = o->nendpoints;
-	memcpy(c.asked, o->endpoints, sizeof c.asked);
+	retry_order_endpoints(w, c.asked, o->endpoints, o->nendpoints);
 	if (o->relay)
 		vec_push(&w->relays, c);
 	else
@@ -116,7 +117,7 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 	if (c->nasked)
 		return gone && watch_client_choose(w, c) != watch_address(c);
 	return leader && c->at != leader &&
-	       (gone || (m && member_up(m) && raft_lead(m->raft) == 0));
+	       (gone || (!c->leader_optional && m && member_up(m) && raft_lead(m->raft) == 0));
 }
 
 void watch_client_move_all(struct world *w)
@@ -190,7 +191,8 @@ void watch_client_check_leader(struct world *w, struct member *m)
 		    w->now_ms >= c->dial_ms) {
 			c->waits_for_leader = false;
 			watch_client_reconnect(w, c);
-		} else if (leaderless && c->state != WATCH_WAITING && !c->stalled && !c->outside &&
+		} else if (leaderless && c->state != WATCH_WAITING && !c->stalled &&
+			   watch_requires_leader(c) &&
 			   w->now_ms - m->leaderless_since_ms >= 3 * (int64_t)w->cfg.election_ms) {
 			lose_leader(w, c, m);
 		}

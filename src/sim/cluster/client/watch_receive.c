@@ -71,6 +71,28 @@ void watch_client_synced(struct world *w, struct member *m)
 	replaying->n = left;
 }
 
+static bool misses_delete(const struct watcher *x, const struct mvcc *store)
+{
+	if (x->no_delete || x->min_rev != store->compact_rev)
+		return false;
+	for (size_t i = 0; i < store->nlost_deletes; i++)
+		if (key_range_has(x->range, store->lost_deletes[i]))
+			return true;
+	return false;
+}
+
+void watch_client_note_missed_deletes(struct world *w, const struct member *m)
+{
+	const struct agenda *unsynced = &m->watchable.unsynced;
+
+	for (size_t i = 0; m->store.nlost_deletes && i < unsynced->heap.n; i++) {
+		uint64_t stream = unsynced->heap.v[i].id;
+		struct watch_client *c = watch_client_of_stream(w, stream);
+		if (c && misses_delete(watchable_find(&m->watchable, stream), &m->store))
+			c->missed_delete = true;
+	}
+}
+
 /* Should the client not have got what begins at this revision? */
 static void note_fault(const struct world *w, struct watch_client *c, int64_t rev)
 {

@@ -149,7 +149,7 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 		return;
 	}
 	struct member *m = world_member(w, c->at);
-	if (raft_lead(m->raft) == 0 && !c->outside) {
+	if (raft_lead(m->raft) == 0 && watch_requires_leader(c)) {
 		if (c->told_created && !c->nasked)
 			watch_client_wait_for_leader(w, c);
 		else
