@@ -8,7 +8,6 @@ usage: recordings.py compare PROGRAM
 import json
 import os
 import pathlib
-import re
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -18,21 +17,21 @@ import cluster
 import compare
 from real_cluster import parse_script, show
 
+SIMULATIONS = 10  # per script, at most
+
 
 def compare_all(program):
-    """Exactly the recordings that README.md lists must differ."""
-    listed = set(re.findall(r"`(3\.\d/[\w-]+)`", (HERE / "README.md").read_text()))
-    paths, differing = sorted(HERE.glob("*/*.json")), set()
+    """Prints the differences.  Returns true if a recording matches none of its simulations."""
+    paths, differing = sorted(HERE.glob("*/*.json")), 0
     for path in paths:
         recording = json.loads(path.read_text())
         script = parse_script(path.parent.name + "/" + path.stem, recording["script"])
-        found, _, _ = compare.nearest(program, path.parent.name, script.settings, script.commands, recording)
+        found, _, _ = compare.nearest(program, path.parent.name, script.settings, script.commands, recording, SIMULATIONS)
         if found:
-            differing.add(script.name)
-            if script.name not in listed:
-                show(script, found)
-    print("%d of %d equal; not as README.md lists: %s" % (len(paths) - len(differing), len(paths), sorted(differing ^ listed)))
-    return differing != listed
+            differing += 1
+            show(script, found)
+    print("%d of %d equal" % (len(paths) - differing, len(paths)))
+    return differing > 0
 
 
 def record(series, path):

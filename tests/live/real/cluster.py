@@ -197,7 +197,7 @@ class Cluster:
         """A command of etcdscope that is no request: what it means for processes."""
         members = [m for w in words[1:] for m in w.split(",") if m in PEER]
         if words[0] in ("partition", "heal"):
-            self.relay.apart = set(members)
+            self.relay.partitions = self.relay.partitions + [set(members)] if words[0] == "partition" else []
             return
         for name in members:
             if words[0] == "kill":
@@ -337,7 +337,7 @@ class ClusterRun(Run):
             self.watches[int(words[1][1:]) - 1].process.kill()
         elif words[0] in FAULTS:
             self.cluster.fault(words)
-        elif words[0] == "watch":
+        elif words[0] == "watch" and len(words) > 1:
             self.open_watch(scope.words(command.line))
         elif words[-1] == "&":
             self.running.append(self.start(command.real or command))

@@ -8,29 +8,38 @@ import re
 import subprocess
 
 import scope
-from cluster import FAULTS
+from cluster import FAULTS, seconds
 from real import looks, sorted_keys
 
 IDS = {"8211f1d0f64f3269": "S1", "91bc3c398fb3c146": "S2", "fd422379fda50e48": "S3"}
 NO_REQUESTS = FAULTS + ("wait", "fill", "progress", "unwatch")
 LATE = 2.0  # seconds by which two clusters may differ
-DRAWS = 40  # of elections
 MARK = re.compile(r"t ([0-9.]+) term \d+ leader .*")
 LEFT = re.compile(r"remaining\((-?\d+)s\)")
 # The member gets the client's deadline with the request: etcdctl names the limit that it hears of first.
-TIMEOUTS = re.compile(r"etcdserver: request timed out(, possibly due to [a-z ]+)?|rpc error: code = Unknown desc = context deadline exceeded")
+TIMEOUTS = re.compile(r"etcdserver: request timed out(, possibly due to [a-z ]+)?|"
+                      r"rpc error: code = Unknown desc = (context deadline exceeded|etcdserver: request timed out, leader transfer took too long)")
 
 
 class OursFailed(Exception):
     """etcdscope has crashed or broken a rule: no later run makes up for that."""
 
 
-def lines_of(command):
+def rotate_endpoints(line, draw):
+    """A real client sends a request to any of its endpoints; the simulated one starts with the first."""
+    def rotated(flag):
+        names = flag.group(1).split(",")
+        first = draw % len(names)
+        return "--endpoints=" + ",".join(names[first:] + names[:first])
+    return re.sub(r"--endpoints=(\S+)", rotated, line) if line.split()[0] in ("put", "get", "del", "txn") else line
+
+
+def lines_of(command, draw):
     words = command.line.split()
     if words[0] == "fill":
         return ["put x x --endpoints=S1"] * int(words[1])
     if words[0] in NO_REQUESTS or "--endpoints=" in command.line:
-        return command.lines()
+        return [rotate_endpoints(command.lines()[0], draw)] + command.lines()[1:]
     return ["--endpoints=S1 " + command.line] + command.lines()[1:]
 
 
@@ -38,7 +47,8 @@ def text_of(version, settings, commands, draw, pauses):
     """Draw 0 has elections in their fixed order.  pauses: the seconds of each command; the draw says when in them it acts."""
     election = "--election=random --seed=%d" % draw if draw else "--election=fixed"
     every = "S1" if "--members=1" in settings else "S1,S2,S3"
-    lines = ["new --check=step --boot=etcd --leader-send=parallel --etcd=%s %s %s" % (version, election, " ".join(settings))]
+    lines = ["new --check=step --boot=etcd --leader-send=parallel --backend-batch-interval=100ms --etcd=%s %s %s"
+             % (version, election, " ".join(settings))]
     if draw and any("--term" in c.line for c in commands):  # a leader hands over to the peer that connected first
         for member in random.Random(draw).sample(["S1", "S2", "S3"], 3):
             lines += ["kill " + member, "restart " + member, "wait 4000ms"]
@@ -46,7 +56,7 @@ def text_of(version, settings, commands, draw, pauses):
               "endpoint status --endpoints=S1 -w json", "show counters"]
     early = draw % 2 * 0.8
     for command, pause in zip(commands, pauses):
-        lines += ["wait %dms" % (pause * early * 1000), *lines_of(command), "show exit", "wait %dms" % (pause * (1 - early) * 1000),
+        lines += ["wait %dms" % (pause * early * 1000), *lines_of(command, draw), "show exit", "wait %dms" % (pause * (1 - early) * 1000),
                   "show counters"]
     return "\n".join(lines) + "\n"
 
@@ -107,8 +117,8 @@ def plain(line, index):
 
 def limits_of(typed):
     """The client's limits in seconds: of its request, and of its login."""
-    given = dict(re.findall(r"--(\w+)-timeout=(\d+)s", typed))
-    return [int(given.get("command", 5))] + [int(given.get("dial", 2))] * ("--user" in typed)
+    given = {kind: seconds(limit) for kind, limit in re.findall(r"--(\w+)-timeout=(\d+m?s)", typed)}
+    return [given.get("command", 5)] + [given.get("dial", 2)] * ("--user" in typed)
 
 
 def took(command):
@@ -141,8 +151,8 @@ class Comparison:
             lines.sort()
         return lines
 
-    def same(self, i, typed, mine, real, seconds):
-        at_limit = any(-0.1 < seconds - limit < 1.5 for limit in limits_of(typed))
+    def same(self, i, typed, mine, real, elapsed):
+        at_limit = any(-0.1 < elapsed - limit < 1.5 for limit in limits_of(typed))
         a, b = self.texts(typed, mine, self.here, at_limit), self.texts(typed, real, self.there, at_limit)
         left = zip(*([int(n) for l in lines for n in LEFT.findall(l)] for lines in (a, b)))
         if [LEFT.sub("", l) for l in a] == [LEFT.sub("", l) for l in b] and all(abs(x - y) <= LATE and (x < 0) == (y < 0) for x, y in left):
@@ -182,14 +192,14 @@ def once(lines):
     return [l for i, l in enumerate(lines) if not i or l[0] != lines[i - 1][0] or "keepalived" not in l[0]]
 
 
-def nearest(program, version, settings, commands, there):
+def nearest(program, version, settings, commands, there, draws=41):
     """The differences of the draw that has fewest, its script, and its number.
 
     A real etcdctl takes time to start.  That time passes here too, up to a second a command."""
     pauses = [0 if c.line.startswith("wait") or took(real) > 1 and c.line.split()[0] not in ("fill", "watch", "kill") else took(real)
               for c, real in zip(commands, there["commands"])]
     best = None
-    for draw in range(DRAWS + 1):
+    for draw in range(draws):
         text = text_of(version, settings, commands, draw, pauses)
         found = Comparison(commands, ours(program, text), there).found
         if best is None or len(found) < len(best[0]):

@@ -26,9 +26,9 @@ class Connection:
         if told:
             self.sender = names.get(told.group(1).decode())
 
-    def is_cut(self, apart):
+    def is_cut(self, partitions):
         """A forwarded keep-alive does not name its sender; it counts as one from the majority."""
-        return (self.target in apart) != (self.sender in apart)
+        return any((self.target in group) != (self.sender in group) for group in partitions)
 
     def deliver(self):
         for end, data in self.held.items():
@@ -41,12 +41,12 @@ class Connection:
 
 
 class Relay:
-    """ports: for each member the port that its peers know, and the one on which it listens.  apart: who is cut off from the rest."""
+    """ports: for each member the port that its peers know, and the one on which it listens.  partitions: groups that are each cut off from the rest."""
 
     def __init__(self, ports, ids):
         self.names = {number: name for name, number in ids.items()}
         self.doors = {socket.create_server(("127.0.0.1", known)): (name, own) for name, (known, own) in ports.items()}
-        self.connections, self.apart, self.stopped = [], set(), False
+        self.connections, self.partitions, self.stopped = [], [], False
         threading.Thread(target=self.run, daemon=True).start()
 
     def accept(self, door):
@@ -74,7 +74,7 @@ class Relay:
                     self.accept(s)
                 else:
                     ends[s].read(s, self.names)
-            for c in [c for c in self.connections if not c.is_cut(self.apart)]:
+            for c in [c for c in self.connections if not c.is_cut(self.partitions)]:
                 c.deliver()
                 if c.closed:
                     self.connections.remove(c)
