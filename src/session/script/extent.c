@@ -64,6 +64,7 @@ static bool read_txn_lines(struct extent *e, struct bytes text)
 		int part = pasted_heading(&line);
 		if (part >= 0) {
 			e->in_last_part = part == PASTED_TXN_PARTS - 1;
+			e->blank_lines = (size_t)part; /* a page may have more before it */
 		} else if (pasted_is_blank(line)) {
 			e->blank_lines++;
 			if (e->in_last_part)

@@ -5,7 +5,7 @@ awk '/begin missing/ { on = 1; next } /end missing/ { exit } on' man/etcdscope.1
 [ -s "$dir/said" ] || { echo 'the manual has no such list' && exit 1; }
 while read -r command; do
 	case $command in *' '*) ;; *) command="$command $(sed -n "s/^    \"$command \\(.*\\)\",\$/\\1/p" src/shell/interpreter/table.c | head -n 1)" ;; esac
-	echo "$command" | "$ETCDSCOPE" run - 2>&1 | grep -q 'is not in this version' || { echo "$command is here" && exit 1; }
+	echo "$command" | "$ETCDSCOPE" run - 2>&1 | grep -q 'is not simulated' || { echo "$command is here" && exit 1; }
 done <"$dir/said"
 awk '/elsewhere\[\] = \{/ { on = 1; next } /^};/ { on = 0 } on' src/shell/interpreter/table.c | tr -d ' ",' | sort >"$dir/refused"
 [ -s "$dir/refused" ] || { echo 'src/shell/interpreter/table.c has no such list' && exit 1; }

@@ -97,6 +97,8 @@ static void run_line(struct shell *s, struct job *j, struct bytes line)
 {
 	struct txn_words w = {0};
 
+	if (bytes_starts(line, BYTES("$ "))) /* the prompt that etcd's guide prints here */
+		line = (struct bytes){line.p + 2, line.n - 2};
 	if (!txn_cut_words(&w, line))
 		refuse(s, line, "a quoted word has a bad escape");
 	else if (w.words.n == 0)
