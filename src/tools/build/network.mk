@@ -8,14 +8,15 @@ needed += libnghttp2:nghttp2 libev:ev zlib:z
 loaded = libssl:ssl # on first use: src/modes/net/openssl.h
 left_out = $(filter %/absent.c,$(network_sources))
 
-# Debian 12 and Ubuntu 24.04 package llhttp only as C sources, in node-llhttp.
-ifeq ($(shell $(PKG_CONFIG) --exists libllhttp 2>/dev/null || ls /usr/share/llhttp/llhttp.c 2>/dev/null),)
+# Debian 12 and Ubuntu 24.04 package llhttp only as C sources, in node-llhttp.  `make run` unpacks that package into build/.
+llhttp_sources := $(firstword $(wildcard /usr/share/llhttp build/node-llhttp/usr/share/llhttp))
+ifeq ($(shell $(PKG_CONFIG) --exists libllhttp 2>/dev/null || echo $(llhttp_sources)),)
 needed += libllhttp:llhttp
 else
-llhttp_flags = -isystem /usr/share/include/llhttp
+llhttp_flags = -isystem $(dir $(llhttp_sources))include/llhttp
 %/transport/http1.o %/transport/http1.clean: es_cppflags += $(llhttp_flags)
 llhttp_objects = $(addprefix $(B)/llhttp/,api.o http.o llhttp.o)
-$(B)/llhttp/%.o: /usr/share/llhttp/%.c $(B)/.flags
+$(B)/llhttp/%.o: $(llhttp_sources)/%.c $(B)/.flags
 	$(call say,CC,$<)
 	$(Q)mkdir -p $(@D) && $(CC) $(llhttp_flags) $(CPPFLAGS) $(CFLAGS) -w -c -o $@ $<
 endif
