@@ -116,6 +116,8 @@ const char *kubectl_reply_text(struct kubectl *k)
 
 	if (k->reply->code >= 0)
 		return k->reply->message;
+	if (r->verb == KUBE_HEALTH)
+		return kubectl_no_answer(k, "Get", kubectl_flag(k, "raw"), k->reply->code);
 	buf_printf(path, "/%s/%s", resource_group(r->resource).n ? "apis" : "api",
 		   r->resource->api_version);
 	if (*r->ns)

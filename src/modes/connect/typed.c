@@ -148,7 +148,7 @@ static void explain(struct live *lv, const struct command_line *l, struct buf *o
 /* These commands run on the session's world, which has no connection. */
 static void run_offline(struct live *lv, const struct command_line *l, struct buf *out)
 {
-	struct shell *shell = player_shell(session_player(lv->session));
+	struct shell *shell = player_mutable_shell(session_player(lv->session));
 
 	shell_run(shell, l);
 	buf_put_bytes(out, buf_bytes(&shell->out));
@@ -165,7 +165,7 @@ static void fetch_for_picture(struct live *lv, const struct command_line *l)
 	catch_up(lv);
 	for (int i = 0; i < ROUNDS_MAX && !live_is_interrupted(lv); i++) {
 		live_show(lv);
-		shell_run(player_shell(session_player(lv->session)), l);
+		shell_run(player_mutable_shell(session_player(lv->session)), l);
 		bool lists = b->wanted_children;
 		live_fetch_shown(lv);
 		if (!lists)
@@ -204,7 +204,8 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 			       ? "some earlier values could not be fetched"
 			       : "connect with a narrower --prefix, or with --show-secrets");
 	} else {
-		world_member(player_shell(session_player(lv->session))->w, 1)->store = past.store;
+		world_member(player_mutable_shell(session_player(lv->session))->w, 1)->store =
+		    past.store;
 		run_offline(lv, l, out);
 		buf_put_bytes(err, buf_bytes(&past.note));
 	}
@@ -347,7 +348,7 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 			 strcspn(buf_str(&output), "\n") + 1 >= output.n;
 	if (lv->console || !fits_pane)
 		buf_put_bytes(out, buf_bytes(&output));
-	player_shell(session_player(lv->session))->exit_status = shell->exit_status;
+	player_mutable_shell(session_player(lv->session))->exit_status = shell->exit_status;
 	lv->failed_command = shell->exit_status ? l->row->name : NULL;
 	buf_free(&output);
 }

@@ -1,4 +1,5 @@
 /* The dispatcher: typed lines, keys and clicks all reach their command's handler here. */
+#include "base/text.h"
 #include "shell/interpreter/screen_setting.h"
 #include "session/script/to_host.h"
 #include "session/interactive/host.h"
@@ -64,48 +65,36 @@ static enum session_result set_on_screen(struct session *s, const struct screen_
 
 /* --- all commands */
 
-static enum session_result dispatch(struct session *s, const struct typed *t)
-{
-	const struct command_row *row = t->l->row;
-	bool ok = false;
+/* What the journal needs to know about the state before a command. */
+struct journaled {
+	bool is;
+	uint64_t interrupts;
+};
 
-	switch (row->layer) {
-	case LAYER_SHELL:
-	case LAYER_STAGE:
-		ok = player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
-		break;
-	case LAYER_PLAYER:
-		ok = row->on_player(s->player, t->l, t->out, t->err);
-		break;
-	case LAYER_SESSION:
-		ok = row->on_session(s, t);
-		break;
-	case LAYER_SCREEN:
-		return run_on_screen(s, t);
-	case LAYER_QUIT:
-		return SESSION_QUIT;
-	}
-	return ok ? SESSION_OK : SESSION_ERROR;
+/* The journal has the command before it runs. */
+static struct journaled begin_in_journal(struct session *s, const struct command_line *l)
+{
+	if (l->row->layer == LAYER_SCREEN || l->row->unnoted)
+		return (struct journaled){0};
+	session_write_place(s);
+	journal_begin(s->journal, l->text, &s->warning);
+	s->executing = true;
+	return (struct journaled){true, player_interrupts(s->player)};
 }
 
-/* The journal has the command before it runs, and then that it ended. */
-static enum session_result dispatch_journaled(struct session *s, const struct typed *t)
+static void end_in_journal(struct session *s, const struct command_line *l, struct journaled before,
+			   bool failed)
 {
-	uint64_t interrupts = player_interrupts(s->player);
-
-	session_write_place(s);
-	journal_begin(s->journal, t->l->text, &s->warning);
-	s->executing = true;
-	enum session_result result = dispatch(s, t);
+	if (!before.is)
+		return;
 	s->executing = false;
 	/* A jump that failed or was stopped has moved, but not to where its line says. */
-	bool fell_short = t->l->row->layer == LAYER_PLAYER &&
-			  (result == SESSION_ERROR || player_interrupts(s->player) != interrupts);
-	journal_end(s->journal, result == SESSION_ERROR || fell_short, &s->warning);
+	bool fell_short = l->row->layer == LAYER_PLAYER &&
+			  (failed || player_interrupts(s->player) != before.interrupts);
+	journal_end(s->journal, failed || fell_short, &s->warning);
 	if (fell_short)
 		session_write_place(s);
 	session_remember_place(s);
-	return result;
 }
 
 void session_sync(struct session *s, struct buf *warnings)
@@ -120,49 +109,96 @@ void session_sync(struct session *s, struct buf *warnings)
 	buf_clear(&s->warning);
 }
 
-static bool write_to_host(struct session *s, const struct command_line *l, struct buf *err)
+/* Writes the file that `snapshot save --to-host` asks for.  If that fails, the command's output
+ * ("Snapshot saved") is dropped: out keeps only its first `printed` bytes. */
+static bool write_to_host(struct session *s, const struct typed *t, size_t printed)
 {
 	struct buf note = {0};
-	bool ok = to_host_write(player_shell(s->player), l, &note, err);
+	bool ok = s->restoring || to_host_write(player_shell(s->player), t->l, &note, t->err);
 
 	if (note.n && s->sourcing)
 		buf_put_bytes(session_warning(s), buf_bytes(&note));
 	buf_free(&note);
+	if (!ok && t->out->n > printed) {
+		t->out->n = printed;
+		t->out->p[printed] = 0;
+	}
 	return ok;
+}
+
+static enum session_result result_of(bool ok)
+{
+	return ok ? SESSION_OK : SESSION_ERROR;
 }
 
 enum session_result session_run_here(struct session *s, const struct command_line *l,
 				     struct buf *out, struct buf *err)
 {
 	const struct typed t = {l, out, err};
+	enum session_result result = SESSION_QUIT;
 	size_t printed = out->n;
 
 	if (!l->row) /* such as a lone & */
 		return SESSION_OK;
-	bool journaled = l->row->layer != LAYER_SCREEN && !l->row->unnoted;
-	enum session_result result = journaled ? dispatch_journaled(s, &t) : dispatch(s, &t);
-	if (result == SESSION_OK && !s->restoring && !write_to_host(s, l, err)) {
-		if (out->n > printed) { /* drop "Snapshot saved" */
-			out->n = printed;
-			out->p[printed] = 0;
-		}
-		result = SESSION_ERROR;
+	struct journaled before = begin_in_journal(s, l);
+	switch (l->row->layer) {
+	case LAYER_SHELL:
+	case LAYER_STAGE:
+		result = result_of(player_line(s->player, l, out, err) == SHELL_OK);
+		break;
+	case LAYER_PLAYER:
+		result = result_of(l->row->on_player(s->player, l, out, err));
+		break;
+	case LAYER_SESSION:
+		result = result_of(l->row->on_session(s, &t));
+		break;
+	case LAYER_SCREEN:
+		result = run_on_screen(s, &t);
+		break;
+	case LAYER_QUIT:
+		break;
 	}
+	end_in_journal(s, l, before, result == SESSION_ERROR);
+	if (result == SESSION_OK)
+		result = result_of(write_to_host(s, &t, printed));
 	session_sync(s, err);
 	return result;
 }
 
-enum session_result session_run(struct session *s, const struct command_line *l, struct buf *out,
-				struct buf *err)
+/* NULL unless the line sets a display setting, and there is a screen. */
+static const struct screen_setting *screen_setting_of(const struct session *s,
+						      const struct command_line *l)
 {
 	bool sets = s->screen && l->row && l->row->sets && l->nargs == 2;
-	const struct screen_setting *setting = sets ? screen_setting(l->args[0]) : NULL;
 
-	if (setting)
-		return set_on_screen(s, setting, l->args[1], err);
-	if (s->host && l->row)
-		return s->host->run(s->host->arg, l, out, err);
-	return session_run_here(s, l, out, err);
+	return sets ? screen_setting(l->args[0]) : NULL;
+}
+
+enum session_result session_run(struct session *s, struct bytes text, struct buf *out,
+				struct buf *err)
+{
+	struct command_line l = {0};
+	struct buf versioned = {0};
+	enum session_result result;
+	bool parsed = command_line_read(&l, text, err);
+
+	if (parsed && session_add_version(s, &l, &versioned))
+		parsed = command_line_read(&l, buf_bytes(&versioned), err);
+	if (parsed)
+		session_choose_stepping(s, &l);
+	if (!parsed)
+		result = SESSION_ERROR;
+	else if (session_takes_version(s, &l, err))
+		result = SESSION_OK;
+	else if (screen_setting_of(s, &l))
+		result = set_on_screen(s, screen_setting_of(s, &l), l.args[1], err);
+	else if (s->host && l.row)
+		result = s->host->run(s->host->arg, &l, out, err);
+	else
+		result = session_run_here(s, &l, out, err);
+	command_line_free(&l);
+	buf_free(&versioned);
+	return result;
 }
 
 void session_set_host(struct session *s, const struct session_host *host)

@@ -73,48 +73,31 @@ void session_cancel_block(struct session *s)
 	s->may_end = false;
 }
 
-enum session_result session_run_text(struct session *s, struct bytes text, struct buf *out,
-				     struct buf *err)
-{
-	struct command_line l = {0};
-	enum session_result result =
-	    command_line_read(&l, text, err) ? session_run_typed(s, &l, out, err) : SESSION_ERROR;
-
-	command_line_free(&l);
-	return result;
-}
-
 enum session_result session_exec_binding(struct session *s, const char *command, struct buf *out,
 					 struct buf *err)
 {
 	buf_clear(&s->notice);
-	return session_run_text(s, bytes_of(command), out, err);
+	return session_run(s, bytes_of(command), out, err);
 }
 
-static enum session_result run_each(struct session *s, const struct pasted_commands *c,
-				    struct buf *out, struct buf *err)
+/* Whether the next command of a line may run.  If not, err says so. */
+static bool may_continue(const struct session *s, uint64_t interrupts, struct buf *err)
 {
-	enum session_result result = SESSION_OK;
-	uint64_t interrupts = player_interrupts(s->player);
-	bool went_well = true;
+	if (player_interrupts(s->player) != interrupts)
+		buf_printf(err, "%sinterrupted: the remaining commands were not run",
+			   err->n ? "; " : "");
+	else if (sourced_question(s))
+		buf_printf(err, "%sthe commands after source were not run", err->n ? "; " : "");
+	else
+		return true;
+	return false;
+}
 
-	for (size_t i = 0; i < c->v.n && result != SESSION_QUIT && result != SESSION_ERROR; i++) {
-		if (c->v.v[i].when == (went_well ? PASTED_IF_FAILED : PASTED_IF_OK))
-			continue;
-		if (player_interrupts(s->player) != interrupts) {
-			buf_printf(err, "%sinterrupted: the remaining commands were not run",
-				   err->n ? "; " : "");
-			break;
-		}
-		if (sourced_question(s)) {
-			buf_printf(err, "%sthe commands after source were not run",
-				   err->n ? "; " : "");
-			break;
-		}
-		result = session_run_text(s, pasted_command(c, i), out, err);
-		went_well = result != SESSION_ERROR && player_shell(s->player)->exit_status == 0;
-	}
-	return result;
+/* A host keeps the status in the shell, since its commands need not pass the player. */
+static bool has_succeeded(const struct session *s)
+{
+	return (s->host ? player_shell(s->player)->exit_status : player_line_status(s->player)) ==
+	       0;
 }
 
 /* Is every command one that can be read?  Else none of them may run. */
@@ -140,40 +123,53 @@ static void journal_variables(struct session *s)
 	}
 }
 
-static enum session_result run_text(struct session *s, struct bytes text, struct buf *out,
-				    struct buf *err)
+/* Translates shell syntax (variables, `&&`, `etcdctl ...`) into commands.  False: none may run, and
+ * err says why. */
+static bool translate(struct session *s, struct bytes text, struct pasted_commands *c,
+		      struct buf *err)
 {
-	struct pasted_commands c = {0};
-	enum session_result result = SESSION_ERROR;
-
+	s->misread = false;
 	if (pasted_is_plain(text) && !s->pasted.variables.n) {
 		pasted_ran_plain(&s->pasted);
-		return session_run_text(s, text, out, err);
+		buf_put_bytes(&c->text, text);
+		vec_push(&c->v, ((struct pasted_span){.n = text.n, .when = PASTED_ALWAYS}));
+		return true;
 	}
-	bool read = pasted_read(&s->pasted, text, &c, err);
+	bool read = pasted_read(&s->pasted, text, c, err);
 	if (read)
 		journal_variables(s);
-	if (read && can_run(&c, err))
-		result = run_each(s, &c, out, err);
-	else /* one command with a mistake in it is a condition of nothing */
-		s->misread = !read || c.v.n > 1 || s->pasted.fronted;
-	pasted_commands_free(&c);
-	return result;
+	if (read && can_run(c, err))
+		return true;
+	/* One command with a mistake in it is a condition of nothing. */
+	s->misread = !read || c->v.n > 1 || s->pasted.fronted;
+	return false;
 }
 
-/* Runs the lines that were collected. */
+/* The stages of a typed line, once its block is complete. */
 static enum session_result run_block(struct session *s, struct buf *out, struct buf *err)
 {
+	struct pasted_commands c = {0};
 	struct buf text = {0};
+	uint64_t interrupts = player_interrupts(s->player);
+	bool succeeded = true;
 
 	from_record(&text, buf_bytes(&s->block));
 	buf_clear(&s->block);
-	s->misread = false;
-	enum session_result result = run_text(s, buf_bytes(&text), out, err);
+	enum session_result result =
+	    translate(s, buf_bytes(&text), &c, err) ? SESSION_OK : SESSION_ERROR;
+	for (size_t i = 0; i < c.v.n && result != SESSION_QUIT && result != SESSION_ERROR; i++) {
+		if (c.v.v[i].when == (succeeded ? PASTED_IF_FAILED : PASTED_IF_OK))
+			continue;
+		if (!may_continue(s, interrupts, err))
+			break;
+		result = session_run(s, pasted_command(&c, i), out, err);
+		succeeded = has_succeeded(s);
+	}
 	pasted_answered(&s->pasted, buf_bytes(out));
 	if (result != SESSION_ERROR && !err->n)
 		pasted_lookalikes(buf_bytes(&text), err);
 	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);
+	pasted_commands_free(&c);
 	buf_free(&text);
 	return result;
 }
@@ -225,6 +221,10 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 	s->may_end = false;
 	if (sourced_question(s))
 		return sourced_answer(s, line, out, err);
+	if (!opened && (kind == LINE_NARRATION || kind == LINE_QUESTION || kind == LINE_ANSWER)) {
+		session_annotate(s, line);
+		session_sync(s, err);
+	}
 	/* A line of a script that was pasted: what is no command is passed over. */
 	if (!opened && kind != LINE_COMMAND && kind != LINE_WRONG)
 		return s->may_end = may_end, SESSION_OK;

@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "base/text_form.h"
-#include "session/script/player/inputs.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/files.h"

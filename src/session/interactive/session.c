@@ -108,6 +108,8 @@ struct session *session_new(const struct session_options *options, struct buf *e
 		s->journal = journal_open(err);
 	if (restore)
 		journal_hide(s->journal, left.path.p);
+	else
+		journal_current_rules(s->journal, err);
 	write_settings(s, &o, err);
 	begin_player(s, &o);
 	if (o.keeps_lessons)
@@ -156,7 +158,7 @@ static void end(struct session *s, bool keep_journal)
 	session_free_own_files(s);
 	buf_free(&s->block);
 	pasted_free(&s->pasted);
-	buf_free(&s->recording.path);
+	recording_free(&s->recording);
 	buf_free(&s->warning);
 	sourced_drop(s);
 	free(s->format);

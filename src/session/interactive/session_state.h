@@ -81,12 +81,11 @@ bool session_may_write(const struct session *s, const char *path, const char *co
 void session_free_own_files(struct session *s);
 /* The buffer to which one more warning is appended. */
 struct buf *session_warning(struct session *s);
-/* Runs a command; the journal has it before it runs, and has that it ended. */
-enum session_result session_run(struct session *s, const struct command_line *l, struct buf *out,
+/* Parses and runs one command in the language of scripts, with the lines of its block. */
+enum session_result session_run(struct session *s, struct bytes text, struct buf *out,
 				struct buf *err);
-/* Reads and runs one whole command, with the lines of its block, in the language of scripts. */
-enum session_result session_run_text(struct session *s, struct bytes text, struct buf *out,
-				     struct buf *err);
+/* Keeps a `#`, `#?` or `#=` line in the journal, the recording and every script that is saved. */
+void session_annotate(struct session *s, struct bytes line);
 /* The journal knows where the player stands now. */
 void session_remember_place(struct session *s);
 /* Tells the journal where the player stands, if keys have moved it. */
@@ -106,8 +105,11 @@ void session_wrote_load(struct session *s, const char *path, struct bytes text, 
 void session_reset_stepping(struct session *s, bool on);
 /* Runs the lines with which free play starts, on a player without history. */
 void session_set_up(struct session *s);
-/* session_run for a typed line: a first `set etcd X` chooses the version, and `new` keeps it. */
-enum session_result session_run_typed(struct session *s, const struct command_line *l,
-				      struct buf *out, struct buf *err);
+/* Decides whether the command inherits a lesson's `stepping on`. */
+void session_choose_stepping(struct session *s, const struct command_line *l);
+/* True if the line is a user's first `set etcd X`, which has then restarted free play. */
+bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err);
+/* If the line is a user's `new` without --etcd, appends it with the chosen version and returns true. */
+bool session_add_version(const struct session *s, const struct command_line *l, struct buf *text);
 
 #endif

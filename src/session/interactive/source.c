@@ -69,7 +69,7 @@ static enum session_result run_allowed(struct session *s, const struct command_l
 
 	player_show_progress(s->player);
 	s->sourcing = true;
-	enum session_result result = session_run(s, l, out, err);
+	enum session_result result = session_run(s, l->text, out, err);
 	s->sourcing = false;
 	player_poll_interrupt(s->player);
 	if (result != SESSION_ERROR && err->n) { /* a notice */

@@ -6,7 +6,6 @@
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "session/script/rows.h"
-#include "session/script/player/inputs.h"
 #include "session/script/player/lessons.h"
 
 void session_set_up(struct session *s)
@@ -62,23 +61,28 @@ static bool is_new_without_version(const struct command_line *l)
 	return l->row == &cmd_new;
 }
 
-static enum session_result run_new(struct session *s, const struct command_line *typed,
-				   struct buf *out, struct buf *err)
+static bool is_typed_at_terminal(const struct session *s)
 {
-	struct command_line l = {0};
-	struct buf text = {0};
+	return s->remembers_version && !s->restoring && !s->sourcing;
+}
 
-	buf_printf(&text, "new --etcd=%s", etcd_release(s->chosen_version)->name);
-	struct bytes flags = typed->command;
+bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err)
+{
+	return is_typed_at_terminal(s) && version_set_by(l) &&
+	       session_choose_version(s, version_set_by(l), err);
+}
+
+bool session_add_version(const struct session *s, const struct command_line *l, struct buf *text)
+{
+	struct bytes flags = l->command;
+
+	if (!is_typed_at_terminal(s) || !s->chosen_version || !is_new_without_version(l))
+		return false;
 	while (flags.n && *flags.p != ' ' && *flags.p != '\t')
 		flags = (struct bytes){flags.p + 1, flags.n - 1};
-	buf_put_bytes(&text, flags);
-	enum session_result result = command_line_read(&l, buf_bytes(&text), err)
-					 ? session_run(s, &l, out, err)
-					 : SESSION_ERROR;
-	command_line_free(&l);
-	buf_free(&text);
-	return result;
+	buf_printf(text, "new --etcd=%s", etcd_release(s->chosen_version)->name);
+	buf_put_bytes(text, flags);
+	return true;
 }
 
 void session_reset_stepping(struct session *s, bool on)
@@ -91,22 +95,9 @@ void session_reset_stepping(struct session *s, bool on)
 }
 
 /* Piped and sourced lines inherit a lesson's `stepping on`: they may go on with `step`. */
-static void choose_stepping(struct session *s, const struct command_line *l)
+void session_choose_stepping(struct session *s, const struct command_line *l)
 {
 	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL &&
 	    player_is_lesson(s->player) && player_world(s->player)->cfg.stepping)
 		session_reset_stepping(s, (s->screen || s->remembers_version) && !s->sourcing);
-}
-
-enum session_result session_run_typed(struct session *s, const struct command_line *l,
-				      struct buf *out, struct buf *err)
-{
-	choose_stepping(s, l);
-	if (!s->remembers_version || s->restoring || s->sourcing)
-		return session_run(s, l, out, err);
-	if (version_set_by(l) && session_choose_version(s, version_set_by(l), err))
-		return SESSION_OK;
-	if (s->chosen_version && is_new_without_version(l))
-		return run_new(s, l, out, err);
-	return session_run(s, l, out, err);
 }

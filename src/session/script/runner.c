@@ -297,7 +297,7 @@ bool runner_end(struct runner *r, struct buf *err)
 {
 	struct violation v;
 
-	if (shell_check_end(r->player ? player_shell(r->player) : r->stage.sh, &v))
+	if (shell_check_end(r->player ? player_mutable_shell(r->player) : r->stage.sh, &v))
 		return true;
 	buf_printf(err, "%s is broken: %s (event %" PRIu64 ", %" PRId64 ".%03d s)", v.rule, v.text,
 		   v.event, v.ms / 1000, (int)(v.ms % 1000));

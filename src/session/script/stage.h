@@ -23,6 +23,7 @@ struct stage {
 enum stage_result {
 	STAGE_BEGUN,	 /* step it with shell_step while shell_busy */
 	STAGE_DONE,	 /* nothing is left to do */
+	STAGE_REJECTED,	 /* only from stage_try: see shell_try */
 	STAGE_MALFORMED, /* a script error; err holds "what is wrong: what would be right" */
 };
 

@@ -79,22 +79,23 @@ done
 typed 'user add bob --no-password' 'save none.scope'
 is 'without a password' "$(cat "$work/err")" ''
 
-# A demo restarts a recording, whose earlier parts go to new files.
+# A demo restarts a recording, whose last part goes to its one backup.  Earlier parts are kept as work.
 echo mine >class-1.scope
 typed 'record class.scope' 'put first 1' 'demo 1' 'put second 2' 'demo 2' 'record off'
 is 'an existing file' "$(cat class-1.scope)" mine
-has class-2.scope 'put first 1'
-has class-3.scope 'put second 2'
+has class-2.scope 'put second 2'
+is 'the files of a recording' "$(echo class*.scope)" 'class-1.scope class-2.scope class.scope'
+has "$(sed -n 's/.*then `source \([^`]*\)`.*/\1/p' "$work/err" | head -n 1)" 'put first 1'
 has class.scope 'Demo 2'
 has "$work/err" 'the recording so far is in class-2.scope'
 
-# So does the tail that a new branch drops, once.
+# So does the tail that a new branch drops.
 typed 'record tail.scope' 'put a 1' 'put dropped 2' back 'put c 3' 'branch main' 'branch b' 'branch main' 'branch b'
 has "$work/err" 'the recording so far is in tail-1.scope'
 has tail-1.scope 'put dropped 2'
 has tail.scope 'put c 3'
 try run --verify tail*.scope
-is 'a recording and its copies' "$(cat "$work/out")" '3 passed, 0 failed'
+is 'a recording and its copies' "$(cat "$work/out")" '2 passed, 0 failed'
 {
 	printf '%s\n' 'put a 1' 'record live.scope' 'save ready.scope'
 	until [ -e ready.scope ]; do sleep 0.1; done
@@ -102,6 +103,9 @@ is 'a recording and its copies' "$(cat "$work/out")" '3 passed, 0 failed'
 	echo 'put b 2'
 } | "$ETCDSCOPE" repl >"$work/out" 2>"$work/err"
 has live-1.scope '# my narration'
+
+typed 'record steps.scope' 'put k 1' back 'put k 2' back 'put k 3' back 'put k 4'
+is 'backups after stepping back' "$(echo steps*.scope)" 'steps-1.scope steps.scope'
 
 # A recording does not depend on the options of its session.
 for start in new 'new --seed 2 # comment' 'new --members=1' 'new --store=kine' 'set store kine'; do

@@ -88,7 +88,7 @@ static int read_table(void **state)
 /* What `show counters` prints, asked of a copy, so that the demo does not notice. */
 static void show_counters(const struct demo_rig *d, struct buf *out)
 {
-	struct shell *s = shell_copy(player_shell(d->player));
+	struct shell *s = shell_copy(player_mutable_shell(d->player));
 	const char *command = "show counters";
 	struct buf err = {0};
 	const struct bytes text = {.p = command, .n = strlen(command)};

@@ -96,6 +96,22 @@ void journal_branches(struct journal *j, struct buf *err)
 	put(j, err);
 }
 
+void journal_current_rules(struct journal *j, struct buf *err)
+{
+	if (j)
+		buf_puts(fresh_line(j), "v 2\n");
+	put(j, err);
+}
+
+void journal_annotation(struct journal *j, struct bytes line, struct buf *err)
+{
+	if (!j)
+		return;
+	buf_put_bytes(fresh_line(j), line);
+	buf_putc(&j->line, '\n');
+	put(j, err);
+}
+
 void journal_position(struct journal *j, const char *branch, struct player_position at,
 		      struct buf *err)
 {

@@ -5,6 +5,7 @@
  *
  *   etcdscope journal 1
  *   = members 5            a setting of the session's start
+ *   v 2                    from here on, not the history rules of 0.2.0 (player/legacy.h)
  *   * branches             what is typed in a lesson begins a branch
  *   = reset-stepping on    from here on such a branch does not inherit `stepping on`
  *   @ main 12 0            the player stands here: branch, inputs, events
@@ -22,6 +23,7 @@
  *   .
  *   > pit a                a command begins ...
  *   !                      ... and is not run again: it was rejected, or is a move that was stopped
+ *   #? Which revision?     a line of narration or a question, as a script has it
  *   $ K set "a"            a shell variable was set; `export` if exported, `$ K` alone if unset
  *   < /home/x/y.scope      a script was loaded ...
  *   | put a 1              ... and this was its text, a line each
@@ -58,6 +60,10 @@ void journal_close(struct journal *j, bool keep);
 /* The first of these that cannot write leaves a message; from then on they do nothing. */
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
+/* What follows uses the current rules for which typed lines become inputs. */
+void journal_current_rules(struct journal *j, struct buf *err);
+/* line begins with `#`, and has no newline. */
+void journal_annotation(struct journal *j, struct bytes line, struct buf *err);
 void journal_position(struct journal *j, const char *branch, struct player_position at,
 		      struct buf *err);
 void journal_begin(struct journal *j, struct bytes text, struct buf *err);

@@ -104,6 +104,12 @@ static void read_record(struct left_journal *l, struct bytes line)
 	case '$':
 		read_variable(l, rest);
 		break;
+	case '#':
+		buf_put_bytes(&add_record(l, RECORD_ANNOTATION)->text, line);
+		break;
+	case 'v':
+		add_record(l, RECORD_CURRENT_RULES);
+		break;
 	case '%':
 		if (last) {
 			last->stop = number_of(rest);

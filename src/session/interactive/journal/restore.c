@@ -59,6 +59,7 @@ struct restoring {
 	struct session *s;
 	const struct left_journal *l;
 	size_t commands;
+	bool current_rules;	      /* see journal_current_rules */
 	const struct record *stopped; /* it was not done */
 	struct buf why;		      /* empty: it never ended */
 	struct buf aside;	      /* a recording that does not go on */
@@ -81,7 +82,7 @@ static bool run_again(struct session *s, struct bytes text, struct buf *err)
 	buf_put_bytes(&command, text);
 	if (lacks_empty_password(text))
 		buf_putc(&command, '\n');
-	enum session_result result = session_run_text(s, buf_bytes(&command), &out, err);
+	enum session_result result = session_run(s, buf_bytes(&command), &out, err);
 	buf_free(&command);
 	buf_free(&out);
 	return result != SESSION_ERROR;
@@ -146,7 +147,7 @@ static bool run_command(struct restoring *g, const struct record *r)
 	if (r->untyped) {
 		g->commands++;
 		session_note_step(g->s, buf_bytes(&r->text));
-		return player_type(g->s->player, buf_bytes(&r->text), &g->why) == SHELL_OK;
+		return player_pass_time(g->s->player, buf_bytes(&r->text), &g->why) == SHELL_OK;
 	}
 	player_interrupt_typed(g->s->player, r->stop);
 	bool ok = r->refused || run_again(g->s, buf_bytes(&r->text), &g->why);
@@ -237,6 +238,14 @@ static bool precedes_load(const struct left_journal *l, const struct record *r)
 	return r->counted && r + 1 < l->records.v + l->records.n && r[1].script.n;
 }
 
+static void use_current_rules(struct restoring *g)
+{
+	if (!g->current_rules)
+		journal_current_rules(g->s->journal, &g->s->warning);
+	g->current_rules = true;
+	player_use_legacy_history(g->s->player, false);
+}
+
 static bool bring_back(struct restoring *g, const struct record *r)
 {
 	buf_clear(&g->why);
@@ -259,11 +268,16 @@ static bool bring_back(struct restoring *g, const struct record *r)
 	case RECORD_VARIABLE:
 		set_variable(g->s, r);
 		return true;
+	case RECORD_ANNOTATION:
+		session_annotate(g->s, buf_bytes(&r->text));
+		return true;
+	case RECORD_CURRENT_RULES:
+		use_current_rules(g);
+		return true;
 	case RECORD_COMMAND:
 		return r->ended && run_command(g, r);
-	default:
-		return true;
 	}
+	return true;
 }
 
 static void tell(const struct restoring *g)
@@ -301,7 +315,8 @@ static size_t records_before_restart(const struct left_journal *l)
 
 static bool survives_restart(const struct record *r)
 {
-	return r->kind == RECORD_VARIABLE ||
+	return r->kind == RECORD_VARIABLE || r->kind == RECORD_ANNOTATION ||
+	       r->kind == RECORD_CURRENT_RULES ||
 	       (r->kind == RECORD_COMMAND && command_row_of(buf_bytes(&r->text)) == &cmd_record);
 }
 
@@ -314,6 +329,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	progress_follow(&progress, s->player);
 	player_batch_progress(s->player, true);
 	s->restoring = true;
+	player_use_legacy_history(s->player, true);
 	for (size_t i = 0; i < l->records.n && !g.stopped; i++) {
 		const struct record *r = &l->records.v[i];
 		if (i < restart && !survives_restart(r))
@@ -329,6 +345,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	}
 	s->script_then = (struct bytes){0};
 	s->restoring = false;
+	use_current_rules(&g);
 	player_use_legacy_interrupts(s->player, false);
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);

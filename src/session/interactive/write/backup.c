@@ -1,6 +1,7 @@
 #include "session/interactive/write/backup.h"
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/os/replace.h"
 #include "session/script/release.h"
@@ -17,13 +18,20 @@ static bool skip_past(struct bytes *text, struct bytes wanted)
 	return false;
 }
 
+/* Such lines are merged when a recording is written as a whole. */
+static bool is_short_wait(struct bytes line)
+{
+	return bytes_starts(line, BYTES("wait ")) &&
+	       bytes_is((struct bytes){line.p + line.n - 2, 2}, "ms");
+}
+
 bool script_includes(struct bytes whole, struct bytes part)
 {
 	struct bytes line;
 
 	while (scope_next_line(&part, &line))
 		if (line.n && scope_line_kind(line) != LINE_OUTPUT && !release_is_line(line) &&
-		    !skip_past(&whole, line))
+		    !is_short_wait(line) && !skip_past(&whole, line))
 			return false;
 	return true;
 }
@@ -45,8 +53,8 @@ static bool has_same_script(const char *path, struct bytes text)
 	return same;
 }
 
-/* Returns false if the chosen file exists, with this script. */
-static bool choose_path(struct buf *copy, const char *path, struct bytes text)
+/* The first numbered name that is free, or whose file already has this script. */
+static void choose_path(struct buf *copy, const char *path, struct bytes text)
 {
 	const char *dot = strrchr(path, '.');
 	size_t stem = dot && strcmp(dot, ".scope") == 0 ? (size_t)(dot - path) : strlen(path);
@@ -56,23 +64,40 @@ static bool choose_path(struct buf *copy, const char *path, struct bytes text)
 	do {
 		buf_clear(copy);
 		buf_printf(copy, "%.*s-%u.scope", (int)stem, path, ++number);
-		if (lstat(copy->p, &st) != 0)
-			return true;
-	} while (!has_same_script(copy->p, text));
-	return false;
+	} while (lstat(copy->p, &st) == 0 && !has_same_script(copy->p, text));
 }
 
-bool backup_write(const char *path, struct bytes text, struct buf *copy, struct buf *err)
+static bool holds_edits(const struct backup *b)
+{
+	return b->path.n && access(b->path.p, F_OK) == 0 &&
+	       (b->has_edits || !files_unchanged(b->path.p, b->stamp));
+}
+
+enum backup_result backup_write(struct backup *b, const char *path, struct bytes text, bool edited,
+				struct buf *err)
 {
 	bool is_device = bytes_starts(bytes_of(path), BYTES("/dev/std")) ||
 			 bytes_starts(bytes_of(path), BYTES("/dev/fd/"));
 	struct stat st;
 
 	if (is_device || stat(path, &st) != 0 || !S_ISREG(st.st_mode) ||
-	    !choose_path(copy, path, text))
-		return true;
+	    (holds_edits(b) && !edited))
+		return BACKUP_SKIPPED;
+	if (holds_edits(b)) {
+		buf_printf(err, "%s was edited, and its backup %s has earlier edits", path,
+			   b->path.p);
+		return BACKUP_FAILED;
+	}
+	if (!b->path.n)
+		choose_path(&b->path, path, text);
+	if (!b->stamp.size && access(b->path.p, F_OK) == 0) { /* another recording's, and equal */
+		buf_clear(&b->path);
+		return BACKUP_SKIPPED;
+	}
 	mode_t mask = umask(~st.st_mode & (S_IRWXG | S_IRWXO)); /* as private as the original */
-	bool ok = replace_file(copy->p, text, err);
+	bool ok = replace_file(b->path.p, text, err);
 	umask(mask);
-	return ok;
+	b->stamp = files_stamp(b->path.p);
+	b->has_edits = ok && edited;
+	return ok ? BACKUP_WRITTEN : BACKUP_FAILED;
 }

@@ -1,16 +1,27 @@
-/* Numbered copies of a recording that is about to be replaced: NAME-1.scope, NAME-2.scope, ... */
+/* The copy of a recording that is about to be replaced: NAME-1.scope, or the first free number. */
 #ifndef SESSION_INTERACTIVE_WRITE_BACKUP_H
 #define SESSION_INTERACTIVE_WRITE_BACKUP_H
 
 #include "base/buf.h"
+#include "session/interactive/files.h"
+
+/* Zeroed: there is none yet.  The owner frees path. */
+struct backup {
+	struct buf path;
+	struct file_stamp stamp;
+	bool has_edits; /* of the user, which exist nowhere else */
+};
+
+enum backup_result { BACKUP_WRITTEN, BACKUP_SKIPPED, BACKUP_FAILED };
 
 /* Whether `whole` has all commands and comments of `part`, in order. */
 bool script_includes(struct bytes whole, struct bytes part);
 /* Appends a file's content.  Returns false if it is unreadable or not a regular file. */
 bool backup_read(struct buf *text, const char *path);
-/* Writes text to the first free numbered name beside path, unless a copy already has the same
- * script.  *copy gets the name, and stays empty if path is not a regular file.  Returns false with a
- * message in err. */
-bool backup_write(const char *path, struct bytes text, struct buf *copy, struct buf *err);
+/* Writes text to the backup of the file at path, replacing the previous text.  It is skipped if path
+ * is not a regular file.  A backup that has the user's edits is never replaced: then text that was
+ * `edited` too is a failure, and other text is skipped.  A failure leaves a message in err. */
+enum backup_result backup_write(struct backup *b, const char *path, struct bytes text, bool edited,
+				struct buf *err);
 
 #endif

@@ -14,6 +14,12 @@ const char *session_recording(const struct session *s)
 	return s->recording.path.n ? s->recording.path.p : NULL;
 }
 
+void recording_free(struct session_recording *r)
+{
+	buf_free(&r->path);
+	buf_free(&r->backup.path);
+}
+
 /* An interrupt rewrites the input that it stops. */
 static bool is_same_history(const struct session *s)
 {
@@ -21,6 +27,7 @@ static bool is_same_history(const struct session *s)
 
 	return r->loads == s->loads && r->chosen_version == s->chosen_version &&
 	       r->interrupts == player_interrupts(s->player) &&
+	       r->rewrites == player_rewrites(s->player) &&
 	       strcmp(r->branch, player_branch_name(s->player)) == 0;
 }
 
@@ -47,6 +54,7 @@ static bool write_whole(struct session *s, struct buf *err)
 	r->loads = s->loads;
 	r->chosen_version = s->chosen_version;
 	r->interrupts = player_interrupts(s->player);
+	r->rewrites = player_rewrites(s->player);
 	r->inputs = player_end(s->player).input;
 	r->commands = player_commands(s->player);
 	r->stamp = files_stamp(r->path.p);
@@ -69,16 +77,16 @@ static bool file_has_more(const struct session *s, struct buf *file)
 	return has_more;
 }
 
-static bool back_up(struct session *s, struct bytes text, const char *reason, struct buf *err)
+static bool back_up(struct session *s, struct bytes text, bool edited, const char *reason,
+		    struct buf *err)
 {
-	struct buf copy = {0};
-	bool ok = backup_write(s->recording.path.p, text, &copy, err);
+	struct session_recording *r = &s->recording;
+	enum backup_result result = backup_write(&r->backup, r->path.p, text, edited, err);
 
-	if (ok && copy.n)
-		buf_printf(session_warning(s), "%s %s; the recording so far is in %s",
-			   s->recording.path.p, reason, copy.p);
-	buf_free(&copy);
-	return ok;
+	if (result == BACKUP_WRITTEN)
+		buf_printf(session_warning(s), "%s %s; the recording so far is in %s", r->path.p,
+			   reason, r->backup.path.p);
+	return result != BACKUP_FAILED;
 }
 
 static bool left_typed_branch(const struct session *s)
@@ -100,11 +108,23 @@ static bool rewrite(struct session *s, struct buf *err)
 	struct buf file = {0};
 
 	if (s->keeps_work && (edited || left_typed_branch(s)) && file_has_more(s, &file))
-		ok = back_up(s, buf_bytes(&file),
+		ok = back_up(s, buf_bytes(&file), edited,
 			     edited ? "was edited and is rewritten" : "now follows this branch",
 			     err);
 	buf_free(&file);
 	return ok && write_whole(s, err);
+}
+
+static bool append_text(struct session *s, struct bytes text, struct buf *err)
+{
+	struct session_recording *r = &s->recording;
+
+	if (!append_file(r->path.p, text, err))
+		return false;
+	r->stamp = files_stamp(r->path.p);
+	session_owns(s, r->path.p);
+	r->appended = true;
+	return true;
 }
 
 static bool append(struct session *s, struct buf *err)
@@ -114,18 +134,31 @@ static bool append(struct session *s, struct buf *err)
 	struct buf text = {0};
 
 	player_write_from(s->player, r->inputs, &text);
-	bool ok = append_file(r->path.p, buf_bytes(&text), err);
+	bool ok = append_text(s, buf_bytes(&text), err);
 	if (ok) {
 		if (branch_has_password(s->player, r->inputs))
 			warn_once_of_password(s);
 		r->inputs += added;
 		r->commands += added;
-		r->stamp = files_stamp(r->path.p);
-		session_owns(s, r->path.p);
-		r->appended = true;
 	}
 	buf_free(&text);
 	return ok;
+}
+
+void session_record_annotation(struct session *s, struct bytes line)
+{
+	struct session_recording *r = &s->recording;
+	struct buf text = {0}, ignored = {0};
+
+	if (!session_recording(s))
+		return;
+	buf_put_bytes(&text, line);
+	buf_putc(&text, '\n');
+	if (!s->keeps_work || s->restoring || r->failed || session_unsaved(s) ||
+	    !files_unchanged(r->path.p, r->stamp) || !append_text(s, buf_bytes(&text), &ignored))
+		r->branch[0] = 0; /* the next update rewrites the file, or reports why it cannot */
+	buf_free(&text);
+	buf_free(&ignored);
 }
 
 static void put_kept(const struct session *s, struct buf *message)
@@ -180,7 +213,7 @@ bool session_begin_recording(struct session *s, const char *path, struct buf *er
 	s->recording = (struct session_recording){0};
 	buf_puts(&s->recording.path, path);
 	bool ok = s->restoring || write_whole(s, err);
-	buf_free(ok ? &before.path : &s->recording.path);
+	recording_free(ok ? &before : &s->recording);
 	if (!ok)
 		s->recording = before;
 	return ok;
@@ -195,7 +228,7 @@ bool session_copy_recording(struct session *s, struct buf *err)
 		return true;
 	player_write_all(s->player, &text);
 	release_stamp(&text);
-	bool ok = back_up(s, buf_bytes(&text), "starts again", err);
+	bool ok = back_up(s, buf_bytes(&text), false, "starts again", err);
 	if (!ok)
 		buf_printf(err, "; loading would replace %s: type `record off` first", path);
 	buf_free(&text);

@@ -56,6 +56,9 @@ static void input_drop(struct input *in)
 {
 	if (--in->refs)
 		return;
+	if (in->annotations)
+		buf_free(in->annotations);
+	free(in->annotations);
 	free(in->text);
 	free(in->output);
 	free(in);

@@ -16,6 +16,7 @@ struct input {
 	enum item_kind kind;
 	bool typed;	  /* at the prompt; else a line of a script */
 	bool setup;	  /* begins no step */
+	bool by_key;	  /* a step of time that a key made */
 	bool begun, done; /* what follows is known from then on */
 	bool new_world;	  /* it began one: its mark is that one's start */
 	bool rewinds;	  /* back or goto of a script: the world is that before input rewind_to */
@@ -25,6 +26,7 @@ struct input {
 	size_t rewind_to;
 	size_t line; /* in its script */
 	char *text, *output;
+	struct buf *annotations; /* script lines that follow it (annotate.c); owned; may be NULL */
 	const struct command_row *row; /* known once it has begun; NULL: none */
 	size_t ntext, noutput;
 	uint64_t work;		 /* done from the start of the branch until it began */

@@ -2,6 +2,8 @@
 
 #include <stdio.h>
 
+#include "commands/why/last_error.h"
+#include "session/script/player/legacy.h"
 #include "session/script/player/live.h"
 
 /* --- branches */
@@ -65,36 +67,31 @@ bool player_only_looks(const struct command_line *l)
 	       (!row->changes_from || l->nargs < row->changes_from);
 }
 
-/* What a command that has begun would have changed. */
-struct traces {
-	uint64_t events, next_call, ntrace;
-	size_t watches;
-};
-
-static struct traces traces_of(const struct shell *sh)
+static void copy_error(struct kept_error *to, const struct shell *from)
 {
-	const struct world *w = sh->w;
-
-	return (struct traces){w->events, w->next_call, w->ntrace, w->watches.n};
+	buf_clear(&to->text);
+	buf_put_bytes(&to->text, buf_bytes(&from->last_error));
+	to->call = from->last_error_call;
+	to->row = from->last_error_row;
 }
 
-/* Was the command refused before anything began? */
-static bool was_refused(const struct shell *sh, const struct traces *before)
+static void swap_error(struct shell *sh, struct kept_error *other)
 {
-	struct traces now = traces_of(sh);
+	struct kept_error own = {sh->last_error, sh->last_error_call, sh->last_error_row};
 
-	return sh->exit_status != 0 && !shell_busy(sh) && now.events == before->events &&
-	       now.next_call == before->next_call && now.ntrace == before->ntrace &&
-	       now.watches == before->watches;
+	sh->last_error = other->text;
+	sh->last_error_call = other->call;
+	sh->last_error_row = other->row;
+	*other = own;
 }
 
-/* `why` explains it. */
-static void keep_error(struct shell *to, const struct shell *from)
+void player_explain_line(struct player *p, struct buf *out)
 {
-	buf_clear(&to->last_error);
-	buf_put_bytes(&to->last_error, buf_bytes(&from->last_error));
-	to->last_error_call = from->last_error_call;
-	to->last_error_row = from->last_error_row;
+	if (!p->line_error.text.n)
+		return;
+	swap_error(p->stage.sh, &p->line_error);
+	shell_explain(p->stage.sh, out);
+	swap_error(p->stage.sh, &p->line_error);
 }
 
 /* A copy that takes a line even if a command is under way, which it holds.  It leaves nothing in
@@ -116,16 +113,19 @@ static struct shell *copy_aside(const struct player *p, bool looks)
 
 bool player_try_aside(struct player *p, const struct command_line *l, struct buf *out)
 {
-	bool looks = player_only_looks(l), changes = false;
+	bool looks = player_only_looks(l), had_error = p->line_error.text.n > 0;
 	struct shell *sh = copy_aside(p, looks);
-	struct traces before = traces_of(sh);
 
-	shell_run(sh, l);
-	sh->settling = false; /* of the command under way, not of this line */
-	if (was_refused(sh, &before))
-		keep_error(p->stage.sh, sh);
-	else
-		changes = !looks;
+	if (had_error)
+		swap_error(sh, &p->line_error);
+	bool accepted = legacy_shell_try(sh, l);
+	bool changes = accepted && !looks;
+
+	if (!changes && sh->exit_status) {
+		copy_error(&p->line_error, sh);
+		swap_error(p->stage.sh, &p->line_error);
+		buf_clear(&p->line_error.text);
+	}
 	p->line_status = sh->exit_status;
 	if (!changes)
 		buf_put_bytes(out, buf_bytes(&sh->out));
@@ -135,44 +135,62 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 
 /* --- typing between two inputs */
 
-/* The shell is as it was before a line that was refused. */
-static void forget_line(struct player *p, struct buf *kept, bool fresh, int status)
+/* Requests have no numbers in a lesson's set-up.  It ends with a command that no question follows. */
+static bool ends_set_up(const struct player *p, const struct command_line *l, enum source source)
 {
-	struct shell *sh = p->stage.sh;
+	if (p->stage.numbering || !p->name || p->legacy_history || !l->row)
+		return false;
+	return p->at.input == p->b->inputs.n || p->at.input < branch_fresh(p->b) ||
+	       (source == FROM_PERSON && player_leaves_lesson(p, l->row));
+}
 
+/* Begins the line.  Unless it becomes an input, the shell keeps the previous command's result. */
+static enum stage_result begin_line(struct player *p, const struct command_line *l,
+				    enum source source, struct buf *out, struct buf *err)
+{
+	struct buf previous = p->stage.sh->out;
+	int status = p->stage.sh->exit_status;
+	bool numbering = p->stage.numbering;
+
+	p->stage.sh->out = (struct buf){0};
+	copy_error(&p->line_error, p->stage.sh);
+	if (ends_set_up(p, l, source))
+		stage_question(&p->stage);
+	enum stage_result result = source != FROM_PERSON ? stage_begin(&p->stage, l, err)
+							 : legacy_stage_try(&p->stage, l, err);
+	struct shell *sh = p->stage.sh;
+	p->line_status = sh->exit_status;
+	buf_clear(&p->line_error.text);
+	if (result == STAGE_BEGUN || result == STAGE_DONE) {
+		buf_free(&previous);
+		return result;
+	}
+	if (result == STAGE_REJECTED)
+		buf_put_bytes(out, buf_bytes(&sh->out));
 	buf_free(&sh->out);
-	sh->out = *kept;
+	sh->out = previous;
 	sh->exit_status = status;
-	p->stage.fresh = fresh;
+	p->stage.numbering = sh->w->numbering = numbering;
+	return result;
 }
 
 enum shell_result player_insert(struct player *p, const struct command_line *l, enum source source,
 				struct buf *out, struct buf *err)
 {
 	struct player_mark mark = player_look(p);
-	struct buf kept = p->stage.sh->out;
-	struct traces before = traces_of(p->stage.sh);
 	uint32_t world = p->stage.worlds;
-	bool fresh = p->stage.fresh;
-	int status = p->stage.sh->exit_status;
+	bool was_numbering = p->stage.numbering;
+	enum stage_result result = begin_line(p, l, source, out, err);
 
-	p->stage.sh->out = (struct buf){0};
-	enum stage_result result = stage_begin(&p->stage, l, err);
-	bool begun = result == STAGE_BEGUN || result == STAGE_DONE;
-	bool refused =
-	    result == STAGE_BEGUN && source == FROM_PERSON && was_refused(p->stage.sh, &before);
-	p->line_status = p->stage.sh->exit_status;
-	if (refused)
-		buf_put_bytes(out, buf_bytes(&p->stage.sh->out));
-	if (!begun || refused) {
-		forget_line(p, &kept, fresh, status);
-		return refused ? SHELL_OK : SHELL_MALFORMED;
-	}
-	buf_free(&kept);
+	if (result == STAGE_REJECTED || result == STAGE_MALFORMED)
+		return result == STAGE_REJECTED ? SHELL_OK : SHELL_MALFORMED;
 	struct input *in = input_new(ITEM_COMMAND, l->text, 0);
 	input_was_read(in, l);
 	in->typed = source == FROM_PERSON;
 	in->setup = source == FROM_SETUP;
+	in->by_key = source == FROM_KEY;
+	in->free_play = p->stage.numbering && !was_numbering;
+	p->rewrites += in->free_play;
 	if (in->typed) {
 		in->stop_at = p->stop_typed;
 		p->stop_typed = UINT64_MAX;

@@ -9,7 +9,8 @@
 enum source {
 	FROM_SETUP,  /* begins no step */
 	FROM_SCRIPT, /* a line of a script that is read line by line */
-	FROM_PERSON  /* forgotten if it is refused before anything began */
+	FROM_KEY,    /* a step of time at the end of free play */
+	FROM_PERSON  /* forgotten if it rejects its arguments */
 };
 
 /* Runs the line and appends what it prints to out.  If it was interrupted, the caller has that

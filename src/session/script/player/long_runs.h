@@ -19,5 +19,7 @@ void player_interrupt_set_up(struct player *p, struct player_position at);
  * earlier releases depend on that. */
 void player_use_legacy_interrupts(struct player *p, bool on);
 bool player_uses_legacy_interrupts(const struct player *p);
+/* While on, typed lines become inputs by the rules of the releases up to 0.2.0 (legacy.h). */
+void player_use_legacy_history(struct player *p, bool on);
 
 #endif

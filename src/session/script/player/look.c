@@ -4,7 +4,12 @@
 
 #include <stdio.h>
 
-struct shell *player_shell(struct player *p)
+const struct shell *player_shell(const struct player *p)
+{
+	return p->stage.sh;
+}
+
+struct shell *player_mutable_shell(struct player *p)
 {
 	return p->stage.sh;
 }
@@ -276,4 +281,39 @@ void player_branch_describe(const struct player *p, size_t i, struct buf *out)
 		   n, n == 1 ? "" : "s");
 	if (b->parent[0])
 		describe_origin(b, out);
+}
+
+struct player_input player_input_at(const struct player *p, size_t i)
+{
+	const struct input *in = p->b->inputs.v[i];
+
+	return in->kind == ITEM_COMMAND ? (struct player_input){in->text, in->row}
+					: (struct player_input){0};
+}
+
+size_t player_inputs_begun(const struct player *p)
+{
+	return p->at.input + p->under_way;
+}
+
+size_t player_step_input(const struct player *p)
+{
+	return branch_step_begin(p->b, branch_step(p->b, p->at)).input;
+}
+
+bool player_is_lesson(const struct player *p)
+{
+	const struct branch *b = p->b;
+
+	return b->script && b->starts.n && b->inputs.v[b->starts.v[0]]->kind == ITEM_QUESTION;
+}
+
+size_t player_first_step_input(const struct player *p)
+{
+	return branch_step_end(p->b, 0).input;
+}
+
+int player_line_status(const struct player *p)
+{
+	return p->line_status;
 }

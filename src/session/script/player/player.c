@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/die.h"
+#include "session/script/player/long_runs.h"
 
 enum { MEMORY_LIMIT = 24 << 20 };
 
@@ -80,6 +81,8 @@ void player_release(struct player *p)
 {
 	end_history(p);
 	recent_free(&p->recent);
+	buf_free(&p->opening);
+	buf_free(&p->line_error.text);
 	buf_free(&p->looks->question);
 	buf_free(&p->looks->narration);
 	buf_free(&p->looks->answer);
@@ -129,6 +132,11 @@ bool player_interrupt_at(struct player *p, struct player_position at)
 uint64_t player_interrupts(const struct player *p)
 {
 	return p->interrupts;
+}
+
+void player_use_legacy_history(struct player *p, bool on)
+{
+	p->legacy_history = on;
 }
 
 void player_rest_when(struct player *p, bool (*rest)(void *arg), void *arg)
@@ -244,6 +252,7 @@ void player_load_checked(struct player *p, const struct scope *s)
 	p->numbering = !s->has_questions;
 	p->name = xstrdup(s->name);
 	buf_clear(&p->looks->title);
+	buf_clear(&p->opening);
 	begin_history(p);
 	player_save_point(p, false);
 	add_items(p->b, s);
@@ -296,7 +305,7 @@ static bool live_on(struct player *p)
 		p->told(p->told_arg, buf_bytes(&line));
 	volatile sig_atomic_t *interrupt = p->interrupt;
 	p->interrupt = NULL; /* it was announced as a whole, and takes one instant */
-	bool ok = player_type(p, buf_bytes(&line), &err) == SHELL_OK;
+	bool ok = player_pass_time(p, buf_bytes(&line), &err) == SHELL_OK;
 	p->interrupt = interrupt;
 	buf_free(&line);
 	buf_free(&err);

@@ -15,28 +15,9 @@
 
 #include <signal.h>
 
-#include "shell/interpreter/shell.h"
-#include "session/script/player/recent.h"
-#include "session/script/scope.h"
+#include "session/script/player/view.h"
 
 struct stage; /* session/script/stage.h */
-struct player;
-
-struct player_position {
-	size_t input;	/* inputs that have run completely */
-	uint64_t event; /* events of the input under way */
-};
-
-/* Numbers of the world at the beginning of the step (in free play: of the command) that the
- * position lies in: what is newer is marked on the screen. */
-struct player_mark {
-	uint64_t events;			/* w->events then */
-	uint64_t ntrace;			/* number of the next trace record then */
-	int64_t rev;				/* highest store revision of any member */
-	uint64_t term, log, committed, applied; /* as the counters showed them */
-	unsigned leader;
-	int64_t ms; /* the clock then */
-};
 
 struct player *player_new(const struct config *cfg);
 /* Discards the history of a player that has loaded no script; its hooks stay. */
@@ -68,16 +49,23 @@ void player_load_checked(struct player *p, const struct scope *s);
 enum shell_result player_run(struct player *p, const struct command_line *l, struct buf *err);
 /* The same for a text that is not read yet. */
 enum shell_result player_type(struct player *p, struct bytes text, struct buf *err);
+/* The same for a step of time at the end of free play (player_on_step_of_time). */
+enum shell_result player_pass_time(struct player *p, struct bytes text, struct buf *err);
 /* The same for a line that a person types; output goes to out.  What changes nothing (show, why,
- * help, `set NAME`, a mistake that is refused before anything began) is printed and is no input:
+ * help, `set NAME`, a command that rejects its arguments) is printed and is no input:
  * position, steps, branch and future stay.  `new` where a script is shown begins a branch of free
  * play with a world of its own. */
 enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
 			      struct buf *err);
+/* The exit status of the last line of player_line, even if that did not become an input. */
+int player_line_status(const struct player *p);
+/* If that line failed without becoming an input, appends what `why` adds to its error. */
+void player_explain_line(struct player *p, struct buf *out);
+/* Keeps a `#`, `#?` or `#=` line, without its newline, for the scripts that are written.  It follows
+ * the last input that has begun, in all branches that share it.  It is no input itself. */
+void player_annotate(struct player *p, struct bytes line);
 /* on: in a script with questions (a lesson) such a line begins a branch of free play. */
 void player_keep_lessons(struct player *p, bool on);
-/* Is this a branch of free play that left a script? */
-bool player_left_script(const struct player *p);
 /* From a branch of free play back to the script that it left, where it was left.  False: there is
  * none. */
 bool player_back_to_script(struct player *p);
@@ -128,8 +116,6 @@ bool player_back_command(struct player *p);
  * beginning. */
 bool player_goto(struct player *p, size_t step, uint64_t event);
 bool player_seek(struct player *p, struct player_position at);
-struct player_position player_at(const struct player *p);
-struct player_position player_end(const struct player *p);
 
 /* How many calls of player_step_event lead from an earlier position to the present one. */
 uint64_t player_events_since(const struct player *p, struct player_position from);
@@ -138,45 +124,12 @@ uint64_t player_events_since(const struct player *p, struct player_position from
  * more inputs again. */
 void player_limit_memory(struct player *p, size_t bytes);
 
-/* Looking. */
-struct shell *player_shell(struct player *p); /* another one after each move back */
-const struct world *player_world(const struct player *p);
-/* What the trace has told lately, also of earlier steps; until the player moves. */
-const struct recent *player_recent(struct player *p);
-const struct trace *player_trace(const struct player *p);
-struct player_mark player_mark(const struct player *p);
-size_t player_step_number(const struct player *p); /* k of n; 0: before the first step */
-size_t player_steps(const struct player *p);	   /* 0: free play */
-/* The trace holds the records of the present step and of some before it: back to every 32nd step,
- * or to where the present world began.  The first of these steps, and the number of the first
- * record of a step from there on. */
-size_t player_first_traced(const struct player *p);
-uint64_t player_step_record(const struct player *p, size_t k);
-const char *player_title(const struct player *p); /* "Demo 1 Write path", "free play" */
+/* The shell, for a host that feeds it directly.  Each move back replaces it. */
+struct shell *player_mutable_shell(struct player *p);
 void player_set_title(struct player *p, const char *title);
-/* Story of the present step: question, narration, answer; "" where there is none.  Valid until the
- * next move. */
-const char *player_question(const struct player *p);
-const char *player_narration(const struct player *p);
-const char *player_answer(const struct player *p);
-/* The question before the next step; "" if there is none. */
-const char *player_next_question(const struct player *p);
-const char *player_next_answer(const struct player *p);
-/* "" or what to say when nothing is left to step to: "This is the end of branch b: `branch main`
- * goes back to the demo." */
-const char *player_end_text(const struct player *p);
-/* The command that runs or ran last, and what it has printed so far. */
-const char *player_command_text(const struct player *p);
-/* The same without `as NAME`. */
-const char *player_command_alone(const struct player *p);
-const struct command_row *player_command_row(const struct player *p); /* NULL: there is none */
-struct bytes player_output(const struct player *p);
-/* The next command of the script, "" at the end. */
-const char *player_next_text(const struct player *p);
-/* The commands of the next step, a line each; "" if there is none. */
-const char *player_next_commands(const struct player *p);
-const char *player_next_command(const struct player *p); /* the last of them */
-const char *player_branch_name(const struct player *p);	 /* "main", "b", ... */
+
+/* Branches. */
+const char *player_branch_name(const struct player *p); /* "main", "b", ... */
 size_t player_branches(const struct player *p);
 const char *player_branch_at(const struct player *p, size_t i); /* its name */
 /* For a drawing of them: the branch that it left (SIZE_MAX: none) behind step `left`, its number of
@@ -196,8 +149,8 @@ void player_set_hooks(struct player *p, struct shell_hooks hooks, const char *fo
  * Outputs need everything to have run: player_write_all goes ahead for that, and what it ran counts
  * as not run yet. */
 void player_write(const struct player *p, struct buf *out, bool with_output);
-/* The inputs from number `first` on, with their outputs. */
-void player_write_from(const struct player *p, size_t first, struct buf *out);
+/* Counts the changes that altered lines of that script, instead of appending to it. */
+uint64_t player_rewrites(const struct player *p);
 /* The same of branch i alone, without outputs: the inputs since it left its parent.  Returns how
  * many inputs the parent has behind that place. */
 size_t player_write_own(const struct player *p, size_t i, struct buf *out);

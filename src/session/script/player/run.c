@@ -129,6 +129,7 @@ static void restore(struct player *p, const struct checkpoint *c, bool continue_
 	p->stage.sh = shell_copy(c->stage.sh);
 	p->stage.hooks = p->stage.sh->hooks = hooks;
 	shell_free(old);
+	buf_clear(&p->line_error.text);
 	restore_trace(p, c, continue_ring);
 	recent_free(&p->recent);
 	recent_copy(&p->recent, &c->recent);
@@ -258,6 +259,7 @@ static void begin_input(struct player *p)
 		in->mark = player_look(p);
 	}
 	p->work++;
+	buf_clear(&p->line_error.text);
 	if (in->kind == ITEM_QUESTION || in->free_play)
 		stage_question(&p->stage);
 	bool ok = in->kind == ITEM_COMMAND && read_command(p, in);

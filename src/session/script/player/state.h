@@ -21,7 +21,16 @@ struct stopped {
 	uint32_t watcher;
 };
 
+/* What a shell keeps of its last error, for `why`. */
+struct kept_error {
+	struct buf text; /* empty: none */
+	uint64_t call;
+	const struct command_row *row;
+};
+
 struct player {
+	/* Of the last typed line, if that is no input.  The shell knows only what the history holds. */
+	struct kept_error line_error;
 	int line_status; /* exit status of the last typed command, even if it was rejected */
 	struct config cfg;
 	struct stage stage;
@@ -63,7 +72,9 @@ struct player {
 	bool left_inside;     /* the branch for the next command has been begun already */
 	uint64_t stop_typed;  /* what is typed next is interrupted after so many events */
 	struct player_position stop_set_up; /* {0, 0}: none */
-	bool legacy_interrupts;
+	bool legacy_interrupts, legacy_history;
+	struct buf opening; /* annotations made before the first command of free play */
+	uint64_t rewrites;  /* see player_rewrites */
 	struct stopped stopped;
 	bool aside; /* runs ahead to learn the outputs (`save`); rolled back afterwards */
 	void (*told_interrupt)(void *arg, bool typed, struct player_position at);

@@ -125,6 +125,14 @@ enum shell_result player_type(struct player *p, struct bytes text, struct buf *e
 	return result;
 }
 
+enum shell_result player_pass_time(struct player *p, struct bytes text, struct buf *err)
+{
+	enum shell_result result = player_insert_text(p, text, FROM_KEY, err);
+
+	player_write_interrupt(p);
+	return result;
+}
+
 enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
 			      struct buf *err)
 {

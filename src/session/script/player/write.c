@@ -1,4 +1,6 @@
 /* A player's inputs as a script that runs without the session's command-line options. */
+#include <stdlib.h>
+
 #include "session/script/player/state.h"
 #include "session/script/rows.h"
 
@@ -75,17 +77,123 @@ static void write_input(const struct player *p, const struct input *in, struct b
 		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
 }
 
+static void write_annotations(const struct input *in, struct buf *out)
+{
+	if (in->annotations)
+		buf_put_bytes(out, buf_bytes(in->annotations));
+}
+
+/* The offset of the first `#?` line; the length of the text if it has none. */
+static size_t first_question(struct bytes lines)
+{
+	struct bytes rest = lines, line;
+
+	while (scope_next_line(&rest, &line))
+		if (scope_line_kind(line) == LINE_QUESTION)
+			return (size_t)(line.p - lines.p);
+	return lines.n;
+}
+
+static bool has_question(const struct buf *lines)
+{
+	return lines && first_question(buf_bytes(lines)) < lines->n;
+}
+
+static bool asks(const struct input *in)
+{
+	return in->kind == ITEM_QUESTION || has_question(in->annotations);
+}
+
+/* A script's requests have numbers from its first question on, or all of them if it has none.
+ * Returns the input before which a bare `#?` gives them the numbers that they had in the session;
+ * SIZE_MAX if none is needed. */
+static size_t needs_question_at(const struct player *p)
+{
+	const struct branch *b = p->b;
+	bool numbering = p->numbering, has_set_up = false;
+	size_t first = SIZE_MAX;
+
+	if (has_question(&p->opening))
+		return SIZE_MAX;
+	for (size_t i = 0; i < b->inputs.n; i++) {
+		const struct input *in = b->inputs.v[i];
+		numbering = numbering || in->free_play;
+		has_set_up = has_set_up || !numbering;
+		if (first == SIZE_MAX && numbering && in->kind == ITEM_COMMAND && !in->setup)
+			first = i;
+		if (asks(in))
+			return first;
+	}
+	return has_set_up ? first : SIZE_MAX;
+}
+
+/* The duration of input i if a key made it as `wait Nms`; else -1. */
+static int64_t key_wait_ms(const struct branch *b, size_t i)
+{
+	const struct input *in = i < b->inputs.n ? b->inputs.v[i] : NULL;
+
+	if (!in || !in->by_key || !bytes_starts(input_text(in), BYTES("wait ")))
+		return -1;
+	return strtoll(in->text + strlen("wait "), NULL, 10);
+}
+
+/* Writes input i, merged with the waits that keys made directly after it.  Returns the next input.
+ * The last one must pass time: `wait 0ms` runs what an earlier wait has left for this instant. */
+static size_t write_merged(const struct player *p, size_t i, struct buf *out, bool with_output)
+{
+	const struct branch *b = p->b;
+	int64_t total = 0, merged = 0;
+	size_t last = i;
+
+	for (size_t k = i; key_wait_ms(b, k) >= 0; k++) {
+		total += key_wait_ms(b, k);
+		if (key_wait_ms(b, k) > 0) {
+			last = k;
+			merged = total;
+		}
+		if (b->inputs.v[k]->noutput || b->inputs.v[k]->annotations)
+			break;
+	}
+	const struct input *in = b->inputs.v[last];
+	if (last == i)
+		write_input(p, in, out, false);
+	else
+		buf_printf(out, "wait %lldms\n", (long long)merged);
+	if (with_output)
+		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
+	write_annotations(in, out);
+	return last + 1;
+}
+
 void player_write(const struct player *p, struct buf *out, bool with_output)
 {
+	struct bytes opening = buf_bytes(&p->opening);
+	size_t heading = first_question(opening), question_at = needs_question_at(p), i = 0;
+
+	buf_add(out, opening.p, heading);
 	write_settings(&p->stage.base, out);
-	for (size_t i = 0; i < p->b->inputs.n; i++)
-		write_input(p, p->b->inputs.v[i], out, with_output);
+	while (i < p->b->inputs.n && p->b->inputs.v[i]->setup)
+		i = write_merged(p, i, out, with_output);
+	if (heading < opening.n)
+		buf_add(out, opening.p + heading, opening.n - heading);
+	while (i < p->b->inputs.n) {
+		if (i == question_at)
+			buf_puts(out, "#?\n");
+		i = write_merged(p, i, out, with_output);
+	}
 }
 
 void player_write_from(const struct player *p, size_t first, struct buf *out)
 {
-	for (size_t i = first; i < p->b->inputs.n; i++)
+	for (size_t i = first; i < p->b->inputs.n; i++) {
 		write_input(p, p->b->inputs.v[i], out, true);
+		write_annotations(p->b->inputs.v[i], out);
+	}
+}
+
+uint64_t player_rewrites(const struct player *p)
+{
+	return p->rewrites;
 }
 
 size_t player_write_own(const struct player *p, size_t i, struct buf *out)
