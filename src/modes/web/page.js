@@ -129,6 +129,7 @@ function offerFiles() {
 // A command button's tooltip is the command that it runs.
 function showButtons(busy) {
   $("stop").hidden = !busy;
+  $("play").textContent = calls.web_is_playing() ? "Pause" : "Play";
   $("answer").hidden = !calls.web_has_answer();
   $("close").hidden = !calls.web_can_close();
   $("to-lesson").hidden = !calls.web_left_lesson();
@@ -163,7 +164,7 @@ function show() {
   const due = calls.web_due();
   if (busy) timer = setTimeout(() => act(calls.web_go_on), 0);
   else if (due >= 0) timer = setTimeout(() => act(calls.web_play), due);
-  if (!busy && !saving) saving = setTimeout(keepWork, 300);
+  if (!busy && !saving) saving = setTimeout(() => (calls.web_is_moving() ? (saving = 0) : keepWork()), 300);
 }
 
 function act(what) {
@@ -365,6 +366,7 @@ function begin() {
   const start = back || (lesson === "null" ? "" : lesson);
   engine.put(start);
   if (!calls.web_begin(dark.matches ? 1 : 0) && back) download("work.json", back); // what does not run again is not thrown away
+  calls.web_motion(matchMedia("(prefers-reduced-motion: reduce)").matches ? 0 : 1);
   $("anew").hidden = !back;
 }
 

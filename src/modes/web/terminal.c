@@ -121,5 +121,5 @@ void tty_work(struct tty *t)
 bool tty_is_quick(const struct tty *t)
 {
 	(void)t;
-	return false; /* a page draws when it is asked to */
+	return true;
 }

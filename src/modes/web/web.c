@@ -87,7 +87,7 @@ void web_add_demo(void)
 int web_begin(int dark)
 {
 	struct session_options o = {.informer = !page.room.n, .keeps_lessons = true};
-	struct ui_options ui = {.theme = dark ? "dark" : "light", .said = ""};
+	struct ui_options ui = {.theme = dark ? "dark" : "light", .said = "", .motion = "off"};
 	struct line_calls calls = {.complete = complete, .arg = &page.app};
 	struct buf err = {0};
 	struct app *a = &page.app;
@@ -114,6 +114,7 @@ int web_begin(int dark)
 
 const char *web_lesson(void)
 {
+	app_end_motion(&page.app);
 	buf_clear(&page.answer);
 	lesson_write(page.app.p, LESSON_ALL_BRANCHES, &page.answer);
 	return answer();
@@ -259,6 +260,7 @@ const char *web_line_text(void)
 
 void web_line_edit(size_t cursor)
 {
+	app_end_motion(&page.app);
 	line_page_edit(page.app.loop.line, buf_str(&page.room), cursor);
 	page.app.opened = false;
 }
@@ -311,6 +313,21 @@ int web_is_busy(void)
 	return player_is_resting(page.app.p);
 }
 
+int web_is_moving(void)
+{
+	return page.app.animation.p != NULL;
+}
+
+int web_is_playing(void)
+{
+	return page.app.v.playing;
+}
+
+void web_motion(int on)
+{
+	page.app.motion_option = on ? NULL : "off";
+}
+
 void web_stop(void)
 {
 	if (web_is_busy())
@@ -349,15 +366,13 @@ int web_go_on(void)
 
 int web_due(void)
 {
-	const struct app *a = &page.app;
-	int64_t left = a->due_ms - app_clock_ms();
-
-	return !a->v.playing || web_is_busy() ? -1 : left > 0 ? (int)left : 0;
+	return web_is_busy() ? -1 : app_next_due_ms(&page.app);
 }
 
 void web_play(void)
 {
 	begin_moment();
+	app_move_on(&page.app);
 	app_play(&page.app);
 	done(&page.app);
 }
@@ -403,7 +418,7 @@ const char *web_words(void)
 {
 	buf_clear(&page.answer);
 	buf_clear(&page.listener.out);
-	if (!web_is_busy())
+	if (!web_is_busy() && !web_is_moving())
 		plain_news(&page.listener);
 	buf_put_bytes(&page.answer, buf_bytes(&page.listener.out));
 	if (page.app.v.notice.n)

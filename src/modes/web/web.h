@@ -56,7 +56,12 @@ int web_line_is_secret(void);
 int web_go_on(void);
 int web_is_busy(void);
 void web_stop(void);
-/* Milliseconds until the next step of a script that plays by itself; -1: none does. */
+/* Is an animation running?  Is play mode on? */
+int web_is_moving(void);
+int web_is_playing(void);
+/* Motion is off until the page turns it on. */
+void web_motion(int on);
+/* Milliseconds until web_play has a frame or a step to show; -1: it has none. */
 int web_due(void);
 void web_play(void);
 

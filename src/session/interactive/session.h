@@ -109,10 +109,15 @@ size_t session_demos(struct session *s, const struct demo **list);
 /* Counts the scripts and demos that have taken the player's place. */
 unsigned session_loads(const struct session *s);
 
-/* The function that draws for `export FILE`: form is "txt", "ans", "svg", "cast",
- * or "sheet.txt" ... for all that has happened; false: there is no such
- * picture. */
-typedef bool session_export(void *arg, const char *form, struct buf *out);
+struct export_request {
+	const char *form;  /* "txt", "ans", "svg", "cast", or a worksheet's */
+	bool whole;	   /* the timeline of all that has happened, instead of the screen */
+	bool animated;	   /* an SVG of the way from the start to here */
+	int columns, rows; /* 0: those of the screen */
+};
+
+/* The function that draws for `export FILE`.  Returns false if there is no such picture. */
+typedef bool session_export(void *arg, const struct export_request *request, struct buf *out);
 void session_on_export(struct session *s, session_export *draw, void *arg);
 
 /* What is to be said, not printed, after the last line or at the start: "saved 4 commands to FILE",

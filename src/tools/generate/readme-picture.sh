@@ -1,9 +1,14 @@
 #!/bin/sh
-# Prints the README's picture as SVG: Demo 4 after the replay, without the user's settings.
+# Prints the README's picture as an animated SVG: a write and an election, without the user's settings.
 #
 # usage: readme-picture.sh PROGRAM
 set -eu
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
-printf 'goto 7\nexport "%s"\n' "$dir/screen.svg" | env -i HOME="$dir" LC_ALL=C.UTF-8 "$1" demo 4 >/dev/null
+env -i HOME="$dir" LC_ALL=C.UTF-8 "$1" >/dev/null <<END
+put /registry/pods/default/web-1 v1
+kill S1
+wait 1.1
+export "$dir/screen.svg" --animate --size=132x40
+END
 cat "$dir/screen.svg"

@@ -19,7 +19,6 @@
 #include "tui/app/common.h"
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
-#include "tui/screen/worksheet.h"
 
 /* ---- drawing ---- */
 
@@ -61,21 +60,22 @@ static void look_at_line(struct app *a)
 static void run_example(struct app *a)
 {
 	const struct demo *demos;
-	bool menu = a->v.overlay == OVERLAY_MENU;
+	struct animation_start start;
+	bool first = !a->v.example;
 
-	if (!menu && !a->v.welcome)
-		return;
-	size_t n = session_demos(a->session, &demos), i = menu ? a->v.over.selected : 0;
-	if (i < n)
-		example_run(&a->example, &demos[i]);
-	if (!menu && !a->v.example)
-		app_play_example(a);
-	a->v.example = &a->example;
+	if (a->v.overlay == OVERLAY_MENU) {
+		a->v.example = &a->example;
+		if (a->v.over.selected < session_demos(a->session, &demos))
+			example_run(&a->example, &demos[a->v.over.selected]);
+	} else if (a->v.welcome) {
+		a->v.example = &a->example;
+		if (example_run_write(&a->example, &start) && first)
+			app_play_example(a, &start);
+	}
 }
 
-static void render(void *arg)
+static void render(struct app *a)
 {
-	struct app *a = arg;
 	int columns, rows;
 
 	app_look_at_clients(a);
@@ -83,6 +83,13 @@ static void render(void *arg)
 
 	tty_size(a->loop.tty, &columns, &rows);
 	canvas_reset(&a->canvas, columns, rows);
+	if (a->animation.p &&
+	    (columns != a->animation.moving.columns || rows != a->animation.moving.layout.rows))
+		app_end_motion(a);
+	if (a->animation.p) {
+		animation_draw(&a->animation, a->p, a->session, &a->canvas);
+		return;
+	}
 	scene_init(&a->scene, a->p, &a->v, a->session);
 	scene_draw(&a->scene, &a->canvas);
 }
@@ -107,7 +114,7 @@ void app_draw(struct app *a)
 {
 	if (a->loop.line)
 		look_at_line(a);
-	if (a->panes == PANES_CHANGED) {
+	if (a->panes == PANES_CHANGED || a->animation.p) {
 		render(a);
 		a->panes = PANES_SHOWN;
 	} else {
@@ -140,30 +147,20 @@ static void look(void *arg)
 }
 
 /* Exports the screen as it was before the export was asked for: without the command line. */
-static bool export_screen(void *arg, const char *form, struct buf *out)
+static bool export_screen(void *arg, const struct export_request *request, struct buf *out)
 {
 	struct app *a = arg;
-	bool was_typing = a->v.typing, known = true;
-	const char *prompt = a->v.prompt_text;
 
 	if (observation_of(player_world(a->p))) /* a page of output may hold a Secret */
 		a->v.overlay = OVERLAY_NONE;
-	a->v.typing = false;
-	a->v.prompt_text = "";
 	buf_clear(&a->v.notice);
-	if (strncmp(form, "sheet.", 6) == 0) {
-		known = export_sheet(a->p, &a->canvas, &a->theme, form + 6, out);
-	} else if (worksheet_is_form(form)) {
-		known = worksheet_write(a->p, form, out);
-	} else if (strcmp(form, "cast") == 0) {
-		export_cast(&(struct export_source){a->p, &a->canvas, render, a}, &a->theme, out);
-	} else {
-		render(a);
-		known = export_canvas(&a->canvas, &a->theme, form, out);
-	}
-	a->v.typing = was_typing;
-	a->v.prompt_text = prompt;
-	return known;
+	run_example(a);
+	struct view v = a->v;
+	v.typing = false;
+	v.prompt_text = "";
+	v.notice = (struct buf){0};
+	return export_view(&(struct export_source){a->p, &v, a->session, &a->theme, &a->canvas},
+			   request, out);
 }
 
 /* The panes need a script that is completely loaded. */
@@ -189,6 +186,8 @@ static void show_the_way(void *arg, bool first)
 		a->loop.drawn_ms = app_clock_ms();
 	if (app_clock_ms() - a->loop.drawn_ms < 100)
 		return;
+	if (a->v.moving) /* the player is on its way to a frame */
+		return;
 	if (player_is_in_set_up(a->p)) {
 		draw_set_up_progress(a);
 		return;
@@ -207,17 +206,9 @@ static void show_the_way(void *arg, bool first)
 
 /* ---- keys ---- */
 
-static int patience_ms(const struct app *a)
-{
-	if (a->v.clients || (!a->v.playing && !a->motion.events))
-		return -1;
-	int64_t left = (a->motion.events ? a->motion.due_ms : a->due_ms) - app_clock_ms();
-	return left > 0 ? (int)left : 0;
-}
-
 void app_play(struct app *a)
 {
-	if (a->v.clients || !a->v.playing || app_clock_ms() < a->due_ms)
+	if (a->v.clients || !a->v.playing || a->animation.p || app_clock_ms() < a->due_ms)
 		return;
 	tty_work(a->loop.tty);
 	a->panes = PANES_CHANGED;
@@ -237,7 +228,7 @@ static void paste_continues(void *arg)
 static uint32_t wait_for_key(void *arg, int timeout_ms)
 {
 	struct app *a = arg;
-	int ms = timeout_ms < 0 ? patience_ms(a) : timeout_ms;
+	int ms = timeout_ms < 0 ? app_next_due_ms(a) : timeout_ms;
 
 	return a->opening ? app_key_while_opening(a, ms, app_draw) : app_wait_for_key(a, ms);
 }
@@ -257,13 +248,11 @@ static void handle_key(void *arg, uint32_t key)
 {
 	struct app *a = arg;
 
-	if (key) {
-		app_end_motion(a);
+	if (key)
 		app_key(a, key);
-	}
 	app_move_on(a);
 	app_play(a);
-	if (!a->motion.events)
+	if (!a->animation.p)
 		sync_session(a);
 }
 
@@ -370,6 +359,7 @@ static void end(struct app *a)
 	session_on_export(a->session, screen_export, a->p);
 	canvas_free(&a->canvas);
 	canvas_free(&a->stage);
+	app_end_motion(a);
 	example_free(&a->example);
 	buf_free(&a->prompt);
 	buf_free(&a->hint);

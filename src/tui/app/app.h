@@ -3,6 +3,7 @@
 #ifndef UI_APP_H
 #define UI_APP_H
 
+#include "tui/screen/animation.h"
 #include "tui/screen/example.h"
 #include "tui/layout/scene.h"
 #include "session/interactive/opening.h"
@@ -16,15 +17,6 @@ enum panes {
 	PANES_CHANGED, /* they may show something else */
 	PANES_SHOWN,   /* nothing; they are in the last frame */
 	PANES_KEPT     /* nothing; they are in `stage` as well */
-};
-
-/* A step that is shown event by event (app_motion.c). */
-struct motion {
-	struct player *p; /* the session's, or that of the start screen's write */
-	struct player_position end;
-	unsigned events; /* in a frame; 0: nothing moves */
-	unsigned left;	 /* events until `end` */
-	int64_t due_ms;	 /* next frame */
 };
 
 struct app {
@@ -56,8 +48,10 @@ struct app {
 	bool ascii, mouse;
 	int64_t due_ms; /* next step while playing */
 	struct example example;
-	struct motion motion;
-	bool slow; /* the terminal did not keep up with motion */
+	struct animation animation; /* of a step, or of the start page's write */
+	int64_t frame_due_ms;
+	int late_frames; /* in a row */
+	bool slow;	 /* the terminal did not keep up with motion */
 };
 
 /* From a session, a terminal and a line to a screen that can be drawn. */
@@ -97,16 +91,19 @@ void app_leave_line(struct app *a);
 void app_move(struct app *a, const char *how);
 /* The same in the pane under the mouse; it gets the focus, if there is anything to scroll. */
 void app_scroll(struct app *a, enum pane_number p, const char *how);
+/* How long play mode stays at the present step. */
 int app_play_interval_ms(const struct app *a);
 /* Clears the welcome, the revealed answer and the last message, since the cluster has moved. */
 void app_moved(struct app *a);
 /* Does the next step while the script plays by itself, in a quiz first its question; false: it has
  * ended. */
 bool app_play_step(struct app *a);
-/* The player has stepped from that position: the way is shown. */
-void app_begin_motion(struct app *a, struct player_position from);
-/* The start screen plays its write once. */
-void app_play_example(struct app *a);
+/* Animates the way from `start` to where the player stands now, if motion is on. */
+void app_begin_motion(struct app *a, const struct animation_start *start);
+/* The same for the start page's write. */
+void app_play_example(struct app *a, const struct animation_start *start);
+/* Milliseconds until the next frame or the next step of play mode; -1 if neither will come. */
+int app_next_due_ms(const struct app *a);
 /* The next frame, if it is due. */
 void app_move_on(struct app *a);
 /* The picture to which it leads, at once. */

@@ -121,11 +121,17 @@ static void show_result(struct app *a, const char *line, enum session_result r,
 static void run_line(struct app *a, const char *line)
 {
 	struct buf out = {0}, err = {0};
-	struct player_position before = player_at(a->p);
+	const struct player *player = a->p;
+	struct animation_start start = animation_start_here(a->p);
+	size_t steps = player_steps(a->p);
 	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
 				     : session_end_block(a->session, &out, &err);
 
-	show_result(a, line ? line : "", r, before, &out, &err);
+	show_result(a, line ? line : "", r, start.at, &out, &err);
+	/* Only a command that has just been added: not `goto`, `source` or `demo`. */
+	if (r == SESSION_OK && a->p == player && !a->animation.p && player_steps(a->p) <= steps &&
+	    player_at(a->p).input == start.at.input + 1)
+		app_begin_motion(a, &start);
 	buf_free(&out);
 	buf_free(&err);
 }
@@ -165,6 +171,7 @@ void app_execute(struct app *a, const char *line)
 	enum pane_number focus = a->v.focus;
 	bool zoom = a->v.zoom;
 
+	app_end_motion(a);
 	a->opened = false;
 	if (!session_asks(a->session)[0]) /* a manifest needs its indentation */
 		line += strspn(line, " ");

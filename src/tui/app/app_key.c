@@ -184,6 +184,7 @@ bool app_key_means(const struct app *a, uint32_t key)
 
 void app_key(struct app *a, uint32_t key)
 {
+	app_end_motion(a);
 	enum panes before = a->panes;
 
 	a->panes = PANES_CHANGED;

@@ -1,19 +1,16 @@
-/* Motion: SPACE shows the events of its step one after another, as if somebody pressed the key for
- * one event quickly.
- *
- * Every frame is a state that one can step to, and the last one is the picture that SPACE leads to
- * without motion.  Any key ends it and is obeyed at once, so nobody ever waits.
- */
+/* When the screen shows an animation (tui/screen/animation.h), and its clock.  Any key ends it and
+ * is then obeyed, so nobody ever waits. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "tui/app/app.h"
+#include "tui/model/observation.h"
 #include "tui/screen/screen.h"
-#include "tui/panes/parts.h"
 
-enum { FRAME_MS = 50, FRAMES_MAX = 12, EVENTS_MAX = 400, FASTEST = 1, SLOW_MS = 100 };
+/* A terminal is slow once so many frames in a row have come that late. */
+enum { FASTEST_SPEED = 1, LATE_MS = 100, LATE_FRAMES = 4 };
 
-/* Not where somebody follows a demo fast, reads a pane, or has a slow line. */
+/* Not where somebody follows a demo fast, reads a pane, serves real clients or has a slow line. */
 static bool is_wanted(const struct app *a)
 {
 	const char *own = session_setting(a->session, "motion"), *env = getenv("ETCDSCOPE_MOTION");
@@ -23,69 +20,75 @@ static bool is_wanted(const struct app *a)
 	own = env && *env ? env : own ? own : "auto";
 	if (strcmp(own, "off") == 0 || (strcmp(own, "auto") == 0 && (a->loop.test_mode || a->slow)))
 		return false;
-	return tty_is_quick(a->loop.tty) && a->v.speed <= FASTEST && !a->v.quiz && !a->v.typing &&
-	       a->v.overlay == OVERLAY_NONE && (!a->v.zoom || a->v.focus == PANE_MEMBERS);
+	return tty_is_quick(a->loop.tty) && a->v.speed <= FASTEST_SPEED && !a->v.asks &&
+	       !a->v.clients && !a->opening && a->v.overlay == OVERLAY_NONE &&
+	       (!a->v.zoom || a->v.focus == PANE_MEMBERS);
 }
 
-void app_begin_motion(struct app *a, struct player_position from)
+static int frame_interval_ms(const struct app *a)
 {
-	struct motion *m = &a->motion;
-	uint64_t n = is_wanted(a) ? player_events_since(a->p, from) : 0;
-
-	if (n < 2 || n > EVENTS_MAX)
-		return;
-	*m = (struct motion){.p = a->p,
-			     .end = player_at(a->p),
-			     .events = (unsigned)(n + FRAMES_MAX - 1) / FRAMES_MAX,
-			     .left = (unsigned)n,
-			     .due_ms = app_clock_ms()};
-	scene_init(&a->scene, a->p, &a->v, a->session);
-	scene_arrange(&a->scene, a->canvas.columns, a->canvas.rows);
-	player_seek(a->p, from);
-	app_move_on(a);
+	return a->v.speed >= 0 ? FRAME_MS >> a->v.speed : FRAME_MS << -a->v.speed;
 }
 
-void app_play_example(struct app *a)
+static void begin(struct app *a, struct player *p, const struct animation_start *start)
 {
-	struct player *p = a->example.p;
+	struct scene s, example;
+	int columns, rows;
 
-	if (!p || !is_wanted(a))
+	if (!is_wanted(a) || observation_of(player_world(p)))
 		return;
-	struct player_position end = player_at(p);
-	uint64_t events = player_events_since(p, (struct player_position){0});
-	player_goto(p, 1, 0);
-	events -= player_events_since(p, (struct player_position){0});
-	a->motion = (struct motion){.p = p,
-				    .end = end,
-				    .events = 1,
-				    .left = (unsigned)events,
-				    .due_ms = app_clock_ms() + FRAME_MS};
+	tty_size(a->loop.tty, &columns, &rows);
+	scene_init(&s, a->p, &a->v, NULL);
+	scene_arrange(&s, columns, rows);
+	if (p != a->p && !shows_start(&s))
+		return;
+	if (p != a->p)
+		start_scene_init(&example, &s);
+	animation_begin(&a->animation, p, start, p == a->p ? &s : &example, columns, &a->v);
+	a->frame_due_ms = app_clock_ms() + frame_interval_ms(a);
+	a->late_frames = 0;
+}
+
+void app_begin_motion(struct app *a, const struct animation_start *start)
+{
+	app_end_motion(a);
+	begin(a, a->p, start);
+}
+
+void app_play_example(struct app *a, const struct animation_start *start)
+{
+	begin(a, a->example.p, start);
 }
 
 void app_end_motion(struct app *a)
 {
-	struct motion *m = &a->motion;
-
-	if (!m->events)
+	if (!a->animation.p)
 		return;
-	player_seek(m->p, m->end);
-	m->events = 0;
+	animation_end(&a->animation);
 	a->panes = PANES_CHANGED;
 }
 
 void app_move_on(struct app *a)
 {
-	struct motion *m = &a->motion;
 	int64_t now = app_clock_ms();
 
-	if (!m->events || now < m->due_ms)
+	if (!a->animation.p || now < a->frame_due_ms)
 		return;
-	bool late = now > m->due_ms + SLOW_MS;
-	a->slow = a->slow || late;
-	for (unsigned i = 0; i < m->events && m->left; i++, m->left--)
-		player_step_event(m->p);
-	if (late || !m->left)
-		app_end_motion(a);
-	m->due_ms = now + FRAME_MS;
+	a->late_frames = now > a->frame_due_ms + LATE_MS ? a->late_frames + 1 : 0;
+	if (a->late_frames == LATE_FRAMES) {
+		a->slow = !a->v.page; /* a browser slows the timers of a hidden page */
+		animation_end(&a->animation);
+	} else {
+		animation_advance(&a->animation);
+	}
+	a->frame_due_ms = now + frame_interval_ms(a);
 	a->panes = PANES_CHANGED;
+}
+
+int app_next_due_ms(const struct app *a)
+{
+	if (a->v.clients || (!a->v.playing && !a->animation.p))
+		return -1;
+	int64_t left = (a->animation.p ? a->frame_due_ms : a->due_ms) - app_clock_ms();
+	return left > 0 ? (int)left : 0;
 }

@@ -372,7 +372,7 @@ const struct command_row cmd_motion = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "motion <auto | on | off>",
-    .summary = "Sets whether each step is animated, one simulation event at a time",
+    .summary = "Sets whether steps and typed commands are animated",
     .example = "motion auto",
     .arguments = "auto|on|off",
     .on_screen = do_motion,

@@ -9,7 +9,10 @@
 
 int app_play_interval_ms(const struct app *a)
 {
-	return a->v.speed >= 0 ? 2000 >> a->v.speed : 2000 << -a->v.speed;
+	int ms = reading_time_ms(a->p) +
+		 (a->animation.p ? (int)a->animation.frames.list.n * FRAME_MS / 2 : 0);
+
+	return a->v.speed >= 0 ? ms >> a->v.speed : ms << -a->v.speed;
 }
 
 /* ---- what is said ---- */

@@ -28,8 +28,12 @@ bool app_play_step(struct app *a)
 {
 	if (ask_first(a))
 		return true;
+	struct animation_start start = animation_start_here(a->p);
+
 	app_moved(a);
-	return player_step(a->p);
+	bool stepped = player_step(a->p);
+	app_begin_motion(a, &start);
+	return stepped;
 }
 
 static void offer_next_demo(struct app *a)
@@ -56,15 +60,15 @@ static void next_step(struct app *a)
 	}
 	if (ask_first(a))
 		return;
-	struct player_position from = player_at(a->p);
+	struct animation_start start = animation_start_here(a->p);
 	const char *end = player_end_text(a->p);
 	bool at_end = end[0];
 	move(a, player_step,
 	     at_end ? end : "This is the end. : types a command, d chooses another demo.");
 	if (at_end)
 		offer_next_demo(a);
-	else if (player_steps(a->p))
-		app_begin_motion(a, from);
+	else
+		app_begin_motion(a, &start);
 }
 
 static struct strip current_strip(struct app *a)
@@ -124,7 +128,7 @@ static void do_previous(struct app *a, const char *unit)
 		move(a, player_back, "This is the start.");
 }
 
-/* 2^speed steps in two seconds. */
+/* Play mode and animations run at 2^speed times their usual pace. */
 static const struct {
 	const char *name;
 	int speed;
@@ -142,9 +146,11 @@ static bool set_speed(struct app *a, const char *name)
 
 static void do_play(struct app *a, const char *arg)
 {
+	enum { FIRST_STEP_MS = 500 }; /* the present step has been read */
+
 	a->v.playing = set_speed(a, arg) || !a->v.playing;
 	a->v.overlay = OVERLAY_NONE;
-	a->due_ms = app_clock_ms() + app_play_interval_ms(a);
+	a->due_ms = app_clock_ms() + FIRST_STEP_MS;
 	if (a->v.playing && a->v.welcome)
 		app_start_demo(a, "1");
 }
@@ -192,7 +198,8 @@ const struct command_row cmd_play = {
     .layer = LAYER_SCREEN,
     .usage = "play [0.25 | 0.5 | 1 | 2 | 4 | 8 | 16 | toggle]",
     .summary = "Steps through the script automatically",
-    .description = "The argument is the speed. At speed 1, a step is shown every two seconds.",
+    .description = "The argument is the speed. At speed 1, a step stays for as long as its "
+		   "narration takes to read.",
     .example = "play 2",
     .arguments = "0.25|0.5|1|2|4|8|16|toggle",
     .on_screen = do_play,

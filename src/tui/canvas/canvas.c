@@ -74,6 +74,17 @@ void canvas_copy(struct canvas *dst, const struct canvas *src)
 	       (size_t)src->columns * (size_t)src->rows * sizeof *src->cells);
 }
 
+bool canvas_same_row(const struct canvas *a, const struct canvas *b, int y)
+{
+	const struct cell *p = canvas_at(a, 0, y), *q = canvas_at(b, 0, y);
+
+	for (int x = 0; x < a->columns; x++)
+		if (p[x].code != q[x].code || p[x].style != q[x].style || p[x].attr != q[x].attr ||
+		    memcmp(p[x].mark, q[x].mark, sizeof p[x].mark) != 0)
+			return false;
+	return true;
+}
+
 struct canvas canvas_window(const struct canvas *c, int x, int w)
 {
 	struct canvas window = *c;

@@ -44,6 +44,8 @@ void canvas_free(struct canvas *c);
 /* Blank and of the given size; keeps memory where it can. */
 void canvas_reset(struct canvas *c, int columns, int rows);
 
+/* Do two canvases of the same size show the same in row y? */
+bool canvas_same_row(const struct canvas *a, const struct canvas *b, int y);
 /* The same size and cells. */
 void canvas_copy(struct canvas *dst, const struct canvas *src);
 

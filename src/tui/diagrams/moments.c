@@ -27,7 +27,7 @@ static void read_role(struct moment_reader *a)
 	if (r->role.state == STATE_LEADER) {
 		struct moment *m = moment_add_word(
 		    a, r->member, a->form == TIME_SHORT ? "▲LEADER" : "▲LEADER term %llu", term);
-		m->look = LOOK_LEADER, m->line = LINE_LEADS;
+		m->look = LOOK_LEADER, m->line = LIFELINE_LEADS;
 		forget_progress(a);
 	} else if (r->role.state == STATE_CANDIDATE) {
 		moment_add_word(a, r->member,
@@ -38,7 +38,7 @@ static void read_role(struct moment_reader *a)
 				a->form == TIME_SHORT ? "◇pre-vote" : "◇pre-candidate")
 		    ->routine = true;
 	} else if (led) {
-		moment_add_word(a, r->member, "○steps down")->line = LINE_FOLLOWS;
+		moment_add_word(a, r->member, "○steps down")->line = LIFELINE_FOLLOWS;
 	}
 }
 
@@ -73,10 +73,10 @@ static void read_lease(struct moment_reader *a)
 
 static void read_fault(struct moment_reader *a)
 {
-	static const uint8_t lines[] = {[FAULT_LEAVES] = LINE_SAME,
-					[FAULT_ENDS] = LINE_DOWN,
-					[FAULT_KEEPS_DOWN] = LINE_DOWN,
-					[FAULT_STARTS] = LINE_FOLLOWS};
+	static const uint8_t lines[] = {[FAULT_LEAVES] = LIFELINE_SAME,
+					[FAULT_ENDS] = LIFELINE_DOWN,
+					[FAULT_KEEPS_DOWN] = LIFELINE_DOWN,
+					[FAULT_STARTS] = LIFELINE_FOLLOWS};
 	const struct fault_kind *f = a->r->fault.kind;
 
 	if (f->cuts) {
@@ -93,8 +93,8 @@ static void read_fault(struct moment_reader *a)
 		return;
 	struct moment *m = moment_add_word(a, a->r->member, "%s", f->brief);
 	m->line = lines[f->effect];
-	m->look = m->line == LINE_DOWN ? LOOK_DOWN : LOOK_PLAIN;
-	if (m->line != LINE_SAME)
+	m->look = m->line == LIFELINE_DOWN ? LOOK_DOWN : LOOK_PLAIN;
+	if (m->line != LIFELINE_SAME)
 		a->leads[a->r->member] = false;
 }
 
@@ -265,7 +265,7 @@ void moments_read(struct moments *m, const struct trace *t, uint64_t first,
 	size_t k = 0;
 
 	for (int i = 0; i < LANES_MAX; i++)
-		a.leads[i] = m->line[i] == LINE_LEADS;
+		a.leads[i] = m->line[i] == LIFELINE_LEADS;
 	m->list.n = 0;
 	forget_progress(&a);
 	for (uint64_t i = first; i < t->end; i++) {

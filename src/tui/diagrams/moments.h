@@ -27,7 +27,7 @@ enum moment_kind {
 };
 
 /* What a member's line looks like from a moment on. */
-enum line { LINE_SAME, LINE_LEADS, LINE_FOLLOWS, LINE_DOWN };
+enum lifeline { LIFELINE_SAME, LIFELINE_LEADS, LIFELINE_FOLLOWS, LIFELINE_DOWN };
 
 enum moment_look {
 	LOOK_PLAIN,

@@ -10,7 +10,7 @@ static bool is_uneventful(const struct moments *m, size_t first, size_t end)
 	for (size_t i = first; i < end; i++) {
 		const struct moment *x = &m->list.v[i];
 
-		if (x->kind == MOMENT_WALL || x->line != LINE_SAME || x->look > LOOK_ENTRY ||
+		if (x->kind == MOMENT_WALL || x->line != LIFELINE_SAME || x->look > LOOK_ENTRY ||
 		    x->lost || x->rejects)
 			return false;
 		if (x->kind != MOMENT_WORD &&

@@ -62,68 +62,71 @@ static int puts_at(const struct drawing *d, int x, int y, enum style st, unsigne
 /* --- lines */
 
 /* What a record makes of its member's line. */
-static enum line line_after(const struct trace_record *r)
+static enum lifeline line_after(const struct trace_record *r)
 {
 	if (r->kind == TRACE_ROLE)
-		return r->role.state == STATE_LEADER ? LINE_LEADS : LINE_FOLLOWS;
+		return r->role.state == STATE_LEADER ? LIFELINE_LEADS : LIFELINE_FOLLOWS;
 	if (r->kind != TRACE_FAULT)
-		return LINE_SAME;
+		return LIFELINE_SAME;
 	if (r->fault.kind->effect == FAULT_LEAVES)
-		return LINE_SAME;
-	return r->fault.kind->effect == FAULT_STARTS ? LINE_FOLLOWS : LINE_DOWN;
+		return LIFELINE_SAME;
+	return r->fault.kind->effect == FAULT_STARTS ? LIFELINE_FOLLOWS : LIFELINE_DOWN;
 }
 
-static enum line line_now(const struct member *m)
+static enum lifeline line_now(const struct member *m)
 {
 	enum role role = member_role(m);
 
-	return role == ROLE_LEADER ? LINE_LEADS : role == ROLE_DOWN ? LINE_DOWN : LINE_FOLLOWS;
+	return role == ROLE_LEADER ? LIFELINE_LEADS
+	       : role == ROLE_DOWN ? LIFELINE_DOWN
+				   : LIFELINE_FOLLOWS;
 }
 
 /* The line of a member where the picture begins: of the last record before that says it; if there
  * is none, and none since, it is as it is now. */
-static enum line line_before(const struct scene *s, const struct trace *t, uint64_t at,
-			     unsigned member)
+static enum lifeline line_before(const struct scene *s, const struct trace *t, uint64_t at,
+				 unsigned member)
 {
 	if (s->w->sole_endpoint)
-		return LINE_FOLLOWS;
+		return LIFELINE_FOLLOWS;
 	uint64_t i = at, since = at;
 
 	for (; i > t->first && at - i < TIME_LOOK_BACK; i--) {
 		const struct trace_record *r = trace_get(t, i - 1);
-		if (r->member == member && line_after(r) != LINE_SAME)
+		if (r->member == member && line_after(r) != LIFELINE_SAME)
 			return line_after(r);
 	}
 	for (; since < t->end; since++) {
 		const struct trace_record *r = trace_get(t, since);
-		if (r->member == member && line_after(r) != LINE_SAME)
-			return member == 1 ? LINE_LEADS : LINE_FOLLOWS; /* as a cluster begins */
+		if (r->member == member && line_after(r) != LIFELINE_SAME)
+			return member == 1 ? LIFELINE_LEADS
+					   : LIFELINE_FOLLOWS; /* as a cluster begins */
 	}
 	return line_now(world_member(s->w, member));
 }
 
-enum line time_line_at(const struct moments *m, size_t start, unsigned member)
+enum lifeline time_line_at(const struct moments *m, size_t start, unsigned member)
 {
 	for (size_t i = start; i > 0; i--)
-		if (m->list.v[i - 1].from == member && m->list.v[i - 1].line != LINE_SAME)
-			return (enum line)m->list.v[i - 1].line;
-	return (enum line)m->line[member];
+		if (m->list.v[i - 1].from == member && m->list.v[i - 1].line != LIFELINE_SAME)
+			return (enum lifeline)m->list.v[i - 1].line;
+	return (enum lifeline)m->line[member];
 }
 
-static void draw_line(const struct drawing *d, int y, int from, int to, enum line line)
+static void draw_line(const struct drawing *d, int y, int from, int to, enum lifeline line)
 {
 	struct rect r = {d->r.x + from, d->r.y + y, to - from, 1};
 
-	if (line != LINE_DOWN) {
+	if (line != LIFELINE_DOWN) {
 		canvas_fill(d->c, r, STYLE_RULE,
-			    line == LINE_LEADS ? GLYPH_DOUBLE_RULE : GLYPH_RULE);
+			    line == LIFELINE_LEADS ? GLYPH_DOUBLE_RULE : GLYPH_RULE);
 		return;
 	}
 	for (int x = from; x < to; x++)
 		puts_at(d, x, y, STYLE_RULE, 0, x % 2 ? " " : "·");
 }
 
-static void draw_lane(const struct drawing *d, unsigned lane, enum line line)
+static void draw_lane(const struct drawing *d, unsigned lane, enum lifeline line)
 {
 	int y = time_lane_row(d->shape, lane), from = 0;
 
@@ -131,11 +134,11 @@ static void draw_lane(const struct drawing *d, unsigned lane, enum line line)
 		const struct time_sign *sign = &d->p->signs.v[i];
 		const struct moment *m =
 		    sign->moment == NO_MOMENT ? NULL : &d->m->list.v[sign->moment];
-		if (!m || m->kind != MOMENT_WORD || m->from != lane || m->line == LINE_SAME)
+		if (!m || m->kind != MOMENT_WORD || m->from != lane || m->line == LIFELINE_SAME)
 			continue;
 		draw_line(d, y, from, sign->x, line);
 		from = sign->x;
-		line = (enum line)m->line;
+		line = (enum lifeline)m->line;
 	}
 	draw_line(d, y, from, d->r.w, line);
 }
@@ -272,7 +275,7 @@ static const char *arrow_head(const struct canvas *c, bool down)
 }
 
 /* From the sender to the row before the receiver, with a head at each other receiver. */
-static void draw_shaft(const struct drawing *d, int x, const struct moment *m)
+static void draw_shaft(const struct drawing *d, int x, const struct moment *m, bool arrived)
 {
 	int from = time_lane_row(d->shape, m->from), to = time_lane_row(d->shape, m->to);
 	int step = to > from ? 1 : -1;
@@ -281,7 +284,7 @@ static void draw_shaft(const struct drawing *d, int x, const struct moment *m)
 	puts_at(d, x, from, st, 0, leaving(code_at(d, x, from), step > 0));
 	for (int y = from + step; y != to; y += step)
 		puts_at(d, x, y, st, 0, crossing(code_at(d, x, y)));
-	for (unsigned lane = 1; m->also_to >> lane; lane++)
+	for (unsigned lane = 1; arrived && m->also_to >> lane; lane++)
 		if (m->also_to >> lane & 1)
 			puts_at(d, x, time_lane_row(d->shape, lane), st, 0,
 				arrow_head(d->c, step > 0));
@@ -341,7 +344,7 @@ static void draw_message(const struct drawing *d, const struct time_sign *sign)
 		draw_tight_word(d, sign, m);
 		return;
 	}
-	draw_shaft(d, sign->x, m);
+	draw_shaft(d, sign->x, m, sign->fate == FATE_ARRIVED);
 	if (sign->turn > 0)
 		draw_turn(d, sign, m, gap, to, attr);
 	else if (sign->fate == FATE_ARRIVED)
@@ -516,7 +519,7 @@ void time_draw_page(const struct scene *s, struct canvas *c, struct rect r,
 	struct drawing d = {s, c, shape, m, &p, r};
 	struct rect before = canvas_clip(c, r);
 	if (shape->clients)
-		draw_line(&d, 0, 0, r.w, LINE_FOLLOWS);
+		draw_line(&d, 0, 0, r.w, LIFELINE_FOLLOWS);
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		draw_lane(&d, i, time_line_at(m, start, i));
 	draw_walls(&d, walls_at_start(m, start));

@@ -72,7 +72,7 @@ void time_page_free(struct time_page *p);
 /* What has happened lately, of at most so many records; free with moments_free. */
 void time_read(const struct scene *s, int columns, bool clients, uint64_t most, struct moments *m);
 /* The line of a member before the moment `start`. */
-enum line time_line_at(const struct moments *m, size_t start, unsigned member);
+enum lifeline time_line_at(const struct moments *m, size_t start, unsigned member);
 /* Draws one page, of the moments start .. limit - 1. */
 void time_draw_page(const struct scene *s, struct canvas *c, struct rect r,
 		    const struct time_shape *shape, const struct moments *m, size_t start,

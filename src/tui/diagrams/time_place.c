@@ -341,7 +341,7 @@ size_t time_page_before(const struct time_shape *s, const struct moments *m, siz
 static bool changes_role_or_log(const struct moments *m, size_t start)
 {
 	for (size_t i = start; i < m->list.n; i++)
-		if (m->list.v[i].look != LOOK_PLAIN || m->list.v[i].line != LINE_SAME)
+		if (m->list.v[i].look != LOOK_PLAIN || m->list.v[i].line != LIFELINE_SAME)
 			return true;
 	return false;
 }

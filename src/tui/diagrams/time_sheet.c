@@ -74,16 +74,18 @@ int time_sheet_rows(const struct time_sheet *t)
 /* What a member was before the moment `limit`. */
 static enum role role_at(const struct time_sheet *t, size_t limit, unsigned member)
 {
-	enum line line = time_line_at(&t->m, limit, member);
+	enum lifeline line = time_line_at(&t->m, limit, member);
 
-	for (size_t i = limit; i > 0 && line == LINE_FOLLOWS; i--) {
+	for (size_t i = limit; i > 0 && line == LIFELINE_FOLLOWS; i--) {
 		const struct moment *m = &t->m.list.v[i - 1];
 		if (m->from == member && m->look == LOOK_CANDIDATE)
 			return ROLE_CANDIDATE;
-		if (m->from == member && m->line != LINE_SAME)
+		if (m->from == member && m->line != LIFELINE_SAME)
 			break;
 	}
-	return line == LINE_LEADS ? ROLE_LEADER : line == LINE_DOWN ? ROLE_DOWN : ROLE_FOLLOWER;
+	return line == LIFELINE_LEADS  ? ROLE_LEADER
+	       : line == LIFELINE_DOWN ? ROLE_DOWN
+				       : ROLE_FOLLOWER;
 }
 
 static void draw_role(const struct scene *s, struct canvas *c, int x, int y, unsigned member,

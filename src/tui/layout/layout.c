@@ -238,7 +238,7 @@ static void share_spare(struct shares *s, const struct layout *l, const struct l
 		give(s, &s->cards, CARD_ROWS + 1);
 		give(s, &s->network, clamp_int(w->members, NETWORK_ROWS + 1, 4));
 	}
-	if (w->subject == SUBJECT_RAFT && !w->kube && !w->lanes_above) {
+	if (w->subject == SUBJECT_RAFT && !w->kube && !w->lanes_above && !w->start_page) {
 		int loose = stacked_height(w->members, false, l->columns);
 
 		give_timeline(s, loose, 0);
@@ -285,6 +285,28 @@ static void borrow_from_store(struct shares *s, enum pane_number pane, int rows,
 	s->body[PANE_STORE] -= borrowed;
 }
 
+static void share_start_page(struct shares *s, const struct layout *l, const struct layout_wants *w)
+{
+	enum { INTRODUCTION = 2, CHOICES = 6, WATCH = 2, STORE = 2 };
+
+	give(s, &s->keys, 1);
+	give(s, &s->header, 1);
+	give(s, &s->body[PANE_CLIENT], INTRODUCTION);
+	give(s, &s->body[PANE_STORY], CHOICES);
+	give_titled(s, PANE_MEMBERS, stacked_height(w->members, false, l->columns));
+	give(s, &s->body[PANE_CLIENT], INTRODUCTION + 1);
+	give(s, &s->bottom[PANE_MEMBERS], l->framed);
+	give_cards(s, l, w);
+	if (s->left >= WATCH + STORE + 2) {
+		give_titled(s, PANE_WATCH, WATCH);
+		give_titled(s, PANE_STORE, STORE);
+		s->bottom[PANE_STORE] = s->bottom[PANE_MEMBERS];
+		s->bottom[PANE_MEMBERS] = 0;
+	}
+	give(s, &s->body[PANE_STORY], l->rows);
+	s->body[PANE_MEMBERS] += s->cards + s->network;
+}
+
 /* CLIENT and STORY have a column of their own, so they ask for none of the rows. */
 static void exempt_left_column(struct shares *s, const struct layout *l)
 {
@@ -299,6 +321,10 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 
 	s->left = l->rows - 1; /* the prompt */
 	s->no_timeline = w->no_raft;
+	if (w->start_page && !l->two_columns) {
+		share_start_page(s, l, w);
+		return;
+	}
 	if (l->two_columns)
 		exempt_left_column(s, l);
 	share_minimum(s, w);
@@ -320,7 +346,7 @@ static int left_columns(int columns, int rows, const struct layout_wants *w)
 	enum {
 		FROM_COLUMNS = 132,
 		FROM_ROWS = 30,
-		LEFT_MIN = 44,
+		LEFT_MIN = 42,
 		LEFT_MAX = 60,
 		RIGHT_MIN = 82,
 		AROUND_TABLE = 6

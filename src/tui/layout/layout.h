@@ -19,6 +19,7 @@ struct layout_wants {
 	bool no_raft;		      /* so no timeline */
 	enum subject subject;	      /* not SUBJECT_AUTO */
 	bool kube;	  /* objects, programs and nodes need the rows more than Raft does */
+	bool start_page;  /* its text takes the places of CLIENT and STORY, without titles */
 	bool has_leases;  /* outside a demo: their lines come before the cards */
 	bool lease_ended; /* the store takes a row from the leases, for the keys that remain */
 	int watch_rows, store_rows; /* that hold all that panes 3 and 4 have to show; 0: unknown */

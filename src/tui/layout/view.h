@@ -68,7 +68,7 @@ struct view {
 	bool live;   /* somebody is there to press keys; a picture in a script has nobody */
 	bool typing; /* the command line has the keys */
 	bool playing;
-	int speed;		       /* 2^speed steps in two seconds */
+	int speed;		       /* the pace is 2^speed times the usual one */
 	bool welcome;		       /* nothing has been done yet */
 	const struct example *example; /* a demo that has run aside (example.h); NULL: none */
 	bool reveal;		       /* the answer of the step is shown */

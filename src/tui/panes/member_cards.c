@@ -162,6 +162,6 @@ void draw_member_cards(const struct scene *s, struct canvas *c, struct rect all)
 			fill_card(&card, s, m, r);
 		draw_card(c, r, &card);
 		spots_add(s->spots, r, "select members %u", i);
-		spots_anchor(s->spots, ANCHOR_MEMBER, i, r.x + r.w / 2, r.y + r.h - 2);
+		spots_anchor(s->spots, ANCHOR_MEMBER, i, r.x + r.w / 2, r.y);
 	}
 }

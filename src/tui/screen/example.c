@@ -2,6 +2,7 @@
 
 #include "tui/diagrams/time_sheet.h"
 #include "session/interactive/demos.h"
+#include "tui/screen/animation.h"
 #include "tui/screen/screen.h"
 
 void example_free(struct example *e)
@@ -33,6 +34,23 @@ void example_run(struct example *e, const struct demo *d)
 	scope_free(&scope);
 	buf_free(&text);
 	buf_free(&err);
+}
+
+bool example_run_write(struct example *e, struct animation_start *start)
+{
+	struct buf err = {0};
+	struct config cfg;
+
+	if (e->p && !e->path.n)
+		return false;
+	example_free(e);
+	config_init(&cfg);
+	e->p = player_new(&cfg);
+	player_set_up(e->p, BYTES("watch /registry/pods/ --prefix"), &err);
+	*start = animation_start_here(e->p);
+	player_type(e->p, BYTES(EXAMPLE_WRITE), &err);
+	buf_free(&err);
+	return true;
 }
 
 /* The page with the most in it. */

@@ -4,15 +4,13 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "session/script/player/long_runs.h"
 #include "tui/layout/scene.h"
 #include "tui/diagrams/time_sheet.h"
+#include "tui/screen/moving_svg.h"
 #include "tui/screen/screen.h"
 #include "tui/screen/worksheet.h"
 
 /* ---- asciicast ---- */
-
-enum { FRAME_S = 2 };
 
 static void put_json(struct buf *out, struct bytes text)
 {
@@ -28,69 +26,56 @@ static void put_json(struct buf *out, struct bytes text)
 }
 
 struct cast {
-	const struct export_source *src;
 	const struct theme *theme;
 	struct buf *out;
-	int seconds;
+	struct canvas last;
+	int64_t ms;
 };
 
-static void put_frame(struct cast *k)
+static void put_event(struct cast *k, struct bytes text)
 {
+	buf_printf(k->out, "[%lld.%03d, \"o\", ", (long long)(k->ms / 1000), (int)(k->ms % 1000));
+	put_json(k->out, text);
+	buf_puts(k->out, "]\n");
+}
+
+/* The rows that have changed. */
+static void put_frame(void *arg, const struct canvas *c, int prompt_row, int ms)
+{
+	struct cast *k = arg;
 	struct buf b = {0};
 
-	k->src->draw(k->src->arg);
-	buf_puts(&b, "\033[?25l\033[H\033[2J");
-	export_ansi(k->src->c, k->theme, "\r\n", &b);
-	buf_printf(k->out, "[%d.0, \"o\", ", k->seconds);
-	put_json(k->out, buf_bytes(&b));
-	buf_puts(k->out, "]\n");
-	k->seconds += FRAME_S;
+	(void)prompt_row;
+	buf_puts(&b, k->last.cells ? "" : "\033[?25l\033[2J");
+	for (int y = 0; y < c->rows; y++) {
+		if (k->last.cells && canvas_same_row(&k->last, c, y))
+			continue;
+		buf_printf(&b, "\033[%dH\033[K", y + 1);
+		export_ansi_row(c, k->theme, y, &b);
+	}
+	if (b.n)
+		put_event(k, buf_bytes(&b));
+	canvas_copy(&k->last, c);
+	k->ms += ms;
 	buf_free(&b);
 }
 
-static bool is_before(struct player_position a, struct player_position b)
+static void export_cast(struct film f, const struct theme *t, struct buf *out)
 {
-	return a.input != b.input ? a.input < b.input : a.event < b.event;
-}
+	struct cast k = {.theme = t, .out = out};
+	struct buf title = {0};
 
-static void put_frames(struct cast *k, struct player_position here)
-{
-	struct player *p = k->src->p;
-	size_t steps = player_steps(p), last = player_step_number(p);
-	uint64_t interrupts = player_interrupts(p);
-
-	player_batch_progress(p, true);
-	player_goto(p, 0, UINT64_MAX);
-	for (size_t step = 1; is_before(player_at(p), here); step++) {
-		player_show_progress(p);
-		player_poll_interrupt(p);
-		if (player_interrupts(p) != interrupts)
-			break;
-		put_frame(k);
-		if (steps ? step > last || !player_goto(p, step, 0) : !player_step_command(p))
-			break;
-	}
-	player_seek(p, here);
-	player_batch_progress(p, false);
-	put_frame(k);
-}
-
-void export_cast(const struct export_source *src, const struct theme *t, struct buf *out)
-{
-	struct cast k = {src, t, out, 0};
-	struct buf frames = {0}, title = {0};
-
-	k.out = &frames;
-	put_frames(&k, player_at(src->p));
-	buf_printf(out,
-		   "{\"version\": 2, \"width\": %d, \"height\": %d, \"title\": ", src->c->columns,
-		   src->c->rows);
-	text_safe(&title, bytes_of(player_title(src->p)),
+	buf_printf(out, "{\"version\": 2, \"width\": %d, \"height\": %d, \"title\": ", f.c->columns,
+		   f.c->rows);
+	text_safe(&title, bytes_of(player_title(f.p)),
 		  false); /* JSON is UTF-8; a script need not be */
 	put_json(out, buf_bytes(&title));
 	buf_puts(out, "}\n");
-	buf_put_bytes(out, buf_bytes(&frames));
-	buf_free(&frames);
+	f.frame = put_frame;
+	f.arg = &k;
+	film_play(&f);
+	put_event(&k, BYTES("")); /* a player ends with the last event */
+	canvas_free(&k.last);
 	buf_free(&title);
 }
 
@@ -129,8 +114,8 @@ static void add_traced_steps(struct player *p, struct canvas *c)
 }
 
 /* The trace holds some steps only, so the player goes back for the others, and is put back. */
-bool export_sheet(struct player *p, const struct canvas *like, const struct theme *t,
-		  const char *form, struct buf *out)
+static bool export_sheet(struct player *p, const struct canvas *like, const struct theme *t,
+			 const char *form, struct buf *out)
 {
 	struct player_position here = player_at(p);
 	struct canvas c;
@@ -152,44 +137,56 @@ bool export_sheet(struct player *p, const struct canvas *like, const struct them
 	return known;
 }
 
-/* ---- without a terminal ---- */
+/* ---- any form ---- */
 
-struct screen {
-	struct player *p;
-	struct view v;
-	struct canvas c;
-};
-
-static void draw(void *arg)
+/* An SVG goes into slides and documents, where nobody can type. */
+static bool export_still(const struct export_source *src, struct canvas *c, const char *form,
+			 struct buf *out)
 {
-	struct screen *k = arg;
 	struct scene s;
 
-	canvas_reset(&k->c, 80, 24);
-	scene_init(&s, k->p, &k->v, NULL);
-	scene_draw(&s, &k->c);
+	scene_init(&s, src->p, src->v, src->session);
+	scene_draw(&s, c);
+	struct canvas shown = *c;
+	if (strcmp(form, "svg") == 0 && s.l.prompt > 0 && src->v->overlay == OVERLAY_NONE)
+		shown.rows = s.l.prompt;
+	return export_canvas(&shown, src->theme, form, out);
 }
 
-bool screen_export(void *arg, const char *form, struct buf *out)
+bool export_view(const struct export_source *src, const struct export_request *request,
+		 struct buf *out)
 {
-	struct screen k = {.p = arg, .v = {.trace = TRACE_PANE_LIST}};
-	struct theme t;
+	const char *form = request->form;
+	struct canvas c;
+	struct film film = {.p = src->p, .v = src->v, .c = &c};
 	bool known = true;
 
-	for (int i = 0; i < PANE_COUNT; i++)
-		k.v.place[i].follow = true;
-	theme_builtin(&t, "dark");
-	canvas_init(&k.c, 80, 24, false);
-	if (strcmp(form, "cast") == 0) {
-		export_cast(&(struct export_source){k.p, &k.c, draw, &k}, &t, out);
-	} else if (worksheet_is_form(form)) {
-		known = worksheet_write(k.p, form, out);
-	} else if (strncmp(form, "sheet.", 6) == 0) {
-		known = export_sheet(k.p, &k.c, &t, form + 6, out);
-	} else {
-		draw(&k);
-		known = export_canvas(&k.c, &t, form, out);
-	}
-	canvas_free(&k.c);
+	canvas_init(&c, request->columns ? request->columns : src->like->columns,
+		    request->rows ? request->rows : src->like->rows, src->like->ascii);
+	c.letters = src->like->letters;
+	if (strcmp(form, "cast") == 0)
+		export_cast(film, src->theme, out);
+	else if (request->animated)
+		export_moving_svg(film, src->theme, out);
+	else if (worksheet_is_form(form))
+		known = worksheet_write(src->p, form, out);
+	else if (request->whole)
+		known = export_sheet(src->p, &c, src->theme, form, out);
+	else
+		known = export_still(src, &c, form, out);
+	canvas_free(&c);
 	return known;
+}
+
+bool screen_export(void *arg, const struct export_request *request, struct buf *out)
+{
+	const struct canvas like = {.columns = 80, .rows = 24};
+	struct view v = {.trace = TRACE_PANE_LIST};
+	struct theme t;
+
+	for (int i = 0; i < PANE_COUNT; i++)
+		v.place[i].follow = true;
+	theme_builtin(&t, "dark");
+	return export_view(&(struct export_source){.p = arg, .v = &v, .theme = &t, .like = &like},
+			   request, out);
 }

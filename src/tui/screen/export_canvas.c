@@ -78,22 +78,27 @@ static void put_look(struct buf *out, struct look l)
 	buf_putc(out, 'm');
 }
 
-void export_ansi(const struct canvas *c, const struct theme *t, const char *newline,
-		 struct buf *out)
+void export_ansi_row(const struct canvas *c, const struct theme *t, int y, struct buf *out)
+{
+	struct look now = {COLOR_DEFAULT, COLOR_DEFAULT, 0};
+
+	for (int x = 0, n = used_columns(c, t, y); x < n; x++) {
+		const struct cell *cell = canvas_at(c, x, y);
+		struct look l = look_of(t, cell);
+
+		if (!same_look(l, now))
+			put_look(out, l);
+		now = l;
+		put_cell(out, cell);
+	}
+	buf_puts(out, is_plain(now) ? "" : "\033[0m");
+}
+
+static void put_ansi(const struct canvas *c, const struct theme *t, struct buf *out)
 {
 	for (int y = 0; y < c->rows; y++) {
-		struct look now = {COLOR_DEFAULT, COLOR_DEFAULT, 0};
-		int n = used_columns(c, t, y);
-		for (int x = 0; x < n; x++) {
-			const struct cell *cell = canvas_at(c, x, y);
-			struct look l = look_of(t, cell);
-			if (!same_look(l, now))
-				put_look(out, l);
-			now = l;
-			put_cell(out, cell);
-		}
-		buf_puts(out, is_plain(now) ? "" : "\033[0m");
-		buf_puts(out, y + 1 < c->rows || newline[0] == '\n' ? newline : "");
+		export_ansi_row(c, t, y, out);
+		buf_putc(out, '\n');
 	}
 }
 
@@ -132,11 +137,13 @@ static void put_word(struct buf *out, const struct canvas *c, const struct theme
 
 	for (int x = from; x < to; x++)
 		put_cell(&text, canvas_at(c, x, y));
-	buf_printf(out,
-		   "<text x=\"%d\" y=\"%d\" textLength=\"%d\" "
-		   "lengthAdjust=\"spacingAndGlyphs\" fill=\"#%06x\"%s%s%s>",
-		   from * CELL_W, y * CELL_H + BASE, (to - from) * CELL_W, ink_of(t, l).text,
-		   l.attr & ATTR_BOLD ? " font-weight=\"bold\"" : "",
+	buf_printf(out, "<text x=\"%d\" y=\"%d\"", from * CELL_W, y * CELL_H + BASE);
+	if (to - from > 1)
+		buf_printf(out, " textLength=\"%d\" lengthAdjust=\"spacingAndGlyphs\"",
+			   (to - from) * CELL_W);
+	if (ink_of(t, l).text != page_of(t).text)
+		buf_printf(out, " fill=\"#%06x\"", ink_of(t, l).text);
+	buf_printf(out, "%s%s%s>", l.attr & ATTR_BOLD ? " font-weight=\"bold\"" : "",
 		   l.attr & ATTR_UNDERLINE ? " text-decoration=\"underline\"" : "",
 		   l.attr & ATTR_DIM ? " opacity=\"0.6\"" : "");
 	html_put_text(out, buf_bytes(&text));
@@ -164,23 +171,35 @@ static void put_run(struct buf *out, const struct canvas *c, const struct theme 
 	}
 }
 
-static void put_svg(const struct canvas *c, const struct theme *t, struct buf *out)
+int svg_put_run(struct buf *out, const struct canvas *c, const struct theme *t, int x, int y)
 {
-	int w = c->columns * CELL_W, h = c->rows * CELL_H;
+	struct look l = look_of(t, canvas_at(c, x, y));
+	int to = x + 1;
+
+	while (to < c->columns && same_look(l, look_of(t, canvas_at(c, to, y))))
+		to++;
+	put_run(out, c, t, y, x, to);
+	return to;
+}
+
+void svg_put_head(struct buf *out, int columns, int rows, const struct theme *t)
+{
+	int w = columns * CELL_W, h = rows * CELL_H;
 
 	buf_printf(out,
 		   "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" "
 		   "viewBox=\"0 0 %d %d\" font-family=\"DejaVu Sans Mono, Menlo, Consolas, "
-		   "monospace\" font-size=\"15\">\n"
+		   "monospace\" font-size=\"15\" fill=\"#%06x\">\n"
 		   "<rect width=\"100%%\" height=\"100%%\" fill=\"#%06x\"/>\n",
-		   w, h, w, h, page_of(t).paper);
+		   w, h, w, h, page_of(t).text, page_of(t).paper);
+}
+
+static void put_svg(const struct canvas *c, const struct theme *t, struct buf *out)
+{
+	svg_put_head(out, c->columns, c->rows, t);
 	for (int y = 0; y < c->rows; y++)
-		for (int x = 0, to, n = used_columns(c, t, y); x < n; x = to) {
-			struct look l = look_of(t, canvas_at(c, x, y));
-			for (to = x + 1; to < n && same_look(l, look_of(t, canvas_at(c, to, y)));)
-				to++;
-			put_run(out, c, t, y, x, to);
-		}
+		for (int x = 0; x < c->columns;)
+			x = svg_put_run(out, c, t, x, y);
 	buf_puts(out, "</svg>\n");
 }
 
@@ -189,7 +208,7 @@ bool export_canvas(const struct canvas *c, const struct theme *t, const char *fo
 	if (strcmp(form, "txt") == 0)
 		canvas_print(c, out);
 	else if (strcmp(form, "ans") == 0)
-		export_ansi(c, t, "\n", out);
+		put_ansi(c, t, out);
 	else if (strcmp(form, "svg") == 0)
 		put_svg(c, t, out);
 	else

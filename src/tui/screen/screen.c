@@ -7,6 +7,7 @@
 #include "tui/layout/pane.h"
 #include "tui/layout/scene.h"
 #include "tui/model/lease_life.h"
+#include "tui/diagrams/moving.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/screen/screen.h"
 #include "tui/panes/observed/observed.h"
@@ -59,12 +60,22 @@ void scene_arrange(struct scene *s, int columns, int rows)
 				 .zoom = v->zoom ? v->focus : PANE_STAGE,
 				 .choice = v->layout};
 
+	if (v->moving && v->moving->columns == columns && v->moving->layout.rows == rows) {
+		s->l = v->moving->layout;
+		return;
+	}
 	if (observation_of(s->w))
 		w.members = (int)observation_of(s->w)->nmembers;
 	lend_empty_store_rows(s, &w);
 	if (v->focus != PANE_STORE || player_is_lesson(s->p))
 		client_measure(s, columns, &w);
 	layout_cut(&s->l, columns, rows, &w);
+	if (shows_start(s))
+		layout_cut(
+		    &s->l, columns, rows,
+		    &(struct layout_wants){.members = (int)player_world(v->example->p)->nmembers,
+					   .subject = SUBJECT_RAFT,
+					   .start_page = true});
 	if (v->focus != PANE_STAGE && !v->zoom && s->l.body[v->focus].h == 0 && !s->l.micro) {
 		w.zoom = v->focus; /* a pane that is not on this screen is opened in full */
 		layout_cut(&s->l, columns, rows, &w);

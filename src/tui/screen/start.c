@@ -1,11 +1,10 @@
-/* The start screen: what a write is, drawn by etcd itself, and what one can do here. */
+/* The start page: one write in the real panes, and what one can do here.  The introduction and the
+ * choices take the places of CLIENT and STORY. */
 #include "etcd/api/version.h"
+#include "tui/layout/card.h"
 #include "tui/screen/example.h"
-#include "tui/screen/menu.h"
-#include "tui/diagrams/watch_cells.h"
+#include "tui/screen/legend.h"
 #include "tui/screen/screen.h"
-
-enum { VERSIONS_COLUMN = 42 };
 
 bool shows_start(const struct scene *s)
 {
@@ -16,38 +15,10 @@ bool shows_start(const struct scene *s)
 	       s->l.kind >= LAYOUT_STANDARD;
 }
 
-/* What the write has left, one column an entry. */
-static int draw_left(const struct scene *s, struct canvas *c, int y)
-{
-	enum { TEXT = 60 };
-	struct player *p = s->v->example->p;
-	struct scene own;
-	struct sheet h;
-
-	scene_init(&own, p, s->v, NULL);
-	own.l = s->l;
-	sheet_cut(&h, &own, TEXT);
-	canvas_puts(c, 1, y++, STYLE_NORMAL,
-		    "This is the result. Each column is one entry of the Raft log:");
-	for (unsigned i = 1; i <= own.w->nmembers; i++, y++) {
-		canvas_printf(c, 3, y, STYLE_NORMAL, "on the disk of S%u", i);
-		sheet_member(&h, c, y, world_member(own.w, i));
-	}
-	canvas_puts(c, 3, y, STYLE_NORMAL, "the store revision that it created");
-	sheet_revisions(&h, c, y++, TEXT);
-	if (own.w->watches.n) {
-		canvas_puts(c, 3, y, STYLE_NORMAL,
-			    "the event for w1, which watches /registry/pods/");
-		draw_watch_cells(&h, c, y, 2, &own.w->watches.v[0]);
-		y += 2;
-	}
-	return y;
-}
-
 static void draw_versions(const struct scene *s, struct canvas *c, int x, int y)
 {
 	x = canvas_puts(c, x, y, STYLE_KEY, "v");
-	x = canvas_puts(c, x, y, STYLE_NORMAL, "  etcd version ");
+	x = canvas_puts(c, x + (s->l.two_columns ? 4 : 0), y, STYLE_NORMAL, "  etcd version ");
 	for (unsigned version = ETCD_OLDEST; version <= ETCD_NEWEST; version++) {
 		const char *name = etcd_release(version)->name;
 		bool chosen = version == s->w->cfg.etcd_version;
@@ -58,67 +29,131 @@ static void draw_versions(const struct scene *s, struct canvas *c, int x, int y)
 	}
 }
 
-static void draw_choices(const struct scene *s, struct canvas *c, int y)
+/* Returns the row after them. */
+static int draw_choices(const struct scene *s, struct canvas *c, struct rect r)
 {
+	enum { KEY_COLUMNS = 7, VERSIONS_COLUMN = 40 };
 	static const struct {
 		const char *key, *what, *command;
 	} choices[] = {
 	    {"SPACE", "go through it step by step, forward and back", "press 32"},
-	    {"d", "demos: a crash, a partition, a lease that expires ...", "demos"},
-	    {":", "type a command:  put /a 1    get /a    kill S1    partition S2", "type "},
+	    {"d", "demos: a crash, a partition, a lease expiry", "demos"},
+	    {":", "type a command:  put /a 1    get /a    kill S1", "type "},
 	    {"? q", "help, quit", "keys"},
 	};
+	int y = r.y;
 
-	for (size_t i = 0; i < sizeof choices / sizeof *choices && y < s->l.prompt; i++, y++) {
-		canvas_puts(c, 3, y, STYLE_KEY, choices[i].key);
-		canvas_puts(c, 11, y, STYLE_NORMAL, choices[i].what);
-		spots_add(s->spots, (struct rect){0, y, c->columns, 1}, "%s", choices[i].command);
+	for (size_t i = 0; i < sizeof choices / sizeof *choices; i++) {
+		canvas_puts(c, r.x, y, STYLE_KEY, choices[i].key);
+		int rows = draw_block(
+		    c, (struct rect){r.x + KEY_COLUMNS, y, r.w - KEY_COLUMNS, r.y + r.h - y},
+		    STYLE_NORMAL, 0, choices[i].what, "");
+		spots_add(s->spots, (struct rect){r.x, y, r.w, rows}, "%s", choices[i].command);
+		y += rows;
 	}
-	draw_versions(s, c, VERSIONS_COLUMN, y - 1);
+	if (s->l.two_columns)
+		draw_versions(s, c, r.x, y++);
+	else
+		draw_versions(s, c, r.x + VERSIONS_COLUMN, y - 1);
+	return y;
 }
 
-/* The demos by number, in columns, as many as the rows down to the prompt hold. */
-static void draw_demos(const struct scene *s, struct canvas *c, int y)
+/* The first demos by number, in as many columns as fit.  Returns the rows used. */
+static int draw_demos(const struct scene *s, struct canvas *c, struct rect r)
 {
-	enum { COLUMN = 29 };
-	size_t n = menu_second_shelf(s->demos, s->ndemos);
-	int columns = (c->columns - 2) / COLUMN, rows = ((int)n + columns - 1) / columns;
+	enum { COLUMN_MIN = 28, NUMBER = 3 };
+	int n = 0, columns = max_int(r.w / COLUMN_MIN, 1), width = r.w / columns;
 
-	rows = rows < s->l.prompt - y - 1 ? rows : s->l.prompt - y - 1;
-	for (int i = 0; rows > 2 && i < rows * columns && (size_t)i < n && s->demos[i].number;
-	     i++) {
-		struct rect r = {3 + i / rows * COLUMN, y + i % rows, COLUMN, 1};
-		int x = canvas_printf(c, r.x, r.y, STYLE_KEY, "%2d ", s->demos[i].number);
-		draw_bytes(c, x, r.y, COLUMN - 3, STYLE_NORMAL, bytes_of(s->demos[i].title), false);
-		spots_add(s->spots, r, "demo %d", s->demos[i].number);
+	while ((size_t)n < s->ndemos && s->demos[n].number)
+		n++;
+	int rows = min_int((n + columns - 1) / columns, r.h);
+	for (int i = 0; rows > 1 && i < min_int(rows * columns, n); i++) {
+		struct rect at = {r.x + i / rows * width, r.y + i % rows, width, 1};
+
+		canvas_printf(c, at.x, at.y, STYLE_FRAME1, "%2d", s->demos[i].number);
+		draw_bytes(c, at.x + NUMBER, at.y, width - NUMBER - 1, STYLE_NORMAL,
+			   bytes_of(s->demos[i].title), false);
+		spots_add(s->spots, at, "demo %d", s->demos[i].number);
 	}
+	return rows;
+}
+
+/* Returns the row after it. */
+static int draw_introduction(const struct scene *s, struct canvas *c, struct rect r)
+{
+	static const char *const lines[] = {
+	    "Kubernetes stores its state in etcd, whose members replicate a Raft log.",
+	    "A write in etcd typically takes a few milliseconds. These are its steps:"};
+	int y = r.y;
+
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+		y += draw_block(c, (struct rect){r.x, y, r.w, r.y + r.h - y}, STYLE_NORMAL, 0,
+				lines[i], "") +
+		     s->l.two_columns;
+	if (y < r.y + r.h)
+		draw_bytes(c, r.x, y++, r.w, STYLE_CHANGED, BYTES("> " EXAMPLE_WRITE), false);
+	spots_anchor(s->spots, ANCHOR_CLIENT, 0, r.x + r.w / 2, y - 1);
+	return y;
+}
+
+static void draw_left_column(const struct scene *s, struct canvas *c)
+{
+	enum { LEGEND_MIN = 6 };
+	struct rect frame = {0, s->l.header + 1, s->l.body[PANE_CLIENT].w + 2,
+			     s->l.prompt - s->l.header - 1};
+	struct rect r = {frame.x + 2, frame.y + 2, frame.w - 4, frame.h - 3};
+	int bottom = r.y + r.h;
+
+	draw_frame(c, frame, STYLE_FRAME1, false);
+	canvas_text(c, frame.x + 2, frame.y, STYLE_FRAME1, ATTR_BOLD, BYTES(" WELCOME "));
+	r.y = draw_introduction(s, c, r) + 1;
+	r.h = bottom - r.y;
+	r.y = draw_choices(s, c, r) + 1;
+	r.h = bottom - r.y;
+	r.y += draw_demos(s, c, r) + 1;
+	r.h = bottom - r.y;
+	if (r.h >= LEGEND_MIN)
+		legend_draw(c, 0, r);
+}
+
+static void draw_above_and_below(const struct scene *s, struct canvas *c)
+{
+	struct rect above = s->l.body[PANE_CLIENT], below = s->l.body[PANE_STORY];
+	int bottom = below.y + below.h, y = below.y;
+
+	draw_introduction(s, c, (struct rect){1, above.y, c->columns - 2, above.h});
+	canvas_puts(c, 1, y, STYLE_HINT,
+		    "time runs to the right ─►   ═ leads  ─ follows  MsgApp 2 carries entry 2");
+	y = draw_choices(s, c, (struct rect){3, y + 2, c->columns - 4, bottom - y - 2}) + 1;
+	draw_demos(s, c, (struct rect){3, y, c->columns - 4, bottom - y});
+}
+
+void start_scene_init(struct scene *example, const struct scene *s)
+{
+	scene_init(example, s->v->example->p, s->v, NULL);
+	example->l = s->l;
 }
 
 void draw_start(const struct scene *s, struct canvas *c)
 {
-	int y = 1;
+	struct spots places = {0};
+	struct scene example;
 
 	canvas_fill(c, (struct rect){0, 0, c->columns, 1}, STYLE_HEADER, ' ');
 	canvas_puts(c, 1, 0, STYLE_HEADER, "etcdscope");
 	canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, "etcd at work, one step at a time");
-	canvas_puts(c, 1, y++, STYLE_NORMAL,
-		    "Kubernetes stores its state in etcd, whose members replicate a Raft log.");
-	canvas_puts(c, 1, y, STYLE_NORMAL,
-		    "A write in etcd typically takes a few milliseconds. These are its steps:");
-	y += 2;
-	/* Its axis belongs to a demo. */
-	int rows = example_draw(s, c, (struct rect){0, y, c->columns, s->l.prompt - y - 6}, true);
-	y += rows ? rows - 1 : 0;
-	canvas_fill(c, (struct rect){0, y, c->columns, 1}, STYLE_NORMAL, ' ');
-	canvas_puts(c, 1, ++y, STYLE_NORMAL,
-		    "time runs to the right ─►   ═ leads  ─ follows  MsgApp 2 carries entry 2");
-	y += 2;
-	if (s->l.kind >= LAYOUT_LARGE && s->l.prompt - y > 16)
-		y = draw_left(s, c, y) + 1;
-	draw_choices(s, c, y);
-	if (s->l.prompt - y > 5)
-		canvas_puts(
-		    c, 1, y + 5, STYLE_NORMAL,
-		    "Every picture comes from a deterministic simulation of an etcd cluster.");
-	draw_demos(s, c, y + 7);
+	start_scene_init(&example, s);
+	example.spots = s->spots ? &places : NULL;
+	for (enum pane_number p = PANE_MEMBERS; p <= PANE_STORE; p++)
+		if (s->l.body[p].h > 0)
+			scene_draw_pane(&example, c, p);
+	for (size_t i = 0; i < places.anchors.n; i++) /* but a click on the example does nothing */
+		vec_push(&s->spots->anchors, places.anchors.v[i]);
+	spots_free(&places);
+	if (s->l.two_columns) {
+		draw_strip(&example.strip, c, s->l.origin[PANE_MEMBERS] + 1, s->l.path);
+		draw_left_column(s, c);
+	} else {
+		draw_above_and_below(s, c);
+	}
 }

@@ -80,7 +80,9 @@ static void svg_has_every_word(void **state)
 	rig_close(&r);
 }
 
-/* A frame for the start and each step up to here; the player stands where it stood. */
+static const struct export_request as_cast = {.form = "cast"};
+
+/* The start and each step up to here; the player stands where it stood. */
 static void casts_go_from_the_start_to_here(void **state)
 {
 	struct rig r;
@@ -90,29 +92,28 @@ static void casts_go_from_the_start_to_here(void **state)
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 4, 0);
 	buf_puts(&before, rig_draw(&r, 80, 24));
-	assert_true(screen_export(r.p, "cast", &cast));
+	assert_true(screen_export(r.p, &as_cast, &cast));
 	assert_string_equal(rig_draw(&r, 80, 24), buf_str(&before));
-	assert_int_equal(count(buf_str(&cast), "\n"), 6);
 	assert_int_equal(strncmp(buf_str(&cast), "{\"version\": 2, \"width\": 80, ", 28), 0);
+	const char *at = buf_str(&cast);
 	for (int step = 0; step <= 4; step++) {
 		char text[64];
-		snprintf(text, sizeof text, "\n[%d.0, \"o\", \"", 2 * step);
-		char *frame = strstr(buf_str(&cast), text);
-		assert_non_null(frame);
 		snprintf(text, sizeof text, "step %d of 9", step);
-		assert_non_null(strstr(frame, text));
-		assert_true(strstr(frame, text) < frame + 1 + strcspn(frame + 1, "\n"));
+		at = strstr(at, text);
+		assert_non_null(at);
 	}
+	assert_null(strstr(at, "step 5 of 9"));
+	assert_true(count(buf_str(&cast), " MsgApp 2 ►S3 ") > 5); /* on its way */
 	buf_clear(&cast);
 	player_goto(r.p, 0, UINT64_MAX);
-	screen_export(r.p, "cast", &cast);
-	assert_int_equal(count(buf_str(&cast), "\n"), 2);
+	screen_export(r.p, &as_cast, &cast);
+	assert_int_equal(count(buf_str(&cast), "\n"), 3); /* the header, one frame, the end */
 	buf_free(&before);
 	buf_free(&cast);
 	rig_close(&r);
 }
 
-/* In free play a frame for each command. */
+/* In free play each command is a step. */
 static void casts_of_free_play(void **state)
 {
 	struct rig r;
@@ -124,11 +125,11 @@ static void casts_of_free_play(void **state)
 	rig_type(&r, "put b 2");
 	rig_type(&r, "wait 1");
 	struct player_position here = player_at(r.p);
-	assert_true(screen_export(r.p, "cast", &cast));
-	assert_int_equal(count(buf_str(&cast), "\n"), 5);
+	assert_true(screen_export(r.p, &as_cast, &cast));
+	assert_non_null(
+	    strstr(strstr(strstr(buf_str(&cast), "> put a 1"), "> put b 2"), "> wait 1"));
 	assert_int_equal(player_at(r.p).input, here.input);
 	assert_int_equal(player_at(r.p).event, here.event);
-	assert_int_equal(count(buf_str(&cast), "> put b 2"), 1);
 	buf_free(&cast);
 	rig_close(&r);
 }
@@ -142,18 +143,41 @@ static void titles_of_casts_are_utf_8(void **state)
 	(void)state;
 	rig_open_demo(&r, 1);
 	player_set_title(r.p, "Demo 77: caf\351");
-	assert_true(screen_export(r.p, "cast", &cast));
+	assert_true(screen_export(r.p, &as_cast, &cast));
 	assert_non_null(strstr(buf_str(&cast), "\"title\": \"Demo 77: caf\\\\xe9\""));
 	assert_null(strchr(buf_str(&cast), '\351'));
 	buf_free(&cast);
 	rig_close(&r);
 }
 
+static void an_svg_moves_at_the_size_asked_for(void **state)
+{
+	struct export_request request = {
+	    .form = "svg", .animated = true, .columns = 132, .rows = 40};
+	struct buf svg = {0};
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, 3);
+	rig_type(&r, "put '<a>' 1");
+	assert_true(screen_export(r.p, &request, &svg));
+	assert_non_null(strstr(buf_str(&svg), "width=\"1188\"")); /* nine pixels a column */
+	assert_true(count(buf_str(&svg), "<animate ") > 30);
+	assert_int_equal(count(buf_str(&svg), "<g"), count(buf_str(&svg), "</g>"));
+	assert_null(strstr(buf_str(&svg), "<a>"));
+	assert_null(strstr(buf_str(&svg), ">quit<"));
+	buf_free(&svg);
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(text_with_colours_is_the_text),   cmocka_unit_test(svg_has_every_word),
-	    cmocka_unit_test(casts_go_from_the_start_to_here), cmocka_unit_test(casts_of_free_play),
+	    cmocka_unit_test(text_with_colours_is_the_text),
+	    cmocka_unit_test(svg_has_every_word),
+	    cmocka_unit_test(casts_go_from_the_start_to_here),
+	    cmocka_unit_test(casts_of_free_play),
+	    cmocka_unit_test(an_svg_moves_at_the_size_asked_for),
 	    cmocka_unit_test(titles_of_casts_are_utf_8),
 	};
 

@@ -18,10 +18,8 @@ static void it_ends_where_the_step_ends(void **state)
 	sync_screen(stands);
 	for (int step = 1; step <= 10; step++) {
 		press(stands, " ");
-		type(moves, " ");
-		while (pump(moves, 400))
-			;
-		sync_screen(moves);
+		press(moves, " ");
+		press(moves, "\f"); /* a redraw ends it */
 		assert_string_equal(screen_text(moves), screen_text(stands));
 	}
 	stop(moves);
@@ -35,7 +33,7 @@ static void any_key_ends_it(void **state)
 
 	(void)state;
 	sync_screen(moves);
-	press(moves, "    \033[D"); /* the last key is never shown in motion */
+	press(moves, "    \033[D");
 	assert_shows(moves, "step 3 of 10");
 	press(moves, " d");
 	assert_shows(moves, "Leader crash");
@@ -44,10 +42,26 @@ static void any_key_ends_it(void **state)
 	stop(moves);
 }
 
+static void a_typed_command_moves_and_ends_by_itself(void **state)
+{
+	struct seen *s = start_as("xterm-256color", 80, 24, NULL, on);
+
+	(void)state;
+	sync_screen(s);
+	type(s, ":put /a 1\r");
+	wait_for(s, "►S2");
+	while (!shows(s, "   OK") || shows(s, "►S"))
+		assert_true(pump(s, PATIENCE_MS));
+	press(s, "get /a\r\f");
+	assert_shows(s, "header.revision 2");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(it_ends_where_the_step_ends),
+	    cmocka_unit_test(a_typed_command_moves_and_ends_by_itself),
 	    cmocka_unit_test(any_key_ends_it),
 	};
 

@@ -82,7 +82,8 @@ static void the_sheet_has_every_step(void **state)
 	rig_open_bare(&r, 3);
 	put_many(&r, "/", 70);
 	struct player_position at = player_at(r.p);
-	assert_true(screen_export(r.p, "sheet.txt", &text));
+	assert_true(
+	    screen_export(r.p, &(struct export_request){.form = "txt", .whole = true}, &text));
 	const char *p = buf_str(&text);
 	for (int i = 2; i <= 71; i++) {
 		char word[32];

@@ -51,7 +51,8 @@ static enum handout handout_of(struct bytes flag)
 /* The words of a command that writes a file. */
 struct to_write {
 	char *path; /* NULL: none was named, or a word is wrong */
-	bool force, all, whole;
+	bool force, all, whole, animated;
+	struct bytes size; /* the value of --size; p NULL: there is none */
 	enum handout handout;
 };
 
@@ -68,6 +69,12 @@ static struct to_write what_to_write(const struct typed *t)
 			w.all = true;
 		else if (bytes_is(a, "--whole") && t->l->row == &cmd_export)
 			w.whole = true;
+		else if (bytes_is(a, "--animate") && t->l->row == &cmd_export)
+			w.animated = true;
+		else if (bytes_starts(a, BYTES("--size=")) && t->l->row == &cmd_export)
+			w.size = (struct bytes){a.p + strlen("--size="), a.n - strlen("--size=")};
+		else if (bytes_is(a, "--size") && i + 1 < t->l->nargs && t->l->row == &cmd_export)
+			w.size = t->l->args[++i];
 		else if (handout_of(a) && !w.handout && t->l->row == &cmd_export)
 			w.handout = handout_of(a);
 		else if (!w.path && a.n && a.p[0] != '-')
@@ -75,7 +82,7 @@ static struct to_write what_to_write(const struct typed *t)
 		else
 			wrong = true;
 	}
-	if (wrong || (w.handout && w.whole)) {
+	if (wrong || (w.handout != HANDOUT_NONE) + w.whole + w.animated > 1) {
 		free(w.path);
 		w.path = NULL;
 	}
@@ -216,20 +223,66 @@ static bool run_record(struct session *s, const struct typed *t)
 
 /* --- export */
 
+/* Takes a number of at most three digits off the front; 0 if there is none. */
+static int take_dimension(struct bytes *text)
+{
+	int n = 0;
+
+	for (int digits = 0; digits < 3 && text->n && text->p[0] >= '0' && text->p[0] <= '9';
+	     digits++) {
+		n = n * 10 + text->p[0] - '0';
+		*text = (struct bytes){text->p + 1, text->n - 1};
+	}
+	return n;
+}
+
+static bool read_size(struct bytes size, struct export_request *request, struct buf *err)
+{
+	enum { COLUMNS_MIN = 40, ROWS_MIN = 10, COLUMNS_MAX = 400, ROWS_MAX = 200 };
+	struct bytes rest = size;
+
+	request->columns = take_dimension(&rest);
+	if (bytes_starts(rest, BYTES("x"))) {
+		rest = (struct bytes){rest.p + 1, rest.n - 1};
+		request->rows = take_dimension(&rest);
+	}
+	if (!rest.n && request->columns >= COLUMNS_MIN && request->columns <= COLUMNS_MAX &&
+	    request->rows >= ROWS_MIN && request->rows <= ROWS_MAX)
+		return true;
+	buf_printf(err,
+		   "invalid --size \"%.*s\": expected columns and rows from %dx%d to %dx%d, such "
+		   "as 120x40",
+		   (int)size.n, size.p, COLUMNS_MIN, ROWS_MIN, COLUMNS_MAX, ROWS_MAX);
+	return false;
+}
+
+/* Rejects --size and --animate where they would have no effect. */
+static bool flags_suit_format(const struct to_write *w, const char *form, struct buf *err)
+{
+	if (w->animated && strcmp(form, "svg") != 0 && strcmp(form, "cast") != 0)
+		buf_puts(err, "invalid format for --animate: expected .svg or .cast");
+	else if (w->size.p && (strcmp(form, "html") == 0 || strcmp(form, "scope") == 0))
+		buf_puts(err, "invalid format for --size: expected .txt, .ans, .svg or .cast");
+	else
+		return true;
+	return false;
+}
+
 static bool export_picture(struct session *s, const struct to_write *w, const char *form,
 			   struct buf *err)
 {
 	const char *path = w->path;
 	struct buf text = {0};
-	char name[16];
+	struct export_request request = {.form = form, .whole = w->whole, .animated = w->animated};
 
-	snprintf(name, sizeof name, "%s%s", w->whole ? "sheet." : "", form);
+	if (w->size.p && !read_size(w->size, &request, err))
+		return false;
 	if (w->whole && strcmp(form, "cast") == 0) {
 		buf_puts(err, "invalid format for --whole: expected .txt, .ans or .svg");
 		return false;
 	}
 	uint64_t interrupts = player_interrupts(s->player);
-	bool ok = s->export && s->export(s->export_arg, name, &text);
+	bool ok = s->export && s->export(s->export_arg, &request, &text);
 	bool stopped = player_interrupts(s->player) != interrupts;
 
 	if (!ok)
@@ -272,7 +325,8 @@ static bool export_worksheet(struct session *s, const struct to_write *w, struct
 {
 	const char *form = w->handout == HANDOUT_KEY ? "answer key" : "worksheet";
 	struct buf text = {0};
-	bool ok = s->export && s->export(s->export_arg, form, &text);
+	bool ok =
+	    s->export && s->export(s->export_arg, &(struct export_request){.form = form}, &text);
 
 	if (!ok)
 		buf_printf(err, "the %s was not written: the script did not run to its end", form);
@@ -322,7 +376,8 @@ static bool run_export(struct session *s, const struct typed *t)
 			   "unknown export format for %s: expected .txt, .ans, .svg, .cast, .scope "
 			   "or .html",
 			   w.path);
-	ok = ok && (!w.handout || can_hand_out(s->player, &w, form, t->err)) &&
+	ok = ok && flags_suit_format(&w, form, t->err) &&
+	     (!w.handout || can_hand_out(s->player, &w, form, t->err)) &&
 	     may_write(s, t, &w, w.path);
 	if (ok && strcmp(form, "scope") == 0)
 		ok = write_branch(s, w.path, t->err);
@@ -378,6 +433,12 @@ static const struct flag_row export_flags[] = {
     {.name = "whole",
      .type = FLAG_BOOL,
      .help = "export the whole timeline (the message diagram) instead of the screen"},
+    {.name = "animate",
+     .type = FLAG_BOOL,
+     .help = "export an animation of all steps up to this one (.svg)"},
+    {.name = "size",
+     .type = FLAG_STRING,
+     .help = "draw at this size instead of the screen's, as in --size=120x40"},
     {.name = "worksheet",
      .type = FLAG_BOOL,
      .help = "write a printable handout with the demo's pictures and questions (.html)"},
@@ -424,7 +485,8 @@ const struct command_row cmd_export = {
     .group = GROUP_SESSION,
     .layer = LAYER_SESSION,
     .unnoted = true,
-    .usage = "export <file> [--whole | --worksheet | --answer-key | --no-answers] [--force]",
+    .usage = "export <file> [--whole | --animate | --worksheet | --answer-key | --no-answers] "
+	     "[--size=WxH] [--force]",
     .summary = "Exports the screen or the session to a file",
     .description = "The file name's extension selects the format. A .txt, .ans or .svg file is a "
 		   "picture of the screen, a .cast file is an asciinema recording, and a .scope "
