@@ -21,7 +21,8 @@ import time
 import urllib.request
 
 import scope
-from member import Run, Watch, free_port
+from member import Run, Watch
+from realetcd import free_port, member_flags, start_etcd
 from relay import Relay
 
 PEER = {"S1": 12380, "S2": 22380, "S3": 32380, "S4": 42380, "S5": 52380}  # as etcdscope has them
@@ -104,13 +105,10 @@ class Cluster:
 
     def start(self, name, extra=()):
         client = "http://127.0.0.1:%d" % self.port[name]
-        args = ["--name=" + name, "--data-dir=%s/%s" % (self.dir, name), "--listen-client-urls=" + client,
-                "--advertise-client-urls=" + client, "--listen-peer-urls=http://127.0.0.1:%d" % self.listens[name], "--pre-vote=true",
-                "--initial-advertise-peer-urls=" + self.peer_url(name), "--initial-cluster=" + self.initial,
-                "--initial-cluster-token=" + self.token, "--log-level=error", "--bcrypt-cost=4"] + self.args + list(extra)
-        log = open(os.path.join(self.dir, name + ".log"), "ab")
-        self.process[name] = self.spawn(["etcd"] + args, env=self.env, stdout=log, stderr=log)
-        log.close()
+        args = member_flags(name, os.path.join(self.dir, name), client, self.peer_url(name))
+        args += ["--listen-peer-urls=http://127.0.0.1:%d" % self.listens[name], "--pre-vote=true", "--initial-cluster=" + self.initial,
+                 "--initial-cluster-token=" + self.token, "--log-level=error", "--bcrypt-cost=4", *self.args, *extra]
+        self.process[name] = start_etcd(args, log=os.path.join(self.dir, name + ".log"), spawn=self.spawn, env=self.env)
 
     def ask(self, name, path, body=None):
         url = "http://127.0.0.1:%d%s" % (self.port[name], path)
