@@ -56,6 +56,6 @@ awk '
 NR == FNR { bound[$1] = $2; next }
 !($1 in bound) { print $1 " has no bound"; bad = 1; next }
 $2 > bound[$1] * 1.02 { printf "%s: %d, more than 2 %% above %d\n", $1, $2, bound[$1]; bad = 1 }
-$2 < bound[$1] * 0.9 { printf "%s: %d, well below %d: make bench-bounds\n", $1, $2, bound[$1] }
+$2 < bound[$1] * 0.9 { printf "%s: %d, well below %d: make bench T=bounds\n", $1, $2, bound[$1] }
 { seen[$1] = 1 }
 END { for (m in bound) if (!(m in seen)) { print m " was not counted"; bad = 1 } exit bad }' "$bounds" "$work/counts"

@@ -263,7 +263,7 @@ static void columns_are_counted_as_terminals_do(void **state)
 	assert_int_equal(text_columns(BYTES("😀")), 2);
 }
 
-/* Keys and values in a watcher's line (tests/conformance/etcdctl/README.md). */
+/* Keys and values in a watcher's line (tests/conformance/README.md). */
 static void quoting_is_that_of_the_watch_lines(void **state)
 {
 	struct buf b = {0};

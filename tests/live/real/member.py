@@ -1,6 +1,6 @@
 """A throw-away etcd with one member on loopback, and a script run on it through etcdctl.
 
-What is made the same in the output is what conformance/etcdctl/README.md, "Recording method", says:
+What is made the same in the output is what conformance/README.md, "Recording method", says:
 ids of leases and members, the term, log lines, and the usage that follows a refused flag.
 """
 
