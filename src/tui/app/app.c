@@ -354,12 +354,15 @@ void app_begin(struct app *a, const struct ui_options *o)
 
 static void end(struct app *a)
 {
+	if (a->animation.p) {
+		app_end_motion(a);
+		sync_session(a);
+	}
 	player_interrupt_on(a->p, NULL);
 	player_on_the_way(a->p, NULL, NULL);
 	session_on_export(a->session, screen_export, a->p);
 	canvas_free(&a->canvas);
 	canvas_free(&a->stage);
-	app_end_motion(a);
 	example_free(&a->example);
 	buf_free(&a->prompt);
 	buf_free(&a->hint);

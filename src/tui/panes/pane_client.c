@@ -1,7 +1,6 @@
 /* CLIENT: the transcript of the session, as much of it as fits. */
 #include <string.h>
 
-#include "base/table_size.h"
 #include "commands/why/last_error.h"
 #include "session/script/player/inputs.h"
 #include "session/script/player/outputs.h"
@@ -188,12 +187,36 @@ void client_reply_line(const struct scene *s, struct buf *out)
 	buf_free(&b);
 }
 
+/* The largest table that a demo's script has recorded. */
+static struct text_size largest_recorded_table(const struct player *p)
+{
+	enum { INPUTS_SEARCHED = 256 };
+	struct text_size most = {0};
+
+	for (size_t i = player_first_step_input(p); i < player_end(p).input && i < INPUTS_SEARCHED;
+	     i++) {
+		struct text_size table = player_recorded_table(p, i);
+
+		most = (struct text_size){max_int(most.columns, table.columns),
+					  max_int(most.rows, table.rows)};
+	}
+	return most;
+}
+
 void client_measure(const struct scene *s, int columns, struct layout_wants *w)
 {
 	const struct canvas measure = {.ascii = false};
 	struct transcript_rows rows = rows_for(&measure, columns - 2);
 	struct transcript t;
 
+	if (player_is_lesson(s->p)) {
+		struct text_size table = largest_recorded_table(s->p);
+
+		w->client_rows = table.rows + 1;
+		w->client_columns = table.columns;
+		w->fixed = true;
+		return;
+	}
 	if (s->v->clients)
 		return;
 	transcript_read(&t, s, 0);
@@ -202,8 +225,7 @@ void client_measure(const struct scene *s, int columns, struct layout_wants *w)
 	rows_add_reply(&rows, reply, true);
 	w->client_columns = text_table_size(bytes_of(reply)).columns;
 	/* A short reply that is not a table is joined into one row, rather than move the panes. */
-	if (w->client_columns ||
-	    (!player_is_lesson(s->p) && (int)(strlen(reply) + rows.list.n) >= rows.columns))
+	if (w->client_columns || (int)(strlen(reply) + rows.list.n) >= rows.columns)
 		w->client_rows = (int)rows.list.n + 1;
 	rows_free(&rows);
 	transcript_free(&t);

@@ -16,7 +16,9 @@ first_step() # TASK EXPECTED: the commands in the row of TASK print text that ma
 }
 
 src/tools/generate/readme-picture.sh "$ETCDSCOPE" | cmp - man/screen.svg || fail 'the picture is stale: run make update'
-grep -q 'replayed' man/screen.svg || fail 'the picture does not show the replay'
+grep -q '<animate' man/screen.svg || fail 'the picture does not move'
+grep -q 'candidate' man/screen.svg || fail 'the picture does not show an election'
+[ "$(wc -c <man/screen.svg)" -lt 400000 ] || fail 'the picture has 400 kB or more'
 
 awk '/^```/ { n++; next } n == 1' README.md >"$dir/example.scope"
 grep -q '^|' "$dir/example.scope" || fail 'no script was found'

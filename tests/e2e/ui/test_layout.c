@@ -19,7 +19,7 @@ static void type_all(struct rig *r, const char *const *commands)
 static void no_title_moves_within_a_demo(void **state)
 {
 	static const int sizes[][2] = {{80, 24}, {120, 40}, {200, 55}};
-	static const int demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 17, 20};
+	static const int demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 17, 20, 25};
 
 	(void)state;
 	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {

@@ -405,7 +405,7 @@ static void demos_draw_what_happened(void **state)
 	    {8, 2, "dies at send"},
 	    {35, 1, "pod/late created"},
 	    {35, 5, "error."},
-	    {35, 6, "11 more"},
+	    {35, 6, "12 more"},
 	    {8, 4, "put ../web-1 v2: waiting for S1"},
 	    {13, 5, "/registry/deployments/  synced  [PUT"},
 	    {13, 5, "3 Pods web"},

@@ -10,6 +10,7 @@
 
 #include "session/script/stage.h"
 #include "session/script/player/player.h"
+#include "base/table_size.h"
 #include "session/script/scope.h"
 
 struct input {
@@ -29,10 +30,11 @@ struct input {
 	struct buf *annotations; /* script lines that follow it (annotate.c); owned; may be NULL */
 	const struct command_row *row; /* known once it has begun; NULL: none */
 	size_t ntext, noutput;
-	uint64_t work;		 /* done from the start of the branch until it began */
-	uint64_t events;	 /* shell_step was called so often until its end */
-	uint64_t stop_at;	 /* interrupted after so many; UINT64_MAX: never */
-	struct player_mark mark; /* before it */
+	uint64_t work;			 /* done from the start of the branch until it began */
+	uint64_t events;		 /* shell_step was called so often until its end */
+	uint64_t stop_at;		 /* interrupted after so many; UINT64_MAX: never */
+	struct player_mark mark;	 /* before it */
+	struct text_size recorded_table; /* see player_recorded_table */
 };
 
 /* An estimate of what a world keeps alive: a range of log indexes, and the bytes of each. */

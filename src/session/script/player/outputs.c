@@ -1,5 +1,6 @@
 #include "session/script/player/outputs.h"
 
+#include "base/split.h"
 #include "session/script/player/state.h"
 
 struct bytes player_input_output(const struct player *p, size_t i)
@@ -7,4 +8,24 @@ struct bytes player_input_output(const struct player *p, size_t i)
 	const struct input *in = p->b->inputs.v[i];
 
 	return i < p->at.input ? (struct bytes){in->output, in->noutput} : player_output(p);
+}
+
+struct text_size player_recorded_table(const struct player *p, size_t i)
+{
+	return p->b->inputs.v[i]->recorded_table;
+}
+
+struct text_size recorded_table_size(struct bytes lines)
+{
+	enum { MARK = sizeof "| " - 1, BYTES_READ = 8192 };
+	struct buf text = {0};
+
+	for (struct bytes line; text.n < BYTES_READ && bytes_split(&lines, '\n', &line);)
+		if (bytes_starts(line, BYTES("| "))) {
+			buf_add(&text, line.p + MARK, line.n - MARK);
+			buf_putc(&text, '\n');
+		}
+	struct text_size size = text_table_size(buf_bytes(&text));
+	buf_free(&text);
+	return size;
 }

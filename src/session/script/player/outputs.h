@@ -2,11 +2,17 @@
 #ifndef SCRIPT_PLAYER_OUTPUTS_H
 #define SCRIPT_PLAYER_OUTPUTS_H
 
-#include "base/bytes.h"
+#include "base/table_size.h"
 
 struct player;
 
 /* What input i has printed so far; i must have begun.  Valid until the player changes. */
 struct bytes player_input_output(const struct player *p, size_t i);
+/* The size of the table that a lesson has recorded as the output of input i; 0 by 0 if there is
+ * none.  It is known before the input runs. */
+struct text_size player_recorded_table(const struct player *p, size_t i);
+
+/* The same from the recorded lines of a script, with their marks. */
+struct text_size recorded_table_size(struct bytes lines);
 
 #endif

@@ -1,4 +1,5 @@
 /* A script or a session that can be moved through: see player.h; run.c has the machinery. */
+#include "session/script/player/outputs.h"
 #include "session/script/player/state.h"
 
 #include <stdio.h>
@@ -192,8 +193,10 @@ static void add_items(struct branch *b, const struct scope *s)
 	for (size_t i = 0; i < s->items.n; i++) {
 		const struct scope_item *it = &s->items.v[i];
 		bool command = it->kind == ITEM_COMMAND;
-		branch_insert(b, b->inputs.n, input_new(it->kind, it->text, it->line),
-			      it->kind == ITEM_QUESTION);
+		struct input *in = input_new(it->kind, it->text, it->line);
+		if (s->has_questions)
+			in->recorded_table = recorded_table_size(it->output);
+		branch_insert(b, b->inputs.n, in, it->kind == ITEM_QUESTION);
 		if (command && !s->has_questions)
 			vec_push(&b->starts, since);
 		if (command)
