@@ -138,10 +138,12 @@ static void a_log_lists_fatal_causes_first(void **state)
 	    "E0304 09:15:22.220914 1 a.go:3] etcdserver: no leader\n"
 	    "panic: something new\n"
 	    "{\"level\":\"fatal\",\"error\":\"member/wal/0.tmp: no space left on device\"}\n",
-	    "5 lines: 2 fatal, 1 error, 1 warning\n\nFATAL: no space*FATAL: not known*"
-	    "ERROR: etcdserver: no leader (2 lines)*line 2, 2026-03-04 09:15:21\n*line 3, 0304 "
-	    "09:15:22\n*"
-	    "WARNING: slow fdatasync*line 1, Mar  4 09:15:20\n*");
+	    "5 lines: 2 fatal, 1 error, 1 warning\nFATAL: no space*FATAL: not known*something new*"
+	    "ERROR: etcdserver: no leader (2 lines from line 2)\nWARNING: slow fdatasync (line "
+	    "1)\n");
+	assert_report("2026-03-04 09:15:21.1 W | etcdserver: no leader\n"
+		      "E0304 09:15:22.220914 1 a.go:3] etcdserver: no leader\n",
+		      "*Time: 2026-03-04 09:15:21 to 0304 09:15:22 (line 2)\n*why rescue-data*");
 }
 
 #define ELECTION "a is starting a new election at term 2\n"
@@ -158,8 +160,9 @@ static void only_failed_or_frequent_elections_are_a_problem(void **state)
 static void repeated_elections_without_a_leader_are_a_lost_quorum(void **state)
 {
 	(void)state;
-	assert_report(ELECTION ELECTION ELECTION,
-		      "*1 error*ERROR: etcdserver: no leader*why rescue-data*");
+	assert_report(
+	    ELECTION ELECTION ELECTION,
+	    "*1 error*ERROR: etcdserver: no leader*Possible causes*why 'etcdserver: no leader'*");
 	assert_report(ELECTION ELECTION WON, "4 lines: no known problem*");
 	assert_report(ELECTION WON ELECTION ELECTION, "*0 errors*");
 }
@@ -168,7 +171,7 @@ static void a_panic_in_a_server_log_is_etcds(void **state)
 {
 	(void)state;
 	assert_report("I | etcdmain: etcd Version: 3.4.23\nunexpected fault address 0x1\n",
-		      "*fault address 0x1\n  The process touched*");
+		      "*fault address\"\n  The process touched*");
 	assert_report("installing etcd\nunexpected fault address 0x1\n", "*does not mention etcd*");
 }
 
@@ -192,14 +195,13 @@ static void warnings_of_a_requested_shutdown_are_left_out(void **state)
 static void a_wrapper_names_the_reason_that_is_not_recognised(void **state)
 {
 	(void)state;
-	assert_report("{\"msg\":\"failed to open WAL\",\"error\":\"odd \\\"x\\\" y\",\"a\":\"b\"}",
-		      "*not recognised: odd \"x\" y\n*");
+	assert_report("{\"msg\":\"failed to open WAL\",\"error\":\"odd \\\"x\\\" yz\",\"a\":\"b\"}",
+		      "*Not explained: \"odd \"x\" yz\"\n*");
 	assert_report("read wal error (a: odd) and cannot be repaired",
-		      "*not recognised: a: odd\n*");
-	assert_report("open wal error: odd", "*not recognised: odd\n*");
-	assert_report(
-	    "open wal error: read-only file system",
-	    "read-only file system\n  Reported with: the WAL cannot be opened\n  The file*");
+		      "*Not explained: \"odd*\"\n*");
+	assert_report("open wal error: odd", "*Not explained: \"odd\"\n*");
+	assert_report("open wal error: read-only file system",
+		      "read-only file system\n*Matched: \"read-only file system\"*");
 }
 
 static void a_line_with_another_error_is_not_harmless(void **state)
@@ -218,7 +220,7 @@ static void a_general_error_counts_in_a_log_only_if_it_names_etcd(void **state)
 	(void)state;
 	assert_report("a: too many open files", "too many open files\n*does not mention etcd*");
 	assert_report("Mar  4 09:15:20 a: too many open files\netcd: too many open files\n",
-		      "*too many open files (1 line)*line 2*");
+		      "*too many open files (line 2)*");
 	/* kube-apiserver does not name etcd here, and the port may be any. */
 	assert_report("\nW0304 09:15:22 addrConn.createTransport failed to connect: dial tcp a:1: "
 		      "connect: connection refused",
@@ -228,7 +230,7 @@ static void a_general_error_counts_in_a_log_only_if_it_names_etcd(void **state)
 static void angle_brackets_escaped_by_go_are_decoded(void **state)
 {
 	(void)state;
-	assert_report("{\"msg\":\"discovery failed\",\"error\":\"odd \\u003cx\\u003e\"}",
+	assert_report("{\"msg\":\"discovery failed\",\"error\":\"odd \\u003cx\\u003e one\"}",
 		      "*odd <x>*");
 }
 
@@ -239,7 +241,7 @@ static void docker_records_are_unwrapped(void **state)
 		      "leader\\n\",\"stream\":\"stderr\"}",
 		      "*FATAL: etcdserver: no leader*");
 	assert_report("{\"log\":\"open wal error: odd\\n\",\"stream\":\"stderr\"}",
-		      "*not recognised: odd\n*");
+		      "*Not explained: \"odd\"\n*");
 }
 
 static void log_records_are_not_joined(void **state)
@@ -266,11 +268,100 @@ static void advice_needs_no_quorum_and_discards_nothing(void **state)
 			assert_null(strstr(e->commands[k], "--cluster"));
 			assert_null(strstr(e->commands[k], "etcdctl snapshot status"));
 		}
-		if (strstr(e->fix, "eplace the member"))
+		if (e->fix && strstr(e->fix, "eplace the member"))
 			assert_int_equal(e->procedure, PROCEDURE_REPLACE);
 		if (e->rank <= RANK_WRAPPER || e->is_generic || e->is_universal)
 			assert_int_equal(e->procedure, PROCEDURE_NONE);
 	}
+}
+
+static void only_a_whole_match_gives_a_fix(void **state)
+{
+	static const char *const fragments[] = {
+	    "cannot open database at /var/lib/etcd/member/snap/db (mmap too large)",
+	    "{\"level\":\"warn\",\"msg\":\"failed to revoke lease\",\"error\":\"auth: invalid auth "
+	    "token\"}",
+	    "2026-03-04 09:15:21.1 W | etcdserver: failed to revoke 694d (\"auth: invalid auth "
+	    "token\")",
+	    "E0304 09:15:22.220914 1 a.go:3] \"Backup upload failed\" err=\"wal: crc mismatch\"",
+	    "etcdserver: no leader: injected by the test proxy"};
+	struct buf out = {0};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof fragments / sizeof *fragments; i++) {
+		assert_report(fragments[i], "*Matched: *Not explained: *Possible causes*Check *");
+		error_text_explain(bytes_of(fragments[i]), &out, "");
+	}
+	assert_null(strstr(out.p, "  Fix "));
+	assert_null(strstr(out.p, "  Steps "));
+	buf_free(&out);
+	assert_report(fragments[0], "*Check    etcdscope open DATA_DIR verify\n  Next *");
+	assert_report(
+	    "Error: rpc error: code = Unauthenticated desc = etcdserver: invalid auth token",
+	    "*  Fix *");
+	assert_report("Mar  4 09:15:20 node etcd[1]: wal: crc mismatch",
+		      "*Steps    why replace-member*");
+	assert_report("replace-member", "To replace a member:\n1. *");
+}
+
+static void a_start_without_a_wal_is_noticed(void **state)
+{
+	struct buf log = {0}, out = {0};
+
+	(void)state;
+	assert_int_equal(buf_read_file(&log, "tests/fixtures/explain/no-wal.log"), 0);
+	assert_report(log.p, "*\nFATAL: a WAL file*Check    etcdscope open DATA_DIR verify*");
+	error_text_explain(buf_bytes(&log), &out, "");
+	assert_null(strstr(out.p, "  Fix "));
+	assert_report("already initialized as member before\nrestarting member 1\n",
+		      "*no known problem*");
+	buf_free(&log);
+	buf_free(&out);
+}
+
+/* On a terminal of 80 columns. */
+static size_t count_rows(const struct buf *text)
+{
+	size_t rows = 0;
+
+	for (struct bytes rest = buf_bytes(text); rest.n;)
+		rows += 1 + (next_line(&rest).n - 1) / 80;
+	return rows;
+}
+
+static void every_answer_fits_a_screen(void **state)
+{
+	struct pattern_index *index = pattern_index_new();
+	const struct known_error *e, *previous = NULL;
+	struct buf log = {0}, out = {0};
+	const char *pattern;
+
+	(void)state;
+	for (size_t i = 0; (pattern = pattern_index_at(index, i, &e)); i++, previous = e) {
+		if (e == previous)
+			continue;
+		buf_clear(&log);
+		buf_clear(&out);
+		put_example(&log, pattern);
+		buf_puts(&log, "\nMar 04 09:15:21 node-1 etcd[1123]: ready\n");
+		error_text_explain_with(index, buf_bytes(&log), &out, "etcdscope ");
+		if (count_rows(&out) >= 24)
+			fail_msg("too long:\n%s", out.p);
+	}
+	buf_free(&log);
+	buf_free(&out);
+	pattern_index_free(index);
+}
+
+/* A fragment of any row may have several causes. */
+static void every_error_of_etcd_has_a_check(void **state)
+{
+	(void)state;
+	for (const struct error_table *const *table = etcd_error_tables; *table; table++)
+		for (const struct known_error *e = (*table)->rows; e < (*table)->rows + (*table)->n;
+		     e++)
+			if (e->severity != SEVERITY_HARMLESS && !error_check(e))
+				fail_msg("%s has no check", error_title(e));
 }
 
 static void a_broken_line_is_put_together(void **state)
@@ -321,6 +412,10 @@ int main(void)
 	    cmocka_unit_test(log_records_are_not_joined),
 	    cmocka_unit_test(a_short_gap_ends_at_a_colon),
 	    cmocka_unit_test(advice_needs_no_quorum_and_discards_nothing),
+	    cmocka_unit_test(only_a_whole_match_gives_a_fix),
+	    cmocka_unit_test(a_start_without_a_wal_is_noticed),
+	    cmocka_unit_test(every_answer_fits_a_screen),
+	    cmocka_unit_test(every_error_of_etcd_has_a_check),
 	    cmocka_unit_test(a_broken_line_is_put_together),
 	    cmocka_unit_test(no_bytes_of_a_log_reach_the_terminal),
 	};

@@ -14,15 +14,19 @@ enum { SHUTDOWN_LINES = 100 };
 /* A split vote can waste an election or two.  This many in a row mean that there is no majority. */
 enum { ELECTIONS_WITHOUT_MAJORITY = 3 };
 
+/* So many occurrences of an error are examined for a whole match. */
+enum { QUOTES_MAX = 16 };
+
 struct occurrences {
 	size_t count, first_line, last_line; /* lines count from 1 */
-	struct buf first_text, first_time, last_time;
+	struct buf first_time, last_time;
 };
 
 struct finding {
 	const struct known_error *error;
 	struct occurrences seen;
-	struct buf caveats; /* lines about the first occurrence */
+	struct evidence evidence; /* of a whole match, or else of the first occurrence */
+	bool is_abbreviated;	  /* the user gave only a part of the error */
 	bool may_be_unrelated;
 	bool was_fatal;	   /* logged at that level */
 	size_t cleared_at; /* line of the recovery after the last occurrence; 0: none */
@@ -34,9 +38,10 @@ struct error_log {
 	size_t lines;
 	size_t shutdown_end; /* the last line of a requested shutdown */
 	size_t elections;    /* since the member last had a leader */
+	bool has_data;	     /* the member has found its data directory, and not yet read it */
 	bool is_server_log;  /* has lines that only an etcd server writes */
 	VEC(struct finding) findings;
-	struct occurrences unknown_errors, unknown_fatal;
+	struct finding unknown_errors, unknown_fatal; /* without an error */
 };
 
 static struct error_log *new_log(struct pattern_index *index, enum finder_input input)
@@ -52,59 +57,31 @@ struct error_log *error_log_new(struct pattern_index *index)
 	return new_log(index, FINDER_LOG);
 }
 
-static void occurrences_free(struct occurrences *o)
+static void evidence_free(struct evidence *e)
 {
-	buf_free(&o->first_text);
-	buf_free(&o->first_time);
-	buf_free(&o->last_time);
+	buf_free(&e->matched);
+	buf_free(&e->rest);
+}
+
+static void finding_free(struct finding *f)
+{
+	buf_free(&f->seen.first_time);
+	buf_free(&f->seen.last_time);
+	evidence_free(&f->evidence);
 }
 
 void error_log_free(struct error_log *l)
 {
 	finder_free(l->finder);
-	for (size_t i = 0; i < l->findings.n; i++) {
-		occurrences_free(&l->findings.v[i].seen);
-		buf_free(&l->findings.v[i].caveats);
-	}
+	for (size_t i = 0; i < l->findings.n; i++)
+		finding_free(&l->findings.v[i]);
 	vec_free(&l->findings);
-	occurrences_free(&l->unknown_errors);
-	occurrences_free(&l->unknown_fatal);
+	finding_free(&l->unknown_errors);
+	finding_free(&l->unknown_fatal);
 	free(l);
 }
 
-enum { QUOTED = 400 };
-
-/* A text that may be long, in one line, safe for a terminal. */
-static void put_quoted(struct buf *out, struct bytes text)
-{
-	if (text.n <= QUOTED) {
-		text_safe(out, text, false);
-		return;
-	}
-	text_safe(out, (struct bytes){text.p, QUOTED / 2}, false);
-	buf_puts(out, " ... ");
-	text_safe(out, (struct bytes){text.p + text.n - QUOTED / 2, QUOTED / 2}, false);
-}
-
 /* ---- reading ---- */
-
-/* Anything shorter is an exit status or punctuation. */
-enum { REASON_BYTES_MIN = 3 };
-
-static void put_caveats(struct buf *out, const struct found_error *found)
-{
-	if (found->context)
-		buf_printf(out, "  Reported with: %s\n", error_title(found->context));
-	if (found->unknown_reason.n >= REASON_BYTES_MIN) {
-		buf_puts(out, "  The rest of the line is not recognised: ");
-		put_quoted(out, found->unknown_reason);
-		buf_puts(out, "\n  The following explains only the message around it.\n");
-	} else if (found->error->rank == RANK_STEP && !found->error->is_universal &&
-		   found->error->severity >= SEVERITY_ERROR) {
-		buf_puts(out,
-			 "  Only the step that failed is recognised; its cause is not known.\n");
-	}
-}
 
 static void add_occurrence(struct occurrences *o, size_t number, struct bytes line)
 {
@@ -112,7 +89,6 @@ static void add_occurrence(struct occurrences *o, size_t number, struct bytes li
 
 	if (o->count++ == 0) {
 		o->first_line = number;
-		buf_put_bytes(&o->first_text, line);
 		buf_put_bytes(&o->first_time, time);
 	}
 	o->last_line = number;
@@ -169,27 +145,56 @@ static bool is_server_line(struct bytes line)
 	       bytes_find(line, BYTES("\"caller\":\"etcdserver/"));
 }
 
+static void update_evidence(const struct error_log *l, struct finding *f)
+{
+	struct bytes line = finder_line(l->finder);
+	struct evidence e = {.names_data_directory = bytes_find(line, BYTES("member/snap")) ||
+						     bytes_find(line, BYTES("member/wal"))};
+
+	if (f->seen.count && (evidence_is_whole(&f->evidence) || f->seen.count >= QUOTES_MAX))
+		return;
+	finder_quote(l->finder, f->error, &e.matched, &e.rest);
+	if (f->seen.count && !evidence_is_whole(&e)) {
+		evidence_free(&e);
+		return;
+	}
+	evidence_free(&f->evidence);
+	f->evidence = e;
+}
+
 static void add_finding(struct error_log *l, const struct found_error *found, struct bytes line)
 {
 	struct finding *f = finding_of(l, found->error);
 
-	if (!f->seen.count) {
-		put_caveats(&f->caveats, found);
+	if (!f->seen.count)
 		f->may_be_unrelated = found->may_be_unrelated;
-	}
+	update_evidence(l, f);
 	add_occurrence(&f->seen, l->lines, line);
 	f->was_fatal = f->was_fatal || log_line_level(finder_line(l->finder)) == LOG_LEVEL_FATAL;
 	f->cleared_at = 0;
 }
 
-static const struct known_error *error_with_title(const char *title)
+/* words: what the lines have said. */
+static void add_inferred(struct error_log *l, const char *title, const char *words,
+			 struct bytes line)
 {
-	const struct known_error *e;
+	struct finding *f = finding_of(l, error_with_title(title));
 
-	for (size_t i = 0; (e = error_at(i)) && strcmp(error_title(e), title) != 0; i++)
-		;
-	check_that(e);
-	return e;
+	if (!f->seen.count) {
+		buf_puts(&f->evidence.matched, words);
+		f->evidence.is_inferred = true;
+	}
+	add_occurrence(&f->seen, l->lines, line);
+	f->cleared_at = 0;
+}
+
+static void add_unknown(struct error_log *l, struct finding *f, struct bytes line)
+{
+	if (!f->seen.count)
+		finder_quote(l->finder, NULL, &f->evidence.matched, &f->evidence.rest);
+	if (!f->evidence.rest.n)
+		buf_put_bytes(&f->evidence.rest, finder_line(l->finder));
+	add_occurrence(&f->seen, l->lines, line);
 }
 
 /* A member without a quorum logs only its elections, unless it gets a request. */
@@ -197,7 +202,23 @@ static void count_election(struct error_log *l, struct bytes line)
 {
 	if (bytes_find(line, BYTES("is starting a new election")) &&
 	    ++l->elections >= ELECTIONS_WITHOUT_MAJORITY)
-		add_finding(l, &(struct found_error){.error = error_with_title(NO_LEADER)}, line);
+		add_inferred(l, NO_LEADER, "is starting a new election", line);
+}
+
+/* A member that has a data directory but no WAL logs no error.  It "starts" instead of "restarts". */
+static void track_start(struct error_log *l, struct bytes line, bool is_known)
+{
+	if (is_known && bytes_find(line, BYTES("already initialized"))) {
+		l->has_data = true;
+	} else if (l->has_data && (bytes_find(line, BYTES("restarting ")) ||
+				   bytes_find(line, BYTES("Running: ")) ||
+				   bytes_find(line, BYTES("etcd Version:")))) {
+		l->has_data = false;
+	} else if (l->has_data && (bytes_find(line, BYTES("starting local member")) ||
+				   bytes_find(line, BYTES("starting member ")))) {
+		add_inferred(l, WAL_NOT_FOUND, "already initialized ... starting", line);
+		l->has_data = false;
+	}
 }
 
 void error_log_line(struct error_log *l, struct bytes line)
@@ -219,18 +240,36 @@ void error_log_line(struct error_log *l, struct bytes line)
 			count_election(l, line);
 	}
 	track_shutdown(l, line, n > 0);
+	track_start(l, line, n > 0);
 	if (n == 0 && level != LOG_LEVEL_OTHER)
-		add_occurrence(level == LOG_LEVEL_FATAL ? &l->unknown_fatal : &l->unknown_errors,
-			       l->lines, line);
+		add_unknown(l, level == LOG_LEVEL_FATAL ? &l->unknown_fatal : &l->unknown_errors,
+			    line);
 }
 
 /* ---- reporting ---- */
+
+enum { SCREEN_ROWS = 23, SCREEN_COLUMNS = 80 }; /* the last row is for the prompt */
 
 struct report {
 	const struct error_log *log;
 	struct buf *out;
 	const char *program;
+	size_t start;	 /* of the report in out */
+	size_t findings; /* printed so far; only the first is explained */
+	struct buf more; /* the first lines of the warnings that found no room */
 };
+
+static size_t rows_used(const struct report *r)
+{
+	size_t rows = 0, column = 0;
+
+	for (size_t i = r->start; i < r->out->n; i++)
+		if (r->out->p[i] == '\n' || ++column > SCREEN_COLUMNS) {
+			rows++;
+			column = 0;
+		}
+	return rows;
+}
 
 static enum error_severity severity_of(const struct finding *f)
 {
@@ -257,34 +296,39 @@ static const char *plural(size_t n)
 	return n == 1 ? "" : "s";
 }
 
-static void put_position(struct buf *out, const char *label, size_t line, const struct buf *time)
-{
-	buf_printf(out, "  %-9sline %zu%s", label, line, time->n ? ", " : "");
-	text_safe(out, buf_bytes(time), false);
-	buf_putc(out, '\n');
-}
-
 static void put_heading(struct buf *out, const char *kind, const char *title,
 			const struct occurrences *o)
 {
-	buf_printf(out, "\n%s: %s (%zu line%s)\n", kind, title, o->count, plural(o->count));
-	put_position(out, "First", o->first_line, &o->first_time);
+	buf_printf(out, "%s: %s (", kind, title);
 	if (o->count > 1)
-		put_position(out, "Last", o->last_line, &o->last_time);
-	buf_puts(out, "  > ");
-	put_quoted(out, buf_bytes(&o->first_text));
+		buf_printf(out, "%zu lines from ", o->count);
+	buf_printf(out, "line %zu)\n", o->first_line);
+}
+
+static void put_times(struct buf *out, const struct occurrences *o)
+{
+	if (!o->first_time.n)
+		return;
+	buf_puts(out, "  Time: ");
+	text_safe(out, buf_bytes(&o->first_time), false);
+	if (o->count > 1) {
+		buf_puts(out, " to ");
+		text_safe(out, buf_bytes(&o->last_time), false);
+		buf_printf(out, " (line %zu)", o->last_line);
+	}
 	buf_putc(out, '\n');
 }
 
 static void put_advice(struct report *r, const struct finding *f)
 {
-	const struct known_error *e = f->error;
-
 	if (f->may_be_unrelated && !r->log->is_server_log)
 		buf_puts(r->out,
 			 "  The line does not mention etcd, so it may be about another program.\n");
-	buf_put_bytes(r->out, buf_bytes(&f->caveats));
-	say_error(r->out, e, r->program);
+	if (f->is_abbreviated)
+		buf_puts(
+		    r->out,
+		    "  The text is only a part of this error. Pass the whole line to be sure.\n");
+	say_error(r->out, f->error, &f->evidence, r->program);
 }
 
 /* Lasting root causes come first, and general symptoms such as a timeout last. */
@@ -297,16 +341,38 @@ static int report_rank(const struct known_error *e)
 		   : e->rank;
 }
 
+static void put_finding(struct report *r, const struct finding *f, const char *kind)
+{
+	if (r->findings++ == 1)
+		buf_puts(r->out, "Also in the log (pass one line to `why` for details):\n");
+	if (r->findings > 1 && severity_of(f) == SEVERITY_WARNING &&
+	    rows_used(r) >= SCREEN_ROWS - 1) {
+		buf_printf(&r->more, " %zu", f->seen.first_line);
+		return;
+	}
+	put_heading(r->out, kind, error_title(f->error), &f->seen);
+	if (r->findings == 1) {
+		put_times(r->out, &f->seen);
+		put_advice(r, f);
+	}
+}
+
 static void put_findings(struct report *r, enum error_severity severity, const char *kind)
 {
 	for (int rank = RANK_ROOT_CAUSE; rank >= RANK_STEP; rank--)
 		for (size_t i = 0; i < r->log->findings.n; i++) {
 			const struct finding *f = &r->log->findings.v[i];
-			if (severity_of(f) != severity || report_rank(f->error) != rank)
-				continue;
-			put_heading(r->out, kind, error_title(f->error), &f->seen);
-			put_advice(r, f);
+			if (severity_of(f) == severity && report_rank(f->error) == rank)
+				put_finding(r, f, kind);
 		}
+}
+
+static void put_unknown(struct buf *out, const struct finding *f, const char *kind)
+{
+	if (!f->seen.count)
+		return;
+	put_heading(out, kind, "not known", &f->seen);
+	say_quoted(out, "Not explained", buf_bytes(&f->evidence.rest));
 }
 
 static void put_summary(struct buf *out, const struct finding *f)
@@ -321,9 +387,7 @@ static void put_summary(struct buf *out, const struct finding *f)
 
 static void put_harmless(const struct error_log *l, struct buf *out)
 {
-	if (count_findings(l, SEVERITY_HARMLESS))
-		buf_puts(out,
-			 "\nUsually harmless, or resolved (pass one line to `why` for details):\n");
+	buf_puts(out, "Usually harmless, or resolved (pass one line to `why` for details):\n");
 	for (size_t i = 0; i < l->findings.n; i++)
 		if (severity_of(&l->findings.v[i]) == SEVERITY_HARMLESS)
 			put_summary(out, &l->findings.v[i]);
@@ -332,9 +396,10 @@ static void put_harmless(const struct error_log *l, struct buf *out)
 static void report_log(struct report *r)
 {
 	const struct error_log *l = r->log;
-	size_t fatal = count_findings(l, SEVERITY_FATAL) + (l->unknown_fatal.count > 0);
-	size_t errors = count_findings(l, SEVERITY_ERROR) + (l->unknown_errors.count > 0);
+	size_t fatal = count_findings(l, SEVERITY_FATAL) + (l->unknown_fatal.seen.count > 0);
+	size_t errors = count_findings(l, SEVERITY_ERROR) + (l->unknown_errors.seen.count > 0);
 	size_t warnings = count_findings(l, SEVERITY_WARNING);
+	size_t harmless = count_findings(l, SEVERITY_HARMLESS);
 
 	buf_printf(r->out, "%zu line%s: ", l->lines, plural(l->lines));
 	if (fatal + errors + warnings == 0)
@@ -343,13 +408,15 @@ static void report_log(struct report *r)
 		buf_printf(r->out, "%zu fatal, %zu error%s, %zu warning%s\n", fatal, errors,
 			   plural(errors), warnings, plural(warnings));
 	put_findings(r, SEVERITY_FATAL, "FATAL");
-	if (l->unknown_fatal.count)
-		put_heading(r->out, "FATAL", "not known", &l->unknown_fatal);
+	put_unknown(r->out, &l->unknown_fatal, "FATAL");
 	put_findings(r, SEVERITY_ERROR, "ERROR");
-	if (l->unknown_errors.count)
-		put_heading(r->out, "ERROR", "not known", &l->unknown_errors);
+	put_unknown(r->out, &l->unknown_errors, "ERROR");
 	put_findings(r, SEVERITY_WARNING, "WARNING");
-	put_harmless(l, r->out);
+	if (r->more.n)
+		buf_printf(r->out, "More warnings begin in lines%s\n", r->more.p);
+	buf_free(&r->more);
+	if (harmless && (!r->findings || rows_used(r) + harmless < SCREEN_ROWS))
+		put_harmless(l, r->out);
 }
 
 static void report_unrelated(const struct error_log *l, struct buf *out)
@@ -364,18 +431,19 @@ static void report_line(struct report *r)
 {
 	for (size_t i = 0; i < r->log->findings.n; i++) {
 		const struct finding *f = &r->log->findings.v[i];
-		buf_printf(r->out, "%s%s%s\n", i ? "\nAlso in this line: " : "",
+		buf_printf(r->out, "%s%s%s\n", i ? "Also in this line: " : "",
 			   error_title(f->error),
 			   severity_of(f) == SEVERITY_HARMLESS ? " (usually harmless)" : "");
-		put_advice(r, f);
+		if (!i)
+			put_advice(r, f);
 	}
 }
 
 bool error_log_explain(const struct error_log *l, struct buf *out, const char *program)
 {
-	struct report r = {.log = l, .out = out, .program = program};
+	struct report r = {.log = l, .out = out, .program = program, .start = out->n};
 
-	if (l->findings.n + l->unknown_errors.count + l->unknown_fatal.count == 0)
+	if (l->findings.n + l->unknown_errors.seen.count + l->unknown_fatal.seen.count == 0)
 		buf_printf(out, "not known: no known error of etcd or Kubernetes in %zu line%s\n",
 			   l->lines, plural(l->lines));
 	else if (l->lines == 1 && l->findings.n)
@@ -391,6 +459,7 @@ bool error_log_explain(const struct error_log *l, struct buf *out, const char *p
 static bool explain_whole(struct pattern_index *index, struct bytes text, struct buf *out,
 			  const char *program)
 {
+	enum { QUOTED_MAX = 400 };
 	struct buf plain = {0};
 	struct error_log *l = new_log(index, FINDER_MESSAGE);
 
@@ -398,14 +467,15 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 	error_log_line(l, buf_bytes(&plain));
 	const struct known_error *e =
 	    l->findings.n ? NULL : error_by_part(index, buf_bytes(&plain));
-	if (e)
-		buf_puts(
-		    &finding_of(l, e)->caveats,
-		    "  The text is only a part of this error. Pass the whole line to be sure.\n");
+	if (e) {
+		finding_of(l, e)->is_abbreviated = true;
+		buf_put_bytes(&finding_of(l, e)->evidence.matched, buf_bytes(&plain));
+	}
 	bool known = l->findings.n && (error_log_explain(l, out, program) || e);
 	if (!l->findings.n) {
 		buf_puts(out, "not known: ");
-		put_quoted(out, buf_bytes(&plain));
+		text_safe(out, (struct bytes){plain.p, plain.n < QUOTED_MAX ? plain.n : QUOTED_MAX},
+			  false);
 		buf_putc(out, '\n');
 	}
 	error_log_free(l);

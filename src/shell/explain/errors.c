@@ -12,3 +12,24 @@ const struct known_error *error_at(size_t i)
 		}
 	return NULL;
 }
+
+const char *error_check(const struct known_error *e)
+{
+	if (e->commands[0] || e->severity == SEVERITY_HARMLESS)
+		return e->commands[0];
+	for (const struct error_table *const *table = etcd_error_tables; *table; table++)
+		for (size_t i = 0; i < (*table)->n; i++)
+			if (&(*table)->rows[i] == e)
+				return (*table)->check;
+	return NULL;
+}
+
+const struct known_error *error_with_title(const char *title)
+{
+	const struct known_error *e;
+
+	for (size_t i = 0; (e = error_at(i)) && strcmp(error_title(e), title) != 0; i++)
+		;
+	check_that(e);
+	return e;
+}

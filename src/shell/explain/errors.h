@@ -12,7 +12,7 @@
 
 #include "shell/explain/procedure.h"
 
-enum { ERROR_PATTERNS = 20, ERROR_LITERAL_MIN = 6, ERROR_COMMANDS = 4, ERROR_DEMOS = 2 };
+enum { ERROR_LITERAL_MIN = 6, ERROR_COMMANDS = 4, ERROR_DEMOS = 2 };
 
 /* Of several errors in one line, the highest rank explains it; then the longest pattern. */
 enum error_rank {
@@ -29,14 +29,13 @@ struct known_error {
 	/* Case-insensitive.  <name> matches any text, including none; <~> at most 40 bytes without
 	 * ": "; <^> and <$> the start and end of the line; {a|b} either alternative (not nested).
 	 * One literal part must have at least ERROR_LITERAL_MIN bytes.  Rows that are harmless or
-	 * have a procedure match only whole words. */
-	const char *patterns[ERROR_PATTERNS];
+	 * have a procedure match only whole words.  Words that <text> matches are not explained. */
+	const char *const *patterns; /* PATTERNS(...) */
 	const char *unless;	/* lower-case texts that rule the row out, as "a|b"; may be NULL */
 	const char *cleared_by; /* text of a log line that reports recovery; may be NULL */
 	const char *cause;
-	const char *commands[ERROR_COMMANDS]; /* read-only shell commands */
-	const char *inspect;		      /* may be NULL */
-	const char *fix;
+	const char *commands[ERROR_COMMANDS]; /* read-only; the first tells the causes apart */
+	const char *fix;   /* NULL for other programs, unless it was tried on them */
 	const char *avoid; /* may be NULL */
 	enum procedure procedure;
 	enum error_rank rank;
@@ -45,8 +44,13 @@ struct known_error {
 	/* The row is true of any program.  It explains a single line that does not mention etcd,
 	 * but for a log line with a time it is treated as generic. */
 	bool is_universal;
+	bool is_neutral; /* a wrapper that does not change the meaning of the error in it */
 	unsigned char demos[ERROR_DEMOS];
 };
+
+#define PATTERNS(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+#define FAILED_TO "{failed to|fail to|unable to|could not|couldn't|cannot|can't|can not}"
 
 /* Endpoints are listed, because --cluster needs a quorum since 3.5. */
 #define CHECK_STATUS "etcdctl --endpoints=A,B,C endpoint status -w table"
@@ -55,10 +59,12 @@ struct known_error {
 #define CHECK_STORED_MEMBERS "etcdscope open DATA_DIR member list  # otherwise, on an old member"
 #define CHECK_LEADER "curl -s A/metrics | grep etcd_server_has_leader  # on each member"
 #define CHECK_DATA_DIR "etcdscope open DATA_DIR verify"
+#define CHECK_DISK "curl -s A/metrics | grep etcd_disk_wal_fsync_duration  # below 10 ms"
 #define CHECK_CERTIFICATE "openssl x509 -in CERTIFICATE -noout -text"
 
-/* The row with the steps for a lost quorum, and a reference to it. */
+/* Titles that other rows and the report of a log refer to. */
 #define NO_LEADER "etcdserver: no leader"
+#define WAL_NOT_FOUND "a WAL file or its snapshot was not found"
 #define SEE_NO_LEADER "see `etcdscope why 'no leader'`"
 
 /* A read before the retry is not enough, because the first attempt can be applied after both. */
@@ -71,6 +77,7 @@ struct known_error {
 struct error_table {
 	const struct known_error *rows;
 	size_t n;
+	const char *check; /* for the rows without a command; may be NULL */
 };
 
 /* Each list ends with NULL, and is in tables.c of its directory. */
@@ -78,6 +85,11 @@ extern const struct error_table *const etcd_error_tables[], *const ecosystem_err
 
 /* The rows of all tables, for i from 0; NULL after the last. */
 const struct known_error *error_at(size_t i);
+
+/* The one command that tells the causes of a row apart; NULL: there is none. */
+const char *error_check(const struct known_error *e);
+/* The row must exist. */
+const struct known_error *error_with_title(const char *title);
 
 static inline const char *error_title(const struct known_error *e)
 {

@@ -1,5 +1,6 @@
 #include "shell/explain/find.h"
 
+#include "shell/explain/coverage.h"
 #include "shell/explain/log_line.h"
 
 struct finder {
@@ -173,51 +174,6 @@ static void drop_false_reassurance(struct finder *f)
 			vec_remove(&f->matches, i);
 }
 
-/* An error field, or else the text in parentheses or after a colon. */
-static struct bytes reason_in(struct bytes rest)
-{
-	struct bytes field = log_line_error(rest);
-	const char *colon = bytes_find(rest, BYTES(": ")), *open = bytes_find(rest, BYTES(" ("));
-	const char *end = rest.p + rest.n, *close = bytes_last(rest, ')');
-
-	if (field.n || bytes_find(rest, BYTES("\":")))
-		return field;
-	if (open && close && open < close && (!colon || open < colon))
-		return (struct bytes){open + 2, (size_t)(close - open - 2)};
-	return colon ? (struct bytes){colon + 2, (size_t)(end - colon - 2)} : BYTES("");
-}
-
-/* The reason after the last match, if all matches are only wrappers. */
-static struct bytes unknown_reason(const struct finder *f)
-{
-	size_t end = 0;
-
-	for (size_t i = 0; i < f->matches.n; i++) {
-		const struct match *m = &f->matches.v[i];
-		if (m->error->rank > RANK_WRAPPER || m->error->is_universal ||
-		    m->error->severity == SEVERITY_HARMLESS)
-			return BYTES("");
-		if (m->end > end)
-			end = m->end;
-	}
-	struct bytes rest = {f->text.p + end, f->text.n - end};
-	const char *nginx_suffix = bytes_find(rest, BYTES(", context: "));
-	if (nginx_suffix)
-		rest.n = (size_t)(nginx_suffix - rest.p);
-	return reason_in(rest);
-}
-
-/* The wrapper that says where a general error occurred; NULL: none. */
-static const struct known_error *context_of(const struct finder *f, const struct known_error *cause)
-{
-	for (size_t i = 0; i < f->matches.n && !is_specific(cause); i++) {
-		const struct known_error *e = f->matches.v[i].error;
-		if (e->rank <= RANK_WRAPPER && e->rank < cause->rank && e->title && is_specific(e))
-			return e;
-	}
-	return NULL;
-}
-
 static void choose_errors(struct finder *f)
 {
 	drop_ruled_out(f);
@@ -230,12 +186,8 @@ static void choose_errors(struct finder *f)
 			vec_push(&f->found,
 				 (struct found_error){.error = m->error, .text = text_of(f, m)});
 	}
-	if (!f->found.n)
-		return;
-	struct found_error *best = &f->found.v[0];
-	best->unknown_reason = unknown_reason(f);
-	best->context = context_of(f, best->error);
-	best->may_be_unrelated = !names_etcd(f);
+	if (f->found.n)
+		f->found.v[0].may_be_unrelated = !names_etcd(f);
 }
 
 static bool points_to_etcd(const struct finder *f)
@@ -263,6 +215,34 @@ const struct found_error *finder_look(struct finder *f, struct bytes line, size_
 	f->saw_etcd = f->saw_etcd || points_to_etcd(f);
 	*n = f->found.n;
 	return f->found.v;
+}
+
+void finder_quote(const struct finder *f, const struct known_error *e, struct buf *matched,
+		  struct buf *rest)
+{
+	struct bytes line = buf_bytes(&f->text);
+	match_list explained = {0};
+	struct match best = {0};
+
+	for (size_t i = 0; e && i < f->matches.n; i++) {
+		struct match m = f->matches.v[i];
+		if (m.error != e && !m.error->is_neutral)
+			continue;
+		/* A pattern of one program's message often has only its first words. */
+		if (is_specific(m.error))
+			m.end = coverage_clause_end(line, m.end);
+		if (m.error == e && !best.error)
+			best = m;
+		vec_push(&explained, m);
+	}
+	coverage_put_rest(rest, line, &explained);
+	vec_free(&explained);
+	if (rest->n && best.skipped_end > best.skipped_start) {
+		buf_add(matched, line.p + best.start, best.skipped_start - best.start);
+		buf_puts(matched, " ... ");
+		best.start = best.skipped_end;
+	}
+	buf_put_bytes(matched, text_of(f, &best));
 }
 
 struct bytes finder_line(const struct finder *f)

@@ -12,11 +12,8 @@
 
 struct found_error {
 	const struct known_error *error;
-	struct bytes text; /* the part of the line that told; lives until the next line */
-	/* Only for a line's first error: */
-	struct bytes unknown_reason;	   /* what a wrapper wraps, if no row explains it */
-	const struct known_error *context; /* the wrapper around a general error; may be NULL */
-	bool may_be_unrelated;		   /* nothing in the line points to etcd */
+	struct bytes text;     /* the part of the line that told; lives until the next line */
+	bool may_be_unrelated; /* nothing in the line points to etcd; only for its first error */
 };
 
 enum finder_input {
@@ -32,6 +29,11 @@ void finder_free(struct finder *f);
 /* The errors that a line speaks of, the most telling first: the longer the text, the more it tells.
  * None if *n is 0.  The result lives until the next line. */
 const struct found_error *finder_look(struct finder *f, struct bytes line, size_t *n);
+
+/* Appends the words of the last line that one of its errors matched, and the words of the message
+ * that this error does not explain.  With e NULL, no word is explained. */
+void finder_quote(const struct finder *f, const struct known_error *e, struct buf *matched,
+		  struct buf *rest);
 
 /* The last line, as plain_line gives it; valid until the next line. */
 struct bytes finder_line(const struct finder *f);

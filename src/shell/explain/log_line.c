@@ -85,6 +85,37 @@ struct bytes log_line_error(struct bytes line)
 	return (struct bytes){line.p, 0};
 }
 
+static size_t prefix_length(struct bytes head)
+{
+	/* syslog's PID, klog's source line, and etcd's level up to 3.4 */
+	static const char *const ends[] = {"9]: ", "9] ", " ? | "};
+	struct bytes time = log_line_time(head);
+	size_t length = time.n ? (size_t)(time.p - head.p) + time.n : 0;
+
+	for (size_t at = length; time.n && at < head.n; at++)
+		for (size_t i = 0; i < sizeof ends / sizeof *ends; i++)
+			if (has_shape_at(head, at, ends[i]))
+				length = at + strlen(ends[i]);
+	return length;
+}
+
+struct bytes log_line_message(struct bytes line, size_t limit)
+{
+	static const char *const keys[] = {"\"msg\":\"", "\"msg\": \"", "msg=\""};
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		const char *key = bytes_find(line, bytes_of(keys[i]));
+		if (key)
+			return quoted_value(key + strlen(keys[i]), line.p + line.n);
+	}
+	size_t start = prefix_length(head_of((struct bytes){line.p, limit}));
+	struct bytes message = {line.p + start, line.n - start};
+	const char *fields = bytes_find(message, BYTES(" {\""));
+	if (fields && fields >= line.p + limit)
+		message.n = (size_t)(fields - message.p);
+	return message;
+}
+
 /* Bytes at s that are no letter of the line: an escape sequence of a terminal, or the backslash of
  * a quote within JSON. */
 static size_t skipped(const char *s, size_t n)

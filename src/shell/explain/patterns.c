@@ -111,7 +111,7 @@ struct pattern_index *pattern_index_new(void)
 	const struct known_error *e;
 
 	for (size_t i = 0; (e = error_at(i)); i++)
-		for (size_t k = 0; k < ERROR_PATTERNS && e->patterns[k]; k++)
+		for (size_t k = 0; e->patterns[k]; k++)
 			add_expansions(index, e, e->patterns[k]);
 	return index;
 }
@@ -186,6 +186,7 @@ static bool match_bounds(const char **rest, struct bytes line, size_t offset, co
 static bool match_phrase(const char **rest, struct bytes line, struct match *m)
 {
 	bool is_anchored = bytes_starts(bytes_of(*rest), BYTES("<^>"));
+	bool skips = bytes_starts(bytes_of(*rest), BYTES("<text>"));
 	struct bytes part = pattern_next_part(rest);
 	const char *at = line.p + m->end, *end = line.p + line.n;
 
@@ -197,7 +198,10 @@ static bool match_phrase(const char **rest, struct bytes line, struct match *m)
 		struct match longer = {.error = m->error,
 				       .start = m->literal_bytes ? m->start : offset,
 				       .end = offset + part.n,
-				       .literal_bytes = m->literal_bytes + part.n};
+				       .literal_bytes = m->literal_bytes + part.n,
+				       .skipped_start =
+					   skips && !m->skipped_end ? m->end : m->skipped_start,
+				       .skipped_end = skips ? offset : m->skipped_end};
 		if (match_near_parts(&after, line, &longer) &&
 		    match_bounds(&after, line, offset, &longer)) {
 			*m = longer;

@@ -14,6 +14,7 @@ struct match {
 	const struct known_error *error;
 	size_t start, end; /* offsets in the line */
 	size_t literal_bytes;
+	size_t skipped_start, skipped_end; /* the words that <text> passed over; both 0: none */
 };
 typedef VEC(struct match) match_list;
 

@@ -5,9 +5,24 @@
 #include "base/buf.h"
 #include "shell/explain/errors.h"
 
-/* The cause of an error, what to check, and the fix, without its procedure.  program: what stands before "demo 10" where it is
- * typed, "" at a prompt. */
-void say_error(struct buf *out, const struct known_error *e, const char *program);
+/* What a text had to say about an error. */
+struct evidence {
+	struct buf matched, rest; /* the user's words; with a rest, the error is only a fragment */
+	bool is_inferred;	  /* from several lines, none of which states the error */
+	bool names_data_directory;
+};
+
+static inline bool evidence_is_whole(const struct evidence *e)
+{
+	return !e->rest.n && !e->is_inferred;
+}
+
+/* Appends the quoted evidence, the cause and the checks, and for a whole match the fix.
+ * program: what stands before "demo 10" where it is typed, "" at a prompt. */
+void say_error(struct buf *out, const struct known_error *e, const struct evidence *evidence,
+	       const char *program);
+/* Appends a labelled quotation of the user's text, shortened to two rows and safe for a terminal. */
+void say_quoted(struct buf *out, const char *label, struct bytes text);
 
 /* Appends a text in lines of at most 79 columns; all but the first begin with `indent` blanks. */
 void say_wrapped(struct buf *out, const char *text, size_t indent);

@@ -32,9 +32,9 @@ while [ $i -lt 500 ]; do
 done >"$work/log"
 "$ETCDSCOPE" why <"$work/log" >"$work/out" 2>"$work/err"
 is 'status of a log' $? 0
-has "$work/out" 'sync duration of 1.0s, expected less than'
-has "$work/out" 'WARNING: slow fdatasync (500 lines)'
-has "$work/out" 'line 1000, 2026-05-11 02:40:01'
+has "$work/out" 'Matched: "sync duration of 1.0s, expected less than'
+has "$work/out" 'WARNING: slow fdatasync (500 lines from line 2)'
+has "$work/out" '2026-05-11 02:40:01 (line 1000)'
 "$ETCDSCOPE" why "$work/log" | cmp - "$work/out" || complain 'a file is explained differently'
 [ "$(grep -c '^  Fix' "$work/out")" = 1 ] || complain "an error of a log is explained more than once"
 "$ETCDSCOPE" why - </dev/null >"$work/out"
@@ -59,7 +59,7 @@ else
 	cmp "$work/out" "$work/plain" || complain 'a compressed log is explained differently'
 	tar -C "$work" -czf - log | "$ETCDSCOPE" why >"$work/out"
 	has "$work/out" '==> log <=='
-	has "$work/out" 'slow fdatasync (500 lines)'
+	has "$work/out" 'slow fdatasync (500 lines'
 	gzip </dev/null | "$ETCDSCOPE" why >"$work/out"
 	is 'status of an empty compressed log' $? 1
 	head -c 1000 "$work/log.gz" >"$work/truncated.gz"

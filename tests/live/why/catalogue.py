@@ -12,7 +12,7 @@ SOURCES = sorted(glob.glob("src/shell/explain/errors/*.c")) + ["src/shell/explai
 STRING = r'"(?:\\.|[^"\\])*"'
 # A row has designated fields, and at most one level of braces inside.
 ROW = re.compile(r'\{\s*\.(?:%s|[^{}"]|\{(?:%s|[^{}"])*\})*\}' % (STRING, STRING))
-PROSE_FIELDS = ("cause", "inspect", "fix", "avoid", "text")
+PROSE_FIELDS = ("cause", "fix", "avoid", "text")
 
 
 @dataclasses.dataclass

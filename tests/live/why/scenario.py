@@ -15,7 +15,7 @@ from testbed import SERIES, Failure, Testbed, require
 from realetcd import Unavailable
 
 DATA = {"data/1": "first", "data/2": "precious", "data/3": "last"}
-FINDING = re.compile(r"^(?:FATAL|ERROR|WARNING): (.*) \(\d+ lines?\)$", re.M)
+FINDING = re.compile(r"^(?:FATAL|ERROR|WARNING): (.*) \((?:\d+ lines from )?line \d+\)$", re.M)
 # True of a healthy cluster on a busy machine.
 SLOW_MACHINE = "request's duration|request took too long|response took too long|heartbeat on time|slow fdatasync|clock difference|Raft loop is blocked"
 # Other programs in a check inspect the machine, or connect to addresses from the log.
@@ -47,6 +47,16 @@ def ask_why(bed, evidence):
     return bed.run("etcdscope why evidence.log")[1]
 
 
+def ask_for_fix(bed, answer):
+    """Does what the answer to a fragment says, as a user whose check has confirmed the cause."""
+    found = re.search(r"^  Next +etcdscope why '(.*)'", answer, re.M) or re.search(r'^  Matched: "(.*?)"\n  Not explained', answer, re.M | re.S)
+    if not found:
+        return answer
+    require("  Fix " not in answer, "a fragment has a fix")
+    (bed.directory / "matched.txt").write_text(" ".join(found[1].split()))
+    return bed.run("etcdscope why matched.txt")[1]
+
+
 def first_finding(report):
     """The title and the text of the first finding in the output of `why`."""
     parts = FINDING.split(report)
@@ -62,6 +72,7 @@ def check_diagnosis(steps, scenario):
     elif "finding" in scenario:
         title, steps.advice = first_finding(ask_why(bed, steps.evidence))
         require(re.search(scenario["finding"], title), "the first finding is: " + title)
+        steps.advice = ask_for_fix(bed, steps.advice)
     else:
         titles = {title for member in bed.cluster for title in FINDING.findall(ask_why(bed, member.read_log()))}
         tolerated = "|".join(filter(None, [SLOW_MACHINE, scenario.get("tolerated")]))
@@ -70,10 +81,10 @@ def check_diagnosis(steps, scenario):
 
 
 def check_advice(steps, scenario):
-    own_text = re.sub(r"^  > .*", "", steps.advice, flags=re.M)
+    own_text = re.sub(r"^  (Matched|Not explained): .*", "", steps.advice, flags=re.M)
     require(re.search(scenario.get("advice", ""), " ".join(own_text.split())), "the advice lacks: %s" % scenario.get("advice"))
     if "check" in scenario:
-        commands = CHECK_COMMAND.findall(re.split("^  (?:Inspect|Fix) ", own_text, flags=re.M)[0])
+        commands = CHECK_COMMAND.findall(re.split("^  Fix ", own_text, flags=re.M)[0])
         output = "".join(steps.bed.run(command)[1] for command in commands)
         require(re.search(steps.bed.expand(scenario["check"]), output), "the checks do not show: " + scenario["check"])
 

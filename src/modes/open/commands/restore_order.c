@@ -5,8 +5,8 @@
  *    is.  Both come after what they refer to.
  * 3. A dependent is deleted if its owner is missing, but an owner alone gets new dependents, such as a
  *    StatefulSet's empty claims.  So an owner and its dependents share a transaction.
- * 4. Their dependents come later.  If the garbage collector sees one before its owner, it examines that
- *    owner, remembers that the owner's owner was deleted, and deletes the owner again.
+ * 4. Their dependents come later.  If the garbage collector saw one before its owner, it would examine
+ *    that owner, find the owner's owner in its cache of deleted objects, and delete the owner again.
  * 5. A claim that rule 4 would leave to a race comes first instead, without its owner.
  *
  * Manifests have no owners, and kubectl needs the Namespace first.

@@ -1,0 +1,121 @@
+#include "shell/explain/coverage.h"
+
+#include <ctype.h>
+#include <strings.h>
+
+#include "shell/explain/log_line.h"
+
+/* Libraries and loggers put these around any error.  They do not say who failed at what. */
+static const char filler[] =
+    " error err panic fatal warn warning info level message stderr recovered runtime systemd"
+    " rpc code desc grpc transport connection dial tcp connect from server servername prober"
+    " open read write create mkdir rename stat"
+    " etcd etcdctl etcdmain etcdserver embed auth mvcc raft rafthttp wal walpb ";
+
+static bool is_filler(struct bytes word)
+{
+	for (const char *at = filler + 1; *at; at += strcspn(at, " ") + 1)
+		if (strcspn(at, " ") == word.n && strncasecmp(at, word.p, word.n) == 0)
+			return true;
+	return false;
+}
+
+static bool is_separator(char c)
+{
+	return c && strchr(" \"()[]{},;", c);
+}
+
+static bool is_letter(char c)
+{
+	return isalpha((unsigned char)c) || (c & 0x80);
+}
+
+static bool is_word(struct bytes token)
+{
+	while (token.n && strchr(":.!?'", token.p[token.n - 1]))
+		token.n--;
+	if (token.n < 2 || !is_letter(token.p[0]))
+		return false;
+	for (size_t i = 0; i < token.n; i++)
+		if (!is_letter(token.p[i]) && token.p[i] != '-' && token.p[i] != '\'')
+			return false;
+	return !is_filler(token);
+}
+
+static bool is_matched(const match_list *matches, size_t start, size_t end)
+{
+	for (size_t i = 0; i < matches->n; i++) {
+		const struct match *m = &matches->v[i];
+		if (m->start < end && start < m->end &&
+		    !(m->skipped_start <= start && end <= m->skipped_end))
+			return true;
+	}
+	return false;
+}
+
+static bool is_status_code(struct bytes line, size_t at)
+{
+	const struct bytes label = BYTES("code = ");
+
+	return at >= label.n && memcmp(line.p + at - label.n, label.p, label.n) == 0;
+}
+
+static void put_part(struct buf *out, struct bytes *part)
+{
+	if (part->n) {
+		buf_puts(out, out->n ? " ... " : "");
+		buf_put_bytes(out, *part);
+	}
+	*part = (struct bytes){0};
+}
+
+/* text is a part of the line. */
+static void put_unmatched(struct buf *out, struct bytes line, struct bytes text,
+			  const match_list *matches)
+{
+	size_t end = (size_t)(text.p - line.p) + text.n;
+	struct bytes part = {0}; /* from the first to the last word since a match */
+
+	for (size_t at = (size_t)(text.p - line.p), next; at < end; at = next + 1) {
+		for (next = at; next < end && !is_separator(line.p[next]);)
+			next++;
+		if (is_matched(matches, at, next)) {
+			put_part(out, &part);
+		} else if (is_word((struct bytes){line.p + at, next - at}) &&
+			   !is_status_code(line, at)) {
+			part.p = part.n ? part.p : line.p + at;
+			part.n = (size_t)(line.p + next - part.p) - (line.p[next - 1] == ':');
+		}
+	}
+	put_part(out, &part);
+}
+
+void coverage_put_rest(struct buf *out, struct bytes line, const match_list *matches)
+{
+	size_t first = line.n;
+
+	for (size_t i = 0; i < matches->n; i++) {
+		const struct match *m = &matches->v[i];
+		size_t start =
+		    m->skipped_end ? m->skipped_end : m->start; /* <text> may skip a prefix */
+		first = start < first ? start : first;
+	}
+	struct bytes message = log_line_message(line, first), error = log_line_error(line);
+	put_unmatched(out, line, message, matches);
+	if (error.p < message.p || error.p >= message.p + message.n)
+		put_unmatched(out, line, error, matches);
+}
+
+size_t coverage_clause_end(struct bytes line, size_t at)
+{
+	if (at && strchr(":(", line.p[at - 1]))
+		return at;
+	for (; at < line.n; at++) {
+		struct bytes rest = {line.p + at, line.n - at};
+		if (bytes_starts(rest, BYTES(": ")) || bytes_starts(rest, BYTES(" (")) ||
+		    bytes_starts(rest, BYTES(" {")) || bytes_starts(rest, BYTES(" err")) ||
+		    strchr("\")", *rest.p))
+			break;
+	}
+	return at;
+}

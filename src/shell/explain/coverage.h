@@ -1,0 +1,20 @@
+/* How much of a log line's message the matches account for.
+ *
+ *     {"level":"warn","msg":"failed to revoke lease","error":"auth: invalid auth token"}
+ *                            '---- unexplained ---'           '------ matched ------'
+ *
+ * Only words count.  Times, levels, addresses, numbers and other fields of the line do not.
+ */
+#ifndef SHELL_EXPLAIN_COVERAGE_H
+#define SHELL_EXPLAIN_COVERAGE_H
+
+#include "base/buf.h"
+#include "shell/explain/patterns.h"
+
+/* Appends the parts of a plain line's message that have words outside all matches, with " ... "
+ * between them.  Nothing: the whole message is matched. */
+void coverage_put_rest(struct buf *out, struct bytes line, const match_list *matches);
+/* The offset at which the clause around `at` ends: at a colon, a parenthesis or the end of a field. */
+size_t coverage_clause_end(struct bytes line, size_t at);
+
+#endif
