@@ -24,6 +24,7 @@ enum {
 	DATE_FLAG,
 	OVERRIDES_FLAG,
 	EVENTS_QUOTA_FLAG,
+	ENCRYPTION_FLAG,
 	FLAGS
 };
 
@@ -46,15 +47,19 @@ static const struct flag_row flags[FLAGS] = {
     [DATE_FLAG] = {.name = "date",
 		   .type = FLAG_STRING,
 		   .help = "set the simulation's start date, as in 2026-01-01T00:00:00Z"},
-    [OVERRIDES_FLAG] = {.name = "etcd-servers-overrides",
-			.type = FLAG_STRING,
-			.values = "/events#E1",
-			.help = "store Kubernetes Events in a second etcd, named E1"},
+    [OVERRIDES_FLAG] =
+	{.name = "etcd-servers-overrides",
+	 .type = FLAG_STRING,
+	 .values = "/events#E1",
+	 .help = "store Kubernetes Events in a second etcd, named E1; any URL stands for E1"},
     [EVENTS_QUOTA_FLAG] =
 	{.name = "events-quota-bytes",
 	 .type = FLAG_INT64,
 	 .fallback = "2147483648",
 	 .help = "set the storage quota of E1, the second etcd, which stores Kubernetes Events"},
+    [ENCRYPTION_FLAG] = {.name = "encryption-provider-config",
+			 .type = FLAG_STRING,
+			 .help = "not simulated: use `kube encryption -f FILE` after this command"},
 };
 
 /* Earlier lessons put plain texts under Kubernetes' keys. */
@@ -158,6 +163,12 @@ static void await_start(struct shell *s, struct job *j, int64_t nodes)
 	j->resume = report;
 }
 
+static bool stands_for_e1(struct bytes servers)
+{
+	return address_of_endpoint(servers) == ADDRESS_E1 ||
+	       bytes_starts(servers, BYTES("http://")) || bytes_starts(servers, BYTES("https://"));
+}
+
 /* Starts E1 if the flags ask for it.  Returns false if they are invalid. */
 static bool start_override(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -167,9 +178,8 @@ static bool start_override(struct shell *s, struct job *j, const struct parsed *
 		return !p->own[EVENTS_QUOTA_FLAG].set ||
 		       command_refuse(
 			   s, j, "--events-quota-bytes needs --etcd-servers-overrides=/events#E1");
-	if (!bytes_starts(value, events) ||
-	    address_of_endpoint((struct bytes){value.p + events.n, value.n - events.n}) !=
-		ADDRESS_E1)
+	if (!bytes_starts(value, events) || memchr(value.p, ',', value.n) ||
+	    !stands_for_e1((struct bytes){value.p + events.n, value.n - events.n}))
 		return command_refuse(s, j,
 				      "the override \"%.*s\" is not simulated: expected /events#E1",
 				      (int)value.n, value.p);
@@ -202,6 +212,11 @@ static void run_on(struct shell *s, struct job *j, const struct parsed *p)
 			     KUBE_SERVERS_MAX);
 	else if (ttl_s < 1 || ttl_s > YEAR_S)
 		command_fail(s, j, STATUS_BAD_ARGS, "invalid --event-ttl: expected 1s to 8760h");
+	else if (p->own[ENCRYPTION_FLAG].set)
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "--encryption-provider-config is a separate step here: type `kube on`, "
+		    "then `kube encryption -f FILE`");
 	else if (!date_us)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "invalid --date: expected a time from 1971 to 2999, as in "

@@ -58,6 +58,10 @@ static void configure(struct shell *s, struct job *j, struct bytes text)
 		command_fail(s, j, STATUS_BAD_ARGS, "invalid EncryptionConfiguration: %s", err.p);
 	else
 		kube_set_encryption(s->w, config);
+	if (!j->failed && config && !tree_get(config, "kind"))
+		buf_puts(command_out(s),
+			 "note: a real kube-apiserver also needs `apiVersion: "
+			 "apiserver.config.k8s.io/v1` and `kind: EncryptionConfiguration`\n");
 	cJSON_Delete(config);
 	buf_free(&err);
 }

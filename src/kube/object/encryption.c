@@ -87,10 +87,13 @@ static bool check_config(const cJSON *config, struct buf *err)
 {
 	bool legacy =
 	    tree_is(config, "kind", "EncryptionConfig") && tree_is(config, "apiVersion", "v1");
+	bool is_excerpt = !tree_get(config, "kind") && !tree_get(config, "apiVersion") &&
+			  tree_get(config, "resources");
 	int index = 0;
 
-	if (!legacy && !(tree_is(config, "kind", "EncryptionConfiguration") &&
-			 tree_is(config, "apiVersion", API_VERSION))) {
+	if (!legacy && !is_excerpt &&
+	    !(tree_is(config, "kind", "EncryptionConfiguration") &&
+	      tree_is(config, "apiVersion", API_VERSION))) {
 		buf_puts(err, "expected kind EncryptionConfiguration and apiVersion " API_VERSION);
 		return false;
 	}

@@ -4,7 +4,7 @@
 #include "shell/interpreter/command.h"
 #include "sim/endpoints/proxy/proxy.h"
 
-enum { PROXY_NAMESPACE, PROXY_ENDPOINTS, PROXY_FLAGS };
+enum { PROXY_NAMESPACE, PROXY_ENDPOINTS, PROXY_LISTEN, PROXY_FLAGS };
 
 static const struct flag_row flags[PROXY_FLAGS] = {
     [PROXY_NAMESPACE] = {.name = "namespace",
@@ -15,6 +15,9 @@ static const struct flag_row flags[PROXY_FLAGS] = {
 			 .type = FLAG_STRING,
 			 .values = "@member",
 			 .help = "forward to these members (default: the leader)"},
+    [PROXY_LISTEN] = {.name = "listen-addr",
+		      .type = FLAG_STRING,
+		      .help = "ignored: the proxy prints its fixed address"},
 };
 
 static void start_proxy(struct shell *s, struct job *j, const struct parsed *p)

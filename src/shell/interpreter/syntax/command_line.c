@@ -65,6 +65,13 @@ static bool find_help(struct command_line *l, const struct bytes *words, size_t 
 	return l->row;
 }
 
+/* The real command is `etcd grpc-proxy start`. */
+static bool names_proxy_program(const struct words *line, size_t at)
+{
+	return at + 1 < line->words.n && bytes_is(line->words.v[at], "etcd") &&
+	       bytes_is(line->words.v[at + 1], "grpc-proxy");
+}
+
 /* Finds the row that the line names, and moves flags from in front of the name behind it. */
 static bool find_row(struct command_line *l, struct buf *err)
 {
@@ -73,6 +80,7 @@ static bool find_row(struct command_line *l, struct buf *err)
 
 	if (!read_client(l, &skip, err))
 		return false;
+	skip += names_proxy_program(&l->cut, skip);
 	struct bytes *words = l->cut.words.v + skip;
 	size_t flags = flags_in_front(&l->cut, skip), n = l->cut.words.n - skip;
 	l->row = command_find(words + flags, n - flags, &used, &unknown);
