@@ -255,12 +255,14 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	 .operands = "['TEXT'|FILE...]",
 	 .summary = "explain a real cluster's error or log",
 	 .introduction =
-	     "Explains a real cluster's errors: the cause, what to check, a fix and a related\n"
-	     "demo. In the suggested commands, A, B and C stand for the members' client URLs.\n"
+	     "Explains a real cluster's errors: the cause, what to check and a related demo.\n"
+	     "It gives a fix only if it has matched the whole message.\n"
+	     "In the suggested commands, A, B and C stand for the members' client URLs.\n"
 	     "A log may be encoded in UTF-16, compressed (gzip, xz, zstd, bzip2), or stored\n"
 	     "in a tar or zip archive.\n\n"
 	     "examples:\n"
 	     "  etcdscope why 'TEXT'              explain an error or a log line\n"
+	     "  etcdscope why replace-member      print a procedure that an answer names\n"
 	     "  etcdscope why FILE...             explain logs; list fatal errors first\n"
 	     "  kubectl logs POD | etcdscope why  explain a log from standard input\n",
 	 .footer = "Exit status: 0 an error was explained, 1 the input was not recognised or is\n"

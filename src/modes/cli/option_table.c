@@ -271,9 +271,9 @@ const struct option_row option_table[] = {
      .help = "decrypt Secrets with the keys in FILE"},
     {.name = "wal-dir", .modes = OPEN, .in_command = true, .value = "DIRECTORY", CUSTOM(add_wal_directory),
      .help = "read the WAL from DIRECTORY; repeat for each PATH, in the same order",
-     .details = "The path must then be an unpacked data directory, not an archive. A WAL is "
-		"rejected if the member IDs or the Raft snapshots show that it belongs to another "
-		"cluster."},
+     .details = "The path must be an unpacked data directory, or an unpacked backup that the WAL "
+		"continues; for a backup, DIRECTORY may be the whole data directory. A WAL is "
+		"rejected if the files show that it belongs to another cluster."},
     {.name = "plain", .shortest = 1, .modes = OPEN, FLAG(common.plain),
      .help = "show a prompt instead of the full-screen browser"},
 

@@ -29,7 +29,8 @@ struct known_error {
 	/* Case-insensitive.  <name> matches any text, including none; <~> at most 40 bytes without
 	 * ": "; <^> and <$> the start and end of the line; {a|b} either alternative (not nested).
 	 * One literal part must have at least ERROR_LITERAL_MIN bytes.  Rows that are harmless or
-	 * have a procedure match only whole words.  Words that <text> matches are not explained. */
+	 * have a procedure match only whole words.  After a single word, such as a program's name,
+	 * <text> skips words without explaining them. */
 	const char *const *patterns; /* PATTERNS(...) */
 	const char *unless;	/* lower-case texts that rule the row out, as "a|b"; may be NULL */
 	const char *cleared_by; /* text of a log line that reports recovery; may be NULL */

@@ -52,7 +52,7 @@ enum log_level log_line_level(struct bytes line)
 struct bytes log_line_time(struct bytes line)
 {
 	static const char *const shapes[] = {"9999?99?99?99:99:99", "9999 99:99:99",
-					     "??? ?9 99:99:99"};
+					     "??? ?9 99:99:99", "??? 9 99:99:99"};
 	struct bytes head = head_of(line);
 
 	for (size_t at = 0; at < head.n; at++)

@@ -186,7 +186,8 @@ static bool match_bounds(const char **rest, struct bytes line, size_t offset, co
 static bool match_phrase(const char **rest, struct bytes line, struct match *m)
 {
 	bool is_anchored = bytes_starts(bytes_of(*rest), BYTES("<^>"));
-	bool skips = bytes_starts(bytes_of(*rest), BYTES("<text>"));
+	bool skips = bytes_starts(bytes_of(*rest), BYTES("<text>")) &&
+		     !memchr(line.p + m->start, ' ', m->end - m->start);
 	struct bytes part = pattern_next_part(rest);
 	const char *at = line.p + m->end, *end = line.p + line.n;
 

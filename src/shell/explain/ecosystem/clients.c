@@ -454,6 +454,10 @@ static const struct known_error rows[] = {
      .unless = "finalizer",
      .cause = "Adding, starting or promoting a new member failed or is being retried.",
      .commands = {CHECK_MEMBERS "  # needs a quorum"},
+     .fix = "If the member is not listed, check its access to port 2379, and that no other "
+	    "member is down or joining. If it is unstarted or still a learner, read its own "
+	    "log, and check port 2380 in both directions. A second voter that does not start "
+	    "costs the quorum: start it, or ",
      .rank = RANK_WRAPPER},
     {.title = "a member could not be removed",
      .patterns = PATTERNS(FAILED_TO " {remove|delete} <~>etcd member", "error removing etcd member",

@@ -88,7 +88,8 @@ static const struct known_error rows[] = {
      .fix = "Choose another member, or wait until it has caught up."},
     {.title = "cluster ID mismatch",
      .patterns =
-	 PATTERNS("{<^>|\"}cluster ID mismatch{<$>|\"}", "{request |(|due to }cluster ID mismatch",
+	 PATTERNS("request sent was ignored by remote peer due to cluster ID mismatch",
+		  "{<^>|\"}cluster ID mismatch{<$>|\"}", "{request |(|due to }cluster ID mismatch",
 		  "{rafthttp|etcd|etcdserver}<text>cluster ID mismatch",
 		  "conflicting cluster ID with the target"),
      .unless = "[pd:|tikv",
