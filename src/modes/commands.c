@@ -9,9 +9,9 @@
 #include "commands/faults/faults.h"
 #include "commands/kubectl/rows.h"
 #include "tui/layout/pane.h"
-#include "tui/screen/picture.h"
 #include "tui/app/rows.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 #include "session/script/rows.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/files.h"
@@ -180,7 +180,7 @@ static void put_themes(struct buf *out)
 
 static const struct word_list word_lists[] = {
     {.name = "@demo", .put = demos_put_numbers},	   {.name = "@pane", .put = put_panes},
-    {.name = "@picture", .put = screen_put_pictures},	   {.name = "@theme", .put = put_themes},
+    {.name = "@view", .put = show_put_views},	   {.name = "@theme", .put = put_themes},
     {.name = "@file", .put_matching = files_put_matching}, {0},
 };
 

@@ -1,6 +1,7 @@
 /* show and trace: looking at the cluster in text. */
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/screen_setting.h"
@@ -8,6 +9,7 @@
 #include "commands/simulator/kube.h"
 #include "commands/simulator/limits.h"
 #include "commands/simulator/links.h"
+#include "commands/simulator/show.h"
 #include "commands/simulator/store_numbers.h"
 #include "base/go/number.h"
 #include "etcd/server/database.h"
@@ -24,7 +26,7 @@ static const struct flag_row show_flags[SHOW_FLAGS] = {
 	 .type = FLAG_STRING,
 	 .fallback = "simple",
 	 .values = "simple|json",
-	 .help = "set the format; only counters, locks, net, numbers and writes support json"},
+	 .help = "set the format, for the views that support json"},
     [SHOW_SINCE] = {.name = "since",
 		    .type = FLAG_INT64,
 		    .help = "in `show writes`, start at this revision"},
@@ -34,10 +36,19 @@ static const struct flag_row show_flags[SHOW_FLAGS] = {
 			   "election and Event objects instead of listing them"},
 };
 
-static void counters(struct shell *s)
+/* One run of `show`. */
+struct show_call {
+	struct shell *s;
+	struct job *j;
+	const struct parsed *p;
+	struct bytes name; /* of the view, as typed */
+	struct buf *out;
+};
+
+static void counters(const struct show_call *q)
 {
-	const struct world *w = s->w;
-	struct buf *out = command_out(s);
+	const struct world *w = q->s->w;
+	struct buf *out = q->out;
 	unsigned at = world_counters_member(w), leader = world_leader(w);
 	const struct member *m = world_member(w, at ? at : 1);
 	const struct watch_client *c = world_watch(w, 1);
@@ -60,15 +71,15 @@ static void counters(struct shell *s)
 		   c ? c->nevents : 0);
 }
 
-static void counters_json(struct shell *s)
+static void counters_json(const struct show_call *q)
 {
-	const struct member *m = world_member(s->w, world_counters_member(s->w));
-	struct buf *out = command_out(s);
+	const struct member *m = world_member(q->s->w, world_counters_member(q->s->w));
+	struct buf *out = q->out;
 
 	buf_putc(out, '{');
-	report_int(out, "time_ms", s->w->now_ms);
+	report_int(out, "time_ms", q->s->w->now_ms);
 	report_uint(out, "term", server_term(m));
-	report_member(out, "leader", world_leader(s->w));
+	report_member(out, "leader", world_leader(q->s->w));
 	report_uint(out, "log", server_last_index(m));
 	report_uint(out, "committed", server_commit_index(m));
 	report_uint(out, "applied", m->applied);
@@ -77,9 +88,9 @@ static void counters_json(struct shell *s)
 }
 
 /* How many voters make a majority, how many may be missing, and how many are missing now. */
-static void quorum(struct shell *s)
+static void quorum(const struct show_call *q)
 {
-	const struct world *w = s->w;
+	const struct world *w = q->s->w;
 	const struct conf_state *conf = world_conf(w);
 	unsigned majority = world_quorum(w), up = 0, voters = (unsigned)conf->nvoters;
 
@@ -87,13 +98,13 @@ static void quorum(struct shell *s)
 		unsigned m = world_member_with_id(w, conf->voters[i]);
 		up += m && world_member(w, m)->condition == MEMBER_UP;
 	}
-	buf_printf(command_out(s), "voters %u majority %u may fail %u up %u\n", voters, majority,
+	buf_printf(q->out, "voters %u majority %u may fail %u up %u\n", voters, majority,
 		   voters - majority, up);
 }
 
-static void quorums(struct shell *s)
+static void quorums(const struct show_call *q)
 {
-	struct buf *out = command_out(s);
+	struct buf *out = q->out;
 
 	buf_printf(out, "%-18s", "voting members");
 	for (unsigned n = 1; n <= MEMBERS_MAX; n++)
@@ -108,10 +119,10 @@ static void quorums(struct shell *s)
 }
 
 /* The world's own disk. */
-static void files(struct shell *s)
+static void files(const struct show_call *q)
 {
-	const struct world *w = s->w;
-	struct buf *out = command_out(s);
+	const struct world *w = q->s->w;
+	struct buf *out = q->out;
 
 	for (size_t i = 0; i < w->files.n; i++) {
 		const struct store_image *db = w->files.v[i].image;
@@ -151,28 +162,28 @@ static bool read_size(struct bytes w, int *columns, int *rows)
 	return a >= 20 && a <= 1000 && b >= 5 && b <= 500;
 }
 
-static void net(struct shell *s)
+static void net(const struct show_call *q)
 {
-	size_t before = command_out(s)->n;
+	size_t before = q->out->n;
 
-	links_print(command_out(s), s->w, false);
-	if (command_out(s)->n == before)
-		buf_puts(command_out(s), "all links: no delay, nothing is lost\n");
+	links_print(q->out, q->s->w, false);
+	if (q->out->n == before)
+		buf_puts(q->out, "all links: no delay, nothing is lost\n");
 }
 
-static void net_json(struct shell *s)
+static void net_json(const struct show_call *q)
 {
-	links_print(command_out(s), s->w, true);
+	links_print(q->out, q->s->w, true);
 }
 
-static void exit_status(struct shell *s)
+static void exit_status(const struct show_call *q)
 {
-	buf_printf(command_out(s), "exit status %d\n", s->status_before);
+	buf_printf(q->out, "exit status %d\n", q->s->status_before);
 }
 
-static void limits(struct shell *s)
+static void limits(const struct show_call *q)
 {
-	limits_print(command_out(s), &s->w->cfg);
+	limits_print(q->out, &q->s->w->cfg);
 }
 
 static const struct member *shown_member(const struct shell *s)
@@ -182,196 +193,321 @@ static const struct member *shown_member(const struct shell *s)
 	return world_member(w, world_view(w));
 }
 
-static void numbers_json(struct shell *s)
+static void numbers_json(const struct show_call *q)
 {
-	store_numbers_put_json(command_out(s), &shown_member(s)->store);
+	store_numbers_put_json(q->out, &shown_member(q->s)->store);
 }
 
 /* What fills the store that is shown, and the file that it lies in. */
-static void numbers(struct shell *s)
+static void numbers(const struct show_call *q)
 {
 	enum { TOP = 10 };
-	const struct member *m = shown_member(s);
-	unsigned address = endpoint_at(s->w, s->w->cfg.view) ? s->w->cfg.view : m->number;
+	const struct member *m = shown_member(q->s);
+	unsigned address = endpoint_at(q->s->w, q->s->w->cfg.view) ? q->s->w->cfg.view : m->number;
 
-	if (s->w->sole_endpoint && address != ADDRESS_E1)
-		buf_printf(command_out(s), "store of %s\n", address_name(s->w->sole_endpoint));
+	if (q->s->w->sole_endpoint && address != ADDRESS_E1)
+		buf_printf(q->out, "store of %s\n", address_name(q->s->w->sole_endpoint));
 	else
-		buf_printf(command_out(s), "store of %s, in a file of %" PRId64 " bytes\n",
+		buf_printf(q->out, "store of %s, in a file of %" PRId64 " bytes\n",
 			   address_name(address), m->file_size);
-	store_numbers_put(command_out(s), &m->store, TOP);
+	store_numbers_put(q->out, &m->store, TOP);
 }
 
-static void locks(struct shell *s)
+static void locks(const struct show_call *q)
 {
-	print_locks(command_out(s), shown_member(s), s->w->now_ms);
+	print_locks(q->out, shown_member(q->s), q->s->w->now_ms);
 }
 
-static void locks_json(struct shell *s)
+static void locks_json(const struct show_call *q)
 {
-	print_locks_json(command_out(s), shown_member(s), s->w->now_ms);
+	print_locks_json(q->out, shown_member(q->s), q->s->w->now_ms);
 }
 
-/* Things that are text of their own; all else is a picture of the screen, which knows its names. */
-static const struct view {
-	const char *name, *about;
-	void (*print)(struct shell *s);
-	void (*json)(struct shell *s); /* NULL: it has no such form */
+static void copies(const struct show_call *q)
+{
+	if (q->p->args.n < 2 || !q->p->args.v[1].n)
+		command_fail(q->s, q->j, STATUS_BAD_ARGS, "usage: show copies <text>");
+	else
+		copies_put(q->out, q->s->w, q->p->args.v[1]);
+}
+
+/* Fails the command and returns false unless it can show a view of Kubernetes. */
+static bool can_show_kube(const struct show_call *q)
+{
+	if (!kube_is_on(q->s->w))
+		command_fail(q->s, q->j, STATUS_BAD_ARGS,
+			     "`show %.*s` needs Kubernetes: type `kube on` first", (int)q->name.n,
+			     q->name.p);
+	else if (q->p->args.n > 1)
+		command_fail(q->s, q->j, STATUS_BAD_ARGS,
+			     "usage: show kube | show writes [--since=REV] [--fold]");
+	else
+		return true;
+	return false;
+}
+
+static void kube(const struct show_call *q)
+{
+	if (can_show_kube(q))
+		kube_put_actors(q->out, q->s->w);
+}
+
+static void writes(const struct show_call *q)
+{
+	if (can_show_kube(q))
+		kube_put_writes(q->out, q->s->w, flag_int(q->p, SHOW_SINCE),
+				flag_bool(q->p, SHOW_FOLD),
+				bytes_is(flag_text(q->p, SHOW_WRITE_OUT), "json"));
+}
+
+static void fail_unknown_view(const struct show_call *q);
+
+static void draw(const struct show_call *q, const char *what, int columns, int rows)
+{
+	const struct shell_hooks *hooks = &q->s->hooks;
+
+	if (!hooks->picture || !hooks->picture(hooks->arg, what, columns, rows, q->out))
+		fail_unknown_view(q);
+}
+
+static void draw_in_given_size(const struct show_call *q, const char *what)
+{
+	int columns = 80, rows = 24;
+
+	if (q->p->args.n == 2 && !read_size(q->p->args.v[1], &columns, &rows))
+		command_fail(q->s, q->j, STATUS_BAD_ARGS,
+			     "invalid size \"%.*s\": expected COLUMNSxROWS from 20x5 to 1000x500, "
+			     "as in `show screen 80x24`",
+			     (int)q->p->args.v[1].n, q->p->args.v[1].p);
+	else
+		draw(q, what, columns, rows);
+}
+
+/* A view that the screen's code draws (tui/screen/picture.h). */
+static void picture(const struct show_call *q)
+{
+	draw_in_given_size(q, command_keep(q->s, q->name).p);
+}
+
+static void store(const struct show_call *q)
+{
+	const struct world *w = q->s->w;
+
+	if (w->sole_endpoint && bytes_is(q->name, "store") && !endpoint_at(w, w->cfg.view))
+		describe_endpoint(q->out, w, w->sole_endpoint);
+	else
+		picture(q);
+}
+
+static void wal(const struct show_call *q)
+{
+	struct bytes argument = q->p->args.n == 2 ? q->p->args.v[1] : BYTES("");
+	char what[16];
+
+	if (!argument.n || !isalpha((unsigned char)*argument.p)) {
+		picture(q);
+		return;
+	}
+	unsigned member = command_need_member(q->s, q->j, argument);
+
+	snprintf(what, sizeof what, "wal S%u", member);
+	if (member)
+		draw(q, what, 0, 0);
+}
+
+/* Any name that is not in the table: a member, its role, or an endpoint. */
+static void member_or_endpoint(const struct show_call *q)
+{
+	const struct world *w = q->s->w;
+	bool is_role = bytes_is(q->name, "leader") || bytes_is(q->name, "follower");
+	unsigned endpoint = endpoint_named(w, q->name);
+	unsigned member = is_role ? command_member(w, q->name) : 0;
+
+	if (endpoint)
+		describe_endpoint(q->out, w, endpoint);
+	else if (member)
+		draw_in_given_size(q, address_name(member));
+	else
+		picture(q);
+}
+
+/* Help, completion, the manual and `run --verify` all read this table. */
+static const struct show_view {
+	const char *name;
+	const char *number; /* of a pane, which `show` also takes; else NULL */
+	const char *summary;
+	void (*print)(const struct show_call *q);
+	void (*json)(const struct show_call *q); /* NULL: it has no JSON format */
+	bool explanatory;			 /* its text may change between releases */
 } views[] = {
-    {"counters", "one line: time, term, leader, log indexes, revision, watch events", counters,
-     counters_json},
-    {"quorum", "the number of failures tolerated, and of running members", quorum, NULL},
-    {"quorums", "quorum size and failure tolerance for clusters of 1 to 9 members", quorums, NULL},
-    {"numbers", "space used per prefix, largest values and most often written keys", numbers,
-     numbers_json},
-    {"locks", "each lock or election, with its holder and its waiting clients", locks, locks_json},
-    {"net", "links with latency or loss", net, net_json},
-    {"files", "snapshots and data directories", files, NULL},
-    {"exit", "the exit status of the last command", exit_status, NULL},
-    {"limits", "etcd's limits and timeouts, with their current values", limits, NULL},
+    {.name = "counters",
+     .summary = "time, term, leader, log indexes, revision, watch events",
+     .print = counters,
+     .json = counters_json},
+    {.name = "quorum",
+     .summary = "the number of failures tolerated, and of running members",
+     .print = quorum},
+    {.name = "quorums",
+     .summary = "quorum size and failure tolerance for clusters of 1 to 9 members",
+     .print = quorums},
+    {.name = "numbers",
+     .summary = "space per prefix, largest values, most often written keys",
+     .print = numbers,
+     .json = numbers_json},
+    {.name = "locks",
+     .summary = "each lock or election, with its holder and waiting clients",
+     .print = locks,
+     .json = locks_json},
+    {.name = "net", .summary = "links with latency or loss", .print = net, .json = net_json},
+    {.name = "files", .summary = "snapshots and data directories", .print = files},
+    {.name = "exit", .summary = "the exit status of the last command", .print = exit_status},
+    {.name = "limits",
+     .summary = "etcd's limits and timeouts, with their current values",
+     .print = limits,
+     .explanatory = true},
+    {.name = "copies",
+     .summary = "`copies TEXT` finds TEXT in stores, WALs and snapshots",
+     .print = copies},
+    {.name = "writes",
+     .summary = "each revision's key and writer; needs `kube on`",
+     .print = writes,
+     .json = writes},
+    {.name = "kube",
+     .summary = "Kubernetes components and each node's containers; needs `kube on`",
+     .print = kube},
+    {.name = "client",
+     .number = "1",
+     .summary = "the last command, its response, and new revisions and log entries",
+     .print = picture,
+     .explanatory = true},
+    {.name = "members",
+     .number = "2",
+     .summary = "each member's role, messages and Raft log",
+     .print = picture,
+     .explanatory = true},
+    {.name = "watch",
+     .number = "3",
+     .summary = "watchers with their events; leases with their remaining TTL",
+     .print = picture},
+    {.name = "leases", .summary = "an alias for `watch`", .print = picture},
+    {.name = "store",
+     .number = "4",
+     .summary = "a member's MVCC store: its key index and bbolt records",
+     .print = store},
+    {.name = "story",
+     .number = "5",
+     .summary = "the narration, and a question about the next step",
+     .print = picture,
+     .explanatory = true},
+    {.name = "trace",
+     .number = "6",
+     .summary = "all simulation events, as a timeline or a list",
+     .print = picture,
+     .explanatory = true},
+    {.name = "path",
+     .summary = "the progress of the current request",
+     .print = picture,
+     .explanatory = true},
+    {.name = "time", .summary = "the timeline, as text", .print = picture, .explanatory = true},
+    {.name = "disk", .summary = "each member's WAL and database file", .print = picture},
+    {.name = "wal",
+     .summary = "a member's WAL, memory and database file, as in `wal S2`",
+     .print = wal,
+     .explanatory = true},
+    {.name = "latency",
+     .summary = "commit and fsync latency; watch lag; writes per client and prefix",
+     .print = picture,
+     .explanatory = true},
+    {.name = "screen",
+     .summary = "the whole screen, optionally with a size, as in `screen 120x40`",
+     .print = picture,
+     .explanatory = true},
+    {.name = "S1",
+     .summary = "the log, peers and disk of the named member",
+     .print = member_or_endpoint},
 };
 
 enum { VIEWS = sizeof views / sizeof *views };
 
-static const struct view *view_named(struct bytes name)
+/* The last row stands for every other name. */
+static const struct show_view *view_named(struct bytes name)
 {
-	for (int i = 0; i < VIEWS; i++)
-		if (bytes_is(name, views[i].name))
-			return &views[i];
-	return NULL;
+	const struct show_view *v = views;
+
+	while (v < views + VIEWS - 1 && !bytes_is(name, v->name) &&
+	       !(v->number && bytes_is(name, v->number)))
+		v++;
+	return v;
 }
 
-static void put_views(struct buf *out)
+bool show_view_is_explanatory(struct bytes name)
 {
-	struct buf pictures = {0};
-
-	for (int i = 0; i < VIEWS; i++)
-		buf_printf(out, "  %-9s %s\n", views[i].name, views[i].about);
-	buf_puts(
-	    out,
-	    "  copies    `copies TEXT` finds TEXT in stores, WALs and snapshots\n"
-	    "  writes    which key each revision changed and who wrote it (needs `kube on`)\n"
-	    "  kube      Kubernetes components and each node's containers (needs `kube on`)\n");
-	word_list_put("@picture", &pictures);
-	for (const char *p = buf_str(&pictures); *p; p += strcspn(p, "\n") + 1)
-		buf_printf(out, "  %.*s\n", (int)strcspn(p, "\n"), p);
-	buf_puts(out, "  S1        the log, peers and disk of the named member\n");
-	buf_free(&pictures);
+	return view_named(name)->explanatory;
 }
 
-/* Only the names, for a message. */
-static void put_names(struct buf *out)
+void show_put_views(struct buf *out)
+{
+	for (const struct show_view *v = views; v < views + VIEWS; v++)
+		buf_printf(out, "%-9s %s%s\n", v->name, v->summary, v->json ? " (json)" : "");
+}
+
+static void put_help_table(struct buf *out)
 {
 	struct buf lines = {0};
 
-	put_views(&lines);
-	for (const char *p = buf_str(&lines); *p; p += strcspn(p, "\n") + 1) {
-		const char *name = p + strspn(p, " ");
-		buf_printf(out, "%s%.*s", out->n ? ", " : "", (int)strcspn(name, " "), name);
-	}
+	show_put_views(&lines);
+	for (const char *p = buf_str(&lines); *p; p += strcspn(p, "\n") + 1)
+		buf_printf(out, "  %.*s\n", (int)strcspn(p, "\n"), p);
 	buf_free(&lines);
 }
 
-static void no_such_view(struct shell *s, struct job *j, struct bytes name)
+static void put_names(struct buf *out, bool only_json)
+{
+	for (const struct show_view *v = views; v < views + VIEWS; v++)
+		if (v->json || !only_json)
+			buf_printf(out, "%s%s", out->n ? ", " : "", v->name);
+}
+
+static void fail_unknown_view(const struct show_call *q)
 {
 	struct buf names = {0};
 
-	put_names(&names);
-	command_fail(s, j, STATUS_BAD_ARGS, "nothing to show as \"%.*s\": there are %s",
-		     (int)name.n, name.p, buf_str(&names));
+	put_names(&names, false);
+	command_fail(q->s, q->j, STATUS_BAD_ARGS, "unknown view \"%.*s\": expected one of %s",
+		     (int)q->name.n, q->name.p, buf_str(&names));
 	buf_free(&names);
 }
 
-static void show_picture(struct shell *s, struct job *j, const struct parsed *p, struct bytes name)
+static void fail_format(const struct show_call *q, struct bytes format)
 {
-	int columns = 80, rows = 24;
-	unsigned role =
-	    bytes_is(name, "leader") || bytes_is(name, "follower") ? command_member(s->w, name) : 0;
-	const char member[] = {'S', (char)('0' + role), '\0'};
+	struct buf names = {0};
 
-	if (p->args.n == 2 && !read_size(p->args.v[1], &columns, &rows))
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "a size is COLUMNSxROWS, 20x5 to 1000x500: show screen 80x24");
-	else if (!s->hooks.picture ||
-		 !s->hooks.picture(s->hooks.arg, role ? member : command_keep(s, name).p, columns,
-				   rows, command_out(s)))
-		no_such_view(s, j, name);
-}
-
-static void show_wal_of(struct shell *s, struct job *j, struct bytes name)
-{
-	unsigned member = command_need_member(s, j, name);
-	struct buf picture = {0};
-
-	buf_printf(&picture, "wal S%u", member);
-	if (member &&
-	    (!s->hooks.picture || !s->hooks.picture(s->hooks.arg, picture.p, 0, 0, command_out(s))))
-		no_such_view(s, j, BYTES("wal"));
-	buf_free(&picture);
-}
-
-static bool has_member_argument(const struct parsed *p)
-{
-	return p->args.n == 2 && p->args.v[1].n && isalpha((unsigned char)*p->args.v[1].p);
-}
-
-static void show_kube(struct shell *s, struct job *j, const struct parsed *p, struct bytes name)
-{
-	if (!kube_is_on(s->w))
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "show %.*s is about Kubernetes: kube on comes first", (int)name.n,
-			     name.p);
-	else if (p->args.n > 1)
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "usage: show kube | show writes [--since=REV] [--fold]");
-	else if (bytes_is(name, "kube"))
-		kube_put_actors(command_out(s), s->w);
-	else
-		kube_put_writes(command_out(s), s->w, flag_int(p, SHOW_SINCE),
-				flag_bool(p, SHOW_FOLD),
-				bytes_is(flag_text(p, SHOW_WRITE_OUT), "json"));
-}
-
-static void show_copies(struct shell *s, struct job *j, const struct parsed *p)
-{
-	if (p->args.n < 2 || !p->args.v[1].n)
-		command_fail(s, j, STATUS_BAD_ARGS, "usage: show copies <text>");
-	else
-		copies_put(command_out(s), s->w, p->args.v[1]);
+	put_names(&names, true);
+	command_fail(q->s, q->j, STATUS_BAD_ARGS,
+		     "invalid format \"%.*s\" for `show %.*s`: expected simple, or json for %s",
+		     (int)format.n, format.p, (int)q->name.n, q->name.p, buf_str(&names));
+	buf_free(&names);
 }
 
 static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct bytes name = p->args.n ? p->args.v[0] : BYTES("counters"),
-		     form = flag_text(p, SHOW_WRITE_OUT);
-	const struct view *view = view_named(name);
+	struct show_call q = {.s = s,
+			      .j = j,
+			      .p = p,
+			      .name = p->args.n ? p->args.v[0] : BYTES("counters"),
+			      .out = command_out(s)};
+	struct bytes format = flag_text(p, SHOW_WRITE_OUT);
+	const struct show_view *view = view_named(q.name);
 
 	command_end(j);
 	if (!command_arguments(s, j, p, 0, 2))
 		return;
-	if (!bytes_is(form, "simple") &&
-	    !(bytes_is(form, "json") && (view ? view->json != NULL : bytes_is(name, "writes"))))
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "show has no form \"%.*s\" of %.*s: simple exists, and json of "
-			     "counters, locks, net, numbers and writes",
-			     (int)form.n, form.p, (int)name.n, name.p);
-	else if (bytes_is(name, "writes") || bytes_is(name, "kube"))
-		show_kube(s, j, p, name);
-	else if (bytes_is(name, "copies"))
-		show_copies(s, j, p);
-	else if (endpoint_named(s->w, name))
-		describe_endpoint(command_out(s), s->w, endpoint_named(s->w, name));
-	else if (s->w->sole_endpoint && bytes_is(name, "store") &&
-		 !endpoint_at(s->w, s->w->cfg.view))
-		describe_endpoint(command_out(s), s->w, s->w->sole_endpoint);
-	else if (bytes_is(name, "wal") && has_member_argument(p))
-		show_wal_of(s, j, p->args.v[1]);
-	else if (!view)
-		show_picture(s, j, p, name);
-	else if (bytes_is(form, "json"))
-		view->json(s);
+	if (bytes_is(format, "simple"))
+		view->print(&q);
+	else if (bytes_is(format, "json") && view->json)
+		view->json(&q);
 	else
-		view->print(s);
+		fail_format(&q, format);
 }
 
 static void print_records(struct shell *s, enum trace_level level)
@@ -415,11 +551,10 @@ const struct command_row cmd_show = {
     .summary = "Prints the cluster's state, a pane or the screen as text",
     .description = "The default argument is `counters`. `help show` lists all arguments.",
     .example = "show counters",
-    .arguments = "counters|quorum|quorums|numbers|locks|net|files|exit|limits|copies|writes|kube|@"
-		 "picture|@member",
+    .arguments = "@view|@member",
     .flags = show_flags,
     .nflags = SHOW_FLAGS,
-    .table = put_views,
+    .table = put_help_table,
     .run = run_show,
 };
 

@@ -3,21 +3,9 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/kubectl/rows.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
-
-/* The other views of `show` print state, in a stable format. */
-static bool is_explanatory_view(struct bytes name)
-{
-	static const char *const views[] = {"screen", "client",	 "1",	    "story", "5",
-					    "trace",  "6",	 "path",    "time",  "limits",
-					    "wal",    "latency", "members", "2"};
-
-	for (size_t i = 0; i < sizeof views / sizeof *views; i++)
-		if (bytes_is(name, views[i]))
-			return true;
-	return false;
-}
 
 static bool has_help_flag(const struct command_line *l)
 {
@@ -45,7 +33,7 @@ static bool only_explains(const struct command_line *l)
 		return kubectl_prints_help(l->args, l->nargs);
 	if (l->row == &cmd_set)
 		return l->nargs == 0;
-	return l->row == &cmd_show && l->nargs && is_explanatory_view(l->args[0]);
+	return l->row == &cmd_show && l->nargs && show_view_is_explanatory(l->args[0]);
 }
 
 /* What distinguishes an advisory note from a key or value that looks like one. */

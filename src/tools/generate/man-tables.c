@@ -15,6 +15,7 @@
 #include "shell/interpreter/help/overview.h"
 #include "shell/interpreter/shell.h"
 #include "shell/interpreter/syntax/parse.h"
+#include "commands/simulator/show.h"
 #include "shell/interpreter/table.h"
 #include "shell/explain/glossary.h"
 #include "sim/cluster/config.h"
@@ -363,6 +364,22 @@ static void put_keys(void)
 		puts(".El");
 }
 
+static void put_views(void)
+{
+	struct buf lines = {0};
+
+	show_put_views(&lines);
+	puts(".Bl -tag -width counters -compact");
+	for (char *line = strtok(lines.p, "\n"); line; line = strtok(NULL, "\n")) {
+		size_t name = strcspn(line, " ");
+
+		printf(".It Cm %.*s\n", (int)name, line);
+		put_text(line + name + strspn(line + name, " "));
+	}
+	puts(".El");
+	buf_free(&lines);
+}
+
 static void put_demo_list(bool incidents)
 {
 	struct demo_list list = {0};
@@ -531,6 +548,7 @@ static const struct {
     {.name = "own", .put = put_own_commands},	 {.name = "flags", .put = put_global_flags},
     {.name = "boundary", .put = put_boundary},	 {.name = "demos", .put = put_demos},
     {.name = "incidents", .put = put_incidents}, {.name = "modes", .put = put_modes},
+    {.name = "views", .put = put_views},
 };
 
 /* The table that a line begins or ends; NULL: none. */

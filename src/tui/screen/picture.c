@@ -62,22 +62,15 @@ static void tell_time(const struct scene *s, struct canvas *c, struct rect r)
 }
 
 static const struct picture {
-	const char *name, *about;
+	const char *name;
 	void (*draw)(const struct scene *s, struct canvas *c, struct rect r);
 	bool is_list; /* of lines: it needs no edge */
 } pictures[] = {
-    {.name = "path", .about = "the progress of the current request", .draw = path},
-    {.name = "time", .about = "the timeline, as text", .draw = tell_time, .is_list = true},
-    {.name = "disk",
-     .about = "each member's WAL and database file",
-     .draw = draw_disks,
-     .is_list = true},
-    {.name = "wal",
-     .about = "a member's WAL, memory and database file, as in `wal S2`",
-     .draw = draw_durability},
-    {.name = "latency",
-     .about = "commit and fsync latency; watch lag; writes per client and prefix",
-     .draw = draw_latency},
+    {.name = "path", .draw = path},
+    {.name = "time", .draw = tell_time, .is_list = true},
+    {.name = "disk", .draw = draw_disks, .is_list = true},
+    {.name = "wal", .draw = draw_durability},
+    {.name = "latency", .draw = draw_latency},
     {.name = NULL},
 };
 
@@ -97,20 +90,6 @@ static unsigned member_named(const struct world *w, const char *name)
 	    name[0] == 'S' && name[1] >= '1' && name[1] < '1' + (int)w->nmembers && !name[2];
 
 	return is_one ? (unsigned)(name[1] - '0') : 0;
-}
-
-void screen_put_pictures(struct buf *out)
-{
-	for (int i = PANE_STAGE + 1; i < PANE_COUNT; i++) {
-		const struct pane *p = pane_row((enum pane_number)i);
-		buf_printf(out, "%-9s %s\n", p->name, p->about);
-		if (p->alias)
-			buf_printf(out, "%-9s an alias for `watch`\n", p->alias);
-	}
-	for (const struct picture *p = pictures; p->name; p++)
-		buf_printf(out, "%-9s %s\n", p->name, p->about);
-	buf_puts(out,
-		 "screen    the whole screen, optionally with a size, as in `screen 120x40`\n");
 }
 
 /* ---- drawing ---- */

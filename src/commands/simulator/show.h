@@ -1,0 +1,13 @@
+/* The views of the `show` command. */
+#ifndef COMMANDS_SIMULATOR_SHOW_H
+#define COMMANDS_SIMULATOR_SHOW_H
+
+#include "base/buf.h"
+
+/* Appends one line for each view: its name, spaces, and its summary. */
+void show_put_views(struct buf *out);
+/* Whether the view's text may change between releases.  The other views print state in a stable
+ * format. */
+bool show_view_is_explanatory(struct bytes name);
+
+#endif
