@@ -20,13 +20,12 @@
 enum { SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };
 
 static const struct flag_row show_flags[SHOW_FLAGS] = {
-    [SHOW_WRITE_OUT] =
-	{.name = "write-out",
-	 .shorthand = 'w',
-	 .type = FLAG_STRING,
-	 .fallback = "simple",
-	 .values = "simple|json",
-	 .help = "set the format, for the views that support json"},
+    [SHOW_WRITE_OUT] = {.name = "write-out",
+			.shorthand = 'w',
+			.type = FLAG_STRING,
+			.fallback = "simple",
+			.values = "simple|json",
+			.help = "set the format, for the views that support json"},
     [SHOW_SINCE] = {.name = "since",
 		    .type = FLAG_INT64,
 		    .help = "in `show writes`, start at this revision"},

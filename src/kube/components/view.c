@@ -4,6 +4,8 @@
 #include "kube/apiserver/apiserver.h"
 #include "kube/components/programs.h"
 #include "kube/machinery/audit.h"
+#include "kube/machinery/http.h"
+#include "kube/object/key_path.h"
 
 const struct audit_write *kube_write_at(const struct world *w, int64_t revision)
 {
@@ -36,6 +38,56 @@ const char *kube_reason(const struct world *w, int64_t revision)
 	const struct audit_write *write = kube_write_at(w, revision);
 
 	return write && write->writer ? audit_reason(kube_plane(w), write->call) : NULL;
+}
+
+static struct kube_cache_view view_of_cache(const struct process *p, enum kind kind)
+{
+	const struct apiserver *server = p->state;
+	struct kube_cache_view view = {.kind = kind_resource(kind)->kind,
+				       .folder = kind_resource(kind)->folder,
+				       .watcher = server->cachers[kind].watcher,
+				       .oldest = server->cachers[kind].oldest};
+
+	for (size_t i = 0; i < server->subscribers.n; i++)
+		view.watches += server->subscribers.v[i].kind == kind &&
+				http_find(p->plane, server->subscribers.v[i].x->id);
+	return view;
+}
+
+bool kube_cache_at(const struct world *w, size_t i, struct kube_cache_view *out)
+{
+	const struct plane *plane = kube_plane(w);
+
+	for (size_t k = 0; plane && k < plane->processes.n; k++) {
+		const struct process *p = &plane->processes.v[k];
+
+		if (p->program != &kube_apiserver || plane_condition(p) == KUBE_DOWN)
+			continue;
+		if (i < CACHED_KINDS) {
+			*out = view_of_cache(p, (enum kind)i);
+			return true;
+		}
+		i -= CACHED_KINDS;
+	}
+	return false;
+}
+
+struct bytes kube_short_name(const char *writer)
+{
+	if (strncmp(writer, "kube-", strlen("kube-")) != 0)
+		return bytes_of(writer);
+	writer += strlen("kube-");
+	return (struct bytes){writer, strcspn(writer, " ")};
+}
+
+const char *kube_kind_of_key(struct bytes key)
+{
+	struct bytes folder = key_path_of(key).resource;
+
+	for (size_t i = 0; folder.n && resource_at(i); i++)
+		if (bytes_is(folder, resource_at(i)->folder))
+			return resource_at(i)->kind;
+	return NULL;
 }
 
 bool kube_has_only_kubelets(const struct world *w)

@@ -35,6 +35,21 @@ bool kube_find_stale_cache(const struct world *w, struct kube_stale_cache *out);
 /* Appends advisory notes with both revisions and the fix, if there is such a cache. */
 void kube_put_stale_cache_note(struct buf *out, const struct world *w);
 
+/* The watch caches of one kind of object. */
+struct kube_cache_view {
+	const char *kind, *folder; /* "Pod", "pods" */
+	uint32_t watcher;	   /* the etcd watch that feeds the cache */
+	int64_t oldest;		   /* the first revision that an API watch may start from */
+	size_t watches;		   /* API watches that the cache serves */
+};
+/* Cache i, from 0, of the API servers that run; false after the last. */
+bool kube_cache_at(const struct world *w, size_t i, struct kube_cache_view *out);
+
+/* A writer's name as `kill` takes it: "scheduler-1" for "kube-scheduler-1 (leader election)". */
+struct bytes kube_short_name(const char *writer);
+/* The kind of object that a key holds, such as "Pod"; NULL if it is not a built-in kind. */
+const char *kube_kind_of_key(struct bytes key);
+
 /* All about a revision (kube/machinery/audit.h), also a compacted one; NULL: it is not known. */
 const struct audit_write *kube_write_at(const struct world *w, int64_t revision);
 /* The first that is; INT64_MAX: none is. */

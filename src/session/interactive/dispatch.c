@@ -165,13 +165,14 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	return result;
 }
 
-/* NULL unless the line sets a display setting, and there is a screen. */
+/* NULL unless the line sets a display setting that a screen applies, and there is one. */
 static const struct screen_setting *screen_setting_of(const struct session *s,
 						      const struct command_line *l)
 {
 	bool sets = s->screen && l->row && l->row->sets && l->nargs == 2;
+	const struct screen_setting *setting = sets ? screen_setting(l->args[0]) : NULL;
 
-	return sets ? screen_setting(l->args[0]) : NULL;
+	return setting && setting->command ? setting : NULL;
 }
 
 enum session_result session_run(struct session *s, struct bytes text, struct buf *out,

@@ -41,6 +41,9 @@ const struct screen_setting screen_settings[] = {
      .command = "fold",
      .values = "on|off",
      .meaning = "hides Kubernetes' heartbeats, leader elections and Events, and counts them"},
+    {.name = "keys",
+     .meaning = "with Kubernetes, shows only the keys that contain one of these texts, as in "
+		"pods/,leases/; `all` resets it"},
     {0},
 };
 

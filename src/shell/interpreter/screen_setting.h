@@ -11,7 +11,7 @@
 
 struct screen_setting {
 	const char *name;
-	const char *command; /* of the screen, which applies it */
+	const char *command; /* of the screen, which applies it; NULL: it reads the script's line */
 	const char *values;  /* "on|off"; NULL: any */
 	const char *offered; /* what completion and errors list; NULL: `values` */
 	const char *meaning;

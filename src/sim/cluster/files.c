@@ -23,14 +23,18 @@ const struct data_dir *world_dir(const struct world *w, struct bytes name)
 
 void sim_write_file(struct world *w, struct bytes name, const struct store_image *image)
 {
+	struct world_file file = {.name = heap_dup(w->heap, name.p, name.n),
+				  .image = image,
+				  .written = image,
+				  .event = w->events,
+				  .cluster = w->cluster};
+
 	for (size_t i = 0; i < w->files.n; i++)
 		if (bytes_is(name, w->files.v[i].name)) {
-			w->files.v[i].image = w->files.v[i].written = image;
+			w->files.v[i] = file;
 			return;
 		}
-	vec_push(&w->files, (struct world_file){.name = heap_dup(w->heap, name.p, name.n),
-						.image = image,
-						.written = image});
+	vec_push(&w->files, file);
 }
 
 bool sim_damage_file(struct world *w, struct bytes name)

@@ -193,6 +193,8 @@ void roster_reach(struct world *w, unsigned number);
 /* An entry has been applied: it may have added a member. */
 void roster_learn(struct world *w, const struct member *m, const struct entry *e);
 int64_t roster_next_stop(const struct world *w);
+/* Keeps the member's store in w->former_stores if a backup exists and no newer store is kept. */
+void roster_remember_store(struct world *w, const struct member *m);
 /* The member's data directory is emptied, while it is down. */
 void roster_wipe(struct world *w, struct member *m);
 /* It boots as all members of the start once did: nobody tells it that they have. */

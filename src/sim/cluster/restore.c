@@ -78,6 +78,8 @@ void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir
 	uint32_t cluster = begun(w, d);
 	int64_t rev = d->image->store.current_rev, lost = forgotten(w, rev);
 
+	for (unsigned i = 0; !cluster && i < w->nmembers; i++)
+		roster_remember_store(w, w->members[i]);
 	d->cluster = cluster ? cluster : ++w->nclusters;
 	if (!cluster) {
 		w->cluster = d->cluster;

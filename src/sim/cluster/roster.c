@@ -220,8 +220,24 @@ bool roster_is_first(const struct world *w, unsigned member)
 	       w->peers[member - 1].id == member_ids[member - 1];
 }
 
+void roster_remember_store(struct world *w, const struct member *m)
+{
+	const struct former_store *last = w->former_stores;
+	bool same_cluster = last && last->cluster == m->cluster;
+
+	if (!w->files.n || m->cluster != w->cluster ||
+	    (same_cluster && last->store.current_rev >= m->store.current_rev))
+		return;
+	struct former_store *former = heap_alloc(w->heap, sizeof *former);
+
+	heap_freeze(w->heap);
+	*former = (struct former_store){m->cluster, m->store, same_cluster ? last->earlier : last};
+	w->former_stores = former;
+}
+
 void roster_wipe(struct world *w, struct member *m)
 {
+	roster_remember_store(w, m);
 	roster_replace(w, server_new_added(m->number, m->id, w->heap, &w->origin), SAME_MEMBER);
 }
 

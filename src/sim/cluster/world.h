@@ -235,6 +235,16 @@ struct world_file {
 	const char *name; /* in the heap */
 	const struct store_image *image;
 	const struct store_image *written; /* what its digest was made of; not the same: damaged */
+	uint64_t event;			   /* the world's event at which it was written */
+	uint32_t cluster;		   /* that it was taken from */
+};
+
+/* The newest store of a cluster that a wipe or a restore has destroyed.  Nothing in the simulation
+ * reads it; it lets the screen name the writes that a restore lost.  In the heap. */
+struct former_store {
+	uint32_t cluster;
+	struct mvcc store;
+	const struct former_store *earlier; /* of another cluster */
 };
 
 /* A data directory, made by restoring a snapshot. */
@@ -316,6 +326,7 @@ struct world {
 	struct latest_ids watches_changed; /* numbers of those that connect, leave or receive */
 	VEC(struct world_file) files;	   /* in the order of their beginnings, as these: */
 	VEC(struct data_dir) dirs;
+	const struct former_store *former_stores;
 	uint32_t cluster;   /* the one that lives now: the newest */
 	uint32_t nclusters; /* how many have begun after the first */
 	uint32_t booted;    /* the one that wiped members have begun last; 0: none */

@@ -51,9 +51,14 @@ static int column_at(const struct lease_axis *axis, int64_t ms)
 					      : axis->x + (int)offset;
 }
 
+int lease_axis_now(const struct lease_axis *axis)
+{
+	return column_at(axis, axis->now_ms);
+}
+
 void draw_lease_axis(struct canvas *c, int y, const struct lease_axis *axis)
 {
-	int now = column_at(axis, axis->now_ms);
+	int now = lease_axis_now(axis);
 	struct buf label = {0};
 
 	for (int64_t ms = axis->start_ms; ms < axis->now_ms;
@@ -87,10 +92,12 @@ static void draw_past(struct canvas *c, int y, const struct lease_axis *axis,
 	}
 }
 
-/* Shades the periods in which no leader counted. */
-static void draw_outages(struct canvas *c, int y, const struct lease_axis *axis,
+/* Shades the periods in which no leader counted; returns whether there are any. */
+static bool draw_outages(struct canvas *c, int y, const struct lease_axis *axis,
 			 const struct lease_life *life)
 {
+	bool shaded = false;
+
 	for (size_t i = 0; i < life->nchanges; i++) {
 		const struct lease_change *change = life->changes[i];
 		int64_t until = i ? life->changes[i - 1]->ms : axis->now_ms;
@@ -101,9 +108,12 @@ static void draw_outages(struct canvas *c, int y, const struct lease_axis *axis,
 		int from = column_at(axis, change->ms),
 		    to = max_int(column_at(axis, until), from + 1);
 		for (int x = from; x < to && x < c->columns && y < c->rows; x++)
-			if (canvas_at(c, x, y)->style == STYLE_RULE)
+			if (canvas_at(c, x, y)->style == STYLE_RULE) {
 				canvas_fill(c, (struct rect){x, y, 1, 1}, STYLE_RULE, GLYPH_SHADE);
+				shaded = true;
+			}
 	}
+	return shaded;
 }
 
 static void draw_future(struct canvas *c, int x, int y, const struct lease_axis *axis,
@@ -124,7 +134,7 @@ static void draw_future(struct canvas *c, int x, int y, const struct lease_axis 
 	buf_free(&label);
 }
 
-void draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
+bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 		     const struct lease_life *life, enum style now)
 {
 	const struct lease_change *end = lease_life_end(life);
@@ -133,7 +143,8 @@ void draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 	struct buf status = {0};
 
 	draw_past(c, y, axis, life, until);
-	draw_outages(c, y, axis, life);
+	bool shaded = draw_outages(c, y, axis, life);
+
 	if (end) {
 		lease_life_put_status(&status, life);
 		int length = x + 2 + (int)status.n <= axis->end ? (int)status.n
@@ -148,6 +159,7 @@ void draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 		draw_future(c, x, y, axis, life);
 	}
 	buf_free(&status);
+	return shaded;
 }
 
 /* The longest label of at most `room` columns; empty if none fits. */

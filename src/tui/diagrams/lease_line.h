@@ -20,12 +20,15 @@ struct lease_axis {
 /* An axis in the columns of r that covers the lives of n leases up to now; n > 0. */
 struct lease_axis lease_axis_for(struct rect r, const struct lease_life *lives, int n);
 void draw_lease_axis(struct canvas *c, int y, const struct lease_axis *axis);
-/* `now` is the style of the seconds that are left now. */
-void draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
+/* `now` is the style of the seconds that are left now.
+ * Returns whether it shaded a period without a leader. */
+bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 		     const struct lease_life *life, enum style now);
 /* Labels the grant, keep-alives, leader changes, checkpoints and the revoke.  `newest` is the
  * style of the last of them. */
 void draw_lease_changes(struct canvas *c, int y, const struct lease_axis *axis,
 			const struct lease_life *life, enum style newest);
+/* The screen column of the present. */
+int lease_axis_now(const struct lease_axis *axis);
 
 #endif

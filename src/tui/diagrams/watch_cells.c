@@ -6,7 +6,16 @@
 
 enum { EVENTS_READ = 2048 };
 
-enum delivery_kind { NO_EVENT, CAME_LIVE, REPLAYED, TO_REPLAY, NOT_YET, SKIPPED_BY_LIST, GONE };
+enum delivery_kind {
+	NO_EVENT,
+	CAME_LIVE,
+	REPLAYED,
+	TO_REPLAY,
+	NOT_YET,
+	SKIPPED_BY_LIST,
+	TOO_EARLY,
+	GONE
+};
 
 /* The events of one revision. */
 struct event_cell {
@@ -41,14 +50,18 @@ static bool request_concerns(const struct request *q, const struct watch_client 
 }
 
 static struct event_cell missed_cell(const struct scene *s, const struct watch_client *k,
-				     uint64_t index, int64_t revision)
+				     uint64_t index, const struct made *made)
 {
+	int64_t revision = made->after;
 	const struct mvcc *store = &world_member(s->w, world_counters_member(s->w))->store;
 	int64_t rejected = recent_watcher(player_recent(s->p), k->number).rejected;
 	bool skipped = rejected && revision >= rejected && revision <= k->listed_rev;
+	/* Written in the step that created the watch, but before its start revision. */
+	bool early = !k->informer && k->number == s->touch.watcher && scene_is_new(s, made->at) &&
+		     revision < k->from;
 	struct event_cell cell = {0};
 
-	if (!skipped && (!k->from || revision < watch_next_revision(k)))
+	if (!skipped && !early && (!k->from || revision < watch_next_revision(k)))
 		return cell;
 	uint64_t first = mvcc_row_at_or_after(store, (struct revision){.main = revision});
 	for (uint64_t i = first; i < mvcc_row_count(store) && i - first < EVENTS_READ &&
@@ -65,7 +78,10 @@ static struct event_cell missed_cell(const struct scene *s, const struct watch_c
 		const struct touched_row *touched = touch_find(&s->touch, cell.row);
 		cell.accent =
 		    touched && touched->kind == TOUCH_REPLAYED && touched->number == k->number;
-		cell.kind = skipped ? SKIPPED_BY_LIST : cell.accent ? TO_REPLAY : NOT_YET;
+		cell.kind = early	  ? TOO_EARLY
+			    : skipped	  ? SKIPPED_BY_LIST
+			    : cell.accent ? TO_REPLAY
+					  : NOT_YET;
 	}
 	return cell;
 }
@@ -90,7 +106,9 @@ static void draw_cell(const struct sheet *h, struct canvas *c, int y, uint64_t i
 		name = text;
 	}
 	sheet_put_cell(h, c, y, index, cell->kind == CAME_LIVE || cell->kind == REPLAYED, name,
-		       cell->accent ? STYLE_ACCENT : STYLE_NORMAL);
+		       cell->kind == TOO_EARLY ? STYLE_ERROR
+		       : cell->accent	       ? STYLE_ACCENT
+					       : STYLE_NORMAL);
 }
 
 static void draw_caption(const struct sheet *h, struct canvas *c, int y, uint64_t index,
@@ -118,6 +136,7 @@ static void draw_span(struct canvas *c, int y, struct span span)
 	    [TO_REPLAY] = {" replay from bbolt ", " replay "},
 	    [NOT_YET] = {" not received ", "not yet"},
 	    [SKIPPED_BY_LIST] = {" only in the list ", " listed "},
+	    [TOO_EARLY] = {" before the watch ", " missed "},
 	    [GONE] = {" compacted ", " lost "},
 	};
 	int width = span.to - span.from;
@@ -140,17 +159,22 @@ void draw_watch_cells(const struct sheet *h, struct canvas *c, int y, int rows,
 	const struct recent *recent = player_recent(h->s->p);
 	const struct got_event *received = recent_watcher(recent, k->number).last;
 	struct span span = {0};
+	bool anchored = false;
 
+	spots_anchor(h->s->spots, ANCHOR_WATCHER, k->number, h->x, y);
 	for (uint64_t i = h->last; i >= h->first && i > 0; i--) {
 		const struct made *made = recent_entry(recent, i);
 		if (!made || made->after == made->before)
 			continue;
 		struct event_cell cell = received_cell(h->s, &received, made);
 		if (cell.kind == NO_EVENT)
-			cell = missed_cell(h->s, k, i, made->after);
+			cell = missed_cell(h->s, k, i, made);
 		if (cell.kind == NO_EVENT)
 			continue;
 		draw_cell(h, c, y, i, &cell);
+		if (!anchored || cell.kind == NOT_YET || cell.kind == TO_REPLAY)
+			spots_anchor(h->s->spots, ANCHOR_WATCHER, k->number, sheet_cell_x(h, i), y);
+		anchored = true;
 		if (rows > 1 && cell.row && h->wide)
 			draw_caption(h, c, y + 1, i, &cell);
 		if (rows > 2 && cell.kind != span.kind) {

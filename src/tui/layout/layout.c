@@ -96,6 +96,7 @@ struct shares {
 	int header, path, hint, keys;
 	int lanes_above, lanes_below;
 	int cards, network, padding, earlier; /* of MEMBERS, beside its body */
+	int writers;			      /* likewise */
 	bool no_timeline;
 	int title[PANE_COUNT], body[PANE_COUNT], bottom[PANE_COUNT];
 };
@@ -124,12 +125,17 @@ static void give_titled(struct shares *s, enum pane_number pane, int rows)
 	give(s, &s->body[pane], rows);
 }
 
+static bool has_one_log(const struct layout_wants *w)
+{
+	return w->writers && w->one_log && w->zoom == PANE_STAGE;
+}
+
 static void share_minimum(struct shares *s, const struct layout_wants *w)
 {
 	give(s, &s->keys, 1);
 	give(s, &s->header, 1);
 	give(s, &s->path, !w->kube);
-	give(s, &s->body[PANE_MEMBERS], w->members);
+	give(s, &s->body[PANE_MEMBERS], has_one_log(w) ? 1 : w->members);
 	give(s, &s->body[PANE_CLIENT], 2);
 	give(s, &s->body[PANE_STORY], 1);
 	give(s, &s->title[PANE_MEMBERS], 1);
@@ -153,6 +159,27 @@ static void give_content(struct shares *s, const struct layout_wants *w, enum pa
 	give(s, &s->body[pane], needed ? min_int(rows, needed) : rows);
 }
 
+/* On a small screen the lanes share CLIENT, where a long table covers them. */
+static void share_with_writers(struct shares *s, const struct layout *l,
+			       const struct layout_wants *w)
+{
+	enum { CLIENT_WITH_LANES = 7, LANES = 6, ALL_LANES = 9 };
+	bool in_client = l->writers == PANE_CLIENT;
+
+	give(s, &s->body[PANE_CLIENT], in_client ? CLIENT_WITH_LANES - 2 : 3);
+	give(s, &s->body[PANE_WATCH],
+	     w->subject == SUBJECT_LEASE   ? 4
+	     : w->subject == SUBJECT_WATCH ? 3
+					   : 2);
+	give(s, &s->body[PANE_STORE], w->subject == SUBJECT_RAFT ? 3 : 4);
+	give(s, in_client ? &s->body[PANE_CLIENT] : &s->writers,
+	     in_client ? CLIENT_WITH_LANES : LANES);
+	give(s, &s->body[PANE_STORE], 6);
+	if (!in_client && s->left >= 2 * LANES)
+		give(s, &s->writers,
+		     l->two_columns && s->left >= 4 * LANES ? ALL_LANES + 3 : ALL_LANES);
+}
+
 /* With three members this uses up 80x24. */
 static void share_by_subject(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
@@ -168,7 +195,7 @@ static void share_by_subject(struct shares *s, const struct layout *l, const str
 		    s, stacked_height(w->members, is_tight(w->members, w->kube), l->columns), 4);
 	else if (w->subject == SUBJECT_RAFT && !w->kube && l->kind != LAYOUT_TINY)
 		give_timeline(s, beside_height(w->members, is_tight(w->members, w->kube)), 0);
-	if (w->subject == SUBJECT_LEASE && w->lease_ended)
+	if (w->subject == SUBJECT_LEASE && w->leases_spare_a_row)
 		give(s, &s->body[PANE_STORE], rows[SUBJECT_LEASE].store + 1);
 	give(s, &s->body[PANE_WATCH],
 	     rows[w->subject].watch + (w->kube && w->subject == SUBJECT_WATCH ? 2 : 0));
@@ -320,7 +347,7 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 	enum { STORE_KEPT_IN_DEMO = 4 };
 
 	s->left = l->rows - 1; /* the prompt */
-	s->no_timeline = w->no_raft;
+	s->no_timeline = w->no_raft || w->writers;
 	if (w->start_page && !l->two_columns) {
 		share_start_page(s, l, w);
 		return;
@@ -328,10 +355,13 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 	if (l->two_columns)
 		exempt_left_column(s, l);
 	share_minimum(s, w);
-	share_by_subject(s, l, w);
+	if (w->writers)
+		share_with_writers(s, l, w);
+	else
+		share_by_subject(s, l, w);
 	share_rest(s, l, w);
-	s->body[PANE_MEMBERS] +=
-	    s->lanes_above + s->lanes_below + s->cards + s->network + s->padding + s->earlier;
+	s->body[PANE_MEMBERS] += s->lanes_above + s->lanes_below + s->cards + s->network +
+				 s->padding + s->earlier + s->writers;
 
 	borrow_from_store(s, PANE_CLIENT, w->client_rows, w->fixed ? STORE_KEPT_IN_DEMO : 1);
 	if (s->body[PANE_WATCH])
@@ -422,7 +452,11 @@ static void place_members(struct layout *l, const struct shares *s, const struct
 	take_rows(&r, s->padding / 2);
 	struct rect earlier = take_rows(&r, w->zoom == PANE_STAGE ? s->earlier : 0);
 
+	struct rect writers = take_rows(&r, w->zoom == PANE_STAGE ? s->writers : 0);
+
 	layout_members(&l->members, r, w->members, w->kube);
+	l->members.writers = writers;
+	l->members.one_log = has_one_log(w);
 	l->members.cards = cards;
 	l->members.network = network;
 	l->members.earlier = earlier;
@@ -484,6 +518,8 @@ void layout_cut(struct layout *l, int columns, int rows, const struct layout_wan
 		return;
 	}
 	cut_columns(l, columns, w);
+	if (w->writers && w->zoom == PANE_STAGE)
+		l->writers = l->kind >= LAYOUT_LARGE ? PANE_MEMBERS : PANE_CLIENT;
 	share(&s, l, w);
 	place_bottom(l, &s);
 	place_panes(l, &s, w);

@@ -18,10 +18,12 @@ struct layout_wants {
 	int lanes_above, lanes_below; /* rows for endpoints, beside those of the members */
 	bool no_raft;		      /* so no timeline */
 	enum subject subject;	      /* not SUBJECT_AUTO */
-	bool kube;	  /* objects, programs and nodes need the rows more than Raft does */
-	bool start_page;  /* its text takes the places of CLIENT and STORY, without titles */
-	bool has_leases;  /* outside a demo: their lines come before the cards */
-	bool lease_ended; /* the store takes a row from the leases, for the keys that remain */
+	bool kube;		 /* objects, programs and nodes need the rows more than Raft does */
+	bool start_page;	 /* its text takes the places of CLIENT and STORY, without titles */
+	bool writers;		 /* the lanes of Kubernetes' writers replace the timeline */
+	bool one_log;		 /* with them: one row stands for the logs of all members */
+	bool has_leases;	 /* outside a demo: their lines come before the cards */
+	bool leases_spare_a_row; /* the store takes it */
 	int watch_rows, store_rows; /* that hold all that panes 3 and 4 have to show; 0: unknown */
 	bool notes;		    /* STORY also holds the answer and the next command */
 	int client_rows;	    /* that CLIENT takes from the store, if it has fewer */
@@ -44,6 +46,8 @@ struct members_layout {
 	bool clients;		    /* the clients have a lifeline */
 	struct rect time;	    /* the timeline; h 0: none */
 	struct rect earlier;	    /* its previous page; h 0: none */
+	struct rect writers;	    /* the lanes of Kubernetes' writers; h 0: none */
+	bool one_log;		    /* one row stands for all members */
 	int log, pitch; /* first row of log cells, and rows from one member to the next */
 	int notes;	/* row for messages in flight and the count of acknowledgements; -1: none */
 	int cells;	/* column of the first log cell; revisions and events line up with it */
@@ -62,6 +66,7 @@ struct layout {
 	struct rect body[PANE_COUNT]; /* without the title; h 0: not shown */
 	int title[PANE_COUNT];	      /* row; -1: none */
 	struct members_layout members;
+	enum pane_number writers;     /* the pane that has their lanes; PANE_STAGE: none */
 	int lanes_above, lanes_below; /* rows of the MEMBERS pane that endpoints have */
 	int prompt, hint, keys;	      /* rows; -1: not shown */
 };

@@ -26,6 +26,7 @@ struct scene {
 	struct spots *spots;	 /* somebody asks what can be pressed; NULL: nobody */
 	const struct call *call; /* the request that the client pane is about; NULL: none */
 	enum subject subject;	 /* never SUBJECT_AUTO */
+	struct bytes keys;	 /* subject_keys, with Kubernetes; else empty */
 	unsigned store_endpoint; /* the address whose store is shown instead of a member's, or 0 */
 	struct touch touch;
 	struct strip strip;

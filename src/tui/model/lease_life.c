@@ -96,9 +96,10 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 		life->left_ms = lease_left_ms(lease, server_clock_ms(m, w->now_ms));
 }
 
+/* Rounds down, as `lease timetolive` does. */
 static int64_t whole_seconds(int64_t ms)
 {
-	return ms > 0 ? (ms + 999) / 1000 : 0;
+	return ms > 0 ? ms / 1000 : 0;
 }
 
 static bool resets_countdown(const struct lease_change *change)

@@ -118,3 +118,46 @@ enum subject subject_of(const struct player *p)
 
 	return found ? found : SUBJECT_RAFT;
 }
+
+/* Searches the inputs first .. end - 1 from the last. */
+static bool find_keys(const struct player *p, size_t first, size_t end, struct bytes *keys)
+{
+	for (size_t i = end; i > first; i--) {
+		const char *text = player_input_at(p, i - 1).text;
+
+		if (text && bytes_is(take_word(&text), "set") &&
+		    bytes_is(take_word(&text), "keys") && *text) {
+			*keys = take_word(&text);
+			return true;
+		}
+	}
+	return false;
+}
+
+struct bytes subject_keys(const struct player *p)
+{
+	size_t end = player_inputs_begun(p);
+	size_t recent = end > INPUTS_SEARCHED ? end - INPUTS_SEARCHED : 0;
+	struct bytes keys = BYTES("");
+
+	if (!find_keys(p, recent, end, &keys))
+		find_keys(p, 0, recent < INPUTS_SEARCHED ? recent : INPUTS_SEARCHED, &keys);
+	if (keys.n > 1 && (*keys.p == '"' || *keys.p == '\''))
+		keys = (struct bytes){keys.p + 1, keys.n - 2};
+	return bytes_is(keys, "all") ? BYTES("") : keys;
+}
+
+int subject_names_key(struct bytes keys, struct bytes key)
+{
+	int position = 0;
+
+	for (size_t start = 0, i = 0; keys.n && i <= keys.n; i++) {
+		if (i < keys.n && keys.p[i] != ',')
+			continue;
+		position++;
+		if (i > start && bytes_find(key, (struct bytes){keys.p + start, i - start}))
+			return position;
+		start = i + 1;
+	}
+	return 0;
+}

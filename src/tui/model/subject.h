@@ -27,4 +27,10 @@ enum subject subject_named(struct bytes name);
  * newest command that has a subject decides.  Never returns SUBJECT_AUTO. */
 enum subject subject_of(const struct player *p);
 
+/* The value of the last `set keys`: parts of key names, separated by commas.  Empty if there was
+ * none, or it was "all".  Valid until the player changes. */
+struct bytes subject_keys(const struct player *p);
+/* The position, from 1, of the first of those parts that the key contains; 0 if there is none. */
+int subject_names_key(struct bytes keys, struct bytes key);
+
 #endif

@@ -310,6 +310,18 @@ static void read_watcher(const struct reader *r, const struct watch_client *k)
 	}
 }
 
+/* The member that installed a snapshot in this step; 0: none did. */
+static unsigned restored_member(const struct reader *r)
+{
+	for (uint64_t i = r->trace->end; i > r->first; i--) {
+		const struct trace_record *record = trace_get(r->trace, i - 1);
+
+		if (record->kind == TRACE_APPLY && !record->apply.entry)
+			return record->member;
+	}
+	return 0;
+}
+
 static unsigned responding_member(const struct world *w, const struct call *call, uint32_t watcher)
 {
 	unsigned member = call ? call->at : watcher ? world_watch(w, watcher)->at : 0;
@@ -329,7 +341,8 @@ void touch_read(struct touch *t, struct player *p, const struct touch_query *q)
 	*t = (struct touch){.partial = q->first_record < oldest};
 	r.first = t->partial ? oldest : q->first_record;
 	read_subjects(&r);
-	t->member = q->member ? q->member : responding_member(r.w, q->call, t->watcher);
+	t->member = q->member || q->call ? q->member : restored_member(&r);
+	t->member = t->member ? t->member : responding_member(r.w, q->call, t->watcher);
 	r.store = &world_member(r.w, t->member)->store;
 
 	if (reads)

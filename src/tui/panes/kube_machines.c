@@ -1,5 +1,5 @@
-/* The programs of the control plane, and the containers on each node (kubernetes.h).  Both are read
- * from the machines, not from the store, so they are true while etcd answers nobody. */
+/* The containers on each node (kubernetes.h).  They are read from the machines, not from the store,
+ * so they are true while etcd is unavailable. */
 #include <string.h>
 
 #include "kube/components/view.h"
@@ -13,81 +13,6 @@ static const char *trouble_of(enum kube_condition c)
 {
 	return c == KUBE_DOWN ? " DOWN" : c == KUBE_PAUSED ? " PAUSED" : "";
 }
-
-/* --- programs */
-
-/* ▲ believes that it holds its Lease, ○ waits for it, as members lead and follow. */
-static enum style put_program(struct buf *out, const struct kube_actor_view *a, bool brief)
-{
-	enum role role = a->condition == KUBE_DOWN ? ROLE_DOWN
-			 : a->leads		   ? ROLE_LEADER
-						   : ROLE_FOLLOWER;
-	const char *trouble = trouble_of(a->condition);
-
-	buf_puts(out, a->elects || role == ROLE_DOWN ? role_glyph(role) : "");
-	buf_puts(out, a->name);
-	buf_puts(out, brief && role == ROLE_DOWN ? "" : trouble);
-	return trouble[0] ? STYLE_ERROR : a->leads ? STYLE_CHANGED : STYLE_NORMAL;
-}
-
-/* Does another replica of its program believe that it leads, too? */
-static bool has_rival(const struct scene *s, const struct kube_actor_view *a)
-{
-	struct kube_actor_view other;
-	int leaders = 0;
-
-	for (size_t i = 0; a->leads && kube_actor_at(s->w, i, &other); i++)
-		leaders += other.leads && strncmp(other.name, a->name, strlen(a->name) - 1) == 0;
-	return leaders > 1;
-}
-
-/* A controller is named only where it is in trouble and its manager is not.  Returns the column
- * behind the last; y < 0 only measures. */
-static int draw_program_list(const struct scene *s, struct canvas *c, int x, int y, bool brief)
-{
-	struct kube_actor_view a;
-	struct buf b = {0};
-	bool manager_runs = true;
-
-	for (size_t i = 0; kube_actor_at(s->w, i, &a); i++) {
-		if (!a.is_controller)
-			manager_runs = a.condition == KUBE_RUNS;
-		if (a.is_kubelet ||
-		    (a.is_controller && !(manager_runs && trouble_of(a.condition)[0])))
-			continue;
-		buf_clear(&b);
-		enum style st = put_program(&b, &a, brief);
-		if (a.condition == KUBE_RUNS && has_rival(s, &a))
-			st = STYLE_CANDIDATE;
-		if (y >= 0)
-			canvas_puts(c, x, y, st, buf_str(&b));
-		x += canvas_width(c, buf_bytes(&b)) + 1;
-	}
-	buf_free(&b);
-	return x - 1;
-}
-
-static void draw_programs(const struct scene *s, struct canvas *c, struct rect r)
-{
-	bool brief = draw_program_list(s, c, r.x + MARGIN, -1, false) > r.w;
-	bool named = draw_program_list(s, c, r.x + MARGIN, -1, brief) <= r.w;
-
-	canvas_puts(c, r.x + 1, r.y, STYLE_KEY, named ? "PROGRAMS" : "");
-	if (draw_program_list(s, c, r.x + (named ? MARGIN : 1), r.y, brief) > r.w)
-		canvas_puts_right(c, r.w, r.y, STYLE_NORMAL, " …");
-}
-
-static bool programs_are_healthy(const struct scene *s)
-{
-	struct kube_actor_view a;
-
-	for (size_t i = 0; kube_actor_at(s->w, i, &a); i++)
-		if (!a.is_kubelet && (trouble_of(a.condition)[0] || has_rival(s, &a)))
-			return false;
-	return true;
-}
-
-/* --- nodes */
 
 static bool runs(const struct kube_node_view *n, size_t i)
 {
@@ -122,6 +47,8 @@ static void draw_pods(struct canvas *c, int x, int y, const struct kube_node_vie
 					     [KUBE_STOPPING] = "stops",
 					     [KUBE_STOPPED] = "exited"};
 
+	if (n->powered && !n->nsandboxes)
+		canvas_puts(c, x, y, STYLE_HINT, "no Pods");
 	for (size_t i = 0; n->powered && i < n->nsandboxes; i++) {
 		const struct kube_sandbox *box = &n->sandboxes[i];
 		enum style st = runs(n, i) ? STYLE_LEADER : STYLE_UNCOMMITTED;
@@ -147,17 +74,20 @@ static void draw_nodes_in_one(const struct scene *s, struct canvas *c, int x, in
 
 	for (size_t i = 0; kube_node_at(s->w, i, &n); i++) {
 		size_t count = count_running(&n);
-		if (i + 1 < all && x + 24 > c->columns) {
+		bool troubled = n.powered && trouble_of(n.kubelet)[0];
+
+		if (x + (int)strlen(n.name) + 9 + (troubled ? TROUBLE : 0) + (i + 1 < all ? 8 : 0) >
+		    c->columns) {
 			canvas_printf(c, x, y, STYLE_NORMAL, "%zu more", all - i);
 			return;
 		}
 		x = draw_node(c, x, y, &n);
 		if (n.powered)
-			x = canvas_printf(c, x, y, count ? STYLE_LEADER : STYLE_HINT, "[%zu%s]",
-					  count,
+			x = canvas_printf(c, x, y, count ? STYLE_LEADER : STYLE_HINT,
+					  "[%zu Pod%s%s]", count, count == 1 ? "" : "s",
 					  brief	       ? ""
-					  : count == 1 ? " Pod runs"
-						       : " Pods run") +
+					  : count == 1 ? " runs"
+						       : " run") +
 			    1;
 	}
 }
@@ -207,20 +137,16 @@ void draw_kube_watches(const struct scene *s, struct canvas *c, const struct pan
 {
 	struct rect before = canvas_clip(c, r);
 	struct kube_node_view n;
-	int machines = r.h >= 6 && r.w >= COLUMNS_STANDARD && s->subject < SUBJECT_WATCH &&
-			       !kube_node_at(s->w, 3, &n)
-			   ? 4
-			   : 2;
-	int watchers = max_int(r.h - machines, 0);
+	int nodes = !kube_node_at(s->w, 0, &n) ? 0
+		    : r.h >= 6 && r.w >= COLUMNS_STANDARD && s->subject < SUBJECT_WATCH &&
+			    kube_node_at(s->w, 2, &n) && !kube_node_at(s->w, 3, &n)
+			? 3
+			: 1;
 
-	if (watchers)
-		draw_watch_overview(s, c, (struct rect){r.x, r.y, r.w, watchers});
-	struct rect row = {r.x, r.y + watchers, r.w, 1};
-	if (!watchers && kube_watchers_have_news(s) && programs_are_healthy(s))
-		draw_watch_overview(s, c, row);
-	else
-		draw_programs(s, c, row);
-	draw_nodes(s, c, (struct rect){r.x, row.y + 1, r.w, machines - 1});
+	if (r.h > nodes)
+		draw_watch_overview(s, c, (struct rect){r.x, r.y, r.w, r.h - nodes});
+	if (nodes)
+		draw_nodes(s, c, (struct rect){r.x, r.y + r.h - nodes, r.w, nodes});
 	canvas_clip(c, before);
 	draw_fan_out(s, c, pane);
 }

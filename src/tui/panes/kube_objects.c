@@ -3,7 +3,7 @@
  *
  *   Deployment web      a user (kubectl)         deployment-controller
  *   ReplicaSet web-5d4  deployment-controller    replicaset-controller
- *   3 Pods web-5d4-*    replicaset-controller    scheduler-1, kubelet
+ *   3 Pods web-5d4-*    replicaset-controller    kubelets
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,21 +12,23 @@
 #include "kube/components/view.h"
 #include "kube/machinery/audit.h"
 #include "kube/object/object.h"
+#include "tui/layout/columns.h"
 #include "tui/panes/kubernetes.h"
-#include "tui/panes/parts.h"
+#include "tui/panes/store/gauges.h"
 #include "tui/panes/store/store.h"
 
-/* A picture waits for no more than so many rows, objects, and versions of each. */
-enum { ROWS_READ = 20000, OBJECTS_MAX = 96, VERSIONS_READ = 32 };
+/* A picture waits for no more than so many rows and objects. */
+enum { ROWS_READ = 20000, OBJECTS_MAX = 96 };
 
 /* One object, or several that are alike. */
 struct listed {
 	const struct row *row;	/* the newest; may be a tombstone */
 	const struct row *live; /* the newest with a value; `row` if compaction has left none */
 	const char *maker;
-	struct bytes deleter; /* if `row` is a tombstone */
+	struct bytes changer; /* the writer of `row` */
 	struct bytes name;    /* of several: what their names begin with */
 	unsigned count;
+	int rank;
 	bool made; /* in this step */
 };
 
@@ -54,52 +56,19 @@ static bool is_person(const char *writer)
 }
 
 /* A Lease that changes hands is news, though its renewals are not. */
-static bool is_noise(const struct scene *s, const struct row *row)
+static bool is_shown(const struct scene *s, const struct row *row)
 {
-	enum kube_noise noise = kube_noise_of_key(row_key(row));
-	const struct row *before =
-	    noise == KUBE_ELECTION ? mvcc_row_before(store_of(s), row) : NULL;
-
-	if (before)
-		return strcmp(writer_at(s, before->main), writer_at(s, row->main)) == 0;
-	return noise != KUBE_NO_NOISE;
-}
-
-/* A controller keeps its whole name: "deployment" alone would read like an object. */
-static struct bytes changer_name(const char *writer)
-{
-	if (is_person(writer))
-		return BYTES("a user");
-	return strncmp(writer, "kube-", 5) == 0 ? short_client_name(writer) : bytes_of(writer);
-}
-
-/* Those who have changed it since it was made, each once: a person, then programs in the order
- * of their first change. */
-static void put_changers(const struct scene *s, struct buf *out, const struct listed *it)
-{
-	struct bytes names[VERSIONS_READ];
-	size_t n = 0, read = 0;
-
-	for (const struct row *r = it->row; r && r->version > 1 && read++ < VERSIONS_READ;
-	     r = mvcc_row_before(store_of(s), r)) {
-		const char *writer = writer_at(s, r->main);
-		names[n] = changer_name(writer);
-		const char *node = (it->count > 1 || s->l.columns < 100) && !is_person(writer)
-				       ? memchr(names[n].p, ' ', names[n].n)
+	const struct row *before = !s->keys.n && kube_noise_of_key(row_key(row)) == KUBE_ELECTION
+				       ? mvcc_row_before(store_of(s), row)
 				       : NULL;
-		if (node) /* "kubelet": several Pods have one each, or there is little room */
-			names[n].n = (size_t)(node - names[n].p);
-		if (is_person(writer) && !out->n)
-			buf_put_bytes(out, names[n]);
-		n += names[n].n > 0 && !is_person(writer);
-	}
-	for (size_t i = n; i-- > 0;) {
-		size_t k = i + 1;
-		while (k < n && !bytes_eq(names[k], names[i]))
-			k++;
-		if (k == n)
-			buf_printf(out, "%s%.*s", out->n ? ", " : "", (int)names[i].n, names[i].p);
-	}
+
+	return store_key_is_shown(s, row_key(row)) ||
+	       (before && strcmp(writer_at(s, before->main), writer_at(s, row->main)) != 0);
+}
+
+static struct bytes writer_name(const char *writer)
+{
+	return is_person(writer) ? BYTES("a user (kubectl)") : kube_short_name(writer);
 }
 
 /* --- which objects */
@@ -123,11 +92,13 @@ static void add_item(const struct scene *s, struct listing *l, const struct row 
 	for (size_t i = 0; i < l->n; i++)
 		if (bytes_eq(row_key(l->v[i].row), it.name))
 			return;
-	if (object_head(row_value(it.live)).form != OBJECT_NONE)
+	if (object_head(row_value(it.live)).form != OBJECT_NONE || kube_kind_of_key(it.name))
 		it.name =
 		    (struct bytes){it.name.p + folder_of(row).n, it.name.n - folder_of(row).n};
 	it.maker = writer_at(s, row_create(it.live));
-	it.deleter = changer_name(writer_at(s, row->main));
+	it.changer = writer_name(writer_at(s, row->main));
+	if (kube_write_at(s->w, row->main) && kube_write_at(s->w, row->main)->by_etcd)
+		it.changer = BYTES("etcd: lease expired");
 	it.made = row_create(it.live) > s->mark.rev;
 	l->grew |= it.made;
 	l->v[l->n++] = it;
@@ -140,13 +111,13 @@ static void collect(const struct scene *s, struct listing *l)
 
 	for (uint64_t i = n; i > 0 && n - i < ROWS_READ; i--) {
 		const struct row *row = mvcc_row(store_of(s), i - 1);
-		if (!s->v->unfolded && is_noise(s, row))
+		if (!is_shown(s, row))
 			l->folded += store_is_new(s, row);
 		else if (l->n < OBJECTS_MAX)
 			add_item(s, l, row);
 	}
 	int64_t since = INT64_MAX;
-	for (size_t i = 0; i < l->n; i++)
+	for (size_t i = 0; i < l->n && !s->keys.n; i++)
 		if (is_person(l->v[i].maker) && row_create(l->v[i].live) < since)
 			since = row_create(l->v[i].live);
 	while (since != INT64_MAX && l->v[l->n - 1].row->main < since)
@@ -158,11 +129,19 @@ static void take_out(struct listing *l, size_t i)
 	memmove(l->v + i, l->v + i + 1, (--l->n - i) * sizeof *l->v);
 }
 
+static bool is_kubelet(struct bytes writer)
+{
+	return bytes_starts(writer, BYTES("kubelet"));
+}
+
 static bool are_alike(const struct listed *a, const struct listed *b)
 {
 	return bytes_eq(folder_of(a->row), folder_of(b->row)) && strcmp(a->maker, b->maker) == 0 &&
-	       a->made == b->made && row_is_tombstone(a->row) == row_is_tombstone(b->row) &&
-	       (a->row->version > 1) == (b->row->version > 1);
+	       a->made == b->made && row_lease(a->row) == row_lease(b->row) &&
+	       row_is_tombstone(a->row) == row_is_tombstone(b->row) &&
+	       (a->row->version > 1) == (b->row->version > 1) &&
+	       (bytes_eq(a->changer, b->changer) ||
+		(is_kubelet(a->changer) && is_kubelet(b->changer)));
 }
 
 static void join_alike(struct listing *l, size_t i)
@@ -174,28 +153,42 @@ static void join_alike(struct listing *l, size_t i)
 			continue;
 		while (!bytes_starts(l->v[k].name, a->name))
 			a->name.n--;
-		if (!bytes_eq(a->deleter, l->v[k].deleter))
-			a->deleter = bytes_starts(a->deleter, BYTES("kubelet")) &&
-					     bytes_starts(l->v[k].deleter, BYTES("kubelet"))
-					 ? BYTES("kubelets")
-					 : BYTES("several");
+		if (!bytes_eq(a->changer, l->v[k].changer))
+			a->changer = BYTES("kubelets");
 		a->count += l->v[k].count;
 		take_out(l, k);
 	}
 }
 
-/* Objects that are alike share a row; then the oldest go, those of a person last. */
+/* Lower is more important: what the step changed, then the order in which the demo names keys, or
+ * else what a user created. */
+static int rank_of(const struct scene *s, const struct listed *it)
+{
+	bool changed =
+	    store_is_new(s, it->row) && kube_noise_of_key(row_key(it->row)) != KUBE_HEARTBEAT;
+
+	if (s->keys.n && !s->v->unfolded)
+		return subject_names_key(s->keys, row_key(it->row)) + (changed ? 0 : OBJECTS_MAX);
+	if (changed)
+		return it->made || it->count > 1 ? 0 : is_person(it->maker) ? 1 : 2;
+	return is_person(it->maker) ? 3 : 4;
+}
+
+/* Objects that are alike share a row; then the least important go, the oldest of them first. */
 static void fit(const struct scene *s, struct listing *l, size_t rows)
 {
 	for (size_t i = 0; i < l->n && l->n > rows; i++)
 		join_alike(l, i);
-	for (int pass = 0; pass < 2; pass++)
-		for (size_t i = l->n; i-- > 0 && l->n > rows;) {
-			if (pass == 0 && (is_person(l->v[i].maker) || store_is_new(s, l->v[i].row)))
-				continue;
-			l->hidden += l->v[i].count;
-			take_out(l, i);
-		}
+	for (size_t i = 0; i < l->n; i++)
+		l->v[i].rank = rank_of(s, &l->v[i]);
+	while (l->n > rows) {
+		size_t worst = 0;
+
+		for (size_t i = 1; i < l->n; i++)
+			worst = l->v[i].rank >= l->v[worst].rank ? i : worst;
+		l->hidden += l->v[worst].count;
+		take_out(l, worst);
+	}
 }
 
 static int by_making(const void *a, const void *b)
@@ -209,102 +202,208 @@ static int by_making(const void *a, const void *b)
 
 /* --- the picture */
 
-struct columns {
-	int size, maker, changers,
-	    end; /* where each begins; size == maker: there is no room for it */
+struct object_row {
+	const struct scene *s;
+	const struct listing *listing;
+	const struct listed *it;
+	bool wide; /* there is room for both the state and the creator */
 };
 
-static struct columns columns_of(struct rect r)
+/* Objects of one name in several namespaces need theirs. */
+static bool has_namesake(const struct listing *l, const struct listed *it)
 {
-	enum { MAKER = 26, SIZE = 20 };
-	int size = r.w >= 100 ? r.w * 3 / 10 : r.w >= 76 ? 29 : r.w / 2;
-	int maker = size + (r.w >= 110 ? SIZE : 0);
+	const char *kind = kube_kind_of_key(row_key(it->row));
 
-	return (struct columns){size, maker, r.w >= 76 ? maker + MAKER : r.w, r.w};
+	for (size_t i = 0; i < l->n; i++)
+		if (&l->v[i] != it && it->count == 1 && bytes_eq(l->v[i].name, it->name) &&
+		    kube_kind_of_key(row_key(l->v[i].row)) == kind)
+			return true;
+	return false;
 }
 
-static void put_name(struct buf *out, const struct listed *it)
+static void put_name(struct table_cell *cell, const void *item)
 {
-	if (row_is_tombstone(it->row))
-		buf_puts(out, "×");
+	const struct listed *it = ((const struct object_row *)item)->it;
+	const char *kind = kube_kind_of_key(row_key(it->row));
+	struct buf *out = cell->text;
+
 	if (it->count > 1)
 		buf_printf(out, "%u ", it->count);
-	if (object_put_kind(out, row_value(it->live)))
+	if (kind)
+		buf_puts(out, kind);
+	if (kind || object_put_kind(out, row_value(it->live)))
 		buf_puts(out, it->count > 1 && !strchr("s)", out->p[out->n - 1]) ? "s " : " ");
+	if (has_namesake(((const struct object_row *)item)->listing, it))
+		buf_put_bytes(out, key_last_part(folder_of(it->row)));
 	buf_put_bytes(out, it->name);
-	buf_puts(out, it->count > 1 ? "*" : "");
+	buf_puts(out, it->count > 1 && it->name.n ? "*" : "");
+	if (it->made)
+		cell->style = STYLE_ACCENT;
 }
 
-/* The colour goes to what this step has made; if it has made nothing, to those who changed something. */
-static void draw_item(const struct scene *s, struct canvas *c, const struct columns *k, int y,
-		      const struct listed *it, bool grew)
+/* A demo that names keys is about their state; others are about who creates what. */
+static bool shows_state(const struct object_row *item)
 {
-	enum style st = store_is_new(s, it->row) ? STYLE_CHANGED : STYLE_NORMAL;
-	struct buf b = {0};
-
-	put_name(&b, it);
-	draw_bytes(c, 1, y, k->size - 2, it->made ? STYLE_ACCENT : st, buf_bytes(&b), false);
-	if (k->size < k->maker)
-		canvas_printf(c, k->size, y, STYLE_HINT, "%5zu B  rev %lld", row_value(it->row).n,
-			      (long long)it->row->main);
-	const struct audit_write *origin = kube_write_at(s->w, row_create(it->live));
-	if (is_person(it->maker))
-		canvas_puts(c, k->maker, y, STYLE_KEY, "a user (kubectl)");
-	else if (!it->maker[0] &&
-		 !(origin && origin->request)) /* restored, or older than the audit */
-		canvas_puts(c, k->maker, y, STYLE_HINT, "unknown");
-	else
-		draw_bytes(c, k->maker, y, k->changers - k->maker - 1,
-			   it->made ? STYLE_CHANGED : STYLE_NORMAL,
-			   it->maker[0] ? changer_name(it->maker) : BYTES("a direct etcd client"),
-			   false);
-	buf_clear(&b);
-	if (row_is_tombstone(it->row)) {
-		struct bytes name = it->deleter;
-		buf_printf(&b, "deleted%s%.*s", name.n ? ": " : "", (int)name.n, name.p);
-	} else {
-		put_changers(s, &b, it);
-	}
-	draw_bytes(c, k->changers, y, k->end - k->changers,
-		   st == STYLE_CHANGED && !grew ? STYLE_ACCENT : st, buf_bytes(&b), false);
-	buf_free(&b);
+	return item->wide || item->s->keys.n;
 }
 
-/* The title has the heads of the columns. */
-static void draw_heads(const struct scene *s, struct canvas *c, const struct pane *pane,
-		       const struct columns *k, const struct listing *l)
+static void put_state(struct table_cell *cell, const void *arg)
+{
+	const struct object_row *item = arg;
+	size_t start = cell->text->n;
+
+	if (!shows_state(item))
+		return;
+	if (row_is_tombstone(item->it->row)) {
+		buf_puts(cell->text, "deleted");
+		cell->style = STYLE_ERROR_TEXT;
+	} else if (item->it->count == 1) {
+		put_object_state(cell->text, item->s->w, item->it->row);
+	}
+	if (row_lease(item->it->row)) {
+		buf_puts(cell->text, cell->text->n > start ? ", etcd lease " : "etcd lease ");
+		put_lease_id(cell->text, row_lease(item->it->row));
+	}
+}
+
+static void put_maker(struct table_cell *cell, const void *arg)
+{
+	const struct object_row *item = arg;
+	const struct listed *it = item->it;
+	const struct audit_write *origin = kube_write_at(item->s->w, row_create(it->live));
+
+	if (!item->wide && shows_state(item))
+		return;
+	cell->style = is_person(it->maker) ? STYLE_KEY : it->made ? STYLE_CHANGED : STYLE_NORMAL;
+	if (it->maker[0]) {
+		buf_put_bytes(cell->text, writer_name(it->maker));
+	} else if (origin && origin->request) {
+		buf_puts(cell->text, "a direct etcd client");
+	} else {
+		buf_puts(cell->text, item->s->w->dirs.n ? "before the restore" : "not recorded");
+		cell->style = STYLE_HINT;
+	}
+}
+
+/* The accent goes to what this step has created, or else to those who changed something. */
+static void put_changer(struct table_cell *cell, const void *arg)
+{
+	const struct object_row *item = arg;
+	const struct listed *it = item->it;
+
+	if (row_is_tombstone(it->row) && !shows_state(item))
+		buf_puts(cell->text, it->changer.n ? "deleted: " : "deleted");
+	if (it->row->version != 1 || (!item->wide && shows_state(item)))
+		buf_put_bytes(cell->text, it->changer);
+	if (cell->style == STYLE_CHANGED && !item->listing->grew)
+		cell->style = STYLE_ACCENT;
+}
+
+static void put_revision(struct table_cell *cell, const void *arg)
+{
+	const struct object_row *item = arg;
+
+	if (item->wide)
+		buf_put_i64(cell->text, item->it->row->main);
+	cell->style = STYLE_HINT;
+}
+
+static void put_size(struct table_cell *cell, const void *arg)
+{
+	const struct object_row *item = arg;
+
+	if (item->wide && item->it->count == 1 && !row_is_tombstone(item->it->row))
+		buf_printf(cell->text, "%zu B", row_value(item->it->row).n);
+	cell->style = STYLE_HINT;
+}
+
+static const struct column columns[] = {
+    {.heading = "", .least = 27, .share = 1, .put = put_name},
+    {.heading = "state",
+     .least = 22,
+     .share = 1,
+     .priority = 4,
+     .optional = true,
+     .put = put_state},
+    {.heading = "created by",
+     .least = 21,
+     .share = 1,
+     .priority = 5,
+     .optional = true,
+     .put = put_maker},
+    {.heading = "last writer", .least = 21, .share = 1, .priority = 3, .put = put_changer},
+    {.heading = "mod", .priority = 2, .right = true, .optional = true, .put = put_revision},
+    {.heading = "size",
+     .least = 7,
+     .priority = 1,
+     .right = true,
+     .optional = true,
+     .put = put_size},
+};
+
+/* The title has the headings of the columns. */
+static void draw_headings(const struct scene *s, struct canvas *c, const struct pane *pane,
+			  const struct table *t, const struct listing *l)
 {
 	int y = s->l.title[PANE_STORE];
-	char left[48], right[64] = "";
-	bool roomy = k->end >= COLUMNS_WIDE;
+	bool beside_name = c->columns >= COLUMNS_WIDE;
+	char left[48], right[32] = "";
 
-	snprintf(left, sizeof left, l->hidden && roomy ? "of S%u  %zu more" : "of S%u",
+	snprintf(left, sizeof left, l->hidden && beside_name ? "of S%u  %zu more" : "of S%u",
 		 scene_member(s), l->hidden);
-	if (l->hidden && !roomy)
+	if (l->hidden && !beside_name)
 		snprintf(right, sizeof right, "%zu more", l->hidden);
-	else if (s->v->unfolded)
-		snprintf(right, sizeof right, "F folds");
-	else if (l->folded)
-		snprintf(right, sizeof right, k->end >= 120 ? "%u folded: F shows" : "%u folded",
-			 l->folded);
-	draw_title(s, c, pane, 0, k->end, left, right);
-	canvas_puts(c, k->maker - 1, y, STYLE_NORMAL, " created by ");
-	if (k->changers < k->end)
-		canvas_puts(c, k->changers - 1, y, STYLE_NORMAL, " changed by ");
+	int end = draw_title(s, c, pane, 0, c->columns, left, right);
+
+	for (int i = 1; i < t->ncolumns; i++) {
+		const char *heading = table_heading(t, i);
+		int x = t->x[i] + (t->columns[i].right ? t->width[i] - (int)strlen(heading) : 0);
+
+		if (t->width[i] && x >= end)
+			canvas_printf(c, x - 1, y, STYLE_NORMAL, " %s ", heading);
+	}
+}
+
+static void draw_hidden_writes(const struct scene *s, struct canvas *c, struct rect r,
+			       const struct listing *l)
+{
+	if (r.h <= 0 || (!l->folded && !s->v->unfolded))
+		return;
+	if (s->v->unfolded)
+		canvas_puts(c, r.x + 1, r.y, STYLE_HINT, "F hides heartbeats and Events");
+	else
+		canvas_printf(c, r.x + 1, r.y, STYLE_HINT, "F shows %u more write%s: %s", l->folded,
+			      l->folded == 1 ? "" : "s",
+			      s->keys.n ? "other keys" : "heartbeats and Events");
 }
 
 void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pane, struct rect r)
 {
-	struct columns k = columns_of(r);
+	struct rect before = canvas_clip(c, r);
+	int gauges = clamp_int(store_gauge_count(s), 0, r.h - 1);
 	struct listing l = {0};
+	struct table t;
 
-	r.h -= draw_reasons(s, c, r);
+	r.h -= gauges;
+	store_draw_gauges(s, c, (struct rect){r.x, r.y + r.h, r.w, gauges});
 	collect(s, &l);
+	r.h -= draw_reasons(s, c, r);
 	fit(s, &l, (size_t)r.h);
 	qsort(l.v, l.n, sizeof *l.v, by_making);
+	table_init(&t, columns, sizeof columns / sizeof *columns);
 	for (size_t i = 0; i < l.n; i++)
-		draw_item(s, c, &k, r.y + (int)i, &l.v[i], l.grew);
-	draw_transactions(s, c, (struct rect){r.x, r.y + (int)l.n + 1, r.w, r.h - (int)l.n - 1});
+		table_add(&t, c, store_is_new(s, l.v[i].row) ? STYLE_CHANGED : STYLE_NORMAL,
+			  &(struct object_row){s, &l, &l.v[i], r.w >= COLUMNS_WIDE});
+	table_fit(&t, r.x + 1, r.w - (r.w >= COLUMNS_WIDE ? 3 : 2));
+	for (int i = 0; i < (int)l.n; i++, r.y++, r.h--) {
+		table_draw_row(&t, c, r.y, i);
+		spots_anchor(s->spots, ANCHOR_ROW, (uint64_t)l.v[i].row->main, r.x + 1, r.y);
+	}
+	int used = draw_transactions(s, c, r);
+
+	draw_hidden_writes(s, c, (struct rect){r.x, r.y + used, r.w, r.h - used}, &l);
+	canvas_clip(c, before);
 	if (s->l.title[PANE_STORE] >= 0)
-		draw_heads(s, c, pane, &k, &l);
+		draw_headings(s, c, pane, &t, &l);
+	table_free(&t);
 }

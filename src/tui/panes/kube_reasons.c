@@ -58,8 +58,9 @@ int draw_reasons(const struct scene *s, struct canvas *c, struct rect r)
 
 	for (int i = 0, y = r.y + r.h - stale - n; i < n; i++, y++) {
 		canvas_puts(c, r.x + 1, y, STYLE_KEY, i ? "" : "WHY");
-		int x = canvas_puts(c, r.x + MARGIN, y, STYLE_NORMAL, found[i].writer);
-		canvas_puts(c, x + 1, y, STYLE_ACCENT, found[i].text);
+		int x = canvas_text(c, r.x + MARGIN, y, STYLE_NORMAL, 0,
+				    kube_short_name(found[i].writer));
+		canvas_puts(c, x + 1, y, STYLE_ACCENT_TEXT, found[i].text);
 	}
 	return stale + n;
 }

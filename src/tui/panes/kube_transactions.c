@@ -1,10 +1,11 @@
 /* What the API servers have put into the log in this step (kubernetes.h).  A failed compare leaves no
  * trace in the store, and its client never hears of it, so it shows only here.
  *
- *   log 48 controller-b    if mod = 44 then put /registry/configmaps/default/jobs    failed
+ *   log 48 controller-b    if mod = 44 then put /registry/configmaps/default/jobs    no: mod is 45
  */
 #include "kube/components/view.h"
 #include "tui/panes/kubernetes.h"
+#include "tui/panes/store/store.h"
 #include "tui/diagrams/sheet.h"
 
 /* A longer step is not searched. */
@@ -30,15 +31,36 @@ static struct bytes tail_of(struct bytes key, int columns)
 	return key;
 }
 
+/* The transaction made no revision: its compare was false, or an alarm rejected it. */
+static void draw_failure(const struct scene *s, struct canvas *c, int x, int y,
+			 const struct compare *compare, int64_t revision)
+{
+	const struct alarm_list *alarms = &scene_store_member(s)->alarms;
+
+	if (revision < store_of(s)->compact_rev || revision > store_of(s)->current_rev) {
+		canvas_puts(c, x, y, STYLE_ERROR, "no change");
+		return;
+	}
+	const struct row *row = mvcc_get(store_of(s), compare->range.key, revision);
+
+	if (!compare_holds(compare, row))
+		canvas_printf(c, x, y, STYLE_ERROR, "no: mod is %lld",
+			      (long long)compare_number(row, COMPARE_MOD));
+	else if (alarms->n)
+		canvas_printf(c, x, y, STYLE_ERROR, "alarm %s", alarm_names[alarms->v[0].kind]);
+	else
+		canvas_puts(c, x, y, STYLE_ERROR, "rejected");
+}
+
 static void draw_transaction(const struct scene *s, struct canvas *c, int y, const struct entry *e)
 {
-	enum { REQUEST = 34, OUTCOME = 12 }; /* columns from the left and from the right */
+	enum { REQUEST = 25, OUTCOME = 17 }; /* columns from the left and from the right */
 	int end = c->columns - OUTCOME;
 	const struct txn_request *txn = &sheet_request_of(e)->txn;
 	const struct made *made = recent_entry(player_recent(s->p), e->index);
 	int x = canvas_printf(c, 1, y, STYLE_HINT, "log %llu ", (unsigned long long)e->index);
 
-	draw_bytes(c, x, y, REQUEST - x - 1, STYLE_NORMAL, bytes_of(sender_of(s, e)), false);
+	draw_bytes(c, x, y, REQUEST - x - 1, STYLE_NORMAL, kube_short_name(sender_of(s, e)), false);
 	x = canvas_printf(c, REQUEST, y, STYLE_NORMAL, "if mod = %lld then %s ",
 			  (long long)txn->compares->number,
 			  txn->success->kind == REQ_PUT ? "put" : "delete");
@@ -47,24 +69,27 @@ static void draw_transaction(const struct scene *s, struct canvas *c, int y, con
 	if (!made)
 		canvas_puts(c, end, y, STYLE_UNCOMMITTED, "not applied");
 	else if (made->after > made->before)
-		canvas_printf(c, end, y, STYLE_NORMAL, "rev %lld", (long long)made->after);
+		canvas_printf(c, end, y, STYLE_NORMAL, "revision %lld", (long long)made->after);
 	else
-		canvas_puts(c, end, y, STYLE_ERROR, "failed");
+		draw_failure(s, c, end, y, txn->compares, made->before);
 }
 
-void draw_transactions(const struct scene *s, struct canvas *c, struct rect r)
+int draw_transactions(const struct scene *s, struct canvas *c, struct rect r)
 {
 	uint64_t last = members_newest_index(s->w);
 	const struct entry *found[ENTRIES_READ];
 	int n = 0;
 
-	if (r.w < 80 || last - s->mark.log > ENTRIES_READ)
-		return;
+	if (r.w < COLUMNS_STANDARD || last - s->mark.log > ENTRIES_READ)
+		return 0;
 	for (uint64_t i = s->mark.log + 1; i <= last; i++) {
 		const struct entry *e = sheet_entry_shown(s->w, i);
 		if (sender_of(s, e))
 			found[n++] = e;
 	}
-	for (int i = 0; n <= r.h && i < n; i++)
-		draw_transaction(s, c, r.y + i, found[i]);
+	int shown = n <= 2 * r.h ? min_int(n, r.h) : 0;
+
+	for (int i = 0; i < shown; i++)
+		draw_transaction(s, c, r.y + i, found[n - shown + i]);
+	return shown;
 }

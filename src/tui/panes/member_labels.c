@@ -46,6 +46,12 @@ static void put_member_end(struct buf *out, const struct member *m, int columns)
 void put_member_fault(struct buf *out, const struct member *m, int columns)
 {
 	put_disk_word(out, m);
+	if ((int)out->n > columns && strchr(out->p, ' ')) { /* "fsync 20ms" becomes "20ms" */
+		size_t first = strcspn(out->p, " ") + 1;
+
+		out->n -= first;
+		memmove(out->p, out->p + first, out->n + 1);
+	}
 	if (!out->n)
 		put_member_end(out, m, columns);
 	if (!out->n && m->condition != MEMBER_UNSTARTED)

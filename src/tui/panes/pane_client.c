@@ -7,6 +7,7 @@
 #include "tui/layout/pane.h"
 #include "tui/model/watch_status.h"
 #include "tui/panes/condense.h"
+#include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/reply.h"
 #include "tui/panes/transcript_rows.h"
@@ -377,11 +378,35 @@ static void draw_transcript(const struct scene *s, struct canvas *c, struct rect
 	rows_free(&rows);
 }
 
+/* The rows that the step leaves for the lanes of Kubernetes' writers, once its commands are packed. */
+static int rows_for_writers(const struct scene *s, const struct canvas *c, struct rect r)
+{
+	struct transcript_rows rows = rows_for(c, r.w);
+	struct transcript t;
+	int used = 1;
+
+	transcript_read(&t, s, 0);
+	for (size_t i = 0; i < t.current; i++) {
+		rows.list.n = 0;
+		rows_add_reply(&rows, buf_str(&t.list.v[i].reply), false);
+		used += !i || rows.list.n > 1 ? (int)rows.list.n : 0;
+	}
+	rows_free(&rows);
+	transcript_free(&t);
+	used = max_int(used, 2);
+	return r.h - used >= WRITER_LANES_LEAST_ROWS ? r.h - used : 0;
+}
+
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
 	enum { EARLIER_FROM_ROWS = 3 };
-	struct rect before = canvas_clip(c, r);
+	bool has_lanes = s->l.writers == PANE_CLIENT && s->v->focus != PANE_CLIENT;
+	int lanes = has_lanes ? rows_for_writers(s, c, r) : 0;
 	struct transcript t;
+
+	r.h -= lanes;
+	draw_writer_lanes(s, c, (struct rect){r.x, r.y + r.h, r.w, lanes});
+	struct rect before = canvas_clip(c, r);
 
 	transcript_read(&t, s, titled && r.h >= EARLIER_FROM_ROWS ? (size_t)r.h - 1 : 0);
 	bool failed = transcript_failed(&t, s);

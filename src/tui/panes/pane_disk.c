@@ -14,32 +14,24 @@ static void put_delay(struct buf *out, const struct disk *d)
 /* Why a member is down that ended by itself, or does not start. */
 static const char *failure_word(const struct member *m)
 {
-	return m->disk.empty	 ? "empty"
-	       : m->wal.ndamages ? "refused"
-	       : m->disk.full	 ? "full"
-				 : "lost";
+	return m->disk.empty	 ? "disk empty"
+	       : m->wal.ndamages ? "corrupt WAL"
+	       : m->disk.full	 ? "disk full"
+				 : "data lost";
 }
 
 void put_disk_word(struct buf *out, const struct member *m)
 {
 	const struct disk *d = &m->disk;
 
-	if (!m->failure && !d->full && !d->empty && !d->store_damaged && !m->wal.ndamages &&
-	    !d->delay_most_ms)
-		return;
-	buf_puts(out, "▤");
-	if (m->failure)
-		buf_puts(out, failure_word(m));
-	else if (d->full)
-		buf_puts(out, "full");
-	else if (d->empty)
-		buf_puts(out, "empty");
-	else if (m->wal.ndamages)
-		buf_puts(out, "bad log");
-	else if (d->store_damaged)
-		buf_puts(out, "bad row");
-	else
+	if (m->failure || d->full || d->empty || m->wal.ndamages) {
+		buf_puts(out, !m->failure && d->full ? "disk full" : failure_word(m));
+	} else if (d->store_damaged) {
+		buf_puts(out, "corrupt db");
+	} else if (d->delay_most_ms) {
+		buf_puts(out, d->delay_ms == d->delay_most_ms ? "fsync " : "disk ");
 		put_delay(out, d);
+	}
 }
 
 static void put_wal(struct buf *out, const struct member *m)

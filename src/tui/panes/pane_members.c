@@ -10,6 +10,7 @@
 #include "tui/diagrams/sheet.h"
 #include "tui/diagrams/time_picture.h"
 #include "tui/diagrams/moving.h"
+#include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/endpoints/endpoints.h"
 
@@ -86,6 +87,8 @@ static void draw_members_title(const struct scene *s, struct canvas *c, struct r
 		put_timeline_news(&right, s, title_room(s, c, &members_pane, ""));
 	if (canvas_width(c, buf_bytes(&right)) > room)
 		buf_clear(&left);
+	if (!right.n && s->l.members.one_log && s->w->nmembers > 1 && members_agree(s->w))
+		title_add(&right, room, "all Raft logs are equal");
 	if (!right.n && !title_add(&right, room, "Raft log: [committed] (pending)"))
 		title_add(&right, room, "Raft log");
 	draw_title(s, c, &members_pane, r.x, r.w, buf_str(&left), buf_str(&right));
@@ -296,9 +299,14 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 		draw_member_cards(s, c, l.cards);
 		draw_network(s->w, c, &l);
 	}
-	draw_badges(s, c, &l);
-	draw_messages(s, c, &l);
-	draw_logs(s, c, &l);
+	draw_writer_lanes(s, c, l.writers);
+	if (l.one_log) {
+		draw_shared_log(s, c, l.log, l.cells);
+	} else {
+		draw_badges(s, c, &l);
+		draw_messages(s, c, &l);
+		draw_logs(s, c, &l);
+	}
 	canvas_clip(c, before);
 	if (titled)
 		draw_members_title(s, c, r);

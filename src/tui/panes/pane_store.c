@@ -18,9 +18,12 @@ static bool is_open(const struct scene *s)
 	return s->v->focus == PANE_STORE && s->v->zoom;
 }
 
-/* With Kubernetes the pane lists objects, unless an etcdctl command read or compacted rows. */
+/* With Kubernetes the pane lists objects, unless an etcdctl command read or compacted rows, or the
+ * subject is the stored bytes of the named keys. */
 static bool shows_objects(const struct scene *s)
 {
+	if (s->keys.n && s->subject == SUBJECT_STORE)
+		return false;
 	return s->kube && !(s->call && (s->call->req->kind == REQ_RANGE ||
 					s->call->req->kind == REQ_COMPACTION));
 }

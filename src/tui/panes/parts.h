@@ -26,7 +26,7 @@ bool member_has_started(const struct member *m);
 void put_member_fault(struct buf *out, const struct member *m, int columns);
 void draw_member_cards(const struct scene *s, struct canvas *c, struct rect all);
 void draw_member_details(const struct scene *s, struct canvas *c, struct rect r, unsigned number);
-/* "▤full": what is the matter with its disk, in eleven columns at most; nothing if all is well. */
+/* "disk full": what is the matter with its disk; nothing if all is well. */
 void put_disk_word(struct buf *out, const struct member *m);
 /* A line a member: its WAL and its database file. */
 void draw_disks(const struct scene *s, struct canvas *c, struct rect r);

@@ -148,12 +148,14 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 {
 	enum { EXCHANGES_A_ROW = 4 };
 	bool has_reply = t->list.v[0].reply.n > 0;
-	bool inlines = has_reply && !text_table_size(buf_bytes(&t->list.v[0].reply)).rows;
+	int table_rows = (int)text_table_size(buf_bytes(&t->list.v[0].reply)).rows;
+	int reply_rows = table_rows && table_rows < h ? table_rows : has_reply;
+	bool inlines = has_reply && !table_rows;
 	size_t n = t->current, most = (size_t)h * EXCHANGES_A_ROW;
 
 	for (n = n < most ? n : most; n > 1; n--) {
 		pack(rows, t, n, 0);
-		if ((int)rows->list.n + has_reply <= h)
+		if ((int)rows->list.n + reply_rows <= h)
 			return true;
 		if (inlines && pack(rows, t, n, 1) && (int)rows->list.n <= h) {
 			pack(rows, t, n, SIZE_MAX);

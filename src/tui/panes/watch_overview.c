@@ -7,13 +7,16 @@
 #include "tui/model/watch_status.h"
 #include "etcd/grpc/follow.h"
 #include "kube/components/view.h"
+#include "session/script/player/inputs.h"
+#include "tui/panes/store/store.h"
 
 enum {
 	SHOWN_MAX = 24,
 	WATCHER_ROWS = 3,
 	LEASE_EXTRA_ROWS = 2,
 	GAP_FROM = 8 /* rows */,
-	INDENT = 4
+	INDENT = 4,
+	INPUTS_READ = 256
 };
 
 /* ---- selection ---- */
@@ -61,29 +64,55 @@ static void allocate(struct ranking *r, int n, int rows, int rows_each)
 
 enum watcher_rank { RANK_IDLE, RANK_HAS_EVENTS, RANK_NEW_EVENT, RANK_NOT_SYNCED, RANK_TOUCHED };
 
-static bool is_notable(const struct got_event *event)
+/* The cache that an API server's etcd watch feeds; false if it is another watch. */
+static bool find_cache(const struct world *w, uint32_t watcher, struct kube_cache_view *cache)
 {
-	return event && kube_noise_of_key(row_key(event->e.row)) == KUBE_NO_NOISE;
-}
-
-bool kube_watchers_have_news(const struct scene *s)
-{
-	for (size_t i = 0; i < s->w->watches.n; i++) {
-		const struct watch_client *k = &s->w->watches.v[i];
-		const struct got_event *last = recent_watcher(player_recent(s->p), k->number).last;
-
-		if (!k->gone && is_notable(last) && scene_is_new(s, last->at))
+	for (size_t i = 0; kube_cache_at(w, i, cache); i++)
+		if (cache->watcher == watcher)
 			return true;
-	}
-	return s->touch.watcher != 0;
+	return false;
 }
 
-/* Below every enum watcher_rank: the more recent the last event, the higher; heartbeats last. */
-static int64_t rank_in_kubernetes(const struct scene *s, const struct got_event *last)
+/* Below every enum watcher_rank: the more recent the last event that matters, the higher. */
+static int64_t rank_in_kubernetes(const struct scene *s, const struct watch_client *k,
+				  const struct got_event *last)
 {
-	if (!is_notable(last))
-		return INT64_MIN;
-	return (int64_t)last->at - (int64_t)s->w->events - 1;
+	struct kube_cache_view cache;
+
+	if (last && store_key_is_shown(s, row_key(last->e.row)))
+		return (int64_t)last->at - (int64_t)s->w->events - 1;
+	if (subject_names_key(s->keys, k->range.key))
+		return INT64_MIN / 2;
+	return INT64_MIN + (find_cache(s->w, k->number, &cache) ? (int64_t)cache.watches : 0);
+}
+
+/* The number of the lesson's commands that contain the text. */
+static size_t count_mentions(const struct player *p, struct bytes text)
+{
+	size_t end = player_end(p).input, mentions = 0;
+
+	for (size_t i = 0; i < end && i < INPUTS_READ; i++) {
+		const char *input = player_input_at(p, i).text;
+
+		mentions += input && bytes_find(bytes_of(input), text);
+	}
+	return mentions;
+}
+
+/* Many demos start an informer that nothing in them concerns: no other command names its keys. */
+static bool is_unused(const struct scene *s, const struct watch_client *k)
+{
+	return player_is_lesson(s->p) && k->informer && !k->actor && !k->nevents &&
+	       s->v->focus != PANE_WATCH && count_mentions(s->p, k->range.key) < 2;
+}
+
+bool lesson_needs_watchers(const struct scene *s)
+{
+	for (size_t i = 0; i < s->w->watches.n; i++)
+		if (s->w->watches.v[i].informer &&
+		    count_mentions(s->p, s->w->watches.v[i].range.key) > 1)
+			return true;
+	return count_mentions(s->p, BYTES("watch")) > 0;
 }
 
 static void rank_watchers(const struct scene *s, struct ranking *out)
@@ -95,12 +124,14 @@ static void rank_watchers(const struct scene *s, struct ranking *out)
 		if (k->gone || !follows_keys(s->v->followed, k->client, k->range))
 			continue;
 		const struct got_event *last = recent_watcher(recent, k->number).last;
+		if (is_unused(s, k))
+			continue;
 		if (k->number == s->touch.watcher)
 			rank(out, k->number, RANK_TOUCHED);
 		else if (k->stalled || (k->state != WATCH_LIVE && k->state != WATCH_IS_CANCELED))
 			rank(out, k->number, RANK_NOT_SYNCED);
 		else if (k->actor && s->kube)
-			rank(out, k->number, rank_in_kubernetes(s, last));
+			rank(out, k->number, rank_in_kubernetes(s, k, last));
 		else
 			rank(out, k->number,
 			     !last			 ? RANK_IDLE
@@ -256,15 +287,30 @@ static void draw_watcher_as_text(const struct scene *s, struct canvas *c, int y,
 				 const struct watch_client *k)
 {
 	const struct got_event *last = recent_watcher(player_recent(s->p), k->number).last;
+	enum { KEY_COLUMNS = 3 };
 	enum watch_phase phase = watch_phase_of(s->w, k);
 	int x = canvas_printf(c, 1, y, STYLE_NORMAL, "w%u ", k->number);
+	struct kube_cache_view cache;
+	struct buf fan_out = {0};
 
 	x = draw_key_name(c, x, y, c->columns / 3, STYLE_NORMAL, k->range.key) + 2;
 	x = canvas_puts(c, x, y, phase_style(phase), watch_phase_name(phase)) + 2;
-	x = draw_last_event(s, c, x, y, k) + 1;
-	if (last && x < c->columns - 1)
-		draw_key_name(c, x, y, c->columns - x - 1, STYLE_NORMAL,
-			      key_last_part(row_key(last->e.row)));
+	spots_anchor(s->spots, ANCHOR_WATCHER, k->number, x, y);
+	x = draw_last_event(s, c, x, y, k) + !!last;
+	if (find_cache(s->w, k->number, &cache) && cache.watches)
+		buf_printf(&fan_out, "─► cache ═► %zu API watch%s", cache.watches,
+			   cache.watches == 1 ? "" : "es");
+	int room = c->columns - x - 2 - canvas_width(c, buf_bytes(&fan_out));
+
+	if (last && room >= KEY_COLUMNS)
+		x = draw_key_name(c, x, y, room, STYLE_NORMAL,
+				  key_last_part(row_key(last->e.row))) +
+		    1;
+	if (room >= -2)
+		canvas_puts(c, x, y,
+			    last && scene_is_new(s, last->at) ? STYLE_ACCENT_TEXT : STYLE_HINT,
+			    buf_str(&fan_out));
+	buf_free(&fan_out);
 }
 
 static void draw_watchers(const struct scene *s, struct canvas *c, struct rect r,
@@ -402,7 +448,7 @@ static void draw_lease_as_text(const struct scene *s, struct canvas *c, int y,
 	buf_free(&status);
 }
 
-static void draw_axis_caption(const struct scene *s, struct canvas *c, int y)
+static void draw_axis_caption(const struct scene *s, struct canvas *c, int y, bool outage)
 {
 	unsigned leader = world_leader(s->w);
 	int x = canvas_puts(c, 1, y, STYLE_HINT, "seconds left");
@@ -411,10 +457,22 @@ static void draw_axis_caption(const struct scene *s, struct canvas *c, int y)
 		return;
 	if (!leader)
 		canvas_puts(c, x, y, STYLE_HINT, "; no leader");
+	else if (outage)
+		canvas_puts(c, x, y, STYLE_HINT, "; ░ no leader");
 	else if (c->columns >= COLUMNS_WIDE)
 		canvas_printf(c, x, y, STYLE_HINT, "; only the leader, S%u, counts", leader);
 	else
 		canvas_printf(c, x, y, STYLE_HINT, "; S%u counts", leader);
+}
+
+/* A real request takes some time, so `lease timetolive` reports 600 s when exactly 601 s are left.
+ * In that step the line agrees with the reply. */
+static void read_lease(struct lease_life *life, const struct scene *s, int64_t id)
+{
+	lease_life_read(life, s->p, id);
+	if (s->call && s->call->req->kind == REQ_LEASE_TIME_TO_LIVE && id == s->touch.lease &&
+	    life->left_ms > 1)
+		life->left_ms--;
 }
 
 static void draw_leases(const struct scene *s, struct canvas *c, struct rect r,
@@ -426,7 +484,7 @@ static void draw_leases(const struct scene *s, struct canvas *c, struct rect r,
 
 	allocate(leases, lines ? r.h - LEASE_EXTRA_ROWS : r.h, r.h - 1, 2);
 	for (int i = 0; i < leases->n; i++) {
-		lease_life_read(&lives[i], s->p, leases->v[i].id);
+		read_lease(&lives[i], s, leases->v[i].id);
 		if (!lines)
 			draw_lease_as_text(s, c, r.y + i, &lives[i]);
 	}
@@ -435,16 +493,22 @@ static void draw_leases(const struct scene *s, struct canvas *c, struct rect r,
 
 	struct lease_axis axis =
 	    lease_axis_for((struct rect){x, r.y, r.w - x - 1, 1}, lives, leases->n);
-	draw_axis_caption(s, c, r.y);
+	int top = r.y;
+	bool outage = false;
+
 	draw_lease_axis(c, r.y++, &axis);
 	for (int i = 0; i < leases->n; r.y += leases->v[i++].rows) {
 		draw_lease_name(s, c, r.y, x - 1, &lives[i]);
-		draw_lease_line(c, r.y, &axis, &lives[i], countdown_style(s, &lives[i]));
+		if (draw_lease_line(c, r.y, &axis, &lives[i], countdown_style(s, &lives[i])))
+			outage = true;
+		spots_anchor(s->spots, ANCHOR_LEASE, (uint64_t)lives[i].id, lease_axis_now(&axis),
+			     r.y);
 		if (leases->v[i].rows > 1)
 			draw_lease_changes(c, r.y + 1, &axis, &lives[i],
 					   has_new_change(s, &lives[i]) ? STYLE_CHANGED
 									: STYLE_HINT);
 	}
+	draw_axis_caption(s, c, top, outage);
 }
 
 int watch_overview_min_rows(const struct scene *s)
@@ -458,6 +522,14 @@ int watch_overview_min_rows(const struct scene *s)
 			       : watchers.n);
 }
 
+static bool has_watcher(const struct scene *s)
+{
+	for (size_t i = 0; i < s->w->watches.n; i++)
+		if (!s->w->watches.v[i].gone)
+			return true;
+	return false;
+}
+
 size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect r)
 {
 	struct ranking watchers = {0}, leases = {0};
@@ -466,7 +538,9 @@ size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect 
 	if (!s->kube || s->subject == SUBJECT_LEASE)
 		rank_leases(s, &leases);
 	if (!watchers.total && !leases.total)
-		canvas_puts(c, 1, r.y, STYLE_HINT, "no watchers, no leases");
+		canvas_puts(c, 1, r.y, STYLE_HINT,
+			    has_watcher(s) ? "no watch events, no leases"
+					   : "no watchers, no leases");
 
 	int gap = watchers.n && leases.n && r.h >= GAP_FROM;
 	r.h -= gap;

@@ -6,8 +6,8 @@
 
 /* Fills r.  Returns the number of watchers and leases that did not fit. */
 size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect r);
-/* With Kubernetes: did the step touch a watcher, or send an event that is not folded? */
-bool kube_watchers_have_news(const struct scene *s);
+/* Does any step of the lesson show a watcher? */
+bool lesson_needs_watchers(const struct scene *s);
 /* The rows in which the overview hides nothing, or as many as it ever shows. */
 int watch_overview_min_rows(const struct scene *s);
 

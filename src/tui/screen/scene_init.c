@@ -61,6 +61,7 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 		s->mark.rev = INT64_MAX;
 	}
 	s->kube = kube_is_on(s->w);
+	s->keys = s->kube ? subject_keys(p) : BYTES("");
 	s->call = client_pane_call(s);
 	s->subject = v->subject ? v->subject : subject_of(p);
 	if (v->clients && !v->subject && world_leader(s->w) &&

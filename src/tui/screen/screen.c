@@ -14,6 +14,8 @@
 #include "tui/panes/parts.h"
 #include "tui/panes/pane.h"
 #include "tui/panes/endpoints/endpoints.h"
+#include "tui/panes/kubernetes.h"
+#include "tui/panes/store/gauges.h"
 #include "tui/panes/watch_overview.h"
 
 /* In lessons and with real clients the panes keep their places. */
@@ -22,9 +24,11 @@ static bool panes_may_move(const struct scene *s)
 	return !s->kube && !s->v->clients && !player_is_lesson(s->p);
 }
 
-/* Not if other leases need the rows. */
-static bool ended_lease_at_prompt(const struct scene *s)
+/* In a lesson without watchers, or after the end of the only lease. */
+static bool leases_spare_a_row(const struct scene *s)
 {
+	if (player_is_lesson(s->p))
+		return s->subject == SUBJECT_LEASE && !lesson_needs_watchers(s);
 	return s->touch.lease && s->touch.nrows && panes_may_move(s) &&
 	       !lessor_find(lessor_in_charge(s->w), s->touch.lease) &&
 	       lessor_in_charge(s->w)->leases.n <= 1;
@@ -40,25 +44,27 @@ static void lend_empty_store_rows(const struct scene *s, struct layout_wants *w)
 	    s->subject > SUBJECT_LEASE || rows > SMALL_STORE)
 		return;
 	w->watch_rows = watch_overview_min_rows(s);
-	w->store_rows =
-	    HEADING + max_int((int)rows, 1) + (s->touch.remark[0] || s->touch.comparison[0]);
+	w->store_rows = HEADING + max_int((int)rows, 1) +
+			(s->touch.remark[0] || s->touch.comparison[0]) + store_gauge_count(s);
 }
 
 void scene_arrange(struct scene *s, int columns, int rows)
 {
 	const struct view *v = s->v;
-	struct layout_wants w = {.members = (int)s->w->nmembers,
-				 .lanes_above = endpoint_rows_above(s->w),
-				 .lanes_below = endpoint_rows_below(s->w),
-				 .no_raft = s->w->sole_endpoint != 0,
-				 .subject = s->subject,
-				 .kube = s->kube,
-				 .has_leases =
-				     panes_may_move(s) && lessor_in_charge(s->w)->leases.n > 0,
-				 .lease_ended = ended_lease_at_prompt(s),
-				 .notes = v->notes,
-				 .zoom = v->zoom ? v->focus : PANE_STAGE,
-				 .choice = v->layout};
+	struct layout_wants w = {
+	    .members = (int)s->w->nmembers,
+	    .lanes_above = endpoint_rows_above(s->w),
+	    .lanes_below = endpoint_rows_below(s->w),
+	    .no_raft = s->w->sole_endpoint != 0,
+	    .subject = s->subject,
+	    .kube = s->kube,
+	    .writers = s->kube && !s->w->sole_endpoint && !v->clients,
+	    .one_log = s->kube && v->focus != PANE_MEMBERS && members_share_a_row(s),
+	    .has_leases = panes_may_move(s) && lessor_in_charge(s->w)->leases.n > 0,
+	    .leases_spare_a_row = leases_spare_a_row(s),
+	    .notes = v->notes,
+	    .zoom = v->zoom ? v->focus : PANE_STAGE,
+	    .choice = v->layout};
 
 	if (v->moving && v->moving->columns == columns && v->moving->layout.rows == rows) {
 		s->l = v->moving->layout;

@@ -2,6 +2,7 @@
 
 #include <glob.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tui/screen/screen.h"
@@ -49,7 +50,8 @@ void rig_open_demo(struct rig *r, int number)
 	glob_t found;
 
 	begin(r, 3);
-	snprintf(pattern, sizeof pattern, "demos/%02d-*.scope", number);
+	snprintf(pattern, sizeof pattern, "demos/%s%02d-*.scope", number < 0 ? "incidents/" : "",
+		 abs(number));
 	assert_int_equal(glob(pattern, 0, NULL, &found), 0);
 	assert_int_equal(buf_read_file(&r->text, found.gl_pathv[0]), 0);
 	assert_true(scope_parse(&r->scope, found.gl_pathv[0], buf_bytes(&r->text), &err));

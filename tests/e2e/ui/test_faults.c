@@ -28,12 +28,12 @@ static void faults_are_seen(void **state)
 		draw(&r, i, false);
 		assert_true(rig_shows(&r, "S3 PAUSED"));
 		assert_true(rig_shows(&r, "+10%"));
-		assert_true(rig_shows(&r, "▤20ms"));
+		assert_true(rig_shows(&r, sizes[i][0] >= 80 ? "fsync 20ms" : "20ms"));
 		assert_true(rig_shows(&r, "BUG: commit-half"));
 		if (sizes[i][0] >= 80)
 			assert_true(rig_shows(&r, "links: 1 slow 1 lossy"));
 		draw(&r, i, true);
-		assert_true(rig_shows(&r, "D:20ms"));
+		assert_true(rig_shows(&r, "20ms"));
 		for (size_t k = 0; k < r.picture.n; k++)
 			assert_in_range((unsigned char)r.picture.p[k], '\n', '~');
 	}

@@ -62,8 +62,14 @@ static void expect_titles(struct rig *r)
 static void expect_marked(struct rig *r, const struct row *row)
 {
 	int y = expect(r, PANE_STORE, "► (%" PRId64 ",%u)", row->main, row_sub(row));
+	int key = column_of(r, y, "► (") + 2;
 
-	assert_int_equal(canvas_at(&r->c, column_of(r, y, "► (") + 2, y)->style, STYLE_ACCENT);
+	assert_int_equal(canvas_at(&r->c, key, y)->style, STYLE_ACCENT_TEXT);
+	while (canvas_at(&r->c, key, y)->code != ' ')
+		key++;
+	while (canvas_at(&r->c, key, y)->code == ' ')
+		key++;
+	assert_int_equal(canvas_at(&r->c, key, y)->style, STYLE_ACCENT);
 }
 
 /* The rows drawn and those that the title counts are all rows of the store. */
@@ -267,7 +273,7 @@ static void random_lease_lines_match_the_lessor(void **state)
 		lease_life_read(&life, r.p, 1);
 		for (int t = 0; t < SECONDS; t++)
 			assert_int_equal(lease_life_seconds_at(&life, t * INT64_C(1000)),
-					 (left[t] + 999) / 1000);
+					 left[t] / 1000);
 		rig_close(&r);
 	}
 }
@@ -400,12 +406,12 @@ static void demos_draw_what_happened(void **state)
 		const char *text;
 	} cases[] = {
 	    {4, 9, "[10 compact]"},
-	    {4, 10, "web-1 {9}      listed by w1 ► (9,0)  web-1"},
+	    {4, 10, "web-1 {9}      listed by w1 ► (9,0) web-1"},
 	    {6, 4, "lease 2 (node-b)"},
 	    {8, 2, "dies at send"},
 	    {35, 1, "pod/late created"},
 	    {35, 5, "error."},
-	    {35, 6, "12 more"},
+	    {35, 6, "LOST: Pod late, Pod new"},
 	    {8, 4, "put ../web-1 v2: waiting for S1"},
 	    {13, 5, "/registry/deployments/  synced  [PUT"},
 	    {13, 5, "3 Pods web"},
@@ -478,7 +484,8 @@ static void defrag_shows_both_file_sizes(void **state)
 	int64_t after = world_member(player_world(r.p), 1)->file_size;
 	assert_true(after < before);
 	rig_draw(&r, 80, 24);
-	expect(&r, PANE_STORE, "%" PRId64 " bytes before, %" PRId64 " now", before, after);
+	expect(&r, PANE_STORE, "%" PRId64 " kB  %" PRId64 " kB before defrag", (after + 500) / 1000,
+	       (before + 500) / 1000);
 	rig_close(&r);
 }
 

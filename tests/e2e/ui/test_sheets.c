@@ -178,15 +178,16 @@ static void kubernetes_shows_writers_and_what_runs(void **state)
 	rig_draw(&r, 80, 24);
 	assert_non_null(strstr(row_with(&r, " Deployment web"), "a user"));
 	assert_non_null(strstr(row_with(&r, " ReplicaSet web"), "deployment-controller"));
-	assert_non_null(strstr(row_with(&r, " Pod web"), "scheduler-1, kubelet"));
-	assert_false(rig_shows(&r, "Lease") || rig_shows(&r, " 0 folded"));
+	assert_non_null(strstr(row_with(&r, " 3 Pods web"), "kubelets"));
+	assert_non_null(strstr(row_with(&r, " scheduler-1 leads"), "[Pod x3]"));
+	assert_false(rig_shows(&r, "Lease"));
 	r.v.unfolded = true;
 	rig_draw(&r, 80, 24);
 	assert_true(rig_shows(&r, "Lease"));
 	rig_type(&r, "kill S2 S3");
 	rig_type(&r, "wait 30");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "×controller-manager DOWN"));
+	assert_true(rig_shows(&r, "controller-manager DOWN"));
 	assert_true(rig_shows(&r, "node-3 [1 Pod runs]"));
 	rig_close(&r);
 }

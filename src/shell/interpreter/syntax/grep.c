@@ -42,7 +42,8 @@ static bool compile(regex_t *regex, struct bytes pattern, const struct grep_opti
 	struct buf room = {0};
 	bool valid = is_cheap(pattern) && bytes_eq(normalized(&room, pattern, o), pattern) &&
 		     regcomp(regex, buf_str(&room),
-			     REG_EXTENDED | REG_NOSUB | (o->ignore_case ? REG_ICASE : 0)) == 0;
+			     REG_EXTENDED | (o->only_matching ? 0 : REG_NOSUB) |
+				 (o->ignore_case ? REG_ICASE : 0)) == 0;
 
 	buf_free(&room);
 	return valid;
@@ -68,7 +69,7 @@ static size_t parse_flag_word(struct grep_options *o, const struct bytes *words,
 		char flag = words->p[i];
 		struct bytes rest = {words->p + i + 1, words->n - i - 1};
 
-		if (!flag || !strchr("vicaEABC", flag))
+		if (!flag || !strchr("vicaoEABC", flag))
 			return 0;
 		if (strchr("ABC", flag) && rest.n)
 			return parse_context(o, flag, rest) ? 1 : 0;
@@ -77,6 +78,7 @@ static size_t parse_flag_word(struct grep_options *o, const struct bytes *words,
 		o->invert |= flag == 'v';
 		o->ignore_case |= flag == 'i';
 		o->count |= flag == 'c';
+		o->only_matching |= flag == 'o';
 		o->extended |= flag == 'E';
 	}
 	return 1;
@@ -97,7 +99,7 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 	}
 	if (!used || patterns != 1) {
 		buf_puts(err,
-			 "usage of the built-in grep: grep [-vicaE] [-A N] [-B N] [-C N] PATTERN");
+			 "usage of the built-in grep: grep [-vicaoE] [-A N] [-B N] [-C N] PATTERN");
 		return false;
 	}
 	if (!o->extended)
@@ -113,17 +115,46 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 	return true;
 }
 
-static bool matches_literal(struct bytes line, struct bytes text)
+/* The first match in `line` at or after offset `from`; its p is NULL if there is none. */
+static struct bytes find_literal(struct bytes line, size_t from, struct bytes text)
 {
 	bool front = text.n > 1 && text.p[0] == '^', back = text.n > 1 && text.p[text.n - 1] == '$';
+	struct bytes rest = {line.p + from, line.n - from};
 
 	text = (struct bytes){text.p + front, text.n - front - back};
-	if (front)
-		return back ? bytes_eq(line, text) : bytes_starts(line, text);
-	if (back)
-		return line.n >= text.n &&
-		       bytes_eq((struct bytes){line.p + line.n - text.n, text.n}, text);
-	return bytes_find(line, text) != NULL;
+	if (rest.n < text.n || (front && (from || (back && rest.n > text.n))))
+		return (struct bytes){0};
+	if (front || back)
+		rest = (struct bytes){front ? rest.p : rest.p + rest.n - text.n, text.n};
+	return (struct bytes){bytes_find(rest, text), text.n};
+}
+
+/* The same for an expression; `line` ends with a NUL. */
+static struct bytes find_regex(struct bytes line, size_t from, const regex_t *regex)
+{
+	regmatch_t m;
+
+	if (regexec(regex, line.p + from, 1, &m, from ? REG_NOTBOL : 0) != 0)
+		return (struct bytes){0};
+	return (struct bytes){line.p + from + m.rm_so, (size_t)(m.rm_eo - m.rm_so)};
+}
+
+/* For -o.  `line` is the normalized form of `original`; `regex` is NULL for a literal pattern. */
+static void put_matches(struct buf *out, const char *original, struct bytes line,
+			struct bytes pattern, const regex_t *regex)
+{
+	for (size_t from = 0; from < line.n;) {
+		struct bytes match =
+		    regex ? find_regex(line, from, regex) : find_literal(line, from, pattern);
+
+		if (!match.p)
+			return;
+		if (match.n) {
+			buf_add(out, original + (match.p - line.p), match.n);
+			buf_putc(out, '\n');
+		}
+		from = (size_t)(match.p - line.p) + (match.n ? match.n : 1);
+	}
 }
 
 struct line {
@@ -132,7 +163,9 @@ struct line {
 };
 typedef VEC(struct line) line_list;
 
-static line_list select_lines(const struct grep_options *o, struct bytes pattern, struct bytes text)
+/* Appends the matching parts to `parts`, unless it is NULL. */
+static line_list select_lines(struct buf *parts, const struct grep_options *o, struct bytes pattern,
+			      struct bytes text)
 {
 	struct buf pattern_room = {0}, room = {0};
 	line_list lines = {0};
@@ -147,8 +180,10 @@ static line_list select_lines(const struct grep_options *o, struct bytes pattern
 		if (compiled || o->ignore_case)
 			line = normalized(&room, line, o);
 		bool matches = compiled ? regexec(&regex, line.p, 0, NULL, 0) == 0
-					: matches_literal(line, pattern);
+					: find_literal(line, 0, pattern).p != NULL;
 
+		if (matches && parts && !o->invert)
+			put_matches(parts, text.p, line, pattern, compiled ? &regex : NULL);
 		vec_push(&lines, (struct line){{text.p, n}, matches != o->invert});
 		text = (struct bytes){text.p + n, text.n - n};
 	}
@@ -162,10 +197,11 @@ static line_list select_lines(const struct grep_options *o, struct bytes pattern
 void grep_run(struct buf *out, const struct grep_options *o, struct bytes pattern,
 	      struct bytes text)
 {
-	line_list lines = select_lines(o, pattern, text);
+	bool only_parts = o->only_matching && !o->count;
+	line_list lines = select_lines(only_parts ? out : NULL, o, pattern, text);
 	size_t next = 0, selected = 0;
 
-	for (size_t i = 0; i < lines.n; i++) {
+	for (size_t i = 0; i < lines.n && !only_parts; i++) {
 		selected += lines.v[i].selected;
 		if (!lines.v[i].selected || o->count)
 			continue;

@@ -1,4 +1,4 @@
-/* The built-in grep: grep [-vicaE] [-A N] [-B N] [-C N] PATTERN. */
+/* The built-in grep: grep [-vicaoE] [-A N] [-B N] [-C N] PATTERN. */
 #ifndef CMD_SYNTAX_GREP_H
 #define CMD_SYNTAX_GREP_H
 
@@ -6,7 +6,7 @@
 
 struct grep_options {
 	uint32_t before, after; /* lines of context */
-	bool invert, ignore_case, count;
+	bool invert, ignore_case, count, only_matching;
 	bool
 	    extended; /* otherwise the pattern is literal, except for a leading ^ and a trailing $ */
 };

@@ -14,7 +14,7 @@
 #include "etcd/api/version.h"
 #include "tui/diagrams/sheet.h"
 
-enum { ROW_WAL, ROW_MEMORY, ROW_FILE, ROW_INDEX, ROW_STATE, ROW_PAGES };
+enum { ROW_WAL, ROW_MEMORY, ROW_FILE, ROW_INDEX, ROW_STATE, ROW_PAGES, ROW_SNAPSHOT };
 enum { NUMBER_COLUMN = 13, PAGE_BYTES = 4096, PAGE_BAR_COLUMNS = 16, RECORDS_SEARCHED = 4096 };
 
 struct durability {
@@ -181,6 +181,29 @@ static void draw_pages(const struct durability *d)
 	buf_free(&size);
 }
 
+/* The Raft snapshot holds no keys.  It tells from which entry on a restart reads the WAL. */
+static void put_snapshot(struct buf *out, const struct member *m, bool brief)
+{
+	uint64_t index = m->snap_index;
+
+	if (!index)
+		buf_puts(out, brief ? "no .snap file" : "none yet: a restart reads the whole WAL");
+	else if (brief)
+		buf_printf(out, ".snap at entry %" PRIu64, index);
+	else
+		buf_printf(out, "entry %" PRIu64 ": a restart reads the WAL after it", index);
+}
+
+static void draw_snapshot(const struct durability *d, int x)
+{
+	struct buf text = {0};
+
+	put_snapshot(&text, d->m, false);
+	canvas_puts(d->c, 1, d->y + ROW_SNAPSHOT, STYLE_TITLE, "member/snap/*.snap");
+	canvas_puts(d->c, x, d->y + ROW_SNAPSHOT, STYLE_NORMAL, buf_str(&text));
+	buf_free(&text);
+}
+
 static void draw_labels(const struct durability *d)
 {
 	canvas_puts(d->c, 1, d->y + ROW_WAL, STYLE_TITLE, "member/wal");
@@ -208,6 +231,10 @@ void draw_durability(const struct scene *s, struct canvas *c, struct rect r)
 	struct buf text = {0};
 
 	buf_printf(&text, "of S%u", m->number);
+	if (r.h <= ROW_SNAPSHOT && r.w >= COLUMNS_STANDARD) {
+		buf_puts(&text, "  ");
+		put_snapshot(&text, m, true);
+	}
 	if (r.y)
 		draw_title(s, c, &heading, r.x, r.w, buf_str(&text), "[on disk] (only in memory)");
 	struct rect before = canvas_clip(c, r);
@@ -221,6 +248,7 @@ void draw_durability(const struct scene *s, struct canvas *c, struct rect r)
 	put_state(&text, &d);
 	canvas_puts(c, 3, r.y + ROW_STATE, STYLE_NORMAL, buf_str(&text));
 	draw_pages(&d);
+	draw_snapshot(&d, layout_right_column(r.w));
 	canvas_clip(c, before);
 	buf_free(&text);
 }

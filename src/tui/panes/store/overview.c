@@ -8,6 +8,8 @@
 #include <inttypes.h>
 
 #include "base/go/number.h"
+#include "tui/model/backup.h"
+#include "tui/panes/store/gauges.h"
 #include "tui/panes/store/store.h"
 #include "tui/panes/store/index.h"
 #include "tui/panes/store/rows.h"
@@ -23,6 +25,12 @@ struct overview {
 	int anchor_x, anchor_line; /* of the accented revision in keyIndex; x 0: none */
 	struct buf overflow;	   /* a note that found no room and goes into the title */
 };
+
+/* The gauge shows what a defragmentation did. */
+static const char *remark_of(const struct scene *s)
+{
+	return s->call && s->call->req->kind == REQ_DEFRAGMENT ? "" : s->touch.remark;
+}
 
 /* ---- keyIndex ---- */
 
@@ -44,9 +52,14 @@ static int add_key(const struct row **keys, int n, const struct row *row)
 /* One row for each key in the table, sorted by key; returns their number. */
 static int list_keys(const struct overview *o, const struct row **keys)
 {
-	int n = o->s->touch.nrows && o->rows.n ? add_key(keys, 0, o->s->touch.rows[0].row) : 0;
+	const struct touch *t = &o->s->touch;
+	int n = 0;
 
-	for (int i = o->rows.n; i-- > 0;)
+	for (int i = 0; t->nrows && i < o->rows.n; i++)
+		if (touch_find(t, o->rows.v[i]) == t->rows)
+			n = add_key(keys, n, o->rows.v[i]);
+
+	for (int i = o->rows.n - o->rows.lost; i-- > 0;)
 		n = add_key(keys, n, o->rows.v[i]);
 	qsort(keys, (size_t)n, sizeof *keys, by_key);
 	return n;
@@ -145,7 +158,7 @@ static void shorten_note(struct overview *o, int line, const struct touched_row 
 		if (note_fits(o, line, note))
 			return;
 	}
-	if (explains && line + 1 == o->rows.n && line + 1 < o->lines && !t->remark[0] &&
+	if (explains && line + 1 == o->rows.n && line + 1 < o->lines && !remark_of(o->s)[0] &&
 	    note_fits(o, line + 1, note))
 		draw_note(o, line + 1, STYLE_CHANGED, note);
 	else if (explains && !o->overflow.n)
@@ -177,19 +190,37 @@ static void draw_marks(struct overview *o)
 
 	for (int i = 0; i < o->rows.n; i++) {
 		const struct touched_row *mark = store_row_mark(o->s, o->rows.v[i]);
-		if (mark)
+		if (i >= o->rows.n - o->rows.lost)
+			canvas_puts_right(o->c, o->pointer + 1, o->y + i, STYLE_ERROR,
+					  o->pointer > 1 ? " lost in the restore ×" : "×");
+		else if (mark)
 			draw_mark(o, i, mark);
 	}
-	if (t->remark[0] && o->rows.n < o->lines)
+	if (remark_of(o->s)[0] && o->rows.n < o->lines)
 		canvas_printf(o->c, 1, o->y + o->rows.n, t->rejected ? STYLE_ERROR : STYLE_CHANGED,
-			      "%s%s", t->rejected ? "× " : "", t->remark);
+			      "%s%s", t->rejected ? "× " : "", remark_of(o->s));
 	else if (!o->overflow.n)
-		buf_puts(&o->overflow, t->remark);
-	if (!o->rows.n && !t->remark[0])
+		buf_puts(&o->overflow, remark_of(o->s));
+	if (!o->rows.n && !remark_of(o->s)[0])
 		canvas_puts(o->c, 1, o->y, STYLE_HINT, "no keys");
 }
 
 /* ---- the pane ---- */
+
+/* Appends the rows that a restore lost, until the store has reused their revisions. */
+static void add_lost_rows(struct overview *o, int most)
+{
+	struct backup_gap b;
+
+	if (!backup_gap_read(&b, o->s->w, store_of(o->s)) || !b.restored || o->s->kube)
+		return;
+	for (int i = b.nrows; i-- > 0 && o->rows.n < most;)
+		if (b.rows[i]->main > store_of(o->s)->current_rev &&
+		    bytes_starts(row_key(b.rows[i]), o->rows.prefix)) {
+			o->rows.v[o->rows.n++] = b.rows[i];
+			o->rows.lost++;
+		}
+}
 
 /* A narrow screen shows the index of one key, above the table. */
 static void draw_index_above(const struct overview *o, struct rect r)
@@ -209,7 +240,7 @@ static void draw_note_below(struct overview *o)
 {
 	const struct touch *t = &o->s->touch;
 
-	if (!t->nrows || t->remark[0] || o->rows.n >= o->lines)
+	if (!t->nrows || remark_of(o->s)[0] || o->rows.n >= o->lines)
 		return;
 	buf_clear(&o->overflow);
 	touch_put_note(&o->overflow, t, t->rows, false);
@@ -264,6 +295,10 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 void store_draw_overview(const struct scene *s, struct canvas *c, const struct pane *pane,
 			 struct rect r)
 {
+	int gauges = clamp_int(store_gauge_count(s), 0, max_int(r.h - 2, 0));
+
+	store_draw_gauges(s, c, (struct rect){r.x, r.y + r.h - gauges, r.w, gauges});
+	r.h -= gauges;
 	bool beside = r.w >= COLUMNS_STANDARD, above = !beside && r.h > 2;
 	int heads = (r.h > 1) + above, table = beside ? max_int(layout_right_column(r.w), 31) : 2;
 	struct overview o = {.s = s,
@@ -273,10 +308,10 @@ void store_draw_overview(const struct scene *s, struct canvas *c, const struct p
 			     .pointer = table - 2};
 	struct rect before = canvas_clip(c, r);
 
-	store_rows_select(&o.rows, s,
-			  o.lines -
-			      ((s->touch.remark[0] || (!beside && s->touch.nrows)) && o.lines > 2),
-			  r.w >= COLUMNS_WIDE ? 18 : 8);
+	int most = o.lines - ((remark_of(s)[0] || (!beside && s->touch.nrows)) && o.lines > 2);
+
+	store_rows_select(&o.rows, s, most, r.w >= COLUMNS_WIDE ? 18 : 8);
+	add_lost_rows(&o, most);
 	store_rows_draw(&o.rows, s, c, (struct rect){table, o.y - 1, r.w - table - 1, o.lines + 1});
 	if (beside) {
 		canvas_puts(c, 1, o.y - 1, STYLE_HINT,

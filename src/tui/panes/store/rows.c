@@ -2,6 +2,10 @@
 
 #include <inttypes.h>
 
+#include "kube/components/view.h"
+#include "kube/object/object.h"
+#include "tui/layout/columns.h"
+#include "tui/model/observation.h"
 #include "tui/panes/store/store.h"
 
 /* ---- selection ---- */
@@ -33,19 +37,88 @@ static struct bytes common_prefix(const struct store_rows *rows, int key_columns
 	return needed && prefix.n > 1 ? prefix : BYTES("");
 }
 
-void store_rows_select(struct store_rows *rows, const struct scene *s, int most, int key_columns)
+bool store_key_is_shown(const struct scene *s, struct bytes key)
 {
-	const struct mvcc *store = store_of(s);
+	if (s->v->unfolded)
+		return true;
+	return s->keys.n ? subject_names_key(s->keys, key)
+			 : kube_noise_of_key(key) == KUBE_NO_NOISE;
+}
+
+/* With Kubernetes most rows are heartbeats.  They appear only if the step read them. */
+static bool is_relevant(const struct scene *s, const struct row *row)
+{
+	return !s->kube || store_key_is_shown(s, row_key(row));
+}
+
+/* A compaction keeps the only row of most keys, which teaches nothing. */
+static bool is_plainly_kept(const struct touched_row *mark)
+{
+	return mark->kind == TOUCH_KEPT && !row_prev(mark->row);
+}
+
+static void select_touched(struct store_rows *rows, const struct scene *s, int most)
+{
 	const struct touch *t = &s->touch;
 
-	rows->n = 0;
-	rows->hidden = mvcc_row_count(store);
+	for (size_t i = 0; i < t->nrows && rows->n < most; i++) {
+		const struct touched_row *mark = &t->rows[i];
+
+		if (!is_plainly_kept(mark) &&
+		    (mark->kind == TOUCH_READ || is_relevant(s, mark->row)))
+			rows->hidden -= insert(rows, mark->row) && mark->kind != TOUCH_REMOVED;
+	}
+}
+
+static void select_newest(struct store_rows *rows, const struct scene *s, int most)
+{
+	enum { ROWS_READ = 20000 };
+	uint64_t count = mvcc_row_count(store_of(s));
+
+	for (uint64_t i = count; i > 0 && count - i < ROWS_READ && rows->n < most; i--)
+		if (is_relevant(s, mvcc_row(store_of(s), i - 1)))
+			rows->hidden -= insert(rows, mvcc_row(store_of(s), i - 1));
+}
+
+/* A lease lesson needs the row that attached the key, even if newer rows exist. */
+static void select_leased(struct store_rows *rows, const struct scene *s, int most)
+{
+	enum { ROWS_READ = 64 };
+	uint64_t count = mvcc_row_count(store_of(s));
+
+	for (uint64_t i = count; i > 0 && count - i < ROWS_READ && rows->n < most; i--) {
+		const struct row *row = mvcc_row(store_of(s), i - 1);
+
+		if (row_lease(row) && lessor_find(&scene_store_member(s)->lessor, row_lease(row))) {
+			rows->hidden -= insert(rows, row);
+			return;
+		}
+	}
+}
+
+void store_rows_select(struct store_rows *rows, const struct scene *s, int most, int key_columns)
+{
+	*rows = (struct store_rows){.hidden = mvcc_row_count(store_of(s))};
 	most = min_int(most, STORE_ROWS_MAX);
-	for (size_t i = 0; i < t->nrows && rows->n < most; i++)
-		rows->hidden -= insert(rows, t->rows[i].row) && t->rows[i].kind != TOUCH_REMOVED;
-	for (uint64_t i = mvcc_row_count(store); i > 0 && rows->n < most; i--)
-		rows->hidden -= insert(rows, mvcc_row(store, i - 1));
+	select_touched(rows, s, most);
+	if (s->subject == SUBJECT_LEASE && !s->kube && rows->n)
+		select_leased(rows, s, most);
+	select_newest(rows, s, most);
 	rows->prefix = common_prefix(rows, key_columns);
+}
+
+void store_rows_of_key(struct store_rows *rows, const struct scene *s, struct bytes key, int most)
+{
+	const struct mvcc *store = store_of(s);
+	struct key_index_view view;
+
+	*rows = (struct store_rows){0};
+	if (!mvcc_index_seek(store, key, &view) || !bytes_eq(view.key, key))
+		return;
+	for (const struct row *row = view.latest; row && rows->n < min_int(most, STORE_ROWS_MAX);
+	     row = mvcc_row_before(store, row))
+		insert(rows, row);
+	rows->prefix = key_prefix(key);
 }
 
 struct bytes store_rows_key(const struct store_rows *rows, const struct row *row)
@@ -64,109 +137,165 @@ const struct touched_row *store_row_mark(const struct scene *s, const struct row
 
 /* ---- the table ---- */
 
-enum number_column { CREATE, MOD, VERSION, LEASE, NUMBER_COLUMNS };
-static const char *const number_heads[NUMBER_COLUMNS] = {"create", "mod", "version", "lease"};
-
-enum { LEASE_ID_COLUMNS = 6, TEXT_MIN = 12, VALUE_MIN = 6, VALUE_MAX = 48 };
-
-struct table {
-	int x, key, value, value_end, end;
-	int number_end[NUMBER_COLUMNS]; /* 0: the column is left out */
+struct shown_row {
+	const struct scene *s;
+	const struct row *row;
+	struct bytes key; /* without the common prefix */
 };
 
-static struct table measure(const struct store_rows *rows, struct rect r)
+/* etcd's API does not report the sub revision, so an observed cluster has none. */
+static void put_revision(struct table_cell *cell, const void *item)
 {
-	int gap = r.w > 60 ? 2 : 1, revision = 5, key = 3;
-	int width[NUMBER_COLUMNS] = {6, 3, 7, 5};
+	const struct shown_row *it = item;
 
-	for (int i = 0; i < rows->n; i++) {
-		const struct row *row = rows->v[i];
-		int digits = decimal_digits((uint64_t)row->main);
-
-		revision = max_int(revision, digits + decimal_digits(row_sub(row)) + 3);
-		key = max_int(key, (int)store_rows_key(rows, row).n);
-		width[CREATE] = max_int(width[CREATE], digits);
-		width[MOD] = max_int(width[MOD], digits);
-		if ((uint64_t)row_lease(row) > 0xfffff)
-			width[LEASE] = LEASE_ID_COLUMNS;
-	}
-	struct table t = {.x = r.x, .key = r.x + revision + (r.w > 45 ? 2 : 1)};
-	int numbers =
-	    width[CREATE] + width[MOD] + width[VERSION] + width[LEASE] + NUMBER_COLUMNS * gap;
-	t.value_end = t.end = min_int(r.x + r.w, t.key + key + VALUE_MAX + numbers);
-	for (int i = NUMBER_COLUMNS; i-- > 0;) {
-		if ((i == CREATE || i == LEASE) && t.end - t.key - numbers < TEXT_MIN)
-			continue;
-		t.number_end[i] = t.value_end;
-		t.value_end -= width[i] + gap;
-	}
-	int room = t.value_end - t.key;
-	t.value = t.key + min_int(key + gap, max_int(room - VALUE_MIN, room / 2));
-	return t;
+	if (observation_of(it->s->w))
+		buf_put_i64(cell->text, it->row->main);
+	else
+		buf_printf(cell->text, "(%" PRId64 ",%u)", it->row->main, row_sub(it->row));
 }
 
-static void draw_heads(struct canvas *c, const struct table *t, int y)
+/* Only the key is filled with the row's colour. */
+static void put_key(struct table_cell *cell, const void *item)
 {
-	canvas_fill(c, (struct rect){t->x, y, t->end - t->x, 1}, STYLE_HINT, ' ');
-	canvas_puts(c, t->x, y, STYLE_HINT, "bbolt");
-	canvas_puts(c, t->key, y, STYLE_HINT, "key");
-	canvas_puts(c, t->value, y, STYLE_HINT, "value");
-	for (int i = 0; i < NUMBER_COLUMNS; i++)
-		if (t->number_end[i])
-			canvas_puts_right(c, t->number_end[i], y, STYLE_HINT, number_heads[i]);
+	buf_put_bytes(cell->text, ((const struct shown_row *)item)->key);
+	if (cell->style == STYLE_ACCENT_TEXT)
+		cell->style = STYLE_ACCENT;
+	else if (cell->style == STYLE_ERROR_TEXT)
+		cell->style = STYLE_ERROR;
 }
 
-static void draw_numbers(struct canvas *c, const struct table *t, int y, enum style st,
-			 const struct row *row)
-{
-	const int64_t numbers[] = {
-	    [CREATE] = row_create(row), [MOD] = row->main, [VERSION] = row->version};
-	struct buf text = {0};
+enum { VALUE_BYTES = 256, STORED_BYTES = 30 };
 
-	for (int i = 0; i < NUMBER_COLUMNS; i++) {
-		buf_clear(&text);
-		if (i != LEASE)
-			buf_put_i64(&text, numbers[i]);
+/* What `strings` would find: the start of ciphertext, or the end of an object, where its data is. */
+static void put_stored_bytes(struct buf *out, struct bytes value)
+{
+	bool start = object_head(value).form == OBJECT_ENCRYPTED;
+	size_t n = value.n < STORED_BYTES ? value.n : STORED_BYTES;
+	const char *p = start ? value.p : value.p + value.n - n;
+
+	for (size_t i = 0; i < n; i++)
+		if (p[i] >= ' ' && p[i] <= '~' && p[i] != '\\')
+			buf_putc(out, p[i]);
 		else
-			put_lease_id(&text, row_lease(row));
-		if (t->number_end[i])
-			canvas_puts_right(c, t->number_end[i], y, st, buf_str(&text));
-	}
-	buf_free(&text);
+			buf_puts(out, "·");
 }
+
+static bool shows_stored_bytes(const struct shown_row *it)
+{
+	return it->s->kube && subject_names_key(it->s->keys, row_key(it->row)) &&
+	       object_head(row_value(it->row)).form != OBJECT_NONE;
+}
+
+static void put_value(struct table_cell *cell, const void *item)
+{
+	const struct shown_row *it = item;
+	struct bytes value = row_value(it->row);
+
+	if (row_is_tombstone(it->row))
+		buf_puts(cell->text, "tombstone");
+	else if (!shows_stored_bytes(it) && !object_put_summary(cell->text, value))
+		buf_add(cell->text, value.p, value.n < VALUE_BYTES ? value.n : VALUE_BYTES);
+}
+
+static void put_stored(struct table_cell *cell, const void *item)
+{
+	if (shows_stored_bytes(item))
+		put_stored_bytes(cell->text, row_value(((const struct shown_row *)item)->row));
+}
+
+static void put_writer(struct table_cell *cell, const void *item)
+{
+	const struct shown_row *it = item;
+	const char *writer = kube_writer(it->s->w, it->row);
+
+	if (writer)
+		buf_put_bytes(cell->text, kube_short_name(writer));
+}
+
+/* A tombstone has no fields. */
+static void put_field(struct table_cell *cell, const struct row *row, int64_t number)
+{
+	if (!row_is_tombstone(row))
+		buf_put_i64(cell->text, number);
+}
+
+static void put_create(struct table_cell *cell, const void *item)
+{
+	const struct row *row = ((const struct shown_row *)item)->row;
+
+	put_field(cell, row, row_create(row));
+}
+
+static void put_mod(struct table_cell *cell, const void *item)
+{
+	const struct row *row = ((const struct shown_row *)item)->row;
+
+	put_field(cell, row, row->main);
+}
+
+static void put_version(struct table_cell *cell, const void *item)
+{
+	const struct row *row = ((const struct shown_row *)item)->row;
+
+	put_field(cell, row, row->version);
+}
+
+static void put_lease(struct table_cell *cell, const void *item)
+{
+	const struct row *row = ((const struct shown_row *)item)->row;
+
+	if (!row_is_tombstone(row))
+		put_lease_id(cell->text, row_lease(row));
+}
+
+enum { COLUMN_REVISION };
+
+static const struct column columns[] = {
+    [COLUMN_REVISION] = {.heading = "bbolt", .put = put_revision},
+    {.heading = "key", .least = 8, .is_key = true, .put = put_key},
+    {.heading = "stored bytes", .least = STORED_BYTES, .optional = true, .put = put_stored},
+    {.heading = "value", .least = 6, .share = 1, .priority = 6, .optional = true, .put = put_value},
+    {.heading = "written by", .least = 18, .priority = 1, .optional = true, .put = put_writer},
+    {.heading = "create", .priority = 2, .right = true, .put = put_create},
+    {.heading = "mod", .priority = 5, .right = true, .put = put_mod},
+    {.heading = "version", .priority = 4, .right = true, .put = put_version},
+    {.heading = "lease", .priority = 3, .right = true, .put = put_lease},
+};
 
 /* Only the step's main action has the accent: a transaction's writes, not its comparison. */
 static enum style row_style(const struct scene *s, const struct touched_row *mark)
 {
-	if (!mark)
+	if (!mark || is_plainly_kept(mark))
 		return STYLE_NORMAL;
 	if (mark->kind == TOUCH_REMOVED)
-		return STYLE_REMOVED;
-	return mark->kind == s->touch.rows->kind || mark->kind == TOUCH_KEPT ? STYLE_ACCENT
+		return STYLE_ERROR_TEXT;
+	return mark->kind == s->touch.rows->kind || mark->kind == TOUCH_KEPT ? STYLE_ACCENT_TEXT
 									     : STYLE_CHANGED;
 }
 
 void store_rows_draw(const struct store_rows *rows, const struct scene *s, struct canvas *c,
 		     struct rect r)
 {
-	struct table t = measure(rows, r);
+	enum { WIDEST = 96 };
+	struct table t;
 
-	draw_heads(c, &t, r.y);
-	for (int i = 0, y = r.y + 1; i < rows->n; i++, y++) {
+	table_init(&t, columns, sizeof columns / sizeof *columns);
+	for (int i = 0; i < rows->n; i++) {
 		const struct row *row = rows->v[i];
-		enum style st = row_style(s, store_row_mark(s, row));
 
-		canvas_fill(c, (struct rect){t.x, y, t.end - t.x, 1}, st, ' ');
-		canvas_printf(c, t.x, y, st, "(%" PRId64 ",%u)", row->main, row_sub(row));
-		draw_key_name(c, t.key, y, t.value - t.key - 1, st, store_rows_key(rows, row));
-		if (row_is_tombstone(row)) {
-			canvas_puts(c, t.value, y, st, "tombstone");
-			continue;
-		}
-		/* The value may run on under the head "create", up to its digits. */
-		int spare =
-		    t.number_end[CREATE] ? max_int(5 - decimal_digits((uint64_t)row->main), 0) : 0;
-		draw_value(c, t.value, y, t.value_end - t.value + spare, st, row);
-		draw_numbers(c, &t, y, st, row);
+		table_add(&t, c,
+			  i >= rows->n - rows->lost ? STYLE_ERROR_TEXT
+						    : row_style(s, store_row_mark(s, row)),
+			  &(struct shown_row){s, row, store_rows_key(rows, row)});
 	}
+	table_fit(&t, r.x, min_int(r.w, WIDEST));
+	table_draw_headings(&t, c, r.y);
+	if (observation_of(s->w))
+		canvas_puts(c, r.x, r.y, STYLE_HINT, "rev  ");
+	for (int i = 0; i < rows->n; i++) {
+		table_draw_row(&t, c, r.y + 1 + i, i);
+		spots_anchor(s->spots, ANCHOR_ROW, (uint64_t)rows->v[i]->main, t.x[COLUMN_REVISION],
+			     r.y + 1 + i);
+	}
+	table_free(&t);
 }

@@ -9,6 +9,7 @@ enum { STORE_ROWS_MAX = 64 };
 struct store_rows {
 	const struct row *v[STORE_ROWS_MAX]; /* in order of revision */
 	int n;
+	int lost;	     /* so many at the end are not in the store: a restore lost them */
 	uint64_t hidden;     /* rows of the store that are not among them */
 	struct bytes prefix; /* common to their keys and left out; ends with a slash, or is empty */
 };
@@ -16,6 +17,8 @@ struct store_rows {
 /* Selects at most `most` rows: those that the step touched, then the newest.  Keys longer than
  * key_columns lose their common prefix. */
 void store_rows_select(struct store_rows *rows, const struct scene *s, int most, int key_columns);
+/* Selects the newest rows of one key. */
+void store_rows_of_key(struct store_rows *rows, const struct scene *s, struct bytes key, int most);
 /* The row's key without the common prefix. */
 struct bytes store_rows_key(const struct store_rows *rows, const struct row *row);
 /* Draws the column heads in the first row of r and the rows below them. */

@@ -15,6 +15,8 @@ static inline const struct mvcc *store_of(const struct scene *s)
 
 /* Was the row written in this step?  row may be NULL. */
 bool store_is_new(const struct scene *s, const struct row *row);
+/* With Kubernetes: is it a key that the demo names, or if it names none, no heartbeat or Event? */
+bool store_key_is_shown(const struct scene *s, struct bytes key);
 /* "revision 4   keys 1   rows 3", as much as w columns hold; the summary hides them from a quiz. */
 void store_put_numbers(struct buf *b, const struct mvcc *m, int w);
 void store_put_summary(const struct scene *s, struct buf *b, const struct mvcc *m, int w);
@@ -34,9 +36,6 @@ struct store_table store_table_of(struct rect r, int key_w, int value_w);
 void store_draw_key_heads(struct canvas *c, const struct store_table *t, int y);
 void store_draw_key(const struct scene *s, struct canvas *c, const struct store_table *t, int y,
 		    const struct key_index_view *k);
-/* The newest rows of one key, under a rule. */
-void store_draw_rows_of(const struct scene *s, struct canvas *c, struct rect r,
-			const struct mvcc *m, struct bytes key);
 /* One line of numbers, then the newest keys, then the newest rows; an empty store says so. */
 void store_draw_tables(const struct scene *s, struct canvas *c, struct rect r,
 		       const struct mvcc *m);

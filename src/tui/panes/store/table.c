@@ -1,7 +1,6 @@
-/* A store as two tables: what the key index knows, and the rows of bbolt (store.h). */
+/* The text of `show store`, whose format is stable: the key index and the rows of bbolt (store.h). */
 #include <string.h>
 
-#include "kube/components/view.h"
 #include "tui/model/observation.h"
 #include "tui/panes/store/store.h"
 
@@ -211,10 +210,7 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct store
 		return;
 	}
 	draw_bytes(c, t->key, y, t->value - t->key - 2, st, row_key(row), true);
-	const char *writer = s->v->zoom ? kube_writer(s->w, row) : NULL;
-	if (writer) /* all rows of the open store's lower half are one object */
-		draw_bytes(c, t->value, y, t->numbers - t->value - 2, st, bytes_of(writer), false);
-	else if (tomb)
+	if (tomb)
 		canvas_puts(c, t->value, y, st, "delete");
 	else
 		draw_value(c, t->value, y, t->numbers - t->value - 2, st, row);
@@ -349,34 +345,4 @@ void store_draw_tables(const struct scene *s, struct canvas *c, struct rect r, c
 	}
 	canvas_puts(c, r.x, r.y + 1, STYLE_NORMAL, r.h > 2 ? "keyIndex   (empty)" : "no rows");
 	canvas_puts(c, r.x, r.y + 2, STYLE_NORMAL, "bbolt      (no rows)");
-}
-
-void store_draw_rows_of(const struct scene *s, struct canvas *c, struct rect r,
-			const struct mvcc *m, struct bytes key)
-{
-	struct key_index_view view;
-	int y = r.y;
-
-	canvas_fill(c, (struct rect){0, y, c->columns, 1}, STYLE_RULE, GLYPH_RULE);
-	int x = canvas_puts(c, r.x, y, STYLE_TITLE,
-			    observation_of(s->w) ? " observed versions of " : " bbolt rows of ");
-	x = draw_bytes(c, x, y, r.w - 20, STYLE_TITLE, key, true);
-	canvas_puts(c, x, y++, STYLE_TITLE, " ");
-	if (!mvcc_index_seek(m, key, &view) || !bytes_eq(view.key, key))
-		return;
-	struct store_table t = store_table_of((struct rect){r.x + 2, y, r.w - 2, r.h}, 12, r.w / 2);
-	size_t total = 0, n = 0;
-	if (t.wide && r.h > 3)
-		draw_row_heads(c, &t, y++);
-	if (t.wide && r.h > 3 && kube_writer(s->w, view.latest))
-		canvas_puts(c, t.value, y - 1, STYLE_HINT, "written by");
-	for (size_t g = 0; g < view.ngenerations; g++)
-		total += view.generations[g].nrevs;
-	size_t room = (size_t)(r.y + r.h - y), skip = total > room ? total - room : 0;
-	for (size_t g = 0; g < view.ngenerations; g++)
-		for (uint32_t i = 0; i < view.generations[g].nrevs; i++, n++) {
-			uint64_t at = mvcc_row_at_or_after(m, view.generations[g].revs[i]);
-			if (n >= skip && at < mvcc_row_count(m))
-				draw_row(s, c, &t, y++, mvcc_row(m, at));
-		}
 }

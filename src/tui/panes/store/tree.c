@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "kube/object/object.h"
+#include "tui/model/observation.h"
+#include "tui/panes/store/rows.h"
 #include "tui/panes/store/store.h"
 
 enum { INDENT = 2, INDENT_MAX = 8, DEPTH_MAX = 32, WIDEST_REVISION = 5 };
@@ -321,6 +323,21 @@ static const struct node *list_around(const struct scene *s, node_list *l, size_
 	return NULL;
 }
 
+/* The newest rows of one key, under a rule. */
+static void draw_rows_of(const struct scene *s, struct canvas *c, struct rect r, struct bytes key)
+{
+	struct store_rows rows;
+
+	canvas_fill(c, (struct rect){0, r.y, c->columns, 1}, STYLE_RULE, GLYPH_RULE);
+	int x = canvas_puts(c, r.x, r.y, STYLE_TITLE,
+			    observation_of(s->w) ? " observed versions of " : " bbolt rows of ");
+	x = draw_bytes(c, x, r.y, r.w - 20, STYLE_TITLE, key, true);
+	canvas_puts(c, x, r.y, STYLE_TITLE, " ");
+	store_rows_of_key(&rows, s, key, r.h - 2);
+	store_rows_draw(&rows, s, c,
+			(struct rect){r.x + INDENT, r.y + 1, r.w - INDENT - 1, r.h - 1});
+}
+
 void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 {
 	int below = r.h >= 10 ? r.h / 3 : 0, top = r.y + 2, rows = r.h - 2 - below;
@@ -340,8 +357,7 @@ void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 	if (s->v->cells)
 		draw_folder_cells(c, &scale, top, store_of(s), &l);
 	if (below && chosen && !chosen->folder)
-		store_draw_rows_of(s, c, (struct rect){r.x, r.y + r.h - below, r.w, below},
-				   store_of(s), chosen->path);
+		draw_rows_of(s, c, (struct rect){r.x, r.y + r.h - below, r.w, below}, chosen->path);
 	if (!l.n)
 		canvas_puts(c, r.x + INDENT, top, STYLE_HINT,
 			    s->v->find[0] ? "(no such key)" : "(no rows)");
