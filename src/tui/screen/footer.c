@@ -64,6 +64,8 @@ void draw_keys(const struct scene *s, struct canvas *c, int y)
 	const struct bar_item *items = key_bar(where_of(s->v), s->v, overlay_is_whole(s, c), &n);
 	if (observation_of(s->w) && where_of(s->v) == ON_STAGE)
 		items = key_bar_observing(&n);
+	else if (observation_of(s->w) && where_of(s->v) == ON_EMPTY_LINE)
+		items = key_bar(WHILE_TYPING, s->v, false, &n); /* there are no steps or events */
 	n = without_quit(s->v, items, n);
 	int room = c->columns - item_width(c, &items[n - 2]) -
 		   item_width(c, item_for(s->v, &items[n - 1])) + 1;
