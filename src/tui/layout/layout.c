@@ -342,6 +342,26 @@ static void exempt_left_column(struct shares *s, const struct layout *l)
 	give(s, &s->bottom[PANE_STORE], l->framed);
 }
 
+/* MEMBERS has cards or a second row for each member.  The changes and the keys get the rest. */
+static void share_observed(struct shares *s, const struct layout *l, const struct layout_wants *w)
+{
+	enum { WATCH_ROWS = 3, STORE_ROWS = 5, TEXT_ROWS = 4 };
+	int more = w->members * CARD_MIN_COLUMNS <= l->columns ? CARD_ROWS + 1 : w->members;
+
+	give(s, &s->body[PANE_WATCH], WATCH_ROWS);
+	give(s, &s->body[PANE_STORE], STORE_ROWS);
+	give(s, &s->bottom[PANE_STORY], l->framed && !l->two_columns);
+	if (s->left >= more)
+		give(s, &s->body[PANE_MEMBERS], w->members + more);
+	give(s, &s->bottom[PANE_MEMBERS], l->two_columns);
+	give(s, &s->bottom[PANE_WATCH], l->two_columns);
+	give(s, &s->hint, l->framed);
+	give(s, &s->body[PANE_STORY], TEXT_ROWS);
+	give(s, &s->body[PANE_CLIENT], TEXT_ROWS);
+	give(s, &s->body[PANE_WATCH], s->body[PANE_WATCH] + s->left / 3);
+	give(s, &s->body[PANE_STORE], l->rows);
+}
+
 static void share(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
 	enum { STORE_KEPT_IN_DEMO = 4 };
@@ -355,6 +375,10 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 	if (l->two_columns)
 		exempt_left_column(s, l);
 	share_minimum(s, w);
+	if (w->observed) {
+		share_observed(s, l, w);
+		return;
+	}
 	if (w->writers)
 		share_with_writers(s, l, w);
 	else
