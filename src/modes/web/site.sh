@@ -1,43 +1,69 @@
 #!/bin/sh
 # A folder for a course or a project's home: site.sh PROGRAM PAGE DIR
 #
-# It gets an index, the page with all demos, one for each demo by its name, and the manual; no page loads anything from elsewhere.
+# It gets an index, the page with all demos, one page for each demo, and the manual. The pages of the demos share the program,
+# which is in program.js; no page loads anything from outside the folder.
 set -eu
 program=$1 page=$2 dir=$3
 command -v mandoc >/dev/null || { echo 'make site needs mandoc for the manual (Debian: mandoc)' >&2 && exit 1; }
 rm -rf "$dir"
 mkdir -p "$dir"
 cp "$page" "$dir/etcdscope.html"
+
+# The lines of a page that hold the program and its demos.
+data='^<script type="text/plain" id='
+{
+	echo 'document.currentScript.outerHTML = ""'
+	grep "$data" "$page" | sed -e 's/[\\"]/\\&/g' -e 's/.*/+ "&\\n"/'
+} >"$dir/program.js"
 for demo in demos/*.scope demos/incidents/*.scope; do
-	name=$(basename "$demo" .scope)
-	printf 'export %s/%s.html\n' "$dir" "$name" | HOME=/nonexistent "$program" --plain "$demo" >"$dir/log" 2>&1
-	[ -s "$dir/$name.html" ] || { cat "$dir/log" >&2 && exit 1; }
+	printf 'export %s/whole.html\n' "$dir" | HOME=/nonexistent "$program" --plain "$demo" >"$dir/log" 2>&1
+	[ -s "$dir/whole.html" ] || { cat "$dir/log" >&2 && exit 1; }
+	sed -e "/Content-Security-Policy/s/script-src /&'self' /" -e 's|'"$data"'"program".*|<script src="program.js"></script>|' \
+		-e "\\|$data|d" "$dir/whole.html" >"$dir/$(basename "$demo" .scope).html"
+	rm "$dir/whole.html"
 done
 rm "$dir/log"
+cp man/screen.svg "$dir"
 for manual in man/*.[1-9]; do
 	mandoc -Thtml -O man=%N.%S.html "$manual" >"$dir/$(basename "$manual").html"
 done
 
 escape() { sed 's/&/\&amp;/g; s/</\&lt;/g'; }
+
+# list DEMOS|INCIDENTS FOLDER: a heading and links for each topic.
+list() {
+	sed -n "s/^$1(\"\(.*\)\", \(.*\))\$/\1|\2/p" src/tui/screen/topics.def | while IFS='|' read -r topic numbers; do
+		printf '<h3>%s</h3>\n<ul>\n' "$topic"
+		for number in $(echo "$numbers" | tr -d ,); do
+			for demo in "$2/$(printf %02d "$number")"-*.scope; do
+				title=$(sed -n '1s/^# //p' "$demo" | escape)
+				printf '<li><a href="%s.html">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" "${title#* - }"
+			done
+		done
+		echo '</ul>'
+	done
+}
+
 {
 	cat <<-END
 		<!doctype html>
 		<html lang="en">
 		<meta charset="utf-8">
 		<meta name="viewport" content="width=device-width, initial-scale=1">
-		<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+		<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src 'self'; style-src 'unsafe-inline'">
 		<title>etcdscope</title>
-		<style>:root { color-scheme: light dark; } body { font: 17px/1.5 system-ui, sans-serif; max-width: 40em; margin: 2em auto; padding: 0 1em; }</style>
+		<style>:root { color-scheme: light dark; } body { font: 17px/1.5 system-ui, sans-serif; max-width: 40em; margin: 2em auto; padding: 0 1em; } img { width: 100%; }</style>
 		<h1>etcdscope</h1>
 		<p>See what etcd does between your <code>put</code> and its <code>OK</code>: three members of etcd, simulated in the page.</p>
-		<p><a href="etcdscope.html">Open a cluster</a>, or begin with a demo:</p>
-		<ul>
+		<p><a href="etcdscope.html"><img src="screen.svg" alt="etcdscope's screen: a write, a leader's crash and an election"></a></p>
+		<p><a href="etcdscope.html">Open a cluster</a>, or begin with a demo.</p>
+		<h2>Demos</h2>
 	END
-	for demo in demos/*.scope demos/incidents/*.scope; do
-		title=$(sed -n '1s/^# //p' "$demo" | escape)
-		printf '<li><a href="%s.html">%s</a>%s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" ": ${title#* - }"
-	done
-	printf '</ul>\n<p>The manual:'
+	list DEMOS demos
+	echo '<h2>Incidents</h2>'
+	list INCIDENTS demos/incidents
+	printf '<p>The manual:'
 	for manual in man/*.[1-9]; do
 		name=$(basename "$manual")
 		printf ' <a href="%s.html">%s(%s)</a>' "$name" "${name%.*}" "${name##*.}"

@@ -5,6 +5,7 @@
 
 #include "sim/invariants/check.h"
 #include "shell/interpreter/screen_setting.h"
+#include "tui/screen/menu.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/layout/pane.h"
 #include "tui/screen/screen.h"
@@ -97,10 +98,21 @@ static size_t shifted(size_t at, const char *how, size_t page, size_t n)
 	return strcmp(how, "home") == 0 ? 0 : strcmp(how, "end") == 0 ? last : at;
 }
 
+static void move_in_menu(struct app *a, const char *how)
+{
+	const struct demo *demos;
+	size_t n = session_demos(a->session, &demos);
+	menu_order order = {0};
+	size_t at = menu_list(&order, demos, n, a->v.over.selected);
+
+	if (order.n)
+		a->v.over.selected = order.v[shifted(at, how, page_rows(a), order.n)];
+	vec_free(&order);
+}
+
 static void move_overlay(struct app *a, const char *how)
 {
 	struct place *o = &a->v.over;
-	const struct demo *demos;
 
 	switch (a->v.overlay) {
 	case OVERLAY_HELP:
@@ -111,8 +123,7 @@ static void move_overlay(struct app *a, const char *how)
 				 1, (size_t)help_pages(a->canvas.columns, a->canvas.rows));
 		break;
 	case OVERLAY_MENU:
-		o->selected =
-		    shifted(o->selected, how, page_rows(a), session_demos(a->session, &demos));
+		move_in_menu(a, how);
 		break;
 	case OVERLAY_BRANCHES:
 		o->selected = shifted(o->selected, how, page_rows(a), player_branches(a->p));

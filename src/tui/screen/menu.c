@@ -1,4 +1,4 @@
-/* The choice of demos: two shelves, and a picture of the lesson on which the bar stands (menu.h). */
+/* The menu of demos: two shelves, each grouped by topic, and a picture of the selected demo. */
 #include "tui/screen/menu.h"
 
 #include <stdio.h>
@@ -6,13 +6,57 @@
 
 #include "tui/screen/example.h"
 
-enum { TITLE = 7, NARROW = 35, STEPS = 47, SUMMARY = 57, PICTURE = 9 };
+enum { TITLE = 7, NARROW = 35, STEPS = 47, SUMMARY = 57, PICTURE = 9, TOPIC_DEMOS_MAX = 12 };
 
 size_t menu_second_shelf(const struct demo *demos, size_t n)
 {
 	while (n > 0 && demos[n - 1].incident)
 		n--;
 	return n;
+}
+
+static const struct topic {
+	bool incidents;
+	const char *name;
+	int numbers[TOPIC_DEMOS_MAX];
+} topics[] = {
+#define DEMOS(name, ...) {false, name, {__VA_ARGS__}},
+#define INCIDENTS(name, ...) {true, name, {__VA_ARGS__}},
+#include "tui/screen/topics.def"
+};
+
+enum { TOPICS = sizeof topics / sizeof *topics };
+
+/* An index in topics[]; TOPICS for the user's own demos, and others that no topic lists. */
+static size_t topic_of(const struct demo *d)
+{
+	int number = d->incident ? d->incident : d->number;
+
+	for (size_t t = 0; t < TOPICS && number && !d->own; t++)
+		for (int i = 0; i < TOPIC_DEMOS_MAX && topics[t].incidents == !!d->incident; i++)
+			if (topics[t].numbers[i] == number)
+				return t;
+	return TOPICS;
+}
+
+/* Appends the demos first .. end - 1 by topic. */
+static void add_by_topic(menu_order *order, const struct demo *demos, size_t first, size_t end)
+{
+	for (size_t t = 0; t <= TOPICS; t++)
+		for (size_t i = first; i < end; i++)
+			if (topic_of(&demos[i]) == t)
+				vec_push(order, i);
+}
+
+size_t menu_list(menu_order *order, const struct demo *demos, size_t n, size_t selected)
+{
+	size_t shelf = menu_second_shelf(demos, n), position = 0;
+
+	add_by_topic(order, demos, 0, shelf);
+	add_by_topic(order, demos, shelf, n);
+	while (position + 1 < order->n && order->v[position] != selected)
+		position++;
+	return position;
 }
 
 /* Without "Incident 5", which shelf and number say. */
@@ -64,18 +108,55 @@ static void draw_shelves(const struct scene *s, struct canvas *c, int y, bool se
 	canvas_puts(c, x, y, STYLE_HINT, "TAB");
 }
 
-/* Draws the demos first .. end - 1 that there are rows for; returns how many lie below. */
-static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r, size_t first,
-			size_t end)
-{
-	size_t selected = s->v->over.selected, rows = r.h > 0 ? (size_t)r.h : 1;
-	size_t i = selected >= first + rows ? selected - rows + 1 : first;
+/* A row of the list: a demo, or the heading of its topic. */
+struct menu_row {
+	size_t demo;
+	bool heading;
+};
 
-	for (int y = r.y; i < end && y < r.y + (int)rows; i++, y++) {
-		draw_demo(c, y, &s->demos[i], i == selected);
-		spots_add(s->spots, (struct rect){0, y, c->columns, 1}, "choose %zu", i + 1);
+typedef VEC(struct menu_row) menu_rows;
+
+/* Lists one shelf; returns the row of the selected demo. */
+static size_t list_rows(menu_rows *rows, const struct scene *s, bool incidents)
+{
+	size_t topic = SIZE_MAX, selected = 0;
+	menu_order order = {0};
+
+	menu_list(&order, s->demos, s->ndemos, 0);
+	for (size_t i = 0; i < order.n; i++) {
+		const struct demo *d = &s->demos[order.v[i]];
+
+		if (!!d->incident != incidents)
+			continue;
+		if (topic_of(d) != topic)
+			vec_push(rows, (struct menu_row){order.v[i], true});
+		topic = topic_of(d);
+		selected = order.v[i] == s->v->over.selected ? rows->n : selected;
+		vec_push(rows, (struct menu_row){order.v[i], false});
 	}
-	return end - i;
+	vec_free(&order);
+	return selected;
+}
+
+/* Draws as many rows as fit, the selected one among them; returns how many demos lie below. */
+static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r,
+			const menu_rows *rows, size_t selected)
+{
+	size_t h = r.h > 0 ? (size_t)r.h : 1, i = selected >= h ? selected - h + 1 : 0, below = 0;
+
+	for (int y = r.y; i < rows->n && y < r.y + (int)h; i++, y++) {
+		size_t demo = rows->v[i].demo, topic = topic_of(&s->demos[demo]);
+
+		if (rows->v[i].heading) {
+			canvas_puts(c, 2, y, STYLE_TITLE, topic < TOPICS ? topics[topic].name : "Others");
+			continue;
+		}
+		draw_demo(c, y, &s->demos[demo], i == selected);
+		spots_add(s->spots, (struct rect){0, y, c->columns, 1}, "choose %zu", demo + 1);
+	}
+	for (; i < rows->n; i++)
+		below += !rows->v[i].heading;
+	return below;
 }
 
 void draw_menu(const struct scene *s, struct canvas *c)
@@ -93,11 +174,15 @@ void draw_menu(const struct scene *s, struct canvas *c)
 	}
 	int picture = s->l.kind >= LAYOUT_LARGE ? PICTURE : 0;
 	struct rect list = {0, r.y + 1, c->columns, r.h - 3 - picture};
-	if (list.h > (int)shelf + 1 && shelf >= s->ndemos - shelf)
-		list.h = (int)shelf + 1;
+	menu_rows rows = {0};
+	size_t selected = list_rows(&rows, s, second);
+
+	list.h = min_int(list.h, (int)rows.n + 1);
 	if (shelf < s->ndemos)
 		draw_shelves(s, c, r.y, second);
-	size_t below = draw_list(s, c, list, second ? shelf : 0, second ? s->ndemos : shelf);
+	size_t below = draw_list(s, c, list, &rows, selected);
+
+	vec_free(&rows);
 	if (below)
 		canvas_printf(c, TITLE, list.y + list.h, STYLE_HINT, "↓ %zu more", below);
 	if (picture)

@@ -4,7 +4,9 @@
 #include <stdio.h>
 
 #include "commands/simulator/show.h"
+#include "session/interactive/demos.h"
 #include "tui/layout/columns.h"
+#include "tui/screen/menu.h"
 
 enum { INCIDENT = -1 };
 
@@ -195,6 +197,30 @@ static void every_listed_view_prints(void **state)
 	rig_close(&r);
 }
 
+/* A new demo needs its number in topics.def, or the site's index would lack it. */
+static void every_demo_has_a_topic(void **state)
+{
+	struct demo_list demos = {0};
+	struct rig r;
+
+	(void)state;
+	demos_find(&demos);
+	rig_open_bare(&r, 3);
+	for (int incidents = 0; incidents < 2; incidents++) {
+		rig_draw(&r, 80, 100);
+		r.v.over.selected = incidents ? demos.v.n - 1 : 0;
+		r.s.demos = demos.v.v;
+		r.s.ndemos = demos.v.n;
+		draw_menu(&r.s, &r.c);
+		buf_clear(&r.picture);
+		canvas_print(&r.c, &r.picture);
+		assert_true(rig_shows(&r, incidents ? "Late write" : "Raft and membership"));
+		assert_false(rig_shows(&r, "Others"));
+	}
+	rig_close(&r);
+	vec_free(&demos.v);
+}
+
 static void put_text(struct table_cell *cell, const void *text)
 {
 	buf_puts(cell->text, text);
@@ -246,6 +272,7 @@ int main(void)
 	    cmocka_unit_test(the_newest_backup_is_shown),
 	    cmocka_unit_test(show_members_prints_the_screens_pane),
 	    cmocka_unit_test(every_listed_view_prints),
+	    cmocka_unit_test(every_demo_has_a_topic),
 	    cmocka_unit_test(a_table_omits_columns_by_priority),
 	};
 
