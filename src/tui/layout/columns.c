@@ -44,13 +44,14 @@ static struct bytes text_of(const struct table *t, const struct stored_cell *cel
 void table_add(struct table *t, const struct canvas *c, enum style style, const void *item)
 {
 	for (int i = 0; i < t->ncolumns; i++) {
-		struct table_cell cell = {&t->text, style};
+		struct table_cell cell = {&t->text, style, t->columns[i].is_key};
 		struct stored_cell stored = {.start = t->text.n};
 
 		t->columns[i].put(&cell, item);
 		stored.length = t->text.n - stored.start;
 		stored.width = escaped_width(c, text_of(t, &stored));
 		stored.style = cell.style;
+		stored.is_key = cell.is_key;
 		t->widest[i] = max_int(t->widest[i], stored.width);
 		vec_push(&t->cells, stored);
 	}
@@ -73,9 +74,10 @@ static void start_narrow(struct table *t)
 		int cells =
 		    k->least && (k->share || k->least < t->widest[i]) ? k->least : t->widest[i];
 
-		t->width[i] = k->optional && !t->widest[i] && (t->cells.n || !k->share)
-				  ? 0
-				  : max_int(cells, (int)strlen(table_heading(t, i)));
+		t->width[i] =
+		    k->optional && !t->widest[i] && (t->cells.n || !k->share)
+			? 0
+			: max_int(k->width ? k->width : cells, (int)strlen(table_heading(t, i)));
 	}
 }
 
@@ -183,7 +185,7 @@ void table_draw_row(const struct table *t, struct canvas *c, int y, int row)
 			end = t->x[i] + t->width[i] + 1;
 		if (!t->width[i] || !cell->length)
 			continue;
-		if (t->columns[i].is_key)
+		if (cell->is_key)
 			draw_key_name(c, x, y, t->width[i], cell->style, text_of(t, cell));
 		else
 			draw_bytes(c, x, y, end - 1 - x, cell->style, text_of(t, cell), false);

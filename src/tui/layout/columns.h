@@ -1,7 +1,8 @@
 /* Tables: each column is described once, and the table fits the columns to the width.
  *
  * Add the rows with table_add, call table_fit, draw, then call table_free.  A cell that is too long
- * may use the space that the next cells of its row leave empty.
+ * may use the space that the next cells of its row leave empty.  If table_fit comes first, the widths
+ * do not depend on the cells, so a list can scroll.
  */
 #ifndef TUI_LAYOUT_COLUMNS_H
 #define TUI_LAYOUT_COLUMNS_H
@@ -14,11 +15,13 @@ enum { TABLE_COLUMNS_MAX = 12 };
 struct table_cell {
 	struct buf *text; /* append any bytes; they are escaped when drawn */
 	enum style style; /* starts as the row's style */
+	bool is_key;	  /* starts as the column's */
 };
 
 struct column {
 	const char *heading;
 	const char *short_heading; /* used if the table is cramped; NULL: there is none */
+	int width;		   /* fixed; 0: it depends on the cells */
 	/* The column shrinks to this width, and its cells are cut.  0: cells are never cut. */
 	int least;
 	/* 0: always shown.  Otherwise columns are omitted in ascending order until the rest fit. */
@@ -35,6 +38,7 @@ struct stored_cell {
 	size_t start, length; /* in the table's text */
 	int width;
 	enum style style;
+	bool is_key;
 };
 
 struct table {

@@ -264,11 +264,11 @@ static bool read_writes(struct reader *r, bool overflow)
 				continue;
 			int lane = lane_of(r, write, overflow);
 
-			if (lane < 0 && !overflow &&
-			    (revision > r->q->before_step || r->only_creations))
-				return false;
-			if (lane < 0 && overflow)
+			if (lane < 0 && (revision > r->q->before_step || r->only_creations)) {
+				if (!overflow)
+					return false;
 				lane = add_lane(r, BYTES("others"), WRITER_OTHERS, 0);
+			}
 			if (lane < 0 || !add_row(r, lane, write->rows[i]))
 				return true;
 		}
@@ -290,13 +290,21 @@ static int64_t next_shown(const struct reader *r, int64_t revision)
 	return revision;
 }
 
-/* If there are more writers than lanes, those who wrote first get their own. */
+/* If there are more writers than lanes, the user and those who create objects get their own; then
+ * those who wrote first. */
 static void add_first_writers(struct reader *r)
 {
-	int64_t first = r->only_creations ? first_revision(r) : r->q->before_step + 1;
+	int64_t first = first_revision(r);
 
-	for (int64_t i = next_shown(r, first); i <= r->q->last; i = next_shown(r, i + 1))
-		lane_of(r, kube_write_at(r->w, i), 1);
+	if (!r->only_creations && first <= r->q->before_step)
+		first = r->q->before_step + 1;
+	for (int all = 0; all < 2; all++)
+		for (int64_t i = next_shown(r, first); i <= r->q->last; i = next_shown(r, i + 1)) {
+			const struct audit_write *write = kube_write_at(r->w, i);
+
+			if (all || is_by_user(write) || write->rows[0]->version == 1)
+				lane_of(r, write, 1);
+		}
 }
 
 /* ---- order ---- */

@@ -399,6 +399,8 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 		table_draw_row(&t, c, r.y, i);
 		spots_anchor(s->spots, ANCHOR_ROW, (uint64_t)l.v[i].row->main, r.x + 1, r.y);
 	}
+	if (!l.n && s->keys.n && !l.folded)
+		canvas_puts(c, r.x + 1, r.y, STYLE_HINT, "no key matches `set keys` yet");
 	int used = draw_transactions(s, c, r);
 
 	draw_hidden_writes(s, c, (struct rect){r.x, r.y + used, r.w, r.h - used}, &l);

@@ -54,14 +54,14 @@ static void draw_failure(const struct scene *s, struct canvas *c, int x, int y,
 
 static void draw_transaction(const struct scene *s, struct canvas *c, int y, const struct entry *e)
 {
-	enum { REQUEST = 25, OUTCOME = 17 }; /* columns from the left and from the right */
-	int end = c->columns - OUTCOME;
+	enum { OUTCOME = 17 }; /* columns from the right */
+	int request = c->columns >= COLUMNS_WIDE ? 36 : 25, end = c->columns - OUTCOME;
 	const struct txn_request *txn = &sheet_request_of(e)->txn;
 	const struct made *made = recent_entry(player_recent(s->p), e->index);
 	int x = canvas_printf(c, 1, y, STYLE_HINT, "log %llu ", (unsigned long long)e->index);
 
-	draw_bytes(c, x, y, REQUEST - x - 1, STYLE_NORMAL, kube_short_name(sender_of(s, e)), false);
-	x = canvas_printf(c, REQUEST, y, STYLE_NORMAL, "if mod = %lld then %s ",
+	draw_bytes(c, x, y, request - x - 1, STYLE_NORMAL, kube_short_name(sender_of(s, e)), false);
+	x = canvas_printf(c, request, y, STYLE_NORMAL, "if mod = %lld then %s ",
 			  (long long)txn->compares->number,
 			  txn->success->kind == REQ_PUT ? "put" : "delete");
 	draw_bytes(c, x, y, end - x - 1, STYLE_NORMAL,
@@ -88,8 +88,9 @@ int draw_transactions(const struct scene *s, struct canvas *c, struct rect r)
 			found[n++] = e;
 	}
 	int shown = n <= 2 * r.h ? min_int(n, r.h) : 0;
+	int gap = shown && shown < r.h;
 
 	for (int i = 0; i < shown; i++)
-		draw_transaction(s, c, r.y + i, found[n - shown + i]);
-	return shown;
+		draw_transaction(s, c, r.y + gap + i, found[n - shown + i]);
+	return gap + shown;
 }

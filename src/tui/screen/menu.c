@@ -148,7 +148,8 @@ static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r,
 		size_t demo = rows->v[i].demo, topic = topic_of(&s->demos[demo]);
 
 		if (rows->v[i].heading) {
-			canvas_puts(c, 2, y, STYLE_TITLE, topic < TOPICS ? topics[topic].name : "Others");
+			canvas_puts(c, 2, y, STYLE_TITLE,
+				    topic < TOPICS ? topics[topic].name : "Others");
 			continue;
 		}
 		draw_demo(c, y, &s->demos[demo], i == selected);

@@ -3,51 +3,17 @@
 #include "commands/history/change.h"
 #include "shell/output/print.h"
 #include "base/go/number.h"
+#include "tui/layout/columns.h"
+#include "tui/layout/scene.h"
 
-/* Where the columns of the list begin; `revision` and `size` end there. */
-struct columns {
-	int revision, time, key, value, size;
+/* A line of the list: a key, a change, or a prefix. */
+struct line {
+	struct browser *b;
+	const struct key_node *node;   /* NULL outside the tree of keys */
+	const struct index_row *row;   /* NULL for a prefix */
+	const struct index_row *value; /* the row whose value is shown; NULL: there is none */
+	int width;
 };
-
-static struct columns columns_of(const struct browser *b, int width)
-{
-	enum { CLOCK = 11, SIZE = 8 };
-	const struct index *x = shown_index(b);
-	struct columns k = {.revision = 5, .size = width - 1};
-
-	for (int64_t rev = x->revision; rev >= 1000; rev /= 10)
-		k.revision++;
-	k.time =
-	    x->dates.renewals.n && width >= (b->tab == TAB_KEYS ? 100 : 72) ? k.revision + 1 : 0;
-	k.key = k.time ? k.time + CLOCK : k.revision + 2;
-	k.value = k.size - SIZE - (x->kinds.ends.n > 1 ? width / 6 : width / 3);
-	return k;
-}
-
-/* Draws the text, shortened, and empties it. */
-static void draw_cell(struct canvas *c, struct rect r, enum style style, struct buf *text,
-		      bool keep_end)
-{
-	struct buf cut = {0};
-
-	canvas_shorten(c, &cut, buf_bytes(text), r.w, keep_end);
-	canvas_puts(c, r.x, r.y, style, buf_str(&cut));
-	buf_free(&cut);
-	buf_clear(text);
-}
-
-/* The time of day; of a row that was written on another day than the bar shows, the date. */
-static void draw_clock(struct canvas *c, int x, int y, struct date date, struct date shown)
-{
-	const int64_t day = INT64_C(86400000000);
-	bool same_day = date.us / day == shown.us / day;
-	struct buf text = {0};
-
-	buf_puts(&text, date.kind == DATE_EXACT ? " " : "");
-	date_put(&text, date); /* ~2026-01-01T12:00:03Z */
-	canvas_printf(c, x, y, STYLE_HINT, "%c%.8s", text.p[0], text.p + (same_day ? 12 : 3));
-	buf_free(&text);
-}
 
 /* A narrow screen leaves out what all keys of Kubernetes begin with. */
 static void put_key(struct buf *out, struct bytes key, int width)
@@ -56,7 +22,7 @@ static void put_key(struct buf *out, struct bytes key, int width)
 	size_t skip = width < 100 && bytes_starts(key, registry) ? registry.n - 1 : 0;
 
 	buf_puts(out, skip ? ".." : "");
-	text_safe(out, (struct bytes){key.p + skip, key.n - skip}, false);
+	buf_add(out, key.p + skip, key.n - skip);
 }
 
 static void put_label(struct buf *out, const struct key_node *node)
@@ -65,83 +31,141 @@ static void put_label(struct buf *out, const struct key_node *node)
 		   !node->is_prefix ? " "
 		   : node->is_open  ? "-"
 				    : "+");
-	text_safe(out, (struct bytes){node->path.p + node->label, node->path.n - node->label},
-		  false);
+	buf_add(out, node->path.p + node->label, node->path.n - node->label);
 }
 
-static void draw_prefix(struct browser *b, struct canvas *c, int y, const struct key_node *node)
+static void put_revision_cell(struct table_cell *cell, const void *item)
 {
-	struct columns k = columns_of(b, c->columns);
-	enum style style = node->live ? STYLE_NORMAL : STYLE_HINT;
+	const struct line *l = item;
+
+	if (l->row)
+		buf_put_i64(cell->text, l->row->main);
+}
+
+/* The time of day; of a row that was written on another day than the bar shows, the date. */
+static void put_clock_cell(struct table_cell *cell, const void *item)
+{
+	const int64_t day = INT64_C(86400000000);
+	const struct line *l = item;
+	struct index *x = shown_index(l->b);
 	struct buf text = {0};
 
-	put_label(&text, node);
-	draw_cell(c, (struct rect){k.key, y, k.value - k.key - 2, 1}, style, &text, false);
-	canvas_printf(c, k.value, y, style, "%5" PRId64 " key%s", node->live,
-		      node->live == 1 ? "" : "s");
-	print_size(&text, node->bytes);
-	canvas_puts_right(c, k.size, y, style, buf_str(&text));
+	if (!l->row || !x->dates.renewals.n)
+		return;
+	struct date date = dates_of(&x->dates, l->row->main);
+	bool same_day = date.us / day == dates_of(&x->dates, inspector_revision(l->b->in)).us / day;
+
+	buf_puts(&text, date.kind == DATE_EXACT ? " " : "");
+	date_put(&text, date); /* ~2026-01-01T12:00:03Z */
+	buf_printf(cell->text, "%c%.8s", text.p[0], text.p + (same_day ? 12 : 3));
+	cell->style = STYLE_HINT;
 	buf_free(&text);
 }
 
-static void draw_row(struct browser *b, struct canvas *c, int y, size_t place)
+static void put_key_cell(struct table_cell *cell, const void *item)
 {
-	const struct key_node *node = list_node(b, place);
-	const struct index_row *r = list_row(b, place);
-	struct index *x = shown_index(b);
-	struct columns k = columns_of(b, c->columns);
-	const struct index_row *value = b->tab == TAB_DELETED ? index_before(x, r)
-					: r->deleted	      ? NULL
-							      : r;
+	const struct line *l = item;
+
+	cell->is_key = !l->node;
+	if (l->node)
+		put_label(cell->text, l->node);
+	else
+		put_key(cell->text, index_key(shown_index(l->b), l->row), l->width);
+}
+
+static void put_value_cell(struct table_cell *cell, const void *item)
+{
+	const struct line *l = item;
+	struct buf text = {0};
+
+	if (!l->row)
+		buf_printf(&text, "%5" PRId64 " key%s", l->node->live,
+			   l->node->live == 1 ? "" : "s");
+	else if (!l->value)
+		buf_puts(&text, l->b->tab == TAB_DELETED ? "compacted" : "× deleted");
+	else if (l->value->kind)
+		buf_put_bytes(&text, names_at(&shown_index(l->b)->kinds, l->value->kind));
+	else
+		browser_put_row(&text, l->b, change_put_short_value, l->value);
+	buf_put_bytes(cell->text, buf_bytes(&text));
+	buf_free(&text);
+}
+
+static void put_size_cell(struct table_cell *cell, const void *item)
+{
+	const struct line *l = item;
+
+	if (!l->row || l->value)
+		print_size(cell->text, l->row ? l->value->value_size : l->node->bytes);
+}
+
+enum { COLUMN_REVISION, COLUMN_CLOCK, COLUMN_KEY, COLUMN_VALUE, COLUMN_SIZE, COLUMNS };
+
+/* The columns of the present tab, which `t` refers to.  A kind is shorter than a value. */
+static void fit_columns(struct table *t, struct column *columns, const struct browser *b, int width)
+{
+	const struct index *x = shown_index(b);
+	bool has_clock = x->dates.renewals.n && width >= (b->tab == TAB_KEYS ? 100 : 72);
+	const struct column all[COLUMNS] = {
+	    [COLUMN_REVISION] = {.heading = b->tab == TAB_KEYS ? "mod" : "rev",
+				 .width = max_int(decimal_digits((uint64_t)x->revision) + 1, 4),
+				 .right = true,
+				 .put = put_revision_cell},
+	    [COLUMN_CLOCK] = {.heading = has_clock ? " UTC" : "",
+			      .width = has_clock ? 9 : 0,
+			      .put = put_clock_cell},
+	    [COLUMN_KEY] = {.heading = "key", .least = 8, .share = 1, .put = put_key_cell},
+	    [COLUMN_VALUE] = {.heading = b->tab == TAB_DELETED ? "last value" : "value",
+			      .width = width / (x->kinds.ends.n > 1 ? 6 : 3),
+			      .put = put_value_cell},
+	    [COLUMN_SIZE] = {.heading = "size", .width = 6, .right = true, .put = put_size_cell},
+	};
+
+	memcpy(columns, all, sizeof all);
+	table_init(t, columns, COLUMNS);
+	table_fit(t, 1, width - 2);
+}
+
+static void add_line(struct table *t, struct browser *b, const struct canvas *c, size_t place)
+{
+	struct line l = {.b = b, .node = list_prefix(b, place), .width = c->columns};
 	int64_t rev = inspector_revision(b->in);
-	enum style style = r->main > rev    ? STYLE_HINT
-			   : !value	    ? STYLE_REMOVED
-			   : r->main == rev ? STYLE_CHANGED
-					    : STYLE_NORMAL;
-	struct buf text = {0};
 
-	canvas_printf(c, 0, y, style, "%*" PRId64, k.revision, r->main);
-	if (k.time)
-		draw_clock(c, k.time, y, dates_of(&x->dates, r->main), dates_of(&x->dates, rev));
-	if (node)
-		put_label(&text, node);
-	else
-		put_key(&text, index_key(x, r), c->columns);
-	draw_cell(c, (struct rect){k.key, y, k.value - k.key - 2, 1}, style, &text, !node);
-	if (!value)
-		buf_puts(&text, b->tab == TAB_DELETED ? "compacted" : "× deleted");
-	else if (value->kind)
-		buf_put_bytes(&text, names_at(&x->kinds, value->kind));
-	else
-		browser_put_row(&text, b, change_put_short_value, value);
-	draw_cell(c, (struct rect){k.value, y, k.size - k.value - 7, 1}, style, &text, false);
-	if (value)
-		print_size(&text, value->value_size);
-	canvas_puts_right(c, k.size, y, style, buf_str(&text));
-	buf_free(&text);
+	if (l.node) {
+		table_add(t, c, l.node->live ? STYLE_NORMAL : STYLE_HINT, &l);
+		return;
+	}
+	l.node = list_node(b, place);
+	l.row = list_row(b, place);
+	l.value = b->tab == TAB_DELETED ? index_before(shown_index(b), l.row)
+		  : l.row->deleted	? NULL
+					: l.row;
+	table_add(t, c,
+		  l.row->main > rev    ? STYLE_HINT
+		  : !l.value	       ? STYLE_REMOVED
+		  : l.row->main == rev ? STYLE_CHANGED
+				       : STYLE_NORMAL,
+		  &l);
 }
 
-static void draw_titles(const struct browser *b, struct canvas *c, int y)
+/* The heading of the keys also names the filter. */
+static void draw_titles(const struct browser *b, struct canvas *c, const struct table *t, int y)
 {
-	struct columns k = columns_of(b, c->columns);
 	struct buf text = {0};
 
-	canvas_puts_right(c, k.revision, y, STYLE_HINT, b->tab == TAB_KEYS ? "mod" : "rev");
-	if (k.time)
-		canvas_puts(c, k.time + 1, y, STYLE_HINT, "UTC");
+	table_draw_headings(t, c, y);
 	buf_puts(&text, b->filter.n ? "key with " : "key");
 	if (b->tab == TAB_DELETED && !b->filter.n && shown_index(b)->kinds.ends.n > 1)
 		buf_puts(&text, " (/events shows Events)");
-	text_safe(&text, buf_bytes(&b->filter), false);
-	draw_cell(c, (struct rect){k.key, y, k.value - k.key - 2, 1},
-		  b->filter.n ? STYLE_CHANGED : STYLE_HINT, &text, false);
-	canvas_puts(c, k.value, y, STYLE_HINT, b->tab == TAB_DELETED ? "last value" : "value");
-	canvas_puts_right(c, k.size, y, STYLE_HINT, "size");
+	buf_put_bytes(&text, buf_bytes(&b->filter));
+	draw_bytes(c, t->x[COLUMN_KEY], y, t->width[COLUMN_KEY],
+		   b->filter.n ? STYLE_CHANGED : STYLE_HINT, buf_bytes(&text), false);
 	buf_free(&text);
 }
 
 /* The list scrolls no further than it must to show the choice and to fill its lines. */
-static void draw_list(struct browser *b, struct canvas *c, struct rect r, size_t chosen)
+static void draw_list(struct browser *b, struct canvas *c, struct table *t, struct rect r,
+		      size_t chosen)
 {
 	size_t *top = &b->lists[b->tab].top, highest = list_walk(b, chosen, 1 - r.h);
 
@@ -149,10 +173,8 @@ static void draw_list(struct browser *b, struct canvas *c, struct rect r, size_t
 	size_t last = list_walk(b, *top, r.h - 1);
 	size_t place = *top = list_walk(b, last, 1 - r.h);
 	for (int y = r.y;; y++, place = list_find(b, place + 1, 1)) {
-		if (list_prefix(b, place))
-			draw_prefix(b, c, y, list_prefix(b, place));
-		else
-			draw_row(b, c, y, place);
+		add_line(t, b, c, place);
+		table_draw_row(t, c, y, y - r.y);
 		if (place == chosen) {
 			canvas_puts(c, 0, y, STYLE_SELECTED, "►");
 			canvas_restyle(c, (struct rect){0, y, r.w, 1}, STYLE_SELECTED, 0);
@@ -190,8 +212,8 @@ static void abridge(struct buf *text, bool is_patch)
 	*text = kept;
 }
 
-static void draw_value(struct browser *b, struct canvas *c, struct rect r,
-		       const struct index_row *row)
+static void draw_chosen_value(struct browser *b, struct canvas *c, struct rect r,
+			      const struct index_row *row)
 {
 	struct index *x = shown_index(b);
 	const struct index_row *before = index_before(x, row);
@@ -235,15 +257,20 @@ void browser_draw_store(struct browser *b, struct canvas *c, struct rect r)
 	int lines = list_prefix(b, chosen) ? r.h : (c->rows - r.y) / 2;
 
 	b->body = (struct rect){r.x, r.y + 1, r.w, lines + 3 <= r.h ? lines : r.h - 1};
-	draw_titles(b, c, r.y);
+	struct column columns[COLUMNS];
+	struct table t;
+
+	fit_columns(&t, columns, b, c->columns);
+	draw_titles(b, c, &t, r.y);
 	if (chosen == NO_PLACE) {
 		canvas_puts(c, 1, r.y + 1, STYLE_NORMAL,
 			    b->filter.n ? "No key contains this text. ESC clears the filter."
 					: empty[b->tab]);
 		return;
 	}
-	draw_list(b, c, b->body, chosen);
+	draw_list(b, c, &t, b->body, chosen);
+	table_free(&t);
 	if (lines + 3 <= r.h)
-		draw_value(b, c, (struct rect){r.x, r.y + 1 + lines, r.w, r.h - 1 - lines},
-			   list_row(b, chosen));
+		draw_chosen_value(b, c, (struct rect){r.x, r.y + 1 + lines, r.w, r.h - 1 - lines},
+				  list_row(b, chosen));
 }
