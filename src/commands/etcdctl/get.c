@@ -161,6 +161,12 @@ static bool read_revisions(struct shell *s, struct job *j, const struct parsed *
 	       check_bounds(s, j, "Mod", range->min_mod, range->max_mod);
 }
 
+static bool reject_output(struct shell *s, struct job *j, const char *text)
+{
+	command_fail_own(s, j, STATUS_BAD_FEATURE, "%s", text);
+	return false;
+}
+
 /* -o FORM is short for `| auger decode -o FORM`. */
 static bool read_output(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -170,16 +176,16 @@ static bool read_output(struct shell *s, struct job *j, const struct parsed *p)
 	if (!form.n && !piped)
 		return true;
 	if (p->own_only || flag_bool(p, GET_KEYS_ONLY) || flag_bool(p, GET_COUNT_ONLY))
-		return bad(s, j,
-			   "objects are decoded from the values of a get of its own, without "
-			   "--keys-only or --count-only",
-			   BYTES(""));
+		return reject_output(s, j,
+				     "objects cannot be decoded in a transaction, or with "
+				     "--keys-only or --count-only");
 	if (piped)
 		return true;
 	if (!json && !bytes_is(form, "yaml"))
-		return bad(s, j, "-o takes yaml or json, not ", form);
+		return reject_output(
+		    s, j, "invalid -o: expected yaml or json; -w sets etcdctl's output format");
 	if (j->npipes == PIPES_MAX)
-		return bad(s, j, "too many filters behind -o ", form);
+		return reject_output(s, j, "too many filters: -o counts as one");
 	memmove(j->pipes + 1, j->pipes, j->npipes++ * sizeof *j->pipes);
 	j->pipes[0] = (struct pipe){.kind = json ? PIPE_JSON : PIPE_YAML};
 	return true;

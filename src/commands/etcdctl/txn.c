@@ -20,6 +20,7 @@ struct reader {
 	struct shell *s;
 	struct job *j;
 	struct bytes left; /* of the block */
+	bool unquoted;	   /* the one-line form without quotes around its items */
 	bool ended;	   /* `end` has been read */
 	struct buf line;   /* the present one, repeats expanded */
 	VEC(struct compare) compares;
@@ -154,11 +155,12 @@ static size_t join_operation(struct buf *line, const struct bytes *w, size_t n)
 	return i;
 }
 
-/* Whether the word is what the shell leaves of an unquoted comparison, such as value(a)=1. */
-static bool is_incomplete_comparison(struct bytes word)
+/* Whether a word that starts no unquoted item was not meant as a quoted one either.  The shell turns
+ * value("a")="1" into value(a)=1. */
+static bool is_malformed_unquoted(const struct reader *r, struct bytes word)
 {
-	return bytes_find(word, BYTES("(")) && !bytes_find(word, BYTES("\"")) &&
-	       !bytes_find(word, BYTES(") "));
+	return !bytes_find(word, BYTES(" ")) && !bytes_find(word, BYTES("\"")) &&
+	       (r->unquoted || bytes_find(word, BYTES("(")) || bytes_is(word, "delete"));
 }
 
 /* Reads one comparison or operation.  Returns how many words it has used; 0 if the job has failed. */
@@ -173,11 +175,15 @@ static size_t read_item(struct reader *r, enum part part, const struct bytes *w,
 		used = join_operation(&r->line, w, n);
 	if (used)
 		return take_item(r, part, buf_bytes(&r->line)) ? used : 0;
-	if (part == PART_COMPARES && is_incomplete_comparison(w[0])) {
-		command_fail_own(
-		    r->s, r->j, STATUS_INVALID_INPUT,
-		    "invalid comparison \"%.*s\": expected TARGET(KEY) OPERATOR VALUE, as in `%s`",
-		    (int)w[0].n, w[0].p, r->j->row->example);
+	if (part == PART_COMPARES && r->unquoted && bytes_is(w[0], "and"))
+		return 1;
+	if (is_malformed_unquoted(r, w[0])) {
+		command_fail_own(r->s, r->j, STATUS_INVALID_INPUT,
+				 "unexpected \"%.*s\": expected %s, as in `%s`", (int)w[0].n,
+				 w[0].p,
+				 part == PART_COMPARES ? "TARGET(KEY) OPERATOR VALUE or `then`"
+						       : "put, get or del",
+				 r->j->row->example);
 		return 0;
 	}
 	return take_item(r, part, trim(w[0]));
@@ -189,6 +195,7 @@ static bool read_items(struct reader *r, const struct parsed *p)
 	static const char *const words[PARTS] = {"if", "then", "else"};
 	int part = -1;
 
+	r->unquoted = has_unquoted_operation(p);
 	for (size_t i = 0, used; i < p->args.n; i += used) {
 		int next = part + 1;
 

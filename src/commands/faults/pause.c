@@ -15,8 +15,7 @@ static bool is_possible(struct shell *s, struct job *j, unsigned m, bool pause)
 	if (condition == (pause ? MEMBER_UP : MEMBER_PAUSED))
 		return true;
 	if (condition == MEMBER_UP)
-		return command_refuse(s, j, "S%u is not paused: `pause-member S%u` pauses it", m,
-				      m);
+		return command_refuse(s, j, "S%u is not paused: `pause S%u` pauses it", m, m);
 	return command_reject_member_state(s, j, m);
 }
 

@@ -73,10 +73,13 @@ static void warn_of_unreadable(struct shell *s)
 		if (object_head(row_value(found.rows.v[i])).form != OBJECT_NONE ||
 		    (s->w->cfg.kine && bytes_is(row_key(found.rows.v[i]), "/registry/health")))
 			continue;
+		size_t from = command_out(s)->n;
+
 		buf_puts(command_out(s), "Warning: the value of ");
 		go_quote(command_out(s), row_key(found.rows.v[i]));
-		buf_puts(command_out(s), " is no Kubernetes object, and requests for it will fail: "
-					 "del it, or begin with new\n");
+		buf_puts(command_out(s), " is not a Kubernetes object, so requests for it will "
+					 "fail: `del` it, or start again with `new`\n");
+		shell_mark_own(s, command_out(s), from);
 		break;
 	}
 	vec_free(&found.rows);

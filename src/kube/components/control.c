@@ -151,7 +151,7 @@ bool kube_may(const struct world *w, struct kube_target t, enum kube_fault fault
 	else if (p->condition == KUBE_RUNS && fault == KUBE_RESTART && !p->leaving)
 		buf_printf(why, "%s is already running: type `kill %s` first", name, name);
 	else if (p->condition == KUBE_RUNS && fault == KUBE_RESUME)
-		buf_printf(why, "%s is not paused: `pause-member %s` pauses it", name, name);
+		buf_printf(why, "%s is not paused: `pause %s` pauses it", name, name);
 	else
 		return true;
 	return false;

@@ -51,6 +51,17 @@ static enum session_result work(struct repl *r, struct bytes line, struct buf *o
 	return result;
 }
 
+/* etcdctl's own usage errors rarely say what to type, so a person also gets the usage. */
+static void put_usage_hint(const struct repl *r, struct bytes out, struct buf *err)
+{
+	const struct shell *sh = player_shell(session_player(r->session));
+	const struct command_row *row = sh->last_error_row;
+
+	if (bytes_starts(out, BYTES("Error: ")) && !bytes_find(out, BYTES(": expected ")) && row &&
+	    row->group == GROUP_ETCDCTL && !row->is_program && !sh->last_error_call)
+		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
+}
+
 /* False: leave. */
 static bool run_line(void *arg, struct bytes line)
 {
@@ -63,6 +74,8 @@ static bool run_line(void *arg, struct bytes line)
 		sink_flush(&r->loop.out);
 		*signals_interrupt() = 0; /* it may have ended the output */
 	}
+	if (r->loop.interactive && !err.n)
+		put_usage_hint(r, buf_bytes(&out), &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
 	r->loop.refused = r->loop.refused || result == SESSION_ERROR;

@@ -41,17 +41,34 @@ static bool arguments_fit(const struct command_line *l)
 	       (!strchr(choices, '|') || (l->nargs == 1 && choice_index(choices, l->args[0]) >= 0));
 }
 
+/* `say` and `ask` are for the readers of a script too. */
+static bool is_narration(const struct command_row *row)
+{
+	return strcmp(row->name, "say") == 0 || strcmp(row->name, "ask") == 0;
+}
+
+static void warn_of_no_screen(const char *name, struct buf *err)
+{
+	buf_printf(err, "warning: %s has no effect without the screen", name);
+}
+
 static enum session_result run_on_screen(struct session *s, const struct typed *t)
 {
-	if (!screen_of(s) && t->l->row->group == GROUP_KEYS) {
-		buf_printf(t->err, "%s works only when typed on the screen", t->l->row->name);
+	const struct command_row *row = t->l->row;
+
+	if (!s->screen && !s->sourcing && row->without_screen && !t->l->nargs)
+		return session_run(s, bytes_of(row->without_screen), t->out, t->err);
+	if (!screen_of(s) && row->group == GROUP_KEYS) {
+		buf_printf(t->err, "%s works only when typed on the screen", row->name);
 		return SESSION_ERROR;
 	}
 	if (screen_of(s) && !arguments_fit(t->l)) {
 		typed_wrong(t);
 		return SESSION_ERROR;
 	}
-	return call_screen(s, t->l->row, t->l->args, t->l->nargs);
+	if (!s->screen && !s->sourcing && !is_narration(row))
+		warn_of_no_screen(row->name, t->err);
+	return call_screen(s, row, t->l->args, t->l->nargs);
 }
 
 /* `set quiz on` is `quiz on`. */
@@ -131,6 +148,15 @@ static enum session_result result_of(bool ok)
 	return ok ? SESSION_OK : SESSION_ERROR;
 }
 
+/* For a line that has succeeded, but probably not as it was meant. */
+static void put_warning(const struct session *s, const struct command_line *l, struct buf *err)
+{
+	if (!s->screen && l->row->sets && l->nargs == 2 && bytes_is(l->args[0], "theme"))
+		warn_of_no_screen("theme", err);
+	else
+		command_line_warn(l, err);
+}
+
 enum session_result session_run_here(struct session *s, const struct command_line *l,
 				     struct buf *out, struct buf *err)
 {
@@ -161,6 +187,8 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	end_in_journal(s, l, before, result == SESSION_ERROR);
 	if (result == SESSION_OK)
 		result = result_of(write_to_host(s, &t, printed));
+	if (result == SESSION_OK && !s->restoring && !err->n)
+		put_warning(s, l, err);
 	session_sync(s, err);
 	return result;
 }

@@ -166,8 +166,10 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		succeeded = has_succeeded(s);
 	}
 	pasted_answered(&s->pasted, buf_bytes(out));
-	if (result != SESSION_ERROR && !err->n)
+	if (result != SESSION_ERROR)
 		pasted_lookalikes(buf_bytes(&text), err);
+	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))
+		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
 	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);
 	pasted_commands_free(&c);
 	buf_free(&text);

@@ -96,7 +96,7 @@ const struct command_row cmd_demo = {
     .usage = "demo [number | name | file]",
     .summary = "Lists the demos, or starts one",
     .example = "demo 1",
-    .arguments = "@demo",
+    .arguments = "@demo|@file",
     .on_session = run_demo,
 };
 

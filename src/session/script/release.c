@@ -19,6 +19,12 @@ bool release_is_current(struct bytes line)
 	return bytes_is(line, RELEASE_LINE);
 }
 
+bool release_is_before_0_3(struct bytes line)
+{
+	return bytes_starts(line, BYTES(RELEASE_PREFIX "0.1.")) ||
+	       bytes_starts(line, BYTES(RELEASE_PREFIX "0.2."));
+}
+
 void release_stamp(struct buf *script)
 {
 	size_t kept = 0;

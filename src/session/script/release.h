@@ -16,6 +16,8 @@
 bool release_is_line(struct bytes line);
 /* Whether a line names this program's release. */
 bool release_is_current(struct bytes line);
+/* Whether a line names a release before 0.3.0. */
+bool release_is_before_0_3(struct bytes line);
 /* Removes all release lines from a script and appends this program's. */
 void release_stamp(struct buf *script);
 

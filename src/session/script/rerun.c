@@ -228,6 +228,15 @@ static void put_with_files(struct rerun *x, size_t from)
 	buf_put_bytes(x->out, buf_bytes(&c->text));
 }
 
+/* Before 0.3.0, `pause S1` ignored its argument, so the recorded output is that of a running S1. */
+static struct bytes as_recorded(const struct rerun *x, struct bytes command)
+{
+	bool was_ignored = x->o->mode == RUN_VERIFY && x->scope.before_0_3 &&
+			   bytes_starts(command, BYTES("pause ")) && pasted_is_plain(command);
+
+	return was_ignored ? BYTES("pause") : command;
+}
+
 static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 {
 	const struct scope_item *it = &x->scope.items.v[i];
@@ -241,7 +250,7 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	x->runner.expected = it->trace;
 	if (it->trace.n)
 		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);
-	bool ok = runner_command(&x->runner, it->text, &what);
+	bool ok = runner_command(&x->runner, as_recorded(x, it->text), &what);
 	put_with_files(x, from);
 	if (!ok)
 		scope_error(err, x->scope.name, it->line, buf_str(&what));

@@ -92,6 +92,18 @@ static void print_command(struct run *r, struct runner *x)
 		sink_put(&r->out, buf_bytes(&x->trace_text));
 }
 
+/* For a mistake that does not stop the script.  A recorded error is expected. */
+static void put_warning(const struct runner *x, const struct scope_item *it, struct buf *out)
+{
+	pasted_lookalikes(it->text, out);
+	if (out->n)
+		return;
+	if (bytes_starts(buf_bytes(&x->own_messages), BYTES("Error: ")) && !it->output.n)
+		buf_puts(out, "warning: this command was rejected, and the script continues");
+	else if (!x->joined || x->commands.v.n) /* else no command has run */
+		command_line_warn(&x->line, out);
+}
+
 static bool print_item(struct run *r, struct runner *x, const char *name,
 		       const struct scope_item *it)
 {
@@ -105,7 +117,7 @@ static bool print_item(struct run *r, struct runner *x, const char *name,
 	bool ok = runner_command(x, it->text, &what);
 	if (ok) {
 		print_command(r, x);
-		pasted_lookalikes(it->text, &what);
+		put_warning(x, it, &what);
 		if (what.n) {
 			scope_error(&where, name, it->line, buf_str(&what));
 			complain(r, buf_bytes(&where), 0);

@@ -181,10 +181,12 @@ static bool parse_line(struct parser *p, struct bytes line)
 		add_item(p, ITEM_BLANK, line);
 		return true;
 	case LINE_NARRATION:
-		if (release_is_line(line))
+		if (release_is_line(line)) {
 			p->s->of_this_release = release_is_current(line);
-		else
+			p->s->before_0_3 = release_is_before_0_3(line);
+		} else {
 			add_item(p, ITEM_NARRATION, without_mark(line, 1));
+		}
 		return true;
 	case LINE_QUESTION:
 		add_item(p, ITEM_QUESTION, without_mark(line, 2));

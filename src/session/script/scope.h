@@ -64,7 +64,7 @@ struct scope {
 	bool has_output, has_trace; /* anything recorded at all */
 	size_t steps;		    /* number of #? lines, else of commands */
 	bool has_questions;
-	bool of_this_release;  /* see release.h */
+	bool of_this_release, before_0_3; /* see release.h */
 	struct buf translated; /* what scope_translate has written; items may point into it */
 };
 

@@ -228,6 +228,7 @@ void pasted_lookalikes(struct bytes text, struct buf *out)
 			if (code < signs[k].from || code > signs[k].to ||
 			    (!start && signs[k].name != blank)) /* 10–20 is a text */
 				continue;
+			buf_puts(out, out->n ? ". " : "");
 			buf_printf(out,
 				   "The line has a character that only looks like %s (%.*s, "
 				   "U+%04X); etcdctl treats it as text. %s",

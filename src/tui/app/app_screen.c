@@ -48,9 +48,9 @@ static void do_layout(struct app *a, const char *arg)
 	struct buf said = {0};
 
 	if (!app_choose_layout(a, name)) {
-		app_notice(a, "Unknown layout: expected auto, raft, store, watch, lease, disk, "
-			      "latency, tiny, "
-			      "standard, large or wall.");
+		app_notice(
+		    a,
+		    "Unknown layout: expected auto, raft, store, watch, lease, disk or latency.");
 		return;
 	}
 	buf_printf(&said, "Layout %s.", name);
@@ -240,12 +240,13 @@ static void do_close(struct app *a, const char *arg)
 
 const struct command_row cmd_layout = {
     .name = "layout",
+    .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
     .usage = "layout [name]",
     .summary = "Chooses a layout, such as auto, store, raft, watch, lease, disk or latency",
     .example = "layout store",
-    .arguments = "NAME",
+    .arguments = "@layout",
     .on_screen = do_layout,
 };
 
@@ -256,12 +257,13 @@ const struct command_row cmd_theme = {
     .usage = "theme [name]",
     .summary = "Chooses the colour theme",
     .example = "theme dark",
-    .arguments = "NAME",
+    .arguments = "@theme",
     .on_screen = do_theme,
 };
 
 const struct command_row cmd_blank = {
     .name = "blank",
+    .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
     .usage = "blank",

@@ -1,6 +1,7 @@
 /* Moving in time: keys and commands that step, go back, play, and start a demo. */
 #include <string.h>
 
+#include "commands/faults/faults.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 #include "tui/screen/screen.h"
@@ -210,14 +211,17 @@ const struct command_row cmd_pause = {
     .modes = IN_ANY_MODE,
     .group = GROUP_TIME,
     .layer = LAYER_SCREEN,
-    .usage = "pause",
-    .summary = "Pauses the playback that `play` started",
+    .with_arguments = &cmd_pause_member,
+    .usage = "pause [<member>...]",
+    .summary =
+	"Pauses the playback that `play` started; with a member, is short for `pause-member`",
     .example = "pause",
     .on_screen = do_pause,
 };
 
 const struct command_row cmd_next = {
     .name = "next",
+    .without_screen = "continue",
     KEY_COMMAND,
     .usage = "next [event | command]",
     .summary = "Goes forward one step, event or command",

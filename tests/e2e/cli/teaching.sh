@@ -53,7 +53,7 @@ done
 
 in_demo mine.scope 'export sheet.txt --worksheet\nexport both.html --worksheet --answer-key\nnew\nexport left.html --worksheet'
 has out 'ends in .html'
-has out 'invalid arguments for export'
+has out 'expected `export'
 has out 'branch main'
 is 'documents' "$(echo *.html)" 'key.html sheet.html'
 

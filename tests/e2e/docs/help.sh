@@ -56,6 +56,6 @@ say 'help lease' | grep -q 'time to live' || fail 'help lease does not define th
 for command in put txn 'lease grant' lease kill new save theme; do
 	[ "$(say "$command --help")" = "$(say "help $command")" ] || fail "$command --help differs from help $command"
 done
-say 'help all' | grep -E '^  (continue|previous|watcher|terminate|share|focus|scroll) ' && fail 'help all lists a hidden command'
+say 'help all' | grep -E '^  (continue|previous|watcher|terminate|share|layout|focus|scroll) ' && fail 'help all lists a hidden command'
 say 'help terminate' | grep -q SIGTERM || fail 'a hidden command has no help'
 exit $status

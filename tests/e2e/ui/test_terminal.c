@@ -842,7 +842,7 @@ static void key_actions_can_be_typed(void **state)
 	press(s, "rewind\rprevious\r");
 	assert_shows(s, "This is the start.");
 	press(s, "faster 3\r");
-	assert_shows(s, "invalid arguments for faster");
+	assert_shows(s, "invalid arguments: expected `faster`");
 	press(s, "type goto\r99\r");
 	assert_shows(s, "there is no step 99");
 	stop(s);

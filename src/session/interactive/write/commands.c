@@ -15,12 +15,12 @@
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
 #include "session/script/player/inputs.h"
+#include "shell/interpreter/help/usage.h"
+#include "shell/interpreter/screen_setting.h"
 
 bool typed_wrong(const struct typed *t)
 {
-	buf_printf(t->err, "invalid arguments for %s; usage: %s", t->l->row->name,
-		   t->l->row->usage);
-	return false;
+	return usage_reject(t->err, t->l->row, t->l->nargs);
 }
 
 char *typed_word(const struct typed *t, size_t i)
@@ -217,6 +217,10 @@ static bool run_record(struct session *s, const struct typed *t)
 	if (!w.path)
 		return typed_wrong(t);
 	bool ok = may_write(s, t, &w, w.path) && begin_recording(s, w.path, t->err);
+	if (ok && choice_index("on|start|stop|end", bytes_of(w.path)) >= 0)
+		buf_printf(session_warning(s),
+			   "warning: recording to a file named %s; `record off` ends a recording",
+			   w.path);
 	free(w.path);
 	return ok;
 }

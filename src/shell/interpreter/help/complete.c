@@ -304,6 +304,8 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_dirs(a);
 	else if (bytes_is(what, "@watcher"))
 		offer_watchers(a);
+	else if (bytes_is(what, "@layout"))
+		offer_values(a, BYTES(LISTED_LAYOUTS), NULL);
 	else if (bytes_is(what, "@job"))
 		offer_jobs(a);
 	else if (bytes_is(what, "@topic"))

@@ -1,0 +1,35 @@
+# A mistake that is not an error gets a warning, and changes neither the output nor the exit status.
+. tests/e2e/cli/expect.inc
+export XDG_STATE_HOME="$work"
+
+feed() # mode, lines...
+{
+	mode=$1
+	shift
+	printf '%s\n' "$@" >"$work/s.scope"
+	# shellcheck disable=SC2086
+	"$ETCDSCOPE" $mode <"$work/s.scope" >"$work/out" 2>"$work/err"
+	is "status of $*" $? 0
+}
+
+for mode in repl 'run -'; do
+	feed "$mode" 'put a hello world' 'get a --print-value-only'
+	is 'extra word' "$(tr '\n' ' ' <"$work/out")" 'OK hello '
+	has "$work/err" 'warning: put stores only the first word'
+	feed "$mode" 'put a "hello world" --lease 0 -w simple'
+	is 'warnings of a correct put' "$(cat "$work/err")" ''
+	feed "$mode" 'pause S2' 'get a --endpoints=S2' 'resume S2' 'put a 1 --endpoints=S2'
+	is 'pause and resume' "$(tr '\n' ' ' <"$work/out")" 'Error: context deadline exceeded OK '
+done
+feed repl 'theme blue'
+has "$work/err" 'warning: theme has no effect without the screen'
+feed repl etcdctl
+has "$work/err" 'etcdctl needs a command'
+feed repl 'put a 1' 'put a 2' back next 'get a --print-value-only'
+is 'next without the screen' "$(tail -n 1 "$work/out")" 2
+feed 'run -' 'put a 1' 'kill S9'
+has "$work/err" ':2: warning: this command was rejected'
+
+# In 0.2.0, `pause S2` did nothing.
+feed 'run --verify -' 'pause S2' 'put a 1 --endpoints=S2' '| OK' '# recorded by etcdscope 0.2.0'
+finish
