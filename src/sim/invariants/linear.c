@@ -43,7 +43,7 @@ static const char *name_of(enum request_kind k)
 
 void check_seen_rev(struct checker *c, int64_t rev)
 {
-	if (rev > c->known_rev)
+	if (rev > c->known_rev && !c->bad_stores) /* then members count revisions differently */
 		c->known_rev = rev;
 }
 

@@ -89,13 +89,12 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 {
 	int64_t from = x->from;
 
-	if (x->nlists != s->nlists) {
-		s->nlists = x->nlists;
-		s->started = true;
-		s->next_rev = x->listed_rev + 1;
-	} else if (s->elsewhere) {
+	if (s->elsewhere) { /* also its list may be of the other cluster */
 		s->started = true;
 		s->next_rev = from;
+	} else if (x->nlists != s->nlists) {
+		s->started = true;
+		s->next_rev = x->listed_rev + 1;
 	} else if (!s->started) {
 		s->started = true;
 		s->next_rev =
@@ -109,6 +108,7 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 		check_break(c, "Watches Are Resumable", member_bit(x->at),
 			    "w%u goes on at revision %lld at S%u; it is complete only below %lld",
 			    x->number, I(from), x->at, I(s->next_rev));
+	s->nlists = x->nlists;
 	s->elsewhere = false;
 	s->placed = true;
 }
