@@ -192,6 +192,7 @@ real-recovery: etcd-3.5
 #bench: serve         `serve` under h2load [SECONDS=600]
 #bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]
 #bench: memory-serve  memory and pauses of `serve` beside real etcd [PUTS=2000000]
+#bench: memory-large  memory of `serve` with values of 256 KiB [PUTS=4000]
 #bench: memory-kube   memory of an idle Kubernetes [HOURS=168]
 bench-timings: $(bench_bin)
 	@$(bench_bin)
@@ -208,6 +209,8 @@ bench-connect: all etcd-$(ETCD)
 	@$(python) tests/live/connect/load.py
 bench-memory-serve: all etcd-$(ETCD)
 	@$(python) tests/bench/memory.py serve $(PUTS)
+bench-memory-large: all
+	@$(python) tests/bench/memory.py large $(PUTS)
 bench-memory-kube: all
 	@$(python) tests/bench/memory.py kube $(HOURS)
 

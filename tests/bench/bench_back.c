@@ -11,6 +11,7 @@
 #include "base/prng.h"
 #include "bench.h"
 #include "session/script/player/player.h"
+#include "tui/screen/picture.h"
 
 enum { SESSION = 10000, LONG_SESSION = 100000, STEPS = 500, JUMPS = 200, VALUE = 1024 };
 
@@ -158,6 +159,74 @@ static void measure_forward(void)
 	bench_report("es.back.cost_forward", added, bench_runs(), 1e6, "us");
 	bench_report("es.back.cost_forward.share", share, bench_runs(), 100, "%");
 	bench_report("es.back.kept", kept, bench_runs(), 1, "bytes");
+}
+
+/* --- the first step back, which finds no checkpoint nearby */
+
+/* A session repeats its commands; # stands for the number of the round, in hexadecimal. */
+static const struct workload {
+	const char *metric, *set_up;
+	size_t rounds;
+	const char *commands[4];
+} workloads[] = {
+    {"es.back.first.puts", NULL, 30000, {"put k# v"}},
+    {"es.back.first.watchers", NULL, 10000, {"watch k#"}},
+    {"es.back.first.leases", NULL, 10000, {"lease grant 3600", "put k# v --lease=#"}},
+    {"es.back.first.lock", NULL, 1000, {"lock m &"}},
+    {"es.back.first.values", NULL, 10000, {"put k# @repeat(10000,x)"}},
+    {"es.back.first.restarts", NULL, 3000, {"kill S2", "put k v", "restart S2", "wait 1"}},
+    {"es.back.first.kube", "kube on", 100, {"wait 6m"}},
+    {"es.back.first.pods", "kube on", 1000, {"kubectl run p# --image=x"}},
+};
+
+static void type_round(struct player *p, const char *command, size_t round)
+{
+	struct buf line = {0};
+
+	for (; *command; command++)
+		if (*command == '#')
+			buf_printf(&line, "%zx", round);
+		else
+			buf_putc(&line, *command);
+	type(p, &line);
+	buf_free(&line);
+}
+
+/* Each sample follows more commands, so that the distance to the last checkpoint varies.  The
+ * slowest one is reported. */
+static void measure_first_step(const struct workload *w)
+{
+	enum { SAMPLES = 10 };
+	struct config cfg;
+	struct buf screen = {0};
+	double slowest = 0;
+
+	config_init(&cfg);
+	cfg.check = CHECK_STEP;
+	struct player *p = player_new(&cfg);
+	if (w->set_up)
+		type_round(p, w->set_up, 0);
+	for (size_t round = 1; round <= w->rounds; round++) {
+		for (size_t i = 0; i < 4 && w->commands[i]; i++)
+			type_round(p, w->commands[i], round);
+		if (round <= w->rounds / 2 || round % (w->rounds / 2 / SAMPLES))
+			continue;
+		double t = bench_cpu();
+		player_back(p);
+		screen_picture(p, "screen", 120, 40, &screen);
+		t = bench_cpu() - t;
+		slowest = t > slowest ? t : slowest;
+		player_seek(p, player_end(p));
+	}
+	bench_report(w->metric, &slowest, 1, 1e3, "ms");
+	buf_free(&screen);
+	player_free(p);
+}
+
+void bench_first_step(void)
+{
+	for (size_t i = 0; i < sizeof workloads / sizeof *workloads; i++)
+		measure_first_step(&workloads[i]);
 }
 
 void bench_back(void)

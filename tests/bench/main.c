@@ -23,6 +23,7 @@ static const struct layer {
     {.name = "store", .run = bench_store},     {.name = "put", .run = bench_put},
     {.name = "cluster", .run = bench_cluster}, {.name = "script", .run = bench_script},
     {.name = "back", .run = bench_back},       {.name = "seeds", .run = bench_seeds},
+    {.name = "first-step", .run = bench_first_step},
 };
 
 double bench_cpu(void)

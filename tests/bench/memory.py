@@ -2,6 +2,7 @@
 """Memory must follow live data.  Prints each figure with its goal, and fails if one is missed.
 
 usage: memory.py serve [PUTS]   default `serve` under h2load, beside real etcd (default: 2000000 puts)
+       memory.py large [PUTS]   `serve` with one key of 256 KiB (default: 4000 puts)
        memory.py kube [HOURS]   an idle Kubernetes at the prompt (default: 168 hours)
 """
 
@@ -137,6 +138,22 @@ def serve(puts=2000000):
             meets("CPU time, relative to --check=off", checked / unchecked, most=1.5)]
 
 
+def large(puts=4000):
+    """One live key, a short Raft log and frequent compactions: only bounded history may hold old values."""
+    need_serve()
+    with open("start.scope", "w") as script:
+        script.write("set snapshot-count 50\nset snapshot-catchup-entries 50\n")
+    with served(os.path.abspath("start.scope")) as server:
+        port = server.ports[0]
+        with contextlib.closing(Connection(port)) as connection:
+            for count in range(1, puts + 1):
+                connection.call("KV/Put", {1: "key", 2: "v" * (256 << 10)})
+                if count % 50 == 0:
+                    connection.call("KV/Compact", {1: count + 1})
+        assert revision(port) == puts + 1, "some puts failed"
+        return [meets("peak in MiB with values of 256 KiB", status_mib(server.process.pid, "VmHWM"), most=350)]
+
+
 def kube(hours=168):
     lines = ["kube on", f"wait {hours}h", "put /a before", "wait 1m", "put /a after", "back 2", "get /a", "kubectl get nodes"]
     child = subprocess.Popen([ETCDSCOPE, "repl"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
@@ -153,7 +170,7 @@ def kube(hours=168):
 def main(name, *size):
     with tempfile.TemporaryDirectory(prefix="etcdscope-memory-") as directory:
         os.chdir(directory)
-        return not all({"serve": serve, "kube": kube}[name](*map(int, size)))
+        return not all({"serve": serve, "large": large, "kube": kube}[name](*map(int, size)))
 
 
 if __name__ == "__main__":

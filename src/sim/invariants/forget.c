@@ -1,22 +1,33 @@
 /* Bounds the checker's memory: it forgets old entries, and the versions that were compacted by then.
  *
  * It keeps one window of committed entries, and up to WINDOWS_MAX for a member or a request that
- * is behind.  Whatever refers to the time before is not checked: a member until it has caught up, a
+ * is behind.  A window of large entries is shorter (WINDOW_BYTES).  Whatever refers to the time before is not checked: a member until it has caught up, a
  * late response, a watch event of a forgotten revision.  All of this follows from the entries, never
  * from the garbage collector.
  */
 #include "sim/invariants/private.h"
 
-enum { WINDOWS_MAX = 32, STEPS_PER_WINDOW = 4 };
+enum { WINDOWS_MAX = 32, STEPS_PER_WINDOW = 4, WINDOW_BYTES = 16 << 20 };
 
 void check_set_window(struct checker *c, uint64_t entries)
 {
 	c->window = c->forget_above = entries;
 }
 
+/* The number of newest facts that make a window; at least 1. */
+static uint64_t window_length(const struct checker *c)
+{
+	uint64_t n = 0, bytes = 0;
+
+	while (n < c->window && n < pvec_len(&c->facts) && bytes < WINDOW_BYTES)
+		bytes += fact_at(c, c->facts.end - ++n)->entry->size;
+	return n;
+}
+
 static uint64_t oldest_needed(const struct checker *c, const struct world *w)
 {
-	uint64_t end = c->facts.end, oldest = end - c->window, most = WINDOWS_MAX * c->window;
+	uint64_t window = window_length(c);
+	uint64_t end = c->facts.end, oldest = end - window, most = WINDOWS_MAX * window;
 
 	for (unsigned i = 0; i < w->nmembers; i++) {
 		uint64_t applied = c->members[i].applied;
@@ -49,8 +60,12 @@ static void forget_log(const struct checker *c, struct pvec *log)
 		pvec_drop_front(log, oldest->index);
 }
 
-void check_forget(struct checker *c, const struct world *w)
+void check_forget(struct checker *c, const struct world *w, const struct entry *newest)
 {
+	c->new_bytes += newest->size;
+	if (pvec_len(&c->facts) <= c->forget_above && c->new_bytes < WINDOW_BYTES / STEPS_PER_WINDOW)
+		return;
+	c->new_bytes = 0;
 	drop_below(&c->facts, oldest_needed(c, w));
 	c->forget_above = pvec_len(&c->facts) + c->window / STEPS_PER_WINDOW;
 	drop_below(&c->entries, c->facts.first);

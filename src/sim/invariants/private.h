@@ -78,6 +78,7 @@ struct checker {
 	struct pvec entries;  /* struct seen_entry *, by index */
 	struct pvec facts;    /* struct fact *, by index */
 	uint64_t window, forget_above; /* numbers of facts (forget.c) */
+	uint64_t new_bytes;	       /* of the entries committed since facts were last forgotten */
 	struct model model;
 	int64_t now_ms;			 /* of this look */
 	uint64_t nflights;		 /* messages sent, as seen last */
@@ -162,8 +163,8 @@ void check_call_committed(struct checker *c, const struct fact *f);
 /* Nobody may learn later of less than this. */
 void check_seen_rev(struct checker *c, int64_t rev);
 
-/* forget.c: to be called when there are more than forget_above facts. */
-void check_forget(struct checker *c, const struct world *w);
+/* forget.c: to be called for each entry that has become a fact. */
+void check_forget(struct checker *c, const struct world *w, const struct entry *newest);
 
 /* lease.c */
 /* A member to which something was done: its clock may have been set. */

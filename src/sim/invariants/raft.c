@@ -195,8 +195,7 @@ void check_new_fact(struct checker *c, const struct world *w, uint64_t term, con
 	pvec_push(&c->facts, c->heap, f);
 	if (p && p->call)
 		check_call_committed(c, f);
-	if (pvec_len(&c->facts) > c->forget_above)
-		check_forget(c, w);
+	check_forget(c, w, e);
 }
 
 /* A late acknowledgement from a peer in a newer term may name entries that the peer has replaced
