@@ -18,6 +18,9 @@ _Noreturn void die_at(const char *file, int line, const char *text)
 	last_hook = NULL;
 	if (hook)
 		hook();
-	fprintf(stderr, "etcdscope: %s:%d: %s\n", file, line, text);
+	if (file)
+		fprintf(stderr, "etcdscope: %s:%d: %s\n", file, line, text);
+	else
+		fprintf(stderr, "etcdscope: %s\n", text);
 	abort();
 }

@@ -86,6 +86,8 @@ static void change_line(struct diff *d, char mark, struct bytes line)
 {
 	open_hunk(d);
 	put_line(&d->hunk, mark, line);
+	if (d->marks_spaces && line.n && (line.p[line.n - 1] == ' ' || line.p[line.n - 1] == '\t'))
+		buf_puts(&d->hunk, "\\ The line above ends in white space\n");
 	if (mark == '-') {
 		d->old_line++;
 		d->old_count++;

@@ -13,6 +13,7 @@
 #include "base/vec.h"
 
 struct diff {
+	bool marks_spaces; /* add a note to each changed line that ends in white space */
 	const char *name;
 	struct buf *out;	   /* where hunks are added; not owned */
 	bool any;		   /* something differed */

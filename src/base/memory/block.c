@@ -25,7 +25,7 @@ struct heap_block *block_alloc(size_t size, bool huge)
 		return xmalloc_unscanned(size);
 	void *p = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANON, -1, 0);
 	if (p == MAP_FAILED)
-		die("out of memory");
+		die_out_of_memory();
 #ifdef MADV_HUGEPAGE
 	if (huge)
 		madvise(p, size, MADV_HUGEPAGE);

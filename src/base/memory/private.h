@@ -113,4 +113,10 @@ void roots_list(struct range_list *out);
  * in an uninitialised word would keep garbage alive. */
 bool roots_were_listed(void);
 
+/* It is no bug, so the message names no source file. */
+static inline _Noreturn void die_out_of_memory(void)
+{
+	die_at(NULL, 0, "out of memory; `etcdscope --restore` recovers an interactive session");
+}
+
 #endif

@@ -24,7 +24,7 @@ static struct {
 static void *or_die(void *p)
 {
 	if (!p)
-		die("out of memory");
+		die_out_of_memory();
 	return p;
 }
 

@@ -294,6 +294,7 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	runner_init(&x->runner, x->o, !x->scope.has_questions, x->want_trace);
 	x->runner.commands.script = strcmp(x->scope.name, "-") == 0 ? NULL : x->scope.name;
 	diff_init(&x->diff, x->scope.name, x->out);
+	x->diff.marks_spaces = true;
 	bool ok = rerun_items(x, flow, err);
 	struct buf rule = {0};
 	bool holds = runner_end(&x->runner, &rule);

@@ -29,13 +29,14 @@ static bool is_plain(struct look l)
 /* The characters of a cell; nothing of the right half of a wide one. */
 static void put_cell(struct buf *out, const struct cell *cell)
 {
-	char utf8[4];
+	char utf8[4 * (1 + CANVAS_MARKS)];
 
 	if (cell->code == 0)
 		return;
-	buf_add(out, utf8, (size_t)utf8_encode(utf8, cell->code));
+	int n = utf8_encode(utf8, cell->code);
 	for (int i = 0; i < CANVAS_MARKS && cell->mark[i]; i++)
-		buf_add(out, utf8, (size_t)utf8_encode(utf8, cell->mark[i]));
+		n += utf8_encode(utf8 + n, cell->mark[i]);
+	text_safe(out, (struct bytes){utf8, (size_t)n}, false);
 }
 
 /* Columns of a row up to the last one in which something can be seen. */

@@ -181,6 +181,8 @@ verifies 0 --verify 'show members' '| old drawing'
 for command in put 'get a --rev=9' 'get a --slow' 'lease revoke x' 'kubectl get --slow'; do
 	verifies 1 --verify "$command" '| Error: old wording'
 done
+verifies 1 --verify 'put a 1' '| OK '
+has "$work/out" 'The line above ends in white space'
 verifies 2 --verify=some 'put a 1' '| OK'
 verifies 0 --update '# recorded by etcdscope 0.1.9' 'put a 1'
 is 'the release after --update' "$(grep '^#' "$work/old.scope")" "$release"
