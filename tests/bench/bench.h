@@ -27,8 +27,8 @@ void bench_cluster(void); /* the same at other sizes, and without checks or hist
 void bench_script(void);  /* bench_script.c: the command line from end to end */
 void bench_back(void);	  /* bench_back.c: going back in time */
 void bench_first_step(void);
-void bench_seeds(void);	  /* bench_seeds.c: random clusters and faults */
-void bench_start(void);	  /* bench_start.c: the program from its start to its end */
+void bench_seeds(void); /* bench_seeds.c: random clusters and faults */
+void bench_start(void); /* bench_start.c: the program from its start to its end */
 
 /* Scripts of all kinds, once, for the profile of `make fast`. */
 void bench_script_train(void);

@@ -19,10 +19,14 @@ static const struct layer {
 	void (*run)(void);
 } layers[] = {
     /* first: what it starts would inherit how much memory this program has had */
-    {.name = "start", .run = bench_start},     {.name = "raft", .run = bench_raft},
-    {.name = "store", .run = bench_store},     {.name = "put", .run = bench_put},
-    {.name = "cluster", .run = bench_cluster}, {.name = "script", .run = bench_script},
-    {.name = "back", .run = bench_back},       {.name = "seeds", .run = bench_seeds},
+    {.name = "start", .run = bench_start},
+    {.name = "raft", .run = bench_raft},
+    {.name = "store", .run = bench_store},
+    {.name = "put", .run = bench_put},
+    {.name = "cluster", .run = bench_cluster},
+    {.name = "script", .run = bench_script},
+    {.name = "back", .run = bench_back},
+    {.name = "seeds", .run = bench_seeds},
     {.name = "first-step", .run = bench_first_step},
 };
 

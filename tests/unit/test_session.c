@@ -18,6 +18,7 @@
 #include "modes/sim/digest/digest.h"
 #include "session/script/rerun.h"
 #include "session/interactive/demos.h"
+#include "session/interactive/journal/left_journal.h"
 #include "session/interactive/session.h"
 #include "session/script/release.h"
 #include "session/interactive/settings.h"
@@ -1092,9 +1093,79 @@ static void settings_are_kept_and_mistakes_named(void **state)
 	buf_free(&want);
 }
 
+static struct session *begin_at_terminal(void)
+{
+	struct session_options o = {
+	    .journal = true, .remembers_version = true, .keeps_lessons = true};
+	struct buf err = {0};
+
+	config_init(&o.cfg);
+	struct session *s = session_new(&o, &err);
+	buf_free(&err);
+	return s;
+}
+
+static void type_all(struct session *s, const char *lines)
+{
+	struct bytes rest = bytes_of(lines), line;
+	struct buf ignored = {0};
+
+	while (scope_next_line(&rest, &line))
+		session_exec(s, line, &ignored, &ignored);
+	buf_free(&ignored);
+}
+
+static void assert_script(struct session *s, const char *want)
+{
+	struct buf script = {0};
+
+	player_write_all(session_player(s), &script);
+	assert_string_equal(buf_str(&script), want);
+	buf_free(&script);
+}
+
+static void a_terminal_starts_on_3_6_but_its_scripts_do_not(void **state)
+{
+	(void)state;
+	struct session *s = begin_at_terminal();
+	assert_script(s, "set etcd 3.6\n");
+	write_file("old.scope", "put a 1\n");
+	type_all(s, "source old.scope\nnew\n");
+	assert_script(s, "set etcd 3.6\nset etcd 3.4\nput a 1\n| OK\nnew --etcd=3.6\n");
+	session_free(s);
+}
+
+static void waits_made_by_keys_are_merged(void **state)
+{
+	(void)state;
+	struct session *s = begin_quietly();
+	while (player_world(session_player(s))->now_ms < 300)
+		player_step(session_player(s));
+	type_all(s, "wait 5ms\nwait 5ms\n");
+	assert_script(s, "wait 300ms\nwait 5ms\nwait 5ms\n");
+	session_free(s);
+}
+
+static void a_demo_that_was_only_viewed_is_not_offered(void **state)
+{
+	struct buf offer = {0};
+
+	(void)state;
+	assert_int_equal(system("rm -f .local/state/etcdscope/journal-*"), 0);
+	struct session *s = begin_quietly();
+	type_all(s, "demo 1\ncontinue\n");
+	session_abandon(s);
+	journal_offer(&offer);
+	assert_string_equal(buf_str(&offer), "");
+	assert_int_equal(system("rm .local/state/etcdscope/journal-*"), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_terminal_starts_on_3_6_but_its_scripts_do_not),
+	    cmocka_unit_test(waits_made_by_keys_are_merged),
+	    cmocka_unit_test(a_demo_that_was_only_viewed_is_not_offered),
 	    cmocka_unit_test(lines_give_output_messages_and_questions),
 	    cmocka_unit_test(a_good_end_leaves_no_journal),
 	    cmocka_unit_test(a_crash_is_brought_back_up_to_the_command_that_never_ended),

@@ -36,8 +36,8 @@ static struct session *new_session(const struct arguments *a, struct buf *said)
 				     .remembers_version = isatty(STDIN_FILENO),
 				     .journal = true};
 
-	/* A script or a demo brings its own informer; alone, the screen begins with one. */
-	so.informer = a->mode == MODE_SCREEN && o->nwords == 0;
+	/* Piped input may rely on the informer that takes the name w1. */
+	so.informer = a->mode == MODE_SCREEN && o->nwords == 0 && !isatty(STDIN_FILENO);
 	struct session *s = session_new(&so, said);
 	if (said->n)
 		message(said, 0);

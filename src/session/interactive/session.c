@@ -98,8 +98,8 @@ struct session *session_new(const struct session_options *options, struct buf *e
 	if (!settings_load(&s->settings, &problem))
 		buf_printf(err, "%s%s", err->n ? "; " : "", problem.p);
 	buf_free(&problem);
-	if (o.remembers_version && !restore && session_setting(s, "etcd"))
-		o.chosen_version = etcd_version_named(session_setting(s, "etcd"));
+	if (o.remembers_version && !restore)
+		o.chosen_version = session_start_version(s);
 	if (o.offer && !o.restore)
 		journal_offer(err);
 	bool known = !restore || session_take_settings(&o, &left, &s->notice);

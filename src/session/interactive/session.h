@@ -12,8 +12,7 @@ struct session;
 struct session_options {
 	struct config cfg;
 	const char *format; /* -w of the program; NULL: simple */
-	bool informer; /* begins with the recorded line `informer /registry/pods/`, as the screen
-			  does */
+	bool informer;	    /* begins with the recorded line `informer /registry/pods/` */
 	/* shell_hooks.picture, called with the player; may be NULL. */
 	bool (*picture)(void *player, const char *what, int columns, int rows, struct buf *out);
 	bool remembers_version;	 /* a user is at a terminal: use and save the chosen etcd version */

@@ -103,6 +103,10 @@ void session_wrote_load(struct session *s, const char *path, struct bytes text, 
 #define JOURNAL_RESET_STEPPING "reset-stepping"
 /* player_reset_stepping, recorded in the journal if it is a change. */
 void session_reset_stepping(struct session *s, bool on);
+/* The etcd version of a new session at a terminal: the saved choice, or else 3.6. */
+unsigned session_start_version(const struct session *s);
+/* True if the cluster is unused, and has its version only by that default. */
+bool session_has_default_cluster(const struct session *s);
 /* Runs the lines with which free play starts, on a player without history. */
 void session_set_up(struct session *s);
 /* Decides whether the command inherits a lesson's `stepping on`. */

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "base/text_form.h"
+#include "etcd/api/version.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/script/player/long_runs.h"
@@ -152,6 +153,23 @@ static bool read_script(struct sourced *script, struct buf *err)
 	return false;
 }
 
+/* A script that names no version expects the default of scripts, not that of terminals. */
+static void use_version_of_scripts(struct session *s, const struct typed *t)
+{
+	struct bytes text = buf_bytes(&s->sourced->text);
+	struct buf line = {0};
+	struct config defaults;
+
+	if (!session_has_default_cluster(s) || bytes_find(text, BYTES("set etcd ")))
+		return;
+	config_init(&defaults);
+	buf_printf(&line, "set etcd %s", etcd_release(defaults.etcd_version)->name);
+	s->sourcing = true;
+	session_run(s, buf_bytes(&line), t->out, t->err);
+	s->sourcing = false;
+	buf_free(&line);
+}
+
 static bool run_source(struct session *s, const struct typed *t)
 {
 	if (s->sourced) {
@@ -163,8 +181,10 @@ static bool run_source(struct session *s, const struct typed *t)
 		return typed_wrong(t);
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_word(t, 0);
-	if (read_script(s->sourced, t->err))
+	if (read_script(s->sourced, t->err)) {
+		use_version_of_scripts(s, t);
 		return resume(s, t->out, t->err);
+	}
 	sourced_drop(s);
 	return false;
 }

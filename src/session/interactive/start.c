@@ -1,4 +1,4 @@
-/* How free play starts: with the etcd version that the user chose, and the screen's informer.
+/* How free play starts: with the etcd version that the user chose, and an informer for piped input.
  *
  * The choice is a recorded `set etcd` line and no part of the base configuration, so demos and
  * scripts that name no version still run on the default one.
@@ -7,6 +7,22 @@
 #include "session/interactive/session_state.h"
 #include "session/script/rows.h"
 #include "session/script/player/lessons.h"
+
+unsigned session_start_version(const struct session *s)
+{
+	const char *saved = session_setting(s, "etcd");
+
+	return saved ? etcd_version_named(saved) : ETCD_3_6;
+}
+
+bool session_has_default_cluster(const struct session *s)
+{
+	const struct command_row *last = player_command_row(s->player);
+
+	return s->chosen_version && !session_setting(s, "etcd") && player_is_fresh(s->player) &&
+	       player_world(s->player)->cfg.etcd_version == s->chosen_version &&
+	       (last == &cmd_new || !player_typed(s->player));
+}
 
 void session_set_up(struct session *s)
 {

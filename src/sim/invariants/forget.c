@@ -63,7 +63,8 @@ static void forget_log(const struct checker *c, struct pvec *log)
 void check_forget(struct checker *c, const struct world *w, const struct entry *newest)
 {
 	c->new_bytes += newest->size;
-	if (pvec_len(&c->facts) <= c->forget_above && c->new_bytes < WINDOW_BYTES / STEPS_PER_WINDOW)
+	if (pvec_len(&c->facts) <= c->forget_above &&
+	    c->new_bytes < WINDOW_BYTES / STEPS_PER_WINDOW)
 		return;
 	c->new_bytes = 0;
 	drop_below(&c->facts, oldest_needed(c, w));

@@ -8,6 +8,10 @@ at_terminal()
 	printf '%s\n' "$@" quit | TERM=dumb script -qec "$ETCDSCOPE repl" /dev/null >"$work/out"
 }
 
+at_terminal version "save $work/default.scope"
+has "$work/out" 'etcdctl version: 3.6.14'
+has "$work/default.scope" 'set etcd 3.6'
+
 at_terminal 'set etcd 3.6'
 has "$work/out" 'etcd 3.6, also in later sessions'
 at_terminal 'put a 1' 'new --members=1' version "save $work/saved.scope"

@@ -76,7 +76,7 @@ static void interrupt_and_save(const char *keys, const char *message)
 	answer(s, keys, "still running: cluster time");
 	answer(s, "\003", "S1> ");
 	wait_for(s, message);
-	answer(s, "save before.scope --force; history\r", "1  wait");
+	answer(s, "save before.scope --force; history\r", "  wait");
 	stop(s);
 }
 

@@ -322,7 +322,8 @@ static void explain_failure(const char *name, const struct buf *rejected, bool u
 			   rejected->n ? rejected->p : "no interrupted session was found");
 }
 
-bool journal_find(struct left_journal *best, const char *name, struct buf *err)
+/* only_typed: a journal in which a script was only viewed is passed over. */
+static bool find(struct left_journal *best, const char *name, bool only_typed, struct buf *err)
 {
 	struct buf folder = {0}, rejected = {0};
 	DIR *d = files_state(&folder) ? opendir(buf_str(&folder)) : NULL;
@@ -336,9 +337,9 @@ bool journal_find(struct left_journal *best, const char *name, struct buf *err)
 		    (name && strcmp(e->d_name, name) != 0))
 			continue;
 		const char *problem = open_left(&l, buf_str(&folder), e->d_name);
-		if (!problem) {
+		if (!problem && (!only_typed || cluster_commands(&l))) {
 			choose(best, &l, &found);
-		} else if (!rejected.n) {
+		} else if (problem && !rejected.n) {
 			unreadable = l.fd < 0;
 			buf_printf(&rejected, "%s: %s", unreadable ? l.path.p : e->d_name, problem);
 		}
@@ -353,6 +354,11 @@ bool journal_find(struct left_journal *best, const char *name, struct buf *err)
 		explain_failure(name, &rejected, unreadable, err);
 	buf_free(&rejected);
 	return best->path.n > 0;
+}
+
+bool journal_find(struct left_journal *l, const char *name, struct buf *err)
+{
+	return find(l, name, false, err);
 }
 
 void journal_forget(struct left_journal *l)
@@ -370,19 +376,34 @@ void journal_forget(struct left_journal *l)
 	l->fd = -1;
 }
 
+/* Whether `--restore` without a name would take this journal. */
+static bool is_newest(const struct left_journal *l)
+{
+	struct left_journal other;
+	struct buf ignored = {0};
+	bool newest =
+	    !journal_find(&other, NULL, &ignored) || files_later(l->changed, other.changed);
+
+	journal_forget(&other);
+	buf_free(&ignored);
+	return newest;
+}
+
 void journal_offer(struct buf *out)
 {
 	struct left_journal l;
 	struct buf ignored = {0};
 
-	if (journal_find(&l, NULL, &ignored)) {
+	if (find(&l, NULL, true, &ignored)) {
 		size_t n = held(&l);
 		if (out->n)
 			buf_putc(out, '\n');
-		buf_printf(out,
-			   "A session was interrupted after %zu command%s: `etcdscope --restore` "
-			   "recovers it",
-			   n, n == 1 ? "" : "s");
+		buf_printf(
+		    out,
+		    "A session was interrupted after %zu command%s: `etcdscope --restore%s%s` "
+		    "recovers it",
+		    n, n == 1 ? "" : "s", is_newest(&l) ? "" : "=",
+		    is_newest(&l) ? "" : journal_name(&l));
 		if (l.others.n)
 			buf_printf(out, "\nOther sessions, for `etcdscope --restore=NAME`: %s",
 				   buf_str(&l.others));

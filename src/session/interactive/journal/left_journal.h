@@ -45,7 +45,7 @@ const char *journal_name(const struct left_journal *l);
 /* Frees and unlocks; the file stays. */
 void journal_forget(struct left_journal *l);
 
-/* Appends a line about the session that can be restored, if there is one, and one about others. */
+/* Appends a line about the newest session with typed commands, if there is one, and one about others. */
 void journal_offer(struct buf *out);
 
 #endif

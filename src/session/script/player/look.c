@@ -317,3 +317,8 @@ int player_line_status(const struct player *p)
 {
 	return p->line_status;
 }
+
+bool player_is_fresh(const struct player *p)
+{
+	return p->stage.fresh;
+}

@@ -128,6 +128,9 @@ void player_limit_memory(struct player *p, size_t bytes);
 struct shell *player_mutable_shell(struct player *p);
 void player_set_title(struct player *p, const char *title);
 
+/* True while nothing but settings has run in the current cluster. */
+bool player_is_fresh(const struct player *p);
+
 /* Branches. */
 const char *player_branch_name(const struct player *p); /* "main", "b", ... */
 size_t player_branches(const struct player *p);
