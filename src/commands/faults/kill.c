@@ -185,7 +185,7 @@ const struct command_row cmd_kill = {
 		   "directory is kept, so `restart` can start it again. Given a background "
 		   "request, as in `kill r1`, the command kills the client that sent it.",
     .example = "kill S1",
-    .arguments = "@process ...",
+    .arguments = "@process|@job ...",
     .flags = flags,
     .nflags = KILL_FLAGS,
     .run = run_kill,

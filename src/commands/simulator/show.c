@@ -536,7 +536,7 @@ static void run_trace(struct shell *s, struct job *j, const struct parsed *p)
 	level = trace_level_of(command_keep(s, p->args.v[0]).p);
 	if (level < 0)
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "no trace level \"%.*s\": story, raft and all exist",
+			     "invalid trace level \"%.*s\": expected story, raft or all",
 			     (int)p->args.v[0].n, p->args.v[0].p);
 	else if (s->trace)
 		s->trace->level = (enum trace_level)level;

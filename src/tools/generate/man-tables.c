@@ -1,9 +1,8 @@
 /* Writes a manual page again with its tables filled in from the tables in C.
  *
- * What stands in the page between the lines  .\" begin NAME  and  .\" end NAME  is replaced; NAME
- * is one of `tables` below, or "options of MODE".
- *  `make man` puts the result in place, a test compares it
- * with what is there.
+ * The text between the lines  .\" begin NAME  and  .\" end NAME  is replaced.  NAME is one of
+ * `tables` below, or "options of MODE".  `begin commands: put, get` and `end commands` enclose the
+ * entries of those commands.  `make man` installs the result, and a test compares it with the page.
  */
 #include <ctype.h>
 #include <stdio.h>
@@ -11,9 +10,7 @@
 #include <string.h>
 
 #include "etcd/api/version.h"
-#include "shell/interpreter/syntax/command_line.h"
-#include "shell/interpreter/help/overview.h"
-#include "shell/interpreter/shell.h"
+#include "shell/interpreter/help/help.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "commands/simulator/show.h"
 #include "shell/interpreter/table.h"
@@ -81,209 +78,114 @@ static void put_argument(const char *s)
 	putchar('"');
 }
 
-static void put_flag(const struct flag_row *f)
-{
-	printf(".It Fl -%s", f->name);
-	if (flag_has_keyword_values(f))
-		printf(" Ns = Ns Cm %s", f->values);
-	else if (f->type != FLAG_BOOL)
-		printf(" Ns = Ns Ar %s", f->type == FLAG_INT64	    ? "n"
-					 : f->type == FLAG_DURATION ? "duration"
-								    : "text");
-	if (f->shorthand)
-		printf(" , Fl %c", f->shorthand);
-	putchar('\n');
-	put_sentences(f->help ? f->help : "ignored by the simulator");
-}
-
-static void put_flag_versions(const struct flag_row *f)
-{
-	if (f->since > ETCD_OLDEST)
-		printf("(since %s)\n", etcd_release(f->since)->name);
-	if (f->removed)
-		printf("(only in etcdutl since %s)\n", etcd_release(f->removed)->name);
-}
-
 /* Only etcdctl's commands depend on the version, even where another command shares a flag. */
-static void put_flags(const struct flag_row *flags, size_t n, enum command_group group)
+static void put_flag(const struct flag_row *f, bool has_versions)
 {
-	if (n == 0)
-		return;
-	puts(".Bl -tag -width Ds -compact");
-	for (size_t i = 0; i < n; i++) {
-		put_flag(&flags[i]);
-		if (group == GROUP_ETCDCTL)
-			put_flag_versions(&flags[i]);
-	}
-	puts(".El");
+	fputs(".It Fl ", stdout);
+	if (f->shorthand)
+		printf("%c , ", f->shorthand);
+	printf("-%s%s%s\n", f->name, f->type == FLAG_BOOL ? "" : "=",
+	       f->type == FLAG_BOOL ? "" : flag_value_label(f));
+	put_sentences(f->help);
+	if (has_versions && f->since > ETCD_OLDEST)
+		printf("(since %s)\n", etcd_release(f->since)->name);
+	if (has_versions && f->removed)
+		printf("(only in etcdutl since %s)\n", etcd_release(f->removed)->name);
 }
 
 static void put_command(const struct command_row *row)
 {
+	struct buf text = {0};
+
 	fputs(".It Li ", stdout);
 	put_argument(row->usage);
 	putchar('\n');
-	put_sentences(row->summary);
-	if (row->alias) {
-		fputs(".Pq also Ic ", stdout);
-		put_argument(row->alias);
-		putchar('\n');
-	}
-	if (row->description) {
-		puts(".Pp");
-		put_sentences(row->description);
-	}
-	put_flags(row->flags, row->nflags, row->group);
-}
-
-/* All commands except etcdctl's, which put_reference lists. */
-static void put_own_commands(void)
-{
-	for (enum command_group group = GROUP_ETCDCTL + 1; group <= GROUP_KEYS; group++) {
-		printf(".Ss %s\n.Bl -tag -width Ds\n", help_group_title(group));
-		for (size_t i = 0; i < command_count(); i++)
-			if (command_at(i)->group == group)
-				put_command(command_at(i));
+	buf_printf(&text, "%s.", row->summary);
+	if (row->alias)
+		buf_printf(&text, " It is also named %s.", row->alias);
+	if (row->description)
+		buf_printf(&text, " %s", row->description);
+	if (row->versions)
+		buf_printf(&text, " %s", row->versions);
+	put_sentences(buf_str(&text));
+	buf_free(&text);
+	if (row->nflags) {
+		puts(".Bl -tag -width 16n -compact");
+		for (size_t i = 0; i < row->nflags; i++)
+			put_flag(&row->flags[i], row->group == GROUP_ETCDCTL);
 		puts(".El");
 	}
-}
-
-/* The page's own text describes the flags before --dial-timeout. */
-static void put_global_flags(void)
-{
-	put_flags(global_flags + GLOBAL_DIAL_TIMEOUT, global_flag_count() - GLOBAL_DIAL_TIMEOUT,
-		  GROUP_ETCDCTL);
-}
-
-/* The text of an example's output as literal lines. */
-static void put_literal(const struct buf *text)
-{
-	const char *s = buf_str(text);
-	size_t n = strlen(s);
-
-	while (n > 0) {
-		const char *end = memchr(s, '\n', n);
-		size_t len = end ? (size_t)(end - s) : n;
-		char *line = strndup(s, len);
-
-		put_text(line);
-		free(line);
-		s += len + (end != NULL);
-		n -= len + (end != NULL);
+	if (strcmp(row->example, row->name) != 0) {
+		fputs(".Dl Example: ", stdout);
+		put_argument(row->example);
+		putchar('\n');
 	}
 }
 
-/* Runs a line to its end; what it prints is in sh->out. */
-static void run_line(struct shell *sh, const char *line)
+static bool is_command(const char *name)
 {
-	struct buf err = {0};
-
-	if (shell_begin(sh, bytes_of(line), &err) != SHELL_OK)
-		buf_puts(&sh->out, buf_str(&err));
-	while (shell_busy(sh))
-		shell_step(sh);
-	buf_free(&err);
+	for (size_t i = 0; i < command_count(); i++)
+		if (strcmp(command_at(i)->name, name) == 0)
+			return true;
+	return false;
 }
 
-/* Makes the users, roles, members and files that an example names, unless it adds them itself. */
-static void prepare(struct shell *sh, const struct command_row *row)
+/* A command that mainly exists for a key or a click. */
+static bool is_action(const struct command_row *row)
 {
-	static const struct {
-		const char *commands, *line;
-	} needs[] = {
-	    {"member promote", "member add S4 --learner --peer-urls=http://127.0.0.1:42380"},
-	    {"member promote", "start S4"},
-	    {"member promote", "wait 1"},
-	    {"snapshot", "snapshot save s.db"},
-	    {"etcdutl", "snapshot save s.db"},
-	    {"auth", "user add root:pw"},
-	    {"auth", "role add root"},
-	    {"auth", "user grant-role root root"},
-	    {"user", "user add bob:bobpw"},
-	    {"user", "role add r1"},
-	    {"user", "user grant-role bob r1"},
-	    {"role", "role add r1"},
-	    {"role", "role grant-permission r1 readwrite /a --prefix"},
-	};
-
-	for (size_t i = 0; i < sizeof needs / sizeof *needs && !strstr(row->name, " add"); i++)
-		if (bytes_starts(bytes_of(row->name), bytes_of(needs[i].commands)))
-			run_line(sh, needs[i].line);
+	return row->layer == LAYER_SCREEN && !command_is_listed(row);
 }
 
-/* The example of a command, run on a cluster that has a few things to look at. */
-static void put_example(const struct command_row *row)
+/* A name selects its command, or else the commands of its group, such as lease.  `others` selects
+ * all except the actions. */
+static bool is_selected(const struct command_row *row, const char *name)
 {
-	static const char *const before[] = {
-	    "put /registry/pods/default/web-1 nginx:1.24",
-	    "put /registry/pods/default/web-2 nginx:1.24",
-	    "put /registry/pods/default/web-2 nginx:1.25",
-	    "lease grant 60",
-	};
-	struct config cfg;
-
-	config_init(&cfg);
-	if (row->since || row->is_program) /* etcdutl */
-		cfg.etcd_version = ETCD_NEWEST;
-	struct shell *sh = shell_new(&cfg, NULL);
-	for (size_t i = 0; i < sizeof before / sizeof *before; i++)
-		run_line(sh, before[i]);
-	puts(".Bd -literal -offset indent");
-	put_text(row->example);
-	prepare(sh, row);
-	struct buf typed = {0};
-	bool asks = shell_opens_block(bytes_of(row->example)) == BLOCK_PASSWORD_TWICE;
-	buf_printf(&typed, "%s%s", row->example, asks ? "\nsecret\nsecret" : "");
-	run_line(sh, buf_str(&typed));
-	buf_free(&typed);
-	put_literal(&sh->out);
-	puts(".Ed");
-	shell_free(sh);
+	if (strcmp(name, "others") == 0)
+		return !is_action(row);
+	if (is_command(name))
+		return strcmp(row->name, name) == 0;
+	return bytes_starts(bytes_of(row->name), bytes_of(name)) && row->name[strlen(name)] == ' ';
 }
 
-static void put_bugs(void)
+/* Writes the entries for a list such as "put, lease grant, lease".  done has a flag for each command,
+ * so that none is written twice. */
+static void put_commands(char *list, bool *done)
 {
-	puts(".Bl -tag -width Ds");
-	for (int b = 0; b < BUG_COUNT; b++) {
-		const struct bug_row *row = bug_row((enum bug)b);
+	for (char *name = strtok(list, ",\n"); name; name = strtok(NULL, ",\n")) {
+		for (size_t i = 0; i < command_count(); i++) {
+			if (done[i] || !is_selected(command_at(i), name + strspn(name, " ")))
+				continue;
+			put_command(command_at(i));
+			done[i] = true;
+		}
+	}
+}
 
-		printf(".It Ic bug Cm %s\n", row->name);
-		put_sentences(row->what);
-		printf("This bug violates the invariant\n.Em %s .\n", row->rule);
-		if (row->issue)
-			printf("It is etcd issue %u, and affects releases %s.\n", row->issue,
-			       row->releases);
+static void put_actions(void)
+{
+	puts(".Bl -tag -width 16n -compact");
+	for (size_t i = 0; i < command_count(); i++) {
+		if (!is_action(command_at(i)))
+			continue;
+		fputs(".It Li ", stdout);
+		put_argument(command_at(i)->usage);
+		putchar('\n');
+		put_text(command_at(i)->summary);
 	}
 	puts(".El");
 }
 
-static void put_reference(void)
+/* The page's own text describes --write-out, --endpoints and --command-timeout. */
+static void put_global_flags(void)
 {
-	for (size_t i = 0; i < command_count(); i++) {
-		const struct command_row *row = command_at(i);
-
-		if (row->group != GROUP_ETCDCTL)
-			continue;
-		printf(".Ss %s\n.Li ", row->name);
-		put_argument(row->usage);
-		puts("\n.Pp");
-		put_text(row->summary);
-		if (row->alias) {
-			fputs(".Pq also Ic ", stdout);
-			put_argument(row->alias);
-			putchar('\n');
-		}
-		put_flags(row->flags, row->nflags, row->group);
-		if (row->cost) {
-			puts(".Pp\n.Em Cost :");
-			put_sentences(row->cost);
-		}
-		if (row->versions) {
-			puts(".Pp\n.Em Versions :");
-			put_sentences(row->versions);
-		}
-		put_example(row);
-	}
+	puts(".Bl -tag -width Ds -compact");
+	for (size_t i = GLOBAL_HEX; i < global_flag_count(); i++)
+		if (global_flags[i].help && i != GLOBAL_COMMAND_TIMEOUT)
+			put_flag(&global_flags[i], true);
+	puts(".El\n.Pp\nThese flags are accepted and ignored:");
+	for (size_t i = 0; i < global_flag_count(); i++)
+		if (!global_flags[i].help)
+			printf(".Fl -%s\n", global_flags[i].name);
 }
 
 static void put_default(const struct setting *s)
@@ -542,10 +444,9 @@ static const struct {
 	const char *name;
 	void (*put)(void);
 } tables[] = {
-    {.name = "keys", .put = put_keys},		 {.name = "bugs", .put = put_bugs},
-    {.name = "reference", .put = put_reference}, {.name = "settings", .put = put_settings},
+    {.name = "keys", .put = put_keys},		 {.name = "settings", .put = put_settings},
     {.name = "styles", .put = put_styles},	 {.name = "words", .put = put_words},
-    {.name = "own", .put = put_own_commands},	 {.name = "flags", .put = put_global_flags},
+    {.name = "actions", .put = put_actions},	 {.name = "flags", .put = put_global_flags},
     {.name = "boundary", .put = put_boundary},	 {.name = "demos", .put = put_demos},
     {.name = "incidents", .put = put_incidents}, {.name = "modes", .put = put_modes},
     {.name = "views", .put = put_views},
@@ -566,6 +467,7 @@ static void (*table_of(const char *line, const char *edge))(void)
 
 int main(int argc, char **argv)
 {
+	static const char commands_mark[] = ".\\\" begin commands:";
 	FILE *page = argc == 2 ? fopen(argv[1], "r") : NULL;
 	bool inside = false;
 	char *line = NULL;
@@ -576,11 +478,14 @@ int main(int argc, char **argv)
 		fprintf(stderr, "usage: man-tables PAGE\n");
 		return 2;
 	}
+	bool *done = xcalloc(command_count(), sizeof *done);
+
 	while (getline(&line, &size, page) != -1) {
 		void (*put)(void) = table_of(line, "begin");
 		enum mode mode = mode_of(line, "begin");
 
-		if (table_of(line, "end") || mode_of(line, "end") != MODE_COUNT)
+		if (strcmp(line, ".\\\" end commands\n") == 0 || table_of(line, "end") ||
+		    mode_of(line, "end") != MODE_COUNT)
 			inside = false;
 		if (!inside)
 			fputs(line, stdout);
@@ -588,8 +493,13 @@ int main(int argc, char **argv)
 			put();
 		if (mode != MODE_COUNT)
 			put_options(mode);
+		if (strncmp(line, commands_mark, strlen(commands_mark)) == 0) {
+			put_commands(line + strlen(commands_mark), done);
+			inside = true;
+		}
 		inside |= put || mode != MODE_COUNT;
 	}
+	free(done);
 	free(line);
 	fclose(page);
 	return 0;

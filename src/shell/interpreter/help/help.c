@@ -12,8 +12,7 @@
 
 enum { FLAG_COLUMNS = 26 };
 
-/* What follows "--flag=": the choices, else the default, else the type. */
-static const char *value_label(const struct flag_row *f)
+const char *flag_value_label(const struct flag_row *f)
 {
 	if (flag_has_keyword_values(f))
 		return f->values;
@@ -33,7 +32,7 @@ static void put_flag(struct buf *out, const struct flag_row *f, unsigned version
 		buf_printf(out, "-%c, ", f->shorthand);
 	buf_printf(out, "--%s", f->name);
 	if (f->type != FLAG_BOOL)
-		buf_printf(out, "=%s", value_label(f));
+		buf_printf(out, "=%s", flag_value_label(f));
 	if (out->n - start + 2 > FLAG_COLUMNS) {
 		buf_putc(out, '\n');
 		start = out->n;

@@ -8,5 +8,7 @@
  * etcdctl of this version lacks are marked. */
 void help_put_command(struct buf *out, const struct command_row *r, const char *program,
 		      unsigned version);
+/* What help prints after "--flag=": the choices, else the default, else N or VALUE. */
+const char *flag_value_label(const struct flag_row *f);
 
 #endif

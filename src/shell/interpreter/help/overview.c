@@ -25,13 +25,13 @@ static const struct {
     {"save", "save my.scope", "save the session as a script; `record` keeps it up to date"},
 };
 
-const char *help_group_title(enum command_group group)
+static const char *group_title(enum command_group group)
 {
 	static const char *const titles[] = {
 	    [GROUP_ETCDCTL] = "etcdctl",	[GROUP_WATCHERS] = "Watchers",
 	    [GROUP_ACTORS] = "Clients",		[GROUP_TIME] = "Time",
 	    [GROUP_FAULTS] = "Fault injection", [GROUP_LOOKING] = "Inspection and display",
-	    [GROUP_SESSION] = "Session",	[GROUP_KEYS] = "Keys and clicks",
+	    [GROUP_SESSION] = "Session",
 	};
 
 	return titles[group];
@@ -77,7 +77,7 @@ static void put_group(struct command_table table, enum command_group group, stru
 		if (listed_group(row) != group || !command_is_listed(row))
 			continue;
 		if (!any)
-			buf_printf(out, "%s\n", help_group_title(group));
+			buf_printf(out, "%s\n", group_title(group));
 		any = true;
 		buf_printf(out, "  %-*s ", NAME_COLUMNS, row->name);
 		say_wrapped(out, help_row_in_mode(row).summary, NAME_COLUMNS + 3);

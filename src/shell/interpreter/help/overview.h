@@ -8,7 +8,5 @@
 void help_overview(struct command_table table, struct buf *out);
 /* Appends every command with its summary, by group. */
 void help_all(struct command_table table, struct buf *out);
-/* Returns the heading of a group, a static string. */
-const char *help_group_title(enum command_group group);
 
 #endif
