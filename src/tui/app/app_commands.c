@@ -117,6 +117,12 @@ static void show_result(struct app *a, const char *line, enum session_result r,
 		app_notice(a, "Stepping is on: SPACE runs the next event; stepping off ends that.");
 }
 
+static bool is_rejection(enum session_result r, const struct buf *out)
+{
+	return r == SESSION_OK ? bytes_starts(buf_bytes(out), BYTES("Error: "))
+			       : r == SESSION_ERROR;
+}
+
 /* line NULL: the input has ended. */
 static void run_line(struct app *a, const char *line)
 {
@@ -124,10 +130,14 @@ static void run_line(struct app *a, const char *line)
 	const struct player *player = a->p;
 	struct animation_start start = animation_start_here(a->p);
 	size_t steps = player_steps(a->p);
+	bool in_block = session_asks(a->session)[0]; /* the line may be a password */
 	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
 				     : session_end_block(a->session, &out, &err);
 
 	show_result(a, line ? line : "", r, start.at, &out, &err);
+	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
+	    a->p == player && is_rejection(r, &out))
+		snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);
 	/* Only a command that has just been added: not `goto`, `source` or `demo`. */
 	if (r == SESSION_OK && a->p == player && !a->animation.p && player_steps(a->p) <= steps &&
 	    player_at(a->p).input == start.at.input + 1)

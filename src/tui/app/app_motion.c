@@ -38,13 +38,15 @@ static void begin(struct app *a, struct player *p, const struct animation_start 
 	if (!is_wanted(a) || observation_of(player_world(p)))
 		return;
 	tty_size(a->loop.tty, &columns, &rows);
+	canvas_reset(&a->canvas, columns, rows);
+	a->panes = PANES_CHANGED;
 	scene_init(&s, a->p, &a->v, NULL);
 	scene_arrange(&s, columns, rows);
 	if (p != a->p && !shows_start(&s))
 		return;
 	if (p != a->p)
 		start_scene_init(&example, &s);
-	animation_begin(&a->animation, p, start, p == a->p ? &s : &example, columns, &a->v);
+	animation_begin(&a->animation, p, start, p == a->p ? &s : &example, &a->canvas, &a->v);
 	a->frame_due_ms = app_clock_ms() + frame_interval_ms(a);
 	a->late_frames = 0;
 }

@@ -10,7 +10,7 @@
 int app_play_interval_ms(const struct app *a)
 {
 	int ms = reading_time_ms(a->p) +
-		 (a->animation.p ? (int)a->animation.frames.list.n * FRAME_MS / 2 : 0);
+		 (a->animation.p ? (int)a->animation.frames.list.n * FRAME_MS : 0);
 
 	return a->v.speed >= 0 ? ms >> a->v.speed : ms << -a->v.speed;
 }
@@ -116,7 +116,7 @@ void app_moved(struct app *a)
 	a->v.welcome = false;
 	a->v.reveal = a->v.asks = false;
 	a->v.stations_held = 0;
-	a->v.said[0] = a->v.asked[0] = 0;
+	a->v.said[0] = a->v.asked[0] = a->v.rejected[0] = 0;
 	buf_clear(&a->v.notice);
 }
 

@@ -46,6 +46,8 @@ void canvas_reset(struct canvas *c, int columns, int rows);
 
 /* Do two canvases of the same size show the same in row y? */
 bool canvas_same_row(const struct canvas *a, const struct canvas *b, int y);
+/* Copies the cells of r, as far as they lie on both canvases. */
+void canvas_copy_part(struct canvas *dst, const struct canvas *src, struct rect r);
 /* The same size and cells. */
 void canvas_copy(struct canvas *dst, const struct canvas *src);
 

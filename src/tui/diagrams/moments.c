@@ -134,6 +134,7 @@ static void read_log(struct moment_reader *a)
 						 (unsigned long long)log_index(a->r));
 
 	m->minor = a->r->kind != TRACE_APPEND && !a->leads[a->r->member];
+	m->stores = true;
 	m->commits = a->r->kind == TRACE_COMMIT && a->leads[a->r->member];
 	if (m->commits)
 		a->committed = a->r->commit.index;
@@ -233,6 +234,7 @@ static void read_record(struct moment_reader *a)
 	case TRACE_FSYNC:
 		cover_first_half(a);
 		read_fsync(a);
+		a->m->list.v[a->m->list.n - 1].stores = true;
 		break;
 	case TRACE_ROLE:
 		read_role(a);

@@ -52,6 +52,7 @@ struct moment {
 	uint16_t also_to; /* bit i: the same arrow also delivers to lane i, which it crosses */
 	bool optional;	  /* another pane shows it too: it goes with the minor ones */
 	bool routine; /* a heartbeat or a pre-vote: it gives way to a change of a role or a log */
+	bool stores;  /* an append, fsync, commit or apply */
 	bool rejects; /* a negative response */
 	bool commits; /* the leader's commit */
 	uint8_t from, to;	/* lanes: 0 the clients, 1..9 members; a word has one lane */

@@ -361,6 +361,11 @@ static bool is_lost_or_without_entries(const struct moment *m)
 	return is_between_members(m) && (m->lost || m->look != LOOK_ENTRY);
 }
 
+static bool is_storage_word(const struct moment *m)
+{
+	return m->stores && !m->commits;
+}
+
 /* Covers the matching moments, except messages that are still in flight. */
 static void cover(struct moments *m, size_t start, bool (*matches)(const struct moment *))
 {
@@ -378,8 +383,8 @@ static void cover(struct moments *m, size_t start, bool (*matches)(const struct 
 static size_t fit_one_step(struct time_page *p, const struct time_shape *s, struct moments *m,
 			   size_t start)
 {
-	static bool (*const lesser[])(const struct moment *) = {is_routine,
-								is_lost_or_without_entries};
+	static bool (*const lesser[])(const struct moment *) = {
+	    is_routine, is_lost_or_without_entries, is_storage_word, is_between_members};
 
 	if (width_of(p, s, m, start, m->list.n) <= s->columns)
 		return start;

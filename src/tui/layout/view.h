@@ -81,6 +81,7 @@ struct view {
 	/* m: whose store is shown, as long as the world's own view is that one; 0: the world's */
 	unsigned member, member_over;
 	char find[VIEW_TEXT];	     /* what / looks for in a pane */
+	char rejected[VIEW_TEXT];    /* the line that was just typed, if it was not run */
 	char said[256], asked[256];  /* by the commands say and ask */
 	struct buf notice;	     /* one message: an error of the line, a new branch ... */
 	struct bytes followed;	     /* the real client or key prefix of `follow`; empty: all */

@@ -34,7 +34,7 @@ static size_t omitted(struct bytes rest, enum condense_kind kind, enum condense_
 {
 	if (level >= CONDENSE_PREFIX &&
 	    (bytes_starts(rest, BYTES(" (create ")) || bytes_starts(rest, BYTES(" (mod "))))
-		return strcspn(rest.p, "\n");
+		return strcspn(rest.p, ")\n") + (rest.p[strcspn(rest.p, ")\n")] == ')');
 	if (level < CONDENSE_QUOTES)
 		return 0;
 	if (bytes_starts(rest, BYTES("etcdserver: ")) || bytes_starts(rest, BYTES("mvcc: ")))

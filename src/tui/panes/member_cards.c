@@ -108,7 +108,7 @@ static bool add_warning(struct card *card, const struct world *w, const struct m
 	int64_t quota = w->settings.quota_bytes;
 	struct buf text = {0};
 
-	put_member_fault(&text, m, columns);
+	put_member_fault(&text, w, m, columns);
 	if (text.n) {
 		card_add(card, "%s", buf_str(&text))->left_style = STYLE_ERROR_TEXT;
 		buf_free(&text);

@@ -1,6 +1,7 @@
 /* Short labels for the state of members and of the links between them (parts.h). */
 #include <string.h>
 
+#include "etcd/raft/conf_set.h"
 #include "sim/cluster/sim.h"
 #include "tui/diagrams/network.h"
 #include "tui/panes/parts.h"
@@ -43,8 +44,25 @@ static void put_member_end(struct buf *out, const struct member *m, int columns)
 		buf_printf(out, "dies:%s", point);
 }
 
-void put_member_fault(struct buf *out, const struct member *m, int columns)
+/* A removed member follows on until it learns of its removal. */
+static bool runs_after_removal(const struct world *w, const struct member *m)
 {
+	const struct conf_state *conf = world_conf(w);
+
+	if (member_role(m) == ROLE_DOWN || !world_leader(w) || conf_is_voter(conf, m->id))
+		return false;
+	for (int i = 0; i < conf->nlearners; i++)
+		if (conf->learners[i] == m->id)
+			return false;
+	return true;
+}
+
+void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns)
+{
+	if (runs_after_removal(w, m)) {
+		buf_puts(out, "not a member");
+		return;
+	}
 	put_disk_word(out, m);
 	if ((int)out->n > columns && strchr(out->p, ' ')) { /* "fsync 20ms" becomes "20ms" */
 		size_t first = strcspn(out->p, " ") + 1;

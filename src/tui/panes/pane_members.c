@@ -113,7 +113,7 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 		draw_bytes(c, r.x, r.y, r.w, STYLE_NORMAL, BYTES("not started"), false);
 		return;
 	}
-	put_member_fault(&text, m, r.w);
+	put_member_fault(&text, s->w, m, r.w);
 	if (!common_term(s->w))
 		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;

@@ -127,6 +127,19 @@ static void add_pending(struct exchange *e, const struct scene *s)
 	}
 }
 
+/* etcdctl prints nothing while it waits for a lock or an election. */
+static void add_silent_wait(struct exchange *e, const struct scene *s,
+			    const struct command_row *row)
+{
+	const struct shell *sh = player_shell(s->p);
+
+	for (size_t i = sh->bg.n; !e->reply.n && i-- > 0 && sh->bg.v[i]->command == sh->commands;)
+		if (sh->bg.v[i]->wait == WAIT_STORE)
+			buf_puts(&e->reply, strcmp(row->name, "lock") == 0
+						? "waiting for the lock ..."
+						: "waiting in the background ...");
+}
+
 /* The exchange of input `first`, with the output of the inputs up to `end`. */
 static struct exchange read_exchange(const struct scene *s, size_t first, size_t end)
 {
@@ -139,8 +152,10 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 	for (size_t i = first; i < end; i++)
 		add_output(&e, s, player_input_output(s->p, i),
 			   newest ? reply_bytes_in_sight(s) : EARLIER_BYTES);
-	if (newest)
+	if (newest) {
 		add_pending(&e, s);
+		add_silent_wait(&e, s, row);
+	}
 	while (e.reply.n && e.reply.p[e.reply.n - 1] == '\n')
 		e.reply.p[--e.reply.n] = 0;
 	return e;
@@ -157,13 +172,26 @@ static void add_single_exchange(struct transcript *t, const struct scene *s)
 	t->current = 1;
 }
 
+static void add_rejected_line(struct transcript *t, const char *line)
+{
+	struct exchange e = {0};
+
+	put_as_typed(&e.command, line);
+	buf_puts(&e.reply, "(not run)");
+	vec_push(&t->list, e);
+	t->current = 1;
+}
+
 void transcript_read(struct transcript *t, const struct scene *s, size_t earlier)
 {
 	size_t end = player_inputs_begun(s->p), step = player_step_input(s->p);
-	bool single = s->v->asks || s->v->clients || !reply_command_before(s, end);
+	bool single =
+	    s->v->rejected[0] || s->v->asks || s->v->clients || !reply_command_before(s, end);
 
 	*t = (struct transcript){0};
-	if (single)
+	if (s->v->rejected[0])
+		add_rejected_line(t, s->v->rejected);
+	else if (single)
 		add_single_exchange(t, s);
 	if (s->v->clients)
 		return;
@@ -219,7 +247,7 @@ bool transcript_failed(const struct transcript *t, const struct scene *s)
 {
 	const char *reply = buf_str(&t->list.v[0].reply);
 
-	if (s->v->asks || !reply[0])
+	if (s->v->asks || s->v->rejected[0] || !reply[0])
 		return false;
 	if (s->call && s->call->response && s->call->response->error && strstr(reply, "Error"))
 		return true;

@@ -62,7 +62,7 @@ static void plan(struct frames *frames, const struct animation_start *start,
 }
 
 bool animation_begin(struct animation *a, struct player *p, const struct animation_start *start,
-		     const struct scene *end, int columns, struct view *v)
+		     const struct scene *end, const struct canvas *screen, struct view *v)
 {
 	struct frames frames;
 
@@ -77,9 +77,13 @@ bool animation_begin(struct animation *a, struct player *p, const struct animati
 				.v = v,
 				.end = player_at(p),
 				.events_left = player_events_since(p, start->at),
-				.moving = {.columns = columns, .layout = end->l},
+				.moving = {.columns = screen->columns, .layout = end->l},
 				.frames = frames};
 	members_read_timeline(end, &end->l.members, &a->moving.timeline);
+	canvas_init(&a->moving.story, screen->columns, screen->rows, screen->ascii);
+	a->moving.story.letters = screen->letters;
+	if (end->l.body[PANE_STORY].h > 0)
+		scene_draw_pane(end, &a->moving.story, PANE_STORY);
 	v->moving = &a->moving;
 	player_seek(p, start->at);
 	run_event(a); /* until then the player is in the previous step */
@@ -106,6 +110,7 @@ void animation_end(struct animation *a)
 	moments_free(&a->moving.timeline.m);
 	frames_free(&a->frames);
 	canvas_free(&a->panes);
+	canvas_free(&a->moving.story);
 	spots_free(&a->anchors);
 	a->p = NULL;
 }

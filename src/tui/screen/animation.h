@@ -35,11 +35,11 @@ struct animation {
 };
 
 struct animation_start animation_start_here(struct player *p);
-/* Goes to the first frame of the way from `start` to the scene `end`, which has been arranged for a
- * screen of that width and is invalid afterwards.  v is its view, and must outlive the animation.
+/* Goes to the first frame of the way from `start` to the scene `end`, which has been arranged for
+ * that screen and is invalid afterwards.  v is its view, and must outlive the animation.
  * Returns false, and changes nothing, if there is nothing to animate or the way is too long. */
 bool animation_begin(struct animation *a, struct player *p, const struct animation_start *start,
-		     const struct scene *end, int columns, struct view *v);
+		     const struct scene *end, const struct canvas *screen, struct view *v);
 /* Goes to the next frame, FRAME_MS later.  Returns false if it has ended instead. */
 bool animation_advance(struct animation *a);
 /* Puts the player at the end of the step and frees the frames.  Does nothing if none is running. */

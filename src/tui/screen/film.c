@@ -24,7 +24,7 @@ static void show_animation(const struct film *f, const struct animation_start *s
 
 	scene_init(&end, f->p, f->v, NULL);
 	scene_arrange(&end, f->c->columns, f->c->rows);
-	if (!animation_begin(&a, f->p, start, &end, f->c->columns, f->v))
+	if (!animation_begin(&a, f->p, start, &end, f->c, f->v))
 		return;
 	do {
 		animation_draw(&a, f->p, NULL, f->c);

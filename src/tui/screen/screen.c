@@ -99,6 +99,13 @@ static void mark_selected_entry(const struct scene *s, struct canvas *c)
 	sheet_mark_entry(&h, c, l->members.log, bottom - l->members.log);
 }
 
+static struct rect frame_area(const struct layout *l, enum pane_number p)
+{
+	struct rect r = layout_pane_area(l, p);
+
+	return (struct rect){r.x - l->framed, r.y, r.w + 2 * l->framed, r.h + l->closed[p]};
+}
+
 /* Closes the rule of a pane's title, which the pane has drawn, to a frame in the pane's colour. */
 static void frame_pane(const struct scene *s, struct canvas *c, enum pane_number p)
 {
@@ -112,7 +119,7 @@ static void frame_pane(const struct scene *s, struct canvas *c, enum pane_number
 		if (cell->style == STYLE_RULE || cell->style == STYLE_TITLE)
 			cell->style = (uint8_t)st;
 	}
-	r = (struct rect){r.x - 1, r.y, r.w + 2, r.h + s->l.closed[p]};
+	r = frame_area(&s->l, p);
 	before = canvas_clip(c, (struct rect){r.x, r.y + 1, r.w, r.h - 1});
 	draw_frame(c, r, st, !s->l.closed[p]);
 	canvas_clip(c, before);
@@ -142,7 +149,9 @@ void scene_draw_pane(const struct scene *s, struct canvas *c, enum pane_number p
 static void draw_panes(const struct scene *s, struct canvas *c)
 {
 	for (enum pane_number p = PANE_CLIENT; p < PANE_COUNT; p++)
-		if (s->l.body[p].h > 0)
+		if (p == PANE_STORY && s->v->moving)
+			canvas_copy_part(c, &s->v->moving->story, frame_area(&s->l, p));
+		else if (s->l.body[p].h > 0)
 			scene_draw_pane(s, c, p);
 	if (!s->v->zoom && scene_entry(s)) {
 		struct canvas window = pane_window(s, c, PANE_MEMBERS);

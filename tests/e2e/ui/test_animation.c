@@ -16,7 +16,7 @@ static bool begin(struct animation *a, struct rig *r, const struct animation_sta
 		  int columns, int rows)
 {
 	rig_draw(r, columns, rows);
-	return animation_begin(a, r->p, start, &r->s, columns, &r->v);
+	return animation_begin(a, r->p, start, &r->s, &r->c, &r->v);
 }
 
 static void draw(struct animation *a, struct rig *r)
@@ -108,8 +108,10 @@ static void an_event_moves_from_the_store_to_its_watcher(void **state)
 
 		rig_open(&r, 3);
 		struct sightings s = watch_command(&r, "put /registry/pods/a 1", sizes[i][0],
-						   sizes[i][1], " w1 PUT ", STYLE_ACCENT);
-		assert_true(is_in(&r, PANE_STORE, s.first_y) && is_in(&r, PANE_WATCH, s.last_y));
+						   sizes[i][1], " w1 PUT", STYLE_ACCENT);
+		if (!is_in(&r, PANE_STORE, s.first_y) || !is_in(&r, PANE_WATCH, s.last_y))
+			fail_msg("from row %d to %d in\n%s", s.first_y, s.last_y,
+				 buf_str(&r.picture));
 		rig_close(&r);
 	}
 }

@@ -116,6 +116,38 @@ static void each_command_of_a_step_has_its_own_reply(void **state)
 	rig_close(&r);
 }
 
+static void a_watch_event_hides_no_later_command(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 9);
+	player_goto(r.p, 4, 0);
+	rig_draw(&r, 120, 40);
+	expect(&r, "; get ../web-1");
+	expect(&r, "▲LEADER"); /* and the timeline has the election, not only its last read */
+	rig_close(&r);
+}
+
+static void a_waiting_lock_and_a_removed_member_say_so(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r, "lock m &");
+	rig_draw(&r, 80, 24);
+	assert_false(rig_shows(&r, "waiting for the lock"));
+	assert_false(rig_shows(&r, "not a member"));
+	rig_type(&r, "lock m &");
+	rig_draw(&r, 80, 24);
+	expect(&r, "> lock m &\n   waiting for the lock");
+	rig_type(&r, "member remove S3");
+	rig_draw(&r, 80, 24);
+	expect(&r, "not a member");
+	rig_close(&r);
+}
+
 /* etcdctl prints this line and exits with 0, although its last request has timed out. */
 static void client_shows_what_the_command_printed(void **state)
 {
@@ -170,6 +202,8 @@ int main(void)
 	    cmocka_unit_test(a_card_shows_what_its_own_member_has),
 	    cmocka_unit_test(a_partition_of_five_is_drawn),
 	    cmocka_unit_test(each_command_of_a_step_has_its_own_reply),
+	    cmocka_unit_test(a_watch_event_hides_no_later_command),
+	    cmocka_unit_test(a_waiting_lock_and_a_removed_member_say_so),
 	    cmocka_unit_test(client_shows_what_the_command_printed),
 	    cmocka_unit_test(a_table_is_whole_or_cut_at_the_edge),
 	    cmocka_unit_test(the_timeline_appears_whenever_it_fits),

@@ -57,11 +57,26 @@ static void a_typed_command_moves_and_ends_by_itself(void **state)
 	stop(s);
 }
 
+static void a_rejected_line_replaces_the_previous_reply(void **state)
+{
+	struct seen *s = start_as("xterm-256color", 80, 24, NULL, on);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":put /a 1\rkill S9\r");
+	assert_shows(s, "> kill S9");
+	assert_shows(s, "(not run)");
+	press(s, "get /a\r\f");
+	assert_false(shows(s, "(not run)"));
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(it_ends_where_the_step_ends),
 	    cmocka_unit_test(a_typed_command_moves_and_ends_by_itself),
+	    cmocka_unit_test(a_rejected_line_replaces_the_previous_reply),
 	    cmocka_unit_test(any_key_ends_it),
 	};
 

@@ -109,6 +109,23 @@ async function checkButtons() {
   await shows("Demo 2");
 }
 
+const reduceMotion = (wish) => ask("Emulation.setEmulatedMedia", { features: [{ name: "prefers-reduced-motion", value: wish }] });
+
+async function checkMotion() {
+  await reduceMotion("no-preference");
+  await open();
+  await value("engine.put('demo 8'), act(calls.web_execute)");
+  assert.ok(await value("$('next').click(), calls.web_is_moving()"), "Next starts an animation");
+  await until("its end", (text) => text.includes("step 1 of 10") && text.includes("►WATCH◄"));
+  await click("#event");
+  await shows("step 2 of 10");
+  await click("#play");
+  assert.strictEqual(await value("$('play').textContent"), "Pause");
+  await shows("step 3 of 10");
+  await click("#play");
+  assert.strictEqual(await value("$('play').textContent"), "Play");
+}
+
 // The program's memory holds all that is packed in the file: its own data, the lesson and the demos.
 async function checkHomework() {
   const inMemory = (text) => value(`new TextDecoder().decode(calls.memory.buffer).includes(${JSON.stringify(text)})`);
@@ -127,6 +144,7 @@ async function main() {
   const target = targetInfos.find((t) => t.type === "page").targetId;
   session = (await ask("Target.attachToTarget", { targetId: target, flatten: true })).sessionId;
   if (process.env.TIMED) await new Promise((resolve) => setTimeout(resolve, 2000)); // the browser's own start is not the page's
+  await reduceMotion("reduce");
   await open();
   const start = await screen();
   const first = await value("Number(document.documentElement.dataset.ms)");
@@ -168,6 +186,7 @@ async function main() {
   await checkSizes();
   await checkButtons();
   await checkHomework();
+  await checkMotion();
   const median = times[times.length >> 1];
   console.log(`first picture ${first} ms, median step ${median.toFixed(1)} ms, ${fs.statSync(page).size} bytes`);
   // Beside other tests a browser takes several times as long, so times are judged only when asked: TIMED=1 tests/run web/browser
