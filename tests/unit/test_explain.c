@@ -146,6 +146,13 @@ static void a_log_lists_fatal_causes_first(void **state)
 		      "*Time: 2026-03-04 09:15:21 to 0304 09:15:22 (line 2)\n*why rescue-data*");
 }
 
+static void a_warning_about_data_precedes_slow_requests(void **state)
+{
+	(void)state;
+	assert_report("apply request took too long\nrepaired WAL error (unexpected EOF)\n",
+		      "*\nWARNING: the last WAL record was torn*\nWARNING: apply request*");
+}
+
 #define ELECTION "a is starting a new election at term 2\n"
 #define WON ELECTION "raft.node: a elected leader a at term 3\n"
 
@@ -399,6 +406,7 @@ int main(void)
 	    cmocka_unit_test(pasted_lines_find_their_error),
 	    cmocka_unit_test(every_text_finds_its_own_row),
 	    cmocka_unit_test(a_log_lists_fatal_causes_first),
+	    cmocka_unit_test(a_warning_about_data_precedes_slow_requests),
 	    cmocka_unit_test(only_failed_or_frequent_elections_are_a_problem),
 	    cmocka_unit_test(repeated_elections_without_a_leader_are_a_lost_quorum),
 	    cmocka_unit_test(a_panic_in_a_server_log_is_etcds),

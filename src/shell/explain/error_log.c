@@ -334,6 +334,8 @@ static void put_advice(struct report *r, const struct finding *f)
 /* Lasting root causes come first, and general symptoms such as a timeout last. */
 static int report_rank(const struct known_error *e)
 {
+	if (e->severity == SEVERITY_WARNING && e->procedure)
+		return RANK_ROOT_CAUSE;
 	if (e->cleared_by && e->rank == RANK_ROOT_CAUSE)
 		return RANK_ORDINARY;
 	return e->is_universal && e->rank != RANK_ROOT_CAUSE && e->severity != SEVERITY_FATAL

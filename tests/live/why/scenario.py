@@ -82,7 +82,8 @@ def check_diagnosis(steps, scenario):
 
 def check_advice(steps, scenario):
     own_text = re.sub(r"^  (Matched|Not explained): .*", "", steps.advice, flags=re.M)
-    require(re.search(scenario.get("advice", ""), " ".join(own_text.split())), "the advice lacks: %s" % scenario.get("advice"))
+    procedures = "".join(steps.bed.succeed(command) for command in re.findall(r"^  Steps +(.*)", own_text, re.M))
+    require(re.search(scenario.get("advice", ""), " ".join((own_text + procedures).split())), "the advice lacks: %s" % scenario.get("advice"))
     if "check" in scenario:
         commands = CHECK_COMMAND.findall(re.split("^  Fix ", own_text, flags=re.M)[0])
         output = "".join(steps.bed.run(command)[1] for command in commands)
