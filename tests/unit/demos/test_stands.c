@@ -14,11 +14,12 @@
 #include "demo.h"
 #include "tui/layout/scene.h"
 #include "tui/diagrams/time_picture.h"
+#include "tui/panes/parts.h"
 #include "tui/screen/screen.h"
 
 static const struct size {
 	int columns, rows;
-} sizes[] = {{80, 24}, {100, 30}, {120, 40}, {200, 55}};
+} sizes[] = {{80, 24}, {100, 30}, {120, 40}, {132, 43}, {160, 45}, {200, 55}};
 
 /* The page of one step. */
 struct page {
@@ -41,8 +42,10 @@ static void take(struct page *g, struct player *player, const struct view *v, st
 				       .columns = l.time.w};
 	if (!l.time.h)
 		return;
-	time_read_summary(&g->s, &g->shape, &g->m);
-	g->start = time_page_start(&g->shape, &g->m);
+	struct time_view view = {0};
+	members_read_timeline(&g->s, &l, &view);
+	g->m = view.m;
+	g->start = view.start;
 	time_place(&g->p, &g->shape, &g->m, g->start, g->m.list.n);
 }
 
