@@ -177,6 +177,17 @@ int text_columns(struct bytes s)
 	return columns;
 }
 
+void time_put_clock(struct buf *out, int64_t ms)
+{
+	buf_put_i64(out, ms / 1000);
+	if (ms % 1000) {
+		buf_printf(out, ".%03d", (int)(ms % 1000));
+		while (out->p[out->n - 1] == '0')
+			out->p[--out->n] = 0;
+	}
+	buf_puts(out, " s");
+}
+
 void put_seconds(struct buf *out, int64_t ms)
 {
 	buf_printf(out, "%lld.%03d s", (long long)(ms / 1000), (int)(ms % 1000));

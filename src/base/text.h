@@ -43,6 +43,8 @@ int text_columns(struct bytes s);
 
 /* "0.000 s" */
 void put_seconds(struct buf *out, int64_t ms);
+/* The same without trailing zeros: "5.1 s". */
+void time_put_clock(struct buf *out, int64_t ms);
 /* The line of a text, from 1 on, in which p stands. */
 size_t line_at(const char *text, const char *p);
 

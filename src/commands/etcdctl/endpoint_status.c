@@ -1,6 +1,7 @@
 /* endpoint status and endpoint hashkv (etcd: ep_command.go): one endpoint after the other, each
  * with its own limit; what could be had is printed, then who failed. */
 #include "commands/etcdctl/endpoints.h"
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 #include "shell/interpreter/login.h"
@@ -47,9 +48,8 @@ static void print_all(struct shell *s, struct job *j)
 			   hash ? "hash" : "status", (int)a.names[i].n, a.names[i].p,
 			   response_error_text(j->results[i]));
 		s->exit_status = STATUS_ERROR;
-		s->last_error_call = j->calls[i];
-		buf_clear(&s->last_error);
-		buf_puts(&s->last_error, response_error_text(j->results[i]));
+		accounting_note_error(s, j, bytes_of(response_error_text(j->results[i])),
+				      j->calls[i]);
 	}
 	(hash ? print_endpoint_hash : print_endpoint_status)(out, &a, j->format);
 	if (hash && s->exit_status == STATUS_ERROR)

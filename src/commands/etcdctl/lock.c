@@ -56,6 +56,7 @@ static void run_command(struct shell *s, struct job *j)
 	    {"ETCD_LOCK_KEY", recipe(j)->key},
 	    {"ETCD_LOCK_REV", bytes_of(revision)},
 	};
+	j->lost_lease = 0; /* what fails from here on is the command */
 	j->after = unlock;
 	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v)))
 		j->failed = false; /* it has not run, so it has no exit status */
@@ -65,6 +66,8 @@ static void won(struct shell *s, struct job *j)
 {
 	bool key_is_gone = j->results[0]->range.n == 0;
 
+	if (key_is_gone && lease_history_end(&s->account.leases, recipe(j)->lease, 0).revoke)
+		j->lost_lease = recipe(j)->lease;
 	if (key_is_gone && etcd_has(s->w->cfg.etcd_version, ETCDCTL_LOCK_CHECKS_SESSION)) {
 		command_fail(s, j, STATUS_ERROR, "mutex: session is expired");
 	} else if (recipe(j)->command.n) {

@@ -113,8 +113,10 @@ static void renewed(struct shell *s, struct job *k)
 	bool gone = r->error == ERR_LEASE_NOT_FOUND || (r->error == ERR_NONE && !ok);
 
 	if (!j || gone || (!ok && s->w->now_ms >= k->deadline_ms)) {
-		if (j)
+		if (j) {
 			j->expired = true;
+			j->lost_lease = recipe(k)->lease;
+		}
 		if (j && j->turn)
 			sleepers_wake(&s->sleepers, j->turn);
 		command_end(k);
@@ -186,6 +188,17 @@ static void granted(struct shell *s, struct job *j)
 	keep_alive(s, j, r->grant.ttl);
 }
 
+/* Each contender is a client of its own, named like its command: r1, r2 ... */
+static void name_client(struct shell *s, struct job *j)
+{
+	char name[24];
+
+	if (j->client || (!j->number && !s->w->numbering))
+		return;
+	snprintf(name, sizeof name, "r%" PRIu64, j->number ? j->number : s->w->next_number);
+	j->client = command_keep(s, bytes_of(name)).p;
+}
+
 void recipe_open(struct shell *s, struct job *j, struct bytes name, int64_t ttl,
 		 void (*opened)(struct shell *, struct job *))
 {
@@ -193,6 +206,7 @@ void recipe_open(struct shell *s, struct job *j, struct bytes name, int64_t ttl,
 	char *prefix = heap_alloc(s->w->heap, name.n + 1);
 
 	job_add_state(j, &recipe_kind);
+	name_client(s, j);
 	memcpy(prefix, name.p, name.n);
 	prefix[name.n] = '/';
 	recipe(j)->prefix = (struct bytes){prefix, name.n + 1};

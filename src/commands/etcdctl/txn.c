@@ -2,6 +2,7 @@
  * groups of lines, or in one line: txn if mod("/a") = "2" then put /a b else get /a.  In that form,
  * each comparison or operation may also be one quoted word. */
 #include "commands/etcdctl/operations.h"
+#include "shell/interpreter/accounting.h"
 #include "commands/etcdctl/txn_parse.h"
 #include "base/go/quote.h"
 
@@ -216,9 +217,7 @@ static void txn_answer(struct shell *s, struct job *j)
 	const struct response *r = j->results[0];
 
 	if (r->error == ERR_NONE && !r->txn.succeeded) {
-		buf_clear(&s->last_error);
-		buf_puts(&s->last_error, "FAILURE");
-		s->last_error_call = j->calls[0];
+		accounting_note_error(s, j, BYTES("FAILURE"), j->calls[0]);
 	}
 	command_finish(s, j);
 }

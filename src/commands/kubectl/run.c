@@ -1,5 +1,6 @@
 /* A run of kubectl as a job of the shell: it takes steps until one has sent a request, and goes on
  * from a copy of itself when the reply is there. */
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "kube/components/api.h"
 #include "commands/kubectl/kubectl.h"
@@ -105,8 +106,7 @@ static void finish(struct shell *s, struct job *j, struct kubectl *k)
 	buf_clear(&s->last_error);
 	kubectl_put_errors(k, &s->last_error);
 	buf_printf(command_out(s), "%s\n", buf_str(&s->last_error));
-	s->last_error_call = 0;
-	s->last_error_row = j->row;
+	accounting_note_error(s, j, buf_bytes(&s->last_error), 0);
 	s->exit_status = STATUS_ERROR;
 	j->failed = true;
 }

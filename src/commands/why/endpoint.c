@@ -46,11 +46,15 @@ bool why_endpoint(struct buf *out, const struct world *w, const struct call *c)
 			   "%s did not accept the connection in time. It is a single process "
 			   "without failover. If it is down, run `restart %s`.",
 			   name, name);
-	else if (error == ERR_UNAVAILABLE_34 || error == ERR_UNAVAILABLE_35)
+	else if (c->ending == ENDED_BY_EXIT)
 		buf_printf(out,
-			   "%s, or a member behind it, exited during the request. A write may "
-			   "still have succeeded: read before you retry.",
+			   "%s exited during the request. A write may still have taken effect.",
 			   name);
+	else if ((error == ERR_UNAVAILABLE_34 || error == ERR_UNAVAILABLE_35) &&
+		 !world_call(w, c->forwarded))
+		buf_printf(
+		    out, "%s lost its connection to a member. A write may still have taken effect.",
+		    name);
 	else if (error == ERR_OTHER && c->endpoint == ADDRESS_K1)
 		put_kine_error(out, c->response->error_text);
 	else if (error == ERR_NO_SPACE && c->endpoint == ADDRESS_E1)

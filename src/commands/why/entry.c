@@ -5,7 +5,10 @@
  */
 #include <inttypes.h>
 
+#include "base/text.h"
 #include "commands/why/why.h"
+
+#define RETRY_ADVICE "A retry is safe only if every attempt is a txn with the same compare."
 
 /* Term of what a member's log holds at an index; of one that is down, what its disk holds.  0:
  * nothing. */
@@ -84,32 +87,67 @@ static void put_holders(struct buf *out, const struct world *w, const struct cal
 		   (unsigned)world_conf(w)->nvoters, world_quorum(w));
 }
 
-void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
+bool why_entry_is_lost(const struct world *w, const struct call *c)
 {
 	uint64_t term = committed_term(w, c->index);
 
+	return term && term != c->entry_term;
+}
+
+void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
+{
 	buf_printf(out, "Entry %" PRIu64 " ", c->index);
-	if (term == c->entry_term) {
-		buf_puts(out, "is committed. It is stored on ");
-		put_holders(out, w, c);
-		buf_puts(out, ". The write succeeded, and only the response was lost. The client "
-			      "can confirm that with a read.");
-	} else if (term) {
+	if (why_entry_is_lost(w, c)) {
 		buf_printf(out,
-			   "of term %" PRIu64 " was replaced by entry %" PRIu64 " of term %" PRIu64
-			   "; it will never be committed. Retry the write.",
-			   c->entry_term, c->index, term);
-	} else if (is_passed(w, c->index)) {
-		buf_puts(out, "has been compacted out of the logs. Read the key to check whether "
-			      "the write succeeded.");
+			   "of term %" PRIu64 " will never be committed: one of term %" PRIu64
+			   " was committed at that index. Retry the write.",
+			   c->entry_term, committed_term(w, c->index));
 	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c)) {
 		buf_puts(out, "is neither in a log nor in flight; it will never be committed. "
 			      "Retry the write.");
 	} else {
 		buf_puts(out, "is stored on ");
 		put_holders(out, w, c);
-		buf_puts(
-		    out,
-		    ". It may or may not be committed later: read first, or retry with a txn.");
+		buf_puts(out, " and may still be committed. " RETRY_ADVICE);
 	}
+}
+
+static void put_late_commit(struct buf *out, const struct failed_request *failure)
+{
+	const struct trace_apply *commit = &failure->commit;
+
+	buf_printf(out, "The write was applied anyway, as entry %" PRIu64, commit->index);
+	if (commit->revision_after > commit->revision_before)
+		buf_printf(out, " and revision %" PRId64, commit->revision_after);
+	if (failure->commit_ms > failure->call.end_ms) {
+		buf_puts(out, ", ");
+		time_put_clock(out, failure->commit_ms - failure->call.end_ms);
+		buf_puts(out, " after the client gave up");
+	}
+	buf_puts(out, ". " RETRY_ADVICE);
+}
+
+void why_put_write_outcome(struct buf *out, const struct question *q)
+{
+	const struct failed_request *failure = account_failure(q->account, q->c->id);
+	const struct call *c = q->c;
+
+	if (failure && failure->commit.index)
+		put_late_commit(out, failure);
+	else if (!c->index)
+		buf_puts(out, "The write has not been committed, but the client cannot know "
+			      "that. " RETRY_ADVICE);
+	else if (committed_term(q->w, c->index) == c->entry_term)
+		buf_printf(out,
+			   "Entry %" PRIu64 " is committed, so the write takes effect, but the "
+			   "client was not told. " RETRY_ADVICE,
+			   c->index);
+	else if (why_entry_is_done(q->w, c))
+		buf_printf(out,
+			   "Entry %" PRIu64
+			   " has been compacted out of the logs, so they no longer "
+			   "show whether the write took effect.",
+			   c->index);
+	else
+		why_put_entry(out, q->w, c);
 }

@@ -86,7 +86,7 @@ static void put_advice(struct buf *out, const struct compare *k, const struct ro
 		buf_puts(out, " The key does not exist.");
 }
 
-void why_failure(struct buf *out, const struct question *q)
+static void put_failed_compare(struct buf *out, const struct question *q, bool advise)
 {
 	static const char *const names[] = {"version", "create_revision", "mod_revision", "value",
 					    "lease"};
@@ -97,17 +97,18 @@ void why_failure(struct buf *out, const struct question *q)
 	    [COMPARE_NOT_EQUAL] = "!= ",
 	};
 	const struct txn_request *t = &q->c->req->txn;
+	int64_t revision = q->c->response->header.revision - response_changed_store(q->c->response);
 
-	if (q->c->rev_before < q->m->store.compact_rev) {
+	if (revision < q->m->store.compact_rev) {
 		buf_printf(out,
 			   "A compare failed at revision %" PRId64
 			   ", which has been compacted since.",
-			   q->c->rev_before);
+			   revision);
 		return;
 	}
 	for (size_t i = 0; i < t->ncompares; i++) {
 		const struct compare *k = &t->compares[i];
-		const struct row *row = mvcc_get(&q->m->store, k->range.key, q->c->rev_before);
+		const struct row *row = mvcc_get(&q->m->store, k->range.key, revision);
 
 		if (k->range.end.n || compare_holds(k, row))
 			continue;
@@ -119,17 +120,43 @@ void why_failure(struct buf *out, const struct question *q)
 		why_put_key(out, k->range.key);
 		buf_printf(out, " is %" PRId64 ", compared with %s%" PRId64 ".",
 			   compare_number(row, k->target), operators[k->result], k->number);
-		put_advice(out, k, row);
+		if (advise)
+			put_advice(out, k, row);
 		return;
 	}
-	buf_puts(out, "A comparison was false, so the else branch ran.");
+	buf_puts(out, "A compare failed.");
+}
+
+void why_failed_compare(struct buf *out, const struct question *q)
+{
+	put_failed_compare(out, q, false);
+}
+
+void why_failure(struct buf *out, const struct question *q)
+{
+	put_failed_compare(out, q, true);
 }
 
 /* ---- a read that found nothing ---- */
 
-/* The key or another one of the range was there once.  False: the index knows none. */
-static bool put_deleted(struct buf *out, const struct mvcc *store, struct key_range r, int64_t rev)
+/* A revoke deletes all keys of its lease in one revision. */
+static void put_deletion(struct buf *out, const struct question *q, const struct row *tombstone)
 {
+	const struct row *before = mvcc_row_before(&q->m->store, tombstone);
+	int64_t lease = before ? row_lease(before) : 0;
+	bool with_lease =
+	    lease && lease_history_end(&q->account->leases, lease, tombstone->main).revoke;
+
+	buf_printf(out, " was deleted%s at revision %" PRId64 ". ",
+		   with_lease ? " with its lease" : "", tombstone->main);
+	if (with_lease)
+		why_put_lease_end(out, q->account, lease, tombstone->main);
+}
+
+/* The key or another one of the range was there once.  False: the index knows none. */
+static bool put_deleted(struct buf *out, const struct question *q, struct key_range r, int64_t rev)
+{
+	const struct mvcc *store = &q->m->store;
 	struct key_index_view view;
 
 	if (!mvcc_index_seek(store, r.key, &view) || !key_range_has(r, view.key))
@@ -148,9 +175,9 @@ static bool put_deleted(struct buf *out, const struct mvcc *store, struct key_ra
 			   rev);
 		return true;
 	}
-	buf_printf(out, " was deleted at revision %" PRId64 ".", changed);
+	put_deletion(out, q, view.latest);
 	if (changed - 1 >= store->compact_rev)
-		buf_printf(out, " --rev=%" PRId64 " reads its last value.", changed - 1);
+		buf_printf(out, "--rev=%" PRId64 " reads its last value.", changed - 1);
 	return true;
 }
 
@@ -270,7 +297,7 @@ static bool put_unfinished(struct buf *out, const struct world *w, struct key_ra
 			continue;
 		buf_puts(out, "A write to ");
 		why_put_key(out, key);
-		buf_puts(out, " is still pending. ");
+		buf_puts(out, " has not been committed. ");
 		why_put_entry(out, w, c);
 		return true;
 	}
@@ -285,7 +312,7 @@ void why_nothing(struct buf *out, const struct question *q)
 
 	if (r->min_mod || r->max_mod || r->min_create || r->max_create)
 		return;
-	if (put_deleted(out, store, r->range, r->revision) || put_meant(out, store, r->range))
+	if (put_deleted(out, q, r->range, r->revision) || put_meant(out, store, r->range))
 		return;
 	if (leader && leader != q->m->number && r->serializable &&
 	    count_keys(&world_member(q->w, leader)->store, r->range) > 0) {

@@ -48,9 +48,37 @@ static bool is_timeout(struct bytes error)
 	return false;
 }
 
-void why_kubectl(struct buf *out, const struct world *w, struct bytes error)
+/* The store that the API server's latest request for kubectl was waiting for, and what held it. */
+static bool put_awaited_store(struct buf *out, const struct shell *s)
 {
-	if (why_kubectl_store(out, w, error))
+	const struct failed_request *failure = s->account.failures[0];
+	const struct call *open = account_open_request(&s->account, s->w);
+	bool has_failed = failure && !failure->call.command &&
+			  failure->call.start_ms >= s->account.command.start_ms;
+	const struct call *c = open ? open : has_failed ? &failure->call : NULL;
+	struct obstacle obstacle = open ? call_obstacle(s->w, c)
+				   : c	? c->obstacle
+					: (struct obstacle){0};
+
+	if (!obstacle.kind || !s->account.command.start.program)
+		return false;
+	buf_printf(out, "The API server was waiting for %s. ",
+		   c->endpoint == ADDRESS_E1 ? "E1, the etcd for Events"
+		   : c->endpoint	     ? address_name(c->endpoint)
+					     : "the etcd cluster");
+	why_put_obstacle(out, obstacle, open ? PRESENT : PAST);
+	why_put_remedy(out, s->w, obstacle);
+	if (request_is_write(c->req))
+		buf_puts(out, OUTCOME);
+	return true;
+}
+
+void why_kubectl(struct buf *out, const struct shell *s, struct bytes error)
+{
+	const struct world *w = s->w;
+
+	if (put_awaited_store(out, s) || bytes_is(error, "interrupted") ||
+	    why_kubectl_store(out, w, error))
 		return;
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
 		if (bytes_find(error, bytes_of(causes[i].says))) {

@@ -6,7 +6,10 @@
 
 /* The last error in plain words: cause with numbers, what to do.  False: nothing has failed. */
 bool shell_explain(const struct shell *s, struct buf *out);
-/* Appends why a call failed; nothing if no cause is known. */
-void explain_call(struct buf *out, const struct world *w, const struct call *c);
+/* The same for the error of the account's command.  False: it has not failed. */
+bool shell_explain_command(const struct shell *s, struct buf *out);
+
+/* Appends why a call failed. */
+void shell_explain_call(const struct shell *s, const struct call *c, struct buf *out);
 
 #endif

@@ -1,6 +1,7 @@
-/* A lease that is not there, or cannot be granted. */
+/* A lease that has ended, does not exist, or cannot be granted. */
 #include <inttypes.h>
 
+#include "base/text.h"
 #include "commands/why/why.h"
 
 static int64_t lease_of_put(const struct request *r)
@@ -53,11 +54,72 @@ static bool was_granted(const struct world *w, int64_t id)
 	return !w->settings.member_lease_ids && id > 0 && id < w->next_lease;
 }
 
+static void put_last_renewal(struct buf *out, const struct lease_change *renewal)
+{
+	if (renewal->kind == LEASE_CHANGE_GRANT)
+		buf_puts(out, ": it was never renewed after its grant at ");
+	else if (renewal->kind == LEASE_CHANGE_KEEP_ALIVE)
+		buf_puts(out, ": its last keep-alive was at ");
+	else
+		buf_printf(out, ": it was not renewed after S%u became the leader at ",
+			   renewal->member);
+	time_put_clock(out, renewal->ms);
+}
+
+bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision)
+{
+	struct lease_end end = lease_history_end(&a->leases, lease, revision);
+
+	if (!end.revoke)
+		return false;
+	buf_printf(out, "Lease %" PRIx64, (uint64_t)lease);
+	if (end.revoke->client) {
+		buf_puts(out, " was revoked by ");
+		text_safe(out, bytes_of(end.revoke->client), false);
+	} else {
+		buf_puts(out, " expired");
+	}
+	buf_puts(out, " at ");
+	time_put_clock(out, (end.expiry ? end.expiry : end.revoke)->ms);
+	if (end.expiry && end.renewal)
+		put_last_renewal(out, end.renewal);
+	buf_puts(out, ". ");
+	return true;
+}
+
+void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease)
+{
+	const struct member *m = world_member(s->w, world_counters_member(s->w));
+	const struct lease *live = lessor_find(&m->lessor, lease);
+
+	for (size_t i = 0; i < ACCOUNT_FAILURES && s->account.failures[i]; i++) {
+		const struct call *c = &s->account.failures[i]->call;
+
+		if (c->req->kind != REQ_LEASE_KEEP_ALIVE || c->req->keep_alive.id != lease)
+			continue;
+		buf_printf(out,
+			   "The client gave up lease %" PRIx64
+			   ", because its keep-alives got no response. ",
+			   (uint64_t)lease);
+		why_put_obstacle(out, c->obstacle, PAST);
+		break;
+	}
+	if (live)
+		buf_printf(out,
+			   "The lease%s still exist%s: only a leader with a quorum can revoke it. ",
+			   live->keys.n > 1 ? " and its keys"
+			   : live->keys.n   ? " and its key"
+					    : "",
+			   live->keys.n ? "" : "s");
+}
+
 static void put_not_found(struct buf *out, const struct question *q)
 {
 	int64_t id = lease_asked(q->c->req);
 
-	if (was_granted(q->w, id))
+	if (why_put_lease_end(out, q->account, id, 0))
+		buf_puts(out, "Its keys were deleted with it.");
+	else if (was_granted(q->w, id))
 		buf_printf(
 		    out, "Lease %" PRIx64 " expired or was revoked. Its keys were deleted with it.",
 		    (uint64_t)id);

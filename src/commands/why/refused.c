@@ -1,7 +1,9 @@
 /* A member refused the request because of what it asks for: keys, revisions, sizes, space. */
 #include <inttypes.h>
 
+#include "base/text.h"
 #include "commands/why/why.h"
+#include "sim/cluster/trace/compaction.h"
 
 static int64_t asked_revision(const struct request *r)
 {
@@ -17,25 +19,35 @@ static int64_t asked_revision(const struct request *r)
 	}
 }
 
+void why_put_compaction(struct buf *out, const struct account *a, int64_t revision)
+{
+	const struct compaction_sample *sample = a->compaction.compaction;
+
+	buf_printf(out, "revisions below %" PRId64 " were compacted", revision);
+	if (sample && sample->revision == revision) {
+		buf_puts(out, " by ");
+		text_safe(out,
+			  bytes_of(sample->proposal->call ? sample->proposal->client
+							  : "the leader's auto-compaction"),
+			  false);
+		buf_puts(out, " at ");
+		time_put_clock(out, a->compaction.ms);
+	}
+	buf_puts(out, ". ");
+}
+
 static void put_compacted(struct buf *out, const struct question *q)
 {
 	int64_t compacted = q->m->store.compact_rev, asked = asked_revision(q->c->req);
 
 	if (asked > 0 && q->c->req->kind == REQ_COMPACTION)
-		buf_printf(out,
-			   "Cannot compact at revision %" PRId64
-			   ": the store is already compacted at revision %" PRId64 ".",
-			   asked, compacted);
+		buf_printf(out, "Cannot compact at revision %" PRId64 ": ", asked);
 	else if (asked > 0)
-		buf_printf(out,
-			   "Revision %" PRId64 " is below the compaction revision, %" PRId64
-			   ". The oldest readable revision is %" PRId64 ".",
-			   asked, compacted, compacted);
+		buf_printf(out, "Revision %" PRId64 " cannot be read: ", asked);
 	else
-		buf_printf(out,
-			   "Everything below revision %" PRId64
-			   " has been compacted. The oldest readable revision is %" PRId64 ".",
-			   compacted, compacted);
+		buf_puts(out, "The revision cannot be read: ");
+	why_put_compaction(out, q->account, compacted);
+	buf_printf(out, "The oldest readable revision is %" PRId64 ".", compacted);
 }
 
 static void put_future(struct buf *out, const struct question *q)

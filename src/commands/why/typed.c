@@ -66,8 +66,10 @@ static void put_refusal(struct buf *out, const char *text)
 			      "cluster's membership.");
 }
 
-void why_typed(struct buf *out, struct bytes error, const struct command_row *row)
+void why_typed(struct buf *out, const struct command_error *e)
 {
+	const struct command_row *row = e->row;
+	struct bytes error = e->text;
 	size_t before = out->n;
 
 	if (bytes_is(error, "interrupted") && row == &cmd_lease_keep_alive)
@@ -75,11 +77,10 @@ void why_typed(struct buf *out, struct bytes error, const struct command_row *ro
 			 "`lease keep-alive ID &` renews in the background; --once renews once. "
 			 "In the foreground it never ends, so it was interrupted.");
 	else if (bytes_is(error, "interrupted"))
-		buf_puts(out, "The condition that the command waited for was not met. `show "
-			      "counters` and `show members` print the cluster's state.");
+		buf_puts(out, "The command was still waiting when it was interrupted.");
 	else if (bytes_find(error, BYTES("refuses to start")))
 		put_refusal(out, error.p);
-	else if (bytes_starts(error, BYTES("unknown flag: --")))
+	else if (bytes_starts(error, BYTES("unknown flag: --")) && !(row && command_is_own(row)))
 		put_flag(out, error);
 	else if (bytes_find(error, BYTES("ParseInt")))
 		buf_puts(out, "A number was expected. Lease IDs are hexadecimal, without 0x; "
@@ -89,7 +90,11 @@ void why_typed(struct buf *out, struct bytes error, const struct command_row *ro
 			      "http://127.0.0.1:42380. Nothing was sent.");
 	if (out->n > before)
 		return;
-	buf_puts(out, "Nothing was changed.");
-	if (row)
+	if (e->call) {
+		buf_puts(out, "The client reported this after its last request.");
+		return;
+	}
+	buf_puts(out, "Nothing was sent to the cluster.");
+	if (row && !command_is_own(row))
 		buf_printf(out, " Usage: %s", row->usage);
 }

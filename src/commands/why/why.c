@@ -4,6 +4,7 @@
 #include "etcd/api/bug.h"
 #include "sim/invariants/check.h"
 #include "shell/interpreter/command.h"
+#include "base/go/number.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/explain/error_log.h"
@@ -15,91 +16,115 @@
 #include "kube/components/view.h"
 #include "sim/cluster/client/endpoint.h"
 
-/* If an endpoint has forwarded the call, the question is about the forwarded one. */
-static struct question question_of(const struct world *w, const struct call *c)
+struct question why_question(const struct shell *s, const struct call *c)
 {
 	enum error error = c->response ? c->response->error : ERR_NONE;
+	enum call_ending ending = c->ending;
+	const struct world *w = endpoint_backend(s->w, c->endpoint);
 
-	w = endpoint_backend(w, c->endpoint);
 	if (c->forwarded && world_call(w, c->forwarded))
 		c = world_call(w, c->forwarded);
 	unsigned at = c->at ? c->at : world_view(w);
 
-	return (struct question){.w = w, .c = c, .m = world_member(w, at ? at : 1), .error = error};
+	return (struct question){.account = &s->account,
+				 .w = w,
+				 .c = c,
+				 .m = world_member(w, at ? at : 1),
+				 .error = error,
+				 .ending = ending ? ending : c->ending};
 }
 
-void explain_call(struct buf *out, const struct world *w, const struct call *c)
+void why_end_line(struct buf *out)
+{
+	while (out->n && out->p[out->n - 1] == ' ')
+		out->n--;
+	buf_putc(out, '\n');
+}
+
+void shell_explain_call(const struct shell *s, const struct call *c, struct buf *out)
 {
 	static void (*const kinds[])(struct buf *, const struct question *) = {
 	    why_no_answer, why_refused, why_lease, why_not_allowed, why_member};
-	struct question q = question_of(w, c);
+	struct question q = why_question(s, c);
+	size_t before = out->n;
 
-	if (c->endpoint && why_endpoint(out, w, c))
+	if (c->endpoint && why_endpoint(out, s->w, c))
 		return;
-	if (q.error == ERR_NONE && c->req->kind == REQ_TXN)
+	if (q.error == ERR_NONE && c->req->kind == REQ_TXN && c->response &&
+	    !c->response->txn.succeeded)
 		why_failure(out, &q);
+	if (q.error == ERR_NONE && c->req->kind == REQ_LEASE_KEEP_ALIVE && c->response &&
+	    c->response->keep_alive.ttl <= 0)
+		q.error = ERR_LEASE_NOT_FOUND;
 	for (size_t i = 0; q.error && i < sizeof kinds / sizeof *kinds; i++)
 		kinds[i](out, &q);
+	if (q.error && out->n == before)
+		buf_printf(
+		    out, "%s rejected the request. `why` followed by the error's text looks it up.",
+		    address_name(call_address(c)));
 }
 
-/* A watcher's user may not read its range: as for a read of it. */
-static void explain_login(struct buf *out, const struct world *w, const struct watch_client *c)
+/* The call as the world has it now, else as the account kept it; NULL if both have forgotten it. */
+static const struct call *find_call(const struct shell *s, uint64_t id)
 {
-	const struct request read = {.kind = REQ_RANGE, .user = c->user, .range.range = c->range};
-	const struct call call = {.req = &read, .at = c->at, .endpoint = c->endpoint};
-	struct question q = question_of(w, &call);
+	const struct call *c = id ? world_call(s->w, id) : NULL;
+	const struct failed_request *failure = account_failure(&s->account, id);
 
-	q.error = c->cancel_reason == ERR_WATCH_DENIED ? ERR_PERMISSION_DENIED : ERR_USER_EMPTY;
-	why_not_allowed(out, &q);
+	return c ? c : failure ? &failure->call : NULL;
 }
 
-/* A watcher that was canceled last. */
-static bool explain_watcher(struct buf *out, const struct world *w)
+static void explain_canceled_watcher(struct buf *out, const struct shell *s)
 {
-	for (size_t i = w->watches.n; i-- > 0;) {
-		const struct watch_client *c = &w->watches.v[i];
-		if (c->gone || c->state != WATCH_IS_CANCELED)
-			continue;
-		if (c->cancel_compact > 0)
+	for (size_t i = s->w->watches.n; i-- > 0;) {
+		const struct watch_client *k = &s->w->watches.v[i];
+
+		if (k->number == s->last_error_watcher && k->state == WATCH_IS_CANCELED)
+			why_watcher_is_silent(out, s, k);
+		else if (k->number == s->last_error_watcher && k->cancel_compact)
 			buf_printf(out,
-				   "w%" PRIu32 " asked for revision %" PRId64
-				   ", but the history below %" PRId64
-				   " is compacted (410 Gone in Kubernetes). List again, then watch "
-				   "from the list's revision + 1.",
-				   c->number, c->from > 0 ? c->from : c->asked_rev,
-				   c->cancel_compact);
-		else if (c->cancel_reason == ERR_WATCH_DENIED ||
-			 c->cancel_reason == ERR_WATCH_NO_USER)
-			explain_login(out, w, c);
-		else
-			buf_printf(
-			    out, "w%" PRIu32 " was canceled by the server: %s.", c->number,
-			    c->cancel_reason == ERR_NONE
-				? "its range is empty, because the end is not greater than the key"
-				: error_text(c->cancel_reason));
-		return true;
+				   "w%" PRIu32 " needed a revision below %" PRId64
+				   ", which had been compacted. "
+				   "An informer then lists again, and watches from the list's "
+				   "revision + 1.",
+				   k->number, k->cancel_compact);
 	}
-	return false;
+}
+
+static void explain(struct buf *out, const struct shell *s, const struct command_error *e)
+{
+	const struct call *c = find_call(s, e->call);
+	size_t before = out->n;
+
+	if (e->session_lease)
+		why_session_ended(out, s, e->session_lease);
+	else if (bytes_starts(e->text, BYTES("canceled")))
+		explain_canceled_watcher(out, s);
+	else if (e->row && e->row->is_program)
+		why_kubectl(out, s, e->text);
+	else if (c)
+		shell_explain_call(s, c, out);
+	if (out->n == before && !why_interrupted_lock(out, s, e))
+		why_typed(out, e);
+	while (out->n > before && out->p[out->n - 1] == ' ')
+		out->p[--out->n] = 0;
 }
 
 bool shell_explain(const struct shell *s, struct buf *out)
 {
-	const struct call *c = s->last_error_call ? world_call(s->w, s->last_error_call) : NULL;
-	struct bytes error = buf_bytes(&s->last_error);
-	size_t before = out->n;
+	struct command_error e = shell_last_error(s);
 
-	if (error.n == 0)
-		return false;
-	if (c)
-		explain_call(out, s->w, c);
-	else if (bytes_starts(error, BYTES("canceled")))
-		explain_watcher(out, s->w);
-	else if (s->last_error_row && s->last_error_row->is_program &&
-		 !bytes_is(error, "interrupted"))
-		why_kubectl(out, s->w, error);
-	if (out->n == before)
-		why_typed(out, error, s->last_error_row);
-	return true;
+	if (e.text.n)
+		explain(out, s, &e);
+	return e.text.n > 0;
+}
+
+bool shell_explain_command(const struct shell *s, struct buf *out)
+{
+	const struct command_error *e = &s->account.command.error;
+
+	if (e->text.n)
+		explain(out, s, e);
+	return e->text.n > 0;
 }
 
 /* What etcd promises was broken: by what, and how one goes on. */
@@ -145,7 +170,7 @@ static bool explain_read(const struct shell *s, struct buf *out)
 		return false;
 	if (why_cached(out, s->w, c))
 		return true;
-	struct question q = question_of(s->w, c);
+	struct question q = why_question(s, c);
 	struct request read = {.kind = REQ_RANGE};
 	const struct call as_read = {.req = &read};
 	if (c->req->kind == REQ_DELETE_RANGE) {
@@ -173,21 +198,58 @@ static bool explain_signs(const struct shell *s, struct buf *out)
 	return out->n > before;
 }
 
-/* What went wrong last, as the client was told, and why. */
-static void explain_last(struct shell *s, struct buf *out)
+static void put_last_error(const struct shell *s, struct buf *out, const char *label)
 {
-	bool signs = explain_signs(s, out);
-	bool read = explain_read(s, out);
-
-	if (!read && s->last_error.n == 0) {
-		if (!signs)
-			buf_puts(out, "No command has failed so far.");
-	} else if (!read) {
-		buf_put_bytes(out, buf_bytes(&s->last_error));
-		buf_putc(out, '\n');
-		shell_explain(s, out);
-	}
+	buf_puts(out, label);
+	buf_put_bytes(out, buf_bytes(&s->last_error));
 	buf_putc(out, '\n');
+	shell_explain(s, out);
+	buf_putc(out, '\n');
+}
+
+/* The newest cause comes first: a surprising read, the last command's error, what is held up now. */
+static void explain_last(const struct shell *s, struct buf *out)
+{
+	bool signs = explain_signs(s, out), has_error = s->last_error.n > 0;
+	bool is_older = s->status_before == STATUS_OK &&
+			s->last_error_command < s->account.command.start.number;
+
+	if (explain_read(s, out)) {
+		why_end_line(out);
+		return;
+	}
+	if (has_error && !is_older)
+		put_last_error(s, out, "");
+	bool pending = why_pending(out, s);
+
+	if (has_error && is_older)
+		put_last_error(s, out, pending ? "Earlier: " : "");
+	if (!has_error && !pending && !signs)
+		buf_puts(out, "No command has failed so far.\n");
+}
+
+/* `why w1` and `why r2`.  Returns false if the text is no such name. */
+static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
+{
+	uint64_t n;
+
+	if (name.n < 2 || !strchr("wr", name.p[0]) ||
+	    !go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL) || !n ||
+	    n > UINT32_MAX)
+		return false;
+	const struct watch_client *k = name.p[0] == 'w' ? world_watch(s->w, (uint32_t)n) : NULL;
+	const struct job *j = NULL;
+
+	for (size_t i = 0; name.p[0] == 'r' && i < s->bg.n; i++)
+		j = s->bg.v[i]->number == n ? s->bg.v[i] : j;
+	if (k)
+		why_watcher(out, s, k);
+	else if (!j)
+		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
+	else if (!why_job_waits(out, s, j))
+		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
+	why_end_line(out);
+	return true;
 }
 
 /* Only the error's text is known, not the members' state. */
@@ -225,7 +287,8 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (p->args.n) {
-		error_text_explain(p->args.v[0], out, "");
+		if (!explain_named(s, p->args.v[0], out))
+			error_text_explain(p->args.v[0], out, "");
 		return;
 	}
 	if (v)

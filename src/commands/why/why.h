@@ -1,19 +1,26 @@
-/* What `why` is made of: one file a kind of error, each explaining it from the state of the world.
+/* The parts of `why`.  Each explains one kind of result from the causes that the engine recorded
+ * (shell/account/account.h) and from the members' present state.
  *
- * An explanation is one or two sentences with the numbers and names behind the error, then what to
- * do.  The screen shows it beside the error, so it is short.
+ * An explanation is one or two sentences with the numbers and names behind the result, then what to
+ * do.  STORY shows it too, so it is short.  A sentence may end with a space.
  */
-#ifndef PLAY_WHY_WHY_H
-#define PLAY_WHY_WHY_H
+#ifndef COMMANDS_WHY_WHY_H
+#define COMMANDS_WHY_WHY_H
 
 #include "shell/interpreter/shell.h"
+#include "base/text.h"
 
 struct question {
+	const struct account *account;
 	const struct world *w;
 	const struct call *c;	/* the request that got the error */
 	const struct member *m; /* who answered, or whose store is shown */
 	enum error error;
+	enum call_ending ending; /* of the client's own call, even if an endpoint forwarded it */
 };
+
+/* If an endpoint has forwarded the call, the question is about the forwarded one. */
+struct question why_question(const struct shell *s, const struct call *c);
 
 /* Each appends its explanation; nothing if the error is not of its kind. */
 void why_no_answer(struct buf *out, const struct question *q); /* timeouts, members, links */
@@ -30,12 +37,17 @@ bool why_cached(struct buf *out, const struct world *w, const struct call *c);
 /* An error of kubectl. */
 bool why_kubectl_store(struct buf *out, const struct world *w, struct bytes error);
 
-/* What became of the entry of a write, and what its client can do.  c->index is not 0. */
+/* Whether a write that got no result took effect, and what its client can do. */
+void why_put_write_outcome(struct buf *out, const struct question *q);
+/* Where the uncommitted entry of a write is.  c->index is not 0. */
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c);
+/* Whether another entry has been committed at the index of a write's entry. */
+bool why_entry_is_lost(const struct world *w, const struct call *c);
 /* Is the entry of a write committed, or so old that no log can tell? */
 bool why_entry_is_done(const struct world *w, const struct call *c);
 
-/* The first compare of a transaction that was false. */
+/* The first compare of a transaction that was false; why_failure adds advice. */
+void why_failed_compare(struct buf *out, const struct question *q);
 void why_failure(struct buf *out, const struct question *q);
 /* A read that a member answered from its own store, and a newer change of the range that it did not
  * know.  False: there is none, and nothing is said. */
@@ -43,9 +55,45 @@ bool why_stale(struct buf *out, const struct question *q);
 /* Why a read of a range came back empty. */
 void why_nothing(struct buf *out, const struct question *q);
 
+enum tense { PRESENT, PAST };
+/* Each appends a sentence, or nothing and returns false.  A remedy must still apply. */
+bool why_put_obstacle(struct buf *out, struct obstacle o, enum tense tense);
+bool why_put_remedy(struct buf *out, const struct world *w, struct obstacle o);
+
+/* "revisions below 5 were compacted by etcdctl at 2 s (entry 6). " */
+void why_put_compaction(struct buf *out, const struct account *a, int64_t revision);
+/* When and how a lease ended; see lease_history_end.  Returns false if that is not known. */
+bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision);
+/* For a lease that its client has given up. */
+void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease);
+
+/* The state of a watcher.  The second appends nothing, and returns false, if it gets its events. */
+void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k);
+bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);
+
+/* "r2", or its command's name. */
+void why_put_job_name(struct buf *out, const struct job *j);
+/* "the key "m/1" of r1 is older than its own. "  prefix ends with a slash. */
+void why_put_older_key(struct buf *out, const struct world *w, struct bytes prefix,
+		       struct bytes key);
+/* What holds a running command; the second only for `lock` and `elect`.  False: nothing does. */
+bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j);
+bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j);
+/* What a `lock` or `elect` in the foreground had reached when it was interrupted.  False: the error
+ * is another one. */
+bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct command_error *e);
+/* Why `lock` or `elect` has lost the lease of its session. */
+void why_session_ended(struct buf *out, const struct shell *s, int64_t lease);
+/* The latest failure, if it made a client give up its lease.  False: it did not. */
+bool why_abandoned_lease(struct buf *out, const struct shell *s);
+/* A line for each background command and watcher that is held up.  False: there is none. */
+bool why_pending(struct buf *out, const struct shell *s);
+
+/* Replaces trailing spaces by a newline. */
+void why_end_line(struct buf *out);
+
 /* What was typed wrongly, before any request was made. */
-struct command_row;
-void why_typed(struct buf *out, struct bytes error, const struct command_row *row);
+void why_typed(struct buf *out, const struct command_error *e);
 
 /* The bytes of a key in quotes, and a range in words: "a", keys that begin with "a/". */
 void why_put_key(struct buf *out, struct bytes key);

@@ -109,3 +109,13 @@ bool compare_holds(const struct compare *c, const struct row *r)
 	}
 	return false;
 }
+
+bool response_changed_store(const struct response *r)
+{
+	if (r->kind != REQ_TXN)
+		return r->kind == REQ_PUT || (r->kind == REQ_DELETE_RANGE && r->del.deleted > 0);
+	for (size_t i = 0; i < r->txn.n; i++)
+		if (response_changed_store(&r->txn.responses[i]))
+			return true;
+	return false;
+}

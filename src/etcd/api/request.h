@@ -315,6 +315,9 @@ struct response {
 	};
 };
 
+/* Whether a successful put, del or txn made a new revision. */
+bool response_changed_store(const struct response *r);
+
 /* Returns the text of the response's error, which lives as long as the response. */
 static inline const char *response_error_text(const struct response *r)
 {

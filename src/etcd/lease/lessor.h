@@ -29,8 +29,8 @@ struct lease {
 	uint64_t renewed_seq;
 	VEC(struct bytes) keys; /* in byte order; bytes live in the heap */
 	/* Only for display; etcd does not store these (etcd/server/locks/locks.h). */
-	const char *owner; /* the client that granted it; NULL: unknown */
-	bool has_held_lock;
+	const char *owner;		      /* the client that granted it; NULL: unknown */
+	bool heads_lock;		      /* it has been the first contender for a lock */
 	const struct fixed_lock *fixed_locks; /* in the heap; see etcd/server/locks */
 };
 

@@ -77,6 +77,7 @@ static void tell_result(struct plain *t, struct player_position before, const st
 	}
 	plain_error(t);
 	plain_members(t, false);
+	plain_narrative(t);
 	t->told = trace ? trace->end : 0;
 	t->step = player_step_number(t->p);
 }

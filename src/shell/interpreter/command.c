@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/decoded.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/scratch.h"
@@ -61,10 +62,7 @@ static void fail(struct shell *s, struct job *j, enum exit_status status, bool i
 	buf_putc(out, '\n');
 	if (is_own)
 		shell_mark_own(s, out, from);
-	buf_clear(&s->last_error);
-	buf_put_bytes(&s->last_error, text);
-	s->last_error_call = j->ncalls ? j->calls[j->ncalls - 1] : 0;
-	s->last_error_row = j->row;
+	accounting_note_error(s, j, text, j->ncalls ? j->calls[j->ncalls - 1] : 0);
 	s->exit_status = (int)status;
 	j->failed = true;
 	command_end(j);
@@ -523,5 +521,6 @@ uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
 
 	if (!number)
 		background_reject_watcher(s, j, name);
+	j->watcher = number;
 	return number;
 }

@@ -55,7 +55,7 @@ struct job {
 	uint8_t endpoints[MEMBERS_MAX];
 	struct bytes shown[MEMBERS_MAX]; /* the endpoints as typed */
 	uint32_t connection;		 /* of its keep-alives, closed when it ends; 0: none */
-	uint32_t watcher;		 /* WAIT_WATCHER */
+	uint32_t watcher;		 /* that it names, or waits for in WAIT_WATCHER */
 	/* The command's own: lines that watch -i has not read yet, a password, a file's name. */
 	struct bytes kept;
 	int64_t start_ms, until_ms;
@@ -64,7 +64,7 @@ struct job {
 	uint32_t max_send_bytes, max_recv_bytes; /* of a message; 0: the default */
 	int64_t login_ms;			 /* the same of a login: --dial-timeout */
 	int64_t deadline_ms;			 /* the command's own: see lease keep-alive */
-	const char *client;			 /* NULL: kube-apiserver */
+	const char *client;			 /* NULL: DEFAULT_CLIENT */
 	/* as typed; it lasts only while the command begins, unless that keeps it */
 	struct bytes text;
 	const char *label; /* the beginning of the text, once a call was made (labels.h) */
@@ -81,6 +81,7 @@ struct job {
 	int64_t id; /* the lease, revision or target it is about */
 	int64_t took_ms[MEMBERS_MAX];
 	const struct response *results[MEMBERS_MAX + 1];
+	int64_t lost_lease; /* of its session, once it has noticed the loss; else 0 */
 	struct pipe pipes[PIPES_MAX];
 	size_t npipes;
 };

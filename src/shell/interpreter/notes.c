@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
@@ -155,7 +156,8 @@ static void print_note(struct shell *s, const struct watch_note *n)
 	if (n->kind == NOTE_CANCELED) {
 		buf_clear(&s->last_error);
 		buf_printf(&s->last_error, "canceled: %s", error_text(n->reason));
-		s->last_error_call = 0;
+		accounting_note_error(s, NULL, buf_bytes(&s->last_error), 0);
+		s->last_error_watcher = n->watcher;
 		if (n->watcher == s->started_watch)
 			s->exit_status = STATUS_INTERRUPTED;
 	}

@@ -10,6 +10,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/pipes.h"
 #include "shell/interpreter/rules.h"
@@ -348,6 +349,7 @@ void shell_interrupt(struct shell *s)
 		s->exit_status = 130;
 		shell_settle_or_flush(s, false);
 	}
+	accounting_update(s);
 }
 
 static void end_endless_instant(struct shell *s)
@@ -425,10 +427,8 @@ static void lose_patience(struct shell *s)
 
 	put_interruption(s);
 	shell_mark_own(s, &s->out, from);
-	buf_clear(&s->last_error);
-	buf_puts(&s->last_error, "interrupted");
-	s->last_error_row = s->fg->row;
-	s->last_error_call = s->fg->ncalls ? s->fg->calls[s->fg->ncalls - 1] : 0;
+	accounting_note_error(s, s->fg, BYTES("interrupted"),
+			      s->fg->ncalls ? s->fg->calls[s->fg->ncalls - 1] : 0);
 	s->exit_status = 130;
 	end_foreground(s, cancel_job(s, s->fg));
 }
@@ -577,6 +577,7 @@ void shell_step(struct shell *s)
 		rules_stop(s);
 	else if (++s->instant_events > s->instant_bound && shell_busy(s))
 		end_endless_instant(s);
+	accounting_update(s);
 }
 
 bool shell_busy(const struct shell *s)

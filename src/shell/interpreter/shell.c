@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "sim/invariants/check.h"
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/settle.h"
 #include "shell/interpreter/pipes.h"
@@ -22,6 +23,7 @@ struct shell *shell_new(const struct config *cfg, struct trace *trace)
 	s->w = world_new(cfg, trace, actor_kinds);
 	s->trace = trace;
 	rules_begin(s);
+	account_init(&s->account, s->w);
 	s->format = "simple";
 	s->scratch = xcalloc(1, sizeof *s->scratch);
 	return s;
@@ -146,6 +148,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 static void run_job(struct shell *s, struct job *j, const struct command_line *l)
 {
 	struct parsed *p = &s->scratch->parsed;
+	struct account_mark before = account_mark(s->w);
 	bool was_stepping = s->w->cfg.stepping, parsed = command_parse(s, j, l, p);
 
 	if (parsed && p->help)
@@ -155,7 +158,10 @@ static void run_job(struct shell *s, struct job *j, const struct command_line *l
 		command_fail_message(s, j, STATUS_BAD_ARGS);
 	else if (parsed)
 		j->row->run(s, j, p);
+	if (j->row->group != GROUP_LOOKING)
+		accounting_begin(s, j, before);
 	place_job(s, j, was_stepping);
+	accounting_update(s);
 }
 
 void shell_run(struct shell *s, const struct command_line *l)

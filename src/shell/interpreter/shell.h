@@ -7,6 +7,7 @@
 #ifndef CMD_SHELL_H
 #define CMD_SHELL_H
 
+#include "shell/account/account.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/sleepers.h"
 #include "sim/cluster/sim.h"
@@ -85,7 +86,10 @@ struct shell {
 	uint64_t last_error_call;		  /* for `why`; 0: none */
 	struct buf last_error;			  /* the text of the last error */
 	const struct command_row *last_error_row; /* of the command that failed */
-	int exit_status;			  /* of the last command, as etcdctl's */
+	uint32_t last_error_command, last_error_watcher;
+	int64_t last_error_lease; /* see command_error.session_lease */
+	struct account account;
+	int exit_status; /* of the last command, as etcdctl's */
 	/* by the last command: its status is 5 if that is canceled at once */
 	uint32_t started_watch;
 	int status_before; /* of the last one that did more than look (show exit) */
@@ -139,6 +143,9 @@ void shell_interrupt(struct shell *s);
  * Called at the end of each command by shell_step; callers need it only after stepping events by
  * hand. */
 void shell_flush_notes(struct shell *s);
+
+/* The latest error, which may be that of a background command.  Valid until the next one. */
+struct command_error shell_last_error(const struct shell *s);
 
 /* The rule that was broken; NULL: none, or nobody watches. */
 const struct violation *shell_violation(const struct shell *s);

@@ -7,7 +7,7 @@
 
 static const char *kind_of(const struct contender *c)
 {
-	return c->value.n && !c->fixed ? "election" : "lock";
+	return c->election ? "election" : "lock";
 }
 
 static void put_owner(struct buf *out, const struct contender *c)
@@ -23,6 +23,11 @@ void print_lock_title(struct buf *out, const struct contender *c)
 
 void print_contender(struct buf *out, const struct contender *c)
 {
+	if (c->foreign) {
+		buf_puts(out, "the key ");
+		text_word(out, c->key);
+		return;
+	}
 	put_owner(out, c);
 	buf_printf(out, " (lease %" PRIx64 ")", (uint64_t)c->lease);
 }
@@ -31,6 +36,9 @@ void print_lock_cause(struct buf *out, const struct lock_change *change)
 {
 	if (change->cause == LOCK_WAS_FREE) {
 		buf_puts(out, "it was free");
+	} else if (change->from.foreign) {
+		print_contender(out, &change->from);
+		buf_puts(out, " was deleted");
 	} else if (change->cause == LOCK_KEY_DELETED) {
 		buf_puts(out, "the key of ");
 		put_owner(out, &change->from);
@@ -44,14 +52,16 @@ void print_lock_cause(struct buf *out, const struct lock_change *change)
 
 void print_lock_change(struct buf *out, const struct lock_change *change)
 {
-	print_lock_title(out, change->to.lease ? &change->to : &change->from);
-	if (change->to.lease) {
-		buf_puts(out, change->from.lease ? " passes to " : " is taken by ");
+	print_lock_title(out, change->to.key.n ? &change->to : &change->from);
+	if (change->to.key.n) {
+		buf_puts(out, change->to.foreign   ? " is blocked by "
+			      : change->from.key.n ? " passes to "
+						   : " is taken by ");
 		print_contender(out, &change->to);
 	} else {
 		buf_puts(out, " is free");
 	}
-	if (change->from.lease) {
+	if (change->from.key.n) {
 		buf_puts(out, ": ");
 		print_lock_cause(out, change);
 	}
@@ -85,14 +95,16 @@ static void put_lock(struct buf *out, const struct lock *lock, const struct memb
 	static const char *const places[] = {"holder", "next", "then"};
 
 	print_lock_title(out, lock->queue);
-	if (lock->change) {
+	if (lock->queue->foreign) {
+		buf_puts(out, ", blocked: an older key under its prefix counts as the holder");
+	} else if (lock->change) {
 		buf_printf(out, ", held since revision %" PRId64 ": ", lock->change->revision);
 		print_lock_cause(out, lock->change);
 	}
 	buf_putc(out, '\n');
 	for (size_t i = 0; i < lock->n; i++)
-		put_place(out, places[i < 2 ? i : 2], &lock->queue[i],
-			  left_ms(m, &lock->queue[i], now_ms));
+		put_place(out, !i && lock->queue->foreign ? "blocker" : places[i < 2 ? i : 2],
+			  &lock->queue[i], left_ms(m, &lock->queue[i], now_ms));
 }
 
 void print_locks(struct buf *out, const struct member *m, int64_t now_ms)
@@ -132,11 +144,19 @@ static void put_lock_json(struct buf *out, const struct lock *lock, const struct
 	buf_putc(out, '{');
 	report_text(out, "kind", kind_of(lock->queue));
 	report_bytes(out, "name", lock->queue->name);
-	report_text(out, "cause", lock->change ? causes[lock->change->cause] : NULL);
-	put_contender_json(out, "holder", lock->queue, left_ms(m, lock->queue, now_ms));
+	report_text(out, "cause",
+		    lock->change && !lock->queue->foreign ? causes[lock->change->cause] : NULL);
+	if (lock->queue->foreign) {
+		report_text(out, "holder", NULL);
+		report_bytes(out, "blocker", lock->queue->key);
+	} else {
+		put_contender_json(out, "holder", lock->queue, left_ms(m, lock->queue, now_ms));
+	}
 	report_open(out, "queue", '[');
 	for (size_t i = 1; i < lock->n; i++)
-		put_contender_json(out, NULL, &lock->queue[i], left_ms(m, &lock->queue[i], now_ms));
+		if (!lock->queue[i].foreign)
+			put_contender_json(out, NULL, &lock->queue[i],
+					   left_ms(m, &lock->queue[i], now_ms));
 	buf_puts(out, "]}\n");
 }
 

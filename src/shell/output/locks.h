@@ -7,7 +7,7 @@
 
 /* "lock /jobs" or "election /jobs" */
 void print_lock_title(struct buf *out, const struct contender *c);
-/* "worker (lease 2)" */
+/* "worker (lease 2)", or "the key jobs/nightly" */
 void print_contender(struct buf *out, const struct contender *c);
 /* "lease 1 of worker expired" */
 void print_lock_cause(struct buf *out, const struct lock_change *change);

@@ -34,7 +34,7 @@ bool sim_describe_next(const struct world *w, struct buf *out);
 
 /* Clients. */
 struct call_options {
-	const char *client;			    /* NULL: kube-apiserver */
+	const char *client;			    /* NULL: DEFAULT_CLIENT */
 	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: the default endpoint */
 	int64_t timeout_ms;			    /* INT64_MAX: none */
 	bool numbered;				    /* takes an rN, if the world numbers now */

@@ -67,6 +67,9 @@ struct delivery {
 	unsigned from;
 };
 
+/* The name of a client that has none of its own. */
+#define DEFAULT_CLIENT "etcdctl"
+
 enum call_state { CALL_OPEN, CALL_DONE };
 
 struct world;
@@ -78,7 +81,7 @@ typedef void call_end(struct world *w, const struct call *c);
 struct call {
 	uint64_t id;	    /* unique in the world */
 	uint64_t number;    /* rN; 0: it takes no number (set-up, an informer's list) */
-	const char *client; /* "kube-apiserver", "node-a"; in the heap */
+	const char *client; /* DEFAULT_CLIENT, "node-a"; in the heap */
 	const struct request *req;
 	uint8_t asked[MEMBERS_MAX], nasked; /* endpoints, in the order tried; at least one */
 	uint8_t at;			    /* the member that has it now; 0: an endpoint has */

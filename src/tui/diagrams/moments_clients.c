@@ -58,13 +58,10 @@ static struct moment *add_client(struct moment_reader *a, bool to_client, const 
 void moments_read_request(struct moment_reader *a)
 {
 	enum { NAME = 24 };
-	const char *client = a->r->request.client ? a->r->request.client : "kube-apiserver";
+	const char *client = a->r->request.client;
 	struct buf text = {0};
 
-	/* Beside a control plane, a numbered request is one that a person has typed. */
-	if (a->m->folded && a->r->request.number && strcmp(client, "kube-apiserver") == 0)
-		client = "etcdctl";
-	if (a->m->folded || (a->m->clients && strcmp(client, "kube-apiserver") != 0)) {
+	if (a->m->folded || (a->m->clients && strcmp(client, DEFAULT_CLIENT) != 0)) {
 		struct bytes name = short_client_name(client);
 		for (size_t i = 0; i < name.n && i < NAME; i++)
 			buf_putc(&text, name.p[i] >= ' ' && name.p[i] <= '~' ? name.p[i] : '?');

@@ -83,7 +83,7 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 	const struct lease *lease = lessor_find(&m->lessor, id);
 
 	*life = (struct lease_life){.w = w, .id = id, .lease = lease, .left_ms = LEASE_UNCOUNTED};
-	collect_changes(life, player_recent(p)->leases.newest);
+	collect_changes(life, player_shell(p)->account.leases.newest);
 	if (!lease) {
 		find_deleted_keys(life, player_recent(p), &m->store);
 		return;
@@ -165,17 +165,6 @@ int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms)
 	int64_t granted = granted_ms(life, i);
 	int64_t elapsed = clock_own_ms(clock, ms) - clock_own_ms(clock, reset->ms);
 	return granted < 0 ? LEASE_UNKNOWN : whole_seconds(granted - elapsed);
-}
-
-void time_put_clock(struct buf *out, int64_t ms)
-{
-	buf_put_i64(out, ms / 1000);
-	if (ms % 1000) {
-		buf_printf(out, ".%03" PRId64, ms % 1000);
-		while (out->p[out->n - 1] == '0')
-			out->p[--out->n] = 0;
-	}
-	buf_puts(out, " s");
 }
 
 void lease_life_put_status(struct buf *out, const struct lease_life *life)

@@ -3,6 +3,7 @@
 #define TUI_MODEL_LEASE_LIFE_H
 
 #include "session/script/player/player.h"
+#include "base/text.h"
 
 enum { LEASE_CHANGES_MAX = 64, LEASE_UNCOUNTED = -1, LEASE_UNKNOWN = -2 };
 
@@ -39,8 +40,5 @@ int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms);
 void lease_life_put_status(struct buf *out, const struct lease_life *life);
 /* Appends "keep-alive: no log entry", or if brief "keep-alive". */
 void lease_change_put(struct buf *out, const struct lease_change *change, bool brief);
-
-/* Appends a time of the simulation: "5.1 s". */
-void time_put_clock(struct buf *out, int64_t ms);
 
 #endif

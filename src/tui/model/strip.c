@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "commands/etcdctl/rows.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/request_path.h"
 #include "tui/model/lease_life.h"
@@ -366,6 +367,63 @@ static int64_t lease_of_step(struct player *p, const struct touch *t, const stru
 	return lease_next_to_expire(w);
 }
 
+/* ---- the command's own strip ---- */
+
+/* "LOCK grant√ put key√ ►WAIT◄ hold" */
+static void lock_strip(struct strip *s, const struct account *a, const struct call *last)
+{
+	const struct command_account *own = &a->command;
+	const struct call *check = account_lock_check(a);
+	bool waits = check && check->response->range.n;
+
+	begin(s, STRIP_LOCK, own->start.number, own->start.row == &cmd_lock ? "LOCK" : "CAMPAIGN");
+	add(s, "grant lease", true);
+	add(s, "put key", check || last->req->kind != REQ_LEASE_GRANT);
+	add(s, "wait for older keys",
+	    check || (last->req->kind != REQ_LEASE_GRANT && last->req->kind != REQ_TXN));
+	add(s, "hold", check && !waits);
+	if (last->req->kind == REQ_DELETE_RANGE && check && !waits)
+		add(s, "release", true);
+	finish(s, own->error.text.n && (!check || waits));
+}
+
+/* A request that reached no member has no path in the trace. */
+static void undelivered_strip(struct strip *s, const struct call *call)
+{
+	begin(s, STRIP_RAFT, call->id,
+	      request_is_write(call->req)    ? "WRITE"
+	      : call->req->kind == REQ_RANGE ? "READ"
+					     : "REQUEST");
+	add(s, "client", true);
+	add(s, address_name(call->at), false);
+	add(s, "reply", false);
+	finish(s, call->state == CALL_DONE);
+}
+
+/* The strip of the step's command wins over an election or repair that began while it ran.  Returns
+ * false if the command made no request to a member, or the newest path is the request's own. */
+static bool own_strip(struct strip *s, struct player *p)
+{
+	const struct world *w = player_world(p);
+	const struct account *a = &player_shell(p)->account;
+	const struct call *call =
+	    a->command.start_event >= player_mark(p).events ? account_request(a, w) : NULL;
+	struct request_path own;
+
+	if (!call || call->endpoint || sim_pending(w))
+		return false;
+	if (a->command.start.row == &cmd_lock || a->command.start.row == &cmd_elect)
+		lock_strip(s, a, call);
+	else if (!call->arrived)
+		undelivered_strip(s, call);
+	else if (call->id != player_recent(p)->path.call && call->req->kind != REQ_MOVE_LEADER &&
+		 request_path_read(&own, p, call))
+		strip_of_path(s, w, &own.path);
+	else
+		return false;
+	return true;
+}
+
 /* A repair that has changed no log, or that the heartbeats of a read happened to start. */
 static bool is_incidental_repair(const struct path *path, const struct call *call)
 {
@@ -392,6 +450,9 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
 	struct request_path own;
 
+	if (own_strip(s, p) &&
+	    (s->kind == STRIP_LOCK || !lease || subject != SUBJECT_LEASE || !call))
+		return;
 	if (call && call->endpoint && call->endpoint != ADDRESS_E1)
 		endpoint_strip(s, player_world(p), t, call);
 	else if (lease && (subject == SUBJECT_LEASE || !call))

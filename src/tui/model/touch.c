@@ -257,7 +257,7 @@ static void note_watcher(const struct reader *r, uint32_t number)
 /* A revoke is traced even if there was no such lease. */
 static bool is_known_lease(const struct reader *r, int64_t id)
 {
-	const struct lease_change *newest = player_recent(r->p)->leases.newest;
+	const struct lease_change *newest = player_shell(r->p)->account.leases.newest;
 
 	return id && ((newest && newest->lease == id) || lessor_find(lessor_in_charge(r->w), id));
 }

@@ -1,37 +1,10 @@
-/* A watcher's state, combined from what its client and its member know. */
+/* A watcher's state in the current step. */
 #ifndef TUI_MODEL_WATCH_STATUS_H
 #define TUI_MODEL_WATCH_STATUS_H
 
 #include "session/script/player/player.h"
+#include "shell/account/watch_phase.h"
 
-enum watch_phase {
-	PHASE_SYNCED,
-	PHASE_CONNECTING,
-	PHASE_UNSYNCED,
-	PHASE_VICTIM,
-	PHASE_STALLED,
-	PHASE_CUT,
-	PHASE_CANCELED
-};
-
-/* The watcher at its member; NULL if the member has none. */
-const struct watcher *watch_served(const struct world *w, const struct watch_client *k);
-enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k);
-/* "synced", "UNSYNCED", "CUT" ... */
-const char *watch_phase_name(enum watch_phase phase);
-/* The first revision that the client has not received; 0 if its watch has not begun. */
-int64_t watch_next_revision(const struct watch_client *k);
-/* Does a put or delete of the key pass the watcher's range and filters? */
-bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted);
-
-struct backlog {
-	unsigned events;
-	bool partial; /* the count stopped early */
-};
-/* The events that the watcher has not received and whose rows are still stored. */
-struct backlog watch_backlog(const struct world *w, const struct watch_client *k);
-/* Appends the phase and its cause or extent: "synced, seen 3", "CUT, 3 behind". */
-void watch_put_status(struct buf *out, const struct world *w, const struct watch_client *k);
 /* The start revision that etcd rejected as compacted, if the watcher is still canceled or that
  * happened in the current step; else 0. */
 int64_t watch_rejected_revision(struct player *p, const struct watch_client *k);

@@ -18,6 +18,15 @@ static bool is_shown(const struct scene *s, const struct lock *lock)
 	return false;
 }
 
+static size_t count_waiters(const struct lock *lock)
+{
+	size_t n = 0;
+
+	for (size_t i = 1; i < lock->n; i++)
+		n += !lock->queue[i].foreign;
+	return n;
+}
+
 static void put_waiters(struct buf *out, const struct lock *lock)
 {
 	if (lock->n == 1)
@@ -53,12 +62,15 @@ static int draw_lock(struct canvas *c, struct rect r, const struct lock *lock, b
 	struct rect facts = {x, r.y, r.x + r.w - x - 1, r.h};
 	buf_clear(&text);
 	print_contender(&text, lock->queue);
-	if (r.h == 1 && lock->n > 1)
-		buf_printf(&text, ", %zu waiting", lock->n - 1);
-	draw_fact(c, &facts, "holder", newest ? STYLE_ACCENT : STYLE_CHANGED, &text);
+	if (r.h == 1 && count_waiters(lock))
+		buf_printf(&text, ", %zu waiting", count_waiters(lock));
+	if (lock->queue->foreign)
+		draw_fact(c, &facts, "blocker", STYLE_ERROR, &text);
+	else
+		draw_fact(c, &facts, "holder", newest ? STYLE_ACCENT : STYLE_CHANGED, &text);
 	put_waiters(&text, lock);
 	draw_fact(c, &facts, "next", STYLE_NORMAL, &text);
-	if (lock->change && lock->change->from.lease) {
+	if (lock->change && lock->change->from.key.n) {
 		print_lock_cause(&text, lock->change);
 		draw_fact(c, &facts, "cause",
 			  lock->change->cause == LOCK_LEASE_EXPIRED ? STYLE_ERROR : STYLE_NORMAL,

@@ -148,31 +148,9 @@ static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, co
 
 /* ---- what other parts of the screen ask ---- */
 
-static bool has_failed(const struct scene *s)
-{
-	struct transcript t;
-
-	transcript_read(&t, s, 0);
-	bool failed = transcript_failed(&t, s);
-	transcript_free(&t);
-	return failed;
-}
-
 void client_put_explanation(const struct scene *s, struct buf *out)
 {
-	const struct shell *sh = player_shell(s->p);
-	bool interrupted = sh->exit_status && bytes_is(buf_bytes(&sh->last_error), "interrupted");
-	/* A rejected line is not a step, but it replaces the last error. */
-	bool is_shown =
-	    sh->last_error_call || bytes_find(player_output(s->p), buf_bytes(&sh->last_error));
-
-	if (!has_failed(s) && (!interrupted || s->v->asks))
-		return;
-	if (is_shown)
-		shell_explain(sh, out);
-	else if (s->call)
-		explain_call(out, s->w, s->call);
-	if (out->n)
+	if (!s->v->asks && shell_explain_command(player_shell(s->p), out) && out->n)
 		out->p[out->n = strcspn(out->p, "\n")] = 0;
 }
 
@@ -240,7 +218,7 @@ static void put_next_client(struct buf *out, const struct scene *s)
 	struct command_line next = {0};
 
 	command_line_peek(&next, bytes_of(player_next_command(s->p)));
-	text_safe(out, next.client.n ? next.client : BYTES("kube-apiserver"), false);
+	text_safe(out, next.client.n ? next.client : BYTES(DEFAULT_CLIENT), false);
 	command_line_free(&next);
 }
 
@@ -259,13 +237,7 @@ static void put_watch_request(struct buf *out, const struct scene *s)
 		buf_printf(out, ": last seen %lld, plus 1", from - 1);
 }
 
-/* Scripts play the part of Kubernetes, unless a control plane runs; typed commands do not. */
-static const char *default_client(const struct scene *s)
-{
-	return s->kube || player_steps(s->p) == 0 ? "etcdctl" : "kube-apiserver";
-}
-
-/* "kube-apiserver asks S1" */
+/* "etcdctl asks S1" */
 static void put_parties(struct buf *out, const struct scene *s)
 {
 	const struct call *k = s->call;
@@ -276,9 +248,8 @@ static void put_parties(struct buf *out, const struct scene *s)
 		put_watch_request(out, s);
 	if (!k)
 		return;
-	bool unnamed = !k->client || strcmp(k->client, "kube-apiserver") == 0;
-	if (!unnamed || s->l.columns >= COLUMNS_STANDARD) {
-		text_safe(out, bytes_of(unnamed ? default_client(s) : k->client), false);
+	if (strcmp(k->client, DEFAULT_CLIENT) != 0 || s->l.columns >= COLUMNS_STANDARD) {
+		text_safe(out, bytes_of(k->client), false);
 		buf_putc(out, ' ');
 	}
 	for (int i = 0; i < k->nasked; i++)

@@ -80,7 +80,7 @@ static struct story story_of(const struct scene *s)
 		buf_puts(&t.told, player_step_number(s->p) ? told : without_name(told));
 	else if (player_steps(s->p) && player_step_number(s->p) == 0 && player_next_text(s->p)[0])
 		put_first(s, &t.told);
-	else if (player_steps(s->p) == 0 && !question[0])
+	else if (!s->v->asks && (player_steps(s->p) ? player_step_number(s->p) > 0 : !question[0]))
 		commentary_put(s, &t.told);
 	else
 		commentary_put_failure(s, &t.told);

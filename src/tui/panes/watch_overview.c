@@ -144,7 +144,7 @@ static void rank_watchers(const struct scene *s, struct ranking *out)
 static void rank_leases(const struct scene *s, struct ranking *out)
 {
 	const struct lessor *lessor = lessor_in_charge(s->w);
-	const struct lease_change *change = player_recent(s->p)->leases.newest;
+	const struct lease_change *change = player_shell(s->p)->account.leases.newest;
 
 	for (; change && scene_is_new(s, change->event); change = change->previous)
 		if (change->kind == LEASE_CHANGE_REVOKE && !lessor_find(lessor, change->lease))
@@ -365,7 +365,7 @@ static const char *fitting_owner(const struct lease_life *life, int columns)
 	size_t key = life->nkeys ? shortest_key(life) : strlen("no keys");
 	int others = life->nkeys > 1 ? decimal_digits(life->nkeys - 1) + 2 : 0;
 
-	if (!owner || strcmp(owner, "kube-apiserver") == 0)
+	if (!owner || strcmp(owner, DEFAULT_CLIENT) == 0)
 		return NULL;
 	return (int)(strlen("()") + strlen(owner) + key) + others <= columns ? owner : NULL;
 }

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "commands/why/last_error.h"
 #include "tui/model/event_sentence.h"
+#include "tui/panes/story/narrative.h"
 #include "tui/screen/plain_facts.h"
 #include "commands/simulator/endpoints/describe.h"
 
@@ -218,6 +219,22 @@ void plain_prose(struct plain *t, const char *before, const char *text)
 	buf_free(&safe);
 }
 
+void plain_narrative(struct plain *t)
+{
+	const struct shell *sh = player_shell(t->p);
+	struct buf b = {0};
+
+	if (sh->account.command.start_event < player_mark(t->p).events || sim_pending(sh->w))
+		return;
+	if (!sh->account.command.error.text.n)
+		narrative_put(&b, sh);
+	narrative_put_outlook(&b, sh);
+	while (b.n && b.p[b.n - 1] == ' ')
+		b.p[--b.n] = 0;
+	plain_prose(t, "", buf_str(&b));
+	buf_free(&b);
+}
+
 /* A question is asked before its step. */
 /* The question of the next step. */
 static void plain_question(struct plain *t)
@@ -243,6 +260,8 @@ void plain_step(struct plain *t, bool events)
 	plain_members(t, false);
 	tell_flights(t);
 	plain_prose(t, "", player_narration(p));
+	if (!player_narration(p)[0])
+		plain_narrative(t);
 	t->step = player_step_number(p);
 	plain_question(t);
 }
@@ -278,7 +297,8 @@ void plain_news(struct plain *t)
 	else if (moved && steps && player_step_number(t->p) != t->step)
 		plain_step(t, false);
 	else if (moved)
-		plain_put(t, player_output(t->p)), plain_error(t), plain_members(t, false);
+		plain_put(t, player_output(t->p)), plain_error(t), plain_members(t, false),
+		    plain_narrative(t);
 	t->at = at;
 	t->steps = steps;
 	t->step = player_step_number(t->p);

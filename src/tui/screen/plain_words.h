@@ -57,4 +57,7 @@ void plain_start(struct plain *t);
 /* What has changed since something was said last, without the events. */
 void plain_news(struct plain *t);
 
+/* Says what STORY says of a step without narration. */
+void plain_narrative(struct plain *t);
+
 #endif

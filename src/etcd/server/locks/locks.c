@@ -35,12 +35,13 @@ static struct contender contender_of(const struct member *m, const struct row *r
 	if (!name.p)
 		return (struct contender){0};
 	const struct lease *lease = lessor_find(&m->lessor, row_lease(row));
-	return (struct contender){name,
-				  row_value(row),
-				  row_lease(row),
-				  row_create(row),
-				  lease ? lease->owner : NULL,
-				  .fixed = false};
+	return (struct contender){.name = name,
+				  .key = row_key(row),
+				  .value = row_value(row),
+				  .lease = row_lease(row),
+				  .revision = row_create(row),
+				  .owner = lease ? lease->owner : NULL,
+				  .election = row_value(row).n > 0};
 }
 
 /* Returns nobody unless the lease holds this version of the key as a fixed lock. */
@@ -49,9 +50,40 @@ static struct contender fixed_holder_of(const struct lease *lease, const struct 
 	for (const struct fixed_lock *l = lease->fixed_locks; l && row; l = l->next)
 		if (l->revision == row_create(row) && row_lease(row) == lease->id &&
 		    bytes_eq(l->key, row_key(row)))
-			return (struct contender){l->key,      row_value(row), lease->id,
-						  l->revision, lease->owner,   .fixed = true};
+			return (struct contender){.name = l->key,
+						  .key = l->key,
+						  .value = row_value(row),
+						  .lease = lease->id,
+						  .revision = l->revision,
+						  .owner = lease->owner,
+						  .fixed = true};
 	return (struct contender){0};
+}
+
+struct contender lock_contender(const struct member *m, struct bytes name, const struct row *row)
+{
+	struct contender c = contender_of(m, row);
+
+	if (c.lease && bytes_eq(c.name, name))
+		return c;
+	return (struct contender){.name = {row_key(row).p, name.n},
+				  .key = row_key(row),
+				  .revision = row_create(row),
+				  .foreign = true};
+}
+
+/* The caller frees the list's rows. */
+static struct row_list keys_under(const struct member *m, struct bytes name)
+{
+	struct row_list keys = {0};
+	struct buf end = {0};
+
+	buf_put_bytes(&end, name);
+	buf_putc(&end, '/' + 1);
+	mvcc_range(&m->store, (struct key_range){{name.p, name.n + 1}, buf_bytes(&end)}, 0, 0,
+		   &keys);
+	buf_free(&end);
+	return keys;
 }
 
 /* ---- listing ---- */
@@ -67,7 +99,8 @@ static int by_name_and_age(const void *left, const void *right)
 		return a->fixed - b->fixed;
 	if (a->revision != b->revision)
 		return a->revision < b->revision ? -1 : 1;
-	return (a->lease > b->lease) - (a->lease < b->lease);
+	return a->lease != b->lease ? (a->lease > b->lease) - (a->lease < b->lease)
+				    : bytes_cmp(a->key, b->key);
 }
 
 static const struct lock_change *change_to(const struct member *m, const struct contender *holder)
@@ -100,7 +133,39 @@ static bool followed_recipe(const struct member *m, const struct contender *hold
 {
 	const struct lease *lease = lessor_find(&m->lessor, holder->lease);
 
-	return lease && (!lease->owner || lease->has_held_lock);
+	return lease && (!lease->owner || lease->heads_lock);
+}
+
+/* The number of contenders from index i on that share a lock. */
+static size_t queue_length(const struct lock_list *list, size_t i, size_t end)
+{
+	size_t n = 1;
+
+	while (i + n < end && !list->contenders.v[i + n].fixed &&
+	       bytes_eq(list->contenders.v[i + n].name, list->contenders.v[i].name))
+		n++;
+	return n;
+}
+
+static void add_foreign_keys(const struct member *m, struct contender last, struct lock_list *out)
+{
+	struct row_list keys = keys_under(m, last.name);
+
+	for (size_t i = 0; i < keys.rows.n; i++) {
+		struct contender c = lock_contender(m, last.name, keys.rows.v[i]);
+
+		c.election = last.election;
+		if (c.foreign && c.revision < last.revision)
+			vec_push(&out->contenders, c);
+	}
+	vec_free(&keys.rows);
+}
+
+static void sort_contenders(struct lock_list *list)
+{
+	if (list->contenders.n)
+		qsort(list->contenders.v, list->contenders.n, sizeof *list->contenders.v,
+		      by_name_and_age);
 }
 
 void locks_find(const struct member *m, struct lock_list *out)
@@ -108,15 +173,18 @@ void locks_find(const struct member *m, struct lock_list *out)
 	*out = (struct lock_list){0};
 	for (size_t i = 0; i < m->lessor.leases.n; i++)
 		add_contenders(m, m->lessor.leases.v[i], out);
-	if (out->contenders.n)
-		qsort(out->contenders.v, out->contenders.n, sizeof *out->contenders.v,
-		      by_name_and_age);
+	sort_contenders(out);
+	for (size_t i = 0, n, end = out->contenders.n; i < end; i += n) {
+		n = queue_length(out, i, end);
+		if (!out->contenders.v[i].fixed && followed_recipe(m, &out->contenders.v[i]))
+			add_foreign_keys(m, out->contenders.v[i + n - 1], out);
+	}
+	sort_contenders(out);
 	for (size_t i = 0, n; i < out->contenders.n; i += n) {
 		const struct contender *queue = &out->contenders.v[i];
-		for (n = 1; i + n < out->contenders.n && !queue[n].fixed &&
-			    bytes_eq(queue[n].name, queue->name);)
-			n++;
-		if (queue->fixed || followed_recipe(m, queue))
+
+		n = queue_length(out, i, out->contenders.n);
+		if (queue->foreign || queue->fixed || followed_recipe(m, queue))
 			vec_push(&out->locks, (struct lock){queue, n, change_to(m, queue)});
 	}
 }
@@ -129,38 +197,41 @@ void locks_free(struct lock_list *list)
 
 /* ---- changes ---- */
 
-static struct contender holder_of(const struct member *m, struct bytes name)
+/* The oldest key under the prefix, or nobody if the lock has no contender.  Marks the lease of the
+ * first contender. */
+static struct contender find_front(struct member *m, struct bytes name)
 {
-	struct contender holder = {.name = name};
-	struct buf end = {0};
-	struct row_list keys = {0};
+	struct contender front = {.name = name}, first = front;
+	struct row_list keys = keys_under(m, name);
 
-	buf_put_bytes(&end, name);
-	buf_putc(&end, '/' + 1);
-	mvcc_range(&m->store, (struct key_range){name, buf_bytes(&end)}, 0, 0, &keys);
 	for (size_t i = 0; i < keys.rows.n; i++) {
-		if (holder.lease && row_create(keys.rows.v[i]) >= holder.revision)
+		if (first.lease && row_create(keys.rows.v[i]) >= first.revision)
 			continue;
-		struct contender c = contender_of(m, keys.rows.v[i]);
-		if (c.lease && bytes_eq(c.name, name))
-			holder = c;
+		struct contender c = lock_contender(m, name, keys.rows.v[i]);
+
+		if (!front.key.n || c.revision < front.revision ||
+		    (c.revision == front.revision && !c.foreign))
+			front = c;
+		if (!c.foreign)
+			first = c;
 	}
 	vec_free(&keys.rows);
-	buf_free(&end);
-	return holder;
+	struct lease *lease = lessor_edit(&m->lessor, first.lease);
+
+	if (lease)
+		lease->heads_lock = true;
+	front.election = first.election;
+	return first.lease ? front : first;
 }
 
 static void add_change(struct member *m, struct contender from, struct contender to,
 		       enum lock_cause cause)
 {
 	struct lock_change *change = heap_alloc(m->heap, sizeof *change);
-	struct lease *lease = lessor_edit(&m->lessor, to.lease);
 
 	*change = (struct lock_change){from, to, cause, m->store.current_rev};
 	memmove(m->lock_changes + 1, m->lock_changes, (LOCK_CHANGES - 1) * sizeof *m->lock_changes);
 	m->lock_changes[0] = change;
-	if (lease && !to.fixed)
-		lease->has_held_lock = true;
 }
 
 /* Kubernetes creates its Events with a lease too, but compares the mod revision. */
@@ -210,14 +281,61 @@ static void note_fixed_lock_taken(struct member *m, const struct row *row)
 	add_change(m, (struct contender){.name = c.name, .fixed = true}, c, LOCK_WAS_FREE);
 }
 
+static void note_joined(struct member *m, struct contender c)
+{
+	struct contender front = find_front(m, c.name);
+
+	if (front.foreign ? !change_to(m, &front) : front.lease == c.lease)
+		add_change(m, (struct contender){.name = c.name}, front, LOCK_WAS_FREE);
+}
+
 static void note_created(struct member *m, const struct request *req, const struct row *row)
 {
 	struct contender c = contender_of(m, row);
 
-	if (c.lease && holder_of(m, c.name).lease == c.lease)
-		add_change(m, (struct contender){.name = c.name}, c, LOCK_WAS_FREE);
-	else if (!c.lease && takes_fixed_lock(req, row) && lessor_find(&m->lessor, row_lease(row)))
+	if (c.lease)
+		note_joined(m, c);
+	else if (takes_fixed_lock(req, row) && lessor_find(&m->lessor, row_lease(row)))
 		note_fixed_lock_taken(m, row);
+}
+
+static void note_contender_deleted(struct member *m, const struct row *row,
+				   const struct lease *lease, enum lock_cause cause)
+{
+	struct contender c = fixed_holder_of(lease, row);
+
+	if (c.lease)
+		add_change(m, c, (struct contender){.name = c.name, .fixed = true}, cause);
+	c = contender_of(m, row);
+	if (!c.lease || !lease->heads_lock)
+		return;
+	c.owner = lease->owner;
+	struct contender next = find_front(m, c.name);
+	const struct lock_change *latest = NULL;
+
+	for (size_t i = 0; i < LOCK_CHANGES && m->lock_changes[i] && !latest; i++)
+		if (bytes_eq(m->lock_changes[i]->to.name, c.name))
+			latest = m->lock_changes[i];
+	bool was_blocked = latest && latest->to.foreign && latest->to.revision < c.revision;
+
+	if (!was_blocked && (!next.key.n || next.revision > c.revision))
+		add_change(m, c, next, cause);
+}
+
+static void note_blocker_deleted(struct member *m, const struct row *row)
+{
+	for (size_t i = 0; i < LOCK_CHANGES && m->lock_changes[i]; i++) {
+		struct contender blocker = m->lock_changes[i]->to;
+
+		if (!blocker.foreign || blocker.revision != row_create(row) ||
+		    !bytes_eq(blocker.key, row_key(row)))
+			continue;
+		struct contender next = find_front(m, blocker.name);
+
+		if (next.key.n)
+			add_change(m, blocker, next, LOCK_KEY_DELETED);
+		return;
+	}
 }
 
 /* `ended`: a copy of the lease that was revoked, if one was. */
@@ -225,21 +343,14 @@ static void note_deleted(struct member *m, const struct row *tombstone, const st
 			 enum lock_cause cause)
 {
 	const struct row *row = mvcc_row_before(&m->store, tombstone);
-	const struct lease *lease =
-	    ended->id || !row ? ended : lessor_find(&m->lessor, row_lease(row));
 
-	if (!lease)
+	if (!row)
 		return;
-	struct contender c = fixed_holder_of(lease, row);
-	if (c.lease)
-		add_change(m, c, (struct contender){.name = c.name, .fixed = true}, cause);
-	c = contender_of(m, row);
-	if (!c.lease || !lease->has_held_lock)
-		return;
-	struct contender next = holder_of(m, c.name);
-	c.owner = lease->owner;
-	if (!next.lease || next.revision > c.revision)
-		add_change(m, c, next, cause);
+	const struct lease *lease = ended->id ? ended : lessor_find(&m->lessor, row_lease(row));
+
+	if (lease)
+		note_contender_deleted(m, row, lease, cause);
+	note_blocker_deleted(m, row);
 }
 
 struct locks_before locks_before_apply(const struct member *m, const struct request *req)
@@ -252,7 +363,7 @@ struct locks_before locks_before_apply(const struct member *m, const struct requ
 }
 
 /* Finding a holder reads the whole queue.  To spare other keys of the same shape that cost, only
- * the recipe's own steps count: a transaction joins, and a lease that has held a lock leaves. */
+ * the recipe's own steps count: a transaction joins, and the first contender or a blocker leaves. */
 void locks_note_applied(struct member *m, const struct proposal *p,
 			const struct locks_before *before)
 {

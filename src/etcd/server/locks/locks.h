@@ -1,9 +1,10 @@
 /* Locks and elections, recognised in a member's store.
  *
  * etcd itself has no locks.  Clients follow a recipe (etcd: clientv3/concurrency): each puts the key
- * NAME/LEASE, attached to that lease, and the key with the lowest create revision holds the lock.
- * In an election the keys have values.  Other clients, such as Patroni, compete for one fixed key:
- * "if its create revision is 0, put it with my lease".  That lock has no queue.
+ * NAME/LEASE, attached to that lease, and waits until no key under NAME/ has a lower create revision.
+ * So an older key that no contender put blocks them all.  In an election the keys have values.
+ * Other clients, such as Patroni, compete for one fixed key: "if its create revision is 0, put it
+ * with my lease".  That lock has no queue.
  *
  * Nothing in the simulation depends on this file.
  */
@@ -12,18 +13,22 @@
 
 #include "etcd/server/server.h"
 
+/* A key under a lock's prefix. */
 struct contender {
 	struct bytes name; /* of the lock; a slash follows it, or a NUL if it is fixed */
+	struct bytes key;  /* empty: nobody */
 	struct bytes value;
-	int64_t lease;	   /* 0: nobody */
+	int64_t lease;	   /* 0: nobody, or a foreign key */
 	int64_t revision;  /* at which its key was created */
 	const char *owner; /* the client that granted the lease; NULL: unknown */
-	bool fixed;	   /* the name is the whole key */
+	bool election;
+	bool fixed;   /* the name is the whole key */
+	bool foreign; /* it is not NAME/LEASE: it blocks later keys, but holds nothing */
 };
 
 enum lock_cause { LOCK_WAS_FREE, LOCK_KEY_DELETED, LOCK_LEASE_REVOKED, LOCK_LEASE_EXPIRED };
 
-/* A lock got another holder, or none.  In the heap, immutable. */
+/* A lock got another holder, a foreign key that blocks it, or neither.  In the heap, immutable. */
 struct lock_change {
 	struct contender from, to; /* both have the lock's name */
 	enum lock_cause cause;
@@ -31,9 +36,9 @@ struct lock_change {
 };
 
 struct lock {
-	const struct contender *queue;	  /* the holder, then those who wait, in order */
+	const struct contender *queue;	  /* by age; the first holds or blocks the lock */
 	size_t n;			  /* at least 1 */
-	const struct lock_change *change; /* that made it the holder; NULL: no longer known */
+	const struct lock_change *change; /* that put it first; NULL: no longer known */
 };
 
 struct lock_list {
@@ -41,7 +46,10 @@ struct lock_list {
 	VEC(struct contender) contenders;
 };
 
-/* Lists the locks that are held, in time proportional to the keys with leases. */
+/* The key of a row, which must be under NAME/, as a contender for that lock. */
+struct contender lock_contender(const struct member *m, struct bytes name, const struct row *row);
+/* Lists the locks that have contenders, in time proportional to the keys with leases and the keys
+ * under the locks' prefixes. */
 void locks_find(const struct member *m, struct lock_list *out);
 void locks_free(struct lock_list *list);
 

@@ -73,15 +73,20 @@ static void copy_error(struct kept_error *to, const struct shell *from)
 	buf_put_bytes(&to->text, buf_bytes(&from->last_error));
 	to->call = from->last_error_call;
 	to->row = from->last_error_row;
+	to->command = from->last_error_command;
+	to->lease = from->last_error_lease;
 }
 
 static void swap_error(struct shell *sh, struct kept_error *other)
 {
-	struct kept_error own = {sh->last_error, sh->last_error_call, sh->last_error_row};
+	struct kept_error own = {sh->last_error, sh->last_error_call, sh->last_error_row,
+				 sh->last_error_command, sh->last_error_lease};
 
 	sh->last_error = other->text;
 	sh->last_error_call = other->call;
 	sh->last_error_row = other->row;
+	sh->last_error_command = other->command;
+	sh->last_error_lease = other->lease;
 	*other = own;
 }
 

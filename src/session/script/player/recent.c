@@ -157,7 +157,7 @@ static void begin(struct recent *r, uint32_t world)
 {
 	r->watchers.n = 0;
 	r->path = (struct path){0};
-	r->leases = (struct lease_history){0};
+
 	r->entries = (struct pvec){0};
 	r->nasked = 0;
 	r->highest_call = 0;
@@ -175,7 +175,7 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 	for (; r->read < t->end; r->read++) {
 		const struct trace_record *next = trace_get(t, r->read);
 		path_read(&r->path, next);
-		lease_history_read(&r->leases, t->heap, next);
+
 		if (next->kind == TRACE_EVENT)
 			got(r, t->heap, next);
 		else if (next->kind == TRACE_REQUEST)

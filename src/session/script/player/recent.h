@@ -11,7 +11,6 @@
 #include "base/pvec.h"
 #include "base/vec.h"
 #include "session/script/player/path.h"
-#include "session/script/player/lease_history.h"
 
 /* An event as its watcher got it; at: number of the world's event. */
 struct got_event {
@@ -53,7 +52,7 @@ struct recent {
 	uint64_t read;	/* records of the trace so far */
 	uint32_t world; /* number of the world that they are about */
 	struct path path;
-	struct lease_history leases;
+
 	struct pvec entries; /* struct made, by log index; NULL: nobody applied it here */
 	VEC(struct recent_watcher) watchers; /* by number */
 	struct asked asked[RECENT_REQUESTS]; /* a ring */

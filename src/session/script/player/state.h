@@ -26,6 +26,8 @@ struct kept_error {
 	struct buf text; /* empty: none */
 	uint64_t call;
 	const struct command_row *row;
+	uint32_t command;
+	int64_t lease;
 };
 
 struct player {

@@ -161,7 +161,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 			 .actor = o->actor};
 
 	trim(w);
-	c.client = o->client ? keep_client_name(w, o->client) : "kube-apiserver";
+	c.client = o->client ? keep_client_name(w, o->client) : DEFAULT_CLIENT;
 	if (o->numbered && w->numbering)
 		c.number = w->next_number++;
 	c.deadline_ms =
@@ -279,7 +279,7 @@ void client_reply(struct world *w, struct member *m, uint64_t call)
 
 	if (!r || !c || c->state != CALL_OPEN || c->at != m->number)
 		return;
-	c->obstacle = r->error ? member_obstacle(w, m->number) : (struct obstacle){0};
+	c->obstacle = r->error ? call_obstacle(w, c) : (struct obstacle){0};
 	send_reply(w, c, r);
 }
 

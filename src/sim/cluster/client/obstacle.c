@@ -132,5 +132,9 @@ struct obstacle call_obstacle(const struct world *w, const struct call *c)
 		return of_link(w, c->at, LINK_CLIENT);
 	if (c->parked || c->under_way || c->gives_up_ms)
 		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at));
-	return member_obstacle(w, c->at);
+	const struct member *m = world_member(w, c->at);
+	bool new_term = c->arrived && m->applied_term > c->term;
+
+	return FIRST_OF(member_obstacle(w, c->at),
+			at(new_term ? OBSTACLE_NEW_TERM : OBSTACLE_NONE, c->at));
 }

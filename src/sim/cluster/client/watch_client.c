@@ -8,7 +8,7 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	struct watch_client c = {
 	    .number = (uint32_t)(o->relay ? FIRST_RELAY + w->relays.n : w->watches.n + 1)};
 
-	c.client = o->client ? heap_dup(w->heap, o->client, strlen(o->client)) : "kube-apiserver";
+	c.client = o->client ? heap_dup(w->heap, o->client, strlen(o->client)) : DEFAULT_CLIENT;
 	c.name = o->name.n ? heap_dup(w->heap, o->name.p, o->name.n) : NULL;
 	c.informer = o->informer;
 	c.outside = o->outside;

@@ -26,6 +26,7 @@ enum obstacle_kind {
 	OBSTACLE_DISK,	    /* waits for an fsync */
 	OBSTACLE_NO_LEADER, /* knows no leader, although it reaches a quorum */
 	OBSTACLE_NO_QUORUM, /* reaches too few voters */
+	OBSTACLE_NEW_TERM,  /* has entered a new term since it got the request */
 	OBSTACLE_BEHIND,    /* has yet to apply entries that its leader has committed */
 	OBSTACLE_ENDPOINT,  /* is not a member, and has the request */
 	/* The link from `from` to `address`; 0 is the client: */

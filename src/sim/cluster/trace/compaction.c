@@ -19,6 +19,7 @@ struct compaction_sample *observe_before_compaction(struct world *w, const struc
 	    heap_alloc(w->heap, sizeof *sample + n * sizeof *sample->rows);
 
 	sample->revision = revision;
+	sample->previous_revision = m->store.compact_rev;
 	sample->proposal = next;
 	sample->rows_before = mvcc_row_count(&m->store);
 	sample->n = n;

@@ -8,9 +8,9 @@ enum { COMPACTION_SAMPLE = 32 };
 
 /* The payload of a TRACE_COMPACTION record; in the world's heap. */
 struct compaction_sample {
-	int64_t revision;
-	const struct proposal *proposal;  /* says who asked: a client, or a member's compactor */
-	uint64_t rows_before, rows_after; /* in the whole store */
+	int64_t revision, previous_revision; /* of this compaction and of the one before */
+	const struct proposal *proposal;     /* says who asked: a client, or a member's compactor */
+	uint64_t rows_before, rows_after;    /* in the whole store */
 	size_t n;
 	const struct row *rows[]; /* the newest that were at or below `revision`, newest first */
 };

@@ -2,44 +2,24 @@
 
 #include <inttypes.h>
 
+#include "commands/why/last_error.h"
 #include "kube/components/api.h"
 #include "kube/components/view.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/event_sentence.h"
 #include "tui/model/lease_life.h"
 #include "tui/panes/parts.h"
+#include "tui/panes/story/narrative.h"
 
 /* ---- what the step did ---- */
-
-/* Says who went down in this step, and who leads now if that has changed. */
-static void put_changes(const struct scene *s, struct buf *b)
-{
-	const struct trace *t = player_trace(s->p);
-	unsigned leader = world_leader(s->w), gone = 0;
-
-	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
-		const struct trace_record *r = trace_get(t, i - 1);
-		bool ends = r->kind == TRACE_FAULT && r->fault.kind->effect == FAULT_ENDS;
-		if (ends && member_role(world_member(s->w, r->member)) == ROLE_DOWN)
-			gone |= 1U << r->member;
-	}
-	for (unsigned i = 1; i <= s->w->nmembers; i++)
-		if (gone & 1U << i)
-			buf_printf(b, "S%u went down. ", i);
-	if (leader != s->mark.leader && leader)
-		buf_printf(b, "S%u leads now, in term %llu. ", leader,
-			   (unsigned long long)server_term(world_member(s->w, leader)));
-	else if (leader != s->mark.leader)
-		buf_printf(b, "S%u is no longer the leader, and none has been elected yet. ",
-			   s->mark.leader);
-}
 
 bool commentary_put_failure(const struct scene *s, struct buf *out)
 {
 	struct buf why = {0};
+	bool failed = !s->v->asks &&
+		      player_shell(s->p)->account.command.start_event >= s->mark.events &&
+		      shell_explain_command(player_shell(s->p), &why);
 
-	client_put_explanation(s, &why);
-	bool failed = why.n > 0;
 	if (failed) {
 		buf_puts(out, "! ");
 		text_safe(out, buf_bytes(&why), false);
@@ -115,79 +95,74 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	int64_t lease = (int64_t)s->strip.id;
 	struct lease_life life;
 
-	if (s->strip.kind != STRIP_LEASE)
+	if (s->strip.kind != STRIP_LEASE ||
+	    account_effect(&player_shell(s->p)->account, EFFECT_RENEWAL))
 		return false;
 	lease_life_read(&life, s->p, lease);
 	if (life.left_ms <= 0)
 		return false;
 	buf_printf(out,
-		   "Lease %" PRIx64 " has %" PRId64 " s left, unless it is renewed. The clock is "
-		   "virtual: `wait N` advances it by N seconds.",
+		   "Lease %" PRIx64 " has %" PRId64
+		   " s left unless it is renewed; `wait N` advances the clock by N seconds.",
 		   (uint64_t)lease, lease_life_seconds_at(&life, s->w->now_ms));
 	return true;
 }
 
-/* The lowest paused member; 0 if there is none. */
-static unsigned paused_member(const struct world *w)
+/* Only after the session's first command. */
+static void put_key_hint(const struct scene *s, struct buf *out)
 {
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (world_member(w, i)->condition == MEMBER_PAUSED)
-			return i;
-	return 0;
-}
+	const struct account *a = &player_shell(s->p)->account;
 
-static void put_idle_hint(const struct scene *s, struct buf *out)
-{
-	unsigned paused = paused_member(s->w);
-
-	if (paused)
+	if (a->command.ordinal == 1 && !a->command.error.text.n && !scene_is_phone(s) &&
+	    !player_steps(s->p))
 		buf_printf(out,
-			   "Nothing is in flight except messages for S%u, which is paused "
-			   "(resume-member S%u). SPACE advances the clock to the next event.",
-			   paused, paused);
-	else if (commentary_put_fault(s, out) || put_lease_hint(s, out))
-		return;
-	else if (s->call && s->call->state == CALL_DONE)
-		buf_printf(out,
-			   "The command is done. %s goes back through it event by event; `stepping "
-			   "on` stops the next one at each event.",
+			   "%s goes back through it event by event; `stepping on` stops the next "
+			   "command at each event.",
 			   s->v->typing ? "ESC, then ↑," : "↑");
-	else
-		buf_puts(out, "Nothing is in flight. SPACE advances the clock to the next event.");
 }
 
-/* is_full: side effects or a notice take the rows of the hint for beginners. */
-static void put_hint(const struct scene *s, struct buf *out, bool is_full)
+static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 {
-	if (player_next_text(s->p)[0])
+	if (player_next_text(s->p)[0] && !player_steps(s->p))
 		buf_puts(out, "You have stepped back: SPACE replays your next command, and a new "
 			      "command starts a branch.");
-	else if (s->kube && put_kube_hint(s, out))
+	else if (player_next_text(s->p)[0] || (s->kube && put_kube_hint(s, out)))
 		return;
 	else if (sim_under_way(s->w))
-		buf_puts(out, "Messages or disk writes are in flight. SPACE advances the clock to "
-			      "the next event.");
-	else if (!is_full && !scene_is_phone(s))
-		put_idle_hint(s, out);
+		buf_puts(out,
+			 "Messages or disk writes are in flight: `wait quiet` lets them finish.");
+	else if (narrative_put_outlook(out, player_shell(s->p)) || put_lease_hint(s, out))
+		return;
+	else if (has_narrative)
+		put_key_hint(s, out);
+	else if (!scene_is_phone(s))
+		buf_puts(out, "Nothing is in flight. Type a command, such as `put a 1`.");
 }
 
 void commentary_put(const struct scene *s, struct buf *out)
 {
+	const struct shell *sh = player_shell(s->p);
 	struct buf next = {0};
+	bool has_next = sim_describe_next(s->w, &next) && next.n;
 
 	if (player_left_script(s->p))
 		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
 						: "You left the demo; F3 returns to it. ");
-	put_changes(s, out);
-	if (commentary_put_failure(s, out))
-		return;
-	bool has_side_effects = commentary_put_side_effects(s, out);
-	bool has_next = sim_describe_next(s->w, &next) && next.n;
-	if (!has_side_effects && (has_next || (s->w->cfg.stepping && sim_under_way(s->w))))
+	bool is_of_step = sh->account.command.start_event >= s->mark.events;
+	bool failed = is_of_step && sh->account.command.error.text.n;
+
+	if (failed)
+		buf_puts(out, "! ");
+	bool is_between_events = has_next || (s->w->cfg.stepping && sim_under_way(s->w));
+	bool has_narrative = is_of_step && (!is_between_events || failed) && narrative_put(out, sh);
+
+	if (is_between_events && !has_narrative)
 		put_station(s, out);
 	if (has_next)
 		buf_printf(out, "Next: %s.", buf_str(&next));
 	else
-		put_hint(s, out, has_side_effects || s->v->notice.n);
+		put_hint(s, out, has_narrative);
+	while (out->n && out->p[out->n - 1] == ' ')
+		out->p[--out->n] = 0;
 	buf_free(&next);
 }

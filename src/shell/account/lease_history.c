@@ -1,4 +1,4 @@
-#include "session/script/player/lease_history.h"
+#include "shell/account/lease_history.h"
 
 #include "etcd/server/server.h"
 
@@ -29,7 +29,7 @@ static struct lease_change *append(struct lease_history *h, struct heap *heap,
 					.member = r->member,
 					.ms = r->ms,
 					.event = r->event,
-					.entry = h->applied};
+					.entry = h->applied.index};
 	h->newest = change;
 	h->primary = kind == LEASE_CHANGE_LEADER_LOST ? 0 : r->member;
 	return change;
@@ -44,13 +44,17 @@ static void read_lease(struct lease_history *h, struct heap *heap, const struct 
 	};
 
 	if ((r->lease.news == LEASE_GRANTED || r->lease.news == LEASE_REVOKED) &&
-	    !h->changed_leases)
+	    !h->applied.changed_leases)
 		return; /* the request failed */
 	struct lease_change *change = append(h, heap, r, kinds[r->lease.news]);
 
 	change->lease = r->lease.id;
 	change->seconds = r->lease.ttl_s;
-	change->expired = r->lease.expired;
+	if (r->lease.news != LEASE_REVOKED)
+		return;
+	change->client = r->lease.expired ? NULL : h->applied.entry->payload->client;
+	if (h->applied.revision_after > h->applied.revision_before)
+		change->revision = h->applied.revision_after;
 }
 
 static void read_apply(struct lease_history *h, struct heap *heap, const struct trace_record *r)
@@ -58,8 +62,7 @@ static void read_apply(struct lease_history *h, struct heap *heap, const struct 
 	const struct entry *e = r->apply.entry;
 	const struct request *q = e && e->payload ? e->payload->req : NULL;
 
-	h->applied = r->apply.index;
-	h->changed_leases = r->apply.changed_leases;
+	h->applied = r->apply;
 	if (!q || q->kind != REQ_LEASE_CHECKPOINT)
 		return;
 	for (size_t i = 0; i < q->checkpoint.n; i++) {
@@ -84,4 +87,32 @@ void lease_history_read(struct lease_history *h, struct heap *heap, const struct
 		read_apply(h, heap, r);
 	else if (h->primary && r->member == h->primary && ends_leadership(r))
 		append(h, heap, r, LEASE_CHANGE_LEADER_LOST);
+}
+
+static bool restarts_countdown(const struct lease_change *change)
+{
+	return change->kind == LEASE_CHANGE_GRANT || change->kind == LEASE_CHANGE_KEEP_ALIVE ||
+	       change->kind == LEASE_CHANGE_NEW_LEADER;
+}
+
+struct lease_end lease_history_end(const struct lease_history *h, int64_t lease, int64_t revision)
+{
+	const struct lease_change *change = h->newest;
+	struct lease_end end = {0};
+
+	while (change && !(change->kind == LEASE_CHANGE_REVOKE && change->lease == lease &&
+			   (!revision || change->revision == revision)))
+		change = change->previous;
+	end.revoke = change;
+	for (; change && !end.renewal; change = change->previous) {
+		if (change->lease && change->lease != lease)
+			continue;
+		if (change->kind == LEASE_CHANGE_EXPIRY && !end.revoke->client)
+			end.expiry = change;
+		else if (restarts_countdown(change) && (end.expiry || end.revoke->client))
+			end.renewal = change;
+		else if (change->kind == LEASE_CHANGE_GRANT)
+			break;
+	}
+	return end;
 }

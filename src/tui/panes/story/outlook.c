@@ -1,25 +1,9 @@
-/* What a fault or a new watcher means for the cluster, before any request or timer has shown it. */
+/* What the cluster can do after a command, and which command lets it proceed. */
+
 #include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
-#include "commands/simulator/rows.h"
 #include "sim/cluster/sim.h"
-#include "tui/model/watch_status.h"
-#include "tui/panes/story/commentary.h"
-
-/* Whether the step stopped or started a member, or cut or repaired a link. */
-static bool changes_connectivity(const struct scene *s)
-{
-	const struct trace *t = player_trace(s->p);
-
-	for (uint64_t i = t ? t->end : 0; i > (t ? t->first : 0) && i > s->mark.ntrace; i--) {
-		const struct trace_record *r = trace_get(t, i - 1);
-
-		if (r->kind == TRACE_FAULT &&
-		    (r->fault.kind->cuts || r->fault.kind->effect != FAULT_LEAVES))
-			return true;
-	}
-	return false;
-}
+#include "tui/panes/story/narrative.h"
 
 static bool is_running(const struct world *w, unsigned member)
 {
@@ -65,7 +49,6 @@ struct voter_count {
 	bool includes_self; /* false for a learner or a removed member */
 	unsigned all, quorum, running;
 	unsigned connected; /* running, and able to exchange messages with that member */
-	unsigned lagging;   /* a connected voter whose store is behind that member's; 0: none */
 };
 
 static struct voter_count count_voters(const struct world *w, unsigned member)
@@ -81,11 +64,7 @@ static struct voter_count count_voters(const struct world *w, unsigned member)
 			continue;
 		count.running++;
 		count.includes_self = count.includes_self || voter == member;
-		if (!delivers(w, member, voter) || !delivers(w, voter, member))
-			continue;
-		count.connected++;
-		if (world_member(w, voter)->store.current_rev < m->store.current_rev)
-			count.lagging = voter;
+		count.connected += delivers(w, member, voter) && delivers(w, voter, member);
 	}
 	return count;
 }
@@ -106,38 +85,53 @@ static struct voter_count best_count(const struct world *w)
 	return best;
 }
 
-static void put_leader_side(const struct world *w, unsigned leader, struct buf *out)
+/* A running member that is connected to the leader, but has an older term or lacks committed
+ * entries; 0: none. */
+static unsigned lagging_member(const struct world *w, unsigned leader)
+{
+	const struct member *l = world_member(w, leader);
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+
+		if (is_running(w, i) && delivers(w, leader, i) && delivers(w, i, leader) &&
+		    m->cluster == l->cluster && membership_find(&l->membership, m->id) &&
+		    (raft_term(m->raft) < raft_term(l->raft) || m->applied < l->applied))
+			return i;
+	}
+	return 0;
+}
+
+static void put_leader_side(const struct world *w, unsigned leader, bool is_news, struct buf *out)
 {
 	struct voter_count count = count_voters(w, leader);
+	unsigned lagging = lagging_member(w, leader);
 
 	if (!count.includes_self)
 		return;
 	if (count.connected < count.quorum)
-		buf_printf(
-		    out,
-		    "The leader, S%u, is cut off from a quorum, so it cannot commit. `wait N` "
-		    "lets the election timers run for N seconds.",
-		    leader);
-	else if (count.lagging)
+		buf_printf(out,
+			   "The leader, S%u, is cut off from a quorum, so it cannot commit. `wait "
+			   "3` lets the election timers run.",
+			   leader);
+	else if (lagging)
 		buf_printf(out,
 			   "S%u is connected to the leader but still behind it. `wait 1` lets them "
 			   "exchange heartbeats.",
-			   count.lagging);
-	else if (count.connected < count.all)
-		buf_printf(
-		    out,
-		    "The leader's side has %u of %u voters. That is a quorum, so it can still "
-		    "commit.",
-		    count.connected, count.all);
+			   lagging);
+	else if (is_news && count.connected < count.all)
+		buf_printf(out,
+			   "The leader's side has %u of %u voters. That is a quorum, so it can "
+			   "still commit.",
+			   count.connected, count.all);
 }
 
-static void put_quorum(const struct world *w, struct buf *out)
+/* is_news: the command has changed who reaches whom. */
+static void put_quorum(const struct world *w, bool is_news, struct buf *out)
 {
 	struct voter_count best = best_count(w);
 	unsigned leader = world_leader(w);
 
-	if (!all_are_predictable(w))
-		return;
 	if (!best.all)
 		buf_puts(out, "No voter is running.");
 	else if (best.running < best.quorum)
@@ -147,7 +141,7 @@ static void put_quorum(const struct world *w, struct buf *out)
 	else if (best.connected < best.quorum)
 		buf_puts(out, "No member can reach a quorum, so no write can be committed.");
 	else if (is_running(w, leader))
-		put_leader_side(w, leader, out);
+		put_leader_side(w, leader, is_news, out);
 	else
 		buf_puts(out,
 			 "An election starts after a timeout: `wait leader` advances the clock.");
@@ -167,36 +161,36 @@ static void put_deferred_kills(const struct world *w, struct buf *out)
 	}
 }
 
-static void put_watcher(const struct scene *s, struct buf *out)
+static void put_unstarted(const struct world *w, struct buf *out)
 {
-	const struct command_row *command = player_command_row(s->p);
-	const struct watch_client *k = world_watch(s->w, s->touch.watcher);
-	enum watch_phase phase = watch_phase_of(s->w, k);
-
-	if (command == &cmd_drop && phase == PHASE_CUT)
-		buf_printf(
-		    out,
-		    "Watcher w%u is disconnected and gets no events. `resume w%u` reconnects "
-		    "it at the first revision that it missed.",
-		    k->number, k->number);
-	else if (command == &cmd_watch && phase == PHASE_SYNCED && k->at && !k->asked_rev)
-		buf_printf(out,
-			   "Watcher w%u is synced: it gets each change when S%u applies it. "
-			   "`drop w%u` disconnects it.",
-			   k->number, k->at, k->number);
+	for (unsigned i = w->nmembers; i > 0; i--)
+		if (world_member(w, i)->condition == MEMBER_UNSTARTED) {
+			buf_printf(
+			    out, "S%u is a member, but has no process yet: `start S%u` starts it.",
+			    i, i);
+			return;
+		}
 }
 
-bool commentary_put_fault(const struct scene *s, struct buf *out)
+static bool changed_connectivity(const struct account *a)
 {
+	return account_effect(a, EFFECT_EXIT) || account_effect(a, EFFECT_START) ||
+	       account_effect(a, EFFECT_LINKS) || account_effect(a, EFFECT_OTHER_FAULT);
+}
+
+bool narrative_put_outlook(struct buf *out, const struct shell *sh)
+{
+	const struct command_account *own = &sh->account.command;
+	const struct world *w = sh->w;
 	size_t before = out->n;
 
-	if (s->w->sole_endpoint || s->w->now_ms != s->mark.ms)
+	if (w->sole_endpoint || own->error.text.n || account_open_request(&sh->account, w))
 		return false;
-	if (changes_connectivity(s))
-		put_quorum(s->w, out);
-	else if (player_command_row(s->p) == &cmd_kill)
-		put_deferred_kills(s->w, out);
-	else if (s->touch.watcher)
-		put_watcher(s, out);
+	if (own->start.row == &cmd_kill)
+		put_deferred_kills(w, out);
+	if (out->n == before && own->start.row == &cmd_member_add)
+		put_unstarted(w, out);
+	if (out->n == before && all_are_predictable(w))
+		put_quorum(w, changed_connectivity(&sh->account), out);
 	return out->n > before;
 }

@@ -1,0 +1,109 @@
+/* Why a `lock` or `elect` waits or has failed.  etcd's rule: the key with the lowest create revision
+ * under the prefix holds the lock, whoever put it. */
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "commands/etcdctl/recipe.h"
+#include "commands/etcdctl/rows.h"
+#include "commands/why/why.h"
+#include "etcd/server/locks/locks.h"
+
+void why_put_older_key(struct buf *out, const struct world *w, struct bytes prefix,
+		       struct bytes key)
+{
+	const struct member *m = world_member(w, world_counters_member(w));
+	const struct row *row = mvcc_get(&m->store, key, 0);
+	struct contender older =
+	    row ? lock_contender(m, (struct bytes){prefix.p, prefix.n - 1}, row)
+		: (struct contender){0};
+
+	buf_puts(out, "the key ");
+	why_put_key(out, key);
+	if (older.owner && !older.foreign) {
+		buf_puts(out, " of ");
+		text_safe(out, bytes_of(older.owner), false);
+	}
+	buf_puts(out, " is older than its own. ");
+	if (!older.foreign)
+		return;
+	buf_puts(out, "Every key under ");
+	why_put_key(out, prefix);
+	buf_puts(out, " counts, whoever put it. ");
+}
+
+void why_put_job_name(struct buf *out, const struct job *j)
+{
+	if (j->number)
+		buf_printf(out, "r%" PRIu64, j->number);
+	else
+		buf_printf(out, "`%s`", j->row->name);
+}
+
+/* Its lease was revoked or its key deleted, and the client has not noticed. */
+static bool put_lost_key(struct buf *out, const struct shell *s, const struct job *j)
+{
+	const struct member *m = world_member(s->w, world_counters_member(s->w));
+	const struct recipe *own = recipe(j);
+
+	if (!own->rev || (j->nshown && address_is_endpoint(j->endpoints[0])) ||
+	    m->store.current_rev < own->rev || mvcc_get(&m->store, own->key, 0))
+		return false;
+	why_put_job_name(out, j);
+	buf_puts(out, j->wait == WAIT_SIGNAL ? " acts as the holder, but its key "
+					     : " is still waiting, but its key ");
+	why_put_key(out, own->key);
+	buf_puts(out, " is gone. ");
+	return true;
+}
+
+bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
+{
+	const struct recipe *own = recipe(j);
+
+	if (!own || own->keeps_alive)
+		return false;
+	if (put_lost_key(out, s, j))
+		return true;
+	if (j->wait != WAIT_STORE || !own->before.n)
+		return false;
+	why_put_job_name(out, j);
+	buf_puts(out, own->value.n ? " is waiting to lead " : " is waiting for the lock ");
+	why_put_key(out, (struct bytes){own->prefix.p, own->prefix.n - 1});
+	buf_puts(out, ": ");
+	why_put_older_key(out, s->w, own->prefix, own->before);
+	return true;
+}
+
+void why_session_ended(struct buf *out, const struct shell *s, int64_t lease)
+{
+	buf_puts(out, "Its session has ended. ");
+	if (!why_put_lease_end(out, &s->account, lease, 0))
+		why_put_unrenewed_lease(out, s, lease);
+}
+
+bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct command_error *e)
+{
+	const struct call *check = account_lock_check(&s->account);
+
+	if (!bytes_is(e->text, "interrupted") || (e->row != &cmd_lock && e->row != &cmd_elect))
+		return false;
+	if (!check || s->account.command.start.number != e->command) {
+		buf_printf(out, "`%s` runs until it is interrupted. Add `&` to keep it running.",
+			   e->row->name);
+		return true;
+	}
+	struct bytes prefix = check->req->range.range.key;
+
+	if (check->response->range.n) {
+		buf_puts(out, "It was still waiting when it was interrupted: ");
+		why_put_older_key(out, s->w, prefix, row_key(check->response->range.kvs[0]));
+		return true;
+	}
+	buf_puts(out, e->row == &cmd_lock ? "It got the lock " : "It won the election ");
+	why_put_key(out, (struct bytes){prefix.p, prefix.n - 1});
+	buf_printf(out,
+		   ", and gave it up when it was interrupted. With `&`, `%s` keeps it and the "
+		   "prompt stays free.",
+		   e->row->name);
+	return true;
+}

@@ -1,0 +1,104 @@
+/* Words for what holds a request (sim/cluster/trace/cause.h), and for the command that removes it. */
+#include "commands/why/why.h"
+#include "sim/cluster/client/endpoint.h"
+
+static const char *end_name(unsigned address)
+{
+	return address == LINK_CLIENT ? "the client" : address_name(address);
+}
+
+static unsigned put_members(struct buf *out, unsigned listed, uint16_t members, const char *state)
+{
+	for (unsigned i = 1; i <= MEMBERS_MAX; i++)
+		if (members >> i & 1)
+			buf_printf(out, "%sS%u %s", listed++ ? ", " : "", i, state);
+	return listed;
+}
+
+/* "S1 reaches 1 of 3 voters (S2 down, S3 cut off), and 2 are needed" */
+static void put_no_quorum(struct buf *out, struct obstacle o, enum tense tense)
+{
+	unsigned missing = (unsigned)__builtin_popcount(o.down | o.paused | o.cut_off | o.slow);
+	unsigned listed = 0;
+
+	buf_printf(out, "S%u %s %u of %u voters (", o.address,
+		   o.slow ? (tense == PAST ? "had a response from" : "has a response from")
+			  : (tense == PAST ? "reached" : "reaches"),
+		   o.voters - missing, o.voters);
+	listed = put_members(out, listed, o.down, "down");
+	listed = put_members(out, listed, o.paused, "paused");
+	listed = put_members(out, listed, o.cut_off, "cut off");
+	put_members(out, listed, o.slow, "slow");
+	buf_printf(out, "), and %u are needed", o.voters / 2U + 1);
+}
+
+bool why_put_obstacle(struct buf *out, struct obstacle o, enum tense tense)
+{
+	static const char *const phrases[][2] = {
+	    [OBSTACLE_DOWN] = {"is not running", "was not running"},
+	    [OBSTACLE_POWERED_OFF] = {"has no power", "had no power"},
+	    [OBSTACLE_NOT_STARTED] = {"has not been started", "had not been started"},
+	    [OBSTACLE_REMOVED] = {"has been removed", "had been removed"},
+	    [OBSTACLE_PAUSED] = {"is paused", "was paused"},
+	    [OBSTACLE_DISK] = {"is waiting for an fsync", "was waiting for an fsync"},
+	    [OBSTACLE_NO_LEADER] = {"has no leader", "had no leader"},
+	    [OBSTACLE_NEW_TERM] = {"has entered a new term since it got the request",
+				   "entered a new term while the request was pending"},
+	    [OBSTACLE_BEHIND] = {"has yet to apply committed entries",
+				 "had yet to apply committed entries"},
+	    [OBSTACLE_ENDPOINT] = {"has the request and has not responded",
+				   "had the request and had not responded"},
+	    [OBSTACLE_LINK_CUT] = {"is cut", "was cut"},
+	    [OBSTACLE_LINK_LOSSY] = {"is losing packets", "was losing packets"},
+	    [OBSTACLE_LINK_SLOW] = {"is slow", "was slow"},
+	};
+
+	if (o.kind == OBSTACLE_NONE)
+		return false;
+	if (o.kind == OBSTACLE_NO_QUORUM)
+		put_no_quorum(out, o, tense);
+	else if (o.kind >= OBSTACLE_LINK_CUT)
+		buf_printf(out, "The link from %s to %s %s", end_name(o.from), end_name(o.address),
+			   phrases[o.kind][tense]);
+	else
+		buf_printf(out, "%s %s", address_name(o.address), phrases[o.kind][tense]);
+	buf_puts(out, ". ");
+	return true;
+}
+
+/* Returns false if the member is running or cannot be started. */
+static bool put_start(struct buf *out, const struct world *w, unsigned member)
+{
+	switch (world_member(w, member)->condition) {
+	case MEMBER_DOWN:
+		buf_printf(out, "`restart S%u` starts it again. ", member);
+		return true;
+	case MEMBER_UNSTARTED:
+		buf_printf(out, "`start S%u` starts it. ", member);
+		return true;
+	case MEMBER_PAUSED:
+		buf_printf(out, "`resume S%u` lets it continue. ", member);
+		return true;
+	default:
+		return false;
+	}
+}
+
+bool why_put_remedy(struct buf *out, const struct world *w, struct obstacle o)
+{
+	bool is_cut = o.kind == OBSTACLE_LINK_CUT && w->cut[o.from][o.address];
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		is_cut |= (o.cut_off >> i & 1) && (w->cut[o.address][i] || w->cut[i][o.address]);
+	if (is_cut) {
+		buf_puts(out, "`heal` repairs the links. ");
+		return true;
+	}
+	if (o.kind == OBSTACLE_NONE || o.kind > OBSTACLE_PAUSED)
+		return false;
+	if (!address_is_endpoint(o.address))
+		return put_start(out, w, o.address);
+	if (!endpoint_is_up(w, o.address))
+		buf_printf(out, "`restart %s` starts it again. ", address_name(o.address));
+	return !endpoint_is_up(w, o.address);
+}

@@ -1,0 +1,71 @@
+/* What is waiting or silent now, without any error: background commands and watchers. */
+#include <inttypes.h>
+
+#include "commands/why/why.h"
+#include "shell/interpreter/job.h"
+
+enum { LINES_MAX = 6 };
+
+static const struct call *open_call_of(const struct shell *s, const struct job *j)
+{
+	for (size_t i = 0; j->wait == WAIT_CALLS && i < j->ncalls; i++) {
+		const struct call *c = world_call(s->w, j->calls[i]);
+
+		if (c && c->state == CALL_OPEN)
+			return c;
+	}
+	return NULL;
+}
+
+bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
+{
+	const struct call *c = open_call_of(s, j);
+	struct obstacle obstacle = c ? call_obstacle(s->w, c) : (struct obstacle){0};
+
+	if (!obstacle.kind)
+		return why_lock_waits(out, s, j);
+	why_put_job_name(out, j);
+	buf_puts(out, " is waiting for a response. ");
+	why_put_obstacle(out, obstacle, PRESENT);
+	why_put_remedy(out, s->w, obstacle);
+	return true;
+}
+
+/* The client's library gives up a lease when no keep-alive has been answered for its TTL. */
+bool why_abandoned_lease(struct buf *out, const struct shell *s)
+{
+	const struct failed_request *newest = s->account.failures[0];
+
+	if (!newest || newest->call.req->kind != REQ_LEASE_KEEP_ALIVE ||
+	    newest->call.ending != ENDED_BY_DEADLINE)
+		return false;
+	for (size_t i = 0; i < s->bg.n; i++)
+		if (s->bg.v[i]->command == newest->call.command)
+			return false;
+	if (!why_put_lease_end(out, &s->account, newest->call.req->keep_alive.id, 0))
+		why_put_unrenewed_lease(out, s, newest->call.req->keep_alive.id);
+	return true;
+}
+
+static unsigned end_line(struct buf *out, bool has_text)
+{
+	if (has_text)
+		why_end_line(out);
+	return has_text;
+}
+
+bool why_pending(struct buf *out, const struct shell *s)
+{
+	unsigned lines = end_line(out, !s->last_error.n && why_abandoned_lease(out, s));
+
+	for (size_t i = s->bg.n; i-- > 0 && lines < LINES_MAX;)
+		if (s->bg.v[i]->number)
+			lines += end_line(out, why_job_waits(out, s, s->bg.v[i]));
+	for (size_t i = s->w->watches.n; i-- > 0 && lines < LINES_MAX;) {
+		const struct watch_client *k = &s->w->watches.v[i];
+
+		if (!k->gone && !k->actor && k->state != WATCH_IS_CANCELED)
+			lines += end_line(out, why_watcher_is_silent(out, s, k));
+	}
+	return lines > 0;
+}

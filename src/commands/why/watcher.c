@@ -1,0 +1,153 @@
+/* Why a watcher was canceled, or gets no events. */
+#include <inttypes.h>
+
+#include "commands/why/why.h"
+#include "shell/account/watch_phase.h"
+#include "sim/cluster/trace/compaction.h"
+
+/* Whether the latest compaction's sample shows that none of the rows from `from` up to the
+ * compaction revision is in the watcher's range. */
+static bool missed_nothing(const struct account *a, const struct watch_client *k, int64_t from)
+{
+	const struct compaction_sample *sample = a->compaction.compaction;
+
+	if (!sample || sample->revision != k->cancel_compact || sample->previous_revision >= from)
+		return false;
+	for (size_t i = 0; i < sample->n; i++) {
+		const struct row *row = sample->rows[i];
+
+		if (row->main < from)
+			return true;
+		if (key_range_has(k->range, row_key(row)))
+			return false;
+	}
+	return sample->n < COMPACTION_SAMPLE;
+}
+
+static void put_compacted(struct buf *out, const struct world *w, const struct account *a,
+			  const struct watch_client *k)
+{
+	int64_t from = watch_next_revision(k);
+
+	buf_printf(out, "w%" PRIu32 " was canceled: it needed revision %" PRId64 ", and ",
+		   k->number, from);
+	why_put_compaction(out, a, k->cancel_compact);
+	if (!k->asked_rev && !watch_backlog(w, k).events && missed_nothing(a, k, from))
+		buf_puts(out, "It missed no event, but cannot know that. Progress notifications "
+			      "(--progress-notify) make this rarer. ");
+	buf_puts(out, "List again, then watch from the list's revision + 1. ");
+}
+
+/* A watcher's user may not read its range: as for a read of it. */
+static void put_denied(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	const struct request read = {.kind = REQ_RANGE, .user = k->user, .range.range = k->range};
+	const struct call call = {.req = &read, .at = k->at, .endpoint = k->endpoint};
+	struct question q = why_question(s, &call);
+
+	q.error = k->cancel_reason == ERR_WATCH_DENIED ? ERR_PERMISSION_DENIED : ERR_USER_EMPTY;
+	why_not_allowed(out, &q);
+	buf_putc(out, ' ');
+}
+
+static void put_canceled(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	if (k->cancel_reason == ERR_COMPACTED && k->cancel_compact > 0)
+		put_compacted(out, s->w, &s->account, k);
+	else if (k->cancel_reason == ERR_WATCH_DENIED || k->cancel_reason == ERR_WATCH_NO_USER)
+		put_denied(out, s, k);
+	else if (k->cancel_reason == ERR_NO_LEADER && k->at)
+		buf_printf(
+		    out,
+		    "w%" PRIu32 " was canceled because S%u had no leader, and etcdctl asks "
+		    "for a member that has one. A Go client does not ask by default, and then "
+		    "waits in silence. ",
+		    k->number, k->at);
+	else
+		buf_printf(out, "w%" PRIu32 " was canceled by the server: %s. ", k->number,
+			   k->cancel_reason == ERR_NONE
+			       ? "its range is empty, because the end is not greater than the key"
+			       : error_text(k->cancel_reason));
+}
+
+static void put_connecting(struct buf *out, const struct world *w, const struct watch_client *k)
+{
+	buf_printf(out, "w%" PRIu32 " has no connection. ", k->number);
+	if (k->endpoint)
+		buf_printf(out, "It is waiting for %s. ", address_name(k->endpoint));
+	else if (!k->at)
+		buf_puts(out, "It is waiting for a member that has a leader. ");
+	else if (w->cut[LINK_CLIENT][k->at] || w->cut[k->at][LINK_CLIENT])
+		buf_printf(out, "The link between the client and S%u is cut. ", k->at);
+	else
+		why_put_obstacle(out, member_obstacle(w, k->at), PRESENT);
+}
+
+/* Returns false if the watcher's member is not missing any of its events. */
+static bool put_lagging(struct buf *out, const struct world *w, const struct watch_client *k)
+{
+	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
+
+	if (!k->at || !watch_backlog(w, k).events)
+		return false;
+	if (world_member(w, k->at)->store.current_rev < newest) {
+		buf_printf(out,
+			   "w%" PRIu32 " is synced with S%u, which lags at revision %" PRId64
+			   ": it has neither the new events nor an error. ",
+			   k->number, k->at, world_member(w, k->at)->store.current_rev);
+		return true;
+	}
+	if (!w->cut[LINK_CLIENT][k->at] && !w->cut[k->at][LINK_CLIENT])
+		return false;
+	buf_printf(out, "w%" PRIu32 " gets no events: its link to S%u is cut. ", k->number, k->at);
+	return true;
+}
+
+bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	switch (watch_phase_of(s->w, k)) {
+	case PHASE_CANCELED:
+		put_canceled(out, s, k);
+		return true;
+	case PHASE_CUT:
+		buf_printf(out,
+			   "w%" PRIu32 " is disconnected and gets no events. `resume w%" PRIu32
+			   "` reconnects it at the first revision that it missed. ",
+			   k->number, k->number);
+		return true;
+	case PHASE_CONNECTING:
+		put_connecting(out, s->w, k);
+		return true;
+	case PHASE_STALLED:
+	case PHASE_VICTIM:
+		if (k->stalled)
+			buf_printf(out,
+				   "w%" PRIu32 " does not read its stream, so its events queue up. "
+				   "`stall w%" PRIu32 " --off` lets it read. ",
+				   k->number, k->number);
+		return k->stalled;
+	case PHASE_SYNCED:
+		return put_lagging(out, s->w, k);
+	case PHASE_UNSYNCED:
+		break;
+	}
+	return false;
+}
+
+void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	if (k->gone) {
+		buf_printf(out, "w%" PRIu32 " has been stopped. ", k->number);
+		return;
+	}
+	if (why_watcher_is_silent(out, s, k))
+		return;
+	buf_printf(out, "w%" PRIu32 " watches ", k->number);
+	why_put_range(out, k->range);
+	buf_printf(out, " on %s", address_name(watch_address(k)));
+	if (watch_phase_of(s->w, k) != PHASE_SYNCED || watch_backlog(s->w, k).events)
+		buf_puts(out, ", and is catching up. ");
+	else
+		buf_printf(out, ", and gets each change from revision %" PRId64 " on. ",
+			   k->asked_rev > k->seen ? k->asked_rev : k->seen + 1);
+}

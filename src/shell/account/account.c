@@ -1,0 +1,347 @@
+#include "shell/account/account.h"
+
+#include <string.h>
+
+/* ---- commands ---- */
+
+static const struct member *newest_member(const struct world *w)
+{
+	return world_member(w, world_counters_member(w));
+}
+
+struct account_mark account_mark(const struct world *w)
+{
+	return (struct account_mark){newest_member(w)->store.current_rev, world_leader(w)};
+}
+
+void account_init(struct account *a, const struct world *w)
+{
+	memset(a, 0, sizeof *a);
+	a->next_record = w->trace ? w->trace->end : 0;
+	a->cluster = w->cluster;
+	a->newest_commit.apply.index = newest_member(w)->applied;
+}
+
+void account_begin(struct account *a, const struct world *w, struct command_start start,
+		   struct account_mark before)
+{
+	struct command_account *c = &a->command;
+
+	memset(c, 0, offsetof(struct command_account, effects));
+	for (size_t i = 0; i < EFFECT_KIND_COUNT; i++)
+		c->effects[i].count = c->effects[i].members = 0;
+	c->start = start;
+	c->start_ms = w->now_ms;
+	c->start_event = w->events;
+	c->start_revision = before.revision;
+	c->start_leader = before.leader;
+	c->start_index = a->newest_commit.apply.index;
+}
+
+static void note(struct account *a, enum effect_kind kind, const struct trace_record *r)
+{
+	struct effect *e = &a->command.effects[kind];
+
+	e->count++;
+	e->members |= (uint16_t)(1U << r->member);
+	e->last = *r;
+}
+
+static bool is_own(const struct account *a, const struct call *c)
+{
+	const struct command_start *own = &a->command.start;
+
+	return c->command ? c->command == own->number
+			  : own->program && strcmp(c->client, own->program) == 0;
+}
+
+/* ---- requests ---- */
+
+static bool is_keep_alive(const struct call *c)
+{
+	return c->req->kind == REQ_LEASE_KEEP_ALIVE;
+}
+
+/* A session's keep-alives follow another request of the same command. */
+static bool is_session_keep_alive(const struct command_account *own, const struct call *c)
+{
+	return is_keep_alive(c) && own->nrequests && !is_keep_alive(own->requests[0]);
+}
+
+/* A client that renews a lease fails twice a second, so each command keeps only one such failure. */
+static void add_failure(struct account *a, struct heap *heap, const struct call *c)
+{
+	struct failed_request *failure = heap_alloc(heap, sizeof *failure);
+	size_t replaced = 0;
+
+	*failure = (struct failed_request){.call = *c};
+	while (replaced < ACCOUNT_FAILURES - 1 && a->failures[replaced] &&
+	       !(is_keep_alive(c) && is_keep_alive(&a->failures[replaced]->call) &&
+		 a->failures[replaced]->call.command == c->command))
+		replaced++;
+	memmove(a->failures + 1, a->failures, replaced * sizeof(const struct failed_request *));
+	a->failures[0] = failure;
+}
+
+/* A proxy's call has no entry of its own, and a lone member applies before its append is traced. */
+static const struct call *keep_call(const struct account *a, const struct world *w,
+				    const struct call *c)
+{
+	const struct call *forwarded = c->forwarded ? world_call(w, c->forwarded) : NULL;
+	const struct entry *newest = a->newest_commit.apply.entry;
+	struct call *copy = heap_alloc(w->heap, sizeof *copy);
+
+	*copy = *c;
+	if (forwarded)
+		copy->index = forwarded->index;
+	if (newest && newest->payload && newest->payload->call == (forwarded ? forwarded : c)->id)
+		copy->index = newest->index;
+	return copy;
+}
+
+static void add_request(struct command_account *own, const struct call *c)
+{
+	enum { FIRST_KEPT = 2 };
+
+	if (own->nrequests == ACCOUNT_REQUESTS)
+		memmove(own->requests + FIRST_KEPT, own->requests + FIRST_KEPT + 1,
+			(--own->nrequests - FIRST_KEPT) * sizeof(const struct call *));
+	own->requests[own->nrequests++] = c;
+}
+
+static void read_reply(struct account *a, const struct world *w, const struct trace_reply *reply)
+{
+	struct command_account *own = &a->command;
+	const struct call *c =
+	    reply->command || own->start.program ? world_call(w, reply->call) : NULL;
+
+	if (!c || !(c->command || is_own(a, c)))
+		return;
+	if (reply->response->error && !(is_keep_alive(c) && reply->ending == ENDED_BY_INTERRUPT))
+		add_failure(a, w->heap, c);
+	if (!is_own(a, c)) {
+		if (c->number && !is_keep_alive(c))
+			own->background = keep_call(a, w, c);
+	} else if (!is_session_keep_alive(own, c)) {
+		if (!own->nrequests)
+			own->ordinal = ++a->commands_with_requests;
+		add_request(own, keep_call(a, w, c));
+	}
+}
+
+/* ---- the log ---- */
+
+/* Returns whether the entry is that of a request whose client has given up. */
+static bool add_late_commit(struct account *a, struct heap *heap, const struct trace_record *r)
+{
+	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
+		if (a->failures[i]->call.id != r->apply.entry->payload->call)
+			continue;
+		struct failed_request *failure = heap_alloc(heap, sizeof *failure);
+
+		*failure = (struct failed_request){a->failures[i]->call, r->apply, r->ms};
+		failure->call.index = r->apply.index;
+		failure->call.entry_term = r->apply.entry->term;
+		a->failures[i] = failure;
+		return true;
+	}
+	return false;
+}
+
+static void read_commit(struct account *a, const struct world *w, const struct trace_record *r)
+{
+	const struct proposal *p = r->apply.entry->payload;
+
+	a->newest_commit = *r;
+	note(a, EFFECT_COMMIT, r);
+	if (!p || !p->call)
+		return;
+	const struct call *c = world_call(w, p->call);
+
+	if (add_late_commit(a, w->heap, r))
+		note(a, EFFECT_LATE_COMMIT, r);
+	else if (c && is_own(a, c))
+		note(a, EFFECT_OWN_COMMIT, r);
+}
+
+/* A restored cluster uses the log's indexes again. */
+static void follow_cluster(struct account *a, const struct world *w, const struct trace_record *r)
+{
+	if (a->cluster == w->cluster)
+		return;
+	a->cluster = w->cluster;
+	a->newest_commit = (struct trace_record){.apply.index = r->apply.index - 1};
+	a->command.start_index = 0;
+}
+
+static void read_apply(struct account *a, const struct world *w, const struct trace_record *r)
+{
+	if (world_member(w, r->member)->cluster != w->cluster)
+		return;
+	follow_cluster(a, w, r);
+	if (!r->apply.entry)
+		note(a, EFFECT_SNAPSHOT, r);
+	else if (r->apply.index > a->newest_commit.apply.index)
+		read_commit(a, w, r);
+	else if (r->apply.index <= a->command.start_index)
+		note(a, EFFECT_CATCH_UP, r);
+}
+
+static void read_compaction(struct account *a, const struct trace_record *r)
+{
+	if (r->event != a->newest_commit.event)
+		return;
+	a->compaction = *r;
+	note(a, EFFECT_COMPACTION, r);
+}
+
+/* ---- watchers and faults ---- */
+
+static bool is_users_watcher(const struct world *w, uint32_t number)
+{
+	const struct watch_client *watcher = world_watch(w, number);
+
+	return watcher && !watcher->actor;
+}
+
+static void read_delivery(struct deliveries *d, const struct trace_delivery *delivery)
+{
+	if (!d->events++ || delivery->revision < d->first_revision)
+		d->first_revision = delivery->revision;
+	if (delivery->revision > d->last_revision)
+		d->last_revision = delivery->revision;
+	d->replayed += delivery->replayed;
+	for (size_t i = 0; i < d->nwatchers; i++)
+		if (d->watchers[i] == delivery->watcher)
+			return;
+	if (d->nwatchers < NAMED_WATCHERS)
+		d->watchers[d->nwatchers++] = delivery->watcher;
+	else
+		d->more_watchers = true;
+}
+
+static void read_watch(struct account *a, const struct world *w, const struct trace_record *r)
+{
+	if (!is_users_watcher(w, r->watch.watcher))
+		return;
+	if (r->watch.news == WATCH_RESUMED)
+		note(a, EFFECT_WATCH_RESUME, r);
+	else if (r->watch.news == WATCH_CANCELED)
+		note(a, EFFECT_WATCH_CANCEL, r);
+}
+
+static void read_fault(struct account *a, const struct trace_record *r)
+{
+	if (r->fault.kind->cuts)
+		note(a, EFFECT_LINKS, r);
+	else if (r->member && r->fault.kind->effect == FAULT_STARTS)
+		note(a, EFFECT_START, r);
+	else if (r->member && r->fault.kind->effect != FAULT_LEAVES)
+		note(a, EFFECT_EXIT, r);
+	else
+		note(a, EFFECT_OTHER_FAULT, r);
+}
+
+/* ---- reading ---- */
+
+static void read_record(struct account *a, const struct world *w, const struct trace_record *r)
+{
+	switch ((enum trace_kind)r->kind) {
+	case TRACE_REPLY:
+		read_reply(a, w, &r->reply);
+		return;
+	case TRACE_EVENT:
+		if (is_users_watcher(w, r->delivery.watcher))
+			read_delivery(&a->command.deliveries, &r->delivery);
+		return;
+	case TRACE_WATCH:
+		read_watch(a, w, r);
+		return;
+	case TRACE_TRUNCATE:
+		note(a, EFFECT_TRUNCATION, r);
+		return;
+	case TRACE_COMPACTION:
+		read_compaction(a, r);
+		return;
+	case TRACE_APPLY:
+		read_apply(a, w, r);
+		break;
+	case TRACE_ROLE:
+		if (r->role.state == STATE_LEADER)
+			note(a, EFFECT_ELECTION, r);
+		break;
+	case TRACE_LEASE:
+		if (r->lease.news == LEASE_RENEWED)
+			note(a, EFFECT_RENEWAL, r);
+		break;
+	case TRACE_FAULT:
+		read_fault(a, r);
+		break;
+	default:
+		return;
+	}
+	lease_history_read(&a->leases, w->heap, r);
+}
+
+void account_read(struct account *a, const struct world *w)
+{
+	const struct trace *t = w->trace;
+
+	if (!t)
+		return;
+	if (a->next_record < t->first || a->next_record > t->end)
+		a->next_record = a->next_record > t->end ? t->end : t->first;
+	for (; a->next_record < t->end; a->next_record++)
+		read_record(a, w, trace_get(t, a->next_record));
+}
+
+/* ---- looking ---- */
+
+const struct trace_record *account_effect(const struct account *a, enum effect_kind kind)
+{
+	return a->command.effects[kind].count ? &a->command.effects[kind].last : NULL;
+}
+
+const struct call *account_open_request(const struct account *a, const struct world *w)
+{
+	for (size_t i = 0; i < w->calls.n; i++) {
+		const struct call *c = &w->calls.v[i];
+
+		if (c->state == CALL_OPEN && is_own(a, c) && !is_session_keep_alive(&a->command, c))
+			return c;
+	}
+	return NULL;
+}
+
+const struct call *account_request(const struct account *a, const struct world *w)
+{
+	const struct command_account *own = &a->command;
+	const struct call *open = account_open_request(a, w);
+
+	if (open || !own->nrequests)
+		return open;
+	for (size_t i = own->nrequests; own->error.text.n && i-- > 0;)
+		if (own->requests[i]->response->error)
+			return own->requests[i];
+	return own->requests[own->nrequests - 1];
+}
+
+const struct failed_request *account_failure(const struct account *a, uint64_t call)
+{
+	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++)
+		if (a->failures[i]->call.id == call)
+			return a->failures[i];
+	return NULL;
+}
+
+const struct call *account_lock_check(const struct account *a)
+{
+	for (size_t i = a->command.nrequests; i-- > 0;) {
+		const struct call *c = a->command.requests[i];
+
+		if (c->req->kind == REQ_RANGE && c->req->range.sort_order == SORT_DESCEND &&
+		    c->req->range.max_create && !c->response->error)
+			return c;
+	}
+	return NULL;
+}

@@ -1,0 +1,140 @@
+/* The account of a command: its requests, how they ended and why, and what happened in the cluster
+ * while it ran.
+ *
+ * The shell builds it from the trace, one event at a time, and it is copied with the shell.  So it
+ * is the same after stepping back, and it outlives the trace records and calls that it came from.
+ * STORY, `why`, the path strip and --plain all read it.  Commands that only look, and lines that
+ * were rejected, do not replace it.
+ */
+#ifndef SHELL_ACCOUNT_ACCOUNT_H
+#define SHELL_ACCOUNT_ACCOUNT_H
+
+#include "shell/account/lease_history.h"
+#include "sim/cluster/world.h"
+
+struct command_row;
+
+/* The comments name the kind of an effect's trace record. */
+enum effect_kind {
+	EFFECT_COMMIT,	    /* TRACE_APPLY, by the first member to apply the entry */
+	EFFECT_OWN_COMMIT,  /* the same, for a request of this command */
+	EFFECT_LATE_COMMIT, /* the same, for a request whose client had given up */
+	EFFECT_CATCH_UP,    /* TRACE_APPLY of an entry that was committed before this command */
+	EFFECT_SNAPSHOT,    /* TRACE_APPLY of the leader's snapshot */
+	EFFECT_TRUNCATION,  /* TRACE_TRUNCATE */
+	EFFECT_COMPACTION,  /* TRACE_COMPACTION, by the first member */
+	EFFECT_ELECTION,    /* TRACE_ROLE of a new leader */
+	EFFECT_EXIT,	    /* TRACE_FAULT that ends a member's process */
+	EFFECT_START,	    /* TRACE_FAULT that starts one */
+	EFFECT_LINKS,	    /* TRACE_FAULT that cuts or repairs links */
+	EFFECT_OTHER_FAULT, /* any other TRACE_FAULT */
+	EFFECT_RENEWAL,	    /* TRACE_LEASE */
+
+	EFFECT_WATCH_RESUME, /* TRACE_WATCH of a watcher that has connected again */
+
+	EFFECT_WATCH_CANCEL, /* TRACE_WATCH */
+	EFFECT_KIND_COUNT
+};
+
+struct effect {
+	uint64_t count;
+	uint16_t members;	  /* bit i: it happened at S(i) */
+	struct trace_record last; /* valid if count > 0 */
+};
+
+enum { NAMED_WATCHERS = 3, ACCOUNT_REQUESTS = 6, ACCOUNT_FAILURES = 8 };
+
+/* The events that the user's watchers received. */
+struct deliveries {
+	uint64_t events, replayed;
+	int64_t first_revision, last_revision;
+	uint32_t watchers[NAMED_WATCHERS];
+	size_t nwatchers;
+	bool more_watchers;
+};
+
+/* An error as its command printed it, and what it is about. */
+struct command_error {
+	struct bytes text; /* NUL-terminated; empty: there is none */
+	const struct command_row *row;
+	uint32_t command;
+	uint64_t call;	       /* the command's last; 0: it made none */
+	int64_t session_lease; /* that `lock` or `elect` has lost; 0: the error is another one */
+};
+
+/* A command as the shell begins it. */
+struct command_start {
+	uint32_t number; /* struct call's `command` */
+	const struct command_row *row;
+	uint32_t watcher;    /* that it starts or names; 0: none */
+	const char *program; /* the client of requests that an API server makes for it; or NULL */
+};
+
+struct command_account {
+	struct command_start start; /* row is NULL before the first command */
+	uint64_t ordinal; /* among the commands that made requests, from 1; 0: it has made none */
+	int64_t start_ms, start_revision;
+	uint64_t start_event, start_index; /* start_index: the highest entry applied anywhere */
+	unsigned start_leader;
+	/* Its finished requests, in the world's heap: the first two, and then the latest.  The
+	 * keep-alives of a lock's session are left out. */
+	const struct call *requests[ACCOUNT_REQUESTS];
+	size_t nrequests;
+	const struct call
+	    *background; /* the latest numbered request of an earlier command that ended */
+	struct command_error error; /* its text is in the world's heap */
+	int64_t
+	    lost_session; /* the lease that a `lock` or `elect` in the background lost; 0: none */
+	uint64_t lost_session_of; /* its rN */
+	struct deliveries deliveries;
+	struct effect effects[EFFECT_KIND_COUNT];
+};
+
+/* A request that ended with an error.  Immutable; in the world's heap. */
+struct failed_request {
+	struct call call;
+	struct trace_apply commit; /* of its entry; index 0: none was applied after the error */
+	int64_t commit_ms;
+};
+
+/* Owns nothing: assignment copies it. */
+struct account {
+	struct command_account command;
+	/* What explanations need of earlier commands. */
+	const struct failed_request *failures[ACCOUNT_FAILURES]; /* newest first */
+	struct lease_history leases;
+	struct trace_record compaction; /* the latest EFFECT_COMPACTION; .compaction NULL: none */
+	/* The reader's position. */
+	uint64_t next_record, commands_with_requests;
+	uint32_t cluster;
+	struct trace_record newest_commit; /* in that cluster; .apply.index 0: none */
+};
+
+/* Starts with a new world. */
+void account_init(struct account *a, const struct world *w);
+/* What the account needs of the world before a command changes it. */
+struct account_mark {
+	int64_t revision;
+	unsigned leader;
+};
+struct account_mark account_mark(const struct world *w);
+/* Replaces the command.  The records that it has made so far must be still unread. */
+void account_begin(struct account *a, const struct world *w, struct command_start start,
+		   struct account_mark before);
+/* Reads the new trace records.  Call it after each event, while the world still has the calls that
+ * they name. */
+void account_read(struct account *a, const struct world *w);
+
+/* The latest record of that effect during the command; NULL if there was none. */
+const struct trace_record *account_effect(const struct account *a, enum effect_kind kind);
+/* The command's oldest open request; NULL if it has none. */
+const struct call *account_open_request(const struct account *a, const struct world *w);
+/* The request that decides the command's outcome: its open one, else the last that failed if the
+ * command did, else its last.  NULL if it made none. */
+const struct call *account_request(const struct account *a, const struct world *w);
+/* The last request by which `lock` or `elect` asked for a key older than its own; NULL: none. */
+const struct call *account_lock_check(const struct account *a);
+/* NULL if that call did not fail, or ACCOUNT_FAILURES others have failed since. */
+const struct failed_request *account_failure(const struct account *a, uint64_t call);
+
+#endif

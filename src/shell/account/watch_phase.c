@@ -1,0 +1,101 @@
+#include "shell/account/watch_phase.h"
+#include "sim/cluster/client/endpoint.h"
+
+#include <inttypes.h>
+
+enum { BACKLOG_ROWS_READ = 1000 };
+
+const struct watcher *watch_served(const struct world *w, const struct watch_client *k)
+{
+	return k->at && k->at <= w->nmembers
+		   ? watchable_find(&world_member(w, k->at)->watchable, k->stream)
+		   : NULL;
+}
+
+enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k)
+{
+	if (k->state == WATCH_IS_CUT)
+		return PHASE_CUT;
+	if (k->state == WATCH_IS_CANCELED || (k->list_call && k->cancel_compact))
+		return PHASE_CANCELED;
+	if (k->state == WATCH_WAITING)
+		return PHASE_CONNECTING;
+
+	const struct watcher *served = watch_served(w, k);
+	if (served && served->group == WATCHER_VICTIM)
+		return PHASE_VICTIM;
+	if (k->stalled)
+		return PHASE_STALLED;
+	if (k->state == WATCH_REPLAYING || (served && served->group == WATCHER_UNSYNCED))
+		return PHASE_UNSYNCED;
+	if (k->at && k->at <= w->nmembers && !served &&
+	    watch_next_revision(k) < world_member(w, k->at)->store.compact_rev)
+		return PHASE_UNSYNCED; /* its cancellation is in flight */
+	return PHASE_SYNCED;
+}
+
+const char *watch_phase_name(enum watch_phase phase)
+{
+	static const char *const names[] = {
+	    [PHASE_SYNCED] = "synced",	   [PHASE_CONNECTING] = "waiting",
+	    [PHASE_UNSYNCED] = "UNSYNCED", [PHASE_VICTIM] = "VICTIM",
+	    [PHASE_STALLED] = "STALLED",   [PHASE_CUT] = "CUT",
+	    [PHASE_CANCELED] = "CANCELED",
+	};
+
+	return names[phase];
+}
+
+int64_t watch_next_revision(const struct watch_client *k)
+{
+	return k->from > k->seen || !k->seen ? k->from : k->seen + 1;
+}
+
+bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted)
+{
+	return key_range_has(k->range, key) && !(deleted ? k->no_delete : k->no_put);
+}
+
+struct backlog watch_backlog(const struct world *w, const struct watch_client *k)
+{
+	const struct mvcc *store = &world_member(w, world_counters_member(w))->store;
+	uint64_t first =
+	    mvcc_row_at_or_after(store, (struct revision){.main = watch_next_revision(k)});
+	uint64_t i = first, end = mvcc_row_count(store);
+	unsigned events = 0;
+
+	for (; i < end && i - first < BACKLOG_ROWS_READ; i++) {
+		const struct row *row = mvcc_row(store, i);
+		events += watch_wants(k, row_key(row), row_is_tombstone(row));
+	}
+	return (struct backlog){events, i < end};
+}
+
+/* Returns false, and appends nothing, if the watcher lacks no event. */
+static bool put_backlog(struct buf *out, const struct world *w, const struct watch_client *k)
+{
+	struct backlog backlog = watch_backlog(w, k);
+
+	if (backlog.events)
+		buf_printf(out, ", %u%s behind", backlog.events, backlog.partial ? "+" : "");
+	return backlog.events > 0;
+}
+
+void watch_put_status(struct buf *out, const struct world *w, const struct watch_client *k)
+{
+	const struct world *backend = endpoint_backend(w, k->endpoint);
+	const struct mvcc *store = &world_member(backend, world_counters_member(backend))->store;
+	enum watch_phase phase = watch_phase_of(w, k);
+	int64_t next = watch_next_revision(k);
+
+	buf_puts(out, watch_phase_name(phase));
+	if (phase == PHASE_CANCELED) {
+		const char *reason = error_text(k->cancel_reason), *last = strrchr(reason, ':');
+		buf_printf(out, ": %s", k->cancel_compact ? "compacted" : last ? last + 2 : reason);
+	} else if (phase != PHASE_SYNCED && next > 0 && next < store->compact_rev) {
+		buf_printf(out, ", needs %" PRId64, next);
+	} else if ((phase == PHASE_SYNCED || next <= 0 || !put_backlog(out, backend, k)) &&
+		   k->seen) {
+		buf_printf(out, ", seen %" PRId64, k->seen);
+	}
+}

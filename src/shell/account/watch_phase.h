@@ -1,0 +1,36 @@
+/* A watcher's state, combined from what its client and its member know. */
+#ifndef SHELL_ACCOUNT_WATCH_PHASE_H
+#define SHELL_ACCOUNT_WATCH_PHASE_H
+
+#include "sim/cluster/world.h"
+
+enum watch_phase {
+	PHASE_SYNCED,
+	PHASE_CONNECTING,
+	PHASE_UNSYNCED,
+	PHASE_VICTIM,
+	PHASE_STALLED,
+	PHASE_CUT,
+	PHASE_CANCELED
+};
+
+/* The watcher at its member; NULL if the member has none. */
+const struct watcher *watch_served(const struct world *w, const struct watch_client *k);
+enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k);
+/* "synced", "UNSYNCED", "CUT" ... */
+const char *watch_phase_name(enum watch_phase phase);
+/* The first revision that the client has not received; 0 if its watch has not begun. */
+int64_t watch_next_revision(const struct watch_client *k);
+/* Does a put or delete of the key pass the watcher's range and filters? */
+bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted);
+
+struct backlog {
+	unsigned events;
+	bool partial; /* the count stopped early */
+};
+/* The events that the watcher has not received and whose rows are still stored. */
+struct backlog watch_backlog(const struct world *w, const struct watch_client *k);
+/* Appends the phase and its cause or extent: "synced, seen 3", "CUT, 3 behind". */
+void watch_put_status(struct buf *out, const struct world *w, const struct watch_client *k);
+
+#endif

@@ -1,0 +1,405 @@
+/* What happened while a command ran, apart from its own result: faults, elections, late writes,
+ * expiries, lock changes and watch events. */
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "commands/faults/faults.h"
+#include "commands/why/last_error.h"
+#include "kube/components/api.h"
+#include "shell/account/watch_phase.h"
+#include "shell/interpreter/table.h"
+#include "shell/output/locks.h"
+#include "sim/cluster/trace/compaction.h"
+#include "tui/panes/story/sentences.h"
+
+static const struct member *newest_member(const struct world *w)
+{
+	return world_member(w, world_counters_member(w));
+}
+
+/* "S1", "S1 and S2", "S1, S2 and S3"; bit i is S(i). */
+static void put_members(struct buf *out, unsigned members)
+{
+	for (unsigned i = 1; i <= MEMBERS_MAX; i++) {
+		unsigned rest = members >> i >> 1;
+
+		if (members >> i & 1)
+			buf_printf(out, "S%u%s", i,
+				   !rest	       ? ""
+				   : rest & (rest - 1) ? ", "
+						       : " and ");
+	}
+}
+
+/* "`put a`" */
+static void put_request(struct buf *out, const struct request *req)
+{
+	buf_putc(out, '`');
+	trace_print_entry(out, &(struct entry){.payload = &(struct proposal){.req = req}});
+	buf_putc(out, '`');
+}
+
+/* ---- faults ---- */
+
+static void tell_exits(struct narrator *n)
+{
+	const struct effect *exits = &n->account->command.effects[EFFECT_EXIT];
+
+	if (!exits->count)
+		return;
+	put_members(n->out, exits->members);
+	if (exits->count == 1 && exits->last.fault.text)
+		buf_printf(n->out, " exited with the error \"%s\". ", exits->last.fault.text);
+	else if (exits->count == 1 && exits->last.fault.kind->effect == FAULT_KEEPS_DOWN)
+		buf_puts(n->out, " stopped, because it was removed. ");
+	else
+		buf_puts(n->out, " went down. ");
+}
+
+static void tell_starts(struct narrator *n)
+{
+	const struct effect *starts = &n->account->command.effects[EFFECT_START];
+
+	if (!starts->count)
+		return;
+	put_members(n->out, starts->members);
+	buf_puts(n->out, " started");
+	if (starts->count == 1)
+		buf_printf(n->out, ", and is at revision %" PRId64,
+			   world_member(n->w, starts->last.member)->store.current_rev);
+	buf_puts(n->out, ". ");
+}
+
+/* The members that `member` cannot exchange messages with. */
+static unsigned cut_off_from(const struct world *w, unsigned member)
+{
+	unsigned members = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (w->cut[member][i] || w->cut[i][member])
+			members |= 1U << i;
+	return members;
+}
+
+static void tell_links(struct narrator *n)
+{
+	const struct trace_record *r = account_effect(n->account, EFFECT_LINKS);
+	unsigned member = r ? (r->member ? r->member : r->peer) : 0, side = 0;
+
+	if (r && !member)
+		buf_puts(n->out, "No link is cut any more. ");
+	if (!member)
+		return;
+	unsigned others = cut_off_from(n->w, member);
+
+	if (n->w->cut[LINK_CLIENT][member] || n->w->cut[member][LINK_CLIENT])
+		buf_printf(n->out, "The link between the client and S%u is cut. ", member);
+	for (unsigned i = 1; others && i <= n->w->nmembers; i++)
+		side |= cut_off_from(n->w, i) == others ? 1U << i : 0;
+	if (!side)
+		return;
+	unsigned smaller = __builtin_popcount(side) <= __builtin_popcount(others) ? side : others;
+
+	put_members(n->out, smaller);
+	buf_puts(n->out, smaller & (smaller - 1) ? " are cut off from " : " is cut off from ");
+	put_members(n->out, side ^ others ^ smaller);
+	buf_puts(n->out, ". ");
+}
+
+static void tell_other_fault(struct narrator *n)
+{
+	const struct trace_record *r = account_effect(n->account, EFFECT_OTHER_FAULT);
+	struct buf line = {0};
+
+	if (!r || n->account->command.start.row->group != GROUP_FAULTS)
+		return;
+	if (r->member && world_member(n->w, r->member)->condition == MEMBER_PAUSED) {
+		buf_printf(n->out,
+			   "S%u is paused: its connections stay open, but it does nothing. ",
+			   r->member);
+		return;
+	}
+	if (n->account->command.start.row == &cmd_resume_member) {
+		buf_printf(n->out, "S%u continues. ", r->member);
+		return;
+	}
+	trace_print(&line, r);
+	const char *change = strstr(line.p, r->fault.kind->word) + strlen(r->fault.kind->word);
+
+	if (r->member)
+		buf_printf(n->out, "S%u's %s is now set to%s. ", r->member, r->fault.kind->word,
+			   change);
+	else if (n->account->command.start.row == &cmd_net)
+		buf_printf(n->out, "The network is now set to%s. ", change);
+	else
+		buf_printf(n->out, "The %s of%s has taken effect. ", r->fault.kind->word, change);
+	buf_free(&line);
+}
+
+/* ---- Raft ---- */
+
+static void tell_leader(struct narrator *n)
+{
+	const struct trace_record *election = account_effect(n->account, EFFECT_ELECTION);
+	unsigned before = n->account->command.start_leader;
+
+	if (election)
+		buf_printf(n->out, "S%u became the leader in term %" PRIu64 ". ", election->member,
+			   election->role.term);
+	else if (before && !world_leader(n->w) &&
+		 world_member(n->w, before)->condition == MEMBER_UP)
+		buf_printf(n->out, "S%u is no longer the leader. ", before);
+}
+
+static void tell_late_commit(struct narrator *n)
+{
+	const struct trace_record *r = account_effect(n->account, EFFECT_LATE_COMMIT);
+	const struct failed_request *failure =
+	    r ? account_failure(n->account, r->apply.entry->payload->call) : NULL;
+
+	if (!failure || failure->call.command == n->account->command.start.number)
+		return;
+	buf_puts(n->out, "The failed ");
+	put_request(n->out, failure->call.req);
+	buf_printf(n->out, " was committed after all, as entry %" PRIu64, r->apply.index);
+	if (r->apply.revision_after == r->apply.revision_before) {
+		buf_puts(n->out, ". ");
+		return;
+	}
+	buf_printf(n->out, " and revision %" PRId64, r->apply.revision_after);
+	tell_revision_content(n, &world_member(n->w, r->member)->store, r->apply.revision_after);
+}
+
+static void tell_lost_write(struct narrator *n)
+{
+	for (size_t i = 0; i < ACCOUNT_FAILURES && n->account->failures[i]; i++) {
+		const struct failed_request *failure = n->account->failures[i];
+		const struct call *c = &failure->call;
+
+		if (c->index <= n->account->command.start_index || failure->commit.index ||
+		    c->command == n->account->command.start.number || !why_entry_is_lost(n->w, c))
+			continue;
+		buf_puts(n->out, "The failed ");
+		put_request(n->out, c->req);
+		buf_printf(n->out, " is lost: another entry was committed at index %" PRIu64 ". ",
+			   c->index);
+		return;
+	}
+}
+
+static void tell_repair(struct narrator *n)
+{
+	const struct trace_record *truncation = account_effect(n->account, EFFECT_TRUNCATION);
+	const struct trace_record *snapshot = account_effect(n->account, EFFECT_SNAPSHOT);
+	const struct trace_record *applied = account_effect(n->account, EFFECT_CATCH_UP);
+
+	if (truncation)
+		buf_printf(n->out, "S%u replaced its entry %" PRIu64 " with the leader's. ",
+			   truncation->member, truncation->entries.first);
+	if (snapshot)
+		buf_printf(n->out, "S%u installed the leader's snapshot of revision %" PRId64 ". ",
+			   snapshot->member, snapshot->apply.revision_after);
+	else if (applied && !account_effect(n->account, EFFECT_START))
+		buf_printf(n->out, "S%u caught up to entry %" PRIu64 ", revision %" PRId64 ". ",
+			   applied->member, world_member(n->w, applied->member)->applied,
+			   world_member(n->w, applied->member)->store.current_rev);
+}
+
+static void tell_background(struct narrator *n)
+{
+	const struct call *c = n->account->command.background;
+
+	if (!c)
+		return;
+	if (c->response->error && c->ending == ENDED_BY_INTERRUPT && !request_is_write(c->req))
+		return;
+	buf_printf(n->out, "r%" PRIu64 " %s ", c->number,
+		   c->response->error ? "failed." : "finished.");
+	if (c->response->error) {
+		shell_explain_call(n->sh, c, n->out);
+		buf_putc(n->out, ' ');
+	} else {
+		tell_result(n, c);
+	}
+}
+
+static void tell_background_error(struct narrator *n)
+{
+	const struct command_account *own = &n->account->command;
+
+	if (own->lost_session) {
+		buf_printf(n->out, "r%" PRIu64 " failed. ", own->lost_session_of);
+		why_session_ended(n->out, n->sh, own->lost_session);
+		n->told_lease = own->lost_session;
+	} else if (n->account->failures[0] &&
+		   n->account->failures[0]->call.done_event > own->start_event) {
+		why_abandoned_lease(n->out, n->sh);
+	}
+}
+
+/* Other programs' compactions, and the members' own. */
+static void tell_compaction(struct narrator *n)
+{
+	const struct trace_record *r = account_effect(n->account, EFFECT_COMPACTION);
+	const struct call *asked = r ? world_call(n->w, r->compaction->proposal->call) : NULL;
+
+	if (!r || (asked && asked->command))
+		return;
+	buf_puts(n->out, "Meanwhile ");
+	why_put_compaction(n->out, n->account, r->compaction->revision);
+}
+
+/* ---- leases and locks ---- */
+
+static void tell_expiry(struct narrator *n, const struct lease_change *revoke)
+{
+	if (revoke->lease != n->told_lease)
+		why_put_lease_end(n->out, n->account, revoke->lease, revoke->revision);
+	if (!revoke->revision) {
+		buf_puts(n->out, "It had no keys, so nothing was deleted. ");
+		return;
+	}
+	buf_printf(n->out, "Its revoke became revision %" PRId64, revoke->revision);
+	tell_revision_content(n, &newest_member(n->w)->store, revoke->revision);
+}
+
+static void tell_expiries(struct narrator *n)
+{
+	const struct lease_change *newest = NULL;
+	size_t count = 0;
+
+	for (const struct lease_change *change = n->account->leases.newest;
+	     change && change->event > n->account->command.start_event; change = change->previous)
+		if (change->kind == LEASE_CHANGE_REVOKE && !change->client && !count++)
+			newest = change;
+	if (!count || kube_is_on(n->w) || (!newest->revision && n->account->command.nrequests))
+		return;
+	if (count > 1)
+		buf_puts(n->out, "Several leases expired. ");
+	tell_expiry(n, newest);
+}
+
+static void tell_restarted_leases(struct narrator *n)
+{
+	const struct lease_change *change = n->account->leases.newest;
+
+	while (change && change->event > n->account->command.start_event &&
+	       change->kind != LEASE_CHANGE_NEW_LEADER)
+		change = change->previous;
+	if (change && change->event > n->account->command.start_event && !kube_is_on(n->w))
+		buf_printf(
+		    n->out,
+		    "A new leader restarts each lease at its %s, plus one election timeout. ",
+		    n->w->cfg.lease_checkpoint ? "checkpoint or full TTL" : "full TTL");
+}
+
+static void tell_lock_change(struct narrator *n)
+{
+	const struct lock_change *change = newest_member(n->w)->lock_changes[0];
+
+	if (n->told_lock || !change || change->revision <= n->account->command.start_revision)
+		return;
+	buf_puts(n->out, "The ");
+	print_lock_change(n->out, change);
+	buf_puts(n->out, ". ");
+}
+
+/* ---- watchers ---- */
+
+static void tell_watch_changes(struct narrator *n)
+{
+	const struct trace_record *cancel = account_effect(n->account, EFFECT_WATCH_CANCEL);
+	const struct trace_record *resume = account_effect(n->account, EFFECT_WATCH_RESUME);
+	const struct watch_client *k = cancel ? world_watch(n->w, cancel->watch.watcher) : NULL;
+
+	if (k && k->state != WATCH_IS_CANCELED)
+		buf_printf(n->out, "w%" PRIu32 " needed a compacted revision, so it lists again. ",
+			   k->number);
+	else if (k && k->number != n->account->command.start.watcher)
+		why_watcher_is_silent(n->out, n->sh, k);
+	else if (!k && resume)
+		buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
+			   resume->watch.watcher,
+			   address_name(resume->endpoint ? resume->endpoint : resume->member),
+			   resume->watch.revision);
+}
+
+static void tell_events(struct narrator *n)
+{
+	const struct deliveries *d = &n->account->command.deliveries;
+
+	if (!d->events || n->told_events)
+		return;
+	put_watchers(n->out, d);
+	buf_printf(n->out, " got %" PRIu64 " event%s%s", d->events, d->events == 1 ? "" : "s",
+		   d->nwatchers > 1 ? " in all" : "");
+	if (d->first_revision == d->last_revision)
+		buf_printf(n->out, ", of revision %" PRId64, d->first_revision);
+	else
+		buf_printf(n->out, ", of revisions %" PRId64 " to %" PRId64, d->first_revision,
+			   d->last_revision);
+	buf_puts(n->out, d->replayed == d->events ? ", replayed from the store. " : ". ");
+}
+
+/* A watcher that the command's write did not reach. */
+static void tell_missed_events(struct narrator *n)
+{
+	enum { WATCHERS_READ = 32 }; /* bounds the cost of a frame */
+
+	if (!n->told_revision || sim_pending(n->w) || sim_under_way(n->w))
+		return;
+	for (size_t i = 0; i < n->w->watches.n && i < WATCHERS_READ; i++) {
+		const struct watch_client *k = &n->w->watches.v[i];
+
+		if (!k->gone && !k->actor && !k->endpoint && k->state != WATCH_IS_CANCELED &&
+		    watch_backlog(n->w, k).events && why_watcher_is_silent(n->out, n->sh, k))
+			return;
+	}
+}
+
+/* ---- the rest ---- */
+
+static void tell_other_writes(struct narrator *n)
+{
+	const struct command_account *own = &n->account->command;
+	int64_t revision = newest_member(n->w)->store.current_rev;
+
+	if (!account_effect(n->account, EFFECT_COMMIT) || revision <= own->start_revision ||
+	    revision <= n->told_revision || n->told_lock)
+		return;
+	buf_printf(n->out, "%s the store to revision %" PRId64 ". ",
+		   n->told_revision ? "Later writes took" : "Writes took", revision);
+}
+
+static void tell_renewals(struct narrator *n)
+{
+	const struct effect *renewals = &n->account->command.effects[EFFECT_RENEWAL];
+
+	if (!renewals->count || n->account->command.nrequests || kube_is_on(n->w))
+		return;
+	buf_printf(n->out, "Lease %" PRIx64 " was last renewed at ",
+		   (uint64_t)renewals->last.lease.id);
+	time_put_clock(n->out, renewals->last.ms);
+	buf_puts(n->out, ". ");
+}
+
+void (*const effect_sentences[])(struct narrator *n) = {tell_exits,
+							tell_starts,
+							tell_links,
+							tell_other_fault,
+							tell_background_error,
+							tell_leader,
+							tell_late_commit,
+							tell_background,
+							tell_lost_write,
+							tell_expiries,
+							tell_lock_change,
+							tell_watch_changes,
+							tell_repair,
+							tell_events,
+							tell_missed_events,
+							tell_restarted_leases,
+							tell_compaction,
+							tell_other_writes,
+							tell_renewals,
+							NULL};

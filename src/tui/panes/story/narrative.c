@@ -1,0 +1,166 @@
+#include "tui/panes/story/narrative.h"
+
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "commands/etcdctl/recipe.h"
+#include "commands/etcdctl/rows.h"
+#include "commands/why/last_error.h"
+#include "tui/panes/story/sentences.h"
+
+enum { NARRATIVE_BYTES = 220 };
+
+/* The command's job, if it is still running. */
+static const struct job *own_job(const struct shell *sh)
+{
+	uint32_t command = sh->account.command.start.number;
+	const struct job *found = sh->fg && sh->fg->command == command ? sh->fg : NULL;
+
+	for (size_t i = sh->bg.n; i-- > 0 && !found && sh->bg.v[i]->command >= command;)
+		if (sh->bg.v[i]->command == command &&
+		    !(recipe(sh->bg.v[i]) && recipe(sh->bg.v[i])->keeps_alive))
+			found = sh->bg.v[i];
+	return found;
+}
+
+/* ---- locks ---- */
+
+static void tell_holder(struct narrator *n, const struct job *j)
+{
+	const struct recipe *own = recipe(j);
+
+	why_put_job_name(n->out, j);
+	buf_puts(n->out, own->value.n ? " leads " : " holds the lock ");
+	why_put_key(n->out, (struct bytes){own->prefix.p, own->prefix.n - 1});
+	buf_puts(n->out, ": its key ");
+	why_put_key(n->out, own->key);
+	buf_printf(n->out,
+		   ", from revision %" PRId64
+		   ", is the oldest with that prefix. It keeps lease %" PRIx64 " alive",
+		   own->rev, (uint64_t)own->lease);
+	if (j->number)
+		buf_printf(n->out, " until `interrupt r%" PRIu64 "`", j->number);
+	buf_puts(n->out, ". ");
+}
+
+/* `lock NAME -- COMMAND` has ended. */
+static void tell_released(struct narrator *n, const struct call *check, const struct call *release)
+{
+	struct bytes prefix = check->req->range.range.key;
+
+	buf_puts(n->out, "The command ran under the lock ");
+	why_put_key(n->out, (struct bytes){prefix.p, prefix.n - 1});
+	buf_printf(n->out, ", which was released at revision %" PRId64 ". ",
+		   release->response->header.revision);
+}
+
+/* Returns false if the command is not `lock` or `elect`, or is between two requests. */
+static bool tell_lock(struct narrator *n, const struct job *j, const struct call *last)
+{
+	const struct command_row *row = n->account->command.start.row;
+	const struct call *check = account_lock_check(n->account);
+
+	if (row != &cmd_lock && row != &cmd_elect)
+		return false;
+	if (j && j->wait == WAIT_SIGNAL)
+		tell_holder(n, j);
+	else if (!j && check && last->req->kind == REQ_DELETE_RANGE && last->response)
+		tell_released(n, check, last);
+	else
+		return false;
+	n->told_lock = true;
+	return true;
+}
+
+/* ---- the command's own outcome ---- */
+
+static void tell_program(struct narrator *n)
+{
+	const struct trace_record *commit = account_effect(n->account, EFFECT_OWN_COMMIT);
+	const struct member *m =
+	    world_member(n->w, commit ? commit->member : world_counters_member(n->w));
+
+	if (commit && commit->apply.revision_after > commit->apply.revision_before) {
+		buf_printf(n->out, "The API server's %swrite became revision %" PRId64,
+			   n->account->command.effects[EFFECT_OWN_COMMIT].count > 1 ? "last " : "",
+			   commit->apply.revision_after);
+		tell_revision_content(n, &m->store, commit->apply.revision_after);
+	} else if (m->store.current_rev == n->account->command.start_revision) {
+		buf_printf(n->out, "The store stays at revision %" PRId64 ". ",
+			   m->store.current_rev);
+	}
+}
+
+static void tell_own_outcome(struct narrator *n)
+{
+	const struct command_start *start = &n->account->command.start;
+	const struct call *c = account_request(n->account, n->w);
+	const struct job *j = own_job(n->sh);
+
+	if (shell_explain_command(n->sh, n->out)) {
+		buf_putc(n->out, ' ');
+		n->told_lock = start->row == &cmd_lock || start->row == &cmd_elect;
+		n->told_lease = n->account->command.error.session_lease;
+	} else if (j && why_job_waits(n->out, n->sh, j)) {
+		n->told_lock = true;
+	} else if (start->program) {
+		tell_program(n);
+	} else if (start->watcher) {
+		why_watcher(n->out, n->sh, world_watch(n->w, start->watcher));
+	} else if (!c || tell_lock(n, j, c)) {
+		return;
+	} else if (c->response && c->response->error) {
+		shell_explain_call(n->sh, c, n->out);
+		buf_putc(n->out, ' ');
+	} else if (c->response) {
+		tell_result(n, c);
+	}
+}
+
+static void tell_idle_time(struct narrator *n)
+{
+	time_put_clock(n->out, n->w->now_ms - n->account->command.start_ms);
+	buf_printf(n->out, " passed, and the store stays at revision %" PRId64 ". ",
+		   world_member(n->w, world_counters_member(n->w))->store.current_rev);
+}
+
+/* Sentences from `why` may quote the user's text. */
+static void put_escaped(struct buf *out, struct buf *text)
+{
+	while (text->n > 1 && text->p[text->n - 1] == ' ' && text->p[text->n - 2] == ' ')
+		text->n--;
+	text_safe(out, buf_bytes(text), false);
+	buf_clear(text);
+}
+
+bool narrative_put(struct buf *out, const struct shell *sh)
+{
+	const struct command_account *own = &sh->account.command;
+	struct buf text = {0};
+	struct narrator n = {.sh = sh, .w = sh->w, .account = &sh->account, .out = &text};
+	size_t start = out->n;
+
+	if (!own->start.row)
+		return false;
+	tell_own_outcome(&n);
+	put_escaped(out, &text);
+	for (size_t i = 0; effect_sentences[i]; i++) {
+		struct narrator before = n;
+
+		effect_sentences[i](&n);
+		if (out->n > start && out->n - start + text.n > NARRATIVE_BYTES) {
+			n = before;
+			buf_clear(&text);
+		}
+		put_escaped(out, &text);
+	}
+	if (out->n == start && sh->w->now_ms > own->start_ms &&
+	    !account_open_request(&sh->account, sh->w) &&
+	    world_member(sh->w, world_counters_member(sh->w))->store.current_rev ==
+		own->start_revision) {
+		tell_idle_time(&n);
+		put_escaped(out, &text);
+	}
+	buf_free(&text);
+	return out->n > start;
+}

@@ -1,0 +1,15 @@
+/* What a command did, in sentences, from its account (shell/account/account.h).  STORY and --plain
+ * print them.  All text is escaped for a terminal. */
+#ifndef PANES_STORY_NARRATIVE_H
+#define PANES_STORY_NARRATIVE_H
+
+#include "shell/interpreter/shell.h"
+
+/* Appends the command's outcome, then its other effects as far as they fit in about three rows.
+ * Returns false if there is nothing to say. */
+bool narrative_put(struct buf *out, const struct shell *sh);
+/* Appends what the cluster can do now and which command lets it proceed.  Returns false if it is
+ * healthy and idle. */
+bool narrative_put_outlook(struct buf *out, const struct shell *sh);
+
+#endif
