@@ -61,6 +61,31 @@ static void plan(struct frames *frames, const struct animation_start *start,
 	moments_free(&moments);
 }
 
+/* Draws one pane of a scene on a new canvas like `screen`. */
+static void keep_pane(struct canvas *c, const struct canvas *screen, const struct scene *s,
+		      enum pane_number p)
+{
+	canvas_init(c, screen->columns, screen->rows, screen->ascii);
+	c->letters = screen->letters;
+	if (s->l.body[p].h > 0)
+		scene_draw_pane(s, c, p);
+}
+
+static void keep_start(struct animation *a, const struct canvas *screen)
+{
+	struct scene s;
+
+	scene_init(&s, a->p, a->v, NULL);
+	s.l = a->moving.layout;
+	keep_pane(&a->watch_before, screen, &s, PANE_WATCH);
+	a->before = (struct frame_state){.events = s.w->events, .ms = s.w->now_ms};
+}
+
+static bool is_before_first_event(const struct animation *a, const struct frame_state *state)
+{
+	return state->events <= a->before.events && !state->records && state->ms <= a->before.ms;
+}
+
 bool animation_begin(struct animation *a, struct player *p, const struct animation_start *start,
 		     const struct scene *end, const struct canvas *screen, struct view *v)
 {
@@ -80,12 +105,10 @@ bool animation_begin(struct animation *a, struct player *p, const struct animati
 				.moving = {.columns = screen->columns, .layout = end->l},
 				.frames = frames};
 	members_read_timeline(end, &end->l.members, &a->moving.timeline);
-	canvas_init(&a->moving.story, screen->columns, screen->rows, screen->ascii);
-	a->moving.story.letters = screen->letters;
-	if (end->l.body[PANE_STORY].h > 0)
-		scene_draw_pane(end, &a->moving.story, PANE_STORY);
+	keep_pane(&a->moving.story, screen, end, PANE_STORY);
 	v->moving = &a->moving;
 	player_seek(p, start->at);
+	keep_start(a, screen);
 	run_event(a); /* until then the player is in the previous step */
 	run_to_frame(a);
 	return true;
@@ -110,6 +133,7 @@ void animation_end(struct animation *a)
 	moments_free(&a->moving.timeline.m);
 	frames_free(&a->frames);
 	canvas_free(&a->panes);
+	canvas_free(&a->watch_before);
 	canvas_free(&a->moving.story);
 	spots_free(&a->anchors);
 	a->p = NULL;
@@ -132,6 +156,8 @@ void animation_draw(struct animation *a, struct player *shown, struct session *s
 		a->panes_are_current = true;
 	}
 	canvas_copy(c, &a->panes);
+	if (is_before_first_event(a, &frame->state))
+		canvas_copy_part(c, &a->watch_before, layout_pane_area(&a->scene.l, PANE_WATCH));
 	for (size_t i = 0; i < frame->ntokens; i++)
 		draw_token(c, &a->scene.l, player_world(a->p), &a->anchors,
 			   &a->frames.tokens.v[frame->first_token + i]);

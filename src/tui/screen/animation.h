@@ -27,6 +27,9 @@ struct animation {
 	struct moving moving;
 	struct frames frames;
 	size_t frame;
+	/* Pane 3 before the first event, in which a keep-alive both arrives and renews its lease. */
+	struct canvas watch_before;
+	struct frame_state before;
 	/* The panes, which are drawn again only when the simulation has moved. */
 	bool panes_are_current;
 	struct canvas panes;

@@ -38,13 +38,21 @@ static enum style style_of(const struct token *t)
 	return has_ended_lost(t) ? STYLE_ERROR : t->minor ? STYLE_STAGE : STYLE_ACCENT;
 }
 
-/* A message gets halfway along a cut link, and all the way to a member that is down. */
+/* A lost message gets as far as the edge of its sender's side, or halfway along a cut or lossy link,
+ * or all the way to a member that is down. */
 static int percent_of_way(const struct world *w, const struct token *t)
 {
-	bool cut = t->lost && (w->cut[t->from.id][t->to.id] ||
-			       member_role(world_member(w, (unsigned)t->to.id)) != ROLE_DOWN);
+	int from = (int)t->from.id, to = (int)t->to.id, step = to > from ? 1 : -1, passed = 0;
+	struct sides sides = network_sides(w);
 
-	return cut ? t->percent / 2 : t->percent;
+	if (!t->lost ||
+	    (!w->cut[from][to] && member_role(world_member(w, (unsigned)to)) == ROLE_DOWN))
+		return t->percent;
+	if (sides.of[from] == sides.of[to])
+		return t->percent / 2;
+	while (sides.of[from + step * (passed + 1)] == sides.of[from])
+		passed++;
+	return t->percent * (2 * passed + 1) / (2 * (to - from) * step);
 }
 
 static void draw_between(struct canvas *c, struct point from, struct point to, int percent,

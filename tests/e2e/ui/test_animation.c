@@ -137,6 +137,31 @@ static void a_keep_alive_reaches_the_leader_and_renews_the_lease(void **state)
 	}
 }
 
+static void the_lease_is_refilled_when_the_keep_alive_has_arrived(void **state)
+{
+	struct animation a;
+	struct rig r;
+	int on_its_way = 0;
+
+	(void)state;
+	rig_open_demo(&r, 6);
+	player_goto(r.p, 5, 0);
+	struct animation_start start = animation_start_here(r.p);
+	player_step(r.p);
+	assert_true(begin(&a, &r, &start, 80, 24));
+	do {
+		struct sightings s = {0};
+
+		draw(&a, &r);
+		look_for(&s, &r, "node-a keep-alive", STYLE_ACCENT);
+		on_its_way += s.frames;
+		assert_true(!s.frames || rig_shows(&r, "2 s left"));
+	} while (animation_advance(&a));
+	assert_true(on_its_way > 0);
+	assert_non_null(strstr(rig_draw(&r, 80, 24), "5 s left"));
+	rig_close(&r);
+}
+
 /* Returns the number of frames. */
 static size_t check_step(struct rig *r, const struct animation_start *start, int columns, int rows)
 {
@@ -181,6 +206,7 @@ int main(void)
 	    cmocka_unit_test(a_lost_message_stops_at_the_cut),
 	    cmocka_unit_test(an_event_moves_from_the_store_to_its_watcher),
 	    cmocka_unit_test(a_keep_alive_reaches_the_leader_and_renews_the_lease),
+	    cmocka_unit_test(the_lease_is_refilled_when_the_keep_alive_has_arrived),
 	    cmocka_unit_test(an_animation_ends_in_the_picture_of_its_step),
 	};
 
