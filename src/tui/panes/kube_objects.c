@@ -381,6 +381,7 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 {
 	struct rect before = canvas_clip(c, r);
 	int gauges = clamp_int(store_gauge_count(s), 0, r.h - 1);
+	struct column fitted[sizeof columns / sizeof *columns];
 	struct listing l = {0};
 	struct table t;
 
@@ -390,7 +391,10 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	r.h -= draw_reasons(s, c, r);
 	fit(s, &l, (size_t)r.h);
 	qsort(l.v, l.n, sizeof *l.v, by_making);
-	table_init(&t, columns, sizeof columns / sizeof *columns);
+	memcpy(fitted, columns, sizeof columns);
+	if (r.w < COLUMNS_STANDARD) /* two columns still fit */
+		fitted[0].least = r.w / 2 - 4;
+	table_init(&t, fitted, sizeof columns / sizeof *columns);
 	for (size_t i = 0; i < l.n; i++)
 		table_add(&t, c, store_is_new(s, l.v[i].row) ? STYLE_CHANGED : STYLE_NORMAL,
 			  &(struct object_row){s, &l, &l.v[i], r.w >= COLUMNS_WIDE});

@@ -228,9 +228,11 @@ static void draw_index_above(const struct overview *o, struct rect r)
 	const struct touch *t = &o->s->touch;
 	int x = canvas_puts(o->c, 1, r.y, STYLE_HINT, "keyIndex ");
 
-	if (!o->rows.n)
+	int stored = o->rows.n - o->rows.lost;
+
+	if (!stored)
 		return;
-	const struct row *row = t->nrows ? t->rows[0].row : o->rows.v[o->rows.n - 1];
+	const struct row *row = t->nrows ? t->rows[0].row : o->rows.v[stored - 1];
 	x = draw_key_name(o->c, x, r.y, r.w / 3, STYLE_NORMAL, store_rows_key(&o->rows, row)) + 1;
 	draw_generations(o->s, o->c, (struct rect){x, r.y, r.w - x, 1}, row);
 }
