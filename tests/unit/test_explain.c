@@ -308,6 +308,8 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	    "*  Fix *");
 	assert_report("Mar  4 09:15:20 node etcd[1]: wal: crc mismatch",
 		      "*Steps    why replace-member*");
+	assert_report("etcd backup: x509: certificate is valid for a, not b\"",
+		      "*Matched: \"x509: certificate is valid for a, not b\"\n*");
 	assert_report("replace-member", "To replace a member:\n1. *");
 }
 

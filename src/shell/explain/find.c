@@ -237,6 +237,9 @@ void finder_quote(const struct finder *f, const struct known_error *e, struct bu
 	}
 	coverage_put_rest(rest, line, &explained);
 	vec_free(&explained);
+	/* Some patterns end before a value, and the quotation must match again by itself. */
+	if (best.end && line.p[best.end - 1] == ' ')
+		best.end += strcspn(line.p + best.end, " \"");
 	if (rest->n && best.skipped_end > best.skipped_start) {
 		buf_add(matched, line.p + best.start, best.skipped_start - best.start);
 		buf_puts(matched, " ... ");
