@@ -198,6 +198,9 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		item->owner = owner_state_of(item, &owners);
 		item->family =
 		    format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
+		/* kubectl fails if a controller creates `default` at the same moment. */
+		if (format == RESTORE_MANIFESTS && item->stage == STAGE_ACCOUNT)
+			item->family.stage = STAGE_DATA;
 		detach_if_racing(plan, item, target);
 	}
 	warn_of_unselected_claims(plan, &owners);

@@ -238,6 +238,15 @@ static bool is_generated(const struct restore_item *item)
 	       (bytes_is(path.resource, "configmaps") && bytes_is(path.name, "kube-root-ca.crt"));
 }
 
+static bool is_plain_default_account(const cJSON *object)
+{
+	return tree_is(object, "kind", "ServiceAccount") &&
+	       tree_is(object, "metadata.name", "default") &&
+	       !tree_get(object, "imagePullSecrets") && !tree_get(object, "secrets") &&
+	       !tree_get(object, "automountServiceAccountToken") &&
+	       !tree_get(object, "metadata.annotations") && !tree_get(object, "metadata.labels");
+}
+
 /* For the caller.  NULL: a warning says why the object cannot be decoded in full. */
 static cJSON *read_whole_object(struct restore_plan *plan, const struct restore_item *item)
 {
@@ -283,8 +292,10 @@ size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)
 		    item->value && !is_generated(item) ? read_whole_object(plan, item) : NULL;
 		if (object || !item->value)
 			warn_of_rival(plan, item);
-		if (!object)
+		if (!object || is_plain_default_account(object)) {
+			cJSON_Delete(object);
 			continue;
+		}
 		warn_of_manifest(plan, item, object);
 		revive_manifest(object);
 		/* An owner that is created again has another UID, and we cannot know that it was not. */
