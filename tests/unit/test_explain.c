@@ -319,7 +319,7 @@ static void a_start_without_a_wal_is_noticed(void **state)
 
 	(void)state;
 	assert_int_equal(buf_read_file(&log, "tests/fixtures/explain/no-wal.log"), 0);
-	assert_report(log.p, "*\nFATAL: a WAL file*Check    etcdscope open DATA_DIR verify*");
+	assert_report(log.p, "*\nERROR: a WAL file*Check    etcdscope open DATA_DIR verify*");
 	error_text_explain(buf_bytes(&log), &out, "");
 	assert_null(strstr(out.p, "  Fix "));
 	assert_report("already initialized as member before\nrestarting member 1\n",

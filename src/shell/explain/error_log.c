@@ -275,8 +275,8 @@ static enum error_severity severity_of(const struct finding *f)
 {
 	if (f->was_fatal)
 		return SEVERITY_FATAL;
-	if (!f->cleared_at)
-		return f->error->severity;
+	if (!f->cleared_at) /* what a line states comes before what is inferred */
+		return f->evidence.is_inferred ? SEVERITY_ERROR : f->error->severity;
 	size_t limit =
 	    strcmp(f->error->cleared_by, "became active") == 0 ? RECONNECTIONS_MAX : RECOVERIES_MAX;
 	return f->recoveries <= limit ? SEVERITY_HARMLESS : f->error->severity;

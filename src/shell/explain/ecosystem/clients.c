@@ -453,7 +453,7 @@ static const struct known_error rows[] = {
 	 "phase control-plane-join/etcd", FAILED_TO " add new member<text>etcd"),
      .unless = "finalizer",
      .cause = "Adding, starting or promoting a new member failed or is being retried.",
-     .commands = {CHECK_MEMBERS "  # needs a quorum"},
+     .commands = {CHECK_MEMBERS "  # needs a quorum", CHECK_STORED_MEMBERS},
      .fix = "If the member is not listed, check its access to port 2379, and that no other "
 	    "member is down or joining. If it is unstarted or still a learner, read its own "
 	    "log, and check port 2380 in both directions. A second voter that does not start "
