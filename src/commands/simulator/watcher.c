@@ -6,6 +6,7 @@ enum {
 	WATCHER_FILTER,
 	WATCHER_FRAGMENT,
 	WATCHER_NAME,
+	WATCHER_REQUIRE_LEADER,
 	WATCHER_FLAGS
 };
 
@@ -25,6 +26,12 @@ static const struct flag_row flags[WATCHER_FLAGS] = {
 	{.name = "name",
 	 .type = FLAG_STRING,
 	 .help = "give the watcher a name that other commands accept instead of w1, w2, ..."},
+    [WATCHER_REQUIRE_LEADER] = {.name = "require-leader",
+				.type = FLAG_BOOL,
+				.fallback = "true",
+				.help =
+				    "end the watch if its member has no leader, as etcdctl does; "
+				    "with =false it waits silently, as in Go clients by default"},
 };
 
 static bool read_filter(struct shell *s, struct job *j, struct bytes filter,
@@ -85,6 +92,7 @@ static void watcher_run(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(s, j, STATUS_BAD_ARGS, "%s", wrong);
 		return;
 	}
+	o.leader_optional = !flag_bool(p, WATCHER_REQUIRE_LEADER);
 	o.fragment = flag_bool(p, WATCHER_FRAGMENT);
 	if (flag_bool(p, WATCHER_FROM_KEY))
 		o.range = command_from_key(s, p->args.v[0]);
