@@ -40,11 +40,11 @@ static const char *change_of(const struct row *row)
 }
 
 static void put_write(struct buf *out, const char *store, const struct audit_write *write,
-		      const struct row *row)
+		      const struct row *row, int64_t revision)
 {
 	if (store)
 		buf_printf(out, "%s ", store);
-	buf_printf(out, "%" PRId64 " ", row->main);
+	buf_printf(out, "%" PRId64 " ", revision);
 	put_word(out, row_key(row));
 	buf_putc(out, ' ');
 	put_escaped(out, bytes_of(writer_of(write)), ' ');
@@ -89,8 +89,20 @@ static void list_write(struct write_list *l, const char *store, const struct aud
 
 	if (noise)
 		l->folded[noise]++;
+	else if (l->json)
+		put_write_json(l->out, store, write, row);
 	else
-		(l->json ? put_write_json : put_write)(l->out, store, write, row);
+		put_write(l->out, store, write, row, row->main);
+}
+
+/* An old heartbeat or leader election.  Its object is gone, so JSON only counts it. */
+static void list_summary(struct write_list *l, const char *store, const struct audit_write *like,
+			 int64_t revision)
+{
+	if (l->fold || l->json)
+		l->folded[kube_noise_of_key(row_key(like->rows[0]))]++;
+	else
+		put_write(l->out, store, like, like->rows[0], revision);
 }
 
 /* Lists what E1 wrote while the main store was at the revision. */
@@ -117,19 +129,18 @@ void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool
 	l.next_event = l.events ? l.events->first : 0;
 	for (int64_t revision = since > first ? since : first; revision <= last; revision++) {
 		const struct audit_write *write = kube_write_at(w, revision);
-		if (write && write->counted_as)
-			l.folded[write->counted_as]++;
+		const char *store = l.events ? "main" : NULL;
+		if (write && write->like)
+			list_summary(&l, store, write->like, revision);
 		for (size_t i = 0; write && i < write->nrows; i++)
-			list_write(&l, l.events ? "main" : NULL, write, write->rows[i]);
+			list_write(&l, store, write, write->rows[i]);
 		list_events_writes(&l, revision);
 	}
 	if (fold && !json)
 		buf_printf(out, "folded: heartbeats %u, leader elections %u, Events %u\n",
 			   l.folded[KUBE_HEARTBEAT], l.folded[KUBE_ELECTION], l.folded[KUBE_EVENT]);
 	if (!fold && l.folded[KUBE_HEARTBEAT] + l.folded[KUBE_ELECTION])
-		buf_printf(out,
-			   json ? "{\"omitted\":%u}\n"
-				: "omitted: %u old heartbeats and leader elections\n",
+		buf_printf(out, "{\"omitted\":%u}\n",
 			   l.folded[KUBE_HEARTBEAT] + l.folded[KUBE_ELECTION]);
 	if (since < first && last - first + 1 >= AUDIT_REVISIONS)
 		buf_printf(out,

@@ -357,10 +357,11 @@ static void note_compaction(struct process *p, const struct watch_note *n)
 	} else if (n->kind == NOTE_CANCELED) {
 		sim_unwatch(p->plane->w, n->watcher);
 		/* Any other cause lasts, so an immediate retry would fail again. */
-		if (n->reason == ERR_COMPACTED)
+		int64_t delay_ms = p->plane->w->cfg.kube_watch_retry_ms;
+		if (n->reason == ERR_COMPACTED || !delay_ms)
 			watch_compactions(p);
 		else
-			plane_post(p, RELIST_MS, (struct mail){.kind = &retry, .routine = true});
+			plane_post(p, delay_ms, (struct mail){.kind = &retry, .routine = true});
 	}
 }
 

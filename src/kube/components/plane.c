@@ -150,16 +150,13 @@ static void notified(struct world *w, struct actor *a, const struct watch_note *
 /* An idle cluster writes little else, so this keeps its audit small. */
 static void drop_details_of_noise(struct plane *plane, int64_t revision)
 {
-	static const struct audit_write heartbeat = {.counted_as = KUBE_HEARTBEAT};
-	static const struct audit_write election = {.counted_as = KUBE_ELECTION};
 	const struct audit_write *write = revision > 0 ? audit_at(plane, revision) : NULL;
 
 	if (!write || write->nrows != 1 || write->by_etcd)
 		return;
 	enum kube_noise noise = kube_noise_of_key(row_key(write->rows[0]));
 	if (noise == KUBE_HEARTBEAT || noise == KUBE_ELECTION)
-		audit_drop_details(plane, revision,
-				   noise == KUBE_HEARTBEAT ? &heartbeat : &election);
+		audit_drop_details(plane, revision);
 }
 
 static void applied(struct world *w, struct actor *a, const struct member *m, const struct entry *e)

@@ -69,20 +69,53 @@ const struct audit_write *audit_at(const struct plane *plane, int64_t revision)
 	return at(&plane->writes, (uint64_t)revision);
 }
 
-void audit_drop_details(struct plane *plane, int64_t revision, const struct audit_write *counted)
+static bool same_name(const char *a, const char *b)
 {
-	uint64_t call = audit_at(plane, revision)->call;
+	return a == b || (a && b && strcmp(a, b) == 0);
+}
 
-	if (call > plane->last_counted_call)
-		plane->last_counted_call = call;
-	pvec_set(&plane->writes, plane->w->heap, (uint64_t)revision, (void *)(uintptr_t)counted);
+static bool are_alike(const struct audit_write *a, const struct audit_write *b)
+{
+	const struct row *x = a->rows[0], *y = b->rows[0];
+
+	return bytes_eq(row_key(x), row_key(y)) && same_name(a->writer, b->writer) &&
+	       same_name(a->client, b->client) && row_is_tombstone(x) == row_is_tombstone(y) &&
+	       (x->version == 1) == (y->version == 1);
+}
+
+/* Returns the summary that the writes of this key share, as long as they are alike. */
+static const struct audit_write *summary_of(struct plane *plane, const struct audit_write *write)
+{
+	struct heap *heap = plane->w->heap;
+	struct buf key = {0};
+
+	buf_put_bytes(&key, row_key(write->rows[0]));
+	const struct audit_write *summary = map_get(plane->summaries, buf_str(&key));
+	if (!summary || !are_alike(summary->like, write)) {
+		summary = memcpy(heap_alloc(heap, sizeof *summary),
+				 &(struct audit_write){.like = write}, sizeof *summary);
+		plane->summaries =
+		    map_put(heap, plane->summaries, heap_dup_bytes(heap, key.p, key.n), summary);
+	}
+	buf_free(&key);
+	return summary;
+}
+
+void audit_drop_details(struct plane *plane, int64_t revision)
+{
+	const struct audit_write *write = audit_at(plane, revision);
+
+	if (write->call > plane->last_counted_call)
+		plane->last_counted_call = write->call;
+	pvec_set(&plane->writes, plane->w->heap, (uint64_t)revision,
+		 (void *)(uintptr_t)summary_of(plane, write));
 }
 
 static bool is_write_of(const struct plane *plane, const struct audit_write *write,
 			const struct proposal *p)
 {
-	return write->counted_as ? p->call && p->call <= plane->last_counted_call
-				 : write->request == p->req;
+	return write->like ? p->call && p->call <= plane->last_counted_call
+			   : write->request == p->req;
 }
 
 void audit_applied(struct plane *plane, const struct member *m, const struct entry *e)

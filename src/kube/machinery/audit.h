@@ -7,7 +7,7 @@
 #include "kube/machinery/plane.h"
 
 /* The audit covers the last AUDIT_REVISIONS.  Before the last AUDIT_DETAILED of them, heartbeats and
- * leader elections are only counted. */
+ * leader elections lose their objects and requests, and keep only key, writer and kind of change. */
 enum { AUDIT_REVISIONS = 300000, AUDIT_DETAILED = 20000, AUDIT_CALLS = 40000 };
 
 struct audit_write {
@@ -15,8 +15,9 @@ struct audit_write {
 	const char *writer; /* NULL: no API server has sent it */
 	const char *client; /* etcd's client, if it belongs to a real control plane; else NULL */
 	const struct request *request;
-	bool by_etcd;	    /* no client has: a lease has run out */
-	uint8_t counted_as; /* not 0: all else is empty, and this is its enum kube_noise */
+	bool by_etcd; /* no client has: a lease has run out */
+	/* Not NULL: all else is empty.  An earlier write with the same key, writer and kind of change. */
+	const struct audit_write *like;
 	size_t nrows;
 	const struct row *rows[];
 };
@@ -30,8 +31,8 @@ const char *audit_caller(const struct plane *plane, uint64_t call);
 const char *audit_reason(const struct plane *plane, uint64_t call);
 /* A member has applied the entry, which has made its newest revision. */
 void audit_applied(struct plane *plane, const struct member *m, const struct entry *e);
-/* Replaces the write of a known revision with a static one that has only counted_as. */
-void audit_drop_details(struct plane *plane, int64_t revision, const struct audit_write *counted);
+/* Replaces the write of a known revision, which must have one row, with a shared one that has only `like`. */
+void audit_drop_details(struct plane *plane, int64_t revision);
 /* NULL: the revision is older than the control plane or the audit, or not made yet. */
 const struct audit_write *audit_at(const struct plane *plane, int64_t revision);
 

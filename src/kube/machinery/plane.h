@@ -140,6 +140,7 @@ struct plane {
 	VEC(struct exchange) exchanges; /* by id */
 	uint64_t serial;		/* the last id or order given out */
 	struct pvec calls, writes;	/* see audit.h */
+	const struct map *summaries;	/* by key: what its old writes share (audit.c) */
 	uint64_t last_counted_call;	/* the highest of the writes that have lost their details */
 	bool rewound;			/* etcd has reused a revision, as after a restore */
 	bool kubelets_only;		/* the other components are real ones */

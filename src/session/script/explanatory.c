@@ -107,6 +107,28 @@ static bool is_help(struct bytes output)
 	return bytes_is(line, "| NAME:") || bytes_starts(line, BYTES("| Usage:"));
 }
 
+/* In etcdscope 0.2, `show writes` left out old heartbeats and said so.  Returns true if the recorded
+ * output is such a list, and each of its other lines is still printed, in the same order. */
+static bool is_abridged_write_list(struct bytes recorded, struct bytes actual)
+{
+	const struct bytes omitted = BYTES(" old heartbeats and leader elections");
+	const struct note_context context = {0};
+	struct bytes line, found;
+
+	if (!bytes_find(recorded, omitted))
+		return false;
+	while ((line = next_result_line(&context, &recorded)).n) {
+		if (bytes_starts(line, BYTES("| omitted: ")) && bytes_find(line, omitted))
+			continue;
+		do
+			found = next_result_line(&context, &actual);
+		while (found.n && !bytes_eq(found, line));
+		if (!found.n)
+			return false;
+	}
+	return true;
+}
+
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
 			    struct bytes actual, struct bytes lookalikes, struct bytes own_messages)
 {
@@ -115,6 +137,8 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 
 	if (command && only_explains(command))
 		return is_error(recorded) || !is_error(actual);
+	if (command && command->row == &cmd_show && is_abridged_write_list(recorded, actual))
+		return true;
 	if (command && !context.prints_data && is_help(recorded) && is_help(actual))
 		return true;
 	do {

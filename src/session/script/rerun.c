@@ -8,6 +8,7 @@
 
 #include "base/diff.h"
 #include "session/script/explanatory.h"
+#include "session/script/release.h"
 #include "session/script/runner.h"
 #include "session/script/scope.h"
 
@@ -321,8 +322,9 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	return x->differs ? RERUN_DIFFERS : RERUN_SAME;
 }
 
-enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
-			struct buf *out, struct sink *flow, struct buf *err)
+static enum rerun_result rerun_text(const struct run_options *o, const char *name,
+				    struct bytes text, struct buf *out, struct sink *flow,
+				    struct buf *err)
 {
 	struct rerun x = {.o = o, .out = out};
 	bool parsed = scope_parse(&x.scope, name, text, err);
@@ -343,4 +345,36 @@ enum rerun_result rerun(const struct run_options *o, const char *name, struct by
 	}
 	scope_free(&x.scope);
 	return result;
+}
+
+/* Before release lines existed, kube-apiserver retried a rejected watch at once, so later watchers got
+ * higher numbers.  Returns true if the script is such a recording, and verifies in that way. */
+static bool verifies_with_immediate_retries(const struct run_options *o, const char *name,
+					    struct bytes text)
+{
+	struct run_options old = *o;
+	struct buf out = {0}, err = {0};
+
+	if (o->mode != RUN_VERIFY || o->verify_all || o->target ||
+	    bytes_find(text, BYTES(RELEASE_PREFIX)) || !bytes_find(text, BYTES("kube")))
+		return false;
+	old.cfg.kube_watch_retry_ms = 0;
+	bool same = rerun_text(&old, name, text, &out, NULL, &err) == RERUN_SAME;
+
+	buf_free(&out);
+	buf_free(&err);
+	return same;
+}
+
+enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
+			struct buf *out, struct sink *flow, struct buf *err)
+{
+	enum rerun_result result = rerun_text(o, name, text, out, flow, err);
+
+	if (result == RERUN_SAME || !verifies_with_immediate_retries(o, name, text))
+		return result;
+	buf_clear(out);
+	buf_clear(err);
+	scope_error(out, name, 1, "note: this recording needs `set apiserver-watch-retry 0`\n");
+	return RERUN_SAME;
 }

@@ -28,14 +28,15 @@ struct config {
 	bool kine;		    /* store: false etcd, true kine */
 	int64_t compact_min_retain; /* revisions that kine never compacts */
 	bool lease_checkpoint;
-	bool compact_by_revision;   /* auto-compaction-mode: false periodic, true revision */
-	int64_t compact_retention;  /* a plain number (hours, revisions), or minus so many
+	bool compact_by_revision;    /* auto-compaction-mode: false periodic, true revision */
+	int64_t compact_retention;   /* a plain number (hours, revisions), or minus so many
 				       milliseconds; 0: off */
-	int64_t kube_compact_ms;    /* etcd-compaction-interval; 0: off */
-	uint32_t watch_channel;	    /* responses that a watcher's channel holds */
-	uint32_t watch_batch;	    /* revisions that a watcher which is behind gets at a time */
-	int64_t progress_notify_ms; /* watch-progress-notify-interval; 0: never */
-	uint32_t kube_apiservers;   /* how many of them compact */
+	int64_t kube_compact_ms;     /* etcd-compaction-interval; 0: off */
+	int64_t kube_watch_retry_ms; /* apiserver-watch-retry */
+	uint32_t watch_channel;	     /* responses that a watcher's channel holds */
+	uint32_t watch_batch;	     /* revisions that a watcher which is behind gets at a time */
+	int64_t progress_notify_ms;  /* watch-progress-notify-interval; 0: never */
+	uint32_t kube_apiservers;    /* how many of them compact */
 	int64_t quota_bytes, max_request_bytes;
 	uint32_t max_txn_ops;
 	uint64_t snapshot_count, snapshot_catchup;
