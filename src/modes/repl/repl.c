@@ -2,8 +2,11 @@
 #include "modes/repl/repl.h"
 
 #include "base/os/signals.h"
+#include "base/split.h"
 #include "modes/repl/prompt_loop.h"
 #include "session/script/progress.h"
+#include "shell/interpreter/command.h"
+#include "shell/interpreter/help/usage.h"
 
 struct repl {
 	struct session *session;
@@ -51,14 +54,39 @@ static enum session_result work(struct repl *r, struct bytes line, struct buf *o
 	return result;
 }
 
-/* etcdctl's own usage errors rarely say what to type, so a person also gets the usage. */
-static void put_usage_hint(const struct repl *r, struct bytes out, struct buf *err)
+/* etcdctl exits with 128 for wrong arguments, but with 1 for a wrong flag. */
+static bool is_usage_error(const struct repl *r, struct bytes error)
 {
-	const struct shell *sh = player_shell(session_player(r->session));
-	const struct command_row *row = sh->last_error_row;
+	int status = player_line_status(session_player(r->session));
 
-	if (bytes_starts(out, BYTES("Error: ")) && !bytes_find(out, BYTES(": expected ")) && row &&
-	    row->group == GROUP_ETCDCTL && !row->is_program && !sh->last_error_call)
+	return status == STATUS_BAD_ARGS ||
+	       (status == STATUS_ERROR && bytes_find(error, BYTES(" flag")));
+}
+
+/* etcdctl's own usage errors rarely say what to type, so a person also gets the usage. */
+static void put_usage_hint(const struct repl *r, struct bytes line, struct bytes out,
+			   struct buf *err)
+{
+	const struct bytes program = BYTES("etcdctl "), unknown = BYTES("Error: unknown flag: --");
+	size_t skip = bytes_starts(line, program) ? program.n : 0;
+	const struct flag_row *similar = NULL;
+	struct bytes error;
+
+	if (!line.n || !bytes_starts(out, BYTES("Error: ")) || !bytes_split(&out, '\n', &error) ||
+	    out.n || bytes_find(error, BYTES(": expected ")) || !is_usage_error(r, error))
+		return;
+	const struct command_row *row =
+	    command_row_of((struct bytes){line.p + skip, line.n - skip});
+
+	if (!row || row->group != GROUP_ETCDCTL || row->is_program)
+		return;
+	if (bytes_starts(error, unknown))
+		similar = usage_similar_flag(
+		    row, (struct bytes){error.p + unknown.n, error.n - unknown.n});
+	if (similar)
+		buf_printf(err, "Did you mean --%s? `help %s` lists the flags.", similar->name,
+			   row->name);
+	else
 		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
 }
 
@@ -75,7 +103,7 @@ static bool run_line(void *arg, struct bytes line)
 		*signals_interrupt() = 0; /* it may have ended the output */
 	}
 	if (r->loop.interactive && !err.n)
-		put_usage_hint(r, buf_bytes(&out), &err);
+		put_usage_hint(r, line, buf_bytes(&out), &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
 	r->loop.refused = r->loop.refused || result == SESSION_ERROR;

@@ -263,7 +263,7 @@ static const char *automatic(void)
 
 static bool no_such_theme(const char *name, struct buf *err)
 {
-	buf_printf(err, "there is no theme %s: expected auto", name);
+	buf_printf(err, "unknown theme %s: expected auto", name);
 	for (int i = 0; theme_names[i]; i++)
 		buf_printf(err, ", %s", theme_names[i]);
 	buf_puts(err, ", or a file NAME.json in the themes directory");

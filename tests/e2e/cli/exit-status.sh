@@ -56,7 +56,7 @@ for mode in repl '--plain demo' 'run x' --version; do
 	# shellcheck disable=SC2086
 	try --theme=nope $mode
 	is "status of --theme=nope $mode" $status 2
-	has "$work/err" 'etcdscope: there is no theme nope: expected auto, dark'
+	has "$work/err" 'etcdscope: unknown theme nope: expected auto, dark'
 done
 
 # What arguments hold cannot act on the terminal, wherever messages go.

@@ -30,6 +30,21 @@ is 'next without the screen' "$(tail -n 1 "$work/out")" 2
 feed 'run -' 'put a 1' 'kill S9'
 has "$work/err" ':2: warning: this command was rejected'
 
+# At a terminal, etcdctl's own usage errors are followed by a hint.
+printf '%s\n' 'put a' 'etcdctl get a --prefx' quit | python3 -c '
+import os, pty, sys
+pid, terminal = pty.fork()
+if pid == 0:
+    os.execve(sys.argv[1], [sys.argv[1], "repl"], dict(os.environ, TERM="dumb"))
+os.write(terminal, sys.stdin.buffer.read())
+try:
+    while data := os.read(terminal, 4096):
+        sys.stdout.buffer.write(data)
+except OSError:
+    pass' "$ETCDSCOPE" >"$work/out"
+has "$work/out" 'Usage: put [options] <key> <value>'
+has "$work/out" 'Did you mean --prefix?'
+
 # In 0.2.0, `pause S2` did nothing.
 feed 'run --verify -' 'pause S2' 'put a 1 --endpoints=S2' '| OK' '# recorded by etcdscope 0.2.0'
 finish

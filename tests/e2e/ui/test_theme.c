@@ -188,7 +188,7 @@ static void loading(void **state)
 	assert_false(theme_load(&t, "nonesuch", &err));
 	assert_non_null(
 	    strstr(buf_str(&err),
-		   "there is no theme nonesuch: expected auto, dark, light, contrast, mono, page"));
+		   "unknown theme nonesuch: expected auto, dark, light, contrast, mono, page"));
 	buf_clear(&err);
 	assert_false(theme_load(&t, "/nonexistent/x.json", &err));
 	assert_non_null(strstr(buf_str(&err), "/nonexistent/x.json: No such file"));
