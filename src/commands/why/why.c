@@ -306,8 +306,10 @@ const struct command_row cmd_why = {
     .name = "why",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "why [text]",
-    .summary = "Explains the last error, or an error message that you give",
+    .usage = "why [<watcher> | <request> | <text>]",
+    .summary = "Explains the last error, and what is waiting or silent now",
+    .description = "`why w1` explains one watcher, and `why r2` one background command. With any "
+		   "other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
     .run = why_run,
 };

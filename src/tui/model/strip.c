@@ -387,22 +387,22 @@ static void lock_strip(struct strip *s, const struct account *a, const struct ca
 	finish(s, own->error.text.n && (!check || waits));
 }
 
-/* A request that reached no member has no path in the trace. */
-static void undelivered_strip(struct strip *s, const struct call *call)
+/* For a request without a path in the trace: it reached no member, or did so too long ago. */
+static void outline_strip(struct strip *s, const struct call *call)
 {
 	begin(s, STRIP_RAFT, call->id,
 	      request_is_write(call->req)    ? "WRITE"
 	      : call->req->kind == REQ_RANGE ? "READ"
 					     : "REQUEST");
 	add(s, "client", true);
-	add(s, address_name(call->at), false);
-	add(s, "reply", false);
-	finish(s, call->state == CALL_DONE);
+	add(s, address_name(call->at), call->arrived);
+	add(s, "reply", call->response && !call->response->error);
+	finish(s, call->response && call->response->error);
 }
 
 /* The strip of the step's command wins over an election or repair that began while it ran.  Returns
- * false if the command made no request to a member, or the newest path is the request's own. */
-static bool own_strip(struct strip *s, struct player *p)
+ * false if the command made no request to a member, or if that is `shown` and has the newest path. */
+static bool own_strip(struct strip *s, struct player *p, const struct call *shown)
 {
 	const struct world *w = player_world(p);
 	const struct account *a = &player_shell(p)->account;
@@ -414,13 +414,13 @@ static bool own_strip(struct strip *s, struct player *p)
 		return false;
 	if (a->command.start.row == &cmd_lock || a->command.start.row == &cmd_elect)
 		lock_strip(s, a, call);
-	else if (!call->arrived)
-		undelivered_strip(s, call);
-	else if (call->id != player_recent(p)->path.call && call->req->kind != REQ_MOVE_LEADER &&
-		 request_path_read(&own, p, call))
+	else if (call->req->kind == REQ_MOVE_LEADER ||
+		 (shown && shown->id == call->id && call->id == player_recent(p)->path.call))
+		return false;
+	else if (call->arrived && request_path_read(&own, p, call))
 		strip_of_path(s, w, &own.path);
 	else
-		return false;
+		outline_strip(s, call);
 	return true;
 }
 
@@ -450,8 +450,8 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
 	struct request_path own;
 
-	if (own_strip(s, p) &&
-	    (s->kind == STRIP_LOCK || !lease || subject != SUBJECT_LEASE || !call))
+	if (own_strip(s, p, call) && !(lease && subject == SUBJECT_LEASE && call &&
+				       call->id == s->id && s->kind != STRIP_LOCK))
 		return;
 	if (call && call->endpoint && call->endpoint != ADDRESS_E1)
 		endpoint_strip(s, player_world(p), t, call);

@@ -51,18 +51,18 @@ static void the_story_of_a_lease_follows_its_keys(void **state)
 	     "has 5 s left",
 	     "outlive"},
 	    {{"lease grant 5", "put k v --lease=1", "put k w", "wait 6"}, "It had no keys", NULL},
-	    {{"lease grant 5", "put k v --lease=1", "wait 6"}, "its key was deleted", NULL},
+	    {{"lease grant 5", "put k v --lease=1", "wait 6"}, "a tombstone for \"k\"", NULL},
 	    {{"lease grant 5", "put a v --lease=1", "put b v --lease=1", "wait 6"},
-	     "its 2 keys were deleted in one revision",
+	     "revision 4, which deletes 2 keys at once",
 	     NULL},
 	    {{"lease grant 5", "lease grant 5", "put k v --lease=1", "wait 6"},
 	     "Several leases",
 	     "nothing was deleted"},
-	    {{"lease grant 5", "lease timetolive 1"}, "rounds the remaining TTL down", NULL},
-	    {{"lease grant 1"}, "minimum of 2 s", NULL},
+	    {{"lease grant 5", "lease timetolive 1"}, "rounded down", NULL},
+	    {{"lease grant 1"}, "TTL of 2 s, etcd's minimum", NULL},
 	    {{"lease grant 5", "wait 2"}, "has 3 s left", "minimum"},
 	    {{"lease grant 10", "wait 7", "kill S1", "wait 3"}, "restarts each lease", NULL},
-	    {{"kill S1", "wait 3"}, "S2 leads now", "lease"},
+	    {{"kill S1", "wait 3"}, "S2 became the leader in term 2", "lease"},
 	};
 
 	(void)state;
@@ -78,7 +78,7 @@ static void a_watcher_on_a_lagging_member_is_named(void **state)
 	    {{"watch a --endpoints=S3", "watch k --endpoints=S3", "partition S3", "put k 1"},
 	     "w2 is synced",
 	     "w1"},
-	    {{"watch k --endpoints=S3", "put k 1"}, "The command is done", "lags"},
+	    {{"watch k --endpoints=S3", "put k 1"}, "w1 got the event", "lags"},
 	};
 
 	(void)state;
@@ -95,11 +95,11 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	    {{"kill S2", "kill S3"}, "With 1 of 3 voters running", NULL},
 	    {{"kill S1"}, "An election starts after a timeout", NULL},
 	    {{"kill S1 S2"}, "With 1 of 3 voters running", "election"},
-	    {{"cut S2 S3"}, "Nothing is in flight", "quorum"},
+	    {{"cut S2 S3"}, "S2 is cut off from S3", "quorum"},
 	    {{"partition S3", "put k v", "heal"}, "S3 is connected to the leader but still", NULL},
-	    {{"partition S3", "put k v", "heal", "wait 1"}, "Nothing is in flight", "behind"},
+	    {{"partition S3", "put k v", "heal", "wait 1"}, "S3 caught up to entry 2", "behind"},
 	    {{"kill S1 S2 S3"}, "No voter is running", NULL},
-	    {{"kill S1 S2 S3", "restart S1 --force-new-cluster"}, "Nothing is in flight", "quorum"},
+	    {{"kill S1 S2 S3", "restart S1 --force-new-cluster"}, "S1 started", "quorum"},
 	    {{"put a b", "kill S3", "restart S3 --force-new-cluster", "kill S2"},
 	     "S2 went down",
 	     "quorum"},
@@ -107,19 +107,19 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	      "cut S2 S3", "kill S1"},
 	     "No member can reach a quorum",
 	     NULL},
-	    {{"cut S3 S1", "member remove S3", "kill S1"}, "Nothing is in flight", "election"},
-	    {{"kill S1 --at=append", "kill S2"}, "Nothing is in flight", "quorum"},
+	    {{"cut S3 S1", "member remove S3", "kill S1"}, "S1 went down", "election"},
+	    {{"kill S1 --at=append", "kill S2"}, "S2 went down", "quorum"},
 	    {{"net S1 --delay=2s", "kill S3"}, "S3 went down", "quorum"},
 	    {{"net S2 --loss=100%", "kill S3"}, "No member can reach a quorum", NULL},
 	    {{"partition S2", "kill S1"}, "No member can reach a quorum", "election"},
 	    {{"kill S1 --at=send", "kill S2 --at=apply"},
 	     "S1 just before its next send. Also S2 just before its next apply",
 	     NULL},
-	    {{"watch a --rev=100"}, "Nothing is in flight", "each change"},
+	    {{"watch a --rev=100"}, "from revision 100 on", NULL},
 	    {{"watch a", "drop w1", "put a 2", "put a 3", "compact 3", "resume w1"},
-	     "w1 is canceled: it needs revision 2",
-	     "resumes"},
-	    {{"watch a", "watch b"}, "w2 is synced: it gets each change when S1 applies", NULL},
+	     "w1 was canceled: it needed revision 2",
+	     "resumed"},
+	    {{"watch a", "watch b"}, "w2 watches \"b\" on S1", NULL},
 	    {{"watch a", "watch b", "drop w1"}, "w1 is disconnected", "w2"},
 	};
 
@@ -194,7 +194,7 @@ static void an_event_is_described_with_its_stage(void **state)
 static void a_command_with_several_failed_requests_is_explained(void **state)
 {
 	static const struct session_case no_quorum = {
-	    {"kill S2", "kill S3", "endpoint health --cluster"}, "reaches 1 of 3 voters", NULL};
+	    {"kill S2", "kill S3", "endpoint health --cluster"}, "reached 1 of 3 voters", NULL};
 	struct rig r;
 
 	(void)state;

@@ -449,16 +449,16 @@ static void free_play_is_told(void **state)
 	assert_false(rig_shows(&r, "went down"));
 	rig_type(&r, "put /a 1");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "S2 went down. S3 went down. "));
+	assert_true(rig_shows(&r, "(S2 down, S3 down)"));
 	assert_false(rig_shows(&r, "dies"));
 	rig_close(&r);
 	rig_open(&r, 3);
 	rig_type(&r, "move-leader S3");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "S3 leads now, in term 2. "));
+	assert_true(rig_shows(&r, "S3 became the leader in term 2."));
 	rig_type(&r, "put /a 1");
 	rig_draw(&r, 80, 24);
-	assert_false(rig_shows(&r, "leads now"));
+	assert_false(rig_shows(&r, "became the leader"));
 	rig_close(&r);
 }
 

@@ -1,5 +1,7 @@
-# Files that release 4b10b4f wrote still open, whole.  tests/live/serve/test_released.py covers its password file.
+# Files that releases 4b10b4f and 1f623311 wrote still open, whole.  tests/live/serve/test_released.py covers the password file and
+# the control socket.
 set -u
+released=$PWD/tests/golden/released
 cp tests/golden/released/4b10b4f/* "$TMPDIR" && cd "$TMPDIR" || exit 1
 mkdir -p "$XDG_STATE_HOME/etcdscope" && mv journal-1 "$XDG_STATE_HOME/etcdscope"
 
@@ -11,4 +13,10 @@ mkdir -p "$XDG_STATE_HOME/etcdscope" && mv journal-1 "$XDG_STATE_HOME/etcdscope"
 	printf '%s\n' 'new --from=host.db' 'endpoint hashkv' 'lease timetolive 1 --keys' | "$ETCDSCOPE" run -
 } | grep -v '^note: ' >actual.txt
 # expected.txt is what that release printed.
-diff expected.txt actual.txt
+diff expected.txt actual.txt || exit 1
+
+# This journal has the records for a setting, a shell variable and a wait that a key made.
+rm "$XDG_STATE_HOME"/etcdscope/* && cp "$released/1f623311/journal-1" "$XDG_STATE_HOME/etcdscope" || exit 1
+"$ETCDSCOPE" run --verify "$released/1f623311/saved.scope" || exit 1
+printf '%s\n' 'put $K 3' 'get b -w json' 'show counters' 'lease timetolive 1' 'show watch' | "$ETCDSCOPE" --restore repl |
+	grep -v '^note: ' | diff "$released/1f623311/expected.txt" -

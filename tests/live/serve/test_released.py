@@ -21,6 +21,14 @@ class Released(Case):
         self.assertIn("authentication failed", run(*get, "--user=root:wrong")[1])
         server.stop()
 
+    def test_control_socket(self):
+        self.serve("--control=control")
+        with socket.socket(socket.AF_UNIX) as c:
+            c.connect(self.file("control"))
+            c.sendall(b"simple\nput a 1")
+            c.shutdown(socket.SHUT_WR)
+            self.assertEqual(c.makefile("rb").read(), b"0 3\nOK\n")
+
     def test_status_routes_accept_any_host_and_options(self):
         port = self.serve().ports[0]
         for path, body in ("/health?exclude=NOSPACE", '{"health":"true"}'), ("/version", '{"etcdserver":"3.4.23","etcdcluster":"3.4.0"}'):

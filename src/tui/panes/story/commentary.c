@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "commands/etcdctl/rows.h"
 #include "commands/why/last_error.h"
 #include "kube/components/api.h"
 #include "kube/components/view.h"
@@ -95,7 +96,7 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	int64_t lease = (int64_t)s->strip.id;
 	struct lease_life life;
 
-	if (s->strip.kind != STRIP_LEASE ||
+	if (s->strip.kind != STRIP_LEASE || player_command_row(s->p) == &cmd_lease_timetolive ||
 	    account_effect(&player_shell(s->p)->account, EFFECT_RENEWAL))
 		return false;
 	lease_life_read(&life, s->p, lease);
@@ -108,13 +109,14 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	return true;
 }
 
-/* Only after the session's first command. */
+/* Only after the session's first request, and if it fits beside the narrative. */
 static void put_key_hint(const struct scene *s, struct buf *out)
 {
+	enum { NARRATIVE_BESIDE_HINT = 120 }; /* bytes */
 	const struct account *a = &player_shell(s->p)->account;
 
-	if (a->command.ordinal == 1 && !a->command.error.text.n && !scene_is_phone(s) &&
-	    !player_steps(s->p))
+	if (out->n <= NARRATIVE_BESIDE_HINT && a->command.ordinal == 1 &&
+	    !a->command.error.text.n && !scene_is_phone(s) && !player_steps(s->p))
 		buf_printf(out,
 			   "%s goes back through it event by event; `stepping on` stops the next "
 			   "command at each event.",
@@ -160,7 +162,7 @@ void commentary_put(const struct scene *s, struct buf *out)
 		put_station(s, out);
 	if (has_next)
 		buf_printf(out, "Next: %s.", buf_str(&next));
-	else
+	else if (!failed)
 		put_hint(s, out, has_narrative);
 	while (out->n && out->p[out->n - 1] == ' ')
 		out->p[--out->n] = 0;

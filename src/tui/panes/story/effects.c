@@ -211,8 +211,16 @@ static void tell_background(struct narrator *n)
 
 	if (!c)
 		return;
-	if (c->response->error && c->ending == ENDED_BY_INTERRUPT && !request_is_write(c->req))
+	if (c->ending == ENDED_BY_INTERRUPT) {
+		struct question q = why_question(n->sh, c);
+
+		buf_printf(n->out, "r%" PRIu64 " was interrupted before its response. ", c->number);
+		if (request_is_write(c->req)) {
+			why_put_write_outcome(n->out, &q);
+			buf_putc(n->out, ' ');
+		}
 		return;
+	}
 	buf_printf(n->out, "r%" PRIu64 " %s ", c->number,
 		   c->response->error ? "failed." : "finished.");
 	if (c->response->error) {
@@ -270,7 +278,8 @@ static void tell_expiries(struct narrator *n)
 
 	for (const struct lease_change *change = n->account->leases.newest;
 	     change && change->event > n->account->command.start_event; change = change->previous)
-		if (change->kind == LEASE_CHANGE_REVOKE && !change->client && !count++)
+		if (change->kind == LEASE_CHANGE_REVOKE && !change->client &&
+		    (!count++ || (!newest->revision && change->revision)))
 			newest = change;
 	if (!count || kube_is_on(n->w) || (!newest->revision && n->account->command.nrequests))
 		return;

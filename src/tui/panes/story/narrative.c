@@ -5,10 +5,11 @@
 #include "base/text.h"
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/simulator/rows.h"
 #include "commands/why/last_error.h"
 #include "tui/panes/story/sentences.h"
 
-enum { NARRATIVE_BYTES = 220 };
+enum { NARRATIVE_BYTES = 230 };
 
 /* The command's job, if it is still running. */
 static const struct job *own_job(const struct shell *sh)
@@ -91,6 +92,20 @@ static void tell_program(struct narrator *n)
 	}
 }
 
+/* c: the command's request, or NULL.  Returns false if nothing holds the job. */
+static bool tell_waiting(struct narrator *n, const struct job *j, const struct call *c)
+{
+	bool is_open = c && c->state == CALL_OPEN, has_cause = why_job_waits(n->out, n->sh, j);
+
+	if (is_open && !has_cause) {
+		why_put_job_name(n->out, j);
+		buf_puts(n->out, " is waiting for a response. ");
+	}
+	if (is_open && !sim_under_way(n->w))
+		buf_puts(n->out, "`wait N` lets N seconds pass. ");
+	return is_open || has_cause;
+}
+
 static void tell_own_outcome(struct narrator *n)
 {
 	const struct command_start *start = &n->account->command.start;
@@ -101,7 +116,7 @@ static void tell_own_outcome(struct narrator *n)
 		buf_putc(n->out, ' ');
 		n->told_lock = start->row == &cmd_lock || start->row == &cmd_elect;
 		n->told_lease = n->account->command.error.session_lease;
-	} else if (j && why_job_waits(n->out, n->sh, j)) {
+	} else if (j && tell_waiting(n, j, c)) {
 		n->told_lock = true;
 	} else if (start->program) {
 		tell_program(n);
@@ -161,6 +176,9 @@ bool narrative_put(struct buf *out, const struct shell *sh)
 		tell_idle_time(&n);
 		put_escaped(out, &text);
 	}
+	if (out->n == start &&
+	    (own->start.row == &cmd_interrupt || own->start.row == &cmd_terminate))
+		buf_puts(out, "The background command has ended. ");
 	buf_free(&text);
 	return out->n > start;
 }

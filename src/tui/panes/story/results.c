@@ -58,6 +58,17 @@ static void put_row(struct buf *out, const struct mvcc *store, const struct row 
 			   (uint64_t)row_lease(before));
 }
 
+/* Reads only a few rows, to bound the cost of a frame. */
+static bool are_few_tombstones(const struct mvcc *store, uint64_t first, uint64_t end)
+{
+	enum { ROWS_READ = 100 };
+	bool all = end - first <= ROWS_READ;
+
+	for (uint64_t i = first; all && i < end; i++)
+		all = row_is_tombstone(mvcc_row(store, i));
+	return all;
+}
+
 void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t revision)
 {
 	uint64_t first = mvcc_row_at_or_after(store, (struct revision){.main = revision});
@@ -68,7 +79,9 @@ void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t
 	else if (end - first == 1)
 		put_row(n->out, store, mvcc_row(store, first));
 	else
-		buf_printf(n->out, ", which changes %" PRIu64 " keys at once. ", end - first);
+		buf_printf(n->out, ", which %s %" PRIu64 " keys at once. ",
+			   are_few_tombstones(store, first, end) ? "deletes" : "changes",
+			   end - first);
 	n->told_revision = revision;
 	tell_events_of(n, revision);
 }
@@ -233,7 +246,7 @@ static void tell_time_to_live(struct narrator *n, const struct call *c)
 	else
 		buf_printf(n->out,
 			   "The leader reports %" PRId64 " s for lease %" PRIx64
-			   ". etcd rounds the remaining TTL down, and pane 3 rounds it up. ",
+			   ", rounded down. Only the leader counts a lease down. ",
 			   c->response->time_to_live.ttl, (uint64_t)c->req->time_to_live.id);
 }
 

@@ -1,0 +1,751 @@
+#include "story_claims.h"
+
+#include <regex.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/cluster/sim.h"
+
+enum { CAPTURES = 8, CAPTURE_BYTES = 160 };
+
+struct claim {
+	const struct step_facts *f;
+	const struct world *w; /* after the command */
+	char text[CAPTURES][CAPTURE_BYTES];
+	int64_t n[CAPTURES]; /* the same as decimal numbers */
+};
+
+/* ---- the engine's state ---- */
+
+static const struct member *newest(const struct world *w)
+{
+	const struct member *best = world_member(w, 1);
+
+	for (unsigned i = 2; i <= w->nmembers; i++)
+		if (world_member(w, i)->applied > best->applied)
+			best = world_member(w, i);
+	return best;
+}
+
+static const struct member *member(const struct claim *c, int capture)
+{
+	return world_member(c->w, (unsigned)c->n[capture]);
+}
+
+static int64_t hex(const struct claim *c, int capture)
+{
+	return strtoll(c->text[capture], NULL, 16);
+}
+
+static const struct lease *lease_in(const struct world *w, int64_t id)
+{
+	return lessor_find(&newest(w)->lessor, id);
+}
+
+static const struct request *committed_request(const struct world *w, int64_t index)
+{
+	const struct entry *e = server_entry(newest(w), (uint64_t)index);
+
+	return e && e->payload && e->index <= newest(w)->applied ? e->payload->req : NULL;
+}
+
+static size_t rows_of(const struct world *w, int64_t revision, const struct row **first)
+{
+	const struct mvcc *store = &newest(w)->store;
+	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = revision});
+	uint64_t end = mvcc_row_at_or_after(store, (struct revision){.main = revision + 1});
+
+	*first = i < end ? mvcc_row(store, i) : NULL;
+	return (size_t)(end - i);
+}
+
+const struct row *oldest_key_under(const struct world *w, const char *name)
+{
+	const struct mvcc *store = &world_member(w, world_counters_member(w))->store;
+	const struct row *oldest = NULL;
+	struct row_list keys = {0};
+	char from[32], end[32];
+
+	snprintf(from, sizeof from, "%s/", name);
+	snprintf(end, sizeof end, "%s0", name);
+	mvcc_range(store, (struct key_range){bytes_of(from), bytes_of(end)}, 0, 0, &keys);
+	for (size_t i = 0; i < keys.rows.n; i++)
+		if (!oldest || row_create(keys.rows.v[i]) < row_create(oldest))
+			oldest = keys.rows.v[i];
+	vec_free(&keys.rows);
+	return oldest;
+}
+
+static unsigned reachable_voters(const struct world *w, unsigned from)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		n += world_member(w, i)->condition == MEMBER_UP && !w->cut[from][i] &&
+		     !w->cut[i][from];
+	return n;
+}
+
+/* Calls holds for each "S2" or "w2" in a list; returns whether all hold. */
+static bool each_named(const struct claim *c, const char *list,
+		       bool (*holds)(const struct claim *, unsigned))
+{
+	for (const char *p = list; *p; p++)
+		if (*p >= '1' && *p <= '9' && p > list && (p[-1] == 'S' || p[-1] == 'w') &&
+		    !holds(c, (unsigned)strtoul(p, NULL, 10)))
+			return false;
+	return true;
+}
+
+/* ---- the log and the store ---- */
+
+/* The words that follow "revision N". */
+static bool describes_revision(const struct world *w, int64_t revision, const char *words)
+{
+	const struct row *row;
+	size_t n = rows_of(w, revision, &row);
+	char expected[CAPTURE_BYTES], lease[48] = "";
+
+	if (!words[0])
+		return revision <= newest(w)->store.compact_rev;
+	if (!n)
+		return false;
+	struct bytes key = row_key(row);
+
+	if (row_lease(row))
+		snprintf(lease, sizeof lease, ", attached to lease %llx",
+			 (long long)row_lease(row));
+	if (n > 1)
+		snprintf(expected, sizeof expected, ", which %s %zu keys at once",
+			 row_is_tombstone(row) ? "deletes" : "changes", n);
+	else if (row_is_tombstone(row))
+		snprintf(expected, sizeof expected, ", a tombstone for \"%.*s\"", (int)key.n,
+			 key.p);
+	else if (row->version == 1)
+		snprintf(expected, sizeof expected, ", which creates \"%.*s\"%s", (int)key.n, key.p,
+			 lease);
+	else
+		snprintf(expected, sizeof expected, ", which is version %u of \"%.*s\"%s",
+			 row->version, (int)key.n, key.p, lease);
+	return strcmp(words, expected) == 0;
+}
+
+/* Captures: entry, revision, description. */
+static bool entry_made_revision(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+	const struct row *row;
+
+	rows_of(c->w, c->n[2], &row);
+	return req && request_changes_store(req) &&
+	       c->n[2] > newest(c->f->before)->store.current_rev &&
+	       (req->kind != REQ_PUT || !row || bytes_eq(req->put.key, row_key(row))) &&
+	       describes_revision(c->w, c->n[2], c->text[3]);
+}
+
+static bool revision_has_content(const struct claim *c)
+{
+	return describes_revision(c->w, c->n[1], c->text[2]);
+}
+
+static bool entry_changed_nothing(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+
+	return req && req->kind != REQ_PUT && c->n[2] >= newest(c->f->before)->store.current_rev &&
+	       c->n[2] <= newest(c->w)->store.current_rev;
+}
+
+static bool entry_is_committed(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (server_committed(world_member(c->w, i)) >= (uint64_t)c->n[1])
+			return true;
+	return newest(c->w)->applied >= (uint64_t)c->n[1];
+}
+
+static bool holds_entry(const struct claim *c, unsigned number)
+{
+	return server_last_index(world_member(c->w, number)) >= (uint64_t)c->n[1];
+}
+
+static bool entry_is_pending(const struct claim *c)
+{
+	return each_named(c, c->text[2], holds_entry) && newest(c->w)->applied < (uint64_t)c->n[1];
+}
+
+static bool entry_was_replaced(const struct claim *c)
+{
+	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[1]);
+
+	return e && e->term == (uint64_t)c->n[3] && c->n[2] != c->n[3];
+}
+
+static bool compacted(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+	uint64_t written = mvcc_row_count(&newest(c->f->before)->store),
+		 left = mvcc_row_count(&newest(c->w)->store);
+	bool no_other_write =
+	    newest(c->f->before)->store.current_rev == newest(c->w)->store.current_rev;
+
+	return req && req->kind == REQ_COMPACTION && newest(c->w)->store.compact_rev == c->n[2] &&
+	       (!no_other_write || written - left == (uint64_t)c->n[3]);
+}
+
+static bool is_compacted_below(const struct claim *c)
+{
+	return newest(c->w)->store.compact_rev >= c->n[1];
+}
+
+static bool store_is_at(const struct claim *c)
+{
+	return world_member(c->w, world_counters_member(c->w))->store.current_rev == c->n[1];
+}
+
+static bool member_is_at(const struct claim *c)
+{
+	return member(c, 1)->store.current_rev == c->n[2];
+}
+
+static bool read_was_possible(const struct claim *c)
+{
+	const struct mvcc *store = &member(c, 1)->store;
+
+	if (c->n[3] > store->current_rev || c->n[3] < store->compact_rev)
+		return false;
+	return !c->text[2][0] || !mvcc_get(store, bytes_of(c->text[2]), c->n[3]) ==
+				     (strstr(c->text[4], "nothing") != NULL);
+}
+
+static bool found_version(const struct claim *c)
+{
+	const struct row *row;
+
+	return rows_of(c->w, c->n[2], &row) != 1 || row->version == c->n[1];
+}
+
+static bool read_is_stale(const struct claim *c)
+{
+	const struct row *row;
+
+	return member(c, 1)->store.current_rev >= c->n[2] && c->n[4] > c->n[2] &&
+	       rows_of(c->w, c->n[4], &row);
+}
+
+static bool key_was_deleted(const struct claim *c)
+{
+	const struct mvcc *store = &newest(c->w)->store;
+
+	return c->n[3] <= store->compact_rev ||
+	       (!mvcc_get(store, bytes_of(c->text[1]), c->n[3]) &&
+		mvcc_get(store, bytes_of(c->text[1]), c->n[3] - 1));
+}
+
+static bool never_written(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (mvcc_get(&world_member(c->w, i)->store, bytes_of(c->text[1]), 0))
+			return false;
+	return true;
+}
+
+static bool created_later(const struct claim *c)
+{
+	const struct mvcc *store = &newest(c->w)->store;
+
+	return mvcc_get(store, bytes_of(c->text[1]), c->n[2]) &&
+	       !mvcc_get(store, bytes_of(c->text[1]), c->n[3]);
+}
+
+static bool was_absent(const struct claim *c)
+{
+	return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), c->n[2]);
+}
+
+/* No member has applied an entry of the newest write that failed. */
+static bool write_is_uncommitted(const struct claim *c)
+{
+	size_t i = c->w->calls.n;
+
+	while (i > 0 && !(request_is_write(c->w->calls.v[i - 1].req) &&
+			  c->w->calls.v[i - 1].response && c->w->calls.v[i - 1].response->error))
+		i--;
+	for (uint64_t index = 2; i > 0 && index <= newest(c->w)->applied; index++)
+		if (committed_request(c->w, (int64_t)index) &&
+		    server_entry(newest(c->w), index)->payload->call == c->w->calls.v[i - 1].id)
+			return false;
+	return i > 0;
+}
+
+static bool output_has_error(const struct claim *c)
+{
+	return strstr(c->f->output, "Error: ") || strstr(c->f->output, "interrupted: ") ||
+	       strstr(c->f->output, "expired or revoked");
+}
+
+static bool output_has_request(const struct claim *c)
+{
+	char label[CAPTURE_BYTES + 4];
+
+	snprintf(label, sizeof label, "r%s: ", c->text[1]);
+	return strstr(c->f->output, label) || strcmp(c->text[2], "finished") == 0;
+}
+
+static bool request_is_open(const struct claim *c)
+{
+	for (size_t i = 0; i < c->w->calls.n; i++)
+		if (c->w->calls.v[i].state == CALL_OPEN)
+			return true;
+	return false;
+}
+
+static bool has_no_leader(const struct claim *c)
+{
+	return !raft_lead(member(c, 1)->raft) || strcmp(c->text[2], "had") == 0;
+}
+
+static bool entered_new_term(const struct claim *c)
+{
+	return server_term(member(c, 1)) >
+		   server_term(world_member(c->f->before, (unsigned)c->n[1])) ||
+	       strstr(c->f->output, ": Error: ");
+}
+
+static bool lists_leases(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		const struct lessor *lessor = &world_member(c->w, i)->lessor;
+
+		if (c->text[1][0] ? lessor_find(lessor, hex(c, 1)) != NULL : !lessor->leases.n)
+			return true;
+	}
+	return false;
+}
+
+static bool took_then(const struct claim *c)
+{
+	return strstr(c->f->output, "SUCCESS") != NULL;
+}
+
+static bool took_else(const struct claim *c)
+{
+	return strstr(c->f->output, "FAILURE") != NULL;
+}
+
+/* ---- members and links ---- */
+
+static bool went_down(const struct claim *c, unsigned number)
+{
+	return world_member(c->f->before, number)->raft && !world_member(c->w, number)->raft;
+}
+
+static bool came_up(const struct claim *c, unsigned number)
+{
+	return !world_member(c->f->before, number)->raft && world_member(c->w, number)->raft;
+}
+
+static bool all_went_down(const struct claim *c)
+{
+	return each_named(c, c->text[1], went_down);
+}
+
+static bool all_started(const struct claim *c)
+{
+	return each_named(c, c->text[1], came_up);
+}
+
+static bool is_cut_from_all(const struct claim *c, unsigned number)
+{
+	for (const char *p = strchr(c->text[3], 'S'); p; p = strchr(p + 1, 'S'))
+		if (!c->w->cut[number][p[1] - '0'] && !c->w->cut[p[1] - '0'][number])
+			return false;
+	return true;
+}
+
+static bool sides_are_cut(const struct claim *c)
+{
+	return each_named(c, c->text[1], is_cut_from_all);
+}
+
+static bool nothing_is_cut(const struct claim *c)
+{
+	return memchr(c->w->cut, true, sizeof c->w->cut) == NULL;
+}
+
+static bool is_paused(const struct claim *c)
+{
+	return member(c, 1)->condition == MEMBER_PAUSED;
+}
+
+static bool is_up(const struct claim *c)
+{
+	return member(c, 1)->condition == MEMBER_UP;
+}
+
+static bool is_down(const struct claim *c)
+{
+	return member(c, 1)->condition == MEMBER_DOWN;
+}
+
+static bool was_elected(const struct claim *c)
+{
+	const struct member *m = member(c, 1);
+
+	return server_term(m) >= (uint64_t)c->n[2] &&
+	       server_term(world_member(c->f->before, m->number)) <= (uint64_t)c->n[2] &&
+	       (server_term(m) > (uint64_t)c->n[2] || !m->raft ||
+		raft_role(m->raft) == STATE_LEADER ||
+		reachable_voters(c->w, m->number) < world_quorum(c->w));
+}
+
+static bool stepped_down(const struct claim *c)
+{
+	return world_leader(c->f->before) == c->n[1] && world_leader(c->w) != c->n[1];
+}
+
+static bool reaches_too_few(const struct claim *c)
+{
+	return reachable_voters(c->w, (unsigned)c->n[1]) == c->n[3] && c->n[4] == c->w->nmembers &&
+	       c->n[5] == world_quorum(c->w);
+}
+
+static bool leader_has_quorum(const struct claim *c)
+{
+	return world_leader(c->w) && reachable_voters(c->w, world_leader(c->w)) == c->n[1] &&
+	       c->n[1] >= world_quorum(c->w);
+}
+
+static bool leader_lacks_quorum(const struct claim *c)
+{
+	return world_leader(c->w) == c->n[1] &&
+	       reachable_voters(c->w, (unsigned)c->n[1]) < world_quorum(c->w);
+}
+
+static bool nobody_has_quorum(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (world_member(c->w, i)->condition == MEMBER_UP &&
+		    reachable_voters(c->w, i) >= world_quorum(c->w))
+			return false;
+	return true;
+}
+
+static bool election_is_due(const struct claim *c)
+{
+	unsigned leader = world_leader(c->w);
+
+	return !nobody_has_quorum(c) &&
+	       (!leader || world_member(c->w, leader)->condition != MEMBER_UP);
+}
+
+static bool is_behind(const struct claim *c)
+{
+	const struct member *leader = world_member(c->w, world_leader(c->w));
+
+	return member(c, 1)->applied < leader->applied ||
+	       server_term(member(c, 1)) < server_term(leader);
+}
+
+static bool caught_up(const struct claim *c)
+{
+	return member(c, 1)->applied == (uint64_t)c->n[2] &&
+	       member(c, 1)->store.current_rev == c->n[3] &&
+	       world_member(c->f->before, (unsigned)c->n[1])->applied < (uint64_t)c->n[2];
+}
+
+static bool replaced_entry(const struct claim *c)
+{
+	const struct entry *now = server_entry(member(c, 1), (uint64_t)c->n[2]);
+	const struct entry *old =
+	    server_entry(world_member(c->f->before, (unsigned)c->n[1]), (uint64_t)c->n[2]);
+
+	return !old || !now || now->term != old->term;
+}
+
+static bool time_passed(const struct claim *c)
+{
+	return (int64_t)(strtod(c->text[1], NULL) * 1000 + 0.5) <=
+	       c->w->now_ms - c->f->before->now_ms;
+}
+
+/* ---- watchers, leases and locks ---- */
+
+static bool got_events(const struct claim *c, unsigned number)
+{
+	const struct watch_client *old = world_watch(c->f->before, number);
+
+	return world_watch(c->w, number)->nevents > (old ? old->nevents : 0);
+}
+
+static bool all_got_events(const struct claim *c)
+{
+	return each_named(c, c->text[1], got_events);
+}
+
+static const struct watch_client *watcher(const struct claim *c)
+{
+	return world_watch(c->w, (uint32_t)c->n[1]);
+}
+
+static bool watcher_is_live(const struct claim *c)
+{
+	return watcher(c)->state == WATCH_LIVE && watcher(c)->at == c->n[2];
+}
+
+static bool watcher_is_cut(const struct claim *c)
+{
+	return watcher(c)->state == WATCH_IS_CUT;
+}
+
+static bool watcher_is_canceled(const struct claim *c)
+{
+	return watcher(c)->state == WATCH_IS_CANCELED &&
+	       (c->n[3] ? watcher(c)->cancel_compact == c->n[3] && c->n[2] < c->n[3]
+			: watcher(c)->cancel_reason == ERR_NO_LEADER);
+}
+
+static bool watcher_is_waiting(const struct claim *c)
+{
+	return watcher(c)->state == WATCH_WAITING;
+}
+
+static bool watcher_resumed(const struct claim *c)
+{
+	return watcher(c)->stream != world_watch(c->f->before, (uint32_t)c->n[1])->stream ||
+	       world_watch(c->f->before, (uint32_t)c->n[1])->state == WATCH_WAITING;
+}
+
+static bool watcher_lags(const struct claim *c)
+{
+	return watcher(c)->at == c->n[2] && member(c, 2)->store.current_rev == c->n[3] &&
+	       c->n[3] < newest(c->w)->store.current_rev;
+}
+
+static bool lease_was_created(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+
+	return req && req->kind == REQ_LEASE_GRANT && req->grant.id == hex(c, 2) &&
+	       req->grant.ttl <= c->n[3];
+}
+
+static bool lease_was_revoked(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+
+	return req && req->kind == REQ_LEASE_REVOKE && req->revoke.id == hex(c, 2) &&
+	       !lease_in(c->w, hex(c, 2));
+}
+
+/* Its revoke is in the log, and was proposed by a client exactly if the sentence says so. */
+static bool lease_ended(const struct claim *c)
+{
+	bool granted = false;
+
+	for (uint64_t i = 2; i <= newest(c->w)->applied; i++) {
+		const struct request *req = committed_request(c->w, (int64_t)i);
+
+		granted |= req && req->kind == REQ_LEASE_GRANT && req->grant.id == hex(c, 1);
+		if (granted && req && req->kind == REQ_LEASE_REVOKE && req->revoke.id == hex(c, 1))
+			return !server_entry(newest(c->w), i)->payload->call ==
+			       (strcmp(c->text[2], "expired") == 0);
+	}
+	return false;
+}
+
+static bool lease_has_left(const struct claim *c)
+{
+	const struct lease *lease =
+	    lessor_find(&world_member(c->w, world_leader(c->w))->lessor, hex(c, 1));
+
+	return lease && (lease->expiry_ms - c->w->now_ms) / 1000 == c->n[2];
+}
+
+static bool lease_exists(const struct claim *c)
+{
+	return lease_in(c->w, hex(c, 1)) || lease_in(c->f->before, hex(c, 1));
+}
+
+static bool lease_is_missing(const struct claim *c)
+{
+	return !lease_in(c->w, hex(c, 1));
+}
+
+static bool holds_lock(const struct claim *c)
+{
+	const struct row *oldest = oldest_key_under(c->w, c->text[1]);
+
+	return oldest && bytes_is(row_key(oldest), c->text[2]) && row_create(oldest) == c->n[3];
+}
+
+static bool waits_for_key(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (mvcc_get(&world_member(c->w, i)->store, bytes_of(c->text[1]), 0))
+			return true;
+	return false;
+}
+
+static bool lock_passed(const struct claim *c)
+{
+	const struct row *oldest = oldest_key_under(c->w, c->text[1]);
+
+	return oldest && row_lease(oldest) == hex(c, 3);
+}
+
+static bool lock_is_blocked(const struct claim *c)
+{
+	const struct row *oldest = oldest_key_under(c->w, c->text[1]);
+
+	return oldest && bytes_is(row_key(oldest), c->text[2]);
+}
+
+static bool lock_is_free(const struct claim *c)
+{
+	const struct row *oldest = oldest_key_under(c->w, c->text[1]);
+
+	return !oldest || !row_lease(oldest) || row_key(oldest).n > strlen(c->text[1]) + 3;
+}
+
+/* ---- the table ---- */
+
+#define N "([0-9]+)"
+#define ID "([0-9a-f]+)"
+#define KEY "\"([^\"]*)\""
+#define SECONDS "([0-9.]+) s"
+
+static const struct {
+	const char *pattern; /* matches from the start of a sentence, without its period */
+	bool (*holds)(const struct claim *c); /* NULL: advice, or a statement about the client */
+} claims[] = {
+    {"Entry " N " was committed and became revision " N "(.*)", entry_made_revision},
+    {"The failed `[^`]*` was committed after all, as entry " N " and revision " N "(.*)",
+     entry_made_revision},
+    {"The failed `[^`]*` was committed after all, as entry " N "$", entry_is_committed},
+    {"The failed `[^`]*` is lost: another entry was committed at index " N, entry_is_committed},
+    {"The write was applied anyway, as entry " N, entry_is_committed},
+    {"That made revision " N "(.*)", revision_has_content},
+    {"Its revoke became revision " N "(.*)", revision_has_content},
+    {"Entry " N " was committed, but changed no key: the revision stays " N, entry_changed_nothing},
+    {"Entry " N " was committed and compacted the store at revision " N ", removing " N, compacted},
+    {"Entry " N " was committed and created lease " ID " with a TTL of " N, lease_was_created},
+    {"Entry " N " was committed and revoked lease " ID, lease_was_revoked},
+    {"Entry " N " is committed", entry_is_committed},
+    {"Entry " N " is stored on ([^(]*)", entry_is_pending},
+    {"Entry " N " of term " N " will never be committed: one of term " N, entry_was_replaced},
+    {".*revisions below " N " were compacted by etcdctl at [0-9.]+ s$", is_compacted_below},
+    {"The oldest readable revision is " N, is_compacted_below},
+    {"[0-9.]+ s passed, and the store stays at revision " N, store_is_at},
+    {"[A-Za-z ]*rites took the store to revision " N, store_is_at},
+    {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
+    {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
+    {"S" N " read ()[^\"]+\"[^\"]*\" at revision " N "(.*)", read_was_possible},
+    {"S" N " served a stale read from its own store, at revision " N ": " KEY
+     " was [a-z ]+ revision " N,
+     read_is_stale},
+    {"S" N " served the read from its own store, at revision " N, member_is_at},
+    {"It found version " N ", from revision " N, found_version},
+    {KEY " was deleted( with its lease)? at revision " N, key_was_deleted},
+    {"(The compare|All compares) held", took_then},
+    {"(Compare failed|A compare failed|The else branch ran)", took_else},
+    {"(.*) went down", all_went_down},
+    {"(.*) started", all_started},
+    {"(.*) (is|are) cut off from (S.*)", sides_are_cut},
+    {"No link is cut any more", nothing_is_cut},
+    {"S" N " (is|was) paused", is_paused},
+    {"S" N " continues", is_up},
+    {"S" N " (is|was) not running", is_down},
+    {"S" N " became the leader in term " N, was_elected},
+    {"S" N " is no longer the leader", stepped_down},
+    {"S" N " (reaches|reached) " N " of " N " voters .* and " N " are needed", reaches_too_few},
+    {"The leader's side has " N, leader_has_quorum},
+    {"The leader, S" N ", is cut off from a quorum", leader_lacks_quorum},
+    {"(With . of . voters running, there is no quorum|No member can reach a quorum|No voter is "
+     "running)",
+     nobody_has_quorum},
+    {"An election starts after a timeout", election_is_due},
+    {"S" N " is connected to the leader but still behind", is_behind},
+    {"S" N " caught up to entry " N ", revision " N, caught_up},
+    {"S" N " replaced its entry " N, replaced_entry},
+    {"No response in " SECONDS, time_passed},
+    {"(w[0-9, wand]*)(others)? got ", all_got_events},
+    {"w" N " watches .* on S" N, watcher_is_live},
+    {"w" N " is disconnected", watcher_is_cut},
+    {"w" N " was canceled: it needed revision " N ", and revisions below " N, watcher_is_canceled},
+    {"w" N " was canceled because S. had no leader", watcher_is_canceled},
+    {"w" N " has no connection", watcher_is_waiting},
+    {"w" N " resumed on S", watcher_resumed},
+    {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
+    {"Lease " ID " (expired|was revoked)", lease_ended},
+    {"Lease " ID " has " N " s left", lease_has_left},
+    {"Lease " ID " was last renewed", lease_exists},
+    {"The keep-alive renewed lease " ID, lease_exists},
+    {"The leader reports [0-9]+ s for lease " ID, lease_exists},
+    {"The leader has no lease " ID, lease_is_missing},
+    {"No lease has the ID " ID, lease_is_missing},
+    {"r[0-9]+ holds the lock " KEY ": its key " KEY ", from revision " N, holds_lock},
+    {"r[0-9]+ is waiting for the lock \"[^\"]*\": the key " KEY, waits_for_key},
+    {"The lock ([a-z]+) (passes to|is taken by) r[0-9]+ .lease " ID, lock_passed},
+    {"The lock ([a-z]+) is blocked by the key ([a-z/0-9]+)", lock_is_blocked},
+    {"The lock ([a-z]+) is free", lock_is_free},
+    {"Nothing was ever written to [a-z ]*" KEY, never_written},
+    {KEY " was created at revision " N ", after " N, created_later},
+    {"The write has not been committed", write_is_uncommitted},
+    {"(The command was|The server's request timeout|The request was never delivered|Its session "
+     "has ended|The client gave up lease)",
+     output_has_error},
+    {"S" N " exited during the request", is_down},
+    {"r" N " (failed|finished)", output_has_request},
+    {"r[0-9]+ is waiting for a response", request_is_open},
+    {"S" N " (has|had) no leader", has_no_leader},
+    {"S" N " entered a new term", entered_new_term},
+    {"The leader is at " N " and has the key", store_is_at},
+    {KEY " existed earlier and exists now, but did not exist at revision " N, was_absent},
+    {"It keeps lease " ID, lease_exists},
+    {"Existing leases: " ID, lists_leases},
+    {"No lease exists now()", lists_leases},
+    /* These add to the sentence before them. */
+    {"(It found [0-9]+ key|It had no keys|Its keys were deleted|Several leases expired|The lease.* "
+     "still exist|A write to .* has not been committed|No leader can be elected|It is waiting for "
+     "a member|It missed no event|Progress notif|A put without --lease)",
+     NULL},
+    {"(The background command has ended|r[0-9]+ was interrupted|`|--rev=|A retry is safe|A read is "
+     "safe|The request is safe|Retry the write|List again|That "
+     "is a quorum|A linearizable read|--consistency|Without --consistency|"
+     "Earlier revisions can|A Go client|Only the leader counts|Every key under|A new leader "
+     "restarts|↑|ESC)",
+     NULL},
+};
+
+static bool matches(struct claim *c, size_t row, const char *sentence)
+{
+	static regex_t compiled[sizeof claims / sizeof *claims];
+	static bool is_compiled[sizeof claims / sizeof *claims];
+	regmatch_t found[CAPTURES];
+
+	if (!is_compiled[row] && regcomp(&compiled[row], claims[row].pattern, REG_EXTENDED) != 0)
+		abort();
+	is_compiled[row] = true;
+	if (regexec(&compiled[row], sentence, CAPTURES, found, 0) != 0 || found[0].rm_so != 0)
+		return false;
+	for (size_t i = 0; i < CAPTURES; i++) {
+		int length = found[i].rm_so < 0 ? 0 : (int)(found[i].rm_eo - found[i].rm_so);
+
+		snprintf(c->text[i], CAPTURE_BYTES, "%.*s", length,
+			 length ? sentence + found[i].rm_so : "");
+		c->n[i] = strtoll(c->text[i], NULL, 10);
+	}
+	return true;
+}
+
+const char *story_claim_error(const struct step_facts *f, const char *sentence)
+{
+	struct claim c = {.f = f, .w = f->after};
+
+	for (size_t i = 0; i < sizeof claims / sizeof *claims; i++)
+		if (matches(&c, i, sentence))
+			return !claims[i].holds || claims[i].holds(&c) ? NULL : "is false";
+	return "has no check";
+}
