@@ -182,6 +182,22 @@ static void a_table_is_whole_or_cut_at_the_edge(void **state)
 	rig_close(&r);
 }
 
+/* The web page has the demos without their output. */
+static void a_lesson_without_recorded_output_shows_its_table(void **state)
+{
+	struct buf err = {0};
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	assert_true(scope_parse(&r.scope, "lesson", BYTES("#? Who?\nmember list -w table\n# Three.\n"), &err));
+	assert_true(player_load(r.p, &r.scope, &err));
+	player_step(r.p);
+	rig_draw(&r, 200, 55);
+	expect(&r, "IS LEARNER |");
+	rig_close(&r);
+}
+
 static void the_timeline_appears_whenever_it_fits(void **state)
 {
 	struct rig r;
@@ -206,6 +222,7 @@ int main(void)
 	    cmocka_unit_test(a_waiting_lock_and_a_removed_member_say_so),
 	    cmocka_unit_test(client_shows_what_the_command_printed),
 	    cmocka_unit_test(a_table_is_whole_or_cut_at_the_edge),
+	    cmocka_unit_test(a_lesson_without_recorded_output_shows_its_table),
 	    cmocka_unit_test(the_timeline_appears_whenever_it_fits),
 	};
 

@@ -133,7 +133,7 @@ async function checkHomework() {
   assert.ok(await inMemory(answer), "the complete page has the answer");
   await open(homework);
   await shows("step 2 of 10");
-  assert.match(await screen(), /^ \? /m);
+  assert.match(await screen(), /^│? \? /m);
   for (const text of [answer, narration]) assert.ok(!(await inMemory(text)), "the homework contains: " + text);
   for (const name of ["d", "End", "Enter", "D", "Escape", " "]) await key(name);
   await shows("step 3 of 10");

@@ -10,9 +10,21 @@ struct bytes player_input_output(const struct player *p, size_t i)
 	return i < p->at.input ? (struct bytes){in->output, in->noutput} : player_output(p);
 }
 
+/* SIZE_MAX if no command has begun. */
+static size_t newest_command(const struct player *p)
+{
+	size_t end = player_inputs_begun(p);
+
+	while (end && p->b->inputs.v[end - 1]->kind != ITEM_COMMAND)
+		end--;
+	return end - 1;
+}
+
 struct text_size player_recorded_table(const struct player *p, size_t i)
 {
-	return p->b->inputs.v[i]->recorded_table;
+	struct text_size recorded = p->b->inputs.v[i]->recorded_table;
+
+	return recorded.rows || i != newest_command(p) ? recorded : text_table_size(player_input_output(p, i));
 }
 
 struct text_size recorded_table_size(struct bytes lines)

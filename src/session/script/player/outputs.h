@@ -9,7 +9,8 @@ struct player;
 /* What input i has printed so far; i must have begun.  Valid until the player changes. */
 struct bytes player_input_output(const struct player *p, size_t i);
 /* The size of the table that a lesson has recorded as the output of input i; 0 by 0 if there is
- * none.  It is known before the input runs. */
+ * none.  It is known before the input runs.  The web page and some lessons have no recorded
+ * output, so for the newest command its actual output counts too. */
 struct text_size player_recorded_table(const struct player *p, size_t i);
 
 /* The same from the recorded lines of a script, with their marks. */
