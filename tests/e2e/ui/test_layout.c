@@ -190,7 +190,8 @@ static void a_lesson_without_recorded_output_shows_its_table(void **state)
 
 	(void)state;
 	rig_open_bare(&r, 3);
-	assert_true(scope_parse(&r.scope, "lesson", BYTES("#? Who?\nmember list -w table\n# Three.\n"), &err));
+	assert_true(scope_parse(&r.scope, "lesson",
+				BYTES("#? Who?\nmember list -w table\n# Three.\n"), &err));
 	assert_true(player_load(r.p, &r.scope, &err));
 	player_step(r.p);
 	rig_draw(&r, 200, 55);

@@ -24,7 +24,8 @@ struct text_size player_recorded_table(const struct player *p, size_t i)
 {
 	struct text_size recorded = p->b->inputs.v[i]->recorded_table;
 
-	return recorded.rows || i != newest_command(p) ? recorded : text_table_size(player_input_output(p, i));
+	return recorded.rows || i != newest_command(p) ? recorded
+						       : text_table_size(player_input_output(p, i));
 }
 
 struct text_size recorded_table_size(struct bytes lines)
