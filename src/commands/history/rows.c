@@ -1,6 +1,8 @@
 /* The commands on the store that the panes show.  They read it directly and send no request. */
 #include "commands/history/rows.h"
 
+#include <inttypes.h>
+
 #include "commands/history/history.h"
 #include "shell/interpreter/screen_setting.h"
 
@@ -35,10 +37,34 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 	buf_free(&message);
 }
 
+/* The store does not say why a key was deleted, but the account may. */
+static void note_lease_end(struct shell *s, struct bytes key)
+{
+	unsigned shown = world_view(s->w);
+	const struct mvcc *store = &world_member(s->w, shown ? shown : 1)->store;
+	const struct row *last = store_index_find(&store->index, key);
+	const struct row *tombstone = last ? row_at(last, store->current_rev) : NULL;
+	const struct row *before =
+	    tombstone && row_is_tombstone(tombstone) ? mvcc_row_before(store, tombstone) : NULL;
+	const struct lease_change *revoke =
+	    before && row_lease(before)
+		? lease_history_end(&s->account.leases, row_lease(before), tombstone->main).revoke
+		: NULL;
+
+	if (revoke)
+		command_note(s, "revision %" PRId64 " deleted the key because lease %" PRIx64 " %s",
+			     tombstone->main, (uint64_t)revoke->lease,
+			     revoke->client ? "was revoked" : "expired");
+}
+
 static void run_history(struct shell *s, struct job *j, const struct parsed *p)
 {
-	if (command_arguments(s, j, p, 0, 1))
-		run(s, j, p, history_list_changes);
+	if (!command_arguments(s, j, p, 0, 1))
+		return;
+	run(s, j, p, history_list_changes);
+	if (p->args.n && !j->failed && !j->npipes && !flag_named(p, "write-out").set &&
+	    strcmp(s->format, "simple") == 0)
+		note_lease_end(s, p->args.v[0]);
 }
 
 static void run_deleted(struct shell *s, struct job *j, const struct parsed *p)
