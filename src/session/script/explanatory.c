@@ -1,5 +1,7 @@
 #include "session/script/explanatory.h"
 
+#include <ctype.h>
+
 #include "commands/etcdctl/rows.h"
 #include "commands/kubectl/rows.h"
 #include "commands/simulator/rows.h"
@@ -129,6 +131,31 @@ static bool is_abridged_write_list(struct bytes recorded, struct bytes actual)
 	return true;
 }
 
+/* Up to 0.2, a client without a name was called kube-apiserver.  Returns true if the lines differ
+ * only in that it is now etcdctl, or rN. */
+static bool differs_in_client_name(struct bytes recorded, struct bytes actual)
+{
+	const struct bytes old_name = BYTES("kube-apiserver");
+	const char *name;
+
+	while ((name = bytes_find(recorded, old_name))) {
+		size_t before = (size_t)(name - recorded.p), after = before;
+
+		if (!bytes_starts(actual, (struct bytes){recorded.p, before}))
+			return false;
+		while (after < actual.n && isalnum((unsigned char)actual.p[after]))
+			after++;
+		recorded = (struct bytes){name + old_name.n, recorded.n - before - old_name.n};
+		actual = (struct bytes){actual.p + after, actual.n - after};
+	}
+	return bytes_eq(recorded, actual);
+}
+
+static bool shows_locks(const struct command_line *l)
+{
+	return l && l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks");
+}
+
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
 			    struct bytes actual, struct bytes lookalikes, struct bytes own_messages)
 {
@@ -143,7 +170,10 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 		return true;
 	do {
 		line = next_result_line(&context, &recorded);
-		if (!lines_agree(line, next_result_line(&context, &actual), own_messages))
+		struct bytes now = next_result_line(&context, &actual);
+
+		if (!lines_agree(line, now, own_messages) &&
+		    !(shows_locks(command) && differs_in_client_name(line, now)))
 			return false;
 	} while (line.n);
 	return true;
