@@ -34,6 +34,8 @@ first_step 'let a lease expire' 'OK$'
 first_step 'keep a lease alive' 'remaining([1-5]s)'
 first_step 'get a stale read' 'OK k a$'
 first_step 'crash the leader' 'Unavailable'
+first_step 'wait for a lock' 'r2: m/2'
+first_step 'split five members' 'OK$'
 
 for file in $(grep -oE '(man|src|tests)/[A-Za-z/-]*\.(md|svg|[157])' README.md); do
 	[ -e "$file" ] || fail "the README names $file, which does not exist"
