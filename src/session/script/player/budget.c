@@ -7,10 +7,13 @@
  */
 #include "session/script/player/history.h"
 
+#include "shell/interpreter/screen_setting.h"
+
 enum {
 	COPY_BYTES = 32 << 10,
 	/* With actors, for the caches of Kubernetes and the checker's model of compacted rows. */
 	ACTORS_COPY_BYTES = 3 << 20,
+	THING_BYTES = 512,
 	ENTRY_BYTES = 1 << 10, /* an entry's request and records, without its value */
 	/* Entries whose data the checker and the observers keep beyond the log. */
 	OBSERVED_ENTRIES = 2000,
@@ -24,8 +27,16 @@ static uint64_t saturating_sub(uint64_t a, uint64_t b)
 	return a > b ? a - b : 0;
 }
 
-struct footprint footprint_of(const struct world *w)
+uint64_t things_copied(const struct shell *sh)
 {
+	const struct world *w = sh->w;
+
+	return w->watches.n + 2 * sh->bg.n + world_member(w, world_view(w))->lessor.leases.n;
+}
+
+struct footprint footprint_of(const struct shell *sh)
+{
+	const struct world *w = sh->w;
 	const struct member *m = world_member(w, world_counters_member(w));
 	uint64_t rows = mvcc_row_count(&m->store), end = storage_last_index(&m->storage);
 	uint64_t observed =
@@ -34,7 +45,7 @@ struct footprint footprint_of(const struct world *w)
 	return (struct footprint){
 	    .first_entry = observed < m->storage.dummy_index ? observed : m->storage.dummy_index,
 	    .end_entry = end,
-	    .copy_bytes = w->actors.n ? ACTORS_COPY_BYTES : COPY_BYTES,
+	    .copy_bytes = (w->actors.n ? ACTORS_COPY_BYTES : COPY_BYTES) + things_copied(sh) * THING_BYTES,
 	    .entry_bytes = ENTRY_BYTES + (rows ? (uint64_t)m->store.size / rows : 0),
 	};
 }

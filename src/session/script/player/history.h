@@ -106,7 +106,9 @@ void branch_add_point(struct branch *b, struct checkpoint *c);
 void checkpoint_drop(struct checkpoint *c);
 
 /* budget.c */
-struct footprint footprint_of(const struct world *w);
+/* The number of watchers, leases and background commands, each of which a checkpoint copies. */
+uint64_t things_copied(const struct shell *sh);
+struct footprint footprint_of(const struct shell *sh);
 /* Drops checkpoints until those that are not near the position hold at most `budget` bytes. */
 void branch_fit_budget(struct branch *b, struct player_position at, size_t budget);
 

@@ -73,14 +73,6 @@ static struct branch *tail_of(struct branch *b, size_t point)
 	return tail;
 }
 
-/* The records point to requests, which would stay in memory as long as the ring holds them. */
-static void forget_trace(struct player *p, uint64_t end)
-{
-	player_read_trace(p);
-	for (struct trace *t = p->trace; t->first < end && t->first < t->end; t->first++)
-		t->ring.v[t->first & (t->ring.n - 1)] = (struct trace_record){0};
-}
-
 /* A few large commands may pass without a checkpoint, so this leaves one for the next time. */
 size_t player_forget_past(struct player *p, size_t n)
 {
@@ -93,8 +85,6 @@ size_t player_forget_past(struct player *p, size_t n)
 	size_t first = p->b->points.v[point]->at.input;
 	if (first == p->b->inputs.n)
 		return 0;
-	if (p->b->points.v[point]->stage.worlds == p->stage.worlds)
-		forget_trace(p, p->b->points.v[point]->ntrace);
 	replace_branch(p, tail_of(p->b, point));
 	p->at.input -= first;
 	return first;

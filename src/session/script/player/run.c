@@ -17,13 +17,13 @@
 
 #include "base/die.h"
 #include "session/script/player/long_runs.h"
-#include "shell/interpreter/screen_setting.h"
 
 enum {
 	POINT_EVERY = 8192,
 	POINT_INSIDE = 16384, /* in the middle of an input: only of long ones */
-	POINT_PER_THING = 32,
+	POINT_PER_THING = 3,
 	SHOW_EVERY = 16384,
+	LARGE_INPUT = 32 << 10, /* bytes */
 	PASSING_MIN = 48 /* a way back shorter than this is just run */
 };
 
@@ -49,7 +49,7 @@ void player_save_point(struct player *p, bool passing)
 	    .under_way = p->under_way,
 	    .passing = passing,
 	    .refs = 1,
-	    .footprint = footprint_of(p->stage.sh->w),
+	    .footprint = footprint_of(p->stage.sh),
 	    .stage = p->stage,
 	};
 	c->stage.sh = shell_copy(p->stage.sh);
@@ -57,15 +57,11 @@ void player_save_point(struct player *p, bool passing)
 	branch_add_point(p->b, c);
 }
 
-/* A checkpoint copies all watchers, leases and open requests.  Where there are thousands it waits
- * for so much more work that a command still pays only some hundred bytes for them. */
+/* Where a checkpoint copies thousands of things, it waits for more work, so that the cost per event
+ * stays constant. */
 static uint64_t work_for_copy(const struct shell *sh)
 {
-	const struct world *w = sh->w;
-	uint64_t things =
-	    w->watches.n + 2 * sh->bg.n + world_member(w, world_view(w))->lessor.leases.n;
-
-	return things * POINT_PER_THING;
+	return things_copied(sh) * POINT_PER_THING;
 }
 
 static void consider_point(struct player *p)
@@ -142,6 +138,20 @@ static void restore(struct player *p, const struct checkpoint *c, bool continue_
 
 /* --- running */
 
+/* Records keep their requests in memory, and the ring holds those of thousands.  After a large one
+ * it keeps only the steps that it must hold. */
+static void trim_trace(struct player *p, const struct input *in)
+{
+	if (in->ntext < LARGE_INPUT)
+		return;
+	uint64_t end = player_step_record(p, player_traced_from(p, p->at));
+	if (end > in->mark.ntrace) /* that step began in another world */
+		return;
+	player_read_trace(p);
+	for (struct trace *t = p->trace; t->first < end && t->first < t->end; t->first++)
+		t->ring.v[t->first & (t->ring.n - 1)] = (struct trace_record){0};
+}
+
 static void finish_input(struct player *p)
 {
 	struct input *in = p->b->inputs.v[p->at.input];
@@ -160,6 +170,7 @@ static void finish_input(struct player *p)
 	}
 	p->at = (struct player_position){p->at.input + 1, 0};
 	p->under_way = false;
+	trim_trace(p, in);
 	consider(p);
 }
 
