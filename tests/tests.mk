@@ -69,7 +69,7 @@ test-programs:
 	@src/tools/build/deps check
 	$(Q)$(progress) $(MAKE) -k $(jobs) tests
 slow-programs: test-programs
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/tests/unit/test_recordings
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 
 # As for `make run`, the quick build serves until `make` has built the optimised one.  The slow suites need the latter.

@@ -1135,6 +1135,50 @@ static void a_terminal_starts_on_3_6_but_its_scripts_do_not(void **state)
 	session_free(s);
 }
 
+static void a_failed_command_is_saved_and_a_rejected_one_is_not(void **state)
+{
+	struct buf script = {0};
+
+	(void)state;
+	struct session *s = begin_quietly();
+	type_all(s, "put a 1\nkill S2\ndisk S2 --flip\nkill S9\nrestart S2\nkill S9 && put b 1\n");
+	player_write_all(session_player(s), &script);
+	assert_int_equal(fnmatch("put a 1\n| OK\nkill S2\ndisk S2 --flip\nrestart S2\n"
+				 "| Error: *walpb: crc mismatch*",
+				 buf_str(&script), 0),
+			 0);
+	assert_int_equal(player_commands(session_player(s)), 4);
+	buf_free(&script);
+	session_free(s);
+}
+
+/* Release 0.2.0 did not count the failed restart, so position 4 is after `put b 1`. */
+static void an_old_journal_keeps_its_positions(void **state)
+{
+	struct buf err = {0};
+
+	(void)state;
+	write_file(".local/state/etcdscope/journal-1",
+		   "etcdscope journal 1\n> put a 1\n.\n> kill S2\n.\n> disk S2 --flip\n.\n"
+		   "> restart S2\n.\n> put b 1\n.\n> put c 1\n.\n@ main 4 0\n");
+	for (int i = 0; i < 2; i++) { /* and so does the journal that the restore writes */
+		struct session *s = begin(true, &err);
+		assert_string_equal(player_command_text(session_player(s)), "put b 1");
+		(i ? session_free : session_abandon)(s);
+	}
+	buf_free(&err);
+}
+
+static void a_demo_can_be_written_by_playing_it(void **state)
+{
+	(void)state;
+	struct session *s = begin_at_terminal();
+	type_all(s, "# Two puts\nput a 1 &\nask Which revision?\n#= 3\nput a 2 &\nsay It is 3.\n");
+	assert_script(s, "# Two puts\nset etcd 3.6\n#?\nput a 1 &\n| r1: OK\n"
+			 "#? Which revision?\n#= 3\nput a 2 &\n| r2: OK\n# It is 3.\n");
+	session_free(s);
+}
+
 static void waits_made_by_keys_are_merged(void **state)
 {
 	(void)state;
@@ -1164,6 +1208,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_terminal_starts_on_3_6_but_its_scripts_do_not),
+	    cmocka_unit_test(a_failed_command_is_saved_and_a_rejected_one_is_not),
+	    cmocka_unit_test(an_old_journal_keeps_its_positions),
+	    cmocka_unit_test(a_demo_can_be_written_by_playing_it),
 	    cmocka_unit_test(waits_made_by_keys_are_merged),
 	    cmocka_unit_test(a_demo_that_was_only_viewed_is_not_offered),
 	    cmocka_unit_test(lines_give_output_messages_and_questions),

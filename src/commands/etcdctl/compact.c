@@ -32,6 +32,7 @@ static void compact_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	if (!go_parse_int(p->args.v[0], 10, &j->id, &s->scratch->message)) {
 		command_fail_message(s, j, STATUS_ERROR);
+		j->rejected = true;
 		return;
 	}
 	if (!command_client(s, j, p))

@@ -203,6 +203,7 @@ static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 			return;
 		}
 	}
+	j->acted = true;
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (members[m - 1] && !sim_disk(s->w, m, &c, &why)) {
 			command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of S%u: %s", m,

@@ -117,6 +117,7 @@ static void start_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (d) {
 		sim_start_from(s->w, m, d);
 	} else if (may_start(s, j, m) && !sim_start(s->w, m)) {
+		j->acted = true;
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,
 		    "S%u still has the removed member's data: type `disk S%u --wipe` first", m, m);

@@ -109,6 +109,7 @@ static void finish(struct shell *s, struct job *j, struct kubectl *k)
 	accounting_note_error(s, j, buf_bytes(&s->last_error), 0);
 	s->exit_status = STATUS_ERROR;
 	j->failed = true;
+	j->rejected = !j->number; /* it takes its number when it first waits */
 }
 
 static void free_scratch(struct kubectl_scratch *scratch)

@@ -14,6 +14,21 @@ static struct app *screen_of(const struct session *s)
 	return s->sourcing ? NULL : s->screen;
 }
 
+/* Keeps each line of the text under the mark, "#" or "#?". */
+static void annotate(struct session *s, const char *mark, struct bytes text)
+{
+	struct buf marked = {0};
+	struct bytes line;
+
+	while (scope_next_line(&text, &line)) {
+		buf_clear(&marked);
+		buf_printf(&marked, "%s ", mark);
+		text_safe(&marked, line, false);
+		session_annotate(s, buf_bytes(&marked));
+	}
+	buf_free(&marked);
+}
+
 static enum session_result call_screen(struct session *s, const struct command_row *row,
 				       const struct bytes *args, size_t nargs)
 {
@@ -24,6 +39,8 @@ static enum session_result call_screen(struct session *s, const struct command_r
 			buf_putc(&argument, ' ');
 		buf_put_bytes(&argument, args[i]);
 	}
+	if (row->annotates && argument.n)
+		annotate(s, row->annotates, buf_bytes(&argument));
 	if (screen_of(s))
 		row->on_screen(s->screen, buf_str(&argument));
 	buf_free(&argument);
@@ -39,12 +56,6 @@ static bool arguments_fit(const struct command_line *l)
 		return l->row->group != GROUP_KEYS || !strchr(l->row->usage, '<');
 	return choices &&
 	       (!strchr(choices, '|') || (l->nargs == 1 && choice_index(choices, l->args[0]) >= 0));
-}
-
-/* `say` and `ask` are for the readers of a script too. */
-static bool is_narration(const struct command_row *row)
-{
-	return strcmp(row->name, "say") == 0 || strcmp(row->name, "ask") == 0;
 }
 
 static void warn_of_no_screen(const char *name, struct buf *err)
@@ -66,7 +77,7 @@ static enum session_result run_on_screen(struct session *s, const struct typed *
 		typed_wrong(t);
 		return SESSION_ERROR;
 	}
-	if (!s->screen && !s->sourcing && !is_narration(row))
+	if (!s->screen && !s->sourcing && !row->annotates)
 		warn_of_no_screen(row->name, t->err);
 	return call_screen(s, row, t->l->args, t->l->nargs);
 }

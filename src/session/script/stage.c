@@ -177,15 +177,29 @@ bool stage_check(const struct stage *d, const struct command_line *l, struct buf
 	return false;
 }
 
-enum stage_result stage_begin(struct stage *d, const struct command_line *l, struct buf *err)
+static enum stage_result begin(struct stage *d, const struct command_line *l, bool may_reject,
+			       struct buf *err)
 {
 	if (d->fresh && is_start_setting(l))
 		return begin_setting(d, l, err);
 	if (l->row && l->row->layer == LAYER_STAGE)
 		return l->row->on_stage(d, l, err) ? STAGE_DONE : STAGE_MALFORMED;
-	shell_run(d->sh, l);
+	if (!may_reject)
+		shell_run(d->sh, l);
+	else if (!shell_try(d->sh, l))
+		return STAGE_REJECTED;
 	d->fresh = d->fresh && l->row && l->row->sets;
 	return STAGE_BEGUN;
+}
+
+enum stage_result stage_begin(struct stage *d, const struct command_line *l, struct buf *err)
+{
+	return begin(d, l, false, err);
+}
+
+enum stage_result stage_try(struct stage *d, const struct command_line *l, struct buf *err)
+{
+	return begin(d, l, true, err);
 }
 
 const struct command_row cmd_new = {

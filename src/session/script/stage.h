@@ -34,6 +34,8 @@ void stage_free(struct stage *d);
 /* Is it a line for stage_begin: empty, or of LAYER_SHELL or LAYER_STAGE? */
 bool stage_runs(const struct command_line *l);
 enum stage_result stage_begin(struct stage *d, const struct command_line *l, struct buf *err);
+/* The same, but a command that rejects its arguments changes nothing. */
+enum stage_result stage_try(struct stage *d, const struct command_line *l, struct buf *err);
 /* Would stage_begin take this `new ...`?  Nothing is done. */
 bool stage_check_new(const struct stage *d, const struct command_line *l, struct buf *err);
 /* Is it a line that a script may have?  Else err says what is wrong with it. */

@@ -65,6 +65,8 @@ static void fail(struct shell *s, struct job *j, enum exit_status status, bool i
 	accounting_note_error(s, j, text, j->ncalls ? j->calls[j->ncalls - 1] : 0);
 	s->exit_status = (int)status;
 	j->failed = true;
+	j->rejected = is_own || status == STATUS_BAD_ARGS || status == STATUS_INVALID_INPUT ||
+		      status == STATUS_BAD_FEATURE;
 	command_end(j);
 }
 
@@ -199,6 +201,7 @@ static void start_call(struct shell *s, struct job *j, const struct request *req
 		j->connection = (uint32_t)s->w->next_call;
 	o->connection = j->connection;
 	uint64_t id = sim_call(s->w, as_user(s, j, req), o);
+	j->acted = true;
 	label_add(s, j, id);
 	if (o->numbered)
 		j->number = world_call(s->w, id)->number;

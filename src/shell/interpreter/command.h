@@ -23,7 +23,9 @@ struct buf *command_out(struct shell *s);
 /* What a watcher was told, as a line: "w1: PUT a 1 (create 2 mod 2 version 1 lease 0)". */
 void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv);
 
-/* Prints "Error: " and the text, and ends the job.  The text is kept for `why`. */
+/* Prints "Error: " and the text, and ends the job.  The text is kept for `why`.  STATUS_BAD_ARGS,
+ * STATUS_INVALID_INPUT and STATUS_BAD_FEATURE reject the arguments (shell_try): a command that may
+ * fail so after it has changed the simulation must set j->acted first. */
 void command_fail(struct shell *s, struct job *j, enum exit_status status, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
 /* The same for bad arguments, as an expression that is false: `return command_refuse(...)`. */

@@ -65,7 +65,7 @@ struct job {
 	int64_t login_ms;			 /* the same of a login: --dial-timeout */
 	int64_t deadline_ms;			 /* the command's own: see lease keep-alive */
 	const char *client;			 /* NULL: DEFAULT_CLIENT */
-	/* as typed; it lasts only while the command begins, unless that keeps it */
+	/* as typed; once the command has begun and made a call, possibly only its label */
 	struct bytes text;
 	const char *label; /* the beginning of the text, once a call was made (labels.h) */
 	enum print_format format;
@@ -78,6 +78,8 @@ struct job {
 		uint8_t endpoint, logins;
 	} dial;
 	bool hex, value_only, keys, failed;
+	bool rejected; /* it has failed because of its arguments: see shell_try */
+	bool acted;    /* it has changed the simulation, so a failure is no rejection */
 	int64_t id; /* the lease, revision or target it is about */
 	int64_t took_ms[MEMBERS_MAX];
 	const struct response *results[MEMBERS_MAX + 1];

@@ -148,39 +148,80 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 static void run_job(struct shell *s, struct job *j, const struct command_line *l)
 {
 	struct parsed *p = &s->scratch->parsed;
-	struct account_mark before = account_mark(s->w);
-	bool was_stepping = s->w->cfg.stepping, parsed = command_parse(s, j, l, p);
 
-	if (parsed && p->help)
+	if (!command_parse(s, j, l, p))
+		j->rejected = true;
+	else if (p->help)
 		command_help(bytes_of(j->row->name), &s->out, p->etcd_version);
-	else if (parsed && s->w->sole_endpoint && !endpoint_real(s->w) &&
+	else if (s->w->sole_endpoint && !endpoint_real(s->w) &&
 		 command_needs_raft(j->row, p, &s->scratch->message))
 		command_fail_message(s, j, STATUS_BAD_ARGS);
-	else if (parsed)
+	else
 		j->row->run(s, j, p);
-	if (j->row->group != GROUP_LOOKING)
-		accounting_begin(s, j, before);
-	place_job(s, j, was_stepping);
-	accounting_update(s);
 }
 
-void shell_run(struct shell *s, const struct command_line *l)
+/* Only the command's own advice is printed: the first `pending` late bytes are not its own. */
+static void end_rejected(struct shell *s, struct job *j, size_t pending)
 {
+	pipes_apply(&s->out, 0, j->pipes, j->npipes);
+	shell_recycle(s, j);
+	s->commands--;
+	if (s->late.n == pending)
+		return;
+	buf_add(&s->out, s->late.p + pending, s->late.n - pending);
+	s->late.n = pending;
+	s->late.p[pending] = 0;
+}
+
+/* The typed line is freed when the command has begun, and the job may make its first call later. */
+static void keep_job_text(struct shell *s, struct job *j, const struct command_line *l)
+{
+	if (j->wait != WAIT_NOTHING && j->text.p == l->command.p)
+		j->text = j->label ? bytes_of(j->label) : command_keep(s, j->text);
+}
+
+static bool begin(struct shell *s, const struct command_line *l, bool may_reject)
+{
+	bool was_stepping = s->w->cfg.stepping;
+	size_t pending = s->late.n;
+
 	check_that(!shell_busy(s));
 	check_that(!l->row || l->row->layer == LAYER_SHELL);
 	buf_clear(&s->out);
 	buf_clear(&s->scratch->own_messages);
 	if (!l->row)
-		return;
+		return true;
 	if (!s->looked)
 		s->status_before = s->exit_status;
 	s->looked = only_looks(l->row);
 	s->exit_status = STATUS_OK;
 	s->started_watch = 0;
 	shell_count_anew(s);
-	run_job(s, new_job(s, l), l);
+	struct job *j = new_job(s, l);
+	struct account_mark before = account_mark(s->w);
+	run_job(s, j, l);
+	if (may_reject && j->rejected && !j->acted) {
+		end_rejected(s, j, pending);
+		return false;
+	}
+	keep_job_text(s, j, l);
+	if (j->row->group != GROUP_LOOKING)
+		accounting_begin(s, j, before);
+	place_job(s, j, was_stepping);
+	accounting_update(s);
 	if (l->row->group == GROUP_FAULTS)
 		rules_fault(s);
+	return true;
+}
+
+void shell_run(struct shell *s, const struct command_line *l)
+{
+	begin(s, l, false);
+}
+
+bool shell_try(struct shell *s, const struct command_line *l)
+{
+	return begin(s, l, true);
 }
 
 struct bytes shell_own_messages(const struct shell *s)

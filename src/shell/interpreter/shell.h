@@ -122,7 +122,10 @@ enum shell_result {
 
 /* Begins a command of LAYER_SHELL.  A server's or etcdctl's error is a result and printed. */
 void shell_run(struct shell *s, const struct command_line *l);
-/* The same for a text that is not read yet: the line, or the line, the block's lines and `end`,
+/* The same, except that a command that rejects its arguments runs nothing, not even the events that
+ * are due.  Then it returns false: s->out has the error, and the simulation is unchanged. */
+bool shell_try(struct shell *s, const struct command_line *l);
+/* shell_run for a text that is not read yet: the line, or the line, the block's lines and `end`,
  * separated by newlines.  SHELL_MALFORMED puts one message into err. */
 enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *err);
 /* The lines of the last command's output that are etcdscope's own usage errors and interruption

@@ -45,6 +45,7 @@ static void created(struct shell *s, struct job *j)
 void watch_start(struct shell *s, struct job *j, struct watch_options *o,
 		 void (*resume)(struct shell *, struct job *))
 {
+	j->acted = true;
 	o->client = j->client;
 	o->user = j->user;
 	o->nendpoints = j->nshown;

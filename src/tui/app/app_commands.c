@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "tui/app/app.h"
-#include "commands/why/last_error.h"
 #include "tui/app/rows.h"
 
 /* ---- the line ---- */
@@ -63,14 +62,13 @@ static void show_short_error(struct app *a, const struct short_error *error)
 {
 	size_t columns = (size_t)a->canvas.columns;
 	size_t room = (columns >= COLUMNS_STANDARD ? 3 : 2) * (columns - columns / 12);
-	const struct shell *sh = player_shell(a->p);
 	struct buf text = {0}, more = {0};
 
 	buf_put_bytes(&text, error->line);
 	if (error->advice.n)
 		buf_printf(&more, "Note: %.*s", (int)error->advice.n, error->advice.p);
-	else if (bytes_find(error->line, buf_bytes(&sh->last_error)))
-		shell_explain(sh, &more);
+	else
+		player_explain_line(a->p, &more);
 	if (more.n && text.n + more.n <= room)
 		buf_printf(&text, "%s %s", text.p[text.n - 1] == '.' ? "" : ".", buf_str(&more));
 	app_notice(a, buf_str(&text));

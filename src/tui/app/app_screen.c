@@ -280,6 +280,7 @@ const struct command_row cmd_say = {
     .summary = "Displays your text in the story pane",
     .example = "say 'watch the revision'",
     .arguments = "TEXT",
+    .annotates = "#",
     .on_screen = do_say,
 };
 
@@ -291,6 +292,7 @@ const struct command_row cmd_ask = {
     .summary = "Displays your question in the story pane",
     .example = "ask 'which revision?'",
     .arguments = "TEXT",
+    .annotates = "#?",
     .on_screen = do_ask,
 };
 

@@ -182,6 +182,7 @@ bool peer_urls_are_good(struct shell *s, struct job *j, struct bytes urls)
 	for (;;) {
 		if (!is_good(trim(cut(&urls, ',')), &s->scratch->message)) {
 			command_fail_message(s, j, STATUS_ERROR);
+			j->rejected = true;
 			return false;
 		}
 		if (!urls.n)

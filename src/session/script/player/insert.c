@@ -123,14 +123,11 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 
 	if (had_error)
 		swap_error(sh, &p->line_error);
-	bool accepted = legacy_shell_try(sh, l);
+	bool accepted = p->legacy_history ? legacy_shell_try(sh, l) : shell_try(sh, l);
 	bool changes = accepted && !looks;
 
-	if (!changes && sh->exit_status) {
+	if (had_error || sh->exit_status)
 		copy_error(&p->line_error, sh);
-		swap_error(p->stage.sh, &p->line_error);
-		buf_clear(&p->line_error.text);
-	}
 	p->line_status = sh->exit_status;
 	if (!changes)
 		buf_put_bytes(out, buf_bytes(&sh->out));
@@ -162,10 +159,13 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	if (ends_set_up(p, l, source))
 		stage_question(&p->stage);
 	enum stage_result result = source != FROM_PERSON ? stage_begin(&p->stage, l, err)
-							 : legacy_stage_try(&p->stage, l, err);
+							 : p->legacy_history ? legacy_stage_try(&p->stage, l, err) : stage_try(&p->stage, l, err);
 	struct shell *sh = p->stage.sh;
 	p->line_status = sh->exit_status;
-	buf_clear(&p->line_error.text);
+	if (result == STAGE_REJECTED)
+		swap_error(sh, &p->line_error);
+	else
+		buf_clear(&p->line_error.text);
 	if (result == STAGE_BEGUN || result == STAGE_DONE) {
 		buf_free(&previous);
 		return result;

@@ -1,0 +1,167 @@
+/* The commands are templates.  In them {a|b} is one of its choices, and $X one of the words of X. */
+#include "random_commands.h"
+
+#include <string.h>
+
+#include "shell/interpreter/table.h"
+
+#define COUNT(list) (sizeof(list) / sizeof *(list))
+#define PICK(prng, list) (list)[prng_below(prng, COUNT(list))]
+
+static const char *const words['Z' + 1] = {
+    ['B'] = "||| &",
+    ['E'] = "||| --endpoints=$M| --endpoints=$M,$M",
+    ['K'] = "a|b|c|/k/1|/k/2|/k/3",
+    ['L'] = "1|1|2|3",
+    ['M'] = "S1|S2|S3|S1|S2|S3|S4|S5",
+    ['N'] = "1|2|3|5|9",
+    ['V'] = "1|2|v|''|'two words'|'ends in a space '|\"line\\nbreak\"",
+    ['W'] = "w1|w1|w2|w3",
+};
+
+static const char *const requests[] = {
+    "put $K $V$E$B",
+    "put $K $V$E$B",
+    "put $K $V --lease=$L$B",
+    "get $K{| --rev=$N| --consistency=s| -w json}$E$B",
+    "get /k/ --prefix$E",
+    "del $K{| --prefix| c}$B",
+    "txn if 'version(\"a\") > \"$N\"' then 'put $K 1' else 'get $K'$B",
+    "txn then 'put c 1' 'get a --rev={1|999}'",
+    "compaction $N$E",
+    "lease grant $N$B",
+    "lease {revoke|timetolive} $L",
+    "lease keep-alive $L {--once|&}",
+    "{lock lk|elect e p} --ttl=3 &",
+    "{lock lk|elect e p} &",
+    "watch $K{| --rev=$N| --prev-kv}$E",
+    "{informer /k/|watch /k/ --prefix}",
+    "{unwatch|drop|resume|stall|progress} $W",
+    "{interrupt|kill|terminate} r$N",
+    "{endpoint status|member list|alarm list|lease list|defrag}$E",
+};
+
+static const char *const faults[] = {
+    "kill $M{|| --power| --term| $M| --at=fsync}",
+    "restart $M{|| $M| --initial-cluster-state=existing}",
+    "restart $M",
+    "{partition $M|partition $M,$M|cut $M $M|cut client $M}",
+    "heal",
+    "{pause-member|resume-member|timeout} $M",
+    "net {$M |}--{delay=20ms|delay=1-30ms|loss=20|reset}",
+    "disk $M --{delay=20ms|full|reset|lose-unsynced=part}",
+    "disk $M{| $M} --{flip|flip=db|wipe|cut-tail=40|zero-tail=9}",
+    "wait {1|1|3|100ms|0|leader|12}",
+    "wait {1|3}",
+    "{stepping on|stepping off|stepping off|step|step 5|step command}",
+};
+
+static const char *const operations[] = {
+    "member add S4 --peer-urls=http://127.0.0.4:2380{| --learner}",
+    "member {remove|promote} $M",
+    "start $M",
+    "move-leader $M",
+    "restart $M --force-new-cluster",
+    "snapshot {save|status|restore} s.db",
+    "grpc-proxy start",
+    "{put $K 1|get $K|watch $K} --endpoints=P1",
+    "set {view $M|endpoint $M|snapshot-count 5|snapshot-catchup-entries 2|patience 5}",
+    "as node-a put $K $V$B",
+    "kubectl {get pods|run p --image=x|delete pod p|get --raw /readyz|frobnicate}",
+    "{kill|restart} apiserver-1",
+    "{show $M|show counters|show watch|why|check|history a|deleted|diff 1 2}",
+    "{kill S9|put|compact x|pit a|unwatch w9|get a -w yaml|wait never|&}",
+    "{kill S9|put a 1} {&&|;} put $K $V",
+};
+
+static void expand(struct prng *prng, struct bytes template, struct buf *line);
+
+static void expand_choice(struct prng *prng, struct bytes choices, struct buf *line)
+{
+	struct bytes chosen = {0};
+	size_t seen = 0;
+
+	for (size_t from = 0, i = 0; i <= choices.n; i++) {
+		if (i < choices.n && choices.p[i] != '|')
+			continue;
+		if (prng_below(prng, ++seen) == 0)
+			chosen = (struct bytes){choices.p + from, i - from};
+		from = i + 1;
+	}
+	expand(prng, chosen, line);
+}
+
+static void expand(struct prng *prng, struct bytes template, struct buf *line)
+{
+	for (size_t i = 0; i < template.n; i++) {
+		const char *at = template.p + i;
+		if (*at == '$') {
+			expand_choice(prng, bytes_of(words[(int)at[1]]), line);
+			i++;
+		} else if (*at == '{') {
+			size_t n = strcspn(at, "}");
+			expand_choice(prng, (struct bytes){at + 1, n - 1}, line);
+			i += n;
+		} else {
+			buf_putc(line, *at);
+		}
+	}
+}
+
+/* Loads and injected bugs are left out: they take long, or break invariants on purpose. */
+static bool is_quick_and_harmless(const struct command_row *row)
+{
+	static const char *const others[] = {"check perf", "check datascale", "bug", "kube on",
+					     "set"};
+
+	for (size_t i = 0; i < COUNT(others); i++)
+		if (strcmp(row->name, others[i]) == 0)
+			return false;
+	return row->layer == LAYER_SHELL && !row->block && command_is_available(row);
+}
+
+/* Any command of the table, with some of its flags and arguments that rarely fit. */
+static void near_miss(struct prng *prng, struct buf *line)
+{
+	static const char value[] = "{x|0|-1|$N|$M|$K|$W|''|S1,|1ms|r1}";
+	const struct command_row *row;
+
+	do
+		row = command_at(prng_below(prng, command_count()));
+	while (!is_quick_and_harmless(row));
+	buf_puts(line, row->name);
+	for (uint64_t n = prng_below(prng, 4); n > 0; n--) {
+		const struct flag_row *flag =
+		    row->nflags && prng_below(prng, 2) ? &row->flags[prng_below(prng, row->nflags)]
+						       : NULL;
+		if (flag && strcmp(flag->name, "to-host") == 0)
+			continue;
+		buf_putc(line, ' ');
+		if (flag)
+			buf_printf(line, flag->type == FLAG_BOOL ? "--%s" : "--%s=", flag->name);
+		if (!flag || flag->type != FLAG_BOOL)
+			expand(prng, BYTES(value), line);
+	}
+}
+
+void random_new_cluster(struct prng *prng, struct buf *line)
+{
+	expand(prng,
+	       BYTES("new --members={1|3|3|5|7} --etcd={3.4|3.5|3.6} --seed=$N"
+		     "{||| --pre-vote=off| --election=random| --snapshot-count=10| --boot=etcd}"),
+	       line);
+}
+
+void random_command(struct prng *prng, struct buf *line)
+{
+	uint64_t percent = prng_below(prng, 100);
+
+	if (percent < 40)
+		expand(prng, bytes_of(PICK(prng, requests)), line);
+	else if (percent < 78)
+		expand(prng, bytes_of(PICK(prng, faults)), line);
+	else if (percent < 90)
+		expand(prng, bytes_of(PICK(prng, operations)), line);
+	else
+		near_miss(prng, line);
+}

@@ -1,0 +1,14 @@
+/* Random command lines, such as a curious user types: requests, faults, background commands and
+ * mistakes.  The same seed gives the same lines. */
+#ifndef TESTS_UNIT_RANDOM_COMMANDS_H
+#define TESTS_UNIT_RANDOM_COMMANDS_H
+
+#include "base/buf.h"
+#include "base/prng.h"
+
+/* Appends a command that creates a cluster, with random settings. */
+void random_new_cluster(struct prng *prng, struct buf *line);
+/* Appends one command that acts on the cluster or is rejected.  It has no newline. */
+void random_command(struct prng *prng, struct buf *line);
+
+#endif
