@@ -131,9 +131,9 @@ static void near_miss(struct prng *prng, struct buf *line)
 	while (!is_quick_and_harmless(row));
 	buf_puts(line, row->name);
 	for (uint64_t n = prng_below(prng, 4); n > 0; n--) {
-		const struct flag_row *flag =
-		    row->nflags && prng_below(prng, 2) ? &row->flags[prng_below(prng, row->nflags)]
-						       : NULL;
+		const struct flag_row *flag = row->nflags && prng_below(prng, 2)
+						  ? &row->flags[prng_below(prng, row->nflags)]
+						  : NULL;
 		if (flag && strcmp(flag->name, "to-host") == 0)
 			continue;
 		buf_putc(line, ' ');

@@ -61,7 +61,8 @@ static void type(struct trial *t, const char *line)
 	buf_free(&err);
 }
 
-static void expect_equal(struct trial *t, const char *what, const struct buf *a, const struct buf *b)
+static void expect_equal(struct trial *t, const char *what, const struct buf *a,
+			 const struct buf *b)
 {
 	if (!bytes_eq(buf_bytes(a), buf_bytes(b)))
 		buf_printf(&t->failure, "%s differs:\n%s--- and ---\n%s", what, buf_str(a),
@@ -96,10 +97,9 @@ static void type_new_cluster(struct trial *t)
 static void type_session_command(struct trial *t)
 {
 	static const char *const lines[] = {
-	    "back",	"back",	       "back",	   "back event", "back event 3",
-	    "continue", "continue",    "goto 2",   "goto end",	 "goto start",
-	    "branch b", "branch main", "# a note", "say 'look'", "ask 'and now?'",
-	    "#= Yes.",	"back command"};
+	    "back",	"back",	      "back",		"back event", "back event 3", "continue",
+	    "continue", "goto 2",     "goto end",	"goto start", "branch b",     "branch main",
+	    "# a note", "say 'look'", "ask 'and now?'", "#= Yes.",    "back command"};
 
 	type(t, PICK(&t->prng, lines));
 }

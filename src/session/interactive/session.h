@@ -123,6 +123,8 @@ void session_on_export(struct session *s, session_export *draw, void *arg);
  * "restored 4 commands of the session journal-123; stopped before `CMD`, which never ended"; "".
  * Until the next line. */
 const char *session_notice(const struct session *s);
+/* True if the session should have a journal, which cannot be written. */
+bool session_lacks_journal(const struct session *s);
 /* The file that `record` named; NULL: nothing is being recorded. */
 const char *session_recording(const struct session *s);
 /* Is there a recording that was not saved? (`q` asks once then) */

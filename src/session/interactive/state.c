@@ -63,6 +63,11 @@ struct player *session_player(struct session *s)
 	return s->player;
 }
 
+bool session_lacks_journal(const struct session *s)
+{
+	return s->keeps_work && !journal_works(s->journal);
+}
+
 const char *session_notice(const struct session *s)
 {
 	return buf_str(&s->notice);

@@ -80,7 +80,7 @@ struct job {
 	bool hex, value_only, keys, failed;
 	bool rejected; /* it has failed because of its arguments: see shell_try */
 	bool acted;    /* it has changed the simulation, so a failure is no rejection */
-	int64_t id; /* the lease, revision or target it is about */
+	int64_t id;    /* the lease, revision or target it is about */
 	int64_t took_ms[MEMBERS_MAX];
 	const struct response *results[MEMBERS_MAX + 1];
 	int64_t lost_lease; /* of its session, once it has noticed the loss; else 0 */

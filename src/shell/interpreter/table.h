@@ -143,8 +143,9 @@ struct command_row {
 	bool sets;		    /* NAME VALUE of a setting, maybe one that shapes a new world */
 	enum stopped_as stopped_as; /* when it is interrupted */
 	enum rewind_kind rewinds;
-	const char *annotates; /* "#" or "#?": saved scripts keep its text under this mark; or NULL */
-	bool unnoted; /* the journal does without: it changes nothing, or is written otherwise */
+	const char
+	    *annotates; /* "#" or "#?": saved scripts keep its text under this mark; or NULL */
+	bool unnoted;	/* the journal does without: it changes nothing, or is written otherwise */
 	/* The handler; `layer` says which.  Those that return false have written an error message. */
 	union {
 		void (*run)(struct shell *s, struct job *j, const struct parsed *p);

@@ -30,6 +30,8 @@ function reject(why)
 BEGIN {
 	independent = "^etcd/(raft|wal|mvcc|lease|watch)$"
 	core = "^(etcd/|sim/|kube/|shell/interpreter|commands/)"
+	drawing = "^tui/(canvas|model|layout|diagrams|panes)$"
+	read_only = "^session/script/(scope|player/(view|outputs|recent|path))[.]h$"
 }
 input == "order" {
 	sub(/#.*/, "")
@@ -59,6 +61,8 @@ FNR == 1 {
 		reject("write the path from src/")
 	else if (quoted[2] ~ /^base\/os\// && layer ~ core)
 		reject("the core does no I/O")
+	else if (quoted[2] ~ /^session\// && quoted[2] !~ read_only && layer ~ drawing)
+		reject("drawing must not move the player: include session/script/player/view.h")
 	else if (!may_use(layer, layer_of(quoted[2])))
 		reject(layer " may not include " layer_of(quoted[2]))
 }

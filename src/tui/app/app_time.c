@@ -5,7 +5,6 @@
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 #include "tui/screen/screen.h"
-#include "session/script/player/inputs.h"
 #include "session/interactive/demos.h"
 
 static void move(struct app *a, bool (*how)(struct player *), const char *at_end)

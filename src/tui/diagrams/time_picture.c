@@ -7,7 +7,6 @@
 
 #include "etcd/raft/raft.h"
 #include "tui/diagrams/sheet.h"
-#include "session/script/player/inputs.h"
 
 struct drawing {
 	const struct scene *s;

@@ -4,8 +4,7 @@
 #define SCENE_SCENE_H
 
 #include "base/text.h"
-#include "session/script/player/player.h"
-#include "session/interactive/session.h"
+#include "session/script/player/view.h"
 #include "tui/canvas/canvas.h"
 #include "tui/layout/layout.h"
 #include "tui/layout/spots.h"
@@ -14,6 +13,8 @@
 #include "tui/canvas/minmax.h"
 #include "tui/layout/labels.h"
 
+struct demo; /* session/interactive/session.h */
+
 struct scene {
 	struct player *p; /* panes only look */
 	const struct world *w;
@@ -21,7 +22,8 @@ struct scene {
 	const struct view *v;
 	const struct demo *demos;
 	size_t ndemos;
-	bool kube; /* a control plane of Kubernetes runs in the world */
+	bool lacks_journal; /* a crash would lose the session */
+	bool kube;	    /* a control plane of Kubernetes runs in the world */
 	struct layout l;
 	struct spots *spots;	 /* somebody asks what can be pressed; NULL: nobody */
 	const struct call *call; /* the request that the client pane is about; NULL: none */

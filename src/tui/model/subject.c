@@ -1,6 +1,6 @@
 #include "tui/model/subject.h"
 
-#include "session/script/player/inputs.h"
+#include "session/script/player/view.h"
 #include "shell/interpreter/table.h"
 
 enum { INPUTS_SEARCHED = 256 };

@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "session/script/player/inputs.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"

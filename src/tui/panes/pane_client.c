@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "commands/why/last_error.h"
-#include "session/script/player/inputs.h"
 #include "session/script/player/outputs.h"
 #include "tui/layout/pane.h"
 #include "tui/model/watch_status.h"

@@ -7,7 +7,6 @@
 #include "kube/object/object.h"
 #include "shell/interpreter/labels.h"
 #include "tui/panes/parts.h"
-#include "session/script/player/inputs.h"
 #include "etcd/grpc/follow.h"
 
 bool call_is_of_last_command(const struct scene *s, const struct call *c)

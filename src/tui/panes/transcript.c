@@ -5,7 +5,6 @@
 
 #include "base/split.h"
 #include "shell/interpreter/labels.h"
-#include "session/script/player/inputs.h"
 #include "session/script/player/outputs.h"
 #include "tui/panes/condense.h"
 #include "tui/panes/reply.h"

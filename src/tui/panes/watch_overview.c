@@ -7,7 +7,6 @@
 #include "tui/model/watch_status.h"
 #include "etcd/grpc/follow.h"
 #include "kube/components/view.h"
-#include "session/script/player/inputs.h"
 #include "tui/panes/store/store.h"
 
 enum {

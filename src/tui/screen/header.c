@@ -63,6 +63,8 @@ static void put_version(struct buf *out, const struct scene *s, int columns)
 /* Settings appear only while they differ from their defaults. */
 static void put_right(struct buf *out, const struct scene *s, int columns)
 {
+	if (s->lacks_journal)
+		buf_puts(out, "NO JOURNAL  ");
 	put_bugs(out, s->w->cfg.bugs);
 	put_version(out, s, columns);
 	if (s->w->cfg.send_parallel && columns >= 80)

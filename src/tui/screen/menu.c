@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "session/interactive/session.h"
 #include "tui/screen/example.h"
 
 enum { TITLE = 7, NARROW = 35, STEPS = 47, SUMMARY = 57, PICTURE = 9, TOPIC_DEMOS_MAX = 12 };

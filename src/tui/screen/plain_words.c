@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "commands/why/last_error.h"
+#include "session/interactive/session.h"
 #include "tui/model/event_sentence.h"
 #include "tui/panes/story/narrative.h"
 #include "tui/screen/plain_facts.h"

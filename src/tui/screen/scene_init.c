@@ -52,6 +52,7 @@ static void read_step(struct scene *s)
 void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session)
 {
 	*s = (struct scene){.p = p, .w = player_world(p), .mark = player_mark(p), .v = v};
+	s->lacks_journal = session && session_lacks_journal(session);
 	if (session && (v->overlay == OVERLAY_MENU ||
 			v->welcome)) /* nobody else needs the list, and it reads files */
 		s->ndemos = session_demos(session, &s->demos);

@@ -1,7 +1,6 @@
 /* The whole screen: cuts it, calls the panes, joins the rules (screen.h). */
 #include <string.h>
 
-#include "session/script/player/inputs.h"
 #include "tui/screen/example.h"
 #include "tui/layout/card.h"
 #include "tui/layout/pane.h"

@@ -2,6 +2,7 @@
 #ifndef SCREEN_SCREEN_H
 #define SCREEN_SCREEN_H
 
+#include "session/interactive/session.h"
 #include "tui/layout/scene.h"
 
 /* session may be NULL: then there is no list of demos. */

@@ -14,7 +14,6 @@
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
-#include "session/script/player/inputs.h"
 #include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/screen_setting.h"
 

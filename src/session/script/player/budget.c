@@ -45,7 +45,8 @@ struct footprint footprint_of(const struct shell *sh)
 	return (struct footprint){
 	    .first_entry = observed < m->storage.dummy_index ? observed : m->storage.dummy_index,
 	    .end_entry = end,
-	    .copy_bytes = (w->actors.n ? ACTORS_COPY_BYTES : COPY_BYTES) + things_copied(sh) * THING_BYTES,
+	    .copy_bytes =
+		(w->actors.n ? ACTORS_COPY_BYTES : COPY_BYTES) + things_copied(sh) * THING_BYTES,
 	    .entry_bytes = ENTRY_BYTES + (rows ? (uint64_t)m->store.size / rows : 0),
 	};
 }

@@ -159,7 +159,8 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	if (ends_set_up(p, l, source))
 		stage_question(&p->stage);
 	enum stage_result result = source != FROM_PERSON ? stage_begin(&p->stage, l, err)
-							 : p->legacy_history ? legacy_stage_try(&p->stage, l, err) : stage_try(&p->stage, l, err);
+				   : p->legacy_history	 ? legacy_stage_try(&p->stage, l, err)
+							 : stage_try(&p->stage, l, err);
 	struct shell *sh = p->stage.sh;
 	p->line_status = sh->exit_status;
 	if (result == STAGE_REJECTED)

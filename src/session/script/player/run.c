@@ -24,7 +24,7 @@ enum {
 	POINT_PER_THING = 3,
 	SHOW_EVERY = 16384,
 	LARGE_INPUT = 32 << 10, /* bytes */
-	PASSING_MIN = 48 /* a way back shorter than this is just run */
+	PASSING_MIN = 48	/* a way back shorter than this is just run */
 };
 
 /* --- checkpoints */

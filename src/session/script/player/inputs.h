@@ -1,2 +1,0 @@
-/* Read access to the commands of the player's current branch. */
-#include "session/script/player/view.h"
