@@ -69,7 +69,8 @@ void scene_arrange(struct scene *s, int columns, int rows)
 		s->l = v->moving->layout;
 		return;
 	}
-	if (observation_of(s->w))
+	w.observed = observation_of(s->w) != NULL;
+	if (w.observed)
 		w.members = (int)observation_of(s->w)->nmembers;
 	lend_empty_store_rows(s, &w);
 	if (v->focus != PANE_STORE || player_is_lesson(s->p))
@@ -195,7 +196,7 @@ static void draw_stage(const struct scene *s, struct canvas *c)
 
 	if (observed) {
 		observed_draw_header(observed, c, s->l.header);
-		observed_draw_summary(observed, c, s->l.path);
+		observed_draw_summary(observed, c, s->l.origin[PANE_MEMBERS], s->l.path);
 		draw_panes(s, c);
 		return;
 	}

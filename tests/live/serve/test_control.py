@@ -51,7 +51,7 @@ class Control(Case):
                      "partition follower,S2", "disk follower S2"):
             status, text = self.ctl(line)
             self.assertEqual(status, 128, line)
-            self.assertIn("follower is S2, which is already listed", text)
+            self.assertIn("follower means S2, which is already listed", text)
 
     def test_filters(self):
         self.ctl("kill S2")

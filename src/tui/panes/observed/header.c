@@ -37,7 +37,7 @@ void observed_draw_header(const struct observation *o, struct canvas *c, int y)
 	buf_free(&access);
 }
 
-void observed_draw_summary(const struct observation *o, struct canvas *c, int y)
+void observed_draw_summary(const struct observation *o, struct canvas *c, int x, int y)
 {
 	const struct observed_member *leader = observed_leader(o), *newest = NULL;
 	struct buf text = {0};
@@ -56,6 +56,6 @@ void observed_draw_summary(const struct observation *o, struct canvas *c, int y)
 								   : o->store.current_rev);
 	if (newest && newest->status)
 		buf_printf(&text, "  etcd %s", newest->status->version);
-	observed_draw_row(c, (struct rect){0, y, c->columns, 1}, 0, STYLE_NORMAL, text.p);
+	observed_draw_row(c, (struct rect){x, y, c->columns - x, 1}, 0, STYLE_NORMAL, text.p);
 	buf_free(&text);
 }

@@ -11,7 +11,7 @@ extern const struct pane observed_members_pane, observed_watch_pane, observed_st
 
 void observed_draw_header(const struct observation *o, struct canvas *c, int y);
 /* Endpoint, leader, term and revision. */
-void observed_draw_summary(const struct observation *o, struct canvas *c, int y);
+void observed_draw_summary(const struct observation *o, struct canvas *c, int x, int y);
 
 /* A row that was written in the last second stands out. */
 static inline enum style observed_row_style(const struct observation *o, const struct row *row)
