@@ -317,8 +317,7 @@ static void print_objects(struct shell *s, struct job *j, const struct range_res
 			  const struct range_request *asked)
 {
 	buf_clear(&s->scratch->message);
-	if (!decoded_put(command_out(s), r, asked->range.end.n, j->pipes->kind == PIPE_JSON,
-			 &s->scratch->message))
+	if (!decoded_put(command_out(s), r, asked->range.end.n, j->pipes, &s->scratch->message))
 		command_fail_message(s, j, STATUS_ERROR);
 }
 

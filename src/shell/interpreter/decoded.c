@@ -23,13 +23,16 @@ static void put_yaml(struct buf *out, const cJSON *object, const struct buf *not
 		object_put_yaml(out, object);
 }
 
-bool decoded_put(struct buf *out, const struct range_response *r, bool is_range, bool json,
-		 struct buf *err)
+bool decoded_put(struct buf *out, const struct range_response *r, bool is_range,
+		 const struct pipe *filter, struct buf *err)
 {
+	bool json = filter->kind == PIPE_JSON;
+
 	for (size_t i = 0; i < r->n; i++) {
 		struct bytes key = row_key(r->kvs[i]), value = row_value(r->kvs[i]);
 		struct buf note = {0};
-		cJSON *object = object_decode(value, r->kvs[i]->main, &note);
+		cJSON *object =
+		    object_decode(value, filter->sees_only_value ? 0 : r->kvs[i]->main, &note);
 
 		if (is_range && !json) {
 			buf_puts(out, "---\n# ");

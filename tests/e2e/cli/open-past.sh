@@ -39,8 +39,9 @@ for time in first second; do
 done
 for name in pod node deployment lease secret; do
 	printf 'get /registry/%s | auger decode\n' $name | "$ETCDSCOPE" open "$work/k.db" >"$work/yaml"
-	is "$name" "$(grep -v '^  resourceVersion' "$work/yaml")" "$(grep -v '^  resourceVersion' $values/$name.yaml)"
+	is "$name" "$(cat "$work/yaml")" "$(grep -v '^  resourceVersion' $values/$name.yaml)"
 done
+is 'the version with -o' "$(answer "$work/k.db" 'get /registry/pod -o yaml' | grep -c '^resourceVersion')" 1
 is 'documents of a range' "$(answer "$work/k.db" 'get /registry/event --prefix -o yaml' | grep -c '^---')" 2
 answer "$work/k.db" 'show numbers --limit=0\nhistory /registry/lease --prefix\nlease list | auger decode' >/dev/null
 has "$work/out" 'encrypted (aescbc)'

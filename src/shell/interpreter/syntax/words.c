@@ -254,6 +254,7 @@ static bool read_auger(struct pipe *p, const struct bytes *w, size_t n, struct b
 			form = (struct bytes){w[1].p + flag.n, w[1].n - flag.n};
 	}
 	p->kind = bytes_is(form, "json") ? PIPE_JSON : PIPE_YAML;
+	p->sees_only_value = true;
 	if ((bytes_is(form, "json") || bytes_is(form, "yaml")) && bytes_is(w[0], "decode"))
 		return true;
 	buf_puts(err, "unsupported auger command: expected `auger decode [-o yaml|json]`");

@@ -31,6 +31,7 @@ struct pipe {
 	/* grep's pattern, or kubectl's arguments with a NUL after each; points like a word */
 	struct bytes text;
 	struct grep_options grep;
+	bool sees_only_value; /* `auger decode`, as opposed to `get -o` */
 };
 
 /* `auger decode` works on the answer itself, not on its text. */
