@@ -4,7 +4,11 @@
  */
 #include "etcd/mvcc/index.h"
 
-enum { SHORTEST_SPAN = 1024 }; /* rows */
+enum {
+	SHORTEST_SPAN = 1024,  /* rows */
+	SPAN_BYTES = 16 << 20, /* of values, after which a span may end with fewer rows */
+	FEWEST_ROWS = 16
+};
 
 /* ---- reading ---- */
 
@@ -140,9 +144,15 @@ static inline const struct row *write_into(struct index_span *s, struct heap *h,
 	return *place = row_new(h, spec);
 }
 
+/* A span keeps its rows in memory even after a compaction, so large values make it end sooner.
+ * The newest value stands for the others. */
 static bool is_long(const struct store_index *x)
 {
-	return x->span && x->at > SHORTEST_SPAN + x->span->tree.n / 2;
+	if (!x->span || x->at <= FEWEST_ROWS + x->span->tree.n / 2)
+		return false;
+	uint64_t rows = x->at - x->span->tree.n / 2;
+	const struct row *newest = pvec_get(&x->span->rows, x->at - 1);
+	return rows > SHORTEST_SPAN || rows * row_value(newest).n > SPAN_BYTES;
 }
 
 /* A past state must pass over the keys that came after it, so a span with a past ends when it has
