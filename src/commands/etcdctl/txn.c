@@ -140,16 +140,29 @@ static size_t join_comparison(struct buf *line, const struct bytes *w, size_t n)
 	return 3;
 }
 
-/* Joins an operation's words, up to `else` or the next operation.  Returns how many it has used. */
+/* `and` before an operation is a separator: as the end of a range, it would widen a `del`. */
+static bool starts_operation(const struct bytes *w, size_t n)
+{
+	return is_operation(w[0]) || (n > 1 && bytes_is(w[0], "and") && is_operation(w[1]));
+}
+
+/* Joins an operation's words, up to `else`, the next operation, or a third argument, which etcdctl
+ * would ignore.  Returns how many it has used. */
 static size_t join_operation(struct buf *line, const struct bytes *w, size_t n)
 {
+	enum { MAX_ARGUMENTS = 2 };
 	size_t needed = bytes_is(w[0], "put") ? 2 : 1, given = 0, i;
+	bool has_flag = false; /* if so, a later word may be the flag's value */
 
 	buf_put_bytes(line, w[0]);
 	for (i = 1; i < n && !bytes_is(w[i], "else"); i++) {
-		if (given >= needed && is_operation(w[i]))
+		bool is_flag = bytes_starts(w[i], BYTES("--"));
+
+		has_flag |= is_flag;
+		if ((given >= needed && starts_operation(w + i, n - i)) ||
+		    (given == MAX_ARGUMENTS && !has_flag))
 			break;
-		given += !bytes_starts(w[i], BYTES("--")) || bytes_is(w[i], "--ignore-value");
+		given += !is_flag || bytes_is(w[i], "--ignore-value");
 		buf_putc(line, ' ');
 		go_quote(line, w[i]);
 	}
@@ -176,7 +189,7 @@ static size_t read_item(struct reader *r, enum part part, const struct bytes *w,
 		used = join_operation(&r->line, w, n);
 	if (used)
 		return take_item(r, part, buf_bytes(&r->line)) ? used : 0;
-	if (part == PART_COMPARES && r->unquoted && bytes_is(w[0], "and"))
+	if (r->unquoted && bytes_is(w[0], "and"))
 		return 1;
 	if (is_malformed_unquoted(r, w[0])) {
 		command_fail_own(r->s, r->j, STATUS_INVALID_INPUT,
