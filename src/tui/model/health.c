@@ -2,7 +2,8 @@
 
 struct census {
 	unsigned members, not_dialed, voters;
-	unsigned responding, responding_voters, with_leader;
+	unsigned responding, responding_voters;
+	unsigned voters_with_leader; /* a learner never campaigns, so it keeps a dead leader */
 	bool alarms_known, no_space, corrupt;
 };
 
@@ -36,7 +37,7 @@ static struct census take_census(const struct observation *o)
 		c.voters += is_member && !m->is_learner;
 		c.responding += responds;
 		c.responding_voters += responds && !m->is_learner;
-		c.with_leader += m->role > OBSERVED_LEADERLESS;
+		c.voters_with_leader += m->role > OBSERVED_LEADERLESS && !m->is_learner;
 		if (!responds || !m->status)
 			continue;
 		c.alarms_known = true;
@@ -93,7 +94,11 @@ enum health health_put_verdict(struct buf *out, const struct observation *o)
 					       : "UNKNOWN: no member responds");
 		return HEALTH_UNKNOWN;
 	}
-	if (!c.with_leader) {
+	if (!c.responding_voters) {
+		buf_puts(out, "UNKNOWN: only a learner responds");
+		return HEALTH_UNKNOWN;
+	}
+	if (!c.voters_with_leader) {
 		put_leaderless(out, &c);
 		return HEALTH_NO_QUORUM;
 	}

@@ -37,7 +37,7 @@ const struct observed_member *observed_leader(const struct observation *o)
 	const struct observed_member *end = o->members + o->nmembers, *witness = NULL;
 
 	for (const struct observed_member *m = o->members; m < end; m++)
-		if (m->role >= OBSERVED_LEARNER && (!witness || m->term > witness->term))
+		if (m->role > OBSERVED_LEARNER && (!witness || m->term > witness->term))
 			witness = m;
 	for (const struct observed_member *m = o->members; witness && m < end; m++)
 		if (m->id == witness->status->leader)

@@ -76,3 +76,26 @@ class Relay:
                     self.received += len(data) if source is member else 0
                     if number > self.stalled:
                         (client if source is member else member).sendall(data)
+
+
+class LosingRelay(Relay):
+    """Drops the member's first HTTP/2 frame that contains `marker`, and the rest of that stream.  The other streams work."""
+
+    def __init__(self, case, member, marker):
+        self.marker, self.lost = marker, None
+        super().__init__(case, member)
+
+    def forward(self, client, number):
+        pending = b""
+        with contextlib.suppress(OSError), client, socket.create_connection(("127.0.0.1", self.port)) as member:
+            while data := (source := select.select([client, member], [], [])[0][0]).recv(1 << 16):
+                if source is client:
+                    member.sendall(data)
+                    continue
+                pending += data
+                while len(pending) >= (size := 9 + int.from_bytes(pending[:3], "big")):
+                    frame, pending, stream = pending[:size], pending[size:], (number, pending[5:9])
+                    if not self.lost and self.marker in frame:
+                        self.lost = stream
+                    if stream != self.lost:
+                        client.sendall(frame)

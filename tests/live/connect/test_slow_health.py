@@ -5,10 +5,10 @@ import signal
 import time
 import unittest
 
-from harness import Case, endpoints, until
+from harness import Case, Member, end_process, endpoints, until
 from certificates import certificate
-from proxies import Nginx, Relay
-from realetcd import Unavailable, programs
+from proxies import LosingRelay, Nginx, Relay
+from realetcd import Unavailable, free_ports, programs
 
 
 def member_id(member):
@@ -45,6 +45,22 @@ class Verdict(Case):
         until(lambda: "removed" in self.etcdscope("run", endpoints(members[:2]), "--allow=admin", "-", lines="member remove " + removed)[1],
               every=1)
         session.expect(r"(?s)%s \(%s\) was removed.*Verdict: healthy: 2 of 2" % (third.name, removed))
+
+    def test_a_learner_is_no_witness_of_a_quorum(self):
+        first, second = voters = self.cluster(2, "--strict-reconfig-check=false")
+        learner = Member(self, "m3", free_ports(2), "http", first.programs)
+        first.ctl("member", "add", learner.name, "--learner", "--peer-urls=" + learner.peer_url)
+        learner.flags = ["--initial-cluster-state=existing",
+                         "--initial-cluster=" + ",".join("%s=%s" % (m.name, m.peer_url) for m in (*voters, learner))]
+        learner.start()
+        learner.wait()
+        session = self.connect([first, second, learner], "--plain")
+        session.expect("Verdict: healthy: 3 of 3")
+        end_process(second.process)
+        session.expect("Verdict: NO QUORUM: 1 of 2 voters")
+        end_process(first.process)
+        session.expect("Verdict: UNKNOWN: only a learner")
+        self.assertIn("UNKNOWN", self.pipe(learner, "show screen\n").splitlines()[0])
 
     def test_a_lease_that_is_kept_alive_shows_its_measured_ttl(self):
         member = self.member()
@@ -125,6 +141,16 @@ class Reconnection(Case):
         member.fill(["b"])
         session.expect("Verdict: UNKNOWN: no member responds")
         self.assert_all_seen(session, 3)
+
+    def test_a_silent_watch_is_opened_again(self):
+        member = self.member()
+        relay = LosingRelay(self, member, b"/dropped")
+        session = self.connect([relay], "--plain")
+        session.expect("Watching")
+        member.fill(["/dropped"])
+        member.fill(["/later"])
+        self.assert_all_seen(session, 3)
+        self.assertTrue(relay.lost)
 
     def test_a_write_on_a_silent_connection_is_not_repeated(self):
         member = self.member()
