@@ -217,9 +217,9 @@ static bool confirm(struct script *s, const struct scope *scope, struct buf *err
 		grown = false;
 		check_script(s, scope, err);
 		for (size_t i = 0; !err->n && i < announced.n && i < s->deleted_keys.n; i++)
-			grown |= s->deleted_keys.v[i] > announced.v[i];
+			grown |= confirm_is_outdated(announced.v[i], s->deleted_keys.v[i]);
 		if (grown)
-			message_put(BYTES("the keys have changed"));
+			message_put(BYTES("the keys may have changed"));
 		vec_free(&announced);
 	}
 	return !err->n;

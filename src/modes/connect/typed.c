@@ -199,10 +199,13 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 	bool refused = l->row == &cmd_diff && has_argument(l, "--script") &&
 		       (mirror->hid_secret || mirror->skipped_keys || past.missing);
 	if (refused) {
-		buf_printf(err, "diff --script needs every key and value: %s",
-			   past.missing
-			       ? "some earlier values could not be fetched"
-			       : "connect with a narrower --prefix, or with --show-secrets");
+		buf_puts(err, "diff --script needs every key and value: ");
+		if (lv->remote.options->hide_values)
+			buf_puts(err, "connect without --hide-values");
+		else if (past.missing)
+			buf_puts(err, "some earlier values could not be fetched");
+		else
+			buf_puts(err, "connect with a narrower --prefix, or with --show-secrets");
 	} else {
 		world_member(player_mutable_shell(session_player(lv->session))->w, 1)->store =
 		    past.store;
@@ -244,12 +247,11 @@ static bool ask_to_confirm(struct live *lv, const struct command_line *l, bool c
 {
 	struct buf effect = {0};
 	int64_t keys = confirm_describe(&effect, &lv->remote, l, live_wait, lv);
-	bool asks =
-	    !confirmed || keys > lv->announced_keys || (keys < 0 && lv->announced_keys >= 0);
+	bool asks = !confirmed || confirm_is_outdated(lv->announced_keys, keys);
 
 	if (asks) {
 		buf_printf(err, "%s%s Not sent: to confirm, enter this %s again, alone.",
-			   confirmed ? "The keys have changed. " : "", effect.p, l->row->name);
+			   confirmed ? "The keys may have changed. " : "", effect.p, l->row->name);
 		buf_put_bytes(&lv->unconfirmed, l->text);
 		lv->announced_keys = keys;
 		lv->confirm_by_ms = lv->remote.now_ms + CONFIRM_MS;

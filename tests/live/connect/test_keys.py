@@ -3,7 +3,7 @@
 import re
 import unittest
 
-from harness import Case, endpoints
+from harness import Case, Session, endpoints
 from proxies import Relay
 from realetcd import programs
 
@@ -73,6 +73,7 @@ class Past(Case):
         text = self.pipe(member, lines, "--hide-values", "--allow=write", "--plain")
         self.assertGreater(text.count("(hidden, 7 B"), 6, text)
         self.assertNotIn("hunter", text + (self.home / "a.txt").read_text())
+        self.assertIn("without --hide-values", self.pipe(member, "put a 1\ndiff start end --script\n", "--hide-values", "--allow=write"))
 
 
 class Questions(Case):
@@ -102,6 +103,29 @@ class Questions(Case):
         self.assertEqual(member.status()["header"]["revision"], 3)
         session.send("del a --prefix\n")
         session.expect("4 DELETE a3")
+
+    def test_a_script_asks_again_if_a_range_has_grown_or_cannot_be_counted(self):
+        member, script = self.member(), self.home / "a.scope"
+        member.fill(["a1"])
+        script.write_text("del a --prefix\n")
+        for change, expected, answer, status, left in (
+                (lambda: member.fill(["a2"]), "range of 2 keys", "yes", 0, []),
+                (lambda: member.fill(["a3"]), "range of 1 key", "no", 2, ["a3"])):
+            session = Session(self, ["run", endpoints([member]), "--allow=write", script], terminal=True)
+            session.expect("Type yes")
+            change()
+            session.send("yes\n")
+            session.expect("(?s)have changed.*%s.*Type yes" % expected)
+            session.send(answer + "\n")
+            self.assertEqual((session.exit_status(), member.ctl("get", "a", "--prefix", "--keys-only").split()), (status, left))
+        for line in ("user add root:pw", "user add app:pw", "role add app", "role grant-permission app readwrite a --prefix",
+                     "user grant-role app app", "auth enable"):
+            member.ctl(*line.split())
+        session = Session(self, ["run", endpoints([member]), "--allow=write", "--user=app:pw", script], terminal=True)
+        session.expect("(?s)range of 1 key.*Type yes")
+        member.ctl(*"--user=root:pw role grant-permission app write a --prefix".split())
+        session.send("yes\n")
+        session.expect("(?s)could not be counted.*Type yes")
 
 
 class Flags(Case):

@@ -14,6 +14,11 @@ bool confirm_is_needed(const struct dry_run *d)
 	       isatty(STDIN_FILENO);
 }
 
+bool confirm_is_outdated(int64_t announced, int64_t keys)
+{
+	return keys > announced || (keys < 0 && announced >= 0);
+}
+
 /* ---- keys ---- */
 
 static const char *plural(int64_t n)

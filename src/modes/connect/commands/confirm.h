@@ -11,5 +11,7 @@ bool confirm_is_needed(const struct dry_run *d);
  * or -1 if the cluster does not tell.  `wait` and `arg` are those of remote_request. */
 int64_t confirm_describe(struct buf *out, struct remote *r, const struct command_line *l,
 			 bool (*wait)(void *arg), void *arg);
+/* Compares two results of confirm_describe.  Could the command now delete more than was announced? */
+bool confirm_is_outdated(int64_t announced, int64_t keys);
 
 #endif
