@@ -8,7 +8,13 @@
 #include "base/text.h"
 #include "commands/why/why.h"
 
-#define RETRY_ADVICE "A retry is safe only if every attempt is a txn with the same compare."
+/* Only a write to keys can be put in a txn. */
+static void put_retry_advice(struct buf *out, const struct call *c)
+{
+	if (c->req->kind == REQ_PUT || c->req->kind == REQ_DELETE_RANGE || c->req->kind == REQ_TXN)
+		buf_puts(out,
+			 " A retry is safe only if every attempt is a txn with the same compare.");
+}
 
 /* Term of what a member's log holds at an index; of one that is down, what its disk holds.  0:
  * nothing. */
@@ -108,7 +114,8 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 	} else {
 		buf_puts(out, "is stored on ");
 		put_holders(out, w, c);
-		buf_puts(out, " and may still be committed. " RETRY_ADVICE);
+		buf_puts(out, " and may still be committed.");
+		put_retry_advice(out, c);
 	}
 }
 
@@ -124,7 +131,8 @@ static void put_late_commit(struct buf *out, const struct failed_request *failur
 		time_put_clock(out, failure->commit_ms - failure->call.end_ms);
 		buf_puts(out, " after the client gave up");
 	}
-	buf_puts(out, ". " RETRY_ADVICE);
+	buf_putc(out, '.');
+	put_retry_advice(out, &failure->call);
 }
 
 void why_put_write_outcome(struct buf *out, const struct question *q)
@@ -132,22 +140,24 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	const struct failed_request *failure = account_failure(q->account, q->c->id);
 	const struct call *c = q->c;
 
-	if (failure && failure->commit.index)
+	if (failure && failure->commit.index) {
 		put_late_commit(out, failure);
-	else if (!c->index)
-		buf_puts(out, "The write has not been committed, but the client cannot know "
-			      "that. " RETRY_ADVICE);
-	else if (committed_term(q->w, c->index) == c->entry_term)
+	} else if (!c->index) {
+		buf_puts(out, "The write has not been committed, but the client cannot know that.");
+		put_retry_advice(out, c);
+	} else if (committed_term(q->w, c->index) == c->entry_term) {
 		buf_printf(out,
 			   "Entry %" PRIu64 " is committed, so the write takes effect, but the "
-			   "client was not told. " RETRY_ADVICE,
+			   "client was not told.",
 			   c->index);
-	else if (why_entry_is_done(q->w, c))
+		put_retry_advice(out, c);
+	} else if (why_entry_is_done(q->w, c)) {
 		buf_printf(out,
 			   "Entry %" PRIu64
 			   " has been compacted out of the logs, so they no longer "
 			   "show whether the write took effect.",
 			   c->index);
-	else
+	} else {
 		why_put_entry(out, q->w, c);
+	}
 }

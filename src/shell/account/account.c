@@ -131,11 +131,17 @@ static void read_reply(struct account *a, const struct world *w, const struct tr
 
 /* ---- the log ---- */
 
+/* A proxy passes a request on as another call.  E1 numbers its calls separately. */
+static bool is_call(const struct call *c, uint64_t id)
+{
+	return c->id == id || (c->forwarded && c->forwarded == id && c->endpoint != ADDRESS_E1);
+}
+
 /* Returns whether the entry is that of a request whose client has given up. */
 static bool add_late_commit(struct account *a, struct heap *heap, const struct trace_record *r)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
-		if (a->failures[i]->call.id != r->apply.entry->payload->call)
+		if (!is_call(&a->failures[i]->call, r->apply.entry->payload->call))
 			continue;
 		struct failed_request *failure = heap_alloc(heap, sizeof *failure);
 
@@ -329,7 +335,7 @@ const struct call *account_request(const struct account *a, const struct world *
 const struct failed_request *account_failure(const struct account *a, uint64_t call)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++)
-		if (a->failures[i]->call.id == call)
+		if (is_call(&a->failures[i]->call, call))
 			return a->failures[i];
 	return NULL;
 }

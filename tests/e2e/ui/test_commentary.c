@@ -127,6 +127,52 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
+static void each_fault_has_a_sentence_of_its_own(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"pause S2 S3"}, "S2 and S3 are paused", NULL},
+	    {{"pause S2 S3", "resume S2 S3"}, "S2 and S3 continue.", NULL},
+	    {{"kube on --nodes=1", "pause node-1", "resume node-1"}, "resume of node-1", "S0"},
+	    {{"kill S1 S2 S3", "restart S1 --force-new-cluster"}, "a new cluster.", "discarded"},
+	    {{"disk S1 S2 --delay=10ms"}, "The disk of S1 and S2 changed: --delay=10ms.", NULL},
+	    {{"net --delay=5ms"}, "The network changed: delay 5ms.", NULL},
+	    {{"grpc-proxy start", "kill P1"}, "P1 is down.", NULL},
+	    {{"grpc-proxy start", "kill P1", "restart P1"}, "P1 is running.", NULL},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void kine_and_the_proxy_are_not_described_as_members(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"set store kine", "put a 1", "put a 2", "compact 4"}, "did not compact", "no longer"},
+	    {{"set store kine", "lease grant 5"}, "kine stores no leases", "created"},
+	    {{"set store kine", "put a 1", "get a"}, "the value from revision 3", "version"},
+	    {{"set store kine", "put a 1 --lease=5", "wait 8"}, "to revision 4", NULL},
+	    {{"grpc-proxy start", "defrag --endpoints=P1"}, "The member behind P1", NULL},
+	    {{"grpc-proxy start", "put a 1", "compact 2 --endpoints=P1"}, "compacted", "Meanwhile"},
+	    {{"grpc-proxy start", "kill S2 S3", "put a 1 --endpoints=P1", "restart S2", "wait 5"},
+	     "`put a` was committed after all",
+	     NULL},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void only_a_write_to_keys_is_told_to_retry_with_a_txn(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"kill S2 S3", "wait 3", "put a 1"}, "a txn with the same compare", NULL},
+	    {{"kill S2 S3", "wait 3", "lease grant 5"}, "has not been committed", "txn"},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
 static void a_read_keeps_its_path_while_a_member_catches_up(void **state)
 {
 	static const struct session_case read = {
@@ -255,6 +301,9 @@ int main(void)
 	    cmocka_unit_test(the_story_of_a_lease_follows_its_keys),
 	    cmocka_unit_test(a_watcher_on_a_lagging_member_is_named),
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
+	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
+	    cmocka_unit_test(kine_and_the_proxy_are_not_described_as_members),
+	    cmocka_unit_test(only_a_write_to_keys_is_told_to_retry_with_a_txn),
 	    cmocka_unit_test(a_read_keeps_its_path_while_a_member_catches_up),
 	    cmocka_unit_test(a_step_after_the_response_is_at_no_stage),
 	    cmocka_unit_test(advice_appears_above_the_prompt_where_it_fits),

@@ -3,12 +3,14 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
 #include "commands/why/last_error.h"
 #include "kube/components/api.h"
 #include "shell/account/watch_phase.h"
 #include "shell/interpreter/table.h"
 #include "shell/output/locks.h"
+#include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/trace/compaction.h"
 #include "tui/panes/story/sentences.h"
 
@@ -106,34 +108,78 @@ static void tell_links(struct narrator *n)
 	buf_puts(n->out, ". ");
 }
 
-static void tell_other_fault(struct narrator *n)
+/* The trace has no record of an endpoint's kill or start, so this states their condition. */
+static void tell_endpoints(struct narrator *n)
 {
-	const struct trace_record *r = account_effect(n->account, EFFECT_OTHER_FAULT);
+	const struct command_row *row = n->account->command.start.row;
+
+	if ((row != &cmd_kill && row != &cmd_restart) || account_effect(n->account, EFFECT_EXIT) ||
+	    account_effect(n->account, EFFECT_START) ||
+	    account_effect(n->account, EFFECT_OTHER_FAULT))
+		return;
+	for (unsigned i = ADDRESS_FIRST_ENDPOINT; i < ADDRESS_REAL; i++)
+		if (endpoint_at(n->w, i) && endpoint_is_up(n->w, i) == (row == &cmd_restart))
+			buf_printf(n->out, "%s is %s. ", address_name(i),
+				   row == &cmd_restart ? "running" : "down");
+}
+
+static bool is_fault(const struct trace_record *r, const char *word)
+{
+	return bytes_starts(bytes_of(r->fault.kind->word), bytes_of(word));
+}
+
+/* What follows the fault's word in the trace, with a leading space. */
+static void put_fault_details(struct buf *out, const struct trace_record *r)
+{
 	struct buf line = {0};
 
-	if (!r || n->account->command.start.row->group != GROUP_FAULTS)
-		return;
-	if (r->member && world_member(n->w, r->member)->condition == MEMBER_PAUSED) {
-		buf_printf(n->out,
-			   "S%u is paused: its connections stay open, but it does nothing. ",
-			   r->member);
-		return;
-	}
-	if (n->account->command.start.row == &cmd_resume_member) {
-		buf_printf(n->out, "S%u continues. ", r->member);
-		return;
-	}
 	trace_print(&line, r);
-	const char *change = strstr(line.p, r->fault.kind->word) + strlen(r->fault.kind->word);
-
-	if (r->member)
-		buf_printf(n->out, "S%u's %s is now set to%s. ", r->member, r->fault.kind->word,
-			   change);
-	else if (n->account->command.start.row == &cmd_net)
-		buf_printf(n->out, "The network is now set to%s. ", change);
-	else
-		buf_printf(n->out, "The %s of%s has taken effect. ", r->fault.kind->word, change);
+	buf_puts(out, strstr(line.p, r->fault.kind->word) + strlen(r->fault.kind->word));
 	buf_free(&line);
+}
+
+static void tell_member_fault(struct buf *out, const struct effect *faults)
+{
+	const struct trace_record *r = &faults->last;
+	bool several = faults->members & (faults->members - 1);
+
+	if (is_fault(r, "pause")) {
+		put_members(out, faults->members);
+		buf_puts(out,
+			 several ? " are paused: their connections stay open, but they do nothing. "
+				 : " is paused: its connections stay open, but it does nothing. ");
+	} else if (is_fault(r, "resume")) {
+		put_members(out, faults->members);
+		buf_puts(out, several ? " continue. " : " continues. ");
+	} else if (is_fault(r, "new cluster")) {
+		buf_printf(out, "S%u belongs to a new cluster. ", r->member);
+	} else if (is_fault(r, "disk") || is_fault(r, "clock")) {
+		buf_printf(out, "The %s of ", r->fault.kind->word);
+		put_members(out, faults->members);
+		buf_puts(out, " changed:");
+		put_fault_details(out, r);
+		buf_puts(out, ". ");
+	}
+}
+
+static void tell_other_fault(struct narrator *n)
+{
+	const struct effect *faults = &n->account->command.effects[EFFECT_OTHER_FAULT];
+	const struct trace_record *r = &faults->last;
+
+	if (!faults->count || n->account->command.start.row->group != GROUP_FAULTS)
+		return;
+	if (is_fault(r, "net")) {
+		buf_puts(n->out, "The network changed:");
+		put_fault_details(n->out, r);
+		buf_puts(n->out, ". ");
+	} else if (r->member) {
+		tell_member_fault(n->out, faults);
+	} else if (r->fault.text) { /* the name of a Kubernetes component */
+		buf_printf(n->out, "The %s of", r->fault.kind->word);
+		put_fault_details(n->out, r);
+		buf_puts(n->out, " has taken effect. ");
+	}
 }
 
 /* ---- Raft ---- */
@@ -251,7 +297,7 @@ static void tell_compaction(struct narrator *n)
 	const struct trace_record *r = account_effect(n->account, EFFECT_COMPACTION);
 	const struct call *asked = r ? world_call(n->w, r->compaction->proposal->call) : NULL;
 
-	if (!r || (asked && asked->command))
+	if (!r || (asked && asked->command) || n->account->command.start.row == &cmd_compact)
 		return;
 	buf_puts(n->out, "Meanwhile ");
 	why_put_compaction(n->out, n->account, r->compaction->revision);
@@ -372,9 +418,10 @@ static void tell_other_writes(struct narrator *n)
 {
 	const struct command_account *own = &n->account->command;
 	int64_t revision = newest_member(n->w)->store.current_rev;
+	bool wrote = account_effect(n->account, EFFECT_COMMIT) || n->w->sole_endpoint == ADDRESS_K1;
 
-	if (!account_effect(n->account, EFFECT_COMMIT) || revision <= own->start_revision ||
-	    revision <= n->told_revision || n->told_lock)
+	if (!wrote || revision <= own->start_revision || revision <= n->told_revision ||
+	    n->told_lock)
 		return;
 	buf_printf(n->out, "%s the store to revision %" PRId64 ". ",
 		   n->told_revision ? "Later writes took" : "Writes took", revision);
@@ -392,23 +439,11 @@ static void tell_renewals(struct narrator *n)
 	buf_puts(n->out, ". ");
 }
 
-void (*const effect_sentences[])(struct narrator *n) = {tell_exits,
-							tell_starts,
-							tell_links,
-							tell_other_fault,
-							tell_background_error,
-							tell_leader,
-							tell_late_commit,
-							tell_background,
-							tell_lost_write,
-							tell_expiries,
-							tell_lock_change,
-							tell_watch_changes,
-							tell_repair,
-							tell_events,
-							tell_missed_events,
-							tell_restarted_leases,
-							tell_compaction,
-							tell_other_writes,
-							tell_renewals,
-							NULL};
+void (*const effect_sentences[])(struct narrator *n) = {
+    tell_exits,		tell_starts,	       tell_links,
+    tell_endpoints,	tell_other_fault,      tell_background_error,
+    tell_leader,	tell_late_commit,      tell_background,
+    tell_lost_write,	tell_expiries,	       tell_lock_change,
+    tell_watch_changes, tell_repair,	       tell_events,
+    tell_missed_events, tell_restarted_leases, tell_compaction,
+    tell_other_writes,	tell_renewals,	       NULL};

@@ -132,6 +132,13 @@ static void tell_compaction(struct narrator *n, const struct call *c)
 	const struct compaction_sample *sample = n->account->compaction.compaction;
 	int64_t revision = c->req->compaction.revision;
 
+	if (c->endpoint == ADDRESS_K1 && why_question(n->sh, c).m->store.compact_rev < revision) {
+		buf_printf(n->out,
+			   "K1 reported success, but did not compact up to revision %" PRId64
+			   ": kine keeps its latest %" PRId64 " revisions. ",
+			   revision, (int64_t)n->w->cfg.compact_min_retain);
+		return;
+	}
 	put_commit(n->out, c);
 	buf_printf(n->out, " and compacted the store at revision %" PRId64, revision);
 	if (c->index && sample && sample->revision == revision) {
@@ -159,6 +166,9 @@ static void put_found(struct buf *out, const struct range_request *asked,
 {
 	if (asked->range.end.n || !found->n)
 		buf_printf(out, "It found %" PRId64 " key%s. ", found->count, plural(found->count));
+	else if (!found->kvs[0]->version) /* kine has no versions */
+		buf_printf(out, "It found the value from revision %" PRId64 ". ",
+			   found->kvs[0]->main);
 	else
 		buf_printf(out, "It found version %" PRIu32 ", from revision %" PRId64 ". ",
 			   found->kvs[0]->version, found->kvs[0]->main);
@@ -195,6 +205,13 @@ static void tell_grant(struct narrator *n, const struct call *c)
 {
 	const struct response *r = c->response;
 
+	if (c->endpoint == ADDRESS_K1) {
+		buf_printf(n->out,
+			   "kine stores no leases: the ID %" PRIx64 " stands for a TTL of %" PRId64
+			   " s. ",
+			   (uint64_t)r->grant.id, r->grant.ttl);
+		return;
+	}
 	put_commit(n->out, c);
 	buf_printf(n->out, " and created lease %" PRIx64 " with a TTL of %" PRId64 " s",
 		   (uint64_t)r->grant.id, r->grant.ttl);
@@ -263,7 +280,11 @@ static void tell_membership(struct narrator *n, const struct call *c)
 
 static void tell_defrag(struct narrator *n, const struct call *c)
 {
-	buf_printf(n->out, "%s rewrote its database file", address_name(call_address(c)));
+	if (proxy_at(n->w, c->endpoint))
+		buf_printf(n->out, "The member behind %s", address_name(c->endpoint));
+	else
+		buf_puts(n->out, address_name(call_address(c)));
+	buf_puts(n->out, " rewrote its database file");
 	if (c->at && c->response->size_before_defrag)
 		buf_printf(n->out, ", from %" PRId64 " to %" PRId64 " bytes",
 			   c->response->size_before_defrag, world_member(n->w, c->at)->file_size);
