@@ -322,6 +322,20 @@ static bool put_unfinished(struct buf *out, const struct world *w, struct key_ra
 	return false;
 }
 
+/* Whether a member that is ahead of the one that was asked has or had a key in the range. */
+static bool is_written_elsewhere(const struct question *q, struct key_range range)
+{
+	for (unsigned i = 1; i <= q->w->nmembers; i++) {
+		const struct member *m = world_member(q->w, i);
+		struct key_index_view view;
+
+		if (m->cluster == q->m->cluster && m->store.current_rev > q->m->store.current_rev &&
+		    mvcc_index_seek(&m->store, range.key, &view) && key_range_has(range, view.key))
+			return true;
+	}
+	return false;
+}
+
 void why_nothing(struct buf *out, const struct question *q)
 {
 	const struct range_request *r = &q->c->req->range;
@@ -340,6 +354,15 @@ void why_nothing(struct buf *out, const struct question *q)
 			   " and has the key: read without --consistency=s.",
 			   q->m->number, store->current_rev,
 			   world_member(q->w, leader)->store.current_rev);
+		return;
+	}
+	if (r->serializable && is_written_elsewhere(q, r->range)) {
+		buf_printf(out,
+			   "S%u served the read from its own store, at revision %" PRId64
+			   ". Without --consistency=s, a read reflects the later writes to ",
+			   q->m->number, store->current_rev);
+		why_put_range(out, r->range);
+		buf_putc(out, '.');
 		return;
 	}
 	if (put_unfinished(out, q->w, r->range))

@@ -48,12 +48,6 @@ static void put_existing(struct buf *out, const struct lessor *l)
 	buf_puts(out, l->leases.n > SHOWN ? " ..." : ".");
 }
 
-/* The cluster counts the ids that it gives. */
-static bool was_granted(const struct world *w, int64_t id)
-{
-	return !w->settings.member_lease_ids && id > 0 && id < w->next_lease;
-}
-
 static void put_last_renewal(struct buf *out, const struct lease_change *renewal)
 {
 	if (renewal->kind == LEASE_CHANGE_GRANT)
@@ -119,10 +113,6 @@ static void put_not_found(struct buf *out, const struct question *q)
 
 	if (why_put_lease_end(out, q->account, id, 0))
 		buf_puts(out, "Its keys were deleted with it.");
-	else if (was_granted(q->w, id))
-		buf_printf(
-		    out, "Lease %" PRIx64 " expired or was revoked. Its keys were deleted with it.",
-		    (uint64_t)id);
 	else
 		buf_printf(out, "No lease has the ID %" PRIx64 " (IDs are hexadecimal).",
 			   (uint64_t)id);

@@ -173,6 +173,21 @@ static void only_a_write_to_keys_is_told_to_retry_with_a_txn(void **state)
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
+static void absence_is_explained_without_guessing(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"partition S3", "put c 1", "del c", "get c --consistency=s --endpoints=S3"},
+	     "the later writes to \"c\"",
+	     "ever written"},
+	    {{"partition S1", "lease grant 60", "heal", "wait 2", "lease revoke 1"},
+	     "No lease has the ID 1",
+	     "expired"},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
 static void a_read_keeps_its_path_while_a_member_catches_up(void **state)
 {
 	static const struct session_case read = {
@@ -304,6 +319,7 @@ int main(void)
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
 	    cmocka_unit_test(kine_and_the_proxy_are_not_described_as_members),
 	    cmocka_unit_test(only_a_write_to_keys_is_told_to_retry_with_a_txn),
+	    cmocka_unit_test(absence_is_explained_without_guessing),
 	    cmocka_unit_test(a_read_keeps_its_path_while_a_member_catches_up),
 	    cmocka_unit_test(a_step_after_the_response_is_at_no_stage),
 	    cmocka_unit_test(advice_appears_above_the_prompt_where_it_fits),

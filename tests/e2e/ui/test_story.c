@@ -20,7 +20,7 @@ struct session_check {
 };
 
 static struct {
-	unsigned screens, sentences, hidden, wrong;
+	unsigned screens, sentences, lock_rows, hidden, wrong;
 } totals;
 
 /* $k is a key, $m a member, $l a lease, $r a revision, $w a watcher, $j a background command. */
@@ -154,6 +154,7 @@ static void check_lock_rows(struct session_check *s, const char *name)
 
 		if (!strstr(row, title) || strstr(row, title) > row + strlen("│"))
 			continue;
+		totals.lock_rows++;
 		if (oldest && row_lease(oldest))
 			snprintf(expected, sizeof expected, " (lease %llx)",
 				 (long long)row_lease(oldest));
@@ -236,6 +237,7 @@ static void every_statement_agrees_with_the_members(void **state)
 		      totals.screens, totals.sentences, totals.wrong, totals.hidden);
 	assert_int_equal(totals.wrong, 0);
 	assert_true(totals.sentences > totals.screens);
+	assert_true(totals.lock_rows > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
 }
 
