@@ -14,6 +14,7 @@ struct live {
 	struct session *session;
 	struct observation past;    /* shown instead of the present while past.held */
 	struct sink *console;	    /* NULL: the screen is shown */
+	struct app *screen;	    /* valid while it is shown */
 	struct buf log;		    /* lines that are still to be printed */
 	struct buf unconfirmed;	    /* the command that runs if it is typed again */
 	int64_t confirm_by_ms;	    /* later, its count of keys is out of date */

@@ -208,7 +208,8 @@ static int host_session(struct live *lv, const struct options *common, struct bu
 				      .ascii = common->ascii,
 				      .motion = "off",
 				      .said = "",
-				      .no_history_file = true};
+				      .no_history_file = true,
+				      .screen = &lv->screen};
 	const char *prefix = lv->remote.options->prefix;
 	bool draws = !common->plain && ui_can_draw();
 	bool narrates = common->plain || (!draws && isatty(STDIN_FILENO));

@@ -16,9 +16,16 @@
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
 #include "tui/app/rows.h"
+#include "tui/app/ui.h"
 #include "tui/panes/pane.h"
 
-enum { CONFIRM_MS = 60000, CATCH_UP_MS = 5000, PREFIX_CATCH_UP_MS = 300, ONE_ROW = 76 };
+enum {
+	CONFIRM_MS = 60000,
+	CATCH_UP_MS = 5000,
+	PREFIX_CATCH_UP_MS = 300,
+	WAITING_FRAME_MS = 500,
+	ONE_ROW = 76
+};
 
 static const char keys_help[] =
     "SPACE        freeze the display, or return to the present\n"
@@ -333,16 +340,32 @@ static void print_while_waiting(struct live *lv, struct buf *earlier)
 	bridge_take_output(&lv->bridge, &lv->log);
 }
 
+/* A command waits longest when the cluster is failing, so the verdict must stay current. */
+static void draw_while_waiting(struct live *lv, const struct command_line *l)
+{
+	struct buf notice = {0};
+
+	if (lv->console || lv->remote.now_ms - lv->drawn_ms < WAITING_FRAME_MS)
+		return;
+	lv->drawn_ms = lv->remote.now_ms;
+	live_show(lv);
+	buf_printf(&notice, "`%s` is running. Ctrl-C ends it.", l->row->name);
+	ui_draw_during_command(lv->screen, notice.p);
+	buf_free(&notice);
+}
+
 static void run_on_cluster(struct live *lv, const struct command_line *l, struct buf *out)
 {
 	struct shell *shell = lv->bridge.shell;
 	struct buf output = {0};
 
 	bridge_begin(&lv->bridge, l);
+	lv->drawn_ms = lv->remote.now_ms;
 	while (shell_busy(shell)) {
 		if (live_is_interrupted(lv))
 			shell_interrupt(shell);
 		print_while_waiting(lv, out);
+		draw_while_waiting(lv, l);
 		live_turn(lv);
 	}
 	bridge_take_output(&lv->bridge, &output);

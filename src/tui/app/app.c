@@ -177,6 +177,24 @@ static void draw_set_up_progress(struct app *a)
 	a->panes = PANES_CHANGED;
 }
 
+void ui_draw_during_command(struct app *a, const char *notice)
+{
+	bool was_typing = a->v.typing, was_playing = a->v.playing;
+	struct buf earlier = a->v.notice;
+
+	a->v.playing = true;
+	a->v.typing = a->v.welcome = false;
+	a->v.notice = (struct buf){0};
+	app_notice(a, notice);
+	a->panes = PANES_CHANGED;
+	app_draw(a);
+	a->panes = PANES_CHANGED;
+	buf_free(&a->v.notice);
+	a->v.notice = earlier;
+	a->v.playing = was_playing;
+	a->v.typing = was_typing;
+}
+
 /* A command or jump that takes longer than a moment shows where it is, ten times a second. */
 static void show_the_way(void *arg, bool first)
 {
@@ -192,16 +210,8 @@ static void show_the_way(void *arg, bool first)
 		draw_set_up_progress(a);
 		return;
 	}
-	bool was_typing = a->v.typing, was_playing = a->v.playing;
-	a->v.playing = true;
-	a->v.typing = a->v.welcome = false;
-	app_notice(a, "Seeking. Ctrl-C stops here.");
-	a->panes = PANES_CHANGED;
-	app_draw(a);
-	a->panes = PANES_CHANGED;
+	ui_draw_during_command(a, "Seeking. Ctrl-C stops here.");
 	buf_clear(&a->v.notice);
-	a->v.playing = was_playing;
-	a->v.typing = was_typing;
 }
 
 /* ---- keys ---- */
@@ -413,6 +423,8 @@ int ui_run(struct session *s, const struct ui_options *o)
 	app_begin(&a, o);
 	player_interrupt_on(a.p, signals_interrupt());
 	player_on_the_way(a.p, show_the_way, &a);
+	if (o->screen)
+		*o->screen = &a;
 	a.opening = o->opening;
 	a.mistake = o->mistake;
 	a.v.more_steps = o->opening != NULL;

@@ -16,7 +16,8 @@ struct ui_options {
 	const char *motion; /* "auto", "on", "off"; NULL: as the environment and the settings say */
 	bool ascii;	    /* only bytes 0x20 to 0x7e are drawn */
 	bool no_history_file;
-	const char *said; /* what the start had to tell, a line each; "": nothing */
+	const char *said;    /* what the start had to tell, a line each; "": nothing */
+	struct app **screen; /* is set for ui_draw_during_command; may be NULL */
 };
 
 /* Is the screen possible and wanted?  False for TERM=dumb, ETCDSCOPE_PLAIN, ACCESSIBLE, or where
@@ -27,6 +28,9 @@ bool ui_can_draw(void);
  * it was found. Where the terminal cannot be used as a screen it says so and returns UI_NO_SCREEN. */
 enum { UI_NO_SCREEN = -1 };
 int ui_run(struct session *s, const struct ui_options *o);
+
+/* Draws a frame, with a notice and without the prompt, while a command of ui_run has not returned. */
+void ui_draw_during_command(struct app *screen, const char *notice);
 
 /* Can the theme be had?  False: err says why, and what would be right. */
 bool ui_theme_known(const char *name, struct buf *err);

@@ -62,6 +62,15 @@ class Verdict(Case):
         session.expect("Verdict: UNKNOWN: only a learner")
         self.assertIn("UNKNOWN", self.pipe(learner, "show screen\n").splitlines()[0])
 
+    def test_the_header_changes_while_a_command_waits(self):
+        member = self.member()
+        session = self.connect([member], terminal=True)
+        session.expect("healthy")
+        session.send(":wait 1h\r")
+        session.expect("running")
+        end_process(member.process)
+        session.expect("UNKNOWN")
+
     def test_a_lease_that_is_kept_alive_shows_its_measured_ttl(self):
         member = self.member()
         member.client().call("Lease/LeaseGrant", {1: 60, 2: 1})
