@@ -299,6 +299,8 @@ static void only_a_whole_match_gives_a_fix(void **state)
 		assert_report(fragments[i], "*Matched: *Not explained: *Possible causes*Check *");
 		error_text_explain(bytes_of(fragments[i]), &out, "");
 	}
+	assert_report("permission denied", "*Possible causes*only a part*");
+	error_text_explain(BYTES("permission denied"), &out, "");
 	assert_null(strstr(out.p, "  Fix "));
 	assert_null(strstr(out.p, "  Steps "));
 	buf_free(&out);
@@ -310,6 +312,7 @@ static void only_a_whole_match_gives_a_fix(void **state)
 		      "*Steps    why replace-member*");
 	assert_report("etcd backup: x509: certificate is valid for a, not b\"",
 		      "*Matched: \"x509: certificate is valid for a, not b\"\n*");
+	assert_report("NOSPACE", "*  Fix *");
 	assert_report("replace-member", "To replace a member:\n1. *");
 }
 

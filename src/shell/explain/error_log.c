@@ -26,7 +26,6 @@ struct finding {
 	const struct known_error *error;
 	struct occurrences seen;
 	struct evidence evidence; /* of a whole match, or else of the first occurrence */
-	bool is_abbreviated;	  /* the user gave only a part of the error */
 	bool may_be_unrelated;
 	bool was_fatal;	   /* logged at that level */
 	size_t cleared_at; /* line of the recovery after the last occurrence; 0: none */
@@ -324,10 +323,6 @@ static void put_advice(struct report *r, const struct finding *f)
 	if (f->may_be_unrelated && !r->log->is_server_log)
 		buf_puts(r->out,
 			 "  The line does not mention etcd, so it may be about another program.\n");
-	if (f->is_abbreviated)
-		buf_puts(
-		    r->out,
-		    "  The text is only a part of this error. Pass the whole line to be sure.\n");
 	say_error(r->out, f->error, &f->evidence, r->program);
 }
 
@@ -470,8 +465,10 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 	const struct known_error *e =
 	    l->findings.n ? NULL : error_by_part(index, buf_bytes(&plain));
 	if (e) {
-		finding_of(l, e)->is_abbreviated = true;
-		buf_put_bytes(&finding_of(l, e)->evidence.matched, buf_bytes(&plain));
+		struct evidence *evidence = &finding_of(l, e)->evidence;
+		/* A single word is the name of an alarm, which has one meaning. */
+		evidence->is_abbreviated = bytes_find(buf_bytes(&plain), BYTES(" ")) != NULL;
+		buf_put_bytes(&evidence->matched, buf_bytes(&plain));
 	}
 	bool known = l->findings.n && (error_log_explain(l, out, program) || e);
 	if (!l->findings.n) {

@@ -93,6 +93,10 @@ static void say_possible(struct buf *out, const struct known_error *e,
 	if (evidence->is_inferred)
 		buf_printf(out, "  %-*s%swhy '%s'  # if the check confirms it\n", LABEL - 2, "Next",
 			   program, e->patterns[0]);
+	else if (evidence->is_abbreviated)
+		say_labelled(out, "Next",
+			     "The text is only a part of the error named above. Pass the whole "
+			     "line to `why` for advice.");
 	else if (e->fix)
 		say_labelled(
 		    out, "Next",

@@ -9,12 +9,13 @@
 struct evidence {
 	struct buf matched, rest; /* the user's words; with a rest, the error is only a fragment */
 	bool is_inferred;	  /* from several lines, none of which states the error */
+	bool is_abbreviated;	  /* the text is only a part of the error */
 	bool names_data_directory;
 };
 
 static inline bool evidence_is_whole(const struct evidence *e)
 {
-	return !e->rest.n && !e->is_inferred;
+	return !e->rest.n && !e->is_inferred && !e->is_abbreviated;
 }
 
 /* Appends the quoted evidence, the cause and the checks, and for a whole match the fix.
