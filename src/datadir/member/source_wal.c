@@ -91,14 +91,15 @@ static bool shares_member(const struct source *s)
 	return !cluster->n || database_lists(cluster, s->log.member);
 }
 
-static bool changes_keys(struct source *s, const struct log_entry *e, struct heap *h)
+static bool may_change_keys(struct source *s, const struct log_entry *e, struct heap *h)
 {
 	struct entry_header header;
 	struct request r;
 
 	heap_clear(h);
-	return disk_log_request(&s->log, e, &r, &header, h) &&
-	       (r.kind == REQ_PUT || r.kind == REQ_DELETE_RANGE || r.kind == REQ_TXN);
+	return e->undecodable ||
+	       (disk_log_request(&s->log, e, &r, &header, h) &&
+		(r.kind == REQ_PUT || r.kind == REQ_DELETE_RANGE || r.kind == REQ_TXN));
 }
 
 /* False: the database has no put. */
@@ -115,21 +116,24 @@ static bool fetch_last_put(struct source *s, struct key_value *kv)
 bool source_log_lacks_last_put(struct source *s)
 {
 	struct heap *h = heap_new();
-	bool has_changes = false, found = false;
 	struct key_value put;
 	size_t i =
 	    fetch_last_put(s, &put) ? log_entries_from(&s->log.kept, source_applied(s) + 1) : 0;
+	/* Otherwise the put may be from before the WAL's first entry. */
+	bool expects_put =
+	    i && !s->log.restored && disk_log_continues_to(&s->log, 0) >= source_applied(s);
+	bool found = false;
 
 	while (!found && i--) {
-		if (!changes_keys(s, &s->log.kept.v[i], h))
+		if (!may_change_keys(s, &s->log.kept.v[i], h))
 			continue;
 		struct bytes payload = disk_log_fields(&s->log, s->log.kept.v[i].record).payload;
-		has_changes = true;
+		expects_put = true;
 		found = bytes_find(payload, put.key) &&
 			(!put.value.n || bytes_find(payload, put.value));
 	}
 	heap_free(h);
-	return has_changes && !found;
+	return expects_put && !found;
 }
 
 /* Returns static text; NULL: the WAL continues the backup, as far as the files show. */

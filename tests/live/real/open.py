@@ -293,11 +293,28 @@ def matching_wal():
         os.remove(min(glob.glob("unrestored/member/snap/*.snap")))
 
 
+def rolling_forward_elsewhere():
+    """A backup is not rolled forward with the WAL of a later cluster that has the same member ID."""
+    m = Etcd("recreated").start().ready()
+    m.put(b"old", b"1")
+    m.ctl("snapshot", "save", "recreated.db")
+    m.kill()
+    shutil.rmtree("recreated")
+    m.start().ready()
+    for _ in range(5):  # entries that change no key, up to the backup's applied index
+        m.ctl("lease", "grant", "1000")
+    m.put(b"new", b"1")
+    m.kill()
+    done = subprocess.run([options.etcdscope, "open", "recreated.db", "--wal-dir=recreated", "snapshot", "save", "mixed.db"],
+                          capture_output=True)
+    assert b"has applied other entries" in done.stderr and not os.path.exists("mixed.db"), done
+
+
 parser = argparse.ArgumentParser(usage=__doc__)
 parser.add_argument("cases", nargs="*")
 with workspace(parser):
     for case in (reading, undeleting, writing, running, parting, searching, rescuing, rescuing_passwords, rescuing_roles,
-                 matching_wal, *open_recovery.CASES, open_undelete.undeleting_random_workloads):
+                 matching_wal, rolling_forward_elsewhere, *open_recovery.CASES, open_undelete.undeleting_random_workloads):
         if not options.cases or case.__name__ in options.cases:
             with cleanup:
                 case()
