@@ -103,7 +103,7 @@ static const struct step repair[] = {
     {.text =
 	 "Find the key that cannot be decoded. Stop if there is no such key. An encrypted value "
 	 "is checked only if you add --encryption-provider-config=FILE.",
-     .commands = {"etcdscope open backup.db verify"}},
+     .commands = {"etcdscope open backup.db verify --all-objects"}},
     {.text = "List the key's versions, and note the revision of the last good one.",
      .commands = {"etcdscope open backup.db history KEY --patch"}},
     {.text = "Write that version over the corrupt one. If only an older backup has a good version, "

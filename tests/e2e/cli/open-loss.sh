@@ -39,6 +39,12 @@ try open "$work/cut-snap-db" verify
 is 'a truncated .snap.db' $status 1
 has "$work/out" '.snap.db is corrupt'
 
+# the values that scripts compare
+try open "$work/v2-keys" verify -w json
+has "$work/out" '"starts":"yes; flags, file permissions and peers were not checked"'
+try open "$work/lost-db" verify -w json
+has "$work/out" '"restores":"from the file that'
+
 # a later etcd
 perl -0777 -pe 's/3\.6\.0/3.7.0/g; substr($_, -32) = ""' $files/history-36.db >"$work/37.db"
 try open "$work/37.db" snapshot status
@@ -49,6 +55,14 @@ has "$work/err" 'a later etcd than 3.6'
 printf 'new --from=%s\nput /registry/secrets/shop/bad "k8s\\x00\\xff"\nsnapshot save %s --to-host\n' $files/monday.db "$work/bad.db" | "$ETCDSCOPE" run - >/dev/null
 try open "$work/bad.db" verify
 has "$work/out" 'cannot decode: 1: /registry/secrets/shop/bad;'
+
+perl -e 'print "new --members=1\n";
+	print qq(put /registry/a.b/widgets/$_ \x27{"apiVersion":"a.b/v1","kind":"W","a":"), "a" x 2**20, qq("}\x27\n) for 1..32;
+	print "put /registry/a.b/widgets/last cut\nsnapshot save $ARGV[0] --to-host\n"' "$work/large.db" | "$ETCDSCOPE" run - >/dev/null
+try open "$work/large.db" verify
+has "$work/out" '1 of 33 Kubernetes objects were not decoded'
+try open "$work/large.db" verify --all-objects
+has "$work/out" 'cannot decode: 1: /registry/a.b/widgets/last;'
 
 # a lost database, with and without a backup
 for directory in "$work/lost-db" "$work/lost-db/member/wal"; do
@@ -61,6 +75,9 @@ try open $backup --wal-dir="$work/removed" status
 has "$work/err" 'no member in common'
 try open "$work/forward.db" --wal-dir="$work/v2-keys/member/snap" status
 has "$work/err" 'invalid --wal-dir'
+mkdir "$work/undecodable" && tar xzf $files/undecodable.tar.gz -C "$work/undecodable"
+try open "$work/undecodable/member/snap/db" --wal-dir="$work/undecodable" status
+is 'a backup whose last put is in an undecodable entry' $status 0
 for state in empty missing; do
 	try open "$work/lost-db" snapshot save "$work/$state-db.db"
 	is "a rescue with a database that is $state" $status 0

@@ -183,39 +183,55 @@ static void note_if_unusable(struct source *s)
 }
 
 /* Without the key that encrypted it, or in CBOR, a value cannot be checked. */
-static bool is_corrupt_object(const struct store *store, const struct change *c)
+static bool is_checkable(const struct key_value *kv)
 {
-	struct key_value kv;
-
-	if (!store_read(store, c, &kv) || object_head(kv.value).form == OBJECT_ENCRYPTED ||
-	    bytes_starts(kv.value, BYTES("\xd9\xd9\xf7")) || !key_path_of(kv.key).name.n)
-		return false;
-	cJSON *object = object_decode(kv.value, 0, NULL);
-	cJSON_Delete(object);
-	return !object;
+	return object_head(kv->value).form != OBJECT_ENCRYPTED &&
+	       !bytes_starts(kv->value, BYTES("\xd9\xd9\xf7")) && key_path_of(kv->key).name.n;
 }
 
-static void note_corrupt_objects(struct inspector *in, size_t source)
+static bool decodes(struct bytes value)
 {
-	enum { KEYS_NAMED = 10 };
-	struct store store = inspector_store(in, source);
+	cJSON *object = object_decode(value, 0, NULL);
+	bool decoded = object != NULL;
+
+	cJSON_Delete(object);
+	return decoded;
+}
+
+/* Decoding is far slower than the other checks, so by default it stops after about a second. */
+static void note_corrupt_objects(struct query *q, size_t source)
+{
+	enum { KEYS_NAMED = 10, DEFAULT_BYTES = 32 << 20 };
+	size_t limit = query_flag(q, "all-objects").number ? SIZE_MAX : DEFAULT_BYTES;
+	struct notes *notes = &q->in->sources[source]->notes;
+	struct store store = inspector_store(q->in, source);
 	change_list live = {0};
 	struct buf keys = {0};
-	size_t corrupt = 0;
+	struct key_value kv;
+	size_t checked = 0, corrupt = 0;
 
 	store.ops->list(&store, (struct key_range){BYTES("/registry/"), BYTES("/registry0")},
 			store.revision, &live);
-	for (size_t i = 0; i < live.n; i++)
-		if (is_corrupt_object(&store, live.v[i]) && corrupt++ < KEYS_NAMED) {
+	for (size_t bytes = 0; checked < live.n && bytes < limit; checked++) {
+		if (!store_read(&store, live.v[checked], &kv) || !is_checkable(&kv))
+			continue;
+		bytes += kv.value.n;
+		if (!decodes(kv.value) && corrupt++ < KEYS_NAMED) {
 			buf_putc(&keys, ' ');
-			text_word(&keys, store.ops->head(&store, live.v[i]).key);
+			text_word(&keys, kv.key);
 		}
-	if (corrupt && corrupt < live.n) /* otherwise the store is not of Kubernetes */
-		notes_add(&in->sources[source]->notes,
+	}
+	if (corrupt && corrupt < checked) /* otherwise the store is not of Kubernetes */
+		notes_add(notes,
 			  "WARNING: objects that Kubernetes cannot decode: %zu:%s%s; see "
 			  "`etcdscope why %s`",
 			  corrupt, keys.p, corrupt > KEYS_NAMED ? " ..." : "",
 			  procedure_name(PROCEDURE_REPAIR));
+	if (checked < live.n)
+		notes_add(notes,
+			  "%zu of %zu Kubernetes objects were not decoded; `verify --all-objects` "
+			  "decodes them",
+			  live.n - checked, live.n);
 	buf_free(&keys);
 	vec_free(&live);
 }
@@ -253,7 +269,7 @@ static void put_verified(struct query *q, size_t i)
 	note_if_unusable(s);
 	note_v2_keys(s);
 	if (s->has_store)
-		note_corrupt_objects(q->in, i);
+		note_corrupt_objects(q, i);
 	for (size_t other = 0; s->is_data_directory && other < q->in->n; other++)
 		verify_not_removed(s, q->in->sources[other]);
 	if (q->json) {
@@ -336,6 +352,12 @@ static void run_hashkv(struct query *q)
 	    q->job.format);
 }
 
+static const struct flag_row verify_flags[] = {
+    {.name = "all-objects",
+     .type = FLAG_BOOL,
+     .help = "decode all Kubernetes objects, not only the first 32 MiB"},
+};
+
 const struct reader file_readers[] = {
     {.own = {.name = "status",
 	     .alias = "endpoint status",
@@ -345,9 +367,10 @@ const struct reader file_readers[] = {
      .needs = NEEDS_ALL,
      .run = run_status},
     {.own = {.name = "verify",
-	     .usage = "verify",
+	     .usage = "verify [--all-objects]",
 	     .summary = "Looks for faults that prevent a start or a restore",
-	     .example = "verify"},
+	     .example = "verify",
+	     FLAGS(verify_flags)},
      .needs = NEEDS_ALL,
      .run = run_verify},
     {.etcdctl = &cmd_snapshot_status,

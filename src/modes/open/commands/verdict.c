@@ -57,7 +57,8 @@ static void put_checks(struct buf *out, const struct source *s)
 			      "the member's removal, the database's cluster\n");
 }
 
-static const char *will_start(const struct source *s)
+/* Scripts compare the JSON values of `starts` and `restores`, so those keep their wording. */
+static const char *will_start(const struct source *s, bool json)
 {
 	if (lacks_only_wal(s))
 		return "not safely, unless its WAL is elsewhere";
@@ -71,15 +72,17 @@ static const char *will_start(const struct source *s)
 		return "unknown: open the whole data directory";
 	if (source_is_too_new(s))
 		return "unknown: the files are from a later etcd than 3.6";
+	if (json)
+		return "yes; flags, file permissions and peers were not checked";
 	return "no obstacle in these files; not checked: flags, permissions,\n"
 	       "etcd's version, and what the other members have recorded";
 }
 
-static const char *will_restore(const struct source *s)
+static const char *will_restore(const struct source *s, bool json)
 {
 	if (is_incomplete(s))
 		return "unknown: files are missing or unreadable";
-	if (source_has_log(s) && needs_rescue(s))
+	if (source_has_log(s) && needs_rescue(s) && !json)
 		return "perhaps in part, from the file that `snapshot save NEW.db` writes";
 	if (source_has_log(s))
 		return "from the file that `snapshot save NEW.db` writes";
@@ -155,8 +158,8 @@ void verdict_put(struct buf *out, const struct source *s, bool json)
 	put_checks(&checks, s);
 	put_next_steps(&steps, s);
 	put_section(out, "checked", buf_str(&checks), json);
-	put_section(out, "starts", will_start(s), json);
-	put_section(out, "restores", will_restore(s), json);
+	put_section(out, "starts", will_start(s, json), json);
+	put_section(out, "restores", will_restore(s, json), json);
 	put_section(out, "next", buf_str(&steps), json);
 	buf_free(&checks);
 	buf_free(&steps);
