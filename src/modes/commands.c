@@ -179,12 +179,9 @@ static void put_themes(struct buf *out)
 }
 
 static const struct word_list word_lists[] = {
-    {.name = "@demo", .put = demos_put_numbers},
-    {.name = "@pane", .put = put_panes},
-    {.name = "@view", .put = show_put_views},
-    {.name = "@theme", .put = put_themes},
-    {.name = "@file", .put_matching = files_put_matching},
-    {0},
+    {.name = "@demo", .put = demos_put_numbers},	   {.name = "@pane", .put = put_panes},
+    {.name = "@view", .put = show_put_view_names},	   {.name = "@theme", .put = put_themes},
+    {.name = "@file", .put_matching = files_put_matching}, {0},
 };
 
 void commands_register(void)

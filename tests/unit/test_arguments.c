@@ -57,7 +57,7 @@ static const char *example_of(const struct option_row *row, enum mode mode)
 	if (row->kind == OPTION_NUMBER || row->kind == OPTION_DURATION)
 		return row->kind == OPTION_NUMBER ? "2" : "2s";
 	if (row->kind == OPTION_SWITCH)
-		return "true";
+		return row->initial && strcmp(row->initial, "true") == 0 ? "false" : "true";
 	if (strcmp(row->name, "check") == 0)
 		return "off";
 	option_put_values(&values, row);

@@ -351,7 +351,8 @@ static void every_key_action_can_be_typed(void **state)
 		assert_true(bytes_starts(command, bytes_of(command_row_of(command)->name)));
 	}
 	for (const struct screen_setting *s = screen_settings; s->name; s++)
-		assert_int_equal(row_of(s->command)->layer, LAYER_SCREEN);
+		if (s->command)
+			assert_int_equal(row_of(s->command)->layer, LAYER_SCREEN);
 }
 
 static void a_mode_hides_the_commands_of_others(void **state)

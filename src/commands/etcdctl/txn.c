@@ -299,7 +299,8 @@ const struct command_row cmd_txn = {
     .summary = "Runs an atomic if-then-else transaction",
     .description = "A comparison applies =, !=, < or > to a key's value, version, create revision, "
 		   "mod revision or lease, as in value(\"a\") = \"1\" or create(\"a\") = \"0\". An "
-		   "operation is a put, get or del. Without `if` or `then`, txn reads the "
+		   "operation is a put, get or del; quote each if there are several, as in then "
+		   "'put a 1' 'put b 2'. Without `if` or `then`, txn reads the "
 		   "following lines as etcdctl does: the comparisons, an empty line, the "
 		   "operations for success, an empty line, the operations for failure, and `end`.",
     .example = "txn if mod(\"/a\") = \"2\" then put /a b else get /a",

@@ -450,6 +450,13 @@ void show_put_views(struct buf *out)
 		buf_printf(out, "%-9s %s%s\n", v->name, v->summary, v->json ? " (json)" : "");
 }
 
+void show_put_view_names(struct buf *out)
+{
+	for (const struct show_view *v = views; v < views + VIEWS; v++)
+		if (v->print != member_or_endpoint) /* "@member" completes all of them */
+			buf_printf(out, "%s\n", v->name);
+}
+
 static void put_help_table(struct buf *out)
 {
 	struct buf lines = {0};

@@ -6,6 +6,8 @@
 
 /* Appends one line for each view: its name, spaces, and its summary. */
 void show_put_views(struct buf *out);
+/* Appends the names for completion, one a line. */
+void show_put_view_names(struct buf *out);
 /* Whether the view's text may change between releases.  The other views print state in a stable
  * format. */
 bool show_view_is_explanatory(struct bytes name);

@@ -148,6 +148,6 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 	if (watch_phase_of(s->w, k) != PHASE_SYNCED || watch_backlog(s->w, k).events)
 		buf_puts(out, ", and is catching up. ");
 	else
-		buf_printf(out, ", and gets each change from revision %" PRId64 " on. ",
-			   k->asked_rev > k->seen ? k->asked_rev : k->seen + 1);
+		buf_printf(out, " from revision %" PRId64 ", and is synced. ",
+			   k->from > 0 ? k->from : k->seen + 1);
 }

@@ -145,6 +145,22 @@ static bool translate(struct session *s, struct bytes text, struct pasted_comman
 	return false;
 }
 
+/* `txn then put a 1; put b 2` looks like one transaction. */
+static void warn_of_split_txn(const struct pasted_commands *c, struct buf *err)
+{
+	for (size_t i = 1; i < c->v.n && !err->n; i++) {
+		struct bytes txn = pasted_command(c, i - 1), next = pasted_command(c, i);
+
+		if (c->v.v[i].when == PASTED_ALWAYS && bytes_starts(txn, BYTES("txn ")) &&
+		    (bytes_find(txn, BYTES(" then put ")) ||
+		     bytes_find(txn, BYTES(" then del "))) &&
+		    (bytes_starts(next, BYTES("put ")) || bytes_starts(next, BYTES("del "))))
+			buf_puts(err,
+				 "warning: `;` ended the txn, and the next write ran on its own; "
+				 "quote several operations, as in then 'put a 1' 'put b 2'");
+	}
+}
+
 /* The stages of a typed line, once its block is complete. */
 static enum session_result run_block(struct session *s, struct buf *out, struct buf *err)
 {
@@ -168,6 +184,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	pasted_answered(&s->pasted, buf_bytes(out));
 	if (result != SESSION_ERROR)
 		pasted_lookalikes(buf_bytes(&text), err);
+	if (result != SESSION_ERROR)
+		warn_of_split_txn(&c, err);
 	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))
 		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
 	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);

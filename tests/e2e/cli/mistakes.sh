@@ -45,6 +45,9 @@ except OSError:
 has "$work/out" 'Usage: put [options] <key> <value>'
 has "$work/out" 'Did you mean --prefix?'
 
+echo 'txn then put a 1; put b 2' | "$ETCDSCOPE" repl >"$work/out" 2>&1
+has "$work/out" 'the next write ran on its own'
+
 # In 0.2.0, `pause S2` did nothing.
 feed 'run --verify -' 'pause S2' 'put a 1 --endpoints=S2' '| OK' '# recorded by etcdscope 0.2.0'
 finish

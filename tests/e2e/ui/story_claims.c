@@ -588,6 +588,16 @@ static bool waits_for_key(const struct claim *c)
 	return false;
 }
 
+static bool key_is_gone(const struct claim *c)
+{
+	return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), 0);
+}
+
+static bool got_old_event(const struct claim *c)
+{
+	return watcher(c)->got_again;
+}
+
 static bool lock_passed(const struct claim *c)
 {
 	const struct row *oldest = oldest_key_under(c->w, c->text[1]);
@@ -638,7 +648,9 @@ static const struct {
     {".*revisions below " N " were compacted by etcdctl at [0-9.]+ s$", is_compacted_below},
     {"The oldest readable revision is " N, is_compacted_below},
     {"[0-9.]+ s passed, and the store stays at revision " N, store_is_at},
-    {"[A-Za-z ]*rites took the store to revision " N, store_is_at},
+    {"The latest write became revision " N "(.*)", revision_has_content},
+    {"r[0-9]+ acts as the holder, but its key " KEY " is gone", key_is_gone},
+    {"The first is older than w" N, got_old_event},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
     {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
     {"S" N " read ()[^\"]+\"[^\"]*\" at revision " N "(.*)", read_was_possible},

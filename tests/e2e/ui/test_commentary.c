@@ -115,7 +115,15 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	    {{"kill S1 --at=send", "kill S2 --at=apply"},
 	     "S1 just before its next send. Also S2 just before its next apply",
 	     NULL},
-	    {{"watch a --rev=100"}, "from revision 100 on", NULL},
+	    {{"watch a --rev=100"}, "from revision 100", NULL},
+	    {{"put a 1", "watch a --rev=2"},
+	     "from revision 2, and is synced. w1 got 1 event",
+	     NULL},
+	    {{"watch k", "drop w1", "put k a", "resume w1"}, "from revision 2", "revision 3"},
+	    {{"put k a", "watch k", "kill S1", "wait 3"}, "older than w1's start", NULL},
+	    {{"lock m &", "lock m &", "del m/1"}, "r1 acts as the holder", NULL},
+	    {{"lock m &", "lock m &", "interrupt r2"}, "a tombstone for \"m/2\"", NULL},
+	    {{"snapshot save b.db"}, "--to-host", NULL},
 	    {{"watch a", "drop w1", "put a 2", "put a 3", "compact 3", "resume w1"},
 	     "w1 was canceled: it needed revision 2",
 	     "resumed"},
@@ -227,9 +235,9 @@ static void advice_appears_above_the_prompt_where_it_fits(void **state)
 
 		sync_screen(s);
 		press(s, ":net --loss=x\r");
-		assert_shows(s, "Error: --loss=x");
+		assert_shows(s, "Error: invalid --loss \"x\"");
 		assert_shows(s, "S1>");
-		assert_int_equal(shows(s, "Note:"), columns == 80);
+		assert_shows(s, "--loss=20%");
 		stop(s);
 	}
 }

@@ -383,14 +383,14 @@ static void overlays_open_and_close(void **state)
 	press(s, "\033\033");
 	assert_false(shows(s, "ZOOMED"));
 	press(s, ":help put\r");
-	assert_shows(s, "put - Puts the given key");
+	assert_shows(s, "Writes a value to a key");
 	assert_shows(s, "PgDn next page");
 	/* a page over a line that is being typed: ESC closes the page first, then it leaves the
 	 * line */
 	press(s, ":q");
-	assert_shows(s, "put - Puts the given key");
+	assert_shows(s, "Writes a value to a key");
 	press(s, "\033");
-	assert_false(shows(s, "put - Puts the given key"));
+	assert_false(shows(s, "Writes a value to a key"));
 	assert_shows(s, "S1> q");
 	assert_shows(s, "F1 help  F10 quit"); /* q is a letter here */
 	press(s, "\033");
@@ -521,7 +521,7 @@ static void demos_by_number(void **state)
 	assert_shows(s, "Demo 1 ");
 	press(s, "d4"); /* no longer number begins with it */
 	assert_shows(s, "Demo 4 ");
-	press(s, "d\t19"); /* there is no such incident */
+	press(s, "d\t0"); /* there is no such incident */
 	assert_shows(s, "a number opens");
 	press(s, "\t1\033[B4");
 	assert_shows(s, "Demo 4 ");

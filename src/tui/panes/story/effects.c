@@ -8,6 +8,7 @@
 #include "commands/why/last_error.h"
 #include "kube/components/api.h"
 #include "shell/account/watch_phase.h"
+#include "shell/interpreter/job.h"
 #include "shell/interpreter/table.h"
 #include "shell/output/locks.h"
 #include "sim/cluster/client/endpoint.h"
@@ -357,6 +358,10 @@ static void tell_lock_change(struct narrator *n)
 	buf_puts(n->out, "The ");
 	print_lock_change(n->out, change);
 	buf_puts(n->out, ". ");
+	for (size_t i = 0; i < n->sh->bg.n; i++)
+		if (n->sh->bg.v[i]->wait == WAIT_SIGNAL &&
+		    why_lock_waits(n->out, n->sh, n->sh->bg.v[i]))
+			return; /* a former holder has not noticed */
 }
 
 /* ---- watchers ---- */
@@ -372,7 +377,7 @@ static void tell_watch_changes(struct narrator *n)
 			   k->number);
 	else if (k && k->number != n->account->command.start.watcher)
 		why_watcher_is_silent(n->out, n->sh, k);
-	else if (!k && resume)
+	else if (!k && resume && resume->watch.watcher != n->account->command.start.watcher)
 		buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
 			   resume->watch.watcher,
 			   address_name(resume->endpoint ? resume->endpoint : resume->member),
@@ -394,6 +399,14 @@ static void tell_events(struct narrator *n)
 		buf_printf(n->out, ", of revisions %" PRId64 " to %" PRId64, d->first_revision,
 			   d->last_revision);
 	buf_puts(n->out, d->replayed == d->events ? ", replayed from the store. " : ". ");
+	const struct watch_client *k = world_watch(n->w, d->watchers[0]);
+
+	if (d->nwatchers == 1 && k->got_again && account_effect(n->account, EFFECT_WATCH_RESUME) &&
+	    k->nevents == d->events)
+		buf_printf(n->out,
+			   "The first is older than w%" PRIu32
+			   "'s start: `why` explains this etcd bug. ",
+			   k->number);
 }
 
 /* A watcher that the command's write did not reach. */
@@ -423,8 +436,8 @@ static void tell_other_writes(struct narrator *n)
 	if (!wrote || revision <= own->start_revision || revision <= n->told_revision ||
 	    n->told_lock)
 		return;
-	buf_printf(n->out, "%s the store to revision %" PRId64 ". ",
-		   n->told_revision ? "Later writes took" : "Writes took", revision);
+	buf_printf(n->out, "The latest write became revision %" PRId64, revision);
+	tell_revision_content(n, &newest_member(n->w)->store, revision);
 }
 
 static void tell_renewals(struct narrator *n)

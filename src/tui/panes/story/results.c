@@ -291,6 +291,14 @@ static void tell_defrag(struct narrator *n, const struct call *c)
 	buf_puts(n->out, ". That adds no entry and no revision. ");
 }
 
+static void tell_snapshot(struct narrator *n, const struct call *c)
+{
+	buf_printf(n->out,
+		   "%s sent a copy of its store at revision %" PRId64
+		   ". Without --to-host, the file exists only in the simulation. ",
+		   address_name(call_address(c)), why_question(n->sh, c).m->store.current_rev);
+}
+
 static void tell_other(struct narrator *n, const struct call *c)
 {
 	const struct member *m = why_question(n->sh, c).m;
@@ -320,6 +328,7 @@ void tell_result(struct narrator *n, const struct call *c)
 	    [REQ_LEASE_KEEP_ALIVE] = tell_keep_alive,
 	    [REQ_LEASE_TIME_TO_LIVE] = tell_time_to_live,
 	    [REQ_DEFRAGMENT] = tell_defrag,
+	    [REQ_SNAPSHOT] = tell_snapshot,
 	    [REQ_MEMBER_ADD] = tell_membership,
 	    [REQ_MEMBER_REMOVE] = tell_membership,
 	    [REQ_MEMBER_PROMOTE] = tell_membership,
