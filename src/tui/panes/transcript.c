@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "commands/etcdctl/rows.h"
 #include "base/split.h"
 #include "shell/interpreter/labels.h"
 #include "session/script/player/outputs.h"
@@ -132,11 +133,11 @@ static void add_silent_wait(struct exchange *e, const struct scene *s,
 {
 	const struct shell *sh = player_shell(s->p);
 
-	for (size_t i = sh->bg.n; !e->reply.n && i-- > 0 && sh->bg.v[i]->command == sh->commands;)
+	for (size_t i = sh->bg.n;
+	     !e->reply.n && i-- > 0 && sh->bg.v[i]->command == sh->account.command.start.number;)
 		if (sh->bg.v[i]->wait == WAIT_STORE)
-			buf_puts(&e->reply, strcmp(row->name, "lock") == 0
-						? "waiting for the lock ..."
-						: "waiting in the background ...");
+			buf_puts(&e->reply, row == &cmd_lock ? "waiting for the lock ..."
+							     : "waiting in the background ...");
 }
 
 /* The exchange of input `first`, with the output of the inputs up to `end`. */
