@@ -78,6 +78,8 @@ static uint32_t draw_timeout(struct raft *r)
 	struct prng id = {c->id}, draw = {++r->timeout_draws};
 	struct prng g = {c->seed ^ prng_next(&id) ^ prng_next(&draw)};
 
+	if (c->fixed_election_timeout && !c->draws_after_failure)
+		return c->fixed_election_timeout;
 	return c->election_tick + (uint32_t)prng_below(&g, c->election_tick);
 }
 

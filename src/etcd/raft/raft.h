@@ -45,8 +45,10 @@ struct raft_config {
 	uint64_t id;
 	uint32_t election_tick, heartbeat_tick;
 	/* Ticks until an election; 0: election_tick + [0, election_tick), drawn from seed and id at
-	 * every reset.  After a failed election the timeout is drawn until there is a leader again. */
+	 * every reset. */
 	uint32_t fixed_election_timeout;
+	/* After a failed election the timeout is drawn all the same, until there is a leader again. */
+	bool draws_after_failure;
 	uint64_t seed;
 	uint64_t applied;	   /* last applied index of a restarted member; 0: unknown */
 	uint64_t max_size_per_msg; /* bytes; UINT64_MAX: no limit */

@@ -145,7 +145,8 @@ uint32_t raft_election_elapsed(const struct raft *r)
  * could repeat that failure for ever, for example if the member that is first has an old log. */
 uint32_t raft_randomized_timeout(const struct raft *r)
 {
-	if (r->cfg.fixed_election_timeout && (r->lead || r->elections < 2))
+	if (r->cfg.fixed_election_timeout && r->cfg.draws_after_failure &&
+	    (r->lead || r->elections < 2))
 		return r->cfg.fixed_election_timeout;
 	return r->randomized_election_timeout;
 }

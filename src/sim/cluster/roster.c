@@ -329,6 +329,7 @@ struct raft_config sim_raft_config(const struct world *w, unsigned number)
 	    .election_tick = ticks,
 	    .heartbeat_tick = 1,
 	    .fixed_election_timeout = w->cfg.election_random ? 0 : fixed_timeout(number, ticks),
+	    .draws_after_failure = true,
 	    .seed = w->cfg.seed,
 	    .max_size_per_msg = w->cfg.max_size_per_msg,
 	    .max_committed_size_per_ready = 1 << 20,
