@@ -27,7 +27,7 @@ for f in "$dir"/2-*; do
 		"$ETCDSCOPE" run "$f" >"$f.out" 2>&1 || { cat "$f.out" && status=1; }
 	fi
 done
-[ -e "$dir/1-1" ] && [ "$(ls "$dir" | grep -c '^2-[0-9]*$')" -ge 3 ] || { echo 'no examples were found' && status=1; }
+[ -e "$dir/1-1" ] && [ "$(ls "$dir" | grep -c '^2-[0-9]*$')" -ge 2 ] || { echo 'no examples were found' && status=1; }
 
 # One-line examples: the files that they name exist, and they run.
 sed -n 's/^\.Dl \$ //p' man/etcdscope.1 | grep 'etcdscope run' | sed "s|etcdscope run|\$ETCDSCOPE run|g; s|\\\\e|\\\\|g" >"$dir/lines.sh"

@@ -48,7 +48,7 @@ done
 
 # Without a leader, an API server retries a watch about once a second.
 run_lines 'kill S2 S3' 'wait 5' 'kube on --nodes=1' 'kill leader'
-has "$work/out" 'the cluster has no leader now'
+has "$work/out" 'the cluster has no leader: name a member'
 retries=$("$ETCDSCOPE" run --trace=all "$work/script" | grep -c 'watch w[0-9]* canceled')
 [ "$retries" -ge 40 ] && [ "$retries" -le 100 ] || complain "$retries rejected watches in 45 s"
 finish

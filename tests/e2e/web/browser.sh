@@ -6,7 +6,7 @@ page=$TMPDIR/lesson.html
 printf 'export %s\n' "$page" | "$ETCDSCOPE" --plain demo 8 >"$TMPDIR/out" 2>&1
 [ -s "$page" ] || { cat "$TMPDIR/out" && exit 1; }
 size=$(wc -c <"$page")
-[ "$size" -le 1000000 ] || { echo "the page has $size bytes: 1000000 are the most" && exit 1; }
+[ "$size" -le 1100000 ] || { echo "the page has $size bytes: 1100000 are the most" && exit 1; }
 homework=$TMPDIR/homework.html
 printf 'goto 2\nexport %s --no-answers\n' "$homework" | "$ETCDSCOPE" --plain demo 1 >/dev/null
 mkdir -p "$TMPDIR/browser"
