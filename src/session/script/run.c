@@ -63,11 +63,10 @@ static int open_script(struct run *r, const char *name)
 
 /* --- printing */
 
-/* Does a file hold a line that begins with #?  Of a pipe that cannot be known: its requests are
- * numbered from the start. */
-static bool has_question(int fd)
+/* Whether a file has a line that begins so; `mark` includes the preceding newline.  False for a
+ * pipe, which cannot be read ahead. */
+static bool has_line(int fd, struct bytes mark)
 {
-	enum { MARK = 3 };
 	char part[64 << 10] = "\n"; /* the first line has one before it, too */
 	size_t kept = 1;
 	struct stat st;
@@ -77,9 +76,9 @@ static bool has_question(int fd)
 		return false;
 	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
 		size_t all = kept + (size_t)n;
-		if (bytes_find((struct bytes){part, all}, BYTES("\n#?")))
+		if (bytes_find((struct bytes){part, all}, mark))
 			return true;
-		kept = all < MARK ? all : MARK - 1;
+		kept = all < mark.n ? all : mark.n - 1;
 		memmove(part, part + all - kept, kept);
 	}
 	return false;
@@ -149,7 +148,9 @@ static void print_script(struct run *r, const char *name, int fd)
 	int got = 0;
 
 	reader_init(&in, name, fd);
-	runner_init(&x, r->o, !has_question(fd), r->o->trace != TRACE_NONE);
+	runner_init(&x, r->o, !has_line(fd, BYTES("\n#?")), r->o->trace != TRACE_NONE);
+	if (has_line(fd, BYTES(RUNNER_SCREEN_LINE)))
+		runner_prepare_screen(&x);
 	x.commands.script = is_standard_input(name) ? NULL : name;
 	do {
 		if (r->out.terminal || !reader_has_line(&in))

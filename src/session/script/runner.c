@@ -7,6 +7,7 @@
 #include "session/script/runner.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/os/message.h"
 #include "sim/invariants/check.h"
@@ -20,6 +21,8 @@ static bool picture(void *arg, const char *what, int columns, int rows, struct b
 
 	if (r->player)
 		return r->picture(r->player, what, columns, rows, out);
+	if (r->screen && strcmp(what, "screen") == 0)
+		return r->picture(r->screen, what, columns, rows, out);
 	struct player *p = player_around(&r->stage);
 	bool ok = r->picture(p, what, columns, rows, out);
 	player_release(p);
@@ -41,8 +44,29 @@ void runner_init(struct runner *r, const struct run_options *o, bool numbering, 
 	r->traced = r->trace->end;
 }
 
+void runner_prepare_screen(struct runner *r)
+{
+	struct stage copy;
+
+	if (r->target || !r->picture)
+		return;
+	stage_init(&copy, &r->stage.base, trace_new(TRACE_STORY), r->stage.numbering);
+	copy.format = copy.sh->format = r->stage.format;
+	r->screen = player_adopt(&copy);
+}
+
+static void repeat_for_screen(struct runner *r)
+{
+	struct buf ignored = {0};
+
+	player_line(r->screen, &r->line, &ignored, &ignored);
+	buf_free(&ignored);
+}
+
 void runner_free(struct runner *r)
 {
+	if (r->screen)
+		player_free(r->screen);
 	if (r->player) {
 		player_free(r->player);
 	} else {
@@ -163,6 +187,8 @@ static bool command(struct runner *r, struct buf *err)
 		return false;
 	run_to_end(r);
 	take_trace(r);
+	if (r->screen)
+		repeat_for_screen(r);
 	consider_history(r);
 	return true;
 }
@@ -306,6 +332,8 @@ bool runner_end(struct runner *r, struct buf *err)
 
 void runner_question(struct runner *r)
 {
+	if (r->screen)
+		player_ask(r->screen, BYTES(""));
 	if (r->player)
 		player_ask(r->player, BYTES(""));
 	else

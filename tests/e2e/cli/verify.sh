@@ -178,4 +178,9 @@ verifies 2 --verify=some 'put a 1' '| OK'
 verifies 0 --update '# recorded by etcdscope 0.1.9' 'put a 1'
 is 'the release after --update' "$(grep '^#' "$work/old.scope")" "$release"
 
+# A script's screen shows its last command, as the repl's does.
+printf '%s\n' 'put a 1' 'watch a --rev=2' 'show screen' >"$work/screen.scope"
+try run "$work/screen.scope"
+has "$work/out" '> watch a --rev=2'
+
 finish
