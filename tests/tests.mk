@@ -188,6 +188,7 @@ real-recovery: etcd-3.5
 #bench: fast          timings of the profile-guided build [LAYERS="cluster script"]
 #bench: count         instruction counts
 #bench: bounds        make today's instruction counts the limits
+#bench: screen        CPU time and output of an animation frame and of a key
 #bench: open          `open` on a 1 GiB snapshot [SNAPSHOT=FILE.db]
 #bench: serve         `serve` under h2load [SECONDS=600]
 #bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]
@@ -201,6 +202,8 @@ bench-count: $(bench_bin)
 bench-bounds: $(bench_bin)
 	@CC='$(CC)' tests/bench/count.sh $(bench_bin) >$(B)/counts && cp $(B)/counts tests/bench/bounds
 	git --no-pager diff -- tests/bench/bounds
+bench-screen: all
+	@tests/bench/screen.py $(B)/etcdscope
 bench-open: all etcd-3.5
 	@tests/bench/open.py $(B)/etcdscope build/etcd-3.5/etcdutl $(or $(SNAPSHOT),$(B)/large.db)
 bench-serve: all etcd-$(ETCD)
