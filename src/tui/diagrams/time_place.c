@@ -356,6 +356,11 @@ static bool is_between_members(const struct moment *m)
 	return m->kind == MOMENT_MESSAGE && m->from && m->to;
 }
 
+static bool is_plain_message(const struct moment *m)
+{
+	return is_between_members(m) && m->look != LOOK_ENTRY && !m->lost && !m->rejects;
+}
+
 static bool is_lost_or_without_entries(const struct moment *m)
 {
 	return is_between_members(m) && (m->lost || m->look != LOOK_ENTRY);
@@ -384,7 +389,7 @@ static size_t fit_one_step(struct time_page *p, const struct time_shape *s, stru
 			   size_t start)
 {
 	static bool (*const lesser[])(const struct moment *) = {
-	    is_routine, is_lost_or_without_entries, is_storage_word, is_between_members};
+	    is_routine, is_storage_word, is_plain_message, is_lost_or_without_entries, is_between_members};
 
 	if (width_of(p, s, m, start, m->list.n) <= s->columns)
 		return start;

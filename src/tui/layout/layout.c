@@ -387,7 +387,8 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 	s->body[PANE_MEMBERS] += s->lanes_above + s->lanes_below + s->cards + s->network +
 				 s->padding + s->earlier + s->writers;
 
-	borrow_from_store(s, PANE_CLIENT, w->client_rows, w->fixed ? STORE_KEPT_IN_DEMO : 1);
+	bool store_matters = w->fixed && (w->kube || w->subject != SUBJECT_RAFT);
+	borrow_from_store(s, PANE_CLIENT, w->client_rows, store_matters ? STORE_KEPT_IN_DEMO : 1);
 	if (s->body[PANE_WATCH])
 		borrow_from_store(s, PANE_WATCH, w->watch_rows, w->store_rows);
 }

@@ -49,7 +49,6 @@ struct pane {
 	const char *name;  /* in commands: "members" */
 	const char *alias; /* "leases"; NULL */
 	const char *title; /* "MEMBERS" */
-	const char *about; /* half a sentence, for help */
 
 	/* Draws inside r; titled: its title has a row of its own above r. */
 	void (*draw)(const struct scene *s, struct canvas *c, struct rect r, int titled);

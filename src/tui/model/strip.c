@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "kube/components/view.h"
 #include "commands/etcdctl/rows.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/request_path.h"
@@ -35,8 +36,11 @@ static void set_number(struct station *station, int64_t number)
 		snprintf(station->detail, STRIP_TEXT, " %" PRId64, number);
 }
 
+/* The count includes the leader's own disk, so it is left out until an ack has arrived. */
 static void set_count(struct station *station, const struct world *w, const struct path *path)
 {
+	if (path->acks <= 1 && strcmp(station->name, "ack") == 0)
+		return;
 	if (path->acks < path->needed && station->state == STATION_PASSED)
 		snprintf(station->detail, STRIP_TEXT, " %u of %u", path->acks,
 			 world_conf(w)->nvoters);
@@ -172,7 +176,7 @@ static void add_kine(struct strip *s, const struct call *call, bool inserted)
 {
 	bool accepted = call->arrived && !(call->response && call->response->error == ERR_OTHER);
 
-	add(s, "shape", call->arrived);
+	add(s, "recognise", call->arrived);
 	add(s, "SELECT", accepted && call->req->kind <= REQ_COMPACTION);
 	if (request_is_write(call->req))
 		add(s, "INSERT", inserted);
@@ -206,13 +210,13 @@ static void endpoint_strip(struct strip *s, const struct world *w, const struct 
 /* ---- Kubernetes ---- */
 
 /* The first station is the writer's name, in printable ASCII. */
-static void add_writer(struct strip *s, const char *name)
+static void add_writer(struct strip *s, struct bytes name)
 {
 	enum { WRITER_MAX = sizeof "replicaset-controller" - 1, ELLIPSIS = 2 };
 	char *text = add(s, "", true)->detail;
-	bool fits = strlen(name) <= WRITER_MAX;
+	bool fits = name.n <= WRITER_MAX;
 
-	snprintf(text, STRIP_TEXT, "%.*s%s", fits ? WRITER_MAX : WRITER_MAX - ELLIPSIS, name,
+	snprintf(text, STRIP_TEXT, "%.*s%s", fits ? (int)name.n : WRITER_MAX - ELLIPSIS, name.p,
 		 fits ? "" : "..");
 	for (; *text; text++)
 		if (*text < ' ' || *text > '~')
@@ -227,7 +231,7 @@ static void object_write_strip(struct strip *s, const struct request_path *write
 	bool failed = path->failed >= 0, before = true;
 
 	begin(s, STRIP_KUBE, path->call, "WRITE");
-	add_writer(s, write->client);
+	add_writer(s, kube_short_name(write->client));
 	for (size_t i = 0; i < sizeof stages / sizeof *stages; i++) {
 		bool passed = has_passed(path, stages[i]);
 

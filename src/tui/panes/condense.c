@@ -46,9 +46,16 @@ static void put_level(struct buf *out, struct bytes text, enum condense_kind kin
 		      enum condense_level level)
 {
 	size_t prefix = level >= CONDENSE_PREFIX ? common_prefix(text) : 0;
+	enum condense_kind here = kind;
 
 	for (size_t i = 0, skip; i < text.n; i += skip) {
-		skip = omitted((struct bytes){text.p + i, text.n - i}, kind, level);
+		struct bytes rest = {text.p + i, text.n - i};
+
+		if (bytes_starts(rest, BYTES(" → "))) /* "get /a → REPLY; get /b" */
+			here = CONDENSE_RESPONSE;
+		else if (bytes_starts(rest, BYTES("; ")))
+			here = kind;
+		skip = omitted(rest, here, level);
 		if (skip)
 			continue;
 		if (text.p[i] == '\n') {

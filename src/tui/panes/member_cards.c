@@ -160,6 +160,8 @@ void draw_member_cards(const struct scene *s, struct canvas *c, struct rect all)
 
 		if (member_has_started(m))
 			fill_card(&card, s, m, r);
+		else if (member_is_learner(s->w, m))
+			card_add(&card, "learner");
 		draw_card(c, r, &card);
 		spots_add(s->spots, r, "select members %u", i);
 		spots_anchor(s->spots, ANCHOR_MEMBER, i, r.x + r.w / 2, r.y);

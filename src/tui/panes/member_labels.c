@@ -44,17 +44,21 @@ static void put_member_end(struct buf *out, const struct member *m, int columns)
 		buf_printf(out, "dies:%s", point);
 }
 
-/* A removed member follows on until it learns of its removal. */
-static bool runs_after_removal(const struct world *w, const struct member *m)
+bool member_is_learner(const struct world *w, const struct member *m)
 {
 	const struct conf_state *conf = world_conf(w);
 
-	if (member_role(m) == ROLE_DOWN || !world_leader(w) || conf_is_voter(conf, m->id))
-		return false;
 	for (int i = 0; i < conf->nlearners; i++)
 		if (conf->learners[i] == m->id)
-			return false;
-	return true;
+			return true;
+	return false;
+}
+
+/* A removed member follows on until it learns of its removal. */
+static bool runs_after_removal(const struct world *w, const struct member *m)
+{
+	return member_role(m) != ROLE_DOWN && world_leader(w) &&
+	       !conf_is_voter(world_conf(w), m->id) && !member_is_learner(w, m);
 }
 
 void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns)

@@ -224,15 +224,17 @@ static void put_next_client(struct buf *out, const struct scene *s)
 /* "w1 watches from revision 4: last seen 3, plus 1" */
 static void put_watch_request(struct buf *out, const struct scene *s)
 {
+	enum { SHORT_FORM_COLUMNS = 54 };
 	const struct watch_client *k = world_watch(s->w, s->touch.watcher);
 	int64_t rejected = watch_rejected_revision(s->p, k);
 	long long from = rejected ? rejected : k->from;
 
 	if (k->state == WATCH_IS_CUT || from <= 0)
 		return;
-	buf_printf(out, "w%u watches from revision %lld", k->number, from);
+	buf_printf(out, "w%u watches from %s%lld", k->number, s->l.two_columns ? "" : "revision ",
+		   from);
 	if (k->resumed && from != k->asked_rev && !s->w->cfg.bugs &&
-	    s->l.columns >= COLUMNS_STANDARD)
+	    s->l.body[PANE_CLIENT].w >= (s->l.two_columns ? SHORT_FORM_COLUMNS : COLUMNS_STANDARD))
 		buf_printf(out, ": last seen %lld, plus 1", from - 1);
 }
 
@@ -435,7 +437,6 @@ const struct pane client_pane = {
     .number = PANE_CLIENT,
     .name = "client",
     .title = "CLIENT",
-    .about = "the last command, its response, and new revisions and log entries",
     .draw = draw,
     .print = print,
     .moves = MOVES_TEXT,

@@ -110,7 +110,11 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 	struct buf text = {0};
 
 	if (!member_has_started(m)) {
-		draw_bytes(c, r.x, r.y, r.w, STYLE_NORMAL, BYTES("not started"), false);
+		if (member_is_learner(s->w, m))
+			title_add(&text, r.w, "learner");
+		title_add(&text, r.w, "not started");
+		canvas_puts(c, r.x, r.y, STYLE_NORMAL, buf_str(&text));
+		buf_free(&text);
 		return;
 	}
 	put_member_fault(&text, s->w, m, r.w);
@@ -322,7 +326,6 @@ const struct pane members_pane = {
     .number = PANE_MEMBERS,
     .name = "members",
     .title = "MEMBERS",
-    .about = "each member's role, latest message and Raft log",
     .draw = draw,
     .moves = MOVES_CHOICE,
     .lines = lines,

@@ -88,7 +88,6 @@ const struct pane store_pane = {
     .number = PANE_STORE,
     .name = "store",
     .title = "MVCC STORE",
-    .about = "a member's MVCC store: its key index and bbolt records",
     .draw = draw,
     .print = print,
     .whole = whole,

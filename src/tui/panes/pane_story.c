@@ -212,7 +212,6 @@ const struct pane story_pane = {
     .number = PANE_STORY,
     .name = "story",
     .title = "STORY",
-    .about = "the narration, and a question about the next step",
     .draw = draw,
     .moves = MOVES_TEXT,
     .lines = lines,

@@ -136,7 +136,6 @@ const struct pane trace_pane = {
     .number = PANE_TRACE,
     .name = "trace",
     .title = "TRACE",
-    .about = "all simulation events, as a timeline or a list",
     .draw = draw,
     .whole = whole,
     .moves = MOVES_LIST,

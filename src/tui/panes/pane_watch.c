@@ -348,7 +348,6 @@ const struct pane watch_pane = {
     .name = "watch",
     .alias = "leases",
     .title = "WATCH and LEASES",
-    .about = "watchers with their events; leases with their remaining TTL",
     .draw = draw,
     .print = print,
     .moves = MOVES_TEXT,

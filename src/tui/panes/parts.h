@@ -22,6 +22,8 @@ void put_links(struct buf *out, const struct world *w);
 /* "follower", "PAUSED" ..., static; in w columns if there is such a form. */
 const char *member_word(const struct member *m, int w);
 bool member_has_started(const struct member *m);
+/* In the cluster's configuration, whether or not the member runs. */
+bool member_is_learner(const struct world *w, const struct member *m);
 /* That it has been removed, or a fault of its disk, its process or its clock, in an empty buffer.  Nothing if all is well. */
 void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns);
 void draw_member_cards(const struct scene *s, struct canvas *c, struct rect all);

@@ -91,6 +91,12 @@ static const struct label *label_of_line(const struct scene *s, struct bytes lin
 	return NULL;
 }
 
+/* "Equal Stores is broken: ... (event 9, 0.000 s)" */
+static bool reports_violation(struct bytes line)
+{
+	return bytes_find(line, BYTES(" is broken: ")) && bytes_find(line, BYTES(" (event "));
+}
+
 static void add_output(struct exchange *e, const struct scene *s, struct bytes output, size_t most)
 {
 	for (struct bytes line; e->reply.n < most && bytes_split(&output, '\n', &line);) {
@@ -101,6 +107,8 @@ static void add_output(struct exchange *e, const struct scene *s, struct bytes o
 			line = (struct bytes){line.p + skip, line.n - skip};
 			put_origin(e, label->text);
 		}
+		if (reports_violation(line))
+			buf_puts(&e->reply, "invariant ");
 		line.n = line.n < most ? line.n : most;
 		text_safe(&e->reply, line, true);
 		buf_putc(&e->reply, '\n');

@@ -47,6 +47,30 @@ static void lend_empty_store_rows(const struct scene *s, struct layout_wants *w)
 			(s->touch.remark[0] || s->touch.comparison[0]) + store_gauge_count(s);
 }
 
+static bool lesson_contains(const struct player *p, const char *words)
+{
+	enum { INPUTS_SEARCHED = 256 };
+
+	for (size_t i = 0; i < player_end(p).input && i < INPUTS_SEARCHED; i++) {
+		const char *text = player_input_at(p, i).text;
+
+		if (text && strstr(text, words))
+			return true;
+	}
+	return false;
+}
+
+/* A large screen keeps rows free for what a lesson starts in a later step. */
+static void reserve_for_later_steps(const struct scene *s, struct layout_wants *w)
+{
+	enum { EVENTS_STORE_ROWS = 2 };
+
+	if (w->writers && lesson_contains(s->p, "--etcd-servers-overrides"))
+		w->lanes_below = EVENTS_STORE_ROWS;
+	if (w->no_raft && lesson_contains(s->p, "kube on"))
+		w->kube = true;
+}
+
 void scene_arrange(struct scene *s, int columns, int rows)
 {
 	const struct view *v = s->v;
@@ -72,6 +96,8 @@ void scene_arrange(struct scene *s, int columns, int rows)
 	w.observed = observation_of(s->w) != NULL;
 	if (w.observed)
 		w.members = (int)observation_of(s->w)->nmembers;
+	if (player_is_lesson(s->p) && layout_for(columns, rows) >= LAYOUT_LARGE)
+		reserve_for_later_steps(s, &w);
 	lend_empty_store_rows(s, &w);
 	if (v->focus != PANE_STORE || player_is_lesson(s->p))
 		client_measure(s, columns, &w);

@@ -68,7 +68,7 @@ static void the_path_says_where(void **state)
 	(void)state;
 	rig_open_demo(&r, 1);
 	assert_non_null(strstr(path_row(&r, 4, 80, 24), " ►MsgApp◄ "));
-	assert_non_null(strstr(path_row(&r, 5, 80, 24), " ►ACK 1 of 3◄ "));
+	assert_non_null(strstr(path_row(&r, 5, 80, 24), " ►ACK◄ "));
 	assert_non_null(strstr(path_row(&r, 6, 80, 24), " ack√ ►COMMIT◄ apply "));
 	for (size_t step = 1; step <= 9; step++) /* the present stage is never cut off */
 		assert_non_null(strstr(path_row(&r, step, 60, 20), "◄"));

@@ -6,6 +6,7 @@
 #include "commands/simulator/show.h"
 #include "session/interactive/demos.h"
 #include "tui/layout/columns.h"
+#include "tui/panes/condense.h"
 #include "tui/screen/menu.h"
 
 enum { INCIDENT = -1 };
@@ -18,11 +19,14 @@ static const struct question {
 	const char *answer[3];
 } exam[] = {
     {3, 11, "Does defrag shrink the file?", {"db file", "25 kB", "123 kB before defrag"}},
+    {7, 4, "Does S3 get entry 3?", {"×MsgApp 3"}},
+    {9, 5, "How many failures do five members tolerate?", {"failures tolerated", "2   2"}},
     {10, 2, "How full is the quota?", {"db file", "524 kB of quota 600 kB"}},
     {10, 6, "What has defrag gained?", {"422 kB of quota", "524 kB before defrag"}},
     {10, 6, "Which row has the compaction removed?", {"removed × (2,0)", "big1"}},
     {5 * INCIDENT, 2, "Why is the file full after a compaction?", {"░ 262 kB free pages"}},
     {11, 4, "Whose store has the snapshot replaced?", {"STORE of S3"}},
+    {12, 1, "As what is S4 added?", {" learner"}},
     {13, 3, "Who creates the Pods?", {"replicaset-controller", "[+Pod x3]"}},
     {13, 4, "Who assigns them to nodes?", {"scheduler-1", "[Pod x3]"}},
     {13, 6, "What has the user created?", {"kubectl", "[+Service]", "[+Deployment]"}},
@@ -104,6 +108,37 @@ static void panes_answer_without_the_story(void **state)
 		rig_close(&r);
 	}
 	assert_int_equal(failures, 0);
+}
+
+/* These two demos start a second etcd and Kubernetes in a later step. */
+static void titles_stay_on_a_large_screen(void **state)
+{
+	(void)state;
+	for (int demo = 33; demo <= 34; demo++) {
+		struct rig r;
+
+		rig_open_demo(&r, demo);
+		for (int i = 1; i < SIZES; i++) {
+			player_goto(r.p, 1, 0);
+			rig_draw(&r, sizes[i][0], sizes[i][1]);
+			struct layout first = r.s.l;
+
+			player_goto(r.p, 3, 0);
+			rig_draw(&r, sizes[i][0], sizes[i][1]);
+			assert_memory_equal(first.title, r.s.l.title, sizeof first.title);
+		}
+		rig_close(&r);
+	}
+}
+
+static void a_condensed_reply_keeps_its_quotes(void **state)
+{
+	struct buf line = {0};
+
+	(void)state;
+	condense(&line, CONDENSE_COMMAND, "get 'a' → {\"k\":\"it's\"}; get 'b'", 1);
+	assert_string_equal(buf_str(&line), "get a → {\"k\":\"it's\"}; get b");
+	buf_free(&line);
 }
 
 static void an_unused_informer_has_no_row(void **state)
@@ -267,6 +302,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(panes_answer_without_the_story),
+	    cmocka_unit_test(titles_stay_on_a_large_screen),
+	    cmocka_unit_test(a_condensed_reply_keeps_its_quotes),
 	    cmocka_unit_test(an_unused_informer_has_no_row),
 	    cmocka_unit_test(set_keys_chooses_the_objects),
 	    cmocka_unit_test(the_newest_backup_is_shown),

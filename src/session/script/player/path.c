@@ -45,7 +45,7 @@ static const char *const names[STAGE_COUNT] = {
     [COMMIT] = "commit",       [APPLY] = "apply",	[REPLY] = "reply",
     [NO_REPLY] = "-",	       [WATCH] = "watch",	[READ_INDEX] = "ReadIndex",
     [HEARTBEAT] = "heartbeat", [MAJORITY] = "majority", [APPLIED] = "applied",
-    [READ] = "handle",	       [LESSOR] = "lessor",	[EXPIRY] = "expiry",
+    [READ] = "execute",	       [LESSOR] = "lessor",	[EXPIRY] = "expiry",
     [TIMEOUT] = "timeout",     [PRE_VOTE] = "pre-vote", [VOTE] = "vote",
     [LEADER] = "leader",       [EMPTY] = "empty entry", [CONFLICT] = "conflict",
     [TRUNCATE] = "truncate",   [MSGSNAP] = "MsgSnap",	[RESTORE] = "restore",

@@ -124,6 +124,8 @@ void draw_endpoint_lanes(const struct scene *s, struct canvas *c, struct rect r)
 	draw_proxies(s, c, (struct rect){r.x, r.y, r.w, s->l.lanes_above});
 	if (s->w->sole_endpoint)
 		draw_head(s, c, r.y, s->w->sole_endpoint);
+	if (!endpoint_rows_below(s->w))
+		return;
 	if (s->l.lanes_below == LANE_ROWS) {
 		canvas_fill(c, (struct rect){1, last - 1, r.w - 2, 1}, STYLE_RULE, GLYPH_RULE);
 		canvas_puts(c, 2, last - 1, STYLE_HINT,

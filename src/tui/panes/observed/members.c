@@ -195,7 +195,6 @@ const struct pane observed_members_pane = {
     .number = PANE_MEMBERS,
     .name = "members",
     .title = "MEMBERS",
-    .about = "each member's status, and its role over time",
     .draw = draw,
     .lines = lines,
 };

@@ -323,7 +323,6 @@ const struct pane observed_store_pane = {
     .number = PANE_STORE,
     .name = "store",
     .title = "STORE",
-    .about = "the keys, by prefix",
     .draw = draw,
     .moves = MOVES_LIST,
     .lines = count_lines,

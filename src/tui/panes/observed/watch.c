@@ -104,7 +104,6 @@ const struct pane observed_watch_pane = {
     .name = "watch",
     .alias = "leases",
     .title = "WATCH & LEASES",
-    .about = "the newest changes, and leases counting down",
     .draw = draw_watch,
     .lines = watch_lines,
 };
