@@ -389,7 +389,8 @@ static size_t fit_one_step(struct time_page *p, const struct time_shape *s, stru
 			   size_t start)
 {
 	static bool (*const lesser[])(const struct moment *) = {
-	    is_routine, is_storage_word, is_plain_message, is_lost_or_without_entries, is_between_members};
+	    is_routine, is_storage_word, is_plain_message, is_lost_or_without_entries,
+	    is_between_members};
 
 	if (width_of(p, s, m, start, m->list.n) <= s->columns)
 		return start;
