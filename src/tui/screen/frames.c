@@ -149,7 +149,7 @@ static void move(struct planner *p, const int *goal, int frames)
  * it is the step's end. */
 static void travel(struct planner *p, bool at_end)
 {
-	int goal[TRIPS_MAX], frames = 0;
+	int goal[TRIPS_MAX] = {0}, frames = 0;
 	bool loses = false;
 
 	for (size_t i = 0; i < p->ntrips; i++) {

@@ -158,7 +158,7 @@ static void kine_and_the_proxy_are_not_described_as_members(void **state)
 	    {{"set store kine", "put a 1", "put a 2", "compact 4"}, "did not compact", "no longer"},
 	    {{"set store kine", "lease grant 5"}, "kine stores no leases", "created"},
 	    {{"set store kine", "put a 1", "get a"}, "the value from revision 3", "version"},
-	    {{"set store kine", "put a 1 --lease=5", "wait 8"}, "to revision 4", NULL},
+	    {{"set store kine", "put a 1 --lease=5", "wait 8"}, "became revision 4", NULL},
 	    {{"grpc-proxy start", "defrag --endpoints=P1"}, "The member behind P1", NULL},
 	    {{"grpc-proxy start", "put a 1", "compact 2 --endpoints=P1"}, "compacted", "Meanwhile"},
 	    {{"grpc-proxy start", "kill S2 S3", "put a 1 --endpoints=P1", "restart S2", "wait 5"},
