@@ -83,6 +83,11 @@ static const struct picture *picture_named(const char *name)
 	return p->name ? p : NULL;
 }
 
+const char *screen_picture_name(size_t index)
+{
+	return pictures[index].name;
+}
+
 /* "S2": 2; 0: it is none of the members. */
 static unsigned member_named(const struct world *w, const char *name)
 {

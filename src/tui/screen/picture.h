@@ -11,6 +11,9 @@
  */
 bool screen_picture(struct player *p, const char *what, int columns, int rows, struct buf *out);
 
+/* The names in pictures[], from index 0; NULL ends them.  Each needs a row among `show`'s views. */
+const char *screen_picture_name(size_t index);
+
 /* screen_picture for shell_hooks.picture; arg is the player. */
 bool screen_picture_hook(void *arg, const char *what, int columns, int rows, struct buf *out);
 
