@@ -264,25 +264,33 @@ static bool was_absent(const struct claim *c)
 	return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), c->n[2]);
 }
 
-/* No member has applied an entry of the newest write that failed. */
+static bool call_is_committed(const struct world *w, const struct call *call)
+{
+	for (uint64_t index = 2; index <= newest(w)->applied; index++)
+		if (committed_request(w, (int64_t)index) &&
+		    server_entry(newest(w), index)->payload->call == call->id)
+			return true;
+	return false;
+}
+
+/* A write failed during this step, and no member has applied an entry of it. */
 static bool write_is_uncommitted(const struct claim *c)
 {
-	size_t i = c->w->calls.n;
+	for (size_t i = 0; i < c->w->calls.n; i++) {
+		const struct call *call = &c->w->calls.v[i];
+		const struct call *earlier = world_call(c->f->before, call->id);
 
-	while (i > 0 && !(request_is_write(c->w->calls.v[i - 1].req) &&
-			  c->w->calls.v[i - 1].response && c->w->calls.v[i - 1].response->error))
-		i--;
-	for (uint64_t index = 2; i > 0 && index <= newest(c->w)->applied; index++)
-		if (committed_request(c->w, (int64_t)index) &&
-		    server_entry(newest(c->w), index)->payload->call == c->w->calls.v[i - 1].id)
-			return false;
-	return i > 0;
+		if (request_is_write(call->req) && call->response && call->response->error &&
+		    !(earlier && earlier->response) && !call_is_committed(c->w, call))
+			return true;
+	}
+	return false;
 }
 
 static bool output_has_error(const struct claim *c)
 {
 	return strstr(c->f->output, "Error: ") || strstr(c->f->output, "interrupted: ") ||
-	       strstr(c->f->output, "expired or revoked");
+	       strstr(c->f->output, "expired or revoked") || strstr(c->f->output, "Failed to ");
 }
 
 static bool output_has_request(const struct claim *c)
@@ -464,10 +472,20 @@ static bool replaced_entry(const struct claim *c)
 	return !old || !now || now->term != old->term;
 }
 
+/* Since the step began, or since a background request began that ended in it. */
 static bool time_passed(const struct claim *c)
 {
-	return (int64_t)(strtod(c->text[1], NULL) * 1000 + 0.5) <=
-	       c->w->now_ms - c->f->before->now_ms;
+	const struct world *before = c->f->before;
+	int64_t start_ms = before->now_ms;
+
+	for (size_t i = 0; i < before->calls.n; i++) {
+		const struct call *call = &before->calls.v[i], *now = world_call(c->w, call->id);
+
+		if (call->state == CALL_OPEN && (!now || now->state != CALL_OPEN) &&
+		    call->start_ms < start_ms)
+			start_ms = call->start_ms;
+	}
+	return (int64_t)(strtod(c->text[1], NULL) * 1000 + 0.5) <= c->w->now_ms - start_ms;
 }
 
 /* ---- watchers, leases and locks ---- */
