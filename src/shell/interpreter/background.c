@@ -5,6 +5,7 @@
 #include "base/go/number.h"
 #include "base/text.h"
 #include "shell/interpreter/command.h"
+#include "shell/output/name.h"
 
 enum { NAMES_IN_ERROR = 4 };
 
@@ -83,7 +84,7 @@ void background_list(const struct shell *s, struct buf *out)
 			continue;
 		buf_printf(out, "w%-4" PRIu32 " %-9s %s ", c->number, watcher_status(c),
 			   c->informer ? "informer" : "watch");
-		text_word(out, c->shown);
+		print_name(out, c->shown);
 		buf_putc(out, '\n');
 	}
 	if (out->n == before)

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "shell/output/name.h"
 #include "shell/output/report.h"
 
 static const char *kind_of(const struct contender *c)
@@ -18,14 +19,14 @@ static void put_owner(struct buf *out, const struct contender *c)
 void print_lock_title(struct buf *out, const struct contender *c)
 {
 	buf_printf(out, "%s ", kind_of(c));
-	text_word(out, c->name);
+	print_name(out, c->name);
 }
 
 void print_contender(struct buf *out, const struct contender *c)
 {
 	if (c->foreign) {
 		buf_puts(out, "the key ");
-		text_word(out, c->key);
+		print_name(out, c->key);
 		return;
 	}
 	put_owner(out, c);
@@ -94,7 +95,8 @@ static void put_lock(struct buf *out, const struct lock *lock, const struct memb
 {
 	static const char *const places[] = {"holder", "next", "then"};
 
-	print_lock_title(out, lock->queue);
+	buf_printf(out, "%s ", kind_of(lock->queue));
+	text_word(out, lock->queue->name); /* `show locks` has a stable format */
 	if (lock->queue->foreign) {
 		buf_puts(out, ", blocked: an older key under its prefix counts as the holder");
 	} else if (lock->change) {

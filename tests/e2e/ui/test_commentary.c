@@ -152,6 +152,34 @@ static void each_fault_has_a_sentence_of_its_own(void **state)
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
+static void a_command_without_a_request_has_a_sentence(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"timeout S2"}, "S2 is a pre-candidate in term 1 and has not won. S1 is still", NULL},
+	    {{"partition S3", "timeout S3"}, "S3 is a pre-candidate", "ignore"},
+	    {{"timeout S1"}, "No running member is a candidate", NULL},
+	    {{"watch a", "put b 1", "progress"}, "w1 last heard of revision 2", NULL},
+	    {{"grpc-proxy start", "grpc-proxy start"}, "P2 is a proxy", "P1"},
+	    {{"put a 1", "snapshot save s.db", "put a 2", "snapshot restore s.db --data-dir=d"},
+	     "directory \"d\" is at revision 2",
+	     NULL},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void the_title_of_a_lock_shows_its_characters(void **state)
+{
+	static const struct session_case c = {{"lock ключ &"}, " lock ключ  holder", "\\xd0"};
+	struct rig r;
+
+	(void)state;
+	play(&r, &c);
+	expect_text(&c, buf_str(&r.picture));
+	rig_close(&r);
+}
+
 static void kine_and_the_proxy_are_not_described_as_members(void **state)
 {
 	static const struct session_case cases[] = {
@@ -325,6 +353,8 @@ int main(void)
 	    cmocka_unit_test(a_watcher_on_a_lagging_member_is_named),
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
+	    cmocka_unit_test(a_command_without_a_request_has_a_sentence),
+	    cmocka_unit_test(the_title_of_a_lock_shows_its_characters),
 	    cmocka_unit_test(kine_and_the_proxy_are_not_described_as_members),
 	    cmocka_unit_test(only_a_write_to_keys_is_told_to_retry_with_a_txn),
 	    cmocka_unit_test(absence_is_explained_without_guessing),

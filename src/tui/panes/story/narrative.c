@@ -122,7 +122,9 @@ static void tell_own_outcome(struct narrator *n)
 		tell_program(n);
 	} else if (start->watcher) {
 		why_watcher(n->out, n->sh, world_watch(n->w, start->watcher));
-	} else if (!c || tell_lock(n, j, c)) {
+	} else if (!c) {
+		tell_without_request(n);
+	} else if (tell_lock(n, j, c)) {
 		return;
 	} else if (c->response && c->response->error) {
 		shell_explain_call(n->sh, c, n->out);

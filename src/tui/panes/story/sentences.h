@@ -23,6 +23,9 @@ void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t
 /* "w1 and w2" */
 void put_watchers(struct buf *out, const struct deliveries *d);
 
+/* no_request.c */
+void tell_without_request(struct narrator *n);
+
 /* effects.c: in order of importance; NULL-terminated. */
 extern void (*const effect_sentences[])(struct narrator *n);
 
