@@ -2,6 +2,7 @@
  * groups of lines, or in one line: txn if mod("/a") = "2" then put /a b else get /a.  In that form,
  * each comparison or operation may also be one quoted word. */
 #include "commands/etcdctl/operations.h"
+#include "commands/etcdctl/rows.h"
 #include "shell/interpreter/accounting.h"
 #include "commands/etcdctl/txn_parse.h"
 #include "base/go/quote.h"
@@ -151,20 +152,23 @@ static bool starts_operation(const struct bytes *w, size_t n)
 static size_t join_operation(struct buf *line, const struct bytes *w, size_t n)
 {
 	enum { MAX_ARGUMENTS = 2 };
-	size_t needed = bytes_is(w[0], "put") ? 2 : 1, given = 0, i;
-	bool has_flag = false; /* if so, a later word may be the flag's value */
+	const struct command_row *row = bytes_is(w[0], "put")	? &cmd_put
+					: bytes_is(w[0], "get") ? &cmd_get
+								: &cmd_del;
+	size_t needed = row == &cmd_put ? 2 : 1, given = 0, i = 1;
 
 	buf_put_bytes(line, w[0]);
-	for (i = 1; i < n && !bytes_is(w[i], "else"); i++) {
-		bool is_flag = bytes_starts(w[i], BYTES("--"));
+	while (i < n && !bytes_is(w[i], "else")) {
+		size_t flag = bytes_starts(w[i], BYTES("--")) ? flag_width(row, w + i, n - i) : 0;
 
-		has_flag |= is_flag;
-		if ((given >= needed && starts_operation(w + i, n - i)) ||
-		    (given == MAX_ARGUMENTS && !has_flag))
+		if (!flag &&
+		    (given >= MAX_ARGUMENTS || (given >= needed && starts_operation(w + i, n - i))))
 			break;
-		given += !is_flag || bytes_is(w[i], "--ignore-value");
-		buf_putc(line, ' ');
-		go_quote(line, w[i]);
+		given += !flag || bytes_is(w[i], "--ignore-value");
+		for (size_t end = i + (flag ? flag : 1); i < end; i++) {
+			buf_putc(line, ' ');
+			go_quote(line, w[i]);
+		}
 	}
 	return i;
 }
@@ -259,7 +263,7 @@ static void send(struct reader *r)
 		del_call_after_delay(r->s, r->j, req, txn_answer);
 }
 
-/* `txn` without if or then as its first word that is no flag, and not for its help. */
+/* `txn` without if, then or else as its first word that is no flag, and not for its help. */
 static enum shell_block txn_block(const struct command_row *row, const struct bytes *words,
 				  size_t n)
 {
@@ -268,8 +272,10 @@ static enum shell_block txn_block(const struct command_row *row, const struct by
 	for (; (width = flag_width(row, words + i, n - i)) > 0; i += width)
 		if (bytes_is(words[i], "--help") || bytes_is(words[i], "-h"))
 			return BLOCK_NONE;
-	return i < n && (bytes_is(words[i], "if") || bytes_is(words[i], "then")) ? BLOCK_NONE
-										 : BLOCK_TXN;
+	bool one_line = i < n && (bytes_is(words[i], "if") || bytes_is(words[i], "then") ||
+				  bytes_is(words[i], "else"));
+
+	return one_line ? BLOCK_NONE : BLOCK_TXN;
 }
 
 static void txn_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -279,6 +285,12 @@ static void txn_run(struct shell *s, struct job *j, const struct parsed *p)
 
 	if (!one_line && p->args.n > 0) {
 		command_fail(s, j, STATUS_BAD_ARGS, "txn command does not accept argument");
+		return;
+	}
+	if (p->args.n > 0 && bytes_is(p->args.v[0], "else")) {
+		command_fail_own(s, j, STATUS_BAD_ARGS,
+				 "unexpected \"else\": expected `if` or `then` first, as in `%s`",
+				 j->row->example);
 		return;
 	}
 	if (!command_client(s, j, p))

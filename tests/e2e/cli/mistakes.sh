@@ -48,6 +48,22 @@ has "$work/out" 'Did you mean --prefix?'
 echo 'txn then put a 1; put b 2' | "$ETCDSCOPE" repl >"$work/out" 2>&1
 has "$work/out" 'the next write ran on its own'
 
+feed repl 'txn else put a 1' 'put b 1'
+has "$work/out" 'unexpected "else"'
+is 'the line after txn else' "$(tail -n 1 "$work/out")" OK
+for flag in --prev-kv --lease=0 '--lease 0'; do
+	feed repl "txn then put a hello $flag world"
+	has "$work/out" 'unexpected "world"'
+done
+feed repl 'txn then put --lease 0 a 1 put b 2' 'get a c --print-value-only'
+is 'a flag before the key' "$(tail -n 2 "$work/out" | tr '\n' ' ')" '1 2 '
+feed repl 'member remove S9'
+has "$work/out" 'Error: bad member ID arg'
+has "$work/out" 'note: type the ID of a member'
+feed repl 'watch ключ' 'watch "a\x1b"' jobs
+has "$work/out" 'watch ключ'
+has "$work/out" 'watch "a\x1b"'
+
 # In 0.2.0, `pause S2` did nothing.
 feed 'run --verify -' 'pause S2' 'put a 1 --endpoints=S2' '| OK' '# recorded by etcdscope 0.2.0'
 finish

@@ -3,6 +3,12 @@
 #include "base/go/number.h"
 #include "shell/interpreter/scratch.h"
 
+static bool looks_like_member(struct bytes word)
+{
+	return word.n > 1 && (word.p[0] == 'S' || word.p[0] == 's') && word.p[1] >= '0' &&
+	       word.p[1] <= '9';
+}
+
 bool member_argument(struct shell *s, struct job *j, const struct parsed *p, uint64_t *id)
 {
 	struct buf *m = &s->scratch->message;
@@ -20,6 +26,8 @@ bool member_argument(struct shell *s, struct job *j, const struct parsed *p, uin
 		return true;
 	buf_puts(m, "), expecting ID in Hex");
 	command_fail_message(s, j, STATUS_BAD_ARGS);
+	if (looks_like_member(p->args.v[0]))
+		command_note(s, "type the ID of a member, as `member list` shows it");
 	return false;
 }
 
