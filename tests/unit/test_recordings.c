@@ -267,6 +267,13 @@ static void random_sessions_replay(void **state)
 	assert_int_equal(failed, 0);
 }
 
+/* The trace no longer holds the record in which S1 stepped down before it was killed. */
+static void roles_are_drawn_the_same_without_older_records(void **state)
+{
+	(void)state;
+	assert_true(holds_for(23079));
+}
+
 static int make_home(void **state)
 {
 	(void)state;
@@ -287,7 +294,9 @@ static int remove_home(void **state)
 
 int main(int argc, char **argv)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(random_sessions_replay)};
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(random_sessions_replay),
+	    cmocka_unit_test(roles_are_drawn_the_same_without_older_records)};
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);

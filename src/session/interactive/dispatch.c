@@ -79,7 +79,9 @@ static enum session_result run_on_screen(struct session *s, const struct typed *
 	}
 	if (!s->screen && !s->sourcing && !row->annotates)
 		warn_of_no_screen(row->name, t->err);
-	return call_screen(s, row, t->l->args, t->l->nargs);
+	enum session_result result = call_screen(s, row, t->l->args, t->l->nargs);
+	/* Narration is kept in the script, with or without a screen. */
+	return row->annotates && t->l->nargs && !s->screen && !s->host ? SESSION_OK : result;
 }
 
 /* `set quiz on` is `quiz on`. */

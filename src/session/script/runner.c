@@ -137,7 +137,7 @@ static void run_to_end(struct runner *r)
 	for (uint64_t events = 1; shell_busy(sh); events++) {
 		shell_step(sh);
 		if (events % TICK_EVERY == 0)
-			progress_tick(&r->progress, sh->w, events == TICK_EVERY);
+			progress_tick(&r->progress, sh, events == TICK_EVERY);
 		if (r->trace->end - r->traced > TRACE_RING / 2)
 			take_trace(r);
 	}
@@ -292,7 +292,7 @@ static void report_script_progress(struct runner *r)
 	if (r->lines++ % TICK_EVERY || !r->commands.script || r->target)
 		return;
 	r->progress.spans_commands = true;
-	progress_tick(&r->progress, r->player ? player_world(r->player) : r->stage.sh->w, false);
+	progress_tick(&r->progress, r->player ? player_shell(r->player) : r->stage.sh, false);
 }
 
 bool runner_command(struct runner *r, struct bytes text, struct buf *err)

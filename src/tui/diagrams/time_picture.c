@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "etcd/raft/raft.h"
+#include "session/script/player/roles.h"
 #include "tui/diagrams/sheet.h"
 
 struct drawing {
@@ -82,9 +83,9 @@ static enum lifeline line_now(const struct member *m)
 }
 
 /* The line of a member where the picture begins: of the last record before that says it; if there
- * is none, and none since, it is as it is now. */
+ * is none, as it was when that step began; if there is none since either, as it is now. */
 static enum lifeline line_before(const struct scene *s, const struct trace *t, uint64_t at,
-				 unsigned member)
+				 struct member_roles at_step, unsigned member)
 {
 	if (s->w->sole_endpoint)
 		return LIFELINE_FOLLOWS;
@@ -98,8 +99,9 @@ static enum lifeline line_before(const struct scene *s, const struct trace *t, u
 	for (; since < t->end; since++) {
 		const struct trace_record *r = trace_get(t, since);
 		if (r->member == member && line_after(r) != LIFELINE_SAME)
-			return member == 1 ? LIFELINE_LEADS
-					   : LIFELINE_FOLLOWS; /* as a cluster begins */
+			return at_step.leaders >> member & 1 ? LIFELINE_LEADS
+			       : at_step.down >> member & 1  ? LIFELINE_DOWN
+							     : LIFELINE_FOLLOWS;
 	}
 	return line_now(world_member(s->w, member));
 }
@@ -503,8 +505,11 @@ void time_read(const struct scene *s, int columns, bool clients, uint64_t most, 
 	    t->end - first > most || t->first > player_step_record(s->p, player_first_traced(s->p));
 	if (t->end - first > most)
 		first = t->end - most;
+	size_t step = 0;
+	for (size_t k = 0; k < n && starts[k].record <= first; k++)
+		step = starts[k].step;
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
-		m->line[i] = (uint8_t)line_before(s, t, first, i);
+		m->line[i] = (uint8_t)line_before(s, t, first, player_step_roles(s->p, step), i);
 	moments_read(m, t, first, starts, n, form_for(columns));
 }
 

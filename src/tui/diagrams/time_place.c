@@ -255,6 +255,28 @@ static void place_moment(struct placing *a, size_t i)
 	tick(a, x, m->step);
 }
 
+/* What is on its way when the page begins.  Messages to a paused member pile up and would fill
+ * every page, so only the newest of each link are repeated. */
+static void place_in_flight(struct placing *a)
+{
+	enum { PER_LINK = 3, LOOK_BACK = 1024 /* moments */ };
+	uint8_t count[LANES_MAX][LANES_MAX] = {{0}};
+	size_t chosen[LANES_MAX * LANES_MAX * PER_LINK], n = 0;
+
+	for (size_t i = a->first; i > 0 && a->first - i < LOOK_BACK; i--) {
+		const struct moment *m = &a->m->list.v[i - 1];
+
+		if (m->kind == MOMENT_MESSAGE && !m->covered &&
+		    (m->other == NO_MOMENT || m->other >= a->first) &&
+		    count[m->from][m->to] < PER_LINK) {
+			count[m->from][m->to]++;
+			chosen[n++] = i - 1;
+		}
+	}
+	while (n > 0)
+		place_message(a, chosen[--n]);
+}
+
 void time_place(struct time_page *p, const struct time_shape *s, const struct moments *m,
 		size_t first, size_t limit)
 {
@@ -268,10 +290,7 @@ void time_place(struct time_page *p, const struct time_shape *s, const struct mo
 		return;
 	a.step = v[first].step;
 	a.ms = v[first ? first - 1 : 0].ms;
-	for (size_t i = 0; i < first; i++) /* what is on its way when the page begins */
-		if (v[i].kind == MOMENT_MESSAGE && !v[i].covered &&
-		    (v[i].other == NO_MOMENT || v[i].other >= first))
-			place_message(&a, i);
+	place_in_flight(&a);
 	for (size_t i = first; i < limit; i++)
 		place_moment(&a, i);
 	p->width = last_free(&a, 0, a.rows - 1) - 1;

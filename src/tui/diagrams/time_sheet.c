@@ -19,22 +19,36 @@ static size_t step_behind(const struct moments *m, size_t i)
 	return i;
 }
 
+/* The greatest limit up to `most` that fits, at least start + 1.  The cost depends on the page, not
+ * on the length of the step. */
+static size_t longest_fit(struct time_page *p, const struct time_sheet *t, size_t start,
+			  size_t most)
+{
+	size_t good = start + 1, bad = start + 2;
+
+	while (bad <= most && fits(p, t, start, bad)) {
+		good = bad;
+		bad += bad - start;
+	}
+	if (bad > most && fits(p, t, start, most))
+		return most;
+	for (bad = bad < most ? bad : most; good + 1 < bad;) {
+		size_t middle = good + (bad - good) / 2;
+		if (fits(p, t, start, middle))
+			good = middle;
+		else
+			bad = middle;
+	}
+	return good;
+}
+
 /* Where the page ends that begins with `start`. */
 static size_t page_end(struct time_page *p, const struct time_sheet *t, size_t start)
 {
-	size_t end = step_behind(&t->m, start);
+	size_t step_end = step_behind(&t->m, start), end = longest_fit(p, t, start, step_end);
 
-	if (!fits(p, t, start, end)) { /* a long step: as much of it as there is room for */
-		size_t most = end;
-		for (end = start + 1; end + 1 < most;) {
-			size_t middle = end + (most - end) / 2;
-			if (fits(p, t, start, middle))
-				end = middle;
-			else
-				most = middle;
-		}
+	if (end < step_end)
 		return end;
-	}
 	while (end < t->m.list.n) {
 		size_t next = step_behind(&t->m, end);
 		if (!fits(p, t, start, next))

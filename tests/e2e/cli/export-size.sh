@@ -18,4 +18,8 @@ done
 run "$dir/none.txt" --animate | grep -q 'invalid format for --animate' || fail 'text is animated'
 run "$dir/none.scope" --size=80x24 | grep -q 'invalid format for --size' || fail 'a script has a size'
 if [ -e "$dir/none.txt" ] || [ -e "$dir/none.scope" ]; then fail "a rejected export wrote a file"; fi
+
+# Messages to a paused member pile up.  They must not fill every later page of the timeline.
+printf 'partition S3\npause-member S1\nwait 60\nexport %s --whole\n' "$dir/paused.txt" | "$ETCDSCOPE" >/dev/null 2>&1
+[ "$(grep -c '^ clients' "$dir/paused.txt")" -le 60 ] || fail 'a minute with a paused member takes over 60 pages'
 exit $status

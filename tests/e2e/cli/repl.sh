@@ -107,6 +107,17 @@ has "$work/out" 'User al created'
 printf 'demo 1\n&\n' | "$ETCDSCOPE" --plain >"$work/out"
 is 'status of a lone & in a demo' $? 0
 
+printf '%s\n' 'put a 1' "say 'Look.'" "ask 'Why?'" 'put b 2' "save $work/told.scope" | "$ETCDSCOPE" --plain >"$work/out"
+is 'say and ask in plain mode' "$(grep -c 'only on the screen' "$work/out")" 0
+has "$work/told.scope" '# Look.'
+has "$work/told.scope" '#? Why?'
+
+# Both once read outside their memory, which only the sanitizers show.
+talk 'kube on --etcd-servers-overrides=/events#E1\nkill apiserver-1\nkubectl get --raw /readyz\n'
+has "$work/out" 'The connection to the server 127.0.0.1:6443 was refused'
+talk 'put a 1\ndeleted --exclude=x\n'
+has "$work/out" 'unknown kind "x"'
+
 # A notice does not end a sourced script.
 printf 'demo 1\ncontinue\nput z 1\n' >"$work/notice.scope"
 talk "put a 1\nsource $work/notice.scope\nhistory\n"

@@ -9,4 +9,13 @@ esc=$(printf '\033')
 grep -q "$esc" "$work/out" && complain 'an escape character got through'
 script -qec "$ETCDSCOPE run '$work/nowhere${esc}[31m'" /dev/null </dev/null >"$work/out"
 grep -q "$esc" "$work/out" && complain 'an escape character got through in a message'
+
+# Nor can narration in an export, which is printed later.
+printf '# a \302\233 \342\200\256\nput a 1\n#? b \302\233 \342\200\256\nput b 2\n' >"$work/told.scope"
+for form in txt ans cast; do
+	printf 'next\nexport %s\n' "$work/told.$form" | XDG_STATE_HOME=$work "$ETCDSCOPE" --plain "$work/told.scope" >/dev/null
+	has "$work/told.$form" 'u202e'
+	LC_ALL=C grep -q -e "$(printf '\302\233')" -e "$(printf '\342\200\256')" "$work/told.$form" &&
+		complain "a control character got into the .$form file"
+done
 finish

@@ -203,12 +203,30 @@ static void a_step_that_was_stopped_restores_equal(void **state)
 	shell("diff -r before after");
 }
 
+static void the_header_marks_a_session_without_journal(void **state)
+{
+	static const char *const no_arguments[] = {NULL};
+	struct seen *s = start(80, 24, no_arguments);
+
+	(void)state;
+	command(s, "put a 1");
+	assert_false(shows(s, "NO JOURNAL"));
+	stop(s);
+	shell("rm -r etcdscope && touch etcdscope"); /* in place of the journal's directory */
+	s = start(80, 24, no_arguments);
+	command(s, "put a 1");
+	command(s, "put b 2");
+	assert_shows(s, "NO JOURNAL");
+	stop(s);
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(random_sessions_restore_equal),
 	    cmocka_unit_test_setup(an_interrupted_restore_loses_nothing, clean_up),
 	    cmocka_unit_test_setup(a_step_that_was_stopped_restores_equal, clean_up),
+	    cmocka_unit_test_setup(the_header_marks_a_session_without_journal, clean_up),
 	};
 
 	if (argc > 1)

@@ -61,7 +61,7 @@ static void plain_shows_progress_and_survives_ctrl_c(void **state)
 	(void)state;
 	wait_for(s, "S1> ");
 	answer(s, "put a precious\r", "S1> ");
-	answer(s, "wait 1000000000\r", "still running: cluster time");
+	answer(s, "wait 1000000000\r", "hours left; Ctrl-C stops");
 	answer(s, "\003", "Stopped.");
 	answer(s, "get a\r", "precious");
 	stop(s);

@@ -10,6 +10,7 @@
 
 #include "session/script/stage.h"
 #include "session/script/player/player.h"
+#include "session/script/player/roles.h"
 #include "base/table_size.h"
 #include "session/script/scope.h"
 
@@ -34,6 +35,7 @@ struct input {
 	uint64_t events;		 /* shell_step was called so often until its end */
 	uint64_t stop_at;		 /* interrupted after so many; UINT64_MAX: never */
 	struct player_mark mark;	 /* before it */
+	struct member_roles roles;	 /* likewise */
 	struct text_size recorded_table; /* see player_recorded_table */
 };
 

@@ -184,6 +184,7 @@ enum shell_result player_insert(struct player *p, const struct command_line *l, 
 				struct buf *out, struct buf *err)
 {
 	struct player_mark mark = player_look(p);
+	struct member_roles roles = player_roles_now(p);
 	uint32_t world = p->stage.worlds;
 	bool was_numbering = p->stage.numbering;
 	enum stage_result result = begin_line(p, l, source, out, err);
@@ -195,6 +196,7 @@ enum shell_result player_insert(struct player *p, const struct command_line *l, 
 	in->typed = source == FROM_PERSON;
 	in->setup = source == FROM_SETUP;
 	in->by_key = source == FROM_KEY;
+	in->roles = roles;
 	in->free_play = p->stage.numbering && !was_numbering;
 	p->rewrites += in->free_play;
 	if (in->typed) {
@@ -230,6 +232,7 @@ void player_ask(struct player *p, struct bytes text)
 {
 	struct input *in = input_new(ITEM_QUESTION, text, 0);
 
+	in->roles = player_roles_now(p);
 	add_begun(p, in, player_look(p), true);
 	stage_question(&p->stage);
 	in->done = true;

@@ -181,6 +181,7 @@ void player_enter(struct player *p, bool shell_began, uint32_t world)
 	if (world != p->stage.worlds && !in->done) {
 		in->new_world = true;
 		in->mark = player_look(p);
+		in->roles = player_roles_now(p);
 	}
 	p->under_way = shell_began && shell_busy(p->stage.sh);
 	if (!p->under_way)
@@ -252,6 +253,7 @@ static void end_rewind(struct player *p, struct input *in)
 	if (in->rewinds && !in->done) {
 		in->new_world = true;
 		in->mark = player_look(p);
+		in->roles = player_roles_now(p);
 	}
 	p->under_way = false;
 	finish_input(p);
@@ -268,6 +270,7 @@ static void begin_input(struct player *p)
 		in->begun = true;
 		in->work = p->work;
 		in->mark = player_look(p);
+		in->roles = player_roles_now(p);
 	}
 	p->work++;
 	buf_clear(&p->line_error.text);

@@ -36,6 +36,28 @@ struct player_mark player_look(const struct player *p)
 	return mark;
 }
 
+struct member_roles player_roles_now(const struct player *p)
+{
+	const struct world *w = p->stage.sh->w;
+	struct member_roles roles = {0};
+
+	for (unsigned n = 1; n <= w->nmembers; n++) {
+		const struct member *m = w->members[n - 1];
+
+		if (!m || !m->raft || m->condition == MEMBER_DOWN || m->condition == MEMBER_REMOVED)
+			roles.down |= (uint16_t)(1u << n);
+		else if (raft_role(m->raft) == STATE_LEADER)
+			roles.leaders |= (uint16_t)(1u << n);
+	}
+	return roles;
+}
+
+struct member_roles player_step_roles(const struct player *p, size_t k)
+{
+	return k ? p->b->inputs.v[branch_step_begin(p->b, k).input]->roles
+		 : (struct member_roles){.leaders = 1u << 1};
+}
+
 struct player_position player_end(const struct player *p)
 {
 	return (struct player_position){p->b->inputs.n, 0};

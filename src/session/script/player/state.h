@@ -92,6 +92,7 @@ struct player {
 void player_read_trace(struct player *p);
 /* The numbers of the world now. */
 struct player_mark player_look(const struct player *p);
+struct member_roles player_roles_now(const struct player *p);
 /* The input whose mark holds for a position: its step's first one, or a later one that began a
  * world; NULL: none, since the position lies before the first step. */
 const struct input *player_marked(const struct player *p, struct player_position at);
