@@ -50,10 +50,12 @@ struct moment {
 	uint8_t kind, look, line;
 	uint16_t walls;	  /* MOMENT_WALL: between which lanes; bit i: i and i + 1 */
 	uint16_t also_to; /* bit i: the same arrow also delivers to lane i, which it crosses */
+	uint16_t also_flying; /* those of them that have not received it yet */
 	bool optional;	  /* another pane shows it too: it goes with the minor ones */
 	bool routine; /* a heartbeat or a pre-vote: it gives way to a change of a role or a log */
 	bool stores;  /* an append, fsync, commit or apply */
 	bool rejects; /* a negative response */
+	bool request; /* a client's request */
 	bool commits; /* the leader's commit */
 	uint8_t from, to;	/* lanes: 0 the clients, 1..9 members; a word has one lane */
 	bool lost;		/* a message that never arrives */
@@ -87,6 +89,9 @@ void moments_read(struct moments *m, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts, enum time_form form);
 /* Shortens every step that finished without a fault. */
 void moments_summarise(struct moments *m);
+/* Makes each broadcast from moment `first` on one arrow, even if it spans steps or is in flight.
+ * False, with nothing changed, if there is a fault, a delay or a change of role among them. */
+bool moments_merge_broadcasts(struct moments *m, size_t first);
 void moments_free(struct moments *m);
 /* "in flight: ack 2 S2,S3►S1", in at most so many columns; nothing if no message is. */
 void moments_put_flying(struct buf *out, const struct moments *m, int columns);

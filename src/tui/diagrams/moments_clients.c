@@ -68,7 +68,7 @@ void moments_read_request(struct moment_reader *a)
 	}
 	if (!a->m->folded || a->r->request.number)
 		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->request.req));
-	add_client(a, false, buf_str(&text));
+	add_client(a, false, buf_str(&text))->request = true;
 	buf_free(&text);
 }
 

@@ -4,14 +4,19 @@
 
 #include "tui/diagrams/moments.h"
 
+static bool is_event(const struct moment *x)
+{
+	return x->kind == MOMENT_WALL || x->line != LIFELINE_SAME || x->look > LOOK_ENTRY ||
+	       x->lost || x->rejects;
+}
+
 /* True if every message of these moments left and arrived among them at once, without a fault. */
 static bool is_uneventful(const struct moments *m, size_t first, size_t end)
 {
 	for (size_t i = first; i < end; i++) {
 		const struct moment *x = &m->list.v[i];
 
-		if (x->kind == MOMENT_WALL || x->line != LIFELINE_SAME || x->look > LOOK_ENTRY ||
-		    x->lost || x->rejects)
+		if (is_event(x))
 			return false;
 		if (x->kind != MOMENT_WORD &&
 		    (x->other < first || x->other >= end || m->list.v[x->other].ms != x->ms))
@@ -22,7 +27,9 @@ static bool is_uneventful(const struct moments *m, size_t first, size_t end)
 
 static void hide_message(struct moments *m, struct moment *message)
 {
-	message->covered = m->list.v[message->other].covered = true;
+	message->covered = true;
+	if (message->other != NO_MOMENT)
+		m->list.v[message->other].covered = true;
 }
 
 static bool is_same_broadcast(const struct moment *a, const struct moment *b)
@@ -38,6 +45,7 @@ static struct moment *merge(struct moments *m, struct moment *a, struct moment *
 	struct moment *kept = b_is_farther ? b : a, *hidden = b_is_farther ? a : b;
 
 	kept->also_to |= (uint16_t)(hidden->also_to | 1U << hidden->to);
+	kept->also_flying |= (uint16_t)(hidden->also_flying | (unsigned)(hidden->other == NO_MOMENT) << hidden->to);
 	hide_message(m, hidden);
 	return kept;
 }
@@ -67,4 +75,21 @@ void moments_summarise(struct moments *m)
 		if (is_uneventful(m, first, end))
 			summarise_step(m, first, end);
 	}
+}
+
+bool moments_merge_broadcasts(struct moments *m, size_t first)
+{
+	struct moment *v = m->list.v, *previous = NULL;
+
+	for (size_t i = first; i < m->list.n; i++)
+		if (is_event(&v[i]) || v[i].ms != v[first].ms ||
+ (v[i].kind == MOMENT_ARRIVAL && v[i].other < first))
+			return false;
+	for (struct moment *x = v + first; x < v + m->list.n; x++) {
+		if (x->kind != MOMENT_MESSAGE)
+			previous = NULL;
+		else if (!x->covered)
+			previous = previous && is_same_broadcast(previous, x) ? merge(m, previous, x) : x;
+	}
+	return true;
 }

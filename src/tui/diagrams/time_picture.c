@@ -285,10 +285,13 @@ static void draw_shaft(const struct drawing *d, int x, const struct moment *m, b
 	puts_at(d, x, from, st, 0, leaving(code_at(d, x, from), step > 0));
 	for (int y = from + step; y != to; y += step)
 		puts_at(d, x, y, st, 0, crossing(code_at(d, x, y)));
-	for (unsigned lane = 1; arrived && m->also_to >> lane; lane++)
+	for (unsigned lane = 1; m->also_to >> lane; lane++) {
+		bool flying = m->also_flying >> lane & 1 || (!arrived && m->other != NO_MOMENT);
+
 		if (m->also_to >> lane & 1)
-			puts_at(d, x, time_lane_row(d->shape, lane), st, 0,
+			puts_at(d, x, time_lane_row(d->shape, lane) - (flying ? step : 0), st, 0,
 				arrow_head(d->c, step > 0));
+	}
 }
 
 /* A late message: along the gap beside its receiver, or in two pieces where that is taken. */

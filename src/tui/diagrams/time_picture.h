@@ -65,6 +65,10 @@ void time_place(struct time_page *p, const struct time_shape *s, const struct mo
 /* The moment with which the page of the newest one begins.  A step that is wider than the picture
  * loses what matters least (it becomes `covered`), then its beginning. */
 size_t time_page_start(const struct time_shape *s, struct moments *m);
+/* In the narrow timeline beside the logs, shortens the newest request so that its
+ * beginning stays on the page.  Returns the page's new start; if the request cannot fit, `start`,
+ * with nothing changed. */
+size_t time_page_keep_request(const struct time_shape *s, struct moments *m, size_t start);
 /* The moment with which the page before the one at `start` begins. */
 size_t time_page_before(const struct time_shape *s, const struct moments *m, size_t start);
 void time_page_free(struct time_page *p);

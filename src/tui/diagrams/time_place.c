@@ -404,23 +404,64 @@ static void cover(struct moments *m, size_t start, bool (*matches)(const struct 
 	}
 }
 
+static bool changes_role(const struct moments *m, size_t start)
+{
+	for (size_t i = start; i < m->list.n; i++)
+		if (m->list.v[i].look > LOOK_ENTRY)
+			return true;
+	return false;
+}
+
+/* Covers or shows the messages from `start` on that have the sender and the label of `like`. */
+static void cover_broadcast(struct moments *m, size_t start, const struct moment *like, bool covered)
+{
+	for (struct moment *x = m->list.v + start; x < m->list.v + m->list.n; x++)
+		if (is_between_members(x) && x->other != NO_MOMENT && x->from == like->from &&
+		    x->lost == like->lost && strcmp(x->text, like->text) == 0)
+			x->covered = m->list.v[x->other].covered = covered;
+}
+
+/* Shows messages with entries and rejections again, newest first, while the page has room. */
+static void uncover_entries(struct time_page *p, const struct time_shape *s, struct moments *m,
+			    size_t start)
+{
+	for (size_t i = m->list.n; i-- > start;) {
+		const struct moment *x = &m->list.v[i];
+
+		if (!x->covered || !is_between_members(x) || x->routine ||
+		    (x->look != LOOK_ENTRY && !x->rejects))
+			continue;
+		cover_broadcast(m, start, x, false);
+		if (width_of(p, s, m, start, m->list.n) > s->columns) {
+			cover_broadcast(m, start, x, true);
+			return;
+		}
+	}
+}
+
+/* Lost messages, rejections and entries give way only to a change of role. */
 static size_t fit_one_step(struct time_page *p, const struct time_shape *s, struct moments *m,
 			   size_t start)
 {
+	enum { WITHOUT_ROLE_CHANGE = 3 };
 	static bool (*const lesser[])(const struct moment *) = {
 	    is_routine, is_storage_word, is_plain_message, is_lost_or_without_entries,
 	    is_between_members};
+	size_t levels = changes_role(m, start)	       ? sizeof lesser / sizeof *lesser
+			: changes_role_or_log(m, start) ? WITHOUT_ROLE_CHANGE
+							: 0;
+	size_t level = 0;
 
 	if (width_of(p, s, m, start, m->list.n) <= s->columns)
 		return start;
 	cover_minor(m, start);
-	for (size_t i = 0; i < sizeof lesser / sizeof *lesser && changes_role_or_log(m, start) &&
-			   width_of(p, s, m, start, m->list.n) > s->columns;
-	     i++)
-		cover(m, start, lesser[i]);
-	if (width_of(p, s, m, start, m->list.n) <= s->columns)
-		return start;
-	return drop_oldest(p, s, m, start, m->list.n);
+	while (level < levels && width_of(p, s, m, start, m->list.n) > s->columns)
+		cover(m, start, lesser[level++]);
+	if (width_of(p, s, m, start, m->list.n) > s->columns)
+		start = drop_oldest(p, s, m, start, m->list.n);
+	if (level > WITHOUT_ROLE_CHANGE)
+		uncover_entries(p, s, m, start);
+	return start;
 }
 
 /* Whole steps are added while they fit.  When one does not, a page begins with the earliest step
@@ -440,6 +481,39 @@ size_t time_page_start(const struct time_shape *s, struct moments *m)
 		start = start < i ? start : i;
 	}
 	start = fit_one_step(&p, s, m, start);
+	time_page_free(&p);
+	return start;
+}
+
+/* An fsync implies the append before it, also across steps. */
+static void cover_synced_appends(struct moments *m, size_t first)
+{
+	for (struct moment *x = m->list.v + first; x + 1 < m->list.v + m->list.n; x++)
+		if (is_storage_word(x) && is_storage_word(x + 1) && x->from == x[1].from &&
+		    strcmp(x->text, trace_kind_name(TRACE_APPEND)) == 0)
+			x->covered = true;
+}
+
+size_t time_page_keep_request(const struct time_shape *s, struct moments *m, size_t start)
+{
+	enum { MOMENTS_MAX = 64 };
+	struct moment saved[MOMENTS_MAX], *v = m->list.v;
+	struct time_page p = {0};
+	size_t n = m->list.n, first = n;
+
+	while (first > 0 && !v[first - 1].request)
+		first--;
+	if (s->tight || s->clients || !first || n - first >= MOMENTS_MAX)
+		return start;
+	first--;
+	memcpy(saved, v + first, (n - first) * sizeof *v);
+	if (!moments_merge_broadcasts(m, first))
+		return start;
+	cover_synced_appends(m, first);
+	if (width_of(&p, s, m, first < start ? first : start, n) > s->columns)
+		memcpy(v + first, saved, (n - first) * sizeof *v);
+	else if (first < start)
+		start = first;
 	time_page_free(&p);
 	return start;
 }

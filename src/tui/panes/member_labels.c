@@ -61,6 +61,19 @@ static bool runs_after_removal(const struct world *w, const struct member *m)
 	       !conf_is_voter(world_conf(w), m->id) && !member_is_learner(w, m);
 }
 
+void shorten_delay(struct buf *fault, int columns)
+{
+	size_t digit = strcspn(buf_str(fault), "0123456789");
+
+	if ((int)fault->n <= columns ||
+	    (!bytes_starts(buf_bytes(fault), BYTES("fsync ")) &&
+	     !bytes_starts(buf_bytes(fault), BYTES("disk "))) ||
+	    digit != strcspn(fault->p, " ") + 1)
+		return;
+	fault->n -= digit;
+	memmove(fault->p, fault->p + digit, fault->n + 1);
+}
+
 void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns)
 {
 	if (runs_after_removal(w, m)) {
@@ -68,12 +81,7 @@ void put_member_fault(struct buf *out, const struct world *w, const struct membe
 		return;
 	}
 	put_disk_word(out, m);
-	if ((int)out->n > columns && strchr(out->p, ' ')) { /* "fsync 20ms" becomes "20ms" */
-		size_t first = strcspn(out->p, " ") + 1;
-
-		out->n -= first;
-		memmove(out->p, out->p + first, out->n + 1);
-	}
+	shorten_delay(out, columns);
 	if (!out->n)
 		put_member_end(out, m, columns);
 	if (!out->n && m->condition != MEMBER_UNSTARTED)

@@ -1,6 +1,7 @@
 /* MEMBERS: a card for each member with the network below, the timeline, and the Raft logs, as far
  * as the layout has rows for them. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/cluster/sim.h"
@@ -118,6 +119,7 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 		return;
 	}
 	put_member_fault(&text, s->w, m, r.w);
+	shorten_delay(&text, r.w - snprintf(NULL, 0, "  rev %" PRId64, m->store.current_rev));
 	if (!common_term(s->w))
 		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;
@@ -150,6 +152,8 @@ void members_read_timeline(const struct scene *s, const struct members_layout *l
 	if (!scene_entry(s))
 		moments_summarise(&view->m);
 	view->start = l->time.h ? time_page_start(&shape, &view->m) : 0;
+	if (!scene_entry(s))
+		view->start = time_page_keep_request(&shape, &view->m, view->start);
 }
 
 /* In a partition each member has the letter of its side. */

@@ -26,6 +26,8 @@ bool member_has_started(const struct member *m);
 bool member_is_learner(const struct world *w, const struct member *m);
 /* That it has been removed, or a fault of its disk, its process or its clock, in an empty buffer.  Nothing if all is well. */
 void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns);
+/* "fsync 20ms" becomes "20ms" if it is wider than `columns`.  Other faults are unchanged. */
+void shorten_delay(struct buf *fault, int columns);
 void draw_member_cards(const struct scene *s, struct canvas *c, struct rect all);
 void draw_member_details(const struct scene *s, struct canvas *c, struct rect r, unsigned number);
 /* "disk full": what is the matter with its disk; nothing if all is well. */

@@ -73,7 +73,7 @@ static void put_origin(struct exchange *e, const char *label)
 }
 
 /* For a line "r2: ...": the command that made request 2.  NULL if it is not known. */
-static const struct label *label_of_line(const struct scene *s, struct bytes line, size_t *skip)
+static const char *command_of_line(const struct scene *s, struct bytes line, size_t *skip)
 {
 	uint64_t number = 0;
 	size_t i = 1;
@@ -86,9 +86,12 @@ static const struct label *label_of_line(const struct scene *s, struct bytes lin
 		return NULL;
 	*skip = i + 1 + (i + 1 < line.n);
 	for (size_t k = s->w->calls.n; k-- > 0 && s->w->calls.n - k < CALLS_SEARCHED;)
-		if (s->w->calls.v[k].number == number)
-			return label_of(player_shell(s->p), &s->w->calls.v[k]);
-	return NULL;
+		if (s->w->calls.v[k].number == number) {
+			const struct label *label = label_of(player_shell(s->p), &s->w->calls.v[k]);
+
+			return label ? label->text : NULL;
+		}
+	return player_background_command(s->p, number); /* kubectl makes no call of its own */
 }
 
 /* "Equal Stores is broken: ... (event 9, 0.000 s)" */
@@ -101,11 +104,11 @@ static void add_output(struct exchange *e, const struct scene *s, struct bytes o
 {
 	for (struct bytes line; e->reply.n < most && bytes_split(&output, '\n', &line);) {
 		size_t skip = 0;
-		const struct label *label = label_of_line(s, line, &skip);
+		const char *command = command_of_line(s, line, &skip);
 
-		if (label) {
+		if (command) {
 			line = (struct bytes){line.p + skip, line.n - skip};
-			put_origin(e, label->text);
+			put_origin(e, command);
 		}
 		if (reports_violation(line))
 			buf_puts(&e->reply, "invariant ");

@@ -60,14 +60,15 @@ static bool lesson_contains(const struct player *p, const char *words)
 	return false;
 }
 
-/* A large screen keeps rows free for what a lesson starts in a later step. */
-static void reserve_for_later_steps(const struct scene *s, struct layout_wants *w)
+/* Keeps rows free for what a lesson starts in a later step.  On a small screen the Kubernetes
+ * layout has no row for kine's path strip, so it is not used early there. */
+static void reserve_for_later_steps(const struct scene *s, enum layout_choice size, struct layout_wants *w)
 {
 	enum { EVENTS_STORE_ROWS = 2 };
 
 	if (w->writers && lesson_contains(s->p, "--etcd-servers-overrides"))
 		w->lanes_below = EVENTS_STORE_ROWS;
-	if (w->no_raft && lesson_contains(s->p, "kube on"))
+	if (size >= LAYOUT_LARGE && w->no_raft && lesson_contains(s->p, "kube on"))
 		w->kube = true;
 }
 
@@ -96,8 +97,8 @@ void scene_arrange(struct scene *s, int columns, int rows)
 	w.observed = observation_of(s->w) != NULL;
 	if (w.observed)
 		w.members = (int)observation_of(s->w)->nmembers;
-	if (player_is_lesson(s->p) && layout_for(columns, rows) >= LAYOUT_LARGE)
-		reserve_for_later_steps(s, &w);
+	if (player_is_lesson(s->p) && layout_for(columns, rows) >= LAYOUT_STANDARD)
+		reserve_for_later_steps(s, layout_for(columns, rows), &w);
 	lend_empty_store_rows(s, &w);
 	if (v->focus != PANE_STORE || player_is_lesson(s->p))
 		client_measure(s, columns, &w);

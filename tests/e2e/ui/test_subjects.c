@@ -111,14 +111,14 @@ static void panes_answer_without_the_story(void **state)
 }
 
 /* These two demos start a second etcd and Kubernetes in a later step. */
-static void titles_stay_on_a_large_screen(void **state)
+static void titles_stay_in_place(void **state)
 {
 	(void)state;
 	for (int demo = 33; demo <= 34; demo++) {
 		struct rig r;
 
 		rig_open_demo(&r, demo);
-		for (int i = 1; i < SIZES; i++) {
+		for (int i = demo == 34; i < SIZES; i++) { /* kine's strip needs a row at 80x24 */
 			player_goto(r.p, 1, 0);
 			rig_draw(&r, sizes[i][0], sizes[i][1]);
 			struct layout first = r.s.l;
@@ -127,6 +127,31 @@ static void titles_stay_on_a_large_screen(void **state)
 			rig_draw(&r, sizes[i][0], sizes[i][1]);
 			assert_memory_equal(first.title, r.s.l.title, sizeof first.title);
 		}
+		rig_close(&r);
+	}
+}
+
+static void a_small_screen_keeps_the_facts(void **state)
+{
+	static const struct question facts[] = {
+	    {1, 5, "Which request is being replicated?", {"S1 LEADER", "put"}},
+	    {1, 6, "Which message has carried the entry?", {"│MsgApp 2"}},
+	    {12, 3, "Why does S1 send older entries?", {"MsgApp 3", "reject", "MsgApp 1..3"}},
+	    {14, 4, "Which request has finished late?", {"wait 10ms", "as controller-b"}},
+	    {19, 3, "How does S3 get entry 2?", {"│MsgApp 2..3"}},
+	    {20, 1, "Does entry 3 reach a follower?", {"×MsgApp 3"}},
+	    {31, 2, "How far behind is the slow member?", {"S3 follower", "300ms", "rev 2"}},
+	};
+
+	(void)state;
+	for (const struct question *q = facts; q < facts + sizeof facts / sizeof *facts; q++) {
+		struct rig r;
+
+		rig_open_demo(&r, q->demo);
+		player_goto(r.p, q->step, 0);
+		rig_draw(&r, 80, 24);
+		if (!answers(&r, q))
+			fail_msg("%s%d.%zu: %s", buf_str(&r.picture), q->demo, q->step, q->question);
 		rig_close(&r);
 	}
 }
@@ -319,7 +344,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(panes_answer_without_the_story),
-	    cmocka_unit_test(titles_stay_on_a_large_screen),
+	    cmocka_unit_test(titles_stay_in_place),
+	    cmocka_unit_test(a_small_screen_keeps_the_facts),
 	    cmocka_unit_test(a_condensed_reply_keeps_its_quotes),
 	    cmocka_unit_test(an_unused_informer_has_no_row),
 	    cmocka_unit_test(set_keys_chooses_the_objects),

@@ -10,6 +10,25 @@ struct bytes player_input_output(const struct player *p, size_t i)
 	return i < p->at.input ? (struct bytes){in->output, in->noutput} : player_output(p);
 }
 
+const char *player_background_command(const struct player *p, uint64_t number)
+{
+	enum { INPUTS_SEARCHED = 256 };
+	const struct input *later = NULL;
+
+	for (size_t i = p->at.input; i-- > 0 && p->at.input - i <= INPUTS_SEARCHED;) {
+		const struct input *in = p->b->inputs.v[i];
+
+		if (in->kind != ITEM_COMMAND)
+			continue;
+		if (in->next_number <= number)
+			break;
+		later = in;
+	}
+	if (!later || later->next_number != number + 1 || !later->ntext)
+		return NULL;
+	return later->text[later->ntext - 1] == '&' ? later->text : NULL;
+}
+
 /* SIZE_MAX if no command has begun. */
 static size_t newest_command(const struct player *p)
 {

@@ -2,12 +2,17 @@
 #ifndef SCRIPT_PLAYER_OUTPUTS_H
 #define SCRIPT_PLAYER_OUTPUTS_H
 
+#include <stdint.h>
+
 #include "base/table_size.h"
 
 struct player;
 
 /* What input i has printed so far; i must have begun.  Valid until the player changes. */
 struct bytes player_input_output(const struct player *p, size_t i);
+/* The text of the recent finished command that started request rN in the background; NULL if
+ * there is none.  Valid until the player changes. */
+const char *player_background_command(const struct player *p, uint64_t number);
 /* The size of the table that a lesson has recorded as the output of input i; 0 by 0 if there is
  * none.  It is known before the input runs.  The web page and some lessons have no recorded
  * output, so for the newest command its actual output counts too. */

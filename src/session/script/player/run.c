@@ -160,6 +160,7 @@ static void finish_input(struct player *p)
 	if (!in->done) {
 		in->done = true;
 		in->events = p->at.event;
+		in->next_number = p->stage.sh->w->next_number;
 		if (!p->stopped.is)
 			in->stop_at = UINT64_MAX; /* it ended before */
 		if (in->kind == ITEM_COMMAND && out->n) {
