@@ -48,10 +48,10 @@ struct moment {
 	size_t step;
 	size_t other; /* message: its arrival or loss; arrival: its message; NO_MOMENT: none yet */
 	uint8_t kind, look, line;
-	uint16_t walls;	  /* MOMENT_WALL: between which lanes; bit i: i and i + 1 */
-	uint16_t also_to; /* bit i: the same arrow also delivers to lane i, which it crosses */
+	uint16_t walls;	      /* MOMENT_WALL: between which lanes; bit i: i and i + 1 */
+	uint16_t also_to;     /* bit i: the same arrow also delivers to lane i, which it crosses */
 	uint16_t also_flying; /* those of them that have not received it yet */
-	bool optional;	  /* another pane shows it too: it goes with the minor ones */
+	bool optional;	      /* another pane shows it too: it goes with the minor ones */
 	bool routine; /* a heartbeat or a pre-vote: it gives way to a change of a role or a log */
 	bool stores;  /* an append, fsync, commit or apply */
 	bool rejects; /* a negative response */

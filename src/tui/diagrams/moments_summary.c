@@ -45,7 +45,8 @@ static struct moment *merge(struct moments *m, struct moment *a, struct moment *
 	struct moment *kept = b_is_farther ? b : a, *hidden = b_is_farther ? a : b;
 
 	kept->also_to |= (uint16_t)(hidden->also_to | 1U << hidden->to);
-	kept->also_flying |= (uint16_t)(hidden->also_flying | (unsigned)(hidden->other == NO_MOMENT) << hidden->to);
+	kept->also_flying |=
+	    (uint16_t)(hidden->also_flying | (unsigned)(hidden->other == NO_MOMENT) << hidden->to);
 	hide_message(m, hidden);
 	return kept;
 }
@@ -83,13 +84,14 @@ bool moments_merge_broadcasts(struct moments *m, size_t first)
 
 	for (size_t i = first; i < m->list.n; i++)
 		if (is_event(&v[i]) || v[i].ms != v[first].ms ||
- (v[i].kind == MOMENT_ARRIVAL && v[i].other < first))
+		    (v[i].kind == MOMENT_ARRIVAL && v[i].other < first))
 			return false;
 	for (struct moment *x = v + first; x < v + m->list.n; x++) {
 		if (x->kind != MOMENT_MESSAGE)
 			previous = NULL;
 		else if (!x->covered)
-			previous = previous && is_same_broadcast(previous, x) ? merge(m, previous, x) : x;
+			previous =
+			    previous && is_same_broadcast(previous, x) ? merge(m, previous, x) : x;
 	}
 	return true;
 }

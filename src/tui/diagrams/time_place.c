@@ -413,7 +413,8 @@ static bool changes_role(const struct moments *m, size_t start)
 }
 
 /* Covers or shows the messages from `start` on that have the sender and the label of `like`. */
-static void cover_broadcast(struct moments *m, size_t start, const struct moment *like, bool covered)
+static void cover_broadcast(struct moments *m, size_t start, const struct moment *like,
+			    bool covered)
 {
 	for (struct moment *x = m->list.v + start; x < m->list.v + m->list.n; x++)
 		if (is_between_members(x) && x->other != NO_MOMENT && x->from == like->from &&
@@ -447,7 +448,7 @@ static size_t fit_one_step(struct time_page *p, const struct time_shape *s, stru
 	static bool (*const lesser[])(const struct moment *) = {
 	    is_routine, is_storage_word, is_plain_message, is_lost_or_without_entries,
 	    is_between_members};
-	size_t levels = changes_role(m, start)	       ? sizeof lesser / sizeof *lesser
+	size_t levels = changes_role(m, start)		? sizeof lesser / sizeof *lesser
 			: changes_role_or_log(m, start) ? WITHOUT_ROLE_CHANGE
 							: 0;
 	size_t level = 0;

@@ -62,7 +62,8 @@ static bool lesson_contains(const struct player *p, const char *words)
 
 /* Keeps rows free for what a lesson starts in a later step.  On a small screen the Kubernetes
  * layout has no row for kine's path strip, so it is not used early there. */
-static void reserve_for_later_steps(const struct scene *s, enum layout_choice size, struct layout_wants *w)
+static void reserve_for_later_steps(const struct scene *s, enum layout_choice size,
+				    struct layout_wants *w)
 {
 	enum { EVENTS_STORE_ROWS = 2 };
 

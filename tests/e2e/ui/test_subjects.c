@@ -151,7 +151,8 @@ static void a_small_screen_keeps_the_facts(void **state)
 		player_goto(r.p, q->step, 0);
 		rig_draw(&r, 80, 24);
 		if (!answers(&r, q))
-			fail_msg("%s%d.%zu: %s", buf_str(&r.picture), q->demo, q->step, q->question);
+			fail_msg("%s%d.%zu: %s", buf_str(&r.picture), q->demo, q->step,
+				 q->question);
 		rig_close(&r);
 	}
 }

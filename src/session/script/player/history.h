@@ -33,7 +33,7 @@ struct input {
 	size_t ntext, noutput;
 	uint64_t work;			 /* done from the start of the branch until it began */
 	uint64_t events;		 /* shell_step was called so often until its end */
-	uint64_t next_number; /* the next request's rN after it; known once it is done */
+	uint64_t next_number;		 /* the next request's rN after it; known once it is done */
 	uint64_t stop_at;		 /* interrupted after so many; UINT64_MAX: never */
 	struct player_mark mark;	 /* before it */
 	struct member_roles roles;	 /* likewise */
