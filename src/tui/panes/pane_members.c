@@ -119,7 +119,9 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 		return;
 	}
 	put_member_fault(&text, s->w, m, r.w);
-	shorten_delay(&text, r.w - snprintf(NULL, 0, "  rev %" PRId64, m->store.current_rev));
+	if (s->subject == SUBJECT_LATENCY) /* there a bare delay is understood */
+		shorten_delay(&text,
+			      r.w - snprintf(NULL, 0, "  rev %" PRId64, m->store.current_rev));
 	if (!common_term(s->w))
 		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;
