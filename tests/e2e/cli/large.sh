@@ -19,5 +19,5 @@ printf 'source %s/many\nexport %s/many.txt\n' "$work" "$work" >"$work/lines"
 "$ETCDSCOPE" repl <"$work/lines" >"$work/out" 2>"$work/err"
 is 'status with many keys' $? 0
 is 'the last of many keys' "$(tail -n 1 "$work/out")" 99999
-has "$work/many.txt" '(100001,0)  /k99999 99999'
+has "$work/many.txt" '(100001,0) /k99999 99999'
 finish
