@@ -511,6 +511,11 @@ size_t time_page_keep_request(const struct time_shape *s, struct moments *m, siz
 	if (!moments_merge_broadcasts(m, first))
 		return start;
 	cover_synced_appends(m, first);
+	/* A reply takes the place of the apply before it, if that keeps the page. */
+	if (n - first > 2 && v[n - 1].kind == MOMENT_WORD && !v[n - 1].stores &&
+	    is_storage_word(&v[n - 2]) && v[n - 2].from == v[n - 1].from &&
+	    v[n - 2].step != v[n - 1].step && width_of(&p, s, m, first, n) > s->columns)
+		v[n - 2].covered = true;
 	if (width_of(&p, s, m, first < start ? first : start, n) > s->columns)
 		memcpy(v + first, saved, (n - first) * sizeof *v);
 	else if (first < start)
