@@ -221,6 +221,8 @@ class Generator:
         some = lambda draw, n: [line for line in (draw() for _ in range(n)) if line.strip()]
         compares = some(self.compare, self.pick(1, 1, 2, 3))
         success, failure = some(self.operation, self.pick(0, 1, 1, 2)), some(self.operation, self.pick(0, 0, 1, 2))
+        # A bare put, get or del would begin an unquoted operation; etcdctl ignores the space.
+        success, failure = ([o + " " if o in ("put", "get", "del") else o for o in part] for part in (success, failure))
         words = [" ".join(["if"] + [quote(c.encode()) for c in compares])] if compares else []
         words += [" ".join(["then"] + [quote(o.encode()) for o in success])] if success or not compares else []
         words += [" ".join(["else"] + [quote(o.encode()) for o in failure])] if failure else []
