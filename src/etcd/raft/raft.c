@@ -450,3 +450,13 @@ void raft_storage_applied(struct raft *r, const struct entry *const *e, size_t n
 	applied_to(r, e[n - 1]->index, size);
 	r->uncommitted_size -= payload < r->uncommitted_size ? payload : r->uncommitted_size;
 }
+
+/* A second election without a leader in between means that the first one failed.  Fixed timeouts
+ * could repeat that failure for ever, for example if the member that is first has an old log. */
+uint32_t raft_randomized_timeout(const struct raft *r)
+{
+	if (r->cfg.fixed_election_timeout && r->cfg.draws_after_failure &&
+	    (r->lead || r->elections < 2))
+		return r->cfg.fixed_election_timeout;
+	return r->randomized_election_timeout;
+}

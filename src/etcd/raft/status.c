@@ -141,16 +141,6 @@ uint32_t raft_election_elapsed(const struct raft *r)
 	return r->election_elapsed;
 }
 
-/* A second election without a leader in between means that the first one failed.  Fixed timeouts
- * could repeat that failure for ever, for example if the member that is first has an old log. */
-uint32_t raft_randomized_timeout(const struct raft *r)
-{
-	if (r->cfg.fixed_election_timeout && r->cfg.draws_after_failure &&
-	    (r->lead || r->elections < 2))
-		return r->cfg.fixed_election_timeout;
-	return r->randomized_election_timeout;
-}
-
 void raft_set_randomized_timeout(struct raft *r, uint32_t ticks)
 {
 	r->randomized_election_timeout = ticks;

@@ -127,18 +127,6 @@ static void end_in_journal(struct session *s, const struct command_line *l, stru
 	session_remember_place(s);
 }
 
-void session_sync(struct session *s, struct buf *warnings)
-{
-	if (s->restoring)
-		return;
-	session_write_place(s);
-	session_update_recording(s);
-	if (s->sourcing || !s->warning.n)
-		return;
-	buf_printf(warnings, "%s%s", warnings->n ? "; " : "", s->warning.p);
-	buf_clear(&s->warning);
-}
-
 /* Writes the file that `snapshot save --to-host` asks for.  If that fails, the command's output
  * ("Snapshot saved") is dropped: out keeps only its first `printed` bytes. */
 static bool write_to_host(struct session *s, const struct typed *t, size_t printed)

@@ -41,16 +41,6 @@ void session_note_step(struct session *s, struct bytes command)
 	s->seen.input++;
 }
 
-void session_annotate(struct session *s, struct bytes line)
-{
-	if (s->host || release_is_line(line))
-		return;
-	session_write_place(s);
-	journal_annotation(s->journal, line, &s->warning);
-	player_annotate(s->player, line);
-	session_record_annotation(s, line);
-}
-
 struct buf *session_warning(struct session *s)
 {
 	if (s->warning.n)

@@ -22,7 +22,8 @@ void accounting_update(struct shell *s)
 		own->start.watcher = s->started_watch;
 	if (s->exit_status && !own->error.text.n && s->last_error_command == own->start.number) {
 		own->error = shell_last_error(s);
-		own->error.text = command_keep(s, own->error.text);
+		own->error.text.p =
+		    heap_dup_bytes(s->w->heap, own->error.text.p, own->error.text.n);
 	}
 }
 

@@ -129,3 +129,13 @@ void background_reject_watcher(struct shell *s, struct job *j, struct bytes name
 			 buf_str(&list));
 	buf_free(&list);
 }
+
+uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
+{
+	uint32_t number = command_find_watcher(s, name);
+
+	if (!number)
+		background_reject_watcher(s, j, name);
+	j->watcher = number;
+	return number;
+}

@@ -516,13 +516,3 @@ uint32_t command_find_watcher(const struct shell *s, struct bytes name)
 	}
 	return 0;
 }
-
-uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
-{
-	uint32_t number = command_find_watcher(s, name);
-
-	if (!number)
-		background_reject_watcher(s, j, name);
-	j->watcher = number;
-	return number;
-}

@@ -74,8 +74,7 @@ static struct {
 	const struct command_row *const *rows;
 	size_t n;
 	const struct word_list *lists;
-	enum command_mode mode;
-} registered = {.mode = IN_SIMULATOR};
+} registered;
 
 void command_register(const struct command_row *const *rows, size_t n,
 		      const struct word_list *lists)
@@ -83,29 +82,6 @@ void command_register(const struct command_row *const *rows, size_t n,
 	registered.rows = rows;
 	registered.n = n;
 	registered.lists = lists;
-}
-
-void command_set_mode(enum command_mode mode)
-{
-	registered.mode = mode;
-}
-
-enum command_mode command_mode(void)
-{
-	return registered.mode;
-}
-
-bool command_is_available(const struct command_row *row)
-{
-	if (row->modes)
-		return (row->modes & registered.mode) != 0;
-	return registered.mode == IN_SIMULATOR || row->layer == LAYER_SCREEN;
-}
-
-bool command_is_listed(const struct command_row *row)
-{
-	return command_is_available(row) && !row->hidden &&
-	       (row->group != GROUP_KEYS || row->without_screen);
 }
 
 bool command_is_group(struct bytes word)

@@ -8,15 +8,6 @@
 
 enum { EVENTS_MAX = 20000, LABEL_COLUMNS = 100 /* of a timeline that has whole labels */ };
 
-struct animation_start animation_start_here(struct player *p)
-{
-	return (struct animation_start){.at = player_at(p),
-					.record = player_trace(p)->end,
-					.ms = player_world(p)->now_ms,
-					.world = player_recent(p)->world,
-					.members = player_world(p)->nmembers};
-}
-
 /* True if the same cluster has only run on since `start`. */
 static bool has_run_on(struct player *p, const struct animation_start *start)
 {

@@ -37,7 +37,15 @@ struct animation {
 	struct spots anchors;
 };
 
-struct animation_start animation_start_here(struct player *p);
+static inline struct animation_start animation_start_here(struct player *p)
+{
+	return (struct animation_start){.at = player_at(p),
+					.record = player_trace(p)->end,
+					.ms = player_world(p)->now_ms,
+					.world = player_recent(p)->world,
+					.members = player_world(p)->nmembers};
+}
+
 /* Goes to the first frame of the way from `start` to the scene `end`, which has been arranged for
  * that screen and is invalid afterwards.  v is its view, and must outlive the animation.
  * Returns false, and changes nothing, if there is nothing to animate or the way is too long. */

@@ -253,3 +253,25 @@ bool session_resume_recording(struct session *s, struct buf *err)
 	buf_clear(&s->recording.path);
 	return false;
 }
+
+void session_sync(struct session *s, struct buf *warnings)
+{
+	if (s->restoring)
+		return;
+	session_write_place(s);
+	session_update_recording(s);
+	if (s->sourcing || !s->warning.n)
+		return;
+	buf_printf(warnings, "%s%s", warnings->n ? "; " : "", s->warning.p);
+	buf_clear(&s->warning);
+}
+
+void session_annotate(struct session *s, struct bytes line)
+{
+	if (s->host || release_is_line(line))
+		return;
+	session_write_place(s);
+	journal_annotation(s->journal, line, &s->warning);
+	player_annotate(s->player, line);
+	session_record_annotation(s, line);
+}
