@@ -14,6 +14,7 @@ enum {
 	/* With actors, for the caches of Kubernetes and the checker's model of compacted rows. */
 	ACTORS_COPY_BYTES = 3 << 20,
 	THING_BYTES = 512,
+	THINGS_PER_JOB = 6,    /* a background command, its calls and its streams */
 	ENTRY_BYTES = 1 << 10, /* an entry's request and records, without its value */
 	/* Entries whose data the checker and the observers keep beyond the log. */
 	OBSERVED_ENTRIES = 2000,
@@ -31,7 +32,8 @@ uint64_t things_copied(const struct shell *sh)
 {
 	const struct world *w = sh->w;
 
-	return w->watches.n + 2 * sh->bg.n + world_member(w, world_view(w))->lessor.leases.n;
+	return w->watches.n + THINGS_PER_JOB * sh->bg.n +
+	       world_member(w, world_view(w))->lessor.leases.n;
 }
 
 struct footprint footprint_of(const struct shell *sh)
