@@ -382,15 +382,15 @@ static void overlays_open_and_close(void **state)
 	assert_shows(s, "ZOOMED");
 	press(s, "\033\033");
 	assert_false(shows(s, "ZOOMED"));
-	press(s, ":help put\r");
-	assert_shows(s, "Writes a value to a key");
+	press(s, ":help get\r");
+	assert_shows(s, "Reads a key or a range");
 	assert_shows(s, "PgDn next page");
 	/* a page over a line that is being typed: ESC closes the page first, then it leaves the
 	 * line */
 	press(s, ":q");
-	assert_shows(s, "Writes a value to a key");
+	assert_shows(s, "Reads a key or a range");
 	press(s, "\033");
-	assert_false(shows(s, "Writes a value to a key"));
+	assert_false(shows(s, "Reads a key or a range"));
 	assert_shows(s, "S1> q");
 	assert_shows(s, "F1 help  F10 quit"); /* q is a letter here */
 	press(s, "\033");
@@ -521,9 +521,9 @@ static void demos_by_number(void **state)
 	assert_shows(s, "Demo 1 ");
 	press(s, "d4"); /* no longer number begins with it */
 	assert_shows(s, "Demo 4 ");
-	press(s, "d\t0"); /* there is no such incident */
-	assert_shows(s, "a number opens");
-	press(s, "\t1\033[B4");
+	press(s, "d\t19");
+	assert_shows(s, "Incident 19 ");
+	press(s, "d\t1\033[B4"); /* an arrow drops the first digit */
 	assert_shows(s, "Demo 4 ");
 	stop(s);
 }
