@@ -2,7 +2,8 @@
  *
  * The text between the lines  .\" begin NAME  and  .\" end NAME  is replaced.  NAME is one of
  * `tables` below, or "options of MODE".  `begin commands: put, get` and `end commands` enclose the
- * entries of those commands.  `make man` installs the result, and a test compares it with the page.
+ * entries of those commands; `informer*` omits the description, which another page has.  `make man`
+ * installs the result, and a test compares it with the page.
  */
 #include <ctype.h>
 #include <stdio.h>
@@ -21,7 +22,6 @@
 #include "tui/canvas/theme.h"
 #include "modes/cli/cli.h"
 #include "modes/commands.h"
-#include "session/interactive/demos.h"
 #include "kube/strategy/boundary.h"
 
 /* One character, as the manual's macros want it; the number of bytes that it took. */
@@ -93,7 +93,36 @@ static void put_flag(const struct flag_row *f, bool has_versions)
 		printf("(only in etcdutl since %s)\n", etcd_release(f->removed)->name);
 }
 
-static void put_command(const struct command_row *row)
+static bool has_flag(const struct command_row *row, const struct flag_row *f)
+{
+	for (size_t i = 0; row && i < row->nflags; i++)
+		if (strcmp(row->flags[i].name, f->name) == 0 &&
+		    strcmp(row->flags[i].help, f->help) == 0)
+			return true;
+	return false;
+}
+
+/* The flags that the entry above has already described share one item. */
+static void put_flags(const struct command_row *row, const struct command_row *above)
+{
+	struct buf shared = {0};
+
+	puts(".Bl -tag -width 16n -compact");
+	for (size_t i = 0; i < row->nflags; i++) {
+		if (has_flag(above, &row->flags[i]))
+			buf_printf(&shared, "%s -%s", shared.n ? " ," : "", row->flags[i].name);
+		else
+			put_flag(&row->flags[i], row->group == GROUP_ETCDCTL);
+	}
+	if (shared.n)
+		printf(".It Fl%s\nas above\n", buf_str(&shared));
+	puts(".El");
+	buf_free(&shared);
+}
+
+/* `above` is the entry that precedes this one in its list, or NULL. */
+static void put_command(const struct command_row *row, const struct command_row *above,
+			bool is_brief)
 {
 	struct buf text = {0};
 
@@ -103,18 +132,14 @@ static void put_command(const struct command_row *row)
 	buf_printf(&text, "%s.", row->summary);
 	if (row->alias)
 		buf_printf(&text, " It is also named %s.", row->alias);
-	if (row->description)
+	if (row->description && !is_brief)
 		buf_printf(&text, " %s", row->description);
 	if (row->versions)
 		buf_printf(&text, " %s", row->versions);
 	put_sentences(buf_str(&text));
 	buf_free(&text);
-	if (row->nflags) {
-		puts(".Bl -tag -width 16n -compact");
-		for (size_t i = 0; i < row->nflags; i++)
-			put_flag(&row->flags[i], row->group == GROUP_ETCDCTL);
-		puts(".El");
-	}
+	if (row->nflags)
+		put_flags(row, above);
 	if (strcmp(row->example, row->name) != 0) {
 		fputs(".Dl Example: ", stdout);
 		put_argument(row->example);
@@ -151,11 +176,18 @@ static bool is_selected(const struct command_row *row, const char *name)
  * so that none is written twice. */
 static void put_commands(char *list, bool *done)
 {
+	const struct command_row *above = NULL;
+
 	for (char *name = strtok(list, ",\n"); name; name = strtok(NULL, ",\n")) {
+		char *star = strchr(name, '*');
+
+		if (star)
+			*star = '\0';
 		for (size_t i = 0; i < command_count(); i++) {
 			if (done[i] || !is_selected(command_at(i), name + strspn(name, " ")))
 				continue;
-			put_command(command_at(i));
+			put_command(command_at(i), above, star != NULL);
+			above = command_at(i);
 			done[i] = true;
 		}
 	}
@@ -163,16 +195,11 @@ static void put_commands(char *list, bool *done)
 
 static void put_actions(void)
 {
-	puts(".Bl -tag -width 16n -compact");
-	for (size_t i = 0; i < command_count(); i++) {
-		if (!is_action(command_at(i)))
-			continue;
-		fputs(".It Li ", stdout);
-		put_argument(command_at(i)->usage);
-		putchar('\n');
-		put_text(command_at(i)->summary);
-	}
-	puts(".El");
+	puts(".Bd -literal -offset indent");
+	for (size_t i = 0; i < command_count(); i++)
+		if (is_action(command_at(i)))
+			put_text(command_at(i)->usage);
+	puts(".Ed");
 }
 
 /* The page's own text describes --write-out, --endpoints and --command-timeout. */
@@ -188,17 +215,6 @@ static void put_global_flags(void)
 			printf(".Fl -%s\n", global_flags[i].name);
 }
 
-static void put_default(const struct setting *s)
-{
-	if (s->default_by_mode) {
-		puts("See\n.Sx Defaults by mode .");
-		return;
-	}
-	fputs("Default:\n.Cm ", stdout);
-	put_argument(s->fallback);
-	puts(" .");
-}
-
 static void put_settings(void)
 {
 	puts(".Bl -tag -width Ds -compact");
@@ -207,11 +223,9 @@ static void put_settings(void)
 
 		printf(".It Ic %s Ar ", s->name);
 		put_argument(s->values);
-		putchar('\n');
-		if (s->when == SETTING_START)
-			puts(".Em Startup only.");
+		printf(" No \"(default %s%s)\"\n", s->default_by_mode ? "by mode" : s->fallback,
+		       s->when == SETTING_START ? ", startup only" : "");
 		put_sentences(s->meaning);
-		put_default(s);
 	}
 	puts(".El");
 }
@@ -282,79 +296,62 @@ static void put_views(void)
 	buf_free(&lines);
 }
 
-static void put_demo_list(bool incidents)
+static void put_glossary_section(const struct glossary_section *section, bool is_brief)
 {
-	struct demo_list list = {0};
-
-	demos_find(&list);
-	puts(".Bl -tag -width 3n -compact");
-	for (size_t i = 0; i < list.v.n; i++) {
-		const struct demo *d = &list.v.v[i];
-		int number = incidents ? d->incident : d->number;
-		if (d->own || !number)
-			continue;
-		printf(".It Cm %s%d\n.Em ", incidents ? "i" : "", number);
-		put_argument(d->title);
-		puts(" :");
-		put_text(d->summary);
-	}
-	puts(".El");
-	vec_free(&list.v);
-}
-
-static void put_demos(void)
-{
-	put_demo_list(false);
-}
-
-static void put_incidents(void)
-{
-	put_demo_list(true);
-}
-
-static void put_glossary_section(const struct glossary_section *section)
-{
-	printf(".Ss %s\n.Bl -tag -width Ds -compact\n", section->title);
+	printf(".Ss %s\n.Bl -tag -width %s -compact\n", section->title, is_brief ? "16n" : "Ds");
 	for (size_t i = 0; i < section->count; i++) {
 		fputs(".It Em ", stdout);
 		put_argument(section->words[i].names[0]);
 		putchar('\n');
-		put_sentences(section->words[i].meaning);
+		put_sentences(is_brief ? section->words[i].brief : section->words[i].meaning);
 	}
 	puts(".El");
 }
 
+/* The terms that Kubernetes' documentation or etcdscope(1) explains get one line each. */
 static void put_words(void)
 {
 	for (size_t page = 0; page < WORD_PAGES; page++)
-		put_glossary_section(glossary[page]);
+		put_glossary_section(glossary[page],
+				     page == WORDS_OF_KUBERNETES || page == WORDS_OF_SIMULATOR);
 }
 
-static void put_boundary_row(const struct boundary_row *row)
+static void put_boundary_kinds(enum boundary_class class)
 {
-	puts(".It");
-	printf("%s%s\n", row->kinds ? row->kinds : "Pod spec", row->fields ? ":" : "");
-	if (row->fields)
-		put_text(row->fields);
-	if (row->except)
-		printf("(except %s)\n", row->except);
-	if (row->effect)
-		printf(".br\n\\(-> %s\n", row->effect);
+	for (size_t i = 0; boundary_at(i); i++)
+		if (boundary_at(i)->class == class && !boundary_at(i)->fields)
+			put_text(boundary_at(i)->kinds);
+}
+
+/* The effect of a row names its fields. */
+static void put_boundary_fields(void)
+{
+	puts(".Bl -bullet -compact");
+	for (size_t i = 0; boundary_at(i); i++) {
+		const struct boundary_row *row = boundary_at(i);
+
+		if (!row->fields || !row->effect)
+			continue;
+		puts(".It");
+		if (row->kinds)
+			printf("%s:\n", row->kinds);
+		put_text(row->effect);
+	}
+	puts(".El");
 }
 
 static void put_boundary(void)
 {
-	static const char *const titles[] = {[BOUNDARY_SIMULATED] = "Simulated",
-					     [BOUNDARY_STORED] = "Stored but not simulated",
-					     [BOUNDARY_REJECTED] = "Rejected"};
+	static const char *const titles[] = {[BOUNDARY_SIMULATED] = "Simulated kinds",
+					     [BOUNDARY_STORED] = "Kinds that are only stored",
+					     [BOUNDARY_REJECTED] = "Rejected kinds"};
 
 	for (enum boundary_class class = 0; class <= BOUNDARY_REJECTED; class ++) {
-		printf(".Ss %s\n.Bl -bullet -compact\n", titles[class]);
-		for (size_t i = 0; boundary_at(i); i++)
-			if (boundary_at(i)->class == class)
-				put_boundary_row(boundary_at(i));
-		puts(".El");
+		printf(".Ss %s\n", titles[class]);
+		put_boundary_kinds(class);
 	}
+	puts(".Ss Fields that are only stored");
+	put_boundary_fields();
 }
 
 /* Prints a help text as sentences, with the first in upper case. */
@@ -444,11 +441,10 @@ static const struct {
 	const char *name;
 	void (*put)(void);
 } tables[] = {
-    {.name = "keys", .put = put_keys},		 {.name = "settings", .put = put_settings},
-    {.name = "styles", .put = put_styles},	 {.name = "words", .put = put_words},
-    {.name = "actions", .put = put_actions},	 {.name = "flags", .put = put_global_flags},
-    {.name = "boundary", .put = put_boundary},	 {.name = "demos", .put = put_demos},
-    {.name = "incidents", .put = put_incidents}, {.name = "modes", .put = put_modes},
+    {.name = "keys", .put = put_keys},	       {.name = "settings", .put = put_settings},
+    {.name = "styles", .put = put_styles},     {.name = "words", .put = put_words},
+    {.name = "actions", .put = put_actions},   {.name = "flags", .put = put_global_flags},
+    {.name = "boundary", .put = put_boundary}, {.name = "modes", .put = put_modes},
     {.name = "views", .put = put_views},
 };
 

@@ -1,7 +1,7 @@
 /* How each style looks, by theme and by what the terminal can do.
  *
  * A theme gives a look to every style; what it does not name keeps the built-in look.  Fewer
- * colours than 256 have forms of their own (tui/panes/README.md, "Looks"): sixteen colours cannot be
+ * colours than 256 have forms of their own: sixteen colours cannot be
  * computed from the palette, because only four of them stay apart for colour-blind people.
  */
 #ifndef PAINT_THEME_H
