@@ -1,4 +1,4 @@
-/* `etcdscope serve`: real clients on the simulated cluster.  README.md has the design. */
+/* `etcdscope serve`: real clients on the simulated cluster.  ../README.md has the design. */
 #ifndef SERVE_SERVE_H
 #define SERVE_SERVE_H
 

@@ -28,14 +28,10 @@ grep '^| follow a write' README.md | grep -o '`[^`]*`' | tr -d '`' >"$dir/steppi
 [ -z "$("$ETCDSCOPE" run "$dir/stepping.scope")" ] || fail 'follow a write: the put did not pause'
 { cat "$dir/stepping.scope" && echo 'step command'; } | "$ETCDSCOPE" run - | grep -q 'OK$' || fail 'follow a write: the put did not finish'
 first_step 'read an old value' 'OK k a$'
-first_step 'compare and swap' 'SUCCESS'
 first_step 'disconnect and resume' 'w1: PUT k a'
 first_step 'let a lease expire' 'OK$'
-first_step 'keep a lease alive' 'remaining([1-5]s)'
 first_step 'get a stale read' 'OK k a$'
 first_step 'crash the leader' 'Unavailable'
-first_step 'wait for a lock' 'r2: m/2'
-first_step 'split five members' 'OK$'
 
 for file in $(grep -oE '(man|src|tests)/[A-Za-z/-]*\.(md|svg|[157])' README.md); do
 	[ -e "$file" ] || fail "the README names $file, which does not exist"

@@ -1,6 +1,6 @@
 """A script run by etcdscope, and compared with its recording on a real cluster (cluster.record).
 
-README.md lists what etcd leaves to chance; nothing else is made the same here.
+../README.md lists what etcd leaves to chance; nothing else is made the same here.
 """
 
 import random

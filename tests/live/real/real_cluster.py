@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Random scripts on clusters of real etcds and on etcdscope, side by side; every difference is shown.  README.md has the method.
+"""Random scripts on clusters of real etcds and on etcdscope, side by side; every difference is shown.  ../README.md has the method.
 
 Exit status 1: something differed; 77: there is no etcd here.
 """

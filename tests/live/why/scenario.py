@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Breaks real clusters, gives etcdscope their own errors, and follows its advice until the data is back.  See README.md."""
+"""Breaks real clusters, gives etcdscope their own errors, and follows its advice until the data is back.  See ../README.md."""
 
 import argparse
 import collections
