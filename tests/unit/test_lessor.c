@@ -291,6 +291,7 @@ static void a_copy_goes_its_own_way(void **state)
 
 	grant(l, 1, 5, 0);
 	attach(l, 1, "a");
+	heap_freeze(l->heap);
 	lessor_copy(&copy, l);
 	attach(l, 1, "b");
 	grant(l, 2, 5, 0);

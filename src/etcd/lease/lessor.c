@@ -15,16 +15,8 @@ void lessor_init(struct lessor *l, struct heap *h, int64_t min_ttl)
 	*l = (struct lessor){.heap = h, .min_ttl = min_ttl};
 }
 
-static void lease_free(struct lease *x)
-{
-	vec_free(&x->keys);
-	free(x);
-}
-
 void lessor_free(struct lessor *l)
 {
-	for (size_t i = 0; i < l->leases.n; i++)
-		lease_free(l->leases.v[i]);
 	vec_free(&l->leases);
 	vec_free(&l->expiries.heap);
 	vec_free(&l->retries.heap);
@@ -32,21 +24,10 @@ void lessor_free(struct lessor *l)
 	items_free(&l->items);
 }
 
-static struct lease *lease_copy(const struct lease *x)
-{
-	struct lease *copy = xmalloc(sizeof *copy);
-
-	*copy = *x;
-	vec_copy(&copy->keys, &x->keys);
-	return copy;
-}
-
 void lessor_copy(struct lessor *dst, const struct lessor *src)
 {
 	*dst = *src;
 	vec_copy(&dst->leases, &src->leases);
-	for (size_t i = 0; i < dst->leases.n; i++)
-		dst->leases.v[i] = lease_copy(src->leases.v[i]);
 	vec_copy(&dst->expiries.heap, &src->expiries.heap);
 	vec_copy(&dst->retries.heap, &src->retries.heap);
 	vec_copy(&dst->checkpoints.heap, &src->checkpoints.heap);
@@ -70,21 +51,34 @@ static size_t place_of(const struct lessor *l, int64_t id)
 	return lo;
 }
 
-static struct lease *find(const struct lessor *l, int64_t id)
+const struct lease *lessor_find(const struct lessor *l, int64_t id)
 {
 	size_t i = place_of(l, id);
 
 	return i < l->leases.n && l->leases.v[i]->id == id ? l->leases.v[i] : NULL;
 }
 
-const struct lease *lessor_find(const struct lessor *l, int64_t id)
+static struct lease *lease_new(struct lessor *l, struct lease content)
 {
-	return find(l, id);
+	struct lease *x = heap_alloc(l->heap, sizeof *x);
+
+	*x = content;
+	x->epoch = l->heap->epoch;
+	return x;
+}
+
+static struct lease *edit_at(struct lessor *l, size_t i)
+{
+	if (l->leases.v[i]->epoch != l->heap->epoch)
+		l->leases.v[i] = lease_new(l, *l->leases.v[i]);
+	return l->leases.v[i];
 }
 
 struct lease *lessor_edit(struct lessor *l, int64_t id)
 {
-	return find(l, id);
+	size_t i = place_of(l, id);
+
+	return i < l->leases.n && l->leases.v[i]->id == id ? edit_at(l, i) : NULL;
 }
 
 int64_t lessor_of_key(const struct lessor *l, struct bytes key)
@@ -164,7 +158,7 @@ static void schedule_checkpoint(struct lessor *l, struct lease *x, int64_t now_m
 
 void lessor_checkpoint(struct lessor *l, int64_t id, int64_t remaining_ttl, int64_t now_ms)
 {
-	struct lease *x = find(l, id);
+	struct lease *x = lessor_edit(l, id);
 
 	if (!x)
 		return;
@@ -181,7 +175,7 @@ size_t lessor_take_checkpoints(struct lessor *l, int64_t now_ms, struct lease_ch
 
 	while (n < max && expiry_due(&l->checkpoints, now_ms)) {
 		struct expiry e = expiry_pop(&l->checkpoints);
-		struct lease *x = find(l, e.lease);
+		struct lease *x = lessor_edit(l, e.lease);
 		if (!x || x->checkpoint_ms != e.at_ms || x->expiry_ms <= now_ms)
 			continue;
 		int64_t left = (x->expiry_ms - now_ms + 999) / 1000;
@@ -195,7 +189,8 @@ size_t lessor_take_checkpoints(struct lessor *l, int64_t now_ms, struct lease_ch
 void lessor_forget_checkpoints(struct lessor *l)
 {
 	for (size_t i = 0; i < l->leases.n; i++)
-		l->leases.v[i]->remaining_ttl = 0;
+		if (l->leases.v[i]->remaining_ttl)
+			edit_at(l, i)->remaining_ttl = 0;
 }
 
 /* ---- what comes through the log ---- */
@@ -206,15 +201,11 @@ enum error lessor_grant(struct lessor *l, int64_t id, int64_t ttl, int64_t now_m
 		return ERR_LEASE_NOT_FOUND;
 	if (ttl > LEASE_MAX_TTL)
 		return ERR_LEASE_TTL_TOO_LARGE;
-	if (find(l, id))
+	if (lessor_find(l, id))
 		return ERR_LEASE_EXISTS;
-	struct lease *x = xcalloc(1, sizeof *x);
-	x->id = id;
-	x->ttl = ttl < l->min_ttl ? l->min_ttl : ttl;
-	size_t i = place_of(l, id);
-	vec_push(&l->leases, x);
-	memmove(&l->leases.v[i + 1], &l->leases.v[i], (l->leases.n - 1 - i) * sizeof x);
-	l->leases.v[i] = x;
+	struct lease *x =
+	    lease_new(l, (struct lease){.id = id, .ttl = ttl < l->min_ttl ? l->min_ttl : ttl});
+	vec_insert(&l->leases, place_of(l, id), x);
 	refresh(l, x, full_expiry(l, x, now_ms));
 	schedule_checkpoint(l, x, now_ms);
 	*granted = x->ttl;
@@ -229,19 +220,17 @@ static size_t key_place(const struct lease *x, struct bytes key)
 
 void lessor_detach(struct lessor *l, struct bytes key)
 {
-	struct lease *x = find(l, items_get(&l->items, key));
+	struct lease *x = lessor_edit(l, items_get(&l->items, key));
 
 	if (!x)
 		return;
 	items_remove(&l->items, key);
-	vec_remove(&x->keys, key_place(x, key));
+	bytes_list_remove(&x->keys, l->heap, key_place(x, key));
 }
 
 enum error lessor_attach(struct lessor *l, int64_t id, struct bytes key)
 {
-	struct lease *x = find(l, id);
-
-	if (id && !x)
+	if (id && !lessor_find(l, id))
 		return ERR_LEASE_NOT_FOUND;
 	if (items_get(&l->items, key) == id)
 		return ERR_NONE;
@@ -249,17 +238,15 @@ enum error lessor_attach(struct lessor *l, int64_t id, struct bytes key)
 	if (!id)
 		return ERR_NONE;
 	struct bytes own = {heap_dup(l->heap, key.p, key.n), key.n};
-	size_t i = key_place(x, own);
-	vec_push(&x->keys, own);
-	memmove(&x->keys.v[i + 1], &x->keys.v[i], (x->keys.n - 1 - i) * sizeof own);
-	x->keys.v[i] = own;
+	struct lease *x = lessor_edit(l, id);
+	bytes_list_insert(&x->keys, l->heap, key_place(x, own), own);
 	items_set(&l->items, own, id);
 	return ERR_NONE;
 }
 
 enum error lessor_revoke(struct lessor *l, int64_t id, key_list *keys)
 {
-	struct lease *x = find(l, id);
+	const struct lease *x = lessor_find(l, id);
 
 	if (!x)
 		return ERR_LEASE_NOT_FOUND;
@@ -268,7 +255,6 @@ enum error lessor_revoke(struct lessor *l, int64_t id, key_list *keys)
 	if (keys)
 		vec_copy(keys, &x->keys);
 	vec_remove(&l->leases, place_of(l, id));
-	lease_free(x);
 	return ERR_NONE;
 }
 
@@ -276,7 +262,7 @@ enum error lessor_revoke(struct lessor *l, int64_t id, key_list *keys)
 
 enum error lessor_renew(struct lessor *l, int64_t id, int64_t now_ms, int64_t *ttl)
 {
-	struct lease *x = find(l, id);
+	struct lease *x = lessor_edit(l, id);
 
 	if (!x)
 		return ERR_LEASE_NOT_FOUND;
@@ -335,7 +321,7 @@ void lessor_promote(struct lessor *l, int64_t now_ms, int64_t extend_ms)
 {
 	l->primary = true;
 	for (size_t i = 0; i < l->leases.n; i++) {
-		struct lease *x = l->leases.v[i];
+		struct lease *x = edit_at(l, i);
 		int64_t ttl = x->remaining_ttl > 0 ? x->remaining_ttl : x->ttl;
 		x->expiry_ms = now_ms + ttl * 1000 + extend_ms;
 		x->revoke_retry_ms = 0;
@@ -351,8 +337,9 @@ void lessor_demote(struct lessor *l)
 {
 	l->primary = false;
 	for (size_t i = 0; i < l->leases.n; i++) {
-		l->leases.v[i]->expiry_ms = LEASE_NEVER;
-		l->leases.v[i]->revoke_retry_ms = 0;
+		struct lease *x = edit_at(l, i);
+		x->expiry_ms = LEASE_NEVER;
+		x->revoke_retry_ms = 0;
 	}
 	l->expiries.heap.n = l->retries.heap.n = l->checkpoints.heap.n = 0;
 }
@@ -362,7 +349,7 @@ static void retry_due(struct lessor *l, int64_t now_ms)
 {
 	while (expiry_due(&l->retries, now_ms)) {
 		struct expiry e = expiry_pop(&l->retries);
-		struct lease *x = find(l, e.lease);
+		struct lease *x = lessor_edit(l, e.lease);
 		if (!x || x->revoke_retry_ms != e.at_ms || x->renewed_seq != e.seq)
 			continue;
 		x->revoke_retry_ms = 0;
@@ -378,7 +365,7 @@ size_t lessor_take_expired(struct lessor *l, int64_t now_ms, int64_t retry_ms, i
 	retry_due(l, now_ms);
 	while (n < max && expiry_due(&l->expiries, now_ms)) {
 		struct expiry e = expiry_pop(&l->expiries);
-		struct lease *x = find(l, e.lease);
+		struct lease *x = lessor_edit(l, e.lease);
 		if (!x || x->expiry_ms != e.at_ms || x->renewed_seq != e.seq || x->revoke_retry_ms)
 			continue;
 		x->revoke_retry_ms = now_ms + retry_ms;

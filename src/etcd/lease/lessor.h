@@ -10,7 +10,7 @@
 
 #include "etcd/api/error.h"
 #include "etcd/api/kv.h"
-#include "base/heap.h"
+#include "base/bytes_list.h"
 #include "base/vec.h"
 #include "etcd/lease/expiry.h"
 #include "etcd/lease/items.h"
@@ -18,6 +18,7 @@
 #define LEASE_NEVER INT64_MAX
 #define LEASE_MAX_TTL 9000000000 /* seconds */
 
+/* In the heap, shared by copies of a lessor until one of them changes it. */
 struct lease {
 	int64_t id;
 	int64_t ttl;		 /* seconds, granted */
@@ -27,7 +28,8 @@ struct lease {
 	int64_t checkpoint_ms;	 /* when its time left is written down next; 0: never */
 	/* order of grant or last renewal: ties in expiry run out in this order */
 	uint64_t renewed_seq;
-	VEC(struct bytes) keys; /* in byte order; bytes live in the heap */
+	struct bytes_list keys; /* in byte order */
+	uint32_t epoch; /* of the heap, when this copy was made */
 	/* Only for display; etcd does not store these (etcd/server/locks/locks.h). */
 	const char *owner;		      /* the client that granted it; NULL: unknown */
 	bool heads_lock;		      /* it has been the first contender for a lock */
@@ -39,7 +41,7 @@ struct lessor {
 	bool primary;
 	int64_t min_ttl; /* seconds */
 	uint64_t next_seq;
-	VEC(struct lease *) leases;   /* by id; each owned */
+	VEC(struct lease *) leases;   /* by id */
 	struct items items;	      /* key -> lease id */
 	struct expiry_queue expiries; /* of the primary, by expiry */
 	/* leases that were offered, by the moment when they are offered again */
@@ -49,6 +51,7 @@ struct lessor {
 
 void lessor_init(struct lessor *l, struct heap *h, int64_t min_ttl);
 void lessor_free(struct lessor *l);
+/* The copy goes on independently once heap_freeze() was called. */
 void lessor_copy(struct lessor *dst, const struct lessor *src);
 
 /* TTL below the minimum is raised.  ERR_LEASE_NOT_FOUND for id 0 (the server chooses an id before),
@@ -64,6 +67,7 @@ enum error lessor_revoke(struct lessor *l, int64_t id, key_list *keys);
 enum error lessor_attach(struct lessor *l, int64_t id, struct bytes key);
 void lessor_detach(struct lessor *l, struct bytes key);
 int64_t lessor_of_key(const struct lessor *l, struct bytes key); /* 0: none */
+/* NULL: there is none.  The result need not show later changes. */
 const struct lease *lessor_find(const struct lessor *l, int64_t id);
 /* The same, to set the fields for display. */
 struct lease *lessor_edit(struct lessor *l, int64_t id);

@@ -23,14 +23,10 @@ void model_copy(struct model *dst, const struct model *src)
 	vec_copy(&dst->full, &src->full);
 	vec_copy(&dst->lossy, &src->lossy);
 	vec_copy(&dst->leases, &src->leases);
-	for (size_t i = 0; i < src->leases.n; i++)
-		vec_copy(&dst->leases.v[i].keys, &src->leases.v[i].keys);
 }
 
 void model_free(struct model *m)
 {
-	for (size_t i = 0; i < m->leases.n; i++)
-		vec_free(&m->leases.v[i].keys);
 	vec_free(&m->leases);
 	vec_free(&m->ended);
 	vec_free(&m->full);
@@ -223,8 +219,10 @@ static void keep_attached(const struct model *m, struct model_lease *l)
 {
 	size_t n = 0;
 
-	if (l->keys.n)
-		qsort(l->keys.v, l->keys.n, sizeof *l->keys.v, by_key);
+	if (!l->keys.n)
+		return;
+	bytes_list_reserve(&l->keys, m->heap, l->keys.n);
+	qsort(l->keys.v, l->keys.n, sizeof *l->keys.v, by_key);
 	for (size_t i = 0; i < l->keys.n; i++) {
 		struct bytes key = l->keys.v[i];
 		const struct version *v = model_get(m, key, UINT64_MAX);
@@ -241,9 +239,9 @@ static void attach(const struct model *m, struct model_lease *l, struct bytes ke
 {
 	if (l->keys.n == l->keys.cap) {
 		keep_attached(m, l);
-		vec_reserve(&l->keys, 2 * l->keys.n + 1);
+		bytes_list_reserve(&l->keys, m->heap, 2 * l->keys.n + 1);
 	}
-	vec_push(&l->keys, key);
+	bytes_list_insert(&l->keys, m->heap, l->keys.n, key);
 }
 
 static void put(struct writing *t, const struct put_request *p)
@@ -365,7 +363,6 @@ static enum error revoke(struct writing *t, int64_t id, int64_t now_ms, bool exp
 	keep_attached(m, l);
 	for (size_t i = 0; i < l->keys.n; i++)
 		change(t, (struct version){.key = l->keys.v[i], .tombstone = true});
-	vec_free(&l->keys);
 	if (m->ended.n == 32)
 		vec_remove(&m->ended, 0);
 	vec_push(&m->ended,

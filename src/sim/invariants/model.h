@@ -9,7 +9,7 @@
 
 #include "etcd/api/entry.h"
 #include "etcd/api/request.h"
-#include "base/heap.h"
+#include "base/bytes_list.h"
 #include "base/pvec.h"
 #include "base/vec.h"
 #include "etcd/server/alarm.h"
@@ -46,7 +46,7 @@ struct model_lease {
 				counted from the moment at which the client asked */
 	int64_t asked_ms;    /* when a keep-alive last ended, with any result */
 	int64_t checkpoint;  /* the fewest seconds that one has left it; 0: there was none */
-	VEC(struct bytes) keys; /* attached at some time, perhaps detached since */
+	struct bytes_list keys; /* attached at some time, perhaps detached since */
 };
 
 /* Seconds that it is sure of after a keep-alive: the next leader may count from a checkpoint. */

@@ -59,7 +59,8 @@ void model_take_lease(struct model *m, const struct lease *l)
 {
 	struct model_lease found = {.id = l->id, .ttl = l->ttl, .checkpoint = l->remaining_ttl};
 
-	vec_copy(&found.keys, &l->keys);
+	for (size_t i = 0; i < l->keys.n; i++)
+		bytes_list_insert(&found.keys, m->heap, i, l->keys.v[i]);
 	vec_push(&m->leases, found);
 }
 
