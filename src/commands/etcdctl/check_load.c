@@ -82,7 +82,7 @@ static bool owns(const struct job *j, const struct job *client)
 	return load(j) && !load(j)->is_client && load(j)->number == load(client)->number;
 }
 
-static struct job *owner(const struct shell *s, const struct job *client)
+static const struct job *owner(const struct shell *s, const struct job *client)
 {
 	if (s->fg && owns(s->fg, client))
 		return s->fg;
@@ -96,11 +96,12 @@ static void put_next(struct shell *s, struct job *c);
 
 static void leave(struct shell *s, struct job *c)
 {
-	struct job *j = owner(s, c);
+	const struct job *found = owner(s, c);
 
 	command_end(c);
-	if (!j)
+	if (!found)
 		return;
+	struct job *j = shell_edit_job(s, found);
 	load(j)->done += load(c)->done;
 	load(j)->failed += load(c)->failed;
 	load(j)->sum += load(c)->sum;

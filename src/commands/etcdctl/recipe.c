@@ -32,6 +32,15 @@ static unsigned server_address(const struct shell *s, const struct job *j)
 	return world_default_endpoint(s->w);
 }
 
+/* Behind a proxy, a key may have another name and another store. */
+static bool asks_members_only(const struct job *j)
+{
+	for (size_t i = 0; i < j->nshown; i++)
+		if (address_is_endpoint(j->endpoints[i]))
+			return false;
+	return true;
+}
+
 /* The rows keep the prefix of a proxy's namespace. */
 static void peek(const struct shell *s, const struct job *j, struct key_range range,
 		 struct row_list *out)
@@ -91,9 +100,9 @@ static bool holds(const struct job *j, int64_t lease)
 }
 
 /* The job whose lease k renews; NULL: it has ended. */
-static struct job *holder(const struct shell *s, struct job *k)
+static const struct job *holder(const struct shell *s, struct job *k)
 {
-	struct job *j = recipe(k)->holder ? shell_job(s, recipe(k)->holder) : s->fg;
+	const struct job *j = recipe(k)->holder ? shell_job(s, recipe(k)->holder) : s->fg;
 
 	for (size_t i = s->bg.n; !holds(j, recipe(k)->lease); j = s->bg.v[--i])
 		if (i == 0 || recipe(k)->holder)
@@ -102,23 +111,27 @@ static struct job *holder(const struct shell *s, struct job *k)
 	return j;
 }
 
+static void expire(struct shell *s, struct job *j)
+{
+	j->expired = true;
+	j->lost_lease = recipe(j)->lease;
+	if (j->turn)
+		sleepers_wake(&s->sleepers, j->turn);
+}
+
 static void renew(struct shell *s, struct job *k);
 
 static void renewed(struct shell *s, struct job *k)
 {
 	enum { RETRY_MS = 500 };
 	const struct response *r = k->results[0];
-	struct job *j = holder(s, k);
+	const struct job *j = holder(s, k);
 	bool ok = r->error == ERR_NONE && r->keep_alive.ttl > 0;
 	bool gone = r->error == ERR_LEASE_NOT_FOUND || (r->error == ERR_NONE && !ok);
 
 	if (!j || gone || (!ok && s->w->now_ms >= k->deadline_ms)) {
-		if (j) {
-			j->expired = true;
-			j->lost_lease = recipe(k)->lease;
-		}
-		if (j && j->turn)
-			sleepers_wake(&s->sleepers, j->turn);
+		if (j)
+			expire(s, shell_edit_job(s, j));
 		command_end(k);
 	} else if (ok) {
 		k->deadline_ms = s->w->now_ms + r->keep_alive.ttl * 1000;
@@ -266,6 +279,7 @@ static void next_older(struct shell *s, struct job *j)
 	j->wait = WAIT_STORE;
 	j->changed = is_gone;
 	j->reads_store_only = true;
+	j->awaited_delete = asks_members_only(j) ? recipe(j)->before : (struct bytes){0};
 	j->resume = hold;
 }
 

@@ -34,11 +34,22 @@ size_t shell_job_place(const struct shell *s, uint64_t turn)
 	return s->bg.n;
 }
 
-struct job *shell_job(const struct shell *s, uint64_t turn)
+const struct job *shell_job(const struct shell *s, uint64_t turn)
 {
 	size_t i = shell_job_place(s, turn);
 
 	return i < s->bg.n ? s->bg.v[i] : NULL;
+}
+
+struct job *shell_edit_job(struct shell *s, const struct job *j)
+{
+	struct job **slot = j == s->fg ? &s->fg : &s->bg.v[shell_job_place(s, j->turn)];
+
+	if (j->shared) {
+		(*slot)->shared--;
+		*slot = job_copy(j);
+	}
+	return *slot;
 }
 
 void command_end(struct job *j)
@@ -208,6 +219,7 @@ static void start_call(struct shell *s, struct job *j, const struct request *req
 	j->results[j->ncalls] = NULL;
 	j->calls[j->ncalls++] = id;
 	j->wait = WAIT_CALLS;
+	j->awaited_delete.n = 0;
 	j->resume = resume;
 }
 

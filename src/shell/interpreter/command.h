@@ -93,8 +93,10 @@ void command_no_form(struct shell *s, struct job *j);
 /* Adds a job of its own to those in the background; it prints for itself. */
 void shell_add_background(struct shell *s, struct job *j);
 /* The job in the background that has this turn, and its place; NULL, bg.n: it has ended. */
-struct job *shell_job(const struct shell *s, uint64_t turn);
+const struct job *shell_job(const struct shell *s, uint64_t turn);
 size_t shell_job_place(const struct shell *s, uint64_t turn);
+/* Returns a job of the shell in a form that may be changed.  If that is a copy, it replaces j. */
+struct job *shell_edit_job(struct shell *s, const struct job *j);
 
 /* Reads "S2", an id or a URL; https and names without a scheme count too. 0: no such member. */
 unsigned command_member(const struct world *w, struct bytes name);

@@ -28,6 +28,7 @@ struct job *job_copy(const struct job *j)
 	struct job *copy = xmalloc(sizeof *copy);
 
 	*copy = *j;
+	copy->shared = 0;
 	copy->states = NULL;
 	for (const struct job_state *x = j->states; x; x = x->next)
 		memcpy(job_add_state(copy, x->kind), x->content, x->kind->size);
@@ -45,6 +46,10 @@ void job_clear(struct job *j)
 
 void job_free(struct job *j)
 {
+	if (j && j->shared) {
+		j->shared--;
+		return;
+	}
 	if (j)
 		job_clear(j);
 	free(j);

@@ -37,6 +37,8 @@ struct job {
 	enum job_wait wait;
 	bool (*changed)(const struct shell *s, const struct job *j); /* WAIT_STORE */
 	bool reads_store_only; /* `changed` does, so the job sleeps between changes */
+	struct bytes awaited_delete; /* and only the deletion of this key matters; n == 0: any change */
+	uint32_t shared; /* further shells that hold it; none of them may change it */
 	uint64_t turn; /* its place in the order of the background, from 1; 0: it is not there */
 	/* Ctrl-C does this first, and the job ends with it; NULL: it ends at once, silently. */
 	void (*interrupted)(struct shell *s, struct job *j);
@@ -93,7 +95,7 @@ struct job *job_new_helper(const struct shell *s, const struct job *j);
 struct job *job_copy(const struct job *j);
 /* Frees its states. */
 void job_clear(struct job *j);
-/* j may be NULL. */
+/* Gives up one share of j, which may be NULL; the last one frees it. */
 void job_free(struct job *j);
 
 /* Gives the job a state of that kind, zeroed, and returns it. */

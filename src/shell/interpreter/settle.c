@@ -180,7 +180,7 @@ static void put_to_sleep(struct shell *s, struct job *j)
 	if (j->wait == WAIT_TIME)
 		agenda_set(&z->on_time, j->turn, j->until_ms);
 	else if (j->wait == WAIT_STORE && j->reads_store_only && !job_ready(s, j))
-		sleepers_wait_for_store(z, s->w, j->turn);
+		sleepers_wait_for_store(z, s->w, j->turn, j->awaited_delete);
 	else if (j->wait != WAIT_SIGNAL || j->expired)
 		sleepers_wake(z, j->turn);
 }
@@ -200,11 +200,12 @@ static void put_back(struct shell *s, struct job *j)
 void shell_poll_background(struct shell *s)
 {
 	for (uint64_t turn = 0; s->bg.n && (turn = sleepers_next(&s->sleepers, s->w, turn));) {
-		struct job *j = shell_job(s, turn);
-		if (!j) {
+		const struct job *woken = shell_job(s, turn);
+		if (!woken) {
 			sleepers_forget(&s->sleepers, turn);
 			continue;
 		}
+		struct job *j = shell_edit_job(s, woken);
 		if (job_ready(s, j))
 			resume_late(s, j);
 		put_back(s, j);
@@ -291,9 +292,9 @@ bool shell_end_request(struct shell *s, uint64_t number)
 		return true;
 	}
 	for (size_t i = 0; i < s->bg.n; i++) {
-		struct job *j = s->bg.v[i];
-		if (j->number != number)
+		if (s->bg.v[i]->number != number)
 			continue;
+		struct job *j = shell_edit_job(s, s->bg.v[i]);
 		cancel_job(s, j);
 		put_back(s, j);
 		return true;
@@ -312,7 +313,7 @@ bool shell_kill_request(struct shell *s, uint64_t number, bool silently)
 {
 	for (size_t i = 0; i < s->bg.n; i++)
 		if (s->bg.v[i]->number == number)
-			prepare_kill(s->bg.v[i], silently);
+			prepare_kill(shell_edit_job(s, s->bg.v[i]), silently);
 	if (s->fg && s->held && s->fg->number == number)
 		prepare_kill(s->fg, silently);
 	return shell_end_request(s, number);

@@ -49,7 +49,7 @@ struct shell *shell_copy(struct shell *s)
 	c->fg = s->fg ? job_copy(s->fg) : NULL;
 	queue_copy(&c->bg, &s->bg);
 	for (size_t i = 0; i < s->bg.n; i++)
-		c->bg.v[i] = job_copy(s->bg.v[i]);
+		s->bg.v[i]->shared++;
 	sleepers_copy(&c->sleepers, &s->sleepers);
 	vec_copy(&c->on_event, &s->on_event);
 	vec_copy(&c->watch_formats, &s->watch_formats);

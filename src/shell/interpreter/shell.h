@@ -73,7 +73,8 @@ struct shell {
 	const char *format; /* -w of the program: "simple", "json", "fields", "table" */
 	struct buf out;	    /* what the command under way has printed so far */
 	struct job *fg;	    /* the command under way; NULL: none */
-	/* requests left pending (`&`, stepping, a limit), oldest first; owned */
+	/* requests left pending (`&`, stepping, a limit), oldest first.  Copies of the shell share
+	 * them: change one only through shell_edit_job. */
 	QUEUE(struct job *) bg;
 	struct sleepers sleepers; /* what they wait for */
 	uint32_t commands;	  /* begun so far; each job has the number of its own */
