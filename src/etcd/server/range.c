@@ -61,6 +61,16 @@ static void sort_rows(const struct row **v, const struct row **spare, size_t n,
 	}
 }
 
+/* The lock recipe asks for the first row of its whole queue. */
+static void move_first_to_front(struct row_list *list, enum sort_target target, int sign)
+{
+	const struct row **v = list->rows.v;
+
+	for (size_t i = 1; i < list->rows.n; i++)
+		if (sign * compare_rows(v[i], v[0], target) < 0)
+			v[0] = v[i];
+}
+
 static void sort(const struct range_request *q, struct row_list *list)
 {
 	enum sort_order order = q->sort_order;
@@ -70,9 +80,13 @@ static void sort(const struct range_request *q, struct row_list *list)
 		order = SORT_ASCEND;
 	if (order == SORT_NONE || list->rows.n < 2)
 		return;
+	int sign = order == SORT_DESCEND ? -1 : 1;
+	if (q->limit == 1) {
+		move_first_to_front(list, q->sort_target, sign);
+		return;
+	}
 	const struct row **spare = xmalloc(list->rows.n * sizeof *spare);
-	sort_rows(list->rows.v, spare, list->rows.n, q->sort_target,
-		  order == SORT_DESCEND ? -1 : 1);
+	sort_rows(list->rows.v, spare, list->rows.n, q->sort_target, sign);
 	free(spare);
 }
 

@@ -79,20 +79,30 @@ static bool row_agrees(const struct range_request *q, const struct version *v, c
 	return model_row_is(&bare, r);
 }
 
+static int64_t difference(enum sort_target target, const struct version *a, const struct version *b)
+{
+	switch (target) {
+	case SORT_KEY:
+		return bytes_cmp(a->key, b->key);
+	case SORT_VERSION:
+		return (int64_t)a->version - b->version;
+	case SORT_CREATE:
+		return a->create - b->create;
+	case SORT_MOD:
+		return a->rev - b->rev;
+	case SORT_VALUE:
+		return bytes_cmp(a->value, b->value);
+	}
+	return 0;
+}
+
 /* Does a sorted answer have a in front of b?  etcd promises no order of ties. */
 static bool sorts_before(const struct range_request *q, const struct version *a,
 			 const struct version *b)
 {
-	const int64_t differences[] = {
-	    [SORT_KEY] = bytes_cmp(a->key, b->key),
-	    [SORT_VERSION] = (int64_t)a->version - b->version,
-	    [SORT_CREATE] = a->create - b->create,
-	    [SORT_MOD] = a->rev - b->rev,
-	    [SORT_VALUE] = bytes_cmp(a->value, b->value),
-	};
-	int64_t difference = differences[q->sort_target];
+	int64_t d = difference(q->sort_target, a, b);
 
-	return q->sort_order == SORT_DESCEND ? difference > 0 : difference < 0;
+	return q->sort_order == SORT_DESCEND ? d > 0 : d < 0;
 }
 
 /* Every row is a right one, and they are in order.  *last: the last of them. */
@@ -109,12 +119,14 @@ static bool sorted_rows_agree(const struct view *at, const struct range_request 
 	return true;
 }
 
-/* A limit keeps the first rows of the order that was asked for; without --order etcd cuts first. */
+/* A limit keeps the first rows of the order that was asked for; without --order etcd cuts first.
+ * The count is that of the keys in the range, whatever else is asked. */
 static bool rows_agree(const struct view *at, const struct range_request *q,
 		       const struct range_response *r)
 {
 	const struct version *last = NULL;
 	size_t n = 0, before_last = 0;
+	int64_t count = 0;
 
 	if (is_sorted(q) && !sorted_rows_agree(at, q, r, &last))
 		return false;
@@ -125,6 +137,7 @@ static bool rows_agree(const struct view *at, const struct range_request *q,
 		if (model_range_ends(q->range, newest->key))
 			break;
 		const struct version *v = model_at(newest, at->pos);
+		count += v != NULL;
 		if (!v || outside(q, v))
 			continue;
 		if (!is_sorted(q) && n < r->n && !row_agrees(q, v, r->kvs[n]))
@@ -132,7 +145,7 @@ static bool rows_agree(const struct view *at, const struct range_request *q,
 		before_last += last && sorts_before(q, v, last);
 		n++;
 	}
-	if (last && q->sort_order != SORT_NONE && before_last >= r->n)
+	if (r->count != count || (last && q->sort_order != SORT_NONE && before_last >= r->n))
 		return false;
 	if (q->count_only)
 		return r->n == 0;
@@ -140,7 +153,6 @@ static bool rows_agree(const struct view *at, const struct range_request *q,
 	return r->n == want && r->more == (want < n);
 }
 
-/* The count is that of the keys in the range, whatever else is asked. */
 static int64_t count_keys(const struct view *at, struct key_range range)
 {
 	int64_t n = 0;
@@ -165,7 +177,7 @@ static bool range_agrees(const struct model *m, const struct range_request *q,
 		return true;
 	if (q->revision > 0 && q->revision <= m->rev && model_pos_of_rev(m, q->revision) < pos)
 		at.pos = model_pos_of_rev(m, q->revision);
-	return rows_agree(&at, q, r) && r->count == count_keys(&at, q->range);
+	return rows_agree(&at, q, r);
 }
 
 /* ---- writes ---- */

@@ -224,6 +224,15 @@ static struct contender find_front(struct member *m, struct bytes name)
 	return first.lease ? front : first;
 }
 
+/* NULL: none is remembered. */
+static const struct lock_change *latest_change(const struct member *m, struct bytes name)
+{
+	for (size_t i = 0; i < LOCK_CHANGES && m->lock_changes[i]; i++)
+		if (bytes_eq(m->lock_changes[i]->to.name, name))
+			return m->lock_changes[i];
+	return NULL;
+}
+
 static void add_change(struct member *m, struct contender from, struct contender to,
 		       enum lock_cause cause)
 {
@@ -281,8 +290,22 @@ static void note_fixed_lock_taken(struct member *m, const struct row *row)
 	add_change(m, (struct contender){.name = c.name, .fixed = true}, c, LOCK_WAS_FREE);
 }
 
+/* Does the holder that the lock's latest change names still have its key?  Then it is the front. */
+static bool is_still_held(const struct member *m, const struct contender *joined)
+{
+	const struct lock_change *latest = latest_change(m, joined->name);
+
+	if (!latest || !latest->to.lease || latest->to.fixed ||
+	    latest->to.revision >= joined->revision)
+		return false;
+	const struct row *row = mvcc_get(&m->store, latest->to.key, 0);
+	return row && row_create(row) == latest->to.revision && row_lease(row) == latest->to.lease;
+}
+
 static void note_joined(struct member *m, struct contender c)
 {
+	if (is_still_held(m, &c))
+		return;
 	struct contender front = find_front(m, c.name);
 
 	if (front.foreign ? !change_to(m, &front) : front.lease == c.lease)
@@ -311,11 +334,7 @@ static void note_contender_deleted(struct member *m, const struct row *row,
 		return;
 	c.owner = lease->owner;
 	struct contender next = find_front(m, c.name);
-	const struct lock_change *latest = NULL;
-
-	for (size_t i = 0; i < LOCK_CHANGES && m->lock_changes[i] && !latest; i++)
-		if (bytes_eq(m->lock_changes[i]->to.name, c.name))
-			latest = m->lock_changes[i];
+	const struct lock_change *latest = latest_change(m, c.name);
 	bool was_blocked = latest && latest->to.foreign && latest->to.revision < c.revision;
 
 	if (!was_blocked && (!next.key.n || next.revision > c.revision))
