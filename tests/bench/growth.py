@@ -47,6 +47,8 @@ CASES = {
         lambda n: "put /k value\nkill S2\n" + each(n, "get /k --endpoints=S2 &") + "restart S2\nwait 4s\n", "value"),
     "leases kept alive": (lambda n: each(n, "lease grant 30") + each(n, "lease keep-alive {:x} &") + "wait 25s\n", "keepalived"),
     "locks held": (lambda n: each(n, "lock l{} &") + "wait 5s\n", "/"),
+    "writes beside lock waiters": (lambda n: each(n // 10, "lock l &") + each(n, "put /k{} v"), "OK"),
+    "time with a paused member": (lambda n: "pause-member S3\n" + each(n, "wait 40ms", "get /k -w json"), "header"),
     "one transaction": (lambda n: "%stxn\n\n%s\nend\n" % transaction(n), "OK"),
     "one transaction from a shell": (lambda n: "%setcdctl txn <<EOF\n\n%s\n\nEOF\n" % transaction(n), "OK"),
     "users and roles": (

@@ -43,6 +43,8 @@ static void put_under_way(struct world *w, const struct flight *f, size_t at)
 		w->net.v[at] = *f;
 	}
 	w->net.v[at].number = ++w->nflights;
+	if (at < net_first(w)) /* it joins held ones of its link */
+		pause_hold(w, f);
 }
 
 static size_t place_of(const struct world *w, int64_t due_ms)
@@ -57,7 +59,9 @@ static size_t place_of(const struct world *w, int64_t due_ms)
 /* It goes ahead of what is under way on its link. */
 static void overtake(struct world *w, struct flight *f)
 {
-	for (size_t i = w->net_head; i < w->net.n && w->net.v[i].due_ms <= f->due_ms; i++) {
+	size_t i = stands_still(w, f->to) ? w->net_head : net_first(w);
+
+	for (; i < w->net.n && w->net.v[i].due_ms <= f->due_ms; i++) {
 		const struct flight *other = &w->net.v[i];
 		if (other->from != f->from || other->to != f->to)
 			continue;
@@ -264,7 +268,7 @@ void net_send_snapshot(struct world *w, struct member *m)
 
 size_t net_next(const struct world *w)
 {
-	for (size_t i = w->net_head; i < w->net.n && w->net.v[i].due_ms <= w->now_ms; i++)
+	for (size_t i = net_first(w); i < w->net.n && w->net.v[i].due_ms <= w->now_ms; i++)
 		if (!stands_still(w, w->net.v[i].to))
 			return i;
 	return SIZE_MAX;

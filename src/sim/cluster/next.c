@@ -73,7 +73,7 @@ int64_t sim_next_ms(const struct world *w)
 		next = limit;
 	if (actor < next)
 		next = actor;
-	for (size_t i = w->net_head; i < w->net.n && w->net.v[i].due_ms < next; i++)
+	for (size_t i = net_first(w); i < w->net.n && w->net.v[i].due_ms < next; i++)
 		if (!stands_still(w, w->net.v[i].to))
 			next = w->net.v[i].due_ms;
 	if (w->later.n && w->later.v[0].due_ms < next)
@@ -89,7 +89,7 @@ static bool is_background(enum work_kind kind)
 
 bool sim_under_way(const struct world *w)
 {
-	for (size_t i = w->net_head; i < w->net.n; i++) {
+	for (size_t i = net_first(w); i < w->net.n; i++) {
 		const struct flight *f = &w->net.v[i];
 		if (stands_still(w, f->to))
 			continue;

@@ -45,14 +45,31 @@ void pause_end(struct world *w, struct member *m)
 	}
 	w->aside.n = kept;
 	w->npaused--;
+	w->held = (struct held_flights){0};
 	m->given_up = false;
+}
+
+void pause_hold(struct world *w, const struct flight *f)
+{
+	w->held.n++;
+	w->held.on_link[f->from - 1][f->to - 1]++;
+}
+
+void pause_hold_arrivals(struct world *w)
+{
+	while (net_first(w) < w->net.n) {
+		const struct flight *f = &w->net.v[net_first(w)];
+		if (f->due_ms > w->now_ms || !stands_still(w, f->to))
+			break;
+		pause_hold(w, f);
+	}
 }
 
 bool pause_is_full(const struct world *w, unsigned from, unsigned to)
 {
-	size_t n = 0;
+	size_t n = w->held.on_link[from - 1][to - 1];
 
-	for (size_t i = w->net_head; i < w->net.n; i++)
+	for (size_t i = net_first(w); i < w->net.n; i++)
 		n += w->net.v[i].to == to && w->net.v[i].from == from;
 	return n >= MOST_WAITING;
 }

@@ -52,6 +52,11 @@ struct raft_config sim_raft_config(const struct world *w, unsigned number);
 struct raft_logger sim_logger(struct world *w, unsigned number);
 
 /* net.c */
+/* Index of the first flight that is not held. */
+static inline size_t net_first(const struct world *w)
+{
+	return w->net_head + w->held.n;
+}
 void net_send_ready(struct world *w, struct member *m);
 bool net_pending(const struct world *w);
 /* Index of the next flight that can be delivered; SIZE_MAX: none. */
@@ -76,6 +81,10 @@ void pause_put_aside(struct world *w, const struct work *k);
 void pause_begin(struct world *w, struct member *m);
 /* The process goes on, or is gone: what was put aside is work again, or void. */
 void pause_end(struct world *w, struct member *m);
+/* Counts a message among the held ones. */
+void pause_hold(struct world *w, const struct flight *f);
+/* Holds the messages that have come to the front of the network for members that stand still. */
+void pause_hold_arrivals(struct world *w);
 /* Has the sender as many messages waiting for it as it keeps? */
 bool pause_is_full(const struct world *w, unsigned from, unsigned to);
 /* When clients notice next that a member does not answer; INT64_MAX: never. */

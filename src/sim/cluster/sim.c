@@ -238,14 +238,54 @@ static void run_arrival(struct world *w, const struct work *k)
 		forward_arrive(w, k->forward);
 }
 
-static inline __attribute__((always_inline)) void run_work(struct world *w, const struct work *k)
+static void run_watch_work(struct world *w, struct member *m, const struct work *k)
 {
-	if (!k->member) {
-		run_arrival(w, k);
-		return;
-	}
-	struct member *m = world_member(w, k->member);
+	struct server_env env = sim_env(w);
 
+	if (k->kind == WORK_EVENT) {
+		watch_client_send(w, m);
+	} else if (k->kind == WORK_WATCH) {
+		watch_client_arrive(w, k->arg);
+	} else if (k->kind == WORK_SYNC) {
+		watch_client_note_missed_deletes(w, m);
+		server_sync_watchers(m, &env);
+		watch_client_synced(w, m);
+	} else if (k->kind == WORK_VICTIMS) {
+		server_retry_victims(m, &env);
+	} else if (k->kind == WORK_ASK_PROGRESS) {
+		watch_client_ask_progress(w, m, k->arg);
+	} else {
+		check_that(k->kind == WORK_PROGRESS);
+		server_report_progress(m, &env, k->arg);
+	}
+}
+
+static void run_backend_commit(struct world *w, struct member *m, uint64_t batch)
+{
+	if (server_batch_timer(m, batch))
+		observe_log(w, m, "committed backend batch [consistent index: %llu]",
+			    (unsigned long long)m->consistent_index);
+}
+
+/* What a write does not need: snapshots, the disk's timers, and watches. */
+static void run_other_work(struct world *w, struct member *m, const struct work *k)
+{
+	if (k->kind == WORK_INSTALL)
+		run_install(w, m);
+	else if (k->kind == WORK_SNAPSHOT)
+		net_send_snapshot(w, m);
+	else if (k->kind == WORK_SNAPSHOT_REPORT)
+		net_report_snapshot(w, m, k->arg, true);
+	else if (k->kind == WORK_BACKEND_COMMIT)
+		run_backend_commit(w, m, k->arg);
+	else if (k->kind == WORK_LATE_FSYNC)
+		wal_sync(&m->wal);
+	else
+		run_watch_work(w, m, k);
+}
+
+static void run_work(struct world *w, struct member *m, const struct work *k)
+{
 	m->touched++;
 	switch (k->kind) {
 	case WORK_REQUEST:
@@ -266,54 +306,11 @@ static inline __attribute__((always_inline)) void run_work(struct world *w, cons
 	case WORK_APPLY:
 		run_apply(w, m);
 		break;
-	case WORK_INSTALL:
-		run_install(w, m);
-		break;
-	case WORK_SNAPSHOT:
-		net_send_snapshot(w, m);
-		break;
 	case WORK_REPLY:
 		client_reply(w, m, k->arg);
 		break;
-	case WORK_WATCH:
-		watch_client_arrive(w, k->arg);
-		break;
-	case WORK_SYNC: {
-		struct server_env env = sim_env(w);
-		watch_client_note_missed_deletes(w, m);
-		server_sync_watchers(m, &env);
-		watch_client_synced(w, m);
-		break;
-	}
-	case WORK_EVENT:
-		watch_client_send(w, m);
-		break;
-	case WORK_VICTIMS: {
-		struct server_env env = sim_env(w);
-		server_retry_victims(m, &env);
-		break;
-	}
-	case WORK_ASK_PROGRESS:
-		watch_client_ask_progress(w, m, k->arg);
-		break;
-	case WORK_PROGRESS: {
-		struct server_env env = sim_env(w);
-		server_report_progress(m, &env, k->arg);
-		break;
-	}
-	case WORK_SNAPSHOT_REPORT:
-		net_report_snapshot(w, m, k->arg, true);
-		break;
-	case WORK_BACKEND_COMMIT:
-		if (server_batch_timer(m, k->arg))
-			observe_log(w, m, "committed backend batch [consistent index: %llu]",
-				    (unsigned long long)m->consistent_index);
-		break;
-	case WORK_LATE_FSYNC:
-		wal_sync(&m->wal);
-		break;
-	case WORK_FORWARD:
-		break; /* it is nobody's own */
+	default:
+		run_other_work(w, m, k);
 	}
 }
 
@@ -382,6 +379,8 @@ static void end_event(struct world *w, unsigned member)
 {
 	if (member && world_member(w, member)->kill_at == KILL_WHEN_FOLLOWER)
 		die_as_follower(w, world_member(w, member));
+	if (w->npaused)
+		pause_hold_arrivals(w);
 	if (w->news.n)
 		actors_hear(w);
 	settle_work(w);
@@ -406,8 +405,10 @@ bool sim_step(struct world *w)
 	if (w->work_head < w->work.n) {
 		struct work k = take_work(w);
 		begin_event(w);
-		if (!k.member || !process_strikes(w, world_member(w, k.member), point_of(k.kind)))
-			run_work(w, &k);
+		if (!k.member)
+			run_arrival(w, &k);
+		else if (!process_strikes(w, world_member(w, k.member), point_of(k.kind)))
+			run_work(w, world_member(w, k.member), &k);
 		end_event(w, k.member);
 		return true;
 	}

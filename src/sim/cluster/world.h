@@ -313,6 +313,11 @@ struct world {
 	struct work_list aside; /* work of members that stand still, in order of causing */
 	VEC(struct flight) net; /* messages in order of arrival, from net_head on */
 	size_t net_head;
+	/* The first n messages wait for members that stand still, so no search needs to read them. */
+	struct held_flights {
+		size_t n;
+		uint32_t on_link[MEMBERS_MAX][MEMBERS_MAX]; /* [from - 1][to - 1] */
+	} held;
 	uint64_t nflights; /* sent since the start; the latest has this number */
 
 	uint64_t next_call, next_number, next_stream;
