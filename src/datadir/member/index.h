@@ -37,7 +37,7 @@ struct index {
 	uint32_t *order;
 	uint32_t *by_key, *first; /* first[key] to first[key + 1] are the key's places in by_key */
 	int64_t live_keys;
-	int64_t last_missing; /* the newest revision after the compaction without a row; 0: none */
+	int64_t last_missing; /* the newest revision whose row is missing or misnamed; 0: none */
 	bool lost_rows;	      /* corruption has removed rows, or may have */
 	int64_t
 	    bumped; /* the revision of the empty row that `restore --bump-revision` wrote; else 0 */

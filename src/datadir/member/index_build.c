@@ -10,6 +10,7 @@
 #include <inttypes.h>
 
 #include "base/huge.h"
+#include "base/text.h"
 #include "kube/object/object.h"
 
 enum { BATCH = 64, BATCHES_A_STEP = 64, PAGES_A_STEP = 1024 };
@@ -22,6 +23,7 @@ struct copied_row {
 	struct index_row row;
 	size_t key_at, key_size; /* in index_build.keys */
 	uint64_t hash;
+	uint32_t version;   /* 0 for a deletion */
 	int64_t renewed_us; /* of a Lease object; 0: it is none */
 };
 
@@ -40,8 +42,10 @@ struct index_build {
 	struct copied_row batch[BATCH];
 	struct buf keys, kind;
 	VEC(struct gap) gaps;
-	uint64_t stray;	  /* the next page to salvage */
-	size_t tree_rows; /* rows that the tree has led to */
+	uint64_t stray;		       /* the next page to salvage */
+	size_t tree_rows;	       /* rows that the tree has led to */
+	VEC(uint32_t) versions;	       /* of each key's last row */
+	VEC(struct index_row) orphans; /* rows whose previous version is missing */
 	struct names_sort *sort;
 };
 
@@ -88,6 +92,7 @@ static void copy_row(struct index *x, struct copied_row *c)
 	c->key_at = keys->n;
 	c->key_size = kv.key.n;
 	c->hash = bytes_hash(kv.key);
+	c->version = kv.deleted ? 0 : (uint32_t)kv.version;
 	c->renewed_us = 0;
 	names_prefetch(&x->keys, c->hash);
 	buf_add_short(keys, kv.key.p, kv.key.n);
@@ -107,6 +112,20 @@ static void add_row(struct index *x, struct copied_row *c)
 }
 
 /* ---- reading along the tree ---- */
+
+/* A key's name has no checksum.  But after the compaction, each version follows the one before. */
+static void follow_version(struct index *x, const struct copied_row *c)
+{
+	struct index_build *b = x->build;
+
+	if (c->row.key == b->versions.n)
+		vec_push(&b->versions, 0);
+	uint32_t *last = &b->versions.v[c->row.key];
+	bool follows = c->row.deleted ? *last > 0 : c->version == *last + 1;
+	if (!follows && c->row.main > x->compacted)
+		vec_push(&b->orphans, c->row);
+	*last = c->version;
+}
 
 static bool gap_is_open(const struct index_build *b)
 {
@@ -158,6 +177,8 @@ static void take_row(struct index *x, struct copied_row *c)
 	b->last = rev;
 	b->bytes += c->place.value.n;
 	add_row(x, c);
+	if (c->key_size)
+		follow_version(x, c);
 	if (c->renewed_us)
 		dates_add(&x->dates, (struct renewal){rev.main, c->renewed_us});
 }
@@ -308,6 +329,25 @@ static void tell_missing(struct index *x)
 			     first);
 }
 
+static void tell_orphans(struct index *x)
+{
+	struct buf name = {0};
+
+	for (size_t i = 0; i < x->build->orphans.n; i++) {
+		const struct index_row *row = &x->build->orphans.v[i];
+		buf_clear(&name);
+		text_word(&name, index_key(x, row));
+		notes_damage(x->backend->notes,
+			     "key %s: its change at revision %" PRId64
+			     " does not follow its previous version, so a row is lost or a key's "
+			     "name is corrupt",
+			     name.p, row->main);
+		x->last_missing = row->main;
+		x->lost_rows = true;
+	}
+	buf_free(&name);
+}
+
 static void end_rows(struct index *x)
 {
 	struct index_build *b = x->build;
@@ -320,6 +360,8 @@ static void end_rows(struct index *x)
 	if (x->rows.n && x->rows.v[x->rows.n - 1].main > x->revision)
 		x->revision = x->rows.v[x->rows.n - 1].main;
 	tell_missing(x);
+	if (!x->lost_rows && !x->backend->moves)
+		tell_orphans(x);
 	if (b->gaps.n)
 		notes_add(x->backend->notes, "rows may be lost: a key may be missing, or show an "
 					     "older value; the lost pages are counted as free");
@@ -364,6 +406,8 @@ static void free_build(struct index *x)
 	buf_free(&b->keys);
 	buf_free(&b->kind);
 	vec_free(&b->gaps);
+	vec_free(&b->versions);
+	vec_free(&b->orphans);
 	free(b);
 	x->build = NULL;
 }

@@ -34,6 +34,7 @@ struct source {
 	struct lost_buckets lost; /* likewise, as backend.lost */
 	bool lacks_access;	  /* a file or directory could not be read */
 	bool verified;
+	int64_t unchecked_keys;	 /* once verified: the database's keys that no WAL entry confirms */
 	bool replay_is_chosen;	 /* the user has named the last entry to apply */
 	struct buf replayed;	 /* the database, if it was made from the log (database.h) */
 	uint64_t replayed_after; /* with `replayed`: the last entry that the file had applied */
@@ -74,6 +75,12 @@ void source_finish(struct source *s);
 static inline bool source_has_log(const struct source *s)
 {
 	return s->log.segments.n > 0;
+}
+
+/* Does any damage concern its data, other than a torn last WAL record? */
+static inline bool source_has_lost_data(const struct source *s)
+{
+	return s->notes.damage > s->log.torn + s->notes.obstacles;
 }
 
 /* A small database is checked whole at once, a large one on request. */

@@ -17,11 +17,6 @@
 #include "datadir/recovery/verify.h"
 #include "datadir/recovery/wal_history.h"
 
-static bool has_lost_data(const struct source *s)
-{
-	return s->notes.damage > s->log.torn + s->notes.obstacles;
-}
-
 static bool has_lease(const struct store_image *image, int64_t id)
 {
 	for (size_t i = 0; id && i < image->nleases; i++)
@@ -155,7 +150,7 @@ static bool add_entries(struct store_image *image, struct source *s, uint64_t la
 	uint64_t applied = source_applied(s), before_gap = disk_log_continues_to(&s->log, applied),
 		 exact = before_gap < last ? before_gap : last;
 	bool is_whole = !s->log.restored && exact && disk_log_continues_to(&s->log, 0) >= exact;
-	bool rebuilt = has_lost_data(s) && is_whole && rebuild(image, s, exact, h);
+	bool rebuilt = source_has_lost_data(s) && is_whole && rebuild(image, s, exact, h);
 
 	if (rebuilt) {
 		buf_printf(report, "the store was rebuilt from WAL entries 1 to %" PRIu64 "\n",
@@ -191,6 +186,16 @@ static void report_left_out(uint64_t first, uint64_t last, bool has_gap, struct 
 		    last, last);
 }
 
+static void report_unchecked(const struct source *s, struct buf *report)
+{
+	if (s->unchecked_keys)
+		buf_printf(report,
+			   "not checked: the names and values of %" PRId64
+			   " key%s, which have no checksum in the database and no entry in a WAL "
+			   "that could be used; `compare` checks them against another member\n",
+			   s->unchecked_keys, s->unchecked_keys == 1 ? "" : "s");
+}
+
 /* `replay` cannot cross a gap, so entries beyond the commit index are then kept without it. */
 static void add_log(struct store_image *image, struct source *s, struct heap *h, struct buf *report)
 {
@@ -207,7 +212,7 @@ static void add_log(struct store_image *image, struct source *s, struct heap *h,
 			 "WARNING: keys that were last written before the WAL begins may be "
 			 "missing. If you have a backup, add the WAL to it instead: "
 			 "`etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save NEW.db`\n");
-	else if (s->log.corrupt || (!rebuilt && has_lost_data(s)))
+	else if (s->log.corrupt || (!rebuilt && source_has_lost_data(s)))
 		buf_puts(report, "WARNING: files are corrupt or unreadable, so committed writes "
 				 "may be missing: check the snapshot with `diff` against a "
 				 "backup or another member\n");
@@ -218,6 +223,8 @@ static void add_log(struct store_image *image, struct source *s, struct heap *h,
 			   commit);
 	if (source_count_requests(s, last, end))
 		report_left_out(last + 1, end, has_gap, report);
+	if (!rebuilt)
+		report_unchecked(s, report);
 }
 
 static void report_no_log(const struct source *s, struct buf *report)
@@ -253,6 +260,7 @@ bool rescue_image(struct store_image *image, struct source *s, struct heap *h, s
 		add_log(image, s, h, report);
 	} else {
 		report_no_log(s, report);
+		report_unchecked(s, report);
 		compact_missing(image, &s->index, report);
 	}
 	passwords_hash(&image->auth, &s->log, h, report);

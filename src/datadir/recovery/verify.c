@@ -155,6 +155,10 @@ void verify_source(struct source *s)
 		verify_database(&s->backend);
 	if (s->is_data_directory)
 		check_directory(s);
+	s->unchecked_keys = s->index.live_keys;
+	if (s->has_store && source_has_log(s) && !source_has_lost_data(s) &&
+	    source_applied(s) <= disk_log_last(&s->log))
+		verify_keys(s);
 }
 
 static bool has_administrator(const struct auth *auth)

@@ -17,6 +17,8 @@ void verify_not_removed(struct source *s, struct source *witness);
 
 /* The part of verify_source that concerns the database alone. */
 void verify_database(struct backend *b);
+/* The part that compares keys and values with the WAL.  Both must be otherwise intact. */
+void verify_keys(struct source *s);
 
 /* Appends a warning line for each state of the image that a restore keeps, and that makes the
  * restored cluster reject requests. */

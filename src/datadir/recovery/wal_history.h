@@ -40,7 +40,8 @@ struct wal_history {
 	VEC(struct wal_change) changes; /* in log order */
 	uint64_t continuous_after; /* no entry is missing between this one and the applied index */
 	int64_t revision_before;   /* a lower limit for the revision at that entry */
-	struct dates dates;	   /* those of the index, and of the Lease objects in the WAL */
+	bool is_exact; /* the results of all applied entries were computed, and give the revision */
+	struct dates dates; /* those of the index, and of the Lease objects in the WAL */
 	struct names keys;
 	VEC(uint32_t) newest; /* for each key, the position + 1 of its last change; 0: none */
 	VEC(uint64_t)

@@ -174,6 +174,7 @@ bool wal_outcomes_read(struct wal_history *h, bool from_empty, uint64_t last)
 		survey_log(&r);
 	read_entries(&r, 0, applied);
 	bool agrees = !r.exact || r.revision == s->index.revision;
+	h->is_exact = r.exact && agrees;
 	if (agrees && source_count_requests(s, applied, last))
 		read_unapplied(&r, last, heap);
 	h->range_deletions.n = r.compacted_deletions;

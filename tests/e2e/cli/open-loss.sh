@@ -89,6 +89,35 @@ try open "$work/lost-db" snapshot save "$work/copied.db"
 has "$work/err" '69 keys'
 is 'warnings with an old database' "$(grep -c WARNING "$work/err")" 0
 
+# a changed key name or value, which no checksum of the database covers
+change() { perl -0777 -pe "$1; substr(\$_, -32) = '' if length() % 512" "$2" >"$3"; }
+mkdir "$work/whole-wal" && tar xzf $files/old-db.tar.gz -C "$work/whole-wal"
+mv "$work/whole-wal/member/snap/db" "$work/intact.db"
+for edit in 's,/a/03,/a/zz,g' 's,(/a/03.{20})v,${1}w,gs'; do
+	change "$edit" "$work/intact.db" "$work/whole-wal/member/snap/db"
+	rm -f "$work/rebuilt.db"
+	try open "$work/whole-wal" snapshot save "$work/rebuilt.db"
+	has "$work/err" 'no WAL entry has its put at revision 5'
+	has "$work/err" '90 keys'
+	try open "$work/rebuilt.db" get /a/03 --print-value-only
+	is "the value after $edit" "$(tr -d v <"$work/out")$(wc -c <"$work/out" | tr -d ' ')" 301
+done
+change 's,k0035,z0035,g' $backup "$work/lost-db/member/snap/db"
+try open "$work/lost-db" verify
+is 'a name that a partial WAL contradicts' $status 1
+try open "$work/lost-db" snapshot save "$work/patched.db"
+has "$work/err" 'key /app/z0035: no WAL entry has its put'
+try open "$work/patched.db" get /app/k0035
+has "$work/out" v35-
+change 's,\x0a\x02e1\x10,\x0a\x02x1\x10,g' tests/fixtures/history-35.db "$work/renamed.db"
+try open "$work/renamed.db" snapshot save "$work/unchained.db"
+has "$work/err" 'key e1: its change at revision 15 does not follow its previous version'
+has "$work/err" WARNING
+try open "$work/unchained.db" verify
+is 'the rescue of a renamed version' $status 0
+try open $backup snapshot save "$work/unchecked.db"
+has "$work/err" 'not checked: the names and values of 40 keys'
+
 # files that etcd ignores, and other formats
 mkdir "$work/sound" "$work/many" && tar xzf $files/denied.tar.gz -C "$work/sound"
 cp "$work"/sound/member/wal/*.wal "$work/sound/member/wal/backup.wal"

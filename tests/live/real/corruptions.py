@@ -121,24 +121,25 @@ def verify_passes(path):
     return status == 0
 
 
-def lost_silently(path, keys):
-    """Returns the keys that a rescue lacks, unless it fails or warns."""
+def rescue(path, keys):
+    """Returns the verdict on `snapshot save`."""
     pathlib.Path("rescued.db").unlink(missing_ok=True)
     done = subprocess.run([options.etcdscope, "open", path, "snapshot", "save", "rescued.db"], capture_output=True)
     assert done.returncode in (0, 2), (path, done)
     if done.returncode or b"WARNING" in done.stderr:
-        return set()
-    return keys - {kv["key"] for kv in json.loads(run(options.etcdscope, "open", "rescued.db", *ALL)).get("kvs", [])}
+        return "warns or fails"
+    if not (lost := keys - {kv["key"] for kv in json.loads(run(options.etcdscope, "open", "rescued.db", *ALL)).get("kvs", [])}):
+        return "is complete"
+    # A snapshot has nothing that confirms the name of a key with one version.
+    is_undetectable = os.path.isfile(path) and (served := served_keys(path)) is not None and not lost & served
+    return "lacks a key that it says it cannot check" if is_undetectable and b"not checked" in done.stderr else "LOSES KEYS"
 
 
 def judge(path, keys, etcd_accepts):
     """Returns the verdicts of verify, etcd and the rescue."""
     ours = "passes" if verify_passes(path) else "fails"
     real = "not asked" if options.passed_only and ours == "fails" else "accepts" if etcd_accepts(path) else "refuses"
-    if not (lost := lost_silently(path, keys)):
-        return ours, real, "is complete, warns or fails"
-    served = served_keys(path)  # no checksum covers a key's name
-    return ours, real, "lacks what etcd lacks" if served is not None and not lost & served else "LOSES KEYS"
+    return ours, real, rescue(path, keys)
 
 
 def main():

@@ -3,7 +3,7 @@
 
     open_undelete.py --etcdscope=PROGRAM --etcd=FOLDER [--count=N] [--seed=FIRST] [--keep=FOLDER]
 
-It fails if a value is wrong or missing without a warning that names its key.
+It fails if a value is wrong or missing without a warning that names its key, or if `verify` finds fault with the files.
 """
 
 import argparse
@@ -161,6 +161,8 @@ class Workload:
         for database in "late", "early":
             with open("%s-%s.db" % (self.name, database), "rb") as snapshot, open(self.name + "/member/snap/db", "wb") as db:
                 db.write(snapshot.read()[:-32])  # without its SHA-256
+            verified = attempt(self.name, "verify")
+            assert not verified.returncode and b"lacks the last put" not in verified.stdout, (self.name, database, verified)
             skipped = dict.fromkeys(self.live)  # the script leaves existing keys alone
             for key, verdict in self.judge({**self.last, **skipped}, self.in_wal):
                 yield "deleted keys", database, key, verdict

@@ -55,6 +55,8 @@ static void put_checks(struct buf *out, const struct source *s)
 	if (source_has_log(s) && s->is_data_directory)
 		buf_puts(out, "WAL file names, missing entries, .snap files, applied index\n"
 			      "the member's removal, the database's cluster\n");
+	if (s->has_database_file && source_has_log(s) && s->unchecked_keys < s->index.live_keys)
+		buf_puts(out, "keys and values against the WAL\n");
 }
 
 /* Scripts compare the JSON values of `starts` and `restores`, so those keep their wording. */
@@ -137,6 +139,17 @@ static void put_contents(struct buf *out, const struct source *s, bool json)
 	}
 }
 
+static void put_unchecked(struct buf *out, const struct source *s, bool json)
+{
+	if (json)
+		report_int(out, "unchecked_keys", s->unchecked_keys);
+	else if (s->unchecked_keys)
+		buf_printf(out,
+			   "unchecked  names and values of %" PRId64
+			   " key%s: the database has no checksums\n",
+			   s->unchecked_keys, s->unchecked_keys == 1 ? "" : "s");
+}
+
 static void put_section(struct buf *out, const char *name, const char *text, bool json)
 {
 	struct bytes rest = bytes_of(text), line;
@@ -158,6 +171,7 @@ void verdict_put(struct buf *out, const struct source *s, bool json)
 	put_checks(&checks, s);
 	put_next_steps(&steps, s);
 	put_section(out, "checked", buf_str(&checks), json);
+	put_unchecked(out, s, json);
 	put_section(out, "starts", will_start(s, json), json);
 	put_section(out, "restores", will_restore(s, json), json);
 	put_section(out, "next", buf_str(&steps), json);

@@ -1,0 +1,183 @@
+/* Compares the keys of the database, which have no checksums, with the WAL, whose records do.
+ *
+ * From the oldest row that is known to come from the WAL, each put in the database must be a request
+ * in the WAL.  And a put that has certainly succeeded must be in the database, unless the key has
+ * changed again.
+ */
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "datadir/recovery/verify.h"
+#include "datadir/recovery/wal_history.h"
+#include "etcd/api/schema.h"
+
+struct fingerprint {
+	uint64_t key, value; /* hashes; value 0: any, for a put with ignore_value */
+};
+
+static struct bytes name_of(const struct fingerprint *f)
+{
+	return (struct bytes){(const char *)f, sizeof *f};
+}
+
+static void add_puts(struct names *puts, const struct request *r, size_t n)
+{
+	for (; n--; r++) {
+		if (r->kind == REQ_PUT) {
+			struct fingerprint f = {bytes_hash(r->put.key),
+						r->put.ignore_value ? 0 : bytes_hash(r->put.value)};
+			names_add(puts, name_of(&f), bytes_hash(name_of(&f)));
+		} else if (r->kind == REQ_TXN) {
+			add_puts(puts, r->txn.success, r->txn.nsuccess);
+			add_puts(puts, r->txn.failure, r->txn.nfailure);
+		}
+	}
+}
+
+/* Whether they succeeded or not. */
+static void read_puts(struct names *puts, struct disk_log *log)
+{
+	struct heap *h = heap_new();
+	struct entry_header header;
+	struct request r;
+
+	for (size_t i = 0; i < log->kept.n; i++) {
+		heap_clear(h);
+		if (disk_log_request(log, &log->kept.v[i], &r, &header, h))
+			add_puts(puts, &r, 1);
+	}
+	heap_free(h);
+}
+
+static bool has_put(const struct names *puts, const struct key_value *kv)
+{
+	struct fingerprint exact = {bytes_hash(kv->key), bytes_hash(kv->value)},
+			   any = {exact.key, 0};
+	uint32_t ignored;
+
+	return names_find(puts, name_of(&exact), &ignored) ||
+	       names_find(puts, name_of(&any), &ignored);
+}
+
+/* The last entry whose request is missing or unreadable. */
+static uint64_t last_unknown_entry(const struct wal_history *h)
+{
+	const log_entries *kept = &h->source->log.kept;
+
+	for (size_t i = kept->n; i-- > 0 && kept->v[i].index > h->continuous_after;)
+		if (kept->v[i].undecodable)
+			return kept->v[i].index;
+	return h->continuous_after;
+}
+
+/* A client that names a key's mod revision does not repeat a put from before that revision. */
+static bool has_made_row(const struct wal_change *c, uint64_t after)
+{
+	return c->hidden && c->revision && !c->deleted && c->entry > after &&
+	       (!c->assumed || c->compared);
+}
+
+/* The WAL has the requests of all revisions from the result on.  A put that was rejected may repeat
+ * an older row, so one put is no proof, and during an alarm none is. */
+static int64_t first_logged_revision(const struct wal_history *h, uint64_t after)
+{
+	enum { PUTS_NEEDED = 3 };
+	int64_t revision = 0;
+
+	if (h->is_exact && !after)
+		return 1;
+	for (size_t i = 0, puts = 0; i < h->changes.n && !h->source->backend.image.alarms.n; i++) {
+		const struct wal_change *c = &h->changes.v[i];
+		if (!has_made_row(c, after) || c->revision <= revision)
+			continue;
+		revision = c->revision;
+		if (++puts == PUTS_NEEDED)
+			return revision;
+	}
+	return INT64_MAX;
+}
+
+static void report(struct source *s, struct bytes key, const char *fault, uint64_t number)
+{
+	struct buf name = {0};
+
+	text_word(&name, key);
+	notes_damage(&s->notes, "key %s: %s %" PRIu64 ", so the database is corrupt", name.p, fault,
+		     number);
+	s->lost_rows = true;
+	buf_free(&name);
+}
+
+static void check_rows(struct source *s, int64_t first)
+{
+	struct index *x = &s->index;
+	struct names puts = {0};
+	struct key_value kv;
+
+	read_puts(&puts, &s->log);
+	for (size_t i = index_rows_from(x, first); i < x->rows.n; i++) {
+		const struct index_row *row = &x->rows.v[i];
+		if (!row->deleted && index_fetch(x, row, &kv) && !has_put(&puts, &kv))
+			report(s, kv.key, "no WAL entry has its put at revision",
+			       (uint64_t)row->main);
+	}
+	names_free(&puts);
+}
+
+/* An inferred result may be wrong, so it gives only a warning. */
+static void warn_of_lacking(const struct wal_history *h, const struct wal_change *first, size_t n)
+{
+	struct buf name = {0};
+
+	text_word(&name, wal_change_key(h, first));
+	notes_add(&h->source->notes,
+		  "WARNING: the database lacks the last put in the WAL of %zu key%s, such as %s "
+		  "in entry %" PRIu64 ": either etcd rejected it, or the database is corrupt",
+		  n, n == 1 ? "" : "s", name.p, first->entry);
+	buf_free(&name);
+}
+
+static void check_last_puts(const struct wal_history *h, uint64_t after)
+{
+	const struct wal_change *first = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; i < h->changes.n; i++) {
+		const struct wal_change *c = &h->changes.v[i];
+		if (!c->refuted || c->deleted || c->assumed || c->entry <= after ||
+		    h->newest.v[c->key] != i + 1)
+			continue;
+		if (h->is_exact)
+			report(h->source, wal_change_key(h, c),
+			       "the database lacks its put in WAL entry", c->entry);
+		else if (!n++)
+			first = c;
+	}
+	if (first)
+		warn_of_lacking(h, first, n);
+}
+
+static int64_t count_keys_before(const struct index *x, int64_t revision)
+{
+	int64_t n = 0;
+
+	for (uint32_t key = 0; key < x->keys.ends.n; key++) {
+		const struct index_row *row = index_get(x, key, x->revision);
+		n += row && row->main < revision;
+	}
+	return n;
+}
+
+void verify_keys(struct source *s)
+{
+	struct wal_history *h = wal_history_new(s, disk_log_last(&s->log));
+	uint64_t after = last_unknown_entry(h);
+	int64_t first = first_logged_revision(h, after);
+
+	if (!s->backend.moves) { /* a running member may have compacted rows meanwhile */
+		check_last_puts(h, after);
+		check_rows(s, first);
+		s->unchecked_keys = count_keys_before(&s->index, first);
+	}
+	wal_history_free(h);
+}
