@@ -139,6 +139,17 @@ static struct past past_with_values(struct live *lv, const struct interest *in)
 	return past;
 }
 
+/* 0: there is no --since.  Where it is a word or a time, any revision may be meant. */
+static int64_t since_given(const struct parsed *p)
+{
+	struct flag_value since = flag_named(p, "since");
+	int64_t revision;
+
+	if (!since.set)
+		return 0;
+	return go_parse_int(since.text, 10, &revision, NULL) && revision > 0 ? revision : 1;
+}
+
 struct past past_for_command(struct live *lv, const struct command_line *l)
 {
 	struct parsed p = {.etcd_version = lv->remote.version};
@@ -149,8 +160,9 @@ struct past past_for_command(struct live *lv, const struct command_line *l)
 		struct interest in = interest_of(lv->bridge.shell, &p);
 		bool one_key = l->row == &cmd_key_history && !in.selection.range.end.n &&
 			       in.selection.range.key.n;
-		past = one_key && !lv->past.held ? past_of_key(lv, in.selection.range.key)
-						 : past_with_values(lv, &in);
+		past = one_key && !lv->past.held
+			   ? past_of_key(lv, in.selection.range.key, since_given(&p))
+			   : past_with_values(lv, &in);
 	}
 	parsed_free(&p);
 	buf_free(&ignored);

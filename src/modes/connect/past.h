@@ -14,7 +14,8 @@ struct past {
 
 /* Blocks while it fetches; Ctrl-C ends that early. */
 struct past past_for_command(struct live *lv, const struct command_line *l);
-/* The same for all versions of one key.  Must not be called while the screen shows the past. */
-struct past past_of_key(struct live *lv, struct bytes key);
+/* The same for the versions of one key.  Deletions are searched back to revision `since`, or with 0
+ * in a limited number of revisions.  Must not be called while the screen shows the past. */
+struct past past_of_key(struct live *lv, struct bytes key, int64_t since);
 
 #endif

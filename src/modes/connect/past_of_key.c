@@ -1,8 +1,8 @@
 /* The versions of one key that the cluster still has (past.h).
  *
- * Reading the key just before each version finds all of them back to its creation.  Only a watch
- * from the past finds those before a deletion.  For that a member reads its whole history, so it is
- * asked only if its database is small. */
+ * Reading the key just before each version finds all of them back to its creation.  Before that, the
+ * key is counted at each earlier revision until it exists again.  A count needs only the member's
+ * index, whereas for a watch from the past the member would read every value in its history. */
 #include <inttypes.h>
 
 #include "modes/connect/past.h"
@@ -10,10 +10,10 @@
 enum {
 	VERSIONS_MAX = 10000,
 	BYTES_MAX = 64 << 20,
-	SMALL_DATABASE = 32 << 20,
 	TIMEOUT_MS = 10000,
-	PROGRESS_MS = 100,
-	QUIET_MS = 1000 /* etcd serves a watch from the past every 100 ms */
+	COUNTS_MAX = 128, /* etcd's default limit for the operations in a transaction */
+	REVISIONS_BY_DEFAULT = 100000,
+	FIRST_WRITE = 2
 };
 
 struct search {
@@ -22,6 +22,8 @@ struct search {
 	VEC(const struct row *) rows; /* newest first */
 	int64_t before; /* all versions from this revision on are known; 0: none yet */
 	int64_t newest; /* the highest revision that a response has named */
+	int64_t since;	/* no earlier revision is counted; 0: `budget` is the limit */
+	int64_t budget; /* revisions that may still be counted */
 	size_t bytes;
 	bool compacted;	     /* the cluster has nothing before */
 	const char *failure; /* why it has stopped early; NULL: it has not */
@@ -49,6 +51,12 @@ static void add_observed(struct search *s, const struct observation *o)
 	}
 }
 
+static void take_error(struct search *s, const struct response *response)
+{
+	s->compacted = response->error == ERR_COMPACTED;
+	s->failure = s->compacted ? NULL : response_error_text(response);
+}
+
 /* Returns false if the key did not exist before, or the search must end. */
 static bool read_previous(struct search *s)
 {
@@ -59,9 +67,8 @@ static bool read_previous(struct search *s)
 	const struct response *response =
 	    remote_request(&s->lv->remote, &request, TIMEOUT_MS, live_wait, s->lv);
 
-	s->compacted |= response->error == ERR_COMPACTED;
 	if (response->error) {
-		s->failure = s->compacted ? NULL : response_error_text(response);
+		take_error(s, response);
 		return false;
 	}
 	if (!s->before && response->header.revision < INT64_MAX) {
@@ -76,97 +83,99 @@ static bool read_previous(struct search *s)
 	return !s->failure && s->before > 1;
 }
 
-/* An older release cannot tell when a watcher has caught up, so silence has to show it. */
-static bool is_caught_up(struct search *s, struct remote_watch *w, int64_t *asked_ms)
+/* Counts the key at the n revisions below `absent`, newest first. */
+static const struct response *count_below(struct search *s, int64_t absent, size_t n)
 {
-	int64_t now_ms = s->lv->remote.now_ms;
+	struct request *counts = heap_alloc(s->lv->remote.heap, n * sizeof *counts);
+	struct request request = {.kind = REQ_TXN, .txn = {.success = counts, .nsuccess = n}};
 
-	if (!w->created || !w->stream || w->spec.revision >= s->before)
-		return w->spec.revision >= s->before;
-	if (!remote_watch_has_safe_progress(w))
-		return !s->rows.n && now_ms - w->heard_ms >= QUIET_MS;
-	if (now_ms - *asked_ms >= PROGRESS_MS) {
-		remote_watch_request_progress(w);
-		*asked_ms = now_ms;
+	for (size_t i = 0; i < n; i++)
+		counts[i] = (struct request){.kind = REQ_RANGE,
+					     .range = {.range.key = s->key,
+						       .revision = absent - 1 - (int64_t)i,
+						       .serializable = true,
+						       .count_only = true}};
+	return remote_request(&s->lv->remote, &request, TIMEOUT_MS, live_wait, s->lv);
+}
+
+/* Moves s->before down by each count of 0.  True: the key was deleted there. */
+static bool take_counts(struct search *s, const struct response *response, size_t n)
+{
+	if (response->txn.n != n)
+		s->failure = "invalid response";
+	for (size_t i = 0; i < n && !s->failure; i++, s->budget--) {
+		struct row_head deletion = {.main = --s->before, .tombstone = true};
+		if (response->txn.responses[i].range.count) {
+			add(s, row_copy(s->lv->remote.heap, &deletion, s->key, BYTES("")));
+			return true;
+		}
 	}
 	return false;
 }
 
-static void watch_earlier(struct search *s)
+static bool has_more_to_count(const struct search *s)
 {
-	struct remote *r = &s->lv->remote;
-	struct remote_watch w = {.spec = {.range.key = s->key, .revision = 1}};
-	int64_t start_ms = r->now_ms, asked_ms = start_ms, before = s->before;
-	VEC(const struct row *) found = {0};
-	struct watch_answer answer;
+	return !s->failure && !s->compacted && s->before - 1 > FIRST_WRITE;
+}
 
-	while (!s->failure && !is_caught_up(s, &w, &asked_ms)) {
-		if (!remote_watch_poll(r, &w, &answer)) {
-			if (r->now_ms - start_ms >= TIMEOUT_MS || !live_wait(s->lv))
-				s->failure = "the watch from the past did not finish";
-		} else if (answer.compact_revision > w.spec.revision) {
-			remote_watch_close(&w);
-			w = (struct remote_watch){
-			    .spec = {.range.key = s->key, .revision = answer.compact_revision}};
-		} else if (answer.canceled) {
-			s->failure = answer.cancel_reason;
+static bool may_count(const struct search *s)
+{
+	return s->since ? s->before > s->since : s->budget > 0;
+}
+
+/* The key does not exist at s->before - 1.  Returns whether it has added the deletion before that. */
+static bool find_deletion(struct search *s)
+{
+	size_t most = COUNTS_MAX;
+
+	while (has_more_to_count(s) && may_count(s)) {
+		int64_t absent = s->before - 1, left = absent - FIRST_WRITE;
+		size_t n = left < (int64_t)most ? (size_t)left : most;
+		const struct response *response = count_below(s, absent, n);
+		if (!response->error) {
+			if (take_counts(s, response, n))
+				return true;
+		} else if (n > 1 && (response->error == ERR_COMPACTED ||
+				     response->error == ERR_TOO_MANY_OPS)) {
+			most = n / 2;
 		} else {
-			for (size_t i = 0;
-			     i < answer.nevents && answer.events[i].row->main < before; i++)
-				vec_push(&found, answer.events[i].row);
+			take_error(s, response);
 		}
 	}
-	remote_watch_close(&w);
-	while (found.n && !s->failure)
-		add(s, found.v[--found.n]);
-	vec_free(&found);
+	return false;
 }
 
-static bool is_small(struct remote *r)
+static void put_note(struct buf *note, const struct search *s)
 {
-	const struct remote_member *m = remote_choose(r, 0);
-
-	return m && m->status && m->status->db_size_in_use <= SMALL_DATABASE;
+	if (s->failure)
+		buf_printf(note, "note: earlier versions were not searched: %s", s->failure);
+	else if (s->compacted)
+		buf_puts(note, "note: earlier revisions are compacted");
+	else if (has_more_to_count(s) && !s->since)
+		buf_printf(note,
+			   "note: revisions before %" PRId64
+			   " were not searched; `history KEY --since=1` searches all of them",
+			   s->before);
 }
 
-static void search_cluster(struct search *s)
-{
-	enum { FIRST_WRITE = 2 };
-
-	while (read_previous(s))
-		;
-	if (s->failure || s->compacted || s->before <= FIRST_WRITE)
-		return;
-	if (!is_small(&s->lv->remote)) {
-		s->failure = "the key did not exist just before, and `connect --rev=N` finds "
-			     "versions that were deleted";
-		return;
-	}
-	size_t known = s->rows.n;
-	watch_earlier(s);
-	if (s->rows.n > known) /* the version that was current at the compaction has no event */
-		read_previous(s);
-}
-
-struct past past_of_key(struct live *lv, struct bytes key)
+struct past past_of_key(struct live *lv, struct bytes key, int64_t since)
 {
 	const struct observation *o = &lv->observer.story.now;
-	struct search s = {.lv = lv, .key = key};
+	struct search s = {.lv = lv, .key = key, .since = since, .budget = REVISIONS_BY_DEFAULT};
 	struct past past = {0};
 
 	add_observed(&s, o);
-	search_cluster(&s);
+	while (read_previous(&s) || find_deletion(&s))
+		;
 	mvcc_init(&past.store, lv->remote.heap);
 	for (size_t i = s.rows.n; i-- > 0;) {
 		struct row_head head = row_head(s.rows.v[i]);
 		mvcc_load(&past.store, &head, key, row_value(s.rows.v[i]));
 	}
 	past.store.current_rev = s.newest > o->store.current_rev ? s.newest : o->store.current_rev;
-	past.store.compact_rev = s.before > 1 && (s.failure || s.compacted) ? s.before : 1;
-	if (s.failure)
-		buf_printf(&past.note, "note: earlier versions were not searched: %s", s.failure);
-	else if (s.compacted)
-		buf_puts(&past.note, "note: earlier revisions are compacted");
+	bool is_partial = s.failure || s.compacted || has_more_to_count(&s);
+	past.store.compact_rev = s.before > 1 && is_partial ? s.before : 1;
+	put_note(&past.note, &s);
 	vec_free(&s.rows);
 	return past;
 }

@@ -40,6 +40,19 @@ class Load(Case):
         time.sleep(2)
         print("after opening a prefix: %d bytes, %d ms" % (relay.received, cpu_ms(member.process) - before), flush=True)
 
+    def test_history_of_a_deleted_key(self):
+        member = self.member()
+        self.pipe(member, "put old 1\ndel old\n", "--allow=write")
+        client = member.client()
+        for _ in range(KEYS // 50 + 100):
+            for call in [client.start("KV/Put", {1: "busy", 2: "x" * 2000}) for _ in range(50)]:
+                call.status()
+        for line in "get old", "history old", "history old --since=1":
+            relay, before, mib = Relay(self, member), cpu_ms(member.process), resident_mib(member.process)
+            text = self.pipe(relay, line + "\n")
+            print("%s: %d bytes, %d ms of the member's CPU, %+d MiB\n%s" % (
+                line, relay.received, cpu_ms(member.process) - before, resident_mib(member.process) - mib, text), flush=True)
+
     def test_large_store(self):
         member, keys = self.member(), ["/k/%03d/%03d" % divmod(i, 1000) for i in range(KEYS)]
         member.fill(keys)

@@ -57,6 +57,20 @@ class Past(Case):
                         self.assertTrue(changes.search(simulated))
                         self.assertEqual(changes.findall(self.pipe(member, "history %s\n" % key)), changes.findall(simulated))
 
+    def test_history_crosses_deletions_in_a_large_database(self):
+        member = self.member("--max-txn-ops=50")
+        self.pipe(member, "put a 1\ndel a\n" + "put b 1\n" * 150 + "put a 2\ndel a\n", "--allow=write")
+        for i in range(34):
+            member.fill(["large"], "x" * 2**20)
+        relay = Relay(self, member)
+        changes = re.compile(r"(?m)^ +(\d+) +((?:put|del) .*)")
+        written = [("2", "put a 1"), ("3", "del a"), ("154", "put a 2"), ("155", "del a")]
+        before = member.status()["raftIndex"]
+        self.assertEqual(changes.findall(self.pipe(relay, "history a\n")), written)
+        self.assertEqual(changes.findall(self.pipe(relay, "history a --since=3\n")), written[1:])
+        self.assertLess(relay.received, 100000)
+        self.assertEqual(member.status()["raftIndex"], before)
+
     def test_earlier_values_are_fetched_until_they_are_compacted(self):
         member = self.member()
         member.fill(["a", "b"], "early")
