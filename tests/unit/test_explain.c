@@ -291,7 +291,11 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	    "2026-03-04 09:15:21.1 W | etcdserver: failed to revoke 694d (\"auth: invalid auth "
 	    "token\")",
 	    "E0304 09:15:22.220914 1 a.go:3] \"Backup upload failed\" err=\"wal: crc mismatch\"",
-	    "etcdserver: no leader: injected by the test proxy"};
+	    "etcdserver: no leader: injected by the test proxy",
+	    "etcdserver: no leader injected by the test proxy",
+	    "etcdserver: invalid auth token when revoking a lease",
+	    "failed_to_upload: wal: crc mismatch",
+	    "Backup.Upload: wal: crc mismatch"};
 	struct buf out = {0};
 
 	(void)state;
@@ -313,6 +317,10 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	assert_report("etcd backup: x509: certificate is valid for a, not b\"",
 		      "*Matched: \"x509: certificate is valid for a, not b\"\n*");
 	assert_report("NOSPACE", "*  Fix *");
+	assert_report("CORRUPT", "*  Fix *");
+	assert_report("panic: tocommit(3730) is out of range [lastIndex(0)]. Was the raft log "
+		      "corrupted, truncated, or lost?",
+		      "*  Fix *");
 	assert_report("replace-member", "To replace a member:\n1. *");
 }
 
@@ -341,11 +349,23 @@ static size_t count_rows(const struct buf *text)
 	return rows;
 }
 
+static void assert_fits(struct pattern_index *index, const struct buf *log)
+{
+	struct buf out = {0};
+
+	error_text_explain_with(index, buf_bytes(log), &out, "etcdscope ");
+	if (count_rows(&out) >= 24)
+		fail_msg("too long:\n%s", out.p);
+	buf_free(&out);
+}
+
+#define ALSO "\nMar 04 09:15:21 node-1 etcd[1123]: slow fdatasync\nE0304 09:15:22 a.go:3] odd\n"
+
 static void every_answer_fits_a_screen(void **state)
 {
 	struct pattern_index *index = pattern_index_new();
 	const struct known_error *e, *previous = NULL;
-	struct buf log = {0}, out = {0};
+	struct buf log = {0}, all = {0}, harmless = {0};
 	const char *pattern;
 
 	(void)state;
@@ -353,14 +373,38 @@ static void every_answer_fits_a_screen(void **state)
 		if (e == previous)
 			continue;
 		buf_clear(&log);
-		buf_clear(&out);
 		put_example(&log, pattern);
-		buf_puts(&log, "\nMar 04 09:15:21 node-1 etcd[1123]: ready\n");
-		error_text_explain_with(index, buf_bytes(&log), &out, "etcdscope ");
-		if (count_rows(&out) >= 24)
-			fail_msg("too long:\n%s", out.p);
+		buf_printf(e->severity == SEVERITY_HARMLESS ? &harmless : &all, "%s\n", log.p);
+		buf_puts(&log, ALSO);
+		assert_fits(index, &log);
 	}
+	assert_fits(index, &all);
+	assert_fits(index, &harmless);
+	assert_report(all.p, "*\nFATAL: *\n* more, in lines * ...\n");
 	buf_free(&log);
+	buf_free(&all);
+	buf_free(&harmless);
+	pattern_index_free(index);
+}
+
+static void no_pattern_gives_a_fix_beside_other_words(void **state)
+{
+	struct pattern_index *index = pattern_index_new();
+	struct buf line = {0}, out = {0};
+	const struct known_error *e;
+	const char *pattern;
+
+	(void)state;
+	for (size_t i = 0; (pattern = pattern_index_at(index, i, &e)); i++) {
+		buf_clear(&line);
+		buf_clear(&out);
+		put_example(&line, pattern);
+		buf_puts(&line, " during the nightly upload");
+		error_text_explain_with(index, buf_bytes(&line), &out, "");
+		if (strstr(out.p, "\n  Fix ") || strstr(out.p, "\n  Steps "))
+			fail_msg("%s:\n%s", line.p, out.p);
+	}
+	buf_free(&line);
 	buf_free(&out);
 	pattern_index_free(index);
 }
@@ -428,6 +472,7 @@ int main(void)
 	    cmocka_unit_test(only_a_whole_match_gives_a_fix),
 	    cmocka_unit_test(a_start_without_a_wal_is_noticed),
 	    cmocka_unit_test(every_answer_fits_a_screen),
+	    cmocka_unit_test(no_pattern_gives_a_fix_beside_other_words),
 	    cmocka_unit_test(every_error_of_etcd_has_a_check),
 	    cmocka_unit_test(a_broken_line_is_put_together),
 	    cmocka_unit_test(no_bytes_of_a_log_reach_the_terminal),

@@ -8,7 +8,7 @@
 /* Libraries and loggers put these around any error.  They do not say who failed at what. */
 static const char filler[] =
     " error err panic fatal warn warning info level message stderr recovered runtime systemd"
-    " rpc code desc grpc transport connection dial tcp connect from server servername prober"
+    " rpc code desc grpc transport connection dial tcp connect from see server servername prober"
     " open read write create mkdir rename stat"
     " etcd etcdctl etcdmain etcdserver embed auth mvcc raft rafthttp wal walpb ";
 
@@ -30,6 +30,15 @@ static bool is_letter(char c)
 	return isalpha((unsigned char)c) || (c & 0x80);
 }
 
+/* As in upload_backup or Backup.Upload, but not in a constant or a host name. */
+static bool joins_words(struct bytes token, size_t at)
+{
+	int next = at + 1 < token.n ? (unsigned char)token.p[at + 1] : 0;
+
+	return token.p[at] == '-' || token.p[at] == '\'' || (token.p[at] == '_' && islower(next)) ||
+	       (token.p[at] == '.' && isupper(next));
+}
+
 static bool is_word(struct bytes token)
 {
 	while (token.n && strchr(":.!?'", token.p[token.n - 1]))
@@ -37,7 +46,7 @@ static bool is_word(struct bytes token)
 	if (token.n < 2 || !is_letter(token.p[0]))
 		return false;
 	for (size_t i = 0; i < token.n; i++)
-		if (!is_letter(token.p[i]) && token.p[i] != '-' && token.p[i] != '\'')
+		if (!is_letter(token.p[i]) && !joins_words(token, i))
 			return false;
 	return !is_filler(token);
 }
@@ -104,18 +113,4 @@ void coverage_put_rest(struct buf *out, struct bytes line, const match_list *mat
 	put_unmatched(out, line, message, matches);
 	if (error.p < message.p || error.p >= message.p + message.n)
 		put_unmatched(out, line, error, matches);
-}
-
-size_t coverage_clause_end(struct bytes line, size_t at)
-{
-	if (at && strchr(":(", line.p[at - 1]))
-		return at;
-	for (; at < line.n; at++) {
-		struct bytes rest = {line.p + at, line.n - at};
-		if (bytes_starts(rest, BYTES(": ")) || bytes_starts(rest, BYTES(" (")) ||
-		    bytes_starts(rest, BYTES(" {")) || bytes_starts(rest, BYTES(" err")) ||
-		    strchr("\")", *rest.p))
-			break;
-	}
-	return at;
 }

@@ -14,7 +14,5 @@
 /* Appends the parts of a plain line's message that have words outside all matches, with " ... "
  * between them.  Nothing: the whole message is matched. */
 void coverage_put_rest(struct buf *out, struct bytes line, const match_list *matches);
-/* The offset at which the clause around `at` ends: at a colon, a parenthesis or the end of a field. */
-size_t coverage_clause_end(struct bytes line, size_t at);
 
 #endif

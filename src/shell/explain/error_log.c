@@ -255,19 +255,49 @@ struct report {
 	const char *program;
 	size_t start;	 /* of the report in out */
 	size_t findings; /* printed so far; only the first is explained */
-	struct buf more; /* the first lines of the warnings that found no room */
+	size_t left_out; /* findings that found no room */
+	struct buf left_out_lines;
 };
 
-static size_t rows_used(const struct report *r)
+static size_t count_rows(struct bytes text)
 {
 	size_t rows = 0, column = 0;
 
-	for (size_t i = r->start; i < r->out->n; i++)
-		if (r->out->p[i] == '\n' || ++column > SCREEN_COLUMNS) {
+	for (size_t i = 0; i < text.n; i++)
+		if (text.p[i] == '\n' || ++column > SCREEN_COLUMNS) {
 			rows++;
-			column = 0;
+			column = text.p[i] != '\n';
 		}
 	return rows;
+}
+
+static size_t rows_used(const struct report *r)
+{
+	return count_rows((struct bytes){r->out->p + r->start, r->out->n - r->start});
+}
+
+/* Takes back the text of a finding, from `start` on, unless it leaves a row for put_left_out. */
+static void keep_if_room(struct report *r, size_t start, const struct finding *f)
+{
+	enum { LINES_BYTES_MAX = 36 };
+
+	if (!r->left_out && rows_used(r) < SCREEN_ROWS)
+		return;
+	r->out->n = start;
+	r->out->p[start] = 0;
+	r->left_out++;
+	if (r->left_out_lines.n < LINES_BYTES_MAX)
+		buf_printf(&r->left_out_lines, " %zu", f->seen.first_line);
+	else if (r->left_out_lines.p[r->left_out_lines.n - 1] != '.')
+		buf_puts(&r->left_out_lines, " ...");
+}
+
+static void put_left_out(struct report *r)
+{
+	if (r->left_out)
+		buf_printf(r->out, "%zu more, in line%s%s\n", r->left_out,
+			   r->left_out == 1 ? "" : "s", r->left_out_lines.p);
+	buf_free(&r->left_out_lines);
 }
 
 static enum error_severity severity_of(const struct finding *f)
@@ -340,18 +370,17 @@ static int report_rank(const struct known_error *e)
 
 static void put_finding(struct report *r, const struct finding *f, const char *kind)
 {
+	size_t start = r->out->n;
+
 	if (r->findings++ == 1)
 		buf_puts(r->out, "Also in the log (pass one line to `why` for details):\n");
-	if (r->findings > 1 && severity_of(f) == SEVERITY_WARNING &&
-	    rows_used(r) >= SCREEN_ROWS - 1) {
-		buf_printf(&r->more, " %zu", f->seen.first_line);
+	put_heading(r->out, kind, error_title(f->error), &f->seen);
+	if (r->findings > 1) {
+		keep_if_room(r, start, f);
 		return;
 	}
-	put_heading(r->out, kind, error_title(f->error), &f->seen);
-	if (r->findings == 1) {
-		put_times(r->out, &f->seen);
-		put_advice(r, f);
-	}
+	put_times(r->out, &f->seen);
+	put_advice(r, f);
 }
 
 static void put_findings(struct report *r, enum error_severity severity, const char *kind)
@@ -364,30 +393,36 @@ static void put_findings(struct report *r, enum error_severity severity, const c
 		}
 }
 
-static void put_unknown(struct buf *out, const struct finding *f, const char *kind)
+static void put_unknown(struct report *r, const struct finding *f, const char *kind)
 {
+	size_t start = r->out->n;
+
 	if (!f->seen.count)
 		return;
-	put_heading(out, kind, "not known", &f->seen);
-	say_quoted(out, "Not explained", buf_bytes(&f->evidence.rest));
+	put_heading(r->out, kind, "not known", &f->seen);
+	say_quoted(r->out, "Not explained", buf_bytes(&f->evidence.rest));
+	keep_if_room(r, start, f);
 }
 
-static void put_summary(struct buf *out, const struct finding *f)
+static void put_summary(struct report *r, const struct finding *f)
 {
-	buf_printf(out, "  line %zu: %s", f->seen.first_line, error_title(f->error));
+	size_t start = r->out->n;
+
+	buf_printf(r->out, "  line %zu: %s", f->seen.first_line, error_title(f->error));
 	if (f->seen.count > 1)
-		buf_printf(out, ", %zu lines", f->seen.count);
+		buf_printf(r->out, ", %zu lines", f->seen.count);
 	if (f->cleared_at)
-		buf_printf(out, ", resolved in line %zu", f->cleared_at);
-	buf_putc(out, '\n');
+		buf_printf(r->out, ", resolved in line %zu", f->cleared_at);
+	buf_putc(r->out, '\n');
+	keep_if_room(r, start, f);
 }
 
-static void put_harmless(const struct error_log *l, struct buf *out)
+static void put_harmless(struct report *r)
 {
-	buf_puts(out, "Usually harmless, or resolved (pass one line to `why` for details):\n");
-	for (size_t i = 0; i < l->findings.n; i++)
-		if (severity_of(&l->findings.v[i]) == SEVERITY_HARMLESS)
-			put_summary(out, &l->findings.v[i]);
+	buf_puts(r->out, "Usually harmless, or resolved (pass one line to `why` for details):\n");
+	for (size_t i = 0; i < r->log->findings.n; i++)
+		if (severity_of(&r->log->findings.v[i]) == SEVERITY_HARMLESS)
+			put_summary(r, &r->log->findings.v[i]);
 }
 
 static void report_log(struct report *r)
@@ -405,33 +440,34 @@ static void report_log(struct report *r)
 		buf_printf(r->out, "%zu fatal, %zu error%s, %zu warning%s\n", fatal, errors,
 			   plural(errors), warnings, plural(warnings));
 	put_findings(r, SEVERITY_FATAL, "FATAL");
-	put_unknown(r->out, &l->unknown_fatal, "FATAL");
+	put_unknown(r, &l->unknown_fatal, "FATAL");
 	put_findings(r, SEVERITY_ERROR, "ERROR");
-	put_unknown(r->out, &l->unknown_errors, "ERROR");
+	put_unknown(r, &l->unknown_errors, "ERROR");
 	put_findings(r, SEVERITY_WARNING, "WARNING");
-	if (r->more.n)
-		buf_printf(r->out, "More warnings begin in lines%s\n", r->more.p);
-	buf_free(&r->more);
-	if (harmless && (!r->findings || rows_used(r) + harmless < SCREEN_ROWS))
-		put_harmless(l, r->out);
+	if (harmless && !r->left_out && (!r->findings || rows_used(r) + harmless + 1 < SCREEN_ROWS))
+		put_harmless(r);
 }
 
-static void report_unrelated(const struct error_log *l, struct buf *out)
+static void report_unrelated(struct report *r)
 {
-	buf_printf(out, "not known: nothing in %zu lines points to etcd or Kubernetes\n", l->lines);
-	buf_puts(out, "\nGeneral errors (pass one line to `why` for details):\n");
-	for (size_t i = 0; i < l->findings.n; i++)
-		put_summary(out, &l->findings.v[i]);
+	buf_printf(r->out, "not known: nothing in %zu lines points to etcd or Kubernetes\n",
+		   r->log->lines);
+	buf_puts(r->out, "\nGeneral errors (pass one line to `why` for details):\n");
+	for (size_t i = 0; i < r->log->findings.n; i++)
+		put_summary(r, &r->log->findings.v[i]);
 }
 
 static void report_line(struct report *r)
 {
 	for (size_t i = 0; i < r->log->findings.n; i++) {
 		const struct finding *f = &r->log->findings.v[i];
+		size_t start = r->out->n;
 		buf_printf(r->out, "%s%s%s\n", i ? "Also in this line: " : "",
 			   error_title(f->error),
 			   severity_of(f) == SEVERITY_HARMLESS ? " (usually harmless)" : "");
-		if (!i)
+		if (i)
+			keep_if_room(r, start, f);
+		else
 			put_advice(r, f);
 	}
 }
@@ -446,9 +482,10 @@ bool error_log_explain(const struct error_log *l, struct buf *out, const char *p
 	else if (l->lines == 1 && l->findings.n)
 		report_line(&r);
 	else if (l->findings.n && !finder_saw_etcd(l->finder))
-		report_unrelated(l, out);
+		report_unrelated(&r);
 	else
 		report_log(&r);
+	put_left_out(&r);
 	return l->findings.n && finder_saw_etcd(l->finder);
 }
 

@@ -228,9 +228,6 @@ void finder_quote(const struct finder *f, const struct known_error *e, struct bu
 		struct match m = f->matches.v[i];
 		if (m.error != e && !m.error->is_neutral)
 			continue;
-		/* A pattern of one program's message often has only its first words. */
-		if (is_specific(m.error))
-			m.end = coverage_clause_end(line, m.end);
 		if (m.error == e && !best.error)
 			best = m;
 		vec_push(&explained, m);

@@ -41,7 +41,8 @@ static bool is_alarm(struct bytes word)
 /* A short phrase is common to many programs, and so is a small part of a long pattern. */
 static bool identifies(struct bytes text, size_t pattern_bytes)
 {
-	return is_alarm(text) || (text.n >= FRAGMENT_BYTES_MIN && 2 * text.n >= pattern_bytes);
+	return is_alarm(text) || bytes_starts(text, BYTES("alarm:")) ||
+	       (text.n >= FRAGMENT_BYTES_MIN && 2 * text.n >= pattern_bytes);
 }
 
 static const struct known_error *find_fragment(const struct pattern_index *index, struct bytes text)
@@ -70,5 +71,5 @@ const struct known_error *error_by_part(const struct pattern_index *index, struc
 	text = trimmed(text);
 	if (!text.n || !(memchr(text.p, ' ', text.n) || is_alarm(text)))
 		return NULL;
-	return find_fragment(index, text);
+	return find_fragment(index, bytes_is(text, "CORRUPT") ? BYTES("alarm:CORRUPT") : text);
 }

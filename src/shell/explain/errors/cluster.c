@@ -5,9 +5,9 @@ static const struct known_error rows[] = {
     {.patterns =
 	 PATTERNS("apply request took too long",
 		  "{read-only range |}request \"<request>\" with result \"<result>\" took too long",
-		  "apply entries took too long", "\"msg\":\"trace[<id>\"duration\"",
-		  "avoid queries with large range/delete range", "took too long (<~>) to execute",
-		  "traceutil<text>trace[", "\" took too long (",
+		  "apply entries took too long{| [<~> entries]}",
+		  "\"msg\":\"trace[<id>\"duration\"", "avoid queries with large range/delete range",
+		  "took too long (<~>) to execute", "traceutil<text>trace[", "\" took too long (",
 		  "trace[<~>] {'|linearizable|range|put|transaction|compact}<step>(duration: "),
      .cause = "A request took longer than the warning threshold (default 100 ms). A few such lines "
 	      "are normal. Many such lines indicate a slow disk, too little CPU, large reads, slow "
@@ -37,7 +37,8 @@ static const struct known_error rows[] = {
      .avoid = "--unsafe-no-fsync: it can lose acknowledged writes.",
      .severity = SEVERITY_WARNING,
      .demos = {31, 1}},
-    {.patterns = PATTERNS("waiting for ReadIndex response took too long",
+    {.title = "waiting for ReadIndex response took too long",
+     .patterns = PATTERNS("waiting for ReadIndex response took too long{|, retrying}",
 			  "timed out waiting for read index response",
 			  "ignored out-of-date read index response", "timed out sending read state",
 			  "failed to get read index from Raft"),

@@ -2,10 +2,10 @@
 #include "shell/explain/errors.h"
 
 static const struct known_error rows[] = {
-    {.patterns =
-	 PATTERNS("--advertise-client-urls is required when --listen-client-urls is set explicitly",
-		  "advertise-client-urls is required", "advertise client URLs are not set",
-		  "this etcd process must advertise accessible"),
+    {.patterns = PATTERNS(
+	 "--advertise-client-urls is required when --listen-client-urls is set explicitly",
+	 "advertise-client-urls is required{| when -listen-client-urls is set explicitly}",
+	 "advertise client URLs are not set", "this etcd process must advertise accessible"),
      .cause = "etcd does not know which address to advertise to clients.",
      .fix = "Add --advertise-client-urls with an address that clients can reach.",
      .severity = SEVERITY_FATAL},

@@ -29,7 +29,7 @@ static const struct known_error rows[] = {
      .patterns = PATTERNS(
 	 "/debug/requests is already registered", "multiple registrations for /debug/requests",
 	 "proto: duplicate {proto type|enum} registered", "proto: file <~> is already registered",
-	 "duplicate metrics collector registration"),
+	 "duplicate metrics collector registration{| attempted}"),
      .cause = "Something registers itself twice. With etcd, the binary usually has a package under "
 	      "two import or vendor paths. For metrics, the program may also have started a "
 	      "component twice.",

@@ -48,15 +48,18 @@ static const struct known_error rows[] = {
      .fix = "No action is needed. A .broken file is left from an earlier repair.",
      .severity = SEVERITY_HARMLESS},
     {.title = "the setting is deprecated",
-     .patterns = PATTERNS("Deprecated '--<flag>' flag is set",
-			  "is deprecated in <version> and will be decommission{|ed}",
-			  "ignoring ServerName for user-provided CA",
-			  "Allowed{CN|Hostname} is deprecated", "Deprecated '--<~>' flag"),
+     .patterns = PATTERNS(
+	 "Deprecated '--<flag>' flag is set{|; use '<~>' flag instead}",
+	 "is deprecated in <version> and will be decommission{|ed}",
+	 "ignoring ServerName for user-provided CA{| for backwards compatibility is deprecated}",
+	 "Allowed{CN|Hostname} is deprecated", "Deprecated '--<~>' flag"),
      .cause = "The setting still works, but a later version removes it. etcd prints some of these "
 	      "warnings for its own defaults.",
      .fix = "If you set it, replace it before the next upgrade. It does not cause a failure.",
      .severity = SEVERITY_HARMLESS},
-    {.patterns = PATTERNS("Running http and grpc server on single port"),
+    {.title = "Running http and grpc server on single port",
+     .patterns = PATTERNS(
+	 "Running http and grpc server on single port{|. This is not recommended for production}"),
      .cause = "HTTP and gRPC share the client port, which is the default. With TLS and heavy "
 	      "reads, that can delay watch events.",
      .fix = "For a heavily loaded cluster, move HTTP to --listen-client-http-urls (recent 3.4 and "
@@ -80,9 +83,9 @@ static const struct known_error rows[] = {
      .fix = "Use TLS unless only trusted clients can reach the address.",
      .severity = SEVERITY_HARMLESS},
     {.title = "a default name or data directory is used",
-     .patterns =
-	 PATTERNS("'data-dir' was empty; using default", "no data-dir provided, using default",
-		  "it isn't recommended to use default name"),
+     .patterns = PATTERNS(
+	 "'data-dir' was empty; using default", "no data-dir provided, using default{| data-dir}",
+	 "it isn't recommended to use default name{|, please set a value for --name}"),
      .cause = "etcd uses a default name or data directory. The directory is relative to the "
 	      "working directory.",
      .fix = "Set --name and --data-dir for a permanent installation.",
@@ -189,14 +192,14 @@ static const struct known_error rows[] = {
      .fix = "No action is needed.",
      .severity = SEVERITY_HARMLESS},
     {.title = "an optional feature is not available",
-     .patterns =
-	 PATTERNS("failed to detect default host<text>{not supported|could not find default}",
-		  "failed to detect default host", "cannot get FD{Usage|Limit} on",
-		  "cannot monitor file descriptor usage",
-		  "forgot to set Type=notify in systemd service file",
-		  "failed to notify systemd for readiness",
-		  "failed to register grpc metrics<text>{already exists|duplicate metrics "
-		  "collector registration}"),
+     .patterns = PATTERNS("failed to detect default host<text>{not supported|not supported "
+			  "on|could not find default route}",
+			  "failed to detect default host", "cannot get FD{Usage|Limit} on",
+			  "cannot monitor file descriptor usage",
+			  "forgot to set Type=notify in systemd service file",
+			  "failed to notify systemd for readiness",
+			  "failed to register grpc metrics<text>{already exists|duplicate metrics "
+			  "collector registration}"),
      .cause = "etcd could not detect its address, count its file descriptors, notify systemd or "
 	      "register its metrics. Requests are not affected.",
      .fix = "No action is needed, unless systemd waits for the notification: then check "

@@ -263,7 +263,7 @@ static const struct known_error rows[] = {
     {.title = "the member has another ID than its peers expect",
      .patterns = PATTERNS("ignored streaming request; ID mismatch",
 			  "rejected Raft message to mismatch member",
-			  "streaming request ignored (ID mismatch"),
+			  "streaming request ignored (ID mismatch{| got <~> want}"),
      .cause = "Two entries of the member list may point to this process, or it has taken over "
 	      "another member's address. It may also be running on an old data directory, or on "
 	      "that of another member.",

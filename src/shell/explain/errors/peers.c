@@ -26,7 +26,7 @@ static const struct known_error rows[] = {
 	 "health check for peer <id> could not connect", "prober detected unhealthy status",
 	 "failed to reach the peer<URL>URL", "cannot get the version of member",
 	 "failed to get version\",\"remote-member-id", "get cluster response",
-	 "failed to send message to <~> because it is unreachable",
+	 "failed to send message to <~> because it is unreachable{| [next <~> match}",
 	 "the connection to peer <~> is unhealthy", "failed to get downgrade enabled status",
 	 "\"failed to get version\"", "rafthttp: roundtripping error"),
      .cleared_by = "became active",
@@ -94,7 +94,8 @@ static const struct known_error rows[] = {
 	 "into Go value of type probing.Health", "{failed to|could not} unmarshal cluster response",
 	 "could not parse the cluster ID from cluster res",
 	 "failed to unmarshal the response body got from the peerURL",
-	 "health check for peer <text>invalid character", "unhandled http status {400|403|502|503}",
+	 "health check for peer <text>invalid character{| <~> looking for beginning of value}",
+	 "unhandled http status {400|403|502|503}",
 	 "unexpected http status {Not Found|Bad Gateway|Service Unavailable|Bad Request} while "
 	 "posting"),
      .cause = "Something responded at the peer URL, but not as an etcd peer does. It may be a "

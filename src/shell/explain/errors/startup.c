@@ -16,12 +16,14 @@ static const struct known_error rows[] = {
 	    "Kubernetes, the headless Service needs publishNotReadyAddresses: true.",
      .severity = SEVERITY_FATAL},
     {.title = "--initial-advertise-peer-urls does not match --initial-cluster",
-     .patterns = PATTERNS(
-	 "--initial-cluster has <url> but missing from --initial-advertise-peer-urls",
-	 "--initial-advertise-peer-urls has <url> but missing from --initial-cluster",
-	 "--initial-cluster must include", "forgot to set --initial-",
-	 "--discovery flag is not set", "if you want to use discovery service, please set",
-	 "different advertised URLs in the cluster", "advertise URLs of <name> do not match"),
+     .patterns =
+	 PATTERNS("--initial-cluster has <url> but missing from --initial-advertise-peer-urls",
+		  "--initial-advertise-peer-urls has <url> but missing from --initial-cluster",
+		  "--initial-cluster must include", "forgot to set --initial-",
+		  "--discovery flag is not set", "if you want to use discovery service, please set",
+		  "different advertised URLs in the cluster{| and advertised peer URLs list}",
+		  "advertise URLs of <name> do not match{| in --initial-advertise-peer-urls <urls> "
+		  "and --initial-cluster}"),
      .cause = "The member's own peer URL in --initial-cluster does not match "
 	      "--initial-advertise-peer-urls.",
      .fix = "Give both flags the same URL, at which the other members reach this one. Both flags "
@@ -92,11 +94,12 @@ static const struct known_error rows[] = {
 	 "Start the other members at the same time. If they are running, read this member's log.",
      .demos = {9}},
     {.title = "etcd.service failed or exited",
-     .patterns = PATTERNS(
-	 "etcd.service: main process exited", "etcd.service failed",
-	 "etcd.service: Failed with result", "etcd.service<text>start request repeated too quickly",
-	 "start request repeated too quickly for etcd", "etcd.service<text>entered failed state",
-	 "systemd[1]: Failed to start etcd"),
+     .patterns =
+	 PATTERNS("etcd.service: main process exited", "etcd.service failed",
+		  "etcd.service: Failed with result",
+		  "etcd.service<text>start request repeated too quickly{|, refusing to start}",
+		  "start request repeated too quickly for etcd",
+		  "etcd.service<text>entered failed state", "systemd[1]: Failed to start etcd"),
      .cause = "The unit failed to start, or etcd exited. This line does not say why.",
      .commands = {"journalctl -u etcd | etcdscope why"},
      .fix = "Read etcd's own log. If that log is empty, run the unit's command by hand, as the "

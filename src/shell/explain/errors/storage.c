@@ -139,7 +139,8 @@ static const struct known_error rows[] = {
      .avoid = "Deleting the file."},
     {.title = "the data directory is locked, or slow to open",
      .patterns =
-	 PATTERNS("another etcd process is using", "db file is flocked by another process",
+	 PATTERNS("another etcd process is using",
+		  "db file is flocked by another process{|, or taking too long}",
 		  "waiting for etcd to close and release its lock",
 		  "waiting for it to exit before starting", "another process has locked a portion",
 		  "timed out waiting to acquire lock on", "cannot open database at <path>(timeout)",

@@ -32,14 +32,16 @@ static const struct known_error rows[] = {
      .fix = "Remove the flag, or use its name from `etcd --help`.",
      .severity = SEVERITY_FATAL},
     {.title = "the command has moved to etcdutl",
-     .patterns = PATTERNS("etcdctl<text>unknown flag: --data-dir", "Deprecated: Use `etcdutl",
+     .patterns = PATTERNS("etcdctl<text>unknown flag: --data-dir",
+			  "Deprecated: Use `etcdutl{| <~>` instead}",
 			  "unknown flag: --skip-hash-check", "Use `etcdutl"),
      .cause = "Commands that work on files have moved to etcdutl. In etcdctl 3.5 they still work, "
 	      "with a warning; 3.6 lacks them. Other commands, such as `snapshot save`, never had "
 	      "these flags.",
      .fix = "Use `etcdutl snapshot restore`, `etcdutl snapshot status` or `etcdutl defrag`.",
      .demos = {22}},
-    {.patterns = PATTERNS("detected disallowed v2 WAL"),
+    {.title = "detected disallowed v2 WAL",
+     .patterns = PATTERNS("detected disallowed v2 WAL{| for stage}"),
      .cause = "The WAL has a v2 request after the last Raft snapshot, and 3.6 cannot replay it. "
 	      "etcdutl's check of the v2 store misses this in older releases.",
      .fix = "Back up the data directory and start 3.5 again, without --enable-v2. Upgrade after it "

@@ -62,9 +62,10 @@ static const struct known_error rows[] = {
      .fix = "Fix the reason at the end of the line. Leave the data directory as it is.",
      .rank = RANK_WRAPPER,
      .severity = SEVERITY_FATAL},
-    {.patterns =
-	 PATTERNS("tocommit(<index>) is out of range", "state.commit <index> is out of range",
-		  "Was the raft log corrupted, truncated, or lost"),
+    {.title = "tocommit(<index>) is out of range",
+     .patterns = PATTERNS("tocommit(<index>) is out of range{| [lastIndex}",
+			  "state.commit <index> is out of range",
+			  "Was the raft log corrupted, truncated, or lost"),
      .unless = OTHER_RAFT_USERS,
      .cause = "The member's log is shorter than the commit index that it was given. Usually its "
 	      "data directory was emptied (lastIndex is then near 0) or replaced by an older copy; "
