@@ -189,11 +189,12 @@ static void report_left_out(uint64_t first, uint64_t last, bool has_gap, struct 
 static void report_unchecked(const struct source *s, struct buf *report)
 {
 	if (s->unchecked_keys)
-		buf_printf(report,
-			   "not checked: the names and values of %" PRId64
-			   " key%s, which have no checksum in the database and no entry in a WAL "
-			   "that could be used; `compare` checks them against another member\n",
-			   s->unchecked_keys, s->unchecked_keys == 1 ? "" : "s");
+		buf_printf(
+		    report,
+		    "not checked: the names and values of %" PRId64
+		    " key%s, because the database has no checksums and no WAL confirms them; "
+		    "`compare` checks them against another member\n",
+		    s->unchecked_keys, s->unchecked_keys == 1 ? "" : "s");
 }
 
 /* `replay` cannot cross a gap, so entries beyond the commit index are then kept without it. */

@@ -278,9 +278,10 @@ static void put_verified(struct query *q, size_t i)
 		report_text(q->out, "sha256", digests[s->backend.digest]);
 	} else {
 		buf_printf(q->out, "%s: %s%s\n", s->path, verdict_summary(s),
-			   s->backend.digest == DIGEST_RIGHT	? "; its SHA-256 is right"
-			   : s->has_store && !s->backend.digest ? "; no checksum covers the values"
-								: "");
+			   s->backend.digest == DIGEST_RIGHT ? "; its SHA-256 is right"
+			   : s->unchecked_keys && !s->backend.digest
+			       ? "; no checksum covers the values"
+			       : "");
 	}
 	put_notes(q, i);
 	verdict_put(q->out, s, q->json);
