@@ -5,14 +5,22 @@ set -eu
 dir=$(mktemp -d)
 pids=
 trap 'kill -9 $pids; rm -rf "$dir"' EXIT
-free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
-etcd=http://127.0.0.1:$(free_port) port=$(free_port) token=$(openssl rand -hex 16)
+token=$(openssl rand -hex 16)
+started=$(PYTHONPATH="$(dirname "$0")/../../live" python3 -B - "$dir" <<'END'
+import sys
+from realetcd import free_port, member_flags, start_etcd
+url, peer = ("http://127.0.0.1:%d" % free_port() for _ in range(2))
+flags = member_flags("default", sys.argv[1] + "/etcd", url, peer)
+print(start_etcd([*flags, "--initial-cluster=default=" + peer, "--unsafe-no-fsync"], log=sys.argv[1] + "/etcd.log").pid, url,
+      free_port(20001, 29999))  # not in the range of NodePorts, which replay.py masks
+END
+)
+read -r pids etcd port <<END
+$started
+END
 
 openssl genrsa -out "$dir/key" 2048 2>/dev/null
 echo "$token,admin,admin,system:masters" >"$dir/tokens"
-etcd --data-dir "$dir/etcd" --unsafe-no-fsync --listen-client-urls "$etcd" --advertise-client-urls "$etcd" \
-	--listen-peer-urls "http://127.0.0.1:$(free_port)" 2>"$dir/etcd.log" &
-pids=$!
 kube-apiserver --etcd-servers "$etcd" --bind-address 127.0.0.1 --secure-port "$port" --cert-dir "$dir" \
 	--advertise-address 127.0.0.1 --endpoint-reconciler-type none \
 	--service-cluster-ip-range 10.96.0.0/12 --authorization-mode RBAC --allow-privileged \
