@@ -334,12 +334,12 @@ const struct option_row option_table[] = {
     {.name = "endpoints", .modes = REAL, .value = "URLS", CUSTOM(add_endpoints),
      .variable = "ETCDCTL_ENDPOINTS",
      .help = "connect to these members; there is no default",
-     .details = "Give at most nine, separated by commas or in several options, each as [http://|https://]HOST:PORT. An "
+     .details = "Give at most nine, separated by commas or in several options, each as [http://|https://]HOST:PORT or unix://PATH. An "
 		"endpoint without a scheme uses https if any TLS option is given, and http "
 		"otherwise."},
     {.name = "cluster", .modes = REAL, SWITCH(connect.discover),
      .help = "also connect to the first client URL that each other member advertises",
-     .details = "A URL is skipped if its scheme differs from that of the given endpoints."},
+     .details = "A URL is skipped if its scheme differs from that of the given endpoints, or is unix://."},
     {.name = "allow", .modes = REAL, .value = "LEVEL", CUSTOM(set_access), .choices = "write|admin",
      .help = "allow changes to keys and leases, or all commands"},
     {.name = "cacert", .modes = REAL, .value = "FILE", TEXT(connect.cacert), .variable = "ETCDCTL_CACERT",
@@ -375,7 +375,7 @@ const struct option_row option_table[] = {
      .details = "This includes the output of `get`. What you type is still visible."},
     {.name = "prefix", .modes = CONNECT, .value = "PREFIX", TEXT(connect.prefix),
      .help = "observe only the keys that have this prefix (connect only)",
-     .details = "Commands that you enter can still access keys outside the prefix."},
+     .details = "Only the last --prefix counts. Commands that you enter can still access keys outside it."},
     {.name = "rev", .modes = CONNECT, .value = "N", NUMBER(connect.revision, INT64_MAX),
      .expected = "a positive revision",
      .help = "load the keys as of revision N, and all later changes (connect only)",

@@ -153,6 +153,14 @@ class Flags(Case):
         session.expect("deadline exceeded")
         self.assertIn("deadline exceeded", self.pipe(first, "get a\n", "--command-timeout=100ms"))
 
+    def test_a_unix_socket(self):
+        self.member("--listen-client-urls=unix://etcd.sock:0")  # etcd requires HOST:PORT as the name
+        address = "--endpoints=unix://%s/etcd.sock:0" % self.directory
+        self.assertRegex(self.etcdscope("connect", address, "--allow=write", lines="put a 1\nshow screen\n")[1], "(?s)healthy.*a +1")
+        self.assertEqual(self.etcdscope("run", "--endpoints=unix://../etcd.sock:0", "-", lines="get a\n"), (0, "a\n1\n"))
+        self.assertIn("No such file", self.etcdscope("connect", address + ".missing")[1])
+        self.assertEqual(self.etcdscope("connect", address + "x" * 110)[0], 2)
+
     def test_tls_variables(self):
         member = self.member()
         self.environment["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "true"

@@ -336,7 +336,8 @@ struct channel_stream *channel_call(struct channel *c, const struct rpc_method *
 	nghttp2_nv headers[FIXED_HEADERS + OPTIONAL_HEADERS] = {
 	    header(":method", "POST"),
 	    header(":scheme", c->dialer.url.tls ? "https" : "http"),
-	    header(":authority", url_authority(&c->dialer.url)),
+	    header(":authority",
+		   url_is_unix(&c->dialer.url) ? "localhost" : url_authority(&c->dialer.url)),
 	    header(":path", method->path),
 	    header("content-type", "application/grpc"),
 	    header("te", "trailers"),

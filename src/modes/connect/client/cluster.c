@@ -170,7 +170,8 @@ static void discover(struct remote *r, struct remote_member *m, const char *adve
 {
 	struct url url;
 
-	if (url_parse(&url, bytes_of(advertised), false) && url.tls == (r->tls != NULL))
+	if (url_parse(&url, bytes_of(advertised), false) && !url_is_unix(&url) &&
+	    url.tls == (r->tls != NULL))
 		m->channel = channel_new(&url, &r->poller, r->tls);
 }
 
@@ -362,7 +363,7 @@ static bool add_endpoints(struct remote *r, struct buf *err)
 			       o->cacert || o->cert || o->skip_verify || !o->insecure_transport)) {
 			buf_printf(err,
 				   "invalid endpoint \"%.*s\": expected at most %d of the form "
-				   "[http://|https://]HOST:PORT",
+				   "[http://|https://]HOST:PORT or unix://PATH",
 				   (int)text.n, text.p, MEMBERS_MAX);
 			return false;
 		}

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <netdb.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include "modes/net/socket.h"
@@ -41,29 +42,47 @@ void dialer_free(struct dialer *d)
 	buf_free(&d->failure);
 }
 
+/* False: errno says why it has failed. */
+static bool try_address(struct dialer *d, const struct sockaddr *address, socklen_t size)
+{
+	dialer_close(d);
+	d->source.fd = socket_open(address->sa_family);
+	if (d->source.fd < 0 || (connect(d->source.fd, address, size) != 0 && errno != EINPROGRESS))
+		return false;
+	poller_watch(d->poller, &d->source, POLLER_WRITE);
+	return true;
+}
+
 /* `error` is the errno of the previous attempt. */
 static bool try_next_address(struct dialer *d, int error)
 {
 	while (d->next_address) {
 		const struct addrinfo *a = d->next_address;
 		d->next_address = a->ai_next;
-		dialer_close(d);
-		d->source.fd = socket_open(a->ai_family);
-		if (d->source.fd >= 0 && (connect(d->source.fd, a->ai_addr, a->ai_addrlen) == 0 ||
-					  errno == EINPROGRESS)) {
-			poller_watch(d->poller, &d->source, POLLER_WRITE);
+		if (try_address(d, a->ai_addr, a->ai_addrlen))
 			return true;
-		}
 		error = errno;
 	}
 	buf_puts(&d->failure, strerror(error));
 	return false;
 }
 
+static bool try_path(struct dialer *d)
+{
+	struct sockaddr_un address = {.sun_family = AF_UNIX};
+
+	memcpy(address.sun_path, d->url.host, strlen(d->url.host));
+	buf_clear(&d->failure);
+	return try_address(d, (const struct sockaddr *)&address, sizeof address) ||
+	       try_next_address(d, errno);
+}
+
 bool dialer_start(struct dialer *d)
 {
 	const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV};
 
+	if (url_is_unix(&d->url))
+		return try_path(d);
 	if (!d->addresses && d->failure.n) /* another lookup would block the screen */
 		return false;
 	int error = d->addresses ? 0 : getaddrinfo(d->url.host, d->url.port, &hints, &d->addresses);
@@ -100,7 +119,8 @@ bool dialer_continue(struct dialer *d)
 	if (error)
 		return try_next_address(d, error);
 	d->connected = true;
-	socket_tune_tcp(d->source.fd);
+	if (!url_is_unix(&d->url))
+		socket_tune_tcp(d->source.fd);
 	if (d->url.tls)
 		start_tls(d);
 	return true;

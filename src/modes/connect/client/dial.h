@@ -1,4 +1,4 @@
-/* A non-blocking TCP connection to a URL, with or without TLS, that explains its failures. */
+/* A non-blocking connection to a URL, with or without TLS, that explains its failures. */
 #ifndef CONNECT_DIAL_H
 #define CONNECT_DIAL_H
 

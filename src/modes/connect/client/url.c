@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <sys/un.h>
 
 #include "base/go/number.h"
 
@@ -26,6 +27,15 @@ static bool parse_host(struct url *url, struct bytes host)
 	return host.n > 0;
 }
 
+static bool parse_path(struct url *url)
+{
+	const char *path = url_authority(url);
+
+	url->tls = false;
+	memcpy(url->host, path, strlen(path));
+	return *path && strlen(path) < sizeof((struct sockaddr_un){0}).sun_path;
+}
+
 bool url_parse(struct url *url, struct bytes text, bool tls)
 {
 	bool http = bytes_starts(text, BYTES("http://")),
@@ -36,6 +46,8 @@ bool url_parse(struct url *url, struct bytes text, bool tls)
 	if (!text.n || text.n >= URL_MAX || memchr(text.p, 0, text.n))
 		return false;
 	memcpy(url->text, text.p, text.n - (text.p[text.n - 1] == '/'));
+	if (bytes_starts(bytes_of(url->text), BYTES("unix://")))
+		return parse_path(url);
 	const char *host = http || https ? url_authority(url) : url->text,
 		   *colon = strrchr(host, ':');
 	if (!colon || !go_parse_uint(bytes_of(colon + 1), 10, &port, NULL) || !port ||
