@@ -153,7 +153,7 @@ static void check_last_puts(const struct wal_history *h, uint64_t after)
 		else if (!n++)
 			first = c;
 	}
-	if (first)
+	if (first && !h->source->backend.image.alarms.n) /* an alarm explains rejected puts */
 		warn_of_lacking(h, first, n);
 }
 
