@@ -64,13 +64,11 @@ static void tell_time(const struct scene *s, struct canvas *c, struct rect r)
 static const struct picture {
 	const char *name;
 	void (*draw)(const struct scene *s, struct canvas *c, struct rect r);
-	bool is_list; /* of lines: it needs no edge */
+	int least_columns;
 } pictures[] = {
-    {.name = "path", .draw = path},
-    {.name = "time", .draw = tell_time, .is_list = true},
-    {.name = "disk", .draw = draw_disks, .is_list = true},
-    {.name = "wal", .draw = draw_durability},
-    {.name = "latency", .draw = draw_latency},
+#define VIEW(...)
+#define DRAWN(name, function, columns, ...) {name, function, columns},
+#include "commands/simulator/views.def"
     {.name = NULL},
 };
 
@@ -81,11 +79,6 @@ static const struct picture *picture_named(const char *name)
 	while (p->name && strcmp(p->name, name) != 0)
 		p++;
 	return p->name ? p : NULL;
-}
-
-const char *screen_picture_name(size_t index)
-{
-	return pictures[index].name;
 }
 
 /* "S2": 2; 0: it is none of the members. */
@@ -158,9 +151,10 @@ static void draw_wish(struct scene *s, const struct wish *wish, int columns, int
 
 	if (wish->pane && wish->pane->whole)
 		wish->pane->whole(s->w, &columns, &inside);
-	else if ((wish->picture ? wish->picture->is_list : wish->member != 0) &&
-		 columns < PICTURE_COLUMNS)
-		columns = PICTURE_COLUMNS;
+	else if (wish->picture)
+		columns = max_int(columns, wish->picture->least_columns);
+	else if (wish->member)
+		columns = max_int(columns, PICTURE_COLUMNS);
 	canvas_init(&c, columns, rows, false);
 	draw_one(s, &c, wish, inside);
 	canvas_print(&c, out);

@@ -258,23 +258,6 @@ static void every_listed_view_prints(void **state)
 	rig_close(&r);
 }
 
-static void every_picture_is_a_listed_view(void **state)
-{
-	struct buf names = {0};
-	char line[32];
-
-	(void)state;
-	buf_putc(&names, '\n');
-	show_put_view_names(&names);
-	assert_non_null(screen_picture_name(0));
-	for (size_t i = 0; screen_picture_name(i); i++) {
-		snprintf(line, sizeof line, "\n%s\n", screen_picture_name(i));
-		if (!strstr(buf_str(&names), line))
-			fail_msg("the picture %s has no row in views[]", screen_picture_name(i));
-	}
-	buf_free(&names);
-}
-
 /* A new demo needs its number in topics.def, or the site's index would lack it. */
 static void every_demo_has_a_topic(void **state)
 {
@@ -353,7 +336,6 @@ int main(void)
 	    cmocka_unit_test(the_newest_backup_is_shown),
 	    cmocka_unit_test(show_members_prints_the_screens_pane),
 	    cmocka_unit_test(every_listed_view_prints),
-	    cmocka_unit_test(every_picture_is_a_listed_view),
 	    cmocka_unit_test(every_demo_has_a_topic),
 	    cmocka_unit_test(a_table_omits_columns_by_priority),
 	};
