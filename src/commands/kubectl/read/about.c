@@ -177,7 +177,7 @@ const struct verb verb_top = {
 const struct verb verb_can_i = {
     .name = "auth can-i",
     .usage = "VERB TYPE",
-    .summary = "Checks whether an action is allowed",
+    .summary = "Answers yes or no for a verb and a resource",
     .flags = "all-namespaces",
     .begin = can_i,
 };
