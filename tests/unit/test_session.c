@@ -388,6 +388,7 @@ static void a_recording_is_written_as_it_goes(void **state)
 	struct buf text = {0};
 
 	(void)state;
+	player_set_up(session_player(s), BYTES("set etcd 3.6"), &text); /* which is not counted */
 	assert_exec(s, "put a 1", "OK\n");
 	assert_null(session_recording(s));
 	assert_exec(s, "record r.scope", "");

@@ -158,7 +158,7 @@ uint64_t player_rewrites(const struct player *p);
  * many inputs the parent has behind that place. */
 size_t player_write_own(const struct player *p, size_t i, struct buf *out);
 void player_write_all(struct player *p, struct buf *out);
-/* The number of commands of the present branch. */
+/* The number of commands of the present branch, without those of player_set_up. */
 size_t player_commands(const struct player *p);
 /* How many commands of branch i a person typed since it left its parent: nobody else can bring them
  * back. */
