@@ -293,8 +293,6 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	x->left = x->scope.text;
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
 	runner_init(&x->runner, x->o, !x->scope.has_questions, x->want_trace);
-	if (bytes_find(x->scope.text, BYTES(RUNNER_SCREEN_LINE)))
-		runner_prepare_screen(&x->runner);
 	x->runner.commands.script = strcmp(x->scope.name, "-") == 0 ? NULL : x->scope.name;
 	diff_init(&x->diff, x->scope.name, x->out);
 	x->diff.marks_spaces = true;

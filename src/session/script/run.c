@@ -149,8 +149,6 @@ static void print_script(struct run *r, const char *name, int fd)
 
 	reader_init(&in, name, fd);
 	runner_init(&x, r->o, !has_line(fd, BYTES("\n#?")), r->o->trace != TRACE_NONE);
-	if (has_line(fd, BYTES(RUNNER_SCREEN_LINE)))
-		runner_prepare_screen(&x);
 	x.commands.script = is_standard_input(name) ? NULL : name;
 	do {
 		if (r->out.terminal || !reader_has_line(&in))

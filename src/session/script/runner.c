@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/os/message.h"
+#include "commands/simulator/rows.h"
 #include "sim/invariants/check.h"
 #include "session/script/player/player.h"
 #include "session/script/to_host.h"
@@ -21,7 +22,7 @@ static bool picture(void *arg, const char *what, int columns, int rows, struct b
 
 	if (r->player)
 		return r->picture(r->player, what, columns, rows, out);
-	if (r->screen && strcmp(what, "screen") == 0)
+	if (r->screen && !r->screen_is_lost && strcmp(what, "screen") == 0)
 		return r->picture(r->screen, what, columns, rows, out);
 	struct player *p = player_around(&r->stage);
 	bool ok = r->picture(p, what, columns, rows, out);
@@ -38,29 +39,64 @@ void runner_init(struct runner *r, const struct run_options *o, bool numbering, 
 	r->stage.format = r->stage.sh->format = o->format;
 	r->target = o->target;
 	r->picture = o->picture;
+	r->numbering = numbering;
+	r->screen_is_lost = !o->picture || o->target;
 	if (o->picture)
 		r->stage.hooks = r->stage.sh->hooks =
 		    (struct shell_hooks){.picture = picture, .arg = r};
 	r->traced = r->trace->end;
 }
 
-void runner_prepare_screen(struct runner *r)
+/* --- the screen's history (runner.h) */
+
+/* An empty text stands for a question. */
+static void keep_for_screen(struct runner *r, struct bytes text)
+{
+	enum { KEPT_BYTES = 256 << 10 };
+
+	if (r->screen_is_lost)
+		return;
+	r->screen_is_lost = r->unrepeated.n + text.n > KEPT_BYTES;
+	buf_add(&r->unrepeated, (const char *)&text.n, sizeof text.n);
+	buf_put_bytes(&r->unrepeated, text);
+	if (r->screen_is_lost)
+		buf_free(&r->unrepeated);
+}
+
+static void start_screen(struct runner *r)
 {
 	struct stage copy;
 
-	if (r->target || !r->picture)
-		return;
-	stage_init(&copy, &r->stage.base, trace_new(TRACE_STORY), r->stage.numbering);
+	stage_init(&copy, &r->stage.base, trace_new(TRACE_STORY), r->numbering);
 	copy.format = copy.sh->format = r->stage.format;
 	r->screen = player_adopt(&copy);
 }
 
 static void repeat_for_screen(struct runner *r)
 {
+	struct command_line line = {0};
 	struct buf ignored = {0};
+	struct bytes text;
 
-	player_line(r->screen, &r->line, &ignored, &ignored);
+	if (!r->screen)
+		start_screen(r);
+	for (size_t at = 0; at < r->unrepeated.n; at += sizeof text.n + text.n) {
+		memcpy(&text.n, r->unrepeated.p + at, sizeof text.n);
+		text.p = r->unrepeated.p + at + sizeof text.n;
+		if (!text.n)
+			player_ask(r->screen, text);
+		else if (command_line_read(&line, text, &ignored))
+			player_line(r->screen, &line, &ignored, &ignored);
+		buf_clear(&ignored);
+	}
+	buf_clear(&r->unrepeated);
+	command_line_free(&line);
 	buf_free(&ignored);
+}
+
+static bool shows_screen(const struct command_line *l)
+{
+	return l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "screen");
 }
 
 void runner_free(struct runner *r)
@@ -76,6 +112,7 @@ void runner_free(struct runner *r)
 	command_line_free(&r->line);
 	pasted_free(&r->pasted);
 	pasted_commands_free(&r->commands);
+	buf_free(&r->unrepeated);
 	buf_free(&r->several);
 	buf_free(&r->own_messages);
 	buf_free(&r->relocated);
@@ -183,12 +220,14 @@ static bool command_with_history(struct runner *r, struct buf *err)
 
 static bool command(struct runner *r, struct buf *err)
 {
+	if (!r->screen_is_lost && shows_screen(&r->line))
+		repeat_for_screen(r);
 	if (stage_begin(&r->stage, &r->line, err) == STAGE_MALFORMED)
 		return false;
 	run_to_end(r);
 	take_trace(r);
-	if (r->screen)
-		repeat_for_screen(r);
+	if (r->line.row)
+		keep_for_screen(r, r->line.text);
 	consider_history(r);
 	return true;
 }
@@ -332,8 +371,7 @@ bool runner_end(struct runner *r, struct buf *err)
 
 void runner_question(struct runner *r)
 {
-	if (r->screen)
-		player_ask(r->screen, BYTES(""));
+	keep_for_screen(r, BYTES(""));
 	if (r->player)
 		player_ask(r->player, BYTES(""));
 	else

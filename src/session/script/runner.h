@@ -33,9 +33,14 @@ struct runner {
 	struct bytes expected;
 	size_t agreed;
 	struct player *player; /* after `set history on`: has taken over the stage's shell */
-	struct player *screen; /* owned; see runner_prepare_screen */
-	struct buf output;     /* what the command that ran last printed, if a player ran it */
-	bool joined;	       /* it is in `several` */
+	/* `show screen` needs a history, which would change the output of other commands.  So a
+	 * second simulation repeats the commands when it is asked for, unless they were too many. */
+	struct player *screen; /* owned; NULL until then */
+	struct buf unrepeated; /* each command's length and text */
+	bool screen_is_lost;
+	bool numbering;	   /* as given to runner_init */
+	struct buf output; /* what the command that ran last printed, if a player ran it */
+	bool joined;	   /* it is in `several` */
 	bool quit;
 	bool violated; /* a rule was broken: the script ends here */
 };
@@ -43,13 +48,6 @@ struct runner {
 /* The runner must stay where it is: its shells point to it. */
 void runner_init(struct runner *r, const struct run_options *o, bool numbering, bool want_trace);
 void runner_free(struct runner *r);
-
-/* A line that begins so draws the screen, which needs the earlier commands. */
-#define RUNNER_SCREEN_LINE "\nshow screen"
-/* For a script with such a line, before its first command: a second simulation repeats the commands
- * with a history, and the screen is drawn from it.  History in the script's own simulation would
- * change the output of other commands. */
-void runner_prepare_screen(struct runner *r);
 
 void runner_question(struct runner *r);
 /* Runs a command to its end.  False: a script error; *err: "what is wrong: what would be right". */

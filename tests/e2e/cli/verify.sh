@@ -182,5 +182,6 @@ is 'the release after --update' "$(grep '^#' "$work/old.scope")" "$release"
 printf '%s\n' 'put a 1' 'watch a --rev=2' 'show screen' >"$work/screen.scope"
 try run "$work/screen.scope"
 has "$work/out" '> watch a --rev=2'
+is 'the screen of a pipe' "$(sed '' "$work/screen.scope" | "$ETCDSCOPE" run -)" "$(cat "$work/out")"
 
 finish
