@@ -126,7 +126,7 @@ static void etcdutl_defrag_run(struct shell *s, struct job *j, const struct pars
 
 const struct command_row etcdutl_defrag = {
     .name = "defrag",
-    .usage = "defrag",
+    .usage = "defrag --data-dir=DIR",
     .summary = "Releases the free space in a stopped member's database",
     .flags = &etcdutl_data_dir,
     .nflags = 1,

@@ -67,6 +67,7 @@ static void run_subcommand(struct shell *s, struct job *j, const struct command_
 	} else {
 		for (size_t i = 0; i < name_words && p.args.n; i++)
 			vec_remove(&p.args, 0);
+		j->row = row;
 		row->run(s, j, &p);
 	}
 	parsed_free(&p);

@@ -74,7 +74,7 @@ static void explain(struct buf *out, const struct shell *s, const struct command
 		why_session_ended(out, s, e->session_lease);
 	else if (bytes_starts(e->text, BYTES("canceled")))
 		explain_canceled_watcher(out, s);
-	else if (e->row && e->row->is_program)
+	else if (e->row && row_asks_api_server(e->row))
 		why_kubectl(out, s, e->text);
 	else if (c)
 		shell_explain_call(s, c, out);
@@ -271,8 +271,9 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 	bool own = own_faults_explain(out, s->w);
 	if ((!v && !own) || s->last_error.n || found_nothing(s))
 		explain_last(s, out);
-	if (kube_last_advice(s->w) && (!s->last_error.n || s->status_before == STATUS_OK ||
-				       (s->last_error_row && s->last_error_row->is_program)))
+	if (kube_last_advice(s->w) &&
+	    (!s->last_error.n || s->status_before == STATUS_OK ||
+	     (s->last_error_row && row_asks_api_server(s->last_error_row))))
 		buf_puts(out, kube_last_advice(s->w));
 	kube_put_stale_cache_note(out, s->w);
 }

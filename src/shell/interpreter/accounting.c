@@ -6,7 +6,7 @@ void accounting_begin(struct shell *s, const struct job *j, struct account_mark 
 {
 	struct command_start start = {.number = j->command, .row = j->row, .watcher = j->watcher};
 
-	if (j->row->is_program)
+	if (row_asks_api_server(j->row))
 		start.program = j->client ? j->client : j->row->name;
 	account_begin(&s->account, s->w, start, before);
 }

@@ -164,6 +164,12 @@ static inline bool command_is_own(const struct command_row *row)
 	return row->group != GROUP_ETCDCTL && !row->is_program;
 }
 
+/* True for kubectl, but not for etcdutl. */
+static inline bool row_asks_api_server(const struct command_row *row)
+{
+	return row->group != GROUP_ETCDCTL && row->is_program;
+}
+
 /* The registered commands, in the order of `help`; i < command_count(). */
 const struct command_row *command_at(size_t i);
 size_t command_count(void);

@@ -169,6 +169,27 @@ static void a_command_without_a_request_has_a_sentence(void **state)
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
+static void the_story_of_offline_commands_and_of_entries_without_keys(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"set etcd 3.6", "snapshot save s.db", "etcdutl snapshot restore s.db --data-dir=d"},
+	     "data directory \"d\" is at revision 1",
+	     NULL},
+	    {{"set etcd 3.6", "snapshot save s.db", "etcdutl hashkv s.db"},
+	     "only read the file",
+	     NULL},
+	    {{"set etcd 3.6", "kill S2", "etcdutl defrag --data-dir=S2.etcd"},
+	     "rewritten offline",
+	     NULL},
+	    {{"set etcd 3.6", "etcdutl snapshot status none.db"}, "! ", "kubectl"},
+	    {{"etcdutl hashkv s.db"}, "! ", "kubectl"},
+	    {{"role add r"}, "concerns authentication and no key", NULL},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
 static void the_title_of_a_lock_shows_its_characters(void **state)
 {
 	static const struct session_case c = {{"lock ключ &"}, " lock ключ  holder", "\\xd0"};
@@ -354,6 +375,7 @@ int main(void)
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
 	    cmocka_unit_test(a_command_without_a_request_has_a_sentence),
+	    cmocka_unit_test(the_story_of_offline_commands_and_of_entries_without_keys),
 	    cmocka_unit_test(the_title_of_a_lock_shows_its_characters),
 	    cmocka_unit_test(kine_and_the_proxy_are_not_described_as_members),
 	    cmocka_unit_test(only_a_write_to_keys_is_told_to_retry_with_a_txn),

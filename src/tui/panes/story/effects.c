@@ -239,10 +239,15 @@ static void tell_repair(struct narrator *n)
 	const struct trace_record *truncation = account_effect(n->account, EFFECT_TRUNCATION);
 	const struct trace_record *snapshot = account_effect(n->account, EFFECT_SNAPSHOT);
 	const struct trace_record *applied = account_effect(n->account, EFFECT_CATCH_UP);
+	unsigned repaired = n->account->command.effects[EFFECT_TRUNCATION].members;
 
-	if (truncation)
+	if (repaired & (repaired - 1)) {
+		put_members(n->out, repaired);
+		buf_puts(n->out, " replaced uncommitted entries with the leader's. ");
+	} else if (truncation) {
 		buf_printf(n->out, "S%u replaced its entry %" PRIu64 " with the leader's. ",
 			   truncation->member, truncation->entries.first);
+	}
 	if (snapshot)
 		buf_printf(n->out, "S%u installed the leader's snapshot of revision %" PRId64 ". ",
 			   snapshot->member, snapshot->apply.revision_after);

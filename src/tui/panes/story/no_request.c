@@ -94,6 +94,12 @@ void tell_without_request(struct narrator *n)
 		tell_progress(n);
 	else if (row == &cmd_grpc_proxy_start && proxy_at(n->w, ADDRESS_P1))
 		tell_proxy(n);
-	else if (row == &cmd_snapshot_restore && n->w->dirs.n)
+	else if ((row == &cmd_snapshot_restore || row == &etcdutl_snapshot_restore) && n->w->dirs.n)
 		tell_restore(n);
+	else if (row == &cmd_snapshot_status || row == &etcdutl_snapshot_status ||
+		 row == &etcdutl_hashkv)
+		buf_puts(n->out, "The command only read the file, and asked no member. ");
+	else if (row == &etcdutl_defrag || row == &cmd_defrag)
+		buf_puts(n->out,
+			 "The database file was rewritten offline, without its free pages. ");
 }

@@ -299,6 +299,16 @@ static void tell_snapshot(struct narrator *n, const struct call *c)
 		   address_name(call_address(c)), why_question(n->sh, c).m->store.current_rev);
 }
 
+/* What an entry without keys is about. */
+static const char *subject_of_entry(enum request_kind kind)
+{
+	if (kind >= REQ_ALARM_LIST && kind <= REQ_ALARM_DEACTIVATE)
+		return "the alarms";
+	if (kind >= REQ_AUTHENTICATE && kind <= REQ_ROLE_REVOKE_PERMISSION)
+		return "authentication";
+	return "the cluster";
+}
+
 static void tell_other(struct narrator *n, const struct call *c)
 {
 	const struct member *m = why_question(n->sh, c).m;
@@ -306,8 +316,12 @@ static void tell_other(struct narrator *n, const struct call *c)
 	if (c->req->kind == REQ_MOVE_LEADER)
 		return; /* its effect is an election */
 	if (c->index)
-		buf_printf(n->out, "Entry %" PRIu64 " was committed, but changed no key. ",
-			   c->index);
+		buf_printf(
+		    n->out,
+		    "Entry %" PRIu64
+		    " was committed. It concerns %s and no key, so the revision stays %" PRId64
+		    ". ",
+		    c->index, subject_of_entry(c->req->kind), m->store.current_rev);
 	else
 		buf_printf(n->out,
 			   "%s responded without a log entry; its store is at revision %" PRId64
