@@ -169,6 +169,10 @@ int text_columns(struct bytes s)
 	int columns = 0;
 
 	for (size_t i = 0; i < s.n;) {
+		if (s.p[i] >= ' ' && s.p[i] <= '~') {
+			columns++, i++;
+			continue;
+		}
 		uint32_t code = 0;
 		int len = utf8_decode(s.p + i, s.n - i, &code);
 		columns += len ? text_width(code) : 1;

@@ -65,6 +65,14 @@ void send_end(struct tty *t)
 	vec_free(&t->send.runs);
 }
 
+/* ESC [ n final.  A frame has hundreds of these, for which printf would take a tenth of its time. */
+static void put_sequence(struct buf *out, int n, const char *final)
+{
+	buf_add_short(out, "\033[", 2);
+	buf_put_i64(out, n);
+	buf_add_short(out, final, 1);
+}
+
 /* --- looks */
 
 static struct buf *vid_out; /* vidputs hands on nothing but a character */
@@ -123,18 +131,18 @@ static unsigned first_alike(struct tty *t, unsigned look)
 static unsigned look_of(struct tty *t, const struct cell *cell)
 {
 	unsigned look = cell->style * (unsigned)ATTR_CHOICES + cell->attr;
-	attr_t a;
 
 	if (!look)
 		return 0;
-	a = curses_look(t, cell);
-	if (a == A_NORMAL || (cell->code == ' ' && !(a & (A_COLOR | A_REVERSE | A_UNDERLINE))))
-		return 0;
 	if (!t->send.look_parameters[look].n) {
+		attr_t a = curses_look(t, cell);
+
+		if (a == A_NORMAL)
+			return 0;
 		learn_look(t, look, a);
 		t->send.alike[look] = (uint16_t)first_alike(t, look);
 	}
-	return t->send.alike[look];
+	return cell->code == ' ' && !t->send.fills[look] ? 0 : t->send.alike[look];
 }
 
 /* The parameters of a look's background, if nothing else differs from the present look; else NULL. */
@@ -160,13 +168,9 @@ static void set_look(struct tty *t, unsigned look)
 	if (look == s->look)
 		return;
 	const char *background = background_change(s, look);
-	if (background)
-		buf_printf(&s->out, "\033[%sm", background);
-	else if (look)
-		buf_printf(&s->out, "\033[%s%sm", s->look ? ";" : "",
-			   buf_str(&s->look_parameters[look]));
-	else
-		buf_puts(&s->out, "\033[m");
+	buf_puts(&s->out, look && s->look && !background ? "\033[;" : "\033[");
+	buf_puts(&s->out, background ? background : buf_str(&s->look_parameters[look]));
+	buf_putc(&s->out, 'm');
 	s->look = look;
 }
 
@@ -239,18 +243,23 @@ static bool is_short_gap(struct tty *t, const struct cell *cell, int n)
 /* Anywhere but to the right in the same row.  A short way is told in fewer bytes than its end. */
 static void jump(struct sender *s, int x, int y)
 {
-	if (s->y == y)
-		buf_printf(&s->out, "\033[%dD", s->x - x);
-	else if (s->y >= 0 && y == s->y + 1 && x <= s->x && s->x - x <= 3)
-		buf_printf(&s->out, "\033[B%.*s", s->x - x, "\b\b\b");
-	else if (s->y >= 0 && y > s->y && x == s->x)
-		buf_printf(&s->out, "\033[%dB", y - s->y);
-	else if (s->y >= 0 && y > s->y && y <= s->y + 2 && s->moves_to_column)
-		buf_printf(&s->out, "%.*s\033[%dG", y - s->y, "\n\n", x + 1);
-	else if (s->y >= 0 && y == s->y + 1)
-		buf_printf(&s->out, "\r\n\033[%dC", x);
-	else
-		buf_printf(&s->out, "\033[%d;%dH", y + 1, x + 1);
+	if (s->y == y) {
+		put_sequence(&s->out, s->x - x, "D");
+	} else if (s->y >= 0 && y == s->y + 1 && x <= s->x && s->x - x <= 3) {
+		buf_add(&s->out, "\033[B\b\b\b", strlen("\033[B") + (size_t)(s->x - x));
+	} else if (s->y >= 0 && y > s->y && x == s->x) {
+		put_sequence(&s->out, y - s->y, "B");
+	} else if (s->y >= 0 && y > s->y && y <= s->y + 2 && s->moves_to_column) {
+		buf_add(&s->out, "\n\n", (size_t)(y - s->y));
+		put_sequence(&s->out, x + 1, "G");
+	} else if (s->y >= 0 && y == s->y + 1) {
+		buf_puts(&s->out, "\r\n");
+		put_sequence(&s->out, x, "C");
+	} else {
+		put_sequence(&s->out, y + 1, ";");
+		buf_put_i64(&s->out, x + 1);
+		buf_putc(&s->out, 'H');
+	}
 }
 
 static void move_to(struct tty *t, const struct canvas *c, int x, int y)
@@ -261,7 +270,7 @@ static void move_to(struct tty *t, const struct canvas *c, int x, int y)
 		return;
 	bool back_or_down = y == s->y ? x < s->x : s->y >= 0 && y > s->y && y <= s->y + 3;
 	if (back_or_down && is_short_gap(t, canvas_at(c, 0, y), x)) {
-		buf_printf(&s->out, "\r%.*s", y - s->y, "\n\n\n");
+		buf_add(&s->out, "\r\n\n\n", (size_t)(1 + y - s->y));
 		s->x = 0, s->y = y;
 	}
 	if (s->y != y || x < s->x)
@@ -271,7 +280,7 @@ static void move_to(struct tty *t, const struct canvas *c, int x, int y)
 	else if (x == s->x + 1)
 		buf_puts(&s->out, "\033[C");
 	else
-		buf_printf(&s->out, "\033[%dC", x - s->x);
+		put_sequence(&s->out, x - s->x, "C");
 	s->x = x, s->y = y;
 }
 
@@ -364,7 +373,7 @@ static void put_run(struct tty *t, const struct canvas *c, const struct run *r)
 		if (end - x <= (end == r->to ? ERASE_BYTES : ERASE_AND_JUMP_BYTES))
 			continue;
 		put_cells(t, c, r->y, from, x);
-		buf_printf(&t->send.out, "\033[%dX", end - x);
+		put_sequence(&t->send.out, end - x, "X");
 		if (end == r->to)
 			return;
 		from = end;
