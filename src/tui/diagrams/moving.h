@@ -9,7 +9,6 @@ struct moving {
 	int columns; /* of the screen */
 	struct layout layout;
 	struct time_view timeline;
-	struct canvas story; /* a screen with only STORY on it: changing text could not be read */
 };
 
 #endif

@@ -22,6 +22,7 @@ struct layout_wants {
 	bool start_page;	 /* its text takes the places of CLIENT and STORY, without titles */
 	bool writers;		 /* the lanes of Kubernetes' writers replace the timeline */
 	bool one_log;		 /* with them: one row stands for the logs of all members */
+	bool calm;		 /* a demo without faults, about the store, a watch or a lease */
 	bool observed;		 /* a real cluster: no logs, timeline or network */
 	bool has_leases;	 /* outside a demo: their lines come before the cards */
 	bool leases_spare_a_row; /* the store takes it */

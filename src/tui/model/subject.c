@@ -94,6 +94,20 @@ static enum subject subject_of_lesson(const struct player *p)
 	return named ? named : implied;
 }
 
+bool lesson_has_faults(const struct player *p)
+{
+	size_t end = player_end(p).input;
+
+	for (size_t i = 0; i < end && i < INPUTS_SEARCHED; i++) {
+		const char *text = player_input_at(p, i).text;
+
+		if (text && subject_of_command(text) == SUBJECT_RAFT &&
+		    !bytes_is(take_word(&text), "stepping"))
+			return true;
+	}
+	return false;
+}
+
 static enum subject subject_of_newest_command(const struct player *p)
 {
 	size_t end = player_inputs_begun(p), first = player_first_step_input(p);

@@ -26,6 +26,8 @@ enum subject subject_named(struct bytes name);
 /* A lesson has one subject for all its steps, unless its `layout` lines name them.  Elsewhere the
  * newest command that has a subject decides.  Never returns SUBJECT_AUTO. */
 enum subject subject_of(const struct player *p);
+/* True if a command of the lesson stops, cuts off, slows or replaces a member. */
+bool lesson_has_faults(const struct player *p);
 
 /* The value of the last `set keys`: parts of key names, separated by commas.  Empty if there was
  * none, or it was "all".  Valid until the player changes. */

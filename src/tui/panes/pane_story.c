@@ -59,7 +59,19 @@ static void put_violation(const struct scene *s, struct buf *b)
 	buf_printf(b, ": %s. ESC dismisses this.\n", v->text);
 }
 
-static struct story story_of(const struct scene *s)
+/* An animation answers the step's question, so the outcome is told only when it has ended. */
+static struct story story_in_motion(const struct scene *s)
+{
+	struct story t = {0};
+
+	if (player_question(s->p)[0])
+		buf_printf(&t.question, "? %s", player_question(s->p));
+	else
+		buf_puts(&t.told, "The command is running …");
+	return t;
+}
+
+static struct story story_at_rest(const struct scene *s)
 {
 	bool answered = s->v->quiz && !s->v->asks; /* of a step of a quiz that has run */
 	const char *told = player_narration(s->p),
@@ -93,6 +105,11 @@ static struct story story_of(const struct scene *s)
 		put_next_commands(&t.answer, s);
 	}
 	return t;
+}
+
+static struct story story_of(const struct scene *s)
+{
+	return s->v->moving && !s->v->clients ? story_in_motion(s) : story_at_rest(s);
 }
 
 static int rows_of(const struct canvas *c, const struct buf *b, int w)
@@ -162,6 +179,8 @@ static const char *keys_of(const struct scene *s, const struct story *t)
 
 	if (scene_is_phone(s))
 		return "";
+	if (s->v->moving)
+		return s->v->live ? "any key skips ahead" : "";
 	if (s->v->asks)
 		return answers ? "SPACE: step and answer   = answer" : "SPACE: step and answer";
 

@@ -52,23 +52,16 @@ static void plan(struct frames *frames, const struct animation_start *start,
 	moments_free(&moments);
 }
 
-/* Draws one pane of a scene on a new canvas like `screen`. */
-static void keep_pane(struct canvas *c, const struct canvas *screen, const struct scene *s,
-		      enum pane_number p)
-{
-	canvas_init(c, screen->columns, screen->rows, screen->ascii);
-	c->letters = screen->letters;
-	if (s->l.body[p].h > 0)
-		scene_draw_pane(s, c, p);
-}
-
 static void keep_start(struct animation *a, const struct canvas *screen)
 {
 	struct scene s;
 
 	scene_init(&s, a->p, a->v, NULL);
 	s.l = a->moving.layout;
-	keep_pane(&a->watch_before, screen, &s, PANE_WATCH);
+	canvas_init(&a->watch_before, screen->columns, screen->rows, screen->ascii);
+	a->watch_before.letters = screen->letters;
+	if (s.l.body[PANE_WATCH].h > 0)
+		scene_draw_pane(&s, &a->watch_before, PANE_WATCH);
 	a->before = (struct frame_state){.events = s.w->events, .ms = s.w->now_ms};
 }
 
@@ -96,7 +89,6 @@ bool animation_begin(struct animation *a, struct player *p, const struct animati
 				.moving = {.columns = screen->columns, .layout = end->l},
 				.frames = frames};
 	members_read_timeline(end, &end->l.members, &a->moving.timeline);
-	keep_pane(&a->moving.story, screen, end, PANE_STORY);
 	v->moving = &a->moving;
 	player_seek(p, start->at);
 	keep_start(a, screen);
@@ -125,7 +117,6 @@ void animation_end(struct animation *a)
 	frames_free(&a->frames);
 	canvas_free(&a->panes);
 	canvas_free(&a->watch_before);
-	canvas_free(&a->moving.story);
 	spots_free(&a->anchors);
 	a->p = NULL;
 }

@@ -60,16 +60,22 @@ static bool lesson_contains(const struct player *p, const char *words)
 	return false;
 }
 
-/* Keeps rows free for what a lesson starts in a later step.  On a small screen the Kubernetes
- * layout has no row for kine's path strip, so it is not used early there. */
-static void reserve_for_later_steps(const struct scene *s, enum layout_choice size,
-				    struct layout_wants *w)
+static bool is_calm_lesson(const struct scene *s)
+{
+	return player_is_lesson(s->p) && !s->kube && !endpoint_rows_above(s->w) &&
+	       (s->subject == SUBJECT_STORE || s->subject == SUBJECT_WATCH ||
+		s->subject == SUBJECT_LEASE) &&
+	       !lesson_has_faults(s->p);
+}
+
+/* Keeps rows free for what a lesson starts in a later step. */
+static void reserve_for_later_steps(const struct scene *s, struct layout_wants *w)
 {
 	enum { EVENTS_STORE_ROWS = 2 };
 
 	if (w->writers && lesson_contains(s->p, "--etcd-servers-overrides"))
 		w->lanes_below = EVENTS_STORE_ROWS;
-	if (size >= LAYOUT_LARGE && w->no_raft && lesson_contains(s->p, "kube on"))
+	if (w->no_raft && lesson_contains(s->p, "kube on"))
 		w->kube = true;
 }
 
@@ -95,11 +101,12 @@ void scene_arrange(struct scene *s, int columns, int rows)
 		s->l = v->moving->layout;
 		return;
 	}
+	w.calm = is_calm_lesson(s);
 	w.observed = observation_of(s->w) != NULL;
 	if (w.observed)
 		w.members = (int)observation_of(s->w)->nmembers;
 	if (player_is_lesson(s->p) && layout_for(columns, rows) >= LAYOUT_STANDARD)
-		reserve_for_later_steps(s, layout_for(columns, rows), &w);
+		reserve_for_later_steps(s, &w);
 	lend_empty_store_rows(s, &w);
 	if (v->focus != PANE_STORE || player_is_lesson(s->p))
 		client_measure(s, columns, &w);
@@ -130,9 +137,7 @@ static void mark_selected_entry(const struct scene *s, struct canvas *c)
 static void draw_panes(const struct scene *s, struct canvas *c)
 {
 	for (enum pane_number p = PANE_CLIENT; p < PANE_COUNT; p++)
-		if (p == PANE_STORY && s->v->moving)
-			canvas_copy_part(c, &s->v->moving->story, frame_area(&s->l, p));
-		else if (s->l.body[p].h > 0)
+		if (s->l.body[p].h > 0)
 			scene_draw_pane(s, c, p);
 	if (!s->v->zoom && scene_entry(s)) {
 		struct canvas window = pane_window(s, c, PANE_MEMBERS);

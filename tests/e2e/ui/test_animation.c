@@ -80,6 +80,27 @@ static void a_message_travels_and_its_response_comes_back(void **state)
 	}
 }
 
+static void story_tells_the_outcome_only_at_the_end(void **state)
+{
+	struct animation a;
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 6);
+	player_goto(r.p, 7, 0);
+	struct animation_start start = animation_start_here(r.p);
+	player_step(r.p);
+	assert_true(begin(&a, &r, &start, 120, 40));
+	do {
+		draw(&a, &r);
+		assert_true(rig_shows(&r, player_question(r.p)));
+		assert_false(rig_shows(&r, "Lease 1 expired"));
+	} while (animation_advance(&a));
+	rig_draw(&r, 120, 40);
+	assert_true(rig_shows(&r, "Lease 1 expired"));
+	rig_close(&r);
+}
+
 static void a_lost_message_stops_at_the_cut(void **state)
 {
 	struct rig r;
@@ -203,6 +224,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_message_travels_and_its_response_comes_back),
+	    cmocka_unit_test(story_tells_the_outcome_only_at_the_end),
 	    cmocka_unit_test(a_lost_message_stops_at_the_cut),
 	    cmocka_unit_test(an_event_moves_from_the_store_to_its_watcher),
 	    cmocka_unit_test(a_keep_alive_reaches_the_leader_and_renews_the_lease),
