@@ -162,6 +162,36 @@ bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 	return shaded;
 }
 
+/* A bar of so many eighths of a row, which stands on row y. */
+static void draw_bar(struct canvas *c, int x, int y, enum style st, int64_t eighths)
+{
+	enum { GLYPH_ONE_EIGHTH = 0x2581 };
+
+	for (; eighths > 0; eighths -= 8)
+		canvas_fill(c, (struct rect){x, y--, 1, 1}, st,
+			    GLYPH_ONE_EIGHTH + (uint32_t)(eighths < 8 ? eighths - 1 : 7));
+}
+
+void draw_lease_level(struct canvas *c, int y, int rows, const struct lease_axis *axis,
+		      const struct lease_life *life, enum style st)
+{
+	const struct lease_change *end = lease_life_end(life);
+	int64_t until = end ? end->ms : axis->now_ms;
+	int last = column_at(axis, until) - (end != NULL);
+	int full = rows * 8 - 1; /* a gap parts the bars from the row above */
+
+	for (int x = column_at(axis, known_since(life)); x <= last && life->ttl; x++) {
+		int64_t ms = axis->start_ms + ((x - axis->x + 1) * axis->tick_ms - 1) / axis->pitch;
+		int64_t left = lease_life_seconds_at(life, ms < until ? ms : until);
+
+		if (left < 0)
+			continue;
+		left += ms < until; /* the second that has begun, as the line below counts it */
+		draw_bar(c, x, y + rows - 1, st,
+			 left < life->ttl ? 1 + left * (full - 1) / life->ttl : full);
+	}
+}
+
 /* The longest label of at most `room` columns; empty if none fits. */
 static void choose_label(struct buf *label, const struct lease_change *change, int room)
 {

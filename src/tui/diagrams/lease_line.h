@@ -24,6 +24,9 @@ void draw_lease_axis(struct canvas *c, int y, const struct lease_axis *axis);
  * Returns whether it shaded a period without a leader. */
 bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 		     const struct lease_life *life, enum style now);
+/* The same seconds as a bar chart, in the rows from y on. */
+void draw_lease_level(struct canvas *c, int y, int rows, const struct lease_axis *axis,
+		      const struct lease_life *life, enum style st);
 /* Labels the grant, keep-alives, leader changes, checkpoints and the revoke.  `newest` is the
  * style of the last of them. */
 void draw_lease_changes(struct canvas *c, int y, const struct lease_axis *axis,

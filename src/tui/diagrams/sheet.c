@@ -332,8 +332,8 @@ void sheet_acks(const struct sheet *h, struct canvas *c, int y)
 	if (index < h->first || index > h->last || index > server_last_index(leader))
 		return;
 	unsigned disks = disks_known(w, index, &voters);
-	int x = min_int(sheet_cell_x(h, index), c->columns - (int)sizeof "1 of 3 disks");
-	canvas_printf(c, x, y, STYLE_CHANGED, "%u of %u disks", disks, voters);
+	int x = min_int(sheet_cell_x(h, index), c->columns - (int)sizeof "1 of 3 confirmed");
+	canvas_printf(c, x, y, STYLE_CHANGED, "%u of %u confirmed", disks, voters);
 }
 
 void sheet_revisions(const struct sheet *h, struct canvas *c, int y, int from)

@@ -134,7 +134,7 @@ static void share_minimum(struct shares *s, const struct layout_wants *w)
 {
 	give(s, &s->keys, 1);
 	give(s, &s->header, 1);
-	give(s, &s->path, !w->kube);
+	give(s, &s->path, !w->kube || w->no_raft);
 	give(s, &s->body[PANE_MEMBERS], has_one_log(w) ? 1 : w->members);
 	give(s, &s->body[PANE_CLIENT], 2);
 	give(s, &s->body[PANE_STORY], 1);
@@ -163,17 +163,16 @@ static void give_content(struct shares *s, const struct layout_wants *w, enum pa
 static void share_with_writers(struct shares *s, const struct layout *l,
 			       const struct layout_wants *w)
 {
-	enum { CLIENT_WITH_LANES = 7, LANES = 6, ALL_LANES = 9 };
+	enum { LANES = 6, ALL_LANES = 9 };
 	bool in_client = l->writers == PANE_CLIENT;
 
-	give(s, &s->body[PANE_CLIENT], in_client ? CLIENT_WITH_LANES - 2 : 3);
+	give(s, &s->body[PANE_CLIENT], in_client ? LANES - 1 : 3);
 	give(s, &s->body[PANE_WATCH],
 	     w->subject == SUBJECT_LEASE   ? 4
 	     : w->subject == SUBJECT_WATCH ? 3
 					   : 2);
 	give(s, &s->body[PANE_STORE], w->subject == SUBJECT_RAFT ? 3 : 4);
-	give(s, in_client ? &s->body[PANE_CLIENT] : &s->writers,
-	     in_client ? CLIENT_WITH_LANES : LANES);
+	give(s, in_client ? &s->body[PANE_CLIENT] : &s->writers, LANES);
 	give(s, &s->body[PANE_STORE], 6);
 	if (!in_client && s->left >= 2 * LANES)
 		give(s, &s->writers,
@@ -229,7 +228,22 @@ static void give_cards(struct shares *s, const struct layout *l, const struct la
 	give(s, &s->network, NETWORK_ROWS);
 }
 
-/* In a demo about the store, a watch or a lease, the timeline is the first to give way. */
+/* In a demo about the store, a watch or a lease, healthy members all do the same.  They get no
+ * timeline, and cards only if as many rows remain for the subject. */
+static void share_calm_members(struct shares *s, const struct layout *l,
+			       const struct layout_wants *w)
+{
+	enum { LEASE_ROWS = 11 };
+
+	if (w->subject == SUBJECT_LEASE)
+		give(s, &s->body[PANE_WATCH], LEASE_ROWS);
+	if (!l->two_columns && s->left >= PANE_STORY)
+		for (enum pane_number p = PANE_CLIENT; p <= PANE_STORY; p++)
+			give(s, &s->bottom[p], 1);
+	if (s->left >= 2 * (CARD_ROWS + NETWORK_ROWS))
+		give_cards(s, l, w);
+}
+
 static void share_members(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
 	enum { LEASE_ROWS = 6 };
@@ -259,6 +273,12 @@ static void share_spare(struct shares *s, const struct layout *l, const struct l
 	if (l->two_columns && s->left >= 2) {
 		give(s, &s->bottom[PANE_MEMBERS], 1);
 		give(s, &s->bottom[PANE_WATCH], 1);
+	}
+	if (w->calm) {
+		give(s, &s->padding, s->cards && s->left >= 2 * CARD_ROWS ? 2 : 0);
+		if (w->subject != SUBJECT_STORE)
+			give(s, &s->body[PANE_WATCH], s->body[PANE_WATCH] + (s->left + 1) / 2);
+		return;
 	}
 	if (s->cards) {
 		give(s, &s->network, NETWORK_ROWS + 1);
@@ -290,7 +310,10 @@ static void share_rest(struct shares *s, const struct layout *l, const struct la
 		give_content(s, w, PANE_STORE, narrow ? 7 : 5);
 		give(s, &s->body[PANE_CLIENT], w->kube ? 6 : narrow ? 3 : w->client_rows);
 	}
-	share_members(s, l, w);
+	if (w->calm && l->framed)
+		share_calm_members(s, l, w);
+	else
+		share_members(s, l, w);
 	give(s, &s->body[PANE_WATCH], w->subject == SUBJECT_LEASE && !w->kube ? 8 : 3);
 	give(s, &s->body[PANE_STORE], w->kube ? 9 : 6);
 	give(s, &s->body[PANE_CLIENT], 4);

@@ -33,7 +33,7 @@ const struct lease_change *lease_life_find(const struct lease_life *life,
 					   enum lease_change_kind kind);
 /* Its expiry, or else its revoke; NULL while it lives. */
 const struct lease_change *lease_life_end(const struct lease_life *life);
-/* Seconds left at a time up to now, rounded up.  LEASE_UNCOUNTED while no member led;
+/* Seconds left at a time up to now, rounded down.  LEASE_UNCOUNTED while no member led;
  * LEASE_UNKNOWN where the history does not determine it. */
 int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms);
 /* Appends "2 s left of 5", "EXPIRED at 8 s" or the like. */

@@ -32,7 +32,7 @@ static size_t common_prefix(struct bytes text)
 /* How many bytes at the start of `rest` the level leaves out. */
 static size_t omitted(struct bytes rest, enum condense_kind kind, enum condense_level level)
 {
-	if (level >= CONDENSE_PREFIX &&
+	if (level >= CONDENSE_NUMBERS &&
 	    (bytes_starts(rest, BYTES(" (create ")) || bytes_starts(rest, BYTES(" (mod "))))
 		return strcspn(rest.p, ")\n") + (rest.p[strcspn(rest.p, ")\n")] == ')');
 	if (level < CONDENSE_QUOTES)

@@ -5,10 +5,11 @@
 #include "base/buf.h"
 
 enum condense_level {
-	CONDENSE_JOIN,	 /* lines are joined */
-	CONDENSE_PREFIX, /* also: the keys' common prefix becomes "../"; events lose their numbers */
-	CONDENSE_QUOTES, /* also: a command's quotes and an error's namespaces go */
-	CONDENSE_BARE,	 /* also: "../" goes */
+	CONDENSE_JOIN,	  /* lines are joined */
+	CONDENSE_NUMBERS, /* also: events lose their numbers */
+	CONDENSE_PREFIX,  /* also: the keys' common prefix becomes "../" */
+	CONDENSE_QUOTES,  /* also: a command's quotes and an error's namespaces go */
+	CONDENSE_BARE,	  /* also: "../" goes */
 	CONDENSE_LEVELS
 };
 

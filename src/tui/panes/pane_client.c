@@ -305,10 +305,14 @@ static const char *hint_for(const struct scene *s, const struct exchange *newest
  * alone needs more than h rows. */
 static bool list_in_full(struct transcript_rows *rows, const struct transcript *t, int h)
 {
-	rows->list.n = 0;
-	rows_add_exchanges(rows, t, 0, t->current);
-	if ((int)rows->list.n > h)
-		return false;
+	for (rows->shortens_keys = false;; rows->shortens_keys = true) {
+		rows->list.n = 0;
+		rows_add_exchanges(rows, t, 0, t->current);
+		if ((int)rows->list.n <= h)
+			break;
+		if (rows->shortens_keys)
+			return false;
+	}
 	if ((int)rows->list.n < h && t->list.n > t->current) {
 		rows->list.n = 0;
 		rows_add_exchanges(rows, t, 0, t->list.n);
@@ -365,7 +369,6 @@ static int rows_for_writers(const struct scene *s, const struct canvas *c, struc
 	}
 	rows_free(&rows);
 	transcript_free(&t);
-	used = max_int(used, 2);
 	return r.h - used >= WRITER_LANES_LEAST_ROWS ? r.h - used : 0;
 }
 

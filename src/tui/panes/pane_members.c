@@ -167,7 +167,8 @@ static void draw_badges(const struct scene *s, struct canvas *c, const struct me
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
 		int y = l->time.h ? l->time.y + time_lane_row(&shape, i) : l->log + (int)i - 1;
 
-		draw_badge(c, 0, y, BADGE_END, world_member(s->w, i));
+		if (l->time.h || !l->cards.h)
+			draw_badge(c, 0, y, BADGE_END, world_member(s->w, i));
 		spots_add(s->spots, (struct rect){0, y, c->columns, l->time.h && !l->tight ? 2 : 1},
 			  "select members %u", i);
 		if (!l->cards.h)
@@ -215,6 +216,14 @@ static void draw_timeline(const struct scene *s, struct canvas *c, const struct 
 	buf_free(&in_flight);
 }
 
+/* A message of an earlier step does not compete with what this one did. */
+static enum style resting_style(const struct scene *s, const struct moment *m)
+{
+	if (m->record < s->mark.ntrace)
+		return STYLE_HINT;
+	return m->minor ? STYLE_STAGE : STYLE_ACCENT;
+}
+
 /* One row for each message in flight; those that find no row are counted. */
 static void draw_resting_messages(const struct scene *s, struct canvas *c,
 				  const struct members_layout *l, const struct moments *all)
@@ -229,7 +238,7 @@ static void draw_resting_messages(const struct scene *s, struct canvas *c,
 		draw_network_message(
 		    c, l, s->w->nmembers,
 		    &(struct network_message){m->from, m->to, m->text,
-					      m->minor ? STYLE_STAGE : STYLE_ACCENT, lane - 1,
+					      resting_style(s, m), lane - 1,
 					      RESTING_PERCENT});
 	}
 	if (lane > l->network.h)

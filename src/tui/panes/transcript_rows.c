@@ -28,7 +28,8 @@ static void add_reply_line(struct transcript_rows *rows, struct bytes line)
 	buf_put_bytes(&whole, line);
 	const char *text = buf_str(&whole);
 	if (reply_is_watch_line(line)) {
-		condense_keys(&brief, text);
+		if (!condense(&brief, CONDENSE_RESPONSE, text, rows->columns))
+			condense_keys(&brief, text);
 		text = buf_str(&brief);
 	}
 	for (size_t next; *text; text += next)
@@ -58,11 +59,13 @@ void rows_add_reply(struct transcript_rows *rows, const char *reply, bool tight)
 /* The last row takes all that remains, and is cut when it is drawn. */
 static void add_command(struct transcript_rows *rows, const char *command)
 {
+	enum { WORD = 12 }; /* about what a line break wastes */
+	int wrapped = COMMAND_ROWS * (rows->columns - CONTINUED_INDENT) - (COMMAND_ROWS - 1) * WORD;
 	struct buf line = {0};
 
 	if (!strchr(command, '\n') && fits(rows, bytes_of(command)))
 		buf_puts(&line, command);
-	else
+	else if (rows->shortens_keys || !condense(&line, CONDENSE_RESPONSE, command, wrapped))
 		condense_keys(&line, command);
 	const char *text = buf_str(&line);
 	for (size_t i = 0, next; i < COMMAND_ROWS && *text; i++, text += next) {

@@ -14,7 +14,8 @@ struct transcript_row {
 
 struct transcript_rows {
 	const struct canvas *measure;
-	int columns; /* for a row's text */
+	bool shortens_keys; /* in a command that would otherwise be wrapped */
+	int columns;	    /* for a row's text */
 	VEC(struct transcript_row) list;
 	struct buf text;
 };

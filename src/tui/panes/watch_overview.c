@@ -12,6 +12,8 @@
 enum {
 	SHOWN_MAX = 24,
 	WATCHER_ROWS = 3,
+	LEASE_ROWS = 2, /* its line and its changes */
+	LEVEL_ROWS_MAX = 4,
 	LEASE_EXTRA_ROWS = 2,
 	GAP_FROM = 8 /* rows */,
 	INDENT = 4,
@@ -168,6 +170,8 @@ static int rows_for_leases(const struct scene *s, const struct ranking *watchers
 	if (rows == 1)
 		return s->strip.kind == STRIP_LEASE || s->touch.lease ||
 		       watchers->v[0].rank < RANK_NEW_EVENT;
+	if (s->subject == SUBJECT_LEASE && watchers->v[0].rank < RANK_NEW_EVENT)
+		for_watchers = min_int(for_watchers, watchers->n);
 	if (s->subject == SUBJECT_WATCH) /* the step's lease stays visible */
 		for_watchers = min_int(max_int(for_watchers, WATCHER_ROWS),
 				       rows - (s->strip.kind == STRIP_LEASE));
@@ -427,6 +431,12 @@ static enum style countdown_style(const struct scene *s, const struct lease_life
 	return life->id == s->touch.lease || counted ? STYLE_ACCENT : STYLE_CHANGED;
 }
 
+static enum style level_style(const struct scene *s, const struct lease_life *life)
+{
+	return countdown_style(s, life) == STYLE_ACCENT || has_new_change(s, life) ? STYLE_FRAME3
+										   : STYLE_HINT;
+}
+
 /* For a pane too low for an axis. */
 static void draw_lease_as_text(const struct scene *s, struct canvas *c, int y,
 			       const struct lease_life *life)
@@ -481,7 +491,7 @@ static void draw_leases(const struct scene *s, struct canvas *c, struct rect r,
 	int x = layout_right_column(r.w);
 	struct lease_life lives[SHOWN_MAX];
 
-	allocate(leases, lines ? r.h - LEASE_EXTRA_ROWS : r.h, r.h - 1, 2);
+	allocate(leases, lines ? r.h - LEASE_EXTRA_ROWS : r.h, r.h - 1, LEASE_ROWS);
 	for (int i = 0; i < leases->n; i++) {
 		read_lease(&lives[i], s, leases->v[i].id);
 		if (!lines)
@@ -492,11 +502,15 @@ static void draw_leases(const struct scene *s, struct canvas *c, struct rect r,
 
 	struct lease_axis axis =
 	    lease_axis_for((struct rect){x, r.y, r.w - x - 1, 1}, lives, leases->n);
-	int top = r.y;
+	int top = r.y, level = clamp_int((r.h - 1) / leases->n - LEASE_ROWS, 0, LEVEL_ROWS_MAX);
 	bool outage = false;
 
 	draw_lease_axis(c, r.y++, &axis);
 	for (int i = 0; i < leases->n; r.y += leases->v[i++].rows) {
+		if (level)
+			draw_lease_level(c, r.y, level, &axis, &lives[i],
+					 level_style(s, &lives[i]));
+		r.y += level;
 		draw_lease_name(s, c, r.y, x - 1, &lives[i]);
 		if (draw_lease_line(c, r.y, &axis, &lives[i], countdown_style(s, &lives[i])))
 			outage = true;

@@ -19,7 +19,7 @@ static void type_all(struct rig *r, const char *const *commands)
 static void no_title_moves_within_a_demo(void **state)
 {
 	static const int sizes[][2] = {{80, 24}, {120, 40}, {200, 55}};
-	static const int demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 17, 20, 25};
+	static const int demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 17, 20, 25, 34};
 
 	(void)state;
 	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {
@@ -39,6 +39,53 @@ static void no_title_moves_within_a_demo(void **state)
 		while (player_step(r.p));
 		rig_close(&r);
 	}
+}
+
+static void the_subject_has_more_rows_than_healthy_members(void **state)
+{
+	static const struct {
+		int demo;
+		enum pane_number subject;
+	} demos[] = {{2, PANE_STORE}, {3, PANE_STORE}, {4, PANE_WATCH}, {6, PANE_WATCH}};
+	static const int sizes[][2] = {{100, 30}, {120, 40}, {132, 43}, {160, 45}, {200, 55}};
+
+	(void)state;
+	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {
+		struct rig r;
+
+		rig_open_demo(&r, demos[d].demo);
+		for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+			rig_draw(&r, sizes[i][0], sizes[i][1]);
+			if (r.s.l.body[demos[d].subject].h < r.s.l.body[PANE_MEMBERS].h)
+				fail_msg("MEMBERS is larger:\n%s", buf_str(&r.picture));
+		}
+		rig_close(&r);
+	}
+}
+
+static void keys_stay_whole_where_a_command_can_be_wrapped(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 6);
+	player_goto(r.p, 8, 0);
+	rig_draw(&r, 200, 55);
+	expect(&r, "'put /election/leader node-a");
+	assert_false(rig_shows(&r, "../"));
+	rig_close(&r);
+}
+
+static void the_first_of_many_pre_votes_stays_in_the_timeline(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 20);
+	player_goto(r.p, 4, 0);
+	rig_draw(&r, 120, 40);
+	expect(&r, "─ ◇pre-candidate ─");
+	rig_close(&r);
 }
 
 static void panes_never_overlap(void **state)
@@ -124,7 +171,7 @@ static void a_watch_event_hides_no_later_command(void **state)
 	rig_open_demo(&r, 9);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 120, 40);
-	expect(&r, "; get ../web-1");
+	expect(&r, "; get /registry/pods/default/web-1");
 	expect(&r, "▲LEADER"); /* and the timeline has the election, not only its last read */
 	rig_close(&r);
 }
@@ -215,6 +262,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(no_title_moves_within_a_demo),
+	    cmocka_unit_test(the_subject_has_more_rows_than_healthy_members),
+	    cmocka_unit_test(keys_stay_whole_where_a_command_can_be_wrapped),
+	    cmocka_unit_test(the_first_of_many_pre_votes_stays_in_the_timeline),
 	    cmocka_unit_test(panes_never_overlap),
 	    cmocka_unit_test(a_card_shows_what_its_own_member_has),
 	    cmocka_unit_test(a_partition_of_five_is_drawn),

@@ -115,7 +115,8 @@ static void entry_revision_and_event_share_a_column(void **state)
 		rig_draw(&r, columns, 42);
 		int entry = column_of(&r, expect(&r, PANE_MEMBERS, "[6 revoke"), "6 revoke");
 		assert_int_equal(column_of(&r, r.s.l.title[PANE_WATCH], "rev 3"), entry);
-		assert_int_equal(column_of(&r, expect(&r, PANE_WATCH, "[DELETE"), "DELETE"), entry);
+		assert_int_equal(column_of(&r, expect(&r, PANE_WATCH, "[DELETE"), "[DELETE") + 1,
+				 entry);
 	}
 	rig_close(&r);
 }
