@@ -71,6 +71,7 @@ static const struct flag_row flags[GET_FLAGS] = {
 		    .type = FLAG_BOOL,
 		    .help = "read all keys that start with the given key"},
     [GET_VALUE_ONLY] = {.name = "print-value-only",
+			.chooses_format = true,
 			.type = FLAG_BOOL,
 			.help = "omit the keys (simple format only)"},
     [GET_REV] = {.name = "rev", .type = FLAG_INT64, .help = "read at this revision"},

@@ -321,6 +321,7 @@ const struct command_row cmd_txn = {
     .arguments = "if|then",
     .flags = flags,
     .nflags = TXN_FLAGS,
+    .has_clauses = true,
     .block = txn_block,
     .passes_flags = has_unquoted_operation,
     .run = txn_run,

@@ -100,6 +100,7 @@ static void resume_watcher_or_member(struct shell *s, struct job *j, const struc
 
 const struct command_row cmd_resume = {
     .name = "resume",
+    .for_member = "resume-member",
     .group = GROUP_WATCHERS,
     .usage = "resume <wN> | <member>...",
     .summary = "Reconnects a dropped watcher, or resumes a paused member",

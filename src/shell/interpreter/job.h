@@ -13,6 +13,7 @@
 
 struct command_row;
 struct parsed;
+struct spelling;
 
 enum job_wait {
 	WAIT_NOTHING, /* done */
@@ -37,8 +38,9 @@ struct job {
 	enum job_wait wait;
 	bool (*changed)(const struct shell *s, const struct job *j); /* WAIT_STORE */
 	bool reads_store_only; /* `changed` does, so the job sleeps between changes */
-	struct bytes awaited_delete; /* and only the deletion of this key matters; n == 0: any change */
-	uint32_t shared; /* further shells that hold it; none of them may change it */
+	struct bytes
+	    awaited_delete; /* and only the deletion of this key matters; n == 0: any change */
+	uint32_t shared;    /* further shells that hold it; none of them may change it */
 	uint64_t turn; /* its place in the order of the background, from 1; 0: it is not there */
 	/* Ctrl-C does this first, and the job ends with it; NULL: it ends at once, silently. */
 	void (*interrupted)(struct shell *s, struct job *j);
@@ -70,6 +72,8 @@ struct job {
 	/* as typed; once the command has begun and made a call, possibly only its label */
 	struct bytes text;
 	const char *label; /* the beginning of the text, once a call was made (labels.h) */
+	const struct spelling *spelling; /* NULL unless the shell keeps results (results.h) */
+	struct bytes simple_output;	 /* for its next result, if it prints in another format */
 	enum print_format format;
 	struct bytes user;	    /* who has logged in; n == 0: nobody */
 	uint8_t login;		    /* enum login (login.h) */

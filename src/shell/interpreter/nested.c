@@ -1,18 +1,6 @@
 #include "shell/interpreter/nested.h"
 
-#include "base/text.h"
-
-/* In single quotes, or in double ones if there is such a quote in it. */
-static void put_quoted(struct buf *out, struct bytes w)
-{
-	if (!w.n || !memchr(w.p, '\'', w.n)) {
-		buf_putc(out, '\'');
-		buf_put_bytes(out, w);
-		buf_putc(out, '\'');
-	} else {
-		text_quote(out, w);
-	}
-}
+#include "shell/interpreter/spelling.h"
 
 struct bytes nested_line(struct shell *s, const struct bytes *words, size_t n)
 {
@@ -22,7 +10,7 @@ struct bytes nested_line(struct shell *s, const struct bytes *words, size_t n)
 	for (size_t i = 0; i < n; i++) {
 		if (i)
 			buf_putc(&line, ' ');
-		put_quoted(&line, words[i]);
+		spelling_put_word(&line, words[i]);
 	}
 	kept = command_keep(s, buf_bytes(&line));
 	buf_free(&line);
@@ -108,6 +96,8 @@ bool nested_run(struct shell *s, struct job *j, struct bytes text)
 	if (j->after)
 		j->text = text; /* after a login this command starts again, not the outer one */
 	command_end(j);
+	if (ok && s->keeps_results && !j->spelling)
+		j->spelling = spelling_of(s->w, &l);
 	if (ok)
 		j->row = l.row;
 	else

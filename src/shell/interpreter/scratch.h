@@ -3,6 +3,7 @@
 #ifndef CMD_SCRATCH_H
 #define CMD_SCRATCH_H
 
+#include "shell/interpreter/results.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 
@@ -15,8 +16,9 @@ struct scratch {
 	struct buf message; /* an error text under construction */
 	struct bytes
 	    to_host; /* a file of the world that is to become real (session/script/to_host.h) */
-	struct buf own_messages; /* of the last command: see shell_own_messages */
-	VEC(uint64_t) order;	 /* of watch notes */
+	struct buf own_messages;	    /* of the last command: see shell_own_messages */
+	VEC(uint64_t) order;		    /* of watch notes */
+	VEC(struct command_result) results; /* see results_take */
 };
 
 #endif

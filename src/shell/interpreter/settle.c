@@ -13,6 +13,7 @@
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/pipes.h"
+#include "shell/interpreter/results.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
 
@@ -119,6 +120,7 @@ static void begin_again(struct shell *s, struct job *j)
 
 static void resume(struct shell *s, struct job *j)
 {
+	results_before_resume(s, j);
 	j->resume(s, j);
 	if (j->wait == WAIT_TO_BEGIN)
 		begin_again(s, j);
@@ -137,6 +139,7 @@ static void resume_late(struct shell *s, struct job *j)
 	shell_job_over(s, j);
 	s->scratch->to_reply = false;
 	s->exit_status = status;
+	results_add(s, j, buf_bytes(reply));
 	pipes_apply(reply, 0, j->pipes, j->npipes);
 	for (struct bytes left = buf_bytes(reply); left.n;) {
 		const char *nl = memchr(left.p, '\n', left.n);
@@ -227,8 +230,10 @@ static void end_foreground(struct shell *s, bool over)
 	struct job *j = s->fg;
 
 	s->fg = NULL;
+	results_add(s, j, buf_bytes(&s->out));
 	if (j->npipes)
 		pipes_apply(&s->out, 0, j->pipes, j->npipes);
+	s->own_output = s->out.n;
 	if (over)
 		shell_recycle(s, j);
 	else

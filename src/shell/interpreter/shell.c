@@ -5,11 +5,11 @@
 
 #include <stdlib.h>
 
-#include "sim/invariants/check.h"
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/settle.h"
 #include "shell/interpreter/pipes.h"
+#include "shell/interpreter/results.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
 #include "kube/components/kube.h"
@@ -29,63 +29,6 @@ struct shell *shell_new(const struct config *cfg, struct trace *trace)
 	return s;
 }
 
-static void copy_buf(struct buf *dst, const struct buf *src)
-{
-	*dst = (struct buf){0};
-	if (src->n)
-		buf_add(dst, src->p, src->n);
-}
-
-struct shell *shell_copy(struct shell *s)
-{
-	struct shell *c = xmalloc(sizeof *c);
-
-	*c = *s;
-	c->w = world_copy(s->w);
-	c->checker = s->checker ? check_copy(s->checker) : NULL;
-	copy_buf(&c->out, &s->out);
-	copy_buf(&c->late, &s->late);
-	copy_buf(&c->last_error, &s->last_error);
-	c->fg = s->fg ? job_copy(s->fg) : NULL;
-	queue_copy(&c->bg, &s->bg);
-	for (size_t i = 0; i < s->bg.n; i++)
-		s->bg.v[i]->shared++;
-	sleepers_copy(&c->sleepers, &s->sleepers);
-	vec_copy(&c->on_event, &s->on_event);
-	vec_copy(&c->watch_formats, &s->watch_formats);
-	vec_copy(&c->labels, &s->labels);
-	c->scratch = xcalloc(1, sizeof *c->scratch);
-	return c;
-}
-
-void shell_free(struct shell *s)
-{
-	if (!s)
-		return;
-	check_free(s->checker);
-	world_free(s->w);
-	buf_free(&s->out);
-	buf_free(&s->late);
-	buf_free(&s->last_error);
-	for (size_t i = 0; i < s->bg.n; i++)
-		job_free(s->bg.v[i]);
-	queue_free(&s->bg);
-	sleepers_free(&s->sleepers);
-	vec_free(&s->on_event);
-	vec_free(&s->watch_formats);
-	vec_free(&s->labels);
-	job_free(s->fg);
-	command_line_free(&s->scratch->line);
-	parsed_free(&s->scratch->parsed);
-	buf_free(&s->scratch->reply);
-	buf_free(&s->scratch->message);
-	buf_free(&s->scratch->own_messages);
-	vec_free(&s->scratch->order);
-	free(s->scratch->spare);
-	free(s->scratch);
-	free(s);
-}
-
 static struct job *new_job(struct shell *s, const struct command_line *l)
 {
 	struct scratch *x = s->scratch;
@@ -98,6 +41,8 @@ static struct job *new_job(struct shell *s, const struct command_line *l)
 	j->text = l->command;
 	if (l->client.n)
 		j->client = command_keep(s, l->client).p;
+	if (s->keeps_results)
+		j->spelling = spelling_of(s->w, l);
 	j->start_ms = s->w->now_ms;
 	j->until_ms = INT64_MAX;
 	j->timeout_ms = 5000;
@@ -125,6 +70,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 	bool looks = only_looks(j->row);
 
 	if (s->in_step) {
+		results_add(s, j, buf_bytes(&s->out));
 		shell_recycle(s, j);
 		return;
 	}
@@ -134,6 +80,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 		s->fg = j;
 		return;
 	}
+	results_add(s, j, buf_bytes(&s->out));
 	if (over) {
 		pipes_apply(&s->out, 0, j->pipes, j->npipes);
 		shell_recycle(s, j);
@@ -142,6 +89,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 	} else {
 		shell_add_background(s, j);
 	}
+	s->own_output = s->out.n;
 	shell_settle_or_flush(s, !was_stepping && !s->w->cfg.stepping && !looks);
 }
 
@@ -188,6 +136,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	check_that(!shell_busy(s));
 	check_that(!l->row || l->row->layer == LAYER_SHELL);
 	buf_clear(&s->out);
+	s->own_output = 0;
 	buf_clear(&s->scratch->own_messages);
 	if (!l->row)
 		return true;

@@ -72,6 +72,8 @@ struct shell {
 	struct shell_hooks hooks;
 	const char *format; /* -w of the program: "simple", "json", "fields", "table" */
 	struct buf out;	    /* what the command under way has printed so far */
+	size_t own_output;  /* bytes of it before the late replies, watch events and notes */
+	bool keeps_results; /* see results.h */
 	struct job *fg;	    /* the command under way; NULL: none */
 	/* requests left pending (`&`, stepping, a limit), oldest first.  Copies of the shell share
 	 * them: change one only through shell_edit_job. */

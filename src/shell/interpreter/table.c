@@ -14,6 +14,7 @@
 
 const struct flag_row global_flags[] = {
     [GLOBAL_WRITE_OUT] = {.name = "write-out",
+			  .chooses_format = true,
 			  .shorthand = 'w',
 			  .type = FLAG_STRING,
 			  .fallback = "simple",
@@ -26,6 +27,7 @@ const struct flag_row global_flags[] = {
 			  .help =
 			      "send to these members: comma-separated names, IDs or client URLs"},
     [GLOBAL_HEX] = {.name = "hex",
+		    .chooses_format = true,
 		    .type = FLAG_BOOL,
 		    .help = "print keys and values in hexadecimal"},
     [GLOBAL_COMMAND_TIMEOUT] = {.name = "command-timeout",

@@ -50,6 +50,7 @@ struct flag_row {
 	const char *help;     /* NULL: a global flag that the simulator ignores */
 	unsigned since;	      /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
 	unsigned removed;     /* the first version in which only etcdutl has it; 0: none */
+	bool chooses_format;  /* it changes only how the response is printed */
 	const char *values;   /* for completion: "simple|json|fields|table", "@key", "@member",
 			       "@lease", "@watcher"; NULL */
 };
@@ -101,7 +102,10 @@ struct command_row {
 	unsigned modes;
 	/* The row that handles the line instead if it has arguments; NULL: this one does. */
 	const struct command_row *with_arguments;
-	bool hidden; /* it works, but `help all`, completion and suggestions omit it */
+	/* The command that it is another name for, if its argument is a member; NULL: none. */
+	const char *for_member;
+	bool has_clauses; /* its arguments have several spellings, so patterns do not see them */
+	bool hidden;	  /* it works, but `help all`, completion and suggestions omit it */
 	/* Of an action of a key: the command that runs instead if there is no screen.  Only actions that
 	 * have one are listed. */
 	const char *without_screen;

@@ -55,9 +55,27 @@ static size_t repeat_at(struct bytes s, uint64_t *n, struct bytes *text)
 
 static void put_repeated(struct buf *out, uint64_t n, struct bytes text)
 {
-	buf_reserve(out, n * text.n);
-	for (uint64_t i = 0; i < n; i++)
-		buf_put_bytes(out, text);
+	size_t from = out->n, size = n * text.n;
+
+	buf_reserve(out, size);
+	buf_add(out, text.p, size ? text.n : 0);
+	for (size_t done = out->n - from; done < size; done = out->n - from)
+		buf_add(out, out->p + from, done < size - done ? done : size - done);
+}
+
+size_t words_expanded_size(struct bytes s)
+{
+	uint64_t size = s.n, n;
+	struct bytes text;
+
+	for (const char *at; s.n && size < UINT32_MAX && (at = memchr(s.p, '@', s.n));) {
+		s = (struct bytes){at, (size_t)(s.p + s.n - at)};
+		size_t used = repeat_at(s, &n, &text);
+		size += used ? n * text.n : 0;
+		used += !used;
+		s = (struct bytes){s.p + used, s.n - used};
+	}
+	return size < UINT32_MAX ? (size_t)size : UINT32_MAX;
 }
 
 void words_expand(struct buf *out, struct bytes s)

@@ -63,6 +63,8 @@ bool words_continue(struct bytes line);
 /* Is there a @repeat(...) that cannot be carried out?  It would be stored as text.  block: the
  * lines below the command; p NULL: none.  False: err says what it takes. */
 bool words_can_repeat(const struct words *l, struct bytes block, struct buf *err);
+/* An upper bound, at most UINT32_MAX, on the bytes of a text with every @repeat expanded. */
+size_t words_expanded_size(struct bytes s);
 /* Appends s with every @repeat(N,TEXT) in it expanded: a line of a transaction block. */
 void words_expand(struct buf *out, struct bytes s);
 
