@@ -59,6 +59,7 @@ headers := $(filter-out $(left_out),$(sort $(wildcard src/*/*.h src/*/*/*.h src/
 main    := $(wildcard src/main.c)
 demos   := $(sort $(wildcard demos/*.scope))
 incidents := $(sort $(wildcard demos/incidents/*.scope))
+exercises := $(sort $(wildcard demos/exercises/*.scope))
 themes  := $(sort $(wildcard themes/*.json))
 man     := $(sort $(wildcard man/*.[1-9]))
 all_c    = $(src) $(web) $(main) $(wildcard src/tools/generate/*.c) $(test_c)
@@ -77,7 +78,7 @@ all: $(archive) $(program) $(if $(filter build,$(B)),compile_commands.json)
 remember = $(shell mkdir -p $(B) && { printf '%s\n' $(2) | cmp -s - $(B)/.$(1) || printf '%s\n' $(2) >$(B)/.$(1); })
 quoted = '$(subst ','\'',$(1))'
 $(call remember,flags,$(call quoted,$(compile)))
-$(call remember,files,$(call quoted,$(src) $(demos) $(incidents) $(wildcard tests/*/*.c tests/*/*/*.c)))
+$(call remember,files,$(call quoted,$(src) $(demos) $(incidents) $(exercises) $(wildcard tests/*/*.c tests/*/*/*.c)))
 
 # A compiler's warnings are kept beside the object; `make check` fails if there is one.
 define compile_one
@@ -96,8 +97,8 @@ $(B)/.libraries:
 # The demos, compiled in as a last resort.
 $(B)/demos_builtin.o: $(B)/demos_builtin.c $(B)/.flags
 	$(compile_one)
-$(B)/demos_builtin.c: $(demos) $(incidents) src/tools/build/embed.sh $(B)/.files
-	$(Q)sh src/tools/build/embed.sh demos $(demos) $(incidents) >$@
+$(B)/demos_builtin.c: $(demos) $(incidents) $(exercises) src/tools/build/embed.sh $(B)/.files
+	$(Q)sh src/tools/build/embed.sh demos $(demos) $(incidents) $(exercises) >$@
 
 $(archive): $(call obj,$(src)) $(embedded) $(B)/.files
 	$(call say,AR,$@)
@@ -206,13 +207,16 @@ install: $(if $(filter yes,$(FAST)),fast)
 	@test -z "$(with_page)" || test -e $(page) || echo 'note: the web page is left out, so `export FILE.html` will fail; `make web` builds it (needs emcc)' >&2
 install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(INSTALL) -d '$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
-		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
+		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/demos/exercises/solutions' \
+		'$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
 		'$(DESTDIR)$(bashdir)' '$(DESTDIR)$(zshdir)'
 	$(INSTALL) -m 755 $(place)/etcdscope '$(DESTDIR)$(bindir)/etcdscope'
 	for m in $(man); do sed 's|/usr/local/share/etcdscope|$(datadir)/etcdscope|' $$m >$(place)/page && \
 		$(INSTALL) -m 644 $(place)/page '$(DESTDIR)$(mandir)'/man$${m##*.}/$${m##*/} || exit 1; done
 	$(INSTALL) -m 644 $(demos) '$(DESTDIR)$(datadir)/etcdscope/demos'
 	$(INSTALL) -m 644 $(incidents) '$(DESTDIR)$(datadir)/etcdscope/demos/incidents'
+	$(INSTALL) -m 644 $(exercises) '$(DESTDIR)$(datadir)/etcdscope/demos/exercises'
+	$(INSTALL) -m 644 demos/exercises/solutions/*.scope '$(DESTDIR)$(datadir)/etcdscope/demos/exercises/solutions'
 	$(INSTALL) -m 644 $(themes) '$(DESTDIR)$(datadir)/etcdscope/themes'
 	$(if $(and $(with_page),$(wildcard $(page))),$(INSTALL) -m 644 $(page) '$(DESTDIR)$(datadir)/etcdscope')
 	$(INSTALL) -m 644 README.md LICENSE '$(DESTDIR)$(docdir)'

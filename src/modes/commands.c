@@ -14,6 +14,7 @@
 #include "commands/simulator/show.h"
 #include "session/script/rows.h"
 #include "session/interactive/demos.h"
+#include "session/interactive/exercise_files.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "tui/canvas/theme.h"
@@ -116,6 +117,11 @@ static const struct command_row *const command_table[] = {
     &cmd_find,
     &cmd_set,
     &cmd_demo,
+    &cmd_exercise,
+    &cmd_submit,
+    &cmd_hint,
+    &cmd_retry,
+    &cmd_stop,
     &cmd_source,
     &cmd_record,
     &cmd_save,
@@ -179,9 +185,13 @@ static void put_themes(struct buf *out)
 }
 
 static const struct word_list word_lists[] = {
-    {.name = "@demo", .put = demos_put_numbers},	   {.name = "@pane", .put = put_panes},
-    {.name = "@view", .put = show_put_view_names},	   {.name = "@theme", .put = put_themes},
-    {.name = "@file", .put_matching = files_put_matching}, {0},
+    {.name = "@demo", .put = demos_put_numbers},
+    {.name = "@pane", .put = put_panes},
+    {.name = "@view", .put = show_put_view_names},
+    {.name = "@theme", .put = put_themes},
+    {.name = "@file", .put_matching = files_put_matching},
+    {.name = "@exercise", .put = exercises_put_names},
+    {0},
 };
 
 void commands_register(void)

@@ -9,8 +9,9 @@ struct options {
 	struct run_options run; /* cfg is every mode's */
 	const char *theme, *color, *motion;
 	bool ascii, plain, restore;
-	const char *journal; /* --restore=NAME; NULL: the newest */
-	char **words;	     /* the operands, without the mode's name */
+	const char *journal;	       /* --restore=NAME; NULL: the newest */
+	const char *grade, *exercises; /* the format of --grade; the directory of --exercises */
+	char **words;		       /* the operands, without the mode's name */
 	size_t nwords;
 };
 

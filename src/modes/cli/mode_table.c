@@ -75,6 +75,12 @@ static bool check_run(const struct arguments *a, struct buf *err)
 {
 	const struct options *o = &a->common;
 
+	if (o->grade && (o->run.mode != RUN_PRINT || o->run.trace != TRACE_NONE))
+		return invalid(err, "--grade cannot be combined with --verify, --update, "
+				    "--transcript or --trace");
+	if (o->grade && o->nwords == 0)
+		return invalid(
+		    err, "--grade requires files or directories: etcdscope run --grade PATH...");
 	if (o->nwords == 0)
 		return invalid(
 		    err, "run requires a script: etcdscope run FILE... (- for standard input)");

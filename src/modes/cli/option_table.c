@@ -109,6 +109,13 @@ static bool set_update(struct arguments *a, const char *value, struct buf *err)
 	return set_run_mode(&a->common.run, RUN_UPDATE, err);
 }
 
+static bool set_grade(struct arguments *a, const char *format, struct buf *err)
+{
+	(void)err;
+	a->common.grade = format ? format : "text";
+	return true;
+}
+
 static bool set_trace(struct arguments *a, const char *level, struct buf *err)
 {
 	(void)err;
@@ -260,6 +267,12 @@ const struct option_row option_table[] = {
      .help = "write each script's output into the script file",
      .details = "Comments and empty lines are kept. The file must be writable, and is replaced "
 		"atomically."},
+    {.name = "grade", .modes = RUN, .value = "FORMAT", .is_optional = true, CUSTOM(set_grade),
+     .choices = "text|csv|json",
+     .help = "grade solutions of exercises, in files or directories; the formats are",
+     .details = "See etcdscope-exercises(7)."},
+    {.name = "exercises", .modes = RUN, .value = "DIRECTORY", TEXT(common.exercises),
+     .help = "also take exercises from DIRECTORY"},
     {.name = "write-out", .letter = 'w', .shortest = 1, .modes = RUN | REAL_RUN | OPEN, .value = "FORMAT",
      TEXT(common.run.format), .choices = "simple|json|fields|table",
      .help = "set the default output format"},

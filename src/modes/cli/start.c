@@ -1,21 +1,25 @@
 /* Starts each mode with the parsed command line. */
+#include <errno.h>
 #include <unistd.h>
 
 #include "base/os/message.h"
 #include "modes/cli/cli.h"
 #include "modes/connect/connect.h"
+#include "modes/grade/grade.h"
 #include "modes/open/loop.h"
 #include "modes/open/prompt.h"
 #include "modes/open/screen/browse.h"
 #include "modes/repl/plain.h"
 #include "modes/repl/repl.h"
 #include "modes/sim/explore.h"
+#include "session/interactive/exercise_files.h"
 #include "session/interactive/opening.h"
 #include "session/script/progress.h"
 #include "shell/explain/explain.h"
 #include "tui/app/ui.h"
 #include "tui/screen/export.h"
 #include "tui/screen/picture.h"
+#include "tui/screen/shell_picture.h"
 
 static int message(const struct buf *text, int status)
 {
@@ -30,6 +34,7 @@ static struct session *new_session(const struct arguments *a, struct buf *said)
 	struct session_options so = {.cfg = o->run.cfg,
 				     .format = o->run.format,
 				     .picture = screen_picture_hook,
+				     .draw_shell = shell_picture,
 				     .restore = o->restore,
 				     .journal_name = o->journal,
 				     .offer = isatty(STDIN_FILENO) && isatty(STDERR_FILENO),
@@ -120,11 +125,40 @@ int start_repl(struct arguments *a, struct buf *err)
 	return repl_run(s);
 }
 
+/* Adds the exercises of --exercises.  False: err names the first problem. */
+static bool add_exercises(struct catalog *c, const char *directory, struct buf *err)
+{
+	size_t first = catalog_count(c);
+
+	if (!exercises_add_directory(c, directory))
+		buf_printf(err, "cannot read the exercises in %s: %s", directory, strerror(errno));
+	for (size_t i = first; i < c->all.n && !err->n; i++) {
+		const struct exercise *e = c->all.v[i], *last = catalog_find(c, bytes_of(e->name));
+
+		if (e->error)
+			buf_puts(err, e->error);
+		else if (last != e)
+			buf_printf(err, "%s:2: %s is also the name of %s: expected a unique name",
+				   last->path, e->name, e->path);
+	}
+	return !err->n;
+}
+
+/* Grading does not depend on the files of whoever runs it. */
 int start_run(struct arguments *a, struct buf *err)
 {
-	(void)err;
-	a->common.run.picture = screen_picture;
-	return run_files(&a->common.run, a->common.words, a->common.nwords);
+	struct options *o = &a->common;
+	struct catalog exercises = {.fill = o->grade ? exercises_add_builtin : exercises_add_all,
+				    .draw = shell_picture};
+	int status = PROGRAM_USAGE;
+
+	o->run.picture = screen_picture;
+	o->run.exercises = &exercises;
+	if (!o->exercises || add_exercises(&exercises, o->exercises, err))
+		status = o->grade ? grade_paths(&exercises, o->grade, o->words, o->nwords)
+				  : run_files(&o->run, o->words, o->nwords);
+	catalog_free(&exercises);
+	return status;
 }
 
 /* What was read of a file needs no journal: the file is still there. */

@@ -7,7 +7,7 @@ CFLAGS  := -Oz -flto
 Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
-without := src/tools/% src/modes/cli/% src/modes/open/% src/datadir/recovery/% src/modes/serve/% src/modes/net/% src/modes/connect/% \
+without := src/tools/% src/modes/cli/% src/modes/grade/% src/modes/open/% src/datadir/recovery/% src/modes/serve/% src/modes/net/% src/modes/connect/% \
 	$(addprefix src/etcd/grpc/,message.c method.c status.c streams.c json_%) \
 	src/tui/editor/% src/tui/terminal/curses% src/tui/app/ui.c src/modes/repl/% src/modes/sim/% src/base/os/replace.c src/session/interactive/ready_page.c src/datadir/member/database.c \
 	src/session/interactive/builtin.c src/shell/explain/why_main.c src/shell/explain/log_file.c

@@ -101,6 +101,8 @@ static bool has_file(const struct demo_list *list, const char *name)
 
 static void add(struct demo_list *list, struct demo d, const char *name, struct bytes text)
 {
+	if (exercise_is_text(text))
+		return;
 	d.number = (int)strtol(name, NULL, 10);
 	copy(d.title, sizeof d.title, bytes_of(name));
 	demos_describe(&d, text);

@@ -1,6 +1,8 @@
 /* The dispatcher: typed lines, keys and clicks all reach their command's handler here. */
 #include "base/text.h"
 #include "shell/interpreter/screen_setting.h"
+#include "session/script/exercise/notes.h"
+#include "session/script/rows.h"
 #include "session/script/to_host.h"
 #include "session/interactive/host.h"
 #include "session/interactive/session_state.h"
@@ -104,7 +106,7 @@ struct journaled {
 /* The journal has the command before it runs. */
 static struct journaled begin_in_journal(struct session *s, const struct command_line *l)
 {
-	if (l->row->layer == LAYER_SCREEN || l->row->unnoted)
+	if (l->row && (l->row->layer == LAYER_SCREEN || l->row->unnoted))
 		return (struct journaled){0};
 	session_write_place(s);
 	journal_begin(s->journal, l->text, &s->warning);
@@ -119,7 +121,7 @@ static void end_in_journal(struct session *s, const struct command_line *l, stru
 		return;
 	s->executing = false;
 	/* A jump that failed or was stopped has moved, but not to where its line says. */
-	bool fell_short = l->row->layer == LAYER_PLAYER &&
+	bool fell_short = l->row && l->row->layer == LAYER_PLAYER &&
 			  (failed || player_interrupts(s->player) != before.interrupts);
 	journal_end(s->journal, failed || fell_short, &s->warning);
 	if (fell_short)
@@ -158,6 +160,25 @@ static void put_warning(const struct session *s, const struct command_line *l, s
 		command_line_warn(l, err);
 }
 
+static bool run_on_cluster(struct session *s, const struct typed *t)
+{
+	if (t->l->row == &cmd_open_exercise)
+		return session_open_exercise(s, t);
+	if (t->l->row == &cmd_submit && attempt_takes_program(player_attempt(s->player)))
+		return session_submit_program(s, t);
+	return player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
+}
+
+void session_put_notes(struct session *s, struct buf *out)
+{
+	const struct attempt *now = player_attempt(s->player);
+
+	if (player_exercise(s->player) && !now->exercise) /* a counterexample is shown */
+		return;
+	notes_put_changes(out, &s->noted, now);
+	s->noted = *now;
+}
+
 enum session_result session_run_here(struct session *s, const struct command_line *l,
 				     struct buf *out, struct buf *err)
 {
@@ -165,13 +186,14 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	enum session_result result = SESSION_QUIT;
 	size_t printed = out->n;
 
-	if (!l->row) /* such as a lone & */
+	/* Such as a lone &.  In a program, it is an assignment. */
+	if (!l->row && !attempt_takes_program(player_attempt(s->player)))
 		return SESSION_OK;
 	struct journaled before = begin_in_journal(s, l);
-	switch (l->row->layer) {
+	switch (l->row ? l->row->layer : LAYER_SHELL) {
 	case LAYER_SHELL:
 	case LAYER_STAGE:
-		result = result_of(player_line(s->player, l, out, err) == SHELL_OK);
+		result = result_of(run_on_cluster(s, &t));
 		break;
 	case LAYER_PLAYER:
 		result = result_of(l->row->on_player(s->player, l, out, err));
@@ -188,8 +210,10 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	end_in_journal(s, l, before, result == SESSION_ERROR);
 	if (result == SESSION_OK)
 		result = result_of(write_to_host(s, &t, printed));
-	if (result == SESSION_OK && !s->restoring && !err->n)
+	if (result == SESSION_OK && !s->restoring && !err->n && l->row)
 		put_warning(s, l, err);
+	if (!s->screen && !s->restoring)
+		session_put_notes(s, out);
 	session_sync(s, err);
 	return result;
 }

@@ -6,6 +6,7 @@
  */
 #include "shell/paste/paste.h"
 #include "session/script/from.h"
+#include "session/script/stage.h"
 #include "session/interactive/host.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/source.h"
@@ -135,8 +136,8 @@ static bool translate(struct session *s, struct bytes text, struct pasted_comman
 		vec_push(&c->v, ((struct pasted_span){.n = text.n, .when = PASTED_ALWAYS}));
 		return true;
 	}
-	bool read = pasted_read(&s->pasted, text, c, err);
-	if (read)
+	bool read = stage_split(player_stage(s->player), &s->pasted, text, c, err);
+	if (read && !attempt_takes_program(player_attempt(s->player)))
 		journal_variables(s);
 	if (read && can_run(c, err))
 		return true;
@@ -245,6 +246,8 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 		session_annotate(s, line);
 		session_sync(s, err);
 	}
+	if (!opened && bytes_is(line, "=") && player_exercise(s->player)) /* the screen's key */
+		line = BYTES("hint");
 	/* A line of a script that was pasted: what is no command is passed over. */
 	if (!opened && kind != LINE_COMMAND && kind != LINE_WRONG)
 		return s->may_end = may_end, SESSION_OK;

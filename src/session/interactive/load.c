@@ -1,8 +1,12 @@
 /* A script or a demo takes the place of what the player shows; the journal gets its text. */
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 
+#include "base/text.h"
 #include "base/text_form.h"
+#include "session/interactive/exercises.h"
+#include "session/script/exercise/open.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/files.h"
@@ -60,12 +64,31 @@ static void warn_of_host_snapshot(struct session *s, const struct scope *scope)
 	}
 }
 
-bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err)
+bool session_read_script(struct session *s, struct scope *scope, const char *name,
+			 struct bytes text, struct buf *err)
+{
+	struct command_line first = {0};
+	struct buf why = {0};
+	bool ok = scope_parse(scope, name, text, err);
+
+	if (ok && command_line_peek(&first, scope_first_command(scope)) &&
+	    first.row == &cmd_open_exercise) {
+		const struct exercise *e = exercise_named_by(&s->exercises, &first, &why);
+		scope->is_program = e && e->kind == EXERCISE_SAFE;
+		if (!(ok = e != NULL))
+			scope_error(err, name, line_at(text.p, first.text.p), why.p);
+	}
+	command_line_free(&first);
+	buf_free(&why);
+	return ok && scope_translate(scope, err);
+}
+
+static bool load_script(struct session *s, const char *name, struct bytes text, struct buf *err)
 {
 	struct scope scope;
 	struct demo d = {0};
 	struct buf kept = {0};
-	bool ok = scope_parse(&scope, name, text, err) && scope_translate(&scope, err) &&
+	bool ok = session_read_script(s, &scope, name, text, err) &&
 		  player_check(s->player, &scope, err) && session_copy_recording(s, err);
 
 	if (ok) {
@@ -74,7 +97,7 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 		warn_of_host_snapshot(s, &scope);
 	}
 	scope_free(&scope);
-	if (ok)
+	if (ok && !s->is_solved) /* else the user has been told of the solution's file */
 		buf_put_bytes(err, buf_bytes(&kept));
 	buf_free(&kept);
 	if (!ok)
@@ -90,7 +113,28 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 		snprintf(d.title, sizeof d.title, "%s", slash ? slash + 1 : name);
 	}
 	s->loaded = d;
+	s->noted.exercise = NULL;
+	s->is_solved = player_has_solved(s->player); /* opening a solution is not solving */
 	return true;
+}
+
+bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err)
+{
+	struct buf line = {0};
+
+	if (!exercise_is_text(text))
+		return load_script(s, name, text, err);
+	struct exercise *e = exercise_load(name, text);
+	if (e->error || s->host) {
+		buf_puts(err,
+			 e->error ? e->error : "exercises are not available while serving clients");
+		exercise_free(e);
+		return false;
+	}
+	buf_printf(&line, "exercise %s\n", catalog_add(&s->exercises, e)->name);
+	bool ok = load_script(s, name, buf_bytes(&line), err);
+	buf_free(&line);
+	return ok;
 }
 
 static bool file_has_text(const char *path, struct bytes text)
@@ -200,10 +244,53 @@ static void name_members(struct buf *text)
 	*text = out;
 }
 
+static void journal_loaded(struct session *s, const char *command, const char *which,
+			   struct bytes text, struct buf *err)
+{
+	struct buf line = {0};
+
+	buf_printf(&line, "%s %s", command, which);
+	if (!s->executing)
+		journal_begin(s->journal, buf_bytes(&line), err);
+	journal_script(s->journal, text, err);
+	if (!s->executing)
+		journal_end(s->journal, false, err);
+	session_remember_place(s);
+	buf_free(&line);
+}
+
+bool session_load_exercise(struct session *s, const char *which, struct buf *err)
+{
+	const struct exercise *e = session_exercise_named(s, which);
+
+	if (!e && !s->script_then.n) {
+		buf_printf(err,
+			   "unknown exercise \"%s\": `exercise` lists them, and `demo FILE` "
+			   "opens a file",
+			   which);
+		return false;
+	}
+	struct bytes text = s->script_then.n ? s->script_then : e->source;
+	bool ok = session_load_text(s, e ? e->path : which, text, err);
+	if (ok)
+		journal_loaded(s, "exercise", which, text, err);
+	return ok;
+}
+
+/* A name that means a demo or a file keeps that meaning. */
+static bool means_exercise(struct session *s, const char *which)
+{
+	struct buf ignored = {0};
+	bool is_demo = demos_named(&s->demos, which, &ignored);
+
+	buf_free(&ignored);
+	return !is_demo && !isdigit((unsigned char)which[0]) && session_exercise_named(s, which);
+}
+
 bool session_load_demo(struct session *s, const char *which, struct buf *err)
 {
 	const struct demo *list;
-	struct buf text = {0}, command = {0};
+	struct buf text = {0};
 
 	if (s->host) {
 		buf_puts(err, "demos are not available while serving clients: run `etcdscope demo` "
@@ -213,6 +300,8 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 	session_demos(s, &list);
 	if (demos_means_file(&s->demos, which))
 		return session_load_file(s, which, err);
+	if (means_exercise(s, which))
+		return session_load_exercise(s, which, err);
 	bool then = was_then(s, &text);
 	const struct demo *d = then ? NULL : demos_named(&s->demos, which, err);
 	bool ok = then || (d && demos_read(d, &text, err));
@@ -223,17 +312,8 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 	if (ok && other_size)
 		buf_printf(err, "%sA demo sets its own number of members; `new` gives you %u.",
 			   err->n ? " " : "", s->members);
-	if (ok && !s->executing) {
-		buf_printf(&command, "demo %s", which);
-		journal_begin(s->journal, buf_bytes(&command), err);
-	}
 	if (ok)
-		journal_script(s->journal, buf_bytes(&text), err);
-	if (ok && !s->executing)
-		journal_end(s->journal, false, err);
-	if (ok)
-		session_remember_place(s);
+		journal_loaded(s, "demo", which, buf_bytes(&text), err);
 	buf_free(&text);
-	buf_free(&command);
 	return ok;
 }

@@ -7,7 +7,9 @@
 #include "base/os/message.h"
 #include "etcd/api/version.h"
 #include "session/script/stage.h"
+#include "session/interactive/exercise_files.h"
 #include "session/interactive/session_state.h"
+#include "session/script/player/exercises.h"
 #include "session/script/player/long_runs.h"
 #include "session/interactive/source.h"
 
@@ -75,6 +77,8 @@ static void begin_player(struct session *s, const struct session_options *o)
 	s->remembers_version = o->remembers_version;
 	s->chosen_version = o->chosen_version;
 	s->player = player_new(&o->cfg);
+	s->exercises = (struct catalog){.fill = exercises_add_all, .draw = o->draw_shell};
+	player_set_catalog(s->player, &s->exercises);
 	s->format = xstrdup(o->format ? o->format : "simple");
 	player_set_hooks(s->player, (struct shell_hooks){.picture = o->picture, .arg = s->player},
 			 s->format);
@@ -153,6 +157,7 @@ static void end(struct session *s, bool keep_journal)
 	}
 	journal_close(s->journal, keep_journal || s->journal_stays);
 	player_free(s->player);
+	catalog_free(&s->exercises);
 	settings_free(&s->settings);
 	vec_free(&s->demos.v);
 	session_free_own_files(s);

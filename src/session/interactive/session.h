@@ -15,6 +15,7 @@ struct session_options {
 	bool informer;	    /* begins with the recorded line `informer /registry/pods/` */
 	/* shell_hooks.picture, called with the player; may be NULL. */
 	bool (*picture)(void *player, const char *what, int columns, int rows, struct buf *out);
+	shell_drawer *draw_shell; /* for the probes of exercises; may be NULL */
 	bool remembers_version;	 /* a user is at a terminal: use and save the chosen etcd version */
 	unsigned chosen_version; /* from a restored journal; 0: none */
 	bool keeps_lessons;	 /* session_keep_lessons */
@@ -93,6 +94,11 @@ void session_cancel_block(struct session *s);
  * before is kept in a file: err says in which, though it is no failure. */
 bool session_load_file(struct session *s, const char *path, struct buf *err);
 bool session_load_demo(struct session *s, const char *which, struct buf *err);
+/* The same for an exercise, by name or number.  The other two also take exercises: a file, or "e14". */
+bool session_load_exercise(struct session *s, const char *which, struct buf *err);
+/* Appends what has changed in the open exercise since the last call, as `note:` lines.  Unless there
+ * is a screen, each command does so itself. */
+void session_put_notes(struct session *s, struct buf *out);
 
 /* The user's demos and the program's, in order. */
 struct demo {

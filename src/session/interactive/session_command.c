@@ -118,6 +118,7 @@ const struct command_row cmd_history = {
     .group = GROUP_SESSION,
     .layer = LAYER_SESSION,
     .unnoted = true,
+    .looks = true,
     .with_arguments = &cmd_key_history,
     .usage = "history [key [--prefix] [--patch] [--since=REV]]",
     .summary = "Lists the commands that you typed; with a key, lists that key's changes",

@@ -2,6 +2,7 @@
 #ifndef SESSION_SESSION_STATE_H
 #define SESSION_SESSION_STATE_H
 
+#include "session/script/exercise/catalog.h"
 #include "session/script/extent.h"
 #include "shell/paste/paste.h"
 #include "session/interactive/demos.h"
@@ -25,6 +26,9 @@ struct session {
 	struct settings settings;
 	struct demo_list demos;
 	bool looked_for_demos;
+	struct catalog exercises;
+	struct attempt noted;		  /* as the notes so far describe it */
+	bool is_solved;			  /* as session_keep_solution last saw it */
 	struct demo loaded;		  /* the heading of the script that was loaded last */
 	bool resets_stepping;		  /* as the player and the journal have it */
 	bool informer, remembers_version; /* see session_options */
@@ -69,6 +73,9 @@ bool session_take_settings(struct session_options *o, const struct left_journal 
 /* Before another script takes the player's place: what a person typed goes into files of the state
  * folder, a branch each; told says how it comes back, or that it is lost. */
 void session_keep_typed(struct session *s, struct buf *told);
+/* scope_parse and scope_translate.  A first line `exercise NAME` must name a valid exercise. */
+bool session_read_script(struct session *s, struct scope *scope, const char *name,
+			 struct bytes text, struct buf *err);
 /* Puts a script in the place of what the player shows; name is its title if the text says none. */
 bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err);
 /* The present branch with its outputs, as a script. */
@@ -97,6 +104,10 @@ void session_note_step(struct session *s, struct bytes command);
 
 /* A script has been loaded: the journal gets its name and its text. */
 void session_wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err);
+
+/* exercise_commands.c: `exercise NAME`, and `submit` in a safe exercise. */
+bool session_open_exercise(struct session *s, const struct typed *t);
+bool session_submit_program(struct session *s, const struct typed *t);
 
 /* start.c */
 #define JOURNAL_START_VERSION "start-etcd"

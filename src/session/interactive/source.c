@@ -144,11 +144,11 @@ enum session_result sourced_answer(struct session *s, struct bytes answer, struc
 	return ok ? SESSION_OK : SESSION_ERROR;
 }
 
-static bool read_script(struct sourced *script, struct buf *err)
+static bool read_script(struct session *s, struct sourced *script, struct buf *err)
 {
 	if (text_read_file(&script->text, script->path) == 0)
-		return scope_parse(&script->scope, script->path, buf_bytes(&script->text), err) &&
-		       scope_translate(&script->scope, err);
+		return session_read_script(s, &script->scope, script->path,
+					   buf_bytes(&script->text), err);
 	buf_printf(err, "cannot read %s: %s", script->path, strerror(errno));
 	return false;
 }
@@ -181,7 +181,7 @@ static bool run_source(struct session *s, const struct typed *t)
 		return typed_wrong(t);
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_word(t, 0);
-	if (read_script(s->sourced, t->err)) {
+	if (read_script(s, s->sourced, t->err)) {
 		use_version_of_scripts(s, t);
 		return resume(s, t->out, t->err);
 	}

@@ -51,9 +51,13 @@ void progress_tick(struct progress_report *r, const struct shell *sh, bool first
 	int64_t elapsed_s = now.tv_sec - r->begin_s;
 	r->due_s = now.tv_sec + (elapsed_s < LONGEST_INTERVAL_S ? elapsed_s : LONGEST_INTERVAL_S);
 	put_time_left(&left, r, sh, now.tv_sec);
-	message_printf("still running: cluster time %" PRId64 " s, %" PRIu64
-		       " events%s; Ctrl-C stops",
-		       w->now_ms / 1000, w->events, buf_str(&left));
+	if (r->player && player_submission(r->player).is_running)
+		message_printf("still searching: %" PRIu64 " schedules so far; Ctrl-C stops",
+			       player_submission(r->player).result->schedules);
+	else
+		message_printf("still running: cluster time %" PRId64 " s, %" PRIu64
+			       " events%s; Ctrl-C stops",
+			       w->now_ms / 1000, w->events, buf_str(&left));
 	buf_free(&left);
 }
 

@@ -4,6 +4,7 @@
 
 #include "shell/interpreter/table.h"
 
-extern const struct command_row cmd_back, cmd_goto, cmd_continue, cmd_branch, cmd_new, cmd_quit;
+extern const struct command_row cmd_back, cmd_goto, cmd_continue, cmd_branch, cmd_new, cmd_quit,
+    cmd_open_exercise, cmd_submit, cmd_retry, cmd_stop;
 
 #endif

@@ -13,6 +13,7 @@
 
 #include "base/os/message.h"
 #include "base/text_form.h"
+#include "session/script/exercise/notes.h"
 #include "session/script/reader.h"
 #include "base/os/replace.h"
 #include "session/script/release.h"
@@ -22,6 +23,7 @@
 struct run {
 	const struct run_options *o;
 	struct sink out;
+	struct attempt noted; /* as the notes so far describe it */
 	size_t passed, failed;
 	int status;
 };
@@ -84,9 +86,27 @@ static bool has_line(int fd, struct bytes mark)
 	return false;
 }
 
+static void print_exercise_notes(struct run *r, const struct runner *x)
+{
+	const struct attempt *now = runner_attempt(x);
+	struct buf notes = {0};
+
+	notes_put_changes(&notes, &r->noted, now);
+	if (x->line.row == &cmd_submit && attempt_takes_program(now)) {
+		struct search *search = search_all(now);
+		notes_put_search(&notes, now->exercise, search_result(search));
+		search_free(search);
+	}
+	sink_put(&r->out, buf_bytes(&notes));
+	r->noted = *now;
+	buf_free(&notes);
+}
+
 static void print_command(struct run *r, struct runner *x)
 {
 	sink_put(&r->out, runner_output(x));
+	if (runner_attempt(x)->exercise || r->noted.exercise)
+		print_exercise_notes(r, x);
 	if (x->trace_text.n)
 		sink_put(&r->out, buf_bytes(&x->trace_text));
 }
@@ -147,6 +167,7 @@ static void print_script(struct run *r, const char *name, int fd)
 	struct buf err = {0};
 	int got = 0;
 
+	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
 	runner_init(&x, r->o, !has_line(fd, BYTES("\n#?")), r->o->trace != TRACE_NONE);
 	x.commands.script = is_standard_input(name) ? NULL : name;

@@ -12,6 +12,7 @@ enum run_mode {
 	RUN_UPDATE	/* rewrites them */
 };
 
+struct catalog;
 struct player;
 struct command_line;
 struct scope;
@@ -35,6 +36,7 @@ struct run_options {
 	const char *format; /* -w */
 	enum run_mode mode;
 	const struct run_target *target; /* NULL: the simulator */
+	struct catalog *exercises;	 /* may be NULL */
 	bool verify_all;		 /* compare explanatory output of other releases too */
 	enum trace_level trace; /* TRACE_NONE: no `~ ` lines but those that a file to verify has */
 	/* For `show screen` and the panes; NULL: there are no pictures. */

@@ -37,6 +37,7 @@ void runner_init(struct runner *r, const struct run_options *o, bool numbering, 
 	*r = (struct runner){.want_trace = want_trace, .trace = trace_new(level)};
 	stage_init(&r->stage, &o->cfg, r->trace, numbering);
 	r->stage.format = r->stage.sh->format = o->format;
+	r->stage.catalog = o->exercises;
 	r->target = o->target;
 	r->picture = o->picture;
 	r->numbering = numbering;
@@ -69,6 +70,7 @@ static void start_screen(struct runner *r)
 
 	stage_init(&copy, &r->stage.base, trace_new(TRACE_STORY), r->numbering);
 	copy.format = copy.sh->format = r->stage.format;
+	copy.catalog = r->stage.catalog;
 	r->screen = player_adopt(&copy);
 }
 
@@ -118,6 +120,16 @@ void runner_free(struct runner *r)
 	buf_free(&r->relocated);
 	buf_free(&r->trace_text);
 	buf_free(&r->output);
+}
+
+static const struct stage *stage_of(const struct runner *r)
+{
+	return r->player ? player_stage(r->player) : &r->stage;
+}
+
+const struct attempt *runner_attempt(const struct runner *r)
+{
+	return &stage_of(r)->attempt;
 }
 
 struct bytes runner_output(const struct runner *r)
@@ -172,7 +184,7 @@ static void run_to_end(struct runner *r)
 	struct shell *sh = r->stage.sh;
 
 	for (uint64_t events = 1; shell_busy(sh); events++) {
-		shell_step(sh);
+		stage_step(&r->stage);
 		if (events % TICK_EVERY == 0)
 			progress_tick(&r->progress, sh, events == TICK_EVERY);
 		if (r->trace->end - r->traced > TRACE_RING / 2)
@@ -314,7 +326,7 @@ static bool run_several(struct runner *r, struct buf *err)
 /* A line that came from elsewhere: nothing of it runs before all of it is understood. */
 static bool run_pasted(struct runner *r, struct bytes text, struct buf *err)
 {
-	bool ok = pasted_read(&r->pasted, text, &r->commands, err);
+	bool ok = stage_split(stage_of(r), &r->pasted, text, &r->commands, err);
 
 	for (size_t i = 0; ok && i < r->commands.v.n; i++)
 		ok = command_line_read(&r->line, pasted_command(&r->commands, i), err);

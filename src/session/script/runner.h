@@ -58,5 +58,7 @@ bool runner_end(struct runner *r, struct buf *err);
 struct bytes runner_output(const struct runner *r);
 /* Its `~ ` lines. */
 struct bytes runner_trace(const struct runner *r);
+/* The attempt at the exercise that the script has opened, if any. */
+const struct attempt *runner_attempt(const struct runner *r);
 
 #endif

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "session/script/exercise/program.h"
 #include "session/script/unclosed.h"
 #include "session/script/release.h"
 #include "shell/paste/paste.h"
@@ -243,6 +244,14 @@ void scope_free(struct scope *s)
 	buf_free(&s->translated);
 }
 
+struct bytes scope_first_command(const struct scope *s)
+{
+	for (size_t i = 0; i < s->items.n; i++)
+		if (s->items.v[i].kind == ITEM_COMMAND)
+			return s->items.v[i].text;
+	return BYTES("");
+}
+
 /* --- translating */
 
 struct translation {
@@ -268,7 +277,8 @@ static bool translate_item(struct translation *t, const struct scope_item *it)
 {
 	struct pasted_commands *c = &t->commands;
 
-	if (!pasted_read(&t->pasted, it->text, c, &t->what))
+	if (t->s->is_program ? !program_split(it->text, c, &t->what)
+			     : !pasted_read(&t->pasted, it->text, c, &t->what))
 		return false;
 	t->fronted = t->fronted || t->pasted.fronted;
 	for (size_t i = 0; i < c->v.n; i++) {

@@ -64,6 +64,7 @@ struct scope {
 	bool has_output, has_trace; /* anything recorded at all */
 	size_t steps;		    /* number of #? lines, else of commands */
 	bool has_questions;
+	bool is_program; /* set by the caller, for scope_translate: it solves a safe exercise */
 	bool of_this_release, before_0_3; /* see release.h */
 	struct buf translated; /* what scope_translate has written; items may point into it */
 };
@@ -76,6 +77,9 @@ void scope_free(struct scope *s);
 /* Commands that came from a shell become commands of the program, each an item of its own: for who
  * runs them later, one by one.  False: err says what cannot be understood. */
 bool scope_translate(struct scope *s, struct buf *err);
+
+/* The text of the first command; empty if there is none. */
+struct bytes scope_first_command(const struct scope *s);
 
 /* A line of output as a recording has it, with its newline: "| text", "|" or |"...". */
 void scope_put_output(struct buf *out, struct bytes line);

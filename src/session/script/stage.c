@@ -45,7 +45,7 @@ void stage_reset_trace(struct trace *t, uint64_t n)
 	t->first = t->end = n;
 }
 
-static void replace_world(struct stage *d, const struct config *cfg)
+void stage_replace_world(struct stage *d, const struct config *cfg)
 {
 	struct shell *old = d->sh;
 	struct config defaults;
@@ -55,6 +55,7 @@ static void replace_world(struct stage *d, const struct config *cfg)
 	d->sh = new_shell(d, cfg);
 	d->fresh = true;
 	d->worlds++;
+	d->attempt = (struct attempt){0};
 	/* Not an error: a recording repeats the --members that its session was started with. */
 	if (cfg->kine && cfg->members > 1 && cfg->members != defaults.members)
 		buf_puts(&d->sh->out, "note: kine is one process, so members has no effect\n");
@@ -128,7 +129,7 @@ static bool begin_new(struct stage *d, const struct command_line *l, struct buf 
 
 	if (!ok || !from_is_meant(&from, err))
 		return false;
-	replace_world(d, &cfg);
+	stage_replace_world(d, &cfg);
 	if (from.path.n && !from_fill(d->sh, from.path, &d->sh->out, err))
 		return false;
 	d->fresh = !from.path.n; /* a setting of the start would begin without the file */
@@ -156,11 +157,20 @@ static enum stage_result begin_setting(struct stage *d, const struct command_lin
 	if (!set_word(&cfg, l->args[0], l->args[1], err) || !config_check(&cfg, err) ||
 	    !settings_fit_store(&cfg, err))
 		return STAGE_MALFORMED;
-	replace_world(d, &cfg);
+	stage_replace_world(d, &cfg);
 	return STAGE_DONE;
 }
 
 /* --- one command */
+
+bool stage_split(const struct stage *d, struct pasted *variables, struct bytes text,
+		 struct pasted_commands *out, struct buf *err)
+{
+	if (!attempt_takes_program(&d->attempt))
+		return pasted_read(variables, text, out, err);
+	pasted_ran_plain(variables);
+	return program_split(text, out, err);
+}
 
 bool stage_runs(const struct command_line *l)
 {
@@ -177,6 +187,14 @@ bool stage_check(const struct stage *d, const struct command_line *l, struct buf
 	return false;
 }
 
+static enum stage_result begin_in_exercise(struct stage *d, const struct command_line *l,
+					   bool may_reject, struct buf *err)
+{
+	if (!attempt_accepts(&d->attempt, d->sh->w, l, err))
+		return STAGE_MALFORMED;
+	return attempt_begin(&d->attempt, d->sh, l, may_reject) ? STAGE_BEGUN : STAGE_REJECTED;
+}
+
 static enum stage_result begin(struct stage *d, const struct command_line *l, bool may_reject,
 			       struct buf *err)
 {
@@ -184,6 +202,8 @@ static enum stage_result begin(struct stage *d, const struct command_line *l, bo
 		return begin_setting(d, l, err);
 	if (l->row && l->row->layer == LAYER_STAGE)
 		return l->row->on_stage(d, l, err) ? STAGE_DONE : STAGE_MALFORMED;
+	if (d->attempt.exercise)
+		return begin_in_exercise(d, l, may_reject, err);
 	if (!may_reject)
 		shell_run(d->sh, l);
 	else if (!shell_try(d->sh, l))

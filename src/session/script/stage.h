@@ -7,7 +7,10 @@
 #define SCRIPT_STAGE_H
 
 #include "shell/interpreter/shell.h"
+#include "session/script/exercise/attempt.h"
 #include "session/script/rows.h"
+
+struct catalog;
 
 struct stage {
 	struct shell *sh;    /* owned */
@@ -18,10 +21,12 @@ struct stage {
 	uint32_t worlds; /* `new` and settings that began a world so far */
 	bool fresh;	 /* nothing but settings has run in this world */
 	bool numbering;
+	struct catalog *catalog; /* not owned; NULL: there are no exercises */
+	struct attempt attempt;
 };
 
 enum stage_result {
-	STAGE_BEGUN,	 /* step it with shell_step while shell_busy */
+	STAGE_BEGUN,	 /* step it with stage_step while shell_busy */
 	STAGE_DONE,	 /* nothing is left to do */
 	STAGE_REJECTED,	 /* only from stage_try: see shell_try */
 	STAGE_MALFORMED, /* a script error; err holds "what is wrong: what would be right" */
@@ -30,12 +35,25 @@ enum stage_result {
 /* A fresh world in the start state. */
 void stage_init(struct stage *d, const struct config *cfg, struct trace *trace, bool numbering);
 void stage_free(struct stage *d);
+/* Begins a new world, without an exercise. */
+void stage_replace_world(struct stage *d, const struct config *cfg);
 
+/* Splits a typed line into commands: with pasted_read, unless it is a line of a program. */
+bool stage_split(const struct stage *d, struct pasted *variables, struct bytes text,
+		 struct pasted_commands *out, struct buf *err);
 /* Is it a line for stage_begin: empty, or of LAYER_SHELL or LAYER_STAGE? */
 bool stage_runs(const struct command_line *l);
 enum stage_result stage_begin(struct stage *d, const struct command_line *l, struct buf *err);
 /* The same, but a command that rejects its arguments changes nothing. */
 enum stage_result stage_try(struct stage *d, const struct command_line *l, struct buf *err);
+/* Runs one event of the command that has begun. */
+static inline void stage_step(struct stage *d)
+{
+	if (d->attempt.exercise)
+		attempt_step(&d->attempt, d->sh);
+	else
+		shell_step(d->sh);
+}
 /* Would stage_begin take this `new ...`?  Nothing is done. */
 bool stage_check_new(const struct stage *d, const struct command_line *l, struct buf *err);
 /* Is it a line that a script may have?  Else err says what is wrong with it. */

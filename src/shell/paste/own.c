@@ -176,7 +176,13 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 		pasted_skip_blanks(r);
 	}
 	struct bytes all = r->s;
-	if (!copy_own(r, &out->text, &shell) || (!shell && !add_environment(r, &out->text, from)))
+	if (!copy_own(r, &out->text, &shell))
+		return false;
+	struct bytes copied = {buf_str(&out->text) + from, out->text.n - from};
+	if (out->expansion_limit && words_expanded_size(copied) > out->expansion_limit)
+		return pasted_refuse(r, "the words are too large: expected at most %zu bytes",
+				     out->expansion_limit);
+	if (!shell && !add_environment(r, &out->text, from))
 		return false;
 	if (!shell) {
 		while (out->text.n > from && strchr(" \t", out->text.p[out->text.n - 1]))

@@ -211,11 +211,15 @@ static bool read_by_beginning(struct reading *r, struct pasted_commands *out, en
 
 static bool read_command(struct reading *r, struct pasted_commands *out, enum pasted_when when)
 {
-	size_t from = out->text.n, n = out->v.n;
+	size_t from = out->text.n, n = out->v.n, expanded = r->expanded;
 
 	r->silent = r->filtered = false;
 	bool ok = read_by_beginning(r, out, when);
 	r->has_input = false;
+	out->expanded += r->expanded - expanded;
+	if (ok && out->expansion_limit && out->expanded > out->expansion_limit)
+		return pasted_refuse(r, "the variables are too long: expected at most %zu bytes",
+				     out->expansion_limit);
 	if (ok && r->expanded > EXPANDED_MAX)
 		return pasted_refuse(
 		    r,
@@ -313,7 +317,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 			pasted_txn_put(&out->text, rest);
 		out->v.v[last].n = out->text.n - at;
 	}
-	ok = ok && (!p || pasted_attach_files(out, err));
+	ok = ok && (!p || out->expansion_limit || pasted_attach_files(out, err));
 	if (ok && p) {
 		variables_commit(&p->variables);
 		p->prompted = prompt;

@@ -37,6 +37,10 @@ struct pasted_commands {
 	bool of_lesson;	    /* set by the caller: somebody else may have written them */
 	const char *script; /* set by the caller: the file that `run` has them from; NULL: none */
 	bool with_files;    /* of the host, whose text was put into them */
+	/* Set by the caller for untrusted text: no file is read, and variables may add only so many
+	 * bytes to all lines together.  0: the text is trusted. */
+	size_t expansion_limit;
+	size_t expanded; /* bytes so far */
 };
 void pasted_commands_free(struct pasted_commands *c);
 struct bytes pasted_command(const struct pasted_commands *c, size_t i);

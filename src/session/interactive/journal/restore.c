@@ -338,6 +338,8 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 		s->script_then = buf_bytes(&r->script);
 		if (!bring_back(&g, r))
 			g.stopped = r;
+		else if (r->kind == RECORD_COMMAND && exercise_is_text(buf_bytes(&r->script)))
+			continue; /* the catalog now has the journal's copy, so there is none to compare */
 		else if (r->script.n)
 			compare_script(&g, r);
 		else if (r->kind == RECORD_LOAD)

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/os/replace.h"
+#include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/backup.h"
 #include "session/interactive/write/passwords.h"
@@ -260,6 +261,7 @@ void session_sync(struct session *s, struct buf *warnings)
 		return;
 	session_write_place(s);
 	session_update_recording(s);
+	session_keep_solution(s);
 	if (s->sourcing || !s->warning.n)
 		return;
 	buf_printf(warnings, "%s%s", warnings->n ? "; " : "", s->warning.p);

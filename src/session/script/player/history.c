@@ -80,6 +80,12 @@ int position_cmp(struct player_position a, struct player_position b)
 	return (a.event > b.event) - (a.event < b.event);
 }
 
+void submission_free(struct submission *s)
+{
+	search_free(s->search);
+	free(s);
+}
+
 /* --- branches */
 
 struct branch *branch_new(const char *name)
@@ -117,6 +123,7 @@ struct branch *branch_fork(const struct branch *b, const char *name, struct play
 		vec_push(&f->points, b->points.v[i]);
 	}
 	f->script = b->script;
+	f->submission = b->submission;
 	snprintf(f->parent, sizeof f->parent, "%s", b->name);
 	f->from_step = branch_step(b, at);
 	f->from_input = at.input;

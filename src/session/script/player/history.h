@@ -61,6 +61,16 @@ struct checkpoint {
 	struct recent recent;
 };
 
+/* The search for a safe exercise's program, which was submitted before an input of a branch. */
+struct submission {
+	struct search *search; /* owned */
+	const struct exercise *exercise;
+	const struct branch *branch;
+	size_t input;
+	bool is_running;
+};
+void submission_free(struct submission *s);
+
 struct branch {
 	char name[24];
 	bool script;	  /* its steps are those of the script that was loaded; else free play */
@@ -71,6 +81,8 @@ struct branch {
 	VEC(size_t) starts;		 /* index of the input at which step 1, 2, ... begins */
 	VEC(struct checkpoint *) points; /* by position; the first is the start */
 	struct player_position left_at;	 /* when it was left for another branch */
+	/* Not owned: it is this submission's counterexample, or has left that.  NULL: neither. */
+	const struct submission *submission;
 };
 
 struct input *input_new(enum item_kind kind, struct bytes text, size_t line);

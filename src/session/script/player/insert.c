@@ -5,6 +5,7 @@
 #include "commands/why/last_error.h"
 #include "session/script/player/legacy.h"
 #include "session/script/player/live.h"
+#include "session/script/player/outputs.h"
 
 /* --- branches */
 
@@ -29,10 +30,28 @@ void player_fork(struct player *p, struct player_position at)
 	p->b = f;
 }
 
+void branch_add_script(struct branch *b, const struct scope *s)
+{
+	size_t since = 0;
+
+	for (size_t i = 0; i < s->items.n; i++) {
+		const struct scope_item *it = &s->items.v[i];
+		bool command = it->kind == ITEM_COMMAND;
+		struct input *in = input_new(it->kind, it->text, it->line);
+		if (s->has_questions)
+			in->recorded_table = recorded_table_size(it->output);
+		branch_insert(b, b->inputs.n, in, it->kind == ITEM_QUESTION);
+		if (command && !s->has_questions)
+			vec_push(&b->starts, since);
+		if (command)
+			since = b->inputs.n;
+	}
+}
+
 bool player_leaves_lesson(const struct player *p, const struct command_row *row)
 {
-	return p->b->script && !p->numbering && p->keeps_lessons && !row->sets &&
-	       !row->changes_no_state;
+	return p->b->script && (!p->numbering || p->b->submission) && p->keeps_lessons && row &&
+	       !row->sets && !row->changes_no_state;
 }
 
 static void add_begun(struct player *p, struct input *in, struct player_mark mark, bool begins_step)
@@ -40,7 +59,8 @@ static void add_begun(struct player *p, struct input *in, struct player_mark mar
 	bool leaves = in->typed && player_leaves_lesson(p, in->row);
 
 	/* Inside a command the branch is there already, and holds what ran of it. */
-	if (p->at.input < branch_fresh(p->b) || (leaves && !p->left_inside))
+	if (p->at.input < (p->b->script ? branch_fresh(p->b) : p->b->inputs.n) ||
+	    (leaves && !p->left_inside))
 		player_fork(p, p->at);
 	if (leaves)
 		p->b->script = false;

@@ -22,6 +22,9 @@ enum shell_result player_insert_text(struct player *p, struct bytes text, enum s
 				     struct buf *err);
 /* Runs a line where it can do no harm.  True: it changes something, and is still to be run. */
 bool player_try_aside(struct player *p, const struct command_line *l, struct buf *out);
+/* Appends a script's items as inputs.  Without questions, a step begins after the previous command,
+ * so that what explains a command belongs to its step. */
+void branch_add_script(struct branch *b, const struct scope *s);
 /* Does typing this command leave the lesson?  Settings do not change its subject. */
 bool player_leaves_lesson(const struct player *p, const struct command_row *row);
 /* Begins a branch with the present one's inputs up to a position between two of them, and makes

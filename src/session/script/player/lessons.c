@@ -1,5 +1,6 @@
 #include "session/script/player/lessons.h"
 
+#include "session/script/player/exercises.h"
 #include "session/script/player/insert.h"
 #include "session/script/rows.h"
 
@@ -34,6 +35,7 @@ struct player *player_copy_script(const struct player *p)
 	struct scope scope;
 
 	player_set_hooks(copy, hooks, p->stage.format);
+	player_set_catalog(copy, p->stage.catalog);
 	player_interrupt_on(copy, p->interrupt);
 	player_write_from(p, 0, &text);
 	if (scope_parse(&scope, player_title(p), buf_bytes(&text), &err) &&

@@ -1,12 +1,18 @@
 /* What a player shows: the story of the present step, the command that ran last, branches. */
 #include "session/script/player/state.h"
 #include "base/text.h"
+#include "session/script/exercise/notes.h"
 
 #include <stdio.h>
 
 const struct shell *player_shell(const struct player *p)
 {
 	return p->stage.sh;
+}
+
+const struct stage *player_stage(const struct player *p)
+{
+	return &p->stage;
 }
 
 struct shell *player_mutable_shell(struct player *p)
@@ -42,9 +48,14 @@ size_t player_step_number(const struct player *p)
 	return branch_step(p->b, p->at);
 }
 
+static size_t count_steps(const struct player *p, const struct branch *b)
+{
+	return b->script && !b->submission ? p->nsteps : b->starts.n;
+}
+
 size_t player_steps(const struct player *p)
 {
-	return p->b->script ? p->nsteps : 0;
+	return p->b->script ? count_steps(p, p->b) : 0;
 }
 
 size_t player_first_traced(const struct player *p)
@@ -52,8 +63,24 @@ size_t player_first_traced(const struct player *p)
 	return player_traced_from(p, p->at);
 }
 
+static const char *exercise_title(const struct player *p, const struct exercise *e)
+{
+	struct buf *title = &p->looks->exercise_title;
+
+	buf_clear(title);
+	if (player_submission(p).is_counterexample && e->number)
+		buf_printf(title, "Exercise %d counterexample", e->number);
+	else if (player_submission(p).is_counterexample)
+		buf_puts(title, "Counterexample");
+	else
+		exercise_put_title(title, e);
+	return buf_str(title);
+}
+
 const char *player_title(const struct player *p)
 {
+	if (player_exercise(p))
+		return exercise_title(p, player_exercise(p));
 	if (p->name && !p->b->script)
 		return "free play";
 	if (p->looks->title.n)
@@ -271,7 +298,7 @@ struct branch_line player_branch_line(const struct player *p, size_t i)
 	const struct branch *b = p->branches.v[i];
 	struct branch_line l = {.parent = SIZE_MAX,
 				.left = b->from_step,
-				.steps = b->script ? p->nsteps : b->starts.n,
+				.steps = count_steps(p, b),
 				.at = branch_step(b, b == p->b ? p->at : b->left_at)};
 
 	for (size_t k = 0; b->parent[0] && k < p->branches.n; k++)
@@ -286,8 +313,8 @@ void player_branch_describe(const struct player *p, size_t i, struct buf *out)
 	size_t n = count_commands(b, b->inputs.n);
 	size_t step = branch_step(b, b == p->b ? p->at : b->left_at);
 
-	buf_printf(out, "step %zu of %zu, %zu command%s", step, b->script ? p->nsteps : b->starts.n,
-		   n, n == 1 ? "" : "s");
+	buf_printf(out, "step %zu of %zu, %zu command%s", step, count_steps(p, b), n,
+		   n == 1 ? "" : "s");
 	if (b->parent[0])
 		describe_origin(b, out);
 }

@@ -1,6 +1,5 @@
 /* A script or a session that can be moved through: see player.h; run.c has the machinery. */
-#include "session/script/player/outputs.h"
-#include "session/script/player/state.h"
+#include "session/script/player/insert.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +28,10 @@ static void end_history(struct player *p)
 	for (size_t i = 0; i < p->branches.n; i++)
 		branch_free(p->branches.v[i]);
 	vec_free(&p->branches);
+	for (size_t i = 0; i < p->submissions.n; i++)
+		submission_free(p->submissions.v[i]);
+	vec_free(&p->submissions);
+	p->hints = (struct hints){0};
 	free(p->name);
 	p->name = NULL;
 }
@@ -90,6 +93,7 @@ void player_release(struct player *p)
 	buf_free(&p->looks->next_answer);
 	buf_free(&p->looks->next_commands);
 	buf_free(&p->looks->title);
+	buf_free(&p->looks->exercise_title);
 	buf_free(&p->looks->end);
 	free(p->looks);
 	command_line_free(&p->line);
@@ -184,26 +188,6 @@ void player_set_hooks(struct player *p, struct shell_hooks hooks, const char *fo
 
 /* --- scripts */
 
-/* The scope's items as inputs.  Without questions a step begins behind the command before it, so
- * that what explains a command belongs to its step. */
-static void add_items(struct branch *b, const struct scope *s)
-{
-	size_t since = 0;
-
-	for (size_t i = 0; i < s->items.n; i++) {
-		const struct scope_item *it = &s->items.v[i];
-		bool command = it->kind == ITEM_COMMAND;
-		struct input *in = input_new(it->kind, it->text, it->line);
-		if (s->has_questions)
-			in->recorded_table = recorded_table_size(it->output);
-		branch_insert(b, b->inputs.n, in, it->kind == ITEM_QUESTION);
-		if (command && !s->has_questions)
-			vec_push(&b->starts, since);
-		if (command)
-			since = b->inputs.n;
-	}
-}
-
 /* Mistakes are told when a script is opened, not when they are reached. */
 bool player_check(const struct player *p, const struct scope *s, struct buf *err)
 {
@@ -248,20 +232,43 @@ static void run_set_up(struct player *p, struct player_position stop)
 		p->told_interrupt(p->told_interrupt_arg, false, p->at);
 }
 
+/* The line `exercise NAME` is the set-up, and each further command a step. */
+static void run_attempt(struct player *p, const struct scope *s)
+{
+	struct scope without_questions = *s;
+
+	without_questions.has_questions = false;
+	branch_add_script(p->b, &without_questions);
+	p->b->starts.n = 0;
+	for (size_t i = 0, commands = 0; i < p->b->inputs.n; i++) {
+		struct input *in = p->b->inputs.v[i];
+
+		in->setup = commands == 0;
+		if (in->kind == ITEM_COMMAND && commands++)
+			vec_push(&p->b->starts, i);
+	}
+	player_run_to(p, player_end(p));
+}
+
 void player_load_checked(struct player *p, const struct scope *s)
 {
+	bool is_attempt = command_row_of(scope_first_command(s)) == &cmd_open_exercise;
+
 	end_history(p);
-	player_begin_world(p, !s->has_questions);
-	p->numbering = !s->has_questions;
+	p->numbering = is_attempt || !s->has_questions;
+	player_begin_world(p, p->numbering);
 	p->name = xstrdup(s->name);
 	buf_clear(&p->looks->title);
 	buf_clear(&p->opening);
 	begin_history(p);
 	player_save_point(p, false);
-	add_items(p->b, s);
-	p->b->script = true;
+	p->b->script = !is_attempt;
+	if (is_attempt)
+		run_attempt(p, s);
+	else
+		branch_add_script(p->b, s);
 	p->nsteps = p->b->starts.n;
-	if (s->has_questions)
+	if (!p->numbering)
 		run_set_up(p, p->stop_set_up);
 	p->stop_set_up = (struct player_position){0, 0};
 	player_write_interrupt(p);
@@ -298,7 +305,7 @@ static bool live_on(struct player *p)
 	struct buf line = {0}, err = {0};
 	const struct world *w = p->stage.sh->w;
 
-	if (p->b->script)
+	if (p->b->script || !attempt_lets_time_pass(&p->stage.attempt))
 		return false;
 	if (w->cfg.stepping)
 		buf_puts(&line, "step");
@@ -319,6 +326,8 @@ bool player_go_on(struct player *p)
 {
 	if (!p->resting)
 		return false;
+	if (p->resume)
+		return p->resume(p) && p->resting;
 	p->may_rest = true;
 	player_run_to(p, p->way_to);
 	player_write_interrupt(p);

@@ -34,7 +34,7 @@ void player_release(struct player *p);
 /* A script ready to be stepped through: a new world; lines before the first #? have run.  A line
  * that is wrong, wherever it stands, is told (NAME:LINE: ...), and nothing changes.  The scope's
  * text is copied.  A demo begins with the recorded line `informer /registry/pods/`, which
- * is in the script. */
+ * is in the script.  A script that begins with `exercise NAME` runs to its end, as free play. */
 bool player_load(struct player *p, const struct scope *s, struct buf *err);
 /* Would it be loaded? */
 bool player_check(const struct player *p, const struct scope *s, struct buf *err);
@@ -124,6 +124,8 @@ uint64_t player_events_since(const struct player *p, struct player_position from
  * more inputs again. */
 void player_limit_memory(struct player *p, size_t bytes);
 
+/* The present stage; valid until the player moves. */
+const struct stage *player_stage(const struct player *p);
 /* The shell, for a host that feeds it directly.  Each move back replaces it. */
 struct shell *player_mutable_shell(struct player *p);
 void player_set_title(struct player *p, const char *title);

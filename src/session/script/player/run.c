@@ -291,7 +291,7 @@ static void run_event(struct player *p)
 	struct input *in = p->b->inputs.v[p->at.input];
 
 	player_consider_interrupt(p, in);
-	shell_step(p->stage.sh);
+	stage_step(&p->stage);
 	p->at.event++;
 	p->work++;
 	if (shell_busy(p->stage.sh)) {
@@ -331,6 +331,7 @@ void player_run_to(struct player *p, struct player_position target)
 	if (!p->batches)
 		p->shown_events = 0;
 	p->may_rest = p->may_show = p->resting = false;
+	p->resume = NULL;
 	while (position_cmp(p->at, target) < 0 && player_advance(p)) {
 		if (p->interrupts != before && !p->under_way)
 			break;
@@ -418,6 +419,7 @@ void player_begin_world(struct player *p, bool numbering)
 {
 	struct shell_hooks hooks = p->stage.hooks;
 	const char *format = p->stage.format;
+	struct catalog *catalog = p->stage.catalog;
 
 	stage_reset_trace(p->trace, 0);
 	recent_free(&p->recent);
@@ -427,6 +429,7 @@ void player_begin_world(struct player *p, bool numbering)
 	stage_init(&p->stage, &p->cfg, p->trace, numbering);
 	p->stage.hooks = p->stage.sh->hooks = hooks;
 	p->stage.format = p->stage.sh->format = format;
+	p->stage.catalog = catalog;
 }
 
 /* --- jumping */

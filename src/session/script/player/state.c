@@ -90,6 +90,8 @@ static bool may_stop(const struct player *p)
 {
 	const struct shell *sh = p->stage.sh;
 
+	if (p->stage.attempt.exercise && p->stage.attempt.state != ATTEMPT_SOLVED)
+		return false; /* RUN_EVENTS_MAX ends it soon */
 	/* It ends soon, and no script could repeat only a part of it. */
 	if (sh->fg && sh->fg->row == &cmd_kube_on && !p->legacy_interrupts)
 		return false;

@@ -6,7 +6,8 @@
 
 /* Texts that looking functions hand out. */
 struct looks {
-	struct buf question, narration, answer, next_answer, next_commands, title, end;
+	struct buf question, narration, answer, next_answer, next_commands, title, exercise_title,
+	    end;
 };
 
 enum { COUNTED_EVENTS = 10000 }; /* see stopped.counted */
@@ -28,6 +29,14 @@ struct kept_error {
 	const struct command_row *row;
 	uint32_t command;
 	int64_t lease;
+};
+
+/* The hints of an exercise that the user has asked for. */
+struct hints {
+	const struct exercise *exercise;
+	size_t shown, seen;	     /* see struct player_hint */
+	const struct branch *branch; /* with `at`: where the latest one was asked for */
+	struct player_position at;
 };
 
 struct player {
@@ -59,7 +68,8 @@ struct player {
 	void *rest_arg;
 	bool may_rest; /* in the way that begins now */
 	bool resting;
-	struct player_position way_to; /* where it goes on to */
+	struct player_position way_to;	  /* where it goes on to */
+	bool (*resume)(struct player *p); /* continues a search that rests; NULL: a command does */
 
 	void (*show)(void *arg, bool first); /* NULL: nobody watches long ways */
 	void *show_arg;
@@ -86,6 +96,8 @@ struct player {
 	void (*leave)(void *arg);
 	void *leave_arg;
 	struct looks *looks;
+	VEC(struct submission *) submissions; /* owned; oldest first */
+	struct hints hints;
 };
 
 /* The trace has gone on. */

@@ -30,7 +30,7 @@ static void leave_inside(struct player *p)
 	const struct input *in = p->b->inputs.v[p->at.input];
 	uint64_t events = p->at.event;
 
-	if (events > RETYPED_MAX || !in->row) {
+	if (events > RETYPED_MAX || !in->row || !attempt_lets_time_pass(&p->stage.attempt)) {
 		player_run_to(p, (struct player_position){p->at.input + 1, 0});
 		return;
 	}
@@ -143,8 +143,14 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 		return SHELL_MALFORMED;
 	if (new && p->b->script)
 		return leave_script(p, l->text);
+	const struct attempt *attempt = &p->stage.attempt;
+	if (!new && !attempt_accepts(attempt, p->stage.sh->w, l, err))
+		return SHELL_MALFORMED;
 	bool resets = p->resets_stepping && inherits_stepping(p, l->row);
-	if (!new && (player_only_looks(l) || inside || resets) && !player_try_aside(p, l, out))
+	bool looks = player_only_looks(l) && !attempt_observes(attempt, l->row);
+	bool may_be_rejected =
+	    (inside || resets) && !player_only_looks(l) && attempt_lets_time_pass(attempt);
+	if (!new && (looks || may_be_rejected) && !player_try_aside(p, l, out))
 		return SHELL_OK;
 	size_t branches = p->branches.n;
 	if (inside)

@@ -7,6 +7,7 @@
 #define SCRIPT_PLAYER_VIEW_H
 
 #include "shell/interpreter/shell.h"
+#include "session/script/exercise/search.h"
 #include "session/script/player/recent.h"
 #include "session/script/scope.h"
 
@@ -94,5 +95,27 @@ size_t player_step_input(const struct player *p);
 size_t player_first_step_input(const struct player *p);
 /* Appends the inputs from number `first` on, with their output, as a script. */
 void player_write_from(const struct player *p, size_t first, struct buf *out);
+
+/* --- exercises */
+
+/* The exercise that is open, or whose counterexample is shown; NULL: none. */
+const struct exercise *player_exercise(const struct player *p);
+/* Its `exercise` is NULL unless one is open. */
+const struct attempt *player_attempt(const struct player *p);
+bool player_has_solved(const struct player *p);
+
+/* The search for the program as it stands at this position, or whose counterexample is shown. */
+struct player_submission {
+	const struct search_result *result; /* NULL: there is none */
+	bool is_running, is_counterexample;
+};
+struct player_submission player_submission(const struct player *p);
+
+struct player_hint {
+	/* The hint that was asked for at this position, from 1; past the last one: the task; 0: none. */
+	size_t shown;
+	size_t seen; /* the number of hints that have been shown */
+};
+struct player_hint player_hint(const struct player *p);
 
 #endif

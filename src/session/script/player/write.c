@@ -1,6 +1,7 @@
 /* A player's inputs as a script that runs without the session's command-line options. */
 #include <stdlib.h>
 
+#include "session/script/player/exercises.h"
 #include "session/script/player/state.h"
 #include "session/script/rows.h"
 
@@ -34,11 +35,22 @@ static void write_flags(const struct config *cfg, const struct command_line *l, 
 	buf_free(&value);
 }
 
-static void write_settings(const struct config *cfg, struct buf *out)
+/* An exercise has the default settings, and its line must come first. */
+static bool begins_with_exercise(const struct branch *b)
+{
+	for (size_t i = 0; i < b->inputs.n; i++)
+		if (b->inputs.v[i]->kind == ITEM_COMMAND)
+			return b->inputs.v[i]->row == &cmd_open_exercise;
+	return false;
+}
+
+static void write_settings(const struct player *p, const struct branch *b, struct buf *out)
 {
 	struct buf flags = {0};
 
-	write_flags(cfg, &(struct command_line){0}, &flags);
+	if (!begins_with_exercise(b))
+		write_flags(b->submission ? &p->stage.base : &p->cfg, &(struct command_line){0},
+			    &flags);
 	if (flags.n)
 		buf_printf(out, "new%s\n", flags.p);
 	buf_free(&flags);
@@ -139,13 +151,14 @@ static int64_t key_wait_ms(const struct branch *b, size_t i)
 
 /* Writes input i, merged with the waits that keys made directly after it.  Returns the next input.
  * The last one must pass time: `wait 0ms` runs what an earlier wait has left for this instant. */
-static size_t write_merged(const struct player *p, size_t i, struct buf *out, bool with_output)
+static size_t write_merged(const struct player *p, size_t i, size_t end, struct buf *out,
+			   bool with_output)
 {
 	const struct branch *b = p->b;
 	int64_t total = 0, merged = 0;
 	size_t last = i;
 
-	for (size_t k = i; key_wait_ms(b, k) >= 0; k++) {
+	for (size_t k = i; k < end && key_wait_ms(b, k) >= 0; k++) {
 		total += key_wait_ms(b, k);
 		if (key_wait_ms(b, k) > 0) {
 			last = k;
@@ -165,22 +178,32 @@ static size_t write_merged(const struct player *p, size_t i, struct buf *out, bo
 	return last + 1;
 }
 
-void player_write(const struct player *p, struct buf *out, bool with_output)
+static void write_until(const struct player *p, size_t end, struct buf *out, bool with_output)
 {
 	struct bytes opening = buf_bytes(&p->opening);
 	size_t heading = first_question(opening), question_at = needs_question_at(p), i = 0;
 
 	buf_add(out, opening.p, heading);
-	write_settings(&p->stage.base, out);
-	while (i < p->b->inputs.n && p->b->inputs.v[i]->setup)
-		i = write_merged(p, i, out, with_output);
+	write_settings(p, p->b, out);
+	while (i < end && p->b->inputs.v[i]->setup)
+		i = write_merged(p, i, end, out, with_output);
 	if (heading < opening.n)
 		buf_add(out, opening.p + heading, opening.n - heading);
-	while (i < p->b->inputs.n) {
+	while (i < end) {
 		if (i == question_at)
 			buf_puts(out, "#?\n");
-		i = write_merged(p, i, out, with_output);
+		i = write_merged(p, i, end, out, with_output);
 	}
+}
+
+void player_write(const struct player *p, struct buf *out, bool with_output)
+{
+	write_until(p, p->b->inputs.n, out, with_output);
+}
+
+void player_write_so_far(const struct player *p, struct buf *out)
+{
+	write_until(p, p->at.input, out, false);
 }
 
 void player_write_from(const struct player *p, size_t first, struct buf *out)
@@ -202,7 +225,7 @@ size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 	size_t parent = player_branch_line(p, i).parent;
 
 	if (parent == SIZE_MAX)
-		write_settings(&p->stage.base, out);
+		write_settings(p, b, out);
 	for (size_t k = b->from_input; k < b->inputs.n; k++)
 		write_input(p, b->inputs.v[k], out, false);
 	return parent == SIZE_MAX ? 0 : p->branches.v[parent]->inputs.n - b->from_input;

@@ -1,0 +1,90 @@
+#include "session/interactive/exercise_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+
+#include "base/text_form.h"
+#include "session/interactive/builtin.h"
+#include "session/interactive/files.h"
+#include "session/script/exercise/open.h"
+
+void exercises_add_builtin(struct catalog *c)
+{
+	for (size_t i = 0; builtin_demo(i); i++) {
+		const struct builtin *file = builtin_demo(i);
+		struct bytes text = {file->text, file->length};
+
+		if (!exercise_is_text(text))
+			continue;
+		struct exercise *e = exercise_parse(file->name, text);
+		e->number = (int)strtol(file->name, NULL, 10);
+		catalog_add(c, e);
+	}
+}
+
+static int is_script(const struct dirent *entry)
+{
+	const char *dot = strrchr(entry->d_name, '.');
+
+	return entry->d_name[0] != '.' && dot && strcmp(dot, ".scope") == 0;
+}
+
+static int by_name(const struct dirent **a, const struct dirent **b)
+{
+	return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+/* Returns 0, or an errno. */
+static int add_file(struct catalog *c, const char *directory, const char *name)
+{
+	struct buf path = {0}, text = {0};
+	struct stat st;
+	int error = 0;
+
+	buf_printf(&path, "%s/%s", directory, name);
+	if (stat(path.p, &st) < 0 || (S_ISREG(st.st_mode) && text_read_file(&text, path.p) < 0))
+		error = errno;
+	else if (exercise_is_text(buf_bytes(&text)))
+		catalog_add(c, exercise_load(path.p, buf_bytes(&text)));
+	buf_free(&path);
+	buf_free(&text);
+	return error;
+}
+
+bool exercises_add_directory(struct catalog *c, const char *path)
+{
+	struct dirent **entries;
+	int n = scandir(path, &entries, is_script, by_name), error = 0;
+
+	if (n < 0)
+		return false;
+	for (int i = 0; i < n; i++) {
+		int failure = add_file(c, path, entries[i]->d_name);
+		error = failure ? failure : error;
+		free(entries[i]);
+	}
+	free(entries);
+	errno = error;
+	return error == 0;
+}
+
+void exercises_add_all(struct catalog *c)
+{
+	struct buf directory = {0};
+
+	exercises_add_builtin(c);
+	if (files_data(&directory)) {
+		buf_puts(&directory, "/demos");
+		exercises_add_directory(c, directory.p);
+	}
+	buf_free(&directory);
+}
+
+void exercises_put_names(struct buf *out)
+{
+	struct catalog c = {.fill = exercises_add_all};
+
+	for (size_t i = 0; i < catalog_count(&c); i++)
+		buf_printf(out, "%s\n", c.all.v[i]->name);
+	catalog_free(&c);
+}

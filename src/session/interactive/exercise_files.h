@@ -1,0 +1,17 @@
+/* Fills a catalog with exercises from the program and from directories. */
+#ifndef SESSION_INTERACTIVE_EXERCISE_FILES_H
+#define SESSION_INTERACTIVE_EXERCISE_FILES_H
+
+#include "session/script/exercise/catalog.h"
+
+/* Adds the built-in exercises, in the order of their numbers. */
+void exercises_add_builtin(struct catalog *c);
+/* Adds the exercises among a directory's *.scope files, valid or not, in the order of their names.
+ * False: errno says why the directory or one of these files cannot be read. */
+bool exercises_add_directory(struct catalog *c, const char *path);
+/* Adds the built-in exercises, and then those in the user's demo directory. */
+void exercises_add_all(struct catalog *c);
+/* For completion: appends the names of those, one on each line. */
+void exercises_put_names(struct buf *out);
+
+#endif

@@ -1,0 +1,23 @@
+/* The exercises of a session: which there are, and which the user has solved. */
+#ifndef SESSION_INTERACTIVE_EXERCISES_H
+#define SESSION_INTERACTIVE_EXERCISES_H
+
+#include "session/interactive/session.h"
+
+/* The exercises that these functions return belong to the session. */
+
+/* The built-in exercises come first, in the order of their numbers; NULL after the last. */
+const struct exercise *session_exercise(struct session *s, size_t i);
+/* By name, or by number: "14" or "e14".  NULL: there is none. */
+const struct exercise *session_exercise_named(struct session *s, const char *which);
+/* The exercise after the open one; NULL: there is none. */
+const struct exercise *session_next_exercise(struct session *s);
+/* The first unsolved exercise that the loaded demo teaches; NULL: there is none. */
+const struct exercise *session_demo_exercise(struct session *s);
+/* Whether the user has a solution file for it. */
+bool exercise_is_solved(const struct exercise *e);
+
+/* Writes the solution if the attempt has just been solved, unless a shorter one is there. */
+void session_keep_solution(struct session *s);
+
+#endif

@@ -1,0 +1,69 @@
+/* Creates, invalidates and frees an exercise.  parse.c fills it. */
+#include "session/script/exercise/exercise.h"
+
+#include "base/split.h"
+#include "base/text.h"
+#include "session/script/exercise/pattern.h"
+
+const char *const exercise_kind_names[] = {"predict", "make", "repair", "safe"};
+
+/* Whether the line is `#! KEYWORD ...`. */
+static bool has_keyword(struct bytes line, const char *keyword)
+{
+	if (!bytes_starts(line, BYTES("#!")))
+		return false;
+	line = (struct bytes){line.p + 2, line.n - 2};
+	return bytes_is(pattern_next_word(&line), keyword);
+}
+
+bool exercise_is_text(struct bytes text)
+{
+	struct bytes title, line;
+
+	return bytes_split(&text, '\n', &title) && bytes_split(&text, '\n', &line) &&
+	       has_keyword(line, "exercise");
+}
+
+bool exercise_fail(struct exercise *e, size_t line, const char *fmt, ...)
+{
+	struct buf text = {0}, safe = {0};
+	va_list ap;
+
+	if (e->error)
+		return false;
+	buf_printf(&text, "%s:%zu: ", e->path, line);
+	va_start(ap, fmt);
+	buf_vprintf(&text, fmt, ap);
+	va_end(ap);
+	text_safe(&safe, buf_bytes(&text), false);
+	e->error = heap_dup_bytes(e->arena, safe.p, safe.n);
+	buf_free(&text);
+	buf_free(&safe);
+	return false;
+}
+
+void exercise_free(struct exercise *e)
+{
+	vec_free(&e->commands);
+	vec_free(&e->tasks);
+	vec_free(&e->rivals);
+	vec_free(&e->allowed);
+	vec_free(&e->conditions);
+	vec_free(&e->goals);
+	vec_free(&e->nevers);
+	vec_free(&e->tips);
+	vec_free(&e->hints);
+	heap_free(e->arena);
+	free(e);
+}
+
+void exercise_put_without_answers(struct buf *out, const struct exercise *e)
+{
+	struct bytes rest = e->source, line;
+
+	while (bytes_split(&rest, '\n', &line)) {
+		if (!bytes_starts(line, BYTES("#=")) && !has_keyword(line, "hint"))
+			buf_put_bytes(out, line);
+		buf_putc(out, '\n');
+	}
+}

@@ -1,0 +1,30 @@
+/* Grades one submission.  Its text is untrusted: it reaches no host file, and its work is limited. */
+#ifndef SESSION_SCRIPT_EXERCISE_GRADE_H
+#define SESSION_SCRIPT_EXERCISE_GRADE_H
+
+#include "session/script/exercise/catalog.h"
+#include "session/script/exercise/search.h"
+
+enum { SUBMISSION_BYTES_MAX = 256 << 10, SUBMISSION_COMMANDS_MAX = 200 };
+
+struct grade {
+	const struct exercise *exercise; /* NULL: the submission names none */
+	enum verdict verdict;
+	/* Each is -1 where it does not apply. */
+	int64_t goals_met, commands, schedules, line;
+	struct buf message;	   /* empty after a pass; it may quote any bytes */
+	struct buf counterexample; /* empty: none */
+};
+
+enum grade_depth {
+	GRADE_FULLY,
+	GRADE_WITHOUT_SEARCH /* a safe program passes if its lines are allowed */
+};
+
+/* Grades the bytes of a file.  Free the result with grade_free. */
+struct grade grade_submission(struct catalog *exercises, struct bytes file, enum grade_depth depth);
+/* Returns the grade of a file that could not be read. */
+struct grade grade_unread(const char *reason);
+void grade_free(struct grade *g);
+
+#endif

@@ -1,0 +1,53 @@
+/* Runs commands in a shell and evaluates an exercise's checks on what has happened.
+ *
+ * No history is stored.  A condition is marked when a matching response or trace line appears, and a
+ * `then` condition can be marked only after the one before it.  A judge is a plain value: a copy
+ * that is made together with the shell's copy continues from the same point.
+ */
+#ifndef SESSION_SCRIPT_EXERCISE_JUDGE_H
+#define SESSION_SCRIPT_EXERCISE_JUDGE_H
+
+#include "session/script/exercise/exercise.h"
+#include "shell/interpreter/shell.h"
+
+/* What has become of a command. */
+struct outcome {
+	uint32_t command; /* its number in the shell */
+	bool ended, failed;
+	const struct response *response; /* NULL: there is none */
+};
+
+struct judge {
+	const struct exercise *exercise;
+	uint64_t marked[CONDITIONS_MAX / 64];
+	uint64_t next_record;	/* of the trace */
+	uint64_t events;	/* since the set-up */
+	struct bytes answer;	/* for $ANSWER */
+	bool disturbed;		/* see CONDITION_UNDISTURBED */
+	struct outcome request; /* of the latest etcdctl command */
+	/* The work of judge_holds, which the caller may reset. */
+	uint64_t probe_events;
+	bool probe_too_long; /* one has passed RUN_EVENTS_MAX */
+};
+
+/* A judge of everything that happens in the shell from now on. */
+struct judge judge_new(const struct exercise *e, const struct shell *sh);
+
+/* Begins a command of LAYER_SHELL.  With may_reject, it is shell_try. */
+bool judge_begin(struct judge *j, struct shell *sh, const struct command_line *l, bool may_reject);
+/* Runs one event of it.  Past RUN_EVENTS_MAX, the command is interrupted. */
+void judge_step(struct judge *j, struct shell *sh);
+/* Runs a valid command to its end. */
+void judge_run(struct judge *j, struct shell *sh, struct bytes command);
+
+/* Whether a check holds now.  Probes run in copies of the shell. */
+bool judge_holds(struct judge *j, struct shell *sh, const struct exercise_check *check);
+/* The first of n checks that holds; NULL if none does. */
+const struct exercise_check *judge_first(struct judge *j, struct shell *sh,
+					 const struct exercise_check *checks, size_t n);
+/* The goals that hold, as bits. */
+uint32_t judge_goals(struct judge *j, struct shell *sh);
+/* The first goal that is missing from such bits; NULL if none is. */
+const struct exercise_check *first_unmet_goal(const struct exercise *e, uint32_t met);
+
+#endif

@@ -1,0 +1,271 @@
+/* The lines of an exercise that contain commands or patterns of commands. */
+#include "session/script/exercise/parse.h"
+
+#include "base/split.h"
+#include "etcd/api/version.h"
+#include "session/script/exercise/pattern.h"
+#include "session/script/exercise/program.h"
+#include "session/script/rows.h"
+#include "shell/interpreter/syntax/parse.h"
+
+static struct bytes keep(struct exercise *e, struct bytes text)
+{
+	return (struct bytes){heap_dup_bytes(e->arena, text.p, text.n), text.n};
+}
+
+static void add_command(struct exercise *e, struct bytes text, size_t line)
+{
+	vec_push(&e->commands, ((struct exercise_command){keep(e, text), line}));
+}
+
+static bool check_command(const struct command_line *l, bool in_set_up, struct buf *err)
+{
+	struct parsed p = {.etcd_version = ETCD_NEWEST};
+	bool acts = l->row && (l->row->layer == LAYER_SHELL || (in_set_up && l->row == &cmd_new));
+
+	if (!acts) {
+		buf_printf(err,
+			   "%s is not allowed here: expected a command that acts on the cluster",
+			   l->row ? l->row->name : "an assignment");
+		return false;
+	}
+	bool ok = l->row == &cmd_new || parse_flags(&p, l->row, l->args, l->nargs, err) ||
+		  p.other_version;
+	parsed_free(&p);
+	return ok;
+}
+
+bool parse_command(struct exercise *e, struct bytes text, size_t line)
+{
+	struct command_line l = {0};
+	struct buf err = {0};
+
+	if (command_line_read(&l, text, &err) && check_command(&l, e->tasks.n == 0, &err))
+		add_command(e, text, line);
+	else
+		exercise_fail(e, line, "%s", buf_str(&err));
+	command_line_free(&l);
+	buf_free(&err);
+	return !e->error;
+}
+
+/* A rival's flags may contain variables, so only its commands' names can be checked. */
+static bool parse_rival_command(struct exercise *e, struct bytes text, size_t line)
+{
+	struct command_line l = {0};
+	struct buf err = {0};
+
+	if (!command_line_read(&l, text, &err) || !program_check(&l, &err))
+		exercise_fail(e, line, "%s", buf_str(&err));
+	else if (l.row && (l.row->layer != LAYER_SHELL || program_is_jump(&l) || l.client.n))
+		exercise_fail(e, line, "a rival cannot use %s: expected a command such as put",
+			      l.client.n ? "as" : l.row->name);
+	else
+		add_command(e, text, line);
+	command_line_free(&l);
+	buf_free(&err);
+	return !e->error;
+}
+
+/* Adds the commands of a line such as `get /n; put /n 1`, and sets *added to them. */
+static bool parse_list(struct exercise *e, struct bytes text, size_t line,
+		       bool (*parse)(struct exercise *, struct bytes, size_t),
+		       struct index_range *added)
+{
+	struct pasted_commands list = {0};
+	struct buf err = {0};
+
+	*added = (struct index_range){.first = e->commands.n};
+	if (!program_split(text, &list, &err))
+		exercise_fail(e, line, "%s", buf_str(&err));
+	else if (!list.v.n)
+		exercise_fail(e, line, "missing command: expected one such as `get /a`");
+	for (; !e->error && added->n < list.v.n; added->n++)
+		parse(e, pasted_command(&list, added->n), line);
+	pasted_commands_free(&list);
+	buf_free(&err);
+	return !e->error;
+}
+
+bool parse_rival(struct exercise *e, struct bytes text, size_t line)
+{
+	struct index_range commands;
+
+	if (parse_list(e, text, line, parse_rival_command, &commands))
+		vec_push(&e->rivals, commands);
+	return !e->error;
+}
+
+/* --- patterns of commands */
+
+/* Appends the first word of a pattern, with an alias such as compact replaced by the full name.
+ * False: it can match no command. */
+static bool put_name(struct buf *out, struct bytes word)
+{
+	for (size_t i = 0; i < command_count(); i++) {
+		const struct command_row *row = command_at(i);
+		struct bytes name = bytes_of(row->name), first = pattern_next_word(&name);
+
+		if (row->alias && bytes_is(word, row->alias)) {
+			buf_puts(out, row->name);
+			return true;
+		}
+		if (pattern_matches(word, first, BYTES(""))) {
+			buf_put_bytes(out, word);
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t line,
+				  struct bytes *pattern)
+{
+	struct bytes rest = text, word = pattern_next_word(&rest);
+	struct buf out = {0};
+
+	if (bytes_is(word, "as")) {
+		struct bytes client = pattern_next_word(&rest);
+		buf_printf(&out, "as %.*s ", (int)client.n, client.p);
+		word = pattern_next_word(&rest);
+	}
+	if (!put_name(&out, word))
+		exercise_fail(e, line,
+			      "unknown command \"%.*s\": expected a full name, such as compaction",
+			      (int)word.n, word.p);
+	while ((word = pattern_next_word(&rest)).n)
+		buf_printf(&out, " %.*s", (int)word.n, word.p);
+	*pattern = keep(e, buf_bytes(&out));
+	buf_free(&out);
+	return !e->error;
+}
+
+bool parse_allow(struct exercise *e, struct bytes text, size_t line)
+{
+	struct bytes item, pattern = BYTES("faults");
+
+	if (!text.n)
+		return exercise_fail(e, line,
+				     "missing commands: expected `allow get, put, faults`");
+	while (!e->error && bytes_split(&text, ',', &item)) {
+		if (bytes_is(pattern_trim(item), "faults"))
+			pattern = BYTES("faults");
+		else
+			parse_command_pattern(e, item, line, &pattern);
+		vec_push(&e->allowed, pattern);
+	}
+	return !e->error;
+}
+
+/* --- conditions */
+
+static const char *const kind_words[] = {[CONDITION_RESPONSE] = "response",
+					 [CONDITION_TRACE] = "trace",
+					 [CONDITION_PROBE] = "probe",
+					 [CONDITION_UNDISTURBED] = "undisturbed",
+					 NULL};
+static const char *const link_words[] = {
+    [LINK_OR] = "or", [LINK_AND] = "and", [LINK_THEN] = "then", NULL};
+
+/* The position of a word in a list that ends with NULL; -1 if it is not there. */
+static int find_word(const char *const *list, struct bytes word)
+{
+	for (int i = 0; list[i]; i++)
+		if (bytes_is(word, list[i]))
+			return i;
+	return -1;
+}
+
+bool parse_is_condition(struct bytes word)
+{
+	return find_word(kind_words, word) >= 0 || find_word(link_words, word) >= 0 ||
+	       bytes_is(word, "not");
+}
+
+/* Splits a text at the word `->`.  False: it has none. */
+static bool split_at_arrow(struct bytes *text, struct bytes *output)
+{
+	*output = *text;
+	for (struct bytes word; (word = pattern_next_word(output)).n;)
+		if (bytes_is(word, "->")) {
+			text->n = (size_t)(word.p - text->p);
+			return true;
+		}
+	return false;
+}
+
+static bool parse_operands(struct exercise *e, struct exercise_condition *c, struct bytes text,
+			   size_t line)
+{
+	struct bytes output = BYTES("");
+	bool has_arrow = c->kind != CONDITION_TRACE && split_at_arrow(&text, &output);
+
+	c->output = has_arrow ? keep(e, output) : BYTES("*");
+	text = pattern_trim(text);
+	if (c->kind == CONDITION_UNDISTURBED)
+		return (e->kind == EXERCISE_SAFE && !text.n && !has_arrow) ||
+		       exercise_fail(e, line,
+				     "undisturbed stands alone, and only in a safe exercise");
+	if (!text.n || (c->kind == CONDITION_PROBE && !has_arrow))
+		return exercise_fail(
+		    e, line,
+		    "incomplete %s: expected `response COMMAND [-> OUTPUT]`, `trace "
+		    "LINE` or `probe COMMAND -> OUTPUT`",
+		    kind_words[c->kind]);
+	if (c->kind == CONDITION_PROBE)
+		return parse_list(e, text, line, parse_command, &c->commands);
+	if (c->kind == CONDITION_RESPONSE)
+		return parse_command_pattern(e, text, line, &c->subject);
+	c->subject = keep(e, text);
+	return e->reads_trace = true;
+}
+
+static bool is_in_history(const struct exercise_condition *c)
+{
+	return c->kind == CONDITION_RESPONSE || c->kind == CONDITION_TRACE;
+}
+
+static bool check_link(struct exercise *e, const struct exercise_condition *c, size_t line)
+{
+	if (c->link != LINK_THEN)
+		return true;
+	if (c->negated)
+		return exercise_fail(e, line,
+				     "`not` cannot follow `then`: put it before the first line");
+	return (is_in_history(c) && is_in_history(&e->conditions.v[e->conditions.n - 1])) ||
+	       exercise_fail(e, line, "`then` orders only responses and trace lines: use `and`");
+}
+
+bool parse_condition(struct exercise *e, struct exercise_check *check, struct bytes text,
+		     size_t line)
+{
+	struct bytes word = pattern_next_word(&text);
+	int link = find_word(link_words, word);
+	struct exercise_condition c = {.link = link < 0 ? LINK_OR : (enum condition_link)link};
+
+	if ((link >= 0) != (check->conditions.n > 0))
+		return exercise_fail(e, line,
+				     link < 0
+					 ? "expected `then`, `and` or `or` before this condition"
+					 : "the first condition takes no `then`, `and` or `or`");
+	if (link >= 0)
+		word = pattern_next_word(&text);
+	if ((c.negated = bytes_is(word, "not")))
+		word = pattern_next_word(&text);
+	int kind = find_word(kind_words, word);
+	if (kind < 0)
+		return exercise_fail(
+		    e, line,
+		    "unknown condition \"%.*s\": expected response, trace, probe or undisturbed",
+		    (int)word.n, word.p);
+	if (e->conditions.n == CONDITIONS_MAX)
+		return exercise_fail(e, line, "too many conditions: at most %d", CONDITIONS_MAX);
+	if (e->kind != EXERCISE_PREDICT && bytes_find(text, BYTES("$ANSWER")))
+		return exercise_fail(e, line, "$ANSWER has a value only in a predict exercise");
+	c.kind = (enum condition_kind)kind;
+	if (!check_link(e, &c, line) || !parse_operands(e, &c, text, line))
+		return false;
+	vec_push(&e->conditions, c);
+	check->conditions.n++;
+	return true;
+}

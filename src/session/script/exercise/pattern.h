@@ -1,0 +1,20 @@
+/* The patterns of exercises.  Pattern and text are split into words at white space.
+ *
+ *   *          any number of words
+ *   >=N        a decimal number that is at least N
+ *   $ANSWER    the student's word, literally
+ *   otherwise  one word, as in fnmatch(3)
+ */
+#ifndef SESSION_SCRIPT_EXERCISE_PATTERN_H
+#define SESSION_SCRIPT_EXERCISE_PATTERN_H
+
+#include "base/bytes.h"
+
+/* Whether the pattern matches the whole text. */
+bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answer);
+/* Takes the first word off a text.  The word is empty if there is none. */
+struct bytes pattern_next_word(struct bytes *text);
+/* The text without white space at either end. */
+struct bytes pattern_trim(struct bytes text);
+
+#endif

@@ -1,0 +1,338 @@
+#include "session/script/exercise/program.h"
+
+#include "base/go/number.h"
+#include "etcd/api/row.h"
+#include "session/script/exercise/exercise.h"
+#include "session/script/exercise/pattern.h"
+#include "session/script/rows.h"
+#include "shell/interpreter/spelling.h"
+
+static struct bytes skip(struct bytes text, size_t n)
+{
+	return (struct bytes){text.p + n, text.n - n};
+}
+
+/* --- splitting */
+
+/* The length of the first command of a line: up to `;`, &&, || or a comment, outside of quotes. */
+static size_t command_length(struct bytes text)
+{
+	char quote = 0;
+
+	for (size_t i = 0; i < text.n; i++) {
+		struct bytes rest = skip(text, i);
+		bool starts_word = i == 0 || text.p[i - 1] == ' ' || text.p[i - 1] == '\t';
+
+		if (quote == '"' && text.p[i] == '\\')
+			i++;
+		else if (quote || text.p[i] == '"' || text.p[i] == '\'')
+			quote = !quote ? text.p[i] : text.p[i] == quote ? 0 : quote;
+		else if (text.p[i] == '\n') /* a block follows */
+			break;
+		else if (text.p[i] == ';' || bytes_starts(rest, BYTES("&&")) ||
+			 bytes_starts(rest, BYTES("||")) ||
+			 (starts_word && (bytes_is(rest, "#") || bytes_starts(rest, BYTES("# ")))))
+			return i;
+	}
+	return text.n;
+}
+
+bool program_split(struct bytes text, struct pasted_commands *out, struct buf *err)
+{
+	out->v.n = 0;
+	buf_clear(&out->text);
+	while (text.n) {
+		size_t n = command_length(text);
+		struct bytes command = pattern_trim((struct bytes){text.p, n});
+
+		if (bytes_starts(command, BYTES("export ")) && memchr(command.p, '=', command.n))
+			command = pattern_trim(skip(command, strlen("export")));
+		if (command.n)
+			vec_push(&out->v,
+				 ((struct pasted_span){.at = out->text.n, .n = command.n}));
+		buf_put_bytes(&out->text, command);
+		if (n == text.n || text.p[n] == '#')
+			break;
+		if (text.p[n] != ';') {
+			buf_puts(err,
+				 "&& and || are not allowed here: write one command on each line");
+			return false;
+		}
+		text = skip(text, n + 1);
+	}
+	return true;
+}
+
+/* --- variables */
+
+static size_t name_length(struct bytes text)
+{
+	size_t n = 0;
+
+	while (n < text.n && (text.p[n] == '_' || (text.p[n] >= 'A' && text.p[n] <= 'Z') ||
+			      (text.p[n] >= 'a' && text.p[n] <= 'z') ||
+			      (n > 0 && text.p[n] >= '0' && text.p[n] <= '9')))
+		n++;
+	return n;
+}
+
+struct bytes program_variable(const struct program_memory *m, struct bytes name)
+{
+	for (const struct variable *v = m->variables; v; v = v->next)
+		if (bytes_eq(v->name, name))
+			return v->value;
+	return BYTES("");
+}
+
+static void set_variable(struct program_memory *m, struct heap *heap, struct bytes name,
+			 struct bytes value)
+{
+	struct variable *v = heap_alloc(heap, sizeof *v);
+
+	*v = (struct variable){.name = {heap_dup_bytes(heap, name.p, name.n), name.n},
+			       .value = {heap_dup_bytes(heap, value.p, value.n), value.n},
+			       .next = m->variables};
+	m->variables = v;
+}
+
+static void set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n)
+{
+	struct buf text = {0};
+
+	buf_put_i64(&text, n);
+	set_variable(m, heap, bytes_of(name), buf_bytes(&text));
+	buf_free(&text);
+}
+
+static void take_range(struct program_memory *m, struct heap *heap, const struct range_response *r)
+{
+	const struct row *row = r->n ? r->kvs[0] : NULL;
+
+	set_variable(m, heap, BYTES("VALUE"), row ? row_value(row) : BYTES(""));
+	set_number(m, heap, "MOD", row ? row->main : 0);
+	set_number(m, heap, "CREATE", row ? row_create(row) : 0);
+	set_number(m, heap, "VERSION", row ? row->version : 0);
+}
+
+void program_take_response(struct program_memory *m, struct heap *heap, const struct response *r)
+{
+	set_number(m, heap, "REV", r->header.revision);
+	if (r->kind == REQ_RANGE)
+		take_range(m, heap, &r->range);
+	if (r->kind != REQ_TXN)
+		return;
+	set_variable(m, heap, BYTES("TXN"), bytes_of(r->txn.succeeded ? "SUCCESS" : "FAILURE"));
+	for (size_t i = 0; i < r->txn.n; i++)
+		if (r->txn.responses[i].kind == REQ_RANGE) {
+			take_range(m, heap, &r->txn.responses[i].range);
+			return;
+		}
+}
+
+/* --- expansion */
+
+/* Takes NAME, $NAME or a number off the text.  A value that is not a number counts as 0. */
+static bool take_operand(const struct program_memory *m, struct bytes *text, uint64_t *value)
+{
+	struct bytes word = pattern_trim(*text);
+	size_t dollar = bytes_starts(word, BYTES("$")), n = name_length(skip(word, dollar));
+	int64_t number = 0;
+
+	if (n) {
+		if (!go_parse_int(program_variable(m, (struct bytes){word.p + dollar, n}), 10,
+				  &number, NULL))
+			number = 0;
+		n += dollar;
+	} else {
+		while (n < word.n && word.p[n] >= '0' && word.p[n] <= '9')
+			n++;
+		if (!go_parse_int((struct bytes){word.p, n}, 10, &number, NULL))
+			return false;
+	}
+	*value = (uint64_t)number;
+	*text = pattern_trim(skip(word, n));
+	return true;
+}
+
+/* Appends the value of a sum such as VALUE+1, which wraps around at 64 bits.  False: it is none. */
+static bool put_sum(struct buf *out, const struct program_memory *m, struct bytes text)
+{
+	uint64_t sum = 0, term;
+
+	for (char sign = '+'; take_operand(m, &text, &term); text = skip(text, 1)) {
+		sum = sign == '+' ? sum + term : sum - term;
+		if (!text.n) {
+			buf_put_i64(out, (int64_t)sum);
+			return true;
+		}
+		sign = text.p[0];
+		if (sign != '+' && sign != '-')
+			break;
+	}
+	return false;
+}
+
+/* Appends what the `$` at the start of the text stands for.  Returns how many bytes that took; 0 for
+ * an invalid $((...)). */
+static size_t put_reference(struct buf *out, const struct program_memory *m, struct bytes text)
+{
+	if (bytes_starts(text, BYTES("$("))) {
+		const char *end = bytes_find(text, BYTES("))"));
+		bool valid =
+		    end && text.p[2] == '(' &&
+		    put_sum(out, m, (struct bytes){text.p + 3, (size_t)(end - text.p) - 3});
+		return valid ? (size_t)(end - text.p) + 2 : 0;
+	}
+	size_t braces = bytes_starts(text, BYTES("${")), n = name_length(skip(text, 1 + braces));
+	if (!n || (braces && !bytes_starts(skip(text, 2 + n), BYTES("}")))) {
+		buf_putc(out, '$');
+		return 1;
+	}
+	buf_put_bytes(out, program_variable(m, (struct bytes){text.p + 1 + braces, n}));
+	return 1 + n + 2 * braces;
+}
+
+/* Replaces out's content by the expanded word.  False: it has an invalid $((...)). */
+static bool expand(struct buf *out, struct program_memory *m, struct bytes word)
+{
+	buf_clear(out);
+	while (word.n && m->expanded + out->n <= EXPANDED_BYTES_MAX) {
+		const char *dollar = memchr(word.p, '$', word.n);
+		size_t n = dollar ? (size_t)(dollar - word.p) : word.n;
+
+		buf_add(out, word.p, n);
+		if (!n && !(n = put_reference(out, m, word)))
+			return false;
+		word = skip(word, n);
+	}
+	m->expanded += out->n;
+	return true;
+}
+
+/* --- lines */
+
+/* Splits a line of assignments into words.  words_cut drops them unless another word comes first. */
+static void cut_assignments(struct words *words, struct buf *storage, struct bytes line)
+{
+	struct buf ignored = {0};
+
+	buf_puts(storage, ": ");
+	buf_put_bytes(storage, line);
+	if (!words_cut(words, buf_bytes(storage), &ignored))
+		words->words.n = 0;
+	buf_free(&ignored);
+}
+
+/* Performs the assignments of a line; without a heap, only checks them. */
+static bool assign(struct program_memory *m, struct heap *heap, struct bytes line)
+{
+	struct buf storage = {0}, value = {0};
+	struct words words = {0};
+	bool ok = true;
+
+	cut_assignments(&words, &storage, line);
+	for (size_t i = 1; ok && i < words.words.n; i++) {
+		struct bytes word = words.words.v[i];
+		size_t n = name_length(word);
+
+		ok = n < word.n && word.p[n] == '=' && expand(&value, m, skip(word, n + 1));
+		if (ok && heap)
+			set_variable(m, heap, (struct bytes){word.p, n}, buf_bytes(&value));
+	}
+	words_free(&words);
+	buf_free(&storage);
+	buf_free(&value);
+	return ok;
+}
+
+static bool put_command(struct buf *out, struct program_memory *m, const struct command_line *l)
+{
+	struct buf word = {0};
+	bool ok = true;
+
+	if (l->client.n) {
+		buf_puts(out, "as ");
+		spelling_put_word(out, l->client);
+		buf_putc(out, ' ');
+	}
+	buf_puts(out, l->row->name);
+	for (size_t i = 0; ok && i < l->nargs; i++) {
+		ok = expand(&word, m, l->args[i]);
+		buf_putc(out, ' ');
+		spelling_put_word(out, buf_bytes(&word));
+	}
+	if (ok && l->block.p) {
+		ok = expand(&word, m, l->block);
+		buf_putc(out, '\n');
+		buf_put_bytes(out, buf_bytes(&word));
+		buf_puts(out, "end");
+	}
+	buf_free(&word);
+	return ok;
+}
+
+bool program_is_jump(const struct command_line *l)
+{
+	return l->row == &cmd_retry || l->row == &cmd_stop;
+}
+
+static bool has_condition(const struct command_line *l)
+{
+	return l->nargs == 4 && bytes_is(l->args[0], "if") &&
+	       (bytes_is(l->args[2], "=") || bytes_is(l->args[2], "==") ||
+		bytes_is(l->args[2], "!="));
+}
+
+static bool sets_etcdctl_variable(struct bytes line)
+{
+	return bytes_starts(line, BYTES("ETCDCTL_")) && !bytes_starts(line, BYTES("ETCDCTL_API="));
+}
+
+bool program_check(const struct command_line *l, struct buf *err)
+{
+	struct program_memory empty = {0};
+	struct buf ignored = {0};
+	size_t before = err->n;
+
+	if (l->cut.background || l->cut.npipes)
+		buf_puts(err,
+			 "& and filters are not allowed in a program: each line runs to its end");
+	else if (sets_etcdctl_variable(l->text))
+		buf_puts(err,
+			 "ETCDCTL_ variables have no effect in a program: give the flag instead");
+	else if (program_is_jump(l) && !has_condition(l))
+		buf_printf(err, "invalid condition: expected `%s`, as in `%s`", l->row->usage,
+			   l->row->example);
+	else if (l->row ? !put_command(&ignored, &empty, l) : !assign(&empty, NULL, l->text))
+		buf_puts(err, "invalid expansion: expected $NAME or, without spaces, $((NAME+N))");
+	buf_free(&ignored);
+	return err->n == before;
+}
+
+static bool condition_holds(struct program_memory *m, const struct command_line *l)
+{
+	struct buf left = {0}, right = {0};
+
+	expand(&left, m, l->args[1]);
+	expand(&right, m, l->args[3]);
+	bool equal = bytes_eq(buf_bytes(&left), buf_bytes(&right));
+	buf_free(&left);
+	buf_free(&right);
+	return equal != bytes_is(l->args[2], "!=");
+}
+
+enum program_effect program_execute(struct program_memory *m, struct heap *heap,
+				    const struct command_line *l, struct buf *command)
+{
+	if (!l->row) {
+		assign(m, heap, l->text);
+		return PROGRAM_CONTINUES;
+	}
+	if (!program_is_jump(l)) {
+		put_command(command, m, l);
+		return PROGRAM_SENDS;
+	}
+	if (!condition_holds(m, l))
+		return PROGRAM_CONTINUES;
+	return l->row == &cmd_retry ? PROGRAM_RETRIES : PROGRAM_STOPS;
+}

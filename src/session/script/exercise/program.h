@@ -1,0 +1,49 @@
+/* The language of a safe exercise's programs.  It adds to the simulator's commands:
+ *
+ *   X=$MOD                    assignments; responses set $REV, $TXN, $VALUE, $MOD, $CREATE, $VERSION
+ *   put /n $((VALUE+1))       expansion in every word, after the line has been split into words
+ *   retry if $TXN = FAILURE   jumps: to the start (retry) or to the end (stop)
+ */
+#ifndef SESSION_SCRIPT_EXERCISE_PROGRAM_H
+#define SESSION_SCRIPT_EXERCISE_PROGRAM_H
+
+#include "etcd/api/request.h"
+#include "shell/interpreter/syntax/command_line.h"
+#include "shell/paste/paste.h"
+
+/* An immutable list in a world's heap; NULL is the empty one. */
+struct variable {
+	struct bytes name, value;
+	const struct variable *next;
+};
+
+/* A running program's memory.  It may be copied by assignment. */
+struct program_memory {
+	const struct variable *variables;
+	size_t expanded; /* bytes of all words so far; past EXPANDED_BYTES_MAX they are cut */
+};
+
+enum program_effect {
+	PROGRAM_CONTINUES, /* after an assignment, or a jump whose condition is false */
+	PROGRAM_RETRIES,
+	PROGRAM_STOPS,
+	PROGRAM_SENDS /* a command for the cluster */
+};
+
+/* Splits a line at `;` and drops its comment.  False: it has && or ||, and err says so. */
+bool program_split(struct bytes text, struct pasted_commands *out, struct buf *err);
+/* Whether a command may be a line of a program.  If not, err says why. */
+bool program_check(const struct command_line *l, struct buf *err);
+/* Whether it is `retry` or `stop`. */
+bool program_is_jump(const struct command_line *l);
+
+/* Executes a line that program_check has accepted.  For PROGRAM_SENDS, appends the command with its
+ * variables expanded. */
+enum program_effect program_execute(struct program_memory *m, struct heap *heap,
+				    const struct command_line *l, struct buf *command);
+/* Sets the variables that a successful response defines. */
+void program_take_response(struct program_memory *m, struct heap *heap, const struct response *r);
+/* Returns a variable's value, which is empty if it is unset. */
+struct bytes program_variable(const struct program_memory *m, struct bytes name);
+
+#endif

@@ -1,0 +1,42 @@
+/* The record of one schedule of a safe exercise, and the script that replays it. */
+#ifndef SESSION_SCRIPT_EXERCISE_SCHEDULE_H
+#define SESSION_SCRIPT_EXERCISE_SCHEDULE_H
+
+#include "session/script/exercise/exercise.h"
+
+enum injected_kind { INJECT_NOTHING, INJECT_KILL, INJECT_PARTITION, INJECT_CUT_CLIENT };
+
+struct injected_fault {
+	enum injected_kind kind;
+	unsigned member;
+	uint64_t after_events; /* of the request; 0: before it is sent */
+};
+
+enum move_kind {
+	MOVE_REQUEST,
+	MOVE_RIVAL,	 /* the first command of a rival line */
+	MOVE_RIVAL_MORE, /* a further one */
+	MOVE_ERROR,	 /* the program starts again after its request has failed */
+	MOVE_RETRY,
+	MOVE_STOP
+};
+
+/* Moves form an immutable list in the world's heap, newest first. */
+struct move {
+	enum move_kind kind;
+	size_t line;	      /* of the program, from 1 */
+	struct bytes command; /* expanded */
+	struct injected_fault fault;
+	const struct move *previous;
+};
+
+/* Append the command that causes the fault, and the one that undoes it. */
+void injected_put_command(struct buf *out, struct injected_fault fault);
+void injected_put_repair(struct buf *out, struct injected_fault fault);
+
+/* Appends a script with the set-up, a step for each request or rival line, and a last step that runs
+ * the probes of the violated check, which may be NULL.  `conclusion` is that step's narration. */
+void schedule_put_script(struct buf *out, const struct exercise *e, const struct move *last,
+			 const struct exercise_check *violated, const char *conclusion);
+
+#endif

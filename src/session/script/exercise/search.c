@@ -1,0 +1,442 @@
+#include "session/script/exercise/search.h"
+
+#include "commands/etcdctl/rows.h"
+#include "session/script/exercise/allow.h"
+#include "session/script/exercise/open.h"
+#include "session/script/exercise/schedule.h"
+#include "shell/interpreter/command.h"
+
+enum { STATUS_GAVE_UP = 130 }; /* of a command that has passed `set patience` */
+
+/* A schedule up to some point. */
+struct run {
+	struct shell *sh; /* owned */
+	struct judge judge;
+	struct program_memory program, rival;
+	size_t line;	      /* index of the program's next line */
+	size_t rival_line;    /* likewise */
+	size_t starts;	      /* of the program */
+	size_t requests;      /* that it has made */
+	struct bytes request; /* the next one, expanded; in the world's heap */
+	bool has_fault;
+	const struct move *moves;
+};
+
+enum next_action {
+	CHOOSE_ORDER, /* of the next request and the next rival line */
+	SEND_REQUEST,
+	INJECT_FAULTS /* into the request, one after the other; then send it without one */
+};
+
+struct frame {
+	enum next_action action;
+	struct run run;
+	/* INJECT_FAULTS: the same run with the request in flight, and the fault that was tried last. */
+	struct run stepped;
+	struct injected_fault fault;
+	unsigned asked_member;
+};
+
+struct search {
+	const struct exercise *exercise;
+	struct command_line lines[PROGRAM_LINES_MAX]; /* their texts are in the world's heap */
+	size_t nlines;
+	struct trace *trace; /* NULL unless a condition reads it */
+	struct run start;
+	VEC(struct frame) stack;
+	bool with_faults; /* the second pass; the first has none */
+	uint64_t events;
+	size_t fewest_requests; /* of a failing schedule */
+	struct buf text;	/* room for one command */
+	struct search_result result;
+};
+
+static void reject(struct search *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+
+static void reject(struct search *s, const char *fmt, ...)
+{
+	va_list ap;
+
+	s->result.verdict = VERDICT_REJECTED;
+	buf_clear(&s->result.counterexample);
+	buf_clear(&s->result.message);
+	va_start(ap, fmt);
+	buf_vprintf(&s->result.message, fmt, ap);
+	va_end(ap);
+}
+
+/* --- one run */
+
+static struct run copy_run(const struct run *r)
+{
+	struct run copy = *r;
+
+	copy.sh = shell_copy(r->sh);
+	return copy;
+}
+
+static void run_command(struct search *s, struct run *r, struct bytes command)
+{
+	uint64_t before = r->judge.events;
+
+	stage_reset_trace(s->trace, r->judge.next_record); /* all runs share it */
+	judge_run(&r->judge, r->sh, command);
+	s->events += r->judge.events - before;
+	if (r->judge.events > RUN_EVENTS_MAX)
+		reject(s, "a schedule is too long: expected at most %d events", RUN_EVENTS_MAX);
+}
+
+static void add_move(struct run *r, struct move move)
+{
+	struct move *kept = heap_alloc(r->sh->w->heap, sizeof *kept);
+
+	*kept = move;
+	kept->previous = r->moves;
+	r->moves = kept;
+}
+
+static void take_response(struct run *r, struct program_memory *memory)
+{
+	const struct outcome *o = &r->judge.request;
+
+	if (o->response && !o->failed)
+		program_take_response(memory, r->sh->w->heap, o->response);
+}
+
+static void start_again(struct run *r, enum move_kind why)
+{
+	add_move(r, (struct move){.kind = why, .line = r->line + 1});
+	r->line = 0;
+	r->starts++;
+}
+
+static bool has_ended(const struct search *s, const struct run *r)
+{
+	return r->line == s->nlines || r->starts > PROGRAM_STARTS_MAX;
+}
+
+/* A line with variables may expand to another command than when it was typed. */
+static void check_request(struct search *s, struct run *r)
+{
+	struct command_line l = {0};
+	struct buf err = {0};
+
+	if (memchr(s->lines[r->line].text.p, '$', s->lines[r->line].text.n) &&
+	    (!command_line_read(&l, r->request, &err) ||
+	     allow_check(s->exercise, r->sh->w, &l, &err) == RUN_DENIED))
+		reject(s, "line %zu of the program: %s", r->line + 1, buf_str(&err));
+	command_line_free(&l);
+	buf_free(&err);
+}
+
+/* Executes assignments and jumps, up to the next request or the end of the program. */
+static void find_request(struct search *s, struct run *r)
+{
+	while (!r->request.n && !has_ended(s, r)) {
+		buf_clear(&s->text);
+		switch (
+		    program_execute(&r->program, r->sh->w->heap, &s->lines[r->line], &s->text)) {
+		case PROGRAM_CONTINUES:
+			r->line++;
+			break;
+		case PROGRAM_RETRIES:
+			start_again(r, MOVE_RETRY);
+			break;
+		case PROGRAM_STOPS:
+			add_move(r, (struct move){.kind = MOVE_STOP, .line = r->line + 1});
+			r->line = s->nlines;
+			break;
+		case PROGRAM_SENDS:
+			r->request = command_keep(r->sh, buf_bytes(&s->text));
+			check_request(s, r);
+		}
+	}
+	if (r->program.expanded > EXPANDED_BYTES_MAX)
+		reject(s, "the program's words expand to more than 1 MiB");
+}
+
+/* Continues the program after its request has ended, or has been given up. */
+static void end_request(struct search *s, struct run *r, struct injected_fault fault)
+{
+	const struct outcome *o = &r->judge.request;
+	bool is_etcdctl = s->lines[r->line].row->group == GROUP_ETCDCTL;
+	bool failed = is_etcdctl ? !o->ended || o->failed || r->sh->exit_status == STATUS_GAVE_UP
+				 : r->sh->exit_status != STATUS_OK;
+
+	add_move(r, (struct move){MOVE_REQUEST, r->line + 1, r->request, fault, NULL});
+	r->request.n = 0;
+	r->requests++;
+	if (failed) {
+		r->program.variables = NULL;
+		start_again(r, MOVE_ERROR);
+		return;
+	}
+	if (is_etcdctl)
+		take_response(r, &r->program);
+	r->line++;
+}
+
+static void run_rival_line(struct search *s, struct run *r)
+{
+	struct index_range commands = s->exercise->rivals.v[r->rival_line++];
+	struct command_line l = {0};
+	enum move_kind kind = MOVE_RIVAL;
+
+	for (size_t i = 0; i < commands.n; i++) {
+		buf_clear(&s->text);
+		command_line_read(&l, s->exercise->commands.v[commands.first + i].text, &s->text);
+		bool is_etcdctl = l.row && l.row->group == GROUP_ETCDCTL;
+		buf_puts(&s->text, is_etcdctl ? "as B " : "");
+		if (program_execute(&r->rival, r->sh->w->heap, &l, &s->text) != PROGRAM_SENDS)
+			continue;
+		add_move(r, (struct move){.kind = kind,
+					  .command = command_keep(r->sh, buf_bytes(&s->text))});
+		run_command(s, r, r->moves->command);
+		if (is_etcdctl)
+			take_response(r, &r->rival);
+		kind = MOVE_RIVAL_MORE;
+	}
+	command_line_free(&l);
+}
+
+/* --- the end of a schedule */
+
+static void keep_counterexample(struct search *s, struct run *r,
+				const struct exercise_check *violated)
+{
+	const struct exercise *e = s->exercise;
+	struct search_result *result = &s->result;
+	bool is_goal = violated && violated->kind == CHECK_GOAL;
+
+	s->fewest_requests = r->requests;
+	result->verdict = VERDICT_FAIL;
+	result->violated = violated;
+	result->goals_met = judge_goals(&r->judge, r->sh);
+	result->tip = is_goal ? judge_first(&r->judge, r->sh, e->tips.v, e->tips.n) : NULL;
+	buf_clear(&result->message);
+	if (!violated)
+		buf_printf(&result->message, "Your program started %d times without finishing.",
+			   PROGRAM_STARTS_MAX);
+	else if (result->tip)
+		buf_puts(&result->message, result->tip->text);
+	else
+		buf_printf(&result->message, "%s%s", is_goal ? "Not met: " : "", violated->text);
+	buf_clear(&result->counterexample);
+	schedule_put_script(&result->counterexample, e, r->moves, violated, result->message.p);
+}
+
+static void end_schedule(struct search *s, struct run *r)
+{
+	const struct exercise *e = s->exercise;
+	const struct exercise_check *violated = NULL;
+	bool finished = r->starts <= PROGRAM_STARTS_MAX;
+
+	while (finished && r->rival_line < e->rivals.n)
+		run_rival_line(s, r);
+	if (finished && !(violated = judge_first(&r->judge, r->sh, e->nevers.v, e->nevers.n)))
+		violated = first_unmet_goal(e, judge_goals(&r->judge, r->sh));
+	s->result.schedules++;
+	s->result.failures += violated || !finished;
+	if ((violated || !finished) && r->requests < s->fewest_requests &&
+	    s->result.verdict != VERDICT_REJECTED)
+		keep_counterexample(s, r, violated);
+	s->events += r->judge.probe_events;
+	if (r->judge.probe_too_long)
+		reject(s, "a probe is too long: expected at most %d events", RUN_EVENTS_MAX);
+}
+
+/* --- branching.  Each function owns the frame that it gets, and pushes what is left to do. */
+
+static void push(struct search *s, enum next_action action, struct run run)
+{
+	vec_push(&s->stack, ((struct frame){.action = action, .run = run}));
+}
+
+static void choose_order(struct search *s, struct run r)
+{
+	find_request(s, &r);
+	if (has_ended(s, &r)) {
+		if (r.has_fault == s->with_faults) /* the others were in the first pass */
+			end_schedule(s, &r);
+		shell_free(r.sh);
+		return;
+	}
+	if (r.rival_line < s->exercise->rivals.n) {
+		struct run rival_first = copy_run(&r);
+
+		rival_first.judge.disturbed = true;
+		run_rival_line(s, &rival_first);
+		push(s, CHOOSE_ORDER, rival_first);
+	}
+	const struct command_row *row = s->lines[r.line].row;
+	bool gets_faults =
+	    s->with_faults && !r.has_fault && row->group == GROUP_ETCDCTL && row != &cmd_watch;
+	push(s, gets_faults ? INJECT_FAULTS : SEND_REQUEST, r);
+}
+
+static void send_request(struct search *s, struct run r)
+{
+	run_command(s, &r, r.request);
+	end_request(s, &r, (struct injected_fault){0});
+	push(s, CHOOSE_ORDER, r);
+}
+
+/* schedule.c writes the same commands. */
+static void run_with_fault(struct search *s, struct run r, struct injected_fault fault)
+{
+	struct buf command = {0};
+
+	r.has_fault = r.judge.disturbed = true;
+	injected_put_command(&command, fault);
+	run_command(s, &r, buf_bytes(&command));
+	run_command(s, &r, fault.after_events ? BYTES("step request") : r.request);
+	end_request(s, &r, fault);
+	if (fault.after_events)
+		run_command(s, &r, BYTES("stepping off"));
+	buf_clear(&command);
+	injected_put_repair(&command, fault);
+	run_command(s, &r, buf_bytes(&command));
+	run_command(s, &r, BYTES("wait leader"));
+	buf_free(&command);
+	push(s, CHOOSE_ORDER, r);
+}
+
+/* Moves to the next fault at this event: each kill, each partition, the cut.  False: that was all. */
+static bool next_fault(struct frame *f)
+{
+	const struct world *w = f->run.sh->w;
+	struct injected_fault *fault = &f->fault;
+
+	while (fault->kind != INJECT_CUT_CLIENT) {
+		if (fault->kind == INJECT_NOTHING || fault->member == w->nmembers) {
+			fault->kind++;
+			fault->member = 0;
+		}
+		fault->member =
+		    fault->kind == INJECT_CUT_CLIENT ? f->asked_member : fault->member + 1;
+		const struct member *m = world_member(w, fault->member);
+		if (m && m->condition != MEMBER_DOWN && m->condition != MEMBER_REMOVED)
+			return true;
+	}
+	return false;
+}
+
+static void begin_stepping(struct search *s, struct frame *f)
+{
+	f->stepped = copy_run(&f->run);
+	run_command(s, &f->stepped, BYTES("stepping on"));
+	run_command(s, &f->stepped, f->run.request);
+
+	const struct shell *sh = f->stepped.sh;
+	const struct call *c =
+	    sh->fg && sh->fg->ncalls ? world_call(sh->w, sh->fg->calls[0]) : NULL;
+	f->asked_member = c && c->at ? c->at : world_default_endpoint(sh->w);
+}
+
+static void inject_faults(struct search *s, struct frame f)
+{
+	if (!f.stepped.sh)
+		begin_stepping(s, &f);
+	while (f.stepped.sh->fg && s->result.verdict != VERDICT_REJECTED) {
+		if (next_fault(&f)) {
+			vec_push(&s->stack, f);
+			run_with_fault(s, copy_run(f.fault.after_events ? &f.stepped : &f.run),
+				       f.fault);
+			return;
+		}
+		if (f.fault.after_events)
+			run_command(s, &f.stepped, BYTES("step"));
+		f.fault = (struct injected_fault){.after_events = f.fault.after_events + 1};
+	}
+	shell_free(f.stepped.sh);
+	send_request(s, f.run);
+}
+
+/* --- the search */
+
+struct search *search_new(const struct attempt *a)
+{
+	struct search *s = xcalloc(1, sizeof *s);
+	struct config cfg;
+	struct stage stage;
+
+	s->exercise = a->exercise;
+	s->trace = a->exercise->reads_trace ? trace_new(TRACE_STORY) : NULL;
+	s->fewest_requests = SIZE_MAX;
+	s->result.goals_met = UINT32_MAX >> (GOALS_MAX - a->exercise->goals.n);
+	config_init(&cfg);
+	stage_init(&stage, &cfg, s->trace, false);
+	exercise_open(&stage, a->exercise);
+	s->start = (struct run){.sh = stage.sh, .judge = stage.attempt.judge, .starts = 1};
+	for (; s->nlines < a->nlines; s->nlines++)
+		command_line_read(&s->lines[s->nlines], command_keep(stage.sh, a->lines[s->nlines]),
+				  &s->text);
+	push(s, CHOOSE_ORDER, copy_run(&s->start));
+	return s;
+}
+
+/* Frees all but the result. */
+static void end_search(struct search *s)
+{
+	for (size_t i = 0; i < s->stack.n; i++) {
+		shell_free(s->stack.v[i].run.sh);
+		shell_free(s->stack.v[i].stepped.sh);
+	}
+	vec_free(&s->stack);
+	shell_free(s->start.sh);
+	s->start = (struct run){0};
+	trace_free(s->trace);
+	s->trace = NULL;
+	while (s->nlines)
+		command_line_free(&s->lines[--s->nlines]);
+	buf_free(&s->text);
+}
+
+void search_free(struct search *s)
+{
+	if (!s)
+		return;
+	end_search(s);
+	buf_free(&s->result.message);
+	buf_free(&s->result.counterexample);
+	free(s);
+}
+
+bool search_step(struct search *s)
+{
+	if (!s->stack.n)
+		return false;
+	struct frame f = s->stack.v[--s->stack.n];
+
+	if (f.action == CHOOSE_ORDER)
+		choose_order(s, f.run);
+	else if (f.action == SEND_REQUEST)
+		send_request(s, f.run);
+	else
+		inject_faults(s, f);
+	if (s->result.schedules > SCHEDULES_MAX || s->events > SEARCH_EVENTS_MAX)
+		reject(s, "the search is too large: expected at most %d schedules and %d events",
+		       SCHEDULES_MAX, SEARCH_EVENTS_MAX);
+	if (!s->stack.n && s->result.verdict == VERDICT_PASS && s->exercise->has_faults &&
+	    !s->with_faults) {
+		s->with_faults = true;
+		push(s, CHOOSE_ORDER, copy_run(&s->start));
+	}
+	if (!s->stack.n || s->result.verdict == VERDICT_REJECTED)
+		end_search(s);
+	return s->stack.n > 0;
+}
+
+const struct search_result *search_result(const struct search *s)
+{
+	return &s->result;
+}
+
+struct search *search_all(const struct attempt *a)
+{
+	struct search *s = search_new(a);
+
+	while (search_step(s))
+		;
+	return s;
+}

@@ -1,0 +1,39 @@
+/* Runs a safe exercise's program in every schedule.
+ *
+ * A schedule is one order of the program's requests and the rival's lines, with at most one fault.
+ * The search is depth first.  It copies the simulation wherever schedules part, so their common
+ * beginning runs once.
+ */
+#ifndef SESSION_SCRIPT_EXERCISE_SEARCH_H
+#define SESSION_SCRIPT_EXERCISE_SEARCH_H
+
+#include "session/script/exercise/attempt.h"
+
+enum { SCHEDULES_MAX = 30000, SEARCH_EVENTS_MAX = 15000000 };
+
+enum verdict { VERDICT_PASS, VERDICT_FAIL, VERDICT_REJECTED };
+
+struct search_result {
+	enum verdict verdict;
+	uint64_t schedules, failures;
+	struct buf message; /* why it failed or was rejected */
+	/* The rest describes the first failing schedule with the fewest requests. */
+	uint32_t goals_met;		       /* as bits; all of them after a pass */
+	const struct exercise_check *violated; /* a `never` or a goal; NULL: it started too often */
+	const struct exercise_check *tip;      /* NULL: none holds */
+	struct buf counterexample;	       /* a script */
+};
+
+struct search;
+
+/* Begins a search for the attempt's program, in a simulation of its own.  Free it with search_free. */
+struct search *search_new(const struct attempt *a);
+void search_free(struct search *s);
+/* Does a small part of the work, such as one request.  Returns false once the result is complete. */
+bool search_step(struct search *s);
+/* The result so far; it belongs to the search. */
+const struct search_result *search_result(const struct search *s);
+/* Runs a whole search. */
+struct search *search_all(const struct attempt *a);
+
+#endif

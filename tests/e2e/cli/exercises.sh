@@ -1,0 +1,68 @@
+# Exercises in the REPL, and the files, formats and exit statuses of `run --grade`.
+. tests/e2e/cli/expect.inc
+export XDG_DATA_HOME="$work/data" XDG_STATE_HOME="$work/state"
+solutions=$XDG_DATA_HOME/etcdscope/solutions
+swap="txn then 'put /primary db2' 'put /standby db1'"
+
+repl() # lines
+{
+	printf '%s\n' "$@" | "$ETCDSCOPE" --members=5 repl >"$work/out" 2>"$work/err"
+}
+
+repl 'exercise 3' 'put /primary db2' back hint 'kill S1' 'get /primary' "$swap" "save $work/saved.scope"
+has "$work/out" 'note: Failed: A reader could see this state'
+has "$work/out" 'note: Hint 1 of 2: '
+has "$work/err" '`kill S1` is not allowed in this exercise'
+has "$work/out" 'note: Solved with 2 commands, par 1.'
+is 'the solution' "$(cat "$solutions/swap.scope")" "$(printf '%s\n' 'exercise swap' 'get /primary' "$swap")"
+try run --verify=all "$work/saved.scope"
+is 'a saved attempt verifies' "$status" 0
+
+repl 'demo e3' "$swap"
+repl 'exercise swap' 'get /primary' "$swap" exercise
+is 'the shortest solution stays' "$(grep -c . "$solutions/swap.scope")" 2
+is 'the solved exercises' "$(awk '$4 == "solved" { print $2 }' "$work/out")" swap
+
+repl 'exercise counter' 'get /n' 'put /n $((VALUE+1))' submit back 'M=$MOD' \
+	'txn if mod("/n") = $M then put /n $((VALUE+1))' 'retry if $TXN = FAILURE' submit
+has "$work/out" 'note: Your program fails in 3 of 6 schedules.'
+has "$work/out" 'note: Solved. Holds in all 8 schedules'
+has "$solutions/counter.scope" 'M=$MOD'
+try run --grade "$solutions"
+is 'grading the solutions' "$status $(tail -n 1 "$work/out")" '0 2 passed, 0 failed, 0 rejected'
+
+# A teacher's exercise, and a class with hostile names and files.
+mkdir -p "$work/own" "$work/class/b" "$work/empty"
+printf '%s\n' '# One key' '#! exercise one make' '#? Create /a.' '#! allow put' '#! goal It exists.' \
+	'#!   probe get /a -> /a *' >"$work/own/one.scope"
+repl "demo $work/own/one.scope" 'put /a 1'
+has "$work/out" 'note: Solved with 1 command.'
+cd "$work/class" || exit 1
+printf 'exercise one\nput /a 1\n' >b/one.scope
+printf 'exercise one\ndel "\033[2J"\n' >"$(printf '=a"\033.scope')"
+cp ../own/one.scope c.scope
+ln -s b/one.scope link.scope
+mkfifo pipe.scope
+echo 'not a script' >notes.txt
+try run --grade=csv --exercises=../own =* b
+is 'a rejection' "$status" 1
+is csv "$(tr -d '\r' <"$work/out")" 'file,exercise,verdict,goals_met,goals,commands,par,schedules,line,message
+"'"'"'=a""\x1b.scope","one","rejected",,1,,,,2,"`del ""\x1b[2J""` is not allowed in this exercise: expected put, wait, step"
+"b/one.scope","one","pass",1,1,1,,,,'
+try run --grade --exercises=../own .
+is 'byte order' "$(cut -d: -f1 "$work/out" | tr '\n' ' ')" \
+	'./=a"\x1b.scope ./b/one.scope ./c.scope ./link.scope ./pipe.scope 1 passed, 0 failed, 4 rejected '
+has "$work/out" './pipe.scope: rejected: a link or special file is not opened'
+try run --grade=json b
+has "$work/out" '"exercise":null,"verdict":"rejected","goals_met":null'
+
+echo '#! gaol x' >>../own/one.scope
+for arguments in '--grade --exercises=../own b' '--grade --exercises=missing b' '--grade b missing' \
+	'--grade ../empty' '--grade=xml b' '--grade --verify b' --grade; do
+	# shellcheck disable=SC2086
+	try run $arguments
+	is "run $arguments" "$status $(wc -l <"$work/err") $(wc -c <"$work/out")" '2 1 0'
+done
+try run --grade --exercises=../own b
+has "$work/err" 'one.scope:7: unknown keyword "gaol"'
+finish

@@ -1,0 +1,254 @@
+/* The exercise format and the rules of grading, as etcdscope-exercises(7) states them. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "session/interactive/exercise_files.h"
+#include "session/script/exercise/grade.h"
+#include "session/script/exercise/open.h"
+#include "session/script/exercise/pattern.h"
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+static void assert_contains(const char *text, const char *part)
+{
+	if (!strstr(text, part))
+		fail_msg("\"%s\" lacks \"%s\"", text, part);
+}
+
+static void patterns_match_words(void **state)
+{
+	static const struct {
+		const char *pattern, *text;
+		bool matches;
+	} cases[] = {
+	    {"", " \n", true},
+	    {"", "a", false},
+	    {"*", "", true},
+	    {"a * c", "a c", true},
+	    {"a * c", "a c b\nc", true},
+	    {"a * c", "a c b", false},
+	    {"* a b * a c", "a a b a b a c", true},
+	    {"a*", "a b", false},
+	    {"S[23] w?", "S2 w1", true},
+	    {"S[23]", "S1", false},
+	    {">=15", "15.000", true},
+	    {">=15", "14.999", false},
+	    {">=15", "inf", false},
+	    {">=0", "-1", false},
+	    {"$ANSWER", "*", true},
+	    {"$ANSWER", "3", false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++)
+		if (pattern_matches(bytes_of(cases[i].pattern), bytes_of(cases[i].text),
+				    BYTES("*")) != cases[i].matches)
+			fail_msg("\"%s\" on \"%s\"", cases[i].pattern, cases[i].text);
+}
+
+#define MAKE "# T\n#! exercise t make\n"
+#define GOAL "#! goal G\n#!   probe get /a -> /a 1\n"
+
+static void a_mistake_is_reported_with_its_line(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"\n#! exercise t make\n#? Q\n" GOAL, "t:1: missing title"},
+	    {"# T\n#! exercise ../t make\n", "t:2: invalid name"},
+	    {"# T\n#! exercise t build\n", "t:2: invalid kind"},
+	    {MAKE "frobnicate\n#? Q\n" GOAL, "t:3: unknown command"},
+	    {MAKE "kill S9\n#? Q\n" GOAL, "t:3: Error: unknown member"},
+	    {MAKE "save x\n#? Q\n" GOAL, "t:3: save is not allowed here"},
+	    {MAKE "wait 100000\n#? Q\n" GOAL, "t:3: the set-up is too long"},
+	    {MAKE "put /a 1\n", "t:3: missing task"},
+	    {MAKE "#? Q\n", "t:3: this task has no goal"},
+	    {MAKE "#? Q\nput /a 1\n" GOAL, "t:4: a command after the task"},
+	    {MAKE "#? Q\n#! gaol G\n", "t:4: unknown keyword \"gaol\""},
+	    {MAKE "#? Q\n#! goal G\n#! hint H\n", "t:4: missing condition"},
+	    {MAKE "#? Q\n#!   probe get /a ->\n", "t:4: a condition must follow"},
+	    {MAKE "#? Q\n#! allow get, gte\n" GOAL, "t:4: unknown command \"gte\""},
+	    {MAKE "#? Q\n#! par two\n" GOAL, "t:4: invalid number"},
+	    {MAKE "#? Q\n#! rival put /a 1\n" GOAL, "t:4: rival is not allowed in a make"},
+	    {MAKE "#? Q\n#! goal G\n#!   probe get /a\n", "t:5: incomplete probe"},
+	    {MAKE "#? Q\n#! goal G\n#!   probe get /a --revv=1 ->\n", "t:5: unknown flag"},
+	    {MAKE "#? Q\n#! goal G\n#!   and trace *\n", "t:5: the first condition"},
+	    {MAKE "#? Q\n#! goal G\n#!   undisturbed\n", "t:5: undisturbed stands alone"},
+	    {MAKE "#? Q\n" GOAL "#!   trace *\n", "t:6: expected `then`, `and` or `or`"},
+	    {MAKE "#? Q\n" GOAL "#!   then trace *\n", "t:6: `then` orders only"},
+	    {MAKE "#? Q\n" GOAL "#? R\n", "t:6: a second task"},
+	    {"# T\n#! exercise t predict\n#? Q\nput /a 1\n#? R\n" GOAL,
+	     "t:3: this task has no goal"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct exercise *e = exercise_load("t", bytes_of(cases[i][0]));
+		assert_contains(e->error ? e->error : "no error", cases[i][1]);
+		exercise_free(e);
+	}
+}
+
+struct grading {
+	const char *submission;
+	enum verdict verdict;
+	const char *message; /* a part of it */
+};
+
+/* Grades against the built-in exercises, and against `exercise` unless that is NULL. */
+static void check_gradings(const char *exercise, const struct grading *cases, size_t n)
+{
+	struct catalog c = {.fill = exercises_add_builtin};
+
+	if (exercise)
+		assert_null(catalog_add(&c, exercise_load("t", bytes_of(exercise)))->error);
+	for (size_t i = 0; i < n; i++) {
+		struct grade g = grade_submission(&c, bytes_of(cases[i].submission), GRADE_FULLY);
+		if (g.verdict != cases[i].verdict)
+			fail_msg("verdict %d (%s) for:\n%s", g.verdict, buf_str(&g.message),
+				 cases[i].submission);
+		assert_contains(buf_str(&g.message), cases[i].message ? cases[i].message : "");
+		grade_free(&g);
+	}
+	catalog_free(&c);
+}
+
+#define STALE "exercise stale-read\npartition S3\nput /color blue\n"
+
+static void every_spelling_of_a_solution_passes(void **state)
+{
+	static const struct grading cases[] = {
+	    {STALE "g /color --consistency s --endpoints localhost:32379 -w json", VERDICT_PASS,
+	     ""},
+	    {STALE "etcdctl --hex --endpoints=S3 get /color --consistency=s | head -0",
+	     VERDICT_PASS, ""},
+	    {STALE "get /color --endpoints=S3 --consistency=s --print-value-only &", VERDICT_PASS,
+	     ""},
+	    {STALE "K=/color\nexport ETCDCTL_ENDPOINTS=S3\nget $K --consistency=s", VERDICT_PASS,
+	     ""},
+	    {STALE "stepping on\nget /color --endpoints=S3 --consistency=s -w fields\nstep request",
+	     VERDICT_PASS, ""},
+	    {"\xef\xbb\xbf# mine\r\nexercise two-leaders\r\n| x\r\nshow S1; why\r\npartition "
+	     "leader && "
+	     "sleep 1\r\n",
+	     VERDICT_PASS, ""},
+	    {"exercise swap\ntxn\n\nput /primary db2\nput /standby db1\n\n\nend\nbug 'after the "
+	     "verdict",
+	     VERDICT_PASS, ""},
+	    {"exercise counter\nget /n; M=$MOD\ntxn\nmod(\"/n\") = \"${M}\"\n\nput /n "
+	     "$(($VALUE+1))\n\n\n"
+	     "end\nretry if $TXN != SUCCESS # again\nsubmit",
+	     VERDICT_PASS, ""},
+	};
+
+	(void)state;
+	check_gradings(NULL, cases, COUNT(cases));
+}
+
+static void no_spelling_evades_a_rule(void **state)
+{
+	static const struct grading cases[] = {
+	    {STALE "etcdctl get --rev 0x2 /color -w json", VERDICT_FAIL, "A read with --rev"},
+	    {"exercise stale-read\nput '/color blue' x\nget /color", VERDICT_REJECTED,
+	     "not allowed"},
+	    {"exercise stale-read\nV=red\nput /color $V", VERDICT_REJECTED, "`put /color red`"},
+	    {"exercise stale-read\nas X put /color blue", VERDICT_REJECTED, "not allowed"},
+	    {"exercise catch-up\nwatch /jobs/a -- put /jobs/a x", VERDICT_REJECTED, "not allowed"},
+	    {"exercise catch-up\nwatch -i\nwatch /a -- put /a x\nend", VERDICT_REJECTED,
+	     "not allowed"},
+	    {"exercise lost-quorum\nrestart 8211f1d0f64f3269", VERDICT_FAIL, "are destroyed"},
+	    {"exercise figure-8\nrestart --force-new-cluster=1 S1", VERDICT_REJECTED,
+	     "not allowed"},
+	    {"exercise swap\nnew", VERDICT_REJECTED, "not allowed"},
+	    {"exercise swap\nput /primary x\nback", VERDICT_FAIL, "A reader could see"},
+	    {"exercise swap\nget /primary\nback", VERDICT_REJECTED, "not allowed"},
+	    {"exercise revisions\nsubmit '*'", VERDICT_FAIL, "3. Every put"},
+	    {"exercise revisions\nget /a", VERDICT_REJECTED, "expected submit WORD"},
+	    {"exercise counter\nwait 1", VERDICT_REJECTED, "not allowed"},
+	    {"exercise counter\nget /n &", VERDICT_REJECTED, "& and filters"},
+	    {"exercise counter\nget /n && get /n", VERDICT_REJECTED, "&& and ||"},
+	    {"exercise counter\nput /n $((VALUE*2))", VERDICT_REJECTED, "invalid expansion"},
+	    {"exercise counter\nretry if a = a", VERDICT_FAIL, "started 8 times"},
+	    {"put /a 1\nexercise swap", VERDICT_REJECTED, "the first command"},
+	    {"exercise nothing", VERDICT_REJECTED, "unknown exercise"},
+	    {"exercise swap\nput 'a", VERDICT_REJECTED, "quote"},
+	    {"# nothing", VERDICT_REJECTED, "no command"},
+	};
+
+	(void)state;
+	check_gradings(NULL, cases, COUNT(cases));
+}
+
+static void some_commands_are_denied_whatever_allow_says(void **state)
+{
+	static const struct grading cases[] = {
+	    {"exercise t\nlock l -- put /a 1", VERDICT_PASS, ""},
+	    {"exercise t\nset quota-backend-bytes 1", VERDICT_REJECTED, "not allowed"},
+	    {"exercise t\nbug read-unconfirmed", VERDICT_REJECTED, "not allowed"},
+	    {"exercise t\nsave x.scope", VERDICT_REJECTED, "not allowed"},
+	    {"exercise t\nsnapshot save x.db --to-host", VERDICT_REJECTED, "not allowed"},
+	    {"exercise t\nkubectl apply -f README.md", VERDICT_REJECTED, "not allowed"},
+	};
+
+	(void)state;
+	check_gradings(MAKE "#? Q\n#! allow *\n" GOAL, cases, COUNT(cases));
+}
+
+/* The goal is (a then b) or (c and not (d then d)). */
+static void then_binds_before_not_and_or(void **state)
+{
+	static const struct grading cases[] = {
+	    {"exercise t\nget a\nget x\nget b", VERDICT_PASS, ""},
+	    {"exercise t\nget b\nget a", VERDICT_FAIL, "Not met: G"},
+	    {"exercise t\nget d\nget c", VERDICT_PASS, ""},
+	    {"exercise t\nget d\nget d\nget c", VERDICT_FAIL, "Not met: G"},
+	    {"exercise t\nget d\nget d\nget a\nget b", VERDICT_PASS, ""},
+	};
+
+	(void)state;
+	check_gradings(MAKE
+		       "#? Q\n#! allow get\n#! goal G\n#! response get a\n#! then response get b\n"
+		       "#! or response get c\n#! and not response get d\n#! then response get d\n",
+		       cases, COUNT(cases));
+}
+
+static void check_repeated(const char *start, const char *line, size_t times, const char *message)
+{
+	struct buf text = {0};
+
+	buf_puts(&text, start);
+	while (times--)
+		buf_puts(&text, line);
+	check_gradings(NULL, &(struct grading){text.p, VERDICT_REJECTED, message}, 1);
+	buf_free(&text);
+}
+
+static void work_is_limited(void **state)
+{
+	(void)state;
+	check_repeated("exercise swap\n", "# comment\n", 27000, "256 KiB");
+	check_repeated("exercise swap\n", "get /a\n", 201, "at most 200");
+	check_repeated("exercise swap\n", "wait 100000000\n", 1, "200,000 events");
+	check_repeated("exercise swap\nget", " @repeat(60000000,x)", 10000, "1 MiB");
+	check_repeated("exercise swap\nN=60000000\nget", " @repeat($N,x)", 10000, "too large");
+	check_repeated("exercise swap\nA=xxxx\n", "A=$A$A\n", 100, "too long");
+	check_repeated("exercise counter\nA=xxxx\n", "A=$A$A$A$A\n", 15, "1 MiB");
+	check_repeated("exercise counter\n", "get /n\n", 21, "at most 20 lines");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(patterns_match_words),
+	    cmocka_unit_test(a_mistake_is_reported_with_its_line),
+	    cmocka_unit_test(every_spelling_of_a_solution_passes),
+	    cmocka_unit_test(no_spelling_evades_a_rule),
+	    cmocka_unit_test(some_commands_are_denied_whatever_allow_says),
+	    cmocka_unit_test(then_binds_before_not_and_or),
+	    cmocka_unit_test(work_is_limited),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
