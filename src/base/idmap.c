@@ -72,7 +72,14 @@ uint64_t idmap_take(struct idmap *m, uint64_t id)
 
 void idmap_copy(struct idmap *dst, const struct idmap *src)
 {
-	*dst = src->n ? rehashed(src) : (struct idmap){0};
+	if (!src->n) {
+		*dst = (struct idmap){0};
+	} else if (src->cap > 8 * src->n) {
+		*dst = rehashed(src);
+	} else {
+		size_t size = src->cap * sizeof *src->slots;
+		*dst = (struct idmap){memcpy(xmalloc(size), src->slots, size), src->n, src->cap};
+	}
 }
 
 void idmap_free(struct idmap *m)

@@ -23,8 +23,9 @@ enum {
 	POINT_INSIDE = 16384, /* in the middle of an input: only of long ones */
 	POINT_PER_THING = 3,
 	SHOW_EVERY = 16384,
-	LARGE_INPUT = 32 << 10, /* bytes */
-	PASSING_MIN = 48	/* a way back shorter than this is just run */
+	LARGE_INPUT = 32 << 10,	 /* bytes */
+	PASSING_MIN = 48,	 /* a way back shorter than this is just run */
+	BYTES_PER_WORK = 1 << 10 /* copying so many takes about as long as an event */
 };
 
 /* --- checkpoints */
@@ -82,14 +83,23 @@ static void consider_point(struct player *p)
 		p->next_point = p->work + 1;
 }
 
+/* Plans a checkpoint halfway to the goal, unless running there costs less than the copy. */
+static void plan_passing(struct player *p)
+{
+	uint64_t left = p->goal_work > p->work ? p->goal_work - p->work : 0;
+	bool pays =
+	    left >= PASSING_MIN && left >= footprint_of(p->stage.sh).copy_bytes / BYTES_PER_WORK;
+
+	p->next_passing = pays ? p->work + left / 2 : UINT64_MAX;
+}
+
 static void consider_passing(struct player *p)
 {
 	const struct checkpoint *last = p->b->points.v[branch_point(p->b, p->at)];
-	uint64_t left = p->goal_work > p->work ? p->goal_work - p->work : 0;
 
 	if (position_cmp(last->at, p->at) != 0)
 		player_save_point(p, true);
-	p->next_passing = left >= PASSING_MIN ? p->work + left / 2 : UINT64_MAX;
+	plan_passing(p);
 }
 
 static void consider(struct player *p)
@@ -448,7 +458,7 @@ void player_jump(struct player *p, struct player_position target, bool afresh)
 			restore(p, c, false);
 	}
 	p->goal_work = work_at(p, target);
-	if (!forward && p->goal_work >= p->work + PASSING_MIN)
-		p->next_passing = p->work + (p->goal_work - p->work) / 2;
+	if (!forward)
+		plan_passing(p);
 	player_run_to(p, target);
 }
