@@ -10,7 +10,7 @@
 
 /* What a change of a member's raft brings with it: it may die of a commit, its records are made,
  * and watchers look for another leader. */
-static void changed(struct world *w, struct member *m, const struct observed *before)
+static inline void changed(struct world *w, struct member *m, const struct observed *before)
 {
 	if (m->life != before->life)
 		return;
@@ -341,7 +341,7 @@ static __attribute__((noinline)) void pass_over(struct world *w)
 }
 
 /* The head of the list is work for this instant, or there is none. */
-static void settle_work(struct world *w)
+static inline void settle_work(struct world *w)
 {
 	while (w->work_head < w->work.n && !work_is_now(w, &w->work.v[w->work_head]))
 		pass_over(w);
@@ -375,7 +375,7 @@ static __attribute__((noinline)) void die_as_follower(struct world *w, struct me
 }
 
 /* member: the one whose event it was; 0: no member's. */
-static void end_event(struct world *w, unsigned member)
+static inline void end_event(struct world *w, unsigned member)
 {
 	if (member && world_member(w, member)->kill_at == KILL_WHEN_FOLLOWER)
 		die_as_follower(w, world_member(w, member));

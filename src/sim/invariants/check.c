@@ -60,7 +60,6 @@ static void look_at(struct checker *c, const struct member *m, struct changes *n
 	unsigned i = m->number - 1;
 	struct seen_member *s = &c->members[i];
 
-	c->touched[i] = m->touched;
 	if (s->id != m->id || s->wiped != m->disk.wiped)
 		meet_member(c, s, m);
 	s->wiped = m->disk.wiped;
@@ -80,14 +79,13 @@ static inline struct changes find_changes(struct checker *c, const struct world 
 {
 	struct changes new = {0};
 
-	for (unsigned i = 0; i < w->nmembers; i++)
-		new.touched |= (unsigned)(w->members[i]->touched != c->touched[i]) << i;
-	for (unsigned left = new.touched; left; left &= left - 1) {
-		const struct member *m = w->members[__builtin_ctz(left)];
-		if (is_watched(c, m))
-			look_at(c, m, &new);
-		else
-			new.touched &= ~member_bit(m->number);
+	for (unsigned i = 0, n = w->nmembers; i < n; i++) {
+		const struct member *m = w->members[i];
+		if (m->touched == c->touched[i] || !is_watched(c, m))
+			continue;
+		c->touched[i] = m->touched;
+		new.touched |= 1u << i;
+		look_at(c, m, &new);
 	}
 	return new;
 }
@@ -234,7 +232,7 @@ static bool holds(const struct checker *c)
 	return !c->violation.rule;
 }
 
-static bool end_look(struct checker *c, const struct world *w)
+static inline bool end_look(struct checker *c, const struct world *w)
 {
 	if (!c->violation.rule && !c->damage.rule)
 		return true;

@@ -19,6 +19,9 @@ static uint64_t window_length(const struct checker *c)
 {
 	uint64_t n = 0, bytes = 0;
 
+	if (c->window <= WINDOW_BYTES / (c->largest_entry + 1ull) &&
+	    c->window <= pvec_len(&c->facts))
+		return c->window;
 	while (n < c->window && n < pvec_len(&c->facts) && bytes < WINDOW_BYTES)
 		bytes += fact_at(c, c->facts.end - ++n)->entry->size;
 	return n;
@@ -63,6 +66,8 @@ static void forget_log(const struct checker *c, struct pvec *log)
 void check_forget(struct checker *c, const struct world *w, const struct entry *newest)
 {
 	c->new_bytes += newest->size;
+	if (newest->size > c->largest_entry)
+		c->largest_entry = newest->size;
 	if (pvec_len(&c->facts) <= c->forget_above &&
 	    c->new_bytes < WINDOW_BYTES / STEPS_PER_WINDOW)
 		return;
