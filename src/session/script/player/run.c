@@ -1,7 +1,7 @@
 /* How a player runs inputs, and how it gets back to where it has been.
  *
  * Work is counted in inputs begun and events run.  Going forward leaves a checkpoint every
- * POINT_EVERY of it (some 250 puts), so a jump anywhere runs at most that much again, about 2 ms.
+ * POINT_EVERY of it (some 600 puts), so a jump anywhere runs about that much again, some 5 ms.
  * Closer ones would cost: what is written after a checkpoint copies the nodes that it shares, and
  * so many puts begin to touch the same nodes twice.  Going back one step would run half of that
  * again each time; so the way back leaves checkpoints in passing at a half, three quarters ... of
@@ -19,10 +19,11 @@
 #include "session/script/player/long_runs.h"
 
 enum {
-	POINT_EVERY = 8192,
-	POINT_INSIDE = 16384, /* in the middle of an input: only of long ones */
+	POINT_EVERY = 16384,
+	POINT_DELAY = 8192, /* a checkpoint that is due waits so long for the end of an input */
 	POINT_PER_THING = 3,
 	SHOW_EVERY = 16384,
+	LARGE_ENTRY = 4 << 10,	 /* bytes, on average */
 	LARGE_INPUT = 32 << 10,	 /* bytes */
 	PASSING_MIN = 48,	 /* a way back shorter than this is just run */
 	BYTES_PER_WORK = 1 << 10 /* copying so many takes about as long as an event */
@@ -58,24 +59,26 @@ void player_save_point(struct player *p, bool passing)
 	branch_add_point(p->b, c);
 }
 
-/* Where a checkpoint copies thousands of things, it waits for more work, so that the cost per event
- * stays constant. */
-static uint64_t work_for_copy(const struct shell *sh)
+/* The work from a checkpoint to the next.  Where one copies thousands of things, it waits for more
+ * work, so that the cost per event stays constant. */
+static uint64_t point_interval(const struct checkpoint *c)
 {
-	return things_copied(sh) * POINT_PER_THING;
+	bool slow_events = c->stage.sh->w->actors.n || c->footprint.entry_bytes > LARGE_ENTRY;
+	uint64_t usual = slow_events ? POINT_EVERY / 4 : POINT_EVERY;
+	uint64_t for_copy = things_copied(c->stage.sh) * POINT_PER_THING;
+
+	return for_copy > usual ? for_copy : usual;
 }
 
 static void consider_point(struct player *p)
 {
 	const struct checkpoint *last = p->b->points.v[branch_point(p->b, p->at)];
-	uint64_t every = p->under_way ? POINT_INSIDE : POINT_EVERY;
+	uint64_t every = point_interval(last);
 
-	if (work_for_copy(last->stage.sh) > every)
-		every = work_for_copy(last->stage.sh);
 	if (position_cmp(last->at, p->at) != 0 && p->work - last->work >= every) {
 		player_save_point(p, false);
 		branch_fit_budget(p->b, p->at, p->memory_limit);
-		p->next_point = p->work + POINT_EVERY;
+		p->next_point = p->work + every;
 	} else {
 		p->next_point = last->work + every;
 	}
@@ -106,7 +109,7 @@ static void consider(struct player *p)
 {
 	if (p->trace->end - p->recent.read > TRACE_RING / 4)
 		player_read_trace(p); /* before the ring forgets it */
-	if (p->work >= p->next_point)
+	if (p->work >= p->next_point + (p->under_way ? POINT_DELAY : 0))
 		consider_point(p);
 	if (p->work >= p->next_passing)
 		consider_passing(p);
