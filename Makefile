@@ -110,8 +110,11 @@ $(Q)mkdir -p $(@D)
 $(Q)$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $(filter %.o %.a,$^) $(1) $(es_ldlibs) $(LDLIBS)
 endef
 
+include src/tools/build/engine.mk
+
 # All objects, not the archive: two functions of one name are noticed here.
-$(B)/etcdscope: $(call obj,$(main) $(src)) $(embedded) $(B)/.files
+program_objects = $(engine_object) $(call obj,$(main) $(filter-out $(engine_src),$(src))) $(embedded)
+$(B)/etcdscope: $(program_objects) $(B)/.files
 	$(call link)
 .SECONDARY:
 
@@ -189,7 +192,7 @@ place = $(B)/for$(subst $(blank),_,$(datadir))
 $(place)/program.o: es_extra = -DETCDSCOPE_DATADIR='"$(datadir)/etcdscope"'
 $(place)/program.o: src/base/os/program.c $(B)/.flags
 	$(compile_one)
-$(place)/etcdscope: $(filter-out %/base/os/program.o,$(call obj,$(main) $(src))) $(embedded) $(place)/program.o
+$(place)/etcdscope: $(filter-out %/base/os/program.o,$(program_objects)) $(place)/program.o
 	$(call link)
 
 $(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion

@@ -30,7 +30,7 @@ bench_bin = $(if $(bench),$(B)/etcdscope-bench)
 
 $(B)/rafttest: $(call obj,$(raft_tests)) $(archive)
 	$(call link)
-$(B)/etcdscope-bench: $(call obj,$(bench)) $(archive)
+$(B)/etcdscope-bench: $(call obj,$(bench)) $(engine_object) $(archive)
 	$(call link)
 
 test_start = $(call obj,tests/unit/register.c tests/unit/filter.c)
