@@ -48,23 +48,31 @@ static void check_log(struct source *s, uint64_t snapshot)
 }
 
 /* etcd moves the .snap.db file of its Raft snapshot over an older database, without a check. */
+static void check_received(struct source *s, struct source *received, uint64_t snapshot)
+{
+	verify_source(received);
+	if (received->notes.damage)
+		notes_obstacle(&s->notes,
+			       "%s is corrupt, and a start replaces the database with it: %.*s",
+			       received->path, (int)strcspn(received->notes.text.p, "\n"),
+			       received->notes.text.p);
+	else if (source_applied(received) < snapshot)
+		notes_obstacle(&s->notes,
+			       "%s ends at entry %" PRIu64
+			       ", before the Raft snapshot at entry %" PRIu64
+			       " (database file does not match with snapshot)",
+			       received->path, source_applied(received), snapshot);
+}
+
 static void check_database_age(struct source *s, uint64_t snapshot)
 {
 	if (source_applied(s) >= snapshot || s->backend.moves)
 		return;
-	for (size_t i = 0; i < s->received.n; i++) {
-		struct source *received = s->received.v[i];
-		if (strtoull(received->path, NULL, 16) != snapshot)
-			continue;
-		verify_source(received);
-		if (received->notes.damage)
-			notes_obstacle(&s->notes,
-				       "%s is corrupt, and a start replaces the database with it: "
-				       "%.*s",
-				       received->path, (int)strcspn(received->notes.text.p, "\n"),
-				       received->notes.text.p);
-		return;
-	}
+	for (size_t i = 0; i < s->received.n; i++)
+		if (strtoull(s->received.v[i]->path, NULL, 16) == snapshot) {
+			check_received(s, s->received.v[i], snapshot);
+			return;
+		}
 	notes_obstacle(&s->notes,
 		       "the database ends at entry %" PRIu64
 		       ", before the Raft snapshot at entry %" PRIu64

@@ -38,6 +38,10 @@ has "$work/out" 'permanently removed'
 try open "$work/cut-snap-db" verify
 is 'a truncated .snap.db' $status 1
 has "$work/out" '.snap.db is corrupt'
+cp "$work/cut-snap-db/member/snap/db" "$work"/cut-snap-db/member/snap/*.snap.db
+try open "$work/cut-snap-db" verify
+is 'a .snap.db that is older than its name' $status 1
+has "$work/out" 'does not match with snapshot'
 
 # the values that scripts compare
 try open "$work/v2-keys" verify -w json
