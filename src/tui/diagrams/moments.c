@@ -21,9 +21,8 @@ static void read_role(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
 	unsigned long long term = r->role.term;
-	bool led = a->leads[r->member], tried = a->pre_votes[r->member];
+	bool led = a->leads[r->member];
 
-	a->pre_votes[r->member] = r->role.state == STATE_PRE_CANDIDATE;
 	a->leads[r->member] = r->role.state == STATE_LEADER;
 	if (r->role.state == STATE_LEADER) {
 		struct moment *m = moment_add_word(
@@ -37,7 +36,7 @@ static void read_role(struct moment_reader *a)
 	} else if (r->role.state == STATE_PRE_CANDIDATE) {
 		moment_add_word(a, r->member,
 				a->form == TIME_SHORT ? "◇pre-vote" : "◇pre-candidate")
-		    ->routine = tried;
+		    ->routine = true;
 	} else if (led) {
 		moment_add_word(a, r->member, "○steps down")->line = LIFELINE_FOLLOWS;
 	}

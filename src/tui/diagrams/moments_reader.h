@@ -22,7 +22,7 @@ struct moment_reader {
 	uint64_t acked[LANES_MAX], told[LANES_MAX]; /* log index, commit index; in this term */
 	uint64_t committed;			    /* by the leader */
 	bool asked[LANES_MAX];			    /* a heartbeat is shown that it has to answer */
-	bool leads[LANES_MAX], pre_votes[LANES_MAX];
+	bool leads[LANES_MAX];
 	bool saw_cut;
 	unsigned quorum, confirmations; /* of the newest read's heartbeats */
 	size_t first_half[LANES_MAX];	/* 1 + the append or commit that a member did last */

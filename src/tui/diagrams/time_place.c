@@ -440,6 +440,21 @@ static void uncover_entries(struct time_page *p, const struct time_shape *s, str
 	}
 }
 
+/* Shows again where each member began its pre-votes, if the page has room. */
+static void uncover_pre_candidates(struct time_page *p, const struct time_shape *s,
+				   struct moments *m, size_t start)
+{
+	unsigned seen = 0;
+
+	for (struct moment *x = m->list.v + start; x < m->list.v + m->list.n; x++) {
+		if (x->kind != MOMENT_WORD || !x->routine || seen >> x->from & 1)
+			continue;
+		seen |= 1U << x->from;
+		x->covered = false;
+		x->covered = width_of(p, s, m, start, m->list.n) > s->columns;
+	}
+}
+
 /* Lost messages, rejections and entries give way only to a change of role. */
 static size_t fit_one_step(struct time_page *p, const struct time_shape *s, struct moments *m,
 			   size_t start)
@@ -462,6 +477,8 @@ static size_t fit_one_step(struct time_page *p, const struct time_shape *s, stru
 		start = drop_oldest(p, s, m, start, m->list.n);
 	if (level > WITHOUT_ROLE_CHANGE)
 		uncover_entries(p, s, m, start);
+	if (level)
+		uncover_pre_candidates(p, s, m, start);
 	return start;
 }
 

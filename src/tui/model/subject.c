@@ -12,13 +12,14 @@ static const struct {
 	const char *word;
 	enum subject subject;
 } commands[] = {
-    {"get", SUBJECT_STORE},	   {"txn", SUBJECT_STORE},	{"compact", SUBJECT_STORE},
-    {"compaction", SUBJECT_STORE}, {"defrag", SUBJECT_STORE},	{"watch", SUBJECT_WATCH},
-    {"informer", SUBJECT_WATCH},   {"watcher", SUBJECT_WATCH},	{"drop", SUBJECT_WATCH},
-    {"resume", SUBJECT_WATCH},	   {"stall", SUBJECT_WATCH},	{"lease", SUBJECT_LEASE},
-    {"lock", SUBJECT_LEASE},	   {"elect", SUBJECT_LEASE},	{"stepping", SUBJECT_RAFT},
-    {"kill", SUBJECT_RAFT},	   {"partition", SUBJECT_RAFT}, {"cut", SUBJECT_RAFT},
-    {"disk", SUBJECT_RAFT},	   {"member", SUBJECT_RAFT},	{"move-leader", SUBJECT_RAFT},
+    {"get", SUBJECT_STORE},	    {"txn", SUBJECT_STORE},	 {"compact", SUBJECT_STORE},
+    {"compaction", SUBJECT_STORE},  {"defrag", SUBJECT_STORE},	 {"watch", SUBJECT_WATCH},
+    {"informer", SUBJECT_WATCH},    {"watcher", SUBJECT_WATCH},	 {"drop", SUBJECT_WATCH},
+    {"resume", SUBJECT_WATCH},	    {"stall", SUBJECT_WATCH},	 {"lease", SUBJECT_LEASE},
+    {"lock", SUBJECT_LEASE},	    {"elect", SUBJECT_LEASE},	 {"stepping", SUBJECT_RAFT},
+    {"kill", SUBJECT_RAFT},	    {"partition", SUBJECT_RAFT}, {"cut", SUBJECT_RAFT},
+    {"disk", SUBJECT_RAFT},	    {"member", SUBJECT_RAFT},	 {"move-leader", SUBJECT_RAFT},
+    {"pause-member", SUBJECT_RAFT},
 };
 
 const char *subject_name(enum subject subject)

@@ -367,6 +367,7 @@ static int rows_for_writers(const struct scene *s, const struct canvas *c, struc
 		rows_add_reply(&rows, buf_str(&t.list.v[i].reply), false);
 		used += !i || rows.list.n > 1 ? (int)rows.list.n : 0;
 	}
+	used = max_int(used, t.current > 1 ? 2 : 1);
 	rows_free(&rows);
 	transcript_free(&t);
 	return r.h - used >= WRITER_LANES_LEAST_ROWS ? r.h - used : 0;

@@ -200,7 +200,7 @@ static void a_kubernetes_step_shows_its_command(void **state)
 	rig_open_demo(&r, 16);
 	player_goto(r.p, 1, 0);
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "> kill S2 S3; wait 2.5\n"));
+	assert_true(rig_shows(&r, "> kill S2 S3\n > wait 2.5\n"));
 	rig_close(&r);
 	rig_open_demo(&r, 13);
 	player_goto(r.p, 1, 0);
