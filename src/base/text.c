@@ -71,7 +71,7 @@ bool text_is_unsafe(uint32_t code)
 
 int text_width(uint32_t code)
 {
-	if (code < 0x300)
+	if (code < 0x300 || (code >= 0x2500 && code < 0x25fd)) /* lines, blocks and shapes */
 		return 1;
 	return IN(width_zero, code) ? 0 : IN(width_two, code) ? 2 : 1;
 }

@@ -371,7 +371,7 @@ static size_t fitting_end(const struct canvas *c, struct bytes text, int w)
 void canvas_shorten(const struct canvas *c, struct buf *out, struct bytes text, int w,
 		    bool keep_end)
 {
-	if (fitting(c, text, w) == text.n) {
+	if (canvas_width(c, text) <= w) {
 		buf_put_bytes(out, text);
 	} else if (w < 2) {
 		buf_add(out, "..", (size_t)max(w, 0));

@@ -127,21 +127,27 @@ static unsigned first_alike(struct tty *t, unsigned look)
 	return look;
 }
 
+/* Returns false if the cell looks like plain text. */
+static bool meet_look(struct tty *t, const struct cell *cell, unsigned look)
+{
+	attr_t a = curses_look(t, cell);
+
+	if (a == A_NORMAL)
+		return false;
+	learn_look(t, look, a);
+	t->send.alike[look] = (uint16_t)first_alike(t, look);
+	return true;
+}
+
 /* A blank is plain unless one sees its background or a line under it. */
-static unsigned look_of(struct tty *t, const struct cell *cell)
+static inline unsigned look_of(struct tty *t, const struct cell *cell)
 {
 	unsigned look = cell->style * (unsigned)ATTR_CHOICES + cell->attr;
 
 	if (!look)
 		return 0;
-	if (!t->send.look_parameters[look].n) {
-		attr_t a = curses_look(t, cell);
-
-		if (a == A_NORMAL)
-			return 0;
-		learn_look(t, look, a);
-		t->send.alike[look] = (uint16_t)first_alike(t, look);
-	}
+	if (!t->send.look_parameters[look].n && !meet_look(t, cell, look))
+		return 0;
 	return cell->code == ' ' && !t->send.fills[look] ? 0 : t->send.alike[look];
 }
 
@@ -187,9 +193,9 @@ static void put_character(struct buf *out, uint32_t code)
 	char utf8[4];
 
 	if (code < 0x80)
-		buf_putc(out, (char)code);
+		buf_add_short(out, &(char){(char)code}, 1);
 	else
-		buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
+		buf_add_short(out, utf8, (size_t)utf8_encode(utf8, code));
 }
 
 static bool is_wide(const struct canvas *c, int x, int y)
@@ -205,7 +211,8 @@ static void put_cells(struct tty *t, const struct canvas *c, int y, int from, in
 	for (int x = from; x < to; x++) {
 		const struct cell *cell = canvas_at(c, x, y);
 		bool wide = is_wide(c, x, y);
-		wchar_t code = curses_drawable(cell->code, wide);
+		wchar_t code =
+		    cell->code < 0x7f ? (wchar_t)cell->code : curses_drawable(cell->code, wide);
 		put_character(out, (uint32_t)code);
 		if (wide && code == L'?')
 			buf_putc(out, '?');
@@ -318,7 +325,7 @@ static int row_end(struct tty *t, const struct cell *row, int columns)
 }
 
 /* A space need not be sent again just because it became dim or bold. */
-static bool looks_the_same(struct tty *t, const struct cell *a, const struct cell *b)
+static inline bool looks_the_same(struct tty *t, const struct cell *a, const struct cell *b)
 {
 	if (a->code != b->code)
 		return false;
