@@ -277,7 +277,10 @@ static void share_spare(struct shares *s, const struct layout *l, const struct l
 	if (w->calm) {
 		give(s, &s->padding, s->cards && s->left >= 2 * CARD_ROWS ? 2 : 0);
 		if (w->subject != SUBJECT_STORE)
-			give(s, &s->body[PANE_WATCH], s->body[PANE_WATCH] + (s->left + 1) / 2);
+			give(s, &s->body[PANE_WATCH],
+			     w->members + s->cards + s->network + s->padding);
+		if (w->subject == SUBJECT_LEASE)
+			give(s, &s->body[PANE_WATCH], s->body[PANE_WATCH] + s->left / 2);
 		return;
 	}
 	if (s->cards) {
@@ -387,7 +390,7 @@ static void share_observed(struct shares *s, const struct layout *l, const struc
 
 static void share(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
-	enum { STORE_KEPT_IN_DEMO = 4 };
+	enum { STORE_KEPT_IN_DEMO = 4, CHARTED_LEASE_ROWS = 18 };
 
 	s->left = l->rows - 1; /* the prompt */
 	s->no_timeline = w->no_raft || w->writers;
@@ -414,6 +417,8 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 	borrow_from_store(s, PANE_CLIENT, w->client_rows, store_matters ? STORE_KEPT_IN_DEMO : 1);
 	if (s->body[PANE_WATCH])
 		borrow_from_store(s, PANE_WATCH, w->watch_rows, w->store_rows);
+	if (l->framed && w->has_leases && w->store_rows)
+		borrow_from_store(s, PANE_WATCH, CHARTED_LEASE_ROWS, w->store_rows + 1);
 }
 
 /* --- columns */

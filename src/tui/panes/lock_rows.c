@@ -105,7 +105,8 @@ size_t draw_locks(const struct scene *s, struct canvas *c, struct rect *r)
 		if (used < room)
 			used += draw_lock(
 			    c, (struct rect){r->x, r->y + used, r->w, room - used}, lock,
-			    lock->change && lock->change->revision == m->store.current_rev);
+			    lock->change && lock->change->revision == m->store.current_rev &&
+				lock->change->revision > s->mark.rev);
 		else
 			hidden++;
 	}

@@ -86,7 +86,7 @@ static void add_revision(struct card *card, const struct scene *s, const struct 
 
 	line->left_style = STYLE_CHANGED;
 	hide_numbers(s, line->left);
-	if (row && !row_is_tombstone(row) &&
+	if (row && row_value(row).n &&
 	    key_last_part(key).n + row_value(row).n + 3 <= (size_t)max_int(room, 0)) {
 		text_safe(&text, key_last_part(key), false);
 		buf_puts(&text, " = ");

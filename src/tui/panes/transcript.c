@@ -27,7 +27,8 @@ static void put_as_typed(struct buf *out, const char *text)
 		rest += 1 + strcspn(rest + 1, " \n");
 	bool manifest = strchr(text, '\n') && shell_opens_block(bytes_of(text)) == BLOCK_MANIFEST;
 	if (rest == name_end && !manifest) {
-		struct bytes shown = scope_shown(bytes_of(text));
+		struct bytes shown =
+		    strchr(text, '\n') ? scope_shown(bytes_of(text)) : bytes_of(text);
 
 		shown.n = shown.n < EARLIER_BYTES ? shown.n : EARLIER_BYTES;
 		text_safe(out, shown, true);
@@ -106,6 +107,8 @@ static void add_output(struct exchange *e, const struct scene *s, struct bytes o
 		size_t skip = 0;
 		const char *command = command_of_line(s, line, &skip);
 
+		if (command && line.n == skip) /* an empty line needs no origin */
+			continue;
 		if (command) {
 			line = (struct bytes){line.p + skip, line.n - skip};
 			put_origin(e, command);

@@ -505,6 +505,8 @@ static void draw_leases(const struct scene *s, struct canvas *c, struct rect r,
 	int top = r.y, level = clamp_int((r.h - 1) / leases->n - LEASE_ROWS, 0, LEVEL_ROWS_MAX);
 	bool outage = false;
 
+	if (axis.now_ms == axis.start_ms) /* nothing to chart yet */
+		level = 0;
 	draw_lease_axis(c, r.y++, &axis);
 	for (int i = 0; i < leases->n; r.y += leases->v[i++].rows) {
 		if (level)

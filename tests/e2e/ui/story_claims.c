@@ -354,6 +354,24 @@ static bool came_up(const struct claim *c, unsigned number)
 	return !world_member(c->f->before, number)->raft && world_member(c->w, number)->raft;
 }
 
+static bool lost_an_entry(const struct claim *c, unsigned number)
+{
+	const struct member *before = world_member(c->f->before, number);
+
+	for (uint64_t i = server_committed(before) + 1; i <= server_last_index(before); i++) {
+		const struct entry *now = server_entry(world_member(c->w, number), i);
+
+		if (!now || now->term != server_entry(before, i)->term)
+			return true;
+	}
+	return false;
+}
+
+static bool all_lost_an_entry(const struct claim *c)
+{
+	return each_named(c, c->text[1], lost_an_entry);
+}
+
 static bool all_went_down(const struct claim *c)
 {
 	return each_named(c, c->text[1], went_down);
@@ -698,6 +716,7 @@ static const struct {
     {"An election starts after a timeout", election_is_due},
     {"S" N " is connected to the leader but still behind", is_behind},
     {"S" N " caught up to entry " N ", revision " N, caught_up},
+    {"(.*) replaced uncommitted entries", all_lost_an_entry},
     {"S" N " replaced its entry " N, replaced_entry},
     {"No response in " SECONDS, time_passed},
     {"(w[0-9, wand]*)(others)? got ", all_got_events},

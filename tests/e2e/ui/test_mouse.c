@@ -140,7 +140,7 @@ static void the_wheel_scrolls(void **state)
 	s = start(120, 40, NULL);
 	sync_screen(s);
 	press(s, ":informer /registry/pods/\r");
-	for (int i = 1; i <= 8; i++) {
+	for (int i = 1; i <= 14; i++) {
 		char line[64];
 		snprintf(line, sizeof line, ":lease grant %d00\r", i);
 		press(s, line);

@@ -441,6 +441,13 @@ static void tell_other_writes(struct narrator *n)
 	if (!wrote || revision <= own->start_revision || revision <= n->told_revision ||
 	    n->told_lock)
 		return;
+	if (kube_is_on(n->w) && !n->told_revision && revision > own->start_revision + 1) {
+		buf_printf(n->out,
+			   "The store went from revision %" PRId64 " to %" PRId64
+			   "; `show writes` lists who wrote what. ",
+			   own->start_revision, revision);
+		return; /* the latest write is usually a heartbeat */
+	}
 	buf_printf(n->out, "The latest write became revision %" PRId64, revision);
 	tell_revision_content(n, &newest_member(n->w)->store, revision);
 }
