@@ -274,6 +274,13 @@ static void roles_are_drawn_the_same_without_older_records(void **state)
 	assert_true(holds_for(23079));
 }
 
+/* The timeline has a word for no member, and no line for the clients.  The sanitizers check this. */
+static void a_word_without_a_line_is_left_out(void **state)
+{
+	(void)state;
+	assert_true(holds_for(2000192));
+}
+
 static int make_home(void **state)
 {
 	(void)state;
@@ -296,7 +303,8 @@ int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(random_sessions_replay),
-	    cmocka_unit_test(roles_are_drawn_the_same_without_older_records)};
+	    cmocka_unit_test(roles_are_drawn_the_same_without_older_records),
+	    cmocka_unit_test(a_word_without_a_line_is_left_out)};
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);
