@@ -90,7 +90,6 @@ static void ambiguous_and_unknown_names(void **state)
 	    {"hlep", "did you mean help?"},
 	    {"foo", "\"foo\": `help` lists"}, /* two of three letters are wrong in goto */
 	    {"partiton", "did you mean partition?"},
-	    {"stop", "`kill S1`"},
 	    {"unlock", "`interrupt r1`"},
 	    {"unpartition", "`heal`"},
 	    {"leader", "`endpoint status"},

@@ -411,7 +411,8 @@ static void a_recording_is_written_as_it_goes(void **state)
 	assert_null(session_recording(s));
 	assert_false(session_unsaved(s));
 	assert_int_equal(buf_read_file(&text, "r.scope"), 0);
-	assert_string_equal(buf_str(&text), "put a 1\n| OK\nput a 2\n| OK\n" RELEASE_LINE "\n");
+	assert_string_equal(buf_str(&text),
+			    "set etcd 3.6\nput a 1\n| OK\nput a 2\n| OK\n" RELEASE_LINE "\n");
 	session_free(s);
 	buf_free(&text);
 }

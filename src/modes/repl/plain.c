@@ -11,6 +11,7 @@
 #include "session/script/run.h"
 #include "modes/repl/prompt_loop.h"
 #include "session/interactive/demos.h"
+#include "session/interactive/exercises.h"
 
 /* Columns of the terminal; 0: there is none. */
 static int terminal_columns(void)
@@ -37,8 +38,11 @@ static void tell_answer(struct plain *t)
 static void offer_next_demo(struct plain *t)
 {
 	const struct demo *next = session_next_demo(t->session);
+	const struct exercise *exercise = session_demo_exercise(t->session);
 	struct buf text = {0};
 
+	if (exercise && t->prompts)
+		plain_prose(t, "To practise this demo, type: exercise ", exercise->name);
 	if (!next || !t->prompts)
 		return;
 	buf_printf(&text, "%s. Type: demo ", next->title);
@@ -51,6 +55,11 @@ static bool next_step(struct plain *t)
 {
 	if (t->asked)
 		tell_answer(t);
+	if (!attempt_lets_time_pass(player_attempt(t->p)) &&
+	    player_at(t->p).input == player_end(t->p).input) {
+		plain_say(t, "Type the next line, or hint.");
+		return false;
+	}
 	if (!player_step(t->p)) {
 		const char *end = player_end_text(t->p);
 		plain_say(t, end[0] ? end : "This is the end. Type a command, demo N, or quit.");
@@ -58,6 +67,7 @@ static bool next_step(struct plain *t)
 		return false;
 	}
 	plain_step(t, true);
+	plain_notes(t);
 	return true;
 }
 
@@ -149,7 +159,7 @@ static bool interpret(struct plain *t, struct bytes line)
 		return run_line(t, line);
 	if (!line.n)
 		next_step(t);
-	else if (bytes_is(line, "="))
+	else if (bytes_is(line, "=") && !player_exercise(t->p))
 		tell_answer(t);
 	else
 		return run_line(t, bytes_is(line, "?") ? BYTES("help") : line);
@@ -206,12 +216,12 @@ static bool end_of_input(void *arg)
 
 static void greet(struct plain *t)
 {
-	if (player_steps(t->p)) {
+	if (player_steps(t->p) || player_exercise(t->p)) {
 		plain_start(t);
 	} else if (t->prompts) {
 		plain_say(t, "etcdscope, a simulated etcd cluster. Type a command, or help for a "
 			     "list. demo 1 starts the first demo; ENTER runs its next step, and = "
-			     "shows the answer. quit exits.");
+			     "shows the answer. exercise lists the exercises. quit exits.");
 		plain_members(t, true);
 	}
 }

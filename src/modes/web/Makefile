@@ -10,10 +10,10 @@ say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 without := src/tools/% src/modes/cli/% src/modes/grade/% src/modes/open/% src/datadir/recovery/% src/modes/serve/% src/modes/net/% src/modes/connect/% \
 	$(addprefix src/etcd/grpc/,message.c method.c status.c streams.c json_%) \
 	src/tui/editor/% src/tui/terminal/curses% src/tui/app/ui.c src/modes/repl/% src/modes/sim/% src/base/os/replace.c src/session/interactive/ready_page.c src/datadir/member/database.c \
-	src/session/interactive/builtin.c src/shell/explain/why_main.c src/shell/explain/log_file.c
+	src/session/interactive/builtin.c src/session/interactive/solutions.c src/shell/explain/why_main.c src/shell/explain/log_file.c
 src     := $(filter-out $(without) src/modes/web/unpack/%,$(sort $(wildcard src/*/*.c src/*/*/*.c src/*/*/*/*.c)))
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
-demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope))
+demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope demos/exercises/*.scope))
 objects := $(src:%.c=$(B)/obj/%.o) $(libs:%.c=%.o)
 # The compiler that emcc would call, without a start of Python for each file.
 clang   := $(shell em-config LLVM_ROOT)/clang $(shell $(EMCC) --cflags)

@@ -10,6 +10,7 @@
 #include "session/interactive/ready_page.h"
 #include "modes/web/parts.h"
 #include "session/interactive/builtin.h"
+#include "session/interactive/solutions.h"
 
 struct written {
 	char *name;
@@ -111,4 +112,39 @@ void files_page_add_demo(const char *name, struct bytes text)
 const struct builtin *builtin_demo(size_t i)
 {
 	return i < demos.n ? &demos.v[i] : NULL;
+}
+
+/* ---- solutions: page.js keeps the files named SOLUTION_PREFIX in the browser's storage ---- */
+
+#define SOLUTION_PREFIX "/./solutions/"
+
+static VEC(struct written) solutions;
+
+void files_page_add_solution(const char *name, struct bytes text)
+{
+	struct written solution = {.name = xstrdup(name)};
+
+	buf_put_bytes(&solution.text, text);
+	vec_push(&solutions, solution);
+}
+
+bool solutions_read(const char *name, struct buf *text)
+{
+	for (size_t i = solutions.n; i-- > 0;)
+		if (strcmp(solutions.v[i].name, name) == 0) {
+			buf_put_bytes(text, buf_bytes(&solutions.v[i].text));
+			return true;
+		}
+	return false;
+}
+
+void solutions_write(const char *name, struct bytes text, struct buf *message)
+{
+	struct buf path = {0};
+
+	files_page_add_solution(name, text);
+	buf_printf(&path, SOLUTION_PREFIX "%s", name);
+	replace_file(path.p, text, message);
+	buf_printf(message, "`save %s.scope` downloads your solution.", name);
+	buf_free(&path);
 }

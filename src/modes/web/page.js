@@ -5,7 +5,7 @@ const $ = (id) => document.getElementById(id);
 const source = "<!doctype html>\n" + document.documentElement.outerHTML; // before anything is changed: the next page is made of it
 const lesson = $("lesson").textContent;
 const dark = matchMedia("(prefers-color-scheme: dark)");
-const place = "etcdscope " + location.pathname;
+const place = "etcdscope " + location.pathname, SOLUTIONS = "etcdscope solutions";
 const looks = document.head.appendChild(document.createElement("style"));
 let engine, calls, columns, rows, cell, shown = [], theme = "", history = [], at = 0, timer = 0, saving = 0, lastWords = "";
 
@@ -122,8 +122,11 @@ function download(name, data) {
 }
 
 function offerFiles() {
-  for (let name; (name = engine.get(calls.web_file_name())); calls.web_file_taken())
-    download(name, new Uint8Array(calls.memory.buffer, calls.web_file(), calls.web_file_size()).slice());
+  for (let name; (name = engine.get(calls.web_file_name())); calls.web_file_taken()) {
+    const exercise = name.match(/^\/\.\/solutions\/(.*)/)?.[1]; // see files.c
+    if (exercise) keep(SOLUTIONS, { ...kept(SOLUTIONS), [exercise]: engine.get(calls.web_file()) });
+    else download(name, new Uint8Array(calls.memory.buffer, calls.web_file(), calls.web_file_size()).slice());
+  }
 }
 
 // A command button's tooltip is the command that it runs.
@@ -134,6 +137,7 @@ function showButtons(busy) {
   $("close").hidden = !calls.web_can_close();
   $("to-lesson").hidden = !calls.web_left_lesson();
   $("next-demo").hidden = !calls.web_has_next_demo();
+  for (const button of document.querySelectorAll("[data-labels]")) button.textContent = button.dataset.labels.split("|")[calls.web_in_exercise()];
   for (const button of $("commands").children) {
     engine.put(button.name);
     button.title = engine.get(calls.web_button_command());
@@ -378,6 +382,10 @@ async function main() {
   history = kept("etcdscope history") ?? [];
   at = history.length;
   await addDemos();
+  for (const [name, text] of Object.entries(kept(SOLUTIONS) ?? {})) {
+    engine.put(name + "\0" + text);
+    calls.web_add_solution();
+  }
   showLegend();
   fitScreen();
   listen();

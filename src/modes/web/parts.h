@@ -19,6 +19,8 @@ bool line_page_complete(struct line *l);
 
 /* Adds a copy of a script to the list of builtin_demo. */
 void files_page_add_demo(const char *name, struct bytes text);
+/* Adds a copy of an exercise's solution to those of solutions_read. */
+void files_page_add_solution(const char *name, struct bytes text);
 /* The page that the program runs in. */
 void files_page_set(struct bytes page);
 /* The oldest file that was written and not taken yet; its name is "" if there is none. */

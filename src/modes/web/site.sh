@@ -16,7 +16,7 @@ data='^<script type="text/plain" id='
 	echo 'document.currentScript.outerHTML = ""'
 	grep "$data" "$page" | sed -e 's/[\\"]/\\&/g' -e 's/.*/+ "&\\n"/'
 } >"$dir/program.js"
-for demo in demos/*.scope demos/incidents/*.scope; do
+for demo in demos/*.scope demos/incidents/*.scope demos/exercises/*.scope; do
 	printf 'export %s/whole.html\n' "$dir" | HOME=/nonexistent "$program" --plain "$demo" >"$dir/log" 2>&1
 	[ -s "$dir/whole.html" ] || { cat "$dir/log" >&2 && exit 1; }
 	sed -e "/Content-Security-Policy/s/script-src /&'self' /" -e 's|'"$data"'"program".*|<script src="program.js"></script>|' \
@@ -31,13 +31,14 @@ done
 
 escape() { sed 's/&/\&amp;/g; s/</\&lt;/g'; }
 
-# list DEMOS|INCIDENTS FOLDER: a heading and links for each topic.
+# list DEMOS|INCIDENTS|EXERCISES FOLDER: a heading and links for each topic.
 list() {
 	sed -n "s/^$1(\"\(.*\)\", \(.*\))\$/\1|\2/p" src/tui/screen/topics.def | while IFS='|' read -r topic numbers; do
 		printf '<h3>%s</h3>\n<ul>\n' "$topic"
 		for number in $(echo "$numbers" | tr -d ,); do
 			for demo in "$2/$(printf %02d "$number")"-*.scope; do
 				title=$(sed -n '1s/^# //p' "$demo" | escape)
+				[ "$1" != EXERCISES ] || title="Exercise $number - $title"
 				printf '<li><a href="%s.html">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" "${title#* - }"
 			done
 		done
@@ -63,6 +64,8 @@ list() {
 	list DEMOS demos
 	echo '<h2>Incidents</h2>'
 	list INCIDENTS demos/incidents
+	echo '<h2>Exercises</h2>'
+	list EXERCISES demos/exercises
 	printf '<p>The manual:'
 	for manual in man/*.[1-9]; do
 		name=$(basename "$manual")

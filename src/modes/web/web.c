@@ -10,6 +10,7 @@
 #include "shell/interpreter/table.h"
 #include "tui/screen/picture.h"
 #include "tui/screen/plain_words.h"
+#include "tui/screen/shell_picture.h"
 #include "modes/web/css.h"
 #include "session/script/rerun.h"
 #include "session/interactive/lesson.h"
@@ -84,9 +85,18 @@ void web_add_demo(void)
 		files_page_add_demo(name.p, text);
 }
 
+void web_add_solution(void)
+{
+	struct bytes text = buf_bytes(&page.room), name;
+
+	if (bytes_split(&text, 0, &name))
+		files_page_add_solution(name.p, text);
+}
+
 int web_begin(int dark)
 {
-	struct session_options o = {.informer = !page.room.n, .keeps_lessons = true};
+	struct session_options o = {
+	    .informer = !page.room.n, .keeps_lessons = true, .draw_shell = shell_picture};
 	struct ui_options ui = {.theme = dark ? "dark" : "light", .said = "", .motion = "off"};
 	struct line_calls calls = {.complete = complete, .arg = &page.app};
 	struct buf err = {0};
@@ -189,18 +199,27 @@ int web_can_close(void)
 
 int web_has_answer(void)
 {
-	return !web_can_close() && player_next_answer(page.app.p)[0];
+	const struct exercise *e = player_exercise(page.app.p);
+
+	return e ? e->hints.n > 0 : !web_can_close() && player_next_answer(page.app.p)[0];
 }
 
 int web_left_lesson(void)
 {
-	return player_left_script(page.app.p);
+	return player_left_script(page.app.p) || player_submission(page.app.p).is_counterexample;
 }
 
 int web_has_next_demo(void)
 {
+	if (web_in_exercise())
+		return player_has_solved(page.app.p) && session_next_exercise(page.app.session);
 	return !web_can_close() && player_end_text(page.app.p)[0] &&
 	       session_next_demo(page.app.session);
+}
+
+int web_in_exercise(void)
+{
+	return player_exercise(page.app.p) != NULL;
 }
 
 const char *web_button_command(void)
@@ -351,8 +370,14 @@ int web_go_on(void)
 	begin_moment();
 	if (!web_is_busy())
 		return 0;
-	bool more = player_go_on(a->p);
-	if (more)
+	bool is_search = player_submission(a->p).is_running, more = player_go_on(a->p);
+	if (is_search && !more) { /* as if it had ended at once */
+		a->v.typing = a->v.typing && !player_submission(a->p).result;
+		session_sync(a->session, &how);
+	}
+	if (more && is_search)
+		buf_puts(&how, "Searching. ESC stops it.");
+	else if (more)
 		buf_printf(&how, "Still running: %lld s of cluster time so far. ESC stops it.",
 			   (long long)(player_world(a->p)->now_ms / 1000));
 	else if (player_interrupts(a->p) != page.interrupts)

@@ -14,6 +14,8 @@ char *web_room(size_t n);
 
 /* Adds a demo, before web_begin: its file name and its text are in the room. */
 void web_add_demo(void);
+/* The same for a solution that the browser has kept: the exercise's name, and the script. */
+void web_add_solution(void);
 /* Begins from a lesson (session/interactive/lesson.h): its text is in the room; "": free play.  False: it could
  * not be understood, web_words says why, and free play has begun. */
 int web_begin(int dark);
@@ -29,6 +31,8 @@ int web_can_close(void);
 int web_has_answer(void);
 int web_left_lesson(void);
 int web_has_next_demo(void);
+/* In an exercise those buttons have other labels. */
+int web_in_exercise(void);
 /* The command for the button named in the room (buttons.h); "": it has none now. */
 const char *web_button_command(void);
 /* Runs the command in the room as if it were typed. */

@@ -1,4 +1,4 @@
-/* The commands exercise, hint and submit, as a session runs them. */
+/* The commands exercise and hint. */
 #include "session/interactive/exercises.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
@@ -11,6 +11,8 @@ static bool list_exercises(struct session *s, const struct typed *t)
 {
 	const struct exercise *e;
 
+	if (s->screen && !s->host && !s->sourcing)
+		return session_run(s, BYTES("demos exercises"), t->out, t->err) != SESSION_ERROR;
 	for (size_t i = 0; (e = session_exercise(s, i)); i++) {
 		if (e->number)
 			buf_printf(t->out, "%2d", e->number);
@@ -19,16 +21,6 @@ static bool list_exercises(struct session *s, const struct typed *t)
 			   exercise_is_solved(e) ? "solved" : "", e->title);
 	}
 	return true;
-}
-
-bool session_open_exercise(struct session *s, const struct typed *t)
-{
-	if (t->l->nargs != 1)
-		return typed_wrong(t);
-	char *which = typed_word(t, 0);
-	bool ok = session_load_exercise(s, which, t->err);
-	free(which);
-	return ok;
 }
 
 static bool give_hint(struct session *s, const struct typed *t)
@@ -44,29 +36,6 @@ static bool give_hint(struct session *s, const struct typed *t)
 	player_next_hint(s->player);
 	if (!s->screen)
 		notes_put_hint(t->out, e, player_attempt(s->player), player_hint(s->player).shown);
-	return true;
-}
-
-bool session_submit_program(struct session *s, const struct typed *t)
-{
-	struct player *p = s->player;
-	const struct exercise *e = player_exercise(p);
-
-	if (!attempt_accepts(player_attempt(p), player_mutable_shell(p)->w, t->l, t->err))
-		return false;
-	if (!player_submit(p)) {
-		buf_puts(t->err, "interrupted: the search has no verdict");
-		return false;
-	}
-	struct player_submission submitted = player_submission(p);
-	if (s->screen || submitted.is_running)
-		return true;
-	notes_put_search(t->out, e, submitted.result);
-	if (submitted.result->verdict == VERDICT_FAIL && !submitted.is_counterexample) {
-		buf_printf(t->out, "note: The smallest counterexample, which is also branch %s:\n",
-			   player_branch_at(p, player_branches(p) - 1));
-		buf_put_bytes(t->out, buf_bytes(&submitted.result->counterexample));
-	}
 	return true;
 }
 

@@ -84,6 +84,7 @@ static void write_solution(struct session *s)
 			   buf_str(&g.message));
 	else if (!has_shorter_solution(s, &g))
 		solutions_write(g.exercise->name, buf_bytes(&text), session_warning(s));
+	s->menu.v.n = 0;
 	grade_free(&g);
 	buf_free(&text);
 }

@@ -9,6 +9,8 @@
 #include "base/go/quote.h"
 #include "session/interactive/session_state.h"
 #include "shell/output/html.h"
+#include "session/script/exercise/open.h"
+#include "session/script/player/exercises.h"
 #include "session/script/player/lessons.h"
 
 /* ---- as text ---- */
@@ -37,16 +39,37 @@ static void put_string(struct buf *out, const char *text)
 	buf_free(&safe);
 }
 
-/* Does branch i lead to the present one, or is it that one? */
-static bool leads_here(const struct player *p, size_t i)
+/* The current branch; for a counterexample, which `submit` finds again, that of its program. */
+static size_t current_branch(const struct player *p)
 {
 	size_t k = 0;
 
 	while (strcmp(player_branch_at(p, k), player_branch_name(p)) != 0)
 		k++;
+	while (player_is_in_counterexample(p, k))
+		k = player_branch_line(p, k).parent;
+	return k;
+}
+
+static bool is_written(const struct player *p, size_t i, enum lesson_content content)
+{
+	size_t k = current_branch(p);
+
+	if (content == LESSON_ALL_BRANCHES)
+		return !player_is_in_counterexample(p, i);
 	while (k != SIZE_MAX && k != i)
 		k = player_branch_line(p, k).parent;
 	return k == i;
+}
+
+/* The number of branch i among those that are written. */
+static size_t written_number(const struct player *p, size_t i, enum lesson_content content)
+{
+	size_t number = 0;
+
+	while (i-- > 0)
+		number += is_written(p, i, content);
+	return number;
 }
 
 /* Removes the answers, and the narration of steps with a question, which gives them away.  Each
@@ -91,25 +114,39 @@ static void put_branch(struct buf *out, const struct player *p, size_t i, size_t
 	buf_free(&script);
 }
 
+static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_content content)
+{
+	struct buf text = {0};
+
+	if (content == LESSON_WITHOUT_ANSWERS)
+		exercise_put_without_answers(&text, e);
+	else
+		buf_put_bytes(&text, e->source);
+	buf_puts(out, ", \"exercise\": {\"script\": \"");
+	go_put_base64(out, buf_bytes(&text));
+	buf_puts(out, "\"}");
+	buf_free(&text);
+}
+
 /* Places are counted from the end: in front a script may have got a line with the settings. */
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
 {
-	bool all = content == LESSON_ALL_BRANCHES;
-	struct player_position at = player_at(p);
-	size_t written = 0, here = 0;
+	struct branch_line here = player_branch_line(p, current_branch(p));
 
 	buf_puts(out, "{\"title\": ");
 	put_string(out, player_title(p));
+	if (player_first_exercise(p))
+		put_exercise(out, player_first_exercise(p), content);
 	buf_puts(out, ", \"branches\": [");
-	for (size_t i = 0; i < player_branches(p); i++) {
-		if (!all && !leads_here(p, i))
-			continue;
-		put_branch(out, p, i, all && i ? player_branch_line(p, i).parent : here, content);
-		here = leads_here(p, i) ? written : here;
-		written++;
-	}
-	buf_printf(out, "], \"here\": %zu, \"left\": %zu, \"event\": %llu}", here,
-		   player_end(p).input - at.input, (unsigned long long)at.event);
+	for (size_t i = 0; i < player_branches(p); i++)
+		if (is_written(p, i, content))
+			put_branch(out, p, i,
+				   i ? written_number(p, player_branch_line(p, i).parent, content)
+				     : 0,
+				   content);
+	buf_printf(out, "], \"here\": %zu, \"left\": %zu, \"event\": %llu}",
+		   written_number(p, current_branch(p), content), here.inputs_ahead,
+		   (unsigned long long)here.event);
 }
 
 /* ---- reading ---- */
@@ -159,6 +196,15 @@ static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 	return ok;
 }
 
+static void add_exercise(struct session *s, const cJSON *exercise)
+{
+	struct buf text = {0};
+
+	if (script_of(exercise, &text))
+		catalog_add(&s->exercises, exercise_load("exercise", buf_bytes(&text)));
+	buf_free(&text);
+}
+
 bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 {
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
@@ -170,6 +216,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	if (!ok)
 		buf_puts(err,
 			 "invalid session data: expected a title and branches, each with a script");
+	add_exercise(s, cJSON_GetObjectItem(root, "exercise"));
 	if (ok && script.n) /* else it is free play in which nothing was done */
 		ok = session_load_text(s, title, buf_bytes(&script), err);
 	while (ok && (branch = branch->next))

@@ -114,6 +114,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	}
 	s->loaded = d;
 	s->noted.exercise = NULL;
+	s->menu.v.n = 0;
 	s->is_solved = player_has_solved(s->player); /* opening a solution is not solving */
 	return true;
 }
@@ -197,6 +198,22 @@ size_t session_demos(struct session *s, const struct demo **list)
 	s->looked_for_demos = true;
 	*list = s->demos.v.v;
 	return s->demos.v.n;
+}
+
+size_t session_menu(struct session *s, const struct demo **list)
+{
+	const struct exercise *e;
+
+	if (!s->menu.v.n) {
+		for (size_t i = 0, n = session_demos(s, list); i < n; i++)
+			vec_push(&s->menu.v, (*list)[i]);
+		for (size_t i = 0; (e = session_exercise(s, i)); i++)
+			vec_push(&s->menu.v, ((struct demo){.exercise = e,
+							    .own = !e->number,
+							    .is_solved = exercise_is_solved(e)}));
+	}
+	*list = s->menu.v.v;
+	return s->menu.v.n;
 }
 
 size_t session_current_demo(struct session *s)

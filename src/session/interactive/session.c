@@ -160,6 +160,7 @@ static void end(struct session *s, bool keep_journal)
 	catalog_free(&s->exercises);
 	settings_free(&s->settings);
 	vec_free(&s->demos.v);
+	vec_free(&s->menu.v);
 	session_free_own_files(s);
 	buf_free(&s->block);
 	pasted_free(&s->pasted);

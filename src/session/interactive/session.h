@@ -109,8 +109,12 @@ struct demo {
 	size_t steps;
 	bool own; /* the user's, not the program's */
 	char path[512];
+	const struct exercise *exercise; /* in the menu; NULL for a demo or an incident */
+	bool is_solved;
 };
 size_t session_demos(struct session *s, const struct demo **list);
+/* The demos, then the exercises.  The list is valid until the next command. */
+size_t session_menu(struct session *s, const struct demo **list);
 /* Counts the scripts and demos that have taken the player's place. */
 unsigned session_loads(const struct session *s);
 

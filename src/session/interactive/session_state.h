@@ -27,6 +27,7 @@ struct session {
 	struct demo_list demos;
 	bool looked_for_demos;
 	struct catalog exercises;
+	struct demo_list menu;		  /* see session_menu; empty: it is to be made again */
 	struct attempt noted;		  /* as the notes so far describe it */
 	bool is_solved;			  /* as session_keep_solution last saw it */
 	struct demo loaded;		  /* the heading of the script that was loaded last */
@@ -105,7 +106,7 @@ void session_note_step(struct session *s, struct bytes command);
 /* A script has been loaded: the journal gets its name and its text. */
 void session_wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err);
 
-/* exercise_commands.c: `exercise NAME`, and `submit` in a safe exercise. */
+/* exercise_inputs.c: `exercise NAME`, and `submit` in a safe exercise. */
 bool session_open_exercise(struct session *s, const struct typed *t);
 bool session_submit_program(struct session *s, const struct typed *t);
 

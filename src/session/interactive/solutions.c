@@ -24,6 +24,16 @@ bool solutions_read(const char *name, struct buf *text)
 	return found;
 }
 
+/* With `~` for the home directory, the message fits beside the prompt. */
+static void put_saved(struct buf *message, const char *path)
+{
+	const char *home = getenv("HOME");
+	size_t n = home ? strlen(home) : 0;
+	bool is_in_home = n && strncmp(path, home, n) == 0 && path[n] == '/';
+
+	buf_printf(message, "Saved as %s%s", is_in_home ? "~" : "", path + (is_in_home ? n : 0));
+}
+
 void solutions_write(const char *name, struct bytes text, struct buf *message)
 {
 	struct buf path = {0}, err = {0};
@@ -34,7 +44,7 @@ void solutions_write(const char *name, struct bytes text, struct buf *message)
 		buf_printf(&err, "cannot create %s: %s", path.p, strerror(errno));
 	buf_printf(&path, "/%s.scope", name);
 	if (!err.n && replace_file(path.p, text, &err))
-		buf_printf(message, "Your solution is in %s", path.p);
+		put_saved(message, path.p);
 	else
 		buf_printf(message, "the solution was not kept (%s): type `save FILE`", err.p);
 	buf_free(&path);

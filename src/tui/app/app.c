@@ -210,7 +210,9 @@ static void show_the_way(void *arg, bool first)
 		draw_set_up_progress(a);
 		return;
 	}
-	ui_draw_during_command(a, "Seeking. Ctrl-C stops here.");
+	ui_draw_during_command(a, player_submission(a->p).is_running
+				      ? "Searching. Ctrl-C stops."
+				      : "Seeking. Ctrl-C stops here.");
 	buf_clear(&a->v.notice);
 }
 
@@ -333,7 +335,7 @@ static void init_view(struct app *a)
 {
 	for (int i = 0; i < PANE_COUNT; i++)
 		a->v.place[i].follow = true;
-	a->v.welcome = player_steps(a->p) == 0 && player_typed(a->p) == 0;
+	a->v.welcome = player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p);
 	if (!a->v.welcome) /* what was restored, if anything was */
 		app_say(a, session_notice(a->session));
 	a->v.live = true;

@@ -6,6 +6,7 @@
 #include "tui/screen/animation.h"
 #include "tui/screen/example.h"
 #include "tui/layout/scene.h"
+#include "session/interactive/exercises.h"
 #include "session/interactive/opening.h"
 #include "tui/app/ui.h"
 #include "tui/layout/pane.h"
@@ -109,6 +110,7 @@ void app_move_on(struct app *a);
 /* The picture to which it leads, at once. */
 void app_end_motion(struct app *a);
 void app_start_demo(struct app *a, const char *which);
+void app_start_exercise(struct app *a, const struct exercise *e);
 /* Opens a page of text over the panes. */
 void app_show_text(struct app *a, const char *title, struct bytes text);
 

@@ -128,17 +128,23 @@ static void run_line(struct app *a, const char *line)
 	const struct player *player = a->p;
 	struct animation_start start = animation_start_here(a->p);
 	size_t steps = player_steps(a->p);
+	unsigned loads = session_loads(a->session);
+	bool was_solved = player_has_solved(a->p);
 	bool in_block = session_asks(a->session)[0]; /* the line may be a password */
 	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
 				     : session_end_block(a->session, &out, &err);
 
 	show_result(a, line ? line : "", r, start.at, &out, &err);
+	/* The next thing to do is a key: D, SPACE or r. */
+	if ((player_has_solved(a->p) && !was_solved) ||
+	    (player_submission(a->p).is_counterexample && !steps))
+		a->v.typing = false;
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
 	    a->p == player && is_rejection(r, &out))
 		snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);
 	/* Only a command that has just been added: not `goto`, `source` or `demo`. */
-	if (r == SESSION_OK && a->p == player && !a->animation.p && player_steps(a->p) <= steps &&
-	    player_at(a->p).input == start.at.input + 1)
+	if (r == SESSION_OK && session_loads(a->session) == loads && !a->animation.p &&
+	    player_steps(a->p) <= steps && player_at(a->p).input == start.at.input + 1)
 		app_begin_motion(a, &start);
 	buf_free(&out);
 	buf_free(&err);

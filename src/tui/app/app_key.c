@@ -7,6 +7,7 @@
 #include "shell/interpreter/table.h"
 #include "tui/app/app.h"
 #include "tui/app/common.h"
+#include "tui/screen/menu.h"
 #include "tui/screen/screen.h"
 #include "session/interactive/host.h"
 
@@ -40,21 +41,22 @@ static unsigned where(const struct app *a)
 static bool menu_digit(struct app *a, uint32_t key)
 {
 	const struct demo *demos;
-	size_t n = session_demos(a->session, &demos);
+	size_t n = session_menu(a->session, &demos);
 	int number = a->v.menu_number * 10 + (int)(key - '0');
-	bool incidents = a->v.over.selected < n && demos[a->v.over.selected].incident;
+	enum shelf shelf =
+	    a->v.over.selected < n ? menu_shelf(&demos[a->v.over.selected]) : SHELF_DEMOS;
 	bool there = false, longer = false;
 
 	a->v.menu_number = 0;
 	for (size_t i = 0; i < n; i++) {
-		int its = incidents ? demos[i].incident : demos[i].number;
+		int its = menu_shelf(&demos[i]) == shelf ? menu_number(&demos[i]) : 0;
 		longer = longer || its / 10 == number;
 		if (its != number || there) /* one's own has the number too */
 			continue;
 		a->v.over.selected = i;
 		there = true;
 	}
-	bool immediate = !incidents && number == IMMEDIATE_DEMO;
+	bool immediate = shelf == SHELF_DEMOS && number == IMMEDIATE_DEMO;
 	if (longer && !immediate) {
 		a->v.menu_number = number;
 		return true;

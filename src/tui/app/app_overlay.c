@@ -6,6 +6,7 @@
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 #include "session/interactive/demos.h"
+#include "shell/interpreter/screen_setting.h"
 
 static void open_overlay(struct app *a, enum overlay o)
 {
@@ -27,33 +28,72 @@ static void start_listed(struct app *a, const struct demo *d)
 {
 	struct buf which = {0};
 
+	if (d->exercise) {
+		app_start_exercise(a, d->exercise);
+		return;
+	}
 	demos_put_argument(&which, d);
 	app_start_demo(a, buf_str(&which));
 	buf_free(&which);
+}
+
+/* Selects the shelf's first entry; among the exercises, the open one or the first unsolved one.
+ * False: the shelf is empty. */
+static bool select_shelf(struct app *a, enum shelf shelf)
+{
+	const struct demo *demos;
+	size_t n = session_menu(a->session, &demos), best = n;
+
+	for (size_t i = 0; i < n; i++) {
+		bool is_open = demos[i].exercise && demos[i].exercise == player_exercise(a->p);
+
+		if (menu_shelf(&demos[i]) != shelf)
+			continue;
+		if (is_open || best == n || (demos[best].is_solved && !demos[i].is_solved))
+			best = i;
+		if (is_open)
+			break;
+	}
+	a->v.over.selected = best < n ? best : a->v.over.selected;
+	return best < n;
 }
 
 static void do_demos(struct app *a, const char *arg)
 {
 	size_t current = session_current_demo(a->session);
 	const struct demo *next = session_next_demo(a->session);
+	const struct exercise *next_exercise = session_next_exercise(a->session);
 
 	if (a->v.typing)
 		app_leave_line(a);
-	if (next && strcmp(arg, "next") == 0) {
+	if (next_exercise && strcmp(arg, "next") == 0) {
+		app_start_exercise(a, next_exercise);
+	} else if (next && strcmp(arg, "next") == 0) {
 		start_listed(a, next);
-		return;
+	} else {
+		open_overlay(a, OVERLAY_MENU);
+		a->v.over.selected = current == SIZE_MAX ? 0 : current;
+		if (player_exercise(a->p) || strcmp(arg, "exercises") == 0)
+			select_shelf(a, SHELF_EXERCISES);
 	}
-	open_overlay(a, OVERLAY_MENU);
-	a->v.over.selected = current == SIZE_MAX ? 0 : current;
 }
 
 static void do_shelf(struct app *a, const char *arg)
 {
 	const struct demo *demos;
-	size_t n = session_demos(a->session, &demos), second = menu_second_shelf(demos, n);
+	size_t n = session_menu(a->session, &demos);
+	int named = choice_index(cmd_shelf.arguments, bytes_of(arg));
+	int shelf = a->v.over.selected < n ? (int)menu_shelf(&demos[a->v.over.selected]) : 0;
+	/* Before the demos come the incidents, so that one key toggles between the two. */
+	int step = strcmp(arg, "previous") == 0 && shelf != SHELF_DEMOS ? SHELVES - 1 : 1;
 
-	(void)arg;
-	a->v.over.selected = a->v.over.selected < second && second < n ? second : 0;
+	if (named >= 0 && named < SHELVES) {
+		select_shelf(a, (enum shelf)named);
+		return;
+	}
+	for (int i = 1;
+	     i < SHELVES && !select_shelf(a, (enum shelf)((shelf + i * step) % SHELVES));)
+		i++;
 }
 
 static void do_branches(struct app *a, const char *arg)
@@ -70,7 +110,7 @@ static void do_branches(struct app *a, const char *arg)
 static void do_choose(struct app *a, const char *arg)
 {
 	const struct demo *demos;
-	size_t n = session_demos(a->session, &demos), i = a->v.over.selected;
+	size_t n = session_menu(a->session, &demos), i = a->v.over.selected;
 	enum overlay was = a->v.overlay;
 
 	if (arg[0])
@@ -97,10 +137,10 @@ const struct command_row cmd_demos = {
     .name = "demos",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
-    .usage = "demos [menu | next]",
-    .summary = "Toggles the menu of demos, or starts the next demo",
+    .usage = "demos [menu | next | exercises]",
+    .summary = "Toggles the menu of demos and exercises, or starts the next one",
     .example = "demos",
-    .arguments = "menu|next",
+    .arguments = "menu|next|exercises",
     .on_screen = do_demos,
 };
 
@@ -108,9 +148,10 @@ const struct command_row cmd_shelf = {
     .name = "shelf",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
-    .usage = "shelf",
-    .summary = "Switches the demo menu between ordinary demos and production incidents",
+    .usage = "shelf [demos | incidents | exercises | previous]",
+    .summary = "Switches the menu between demos, production incidents and exercises",
     .example = "shelf",
+    .arguments = "demos|incidents|exercises|previous", /* in the order of enum shelf */
     .on_screen = do_shelf,
 };
 

@@ -101,7 +101,7 @@ static size_t shifted(size_t at, const char *how, size_t page, size_t n)
 static void move_in_menu(struct app *a, const char *how)
 {
 	const struct demo *demos;
-	size_t n = session_demos(a->session, &demos);
+	size_t n = session_menu(a->session, &demos);
 	menu_order order = {0};
 	size_t at = menu_list(&order, demos, n, a->v.over.selected);
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "etcd/api/version.h"
 #include "session/interactive/files.h"
+#include "session/script/player/exercises.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 
@@ -17,7 +18,10 @@ static void do_blank(struct app *a, const char *arg)
 static void do_reveal(struct app *a, const char *arg)
 {
 	(void)arg;
-	a->v.reveal = !a->v.reveal;
+	if (player_exercise(a->p))
+		player_next_hint(a->p);
+	else
+		a->v.reveal = !a->v.reveal;
 }
 
 static void do_say(struct app *a, const char *arg)

@@ -120,17 +120,28 @@ void app_moved(struct app *a)
 	buf_clear(&a->v.notice);
 }
 
-void app_start_demo(struct app *a, const char *which)
+static void start(struct app *a, bool (*load)(struct session *, const char *, struct buf *),
+		  const char *which)
 {
 	struct buf err = {0};
 
-	if (session_load_demo(a->session, which, &err)) {
+	if (load(a->session, which, &err)) {
 		a->p = session_player(a->session);
 		app_moved(a);
 	}
 	if (err.n)
 		app_notice(a, buf_str(&err));
 	buf_free(&err);
+}
+
+void app_start_demo(struct app *a, const char *which)
+{
+	start(a, session_load_demo, which);
+}
+
+void app_start_exercise(struct app *a, const struct exercise *e)
+{
+	start(a, session_load_exercise, e->name);
 }
 
 /* ---- focus ---- */

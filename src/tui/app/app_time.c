@@ -6,6 +6,7 @@
 #include "tui/app/rows.h"
 #include "tui/screen/screen.h"
 #include "session/interactive/demos.h"
+#include "session/script/player/exercises.h"
 
 static void move(struct app *a, bool (*how)(struct player *), const char *at_end)
 {
@@ -39,13 +40,31 @@ bool app_play_step(struct app *a)
 static void offer_next_demo(struct app *a)
 {
 	const struct demo *next = session_next_demo(a->session);
+	const struct exercise *exercise = session_demo_exercise(a->session);
 	struct buf text = {0};
 
-	if (!next)
-		return;
-	buf_printf(&text, "%s D starts the next demo: %s.", buf_str(&a->v.notice), next->title);
+	buf_puts(&text, player_exercise(a->p) ? "This is the end. r returns to your program."
+					      : buf_str(&a->v.notice));
+	if (next)
+		buf_printf(&text, " D starts the next demo: %s.", next->title);
+	if (exercise)
+		buf_printf(&text, " To practise this one, type `exercise %s`.", exercise->name);
 	app_notice(a, buf_str(&text));
 	buf_free(&text);
+}
+
+/* A prediction or a program continues only with what the student types. */
+static bool asks_for_line(struct app *a)
+{
+	const struct attempt *attempt = player_attempt(a->p);
+
+	if (attempt_lets_time_pass(attempt) || player_at(a->p).input < player_end(a->p).input)
+		return false;
+	if (player_has_solved(a->p))
+		app_notice(a, "D opens the next exercise.");
+	else
+		app_run_binding(a, attempt_takes_program(attempt) ? "type" : "type submit");
+	return true;
 }
 
 static void next_step(struct app *a)
@@ -58,7 +77,7 @@ static void next_step(struct app *a)
 		app_start_demo(a, "1");
 		return;
 	}
-	if (ask_first(a))
+	if (asks_for_line(a) || ask_first(a))
 		return;
 	struct animation_start start = animation_start_here(a->p);
 	const char *end = player_end_text(a->p);
@@ -178,14 +197,14 @@ static void do_rewind(struct app *a, const char *arg)
 {
 	(void)arg;
 	app_moved(a);
-	if (!player_back_to_script(a->p))
+	if (!player_leave_counterexample(a->p) && !player_back_to_script(a->p))
 		player_goto(a->p, 0, UINT64_MAX);
 }
 
 static void do_lesson(struct app *a, const char *arg)
 {
 	(void)arg;
-	if (player_back_to_script(a->p))
+	if (player_leave_counterexample(a->p) || player_back_to_script(a->p))
 		app_moved(a);
 	else
 		app_notice(a, "This is not a branch of a demo. r restarts a demo.");

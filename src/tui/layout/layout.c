@@ -143,7 +143,7 @@ static void share_minimum(struct shares *s, const struct layout_wants *w)
 	give(s, &s->title[PANE_STORY], 1);
 	give_titled(s, PANE_STORE, 2);
 	give_titled(s, PANE_WATCH, w->kube ? 2 : 1);
-	give(s, &s->body[PANE_STORY], 3);
+	give(s, &s->body[PANE_STORY], w->has_checklist ? 5 : 3);
 	give(s, &s->lanes_below, w->lanes_below);
 	give(s, &s->lanes_above, w->lanes_above);
 	if (w->no_raft)
@@ -340,7 +340,7 @@ static void borrow_from_store(struct shares *s, enum pane_number pane, int rows,
 
 static void share_start_page(struct shares *s, const struct layout *l, const struct layout_wants *w)
 {
-	enum { INTRODUCTION = 2, CHOICES = 6, WATCH = 2, STORE = 2 };
+	enum { INTRODUCTION = 2, CHOICES = 7, WATCH = 2, STORE = 2 };
 
 	give(s, &s->keys, 1);
 	give(s, &s->header, 1);
@@ -414,6 +414,9 @@ static void share(struct shares *s, const struct layout *l, const struct layout_
 				 s->padding + s->earlier + s->writers;
 
 	bool store_matters = w->fixed && (w->kube || w->subject != SUBJECT_RAFT);
+	if (!l->two_columns)
+		borrow_from_store(s, PANE_STORY, w->story_rows,
+				  clamp_int(w->store_rows, 2, STORE_KEPT_IN_DEMO));
 	borrow_from_store(s, PANE_CLIENT, w->client_rows, store_matters ? STORE_KEPT_IN_DEMO : 1);
 	if (s->body[PANE_WATCH])
 		borrow_from_store(s, PANE_WATCH, w->watch_rows, w->store_rows);

@@ -22,8 +22,9 @@ struct scene {
 	const struct view *v;
 	const struct demo *demos;
 	size_t ndemos;
-	bool lacks_journal; /* a crash would lose the session */
-	bool kube;	    /* a control plane of Kubernetes runs in the world */
+	const struct exercise *offered; /* at the end of the demo that teaches it; else NULL */
+	bool lacks_journal;		/* a crash would lose the session */
+	bool kube;			/* a control plane of Kubernetes runs in the world */
 	struct layout l;
 	struct spots *spots;	 /* somebody asks what can be pressed; NULL: nobody */
 	const struct call *call; /* the request that the client pane is about; NULL: none */

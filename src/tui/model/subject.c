@@ -126,10 +126,27 @@ static enum subject subject_of_newest_command(const struct player *p)
 	return SUBJECT_AUTO;
 }
 
+/* What it sets up, runs and allows decides, so the layout stays while the student types. */
+static enum subject subject_of_exercise(const struct exercise *e)
+{
+	enum subject found = SUBJECT_STORE;
+
+	for (size_t i = 0; i < e->commands.n + e->allowed.n; i++) {
+		const char *text =
+		    i < e->commands.n ? e->commands.v[i].text.p : e->allowed.v[i - e->commands.n].p;
+		enum subject own =
+		    strcmp(text, "faults") == 0 ? SUBJECT_RAFT : subject_in_lesson(text, false);
+
+		found = own > found ? own : found;
+	}
+	return found;
+}
+
 enum subject subject_of(const struct player *p)
 {
-	enum subject found =
-	    player_is_lesson(p) ? subject_of_lesson(p) : subject_of_newest_command(p);
+	enum subject found = player_is_lesson(p)  ? subject_of_lesson(p)
+			     : player_exercise(p) ? subject_of_exercise(player_exercise(p))
+						  : subject_of_newest_command(p);
 
 	return found ? found : SUBJECT_RAFT;
 }

@@ -3,9 +3,11 @@
 
 #include "commands/why/last_error.h"
 #include "session/script/player/outputs.h"
+#include "session/script/rows.h"
 #include "tui/layout/pane.h"
 #include "tui/model/watch_status.h"
 #include "tui/panes/condense.h"
+#include "tui/panes/exercise/exercise.h"
 #include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/reply.h"
@@ -195,7 +197,8 @@ void client_measure(const struct scene *s, int columns, struct layout_wants *w)
 		w->fixed = true;
 		return;
 	}
-	if (s->v->clients)
+	w->client_rows = program_listing_rows(s);
+	if (s->v->clients || w->client_rows)
 		return;
 	transcript_read(&t, s, 0);
 	transcript_drop_events(&t);
@@ -245,6 +248,10 @@ static void put_parties(struct buf *out, const struct scene *s)
 
 	if (s->v->asks)
 		put_next_client(out, s);
+	else if (player_command_row(s->p) == &cmd_open_exercise)
+		buf_puts(out, "set-up");
+	else if (program_listing_rows(s))
+		buf_puts(out, k ? "your program: " : "your program");
 	else if (s->strip.kind == STRIP_WATCH)
 		put_watch_request(out, s);
 	if (!k)
@@ -386,7 +393,10 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 
 	transcript_read(&t, s, titled && r.h >= EARLIER_FROM_ROWS ? (size_t)r.h - 1 : 0);
 	bool failed = transcript_failed(&t, s);
-	draw_transcript(s, c, r, &t);
+	if (program_listing_rows(s))
+		draw_program_listing(s, c, r);
+	else
+		draw_transcript(s, c, r, &t);
 	canvas_clip(c, before);
 	if (titled)
 		draw_client_title(s, c, r, failed);

@@ -5,6 +5,7 @@
 #include "sim/invariants/check.h"
 #include "tui/layout/pane.h"
 #include "tui/layout/scene.h"
+#include "tui/panes/exercise/exercise.h"
 #include "tui/panes/story/commentary.h"
 #include "tui/panes/parts.h"
 
@@ -197,7 +198,11 @@ static void draw_story_title(const struct scene *s, struct canvas *c, struct rec
 	char right[64];
 	int w = snprintf(right, sizeof right, "INVARIANT %s", v ? v->rule : "");
 
-	draw_title(s, c, &story_pane, r.x, r.w, "", v ? right : keys_of(s, t));
+	if (!v && s->offered && s->offered->number)
+		snprintf(right, sizeof right, "practise it: `exercise %d`", s->offered->number);
+	else if (!v)
+		snprintf(right, sizeof right, "%s", keys_of(s, t));
+	draw_title(s, c, &story_pane, r.x, r.w, "", right);
 	if (v && w < r.w - 16 && s->l.title[PANE_STORY] >= 0)
 		canvas_restyle(c,
 			       (struct rect){r.x + r.w - 3 - w, s->l.title[PANE_STORY], w + 2, 1},
@@ -206,6 +211,10 @@ static void draw_story_title(const struct scene *s, struct canvas *c, struct rec
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
+	if (player_exercise(s->p)) {
+		goals_pane.draw(s, c, r, titled);
+		return;
+	}
 	struct rect before = canvas_clip(c, r), inside = {r.x + 1, r.y, r.w - 2, r.h};
 	bool focused = s->v->focus == PANE_STORY;
 	struct story t = story_of(s);
@@ -224,6 +233,8 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 
 static size_t lines(const struct scene *s, struct rect body)
 {
+	if (player_exercise(s->p))
+		return goals_pane.lines(s, body);
 	return lines_to_scroll(count_rows(s, body.w), body.h);
 }
 

@@ -86,7 +86,7 @@ const struct call *client_pane_call(const struct scene *s)
 	bool alive = c->state == CALL_OPEN || scene_is_new(s, c->done_event);
 	if (alive && c->outside)
 		return c;
-	if (only_drives(command.row))
+	if (only_drives(player_attempt(s->p)->row ? player_attempt(s->p)->row : command.row))
 		return alive ? c : NULL;
 	return strstr(command.text, label_of(player_shell(s->p), c)->text) ||
 		       (alive && only_steps(player_command_row(s->p)))

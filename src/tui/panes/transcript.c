@@ -7,6 +7,7 @@
 #include "base/split.h"
 #include "shell/interpreter/labels.h"
 #include "session/script/player/outputs.h"
+#include "session/script/rows.h"
 #include "tui/panes/condense.h"
 #include "tui/panes/reply.h"
 
@@ -175,6 +176,51 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 	return e;
 }
 
+/* Opening an exercise runs its set-up, whose output is not kept. */
+static void add_set_up(struct transcript *t, const struct exercise *x)
+{
+	for (size_t i = x->set_up.n; i-- > 0;) {
+		struct exchange e = {0};
+
+		text_safe(&e.command, x->commands.v[x->set_up.first + i].text, true);
+		vec_push(&t->list, e);
+	}
+}
+
+/* An answer to a prediction prints the commands that it runs, each after "> ". */
+static void unwrap_prediction(struct exchange *e, const struct attempt *running)
+{
+	struct buf reply = {0};
+
+	buf_clear(&e->command);
+	for (struct bytes rest = buf_bytes(&e->reply), line; bytes_split(&rest, '\n', &line);) {
+		bool is_command = bytes_starts(line, BYTES("> "));
+		struct buf *part = is_command ? &e->command : &reply;
+
+		buf_puts(part, !part->n ? "" : is_command ? "; " : "\n");
+		buf_put_bytes(part, is_command ? (struct bytes){line.p + 2, line.n - 2} : line);
+	}
+	if (running && !e->command.n)
+		put_as_typed(&e->command, running->command);
+	buf_free(&e->reply);
+	e->reply = reply;
+}
+
+static void add_input(struct transcript *t, const struct scene *s, size_t input, size_t end)
+{
+	const struct command_row *row = player_input_at(s->p, input).row;
+	const struct attempt *a = player_attempt(s->p);
+
+	if (row == &cmd_open_exercise && a->exercise && a->exercise->set_up.n) {
+		add_set_up(t, a->exercise);
+		return;
+	}
+	struct exchange e = read_exchange(s, input, end);
+	if (row == &cmd_submit && a->exercise && a->exercise->kind == EXERCISE_PREDICT)
+		unwrap_prediction(&e, a->is_running && a->command ? a : NULL);
+	vec_push(&t->list, e);
+}
+
 /* A quiz's question, a real client's request, or the last command of a script that is being run. */
 static void add_single_exchange(struct transcript *t, const struct scene *s)
 {
@@ -215,8 +261,9 @@ void transcript_read(struct transcript *t, const struct scene *s, size_t earlier
 
 		if (!current && t->list.n - t->current >= earlier)
 			break;
-		vec_push(&t->list, read_exchange(s, i - 1, end));
-		t->current += current;
+		add_input(t, s, i - 1, end);
+		if (current)
+			t->current = t->list.n;
 	}
 }
 

@@ -66,6 +66,8 @@ void draw_keys(const struct scene *s, struct canvas *c, int y)
 		items = key_bar_observing(&n);
 	else if (observation_of(s->w) && where_of(s->v) == ON_EMPTY_LINE)
 		items = key_bar(WHILE_TYPING, s->v, false, &n); /* there are no steps or events */
+	else if (player_exercise(s->p) && where_of(s->v) & (ON_STAGE | ON_EMPTY_LINE))
+		items = key_bar_exercise(s->p, where_of(s->v), &n);
 	n = without_quit(s->v, items, n);
 	int room = c->columns - item_width(c, &items[n - 2]) -
 		   item_width(c, item_for(s->v, &items[n - 1])) + 1;
@@ -124,7 +126,9 @@ static void draw_closed_prompt(const struct scene *s, struct canvas *c, int y)
 	int x = canvas_printf(c, 0, y, STYLE_HINT, "%s>", prompt_name(s)) + 2;
 
 	if (s->v->live && !s->v->notice.n && s->v->overlay == OVERLAY_NONE)
-		canvas_puts(c, x, y, STYLE_HINT, ": to type");
+		canvas_puts(c, x, y, STYLE_HINT,
+			    attempt_awaits_answer(player_attempt(s->p)) ? "SPACE to answer"
+									: ": to type");
 }
 
 void draw_prompt(const struct scene *s, struct canvas *c, int y)

@@ -1,6 +1,7 @@
 /* The keys that the last row names, in each place where a person can be. */
 #include "tui/screen/keys.h"
 
+#include "session/script/player/view.h"
 #include "tui/layout/pane.h"
 #include "tui/panes/pane.h"
 
@@ -35,6 +36,26 @@ static const struct bar_item quiz[] = {
     {"SPACE", "next question", {' '}}, {"←", "back", {K_LEFT}}, {"Q", "quiz off", {'Q'}},
     {":", "type", {':'}}, {"TAB", "pane", {K_TAB}}, {"?", "help", {'?'}},
     {"q", "quit", {'q'}}};
+static const struct bar_item exercise[] = {
+    {":", "type", {':'}}, {"←", "undo", {K_LEFT}}, {"=", "hint", {'='}},
+    {"r", "start again", {'r'}}, {"d", "exercises", {'d'}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
+    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+static const struct bar_item prediction[] = {
+    {"SPACE", "answer", {' '}}, {"←", "undo", {K_LEFT}}, {"r", "start again", {'r'}},
+    {"d", "exercises", {'d'}}, {"↑ ↓", "event", {K_UP, K_DOWN}}, {"TAB", "pane", {K_TAB}},
+    {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+static const struct bar_item solved[] = {
+    {"D", "next exercise", {'D'}}, {"←", "undo", {K_LEFT}}, {"r", "start again", {'r'}},
+    {"d", "exercises", {'d'}}, {":", "type", {':'}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
+    {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+static const struct bar_item counterexample[] = {
+    {"SPACE", "next", {' '}}, {"←", "back", {K_LEFT}}, {"r", "your program", {'r'}},
+    {"↑ ↓", "event", {K_UP, K_DOWN}}, {"=", "hint", {'='}}, {"TAB", "pane", {K_TAB}},
+    {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+static const struct bar_item exercise_line[] = {
+    {"←", "undo", {K_LEFT}}, {"=", "hint", {'='}}, {"↑", "history", {K_UP}},
+    {"ESC", "leave", {K_ESC}}, {"F2", "exercises", {K_F2}},
+    {"F1", "help", {K_F1}}, {"F10", "quit", {K_F10}}};
 static const struct bar_item pane[] = {
     {"↑↓", "move", {K_UP, K_DOWN}}, {"SPACE", "next", {' '}}, {"z", "zoom", {'z'}},
     {"ESC", "back", {K_ESC}}, {"TAB", "pane", {K_TAB}}, {":", "type", {':'}},
@@ -72,6 +93,19 @@ const struct bar_item *key_bar_observing(size_t *n)
 {
 	*n = COUNT(observes);
 	return observes;
+}
+
+const struct bar_item *key_bar_exercise(const struct player *p, unsigned where, size_t *n)
+{
+	if (where & ON_EMPTY_LINE)
+		return *n = COUNT(exercise_line), exercise_line;
+	if (player_submission(p).is_counterexample)
+		return *n = COUNT(counterexample), counterexample;
+	if (player_has_solved(p))
+		return *n = COUNT(solved), solved;
+	if (player_exercise(p)->kind == EXERCISE_PREDICT)
+		return *n = COUNT(prediction), prediction;
+	return *n = COUNT(exercise), exercise;
 }
 
 const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole, size_t *n)

@@ -1,4 +1,4 @@
-/* The menu of demos: two shelves, each grouped by topic, and a picture of the selected demo. */
+/* The menu of demos: three shelves, each grouped by topic, and a picture of the selected demo. */
 #include "tui/screen/menu.h"
 
 #include <stdio.h>
@@ -9,20 +9,24 @@
 
 enum { TITLE = 7, NARROW = 35, STEPS = 47, SUMMARY = 57, PICTURE = 9, TOPIC_DEMOS_MAX = 12 };
 
-size_t menu_second_shelf(const struct demo *demos, size_t n)
+enum shelf menu_shelf(const struct demo *d)
 {
-	while (n > 0 && demos[n - 1].incident)
-		n--;
-	return n;
+	return d->exercise ? SHELF_EXERCISES : d->incident ? SHELF_INCIDENTS : SHELF_DEMOS;
+}
+
+int menu_number(const struct demo *d)
+{
+	return d->exercise ? d->exercise->number : d->incident ? d->incident : d->number;
 }
 
 static const struct topic {
-	bool incidents;
+	enum shelf shelf;
 	const char *name;
 	int numbers[TOPIC_DEMOS_MAX];
 } topics[] = {
-#define DEMOS(name, ...) {false, name, {__VA_ARGS__}},
-#define INCIDENTS(name, ...) {true, name, {__VA_ARGS__}},
+#define DEMOS(name, ...) {SHELF_DEMOS, name, {__VA_ARGS__}},
+#define INCIDENTS(name, ...) {SHELF_INCIDENTS, name, {__VA_ARGS__}},
+#define EXERCISES(name, ...) {SHELF_EXERCISES, name, {__VA_ARGS__}},
 #include "tui/screen/topics.def"
 };
 
@@ -31,30 +35,22 @@ enum { TOPICS = sizeof topics / sizeof *topics };
 /* An index in topics[]; TOPICS for the user's own demos, and others that no topic lists. */
 static size_t topic_of(const struct demo *d)
 {
-	int number = d->incident ? d->incident : d->number;
-
-	for (size_t t = 0; t < TOPICS && number && !d->own; t++)
-		for (int i = 0; i < TOPIC_DEMOS_MAX && topics[t].incidents == !!d->incident; i++)
-			if (topics[t].numbers[i] == number)
+	for (size_t t = 0; t < TOPICS && menu_number(d) && !d->own; t++)
+		for (int i = 0; i < TOPIC_DEMOS_MAX && topics[t].shelf == menu_shelf(d); i++)
+			if (topics[t].numbers[i] == menu_number(d))
 				return t;
 	return TOPICS;
 }
 
-/* Appends the demos first .. end - 1 by topic. */
-static void add_by_topic(menu_order *order, const struct demo *demos, size_t first, size_t end)
-{
-	for (size_t t = 0; t <= TOPICS; t++)
-		for (size_t i = first; i < end; i++)
-			if (topic_of(&demos[i]) == t)
-				vec_push(order, i);
-}
-
 size_t menu_list(menu_order *order, const struct demo *demos, size_t n, size_t selected)
 {
-	size_t shelf = menu_second_shelf(demos, n), position = 0;
+	size_t position = 0;
 
-	add_by_topic(order, demos, 0, shelf);
-	add_by_topic(order, demos, shelf, n);
+	for (enum shelf shelf = SHELF_DEMOS; shelf < SHELVES; shelf++)
+		for (size_t t = 0; t <= TOPICS; t++)
+			for (size_t i = 0; i < n; i++)
+				if (menu_shelf(&demos[i]) == shelf && topic_of(&demos[i]) == t)
+					vec_push(order, i);
 	while (position + 1 < order->n && order->v[position] != selected)
 		position++;
 	return position;
@@ -65,9 +61,24 @@ static const char *title_of(const struct demo *d)
 {
 	int skipped = 0;
 
+	if (d->exercise)
+		return d->exercise->title;
 	if (d->incident)
 		sscanf(d->title, "%*s %*s %n", &skipped);
 	return d->title + skipped;
+}
+
+static void draw_exercise_summary(struct canvas *c, int x, int y, enum style st,
+				  const struct demo *d)
+{
+	static const char *const tasks[] = {[EXERCISE_PREDICT] = "predict the results",
+					    [EXERCISE_MAKE] = "make it happen",
+					    [EXERCISE_REPAIR] = "repair the cluster",
+					    [EXERCISE_SAFE] = "write a safe program"};
+
+	if (d->is_solved)
+		canvas_puts(c, TITLE - 2, y, STYLE_LEADER, "√");
+	canvas_puts(c, x, y, st, d->exercise->error ? "invalid" : tasks[d->exercise->kind]);
 }
 
 static void draw_demo(struct canvas *c, int y, const struct demo *d, bool selected)
@@ -75,6 +86,8 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 	enum style st = selected ? STYLE_SELECTED : STYLE_NORMAL;
 	bool counts = c->columns >= 100; /* else the summary needs the room */
 	int summary = counts ? SUMMARY : c->columns >= 76 ? NARROW : c->columns;
+	if (d->exercise && c->columns >= 76)
+		summary = STEPS + 2, counts = false;
 	int end = TITLE + canvas_width(c, bytes_of(title_of(d))) + 2;
 
 	if (!counts && end > summary) /* a long title pushes its summary aside */
@@ -82,28 +95,31 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 
 	canvas_fill(c, (struct rect){1, y, c->columns - 2, 1}, st, ' ');
 	canvas_puts(c, 1, y, st, selected ? ">" : "");
-	if (d->number || d->incident)
-		canvas_printf(c, 3, y, st, "%2d", d->number + d->incident);
+	if (menu_number(d))
+		canvas_printf(c, 3 - (d->exercise != NULL), y, st, "%2d", menu_number(d));
 	draw_bytes(c, TITLE, y, (counts ? STEPS : summary) - TITLE - 1, st, bytes_of(title_of(d)),
 		   false);
 	if (counts)
 		canvas_printf(c, STEPS, y, st, "%2zu steps", d->steps);
-	draw_bytes(c, summary, y, c->columns - summary, st, bytes_of(d->summary), false);
+	if (d->exercise)
+		draw_exercise_summary(c, summary, y, st, d);
+	else
+		draw_bytes(c, summary, y, c->columns - summary, st, bytes_of(d->summary), false);
 }
 
-static void draw_shelves(const struct scene *s, struct canvas *c, int y, bool second)
+static void draw_shelves(const struct scene *s, struct canvas *c, int y, enum shelf shown)
 {
-	static const char *const names[] = {"How etcd works", "Incidents"};
+	static const char *const names[] = {"How etcd works", "Incidents", "Exercises"};
+	static const char *const arguments[] = {"demos", "incidents", "exercises"};
 	int x = 2;
 
-	for (int i = 0; i < 2; i++) {
+	for (enum shelf i = SHELF_DEMOS; i < SHELVES; i++) {
 		int from = x;
-		if (i == second)
+		if (i == shown)
 			x = canvas_printf(c, x, y, STYLE_STAGE, "►%s◄", names[i]);
 		else
 			x = canvas_printf(c, x, y, STYLE_NORMAL, " %s ", names[i]);
-		if (i != second)
-			spots_add(s->spots, (struct rect){from, y, x - from, 1}, "shelf");
+		spots_add(s->spots, (struct rect){from, y, x - from, 1}, "shelf %s", arguments[i]);
 		x += 2;
 	}
 	canvas_puts(c, x, y, STYLE_HINT, "TAB");
@@ -118,7 +134,7 @@ struct menu_row {
 typedef VEC(struct menu_row) menu_rows;
 
 /* Lists one shelf; returns the row of the selected demo. */
-static size_t list_rows(menu_rows *rows, const struct scene *s, bool incidents)
+static size_t list_rows(menu_rows *rows, const struct scene *s, enum shelf shelf)
 {
 	size_t topic = SIZE_MAX, selected = 0;
 	menu_order order = {0};
@@ -127,7 +143,7 @@ static size_t list_rows(menu_rows *rows, const struct scene *s, bool incidents)
 	for (size_t i = 0; i < order.n; i++) {
 		const struct demo *d = &s->demos[order.v[i]];
 
-		if (!!d->incident != incidents)
+		if (menu_shelf(d) != shelf)
 			continue;
 		if (topic_of(d) != topic)
 			vec_push(rows, (struct menu_row){order.v[i], true});
@@ -161,36 +177,66 @@ static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r,
 	return below;
 }
 
+static void put_instructions(struct buf *out, const struct scene *s, enum shelf shelf)
+{
+	size_t solved = 0, exercises = 0;
+
+	for (size_t i = 0; i < s->ndemos; i++) {
+		exercises += s->demos[i].exercise != NULL;
+		solved += s->demos[i].is_solved;
+	}
+	if (s->v->menu_number)
+		buf_printf(out, "%d_  ENTER, or one more digit", s->v->menu_number);
+	else if (shelf == SHELF_EXERCISES)
+		buf_printf(out, "%zu of %zu solved; a number opens one, or ↑ ↓ and ENTER", solved,
+			   exercises);
+	else
+		buf_puts(out, "a number opens a demo; or ↑ ↓ and ENTER");
+}
+
+/* Below the list: a picture of the selected demo, or the task of the selected exercise. */
+static void draw_preview(const struct scene *s, struct canvas *c, struct rect r,
+			 const struct demo *d)
+{
+	const struct exercise *e = d->exercise;
+
+	if (e)
+		draw_block(c, (struct rect){2, r.y, r.w - 4, r.h}, STYLE_NORMAL, ATTR_BOLD,
+			   e->error ? e->error : e->tasks.v[0].question, "…");
+	else if (r.h)
+		example_draw(s, c, r, true);
+}
+
 void draw_menu(const struct scene *s, struct canvas *c)
 {
-	size_t shelf = menu_second_shelf(s->demos, s->ndemos);
-	bool second = s->v->over.selected >= shelf;
-	char typed[64];
+	enum { TASK_ROWS = 2 };
+	const struct demo *chosen =
+	    s->v->over.selected < s->ndemos ? &s->demos[s->v->over.selected] : NULL;
+	enum shelf shelf = chosen ? menu_shelf(chosen) : SHELF_DEMOS;
+	struct buf instructions = {0};
 
-	snprintf(typed, sizeof typed, "%d_  ENTER, or one more digit", s->v->menu_number);
-	struct rect r = draw_page_frame(
-	    s, c, "Demos", s->v->menu_number ? typed : "a number opens a demo; or ↑ ↓ and ENTER");
-	if (s->ndemos == 0) {
+	put_instructions(&instructions, s, shelf);
+	struct rect r = draw_page_frame(s, c, shelf == SHELF_EXERCISES ? "Exercises" : "Demos",
+					buf_str(&instructions));
+	buf_free(&instructions);
+	if (!chosen) {
 		canvas_puts(c, 3, 2, STYLE_NORMAL, "No demos were found.");
 		return;
 	}
-	int picture = s->l.kind >= LAYOUT_LARGE ? PICTURE : 0;
-	struct rect list = {0, r.y + 1, c->columns, r.h - 3 - picture};
+	int preview = chosen->exercise ? TASK_ROWS : s->l.kind >= LAYOUT_LARGE ? PICTURE : 0;
+	struct rect list = {0, r.y + 1, c->columns, r.h - 3 - preview};
 	menu_rows rows = {0};
-	size_t selected = list_rows(&rows, s, second);
+	size_t selected = list_rows(&rows, s, shelf);
 
 	list.h = min_int(list.h, (int)rows.n + 1);
-	if (shelf < s->ndemos)
-		draw_shelves(s, c, r.y, second);
+	draw_shelves(s, c, r.y, shelf);
 	size_t below = draw_list(s, c, list, &rows, selected);
 
 	vec_free(&rows);
 	if (below)
 		canvas_printf(c, TITLE, list.y + list.h, STYLE_HINT, "↓ %zu more", below);
-	if (picture)
-		example_draw(s, c, (struct rect){0, list.y + list.h + 1, c->columns, picture},
-			     true);
+	draw_preview(s, c, (struct rect){0, list.y + list.h + 1, c->columns, preview}, chosen);
 	draw_bytes(c, 1, r.y + r.h - 1, c->columns - 2, STYLE_HINT,
-		   BYTES("A demo starts a new cluster. Your commands are saved to a file first."),
+		   BYTES("Each starts a new cluster. Your commands are saved to a file first."),
 		   false);
 }

@@ -5,8 +5,11 @@
 #include "tui/layout/scene.h"
 
 void draw_menu(const struct scene *s, struct canvas *c);
-/* Where the second shelf, the incidents, begins in a list of demos; n: it is empty. */
-size_t menu_second_shelf(const struct demo *demos, size_t n);
+
+enum shelf { SHELF_DEMOS, SHELF_INCIDENTS, SHELF_EXERCISES, SHELVES };
+enum shelf menu_shelf(const struct demo *d);
+/* The entry's number on its shelf; 0: it has none. */
+int menu_number(const struct demo *d);
 
 typedef VEC(size_t) menu_order;
 /* Appends the indexes of the demos in the order of the menu.  Returns the position of `selected`

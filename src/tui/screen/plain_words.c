@@ -276,9 +276,23 @@ void plain_error(struct plain *t)
 	buf_free(&b);
 }
 
+void plain_notes(struct plain *t)
+{
+	struct buf notes = {0};
+
+	session_put_notes(t->session, &notes);
+	plain_prose(t, "", buf_str(&notes));
+	buf_free(&notes);
+}
+
 /* Tells a script that was loaded: its title, how the members stand, and the first question. */
 void plain_start(struct plain *t)
 {
+	if (player_attempt(t->p)->exercise) { /* its notes introduce it */
+		plain_members(t, true);
+		plain_notes(t);
+		return;
+	}
 	plain_prose(t, "", player_title(t->p));
 	plain_prose(t, "", player_narration(t->p));
 	plain_members(t, true);
@@ -300,6 +314,7 @@ void plain_news(struct plain *t)
 	else if (moved)
 		plain_put(t, player_output(t->p)), plain_error(t), plain_members(t, false),
 		    plain_narrative(t);
+	plain_notes(t);
 	t->at = at;
 	t->steps = steps;
 	t->step = player_step_number(t->p);

@@ -54,6 +54,8 @@ void plain_step(struct plain *t, bool events);
 void plain_error(struct plain *t);
 /* A script that was loaded: its title, how the members stand, and the first question. */
 void plain_start(struct plain *t);
+/* What has changed in the open exercise, unless a command has said so. */
+void plain_notes(struct plain *t);
 /* What has changed since something was said last, without the events. */
 void plain_news(struct plain *t);
 

@@ -2,6 +2,7 @@
 #include "tui/layout/scene.h"
 
 #include "kube/components/api.h"
+#include "session/interactive/exercises.h"
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
 #include "tui/panes/parts.h"
@@ -53,9 +54,13 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 {
 	*s = (struct scene){.p = p, .w = player_world(p), .mark = player_mark(p), .v = v};
 	s->lacks_journal = session && session_lacks_journal(session);
-	if (session && (v->overlay == OVERLAY_MENU ||
-			v->welcome)) /* nobody else needs the list, and it reads files */
+	/* These read files, so they are asked for only where they are shown. */
+	if (session && v->overlay == OVERLAY_MENU)
+		s->ndemos = session_menu(session, &s->demos);
+	else if (session && v->welcome)
 		s->ndemos = session_demos(session, &s->demos);
+	if (session && v->live && player_is_lesson(p) && player_end_text(p)[0])
+		s->offered = session_demo_exercise(session);
 	if (v->asks) { /* the step has not run: nothing is new in it */
 		s->mark.events = s->w->events;
 		s->mark.ntrace = player_trace(p)->end;

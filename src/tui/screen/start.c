@@ -38,6 +38,7 @@ static int draw_choices(const struct scene *s, struct canvas *c, struct rect r)
 	} choices[] = {
 	    {"SPACE", "go through it step by step, forward and back", "press 32"},
 	    {"d", "demos: a crash, a partition, a lease expiry", "demos"},
+	    {"d TAB", "incidents, then exercises that are checked", "demos exercises"},
 	    {":", "type a command:  put /a 1    get /a    kill S1", "type "},
 	    {"? q", "help, quit", "keys"},
 	};

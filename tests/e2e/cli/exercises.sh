@@ -65,4 +65,5 @@ for arguments in '--grade --exercises=../own b' '--grade --exercises=missing b' 
 done
 try run --grade --exercises=../own b
 has "$work/err" 'one.scope:7: unknown keyword "gaol"'
+is 'stop outside a program' "$(echo 'stop S1' | "$ETCDSCOPE" run - 2>&1 | grep -c 'kill S1')" 1
 finish

@@ -96,6 +96,7 @@ static void run_child(const char *term, const char *const *args, const char *con
 	setenv("ETCDSCOPE_TEST", "1", 1);
 	setenv("XDG_STATE_HOME", state_dir, 1);
 	setenv("XDG_CONFIG_HOME", state_dir, 1);
+	setenv("XDG_DATA_HOME", state_dir, 1);
 	unsetenv("NO_COLOR");
 	unsetenv("COLORFGBG");
 	unsetenv("COLORTERM");

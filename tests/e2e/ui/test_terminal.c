@@ -523,7 +523,7 @@ static void demos_by_number(void **state)
 	assert_shows(s, "Demo 4 ");
 	press(s, "d\t19");
 	assert_shows(s, "Incident 19 ");
-	press(s, "d\t1\033[B4"); /* an arrow drops the first digit */
+	press(s, "di1\033[B4"); /* an arrow drops the first digit */
 	assert_shows(s, "Demo 4 ");
 	stop(s);
 }

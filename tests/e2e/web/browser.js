@@ -139,6 +139,31 @@ async function checkHomework() {
   await shows("step 3 of 10");
 }
 
+async function typeLine(line) {
+  await ask("Input.insertText", { text: line });
+  await key("Enter", "\r");
+  while (await value("calls.web_is_busy()"));
+}
+
+async function checkExercise() {
+  await open();
+  await value("engine.put('exercise counter'), act(calls.web_execute)");
+  await key(":", ":");
+  for (const line of ["get /n", "put /n $((VALUE+1))", "submit"]) await typeLine(line);
+  await shows("fails in 3 of 6 schedules");
+  await click("#to-lesson");
+  await click("#answer");
+  await shows("Hint 1 of 3");
+  await key("ArrowLeft");
+  await key(":", ":");
+  for (const line of [`txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "retry if $TXN = FAILURE", "submit"]) await typeLine(line);
+  await shows("Holds in all 8 schedules");
+  await value("keepWork()");
+  await open();
+  await click("#menu");
+  await shows("1 of 24 solved");
+}
+
 async function main() {
   const { targetInfos } = await ask("Target.getTargets");
   const target = targetInfos.find((t) => t.type === "page").targetId;
@@ -186,6 +211,8 @@ async function main() {
   await checkSizes();
   await checkButtons();
   await checkHomework();
+  await checkExercise();
+  await value("localStorage.clear()");
   await checkMotion();
   const median = times[times.length >> 1];
   console.log(`first picture ${first} ms, median step ${median.toFixed(1)} ms, ${fs.statSync(page).size} bytes`);

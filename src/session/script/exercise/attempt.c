@@ -28,6 +28,11 @@ bool attempt_takes_program(const struct attempt *a)
 	return a->exercise && a->exercise->kind == EXERCISE_SAFE;
 }
 
+bool attempt_awaits_answer(const struct attempt *a)
+{
+	return a->exercise && a->exercise->kind == EXERCISE_PREDICT && a->state == ATTEMPT_OPEN;
+}
+
 bool attempt_lets_time_pass(const struct attempt *a)
 {
 	return is_over(a) || a->exercise->kind == EXERCISE_MAKE ||
@@ -165,7 +170,7 @@ static bool begin_inner(struct attempt *a, struct shell *sh, struct bytes text, 
 	text = command_keep(sh, text);
 	command_line_read(&l, text, &ignored);
 	a->row = l.row;
-	a->command = text.p;
+	a->command = l.command.p;
 	bool begun = judge_begin(&a->judge, sh, &l, may_reject);
 	command_line_free(&l);
 	buf_free(&ignored);

@@ -35,7 +35,7 @@ struct attempt {
 	struct program_memory memory;
 	enum program_effect effect; /* of the last line */
 
-	/* The command that runs for the typed one, for a prediction or an expanded line; else NULL. */
+	/* The command that runs for the typed one, without `as NAME`; NULL unless they differ. */
 	const struct command_row *row;
 	const char *command;
 };
@@ -55,6 +55,8 @@ void attempt_step(struct attempt *a, struct shell *sh);
 
 /* Whether typed lines are lines of a program, which program_split reads instead of pasted_read. */
 bool attempt_takes_program(const struct attempt *a);
+/* Whether a prediction has a question that is not answered yet. */
+bool attempt_awaits_answer(const struct attempt *a);
 /* Whether `wait`, `step` and `stepping` may be typed. */
 bool attempt_lets_time_pass(const struct attempt *a);
 /* Whether a condition looks for this command's response, so that it counts although it only looks. */

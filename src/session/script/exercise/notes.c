@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "base/split.h"
 #include "base/text.h"
 #include "session/script/exercise/allow.h"
 
@@ -26,6 +27,19 @@ void exercise_put_count(struct buf *out, const struct exercise *e, size_t comman
 	buf_printf(out, "%zu %s%s", commands, units[e->kind], commands == 1 ? "" : "s");
 	if (e->par >= 0)
 		buf_printf(out, ", par %d", e->par);
+}
+
+void exercise_put_commands(struct buf *out, const struct exercise *e, struct index_range commands)
+{
+	for (size_t i = 0; i < commands.n; i++) {
+		struct bytes rest = e->commands.v[commands.first + i].text, line;
+
+		buf_puts(out, !i ? "" : out->p[out->n - 1] == '&' ? " " : "; ");
+		while (bytes_split(&rest, '\n', &line)) {
+			text_safe(out, line, false);
+			buf_puts(out, rest.n ? " / " : "");
+		}
+	}
 }
 
 /* n is below a million. */
@@ -81,11 +95,11 @@ static void put_note(struct buf *out, const char *label, const char *text)
 static void put_commands(struct buf *out, const char *label, const struct exercise *e,
 			 struct index_range commands)
 {
-	for (size_t i = 0; i < commands.n; i++) {
-		buf_printf(out, "%s%s", i ? "" : "note: ", i ? "; " : label);
-		text_safe(out, e->commands.v[commands.first + i].text, false);
-	}
-	buf_puts(out, commands.n ? "\n" : "");
+	if (!commands.n)
+		return;
+	buf_printf(out, "note: %s", label);
+	exercise_put_commands(out, e, commands);
+	buf_putc(out, '\n');
 }
 
 static void put_question(struct buf *out, const struct exercise *e, size_t i)

@@ -18,6 +18,8 @@ void notes_put_hint(struct buf *out, const struct exercise *e, const struct atte
 void exercise_put_title(struct buf *out, const struct exercise *e);
 /* "3 commands, par 3" */
 void exercise_put_count(struct buf *out, const struct exercise *e, size_t commands);
+/* "put /a 1; get /a" */
+void exercise_put_commands(struct buf *out, const struct exercise *e, struct index_range commands);
 /* "Holds in all 5,387 schedules: ..." or "fails in 665 of 2,930 schedules" */
 void search_put_summary(struct buf *out, const struct exercise *e, const struct search_result *r);
 /* What the last line of a program has done, if it is an assignment or a jump. */

@@ -8,6 +8,9 @@
 /* Sets where `exercise NAME` looks.  Call it before the first input; the catalog must outlive p. */
 void player_set_catalog(struct player *p, struct catalog *c);
 
+/* The exercise that the session's first command opens; NULL if that is another command. */
+const struct exercise *player_first_exercise(const struct player *p);
+
 /* Searches the schedules of the program that has been typed; player_submission has the result.  A
  * counterexample becomes a branch, which a player that keeps lessons also switches to.  The search
  * shows its progress and may rest like a long command.  False: Ctrl-C has stopped it. */

@@ -182,11 +182,15 @@ const char *player_command_text(const struct player *p)
 
 const char *player_command_alone(const struct player *p)
 {
+	if (p->stage.attempt.command)
+		return p->stage.attempt.command;
 	return last_command(p) ? last_command(p)->text + last_command(p)->command_at : "";
 }
 
 const struct command_row *player_command_row(const struct player *p)
 {
+	if (p->stage.attempt.row)
+		return p->stage.attempt.row;
 	return last_command(p) ? last_command(p)->row : NULL;
 }
 
@@ -296,10 +300,13 @@ static void describe_origin(const struct branch *b, struct buf *out)
 struct branch_line player_branch_line(const struct player *p, size_t i)
 {
 	const struct branch *b = p->branches.v[i];
+	struct player_position at = b == p->b ? p->at : b->left_at;
 	struct branch_line l = {.parent = SIZE_MAX,
 				.left = b->from_step,
 				.steps = count_steps(p, b),
-				.at = branch_step(b, b == p->b ? p->at : b->left_at)};
+				.at = branch_step(b, at),
+				.inputs_ahead = b->inputs.n - at.input,
+				.event = at.event};
 
 	for (size_t k = 0; b->parent[0] && k < p->branches.n; k++)
 		if (strcmp(p->branches.v[k]->name, b->parent) == 0)

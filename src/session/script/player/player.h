@@ -141,6 +141,8 @@ const char *player_branch_at(const struct player *p, size_t i); /* its name */
  * steps, and the one in which somebody stands or stood last. */
 struct branch_line {
 	size_t parent, left, steps, at;
+	size_t inputs_ahead; /* of that position, which is `event` events into the first of them */
+	uint64_t event;
 };
 struct branch_line player_branch_line(const struct player *p, size_t i);
 /* Where one stands in it, how long it is and where it left its parent, as `branch` prints it. */

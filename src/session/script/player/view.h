@@ -69,7 +69,8 @@ const char *player_end_text(const struct player *p);
 
 /* The command that is running or ran last. */
 const char *player_command_text(const struct player *p);
-/* The same without `as NAME`. */
+/* The same without `as NAME`.  In an exercise, this and the row are of the command that runs for the
+ * typed one: an expanded line of a program, or a command of a prediction. */
 const char *player_command_alone(const struct player *p);
 const struct command_row *player_command_row(const struct player *p); /* NULL: there is none */
 /* What that command has printed so far. */

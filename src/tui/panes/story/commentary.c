@@ -133,7 +133,9 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 	else if (sim_under_way(s->w))
 		buf_puts(out,
 			 "Messages or disk writes are in flight: `wait quiet` lets them finish.");
-	else if (narrative_put_outlook(out, player_shell(s->p)) || put_lease_hint(s, out))
+	else if (!attempt_lets_time_pass(player_attempt(s->p)) ||
+		 narrative_put_outlook(out, player_shell(s->p)) || put_lease_hint(s, out) ||
+		 player_exercise(s->p))
 		return;
 	else if (has_narrative)
 		put_key_hint(s, out);

@@ -1,0 +1,15 @@
+/* The parts of the screen that an exercise changes: GOALS replaces STORY, and CLIENT lists a program. */
+#ifndef TUI_PANES_EXERCISE_EXERCISE_H
+#define TUI_PANES_EXERCISE_EXERCISE_H
+
+#include "tui/layout/scene.h"
+
+extern const struct pane goals_pane;
+/* The rows that GOALS needs in a body of that width, for all but its context. */
+int goals_rows(const struct scene *s, int columns);
+
+/* The rows of the program that CLIENT lists in place of its transcript; 0: it lists none. */
+int program_listing_rows(const struct scene *s);
+void draw_program_listing(const struct scene *s, struct canvas *c, struct rect r);
+
+#endif

@@ -1,0 +1,279 @@
+#include "tui/panes/exercise/goal_items.h"
+
+#include <inttypes.h>
+
+#include "session/script/exercise/allow.h"
+#include "session/script/exercise/notes.h"
+#include "tui/panes/story/commentary.h"
+
+enum item_look { LOOK_TEXT, LOOK_ASIDE, LOOK_TASK, LOOK_OPEN, LOOK_MET, LOOK_FAILED, LOOK_ADVICE };
+
+static const struct goal_item looks[] = {
+    [LOOK_TEXT] = {.mark = ""},
+    [LOOK_ASIDE] = {.mark = "", .style = STYLE_HINT},
+    [LOOK_TASK] = {.mark = "?", .attr = ATTR_BOLD},
+    [LOOK_OPEN] = {.mark = "·"},
+    [LOOK_MET] = {.mark = "√", .mark_style = STYLE_LEADER},
+    [LOOK_FAILED] = {.mark = "×", .mark_style = STYLE_ERROR, .style = STYLE_ERROR_TEXT},
+    [LOOK_ADVICE] = {.mark = "!", .mark_style = STYLE_ACCENT, .style = STYLE_ACCENT_TEXT},
+};
+
+struct reader {
+	struct goal_items *g;
+	const struct scene *s;
+	const struct exercise *e;
+	const struct attempt *a;
+	bool has_begun; /* a command has been typed */
+	bool new_group;
+};
+
+/* Returns the item's text, to append to.  An item that stays empty is not shown. */
+static struct buf *add(struct reader *r, enum item_look look, enum item_rank rank, const char *text)
+{
+	struct goal_item item = looks[look];
+
+	item.rank = rank;
+	item.begins_group = r->new_group;
+	r->new_group = false;
+	buf_puts(&item.text, text);
+	vec_push(&r->g->list, item);
+	return &r->g->list.v[r->g->list.n - 1].text;
+}
+
+static void add_commands(struct reader *r, enum item_rank rank, const char *label,
+			 struct index_range commands)
+{
+	if (commands.n)
+		exercise_put_commands(add(r, LOOK_ASIDE, rank, label), r->e, commands);
+}
+
+static void add_story(struct reader *r, enum item_rank rank)
+{
+	if (!r->has_begun)
+		return;
+	struct buf *text =
+	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : "");
+	if (!text->n)
+		attempt_put_effect(text, r->a);
+	if (!text->n)
+		commentary_put(r->s, text);
+}
+
+static void add_task(struct reader *r, const struct exercise_task *task, bool is_needed)
+{
+	bool is_asked_for = player_hint(r->s->p).shown > r->e->hints.n;
+	enum item_rank otherwise = player_has_solved(r->s->p) ? RANK_ZOOMED : RANK_CONTEXT;
+
+	add(r, LOOK_TASK, is_needed || is_asked_for ? RANK_NEWS : otherwise, task->question);
+}
+
+static void add_hints(struct reader *r)
+{
+	struct player_hint hint = player_hint(r->s->p);
+
+	for (size_t i = 1; i <= hint.seen; i++)
+		buf_printf(add(r, i == hint.shown ? LOOK_ADVICE : LOOK_ASIDE,
+			       i == hint.shown ? RANK_NEWS : RANK_ZOOMED, ""),
+			   "Hint %zu of %zu: %s", i, r->e->hints.n, r->e->hints.v[i - 1]);
+}
+
+static void add_rules(struct reader *r)
+{
+	bool is_asked_for = player_hint(r->s->p).shown > r->e->hints.n;
+	enum item_rank rank = r->has_begun && !is_asked_for ? RANK_CONTEXT : RANK_NEEDED;
+
+	r->new_group = true;
+	allow_put_list(add(r, LOOK_ASIDE, rank, "Allowed: "), r->e);
+	for (size_t i = 0; i < r->e->rivals.n; i++)
+		add_commands(r, RANK_CONTEXT, "B runs: ", r->e->rivals.v[i]);
+	add_commands(r, RANK_ZOOMED, "Set-up: ", r->e->set_up);
+}
+
+static void add_checklist(struct reader *r, uint32_t met, enum item_rank rank)
+{
+	r->new_group = true;
+	for (size_t i = 0; i < r->e->goals.n; i++)
+		add(r, met >> i & 1 ? LOOK_MET : LOOK_OPEN, rank, r->e->goals.v[i].text);
+	r->new_group = true;
+}
+
+/* --- make and repair */
+
+static void read_checklist(struct reader *r)
+{
+	const struct attempt *a = r->a;
+	bool is_solved = a->state == ATTEMPT_SOLVED;
+
+	add_task(r, &r->e->tasks.v[0], !r->has_begun);
+	add_checklist(r, a->goals_met, is_solved || !r->has_begun ? RANK_STORY : RANK_NEEDED);
+	if (is_solved)
+		add(r, LOOK_ADVICE, RANK_NEWS, r->e->tasks.v[0].answer);
+	else if (a->state == ATTEMPT_OVER_LIMIT)
+		add(r, LOOK_FAILED, RANK_NEWS, attempt_limit_text);
+	else if (a->message && r->has_begun)
+		add(r, a->state == ATTEMPT_FAILED ? LOOK_FAILED : LOOK_ADVICE, RANK_NEWS,
+		    a->message->text);
+	add_hints(r);
+	add_story(r, a->message || is_solved ? RANK_CONTEXT : RANK_STORY);
+	if (!is_solved)
+		add_rules(r);
+	if (a->state == ATTEMPT_OPEN)
+		buf_printf(&r->g->status, "%d of %zu", __builtin_popcount(a->goals_met),
+			   r->e->goals.n);
+	else
+		buf_puts(&r->g->status, is_solved ? "solved" : "failed: ← undoes");
+}
+
+/* --- predictions */
+
+static void add_answers(struct reader *r)
+{
+	const struct attempt *a = r->a;
+
+	for (size_t i = 0; i < a->commands; i++) {
+		bool is_right = a->goals_met >> i & 1, is_last = i + 1 == a->commands;
+		struct buf *text = add(r, is_right ? LOOK_MET : LOOK_FAILED,
+				       is_last && !a->is_running ? RANK_NEWS : RANK_CONTEXT, "");
+
+		if (!is_last || a->is_running) {
+			buf_puts(text, r->e->goals.v[i].text);
+			continue;
+		}
+		if (!is_right) {
+			buf_puts(text, "Not ");
+			text_safe(text, a->judge.answer, false);
+		}
+		buf_printf(text, "%s%s", is_right ? "Right: " : ", but ",
+			   *r->e->tasks.v[i].answer ? r->e->tasks.v[i].answer : "see the panes.");
+	}
+}
+
+static void read_prediction(struct reader *r)
+{
+	const struct attempt *a = r->a;
+	int right = __builtin_popcount(a->goals_met);
+
+	add_answers(r);
+	add_story(r, a->is_running ? RANK_NEEDED : RANK_CONTEXT);
+	r->new_group = true;
+	if (a->state == ATTEMPT_OVER_LIMIT) {
+		add(r, LOOK_FAILED, RANK_NEWS, attempt_limit_text);
+	} else if (a->state == ATTEMPT_OPEN) {
+		add_task(r, &r->e->tasks.v[a->commands], true);
+		if (!a->is_running)
+			add_commands(r, RANK_NEEDED,
+				     "Your answer runs: ", r->e->tasks.v[a->commands].commands);
+		add_hints(r);
+		buf_printf(&r->g->status, "question %zu of %zu", a->commands + 1, r->e->goals.n);
+	} else {
+		buf_printf(add(r, LOOK_TEXT, RANK_NEEDED, ""), "%d of %zu answers are right.%s",
+			   right, r->e->goals.n,
+			   a->state == ATTEMPT_SOLVED ? "" : " r starts again.");
+		buf_puts(&r->g->status, a->state == ATTEMPT_SOLVED ? "solved" : "not solved");
+	}
+}
+
+/* --- programs */
+
+static void add_failure(struct reader *r, const struct search_result *result)
+{
+	add(r, LOOK_FAILED, RANK_NEWS,
+	    result->violated ? result->violated->text : result->message.p);
+	if (result->tip)
+		add(r, LOOK_ADVICE, RANK_NEWS, result->tip->text);
+	search_put_summary(&r->g->status, r->e, result);
+	r->new_group = true;
+}
+
+static void add_verdict(struct reader *r, struct player_submission submitted)
+{
+	const struct search_result *result = submitted.result;
+
+	if (submitted.is_running) {
+		buf_printf(add(r, LOOK_TEXT, RANK_NEWS, ""),
+			   "%" PRIu64 " schedules have run, and %" PRIu64 " have failed.",
+			   result->schedules, result->failures);
+		buf_puts(&r->g->status, "searching");
+	} else if (result->verdict == VERDICT_PASS) {
+		search_put_summary(add(r, LOOK_MET, RANK_NEWS, ""), r->e, result);
+		add(r, LOOK_ADVICE, RANK_NEWS, r->e->tasks.v[0].answer);
+		buf_puts(&r->g->status, "solved");
+	} else if (result->verdict == VERDICT_FAIL) {
+		add_failure(r, result);
+		add(r, LOOK_TEXT, RANK_NEEDED, "Type more lines, or remove the last one with ←.");
+	} else {
+		text_safe(add(r, LOOK_FAILED, RANK_NEWS, ""), buf_bytes(&result->message), false);
+		buf_puts(&r->g->status, "rejected");
+	}
+}
+
+static void read_program(struct reader *r)
+{
+	struct player_submission submitted = player_submission(r->s->p);
+	bool is_solved = player_has_solved(r->s->p);
+
+	add_task(r, &r->e->tasks.v[0], !r->has_begun);
+	add_checklist(r, is_solved ? UINT32_MAX : 0, submitted.result ? RANK_CONTEXT : RANK_STORY);
+	if (submitted.result) {
+		add_verdict(r, submitted);
+	} else if (r->a->state == ATTEMPT_OVER_LIMIT) {
+		add(r, LOOK_FAILED, RANK_NEWS, attempt_limit_text);
+	} else {
+		add_story(r, RANK_NEEDED);
+		add(r, LOOK_ASIDE, RANK_NEEDED,
+		    "Each line runs once as you type it. `submit` tests every schedule.");
+		buf_puts(&r->g->status, "not submitted");
+	}
+	add_hints(r);
+	if (!is_solved)
+		add_rules(r);
+}
+
+static void read_counterexample(struct reader *r)
+{
+	struct player *p = r->s->p;
+	size_t step = player_step_number(p);
+
+	add_task(r, &r->e->tasks.v[0], false);
+	r->new_group = true;
+	add_failure(r, player_submission(p).result);
+	struct buf *text = add(r, LOOK_TEXT, RANK_NEWS, "");
+	if (!step)
+		buf_puts(text, "SPACE steps through the smallest failing schedule.");
+	else if (step == player_steps(p))
+		buf_puts(text, "This is the result. r returns to your program.");
+	else
+		buf_printf(text, "Step %zu: %s %s", step, player_question(p), player_narration(p));
+	for (size_t i = 0; i < text->n; i++)
+		text->p[i] = text->p[i] == '\n' ? ' ' : text->p[i];
+	add_hints(r);
+	r->has_begun = step > 0;
+	add_story(r, RANK_CONTEXT);
+}
+
+void goal_items_read(struct goal_items *g, const struct scene *s)
+{
+	struct reader r = {.g = g,
+			   .s = s,
+			   .e = player_exercise(s->p),
+			   .a = player_attempt(s->p),
+			   .has_begun = player_step_number(s->p) > 0};
+
+	*g = (struct goal_items){0};
+	if (player_submission(s->p).is_counterexample)
+		read_counterexample(&r);
+	else if (r.e->kind == EXERCISE_PREDICT)
+		read_prediction(&r);
+	else if (r.e->kind == EXERCISE_SAFE)
+		read_program(&r);
+	else
+		read_checklist(&r);
+}
+
+void goal_items_free(struct goal_items *g)
+{
+	for (size_t i = 0; i < g->list.n; i++)
+		buf_free(&g->list.v[i].text);
+	vec_free(&g->list);
+	buf_free(&g->status);
+}

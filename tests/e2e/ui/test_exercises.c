@@ -1,0 +1,121 @@
+/* Exercises on the screen: finding them, GOALS, undo, hints, counterexamples and progress. */
+#include <signal.h>
+
+#include "pty.h"
+
+#define LEFT "\033OD"
+#define END "\033OF"
+#define COMPARE_AND_SWAP "txn if 'mod(\"/n\") = \"$MOD\"' then 'put /n $((VALUE+1))'\r"
+
+static struct seen *start_with(const char *first, const char *second)
+{
+	struct seen *s = start(80, 24, (const char *const[]){first, second, NULL});
+
+	sync_screen(s);
+	return s;
+}
+
+static void goals_follow_commands_and_undo(void **state)
+{
+	struct seen *s = start_with("demo", "e14");
+
+	(void)state;
+	assert_shows(s, "? Change /color to blue.");
+	assert_shows(s, "> put /color red");
+	assert_shows(s, "Allowed: get, put /color blue");
+	press(s, ":del /color\r");
+	assert_shows(s, "`del /color` is not allowed");
+	press(s, "\025partition S3\rput /color blue\r");
+	assert_shows(s, "√ The put of blue is acknowledged.");
+	assert_shows(s, "· A read that starts later returns red.");
+	assert_shows(s, "became revision 3");
+	press(s, "get /color --rev=2\r");
+	assert_shows(s, "× A read with --rev asks for an old value");
+	press(s, LEFT);
+	assert_false(shows(s, "× A read with --rev"));
+	assert_shows(s, "GOALS 1 of 2");
+	press(s, "=");
+	assert_shows(s, "Hint 1 of 2");
+	press(s, "get /color --endpoints=S3 --consistency=s\r");
+	assert_shows(s, "GOALS solved");
+	press(s, "d");
+	assert_shows(s, "14 √ A stale read");
+	press(s, "qD");
+	assert_shows(s, "Exercise 15");
+	stop(s);
+}
+
+static void the_menu_opens_a_prediction(void **state)
+{
+	struct seen *s = start_with(NULL, NULL);
+
+	(void)state;
+	assert_shows(s, "exercises");
+	press(s, "d\t\t\r");
+	assert_shows(s, "GOALS question 1 of 5");
+	press(s, " 3\r");
+	assert_shows(s, "√ Right: 3.");
+	press(s, " 4\r");
+	assert_shows(s, "× Not 4, but 3.");
+	assert_shows(s, "> del /b");
+	press(s, "r");
+	assert_shows(s, "GOALS question 1 of 5");
+	stop(s);
+}
+
+static void a_counterexample_is_stepped_through(void **state)
+{
+	struct seen *s = start_with("demo", "e4");
+
+	(void)state;
+	press(s, ":get /n\rput /n $((VALUE+1))\r");
+	assert_shows(s, "2  put /n $((VALUE+1))");
+	press(s, "submit\r");
+	assert_shows(s, "fails in 3 of 6 schedules");
+	press(s, "  ");
+	assert_shows(s, "Step 2: Client B runs.");
+	press(s, END);
+	assert_shows(s, "/n  7");
+	press(s, "r" LEFT ":" COMPARE_AND_SWAP "retry if $TXN = FAILURE\rsubmit\r");
+	assert_shows(s, "Holds in all 8 schedules");
+	stop(s);
+}
+
+static void a_demo_offers_its_exercise(void **state)
+{
+	struct seen *s = start_with("demo", "3");
+
+	(void)state;
+	assert_false(shows(s, "`exercise "));
+	press(s, END);
+	assert_shows(s, "`exercise 2`");
+	stop(s);
+}
+
+static void the_journal_restores_an_attempt(void **state)
+{
+	struct seen *s = start_with("demo", "e20");
+
+	(void)state;
+	press(s, ":get /n\r" COMPARE_AND_SWAP);
+	kill(s->pid, SIGKILL);
+	ended(s);
+	stop(s);
+	s = start_with("--restore", NULL);
+	assert_shows(s, "Exercise 20");
+	assert_shows(s, "2  txn if 'mod(\"/n\") = \"$MOD\"'");
+	stop(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(goals_follow_commands_and_undo),
+	    cmocka_unit_test(the_menu_opens_a_prediction),
+	    cmocka_unit_test(a_counterexample_is_stepped_through),
+	    cmocka_unit_test(a_demo_offers_its_exercise),
+	    cmocka_unit_test(the_journal_restores_an_attempt),
+	};
+
+	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
+}
