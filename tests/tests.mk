@@ -151,6 +151,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: scripts     single-member scripts (the default)
 #real: random      random commands [N=1000 SEED= ETCD=3.5]
 #real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
+#real: exercises   solutions of the make and repair exercises, on clusters [ETCD=]
 #real: proxy       random scripts through `etcd grpc-proxy` [N=200 SEED= ETCD=]
 #real: clients     Node, Python, Patroni, curl and promtool on `serve` [ETCD=]
 #real: kubernetes  a real control plane on `serve` [KUBERNETES=DIRECTORY ETCD=]
@@ -166,6 +167,8 @@ real-random: etcd-$(ETCD)
 	@tests/live/real/real.py --etcd=build/etcd-$(ETCD) --random=$(or $(N),1000) --seed=$(SEED)
 real-cluster: etcd-$(ETCD)
 	@tests/live/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
+real-exercises: etcd-$(ETCD)
+	@tests/live/real/exercises.sh build/exercises $(call with_etcd,$(ETCD)) --clusters=3
 real-proxy: etcd-$(ETCD)
 	@$(python) tests/live/real/test_proxy.py --etcd=$(ETCD) --scripts=$(or $(N),200) --seed=$(SEED)
 real-clients: etcd-$(ETCD)
@@ -189,6 +192,7 @@ real-recovery: etcd-3.5
 #bench: count         instruction counts
 #bench: bounds        make today's instruction counts the limits
 #bench: screen        CPU time and output of an animation frame and of a key
+#bench: exercises     the search for exactly-once, and grading a class [STUDENTS=30]
 #bench: open          `open` on a 1 GiB snapshot [SNAPSHOT=FILE.db]
 #bench: serve         `serve` under h2load [SECONDS=600]
 #bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]
@@ -204,6 +208,8 @@ bench-bounds: $(bench_bin)
 	git --no-pager diff -- tests/bench/bounds
 bench-screen: all
 	@tests/bench/screen.py $(B)/etcdscope
+bench-exercises: all
+	@tests/bench/exercises.py $(B)/etcdscope $(or $(STUDENTS),30)
 bench-open: all etcd-3.5
 	@tests/bench/open.py $(B)/etcdscope build/etcd-3.5/etcdutl $(or $(SNAPSHOT),$(B)/large.db)
 bench-serve: all etcd-$(ETCD)
