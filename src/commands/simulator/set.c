@@ -43,15 +43,13 @@ static void change(struct shell *s, struct job *j, const struct setting *row, co
 		: 0;
 	const char member[] = {'S', (char)('0' + follower), '\0'};
 
-	if (row->when == SETTING_START && !rules_may_begin(s)) {
+	if (!config_set(&cfg, row->name, follower ? member : value, &err)) {
+		command_fail(s, j, STATUS_BAD_ARGS, "%s", buf_str(&err));
+	} else if (row->when == SETTING_START && !rules_may_begin(s)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s cannot change in a running cluster: type `new --%s=%s`", row->name,
 			     row->name, value);
-		return;
-	}
-	if (!config_set(&cfg, row->name, follower ? member : value, &err))
-		command_fail(s, j, STATUS_BAD_ARGS, "%s", buf_str(&err));
-	else {
+	} else {
 		if (!cfg.stepping)
 			shell_release_held(s);
 		sim_configure(s->w, &cfg);
