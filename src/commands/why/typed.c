@@ -95,6 +95,8 @@ void why_typed(struct buf *out, const struct command_error *e)
 		return;
 	}
 	buf_puts(out, "Nothing was sent to the cluster.");
-	if (row && !command_is_own(row))
+	if (bytes_find(error, BYTES("no such file or directory")))
+		buf_puts(out, " The path does not exist; `show files` lists the simulated files.");
+	else if (row && !command_is_own(row))
 		buf_printf(out, " Usage: %s", row->usage);
 }

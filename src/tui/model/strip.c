@@ -434,6 +434,15 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
+/* Is the newest path that of a keep-alive, in a step whose command made no request? */
+static bool is_background_keep_alive(struct player *p, const struct call *call)
+{
+	const struct path *path = &player_recent(p)->path;
+
+	return path->kind == PATH_KEEP_ALIVE && (!call || call->id == path->call) &&
+	       !account_request(&player_shell(p)->account, player_world(p));
+}
+
 /* A step after the end of a request, such as the followers' apply, is at none of its stations. */
 static void leave_finished_path(struct strip *s, struct player *p)
 {
@@ -459,6 +468,9 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		return;
 	if (call && call->endpoint && call->endpoint != ADDRESS_E1)
 		endpoint_strip(s, player_world(p), t, call);
+	else if (subject == SUBJECT_RAFT && is_background_keep_alive(p, call) &&
+		 recovery_path_read(&own.path, p))
+		raft_strip(s, player_world(p), &own.path);
 	else if (lease && (subject == SUBJECT_LEASE || !call))
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && !call && !raft_moved)

@@ -27,6 +27,17 @@ static void expect_text(const struct session_case *c, const char *text)
 			 c->forbidden ? c->forbidden : "", text);
 }
 
+static void expect_screens(const struct session_case *cases, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		struct rig r;
+
+		play(&r, &cases[i]);
+		expect_text(&cases[i], buf_str(&r.picture));
+		rig_close(&r);
+	}
+}
+
 static void expect_stories(const struct session_case *cases, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
@@ -358,13 +369,34 @@ static void empty_store_rows_go_to_watchers_and_leases(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct rig r;
+	expect_screens(cases, sizeof cases / sizeof *cases);
+}
 
-		play(&r, &cases[i]);
-		expect_text(&cases[i], buf_str(&r.picture));
-		rig_close(&r);
-	}
+static void a_keep_alive_in_the_background_does_not_hide_a_recovery(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"lock m &", "kill S1", "wait 4"}, "ELECTION", "COUNTDOWN"},
+	    {{"lease grant 9", "lease keep-alive 1 &", "kill S1", "wait 4"},
+	     "ELECTION",
+	     "COUNTDOWN"},
+	    {{"lock m &", "partition S3", "put a 1", "heal", "wait 4"}, "REPAIR", "COUNTDOWN"},
+	    {{"lock m &", "kill S3", "wait 4"}, "COUNTDOWN", "ELECTION"},
+	    {{"lock m &", "kill S1", "wait 4", "wait 4"}, "COUNTDOWN", "ELECTION"},
+	};
+
+	(void)state;
+	expect_screens(cases, sizeof cases / sizeof *cases);
+}
+
+static void a_missing_file_is_not_explained_by_a_usage_line(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"snapshot restore none.db"}, "The path does not exist", "Usage"},
+	    {{"snapshot restore"}, "Usage", "The path does not exist"},
+	};
+
+	(void)state;
+	expect_screens(cases, sizeof cases / sizeof *cases);
 }
 
 int main(void)
@@ -386,6 +418,8 @@ int main(void)
 	    cmocka_unit_test(an_event_is_described_with_its_stage),
 	    cmocka_unit_test(a_command_with_several_failed_requests_is_explained),
 	    cmocka_unit_test(a_rejected_line_does_not_explain_the_step_before_it),
+	    cmocka_unit_test(a_keep_alive_in_the_background_does_not_hide_a_recovery),
+	    cmocka_unit_test(a_missing_file_is_not_explained_by_a_usage_line),
 	    cmocka_unit_test(empty_store_rows_go_to_watchers_and_leases),
 	};
 
