@@ -416,7 +416,7 @@ static void apply(struct wal_reader *r, const struct request *request, struct gu
 		apply_txn(r, &request->txn, guard);
 		break;
 	case REQ_LEASE_GRANT:
-		wal_lease_of(r, request->grant.id)->granted = true;
+		wal_lease_of(r, request->grant.id)->granted |= guard.outcome == HOLDS;
 		break;
 	case REQ_LEASE_REVOKE:
 		apply_revoke(r, request->revoke.id);
@@ -481,7 +481,7 @@ void wal_apply_entry(struct wal_reader *r, const struct request *request)
 
 	if (r->auth && request_is_auth(request))
 		applier_apply(r->auth, r->entry);
-	if (has_put(request, 1))
+	if (has_put(request, 1) || request->kind == REQ_LEASE_GRANT)
 		guard.outcome = outcome_of_both(guard.outcome, r->has_space);
 	if (request->kind == REQ_PUT)
 		guard.outcome = outcome_of_both(guard.outcome, check_put(r, &request->put));

@@ -317,17 +317,20 @@ def rolling_forward():
 
 
 def restoring_alarm():
-    """A restore keeps a NOSPACE alarm, which rejects puts from the WAL's first entry on."""
+    """A restore keeps a NOSPACE alarm, which rejects puts and lease grants from the WAL's first entry on."""
     m = Etcd("alarm").start().ready()
     m.post("maintenance/alarm", action="ACTIVATE", alarm="NOSPACE", memberID=m.post("maintenance/status")["header"]["member_id"])
     m = successor(m, "alarm-restored")
     assert b"until `etcdctl alarm disarm`" in ours("alarm-restored-origin.db", "verify")
     assert "header" not in m.put(b"k", b"v")
+    assert "header" not in m.post("lease/grant", ID=7, TTL=999)
     m.ctl("alarm", "disarm")
     assert "header" in m.put(b"other", b"v")
+    assert "header" not in m.post("kv/put", key=b64(b"leased"), value=b64(b"v"), lease=7)
     m.ctl("del", "k")
     compact(m)
     same("the rejected put", undeleted(m, "k")[0], None)
+    assert b"WARNING" not in ours(m.name, "verify")
 
 
 CASES = (rescuing_failed_requests, rescuing_lost_buckets, rescuing_across_gap, rescuing_from_wal_alone,
