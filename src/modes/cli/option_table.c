@@ -347,12 +347,12 @@ const struct option_row option_table[] = {
     {.name = "endpoints", .modes = REAL, .value = "URLS", CUSTOM(add_endpoints),
      .variable = "ETCDCTL_ENDPOINTS",
      .help = "connect to these members; there is no default",
-     .details = "Give at most nine, separated by commas or in several options, each as [http://|https://]HOST:PORT or unix://PATH. An "
+     .details = "Give at most nine, separated by commas or in several options, each as [http://|https://]HOST:PORT or unix[s]://PATH. An "
 		"endpoint without a scheme uses https if any TLS option is given, and http "
 		"otherwise."},
     {.name = "cluster", .modes = REAL, SWITCH(connect.discover),
      .help = "also connect to the first client URL that each other member advertises",
-     .details = "A URL is skipped if its scheme differs from that of the given endpoints, or is unix://."},
+     .details = "A URL is skipped if its scheme differs from that of the given endpoints, or if it names a Unix socket."},
     {.name = "allow", .modes = REAL, .value = "LEVEL", CUSTOM(set_access), .choices = "write|admin",
      .help = "allow changes to keys and leases, or all commands"},
     {.name = "cacert", .modes = REAL, .value = "FILE", TEXT(connect.cacert), .variable = "ETCDCTL_CACERT",

@@ -4,6 +4,7 @@ import re
 import unittest
 
 from harness import Case, Session, endpoints
+from certificates import certificate
 from proxies import Relay
 from realetcd import programs
 
@@ -160,6 +161,14 @@ class Flags(Case):
         self.assertEqual(self.etcdscope("run", "--endpoints=unix://../etcd.sock:0", "-", lines="get a\n"), (0, "a\n1\n"))
         self.assertIn("No such file", self.etcdscope("connect", address + ".missing")[1])
         self.assertEqual(self.etcdscope("connect", address + "x" * 110)[0], 2)
+
+    def test_a_unix_socket_with_tls(self):
+        for name, issuer in (("ca", None), ("server", "ca")):
+            certificate(self.home, name, issuer)
+        self.member("--listen-client-urls=unixs://localhost:0,unixs://other:0", "--cert-file=home/server.pem", "--key-file=home/server.key")
+        for name, expected in (("localhost", "healthy"), ("other", "not valid for the host name other")):
+            address = "--endpoints=unixs://%s/%s:0" % (self.directory, name)
+            self.assertIn(expected, self.etcdscope("connect", address, "--cacert=ca.pem", lines="show screen\n")[1])
 
     def test_tls_variables(self):
         member = self.member()

@@ -363,7 +363,7 @@ static bool add_endpoints(struct remote *r, struct buf *err)
 			       o->cacert || o->cert || o->skip_verify || !o->insecure_transport)) {
 			buf_printf(err,
 				   "invalid endpoint \"%.*s\": expected at most %d of the form "
-				   "[http://|https://]HOST:PORT or unix://PATH",
+				   "[http://|https://]HOST:PORT or unix[s]://PATH",
 				   (int)text.n, text.p, MEMBERS_MAX);
 			return false;
 		}

@@ -70,8 +70,9 @@ static bool try_next_address(struct dialer *d, int error)
 static bool try_path(struct dialer *d)
 {
 	struct sockaddr_un address = {.sun_family = AF_UNIX};
+	const char *path = url_authority(&d->url);
 
-	memcpy(address.sun_path, d->url.host, strlen(d->url.host));
+	memcpy(address.sun_path, path, strlen(path));
 	buf_clear(&d->failure);
 	return try_address(d, (const struct sockaddr *)&address, sizeof address) ||
 	       try_next_address(d, errno);

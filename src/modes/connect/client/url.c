@@ -27,27 +27,30 @@ static bool parse_host(struct url *url, struct bytes host)
 	return host.n > 0;
 }
 
-static bool parse_path(struct url *url)
+/* As in etcdctl, the certificate must name the socket's file, without its :PORT. */
+static bool parse_path(struct url *url, bool tls)
 {
-	const char *path = url_authority(url);
+	const char *path = url_authority(url), *slash = strrchr(path, '/'),
+		   *file = slash ? slash + 1 : path;
 
-	url->tls = false;
-	memcpy(url->host, path, strlen(path));
+	url->tls = tls;
+	memcpy(url->host, file, strcspn(file, ":"));
 	return *path && strlen(path) < sizeof((struct sockaddr_un){0}).sun_path;
 }
 
 bool url_parse(struct url *url, struct bytes text, bool tls)
 {
 	bool http = bytes_starts(text, BYTES("http://")),
-	     https = bytes_starts(text, BYTES("https://"));
+	     https = bytes_starts(text, BYTES("https://")),
+	     unixs = bytes_starts(text, BYTES("unixs://"));
 	uint64_t port;
 
 	*url = (struct url){.tls = https || (tls && !http)};
 	if (!text.n || text.n >= URL_MAX || memchr(text.p, 0, text.n))
 		return false;
 	memcpy(url->text, text.p, text.n - (text.p[text.n - 1] == '/'));
-	if (bytes_starts(bytes_of(url->text), BYTES("unix://")))
-		return parse_path(url);
+	if (unixs || bytes_starts(bytes_of(url->text), BYTES("unix://")))
+		return parse_path(url, unixs);
 	const char *host = http || https ? url_authority(url) : url->text,
 		   *colon = strrchr(host, ':');
 	if (!colon || !go_parse_uint(bytes_of(colon + 1), 10, &port, NULL) || !port ||
@@ -61,6 +64,8 @@ bool url_matches(const struct url *url, struct bytes text)
 {
 	struct url other;
 
-	return url_parse(&other, text, false) && strcmp(other.host, url->host) == 0 &&
-	       strcmp(other.port, url->port) == 0;
+	if (!url_parse(&other, text, false) || strcmp(other.port, url->port) != 0)
+		return false;
+	return url_is_unix(url) ? strcmp(url_authority(&other), url_authority(url)) == 0
+				: strcmp(other.host, url->host) == 0;
 }
