@@ -14,6 +14,14 @@ enum { SHUTDOWN_LINES = 100 };
 /* A split vote can waste an election or two.  This many in a row mean that there is no majority. */
 enum { ELECTIONS_WITHOUT_MAJORITY = 3 };
 
+/* These can follow "became active" in a healthy cluster.  A peer's two probers log their last result
+ * seconds later; its two streams may dial a member that is still starting; and it may ask for a vote
+ * before its first heartbeat.  A lasting fault repeats them. */
+static const char *const late_messages[] = {
+    "prober detected unhealthy status", "health check for peer",
+    "failed to find remote peer in cluster", "lease is not expired"};
+enum { LATE_MESSAGES = sizeof late_messages / sizeof *late_messages, LATE_LINES_PER_PEER = 2 };
+
 /* So many occurrences of an error are examined for a whole match. */
 enum { QUOTES_MAX = 16 };
 
@@ -39,6 +47,7 @@ struct error_log {
 	size_t elections;    /* since the member last had a leader */
 	bool has_data;	     /* the member has found its data directory, and not yet read it */
 	bool is_server_log;  /* has lines that only an etcd server writes */
+	size_t late_lines[LATE_MESSAGES]; /* how many of each may still come */
 	VEC(struct finding) findings;
 	struct finding unknown_errors, unknown_fatal; /* without an error */
 };
@@ -136,6 +145,28 @@ static bool follows_from_shutdown(const struct error_log *l, const struct known_
 		bytes_find(line, BYTES("grpc: addrConn")) || bytes_find(line, BYTES("leadership")));
 }
 
+static void track_peers(struct error_log *l, struct bytes line)
+{
+	if (bytes_find(line, BYTES("became inactive")))
+		memset(l->late_lines, 0, sizeof l->late_lines);
+	else if (bytes_find(line, BYTES("became active")))
+		for (size_t i = 0; i < LATE_MESSAGES; i++)
+			l->late_lines[i] += LATE_LINES_PER_PEER;
+}
+
+/* Whether a peer's return accounts for the line.  If so, it accounts for one line fewer. */
+static bool take_late_line(struct error_log *l, const struct known_error *e, struct bytes line)
+{
+	if (!e->cleared_by && e->severity != SEVERITY_WARNING)
+		return false;
+	for (size_t i = 0; i < LATE_MESSAGES; i++)
+		if (l->late_lines[i] && bytes_find(line, bytes_of(late_messages[i]))) {
+			l->late_lines[i]--;
+			return true;
+		}
+	return false;
+}
+
 static bool is_server_line(struct bytes line)
 {
 	return bytes_find(line, BYTES(" | etcdmain: ")) ||
@@ -231,6 +262,9 @@ void error_log_line(struct error_log *l, struct bytes line)
 	if (l->elections && bytes_find(line, BYTES("elected leader")))
 		l->elections = 0;
 	note_recoveries(l, line);
+	track_peers(l, line);
+	if (n == 1 && take_late_line(l, found[0].error, line))
+		return;
 	for (size_t i = 0; i < n; i++) {
 		if (follows_from_shutdown(l, found[i].error, line))
 			continue;

@@ -85,6 +85,22 @@ for log in tests/fixtures/explain/healthy-start-*.log; do
 	has "$work/out" 'ERROR: a peer refuses connections'
 done
 
+# As in a rolling restart of etcd 3.5: some complaints come after the peer is back.
+probe='{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"d8de33a3144e238e","rtt":"0s","error":"dial tcp 127.0.0.1:22656: connect: connection refused"}'
+back='{"level":"info","msg":"peer became active","peer-id":"d8de33a3144e238e"}'
+gone='{"level":"warn","msg":"peer became inactive (message send to peer failed)","peer-id":"d8de33a3144e238e"}'
+printf '%s\n' "$gone" "$back" "$probe" "$probe" | "$ETCDSCOPE" why >"$work/out"
+has "$work/out" 'no known problem'
+printf '%s\n' "$gone" "${probe%refused*}reset by peer\"}" "$back" \
+	'{"level":"warn","msg":"failed to find remote peer in cluster"}' \
+	'{"level":"info","msg":"a [logterm: 4, index: 15, vote: a] ignored MsgPreVote from d [logterm: 4, index: 15] at term 4: lease is not expired (remaining ticks: 7)"}' |
+	"$ETCDSCOPE" why >"$work/out"
+has "$work/out" 'no known problem'
+for third in "$probe" "$gone"; do
+	printf '%s\n' "$gone" "$back" "$third" "$probe" "$probe" | "$ETCDSCOPE" why >"$work/out"
+	has "$work/out" 'ERROR: a peer refuses connections'
+done
+
 # Several logs, as from *.log
 echo 'etcdserver: no leader' >"$work/second.log"
 try why tests/fixtures/explain/healthy-start-3.5.log "$work/second.log"

@@ -106,6 +106,7 @@ static const struct known_error rows[] = {
 			  "connect:} {unexpected |}EOF",
 			  "transport connection broken", "server closed idle connection",
 			  "SSL_ERROR_SYSCALL", "broken pipe", "software caused connection abort"),
+     .unless = "prober detected",
      .cause = "The other side, or a proxy in between, closed the connection.",
      .fix = "Read the other side's log: a server may have restarted or rejected the TLS handshake, "
 	    "or a client may have timed out. If it always fails, check that both sides use the "
