@@ -324,6 +324,33 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	assert_report("replace-member", "To replace a member:\n1. *");
 }
 
+static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **state)
+{
+	static const char *const messages[] = {
+	    "request sent was ignored (cluster ID mismatch: "
+	    "peer[8e9e05c52164694d]=cdf818194e3a8c32, local=7e27652122e8b2ae)",
+	    "request cluster ID mismatch (got cdf818194e3a8c32 want 7e27652122e8b2ae)",
+	    "error validating peerURLs {ClusterID:cdf8 Members:[] RemovedMemberIDs:[]}: member "
+	    "count is unequal",
+	    "x509: certificate has expired or is not yet valid: current time 2024-01-01T00:00:00Z "
+	    "is after 2023-01-01T00:00:00Z",
+	    "tls: failed to verify certificate: x509: certificate signed by unknown authority",
+	    "failed to send out heartbeat on time (exceeded the 100ms timeout for 23.1ms, to "
+	    "8e9e05c52164694d)",
+	    "leader failed to send out heartbeat on time; took too long, leader is overloaded "
+	    "likely from slow disk",
+	    "conflicting environment variable \"ETCD_NAME\" is shadowed by corresponding "
+	    "command-line flag (either unset environment variable or disable flag)",
+	    "cluster cannot be downgraded (current version: 3.4.23 is lower than determined "
+	    "cluster version: 3.5).",
+	    "etcd on unsupported platform without ETCD_UNSUPPORTED_ARCH=arm64 set",
+	    "127.0.0.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof messages / sizeof *messages; i++)
+		assert_report(messages[i], "*  Fix *");
+}
+
 static void a_start_without_a_wal_is_noticed(void **state)
 {
 	struct buf log = {0}, out = {0};
@@ -470,6 +497,7 @@ int main(void)
 	    cmocka_unit_test(a_short_gap_ends_at_a_colon),
 	    cmocka_unit_test(advice_needs_no_quorum_and_discards_nothing),
 	    cmocka_unit_test(only_a_whole_match_gives_a_fix),
+	    cmocka_unit_test(the_details_in_a_message_of_etcd_do_not_withhold_its_fix),
 	    cmocka_unit_test(a_start_without_a_wal_is_noticed),
 	    cmocka_unit_test(every_answer_fits_a_screen),
 	    cmocka_unit_test(no_pattern_gives_a_fix_beside_other_words),

@@ -19,8 +19,11 @@ static const struct known_error rows[] = {
 	    "peer network. \"authenticate\" is slow by design: reuse tokens.",
      .severity = SEVERITY_WARNING,
      .demos = {31}},
-    {.patterns = PATTERNS("failed to send out heartbeat on time", "server is likely overloaded",
-			  "leader is overloaded likely from slow disk"),
+    {.patterns =
+	 PATTERNS("failed to send out heartbeat on time",
+		  "failed to send out heartbeat on time (exceeded the <~> timeout for{| <~>, to}",
+		  "leader failed to send out heartbeat on time; took too long",
+		  "server is likely overloaded", "leader is overloaded likely from slow disk"),
      .cause = "The leader sent heartbeats late: it waited for its disk, lacked CPU, or its machine "
 	      "was paused. Occasional short delays do no harm; after an election timeout, "
 	      "followers elect another leader.",

@@ -39,7 +39,8 @@ static const struct known_error rows[] = {
      .demos = {9}},
     {.title = "the endpoint is unhealthy",
      .patterns =
-	 PATTERNS("is unhealthy: failed to commit proposal", "is unhealthy: failed to connect"),
+	 PATTERNS("is unhealthy: failed to commit proposal", "is unhealthy: failed to connect",
+		  "is unhealthy: failed to commit proposal: context deadline exceeded"),
      .cause = "The endpoint did not complete a linearizable read in time. It is unreachable, needs "
 	      "other TLS settings, has no leader, or is slow.",
      .commands = {CHECK_STATUS},

@@ -28,9 +28,9 @@ static const struct known_error rows[] = {
 	    "need brackets, and many releases need the NAME:PORT form for Unix sockets too.",
      .severity = SEVERITY_FATAL},
     {.title = "an option is set twice",
-     .patterns = PATTERNS(
-	 "conflicting environment variable <name>is shadowed by corresponding command-line flag",
-	 "conflicting environment variable"),
+     .patterns = PATTERNS("conflicting environment variable <name>is shadowed by corresponding "
+			  "command-line flag{| (either unset environment variable or disable flag}",
+			  "conflicting environment variable"),
      .cause = "The program found an option both as an environment variable and as a flag. Since "
 	      "3.4, that is an error.",
      .commands = {"env | grep ETCD"},

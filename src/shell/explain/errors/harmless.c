@@ -154,8 +154,9 @@ static const struct known_error rows[] = {
     {.title = "the member is shutting down",
      .patterns = PATTERNS(
 	 "stopped publish because server is stopped", "aborting publish because server is stopped",
-	 "server has stopped; skipping GoAttach", "{in|}secure grpc server due to error",
-	 "skipped leadership transfer", "serving from embedded etcd failed<text>Server closed",
+	 "server has stopped; skipping GoAttach",
+	 "{|stopping |stopped }{in|}secure grpc server due to error", "skipped leadership transfer",
+	 "serving from embedded etcd failed<text>Server closed",
 	 "stopped publish because server is stopping", "server has stopped (skipping",
 	 "aborting cluster version update", "canceled sending merged snapshot",
 	 "\"clos{ing|ed} etcd server\"", "failed to process Raft message<text>raft: stopped",

@@ -91,7 +91,9 @@ static const struct known_error rows[] = {
 	 PATTERNS("request sent was ignored by remote peer due to cluster ID mismatch",
 		  "{<^>|\"}cluster ID mismatch{<$>|\"}", "{request |(|due to }cluster ID mismatch",
 		  "{rafthttp|etcd|etcdserver}<text>cluster ID mismatch",
-		  "conflicting cluster ID with the target"),
+		  "conflicting cluster ID with the target",
+		  "request sent was ignored (cluster ID mismatch: {peer|remote}[<~>, local=",
+		  "request cluster ID mismatch (got <~> want"),
      .unless = "[pd:|tikv",
      .cause = "Two members belong to different clusters. One of them has an old data directory, "
 	      "started empty with --initial-cluster-state=new, had a different --initial-cluster "
@@ -115,7 +117,8 @@ static const struct known_error rows[] = {
      .rank = RANK_WRAPPER,
      .severity = SEVERITY_FATAL,
      .demos = {12}},
-    {.patterns = PATTERNS("member count is unequal"),
+    {.patterns = PATTERNS("member count is unequal",
+			  "error validating peerURLs <members>: member count is unequal"),
      .cause = "The joining member's --initial-cluster has more or fewer entries than the cluster's "
 	      "member list. `member add` was skipped, or the list has an old entry.",
      .commands = {CHECK_MEMBERS "  # needs a quorum", CHECK_STORED_MEMBERS},

@@ -36,6 +36,7 @@ static const struct known_error rows[] = {
      .fix = "Give each member its own address or port.",
      .severity = SEVERITY_FATAL},
     {.patterns = PATTERNS("etcd on unsupported platform without ETCD_UNSUPPORTED_ARCH",
+			  "unsupported platform without ETCD_UNSUPPORTED_ARCH<~> set",
 			  "refusing to run etcd on unsupported architecture"),
      .cause = "This etcd version does not support the processor architecture.",
      .commands = {"etcd --version"},

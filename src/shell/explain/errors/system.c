@@ -26,7 +26,9 @@ static const struct known_error rows[] = {
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
     {.title = "the data directory's mode is not 0700",
-     .patterns = PATTERNS("but the permission is <mode>The recommended permission is"),
+     .patterns = PATTERNS("but the permission is <mode>The recommended permission is",
+			  "directory <path> exist, but the permission is <mode>The recommended "
+			  "permission is <~> to prevent possible unprivileged access to the data"),
      .cause = "Other users may be able to read the data directory. etcd starts anyway.",
      .fix = "Run `chmod 700 DATA_DIR`.",
      .severity = SEVERITY_HARMLESS},

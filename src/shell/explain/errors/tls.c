@@ -16,11 +16,13 @@ static const struct known_error rows[] = {
 	    "old CA file. etcd's peer and server certificates need both serverAuth and clientAuth.",
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
-    {.patterns = PATTERNS("x509: certificate signed by unknown authority",
-			  "certificate signed by unknown authority",
-			  "x509: <text>{crypto/rsa: verification error|ECDSA verification failure}",
-			  "x509: <~>certificate is not trusted",
-			  "x509: failed to load system roots", "parent certificate cannot sign"),
+    {.patterns = PATTERNS(
+	 "x509: certificate signed by unknown authority",
+	 "tls: failed to verify certificate: x509: certificate signed by unknown authority",
+	 "certificate signed by unknown authority",
+	 "x509: <text>{crypto/rsa: verification error|ECDSA verification failure}",
+	 "x509: <~>certificate is not trusted", "x509: failed to load system roots",
+	 "parent certificate cannot sign"),
      .cause = "This side does not trust the CA that signed the other side's certificate. The CA is "
 	      "not configured or was regenerated, the other side uses the wrong certificate, or an "
 	      "intermediate is missing.",
@@ -31,19 +33,22 @@ static const struct known_error rows[] = {
      .avoid = "Disabling verification.",
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
-    {.patterns =
-	 PATTERNS("x509: certificate has expired or is not yet valid", "certificate has expired"),
+    {.patterns = PATTERNS("x509: certificate has expired or is not yet valid",
+			  "{|tls: failed to verify certificate: }x509: certificate has expired or "
+			  "is not yet valid: current time <~> is {after|before}",
+			  "certificate has expired"),
      .cause = "The other side's certificate or its CA has expired, or a clock is wrong (\"is "
 	      "before\" in the line). kubeadm's certificates last one year.",
      .commands = {CHECK_CERTIFICATE, "kubeadm certs check-expiration", "date"},
      .fix = "Check the clock. Renew expired certificates, then restart the programs that use them.",
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
-    {.patterns =
-	 PATTERNS("x509: certificate is valid for <names>, not <name>",
-		  "doesn't contain any IP SANs", "x509: certificate is not valid for any names",
-		  "x509: certificate relies on legacy Common Name field",
-		  "no alternative certificate subject name matches"),
+    {.patterns = PATTERNS(
+	 "x509: certificate is valid for <names>, not <name>",
+	 "tls: failed to verify certificate: x509: certificate is valid for <names>, not <name>",
+	 "doesn't contain any IP SANs", "x509: certificate is not valid for any names",
+	 "x509: certificate relies on legacy Common Name field",
+	 "no alternative certificate subject name matches"),
      .cause = "The address is not among the certificate's subject alternative names. Normally it "
 	      "is the address that was dialled. In a \"rejected connection\" line, it is the "
 	      "source address of a peer, which NAT or a second interface can change.",

@@ -55,6 +55,8 @@ static const struct known_error rows[] = {
      .severity = SEVERITY_FATAL},
     {.patterns = PATTERNS(
 	 "cluster cannot be downgraded",
+	 "cluster cannot be downgraded (current version: <~> is lower than determined cluster "
+	 "version",
 	 "invalid downgrade; server version is lower than determined cluster version",
 	 "invalid downgrade; server version is not allowed to join",
 	 "failed to validate schema<text>is not supported", "cannot create migration plan"),
