@@ -349,7 +349,8 @@ static void draw_transcript(const struct scene *s, struct canvas *c, struct rect
 	if (!list_in_full(&rows, t, h) &&
 	    (s->v->focus == PANE_CLIENT || !transcript_drop_events(t) ||
 	     !list_in_full(&rows, t, h)))
-		reply_apart = rows_pack_step(&rows, t, h);
+		reply_apart = (s->v->focus != PANE_CLIENT && rows_wrap_command(&rows, t, h)) ||
+			      rows_pack_step(&rows, t, h);
 	for (size_t i = first_row(&rows, h); i < rows.list.n; i++)
 		draw_row(c, (struct rect){r.x, y++, r.w, 1}, &rows, i);
 	if (reply_apart)

@@ -174,6 +174,23 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 	return true;
 }
 
+bool rows_wrap_command(struct transcript_rows *rows, const struct transcript *t, int h)
+{
+	const char *reply = buf_str(&t->list.v[0].reply);
+	struct buf line = {0};
+
+	rows->list.n = 0;
+	rows_add_reply(rows, reply, true);
+	bool joined = t->current == 1 && (int)rows->list.n >= h &&
+		      condense(&line, CONDENSE_RESPONSE, reply, rows->columns - 1);
+
+	buf_free(&line);
+	rows->list.n = 0;
+	rows->shortens_keys = false;
+	add_command(rows, buf_str(&t->list.v[0].command));
+	return joined && (int)rows->list.n < h;
+}
+
 void rows_free(struct transcript_rows *rows)
 {
 	vec_free(&rows->list);

@@ -30,6 +30,9 @@ void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t
  * most h rows.  The oldest commands are left out if necessary.  Returns true if the newest reply is
  * not included; at least one row then remains for it, unless h is 1. */
 bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, int h);
+/* Replaces the rows by the step's command, wrapped.  Returns true if it is the only command, its
+ * reply must be joined into one row anyway, and both fit in h rows. */
+bool rows_wrap_command(struct transcript_rows *rows, const struct transcript *t, int h);
 void rows_free(struct transcript_rows *rows);
 
 #endif

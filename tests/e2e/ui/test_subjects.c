@@ -167,6 +167,20 @@ static void a_condensed_reply_keeps_its_quotes(void **state)
 	buf_free(&line);
 }
 
+static void a_joined_reply_leaves_its_rows_to_the_command(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 6);
+	player_goto(r.p, 4, 0);
+	rig_draw(&r, 120, 40);
+	assert_true(rig_shows(&r, "txn if 'create(\"/election/leader\") = \"0\"'"));
+	assert_true(rig_shows(&r, "FAILURE  /election/leader  node-a"));
+	assert_false(rig_shows(&r, "../leader"));
+	rig_close(&r);
+}
+
 static void an_unused_informer_has_no_row(void **state)
 {
 	struct rig r;
@@ -331,6 +345,7 @@ int main(void)
 	    cmocka_unit_test(titles_stay_in_place),
 	    cmocka_unit_test(a_small_screen_keeps_the_facts),
 	    cmocka_unit_test(a_condensed_reply_keeps_its_quotes),
+	    cmocka_unit_test(a_joined_reply_leaves_its_rows_to_the_command),
 	    cmocka_unit_test(an_unused_informer_has_no_row),
 	    cmocka_unit_test(set_keys_chooses_the_objects),
 	    cmocka_unit_test(the_newest_backup_is_shown),
