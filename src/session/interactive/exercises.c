@@ -58,14 +58,14 @@ bool exercise_is_solved(const struct exercise *e)
 	return solved;
 }
 
-static bool has_shorter_solution(struct session *s, const struct grade *new)
+static bool has_shorter_solution(struct session *s, const struct grade *fresh)
 {
 	struct buf text = {0};
 
-	solutions_read(new->exercise->name, &text);
+	solutions_read(fresh->exercise->name, &text);
 	struct grade old = grade_submission(&s->exercises, buf_bytes(&text), GRADE_WITHOUT_SEARCH);
-	bool shorter = old.verdict == VERDICT_PASS &&
-		       old.exercise == new->exercise &&old.commands < new->commands;
+	bool shorter = old.verdict == VERDICT_PASS && old.exercise == fresh->exercise &&
+		       old.commands < fresh->commands;
 	grade_free(&old);
 	buf_free(&text);
 	return shorter;

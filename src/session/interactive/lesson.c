@@ -128,6 +128,18 @@ static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_
 	buf_free(&text);
 }
 
+/* An exercise that is handed out begins anew: what was typed may be its solution. */
+static void put_empty_attempt(struct buf *out, const struct exercise *e)
+{
+	struct buf script = {0};
+
+	buf_printf(&script, "exercise %s\n", e->name);
+	buf_puts(out, ", \"branches\": [{\"parent\": 0, \"left\": 0, \"script\": \"");
+	go_put_base64(out, buf_bytes(&script));
+	buf_puts(out, "\"}], \"here\": 0, \"left\": 0, \"event\": 0}");
+	buf_free(&script);
+}
+
 /* Places are counted from the end: in front a script may have got a line with the settings. */
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
 {
@@ -137,6 +149,10 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 	put_string(out, player_title(p));
 	if (player_first_exercise(p))
 		put_exercise(out, player_first_exercise(p), content);
+	if (player_first_exercise(p) && content == LESSON_WITHOUT_ANSWERS) {
+		put_empty_attempt(out, player_first_exercise(p));
+		return;
+	}
 	buf_puts(out, ", \"branches\": [");
 	for (size_t i = 0; i < player_branches(p); i++)
 		if (is_written(p, i, content))

@@ -6,7 +6,9 @@
 #include "base/text.h"
 #include "base/text_form.h"
 #include "session/interactive/exercises.h"
+#include "session/script/exercise/grade.h"
 #include "session/script/exercise/open.h"
+#include "session/script/player/exercises.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/files.h"
@@ -83,6 +85,16 @@ bool session_read_script(struct session *s, struct scope *scope, const char *nam
 	return ok && scope_translate(scope, err);
 }
 
+/* The player passes over a command that the exercise does not allow. */
+static void warn_of_rejection(struct session *s, const char *name, struct bytes text)
+{
+	struct grade g = grade_submission(&s->exercises, text, GRADE_WITHOUT_SEARCH);
+
+	if (g.verdict == VERDICT_REJECTED && g.line > 0)
+		scope_error(session_warning(s), name, (size_t)g.line, buf_str(&g.message));
+	grade_free(&g);
+}
+
 static bool load_script(struct session *s, const char *name, struct bytes text, struct buf *err)
 {
 	struct scope scope;
@@ -95,6 +107,8 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 		session_keep_typed(s, &kept);
 		run_set_up(s, &scope);
 		warn_of_host_snapshot(s, &scope);
+		if (player_first_exercise(s->player) && !s->restoring)
+			warn_of_rejection(s, name, text);
 	}
 	scope_free(&scope);
 	if (ok && !s->is_solved) /* else the user has been told of the solution's file */

@@ -7,4 +7,7 @@
 extern const struct command_row cmd_back, cmd_goto, cmd_continue, cmd_branch, cmd_new, cmd_quit,
     cmd_open_exercise, cmd_submit, cmd_retry, cmd_stop;
 
+/* The error for submit, retry or stop where no exercise takes it; NULL for any other row. */
+const char *misplaced_command_error(const struct command_row *row);
+
 #endif

@@ -169,7 +169,7 @@ bool stage_split(const struct stage *d, struct pasted *variables, struct bytes t
 	if (!attempt_takes_program(&d->attempt))
 		return pasted_read(variables, text, out, err);
 	pasted_ran_plain(variables);
-	return program_split(text, out, err);
+	return program_read(text, out, err);
 }
 
 bool stage_runs(const struct command_line *l)
@@ -202,6 +202,10 @@ static enum stage_result begin(struct stage *d, const struct command_line *l, bo
 		return begin_setting(d, l, err);
 	if (l->row && l->row->layer == LAYER_STAGE)
 		return l->row->on_stage(d, l, err) ? STAGE_DONE : STAGE_MALFORMED;
+	if (!d->attempt.exercise && misplaced_command_error(l->row)) {
+		buf_puts(err, misplaced_command_error(l->row));
+		return STAGE_MALFORMED;
+	}
 	if (d->attempt.exercise)
 		return begin_in_exercise(d, l, may_reject, err);
 	if (!may_reject)

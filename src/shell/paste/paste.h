@@ -21,7 +21,8 @@ struct pasted {
 	struct variables variables;
 	bool fronted;  /* the last command began with a prompt or etcdctl: its answer may follow */
 	bool prompted; /* it began with a prompt */
-	struct buf answer; /* what it printed, as far as it has not followed yet */
+	bool leaves_dollars; /* set by the caller, who expands variables later */
+	struct buf answer;   /* what it printed, as far as it has not followed yet */
 };
 void pasted_free(struct pasted *p);
 

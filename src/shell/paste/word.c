@@ -79,6 +79,10 @@ bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *
 		     fallback = {0};
 
 	*used = 1 + name.n;
+	if (r->p && r->p->leaves_dollars) {
+		buf_add(out, s.p, *used);
+		return true;
+	}
 	if (s.n > 1 && s.p[1] == '(')
 		return pasted_refuse(r, "$(...) is not supported, because it runs a host program: "
 					"type its result instead");

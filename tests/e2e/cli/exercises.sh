@@ -65,5 +65,28 @@ for arguments in '--grade --exercises=../own b' '--grade --exercises=missing b' 
 done
 try run --grade --exercises=../own b
 has "$work/err" 'one.scope:7: unknown keyword "gaol"'
-is 'stop outside a program' "$(echo 'stop S1' | "$ETCDSCOPE" run - 2>&1 | grep -c 'kill S1')" 1
+
+grade() # lines
+{
+	printf '%s\n' "$@" >"$work/attempt.scope"
+	try run --grade --exercises="$work/own" "$work/attempt.scope"
+}
+
+printf '%s\n' '# Flags' '#! exercise one make' '#? List one key.' '#! allow get' '#! goal It is listed.' \
+	'#!   response get /a --prefix --limit=1' '#! tip No.' '#!   response history *' >"$work/own/one.scope"
+grade 'exercise one' history 'get /a --limit 1 --prefix'
+is 'flags in any order' "$status" 0
+grade 'exercise old-value' 'get /password --consistency="a tiger b"' 'compact 4'
+is 'an error that quotes its argument' "$status" 1
+grade 'exercise counter' '$ etcdctl get /n' 'etcdctl txn <<EOF' 'mod("/n") = "$MOD"' '' 'put /n $((VALUE+1))' '' '' EOF 'retry if $TXN = FAILURE'
+is 'a here-document in a program' "$status" 0
+grade 'exercise swap' "$(printf '%05000d' 0)"
+is 'a long word is cut' "$(grep -c '0\{201\}' "$work/out") $(grep -c '0\{200\}\.\.\.' "$work/out")" '0 1'
+grade 'exercise swap' 'kill S1'
+repl "demo $work/attempt.scope"
+has "$work/err" 'attempt.scope:2: `kill S1` is not allowed'
+echo 'stop S1' >"$work/stop.scope"
+try run "$work/stop.scope"
+is 'stop outside a program' "$status" 2
+has "$work/err" '`kill S1` stops a member'
 finish

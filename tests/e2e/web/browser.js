@@ -1,9 +1,9 @@
-// A page of `export FILE.html`, opened from the disk by a browser without a window: node browser.js CHROMIUM FOLDER PAGE HOMEWORK [PICTURE.png]
+// A page of `export FILE.html`, opened from the disk by a browser without a window: node browser.js CHROMIUM FOLDER PAGE HOMEWORK EXERCISE [PICTURE.png]
 //
 // It is driven through a pipe, so it needs no port and no further package.  FOLDER is empty and takes what the browser keeps.
 "use strict";
 const { spawn } = require("child_process"), fs = require("fs"), path = require("path"), assert = require("assert");
-const [chromium, folder, page, homework, picture] = process.argv.slice(2);
+const [chromium, folder, page, homework, exercise, picture] = process.argv.slice(2);
 
 const flags = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
   "--disable-sync", "--user-data-dir=" + folder, "--remote-debugging-pipe", "--window-size=1200,800"];
@@ -137,6 +137,10 @@ async function checkHomework() {
   for (const text of [answer, narration]) assert.ok(!(await inMemory(text)), "the homework contains: " + text);
   for (const name of ["d", "End", "Enter", "D", "Escape", " "]) await key(name);
   await shows("step 3 of 10");
+  await open(exercise);
+  await shows("0 commands, par 3");
+  assert.ok(await inMemory("The put of blue is acknowledged."), "the exercise has its goals");
+  for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
 async function typeLine(line) {

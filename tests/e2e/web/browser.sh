@@ -9,5 +9,7 @@ size=$(wc -c <"$page")
 [ "$size" -le 1100000 ] || { echo "the page has $size bytes: 1100000 are the most" && exit 1; }
 homework=$TMPDIR/homework.html
 printf 'goto 2\nexport %s --no-answers\n' "$homework" | "$ETCDSCOPE" --plain demo 1 >/dev/null
+exercise=$TMPDIR/exercise.html
+printf 'partition S3\nexport %s --no-answers\n' "$exercise" | "$ETCDSCOPE" --plain demo e14 >/dev/null
 mkdir -p "$TMPDIR/browser"
-exec node tests/e2e/web/browser.js "$chromium" "$TMPDIR/browser" "$page" "$homework"
+exec node tests/e2e/web/browser.js "$chromium" "$TMPDIR/browser" "$page" "$homework" "$exercise"

@@ -15,9 +15,9 @@ FAULT = re.compile(r'^(kill|partition|cut) ', re.M)
 
 # What the output of a counterexample shows, by the task's own words.
 SHOWS_FAILURE = {
-    'counter': lambda out: out[-2] != '/n' or out[-1] != '8',
+    'counter': lambda out: out[-2:] in (['/n', '6'], ['/n', '7']) or out.count('FAILURE') == 8,
     'exactly-once': lambda out: out[-2] == '/n' and out[-1] != '8',
-    'list-then-watch': lambda out: not all(job in ' '.join(out) for job in ('/jobs/b', '/jobs/c')),
+    'list-then-watch': lambda out: '/jobs/a' in out and [' '.join(out).count(job) for job in ('/jobs/b', '/jobs/c')] != [1, 1],
     'fenced-write': lambda out: out[-1] == 'from-A' or 'from-A' not in ' '.join(out),
     'claim': lambda out: out[-1] != 'yes' and out.count('OK') <= 1,
 }

@@ -10,6 +10,7 @@
 #include "session/interactive/ready_page.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
+#include "session/script/player/exercises.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/passwords.h"
@@ -311,6 +312,8 @@ static bool can_hand_out(const struct player *p, const struct to_write *w, const
 
 	if (strcmp(form, "html") != 0)
 		buf_printf(err, "%s writes HTML: expected a file name that ends in .html", flag);
+	else if (w->handout == HANDOUT_PAGE && player_first_exercise(p))
+		return true;
 	else if (player_left_script(p))
 		buf_printf(err, "%s needs a demo, and this branch has left it: type `branch main`",
 			   flag);

@@ -45,7 +45,7 @@ bool attempt_observes(const struct attempt *a, const struct command_row *row)
 		const struct exercise_condition *c = &a->exercise->conditions.v[i];
 		struct bytes pattern = c->subject;
 
-		if (c->kind == CONDITION_RESPONSE &&
+		if (c->kind == CONDITION_RESPONSE && row->layer == LAYER_SHELL &&
 		    bytes_is(pattern_next_word(&pattern), row->name))
 			return true;
 	}

@@ -61,8 +61,11 @@ void exercise_put_without_answers(struct buf *out, const struct exercise *e)
 {
 	struct bytes rest = e->source, line;
 
-	while (bytes_split(&rest, '\n', &line)) {
-		if (!bytes_starts(line, BYTES("#=")) && !has_keyword(line, "hint"))
+	for (bool is_title = true; bytes_split(&rest, '\n', &line); is_title = false) {
+		bool is_needed = !bytes_starts(line, BYTES("#")) ||
+				 bytes_starts(line, BYTES("#?")) || bytes_starts(line, BYTES("#!"));
+
+		if (is_title || (is_needed && !has_keyword(line, "hint")))
 			buf_put_bytes(out, line);
 		buf_putc(out, '\n');
 	}

@@ -42,10 +42,29 @@ void grade_free(struct grade *g)
 	buf_free(&g->counterexample);
 }
 
+/* Shortens the student's text in a message, and any other long text between two quotes. */
+static void cut_quotations(struct buf *message)
+{
+	enum { QUOTED_MAX = 200, MESSAGE_MAX = 1000 };
+	struct buf cut = {0};
+	size_t run = 0;
+
+	for (size_t i = 0; i < message->n && cut.n < MESSAGE_MAX; i++) {
+		run = message->p[i] == '"' || message->p[i] == '`' ? 0 : run + 1;
+		if (run <= QUOTED_MAX)
+			buf_putc(&cut, message->p[i]);
+		else if (run == QUOTED_MAX + 1)
+			buf_puts(&cut, "...");
+	}
+	buf_free(message);
+	*message = cut;
+}
+
 /* The reason is appended to what the message has already.  Returns false. */
 static bool reject(struct grader *g, const char *reason)
 {
 	buf_puts(&g->grade.message, reason);
+	cut_quotations(&g->grade.message);
 	g->grade.verdict = VERDICT_REJECTED;
 	g->is_decided = true;
 	return false;

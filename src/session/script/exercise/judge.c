@@ -70,7 +70,8 @@ static void observe_shell(struct judge *j, struct shell *sh)
 	for (size_t i = 0; i < n; i++) {
 		const struct command_result *r = &results[i];
 
-		observe(j, CONDITION_RESPONSE, r->spelling, r->output);
+		if (!r->is_rejected)
+			observe(j, CONDITION_RESPONSE, r->spelling, r->output);
 		if (r->command == j->request.command)
 			j->request = (struct outcome){r->command, r->ended, r->failed, r->response};
 	}

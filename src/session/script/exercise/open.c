@@ -80,8 +80,6 @@ void exercise_open(struct stage *d, const struct exercise *e)
 const struct exercise *exercise_named_by(struct catalog *c, const struct command_line *l,
 					 struct buf *err)
 {
-	enum { QUOTED_MAX = 200 };
-
 	if (l->nargs != 1) {
 		usage_reject(err, l->row, l->nargs);
 		return NULL;
@@ -93,8 +91,7 @@ const struct exercise *exercise_named_by(struct catalog *c, const struct command
 		buf_puts(err, e->error);
 	else
 		buf_printf(err, "unknown exercise \"%.*s\": expected a name such as stale-read",
-			   (int)(l->args[0].n < QUOTED_MAX ? l->args[0].n : QUOTED_MAX),
-			   l->args[0].p);
+			   (int)l->args[0].n, l->args[0].p);
 	return NULL;
 }
 

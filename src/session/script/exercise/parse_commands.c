@@ -118,6 +118,40 @@ static bool put_name(struct buf *out, struct bytes word)
 	return false;
 }
 
+static bool is_named_flag(struct bytes word)
+{
+	return word.n > 2 && bytes_starts(word, BYTES("--")) && word.p[2] >= 'a' &&
+	       word.p[2] <= 'z';
+}
+
+static struct bytes flag_name(struct bytes word)
+{
+	const char *equals = memchr(word.p, '=', word.n);
+
+	return (struct bytes){word.p, equals ? (size_t)(equals - word.p) : word.n};
+}
+
+/* Appends the words with their flags in alphabetical order, as a command's spelling has them. */
+static void put_sorted(struct buf *out, struct bytes text)
+{
+	VEC(struct bytes) words = {0};
+
+	for (struct bytes word; (word = pattern_next_word(&text)).n;)
+		vec_push(&words, word);
+	for (size_t i = 0; i < words.n; i++) {
+		for (size_t k = i + 1; is_named_flag(words.v[i]) && k < words.n; k++)
+			if (is_named_flag(words.v[k]) &&
+			    bytes_cmp(flag_name(words.v[k]), flag_name(words.v[i])) < 0) {
+				struct bytes later = words.v[i];
+
+				words.v[i] = words.v[k];
+				words.v[k] = later;
+			}
+		buf_printf(out, " %.*s", (int)words.v[i].n, words.v[i].p);
+	}
+	vec_free(&words);
+}
+
 static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t line,
 				  struct bytes *pattern)
 {
@@ -133,8 +167,7 @@ static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t 
 		exercise_fail(e, line,
 			      "unknown command \"%.*s\": expected a full name, such as compaction",
 			      (int)word.n, word.p);
-	while ((word = pattern_next_word(&rest)).n)
-		buf_printf(&out, " %.*s", (int)word.n, word.p);
+	put_sorted(&out, rest);
 	*pattern = keep(e, buf_bytes(&out));
 	buf_free(&out);
 	return !e->error;

@@ -1,6 +1,7 @@
 #include "session/script/exercise/program.h"
 
 #include "base/go/number.h"
+#include "base/split.h"
 #include "etcd/api/row.h"
 #include "session/script/exercise/exercise.h"
 #include "session/script/exercise/pattern.h"
@@ -13,6 +14,8 @@ static struct bytes skip(struct bytes text, size_t n)
 }
 
 /* --- splitting */
+
+static const char no_operators[] = "&& and || are not allowed here: write one command on each line";
 
 /* The length of the first command of a line: up to `;`, &&, || or a comment, outside of quotes. */
 static size_t command_length(struct bytes text)
@@ -54,13 +57,37 @@ bool program_split(struct bytes text, struct pasted_commands *out, struct buf *e
 		if (n == text.n || text.p[n] == '#')
 			break;
 		if (text.p[n] != ';') {
-			buf_puts(err,
-				 "&& and || are not allowed here: write one command on each line");
+			buf_puts(err, no_operators);
 			return false;
 		}
 		text = skip(text, n + 1);
 	}
 	return true;
+}
+
+/* A prompt, a here-document, or text piped into a command. */
+static bool needs_shell_rules(struct bytes text)
+{
+	struct bytes rest = text, first = pattern_next_word(&rest);
+	struct bytes lines = text, line = {0};
+
+	bytes_split(&lines, '\n', &line);
+	return pasted_prompt(text) || bytes_find(line, BYTES("<<")) || bytes_is(first, "printf") ||
+	       bytes_is(first, "echo");
+}
+
+bool program_read(struct bytes text, struct pasted_commands *out, struct buf *err)
+{
+	struct pasted no_variables = {.leaves_dollars = true};
+
+	if (!needs_shell_rules(text))
+		return program_split(text, out, err);
+	bool ok = pasted_read(&no_variables, text, out, err);
+	for (size_t i = 0; ok && i < out->v.n; i++)
+		if (!(ok = out->v.v[i].when == PASTED_ALWAYS))
+			buf_puts(err, no_operators);
+	pasted_free(&no_variables);
+	return ok;
 }
 
 /* --- variables */

@@ -3,19 +3,23 @@
 
 #include "shell/interpreter/command.h"
 
-static void reject_submit(struct shell *s, struct job *j, const struct parsed *p)
+const char *misplaced_command_error(const struct command_row *row)
 {
-	(void)p;
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "there is nothing to submit: submit is for predictions and programs, and "
-		     "`exercise` lists them");
+	if (row == &cmd_submit)
+		return "there is nothing to submit: `exercise` lists the exercises";
+	if (row == &cmd_retry)
+		return "retry works only in the program of a safe exercise";
+	if (row == &cmd_stop)
+		return "stop works only in the program of a safe exercise: `kill S1` stops a "
+		       "member, "
+		       "`interrupt r1` a background command, and `record off` a recording";
+	return NULL;
 }
 
-static void reject_jump(struct shell *s, struct job *j, const struct parsed *p)
+static void reject(struct shell *s, struct job *j, const struct parsed *p)
 {
 	(void)p;
-	command_fail(s, j, STATUS_BAD_ARGS, "%s works only in the program of a safe exercise%s",
-		     j->row->name, j->row == &cmd_stop ? ": `kill S1` stops a member" : "");
+	command_fail(s, j, STATUS_BAD_ARGS, "%s", misplaced_command_error(j->row));
 }
 
 const struct command_row cmd_submit = {
@@ -25,7 +29,7 @@ const struct command_row cmd_submit = {
     .usage = "submit [word]",
     .summary = "Answers a prediction, or tests the program of a safe exercise",
     .example = "submit 3",
-    .run = reject_submit,
+    .run = reject,
 };
 
 const struct command_row cmd_retry = {
@@ -36,7 +40,7 @@ const struct command_row cmd_retry = {
     .usage = "retry if A =|!= B",
     .summary = "Starts the program of a safe exercise again",
     .example = "retry if $TXN = FAILURE",
-    .run = reject_jump,
+    .run = reject,
 };
 
 const struct command_row cmd_stop = {
@@ -47,5 +51,5 @@ const struct command_row cmd_stop = {
     .usage = "stop if A =|!= B",
     .summary = "Ends the program of a safe exercise",
     .example = "stop if $VERSION != 0",
-    .run = reject_jump,
+    .run = reject,
 };

@@ -9,7 +9,7 @@
 static const struct {
 	const char *words, *command, *advice;
 } familiar[] = {
-    {"stop|crash|fail|shutdown|down", "kill",
+    {"crash|fail|shutdown|down", "kill",
      "`kill S1` stops a member, `interrupt r1` a background command, and `record off` a recording"},
     {"isolate|split", "partition", "`partition S3` isolates a member"},
     {"unpartition|uncut|repair|recover|fix", "heal",
