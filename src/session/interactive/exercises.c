@@ -76,7 +76,11 @@ static void write_solution(struct session *s)
 {
 	struct buf text = {0};
 
-	player_write_so_far(s->player, &text);
+	player_write_so_far(s->player, &text, true);
+	if (text.n > SUBMISSION_BYTES_MAX) {
+		buf_clear(&text);
+		player_write_so_far(s->player, &text, false);
+	}
 	struct grade g = grade_submission(&s->exercises, buf_bytes(&text), GRADE_WITHOUT_SEARCH);
 	if (g.verdict != VERDICT_PASS)
 		buf_printf(session_warning(s),

@@ -18,7 +18,9 @@ static void do_blank(struct app *a, const char *arg)
 static void do_reveal(struct app *a, const char *arg)
 {
 	(void)arg;
-	if (player_exercise(a->p))
+	if (attempt_awaits_answer(player_attempt(a->p)) && !player_exercise(a->p)->hints.n)
+		app_notice(a, "This prediction has no hints.");
+	else if (player_exercise(a->p))
 		player_next_hint(a->p);
 	else
 		a->v.reveal = !a->v.reveal;

@@ -57,8 +57,10 @@ static void offer_next_demo(struct app *a)
 static bool asks_for_line(struct app *a)
 {
 	const struct attempt *attempt = player_attempt(a->p);
+	bool can_redo = player_at(a->p).input < player_end(a->p).input &&
+			(attempt->is_running || !attempt_awaits_answer(attempt));
 
-	if (attempt_lets_time_pass(attempt) || player_at(a->p).input < player_end(a->p).input)
+	if (attempt_lets_time_pass(attempt) || can_redo)
 		return false;
 	if (player_has_solved(a->p))
 		app_notice(a, "D opens the next exercise.");

@@ -143,7 +143,7 @@ static void share_minimum(struct shares *s, const struct layout_wants *w)
 	give(s, &s->title[PANE_STORY], 1);
 	give_titled(s, PANE_STORE, 2);
 	give_titled(s, PANE_WATCH, w->kube ? 2 : 1);
-	give(s, &s->body[PANE_STORY], w->has_checklist ? 5 : 3);
+	give(s, &s->body[PANE_STORY], max_int(w->story_min_rows, 3));
 	give(s, &s->lanes_below, w->lanes_below);
 	give(s, &s->lanes_above, w->lanes_above);
 	if (w->no_raft)

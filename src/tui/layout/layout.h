@@ -28,7 +28,7 @@ struct layout_wants {
 	bool leases_spare_a_row; /* the store takes it */
 	int watch_rows, store_rows; /* that hold all that panes 3 and 4 have to show; 0: unknown */
 	bool notes;		    /* STORY also holds the answer and the next command */
-	bool has_checklist;	    /* GOALS needs its rows more than MEMBERS needs a timeline */
+	int story_min_rows;	    /* that GOALS needs more than MEMBERS needs a timeline */
 	int story_rows;		    /* that GOALS takes from the store, if it has fewer */
 	int client_rows;	    /* that CLIENT takes from the store, if it has fewer */
 	int client_columns;	    /* of the widest table in CLIENT */

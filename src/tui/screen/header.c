@@ -92,7 +92,7 @@ static void put_left(struct buf *out, const struct scene *s, const struct canvas
 
 	put_step(&place, s, columns < 80);
 	int spare = room - canvas_width(c, title) - (int)strlen(program);
-	if (strcmp(branch, "main") != 0)
+	if (strcmp(branch, "main") != 0 && !player_exercise(s->p))
 		buf_printf(&place, c->columns >= 120 ? "   (branch %s)" : "  (%s)", branch);
 	if (c->columns >= 80 && spare >= (int)place.n)
 		buf_puts(out, program);

@@ -109,10 +109,8 @@ void scene_arrange(struct scene *s, int columns, int rows)
 	if (player_is_lesson(s->p) && layout_for(columns, rows) >= LAYOUT_STANDARD)
 		reserve_for_later_steps(s, &w);
 	lend_empty_store_rows(s, &w);
-	w.has_checklist = player_attempt(s->p)->exercise != NULL;
 	if (player_exercise(s->p))
-		w.story_rows =
-		    goals_rows(s, columns - 2 * (layout_for(columns, rows) >= LAYOUT_LARGE));
+		goals_measure(s, columns - 2 * (layout_for(columns, rows) >= LAYOUT_LARGE), &w);
 	if (v->focus != PANE_STORE || player_is_lesson(s->p))
 		client_measure(s, columns, &w);
 	layout_cut(&s->l, columns, rows, &w);

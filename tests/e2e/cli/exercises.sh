@@ -14,13 +14,15 @@ has "$work/out" 'note: Failed: A reader could see this state'
 has "$work/out" 'note: Hint 1 of 2: '
 has "$work/err" '`kill S1` is not allowed in this exercise'
 has "$work/out" 'note: Solved with 2 commands, par 1.'
-is 'the solution' "$(cat "$solutions/swap.scope")" "$(printf '%s\n' 'exercise swap' 'get /primary' "$swap")"
+is 'the solution' "$(grep -v '^[|#]' "$solutions/swap.scope")" "$(printf '%s\n' 'exercise swap' 'get /primary' "$swap")"
+try run --verify "$solutions/swap.scope"
+is 'the solution verifies' "$status" 0
 try run --verify=all "$work/saved.scope"
 is 'a saved attempt verifies' "$status" 0
 
 repl 'demo e3' "$swap"
 repl 'exercise swap' 'get /primary' "$swap" exercise
-is 'the shortest solution stays' "$(grep -c . "$solutions/swap.scope")" 2
+is 'the shortest solution stays' "$(grep -vc '^[|#]' "$solutions/swap.scope")" 2
 is 'the solved exercises' "$(awk '$4 == "solved" { print $2 }' "$work/out")" swap
 
 repl 'exercise counter' 'get /n' 'put /n $((VALUE+1))' submit back 'M=$MOD' \
@@ -82,6 +84,14 @@ grade 'exercise counter' '$ etcdctl get /n' 'etcdctl txn <<EOF' 'mod("/n") = "$M
 is 'a here-document in a program' "$status" 0
 grade 'exercise swap' "$(printf '%05000d' 0)"
 is 'a long word is cut' "$(grep -c '0\{201\}' "$work/out") $(grep -c '0\{200\}\.\.\.' "$work/out")" '0 1'
+grade 'exercise counter' 'sudo etcdctl get /n' 'N=$((VALUE + 1))' "txn if 'mod(\"/n\") = \"\$MOD\"' then 'put /n \$N'" 'retry if $TXN = FAILURE'
+is 'spaces in a sum' "$status" 0
+grade 'exercise counter' N=60000000 R=@repeat txn '' 'put a $R($N,x)' '' '' end
+has "$work/out" 'more than 1 MiB'
+grade 'exercise swap' 'put a @repeat(100000,x)' "txn then $(yes "'get a'" | head -n 100 | tr '\n' ' ')"
+has "$work/out" 'The attempt is too long'
+grade 'exercise stale-read' 'net client S3 --delay=1s' 'get /color --endpoints=S3 &' 'wait 1.5' 'put /color blue' 'get /zzz' 'wait 2'
+is 'a slow linearizable read is not stale' "$status" 1
 grade 'exercise swap' 'kill S1'
 repl "demo $work/attempt.scope"
 has "$work/err" 'attempt.scope:2: `kill S1` is not allowed'

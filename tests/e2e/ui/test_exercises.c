@@ -60,6 +60,8 @@ static void the_menu_opens_a_prediction(void **state)
 	assert_shows(s, "> del /b");
 	press(s, "r");
 	assert_shows(s, "GOALS question 1 of 5");
+	press(s, " 2\r"); /* a new answer, not the earlier one again */
+	assert_shows(s, "× Not 2, but 3.");
 	stop(s);
 }
 
@@ -70,6 +72,7 @@ static void a_counterexample_is_stepped_through(void **state)
 	(void)state;
 	press(s, ":get /n\rput /n $((VALUE+1))\r");
 	assert_shows(s, "2  put /n $((VALUE+1))");
+	assert_shows(s, "`get` sets $VALUE and $MOD");
 	press(s, "submit\r");
 	assert_shows(s, "fails in 3 of 6 schedules");
 	press(s, "  ");

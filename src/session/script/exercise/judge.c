@@ -4,6 +4,9 @@
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/results.h"
 
+/* Large responses count as work too. */
+enum { OUTPUT_BYTES_PER_EVENT = 32 };
+
 struct judge judge_new(const struct exercise *e, const struct shell *sh)
 {
 	return (struct judge){.exercise = e, .next_record = sh->trace ? sh->trace->end : 0};
@@ -70,6 +73,7 @@ static void observe_shell(struct judge *j, struct shell *sh)
 	for (size_t i = 0; i < n; i++) {
 		const struct command_result *r = &results[i];
 
+		j->events += r->output.n / OUTPUT_BYTES_PER_EVENT;
 		if (!r->is_rejected)
 			observe(j, CONDITION_RESPONSE, r->spelling, r->output);
 		if (r->command == j->request.command)

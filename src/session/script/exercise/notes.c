@@ -158,6 +158,8 @@ static void put_checklist(struct buf *out, const struct attempt *before, const s
 	if (now->message && now->message != before->message)
 		put_note(out,
 			 now->state == ATTEMPT_FAILED ? "Failed: " : "Tip: ", now->message->text);
+	if (now->state == ATTEMPT_FAILED && now->judge.events != before->judge.events)
+		put_note(out, "", "The attempt stays failed until you undo that with `back`.");
 	if (now->state == ATTEMPT_SOLVED && before->state != ATTEMPT_SOLVED) {
 		buf_puts(out, "note: Solved with ");
 		exercise_put_count(out, e, now->commands);

@@ -187,10 +187,10 @@ static void end_check(struct parser *p)
 
 static void read_keyword(struct parser *p, struct bytes name, struct bytes text)
 {
-	end_check(p);
 	for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++) {
 		if (!bytes_is(name, keywords[i].name))
 			continue;
+		end_check(p);
 		if (keywords[i].kinds >> p->e->kind & 1)
 			keywords[i].read(p, text);
 		else

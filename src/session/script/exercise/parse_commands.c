@@ -49,7 +49,7 @@ bool parse_command(struct exercise *e, struct bytes text, size_t line)
 	return !e->error;
 }
 
-/* A rival's flags may contain variables, so only its commands' names can be checked. */
+/* If a rival's command has variables, only its name can be checked. */
 static bool parse_rival_command(struct exercise *e, struct bytes text, size_t line)
 {
 	struct command_line l = {0};
@@ -60,6 +60,8 @@ static bool parse_rival_command(struct exercise *e, struct bytes text, size_t li
 	else if (l.row && (l.row->layer != LAYER_SHELL || program_is_jump(&l) || l.client.n))
 		exercise_fail(e, line, "a rival cannot use %s: expected a command such as put",
 			      l.client.n ? "as" : l.row->name);
+	else if (l.row && !memchr(text.p, '$', text.n))
+		parse_command(e, text, line);
 	else
 		add_command(e, text, line);
 	command_line_free(&l);
@@ -215,15 +217,30 @@ bool parse_is_condition(struct bytes word)
 	       bytes_is(word, "not");
 }
 
-/* Splits a text at the word `->`.  False: it has none. */
-static bool split_at_arrow(struct bytes *text, struct bytes *output)
+static bool is_in_quotes(struct bytes before)
+{
+	char quote = 0;
+
+	for (size_t i = 0; i < before.n; i++)
+		if (quote == '"' && before.p[i] == '\\')
+			i++;
+		else if (quote ? before.p[i] == quote : before.p[i] == '"' || before.p[i] == '\'')
+			quote = (char)(quote ? 0 : before.p[i]);
+	return quote != 0;
+}
+
+/* Splits a text at the word `->`.  False: it has none.  Commands have quotes, but patterns do not. */
+static bool split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output)
 {
 	*output = *text;
-	for (struct bytes word; (word = pattern_next_word(output)).n;)
-		if (bytes_is(word, "->")) {
-			text->n = (size_t)(word.p - text->p);
+	for (struct bytes word; (word = pattern_next_word(output)).n;) {
+		struct bytes before = {text->p, (size_t)(word.p - text->p)};
+
+		if (bytes_is(word, "->") && !(has_quotes && is_in_quotes(before))) {
+			*text = before;
 			return true;
 		}
+	}
 	return false;
 }
 
@@ -231,7 +248,8 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 			   size_t line)
 {
 	struct bytes output = BYTES("");
-	bool has_arrow = c->kind != CONDITION_TRACE && split_at_arrow(&text, &output);
+	bool has_arrow = c->kind != CONDITION_TRACE &&
+			 split_at_arrow(&text, c->kind == CONDITION_PROBE, &output);
 
 	c->output = has_arrow ? keep(e, output) : BYTES("*");
 	text = pattern_trim(text);

@@ -40,6 +40,21 @@ static size_t command_length(struct bytes text)
 	return text.n;
 }
 
+/* Appends a command without the spaces in $((A + 1)), which would divide the word. */
+static void put_without_spaces_in_sums(struct buf *out, struct bytes command)
+{
+	const char *sum_end = command.p;
+
+	for (size_t i = 0; i < command.n; i++) {
+		struct bytes rest = skip(command, i);
+
+		if (sum_end && rest.p >= sum_end && bytes_starts(rest, BYTES("$((")))
+			sum_end = bytes_find(rest, BYTES("))"));
+		if (*rest.p != ' ' || !sum_end || rest.p >= sum_end)
+			buf_putc(out, *rest.p);
+	}
+}
+
 bool program_split(struct bytes text, struct pasted_commands *out, struct buf *err)
 {
 	out->v.n = 0;
@@ -50,10 +65,10 @@ bool program_split(struct bytes text, struct pasted_commands *out, struct buf *e
 
 		if (bytes_starts(command, BYTES("export ")) && memchr(command.p, '=', command.n))
 			command = pattern_trim(skip(command, strlen("export")));
+		size_t at = out->text.n;
+		put_without_spaces_in_sums(&out->text, command);
 		if (command.n)
-			vec_push(&out->v,
-				 ((struct pasted_span){.at = out->text.n, .n = command.n}));
-		buf_put_bytes(&out->text, command);
+			vec_push(&out->v, ((struct pasted_span){.at = at, .n = out->text.n - at}));
 		if (n == text.n || text.p[n] == '#')
 			break;
 		if (text.p[n] != ';') {
@@ -65,7 +80,7 @@ bool program_split(struct bytes text, struct pasted_commands *out, struct buf *e
 	return true;
 }
 
-/* A prompt, a here-document, or text piped into a command. */
+/* A prompt, sudo, a here-document, or text piped into a command. */
 static bool needs_shell_rules(struct bytes text)
 {
 	struct bytes rest = text, first = pattern_next_word(&rest);
@@ -73,7 +88,7 @@ static bool needs_shell_rules(struct bytes text)
 
 	bytes_split(&lines, '\n', &line);
 	return pasted_prompt(text) || bytes_find(line, BYTES("<<")) || bytes_is(first, "printf") ||
-	       bytes_is(first, "echo");
+	       bytes_is(first, "echo") || bytes_is(first, "sudo");
 }
 
 bool program_read(struct bytes text, struct pasted_commands *out, struct buf *err)
@@ -331,7 +346,7 @@ bool program_check(const struct command_line *l, struct buf *err)
 		buf_printf(err, "invalid condition: expected `%s`, as in `%s`", l->row->usage,
 			   l->row->example);
 	else if (l->row ? !put_command(&ignored, &empty, l) : !assign(&empty, NULL, l->text))
-		buf_puts(err, "invalid expansion: expected $NAME or, without spaces, $((NAME+N))");
+		buf_puts(err, "invalid expansion: expected $NAME or $((NAME+N))");
 	buf_free(&ignored);
 	return err->n == before;
 }
@@ -357,6 +372,10 @@ enum program_effect program_execute(struct program_memory *m, struct heap *heap,
 	}
 	if (!program_is_jump(l)) {
 		put_command(command, m, l);
+		/* Variables may have spelled a @repeat. */
+		m->expanded += words_expanded_size(buf_bytes(command)) - command->n;
+		if (m->expanded > EXPANDED_BYTES_MAX)
+			return PROGRAM_STOPS;
 		return PROGRAM_SENDS;
 	}
 	if (!condition_holds(m, l))

@@ -23,7 +23,7 @@ bool player_is_in_counterexample(const struct player *p, size_t i);
 /* Moves to the next hint; the task follows the last one.  player_hint returns it. */
 void player_next_hint(struct player *p);
 
-/* Appends the inputs before the present position as a script, without output. */
-void player_write_so_far(const struct player *p, struct buf *out);
+/* Appends the inputs before the present position as a script. */
+void player_write_so_far(const struct player *p, struct buf *out, bool with_output);
 
 #endif

@@ -201,9 +201,9 @@ void player_write(const struct player *p, struct buf *out, bool with_output)
 	write_until(p, p->b->inputs.n, out, with_output);
 }
 
-void player_write_so_far(const struct player *p, struct buf *out)
+void player_write_so_far(const struct player *p, struct buf *out, bool with_output)
 {
-	write_until(p, p->at.input, out, false);
+	write_until(p, p->at.input, out, with_output);
 }
 
 void player_write_from(const struct player *p, size_t first, struct buf *out)

@@ -5,8 +5,8 @@
 #include "tui/layout/scene.h"
 
 extern const struct pane goals_pane;
-/* The rows that GOALS needs in a body of that width, for all but its context. */
-int goals_rows(const struct scene *s, int columns);
+/* Sets the rows that GOALS wants in a body of that width. */
+void goals_measure(const struct scene *s, int columns, struct layout_wants *w);
 
 /* The rows of the program that CLIENT lists in place of its transcript; 0: it lists none. */
 int program_listing_rows(const struct scene *s);

@@ -62,7 +62,9 @@ static void add_story(struct reader *r, enum item_rank rank)
 static void add_task(struct reader *r, const struct exercise_task *task, bool is_needed)
 {
 	bool is_asked_for = player_hint(r->s->p).shown > r->e->hints.n;
-	enum item_rank otherwise = player_has_solved(r->s->p) ? RANK_ZOOMED : RANK_CONTEXT;
+	enum item_rank otherwise = player_has_solved(r->s->p) ? RANK_ZOOMED
+				   : r->a->exercise	      ? RANK_TASK
+							      : RANK_CONTEXT;
 
 	add(r, LOOK_TASK, is_needed || is_asked_for ? RANK_NEWS : otherwise, task->question);
 }
@@ -105,7 +107,7 @@ static void read_checklist(struct reader *r)
 	bool is_solved = a->state == ATTEMPT_SOLVED;
 
 	add_task(r, &r->e->tasks.v[0], !r->has_begun);
-	add_checklist(r, a->goals_met, is_solved || !r->has_begun ? RANK_STORY : RANK_NEEDED);
+	add_checklist(r, a->goals_met, is_solved ? RANK_STORY : RANK_NEEDED);
 	if (is_solved)
 		add(r, LOOK_ADVICE, RANK_NEWS, r->e->tasks.v[0].answer);
 	else if (a->state == ATTEMPT_OVER_LIMIT)
@@ -132,8 +134,10 @@ static void add_answers(struct reader *r)
 
 	for (size_t i = 0; i < a->commands; i++) {
 		bool is_right = a->goals_met >> i & 1, is_last = i + 1 == a->commands;
+		enum item_rank earlier =
+		    is_right || a->state == ATTEMPT_OPEN ? RANK_CONTEXT : RANK_STORY;
 		struct buf *text = add(r, is_right ? LOOK_MET : LOOK_FAILED,
-				       is_last && !a->is_running ? RANK_NEWS : RANK_CONTEXT, "");
+				       is_last && !a->is_running ? RANK_NEWS : earlier, "");
 
 		if (!is_last || a->is_running) {
 			buf_puts(text, r->e->goals.v[i].text);
@@ -212,15 +216,17 @@ static void read_program(struct reader *r)
 	struct player_submission submitted = player_submission(r->s->p);
 	bool is_solved = player_has_solved(r->s->p);
 
-	add_task(r, &r->e->tasks.v[0], !r->has_begun);
-	add_checklist(r, is_solved ? UINT32_MAX : 0, submitted.result ? RANK_CONTEXT : RANK_STORY);
+	add_task(r, &r->e->tasks.v[0], !submitted.result);
+	if (!submitted.result || is_solved)
+		add_checklist(r, is_solved ? UINT32_MAX : 0,
+			      r->has_begun ? RANK_CONTEXT : RANK_STORY);
 	if (submitted.result) {
 		add_verdict(r, submitted);
 	} else if (r->a->state == ATTEMPT_OVER_LIMIT) {
 		add(r, LOOK_FAILED, RANK_NEWS, attempt_limit_text);
 	} else {
 		add_story(r, RANK_NEEDED);
-		add(r, LOOK_ASIDE, RANK_NEEDED,
+		add(r, LOOK_ASIDE, RANK_STORY,
 		    "Each line runs once as you type it. `submit` tests every schedule.");
 		buf_puts(&r->g->status, "not submitted");
 	}

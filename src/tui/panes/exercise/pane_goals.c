@@ -45,7 +45,7 @@ static int share_rows(const struct goal_items *g, struct rect r, enum item_rank 
 			if (g->list.v[i].rank != rank)
 				continue;
 			int wanted = item_rows(&g->list.v[i], r.w);
-			rows[i] = wanted <= r.h ? wanted : rank < RANK_CONTEXT ? r.h : 0;
+			rows[i] = wanted <= r.h ? wanted : rank < RANK_TASK ? r.h : 0;
 			r.h -= rows[i];
 		}
 	return r.h;
@@ -133,14 +133,18 @@ static size_t lines(const struct scene *s, struct rect body)
 	return n;
 }
 
-int goals_rows(const struct scene *s, int columns)
+void goals_measure(const struct scene *s, int columns, struct layout_wants *w)
 {
+	enum { USUAL_ROWS = 5, OPENING_ROWS_MAX = 7 };
 	struct goal_items g;
 
 	goal_items_read(&g, s);
-	int rows = count_rows(&g, columns - 2, RANK_STORY);
+	w->story_rows = count_rows(&g, columns - 2, RANK_TASK);
+	if (player_attempt(s->p)->exercise)
+		w->story_min_rows = player_step_number(s->p)
+					? USUAL_ROWS
+					: clamp_int(w->story_rows, USUAL_ROWS, OPENING_ROWS_MAX);
 	goal_items_free(&g);
-	return rows;
 }
 
 const struct pane goals_pane = {
