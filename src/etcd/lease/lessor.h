@@ -29,7 +29,7 @@ struct lease {
 	/* order of grant or last renewal: ties in expiry run out in this order */
 	uint64_t renewed_seq;
 	struct bytes_list keys; /* in byte order */
-	uint32_t epoch; /* of the heap, when this copy was made */
+	uint32_t epoch;		/* of the heap, when this copy was made */
 	/* Only for display; etcd does not store these (etcd/server/locks/locks.h). */
 	const char *owner;		      /* the client that granted it; NULL: unknown */
 	bool heads_lock;		      /* it has been the first contender for a lock */

@@ -21,7 +21,7 @@ struct sleepers {
 	/* Of the world, as seen last; `servers` is a hash of what decides which store a job reads. */
 	uint64_t calls_ended, servers;
 	int64_t revisions[MEMBERS_MAX];
-	id_list ended;		      /* room for one look */
+	id_list ended; /* room for one look */
 };
 
 void sleepers_wake(struct sleepers *z, uint64_t turn);
@@ -29,7 +29,8 @@ void sleepers_wake(struct sleepers *z, uint64_t turn);
 void sleepers_forget(struct sleepers *z, uint64_t turn);
 /* The job sleeps until a store changes, or the choice of the member to ask.  If a key is given
  * (n > 0), it may sleep through changes that do not delete that key. */
-void sleepers_wait_for_store(struct sleepers *z, const struct world *w, uint64_t turn, struct bytes key);
+void sleepers_wait_for_store(struct sleepers *z, const struct world *w, uint64_t turn,
+			     struct bytes key);
 /* Wakes those whose cause has come, and returns the first turn behind `after` that may go on now;
  * 0: none. */
 uint64_t sleepers_next(struct sleepers *z, const struct world *w, uint64_t after);

@@ -78,7 +78,7 @@ struct checker {
 	struct pvec entries;  /* struct seen_entry *, by index */
 	struct pvec facts;    /* struct fact *, by index */
 	uint64_t window, forget_above; /* numbers of facts (forget.c) */
-	uint32_t largest_entry; /* bytes, of all that were committed */
+	uint32_t largest_entry;	       /* bytes, of all that were committed */
 	uint64_t new_bytes; /* of the entries committed since facts were last forgotten */
 	struct model model;
 	int64_t now_ms;			 /* of this look */

@@ -123,7 +123,7 @@ void draw_network_message(struct canvas *c, const struct members_layout *l, unsi
 	int way = max_int(span - width - 1, 0) * m->percent / 100;
 	enum style line = m->style == STYLE_ERROR    ? STYLE_ERROR_TEXT
 			  : m->style == STYLE_ACCENT ? STYLE_ACCENT_TEXT
-: m->style == STYLE_HINT ? STYLE_HINT
+			  : m->style == STYLE_HINT   ? STYLE_HINT
 						     : STYLE_NORMAL;
 
 	canvas_fill(c, (struct rect){left, y, span, 1}, line, GLYPH_DASHES);

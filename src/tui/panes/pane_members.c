@@ -235,11 +235,10 @@ static void draw_resting_messages(const struct scene *s, struct canvas *c,
 
 		if (m->kind != MOMENT_MESSAGE || m->other != NO_MOMENT || lane++ >= l->network.h)
 			continue;
-		draw_network_message(
-		    c, l, s->w->nmembers,
-		    &(struct network_message){m->from, m->to, m->text,
-					      resting_style(s, m), lane - 1,
-					      RESTING_PERCENT});
+		draw_network_message(c, l, s->w->nmembers,
+				     &(struct network_message){m->from, m->to, m->text,
+							       resting_style(s, m), lane - 1,
+							       RESTING_PERCENT});
 	}
 	if (lane > l->network.h)
 		canvas_printf(c, 1, l->network.y + l->network.h - 1, STYLE_NORMAL, "+%d more",
