@@ -327,6 +327,9 @@ static void only_a_whole_match_gives_a_fix(void **state)
 static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **state)
 {
 	static const char *const messages[] = {
+	    "{\"msg\":\"rejected connection on client endpoint\",\"error\":\"tls: failed to verify "
+	    "certificate: x509: certificate has expired or is not yet valid: current time "
+	    "2026-12-26T07:55:06Z is after 2026-12-25T07:55:03Z\"}",
 	    "request sent was ignored (cluster ID mismatch: "
 	    "peer[8e9e05c52164694d]=cdf818194e3a8c32, local=7e27652122e8b2ae)",
 	    "request cluster ID mismatch (got cdf818194e3a8c32 want 7e27652122e8b2ae)",

@@ -9,7 +9,7 @@
 static const char filler[] =
     " error err panic fatal warn warning info level message stderr recovered runtime systemd"
     " rpc code desc grpc transport connection dial tcp connect from see server servername prober"
-    " open read write create mkdir rename stat"
+    " latest balancer last open read write create mkdir rename stat"
     " etcd etcdctl etcdmain etcdserver embed auth mvcc raft rafthttp wal walpb ";
 
 static bool is_filler(struct bytes word)

@@ -33,22 +33,23 @@ static const struct known_error rows[] = {
      .avoid = "Disabling verification.",
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
-    {.patterns = PATTERNS("x509: certificate has expired or is not yet valid",
-			  "{|tls: failed to verify certificate: }x509: certificate has expired or "
-			  "is not yet valid: current time <~> is {after|before}",
-			  "certificate has expired"),
+    {.patterns = PATTERNS(
+	 "x509: certificate has expired or is not yet valid",
+	 "tls: failed to verify certificate: x509: certificate has expired",
+	 "x509: certificate has expired or is not yet valid: current time <~> is {after|before}",
+	 "certificate has expired"),
      .cause = "The other side's certificate or its CA has expired, or a clock is wrong (\"is "
 	      "before\" in the line). kubeadm's certificates last one year.",
      .commands = {CHECK_CERTIFICATE, "kubeadm certs check-expiration", "date"},
      .fix = "Check the clock. Renew expired certificates, then restart the programs that use them.",
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
-    {.patterns = PATTERNS(
-	 "x509: certificate is valid for <names>, not <name>",
-	 "tls: failed to verify certificate: x509: certificate is valid for <names>, not <name>",
-	 "doesn't contain any IP SANs", "x509: certificate is not valid for any names",
-	 "x509: certificate relies on legacy Common Name field",
-	 "no alternative certificate subject name matches"),
+    {.patterns =
+	 PATTERNS("x509: certificate is valid for <names>, not <name>",
+		  "tls: failed to verify certificate: x509: certificate is valid for",
+		  "doesn't contain any IP SANs", "x509: certificate is not valid for any names",
+		  "x509: certificate relies on legacy Common Name field",
+		  "no alternative certificate subject name matches"),
      .cause = "The address is not among the certificate's subject alternative names. Normally it "
 	      "is the address that was dialled. In a \"rejected connection\" line, it is the "
 	      "source address of a peer, which NAT or a second interface can change.",
@@ -201,7 +202,8 @@ static const struct known_error rows[] = {
      .rank = RANK_ROOT_CAUSE,
      .is_universal = true},
     {.title = "etcd rejected a TLS connection",
-     .patterns = PATTERNS("rejected connection {from|on}", "\"rejected connection\""),
+     .patterns = PATTERNS("rejected connection {from|on|on client endpoint|on peer endpoint}",
+			  "\"rejected connection\""),
      .cause = "The TLS handshake with the named address failed.",
      .fix = "Find the program at that address, and compare its TLS settings with the member's.",
      .rank = RANK_STEP,
