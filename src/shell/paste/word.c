@@ -80,6 +80,9 @@ bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *
 
 	*used = 1 + name.n;
 	if (r->p && r->p->leaves_dollars) {
+		const char *end = bytes_starts(s, BYTES("$((")) ? bytes_find(s, BYTES("))")) : NULL;
+
+		*used = end ? (size_t)(end - s.p) + 2 : *used;
 		buf_add(out, s.p, *used);
 		return true;
 	}

@@ -92,6 +92,10 @@ grade 'exercise swap' 'put a @repeat(100000,x)' "txn then $(yes "'get a'" | head
 has "$work/out" 'The attempt is too long'
 grade 'exercise stale-read' 'net client S3 --delay=1s' 'get /color --endpoints=S3 &' 'wait 1.5' 'put /color blue' 'get /zzz' 'wait 2'
 is 'a slow linearizable read is not stale' "$status" 1
+grade 'exercise counter' '$ etcdctl get /n' '$ N=$((VALUE+1)) # a << b' 'sudo etcdctl put /n $((N + 0))'
+has "$work/out" 'overwrote an increment'
+grade 'exercise swap' "x$(yes é | head -n 150 | tr -d '\n')"
+has "$work/out" 'é..."'
 grade 'exercise swap' 'kill S1'
 repl "demo $work/attempt.scope"
 has "$work/err" 'attempt.scope:2: `kill S1` is not allowed'

@@ -53,8 +53,11 @@ static void cut_quotations(struct buf *message)
 		run = message->p[i] == '"' || message->p[i] == '`' ? 0 : run + 1;
 		if (run <= QUOTED_MAX)
 			buf_putc(&cut, message->p[i]);
-		else if (run == QUOTED_MAX + 1)
-			buf_puts(&cut, "...");
+		if (run != QUOTED_MAX + 1)
+			continue;
+		for (size_t k = i; k > i - 3 && (message->p[k] & 0xc0) == 0x80; k--)
+			cut.n--; /* the start of a character that is cut */
+		buf_puts(&cut, "...");
 	}
 	buf_free(message);
 	*message = cut;

@@ -1,5 +1,7 @@
 #include "session/script/exercise/program.h"
 
+#include <ctype.h>
+
 #include "base/go/number.h"
 #include "base/split.h"
 #include "etcd/api/row.h"
@@ -50,7 +52,9 @@ static void put_without_spaces_in_sums(struct buf *out, struct bytes command)
 
 		if (sum_end && rest.p >= sum_end && bytes_starts(rest, BYTES("$((")))
 			sum_end = bytes_find(rest, BYTES("))"));
-		if (*rest.p != ' ' || !sum_end || rest.p >= sum_end)
+		bool is_in_sum = sum_end && rest.p < sum_end;
+		if (*rest.p != ' ' || !is_in_sum ||
+		    (isalnum((unsigned char)rest.p[-1]) && isalnum((unsigned char)rest.p[1])))
 			buf_putc(out, *rest.p);
 	}
 }
@@ -80,28 +84,34 @@ bool program_split(struct bytes text, struct pasted_commands *out, struct buf *e
 	return true;
 }
 
-/* A prompt, sudo, a here-document, or text piped into a command. */
+/* sudo, a here-document, or text piped into a command. */
 static bool needs_shell_rules(struct bytes text)
 {
 	struct bytes rest = text, first = pattern_next_word(&rest);
-	struct bytes lines = text, line = {0};
+	struct bytes lines = {text.p, command_length(text)}, line = {0};
 
 	bytes_split(&lines, '\n', &line);
-	return pasted_prompt(text) || bytes_find(line, BYTES("<<")) || bytes_is(first, "printf") ||
+	if (bytes_find(first, BYTES("=")))
+		return false;
+	return bytes_find(line, BYTES("<<")) || bytes_is(first, "printf") ||
 	       bytes_is(first, "echo") || bytes_is(first, "sudo");
 }
 
 bool program_read(struct bytes text, struct pasted_commands *out, struct buf *err)
 {
 	struct pasted no_variables = {.leaves_dollars = true};
+	struct buf joined = {0};
 
+	text = skip(text, pasted_prompt(text));
 	if (!needs_shell_rules(text))
 		return program_split(text, out, err);
-	bool ok = pasted_read(&no_variables, text, out, err);
+	put_without_spaces_in_sums(&joined, text);
+	bool ok = pasted_read(&no_variables, buf_bytes(&joined), out, err);
 	for (size_t i = 0; ok && i < out->v.n; i++)
 		if (!(ok = out->v.v[i].when == PASTED_ALWAYS))
 			buf_puts(err, no_operators);
 	pasted_free(&no_variables);
+	buf_free(&joined);
 	return ok;
 }
 
@@ -372,8 +382,8 @@ enum program_effect program_execute(struct program_memory *m, struct heap *heap,
 	}
 	if (!program_is_jump(l)) {
 		put_command(command, m, l);
-		/* Variables may have spelled a @repeat. */
-		m->expanded += words_expanded_size(buf_bytes(command)) - command->n;
+		if (l->block.p) /* its lines are not quoted, so variables may spell a @repeat */
+			m->expanded += words_expanded_size(buf_bytes(command)) - command->n;
 		if (m->expanded > EXPANDED_BYTES_MAX)
 			return PROGRAM_STOPS;
 		return PROGRAM_SENDS;

@@ -43,8 +43,11 @@ static size_t repeat_at(struct bytes s, uint64_t *n, struct bytes *text)
 	if (!bytes_starts(s, mark))
 		return 0;
 	const char *from = s.p + mark.n, *end = s.p + s.n;
-	const char *comma = memchr(from, ',', (size_t)(end - from));
-	const char *close = comma ? memchr(comma, ')', (size_t)(end - comma)) : NULL;
+	const char *comma = from;
+	while (comma < end && *comma >= '0' && *comma <= '9')
+		comma++;
+	bool has_comma = comma < end && *comma == ',';
+	const char *close = has_comma ? memchr(comma, ')', (size_t)(end - comma)) : NULL;
 	if (!close || !go_parse_uint((struct bytes){from, (size_t)(comma - from)}, 10, n, NULL))
 		return 0;
 	*text = (struct bytes){comma + 1, (size_t)(close - comma - 1)};
