@@ -410,7 +410,7 @@ static void every_answer_fits_a_screen(void **state)
 	}
 	assert_fits(index, &all);
 	assert_fits(index, &harmless);
-	assert_report(all.p, "*\nFATAL: *\n* more, in lines * ...\n");
+	assert_report(buf_str(&all), "*\nFATAL: *\n* more, in lines * ...\n");
 	buf_free(&log);
 	buf_free(&all);
 	buf_free(&harmless);
