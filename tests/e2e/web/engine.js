@@ -30,6 +30,10 @@ async function screens() {
   const engine = await start(), text = fs.readFileSync(files[0]);
   const title = text.toString().replace(/^# (Demo \d+): (.*?) - [^]*/, "$1 $2");
   if (process.env.ETCDSCOPE_COLLECT_EVERY) engine.calls.collector_stress(1);
+  for (const name of fs.readdirSync("demos/exercises").filter((name) => name.endsWith(".scope")).sort()) {
+    engine.put(name + "\0" + fs.readFileSync("demos/exercises/" + name)); // the end of a demo offers one
+    engine.calls.web_add_demo();
+  }
   engine.put(JSON.stringify({ title, left: 1e9, branches: [{ script: text.toString("base64") }] }));
   if (!engine.calls.web_begin(1)) throw new Error(engine.get(engine.calls.web_words()));
   for (let steps = text.toString().split("\n#?").length; steps-- > 0; ) {
