@@ -6,12 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static bool is_script(const char *name)
-{
-	const char *dot = strrchr(name, '.');
-
-	return dot && strcmp(dot, ".scope") == 0;
-}
+#include "session/script/scope.h"
 
 static void add(struct submission_files *files, const char *path, bool is_named, int error)
 {
@@ -42,7 +37,7 @@ static bool list_directory(struct submission_files *files, struct directories *d
 			add(files, child.p, false, errno);
 		else if (S_ISDIR(st.st_mode))
 			vec_push(&d->pending, xstrdup(child.p));
-		else if (is_script(entry->d_name))
+		else if (scope_has_extension(entry->d_name))
 			add(files, child.p, false, 0);
 	}
 	closedir(dir);

@@ -7,6 +7,7 @@
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
 #include "session/script/exercise/open.h"
+#include "session/script/scope.h"
 
 void exercises_add_builtin(struct catalog *c)
 {
@@ -24,9 +25,7 @@ void exercises_add_builtin(struct catalog *c)
 
 static int is_script(const struct dirent *entry)
 {
-	const char *dot = strrchr(entry->d_name, '.');
-
-	return entry->d_name[0] != '.' && dot && strcmp(dot, ".scope") == 0;
+	return entry->d_name[0] != '.' && scope_has_extension(entry->d_name);
 }
 
 static int by_name(const struct dirent **a, const struct dirent **b)

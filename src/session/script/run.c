@@ -65,10 +65,10 @@ static int open_script(struct run *r, const char *name)
 
 /* --- printing */
 
-/* Whether a file has a line that begins so; `mark` includes the preceding newline.  False for a
- * pipe, which cannot be read ahead. */
-static bool has_line(int fd, struct bytes mark)
+/* Whether a file has a line that begins with #?.  False for a pipe, which cannot be read ahead. */
+static bool has_question(int fd)
 {
+	const struct bytes mark = BYTES("\n#?");
 	char part[64 << 10] = "\n"; /* the first line has one before it, too */
 	size_t kept = 1;
 	struct stat st;
@@ -169,7 +169,7 @@ static void print_script(struct run *r, const char *name, int fd)
 
 	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
-	runner_init(&x, r->o, !has_line(fd, BYTES("\n#?")), r->o->trace != TRACE_NONE);
+	runner_init(&x, r->o, !has_question(fd), r->o->trace != TRACE_NONE);
 	x.commands.script = is_standard_input(name) ? NULL : name;
 	do {
 		if (r->out.terminal || !reader_has_line(&in))

@@ -244,6 +244,13 @@ void scope_free(struct scope *s)
 	buf_free(&s->translated);
 }
 
+bool scope_has_extension(const char *name)
+{
+	const char *dot = strrchr(name, '.');
+
+	return dot && strcmp(dot, ".scope") == 0;
+}
+
 struct bytes scope_first_command(const struct scope *s)
 {
 	for (size_t i = 0; i < s->items.n; i++)
@@ -277,7 +284,7 @@ static bool translate_item(struct translation *t, const struct scope_item *it)
 {
 	struct pasted_commands *c = &t->commands;
 
-	if (t->s->is_program ? !program_split(it->text, c, &t->what)
+	if (t->s->is_program ? !program_read(it->text, c, &t->what)
 			     : !pasted_read(&t->pasted, it->text, c, &t->what))
 		return false;
 	t->fronted = t->fronted || t->pasted.fronted;

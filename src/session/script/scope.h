@@ -78,6 +78,8 @@ void scope_free(struct scope *s);
  * runs them later, one by one.  False: err says what cannot be understood. */
 bool scope_translate(struct scope *s, struct buf *err);
 
+/* Whether a file name ends in .scope. */
+bool scope_has_extension(const char *name);
 /* The text of the first command; empty if there is none. */
 struct bytes scope_first_command(const struct scope *s);
 

@@ -95,8 +95,6 @@ bool pasted_put_filters(struct reading *r, struct buf *out);
 
 /* A command by the rules of scripts (own.c). */
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from);
-/* Length of NAME at the beginning of s. */
-size_t pasted_name(struct bytes s);
 
 /* Cuts the next word and appends it (more than one, or none, where a variable without quotes stands
  * for that).  There is one: s begins with neither blank nor operator. */

@@ -80,8 +80,12 @@ grade 'exercise one' history 'get /a --limit 1 --prefix'
 is 'flags in any order' "$status" 0
 grade 'exercise old-value' 'get /password --consistency="a tiger b"' 'compact 4'
 is 'an error that quotes its argument' "$status" 1
-grade 'exercise counter' '$ etcdctl get /n' 'etcdctl txn <<EOF' 'mod("/n") = "$MOD"' '' 'put /n $((VALUE+1))' '' '' EOF 'retry if $TXN = FAILURE'
+grade 'exercise counter' 'etcdctl get /n' 'etcdctl txn <<EOF' 'mod("/n") = "$MOD"' '' 'put /n $((VALUE+1))' '' '' EOF 'retry if $TXN = FAILURE'
 is 'a here-document in a program' "$status" 0
+for open in demo source; do
+	repl "$open $work/attempt.scope" submit
+	has "$work/out" 'note: Solved. Holds in all 8 schedules'
+done
 grade 'exercise swap' "$(printf '%05000d' 0)"
 is 'a long word is cut' "$(grep -c '0\{201\}' "$work/out") $(grep -c '0\{200\}\.\.\.' "$work/out")" '0 1'
 grade 'exercise counter' 'sudo etcdctl get /n' 'N=$((VALUE + 1))' "txn if 'mod(\"/n\") = \"\$MOD\"' then 'put /n \$N'" 'retry if $TXN = FAILURE'

@@ -53,7 +53,7 @@ bool attempt_begin(struct attempt *a, struct shell *sh, const struct command_lin
 /* Runs one event of it, while shell_busy. */
 void attempt_step(struct attempt *a, struct shell *sh);
 
-/* Whether typed lines are lines of a program, which program_split reads instead of pasted_read. */
+/* Whether typed lines are lines of a program, which program_read reads instead of pasted_read. */
 bool attempt_takes_program(const struct attempt *a);
 /* Whether a prediction has a question that is not answered yet. */
 bool attempt_awaits_answer(const struct attempt *a);

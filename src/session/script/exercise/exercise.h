@@ -106,7 +106,7 @@ void exercise_free(struct exercise *e);
 /* Marks the exercise as invalid, unless it is already.  Returns false. */
 bool exercise_fail(struct exercise *e, size_t line, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* Appends the source without its hints and `#=` lines. */
+/* Appends the source without its hints, answers and comments. */
 void exercise_put_without_answers(struct buf *out, const struct exercise *e);
 
 #endif

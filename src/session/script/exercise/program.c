@@ -117,17 +117,6 @@ bool program_read(struct bytes text, struct pasted_commands *out, struct buf *er
 
 /* --- variables */
 
-static size_t name_length(struct bytes text)
-{
-	size_t n = 0;
-
-	while (n < text.n && (text.p[n] == '_' || (text.p[n] >= 'A' && text.p[n] <= 'Z') ||
-			      (text.p[n] >= 'a' && text.p[n] <= 'z') ||
-			      (n > 0 && text.p[n] >= '0' && text.p[n] <= '9')))
-		n++;
-	return n;
-}
-
 struct bytes program_variable(const struct program_memory *m, struct bytes name)
 {
 	for (const struct variable *v = m->variables; v; v = v->next)
@@ -187,7 +176,7 @@ void program_take_response(struct program_memory *m, struct heap *heap, const st
 static bool take_operand(const struct program_memory *m, struct bytes *text, uint64_t *value)
 {
 	struct bytes word = pattern_trim(*text);
-	size_t dollar = bytes_starts(word, BYTES("$")), n = name_length(skip(word, dollar));
+	size_t dollar = bytes_starts(word, BYTES("$")), n = pasted_name(skip(word, dollar));
 	int64_t number = 0;
 
 	if (n) {
@@ -235,7 +224,7 @@ static size_t put_reference(struct buf *out, const struct program_memory *m, str
 		    put_sum(out, m, (struct bytes){text.p + 3, (size_t)(end - text.p) - 3});
 		return valid ? (size_t)(end - text.p) + 2 : 0;
 	}
-	size_t braces = bytes_starts(text, BYTES("${")), n = name_length(skip(text, 1 + braces));
+	size_t braces = bytes_starts(text, BYTES("${")), n = pasted_name(skip(text, 1 + braces));
 	if (!n || (braces && !bytes_starts(skip(text, 2 + n), BYTES("}")))) {
 		buf_putc(out, '$');
 		return 1;
@@ -285,7 +274,7 @@ static bool assign(struct program_memory *m, struct heap *heap, struct bytes lin
 	cut_assignments(&words, &storage, line);
 	for (size_t i = 1; ok && i < words.words.n; i++) {
 		struct bytes word = words.words.v[i];
-		size_t n = name_length(word);
+		size_t n = pasted_name(word);
 
 		ok = n < word.n && word.p[n] == '=' && expand(&value, m, skip(word, n + 1));
 		if (ok && heap)

@@ -10,8 +10,8 @@ const char *misplaced_command_error(const struct command_row *row)
 	if (row == &cmd_retry)
 		return "retry works only in the program of a safe exercise";
 	if (row == &cmd_stop)
-		return "stop works only in the program of a safe exercise: `kill S1` stops a "
-		       "member, "
+		return "stop works only in the program of a safe exercise: "
+		       "`kill S1` stops a member, "
 		       "`interrupt r1` a background command, and `record off` a recording";
 	return NULL;
 }

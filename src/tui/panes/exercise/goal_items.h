@@ -11,8 +11,7 @@ enum item_rank {
 	RANK_STORY,   /* what the last command did */
 	RANK_TASK,    /* the task, once work on it has begun */
 	RANK_CONTEXT, /* what has been shown before */
-	RANK_ZOOMED,  /* only in the zoomed pane */
-	RANKS
+	RANK_ZOOMED   /* only in the zoomed pane */
 };
 
 struct goal_item {
