@@ -115,10 +115,8 @@ $(Q)mkdir -p $(@D)
 $(Q)$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $(filter %.o %.a,$^) $(1) $(es_ldlibs) $(LDLIBS)
 endef
 
-include src/tools/build/engine.mk
-
 # All objects, not the archive: two functions of one name are noticed here.
-program_objects = $(engine_object) $(call obj,$(main) $(filter-out $(engine_src),$(src))) $(embedded)
+program_objects = $(call obj,$(main) $(src)) $(embedded)
 $(B)/etcdscope: $(program_objects) $(B)/.files
 	$(call link)
 .SECONDARY:
@@ -155,7 +153,7 @@ help:
 #: make fast               build the profile-guided build/fast/etcdscope
 #: make install uninstall  take DESTDIR= PREFIX= bindir= mandir= datadir= FAST=
 #: make install-strip      install without debug information
-#: make package [WEB=no]   build a Debian package; WEB=no omits the web page
+#: make package [WEB=no]   package `make fast` for Debian; WEB=no omits the page
 #: make web site           build the page for `export FILE.html`; all demos
 #: make man docs           regenerate the man pages' lists; render them as HTML
 #: make gdb [ARGS=...]     run the program under gdb, with pretty-printers
@@ -248,7 +246,7 @@ package:
 	@$(if $(network_lacks),echo 'make package: $(network_message) (SERVE=no accepts that)' >&2; exit 1)
 	$(Q)rm -rf '$(B)/package'
 	$(Q)if [ -n "$(with_page)" ] && command -v emcc >/dev/null && command -v node >/dev/null; then $(MAKE) web >/dev/null; fi
-	$(Q)$(MAKE) install DESTDIR=$(B)/package/root PREFIX=/usr zshdir=/usr/share/zsh/vendor-completions >/dev/null
+	$(Q)$(MAKE) install FAST=$(or $(FAST),yes) DESTDIR=$(B)/package/root PREFIX=/usr zshdir=/usr/share/zsh/vendor-completions >/dev/null
 	@sh src/tools/package/package.sh $(B)/package
 
 include src/tools/package/dist.mk

@@ -34,7 +34,7 @@ bench_bin = $(if $(bench),$(B)/etcdscope-bench)
 
 $(B)/rafttest: $(call obj,$(raft_tests)) $(archive)
 	$(call link)
-$(B)/etcdscope-bench: $(call obj,$(bench)) $(engine_object) $(archive)
+$(B)/etcdscope-bench: $(call obj,$(bench)) $(archive)
 	$(call link)
 
 test_start = $(call obj,tests/unit/register.c tests/unit/filter.c)
@@ -68,22 +68,28 @@ asan_flags = CFLAGS='-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefine
 
 run_tests = CC='$(CC)' MAKE='$(MAKE)' tests/run
 
-.PHONY: check check-slow check-all check-root test-programs slow-programs asan update
+.PHONY: check check-slow check-all check-root test-programs selected-programs slow-programs asan-programs page-if-possible asan update
 test-programs:
 	@$(deps) check
 	$(Q)$(progress) $(MAKE) -k $(jobs) tests
+selected-programs:
+	@$(deps) check
+	$(Q)targets=$$($(run_tests) -b $(B) -t $(T)) && $(progress) $(MAKE) -s -k $(jobs) $$targets
 slow-programs: test-programs
 	@$(deps) slow
+	$(Q)$(MAKE) asan-programs page-if-possible
+asan-programs:
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/tests/unit/test_recordings
+page-if-possible:
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 
 # As for `make run`, the quick build serves until `make` has built the optimised one.  The slow suites need the latter.
-ifeq ($(wildcard $(archive))$(T),)
+ifeq ($(wildcard $(archive))$(filter quick,$(notdir $(B))),)
 check:
 	@echo 'Testing the quick build; after `make`, this tests the optimised program.'
-	$(Q)$(MAKE) B=$(quick) T='-s quick' check
+	$(Q)$(MAKE) B=$(quick) check
 else
-check: $(if $(findstring asan,$(T))$(findstring collector,$(T)),slow-programs,test-programs)
+check: $(if $(T),selected-programs,test-programs)
 	@$(run_tests) -b $(B) $(or $(T),-s quick)
 endif
 check-slow: slow-programs

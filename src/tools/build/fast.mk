@@ -12,7 +12,8 @@ fast_flags = -flto=auto -fprofile-use=$(profile) -fprofile-partial-training -Wno
 else
 fast_flags = -flto -fprofile-use=$(profile) -Wno-profile-instr-unprofiled -Wno-backend-plugin
 endif
-fast_flags += $(stringop_flag)
+# gcc clears a small struct with `rep stos`, which takes long to start; a put has some forty of them.
+fast_flags += $(shell $(CC) -mstringop-strategy=libcall -E -x c /dev/null >/dev/null 2>&1 && echo -mstringop-strategy=libcall)
 make_fast = $(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(fast_flags))
 fast_is_current = $(shell [ -e $(fast)/.built ] && [ -z "$$(find src demos $(B)/.flags -newer $(fast)/.built)" ] && echo yes)
 # Without tests/ the demos alone train it.

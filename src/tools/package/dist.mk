@@ -25,7 +25,8 @@ dist:
 	@$(deps) dist
 	$(Q)$(progress) $(MAKE) $(jobs) all
 	$(Q)$(progress) $(MAKE) web
-	$(Q)$(MAKE) site package $(B)/standalone/etcdscope FAST=no >/dev/null
+	$(Q)$(MAKE) site package >/dev/null
+	+$(Q)$(make_fast) $(fast)/standalone/etcdscope >/dev/null
 	@sh src/tools/package/dist.sh $(B) $(static_libraries)
 
 distcheck: dist

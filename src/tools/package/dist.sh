@@ -5,7 +5,7 @@
 set -eu
 build=$1 dist=build/dist
 shift
-program=$build/standalone/etcdscope
+program=$build/fast/standalone/etcdscope
 name=etcdscope-$("$program" --version | cut -d ' ' -f 2)
 
 needed=$(readelf -d "$program" | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | grep -vE '^(lib[cm]\.so|ld-linux)' || true)
