@@ -237,7 +237,7 @@ static struct bytes as_recorded(const struct rerun *x, const struct scope_item *
 	if (x->scope.before_0_3 && bytes_starts(it->text, BYTES("pause ")) &&
 	    pasted_is_plain(it->text))
 		return BYTES("pause");
-	if (!x->scope.of_this_release && bytes_is(it->text, "wait") &&
+	if (!x->scope.since_0_4 && bytes_is(it->text, "wait") &&
 	    bytes_starts(it->output, BYTES("| Error: ")))
 		return BYTES("wait \"\"");
 	return it->text;
