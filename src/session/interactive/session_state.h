@@ -8,6 +8,7 @@
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
 #include "session/interactive/session.h"
+#include "session/script/player/lessons.h"
 #include "session/interactive/settings.h"
 #include "session/interactive/write/recording.h"
 
@@ -35,7 +36,7 @@ struct session {
 		bool has_failed;
 	} unfinished;
 	struct demo loaded;		  /* the heading of the script that was loaded last */
-	bool resets_stepping;		  /* as the player and the journal have it */
+	enum stepping_reset stepping_reset; /* as the player and the journal have it */
 	bool informer, remembers_version; /* see session_options */
 	unsigned chosen_version;	  /* for free play; 0: none */
 	unsigned members;		  /* of a cluster whose script names no number */
@@ -122,15 +123,15 @@ void session_return_for_edit(struct session *s, struct bytes line);
 /* start.c */
 #define JOURNAL_START_VERSION "start-etcd"
 #define JOURNAL_RESET_STEPPING "reset-stepping"
-/* player_reset_stepping, recorded in the journal if it is a change. */
-void session_reset_stepping(struct session *s, bool on);
+/* player_reset_stepping, by its name in the journal, where a change is recorded. */
+void session_reset_stepping(struct session *s, struct bytes name);
 /* The etcd version of a new session at a terminal: the saved choice, or else 3.6. */
 unsigned session_start_version(const struct session *s);
 /* True if the cluster is unused, and has its version only by that default. */
 bool session_has_default_cluster(const struct session *s);
 /* Runs the lines with which free play starts, on a player without history. */
 void session_set_up(struct session *s);
-/* Decides whether the command inherits a lesson's `stepping on`. */
+/* Decides whether the command inherits a `stepping on` that the user did not type. */
 void session_choose_stepping(struct session *s, const struct command_line *l);
 /* True if the line is a user's first `set etcd X`, which has then restarted free play. */
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err);

@@ -101,19 +101,29 @@ bool session_add_version(const struct session *s, const struct command_line *l, 
 	return true;
 }
 
-void session_reset_stepping(struct session *s, bool on)
+static const char *const reset_names[] = {
+    [RESET_NEVER] = "off", [RESET_AFTER_LESSON] = "on", [RESET_ALWAYS] = "always"};
+
+void session_reset_stepping(struct session *s, struct bytes name)
 {
-	if (on == s->resets_stepping)
+	enum stepping_reset when = RESET_ALWAYS;
+
+	while (when != RESET_NEVER && !bytes_is(name, reset_names[when]))
+		when--;
+	if (when == s->stepping_reset)
 		return;
-	s->resets_stepping = on;
-	player_reset_stepping(s->player, on);
-	journal_setting(s->journal, JOURNAL_RESET_STEPPING, on ? "on" : "off", &s->warning);
+	s->stepping_reset = when;
+	player_reset_stepping(s->player, when);
+	journal_setting(s->journal, JOURNAL_RESET_STEPPING, reset_names[when], &s->warning);
 }
 
-/* Piped and sourced lines inherit a lesson's `stepping on`: they may go on with `step`. */
+/* Piped and sourced lines inherit `stepping on`: they may go on with `step`. */
 void session_choose_stepping(struct session *s, const struct command_line *l)
 {
+	bool is_typed = (s->screen || s->remembers_version) && !s->sourcing;
+
 	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL &&
-	    player_is_lesson(s->player) && player_world(s->player)->cfg.stepping)
-		session_reset_stepping(s, (s->screen || s->remembers_version) && !s->sourcing);
+	    (player_world(s->player)->cfg.stepping || player_at(s->player).event))
+		session_reset_stepping(
+		    s, bytes_of(reset_names[is_typed ? RESET_ALWAYS : RESET_NEVER]));
 }

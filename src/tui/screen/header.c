@@ -66,6 +66,8 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 	if (s->lacks_journal)
 		buf_puts(out, "NO JOURNAL  ");
 	put_bugs(out, s->w->cfg.bugs);
+	if (s->w->cfg.stepping)
+		buf_puts(out, "stepping  ");
 	put_version(out, s, columns);
 	if (s->w->cfg.send_parallel && columns >= 80)
 		buf_puts(out, columns >= 120 ? "leader-send parallel  " : "parallel send  ");

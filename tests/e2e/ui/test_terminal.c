@@ -470,6 +470,36 @@ static void branch_after_stepping_back(void **state)
 	stop(s);
 }
 
+static bool title_shows_stepping(struct seen *s)
+{
+	const char *text = screen_text(s), *word = strstr(text, "stepping");
+
+	return word && word < strchr(text, '\n');
+}
+
+static void implied_stepping_ends_with_its_command(void **state)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":put a 1\r\033");
+	press(s, "\033[A");
+	press(s, ":put b 2\r");
+	assert_shows(s, "which creates \"b\"");
+	assert_false(title_shows_stepping(s));
+	press(s, "\033");
+	press(s, "\033[A\033[A\033[A");
+	press(s, ":step\r");
+	assert_true(title_shows_stepping(s));
+	press(s, "put c 3\r");
+	assert_shows(s, "which creates \"c\"");
+	assert_false(title_shows_stepping(s));
+	press(s, "stepping on\rput d 4\rput e 5\r");
+	assert_true(title_shows_stepping(s));
+	stop(s);
+}
+
 /* x explains a rule that was broken, though no command has failed. */
 static void a_broken_rule_is_explained(void **state)
 {
@@ -865,6 +895,7 @@ int main(void)
 	    cmocka_unit_test(overlays_open_and_close),
 	    cmocka_unit_test(arrows_in_pieces),
 	    cmocka_unit_test(branch_after_stepping_back),
+	    cmocka_unit_test(implied_stepping_ends_with_its_command),
 	    cmocka_unit_test(a_touched_lesson_stays_true),
 	    cmocka_unit_test(a_broken_rule_is_explained),
 	    cmocka_unit_test(another_store_hides_no_answer),

@@ -8,6 +8,7 @@
  *   v 2                    from here on, not the history rules of 0.2.0 (player/legacy.h)
  *   * branches             what is typed in a lesson begins a branch
  *   = reset-stepping on    from here on such a branch does not inherit `stepping on`
+ *   = reset-stepping always  nor does a branch that begins in the middle of a command
  *   @ main 12 0            the player stands here: branch, inputs, events
  *   > txn                  a command begins ...
  *   + mod("a") = "1"       ... and has more lines

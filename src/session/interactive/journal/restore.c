@@ -254,7 +254,7 @@ static bool bring_back(struct restoring *g, const struct record *r)
 	switch (r->kind) {
 	case RECORD_SETTING:
 		if (bytes_is(r->name, JOURNAL_RESET_STEPPING))
-			session_reset_stepping(g->s, bytes_is(buf_bytes(&r->text), "on"));
+			session_reset_stepping(g->s, buf_bytes(&r->text));
 		return true;
 	case RECORD_POSITION:
 		return go_to_place(g->s, r, &g->why);

@@ -19,6 +19,7 @@ struct input {
 	bool typed;	  /* at the prompt; else a line of a script */
 	bool setup;	  /* begins no step */
 	bool by_key;	  /* a step of time that a key made */
+	bool implied;	  /* the `stepping on` that holds a command which was left in its middle */
 	bool begun, done; /* what follows is known from then on */
 	bool new_world;	  /* it began one: its mark is that one's start */
 	bool rewinds;	  /* back or goto of a script: the world is that before input rewind_to */

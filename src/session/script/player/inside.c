@@ -30,8 +30,10 @@ void player_leave_inside(struct player *p)
 	size_t first = p->b->inputs.n;
 	player_jump(p, player_end(p), true);
 	player_write_interrupt(p);
-	if (!p->stage.sh->w->cfg.stepping)
+	if (!p->stage.sh->w->cfg.stepping) {
 		player_retype(p, BYTES("stepping on"));
+		p->b->inputs.v[p->at.input - 1]->implied = true;
+	}
 	bool is_step = in->row->stopped_as == STOPPED_STEPS;
 	if (!is_step)
 		player_retype(p, input_text(in));

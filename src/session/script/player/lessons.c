@@ -4,9 +4,9 @@
 #include "session/script/player/insert.h"
 #include "session/script/rows.h"
 
-void player_reset_stepping(struct player *p, bool on)
+void player_reset_stepping(struct player *p, enum stepping_reset when)
 {
-	p->resets_stepping = on;
+	p->stepping_reset = when;
 }
 
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,

@@ -4,9 +4,13 @@
 
 #include "session/script/player/player.h"
 
-/* on: a typed command that leaves a lesson is preceded, in its branch, by `stepping off` if it was
- * the lesson that turned stepping on.  Default: off. */
-void player_reset_stepping(struct player *p, bool on);
+/* When a typed command is preceded by `stepping off`, because the user did not turn stepping on. */
+enum stepping_reset {
+	RESET_NEVER,	    /* the default */
+	RESET_AFTER_LESSON, /* if the command leaves a lesson that turned it on */
+	RESET_ALWAYS	    /* also if it only holds a command that was left in its middle */
+};
+void player_reset_stepping(struct player *p, enum stepping_reset when);
 
 /* Runs a command of a stored branch.  The first one begins the branch at the current position; no
  * other begins one.  Returns false, with a message in err, for a malformed command. */

@@ -2,6 +2,7 @@
 #ifndef SCRIPT_PLAYER_STATE_H
 #define SCRIPT_PLAYER_STATE_H
 
+#include "session/script/player/lessons.h"
 #include "session/script/player/history.h"
 #include "session/script/player/whatif.h"
 
@@ -82,7 +83,7 @@ struct player {
 	volatile sig_atomic_t *interrupt;
 	uint64_t interrupts;
 	bool keeps_lessons;
-	bool resets_stepping; /* see player_reset_stepping */
+	enum stepping_reset stepping_reset;
 	bool left_inside;     /* the branch for the next command has been begun already */
 	uint64_t stop_typed;  /* what is typed next is interrupted after so many events */
 	struct player_position stop_set_up; /* {0, 0}: none */

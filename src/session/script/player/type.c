@@ -13,23 +13,44 @@
 #include "session/script/player/whatif.h"
 #include "commands/simulator/rows.h"
 
-/* --- a lesson's `stepping on` */
+/* --- stepping that the user did not ask for */
 
-static bool sets_stepping(const struct input *in)
+/* The input that has turned stepping on; NULL if it is off. */
+static const struct input *stepping_input(const struct player *p)
 {
-	return in->row == &cmd_stepping || (in->row == &cmd_set && strstr(in->text, " stepping "));
+	for (size_t i = p->at.input; i > 0 && p->stage.sh->w->cfg.stepping; i--) {
+		const struct input *in = p->b->inputs.v[i - 1];
+
+		if (in->row == &cmd_stepping ||
+		    (in->row == &cmd_set && strstr(in->text, " stepping ")))
+			return in;
+	}
+	return NULL;
 }
 
 /* Is the command about to leave a lesson that has turned stepping on?  `step` keeps it on. */
 static bool inherits_stepping(const struct player *p, const struct command_row *row)
 {
-	if (!row || row == &cmd_step || !p->stage.sh->w->cfg.stepping ||
-	    !player_leaves_lesson(p, row))
+	return p->stepping_reset != RESET_NEVER && row != &cmd_step &&
+	       player_leaves_lesson(p, row) && stepping_input(p) && !stepping_input(p)->typed;
+}
+
+/* Stepping that holds a command which was left in its middle lasts while `step` continues it. */
+static bool ends_implied_stepping(const struct player *p, const struct command_row *row)
+{
+	const struct shell *sh = p->stage.sh;
+	const struct input *in = stepping_input(p);
+
+	if (p->stepping_reset != RESET_ALWAYS || !in || !in->implied || !row ||
+	    row == &cmd_stepping)
 		return false;
-	for (size_t i = p->at.input; i > 0; i--)
-		if (sets_stepping(p->b->inputs.v[i - 1]))
-			return !p->b->inputs.v[i - 1]->typed;
-	return false;
+	return row != &cmd_step || !(sh->held || sim_pending(sh->w));
+}
+
+/* It runs no event, so a fault that follows hits this instant. */
+static void stop_stepping(struct player *p)
+{
+	player_retype(p, BYTES("stepping off"));
 }
 
 /* --- new, where a script is shown */
@@ -88,6 +109,8 @@ enum shell_result player_type(struct player *p, struct bytes text, struct buf *e
 
 enum shell_result player_pass_time(struct player *p, struct bytes text, struct buf *err)
 {
+	if (ends_implied_stepping(p, &cmd_step))
+		stop_stepping(p);
 	enum shell_result result = player_insert_text(p, text, FROM_KEY, err);
 
 	player_write_interrupt(p);
@@ -110,7 +133,8 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 	if (!new && !command_edits_program(l->row) &&
 	    !attempt_accepts(attempt, p->stage.sh->w, l, err))
 		return SHELL_MALFORMED;
-	bool resets = p->resets_stepping && inherits_stepping(p, l->row);
+	bool inherits = inherits_stepping(p, l->row);
+	bool resets = inherits || ends_implied_stepping(p, l->row);
 	bool looks = player_only_looks(l) && !attempt_observes(attempt, l->row);
 	bool may_be_rejected =
 	    (inside || resets) && !player_only_looks(l) && attempt_lets_time_pass(attempt);
@@ -119,12 +143,11 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 	size_t branches = p->branches.n;
 	if (inside)
 		player_leave_inside(p);
-	if (resets && p->branches.n == branches)
+	if (inherits && p->branches.n == branches)
 		player_fork(p, p->at);
-	if (resets)
-		player_retype(
-		    p, BYTES("stepping off")); /* runs no event, so a fault hits this instant */
-	p->left_inside = inside || resets;
+	if (inherits || ends_implied_stepping(p, l->row))
+		stop_stepping(p);
+	p->left_inside = inside || inherits;
 	result = player_insert(p, l, FROM_PERSON, out, err);
 	player_write_interrupt(p);
 	return result;
