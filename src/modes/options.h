@@ -11,7 +11,9 @@ struct options {
 	bool ascii, plain, restore;
 	const char *journal;	       /* --restore=NAME; NULL: the newest */
 	const char *grade, *exercises; /* the format of --grade; the directory of --exercises */
-	char **words;		       /* the operands, without the mode's name */
+	const char *assigned;
+	bool bom;
+	char **words; /* the operands, without the mode's name */
 	size_t nwords;
 };
 

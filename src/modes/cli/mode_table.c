@@ -76,6 +76,11 @@ static bool check_run(const struct arguments *a, struct buf *err)
 	if (o->grade && (o->run.mode != RUN_PRINT || o->run.trace != TRACE_NONE))
 		return invalid(err, "--grade cannot be combined with --verify, --update, "
 				    "--transcript or --trace");
+	if (o->assigned && !o->grade)
+		return invalid(err, "--assigned requires --grade");
+	if (o->bom &&
+	    (!o->grade || (strcmp(o->grade, "csv") != 0 && strcmp(o->grade, "gradebook") != 0)))
+		return invalid(err, "--bom requires --grade=csv or --grade=gradebook");
 	if (o->grade && o->nwords == 0)
 		return invalid(
 		    err, "--grade requires files or directories: etcdscope run --grade PATH...");

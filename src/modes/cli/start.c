@@ -157,12 +157,13 @@ int start_run(struct arguments *a, struct buf *err)
 	struct options *o = &a->common;
 	struct catalog exercises = {.fill = o->grade ? exercises_add_builtin : exercises_add_all,
 				    .draw = shell_picture};
+	struct grade_options grading = {o->grade, o->assigned, o->bom};
 	int status = PROGRAM_USAGE;
 
 	o->run.picture = screen_picture;
 	o->run.exercises = &exercises;
 	if (!o->exercises || add_exercises(&exercises, o->exercises, err))
-		status = o->grade ? grade_paths(&exercises, o->grade, o->words, o->nwords)
+		status = o->grade ? grade_paths(&exercises, grading, o->words, o->nwords)
 				  : run_files(&o->run, o->words, o->nwords);
 	catalog_free(&exercises);
 	return status;

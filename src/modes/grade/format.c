@@ -128,6 +128,7 @@ static void put_header(struct buf *out, const struct grade_report *r)
 {
 	struct field fields[JSON_FIELDS];
 
+	buf_puts(out, r->has_bom ? "\xef\xbb\xbf" : "");
 	get_fields(fields, "", &(struct grade){0});
 	for (size_t i = 0; r->format == REPORT_CSV && i < CSV_FIELDS; i++)
 		buf_printf(out, "%s%s", fields[i].name, i + 1 < CSV_FIELDS ? "," : r->csv_newline);

@@ -10,6 +10,7 @@ enum report_format { REPORT_TEXT, REPORT_CSV, REPORT_JSON, REPORT_GRADEBOOK };
 struct grade_report {
 	enum report_format format;
 	const char *csv_newline;
+	bool has_bom;
 	size_t counts[VERDICT_REJECTED + 1]; /* of the records so far, by verdict */
 };
 

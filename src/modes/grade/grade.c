@@ -11,6 +11,7 @@
 
 #include "base/os/message.h"
 #include "base/os/write_all.h"
+#include "base/split.h"
 #include "modes/grade/format.h"
 #include "modes/grade/gradebook.h"
 #include "modes/grade/submissions.h"
@@ -18,6 +19,8 @@
 
 struct grading {
 	struct catalog *exercises;
+	exercise_list assigned; /* empty: all count */
+	bool shows_progress;
 	struct grade_report report;
 	struct gradebook gradebook;
 	const char *argument;	  /* the path that is being searched */
@@ -50,20 +53,24 @@ static bool print(struct buf *text)
 static void add_to_gradebook(struct grading *g, const struct exercise *e, enum verdict verdict,
 			     struct buf note)
 {
-	const char *below = g->file->below;
-	bool is_argument = g->argument_is_student || !*below;
-	bool is_hidden = !is_argument && below[0] == '.';
+	const struct submission_file *file = g->file;
+	bool is_argument = g->argument_is_student || !*file->below;
+	struct gradebook_entry entry = {.path = is_argument ? g->argument : file->below,
+					.head_length = is_argument ? strlen(g->argument)
+								   : strcspn(file->below, "/"),
+					.exercise = e,
+					.verdict = verdict,
+					.note = buf_str(&note),
+					.is_incidental = file->is_incidental && !e && !note.n};
 
-	if (e || !is_hidden || g->file->kind == SUBMISSION_SCRIPT)
-		gradebook_add(&g->gradebook,
-			      (struct gradebook_entry){.path = is_argument ? g->argument : below,
-						       .student_length = is_argument
-									     ? strlen(g->argument)
-									     : strcspn(below, "/"),
-						       .exercise = e,
-						       .verdict = verdict,
-						       .note = buf_str(&note)});
+	gradebook_add(&g->gradebook, entry);
 	buf_free(&note);
+}
+
+/* Makes sure that the file's student has a row. */
+static void add_student(struct grading *g)
+{
+	add_to_gradebook(g, NULL, VERDICT_REJECTED, (struct buf){0});
 }
 
 static struct buf note_of(const struct submission_file *file, int64_t line, struct bytes reason)
@@ -82,6 +89,10 @@ static void skip_file(struct grading *g, int64_t line, struct bytes reason)
 {
 	char at[24] = "";
 
+	if (g->file->is_incidental && line < 0) {
+		add_student(g);
+		return;
+	}
 	if (line >= 0)
 		snprintf(at, sizeof at, ":%lld", (long long)line);
 	message_printf("warning: %s%s is not graded: %.*s", g->file->path, at, (int)reason.n,
@@ -160,7 +171,8 @@ static int run_child(struct grading *g, struct buf *received)
 	if (child == 0) {
 		close(ends[0]);
 		g->pipe = ends[1];
-		grade_each_solution(g->exercises, g->file->text, send_grade, g);
+		grade_each_solution(g->exercises, g->file->text,
+				    (struct grade_visitor){send_grade, g, &g->assigned});
 		_exit(EXIT_SUCCESS);
 	}
 	close(ends[1]);
@@ -170,17 +182,32 @@ static int run_child(struct grading *g, struct buf *received)
 	return child > 0 && waitpid(child, &status, 0) == child ? status : -1;
 }
 
+/* The line is erased before anything else is printed. */
+static int run_child_with_progress(struct grading *g, struct buf *received)
+{
+	if (!g->shows_progress)
+		return run_child(g, received);
+	int width = fprintf(stderr, "solutions graded: %zu", grade_report_count(&g->report));
+	int status = run_child(g, received), error = errno;
+
+	fprintf(stderr, "\r%*s\r", width, "");
+	errno = error;
+	return status;
+}
+
 /* False: the report cannot be continued, and a message has said why. */
 static bool grade_in_child(struct grading *g)
 {
 	struct buf received = {0};
 	struct grade grade;
-	int status = run_child(g, &received);
+	int status = run_child_with_progress(g, &received);
 	bool ok = status != -1;
 
 	if (!ok)
 		message_printf("cannot run a process to grade %s: %s", g->file->path,
 			       strerror(errno));
+	if (!received.n) /* all its exercises are unassigned */
+		add_student(g);
 	for (struct bytes rest = buf_bytes(&received); ok && receive_grade(&rest, &grade);)
 		ok = record(g, grade);
 	buf_free(&received);
@@ -209,7 +236,7 @@ static bool take_file(void *grading, const struct submission_file *file)
 		break;
 	case SUBMISSION_DIRECTORY:
 		if (g->argument_is_student || *file->below)
-			add_to_gradebook(g, NULL, VERDICT_REJECTED, (struct buf){0});
+			add_student(g);
 	}
 	return true;
 }
@@ -224,6 +251,28 @@ static bool can_read_all(char *const *paths, size_t n)
 	return true;
 }
 
+/* False: a message has said which name is unknown. */
+static bool read_assigned(struct grading *g, struct bytes list)
+{
+	struct bytes name = BYTES("");
+
+	do {
+		bytes_split(&list, ',', &name);
+		const struct exercise *e = catalog_named(g->exercises, name);
+
+		if (!e) {
+			message_printf("unknown exercise \"%.*s\" in --assigned: expected names or "
+				       "numbers, as in --assigned=swap,4",
+				       (int)name.n, name.p);
+			return false;
+		}
+		e = catalog_find(g->exercises, bytes_of(e->name));
+		if (!exercise_list_has(&g->assigned, e))
+			vec_push(&g->assigned, e);
+	} while (list.n);
+	return true;
+}
+
 static int finish(struct grading *g)
 {
 	const struct grade_report *r = &g->report;
@@ -231,38 +280,51 @@ static int finish(struct grading *g)
 	struct stat st;
 
 	if (!grade_report_count(r)) {
-		message_printf("no submission in %s: expected files named *.scope", g->argument);
+		message_printf("no submission in %s: expected %s", g->argument,
+			       g->assigned.n ? "solutions of the assigned exercises"
+					     : "files named *.scope");
 		return PROGRAM_USAGE;
 	}
-	if (!g->argument_is_student && stat(g->argument, &st) == 0 && S_ISREG(st.st_mode))
-		gradebook_skip_common_directory(&g->gradebook);
-	gradebook_warn_of_empty(&g->gradebook);
+	if (!g->argument_is_student && stat(g->argument, &st) == 0)
+		gradebook_skip_common_directory(&g->gradebook, S_ISREG(st.st_mode));
+	gradebook_find_students(&g->gradebook);
+	if (!g->assigned.n)
+		gradebook_list_exercises(&g->assigned, &g->gradebook, g->exercises);
 	if (r->format == REPORT_GRADEBOOK)
-		gradebook_put(&text, &g->gradebook, g->exercises, r->csv_newline);
+		gradebook_put(&text, &g->gradebook, &g->assigned, r->csv_newline);
 	grade_put_footer(&text, r);
 	return print(&text) && r->counts[VERDICT_PASS] == grade_report_count(r) ? PROGRAM_FINE
 										: PROGRAM_FAILED;
 }
 
-int grade_paths(struct catalog *exercises, const char *format, char *const *paths, size_t n)
+static int grade_all(struct grading *g, char *const *paths, size_t n)
+{
+	const struct submission_visitor visitor = {take_file, g, SUBMISSION_BYTES_MAX + 1};
+
+	catalog_count(g->exercises); /* reads them once, for all children */
+	signal(SIGCHLD, SIG_DFL);    /* an ignored one would discard the exit statuses */
+	for (size_t i = 0; i < n; i++) {
+		g->argument = paths[i];
+		if (!submissions_visit(paths[i], visitor))
+			return PROGRAM_FAILED;
+	}
+	return finish(g);
+}
+
+int grade_paths(struct catalog *exercises, struct grade_options options, char *const *paths,
+		size_t n)
 {
 	struct grading g = {.exercises = exercises,
-			    .report = {.format = report_format_named(format),
-				       .csv_newline = isatty(STDOUT_FILENO) ? "\n" : "\r\n"},
-			    .argument = paths[0],
+			    .shows_progress = isatty(STDERR_FILENO),
+			    .report = {.format = report_format_named(options.format),
+				       .csv_newline = isatty(STDOUT_FILENO) ? "\n" : "\r\n",
+				       .has_bom = options.has_bom},
 			    .argument_is_student = n > 1};
-	const struct submission_visitor visitor = {take_file, &g, SUBMISSION_BYTES_MAX + 1};
-	bool ok = true;
+	bool is_valid = can_read_all(paths, n) &&
+			(!options.assigned || read_assigned(&g, bytes_of(options.assigned)));
+	int status = is_valid ? grade_all(&g, paths, n) : PROGRAM_USAGE;
 
-	if (!can_read_all(paths, n))
-		return PROGRAM_USAGE;
-	catalog_count(exercises); /* reads them once, for all children */
-	signal(SIGCHLD, SIG_DFL); /* an ignored one would discard the exit statuses */
-	for (size_t i = 0; ok && i < n; i++) {
-		g.argument = paths[i];
-		ok = submissions_visit(paths[i], visitor);
-	}
-	int status = ok ? finish(&g) : PROGRAM_FAILED;
 	gradebook_free(&g.gradebook);
+	vec_free(&g.assigned);
 	return status;
 }

@@ -4,9 +4,15 @@
 
 #include "session/script/exercise/catalog.h"
 
-/* Prints a record for each solution, in the format "text", "csv" or "json", or a "gradebook".
- * Returns the exit status: 0 if all pass, 1 if any does not, and 2, with a message, if
- * nothing could be graded. */
-int grade_paths(struct catalog *exercises, const char *format, char *const *paths, size_t n);
+struct grade_options {
+	const char *format;   /* "text", "csv", "json" or "gradebook" */
+	const char *assigned; /* names or numbers of exercises, with commas; NULL: all count */
+	bool has_bom;	      /* the report begins with a byte order mark */
+};
+
+/* Prints a record for each solution, or a gradebook.  Returns the exit status: 0 if all pass, 1 if any
+ * does not, and 2, with a message, if nothing could be graded. */
+int grade_paths(struct catalog *exercises, struct grade_options options, char *const *paths,
+		size_t n);
 
 #endif

@@ -5,9 +5,9 @@
 
 enum { NOTES_MAX = 2000 }; /* bytes of a student's notes; a spreadsheet's cell is limited */
 
-static struct bytes student_of(const struct gradebook_entry *e)
+static struct bytes head_of(const struct gradebook_entry *e)
 {
-	return (struct bytes){e->path, e->student_length};
+	return (struct bytes){e->path, e->head_length};
 }
 
 void gradebook_add(struct gradebook *b, struct gradebook_entry entry)
@@ -25,10 +25,37 @@ void gradebook_free(struct gradebook *b)
 	vec_free(&b->entries);
 }
 
-/* The path after the student's slash. */
+/* --- the common directory */
+
+/* The path after the head's slash. */
 static const char *rest_of(const struct gradebook_entry *e)
 {
-	return e->path + e->student_length + (e->path[e->student_length] == '/');
+	return e->path + e->head_length + (e->path[e->head_length] == '/');
+}
+
+/* The first name in that rest. */
+static struct bytes inner_name(const struct gradebook_entry *e)
+{
+	return (struct bytes){rest_of(e), strcspn(rest_of(e), "/")};
+}
+
+static bool is_loose_solution(const struct gradebook_entry *e)
+{
+	return e->exercise && !strchr(rest_of(e), '/');
+}
+
+/* Removes the incidental entries that are in no student's directory. */
+static void drop_strays(struct gradebook *b)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < b->entries.n; i++) {
+		const struct gradebook_entry *e = &b->entries.v[i];
+
+		if (!e->is_incidental || (*rest_of(e) && e->path[0] != '.'))
+			b->entries.v[kept++] = *e;
+	}
+	b->entries.n = kept;
 }
 
 /* Whether the common directory has a solution of its own, and at most one subdirectory with more.  A
@@ -39,12 +66,11 @@ static bool is_one_student(const struct gradebook *b)
 	bool has_own = false;
 
 	for (size_t i = 0; i < b->entries.n; i++) {
-		const char *rest = rest_of(&b->entries.v[i]);
-		struct bytes name = {rest, strcspn(rest, "/")};
+		struct bytes name = inner_name(&b->entries.v[i]);
 
 		if (!b->entries.v[i].exercise)
 			continue;
-		if (!rest[name.n])
+		if (is_loose_solution(&b->entries.v[i]))
 			has_own = true;
 		else if (subdirectory.n && !bytes_eq(subdirectory, name))
 			return false;
@@ -54,40 +80,119 @@ static bool is_one_student(const struct gradebook *b)
 	return has_own;
 }
 
-void gradebook_skip_common_directory(struct gradebook *b)
+/* As when each student has handed in one file. */
+static bool loose_files_share_exercise(const struct gradebook *b)
+{
+	const struct gradebook_entry *all = b->entries.v;
+
+	for (size_t i = 0; i < b->entries.n; i++)
+		for (size_t k = 0; k < i && is_loose_solution(&all[i]); k++)
+			if (all[k].exercise == all[i].exercise && is_loose_solution(&all[k]) &&
+			    strcmp(all[k].path, all[i].path) != 0)
+				return true;
+	return false;
+}
+
+static bool is_from_platform(struct bytes name)
+{
+	return student_of_moodle(name).id.n || student_of_canvas(name).id.n;
+}
+
+static bool common_directory_is_class(const struct gradebook *b, bool is_archive)
+{
+	struct bytes first = BYTES("");
+	bool has_several = false, has_directory = false;
+
+	if (is_from_platform(head_of(b->entries.v)))
+		return false;
+	for (size_t i = 0; i < b->entries.n; i++) {
+		struct bytes name = inner_name(&b->entries.v[i]);
+
+		if (!name.n || b->entries.v[i].is_incidental)
+			continue;
+		if (is_from_platform(name))
+			return true;
+		first = first.n ? first : name;
+		has_several |= !bytes_eq(name, first);
+		has_directory |= name.p[name.n] == '/';
+	}
+	return (has_directory && (has_several || is_archive) && !is_one_student(b)) ||
+	       loose_files_share_exercise(b);
+}
+
+void gradebook_skip_common_directory(struct gradebook *b, bool is_archive)
 {
 	struct gradebook_entry *all = b->entries.v;
-	bool has_content = false;
-	size_t kept = 0;
 
-	for (size_t i = 0; i < b->entries.n; i++) {
-		if (!bytes_eq(student_of(&all[i]), student_of(&all[0])))
+	drop_strays(b);
+	for (size_t i = 0; i < b->entries.n; i++)
+		if (!bytes_eq(head_of(&all[i]), head_of(&all[0])))
 			return;
-		has_content |= strchr(rest_of(&all[i]), '/') != NULL;
-	}
-	if (!has_content || is_one_student(b))
+	if (!b->entries.n || !common_directory_is_class(b, is_archive))
 		return;
 	for (size_t i = 0; i < b->entries.n; i++) {
-		all[i].path = rest_of(&all[i]);
-		all[i].student_length = strcspn(all[i].path, "/");
-		if (all[i].student_length && (all[i].exercise || all[i].path[0] != '.'))
-			all[kept++] = all[i];
+		struct bytes name = inner_name(&all[i]);
+
+		if (name.n) {
+			all[i].path = name.p;
+			all[i].head_length = name.n;
+		} else {
+			all[i].is_incidental = !all[i].exercise && !*all[i].note;
+		}
 	}
-	b->entries.n = kept;
+}
+
+/* --- students */
+
+/* A head that is a path of the command line has directories, and may end with a slash. */
+static struct bytes file_name_of(const struct gradebook_entry *e)
+{
+	size_t end = e->head_length, start;
+
+	while (end && e->path[end - 1] == '/')
+		end--;
+	for (start = end; start && e->path[start - 1] != '/';)
+		start--;
+	return (struct bytes){e->path + start, end - start};
+}
+
+/* Names such as lab_1_2_ann.zip have Canvas's form too, but all have the same "user". */
+static bool has_several_canvas_users(const struct gradebook *b)
+{
+	struct bytes first = BYTES("");
+
+	for (size_t i = 0; i < b->entries.n; i++) {
+		struct bytes id = student_of_canvas(file_name_of(&b->entries.v[i])).id;
+
+		if (id.n && first.n && !bytes_eq(id, first))
+			return true;
+		first = first.n ? first : id;
+	}
+	return false;
+}
+
+static struct student student_of(const struct gradebook_entry *e, bool is_canvas)
+{
+	struct student student = student_of_moodle(file_name_of(e));
+
+	if (!student.id.n && is_canvas)
+		student = student_of_canvas(file_name_of(e));
+	return student.id.n ? student : (struct student){head_of(e), BYTES("")};
+}
+
+static int compare_students(struct student a, struct student b)
+{
+	int order = bytes_cmp(a.name, b.name);
+
+	return order ? order : bytes_cmp(a.id, b.id);
 }
 
 static int by_student(const void *a, const void *b)
 {
 	const struct gradebook_entry *x = a, *y = b;
-	int order = bytes_cmp(student_of(x), student_of(y));
+	int order = compare_students(x->student, y->student);
 
 	return order ? order : strcmp(x->note, y->note);
-}
-
-static void sort(struct gradebook *b)
-{
-	if (b->entries.n)
-		qsort(b->entries.v, b->entries.n, sizeof *b->entries.v, by_student);
 }
 
 /* The adjacent entries of one student. */
@@ -105,7 +210,7 @@ static bool next_row(const struct gradebook *b, struct student_row *r)
 		return false;
 	*r = (struct student_row){&b->entries.v[first], 1};
 	while (first + r->n < b->entries.n &&
-	       bytes_eq(student_of(&r->entries[r->n]), student_of(r->entries)))
+	       compare_students(r->entries[r->n].student, r->entries->student) == 0)
 		r->n++;
 	return true;
 }
@@ -118,14 +223,22 @@ static bool is_empty(struct student_row r)
 	return true;
 }
 
-void gradebook_warn_of_empty(struct gradebook *b)
+void gradebook_find_students(struct gradebook *b)
 {
-	sort(b);
+	drop_strays(b);
+	bool is_canvas = has_several_canvas_users(b);
+
+	for (size_t i = 0; i < b->entries.n; i++)
+		b->entries.v[i].student = student_of(&b->entries.v[i], is_canvas);
+	if (b->entries.n)
+		qsort(b->entries.v, b->entries.n, sizeof *b->entries.v, by_student);
 	for (struct student_row r = {0}; next_row(b, &r);)
 		if (is_empty(r))
 			message_printf("warning: %.*s has no solution",
-				       (int)r.entries->student_length, r.entries->path);
+				       (int)r.entries->student.name.n, r.entries->student.name.p);
 }
+
+/* --- the table */
 
 /* The entry with the best verdict; NULL: the exercise has none. */
 static const struct gradebook_entry *best_of(struct student_row r, const struct exercise *e)
@@ -155,13 +268,27 @@ static void put_notes(struct buf *out, struct student_row r)
 	buf_free(&notes);
 }
 
-typedef VEC(const struct exercise *) column_list;
+/* The ID is added only where two students have one name. */
+static void put_student(struct buf *out, const struct gradebook *b, struct student_row r)
+{
+	const struct gradebook_entry *next = r.entries + r.n;
+	struct student student = r.entries->student;
+	bool is_shared =
+	    (r.entries > b->entries.v && bytes_eq(r.entries[-1].student.name, student.name)) ||
+	    (next < b->entries.v + b->entries.n && bytes_eq(next->student.name, student.name));
+	struct buf text = {0};
 
-static void put_row(struct buf *out, struct student_row r, const column_list *columns)
+	buf_put_bytes(&text, student.name);
+	if (is_shared && student.id.n)
+		buf_printf(&text, " (%.*s)", (int)student.id.n, student.id.p);
+	grade_put_csv_text(out, buf_bytes(&text));
+	buf_free(&text);
+}
+
+static void put_results(struct buf *out, struct student_row r, const exercise_list *columns)
 {
 	size_t passed = 0;
 
-	grade_put_csv_text(out, student_of(r.entries));
 	for (size_t i = 0; i < columns->n; i++) {
 		const struct gradebook_entry *best = best_of(r, columns->v[i]);
 
@@ -172,25 +299,27 @@ static void put_row(struct buf *out, struct student_row r, const column_list *co
 	put_notes(out, r);
 }
 
-void gradebook_put(struct buf *out, struct gradebook *b, const struct catalog *exercises,
-		   const char *newline)
+void gradebook_list_exercises(exercise_list *out, const struct gradebook *b,
+			      const struct catalog *exercises)
 {
-	column_list columns = {0};
-
-	sort(b);
-	buf_puts(out, "student");
 	for (size_t i = 0; i < exercises->all.n; i++) {
 		const struct exercise *e = exercises->all.v[i];
 
-		if (e->number && !best_of((struct student_row){b->entries.v, b->entries.n}, e))
-			continue;
-		vec_push(&columns, e);
-		buf_printf(out, ",%s", e->name);
+		if (!e->number || best_of((struct student_row){b->entries.v, b->entries.n}, e))
+			vec_push(out, e);
 	}
+}
+
+void gradebook_put(struct buf *out, const struct gradebook *b, const exercise_list *columns,
+		   const char *newline)
+{
+	buf_puts(out, "student");
+	for (size_t i = 0; i < columns->n; i++)
+		buf_printf(out, ",%s", columns->v[i]->name);
 	buf_printf(out, ",total,notes%s", newline);
 	for (struct student_row r = {0}; next_row(b, &r);) {
-		put_row(out, r, &columns);
+		put_student(out, b, r);
+		put_results(out, r, columns);
 		buf_puts(out, newline);
 	}
-	vec_free(&columns);
 }

@@ -2,14 +2,17 @@
 #ifndef MODES_GRADE_GRADEBOOK_H
 #define MODES_GRADE_GRADEBOOK_H
 
+#include "modes/grade/student.h"
 #include "session/script/exercise/grade.h"
 
 struct gradebook_entry {
-	const char *path; /* "ann/swap.scope", which begins with the student */
-	size_t student_length;
+	const char *path;		 /* "ann/swap.scope" */
+	size_t head_length;		 /* of the path's beginning that stands for the student */
 	const struct exercise *exercise; /* NULL: it has no verdict */
 	enum verdict verdict;
-	const char *note; /* "": none */
+	const char *note;	/* "": none */
+	bool is_incidental;	/* it only shows that its directory exists */
+	struct student student; /* set by gradebook_find_students */
 };
 
 /* Begins zeroed. */
@@ -20,12 +23,17 @@ struct gradebook {
 
 /* Adds a verdict, a note, or with neither only the student.  The texts are copied. */
 void gradebook_add(struct gradebook *b, struct gradebook_entry entry);
-/* If one directory holds all entries, and is not one student's, makes its entries the students. */
-void gradebook_skip_common_directory(struct gradebook *b);
-/* Warns of each student who has neither a verdict nor a note. */
-void gradebook_warn_of_empty(struct gradebook *b);
-/* Appends the CSV.  Its columns are the exercises that have a verdict or are not built in. */
-void gradebook_put(struct buf *out, struct gradebook *b, const struct catalog *exercises,
+/* If one directory holds all entries, and is not one student's, makes its entries the students.  An
+ * archive is taken to have such a directory even if that holds a single other one. */
+void gradebook_skip_common_directory(struct gradebook *b, bool is_archive);
+/* Groups the entries by student, and warns of each who has neither a verdict nor a note.  Call it
+ * after the last gradebook_add. */
+void gradebook_find_students(struct gradebook *b);
+/* Appends the exercises that have a verdict or are not built in. */
+void gradebook_list_exercises(exercise_list *out, const struct gradebook *b,
+			      const struct catalog *exercises);
+/* Appends the CSV, after gradebook_find_students. */
+void gradebook_put(struct buf *out, const struct gradebook *b, const exercise_list *columns,
 		   const char *newline);
 void gradebook_free(struct gradebook *b);
 

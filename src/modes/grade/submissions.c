@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -26,12 +27,28 @@ struct place {
 	const char *path, *below;
 };
 
+/* README.txt is missing here, because a student may have written it. */
+static bool is_incidental(const char *below)
+{
+	static const char *const usual[] = {
+	    "README",	"README.md",  "README.rst",    "[Rr]eadme.md",	   "LICEN[CS]E*",
+	    "COPYING*", "CHANGELOG*", "CONTRIBUTING*", "CODE_OF_CONDUCT*", "CODEOWNERS",
+	    "Makefile", "Thumbs.db",  "desktop.ini"};
+	const char *slash = strrchr(below, '/');
+
+	for (size_t i = 0; i < sizeof usual / sizeof *usual; i++)
+		if (fnmatch(usual[i], slash ? slash + 1 : below, 0) == 0)
+			return true;
+	return below[0] == '.' || strstr(below, "/.");
+}
+
 static void visit(struct walk *w, enum submission_kind kind, struct place at, struct bytes text)
 {
-	text.n = text.n < w->visitor.bytes_max ? text.n : w->visitor.bytes_max;
+	struct submission_file file = {kind, at.path, at.below, text, is_incidental(at.below)};
+
+	file.text.n = text.n < w->visitor.bytes_max ? text.n : w->visitor.bytes_max;
 	if (!w->is_stopped)
-		w->is_stopped = !w->visitor.visit(
-		    w->visitor.arg, &(struct submission_file){kind, at.path, at.below, text});
+		w->is_stopped = !w->visitor.visit(w->visitor.arg, &file);
 }
 
 /* --- names */

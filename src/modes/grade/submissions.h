@@ -20,6 +20,7 @@ struct submission_file {
 	    *below; /* the path that was searched: "ann.zip/lab1/swap.scope"; "": that path */
 	/* The content of a script or a text, or else the reason why the file was not read. */
 	struct bytes text;
+	bool is_incidental; /* hidden, or usual in a repository: nobody expects a solution in it */
 };
 
 struct submission_visitor {

@@ -4,6 +4,7 @@ import gzip
 import io
 import os
 import pathlib
+import pty
 import subprocess
 import tarfile
 import tempfile
@@ -166,6 +167,112 @@ class Gradebook(unittest.TestCase):
 
     def test_an_archive_of_one_student(self):
         self.assertEqual(self.students({'bob/y.scope': SWAP, 'bob/solutions/x.scope': STALE}), ['bob'])
+
+
+NAMES = [f'{first} {last}' for first in ('Ada', 'Zoë', 'Bo', 'Li', 'Jean-Luc') for last in ('Ng', 'Roy', 'Lee', 'Kim', 'Diaz', 'Fox')]
+
+
+def homework(i):
+    """The files of student i, and the verdicts of swap and stale-read."""
+    return [({'swap.scope': SWAP, 'stale_1_2.scope': STALE}, ['pass', 'pass']), ({'all.scope': WRONG + STALE}, ['fail', 'pass']),
+            ({'swap.scope': SWAP}, ['pass', 'missing'])][i % 3]
+
+
+def canvas(i, name):
+    student = name.lower().replace(' ', '').replace('-', '')
+    late = 'LATE_' * (i % 4 == 0)
+    return student, {f'{student}_{late}{700 + i}_{9000 + 2 * i + k}_{file}': text for k, (file, text) in enumerate(homework(i)[0].items())}
+
+
+def moodle(separator):
+    def pack(i, name):
+        prefix = f'{name}_{700 + i}_assignsubmission_'
+        comment = {f'{prefix}onlinetext{separator}onlinetext.html': 'Sorry!'} if i == 7 else {}
+        return name, {f'{prefix}file{separator}{file}': text for file, text in homework(i)[0].items()} | comment
+    return pack
+
+
+def classroom(i, name):
+    repository = 'hw1-' + name.replace(' ', '')
+    usual = dict.fromkeys(['README.md', 'LICENSE', '.gitignore', '.github/workflows/classroom.yml', '.git/HEAD'], 'x')
+    return repository, {f'{repository}/{file}': text for file, text in (homework(i)[0] | usual).items()}
+
+
+class Downloads(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.scratch = directory.name
+
+    def unpacked(self, files):
+        root = pathlib.Path(tempfile.mkdtemp(dir=self.scratch))
+        for name, text in files.items():
+            (root / name).parent.mkdir(parents=True, exist_ok=True)
+            (root / name).write_bytes(encoded(text))
+        return root
+
+    def rows(self, *arguments, warnings=0):
+        report = grade('gradebook', *arguments)
+        if 'install libarchive' in report.stdout:
+            self.skipTest('libarchive is not installed')
+        self.assertEqual(len(report.stderr.splitlines()), warnings, report.stderr)
+        return [row[:-1] for row in csv.reader(io.StringIO(report.stdout))]
+
+    def test_each_platform_gives_the_same_rows(self):
+        for pack, comments in (canvas, 0), (moodle('_'), 1), (moodle('_/'), 1), (moodle('/'), 1), (classroom, 0):
+            files, expected = {}, []
+            for i, name in enumerate(NAMES):
+                student, own = pack(i, name)
+                files |= own
+                expected.append([student, *homework(i)[1], str(homework(i)[1].count('pass'))])
+            enclosed = self.unpacked({'download/' + name: text for name, text in files.items()})
+            for path in enclosed, self.unpacked({'class.zip': zipped(files)}) / 'class.zip':
+                self.assertEqual(self.rows(path, warnings=comments)[1:], sorted(expected))
+
+    def test_who_is_one_student(self):
+        for files, students in [
+            (['class/ada/a.scope', 'class/bo/a.scope', 'README.md'], ['ada', 'bo']),
+            (['class/ada.scope', 'class/bo.scope'], ['ada.scope', 'bo.scope']),
+            (['ada/solutions/a.scope'], ['ada']),
+            (['ada/a.scope', 'ada/old/a.scope'], ['ada']),
+            (['lab_1_2_ada.scope', 'lab_1_2_bo.scope'], ['lab_1_2_ada.scope', 'lab_1_2_bo.scope']),
+            (['ngbo_1_5_a.scope', 'ngbo_LATE_1_6_b.scope', 'ngbo_2_7_a.scope'], ['ngbo (1)', 'ngbo (2)']),
+            (['anon_x7Kp2_5_a.scope', 'LATE_anon_Qr4_6_a.scope'], ['anon (Qr4)', 'anon (x7Kp2)']),
+            (['Bo_Ng_1_assignsubmission_file/v1/a.scope', 'Bo_Ng_1_assignsubmission_file/v2/a.scope'], ['Bo_Ng']),
+        ]:
+            self.assertEqual([row[0] for row in self.rows(self.unpacked(dict.fromkeys(files, SWAP)))[1:]], students)
+
+    def test_a_repository_without_work_gets_a_row(self):
+        path = self.unpacked({'class.zip': zipped({'ada/a.scope': SWAP, 'bo/README.md': 'x'})}) / 'class.zip'
+        self.assertEqual(self.rows(path, warnings=1)[2], ['bo', 'missing', '0'])
+
+    def test_only_assigned_exercises_count(self):
+        root = self.unpacked({'ada.scope': WRONG + STALE, 'bo.scope': SWAP})
+        self.assertEqual(self.rows('--assigned=14,counter,e14', root, warnings=1),
+                         [['student', 'stale-read', 'counter', 'total'], ['ada.scope', 'pass', 'missing', '1'],
+                          ['bo.scope', 'missing', 'missing', '0']])
+        self.assertEqual(grade('text', '--assigned=14', root).returncode, 0)
+        for assigned in 'sawp', '', '3,,14', 'counter':
+            report = grade('text', '--assigned=' + assigned, root)
+            self.assertEqual((report.returncode, report.stdout, len(report.stderr.splitlines())), (2, '', 1))
+
+    def test_a_byte_order_mark_only_on_request(self):
+        root = self.unpacked({'Zoë/a.scope': SWAP + STALE})
+        for form in 'csv', 'gradebook':
+            self.assertEqual(grade(form, '--bom', root).stdout, '\ufeff' + grade(form, root).stdout)
+        self.assertEqual(grade('json', '--bom', root).returncode, 2)
+
+    def test_progress_is_shown_at_a_terminal_and_erased(self):
+        screen, terminal = pty.openpty()
+        subprocess.run([os.environ['ETCDSCOPE'], 'run', '--grade=gradebook', self.unpacked({'a.scope': SWAP, 'b.scope': SWAP})],
+                       stdout=subprocess.DEVNULL, stderr=terminal, check=True)
+        os.write(terminal, b'end')
+        shown = b''
+        while not shown.endswith(b'end'):
+            shown += os.read(screen, 4096)
+        os.close(terminal)
+        os.close(screen)
+        self.assertTrue(shown.endswith(b'solutions graded: 1\r' + b' ' * 19 + b'\rend'), shown)
 
 
 if __name__ == '__main__':

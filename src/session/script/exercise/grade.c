@@ -36,10 +36,15 @@ struct line_origin {
 	int64_t line;
 };
 
-struct grader {
+struct grade_request {
 	struct catalog *exercises;
 	enum grade_depth depth;
 	size_t solutions_max;
+	const exercise_list *assigned; /* see grade_visitor */
+};
+
+struct grader {
+	struct grade_request request;
 	struct stage stage;
 	struct line_reader reader;
 	int64_t line; /* that is being run */
@@ -131,12 +136,27 @@ static int64_t origin_of(const struct grader *g, struct bytes text)
 	return -1;
 }
 
+bool exercise_list_has(const exercise_list *list, const struct exercise *e)
+{
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i] == e)
+			return true;
+	return false;
+}
+
+/* An unknown exercise may be a misspelt assigned one. */
+static bool is_assigned(const exercise_list *assigned, const struct exercise *e)
+{
+	return !e || !assigned || !assigned->n || exercise_list_has(assigned, e);
+}
+
 static void judge_program(struct grader *g)
 {
 	const struct attempt *a = &g->stage.attempt;
 	struct grade *grade = &g->solution.grade;
 
-	if (g->solution.is_searched || g->depth != GRADE_FULLY)
+	if (g->solution.is_searched || g->request.depth != GRADE_FULLY ||
+	    !is_assigned(g->request.assigned, a->exercise))
 		return;
 	struct search *search = search_all(a);
 	const struct search_result *r = search_result(search);
@@ -210,7 +230,7 @@ static void begin_solution(struct grader *g)
 		end_solution(g);
 	}
 	g->has_solution = true;
-	s->grade.exercise = exercise_named_by(g->exercises, &g->reader.command, &err);
+	s->grade.exercise = exercise_named_by(g->request.exercises, &g->reader.command, &err);
 	if (g->grades.n == SOLUTIONS_MAX) {
 		reject(g, "too many solutions in one file: expected at most 64");
 	} else if (!s->grade.exercise) {
@@ -299,7 +319,7 @@ static bool run_command(struct grader *g, const struct command_line *l)
 
 static bool wants_more(const struct grader *g)
 {
-	return g->grades.n < g->solutions_max;
+	return g->grades.n < g->request.solutions_max;
 }
 
 /* `quit` ends a script.  In a transcript it ends one session, and another may follow. */
@@ -381,13 +401,10 @@ static void run_text(struct grader *g, struct bytes text)
 
 /* --- a file */
 
-/* Returns between one and `most` grades. */
-static grade_list grade_text(struct catalog *exercises, struct bytes text, enum grade_depth depth,
-			     size_t most)
+/* Returns between one and request.solutions_max grades. */
+static grade_list grade_text(struct grade_request request, struct bytes text)
 {
-	struct grader g = {.exercises = exercises,
-			   .depth = depth,
-			   .solutions_max = most,
+	struct grader g = {.request = request,
 			   .arena = heap_new(),
 			   .reader.commands.expansion_limit = EXPANDED_BYTES_MAX,
 			   .solution.grade = empty_grade(VERDICT_PASS)};
@@ -426,15 +443,14 @@ static size_t count_verdicts(const grade_list *grades, enum verdict verdict)
 }
 
 /* A typographic character may be part of a value, so the text is first graded as it is. */
-static void retry_as_ascii(grade_list *grades, struct catalog *exercises, struct bytes text,
-			   enum grade_depth depth, size_t most)
+static void retry_as_ascii(grade_list *grades, struct grade_request request, struct bytes text)
 {
 	struct buf plain = {0};
 
 	typography_put_plain(&plain, text);
 	if (count_verdicts(grades, VERDICT_PASS) < grades->n &&
 	    !bytes_eq(buf_bytes(&plain), text)) {
-		grade_list other = grade_text(exercises, buf_bytes(&plain), depth, most);
+		grade_list other = grade_text(request, buf_bytes(&plain));
 		bool is_better =
 		    count_verdicts(&other, VERDICT_PASS) >= count_verdicts(grades, VERDICT_PASS) &&
 		    count_verdicts(&other, VERDICT_REJECTED) <=
@@ -446,8 +462,7 @@ static void retry_as_ascii(grade_list *grades, struct catalog *exercises, struct
 	buf_free(&plain);
 }
 
-static grade_list grade_file(struct catalog *exercises, struct bytes file, enum grade_depth depth,
-			     size_t most)
+static grade_list grade_file(struct grade_request request, struct bytes file)
 {
 	struct buf converted = {0};
 	struct text_form form = {0};
@@ -458,27 +473,29 @@ static grade_list grade_file(struct catalog *exercises, struct bytes file, enum 
 		return grades;
 	}
 	struct bytes text = text_take_over(&converted, file, &form) ? buf_bytes(&converted) : file;
-	grades = grade_text(exercises, text, depth, most);
-	retry_as_ascii(&grades, exercises, text, depth, most);
+	grades = grade_text(request, text);
+	retry_as_ascii(&grades, request, text);
 	buf_free(&converted);
 	return grades;
 }
 
 struct grade grade_submission(struct catalog *exercises, struct bytes file, enum grade_depth depth)
 {
-	grade_list grades = grade_file(exercises, file, depth, 1);
+	grade_list grades = grade_file((struct grade_request){exercises, depth, 1, NULL}, file);
 	struct grade first = grades.v[0];
 
 	vec_free(&grades);
 	return first;
 }
 
-void grade_each_solution(struct catalog *exercises, struct bytes file,
-			 void (*take)(void *arg, const struct grade *g), void *arg)
+void grade_each_solution(struct catalog *exercises, struct bytes file, struct grade_visitor visitor)
 {
-	grade_list grades = grade_file(exercises, file, GRADE_FULLY, SOLUTIONS_MAX + 1);
+	grade_list grades = grade_file(
+	    (struct grade_request){exercises, GRADE_FULLY, SOLUTIONS_MAX + 1, visitor.assigned},
+	    file);
 
 	for (size_t i = 0; i < grades.n; i++)
-		take(arg, &grades.v[i]);
+		if (is_assigned(visitor.assigned, grades.v[i].exercise))
+			visitor.take(visitor.arg, &grades.v[i]);
 	free_grades(&grades);
 }

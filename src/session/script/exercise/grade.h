@@ -23,10 +23,20 @@ enum grade_depth {
 
 /* Grades the first solution in the bytes of a file.  Free the result with grade_free. */
 struct grade grade_submission(struct catalog *exercises, struct bytes file, enum grade_depth depth);
-/* Grades each solution in a file, from one `exercise` command to the next.  The grades are valid during
- * the calls, of which there is at least one. */
+
+typedef VEC(const struct exercise *) exercise_list;
+
+struct grade_visitor {
+	void (*take)(void *arg, const struct grade *g); /* the grade is valid during the call */
+	void *arg;
+	const exercise_list *assigned; /* other exercises get no grade; NULL or empty: all do */
+};
+
+/* Grades each solution in a file, from one `exercise` command to the next.  A file without any gets
+ * one rejection. */
 void grade_each_solution(struct catalog *exercises, struct bytes file,
-			 void (*take)(void *arg, const struct grade *g), void *arg);
+			 struct grade_visitor visitor);
+bool exercise_list_has(const exercise_list *list, const struct exercise *e);
 /* Returns the grade of a file that could not be read. */
 struct grade grade_unread(const char *reason);
 void grade_free(struct grade *g);
