@@ -9,7 +9,7 @@
 #include "commands/why/last_error.h"
 #include "session/interactive/session.h"
 #include "tui/model/event_sentence.h"
-#include "tui/panes/story/narrative.h"
+#include "commands/why/story/narrative.h"
 #include "tui/screen/plain_facts.h"
 #include "commands/simulator/endpoints/describe.h"
 

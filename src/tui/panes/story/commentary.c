@@ -11,7 +11,7 @@
 #include "tui/model/lease_life.h"
 #include "tui/model/observation.h"
 #include "tui/panes/parts.h"
-#include "tui/panes/story/narrative.h"
+#include "commands/why/story/narrative.h"
 
 /* ---- what the step did ---- */
 

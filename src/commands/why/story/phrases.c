@@ -1,7 +1,7 @@
 /* Phrases that several parts of the narrative use. */
 #include <inttypes.h>
 
-#include "tui/panes/story/sentences.h"
+#include "commands/why/story/sentences.h"
 
 void put_member_list(struct buf *out, unsigned members)
 {

@@ -3,7 +3,7 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
 #include "sim/cluster/sim.h"
-#include "tui/panes/story/narrative.h"
+#include "commands/why/story/narrative.h"
 
 static bool is_running(const struct world *w, unsigned member)
 {

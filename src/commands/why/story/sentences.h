@@ -1,7 +1,7 @@
 /* The parts of the narrative.  Each function appends whole sentences that end with a space, or
  * nothing. */
-#ifndef PANES_STORY_SENTENCES_H
-#define PANES_STORY_SENTENCES_H
+#ifndef COMMANDS_WHY_STORY_SENTENCES_H
+#define COMMANDS_WHY_STORY_SENTENCES_H
 
 #include "commands/why/why.h"
 

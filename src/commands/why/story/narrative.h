@@ -1,7 +1,7 @@
 /* What a command did, in sentences, from its account (shell/account/account.h).  STORY and --plain
  * print them.  All text is escaped for a terminal. */
-#ifndef PANES_STORY_NARRATIVE_H
-#define PANES_STORY_NARRATIVE_H
+#ifndef COMMANDS_WHY_STORY_NARRATIVE_H
+#define COMMANDS_WHY_STORY_NARRATIVE_H
 
 #include "shell/interpreter/shell.h"
 

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 
 #include "commands/etcdctl/rows.h"
-#include "tui/panes/story/sentences.h"
+#include "commands/why/story/sentences.h"
 
 /* ---- members ---- */
 

@@ -6,7 +6,7 @@
 #include "commands/simulator/rows.h"
 #include "sim/cluster/sim.h"
 #include "sim/endpoints/proxy/proxy.h"
-#include "tui/panes/story/sentences.h"
+#include "commands/why/story/sentences.h"
 
 static bool is_candidate(const struct member *m)
 {

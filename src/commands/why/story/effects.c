@@ -14,7 +14,7 @@
 #include "shell/output/locks.h"
 #include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/trace/compaction.h"
-#include "tui/panes/story/sentences.h"
+#include "commands/why/story/sentences.h"
 
 static const struct member *newest_member(const struct world *w)
 {

@@ -1,4 +1,4 @@
-#include "tui/panes/story/narrative.h"
+#include "commands/why/story/narrative.h"
 
 #include <inttypes.h>
 
@@ -9,7 +9,7 @@
 #include "commands/simulator/rows.h"
 #include "commands/why/last_error.h"
 #include "kube/object/resource.h"
-#include "tui/panes/story/sentences.h"
+#include "commands/why/story/sentences.h"
 
 enum { NARRATIVE_BYTES = 230 };
 

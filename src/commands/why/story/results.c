@@ -4,7 +4,7 @@
 #include "kube/components/api.h"
 #include "sim/cluster/trace/compaction.h"
 #include "sim/endpoints/proxy/proxy.h"
-#include "tui/panes/story/sentences.h"
+#include "commands/why/story/sentences.h"
 
 /* ---- writes ---- */
 
