@@ -48,7 +48,7 @@ static void offer_next_demo(struct plain *t)
 		return;
 	buf_printf(&text, "%s. Type: demo ", next->title);
 	demos_put_argument(&text, next);
-	plain_prose(t, "Next demo: ", buf_str(&text));
+	plain_prose(t, next->exercise ? "Next exercise: " : "Next demo: ", buf_str(&text));
 	buf_free(&text);
 }
 

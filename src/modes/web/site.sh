@@ -31,18 +31,28 @@ done
 
 escape() { sed 's/&/\&amp;/g; s/</\&lt;/g'; }
 
-# list DEMOS|INCIDENTS|EXERCISES FOLDER: a heading and links for each topic.
+# link ID: a list item for a lesson such as 2, i1 or e4.
+link() {
+	case $1 in
+	i*) folder=demos/incidents ;;
+	e*) folder=demos/exercises ;;
+	*) folder=demos ;;
+	esac
+	for demo in "$folder/$(printf %02d "${1#[ie]}")"-*.scope; do
+		title=$(sed -n '1s/^# //p' "$demo" | escape)
+		[ "$folder" != demos/exercises ] || title="Exercise ${1#e} - $title"
+		printf '<li><a href="%s.html">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" "${title#* - }"
+	done
+}
+
+# list FILE MACRO TAG [LETTER]: for each line of that macro, a heading and a list of links.
 list() {
-	sed -n "s/^$1(\"\(.*\)\", \(.*\))\$/\1|\2/p" src/tui/screen/topics.def | while IFS='|' read -r topic numbers; do
-		printf '<h3>%s</h3>\n<ul>\n' "$topic"
-		for number in $(echo "$numbers" | tr -d ,); do
-			for demo in "$2/$(printf %02d "$number")"-*.scope; do
-				title=$(sed -n '1s/^# //p' "$demo" | escape)
-				[ "$1" != EXERCISES ] || title="Exercise $number - $title"
-				printf '<li><a href="%s.html">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" "${title#* - }"
-			done
+	sed -n "s/^$2(\"\([^\"]*\)\", \(.*\))\$/\1|\2/p" "$1" | while IFS='|' read -r heading lessons; do
+		printf '<h3>%s</h3>\n<%s>\n' "$heading" "$3"
+		for lesson in $(echo "$lessons" | tr -d '",'); do
+			link "${4-}$lesson"
 		done
-		echo '</ul>'
+		echo "</$3>"
 	done
 }
 
@@ -58,14 +68,16 @@ list() {
 		<h1>etcdscope</h1>
 		<p>See what etcd does between your <code>put</code> and its <code>OK</code>: three members of etcd, simulated in the page.</p>
 		<p><a href="etcdscope.html"><img src="screen.svg" alt="etcdscope's screen: a write, a leader's crash and an election"></a></p>
-		<p><a href="etcdscope.html">Open a cluster</a>, or begin with a demo.</p>
-		<h2>Demos</h2>
+		<p><a href="etcdscope.html">Open a cluster</a>, or follow the course. The lists after it have every lesson, by topic.</p>
+		<h2>Course</h2>
 	END
-	list DEMOS demos
+	list src/session/interactive/course.def UNIT ol
+	echo '<h2>Demos</h2>'
+	list src/tui/screen/topics.def DEMOS ul
 	echo '<h2>Incidents</h2>'
-	list INCIDENTS demos/incidents
+	list src/tui/screen/topics.def INCIDENTS ul i
 	echo '<h2>Exercises</h2>'
-	list EXERCISES demos/exercises
+	list src/tui/screen/topics.def EXERCISES ul e
 	printf '<p>The manual:'
 	for manual in man/*.[1-9]; do
 		name=$(basename "$manual")

@@ -325,7 +325,11 @@ bool demos_means_file(const struct demo_list *list, const char *which)
 
 void demos_put_argument(struct buf *out, const struct demo *d)
 {
-	if (d->incident)
+	if (d->exercise && d->exercise->number)
+		buf_printf(out, "e%d", d->exercise->number);
+	else if (d->exercise)
+		buf_puts(out, d->exercise->name);
+	else if (d->incident)
 		buf_printf(out, "i%d", d->incident);
 	else if (d->number && !d->own)
 		buf_printf(out, "%d", d->number);

@@ -24,9 +24,9 @@ bool demos_means_file(const struct demo_list *list, const char *which);
 const char *demos_of_topic(const char *topic);
 /* The index in session_demos of the demo that was loaded last; SIZE_MAX: none of them. */
 size_t session_current_demo(struct session *s);
-/* The demo after that one, owned by the session; NULL: there is none. */
+/* The demo after that one, or in the course the next lesson.  The session owns it; NULL: there is none. */
 const struct demo *session_next_demo(struct session *s);
-/* Appends what `demo` takes to start d: "2", "i5" or a path. */
+/* Appends what `demo` takes to start d: "2", "i5", "e4" or a path. */
 void demos_put_argument(struct buf *out, const struct demo *d);
 /* Its text; false: err says why it cannot be read. */
 bool demos_read(const struct demo *d, struct buf *text, struct buf *err);

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "base/text_form.h"
+#include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
 #include "session/script/exercise/grade.h"
 #include "session/script/exercise/open.h"
@@ -141,6 +142,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	s->noted.exercise = NULL;
 	s->menu.v.n = 0;
 	s->is_solved = player_has_solved(s->player); /* opening a solution is not solving */
+	session_locate_in_course(s);
 	return true;
 }
 
@@ -236,6 +238,7 @@ size_t session_menu(struct session *s, const struct demo **list)
 			vec_push(&s->menu.v, ((struct demo){.exercise = e,
 							    .own = !e->number,
 							    .is_solved = exercise_is_solved(e)}));
+		session_add_course(s, &s->menu);
 	}
 	*list = s->menu.v.v;
 	return s->menu.v.n;
@@ -257,6 +260,8 @@ const struct demo *session_next_demo(struct session *s)
 {
 	size_t current = session_current_demo(s);
 
+	if (s->course.is_followed)
+		return session_course_next(s);
 	return current != SIZE_MAX && current + 1 < s->demos.v.n ? &s->demos.v.v[current + 1]
 								 : NULL;
 }
@@ -335,6 +340,18 @@ static bool means_exercise(struct session *s, const char *which)
 	       session_exercise_named(s, which);
 }
 
+static bool load_course(struct session *s, struct buf *err)
+{
+	struct buf which = {0};
+
+	demos_put_argument(&which, session_course_resume(s));
+	bool ok = session_load_demo(s, which.p, err);
+	if (ok)
+		session_follow_course(s, true);
+	buf_free(&which);
+	return ok;
+}
+
 bool session_load_demo(struct session *s, const char *which, struct buf *err)
 {
 	const struct demo *list;
@@ -350,6 +367,8 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 		return session_load_file(s, which, err);
 	if (means_exercise(s, which))
 		return session_load_exercise(s, which, err);
+	if (strcmp(which, "course") == 0 && !names_demo(s, which) && session_course_resume(s))
+		return load_course(s, err);
 	if (demos_of_topic(which) && !names_demo(s, which))
 		which = demos_of_topic(which);
 	bool then = was_then(s, &text);

@@ -162,6 +162,7 @@ static void end(struct session *s, bool keep_journal)
 	settings_free(&s->settings);
 	vec_free(&s->demos.v);
 	vec_free(&s->menu.v);
+	vec_free(&s->unfinished.pasted);
 	session_free_own_files(s);
 	buf_free(&s->block);
 	line_reader_free(&s->reader);

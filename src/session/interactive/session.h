@@ -114,10 +114,11 @@ struct demo {
 	bool own; /* the user's, not the program's */
 	char path[512];
 	const struct exercise *exercise; /* in the menu; NULL for a demo or an incident */
-	bool is_solved;
+	int unit;	/* of the course, from 1, in the menu's copy for it; else 0 */
+	bool is_solved; /* in the course, a demo is solved once it has been played */
 };
 size_t session_demos(struct session *s, const struct demo **list);
-/* The demos, then the exercises.  The list is valid until the next command. */
+/* The demos, the exercises, and then the course.  The list is valid until the next command. */
 size_t session_menu(struct session *s, const struct demo **list);
 /* Counts the scripts and demos that have taken the player's place. */
 unsigned session_loads(const struct session *s);

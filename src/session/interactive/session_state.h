@@ -34,13 +34,19 @@ struct session {
 	struct {
 		unsigned loads; /* as session_keep_unfinished last saw them */
 		bool has_failed;
+		struct file_stamp stamp; /* of the file, when the open program last equalled it */
+		VEC(const struct exercise *) pasted; /* whose programs a paste is about to type */
 	} unfinished;
-	struct demo loaded;		  /* the heading of the script that was loaded last */
+	struct {
+		size_t position; /* of the loaded lesson, from 1; 0: it is not in the course */
+		bool is_followed;
+	} course;
+	struct demo loaded;		    /* the heading of the script that was loaded last */
 	enum stepping_reset stepping_reset; /* as the player and the journal have it */
-	bool informer, remembers_version; /* see session_options */
-	unsigned chosen_version;	  /* for free play; 0: none */
-	unsigned members;		  /* of a cluster whose script names no number */
-	session_export *export;		  /* NULL: nobody draws */
+	bool informer, remembers_version;   /* see session_options */
+	unsigned chosen_version;	    /* for free play; 0: none */
+	unsigned members;		    /* of a cluster whose script names no number */
+	session_export *export;		    /* NULL: nobody draws */
 	void *export_arg;
 	bool opening; /* the player has the start of a script that is not in the journal yet */
 	bool restored, restore_failed; /* see session_was_restored, session_restore_failed */

@@ -65,7 +65,8 @@ static void run_example(struct app *a)
 
 	if (a->v.overlay == OVERLAY_MENU) {
 		a->v.example = &a->example;
-		if (a->v.over.selected < session_demos(a->session, &demos))
+		if (a->v.over.selected < session_menu(a->session, &demos) &&
+		    !demos[a->v.over.selected].exercise)
 			example_run(&a->example, &demos[a->v.over.selected]);
 	} else if (a->v.welcome) {
 		a->v.example = &a->example;

@@ -49,6 +49,8 @@ static bool menu_digit(struct app *a, uint32_t key)
 	    a->v.over.selected < n ? menu_shelf(&demos[a->v.over.selected]) : SHELF_DEMOS;
 	bool there = false, longer = false;
 
+	if (shelf == SHELF_COURSE) /* its numbers are ambiguous */
+		shelf = SHELF_DEMOS;
 	a->v.menu_number = 0;
 	for (size_t i = 0; i < n; i++) {
 		int its = menu_shelf(&demos[i]) == shelf ? menu_number(&demos[i]) : 0;

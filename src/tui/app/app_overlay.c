@@ -5,7 +5,7 @@
 #include "tui/screen/menu.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
-#include "session/interactive/demos.h"
+#include "session/interactive/course.h"
 #include "shell/interpreter/screen_setting.h"
 
 static void open_overlay(struct app *a, enum overlay o)
@@ -26,29 +26,34 @@ static void do_keys(struct app *a, const char *arg)
 
 static void start_listed(struct app *a, const struct demo *d)
 {
+	unsigned loads = session_loads(a->session);
+	bool is_course = d->unit != 0;
 	struct buf which = {0};
 
-	if (d->exercise) {
-		app_start_exercise(a, d->exercise);
-		return;
-	}
 	demos_put_argument(&which, d);
-	app_start_demo(a, buf_str(&which));
+	if (d->exercise)
+		app_start_exercise(a, d->exercise);
+	else
+		app_start_demo(a, buf_str(&which));
+	if (session_loads(a->session) != loads)
+		session_follow_course(a->session, is_course);
 	buf_free(&which);
 }
 
-/* Selects the shelf's first entry; among the exercises, the open one or the first unsolved one.
- * False: the shelf is empty. */
+/* Selects the shelf's first entry; among the exercises and in the course, the open one or the first
+ * that is not done.  False: the shelf is empty. */
 static bool select_shelf(struct app *a, enum shelf shelf)
 {
 	const struct demo *demos;
 	size_t n = session_menu(a->session, &demos), best = n;
+	const struct demo *lesson = session_course_lesson(a->session);
 	menu_order order = {0};
 
 	menu_list(&order, demos, n, 0);
 	for (size_t k = 0; k < n; k++) {
 		size_t i = order.v[k];
-		bool is_open = demos[i].exercise && demos[i].exercise == player_exercise(a->p);
+		bool is_open = &demos[i] == lesson ||
+			       (demos[i].exercise && demos[i].exercise == player_exercise(a->p));
 
 		if (menu_shelf(&demos[i]) != shelf)
 			continue;
@@ -62,25 +67,36 @@ static bool select_shelf(struct app *a, enum shelf shelf)
 	return best < n;
 }
 
-static void do_demos(struct app *a, const char *arg)
+static void open_menu(struct app *a, bool on_exercises)
 {
 	size_t current = session_current_demo(a->session);
+	bool in_course = session_course_lesson(a->session) != NULL;
+
+	open_overlay(a, OVERLAY_MENU);
+	if (on_exercises || (player_exercise(a->p) && !in_course))
+		select_shelf(a, SHELF_EXERCISES);
+	else if (in_course || current == SIZE_MAX)
+		select_shelf(a, SHELF_COURSE);
+	else
+		a->v.over.selected = current;
+}
+
+static void do_demos(struct app *a, const char *arg)
+{
 	const struct demo *next = session_next_demo(a->session);
 	const struct exercise *next_exercise =
-	    menu_next_exercise(a->session, player_exercise(a->p));
+	    session_course_lesson(a->session)
+		? NULL
+		: menu_next_exercise(a->session, player_exercise(a->p));
 
 	if (a->v.typing)
 		app_leave_line(a);
-	if (next_exercise && strcmp(arg, "next") == 0) {
+	if (next_exercise && strcmp(arg, "next") == 0)
 		app_start_exercise(a, next_exercise);
-	} else if (next && strcmp(arg, "next") == 0) {
+	else if (next && strcmp(arg, "next") == 0)
 		start_listed(a, next);
-	} else {
-		open_overlay(a, OVERLAY_MENU);
-		a->v.over.selected = current == SIZE_MAX ? 0 : current;
-		if (player_exercise(a->p) || strcmp(arg, "exercises") == 0)
-			select_shelf(a, SHELF_EXERCISES);
-	}
+	else
+		open_menu(a, strcmp(arg, "exercises") == 0);
 }
 
 static void do_shelf(struct app *a, const char *arg)
@@ -89,9 +105,11 @@ static void do_shelf(struct app *a, const char *arg)
 	size_t n = session_menu(a->session, &demos);
 	int named = choice_index(cmd_shelf.arguments, bytes_of(arg));
 	int shelf = a->v.over.selected < n ? (int)menu_shelf(&demos[a->v.over.selected]) : 0;
-	/* Before the demos come the incidents, so that one key toggles between the two. */
-	int step = strcmp(arg, "previous") == 0 && shelf != SHELF_DEMOS ? SHELVES - 1 : 1;
+	int step = strcmp(arg, "previous") == 0 ? SHELVES - 1 : 1;
 
+	/* One key reaches the incidents, and toggles between them and the demos. */
+	if (step != 1 && shelf < SHELF_INCIDENTS)
+		named = SHELF_INCIDENTS;
 	if (named >= 0 && named < SHELVES) {
 		select_shelf(a, (enum shelf)named);
 		return;
@@ -153,10 +171,10 @@ const struct command_row cmd_shelf = {
     .name = "shelf",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
-    .usage = "shelf [demos | incidents | exercises | previous]",
-    .summary = "Switches the menu between demos, production incidents and exercises",
+    .usage = "shelf [course | demos | incidents | exercises | previous]",
+    .summary = "Switches the menu between the course, demos, production incidents and exercises",
     .example = "shelf",
-    .arguments = "demos|incidents|exercises|previous", /* in the order of enum shelf */
+    .arguments = "course|demos|incidents|exercises|previous", /* in the order of enum shelf */
     .on_screen = do_shelf,
 };
 

@@ -45,8 +45,9 @@ static void offer_next_demo(struct app *a)
 
 	buf_puts(&text, player_exercise(a->p) ? "This is the end. r returns to your program."
 					      : buf_str(&a->v.notice));
-	if (next)
-		buf_printf(&text, " D starts the next demo: %s.", next->title);
+	if (next && !player_exercise(a->p))
+		buf_printf(&text, " D starts the next %s: %s.",
+			   next->exercise ? "exercise" : "demo", next->title);
 	if (exercise)
 		buf_printf(&text, " To practise this one, type `exercise %s`.", exercise->name);
 	app_notice(a, buf_str(&text));
@@ -63,7 +64,7 @@ static bool asks_for_line(struct app *a)
 	if (attempt_lets_time_pass(attempt) || can_redo)
 		return false;
 	if (player_has_solved(a->p))
-		app_notice(a, "D opens the next exercise.");
+		app_notice(a, "D opens the next lesson.");
 	else
 		app_run_binding(a, attempt_takes_program(attempt) ? "type" : "type submit");
 	return true;

@@ -24,6 +24,7 @@ struct scene {
 	const struct demo *demos;
 	size_t ndemos;
 	const struct exercise *offered; /* at the end of the demo that teaches it; else NULL */
+	bool has_next_lesson;		/* the demo is at its end, and D opens another */
 	bool lacks_journal;		/* a crash would lose the session */
 	bool kube;			/* a control plane of Kubernetes runs in the world */
 	struct layout l;

@@ -70,6 +70,8 @@ void draw_keys(const struct scene *s, struct canvas *c, int y)
 		items = key_bar(WHILE_TYPING, s->v, false, &n); /* there are no steps or events */
 	else if (player_exercise(s->p) && where_of(s->v) & (ON_STAGE | ON_EMPTY_LINE))
 		items = key_bar_exercise(s->p, where_of(s->v), &n);
+	else if (s->has_next_lesson && where_of(s->v) == ON_STAGE)
+		items = key_bar_demo_ended(&n);
 	items = whatif_key_bar(s, where_of(s->v), items, &n, &with_whatif);
 	n = without_quit(s->v, items, n);
 	int room = c->columns - item_width(c, &items[n - 2]) -

@@ -15,6 +15,10 @@ static const struct bar_item stage[] = {
     {"a", "play", {'a'}}, {"x", "explain", {'x'}}, {"t", "trace", {'t'}},
     {"+ -", "speed", {'+', '-'}}, {"T", "theme", {'T'}}, {"Q", "quiz", {'Q'}},
     {"E", "export", {'E'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+static const struct bar_item ended[] = {
+    {"D", "next lesson", {'D'}}, {"←", "back", {K_LEFT}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
+    {":", "type", {':'}}, {"L", "layout", {'L'}}, {"d", "demos", {'d'}},
+    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
 static const struct bar_item serves[] = {
     {"SPACE", "pause", {' '}}, {"←", "step back", {K_LEFT}}, {"+ -", "speed", {'+', '-'}},
     {":", "type", {':'}}, {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}},
@@ -45,7 +49,7 @@ static const struct bar_item prediction[] = {
     {"d", "exercises", {'d'}}, {"↑ ↓", "event", {K_UP, K_DOWN}}, {"TAB", "pane", {K_TAB}},
     {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
 static const struct bar_item solved[] = {
-    {"D", "next exercise", {'D'}}, {"←", "undo", {K_LEFT}}, {"r", "start again", {'r'}},
+    {"D", "next lesson", {'D'}}, {"←", "undo", {K_LEFT}}, {"r", "start again", {'r'}},
     {"d", "exercises", {'d'}}, {":", "type", {':'}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
     {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
 static const struct bar_item counterexample[] = {
@@ -93,6 +97,12 @@ const struct bar_item *key_bar_observing(size_t *n)
 {
 	*n = COUNT(observes);
 	return observes;
+}
+
+const struct bar_item *key_bar_demo_ended(size_t *n)
+{
+	*n = COUNT(ended);
+	return ended;
 }
 
 const struct bar_item *key_bar_exercise(const struct player *p, unsigned where, size_t *n)

@@ -88,6 +88,8 @@ struct bar_item {
 const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole, size_t *n);
 /* The same on the stage of a real cluster. */
 const struct bar_item *key_bar_observing(size_t *n);
+/* At the end of a demo that another lesson follows. */
+const struct bar_item *key_bar_demo_ended(size_t *n);
 /* The same in an exercise, ON_STAGE or ON_EMPTY_LINE. */
 struct player;
 const struct bar_item *key_bar_exercise(const struct player *p, unsigned where, size_t *n);

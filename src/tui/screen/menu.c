@@ -1,17 +1,29 @@
-/* The menu of demos: three shelves, each grouped by topic, and a picture of the selected demo. */
+/* The menu of demos: the course, three shelves that are grouped by topic, and a picture of the selected demo. */
 #include "tui/screen/menu.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "session/interactive/session.h"
+#include "session/interactive/course.h"
 #include "tui/screen/example.h"
 
-enum { TITLE = 7, NARROW = 35, STEPS = 47, SUMMARY = 57, PICTURE = 9, TOPIC_DEMOS_MAX = 12 };
+enum {
+	TITLE = 7,
+	NARROW = 35,
+	STEPS = 47,
+	SUMMARY = 57,
+	COURSE_SUMMARY = 42,
+	PICTURE = 9,
+	TOPIC_DEMOS_MAX = 12
+};
 
 enum shelf menu_shelf(const struct demo *d)
 {
-	return d->exercise ? SHELF_EXERCISES : d->incident ? SHELF_INCIDENTS : SHELF_DEMOS;
+	if (d->unit)
+		return SHELF_COURSE;
+	if (d->exercise)
+		return SHELF_EXERCISES;
+	return d->incident ? SHELF_INCIDENTS : SHELF_DEMOS;
 }
 
 int menu_number(const struct demo *d)
@@ -43,10 +55,13 @@ static size_t rank_of(const struct demo *d)
 	return (size_t)TOPICS * TOPIC_DEMOS_MAX;
 }
 
-/* An index in topics[], or TOPICS. */
-static size_t topic_of(const struct demo *d)
+static const char *heading_of(const struct demo *d)
 {
-	return rank_of(d) / TOPIC_DEMOS_MAX;
+	size_t topic = rank_of(d) / TOPIC_DEMOS_MAX;
+
+	if (d->unit)
+		return course_unit_name(d->unit);
+	return topic < TOPICS ? topics[topic].name : "Others";
 }
 
 static bool comes_before(const struct demo *a, const struct demo *b)
@@ -80,7 +95,7 @@ const struct exercise *menu_next_exercise(struct session *session, const struct 
 
 	menu_list(&order, demos, n, 0);
 	for (size_t i = 1; i < order.n; i++)
-		if (demos[order.v[i - 1]].exercise == open)
+		if (demos[order.v[i - 1]].exercise == open && !demos[order.v[i - 1]].unit)
 			next = demos[order.v[i]].exercise;
 	vec_free(&order);
 	return next;
@@ -106,9 +121,23 @@ static void draw_exercise_summary(struct canvas *c, int x, int y, enum style st,
 					    [EXERCISE_REPAIR] = "repair the cluster",
 					    [EXERCISE_SAFE] = "write a safe program"};
 
+	canvas_puts(c, x, y, st, d->exercise->error ? "invalid" : tasks[d->exercise->kind]);
+}
+
+/* The course mixes the kinds, so its numbers have their letters. */
+static void draw_number(struct canvas *c, int y, enum style st, const struct demo *d)
+{
+	struct buf id = {0};
+
+	if (d->unit) {
+		demos_put_argument(&id, d);
+		canvas_printf(c, 2, y, st, "%3s", id.p);
+	} else if (menu_number(d)) {
+		canvas_printf(c, 3 - (d->exercise != NULL), y, st, "%2d", menu_number(d));
+	}
 	if (d->is_solved)
 		canvas_puts(c, TITLE - 2, y, STYLE_LEADER, "√");
-	canvas_puts(c, x, y, st, d->exercise->error ? "invalid" : tasks[d->exercise->kind]);
+	buf_free(&id);
 }
 
 static void draw_demo(struct canvas *c, int y, const struct demo *d, bool selected)
@@ -116,7 +145,9 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 	enum style st = selected ? STYLE_SELECTED : STYLE_NORMAL;
 	bool counts = c->columns >= 100; /* else the summary needs the room */
 	int summary = counts ? SUMMARY : c->columns >= 76 ? NARROW : c->columns;
-	if (d->exercise && c->columns >= 76)
+	if (d->unit && c->columns >= 76)
+		summary = COURSE_SUMMARY, counts = false;
+	else if (d->exercise && c->columns >= 76)
 		summary = STEPS + 2, counts = false;
 	int end = TITLE + canvas_width(c, bytes_of(title_of(d))) + 2;
 
@@ -125,8 +156,7 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 
 	canvas_fill(c, (struct rect){1, y, c->columns - 2, 1}, st, ' ');
 	canvas_puts(c, 1, y, st, selected ? ">" : "");
-	if (menu_number(d))
-		canvas_printf(c, 3 - (d->exercise != NULL), y, st, "%2d", menu_number(d));
+	draw_number(c, y, st, d);
 	draw_bytes(c, TITLE, y, (counts ? STEPS : summary) - TITLE - 1, st, bytes_of(title_of(d)),
 		   false);
 	if (counts)
@@ -139,11 +169,11 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 
 static void draw_shelves(const struct scene *s, struct canvas *c, int y, enum shelf shown)
 {
-	static const char *const names[] = {"How etcd works", "Incidents", "Exercises"};
-	static const char *const arguments[] = {"demos", "incidents", "exercises"};
+	static const char *const names[] = {"Course", "How etcd works", "Incidents", "Exercises"};
+	static const char *const arguments[] = {"course", "demos", "incidents", "exercises"};
 	int x = 2;
 
-	for (enum shelf i = SHELF_DEMOS; i < SHELVES; i++) {
+	for (enum shelf i = SHELF_COURSE; i < SHELVES; i++) {
 		int from = x;
 		if (i == shown)
 			x = canvas_printf(c, x, y, STYLE_STAGE, "►%s◄", names[i]);
@@ -166,7 +196,8 @@ typedef VEC(struct menu_row) menu_rows;
 /* Lists one shelf; returns the row of the selected demo. */
 static size_t list_rows(menu_rows *rows, const struct scene *s, enum shelf shelf)
 {
-	size_t topic = SIZE_MAX, selected = 0;
+	const char *heading = "";
+	size_t selected = 0;
 	menu_order order = {0};
 
 	menu_list(&order, s->demos, s->ndemos, 0);
@@ -175,9 +206,9 @@ static size_t list_rows(menu_rows *rows, const struct scene *s, enum shelf shelf
 
 		if (menu_shelf(d) != shelf)
 			continue;
-		if (topic_of(d) != topic)
+		if (strcmp(heading_of(d), heading) != 0)
 			vec_push(rows, (struct menu_row){order.v[i], true});
-		topic = topic_of(d);
+		heading = heading_of(d);
 		selected = order.v[i] == s->v->over.selected ? rows->n : selected;
 		vec_push(rows, (struct menu_row){order.v[i], false});
 	}
@@ -192,11 +223,10 @@ static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r,
 	size_t h = r.h > 0 ? (size_t)r.h : 1, i = selected >= h ? selected - h + 1 : 0, below = 0;
 
 	for (int y = r.y; i < rows->n && y < r.y + (int)h; i++, y++) {
-		size_t demo = rows->v[i].demo, topic = topic_of(&s->demos[demo]);
+		size_t demo = rows->v[i].demo;
 
 		if (rows->v[i].heading) {
-			canvas_puts(c, 2, y, STYLE_TITLE,
-				    topic < TOPICS ? topics[topic].name : "Others");
+			canvas_puts(c, 2, y, STYLE_TITLE, heading_of(&s->demos[demo]));
 			continue;
 		}
 		draw_demo(c, y, &s->demos[demo], i == selected);
@@ -209,17 +239,20 @@ static size_t draw_list(const struct scene *s, struct canvas *c, struct rect r,
 
 static void put_instructions(struct buf *out, const struct scene *s, enum shelf shelf)
 {
-	size_t solved = 0, exercises = 0;
+	size_t solved = 0, entries = 0;
 
 	for (size_t i = 0; i < s->ndemos; i++) {
-		exercises += s->demos[i].exercise != NULL;
-		solved += s->demos[i].is_solved;
+		entries += menu_shelf(&s->demos[i]) == shelf;
+		solved += menu_shelf(&s->demos[i]) == shelf && s->demos[i].is_solved;
 	}
 	if (s->v->menu_number)
 		buf_printf(out, "%d_  ENTER, or one more digit", s->v->menu_number);
 	else if (shelf == SHELF_EXERCISES)
 		buf_printf(out, "%zu of %zu solved; a number opens one, or ↑ ↓ and ENTER", solved,
-			   exercises);
+			   entries);
+	else if (shelf == SHELF_COURSE)
+		buf_printf(out, "%zu of %zu done; ↑ ↓ and ENTER, or a demo's number", solved,
+			   entries);
 	else
 		buf_puts(out, "a number opens a demo; or ↑ ↓ and ENTER");
 }
@@ -233,7 +266,7 @@ static void draw_preview(const struct scene *s, struct canvas *c, struct rect r,
 	if (e)
 		draw_block(c, (struct rect){2, r.y, r.w - 4, r.h}, STYLE_NORMAL, ATTR_BOLD,
 			   e->error ? e->error : e->tasks.v[0].question, "…");
-	else if (r.h)
+	else if (r.h == PICTURE)
 		example_draw(s, c, r);
 }
 
@@ -253,7 +286,10 @@ void draw_menu(const struct scene *s, struct canvas *c)
 		canvas_puts(c, 3, 2, STYLE_NORMAL, "No demos were found.");
 		return;
 	}
-	int preview = chosen->exercise ? TASK_ROWS : s->l.kind >= LAYOUT_LARGE ? PICTURE : 0;
+	int preview = shelf == SHELF_COURSE || shelf == SHELF_EXERCISES ? TASK_ROWS : 0;
+
+	if (s->l.kind >= LAYOUT_LARGE && shelf != SHELF_EXERCISES)
+		preview = PICTURE;
 	struct rect list = {0, r.y + 1, c->columns, r.h - 3 - preview};
 	menu_rows rows = {0};
 	size_t selected = list_rows(&rows, s, shelf);

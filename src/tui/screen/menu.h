@@ -6,7 +6,7 @@
 
 void draw_menu(const struct scene *s, struct canvas *c);
 
-enum shelf { SHELF_DEMOS, SHELF_INCIDENTS, SHELF_EXERCISES, SHELVES };
+enum shelf { SHELF_COURSE, SHELF_DEMOS, SHELF_INCIDENTS, SHELF_EXERCISES, SHELVES };
 enum shelf menu_shelf(const struct demo *d);
 /* The entry's number on its shelf; 0: it has none. */
 int menu_number(const struct demo *d);

@@ -2,6 +2,7 @@
 #include "tui/layout/scene.h"
 
 #include "kube/components/api.h"
+#include "session/interactive/demos.h"
 #include "session/interactive/exercises.h"
 #include "tui/diagrams/motion.h"
 #include "tui/model/observation.h"
@@ -61,8 +62,10 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 		s->ndemos = session_menu(session, &s->demos);
 	else if (session && v->welcome)
 		s->ndemos = session_demos(session, &s->demos);
-	if (session && v->live && player_is_lesson(p) && player_end_text(p)[0])
+	if (session && v->live && player_is_lesson(p) && player_end_text(p)[0]) {
 		s->offered = session_demo_exercise(session);
+		s->has_next_lesson = session_next_demo(session) != NULL;
+	}
 	if (v->asks) { /* the step has not run: nothing is new in it */
 		s->mark.events = s->w->events;
 		s->mark.ntrace = player_trace(p)->end;

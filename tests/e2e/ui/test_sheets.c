@@ -95,13 +95,13 @@ static void the_sheet_has_every_step(void **state)
 	rig_close(&r);
 }
 
-static void incidents_are_the_second_shelf(void **state)
+static void incidents_follow_the_demos(void **state)
 {
 	struct seen *s = start(80, 24, no_args);
 
 	(void)state;
 	sync_screen(s);
-	press(s, "d\t");
+	press(s, "d\t\t");
 	assert_shows(s, ">  1  Missed update");
 	press(s, "8   ");
 	assert_shows(s, "Incident 8");
@@ -216,7 +216,7 @@ int main(void)
 	    cmocka_unit_test(kubernetes_shows_writers_and_what_runs),
 	    cmocka_unit_test(a_kubernetes_step_shows_its_command),
 	    cmocka_unit_test(the_sheet_has_every_step),
-	    cmocka_unit_test(incidents_are_the_second_shelf),
+	    cmocka_unit_test(incidents_follow_the_demos),
 	    cmocka_unit_test(a_message_in_flight_is_dashed),
 	    cmocka_unit_test(a_step_without_a_request_has_no_path),
 	    cmocka_unit_test(a_watcher_sees_what_compaction_took),

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/os/replace.h"
+#include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/backup.h"
@@ -355,6 +356,7 @@ void session_sync(struct session *s, struct buf *warnings)
 	session_write_place(s);
 	session_update_recording(s);
 	session_keep_solution(s);
+	session_keep_progress(s);
 	if (s->sourcing || !s->warning.n)
 		return;
 	buf_printf(warnings, "%s%s", warnings->n ? "; " : "", s->warning.p);

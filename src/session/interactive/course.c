@@ -1,0 +1,173 @@
+#include "session/interactive/course.h"
+
+#include <stdio.h>
+
+#include "session/interactive/session_state.h"
+#include "session/script/player/exercises.h"
+
+enum { UNIT_LESSONS_MAX = 8 };
+
+static const struct course_unit {
+	const char *name;
+	const char *lessons[UNIT_LESSONS_MAX + 1]; /* ends with NULL */
+} units[] = {
+#define UNIT(name, ...) {name, {__VA_ARGS__}},
+#include "session/interactive/course.def"
+};
+
+enum { UNITS = sizeof units / sizeof *units };
+
+struct course_lesson {
+	int unit;	/* from 1; 0: there is no such lesson */
+	const char *id; /* "2", "i1" or "e4" */
+};
+
+/* Positions count from 1. */
+static struct course_lesson lesson_at(size_t position)
+{
+	for (int unit = 0; position && unit < UNITS; unit++)
+		for (const char *const *id = units[unit].lessons; *id; id++)
+			if (--position == 0)
+				return (struct course_lesson){unit + 1, *id};
+	return (struct course_lesson){0};
+}
+
+/* 0: it is not in the course. */
+static size_t position_of(const struct demo *d)
+{
+	struct buf id = {0};
+	size_t position = 1;
+
+	demos_put_argument(&id, d);
+	while (lesson_at(position).unit && strcmp(lesson_at(position).id, buf_str(&id)) != 0)
+		position++;
+	buf_free(&id);
+	return lesson_at(position).unit && !d->own ? position : 0;
+}
+
+const char *course_unit_name(int unit)
+{
+	return units[unit - 1].name;
+}
+
+/* --- progress */
+
+static void put_setting_name(struct buf *out, struct course_lesson lesson)
+{
+	buf_printf(out, "played-%s", lesson.id);
+}
+
+static bool was_played(const struct session *s, struct course_lesson lesson)
+{
+	struct buf name = {0};
+
+	put_setting_name(&name, lesson);
+	bool played = session_setting(s, name.p) != NULL;
+	buf_free(&name);
+	return played;
+}
+
+/* Piped input that only runs a demo leaves no mark.  If the settings cannot be written, the mark lasts
+ * for this session. */
+void session_keep_progress(struct session *s)
+{
+	struct course_lesson lesson = lesson_at(s->course.position);
+	struct buf name = {0}, ignored = {0};
+
+	if (!lesson.unit || !(s->screen || s->course.is_followed) || player_exercise(s->player) ||
+	    player_left_script(s->player) || !*player_end_text(s->player) || was_played(s, lesson))
+		return;
+	put_setting_name(&name, lesson);
+	session_set_setting(s, name.p, "yes", &ignored);
+	s->menu.v.n = 0;
+	buf_free(&name);
+	buf_free(&ignored);
+}
+
+/* --- the menu's entries */
+
+static struct demo entry_for(const struct session *s, struct demo d, struct course_lesson lesson)
+{
+	d.unit = lesson.unit;
+	if (d.exercise)
+		snprintf(d.title, sizeof d.title, "%s", d.exercise->title);
+	else
+		d.is_solved = was_played(s, lesson);
+	return d;
+}
+
+void session_add_course(const struct session *s, struct demo_list *menu)
+{
+	size_t n = menu->v.n;
+
+	for (size_t position = 1; lesson_at(position).unit; position++) {
+		size_t i = 0;
+
+		while (i < n && position_of(&menu->v.v[i]) != position)
+			i++;
+		if (i == n)
+			continue;
+		struct demo entry = entry_for(s, menu->v.v[i], lesson_at(position));
+		vec_push(&menu->v, entry);
+	}
+}
+
+static const struct demo *followed_entry(struct session *s, size_t position)
+{
+	const struct demo *menu;
+
+	for (size_t i = 0, n = s->course.is_followed ? session_menu(s, &menu) : 0; i < n; i++)
+		if (menu[i].unit && position_of(&menu[i]) == position)
+			return &menu[i];
+	return NULL;
+}
+
+const struct demo *session_course_lesson(struct session *s)
+{
+	return followed_entry(s, s->course.position);
+}
+
+const struct demo *session_course_next(struct session *s)
+{
+	return followed_entry(s, s->course.position + 1);
+}
+
+const struct demo *session_course_resume(struct session *s)
+{
+	const struct demo *menu, *first = NULL;
+
+	for (size_t i = 0, n = session_menu(s, &menu); i < n; i++) {
+		if (menu[i].unit && !menu[i].is_solved)
+			return &menu[i];
+		if (menu[i].unit && !first)
+			first = &menu[i];
+	}
+	return first;
+}
+
+/* --- following it */
+
+void session_follow_course(struct session *s, bool on)
+{
+	s->course.is_followed = on && s->course.position;
+}
+
+static size_t position_of_loaded(struct session *s)
+{
+	const struct exercise *e = player_first_exercise(s->player);
+
+	if (e)
+		return position_of(&(struct demo){.exercise = e, .own = !e->number});
+	if (!s->loaded.number && !s->loaded.incident)
+		return 0;
+	size_t demo = session_current_demo(s);
+	return demo == SIZE_MAX ? 0 : position_of(&s->demos.v.v[demo]);
+}
+
+void session_locate_in_course(struct session *s)
+{
+	size_t before = s->course.position, now = position_of_loaded(s);
+
+	s->course.position = now;
+	session_follow_course(s, s->course.is_followed && (now == before || now == before + 1));
+}

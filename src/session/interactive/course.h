@@ -1,0 +1,33 @@
+/* The course: one order of built-in demos, incidents and exercises (course.def).
+ *
+ * A session follows it from session_follow_course until it loads anything but the same lesson or the
+ * next one.  An exercise is done once it is solved, and a demo once it has been played to its end,
+ * which the setting "played-ID" keeps.
+ */
+#ifndef SESSION_INTERACTIVE_COURSE_H
+#define SESSION_INTERACTIVE_COURSE_H
+
+#include "session/interactive/demos.h"
+
+/* The name of a unit, from 1. */
+const char *course_unit_name(int unit);
+/* Appends to a menu of demos and exercises a copy of each that is in the course, with its unit. */
+void session_add_course(const struct session *s, struct demo_list *menu);
+
+/* These return entries of session_menu. */
+
+/* The loaded lesson; NULL unless the session follows the course. */
+const struct demo *session_course_lesson(struct session *s);
+/* The lesson after that one; NULL if there is none. */
+const struct demo *session_course_next(struct session *s);
+/* The first lesson that is not done, or else the first one; NULL if no lesson was found. */
+const struct demo *session_course_resume(struct session *s);
+
+/* Starts or stops following the course at the loaded lesson.  Outside the course it has no effect. */
+void session_follow_course(struct session *s, bool on);
+/* Call after a script has been loaded. */
+void session_locate_in_course(struct session *s);
+/* Call between commands.  Notes that a demo of the course is at its end. */
+void session_keep_progress(struct session *s);
+
+#endif
