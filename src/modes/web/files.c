@@ -126,31 +126,47 @@ const struct builtin *builtin_demo(size_t i)
 
 static VEC(struct written) solutions;
 
+/* NULL: the exercise has no solution. */
+static struct written *find_solution(const char *name)
+{
+	for (size_t i = 0; i < solutions.n; i++)
+		if (strcmp(solutions.v[i].name, name) == 0)
+			return &solutions.v[i];
+	return NULL;
+}
+
 void files_page_add_solution(const char *name, struct bytes text)
 {
-	struct written solution = {.name = xstrdup(name)};
+	if (!find_solution(name))
+		vec_push(&solutions, ((struct written){.name = xstrdup(name)}));
+	struct written *solution = find_solution(name);
 
-	buf_put_bytes(&solution.text, text);
-	vec_push(&solutions, solution);
+	buf_clear(&solution->text);
+	buf_put_bytes(&solution->text, text);
 }
 
 bool solutions_read(const char *name, struct buf *text)
 {
-	for (size_t i = solutions.n; i-- > 0;)
-		if (strcmp(solutions.v[i].name, name) == 0) {
-			buf_put_bytes(text, buf_bytes(&solutions.v[i].text));
-			return true;
-		}
-	return false;
+	const struct written *solution = find_solution(name);
+
+	if (solution)
+		buf_put_bytes(text, buf_bytes(&solution->text));
+	return solution != NULL;
 }
 
-void solutions_write(const char *name, struct bytes text, struct buf *message)
+bool solutions_write(const char *name, struct bytes text, struct buf *err)
 {
 	struct buf path = {0};
 
 	files_page_add_solution(name, text);
 	buf_printf(&path, SOLUTION_PREFIX "%s", name);
-	replace_file(path.p, text, message);
-	buf_printf(message, "`save %s.scope` downloads your solution.", name);
+	bool ok = replace_file(path.p, text, err);
 	buf_free(&path);
+	return ok;
+}
+
+void solutions_put_names(struct buf *out)
+{
+	for (size_t i = 0; i < solutions.n; i++)
+		buf_add(out, solutions.v[i].name, strlen(solutions.v[i].name) + 1);
 }

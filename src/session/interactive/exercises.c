@@ -1,7 +1,6 @@
 #include "session/interactive/exercises.h"
 
-#include "base/os/replace.h"
-#include "session/interactive/files.h"
+#include "session/interactive/replaced.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/solutions.h"
 #include "session/interactive/unfinished.h"
@@ -79,26 +78,16 @@ static const struct exercise *original_of(const struct session *s, const struct 
 	return NULL;
 }
 
-/* Copies a solution file to the first free name in $XDG_DATA_HOME/etcdscope/replaced. */
 static bool back_up(struct session *s, const char *name, struct bytes text)
 {
-	struct buf directory = {0}, path = {0}, err = {0};
-	unsigned number = 0;
+	struct buf path = {0};
+	bool ok = replaced_keep(name, text, &path);
 
-	files_data(&directory);
-	buf_puts(&directory, "/replaced");
-	do {
-		buf_clear(&path);
-		buf_printf(&path, "%s/%s.%u.scope", directory.p, name, ++number);
-	} while (files_stamp(path.p).size >= 0);
-	bool ok = files_make_folder(directory.p) == 0 && replace_file(path.p, text, &err);
 	buf_printf(session_warning(s),
 		   ok ? "The earlier solution fails this exercise, and is now %s"
 		      : "the solution was not kept, since %s cannot be written: type `save FILE`",
 		   path.p);
-	buf_free(&directory);
 	buf_free(&path);
-	buf_free(&err);
 	return ok;
 }
 
@@ -133,6 +122,18 @@ static void put_solution(struct buf *text, const struct player *p)
 	}
 }
 
+static void store(struct session *s, const char *name, struct bytes text)
+{
+	struct buf err = {0};
+
+	if (solutions_write(name, text, &err))
+		buf_puts(session_warning(s), "Kept. To hand in all solutions: `save --solutions`");
+	else
+		buf_printf(session_warning(s), "the solution was not kept (%s): type `save FILE`",
+			   err.p);
+	buf_free(&err);
+}
+
 /* The script is graded first: the prompt does not enforce the limits on a submission's size. */
 static void write_solution(struct session *s)
 {
@@ -147,7 +148,7 @@ static void write_solution(struct session *s)
 			   "the solution was not kept, since it fails grading: %s",
 			   buf_str(&g.message));
 	else if (!old.n || may_replace(s, e, buf_bytes(&old), g.commands))
-		solutions_write(e->name, buf_bytes(&text), session_warning(s));
+		store(s, e->name, buf_bytes(&text));
 	s->menu.v.n = 0;
 	grade_free(&g);
 	buf_free(&text);

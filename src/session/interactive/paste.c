@@ -6,6 +6,7 @@
  */
 #include "shell/interpreter/syntax/command_line.h"
 #include "session/interactive/session_state.h"
+#include "session/interactive/unfinished.h"
 
 struct pasting {
 	struct bytes rest;
@@ -178,6 +179,8 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 	}
 	if (!ok)
 		buf_printf(err, "The pasted text was not run: line %zu: %s", p.line, buf_str(&why));
+	else
+		session_expect_programs(s, buf_bytes(out));
 	pasted_free(&p.pasted);
 	pasted_commands_free(&p.commands);
 	buf_free(&why);

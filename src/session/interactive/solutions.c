@@ -1,5 +1,6 @@
 #include "session/interactive/solutions.h"
 
+#include <dirent.h>
 #include <errno.h>
 
 #include "base/os/replace.h"
@@ -24,29 +25,41 @@ bool solutions_read(const char *name, struct buf *text)
 	return found;
 }
 
-/* With `~` for the home directory, the message fits beside the prompt. */
-static void put_saved(struct buf *message, const char *path)
+bool solutions_write(const char *name, struct bytes text, struct buf *err)
 {
-	const char *home = getenv("HOME");
-	size_t n = home ? strlen(home) : 0;
-	bool is_in_home = n && strncmp(path, home, n) == 0 && path[n] == '/';
+	struct buf path = {0};
+	bool ok = false;
 
-	buf_printf(message, "Saved as %s%s", is_in_home ? "~" : "", path + (is_in_home ? n : 0));
+	if (!put_directory(&path)) {
+		buf_puts(err, "HOME is not set");
+	} else if (files_make_folder(path.p) < 0) {
+		buf_printf(err, "cannot create %s: %s", path.p, strerror(errno));
+	} else {
+		buf_printf(&path, "/%s.scope", name);
+		ok = replace_file(path.p, text, err);
+	}
+	buf_free(&path);
+	return ok;
 }
 
-void solutions_write(const char *name, struct bytes text, struct buf *message)
+static int is_solution(const struct dirent *entry)
 {
-	struct buf path = {0}, err = {0};
+	const char *dot = strrchr(entry->d_name, '.');
 
-	if (!put_directory(&path))
-		buf_puts(&err, "HOME is not set");
-	else if (files_make_folder(path.p) < 0)
-		buf_printf(&err, "cannot create %s: %s", path.p, strerror(errno));
-	buf_printf(&path, "/%s.scope", name);
-	if (!err.n && replace_file(path.p, text, &err))
-		put_saved(message, path.p);
-	else
-		buf_printf(message, "the solution was not kept (%s): type `save FILE`", err.p);
+	return entry->d_name[0] != '.' && dot && strcmp(dot, ".scope") == 0;
+}
+
+void solutions_put_names(struct buf *out)
+{
+	struct buf path = {0};
+	struct dirent **entries = NULL;
+	int n = put_directory(&path) ? scandir(path.p, &entries, is_solution, alphasort) : 0;
+
+	for (int i = 0; i < n; i++) {
+		buf_add(out, entries[i]->d_name, strlen(entries[i]->d_name) - strlen(".scope"));
+		buf_putc(out, '\0');
+		free(entries[i]);
+	}
+	free(entries);
 	buf_free(&path);
-	buf_free(&err);
 }

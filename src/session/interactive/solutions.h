@@ -7,7 +7,9 @@
 
 /* Appends the solution of the named exercise.  False: there is none. */
 bool solutions_read(const char *name, struct buf *text);
-/* Replaces it atomically, and appends to `message` where it is now, or why that has failed. */
-void solutions_write(const char *name, struct bytes text, struct buf *message);
+/* Replaces it atomically.  False: err says why that has failed. */
+bool solutions_write(const char *name, struct bytes text, struct buf *err);
+/* Appends the name of each exercise that has a solution, followed by a NUL byte. */
+void solutions_put_names(struct buf *out);
 
 #endif

@@ -4,7 +4,55 @@
 
 #include "base/os/replace.h"
 #include "session/interactive/files.h"
+#include "session/interactive/replaced.h"
 #include "session/interactive/session_state.h"
+#include "session/script/exercise/allow.h"
+#include "session/script/exercise/open.h"
+
+/* --- pasted programs */
+
+static bool is_program_line(const struct command_line *l)
+{
+	return !l->row ||
+	       (l->row->layer == LAYER_SHELL && l->row != &cmd_submit && !allow_only_looks(l));
+}
+
+void session_expect_programs(struct session *s, struct bytes lines)
+{
+	const struct exercise *opened = NULL;
+	struct buf ignored = {0};
+
+	s->unfinished.pasted.n = 0;
+	for (struct bytes line; scope_next_line(&lines, &line);) {
+		struct command_line l = {0};
+		size_t prompt = pasted_prompt(line);
+
+		if (scope_line_kind(line) != LINE_COMMAND)
+			continue;
+		command_line_peek(&l, (struct bytes){line.p + prompt, line.n - prompt});
+		if (l.row == &cmd_open_exercise) {
+			opened = exercise_named_by(&s->exercises, &l, &ignored);
+		} else if (opened && is_program_line(&l)) {
+			vec_push(&s->unfinished.pasted, opened);
+			opened = NULL;
+		}
+		command_line_free(&l);
+	}
+	buf_free(&ignored);
+}
+
+/* Whether a paste brings a program for the exercise, which is then no longer expected. */
+static bool take_pasted(struct session *s, const struct exercise *e)
+{
+	for (size_t i = 0; i < s->unfinished.pasted.n; i++)
+		if (s->unfinished.pasted.v[i] == e) {
+			vec_remove(&s->unfinished.pasted, i);
+			return true;
+		}
+	return false;
+}
+
+/* --- the file */
 
 static void type_again(struct session *s, const char *path, struct bytes text)
 {
@@ -24,15 +72,39 @@ static void type_again(struct session *s, const char *path, struct bytes text)
 		journal_end(s->journal, failed, &s->warning);
 		session_remember_place(s);
 	}
-	if (err.n)
+	if (err.n) {
 		buf_printf(session_warning(s), "%s is restored only in part: %s", path, err.p);
-	else
+	} else {
 		buf_puts(session_warning(s), "Your unfinished program is back: `edit` lists it, "
 					     "and `remove all` removes it.");
+		s->unfinished.stamp = files_stamp(path);
+	}
 	scope_free(&script);
 	command_line_free(&l);
 	buf_free(&output);
 	buf_free(&err);
+}
+
+static void give_up(struct session *s, const char *path)
+{
+	buf_printf(session_warning(s), "cannot write %s: type `save FILE`", path);
+	s->unfinished.has_failed = true;
+}
+
+/* Copies the file's text, unless the open program continues it.  False: the file must stay. */
+static bool may_replace(struct session *s, const char *path, struct bytes kept)
+{
+	struct buf copy = {0};
+
+	if (!kept.n || files_unchanged(path, s->unfinished.stamp))
+		return true;
+	bool ok = replaced_keep(player_attempt(s->player)->exercise->name, kept, &copy);
+	if (ok)
+		buf_printf(session_warning(s), "Your earlier program is now %s", copy.p);
+	else
+		give_up(s, copy.p);
+	buf_free(&copy);
+	return ok;
 }
 
 static void write_changes(struct session *s, const char *directory, const char *path,
@@ -41,11 +113,10 @@ static void write_changes(struct session *s, const char *directory, const char *
 	struct buf script = {0}, err = {0};
 
 	attempt_put_script(&script, player_attempt(s->player));
-	if (!bytes_eq(buf_bytes(&script), kept) &&
-	    (files_make_folder(directory) < 0 || !replace_file(path, buf_bytes(&script), &err))) {
-		buf_printf(session_warning(s), "cannot write %s: type `save FILE`", path);
-		s->unfinished.has_failed = true;
-	}
+	if (!bytes_eq(buf_bytes(&script), kept) && may_replace(s, path, kept) &&
+	    (files_make_folder(directory) < 0 || !replace_file(path, buf_bytes(&script), &err)))
+		give_up(s, path);
+	s->unfinished.stamp = files_stamp(path);
 	buf_free(&script);
 	buf_free(&err);
 }
@@ -54,9 +125,12 @@ void session_keep_unfinished(struct session *s)
 {
 	const struct attempt *a = player_attempt(s->player);
 	bool is_new = s->unfinished.loads != s->loads;
+	bool is_pasted = is_new && take_pasted(s, a->exercise);
 	struct buf directory = {0}, path = {0}, kept = {0};
 
 	s->unfinished.loads = s->loads;
+	if (is_new)
+		s->unfinished.stamp = (struct file_stamp){.size = -1};
 	/* Only a session at a terminal remembers its version. */
 	if (!s->remembers_version || s->sourcing || s->unfinished.has_failed ||
 	    !attempt_takes_program(a) || !files_state(&directory))
@@ -64,11 +138,13 @@ void session_keep_unfinished(struct session *s)
 	buf_puts(&directory, "/unfinished");
 	buf_printf(&path, "%s/%s.scope", directory.p, a->exercise->name);
 	buf_read_file(&kept, path.p);
-	if (is_new && kept.n && player_end(s->player).input == player_inputs_begun(s->player) &&
-	    !a->nlines && !a->edits) {
+	if (is_new && !is_pasted && kept.n &&
+	    player_end(s->player).input == player_inputs_begun(s->player) && !a->nlines &&
+	    !a->edits) {
 		type_again(s, path.p, buf_bytes(&kept));
 	} else if (player_has_solved(s->player) || (!a->nlines && a->edits)) {
-		unlink(path.p);
+		if (may_replace(s, path.p, buf_bytes(&kept)))
+			unlink(path.p);
 	} else if (a->nlines && player_typed(s->player)) {
 		write_changes(s, directory.p, path.p, buf_bytes(&kept));
 	}

@@ -33,6 +33,24 @@ has "$solutions/counter.scope" 'M=$MOD'
 try run --grade "$solutions"
 is 'grading the solutions' "$status $(tail -n 1 "$work/out")" '0 2 passed, 0 failed, 0 rejected'
 
+# One file to hand in.  It also has the solutions of other sessions, and of exercises that this one lacks.
+printf '%s\n' 'exercise withdraw' 'get /a' quit 'put /a 1' >"$solutions/teachers.scope"
+printf '%s\n' 'put /a 1' 'exercise exactly-once' 'get /n' txn '' 'put /n 6' '' '' end >"$solutions/exactly-once.scope"
+echo '|x' >"$solutions/broken.scope"
+repl 'exercise 14' "save --solutions $work/all.scope"
+has "$work/err" 'broken is left out'
+has "$work/err" 'exactly-once does not pass: '
+has "$work/err" 'not checked: unknown exercise "withdraw"'
+try run --grade=csv --exercises=tests/golden/released/b18db529/exercises "$work/all.scope"
+is 'the file to hand in' "$(sed 1d "$work/out" | cut -d , -f 2,3 | tr -d '"' | xargs)" \
+	'counter,pass exactly-once,fail swap,pass withdraw,fail'
+repl "save $work/all.scope --solutions"
+has "$work/err" "\`save --solutions $work/all.scope --force\` replaces it"
+rm -r "$solutions"
+repl "save --solutions $work/all.scope --force"
+has "$work/err" 'no exercise is solved yet'
+has "$work/all.scope" 'exercise swap'
+
 repl 'exercise counter' 'get /n' 'put /n 6' submit 'branch b' 'put /x 1 &' "save $work/branch.scope"
 has "$work/branch.scope" '# Counterexample for counter'
 try run --verify "$work/branch.scope"

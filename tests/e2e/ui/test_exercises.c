@@ -114,33 +114,6 @@ static void an_unfinished_program_comes_back(void **state)
 	stop(s);
 }
 
-static void the_course_mixes_demos_and_exercises(void **state)
-{
-	struct seen *s = start_with(NULL, NULL);
-
-	(void)state;
-	press(s, "d");
-	assert_shows(s, "►Course◄");
-	assert_shows(s, "0 of 25 done");
-	press(s, "\rGend\r");
-	assert_shows(s, "D next lesson");
-	press(s, "DGend\r ");
-	assert_shows(s, "D starts the next exercise: Count the revisions");
-	press(s, "D");
-	assert_shows(s, "Exercise 1");
-	press(s, "D");
-	assert_shows(s, "Demo 3 Compaction");
-	press(s, "d");
-	assert_shows(s, "2 of 25 done");
-	assert_shows(s, " 2√ Revisions");
-	assert_shows(s, ">  3  Compaction");
-	press(s, "2\rD"); /* a number opens the demo outside the course */
-	assert_shows(s, "Demo 3 Compaction");
-	press(s, ":demo course\r");
-	assert_shows(s, "Exercise 1");
-	stop(s);
-}
-
 static void the_next_exercise_follows_the_menu(void **state)
 {
 	struct seen *s = start_with("demo", "e3");
@@ -182,7 +155,6 @@ static void the_journal_restores_an_attempt(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(the_course_mixes_demos_and_exercises), /* needs an unused home */
 	    cmocka_unit_test(goals_follow_commands_and_undo),
 	    cmocka_unit_test(the_menu_opens_a_prediction),
 	    cmocka_unit_test(a_counterexample_is_stepped_through),

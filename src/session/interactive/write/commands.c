@@ -6,6 +6,7 @@
 #include "base/go/quote.h"
 #include "base/os/replace.h"
 #include "session/interactive/files.h"
+#include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/ready_page.h"
 #include "session/interactive/rows.h"
@@ -51,7 +52,7 @@ static enum handout handout_of(struct bytes flag)
 /* The words of a command that writes a file. */
 struct to_write {
 	char *path; /* NULL: none was named, or a word is wrong */
-	bool force, all, whole, animated;
+	bool force, all, solutions, whole, animated;
 	struct bytes size; /* the value of --size; p NULL: there is none */
 	enum handout handout;
 };
@@ -67,6 +68,8 @@ static struct to_write what_to_write(const struct typed *t)
 			w.force = true;
 		else if (bytes_is(a, "--all") && t->l->row == &cmd_save)
 			w.all = true;
+		else if (bytes_is(a, "--solutions") && t->l->row == &cmd_save)
+			w.solutions = true;
 		else if (bytes_is(a, "--whole") && t->l->row == &cmd_export)
 			w.whole = true;
 		else if (bytes_is(a, "--animate") && t->l->row == &cmd_export)
@@ -82,7 +85,9 @@ static struct to_write what_to_write(const struct typed *t)
 		else
 			wrong = true;
 	}
-	if (wrong || (w.handout != HANDOUT_NONE) + w.whole + w.animated > 1) {
+	if (w.solutions && !w.path)
+		w.path = xstrdup("solutions.scope");
+	if (wrong || (w.handout != HANDOUT_NONE) + w.whole + w.animated + w.all + w.solutions > 1) {
 		free(w.path);
 		w.path = NULL;
 	}
@@ -92,7 +97,9 @@ static struct to_write what_to_write(const struct typed *t)
 static bool may_write(const struct session *s, const struct typed *t, const struct to_write *w,
 		      const char *path)
 {
-	return w->force || session_may_write(s, path, t->l->row->name, t->err);
+	const char *command = w->solutions ? "save --solutions" : t->l->row->name;
+
+	return w->force || session_may_write(s, path, command, t->err);
 }
 
 /* --- save, record */
@@ -148,14 +155,26 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 	return ok;
 }
 
+static bool save_solutions(struct session *s, const char *path, struct buf *err)
+{
+	bool ok = session_hand_in(s, path, err);
+
+	if (ok)
+		session_wrote_file(s, path);
+	return ok;
+}
+
 static bool run_save(struct session *s, const struct typed *t)
 {
 	struct to_write w = what_to_write(t);
 
 	if (!w.path)
 		return typed_wrong(t);
-	bool ok = may_write(s, t, &w, w.path) && write_branch(s, w.path, t->err) &&
-		  (!w.all || save_others(s, t, &w));
+	bool ok = may_write(s, t, &w, w.path);
+	if (ok && w.solutions)
+		ok = save_solutions(s, w.path, t->err);
+	else if (ok)
+		ok = write_branch(s, w.path, t->err) && (!w.all || save_others(s, t, &w));
 	free(w.path);
 	return ok;
 }
@@ -432,6 +451,9 @@ static const struct flag_row save_flags[] = {
     {.name = "all",
      .type = FLAG_BOOL,
      .help = "also save each of the session's other branches, as FILE-BRANCH.scope"},
+    {.name = "solutions",
+     .type = FLAG_BOOL,
+     .help = "save all solved exercises instead, by default to solutions.scope"},
 };
 
 static const struct flag_row export_flags[] = {
@@ -475,13 +497,13 @@ const struct command_row cmd_save = {
     .group = GROUP_SESSION,
     .layer = LAYER_SESSION,
     .unnoted = true,
-    .usage = "save <file> [--all] [--force]",
+    .usage = "save <file> [--all | --solutions] [--force]",
     .summary = "Saves the session's commands and their output as a script (current branch only; "
 	       "see `help branch`)",
     .example = "save lesson.scope",
     .arguments = "@file",
     .flags = save_flags,
-    .nflags = 2,
+    .nflags = sizeof save_flags / sizeof *save_flags,
     .on_session = run_save,
 };
 
