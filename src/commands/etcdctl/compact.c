@@ -48,6 +48,7 @@ const struct command_row cmd_compact = {
     .modes = IN_ANY_MODE,
     .alias = "compact",
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_STORE,
     .usage = "compaction [options] <revision>",
     .summary = "Discards the history before a revision",
     .example = "compact 3",

@@ -102,6 +102,7 @@ const struct command_row cmd_defrag = {
     .name = "defrag",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_STORE,
     .usage = "defrag",
     .summary = "Rewrites a member's database file to release its free space",
     .example = "defrag --cluster",

@@ -96,6 +96,7 @@ static void elect_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_elect = {
     .name = "elect",
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "elect <election-name> [proposal]",
     .summary = "Campaigns in a leader election among clients, or observes the election",
     .example = "elect myelection candidate1 &",

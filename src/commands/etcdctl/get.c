@@ -257,6 +257,7 @@ const struct command_row cmd_get = {
     .name = "get",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_STORE,
     .usage = "get [options] <key> [range_end]",
     .summary = "Reads a key or a range of keys",
     .example = "get /registry/pods/ --prefix",

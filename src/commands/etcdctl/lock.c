@@ -106,6 +106,7 @@ static void lock_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_lock = {
     .name = "lock",
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "lock <lockname> [exec-command arg1 arg2 ...]",
     .summary = "Waits for a named lock, and holds it until interrupted or while a command runs",
     .example = "lock mylock --ttl=5 &",

@@ -91,6 +91,7 @@ const struct command_row cmd_move_leader = {
     .name = "move-leader",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_RAFT,
     .usage = "move-leader <transferee-member-id>",
     .summary = "Makes the leader hand over to another member",
     .example = "move-leader S2",

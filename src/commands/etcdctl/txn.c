@@ -307,6 +307,7 @@ const struct command_row cmd_txn = {
     .name = "txn",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_STORE,
     .usage = "txn [if COMPARISON...] then OPERATION... [else OPERATION...] | txn [-i]",
     .summary = "Runs an atomic if-then-else transaction",
     .description = "A comparison applies =, !=, < or > to a key's value, version, create revision, "

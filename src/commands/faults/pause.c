@@ -104,6 +104,7 @@ const struct command_row cmd_resume = {
     .name = "resume",
     .for_member = "resume-member",
     .group = GROUP_WATCHERS,
+    .subject = SUBJECT_WATCH,
     .usage = "resume <wN> | <member>...",
     .summary = "Reconnects a dropped watcher, or resumes a paused member",
     .description = "The watch continues after the last revision that the watcher received, so the "

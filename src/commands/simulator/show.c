@@ -342,6 +342,7 @@ static const struct show_view {
 	void (*print)(const struct show_call *q);
 	void (*json)(const struct show_call *q); /* NULL: it has no JSON format */
 	bool explanatory;			 /* its text may change between releases */
+	bool pictures_session;			 /* so its text depends on the mode */
 } views[] = {
 #define VIEW(word, text, ...) {.name = word, .summary = text, __VA_ARGS__},
 #define DRAWN(word, function, columns, ...) VIEW(word, __VA_ARGS__)
@@ -378,6 +379,18 @@ static const struct show_view *view_named(struct bytes name)
 bool show_view_is_explanatory(struct bytes name)
 {
 	return view_named(usual_name(name))->explanatory;
+}
+
+bool show_view_pictures_session(struct bytes name)
+{
+	return view_named(usual_name(name))->pictures_session;
+}
+
+bool show_view_marked_step(struct bytes name)
+{
+	const char *view = view_named(usual_name(name))->name;
+
+	return choice_index("store|watch|leases", bytes_of(view)) >= 0;
 }
 
 void show_put_views(struct buf *out)

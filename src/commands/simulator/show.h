@@ -11,5 +11,9 @@ void show_put_view_names(struct buf *out);
 /* Whether the view's text may change between releases.  The other views print state in a stable
  * format. */
 bool show_view_is_explanatory(struct bytes name);
+/* Whether the view pictures the session, whose title, steps and narration `run` does not have. */
+bool show_view_pictures_session(struct bytes name);
+/* Whether the view marked what the step had changed, up to release 0.4. */
+bool show_view_marked_step(struct bytes name);
 
 #endif

@@ -28,6 +28,7 @@ static void stall_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_stall = {
     .name = "stall",
     .group = GROUP_WATCHERS,
+    .subject = SUBJECT_WATCH,
     .usage = "stall [--off] <wN>",
     .summary = "Makes a watcher's client stop reading its responses",
     .description = "The member buffers the unread responses in a channel. When the channel is full "

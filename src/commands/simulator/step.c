@@ -128,6 +128,7 @@ const struct command_row cmd_step = {
 const struct command_row cmd_stepping = {
     .name = "stepping",
     .group = GROUP_TIME,
+    .subject = SUBJECT_RAFT,
     .usage = "stepping on | off",
     .summary = "Turns event-by-event execution on or off",
     .description = "When stepping is on, the simulation pauses after the first event of each "

@@ -17,6 +17,7 @@ const struct command_row cmd_unwatch = {
 const struct command_row cmd_drop = {
     .name = "drop",
     .group = GROUP_WATCHERS,
+    .subject = SUBJECT_WATCH,
     .usage = "drop <wN>",
     .summary = "Disconnects a watcher, to simulate a lost connection",
     .description =

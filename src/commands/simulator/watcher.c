@@ -114,6 +114,7 @@ const struct command_row cmd_watcher = {
     .name = "watcher",
     .hidden = true,
     .group = GROUP_WATCHERS,
+    .subject = SUBJECT_WATCH,
     .usage = "watcher [options] <key or prefix> [range_end]",
     .summary =
 	"Starts a watch with API options that etcdctl lacks, such as filters and fragmentation",
@@ -128,6 +129,7 @@ const struct command_row cmd_watcher = {
 const struct command_row cmd_informer = {
     .name = "informer",
     .group = GROUP_WATCHERS,
+    .subject = SUBJECT_WATCH,
     .usage = "informer <prefix>",
     .summary = "Caches the keys under a prefix, then watches them for changes",
     .description = "Like a Kubernetes client, the informer lists the keys at some revision N and "

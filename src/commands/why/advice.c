@@ -173,7 +173,7 @@ static bool lacked_quorum(const struct call *c)
 	return c->obstacle.kind == OBSTACLE_NO_QUORUM || c->obstacle.kind == OBSTACLE_NO_LEADER;
 }
 
-static const struct subject {
+static const struct advice_subject {
 	enum error errors[5];
 	const char *check, *demo;
 } subjects[] = {
@@ -199,13 +199,13 @@ static const struct subject {
      NULL},
 };
 
-static struct subject subject_of(enum error error)
+static struct advice_subject subject_of(enum error error)
 {
 	for (size_t i = 0; error && i < sizeof subjects / sizeof *subjects; i++)
 		for (size_t k = 0; k < sizeof subjects->errors / sizeof *subjects->errors; k++)
 			if (subjects[i].errors[k] == error)
 				return subjects[i];
-	return (struct subject){0};
+	return (struct advice_subject){0};
 }
 
 void why_put_check(struct buf *out, const struct question *q)

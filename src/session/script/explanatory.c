@@ -166,6 +166,40 @@ static bool shows_locks(const struct command_line *l)
 	return l && l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks");
 }
 
+/* Up to 0.4, a demo or a script with a history ended lines of `show store` and `show watch` with "*new",
+ * which could shorten them, and listed the leases that had just ended. */
+static bool differs_in_step_marks(struct bytes recorded, struct bytes actual)
+{
+	const struct bytes mark = BYTES("*new");
+	bool lease_ended = false;
+
+	for (struct bytes old; (old = next_line(&recorded)).n;) {
+		if (bytes_starts(old, BYTES("|  lease ")) &&
+		    (bytes_find(old, BYTES("  EXPIRED at ")) ||
+		     bytes_find(old, BYTES("  revoked at ")))) {
+			lease_ended = true;
+			continue;
+		}
+		struct bytes now = next_line(&actual);
+
+		if (old.n < mark.n || memcmp(old.p + old.n - mark.n, mark.p, mark.n) != 0) {
+			if (!bytes_eq(old, now))
+				return false;
+			continue;
+		}
+		const char *cut = bytes_find(old, BYTES(".."));
+
+		old.n = cut ? (size_t)(cut - old.p) : old.n - mark.n;
+		while (old.p[old.n - 1] == ' ')
+			old.n--;
+		if (!bytes_starts(now, old))
+			return false;
+	}
+	struct bytes rest = next_line(&actual);
+
+	return !rest.n || (lease_ended && bytes_is(rest, "|  leases     none"));
+}
+
 /* A recorded line that agrees with no actual one may be a note that has changed or gone.  Among keys and
  * values, only as many may be as there are notes now. */
 static bool results_agree(const struct command_line *command, struct bytes recorded,
@@ -198,7 +232,16 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 		return bytes_starts(first, BYTES("| Error: ")) || !output_is_error(kind);
 	if (command && command->row == &cmd_show && is_abridged_write_list(recorded, actual))
 		return true;
+	if (command && command->row == &cmd_show && command->nargs &&
+	    show_view_marked_step(command->args[0]) && differs_in_step_marks(recorded, actual))
+		return true;
 	if (command && kind == OUTPUT_HELP && may_be_help(first))
 		return true;
 	return results_agree(command, recorded, actual, output);
+}
+
+bool output_depends_on_mode(const struct command_line *command)
+{
+	return command && command->row == &cmd_show && command->nargs &&
+	       show_view_pictures_session(command->args[0]);
 }

@@ -160,13 +160,12 @@ static void put_records(struct rerun *x, const struct scope_item *it, struct buf
 static bool is_tolerated(const struct rerun *x, struct bytes region, struct bytes output)
 {
 	const struct runner *r = &x->runner;
-	bool is_single = r->reader.count == 1;
+	const struct command_line *command = r->reader.count == 1 ? &r->reader.command : NULL;
 
-	if (x->o->mode != RUN_VERIFY || x->o->verify_all || x->scope.of_this_release ||
-	    !x->scope.has_output)
+	if (x->o->mode != RUN_VERIFY || x->o->verify_all || !x->scope.has_output ||
+	    (x->scope.of_this_release && !output_depends_on_mode(command)))
 		return false;
-	return explanatory_difference(is_single ? &r->reader.command : NULL, region, output,
-				      runner_output(r));
+	return explanatory_difference(command, region, output, runner_output(r));
 }
 
 /* What stands between a command and the next one, with the recorded lines brought up to date. */
@@ -183,9 +182,8 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 		keep(x, region);
 	} else if (is_tolerated(x, region, buf_bytes(&out)) && same_records(region, '~', traced)) {
 		keep(x, region);
-		scope_error(
-		    &x->notes, x->scope.name, it->line,
-		    "note: explanatory output differs in this release; --verify=all shows how\n");
+		scope_error(&x->notes, x->scope.name, it->line,
+			    "note: explanatory output differs; --verify=all shows how\n");
 	} else {
 		x->differs = true;
 		put_records(x, it, &out, &trace);

@@ -57,9 +57,14 @@ void command_end(struct job *j)
 	j->wait = WAIT_NOTHING;
 }
 
+static struct output_parts *command_parts(struct shell *s)
+{
+	return s->scratch->to_reply ? &s->scratch->reply_parts : &s->parts;
+}
+
 void command_mark(struct shell *s, size_t from, enum output_kind kind)
 {
-	output_mark(s->scratch->to_reply ? &s->scratch->reply_parts : &s->parts,
+	output_mark(command_parts(s),
 		    (struct output_part){.begin = from, .end = command_out(s)->n, .kind = kind});
 }
 
@@ -370,7 +375,9 @@ static void print_objects(struct shell *s, struct job *j, const struct range_res
 void command_print(struct shell *s, struct job *j, const struct response *r,
 		   const struct request *req)
 {
+	struct output_marker marker = {command_parts(s), {.begin = command_out(s)->n}};
 	struct print_options o = {.format = j->format,
+				  .marker = j->npipes ? NULL : &marker,
 				  .version = s->w->cfg.etcd_version,
 				  .hex = j->hex,
 				  .value_only = j->value_only,

@@ -22,16 +22,20 @@ static void put_value(struct buf *out, struct bytes value, bool by_kind)
 	buf_putc(out, '>');
 }
 
-static void put_event(struct buf *out, const struct event *e, bool prev_kv, bool by_kind)
+static void put_event(struct buf *out, struct output_marker *marker, const struct event *e,
+		      bool prev_kv, bool by_kind)
 {
 	const struct row *row = e->row;
 	bool gone = row_is_tombstone(row);
 
 	buf_puts(out, gone ? "DELETE " : "PUT ");
+	output_mark_field(marker, out->n, gone ? OUTPUT_DELETION : OUTPUT_PLAIN);
 	text_word(out, row_key(row));
+	output_mark_field(marker, out->n, OUTPUT_KEY);
 	if (!gone) {
 		buf_putc(out, ' ');
 		put_value(out, row_value(row), by_kind);
+		output_mark_field(marker, out->n, OUTPUT_VALUE);
 	}
 	if (gone)
 		buf_printf(out, " (mod %" PRId64, row->main);
@@ -44,13 +48,16 @@ static void put_event(struct buf *out, const struct event *e, bool prev_kv, bool
 		put_value(out, row_value(e->prev), by_kind);
 	}
 	buf_putc(out, ')');
+	output_mark_field(marker, out->n, OUTPUT_DETAIL);
 }
 
-static void put_note(struct buf *out, const struct watch_note *n, bool prev_kv, bool by_kind)
+static void put_note(struct buf *out, struct output_marker *marker, const struct watch_note *n,
+		     bool prev_kv, bool by_kind)
 {
 	buf_printf(out, "w%" PRIu32 ": ", n->watcher);
+	output_mark_field(marker, out->n, OUTPUT_PLAIN);
 	if (n->kind == NOTE_EVENT)
-		put_event(out, &n->event, prev_kv, by_kind);
+		put_event(out, marker, &n->event, prev_kv, by_kind);
 	else if (n->kind == NOTE_LISTED)
 		buf_printf(out, "listed %" PRIu64 " keys at revision %" PRId64, n->count,
 			   n->revision);
@@ -65,11 +72,13 @@ static void put_note(struct buf *out, const struct watch_note *n, bool prev_kv, 
 						 : error_text(n->reason),
 			   n->revision);
 	buf_putc(out, '\n');
+	output_mark_field(marker, out->n,
+			  n->kind == NOTE_CANCELED ? OUTPUT_CANCELLATION : OUTPUT_PLAIN);
 }
 
 void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv)
 {
-	put_note(out, n, prev_kv, false);
+	put_note(out, NULL, n, prev_kv, false);
 }
 
 /* ---- in order ---- */
@@ -117,6 +126,7 @@ static void put_as_etcdctl(struct shell *s, const struct watch_note *n,
 	unsigned at = world_watch(s->w, n->watcher)->at;
 	struct watch_output w = {
 	    .header = server_header(world_member(s->w, at ? at : world_default_endpoint(s->w)))};
+	struct output_marker marker = {&s->parts, {.begin = s->out.n, .is_late = true}};
 	VEC(struct event) events = {0};
 
 	if (n->kind == NOTE_CREATED || n->kind == NOTE_FRAGMENT ||
@@ -134,25 +144,16 @@ static void put_as_etcdctl(struct shell *s, const struct watch_note *n,
 	print_watch(&s->out, &w,
 		    &(struct print_options){.format = (enum print_format)f->format,
 					    .version = s->w->cfg.etcd_version,
-					    .hex = f->hex});
+					    .hex = f->hex,
+					    .marker = &marker});
+	if (n->kind == NOTE_CANCELED) { /* its last line is etcdctl's error */
+		const char *newline = bytes_last((struct bytes){s->out.p, s->out.n - 1}, '\n');
+
+		output_mark_field(&marker, (size_t)(newline + 1 - s->out.p), OUTPUT_PLAIN);
+		marker.next.kind = OUTPUT_ERROR;
+	}
+	output_mark_field(&marker, s->out.n, OUTPUT_PLAIN);
 	vec_free(&events);
-}
-
-static void mark_watch_output(struct shell *s, size_t from, bool as_etcdctl, bool is_canceled)
-{
-	struct output_part part = {.begin = from,
-				   .end = s->out.n,
-				   .kind = as_etcdctl ? OUTPUT_RESPONSE : OUTPUT_EVENT,
-				   .is_late = true};
-
-	output_mark(&s->parts, part);
-	if (!as_etcdctl || !is_canceled)
-		return;
-	/* Its last line is etcdctl's error. */
-	part.begin =
-	    (size_t)(bytes_last((struct bytes){s->out.p, s->out.n - 1}, '\n') + 1 - s->out.p);
-	part.kind = OUTPUT_ERROR;
-	output_mark(&s->parts, part);
 }
 
 static void print_note(struct shell *s, const struct watch_note *n)
@@ -164,12 +165,13 @@ static void print_note(struct shell *s, const struct watch_note *n)
 	if (s->out.n && s->out.p[s->out.n - 1] != '\n') /* behind an answer in protobuf */
 		buf_putc(&s->out, '\n');
 	const struct watch_format *format = s->watch_formats.n ? format_of(s, n->watcher) : NULL;
-	size_t from = s->out.n;
+	struct output_marker marker = {&s->parts,
+				       {.begin = s->out.n, .kind = OUTPUT_EVENT, .is_late = true}};
+
 	if (format)
 		put_as_etcdctl(s, n, format);
 	else if (n->kind != NOTE_CREATED)
-		put_note(&s->out, n, !c || c->prev_kv, kube_is_on(s->w));
-	mark_watch_output(s, from, format, n->kind == NOTE_CANCELED);
+		put_note(&s->out, &marker, n, !c || c->prev_kv, kube_is_on(s->w));
 	if (n->kind == NOTE_EVENT)
 		run_on_event(s, n);
 	if (n->kind == NOTE_CANCELED) {

@@ -144,20 +144,18 @@ static void resume_late(struct shell *s, struct job *j)
 	s->exit_status = status;
 	pipes_filter(reply, parts, j->pipes, j->npipes);
 	for (struct output left = output_of(reply, parts), line; output_next_line(&left, &line);) {
-		struct output_part part = {.begin = s->late.n,
-					   .request = j->number,
-					   .kind = output_first_kind(line),
-					   .is_late = true};
+		struct output_marker marker = {&s->late_parts,
+					       {.begin = s->late.n,
+						.request = j->number,
+						.kind = output_first_kind(line),
+						.is_late = true}};
 
 		if (j->number) {
 			buf_putc(&s->late, 'r');
 			buf_put_i64(&s->late, (int64_t)j->number);
 			buf_puts(&s->late, ": ");
 		}
-		buf_put_bytes(&s->late, line.text);
-		buf_putc(&s->late, '\n');
-		part.end = s->late.n;
-		output_mark(&s->late_parts, part);
+		output_put_line(&s->late, &marker, line, false);
 	}
 }
 

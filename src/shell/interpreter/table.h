@@ -37,6 +37,19 @@ enum command_group {
 	GROUP_KEYS /* actions of keys and clicks: an error without a screen */
 };
 
+/* What a command is about, which selects the pane that gets the most room.  In a lesson that has
+ * commands of several subjects, the later one in this list wins. */
+enum subject {
+	SUBJECT_AUTO,
+	SUBJECT_STORE,
+	SUBJECT_RAFT,
+	SUBJECT_WATCH,
+	SUBJECT_LEASE,
+	SUBJECT_DISK,
+	SUBJECT_LATENCY,
+	SUBJECT_COUNT
+};
+
 enum flag_type { FLAG_BOOL, FLAG_INT64, FLAG_STRING, FLAG_DURATION };
 
 enum { FLAG_OURS = 1 }; /* as `since`: no etcdctl has the flag */
@@ -97,6 +110,7 @@ struct command_row {
 	/* Letters that a short form must have, so that older ones keep their meaning: k is kill. */
 	size_t shortest;
 	enum command_group group;
+	enum subject subject; /* default: SUBJECT_RAFT in GROUP_FAULTS, else none */
 	enum command_layer layer;
 	/* enum command_mode, or-ed.  0: IN_ANY_MODE for LAYER_SCREEN, else IN_SIMULATOR. */
 	unsigned modes;

@@ -1,6 +1,7 @@
 #include "shell/output/output_parts.h"
 
 #include "base/split.h"
+#include "base/text.h"
 
 void output_cut(struct output_parts *parts, size_t offset)
 {
@@ -16,10 +17,26 @@ void output_mark(struct output_parts *parts, struct output_part part)
 	struct output_part *last = parts->n ? &parts->v[parts->n - 1] : NULL;
 
 	if (last && last->end == part.begin && last->kind == part.kind &&
-	    last->request == part.request && last->is_late == part.is_late)
+	    last->request == part.request && last->is_late == part.is_late &&
+	    last->field == part.field)
 		last->end = part.end;
 	else if (part.begin < part.end)
 		vec_push(parts, part);
+}
+
+void output_mark_field(struct output_marker *marker, size_t end, enum output_field field)
+{
+	enum { BYTES_WITH_FIELDS = 8 << 10 };
+
+	if (!marker)
+		return;
+	struct output_part *part = &marker->next;
+
+	part->end = end;
+	part->field = part->begin < BYTES_WITH_FIELDS ? (uint8_t)field : OUTPUT_PLAIN;
+	if (part->field || part->kind != OUTPUT_RESPONSE || part->is_late)
+		output_mark(marker->parts, *part);
+	part->begin = end;
 }
 
 /* The index of the first part that ends after byte i of the range. */
@@ -103,6 +120,37 @@ struct output_part output_part_at(struct output o, size_t i)
 
 	return k < o.nparts && o.parts[k].begin <= o.offset + i ? o.parts[k]
 								: (struct output_part){0};
+}
+
+bool output_next_field(struct output *rest, struct output *field)
+{
+	size_t k = first_after(*rest, 0), n = rest->text.n;
+
+	if (has_part(*rest, k)) {
+		struct output_part part = part_within(*rest, k);
+
+		n = part.begin ? part.begin : part.end;
+	}
+	*field = output_slice(*rest, 0, n);
+	*rest = output_slice(*rest, n, SIZE_MAX);
+	return n > 0;
+}
+
+void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
+		     bool escapes)
+{
+	bool value_continues = output_part_at(line, line.text.n).field == OUTPUT_VALUE;
+
+	output_mark_field(marker, text->n, OUTPUT_PLAIN);
+	for (struct output field; output_next_field(&line, &field);) {
+		if (escapes)
+			text_safe(text, field.text, true);
+		else
+			buf_put_bytes(text, field.text);
+		output_mark_field(marker, text->n, output_part_at(field, 0).field);
+	}
+	buf_putc(text, '\n');
+	output_mark_field(marker, text->n, value_continues ? OUTPUT_VALUE : OUTPUT_PLAIN);
 }
 
 struct output output_find_error(struct output o, size_t *from)

@@ -18,11 +18,23 @@ enum output_kind {
 	OUTPUT_ECHO	  /* "> ...": a command that a prediction runs */
 };
 
+/* What a range is within its line.  The screen shortens only keys, and leaves out only details. */
+enum output_field {
+	OUTPUT_PLAIN,
+	OUTPUT_KEY,
+	OUTPUT_VALUE,
+	OUTPUT_DETAIL,	    /* the numbers of an event */
+	OUTPUT_QUOTE,	    /* in a command, around a clause or an operand */
+	OUTPUT_DELETION,    /* the word DELETE of an event */
+	OUTPUT_CANCELLATION /* of a watcher */
+};
+
 struct output_part {
 	size_t begin, end; /* bytes of the text */
 	uint64_t request;  /* its lines begin with "rN: "; 0: they do not */
 	enum output_kind kind;
-	bool is_late; /* it follows the command's own output, and bypasses its filters */
+	uint8_t field; /* enum output_field */
+	bool is_late;  /* it follows the command's own output, and bypasses its filters */
 };
 
 /* The parts of a text that is kept beside them, in order.  Starts zeroed; free it with vec_free. */
@@ -38,6 +50,20 @@ struct output {
 	const struct output_part *parts;
 	size_t nparts;
 };
+
+/* Marks the fields of a text while it is written.  `next` has the offset up to which it is marked, and
+ * what all the parts have in common. */
+struct output_marker {
+	struct output_parts *parts;
+	struct output_part next;
+};
+
+/* Marks the text from the previous mark up to `end`.  Does nothing if marker is NULL.  Fields are told
+ * apart only in the first pages of a text, so that a long one does not need millions of parts. */
+void output_mark_field(struct output_marker *marker, size_t end, enum output_field field);
+/* Appends a line to the marker's text, with its fields and a newline.  `escapes`: as text_safe does. */
+void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
+		     bool escapes);
 
 /* Adds a part at the end of the text. */
 void output_mark(struct output_parts *parts, struct output_part part);
@@ -64,6 +90,8 @@ static inline bool output_is_error(enum output_kind kind)
 {
 	return kind == OUTPUT_ERROR || kind == OUTPUT_USAGE_ERROR;
 }
+/* Cuts the next range of a single kind and field off the front.  False at the end. */
+bool output_next_field(struct output *rest, struct output *field);
 /* The first error in the range, and *from its place there.  It is empty if there is none. */
 struct output output_find_error(struct output o, size_t *from);
 /* The length of the "rN: " with which a line begins; 0 if it has none. */

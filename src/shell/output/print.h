@@ -4,7 +4,7 @@
 #define PRINT_PRINT_H
 
 #include "etcd/api/schema.h"
-#include "base/buf.h"
+#include "shell/output/output_parts.h"
 
 enum print_format {
 	FORMAT_SIMPLE,
@@ -24,6 +24,8 @@ struct print_options {
 	bool keys;	/* lease timetolive --keys */
 	int64_t id;	/* move-leader: the leader before; revoke, keep-alive: the lease */
 	int64_t target; /* move-leader: whom to */
+	struct output_marker
+	    *marker; /* gets the keys and values of the simple format; may be NULL */
 };
 
 /* An answer that is not an error, to the request req.  False: the form does not exist for this

@@ -7,20 +7,23 @@
 #include "base/go/number.h"
 #include "base/go/quote.h"
 
-static void put_line(struct buf *out, struct bytes s, bool hex)
+static void put_line(struct buf *out, struct bytes s, enum output_field field,
+		     const struct print_options *o)
 {
-	if (hex)
+	output_mark_field(o->marker, out->n, OUTPUT_PLAIN);
+	if (o->hex)
 		go_put_hex_bytes(out, s);
 	else
 		buf_put_bytes(out, s);
+	output_mark_field(o->marker, out->n, field);
 	buf_putc(out, '\n');
 }
 
 void print_simple_row(struct buf *out, const struct row *row, const struct print_options *o)
 {
 	if (!o->value_only)
-		put_line(out, row_key(row), o->hex);
-	put_line(out, row_value(row), o->hex);
+		put_line(out, row_key(row), OUTPUT_KEY, o);
+	put_line(out, row_value(row), OUTPUT_VALUE, o);
 }
 
 static void put_prev(struct buf *out, const struct row *row, const struct print_options *o)

@@ -1,30 +1,11 @@
 #include "tui/model/subject.h"
 
-#include "commands/etcdctl/rows.h"
-#include "commands/simulator/rows.h"
 #include "session/script/player/view.h"
 
 enum { INPUTS_SEARCHED = 256 };
 
 static const char *const names[SUBJECT_COUNT] = {"auto",  "store", "raft",   "watch",
 						 "lease", "disk",  "latency"};
-
-static const struct {
-	const struct command_row *row;
-	enum subject subject;
-} commands[] = {
-    {&cmd_get, SUBJECT_STORE},		 {&cmd_txn, SUBJECT_STORE},
-    {&cmd_compact, SUBJECT_STORE},	 {&cmd_defrag, SUBJECT_STORE},
-    {&cmd_watch, SUBJECT_WATCH},	 {&cmd_informer, SUBJECT_WATCH},
-    {&cmd_watcher, SUBJECT_WATCH},	 {&cmd_drop, SUBJECT_WATCH},
-    {&cmd_resume, SUBJECT_WATCH},	 {&cmd_stall, SUBJECT_WATCH},
-    {&cmd_lease_grant, SUBJECT_LEASE},	 {&cmd_lease_keep_alive, SUBJECT_LEASE},
-    {&cmd_lease_revoke, SUBJECT_LEASE},	 {&cmd_lease_timetolive, SUBJECT_LEASE},
-    {&cmd_lease_list, SUBJECT_LEASE},	 {&cmd_lock, SUBJECT_LEASE},
-    {&cmd_elect, SUBJECT_LEASE},	 {&cmd_stepping, SUBJECT_RAFT},
-    {&cmd_member_add, SUBJECT_RAFT},	 {&cmd_member_remove, SUBJECT_RAFT},
-    {&cmd_member_promote, SUBJECT_RAFT}, {&cmd_move_leader, SUBJECT_RAFT},
-};
 
 const char *subject_name(enum subject subject)
 {
@@ -41,10 +22,9 @@ enum subject subject_named(struct bytes name)
 
 enum subject subject_of_row(const struct command_row *row)
 {
-	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-		if (commands[i].row == row)
-			return commands[i].subject;
-	return row && row->group == GROUP_FAULTS ? SUBJECT_RAFT : SUBJECT_AUTO;
+	if (!row)
+		return SUBJECT_AUTO;
+	return !row->subject && row->group == GROUP_FAULTS ? SUBJECT_RAFT : row->subject;
 }
 
 enum subject subject_of_newest_command(const struct player *p)

@@ -2,22 +2,9 @@
 #ifndef TUI_MODEL_SUBJECT_H
 #define TUI_MODEL_SUBJECT_H
 
-#include "base/bytes.h"
+#include "shell/interpreter/table.h"
 
-struct command_row;
 struct player;
-
-/* In a lesson that has commands of several subjects, the later one in this list wins. */
-enum subject {
-	SUBJECT_AUTO,
-	SUBJECT_STORE,
-	SUBJECT_RAFT,
-	SUBJECT_WATCH,
-	SUBJECT_LEASE,
-	SUBJECT_DISK,
-	SUBJECT_LATENCY,
-	SUBJECT_COUNT
-};
 
 /* "auto", "store", "raft", "watch", "lease", "disk" or "latency". */
 const char *subject_name(enum subject subject);

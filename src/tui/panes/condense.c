@@ -1,26 +1,26 @@
 #include "tui/panes/condense.h"
 
-#include "tui/layout/scene.h"
+#include "base/text.h"
+#include "shell/interpreter/command_fields.h"
+#include "tui/layout/labels.h"
 
 enum { BYTES_READ = 2048, PREFIX_MIN = 4 };
 
-static const char delimiters[] = " \n'\"()=;";
-
-static bool begins_key(struct bytes text, size_t i)
+static bool is_path(struct output field)
 {
-	return text.p[i] == '/' && (i == 0 || strchr(delimiters, text.p[i - 1]));
+	return output_part_at(field, 0).field == OUTPUT_KEY && field.text.p[0] == '/';
 }
 
 /* The length of the prefix that all keys in the text share; 0 if it is not worth removing. */
-static size_t common_prefix(struct bytes text)
+static size_t common_prefix(struct output text)
 {
 	struct bytes common = {0};
 
-	for (size_t i = 0; i < text.n; i++) {
-		if (!begins_key(text, i))
+	for (struct output field; output_next_field(&text, &field);) {
+		if (!is_path(field))
 			continue;
-		struct bytes own =
-		    key_prefix((struct bytes){text.p + i, strcspn(text.p + i, delimiters)});
+		struct bytes own = key_prefix(field.text);
+
 		if (!common.p)
 			common = own;
 		while (!bytes_starts(own, common))
@@ -29,85 +29,91 @@ static size_t common_prefix(struct bytes text)
 	return common.n >= PREFIX_MIN ? common.n : 0;
 }
 
-/* How many bytes at the start of `rest` the level leaves out. */
-static size_t omitted(struct bytes rest, bool is_message, enum condense_kind kind,
-		      enum condense_level level)
+static struct bytes without(struct bytes text, struct bytes start)
 {
-	if (is_message && level >= CONDENSE_NUMBERS &&
-	    (bytes_starts(rest, BYTES(" (create ")) || bytes_starts(rest, BYTES(" (mod "))))
-		return strcspn(rest.p, ")\n") + (rest.p[strcspn(rest.p, ")\n")] == ')');
-	if (level < CONDENSE_QUOTES)
-		return 0;
-	if (is_message &&
-	    (bytes_starts(rest, BYTES("etcdserver: ")) || bytes_starts(rest, BYTES("mvcc: "))))
-		return strcspn(rest.p, " ") + 1;
-	return kind == CONDENSE_COMMAND && (rest.p[0] == '\'' || rest.p[0] == '"');
+	return bytes_starts(text, start) ? (struct bytes){text.p + start.n, text.n - start.n}
+					 : text;
 }
 
-/* Without `parts`, all of the text counts as a message. */
-static void put_level(struct buf *out, struct output_parts *parts, struct output in,
-		      enum condense_kind kind, enum condense_level level)
+/* Appends the label of "Error: etcdserver: mvcc: CAUSE", and returns the cause. */
+static struct bytes put_error_label(struct buf *out, struct bytes error)
 {
-	struct bytes text = in.text;
+	struct bytes cause = without(error, BYTES("Error: "));
+
+	buf_add(out, error.p, error.n - cause.n);
+	return without(without(cause, BYTES("etcdserver: ")), BYTES("mvcc: "));
+}
+
+/* is_last: nothing follows the text. */
+static void put_joined(struct buf *out, struct bytes text, bool is_value, bool is_last)
+{
+	for (size_t i = 0; i < text.n; i++) {
+		bool ends_text = i + 1 == text.n;
+
+		if (text.p[i] != '\n')
+			buf_putc(out, text.p[i]);
+		else if (is_value)
+			buf_puts(out, "\\n");
+		else if (ends_text ? !is_last : text.p[i + 1] != '\n')
+			buf_puts(out, "  ");
+	}
+}
+
+static void put_level(struct buf *out, struct output_parts *parts, struct output text,
+		      enum condense_level level)
+{
+	text = output_slice(text, 0, BYTES_READ);
 	size_t prefix = level >= CONDENSE_PREFIX ? common_prefix(text) : 0;
-	enum condense_kind here = kind;
 
-	for (size_t i = 0, skip; i < text.n; i += skip) {
-		struct bytes rest = {text.p + i, text.n - i};
-		struct output_part part = {.begin = out->n,
-					   .kind = in.nparts ? output_part_at(in, i).kind
-							     : OUTPUT_RESPONSE};
+	buf_clear(out);
+	if (parts)
+		parts->n = 0;
+	for (struct output field; output_next_field(&text, &field);) {
+		struct output_part part = output_part_at(field, 0);
 
-		if (bytes_starts(rest, BYTES(" → "))) /* "get /a → REPLY; get /b" */
-			here = CONDENSE_RESPONSE;
-		else if (bytes_starts(rest, BYTES("; ")))
-			here = kind;
-		skip = omitted(rest, !parts || part.kind != OUTPUT_RESPONSE, here, level);
-		if (skip)
+		if ((part.field == OUTPUT_DETAIL && level >= CONDENSE_NUMBERS) ||
+		    (part.field == OUTPUT_QUOTE && level >= CONDENSE_QUOTES))
 			continue;
-		if (text.p[i] == '\n') {
-			skip = strspn(text.p + i, "\n");
-			buf_puts(out, i + skip < text.n ? "  " : "");
-		} else if (prefix && begins_key(text, i)) {
-			skip = prefix;
+		part.begin = out->n;
+		if (prefix && is_path(field)) {
 			buf_puts(out, level < CONDENSE_BARE ? "../" : "");
-		} else {
-			skip = 1;
-			buf_add_short(out, text.p + i, 1);
+			field = output_slice(field, prefix, SIZE_MAX);
+		} else if (part.kind == OUTPUT_ERROR && level >= CONDENSE_QUOTES) {
+			field.text = put_error_label(out, field.text);
 		}
+		put_joined(out, field.text, part.field == OUTPUT_VALUE, !text.text.n);
 		part.end = out->n;
-		if (parts && part.kind != OUTPUT_RESPONSE)
+		if (parts)
 			output_mark(parts, part);
 	}
 }
 
-bool condense_output(struct buf *out, struct output_parts *parts, enum condense_kind kind,
-		     struct output text, int columns)
+bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns)
 {
 	bool is_cut = text.text.n > BYTES_READ;
 
 	for (enum condense_level level = is_cut ? CONDENSE_BARE : CONDENSE_JOIN;
 	     level < CONDENSE_LEVELS; level++) {
-		buf_clear(out);
-		if (parts)
-			parts->n = 0;
-		put_level(out, parts, output_slice(text, 0, BYTES_READ), kind, level);
+		put_level(out, parts, text, level);
 		if (!is_cut && text_columns(buf_bytes(out)) <= columns)
 			return true;
 	}
 	return false;
 }
 
-bool condense(struct buf *out, enum condense_kind kind, const char *text, int columns)
+bool condense_command(struct buf *out, struct bytes command, int columns)
 {
-	return condense_output(out, NULL, kind,
-			       (struct output){.text = {text, strnlen(text, BYTES_READ + 1)}},
-			       columns);
+	struct output_parts parts = {0};
+
+	command_find_fields(&parts, command);
+	bool fits = condense(
+	    out, NULL, (struct output){command, .parts = parts.v, .nparts = parts.n}, columns);
+
+	vec_free(&parts);
+	return fits;
 }
 
-void condense_keys(struct buf *out, const char *text)
+void condense_keys(struct buf *out, struct output text)
 {
-	buf_clear(out);
-	put_level(out, NULL, (struct output){.text = {text, strnlen(text, BYTES_READ)}},
-		  CONDENSE_RESPONSE, CONDENSE_PREFIX);
+	put_level(out, NULL, text, CONDENSE_PREFIX);
 }

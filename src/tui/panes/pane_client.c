@@ -1,9 +1,7 @@
 /* CLIENT: the transcript of the session, as much of it as fits. */
 #include <string.h>
 
-#include "base/split.h"
 #include "commands/simulator/rows.h"
-#include "commands/why/last_error.h"
 #include "session/script/player/outputs.h"
 #include "session/script/rows.h"
 #include "tui/layout/pane.h"
@@ -12,7 +10,6 @@
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"
-#include "tui/panes/printed/printed.h"
 #include "tui/panes/reply.h"
 #include "tui/panes/transcript_rows.h"
 
@@ -74,25 +71,29 @@ static void draw_row(struct canvas *c, struct rect r, const struct transcript_ro
 
 /* ---- a reply that does not fit ---- */
 
-/* Where a response that is cut to one row begins: at an interruption or cancellation, else at a
- * watcher's first deletion, else at its start. */
+/* How much a line tells, if a response must be cut to one row. */
+static int rank_of(struct output line)
+{
+	if (output_first_kind(line) == OUTPUT_NOTICE)
+		return 3;
+	for (struct output field; output_next_field(&line, &field);) {
+		if (output_part_at(field, 0).field == OUTPUT_CANCELLATION)
+			return 2;
+		if (output_part_at(field, 0).field == OUTPUT_DELETION)
+			return 1;
+	}
+	return 0;
+}
+
+/* The response from its first line of the highest rank on. */
 static struct output telling_part(struct output text)
 {
 	size_t best = 0;
 	int best_rank = 0;
 
 	for (struct output rest = text, line; output_next_line(&rest, &line);) {
-		enum output_kind kind = output_first_kind(line);
-		struct bytes event = line.text, watcher;
-
-		if (kind != OUTPUT_EVENT || !bytes_split(&event, ' ', &watcher))
-			event = BYTES("");
-		int rank = kind == OUTPUT_NOTICE ? 3
-			   : bytes_starts(event, BYTES("canceled: "))
-			       ? 2
-			       : bytes_starts(event, BYTES("DELETE "));
-		if (rank > best_rank) {
-			best_rank = rank;
+		if (rank_of(line) > best_rank) {
+			best_rank = rank_of(line);
 			best = line.offset - text.offset;
 		}
 	}
@@ -131,13 +132,13 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 {
 	struct buf line = {0};
 	struct output_parts parts = {0};
-	bool whole = condense_output(&line, &parts, CONDENSE_RESPONSE, text, r.w);
+	bool whole = condense(&line, &parts, text, r.w);
 
 	if (whole) {
 		draw_text(c, r, STYLE_NORMAL, output_of(&line, &parts));
 	} else if (r.h == 1) {
 		int room = r.w - MORE_COLUMNS - (int)strlen(leave_line(s));
-		condense_output(&line, &parts, CONDENSE_RESPONSE, telling_part(text), room);
+		condense(&line, &parts, telling_part(text), room);
 		r.x = draw_bytes(c, r.x, r.y, room, STYLE_NORMAL, buf_bytes(&line), false) + 1;
 		if (!s->v->live)
 			canvas_puts(c, r.x, r.y, STYLE_HINT, "and more");
@@ -178,13 +179,6 @@ static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, st
 }
 
 /* ---- what other parts of the screen ask ---- */
-
-/* Fills an empty buffer with the first line of why the last command failed, if it did. */
-static void client_put_explanation(const struct scene *s, struct buf *out)
-{
-	if (!s->v->asks && shell_explain_command(player_shell(s->p), out) && out->n)
-		out->p[out->n = strcspn(out->p, "\n")] = 0;
-}
 
 void client_reply_line(const struct scene *s, struct buf *out)
 {
@@ -470,36 +464,6 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	if (titled)
 		draw_client_title(s, c, r, failed);
 	transcript_free(&t);
-}
-
-/* The newest command with its reply, its numbers, and why it failed. */
-void print_client_view(const struct scene *s, struct canvas *c, struct rect r)
-{
-	struct buf command = {0}, line = {0}, reply = {0}, numbers = {0}, why = {0};
-	int y = r.y;
-
-	put_scene_command(s, &command);
-	condense(&line, CONDENSE_COMMAND, buf_str(&command), r.w - INDENT);
-	reply_put_whole(s, &reply);
-	reply_put_numbers(s, &numbers, s->call, true);
-	client_put_explanation(s, &why);
-	canvas_puts(c, r.x + 1, y, STYLE_NORMAL,
-		    line.n ? ">" : "no command yet: press : and type one");
-	draw_bytes(c, r.x + INDENT, y++, r.w - INDENT, STYLE_NORMAL, buf_bytes(&line), false);
-	y += draw_block(c, (struct rect){r.x + INDENT, y, r.w - INDENT - 1, r.y + r.h - y},
-			STYLE_NORMAL, 0, buf_str(&reply), "");
-	y += !reply.n && s->call;
-	draw_bytes(c, r.x + INDENT, y++, r.w - INDENT, STYLE_NORMAL, buf_bytes(&numbers), false);
-	if (why.n) {
-		canvas_puts(c, r.x + 1, y, STYLE_CHANGED, "! ");
-		draw_block(c, (struct rect){r.x + 3, y, r.w - 4, r.y + r.h - y}, STYLE_NORMAL, 0,
-			   buf_str(&why), "");
-	}
-	buf_free(&command);
-	buf_free(&line);
-	buf_free(&reply);
-	buf_free(&numbers);
-	buf_free(&why);
 }
 
 static size_t lines(const struct scene *s, struct rect body)

@@ -97,13 +97,18 @@ const struct call *client_pane_call(const struct scene *s)
 
 /* ---- the reply ---- */
 
-static void put_rows(struct buf *out, const struct range_response *r)
+static void put_rows(struct buf *out, struct output_parts *parts, const struct range_response *r)
 {
 	for (size_t i = 0; i < r->n; i++) {
+		struct output_marker marker = {parts, {.begin = out->n}};
+
 		buf_put_bytes(out, row_key(r->kvs[i]));
+		output_mark_field(&marker, out->n, OUTPUT_KEY);
 		buf_putc(out, '\n');
+		output_mark_field(&marker, out->n, OUTPUT_PLAIN);
 		if (!object_put_summary(out, row_value(r->kvs[i])))
 			buf_put_bytes(out, row_value(r->kvs[i]));
+		output_mark_field(&marker, out->n, OUTPUT_VALUE);
 		buf_putc(out, '\n');
 	}
 }
@@ -126,14 +131,15 @@ static void put_other_response(struct buf *out, const struct call *c, unsigned v
 }
 
 /* r is the response to the scene's call, or a part of it. */
-static void put_response(const struct scene *s, struct buf *out, const struct response *r)
+static void put_response(const struct scene *s, struct buf *out, struct output_parts *parts,
+			 const struct response *r)
 {
 	switch (r->kind) {
 	case REQ_PUT:
 		buf_puts(out, "OK\n");
 		break;
 	case REQ_RANGE:
-		put_rows(out, &r->range);
+		put_rows(out, parts, &r->range);
 		break;
 	case REQ_DELETE_RANGE:
 		buf_printf(out, "%lld\n", (long long)r->del.deleted);
@@ -142,7 +148,7 @@ static void put_response(const struct scene *s, struct buf *out, const struct re
 		buf_puts(out, r->txn.succeeded ? "SUCCESS\n" : "FAILURE\n");
 		for (size_t i = 0; i < r->txn.n; i++) {
 			buf_putc(out, '\n');
-			put_response(s, out, &r->txn.responses[i]);
+			put_response(s, out, parts, &r->txn.responses[i]);
 		}
 		break;
 	case REQ_LEASE_GRANT:
@@ -168,7 +174,7 @@ static void put_outcome(const struct scene *s, struct buf *out, struct output_pa
 	size_t from = out->n;
 
 	if (r->error == ERR_NONE) {
-		put_response(s, out, r);
+		put_response(s, out, parts, r);
 		return;
 	}
 	buf_printf(out, "Error: %s\n", response_error_text(r));
@@ -178,13 +184,9 @@ static void put_outcome(const struct scene *s, struct buf *out, struct output_pa
 
 void reply_put_line(struct buf *out, struct output_parts *parts, struct output line)
 {
-	struct output_part part = {.begin = out->n, .kind = output_first_kind(line)};
+	struct output_marker marker = {parts, {.begin = out->n, .kind = output_first_kind(line)}};
 
-	text_safe(out, line.text, true);
-	buf_putc(out, '\n');
-	part.end = out->n;
-	if (part.kind != OUTPUT_RESPONSE)
-		output_mark(parts, part);
+	output_put_line(out, &marker, line, true);
 }
 
 /* The command's output without lines of watchers, which stand in their own pane. */

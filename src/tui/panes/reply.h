@@ -8,7 +8,7 @@
 bool call_is_of_last_command(const struct scene *s, const struct call *c);
 /* 1 + the newest input before `end` that does more than step or look; 0: there is none. */
 size_t reply_command_before(const struct scene *s, size_t end);
-/* Appends a line of output, safe for a terminal and with its newline.  It keeps its kind. */
+/* Appends a line of output, safe for a terminal and with its newline.  It keeps its kind and fields. */
 void reply_put_line(struct buf *out, struct output_parts *parts, struct output line);
 /* Bytes of a reply that reach some pages beyond what the pane shows. */
 size_t reply_bytes_in_sight(const struct scene *s);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "commands/etcdctl/rows.h"
+#include "shell/interpreter/command_fields.h"
 #include "shell/interpreter/labels.h"
 #include "session/script/player/outputs.h"
 #include "session/script/rows.h"
@@ -40,7 +41,8 @@ static void put_as_typed(struct buf *out, const char *text)
 		buf_puts(out, "  (with a manifest)");
 }
 
-void put_scene_command(const struct scene *s, struct buf *out)
+/* Appends the command that s->call belongs to, or else the newest one. */
+static void put_scene_command(const struct scene *s, struct buf *out)
 {
 	size_t newest = reply_command_before(s, player_inputs_begun(s->p));
 
@@ -65,7 +67,7 @@ static void put_origin(struct exchange *e, const char *label)
 			(struct bytes){typed.p, typed.n < LABEL_MAX ? typed.n : LABEL_MAX})) {
 		const struct canvas measure = {.ascii = false};
 
-		condense(&brief, CONDENSE_COMMAND, buf_str(&typed), NAME_COLUMNS);
+		condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
 		canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
 		buf_puts(&e->reply, ": ");
 	}
@@ -102,6 +104,12 @@ static void add_output(struct exchange *e, const struct scene *s, struct output 
 	}
 }
 
+static void trim_reply(struct exchange *e)
+{
+	while (e->reply.n && e->reply.p[e->reply.n - 1] == '\n')
+		e->reply.p[--e->reply.n] = 0;
+}
+
 /* Replaces the reply by those of its lines that are not of one kind. */
 static void drop_lines(struct exchange *e, enum output_kind kind)
 {
@@ -112,9 +120,10 @@ static void drop_lines(struct exchange *e, enum output_kind kind)
 	for (struct output rest = exchange_reply(&old), line; output_next_line(&rest, &line);) {
 		if (output_first_kind(line) == kind)
 			continue;
-		buf_puts(&e->reply, e->reply.n ? "\n" : "");
-		output_append(&e->reply, &e->parts, line);
+		output_append(&e->reply, &e->parts,
+			      output_slice(exchange_reply(&old), line.offset, line.text.n + 1));
 	}
+	trim_reply(e);
 	buf_free(&old.reply);
 	vec_free(&old.parts);
 }
@@ -168,8 +177,7 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 		add_pending(&e, s);
 		add_silent_wait(&e, s, row);
 	}
-	while (e.reply.n && e.reply.p[e.reply.n - 1] == '\n')
-		e.reply.p[--e.reply.n] = 0;
+	trim_reply(&e);
 	return e;
 }
 
@@ -246,9 +254,7 @@ void transcript_read(struct transcript *t, const struct scene *s, size_t earlier
 		add_rejected_line(t, s->v->rejected);
 	else if (single)
 		add_single_exchange(t, s);
-	if (s->v->clients)
-		return;
-	for (size_t i; (i = reply_command_before(s, end)) > 0; end = i - 1) {
+	for (size_t i; !s->v->clients && (i = reply_command_before(s, end)) > 0; end = i - 1) {
 		bool current =
 		    !single && (!t->list.n || (i > step && t->current < STEP_EXCHANGES_MAX));
 
@@ -258,6 +264,8 @@ void transcript_read(struct transcript *t, const struct scene *s, size_t earlier
 		if (current)
 			t->current = t->list.n;
 	}
+	for (size_t i = 0; i < t->list.n; i++)
+		command_find_fields(&t->list.v[i].command_parts, buf_bytes(&t->list.v[i].command));
 }
 
 void transcript_free(struct transcript *t)
@@ -265,6 +273,7 @@ void transcript_free(struct transcript *t)
 	for (size_t i = 0; i < t->list.n; i++) {
 		buf_free(&t->list.v[i].command);
 		buf_free(&t->list.v[i].reply);
+		vec_free(&t->list.v[i].command_parts);
 		vec_free(&t->list.v[i].parts);
 	}
 	vec_free(&t->list);

@@ -14,10 +14,16 @@
 /* Both texts are safe for a terminal. */
 struct exchange {
 	struct buf command;
+	struct output_parts command_parts;
 	struct buf reply;	   /* lines, without a final newline */
 	struct output_parts parts; /* of the reply */
 	bool events_apart; /* the watch events in the reply are a side effect, which pane 3 shows */
 };
+
+static inline struct output exchange_command(const struct exchange *e)
+{
+	return output_of(&e->command, &e->command_parts);
+}
 
 static inline struct output exchange_reply(const struct exchange *e)
 {
@@ -37,8 +43,5 @@ void transcript_free(struct transcript *t);
 bool transcript_drop_events(struct transcript *t);
 /* Did the step's newest command fail? */
 bool transcript_failed(const struct transcript *t, const struct scene *s);
-
-/* Appends the command that s->call belongs to, or else the newest one. */
-void put_scene_command(const struct scene *s, struct buf *out);
 
 #endif

@@ -31,8 +31,8 @@ static void add_reply_line(struct transcript_rows *rows, struct output line)
 	buf_put_bytes(&whole, line.text);
 	line.text = buf_bytes(&whole);
 	if (output_first_kind(line) == OUTPUT_EVENT) {
-		if (!condense(&brief, CONDENSE_RESPONSE, line.text.p, rows->columns))
-			condense_keys(&brief, line.text.p);
+		if (!condense(&brief, NULL, line, rows->columns))
+			condense_keys(&brief, line);
 		line = (struct output){.text = buf_bytes(&brief)};
 	}
 	for (size_t at = 0, next; line.text.p[at]; at += next)
@@ -61,15 +61,15 @@ void rows_add_reply(struct transcript_rows *rows, struct output reply, bool tigh
 }
 
 /* The last row takes all that remains, and is cut when it is drawn. */
-static void add_command(struct transcript_rows *rows, const char *command)
+static void add_command(struct transcript_rows *rows, struct output command)
 {
 	enum { WORD = 12 }; /* about what a line break wastes */
 	int wrapped = COMMAND_ROWS * (rows->columns - CONTINUED_INDENT) - (COMMAND_ROWS - 1) * WORD;
 	struct buf line = {0};
 
-	if (!strchr(command, '\n') && fits(rows, bytes_of(command)))
-		buf_puts(&line, command);
-	else if (rows->shortens_keys || !condense(&line, CONDENSE_RESPONSE, command, wrapped))
+	if (!memchr(command.text.p, '\n', command.text.n) && fits(rows, command.text))
+		buf_put_bytes(&line, command.text);
+	else if (rows->shortens_keys || !condense(&line, NULL, command, wrapped))
 		condense_keys(&line, command);
 	const char *text = buf_str(&line);
 	for (size_t i = 0, next; i < COMMAND_ROWS && *text; i++, text += next) {
@@ -88,7 +88,7 @@ void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t
 	for (size_t i = first + n; i-- > first;) {
 		size_t start = rows->list.n;
 
-		add_command(rows, buf_str(&t->list.v[i].command));
+		add_command(rows, exchange_command(&t->list.v[i]));
 		size_t limit = rows->list.n + EARLIER_REPLY_ROWS;
 		rows_add_reply(rows, exchange_reply(&t->list.v[i]), true);
 		if (i < t->current)
@@ -102,22 +102,37 @@ void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t
 	}
 }
 
-/* "get /a → 1": a line that only repeats the command's key is left out. */
+/* Is the line a key that the command names? */
+static bool repeats_key(struct output command, struct output line)
+{
+	if (output_part_at(line, 0).field != OUTPUT_KEY)
+		return false;
+	for (struct output field; output_next_field(&command, &field);)
+		if (output_part_at(field, 0).field == OUTPUT_KEY && bytes_eq(field.text, line.text))
+			return true;
+	return false;
+}
+
+/* "get /a → 1", from at most so many lines of the reply.  The lines of a value count as one. */
 static void put_inline(struct buf *out, struct output_parts *parts, const struct exchange *e,
 		       size_t lines)
 {
-	struct output rest = exchange_reply(e), line;
+	struct output reply = exchange_reply(e), rest = reply, line;
 	const char *separator = " → ";
 
-	output_append(out, parts, (struct output){.text = buf_bytes(&e->command)});
+	output_append(out, parts, exchange_command(e));
 	while (lines && output_next_line(&rest, &line)) {
-		if (!line.text.n || (rest.text.n && line.text.p[0] == '/' &&
-				     bytes_find(buf_bytes(&e->command), line.text)))
+		bool value_continues =
+		    rest.text.n && output_part_at(line, line.text.n).field == OUTPUT_VALUE;
+
+		if ((!line.text.n && !value_continues) ||
+		    (rest.text.n && repeats_key(exchange_command(e), line)))
 			continue;
 		buf_puts(out, separator);
-		output_append(out, parts, line);
-		separator = "\n";
-		lines--;
+		output_append(out, parts,
+			      output_slice(reply, line.offset, line.text.n + value_continues));
+		separator = value_continues ? "" : "\n";
+		lines -= !value_continues;
 	}
 }
 
@@ -139,14 +154,14 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 
 		buf_puts(&line, joins ? "; " : n < t->current && i + 1 == n ? "..; " : "");
 		put_inline(&line, &of_line, &t->list.v[i], i ? SIZE_MAX : newest_lines);
-		whole = condense_output(&condensed, &of_condensed, CONDENSE_COMMAND,
-					output_of(&line, &of_line), rows->columns);
+		whole =
+		    condense(&condensed, &of_condensed, output_of(&line, &of_line), rows->columns);
 		if (!whole && joins) {
 			add_output_row(rows, ROW_OF_COMMAND, output_of(&shown, &of_shown));
 			buf_clear(&line);
 			put_inline(&line, &of_line, &t->list.v[i], i ? SIZE_MAX : newest_lines);
-			whole = condense_output(&condensed, &of_condensed, CONDENSE_COMMAND,
-						output_of(&line, &of_line), rows->columns);
+			whole = condense(&condensed, &of_condensed, output_of(&line, &of_line),
+					 rows->columns);
 		}
 		buf_clear(&shown);
 		output_append(&shown, &of_shown, output_of(&condensed, &of_condensed));
@@ -198,13 +213,13 @@ bool rows_wrap_command(struct transcript_rows *rows, const struct transcript *t,
 	rows->list.n = 0;
 	rows_add_reply(rows, reply, true);
 	bool joined = t->current == 1 && (int)rows->list.n >= h &&
-		      condense_output(&line, &parts, CONDENSE_RESPONSE, reply, rows->columns - 1);
+		      condense(&line, &parts, reply, rows->columns - 1);
 
 	buf_free(&line);
 	vec_free(&parts);
 	rows->list.n = 0;
 	rows->shortens_keys = false;
-	add_command(rows, buf_str(&t->list.v[0].command));
+	add_command(rows, exchange_command(&t->list.v[0]));
 	return joined && (int)rows->list.n < h;
 }
 

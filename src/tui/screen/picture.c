@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/split.h"
 #include "tui/layout/pane.h"
 #include "tui/panes/storage/storage.h"
 #include "tui/screen/plain_words.h"
@@ -12,7 +13,9 @@
 #include "tui/screen/screen.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/pane.h"
-#include "tui/panes/printed/printed.h"
+#include "tui/panes/reply.h"
+#include "commands/simulator/store_view.h"
+#include "session/script/watch_view.h"
 #include "shell/interpreter/screen_setting.h"
 
 enum { MOST = 1000 };
@@ -108,20 +111,14 @@ struct wish {
 	unsigned member; /* with a picture: whose it is */
 };
 
-static void draw_one(struct scene *s, struct canvas *c, const struct wish *wish, int rows)
+static void draw_one(struct scene *s, struct canvas *c, const struct wish *wish)
 {
-	struct rect all = {0, 0, c->columns, rows};
+	struct rect all = {0, 0, c->columns, c->rows};
 
 	s->l = (struct layout){
 	    .columns = c->columns, .rows = c->rows, .kind = layout_for(c->columns, 24)};
 	s->l.log = sheet_columns(s, layout_right_column(c->columns));
-	if (wish->pane == &client_pane)
-		print_client_view(s, c, all);
-	else if (wish->pane == &watch_pane)
-		print_watch_view(s, c, all);
-	else if (wish->pane == &store_pane)
-		print_store_view(s, c, all);
-	else if (wish->pane)
+	if (wish->pane)
 		wish->pane->draw(s, c, all, 0);
 	else if (wish->picture)
 		wish->picture->draw(s, c, all);
@@ -155,18 +152,20 @@ static void draw_wish(struct scene *s, const struct wish *wish, int columns, int
 {
 	struct canvas c;
 	size_t from = out->n;
-	int inside = rows;
 
-	if (wish->pane == &store_pane)
-		measure_store_view(s->w, &columns, &inside);
-	else if (wish->picture)
+	if (wish->picture)
 		columns = max_int(columns, wish->picture->least_columns);
 	else if (wish->member || wish->pane == &trace_pane)
 		columns = max_int(columns, PICTURE_COLUMNS);
 	canvas_init(&c, columns, rows, ascii);
-	draw_one(s, &c, wish, inside);
+	draw_one(s, &c, wish);
 	canvas_print(&c, out);
 	trim_blank_lines(out, from);
+	if (wish->pane == &client_pane) { /* on the screen, other panes have the numbers */
+		buf_puts(out, "   ");
+		reply_put_numbers(s, out, s->call, true);
+		buf_putc(out, '\n');
+	}
 	canvas_free(&c);
 }
 
@@ -203,30 +202,82 @@ static void cut_from_screen(struct scene *s, enum pane_number pane, int columns,
 	canvas_free(&screen);
 }
 
-static bool draw_picture(struct player *p, const char *what, int columns, int rows, bool ascii,
-			 struct buf *out)
+/* Replaces the characters from `from` on as a canvas does with --ascii. */
+static void make_ascii(struct buf *out, size_t from)
+{
+	struct buf text = {0};
+	struct bytes rest, line;
+
+	buf_add(&text, out->p + from, out->n - from);
+	out->n = from;
+	for (rest = buf_bytes(&text); bytes_split(&rest, '\n', &line);) {
+		struct canvas c = {.ascii = true};
+
+		canvas_init(&c, max_int(canvas_width(&c, line), 1), 1, true);
+		canvas_text(&c, 0, 0, STYLE_NORMAL, 0, line);
+		canvas_print(&c, out);
+		canvas_free(&c);
+	}
+	buf_free(&text);
+}
+
+static void print_view(struct player *p, const struct pane *pane, int columns, int rows, bool ascii,
+		       struct buf *out)
+{
+	size_t from = out->n;
+
+	if (pane == &store_pane)
+		print_store_view(out, player_world(p), columns, rows);
+	else
+		print_watch_view(out, player_world(p), player_recent(p), columns, rows);
+	if (ascii)
+		make_ascii(out, from);
+}
+
+/* wish NULL: the whole screen. */
+static void draw_scene(struct player *p, const struct wish *wish, int columns, int rows, bool ascii,
+		       struct buf *out)
 {
 	struct view v = {.trace = TRACE_PANE_LIST};
 	struct scene s;
-	struct wish wish;
-	bool whole = strcmp(what, "screen") == 0;
 
-	if (!whole && !find_wish(player_world(p), what, &wish))
-		return false;
 	for (int i = 0; i < PANE_COUNT; i++)
 		v.place[i].follow = true;
-	if (!whole) /* `show store` does not follow the last request */
+	if (wish) /* a view does not follow the last request */
 		v.member = v.member_over = world_view(player_world(p));
-	if (!whole && wish.picture && wish.member)
-		v.member = wish.member;
+	if (wish && wish->picture && wish->member)
+		v.member = wish->member;
 	scene_init(&s, p, &v, NULL);
-	if (whole)
-		draw_screen(&s, limited(columns, 80), limited(rows, 24), ascii, out);
-	else if (wish.pane == &members_pane)
-		cut_from_screen(&s, PANE_MEMBERS, limited(columns, 80), limited(rows, 24), ascii,
-				out);
+	if (!wish)
+		draw_screen(&s, columns, limited(rows, 24), ascii, out);
+	else if (wish->pane == &members_pane)
+		cut_from_screen(&s, PANE_MEMBERS, columns, limited(rows, 24), ascii, out);
 	else
-		draw_wish(&s, &wish, limited(columns, 80), limited(rows, PICTURE_ROWS), ascii, out);
+		draw_wish(&s, wish, columns, limited(rows, PICTURE_ROWS), ascii, out);
+}
+
+/* Only the screen and STORY picture the session.  The other views see the simulation without its
+ * steps and inputs, as `run` has it, so they are the same in every mode. */
+static bool draw_picture(struct player *p, const char *what, int columns, int rows, bool ascii,
+			 struct buf *out)
+{
+	struct wish wish;
+
+	columns = limited(columns, 80);
+	if (strcmp(what, "screen") == 0) {
+		draw_scene(p, NULL, columns, rows, ascii, out);
+	} else if (!find_wish(player_world(p), what, &wish)) {
+		return false;
+	} else if (wish.pane == &store_pane || wish.pane == &watch_pane) {
+		print_view(p, wish.pane, columns, limited(rows, PICTURE_ROWS), ascii, out);
+	} else if (wish.pane == &story_pane) {
+		draw_scene(p, &wish, columns, rows, ascii, out);
+	} else {
+		struct player *bare = player_around(player_stage(p));
+
+		draw_scene(bare, &wish, columns, rows, ascii, out);
+		player_release(bare);
+	}
 	return true;
 }
 

@@ -140,13 +140,16 @@ verifies() # status, flag, lines of the script
 	try run "$flag" "$work/old.scope"
 	is "$flag of: $*" $status "$expected"
 }
-for command in help why 'show screen | head -1' 'wait --help' kubectl 'kubectl rollout' 'kubectl help get' 'kubectl get --help'; do
+for command in help why 'show members | head -1' 'wait --help' kubectl 'kubectl rollout' 'kubectl help get' 'kubectl get --help'; do
 	verifies 0 --verify "$command" '| old wording'
 	has "$work/out" 'old.scope:1: note: explanatory output differs'
 	verifies 0 --verify "$command" '| old wording' '# recorded by etcdscope 0.1.9'
 	verifies 1 --verify "$command" '| old wording' "$release"
 	verifies 1 --verify=all "$command" '| old wording'
 done
+# A demo's screen has a title and steps, which `run` lacks.
+verifies 0 --verify 'show screen | head -1' '| a title' "$release"
+verifies 1 --verify=all 'show screen | head -1' '| a title' "$release"
 verifies 0 --verify 'put a 1 --cacert=x' '| note: --cacert is ignored' '| OK'
 verifies 1 --verify 'put a 1 --cacert=x' '| note: --cacert is ignored' '| KO'
 verifies 0 --verify 'wait 1' '| note: old advice'

@@ -6,7 +6,6 @@
 #include "commands/simulator/show.h"
 #include "session/interactive/demos.h"
 #include "tui/layout/columns.h"
-#include "tui/panes/condense.h"
 #include "tui/screen/menu.h"
 
 enum { INCIDENT = -1 };
@@ -158,16 +157,6 @@ static void a_small_screen_keeps_the_facts(void **state)
 	}
 }
 
-static void a_condensed_reply_keeps_its_quotes(void **state)
-{
-	struct buf line = {0};
-
-	(void)state;
-	condense(&line, CONDENSE_COMMAND, "get 'a' → {\"k\":\"it's\"}; get 'b'", 1);
-	assert_string_equal(buf_str(&line), "get a → {\"k\":\"it's\"}; get b");
-	buf_free(&line);
-}
-
 static void a_joined_reply_leaves_its_rows_to_the_command(void **state)
 {
 	struct rig r;
@@ -230,23 +219,6 @@ static void the_newest_backup_is_shown(void **state)
 	rig_draw(&r, 120, 40);
 	assert_true(rig_shows(&r, "new.db") && rig_shows(&r, "up to revision 4"));
 	assert_false(rig_shows(&r, "LOST"));
-	rig_close(&r);
-}
-
-static void show_members_prints_the_screens_pane(void **state)
-{
-	struct buf pane = {0}, screen = {0};
-	struct rig r;
-
-	(void)state;
-	rig_open_demo(&r, 8);
-	player_goto(r.p, 5, 0);
-	assert_true(screen_picture(r.p, "members", 80, 24, &pane));
-	assert_true(screen_picture(r.p, "screen", 80, 24, &screen));
-	assert_non_null(strstr(buf_str(&pane), "S3"));
-	assert_non_null(strstr(buf_str(&screen), buf_str(&pane)));
-	buf_free(&pane);
-	buf_free(&screen);
 	rig_close(&r);
 }
 
@@ -345,12 +317,10 @@ int main(void)
 	    cmocka_unit_test(panes_answer_without_the_story),
 	    cmocka_unit_test(titles_stay_in_place),
 	    cmocka_unit_test(a_small_screen_keeps_the_facts),
-	    cmocka_unit_test(a_condensed_reply_keeps_its_quotes),
 	    cmocka_unit_test(a_joined_reply_leaves_its_rows_to_the_command),
 	    cmocka_unit_test(an_unused_informer_has_no_row),
 	    cmocka_unit_test(set_keys_chooses_the_objects),
 	    cmocka_unit_test(the_newest_backup_is_shown),
-	    cmocka_unit_test(show_members_prints_the_screens_pane),
 	    cmocka_unit_test(every_listed_view_prints),
 	    cmocka_unit_test(every_demo_has_a_topic),
 	    cmocka_unit_test(a_table_omits_columns_by_priority),

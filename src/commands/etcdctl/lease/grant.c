@@ -38,6 +38,7 @@ const struct command_row cmd_lease_grant = {
     .name = "lease grant",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "lease grant <ttl>",
     .summary = "Creates a lease with a TTL in seconds",
     .example = "lease grant 60",

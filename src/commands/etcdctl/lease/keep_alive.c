@@ -121,6 +121,7 @@ const struct command_row cmd_lease_keep_alive = {
     .name = "lease keep-alive",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "lease keep-alive [options] <leaseID>",
     .summary = "Renews a lease until interrupted; end the line with & to run it in the background",
     .example = "lease keep-alive 1 --once",

@@ -19,6 +19,7 @@ const struct command_row cmd_lease_list = {
     .name = "lease list",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "lease list",
     .summary = "Prints the lease IDs, in order of expiry",
     .example = "lease list",

@@ -45,6 +45,7 @@ const struct command_row cmd_lease_revoke = {
     .name = "lease revoke",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "lease revoke <leaseID>",
     .summary = "Revokes a lease, and deletes its keys in one revision",
     .example = "lease revoke 1",

@@ -34,6 +34,7 @@ const struct command_row cmd_lease_timetolive = {
     .name = "lease timetolive",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_LEASE,
     .usage = "lease timetolive <leaseID> [options]",
     .summary = "Prints a lease's granted and remaining TTL",
     .example = "lease timetolive 1 --keys",

@@ -108,6 +108,7 @@ static void member_add_run(struct shell *s, struct job *j, const struct parsed *
 const struct command_row cmd_member_add = {
     .name = "member add",
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_RAFT,
     .usage = "member add <memberName> [options]",
     .summary = "Registers a new member, which `start` can then run",
     .example = "member add S4 --peer-urls=http://127.0.0.1:42380",

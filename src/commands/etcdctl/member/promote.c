@@ -10,6 +10,7 @@ const struct command_row cmd_member_promote = {
     .name = "member promote",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_RAFT,
     .usage = "member promote <memberID>",
     .summary = "Promotes a learner to a voting member",
     .example = "member promote S4",

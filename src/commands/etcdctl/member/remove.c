@@ -10,6 +10,7 @@ const struct command_row cmd_member_remove = {
     .name = "member remove",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_RAFT,
     .usage = "member remove <memberID>",
     .summary = "Ends a member's membership, which stops its process",
     .example = "member remove S3",

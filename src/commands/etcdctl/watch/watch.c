@@ -78,6 +78,7 @@ const struct command_row cmd_watch = {
     .name = "watch",
     .modes = IN_ANY_MODE,
     .group = GROUP_ETCDCTL,
+    .subject = SUBJECT_WATCH,
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
     .example = "watch /registry/pods/ --prefix --rev=5",

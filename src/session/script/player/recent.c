@@ -130,6 +130,7 @@ static void got(struct recent *r, struct heap *h, const struct trace_record *t)
 
 	*g = (struct got_event){.e = *t->delivery.event,
 				.at = t->event,
+				.record = r->count,
 				.replayed = t->delivery.replayed,
 				.before = x->last};
 	x->last = ++x->nevents % (4 * RECENT_EVENTS) ? g : copy_newest(h, g, RECENT_EVENTS);
@@ -172,7 +173,7 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 		begin(r, world);
 	if (r->read < t->first)
 		r->read = t->first;
-	for (; r->read < t->end; r->read++) {
+	for (; r->read < t->end; r->read++, r->count++) {
 		const struct trace_record *next = trace_get(t, r->read);
 		path_read(&r->path, next);
 

@@ -16,6 +16,7 @@
 struct got_event {
 	struct event e;
 	uint64_t at;
+	uint64_t record;		/* recent.count before it */
 	bool replayed;			/* from stored rows; else sent by the write itself */
 	const struct got_event *before; /* of the same watcher */
 };
@@ -50,6 +51,7 @@ enum { RECENT_EVENTS = 64, RECENT_ENTRIES = 4096, RECENT_REQUESTS = 64 };
 
 struct recent {
 	uint64_t read;	/* records of the trace so far */
+	uint64_t count; /* of those that were read: their numbers can jump */
 	uint32_t world; /* number of the world that they are about */
 	struct path path;
 

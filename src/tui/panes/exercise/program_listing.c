@@ -48,16 +48,17 @@ static struct listed_line fit_line(const struct canvas *c, struct bytes command,
 	struct buf safe = {0};
 
 	text_safe(&safe, command, true);
-	condense(&l.command, CONDENSE_COMMAND, buf_str(&safe), may_wrap ? INT_MAX : columns);
+	condense_command(&l.command, buf_bytes(&safe), may_wrap ? INT_MAX : columns);
 	int room = columns - canvas_width(c, buf_bytes(&l.command)) - GAP;
 	buf_clear(&safe);
 	text_safe(&safe, output, true);
 	while (safe.n && safe.p[safe.n - 1] == '\n')
 		safe.p[--safe.n] = 0;
-	l.has_reply_row =
-	    !condense(&l.reply, CONDENSE_RESPONSE, buf_str(&safe), room) && may_wrap && safe.n;
+	struct output reply = {.text = buf_bytes(&safe)};
+
+	l.has_reply_row = !condense(&l.reply, NULL, reply, room) && may_wrap && safe.n;
 	if (l.has_reply_row)
-		condense(&l.reply, CONDENSE_RESPONSE, buf_str(&safe), columns);
+		condense(&l.reply, NULL, reply, columns);
 	if (may_wrap)
 		l.command_rows = text_rows(c, buf_str(&l.command), columns);
 	buf_free(&safe);

@@ -50,11 +50,16 @@ static void draw_request(struct canvas *c, struct rect r, const struct schedule_
 	int room = r.w - min_int(reply_width, max_int(r.w / 3, ARROW + (int)strlen("SUCCESS OK")));
 	struct buf command = {0}, reply = {0};
 
-	condense(&command, CONDENSE_COMMAND, buf_str(&row->text), room);
+	condense_command(&command, buf_bytes(&row->text), room);
 	int x = draw_bytes(c, r.x, r.y, room, st, buf_bytes(&command), false);
 	if (row->reply.n) {
 		x = canvas_puts(c, x, r.y, STYLE_HINT, " → ");
-		condense(&reply, CONDENSE_RESPONSE, row->reply.p, r.x + r.w - x);
+		struct output_part all = {.end = row->reply.n,
+					  .kind = row->failed ? OUTPUT_ERROR : OUTPUT_RESPONSE};
+
+		condense(&reply, NULL,
+			 (struct output){buf_bytes(&row->reply), .parts = &all, .nparts = 1},
+			 r.x + r.w - x);
 		draw_bytes(c, x, r.y, r.x + r.w - x, row->failed ? STYLE_ERROR_TEXT : STYLE_HINT,
 			   buf_bytes(&reply), false);
 	}

@@ -1,12 +1,9 @@
-/* What the three forms of the store's pane share: the main view (overview.c),
- * two tables as `show store` prints them (table.c), and folders where it is open
- * (tree.c). */
+/* What the two forms of the store's pane share: the main view (overview.c), and the tree of keys
+ * where it is open (tree.c, table.c). */
 #ifndef PANES_STORE_H
 #define PANES_STORE_H
 
 #include "tui/layout/scene.h"
-
-enum { STORE_KEYS_MAX = 64 };
 
 static inline const struct mvcc *store_of(const struct scene *s)
 {
@@ -20,16 +17,15 @@ bool store_key_is_shown(const struct scene *s, struct bytes key);
 /* "revision 4   keys 1   rows 3", as much as w columns hold; a quiz hides the numbers. */
 void store_put_summary(const struct scene *s, struct buf *b, const struct mvcc *m, int w);
 
-/* Where the columns of the two tables are; of a narrow pane there is only one, the text itself. */
+/* Where the columns of the key index are; of a narrow pane there is only one, the text itself. */
 struct store_table {
 	bool wide;
 	int x, end;
-	int generations, create_of_key, version_of_key; /* of the key index */
-	int key, value, numbers;			/* of bbolt */
+	int generations, create_of_key, version_of_key;
 };
 
-/* Lays the columns out for keys and values of these widths, or less where there is no room. */
-struct store_table store_table_of(struct rect r, int key_w, int value_w);
+/* Lays the columns out for keys of this width, or less where there is no room. */
+struct store_table store_table_of(struct rect r, int key_w);
 void store_draw_key_heads(struct canvas *c, const struct store_table *t, int y);
 void store_draw_key(const struct scene *s, struct canvas *c, const struct store_table *t, int y,
 		    const struct key_index_view *k);

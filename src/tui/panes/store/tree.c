@@ -248,7 +248,7 @@ static void draw_folder_cells(struct canvas *c, const struct scale *t, int y, co
 
 static struct store_table table_in(struct rect r)
 {
-	return store_table_of((struct rect){r.x + INDENT, r.y, r.w - INDENT, r.h}, r.w / 2, 8);
+	return store_table_of((struct rect){r.x + INDENT, r.y, r.w - INDENT, r.h}, r.w / 2);
 }
 
 static void draw_node(const struct scene *s, struct canvas *c, struct rect r, int y,

@@ -1,0 +1,166 @@
+/* CLIENT shows a value whole, cuts it with a mark, or leaves its command out.  It never alters one. */
+#include "support.h"
+
+#include <stdio.h>
+
+#include "base/prng.h"
+#include "tui/panes/condense.h"
+
+/* Each value has these marks around a text that looks like a key, an error or an event. */
+#define BEGIN "<"
+#define END ">"
+
+static const char *const lookalikes[] = {"/srv/app/v2",
+					 "x /srv/app/current",
+					 "a=/srv/app/b",
+					 "Error: etcdserver: mvcc: x",
+					 "w1: DELETE /srv/app/a (mod 3)",
+					 "a (create 2 mod 2)",
+					 "{\"k\":\"/srv/app/x\"}",
+					 "a → b; \"c\""};
+
+enum { LOOKALIKES = sizeof lookalikes / sizeof *lookalikes };
+
+static void load(struct rig *r, const char *text)
+{
+	struct scope script = {0};
+	struct buf err = {0};
+
+	rig_open_bare(r, 3);
+	assert_true(scope_parse(&script, "values.scope", bytes_of(text), &err));
+	assert_true(player_load(r->p, &script, &err));
+	player_goto(r->p, 1, 0);
+	scope_free(&script);
+	buf_free(&err);
+}
+
+/* Appends the rows of CLIENT, without spaces and newlines, since a value may be wrapped. */
+static void put_client(struct buf *out, struct rig *r, int columns, int rows)
+{
+	rig_draw(r, columns, rows);
+	struct rect body = r->s.l.body[PANE_CLIENT];
+
+	for (int y = body.y; y < body.y + body.h; y++)
+		for (int x = body.x; x < body.x + body.w; x++) {
+			char utf8[4];
+			uint32_t code = canvas_at(&r->c, x, y)->code;
+
+			if (code != ' ')
+				buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
+		}
+}
+
+/* Does the text begin with a whole value, or with the start of one and the mark of a cut? */
+static bool begins_with_value(const char *text, size_t *whole)
+{
+	for (size_t i = 0; i < LOOKALIKES; i++) {
+		const char *shown = text, *value = lookalikes[i];
+
+		while (*value && (*value == ' ' || *value == *shown))
+			shown += *value++ != ' ';
+		*whole += !*value && *shown == *END;
+		if ((!*value && *shown == *END) || !strncmp(shown, "..", 2) ||
+		    !strncmp(shown, "…", strlen("…")))
+			return true;
+	}
+	return false;
+}
+
+static void put_random_step(struct buf *script, struct prng *g)
+{
+	buf_puts(script, "watch /srv --prefix --prev-kv\n#? What is stored?\n");
+	for (uint64_t n = 1 + prng_below(g, 7); n > 0; n--) {
+		const char *value = lookalikes[prng_below(g, LOOKALIKES)];
+		int key = 'a' + (int)prng_below(g, 3);
+
+		buf_printf(script, "put /srv/app/%c '" BEGIN "%s" END "'\n", key, value);
+		if (prng_below(g, 2))
+			buf_printf(script, "get /srv/app/%c\n", key);
+		if (!prng_below(g, 4))
+			buf_puts(script, "get /srv --prefix\n");
+	}
+}
+
+static void values_are_whole_or_marked(void **state)
+{
+	struct prng g = {55};
+	size_t whole = 0;
+
+	(void)state;
+	for (int i = 0; i < 60; i++) {
+		struct buf script = {0}, pane = {0};
+		struct rig r;
+
+		put_random_step(&script, &g);
+		load(&r, script.p);
+		put_client(&pane, &r, 50 + (int)prng_below(&g, 70), 20 + (int)prng_below(&g, 20));
+		for (const char *at = buf_str(&pane); (at = strchr(at, *BEGIN));)
+			if (!begins_with_value(++at, &whole))
+				fail_msg("%s%s", script.p, buf_str(&r.picture));
+		rig_close(&r);
+		buf_free(&script);
+		buf_free(&pane);
+	}
+	assert_true(whole > 60);
+}
+
+static void client_has(const char *script, const char *text)
+{
+	struct buf pane = {0};
+	struct rig r;
+
+	load(&r, script);
+	put_client(&pane, &r, 80, 24);
+	if (!strstr(buf_str(&pane), text))
+		fail_msg("no %s in\n%s", text, buf_str(&r.picture));
+	rig_close(&r);
+	buf_free(&pane);
+}
+
+static void a_path_as_a_value_keeps_its_prefix(void **state)
+{
+	(void)state;
+	client_has("#? q\nput /srv/app/current /srv/app/v2\nput /srv/app/next /srv/app/v3\n"
+		   "put /srv/app/old /srv/app/v1\nget /srv/app/current\nget /srv/app/next\n",
+		   "current→/srv/app/v2");
+}
+
+static void a_value_that_occurs_in_the_command_is_kept(void **state)
+{
+	(void)state;
+	client_has("put /routes/a /\nput /routes/b /auth\n#? q\nput a 1\nput b 1\nput c 1\n"
+		   "put d 1\nget /routes --prefix\nput w 1\n",
+		   "/routes/a//routes/b/auth");
+}
+
+static void only_the_keys_of_a_command_are_shortened(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"put /srv/app/a /srv/app/b", "put a /srv/app/b"},
+	    {"as x put --lease 7 /srv/app/a '/srv/app/\"b\"'",
+	     "as x put --lease 7 a '/srv/app/\"b\"'"},
+	    {"txn if 'value(\"/srv/a\") = \"/srv/b\"' then 'put /srv/a /srv/c'",
+	     "txn if value(a) = /srv/b then put a /srv/c"},
+	    {"txn\nmod(\"/srv/a\") > \"0\"\n\nput /srv/a /srv/c\nend",
+	     "txn  mod(a) > 0  put a /srv/c  end"}};
+	struct buf line = {0};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		condense_command(&line, bytes_of(cases[i][0]), 1);
+		assert_string_equal(buf_str(&line), cases[i][1]);
+	}
+	buf_free(&line);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(values_are_whole_or_marked),
+	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
+	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),
+	    cmocka_unit_test(only_the_keys_of_a_command_are_shortened),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
