@@ -197,9 +197,10 @@ void change_put_lease_comment(struct buf *out, const struct key_value *kv)
 			   (uint64_t)kv->lease);
 }
 
-void change_put_request(struct buf *out, const struct key_value *kv)
+void change_put_request(struct buf *out, const struct key_value *kv, bool ignore_lease)
 {
-	buf_puts(out, kv->deleted ? "del -- " : "put -- ");
+	buf_printf(out, "%s %s-- ", kv->deleted ? "del" : "put",
+		   ignore_lease ? "--ignore-lease " : "");
 	text_quote(out, kv->key);
 	if (!kv->deleted) {
 		buf_putc(out, ' ');

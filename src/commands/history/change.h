@@ -32,7 +32,8 @@ void change_report_origin(struct buf *out, const struct change_head *head);
 void change_begin_script(struct buf *out, const struct store *s, const char *purpose);
 /* Appends a comment line of that script if the key had a lease. */
 void change_put_lease_comment(struct buf *out, const struct key_value *kv);
-/* Appends a line for `etcdctl txn` that puts a key, without its lease, or deletes it. */
-void change_put_request(struct buf *out, const struct key_value *kv);
+/* Appends a line for `etcdctl txn` that deletes a key, or puts it without a lease.  With
+ * `ignore_lease` the key must exist, and keeps the lease that it has. */
+void change_put_request(struct buf *out, const struct key_value *kv, bool ignore_lease);
 
 #endif

@@ -3,7 +3,9 @@
 
 #include "commands/history/change.h"
 #include "commands/history/history.h"
+#include "base/text.h"
 #include "datadir/member/entry_text.h"
+#include "datadir/member/leased_keys.h"
 #include "shell/output/report.h"
 
 enum { OLD, NEW, SIDES };
@@ -111,21 +113,56 @@ struct diff_counts history_count_differences(struct diff_side from, struct diff_
 	return counts;
 }
 
-static bool put_script(const struct history_call *call, const struct merge *m)
+/* 0: the old side lacks the key, or the key has no lease there. */
+static int64_t old_lease(const struct merge *m)
+{
+	const struct store *s = m->stores[OLD];
+	struct key_value kv;
+
+	return m->at[OLD] && s->ops->fetch(s, m->at[OLD], &kv) ? kv.lease : 0;
+}
+
+/* A key that keeps its lease may have expired when the script runs, and then stays deleted. */
+static void put_transaction(struct buf *out, const struct key_value *kv, bool keeps_lease)
+{
+	buf_putc(out, '\n');
+	if (!keeps_lease)
+		change_put_lease_comment(out, kv);
+	buf_puts(out, "etcdctl \"$@\" txn <<'END'\n");
+	if (keeps_lease) {
+		buf_puts(out, "create(");
+		text_quote(out, kv->key);
+		buf_puts(out, ") > \"0\"\n");
+	}
+	buf_putc(out, '\n');
+	change_put_request(out, kv, keeps_lease);
+	buf_puts(out, "\n\nEND\n");
+}
+
+/* etcdctl cannot grant a lease with a given ID, so a key can keep only the lease that it still has. */
+static bool put_script(const struct history_call *call, const struct merge *m,
+		       struct leased_keys *leased)
 {
 	struct key_value kv = {.key = m->key, .deleted = true};
+	int64_t current_lease = old_lease(m);
 
 	if (m->at[NEW] && !m->stores[NEW]->ops->fetch(m->stores[NEW], m->at[NEW], &kv)) {
 		buf_puts(call->out, "\necho 'This script is incomplete.' >&2; exit 1\n");
 		buf_puts(call->message, error_text(ERR_COMPACTED));
 		return false;
 	}
-	buf_putc(call->out, '\n');
-	change_put_lease_comment(call->out, &kv);
-	buf_puts(call->out, "etcdctl \"$@\" txn <<'END'\n\n");
-	change_put_request(call->out, &kv);
-	buf_puts(call->out, "\n\nEND\n");
+	enum leased_key_fate fate =
+	    kv.lease ? leased_keys_decide(leased, kv.key, kv.lease == current_lease)
+		     : LEASED_KEY_PERMANENT;
+	if (fate != LEASED_KEY_LEFT_OUT)
+		put_transaction(call->out, &kv, fate == LEASED_KEY_KEEPS_LEASE);
 	return true;
+}
+
+static void report_leased(const struct history_call *call, const struct leased_keys *leased)
+{
+	leased_keys_put_comments(leased, call->out);
+	leased_keys_report(leased, HOW_TO_SELECT_LEASED, call->message);
 }
 
 static void put_difference(const struct history_call *call, const struct merge *m)
@@ -170,6 +207,7 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	struct selection selection = selection_read(call->shell, call->p, KEY_ARGUMENT);
 	bool script = flag_named(call->p, "script").number && !call->json, found = false,
 	     complete = true;
+	struct leased_keys leased = {.requested = selection.asks_for_leased};
 
 	if (!selection_check(&selection, from.store, to.store, call->message))
 		return false;
@@ -190,11 +228,14 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 			continue;
 		found = true;
 		if (script)
-			complete = put_script(call, &m);
+			complete = put_script(call, &m, &leased);
 		else
 			put_difference(call, &m);
 	}
 	merge_end(&m);
+	if (complete)
+		report_leased(call, &leased);
+	leased_keys_free(&leased);
 	if (call->json)
 		buf_puts(call->out, "]}\n");
 	else if (!found)

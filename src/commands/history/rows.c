@@ -31,7 +31,8 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 		command_fail(s, j, STATUS_ERROR, "%s", buf_str(&message));
 	} else {
 		if (message.n && !call.json)
-			buf_printf(call.out, "# %s\n", message.p);
+			buf_printf(call.out, "# %s%s", message.p,
+				   message.p[message.n - 1] == '\n' ? "" : "\n");
 		command_end(j);
 	}
 	buf_free(&message);

@@ -38,6 +38,8 @@ struct selection selection_read(struct shell *s, const struct parsed *p, size_t 
 
 	if (argument >= p->args.n || flag_named(p, "prefix").number)
 		selection.range = command_prefix(s, selection.range.key);
+	selection.asks_for_leased = !selection.range.end.n || selection.kinds.n ||
+				    (flag_named(p, "exclude").set && !selection.excluded.n);
 	return selection;
 }
 

@@ -9,7 +9,10 @@ struct selection {
 	struct key_range range;
 	struct bytes ns, kinds, excluded, contained; /* empty: no restriction */
 	const char *empty_flag; /* the name of a flag that was given without a value; NULL: none */
+	bool asks_for_leased;	/* by a single key, --kind or --exclude='' */
 };
+
+#define HOW_TO_SELECT_LEASED "name one to restore it, or give --exclude='' for all"
 
 /* clang-format off */
 #define PREFIX_FLAG {.name = "prefix", .type = FLAG_BOOL, .help = "select every key with the given prefix"}

@@ -77,30 +77,51 @@ static struct bytes lease_name(const int64_t *id)
 	return (struct bytes){(const char *)id, sizeof *id};
 }
 
-static void grant_lost_lease(struct applier *a, int64_t id)
+/* Until applier_end, a lost lease exists, so that its puts succeed and its revoke deletes its keys. */
+static void assume_lease(struct applier *a, int64_t id)
 {
-	enum { YEAR_S = 365 * 24 * 3600 };
-	struct request grant = {.kind = REQ_LEASE_GRANT, .grant = {.id = id, .ttl = YEAR_S}};
+	struct bytes name = lease_name(&id);
 	uint32_t ignored;
+	int64_t ttl;
 
-	if (!id || lessor_find(&a->member->lessor, id) ||
-	    names_find(&a->revoked, lease_name(&id), &ignored))
-		return;
-	replay_unchecked(a->member, &grant);
-	notes_add(&a->source->notes,
-		  "WARNING: leases that the database has lost but the WAL uses were granted again "
-		  "for a year; after the restore, `etcdctl lease list` lists all leases, and "
-		  "`etcdctl lease revoke` deletes a lease with its keys");
+	if (!names_find(&a->revoked, name, &ignored) &&
+	    lessor_grant(&a->member->lessor, id, 0, 0, &ttl) == ERR_NONE)
+		names_add(&a->assumed, name, bytes_hash(name));
 }
 
-static void grant_lost_leases(struct applier *a, const struct request *r, size_t n)
+static void assume_leases_of_keys(struct applier *a)
+{
+	struct row_list found = {0};
+
+	mvcc_range(&a->member->store, (struct key_range){.end = BYTES("\0")}, 0, 0, &found);
+	for (size_t i = 0; i < found.rows.n; i++) {
+		const struct row *row = found.rows.v[i];
+		if (!row_lease(row))
+			continue;
+		assume_lease(a, row_lease(row));
+		lessor_attach(&a->member->lessor, row_lease(row), row_key(row));
+	}
+	vec_free(&found.rows);
+}
+
+/* If the log has granted one of them again, a rescue finds that grant. */
+static void forget_assumed_leases(struct applier *a)
+{
+	for (uint32_t i = 0; i < a->assumed.ends.n; i++) {
+		int64_t id;
+		memcpy(&id, names_at(&a->assumed, i).p, sizeof id);
+		lessor_revoke(&a->member->lessor, id, NULL);
+	}
+}
+
+static void assume_leases(struct applier *a, const struct request *r, size_t n)
 {
 	for (; n--; r++) {
 		if (r->kind == REQ_PUT) {
-			grant_lost_lease(a, r->put.lease);
+			assume_lease(a, r->put.lease);
 		} else if (r->kind == REQ_TXN) {
-			grant_lost_leases(a, r->txn.success, r->txn.nsuccess);
-			grant_lost_leases(a, r->txn.failure, r->txn.nfailure);
+			assume_leases(a, r->txn.success, r->txn.nsuccess);
+			assume_leases(a, r->txn.failure, r->txn.nfailure);
 		} else if (r->kind == REQ_LEASE_REVOKE) {
 			struct bytes name = lease_name(&r->revoke.id);
 			names_add(&a->revoked, name, bytes_hash(name));
@@ -115,14 +136,17 @@ struct applier applier_begin(struct store_image *image, struct source *s, struct
 {
 	if (!image->membership.version)
 		image->membership.version = s->log.etcd_version;
-	return (struct applier){.source = s, .member = server_replay_begin(image, h), .lost = lost};
+	struct applier a = {.source = s, .member = server_replay_begin(image, h), .lost = lost};
+	if (lost.leases)
+		assume_leases_of_keys(&a);
+	return a;
 }
 
 static void apply_request(struct applier *a, const struct request *r,
 			  const struct entry_header *header)
 {
 	if (a->lost.leases)
-		grant_lost_leases(a, r, 1);
+		assume_leases(a, r, 1);
 	if (has_invalid_permission(*r)) {
 		replay_invalid_permission(a->member, r, header, &a->source->notes);
 	} else if (a->lost.users && a->member->auth.enabled && !request_is_auth(r) &&
@@ -155,6 +179,8 @@ void applier_apply(struct applier *a, const struct log_entry *e)
 
 void applier_end(struct applier *a, struct store_image *image)
 {
+	forget_assumed_leases(a);
 	server_replay_end(a->member, image);
+	names_free(&a->assumed);
 	names_free(&a->revoked);
 }

@@ -79,6 +79,7 @@ const char *key_value_read(struct key_value *kv, struct bytes row_key, struct by
 	kv->version = (int64_t)take_number(&in, 4 << 3);
 	kv->value = take_bytes(&in, 5 << 3 | 2);
 	kv->lease = (int64_t)take_number(&in, 6 << 3);
+	kv->inherits_lease = false;
 	if (in.n || (row_value.n && !kv->key.n))
 		return "its value is not a KeyValue";
 	/* Pages have no checksum, but a put says its revision twice. */

@@ -13,6 +13,7 @@ struct key_value {
 	bool deleted;
 	struct bytes key, value; /* no key: a restore has raised the revision with this row */
 	int64_t create, version, lease;
+	bool inherits_lease; /* a put in a WAL kept the key's lease, which the WAL does not show */
 };
 
 uint64_t read_be64(const char *p);

@@ -11,19 +11,12 @@
 
 #include "base/text.h"
 #include "datadir/member/database.h"
+#include "datadir/recovery/lost_leases.h"
 #include "datadir/recovery/membership.h"
 #include "datadir/recovery/passwords.h"
 #include "datadir/recovery/v2_keys.h"
 #include "datadir/recovery/verify.h"
 #include "datadir/recovery/wal_history.h"
-
-static bool has_lease(const struct store_image *image, int64_t id)
-{
-	for (size_t i = 0; id && i < image->nleases; i++)
-		if (image->leases[i].id == id)
-			return true;
-	return false;
-}
 
 /* The key's newest row, which may be a deletion; NULL: it has none. */
 static const struct row *newest_row(const struct mvcc *store, struct bytes key)
@@ -31,6 +24,25 @@ static const struct row *newest_row(const struct mvcc *store, struct bytes key)
 	struct key_index_view view;
 
 	return mvcc_index_seek(store, key, &view) && bytes_eq(view.key, key) ? view.latest : NULL;
+}
+
+/* A put that kept a lease from before the WAL has that of the stored key, which may be NULL. */
+static int64_t lease_after(const struct key_value *kv, const struct row *live)
+{
+	enum { UNKNOWN_LEASE = -1 }; /* etcd chooses only positive IDs */
+
+	if (!kv->inherits_lease)
+		return kv->lease;
+	return live ? row_lease(live) : UNKNOWN_LEASE;
+}
+
+/* live: the key's current row; NULL: it does not exist. */
+static bool is_stored(const struct key_value *kv, const struct row *live)
+{
+	if (kv->deleted)
+		return !live;
+	return live && bytes_eq(row_value(live), kv->value) &&
+	       row_lease(live) == lease_after(kv, live);
 }
 
 /* Goes back from a key's last change to one that the store should get; NULL: there is none. */
@@ -46,8 +58,7 @@ static const struct wal_change *find_lacking(const struct mvcc *store, const str
 			return NULL; /* the database has it */
 		if (c->hidden)
 			continue;
-		if (!wal_history_fetch(h, c, &kv) ||
-		    (kv.deleted ? !live : live && bytes_eq(row_value(live), kv.value)))
+		if (!wal_history_fetch(h, c, &kv) || is_stored(&kv, live))
 			return NULL;
 		bool is_stale = c->compared && newest && newest->main > c->compared;
 		bool is_doubtful = live && c->assumed && !c->compared && !c->unconditional;
@@ -65,7 +76,8 @@ static void write_change(struct store_image *image, const struct key_value *kv)
 	if (kv->deleted)
 		mvcc_txn_delete_range(&txn, (struct key_range){.key = kv->key});
 	else
-		mvcc_txn_put(&txn, kv->key, kv->value, has_lease(image, kv->lease) ? kv->lease : 0);
+		mvcc_txn_put(&txn, kv->key, kv->value,
+			     lease_after(kv, mvcc_get(&image->store, kv->key, 0)));
 	mvcc_txn_end(&txn);
 	mvcc_txn_free(&txn);
 }
@@ -197,17 +209,25 @@ static void report_unchecked(const struct source *s, struct buf *report)
 		    s->unchecked_keys, s->unchecked_keys == 1 ? "" : "s");
 }
 
-/* `replay` cannot cross a gap, so entries beyond the commit index are then kept without it.
- * Returns whether the store was rebuilt without the database. */
-static bool add_log(struct store_image *image, struct source *s, struct heap *h, struct buf *report)
+static bool has_gap(const struct source *s)
+{
+	return disk_log_continues_to(&s->log, source_applied(s)) < disk_log_last(&s->log);
+}
+
+/* `replay` cannot cross a gap, so entries beyond the commit index are then kept without it. */
+static uint64_t last_rescued_entry(struct source *s)
+{
+	uint64_t last = has_gap(s) ? disk_log_last(&s->log) : membership_commit(s);
+
+	return s->replay_is_chosen || last < source_applied(s) ? source_applied(s) : last;
+}
+
+/* Returns whether the store was rebuilt without the database. */
+static bool add_log(struct store_image *image, struct source *s, uint64_t last, struct heap *h,
+		    struct buf *report)
 {
 	uint64_t applied = source_applied(s), commit = membership_commit(s),
 		 end = disk_log_last(&s->log);
-	bool has_gap = disk_log_continues_to(&s->log, applied) < end;
-	uint64_t last = has_gap ? end : commit;
-
-	if (s->replay_is_chosen || last < applied)
-		last = applied;
 	bool rebuilt = add_entries(image, s, last, h, report);
 	if (s->lost_rows ? !rebuilt : lacks_beginning(s))
 		buf_puts(report,
@@ -224,7 +244,7 @@ static bool add_log(struct store_image *image, struct source *s, struct heap *h,
 			   " are included, although they may never have been committed\n",
 			   commit);
 	if (source_count_requests(s, last, end))
-		report_left_out(last + 1, end, has_gap, report);
+		report_left_out(last + 1, end, has_gap(s), report);
 	if (!rebuilt)
 		report_unchecked(s, report);
 	return rebuilt;
@@ -260,13 +280,17 @@ bool rescue_image(struct store_image *image, struct source *s, struct heap *h, s
 	if (!database_image(image, s, h, report))
 		return false;
 	bool lost_auth = s->lost.auth;
+	uint64_t last = 0;
 	if (source_has_log(s)) {
-		lost_auth = !add_log(image, s, h, report) && (lost_auth || lacks_beginning(s));
+		last = last_rescued_entry(s);
+		lost_auth =
+		    !add_log(image, s, last, h, report) && (lost_auth || lacks_beginning(s));
 	} else {
 		report_no_log(s, report);
 		report_unchecked(s, report);
 		compact_missing(image, &s->index, report);
 	}
+	lost_leases_settle(image, s, last, h, report);
 	passwords_hash(&image->auth, &s->log, h, report);
 	if (lost_auth && !image->auth.enabled)
 		buf_puts(report,

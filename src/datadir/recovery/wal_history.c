@@ -84,7 +84,8 @@ bool wal_history_fetch(const struct wal_history *h, const struct wal_change *c,
 				 .deleted = c->deleted,
 				 .key = wal_change_key(h, c),
 				 .value = BYTES(""),
-				 .lease = c->lease};
+				 .lease = c->lease,
+				 .inherits_lease = c->inherits_lease};
 	if (!c->value_size)
 		return true;
 	disk_log_fields(log, c->record);

@@ -20,7 +20,8 @@ struct wal_change {
 	int64_t
 	    stored_next; /* the revision of the key's next change that the database has; 0: none */
 	bool deleted;
-	bool assumed; /* nothing confirms that its transaction succeeded */
+	bool inherits_lease; /* as in struct key_value */
+	bool assumed;	     /* nothing confirms that its transaction succeeded */
 	bool
 	    unconditional; /* a deletion that is assumed only because the key may not have existed */
 	bool only_compared; /* it has happened exactly if the key's mod revision was `compared` */

@@ -237,7 +237,10 @@ static void apply_put(struct wal_reader *r, const struct put_request *p, struct 
 	uint32_t key = wal_key_number(r, p->key);
 	struct key_state s = r->keys.v[key].state;
 	struct wal_change c = {.key = key, .lease = p->ignore_lease ? s.lease : p->lease};
+	const struct wal_change *last = wal_last_change(r, key);
 
+	c.inherits_lease =
+	    p->ignore_lease && !s.lease && !r->exact && (!last || last->inherits_lease);
 	r->keys.v[key].uncertain_deletions = 0;
 	wal_attach(r, key, c.lease);
 	if (p->ignore_lease && (s.presence == UNKNOWN || s.assumed))

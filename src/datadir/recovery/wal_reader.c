@@ -166,7 +166,8 @@ static void read_unapplied(struct wal_reader *r, uint64_t last, struct heap *hea
 	struct applier auth = applier_begin(&stored, s, (struct lost_buckets){0}, heap);
 	if (!r->auth && !s->lost.users)
 		r->auth = &auth;
-	if (!r->exact && !s->lost_rows)
+	/* An empty database says nothing about the keys and leases that a restore began with. */
+	if (!r->exact && !s->lost_rows && (source_applied(s) || !s->log.restored))
 		load_database(r);
 	read_entries(r, source_applied(s), last);
 	r->auth = NULL;

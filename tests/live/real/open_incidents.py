@@ -1,10 +1,11 @@
 """Cases of open.py: incidents in which an answer of `open` could do harm."""
 
+import base64
 import json
 import shutil
 import struct
 
-from open_harness import Etcd, ours, restored, run, same, until
+from open_harness import ALL, Etcd, ours, restored, run, same, until, zero_pages
 from open_recovery import PAGE, attempt, compact, enable_auth, encoded, notes, put_if, revision_of, successor
 
 
@@ -22,7 +23,7 @@ def undeleting_a_patroni_cluster():
     m.ctl("snapshot", "save", "patroni.db")
     compact(m)
     for done in [attempt(path, "undelete", "/pg/", "--prefix") for path in ("patroni.db", m.name)]:  # from the database, and the WAL
-        assert b"never expire: 1" in done.stderr and b"at revision 8: 2; --since=1" in done.stderr, done
+        assert b"never expire: 1 (/pg/leader)" in done.stderr and b"at revision 8: 1; --since=1" in done.stderr, done
         run("sh", "-s", "--", "--endpoints", m.url, text=done.stdout)
         same("the keys", m.values(), encoded(**{"/pg/config": "x", "last": "1"}))
     same("a second script", attempt(m.name, "undelete", "/pg/", "--prefix").stdout, b"")
@@ -31,6 +32,63 @@ def undeleting_a_patroni_cluster():
     assert b'put -- "/pg/leader"' in done.stdout and b"will now never expire: 1" in done.stderr, done
     same("all keys", attempt("patroni.db", "undelete", "/pg/", "--prefix", "--since=1", "--exclude=").stdout.count(b"\nput -- "), 4)
     assert b"never expire: 1" in notes("patroni.db", "undelete", "/pg/", "--prefix", "--rev=7")
+
+
+def leases_of(m):
+    return {base64.b64decode(kv["key"]).decode(): kv.get("lease", 0) for kv in json.loads(m.ctl(*ALL))["kvs"]}
+
+
+def rolling_back_leased_keys():
+    """`diff --script` keeps a lease that the key still has, and makes a key permanent only on request."""
+    m = Etcd("rollback").start().ready()
+    for lease, key in (1, b"lock/1"), (2, b"changed"), (3, b"expires"):
+        m.post("lease/grant", ID=lease, TTL=3600)
+        revision = revision_of(m.put(key, b"old", lease=lease))
+    m.post("lease/revoke", ID=1)
+    m.put(b"changed", b"new", lease=2)
+    m.put(b"expires", b"new", lease=3)
+    m.ctl("snapshot", "save", "rollback.db")
+    m.post("lease/revoke", ID=3)
+    done = attempt("rollback.db", "diff", "end", str(revision), "--script")
+    assert b"never expire: 1 (lock/1)" in done.stderr, done
+    run("sh", "-s", "--", "--endpoints", m.url, text=done.stdout)
+    same("the keys", (m.values(), leases_of(m)), (encoded(changed="old"), {"changed": 2}))
+    m.ctl("lock", "lock", "true")
+    run("sh", "-s", "--", "--endpoints", m.url, text=ours("rollback.db", "diff end %d lock/1 --script" % revision))
+    same("the named key", leases_of(m), {"changed": 2, "lock/1": 0})
+
+
+def rescuing_leased_keys():
+    """With the bucket `lease` or the whole database lost, a key keeps its lease only if the WAL has the grant."""
+    m = Etcd("locks-origin").start().ready()
+    lost = int.from_bytes(b"LEASE", "big")
+    for n in range(PAGE // 50):
+        m.post("lease/grant", ID=lost + n, TTL=3600)
+    for n, key in enumerate([b"stored/1", b"inherited/1", b"revoked"]):
+        m.put(key, b"1", lease=lost + n)
+    m = successor(m, "locks")
+    m.post("lease/grant", ID=7, TTL=1234)
+    m.put(b"known", b"1", lease=7)
+    m.ctl("snapshot", "save", "locks.db")
+    m.post("lease/revoke", ID=lost + 2)
+    m.put(b"inherited/1", b"2", ignore_lease=True)
+    m.put(b"logged/1", b"1", lease=lost)
+    assert put_if(m, b"revoked", b"free", target="CREATE", create_revision=0)
+    m.put(b"end", b"1")
+    m.kill()
+    shutil.copy("locks.db", "locks/member/snap/db")
+    zero_pages("locks/member/snap/db", (lost + 10).to_bytes(8, "big"))
+    shutil.copytree("locks", "no-db", ignore=shutil.ignore_patterns("db"))
+    for n, (path, first, named) in enumerate([("locks", b"", b"3 (inherited/1 logged/1 stored/1)"), ("locks", b"replay\n", b"3 (inherited/1 "),
+                                              ("no-db", b"", b"2 (inherited/1 logged/1)")]):
+        done = attempt(path, text=first + b"snapshot save locks-%d.db\n" % n)
+        assert b"never expire: " + named in done.stderr, done
+        m = restored("locks-%d" % n, "locks-%d.db" % n)
+        same(path, leases_of(m), {"end": 0, "known": 7, "revoked": 0})
+        same("the leases", m.post("lease/leases")["leases"], [{"ID": "7"}])
+        same("the TTL", m.post("lease/timetolive", ID=7)["grantedTTL"], "1234")
+        m.ctl("lock", "logged", "true")
+        m.kill()
 
 
 def undeleting_single_deletions():
@@ -132,5 +190,6 @@ def counting_leases():
     assert numbers["leases"] == 1000 and 0.5 < numbers["size_of_leases"] / numbers["size_in_use"] < 1, numbers
 
 
-CASES = (undeleting_a_patroni_cluster, undeleting_single_deletions, verifying_skipped_entries, verifying_rejected_entries,
+CASES = (undeleting_a_patroni_cluster, rolling_back_leased_keys, rescuing_leased_keys,
+         undeleting_single_deletions, verifying_skipped_entries, verifying_rejected_entries,
          verifying_a_new_database, rescuing_without_authentication, counting_leases)

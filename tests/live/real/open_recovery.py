@@ -81,7 +81,7 @@ def rescuing_failed_requests():
 
 
 def rescuing_lost_buckets():
-    """Writes that only the WAL has are kept, although their lease and their user are lost."""
+    """Writes that only the WAL has are kept although their user is lost.  A key whose lease is lost is named."""
     m = Etcd("buckets-origin").start(flags=["--bcrypt-cost=4"]).ready()
     lease = int.from_bytes(b"LEASE", "big")
     for n in range(PAGE // 50):
@@ -99,11 +99,13 @@ def rescuing_lost_buckets():
     for marker in b"LEASE", b"u" * 100:
         zero_pages("buckets/member/snap/db", marker)
     warnings = notes("buckets", "snapshot", "save", "locked-out.db")
-    assert b"applied without a permission check" in warnings and b"granted again" in warnings and b"locked out" in warnings, warnings
+    assert b"applied without a permission check" in warnings and b"never expire: 1 (leased)" in warnings and b"locked out" in warnings, warnings
     assert b"no user has the root role" in ours("locked-out.db", "verify")
     m = Etcd("new-cluster").start().ready()
-    run("sh", "-s", "--", "--endpoints", m.url, text=ours("locked-out.db", "undelete '' --prefix --rev=end --exclude="))
-    same("copied keys", m.values(), encoded(stored="1", leased="2", plain="3"))
+    run("sh", "-s", "--", "--endpoints", m.url, text=ours("locked-out.db", "undelete '' --prefix --rev=end"))
+    same("copied keys", m.values(), encoded(stored="1", plain="3"))
+    run("sh", "-s", "--", "--endpoints", m.url, text=ours("locked-out.db", "undelete leased"))
+    same("with the named key", m.values(), encoded(stored="1", leased="2", plain="3"))
 
 
 def rescuing_across_gap():

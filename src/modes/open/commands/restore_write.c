@@ -165,9 +165,9 @@ static void put_request(struct transaction *t, struct restore_plan *plan,
 		revive_without_owners(&detached, kv.value);
 		kv.value = buf_bytes(&detached);
 	}
-	plan->leased += kv.lease != 0;
+	plan->leased += kv.lease || kv.inherits_lease;
 	change_put_lease_comment(&t->comments, &kv);
-	change_put_request(&t->puts, &kv);
+	change_put_request(&t->puts, &kv, false);
 	buf_free(&revived);
 	buf_free(&detached);
 }

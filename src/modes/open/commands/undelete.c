@@ -6,6 +6,7 @@
 
 #include "base/os/new_file.h"
 #include "commands/history/change.h"
+#include "datadir/member/leased_keys.h"
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
 #include "modes/open/commands/query.h"
@@ -18,7 +19,7 @@ struct undelete {
 	int64_t now;
 	int64_t since; /* deletions before it do not count */
 	bool as_yaml;
-	bool skips_expiring;
+	struct leased_keys leased;
 	const char *path; /* of the file to write; NULL: standard output */
 	struct restore_plan plan;
 	size_t written, lost;
@@ -26,7 +27,6 @@ struct undelete {
 	const struct change
 	    *accident; /* the deletion of a namespace or of many keys; may be NULL */
 	bool is_namespace;
-	size_t expiring;   /* left out by skips_expiring */
 	size_t unsearched; /* their values are compacted, so --contains cannot decide */
 };
 
@@ -81,22 +81,21 @@ static bool read_options(struct query *q, struct undelete *u)
 		return false;
 	file_store_check_digest(&u->store);
 	file_store_check_digest(&u->target);
-	u->skips_expiring = u->selection.range.end.n && !u->selection.kinds.n &&
-			    (!query_flag(q, "exclude").set || u->selection.excluded.n);
+	u->leased.requested = u->selection.asks_for_leased;
 	u->as_yaml = output.set;
 	return read_revisions(q, u);
 }
 
 /* ---- selecting ---- */
 
-/* A restored key has no lease, so a lock or a registration would stay for ever.  The path decides for
- * the Kubernetes keys whose value is compacted.  `value` may be NULL. */
+/* Did the key have a lease?  The path decides for the Kubernetes keys whose value is compacted.
+ * `value` may be NULL. */
 static bool is_expiring(const struct store *s, struct bytes key, const struct change *value)
 {
 	struct key_path path = key_path_of(key);
 	struct key_value kv;
 
-	return (value && s->ops->fetch(s, value, &kv) && kv.lease) ||
+	return (value && s->ops->fetch(s, value, &kv) && (kv.lease || kv.inherits_lease)) ||
 	       (bytes_is(path.root, "/registry/") &&
 		key_path_is_kind(&path, BYTES("events,masterleases,peerserverleases")));
 }
@@ -109,9 +108,12 @@ static void add_if_matching(struct undelete *u, const struct change *c)
 
 	if (value && !selection_has_value(&u->selection, s, value))
 		return;
-	if (u->skips_expiring && is_expiring(s, head.key, value))
-		u->expiring++;
-	else if (!value && u->selection.contained.n)
+	/* The script cannot grant a lease.  If the cluster still has it, its holder may have deleted the
+	 * key to release a lock, and would keep the restored key alive. */
+	if (is_expiring(s, head.key, value) &&
+	    leased_keys_decide(&u->leased, head.key, false) == LEASED_KEY_LEFT_OUT)
+		return;
+	if (!value && u->selection.contained.n)
 		u->unsearched++;
 	else
 		restore_plan_add(&u->plan, c);
@@ -153,6 +155,13 @@ static bool was_expiring(const struct store *s, const struct change *deletion)
 	return is_expiring(s, s->ops->head(s, deletion).key, s->ops->before(s, deletion));
 }
 
+/* Would `--since=1` restore the deleted key? */
+static bool is_restorable(const struct undelete *u, const struct change *deletion)
+{
+	return (u->leased.requested || !was_expiring(&u->store, deletion)) &&
+	       selection_has_value(&u->selection, &u->store, deletion);
+}
+
 /* The first of the most deletions that share a revision, unless all those keys had leases.  NULL:
  * each key was deleted alone, or it would leave out at least as many keys as it has. */
 static const struct change *find_largest_deletion(const struct undelete *u, const change_list *list)
@@ -172,7 +181,7 @@ static const struct change *find_largest_deletion(const struct undelete *u, cons
 		}
 		for (size_t i = first; i < end; i++)
 			earlier += file_store_may_be_last(s, list->v[i], u->now) &&
-				   !(u->skips_expiring && was_expiring(s, list->v[i]));
+				   is_restorable(u, list->v[i]);
 	}
 	return most > left_out ? largest : NULL;
 }
@@ -202,7 +211,7 @@ static void select_deleted(struct undelete *u, bool has_since)
 		if (!file_store_may_be_last(s, deletions.v[i], u->now))
 			continue;
 		if (u->accident && restore_precedes(s, deletions.v[i], u->accident))
-			u->earlier++;
+			u->earlier += is_restorable(u, deletions.v[i]);
 		else
 			add_if_matching(u, deletions.v[i]);
 	}
@@ -323,12 +332,7 @@ static void tell_what_is_missing(struct query *q, const struct undelete *u)
 
 static void tell_what_is_skipped(struct query *q, const struct undelete *u)
 {
-	if (u->expiring)
-		buf_printf(
-		    q->message,
-		    "keys with a lease, such as locks and Events, left out because they would "
-		    "never expire: %zu; name one to restore it, or give --exclude='' for all\n",
-		    u->expiring);
+	leased_keys_report(&u->leased, HOW_TO_SELECT_LEASED, q->message);
 	if (u->plan.leased)
 		buf_printf(q->message,
 			   "restored keys that had a lease, and will now never expire: %zu\n",
@@ -349,7 +353,7 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 		return "a compaction has removed the last value: open an older backup";
 	if (u->plan.items.n)
 		return "none of the keys can be restored in this format";
-	if (u->expiring || u->unsearched || u->earlier)
+	if (leased_keys_left_out(&u->leased) || u->unsearched || u->earlier)
 		return "no key is left to restore";
 	if (u->target.data != u->store.data)
 		return "none of the selected keys is missing from the later file";
@@ -390,6 +394,7 @@ static void run_undelete(struct query *q)
 		file_store_warn_of_untraced(&u.store, u.selection.range, u.since, &u.plan.warnings);
 	query_warn_of_undecodable(q, &u.plan.warnings); /* the script repeats these warnings */
 	u.written = (u.as_yaml ? restore_put_manifests : restore_put_script)(&text, &u.plan);
+	leased_keys_put_comments(&u.leased, &text);
 	for (size_t i = 0; i < u.plan.items.n; i++)
 		u.lost += !u.plan.items.v[i].value;
 	buf_put_bytes(q->message, buf_bytes(&u.plan.warnings));
@@ -400,6 +405,7 @@ static void run_undelete(struct query *q)
 	if (q->result == INSPECT_OK || u.earlier)
 		tell_what_is_missing(q, &u);
 	tell_what_is_skipped(q, &u);
+	leased_keys_free(&u.leased);
 	restore_plan_free(&u.plan);
 	buf_free(&text);
 }
