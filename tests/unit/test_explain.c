@@ -257,6 +257,9 @@ static void log_records_are_not_joined(void **state)
 	(void)state;
 	assert_report("Mar  4 09:15:20 etcd: ready\nMar  4 09:15:21 a: too many open files",
 		      "not known*");
+	assert_report(
+	    "2026-03-04 09:15:21.1 C | etcdmain: wal: crc mismatch\npanic: wal: crc mismatch\n",
+	    "*Time: 2026-03-04 09:15:21; last on line 2\n*");
 }
 
 static void a_short_gap_ends_at_a_colon(void **state)
@@ -319,6 +322,8 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	assert_report("panic: tocommit(3730) is out of range [lastIndex(0)]. Was the raft log "
 		      "corrupted, truncated, or lost?",
 		      "*  Fix *");
+	assert_report("lease 32697e065bb41204 expired or revoked.",
+		      "*Either the lease expired*got no response*  Fix *");
 	assert_report("replace-member", "To replace a member:\n1. *");
 }
 
@@ -328,6 +333,10 @@ static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **stat
 	    "{\"msg\":\"rejected connection on client endpoint\",\"error\":\"tls: failed to verify "
 	    "certificate: x509: certificate has expired or is not yet valid: current time "
 	    "2026-12-26T07:55:06Z is after 2026-12-25T07:55:03Z\"}",
+	    "wal: max entry size limit exceeded, recBytes: 908, fileSize(4096) - offset(4000) - "
+	    "padBytes(4) = entryLimit(92)",
+	    "[wal] max entry size limit exceeded when decoding \"0-0.wal\", recBytes: 908, "
+	    "fileSize(4096) - offset(4000) - padBytes(4) = entryLimit(92)",
 	    "request sent was ignored (cluster ID mismatch: "
 	    "peer[8e9e05c52164694d]=cdf818194e3a8c32, local=7e27652122e8b2ae)",
 	    "request cluster ID mismatch (got cdf818194e3a8c32 want 7e27652122e8b2ae)",

@@ -387,10 +387,12 @@ static void put_times(struct buf *out, const struct occurrences *o)
 		return;
 	buf_puts(out, "  Time: ");
 	text_safe(out, buf_bytes(&o->first_time), false);
-	if (o->count > 1) {
+	if (o->count > 1 && o->last_time.n) {
 		buf_puts(out, " to ");
 		text_safe(out, buf_bytes(&o->last_time), false);
 		buf_printf(out, " (line %zu)", o->last_line);
+	} else if (o->count > 1) {
+		buf_printf(out, "; last on line %zu", o->last_line);
 	}
 	buf_putc(out, '\n');
 }

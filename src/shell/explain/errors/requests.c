@@ -67,17 +67,27 @@ static const struct known_error rows[] = {
      .procedure = PROCEDURE_RECLAIM,
      .rank = RANK_ROOT_CAUSE,
      .demos = {10, 28}},
-    {.patterns =
-	 PATTERNS("etcdserver: requested lease not found",
-		  "failed to revoke <lease>lease not found", "lease <id> already expired",
-		  "lease <id> is expired or revoked", "requested lease not found",
-		  "{err is |\"error\":\"|desc = }lease not found", "lease <~> expired or revoked"),
+    {.patterns = PATTERNS("etcdserver: requested lease not found",
+			  "failed to revoke <lease>lease not found", "lease <id> already expired",
+			  "lease <id> is expired or revoked", "requested lease not found",
+			  "{err is |\"error\":\"|desc = }lease not found"),
      .cause = "No lease has this ID: it expired, was revoked or never existed. Its keys are "
 	      "deleted too.",
      .commands = {"etcdctl lease timetolive ID --keys"},
      .fix = "Grant a new lease and write the keys again. A program that held a lock with the old "
 	    "lease must stop its work first. If the lease expired despite keepalives, look for a "
 	    "stall of etcd or the client. If a revoke returned the error, no action is needed.",
+     .demos = {6, 17}},
+    {.title = "a keep-alive has ended",
+     .patterns = PATTERNS("lease <~> expired or revoked"),
+     .cause =
+	 "Either the lease expired or was revoked, and its keys are deleted. Or etcdctl got no "
+	 "response in time, because of a wrong endpoint, the network or a lost quorum, and the "
+	 "lease and its keys may still exist.",
+     .commands = {CHECK_HEALTH, "etcdctl lease timetolive ID --keys  # needs a quorum"},
+     .fix = "A program that holds a lock with the lease must stop its work. Restore the connection "
+	    "or the quorum. If the lease still has time, run `etcdctl lease keep-alive ID` again. "
+	    "Only if it has expired, grant a new lease and write the keys again.",
      .demos = {6, 17}},
     {.title = "an expired lease is not revoked",
      .patterns = PATTERNS("granted with TTL(<~>), remaining(-<~>s)", "remaining(-<~>s)"),

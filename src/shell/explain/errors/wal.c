@@ -27,7 +27,9 @@ static const struct known_error rows[] = {
      .severity = SEVERITY_FATAL,
      .demos = {30, 22}},
     {.title = "max entry size limit exceeded",
-     .patterns = PATTERNS("{wal: |[wal] |<^>}max entry size limit exceeded"),
+     .patterns = PATTERNS("{wal: |[wal] |<^>}max entry size limit exceeded",
+			  "{wal: |[wal] |<^>}max entry size limit exceeded<file>, recBytes: <~>, "
+			  "fileSize(<~>) - offset(<~>) - padBytes(<~>) = entryLimit("),
      .unless = "repaired wal",
      .cause = "A WAL record has an impossible length. The last WAL file was truncated, often by a "
 	      "full disk. Older releases also reject a valid record above 10 MiB.",
