@@ -133,3 +133,19 @@ struct store_parting stores_part(struct index *a, struct index *b)
 	p.revision = last;
 	return p;
 }
+
+/* An entry adds at most one revision, and takes none away. */
+static bool is_too_far_ahead(const struct source *a, const struct source *b)
+{
+	uint64_t entries =
+	    source_applied(a) > source_applied(b) ? source_applied(a) - source_applied(b) : 0;
+
+	return source_applied(a) && source_applied(b) && a->index.revision > b->index.revision &&
+	       (uint64_t)(a->index.revision - b->index.revision) > entries;
+}
+
+bool members_have_diverged(const struct source *a, const struct source *b, struct store_parting p)
+{
+	return a->log.cluster && a->log.cluster == b->log.cluster &&
+	       (p.kind == PARTING_CONFLICT || is_too_far_ahead(a, b) || is_too_far_ahead(b, a));
+}

@@ -29,5 +29,8 @@ struct store_parting {
 };
 /* Compares the keys at the later of the two compactions, and then every row behind it. */
 struct store_parting stores_part(struct index *a, struct index *b);
+/* Are they members of one cluster that cannot have applied the same entries to the same store?
+ * p is the parting of their stores. */
+bool members_have_diverged(const struct source *a, const struct source *b, struct store_parting p);
 
 #endif

@@ -11,8 +11,9 @@ static const struct known_error divergence = {
 	"bugs, as in 3.5.0 to 3.5.2.",
     .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv",
 		 "etcdscope open DATA_DIR1 DATA_DIR2 DATA_DIR3 compare"},
-    .fix = "Replace the member whose data differs from the majority's.",
-    .procedure = PROCEDURE_REPLACE};
+    .fix = "List the keys that differ with `diff`, and copy those that the majority lacks with "
+	   "`undelete`. Only then replace the members that differ from the majority.",
+    .procedure = PROCEDURE_RECONCILE};
 
 /* NULL: the verdict has too many causes. */
 static const struct known_error *error_of(enum health health)
@@ -29,6 +30,27 @@ static const struct known_error *error_of(enum health health)
 	}
 }
 
+/* The verdict names the groups, unless an alarm or a lost quorum takes precedence. */
+static void put_divergence(struct buf *out, const struct observation *o, enum health health)
+{
+	struct divergence d = health_divergence(o);
+	struct buf text = {0}, safe = {0};
+
+	if (!d.n)
+		return;
+	if (health != HEALTH_DIVERGED) {
+		buf_puts(&text, "The members have diverged: ");
+		divergence_put_groups(&text, &d);
+		buf_puts(&text, ". ");
+	}
+	divergence_put_risk(&text, &d);
+	text_safe(&safe, buf_bytes(&text), false);
+	buf_puts(out, "  ");
+	say_wrapped(out, safe.p, 2);
+	buf_free(&text);
+	buf_free(&safe);
+}
+
 bool verdict_explain(const struct observation *o, struct buf *out)
 {
 	struct buf verdict = {0};
@@ -37,6 +59,7 @@ bool verdict_explain(const struct observation *o, struct buf *out)
 	if (health != HEALTH_GOOD) {
 		text_safe(out, buf_bytes(&verdict), false);
 		buf_putc(out, '\n');
+		put_divergence(out, o, health);
 		if (error_of(health))
 			say_advice(out, error_of(health), "etcdscope ");
 		else

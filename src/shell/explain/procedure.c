@@ -13,7 +13,7 @@ struct step {
 static const struct step reclaim[] = {
     {.text = "Check that a majority responds, and note the current revision.",
      .commands = {"etcdctl --endpoints=A,B,C endpoint status -w json"}},
-    {.text = "Save a snapshot, because compaction deletes history.",
+    {.text = "Save a snapshot. Compaction deletes the history, which then stays only there.",
      .commands = {"etcdctl --endpoints=A snapshot save backup.db"}},
     {.text =
 	 "Compact to that revision. If the error says \"has been compacted\", go to the next step.",
@@ -23,9 +23,34 @@ static const struct step reclaim[] = {
 	     "the defragmentation succeeds, repeat this step for B, then C.",
      .commands = {"df -h DATA_DIR", "etcdctl --endpoints=A --command-timeout=5m defrag"}},
     {.text = "If DB SIZE is still near the quota, live keys fill the database. Either delete some "
-	     "and start over, or restart each member with a larger --quota-backend-bytes.",
+	     "(backup.db keeps them) and start over, or restart each member with a larger "
+	     "--quota-backend-bytes.",
      .commands = {"etcdctl --endpoints=A,B,C endpoint status -w table"}},
     {.text = "Disarm the alarm.", .commands = {"etcdctl --endpoints=A alarm disarm"}},
+    {0},
+};
+
+/* The script only creates keys, so it is safe on the diverged cluster and can run twice. */
+static const struct step reconcile[] = {
+    {.text =
+	 "Stop the clients that write. Save the data of a member of the majority (A) and of the "
+	 "member that differs (C), and keep both files. If C is down, use its data directory "
+	 "for c.db. If no majority agrees, take the member with the best data as A, and after "
+	 "step 3 rebuild the cluster from a new snapshot of A: `etcdscope why restore-snapshot`.",
+     .commands = {"etcdctl --endpoints=A snapshot save a.db",
+		  "etcdctl --endpoints=C snapshot save c.db"}},
+    {.text =
+	 "List what the replacement of C would lose. Only C has the `added` keys. For `changed` "
+	 "and "
+	 "`deleted` keys, decide which member is right. Leases, users and roles are not compared.",
+     .commands = {"etcdscope open a.db c.db diff"}},
+    {.text = "Copy the added keys, unless the majority deleted them on purpose. For each other key "
+	     "that is right on C, read and run the script of `etcdscope open a.db c.db diff a.db "
+	     "c.db KEY --script`. If a CORRUPT alarm rejects the scripts, run them after the last "
+	     "step. If several members differ, do all steps for each, with new file names and a "
+	     "leader from the majority: a new member copies the leader's data.",
+     .commands = {"etcdscope open c.db a.db undelete --missing-in=a.db --out=added.sh",
+		  "sh added.sh --endpoints=A"}},
     {0},
 };
 
@@ -39,7 +64,7 @@ static const struct step replace[] = {
     {.text = "Stop the faulty member so that nothing restarts it (systemd: stop the unit; kubeadm: "
 	     "move etcd.yaml out of /etc/kubernetes/manifests). If it restarts, it may form a new, "
 	     "empty cluster. Move its remaining data, and any --wal-dir, to a new directory on a "
-	     "persistent disk.",
+	     "persistent disk, and keep it: writes that only this member has stay only there.",
      .commands = {"mkdir OLD_DIR && mv DATA_DIR/member OLD_DIR"}},
     {.text =
 	 "Remove the member if it is listed, and add it again. If you get \"unhealthy cluster\", "
@@ -65,13 +90,14 @@ static const struct step rescue[] = {
     {.text =
 	 "Check each directory, and choose the one with the highest commit or applied index, not "
 	 "the largest file. If that directory is corrupt, compare it with the others and with a "
-	 "backup. If etcd runs with --wal-dir, pass that flag to every `etcdscope open`.",
+	 "backup. If etcd runs with --wal-dir, pass that flag to every `etcdscope open`. "
+	 "Writes that only the other directories have stay only there.",
      .commands = {"etcdscope open DATA_DIR status", "etcdscope open DATA_DIR verify"}},
     {.text =
 	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
     {.text = "If a warning says that keys may be missing and you have a backup, add the WAL to the "
-	     "backup instead.",
+	     "backup instead. Step 3 can write the first file again.",
      .commands = {"rm -f rescued.db",
 		  "etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save rescued.db"}},
     {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. To "
@@ -83,7 +109,9 @@ static const struct step rescue[] = {
 };
 
 static const struct step restore[] = {
-    {.text = "Restore the snapshot into a new directory (3.4: use etcdctl). For Kubernetes, add "
+    {.text = "Writes that the snapshot lacks stay only in the old directories; `etcdscope open "
+	     "SNAPSHOT DATA_DIR diff` lists them. Restore the snapshot into a new directory (3.4: "
+	     "use etcdctl). For Kubernetes, add "
 	     "--bump-revision=1000000000 --mark-compacted (since 3.4.27 and 3.5.10).",
      .commands = {"etcdutl snapshot restore SNAPSHOT --data-dir=NEW_DIR --name=NAME \\",
 		  "  --initial-cluster=NAME=PEER_URL \\",
@@ -91,9 +119,10 @@ static const struct step restore[] = {
     {.text = "Make etcd's user the owner of the new directory, and start one member on it, without "
 	     "the old --wal-dir.",
      .commands = {"chown -R USER NEW_DIR"}},
-    {.text = "Add the other members one at a time with `member add`. Start each one with empty "
-	     "directories and the settings that the command prints. Writes block until the second "
-	     "member runs."},
+    {.text =
+	 "Add the other members one at a time with `member add`. Start each one with new, empty "
+	 "directories and the settings that the command prints. Writes block until the second "
+	 "member runs."},
     {0},
 };
 
@@ -106,12 +135,14 @@ static const struct step repair[] = {
      .commands = {"etcdscope open backup.db verify --all-objects"}},
     {.text = "List the key's versions, and note the revision of the last good one.",
      .commands = {"etcdscope open backup.db history KEY --patch"}},
-    {.text = "Write that version over the corrupt one. If only an older backup has a good version, "
+    {.text = "Write that version over the corrupt one, which stays in backup.db. If only an older "
+	     "backup has a good version, "
 	     "use `etcdscope open backup.db OLD diff backup.db OLD KEY --script`.",
      .commands = {"etcdscope open backup.db diff end REVISION KEY --script >repair.sh",
 		  "sh repair.sh --endpoints=A"}},
     {.text = "Only if no good version is left, delete the key, and create the object again. "
-	     "Kubernetes then deletes the objects that it owns, such as a Deployment's Pods.",
+	     "Kubernetes then deletes the objects that it owns, such as a Deployment's Pods; they "
+	     "stay only in backup.db.",
      .commands = {"etcdctl --endpoints=A del KEY"}},
     {0},
 };
@@ -119,7 +150,8 @@ static const struct step repair[] = {
 static const struct step copy[] = {
     {.text =
 	 "Stop the clients. Write a script that puts all keys of a member with the newest data. "
-	 "It has no users, roles, leases or history.",
+	 "It has no users, roles, leases or history, and names the keys that it leaves out because "
+	 "they had a lease.",
      .commands = {"etcdscope open DATA_DIR undelete '' --prefix --rev=end --out=keys.sh"}},
     {.text = "Start a new cluster with new data directories, and keep the old ones. Run the script "
 	     "against it. Then create the users again.",
@@ -133,6 +165,9 @@ static const struct {
 } procedures[PROCEDURE_COUNT] = {
     [PROCEDURE_RECLAIM] = {"reclaim-space", "To reclaim space", {reclaim}},
     [PROCEDURE_REPLACE] = {"replace-member", "To replace a member", {replace}},
+    [PROCEDURE_RECONCILE] = {"reconcile-members",
+			     "To repair diverged members",
+			     {reconcile, replace}},
     [PROCEDURE_RESCUE] = {"rescue-data",
 			  "Only if no majority can be brought back, rescue the data",
 			  {stop_all, rescue, restore}},

@@ -6,12 +6,13 @@
 
 enum procedure {
 	PROCEDURE_NONE,
-	PROCEDURE_RECLAIM, /* compact, defragment, disarm */
-	PROCEDURE_REPLACE, /* replace a member */
-	PROCEDURE_RESCUE,  /* make a new cluster from one member's data */
-	PROCEDURE_RESTORE, /* make a new cluster from a snapshot */
-	PROCEDURE_REPAIR,  /* repair or delete a corrupt Kubernetes object */
-	PROCEDURE_COPY,	   /* copy the keys to a new cluster, without the users */
+	PROCEDURE_RECLAIM,   /* compact, defragment, disarm */
+	PROCEDURE_REPLACE,   /* replace a member */
+	PROCEDURE_RECONCILE, /* copy the writes of a diverged member, and replace it */
+	PROCEDURE_RESCUE,    /* make a new cluster from one member's data */
+	PROCEDURE_RESTORE,   /* make a new cluster from a snapshot */
+	PROCEDURE_REPAIR,    /* repair or delete a corrupt Kubernetes object */
+	PROCEDURE_COPY,	     /* copy the keys to a new cluster, without the users */
 	PROCEDURE_COUNT
 };
 

@@ -38,7 +38,7 @@ static void say_command(struct buf *out, const char *label, const char *program,
 static void say_procedure(struct buf *out, enum procedure procedure, const char *program)
 {
 	buf_printf(out, "  %-*s%swhy %s\n", LABEL - 2, "Steps", program, procedure_name(procedure));
-	if (procedure == PROCEDURE_REPLACE)
+	if (procedure == PROCEDURE_REPLACE || procedure == PROCEDURE_RECONCILE)
 		buf_printf(out, "%*s%swhy %s  # only if no majority can be brought back\n", LABEL,
 			   "", program, procedure_name(PROCEDURE_RESCUE));
 }

@@ -5,7 +5,7 @@ struct census {
 	unsigned responding, responding_voters;
 	unsigned voters_with_leader; /* a learner never campaigns, so it keeps a dead leader */
 	bool alarms_known, no_space, corrupt;
-	const struct observed_member *diverged, *in_doubt, *too_old; /* each may be NULL */
+	const struct observed_member *in_doubt, *too_old; /* each may be NULL */
 };
 
 static bool reports_alarm(const struct member_status *status, enum alarm_kind kind)
@@ -39,8 +39,6 @@ static struct census take_census(const struct observation *o)
 		c.responding += responds;
 		c.responding_voters += responds && !m->is_learner;
 		c.voters_with_leader += m->role > OBSERVED_LEADERLESS && !m->is_learner;
-		if (observed_has_diverged(m))
-			c.diverged = m;
 		if (!responds || !m->status)
 			continue;
 		if (m->behind && !m->agreed)
@@ -92,9 +90,25 @@ static void put_leaderless(struct buf *out, const struct census *c)
 			   c->voters, c->responding_voters == 1 ? "s" : "");
 }
 
+struct divergence health_divergence(const struct observation *o)
+{
+	struct divergence d = {0};
+
+	_Static_assert((int)MEMBERS_MAX <= DIVERGENCE_MEMBERS_MAX,
+		       "a divergence holds all members");
+	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
+		if (m->compared_revision && (m->listed || !responds_as_member(o, m->id)))
+			divergence_add(&d,
+				       (struct diverged_member){.name = m->name,
+								.revision = m->compared_revision,
+								.group = m->compared_revision});
+	return d;
+}
+
 enum health health_put_verdict(struct buf *out, const struct observation *o)
 {
 	struct census c = take_census(o);
+	struct divergence divergence = health_divergence(o);
 
 	if (!c.responding) {
 		buf_puts(out, o->login_blocked ? "UNKNOWN: the login needs a quorum"
@@ -113,8 +127,9 @@ enum health health_put_verdict(struct buf *out, const struct observation *o)
 		buf_puts(out, "CORRUPT alarm: requests are rejected");
 		return HEALTH_CORRUPT;
 	}
-	if (c.diverged) {
-		buf_printf(out, "DIVERGED: %s has a lower revision", c.diverged->name);
+	if (divergence.n) {
+		buf_puts(out, "DIVERGED: ");
+		divergence_put_groups(out, &divergence);
 		return HEALTH_DIVERGED;
 	}
 	if (c.no_space) {

@@ -2,6 +2,7 @@
 #ifndef TUI_MODEL_HEALTH_H
 #define TUI_MODEL_HEALTH_H
 
+#include "shell/explain/divergence.h"
 #include "tui/model/observation.h"
 
 enum health {
@@ -16,5 +17,7 @@ enum health {
 
 /* Appends the verdict, such as "DEGRADED: m3 does not respond".  Names are not escaped. */
 enum health health_put_verdict(struct buf *out, const struct observation *o);
+/* The members by their revisions; it has none unless some have diverged. */
+struct divergence health_divergence(const struct observation *o);
 
 #endif

@@ -41,6 +41,7 @@ struct observed_member {
 	unsigned
 	    behind;  /* comparisons in a row that showed a lower revision at one applied index */
 	bool agreed; /* some comparison has not */
+	int64_t compared_revision; /* after a divergence, at an index common to all; 0: unknown */
 	struct member_sample samples[OBSERVED_SECONDS]; /* newest first */
 };
 

@@ -48,12 +48,21 @@ has "$work/out" 'only with --skip-hash-check'
 head -c 40960 $files/monday.db >"$work/cut.db"
 is_damaged "$work/cut.db" 'cut off at 40960 of 65536 bytes'
 
+# A lock whose grant is in a purged WAL file is named, and can be asked for.
+try open "$work/lost-lease/patroni" snapshot save "$work/no-lock.db"
+has "$work/err" 'never expire: 1 (/service/pg/leader)'
+is 'keys after a rescue' "$(ask "$work/no-lock.db" get /service/ --prefix --keys-only)" /service/pg/config
+try open "$work/no-lock.db" undelete /service/pg/leader
+has "$work/out" 'put -- "/service/pg/leader" "pg1"'
+
 # compare advises the replacement once, and only for members of one cluster.
 cp -R "$work/undecodable" "$work/diverged"
 python3 -c 'import sys; sys.stdout.buffer.write(sys.stdin.buffer.read().replace(b"gone", b"done"))' \
 	<"$work/undecodable/member/snap/db" >"$work/diverged/member/snap/db"
-is 'advice for a diverged member' "$(ask "$work/undecodable" "$work/undecodable" "$work/diverged" compare | grep -c 'why replace-member')" 1
-is 'advice for databases' "$(ask "$work/undecodable/member/snap/db" "$work/diverged/member/snap/db" compare | grep -c 'why replace-member')" 0
+is 'advice for a diverged member' "$(ask "$work/undecodable" "$work/undecodable" "$work/diverged" compare | grep -c 'why reconcile-members')" 1
+ask "$work/undecodable" "$work/diverged" "$work/zero-page" compare >/dev/null
+has "$work/out" 'No majority of these members agrees'
+is 'advice for databases' "$(ask "$work/undecodable/member/snap/db" "$work/diverged/member/snap/db" compare | grep -c 'why reconcile-members')" 0
 
 # Release 4b10b4f recorded this note in other words.
 printf 'new --from=%s\n| page 4 is broken: it bears the number of another page\n' "$work/zero-page" >"$work/old.scope"

@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 import struct
 import time
 import unittest
@@ -31,13 +32,38 @@ class Outages(Case):
         self.assertNotIn("skipped", third.ctl("get", "skipped"))
         until(lambda: len({m.status()["raftAppliedIndex"] for m in members}) == 1)
         session = self.connect(members, "--plain")
-        session.expect("revisions are 2 and 3(.*\n)+.*Verdict: DIVERGED: m3")
+        session.expect("revisions are 2 and 3(.*\n)+.*Verdict: DIVERGED: m[12], m[12] at revision 3; m3 at 2")
         self.assertNotIn("healthy", session.text)
         session.send("why\nshow screen\nendpoint hashkv\n")
-        session.expect("why replace-member")
+        session.expect("minority is not ahead(.*\n)+.*why reconcile-members")
         session.expect(r"m3 .*rev(ision)? 2")
         hashes = session.expect(r"(?m)^http\S+, (\d+).*\nhttp\S+, (\d+).*\nhttp\S+, (\d+)").groups()
         self.assertTrue(hashes[0] == hashes[1] != hashes[2], hashes)
+
+    def test_a_minority_that_is_ahead_is_named_under_writes(self):
+        members = self.cluster(3)
+        members[0].ctl("snapshot", "save", str(self.directory / "old.db"))
+        for key in "abcdef":
+            members[0].fill([key])
+        members[0].ctl("snapshot", "save", str(self.directory / "new.db"))
+        for member, backup in zip(members, ("new.db", "old.db", "old.db")):
+            end_process(member.process)
+            shutil.rmtree(member.data)
+            member.ctl("snapshot", "restore", str(self.directory / backup), "--data-dir=%s" % member.data, "--name=" + member.name,
+                       "--initial-advertise-peer-urls=" + member.peer_url, member.flags[0])
+        for member in members:
+            member.start()
+        for member in members:
+            member.wait()
+        session, client = self.connect(members, "--plain", "--prefix=quiet"), members[0].client()
+        until(lambda: client.put("k") and "DIVERGED" in session.text)
+        for _ in range(20):
+            client.put("k")
+            time.sleep(0.1)
+        session.send("why\n")
+        ahead, behind = session.expect(r"DIVERGED: m1 at revision (\d+); m[23], m[23] at (\d+)\n  m1 is ahead of the majority").groups()
+        self.assertEqual(int(ahead) - int(behind), 6)
+        self.assertEqual(session.text.count("Verdict: DIVERGED"), 1)
 
     def test_writes_are_no_divergence(self):
         members = self.cluster(3)

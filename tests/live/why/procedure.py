@@ -49,6 +49,12 @@ def begin_step(steps, prose):
     if "If etcd has raised a CORRUPT alarm" in prose:
         steps.ready("C")
         return "CORRUPT" in steps.bed.succeed("etcdctl --endpoints=A alarm list")
+    if "Copy the added keys" in prose:
+        listed = re.findall(r"^(?:changed|deleted) +\w+ (\S+)", steps.output, re.M)
+        has_added = re.search("^added ", steps.output, re.M)
+        for key in sorted(set(listed) & set(steps.bed.values.get("RIGHT_ON_C", "").split(","))):
+            steps(re.search("`(.*?)`", prose)[1].replace("KEY", key) + " | sh -s -- --endpoints=A")
+        return bool(has_added)
     if "Only if no good version is left" in prose:
         return False
     if "Start a new cluster with new data directories" in prose:
@@ -62,6 +68,8 @@ def begin_step(steps, prose):
 
 
 def run_command(steps, prose, command):
+    if "If C is down, use its data directory" in prose and "=C " in command and not steps.bed.members["C"].is_running():
+        command = "ln -s DATA_DIR c.db"
     if "member remove" in command and "if it is listed" in prose:
         if not (listed := re.search(steps.bed.expand(r"^(\w+), .* PEER_URL,"), steps.output, re.M)):
             return

@@ -140,37 +140,6 @@ static void observe_member(struct observer *ob, struct observed_member *seen,
 	report_lag(ob, seen, lag_before);
 }
 
-static bool is_comparable(const struct observed_member *m)
-{
-	return m->role > OBSERVED_SILENT && m->status && m->status->raft_applied_index &&
-	       m->revision;
-}
-
-/* Members that have applied the same entries must have the same revision. */
-static void compare_revisions(struct observer *ob, struct observed_member *m)
-{
-	const struct observed_member *highest = NULL;
-	bool had_diverged = observed_has_diverged(m);
-
-	for (const struct observed_member *other = ob->members; other < ob->members + MEMBERS_MAX;
-	     other++)
-		if (other != m && is_comparable(m) && is_comparable(other) &&
-		    other->status->raft_applied_index == m->status->raft_applied_index &&
-		    (!highest || other->revision > highest->revision))
-			highest = other;
-	if (!highest)
-		return;
-	m->behind = highest->revision > m->revision ? m->behind + 1 : 0;
-	m->agreed |= !m->behind;
-	if (observed_has_diverged(m) && !had_diverged)
-		story_add(&ob->story,
-			  "%s and %s have both applied index %" PRIu64
-			  ", but their revisions are %" PRId64 " and %" PRId64
-			  ": they hold different data. Type `why`.",
-			  m->name, highest->name, m->status->raft_applied_index, m->revision,
-			  highest->revision);
-}
-
 static bool has_member(const struct remote *r, uint64_t id)
 {
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
@@ -194,8 +163,8 @@ static void observe_members(struct observer *ob, bool new_second)
 			observe_member(ob, &ob->members[i], &r->members[i]);
 		else
 			ob->members[i] = (struct observed_member){0};
-	for (unsigned i = 0; new_second && i < MEMBERS_MAX; i++)
-		compare_revisions(ob, &ob->members[i]);
+	if (new_second)
+		revision_check_turn(&ob->revisions, ob->members, &ob->story);
 	o->nmembers = 0;
 	for (unsigned i = 0; i < MEMBERS_MAX; i++)
 		if (remote_member_exists(&r->members[i]))
@@ -203,12 +172,15 @@ static void observe_members(struct observer *ob, bool new_second)
 	o->login_blocked = !r->token && r->login_failure;
 }
 
+/* The revisions of diverged members change with every write, which is no news. */
 static void report_verdict(struct observer *ob)
 {
 	struct buf verdict = {0};
+	bool had_diverged = ob->has_diverged;
 
-	health_put_verdict(&verdict, &ob->story.now);
-	if (!bytes_eq(buf_bytes(&verdict), buf_bytes(&ob->verdict)))
+	ob->has_diverged = health_put_verdict(&verdict, &ob->story.now) == HEALTH_DIVERGED;
+	if (!(had_diverged && ob->has_diverged) &&
+	    !bytes_eq(buf_bytes(&verdict), buf_bytes(&ob->verdict)))
 		story_add(&ob->story, "Verdict: %s.", verdict.p);
 	buf_free(&ob->verdict);
 	ob->verdict = verdict;

@@ -4,6 +4,7 @@
 
 #include "modes/connect/observe/leases.h"
 #include "modes/connect/observe/prefixes.h"
+#include "modes/connect/observe/revisions.h"
 #include "modes/connect/observe/values.h"
 
 struct sample {
@@ -16,12 +17,14 @@ struct observer {
 	struct story story; /* story.now is the present */
 	struct mirror mirror;
 	struct lease_poll leases;
+	struct revision_check revisions;
 	struct key_browser browser;
 	struct prefix_lister lister;
 	struct value_fetch fetch;
 	bool fetching;				     /* something that the browser wants */
 	struct observed_member members[MEMBERS_MAX]; /* by the index in remote->members */
 	struct buf verdict;			     /* as last reported */
+	bool has_diverged;			     /* by that verdict */
 	VEC(struct sample *) samples;		     /* oldest first; owned; never empty */
 	const struct remote_member *watched;
 };

@@ -3,7 +3,9 @@
 #include "commands/history/change.h"
 #include "modes/open/commands/entry.h"
 #include "modes/open/commands/query.h"
+#include "shell/explain/divergence.h"
 #include "shell/explain/procedure.h"
+#include "shell/explain/say.h"
 #include "commands/history/history.h"
 
 static const char *const parting_names[] = {[PARTING_NONE] = "equal",
@@ -241,15 +243,55 @@ static void report_store_parting(struct query *q, const size_t pair[2],
 	report_row(q, "row_of_b", pair[1], p->rows[1]);
 }
 
-static void put_next_steps(struct buf *out)
+/* Bit a of element b, where a < b: those two sources have diverged. */
+typedef unsigned diverged_pairs[SOURCES_MAX];
+
+/* A member of the cluster joins the first group in which it contradicts nobody. */
+static struct divergence find_groups(struct query *q, const diverged_pairs diverged,
+				     uint64_t cluster)
 {
-	buf_printf(out,
-		   "\nIf a majority of the members agree, replace the member that differs from "
-		   "them.\nSteps: `etcdscope why %s`\n",
-		   procedure_name(PROCEDURE_REPLACE));
+	unsigned groups[SOURCES_MAX] = {0}; /* a bit for each member */
+	struct divergence d = {0};
+	struct buf name = {0};
+
+	_Static_assert((int)SOURCES_MAX <= DIVERGENCE_MEMBERS_MAX,
+		       "a divergence holds all sources");
+	for (size_t i = 0; i < q->in->n; i++) {
+		const struct source *s = q->in->sources[i];
+		int64_t group = 0;
+		if (!s->has_store || s->log.cluster != cluster)
+			continue;
+		while (groups[group] & diverged[i])
+			group++;
+		groups[group] |= 1U << i;
+		buf_clear(&name);
+		inspector_put_name(&name, q->in, i);
+		divergence_add(&d,
+			       (struct diverged_member){.name = heap_dup(q->heap, name.p, name.n),
+							.revision = s->index.revision,
+							.group = group});
+	}
+	buf_free(&name);
+	return d;
 }
 
-/* Returns whether they are members of one cluster whose stores conflict. */
+static void put_next_steps(struct query *q, const diverged_pairs diverged, uint64_t cluster)
+{
+	struct divergence d = find_groups(q, diverged, cluster);
+	struct buf text = {0};
+
+	buf_puts(q->out, "\nDIVERGED: ");
+	divergence_put_groups(q->out, &d);
+	buf_putc(q->out, '\n');
+	divergence_put_risk(&text, &d);
+	buf_puts(&text, " Before you replace a member, list the keys that differ with `diff`, and "
+			"copy those that the others lack with `undelete`.");
+	say_wrapped(q->out, text.p, 0);
+	buf_printf(q->out, "Steps: `etcdscope why %s`\n", procedure_name(PROCEDURE_RECONCILE));
+	buf_free(&text);
+}
+
+/* Returns whether they are members of one cluster that have diverged. */
 static bool compare_stores(struct query *q, const size_t pair[2])
 {
 	struct source *a = q->in->sources[pair[0]], *b = q->in->sources[pair[1]];
@@ -257,6 +299,7 @@ static bool compare_stores(struct query *q, const size_t pair[2])
 	if (!a->has_store || !b->has_store)
 		return false;
 	struct store_parting p = stores_part(&a->index, &b->index);
+	bool diverged = members_have_diverged(a, b, p);
 	if (q->json)
 		report_store_parting(q, pair, &p);
 	else
@@ -264,12 +307,12 @@ static bool compare_stores(struct query *q, const size_t pair[2])
 	if (p.kind == PARTING_APART)
 		put_key_differences(q, pair);
 	if (q->json)
-		buf_putc(q->out, '}');
-	else if (p.kind == PARTING_CONFLICT)
+		buf_printf(q->out, ",\"diverged\":%s}", diverged ? "true" : "false");
+	else if (p.kind == PARTING_CONFLICT || (diverged && p.kind != PARTING_APART))
 		buf_printf(q->out,
 			   "`diff %s %s` lists the keys that differ; `verify` checks the files.\n",
 			   a->path, b->path);
-	return p.kind == PARTING_CONFLICT && a->log.cluster && a->log.cluster == b->log.cluster;
+	return diverged;
 }
 
 static void report_members(struct query *q)
@@ -289,7 +332,9 @@ static void report_members(struct query *q)
 
 static void run_compare(struct query *q)
 {
-	bool one_cluster, diverged = false;
+	bool one_cluster;
+	uint64_t diverged_cluster = 0;
+	diverged_pairs diverged = {0};
 	size_t logs = count_logs(q->in, &one_cluster);
 
 	(q->json ? report_members : put_members)(q);
@@ -298,11 +343,14 @@ static void run_compare(struct query *q)
 	for (size_t i = 0; !q->json && i < q->in->n; i++)
 		put_overwritten(q, i);
 	buf_puts(q->out, q->json ? ",\"stores\":[" : q->in->n > 1 ? "\n" : "");
-	for (size_t a = 0; a < q->in->n; a++)
+	for (size_t a = 0; a < q->in->n; a++) {
 		for (size_t b = a + 1; b < q->in->n; b++)
-			diverged |= compare_stores(q, (const size_t[]){a, b});
-	if (diverged && !q->json)
-		put_next_steps(q->out);
+			diverged[b] |= (unsigned)compare_stores(q, (const size_t[]){a, b}) << a;
+		if (diverged[a])
+			diverged_cluster = q->in->sources[a]->log.cluster;
+	}
+	if (diverged_cluster && !q->json)
+		put_next_steps(q, diverged, diverged_cluster);
 	if (q->json)
 		buf_puts(q->out, "]}\n");
 	else if (logs)

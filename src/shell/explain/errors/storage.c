@@ -110,10 +110,12 @@ static const struct known_error rows[] = {
 	 "3.5.2. The member that the alarm names may be the one with the correct data.",
      .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv --rev=REVISION",
 		  "etcdscope open a.db b.db  # the keys that differ"},
-     .fix = "Compare the hashes at one revision. Replace the member whose hash differs from the "
-	    "majority's, if any, then run `etcdctl alarm disarm`.",
+     .fix =
+	 "Compare the hashes at one revision. A member whose hash differs from the "
+	 "majority's may hold writes that the others lack: save them before you replace it. Then "
+	 "run `etcdctl alarm disarm`.",
      .avoid = "Disarming the alarm while the hashes differ.",
-     .procedure = PROCEDURE_REPLACE},
+     .procedure = PROCEDURE_RECONCILE},
     {.title = "the MVCC store is inconsistent",
      .patterns = PATTERNS("range failed to find revision pair", "range cannot find rev",
 			  "'put' with an unexpected smaller revision",
