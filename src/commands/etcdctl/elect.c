@@ -1,6 +1,7 @@
 /* elect (etcd: elect_command.go, clientv3/concurrency/election.go): campaigns with a proposal until
  * it is interrupted, or tells of every leader in turn. */
 #include "commands/etcdctl/recipe.h"
+#include "shell/interpreter/streams.h"
 
 enum { ELECT_LISTEN, ELECT_FLAGS };
 enum { SESSION_TTL = 60 };
@@ -32,40 +33,74 @@ static void campaign(struct shell *s, struct job *j)
 	recipe_acquire(s, j, won);
 }
 
-/* Another leader than the one that was shown, or another proposal of it; or its session is over. */
-static bool is_news(const struct shell *s, const struct job *j)
-{
-	const struct row *leader = recipe_oldest(s, j);
-
-	return j->expired || (leader && leader->main != recipe(j)->seen);
-}
+/* Observing: read the leader, or watch for the first candidate; then watch that key until it is
+ * deleted.  The observer's session plays no part. */
 
 static void observe(struct shell *s, struct job *j);
+
+static void lose_observer(struct shell *s, struct job *j)
+{
+	command_fail(s, j, STATUS_ERROR, "elect: observer lost");
+}
+
+/* Prints a response that has only the header and the key.  False: the job has failed. */
+static bool print_leader(struct shell *s, struct job *j, const struct row *leader, int64_t revision)
+{
+	struct request asked = {.kind = REQ_RANGE};
+	struct response r = {
+	    .kind = REQ_RANGE, .header = j->results[0]->header, .range = {.kvs = &leader, .n = 1}};
+
+	r.header.revision = revision;
+	command_print(s, j, &r, &asked);
+	return !j->failed;
+}
+
+static void leader_changed(struct shell *s, struct job *j)
+{
+	struct watch_note n = sim_take_note(s->w, j->relay);
+
+	if (n.kind == NOTE_CANCELED)
+		lose_observer(s, j);
+	else if (row_is_tombstone(n.event.row))
+		observe(s, j);
+	else if (print_leader(s, j, n.event.row, n.header))
+		j->wait = WAIT_STORE;
+}
+
+static void follow(struct shell *s, struct job *j, const struct row *leader, int64_t revision)
+{
+	if (print_leader(s, j, leader, revision))
+		command_watch(s, j, (struct key_range){.key = row_key(leader)}, revision + 1,
+			      leader_changed);
+}
+
+static void prefix_changed(struct shell *s, struct job *j)
+{
+	struct watch_note n = sim_take_note(s->w, j->relay);
+
+	if (n.kind == NOTE_CANCELED)
+		lose_observer(s, j);
+	else if (!row_is_tombstone(n.event.row))
+		follow(s, j, n.event.row, n.event.row->main);
+}
 
 static void leader_is(struct shell *s, struct job *j)
 {
 	const struct response *r = j->results[0];
 
-	if (command_failed(s, j, j->results[0], STATUS_ERROR))
-		return;
-	if (r->range.n && r->range.kvs[0]->main != recipe(j)->seen) {
-		recipe(j)->seen = r->range.kvs[0]->main;
-		command_print(s, j, r, command_asked(s, j));
-		if (j->failed)
-			return;
-	}
-	j->wait = WAIT_STORE;
-	j->changed = is_news;
-	j->reads_store_only = true;
-	j->resume = observe;
+	if (r->error)
+		lose_observer(s, j);
+	else if (r->range.n)
+		follow(s, j, r->range.kvs[0], r->header.revision);
+	else
+		command_watch(s, j, command_prefix(s, recipe(j)->prefix), r->header.revision,
+			      prefix_changed);
 }
 
 static void observe(struct shell *s, struct job *j)
 {
-	if (j->expired)
-		command_fail(s, j, STATUS_ERROR, "elect: observer lost");
-	else
-		recipe_ask_oldest(s, j, leader_is);
+	command_unwatch(s, j);
+	recipe_ask_oldest(s, j, leader_is);
 }
 
 static void elect_run(struct shell *s, struct job *j, const struct parsed *p)

@@ -1,5 +1,7 @@
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/lease/keep_alive.h"
+#include "commands/etcdctl/rows.h"
+#include "shell/interpreter/streams.h"
 #include "sim/endpoints/proxy/proxy.h"
 
 #include <inttypes.h>
@@ -21,78 +23,6 @@ static void call(struct shell *s, struct job *j, const struct request *req,
 	command_call(s, j, req, resume);
 }
 
-/* Looking at the store.  The client's library watches the keys; here the job looks at the store of
- * the member that would serve the watch, which gets its events when that store changes. */
-
-static unsigned server_address(const struct shell *s, const struct job *j)
-{
-	for (size_t i = 0; i < j->nshown; i++)
-		if (address_is_endpoint(j->endpoints[i]) ||
-		    world_member(s->w, j->endpoints[i])->condition == MEMBER_UP)
-			return j->endpoints[i];
-	return world_default_endpoint(s->w);
-}
-
-/* Behind a proxy, a key may have another name and another store. */
-static bool asks_members_only(const struct job *j)
-{
-	for (size_t i = 0; i < j->nshown; i++)
-		if (address_is_endpoint(j->endpoints[i]))
-			return false;
-	return true;
-}
-
-/* The rows keep the prefix of a proxy's namespace. */
-static void peek(const struct shell *s, const struct job *j, struct key_range range,
-		 struct row_list *out)
-{
-	unsigned address = server_address(s, j);
-	const struct world *w = endpoint_backend(s->w, address);
-	unsigned member = address_is_endpoint(address) ? world_default_endpoint(w) : address;
-
-	mvcc_range(&world_member(w, member)->store,
-		   namespace_range(proxy_namespace(s->w, address), range), 0, 0, out);
-}
-
-static struct key_range under_prefix(struct shell *s, const struct job *j)
-{
-	return command_prefix(s, recipe(j)->prefix);
-}
-
-const struct row *recipe_oldest(const struct shell *s, const struct job *j)
-{
-	const struct row *oldest = NULL;
-	struct row_list list = {0};
-	/* "NAME/" ends with a slash, so the prefix's end is "NAME0". */
-	struct buf end = {0};
-
-	buf_add(&end, recipe(j)->prefix.p, recipe(j)->prefix.n - 1);
-	buf_putc(&end, '/' + 1);
-	peek(s, j, (struct key_range){recipe(j)->prefix, buf_bytes(&end)}, &list);
-	for (size_t i = 0; i < list.rows.n; i++)
-		if (!oldest || row_create(list.rows.v[i]) < row_create(oldest))
-			oldest = list.rows.v[i];
-	vec_free(&list.rows);
-	buf_free(&end);
-	return namespace_strip_row(proxy_namespace(s->w, server_address(s, j)), oldest);
-}
-
-static bool exists(const struct shell *s, const struct job *j, struct bytes key)
-{
-	struct row_list list = {0};
-	bool found;
-
-	peek(s, j, (struct key_range){.key = key}, &list);
-	found = list.rows.n > 0;
-	vec_free(&list.rows);
-	return found;
-}
-
-static bool is_gone(const struct shell *s, const struct job *j)
-{
-	return !exists(s, j, recipe(j)->before);
-}
-
 /* The session: a job of its own renews the lease every third of its TTL while it is held. */
 
 static bool holds(const struct job *j, int64_t lease)
@@ -112,10 +42,19 @@ static const struct job *holder(const struct shell *s, struct job *k)
 	return j;
 }
 
-static void expire(struct shell *s, struct job *j)
+/* Ends the renewals, and tells the holder if it still runs. */
+static void end_session(struct shell *s, struct job *k)
 {
+	const struct job *running = holder(s, k);
+
+	command_end(k);
+	if (!running)
+		return;
+	struct job *j = shell_edit_job(s, running);
+
 	j->expired = true;
 	j->lost_lease = recipe(j)->lease;
+	command_close_lease_stream(s, j);
 	if (j->turn)
 		sleepers_wake(&s->sleepers, j->turn);
 }
@@ -124,39 +63,41 @@ static void renew(struct shell *s, struct job *k);
 
 static void renewed(struct shell *s, struct job *k)
 {
-	enum { RETRY_MS = 500 };
 	const struct response *r = k->results[0];
-	const struct job *j = holder(s, k);
 	bool ok = r->error == ERR_NONE && r->keep_alive.ttl > 0;
 	bool gone = r->error == ERR_LEASE_NOT_FOUND || (r->error == ERR_NONE && !ok);
 
-	if (!j || gone || (!ok && s->w->now_ms >= k->deadline_ms)) {
-		if (j)
-			expire(s, shell_edit_job(s, j));
-		command_end(k);
+	if (!holder(s, k) || gone || (!ok && s->w->now_ms >= k->deadline_ms)) {
+		end_session(s, k);
 	} else if (ok) {
 		keep_alive_set_deadline(s, k, r->keep_alive.ttl * 1000);
 		command_wait(k, keep_alive_next_ms(s, k, r->keep_alive.ttl * 1000), renew);
 	} else {
-		command_wait(k, s->w->now_ms + RETRY_MS, renew);
+		renew(s, k); /* it waits until the stream is open again */
 	}
+}
+
+static void send_renewal(struct shell *s, struct job *k, uint32_t stream)
+{
+	struct request *req = command_request(s, REQ_LEASE_KEEP_ALIVE);
+
+	req->keep_alive.id = recipe(k)->lease;
+	k->timeout_ms = k->deadline_ms - s->w->now_ms;
+	k->ncalls = 0;
+	command_call_on_stream(s, k, req, stream, renewed);
 }
 
 static void renew(struct shell *s, struct job *k)
 {
-	if (!holder(s, k)) {
-		command_end(k);
-		return;
-	}
-	struct request *req = command_request(s, REQ_LEASE_KEEP_ALIVE);
-	req->keep_alive.id = recipe(k)->lease;
-	k->timeout_ms = k->deadline_ms - s->w->now_ms;
-	if (k->timeout_ms < 1)
-		k->timeout_ms = 1;
-	call(s, k, req, renewed);
+	const struct job *j = holder(s, k);
+
+	if (j && s->w->now_ms < k->deadline_ms)
+		send_renewal(s, k, j->lease_stream);
+	else
+		end_session(s, k);
 }
 
-static void keep_alive(struct shell *s, const struct job *j, int64_t ttl)
+static void keep_alive(struct shell *s, struct job *j, int64_t ttl)
 {
 	struct job *k = job_new_helper(s, j);
 	struct recipe *own = job_add_state(k, &recipe_kind);
@@ -165,10 +106,20 @@ static void keep_alive(struct shell *s, const struct job *j, int64_t ttl)
 	k->user = j->user;
 	k->deadline_ms = s->w->now_ms;
 	keep_alive_set_deadline(s, k, ttl * 1000);
-	renew(s, k);
-	if (k->wait == WAIT_NOTHING)
-		k->wait = WAIT_TIME;
+	command_open_lease_stream(s, j, own->lease);
+	send_renewal(s, k, j->lease_stream);
 	shell_add_background(s, k);
+}
+
+/* The simulator's own look at the store, which no client has. */
+static bool is_taken(const struct shell *s, const struct job *j, struct bytes key)
+{
+	unsigned address = j->nshown ? j->endpoints[0] : world_default_address(s->w);
+	const struct world *w = endpoint_backend(s->w, address);
+	struct key_range stored =
+	    namespace_range(proxy_namespace(s->w, address), (struct key_range){.key = key});
+
+	return mvcc_get(&world_member(w, world_counters_member(w))->store, stored.key, 0);
 }
 
 /* Returns NAME/LEASE in the world's heap.  Simulated lease IDs count from 1, so unlike a real one the
@@ -184,7 +135,7 @@ static struct bytes own_key(struct shell *s, const struct job *j)
 		buf_put_bytes(&text, recipe(j)->prefix);
 		buf_printf(&text, "%0*" PRIx64, digits, (uint64_t)recipe(j)->lease);
 		digits = digits < ID_DIGITS ? ID_DIGITS : digits + 1;
-	} while (exists(s, j, buf_bytes(&text)));
+	} while (is_taken(s, j, buf_bytes(&text)));
 	struct bytes key = command_keep(s, buf_bytes(&text));
 
 	buf_free(&text);
@@ -237,7 +188,7 @@ static struct request *oldest_request(struct shell *s, const struct job *j)
 {
 	struct request *req = command_request(s, REQ_RANGE);
 
-	req->range.range = under_prefix(s, j);
+	req->range.range = command_prefix(s, recipe(j)->prefix);
 	req->range.sort_target = SORT_CREATE;
 	req->range.sort_order = SORT_ASCEND;
 	req->range.limit = 1;
@@ -265,6 +216,29 @@ static void have_it(struct shell *s, struct job *j)
 		recipe(j)->next(s, j);
 }
 
+/* A lock deletes its key before it reports the error; an election leaves it to its lease. */
+static void give_up(struct shell *s, struct job *j, enum error e)
+{
+	recipe(j)->error = e;
+	if (j->row == &cmd_lock)
+		recipe_release(s, j);
+	else
+		command_fail(s, j, STATUS_ERROR, "%s", error_text(e));
+}
+
+static void older_key_changed(struct shell *s, struct job *j)
+{
+	struct watch_note n = sim_take_note(s->w, j->relay);
+
+	if (n.kind == NOTE_EVENT && !row_is_tombstone(n.event.row))
+		return;
+	command_unwatch(s, j);
+	if (n.kind == NOTE_CANCELED)
+		give_up(s, j, n.reason);
+	else
+		hold(s, j);
+}
+
 /* waitDeletes: the newest of the keys that are older than ours must go, then again, until there is
  * none.  It waits on when its own session has expired: who gets his turn finds his key gone. */
 static void next_older(struct shell *s, struct job *j)
@@ -278,11 +252,8 @@ static void next_older(struct shell *s, struct job *j)
 		return;
 	}
 	recipe(j)->before = row_key(r->range.kvs[0]);
-	j->wait = WAIT_STORE;
-	j->changed = is_gone;
-	j->reads_store_only = true;
-	j->awaited_delete = asks_members_only(j) ? recipe(j)->before : (struct bytes){0};
-	j->resume = hold;
+	command_watch(s, j, (struct key_range){.key = recipe(j)->before}, r->header.revision,
+		      older_key_changed);
 }
 
 static void hold(struct shell *s, struct job *j)
@@ -327,14 +298,18 @@ void recipe_acquire(struct shell *s, struct job *j, void (*won)(struct shell *, 
 
 static void released(struct shell *s, struct job *j)
 {
-	(void)s;
 	command_end(j);
+	if (recipe(j)->error)
+		command_fail(s, j, STATUS_ERROR, "%s", error_text(recipe(j)->error));
+	else if (!j->after) /* else the command that ran under the lock has failed first */
+		command_failed(s, j, j->results[0], STATUS_ERROR);
 }
 
 void recipe_release(struct shell *s, struct job *j)
 {
 	struct request *req = command_request(s, REQ_DELETE_RANGE);
 
+	command_unwatch(s, j);
 	if (recipe(j)->rev == 0)
 		return;
 	recipe(j)->rev = 0;

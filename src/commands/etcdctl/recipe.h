@@ -4,7 +4,7 @@
  *
  *   grant a lease
  *   txn: put the key if it is not there
- *   is there an older key?  wait until the next older one is gone, and ask again
+ *   is there an older key?  watch the next older one until it is deleted, and ask again
  */
 #ifndef ETCDCTL_RECIPE_H
 #define ETCDCTL_RECIPE_H
@@ -18,7 +18,7 @@ struct recipe {
 	uint64_t holder;      /* the turn of that other job, once it is known */
 	int64_t lease;	      /* of the session; 0: none yet */
 	int64_t rev;	      /* create_revision of the key; 0: it is not there */
-	int64_t seen;	      /* mod_revision of the leader's key that was shown last */
+	enum error error;     /* that ended its wait, and is reported once its key is deleted */
 	struct bytes prefix;  /* "NAME/" */
 	struct bytes key;     /* "NAME/LEASEHEX" */
 	struct bytes value;   /* of an election: the proposal */
@@ -39,11 +39,7 @@ void recipe_acquire(struct shell *s, struct job *j, void (*won)(struct shell *, 
 /* Asks for the oldest key under the prefix. */
 void recipe_ask_oldest(struct shell *s, struct job *j,
 		       void (*resume)(struct shell *, struct job *));
-/* Deletes the key (a lock's always, an election's if it is still the same one); the job ends with
- * that. */
+/* Deletes the key.  The job ends with that, and fails if the deletion does. */
 void recipe_release(struct shell *s, struct job *j);
-
-/* The oldest key under the job's prefix, as the member that serves it has it now; NULL: none. */
-const struct row *recipe_oldest(const struct shell *s, const struct job *j);
 
 #endif

@@ -258,7 +258,6 @@ static void start_call(struct shell *s, struct job *j, const struct request *req
 	j->results[j->ncalls] = NULL;
 	j->calls[j->ncalls++] = id;
 	j->wait = WAIT_CALLS;
-	j->awaited_delete.n = 0;
 	j->resume = resume;
 }
 
@@ -290,7 +289,13 @@ static bool response_too_large(struct shell *s, struct job *j, const struct resp
 void command_call(struct shell *s, struct job *j, const struct request *req,
 		  void (*resume)(struct shell *, struct job *))
 {
-	struct call_options o = {0};
+	command_call_on_stream(s, j, req, 0, resume);
+}
+
+void command_call_on_stream(struct shell *s, struct job *j, const struct request *req,
+			    uint32_t lease_stream, void (*resume)(struct shell *, struct job *))
+{
+	struct call_options o = {.lease_stream = lease_stream};
 
 	if (j->max_send_bytes && command_too_large(s, j, req))
 		return;
@@ -548,7 +553,7 @@ static const struct watch_client *numbered_watcher(const struct shell *s, struct
 	bool named = name.n > 1 && name.p[0] == 'w' &&
 		     go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL);
 
-	return named && n <= UINT32_MAX ? world_watch(s->w, (uint32_t)n) : NULL;
+	return named && n < FIRST_RELAY ? world_watch(s->w, (uint32_t)n) : NULL;
 }
 
 bool command_watcher_never_was(const struct shell *s, struct bytes name)

@@ -61,6 +61,9 @@ struct bytes command_keep(struct shell *s, struct bytes b); /* a copy in the wor
  * the job's, and waits for all of them.  Then resume is called, with the answers in j->results. */
 void command_call(struct shell *s, struct job *j, const struct request *req,
 		  void (*resume)(struct shell *, struct job *));
+/* The same for a keep-alive on a lease stream (streams.h); 0: on none. */
+void command_call_on_stream(struct shell *s, struct job *j, const struct request *req,
+			    uint32_t lease_stream, void (*resume)(struct shell *, struct job *));
 /* The request gets no number rN. */
 void command_call_unnumbered(struct shell *s, struct job *j, const struct request *req,
 			     void (*resume)(struct shell *, struct job *));

@@ -21,7 +21,7 @@ enum job_wait {
 	WAIT_TIME,    /* until until_ms has been lived through */
 	WAIT_LEADER,
 	WAIT_QUIET,
-	WAIT_STORE,   /* until `changed` says that the store has changed in the way that matters */
+	WAIT_STORE,   /* until `changed` says that what it waits for has happened */
 	WAIT_SIGNAL,  /* until it is interrupted, or its session has expired */
 	WAIT_WATCHER, /* until its watcher has been created or refused */
 	WAIT_TO_BEGIN /* for nothing: its client has logged in, and its command begins once more */
@@ -37,11 +37,8 @@ struct job {
 	void (*resume)(struct shell *s, struct job *j);
 	enum job_wait wait;
 	bool (*changed)(const struct shell *s, const struct job *j); /* WAIT_STORE */
-	bool reads_store_only; /* `changed` does, so the job sleeps between changes */
-	struct bytes
-	    awaited_delete; /* and only the deletion of this key matters; n == 0: any change */
-	uint32_t shared;    /* further shells that hold it; none of them may change it */
-	uint64_t turn; /* its place in the order of the background, from 1; 0: it is not there */
+	uint32_t shared; /* further shells that hold it; none of them may change it */
+	uint64_t turn;	 /* its place in the order of the background, from 1; 0: it is not there */
 	/* Ctrl-C does this first, and the job ends with it; NULL: it ends at once, silently. */
 	void (*interrupted)(struct shell *s, struct job *j);
 	/* The job went on as another command, which has ended. */
@@ -59,6 +56,8 @@ struct job {
 	uint8_t endpoints[MEMBERS_MAX];
 	struct bytes shown[MEMBERS_MAX]; /* the endpoints as typed */
 	uint32_t connection;		 /* of its keep-alives, closed when it ends; 0: none */
+	uint32_t lease_stream;		 /* that it has opened, likewise; 0: none */
+	uint32_t relay;			 /* see command_watch; 0: none */
 	uint32_t watcher;		 /* that it names, or waits for in WAIT_WATCHER */
 	/* The command's own: lines that watch -i has not read yet, a password, a file's name. */
 	struct bytes kept;

@@ -16,10 +16,13 @@
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/streams.h"
 
 /* An ended job's memory is the next one's. */
 void shell_recycle(struct shell *s, struct job *j)
 {
+	command_close_lease_stream(s, j);
+	command_unwatch(s, j);
 	if (j->connection)
 		sim_disconnect(s->w, j->connection);
 	job_clear(j);
@@ -185,8 +188,8 @@ static void put_to_sleep(struct shell *s, struct job *j)
 		return;
 	if (j->wait == WAIT_TIME)
 		agenda_set(&z->on_time, j->turn, j->until_ms);
-	else if (j->wait == WAIT_STORE && j->reads_store_only && !job_ready(s, j))
-		sleepers_wait_for_store(z, s->w, j->turn, j->awaited_delete);
+	else if (j->wait == WAIT_STORE && j->relay && !job_ready(s, j))
+		idmap_set(&z->on_relay, j->relay, j->turn);
 	else if (j->wait != WAIT_SIGNAL || j->expired)
 		sleepers_wake(z, j->turn);
 }

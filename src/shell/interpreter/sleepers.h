@@ -1,6 +1,6 @@
 /* Which jobs in the background the shell must look at after an event.
  *
- * A job that waits for a call, a time or a store sleeps until that comes, so ten thousand requests
+ * A job that waits for a call, a time or a watch event sleeps until that comes, so ten thousand requests
  * left running cost nothing.  Here a job is only its turn: the number that it got when it went into
  * the background.  Waking a job for nothing does no harm.
  */
@@ -15,22 +15,15 @@ struct sleepers {
 	turn_list awake;
 	turn_list due; /* their time has come; they go on when the instant is at rest */
 	struct agenda on_time;
-	struct idmap on_call; /* from a call to the job that waits for it */
-	id_list on_store;
-	struct idmap on_delete; /* from the hash of a key to a job that waits for its deletion */
-	/* Of the world, as seen last; `servers` is a hash of what decides which store a job reads. */
-	uint64_t calls_ended, servers;
-	int64_t revisions[MEMBERS_MAX];
-	id_list ended; /* room for one look */
+	struct idmap on_call;		      /* from a call to the job that waits for it */
+	struct idmap on_relay;		      /* from a relay to the job that waits for its inbox */
+	uint64_t calls_ended, inboxes_filled; /* of the world, as seen last */
+	id_list ended;			      /* room for one look */
 };
 
 void sleepers_wake(struct sleepers *z, uint64_t turn);
 /* The job is neither awake nor waits for a time any more. */
 void sleepers_forget(struct sleepers *z, uint64_t turn);
-/* The job sleeps until a store changes, or the choice of the member to ask.  If a key is given
- * (n > 0), it may sleep through changes that do not delete that key. */
-void sleepers_wait_for_store(struct sleepers *z, const struct world *w, uint64_t turn,
-			     struct bytes key);
 /* Wakes those whose cause has come, and returns the first turn behind `after` that may go on now;
  * 0: none. */
 uint64_t sleepers_next(struct sleepers *z, const struct world *w, uint64_t after);

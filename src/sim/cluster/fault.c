@@ -43,7 +43,7 @@ static const struct fault_kind parted = {.word = "partition", .cuts = true},
 static void client_links_changed(struct world *w)
 {
 	client_ask_again(w);
-	watch_client_links_changed(w);
+	connections_review(w);
 }
 
 static uint16_t neighbours_cut(const struct world *w)
@@ -96,6 +96,7 @@ void sim_heal(struct world *w)
 
 	roster_heal(w);
 	memset(w->cut, 0, sizeof w->cut);
+	memset(w->unreachable, 0, sizeof w->unreachable);
 	w->failed_endpoint = 0;
 	observe_cut(w, &healed, 0, 0, before);
 	client_links_changed(w);
@@ -126,6 +127,7 @@ void sim_pause_member(struct world *w, unsigned member)
 	m->since_ms = m->still_ms = w->now_ms;
 	pause_begin(w, m);
 	observe_fault_text(w, &paused, member, NULL);
+	connections_review(w);
 }
 
 void sim_resume_member(struct world *w, unsigned member)
@@ -142,6 +144,7 @@ void sim_resume_member(struct world *w, unsigned member)
 	if (!w->cfg.election_random || prng_below(&w->prng, 4))
 		net_take_proposals_last(w, m);
 	observe_fault_text(w, &resumed, member, NULL);
+	connections_review(w);
 	for (unsigned i = 0; i < w->nmembers; i++) /* it answers before it hears of a successor */
 		if (member_up(w->members[i]) && server_wants_lease_answer(w->members[i]))
 			client_answer_leases(w, w->members[i]);

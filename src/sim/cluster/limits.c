@@ -12,6 +12,8 @@ int64_t limits_next(const struct world *w)
 		next = notice;
 	if (retry < next)
 		next = retry;
+	if (lease_streams_next_ms(w) < next)
+		next = lease_streams_next_ms(w);
 	if (call < next)
 		next = call;
 	for (unsigned i = 0; i < w->nmembers && next > w->now_ms; i++) {
@@ -23,7 +25,7 @@ int64_t limits_next(const struct world *w)
 	return next;
 }
 
-/* Clients give up a member that stands still. */
+/* Clients give up their calls at a member that stands still. */
 static void notice_silence(struct world *w)
 {
 	for (unsigned i = 0; i < w->nmembers; i++) {
@@ -32,7 +34,6 @@ static void notice_silence(struct world *w)
 			continue;
 		m->given_up = true;
 		client_member_silent(w, m->number);
-		watch_client_member_silent(w, m->number);
 		return;
 	}
 }
@@ -41,6 +42,10 @@ void limits_run(struct world *w)
 {
 	if (client_run_limit(w))
 		return;
+	if (lease_streams_next_ms(w) <= w->now_ms) {
+		lease_streams_run_timer(w);
+		return;
+	}
 	if (watch_client_next_retry(w) <= w->now_ms) {
 		watch_client_retry(w);
 		return;

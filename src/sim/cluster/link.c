@@ -26,13 +26,6 @@ bool link_hears_no_more(const struct world *w, unsigned from, unsigned to)
 	       (w->cut[to][from] && w->now_ms - w->cut_ms[from][to] >= STALL_MS);
 }
 
-int64_t link_client_notices_ms(const struct world *w, unsigned member)
-{
-	return net_connected(w, LINK_CLIENT, member)
-		   ? INT64_MAX
-		   : w->cut_ms[LINK_CLIENT][member] + CLIENT_NOTICE_MS;
-}
-
 /* ---- settings ---- */
 
 bool link_is_set(const struct link *l)

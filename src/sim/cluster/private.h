@@ -25,9 +25,13 @@ static inline int64_t link_resend_ms(const struct world *w, int64_t lost_ms)
  * timeout, and a heartbeat. */
 enum { STALL_MS = 300 };
 
-/* How long a client waits for a sign of life (gRPC's smallest time between pings, and etcdctl's
- * --keepalive-timeout): then it closes the connection and looks for another member. */
-enum { CLIENT_NOTICE_MS = 10000 + 6000 };
+/* A client pings after CLIENT_PING_MS without data (gRPC's minimum), and closes the connection if the
+ * ping or any other data is not acknowledged in CLIENT_ACK_MS (etcdctl's --keepalive-timeout). */
+enum {
+	CLIENT_PING_MS = 10000,
+	CLIENT_ACK_MS = 6000,
+	CLIENT_NOTICE_MS = CLIENT_PING_MS + CLIENT_ACK_MS
+};
 
 /* Its process runs. */
 static inline bool member_up(const struct member *m)
@@ -108,13 +112,12 @@ static inline bool link_is_cut(const struct world *w, unsigned from, unsigned to
 }
 /* Is nothing set, in either direction? */
 bool link_is_plain(const struct world *w, unsigned a, unsigned b);
-/* When a client gives its connection to the member up, because the link is cut; INT64_MAX: it is
- * not. */
-int64_t link_client_notices_ms(const struct world *w, unsigned member);
 /* Has no client given its connections to the member up, because of a cut? */
 static inline bool link_client_reaches(const struct world *w, unsigned member)
 {
-	return !w->faulty || link_client_notices_ms(w, member) > w->now_ms;
+	return !w->faulty || net_connected(w, LINK_CLIENT, member) ||
+	       (!w->unreachable[member] &&
+		w->now_ms < w->cut_ms[LINK_CLIENT][member] + CLIENT_NOTICE_MS);
 }
 /* Does a member or endpoint run there, as far as clients know? */
 static inline bool client_can_connect(const struct world *w, unsigned address)

@@ -41,6 +41,7 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 			server_poll(peer, &env);
 		}
 	}
+	lease_streams_review(w);
 	(how == KILL_REMOVED ? client_member_removed : client_member_died)(w, m->number);
 	watch_client_member_died(w, m->number);
 }
@@ -163,6 +164,7 @@ void process_start(struct world *w, unsigned member, bool again)
 	if (w->failed_endpoint == member)
 		w->failed_endpoint = 0;
 	client_ask_again(w);
+	connections_review(w);
 	watch_client_member_started(w, member);
 }
 

@@ -34,6 +34,8 @@ static void run_tick(struct world *w, struct member *m)
 	changed(w, m, &before);
 	if (m->waiting.n)
 		client_answer_leases(w, m);
+	if (w->lease_streams.n)
+		lease_streams_check_leader(w, m);
 	if (watch_client_count(w))
 		watch_client_check_leader(w, m);
 }

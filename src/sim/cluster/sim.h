@@ -43,6 +43,7 @@ struct call_options {
 	uint32_t command;			    /* see struct call */
 	uint32_t actor;				    /* see actor_call */
 	uint32_t connection;			    /* see sim_disconnect; 0: none */
+	uint32_t lease_stream;			    /* carries a keep-alive; 0: none */
 };
 /* Starts a request (in the heap, immutable); returns the call's id.  The next event brings it to
  * its member. */
@@ -54,6 +55,14 @@ void sim_call_cancel(struct world *w, uint64_t call);
 /* The client whose calls carried this number closes its connection.  Only endpoints notice. */
 void sim_disconnect(struct world *w, uint64_t connection);
 
+/* The pause before a client opens a lease stream again. */
+enum { LEASE_STREAM_REOPEN_MS = 500 };
+/* Opens a stream for the renewals of a lease, with the endpoints and the command of `o`.  Returns its
+ * number, which is valid until sim_close_lease_stream.  It carries one call at a time. */
+uint32_t sim_open_lease_stream(struct world *w, int64_t lease, const struct call_options *o);
+/* Also cancels a renewal that is still waiting for its response. */
+void sim_close_lease_stream(struct world *w, uint32_t stream);
+
 struct watch_options {
 	const char *client;
 	struct bytes name; /* n == 0: none */
@@ -64,15 +73,19 @@ struct watch_options {
 	bool prev_kv, no_put, no_delete, informer;
 	bool fragment; /* a large response may come in parts */
 	bool progress_notify;
-	bool outside, leader_optional; /* see struct watch_client */
-	bool relay;		       /* see FIRST_RELAY; needs an actor */
-	uint32_t actor;		       /* see actor_watch */
+	bool outside, leader_optional, stays; /* see struct watch_client */
+	bool relay;			      /* see FIRST_RELAY */
+	uint32_t actor;			      /* see actor_watch */
 	uint32_t session; /* a watcher whose stream it shares; 0: it has one of its own */
 	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: it follows the leader */
 };
 /* Starts a watcher; returns its number.  Its notes tell what it gets. */
 uint32_t sim_watch(struct world *w, const struct watch_options *o);
+/* The number of a relay without an actor is invalid afterwards. */
 void sim_unwatch(struct world *w, uint32_t watcher);
+/* Takes the oldest event or cancellation that a relay without an actor has received.  There must be
+ * one in its inbox. */
+struct watch_note sim_take_note(struct world *w, uint32_t relay);
 void sim_drop(struct world *w, uint32_t watcher);
 void sim_resume(struct world *w, uint32_t watcher);
 /* Its client stops reading, or reads on. */

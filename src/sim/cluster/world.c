@@ -13,6 +13,7 @@ static void copy_watches(struct world *dst, const struct world *src)
 		vec_copy(&to->parts, &from->parts);
 		vec_copy(&to->unread, &from->unread);
 		vec_copy(&to->cache, &from->cache);
+		vec_copy(&to->inbox, &from->inbox);
 	}
 }
 
@@ -20,6 +21,9 @@ static void copy_index(struct client_index *dst, const struct client_index *src)
 {
 	agenda_copy(&dst->limits, &src->limits);
 	agenda_copy(&dst->retries, &src->retries);
+	agenda_copy(&dst->lease_streams, &src->lease_streams);
+	vec_copy(&dst->unused_lease_streams, &src->unused_lease_streams);
+	vec_copy(&dst->unused_relays, &src->unused_relays);
 	idmap_copy(&dst->streams, &src->streams);
 	vec_copy(&dst->replaying, &src->replaying);
 }
@@ -28,6 +32,9 @@ static void free_index(struct client_index *x)
 {
 	agenda_free(&x->limits);
 	agenda_free(&x->retries);
+	agenda_free(&x->lease_streams);
+	vec_free(&x->unused_lease_streams);
+	vec_free(&x->unused_relays);
 	idmap_free(&x->streams);
 	vec_free(&x->replaying);
 }
@@ -46,6 +53,7 @@ struct world *world_copy(struct world *w)
 	vec_copy(&c->aside, &w->aside);
 	vec_copy(&c->net, &w->net);
 	vec_copy(&c->calls, &w->calls);
+	vec_copy(&c->lease_streams, &w->lease_streams);
 	vec_copy(&c->notes, &w->notes);
 	vec_copy(&c->files, &w->files);
 	vec_copy(&c->dirs, &w->dirs);
@@ -61,12 +69,8 @@ void world_free(struct world *w)
 		return;
 	for (unsigned i = 0; i < w->nmembers; i++)
 		server_free(w->members[i]);
-	for (size_t i = 0; i < watch_client_count(w); i++) {
-		struct watch_client *c = watch_client_at(w, i);
-		vec_free(&c->parts);
-		vec_free(&c->unread);
-		vec_free(&c->cache);
-	}
+	for (size_t i = 0; i < watch_client_count(w); i++)
+		watch_client_free(watch_client_at(w, i));
 	vec_free(&w->relays);
 	vec_free(&w->watches);
 	free_index(&w->index);
@@ -76,6 +80,7 @@ void world_free(struct world *w)
 	vec_free(&w->aside);
 	vec_free(&w->net);
 	vec_free(&w->calls);
+	vec_free(&w->lease_streams);
 	vec_free(&w->notes);
 	vec_free(&w->files);
 	vec_free(&w->dirs);
@@ -116,6 +121,9 @@ struct watch_client *watch_client_named(struct world *w, uint32_t number)
 
 const struct watch_client *world_watch(const struct world *w, uint32_t number)
 {
+	if (number >= FIRST_RELAY)
+		return number - FIRST_RELAY < w->relays.n ? &w->relays.v[number - FIRST_RELAY]
+							  : NULL;
 	return number >= 1 && number <= w->watches.n ? &w->watches.v[number - 1] : NULL;
 }
 
@@ -144,12 +152,16 @@ void watch_client_set_stream(struct world *w, struct watch_client *c, uint64_t s
 
 void watch_client_tell(struct world *w, struct watch_note n)
 {
-	if (n.watcher >= FIRST_RELAY)
-		return;
-	if (w->watches.v[n.watcher - 1].actor)
+	struct watch_client *c = watch_client_named(w, n.watcher);
+
+	if (!watch_is_relay(c) && c->actor) {
 		vec_push(&w->news, n);
-	else
+	} else if (!watch_is_relay(c)) {
 		vec_push(&w->notes, n);
+	} else if (!c->actor && (n.kind == NOTE_EVENT || n.kind == NOTE_CANCELED)) {
+		vec_push(&c->inbox, n);
+		latest_add(&w->inboxes_filled, c->number);
+	}
 }
 
 unsigned world_leader(const struct world *w)

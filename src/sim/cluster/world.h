@@ -116,7 +116,60 @@ struct call {
 	call_end *answered;	  /* NULL: nobody in the world waits for it */
 	uint32_t actor;		  /* whose it is; 0: no actor's */
 	uint32_t connection;	  /* see sim_disconnect */
+	uint32_t lease_stream;	  /* that carries this renewal; 0: none */
 	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
+};
+
+/* The latest time that a stream was opened again at another address. */
+struct stream_move {
+	uint8_t from; /* 0: it has never moved */
+	int64_t ms;
+	uint64_t event;
+};
+
+/* The connection of a watch or a lease stream, as its client sees it (client/connection.c). */
+struct client_connection {
+	bool open;     /* it stays so for a while after its member has fallen silent */
+	uint32_t life; /* of the member's process */
+	int64_t opened_ms;
+	int64_t heard_ms; /* when a response last arrived */
+	struct stream_move moved;
+};
+
+/* The stream of a client's keep-alives for one lease. */
+struct lease_stream {
+	uint32_t number;  /* its place in w->lease_streams, from 1; 0: the place is unused */
+	uint32_t command; /* the shell command that opened it; 0: none did */
+	int64_t lease;
+	uint8_t asked[MEMBERS_MAX], nasked; /* endpoints; none: it opens at the default one */
+	uint8_t address; /* where it is open, or was last; 0: it has never been */
+	struct client_connection connection;
+	bool is_stranded; /* it is closed, and none of its endpoints accepts a connection */
+	/* When and why it was last closed.  ENDED_BY_RESPONSE: by an error such as "no leader". */
+	int64_t closed_ms;
+	enum call_ending ending;
+	uint64_t renewal; /* its latest call; 0: none */
+};
+
+/* What a watcher's client would print, in order of arrival; the command layer empties it. */
+enum watch_note_kind {
+	NOTE_CREATED,
+	NOTE_EVENT,
+	NOTE_CANCELED,
+	NOTE_LISTED,
+	NOTE_PROGRESS,
+	NOTE_FRAGMENT
+};
+struct watch_note {
+	uint32_t watcher;
+	enum watch_note_kind kind;
+	struct event event;
+	enum error reason;
+	int64_t revision; /* NOTE_CANCELED: compact revision; NOTE_LISTED: of the list;
+			     NOTE_PROGRESS: complete up to it */
+	int64_t header;	  /* created, event: the revision in the header of its response */
+	uint64_t count;	  /* NOTE_LISTED: of keys; NOTE_FRAGMENT: of events */
+	bool unsure;	  /* NOTE_PROGRESS: see struct watch_response */
 };
 
 enum watch_state { WATCH_LIVE, WATCH_REPLAYING, WATCH_IS_CUT, WATCH_IS_CANCELED, WATCH_WAITING };
@@ -130,6 +183,7 @@ struct watch_client {
 	/* a real client's: it stays at a member without a leader; nothing prints it */
 	bool outside;
 	bool leader_optional; /* it stays at a member without a leader, and is not canceled */
+	bool stays;	      /* even without --endpoints, it does not follow the leader */
 	uint32_t actor;	      /* whose it is; 0: no actor's */
 	bool gone;	      /* unwatched: keeps its number */
 	struct key_range range;
@@ -159,8 +213,9 @@ struct watch_client {
 	uint64_t listed_count;		    /* informer: of its newest list */
 	int64_t listed_rev;
 	uint32_t nlists;
-	uint64_t list_call;    /* informer: the list under way; 0: none */
-	uint64_t stream;       /* of its present connection, unique in the world; 0: none */
+	uint64_t list_call; /* informer: the list under way; 0: none */
+	uint64_t stream;    /* of its present connection, unique in the world; 0: none */
+	struct client_connection connection;
 	int64_t retry_ms;      /* when its client makes a new connection; 0: no need */
 	int64_t alone_ms;      /* since when none of its endpoints is there; -1: one is */
 	int64_t dial_ms;       /* not before that it tries its member again, which is back */
@@ -171,10 +226,12 @@ struct watch_client {
 	VEC(const struct event *) parts;
 	VEC(const struct delivery *) unread; /* from an endpoint, while it is stalled */
 	VEC(const struct row *) cache;	     /* informer: existing objects in order of key */
+	VEC(struct watch_note) inbox;	     /* a command's relay: see sim_take_note */
 };
 
-/* A relay is a watcher whose actor passes its responses on to other watchers.  Relays are numbered
- * apart from w1, w2, ..., and appear in no trace or note. */
+/* A relay is a watcher that works for something else: an actor passes its responses on to other
+ * watchers, or a command such as `lock` waits for them.  Relays are numbered apart from w1, w2, ...,
+ * and appear neither in the trace nor in w->notes. */
 enum { FIRST_RELAY = 1 << 30 };
 
 static inline bool watch_is_relay(const struct watch_client *c)
@@ -198,27 +255,6 @@ static inline unsigned call_address(const struct call *c)
 {
 	return c->endpoint ? c->endpoint : c->at;
 }
-
-/* What a watcher's client would print, in order of arrival; the command layer empties it. */
-enum watch_note_kind {
-	NOTE_CREATED,
-	NOTE_EVENT,
-	NOTE_CANCELED,
-	NOTE_LISTED,
-	NOTE_PROGRESS,
-	NOTE_FRAGMENT
-};
-struct watch_note {
-	uint32_t watcher;
-	enum watch_note_kind kind;
-	struct event event;
-	enum error reason;
-	int64_t revision; /* NOTE_CANCELED: compact revision; NOTE_LISTED: of the list;
-			     NOTE_PROGRESS: complete up to it */
-	int64_t header;	  /* created, event: the revision in the header of its response */
-	uint64_t count;	  /* NOTE_LISTED: of keys; NOTE_FRAGMENT: of events */
-	bool unsure;	  /* NOTE_PROGRESS: see struct watch_response */
-};
 
 /* A program that acts by itself (sim/cluster/actor.h). */
 struct actor {
@@ -266,10 +302,12 @@ struct data_dir {
 /* Finds the calls and watchers that an event concerns, so that the others cost nothing.  All of it
  * follows from the calls and watchers themselves. */
 struct client_index {
-	struct agenda limits;	       /* open calls, by their next limit */
-	struct agenda retries;	       /* watchers, by retry_ms */
-	struct idmap streams;	       /* from a stream to its watcher */
-	id_list replaying;	       /* watchers that are, or were a moment ago */
+	struct agenda limits;	     /* open calls, by their next limit */
+	struct agenda retries;	     /* watchers, by retry_ms */
+	struct agenda lease_streams; /* by the time at which they time out, or open again */
+	id_list unused_lease_streams, unused_relays; /* numbers that may be given out again */
+	struct idmap streams;			     /* from a stream to its watcher */
+	id_list replaying;			     /* watchers that are, or were a moment ago */
 	bool awaited[MEMBERS_MAX + 1]; /* by member: a watcher there may wait for a leader */
 };
 
@@ -288,6 +326,7 @@ struct world {
 	bool faulty;
 	bool cut[LINK_ENDS][LINK_ENDS];		     /* [from][to] */
 	int64_t cut_ms[LINK_ENDS][LINK_ENDS];	     /* when the cut began */
+	bool unreachable[LINK_ENDS];		     /* a client has timed out on its cut link */
 	struct link link[LINK_ENDS][LINK_ENDS];	     /* [from][to] */
 	int64_t link_last_ms[LINK_ENDS][LINK_ENDS];  /* when the last thing sent arrives */
 	struct origin origin;			     /* what a member that is added begins with */
@@ -343,7 +382,9 @@ struct world {
 
 	struct endpoint endpoints[ENDPOINTS_MAX];
 	uint8_t sole_endpoint; /* the address that replaces the members and Raft; 0: none */
-	VEC(struct watch_client) relays; /* numbered from FIRST_RELAY */
+	VEC(struct watch_client) relays;  /* numbered from FIRST_RELAY */
+	struct latest_ids inboxes_filled; /* numbers of relays */
+	VEC(struct lease_stream) lease_streams;
 };
 
 /* Looking. */
@@ -375,12 +416,8 @@ struct obstacle call_obstacle(const struct world *w, const struct call *c);
 struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t waited_ms);
 /* May a client make the request again without harm, if it does not know what became of it? */
 bool retry_is_safe(const struct request *req);
+/* Returns the watcher or relay; NULL if there is none of that number. */
 const struct watch_client *world_watch(const struct world *w, uint32_t number);
-/* The number must be that of a relay. */
-static inline const struct watch_client *world_relay(const struct world *w, uint32_t number)
-{
-	return &w->relays.v[number - FIRST_RELAY];
-}
 
 /* The configuration as the member that the counters show has applied it. */
 const struct conf_state *world_conf(const struct world *w);

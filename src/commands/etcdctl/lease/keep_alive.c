@@ -7,10 +7,11 @@
 #include "commands/etcdctl/lease/keep_alive.h"
 
 #include "base/go/number.h"
+#include "shell/interpreter/streams.h"
 
 enum { KEEP_ONCE, KEEP_FLAGS };
 enum { PHASE_ONCE = 0, PHASE_AGAIN = 1 };
-enum { FIRST_ANSWER_MS = 3000, RETRY_MS = 500 };
+enum { FIRST_ANSWER_MS = 3000 };
 
 static const struct flag_row flags[KEEP_FLAGS] = {
     [KEEP_ONCE] = {.name = "once", .type = FLAG_BOOL, .help = "renew once and exit"},
@@ -45,7 +46,7 @@ static void send(struct shell *s, struct job *j, void (*resume)(struct shell *, 
 
 	req->keep_alive.id = j->id;
 	j->ncalls = 0;
-	command_call(s, j, req, resume);
+	command_call_on_stream(s, j, req, j->lease_stream, resume);
 }
 
 static bool is_gone(const struct response *r)
@@ -87,10 +88,12 @@ static void renew(struct shell *s, struct job *j)
 static void answer_again(struct shell *s, struct job *j)
 {
 	const struct response *r = j->results[0];
-	int64_t again = s->w->now_ms + RETRY_MS;
+	int64_t again = s->w->now_ms + LEASE_STREAM_REOPEN_MS;
 
 	if (is_gone(r) || s->w->now_ms >= j->deadline_ms) {
 		give_up(s, j);
+	} else if (r->error != ERR_NONE && j->lease_stream) {
+		renew(s, j); /* it waits until the stream is open again */
 	} else if (r->error != ERR_NONE) {
 		command_wait(j, again < j->deadline_ms ? again : j->deadline_ms, renew);
 	} else {
@@ -114,6 +117,8 @@ static void lease_keep_alive_run(struct shell *s, struct job *j, const struct pa
 	j->deadline_ms = s->w->now_ms;
 	keep_alive_set_deadline(s, j, FIRST_ANSWER_MS);
 	j->timeout_ms = once ? INT64_MAX : j->deadline_ms - s->w->now_ms;
+	if (!once)
+		command_open_lease_stream(s, j, j->id);
 	send(s, j, once ? answer_once : answer_again);
 }
 

@@ -57,7 +57,7 @@ void describe_cached(struct buf *out, struct cached_range entry)
 
 void describe_shared_watch(struct buf *out, const struct world *w, const struct shared_watch *s)
 {
-	const struct watch_client *relay = world_relay(w, s->relay);
+	const struct watch_client *relay = world_watch(w, s->relay);
 
 	if (s->receivers.n > NAMED_WATCHERS)
 		buf_printf(out, "%zu watchers", s->receivers.n);

@@ -44,21 +44,26 @@ static void set_limit(struct world *w, struct call *c, int64_t *limit, int64_t m
 		agenda_set(&w->index.limits, c->id, limit_of(c));
 }
 
-/* The first endpoint that is up, one further with each try; else the first that takes connections and
- * stands still; 0: none.  As far as the client knows; its balancer, simplified. */
-static unsigned choose(const struct world *w, const struct call *c)
+unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first)
 {
 	unsigned silent = 0;
 
-	for (unsigned i = c->nasked; i-- > 0;)
-		if (w->npaused && !address_is_endpoint(c->asked[i]) && stands_still(w, c->asked[i]))
-			silent = c->asked[i];
-	for (unsigned i = 0; i < c->nasked; i++) {
-		unsigned at = c->asked[(i + c->tries) % c->nasked];
+	for (unsigned i = n; i-- > 0;)
+		if (w->npaused && !address_is_endpoint(endpoints[i]) &&
+		    stands_still(w, endpoints[i]))
+			silent = endpoints[i];
+	for (unsigned i = 0; i < n; i++) {
+		unsigned at = endpoints[(i + first) % n];
 		if (client_can_connect(w, at))
 			return at;
 	}
 	return silent;
+}
+
+/* Each try begins one endpoint further: the client's balancer, simplified. */
+static unsigned choose(const struct world *w, const struct call *c)
+{
+	return client_choose(w, c->asked, c->nasked, c->tries);
 }
 
 static void print_lost(struct buf *out, const struct trace_record *r)
@@ -79,7 +84,8 @@ static void lose(struct world *w, struct call *c, const struct response *reply)
 	if (!c->gives_up_ms) {
 		c->lost_ms = w->now_ms;
 		c->lost_life = world_member(w, c->at)->life;
-		set_limit(w, c, &c->gives_up_ms, w->now_ms + CLIENT_NOTICE_MS);
+		set_limit(w, c, &c->gives_up_ms,
+			  w->now_ms + (reply ? CLIENT_NOTICE_MS : CLIENT_ACK_MS));
 		observe_fault(w, c->at, 0,
 			      (struct trace_fault){.kind = reply ? &lost_reply : &lost_request,
 						   .request_number = c->number});
@@ -95,7 +101,7 @@ static void send_request(struct world *w, struct call *c)
 	c->under_way = true;
 	c->due_ms = f.due_ms;
 	c->replied = false;
-	if (f.lost) {
+	if (f.lost || (c->at && !member_alive(world_member(w, c->at)))) {
 		lose(w, c, NULL);
 		return;
 	}
@@ -103,37 +109,46 @@ static void send_request(struct world *w, struct call *c)
 	sim_cause_at(w, WORK_REQUEST, c->at, c->id, f.due_ms);
 }
 
-static void set_address(struct call *c, unsigned address)
+void client_set_address(struct call *c, unsigned address)
 {
 	c->at = address_is_endpoint(address) ? 0 : (uint8_t)address;
 	c->endpoint = address_is_endpoint(address) ? (uint8_t)address : 0;
 }
 
-/* A paused member still accepts connections. */
-static bool accepts(const struct world *w, unsigned address)
+bool client_is_accepted(const struct world *w, unsigned address)
 {
 	if (address_is_endpoint(address))
 		return client_can_connect(w, address);
 	return address && member_alive(world_member(w, address)) && link_client_reaches(w, address);
 }
 
-static void dispatch(struct world *w, struct call *c)
+/* Returns where the request goes now; 0 if nowhere. */
+static unsigned route(struct world *w, struct call *c)
 {
+	if (c->lease_stream)
+		return lease_stream_route(w, c);
 	unsigned at =
 	    c->follows_leader || endpoint_real(w) ? world_default_address(w) : choose(w, c);
 
-	set_limit(w, c, &c->again_ms, 0);
-	set_limit(w, c, &c->gives_up_ms, 0);
 	if (c->follows_leader)
 		c->asked[0] = (uint8_t)at;
-	if (!accepts(w, at)) {
+	return client_is_accepted(w, at) ? at : 0;
+}
+
+void client_dispatch(struct world *w, struct call *c)
+{
+	unsigned at = route(w, c);
+
+	set_limit(w, c, &c->again_ms, 0);
+	set_limit(w, c, &c->gives_up_ms, 0);
+	if (!at) {
 		if (!c->parked)
 			c->parked_ms = w->now_ms;
 		c->parked = true; /* until a member can be asked, or the limit ends it */
 		return;
 	}
 	c->parked = false;
-	set_address(c, at);
+	client_set_address(c, at);
 	c->forwarded = 0;
 	send_request(w, c);
 }
@@ -157,6 +172,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 			 .outside = o->outside,
 			 .answered = o->answered,
 			 .connection = o->connection,
+			 .lease_stream = o->lease_stream,
 			 .command = o->command,
 			 .actor = o->actor};
 
@@ -173,12 +189,12 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 		c.asked[0] = (uint8_t)world_default_address(w);
 		c.follows_leader = true;
 	}
-	set_address(&c, c.asked[0]);
+	client_set_address(&c, c.asked[0]);
 	vec_push(&w->calls, c);
 	agenda_set(&w->index.limits, c.id, c.deadline_ms);
 	/* One whose time is over before it begins asks nobody; its limit ends it. */
 	if (o->timeout_ms > 0)
-		dispatch(w, &w->calls.v[w->calls.n - 1]);
+		client_dispatch(w, &w->calls.v[w->calls.n - 1]);
 	else
 		w->calls.v[w->calls.n - 1].parked = true;
 	return c.id;
@@ -263,10 +279,12 @@ static void end(struct world *w, struct call *c, const struct response *r)
 {
 	int64_t pause_ms = retry_pause_ms(w, c, r->error);
 
+	if (c->lease_stream)
+		lease_stream_responded(w, c, r->error);
 	if (pause_ms < 0)
 		finish(w, c, r);
 	else if (pause_ms == 0)
-		dispatch(w, c);
+		client_dispatch(w, c);
 	else
 		set_limit(w, c, &c->again_ms, w->now_ms + pause_ms);
 }
@@ -315,12 +333,14 @@ void client_reply_arrives(struct world *w, const struct reply *reply)
 	end(w, c, reply->response);
 }
 
-static void fail(struct world *w, struct call *c, enum error e, enum call_ending ending)
+void client_fail(struct world *w, struct call *c, enum error e, enum call_ending ending)
 {
 	struct response *r = heap_alloc(w->heap, sizeof *r);
 
 	c->ending = ending;
 	c->obstacle = call_obstacle(w, c);
+	if (!c->obstacle.kind && c->parked && c->lease_stream && c->at)
+		c->obstacle = member_obstacle(w, c->at, w->now_ms - c->start_ms);
 	*r = (struct response){.kind = c->req->kind, .error = e};
 	if (c->endpoint)
 		endpoint_cancel(w, c);
@@ -339,7 +359,7 @@ void sim_call_cancel(struct world *w, uint64_t call)
 	struct call *c = client_call(w, call);
 
 	if (c && c->state == CALL_OPEN)
-		fail(w, c, ERR_CANCELED, ENDED_BY_INTERRUPT);
+		client_fail(w, c, ERR_CANCELED, ENDED_BY_INTERRUPT);
 }
 
 /* May it have reached its member, and is not repeated? */
@@ -348,7 +368,13 @@ static bool is_sent_once(const struct call *c)
 	if (c->outside)
 		return true;
 	return (c->arrived || c->gives_up_ms) && !retry_is_safe(c->req) &&
-	       c->req->kind != REQ_LEASE_KEEP_ALIVE; /* a stream, which is opened again */
+	       c->req->kind != REQ_LEASE_KEEP_ALIVE; /* --once tries again */
+}
+
+enum error client_unavailable(const struct world *w)
+{
+	return etcd_has(w->cfg.etcd_version, ETCD_LOST_CONNECTION_IS_EOF) ? ERR_UNAVAILABLE_35
+									  : ERR_UNAVAILABLE_34;
 }
 
 /* Such a one ends with the Unavailable text. */
@@ -356,17 +382,16 @@ static bool end_if_once(struct world *w, struct call *c, enum call_ending ending
 {
 	if (!is_sent_once(c))
 		return false;
-	fail(w, c,
-	     etcd_has(w->cfg.etcd_version, ETCD_LOST_CONNECTION_IS_EOF) ? ERR_UNAVAILABLE_35
-									: ERR_UNAVAILABLE_34,
-	     ending);
+	client_fail(w, c, client_unavailable(w), ending);
 	return true;
 }
 
 static void connection_lost(struct world *w, struct call *c, enum call_ending ending)
 {
-	if (!end_if_once(w, c, ending))
-		dispatch(w, c);
+	if (c->lease_stream)
+		lease_stream_lost(w, c->lease_stream, ending);
+	else if (!end_if_once(w, c, ending))
+		client_dispatch(w, c);
 }
 
 void client_member_died(struct world *w, unsigned member)
@@ -398,7 +423,7 @@ void client_member_removed(struct world *w, unsigned member)
 	for (size_t i = 0; i < w->calls.n; i++) {
 		struct call *c = &w->calls.v[i];
 		if (c->state != CALL_DONE && c->at == member && !c->parked && !is_sent_once(c))
-			dispatch(w, c);
+			client_dispatch(w, c);
 	}
 }
 
@@ -408,11 +433,11 @@ void client_member_silent(struct world *w, unsigned member)
 	for (size_t i = 0; i < w->calls.n; i++) {
 		struct call *c = &w->calls.v[i];
 		if (c->state == CALL_DONE || c->at != member || c->parked || !c->arrived ||
-		    c->replied)
+		    c->replied || c->lease_stream)
 			continue;
 		if (!end_if_once(w, c, ENDED_BY_SILENCE) && choose(w, c) != member) {
 			server_forget(world_member(w, member), c->id);
-			dispatch(w, c);
+			client_dispatch(w, c);
 		}
 	}
 }
@@ -422,10 +447,10 @@ void client_ask_again(struct world *w)
 {
 	for (size_t i = 0; i < w->calls.n; i++) {
 		struct call *c = &w->calls.v[i];
-		if (c->state != CALL_OPEN || !c->parked)
+		if (c->state != CALL_OPEN || !c->parked || c->lease_stream)
 			continue;
 		if (c->follows_leader || c->outside || c->actor)
-			dispatch(w, c);
+			client_dispatch(w, c);
 		else
 			set_limit(w, c, &c->again_ms, retry_dial_ms(c->parked_ms, w->now_ms + 1));
 	}
@@ -436,7 +461,7 @@ static void try_again(struct world *w, struct call *c)
 {
 	set_limit(w, c, &c->again_ms, 0);
 	if (!c->gives_up_ms)
-		dispatch(w, c);
+		client_dispatch(w, c);
 	else if (!member_alive(world_member(w, c->at)) ||
 		 world_member(w, c->at)->life != c->lost_life)
 		return;
@@ -446,9 +471,12 @@ static void try_again(struct world *w, struct call *c)
 		send_request(w, c);
 }
 
-static bool link_is_faulty(const struct world *w, unsigned member)
+enum call_ending client_time_out(struct world *w, unsigned member)
 {
-	return !net_connected(w, LINK_CLIENT, member) || !link_is_plain(w, LINK_CLIENT, member);
+	connection_give_up(w, member);
+	return net_connected(w, LINK_CLIENT, member) && link_is_plain(w, LINK_CLIENT, member)
+		   ? ENDED_BY_SILENCE
+		   : ENDED_BY_CUT;
 }
 
 int64_t client_next_limit(const struct world *w)
@@ -462,10 +490,10 @@ bool client_run_limit(struct world *w)
 		return false;
 	struct call *c = client_call(w, agenda_first(&w->index.limits).id);
 	if (c->deadline_ms <= w->now_ms)
-		fail(w, c, ERR_DEADLINE, ENDED_BY_DEADLINE);
+		client_fail(w, c, ERR_DEADLINE, ENDED_BY_DEADLINE);
 	else if (c->again_ms && c->again_ms <= w->now_ms)
 		try_again(w, c);
 	else
-		connection_lost(w, c, link_is_faulty(w, c->at) ? ENDED_BY_CUT : ENDED_BY_SILENCE);
+		connection_lost(w, c, client_time_out(w, c->at));
 	return true;
 }

@@ -29,7 +29,55 @@ void retry_note_failure(struct world *w, unsigned address, enum error e);
 /* When a client that has found no member since alone_ms next tries to connect, now or later. */
 int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms);
 
+/* connection.c: `address` is that of the connection's member or endpoint. */
+void connection_open(const struct world *w, struct client_connection *c, unsigned address);
+/* Is the member paused, without power, or behind a cut link? */
+bool connection_is_silent(const struct world *w, unsigned address);
+/* Is the connection open, although the client can see that its process has ended? */
+bool connection_is_reset(const struct world *w, const struct client_connection *c,
+			 unsigned address);
+/* When the client closes it because nothing arrives; INT64_MAX if it is closed, or not silent. */
+int64_t connection_timeout_ms(const struct world *w, const struct client_connection *c,
+			      unsigned address);
+/* A connection has timed out.  If its link is cut, clients choose other members until `heal`. */
+void connection_give_up(struct world *w, unsigned member);
+void connection_note_move(const struct world *w, struct client_connection *c, unsigned from);
+/* Has the member had no leader for so long that it cancels the streams that require one? */
+bool connection_lacks_leader(const struct world *w, const struct member *m);
+/* Must follow each change of a member's process or of a link to clients. */
+void connections_review(struct world *w);
+
+/* lease_stream.c */
+/* Makes the call its stream's renewal.  Returns the stream's address, or 0 while it is closed. */
+unsigned lease_stream_route(struct world *w, struct call *c);
+/* The response to a renewal has arrived.  An error closes the stream. */
+void lease_stream_responded(struct world *w, const struct call *c, enum error e);
+/* The connection has closed, which fails the renewal. */
+void lease_stream_lost(struct world *w, uint32_t number, enum call_ending ending);
+void lease_streams_review(struct world *w);
+void lease_streams_check_leader(struct world *w, const struct member *m);
+static inline int64_t lease_streams_next_ms(const struct world *w)
+{
+	return agenda_first(&w->index.lease_streams).at;
+}
+/* The first stream that is due times out, or opens again. */
+void lease_streams_run_timer(struct world *w);
+
 /* client.c */
+/* Returns the first of n endpoints, counted from `first`, that is up; else one that is paused; else
+ * 0. */
+unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first);
+/* Does the address accept a connection?  A paused member does. */
+bool client_is_accepted(const struct world *w, unsigned address);
+void client_set_address(struct call *c, unsigned address);
+/* Sends the request, or parks the call until that is possible. */
+void client_dispatch(struct world *w, struct call *c);
+/* Ends an open call without a response. */
+void client_fail(struct world *w, struct call *c, enum error e, enum call_ending ending);
+/* The error of a call whose connection has closed. */
+enum error client_unavailable(const struct world *w);
+/* Gives up a silent connection to the member, and returns the cause. */
+enum call_ending client_time_out(struct world *w, unsigned member);
 struct call *client_call(struct world *w, uint64_t id);
 /* The request reaches a member. */
 void client_arrive(struct world *w, unsigned member, uint64_t call);
@@ -64,6 +112,8 @@ static inline struct watch_client *watch_client_at(const struct world *w, size_t
 {
 	return i < w->watches.n ? &w->watches.v[i] : &w->relays.v[i - w->watches.n];
 }
+/* Frees what it owns. */
+void watch_client_free(struct watch_client *c);
 /* The number must be that of a watcher or relay. */
 struct watch_client *watch_client_named(struct world *w, uint32_t number);
 /* NULL: the connection has been given up meanwhile. */
@@ -82,19 +132,19 @@ void watch_client_move_all(struct world *w);
 void watch_client_is_alone(struct world *w, struct watch_client *c);
 void watch_client_member_died(struct world *w, unsigned member);
 void watch_client_member_started(struct world *w, unsigned member);
-/* Its clients have closed their connections and try to come back. */
-void watch_client_member_silent(struct world *w, unsigned member);
 /* A member that has had no leader for three election timeouts cancels its watchers
- * (tests/golden/cluster/v2-watcher-without-a-leader.scope); those that were not bound to it look for
- * another one. */
+ * (tests/golden/cluster/v2-watcher-without-a-leader.scope); an informer without --endpoints waits for
+ * a leader instead. */
 void watch_client_check_leader(struct world *w, struct member *m);
 
 /* watch_connection.c */
 void watch_client_connect(struct world *w, struct watch_client *c);
 bool watch_client_is_connected(const struct watch_client *c);
-/* Something of the stream is lost: no event may be missing, so the connection is closed, and there
- * will be another one.  Over a link that is cut, when the silence is noticed. */
+/* A response is lost.  No event may be missing, so the connection is closed, and there will be another
+ * one.  Over a link that is cut, that happens when the connection times out. */
 void watch_client_break(struct world *w, struct watch_client *c);
+/* The same for a request, which times out sooner because it is not acknowledged. */
+void watch_client_lose_request(struct world *w, struct watch_client *c);
 /* The client closes its connection, and waits for no list any more. */
 void watch_client_leave(struct world *w, struct watch_client *c);
 /* Last seen + 1; one that has seen nothing yet still begins where it was asked to, or (0) now. */
@@ -109,7 +159,7 @@ static inline int64_t watch_client_next_retry(const struct world *w)
 	return agenda_first(&w->index.retries).at;
 }
 void watch_client_retry(struct world *w);
-void watch_client_links_changed(struct world *w);
+void watch_client_review(struct world *w);
 void watch_client_endpoint_died(struct world *w, unsigned address);
 void watch_client_endpoint_started(struct world *w, unsigned address);
 

@@ -33,6 +33,7 @@ const char *endpoint_start(struct world *w, unsigned address)
 	e->up = true;
 	endpoint_log(w, address, "started");
 	client_ask_again(w);
+	lease_streams_review(w);
 	watch_client_endpoint_started(w, address);
 	return NULL;
 }
@@ -44,6 +45,7 @@ void endpoint_kill(struct world *w, unsigned address)
 	e->up = false;
 	endpoint_log(w, address, "killed");
 	e->kind->stop(w, endpoint_state(w, address));
+	lease_streams_review(w);
 	client_endpoint_died(w, address);
 	watch_client_endpoint_died(w, address);
 }

@@ -3,16 +3,39 @@
  */
 #include "sim/cluster/private.h"
 
+void watch_client_free(struct watch_client *c)
+{
+	vec_free(&c->parts);
+	vec_free(&c->unread);
+	vec_free(&c->cache);
+	vec_free(&c->inbox);
+}
+
+/* Returns the number of an empty place for a new watcher. */
+static uint32_t take_number(struct world *w, const struct watch_options *o)
+{
+	id_list *unused = &w->index.unused_relays;
+
+	if (!o->relay) {
+		vec_push(&w->watches, (struct watch_client){0});
+		return (uint32_t)w->watches.n;
+	}
+	if (unused->n && !o->actor)
+		return (uint32_t)unused->v[--unused->n];
+	vec_push(&w->relays, (struct watch_client){0});
+	return (uint32_t)(FIRST_RELAY + w->relays.n - 1);
+}
+
 uint32_t sim_watch(struct world *w, const struct watch_options *o)
 {
-	struct watch_client c = {
-	    .number = (uint32_t)(o->relay ? FIRST_RELAY + w->relays.n : w->watches.n + 1)};
+	struct watch_client c = {.number = take_number(w, o)};
 
 	c.client = o->client ? heap_dup(w->heap, o->client, strlen(o->client)) : DEFAULT_CLIENT;
 	c.name = o->name.n ? heap_dup(w->heap, o->name.p, o->name.n) : NULL;
 	c.informer = o->informer;
 	c.outside = o->outside;
 	c.leader_optional = o->leader_optional;
+	c.stays = o->stays;
 	c.actor = o->actor;
 	c.range.key =
 	    (struct bytes){heap_dup(w->heap, o->range.key.p, o->range.key.n), o->range.key.n};
@@ -29,11 +52,9 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.asked_rev = c.from = o->rev;
 	c.nasked = o->nendpoints;
 	retry_order_endpoints(w, c.asked, o->endpoints, o->nendpoints);
-	if (o->relay)
-		vec_push(&w->relays, c);
-	else
-		vec_push(&w->watches, c);
 	struct watch_client *added = watch_client_named(w, c.number);
+	watch_client_free(added);
+	*added = c;
 	if (o->informer)
 		informer_list(w, added);
 	else
@@ -47,6 +68,17 @@ void sim_unwatch(struct world *w, uint32_t number)
 
 	watch_client_leave(w, c);
 	c->gone = true;
+	if (watch_is_relay(c) && !c->actor)
+		vec_push(&w->index.unused_relays, number);
+}
+
+struct watch_note sim_take_note(struct world *w, uint32_t relay)
+{
+	struct watch_client *c = watch_client_named(w, relay);
+	struct watch_note oldest = c->inbox.v[0];
+
+	vec_remove(&c->inbox, 0);
+	return oldest;
 }
 
 void sim_drop(struct world *w, uint32_t number)
@@ -97,16 +129,18 @@ void sim_resume(struct world *w, uint32_t number)
 		watch_client_connect(w, c);
 }
 
-/* One that stands still has told nobody; its clients wait until they give it up.  Whoever has no
- * connection yet does not wait. */
+/* A silent member has told nobody, so its clients wait until their connections time out.  A watch
+ * that a paused member has not yet created does not wait. */
 static bool is_gone(const struct watch_client *c, const struct member *m)
 {
 	if (m->condition == MEMBER_PAUSED)
-		return m->given_up || c->state == WATCH_WAITING;
-	return !member_up(m);
+		return c->state == WATCH_WAITING;
+	return !member_up(m) && !c->connection.open;
 }
 
-/* With endpoints of its own it moves only when its member is gone, and only to another of them. */
+/* With endpoints of its own it moves only when its member is gone, and only to another of them.
+ * Without any, it also leaves for a new leader if its member is down or has none: a simplification,
+ * whose output is that of a real client which had picked another member. */
 static bool wants_to_move(const struct world *w, const struct watch_client *c, unsigned leader)
 {
 	const struct member *m = c->at ? world_member(w, c->at) : NULL;
@@ -116,8 +150,10 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return false;
 	if (c->nasked)
 		return gone && watch_client_choose(w, c) != watch_address(c);
-	return leader && c->at != leader &&
-	       (gone || (!c->leader_optional && m && member_up(m) && raft_lead(m->raft) == 0));
+	if (!leader || c->at == leader)
+		return false;
+	return gone ||
+	       (m && !c->stays && (!member_alive(m) || (member_up(m) && !raft_lead(m->raft))));
 }
 
 void watch_client_move_all(struct world *w)
@@ -135,6 +171,7 @@ void watch_client_member_died(struct world *w, unsigned member)
 		if (watch_client_is_connected(watch_client_at(w, i)) &&
 		    watch_client_at(w, i)->at == member)
 			watch_client_is_alone(w, watch_client_at(w, i));
+	watch_client_review(w);
 	watch_client_move_all(w);
 }
 
@@ -154,9 +191,15 @@ void watch_client_member_started(struct world *w, unsigned member)
 	}
 }
 
+/* Without --endpoints, only etcdctl's kind of watcher gives up; an informer or actor tries again. */
+static bool outlasts_leader(const struct watch_client *c)
+{
+	return !c->nasked && (c->informer || c->actor);
+}
+
 static void lose_leader(struct world *w, struct watch_client *c, struct member *m)
 {
-	if (!c->nasked) {
+	if (outlasts_leader(c)) {
 		watch_client_wait_for_leader(w, c);
 		return;
 	}
@@ -165,36 +208,50 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
 	watch_client_refuse(w, c, ERR_NO_LEADER);
 }
 
-void watch_client_member_silent(struct world *w, unsigned member)
+/* Would this member have got a watcher that has lost its own and waits for a leader?  One that has
+ * had no leader since it started accepts no clients. */
+static bool would_serve(const struct world *w, const struct member *m, const struct watch_client *c)
 {
-	watch_client_move_all(w);
+	return !c->nasked && !c->endpoint && !c->connection.open && !outlasts_leader(c) &&
+	       m->leaderless_since_ms > m->since_ms && !world_leader(w) &&
+	       !connection_is_silent(w, m->number);
+}
+
+static void cancel_for_lack_of_leader(struct world *w, struct member *m)
+{
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
-		if (watch_client_is_connected(c) && c->at == member && c->state != WATCH_WAITING)
-			watch_client_reconnect(w, c);
+
+		if (!watch_client_is_connected(c) || c->stalled || !watch_requires_leader(c))
+			continue;
+		if (c->at == m->number && c->state != WATCH_WAITING) {
+			lose_leader(w, c, m);
+		} else if (would_serve(w, m, c)) {
+			watch_client_leave(w, c);
+			c->at = (uint8_t)m->number;
+			watch_client_cancel(w, c, ERR_NO_LEADER, 0);
+		}
 	}
 }
 
 void watch_client_check_leader(struct world *w, struct member *m)
 {
-	bool leaderless = raft_lead(m->raft) == 0;
-
-	if (!leaderless && !w->index.awaited[m->number])
+	if (raft_lead(m->raft) == 0) {
+		if (connection_lacks_leader(w, m))
+			cancel_for_lack_of_leader(w, m);
+		return;
+	}
+	if (!w->index.awaited[m->number])
 		return;
 	w->index.awaited[m->number] = false;
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
-		if (!watch_client_is_connected(c) || c->at != m->number)
+		if (!watch_client_is_connected(c) || c->at != m->number || !c->waits_for_leader)
 			continue;
-		w->index.awaited[m->number] |= c->waits_for_leader;
-		if (c->waits_for_leader && !leaderless && !server_is_learner(m) &&
-		    w->now_ms >= c->dial_ms) {
+		w->index.awaited[m->number] = true;
+		if (!server_is_learner(m) && w->now_ms >= c->dial_ms) {
 			c->waits_for_leader = false;
 			watch_client_reconnect(w, c);
-		} else if (leaderless && c->state != WATCH_WAITING && !c->stalled &&
-			   watch_requires_leader(c) &&
-			   w->now_ms - m->leaderless_since_ms >= 3 * (int64_t)w->cfg.election_ms) {
-			lose_leader(w, c, m);
 		}
 	}
 }

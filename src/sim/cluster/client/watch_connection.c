@@ -37,12 +37,20 @@ static void print_broken(struct buf *out, const struct trace_record *r)
 
 static const struct fault_kind broken = {.word = "connection of", .print = print_broken};
 
-/* Something of the stream is lost: no event may be missing, so the connection is broken, and there
- * will be another one.  Over a link that is cut, when the silence is noticed. */
+/* The connection ends at the latest at this time. */
+static void close_by(struct world *w, struct watch_client *c, int64_t ms)
+{
+	if (ms != INT64_MAX && (!c->retry_ms || ms < c->retry_ms))
+		retry_at(w, c, ms);
+}
+
+static int64_t timeout_ms(const struct world *w, const struct watch_client *c)
+{
+	return connection_timeout_ms(w, &c->connection, c->at);
+}
+
 void watch_client_break(struct world *w, struct watch_client *c)
 {
-	int64_t notice = link_client_notices_ms(w, c->at);
-
 	if (c->state != WATCH_WAITING && !watch_is_relay(c))
 		observe_fault(w, c->at, 0,
 			      (struct trace_fault){.kind = &broken, .watcher = c->number});
@@ -50,9 +58,13 @@ void watch_client_break(struct world *w, struct watch_client *c)
 		watchable_cancel(&world_member(w, c->at)->watchable, c->stream);
 	watch_client_set_stream(w, c, 0);
 	c->state = WATCH_WAITING;
-	retry_at(w, c, w->now_ms + RETRY_MS);
-	if (notice < INT64_MAX)
-		retry_at(w, c, notice > w->now_ms ? notice : w->now_ms + CLIENT_NOTICE_MS);
+	close_by(w, c, connection_is_silent(w, c->at) ? timeout_ms(w, c) : w->now_ms + RETRY_MS);
+}
+
+void watch_client_lose_request(struct world *w, struct watch_client *c)
+{
+	watch_client_break(w, c);
+	close_by(w, c, w->now_ms + CLIENT_ACK_MS);
 }
 
 void watch_client_is_alone(struct world *w, struct watch_client *c)
@@ -78,9 +90,11 @@ void watch_client_connect(struct world *w, struct watch_client *c)
 		return;
 	}
 	c->alone_ms = -1;
+	connection_open(w, &c->connection, address);
+	close_by(w, c, timeout_ms(w, c));
 	struct fate f = link_send(w, LINK_CLIENT, c->at);
 	if (f.lost)
-		watch_client_break(w, c);
+		watch_client_lose_request(w, c);
 	else
 		sim_cause_at(w, WORK_WATCH, c->at, c->stream, f.due_ms);
 }
@@ -97,6 +111,7 @@ void watch_client_leave(struct world *w, struct watch_client *c)
 	if (c->at && member_alive(world_member(w, c->at)))
 		watchable_cancel(&world_member(w, c->at)->watchable, c->stream);
 	watch_client_set_stream(w, c, 0);
+	c->connection.open = false;
 	c->parts.n = c->unread.n = 0;
 	retry_at(w, c, 0);
 }
@@ -120,8 +135,10 @@ void watch_client_reconnect(struct world *w, struct watch_client *c)
 	if (c->told_created && c->seen)
 		c->from = watch_client_resumes_from(w, c);
 	watch_client_connect(w, c);
-	if (c->at != was)
-		observe_moved(w, c, was);
+	if (c->at == was)
+		return;
+	connection_note_move(w, &c->connection, was);
+	observe_moved(w, c, was);
 }
 
 void watch_client_wait_for_leader(struct world *w, struct watch_client *c)
@@ -137,25 +154,36 @@ void watch_client_retry(struct world *w)
 	    watch_client_named(w, (uint32_t)agenda_first(&w->index.retries).id);
 
 	retry_at(w, c, 0);
-	if (watch_client_is_connected(c))
-		watch_client_reconnect(w, c);
+	if (!watch_client_is_connected(c))
+		return;
+	if (c->at)
+		connection_give_up(w, c->at);
+	watch_client_reconnect(w, c);
 }
 
-/* Over a link that was cut and is healed a stream goes on as if nothing had been, unless something
- * of it was lost; one that is cut now is given up after a while. */
-void watch_client_links_changed(struct world *w)
+/* After a silence that was too short for a timeout, a stream goes on as if nothing had been, unless
+ * something of it was lost. */
+static void review(struct world *w, struct watch_client *c)
+{
+	if (connection_is_silent(w, c->at)) {
+		close_by(w, c, timeout_ms(w, c));
+	} else if (connection_is_reset(w, &c->connection, c->at)) {
+		c->connection.open = false;
+		retry_at(w, c, 0);
+	} else if (c->retry_ms && !c->stream) {
+		watch_client_reconnect(w, c);
+	} else {
+		retry_at(w, c, 0);
+	}
+}
+
+void watch_client_review(struct world *w)
 {
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
-		int64_t notice = c->at ? link_client_notices_ms(w, c->at) : INT64_MAX;
-		if (!watch_client_is_connected(c) || c->endpoint)
-			continue;
-		if (notice < INT64_MAX)
-			retry_at(w, c, notice > w->now_ms ? notice : w->now_ms + RETRY_MS);
-		else if (c->retry_ms && !c->stream)
-			watch_client_reconnect(w, c);
-		else
-			retry_at(w, c, 0);
+
+		if (watch_client_is_connected(c) && c->at)
+			review(w, c);
 	}
 }
 

@@ -37,13 +37,14 @@ static void begin_after(struct watch_client *c, int64_t revision)
 static inline void take(struct world *w, struct watch_client *c, struct member *m,
 			const struct delivery *d)
 {
+	c->connection.heard_ms = w->now_ms;
 	if (d->refused) {
 		watch_client_cancel(w, c, d->refused, 0);
 		watch_client_set_stream(w, c, 0);
 	} else {
 		watch_client_take(w, c, m, &d->r);
 	}
-	if (watch_is_relay(c)) {
+	if (watch_is_relay(c) && c->actor) {
 		struct actor *a = &w->actors.v[c->actor - 1];
 		a->kind->relayed(w, a, c->number, d);
 	}
@@ -145,7 +146,7 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 	if (!c || c->gone || c->state == WATCH_IS_CUT)
 		return;
 	if (link_is_cut(w, LINK_CLIENT, c->at)) {
-		watch_client_break(w, c);
+		watch_client_lose_request(w, c);
 		return;
 	}
 	struct member *m = world_member(w, c->at);
@@ -202,7 +203,7 @@ void watch_client_send_question(struct world *w, struct watch_client *c)
 	struct fate f = link_send(w, LINK_CLIENT, c->at);
 
 	if (f.lost)
-		watch_client_break(w, c);
+		watch_client_lose_request(w, c);
 	else
 		sim_cause_at(w, WORK_ASK_PROGRESS, c->at, c->stream, f.due_ms);
 }

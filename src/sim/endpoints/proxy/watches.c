@@ -129,7 +129,7 @@ static size_t pass_on(struct world *w, const struct watch_receiver *to, struct d
 
 static void advance(const struct world *w, struct shared_watch *s, const struct watch_response *r)
 {
-	bool replaying = world_relay(w, s->relay)->state == WATCH_REPLAYING;
+	bool replaying = world_watch(w, s->relay)->state == WATCH_REPLAYING;
 
 	if (r->nevents && replaying)
 		s->next_rev = r->events[r->nevents - 1].row->main + 1;

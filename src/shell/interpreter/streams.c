@@ -1,0 +1,52 @@
+#include "shell/interpreter/streams.h"
+
+#include "sim/cluster/client/endpoint.h"
+
+void command_open_lease_stream(struct shell *s, struct job *j, int64_t lease)
+{
+	struct call_options o = {.command = j->command, .nendpoints = j->nshown};
+
+	command_close_lease_stream(s, j);
+	memcpy(o.endpoints, j->endpoints, sizeof o.endpoints);
+	if (!endpoint_real(s->w))
+		j->lease_stream = sim_open_lease_stream(s->w, lease, &o);
+}
+
+void command_close_lease_stream(struct shell *s, struct job *j)
+{
+	if (j->lease_stream)
+		sim_close_lease_stream(s->w, j->lease_stream);
+	j->lease_stream = 0;
+}
+
+static bool has_note(const struct shell *s, const struct job *j)
+{
+	return world_watch(s->w, j->relay)->inbox.n > 0;
+}
+
+void command_watch(struct shell *s, struct job *j, struct key_range range, int64_t revision,
+		   void (*resume)(struct shell *, struct job *))
+{
+	struct watch_options o = {.client = j->client,
+				  .range = range,
+				  .user = j->user,
+				  .shown = range.key,
+				  .rev = revision,
+				  .leader_optional = true,
+				  .relay = true,
+				  .nendpoints = j->nshown};
+
+	command_unwatch(s, j);
+	memcpy(o.endpoints, j->endpoints, sizeof o.endpoints);
+	j->relay = sim_watch(s->w, &o);
+	j->wait = WAIT_STORE;
+	j->changed = has_note;
+	j->resume = resume;
+}
+
+void command_unwatch(struct shell *s, struct job *j)
+{
+	if (j->relay)
+		sim_unwatch(s->w, j->relay);
+	j->relay = 0;
+}

@@ -1,0 +1,195 @@
+/* The stream on which a client renews a lease (etcd: client/v3/lease.go, recvKeepAliveLoop).
+ *
+ * Each renewal is a call that goes to the stream's member.  When the stream ends (connection.c), that
+ * call fails, and half a second later the client opens a stream to its next endpoint.
+ */
+#include "sim/cluster/private.h"
+
+static struct lease_stream *numbered(struct world *w, uint64_t number)
+{
+	return &w->lease_streams.v[number - 1];
+}
+
+/* INT64_MAX: nothing is due. */
+static void set_timer(struct world *w, const struct lease_stream *s, int64_t ms)
+{
+	if (ms == INT64_MAX)
+		agenda_remove(&w->index.lease_streams, s->number);
+	else
+		agenda_set(&w->index.lease_streams, s->number, ms);
+}
+
+static struct call *open_renewal(struct world *w, const struct lease_stream *s)
+{
+	struct call *c = s->renewal ? client_call(w, s->renewal) : NULL;
+
+	return c && c->state == CALL_OPEN ? c : NULL;
+}
+
+/* Returns the endpoint after the present one that accepts a connection; 0 if none does. */
+static unsigned next_address(const struct world *w, const struct lease_stream *s)
+{
+	unsigned first = 0;
+
+	for (unsigned i = 0; i < s->nasked; i++)
+		if (s->asked[i] == s->address)
+			first = i + 1;
+	unsigned address =
+	    s->nasked ? client_choose(w, s->asked, s->nasked, first) : world_default_address(w);
+
+	return client_is_accepted(w, address) ? address : 0;
+}
+
+static void open_stream(struct world *w, struct lease_stream *s)
+{
+	unsigned address = next_address(w, s);
+	struct call *renewal = open_renewal(w, s);
+
+	s->is_stranded = !address;
+	if (!address) {
+		set_timer(w, s, INT64_MAX);
+		return;
+	}
+	if (s->address && s->address != address)
+		connection_note_move(w, &s->connection, s->address);
+	s->address = (uint8_t)address;
+	connection_open(w, &s->connection, address);
+	set_timer(w, s, connection_timeout_ms(w, &s->connection, address));
+	if (renewal && renewal->parked)
+		client_dispatch(w, renewal);
+}
+
+static void close_stream(struct world *w, struct lease_stream *s, enum call_ending ending)
+{
+	s->connection.open = false;
+	s->closed_ms = w->now_ms;
+	s->ending = ending;
+	set_timer(w, s, w->now_ms + LEASE_STREAM_REOPEN_MS);
+}
+
+/* A response that is already on its way still arrives. */
+static void end_stream(struct world *w, struct lease_stream *s, enum error e,
+		       enum call_ending ending)
+{
+	struct call *renewal = open_renewal(w, s);
+
+	close_stream(w, s, ending);
+	if (renewal && !renewal->replied)
+		client_fail(w, renewal, e, ending);
+}
+
+uint32_t sim_open_lease_stream(struct world *w, int64_t lease, const struct call_options *o)
+{
+	id_list *unused = &w->index.unused_lease_streams;
+
+	if (!unused->n) {
+		vec_push(&w->lease_streams, (struct lease_stream){0});
+		vec_push(unused, w->lease_streams.n);
+	}
+	uint32_t number = (uint32_t)unused->v[--unused->n];
+	struct lease_stream *s = numbered(w, number);
+
+	*s = (struct lease_stream){.number = number,
+				   .lease = lease,
+				   .command = o->command,
+				   .nasked = o->nendpoints,
+				   .closed_ms = w->now_ms};
+	retry_order_endpoints(w, s->asked, o->endpoints, o->nendpoints);
+	open_stream(w, s);
+	return number;
+}
+
+void sim_close_lease_stream(struct world *w, uint32_t number)
+{
+	struct lease_stream *s = numbered(w, number);
+	struct call *renewal = open_renewal(w, s);
+
+	set_timer(w, s, INT64_MAX);
+	*s = (struct lease_stream){0};
+	vec_push(&w->index.unused_lease_streams, number);
+	if (!renewal)
+		return;
+	renewal->lease_stream = 0;
+	if (!renewal->replied)
+		sim_call_cancel(w, renewal->id);
+}
+
+unsigned lease_stream_route(struct world *w, struct call *c)
+{
+	struct lease_stream *s = numbered(w, c->lease_stream);
+
+	s->renewal = c->id;
+	if (s->address)
+		client_set_address(c, s->address);
+	return s->connection.open ? s->address : 0;
+}
+
+void lease_stream_responded(struct world *w, const struct call *c, enum error e)
+{
+	struct lease_stream *s = numbered(w, c->lease_stream);
+
+	if (!s->connection.open)
+		return;
+	s->connection.heard_ms = w->now_ms;
+	if (e == ERR_NONE || e == ERR_LEASE_NOT_FOUND)
+		set_timer(w, s, connection_timeout_ms(w, &s->connection, s->address));
+	else
+		close_stream(w, s, ENDED_BY_RESPONSE);
+}
+
+void lease_stream_lost(struct world *w, uint32_t number, enum call_ending ending)
+{
+	end_stream(w, numbered(w, number), client_unavailable(w), ending);
+}
+
+/* A refused connection is tried again after gRPC's backoff.  Any other attempt is still pending, and
+ * succeeds as soon as the member responds. */
+static int64_t reopen_ms(const struct world *w, const struct lease_stream *s)
+{
+	bool backs_off = s->nasked && s->command && (!s->address || s->ending == ENDED_BY_EXIT);
+
+	return backs_off ? retry_dial_ms(s->closed_ms, w->now_ms + 1) : w->now_ms;
+}
+
+static void review(struct world *w, struct lease_stream *s)
+{
+	if (connection_is_reset(w, &s->connection, s->address))
+		lease_stream_lost(w, s->number, ENDED_BY_EXIT);
+	else if (s->connection.open)
+		set_timer(w, s, connection_timeout_ms(w, &s->connection, s->address));
+	else if (s->is_stranded && next_address(w, s) && reopen_ms(w, s) > w->now_ms)
+		set_timer(w, s, reopen_ms(w, s));
+	else if (s->is_stranded)
+		open_stream(w, s);
+}
+
+void lease_streams_review(struct world *w)
+{
+	for (size_t i = 0; i < w->lease_streams.n; i++)
+		review(w, &w->lease_streams.v[i]);
+}
+
+/* A member that had no leader when the stream arrived rejects it without waiting. */
+void lease_streams_check_leader(struct world *w, const struct member *m)
+{
+	if (raft_lead(m->raft) || connection_is_silent(w, m->number))
+		return;
+	for (size_t i = 0; i < w->lease_streams.n; i++) {
+		struct lease_stream *s = &w->lease_streams.v[i];
+
+		if (s->connection.open && s->address == m->number &&
+		    (connection_lacks_leader(w, m) ||
+		     m->leaderless_since_ms <= s->connection.opened_ms))
+			end_stream(w, s, ERR_NO_LEADER, ENDED_BY_RESPONSE);
+	}
+}
+
+void lease_streams_run_timer(struct world *w)
+{
+	struct lease_stream *s = numbered(w, agenda_first(&w->index.lease_streams).id);
+
+	if (s->connection.open)
+		lease_stream_lost(w, s->number, client_time_out(w, s->address));
+	else
+		open_stream(w, s);
+}
