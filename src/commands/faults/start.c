@@ -80,8 +80,15 @@ static bool has_ended(const struct world *w, unsigned m)
 
 static bool may_start(struct shell *s, struct job *j, unsigned m)
 {
-	return world_member(s->w, m)->condition == MEMBER_UNSTARTED ||
-	       command_reject_member_state(s, j, m);
+	const struct member *member = world_member(s->w, m);
+
+	if (member->condition == MEMBER_DOWN && member->disk.empty)
+		return command_refuse(
+		    s, j,
+		    "S%u has an empty disk: restore a snapshot and give --data-dir, "
+		    "or type `restart S%u` to start it without data",
+		    m, m);
+	return member->condition == MEMBER_UNSTARTED || command_reject_member_state(s, j, m);
 }
 
 /* A member of the cluster, or one for which a snapshot was restored.  0: the job has failed. */

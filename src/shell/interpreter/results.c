@@ -55,6 +55,7 @@ void results_add(struct shell *s, struct job *j, struct bytes printed)
 		     .exit_status = s->exit_status,
 		     .is_rejected = j->rejected && !j->acted,
 		     .response = j->ncalls ? j->results[j->ncalls - 1] : NULL,
+		     .watcher = j->watcher,
 		 }));
 	j->simple_output = (struct bytes){0};
 }

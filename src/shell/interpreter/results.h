@@ -18,6 +18,7 @@ struct command_result {
 	int exit_status;  /* so far; some commands fail without an `Error:` line */
 	bool is_rejected; /* for its arguments: nothing has run, and the error may quote them */
 	const struct response *response; /* to its latest request; NULL: there is none */
+	uint32_t watcher;		 /* the latest that it has started; 0: none */
 };
 
 /* Returns the number of results since the last call, and sets *results to them.  They are valid until

@@ -14,7 +14,7 @@ done <<'END'
 fail :: swap :: neither the old pair :: stepping on :: put /primary db2 & :: put /standby db1 & :: stepping off :: wait 1
 fail :: swap :: neither the old pair :: stepping on :: del /primary & :: txn then 'put /primary db2' 'put /standby db1' & :: stepping off
 pass :: swap :: - :: put /x 1 :: put /primary db1 :: txn then 'put /primary db2' 'put /standby db1'
-fail :: counter :: rises by 3 :: txn if 'value("/n") = "5"' then 'put /n 6' :: stop if $TXN = SUCCESS :: txn if 'value("/n") = "6"' then 'put /n 7' :: stop if $TXN = SUCCESS :: put /n 8
+fail :: counter :: rises by your 1 :: txn if 'value("/n") = "5"' then 'put /n 6' :: stop if $TXN = SUCCESS :: txn if 'value("/n") = "6"' then 'put /n 7' :: stop if $TXN = SUCCESS :: put /n 8
 fail :: counter :: - :: get /n :: txn if 'mod("/n") = "$MOD"' 'create("/n") = "2"' then 'put /n $((VALUE+1))' :: retry if $TXN = FAILURE
 fail :: counter :: - :: get /n :: txn if 'mod("/n") = "$REV"' then 'put /n $((VALUE+1))' :: retry if $TXN = FAILURE
 fail :: counter :: is text :: get /n :: put /n $VALUE+1
@@ -31,7 +31,8 @@ rejected :: counter :: expected a request :: get /n :: edit 1 new
 pass :: catch-up :: - :: watch /jobs/ --prefix :: watch /jobs/ --prefix --rev=5
 pass :: catch-up :: - :: watch /jobs/ /jobs0 --rev=5
 pass :: catch-up :: - :: watch /motd :: watch /jobs/ /jobs0 --rev 5
-pass :: catch-up :: - :: watch /motd :: watch --rev 5 --prefix=true /jobs --prev-kv
+pass :: catch-up :: - :: watch /motd :: watch --rev 5 --prefix=true /jobs/ --prev-kv
+fail :: catch-up :: /jobs-old :: watch /motd :: watch --rev 5 --prefix=true /jobs --prev-kv
 fail :: catch-up :: added later :: watch /jobs/a /jobs/d --rev=5 :: watch /jobs/ --prefix --rev=99
 fail :: catch-up :: added later :: watch /jobs/a /jobs/d --rev=5 :: watch /jobs --prefix --rev=99
 fail :: catch-up :: added later :: watch /jobs/a /jobs/d --rev=5 :: watch /jobs/ /jobs0 --rev=99

@@ -28,7 +28,7 @@ is 'the solved exercises' "$(awk '$4 == "solved" { print $2 }' "$work/out")" swa
 repl 'exercise counter' 'get /n' 'put /n $((VALUE+1))' submit back 'M=$MOD' \
 	'txn if mod("/n") = $M then put /n $((VALUE+1))' 'retry if $TXN = FAILURE' submit
 has "$work/out" 'note: Your program fails in 3 of 6 schedules.'
-has "$work/out" 'note: Solved. Holds in all 24 schedules'
+has "$work/out" 'note: Solved. Holds in all 25 schedules'
 has "$solutions/counter.scope" 'M=$MOD'
 try run --grade "$solutions"
 is 'grading the solutions' "$status $(tail -n 1 "$work/out")" '0 2 passed, 0 failed, 0 rejected'
@@ -107,7 +107,7 @@ grade 'exercise counter' 'etcdctl get /n' 'etcdctl txn <<EOF' 'mod("/n") = "$MOD
 is 'a here-document in a program' "$status" 0
 for open in demo source; do
 	repl "$open $work/attempt.scope" submit
-	has "$work/out" 'note: Solved. Holds in all 24 schedules'
+	has "$work/out" 'note: Solved. Holds in all 25 schedules'
 done
 grade 'exercise swap' "$(printf '%05000d' 0)"
 is 'a long word is cut' "$(grep -c '0\{201\}' "$work/out") $(grep -c '0\{200\}\.\.\.' "$work/out")" '0 1'

@@ -41,6 +41,10 @@ while read -r number topic; do
 	"$ETCDSCOPE" demo $topic </dev/null | head -n 1 | grep -q "^Demo $number " || fail "demo $topic does not open Demo $number"
 done <"$dir/topics"
 
+# The course is the program's.
+sed -n 's/^UNIT("\([^"]*\)", \(.*\))$/| \1 | \2 |/p' src/session/interactive/course.def | tr -d '"' >"$dir/units"
+[ "$(grep -cFf "$dir/units" README.md)" -eq 5 ] || fail 'the course differs from course.def'
+
 for file in $(grep -oE '(man|src|tests)/[A-Za-z/-]*\.(md|svg|[157])' README.md); do
 	[ -e "$file" ] || fail "the README names $file, which does not exist"
 done

@@ -76,17 +76,17 @@ static void a_counterexample_is_stepped_through(void **state)
 	(void)state;
 	press(s, ":get /n\rput /n $((VALUE+1))\r");
 	assert_shows(s, "2  put /n $((VALUE+1))");
-	assert_shows(s, "`get` sets $VALUE and $MOD");
+	assert_shows(s, "Write a program that adds 1 to /n.");
 	press(s, "submit\r");
 	assert_shows(s, "fails in 3 of 6 schedules");
 	assert_shows(s, "/n {2}");
 	press(s, "  ");
 	assert_shows(s, "│ put /n 6 → OK");
-	assert_shows(s, "`get /n` prints /n 7, expected /n 8");
+	assert_shows(s, "`get /n` prints /n 6, expected /n 7");
 	press(s, ":edit 2\r");
 	assert_shows(s, "> edit 2 put /n $((VALUE+1))");
 	press(s, "\025edit 2 " COMPARE_AND_SWAP "retry if $TXN = FAILURE\rsubmit\r");
-	assert_shows(s, "Holds in all 24 schedules");
+	assert_shows(s, "Holds in all 25 schedules");
 	stop(s);
 }
 

@@ -163,7 +163,7 @@ async function checkExercise() {
   await key("ArrowLeft");
   await key(":", ":");
   for (const line of [`txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "retry if $TXN = FAILURE", "submit"]) await typeLine(line);
-  await shows("Holds in all 24 schedules");
+  await shows("Holds in all 25 schedules");
   await value("keepWork()");
   await open();
   await click("#menu");

@@ -1,6 +1,7 @@
 """Grades every solution, attempt and empty attempt, and replays the counterexamples.
 
-expected.tsv is golden output.  Most verdicts came from an independent prototype, which drove release 1f623311 from outside.
+expected.tsv is golden output.  The older verdicts came from an independent prototype, which drove release 1f623311 from outside;
+the others are model-labelled.
 """
 import csv
 import glob
@@ -13,13 +14,26 @@ import unittest
 PROGRAM = os.environ['ETCDSCOPE']
 FAULT = re.compile(r'^(kill|partition|cut|net) ', re.M)
 
+
+def miscounts(out, script):
+    """/n starts at 5, and B and the program add to it."""
+    return out[-2] == '/n' and out[-1] != str(5 + script.count('as B put') + 1)
+
+
+def misreports(out, script):
+    """A job appears more or less than once, or another key does, or the list is limited."""
+    words = ' '.join(out).split()
+    jobs = set(re.findall(r'put (/jobs/\S*)', script)) - set(re.findall(r'del (\S+)', script))
+    return any(words.count(job) != 1 for job in jobs) or '/jobs-old' in words or '--limit' in script
+
+
 # What the output of a counterexample shows, by the task's own words.
 SHOWS_FAILURE = {
-    'counter': lambda out: out[-2:] in (['/n', '6'], ['/n', '7']) or out.count('FAILURE') == 8,
-    'exactly-once': lambda out: out[-2] == '/n' and out[-1] != '8',
-    'list-then-watch': lambda out: '/jobs/a' in out and [' '.join(out).count(job) for job in ('/jobs/b', '/jobs/c')] != [1, 1],
-    'fenced-write': lambda out: out[-1].endswith('from-A') or 'from-A' not in ' '.join(out),
-    'claim': lambda out: out[-1] != 'yes' and out.count('OK') <= 1,
+    'counter': lambda out, script: miscounts(out, script) or out.count('FAILURE') == 8 or out[-2:] == ['/other', '1'],
+    'exactly-once': miscounts,
+    'list-then-watch': misreports,
+    'fenced-write': lambda out, _: out[-1].endswith('from-A') or 'from-A' not in ' '.join(out),
+    'claim': lambda out, _: out[-1] != 'yes' and out.count('OK') <= 1,
 }
 
 
@@ -61,7 +75,7 @@ class Verdicts(unittest.TestCase):
         for grade in failures:
             replay = run('--check=step', '-', script=grade['counterexample'])
             self.assertEqual((replay.returncode, replay.stderr), (0, ''), grade['file'])
-            self.assertTrue(SHOWS_FAILURE[grade['exercise']](replay.stdout.splitlines()), replay.stdout)
+            self.assertTrue(SHOWS_FAILURE[grade['exercise']](replay.stdout.splitlines(), grade['counterexample']), replay.stdout)
 
 
 if __name__ == '__main__':

@@ -117,6 +117,14 @@ static bool allows_nested(const struct exercise *e, struct world *w, const struc
 	return ok;
 }
 
+static bool allows_etcdutl(const struct exercise *e)
+{
+	for (size_t i = 0; i < e->allowed.n; i++)
+		if (bytes_is(e->allowed.v[i], "etcdutl"))
+			return true;
+	return false;
+}
+
 static void put_denial(struct buf *err, const struct exercise *e, const struct command_line *l)
 {
 	const char *newline = memchr(l->text.p, '\n', l->text.n);
@@ -126,7 +134,10 @@ static void put_denial(struct buf *err, const struct exercise *e, const struct c
 	buf_add(err, l->text.p, length < QUOTED_MAX ? length : QUOTED_MAX);
 	buf_printf(err, "%s` is not allowed in this exercise: expected ",
 		   length > QUOTED_MAX ? "..." : "");
-	allow_put_list(err, e);
+	if (l->row == &cmd_snapshot_restore && allows_etcdutl(e))
+		buf_puts(err, "`etcdutl snapshot restore`, which replaces it since etcd 3.6");
+	else
+		allow_put_list(err, e);
 }
 
 enum permission_to_run allow_check(const struct exercise *e, struct world *w,
@@ -149,6 +160,15 @@ static void put_faults(struct buf *out)
 			buf_printf(out, "%s, ", command_at(i)->name);
 }
 
+/* Shows `*` as an ellipsis. */
+static void put_allowed(struct buf *out, struct bytes pattern)
+{
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;) {
+		buf_put_bytes(out, bytes_is(word, "*") ? BYTES("...") : word);
+		buf_puts(out, pattern.n ? " " : ", ");
+	}
+}
+
 void allow_put_list(struct buf *out, const struct exercise *e)
 {
 	static const char *const always[] = {[EXERCISE_PREDICT] = "submit WORD",
@@ -164,7 +184,7 @@ void allow_put_list(struct buf *out, const struct exercise *e)
 		if (bytes_is(pattern, "faults"))
 			put_faults(out);
 		else
-			buf_printf(out, "%.*s, ", (int)pattern.n, pattern.p);
+			put_allowed(out, pattern);
 	}
 	buf_puts(out, always[e->kind]);
 }

@@ -138,11 +138,9 @@ static void judge_answer(struct attempt *a, struct shell *sh)
 
 static void take_response(struct attempt *a, struct shell *sh)
 {
-	const struct outcome *request = &a->judge.request;
-
 	a->outputs[a->nlines - 1] = command_keep(sh, buf_bytes(&sh->out));
-	if (request->command == sh->commands && request->response && !request->failed)
-		program_take_response(&a->memory, sh->w->heap, request->response);
+	if (a->judge.request.command == sh->commands)
+		judge_set_variables(&a->judge, &a->memory, sh->w->heap);
 }
 
 static void end_command(struct attempt *a, struct shell *sh)

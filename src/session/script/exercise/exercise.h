@@ -31,6 +31,9 @@ enum {
 	RUN_EVENTS_MAX = 200000	      /* of a set-up, an attempt, a schedule or a probe */
 };
 
+/* The variable that counts the lines which the rival has run. */
+#define TURNS_VARIABLE "TURNS"
+
 /* Elements first to first + n - 1 of one of the exercise's arrays. */
 struct index_range {
 	size_t first, n;
@@ -101,6 +104,7 @@ struct exercise {
 	int demo;   /* that teaches its subject; 0: none */
 	int par;    /* -1: none */
 	bool has_faults, reads_trace;
+	bool counts_turns; /* a condition uses $TURNS, so the rival may run any number of lines */
 	struct index_range set_up; /* the commands of set_ups.v[0], which the student sees */
 	VEC(struct exercise_set_up) set_ups; /* at least one */
 	VEC(struct exercise_command) commands;

@@ -84,7 +84,7 @@ static bool put_if_wrong(struct buf *out, struct judge *j, struct shell *sh, siz
 		buf_puts(out, "` prints ");
 		put_output(out, buf_bytes(&output));
 	}
-	if (is_wrong && !matched) {
+	if (is_wrong && !matched && pattern_is_literal(c->output)) {
 		buf_puts(out, ", expected ");
 		put_expanded(out, j, pattern_trim(c->output).n ? c->output : BYTES("nothing"));
 	}

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "commands/etcdctl/rows.h"
 #include "session/script/exercise/pattern.h"
 #include "session/script/exercise/program.h"
 #include "shell/interpreter/command.h"
@@ -40,6 +41,18 @@ void judge_put_expanded(struct buf *out, const struct judge *j, struct bytes tex
 		program_expand(out, j->variables, text);
 	else
 		buf_put_bytes(out, text);
+}
+
+void judge_set_variables(const struct judge *j, struct program_memory *m, struct heap *heap)
+{
+	const struct outcome *o = &j->request;
+
+	if (o->failed)
+		return;
+	if (o->response)
+		program_take_response(m, heap, o->response);
+	if (o->watched_after > 0)
+		program_set_number(m, heap, "REV", o->watched_after);
 }
 
 static bool matches(const struct judge *j, struct bytes pattern, struct bytes text)
@@ -103,6 +116,13 @@ static void observe_trace(struct judge *j, const struct trace *t)
 	buf_free(&text);
 }
 
+static int64_t watched_after(const struct world *w, uint32_t watcher)
+{
+	const struct watch_client *c = watcher ? world_watch(w, watcher) : NULL;
+
+	return c && c->told_created && !c->asked_rev ? c->from - 1 : 0;
+}
+
 /* Within one event, the trace comes before the responses. */
 static void observe_shell(struct judge *j, struct shell *sh)
 {
@@ -118,8 +138,9 @@ static void observe_shell(struct judge *j, struct shell *sh)
 		if (!r->is_rejected)
 			observe(j, CONDITION_RESPONSE, r->spelling, r->output);
 		if (r->command == j->request.command)
-			j->request = (struct outcome){r->command, r->ended, r->failed, r->response,
-						      r->output};
+			j->request = (struct outcome){r->command, r->ended,
+						      r->failed,  r->response,
+						      r->output,  watched_after(sh->w, r->watcher)};
 	}
 }
 
@@ -211,6 +232,12 @@ static struct bytes own_output(const struct shell *sh)
 	return output_before_late(shell_output(sh)).text;
 }
 
+static bool ends_with_put(const struct exercise *e, const struct exercise_condition *probe)
+{
+	return command_row_of(e->commands.v[probe->commands.first + probe->commands.n - 1].text) ==
+	       &cmd_put;
+}
+
 bool judge_matches(struct judge *j, struct shell *sh, size_t i, struct buf *output)
 {
 	const struct exercise_condition *c = &j->exercise->conditions.v[i];
@@ -223,9 +250,13 @@ bool judge_matches(struct judge *j, struct shell *sh, size_t i, struct buf *outp
 		return is_marked(j, i);
 	struct shell *copy = copy_for_probe(sh);
 	run_probe(j, copy, c, 0);
-	bool matched = matches(j, c->output, own_output(copy));
+	/* A pattern may name the watch events of a put, or leave them out. */
+	struct bytes whole =
+	    ends_with_put(j->exercise, c) ? shell_output(copy).text : own_output(copy);
+	bool matched = matches(j, c->output, own_output(copy)) ||
+		       (whole.n > own_output(copy).n && matches(j, c->output, whole));
 	if (output)
-		buf_put_bytes(output, own_output(copy));
+		buf_put_bytes(output, whole);
 	shell_free(copy);
 	return matched;
 }

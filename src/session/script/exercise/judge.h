@@ -16,6 +16,7 @@ struct outcome {
 	bool ended, failed;
 	const struct response *response; /* NULL: there is none */
 	struct bytes output;
+	int64_t watched_after; /* the revision at which a watch without --rev was created; else 0 */
 };
 
 struct judge {
@@ -24,7 +25,7 @@ struct judge {
 	uint64_t next_record;		  /* of the trace */
 	uint64_t events;		  /* since the set-up */
 	struct bytes answer;		  /* for $ANSWER */
-	const struct variable *variables; /* of the set-up */
+	const struct variable *variables; /* of the set-up, and $TURNS */
 	int64_t revision;		  /* up to which the nevers have been judged */
 	bool disturbed;			  /* see CONDITION_UNDISTURBED */
 	struct outcome request;		  /* of the latest etcdctl command */
@@ -53,6 +54,9 @@ const struct exercise_check *judge_first(struct judge *j, struct shell *sh,
 bool judge_matches(struct judge *j, struct shell *sh, size_t i, struct buf *output);
 /* Appends a pattern or a command with the variables of the set-up expanded. */
 void judge_put_expanded(struct buf *out, const struct judge *j, struct bytes text);
+/* Sets the variables that the latest etcdctl command defines, if it has succeeded. */
+struct program_memory;
+void judge_set_variables(const struct judge *j, struct program_memory *m, struct heap *heap);
 /* Moves j->revision to the present one. */
 void judge_accept_revisions(struct judge *j, const struct shell *sh);
 /* The goals that hold, as bits. */

@@ -152,12 +152,32 @@ static void check_rival_variables(struct exercise *e, const struct variable *var
 	buf_free(&name);
 }
 
+/* Defines $TURNS in a set-up, if a condition needs it. */
+static void add_turns(struct exercise *e, struct exercise_set_up *set_up)
+{
+	struct program_memory with_turns = {.variables = set_up->variables};
+	struct buf ignored = {0};
+
+	program_set_number(&with_turns, e->arena, TURNS_VARIABLE, 0);
+	for (size_t i = 0; e->rivals.n && i < e->conditions.n; i++) {
+		struct bytes text = e->conditions.v[i].source.text;
+
+		if (!program_check_text(set_up->variables, text, &ignored) &&
+		    program_check_text(with_turns.variables, text, &ignored)) {
+			set_up->variables = with_turns.variables;
+			e->counts_turns = true;
+		}
+	}
+	buf_free(&ignored);
+}
+
 void parse_check_variables(struct exercise *e)
 {
 	struct buf err = {0};
 
 	for (size_t i = 0; !e->error && i < e->set_ups.n; i++) {
 		check_rival_variables(e, e->set_ups.v[i].variables);
+		add_turns(e, &e->set_ups.v[i]);
 		for (size_t k = 0; !e->error && k < e->conditions.n; k++) {
 			struct exercise_command source = e->conditions.v[k].source;
 

@@ -93,7 +93,7 @@ static bool equal_in_any_case(struct bytes a, struct bytes b)
 	return a.n == b.n && (!a.n || strncasecmp(a.p, b.p, a.n) == 0);
 }
 
-static bool is_answer(struct bytes word, struct bytes answer)
+static bool spells(struct bytes word, struct bytes answer)
 {
 	static const char *const names[] = {"zero", "one",   "two",   "three", "four", "five",
 					    "six",  "seven", "eight", "nine",  "ten"};
@@ -103,6 +103,23 @@ static bool is_answer(struct bytes word, struct bytes answer)
 		if (equal_in_any_case(answer, bytes_of(names[i])) && read_decimal(word, &number))
 			return number == (double)i;
 	return equal_in_any_case(word, answer);
+}
+
+/* The student may have ended the answer as a sentence. */
+static bool is_answer(struct bytes word, struct bytes answer)
+{
+	bool is_sentence = answer.n > 1 && strchr(".!", answer.p[answer.n - 1]);
+
+	return spells(word, answer) ||
+	       (is_sentence && spells(word, (struct bytes){answer.p, answer.n - 1}));
+}
+
+bool pattern_is_literal(struct bytes pattern)
+{
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;)
+		if (has_wildcard(word) || bytes_starts(word, BYTES(">=")))
+			return false;
+	return true;
 }
 
 static bool word_matches(struct bytes pattern, struct bytes word, struct bytes answer)

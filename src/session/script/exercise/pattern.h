@@ -12,6 +12,8 @@
 
 /* Whether the pattern matches the whole text. */
 bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answer);
+/* Whether the pattern has no wildcard and no >=N, and so reads as the text that it matches. */
+bool pattern_is_literal(struct bytes pattern);
 /* Takes the first word off a text.  The word is empty if there is none. */
 struct bytes pattern_next_word(struct bytes *text);
 /* The text without white space at either end. */

@@ -41,7 +41,7 @@ static void set_variable(struct program_memory *m, struct heap *heap, struct byt
 	m->variables = v;
 }
 
-static void set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n)
+void program_set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n)
 {
 	struct buf text = {0};
 
@@ -56,9 +56,9 @@ static void take_range(struct program_memory *m, struct heap *heap, const struct
 
 	set_variable(m, heap, BYTES("KEY"), row ? row_key(row) : BYTES(""));
 	set_variable(m, heap, BYTES("VALUE"), row ? row_value(row) : BYTES(""));
-	set_number(m, heap, "MOD", row ? row->main : 0);
-	set_number(m, heap, "CREATE", row ? row_create(row) : 0);
-	set_number(m, heap, "VERSION", row ? row->version : 0);
+	program_set_number(m, heap, "MOD", row ? row->main : 0);
+	program_set_number(m, heap, "CREATE", row ? row_create(row) : 0);
+	program_set_number(m, heap, "VERSION", row ? row->version : 0);
 }
 
 /* In hexadecimal, as --lease takes it. */
@@ -73,7 +73,7 @@ static void take_lease(struct program_memory *m, struct heap *heap, int64_t id)
 
 void program_take_response(struct program_memory *m, struct heap *heap, const struct response *r)
 {
-	set_number(m, heap, "REV", r->header.revision);
+	program_set_number(m, heap, "REV", r->header.revision);
 	if (r->kind == REQ_RANGE)
 		take_range(m, heap, &r->range);
 	if (r->kind == REQ_LEASE_GRANT)
@@ -175,6 +175,24 @@ void program_expand(struct buf *out, const struct variable *variables, struct by
 
 	buf_put_bytes(out, expand(&expanded, &memory, text) ? buf_bytes(&expanded) : text);
 	buf_free(&expanded);
+}
+
+void program_expand_known(struct buf *out, const struct variable *variables, struct bytes text)
+{
+	struct buf unset = {0}, value = {0};
+	struct program_memory memory = {.variables = variables, .unset = &unset};
+
+	while (text.n) {
+		buf_clear(&unset);
+		buf_clear(&value);
+		size_t n = text.p[0] == '$' ? put_reference(&value, &memory, text) : 0;
+		struct bytes source = {text.p, n ? n : 1};
+
+		buf_put_bytes(out, n && !unset.n ? buf_bytes(&value) : source);
+		text = skip(text, source.n);
+	}
+	buf_free(&unset);
+	buf_free(&value);
 }
 
 /* --- lines */

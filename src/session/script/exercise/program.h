@@ -42,8 +42,11 @@ enum program_effect program_execute(struct program_memory *m, struct heap *heap,
 				    const struct command_line *l, struct buf *command);
 /* Sets the variables that a successful response defines. */
 void program_take_response(struct program_memory *m, struct heap *heap, const struct response *r);
+void program_set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n);
 /* Appends a text with its variables and sums expanded. */
 void program_expand(struct buf *out, const struct variable *variables, struct bytes text);
+/* The same, but what needs a variable outside the list stays as it is written. */
+void program_expand_known(struct buf *out, const struct variable *variables, struct bytes text);
 /* Whether a text can be expanded with a set-up's variables alone.  If not, err says why. */
 bool program_check_text(const struct variable *variables, struct bytes text, struct buf *err);
 /* Finds the first use of a variable that is not in the list, and that neither a response nor any of

@@ -75,6 +75,14 @@ static void put_move(struct buf *out, const struct move *m, struct injected_faul
 		buf_puts(out, "# It still serves serializable reads.\n");
 		put_line(out, m->command);
 		break;
+	case MOVE_DEAFEN:
+		buf_printf(out, "#? S%u stops hearing the leader, and falls behind.\n",
+			   m->fault.member);
+		buf_printf(out,
+			   "# Your next request goes through S%u, which can still forward it.\n",
+			   m->fault.member);
+		put_line(out, m->command);
+		break;
 	case MOVE_RIVAL_MORE:
 		put_line(out, m->command);
 		break;
@@ -196,6 +204,11 @@ static void add_rows(schedule_rows *rows, const struct move *m, size_t step)
 	case MOVE_ARRIVE:
 		buf_puts(&add_row(rows, ROW_FAULT, step)->text,
 			 "The request that failed reaches the leader");
+		break;
+	case MOVE_DEAFEN:
+		buf_printf(&add_row(rows, ROW_FAULT, step)->text,
+			   "S%u stops hearing the leader, but still forwards requests",
+			   m->fault.member);
 		break;
 	case MOVE_LAG:
 		buf_printf(&add_row(rows, ROW_FAULT, step)->text,

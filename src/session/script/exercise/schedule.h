@@ -17,7 +17,8 @@ enum move_kind {
 	/* Faults that outlast a request.  The command causes them; fault.member is the follower. */
 	MOVE_DELAY,  /* the next request is held between the follower and the leader */
 	MOVE_ARRIVE, /* it reaches the leader */
-	MOVE_LAG     /* the follower gets no more entries, and serves the serializable reads */
+	MOVE_LAG,    /* the follower gets no more entries, and serves the serializable reads */
+	MOVE_DEAFEN  /* the same, but it still forwards the next request to the leader */
 };
 
 /* Moves form an immutable list in the world's heap, newest first. */

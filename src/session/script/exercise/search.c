@@ -17,7 +17,7 @@ struct run {
 	struct judge judge;
 	struct program_memory program, rival;
 	size_t line;	      /* index of the program's next line */
-	size_t rival_line;    /* likewise */
+	size_t turns;	      /* lines that the rival has run */
 	size_t starts;	      /* of the program */
 	size_t requests;      /* that it has made */
 	struct bytes request; /* the next one, expanded; in the world's heap */
@@ -43,6 +43,8 @@ struct frame {
 	unsigned asked_member;
 };
 
+enum search_pass { PASS_ORDERS, PASS_CONTENTION, PASS_FAULTS };
+
 struct search {
 	const struct exercise *exercise;
 	struct command_line lines[PROGRAM_LINES_MAX];
@@ -52,11 +54,11 @@ struct search {
 	size_t set_up;	     /* of this pass */
 	struct run start;
 	VEC(struct frame) stack;
-	bool with_faults; /* the last pass; the others have none */
+	enum search_pass pass;
 	uint64_t events;
-	int64_t longest_ms;	/* of the schedules without a fault */
-	size_t fewest_requests; /* of a failing schedule */
-	struct buf text;	/* room for one command */
+	int64_t longest_ms;		      /* of the schedules without a fault */
+	size_t fewest_requests, fewest_turns; /* of the counterexample */
+	struct buf text;		      /* room for one command */
 	struct search_result result;
 };
 
@@ -103,14 +105,6 @@ static void add_move(struct run *r, struct move move)
 	*kept = move;
 	kept->previous = r->moves;
 	r->moves = kept;
-}
-
-static void take_response(struct run *r, struct program_memory *memory)
-{
-	const struct outcome *o = &r->judge.request;
-
-	if (o->response && !o->failed)
-		program_take_response(memory, r->sh->w->heap, o->response);
 }
 
 static void start_again(struct run *r, enum move_kind why)
@@ -183,16 +177,28 @@ static void end_request(struct search *s, struct run *r, struct injected_fault f
 		return;
 	}
 	if (is_etcdctl)
-		take_response(r, &r->program);
+		judge_set_variables(&r->judge, &r->program, r->sh->w->heap);
 	r->line++;
 }
 
+static void count_turn(const struct search *s, struct run *r)
+{
+	struct program_memory of_judge = {.variables = r->judge.variables};
+
+	r->turns++;
+	if (s->exercise->counts_turns)
+		program_set_number(&of_judge, r->sh->w->heap, TURNS_VARIABLE, (int64_t)r->turns);
+	r->judge.variables = of_judge.variables;
+}
+
+/* After its last line, the rival begins again. */
 static void run_rival_line(struct search *s, struct run *r)
 {
-	struct index_range commands = s->exercise->rivals.v[r->rival_line++];
+	struct index_range commands = s->exercise->rivals.v[r->turns % s->exercise->rivals.n];
 	struct command_line l = {0};
 	enum move_kind kind = MOVE_RIVAL;
 
+	count_turn(s, r);
 	for (size_t i = 0; i < commands.n; i++) {
 		buf_clear(&s->text);
 		command_line_read(&l, s->exercise->commands.v[commands.first + i].text, &s->text);
@@ -211,7 +217,7 @@ static void run_rival_line(struct search *s, struct run *r)
 				       .command = command,
 				       .output = is_etcdctl ? r->judge.request.output : BYTES("")});
 		if (is_etcdctl)
-			take_response(r, &r->rival);
+			judge_set_variables(&r->judge, &r->rival, r->sh->w->heap);
 		kind = MOVE_RIVAL_MORE;
 	}
 	command_line_free(&l);
@@ -243,7 +249,7 @@ static size_t put_failure(struct buf *out, const struct search *s, const struct 
 	if (!violated)
 		return put_endless(out, r->moves);
 	if (s->result.tip)
-		buf_puts(out, s->result.tip->text);
+		program_expand_known(out, r->judge.variables, bytes_of(s->result.tip->text));
 	else
 		buf_printf(out, "%s%s", violated->kind == CHECK_GOAL ? "Not met: " : "",
 			   violated->text);
@@ -258,6 +264,7 @@ static void keep_counterexample(struct search *s, struct run *r,
 	bool is_goal = violated && violated->kind == CHECK_GOAL;
 
 	s->fewest_requests = r->requests;
+	s->fewest_turns = r->turns;
 	result->verdict = VERDICT_FAIL;
 	result->violated = violated;
 	result->goals_met = judge_goals(&r->judge, r->sh);
@@ -276,6 +283,12 @@ static void keep_counterexample(struct search *s, struct run *r,
 	explain_checks(&result->conditions, r->judge, r->sh);
 }
 
+static bool is_smallest(const struct search *s, const struct run *r)
+{
+	return r->requests != s->fewest_requests ? r->requests < s->fewest_requests
+						 : r->turns < s->fewest_turns;
+}
+
 static void end_schedule(struct search *s, struct run *r)
 {
 	const struct exercise *e = s->exercise;
@@ -285,7 +298,10 @@ static void end_schedule(struct search *s, struct run *r)
 	/* A lag that no read met changes nothing, and a program may wait for a lag to end. */
 	if (r->lagging && (!r->read_lagging || !finished))
 		return;
-	while (finished && r->rival_line < e->rivals.n)
+	/* A correct program may need more starts than it has against so many turns. */
+	if (s->pass == PASS_CONTENTION && !finished)
+		return;
+	while (finished && !e->counts_turns && r->turns < e->rivals.n)
 		run_rival_line(s, r);
 	if (!r->has_fault && r->sh->w->now_ms - s->start.sh->w->now_ms > s->longest_ms)
 		s->longest_ms = r->sh->w->now_ms - s->start.sh->w->now_ms;
@@ -293,8 +309,7 @@ static void end_schedule(struct search *s, struct run *r)
 		violated = first_unmet_goal(e, judge_goals(&r->judge, r->sh));
 	s->result.schedules++;
 	s->result.failures += violated || !finished;
-	if ((violated || !finished) && r->requests < s->fewest_requests &&
-	    s->result.verdict != VERDICT_REJECTED)
+	if ((violated || !finished) && is_smallest(s, r) && s->result.verdict != VERDICT_REJECTED)
 		keep_counterexample(s, r, violated);
 	s->events += r->judge.probe_events;
 	if (r->judge.probe_too_long)
@@ -395,14 +410,32 @@ static void send_late(struct search *s, struct run r, int64_t delay_ms)
 	push(s, SEND_REQUEST, r);
 }
 
-/* The write arrives just after the server's timeout, or also after all the waits of a schedule. */
-static void branch_late_writes(struct search *s, struct run *r)
+/* The follower forwards the write, which commits, but hears no more from the leader. */
+static void send_through_lagging(struct search *s, struct run r)
+{
+	r.lagging = last_follower(r.sh->w);
+	buf_clear(&s->text);
+	buf_printf(&s->text, "cut S%u S%u --oneway", world_leader(r.sh->w), r.lagging);
+	run_fault_move(s, &r, MOVE_DEAFEN, r.lagging);
+	route_request(s, &r, r.lagging);
+	push(s, SEND_REQUEST, r);
+}
+
+static bool writes_next(struct search *s, struct run *r)
 {
 	const struct request *req = peek_request(s, r);
+
+	return req && request_is_write(req);
+}
+
+/* A late write arrives just after the server's timeout, or also after all the waits of a schedule. */
+static void branch_forwarded_writes(struct search *s, struct run *r)
+{
 	int64_t delay_ms = server_request_timeout_ms(r->sh->w->cfg.election_ms) + 1000;
 
-	if (!req || !request_is_write(req) || !last_follower(r->sh->w))
+	if (!writes_next(s, r) || !last_follower(r->sh->w))
 		return;
+	send_through_lagging(s, copy_run(r));
 	send_late(s, copy_run(r), delay_ms);
 	if (s->longest_ms)
 		send_late(s, copy_run(r), delay_ms + s->longest_ms);
@@ -418,23 +451,46 @@ static void deliver_late(struct search *s, struct run r)
 
 /* --- the order of the moves */
 
+static size_t count_writing_lines(const struct search *s)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->nlines; i++)
+		n += s->lines[i].row == &cmd_put || s->lines[i].row == &cmd_txn || s->lines[i].row == &cmd_del;
+	return n;
+}
+
+/* The rival outlasts a program that repeats its attempts as lines, but not a loop with a generous limit. */
+static void contend(struct search *s, struct run r)
+{
+	if (r.turns <= count_writing_lines(s) && writes_next(s, &r)) {
+		r.judge.disturbed = true;
+		run_rival_line(s, &r);
+	}
+	push(s, SEND_REQUEST, r);
+}
+
 static void choose_order(struct search *s, struct run r)
 {
 	bool is_late = r.late_due_ms > r.sh->w->now_ms;
-	bool may_fail = s->with_faults && !r.has_fault;
+	bool may_fail = s->pass == PASS_FAULTS && !r.has_fault;
 
 	find_request(s, &r);
 	if (has_ended(s, &r) && !is_late) {
-		if (r.has_fault == s->with_faults) /* the others were in earlier passes */
+		if (!may_fail) /* the others were in earlier passes */
 			end_schedule(s, &r);
 		shell_free(r.sh);
+		return;
+	}
+	if (s->pass == PASS_CONTENTION) {
+		contend(s, r);
 		return;
 	}
 	if (is_late)
 		deliver_late(s, copy_run(&r));
 	if (may_fail && last_follower(r.sh->w))
 		start_lag(s, copy_run(&r));
-	if (r.rival_line < s->exercise->rivals.n) {
+	if (r.turns < s->exercise->rivals.n) {
 		struct run rival_first = copy_run(&r);
 
 		rival_first.judge.disturbed = true;
@@ -448,7 +504,7 @@ static void choose_order(struct search *s, struct run r)
 	const struct command_row *row = s->lines[r.line].row;
 	bool gets_faults = may_fail && row->group == GROUP_ETCDCTL && row != &cmd_watch;
 	if (gets_faults)
-		branch_late_writes(s, &r);
+		branch_forwarded_writes(s, &r);
 	push(s, gets_faults ? INJECT_FAULTS : SEND_REQUEST, r);
 }
 
@@ -543,10 +599,15 @@ static void begin_pass(struct search *s, size_t set_up)
 
 static void begin_next_pass(struct search *s)
 {
-	if (s->set_up + 1 < s->exercise->set_ups.n) {
+	const struct exercise *e = s->exercise;
+
+	if (s->pass == PASS_ORDERS && s->set_up + 1 < e->set_ups.n) {
 		begin_pass(s, s->set_up + 1);
-	} else if (s->exercise->has_faults) {
-		s->with_faults = true;
+	} else if (s->pass < PASS_CONTENTION && e->counts_turns) {
+		s->pass = PASS_CONTENTION;
+		begin_pass(s, 0);
+	} else if (s->pass < PASS_FAULTS && e->has_faults) {
+		s->pass = PASS_FAULTS;
 		begin_pass(s, 0);
 	}
 }
@@ -616,7 +677,7 @@ bool search_step(struct search *s)
 	if (s->result.schedules > SCHEDULES_MAX || s->events > SEARCH_EVENTS_MAX)
 		reject(s, "the search is too large: expected at most %d schedules and %d events",
 		       SCHEDULES_MAX, SEARCH_EVENTS_MAX);
-	if (!s->stack.n && s->result.verdict == VERDICT_PASS && !s->with_faults)
+	if (!s->stack.n && s->result.verdict == VERDICT_PASS)
 		begin_next_pass(s);
 	if (!s->stack.n || s->result.verdict == VERDICT_REJECTED)
 		end_search(s);

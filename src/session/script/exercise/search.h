@@ -2,8 +2,11 @@
  *
  * A schedule is one order of the program's requests and the rival's lines, with at most one fault.
  * Most faults end with the request that they hit (commands/whatif/injection.h).  Two outlast it: a write
- * that times out and arrives at any later point, and a follower that lags until the end.
- * Each set-up is searched without faults, and then the first one with them.
+ * that times out and arrives at any later point, and a follower that lags until the end, and may carry
+ * the first write that it misses.
+ * Each set-up is searched without faults.  If the conditions count the rival's turns, one schedule
+ * follows in which the rival precedes each write, for one more turn than the program has lines
+ * that write.  Then the first set-up is searched with faults.
  * The search is depth first.  It copies the simulation wherever schedules part, so their common
  * beginning runs once.
  */
@@ -23,7 +26,7 @@ struct search_result {
 	struct buf message; /* why it failed or was rejected */
 	struct bytes program[PROGRAM_LINES_MAX];
 	size_t nlines;
-	/* The rest describes the first failing schedule with the fewest requests. */
+	/* The rest describes the first failing schedule with the fewest requests, and then turns. */
 	uint32_t goals_met;		       /* as bits; all of them after a pass */
 	const struct exercise_check *violated; /* a `never` or a goal; NULL: it started too often */
 	const struct exercise_check *tip;      /* NULL: none holds */

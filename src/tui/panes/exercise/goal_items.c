@@ -79,6 +79,24 @@ static void add_hints(struct reader *r)
 			   "Hint %zu of %zu: %s", i, r->e->hints.n, r->e->hints.v[i - 1]);
 }
 
+/* The lines have the values of the set-up that the student sees.  Equal ones are shown once. */
+static void add_rival(struct reader *r)
+{
+	struct buf line = {0}, previous = {0};
+
+	for (size_t i = 0; i < r->e->rivals.n; i++) {
+		buf_clear(&line);
+		exercise_put_commands(&line, r->e, r->e->rivals.v[i]);
+		if (!bytes_eq(buf_bytes(&line), buf_bytes(&previous)) || !r->e->counts_turns)
+			program_expand_known(add(r, LOOK_ASIDE, RANK_CONTEXT, "B runs: "),
+					     r->e->set_ups.v[0].variables, buf_bytes(&line));
+		buf_clear(&previous);
+		buf_put_bytes(&previous, buf_bytes(&line));
+	}
+	buf_free(&line);
+	buf_free(&previous);
+}
+
 static void add_rules(struct reader *r)
 {
 	bool is_asked_for = player_hint(r->s->p).shown > r->e->hints.n;
@@ -86,8 +104,7 @@ static void add_rules(struct reader *r)
 
 	r->new_group = true;
 	allow_put_list(add(r, LOOK_ASIDE, rank, "Allowed: "), r->e);
-	for (size_t i = 0; i < r->e->rivals.n; i++)
-		add_commands(r, RANK_CONTEXT, "B runs: ", r->e->rivals.v[i]);
+	add_rival(r);
 	add_commands(r, RANK_ZOOMED, "Set-up: ", r->e->set_up);
 }
 
@@ -191,7 +208,7 @@ static void add_failure(struct reader *r, const struct search_result *result)
 {
 	add(r, LOOK_FAILED, RANK_NEWS, result->line ? result->message.p : result->violated->text);
 	if (result->tip && !result->line)
-		add(r, LOOK_ADVICE, RANK_NEWS, result->tip->text);
+		text_safe(add(r, LOOK_ADVICE, RANK_NEWS, ""), buf_bytes(&result->message), false);
 	if (result->set_up)
 		add_commands(r, RANK_NEEDED,
 			     "With another set-up: ", r->e->set_ups.v[result->set_up].commands);

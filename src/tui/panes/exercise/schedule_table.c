@@ -89,16 +89,22 @@ static void draw_row(struct canvas *c, struct rect r, int rival_x, const struct 
 		draw_request(c, (struct rect){x, r.y, rival_x - GAP - 1 - x, 1}, row, st);
 }
 
+static struct bytes result_text(const struct search_result *result)
+{
+	if (result->wrong_result.n)
+		return buf_bytes(&result->wrong_result);
+	if (result->tip)
+		return buf_bytes(&result->message);
+	return bytes_of(result->violated ? result->violated->text : "The program does not finish.");
+}
+
 static void draw_result(struct canvas *c, struct rect r, const struct search_result *result,
 			bool is_current)
 {
-	struct bytes text = result->wrong_result.n ? buf_bytes(&result->wrong_result)
-			    : result->violated	   ? bytes_of(result->violated->text)
-						   : BYTES("The program does not finish.");
-
 	canvas_puts(c, r.x, r.y, STYLE_ACCENT_TEXT, is_current ? "►" : "");
 	canvas_puts(c, r.x + 2, r.y, STYLE_ERROR, "×");
-	draw_bytes(c, r.x + MARGIN, r.y, r.w - MARGIN, STYLE_ERROR_TEXT, text, false);
+	draw_bytes(c, r.x + MARGIN, r.y, r.w - MARGIN, STYLE_ERROR_TEXT, result_text(result),
+		   false);
 }
 
 /* The first of `room` rows that include those of the step. */
