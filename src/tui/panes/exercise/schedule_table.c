@@ -42,6 +42,14 @@ static int widest_row(const struct canvas *c, const struct search_result *result
 	return widest;
 }
 
+static bool has_rival_row(const struct search_result *result)
+{
+	for (size_t i = 0; i < result->rows.n; i++)
+		if (result->rows.v[i].actor == ROW_RIVAL)
+			return true;
+	return false;
+}
+
 /* The reply gets at least a third of the columns. */
 static void draw_request(struct canvas *c, struct rect r, const struct schedule_row *row,
 			 enum style st)
@@ -67,7 +75,7 @@ static void draw_request(struct canvas *c, struct rect r, const struct schedule_
 	buf_free(&reply);
 }
 
-/* r is the table's row, and B's column begins at rival_x. */
+/* r is the table's row, and B's column begins at rival_x, which may lie beyond it. */
 static void draw_row(struct canvas *c, struct rect r, int rival_x, const struct schedule_row *row,
 		     bool is_current)
 {
@@ -80,7 +88,8 @@ static void draw_row(struct canvas *c, struct rect r, int rival_x, const struct 
 		draw_bytes(c, x, r.y, end - x, STYLE_ACCENT_TEXT, buf_bytes(&row->text), false);
 		return;
 	}
-	canvas_puts(c, rival_x - GAP, r.y, STYLE_HINT, "│");
+	if (rival_x < end)
+		canvas_puts(c, rival_x - GAP, r.y, STYLE_HINT, "│");
 	if (row->line)
 		canvas_printf(c, r.x + 1, r.y, STYLE_HINT, "%2zu", row->line);
 	if (row->actor == ROW_RIVAL)
@@ -130,8 +139,12 @@ void draw_schedule_table(struct canvas *c, struct rect r, const struct search_re
 	int x = canvas_puts(c, r.x + MARGIN, r.y, STYLE_TITLE, "you");
 	if (room < n)
 		canvas_printf(c, x, r.y, STYLE_HINT, "  %d-%d of %d", first + 1, first + room, n);
-	canvas_puts(c, rival_x - GAP, r.y, STYLE_HINT, "│");
-	canvas_puts(c, rival_x, r.y, STYLE_TITLE, "B");
+	if (has_rival_row(result)) {
+		canvas_puts(c, rival_x - GAP, r.y, STYLE_HINT, "│");
+		canvas_puts(c, rival_x, r.y, STYLE_TITLE, "B");
+	} else {
+		rival_x = r.x + r.w + GAP + 1;
+	}
 	for (int i = 0; i < room; i++)
 		draw_row(c, (struct rect){r.x, r.y + 1 + i, r.w, 1}, rival_x,
 			 &result->rows.v[first + i], result->rows.v[first + i].step == step);
