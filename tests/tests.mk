@@ -166,6 +166,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: scripts     single-member scripts (the default)
 #real: random      random commands [N=1000 SEED= ETCD=3.5]
 #real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
+#real: streams     watches, keep-alives and locks under packet loss; needs root [ONLY=PATTERN N=1]
 #real: exercises   solutions of the make and repair exercises, on clusters [ETCD=]
 #real: safe        safe programs and the outcomes of a put, on a cluster that stalls [N=3 ETCD=]
 #real: proxy       random scripts through `etcd grpc-proxy` [N=200 SEED= ETCD=]
@@ -183,6 +184,8 @@ real-random: etcd-$(ETCD)
 	@tests/live/real/real.py --etcd=build/etcd-$(ETCD) --random=$(or $(N),1000) --seed=$(SEED)
 real-cluster: etcd-$(ETCD)
 	@tests/live/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
+real-streams: etcd-3.5
+	@$(python) tests/live/real/client_faults.py $(call with_etcd,3.5) --runs=$(or $(N),1) $(if $(ONLY),'$(ONLY)')
 real-exercises: etcd-$(ETCD)
 	@tests/live/real/exercises.sh build/exercises $(call with_etcd,$(ETCD)) --clusters=3
 real-safe: etcd-$(ETCD)

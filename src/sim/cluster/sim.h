@@ -60,7 +60,7 @@ enum { LEASE_STREAM_REOPEN_MS = 500 };
 /* Opens a stream for the renewals of a lease, with the endpoints and the command of `o`.  Returns its
  * number, which is valid until sim_close_lease_stream.  It carries one call at a time. */
 uint32_t sim_open_lease_stream(struct world *w, int64_t lease, const struct call_options *o);
-/* Also cancels a renewal that is still waiting for its response. */
+/* A renewal that has not been sent, or has been lost, is canceled. */
 void sim_close_lease_stream(struct world *w, uint32_t stream);
 
 struct watch_options {

@@ -55,6 +55,17 @@ void describe_cached(struct buf *out, struct cached_range entry)
 	buf_printf(out, " at rev %" PRId64, entry.response->header.revision);
 }
 
+/* The watcher of a `lock` or `elect` has no number, so it goes by its client's name. */
+static void put_receiver(struct buf *out, const struct watch_client *c, bool is_first)
+{
+	if (!is_first)
+		buf_putc(out, ' ');
+	if (watch_is_relay(c))
+		text_safe(out, bytes_of(c->client), false);
+	else
+		buf_printf(out, "w%" PRIu32, c->number);
+}
+
 void describe_shared_watch(struct buf *out, const struct world *w, const struct shared_watch *s)
 {
 	const struct watch_client *relay = world_watch(w, s->relay);
@@ -63,7 +74,7 @@ void describe_shared_watch(struct buf *out, const struct world *w, const struct 
 		buf_printf(out, "%zu watchers", s->receivers.n);
 	else
 		for (size_t i = 0; i < s->receivers.n; i++)
-			buf_printf(out, "%sw%" PRIu32, i ? " " : "", s->receivers.v[i].watcher);
+			put_receiver(out, world_watch(w, s->receivers.v[i].watcher), i == 0);
 	buf_puts(out, ": one watch of ");
 	put_range(out, s->range);
 	if (relay->state == WATCH_WAITING)

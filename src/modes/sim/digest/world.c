@@ -144,6 +144,14 @@ static void watch_orders(struct digest *d, const struct watch_client *c)
 	digest_bytes(d, (struct bytes){(const char *)c->asked, c->nasked});
 }
 
+static void connection(struct digest *d, const struct client_connection *c)
+{
+	digest_add(d, c->open);
+	digest_add(d, c->life);
+	digest_int(d, c->opened_ms);
+	digest_int(d, c->heard_ms);
+}
+
 static void watch_connection(struct digest *d, const struct watch_client *c)
 {
 	digest_add(d, c->state);
@@ -151,6 +159,7 @@ static void watch_connection(struct digest *d, const struct watch_client *c)
 	digest_int(d, c->cancel_compact);
 	digest_add(d, c->at);
 	digest_add(d, c->stream);
+	connection(d, &c->connection);
 	digest_int(d, c->retry_ms);
 	digest_add(d, c->waits_for_leader | 2u * c->told_created);
 }
@@ -212,6 +221,8 @@ static void clients(struct digest *d, const struct world *w)
 	digest_add(d, w->calls.n);
 	for (size_t i = 0; i < w->calls.n; i++)
 		call(d, &w->calls.v[i]);
+	for (unsigned i = 0; i < LINK_ENDS; i++)
+		digest_add(d, w->unreachable[i]);
 	digest_add(d, w->watches.n);
 	for (size_t i = 0; i < w->watches.n; i++) {
 		watch_orders(d, &w->watches.v[i]);

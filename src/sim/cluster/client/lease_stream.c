@@ -110,7 +110,7 @@ void sim_close_lease_stream(struct world *w, uint32_t number)
 	if (!renewal)
 		return;
 	renewal->lease_stream = 0;
-	if (!renewal->replied)
+	if (renewal->parked || renewal->gives_up_ms)
 		sim_call_cancel(w, renewal->id);
 }
 

@@ -5,15 +5,15 @@
 #include "sim/endpoints/keep.h"
 #include "sim/endpoints/proxy/proxy.h"
 
-/* Sends a request to the proxy's members, without a timeout; returns the call. */
-static inline uint64_t proxy_call(struct world *w, const struct proxy *p, const struct request *req)
+/* The proxy calls its members without a timeout. */
+static inline struct call_options proxy_call_options(const struct proxy *p)
 {
 	struct call_options o = {.client = address_name(p->address),
 				 .nendpoints = p->options.nmembers,
 				 .timeout_ms = INT64_MAX};
 
 	memcpy(o.endpoints, p->options.members, sizeof o.endpoints);
-	return actor_call(w, endpoint_actor(w, p->address), req, &o);
+	return o;
 }
 
 /* watches.c */
@@ -31,6 +31,7 @@ void proxy_disconnect(struct world *w, void *state, uint64_t connection);
 /* Renews the first lease of `due`. */
 void proxy_renew_next(struct world *w, struct actor *a);
 void proxy_renewed(struct world *w, struct proxy *p, const struct call *c);
+void proxy_renewals_stop(struct world *w, struct proxy *p);
 void proxy_renewals_copy(struct shared_renewals *dst, const struct shared_renewals *src);
 void proxy_renewals_free(struct shared_renewals *renewals);
 

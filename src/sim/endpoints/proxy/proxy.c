@@ -29,7 +29,9 @@ static const struct response *local_response(struct world *w, struct proxy *p,
 
 static void forward(struct world *w, struct proxy *p, const struct call *c)
 {
-	uint64_t own = proxy_call(w, p, namespace_request(p->options.ns, c->req));
+	struct call_options o = proxy_call_options(p);
+	uint64_t own = actor_call(w, endpoint_actor(w, p->address),
+				  namespace_request(p->options.ns, c->req), &o);
 
 	range_cache_forwarded(&p->cache, c->req);
 	endpoint_forwarded(w, c->id, own);
@@ -103,6 +105,7 @@ static void stop(struct world *w, void *state)
 	struct proxy *p = state;
 
 	proxy_watches_stop(w, p);
+	proxy_renewals_stop(w, p);
 	release(p);
 	*p = (struct proxy){.address = p->address, .options = p->options};
 	for (size_t i = 0; i < w->calls.n; i++)

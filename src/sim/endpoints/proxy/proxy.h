@@ -48,7 +48,8 @@ struct lease_client {
 
 struct renewal {
 	int64_t id;
-	uint64_t call; /* to the member; 0: none is in flight */
+	uint32_t stream; /* its lease stream to a member */
+	uint64_t call;	 /* on that stream; 0: none is in flight */
 	VEC(struct lease_client) clients;
 };
 

@@ -18,9 +18,13 @@ static struct renewal *find(const struct shared_renewals *renewals, uint64_t lea
 static void renew(struct world *w, struct proxy *p, struct renewal *r)
 {
 	struct request req = {.kind = REQ_LEASE_KEEP_ALIVE, .keep_alive.id = r->id};
+	struct call_options o = proxy_call_options(p);
 
+	if (!r->stream)
+		r->stream = sim_open_lease_stream(w, r->id, &o);
+	o.lease_stream = r->stream;
 	agenda_remove(&p->renewals.due, (uint64_t)r->id);
-	r->call = proxy_call(w, p, keep(w->heap, &req, sizeof req));
+	r->call = actor_call(w, endpoint_actor(w, p->address), keep(w->heap, &req, sizeof req), &o);
 	p->renewals.sent++;
 }
 
@@ -34,6 +38,13 @@ static void stop_renewing(struct world *w, struct shared_renewals *renewals, str
 	agenda_remove(&renewals->due, (uint64_t)ended.id);
 	vec_free(&ended.clients);
 	sim_call_cancel(w, ended.call);
+	sim_close_lease_stream(w, ended.stream);
+}
+
+void proxy_renewals_stop(struct world *w, struct proxy *p)
+{
+	while (p->renewals.all.n)
+		stop_renewing(w, &p->renewals, &p->renewals.all.v[0]);
 }
 
 /* Removes the client of the connection, and all that have been silent for too long. */

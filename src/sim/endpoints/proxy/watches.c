@@ -163,8 +163,11 @@ static void merge(struct world *w, struct proxy *p, struct shared_watch *s)
 
 	if (!target)
 		return;
-	endpoint_log(w, p->address, "w%" PRIu32 " shares the watch of w%" PRIu32,
-		     s->receivers.v[0].watcher, target->receivers.v[0].watcher);
+	uint32_t joining = s->receivers.v[0].watcher, first = target->receivers.v[0].watcher;
+
+	if (joining < FIRST_RELAY && first < FIRST_RELAY)
+		endpoint_log(w, p->address, "w%" PRIu32 " shares the watch of w%" PRIu32, joining,
+			     first);
 	for (size_t i = 0; i < s->receivers.n; i++) {
 		struct watch_receiver r = s->receivers.v[i];
 		if (r.next_rev < s->next_rev)
