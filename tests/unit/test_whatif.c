@@ -1,9 +1,9 @@
-/* whatif in random states, for random commands:
+/* whatif in random states, for random commands and pairs of them:
  *
  *   1. It leaves the simulation unchanged.
  *   2. Each run's script, typed into a copy of the shell, gives the response and the effect of its cell.
  *   3. No run loses an acknowledged write or violates an invariant.
- *   4. Each run equals the cell of its row in some column.
+ *   4. Each run equals the cell of its row in some column, or the run without a fault.
  *
  * The replay is judged as a user would judge it, from the output and with a `get`.
  *
@@ -23,22 +23,25 @@
 
 enum { STATE_COMMANDS_MAX = 12, REPLAYS = 25 };
 
-static unsigned long states = 14, first_seed = 1;
+static unsigned long states = 15, first_seed = 1;
 
 /* A write stores the value "fresh" in the key "probe", which no random command uses. */
-static const char *const commands[] = {
-    "put probe fresh",
-    "put probe fresh --endpoints=S2",
-    "put probe fresh --command-timeout=1s",
-    "txn if 'version(\"probe\") = \"0\"' then 'put probe fresh' 'put a 1'",
-    "txn if 'version(\"probe\") = \"9\"' then 'put probe fresh'",
-    "get a",
-    "get a --consistency=s --endpoints=S1",
-    "lease keep-alive 1 --once",
-    "lock m get a",
-    "lock m -- put a 1",
-    "defrag",
-    "wait 2"};
+static const char *const commands[][WHATIF_COMMANDS_MAX] = {
+    {"put probe fresh"},
+    {"put probe fresh --endpoints=S2"},
+    {"put probe fresh --command-timeout=1s"},
+    {"txn if 'version(\"probe\") = \"0\"' then 'put probe fresh' 'put a 1'"},
+    {"txn if 'version(\"probe\") = \"9\"' then 'put probe fresh'"},
+    {"get a"},
+    {"get a --consistency=s --endpoints=S1"},
+    {"lease keep-alive 1 --once"},
+    {"lock m get a"},
+    {"lock m -- put probe fresh"},
+    {"defrag"},
+    {"wait 2"},
+    {"put probe fresh", "get probe"},
+    {"put a 2", "put probe fresh"},
+    {"wait 20"}};
 
 struct trial {
 	struct prng prng;
@@ -74,8 +77,15 @@ static void begin_state(struct trial *t)
 	buf_free(&line);
 }
 
-/* Types the script, and returns what became of the command. */
-static enum whatif_response replay(struct shell *sh, struct buf *script, const char *command)
+static bool is_command(const char *line, const struct whatif_command *c)
+{
+	return c->text.n &&
+	       (strcmp(line, buf_str(&c->text)) == 0 || strcmp(line, buf_str(&c->background)) == 0);
+}
+
+/* Types the script, and returns what became of one of the commands. */
+static enum whatif_response replay(struct shell *sh, struct buf *script,
+				   const struct whatif_command *command)
 {
 	enum whatif_response response = WHATIF_WAITING;
 	uint32_t number = 0;
@@ -86,7 +96,7 @@ static enum whatif_response replay(struct shell *sh, struct buf *script, const c
 		const struct command_result *results;
 
 		*end = 0;
-		number = !number && strcmp(line, command) == 0 ? sh->commands + 1 : number;
+		number = !number && is_command(line, command) ? sh->commands + 1 : number;
 		assert_int_not_equal(say(sh, line)[0], '!');
 		*end = '\n';
 		for (size_t i = 0, n = results_take(sh, &results); i < n; i++) {
@@ -113,15 +123,18 @@ static void check_replay(struct trial *t, const struct whatif *w, const struct w
 {
 	struct shell *sh = shell_copy(t->sh);
 	struct buf script = {0};
+	size_t last = whatif_has_second(w) ? WHATIF_SECOND : WHATIF_FIRST;
+	enum whatif_effect effect =
+	    run->effect[strstr(buf_str(&w->commands[last].text), "fresh") ? last : WHATIF_FIRST];
 
 	whatif_put_script(&script, w, run);
-	enum whatif_response response = replay(sh, &script, buf_str(&w->command));
-	expect(t, response == run->response || bytes_starts(buf_bytes(&w->command), BYTES("wait")),
+	enum whatif_response response = replay(sh, &script, &w->commands[last]);
+	expect(t, response == run->response[last] || w->moments.v[0].is_time,
 	       "the response differs", &script);
-	expect(t, any_member_has_probe(sh->w) == (run->effect == WHATIF_STORED),
-	       "the effect differs", &script);
-	t->errors_stored += response == WHATIF_ERROR && run->effect == WHATIF_STORED;
-	t->errors_lost += response == WHATIF_ERROR && run->effect == WHATIF_LOST;
+	expect(t, any_member_has_probe(sh->w) == (effect == WHATIF_STORED), "the effect differs",
+	       &script);
+	t->errors_stored += response == WHATIF_ERROR && effect == WHATIF_STORED;
+	t->errors_lost += response == WHATIF_ERROR && effect == WHATIF_LOST;
 	buf_free(&script);
 	shell_free(sh);
 }
@@ -135,7 +148,7 @@ static bool is_in_table(const struct whatif *w, const struct whatif_run *run)
 	for (size_t column = 0; column < w->columns.n; column++)
 		if (bytes_eq(buf_bytes(&whatif_cell(w, row, column)->text), buf_bytes(&run->text)))
 			return true;
-	return false;
+	return run->is_unchanged && w->unchanged.n;
 }
 
 static void check_table(struct trial *t, const struct whatif *w)
@@ -168,10 +181,11 @@ static void test_runs_replay_to_their_cells(void **state)
 		t.prng = (struct prng){seed};
 		begin_state(&t);
 		uint64_t hash = world_hash(t.sh->w);
-		const char *command = commands[seed % (sizeof commands / sizeof *commands)];
+		const char *const *texts = commands[seed % (sizeof commands / sizeof *commands)];
+		struct whatif_query query = {bytes_of(texts[0]), bytes_of(texts[1] ? texts[1] : ""),
+					     false};
 		buf_clear(&err);
-		struct whatif *w =
-		    whatif_new(t.sh, bytes_of(command), &(struct whatif_waiter){0}, &err);
+		struct whatif *w = whatif_new(t.sh, query, &(struct whatif_waiter){0}, &err);
 		expect(&t, world_hash(t.sh->w) == hash, "the simulation has changed", &err);
 		expect(&t, (w == NULL) == (err.n > 0), "expected a table or an error", &err);
 		if (w)
@@ -192,7 +206,7 @@ static void test_an_interrupt_stops_it(void **state)
 	struct buf err = {0};
 
 	(void)state;
-	assert_null(whatif_new(sh, BYTES("put k v"),
+	assert_null(whatif_new(sh, (struct whatif_query){.first = BYTES("put k v")},
 			       &(struct whatif_waiter){.interrupt = &interrupt}, &err));
 	assert_string_equal(buf_str(&err), "whatif was interrupted");
 	buf_free(&err);

@@ -1,6 +1,6 @@
 #include "commands/whatif/command.h"
 
-#include "base/go/number.h"
+#include "commands/whatif/numbering.h"
 #include "commands/whatif/print.h"
 #include "commands/whatif/script.h"
 #include "shell/interpreter/command.h"
@@ -19,8 +19,9 @@ static const struct flag_row flags[WHATIF_FLAGS] = {
 			  .type = FLAG_STRING,
 			  .fallback = "simple",
 			  .values = "simple|json",
-			  .help = "set the output format; json has an object for each run, with "
-				  "the fields after, fault, response, effect, cell and script"},
+			  .help =
+			      "set the output format; json has an object for each run, with "
+			      "the fields after, fault, response, effect, second, cell and script"},
 };
 
 bool whatif_prints_json(const struct command_line *l)
@@ -48,20 +49,25 @@ static struct bytes typed_command(const struct job *j, const struct parsed *p)
 	return (struct bytes){j->text.p + at, j->text.n - at};
 }
 
+static void put_client(struct buf *out, const struct job *j)
+{
+	if (!j->client)
+		return;
+	buf_puts(out, "as ");
+	spelling_put_word(out, bytes_of(j->client));
+	buf_putc(out, ' ');
+}
+
 /* The command that follows the word whatif, without whatif's own flags. */
 static void put_command(struct buf *out, const struct job *j, const struct parsed *p)
 {
-	if (j->client) {
-		buf_puts(out, "as ");
-		spelling_put_word(out, bytes_of(j->client));
-	}
+	put_client(out, j);
 	if (typed_command(j, p).n) {
-		buf_puts(out, out->n ? " " : "");
 		buf_put_bytes(out, typed_command(j, p));
 		return;
 	}
 	for (size_t i = 0; i < p->args.n; i++) {
-		buf_puts(out, out->n ? " " : "");
+		buf_puts(out, i ? " " : "");
 		buf_puts(out, p->dash && i && p->dash_at == i ? "-- " : "");
 		spelling_put_word(out, p->args.v[i]);
 	}
@@ -72,65 +78,134 @@ static void put_command(struct buf *out, const struct job *j, const struct parse
 	buf_put_bytes(out, rest);
 }
 
-static struct whatif *explore(struct shell *s, const struct job *j, const struct parsed *p,
-			      const struct whatif_host *host, struct buf *err)
+/* The `;` that the line reader has put between two commands; NULL if the text has none. */
+static const char *find_separator(struct bytes text)
 {
-	struct buf command = {0};
-	struct shell *past = NULL;
-	struct whatif *w = NULL;
+	for (size_t i = 0; i + 1 < text.n && text.p[i] != '\n'; i++) {
+		struct bytes rest = {text.p + i, text.n - i};
 
-	if (p->args.n)
-		put_command(&command, j, p);
-	else if (host->rewind)
-		past = host->rewind(host->arg, &command, err);
-	if (p->args.n || past)
-		w = whatif_new(past ? past : s, buf_bytes(&command), &host->waiter, err);
-	else if (!err->n)
-		buf_puts(err, "no command has sent a request or advanced the clock yet: name one, "
-			      "as in `whatif put k v`");
-	shell_free(past);
-	buf_free(&command);
-	return w;
+		if (bytes_starts(rest, BYTES(WHATIF_SEPARATOR)))
+			return rest.p;
+		if (rest.p[0] == '"' || rest.p[0] == '\'')
+			i += words_quoted_length(rest) - 1;
+	}
+	return NULL;
+}
+
+/* The commands of a search, as texts. */
+struct command_texts {
+	struct buf first, second;
+	bool
+	    is_past; /* the first is the last command of the host, which runs from the state before it */
+};
+
+void whatif_put_plain_command(struct buf *out, const struct command_line *l)
+{
+	if (l->cut.background || l->cut.npipes)
+		injected_put_line(out, l, 0);
+	else
+		buf_put_bytes(out, l->text);
+	while (out->n && out->p[out->n - 1] == '\n')
+		out->p[--out->n] = 0;
+}
+
+/* The filters after the second command are whatif's. */
+static bool read_two_commands(struct command_texts *t, const struct job *j, const struct parsed *p,
+			      struct buf *err)
+{
+	const char *separator = find_separator(j->text);
+	const char *second = separator + strlen(WHATIF_SEPARATOR), *end = j->text.p + j->text.n;
+	uintptr_t at = (uintptr_t)p->args.v[0].p - (uintptr_t)j->text.p;
+	struct command_line l = {0};
+
+	if (at >= (size_t)(separator - j->text.p)) {
+		buf_puts(
+		    err,
+		    "expected the name of a command before `;`, as in `whatif put k v; get k`");
+		return false;
+	}
+	put_client(&t->first, j);
+	buf_add(&t->first, j->text.p + at, (size_t)(separator - j->text.p) - at);
+	bool ok = command_line_read(&l, (struct bytes){second, (size_t)(end - second)}, err);
+	if (ok)
+		whatif_put_plain_command(&t->second, &l);
+	command_line_free(&l);
+	return ok;
+}
+
+/* A table that a numbered row is asked of must have every moment, so a sampled one is made again. */
+static bool read_commands(struct command_texts *t, const struct job *j, const struct parsed *p,
+			  const struct whatif *shown, struct buf *err)
+{
+	if (p->args.n && find_separator(j->text))
+		return read_two_commands(t, j, p, err);
+	t->is_past = !p->args.n && (!shown || shown->is_past);
+	if (p->args.n) {
+		put_command(&t->first, j, p);
+	} else if (!t->is_past) {
+		buf_put_bytes(&t->first, buf_bytes(&shown->commands[WHATIF_FIRST].text));
+		buf_put_bytes(&t->second, buf_bytes(&shown->commands[WHATIF_SECOND].text));
+	}
+	return true;
+}
+
+static bool is_json(const struct parsed *p)
+{
+	return bytes_is(flag_text(p, WHATIF_WRITE_OUT), "json");
+}
+
+static bool needs_every_moment(const struct parsed *p)
+{
+	return p->own[WHATIF_OPEN].set ? !numbering_names_time(flag_text(p, WHATIF_OPEN))
+				       : is_json(p);
 }
 
 /* The members' Raft logs lead to the shell's own trace, also in copies of the shell. */
-static struct whatif *explore_silently(struct shell *s, const struct job *j, const struct parsed *p,
-				       const struct whatif_host *host, struct buf *err)
+static struct whatif *explore(struct shell *s, struct command_texts *t, const struct parsed *p,
+			      const struct whatif_host *host, struct buf *err)
 {
 	struct trace unused = {0}, *trace = s->trace ? s->trace : &unused;
 	enum trace_level level = trace->level;
+	struct whatif *w = NULL;
 
 	trace->level = TRACE_NONE;
-	struct whatif *w = explore(s, j, p, host, err);
+	struct shell *past =
+	    t->is_past && host->rewind ? host->rewind(host->arg, &t->first, err) : NULL;
+	struct whatif_query query = {buf_bytes(&t->first), buf_bytes(&t->second),
+				     needs_every_moment(p)};
+
+	if (!t->is_past || past)
+		w = whatif_new(past ? past : s, query, &host->waiter, err);
+	else if (!err->n)
+		buf_puts(err, "no command has sent a request or advanced the clock yet: name one, "
+			      "as in `whatif put k v`");
+	if (w)
+		w->is_past = t->is_past;
+	shell_free(past);
 	trace->level = level;
 	return w;
-}
-
-static const struct whatif_run *find_cell(const struct whatif *w, struct bytes cell,
-					  struct buf *err)
-{
-	const char *comma = cell.n ? memchr(cell.p, ',', cell.n) : NULL;
-	size_t n = comma ? (size_t)(comma - cell.p) : 0;
-	uint64_t row, column;
-
-	if (comma && go_parse_uint((struct bytes){cell.p, n}, 10, &row, NULL) &&
-	    go_parse_uint((struct bytes){comma + 1, cell.n - n - 1}, 10, &column, NULL) &&
-	    row - 1 < w->rows.n && column - 1 < w->columns.n)
-		return whatif_cell(w, row - 1, column - 1);
-	buf_printf(err, "invalid --open \"%.*s\": expected ROW,COLUMN from 1,1 to %zu,%zu",
-		   (int)cell.n, cell.p, w->rows.n, w->columns.n);
-	return NULL;
 }
 
 static void open_cell(struct shell *s, const struct whatif *w, const struct parsed *p,
 		      const struct whatif_host *host, struct buf *err)
 {
-	const struct whatif_run *run = find_cell(w, flag_text(p, WHATIF_OPEN), err);
+	const struct whatif_run *run = numbering_find_cell(w, flag_text(p, WHATIF_OPEN), err);
 
 	if (run && host->open)
 		host->open(host->arg, run);
 	else if (run)
 		whatif_put_steps(command_out(s), w, run);
+}
+
+static void print_answer(struct shell *s, const struct whatif *w, const struct parsed *p,
+			 const struct whatif_host *host)
+{
+	if (is_json(p))
+		whatif_put_json(command_out(s), w);
+	else if (host->prints_list)
+		whatif_put_list(command_out(s), w);
+	else
+		whatif_put_table(command_out(s), w);
 }
 
 static void answer(struct shell *s, const struct job *j, const struct parsed *p,
@@ -139,22 +214,26 @@ static void answer(struct shell *s, const struct job *j, const struct parsed *p,
 	bool opens = p->own[WHATIF_OPEN].set;
 	const struct whatif *shown =
 	    opens && !p->args.n && host->shown ? host->shown(host->arg) : NULL;
-	struct whatif *made = shown ? NULL : explore_silently(s, j, p, host, err);
-	bool is_json = bytes_is(flag_text(p, WHATIF_WRITE_OUT), "json");
-	bool is_kept = made && host->keep && (opens || !is_json);
+	struct command_texts t = {0};
+
+	if (shown && !(shown->is_sampled && needs_every_moment(p))) {
+		open_cell(s, shown, p, host, err);
+		return;
+	}
+	struct whatif *w =
+	    read_commands(&t, j, p, shown, err) ? explore(s, &t, p, host, err) : NULL;
+	bool is_kept = w && host->keep && (opens || !is_json(p));
 
 	if (is_kept)
-		host->keep(host->arg, made, !p->args.n);
-	if (opens && (shown || made))
-		open_cell(s, shown ? shown : made, p, host, err);
-	else if (made && is_json)
-		whatif_put_json(command_out(s), made);
-	else if (made && host->prints_list)
-		whatif_put_list(command_out(s), made);
-	else if (made)
-		whatif_put_table(command_out(s), made);
+		host->keep(host->arg, w);
+	if (w && opens)
+		open_cell(s, w, p, host, err);
+	else if (w)
+		print_answer(s, w, p, host);
 	if (!is_kept)
-		whatif_free(made);
+		whatif_free(w);
+	buf_free(&t.first);
+	buf_free(&t.second);
 }
 
 static void whatif_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -188,6 +267,10 @@ static enum shell_block opens_block(const struct command_row *row, const struct 
 
 	for (size_t width; at < n && (width = flag_width(row, words + at, n - at));)
 		at += width;
+	for (size_t i = at; i + 1 < n; i++) /* only the second of two commands can have a block */
+		if (words[i].n && words[i].p[words[i].n - 1] == WHATIF_SEPARATOR[0] &&
+		    whatif_takes(command_find(words + i + 1, n - i - 1, &used, &ignored)))
+			at = i + 1;
 	at += at + 2 < n && bytes_is(words[at], "as") ? 2 : 0;
 	const struct command_row *inner =
 	    at < n ? command_find(words + at, n - at, &used, &ignored) : NULL;
@@ -200,13 +283,16 @@ const struct command_row cmd_whatif = {
     .name = "whatif",
     .shortest = 3,
     .group = GROUP_LOOKING,
-    .usage = "whatif [--open=ROW,COLUMN] [<command>]",
+    .usage = "whatif [--open=ROW,COLUMN] [<command> [; <command>]]",
     .summary = "Shows every outcome of a command under a single fault",
     .description =
-	"After each event of the command, each member is killed, powered off or partitioned, or "
-	"the client is cut off. The fault outlasts the client's timeout and is then repaired. "
-	"Without a command, whatif takes the last one that sent a request or advanced the clock. "
-	"It changes nothing, makes at most 5,000 runs, and is no proof: it tries one timing.",
+	"Before and after each event of the command, each member is killed, powered off or "
+	"partitioned, or the client is cut off. The fault outlasts the client's timeout and the "
+	"leases that the table follows. A second command runs before the repair. Without a "
+	"command, whatif takes the last one that sent a request or advanced the clock. A long "
+	"`wait` has about ten rows, named by their times. whatif changes nothing, makes at most "
+	"5,000 "
+	"runs, and is no proof: it tries one timing.",
     .example = "whatif put k v",
     .arguments = "@command",
     .flags = flags,

@@ -6,6 +6,8 @@
 
 extern const struct command_row cmd_whatif;
 
+/* Stands between the two commands of a whatif line, outside quotes. */
+#define WHATIF_SEPARATOR "; "
 #define WHATIF_IN_EXERCISE "whatif is not allowed until the exercise is solved"
 
 /* What the shell's driver adds (shell_hooks.whatif).  Any member may be NULL. */
@@ -14,8 +16,8 @@ struct whatif_host {
 	/* Returns a copy of the shell as it was before the last command that whatif takes, and appends
 	 * that command.  If there is none, returns NULL and may append the reason to err. */
 	struct shell *(*rewind)(void *arg, struct buf *command, struct buf *err);
-	/* Takes over a new table; is_past: it began in the shell from `rewind`. */
-	void (*keep)(void *arg, struct whatif *table, bool is_past);
+	/* Takes over a new table.  If it is_past, it began in the shell from `rewind`. */
+	void (*keep)(void *arg, struct whatif *table);
 	/* The table that --open means without a command; NULL if there is none. */
 	const struct whatif *(*shown)(void *arg);
 	/* Opens a run of the table that was kept last.  Without it, --open prints the run's script. */
@@ -24,6 +26,8 @@ struct whatif_host {
 	bool prints_list; /* for a screen reader */
 };
 
+/* Appends a command as whatif takes it, without its filters and its `&`. */
+void whatif_put_plain_command(struct buf *out, const struct command_line *l);
 /* Whether a whatif line asks for JSON, which is a result and not explanatory text. */
 bool whatif_prints_json(const struct command_line *l);
 

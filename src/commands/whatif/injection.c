@@ -51,7 +51,10 @@ void injected_put_command(struct buf *out, struct injected_fault fault)
 					       [INJECT_PARTITION] = "partition",
 					       [INJECT_CUT_CLIENT] = "cut client"};
 
-	buf_printf(out, "%s S%u", commands[fault.kind], fault.member);
+	if (fault.kind == INJECT_ISOLATE_CLIENT)
+		buf_puts(out, "partition client");
+	else
+		buf_printf(out, "%s S%u", commands[fault.kind], fault.member);
 }
 
 void injected_put_repair(struct buf *out, struct injected_fault fault)
@@ -69,8 +72,12 @@ void injected_put_clause(struct buf *out, struct injected_fault fault)
 					    [INJECT_PARTITION] = "is isolated",
 					    [INJECT_CUT_CLIENT] = "is cut"};
 
-	buf_printf(out, "%sS%u %s", fault.kind == INJECT_CUT_CLIENT ? "The client's link to " : "",
-		   fault.member, verbs[fault.kind]);
+	if (fault.kind == INJECT_ISOLATE_CLIENT)
+		buf_puts(out, "All clients are isolated");
+	else
+		buf_printf(out, "%sS%u %s",
+			   fault.kind == INJECT_CUT_CLIENT ? "The client's link to " : "",
+			   fault.member, verbs[fault.kind]);
 }
 
 static void put_words(struct buf *out, const struct bytes *words, size_t n, bool with_endpoints)

@@ -12,7 +12,8 @@ enum injected_kind {
 	INJECT_KILL,
 	INJECT_POWER_OFF,
 	INJECT_PARTITION,
-	INJECT_CUT_CLIENT
+	INJECT_CUT_CLIENT,
+	INJECT_ISOLATE_CLIENT /* from all members; injected_next does not yield it */
 };
 
 struct injected_fault {
@@ -20,6 +21,11 @@ struct injected_fault {
 	unsigned member;
 	uint64_t after_events; /* of the command; 0: before it starts */
 };
+
+static inline bool injected_hits_client(struct injected_fault fault)
+{
+	return fault.kind >= INJECT_CUT_CLIENT;
+}
 
 /* Advances to the next fault at the same event: each kind for each running member, and last the cut
  * between the client and `asked`.  Start with INJECT_NOTHING.  Returns false after the last one. */

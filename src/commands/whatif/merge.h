@@ -4,7 +4,8 @@
 
 #include "commands/whatif/whatif.h"
 
-/* `start` gives the members' roles, and `asked` is the member that serves the client. */
-void whatif_merge(struct whatif *w, const struct world *start, unsigned asked);
+/* Also numbers them, and sets w->unchanged.  `start` gives the members' roles.  Bit i of `endpoints`:
+ * S(i) serves one of the commands. */
+void whatif_merge(struct whatif *w, const struct world *start, uint16_t endpoints);
 
 #endif

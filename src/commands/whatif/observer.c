@@ -1,7 +1,22 @@
 #include "commands/whatif/observer.h"
 
+#include "commands/whatif/script.h"
+#include "shell/interpreter/labels.h"
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/scratch.h"
+
+/* A last resort: a plan estimates the events of its runs, which the faults can multiply. */
+enum { EVENTS_MAX = 4 * WHATIF_EVENTS_MAX };
+
+static int64_t newest_revision(const struct world *w)
+{
+	int64_t revision = 0;
+
+	for (unsigned n = 1; n <= w->nmembers; n++)
+		if (world_member(w, n)->store.current_rev > revision)
+			revision = world_member(w, n)->store.current_rev;
+	return revision;
+}
 
 struct observer observer_new(struct observation *shared, struct shell *from)
 {
@@ -15,17 +30,17 @@ struct observer observer_new(struct observation *shared, struct shell *from)
 		struct member *m = world_member(w, n);
 
 		server_remember_wal(m);
-		if (m->store.current_rev > shared->start_revision)
-			shared->start_revision = m->store.current_rev;
 		if (m->applied > shared->start_index)
 			shared->start_index = m->applied;
 	}
+	shared->start_revision = newest_revision(w);
+	shared->start_command = from->commands;
 	w->trace = o.sh->trace = shared->trace;
 	o.sh->account.next_record = 0;
 	o.sh->hooks = (struct shell_hooks){0};
 	o.sh->format = "simple";
 	for (size_t i = 0; i < FOLLOWED_LEASES; i++)
-		o.facts.lease_end_ms[i] = -1;
+		o.cluster.lease_end_ms[i] = -1;
 	return o;
 }
 
@@ -61,18 +76,41 @@ static bool changes_something(const struct request *req)
 	}
 }
 
-static void read_request(struct facts *f, const struct trace_request *r, unsigned member)
+/* The facts of a command of the shell; NULL if it is not observed. */
+static struct facts *facts_of(struct observer *o, uint32_t command)
 {
-	if (!f->command || r->command != f->command)
-		return;
-	if (r->req->kind == REQ_LEASE_KEEP_ALIVE &&
-	    f->writes) /* a lock's session renews its lease */
+	for (size_t i = 0; command && i < WHATIF_COMMANDS_MAX; i++)
+		if (o->facts[i].command == command)
+			return &o->facts[i];
+	return NULL;
+}
+
+/* Whether `lock` or `elect` made the call itself, and not the command that runs under the lock. */
+static bool is_call_of_lock(const struct shell *sh, uint64_t id)
+{
+	const struct call *call = world_call(sh->w, id);
+	const struct label *label = call ? label_of(sh, call) : NULL;
+
+	return label && label->row->holds;
+}
+
+static void read_request(struct observer *o, const struct trace_request *r, unsigned member)
+{
+	struct facts *f = facts_of(o, r->command);
+
+	/* A lock's session renews its lease. */
+	if (!f || (r->req->kind == REQ_LEASE_KEEP_ALIVE && (f->has_session || f->writes)))
 		return;
 	f->request = r->req;
-	if (r->call != f->call)
+	if (r->call != f->call) {
 		f->first_member = member;
+		f->calls++;
+	}
 	f->call = r->call;
-	if (changes_something(r->req) && r->call != f->write_call) {
+	if (is_call_of_lock(o->sh, r->call)) {
+		f->has_session = true;
+	} else if (changes_something(r->req) && r->call != f->write_call) {
+		f->write = r->req;
 		f->write_call = r->call;
 		f->writes++;
 		f->commit.member = 0;
@@ -100,16 +138,16 @@ static void read_revocation(struct observer *o, const struct trace_record *r)
 	if (!e || !e->payload || !e->payload->req || e->payload->req->kind != REQ_LEASE_REVOKE)
 		return;
 	for (size_t i = 0; i < o->shared->nleases && r->apply.changed_leases; i++)
-		if (o->shared->leases[i] == e->payload->req->revoke.id &&
-		    o->facts.lease_end_ms[i] < 0) {
-			o->facts.lease_end_ms[i] = r->ms - o->shared->start_ms;
-			o->facts.lease_end_event[i] = r->event;
+		if (o->shared->leases[i].id == e->payload->req->revoke.id &&
+		    o->cluster.lease_end_ms[i] < 0) {
+			o->cluster.lease_end_ms[i] = r->ms - o->shared->start_ms;
+			o->cluster.lease_end_event[i] = r->event;
 		}
 }
 
 static void read_delivery(struct observer *o, const struct trace_delivery *d)
 {
-	if (d->revision <= o->shared->start_revision || !world_watch(o->sh->w, d->watcher))
+	if (d->revision <= o->shared->start_revision || d->watcher - 1 >= o->sh->w->watches.n)
 		return;
 	while (o->received.n < d->watcher)
 		vec_push(&o->received, 0);
@@ -118,42 +156,55 @@ static void read_delivery(struct observer *o, const struct trace_delivery *d)
 
 static void read_record(struct observer *o, const struct trace_record *r)
 {
-	struct facts *f = &o->facts;
-
 	if (!o->first.member && r->level == TRACE_STORY)
 		o->first = *r;
-	if (r->kind == TRACE_APPLY)
+	if (r->kind == TRACE_REQUEST) {
+		read_request(o, &r->request, r->member);
+	} else if (r->kind == TRACE_REPLY && facts_of(o, r->reply.command)) {
+		facts_of(o, r->reply.command)->reply = *r;
+	} else if (r->kind == TRACE_APPLY) {
 		read_revocation(o, r);
-	if (r->kind == TRACE_REQUEST)
-		read_request(f, &r->request, r->member);
-	else if (r->kind == TRACE_REPLY && f->command && r->reply.command == f->command)
-		f->reply = *r;
-	else if (r->kind == TRACE_APPLY)
-		read_apply(f, r);
-	else if (r->kind == TRACE_EVENT)
+		for (size_t i = 0; i < WHATIF_COMMANDS_MAX; i++)
+			read_apply(&o->facts[i], r);
+	} else if (r->kind == TRACE_EVENT) {
 		read_delivery(o, &r->delivery);
-	else if (r->kind == TRACE_ROLE && r->role.state == STATE_LEADER && !f->election.member)
-		f->election = *r;
+	} else if (r->kind == TRACE_ROLE && r->role.state == STATE_LEADER &&
+		   !o->cluster.election.member) {
+		o->cluster.election = *r;
+	}
+}
+
+static bool is_holding(const struct job *j, uint32_t command)
+{
+	return j && j->command == command && j->row->holds && j->wait == WAIT_SIGNAL;
+}
+
+static void read_result(struct observer *o, struct facts *f, const struct command_result *result)
+{
+	f->failed |= result->failed || result->exit_status != 0;
+	if (!result->ended) {
+		f->has_held |= is_holding(o->sh->fg, f->command);
+		for (size_t i = 0; !f->has_held && f->has_session && i < o->sh->bg.n; i++)
+			f->has_held = is_holding(o->sh->bg.v[i], f->command);
+		return;
+	}
+	f->ended = true;
+	f->ended_event = o->sh->w->events;
+	f->ended_ms = observer_elapsed_ms(o);
+	f->is_rejected = result->is_rejected;
+	f->response = result->response;
 }
 
 static void read_results(struct observer *o)
 {
 	const struct command_result *results;
-	struct facts *f = &o->facts;
 
-	for (size_t i = 0, n = results_take(o->sh, &results); i < n; i++) {
-		if (results[i].command != f->command)
-			continue;
-		f->failed |= results[i].failed || results[i].exit_status != 0;
-		if (!results[i].ended)
-			continue;
-		f->ended = true;
-		f->ended_event = o->sh->w->events;
-		f->ended_ms = o->sh->w->now_ms - o->shared->start_ms;
-		f->is_rejected = results[i].is_rejected;
-		f->response = results[i].response;
-		o->sh->keeps_results = false;
-	}
+	for (size_t i = 0, n = results_take(o->sh, &results); i < n; i++)
+		if (facts_of(o, results[i].command))
+			read_result(o, facts_of(o, results[i].command), &results[i]);
+	o->sh->keeps_results = false;
+	for (size_t i = 0; i < WHATIF_COMMANDS_MAX; i++)
+		o->sh->keeps_results |= o->facts[i].command && !o->facts[i].ended;
 }
 
 /* The copies share one trace, so each empties it when it has read it. */
@@ -167,32 +218,59 @@ static void read_news(struct observer *o)
 		read_results(o);
 }
 
-static void run_line(struct observer *o, struct bytes line, bool is_observed)
+bool observer_is_exhausted(const struct observer *o)
+{
+	return o->shared->events >= EVENTS_MAX;
+}
+
+static void run_line(struct observer *o, struct bytes line)
 {
 	struct shell *sh = o->sh;
 
-	if (is_observed) {
-		sh->keeps_results = true;
-		o->facts.command = sh->commands + 1;
-	}
 	o->first.member = 0;
 	sh->account.next_record = o->shared->trace->end;
 	shell_begin(sh, line, &sh->scratch->message);
 	read_news(o);
-	while (shell_busy(sh) && o->shared->events++ < WHATIF_EVENTS_MAX) {
+	for (; shell_busy(sh) && !observer_is_exhausted(o); o->shared->events++) {
 		shell_step(sh);
 		read_news(o);
 	}
 }
 
-void observer_run(struct observer *o, struct bytes lines, struct bytes command)
+static void observe_next_command(struct observer *o, struct facts *f)
+{
+	o->sh->keeps_results = true;
+	f->command = o->sh->commands + 1;
+	f->begin_ms = observer_elapsed_ms(o);
+	f->begin_revision = newest_revision(o->sh->w);
+}
+
+void observer_run_command(struct observer *o, struct bytes lines, size_t index,
+			  struct bytes command)
 {
 	while (lines.n && !shell_busy(o->sh)) {
-		bool is_observed = !o->facts.command && bytes_starts(lines, command);
+		bool is_observed =
+		    command.n && !o->facts[index].command && bytes_starts(lines, command);
 		size_t n = is_observed ? command.n : 0; /* it may have several lines */
 
 		n += strcspn(lines.p + n, "\n");
-		run_line(o, (struct bytes){lines.p, n}, is_observed);
+		if (is_observed)
+			observe_next_command(o, &o->facts[index]);
+		run_line(o, (struct bytes){lines.p, n});
 		lines = (struct bytes){lines.p + n + 1, lines.n - n - 1};
 	}
+}
+
+void observer_run(struct observer *o, struct bytes lines)
+{
+	observer_run_command(o, lines, WHATIF_FIRST, BYTES(""));
+}
+
+void observer_wait(struct observer *o, int64_t ms)
+{
+	struct buf line = {0};
+
+	whatif_put_wait(&line, ms);
+	observer_run(o, buf_bytes(&line));
+	buf_free(&line);
 }

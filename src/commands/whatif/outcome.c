@@ -1,18 +1,11 @@
 #include "commands/whatif/outcome.h"
 
-#include <inttypes.h>
-
-#include "base/text.h"
-#include "commands/etcdctl/rows.h"
-#include "shell/interpreter/job.h"
+#include "commands/etcdctl/recipe.h"
 #include "sim/invariants/check.h"
 
-enum { VALUE_BYTES_SHOWN = 12 };
+/* --- a write */
 
-/* --- the write */
-
-/* The index of the call's entry in a member's log, above `after`; 0 if it has none. */
-static uint64_t find_entry(const struct member *m, uint64_t call, uint64_t after)
+uint64_t outcome_find_entry(const struct member *m, uint64_t call, uint64_t after)
 {
 	for (uint64_t i = server_last_index(m); call && i > after; i--) {
 		const struct entry *e = server_entry(m, i);
@@ -21,37 +14,6 @@ static uint64_t find_entry(const struct member *m, uint64_t call, uint64_t after
 			return i;
 	}
 	return 0;
-}
-
-static uint16_t recipients_of(const struct world *w, uint64_t call)
-{
-	uint16_t members = 0;
-
-	for (size_t i = w->net_head; i < w->net.n; i++) {
-		const struct message *m = &w->net.v[i].m;
-
-		for (size_t k = 0; m->type == MSG_APP && k < m->nentries; k++)
-			if (m->entries[k]->payload && m->entries[k]->payload->call == call)
-				members |= (uint16_t)(1U << w->net.v[i].to);
-	}
-	return members;
-}
-
-void outcome_before_fault(struct outcome_of_run *out, const struct observer *o)
-{
-	out->had_ended = o->facts.ended;
-	out->had_committed = o->facts.commit.member != 0;
-	out->index = out->holders = 0;
-	out->recipients = recipients_of(o->sh->w, o->facts.write_call);
-	for (unsigned n = 1; n <= o->sh->w->nmembers; n++) {
-		uint64_t index = find_entry(world_member(o->sh->w, n), o->facts.write_call,
-					    o->shared->start_index);
-
-		if (index) {
-			out->index = index;
-			out->holders |= (uint16_t)(1U << n);
-		}
-	}
 }
 
 /* The member that has applied the most; of equal ones, the leader. */
@@ -87,8 +49,8 @@ static bool was_rejected_by_server(const struct facts *f)
 	       f->reply.ms == f->commit.ms;
 }
 
-/* Whether applying the command's entry changed anything. */
-static bool has_written(const struct facts *f, const struct comparison *c)
+/* Whether applying the command's entry changed anything.  `base` has the facts without a fault. */
+static bool has_written(const struct facts *f, const struct facts *base)
 {
 	const struct trace_apply *a = &f->commit.apply;
 
@@ -97,35 +59,73 @@ static bool has_written(const struct facts *f, const struct comparison *c)
 	const struct request *req = a->entry->payload->req;
 	if (request_changes_store(req) && req->kind != REQ_COMPACTION)
 		return a->revision_after > a->revision_before || a->changed_leases;
-	return !was_rejected_by_server(c->baseline ? &c->baseline->facts : f);
+	return !was_rejected_by_server(base);
 }
 
-static void judge_write(struct outcome_of_run *out, const struct world *w,
-			const struct comparison *c)
+/* A lease to which the entry has attached a key, and that no longer exists; 0 if there is none. */
+static int64_t find_ended_lease(const struct member *m, const struct trace_apply *a)
+{
+	const struct mvcc *store = &m->store;
+
+	if (a->revision_after == a->revision_before)
+		return 0;
+	for (uint64_t i = mvcc_row_at_or_after(store, (struct revision){a->revision_after, 0});
+	     i < mvcc_row_count(store) && mvcc_row(store, i)->main == a->revision_after; i++)
+		if (row_lease(mvcc_row(store, i)) &&
+		    !lessor_find(&m->lessor, row_lease(mvcc_row(store, i))))
+			return row_lease(mvcc_row(store, i));
+	return 0;
+}
+
+/* `base` is the outcome without a fault; NULL in that run itself. */
+static void judge_write(struct command_outcome *out, const struct world *w,
+			const struct command_outcome *base)
 {
 	const struct facts *f = &out->facts;
 	const struct member *newest = newest_member(w);
-	bool is_expected = c->baseline && c->baseline->effect == WHATIF_STORED;
+	bool is_expected = base && base->effect == WHATIF_STORED;
 
-	if (has_written(f, c))
+	if (has_written(f, base ? &base->facts : f))
 		out->effect = still_has(newest, &f->commit.apply) ? WHATIF_STORED : WHATIF_LOST;
 	else if (is_expected && !(f->commit.member && out->response == WHATIF_OK))
 		out->effect = WHATIF_LOST;
+	if (out->effect == WHATIF_STORED)
+		out->ended_lease = find_ended_lease(newest, &f->commit.apply);
 	for (unsigned n = 1; n <= w->nmembers && !f->commit.member; n++)
 		out->is_pending |=
-		    find_entry(world_member(w, n), f->write_call, newest->applied) > 0;
+		    outcome_find_entry(world_member(w, n), f->write_call, newest->applied) > 0;
 	out->is_dropped = f->write_call && !f->commit.member && !out->is_pending &&
-			  !(c->baseline && c->baseline->facts.commit.member);
+			  !(base && base->facts.commit.member);
+}
+
+/* --- a read */
+
+static bool is_stale(const struct facts *f, const struct mvcc *store)
+{
+	const struct request *req = f->request;
+
+	if (!req || req->kind != REQ_RANGE || req->range.revision || !f->response ||
+	    f->response->error)
+		return false;
+	struct revision next = {f->response->header.revision + 1, 0};
+
+	for (uint64_t i = mvcc_row_at_or_after(store, next);
+	     i < mvcc_row_count(store) && mvcc_row(store, i)->main <= f->begin_revision; i++)
+		if (key_range_has(req->range.range, row_key(mvcc_row(store, i))))
+			return true;
+	return false;
 }
 
 /* --- the watchers */
 
-static uint64_t count_changes(const struct mvcc *store, const struct watch_client *c, int64_t from)
+/* The changes that the watcher is to get after the revision `after`, up to and including `last`. */
+static uint64_t count_changes(const struct mvcc *store, const struct watch_client *c, int64_t after,
+			      int64_t last)
 {
 	uint64_t n = 0;
 
-	for (uint64_t i = mvcc_row_at_or_after(store, (struct revision){from, 0});
-	     i < mvcc_row_count(store); i++) {
+	for (uint64_t i = mvcc_row_at_or_after(store, (struct revision){after + 1, 0});
+	     i < mvcc_row_count(store) && mvcc_row(store, i)->main <= last; i++) {
 		const struct row *r = mvcc_row(store, i);
 
 		n += r->main >= c->asked_rev && key_range_has(c->range, row_key(r)) &&
@@ -134,21 +134,23 @@ static uint64_t count_changes(const struct mvcc *store, const struct watch_clien
 	return n;
 }
 
-static enum watch_trouble trouble_of(struct outcome_of_run *out, const struct observer *o,
+static enum watch_trouble trouble_of(struct outcome *out, const struct observer *o,
 				     const struct watch_client *c)
 {
 	const struct mvcc *store = &newest_member(o->sh->w)->store;
 	uint64_t received = c->number <= o->received.n ? o->received.v[c->number - 1] : 0;
+	int64_t start = o->shared->start_revision;
 
 	if (c->state == WATCH_IS_CANCELED)
 		return WATCHER_CANCELED;
-	if (c->informer || store->compact_rev > o->shared->start_revision)
+	if (c->informer || store->compact_rev > start)
 		return WATCHERS_COMPLETE; /* a list, or the compaction, has replaced events */
-	uint64_t changes = count_changes(store, c, o->shared->start_revision + 1);
+	uint64_t changes = count_changes(store, c, start, INT64_MAX);
 	out->has_watched |= changes > 0;
-	if (received == changes)
-		return WATCHERS_COMPLETE;
-	return received < changes ? WATCHER_MISSES : WATCHER_GETS_MORE;
+	if (received >= changes)
+		return received == changes ? WATCHERS_COMPLETE : WATCHER_GETS_MORE;
+	return received < count_changes(store, c, start, c->seen) ? WATCHER_MISSES
+								  : WATCHER_IS_BEHIND;
 }
 
 static bool is_judged(const struct watch_client *watcher, const struct comparison *c)
@@ -161,7 +163,7 @@ static bool is_judged(const struct watch_client *watcher, const struct compariso
 	return !watcher->actor && !(before && (before->gone || before->state == WATCH_IS_CANCELED));
 }
 
-static void judge_watchers(struct outcome_of_run *out, const struct observer *o,
+static void judge_watchers(struct outcome *out, const struct observer *o,
 			   const struct comparison *c)
 {
 	const struct world *w = o->sh->w;
@@ -171,6 +173,98 @@ static void judge_watchers(struct outcome_of_run *out, const struct observer *o,
 			out->trouble = trouble_of(out, o, &w->watches.v[i]);
 			out->watcher = w->watches.v[i].number;
 		}
+}
+
+/* --- the locks */
+
+static bool has_key(const struct world *w, struct bytes key)
+{
+	return mvcc_get(&newest_member(w)->store, key, 0) != NULL;
+}
+
+static bool contends(const struct job *j)
+{
+	return j->row->holds && recipe(j) && recipe(j)->key.n && !recipe(j)->keeps_alive;
+}
+
+/* A client whose key is gone may not know it, but it holds nothing. */
+static bool holds(const struct world *w, const struct job *j)
+{
+	return contends(j) && j->wait == WAIT_SIGNAL && has_key(w, recipe(j)->key);
+}
+
+static bool is_late_waiter(const struct world *w, const struct job *j)
+{
+	return contends(j) && j->wait != WAIT_SIGNAL && recipe(j)->before.n &&
+	       !has_key(w, recipe(j)->before);
+}
+
+/* Whether the job is a holder that was running at the start. */
+static bool is_other_holder(const struct observer *o, const struct job *j)
+{
+	return j->command <= o->shared->start_command && holds(o->sh->w, j);
+}
+
+static struct contender contender_of(const struct job *j)
+{
+	return (struct contender){j->command, j->number, j->client};
+}
+
+/* Both lists of holders are in the order of the background, which a job never changes. */
+static void judge_holders(struct holders *h, const struct observer *o, const struct comparison *c)
+{
+	size_t expected = 0;
+
+	for (size_t i = 0; i < o->sh->bg.n; i++) {
+		const struct job *j = o->sh->bg.v[i];
+
+		if (!is_other_holder(o, j))
+			continue;
+		if (h->n++ < HOLDERS_NAMED)
+			h->named[h->n - 1] = contender_of(j);
+		for (; expected < c->holders.n && c->holders.v[expected].command < j->command;
+		     expected++)
+			if (!h->loser.command)
+				h->loser = c->holders.v[expected];
+		if (expected < c->holders.n && c->holders.v[expected].command == j->command)
+			expected++;
+		else if (!h->winner.command)
+			h->winner = contender_of(j);
+	}
+	if (expected < c->holders.n && !h->loser.command)
+		h->loser = c->holders.v[expected];
+}
+
+static void judge_locks(struct outcome *out, const struct observer *o, const struct comparison *c)
+{
+	judge_holders(&out->holders, o, c);
+	for (size_t i = 0; i < o->sh->bg.n; i++) {
+		const struct job *j = o->sh->bg.v[i];
+
+		out->has_late_waiter |= is_late_waiter(o->sh->w, j);
+		for (size_t k = 0; k < c->ncommands; k++)
+			out->of[k].holds |= j->command == o->facts[k].command && holds(o->sh->w, j);
+	}
+	if (c->baseline && c->baseline->has_late_waiter)
+		out->has_late_waiter = false;
+}
+
+/* --- the leases */
+
+/* When the leader will find a lease expired, in ms since the start; -1 if it has no time for it. */
+static int64_t due_ms(const struct observer *o, int64_t id)
+{
+	enum { CHECK_MS = 500 };
+	const struct world *w = o->sh->w;
+	const struct member *leader = world_leader(w) ? world_member(w, world_leader(w)) : NULL;
+	const struct lease *l = leader ? lessor_find(&leader->lessor, id) : NULL;
+
+	if (!l || l->expiry_ms == LEASE_NEVER)
+		return -1;
+	int64_t left_ms = l->expiry_ms - server_clock_ms(leader, w->next_lessor_ms);
+	int64_t checks = left_ms > 0 ? (left_ms + CHECK_MS - 1) / CHECK_MS : 0;
+
+	return w->next_lessor_ms + checks * CHECK_MS - o->shared->start_ms;
 }
 
 /* --- the whole run */
@@ -192,13 +286,32 @@ static bool is_failed_renewal(const struct facts *f)
 	       (r->error || r->keep_alive.ttl <= 0);
 }
 
-static const char *what_is_held(const struct observer *o)
+static enum whatif_response response_of(const struct facts *f, size_t index,
+					const struct comparison *c)
 {
-	for (size_t i = 0; i < o->sh->bg.n; i++)
-		if (o->sh->bg.v[i]->command == o->facts.command &&
-		    o->sh->bg.v[i]->wait == WAIT_SIGNAL)
-			return o->sh->bg.v[i]->row->holds;
-	return NULL;
+	if (c->kind[index] == COMMAND_WAIT)
+		return WHATIF_OK;
+	if (!f->ended)
+		return WHATIF_WAITING;
+	bool has_given_up = c->kind[index] == COMMAND_STREAM && !c->row[index]->holds;
+
+	return f->failed || is_failed_renewal(f) || has_given_up ? WHATIF_ERROR : WHATIF_OK;
+}
+
+static struct command_outcome judge_command(const struct observer *o, size_t index,
+					    const struct comparison *c)
+{
+	const struct command_outcome *base = c->baseline ? &c->baseline->of[index] : NULL;
+	const struct facts *f = &o->facts[index];
+	struct command_outcome out = {.facts = *f, .response = response_of(f, index, c)};
+
+	/* A command with several writes has no one write that is stored or lost. */
+	if ((base ? &base->facts : f)->writes > 1)
+		out.facts.commit.member = 0;
+	else
+		judge_write(&out, o->sh->w, base);
+	out.is_stale = is_stale(f, &newest_member(o->sh->w)->store);
+	return out;
 }
 
 static const struct violation *violation_of(const struct shell *sh)
@@ -206,195 +319,52 @@ static const struct violation *violation_of(const struct shell *sh)
 	return sh->checker ? check_violation(sh->checker) : NULL;
 }
 
-void outcome_at_end(struct outcome_of_run *out, const struct observer *o,
-		    const struct comparison *c)
+struct outcome outcome_at_end(const struct observer *o, const struct comparison *c)
 {
-	const struct facts *f = &o->facts;
+	struct outcome out = {.cluster = o->cluster, .leader = world_leader(o->sh->w)};
 
-	out->facts = *f;
-	if (c->kind == COMMAND_WAIT)
-		out->response = WHATIF_OK;
-	else if (!f->ended)
-		out->response = WHATIF_WAITING;
-	else
-		out->response = f->failed || is_failed_renewal(f) ||
-					(c->kind == COMMAND_STREAM && !c->row->holds)
-				    ? WHATIF_ERROR
-				    : WHATIF_OK;
-	out->leader = world_leader(o->sh->w);
-	/* A lock, or any command with several writes, has no one write that is stored or lost. */
-	if (c->row->holds || (c->baseline ? &c->baseline->facts : f)->writes > 1)
-		out->facts.commit.member = 0;
-	else
-		judge_write(out, o->sh->w, c);
-	judge_watchers(out, o, c);
-	out->holds = what_is_held(o);
+	for (size_t i = 0; i < c->ncommands; i++) {
+		out.of[i] = judge_command(o, i, c);
+		out.has_late_response |= out.of[i].response == WHATIF_WAITING && c->baseline &&
+					 c->baseline->of[i].response == WHATIF_OK;
+	}
+	for (size_t i = 0; i < FOLLOWED_LEASES; i++) {
+		const struct followed_lease *l = &o->shared->leases[i];
+
+		out.lease_due_ms[i] =
+		    i < o->shared->nleases && l->outlasts_runs ? due_ms(o, l->id) : -1;
+	}
+	judge_watchers(&out, o, c);
+	judge_locks(&out, o, c);
 	if (violation_of(o->sh) && !violation_of(c->start->sh))
-		out->violated = violation_of(o->sh)->rule;
+		out.violated = violation_of(o->sh)->rule;
+	return out;
 }
 
-void outcome_of_baseline(struct outcome_of_run *out, const struct observer *o, struct comparison *c)
+static void find_contenders(const struct observer *o, struct comparison *c)
 {
+	for (size_t i = 0; i < c->start->sh->bg.n && !c->lock; i++)
+		if (contends(c->start->sh->bg.v[i]))
+			c->lock = c->start->sh->bg.v[i]->row->holds;
+	for (size_t i = 0; i < o->sh->bg.n; i++)
+		if (is_other_holder(o, o->sh->bg.v[i]))
+			vec_push(&c->holders, contender_of(o->sh->bg.v[i]));
+}
+
+void outcome_of_baseline(struct outcome *out, const struct observer *o, struct comparison *c)
+{
+	const struct command_row *second = c->row[WHATIF_SECOND];
 	const struct world *w = o->sh->w;
 
+	c->baseline = NULL;
+	c->holders.n = c->troubled.n = 0;
+	if (second && (second->stream || second->holds) && !o->facts[WHATIF_SECOND].ended)
+		c->kind[WHATIF_SECOND] = COMMAND_STREAM;
 	for (size_t i = 0; i < w->watches.n; i++)
 		if (is_judged(&w->watches.v[i], c) &&
-		    trouble_of(&(struct outcome_of_run){0}, o, &w->watches.v[i]))
+		    trouble_of(&(struct outcome){0}, o, &w->watches.v[i]))
 			vec_push(&c->troubled, w->watches.v[i].number);
-	outcome_at_end(out, o, c);
+	find_contenders(o, c);
+	*out = outcome_at_end(o, c);
 	c->baseline = out;
-}
-
-/* --- words */
-
-/* The revision tells apart values that begin alike. */
-static void put_value(struct buf *out, const struct row *row)
-{
-	struct bytes value = row_value(row);
-	bool is_long = value.n > VALUE_BYTES_SHOWN;
-
-	text_word(out, (struct bytes){value.p, is_long ? VALUE_BYTES_SHOWN / 2 : value.n});
-	if (is_long)
-		buf_printf(out, "... of rev %" PRId64, row->main);
-}
-
-static void put_range(struct buf *out, const struct response *r, const struct request *req,
-		      const struct response *expected)
-{
-	if (r->range.n == 1 && req && !req->range.keys_only)
-		put_value(out, r->range.kvs[0]);
-	else if (r->range.count)
-		buf_printf(out, "%" PRId64 " key%s", r->range.count,
-			   r->range.count == 1 ? "" : "s");
-	else
-		buf_puts(out, "no key");
-	if (r->range.n > 1 && expected && expected->header.revision != r->header.revision)
-		buf_printf(out, " at rev %" PRId64, r->header.revision);
-}
-
-/* Whether a serializable read missed a change of its range that was applied before it began. */
-static bool is_stale(const struct facts *f, const struct comparison *c)
-{
-	const struct mvcc *store = &newest_member(c->start->sh->w)->store;
-	const struct request *req = f->request;
-	struct revision next = {f->response->header.revision + 1, 0};
-
-	if (!req || req->kind != REQ_RANGE || !req->range.serializable || req->range.revision)
-		return false;
-	for (uint64_t i = mvcc_row_at_or_after(store, next); i < mvcc_row_count(store); i++)
-		if (key_range_has(req->range.range, row_key(mvcc_row(store, i))))
-			return true;
-	return false;
-}
-
-void outcome_put_read(struct buf *out, const struct outcome_of_run *o, const struct comparison *c)
-{
-	const struct response *r = o->facts.response;
-
-	if (o->response != WHATIF_OK || !r || r->error)
-		return;
-	if (r->kind == REQ_RANGE && c->row == &cmd_get)
-		put_range(out, r, o->facts.request, c->baseline->facts.response);
-	else if (c->row == &cmd_txn && r->kind == REQ_TXN && !r->txn.succeeded)
-		buf_puts(out, "FAILURE");
-	else if (r->kind == REQ_LEASE_TIME_TO_LIVE)
-		buf_printf(out, "%" PRId64 " s left", r->time_to_live.ttl);
-	if (c->row == &cmd_get && is_stale(&o->facts, c))
-		buf_puts(out, " (stale)");
-}
-
-static void put_separator(struct buf *text)
-{
-	buf_puts(text, text->n ? ", " : "");
-}
-
-static void put_response(struct buf *text, const struct outcome_of_run *o,
-			 const struct comparison *c)
-{
-	static const char *const words[][3] = {[COMMAND_REQUEST] = {"OK", "error", "waiting"},
-					       [COMMAND_STREAM] = {"OK", "gives up", "running"},
-					       [COMMAND_WAIT] = {"", "", ""}};
-	struct buf read = {0};
-
-	outcome_put_read(&read, o, c);
-	if (o->holds)
-		buf_printf(text, "holds %s", o->holds);
-	else if (c->row->holds && o->response == WHATIF_WAITING)
-		buf_puts(text, "waiting");
-	else if (outcome_lease_is_gone(&o->facts))
-		buf_puts(text, "lease not found");
-	else if (!read.n || o->facts.response->kind != REQ_TXN)
-		buf_puts(text, words[c->kind][o->response]);
-	if (read.n) {
-		put_separator(text);
-		buf_put_bytes(text, buf_bytes(&read));
-	}
-	buf_free(&read);
-}
-
-static void put_leases(struct buf *text, const struct facts *f, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		put_separator(text);
-		if (f->lease_end_ms[i] < 0) {
-			buf_puts(text, n == 1 ? "lease lives" : "lives");
-			continue;
-		}
-		buf_puts(text, n == 1 ? "ends after " : "");
-		time_put_clock(text, f->lease_end_ms[i]);
-	}
-}
-
-static bool leases_differ(const struct facts *a, const struct facts *b)
-{
-	return memcmp(a->lease_end_ms, b->lease_end_ms, sizeof a->lease_end_ms) != 0;
-}
-
-static enum whatif_tone tone_of(const struct outcome_of_run *o, const struct outcome_of_run *base,
-				bool is_as_baseline)
-{
-	if (o->violated || (o->response == WHATIF_OK && o->effect == WHATIF_LOST))
-		return TONE_VIOLATION;
-	if (is_as_baseline && o->response != WHATIF_ERROR && !o->trouble)
-		return TONE_EXPECTED;
-	if (o->response == WHATIF_OK || o->effect == WHATIF_STORED || o->is_pending || o->trouble ||
-	    leases_differ(&o->facts, &base->facts))
-		return TONE_SURPRISE;
-	return TONE_FAILED;
-}
-
-static void put_cell(struct buf *text, const struct outcome_of_run *o, const struct comparison *c)
-{
-	static const char *const troubles[] = {[WATCHER_MISSES] = "misses events",
-					       [WATCHER_GETS_MORE] = "gets extra events",
-					       [WATCHER_CANCELED] = "canceled"};
-
-	put_response(text, o, c);
-	if (o->is_pending || o->is_dropped || o->effect) {
-		put_separator(text);
-		buf_puts(text, o->is_pending		    ? "pending"
-			       : o->effect == WHATIF_STORED ? "stored"
-							    : "lost");
-	}
-	put_leases(text, &o->facts, c->start->shared->nleases);
-	if (!text->n && o->leader)
-		buf_printf(text, "S%u leads", o->leader);
-	else if (!text->n)
-		buf_puts(text, "no leader");
-	if (o->trouble)
-		buf_printf(text, ", w%" PRIu32 " %s", o->watcher, troubles[o->trouble]);
-	buf_puts(text, o->violated ? " (!)" : "");
-}
-
-void outcome_describe(struct whatif_run *run, const struct outcome_of_run *o,
-		      const struct comparison *c)
-{
-	struct buf expected = {0};
-
-	put_cell(&run->text, o, c);
-	put_cell(&expected, c->baseline, c);
-	run->response = o->response;
-	run->effect = o->effect;
-	run->tone = tone_of(o, c->baseline, bytes_eq(buf_bytes(&run->text), buf_bytes(&expected)));
-	buf_free(&expected);
 }

@@ -1,4 +1,4 @@
-/* What holds at the end of a run, and the words for it. */
+/* What holds at the end of a run. */
 #ifndef COMMANDS_WHATIF_OUTCOME_H
 #define COMMANDS_WHATIF_OUTCOME_H
 
@@ -10,52 +10,101 @@ enum command_kind {
 	COMMAND_WAIT
 };
 
-enum watch_trouble { WATCHERS_COMPLETE, WATCHER_MISSES, WATCHER_GETS_MORE, WATCHER_CANCELED };
+enum watch_trouble {
+	WATCHERS_COMPLETE,
+	WATCHER_IS_BEHIND, /* its events have no gap, but the newest have not arrived */
+	WATCHER_MISSES,
+	WATCHER_GETS_MORE,
+	WATCHER_CANCELED
+};
 
 /* Pointers lead into the world's heap, or to constants. */
-struct outcome_of_run {
+struct command_outcome {
 	struct facts facts;
 	enum whatif_response response;
 	enum whatif_effect effect;
-	bool is_pending;	       /* its entry is still in a log, and not committed */
-	bool is_dropped;	       /* it is in none that counts, as without a fault */
-	uint64_t index;		       /* of its entry when the fault came; 0: it had none */
-	uint16_t holders;	       /* bit i: S(i) had that entry in its log then */
-	uint16_t recipients;	       /* or was to receive it in a message */
-	unsigned leader;	       /* at the end; 0: none */
-	bool had_ended, had_committed; /* when the fault came */
-	uint64_t repair_event;	       /* the last event before the repair */
-	const char *holds; /* "the lock", if the command holds that at the end; else NULL */
+	bool is_pending;     /* its entry is still in a log, and not committed */
+	bool is_dropped;     /* it is in none that counts, as without a fault */
+	bool is_stale;	     /* a read that lacks a change which was applied before it began */
+	bool holds;	     /* its lock, at the end */
+	int64_t ended_lease; /* that has since deleted a key which it wrote; 0: none */
+};
+
+/* A `lock` or `elect` that was running at the start. */
+struct contender {
+	uint32_t command;
+	uint64_t number;    /* rN; 0: it has none */
+	const char *client; /* NULL: it has no name */
+};
+
+/* The contenders that hold a lock, in the order of their commands. */
+enum { HOLDERS_NAMED = 2 };
+struct holders {
+	size_t n;
+	struct contender named[HOLDERS_NAMED]; /* the first ones */
+	/* The first that holds only without the fault, and only with it; command 0: there is none. */
+	struct contender loser, winner;
+};
+
+struct outcome {
+	struct command_outcome of[WHATIF_COMMANDS_MAX];
+	struct cluster_facts cluster;
+	int64_t lease_due_ms[FOLLOWED_LEASES]; /* of one that outlasts the run; else -1 */
+	unsigned leader;		       /* 0: none */
+	struct holders holders;
+	bool has_late_waiter;	/* the key before a contender's is gone, and it does not know yet */
+	bool has_late_response; /* a command that ends without a fault is still waiting */
 	enum watch_trouble trouble;
 	uint32_t watcher;     /* that has the trouble */
 	bool has_watched;     /* a watcher was to get an event */
 	const char *violated; /* the name of an invariant; NULL: none */
 };
 
-/* What the runs of one command have in common. */
+/* What the runs of a search have in common. */
 struct comparison {
-	enum command_kind kind;
-	const struct command_row *row;
+	size_t ncommands;
+	enum command_kind kind[WHATIF_COMMANDS_MAX];
+	const struct command_row *row[WHATIF_COMMANDS_MAX];
 	const struct observer *start;
-	id_list troubled; /* the watchers that have a trouble even without a fault */
-	const struct outcome_of_run
-	    *baseline; /* the run without a fault; NULL for that run itself */
+	const char *lock;		/* "the lock", if there are contenders; else NULL */
+	bool shows_holders;		/* in all cells; known after the last run */
+	VEC(struct contender) holders;	/* without a fault */
+	id_list troubled;		/* the watchers that have a trouble even without a fault */
+	const struct outcome *baseline; /* the run without a fault; NULL for that run itself */
 };
 
-/* Notes where the command's entry is; `o` is the state just before the fault. */
-void outcome_before_fault(struct outcome_of_run *out, const struct observer *o);
-/* Fills in the rest at the end of the run. */
-void outcome_at_end(struct outcome_of_run *out, const struct observer *o,
-		    const struct comparison *c);
-/* The same for the run without a fault, which becomes c->baseline. */
-void outcome_of_baseline(struct outcome_of_run *out, const struct observer *o,
-			 struct comparison *c);
-/* Sets the run's response, effect, tone and text.  c->baseline must not be NULL. */
-void outcome_describe(struct whatif_run *run, const struct outcome_of_run *o,
-		      const struct comparison *c);
+struct outcome outcome_at_end(const struct observer *o, const struct comparison *c);
+/* The same for the run without a fault, which completes *c and becomes c->baseline. */
+void outcome_of_baseline(struct outcome *out, const struct observer *o, struct comparison *c);
+
+/* Whether a client may still learn of something that has happened. */
+static inline bool outcome_is_unsettled(const struct outcome *o)
+{
+	return o->trouble == WATCHER_IS_BEHIND || o->has_late_waiter || o->has_late_response;
+}
+
+static inline bool outcome_has_other_holders(const struct outcome *o)
+{
+	return o->holders.loser.command || o->holders.winner.command;
+}
+
+/* Whether it matters to a run who holds the locks that others had asked for before it. */
+static inline bool outcome_concerns_holders(const struct outcome *o, const struct comparison *c)
+{
+	return c->lock && (c->kind[WHATIF_FIRST] == COMMAND_WAIT || c->row[WHATIF_FIRST]->holds ||
+			   outcome_has_other_holders(o));
+}
+
+/* When a followed lease has ended or is due, in ms since the start; -1 if it lives. */
+static inline int64_t outcome_lease_end_ms(const struct outcome *o, size_t lease)
+{
+	return o->cluster.lease_end_ms[lease] >= 0 ? o->cluster.lease_end_ms[lease]
+						   : o->lease_due_ms[lease];
+}
+
 /* Whether the command is a keep-alive that was told that its lease does not exist. */
 bool outcome_lease_is_gone(const struct facts *f);
-/* Appends what a read returned, or FAILURE for a txn that compared false; else nothing. */
-void outcome_put_read(struct buf *out, const struct outcome_of_run *o, const struct comparison *c);
+/* The index of a call's entry in a member's log, above `after`; 0 if it has none. */
+uint64_t outcome_find_entry(const struct member *m, uint64_t call, uint64_t after);
 
 #endif

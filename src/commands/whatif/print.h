@@ -4,11 +4,13 @@
 
 #include "commands/whatif/whatif.h"
 
-/* Appends the command's first line, safe for a terminal and shortened to `bytes`. */
+/* Appends the first line of each command, safe for a terminal and shortened to `bytes`. */
 void whatif_put_title(struct buf *out, const struct whatif *w, size_t bytes);
+/* Appends ROW,COLUMN for --open; row and column are indexes of w->rows and w->columns. */
+void whatif_put_address(struct buf *out, const struct whatif *w, size_t row, size_t column);
 /* The heading of the rows, such as "the fault comes after". */
 const char *whatif_row_heading(const struct whatif *w);
-/* Appends the table with numbered rows and columns. */
+/* Appends the table with numbered rows and columns, in blocks of columns that fit 80 columns. */
 void whatif_put_table(struct buf *out, const struct whatif *w);
 /* The same as one line for each cell, for a screen reader. */
 void whatif_put_list(struct buf *out, const struct whatif *w);

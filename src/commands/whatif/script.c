@@ -31,11 +31,15 @@ void whatif_put_wait(struct buf *out, int64_t ms)
 		buf_printf(out, "wait %" PRId64 "\n", ms / 1000);
 }
 
-void whatif_put_fault(struct buf *out, const struct whatif_run *run)
+void whatif_put_fault(struct buf *out, const struct whatif *w, const struct whatif_run *run)
 {
 	injected_put_command(out, run->fault);
 	buf_puts(out, "\nstepping off\n");
-	whatif_put_wait(out, run->repair_ms);
+	if (whatif_has_second(w)) {
+		whatif_put_wait(out, w->second_ms);
+		buf_printf(out, "%s\n", buf_str(&w->commands[WHATIF_SECOND].background));
+	}
+	whatif_put_wait(out, run->fault_ms - w->second_ms);
 }
 
 /* With stepping on, no event runs between `heal` and the cuts. */
@@ -48,13 +52,13 @@ void whatif_put_repair(struct buf *out, const struct whatif *w, const struct wha
 	buf_putc(out, '\n');
 	if (cuts_again)
 		buf_printf(out, "%sstepping off\n", buf_str(&w->repair));
-	whatif_put_wait(out, w->settle_ms);
+	whatif_put_wait(out, run->settle_ms);
 }
 
 void whatif_put_script(struct buf *out, const struct whatif *w, const struct whatif_run *run)
 {
 	buf_put_bytes(out, buf_bytes(&w->moments.v[run->moment].script));
-	whatif_put_fault(out, run);
+	whatif_put_fault(out, w, run);
 	whatif_put_repair(out, w, run);
 }
 
@@ -68,7 +72,7 @@ void whatif_put_steps(struct buf *out, const struct whatif *w, const struct what
 	buf_puts(out, "#? ");
 	injected_put_clause(out, run->fault);
 	buf_puts(out, ". What happens?\n");
-	whatif_put_fault(out, run);
+	whatif_put_fault(out, w, run);
 	buf_puts(out, "#? The fault is repaired. What holds in the end?\n");
 	buf_printf(out, "# %s\n", buf_str(&run->story));
 	whatif_put_repair(out, w, run);

@@ -7,7 +7,7 @@
 /* Appends `cut` commands for all links that are cut. */
 void whatif_put_cuts(struct buf *out, const struct world *w);
 /* Append the lines from the run's moment to its repair, and those from there to its end. */
-void whatif_put_fault(struct buf *out, const struct whatif_run *run);
+void whatif_put_fault(struct buf *out, const struct whatif *w, const struct whatif_run *run);
 void whatif_put_repair(struct buf *out, const struct whatif *w, const struct whatif_run *run);
 /* Appends all lines of a run, from the state in which whatif began. */
 void whatif_put_script(struct buf *out, const struct whatif *w, const struct whatif_run *run);

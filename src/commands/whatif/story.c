@@ -3,21 +3,63 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "commands/whatif/cell.h"
 
+/* TOPIC_COMMIT and TOPIC_REPLY are followed by those of the second command, and TOPIC_LEASE by the others. */
 enum topic {
 	TOPIC_ELECTION,
 	TOPIC_COMMIT,
-	TOPIC_REPLY,
-	TOPIC_LEASE /* and one for each other lease */
+	TOPIC_REPLY = TOPIC_COMMIT + WHATIF_COMMANDS_MAX,
+	TOPIC_LEASE = TOPIC_REPLY + WHATIF_COMMANDS_MAX,
+	TOPICS = TOPIC_LEASE + FOLLOWED_LEASES
 };
-enum { TOPICS = TOPIC_LEASE + FOLLOWED_LEASES };
+
+/* Where the first command's entry is when the fault comes. */
+struct entry_place {
+	uint64_t index;	     /* 0: it has none */
+	uint16_t holders;    /* bit i: S(i) has it in its log */
+	uint16_t recipients; /* or is to receive it in a message */
+};
 
 struct story {
 	struct buf *out;
 	struct injected_fault fault;
-	const struct outcome_of_run *o;
+	const struct facts *before; /* of the first command, when the fault came */
+	struct entry_place entry;
+	const struct outcome *o;
 	const struct comparison *c;
 };
+
+static uint16_t recipients_of(const struct world *w, uint64_t call)
+{
+	uint16_t members = 0;
+
+	for (size_t i = w->net_head; i < w->net.n; i++) {
+		const struct message *m = &w->net.v[i].m;
+
+		for (size_t k = 0; m->type == MSG_APP && k < m->nentries; k++)
+			if (m->entries[k]->payload && m->entries[k]->payload->call == call)
+				members |= (uint16_t)(1U << w->net.v[i].to);
+	}
+	return members;
+}
+
+static struct entry_place place_of_entry(const struct observer *o)
+{
+	uint64_t call = o->facts[WHATIF_FIRST].write_call;
+	struct entry_place place = {.recipients = recipients_of(o->sh->w, call)};
+
+	for (unsigned n = 1; n <= o->sh->w->nmembers; n++) {
+		uint64_t index =
+		    outcome_find_entry(world_member(o->sh->w, n), call, o->shared->start_index);
+
+		if (index) {
+			place.index = index;
+			place.holders |= (uint16_t)(1U << n);
+		}
+	}
+	return place;
+}
 
 /* "S2", "S2 and S3" or "S1, S2 and S3"; bit i of `members` is S(i). */
 static void put_members(struct buf *out, uint16_t members)
@@ -33,19 +75,20 @@ static void put_members(struct buf *out, uint16_t members)
 
 static void tell_fault(const struct story *s, const struct whatif_moment *m)
 {
-	const struct outcome_of_run *o = s->o;
-	uint16_t recipients = o->recipients & ~o->holders;
+	uint16_t recipients = s->entry.recipients & ~s->entry.holders;
 
 	injected_put_clause(s->out, s->fault);
-	if (m->member == s->fault.member && s->fault.kind != INJECT_CUT_CLIENT)
+	if (whatif_is_before_request(m))
+		buf_puts(s->out, " before the request arrives.");
+	else if (m->member == s->fault.member && !injected_hits_client(s->fault))
 		buf_printf(s->out, " after it%s.", m->label.p + strlen("S1"));
 	else
 		buf_printf(s->out, " after %s.", buf_str(&m->label));
-	if (!o->index)
+	if (!s->entry.index)
 		return;
-	buf_printf(s->out, " Entry %" PRIu64 " is %son ", o->index,
-		   o->had_committed ? "committed, and " : "");
-	put_members(s->out, o->holders);
+	buf_printf(s->out, " Entry %" PRIu64 " is %son ", s->entry.index,
+		   s->before->commit.member ? "committed, and " : "");
+	put_members(s->out, s->entry.holders);
 	buf_puts(s->out, recipients ? ", and in flight to " : "");
 	put_members(s->out, recipients);
 	buf_putc(s->out, '.');
@@ -61,60 +104,74 @@ static void tell_repair(const struct story *s)
 
 static void tell_election(const struct story *s)
 {
-	const struct outcome_of_run *o = s->o;
-	const struct trace_record *r = &o->facts.election;
-	bool lacks_entry = o->index && (o->effect == WHATIF_LOST || o->is_dropped) &&
-			   !o->facts.commit.member && !o->is_pending &&
-			   !(o->holders >> r->member & 1);
+	const struct command_outcome *of = &s->o->of[WHATIF_FIRST];
+	const struct trace_record *r = &s->o->cluster.election;
+	bool lacks_entry = s->entry.index && (of->effect == WHATIF_LOST || of->is_dropped) &&
+			   !of->facts.commit.member && !of->is_pending &&
+			   !(s->entry.holders >> r->member & 1);
 
 	buf_printf(s->out, " S%u wins term %" PRIu64 "%s.", r->member, r->role.term,
 		   lacks_entry ? " without that entry" : "");
 }
 
-static void tell_commit(const struct story *s)
+static void tell_commit(const struct story *s, size_t index)
 {
-	bool is_late = !s->o->index && s->o->facts.commit.event > s->o->repair_event;
+	const struct trace_record *commit = &s->o->of[index].facts.commit;
+	bool is_late = !s->entry.index && commit->event > s->o->cluster.repair_event;
 
-	buf_printf(s->out,
-		   is_late ? " The delayed request is committed as entry %" PRIu64 "."
-			   : " Entry %" PRIu64 " is committed.",
-		   s->o->facts.commit.apply.index);
+	if (index == WHATIF_SECOND || is_late)
+		buf_printf(s->out, " The %s request is committed as entry %" PRIu64 ".",
+			   index == WHATIF_SECOND ? "second" : "delayed", commit->apply.index);
+	else
+		buf_printf(s->out, " Entry %" PRIu64 " is committed.", commit->apply.index);
 }
 
-static void tell_success(const struct story *s)
+static const char *client_of(size_t index)
 {
-	const struct facts *f = &s->o->facts;
+	return index == WHATIF_SECOND ? "second command" : "client";
+}
+
+static void tell_success(const struct story *s, size_t index)
+{
+	const struct facts *f = &s->o->of[index].facts;
+	bool had_ended = index == WHATIF_FIRST && s->before->ended;
 	struct buf read = {0};
 
-	outcome_put_read(&read, s->o, s->c);
-	buf_puts(s->out, " The client ");
-	if (!s->o->had_ended && f->reply.member && f->reply.reply.call == f->call &&
-	    f->first_member && f->reply.member != f->first_member)
+	cell_put_read(&read, s->o, index, s->c);
+	buf_printf(s->out, " The %s ", client_of(index));
+	if (!had_ended && f->reply.member && f->reply.reply.call == f->call && f->first_member &&
+	    f->reply.member != f->first_member)
 		buf_printf(s->out, "retries on S%u and ", f->reply.member);
-	buf_printf(s->out, "%s %s%s.", s->o->had_ended ? "already has" : "gets",
+	buf_printf(s->out, "%s %s%s.", had_ended ? "already has" : "gets",
 		   read.n ? "the response " : "OK", buf_str(&read));
 	buf_free(&read);
 }
 
-static void tell_reply(const struct story *s)
+static void tell_reply(const struct story *s, size_t index)
 {
-	const struct facts *f = &s->o->facts;
+	const struct facts *f = &s->o->of[index].facts;
 	enum call_ending ending = f->reply.reply.ending;
+	const char *client = client_of(index);
 
-	if (s->o->response == WHATIF_OK) {
-		tell_success(s);
+	if (s->o->of[index].response == WHATIF_OK) {
+		tell_success(s, index);
 	} else if (outcome_lease_is_gone(f)) {
-		buf_puts(s->out, " The client is told that the lease does not exist.");
+		buf_printf(s->out, " The %s is told that the lease does not exist.", client);
+	} else if (f->has_held) {
+		buf_printf(s->out, " The %s has got %s, but its session ends after ", client,
+			   s->c->row[index]->holds);
+		time_put_clock(s->out, f->ended_ms);
+		buf_putc(s->out, '.');
 	} else if (ending == ENDED_BY_EXIT && f->failed) {
 		buf_puts(s->out, " The connection closes with an error.");
 	} else if (ending == ENDED_BY_RESPONSE && f->response && f->response->error) {
-		buf_puts(s->out, " The client gets the error \"");
+		buf_printf(s->out, " The %s gets the error \"", client);
 		text_safe(s->out, bytes_of(response_error_text(f->response)), false);
 		buf_puts(s->out, "\".");
 	} else {
-		buf_printf(s->out, " The %s after ",
-			   ending == ENDED_BY_RESPONSE ? "command fails" : "client gives up");
-		time_put_clock(s->out, f->ended_ms);
+		buf_printf(s->out, " The %s %s after ", client,
+			   ending == ENDED_BY_RESPONSE ? "fails" : "gives up");
+		time_put_clock(s->out, f->ended_ms - f->begin_ms);
 		buf_putc(s->out, '.');
 	}
 }
@@ -123,29 +180,42 @@ static void tell_topic(const struct story *s, size_t topic)
 {
 	if (topic == TOPIC_ELECTION) {
 		tell_election(s);
-	} else if (topic == TOPIC_COMMIT) {
-		tell_commit(s);
-	} else if (topic == TOPIC_REPLY) {
-		tell_reply(s);
+	} else if (topic < TOPIC_REPLY) {
+		tell_commit(s, topic - TOPIC_COMMIT);
+	} else if (topic < TOPIC_LEASE) {
+		tell_reply(s, topic - TOPIC_REPLY);
 	} else {
 		buf_printf(s->out, " Lease %" PRIx64 " and its keys are deleted after ",
-			   (uint64_t)s->c->start->shared->leases[topic - TOPIC_LEASE]);
-		time_put_clock(s->out, s->o->facts.lease_end_ms[topic - TOPIC_LEASE]);
+			   (uint64_t)s->c->start->shared->leases[topic - TOPIC_LEASE].id);
+		time_put_clock(s->out, s->o->cluster.lease_end_ms[topic - TOPIC_LEASE]);
 		buf_putc(s->out, '.');
 	}
+}
+
+/* Sets the event of each topic, or 0 if there is nothing to tell. */
+static void find_topics(const struct story *s, uint64_t events[TOPICS])
+{
+	const struct cluster_facts *cluster = &s->o->cluster;
+
+	events[TOPIC_ELECTION] = cluster->election.member ? cluster->election.event : 0;
+	for (size_t i = 0; i < s->c->ncommands; i++) {
+		const struct facts *f = &s->o->of[i].facts;
+
+		if (f->commit.member && (i == WHATIF_SECOND || !s->before->commit.member))
+			events[TOPIC_COMMIT + i] = f->commit.event;
+		if (f->ended && s->c->kind[i] != COMMAND_WAIT)
+			events[TOPIC_REPLY + i] = f->ended_event;
+	}
+	memcpy(events + TOPIC_LEASE, cluster->lease_end_event, sizeof cluster->lease_end_event);
 }
 
 /* The repair is told only if something follows it. */
 static void tell_in_order(const struct story *s)
 {
-	const struct facts *f = &s->o->facts;
-	uint64_t events[TOPICS] = {0}; /* 0: there is nothing to tell */
+	uint64_t events[TOPICS] = {0};
 	bool is_repaired = false;
 
-	events[TOPIC_ELECTION] = f->election.member ? f->election.event : 0;
-	events[TOPIC_COMMIT] = f->commit.member && !s->o->had_committed ? f->commit.event : 0;
-	events[TOPIC_REPLY] = f->ended && s->c->kind != COMMAND_WAIT ? f->ended_event : 0;
-	memcpy(events + TOPIC_LEASE, f->lease_end_event, sizeof f->lease_end_event);
+	find_topics(s, events);
 	for (;;) {
 		size_t next = TOPICS;
 
@@ -154,45 +224,80 @@ static void tell_in_order(const struct story *s)
 				next = i;
 		if (next == TOPICS)
 			return;
-		if (!is_repaired && (is_repaired = events[next] > s->o->repair_event))
+		if (!is_repaired && (is_repaired = events[next] > s->o->cluster.repair_event))
 			tell_repair(s);
 		tell_topic(s, next);
 		events[next] = 0;
 	}
 }
 
-static void tell_effect(const struct story *s)
+static void tell_effect(const struct story *s, size_t index)
 {
-	const struct outcome_of_run *o = s->o;
+	const struct command_outcome *of = &s->o->of[index];
+	const char *write = index == WHATIF_SECOND ? "second write" : "write";
 
-	if (o->effect == WHATIF_STORED && o->response == WHATIF_ERROR)
-		buf_puts(s->out, " The write is stored, unknown to the client.");
-	else if (o->is_pending)
-		buf_puts(s->out, " The entry is still not committed, and may take effect later.");
-	else if (o->effect == WHATIF_LOST && o->facts.commit.member)
-		buf_puts(s->out, " In the end, the store lacks the write.");
-	else if (o->effect == WHATIF_LOST || o->is_dropped)
-		buf_puts(s->out, " The write is never committed.");
+	if (index == WHATIF_FIRST && s->o->of[WHATIF_SECOND].facts.writes)
+		write = "first write";
+	if (of->effect == WHATIF_STORED && of->response == WHATIF_ERROR)
+		buf_printf(s->out, " The %s is stored, unknown to the client.", write);
+	else if (of->is_pending)
+		buf_printf(s->out, " The %s is still not committed, and may take effect later.",
+			   write);
+	else if (of->effect == WHATIF_LOST && of->facts.commit.member)
+		buf_printf(s->out, " In the end, the store lacks the %s.", write);
+	else if (of->effect == WHATIF_LOST || of->is_dropped)
+		buf_printf(s->out, " The %s is never committed.", write);
+	if (of->ended_lease)
+		buf_printf(s->out, " Lease %" PRIx64 " ends later, and its keys are deleted.",
+			   (uint64_t)of->ended_lease);
+}
+
+static void tell_end_of_command(const struct story *s, size_t index)
+{
+	if (s->o->of[index].holds)
+		buf_printf(s->out, " In the end, the %s holds %s.", client_of(index),
+			   s->c->row[index]->holds);
+	else if (!s->o->of[index].facts.ended && s->c->kind[index] != COMMAND_WAIT)
+		buf_printf(s->out, " In the end, the %scommand is still running.",
+			   index == WHATIF_SECOND ? "second " : "");
+	tell_effect(s, index);
+}
+
+static void tell_living_leases(const struct story *s)
+{
+	const struct observation *shared = s->c->start->shared;
+
+	for (size_t i = 0; i < shared->nleases; i++) {
+		if (!shared->leases[i].is_shown || s->o->cluster.lease_end_ms[i] >= 0)
+			continue;
+		buf_printf(s->out, " Lease %" PRIx64, (uint64_t)shared->leases[i].id);
+		if (s->o->lease_due_ms[i] < 0) {
+			buf_puts(s->out, " stays alive.");
+			continue;
+		}
+		buf_puts(s->out, " outlasts this run, and is due to expire after ");
+		time_put_clock(s->out, s->o->lease_due_ms[i]);
+		buf_putc(s->out, '.');
+	}
 }
 
 static void tell_end(const struct story *s)
 {
 	static const char *const troubles[] = {
-	    [WATCHER_MISSES] = "has not received all changes of the store",
+	    [WATCHER_IS_BEHIND] = "has not yet received the newest changes",
+	    [WATCHER_MISSES] = "has a gap in its events",
 	    [WATCHER_GETS_MORE] = "has received more events than the store has changes",
 	    [WATCHER_CANCELED] = "is canceled"};
-	const struct outcome_of_run *o = s->o;
-	const struct observation *shared = s->c->start->shared;
+	const struct outcome *o = s->o;
 
-	if (o->holds)
-		buf_printf(s->out, " In the end, the client holds %s.", o->holds);
-	else if (!o->facts.ended && s->c->kind != COMMAND_WAIT)
-		buf_puts(s->out, " In the end, the command is still running.");
-	tell_effect(s);
-	for (size_t i = 0; i < shared->nleases; i++)
-		if (o->facts.lease_end_ms[i] < 0)
-			buf_printf(s->out, " Lease %" PRIx64 " stays alive.",
-				   (uint64_t)shared->leases[i]);
+	for (size_t i = 0; i < s->c->ncommands; i++)
+		tell_end_of_command(s, i);
+	if (outcome_concerns_holders(o, s->c)) {
+		buf_puts(s->out, " In the end, ");
+		cell_put_holders(s->out, &o->holders);
+		buf_printf(s->out, " %s.", o->holders.n > 1 ? "locks" : s->c->lock);
+	}
+	tell_living_leases(s);
 	if (o->trouble)
 		buf_printf(s->out, " w%" PRIu32 " %s.", o->watcher, troubles[o->trouble]);
 	if (o->violated)
@@ -200,9 +305,11 @@ static void tell_end(const struct story *s)
 }
 
 void whatif_tell_story(struct whatif_run *run, const struct whatif_moment *m,
-		       const struct outcome_of_run *o, const struct comparison *c)
+		       const struct observer *before, const struct outcome *o,
+		       const struct comparison *c)
 {
-	const struct story s = {&run->story, run->fault, o, c};
+	const struct story s = {
+	    &run->story, run->fault, &before->facts[WHATIF_FIRST], place_of_entry(before), o, c};
 
 	tell_fault(&s, m);
 	tell_in_order(&s);

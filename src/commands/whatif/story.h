@@ -4,8 +4,9 @@
 
 #include "commands/whatif/outcome.h"
 
-/* Sets run->story.  Times in it count from the command's start. */
+/* Sets run->story.  `before` is the state just before the fault.  Times count from the start. */
 void whatif_tell_story(struct whatif_run *run, const struct whatif_moment *m,
-		       const struct outcome_of_run *o, const struct comparison *c);
+		       const struct observer *before, const struct outcome *o,
+		       const struct comparison *c);
 
 #endif

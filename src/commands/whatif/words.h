@@ -1,14 +1,11 @@
-/* The labels and the conclusion of a table.  They state only what the runs recorded. */
+/* The names of events in a table. */
 #ifndef COMMANDS_WHATIF_WORDS_H
 #define COMMANDS_WHATIF_WORDS_H
 
-#include "commands/whatif/outcome.h"
+#include "commands/whatif/observer.h"
 
 /* Sets the label and the brief of a moment from its event's first record, which may be empty.
- * `command` is the number of the observed command. */
-void words_name_event(struct whatif_moment *m, const struct trace_record *r, uint32_t command);
-/* Sets the subject and the conclusion.  `outcomes` has an element for each run. */
-void words_sum_up(struct whatif *w, const struct outcome_of_run *outcomes,
-		  const struct comparison *c);
+ * `f` has the facts of the first command up to that event. */
+void words_name_event(struct whatif_moment *m, const struct trace_record *r, const struct facts *f);
 
 #endif

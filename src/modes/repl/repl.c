@@ -4,6 +4,7 @@
 #include "base/os/signals.h"
 #include "base/split.h"
 #include "modes/repl/prompt_loop.h"
+#include "session/script/player/whatif.h"
 #include "session/script/progress.h"
 #include "shell/interpreter/command.h"
 
@@ -159,6 +160,7 @@ int repl_run(struct session *s)
 
 	signals_begin(false);
 	player_interrupt_on(session_player(s), signals_interrupt());
+	player_print_whatif_steps(session_player(s));
 	progress_follow(&r.progress, session_player(s));
 	prompt_loop_init(&r.loop, terminal_open(s));
 	if (!r.loop.interactive)

@@ -7,6 +7,7 @@
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
 #include "commands/whatif/command.h"
+#include "commands/whatif/recorded.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 
@@ -230,6 +231,10 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 
 	if (command && only_explains(command))
 		return bytes_starts(first, BYTES("| Error: ")) || !output_is_error(kind);
+	if (command && command->row == &cmd_whatif && first.n > strlen("| ") &&
+	    whatif_runs_agree((struct bytes){first.p + strlen("| "), first.n - strlen("| ")},
+			      output.text))
+		return true;
 	if (command && command->row == &cmd_show && is_abridged_write_list(recorded, actual))
 		return true;
 	if (command && command->row == &cmd_show && command->nargs &&

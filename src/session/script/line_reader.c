@@ -140,6 +140,34 @@ static bool may_follow_edit(const struct command_row *row, struct buf *err)
 	return false;
 }
 
+/* In `whatif A; B`, B is whatif's too, so the two become one command.  r->command is command i, the
+ * whatif, and becomes the joined one. */
+static bool join_to_whatif(struct line_reader *r, size_t i, struct buf *err)
+{
+	struct pasted_commands *c = &r->commands;
+	const struct words *cut = &r->command.cut;
+	struct buf joined = {0};
+
+	if (i + 2 < c->v.n || c->v.v[i + 1].when != PASTED_ALWAYS || !r->command.nargs ||
+	    cut->background || cut->npipes) {
+		buf_puts(err, "whatif takes one command, or two with `;` between them, as in "
+			      "`whatif put k v; get k`: put anything else on a line of its own");
+		return false;
+	}
+	if (!command_line_read(&r->command, pasted_command(c, i + 1), err))
+		return false;
+	buf_add(&joined, c->text.p, c->v.v[i].at + c->v.v[i].n);
+	while (joined.p[joined.n - 1] == ' ')
+		joined.n--;
+	buf_puts(&joined, WHATIF_SEPARATOR);
+	buf_put_bytes(&joined, pasted_command(c, i + 1));
+	c->v.v[i].n = joined.n - c->v.v[i].at;
+	c->v.n--;
+	buf_free(&c->text);
+	c->text = joined;
+	return command_line_read(&r->command, pasted_command(c, i), err);
+}
+
 static bool parse_all(struct line_reader *r, struct buf *err)
 {
 	const struct pasted_commands *c = &r->commands;
@@ -151,12 +179,8 @@ static bool parse_all(struct line_reader *r, struct buf *err)
 		if (!command_line_read(&r->command, pasted_command(c, i), err) ||
 		    (follows_edit && !may_follow_edit(r->command.row, err)))
 			return false;
-		if (r->command.row == &cmd_whatif && i + 1 < c->v.n) {
-			buf_puts(err,
-				 "whatif takes one command, and the next one would really run: "
-				 "put that on a line of its own");
+		if (r->command.row == &cmd_whatif && i + 1 < c->v.n && !join_to_whatif(r, i, err))
 			return false;
-		}
 		follows_edit = r->command.row && r->command.row->takes_line && r->command.nargs > 1;
 	}
 	return true;

@@ -46,11 +46,10 @@ static struct shell *rewind_for_whatif(void *runner, struct buf *command, struct
 	return player_rewind_for_whatif(r->screen, command, err);
 }
 
-static void keep_whatif(void *runner, struct whatif *table, bool is_past)
+static void keep_whatif(void *runner, struct whatif *table)
 {
 	struct runner *r = runner;
 
-	(void)is_past;
 	whatif_free(r->whatif);
 	r->whatif = table;
 }
@@ -270,7 +269,7 @@ static bool command(struct runner *r, struct buf *err)
 	if (!r->screen_is_lost && shows_screen(&r->reader.command))
 		repeat_for_screen(r);
 	if (r->whatif && r->reader.command.row != &cmd_whatif)
-		keep_whatif(r, NULL, false);
+		keep_whatif(r, NULL);
 	if (stage_begin(&r->stage, &r->reader.command, err) == STAGE_MALFORMED)
 		return false;
 	run_to_end(r);

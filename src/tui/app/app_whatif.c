@@ -1,6 +1,5 @@
 /* The keys of whatif's table.  All others keep their usual meaning. */
-#include <stdio.h>
-
+#include "commands/whatif/print.h"
 #include "tui/app/app.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/whatif_table.h"
@@ -26,7 +25,6 @@ static bool move(struct whatif_place *at, const struct whatif *w, uint32_t key, 
 bool app_whatif_key(struct app *a, uint32_t key)
 {
 	const struct whatif *w = shown_whatif(a->p, &a->v);
-	char command[SPOT_COMMAND];
 
 	if (!w || a->v.typing || a->v.overlay != OVERLAY_NONE)
 		return false;
@@ -35,9 +33,12 @@ bool app_whatif_key(struct app *a, uint32_t key)
 		return false;
 	buf_clear(&a->v.notice);
 	if (key == K_ENTER) {
-		snprintf(command, sizeof command, "whatif --open=%zu,%zu", a->v.whatif.row + 1,
-			 a->v.whatif.column + 1);
-		app_run_binding(a, command);
+		struct buf command = {0};
+
+		buf_puts(&command, "whatif --open=");
+		whatif_put_address(&command, w, a->v.whatif.row, a->v.whatif.column);
+		app_run_binding(a, buf_str(&command));
+		buf_free(&command);
 	}
 	return true;
 }

@@ -58,7 +58,7 @@ static int widest_label(const struct canvas *c, const struct whatif *w, bool wit
 	int width = (int)strlen(whatif_row_heading(w));
 
 	for (size_t row = 0; row < w->rows.n; row++) {
-		width = max_int(width, width_of(c, &w->moments.v[w->rows.v[row].moment].label));
+		width = max_int(width, width_of(c, &w->rows.v[row].label));
 		if (with_details)
 			width = max_int(width, 2 + width_of(c, &w->rows.v[row].detail));
 	}
@@ -87,8 +87,7 @@ static bool labels_fit_wrapped(const struct canvas *c, const struct whatif *w, i
 	bool fit = width >= WIDTH_MIN;
 
 	for (size_t row = 0; fit && row < w->rows.n; row++)
-		fit = text_rows(c, buf_str(&w->moments.v[w->rows.v[row].moment].label), width) <=
-		      rows;
+		fit = text_rows(c, buf_str(&w->rows.v[row].label), width) <= rows;
 	return fit;
 }
 
@@ -188,11 +187,11 @@ static void draw_column_headers(struct canvas *c, const struct whatif *w, const 
 /* What is surprising is also in capitals, for screens without colours. */
 static void put_cell_text(struct buf *out, const struct whatif_run *run)
 {
-	const char *word = run->effect == WHATIF_STORED ? ", stored" : ", lost";
+	const char *word = run->effect[WHATIF_FIRST] == WHATIF_STORED ? ", stored" : ", lost";
 
 	buf_put_bytes(out, buf_bytes(&run->text));
-	bool is_contrary =
-	    run->effect == (run->response == WHATIF_OK ? WHATIF_LOST : WHATIF_STORED);
+	bool is_contrary = run->effect[WHATIF_FIRST] ==
+			   (run->response[WHATIF_FIRST] == WHATIF_OK ? WHATIF_LOST : WHATIF_STORED);
 	char *at = is_contrary ? strstr(out->p, word) : NULL;
 	for (size_t i = 2; at && word[i]; i++)
 		at[i] = (char)(word[i] - 'a' + 'A');
@@ -224,8 +223,9 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct whati
 	struct whatif_place at = whatif_place_of(s->p, s->v);
 	int y = g->top + g->header_lines + (int)(row - g->first_row) * g->pitch;
 	int text_y = y + (g->cell_height - 1) / 2;
-	const struct buf *label = &w->moments.v[w->rows.v[row].moment].label;
+	const struct buf *label = &w->rows.v[row].label;
 	enum style st = row == at.row ? STYLE_TITLE : STYLE_NORMAL;
+	struct buf address = {0};
 
 	if (g->wraps_labels)
 		draw_block(c, (struct rect){g->area.x, y, g->label_width, g->cell_height}, st, 0,
@@ -240,8 +240,11 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct whati
 
 		draw_cell(c, r, g->padding, whatif_cell(w, row, column),
 			  row == at.row && column == at.column);
-		spots_add(s->spots, r, "whatif --open=%zu,%zu", row + 1, column + 1);
+		buf_clear(&address);
+		whatif_put_address(&address, w, row, column);
+		spots_add(s->spots, r, "whatif --open=%s", buf_str(&address));
 	}
+	buf_free(&address);
 }
 
 /* Returns the row below the table. */
@@ -271,7 +274,9 @@ static void draw_header_bar(const struct scene *s, struct canvas *c, const struc
 	struct buf left = {0}, right = {0};
 	unsigned version = s->w->cfg.etcd_version;
 
-	buf_puts(&left, "etcdscope  what if a fault hits  ");
+	buf_puts(&left, "etcdscope  what if a fault of ");
+	time_put_clock(&left, w->fault_ms);
+	buf_puts(&left, " hits  ");
 	whatif_put_title(&left, w, TEXT_COLUMNS_MAX);
 	if (player_steps(s->p))
 		buf_printf(&right, "step %zu/%zu  ", player_step_number(s->p), player_steps(s->p));
@@ -334,8 +339,11 @@ static void put_closing(struct buf *out, const struct scene *s, const struct wha
 
 	if (is_step && s->v->quiz && player_answer(s->p)[0])
 		buf_printf(out, "= %s", player_answer(s->p));
+	else if (told[0])
+		buf_puts(out, told);
 	else
-		buf_puts(out, told[0] ? told : buf_str(&w->conclusion));
+		buf_printf(out, "%s%s%s", buf_str(&w->conclusion), w->unchanged.n ? " " : "",
+			   buf_str(&w->unchanged));
 	if (is_step && !s->v->quiz && player_next_question(s->p)[0])
 		buf_printf(out, "\n? %s", player_next_question(s->p));
 }
@@ -367,8 +375,7 @@ static void draw_framed(const struct scene *s, struct canvas *c, const struct wh
 	int text = story_rows(c, w, text_width) + text_rows(c, buf_str(&closing), text_width);
 	int beside_gaps = inside - (WHATIF_HEADER_LINES + 2 * (int)w->rows.n - 1);
 
-	if (beside_gaps >=
-	    text - 1) /* gaps between the rows are worth a line of the longest story */
+	if (beside_gaps >= text)
 		text = min_int(beside_gaps, max_int(text + 1, inside / 4));
 	text = min_int(text, inside / 2);
 	draw_frame(c, (struct rect){0, 1, c->columns, bottom - 1}, STYLE_RULE);

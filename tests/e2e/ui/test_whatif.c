@@ -28,9 +28,10 @@ static void f4_shows_the_last_command(void **state)
 	press(s, ":put k old\rput k new\r");
 	assert_shows(s, "F4 what if");
 	press(s, F4);
-	assert_shows(s, "what if a fault hits  put k new");
-	assert_shows(s, "►error, STORED error, lost   OK, stored    error, STORED");
+	assert_shows(s, "what if a fault of 6 s hits  put k new");
+	assert_shows(s, "►error, STORED   error, lost     error, STORED");
 	assert_shows(s, "S1 is killed after it sends MsgApp 3.");
+	assert_shows(s, "No fault of S2 or S3 changes the result.");
 	press(s, RIGHT);
 	assert_shows(s, "S1 is isolated after it sends MsgApp 3.");
 	press(s, "q");
@@ -66,7 +67,7 @@ static void a_click_opens_a_cell(void **state)
 
 	(void)state;
 	press(s, ":whatif put k v\r");
-	press(s, "\033[<0;70;6M\033[<0;70;6m");
+	press(s, "\033[<0;70;8M\033[<0;70;8m");
 	press(s, " ");
 	assert_shows(s, "The client's link to S1 is cut.");
 	stop(s);
@@ -87,7 +88,9 @@ static void a_second_command_does_not_run(void **state)
 	struct seen *s = start_with(100, 30, NULL, NULL);
 
 	(void)state;
-	press(s, ":put a kept\rwhatif put b 1 && del a\r");
+	press(s, ":put a kept\rwhatif put b 1; del a\r");
+	assert_shows(s, "the result of each command");
+	press(s, "q:whatif put b 1 && del a\r");
 	assert_shows(s, "whatif takes one command");
 	press(s, "\025get a --print-value-only\r");
 	assert_shows(s, "revision 2");
@@ -101,10 +104,21 @@ static void a_large_table_scrolls(void **state)
 
 	(void)state;
 	press(s, ":whatif put k v --endpoints=S2\r" RIGHT RIGHT RIGHT RIGHT RIGHT);
-	press(s, DOWN DOWN DOWN DOWN DOWN DOWN);
-	assert_shows(s, "row 7 of 7, column 6 of 6");
+	press(s, DOWN DOWN DOWN DOWN DOWN DOWN DOWN);
+	assert_shows(s, "row 8 of 8, column 5 of 5");
 	assert_shows(s, "cut client");
 	assert_shows(s, "►OK, stored");
+	stop(s);
+}
+
+static void a_row_of_a_long_wait_opens(void **state)
+{
+	struct seen *s = start_with(80, 24, NULL, NULL);
+
+	(void)state;
+	press(s, ":lease grant 300\rwhatif wait 301\r" DOWN "\r");
+	press(s, " ");
+	assert_shows(s, "wait 30");
 	stop(s);
 }
 
@@ -120,7 +134,7 @@ static void a_script_shows_it_in_its_step(void **state)
 	fclose(f);
 	struct seen *s = start_with(80, 24, "demo", path.p);
 	press(s, "  ");
-	assert_shows(s, "what if a fault hits  put k v");
+	assert_shows(s, "what if a fault of 6 s hits  put k v");
 	assert_shows(s, "Errors are ambiguous.");
 	press(s, "\r" F3);
 	assert_shows(s, "WHAT IF");
@@ -154,6 +168,7 @@ int main(void)
 	    cmocka_unit_test(a_timeout_offers_it),
 	    cmocka_unit_test(a_second_command_does_not_run),
 	    cmocka_unit_test(a_large_table_scrolls),
+	    cmocka_unit_test(a_row_of_a_long_wait_opens),
 	    cmocka_unit_test(a_script_shows_it_in_its_step),
 	    cmocka_unit_test(an_unsolved_exercise_forbids_it),
 	};

@@ -104,10 +104,14 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 
 static bool go_on(struct player *p, const struct command_line *l, struct buf *out, struct buf *err)
 {
-	(void)out;
+	size_t first = p->at.input;
+
 	if (l->nargs)
 		return usage(l, err);
-	return player_step(p) || nothing_after(p, err);
+	if (!player_step(p))
+		return nothing_after(p, err);
+	player_put_whatif_steps(p, first, out);
+	return true;
 }
 
 /* --- branch, branch NAME */

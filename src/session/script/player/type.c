@@ -149,6 +149,7 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 		stop_stepping(p);
 	p->left_inside = inside || inherits;
 	result = player_insert(p, l, FROM_PERSON, out, err);
+	player_retract_whatif_story(p);
 	player_write_interrupt(p);
 	return result;
 }

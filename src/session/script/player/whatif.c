@@ -1,5 +1,6 @@
 #include "session/script/player/whatif.h"
 
+#include "base/text.h"
 #include "commands/whatif/script.h"
 #include "session/script/player/insert.h"
 #include "session/script/player/inside.h"
@@ -41,12 +42,7 @@ struct shell *player_rewind_for_whatif(void *player, struct buf *command, struct
 	if (input == SIZE_MAX)
 		return NULL;
 	command_line_read(&l, input_text(p->b->inputs.v[input]), err);
-	if (l.cut.background || l.cut.npipes)
-		injected_put_line(command, &l, 0);
-	else
-		buf_put_bytes(command, l.text);
-	while (command->n && command->p[command->n - 1] == '\n')
-		command->p[--command->n] = 0;
+	whatif_put_plain_command(command, &l);
 	command_line_free(&l);
 	return player_shell_before(p, input);
 }
@@ -115,8 +111,7 @@ void player_forget_whatif(struct player *p)
 	p->whatif.table = NULL;
 }
 
-static void keep_after(struct player *p, struct whatif *table, bool is_past,
-		       struct player_position after)
+static void keep_after(struct player *p, struct whatif *table, struct player_position after)
 {
 	struct player_whatif *w = &p->whatif;
 
@@ -125,23 +120,23 @@ static void keep_after(struct player *p, struct whatif *table, bool is_past,
 	w->tables++;
 	w->branch = p->b;
 	w->after = after;
-	w->from_input = is_past ? last_candidate(p) : SIZE_MAX;
+	w->from_input = table->is_past ? last_candidate(p) : SIZE_MAX;
 }
 
-static void keep_typed(void *player, struct whatif *table, bool is_past)
+static void keep_typed(void *player, struct whatif *table)
 {
 	struct player *p = player;
 
-	keep_after(p, table, is_past, after_command(p));
+	keep_after(p, table, after_command(p));
 	p->whatif.news = WHATIF_MADE_TABLE;
 	p->whatif.is_typed = true;
 }
 
-static void keep_of_input(void *player, struct whatif *table, bool is_past)
+static void keep_of_input(void *player, struct whatif *table)
 {
 	struct player *p = player;
 
-	keep_after(p, table, is_past, (struct player_position){p->at.input + 1, 0});
+	keep_after(p, table, (struct player_position){p->at.input + 1, 0});
 	p->whatif.is_typed = false;
 }
 
@@ -196,6 +191,51 @@ static void open_run(struct player *p, const struct whatif_run *run, struct buf 
 	scope_free(&script);
 	buf_free(&text);
 	buf_free(&ignored);
+}
+
+void player_print_whatif_steps(struct player *p)
+{
+	p->whatif.prints_steps = true;
+}
+
+static bool replays_run(const struct branch *b)
+{
+	return b->script && b->is_whatif_run;
+}
+
+void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out)
+{
+	if (!p->whatif.prints_steps || !replays_run(p->b))
+		return;
+	for (size_t i = first; i < p->at.input; i++) {
+		const struct input *in = p->b->inputs.v[i];
+
+		buf_puts(out, in->kind == ITEM_COMMAND ? "> " : "");
+		text_safe(out, input_text(in), true);
+		buf_putc(out, '\n');
+		buf_add(out, in->output, in->noutput);
+	}
+}
+
+bool player_has_changed_whatif_run(const struct player *p)
+{
+	for (size_t i = p->b->from_input; replays_run(p->b) && i < p->b->inputs.n; i++) {
+		const struct input *in = p->b->inputs.v[i];
+
+		if (in->typed && in->row && !in->row->changes_no_state)
+			return true;
+	}
+	return false;
+}
+
+void player_retract_whatif_story(struct player *p)
+{
+	if (!player_has_changed_whatif_run(p))
+		return;
+	for (size_t i = branch_fresh(p->b); i < p->b->inputs.n; i++)
+		if (p->b->inputs.v[i]->kind == ITEM_NARRATION)
+			input_set_text(p->b->inputs.v[i],
+				       BYTES("Typed commands have changed this run."));
 }
 
 static void note_opened(void *player, const struct whatif_run *run)

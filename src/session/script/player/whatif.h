@@ -19,6 +19,7 @@ struct player_whatif {
 	const struct whatif_run *opened; /* by the line that is running */
 	enum whatif_news news;
 	struct whatif_waiter waiter; /* for typed lines */
+	bool prints_steps;	     /* see player_print_whatif_steps */
 };
 
 /* Makes the player the host of its shells' whatif lines. */
@@ -39,6 +40,15 @@ bool player_offers_whatif(const struct player *p);
 void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), void *arg);
 /* Makes `whatif` print lists instead of tables, for a screen reader. */
 void player_list_whatif(struct player *p);
+/* Makes `continue` print the steps of an opened run, for a mode that shows them in no other way. */
+void player_print_whatif_steps(struct player *p);
+/* Appends the inputs from `first` up to the present position, if they are such steps. */
+void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out);
+/* Whether a typed command has changed the opened run that the branch replays, so that its remaining
+ * steps no longer lead to its cell. */
+bool player_has_changed_whatif_run(const struct player *p);
+/* Call it after a typed command: takes back the story of a run that the command has changed. */
+void player_retract_whatif_story(struct player *p);
 /* A whatif_host.rewind whose argument is a player. */
 struct shell *player_rewind_for_whatif(void *player, struct buf *command, struct buf *err);
 

@@ -1,0 +1,271 @@
+#include "commands/whatif/cell.h"
+
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "commands/etcdctl/rows.h"
+
+enum { VALUE_BYTES_SHOWN = 12 };
+
+static void put_separator(struct buf *text)
+{
+	buf_puts(text, text->n ? ", " : "");
+}
+
+/* --- a command */
+
+/* The revision tells apart values that begin alike. */
+static void put_value(struct buf *out, const struct row *row)
+{
+	struct bytes value = row_value(row);
+	bool is_long = value.n > VALUE_BYTES_SHOWN;
+
+	text_word(out, (struct bytes){value.p, is_long ? VALUE_BYTES_SHOWN / 2 : value.n});
+	if (is_long)
+		buf_printf(out, "... of rev %" PRId64, row->main);
+}
+
+static void put_range(struct buf *out, const struct response *r, const struct request *req,
+		      const struct response *expected)
+{
+	if (r->range.n == 1 && req && !req->range.keys_only)
+		put_value(out, r->range.kvs[0]);
+	else if (r->range.count)
+		buf_printf(out, "%" PRId64 " key%s", r->range.count,
+			   r->range.count == 1 ? "" : "s");
+	else
+		buf_puts(out, "no key");
+	if (r->range.n > 1 && expected && expected->header.revision != r->header.revision)
+		buf_printf(out, " at rev %" PRId64, r->header.revision);
+}
+
+void cell_put_read(struct buf *out, const struct outcome *o, size_t index,
+		   const struct comparison *c)
+{
+	const struct command_outcome *of = &o->of[index];
+	const struct response *r = of->facts.response;
+
+	if (of->response != WHATIF_OK || !r || r->error)
+		return;
+	if (r->kind == REQ_RANGE && c->row[index] == &cmd_get) {
+		put_range(out, r, of->facts.request, c->baseline->of[index].facts.response);
+		buf_puts(out, of->is_stale ? " (stale)" : "");
+	} else if (c->row[index] == &cmd_txn && r->kind == REQ_TXN && !r->txn.succeeded) {
+		buf_puts(out, "FAILURE");
+	} else if (r->kind == REQ_LEASE_TIME_TO_LIVE) {
+		buf_printf(out, "%" PRId64 " s left", r->time_to_live.ttl);
+	}
+}
+
+/* Beside another command, what was read implies OK. */
+static void put_response(struct buf *text, const struct outcome *o, size_t index,
+			 const struct comparison *c)
+{
+	static const char *const words[][3] = {[COMMAND_REQUEST] = {"OK", "error", "waiting"},
+					       [COMMAND_STREAM] = {"OK", "gives up", "running"},
+					       [COMMAND_WAIT] = {"", "", ""}};
+	const struct command_outcome *of = &o->of[index];
+	const char *lock = c->row[index]->holds;
+	struct buf read = {0};
+
+	cell_put_read(&read, o, index, c);
+	if (of->holds)
+		buf_printf(text, "holds %s", lock);
+	else if (of->facts.has_held)
+		buf_printf(text, "loses %s", lock);
+	else if (lock && of->response == WHATIF_WAITING)
+		buf_puts(text, "waiting");
+	else if (outcome_lease_is_gone(&of->facts))
+		buf_puts(text, "lease not found");
+	else if (!read.n || (c->ncommands == 1 && of->facts.response->kind != REQ_TXN))
+		buf_puts(text, words[c->kind[index]][of->response]);
+	if (read.n) {
+		put_separator(text);
+		buf_put_bytes(text, buf_bytes(&read));
+	}
+	buf_free(&read);
+}
+
+/* Beside another command, OK implies "stored", and a get shows the effect itself. */
+static void put_effect(struct buf *text, const struct command_outcome *of,
+		       const struct comparison *c)
+{
+	bool is_implied =
+	    c->ncommands > 1 && (of->response == WHATIF_OK ? of->effect == WHATIF_STORED
+							   : c->row[WHATIF_SECOND] == &cmd_get);
+
+	if (is_implied || !(of->is_pending || of->is_dropped || of->effect))
+		return;
+	put_separator(text);
+	if (of->is_pending)
+		buf_puts(text, "pending");
+	else
+		buf_puts(text, of->effect == WHATIF_STORED ? "stored" : "lost");
+}
+
+static void put_commands(struct buf *text, const struct outcome *o, const struct comparison *c)
+{
+	struct buf part = {0};
+
+	for (size_t i = 0; i < c->ncommands; i++) {
+		buf_clear(&part);
+		put_response(&part, o, i, c);
+		put_effect(&part, &o->of[i], c);
+		buf_puts(text, text->n ? "; " : "");
+		buf_put_bytes(text, buf_bytes(&part));
+	}
+	buf_free(&part);
+}
+
+/* --- the cluster */
+
+void cell_put_contender(struct buf *out, struct contender who)
+{
+	if (who.client)
+		text_safe(out, bytes_of(who.client), false);
+	else if (who.number)
+		buf_printf(out, "r%" PRIu64, who.number);
+	else
+		buf_puts(out, "a client");
+}
+
+void cell_put_holders(struct buf *out, const struct holders *h)
+{
+	if (!h->n)
+		buf_puts(out, "nobody");
+	for (size_t i = 0; i < h->n && i < HOLDERS_NAMED; i++) {
+		if (i)
+			buf_puts(out, h->n > HOLDERS_NAMED ? ", " : " and ");
+		cell_put_contender(out, h->named[i]);
+	}
+	if (h->n > HOLDERS_NAMED)
+		buf_printf(out, " and %zu more", h->n - HOLDERS_NAMED);
+	buf_puts(out, h->n > 1 ? " hold" : " holds");
+}
+
+static void put_lease(struct buf *text, int64_t end_ms, bool is_alone)
+{
+	put_separator(text);
+	if (end_ms < 0) {
+		buf_puts(text, is_alone ? "lease lives" : "lives");
+		return;
+	}
+	buf_puts(text, is_alone ? "ends after " : "");
+	time_put_clock(text, end_ms);
+}
+
+static void put_leases(struct buf *text, const struct outcome *o, const struct observation *shared)
+{
+	size_t shown = 0;
+
+	for (size_t i = 0; i < shared->nleases; i++)
+		shown += shared->leases[i].is_shown;
+	for (size_t i = 0; i < shared->nleases; i++)
+		if (shared->leases[i].is_shown)
+			put_lease(text, outcome_lease_end_ms(o, i), shown == 1);
+}
+
+static void put_leader(struct buf *text, unsigned leader)
+{
+	put_separator(text);
+	if (leader)
+		buf_printf(text, "S%u leads", leader);
+	else
+		buf_puts(text, "no leader");
+}
+
+static void put_troubles(struct buf *text, const struct outcome *o)
+{
+	static const char *const troubles[] = {[WATCHER_IS_BEHIND] = "is behind",
+					       [WATCHER_MISSES] = "misses events",
+					       [WATCHER_GETS_MORE] = "gets extra events",
+					       [WATCHER_CANCELED] = "canceled"};
+
+	if (o->trouble)
+		buf_printf(text, ", w%" PRIu32 " %s", o->watcher, troubles[o->trouble]);
+	buf_puts(text, o->violated ? " (!)" : "");
+}
+
+/* --- the cell */
+
+static void put_cell(struct buf *text, const struct outcome *o, const struct comparison *c)
+{
+	put_commands(text, o, c);
+	if (c->shows_holders) {
+		put_separator(text);
+		cell_put_holders(text, &o->holders);
+		buf_puts(text, o->holders.n > 1 ? "" : " it");
+	}
+	put_leases(text, o, c->start->shared);
+	if (!text->n || c->row[WHATIF_FIRST] == &cmd_move_leader)
+		put_leader(text, o->leader);
+	put_troubles(text, o);
+}
+
+void cell_put_key(struct buf *out, struct outcome o, const struct comparison *c)
+{
+	struct command_outcome *of = &o.of[WHATIF_FIRST];
+
+	of->facts.has_held = false;
+	if (o.trouble == WATCHER_IS_BEHIND)
+		o.trouble = WATCHER_MISSES;
+	put_response(out, &o, WHATIF_FIRST, c);
+	if (!c->row[WHATIF_FIRST]->holds) {
+		put_effect(out, of, c);
+		buf_puts(out, of->effect ? " effect" : ""); /* "lost" has two meanings */
+	}
+	for (size_t i = 0; i < c->start->shared->nleases; i++)
+		put_lease(out, o.cluster.lease_end_ms[i], false);
+	if (!out->n)
+		put_leader(out, o.leader);
+	put_troubles(out, &o);
+}
+
+static bool is_surprising(const struct outcome *o, const struct comparison *c)
+{
+	for (size_t i = 0; i < c->ncommands; i++) {
+		const struct command_outcome *of = &o->of[i];
+		bool has_effect = (of->effect == WHATIF_STORED || of->is_pending) &&
+				  c->row[WHATIF_SECOND] != &cmd_get;
+
+		if (of->is_stale || (of->response != WHATIF_OK && has_effect) ||
+		    (of->facts.has_held && !of->holds))
+			return true;
+	}
+	for (size_t i = 0; i < FOLLOWED_LEASES; i++)
+		if (outcome_lease_end_ms(o, i) != outcome_lease_end_ms(c->baseline, i))
+			return true;
+	return o->trouble || outcome_has_other_holders(o);
+}
+
+static enum whatif_tone tone_of(const struct outcome *o, const struct comparison *c,
+				bool is_unchanged)
+{
+	bool has_error = false, are_all_ok = true;
+
+	for (size_t i = 0; i < c->ncommands; i++) {
+		if (o->violated ||
+		    (o->of[i].response == WHATIF_OK && o->of[i].effect == WHATIF_LOST))
+			return TONE_VIOLATION;
+		has_error |= o->of[i].response == WHATIF_ERROR;
+		are_all_ok &= o->of[i].response == WHATIF_OK;
+	}
+	if (is_unchanged && !has_error && !o->trouble)
+		return TONE_EXPECTED;
+	return are_all_ok || is_surprising(o, c) ? TONE_SURPRISE : TONE_FAILED;
+}
+
+void cell_describe(struct whatif_run *run, const struct outcome *o, const struct comparison *c)
+{
+	struct buf expected = {0};
+
+	put_cell(&run->text, o, c);
+	put_cell(&expected, c->baseline, c);
+	for (size_t i = 0; i < c->ncommands; i++) {
+		run->response[i] = o->of[i].response;
+		run->effect[i] = o->of[i].effect;
+	}
+	run->is_unchanged = bytes_eq(buf_bytes(&run->text), buf_bytes(&expected));
+	run->tone = tone_of(o, c, run->is_unchanged);
+	buf_free(&expected);
+}

@@ -1,0 +1,20 @@
+/* The words of a cell.  c->baseline must not be NULL. */
+#ifndef COMMANDS_WHATIF_CELL_H
+#define COMMANDS_WHATIF_CELL_H
+
+#include "commands/whatif/outcome.h"
+
+/* Sets the run's responses, effects, tone and text. */
+void cell_describe(struct whatif_run *run, const struct outcome *o, const struct comparison *c);
+/* Appends the key of a run with one command (numbering.h). */
+void cell_put_key(struct buf *out, struct outcome o, const struct comparison *c);
+
+/* Appends what a command has read, or FAILURE for a txn that compared false; else nothing. */
+void cell_put_read(struct buf *out, const struct outcome *o, size_t index,
+		   const struct comparison *c);
+/* Appends the name of a contender's client, or rN. */
+void cell_put_contender(struct buf *out, struct contender who);
+/* Appends a clause such as "r2 holds", without its object. */
+void cell_put_holders(struct buf *out, const struct holders *h);
+
+#endif

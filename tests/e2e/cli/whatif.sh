@@ -1,0 +1,27 @@
+# whatif at the prompt: lines with several commands, the width of its tables, and the steps of an opened run.
+. tests/e2e/cli/expect.inc
+cd "$work" || exit 1
+
+repl() # LINE...
+{
+	printf '%s\n' "$@" | "$ETCDSCOPE" repl >out 2>err
+}
+
+repl 'put k old' 'whatif put k new; del k' 'get k --print-value-only'
+is 'neither command really runs' "$(tail -1 out)" old
+is 'lines that are wider than 80 columns' "$(awk 'length > 80' out)" ''
+
+for line in 'whatif put k v; get k; del k' 'whatif put k v && del k' 'whatif put k v | head -1; del k' 'whatif; del k'; do
+	repl "$line"
+	has err 'whatif takes one command, or two'
+done
+
+repl 'whatif --open=2,1 put k v' next next next
+has out '> kill S1'
+has out 'The write is stored, unknown to the client.'
+
+repl 'whatif --open=2,1 put k v' 'save whole.scope' 'kill S2' 'save changed.scope' next next next
+has whole.scope 'restart S1'
+is 'the commands after a typed one' "$(grep -v '^#' changed.scope)" 'kill S2'
+is 'the story of a changed run' "$(grep -c 'wins term' out)" 0
+finish
