@@ -162,16 +162,24 @@ static bool quorum_has(const struct checker *c, const struct world *w, const uin
 
 /* ---- commit ---- */
 
-/* A member that restarted since the alarm checks permissions again, the others do not.  Their
- * stores may differ, as in etcd. */
-static bool somebody_asks(const struct world *w)
+/* Under NOSPACE, a member that restarted since the alarm checks permissions again, and the others do
+ * not.  The model skips the check while all running members do.  If they disagree, their stores can
+ * diverge, as in etcd, and that is reported. */
+static void follow_permission_checks(struct model *model, const struct world *w)
 {
-	for (unsigned i = 1; i <= w->nmembers; i++) {
+	bool some_check = false, some_skip = false;
+
+	for (unsigned i = 1; model->full.n && i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
-		if (m->alarms.n && !m->unguarded && alarms_have(&m->alarms, ALARM_NO_SPACE))
-			return true;
+
+		if (m->condition == MEMBER_DOWN || m->condition == MEMBER_REMOVED ||
+		    !alarms_have(&m->alarms, ALARM_NO_SPACE))
+			continue;
+		some_skip |= m->unguarded;
+		some_check |= !m->unguarded;
 	}
-	return false;
+	if (some_check || some_skip)
+		model->unguarded = !some_check;
 }
 
 void check_new_fact(struct checker *c, const struct world *w, uint64_t term, const struct entry *e)
@@ -187,8 +195,7 @@ void check_new_fact(struct checker *c, const struct world *w, uint64_t term, con
 		check_lease_committed(c, w, e);
 	if (p && p->req->kind == REQ_LEASE_CHECKPOINT)
 		check_lease_checkpoints(c, w, e);
-	if (c->model.unguarded && somebody_asks(w))
-		c->model.unguarded = false;
+	follow_permission_checks(&c->model, w);
 	f->out = model_apply(&c->model, e, p ? p->req : NULL, w->now_ms, p && p->call == 0);
 	if (p && p->req->kind == REQ_LEASE_REVOKE && !f->out.error)
 		c->model.ended.v[c->model.ended.n - 1].by = world_member_with_id(w, p->member);
