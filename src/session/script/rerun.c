@@ -168,6 +168,27 @@ static bool is_tolerated(const struct rerun *x, struct bytes region, struct byte
 	return explanatory_difference(command, region, output, runner_output(r));
 }
 
+/* Up to release 0.4, control characters beyond ASCII were recorded without escapes. */
+static bool differs_in_escapes(struct bytes region, struct bytes output)
+{
+	struct buf escaped = {0};
+
+	for (struct bytes line; scope_next_line(&region, &line);)
+		if (scope_line_kind(line) == LINE_OUTPUT)
+			scope_put_escaped(&escaped, line);
+	bool is_same = same_records(buf_bytes(&escaped), '|', output);
+
+	buf_free(&escaped);
+	return is_same;
+}
+
+static bool same_output(const struct rerun *x, struct bytes region, struct bytes output)
+{
+	return same_records(region, '|', output) ||
+	       (x->o->mode == RUN_VERIFY && !x->scope.of_this_release &&
+		differs_in_escapes(region, output));
+}
+
 /* What stands between a command and the next one, with the recorded lines brought up to date. */
 static void finish_region(struct rerun *x, const struct scope_item *it, struct bytes region)
 {
@@ -178,7 +199,7 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 	scope_put_outputs(&out, runner_output(&x->runner).text);
 	x->printed = x->printed || out.n;
 	if (is_joined(region, buf_bytes(&out), traced) ||
-	    (same_records(region, '|', buf_bytes(&out)) && same_records(region, '~', traced))) {
+	    (same_output(x, region, buf_bytes(&out)) && same_records(region, '~', traced))) {
 		keep(x, region);
 	} else if (is_tolerated(x, region, buf_bytes(&out)) && same_records(region, '~', traced)) {
 		keep(x, region);

@@ -287,30 +287,35 @@ static bool plain_byte(unsigned char c)
 	return (c >= 0x20 && c != 0x7f) || c == '\t';
 }
 
+/* The length of the character with which s begins; 0 if it must be escaped. */
+static size_t plain_length(struct bytes s)
+{
+	uint32_t code = (unsigned char)s.p[0];
+
+	if (code < 0x80)
+		return plain_byte((unsigned char)code);
+	int n = utf8_decode(s.p, s.n, &code);
+
+	return n > 0 && !text_is_unsafe(code) ? (size_t)n : 0;
+}
+
 static bool fits_a_line(struct bytes line)
 {
-	bool ascii = true;
-
-	for (size_t i = 0; i < line.n; i++) {
-		if (!plain_byte((unsigned char)line.p[i]))
+	for (size_t i = 0, n; i < line.n; i += n)
+		if (!(n = plain_length((struct bytes){line.p + i, line.n - i})))
 			return false;
-		ascii = ascii && (unsigned char)line.p[i] < 0x80;
-	}
-	return ascii || utf8_valid(line);
+	return true;
 }
 
 /* One byte or character of a line that needs quotes; returns how many bytes it took. */
 static size_t put_quoted(struct buf *out, struct bytes s)
 {
 	unsigned char c = (unsigned char)s.p[0];
-	uint32_t code;
+	size_t n = plain_length(s);
 
-	if (c >= 0x80) {
-		int n = utf8_decode(s.p, s.n, &code);
-		if (n > 0) {
-			buf_add(out, s.p, (size_t)n);
-			return (size_t)n;
-		}
+	if (n > 1) {
+		buf_add(out, s.p, n);
+		return n;
 	}
 	if (c == '"' || c == '\\')
 		buf_putc(out, '\\');
@@ -341,6 +346,21 @@ void scope_put_output(struct buf *out, struct bytes line)
 	for (size_t i = 0; i < line.n;)
 		i += put_quoted(out, (struct bytes){line.p + i, line.n - i});
 	buf_puts(out, "\"\n");
+}
+
+void scope_put_escaped(struct buf *out, struct bytes recorded)
+{
+	if (bytes_starts(recorded, BYTES("| "))) {
+		scope_put_output(out, (struct bytes){recorded.p + 2, recorded.n - 2});
+		return;
+	}
+	for (size_t i = 0; i < recorded.n;) {
+		if ((unsigned char)recorded.p[i] < 0x80)
+			buf_putc(out, recorded.p[i++]);
+		else
+			i += put_quoted(out, (struct bytes){recorded.p + i, recorded.n - i});
+	}
+	buf_putc(out, '\n');
 }
 
 void scope_put_outputs(struct buf *out, struct bytes text)

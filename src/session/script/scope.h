@@ -85,5 +85,7 @@ struct bytes scope_first_command(const struct scope *s);
 void scope_put_output(struct buf *out, struct bytes line);
 /* The same for every line of a text. */
 void scope_put_outputs(struct buf *out, struct bytes text);
+/* Appends a `|` line of an earlier release, with the escapes that it gets today. */
+void scope_put_escaped(struct buf *out, struct bytes recorded);
 
 #endif

@@ -187,4 +187,12 @@ try run "$work/screen.scope"
 has "$work/out" '> watch a --rev=2'
 is 'the screen of a pipe' "$(sed '' "$work/screen.scope" | "$ETCDSCOPE" run -)" "$(cat "$work/out")"
 
+# Control characters beyond ASCII are recorded as escapes, and a recording of 0.4 without them verifies.
+printf '%s\n' 'put a "x\xc2\x9by\xe2\x80\xaez"' 'get a' "save $work/saved.scope" "export $work/exported.scope" | "$ETCDSCOPE" repl >/dev/null 2>&1
+for file in saved exported; do
+	is "raw bytes in $file.scope" "$(LC_ALL=C grep -c '[^ -~]' "$work/$file.scope")" 0
+	has "$work/$file.scope" '|"x\xc2\x9by\xe2\x80\xaez"'
+done
+verifies 0 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\233y')" '# recorded by etcdscope 0.4.0'
+verifies 1 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\234y')" '# recorded by etcdscope 0.4.0'
 finish
