@@ -10,9 +10,9 @@
 #include "modes/connect/commands/confirm.h"
 #include "modes/connect/commands/target.h"
 #include "modes/connect/connect.h"
+#include "session/script/line_reader.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
-#include "shell/paste/paste.h"
 
 enum {
 	ANSWER_MAX = 80,
@@ -131,9 +131,6 @@ static bool check_requests(struct script *s, struct buf *err)
 
 static bool check_command(struct script *s, struct bytes text, struct buf *err)
 {
-	if (!s->has_commands && read_requirement(s, text))
-		return true;
-	s->has_commands = true;
 	if (!command_line_read(&s->line, text, err))
 		return false;
 	const struct command_row *row = s->line.row;
@@ -146,24 +143,25 @@ static bool check_command(struct script *s, struct bytes text, struct buf *err)
 	return false;
 }
 
-/* Checks every command of a line, whatever its condition. */
-static bool check_line(struct script *s, struct pasted *pasted, struct bytes text, struct buf *err)
+static bool check_line(struct script *s, struct line_reader *reader, struct bytes text,
+		       struct buf *err)
 {
-	struct pasted_commands commands = {.script = strcmp(s->name, "-") == 0 ? NULL : s->name};
-
-	if (pasted_is_plain(text) && !pasted->variables.n)
-		return check_command(s, text, err);
+	if (!s->has_commands && pasted_is_plain(text) && read_requirement(s, text))
+		return true;
 	s->has_commands = true;
-	bool ok = pasted_read(pasted, text, &commands, err);
-	for (size_t i = 0; ok && i < commands.v.n; i++)
-		ok = check_command(s, pasted_command(&commands, i), err);
-	pasted_commands_free(&commands);
+	bool ok = line_reader_read(reader, text, BYTES(""), false, err);
+
+	while (ok && line_reader_next_any(reader))
+		ok = check_command(s, reader->command.text, err);
 	return ok;
 }
 
 static bool check_script(struct script *s, const struct scope *scope, struct buf *err)
 {
-	struct pasted pasted = {0};
+	/* As if typed: the check must not skip a line that could run. */
+	struct line_reader reader = {.is_typed = true,
+				     .commands.script =
+					 strcmp(scope->name, "-") == 0 ? NULL : scope->name};
 	struct buf why = {0};
 
 	s->name = scope->name;
@@ -173,13 +171,13 @@ static bool check_script(struct script *s, const struct scope *scope, struct buf
 	for (size_t i = 0; i < scope->items.n && !err->n; i++) {
 		const struct scope_item *item = &scope->items.v[i];
 		s->item = item;
-		if (item->kind == ITEM_COMMAND && !check_line(s, &pasted, item->text, &why))
+		if (item->kind == ITEM_COMMAND && !check_line(s, &reader, item->text, &why))
 			scope_error(err, scope->name, item->line, buf_str(&why));
 		else if (item->trace.n && uses_recording(s))
 			scope_error(err, scope->name, item->line,
 				    "a real cluster has no trace: remove the ~ lines");
 	}
-	pasted_free(&pasted);
+	line_reader_free(&reader);
 	buf_free(&why);
 	return !err->n;
 }

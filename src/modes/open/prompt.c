@@ -5,11 +5,13 @@
 #include "base/os/message.h"
 #include "base/os/signals.h"
 #include "modes/repl/prompt_loop.h"
+#include "session/script/gather.h"
 
 struct prompt {
 	struct inspector *in;
 	struct prompt_loop loop;
-	bool has_run; /* a line that was not empty */
+	struct gathered lines; /* of a command that is not finished */
+	bool has_run;	       /* a line that was not empty */
 };
 
 static bool put(void *arg, struct bytes text)
@@ -30,12 +32,10 @@ static void tell(const struct buf *lines)
 }
 
 /* False: leave. */
-static bool run_line(void *arg, struct bytes line)
+static bool run_line(struct prompt *p, struct bytes line)
 {
-	struct prompt *p = arg;
 	struct buf message = {0}, news = {0};
 
-	p->has_run = p->has_run || line.n;
 	signals_working(true);
 	enum inspect_result result =
 	    inspector_run(p->in, line, (struct inspector_output){put, p}, &message);
@@ -54,19 +54,60 @@ static bool run_line(void *arg, struct bytes line)
 	return result != INSPECT_QUIT;
 }
 
+static bool run_gathered(struct prompt *p)
+{
+	bool goes_on = run_line(p, buf_bytes(&p->lines.text));
+
+	buf_clear(&p->lines.text);
+	return goes_on;
+}
+
+/* No command of `open` has a block, so a person is not asked for one. */
+static bool take_line(void *arg, struct bytes line)
+{
+	struct prompt *p = arg;
+
+	line.n -= line.n && line.p[line.n - 1] == '\r';
+	p->has_run = p->has_run || line.n;
+	enum gather_result result = gather_line(&p->lines, &p->in->reader, line);
+
+	if (result == GATHER_COMPLETE ||
+	    (result == GATHER_MORE && p->loop.interactive && p->lines.extent.block))
+		return run_gathered(p);
+	return true;
+}
+
+static void discard(void *arg)
+{
+	buf_clear(&((struct prompt *)arg)->lines.text);
+}
+
+static bool end_of_input(void *arg)
+{
+	struct prompt *p = arg;
+
+	return p->lines.text.n && !signals_ending() && run_gathered(p) && p->loop.interactive;
+}
+
 static bool make_prompt(void *arg, struct buf *text)
 {
-	(void)arg;
-	buf_puts(text, "open> ");
+	const struct prompt *p = arg;
+
+	buf_puts(text,
+		 p->lines.text.n ? "(unfinished quote or line; Ctrl-C discards it) " : "open> ");
 	return false;
 }
 
 static void talk(struct prompt *p)
 {
-	static const struct prompt_ops ops = {.prompt = make_prompt, .run = run_line};
+	static const struct prompt_ops ops = {.prompt = make_prompt,
+					      .run = take_line,
+					      .discard = discard,
+					      .end_of_input = end_of_input};
 	struct bytes overview = p->in->n > 1 ? BYTES("compare") : BYTES("status");
 
 	if (p->loop.interactive) {
+		p->has_run = true;
 		run_line(p, overview);
 		message_put(BYTES("`help` lists the commands; `quit` or Ctrl-D exits."));
 	}
@@ -84,6 +125,7 @@ static int leave(struct prompt *p)
 {
 	int signal_number = prompt_loop_end(&p->loop);
 
+	buf_free(&p->lines.text);
 	if (p->loop.interactive)
 		signals_end();
 	if (signal_number)

@@ -12,11 +12,9 @@
 #include "shell/interpreter/command.h"
 #include "session/interactive/source.h"
 
-enum { TXN_PARTS = 3 };
-
 static enum shell_block open_block(const struct session *s)
 {
-	return s->block.n ? s->extent.block : BLOCK_NONE;
+	return s->lines.text.n ? s->lines.extent.block : BLOCK_NONE;
 }
 
 /* Which line of a password comes next, from 0. */
@@ -24,8 +22,8 @@ static int password_line(const struct session *s)
 {
 	int n = 0;
 
-	for (size_t i = 0; i < s->block.n; i++)
-		n += s->block.p[i] == '\n';
+	for (size_t i = 0; i < s->lines.text.n; i++)
+		n += s->lines.text.p[i] == '\n';
 	return n;
 }
 
@@ -35,15 +33,15 @@ const char *session_asks(const struct session *s)
 	    "compares: (an empty line ends them) ",
 	    "success requests (get, put, del): (an empty line ends them) ",
 	    "failure requests (get, put, del): (an empty line runs it all) "};
-	size_t part = s->extent.blank_lines;
+	size_t part = s->lines.extent.blank_lines;
 
 	if (sourced_question(s))
 		return sourced_question(s);
-	if (!s->block.n)
+	if (!s->lines.text.n)
 		return "";
 	switch (open_block(s)) {
 	case BLOCK_TXN:
-		return parts[part < TXN_PARTS ? part : TXN_PARTS - 1];
+		return parts[part < PASTED_TXN_PARTS ? part : PASTED_TXN_PARTS - 1];
 	case BLOCK_WATCH:
 		return "watch KEY ..., progress: (Ctrl-D ends them) ";
 	case BLOCK_MANIFEST:
@@ -71,8 +69,8 @@ void session_cancel_block(struct session *s)
 {
 	tell_host(s, "the line was discarded");
 	sourced_drop(s);
-	buf_clear(&s->block);
-	s->may_end = false;
+	buf_clear(&s->lines.text);
+	s->lines.may_end = false;
 }
 
 enum session_result session_exec_binding(struct session *s, const char *command, struct buf *out,
@@ -129,8 +127,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	struct buf text = {0};
 	uint64_t interrupts = player_interrupts(s->player);
 
-	from_record(&text, buf_bytes(&s->block));
-	buf_clear(&s->block);
+	from_record(&text, buf_bytes(&s->lines.text));
+	buf_clear(&s->lines.text);
 	session_return_for_edit(s, buf_bytes(&text));
 	bool is_read = line_reader_read(r, buf_bytes(&text), BYTES(""),
 					attempt_takes_program(player_attempt(s->player)), err);
@@ -166,8 +164,8 @@ bool session_misread(const struct session *s)
  * it lacks arguments, the missing continuation is the reason. */
 static enum session_result run_unfinished(struct session *s, struct buf *out, struct buf *err)
 {
-	bool is_continued = s->block.n && s->block.p[s->block.n - 1] == '\\';
-	const char *why = extent_error(&s->extent);
+	bool is_continued = s->lines.text.n && s->lines.text.p[s->lines.text.n - 1] == '\\';
+	const char *why = extent_error(&s->lines.extent);
 	enum session_result result = run_block(s, out, err);
 
 	if (!is_continued || result == SESSION_ERROR)
@@ -186,13 +184,13 @@ enum session_result session_end_block(struct session *s, struct buf *out, struct
 	if (sourced_question(s))
 		return sourced_answer(s, BYTES("no"), out, err);
 	if (kind == BLOCK_WATCH || kind == BLOCK_MANIFEST) {
-		buf_puts(&s->block, "\nend");
+		buf_puts(&s->lines.text, "\nend");
 		return run_block(s, out, err);
 	}
 	/* A line that ends in a backslash would run without its remaining arguments. */
 	if (kind == BLOCK_NONE && command_mode() != IN_CONNECT)
 		return run_unfinished(s, out, err);
-	buf_puts(err, extent_error(&s->extent));
+	buf_puts(err, extent_error(&s->lines.extent));
 	session_cancel_block(s);
 	return SESSION_ERROR;
 }
@@ -202,23 +200,16 @@ void session_is_piped(struct session *s)
 	s->reader.is_typed = false;
 }
 
-/* An apostrophe in a transcript's prose opens no quote. */
-static bool is_sentence(struct session *s, struct bytes line)
-{
-	return !memchr(line.p, ';', line.n) && pasted_is_prose(line) &&
-	       line_reader_may_excuse(&s->reader, line, BYTES(""));
-}
-
 enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
 				 struct buf *err)
 {
-	bool opened = s->block.n > 0, may_end = s->may_end;
+	bool opened = s->lines.text.n > 0;
 	if (line.n && line.p[line.n - 1] == '\r') /* from a file of Windows */
 		line.n--;
 	enum line_kind kind = scope_line_kind(line);
 
 	buf_clear(&s->notice);
-	s->may_end = s->told_of_interrupt = false;
+	s->told_of_interrupt = false;
 	if (sourced_question(s))
 		return sourced_answer(s, line, out, err);
 	if (!opened && (kind == LINE_NARRATION || kind == LINE_QUESTION || kind == LINE_ANSWER)) {
@@ -227,29 +218,12 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 	}
 	if (!opened && bytes_is(line, "=") && player_exercise(s->player)) /* the screen's key */
 		line = BYTES("hint");
-	/* A line of a script that was pasted: what is no command is passed over. */
-	if (!opened && kind != LINE_COMMAND && kind != LINE_WRONG) {
-		line_reader_pass_gap(&s->reader);
-		s->may_end = may_end;
-		return SESSION_OK;
-	}
-	if (!opened && may_end && bytes_is(line, "end"))
-		return SESSION_OK;
-	if (!opened && line_reader_skip_output(&s->reader, line)) {
-		buf_put_bytes(err, buf_bytes(&s->reader.note));
-		return SESSION_OK;
-	}
-	if (opened)
-		buf_putc(&s->block, '\n');
-	else
-		s->extent = (struct extent){0};
-	buf_put_bytes(&s->block, line);
-	if (!extent_wants_more(&s->extent, buf_bytes(&s->block)) ||
-	    (!opened && is_sentence(s, line)))
+	enum gather_result result = gather_line(&s->lines, &s->reader, line);
+
+	if (result == GATHER_COMPLETE)
 		return run_block(s, out, err);
-	if (s->extent.blank_lines != TXN_PARTS)
+	if (result == GATHER_MORE)
 		return SESSION_MORE;
-	s->may_end = true;
-	buf_puts(&s->block, "\nend");
-	return run_block(s, out, err);
+	buf_put_bytes(err, buf_bytes(&s->reader.note));
+	return SESSION_OK;
 }

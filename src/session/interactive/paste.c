@@ -7,6 +7,7 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/unfinished.h"
+#include "session/script/mistyped.h"
 
 struct pasting {
 	struct bytes rest;
@@ -162,13 +163,15 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 		struct bytes rest = p.rest, line;
 		scope_next_line(&rest, &line);
 		p.line++;
-		if (pasted_is_foreign_answer(&p.pasted, line)) {
+		bool is_mistyped = (p.prompts || p.pasted.fronted) && line_is_mistyped(line);
+
+		if (!is_mistyped && pasted_is_foreign_answer(&p.pasted, line)) {
 			p.rest = rest;
 			continue;
 		}
 		bool command = scope_line_kind(line) == LINE_COMMAND &&
-			       (!p.prompts || pasted_prompt(line) || pasted_is_shells(line) ||
-				is_plain_command(s, line));
+			       (!p.prompts || is_mistyped || pasted_prompt(line) ||
+				pasted_is_shells(line) || is_plain_command(s, line));
 		if (command) {
 			ok = take_command(&p, &why);
 			continue;

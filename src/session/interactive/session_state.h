@@ -3,7 +3,7 @@
 #define SESSION_SESSION_STATE_H
 
 #include "session/script/exercise/catalog.h"
-#include "session/script/extent.h"
+#include "session/script/gather.h"
 #include "session/script/line_reader.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
@@ -54,15 +54,13 @@ struct session {
 	struct bytes script_then;  /* of the script that is loaded now, while restoring; n 0: its
 				     file is read */
 	bool executing;		   /* session_exec has written the command down already */
-	struct buf block;	   /* lines of a command that is not finished */
-	struct extent extent;	   /* of block */
+	struct gathered lines;	   /* of a command that is not finished */
 	struct line_reader reader; /* of typed and pasted lines */
 	bool joined;		   /* restored from a journal without `branches` */
-	bool may_end;		/* a transaction has just ended: the `end` of a script may follow */
-	bool told_of_interrupt; /* see session_told_of_interrupt */
-	bool sourcing;		/* the command comes from a script, through `source` */
-	unsigned loads;		/* see session_loads */
-	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
+	bool told_of_interrupt;	   /* see session_told_of_interrupt */
+	bool sourcing;		   /* the command comes from a script, through `source` */
+	unsigned loads;		   /* see session_loads */
+	struct app *screen;	   /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	VEC(struct own_file) own_files;
 	struct session_recording recording;

@@ -3,6 +3,7 @@
 #include "base/split.h"
 #include "commands/whatif/command.h"
 #include "session/script/from.h"
+#include "session/script/mistyped.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 
@@ -33,16 +34,25 @@ bool line_reader_skip_output(struct line_reader *r, struct bytes line)
 	bool is_key = !is_value && echo_is_key(&r->echo, line, is_answer) && may_be_foreign(line);
 
 	r->echo.expects_value = is_key && r->echo.has_values;
+	r->follows_answer = is_answer;
 	if (is_answer)
 		return true;
 	r->echo.is_foreign = r->echo.is_foreign || is_key || is_value;
 	if (!r->is_typed && pasted_is_foreign_answer(&r->pasted, line))
-		return true;
+		return is_key || is_value || !line_is_mistyped(line);
 	if ((is_value || (is_key && r->echo.is_range)) && pasted_is_own(line))
 		buf_printf(&r->note,
 			   "note: this line was skipped as a %s that the command above printed",
 			   is_key ? "key" : "value");
 	return is_key || is_value;
+}
+
+bool line_reader_skip_answer(struct line_reader *r, struct bytes line)
+{
+	r->follows_answer = r->follows_answer && pasted_is_answer(&r->pasted, line);
+	if (r->follows_answer)
+		r->echo.expects_value = false;
+	return r->follows_answer;
 }
 
 void line_reader_pass_gap(struct line_reader *r)
@@ -73,7 +83,8 @@ bool line_reader_may_excuse(struct line_reader *r, struct bytes line, struct byt
 {
 	if (r->is_typed || command_mode() == IN_CONNECT || !may_be_foreign(line))
 		return false;
-	return has_prompts(r, following) || (r->has_fronted && pasted_is_prose(line));
+	return (has_prompts(r, following) || (r->has_fronted && pasted_is_prose(line))) &&
+	       !line_is_mistyped(line);
 }
 
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
@@ -98,7 +109,7 @@ static bool is_introduction(struct line_reader *r, struct bytes line, struct byt
 	const struct pasted after_command = {.fronted = true};
 
 	return !r->has_commands && pasted_is_foreign_answer(&after_command, line) &&
-	       has_prompts(r, following);
+	       has_prompts(r, following) && !line_is_mistyped(line);
 }
 
 void line_reader_printed(struct line_reader *r, struct bytes output)
@@ -116,6 +127,12 @@ bool line_reader_needs_output(const struct line_reader *r, struct bytes line)
 }
 
 /* --- reading */
+
+static bool parse(struct line_reader *r, struct bytes text, struct buf *err)
+{
+	r->command.text = text;
+	return r->has_own_commands || command_line_read(&r->command, text, err);
+}
 
 static bool count_expansion(struct line_reader *r, struct bytes command, struct buf *err)
 {
@@ -176,7 +193,7 @@ static bool parse_all(struct line_reader *r, struct buf *err)
 		return false;
 	bool follows_edit = false;
 	for (size_t i = 0; i < c->v.n; i++) {
-		if (!command_line_read(&r->command, pasted_command(c, i), err) ||
+		if (!parse(r, pasted_command(c, i), err) ||
 		    (follows_edit && !may_follow_edit(r->command.row, err)))
 			return false;
 		if (r->command.row == &cmd_whatif && i + 1 < c->v.n && !join_to_whatif(r, i, err))
@@ -214,13 +231,13 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 		return true;
 	r->was_fronted = r->pasted.fronted;
 	r->was_prompted = r->pasted.prompted;
-	r->echo.has_key = false;
+	r->echo.has_key = r->follows_answer = false;
 	r->is_plain = pasted_is_plain(line) && !r->pasted.variables.n;
 	if (r->is_plain)
 		pasted_ran_plain(&r->pasted);
-	if (r->is_plain
-		? !count_expansion(r, line, err) || !command_line_read(&r->command, line, err)
-		: !read_shell_syntax(r, line, is_program, err)) {
+	if (r->is_plain ? !count_expansion(r, line, err) || !parse(r, line, err)
+			: !read_shell_syntax(r, line, is_program, err)) {
+		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;
 		pasted_lookalikes(line, err);
 		return false;
 	}
@@ -235,7 +252,7 @@ static void parse_again(struct line_reader *r, struct bytes text)
 {
 	struct buf err = {0};
 
-	check_that(command_line_read(&r->command, text, &err));
+	check_that(parse(r, text, &err));
 	buf_free(&err);
 }
 
@@ -266,4 +283,10 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 	if (from_beside_script(&r->relocated, &r->command, r->path))
 		parse_again(r, buf_bytes(&r->relocated));
 	return &r->command;
+}
+
+const struct command_line *line_reader_next_any(struct line_reader *r)
+{
+	return line_reader_next(r, !line_reader_needs_status(r) ||
+				       r->commands.v.v[r->next].when == PASTED_IF_OK);
 }

@@ -19,10 +19,11 @@
 /* The bytes that @repeat and variables may add to a script. */
 enum { SCRIPT_EXPANSION_MAX = 1000 << 20 };
 
-/* Starts zeroed.  The caller may set the first two fields, and those of `commands` that say so. */
+/* Starts zeroed.  The caller may set the first three fields, and those of `commands` that say so. */
 struct line_reader {
 	const char *path; /* of the script, for `new --from`; NULL: it has none */
 	bool is_typed;	  /* by a person, who must be told of each line that is not a command */
+	bool has_own_commands; /* the caller parses them: of `command`, only the text is set */
 
 	struct command_line command; /* the one that line_reader_next returned last */
 	size_t count;		     /* commands in the line, whatever their conditions */
@@ -38,6 +39,7 @@ struct line_reader {
 	size_t next;
 	uint64_t repeated; /* bytes that @repeat has added */
 	bool is_output, has_commands;
+	bool follows_answer;		/* the previous line repeated a line of the output */
 	bool was_fronted, was_prompted; /* the fields of `pasted` before the line */
 	bool has_fronted, has_prompts;	/* some line of the script is so */
 	bool has_looked_ahead;		/* for prompts */
@@ -53,14 +55,19 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 /* Returns the line's next command whose condition holds, valid until the next call; NULL: none is
  * left.  succeeded: of the command that it returned before. */
 const struct command_line *line_reader_next(struct line_reader *r, bool succeeded);
+/* The same whatever its condition, for a caller that checks the commands before any runs. */
+const struct command_line *line_reader_next_any(struct line_reader *r);
 /* Call it with the output of a line's commands: a transcript may repeat that below the line. */
 void line_reader_printed(struct line_reader *r, struct bytes output);
 /* Skips a line of pasted output, for a prompt that must know before it asks for further lines.
  * False: it is none, and must be read. */
 bool line_reader_skip_output(struct line_reader *r, struct bytes line);
+/* The same without any guess: the line above repeated the last command's output, and so does this. */
+bool line_reader_skip_answer(struct line_reader *r, struct bytes line);
 /* Reports a blank line or a comment, for a caller that does not know what follows a line. */
 void line_reader_pass_gap(struct line_reader *r);
-/* Whether the line may be a transcript's output or prose, so that it is no error if it is invalid. */
+/* Whether the line may be a transcript's output or prose, so that it is no error if it is invalid.
+ * A mistyped command (mistyped.h) is neither. */
 bool line_reader_may_excuse(struct line_reader *r, struct bytes line, struct bytes following);
 /* Call it when the line that was read last is rejected, by the reader or by the mode.  True: the
  * script continues with the next line, and the reason has moved from err to r->note. */

@@ -176,7 +176,8 @@ bool pasted_is_prose(struct bytes line)
 
 	if (pasted_prompt(line) || !pasted_is_own(line) || pasted_has_any(line, "\n") ||
 	    bytes_find(line, BYTES("&&")) || bytes_find(line, BYTES("||")) ||
-	    bytes_find(line, BYTES("etcdctl ")) || bytes_is(first, "sleep"))
+	    bytes_find(line, BYTES("etcdctl ")) || bytes_is(first, "sleep") ||
+	    shell_opens_block(line))
 		return false;
 	bool command =
 	    (command_line_read(&l, line, &ignored) && !(l.row && l.row->group == GROUP_KEYS)) ||

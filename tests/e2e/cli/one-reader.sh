@@ -96,7 +96,7 @@ leaves 'b=2' '$ etcdctl get new --keys-only' 'new' 'put b 2'
 leaves 'b=2' '$ etcdctl get p --prefix' 'put b 2'
 
 # In a transcript, an invalid line is skipped with a note.
-for line in 'ptu c 3' 'Now write c:' "that's all" 'env' 'cat x | jq .'; do
+for line in 'ptu' 'hello world' 'but this is fine' 'Now write c:' "that's all" 'env' 'cat x | jq .'; do
 	printf '%s\n' '$ etcdctl put a 1' 'put b 2' "$line" 'put d 4' >s.scope
 	for mode in $modes; do
 		play "$mode" || complain "$mode fails on: $line ($(cat err))"
@@ -104,7 +104,26 @@ for line in 'ptu c 3' 'Now write c:' "that's all" 'env' 'cat x | jq .'; do
 		cat out err | grep -q 'note: this line was skipped' || complain "$mode skips silently: $line"
 	done
 done
-leaves 'a=1 c=3' 'etcdctl put a 1' 'ptu b 2' 'put c 3'
+leaves 'a=1 c=3' 'etcdctl put a 1' 'Get the key' 'Step 2' 'ten' 'put c 3'
+leaves 'a=1' '$ etcdctl put a 1' '$ etcdctl get other' 'other' 'bet 5'
+
+# A mistyped command is an error all the same.
+for line in 'parition S1' 'ptu b c' 'Put b 2' 'dorp w1' 'shwo store' 'memebr list' 'lease grnat 5' 'as A gte a' 'put b 1; kil1 S2'; do
+	is_rejected 'unknown command' 'etcdctl put a 1' 'put b 2' "$line"
+	is_rejected 'unknown command' '$ etcdctl put a 1' 'OK' "$line"
+done
+printf '%s\n' 'etcdctl put a 1' 'tnx' '' 'put b 2' '' 'get a' 'end' >s.scope
+for mode in $modes; do
+	play "$mode" && complain "$mode accepts a mistyped txn"
+	[ "$mode" = source ] || is "what $mode prints of a mistyped txn" "$(grep -c '^a$' out)" 0
+done
+
+# A block is read whole, also in a transcript.
+for first in 'etcdctl put a 1' '$ etcdctl put a 1'; do
+	leaves 'a=1 b=yes' "$first" txn 'value("a") = "1"' '' 'put b yes' '' 'del a' end
+	leaves 'a=1' "$first" 'watch -i' 'watch a' 'del a' end
+done
+leaves 'a=txn b=2' 'etcdctl put a txn' 'etcdctl get a' txn '' 'put b 2' '' 'del a' end
 
 # Commands that restart or end a script.
 leaves 'b=2' 'K=b' 'put a 1' 'new' 'put $K 2'
@@ -138,5 +157,21 @@ printf '%s\n' '# Mine' '#! exercise mine make' '$ etcdctl put k v' 'OK' '$ etcdc
 printf '%s\n' 'exercise mine' '$ etcdctl get k' 'k' 'v' 'get b && del c' >solution.txt
 try run --grade --exercises=. solution.txt
 has "$work/out" 'pass mine'
+
+# So does open, which has commands of its own.
+opened() # the status, the output, and the lines
+{
+	expected="$1 $2"
+	shift 2
+	got=$(printf '%s\n' "$@" | "$ETCDSCOPE" open s.db 2>err)
+	is "open of: $* ($(cat err))" "$? $(printf '%s' "$got" | tr '\n' ' ')" "$expected"
+}
+printf '%s\n' 'put a 1' 'put b "x y"' 'snapshot save s.db --to-host' | "$ETCDSCOPE" run - >/dev/null 2>&1
+opened 0 'a 1' 'K=a' 'get $K'
+opened 0 'a 1' 'get \' 'a'
+opened 0 'b x y' 'export K=b' 'get none &&' 'etcdctl get "$K"'
+opened 0 'a 1 b x y' '$ etcdctl get a' 'a' '1' '# a comment' '$ etcdctl get b' '| b' '| x y'
+opened 2 'b x y' txn '' 'get a' '' 'get a' end 'get b'
+opened 2 '' 'F=out' 'get a > $F'
 
 finish

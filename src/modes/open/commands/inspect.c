@@ -15,6 +15,9 @@ struct inspector *inspector_new(const char *format)
 	config_init(&cfg);
 	cfg.members = 1;
 	in->shell = shell_new(&cfg, NULL);
+	in->reader = (struct line_reader){.is_typed = true,
+					  .has_own_commands = true,
+					  .commands.expansion_limit = SCRIPT_EXPANSION_MAX};
 	if (format)
 		in->shell->format = format;
 	return in;
@@ -152,6 +155,7 @@ void inspector_free(struct inspector *in)
 		source_free(in->sources[i]);
 	}
 	buf_free(&in->unreadable);
+	line_reader_free(&in->reader);
 	keyring_free(in->keyring);
 	shell_free(in->shell);
 	free(in);

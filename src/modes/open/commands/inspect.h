@@ -4,6 +4,7 @@
 #ifndef INSPECT_INSPECT_H
 #define INSPECT_INSPECT_H
 
+#include "session/script/line_reader.h"
 #include "shell/output/output_parts.h"
 #include "datadir/member/parting.h"
 #include "modes/open/commands/file_store.h"
@@ -31,6 +32,7 @@ struct inspector {
 	bool script_failed;	/* a piped command was rejected, so no file may be written */
 	struct buf unreadable;	/* a line for each database of an archive that is not a source */
 	size_t told_unreadable; /* as `told` */
+	struct line_reader reader;
 	/* Reads etcdctl's flags and prints in its forms; its cluster is never asked. */
 	struct shell *shell;
 	/* Appends a view of the screen as text; false: there is none of that name.  May be NULL. */

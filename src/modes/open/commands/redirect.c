@@ -41,7 +41,9 @@ enum inspect_result inspector_run(struct inspector *in, struct bytes line,
 
 	if (!split_redirection(&line, &path))
 		return query_run_line(in, line, output, message);
-	if (!inspector_may_write(in, buf_str(&path), message)) {
+	if (strchr(buf_str(&path), '$'))
+		buf_puts(message, "a variable cannot name the file after >: write its name");
+	if (strchr(buf_str(&path), '$') || !inspector_may_write(in, buf_str(&path), message)) {
 		buf_free(&path);
 		return INSPECT_REFUSED;
 	}

@@ -1,5 +1,4 @@
 /* From a line to its command; help and completion, which read the same rows. */
-#include "shell/paste/paste.h"
 #include "modes/open/commands/query.h"
 #include "shell/interpreter/help/lookup.h"
 #include "etcd/api/version.h"
@@ -303,38 +302,39 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 	return q.result;
 }
 
-/* Does the line begin with a command that the simulator's reader of pasted lines does not know? */
-static bool is_own(struct bytes text)
-{
-	struct buf ignored = {0};
-	struct words line = {0};
-	size_t used;
-	const struct reader *r = words_cut(&line, text, &ignored)
-				     ? find_reader(line.words.v, line.words.n, &used, &ignored)
-				     : NULL;
+/* Passes output on, and keeps its first page, which a pasted transcript may repeat. */
+struct tee {
+	struct inspector_output output;
+	struct buf start;
+};
 
-	words_free(&line);
-	buf_free(&ignored);
-	return r && !is_of_etcdctl(r);
+static bool put_tee(void *arg, struct bytes text)
+{
+	enum { BYTES_KEPT = 16 << 10 };
+	struct tee *tee = arg;
+	size_t room = BYTES_KEPT - tee->start.n;
+
+	buf_add(&tee->start, text.p, text.n < room ? text.n : room);
+	return tee->output.put(tee->output.arg, text);
 }
 
 enum inspect_result query_run_line(struct inspector *in, struct bytes line,
 				   struct inspector_output output, struct buf *message)
 {
-	struct pasted_commands commands = {0};
-	struct pasted variables = {0};
+	struct line_reader *reader = &in->reader;
+	struct tee tee = {.output = output};
+	enum inspect_result result = INSPECT_OK;
 
+	in->shell->exit_status = STATUS_OK;
 	if (bytes_starts(line, BYTES("#")))
 		return INSPECT_OK;
-	if (pasted_is_plain(line) || is_own(line))
-		return run_command(in, line, output, message);
-	enum inspect_result result =
-	    pasted_read(&variables, line, &commands, message) ? INSPECT_OK : INSPECT_REFUSED;
-	for (size_t next = 0;
-	     result == INSPECT_OK && pasted_next(&commands, &next, !in->shell->exit_status, &line);)
-		result = run_command(in, line, output, message);
-	pasted_commands_free(&commands);
-	pasted_free(&variables);
+	if (!line_reader_read(reader, line, BYTES(""), false, message))
+		result = INSPECT_REFUSED;
+	while (result == INSPECT_OK && line_reader_next(reader, !in->shell->exit_status))
+		result = run_command(in, reader->command.text,
+				     (struct inspector_output){put_tee, &tee}, message);
+	line_reader_printed(reader, buf_bytes(&tee.start));
+	buf_free(&tee.start);
 	return result;
 }
 

@@ -1,0 +1,17 @@
+/* Tells a mistyped command from the prose and the pasted values of a transcript, which are skipped. */
+#ifndef SESSION_SCRIPT_MISTYPED_H
+#define SESSION_SCRIPT_MISTYPED_H
+
+#include "base/bytes.h"
+
+enum mistyped {
+	MISTYPED_NO,
+	MISTYPED_COMMAND, /* "parition S1", "lease grnat 5" */
+	MISTYPED_BLOCK	  /* "tnx": the lines below it were not meant as commands */
+};
+
+/* Whether the line has an unknown command that a correction of its name would turn into one with valid
+ * arguments, or into one that opens a block. */
+enum mistyped line_is_mistyped(struct bytes line);
+
+#endif
