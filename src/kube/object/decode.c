@@ -15,11 +15,10 @@
 #include "kube/object/shape.h"
 #include "base/go/quote.h"
 #include "base/go/number.h"
-#include "kube/object/all_shapes.h"
 #include "kube/object/raw_field.h"
 
 struct decoder {
-	const struct shape *(*inside)(const struct shape *field); /* of the table in use */
+	unsigned skipped; /* SHAPE_OTHER_RELEASE, or 0 */
 	bool keeps_unknown;
 	const char *at;			/* the field that is being read */
 	const struct shape *within;	/* its message */
@@ -197,7 +196,7 @@ static cJSON *read_value(struct decoder *d, const struct shape *field, struct pb
 		if (field->type < SHAPE_MESSAGE)
 			node = read_wrapped(field->type, f.bytes);
 		else
-			read_message(d, d->inside(field), f.bytes, node = cJSON_CreateObject());
+			read_message(d, shape_inside(field), f.bytes, node = cJSON_CreateObject());
 		d->damaged |= !node;
 		return node;
 	}
@@ -225,18 +224,23 @@ static void read_element(struct decoder *d, const struct shape *field, struct pb
 static void read_field(struct decoder *d, const struct shape *field, struct pb_field f, cJSON *to)
 {
 	if (field->flags & SHAPE_INLINE)
-		read_message(d, d->inside(field), f.bytes, to);
+		read_message(d, shape_inside(field), f.bytes, to);
 	else if (field->flags & (SHAPE_LIST | SHAPE_MAP))
 		read_element(d, field, f, to);
 	else if (field->flags & (SHAPE_IF_SET | SHAPE_SHOWN) || f.value || f.bytes.n)
 		cJSON_AddItemToObjectCS(to, field->name, read_value(d, field, f));
 }
 
+static uint64_t bit_of(const struct shape *message, const struct shape *field)
+{
+	return UINT64_C(1) << (field - message - 1);
+}
+
 /* What JSON shows of the fields that the message did not have. */
 static void add_absent(struct decoder *d, const struct shape *message, uint64_t seen, cJSON *to)
 {
-	shape_each (field, message) {
-		if (seen >> field->place & 1 || !(field->flags & (SHAPE_SHOWN | SHAPE_INLINE)))
+	shape_each_but (field, message, d->skipped) {
+		if (seen & bit_of(message, field) || !(field->flags & (SHAPE_SHOWN | SHAPE_INLINE)))
 			continue;
 		if (field->flags & SHAPE_OPTIONAL)
 			cJSON_AddItemToObjectCS(to, field->name, cJSON_CreateNull());
@@ -278,13 +282,16 @@ static void read_message(struct decoder *d, const struct shape *message, struct 
 		d->within = message;
 		d->damaged = pb_next(&in, &f) != PB_FIELD;
 		field = numbered(message, field, f.number);
+		if (field && field->flags & d->skipped)
+			field = NULL;
 		if (!field && !d->damaged && (f.value || f.bytes.n))
 			read_unknown(d, f, to);
 		if (!field || d->damaged)
 			continue;
-		bool twice = seen >> field->place & 1 && !(field->flags & (SHAPE_LIST | SHAPE_MAP));
+		bool twice =
+		    seen & bit_of(message, field) && !(field->flags & (SHAPE_LIST | SHAPE_MAP));
 		d->damaged = twice || f.wire != (shape_is_varint(field) ? 0 : 2);
-		seen |= UINT64_C(1) << field->place;
+		seen |= bit_of(message, field);
 		if (!d->damaged)
 			read_field(d, field, f, to);
 	}
@@ -320,20 +327,20 @@ static cJSON *read_kind(struct decoder *d, const struct shape *kind, struct byte
 	return object;
 }
 
-/* The simulated release's table comes first, so that its objects print exactly as it prints them. */
+/* The simulated release's fields come first, so that its objects print exactly as it prints them. */
 static cJSON *read_envelope(struct bytes value, struct object_head head, bool keeps_unknown,
 			    struct buf *note)
 {
 	struct bytes envelope = behind(value, OBJECT_MAGIC.n);
 	const struct shape *kind = shape_of_kind(head.api_version, head.kind);
-	struct decoder d = {.inside = shape_inside, .keeps_unknown = keeps_unknown};
+	struct decoder d = {.skipped = SHAPE_OTHER_RELEASE, .keeps_unknown = keeps_unknown};
 	cJSON *object = read_kind(&d, kind ? kind : shape_of_any_kind(), envelope, head);
 	const struct shape *wider =
-	    !kind || d.unknown ? all_shapes_of_kind(head.api_version, head.kind) : NULL;
+	    !kind || d.unknown ? shape_of_stored_kind(head.api_version, head.kind) : NULL;
 
 	if (wider) {
 		cJSON_Delete(object);
-		d = (struct decoder){.inside = all_shapes_inside, .keeps_unknown = keeps_unknown};
+		d = (struct decoder){.keeps_unknown = keeps_unknown};
 		object = read_kind(&d, wider, envelope, head);
 	}
 	if (!d.damaged) {

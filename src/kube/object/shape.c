@@ -1,4 +1,4 @@
-/* fields.def is read three times: for the row of each message, for the rows, and for the kinds. */
+/* fields.def is read four times: for the row of each message, for the rows, and for each list of kinds. */
 #include "kube/object/shape.h"
 
 #include <ctype.h>
@@ -12,15 +12,17 @@ enum {
 	MERGE = SHAPE_MERGE,
 	KEY = SHAPE_KEY,
 	RETAIN = SHAPE_RETAIN,
+	OTHER_RELEASE = SHAPE_OTHER_RELEASE,
 };
 
-#define KIND(kind, api_version) MESSAGE(kind)
+#define SIMULATED_KIND(...)
+#define OTHER_KIND(...)
 #define JOIN(a, b) a##b
 #define ROW(line) JOIN(ROW_, line)
 
 enum {
 	BEFORE_ROWS = SHAPE_MESSAGE - 1,
-#define MESSAGE(message) SHAPE_##message,
+#define MESSAGE(message, title) SHAPE_##message,
 #define FIELD(...) ROW(__LINE__),
 #include "kube/object/fields.def"
 #undef MESSAGE
@@ -28,35 +30,55 @@ enum {
 };
 
 static const struct shape rows[] = {
-#define MESSAGE(message) {.name = #message},
+#define MESSAGE(message, title) {.name = #title},
 #define FIELD(number, name, type, flags, place, go) {#name, go, SHAPE_##type, flags, number, place},
 #include "kube/object/fields.def"
 #undef MESSAGE
 #undef FIELD
-#undef KIND
     {0},
 };
 
-static const struct {
-	const char *api_version;
+struct kind {
+	const char *api_version; /* NULL ends a list */
 	const struct shape *message;
-} kinds[] = {
-#define KIND(kind, api_version) {api_version, &rows[SHAPE_##kind - SHAPE_MESSAGE]},
-#define MESSAGE(message)
-#define FIELD(...)
-#include "kube/object/fields.def"
 };
+
+#define MESSAGE(...)
+#define FIELD(...)
+#define KIND(message, api_version) {api_version, &rows[SHAPE_##message - SHAPE_MESSAGE]},
+
+static const struct kind simulated_kinds[] = {
+#undef SIMULATED_KIND
+#define SIMULATED_KIND KIND
+#include "kube/object/fields.def"
+    {0},
+};
+
+static const struct kind stored_kinds[] = {
+#undef OTHER_KIND
+#define OTHER_KIND KIND
+#include "kube/object/fields.def"
+    {0},
+};
+
+static const struct shape *find_kind(const struct kind *k, struct bytes api_version,
+				     struct bytes kind)
+{
+	for (; kind.n && k->api_version; k++)
+		if (kind.p[0] == k->message->name[0] && bytes_is(kind, k->message->name) &&
+		    bytes_is(api_version, k->api_version))
+			return k->message;
+	return NULL;
+}
 
 const struct shape *shape_of_kind(struct bytes api_version, struct bytes kind)
 {
-	for (size_t i = 0; kind.n && i < sizeof kinds / sizeof *kinds; i++) {
-		const struct shape *message = kinds[i].message;
+	return find_kind(simulated_kinds, api_version, kind);
+}
 
-		if (kind.p[0] == message->name[0] && bytes_is(kind, message->name) &&
-		    bytes_is(api_version, kinds[i].api_version))
-			return message;
-	}
-	return NULL;
+const struct shape *shape_of_stored_kind(struct bytes api_version, struct bytes kind)
+{
+	return find_kind(stored_kinds, api_version, kind);
 }
 
 const struct shape *shape_of_object(const cJSON *object)

@@ -3,6 +3,9 @@
  * A message is a row with its name, followed by a row for each field in the order of their protobuf
  * numbers.  Whatever depends on the shape of an object walks this table: decoding, encoding, checking
  * a manifest, patching, hashing a template.
+ *
+ * The table has every kind and version that Kubernetes 1.20 to 1.36 stores.  Only decoding sees those
+ * that are not simulated, and the fields that the simulated release lacks.
  */
 #ifndef OBJECT_SHAPE_H
 #define OBJECT_SHAPE_H
@@ -21,7 +24,7 @@ enum shape_type {
 	SHAPE_QUANTITY,
 	SHAPE_INT_OR_STRING,
 	SHAPE_JSON,
-	SHAPE_STRINGS, /* a list of them; only in all_shapes.h */
+	SHAPE_STRINGS, /* a list of them; in no simulated kind */
 	SHAPE_MESSAGE, /* plus the row of the message */
 };
 
@@ -30,11 +33,12 @@ enum shape_flag {
 	SHAPE_IF_SET = 1,
 	SHAPE_LIST = 2,
 	SHAPE_MAP = 4,
-	SHAPE_SHOWN = 8,    /* JSON has it even if it is zero or absent (no omitempty) */
-	SHAPE_INLINE = 16,  /* JSON has its fields in its place */
-	SHAPE_MERGE = 32,   /* a patch merges this list, element by element */
-	SHAPE_KEY = 64,	    /* by this field of the elements */
-	SHAPE_RETAIN = 128, /* its fields exclude each other: a patch says which ones stay */
+	SHAPE_SHOWN = 8,	   /* JSON has it even if it is zero or absent (no omitempty) */
+	SHAPE_INLINE = 16,	   /* JSON has its fields in its place */
+	SHAPE_MERGE = 32,	   /* a patch merges this list, element by element */
+	SHAPE_KEY = 64,		   /* by this field of the elements */
+	SHAPE_RETAIN = 128,	   /* its fields exclude each other: a patch says which ones stay */
+	SHAPE_OTHER_RELEASE = 256, /* the simulated release lacks it */
 	SHAPE_OPTIONAL = SHAPE_IF_SET | SHAPE_LIST | SHAPE_MAP,
 };
 
@@ -43,13 +47,24 @@ struct shape {
 	/* Within a pod template: "Name:type" in Go, each part only if it cannot be derived. */
 	const char *go;
 	uint16_t type;
-	uint8_t flags;
+	uint16_t flags;
 	uint8_t number; /* 0: the row of a message */
-	uint8_t place;	/* in Go's struct */
+	uint8_t place;	/* in Go's struct, if it is simulated */
 };
 
-#define shape_each(field, message)                                                                 \
-	for (const struct shape *field = (message) + 1; field->number; field++)
+/* The field after a row that has none of the `skipped` flags.  Its number is 0 if there is none. */
+static inline const struct shape *shape_next(const struct shape *row, unsigned skipped)
+{
+	do
+		row++;
+	while (row->flags & skipped);
+	return row;
+}
+
+#define shape_each_but(field, message, skipped)                                                    \
+	for (const struct shape *field = shape_next(message, skipped); field->number;              \
+	     field = shape_next(field, skipped))
+#define shape_each(field, message) shape_each_but (field, message, SHAPE_OTHER_RELEASE)
 
 static inline bool shape_is_varint(const struct shape *field)
 {
@@ -62,9 +77,11 @@ static inline cJSON *shape_value(const struct shape *field, const cJSON *node)
 	return tree_get(field->flags & SHAPE_INLINE ? node : tree_entry(node, field->name), "");
 }
 
-/* The message of a kind, or of an object's apiVersion and kind; NULL: the table lacks it. */
+/* The message of a kind, or of an object's apiVersion and kind; NULL: it is not simulated. */
 const struct shape *shape_of_kind(struct bytes api_version, struct bytes kind);
 const struct shape *shape_of_object(const cJSON *object);
+/* The same for any kind of the table. */
+const struct shape *shape_of_stored_kind(struct bytes api_version, struct bytes kind);
 /* The message that every kind begins with: its metadata. */
 const struct shape *shape_of_any_kind(void);
 const struct shape *shape_of_pod_template(void);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""kube-fields.py KUBECTL >src/kube/object/fields.def: the table of the fields of Kubernetes' objects.
+"""kube-fields.py KUBECTL: lists the fields of the simulated kinds, for kube-all-fields.py.
 
 A Go program carries a description of its structs, tags included.  kubectl's has all that the table needs in one
 place: protobuf numbers, JSON names, omitempty, the rules for patches.  KUBECTL is a 64-bit ELF file of Go 1.24.
