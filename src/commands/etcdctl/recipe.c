@@ -54,7 +54,7 @@ static void end_session(struct shell *s, struct job *k)
 
 	j->expired = true;
 	j->lost_lease = recipe(j)->lease;
-	command_close_lease_stream(s, j);
+	command_close_lease_stream(s, &j->lease_stream);
 	if (j->turn)
 		sleepers_wake(&s->sleepers, j->turn);
 }
@@ -106,7 +106,7 @@ static void keep_alive(struct shell *s, struct job *j, int64_t ttl)
 	k->user = j->user;
 	k->deadline_ms = s->w->now_ms;
 	keep_alive_set_deadline(s, k, ttl * 1000);
-	command_open_lease_stream(s, j, own->lease);
+	j->lease_stream = command_open_lease_stream(s, j, own->lease);
 	send_renewal(s, k, j->lease_stream);
 	shell_add_background(s, k);
 }
@@ -248,6 +248,7 @@ static void next_older(struct shell *s, struct job *j)
 	if (command_failed(s, j, j->results[0], STATUS_ERROR))
 		return;
 	if (r->range.n == 0) {
+		recipe(j)->before = (struct bytes){0};
 		ask_for_key(s, j, have_it);
 		return;
 	}
@@ -301,6 +302,8 @@ static void released(struct shell *s, struct job *j)
 	command_end(j);
 	if (recipe(j)->error)
 		command_fail(s, j, STATUS_ERROR, "%s", error_text(recipe(j)->error));
+	else if (recipe(j)->before.n && j->results[0]->error) /* it was interrupted while waiting */
+		command_fail(s, j, STATUS_ERROR, "%s", error_text(ERR_CANCELED));
 	else if (!j->after) /* else the command that ran under the lock has failed first */
 		command_failed(s, j, j->results[0], STATUS_ERROR);
 }

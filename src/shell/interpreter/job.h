@@ -57,6 +57,7 @@ struct job {
 	struct bytes shown[MEMBERS_MAX]; /* the endpoints as typed */
 	uint32_t connection;		 /* of its keep-alives, closed when it ends; 0: none */
 	uint32_t lease_stream;		 /* that it has opened, likewise; 0: none */
+	uint32_t inner_lease_stream;	 /* of a `lease keep-alive` that runs under its lock */
 	uint32_t relay;			 /* see command_watch; 0: none */
 	uint32_t watcher;		 /* that it names, or waits for in WAIT_WATCHER */
 	/* The command's own: lines that watch -i has not read yet, a password, a file's name. */

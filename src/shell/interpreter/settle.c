@@ -21,7 +21,8 @@
 /* An ended job's memory is the next one's. */
 void shell_recycle(struct shell *s, struct job *j)
 {
-	command_close_lease_stream(s, j);
+	command_close_lease_stream(s, &j->lease_stream);
+	command_close_lease_stream(s, &j->inner_lease_stream);
 	command_unwatch(s, j);
 	if (j->connection)
 		sim_disconnect(s->w, j->connection);

@@ -2,21 +2,19 @@
 
 #include "sim/cluster/client/endpoint.h"
 
-void command_open_lease_stream(struct shell *s, struct job *j, int64_t lease)
+uint32_t command_open_lease_stream(struct shell *s, const struct job *j, int64_t lease)
 {
 	struct call_options o = {.command = j->command, .nendpoints = j->nshown};
 
-	command_close_lease_stream(s, j);
 	memcpy(o.endpoints, j->endpoints, sizeof o.endpoints);
-	if (!endpoint_real(s->w))
-		j->lease_stream = sim_open_lease_stream(s->w, lease, &o);
+	return endpoint_real(s->w) ? 0 : sim_open_lease_stream(s->w, lease, &o);
 }
 
-void command_close_lease_stream(struct shell *s, struct job *j)
+void command_close_lease_stream(struct shell *s, uint32_t *stream)
 {
-	if (j->lease_stream)
-		sim_close_lease_stream(s->w, j->lease_stream);
-	j->lease_stream = 0;
+	if (*stream)
+		sim_close_lease_stream(s->w, *stream);
+	*stream = 0;
 }
 
 static bool has_note(const struct shell *s, const struct job *j)

@@ -40,13 +40,19 @@ int64_t keep_alive_next_ms(const struct shell *s, const struct job *j, int64_t t
 
 static void answer_again(struct shell *s, struct job *j);
 
+/* Under a lock, the job's first stream belongs to the session. */
+static uint32_t *stream_of(struct job *j)
+{
+	return j->after ? &j->inner_lease_stream : &j->lease_stream;
+}
+
 static void send(struct shell *s, struct job *j, void (*resume)(struct shell *, struct job *))
 {
 	struct request *req = command_request(s, REQ_LEASE_KEEP_ALIVE);
 
 	req->keep_alive.id = j->id;
 	j->ncalls = 0;
-	command_call_on_stream(s, j, req, j->lease_stream, resume);
+	command_call_on_stream(s, j, req, *stream_of(j), resume);
 }
 
 static bool is_gone(const struct response *r)
@@ -92,7 +98,7 @@ static void answer_again(struct shell *s, struct job *j)
 
 	if (is_gone(r) || s->w->now_ms >= j->deadline_ms) {
 		give_up(s, j);
-	} else if (r->error != ERR_NONE && j->lease_stream) {
+	} else if (r->error != ERR_NONE && *stream_of(j)) {
 		renew(s, j); /* it waits until the stream is open again */
 	} else if (r->error != ERR_NONE) {
 		command_wait(j, again < j->deadline_ms ? again : j->deadline_ms, renew);
@@ -118,7 +124,7 @@ static void lease_keep_alive_run(struct shell *s, struct job *j, const struct pa
 	keep_alive_set_deadline(s, j, FIRST_ANSWER_MS);
 	j->timeout_ms = once ? INT64_MAX : j->deadline_ms - s->w->now_ms;
 	if (!once)
-		command_open_lease_stream(s, j, j->id);
+		*stream_of(j) = command_open_lease_stream(s, j, j->id);
 	send(s, j, once ? answer_once : answer_again);
 }
 
