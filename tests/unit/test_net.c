@@ -295,13 +295,30 @@ static void silence_is_noticed(void **state)
 	struct talk k = TALK("seed 1");
 
 	(void)state;
+	sim_cut(k.w, 1, LINK_CLIENT, true);
+	uint64_t write = ask_for(&k, (struct request){.kind = REQ_PUT, .put = {.key = BYTES("a")}},
+				 1, INT64_MAX);
+	wait_ms(&k, 15999);
+	assert_string_equal(outcome(&k, write), "...");
+	wait_ms(&k, 1);
+	assert_string_equal(outcome(&k, write),
+			    "rpc error: code = Unavailable desc = transport is closing");
+	talk_end(&k);
+}
+
+/* That takes only 6 s if a request is not acknowledged (conformance/clients, unlock-is-cut-off). */
+static void an_unacknowledged_request_is_noticed_sooner(void **state)
+{
+	struct talk k = TALK("seed 1");
+
+	(void)state;
 	sim_cut(k.w, LINK_CLIENT, 1, false);
 	uint64_t write = ask_for(&k, (struct request){.kind = REQ_PUT, .put = {.key = BYTES("a")}},
 				 1, INT64_MAX);
 	uint64_t read = ask_for(
 	    &k, (struct request){.kind = REQ_RANGE, .range = {.range = {.key = BYTES("a")}}}, 0,
 	    INT64_MAX);
-	wait_ms(&k, 15999);
+	wait_ms(&k, 5999);
 	assert_string_equal(outcome(&k, write), "...");
 	assert_string_equal(outcome(&k, read), "...");
 	wait_ms(&k, 1);
@@ -450,6 +467,7 @@ int main(void)
 	    cmocka_unit_test(a_lost_request_is_never_done_and_a_lost_reply_is_unknown),
 	    cmocka_unit_test(a_write_that_has_left_is_done_though_its_client_gave_up),
 	    cmocka_unit_test(silence_is_noticed),
+	    cmocka_unit_test(an_unacknowledged_request_is_noticed_sooner),
 	    cmocka_unit_test(a_reply_on_its_way_comes_though_its_member_has_died),
 	    cmocka_unit_test(a_watcher_misses_nothing),
 	    cmocka_unit_test(a_watcher_of_a_member_that_is_out_of_reach),
