@@ -167,6 +167,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: random      random commands [N=1000 SEED= ETCD=3.5]
 #real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
 #real: streams     watches, keep-alives and locks under packet loss; needs root [ONLY=PATTERN N=1]
+#real: whatif      cells of whatif for a keep-alive, a lock and two reads; needs root
 #real: exercises   solutions of the make and repair exercises, on clusters [ETCD=]
 #real: safe        safe programs and the outcomes of a put, on a cluster that stalls [N=3 ETCD=]
 #real: proxy       random scripts through `etcd grpc-proxy` [N=200 SEED= ETCD=]
@@ -186,6 +187,8 @@ real-cluster: etcd-$(ETCD)
 	@tests/live/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
 real-streams: etcd-3.5
 	@$(python) tests/live/real/client_faults.py $(call with_etcd,3.5) --runs=$(or $(N),1) $(if $(ONLY),'$(ONLY)')
+real-whatif: etcd-3.5
+	@$(python) tests/live/real/whatif_cells.py $(call with_etcd,3.5)
 real-exercises: etcd-$(ETCD)
 	@tests/live/real/exercises.sh build/exercises $(call with_etcd,$(ETCD)) --clusters=3
 real-safe: etcd-$(ETCD)
@@ -214,7 +217,7 @@ real-recovery: etcd-3.5
 #bench: bounds        make today's instruction counts the limits
 #bench: screen        CPU time and output of an animation frame and of a key
 #bench: exercises     the search for exactly-once, and grading a class [STUDENTS=30]
-#bench: whatif        the table of a put, also with 100,000 keys
+#bench: whatif        the tables of a put, of two commands, and the slowest ones
 #bench: open          `open` on a 1 GiB snapshot [SNAPSHOT=FILE.db]
 #bench: serve         `serve` under h2load [SECONDS=600]
 #bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]

@@ -88,6 +88,8 @@ static const char *find_separator(struct bytes text)
 			return rest.p;
 		if (rest.p[0] == '"' || rest.p[0] == '\'')
 			i += words_quoted_length(rest) - 1;
+		else if (bytes_starts(rest, BYTES("\\\n")))
+			i++;
 	}
 	return NULL;
 }
@@ -287,12 +289,11 @@ const struct command_row cmd_whatif = {
     .summary = "Shows every outcome of a command under a single fault",
     .description =
 	"Before and after each event of the command, each member is killed, powered off or "
-	"partitioned, or the client is cut off. The fault outlasts the client's timeout and the "
-	"leases that the table follows. A second command runs before the repair. Without a "
-	"command, whatif takes the last one that sent a request or advanced the clock. A long "
-	"`wait` has about ten rows, named by their times. whatif changes nothing, makes at most "
-	"5,000 "
-	"runs, and is no proof: it tries one timing.",
+	"partitioned, or the client is cut off. The fault outlasts the client's timeout, and TTLs "
+	"of up to 60 s. A second command runs before the repair. Without a command, whatif takes "
+	"the last one that sent a request or advanced the clock. A long `wait` has about ten rows, "
+	"named by their times. whatif changes nothing, makes at most 5,000 runs, and is no proof: "
+	"it tries one timing.",
     .example = "whatif put k v",
     .arguments = "@command",
     .flags = flags,

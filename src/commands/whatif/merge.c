@@ -199,6 +199,11 @@ static void put_one_of(struct buf *out, unsigned members)
 	put_members(out, members);
 }
 
+static enum injected_kind first_kind(unsigned kinds)
+{
+	return (enum injected_kind)__builtin_ctz(kinds);
+}
+
 static const char *verb_of(enum injected_kind kind)
 {
 	static const char *const verbs[] = {[INJECT_KILL] = "kill",
@@ -238,7 +243,7 @@ static void name_column(struct whatif_column *c, const struct group *g, const st
 	if (others & (others - 1))
 		buf_puts(&c->header[2], "or any fault");
 	else if (others)
-		buf_printf(&c->header[2], "or %s", verb_of(__builtin_ctz(others)));
+		buf_printf(&c->header[2], "or %s", verb_of(first_kind(others)));
 }
 
 static bool changes_nothing(const struct whatif *w, size_t fault)
@@ -267,8 +272,7 @@ static unsigned harmless_members(const struct whatif *w)
 static void put_group(struct buf *out, const struct group *g)
 {
 	for (unsigned left = g->kinds; left; left &= left - 1)
-		buf_printf(out, "%s%s ", left == g->kinds ? "" : "or ",
-			   verb_of(__builtin_ctz(left)));
+		buf_printf(out, "%s%s ", left == g->kinds ? "" : "or ", verb_of(first_kind(left)));
 	put_targets(out, g);
 }
 

@@ -214,6 +214,8 @@ static uint16_t unaffected_members(const struct plan *p, const struct observer *
 		involved |= w->calls.v[i].state == CALL_OPEN ? 1U << w->calls.v[i].at : 0;
 	for (size_t i = 0; i < w->watches.n; i++)
 		involved |= 1U << w->watches.v[i].at;
+	for (size_t i = 0; i < w->relays.n; i++)
+		involved |= 1U << w->relays.v[i].at;
 	return (uint16_t)~involved;
 }
 

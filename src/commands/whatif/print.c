@@ -9,8 +9,9 @@
 
 enum { TITLE_BYTES = 48, GAP = 2, LINE_COLUMNS = 80 };
 
-static void put_command(struct buf *out, const struct buf *command, size_t bytes)
+void whatif_put_title(struct buf *out, const struct whatif *w, size_t index, size_t bytes)
 {
+	const struct buf *command = &w->commands[index].text;
 	size_t n = strcspn(buf_str(command), "\n");
 
 	if (n > bytes)
@@ -18,15 +19,6 @@ static void put_command(struct buf *out, const struct buf *command, size_t bytes
 			n--;
 	text_safe(out, (struct bytes){command->p, n}, false);
 	buf_puts(out, n < command->n ? "..." : "");
-}
-
-void whatif_put_title(struct buf *out, const struct whatif *w, size_t bytes)
-{
-	put_command(out, &w->commands[WHATIF_FIRST].text, bytes);
-	if (whatif_has_second(w)) {
-		buf_puts(out, "; ");
-		put_command(out, &w->commands[WHATIF_SECOND].text, bytes);
-	}
 }
 
 void whatif_put_address(struct buf *out, const struct whatif *w, size_t row, size_t column)
@@ -55,14 +47,14 @@ static void put_introduction(struct buf *out, const struct whatif *w)
 	struct buf text = {0};
 
 	buf_puts(&text, "A fault hits `");
-	put_command(&text, &w->commands[WHATIF_FIRST].text, TITLE_BYTES);
+	whatif_put_title(&text, w, WHATIF_FIRST, TITLE_BYTES);
 	buf_puts(&text, "` and lasts ");
 	time_put_clock(&text, w->fault_ms);
 	if (whatif_has_second(w)) {
 		buf_puts(&text, ". After ");
 		time_put_clock(&text, w->second_ms);
 		buf_puts(&text, " of it, `");
-		put_command(&text, &w->commands[WHATIF_SECOND].text, TITLE_BYTES);
+		whatif_put_title(&text, w, WHATIF_SECOND, TITLE_BYTES);
 		buf_puts(&text, "` starts");
 	}
 	buf_printf(&text, ". A cell says %s.", buf_str(&w->subject));

@@ -277,7 +277,7 @@ static void draw_header_bar(const struct scene *s, struct canvas *c, const struc
 	buf_puts(&left, "etcdscope  what if a fault of ");
 	time_put_clock(&left, w->fault_ms);
 	buf_puts(&left, " hits  ");
-	whatif_put_title(&left, w, TEXT_COLUMNS_MAX);
+	whatif_put_title(&left, w, WHATIF_FIRST, TEXT_COLUMNS_MAX);
 	if (player_steps(s->p))
 		buf_printf(&right, "step %zu/%zu  ", player_step_number(s->p), player_steps(s->p));
 	buf_printf(&right, "etcd %u.%u", version / 10, version % 10);
@@ -298,6 +298,20 @@ static void draw_frame_title(struct canvas *c, int y, const char *name, const ch
 			       false);
 		canvas_puts(c, x, y, STYLE_HINT, " ");
 	}
+}
+
+static void draw_subject(struct canvas *c, const struct whatif *w)
+{
+	struct buf text = {0};
+
+	if (whatif_has_second(w)) {
+		buf_puts(&text, "then `");
+		whatif_put_title(&text, w, WHATIF_SECOND, TEXT_COLUMNS_MAX);
+		buf_puts(&text, "`: ");
+	}
+	buf_put_bytes(&text, buf_bytes(&w->subject));
+	draw_frame_title(c, 1, "WHAT IF", buf_str(&text));
+	buf_free(&text);
 }
 
 /* The same for all cells, so that the table does not move with the selection. */
@@ -379,7 +393,7 @@ static void draw_framed(const struct scene *s, struct canvas *c, const struct wh
 		text = min_int(beside_gaps, max_int(text + 1, inside / 4));
 	text = min_int(text, inside / 2);
 	draw_frame(c, (struct rect){0, 1, c->columns, bottom - 1}, STYLE_RULE);
-	draw_frame_title(c, 1, "WHAT IF", buf_str(&w->subject));
+	draw_subject(c, w);
 	int y = draw_table(s, c, w, (struct rect){MARGIN, 2, width + 1, inside - text}, &position);
 	canvas_fill(c, (struct rect){1, y, c->columns - 2, 1}, STYLE_RULE, GLYPH_RULE);
 	canvas_puts(c, 0, y, STYLE_RULE, "├");

@@ -89,7 +89,7 @@ static void a_second_command_does_not_run(void **state)
 
 	(void)state;
 	press(s, ":put a kept\rwhatif put b 1; del a\r");
-	assert_shows(s, "the result of each command");
+	assert_shows(s, "then `del a`: the result of each command");
 	press(s, "q:whatif put b 1 && del a\r");
 	assert_shows(s, "whatif takes one command");
 	press(s, "\025get a --print-value-only\r");
