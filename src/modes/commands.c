@@ -107,6 +107,7 @@ static const struct command_row *const command_table[] = {
     &cmd_why,
     &cmd_whatif,
     &cmd_jobs,
+    &cmd_leader,
     &cmd_check,
     &cmd_diff,
     &cmd_deleted,

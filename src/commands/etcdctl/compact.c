@@ -31,6 +31,7 @@ static void compact_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (!go_parse_int(p->args.v[0], 10, &j->id, &s->scratch->message)) {
+		j->cause.kind = CAUSE_BAD_NUMBER;
 		command_fail_message(s, j, STATUS_ERROR);
 		j->rejected = true;
 		return;

@@ -38,6 +38,7 @@ static void defrag_dir(struct shell *s, struct job *j, struct bytes dir)
 		s->exit_status = STATUS_ERROR;
 		break;
 	case DEFRAG_MISSING:
+		j->cause.kind = world_file(s->w, dir) ? CAUSE_NONE : CAUSE_NO_FILE;
 		if (etcd_has(s->w->cfg.etcd_version, ETCDUTL_DEFRAG_CHECKS_FILE)) {
 			command_fail(
 			    s, j, STATUS_ERROR,

@@ -61,7 +61,7 @@ static void run_subcommand(struct shell *s, struct job *j, const struct command_
 			     row->name);
 		command_hint_version(s, "etcdutl ", row->name, row->since);
 	} else if (!parse(&p, row, line->args.v, line->args.n, &s->scratch->message)) {
-		command_fail_message(s, j, STATUS_ERROR);
+		command_fail_flags(s, j, &p);
 	} else if (p.help) {
 		help_put_command(command_out(s), row, "etcdutl ", p.etcd_version);
 	} else {

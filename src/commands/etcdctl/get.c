@@ -234,10 +234,11 @@ static void get_answer(struct shell *s, struct job *j)
 {
 	bool answered = j->results[0]->error == ERR_NONE;
 
-	if (answered && command_asked(s, j)->range.count_only && j->format != FORMAT_FIELDS)
+	if (answered && command_asked(s, j)->range.count_only && j->format != FORMAT_FIELDS) {
+		j->cause.kind = CAUSE_COUNT_FORMAT;
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "--count-only is only for `--write-out=fields`");
-	else if (answered && j->value_only && j->format != FORMAT_SIMPLE)
+	} else if (answered && j->value_only && j->format != FORMAT_SIMPLE)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "print-value-only is only for `--write-out=simple`");
 	else

@@ -38,6 +38,8 @@ static void unlock(struct shell *s, struct job *j)
 	bool failed = j->failed;
 
 	j->row = &cmd_lock;
+	j->text = j->label ? bytes_of(j->label) : BYTES(""); /* an error is the lock's own again */
+	j->cause = (struct error_cause){0};
 	j->failed = false;
 	j->id = s->exit_status;
 	if (failed)
@@ -73,6 +75,7 @@ static void won(struct shell *s, struct job *j)
 	} else if (recipe(j)->command.n) {
 		run_command(s, j);
 	} else if (key_is_gone) {
+		j->cause.kind = CAUSE_LOCK_KEY_DELETED;
 		command_fail(s, j, STATUS_ERROR, "lock lost on init");
 	} else {
 		command_print(s, j, j->results[0], command_asked(s, j));

@@ -77,6 +77,7 @@ static void move_leader_run(struct shell *s, struct job *j, const struct parsed 
 	if (member)
 		target = s->w->peers[member - 1].id;
 	else if (!go_parse_uint(p->args.v[0], 16, &target, &s->scratch->message)) {
+		j->cause.kind = CAUSE_BAD_MEMBER_ID;
 		command_fail_message(s, j, STATUS_BAD_ARGS);
 		return;
 	}

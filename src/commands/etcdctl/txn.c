@@ -84,6 +84,7 @@ static bool read_part(struct reader *r, enum part part)
 
 	for (;;) {
 		if (!next_line(r, &line)) {
+			r->j->cause.kind = CAUSE_TXN_UNFINISHED;
 			command_fail(r->s, r->j, STATUS_INVALID_INPUT, "EOF");
 			return false;
 		}

@@ -1,7 +1,7 @@
 /* kill and restart: the process of a member ends, or comes back with what its disk holds. */
 #include "shell/interpreter/command.h"
-#include "commands/etcdctl/recipe.h"
 #include "commands/faults/faults.h"
+#include "commands/simulator/interrupt.h"
 #include "commands/simulator/kube.h"
 #include "commands/simulator/endpoints/targets.h"
 #include "commands/faults/arguments.h"
@@ -61,17 +61,6 @@ static bool read_members(struct shell *s, struct job *j, const struct parsed *p,
 	return true;
 }
 
-static void note_killed_contender(struct shell *s, uint64_t number)
-{
-	for (size_t i = 0; i < s->bg.n; i++) {
-		const struct recipe *r = s->bg.v[i]->number == number ? recipe(s->bg.v[i]) : NULL;
-
-		if (r && r->key.n)
-			account_add_killed(&s->account,
-					   (struct killed_contender){number, r->lease, r->key});
-	}
-}
-
 /* Handles `kill rN`, which gives the client no time to clean up.  False: the line is another one. */
 static bool kills_client(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -79,7 +68,7 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p)
 
 	if (p->args.n != 1 || !background_number(p->args.v[0], &n))
 		return false;
-	note_killed_contender(s, n);
+	note_ended_client(s, j, n);
 	if (!shell_kill_request(s, n, flag_bool(p, KILL_FLAG_POWER)))
 		background_reject(s, j, p->args.v[0]);
 	return true;
@@ -183,9 +172,11 @@ static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
 			sim_restart_existing(s->w, m);
 		else
 			sim_restart(s->w, m);
-		if (world_member(s->w, m)->condition == MEMBER_DOWN)
-			command_fail(s, j, STATUS_ERROR, "S%u refuses to start: %s", m,
-				     world_member(s->w, m)->failure);
+		if (world_member(s->w, m)->condition != MEMBER_DOWN)
+			continue;
+		j->cause = (struct error_cause){.kind = CAUSE_REFUSED_START,
+						.detail = world_member(s->w, m)->failure};
+		command_fail(s, j, STATUS_ERROR, "S%u refuses to start: %s", m, j->cause.detail);
 	}
 }
 

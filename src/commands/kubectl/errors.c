@@ -69,6 +69,7 @@ bool kubectl_usage(struct kubectl *k, const char *text)
 
 bool kubectl_lacks(struct kubectl *k, const char *what)
 {
+	k->cause.kind = CAUSE_NOT_SIMULATED;
 	return kubectl_fail(k, "%s is not simulated: `kubectl%s%s --help` lists what is", what,
 			    *k->verb->name ? " " : "", k->verb->name);
 }
@@ -89,8 +90,41 @@ const char *kubectl_address(struct kubectl *k)
 	return kubectl_format(k, "127.0.0.1:%u", PORT + (server ? server - 1 : 0));
 }
 
+static enum cause_kind cause_of_status(int code)
+{
+	static const struct {
+		int code;
+		enum cause_kind kind;
+	} causes[] = {{KUBE_REFUSED, CAUSE_NO_API_SERVER},
+		      {KUBE_BROKEN, CAUSE_API_SERVER_EXITED},
+		      {KUBE_TIMED_OUT, CAUSE_API_TIMEOUT},
+		      {KUBE_RESET, CAUSE_API_TIMEOUT},
+		      {400, CAUSE_BAD_REQUEST},
+		      {404, CAUSE_NO_OBJECT},
+		      {409, CAUSE_CONFLICT},
+		      {410, CAUSE_VERSION_EXPIRED},
+		      {422, CAUSE_INVALID_OBJECT},
+		      {500, CAUSE_API_INTERNAL},
+		      {504, CAUSE_API_TIMEOUT}};
+
+	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++)
+		if (causes[i].code == code)
+			return causes[i].kind;
+	return CAUSE_NONE;
+}
+
+static void record_cause(struct kubectl *k, const struct kube_reply *r)
+{
+	k->cause = (struct error_cause){.kind = cause_of_status(r->code)};
+	if (k->cause.kind == CAUSE_CONFLICT && strcmp(r->reason, "AlreadyExists") == 0)
+		k->cause.kind = CAUSE_OBJECT_EXISTS;
+	if (r->code >= 500)
+		k->cause.detail = kubectl_keep_text(k, r->message);
+}
+
 static const char *network_error(struct kubectl *k, int code)
 {
+	k->cause = (struct error_cause){.kind = cause_of_status(code)};
 	if (code == KUBE_REFUSED)
 		return kubectl_format(k, "dial tcp %s: connect: connection refused",
 				      kubectl_address(k));
@@ -114,6 +148,7 @@ const char *kubectl_reply_text(struct kubectl *k)
 	const struct kube_request *r = &k->request;
 	struct buf *path = kubectl_buf(k);
 
+	record_cause(k, k->reply);
 	if (k->reply->code >= 0)
 		return k->reply->message;
 	if (r->verb == KUBE_HEALTH)
@@ -171,6 +206,7 @@ static const char *no_server_text(struct kubectl *k)
 
 void kubectl_no_server(struct kubectl *k)
 {
+	k->cause.kind = CAUSE_NO_API_SERVER;
 	kubectl_fail_plainly(k, no_server_text(k));
 }
 

@@ -12,6 +12,7 @@
 #ifndef KUBECTL_KUBECTL_H
 #define KUBECTL_KUBECTL_H
 
+#include "shell/account/error_cause.h"
 #include "base/vec.h"
 #include "kube/machinery/request.h"
 #include "commands/kubectl/printers/table.h"
@@ -110,6 +111,7 @@ struct kubectl {
 
 	boundary_gaps gaps_seen, gaps_written; /* of all objects, and of those that it wrote */
 	const struct failure *failures;
+	struct error_cause cause; /* of the last one that has any */
 	bool stopped, warned;
 	bool single, several_kinds;	   /* one object was named; more than one resource */
 	bool across_namespaces;		   /* -A, and the first resource has namespaces */

@@ -110,6 +110,7 @@ static void finish(struct shell *s, struct job *j, struct kubectl *k)
 	kubectl_put_errors(k, &s->last_error);
 	buf_printf(command_out(s), "%s\n", buf_str(&s->last_error));
 	command_mark(s, printed, OUTPUT_ERROR);
+	j->cause = k->cause;
 	accounting_note_error(s, j, buf_bytes(&s->last_error), 0);
 	s->exit_status = STATUS_ERROR;
 	j->failed = true;

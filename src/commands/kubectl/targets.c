@@ -274,6 +274,7 @@ static void time_out(struct kubectl *k)
 {
 	const struct target *t = k->target;
 
+	k->cause = (struct error_cause){.kind = CAUSE_CONDITION_TIMEOUT};
 	if (strcmp(k->verb->name, "scale") == 0)
 		kubectl_fail(k, "timed out waiting for \"%s\" to be synced", t->name);
 	else if (strstr(k->verb->name, "rollout"))

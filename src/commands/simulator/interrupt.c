@@ -1,7 +1,33 @@
 /* Commands for background commands: jobs lists them; interrupt and terminate send Ctrl-C and
  * SIGTERM.  etcdctl then exits silently, and a request that it has already sent may still succeed. */
+#include "commands/simulator/interrupt.h"
+
+#include "commands/etcdctl/recipe.h"
+#include "commands/etcdctl/rows.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
+
+int64_t job_renewed_lease(const struct job *j)
+{
+	if (recipe(j))
+		return recipe(j)->lease;
+	return j->row == &cmd_lease_keep_alive ? j->id : 0;
+}
+
+void note_ended_client(struct shell *s, const struct job *j, uint64_t number)
+{
+	size_t position = 0;
+
+	for (const struct job *ended; (ended = background_next(s, &position));)
+		if (ended->number == number && job_renewed_lease(ended))
+			active_faults_add_client(
+			    &s->account.faults,
+			    (struct ended_client){.command = command_keep(s, j->text).p,
+						  .lease = job_renewed_lease(ended),
+						  .ms = s->w->now_ms,
+						  .key = recipe(ended) ? recipe(ended)->key
+								       : BYTES("")});
+}
 
 static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -9,7 +35,11 @@ static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p
 
 	if (!command_arguments(s, j, p, 1, 1))
 		return;
-	if (!background_number(p->args.v[0], &n) || !shell_end_request(s, n))
+	bool is_number = background_number(p->args.v[0], &n);
+
+	if (is_number)
+		note_ended_client(s, j, n);
+	if (!is_number || !shell_end_request(s, n))
 		background_reject(s, j, p->args.v[0]);
 	command_end(j);
 }

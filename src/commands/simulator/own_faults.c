@@ -9,6 +9,8 @@ struct own_fault {
 	bool (*of_member)(const struct member *m);
 	bool (*of_watcher)(const struct watch_client *c);
 	const char *what; /* behind the name of the member or watcher */
+	const char
+	    *more_exactly; /* for `why`, since recordings fix the words of `check`; or NULL */
 	const char *cause, *releases, *way_out;
 };
 
@@ -46,6 +48,7 @@ static const struct own_fault faults[] = {
     {
 	.of_watcher = has_repeated,
 	.what = "has got a change again",
+	.more_exactly = "has got the last change from before its start",
 	.cause = "A client that reconnects before its first event resumes at the revision at which "
 		 "the watch was created, instead of the next one.",
 	.releases = "Seen in 3.4.23, 3.5.16 and 3.6.14.",
@@ -75,6 +78,11 @@ static void explain(struct buf *out, const struct own_fault *f)
 	buf_printf(out, "%s\n%s\n%s\n", f->cause, f->releases, f->way_out);
 }
 
+static void put_watcher(struct buf *out, const struct watch_client *c, const char *what)
+{
+	buf_printf(out, "etcd's own fault: w%" PRIu32 " %s\n", c->number, what);
+}
+
 static bool put(struct buf *out, const struct world *w, const struct own_fault *f)
 {
 	size_t before = out->n;
@@ -84,8 +92,7 @@ static bool put(struct buf *out, const struct world *w, const struct own_fault *
 			buf_printf(out, "etcd's own fault: S%u %s\n", i + 1, f->what);
 	for (size_t i = 0; f->of_watcher && i < w->watches.n; i++)
 		if (f->of_watcher(&w->watches.v[i]))
-			buf_printf(out, "etcd's own fault: w%" PRIu32 " %s\n",
-				   w->watches.v[i].number, f->what);
+			put_watcher(out, &w->watches.v[i], f->what);
 	return out->n > before;
 }
 
@@ -117,26 +124,32 @@ static bool put_lost_leases(struct buf *out, const struct world *w)
 	return out->n > before;
 }
 
-static bool put_all(struct buf *out, const struct world *w, bool explained)
+bool own_faults_put(struct buf *out, const struct world *w)
 {
 	size_t before = out->n;
 
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
-		if (put(out, w, &faults[i]) && explained)
-			explain(out, &faults[i]);
-	if (put_lost_leases(out, w) && explained)
-		explain(out, &stuck_leader);
+		put(out, w, &faults[i]);
+	put_lost_leases(out, w);
 	return out->n > before;
 }
 
-bool own_faults_put(struct buf *out, const struct world *w)
+void own_faults_explain(struct buf *out, const struct world *w)
 {
-	return put_all(out, w, false);
+	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
+		if (faults[i].of_member && put(out, w, &faults[i]))
+			explain(out, &faults[i]);
+	if (put_lost_leases(out, w))
+		explain(out, &stuck_leader);
 }
 
-bool own_faults_explain(struct buf *out, const struct world *w)
+void own_faults_explain_watcher(struct buf *out, const struct watch_client *c)
 {
-	return put_all(out, w, true);
+	for (const struct own_fault *f = faults; f < faults + sizeof faults / sizeof *faults; f++)
+		if (f->of_watcher && f->of_watcher(c)) {
+			put_watcher(out, c, f->more_exactly ? f->more_exactly : f->what);
+			explain(out, f);
+		}
 }
 
 bool own_faults_cause(const struct world *w, const struct violation *v)

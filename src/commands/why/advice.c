@@ -2,134 +2,83 @@
  * present state. */
 #include "base/text.h"
 #include "commands/why/why.h"
-#include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/client/obstacle.h"
 
-/* A member answers these without a leader. */
-static bool is_local(const struct request *r)
+/* Any voter with a leader serves these.  Other requests need a certain member, or all. */
+static bool needs_only_quorum(const struct request *r)
 {
-	return r->kind == REQ_STATUS || r->kind == REQ_HASH_KV ||
-	       (r->kind == REQ_RANGE && r->range.serializable);
+	return r->kind != REQ_STATUS && r->kind != REQ_HASH_KV && r->kind != REQ_DEFRAGMENT &&
+	       r->kind != REQ_MOVE_LEADER && r->kind != REQ_MEMBER_LIST &&
+	       r->kind != REQ_MEMBER_ADD && r->kind != REQ_MEMBER_REMOVE &&
+	       r->kind != REQ_MEMBER_PROMOTE;
 }
 
-static bool is_stopped(struct obstacle o)
+/* The voter that the same request would go to now; 0 if nothing may be promised for it. */
+static unsigned promised_member(const struct shell *s, const struct call *c)
 {
-	return o.kind && o.kind <= OBSTACLE_PAUSED;
-}
+	const struct world *w = s->w;
 
-/* Whether a running member takes another one than `leader` for the leader, or none. */
-static bool is_unaware(const struct world *w, unsigned member, unsigned leader)
-{
-	return raft_lead(world_member(w, member)->raft) != world_member(w, leader)->id;
-}
-
-/* What would hold the same request now. */
-static struct obstacle present_obstacle(const struct world *w, const struct call *c,
-					unsigned member)
-{
-	struct obstacle o = member_obstacle(w, member, c->end_ms - c->start_ms);
-	unsigned leader = world_leader(w);
-
-	if (is_stopped(o) && o.address == member)
-		return o;
-	if (w->cut[LINK_CLIENT][member])
-		return (struct obstacle){.kind = OBSTACLE_LINK_CUT, .address = (uint8_t)member};
-	if (w->cut[member][LINK_CLIENT])
-		return (struct obstacle){.kind = OBSTACLE_LINK_CUT, .from = (uint8_t)member};
-	if (is_local(c->req))
-		o = (struct obstacle){0};
-	else if (is_stopped(o) || (!o.kind && leader && is_unaware(w, member, leader)))
-		o = (struct obstacle){.kind = OBSTACLE_NO_LEADER, .address = (uint8_t)member};
-	if (!o.kind && (w->link[LINK_CLIENT][member].loss || w->link[member][LINK_CLIENT].loss))
-		o.kind = OBSTACLE_LINK_LOSSY;
-	return o;
-}
-
-/* As opposed to a latency, which would hold the next request too.  A command that asks every member
- * needs more than a leader. */
-static bool was_held_by_outage(const struct call *c)
-{
-	const struct obstacle *o = &c->obstacle;
-
-	return o->kind && o->kind != OBSTACLE_LINK_SLOW && o->kind != OBSTACLE_DISK && !o->slow &&
-	       c->req->kind != REQ_STATUS && c->req->kind != REQ_HASH_KV &&
-	       c->req->kind != REQ_MEMBER_LIST;
-}
-
-static bool has_taken_effect(const struct question *q)
-{
-	return q->c->index && why_entry_is_done(q->w, q->c);
-}
-
-/* The member that the same request would go to now; 0 if no advice applies. */
-static unsigned next_member(const struct question *q, const struct call *call)
-{
-	if (call->endpoint || !(why_is_unanswered(q) || q->error == ERR_NO_LEADER))
+	if (!c || c->endpoint || !c->obstacle.kind || !needs_only_quorum(c->req) ||
+	    (c->index && why_entry_is_done(w, c)) ||
+	    !active_faults_are_simple(&s->account.faults, w))
 		return 0;
-	if (call->req->kind == REQ_MOVE_LEADER && call->arrived)
-		return world_member_with_id(q->w, call->req->move_leader.target);
-	return call->follows_leader ? world_default_endpoint(q->w) : call->at;
+	unsigned member = c->follows_leader ? world_default_endpoint(w) : c->at;
+	const struct member_info *info =
+	    membership_find(&most_applied_member(w)->membership, world_member(w, member)->id);
+
+	return info && !info->is_learner ? member : 0;
 }
 
 bool why_can_succeed_now(const struct shell *s, const struct call *c)
 {
-	struct question q = why_question(s, c);
-	unsigned member = next_member(&q, c);
+	const struct world *w = s->w;
+	unsigned member = promised_member(s, c);
 
-	return member && world_leader(s->w) && was_held_by_outage(c) && !has_taken_effect(&q) &&
-	       !present_obstacle(s->w, c, member).kind;
+	return member && sim_has_leader(w) && !member_obstacle(w, member, 0).kind &&
+	       raft_lead(world_member(w, member)->raft) == world_member(w, world_leader(w))->id &&
+	       !w->cut[LINK_CLIENT][member] && !w->cut[member][LINK_CLIENT];
 }
 
-static bool is_cut(const struct world *w, unsigned a, unsigned b)
+/* A dead voter counts towards the quorum that `member add` needs. */
+static void put_removal(struct buf *out, const struct shell *s, const struct call *c)
 {
-	return w->cut[a][b] || w->cut[b][a];
-}
+	const struct active_faults *faults = &s->account.faults;
 
-/* For a member that reaches a quorum and follows no running leader.  `wait leader` returns at once
- * while any member leads. */
-static void put_way_to_leader(struct buf *out, const struct world *w, unsigned member)
-{
-	unsigned leader = world_leader(w);
-
-	if (!sim_has_leader(w))
-		buf_puts(out, "`wait leader` waits for the election. ");
-	else if (is_cut(w, member, leader))
-		buf_printf(out, "S%u leads, but is cut off from S%u: `heal` repairs the links. ",
-			   leader, member);
-	else
-		buf_printf(out, "S%u has yet to hear from a leader: `wait 3` lets it. ", member);
-}
-
-/* What a stopped member will lack once it runs. */
-static void put_steps_after_start(struct buf *out, const struct world *w, const struct call *c,
-				  unsigned member)
-{
-	unsigned leader = world_leader(w);
-
-	if (!is_local(c->req) && why_put_quorum_remedy(out, w, member))
-		return;
-	if (is_cut(w, LINK_CLIENT, member) ||
-	    (!is_local(c->req) && leader && is_cut(w, member, leader)))
-		buf_puts(out, "`heal` repairs the links. ");
+	if (c && c->req->kind == REQ_MEMBER_ADD && c->ending == ENDED_BY_RESPONSE &&
+	    faults->n == 1 && !address_is_endpoint(faults->v->address) && sim_has_leader(s->w) &&
+	    (faults->v->kind == ACTIVE_CRASH || faults->v->kind == ACTIVE_UNSTARTED) &&
+	    !world_member(s->w, faults->v->address)->raft &&
+	    !quorum_obstacle(s->w, world_leader(s->w)).kind)
+		buf_printf(out, "To replace S%u, run `member remove S%u` first. ",
+			   faults->v->address, faults->v->address);
 }
 
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c)
 {
-	struct question q = why_question(s, c);
-	unsigned member = next_member(&q, c);
-	struct obstacle now = member ? present_obstacle(s->w, c, member) : (struct obstacle){0};
+	enum { ELECTION_TIMEOUTS = 3 };
 
-	if (has_taken_effect(&q) && now.kind != q.c->obstacle.kind)
-		return; /* a later fault, and nothing is left to retry */
-	if (now.kind == OBSTACLE_NO_LEADER)
-		put_way_to_leader(out, s->w, member);
-	else if (now.kind) {
-		if (why_put_remedy(out, s->w, now) && is_stopped(now))
-			put_steps_after_start(out, s->w, c, member);
-	} else if (why_can_succeed_now(s, c) && is_local(c->req))
-		buf_printf(out, "S%u can serve a new request now. ", member);
-	else if (why_can_succeed_now(s, c))
+	if (c && c->index && why_entry_is_done(s->w, c) &&
+	    c->command != s->account.command.start.number)
+		return; /* nothing is left to retry, and the faults may be later ones */
+	if (c && c->at &&
+	    membership_is_removed(&most_applied_member(s->w)->membership,
+				  world_member(s->w, c->at)->id) &&
+	    !c->follows_leader) {
+		buf_printf(out, "S%u has been removed from the cluster: use another endpoint. ",
+			   c->at);
+	} else if (why_can_succeed_now(s, c)) {
 		buf_printf(out, "S%u leads now, so a new request can succeed. ",
 			   world_leader(s->w));
+	} else if (promised_member(s, c)) {
+		buf_puts(out, "After ");
+		if (active_faults_put_undo(out, &s->account.faults, s->w))
+			buf_puts(out, " and ");
+		buf_printf(out, "`wait %d`, a new request can succeed. ",
+			   (int)(ELECTION_TIMEOUTS * s->w->cfg.election_ms + 999) / 1000);
+	} else {
+		put_removal(out, s, c);
+		why_put_undo(out, s);
+	}
 }
 
 static bool writes_keys(const struct request *r)

@@ -1,24 +1,33 @@
 /* Why kubectl has failed: what the API server's answer means in terms of etcd. */
-#include "commands/why/kubectl.h"
 #include "commands/why/why.h"
+#include "sim/endpoints/events/events.h"
 
-#define OUTCOME "A write may still succeed."
+#define OUTCOME "A write may still succeed. "
 
-/* The first row whose text stands in the error counts. */
+static const char *const meanings[CAUSE_KIND_COUNT] = {
+    [CAUSE_NO_API_SERVER] =
+	"No API server is running, so nothing reached etcd. `show kube` lists the components. ",
+    [CAUSE_API_SERVER_EXITED] = "The API server exited during the request. " OUTCOME,
+    [CAUSE_API_TIMEOUT] = "The API server or etcd did not respond in time. " OUTCOME,
+    [CAUSE_CONDITION_TIMEOUT] = "Only the wait timed out; earlier writes remain in effect. ",
+    [CAUSE_CONFLICT] = "The stored object does not match the request's resourceVersion or "
+		       "precondition. Read it again and reapply your change.",
+    [CAUSE_VERSION_EXPIRED] = "That revision is no longer kept. List again, and continue from the "
+			      "list's resourceVersion.",
+    [CAUSE_NOT_SIMULATED] = "This is a limit of etcdscope, not an error of Kubernetes. "
+			    "etcdscope-serve(1) shows how to run a real control plane.",
+    [CAUSE_OBJECT_EXISTS] = "A create requires mod_revision 0, but the key exists. `kubectl apply` "
+			    "updates an existing object.",
+    [CAUSE_NO_OBJECT] = "etcd has no key of that name. `kubectl get TYPE -A` shows all namespaces.",
+    [CAUSE_INVALID_OBJECT] =
+	"The object failed the API server's validation and was not written to etcd.",
+    [CAUSE_BAD_REQUEST] = "The API server could not parse this request, and wrote nothing to etcd.",
+};
+
+/* A status of 500 or 504 passes on the storage layer's error, and has no reason of its own. */
 static const struct {
 	const char *says, *means;
-} causes[] = {
-    {"was refused",
-     "No API server is running, so nothing reached etcd. `show kube` lists the components."},
-    {"connection refused",
-     "No API server is running, so nothing reached etcd. `show kube` lists the components."},
-    {"unexpected EOF", "The API server exited during the request. " OUTCOME},
-    {"waiting for the condition", "Only the wait timed out; earlier writes remain in effect."},
-    {"has been modified", "The object changed after this resourceVersion, so the write was "
-			  "rejected. Read it again and reapply your change."},
-    {"(Conflict)", "The stored object does not match the request's precondition. Read it again."},
-    {"too old",
-     "That revision is no longer kept. List again, and continue from the list's resourceVersion."},
+} storage_errors[] = {
     {"space exceeded", "etcd is over its quota and rejects puts; even deleting a Pod starts with a "
 		       "put. Compact with --physical, defrag, and disarm the alarm."},
     {"encrypted data", "The value is encrypted, and the API server does not have its key."},
@@ -28,25 +37,13 @@ static const struct {
 			   "provider, or identity, until all objects are rewritten."},
     {"invalid PKCS7",
      "The encryption key has the right name but a different secret, or the value is corrupt."},
-    {"is not simulated", "This is a limit of etcdscope, not an error of Kubernetes. "
-			 "etcdscope-serve(1) shows how to run a real control plane."},
-    {"already exists", "A create requires mod_revision 0, but the key exists. `kubectl apply` "
-		       "updates an existing object."},
-    {"\" not found", "etcd has no key of that name. `kubectl get TYPE -A` shows all namespaces."},
-    {"is invalid", "The object failed the API server's validation and was not written to etcd."},
-    {"(BadRequest)", "The API server could not parse this request, and wrote nothing to etcd."},
+    {"lease not found",
+     "The API server reuses one lease for a minute of Events, and etcd no longer "
+     "has it. Restart the API server."},
+    {"Too large resource version",
+     "The store of this resource has not reached that revision. Use a "
+     "resourceVersion only with the resource that it came from."},
 };
-
-static bool is_timeout(struct bytes error)
-{
-	static const char *const texts[] = {"deadline exceeded", "timed out", "Timeout",
-					    "no leader", "leader changed"};
-
-	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
-		if (bytes_find(error, bytes_of(texts[i])))
-			return true;
-	return false;
-}
 
 /* The store that the API server's latest request for kubectl was waiting for, and what held it. */
 static bool put_awaited_store(struct buf *out, const struct shell *s)
@@ -67,31 +64,47 @@ static bool put_awaited_store(struct buf *out, const struct shell *s)
 		   : c->endpoint	     ? address_name(c->endpoint)
 					     : "the etcd cluster");
 	why_put_obstacle(out, s->w, obstacle, open ? PRESENT : PAST);
-	why_put_remedy(out, s->w, obstacle);
+	why_put_faults(out, &s->account, obstacle);
 	if (request_is_write(c->req))
 		buf_puts(out, OUTCOME);
 	return true;
 }
 
-void why_kubectl(struct buf *out, const struct shell *s, struct bytes error)
+static bool put_storage_error(struct buf *out, const struct world *w, const char *message)
 {
-	const struct world *w = s->w;
+	const struct member *events = events_etcd_member(w);
 
-	if (put_awaited_store(out, s) || bytes_is(error, "interrupted") ||
-	    why_kubectl_store(out, w, error))
-		return;
-	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
-		if (bytes_find(error, bytes_of(causes[i].says))) {
-			buf_puts(out, causes[i].means);
-			return;
-		}
+	if (events && alarms_have(&events->alarms, ALARM_NO_SPACE) &&
+	    strstr(message, error_text(ERR_NO_SPACE))) {
+		why_put_full_events_etcd(out);
+		return true;
 	}
-	if (!is_timeout(error))
-		buf_puts(
-		    out,
-		    "`show writes` lists the writes, and `kubectl VERB --help` lists the options.");
-	else if (w->sole_endpoint || sim_has_leader(w))
-		buf_puts(out, "The API server or etcd did not respond in time. " OUTCOME);
-	else
-		buf_puts(out, "etcd has no leader, so the API server gets no response. " OUTCOME);
+	for (size_t i = 0; i < sizeof storage_errors / sizeof *storage_errors; i++)
+		if (strstr(message, storage_errors[i].says)) {
+			buf_puts(out, storage_errors[i].means);
+			return true;
+		}
+	return false;
+}
+
+bool why_kubectl(struct buf *out, const struct shell *s, const struct error_cause *cause)
+{
+	const struct member *events = events_etcd_member(s->w);
+
+	if (put_awaited_store(out, s))
+		return true;
+	if (cause->kind == CAUSE_INTERRUPTED ||
+	    (cause->detail && put_storage_error(out, s->w, cause->detail)))
+		return false;
+	if (cause->kind == CAUSE_NO_API_SERVER && events && events->condition != MEMBER_UP)
+		buf_puts(out, "An API server does not start without E1. ");
+	buf_puts(
+	    out,
+	    meanings[cause->kind]
+		? meanings[cause->kind]
+		: "`show writes` lists the writes, and `kubectl VERB --help` lists the options. ");
+	if (cause->kind < CAUSE_NO_API_SERVER || cause->kind > CAUSE_API_INTERNAL)
+		return false;
+	why_put_faults(out, &s->account, (struct obstacle){0});
+	return true;
 }

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "commands/why/kubectl.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/table.h"
 #include "sim/cluster/client/endpoint.h"
@@ -24,15 +24,13 @@ static void trim_spaces(struct buf *out, size_t start)
 
 /* ---- at the moment of the failure ---- */
 
-static void put_call_cause(struct buf *out, const struct shell *s, const struct call *c)
+static void put_question(struct buf *out, struct question q)
 {
 	static void (*const kinds[])(struct buf *, const struct question *) = {
 	    why_no_answer, why_refused, why_lease, why_not_allowed, why_member};
-	struct question q = why_question(s, c);
+	const struct call *c = q.c;
 	size_t before = out->n;
 
-	if (c->endpoint && why_endpoint(out, s->w, c))
-		return;
 	if (q.error == ERR_NONE && c->req->kind == REQ_TXN && c->response &&
 	    !c->response->txn.succeeded)
 		why_failure(out, &q);
@@ -47,10 +45,28 @@ static void put_call_cause(struct buf *out, const struct shell *s, const struct 
 		    address_name(call_address(c)));
 }
 
-static void put_cancellation(struct buf *out, const struct shell *s)
+static void end_sentence(struct buf *out)
 {
-	const struct watch_client *k = world_watch(s->w, s->last_error_watcher);
+	buf_puts(out, out->n && out->p[out->n - 1] != ' ' ? " " : "");
+}
 
+/* Returns whether the call failed in an outage. */
+static bool put_call_cause(struct buf *out, const struct shell *s, const struct call *c)
+{
+	struct question q = why_question(s, c);
+	bool names_obstacle = why_is_unanswered(&q) || q.error == ERR_NO_LEADER;
+
+	if (!c->endpoint || !why_endpoint(out, s->w, c))
+		put_question(out, q);
+	if (!why_is_outage(&q))
+		return false;
+	end_sentence(out);
+	why_put_faults(out, &s->account, names_obstacle ? q.c->obstacle : (struct obstacle){0});
+	return true;
+}
+
+static void put_cancellation(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
 	if (k && k->state == WATCH_IS_CANCELED)
 		why_watcher_is_silent(out, s, k);
 	else if (k && k->cancel_compact)
@@ -62,23 +78,45 @@ static void put_cancellation(struct buf *out, const struct shell *s)
 			   k->number, k->cancel_compact);
 }
 
-static void explain_error(struct buf *out, const struct shell *s, const struct command_error *e)
+/* A command that ran until the shell's patience ended.  Returns whether it waited for the cluster. */
+static bool put_interruption(struct buf *out, const struct shell *s, const struct command_error *e)
+{
+	if (why_interrupted_lock(out, s, e))
+		return false;
+	if (e->row == &cmd_lease_keep_alive) {
+		buf_puts(out,
+			 "`lease keep-alive ID &` renews in the background; --once renews once. "
+			 "In the foreground it never ends, so it was interrupted.");
+		return false;
+	}
+	buf_puts(out, "The command was still waiting when it was interrupted. ");
+	why_put_obstacle(out, s->w, e->cause.obstacle, PAST);
+	why_put_faults(out, &s->account, e->cause.obstacle);
+	return true;
+}
+
+static bool explain_error(struct buf *out, const struct shell *s, const struct command_error *e)
 {
 	const struct call *c = why_find_call(s, e->call);
+	const struct watch_client *k = e->row ? NULL : world_watch(s->w, e->cause.watcher);
+	bool is_outage = k && k->cancel_reason == ERR_NO_LEADER;
 
 	if (endpoint_real(s->w))
-		return;
-	if (e->session_lease)
-		why_session_ended(out, s, e->session_lease);
+		return false;
+	if (e->cause.session_lease)
+		is_outage = why_session_ended(out, s, e->cause.session_lease);
 	else if (!e->row)
-		put_cancellation(out, s);
+		put_cancellation(out, s, k);
 	else if (row_asks_api_server(e->row))
-		why_kubectl(out, s, e->text);
+		is_outage = why_kubectl(out, s, &e->cause);
 	else if (c)
-		put_call_cause(out, s, c);
-	if (!out->n && !why_interrupted_lock(out, s, e))
+		is_outage = put_call_cause(out, s, c);
+	if (!out->n && e->cause.kind == CAUSE_INTERRUPTED)
+		is_outage = put_interruption(out, s, e);
+	else if (!out->n)
 		why_typed(out, e);
 	trim_spaces(out, 0);
+	return is_outage;
 }
 
 static const char *explain_read(struct buf *out, const struct shell *s, const struct call *c)
@@ -112,45 +150,46 @@ const struct explainer why_explainer = {explain_error, explain_read};
 
 /* The next step is left out of a long text, since `why` has it. */
 static void put_aftermath(struct buf *out, const struct shell *s, const struct call *c,
-			  size_t start)
+			  bool is_outage, size_t start)
 {
-	enum { TEXT_BYTES = 230 };
-
-	buf_putc(out, ' ');
+	end_sentence(out);
 	if (c) {
 		struct question q = why_question(s, c);
 
 		why_put_write_outcome(out, &q);
-		size_t without = out->n;
-
-		why_put_next_step(out, s, c);
-		if (out->n - start > TEXT_BYTES)
-			out->p[out->n = without] = 0;
 	}
+	size_t without = out->n;
+
+	if (is_outage)
+		why_put_next_step(out, s, c);
+	if (out->n - start > STORY_BYTES)
+		out->p[out->n = without] = 0;
 	trim_spaces(out, start);
 }
 
-static void put_stored(struct buf *out, const struct shell *s, struct bytes cause, uint64_t call)
+static bool put_stored(struct buf *out, const struct shell *s, struct bytes cause, uint64_t call,
+		       bool is_outage)
 {
 	size_t start = out->n;
 
 	buf_put_bytes(out, cause);
 	if (cause.n)
-		put_aftermath(out, s, why_find_call(s, call), start);
+		put_aftermath(out, s, why_find_call(s, call), is_outage, start);
+	return cause.n > 0;
 }
 
 bool shell_explain(const struct shell *s, struct buf *out)
 {
-	put_stored(out, s, buf_bytes(&s->explanation.cause), s->explanation.call);
-	return s->explanation.cause.n > 0;
+	const struct explanation *e = &s->explanation;
+
+	return put_stored(out, s, buf_bytes(&e->cause), e->call, e->is_outage);
 }
 
 bool shell_explain_command(const struct shell *s, struct buf *out)
 {
 	const struct command_error *e = &s->account.command.error;
 
-	put_stored(out, s, e->cause, e->call);
-	return e->cause.n > 0;
+	return put_stored(out, s, e->explained, e->call, e->is_outage);
 }
 
 /* A call has no stored cause if its command did not print the error, or a later one has failed. */
@@ -158,9 +197,6 @@ void shell_explain_call(const struct shell *s, const struct call *c, struct buf 
 {
 	size_t start = out->n;
 
-	if (s->explanation.call == c->id && shell_explain(s, out))
-		return;
-	put_call_cause(out, s, c);
-	trim_spaces(out, start);
-	put_aftermath(out, s, c, start);
+	if (s->explanation.call != c->id || !shell_explain(s, out))
+		put_aftermath(out, s, c, put_call_cause(out, s, c), start);
 }

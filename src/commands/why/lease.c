@@ -2,7 +2,9 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "commands/simulator/interrupt.h"
 #include "commands/why/why.h"
+#include "shell/interpreter/background.h"
 
 static int64_t lease_of_put(const struct request *r)
 {
@@ -96,6 +98,56 @@ static void put_held_keep_alive(struct buf *out, const struct call *c, const str
 	why_put_obstacle(out, NULL, c->obstacle, PAST);
 }
 
+/* The end of the last client that renewed a lease; NULL if none was ended, or one renewed it later. */
+static const struct ended_client *last_renewer(const struct account *a, int64_t lease)
+{
+	const struct ended_client *c = a->faults.clients;
+
+	while (c->lease != lease)
+		if (++c == a->faults.clients + ENDED_CLIENTS)
+			return NULL;
+	for (const struct lease_change *change = a->leases.newest; change && change->ms > c->ms;
+	     change = change->previous)
+		if (change->lease == lease && change->kind == LEASE_CHANGE_KEEP_ALIVE)
+			return NULL;
+	return c;
+}
+
+bool why_lease_is_renewed(const struct shell *s, int64_t lease)
+{
+	size_t position = 0;
+
+	for (const struct job *j; (j = background_next(s, &position));)
+		if (job_renewed_lease(j) == lease)
+			return true;
+	return false;
+}
+
+bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c)
+{
+	const struct member *m = world_member(s->w, world_counters_member(s->w));
+	const struct lease *lease = c->lease ? lessor_find(&m->lessor, c->lease) : NULL;
+
+	if (!lease || last_renewer(&s->account, c->lease) != c ||
+	    why_lease_is_renewed(s, c->lease) || (c->key.n && !mvcc_get(&m->store, c->key, 0)))
+		return false;
+	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
+
+	buf_printf(out, "Since `%s`, nobody renews lease %" PRIx64, c->command, (uint64_t)c->lease);
+	if (m->condition == MEMBER_UP && left_ms != LEASE_NEVER && left_ms > 0)
+		buf_printf(out, ", which has %" PRId64 " s left", (left_ms + 999) / 1000);
+	if (!c->key.n) {
+		buf_printf(out, ". `lease keep-alive %" PRIx64 " &` renews it again. ",
+			   (uint64_t)c->lease);
+		return true;
+	}
+	buf_puts(out, ". Its key ");
+	why_put_key(out, c->key);
+	buf_printf(out, " blocks later contenders until the expiry or `lease revoke %" PRIx64 "`. ",
+		   (uint64_t)c->lease);
+	return true;
+}
+
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision)
 {
 	struct lease_end end = lease_history_end(&a->leases, lease, revision);
@@ -111,6 +163,11 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 	}
 	buf_puts(out, " at ");
 	time_put_clock(out, (end.expiry ? end.expiry : end.revoke)->ms);
+	if (end.expiry && last_renewer(a, lease) && last_renewer(a, lease)->ms < end.expiry->ms) {
+		buf_printf(out, ": nobody renewed it after `%s`. ",
+			   last_renewer(a, lease)->command);
+		return true;
+	}
 	if (end.expiry && end.renewal)
 		put_last_renewal(out, end.renewal);
 	buf_puts(out, ". ");
@@ -131,6 +188,7 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 			   ", because its keep-alives got no response. ",
 			   (uint64_t)lease);
 		why_put_obstacle(out, s->w, c->obstacle, PAST);
+		why_put_faults(out, &s->account, c->obstacle);
 	}
 	if (live)
 		buf_printf(out,

@@ -7,26 +7,7 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/why/why.h"
 #include "etcd/server/locks/locks.h"
-
-bool why_put_killed(struct buf *out, const struct shell *s, const struct killed_contender *killed)
-{
-	const struct member *m = world_member(s->w, world_counters_member(s->w));
-	const struct row *row = killed->key.n ? mvcc_get(&m->store, killed->key, 0) : NULL;
-	const struct lease *lease = row ? lessor_find(&m->lessor, row_lease(row)) : NULL;
-
-	if (!lease || lease->id != killed->lease)
-		return false;
-	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
-
-	buf_printf(out, "r%" PRIu64 " was killed, but its key ", killed->number);
-	why_put_key(out, killed->key);
-	buf_printf(out, " blocks later contenders until lease %" PRIx64 " expires",
-		   (uint64_t)lease->id);
-	if (m->condition == MEMBER_UP && left_ms != LEASE_NEVER && left_ms > 0)
-		buf_printf(out, ", in %" PRId64 " s", (left_ms + 999) / 1000);
-	buf_puts(out, ". ");
-	return true;
-}
+#include "sim/cluster/client/obstacle.h"
 
 void why_put_older_key(struct buf *out, const struct shell *s, struct bytes prefix,
 		       struct bytes key)
@@ -44,9 +25,13 @@ void why_put_older_key(struct buf *out, const struct shell *s, struct bytes pref
 		text_safe(out, bytes_of(older.owner), false);
 	}
 	buf_puts(out, " is older than its own. ");
-	for (size_t i = 0; i < ACCOUNT_KILLS; i++)
-		if (bytes_eq(s->account.killed[i].key, key))
-			why_put_killed(out, s, &s->account.killed[i]);
+	if (row && !row_lease(row))
+		buf_puts(out,
+			 "That key has no lease, so the wait never ends unless `del` removes it. ");
+	for (size_t i = 0; i < ENDED_CLIENTS; i++)
+		if (row && s->account.faults.clients[i].lease == row_lease(row) &&
+		    why_put_ended_client(out, s, &s->account.faults.clients[i]))
+			break;
 	if (!older.foreign)
 		return;
 	buf_puts(out, "Every key under ");
@@ -79,6 +64,12 @@ static bool put_lost_key(struct buf *out, const struct shell *s, const struct jo
 	return true;
 }
 
+bool why_misses_release(const struct shell *s, const struct job *j)
+{
+	return j->wait == WAIT_STORE && j->relay && recipe(j) && recipe(j)->before.n &&
+	       !mvcc_get(&most_applied_member(s->w)->store, recipe(j)->before, 0);
+}
+
 bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
 {
 	const struct recipe *own = recipe(j);
@@ -93,22 +84,34 @@ bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
 	buf_puts(out, own->value.n ? " is waiting to lead " : " is waiting for the lock ");
 	why_put_key(out, (struct bytes){own->prefix.p, own->prefix.n - 1});
 	buf_puts(out, ": ");
-	why_put_older_key(out, s, own->prefix, own->before);
+	if (!why_misses_release(s, j)) {
+		why_put_older_key(out, s, own->prefix, own->before);
+		return true;
+	}
+	buf_puts(out, "the older key ");
+	why_put_key(out, own->before);
+	buf_puts(out, " is gone, but its watch has not reported that yet. ");
+	why_put_obstacle(out, s->w, watch_obstacle(s->w, world_watch(s->w, j->relay)), PRESENT);
 	return true;
 }
 
-void why_session_ended(struct buf *out, const struct shell *s, int64_t lease)
+bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease)
 {
 	buf_puts(out, "Its session has ended. ");
 	if (!why_put_lease_end(out, &s->account, lease, 0))
 		why_put_unrenewed_lease(out, s, lease);
+	else if (lease_history_end(&s->account.leases, lease, 0).expiry)
+		why_put_faults(out, &s->account, (struct obstacle){0});
+	else
+		return false;
+	return true;
 }
 
 bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct command_error *e)
 {
 	const struct call *check = account_lock_check(&s->account);
 
-	if (!bytes_is(e->text, "interrupted") || (e->row != &cmd_lock && e->row != &cmd_elect))
+	if (e->row != &cmd_lock && e->row != &cmd_elect)
 		return false;
 	if (!check || s->account.command.start.number != e->command) {
 		buf_printf(out, "`%s` runs until it is interrupted. Add `&` to keep it running.",

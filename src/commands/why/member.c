@@ -2,7 +2,6 @@
 #include <inttypes.h>
 
 #include "commands/why/why.h"
-#include "etcd/api/version.h"
 
 enum { CONNECTED_MS = 5000 }; /* so long a connection must last before it counts */
 
@@ -31,7 +30,6 @@ static const char *not_connected(const struct world *w, unsigned from, unsigned 
 		   : "has been connected for five seconds or less";
 }
 
-/* What to do about the first voter that is in the way. */
 static void put_in_the_way(struct buf *out, const struct question *q)
 {
 	unsigned at = q->m->number;
@@ -41,11 +39,8 @@ static void put_in_the_way(struct buf *out, const struct question *q)
 		unsigned m = number_of(q->w, info->id);
 		const char *why =
 		    m && m != at && !info->is_learner ? not_connected(q->w, at, m) : NULL;
-		if (!why)
-			continue;
-		buf_printf(out, "S%u %s. ", m, why);
-		if (world_member(q->w, m)->condition == MEMBER_UNSTARTED)
-			buf_printf(out, "Run `start S%u` or `member remove S%u`. ", m, m);
+		if (why)
+			buf_printf(out, "S%u %s. ", m, why);
 	}
 }
 
@@ -81,10 +76,6 @@ static void put_learner(struct buf *out, const struct question *q)
 		   "S%u has %" PRIu64 " of the leader's %" PRIu64
 		   " entries, and needs 90 percent of them. ",
 		   m, has, last);
-	if (world_member(q->w, m)->condition == MEMBER_UNSTARTED)
-		buf_printf(out, "Run `start S%u`, and let it catch up. ", m);
-	else
-		buf_puts(out, "Wait until it has caught up. ");
 	buf_puts(out, "Promoting it earlier could raise the quorum without adding a usable voter.");
 }
 
@@ -118,29 +109,29 @@ static void put_unknown(struct buf *out, const struct question *q)
 	buf_puts(out, "`member list` shows the current members.");
 }
 
-static void put_health_rule(struct buf *out, const struct question *q)
+static void put_voter_check(struct buf *out, const struct question *q)
 {
-	bool removes = q->c->req->kind == REQ_MEMBER_REMOVE;
-	bool needs_all = !removes && !etcd_has(q->m->etcd_version, ETCD_ADD_NEEDS_ONLY_QUORUM);
+	const struct response *r = q->c->response;
 
-	buf_printf(
-	    out,
-	    "S%u must have been connected to %s for more than five seconds before it %s a member.",
-	    q->m->number, needs_all ? "every voter" : "enough voters to keep a quorum",
-	    removes ? "removes" : "adds");
+	if (q->error == ERR_UNHEALTHY)
+		buf_printf(out,
+			   "S%u counts the voters that have been connected for over five seconds: "
+			   "%zu connected, %zu needed. ",
+			   q->m->number, r->voters.present, r->voters.needed);
+	else
+		buf_printf(out,
+			   "After the change, too few voters would have started: %zu started, %zu "
+			   "needed. ",
+			   r->voters.present, r->voters.needed);
 }
 
 void why_member(struct buf *out, const struct question *q)
 {
 	switch (q->error) {
 	case ERR_UNHEALTHY:
-		put_in_the_way(out, q);
-		put_health_rule(out, q);
-		break;
 	case ERR_NOT_ENOUGH_STARTED:
+		put_voter_check(out, q);
 		put_in_the_way(out, q);
-		buf_puts(out,
-			 "After the change, too few members would be running to form a quorum.");
 		break;
 	case ERR_MEMBER_NOT_FOUND:
 		put_unknown(out, q);

@@ -22,6 +22,20 @@ bool why_is_unanswered(const struct question *q)
 	       q->error == ERR_STOPPED;
 }
 
+bool why_is_outage(const struct question *q)
+{
+	static const enum error errors[] = {ERR_NO_LEADER,	   ERR_LEADER_CHANGED,
+					    ERR_NOT_PRIMARY,	   ERR_PROPOSAL_DROPPED,
+					    ERR_TOO_MANY_REQUESTS, ERR_UNHEALTHY,
+					    ERR_LEARNER_NOT_READY, ERR_NOT_ENOUGH_STARTED,
+					    ERR_UNAVAILABLE_34,	   ERR_UNAVAILABLE_35};
+
+	for (size_t i = 0; i < sizeof errors / sizeof *errors; i++)
+		if (q->error == errors[i])
+			return true;
+	return why_is_unanswered(q);
+}
+
 bool why_changes_state(const struct request *r)
 {
 	return request_is_write(r) && r->kind != REQ_ALARM_LIST && r->kind != REQ_AUTHENTICATE &&

@@ -1,6 +1,5 @@
-/* Words for what holds a request (sim/cluster/trace/cause.h), and for the command that removes it. */
+/* Words for what holds a request (sim/cluster/trace/cause.h), and for the faults in force. */
 #include "commands/why/why.h"
-#include "sim/cluster/client/endpoint.h"
 
 static const char *end_name(unsigned address)
 {
@@ -88,93 +87,52 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 	return true;
 }
 
-/* Returns false if the member is running or cannot be started. */
-static bool put_start(struct buf *out, const struct world *w, unsigned member)
-{
-	const struct member *view = world_member(w, world_counters_member(w));
+/* ---- the faults in force ---- */
 
-	if (membership_is_removed(&view->membership, world_member(w, member)->id)) {
-		buf_printf(out, "S%u has been removed from the cluster: use another endpoint. ",
-			   member);
+static bool is_named_by(const struct active_fault *f, struct obstacle o)
+{
+	if (f->kind == ACTIVE_CUT)
+		return o.cut_off || o.kind == OBSTACLE_LINK_CUT;
+	if (f->kind != ACTIVE_CRASH && f->kind != ACTIVE_PAUSE)
 		return false;
-	}
-	switch (world_member(w, member)->condition) {
-	case MEMBER_DOWN:
-		if (world_member(w, member)->failure)
-			return false; /* it may well exit again */
-		buf_printf(out, "`restart S%u` starts S%u again. ", member, member);
-		return true;
-	case MEMBER_UNSTARTED:
-		buf_printf(out, "`start S%u` starts S%u. ", member, member);
-		return true;
-	case MEMBER_PAUSED:
-		buf_printf(out, "`resume S%u` lets S%u continue. ", member, member);
-		return true;
-	default:
-		return false;
-	}
+	return (o.down | o.paused) >> f->address & 1 ||
+	       (o.kind && o.kind <= OBSTACLE_PAUSED && o.address == f->address);
 }
 
-bool why_put_quorum_remedy(struct buf *out, const struct world *w, unsigned member)
+void why_put_faults(struct buf *out, const struct account *a, struct obstacle named)
 {
-	const struct conf_state *conf = world_conf(w);
-	unsigned reached = 0, quorum = world_quorum(w);
-	uint16_t cut_off = 0, stopped = 0;
-	size_t before = out->n;
-	bool heals = false;
+	enum { SHOWN = 4 };
+	const char *shown[SHOWN];
+	size_t count = 0;
 
-	for (size_t i = 0; i < conf->nvoters; i++) {
-		unsigned voter = world_member_with_id(w, conf->voters[i]);
+	for (size_t i = 0; i < a->faults.n; i++) {
+		const struct active_fault *f = &a->faults.v[i];
+		bool is_new = f->command && !is_named_by(f, named);
 
-		if (!voter)
+		for (size_t k = 0; k < count; k++)
+			is_new &= shown[k] != f->command;
+		if (!is_new)
 			continue;
-		bool is_cut = w->cut[member][voter] || w->cut[voter][member];
-		bool runs = voter == member || world_member(w, voter)->condition == MEMBER_UP;
-
-		cut_off |= (uint16_t)(is_cut << voter);
-		stopped |= (uint16_t)(!runs << voter);
-		reached += runs && !is_cut;
-	}
-	if (reached < quorum && cut_off & ~stopped) {
-		heals = true;
-		reached += (unsigned)__builtin_popcount(cut_off & ~stopped);
-	}
-	for (unsigned i = 1; i <= w->nmembers && reached < quorum; i++)
-		if (stopped >> i & 1 && put_start(out, w, i)) {
-			heals |= cut_off >> i & 1;
-			reached++;
+		if (count == SHOWN) {
+			buf_puts(out, " and more");
+			break;
 		}
-	if (heals)
-		buf_puts(out, "`heal` repairs the links. ");
-	return out->n > before;
+		buf_puts(out, count ? ", `" : "In force: `");
+		text_safe(out, bytes_of(shown[count++] = f->command), false);
+		buf_puts(out, f->kind == ACTIVE_SLOW_DISK && (!i || f[-1].kind != f->kind)
+				  ? "` (a slow disk)"
+				  : "`");
+	}
+	buf_puts(out, count ? ". " : "");
 }
 
-bool why_put_remedy(struct buf *out, const struct world *w, struct obstacle o)
+void why_put_undo(struct buf *out, const struct shell *s)
 {
-	bool is_slow = o.kind == OBSTACLE_LINK_SLOW;
+	size_t start = out->n;
 
-	if (o.forward > FORWARD_PENDING)
-		return false;
-	if (o.kind == OBSTACLE_LINK_CUT && w->cut[o.from][o.address]) {
-		buf_puts(out, "`heal` repairs the links. ");
-		return true;
-	}
-	if (o.kind == OBSTACLE_NO_QUORUM && why_put_quorum_remedy(out, w, o.address))
-		return true;
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (o.slow && (o.down | o.paused) >> i & 1 && put_start(out, w, i))
-			return true;
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		is_slow |= o.slow >> i & 1 && w->link[o.address][i].delay_max_ms;
-	if (is_slow || o.kind == OBSTACLE_LINK_LOSSY) {
-		buf_puts(out, "`net --reset` removes the latency and the loss. ");
-		return true;
-	}
-	if (o.kind == OBSTACLE_NONE || o.kind > OBSTACLE_PAUSED)
-		return false;
-	if (!address_is_endpoint(o.address))
-		return put_start(out, w, o.address);
-	if (!endpoint_is_up(w, o.address))
-		buf_printf(out, "`restart %s` starts it again. ", address_name(o.address));
-	return !endpoint_is_up(w, o.address);
+	buf_puts(out, "Undo the faults with ");
+	if (active_faults_put_undo(out, &s->account.faults, s->w))
+		buf_puts(out, ". ");
+	else
+		out->p[out->n = start] = 0;
 }

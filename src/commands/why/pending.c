@@ -32,7 +32,6 @@ bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 		return why_put_obstacle(out, s->w, obstacle, PAST);
 	}
 	why_put_obstacle(out, s->w, obstacle, PRESENT);
-	why_put_remedy(out, s->w, obstacle);
 	return true;
 }
 

@@ -32,7 +32,7 @@ static void put_flag(struct buf *out, const struct command_row *row, struct byte
 		buf_printf(out, "`help %s` lists the flags.", row->name);
 }
 
-/* A process that does not start from its disk. */
+/* A process that does not start from its disk.  text is the server's own message. */
 static void put_refusal(struct buf *out, const char *text)
 {
 	if (strstr(text, "crc mismatch"))
@@ -56,6 +56,9 @@ static void put_refusal(struct buf *out, const char *text)
 	else if (strstr(text, "cluster info"))
 		buf_puts(out, "The data directory is empty, and no peer is reachable to supply the "
 			      "cluster's membership.");
+	else
+		buf_puts(out, "The process exited during its start. `why` followed by the error's "
+			      "text looks it up.");
 }
 
 /* etcdctl's usage hides required flags behind "[options]", so an example follows. */
@@ -66,49 +69,36 @@ static void put_usage(struct buf *out, const struct command_row *row)
 		buf_printf(out, ", as in `%s`.", row->example);
 }
 
-static bool takes_member_id(const struct command_row *row)
-{
-	return row == &cmd_member_remove || row == &cmd_member_promote ||
-	       row == &cmd_member_update || row == &cmd_move_leader;
-}
+static const char *const meanings[CAUSE_KIND_COUNT] = {
+    [CAUSE_BAD_NUMBER] = "A number was expected. Lease IDs are hexadecimal, without 0x; revisions "
+			 "and TTLs are decimal.",
+    [CAUSE_BAD_MEMBER_ID] = "The argument is neither a member's name nor a hexadecimal ID, so "
+			    "nothing was sent. `member list` shows the members.",
+    [CAUSE_BAD_URL] = "A peer URL has a scheme, a host and a port, and no path, as in "
+		      "http://127.0.0.1:42380. Nothing was sent.",
+    [CAUSE_NO_FILE] =
+	"Nothing was sent to the cluster. The path does not exist; `show files` lists "
+	"the simulated files.",
+    [CAUSE_COUNT_FORMAT] = "etcdctl prints the count only with `-w fields`.",
+    [CAUSE_TXN_UNFINISHED] =
+	"Nothing was sent: an empty line is missing. One ends each of the three "
+	"parts: the compares, the success requests and the failure requests.",
+    [CAUSE_LOCK_KEY_DELETED] = "Its own key was deleted while it waited for the lock.",
+};
 
 void why_typed(struct buf *out, const struct command_error *e)
 {
-	const struct command_row *row = e->row;
-	struct bytes error = e->text, unknown = BYTES("unknown flag: --");
-	size_t before = out->n;
-
-	if (bytes_is(error, "interrupted") && row == &cmd_lease_keep_alive)
-		buf_puts(out,
-			 "`lease keep-alive ID &` renews in the background; --once renews once. "
-			 "In the foreground it never ends, so it was interrupted.");
-	else if (bytes_is(error, "interrupted"))
-		buf_puts(out, "The command was still waiting when it was interrupted.");
-	else if (bytes_find(error, BYTES("refuses to start")))
-		put_refusal(out, error.p);
-	else if (bytes_starts(error, unknown) && row && !command_is_own(row))
-		put_flag(out, row, (struct bytes){error.p + unknown.n, error.n - unknown.n});
-	else if (row == &cmd_lock && bytes_is(error, "lock lost on init"))
-		buf_puts(out, "Its own key was deleted while it waited for the lock.");
-	else if (bytes_find(error, BYTES("ParseUint")) && takes_member_id(row))
-		buf_puts(out,
-			 "The argument is neither a member's name nor a hexadecimal ID, so nothing "
-			 "was sent. `member list` shows the members.");
-	else if (bytes_find(error, BYTES("ParseInt")))
-		buf_puts(out, "A number was expected. Lease IDs are hexadecimal, without 0x; "
-			      "revisions and TTLs are decimal.");
-	else if (bytes_starts(error, BYTES("URL ")) || bytes_starts(error, BYTES("parse \"")))
-		buf_puts(out, "A peer URL has a scheme, a host and a port, and no path, as in "
-			      "http://127.0.0.1:42380. Nothing was sent.");
-	if (out->n > before)
-		return;
-	if (e->call) {
+	if (meanings[e->cause.kind]) {
+		buf_puts(out, meanings[e->cause.kind]);
+	} else if (e->cause.kind == CAUSE_UNKNOWN_FLAG) {
+		put_flag(out, e->row, bytes_of(e->cause.detail));
+	} else if (e->cause.kind == CAUSE_REFUSED_START) {
+		put_refusal(out, e->cause.detail);
+	} else if (e->call) {
 		buf_puts(out, "The client reported this after its last request.");
-		return;
+	} else {
+		buf_puts(out, "Nothing was sent to the cluster.");
+		if (e->row && !command_is_own(e->row))
+			put_usage(out, e->row);
 	}
-	buf_puts(out, "Nothing was sent to the cluster.");
-	if (bytes_find(error, BYTES("no such file or directory")))
-		buf_puts(out, " The path does not exist; `show files` lists the simulated files.");
-	else if (row && !command_is_own(row))
-		put_usage(out, row);
 }

@@ -3,6 +3,7 @@
 
 #include "commands/why/why.h"
 #include "shell/account/watch_phase.h"
+#include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/compaction.h"
 
 /* Whether the latest compaction's sample shows that none of the rows from `from` up to the
@@ -70,19 +71,14 @@ static void put_canceled(struct buf *out, const struct shell *s, const struct wa
 			   k->cancel_reason == ERR_NONE
 			       ? "its range is empty, because the end is not greater than the key"
 			       : error_text(k->cancel_reason));
+	if (k->cancel_reason == ERR_NO_LEADER)
+		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 
 static void put_connecting(struct buf *out, const struct world *w, const struct watch_client *k)
 {
 	buf_printf(out, "w%" PRIu32 " has no connection. ", k->number);
-	if (k->endpoint)
-		buf_printf(out, "It is waiting for %s. ", address_name(k->endpoint));
-	else if (!k->at)
-		buf_puts(out, "It is waiting for a member that has a leader. ");
-	else if (w->cut[LINK_CLIENT][k->at] || w->cut[k->at][LINK_CLIENT])
-		buf_printf(out, "The link between the client and S%u is cut. ", k->at);
-	else
-		why_put_obstacle(out, w, member_obstacle(w, k->at, INT64_MAX), PRESENT);
+	why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT);
 }
 
 /* Returns false if the watcher's member is not missing any of its events. */

@@ -10,6 +10,7 @@
 #include "shell/explain/error_log.h"
 #include "shell/paste/paste.h"
 #include "commands/simulator/own_faults.h"
+#include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
 #include "kube/components/view.h"
 #include "sim/cluster/client/endpoint.h"
@@ -48,26 +49,36 @@ static void put_line(struct buf *out, const char *label, struct buf *text)
 	buf_clear(text);
 }
 
-/* What has become of the request, what to type, and where to learn more. */
+static bool is_of_last_command(const struct shell *s)
+{
+	return s->explanation.command >= s->account.command.start.number;
+}
+
+/* What has become of the request and what to type; directly after the failure, also the rule on
+ * retries and where to learn more. */
 static void put_advice(const struct shell *s, struct buf *out, bool is_older)
 {
 	const struct explanation *e = &s->explanation;
 	const struct call *c = e->cluster == s->w->cluster ? why_find_call(s, e->call) : NULL;
 	struct buf text = {0};
 
-	if (!c || !c->response || (e->is_error && !c->response->error && c->req->kind != REQ_TXN))
-		return;
-	struct question q = why_question(s, c);
+	if (c && (!c->response || (e->is_error && !c->response->error && c->req->kind != REQ_TXN)))
+		c = NULL;
+	struct question q = c ? why_question(s, c) : (struct question){0};
 
-	why_put_write_outcome(&text, &q);
+	if (c)
+		why_put_write_outcome(&text, &q);
 	put_line(out, is_older ? "Now: " : "", &text);
-	why_put_retry_rule(&text, &q);
+	if (c && is_of_last_command(s))
+		why_put_retry_rule(&text, &q);
 	put_line(out, "", &text);
-	why_put_next_step(&text, s, c);
-	if (!c->endpoint)
+	if (e->is_outage)
+		why_put_next_step(&text, s, c);
+	if (c && !c->endpoint)
 		why_put_check(&text, &q);
 	put_line(out, "Next: ", &text);
-	why_put_demo(&text, &q);
+	if (c && is_of_last_command(s))
+		why_put_demo(&text, &q);
 	put_line(out, "See: ", &text);
 	buf_free(&text);
 }
@@ -84,19 +95,41 @@ static void put_explanation(const struct shell *s, struct buf *out, bool is_olde
 	put_advice(s, out, is_older);
 }
 
-/* The newest cause comes first: the last command's, what is held up now, an earlier command's. */
+/* The watcher that may have met a bug of etcd during the last command; NULL: none. */
+static const struct watch_client *affected_watcher(const struct shell *s)
+{
+	const struct trace_record *resume = account_effect(&s->account, EFFECT_WATCH_RESUME);
+	const struct watch_client *k = world_watch(s->w, s->account.command.deliveries.watchers[0]);
+
+	if (k && k->seen < k->asked_rev)
+		return k;
+	return world_watch(s->w, resume ? resume->watch.watcher : s->account.command.start.watcher);
+}
+
+/* The newest cause comes first: the last command's, what is held up now, an earlier error's. */
 static void explain_last(const struct shell *s, struct buf *out)
 {
 	const struct explanation *e = &s->explanation;
-	bool is_of_last = e->command >= s->account.command.start.number;
+	bool is_of_last = e->subject.n && is_of_last_command(s);
+	struct buf text = {0};
 
-	explain_signs(s, out);
-	if (e->subject.n && is_of_last)
+	if (is_of_last)
 		put_explanation(s, out, e->ms < s->w->now_ms);
+	explain_signs(s, out);
 	own_faults_explain(out, s->w);
-	why_pending(out, s);
-	if (e->subject.n && !is_of_last)
+	if (affected_watcher(s))
+		own_faults_explain_watcher(out, affected_watcher(s));
+	if (why_pending(out, s) && !e->is_outage) {
+		why_put_faults(&text, &s->account, (struct obstacle){0});
+		why_put_undo(&text, s);
+	}
+	put_line(out, "", &text);
+	if (!is_of_last || e->command == s->account.command.start.number)
+		narrative_put_rest(&text, s);
+	put_line(out, "Also: ", &text);
+	if (e->is_error && !is_of_last)
 		put_explanation(s, out, true);
+	buf_free(&text);
 }
 
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */
@@ -120,6 +153,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	else if (!why_job_waits(out, s, j))
 		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
 	why_end_line(out);
+	if (k)
+		own_faults_explain_watcher(out, k);
 	return true;
 }
 
@@ -167,7 +202,9 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		put_broken_rule(out, s->w, v);
 	explain_last(s, out);
 	if (out->n == start)
-		buf_puts(out, "No command has failed so far.\n");
+		buf_puts(out, s->last_error.n
+				  ? "The last command did not fail, and nothing is held up.\n"
+				  : "No command has failed so far.\n");
 	if (kube_last_advice(s->w) &&
 	    (!s->last_error.n || s->status_before == STATUS_OK ||
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))

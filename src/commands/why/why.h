@@ -10,6 +10,8 @@
 #include "shell/interpreter/shell.h"
 #include "base/text.h"
 
+enum { STORY_BYTES = 230 }; /* about three rows */
+
 struct question {
 	const struct account *account;
 	const struct world *w;
@@ -37,20 +39,22 @@ void why_member(struct buf *out, const struct question *q);	 /* changes of the m
 bool why_endpoint(struct buf *out, const struct world *w, const struct call *c);
 /* A successful read. */
 bool why_cached(struct buf *out, const struct world *w, const struct call *c);
-/* An error of kubectl. */
-bool why_kubectl_store(struct buf *out, const struct world *w, struct bytes error);
+
+void why_put_full_events_etcd(struct buf *out);
 
 /* As request_is_write, without the reads that etcd sends through the log, such as `alarm list`. */
 bool why_changes_state(const struct request *r);
 /* Whether the request got no result: it timed out, was interrupted or lost its connection. */
 bool why_is_unanswered(const struct question *q);
-/* Whether it is also a write that may have reached a member. */
+/* Whether it was that, or was rejected for the lack of a leader or of members. */
+bool why_is_outage(const struct question *q);
+/* Whether it is an unanswered write that may have reached a member. */
 bool why_is_in_doubt(const struct question *q);
 /* Whether such a write has taken effect by now; nothing for another request. */
 void why_put_write_outcome(struct buf *out, const struct question *q);
 
 /* advice.c.  Each appends sentences about a finished request, or nothing. */
-/* What lets such a request succeed now. */
+/* What to do after an outage.  c is NULL if the command made no request. */
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c);
 /* Whether that is only to send it again, because the cluster has a leader again. */
 bool why_can_succeed_now(const struct shell *s, const struct call *c);
@@ -78,18 +82,19 @@ bool why_put_meant_revision(struct buf *out, struct key_range r);
 void why_nothing(struct buf *out, const struct question *q);
 
 enum tense { PRESENT, PAST };
-/* Each appends a sentence, or nothing and returns false.  A remedy must still apply.
- * Only why_put_obstacle takes NULL for `w`, and then calls a voter that never started down. */
+/* Appends a sentence, or nothing and returns false.  If w is NULL, a voter that never started is
+ * called down. */
 bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o, enum tense tense);
-bool why_put_remedy(struct buf *out, const struct world *w, struct obstacle o);
-/* Every start and repair that a member needs to reach a quorum, once it runs itself. */
-bool why_put_quorum_remedy(struct buf *out, const struct world *w, unsigned member);
+/* "In force: `disk S1 --delay=2s`. ", without the faults that `named` states; nothing if none is left. */
+void why_put_faults(struct buf *out, const struct account *a, struct obstacle named);
+/* "Undo the faults with `disk S1 --reset`. "; nothing if no fault can be undone. */
+void why_put_undo(struct buf *out, const struct shell *s);
 
 /* "revisions below 5 were compacted by etcdctl at 2 s (entry 6). " */
 void why_put_compaction(struct buf *out, const struct account *a, int64_t revision);
 /* When and how a lease ended; see lease_history_end.  Returns false if that is not known. */
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision);
-/* For a lease that its client has given up. */
+/* For a lease that its client has given up; it names the faults in force. */
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease);
 
 /* The state of a watcher.  The second appends nothing, and returns false, if it gets its events. */
@@ -101,16 +106,20 @@ void why_put_job_name(struct buf *out, const struct job *j);
 /* "the key "m/1" of r1 is older than its own. "  prefix ends with a slash. */
 void why_put_older_key(struct buf *out, const struct shell *s, struct bytes prefix,
 		       struct bytes key);
-/* How long the key of a killed `lock` or `elect` stays.  False: the key is gone. */
-bool why_put_killed(struct buf *out, const struct shell *s, const struct killed_contender *killed);
+/* That nobody renews the lease any more.  False: somebody does, or it no longer matters. */
+bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);
+/* Whether a background command renews the lease. */
+bool why_lease_is_renewed(const struct shell *s, int64_t lease);
 /* What holds a running command; the second only for `lock` and `elect`.  False: nothing does. */
 bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j);
 bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j);
-/* What a `lock` or `elect` in the foreground had reached when it was interrupted.  False: the error
- * is another one. */
+/* Whether a `lock` or `elect` waits for a key that is gone already. */
+bool why_misses_release(const struct shell *s, const struct job *j);
+/* What a `lock` or `elect` in the foreground had reached when it was interrupted.  False: the
+ * command is another one. */
 bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct command_error *e);
-/* Why `lock` or `elect` has lost the lease of its session. */
-void why_session_ended(struct buf *out, const struct shell *s, int64_t lease);
+/* Why `lock` or `elect` has lost the lease of its session.  Returns false if it was revoked. */
+bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease);
 /* The latest failure, if it made a client give up its lease.  False: it did not. */
 bool why_abandoned_lease(struct buf *out, const struct shell *s);
 /* A line for each member that has exited by itself, and each background command and watcher that
@@ -120,6 +129,8 @@ bool why_pending(struct buf *out, const struct shell *s);
 /* Replaces trailing spaces by a newline. */
 void why_end_line(struct buf *out);
 
+/* An error of kubectl.  Returns whether it is an outage. */
+bool why_kubectl(struct buf *out, const struct shell *s, const struct error_cause *cause);
 /* What was typed wrongly, before any request was made. */
 void why_typed(struct buf *out, const struct command_error *e);
 

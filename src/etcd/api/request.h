@@ -252,6 +252,9 @@ struct response {
 	struct response_header header;
 	union {
 		const char *error_text; /* of ERR_OTHER, as a client prints it */
+		struct voter_check {	/* of ERR_UNHEALTHY and ERR_NOT_ENOUGH_STARTED */
+			size_t present, needed; /* voters that are connected, or have started */
+		} voters;
 		struct range_response range;
 		struct {
 			const struct row *prev; /* NULL: none or not asked for */

@@ -1,6 +1,8 @@
 /* Driving a shell through a script: new worlds, settings of the start, numbering. */
 #include "session/script/stage.h"
 
+#include <ctype.h>
+
 #include "commands/whatif/command.h"
 #include "session/script/from.h"
 #include "shell/interpreter/command.h"
@@ -76,7 +78,7 @@ static bool set_word(struct config *cfg, struct bytes name, struct bytes value, 
 	return ok;
 }
 
-/* Settings of `new --NAME=VALUE --NAME VALUE ...`. */
+/* Settings of `new --NAME=VALUE --NAME VALUE ...`.  A number by itself is --members. */
 static bool set_flags(struct config *cfg, struct from *from, const struct bytes *words, size_t n,
 		      struct buf *err)
 {
@@ -84,6 +86,11 @@ static bool set_flags(struct config *cfg, struct from *from, const struct bytes 
 		struct bytes w = words[i];
 		const char *eq = memchr(w.p, '=', w.n);
 		size_t len = eq ? (size_t)(eq - w.p) : w.n;
+		if (w.n && isdigit((unsigned char)w.p[0])) {
+			if (!set_word(cfg, BYTES("members"), w, err))
+				return false;
+			continue;
+		}
 		if (len <= 2 || w.p[0] != '-' || w.p[1] != '-' || (!eq && i + 1 == n)) {
 			buf_printf(err,
 				   "invalid argument \"%.*s\" for new: expected --NAME=VALUE, as "

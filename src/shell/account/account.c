@@ -160,6 +160,8 @@ static void read_commit(struct account *a, const struct world *w, const struct t
 
 	a->newest_commit = *r;
 	note(a, EFFECT_COMMIT, r);
+	if (r->apply.entry->type != ENTRY_NORMAL)
+		active_faults_update(&a->faults, w, NULL);
 	if (!p || !p->call)
 		return;
 	const struct call *c = world_call(w, p->call);
@@ -287,6 +289,8 @@ static void read_record(struct account *a, const struct world *w, const struct t
 		break;
 	case TRACE_FAULT:
 		read_fault(a, r);
+		if (r->fault.kind->effect != FAULT_LEAVES)
+			active_faults_update(&a->faults, w, NULL);
 		break;
 	default:
 		return;
@@ -304,12 +308,6 @@ void account_read(struct account *a, const struct world *w)
 		a->next_record = a->next_record > t->end ? t->end : t->first;
 	for (; a->next_record < t->end; a->next_record++)
 		read_record(a, w, trace_get(t, a->next_record));
-}
-
-void account_add_killed(struct account *a, struct killed_contender killed)
-{
-	memmove(a->killed + 1, a->killed, (ACCOUNT_KILLS - 1) * sizeof *a->killed);
-	a->killed[0] = killed;
 }
 
 /* ---- looking ---- */

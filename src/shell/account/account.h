@@ -9,6 +9,8 @@
 #ifndef SHELL_ACCOUNT_ACCOUNT_H
 #define SHELL_ACCOUNT_ACCOUNT_H
 
+#include "shell/account/active_faults.h"
+#include "shell/account/error_cause.h"
 #include "shell/account/lease_history.h"
 #include "sim/cluster/world.h"
 
@@ -42,7 +44,7 @@ struct effect {
 	struct trace_record last; /* valid if count > 0 */
 };
 
-enum { NAMED_WATCHERS = 3, ACCOUNT_FAILURES = 8, ACCOUNT_KILLS = 4 };
+enum { NAMED_WATCHERS = 3, ACCOUNT_FAILURES = 8 };
 enum { ACCOUNT_REQUESTS = 2 * MEMBERS_MAX }; /* `endpoint health` asks each member twice */
 
 /* The events that the user's watchers received. */
@@ -57,11 +59,12 @@ struct deliveries {
 /* An error as its command printed it, and what it is about. */
 struct command_error {
 	struct bytes text;  /* NUL-terminated; empty: there is none */
-	struct bytes cause; /* see explanation.h; p is NULL until it is explained */
+	struct bytes explained; /* explanation.h's `cause`; p is NULL until it is written */
+	bool is_outage;		/* likewise */
 	const struct command_row *row;
 	uint32_t command;
-	uint64_t call;	       /* the command's last; 0: it made none */
-	int64_t session_lease; /* that `lock` or `elect` has lost; 0: the error is another one */
+	uint64_t call; /* the command's last; 0: it made none */
+	struct error_cause cause;
 };
 
 /* A command as the shell begins it. */
@@ -101,19 +104,12 @@ struct failed_request {
 	int64_t commit_ms;
 };
 
-/* A `lock` or `elect` that was killed, and so neither deleted its key nor renews its lease. */
-struct killed_contender {
-	uint64_t number; /* its rN */
-	int64_t lease;
-	struct bytes key; /* in the world's heap; key.n 0: there is none */
-};
-
 /* Owns nothing: assignment copies it. */
 struct account {
 	struct command_account command;
 	/* What explanations need of earlier commands. */
 	const struct failed_request *failures[ACCOUNT_FAILURES]; /* newest first */
-	struct killed_contender killed[ACCOUNT_KILLS];		 /* likewise */
+	struct active_faults faults;
 	struct lease_history leases;
 	struct trace_record compaction; /* the latest EFFECT_COMPACTION; .compaction NULL: none */
 	/* The reader's position. */
@@ -137,8 +133,6 @@ void account_begin(struct account *a, const struct world *w, struct command_star
 /* Reads the new trace records.  Call it after each event, while the world still has the calls that
  * they name. */
 void account_read(struct account *a, const struct world *w);
-
-void account_add_killed(struct account *a, struct killed_contender killed);
 
 /* The latest record of that effect during the command; NULL if there was none. */
 const struct trace_record *account_effect(const struct account *a, enum effect_kind kind);

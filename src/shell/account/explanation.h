@@ -13,6 +13,8 @@ struct explanation {
 	    subject; /* "`put a 1` failed: context deadline exceeded"; empty: there is none */
 	struct buf cause;
 	bool is_error;
+	bool is_outage; /* the faults in force may have caused it */
+	bool is_typed;	/* the error is that of the command itself, not of one in the background */
 	int64_t ms;
 	uint64_t call;	  /* the request that it is about; 0: none */
 	uint32_t command; /* the shell's command that was running */

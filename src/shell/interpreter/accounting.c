@@ -43,21 +43,27 @@ static struct explanation *begin_explanation(struct shell *s, uint64_t call)
 	return &s->explanation;
 }
 
+static void keep_explanation(struct shell *s)
+{
+	s->account.command.error.explained = keep(s, buf_bytes(&s->explanation.cause));
+	s->account.command.error.is_outage = s->explanation.is_outage;
+}
+
 static void explain_error(struct shell *s)
 {
 	struct command_error *own = &s->account.command.error;
-	bool is_own = own->text.n && !own->cause.p;
+	bool is_own = own->text.n && !own->explained.p;
 	struct command_error e = is_own ? *own : shell_last_error(s);
 
 	s->error_is_unexplained = false;
 	s->explanation.is_error = true;
 	s->explanation.call = e.call;
 	if (!e.row)
-		buf_printf(&s->explanation.subject, "w%" PRIu32 " was ", s->last_error_watcher);
+		buf_printf(&s->explanation.subject, "w%" PRIu32 " was ", e.cause.watcher);
 	buf_put_bytes(&s->explanation.subject, e.text);
-	explainer->of_error(&s->explanation.cause, s, &e);
+	s->explanation.is_outage = explainer->of_error(&s->explanation.cause, s, &e);
 	if (is_own)
-		own->cause = keep(s, buf_bytes(&s->explanation.cause));
+		keep_explanation(s);
 }
 
 static void explain_read(struct shell *s)
@@ -95,6 +101,8 @@ void accounting_begin(struct shell *s, const struct job *j, struct account_mark 
 	if (row_asks_api_server(j->row))
 		start.program = j->client ? j->client : j->row->name;
 	account_begin(&s->account, s->w, start, before);
+	if (j->row->group == GROUP_FAULTS)
+		active_faults_update(&s->account.faults, s->w, keep(s, j->text).p);
 }
 
 static void update_command(struct shell *s)
@@ -103,11 +111,12 @@ static void update_command(struct shell *s)
 
 	if (s->started_watch)
 		own->start.watcher = s->started_watch;
-	if (s->exit_status && !own->error.text.n && s->last_error_command == own->start.number) {
+	if (s->exit_status && !own->error.text.n && s->explanation.is_typed &&
+	    s->last_error_command == own->start.number) {
 		own->error = shell_last_error(s);
 		own->error.text = keep(s, own->error.text);
 		if (!s->error_is_unexplained)
-			own->error.cause = keep(s, buf_bytes(&s->explanation.cause));
+			keep_explanation(s);
 	}
 }
 
@@ -120,30 +129,49 @@ void accounting_update(struct shell *s)
 		accounting_explain(s);
 }
 
+/* Makes room for the next error.  Returns false if the typed command's own error must stay. */
+static bool begin_error(struct shell *s, bool is_typed, uint64_t call)
+{
+	if (!is_typed && s->explanation.is_typed && s->explanation.command == s->commands)
+		return false;
+	if (s->error_is_unexplained && s->account.command.error.text.n &&
+	    !s->account.command.error.explained.p)
+		accounting_explain(s); /* before a later error of the same instant replaces it */
+	s->last_error_command = s->commands;
+	s->last_error_call = call;
+	s->error_is_unexplained = true;
+	s->unexplained_read = 0;
+	begin_explanation(s, call)->is_typed = is_typed;
+	return true;
+}
+
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call)
 {
-	if (s->error_is_unexplained && s->account.command.error.text.n &&
-	    !s->account.command.error.cause.p)
-		accounting_explain(s); /* before a later error of the same instant replaces it */
+	if (j->turn && j->number && j->lost_lease) {
+		s->account.command.lost_session = j->lost_lease;
+		s->account.command.lost_session_of = j->number;
+	}
+	if (!begin_error(s, j->command == s->commands, call))
+		return;
 	if (text.p != s->last_error.p) {
 		buf_clear(&s->last_error);
 		buf_put_bytes(&s->last_error, text);
 	}
-	s->last_error_row = j ? j->row : NULL;
-	s->last_error_command = s->commands;
-	s->last_error_call = call;
-	s->last_error_lease = j ? j->lost_lease : 0;
-	s->error_is_unexplained = true;
-	s->unexplained_read = 0;
-	begin_explanation(s, call);
-	if (j) {
-		put_command(&s->explanation.subject, j->text.n ? j->text : bytes_of(j->row->name));
-		buf_puts(&s->explanation.subject, " failed: ");
-	}
-	if (j && j->turn && j->number && j->lost_lease) {
-		s->account.command.lost_session = j->lost_lease;
-		s->account.command.lost_session_of = j->number;
-	}
+	s->last_error_row = j->row;
+	s->last_error_cause = j->cause;
+	s->last_error_cause.session_lease = j->lost_lease;
+	put_command(&s->explanation.subject, j->text.n ? j->text : bytes_of(j->row->name));
+	buf_puts(&s->explanation.subject, " failed: ");
+}
+
+void accounting_note_cancellation(struct shell *s, uint32_t watcher, enum error reason)
+{
+	if (!begin_error(s, watcher == s->started_watch, 0))
+		return;
+	buf_clear(&s->last_error);
+	buf_printf(&s->last_error, "canceled: %s", error_text(reason));
+	s->last_error_row = NULL;
+	s->last_error_cause = (struct error_cause){.watcher = watcher};
 }
 
 struct command_error shell_last_error(const struct shell *s)
@@ -152,5 +180,5 @@ struct command_error shell_last_error(const struct shell *s)
 				      .row = s->last_error_row,
 				      .command = s->last_error_command,
 				      .call = s->last_error_call,
-				      .session_lease = s->last_error_lease};
+				      .cause = s->last_error_cause};
 }

@@ -6,7 +6,8 @@
 
 /* The functions of `why` that write a shell's explanation.  Each appends to `cause`. */
 struct explainer {
-	void (*of_error)(struct buf *cause, const struct shell *s, const struct command_error *e);
+	/* Returns whether the error is an outage: one that the faults in force may have caused. */
+	bool (*of_error)(struct buf *cause, const struct shell *s, const struct command_error *e);
 	/* For a get or del that succeeded.  Returns what is surprising, such as "found nothing"; NULL
 	 * if nothing is. */
 	const char *(*of_read)(struct buf *cause, const struct shell *s, const struct call *c);
@@ -18,8 +19,10 @@ void accounting_register(const struct explainer *explainer);
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before);
 /* Call it whenever the world or the command's exit status may have changed. */
 void accounting_update(struct shell *s);
-/* Keeps an error for `why`; it copies the text.  j is NULL for a watcher's error; call may be 0. */
+/* Keep an error for `why`, unless the typed command has failed and this is another one's.  The text
+ * is copied; call may be 0. */
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call);
+void accounting_note_cancellation(struct shell *s, uint32_t watcher, enum error reason);
 /* Writes the explanations that are due.  accounting_update does so, too. */
 void accounting_explain(struct shell *s);
 

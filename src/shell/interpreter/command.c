@@ -542,6 +542,7 @@ bool command_lease(struct shell *s, struct job *j, struct bytes text, int64_t *i
 	if (go_parse_int(text, 16, id, m))
 		return true;
 	buf_puts(m, "), expecting ID in Hex");
+	j->cause.kind = CAUSE_BAD_NUMBER;
 	command_fail_message(s, j, STATUS_BAD_ARGS);
 	return false;
 }

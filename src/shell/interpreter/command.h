@@ -32,6 +32,8 @@ void command_fail(struct shell *s, struct job *j, enum exit_status status, const
 #define command_refuse(s, j, ...) (command_fail(s, j, STATUS_BAD_ARGS, __VA_ARGS__), false)
 /* The same with a text in the shell's scratch.message, which may hold any bytes. */
 void command_fail_message(struct shell *s, struct job *j, enum exit_status status);
+/* The same after parse_flags has failed with that message; it records the cause. */
+void command_fail_flags(struct shell *s, struct job *j, const struct parsed *p);
 /* Like command_fail, for a usage error in etcdscope's own words.  Its wording may change between
  * releases.  STATUS_BAD_ARGS from a command of the simulator counts as such an error anyway. */
 void command_fail_own(struct shell *s, struct job *j, enum exit_status status, const char *fmt, ...)

@@ -89,7 +89,8 @@ struct job {
 	int64_t id;    /* the lease, revision or target it is about */
 	int64_t took_ms[MEMBERS_MAX];
 	const struct response *results[MEMBERS_MAX + 1];
-	int64_t lost_lease; /* of its session, once it has noticed the loss; else 0 */
+	int64_t lost_lease;	  /* of its session, once it has noticed the loss; else 0 */
+	struct error_cause cause; /* set before the command fails */
 	struct pipe pipes[PIPES_MAX];
 	size_t npipes;
 };

@@ -175,10 +175,7 @@ static void print_note(struct shell *s, const struct watch_note *n)
 	if (n->kind == NOTE_EVENT)
 		run_on_event(s, n);
 	if (n->kind == NOTE_CANCELED) {
-		buf_clear(&s->last_error);
-		buf_printf(&s->last_error, "canceled: %s", error_text(n->reason));
-		accounting_note_error(s, NULL, buf_bytes(&s->last_error), 0);
-		s->last_error_watcher = n->watcher;
+		accounting_note_cancellation(s, n->watcher, n->reason);
 		if (n->watcher == s->started_watch)
 			s->exit_status = STATUS_INTERRUPTED;
 	}

@@ -17,6 +17,7 @@
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/streams.h"
+#include "sim/cluster/client/obstacle.h"
 
 /* An ended job's memory is the next one's. */
 void shell_recycle(struct shell *s, struct job *j)
@@ -439,6 +440,9 @@ static void lose_patience(struct shell *s)
 
 	put_interruption(s);
 	command_mark(s, from, OUTPUT_NOTICE);
+	s->fg->cause.kind = CAUSE_INTERRUPTED;
+	if (s->fg->wait == WAIT_WATCHER)
+		s->fg->cause.obstacle = watch_obstacle(s->w, world_watch(s->w, s->fg->watcher));
 	accounting_note_error(s, s->fg, BYTES("interrupted"),
 			      s->fg->ncalls ? s->fg->calls[s->fg->ncalls - 1] : 0);
 	s->exit_status = 130;

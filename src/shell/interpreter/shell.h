@@ -93,8 +93,8 @@ struct shell {
 	uint64_t last_error_call;		  /* for `why`; 0: none */
 	struct buf last_error;			  /* the text of the last error */
 	const struct command_row *last_error_row; /* of the command that failed */
-	uint32_t last_error_command, last_error_watcher;
-	int64_t last_error_lease; /* see command_error.session_lease */
+	uint32_t last_error_command;
+	struct error_cause last_error_cause;
 	struct explanation explanation;
 	/* What awaits an explanation until the instant has settled: the last error, a read's call. */
 	bool error_is_unexplained;

@@ -213,7 +213,8 @@ static bool is_first_word(struct command_table table, struct bytes w)
 }
 
 /* The full first word that w stands for; n == 0: none, and err says why. */
-static struct bytes expand_first(struct command_table table, struct bytes w, struct buf *err)
+static struct bytes expand_first(struct command_table table, struct bytes w, struct bytes next,
+				 struct buf *err)
 {
 	struct matches m = {0};
 
@@ -223,7 +224,7 @@ static struct bytes expand_first(struct command_table table, struct bytes w, str
 	if (m.n == 0)
 		match_first(table, w, false, &m);
 	if (m.n == 0)
-		command_suggest(table, w, err);
+		command_suggest(table, w, next, err);
 	else if (m.n > 1)
 		buf_printf(err, "ambiguous command \"%.*s\": it could mean %s", (int)w.n, w.p,
 			   buf_str(&m.all));
@@ -353,7 +354,7 @@ const struct command_row *command_find_in(struct command_table table, const stru
 		return *used = 2, name_row;
 	if (row || (row = find_exact(table, usual_name(words[0]))))
 		return row;
-	struct bytes first = expand_first(table, words[0], err);
+	struct bytes first = expand_first(table, words[0], n > 1 ? words[1] : BYTES(""), err);
 	if (first.n == 0)
 		return NULL;
 	row = find_exact(table, first);

@@ -38,7 +38,8 @@ static void created(struct shell *s, struct job *j)
 {
 	if (!watch_created(s, j))
 		s->exit_status = STATUS_INTERRUPTED;
-	s->started_watch = j->watcher;
+	if (j->command == s->commands || s->in_step) /* else another command is running by now */
+		s->started_watch = j->watcher;
 	command_end(j);
 }
 

@@ -77,14 +77,28 @@ const struct row *oldest_key_under(const struct world *w, const char *name)
 	return oldest;
 }
 
-static unsigned reachable_voters(const struct world *w, unsigned from)
+static bool is_voter_for(const struct member *m, const struct member *peer)
+{
+	const struct member_info *info = membership_find(&m->membership, peer->id);
+
+	return info && !info->is_learner;
+}
+
+/* Among the voters that `view` knows. */
+static unsigned reached_in(const struct world *w, const struct member *view, unsigned from)
 {
 	unsigned n = 0;
 
 	for (unsigned i = 1; i <= w->nmembers; i++)
-		n += world_member(w, i)->condition == MEMBER_UP && !w->cut[from][i] &&
+		n += is_voter_for(view, world_member(w, i)) &&
+		     world_member(w, i)->condition == MEMBER_UP && !w->cut[from][i] &&
 		     !w->cut[i][from];
 	return n;
+}
+
+static unsigned reachable_voters(const struct world *w, unsigned from)
+{
+	return reached_in(w, newest(w), from);
 }
 
 /* Calls holds for each "S2" or "w2" in a list; returns whether all hold. */
@@ -157,7 +171,7 @@ static bool quorum_made_revision(const struct claim *c)
 	rest.n[2] = c->n[5];
 	memcpy(rest.text[3], c->text[6], CAPTURE_BYTES);
 	return each_named(c, c->text[2], holds_entry) && c->n[3] > c->n[4] / 2 &&
-	       c->n[4] == c->w->nmembers && entry_made_revision(&rest);
+	       c->n[4] == world_conf(c->w)->nvoters && entry_made_revision(&rest);
 }
 
 static bool revision_has_content(const struct claim *c)
@@ -256,6 +270,8 @@ static bool key_was_deleted(const struct claim *c)
 
 static bool never_written(const struct claim *c)
 {
+	if (c->text[2][0])
+		return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), 0);
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
 		if (mvcc_get(&world_member(c->w, i)->store, bytes_of(c->text[1]), 0))
 			return false;
@@ -334,6 +350,8 @@ static bool entered_new_term(const struct claim *c)
 
 static bool lists_leases(const struct claim *c)
 {
+	if (!c->text[1][0] && !newest(c->f->before)->lessor.leases.n)
+		return true;
 	for (unsigned i = 1; i <= c->w->nmembers; i++) {
 		const struct lessor *lessor = &world_member(c->w, i)->lessor;
 
@@ -457,16 +475,9 @@ static bool proposal_is_in_flight(const struct claim *c)
 	return false;
 }
 
-static bool can_commit(const struct claim *c)
+static bool leads(const struct claim *c)
 {
-	return world_leader(c->w) == c->n[1] &&
-	       reachable_voters(c->w, (unsigned)c->n[1]) >= world_quorum(c->w);
-}
-
-static bool leads_without(const struct claim *c)
-{
-	return world_leader(c->w) == c->n[1] &&
-	       (c->w->cut[c->n[1]][c->n[2]] || c->w->cut[c->n[2]][c->n[1]]);
+	return world_leader(c->w) == c->n[1];
 }
 
 static bool reported_leader(const struct claim *c)
@@ -511,8 +522,10 @@ static bool stepped_down(const struct claim *c)
 
 static bool reaches_too_few(const struct claim *c)
 {
-	return reachable_voters(c->w, (unsigned)c->n[1]) == c->n[3] && c->n[4] == c->w->nmembers &&
-	       c->n[5] == world_quorum(c->w);
+	unsigned reached = reached_in(c->w, member(c, 1), (unsigned)c->n[1]);
+
+	return (strstr(c->text[2], "response") ? reached > c->n[3] : reached == c->n[3]) &&
+	       c->n[4] == server_conf(member(c, 1))->nvoters && c->n[5] == c->n[4] / 2 + 1;
 }
 
 static bool leader_has_quorum(const struct claim *c)
@@ -531,17 +544,116 @@ static bool nobody_has_quorum(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
 		if (world_member(c->w, i)->condition == MEMBER_UP &&
-		    reachable_voters(c->w, i) >= world_quorum(c->w))
+		    is_voter_for(newest(c->w), world_member(c->w, i)) &&
+		    reachable_voters(c->w, i) > server_conf(newest(c->w))->nvoters / 2U)
 			return false;
 	return true;
 }
 
-static bool election_is_due(const struct claim *c)
+static bool no_leader_runs(const struct claim *c)
 {
-	unsigned leader = world_leader(c->w);
+	return !world_leader(c->w) ||
+	       world_member(c->w, world_leader(c->w))->condition != MEMBER_UP;
+}
 
-	return !nobody_has_quorum(c) &&
-	       (!leader || world_member(c->w, leader)->condition != MEMBER_UP);
+static bool quorum_is(const struct claim *c)
+{
+	return c->n[2] == world_conf(c->w)->nvoters && c->n[1] == c->n[2] / 2 + 1;
+}
+
+static bool changed_membership(const struct claim *c)
+{
+	return entry_is_committed(c) &&
+	       is_voter_for(newest(c->w), member(c, 3)) == (strcmp(c->text[2], "added") == 0);
+}
+
+static bool is_removed(const struct claim *c)
+{
+	return !is_voter_for(newest(c->w), member(c, 1));
+}
+
+static bool is_unstarted(const struct claim *c)
+{
+	return member(c, 1)->condition == MEMBER_UNSTARTED;
+}
+
+static bool too_few_present(const struct claim *c)
+{
+	return c->n[2] < c->n[4] && c->n[4] <= world_conf(c->w)->nvoters + 1;
+}
+
+static bool has_deferred_kill(const struct claim *c)
+{
+	return member(c, 2)->kill_at == KILL_FSYNC;
+}
+
+static bool has_faulty_link(const struct world *w, unsigned end)
+{
+	for (unsigned i = 0; i <= w->nmembers; i++)
+		if (w->cut[end][i] || w->cut[i][end] || link_is_set(&w->link[end][i]) ||
+		    link_is_set(&w->link[i][end]))
+			return true;
+	return false;
+}
+
+static bool member_has_faulty_link(const struct claim *c)
+{
+	return has_faulty_link(c->w, (unsigned)c->n[2]) ||
+	       has_faulty_link(c->f->before, (unsigned)c->n[2]);
+}
+
+static bool has_slow_disk(const struct claim *c)
+{
+	return member(c, 1)->disk.delay_most_ms;
+}
+
+/* The first member that the command names has such a fault. */
+static bool fault_holds(const struct world *w, const char *command)
+{
+	unsigned number = (unsigned)(strchr(command, 'S')[1] - '0');
+	const struct member *m = world_member(w, number);
+
+	if (!strncmp(command, "kill", 4))
+		return m->condition == MEMBER_DOWN || m->kill_at;
+	if (!strncmp(command, "pause", 5))
+		return m->condition == MEMBER_PAUSED;
+	if (!strncmp(command, "disk", 4))
+		return m->disk.delay_most_ms || m->disk.full;
+	if (!strncmp(command, "clock", 5))
+		return m->clock.rate_ppm;
+	return has_faulty_link(w, number);
+}
+
+static bool faults_hold(const struct claim *c)
+{
+	for (const char *p = strchr(c->text[1], '`'); p; p = strchr(strchr(p + 1, '`') + 1, '`'))
+		if (!fault_holds(c->w, p + 1))
+			return false;
+	return true;
+}
+
+static bool campaigns(const struct member *m)
+{
+	return m->condition == MEMBER_UP &&
+	       (raft_role(m->raft) == STATE_CANDIDATE || raft_role(m->raft) == STATE_PRE_CANDIDATE);
+}
+
+static bool is_candidate(const struct claim *c)
+{
+	return campaigns(member(c, 1)) && server_term(member(c, 1)) == (uint64_t)c->n[3];
+}
+
+static bool has_no_candidate(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (campaigns(world_member(c->w, i)))
+			return false;
+	return true;
+}
+
+static bool is_in_flight(const struct claim *c)
+{
+	return sim_under_way(c->w);
 }
 
 static bool is_behind(const struct claim *c)
@@ -691,7 +803,7 @@ static bool lease_exists(const struct claim *c)
 
 static bool lease_is_missing(const struct claim *c)
 {
-	return !lease_in(c->w, hex(c, 1));
+	return !lease_in(c->w, hex(c, 1)) || !lease_in(c->f->before, hex(c, 1));
 }
 
 static bool holds_lock(const struct claim *c)
@@ -714,7 +826,7 @@ static bool key_is_gone(const struct claim *c)
 	return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), 0);
 }
 
-static bool killed_key_stays(const struct claim *c)
+static bool key_has_lease(const struct claim *c)
 {
 	const struct row *row = mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), 0);
 
@@ -765,22 +877,43 @@ static const struct {
     {"S" N " forwarded the write to S" N ", (which|but the link) (is|was) (down|paused|cut)",
      forward_was_held},
     {"S. forwarded the write to S" N ", which no longer led", did_not_lead},
-    {"S. forwarded the write to S" N ", which then went down", is_down},
+    {"S. forwarded the write to S" N ", which (then went down|ha. no power)", is_down},
+    {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
-    {"S" N " leads now, so a new request can succeed", can_commit},
+    {"S" N " leads now, so a new request can succeed", leads},
     {"S" N " reports that (it|S" N ") leads in term " N, reported_leader},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},
     {"w" N " got no event: it waits for revision " N, watcher_is_early},
-    {"r[0-9]+ was killed, but its key " KEY " blocks later contenders until lease " ID,
-     killed_key_stays},
+    {"Its key " KEY " blocks later contenders until the expiry or `lease revoke " ID,
+     key_has_lease},
+    {"Since `[a-z]+ r[0-9]+`, nobody renews lease " ID, lease_exists},
+    {"S" N " is a (pre-)?candidate in term " N, is_candidate},
+    {"S" N " is still the leader", leads},
+    {"No running member is a candidate", has_no_candidate},
+    {"Entry " N " is neither in a log nor in flight()", entry_is_pending},
+    {"S" N " was the leader and will stop", is_removed},
+    {"The client closed its silent connection after " SECONDS, time_passed},
+    {"In force: (.*)", faults_hold},
+    {"The quorum is " N " of " N, quorum_is},
+    {"Entry " N " was committed and (added|removed) S" N, changed_membership},
+    {"S" N " (has been removed|had been removed|stopped, because it was removed)", is_removed},
+    {"S" N " (is a member, but has no process|was added and never started|ha. not been started)",
+     is_unstarted},
+    {"(S. counts the voters|After the change)[^:]*: " N " (connected|started), " N " needed",
+     too_few_present},
+    {"(Pending kill:|Also) S" N " just before its next fsync", has_deferred_kill},
+    {"The link (from the client to|between the client and|from) S" N, member_has_faulty_link},
+    {"()S" N " is partitioned", member_has_faulty_link},
+    {"S" N " (is|was) waiting for an fsync", has_slow_disk},
+    {"Messages or disk writes are in flight", is_in_flight},
     {"The failed `[^`]*` was committed after all, as entry " N " and revision " N "(.*)",
      entry_made_revision},
     {"The failed `[^`]*` was committed after all, as entry " N "$", entry_is_committed},
     {"The failed `[^`]*` is lost: another entry was committed at index " N, entry_is_committed},
     {"The write was applied anyway, as entry " N, entry_is_committed},
     {"That made revision " N "(.*)", revision_has_content},
-    {"Its revoke became revision " N "(.*)", revision_has_content},
+    {"The revoke of lease [0-9a-f]+ became revision " N "(.*)", revision_has_content},
     {"Entry " N " was committed, but changed no key: the revision stays " N, entry_changed_nothing},
     {"Entry " N " was committed and compacted the store at revision " N ", removing " N, compacted},
     {"Entry " N " was committed and created lease " ID " with a TTL of " N, lease_was_created},
@@ -793,7 +926,7 @@ static const struct {
     {"The oldest readable revision is " N, is_compacted_below},
     {"[0-9.]+ s passed, and the store stays at revision " N, store_is_at},
     {"The latest write became revision " N "(.*)", revision_has_content},
-    {"r[0-9]+ acts as the holder, but its key " KEY " is gone", key_is_gone},
+    {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
     {"The first is older than w" N, got_old_event},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
     {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
@@ -806,21 +939,22 @@ static const struct {
     {"(The compare|All compares) held", took_then},
     {"(Compare failed|A compare failed|The else branch ran)", took_else},
     {"(.*) went down", all_went_down},
-    {"(.*) started", all_started},
+    {"(S[0-9S, and]*) started", all_started},
     {"(.*) (is|are) cut off from (S.*)", sides_are_cut},
     {"No link is cut any more", nothing_is_cut},
     {"S" N " (is|was) paused", is_paused},
     {"S" N " continues", is_up},
-    {"S" N " (is|was) down", is_down},
+    {"S" N " ((is|was) down|ha. no power|exited by itself)", is_down},
     {"S" N " became the leader in term " N, was_elected},
     {"S" N " is no longer the leader", stepped_down},
-    {"S" N " (reaches|reached) " N " of " N " voters .* and " N " are needed", reaches_too_few},
-    {"The leader's side has " N, leader_has_quorum},
+    {"S" N " (reaches|reached|ha. a response from) " N " of " N " voters .* and " N " are needed",
+     reaches_too_few},
+    {"The leader reaches " N, leader_has_quorum},
     {"The leader, S" N ", is cut off from a quorum", leader_lacks_quorum},
     {"(With . of . voters running, there is no quorum|No member can reach a quorum|No voter is "
      "running)",
      nobody_has_quorum},
-    {"An election starts after a timeout", election_is_due},
+    {"(An election starts after a timeout|No running member leads)", no_leader_runs},
     {"S" N " is connected to the leader but still behind", is_behind},
     {"S" N " caught up to entry " N ", revision " N, caught_up},
     {"(.*) replaced uncommitted entries", all_lost_an_entry},
@@ -836,17 +970,17 @@ static const struct {
     {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
     {"Lease " ID " (expired|was revoked)", lease_ended},
     {"Lease " ID " has " N " s left", lease_has_left},
-    {"Lease " ID " was last renewed", lease_exists},
     {"The keep-alive renewed lease " ID, lease_exists},
     {"The leader reports [0-9]+ s for lease " ID, lease_exists},
     {"The leader has no lease " ID, lease_is_missing},
     {"No lease has the ID " ID, lease_is_missing},
     {"r[0-9]+ holds the lock " KEY ": its key " KEY ", from revision " N, holds_lock},
     {"r[0-9]+ is waiting for the lock \"[^\"]*\": the key " KEY, waits_for_key},
+    {"r[0-9]+ is waiting for the lock \"[^\"]*\": the older key " KEY " is gone", key_is_gone},
     {"The lock ([a-z]+) (passes to|is taken by) r[0-9]+ .lease " ID, lock_passed},
     {"The lock ([a-z]+) is blocked by the key ([a-z/0-9]+)", lock_is_blocked},
     {"The lock ([a-z]+) is free", lock_is_free},
-    {"Nothing was ever written to [a-z ]*" KEY, never_written},
+    {"Nothing was ever written to [a-z ]*" KEY "(, or it was deleted)?", never_written},
     {KEY " was created at revision " N ", after " N, created_later},
     {"The write (has not been committed|is lost)", write_is_uncommitted},
     {"(The command was|The server's request timeout|The request was never delivered|Its session "
@@ -857,23 +991,26 @@ static const struct {
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
     {"S" N " entered a new term", entered_new_term},
-    {"S" N " leads, but is cut off from S" N, leads_without},
-    {"S" N " has yet to hear from a leader", is_up},
-    {"S" N " can serve a new request now", is_up},
     {KEY " did not exist at revision " N ": it had been deleted, and was created again later",
      was_absent},
     {"It keeps lease " ID, lease_exists},
     {"Existing leases: " ID, lists_leases},
     {"No lease exists now()", lists_leases},
+    /* story_advice.c tries these. */
+    {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
+    /* These repeat the command. */
+    {"The (disk of S. |clock of S. |network )changed", NULL},
     /* These add to the sentence before them. */
-    {"(It found [0-9]+ key|It had no keys|Its keys were deleted|Several leases expired|The lease.* "
+    {"(Other expired leases|That key has no lease|No log has the write|Raft dropped the "
+     "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
+     NULL},
+    {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
      "still exist|A write to .* has not been committed|No leader can be elected|It is waiting for "
      "a member|It missed no event|It awaits an fsync|A later keep-alive failed|Progress notif|A "
      "put without --lease)",
      NULL},
     {"(The background command has ended|r[0-9]+ was interrupted|`|--rev=|"
-     "List again|That "
-     "is a quorum|A linearizable read|--consistency|Without --consistency|"
+     "List again|A linearizable read|--consistency|Without --consistency|"
      "Earlier revisions can|A Go client|Only the leader counts|Every key under|A new leader "
      "restarts|↑|ESC|F4)",
      NULL},

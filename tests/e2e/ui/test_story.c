@@ -1,26 +1,28 @@
 /* Random typed sessions: every sentence of STORY, the path strip and the lock rows must agree with the
- * members' state.  Usage: test_story [SESSIONS [FIRST_SEED]] */
+ * members' state, and the advice of STORY and `why` must work.  Usage: test_story [SESSIONS [FIRST_SEED]] */
 #include "support.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "session/script/player/lessons.h"
+#include "story_advice.h"
 #include "story_claims.h"
 #include "tui/panes/story/commentary.h"
 
 enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30 };
 
-static unsigned long sessions = 40, first_seed = 1;
+static unsigned long sessions = 100, first_seed = 1;
 
 struct session_check {
 	struct rig rig;
 	struct prng prng;
-	unsigned members;
+	bool has_all_faults;
 	struct buf typed; /* the session so far, for a failure's message */
 };
 
 static struct {
-	unsigned screens, sentences, lock_rows, hidden, wrong;
+	unsigned screens, sentences, advice, failures, lock_rows, hidden, wrong;
 } totals;
 
 /* $k is a key, $m a member, $l a lease, $r a revision, $w a watcher, $j a background command. */
@@ -73,6 +75,28 @@ static const char *const templates[] = {
     "wait 6",
     "endpoint status"};
 
+/* Every second session also gets these.  $n is the number of the next member. */
+static const char *const further_faults[] = {"disk $m --delay=300ms",
+					     "disk $m --delay=2s",
+					     "disk $m --delay=6s",
+					     "disk $m --full",
+					     "disk $m --reset",
+					     "net $m --loss=50%",
+					     "net $m --delay=200ms",
+					     "net client $m --delay=3s",
+					     "net --reset",
+					     "cut $m $m",
+					     "cut $m $m --oneway",
+					     "cut client $m",
+					     "clock $m --skew=2x",
+					     "kill $m --at=fsync",
+					     "kill $m --power",
+					     "kill $m --term",
+					     "timeout $m",
+					     "member add S$n --peer-urls=http://127.0.0.1:$n2380",
+					     "start $m",
+					     "member remove $m"};
+
 static unsigned draw(struct session_check *s, unsigned n)
 {
 	return 1 + (unsigned)prng_below(&s->prng, n);
@@ -83,14 +107,20 @@ static void put_random_command(struct session_check *s, struct buf *out)
 	const struct world *w = player_world(s->rig.p);
 	unsigned revision = (unsigned)world_member(w, world_counters_member(w))->store.current_rev;
 
-	for (const char *p = templates[draw(s, sizeof templates / sizeof *templates) - 1]; *p;
-	     p++) {
+	const char *template = templates[draw(s, sizeof templates / sizeof *templates) - 1];
+
+	if (s->has_all_faults && draw(s, 5) == 1)
+		template =
+		    further_faults[draw(s, sizeof further_faults / sizeof *further_faults) - 1];
+	for (const char *p = template; *p; p++) {
 		if (*p != '$')
 			buf_putc(out, *p);
 		else if (*++p == 'k')
 			buf_putc(out, "abc"[draw(s, 3) - 1]);
 		else if (*p == 'm')
-			buf_printf(out, "S%u", draw(s, s->members));
+			buf_printf(out, "S%u", draw(s, w->nmembers));
+		else if (*p == 'n')
+			buf_printf(out, "%u", w->nmembers + 1);
 		else if (*p == 'l')
 			buf_printf(out, "%x", draw(s, (unsigned)w->next_lease));
 		else if (*p == 'r')
@@ -107,22 +137,61 @@ static void report(const struct session_check *s, const char *what, const char *
 	totals.wrong++;
 }
 
-static void check_story(struct session_check *s, const struct step_facts *facts)
+/* facts NULL: only the advice is checked. */
+static void check_sentences(struct session_check *s, struct buf *text,
+			    const struct step_facts *facts, const char *failed)
 {
-	struct buf story = {0};
-
-	commentary_put(&s->rig.s, &story);
-	buf_putc(&story, ' ');
-	for (char *sentence = story.p + (story.p[0] == '!' ? 2 : 0), *end;
+	buf_putc(text, ' ');
+	for (char *newline; (newline = strchr(text->p, '\n'));)
+		*newline = ' ';
+	for (char *sentence = text->p + (text->p[0] == '!' ? 2 : 0), *end;
 	     (end = strstr(sentence, ". ")); sentence = end + 2) {
 		*end = 0;
-		const char *problem = story_claim_error(facts, sentence);
+		const char *problem = facts ? story_claim_error(facts, sentence) : NULL;
 
+		if (!problem)
+			problem = story_advice_error(player_mutable_shell(s->rig.p), sentence,
+						     failed, &totals.advice);
 		if (problem)
 			report(s, sentence, problem);
-		totals.sentences++;
+		totals.sentences += facts != NULL;
 	}
+}
+
+/* `why` begins with the failed command and its cause, and STORY with the same cause. */
+static void check_failure_is_first(struct session_check *s, const char *command, const char *story,
+				   const char *why)
+{
+	const char *subject = strstr(why, " s, ") + 4, *cause = strchr(why, '\n') + 1;
+	bool is_watch = !strncmp(command, "watch ", 6) && subject[0] == 'w';
+
+	cause += strncmp(cause, "Then: ", 6) ? 0 : 6;
+	if (!is_watch &&
+	    (subject[0] != '`' || strncmp(subject + 1, command, strcspn(subject + 1, "`."))))
+		report(s, why, "is about another command");
+	else if (story[0] != '!' || !strstr(story, "! ") ||
+		 (strncmp(story + 2, cause, strcspn(cause, "\n")) &&
+		  strncmp(command, "endpoint ", 9)))
+		report(s, story, why);
+	totals.failures++;
+}
+
+static void check_texts(struct session_check *s, const char *command,
+			const struct step_facts *facts)
+{
+	bool has_failed = player_shell(s->rig.p)->exit_status;
+	struct buf story = {0}, why = {0}, subject = {0};
+
+	commentary_put(&s->rig.s, &story);
+	story_put_why(&why, player_mutable_shell(s->rig.p));
+	if (has_failed)
+		check_failure_is_first(s, command, buf_str(&story), buf_str(&why));
+	buf_put_bytes(&subject, buf_bytes(&player_shell(s->rig.p)->explanation.subject));
+	check_sentences(s, &story, facts, has_failed ? command : "");
+	check_sentences(s, &why, NULL, buf_str(&subject));
 	buf_free(&story);
+	buf_free(&why);
+	buf_free(&subject);
 }
 
 /* A request's strip is its own, and it fails exactly if the command does. */
@@ -188,7 +257,7 @@ static bool shows_effect(const struct session_check *s, const struct step_facts 
 static void type_and_check(struct session_check *s, const char *command)
 {
 	struct shell *before = shell_copy(player_mutable_shell(s->rig.p));
-	size_t inputs = player_end(s->rig.p).input;
+	bool is_inside = shell_busy(before); /* then the branch replays up to about that event */
 	struct command_line line = {0};
 	struct buf out = {0}, err = {0};
 
@@ -196,10 +265,10 @@ static void type_and_check(struct session_check *s, const char *command)
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
 	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out)};
 
-	if (player_end(s->rig.p).input > inputs) {
+	if (player_shell(s->rig.p)->commands != before->commands) {
 		buf_printf(&s->typed, "; %s", command);
 		rig_draw(&s->rig, COLUMNS, ROWS);
-		check_story(s, &facts);
+		check_texts(s, command, is_inside ? NULL : &facts);
 		check_strip(s, command, facts.output);
 		check_lock_rows(s, "m");
 		check_lock_rows(s, "n");
@@ -212,15 +281,32 @@ static void type_and_check(struct session_check *s, const char *command)
 	buf_free(&err);
 }
 
+/* To one of the first events of the last command. */
+static void step_back(struct session_check *s)
+{
+	struct player_position at = player_at(s->rig.p);
+
+	if (at.input < 2 ||
+	    !player_seek(s->rig.p, (struct player_position){at.input - 1, draw(s, 4) - 1}))
+		return;
+	at = player_at(s->rig.p);
+	buf_printf(&s->typed, "; goto %zu.%llu", at.input, (unsigned long long)at.event);
+}
+
 static void run_session(unsigned long seed)
 {
-	struct session_check s = {.members = seed % 4 ? 3 : 5};
+	static const unsigned sizes[] = {3, 3, 5, 3, 1};
+	unsigned members = sizes[seed % 5];
+	struct session_check s = {.has_all_faults = seed % 2};
 	struct buf command = {0};
 
 	s.prng = (struct prng){seed};
-	rig_open_bare(&s.rig, s.members);
-	buf_printf(&s.typed, "new --members=%u", s.members);
+	rig_open_bare(&s.rig, members);
+	player_reset_stepping(s.rig.p, RESET_ALWAYS);
+	buf_printf(&s.typed, "seed %lu: new --members=%u", seed, members);
 	for (int i = 0; i < COMMANDS; i++) {
+		if (draw(&s, 16) == 1)
+			step_back(&s);
 		buf_clear(&command);
 		put_random_command(&s, &command);
 		type_and_check(&s, buf_str(&command));
@@ -235,18 +321,91 @@ static void every_statement_agrees_with_the_members(void **state)
 	(void)state;
 	for (unsigned long seed = first_seed; seed < first_seed + sessions; seed++)
 		run_session(seed);
-	print_message("%u screens, %u sentences, %u wrong, %u screens hide the effect\n",
-		      totals.screens, totals.sentences, totals.wrong, totals.hidden);
+	print_message("%u screens, %u sentences, %u pieces of advice, %u failures, %u wrong, "
+		      "%u screens hide the effect\n",
+		      totals.screens, totals.sentences, totals.advice, totals.failures,
+		      totals.wrong, totals.hidden);
 	assert_int_equal(totals.wrong, 0);
 	assert_true(totals.sentences > totals.screens);
-	assert_true(totals.lock_rows > 0);
+	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
+}
+
+/* A text names a fault by its command, or in the words of an obstacle. */
+static const struct {
+	const char *command, *words[4];
+} single_faults[] = {
+    {"kill S1", {"S1 was down", "S1 down", "S1, which was down"}},
+    {"kill S1 --power", {"S1 had no power", "S1 down", "S1, which had no power"}},
+    {"kill S1 --at=fsync", {"S1 exited", "S1 was down"}},
+    {"pause S1", {"S1 was paused", "S1 paused", "S1, which was paused"}},
+    {"partition S1", {"cut off", "was cut"}},
+    {"cut client S1", {"was cut"}},
+    {"disk S1 --delay=2s", {0}},
+    {"disk S1 --delay=6s", {0}},
+    {"disk S1 --full", {0}},
+    {"net S1 --loss=90%", {0}},
+    {"net S1 --delay=3s", {0}},
+    {"net client --delay=6s", {0}},
+};
+
+static bool names_fault(const char *text, size_t fault)
+{
+	const char *in_force = strstr(text, "In force: `");
+
+	for (const char *const *words = single_faults[fault].words; *words; words++)
+		if (strstr(text, *words))
+			return true;
+	return in_force && strstr(in_force, single_faults[fault].command);
+}
+
+/* Returns whether the command failed. */
+static bool check_single_fault(unsigned members, size_t fault, const char *command)
+{
+	struct buf story = {0}, why = {0};
+	struct rig rig;
+
+	rig_open_bare(&rig, members);
+	rig_type(&rig, "set patience 10");
+	rig_type(&rig, single_faults[fault].command);
+	rig_type(&rig, command);
+	bool has_failed = player_shell(rig.p)->exit_status;
+
+	rig_draw(&rig, COLUMNS, ROWS);
+	commentary_put(&rig.s, &story);
+	story_put_why(&why, player_mutable_shell(rig.p));
+	if (has_failed && !(names_fault(story.p, fault) && names_fault(why.p, fault)))
+		fail_msg("%u members; %s; %s\n%s\n%s", members, single_faults[fault].command,
+			 command, story.p, why.p);
+	rig_close(&rig);
+	buf_free(&story);
+	buf_free(&why);
+	return has_failed;
+}
+
+static void a_failure_names_the_only_fault(void **state)
+{
+	static const char *const commands[] = {
+	    "put a 1",	      "put a 1 --endpoints=S1", "get a --endpoints=S1",
+	    "lease grant 5",  "watch a --endpoints=S1", "endpoint health --cluster",
+	    "lock m -- get a"};
+	unsigned failures = 0;
+
+	(void)state;
+	for (unsigned members = 1; members <= 5; members += 2)
+		for (size_t fault = 0; fault < sizeof single_faults / sizeof *single_faults;
+		     fault++)
+			for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+				failures += check_single_fault(members, fault, commands[i]);
+	print_message("%u failures name their fault\n", failures);
+	assert_true(failures > 100);
 }
 
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(every_statement_agrees_with_the_members)};
+	    cmocka_unit_test(every_statement_agrees_with_the_members),
+	    cmocka_unit_test(a_failure_names_the_only_fault)};
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);

@@ -24,6 +24,7 @@ static void lease_grant_run(struct shell *s, struct job *j, const struct parsed 
 	buf_puts(m, "bad TTL (");
 	if (!go_parse_int(p->args.v[0], 10, &ttl, m)) {
 		buf_putc(m, ')');
+		j->cause.kind = CAUSE_BAD_NUMBER;
 		command_fail_message(s, j, STATUS_BAD_ARGS);
 		return;
 	}

@@ -25,6 +25,7 @@ bool member_argument(struct shell *s, struct job *j, const struct parsed *p, uin
 	if (go_parse_uint(p->args.v[0], 16, id, m))
 		return true;
 	buf_puts(m, "), expecting ID in Hex");
+	j->cause.kind = CAUSE_BAD_MEMBER_ID;
 	command_fail_message(s, j, STATUS_BAD_ARGS);
 	if (looks_like_member(p->args.v[0]))
 		command_note(s, "type the ID of a member, as `member list` shows it");

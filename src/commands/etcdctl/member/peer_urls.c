@@ -181,6 +181,7 @@ bool peer_urls_are_good(struct shell *s, struct job *j, struct bytes urls)
 	buf_clear(&s->scratch->message);
 	for (;;) {
 		if (!is_good(trim(cut(&urls, ',')), &s->scratch->message)) {
+			j->cause.kind = CAUSE_BAD_URL;
 			command_fail_message(s, j, STATUS_ERROR);
 			j->rejected = true;
 			return false;

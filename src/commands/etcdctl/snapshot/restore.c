@@ -218,6 +218,7 @@ static void snapshot_restore_run(struct shell *s, struct job *j, const struct pa
 	if (world_dir(s->w, name)) {
 		command_fail(s, j, STATUS_ERROR, "read %.*s: is a directory", (int)name.n, name.p);
 	} else if (!f) {
+		j->cause.kind = CAUSE_NO_FILE;
 		command_fail(s, j, STATUS_ERROR, "open %.*s: no such file or directory",
 			     (int)name.n, name.p);
 	} else {

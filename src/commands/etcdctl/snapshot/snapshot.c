@@ -196,6 +196,7 @@ const struct store_image *snapshot_open(struct shell *s, struct job *j, const st
 
 	if (!read_format(s, j, p))
 		return NULL;
+	j->cause.kind = f || world_dir(s->w, name) ? CAUSE_NONE : CAUSE_NO_FILE;
 	if (world_dir(s->w, name))
 		command_fail(s, j, STATUS_ERROR, "open %.*s: is a directory", (int)name.n, name.p);
 	else if (!f)

@@ -32,9 +32,10 @@ static void tell_membership(struct narrator *n, const struct call *c)
 	tell_quorum(n);
 	if (removes && member && member == n->account->command.start_leader &&
 	    world_member(n->w, member)->condition == MEMBER_UP)
-		buf_printf(n->out,
-			   "S%u was the leader and will stop: `wait 3` lets the others elect one. ",
-			   member);
+		buf_printf(
+		    n->out,
+		    "S%u was the leader and will stop: `wait 3` lets the election timers run. ",
+		    member);
 }
 
 static void tell_member_list(struct narrator *n, const struct call *c)

@@ -35,7 +35,7 @@ static void tell_exits(struct narrator *n)
 {
 	const struct effect *exits = &n->account->command.effects[EFFECT_EXIT];
 
-	if (!exits->count)
+	if (!exits->count || n->account->command.error.cause.kind == CAUSE_REFUSED_START)
 		return;
 	put_member_list(n->out, exits->members);
 	if (exits->count == 1 && exits->last.fault.text)
@@ -358,25 +358,39 @@ static void tell_expiry(struct narrator *n, const struct lease_change *revoke)
 			 "It had no keys, so nothing was deleted: only --lease attaches a key. ");
 		return;
 	}
-	buf_printf(n->out, "Its revoke became revision %" PRId64, revoke->revision);
+	buf_printf(n->out, "The revoke of lease %" PRIx64 " became revision %" PRId64,
+		   (uint64_t)revoke->lease, revoke->revision);
 	tell_revision_content(n, &newest_member(n->w)->store, revoke->revision);
+}
+
+static void tell_other_expiries(struct narrator *n, const struct lease_change *told)
+{
+	enum { NAMED = 3 };
+	size_t count = 0;
+
+	for (const struct lease_change *change = n->account->leases.newest;
+	     change && change->event > n->account->command.start_event; change = change->previous)
+		if (change->kind == LEASE_CHANGE_REVOKE && !change->client && change != told &&
+		    change->lease != n->told_lease && count++ < NAMED)
+			buf_printf(n->out, "%s %" PRIx64, count > 1 ? "," : "Other expired leases:",
+				   (uint64_t)change->lease);
+	if (count)
+		buf_puts(n->out, count > NAMED ? " and more. " : ". ");
 }
 
 static void tell_expiries(struct narrator *n)
 {
 	const struct lease_change *newest = NULL;
-	size_t count = 0;
 
 	for (const struct lease_change *change = n->account->leases.newest;
 	     change && change->event > n->account->command.start_event; change = change->previous)
 		if (change->kind == LEASE_CHANGE_REVOKE && !change->client &&
-		    (!count++ || (!newest->revision && change->revision)))
+		    (!newest || (!newest->revision && change->revision)))
 			newest = change;
-	if (!count || kube_is_on(n->w) || (!newest->revision && n->account->command.nrequests))
+	if (!newest || kube_is_on(n->w) || (!newest->revision && n->account->command.nrequests))
 		return;
-	if (count > 1)
-		buf_puts(n->out, "Several leases expired. ");
 	tell_expiry(n, newest);
+	tell_other_expiries(n, newest);
 }
 
 static void tell_restarted_leases(struct narrator *n)
@@ -402,22 +416,26 @@ static void tell_lock_change(struct narrator *n)
 	buf_puts(n->out, "The ");
 	print_lock_change(n->out, change);
 	buf_puts(n->out, ". ");
-	for (size_t i = 0; i < n->sh->bg.n; i++)
-		if (n->sh->bg.v[i]->wait == WAIT_SIGNAL &&
+	for (size_t i = 0; i < n->sh->bg.n && !n->lists_pending; i++)
+		if ((n->sh->bg.v[i]->wait == WAIT_SIGNAL ||
+		     why_misses_release(n->sh, n->sh->bg.v[i])) &&
 		    why_lock_waits(n->out, n->sh, n->sh->bg.v[i]))
-			return; /* a former holder has not noticed */
+			return; /* the former or the next holder has not noticed */
 }
 
-/* After the kill, and while the user waits for the lock to pass on. */
-static void tell_killed(struct narrator *n)
+/* After the client's end, and while the user waits for its lock to pass on. */
+static void tell_ended_client(struct narrator *n)
 {
 	const struct command_row *row = n->account->command.start.row;
+	bool ends_client = row == &cmd_interrupt || row == &cmd_terminate ||
+			   (row == &cmd_kill && !account_effect(n->account, EFFECT_EXIT));
 
-	if (n->told_lock ||
-	    (row != &cmd_wait && (row != &cmd_kill || account_effect(n->account, EFFECT_EXIT))))
-		return;
-	for (size_t i = 0; i < ACCOUNT_KILLS && !n->told_lock; i++)
-		n->told_lock = why_put_killed(n->out, n->sh, &n->account->killed[i]);
+	for (size_t i = 0; i < ENDED_CLIENTS && !n->told_lock; i++) {
+		const struct ended_client *c = &n->account->faults.clients[i];
+
+		if ((ends_client && !i) || (row == &cmd_wait && c->key.n))
+			n->told_lock = why_put_ended_client(n->out, n->sh, c);
+	}
 }
 
 /* ---- watchers ---- */
@@ -460,9 +478,9 @@ static void tell_events(struct narrator *n)
 	if (d->nwatchers == 1 && k->got_again && account_effect(n->account, EFFECT_WATCH_RESUME) &&
 	    k->nevents == d->events)
 		buf_printf(n->out,
-			   "The first is older than w%" PRIu32
-			   "'s start: `why` explains this etcd bug. ",
-			   k->number);
+			   "The first is older than w%" PRIu32 "'s start: `why w%" PRIu32
+			   "` explains this etcd bug. ",
+			   k->number, k->number);
 }
 
 static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
@@ -492,7 +510,8 @@ static void tell_missed_events(struct narrator *n)
 				   k->number, watch_next_revision(k));
 			return;
 		}
-		if (watch_backlog(n->w, k).events && why_watcher_is_silent(n->out, n->sh, k))
+		if (!n->lists_pending && watch_backlog(n->w, k).events &&
+		    why_watcher_is_silent(n->out, n->sh, k))
 			return;
 	}
 }
@@ -519,39 +538,11 @@ static void tell_other_writes(struct narrator *n)
 	tell_revision_content(n, &newest_member(n->w)->store, revision);
 }
 
-static void tell_renewals(struct narrator *n)
-{
-	const struct effect *renewals = &n->account->command.effects[EFFECT_RENEWAL];
-
-	if (!renewals->count || n->account->command.nrequests || kube_is_on(n->w) || n->told_lock ||
-	    !lessor_find(&newest_member(n->w)->lessor, renewals->last.lease.id))
-		return;
-	buf_printf(n->out, "Lease %" PRIx64 " was last renewed at ",
-		   (uint64_t)renewals->last.lease.id);
-	time_put_clock(n->out, renewals->last.ms);
-	buf_printf(n->out, ": each keep-alive restarts its TTL of %" PRId64 " s. ",
-		   renewals->last.lease.ttl_s);
-}
-
-void (*const effect_sentences[])(struct narrator *n) = {tell_exits,
-							tell_starts,
-							tell_links,
-							tell_endpoints,
-							tell_other_fault,
-							tell_background_error,
-							tell_leader,
-							tell_late_commit,
-							tell_background,
-							tell_lost_write,
-							tell_expiries,
-							tell_lock_change,
-							tell_watch_changes,
-							tell_repair,
-							tell_events,
-							tell_missed_events,
-							tell_restarted_leases,
-							tell_compaction,
-							tell_other_writes,
-							tell_killed,
-							tell_renewals,
-							NULL};
+void (*const effect_sentences[])(struct narrator *n) = {
+    tell_exits,		tell_starts,	       tell_links,
+    tell_endpoints,	tell_other_fault,      tell_background_error,
+    tell_leader,	tell_late_commit,      tell_background,
+    tell_lost_write,	tell_expiries,	       tell_lock_change,
+    tell_watch_changes, tell_repair,	       tell_events,
+    tell_missed_events, tell_restarted_leases, tell_compaction,
+    tell_other_writes,	tell_ended_client,     NULL};

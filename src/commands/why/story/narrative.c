@@ -11,8 +11,6 @@
 #include "kube/object/resource.h"
 #include "commands/why/story/sentences.h"
 
-enum { NARRATIVE_BYTES = 230 };
-
 /* The command's job, if it is still running. */
 static const struct job *own_job(const struct shell *sh)
 {
@@ -139,6 +137,8 @@ static bool tell_waiting(struct narrator *n, const struct job *j, const struct c
 		why_put_job_name(n->out, j);
 		buf_puts(n->out, " is waiting for a response. ");
 	}
+	if (is_open && has_cause)
+		why_put_undo(n->out, n->sh);
 	if (is_open && !sim_under_way(n->w))
 		buf_puts(n->out, "`wait N` lets N seconds pass. ");
 	return is_open || has_cause;
@@ -155,9 +155,9 @@ static void tell_own_outcome(struct narrator *n)
 	if (shell_explain_command(n->sh, n->out)) {
 		buf_putc(n->out, ' ');
 		n->told_lock = start->row == &cmd_lock || start->row == &cmd_elect;
-		n->told_leader =
-		    c && c->response && !start->program && why_can_succeed_now(n->sh, c);
-		n->told_lease = n->account->command.error.session_lease;
+		n->told_leader = n->account->command.error.is_outage && !start->program &&
+				 why_can_succeed_now(n->sh, c);
+		n->told_lease = n->account->command.error.cause.session_lease;
 	} else if (j && tell_waiting(n, j, c)) {
 		n->told_lock = true;
 	} else if (start->program) {
@@ -176,11 +176,11 @@ static void tell_own_outcome(struct narrator *n)
 	}
 }
 
-static void tell_idle_time(struct narrator *n)
+static void put_idle_time(struct buf *out, const struct shell *sh)
 {
-	time_put_clock(n->out, n->w->now_ms - n->account->command.start_ms);
-	buf_printf(n->out, " passed, and the store stays at revision %" PRId64 ". ",
-		   world_member(n->w, world_counters_member(n->w))->store.current_rev);
+	time_put_clock(out, sh->w->now_ms - sh->account.command.start_ms);
+	buf_printf(out, " passed, and the store stays at revision %" PRId64 ". ",
+		   world_member(sh->w, world_counters_member(sh->w))->store.current_rev);
 }
 
 /* For a command without any effect on the cluster.  Such a `kill` is deferred, or names a job. */
@@ -204,36 +204,61 @@ static void put_escaped(struct buf *out, struct buf *text)
 	buf_clear(text);
 }
 
-bool narrative_put(struct buf *out, const struct shell *sh)
+/* Appends the outcome and the effects that fit in `room` bytes to out, and the others to rest, if
+ * that is not NULL. */
+static void narrate(struct buf *out, struct buf *rest, const struct shell *sh, size_t room)
 {
-	const struct command_account *own = &sh->account.command;
 	struct buf text = {0};
-	struct narrator n = {.sh = sh, .w = sh->w, .account = &sh->account, .out = &text};
+	struct narrator n = {.sh = sh,
+			     .w = sh->w,
+			     .account = &sh->account,
+			     .out = &text,
+			     .lists_pending = rest != NULL};
 	size_t start = out->n;
 
-	if (!own->start.row)
-		return false;
 	tell_own_outcome(&n);
 	put_escaped(out, &text);
 	for (size_t i = 0; effect_sentences[i]; i++) {
 		struct narrator before = n;
 
 		effect_sentences[i](&n);
-		if (out->n > start && out->n - start + text.n > NARRATIVE_BYTES) {
+		bool fits = out->n == start || out->n - start + text.n <= room;
+
+		if (!fits && room)
 			n = before;
-			buf_clear(&text);
-		}
-		put_escaped(out, &text);
+		if (fits || rest)
+			put_escaped(fits ? out : rest, &text);
+		buf_clear(&text);
 	}
+	buf_free(&text);
+}
+
+void narrative_put_rest(struct buf *out, const struct shell *sh)
+{
+	struct buf told = {0};
+
+	if (sh->account.command.start.row)
+		narrate(&told, out, sh,
+			sh->account.command.error.is_outage && !sh->account.command.start.program
+			    ? 0
+			    : STORY_BYTES);
+	buf_free(&told);
+}
+
+bool narrative_put(struct buf *out, const struct shell *sh)
+{
+	const struct command_account *own = &sh->account.command;
+	size_t start = out->n;
+
+	if (!own->start.row)
+		return false;
+	narrate(out, NULL, sh, STORY_BYTES);
 	if (out->n == start && sh->w->now_ms > own->start_ms &&
 	    !account_open_request(&sh->account, sh->w) &&
 	    world_member(sh->w, world_counters_member(sh->w))->store.current_rev ==
-		own->start_revision) {
-		tell_idle_time(&n);
-		put_escaped(out, &text);
-	}
+		own->start_revision)
+		put_idle_time(out, sh);
 	if (out->n == start && ended_background_command(sh))
 		buf_puts(out, "The background command has ended. ");
-	buf_free(&text);
 	return out->n > start;
 }

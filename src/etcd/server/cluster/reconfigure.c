@@ -89,9 +89,15 @@ bool server_connected_to_quorum_since(const struct member *m, const struct serve
 
 /* ---- before raft ---- */
 
+static bool suffices(struct voter_check *check, size_t present, size_t needed)
+{
+	*check = (struct voter_check){present, needed};
+	return present >= needed;
+}
+
 /* Voters, and how many of them have started, without one and with so many more. */
 static bool enough_started(const struct member *m, const struct server_env *env, uint64_t without,
-			   size_t members, size_t started)
+			   size_t members, size_t started, struct voter_check *check)
 {
 	for (size_t i = 0; i < m->membership.n; i++) {
 		struct member_info info = as_listed(env, &m->membership.members[i]);
@@ -103,7 +109,7 @@ static bool enough_started(const struct member *m, const struct server_env *env,
 	/* Adding a second member to a cluster of one must be possible. */
 	if (!without && started == 1 && members == 2)
 		return true;
-	return started >= members / 2 + 1;
+	return suffices(check, started, members / 2 + 1);
 }
 
 static size_t voters(const struct member *m)
@@ -115,36 +121,40 @@ static size_t voters(const struct member *m)
 	return n;
 }
 
-static enum error may_add(const struct member *m, const struct server_env *env, bool learner)
+static enum error may_add(const struct member *m, const struct server_env *env, bool learner,
+			  struct voter_check *check)
 {
-	if (!learner && !enough_started(m, env, 0, 1, 0))
+	if (!learner && !enough_started(m, env, 0, 1, 0, check))
 		return ERR_NOT_ENOUGH_STARTED;
 	size_t needed = voters(m), new_majority = (needed + 1) / 2 + 1;
 	if (etcd_has(m->etcd_version, ETCD_ADD_NEEDS_ONLY_QUORUM) && new_majority < needed)
 		needed = new_majority;
-	return connected_voters(m, env, env->now_ms - HEALTHY_MS) >= needed ? ERR_NONE
-									    : ERR_UNHEALTHY;
+	return suffices(check, connected_voters(m, env, env->now_ms - HEALTHY_MS), needed)
+		   ? ERR_NONE
+		   : ERR_UNHEALTHY;
 }
 
-static enum error may_remove(const struct member *m, const struct server_env *env, uint64_t id)
+static enum error may_remove(const struct member *m, const struct server_env *env, uint64_t id,
+			     struct voter_check *check)
 {
 	const struct member_info *info = membership_find(&m->membership, id);
 	size_t active;
 
 	if (info && info->is_learner)
 		return ERR_NONE;
-	if (!enough_started(m, env, id, 0, 0))
+	if (!enough_started(m, env, id, 0, 0, check))
 		return ERR_NOT_ENOUGH_STARTED;
 	/* Removing a member that is not connected cannot cost the quorum. */
 	if (!server_connected_since(m, env, id, NOT_CONNECTED))
 		return ERR_NONE;
 	active = connected_voters(m, env, env->now_ms - HEALTHY_MS);
-	return active >= 2 + (voters(m) - 1) / 2 ? ERR_NONE : ERR_UNHEALTHY;
+	return suffices(check, active, 2 + (voters(m) - 1) / 2) ? ERR_NONE : ERR_UNHEALTHY;
 }
 
 /* A learner must have nine tenths of the leader's log.  Whether there is such a learner is asked
  * when the change is applied; 3.5 refuses an unknown member at once. */
-static enum error may_promote(const struct member *m, const struct server_env *env, uint64_t id)
+static enum error may_promote(const struct member *m, const struct server_env *env, uint64_t id,
+			      struct voter_check *check)
 {
 	uint64_t last = 0, match = UINT64_MAX;
 
@@ -159,7 +169,7 @@ static enum error may_promote(const struct member *m, const struct server_env *e
 		return ERR_MEMBER_NOT_FOUND;
 	if (match < UINT64_MAX && 10 * match < 9 * last)
 		return ERR_LEARNER_NOT_READY;
-	return enough_started(m, env, 0, 1, 1) ? ERR_NONE : ERR_NOT_ENOUGH_STARTED;
+	return enough_started(m, env, 0, 1, 1, check) ? ERR_NONE : ERR_NOT_ENOUGH_STARTED;
 }
 
 /* ---- proposing ---- */
@@ -187,13 +197,24 @@ static void propose_change(struct member *m, struct server_env *env, struct wait
 	server_cause_proposal(m, env, server_proposal(m, w->call, w->req));
 }
 
+static void reject(struct member *m, struct server_env *env, struct waiting *w, enum error e,
+		   struct voter_check check)
+{
+	struct response *r = server_response(m, w->req->kind);
+
+	r->error = e;
+	r->voters = check;
+	server_reply(m, env, w, r);
+}
+
 static void add(struct member *m, struct server_env *env, struct waiting *w)
 {
-	enum error e = may_add(m, env, w->req->member.is_learner);
+	struct voter_check check = {0};
+	enum error e = may_add(m, env, w->req->member.is_learner, &check);
 	struct request *req = heap_alloc(m->heap, sizeof *req);
 
 	if (e) {
-		server_reply_error(m, env, w, e);
+		reject(m, env, w, e, check);
 		return;
 	}
 	*req = *w->req;
@@ -204,6 +225,7 @@ static void add(struct member *m, struct server_env *env, struct waiting *w)
 
 void server_change_members(struct member *m, struct server_env *env, struct waiting *w)
 {
+	struct voter_check check = {0};
 	enum error e = ERR_NONE;
 
 	w->limit_ms = INT64_MAX; /* the client's limit is the only one */
@@ -217,9 +239,9 @@ void server_change_members(struct member *m, struct server_env *env, struct wait
 		return;
 	}
 	if (w->req->kind == REQ_MEMBER_REMOVE)
-		e = may_remove(m, env, w->req->member.id);
+		e = may_remove(m, env, w->req->member.id, &check);
 	if (e)
-		server_reply_error(m, env, w, e);
+		reject(m, env, w, e, check);
 	else
 		propose_change(m, env, w);
 }
@@ -235,9 +257,10 @@ bool server_promote(struct member *leader, struct server_env *env, struct member
 	 * server.go, PromoteMember). */
 	if (from != leader && leader->auth.enabled)
 		return true;
-	enum error e = may_promote(leader, env, w->req->member.id);
+	struct voter_check check = {0};
+	enum error e = may_promote(leader, env, w->req->member.id, &check);
 	if (e) {
-		server_reply_error(from, from_env, w, e);
+		reject(from, from_env, w, e, check);
 		return true;
 	}
 	/* The leader proposes; the reply is made where the request came in. */

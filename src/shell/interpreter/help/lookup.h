@@ -19,7 +19,8 @@ const struct command_row *command_find_in(struct command_table table, const stru
 /* What to type for a word that people know from other programs; NULL if it is no such word. */
 const char *command_advice(struct command_table table, struct bytes word);
 /* Appends the error for an unknown first word, with a suggestion. */
-void command_suggest(struct command_table table, struct bytes word, struct buf *err);
+void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
+		     struct buf *err);
 /* As command_help. */
 void command_help_in(struct command_table table, struct bytes name, struct buf *out,
 		     unsigned version);

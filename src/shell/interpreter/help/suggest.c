@@ -16,10 +16,10 @@ static const struct {
      "`heal` repairs the network, and `restart S1` starts a killed member"},
     {"unpause|unfreeze", "resume", "`resume S1` resumes a paused member"},
     {"freeze", "pause-member", "`pause S1` freezes a member"},
-    {"delay|latency|slow|loss", "net", "try `net --delay=50ms` or `disk S1 --delay=20ms`"},
+    {"delay|latency|slow|loss", "net", "try `net S1 --delay=50ms` or `disk S1 --delay=20ms`"},
     {"unlock|release|resign", "lock",
      "`interrupt r1` releases the lock of the background command r1; see `jobs`"},
-    {"leader|status|state|info|members", "show",
+    {"status|state|info|members", "show",
      "`show members` shows each member's state, and which one is the leader"},
     {"election|campaign|vote", "timeout", "`timeout S2` makes S2 start an election"},
     {"load|open|run", "source", "`demo FILE` steps through a script, and `source FILE` runs it"},
@@ -90,7 +90,24 @@ static struct bytes similar_name(struct command_table table, struct bytes word)
 	return best;
 }
 
-void command_suggest(struct command_table table, struct bytes word, struct buf *err)
+static bool is_member_name(struct bytes word)
+{
+	return word.n == 2 && toupper((unsigned char)word.p[0]) == 'S' &&
+	       isdigit((unsigned char)word.p[1]);
+}
+
+/* If the user has named a member, it replaces those of the examples. */
+static void put_advice(struct buf *out, const char *advice, struct bytes argument)
+{
+	for (const char *p = advice; *p; p++)
+		buf_putc(out, is_member_name(argument) && p > advice && p[-1] == 'S' &&
+				      isdigit((unsigned char)*p)
+				  ? argument.p[1]
+				  : *p);
+}
+
+void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
+		     struct buf *err)
 {
 	struct buf lower = {0};
 
@@ -101,7 +118,7 @@ void command_suggest(struct command_table table, struct bytes word, struct buf *
 
 	buf_printf(err, "unknown command \"%.*s\": ", (int)word.n, word.p);
 	if (advice)
-		buf_puts(err, advice);
+		put_advice(err, advice, argument);
 	else if (similar.n)
 		buf_printf(err, "did you mean %.*s?", (int)similar.n, similar.p);
 	else

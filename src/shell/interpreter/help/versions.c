@@ -12,6 +12,22 @@ void command_hint_version(struct shell *s, const char *prefix, const char *name,
 			 needed, etcd_release(s->w->cfg.etcd_version)->name, needed);
 }
 
+void command_fail_flags(struct shell *s, struct job *j, const struct parsed *p)
+{
+	struct bytes word = p->error.word;
+
+	if (!p->error.flag && bytes_starts(word, BYTES("--"))) {
+		const char *equals = memchr(word.p, '=', word.n);
+		struct bytes name = {word.p + 2, (equals ? (size_t)(equals - word.p) : word.n) - 2};
+
+		j->cause = (struct error_cause){.kind = CAUSE_UNKNOWN_FLAG,
+						.detail = command_keep(s, name).p};
+	} else if (p->error.flag && p->error.flag->type == FLAG_INT64 && p->error.value.p) {
+		j->cause.kind = CAUSE_BAD_NUMBER;
+	}
+	command_fail_message(s, j, STATUS_ERROR);
+}
+
 static bool group_exists(struct bytes group, unsigned version)
 {
 	for (size_t i = 0; i < command_count(); i++)
@@ -29,18 +45,18 @@ static void run_missing(struct shell *s, struct job *j, const struct command_lin
 	const struct command_row *row = l->row;
 	struct bytes group = {row->name, strcspn(row->name, " ")};
 
+	if (row->since <= p->etcd_version)
+		command_note_now(s, "nothing was done: since %s this is `etcdutl %s`",
+				 etcd_release(row->removed)->name, row->name);
 	if (!group_exists(group, p->etcd_version))
 		command_fail(s, j, STATUS_ERROR, "unknown command \"%.*s\" for \"etcdctl\"",
 			     (int)group.n, group.p);
 	else if (!parse_flags(p, &without_flags, l->args, l->nargs, &s->scratch->message))
-		command_fail_message(s, j, STATUS_ERROR);
+		command_fail_flags(s, j, p);
 	else
 		command_put_help(s, group);
 	if (row->since > p->etcd_version)
 		command_hint_version(s, "", row->name, row->since);
-	else if (!j->failed)
-		command_note_now(s, "nothing was done: since %s this is `etcdutl %s`",
-				 etcd_release(row->removed)->name, row->name);
 }
 
 static void reject_flag(struct shell *s, struct job *j, const struct parsed *p)
@@ -66,7 +82,7 @@ bool command_parse(struct shell *s, struct job *j, const struct command_line *l,
 	if (command_is_own(l->row))
 		reject_flag(s, j, p);
 	else
-		command_fail_message(s, j, STATUS_ERROR);
+		command_fail_flags(s, j, p);
 	if (p->other_version && p->other_version->since > p->etcd_version)
 		command_hint_version(s, "--", p->other_version->name, p->other_version->since);
 	return false;

@@ -73,11 +73,15 @@ static struct obstacle of_link(const struct world *w, unsigned from, unsigned to
 	return back.kind && (!there.kind || back.kind < there.kind) ? back : there;
 }
 
-/* count_slow: a voter with a slow disk or link does not respond either. */
-static struct obstacle of_quorum(const struct world *w, const struct member *m, bool count_slow,
-				 int64_t waited_ms)
+static bool loses_all(const struct world *w, unsigned a, unsigned b)
 {
-	const struct conf_state *conf = server_conf(m);
+	return a != b && (w->link[a][b].loss == 100 || w->link[b][a].loss == 100);
+}
+
+/* count_slow: a voter with a slow disk or link does not respond either. */
+static struct obstacle of_voters(const struct world *w, const struct conf_state *conf,
+				 const struct member *m, bool count_slow, int64_t waited_ms)
+{
 	struct obstacle o = {.address = (uint8_t)m->number, .voters = (uint8_t)conf->nvoters};
 	unsigned responding = 0;
 
@@ -90,7 +94,7 @@ static struct obstacle of_quorum(const struct world *w, const struct member *m, 
 			o.down |= bit;
 		else if (!member_up(peer))
 			o.paused |= bit;
-		else if (!net_connected(w, m->number, voter))
+		else if (!net_connected(w, m->number, voter) || loses_all(w, m->number, voter))
 			o.cut_off |= bit;
 		else if (count_slow && (of_disk(peer, waited_ms).kind ||
 					of_link(w, m->number, voter, waited_ms).kind))
@@ -105,6 +109,28 @@ static struct obstacle of_quorum(const struct world *w, const struct member *m, 
 		    of_link(w, m->number, voter, waited_ms).kind == OBSTACLE_LINK_LOSSY)
 			return of_link(w, m->number, voter, waited_ms);
 	return o;
+}
+
+static struct obstacle of_quorum(const struct world *w, const struct member *m, bool count_slow,
+				 int64_t waited_ms)
+{
+	return of_voters(w, server_conf(m), m, count_slow, waited_ms);
+}
+
+const struct member *most_applied_member(const struct world *w)
+{
+	const struct member *best = world_member(w, world_counters_member(w));
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (world_member(w, i)->cluster == best->cluster &&
+		    world_member(w, i)->applied > best->applied)
+			best = world_member(w, i);
+	return best;
+}
+
+struct obstacle quorum_obstacle(const struct world *w, unsigned member)
+{
+	return of_voters(w, server_conf(most_applied_member(w)), world_member(w, member), false, 0);
 }
 
 static struct obstacle first_of(const struct obstacle *candidates, size_t n)
@@ -138,6 +164,18 @@ struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t 
 	    of_disk(m, waited_ms), of_link(w, member, lead, waited_ms), of_disk(leader, waited_ms),
 	    of_quorum(w, leader, false, waited_ms), of_quorum(w, leader, true, waited_ms),
 	    at(m->applied < raft_commit(leader->raft) ? OBSTACLE_BEHIND : OBSTACLE_NONE, member));
+}
+
+struct obstacle watch_obstacle(const struct world *w, const struct watch_client *k)
+{
+	unsigned address = watch_address(k) ? watch_address(k) : watch_client_choose(w, k);
+	int64_t waited_ms = server_request_timeout_ms(w->cfg.election_ms);
+
+	if (address_is_endpoint(address))
+		return at(client_can_connect(w, address) ? OBSTACLE_NONE : OBSTACLE_DOWN, address);
+	return FIRST_OF(of_process(world_member(w, address)),
+			of_link(w, LINK_CLIENT, address, waited_ms),
+			member_obstacle(w, address, waited_ms));
 }
 
 static struct obstacle of_endpoint_call(const struct world *w, const struct call *c)

@@ -4,6 +4,7 @@
 
 #include "commands/etcdctl/rows.h"
 #include "commands/why/last_error.h"
+#include "commands/why/why.h"
 #include "kube/components/api.h"
 #include "kube/components/view.h"
 #include "sim/cluster/sim.h"
@@ -100,6 +101,7 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	struct lease_life life;
 
 	if (s->strip.kind != STRIP_LEASE || player_command_row(s->p) == &cmd_lease_timetolive ||
+	    why_lease_is_renewed(player_shell(s->p), lease) ||
 	    account_effect(&player_shell(s->p)->account, EFFECT_RENEWAL))
 		return false;
 	lease_life_read(&life, s->p, lease);
@@ -126,7 +128,7 @@ static void put_key_hint(const struct scene *s, struct buf *out)
 			   s->v->typing ? "ESC, then ↑," : "↑");
 }
 
-/* TCP sends it again for minutes, so `wait quiet` would not end. */
+/* TCP sends it again for minutes. */
 static bool is_proposal_on_cut_link(const struct world *w)
 {
 	for (size_t i = w->net_head; i < w->net.n; i++)
@@ -147,12 +149,13 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 	else if (sim_under_way(s->w) && is_proposal_on_cut_link(s->w))
 		buf_puts(out,
 			 "A forwarded write waits on a cut link, and may arrive after `heal`.");
+	else if (!attempt_lets_time_pass(player_attempt(s->p)) ||
+		 narrative_put_outlook(out, player_shell(s->p)))
+		return;
 	else if (sim_under_way(s->w))
 		buf_puts(out,
-			 "Messages or disk writes are in flight: `wait quiet` lets them finish.");
-	else if (!attempt_lets_time_pass(player_attempt(s->p)) ||
-		 narrative_put_outlook(out, player_shell(s->p)) || put_lease_hint(s, out) ||
-		 player_exercise(s->p))
+			 "Messages or disk writes are in flight: `wait 1` advances the clock.");
+	else if (put_lease_hint(s, out) || player_exercise(s->p))
 		return;
 	else if (has_narrative)
 		put_key_hint(s, out);

@@ -1,0 +1,30 @@
+/* leader: which member leads now. */
+#include <inttypes.h>
+
+#include "commands/simulator/rows.h"
+#include "shell/interpreter/command.h"
+
+static void leader_run(struct shell *s, struct job *j, const struct parsed *p)
+{
+	unsigned leader = world_leader(s->w);
+
+	if (!command_arguments(s, j, p, 0, 0))
+		return;
+	if (leader && !s->w->sole_endpoint)
+		buf_printf(command_out(s), "S%u is the leader in term %" PRIu64 "\n", leader,
+			   server_term(world_member(s->w, leader)));
+	else
+		buf_puts(command_out(s), "there is no leader\n");
+	command_end(j);
+}
+
+const struct command_row cmd_leader = {
+    .name = "leader",
+    .shortest = NO_ABBREVIATION,
+    .hidden = true,
+    .group = GROUP_LOOKING,
+    .usage = "leader",
+    .summary = "Names the leader of the highest term",
+    .example = "leader",
+    .run = leader_run,
+};

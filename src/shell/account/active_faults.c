@@ -1,0 +1,153 @@
+#include "shell/account/active_faults.h"
+
+#include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/client/obstacle.h"
+
+static bool is_damaged(const struct member *m)
+{
+	return m->disk.empty || m->disk.log_damaged || m->wal.ndamages;
+}
+
+/* 0: the member does not have that fault. */
+static uint64_t member_setting(const struct world *w, enum active_kind kind, const struct member *m)
+{
+	const struct member *newest = most_applied_member(w);
+
+	if (w->sole_endpoint || m->condition == MEMBER_ABSENT ||
+	    membership_is_removed(&newest->membership, m->id))
+		return 0;
+	switch (kind) {
+	case ACTIVE_DAMAGE:
+		return is_damaged(m);
+	case ACTIVE_FULL_DISK:
+		return m->disk.full;
+	case ACTIVE_SLOW_DISK:
+		return (uint64_t)m->disk.delay_ms << 32 | m->disk.delay_most_ms;
+	case ACTIVE_SKEW:
+		return (uint64_t)m->clock.rate_ppm;
+	case ACTIVE_CRASH:
+		return m->condition == MEMBER_DOWN || (m->raft && m->kill_at);
+	case ACTIVE_UNSTARTED:
+		return m->condition == MEMBER_UNSTARTED;
+	default:
+		return m->condition == MEMBER_PAUSED;
+	}
+}
+
+static uint64_t link_setting(const struct world *w, enum active_kind kind, unsigned from,
+			     unsigned to)
+{
+	const struct link *l = &w->link[from][to];
+
+	if (kind == ACTIVE_CUT)
+		return w->cut[from][to];
+	if ((kind == ACTIVE_CLIENT_LINK) != (from == LINK_CLIENT || to == LINK_CLIENT))
+		return 0;
+	return (uint64_t)l->delay_max_ms << 24 | l->loss << 16 | l->duplicate << 8 | l->reorder;
+}
+
+static uint64_t setting_of(const struct world *w, struct active_fault f)
+{
+	bool is_end = f.address <= w->nmembers;
+
+	if (f.kind >= ACTIVE_CUT)
+		return is_end && f.address != f.peer ? link_setting(w, f.kind, f.address, f.peer)
+						     : 0;
+	if (address_is_endpoint(f.address))
+		return f.kind == ACTIVE_CRASH && endpoint_at(w, f.address) &&
+		       !endpoint_is_up(w, f.address);
+	return is_end && f.address ? member_setting(w, f.kind, world_member(w, f.address)) : 0;
+}
+
+static const char *command_of(const struct active_faults *old, struct active_fault f,
+			      const char *command)
+{
+	for (const struct active_fault *o = old->v; old->n && o < old->v + old->n; o++)
+		if (o->kind == f.kind && o->address == f.address && o->peer == f.peer &&
+		    o->setting == f.setting)
+			return o->command;
+	return command;
+}
+
+void active_faults_update(struct active_faults *faults, const struct world *w, const char *command)
+{
+	VEC(struct active_fault) found = {0};
+
+	for (struct active_fault f = {0}; f.kind < ACTIVE_KIND_COUNT; f.kind++)
+		for (f.address = 0; f.address < ADDRESS_REAL; f.address++)
+			for (f.peer = 0; f.peer <= (f.kind >= ACTIVE_CUT ? w->nmembers : 0);
+			     f.peer++) {
+				f.setting = setting_of(w, f);
+				f.command = f.setting ? command_of(faults, f, command) : NULL;
+				if (f.setting)
+					vec_push(&found, f);
+			}
+	faults->n = found.n;
+	faults->v =
+	    found.n ? (const void *)heap_dup(w->heap, found.v, found.n * sizeof *found.v) : NULL;
+	vec_free(&found);
+}
+
+void active_faults_add_client(struct active_faults *faults, struct ended_client client)
+{
+	memmove(faults->clients + 1, faults->clients, (ENDED_CLIENTS - 1) * sizeof client);
+	faults->clients[0] = client;
+}
+
+static bool can_restart(const struct world *w, unsigned address)
+{
+	return address_is_endpoint(address) ||
+	       (world_member(w, address)->condition == MEMBER_DOWN &&
+		!is_damaged(world_member(w, address)));
+}
+
+bool active_faults_are_simple(const struct active_faults *faults, const struct world *w)
+{
+	for (size_t i = 0; i < faults->n; i++) {
+		const struct active_fault *f = &faults->v[i];
+
+		if (f->kind != ACTIVE_CUT &&
+		    !(f->kind == ACTIVE_CRASH && f->command && can_restart(w, f->address)))
+			return false;
+	}
+	return true;
+}
+
+size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,
+			      const struct world *w)
+{
+	static const struct {
+		const char *verb, *flag; /* verb NULL: nothing undoes it */
+		enum { NO_NAME, ONE_NAME, ALL_NAMES } takes;
+	} undo[ACTIVE_KIND_COUNT] = {
+	    [ACTIVE_FULL_DISK] = {"disk", " --full=false", ALL_NAMES},
+	    [ACTIVE_SLOW_DISK] = {"disk", " --reset", ALL_NAMES},
+	    [ACTIVE_SKEW] = {"clock", " --reset", ONE_NAME},
+	    [ACTIVE_CRASH] = {"restart", "", ALL_NAMES},
+	    [ACTIVE_UNSTARTED] = {"start", "", ONE_NAME},
+	    [ACTIVE_PAUSE] = {"resume", "", ALL_NAMES},
+	    [ACTIVE_CUT] = {"heal", "", NO_NAME},
+	    [ACTIVE_MEMBER_LINK] = {"net", " --reset", NO_NAME},
+	    [ACTIVE_CLIENT_LINK] = {"net client", " --reset", NO_NAME},
+	};
+	const struct active_fault *last = NULL;
+	size_t count = 0;
+
+	for (size_t i = 0; i < faults->n; i++) {
+		const struct active_fault *f = &faults->v[i];
+
+		if (!undo[f->kind].verb || (f->kind == ACTIVE_CRASH && !can_restart(w, f->address)))
+			continue;
+		if (!last || last->kind != f->kind || undo[f->kind].takes == ONE_NAME) {
+			if (count++)
+				buf_printf(out, "%s`, ", undo[last->kind].flag);
+			buf_printf(out, "`%s", undo[f->kind].verb);
+		}
+		if (undo[f->kind].takes != NO_NAME)
+			buf_printf(out, " %s", address_name(f->address));
+		last = f;
+	}
+	if (last)
+		buf_printf(out, "%s`", undo[last->kind].flag);
+	return count;
+}

@@ -1,0 +1,59 @@
+/* The faults in force, each with the command that made it.
+ *
+ * The list is read from the simulation's state, so a fault leaves it however it has ended.
+ */
+#ifndef SHELL_ACCOUNT_ACTIVE_FAULTS_H
+#define SHELL_ACCOUNT_ACTIVE_FAULTS_H
+
+#include "sim/cluster/world.h"
+
+/* In the order in which they are undone: a disk is repaired before its member starts. */
+enum active_kind {
+	ACTIVE_DAMAGE,
+	ACTIVE_FULL_DISK,
+	ACTIVE_SLOW_DISK,
+	ACTIVE_SKEW,
+	ACTIVE_CRASH, /* also a deferred kill */
+	ACTIVE_UNSTARTED,
+	ACTIVE_PAUSE,
+	ACTIVE_CUT,
+	ACTIVE_MEMBER_LINK, /* what `net` sets */
+	ACTIVE_CLIENT_LINK,
+	ACTIVE_KIND_COUNT
+};
+
+struct active_fault {
+	enum active_kind kind;
+	uint8_t address, peer; /* a link leads from address to peer */
+	uint64_t setting;      /* changes when the fault is replaced by another of its kind */
+	const char *command;   /* as typed, in the world's heap; NULL: no command made it */
+};
+
+/* A background command that renewed a lease until another command ended it. */
+struct ended_client {
+	const char *command; /* "kill r1", in the world's heap */
+	int64_t lease, ms;   /* lease 0: there is none */
+	struct bytes key;    /* of a `lock` or `elect`, in the world's heap; else empty */
+};
+
+enum { ENDED_CLIENTS = 4 };
+
+/* Zeroed it is empty.  Assignment copies it. */
+struct active_faults {
+	const struct active_fault *v; /* immutable, in the world's heap; sorted by kind */
+	size_t n;
+	struct ended_client clients[ENDED_CLIENTS]; /* newest first */
+};
+
+/* Reads the faults from the world.  New ones get `command`, which is in its heap or NULL. */
+void active_faults_update(struct active_faults *faults, const struct world *w, const char *command);
+void active_faults_add_client(struct active_faults *faults, struct ended_client client);
+
+/* Whether all are crashes and partitions, so that the links and the running members alone decide
+ * what the cluster can do.  Only then may an explanation promise success. */
+bool active_faults_are_simple(const struct active_faults *faults, const struct world *w);
+/* Appends the commands that undo them, as in "`restart S2 S3`, `heal`".  Returns their number. */
+size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,
+			      const struct world *w);
+
+#endif

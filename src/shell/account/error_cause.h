@@ -1,0 +1,46 @@
+/* What a command records when it fails without an error from a member, so that `why` never has to
+ * search the error's text, which may quote the user's words. */
+#ifndef SHELL_ACCOUNT_ERROR_CAUSE_H
+#define SHELL_ACCOUNT_ERROR_CAUSE_H
+
+#include "base/buf.h"
+#include "sim/cluster/trace/cause.h"
+
+enum cause_kind {
+	CAUSE_NONE,
+	CAUSE_INTERRUPTED, /* the shell's patience ended */
+	CAUSE_UNKNOWN_FLAG,
+	CAUSE_BAD_NUMBER,
+	CAUSE_BAD_MEMBER_ID,
+	CAUSE_BAD_URL,
+	CAUSE_NO_FILE,
+	CAUSE_COUNT_FORMAT, /* get --count-only without -w fields */
+	CAUSE_TXN_UNFINISHED,
+	CAUSE_LOCK_KEY_DELETED,
+	CAUSE_REFUSED_START,
+	/* kubectl */
+	CAUSE_NO_API_SERVER,
+	CAUSE_API_SERVER_EXITED,
+	CAUSE_API_TIMEOUT,
+	CAUSE_API_INTERNAL, /* status 500 */
+	CAUSE_BAD_REQUEST,
+	CAUSE_NO_OBJECT,
+	CAUSE_OBJECT_EXISTS,
+	CAUSE_CONFLICT,
+	CAUSE_VERSION_EXPIRED,
+	CAUSE_INVALID_OBJECT,
+	CAUSE_CONDITION_TIMEOUT,
+	CAUSE_NOT_SIMULATED,
+	CAUSE_KIND_COUNT
+};
+
+struct error_cause {
+	enum cause_kind kind;
+	/* In the world's heap: the unknown flag's name, or the server's own message. */
+	const char *detail;
+	int64_t session_lease;	  /* that `lock` or `elect` has lost; 0: none */
+	uint32_t watcher;	  /* that was canceled */
+	struct obstacle obstacle; /* of the watcher that an interrupted command waited for */
+};
+
+#endif

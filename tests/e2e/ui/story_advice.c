@@ -1,0 +1,136 @@
+#include "story_advice.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+struct trial {
+	struct shell *sh;
+	const char *sentence, *failed;
+	uint64_t applied_before; /* by the leader */
+};
+
+/* The copy leaves the session's trace alone. */
+static struct shell *copy_aside(struct shell *sh)
+{
+	struct shell *copy = shell_copy(sh);
+
+	copy->trace = copy->w->trace = NULL;
+	return copy;
+}
+
+/* Returns whether the command succeeded. */
+static bool type(struct shell *sh, struct bytes command)
+{
+	struct buf err = {0};
+	bool is_read = shell_begin(sh, command, &err) == SHELL_OK;
+
+	while (shell_busy(sh))
+		shell_step(sh);
+	buf_free(&err);
+	return is_read && !sh->exit_status;
+}
+
+static bool type_quoted_commands(const struct trial *t)
+{
+	for (const char *p = strchr(t->sentence, '`'); p; p = strchr(strchr(p + 1, '`') + 1, '`'))
+		if (!type(t->sh, (struct bytes){p + 1, strcspn(p + 1, "`")}))
+			return false;
+	return true;
+}
+
+/* A write with the failed command's endpoint. */
+static bool write_succeeds(const struct trial *t)
+{
+	const char *endpoints = strstr(t->failed, " --endpoints=");
+	char put[64];
+
+	snprintf(put, sizeof put, "put probe 1%.15s", endpoints ? endpoints : "");
+	return type(t->sh, bytes_of(put));
+}
+
+static bool write_fails(const struct trial *t)
+{
+	return !type(t->sh, BYTES("put probe 1"));
+}
+
+static bool has_leader(const struct trial *t)
+{
+	return sim_has_leader(t->sh->w);
+}
+
+static bool has_caught_up(const struct trial *t)
+{
+	const struct world *w = t->sh->w;
+	unsigned member = (unsigned)strtoul(t->sentence + 1, NULL, 10);
+
+	return world_member(w, member)->applied >= t->applied_before;
+}
+
+/* A deferred kill may strike, or a removed member stop, as the others resume. */
+static bool has_no_fault(const struct trial *t)
+{
+	const struct world *w = t->sh->w;
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+
+		if (!membership_find(&world_member(w, world_counters_member(w))->membership, m->id))
+			continue;
+		if (m->condition == MEMBER_PAUSED || m->condition == MEMBER_UNSTARTED ||
+		    m->disk.delay_most_ms || m->disk.full || m->clock.rate_ppm)
+			return false;
+		for (unsigned k = 0; k <= w->nmembers; k++)
+			if (w->cut[i][k] || w->cut[k][i] || link_is_set(&w->link[i][k]) ||
+			    link_is_set(&w->link[k][i]))
+				return false;
+	}
+	return true;
+}
+
+/* The first row whose words are in the sentence applies. */
+static const struct {
+	const char *words;
+	bool (*result)(
+	    const struct trial *t); /* after the sentence's commands; NULL: they succeed */
+} promises[] = {
+    {"a new request can succeed", write_succeeds},
+    {"renews it again", NULL},
+    {"Undo the faults with ", has_no_fault},
+    {"`wait leader`", has_leader},
+    {"lets it catch up", has_caught_up},
+    {"To replace S", NULL},
+    {"starts it", NULL},
+    {"no quorum to commit", write_fails},
+    {"no write can be committed", write_fails},
+    {"No voter is running", write_fails},
+};
+
+const char *story_advice_error(struct shell *sh, const char *sentence, const char *failed,
+			       unsigned *followed)
+{
+	for (size_t i = 0; i < sizeof promises / sizeof *promises; i++) {
+		if (!strstr(sentence, promises[i].words))
+			continue;
+		struct trial t = {copy_aside(sh), sentence, failed,
+				  world_member(sh->w, world_counters_member(sh->w))->applied};
+		const char *problem = NULL;
+
+		if (!type_quoted_commands(&t))
+			problem = "names a command that fails";
+		else if (promises[i].result && !promises[i].result(&t))
+			problem = "does not have its result";
+		shell_free(t.sh);
+		++*followed;
+		return problem;
+	}
+	return NULL;
+}
+
+void story_put_why(struct buf *out, struct shell *sh)
+{
+	struct shell *copy = copy_aside(sh);
+
+	type(copy, BYTES("why"));
+	buf_put_bytes(out, buf_bytes(&copy->out));
+	shell_free(copy);
+}
