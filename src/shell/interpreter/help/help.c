@@ -10,8 +10,33 @@
 #include "sim/cluster/config.h"
 #include "shell/interpreter/help/real_cluster.h"
 #include "etcd/api/version.h"
+#include "shell/interpreter/screen_setting.h"
 
 enum { FLAG_COLUMNS = 26 };
+
+/* A flag's name means the same in every command that has it. */
+static const char *placeholder_of(const char *name)
+{
+	static const char *const placeholders[][2] = {
+	    {"user|logged-in|name|namespace", "NAME"},
+	    {"password|new-user-password", "PASSWORD"},
+	    {"lease", "ID"},
+	    {"peer-urls|endpoints|listen-addr|etcd-servers-overrides", "URLS"},
+	    {"data-dir|wal-dir", "DIR"},
+	    {"filename|encryption-provider-config|block|file", "FILE"},
+	    {"kind|exclude", "KINDS"},
+	    {"skew", "RATE"},
+	    {"delay", "DURATION"},
+	    {"date", "TIME"},
+	    {"since", "REV"},
+	    {"size", "WxH"},
+	    {"open", "ROW,COLUMN"}};
+
+	for (size_t i = 0; i < sizeof placeholders / sizeof *placeholders; i++)
+		if (choice_index(placeholders[i][0], bytes_of(name)) >= 0)
+			return placeholders[i][1];
+	return "TEXT";
+}
 
 const char *flag_value_label(const struct flag_row *f)
 {
@@ -19,7 +44,7 @@ const char *flag_value_label(const struct flag_row *f)
 		return f->values;
 	if (f->fallback && f->fallback[0] && strcmp(f->fallback, "0") != 0)
 		return f->fallback;
-	return f->type == FLAG_INT64 ? "N" : "VALUE";
+	return f->type == FLAG_INT64 ? "N" : placeholder_of(f->name);
 }
 
 /* The description starts on the next line if the name is too long for its column. */
