@@ -220,6 +220,7 @@ static void have_it(struct shell *s, struct job *j)
 static void give_up(struct shell *s, struct job *j, enum error e)
 {
 	recipe(j)->error = e;
+	j->cause.kind = e == ERR_COMPACTED ? CAUSE_WAIT_COMPACTED : CAUSE_NONE;
 	if (j->row == &cmd_lock)
 		recipe_release(s, j);
 	else

@@ -83,6 +83,9 @@ static const char *const meanings[CAUSE_KIND_COUNT] = {
     [CAUSE_TXN_UNFINISHED] =
 	"Nothing was sent: an empty line is missing. One ends each of the three "
 	"parts: the compares, the success requests and the failure requests.",
+    [CAUSE_WAIT_COMPACTED] =
+	"It waited with a watch on the older key. That watch had to resume at a "
+	"revision that had been compacted meanwhile. Run the command again.",
     [CAUSE_LOCK_KEY_DELETED] = "Its own key was deleted while it waited for the lock.",
 };
 

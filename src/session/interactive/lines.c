@@ -145,7 +145,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	line_reader_printed(r, buf_bytes(out));
 	if (result != SESSION_ERROR) {
 		pasted_lookalikes(buf_bytes(&text), err);
-		pasted_warn_of_host(buf_bytes(&text), err);
+		pasted_warn_of_host(buf_bytes(&text), &s->noted_host, err);
 		warn_of_split_txn(&r->commands, err);
 	}
 	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))

@@ -114,12 +114,12 @@ static void print_command(struct run *r, struct runner *x)
 }
 
 /* For a mistake that does not stop the script.  A recorded error is expected. */
-static void put_warning(const struct runner *x, const struct scope_item *it, struct buf *out)
+static void put_warning(struct runner *x, const struct scope_item *it, struct buf *out)
 {
 	size_t at;
 
 	pasted_lookalikes(it->text, out);
-	pasted_warn_of_host(it->text, out);
+	pasted_warn_of_host(it->text, &x->noted_host, out);
 	if (out->n)
 		return;
 	if (output_first_kind(output_find_error(runner_output(x), &at)) == OUTPUT_USAGE_ERROR &&

@@ -17,6 +17,7 @@ enum cause_kind {
 	CAUSE_COUNT_FORMAT, /* get --count-only without -w fields */
 	CAUSE_TXN_UNFINISHED,
 	CAUSE_LOCK_KEY_DELETED,
+	CAUSE_WAIT_COMPACTED, /* the watch by which `lock` or `elect` waits */
 	CAUSE_REFUSED_START,
 	/* kubectl */
 	CAUSE_NO_API_SERVER,

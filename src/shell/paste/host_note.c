@@ -1,12 +1,12 @@
 /* The note on a container or host before etcdctl (paste.h). */
 #include "shell/paste/private.h"
 
-void pasted_warn_of_host(struct bytes text, struct buf *out)
+void pasted_warn_of_host(struct bytes text, bool *is_said, struct buf *out)
 {
 	struct bytes starter = {0};
 	unsigned member = 0;
 
-	if (!bytes_find(text, BYTES("etcdctl")))
+	if (*is_said || !bytes_find(text, BYTES("etcdctl")))
 		return;
 	for (struct bytes w = pasted_next_word(&text); w.n; w = pasted_next_word(&text)) {
 		if (!starter.n && !pasted_is_starter(w) &&
@@ -21,6 +21,7 @@ void pasted_warn_of_host(struct bytes text, struct buf *out)
 				   "one member, add --endpoints=S%u",
 				   out->n ? ". " : "", (int)starter.n, starter.p,
 				   member ? member : 1);
+			*is_said = true;
 			return;
 		}
 	}

@@ -95,7 +95,7 @@ size_t pasted_prompt(struct bytes line);
 /* Says which sign of a line only looks like a dash, a quote or a blank; nothing if none does. */
 void pasted_lookalikes(struct bytes text, struct buf *out);
 /* Says that `docker exec NAME etcdctl ...` or the like does not choose a member; nothing for other
- * lines. */
-void pasted_warn_of_host(struct bytes text, struct buf *out);
+ * lines.  It sets *is_said, and says nothing once that is set. */
+void pasted_warn_of_host(struct bytes text, bool *is_said, struct buf *out);
 
 #endif

@@ -119,6 +119,11 @@ has "$work/err" 'only looks like a quote'
 printf 'put a 1\nget a \342\200\223rev=2\nwhy\n' | talk
 has "$work/out" 'only looks like a dash'
 
+printf 'docker exec e1 etcdctl put a 1\ndocker exec e1 etcdctl get a\n' >"$work/lines"
+for how in repl 'run -'; do
+	is "$how: notes on the container" "$("$ETCDSCOPE" $how <"$work/lines" 2>&1 | grep -c 'the container or host')" 1
+done
+
 # A page gives the same at the prompt and as a script.
 gives() # lines as printf's %b has them, the output in one line
 {
