@@ -153,6 +153,7 @@ static const struct command_row *const command_table[] = {
     &cmd_next_store,
     &cmd_select,
     &cmd_entry,
+    &cmd_menu,
     &cmd_moment,
     &cmd_keys,
     &cmd_demos,

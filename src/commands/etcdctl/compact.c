@@ -53,6 +53,7 @@ const struct command_row cmd_compact = {
     .usage = "compaction [options] <revision>",
     .summary = "Discards the history before a revision",
     .example = "compact 3",
+    .offers = {{OFFER_NEW_REVISION, "#", "discard older values"}},
     .cost =
 	"Adds one log entry and no revision, even if the compaction fails. A real member removes "
 	"the rows in the background, so use --physical before `defrag`.",

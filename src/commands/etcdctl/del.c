@@ -108,6 +108,7 @@ const struct command_row cmd_del = {
     .usage = "del [options] <key> [range_end]",
     .summary = "Deletes a key or a range of keys",
     .example = "del /registry/pods/default/web-1 --prev-kv",
+    .offers = {{OFFER_EXISTING_KEY, "@", "delete it"}},
     .cost = "Adds one log entry. All deleted keys share one new revision. If no key matches, no "
 	    "revision is added.",
     .versions = "If you give range_end without --range, etcdctl 3.6 prints a warning and waits 2 s "

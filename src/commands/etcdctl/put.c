@@ -85,6 +85,7 @@ const struct command_row cmd_put = {
     .summary = "Writes a value to a key",
     .description = "Quote a value that contains spaces, and put -- before one that starts with -.",
     .example = "put /registry/pods/default/web-1 nginx:1.25",
+    .offers = {{OFFER_KEY, "@ ", "write a value"}},
     .cost = "Adds one log entry and one revision. No revision is added if the lease does not "
 	    "exist, or if you use --ignore-value or --ignore-lease on a key that does not exist. A "
 	    "put with an empty key is rejected before it reaches the log.",

@@ -190,6 +190,7 @@ const struct command_row cmd_kill = {
 		   "directory is kept, so `restart` can start it again. Given a background "
 		   "request, as in `kill r1`, the command kills the client that sent it.",
     .example = "kill S1",
+    .offers = {{OFFER_RUNNING_MEMBER, "@", "crash it"}},
     .arguments = "@process|@job ...",
     .flags = flags,
     .nflags = KILL_FLAGS,
@@ -203,6 +204,7 @@ const struct command_row cmd_restart = {
     .usage = "restart <member>... [--initial-cluster-state=new|existing] [--force-new-cluster]",
     .summary = "Restarts a killed member from its data directory",
     .example = "restart S1",
+    .offers = {{OFFER_DOWN_MEMBER, "@", "start it again"}},
     .arguments = "@process ...",
     .flags = restart_flags,
     .nflags = RESTART_FLAGS,

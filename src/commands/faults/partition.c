@@ -141,6 +141,7 @@ const struct command_row cmd_partition = {
 		   "default, clients can still reach every member. If you add `client` to a group, "
 		   "they can reach only the members of that group. Partitions add up until `heal`.",
     .example = "partition S1,S2 S3",
+    .offers = {{OFFER_CONNECTED_MEMBER, "@", "cut it off from the others"}},
     .arguments = "@member ...",
     .run = run_partition,
 };
@@ -169,6 +170,7 @@ const struct command_row cmd_heal = {
     .summary = "Removes all partitions and repairs all cut links",
     .description = "Latency and message loss are not affected. To remove them, use `net --reset`.",
     .example = "heal",
+    .offers = {{OFFER_CUT_OFF_MEMBER, "", "repair all links"}},
     .run = run_heal,
 };
 

@@ -72,6 +72,7 @@ const struct command_row cmd_resume_member = {
     .description = "The member first finishes the work that was interrupted, and then handles the "
 		   "queued messages.",
     .example = "resume-member S1",
+    .offers = {{OFFER_PAUSED_MEMBER, "@", "let it run again"}},
     .arguments = "@process ...",
     .run = run_resume,
 };
@@ -111,6 +112,7 @@ const struct command_row cmd_resume = {
 		   "member first replays the missed events. If those revisions have been "
 		   "compacted, the watch is canceled.",
     .example = "resume w1",
+    .offers = {{OFFER_CUT_WATCHER, "@", "reconnect it"}},
     .arguments = "@watcher|@process ...",
     .run = resume_watcher_or_member,
 };

@@ -10,6 +10,7 @@ const struct command_row cmd_unwatch = {
     .usage = "unwatch <wN>",
     .summary = "Cancels a watcher",
     .example = "unwatch w1",
+    .offers = {{OFFER_WATCHER, "@", "end the watch"}},
     .arguments = "@watcher",
     .run = unwatch_run,
 };
@@ -24,6 +25,7 @@ const struct command_row cmd_drop = {
 	"The watcher gets no events until you reconnect it with `resume`. Watchers are named w1, "
 	"w2 and so on in the order of their creation, and the watch pane lists them.",
     .example = "drop w1",
+    .offers = {{OFFER_CONNECTED_WATCHER, "@", "cut its connection"}},
     .arguments = "@watcher",
     .run = unwatch_run,
 };

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/os/signals.h"
+#include "tui/app/rows.h"
 #include "tui/screen/plain_words.h"
 #include "session/script/player/whatif.h"
 #include "session/script/progress.h"
@@ -154,6 +155,25 @@ static bool make_prompt(void *arg, struct buf *text)
 	return session_asks_secret(t->session);
 }
 
+/* Returns false if the line is not a `select` or `entry`. */
+static bool tell_selection(struct plain *t, struct bytes line)
+{
+	struct command_line l = {0};
+	struct buf words = {0};
+	bool selects = command_line_peek(&l, line) && (l.row == &cmd_select || l.row == &cmd_entry);
+
+	buf_puts(&words, l.row == &cmd_entry ? "entry" : "");
+	for (size_t i = 0; selects && i < l.nargs; i++) {
+		buf_puts(&words, words.n ? " " : "");
+		buf_put_bytes(&words, l.args[i]);
+	}
+	if (selects)
+		plain_select(t, buf_bytes(&words));
+	buf_free(&words);
+	command_line_free(&l);
+	return selects;
+}
+
 static bool interpret(struct plain *t, struct bytes line)
 {
 	if (session_asks(t->session)[0])
@@ -162,7 +182,7 @@ static bool interpret(struct plain *t, struct bytes line)
 		next_step(t);
 	else if (bytes_is(line, "=") && !player_exercise(t->p))
 		tell_answer(t);
-	else
+	else if (!tell_selection(t, line))
 		return run_line(t, bytes_is(line, "?") ? BYTES("help") : line);
 	return true;
 }

@@ -30,6 +30,7 @@ static struct {
 	struct plain listener;
 	struct buf room, answer;
 	volatile sig_atomic_t interrupt;
+	size_t saved_inputs;
 	uint64_t interrupts; /* that have been told of */
 	int64_t since_ms;    /* when this moment began */
 	unsigned events;     /* in it */
@@ -126,6 +127,8 @@ int web_begin(int dark)
 const char *web_lesson(void)
 {
 	app_end_motion(&page.app);
+	app_stop_clock(&page.app);
+	page.saved_inputs = player_end(page.app.p).input;
 	buf_clear(&page.answer);
 	lesson_write(page.app.p, LESSON_ALL_BRANCHES, &page.answer);
 	return answer();
@@ -250,7 +253,7 @@ void web_click(int x, int y)
 	app_key(a, K_CLICK);
 	struct scene s = app_scene(a);
 
-	if (scene_is_phone(&s) && a->v.focus != focus)
+	if (scene_is_phone(&s) && a->v.focus != focus && !s.selection.kind)
 		a->v.zoom = a->v.focus != PANE_STAGE;
 	done(a);
 }
@@ -338,7 +341,11 @@ int web_is_busy(void)
 
 int web_is_moving(void)
 {
-	return page.app.animation.p || page.app.opening_plays;
+	/* Saving ends a stretch of the running clock, so it waits for the next command. */
+	bool is_saved =
+	    player_clock(page.app.p) && player_at(page.app.p).input == page.saved_inputs;
+
+	return page.app.animation.p || page.app.opening_plays || is_saved;
 }
 
 int web_is_playing(void)

@@ -94,6 +94,34 @@ enum stopped_as {
 /* Where a line of a loaded script rewinds to. */
 enum rewind_kind { REWIND_NONE, REWIND_BY_STEPS, REWIND_TO_STEP };
 
+/* States of the thing that is selected on the screen, as bits. */
+enum offer_state {
+	OFFER_RUNNING_MEMBER = 1 << 0,
+	OFFER_DOWN_MEMBER = 1 << 1,
+	OFFER_PAUSED_MEMBER = 1 << 2,
+	OFFER_CONNECTED_MEMBER = 1 << 3,
+	OFFER_CUT_OFF_MEMBER = 1 << 4,
+	OFFER_WATCHER = 1 << 5,
+	OFFER_CONNECTED_WATCHER = 1 << 6,
+	OFFER_CUT_WATCHER = 1 << 7,
+	OFFER_LEASE = 1 << 8,
+	OFFER_COUNTED_LEASE = 1 << 9, /* a leader counts it down */
+	OFFER_KEY = 1 << 10,
+	OFFER_EXISTING_KEY = 1 << 11,
+	OFFER_READABLE_REVISION = 1 << 12, /* of an entry */
+	OFFER_NEW_REVISION = 1 << 13	   /* the same, after the last compaction */
+};
+
+/* A line of the selection's menu. */
+struct command_offer {
+	enum offer_state state; /* in which it is offered; 0: never */
+	/* @ is the thing's name or key, and # its revision or the seconds that it has left.  After a final
+	 * space the user types a word. */
+	const char *arguments;
+	const char *hint;
+};
+enum { COMMAND_OFFERS = 2 };
+
 struct parsed; /* shell/interpreter/syntax/parse.h: words and flags of one command line */
 struct shell;
 struct job;
@@ -133,6 +161,7 @@ struct command_row {
 	const char *versions; /* where etcd's answer depends on its version; NULL: nowhere */
 	/* completion of the positional arguments: "@key", "@member ..."; NULL */
 	const char *arguments;
+	struct command_offer offers[COMMAND_OFFERS];
 	const struct flag_row *flags;
 	size_t nflags;
 	void (*table)(struct buf *out); /* what `help COMMAND` lists besides; NULL: nothing */

@@ -231,7 +231,12 @@ static void show_whatif_work(void *arg, bool first)
 
 void app_play(struct app *a)
 {
-	if (a->v.clients || !a->v.playing || a->animation.p || app_clock_ms() < a->due_ms)
+	if (!a->v.playing) {
+		app_stop_clock(a);
+		a->v.clock_runs = false;
+	}
+	if (a->v.clients || !a->v.playing || a->animation.p || app_clock_ms() < a->due_ms ||
+	    app_run_clock(a))
 		return;
 	tty_work(a->loop.tty);
 	a->panes = PANES_CHANGED;
@@ -392,8 +397,9 @@ void app_begin(struct app *a, const struct ui_options *o)
 
 static void end(struct app *a)
 {
-	if (a->animation.p) {
+	if (a->animation.p || player_clock(a->p)) {
 		app_end_motion(a);
+		app_stop_clock(a);
 		sync_session(a);
 	}
 	player_interrupt_on(a->p, NULL);
@@ -407,6 +413,8 @@ static void end(struct app *a)
 	buf_free(&a->hint);
 	buf_free(&a->v.notice);
 	buf_free(&a->v.over_text);
+	buf_free(&a->v.selected.key);
+	buf_free(&a->letters.selected.key);
 }
 
 static bool pasted(void *arg, struct bytes text, struct buf *out, struct buf *why)

@@ -6,6 +6,7 @@
 #include "tui/screen/animation.h"
 #include "tui/screen/example.h"
 #include "tui/layout/scene.h"
+#include "tui/model/observation.h"
 #include "session/interactive/exercises.h"
 #include "session/interactive/opening.h"
 #include "tui/app/ui.h"
@@ -43,12 +44,21 @@ struct app {
 		int64_t ms; /* of the last one */
 		struct player_position at, end;
 		struct view v; /* without its buffers, which are not the copy's */
+		struct kept_selection selected;
 	} letters;
 	uint32_t next_key; /* it ended the wait after a letter, and is handled next; 0: none */
 	int64_t second_digit_until_ms; /* a digit until then extends the demo number just typed */
 	const char *motion_option;     /* --motion, until `set motion`; NULL: none */
 	bool ascii, mouse;
-	int64_t due_ms; /* next step while playing */
+	int64_t due_ms;		      /* next step while playing */
+	struct {		      /* see app_clock.c */
+		int64_t simulated_ms; /* that is due */
+		int64_t real_ms;      /* at which it was */
+		int64_t began_ms;     /* real time, of this stretch */
+	} clock;
+	struct {
+		int x, y;
+	} selecting_click; /* the click that made the selection; x is -1 after a key */
 	struct example example;
 	struct animation animation; /* of a step, also of the start page's script */
 	bool opening_plays;	    /* the start page's script has steps left */
@@ -103,6 +113,14 @@ void app_leave_line(struct app *a);
 void app_move(struct app *a, const char *how);
 /* The same in the pane under the mouse; it gets the focus, if there is anything to scroll. */
 void app_scroll(struct app *a, enum pane_number p, const char *how);
+/* The position in a list of n lines after such a move. */
+size_t app_shifted(size_t at, const char *how, size_t page, size_t n);
+/* The lines that a page of the overlay or the focused pane has. */
+size_t app_page_rows(const struct app *a);
+/* Gives the focus to a pane that has lines of its own, and chooses one, counted from 0. */
+void app_select_line(struct app *a, enum pane_number p, size_t line);
+/* Shows the selection or the chosen line in full. */
+void app_show_details(struct app *a);
 /* How long play mode stays at the present step. */
 int app_play_interval_ms(const struct app *a);
 /* Clears the welcome, the revealed answer and the last message, since the cluster has moved. */
@@ -125,6 +143,27 @@ void app_start_demo(struct app *a, const char *which);
 void app_start_exercise(struct app *a, const struct exercise *e);
 /* Opens a page of text over the panes. */
 void app_show_text(struct app *a, const char *title, struct bytes text);
+
+/* app_select.c */
+/* False where a real cluster is observed, whose panes have their own lines. */
+static inline bool app_can_select(const struct app *a)
+{
+	return !observation_of(player_world(a->p));
+}
+/* Selects the thing, whose key is copied, and gives its pane the focus.  SELECT_NONE clears the selection. */
+void app_select(struct app *a, struct selection thing);
+/* As app_move.  stays: it does not leave the focused pane.  False: the pane scrolls its own text. */
+bool app_move_selection(struct app *a, const char *how, bool stays);
+/* Selects a key that contains the text of `find`: the first (0), the next (1) or the previous one (-1). */
+void app_find_key(struct app *a, int direction);
+/* Shows a member's state or a value in full; for anything else, zooms its pane. */
+void app_show_selection(struct app *a);
+
+/* app_clock.c */
+/* Lets the clock run as far as is due.  False: play mode steps through commands instead. */
+bool app_run_clock(struct app *a);
+/* Ends the present stretch of time, as is necessary before the player moves.  Play mode stays on. */
+void app_stop_clock(struct app *a);
 
 /* app_serve.c: real clients, if the session has any. */
 /* As tty_key; they are served meanwhile. */

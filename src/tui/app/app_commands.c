@@ -150,6 +150,7 @@ static bool is_rejection(enum session_result r, struct output out)
 static void run_line(struct app *a, const char *line)
 {
 	app_end_motion(a); /* a pasted line comes without a key */
+	app_stop_clock(a);
 	struct buf out = {0}, err = {0};
 	const struct player *player = a->p;
 	struct animation_start start = animation_start_here(a->p);
@@ -178,7 +179,13 @@ static void run_line(struct app *a, const char *line)
 
 void app_run_binding(struct app *a, const char *command)
 {
+	const struct command_row *row = command_row_of(bytes_of(command));
 	struct buf out = {0}, err = {0};
+
+	if (!row || row->layer != LAYER_SCREEN || !row->looks)
+		app_stop_clock(a);
+	if (row != &cmd_menu && row != &cmd_scroll && row != &cmd_stage)
+		a->v.menu_line = 0;
 	struct player_position before = player_at(a->p);
 	uint64_t interrupts = player_interrupts(a->p);
 
@@ -227,6 +234,7 @@ void app_execute(struct app *a, const char *line)
 const struct command_row cmd_type = {
     .name = "type",
     KEY_COMMAND,
+    .looks = true,
     .usage = "type [text]",
     .summary = "Opens the prompt, with the given text already typed",
     .example = "type goto",
@@ -237,6 +245,7 @@ const struct command_row cmd_type = {
 const struct command_row cmd_leave = {
     .name = "leave",
     KEY_COMMAND,
+    .looks = true,
     .usage = "leave [always | unused]",
     .summary = "Closes the prompt",
     .description =

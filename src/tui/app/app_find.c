@@ -1,4 +1,4 @@
-/* `find`: searches a page of text, or filters a list. */
+/* `find`: searches a page of text, selects a key, or filters a list. */
 #include <stdio.h>
 #include <string.h>
 
@@ -124,6 +124,8 @@ static void do_find(struct app *a, const char *arg)
 		app_notice(a, "No previous search. / starts one.");
 	else if (find_in_focus(a, again ? arg : "first"))
 		return;
+	else if (app_can_select(a) && a->v.focus != PANE_TRACE)
+		app_find_key(a, again ? 1 - 2 * (strcmp(arg, "previous") == 0) : 0);
 	else if (again)
 		app_move(a, strcmp(arg, "next") == 0 ? "down" : "up");
 	else
@@ -135,8 +137,10 @@ const struct command_row cmd_find = {
     .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
+    .looks = true,
     .usage = "find <text>",
-    .summary = "Searches the focused pane",
+    .summary =
+	"Selects the next key that contains the text, or searches CLIENT, the trace or a page",
     .example = "find web-1",
     .arguments = "TEXT",
     .on_screen = do_find,

@@ -140,6 +140,7 @@ static void remember_letter(struct app *a, uint32_t key)
 	a->letters.at = player_at(a->p);
 	a->letters.end = player_end(a->p);
 	a->letters.v = a->v;
+	selection_keep(&a->letters.selected, selection_kept(&a->v.selected));
 }
 
 /* `get` on the stage: g went to the start, and e means nothing.  What the first letters did is taken
@@ -148,10 +149,13 @@ static void take_letters_back(struct app *a)
 {
 	const struct view *was = &a->letters.v;
 
+	app_stop_clock(a);
 	if (strcmp(player_branch_name(a->p), a->letters.branch) != 0)
 		player_switch(a->p, a->letters.branch);
 	/* Time that has gone on in free play stays: a command before it would begin a branch. */
-	if (player_end(a->p).input == a->letters.end.input)
+	if (was->clock_runs)
+		player_seek(a->p, player_end(a->p));
+	else if (player_end(a->p).input == a->letters.end.input)
 		player_seek(a->p, a->letters.at);
 	if (was->playing && session_host(a->session)) /* real clients go on */
 		app_run_binding(a, "continue");
@@ -162,6 +166,8 @@ static void take_letters_back(struct app *a)
 	memcpy(a->v.rejected, was->rejected, sizeof was->rejected);
 	memcpy(a->v.said, was->said, sizeof was->said);
 	memcpy(a->v.asked, was->asked, sizeof was->asked);
+	app_select(a, selection_kept(&a->letters.selected));
+	a->v.clock_runs = was->clock_runs;
 	a->v.overlay = was->overlay;
 	a->v.focus = was->focus;
 	a->v.zoom = was->zoom;
@@ -266,6 +272,7 @@ void app_key(struct app *a, uint32_t key)
 		mouse(a, key);
 		return;
 	}
+	a->selecting_click.x = -1;
 	if (key != 'q' && key != K_F10)
 		a->v.quit_asked = false;
 	if (is_menu_digit(a, key)) {
@@ -304,6 +311,13 @@ void app_key(struct app *a, uint32_t key)
 	}
 }
 
+/* A selection changes the columns and the rows, so a second click at the same place need not hit it. */
+static bool is_second_click(const struct app *a, int x, int y)
+{
+	return a->v.selected.kind && !a->v.menu_line && a->v.overlay == OVERLAY_NONE &&
+	       a->selecting_click.x == x && a->selecting_click.y == y;
+}
+
 /* Runs what a click means.  The screen is drawn once more to learn what lies at that place. */
 static void click(struct app *a, int x, int y)
 {
@@ -314,8 +328,15 @@ static void click(struct app *a, int x, int y)
 	s.spots = &spots;
 	canvas_reset(&a->canvas, a->canvas.columns, a->canvas.rows);
 	scene_draw(&s, &a->canvas);
-	const char *command = spots_at(&spots, x, y);
+	const char *command = is_second_click(a, x, y) ? cmd_menu.name : spots_at(&spots, x, y);
+	bool selects = command_row_of(bytes_of(command)) == &cmd_select && app_can_select(a);
+
+	a->selecting_click.x = selects ? x : -1;
+	a->selecting_click.y = y;
+	if (selects && where(a) & ON_EMPTY_LINE)
+		app_leave_line(a);
 	tty_work(a->loop.tty);
+	buf_clear(&a->v.notice);
 	if (sscanf(command, "press %u", &key) == 1)
 		app_key(a, key);
 	else if (command[0])

@@ -150,6 +150,7 @@ static void do_choose(struct app *a, const char *arg)
 const struct command_row cmd_keys = {
     .name = "keys",
     KEY_COMMAND,
+    .looks = true,
     .usage = "keys",
     .summary = "Toggles the list of keyboard shortcuts",
     .example = "keys",

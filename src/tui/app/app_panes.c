@@ -6,7 +6,6 @@
 #include "sim/invariants/check.h"
 #include "shell/interpreter/screen_setting.h"
 #include "tui/screen/menu.h"
-#include "tui/diagrams/sheet.h"
 #include "tui/layout/pane.h"
 #include "tui/screen/screen.h"
 #include "tui/app/app.h"
@@ -19,14 +18,19 @@ static void do_stage(struct app *a, const char *arg)
 	struct view *v = &a->v;
 
 	(void)arg;
-	if (v->overlay != OVERLAY_NONE)
+	if (v->overlay != OVERLAY_NONE) {
 		v->overlay = OVERLAY_NONE;
-	else if (v->zoom)
+	} else if (v->menu_line) {
+		v->menu_line = 0;
+	} else if (v->zoom) {
 		v->zoom = false;
-	else if (v->focus == PANE_STAGE && scene_violation(&s))
+	} else if (v->focus == PANE_STAGE && scene_violation(&s)) {
 		v->dismissed = scene_violation(&s)->event + 1;
-	else
-		v->focus = PANE_STAGE, v->find[0] = 0, v->entry = 0;
+	} else {
+		app_select(a, (struct selection){0});
+		v->focus = PANE_STAGE;
+		v->find[0] = 0;
+	}
 }
 
 static void tell_panes(struct app *a)
@@ -55,8 +59,10 @@ static void do_focus(struct app *a, const char *arg)
 		tell_panes(a);
 	v->focus = (enum pane_number)next;
 	v->overlay = OVERLAY_NONE;
-	if (v->focus == PANE_STAGE)
+	if (v->focus == PANE_STAGE) {
 		v->zoom = false;
+		app_select(a, (struct selection){0});
+	}
 }
 
 static void do_zoom(struct app *a, const char *arg)
@@ -76,10 +82,12 @@ static size_t lines_of(const struct app *a)
 {
 	struct scene s = app_scene(a);
 
-	return app_focused(a) ? app_focused(a)->lines(&s, s.l.body[a->v.focus]) : 0;
+	return app_focused(a) && app_focused(a)->lines
+		   ? app_focused(a)->lines(&s, s.l.body[a->v.focus])
+		   : 0;
 }
 
-static size_t page_rows(const struct app *a)
+size_t app_page_rows(const struct app *a)
 {
 	struct layout l = app_scene(a).l;
 	int h = a->v.overlay != OVERLAY_NONE ? l.rows - 3 : l.body[a->v.focus].h;
@@ -87,7 +95,7 @@ static size_t page_rows(const struct app *a)
 	return h > 2 ? (size_t)h - 1 : 1;
 }
 
-static size_t shifted(size_t at, const char *how, size_t page, size_t n)
+size_t app_shifted(size_t at, const char *how, size_t page, size_t n)
 {
 	size_t last = n ? n - 1 : 0;
 
@@ -110,7 +118,7 @@ static void move_in_menu(struct app *a, const char *how)
 	size_t at = menu_list(&order, demos, n, a->v.over.selected);
 
 	if (order.n)
-		a->v.over.selected = order.v[shifted(at, how, page_rows(a), order.n)];
+		a->v.over.selected = order.v[app_shifted(at, how, app_page_rows(a), order.n)];
 	vec_free(&order);
 }
 
@@ -120,29 +128,30 @@ static void move_overlay(struct app *a, const char *how)
 
 	switch (a->v.overlay) {
 	case OVERLAY_HELP:
-		o->top = shifted(o->top,
-				 strstr(how, "up")     ? "up"
-				 : strstr(how, "down") ? "down"
-						       : how,
-				 1, (size_t)help_pages(a->canvas.columns, a->canvas.rows));
+		o->top = app_shifted(o->top,
+				     strstr(how, "up")	   ? "up"
+				     : strstr(how, "down") ? "down"
+							   : how,
+				     1, (size_t)help_pages(a->canvas.columns, a->canvas.rows));
 		break;
 	case OVERLAY_MENU:
 		move_in_menu(a, how);
 		break;
 	case OVERLAY_BRANCHES:
-		o->selected = shifted(o->selected, how, page_rows(a), player_branches(a->p));
+		o->selected =
+		    app_shifted(o->selected, how, app_page_rows(a), player_branches(a->p));
 		break;
 	default:
-		o->top = shifted(o->top, how, page_rows(a),
-				 (size_t)text_rows(&a->canvas, buf_str(&a->v.over_text),
-						   overlay_text_columns(&a->canvas)));
+		o->top = app_shifted(o->top, how, app_page_rows(a),
+				     (size_t)text_rows(&a->canvas, buf_str(&a->v.over_text),
+						       overlay_text_columns(&a->canvas)));
 	}
 }
 
 /* False: it is a move that any list makes alike. */
 static bool move_in_tree(struct app *a, const char *how)
 {
-	long page = (long)page_rows(a) / 2 + 1;
+	long page = (long)app_page_rows(a) / 2 + 1;
 	const struct {
 		const char *how;
 		long down;
@@ -159,24 +168,6 @@ static bool move_in_tree(struct app *a, const char *how)
 			return true;
 		}
 	return false;
-}
-
-/* An entry of the log, which the pictures then follow. */
-static void choose_entry(struct app *a, uint64_t index)
-{
-	struct scene s = app_scene(a);
-	struct buf told = {0};
-
-	a->v.focus = PANE_MEMBERS;
-	a->v.entry = index;
-	sheet_tell_entry(&s, a->v.entry, &told);
-	app_notice(a, buf_str(&told));
-	buf_free(&told);
-}
-
-static void do_entry(struct app *a, const char *arg)
-{
-	choose_entry(a, strtoull(arg, NULL, 10));
 }
 
 /* "5 311": goes to the event of step 5 that made record 311 of the trace. */
@@ -202,19 +193,13 @@ void app_move(struct app *a, const char *how)
 		move_overlay(a, how);
 		return;
 	}
-	if (!app_focused(a))
+	if (!app_focused(a) || app_move_selection(a, how, false))
 		return;
-	if (a->v.focus == PANE_MEMBERS && (!strcmp(how, "left") || !strcmp(how, "right"))) {
-		struct scene s = app_scene(a);
-
-		choose_entry(a, sheet_entry_beside(&s, strcmp(how, "right") == 0));
-		return;
-	}
 	if (app_focused(a)->move && move_in_tree(a, how))
 		return;
 	if (at->follow && app_focused(a)->newest_last) /* begins where the pane is: at the end */
 		at->selected = n ? n - 1 : 0;
-	at->selected = shifted(at->selected, how, page_rows(a), n);
+	at->selected = app_shifted(at->selected, how, app_page_rows(a), n);
 	at->follow = false;
 	if (app_focus_moves(a, MOVES_TEXT))
 		at->top = at->selected;
@@ -223,15 +208,23 @@ void app_move(struct app *a, const char *how)
 void app_scroll(struct app *a, enum pane_number p, const char *how)
 {
 	enum pane_number was = a->v.focus;
-	size_t n;
 
 	a->v.focus = p;
-	n = lines_of(a);
-	if (n <= 1 ||
-	    (app_focus_moves(a, MOVES_CHOICE) && was != p)) /* there is nothing to scroll */
-		a->v.focus = was;
-	else
+	if (app_focus_moves(a, MOVES_SELECTION) && (p != PANE_MEMBERS || was == p))
+		app_move_selection(a, how, true);
+	else if (lines_of(a) > 1)
 		app_move(a, how);
+	else /* there is nothing to scroll */
+		a->v.focus = was;
+}
+
+void app_select_line(struct app *a, enum pane_number p, size_t line)
+{
+	struct place *at = &a->v.place[p];
+
+	a->v.focus = p;
+	at->selected = line < lines_of(a) ? line : at->selected;
+	at->follow = false;
 }
 
 static void open_line(struct app *a)
@@ -245,39 +238,25 @@ static void open_line(struct app *a)
 	buf_free(&text);
 }
 
+void app_show_details(struct app *a)
+{
+	if (app_scene(a).selection.kind && a->v.focus != PANE_TRACE)
+		app_show_selection(a);
+	else if (a->v.zoom && app_focused(a) && app_focused(a)->open)
+		open_line(a);
+	else
+		a->v.zoom = app_focused(a) && (!a->v.zoom || app_focus_moves(a, MOVES_LIST));
+}
+
 static void do_details(struct app *a, const char *arg)
 {
-	struct place *at = &a->v.place[a->v.focus];
-
 	(void)arg;
-	if (a->v.zoom && app_focused(a) && app_focused(a)->open)
-		open_line(a);
-	at->details = !(at->details && a->v.zoom);
-	a->v.zoom = at->details || app_focus_moves(a, MOVES_LIST);
+	if (!app_scene(a).selection.kind && app_focus_moves(a, MOVES_SELECTION))
+		app_move_selection(a, "down", true);
+	app_show_details(a);
 }
 
-/* "members 2": the second line of the pane; once more: what ENTER shows of it. */
-static void do_select(struct app *a, const char *arg)
-{
-	char pane[16];
-	size_t line;
-	enum pane_number p =
-	    sscanf(arg, "%15s %zu", pane, &line) == 2 ? pane_named(pane) : PANE_STAGE;
-
-	if (p == PANE_STAGE || p == PANE_COUNT || !line) {
-		app_notice(a, "Expected a pane and a line number: select members 2.");
-		return;
-	}
-	struct place *at = &a->v.place[p];
-	bool again = a->v.focus == p && at->selected == line - 1;
-	a->v.focus = p;
-	at->selected = line - 1 < lines_of(a) ? line - 1 : at->selected;
-	at->follow = false;
-	if (again && app_focus_moves(a, MOVES_CHOICE))
-		do_details(a, "");
-}
-
-/* Opens the store, and changes between numbers and cells. */
+/* Zooms the store, and changes between its tree and its bars. */
 static void do_cells(struct app *a, const char *arg)
 {
 	(void)arg;
@@ -294,7 +273,8 @@ static void do_follow(struct app *a, const char *arg)
 		app_notice(a, "follow CLIENT or PREFIX works only in etcdscope serve.");
 		return;
 	}
-	at->follow = !at->follow;
+	at->follow = a->v.selected.kind || !at->follow;
+	app_select(a, (struct selection){0});
 	app_notice(a, at->follow ? "Following changes." : "Not following changes.");
 }
 
@@ -304,6 +284,8 @@ static void do_next_store(struct app *a, const char *arg)
 	struct scene s = app_scene(a);
 
 	(void)arg;
+	if (s.selection.kind == SELECT_MEMBER)
+		app_select(a, (struct selection){0});
 	a->v.member = scene_member(&s) % s.w->nmembers + 1;
 	a->v.member_over = world_view(s.w);
 }
@@ -313,6 +295,7 @@ const struct command_row cmd_focus = {
     .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
+    .looks = true,
     .usage = "focus <pane>",
     .summary = "Moves the focus to a pane",
     .example = "focus store",
@@ -325,6 +308,7 @@ const struct command_row cmd_zoom = {
     .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
+    .looks = true,
     .usage = "zoom [pane]",
     .summary = "Toggles a full-screen view of a pane",
     .example = "zoom store",
@@ -335,6 +319,7 @@ const struct command_row cmd_zoom = {
 const struct command_row cmd_stage = {
     .name = "stage",
     KEY_COMMAND,
+    .looks = true,
     .usage = "stage",
     .summary =
 	"Returns to the main view by closing an overlay, unzooming a pane or clearing the focus",
@@ -345,8 +330,9 @@ const struct command_row cmd_stage = {
 const struct command_row cmd_scroll = {
     .name = "scroll",
     KEY_COMMAND,
+    .looks = true,
     .usage = "scroll <up | down | pageup | pagedown | home | end | left | right>",
-    .summary = "Scrolls the focused pane or the overlay",
+    .summary = "Moves the selection, or scrolls the focused pane or the overlay",
     .example = "scroll up",
     .arguments = "up|down|pageup|pagedown|home|end|left|right",
     .on_screen = app_move,
@@ -355,8 +341,9 @@ const struct command_row cmd_scroll = {
 const struct command_row cmd_details = {
     .name = "details",
     KEY_COMMAND,
+    .looks = true,
     .usage = "details",
-    .summary = "Shows details of the line that is selected in the focused pane",
+    .summary = "Shows the selected value or member in full, or zooms the pane",
     .example = "details",
     .on_screen = do_details,
 };
@@ -364,8 +351,9 @@ const struct command_row cmd_details = {
 const struct command_row cmd_follow = {
     .name = "follow",
     KEY_COMMAND,
+    .looks = true,
     .usage = "follow [CLIENT | PREFIX | off]",
-    .summary = "Turns automatic scrolling on or off in the focused pane",
+    .summary = "Clears the selection, or turns automatic scrolling on or off",
     .description = "In `etcdscope serve`, `follow CLIENT` or `follow PREFIX` limits the display to "
 		   "one client or one key prefix.",
     .example = "follow",
@@ -376,8 +364,9 @@ const struct command_row cmd_follow = {
 const struct command_row cmd_cells = {
     .name = "cells",
     KEY_COMMAND,
+    .looks = true,
     .usage = "cells",
-    .summary = "Toggles a chart of the revisions at which each key changed",
+    .summary = "Zooms the store with its bars, even if it has more keys than rows",
     .example = "cells",
     .on_screen = do_cells,
 };
@@ -386,31 +375,11 @@ const struct command_row cmd_next_store = {
     .name = "next-store",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
+    .looks = true,
     .usage = "next-store",
     .summary = "Switches the store pane to the next member",
     .example = "next-store",
     .on_screen = do_next_store,
-};
-
-const struct command_row cmd_select = {
-    .name = "select",
-    KEY_COMMAND,
-    .usage = "select <pane> <line>",
-    .summary = "Selects a line of a pane",
-    .example = "select members 2",
-    .arguments = "TEXT",
-    .on_screen = do_select,
-};
-
-const struct command_row cmd_entry = {
-    .name = "entry",
-    .modes = IN_SIMULATOR,
-    KEY_COMMAND,
-    .usage = "entry <index>",
-    .summary = "Selects an entry of the Raft log",
-    .example = "entry 5",
-    .arguments = "TEXT",
-    .on_screen = do_entry,
 };
 
 const struct command_row cmd_moment = {

@@ -249,6 +249,7 @@ const struct command_row cmd_layout = {
     .hidden = true,
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
+    .looks = true,
     .usage = "layout [name]",
     .summary = "Chooses a layout, such as auto, store, raft, watch, lease, disk or latency",
     .example = "layout store",
@@ -261,6 +262,7 @@ const struct command_row cmd_theme = {
     .name = "theme",
     .group = GROUP_LOOKING,
     .layer = LAYER_SCREEN,
+    .looks = true,
     .usage = "theme [name]",
     .summary = "Chooses the colour theme",
     .example = "theme dark",
@@ -393,6 +395,7 @@ const struct command_row cmd_trace_pane = {
     .name = "trace-pane",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
+    .looks = true,
     .usage = "trace-pane [list | ladder | off]",
     .summary = "Opens the trace pane, or switches it between the list view and the timeline view "
 	       "(`ladder`)",
@@ -413,6 +416,7 @@ const struct command_row cmd_cancel = {
 const struct command_row cmd_redraw = {
     .name = "redraw",
     KEY_COMMAND,
+    .looks = true,
     .usage = "redraw",
     .summary = "Redraws the screen",
     .example = "redraw",

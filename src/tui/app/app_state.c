@@ -84,7 +84,8 @@ void app_type(struct app *a, const char *text)
 	}
 	a->v.typing = a->opened = true;
 	a->asked = text[0] && strchr(text, ' ');
-	a->v.playing = false;
+	a->v.playing = a->v.playing && a->v.clock_runs;
+	a->v.menu_line = 0;
 	line_set(a->loop.line, text);
 }
 
@@ -117,6 +118,8 @@ void app_moved(struct app *a)
 	a->v.welcome = false;
 	a->v.reveal = a->v.asks = false;
 	a->v.stations_held = 0;
+	selection_keep(&a->v.selected, (struct selection){0});
+	a->v.menu_line = 0;
 	a->v.said[0] = a->v.asked[0] = a->v.rejected[0] = 0;
 	buf_clear(&a->v.notice);
 }

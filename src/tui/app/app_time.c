@@ -175,7 +175,7 @@ static void do_play(struct app *a, const char *arg)
 
 	a->v.playing = set_speed(a, arg) || !a->v.playing;
 	a->v.overlay = OVERLAY_NONE;
-	a->due_ms = app_clock_ms() + FIRST_STEP_MS;
+	a->due_ms = app_clock_ms() + (player_next_text(a->p)[0] ? FIRST_STEP_MS : 0);
 	if (a->v.playing && a->v.welcome)
 		app_start_demo(a, "1");
 }
@@ -226,9 +226,9 @@ const struct command_row cmd_play = {
     .group = GROUP_TIME,
     .layer = LAYER_SCREEN,
     .usage = "play [0.25 | 0.5 | 1 | 2 | 4 | 8 | 16 | toggle]",
-    .summary = "Steps through the script automatically",
+    .summary = "Steps through the script automatically; at the end of free play, runs the clock",
     .description = "The argument is the speed. At speed 1, a step stays for as long as its "
-		   "narration takes to read.",
+		   "narration takes to read, and the clock runs in real time.",
     .example = "play 2",
     .arguments = "0.25|0.5|1|2|4|8|16|toggle",
     .on_screen = do_play,
@@ -272,6 +272,7 @@ const struct command_row cmd_faster = {
     .name = "faster",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
+    .looks = true,
     .usage = "faster",
     .summary = "Doubles the playback speed",
     .example = "faster",
@@ -282,6 +283,7 @@ const struct command_row cmd_slower = {
     .name = "slower",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
+    .looks = true,
     .usage = "slower",
     .summary = "Halves the playback speed",
     .example = "slower",

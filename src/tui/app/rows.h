@@ -5,7 +5,8 @@
 #include "shell/interpreter/table.h"
 
 /* The common fields of a command that exists for a key or a click.  The dispatcher checks its
- * arguments: none without `.arguments`, one of the choices of "a|b", and some if `.usage` has a <. */
+ * arguments: none without `.arguments`, one of the choices of "a|b", and some if `.usage` has a <.
+ * With `.looks`, a command of the screen does not move the player, so a running clock runs on. */
 #define KEY_COMMAND .group = GROUP_KEYS, .layer = LAYER_SCREEN, .shortest = NO_ABBREVIATION
 
 /* app_time.c */
@@ -13,7 +14,9 @@ extern const struct command_row cmd_play, cmd_pause, cmd_next, cmd_previous, cmd
     cmd_rewind, cmd_lesson;
 /* app_panes.c */
 extern const struct command_row cmd_focus, cmd_zoom, cmd_stage, cmd_scroll, cmd_details, cmd_follow,
-    cmd_cells, cmd_next_store, cmd_select, cmd_entry, cmd_moment;
+    cmd_cells, cmd_next_store, cmd_moment;
+/* app_select.c */
+extern const struct command_row cmd_select, cmd_entry, cmd_menu;
 /* app_find.c */
 extern const struct command_row cmd_find;
 /* app_overlay.c */

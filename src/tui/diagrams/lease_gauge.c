@@ -5,7 +5,7 @@
 #include "tui/diagrams/motion.h"
 #include "tui/diagrams/sheet.h"
 
-enum { GLYPH_BLOCK = 0x2588, EIGHTHS = 8 };
+enum { GLYPH_BLOCK = 0x2588, GLYPH_LOWER_BLOCK = 0x2587, EIGHTHS = 8 };
 
 /* The columns of a gauge's row.  All leases in a pane share them. */
 struct gauge_columns {
@@ -45,9 +45,8 @@ static const char *owner_of(const struct lease_life *life)
 	if (life->lease)
 		return life->lease->owner;
 
-	const struct lease_change *grant = lease_life_find(life, LEASE_CHANGE_GRANT);
-	const struct entry *e = grant ? sheet_entry_shown(life->w, grant->entry) : NULL;
-	const struct request *request = sheet_request_of(e);
+	const struct entry *e = life->grant ? entry_at(life->w, life->grant->entry) : NULL;
+	const struct request *request = entry_request(e);
 
 	return request && request->kind == REQ_LEASE_GRANT && request->grant.id == life->id
 		   ? e->payload->client
@@ -68,61 +67,117 @@ static int64_t seconds_unrenewed(const struct lease_life *life)
 	return 2 * ms > life->ttl * 1000 ? ms / 1000 : 0;
 }
 
-/* The wire in r carries the keep-alives; it is missing while none arrives. */
+static bool has_just_moved(const struct scene *s, const struct lease_stream *stream)
+{
+	return stream && stream->connection.moved.from &&
+	       scene_is_new(s, stream->connection.moved.event);
+}
+
+/* The member that a keep-alive stream is on: "S1", "S1→S2" if it has just moved, "×S1" while it is closed. */
+static void put_stream(struct buf *out, const struct scene *s, const struct lease_stream *stream)
+{
+	if (!stream || !stream->address)
+		return;
+	if (has_just_moved(s, stream))
+		buf_printf(out, "%s→", address_name(stream->connection.moved.from));
+	buf_printf(out, "%s%s", stream->connection.open ? "" : "×", address_name(stream->address));
+}
+
+/* In place of the wire, while no keep-alive arrives. */
+static void draw_silence(struct canvas *c, struct rect r, int64_t seconds, const char *member)
+{
+	struct buf text = {0};
+
+	if (!(member[0] ? title_add(&text, r.w, "no renewal via %s", member) ||
+			      title_add(&text, r.w, "%s silent", member)
+			: title_add(&text, r.w, "no renewal for %" PRId64 " s", seconds)))
+		title_add(&text, r.w, "no renewal");
+	canvas_puts(c, r.x, r.y, member[0] ? STYLE_ERROR_TEXT : STYLE_HINT, buf_str(&text));
+	buf_free(&text);
+}
+
+/* The wire in r carries the keep-alives, and names the member of their stream. */
 static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 		      const struct lease_life *life)
 {
 	const struct beat *beat = scene_beat(s, BEAT_KEEP_ALIVE);
-	const char *label = r.w >= 14 ? " keep-alive " : r.w > 10 ? "keep-alive" : "";
-	int spare = r.w - 1 - (int)strlen(label);
-	struct buf text = {0};
+	bool is_moving = beat && beat->lease == life->id;
+	bool is_renewed = is_moving || is_new(s, lease_life_find(life, LEASE_CHANGE_KEEP_ALIVE));
+	bool is_news =
+	    (is_renewed && s->renews && !s->selection.kind) || has_just_moved(s, life->stream);
+	enum style st = is_news ? STYLE_ACCENT_TEXT : STYLE_HINT;
+	struct buf member = {0}, label = {0};
 
-	if (beat && beat->lease == life->id) {
-		int x = r.x + spare * beat->percent / 100;
+	put_stream(&member, s, life->stream);
+	const char *name = buf_str(&member);
 
+	if (member.n && !title_add(&label, r.w - 2, " keep-alive %s ", name) &&
+	    !title_add(&label, r.w - 2, " %s ", name))
+		title_add(&label, r.w - 1, "%s", name);
+	if (!member.n && is_renewed && !title_add(&label, r.w - 2, " keep-alive "))
+		title_add(&label, r.w - 1, "keep-alive");
+	int spare = r.w - 1 - canvas_width(c, buf_bytes(&label));
+
+	if (!is_moving && seconds_unrenewed(life)) {
+		draw_silence(c, r, seconds_unrenewed(life), name);
+	} else if (is_moving) {
 		canvas_fill(c, r, STYLE_RULE, GLYPH_RULE);
-		canvas_printf(c, x, r.y, STYLE_ACCENT, "%s►", label);
-	} else if (seconds_unrenewed(life)) {
-		if (!title_add(&text, r.w, "no renewal for %" PRId64 " s", seconds_unrenewed(life)))
-			title_add(&text, r.w, "no renewal");
-		canvas_puts(c, r.x, r.y, STYLE_HINT, buf_str(&text));
-	} else if (is_new(s, lease_life_find(life, LEASE_CHANGE_KEEP_ALIVE))) {
-		canvas_fill(c, r, STYLE_ACCENT_TEXT, GLYPH_RULE);
-		canvas_puts(c, r.x + spare / 2, r.y, STYLE_ACCENT_TEXT, label);
-		canvas_puts(c, r.x + r.w - 1, r.y, STYLE_ACCENT_TEXT, "►");
+		canvas_printf(c, r.x + spare * beat->percent / 100, r.y, STYLE_ACCENT, "%s►",
+			      buf_str(&label));
 	} else {
-		canvas_fill(c, r, STYLE_RULE, GLYPH_RULE);
+		canvas_fill(c, r, is_news ? st : STYLE_RULE, GLYPH_RULE);
+		canvas_puts(c, r.x + spare / 2, r.y, st, buf_str(&label));
+		canvas_puts(c, r.x + r.w - 1, r.y, st, is_renewed || member.n ? "►" : "");
 	}
-	buf_free(&text);
+	buf_free(&member);
+	buf_free(&label);
 }
 
-static void draw_owner(const struct scene *s, struct canvas *c, int y, int end,
-		       const struct lease_life *life)
+/* The owner and its role in a lock come before the wire. */
+static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
+		       const struct lease_life *life, struct lock_role role)
 {
-	enum { WIRE_MIN = 11, WIRE_MIN_SERVED = 2 };
-	const char *owner = owner_of(life);
-	int room = end - 3 - (s->v->clients ? WIRE_MIN_SERVED : WIRE_MIN);
+	enum { WIRE = sizeof "no renewal", SHORT_WIRE = sizeof "S1>" - 1, ROLE = sizeof "holds" };
+	const char *owner = role.lock && role.own->owner ? role.own->owner : owner_of(life);
+	bool is_silent = seconds_unrenewed(life) && !role.is_former;
+	int end = r.x + r.w, wire = s->v->clients || (role.lock && !is_silent) ? SHORT_WIRE : WIRE;
+	wire += has_just_moved(s, life->stream) && wire == SHORT_WIRE ? SHORT_WIRE : 0;
+	int room = r.w - 1 - wire - (role.lock && !is_silent ? ROLE : 0);
+	struct buf text = {0};
 
 	if (room <= 0)
 		return;
 	int x =
-	    draw_bytes(c, 1, y, room, STYLE_NORMAL, bytes_of(owner ? owner : "client"), false) + 1;
+	    draw_bytes(c, r.x, r.y, room, STYLE_NORMAL, bytes_of(owner ? owner : "client"), false) +
+	    1;
 
-	draw_wire(s, c, (struct rect){x, y, end - x - 1, 1}, life);
+	if (role.lock)
+		lock_role_put(&text, s->w, role, end - x - (role.is_former ? 0 : 1 + wire));
+	if (text.n)
+		x = canvas_puts(c, x, r.y, role.is_former ? STYLE_ERROR_TEXT : STYLE_CHANGED,
+				text.p) +
+		    1;
+	if (!role.is_former)
+		draw_wire(s, c, (struct rect){x, r.y, end - x, 1}, life);
+	buf_free(&text);
 }
 
 /* --- the gauge */
 
 /* Returns the column after it.  A new leader's extra second does not show. */
-static int draw_level(struct canvas *c, struct rect r, const struct lease_life *life)
+static int draw_level(struct canvas *c, struct rect r, const struct lease_life *life, bool touching)
 {
 	double part =
 	    life->left_ms > 0 && life->ttl ? (double)life->left_ms / 1000 / (double)life->ttl : 0;
 	int eighths = part >= 1 ? r.w * EIGHTHS : (int)(part * r.w * EIGHTHS + 0.999);
 
 	canvas_fill(c, r, STYLE_HINT, GLYPH_SHADE);
-	canvas_fill(c, (struct rect){r.x, r.y, eighths / EIGHTHS, 1}, STYLE_GAUGE, GLYPH_BLOCK);
-	if (eighths % EIGHTHS) /* the glyphs after the full block are 7/8 to 1/8 wide */
+	canvas_fill(c, (struct rect){r.x, r.y, eighths / EIGHTHS, 1}, STYLE_GAUGE,
+		    touching ? GLYPH_LOWER_BLOCK : GLYPH_BLOCK);
+	if (eighths % EIGHTHS && touching)
+		canvas_fill(c, (struct rect){r.x + eighths / EIGHTHS, r.y, 1, 1}, STYLE_GAUGE,
+			    GLYPH_LOWER_BLOCK + 1 - EIGHTHS + (uint32_t)(eighths % EIGHTHS));
+	else if (eighths % EIGHTHS) /* the glyphs after the full block are 7/8 to 1/8 wide */
 		canvas_fill(c, (struct rect){r.x + eighths / EIGHTHS, r.y, 1, 1}, STYLE_GAUGE,
 			    GLYPH_BLOCK + EIGHTHS - (uint32_t)(eighths % EIGHTHS));
 	return r.x + r.w;
@@ -132,7 +187,7 @@ static int draw_level(struct canvas *c, struct rect r, const struct lease_life *
 static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 		       const struct lease_life *life, bool says_reset)
 {
-	bool is_subject = life->id == s->touch.lease ||
+	bool is_subject = marks_lease(s, life->id) ||
 			  (s->strip.kind == STRIP_LEASE && (int64_t)s->strip.id == life->id);
 	int64_t seconds = life->left_ms / 1000;
 	struct buf text = {0};
@@ -162,24 +217,53 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 
 /* --- the keys */
 
-/* The tie from column x to the first key, which breaks when the lease is revoked. */
-static void draw_keys(struct canvas *c, int x, int y, int key_x, const struct lease_life *life)
+size_t gauge_keys_length(const struct lease_life *life)
 {
-	int others = life->nkeys > 1 ? decimal_digits(life->nkeys - 1) + 2 : 0;
+	size_t length = 0;
 
-	key_x = max_int(key_x, x + 2);
+	if (life->nkeys > LEASE_KEYS_NAMED)
+		return life->keys[0].n + strlen(" +9");
+	for (size_t i = 0; i < life->nkeys; i++)
+		length += (i > 0) + life->keys[i].n;
+	return length;
+}
+
+/* All of them if they fit, else the first and the number of the others. */
+static void draw_key_names(const struct scene *s, struct canvas *c, int x, int y,
+			   const struct lease_life *life)
+{
+	bool all_fit = life->nkeys <= LEASE_KEYS_NAMED && x < c->columns &&
+		       gauge_keys_length(life) <= (size_t)(c->columns - x);
+	size_t named = all_fit ? life->nkeys : 1;
+	int others = life->nkeys > named ? decimal_digits(life->nkeys - named) + 2 : 0;
+
+	for (size_t i = 0; i < named; i++) {
+		int end = draw_key_name(c, x, y, c->columns - x - others,
+					life->lease ? STYLE_NORMAL : STYLE_REMOVED, life->keys[i]);
+
+		select_on_click(s, (struct rect){x, y, end - x, 1},
+				(struct selection){.kind = SELECT_KEY, .key = life->keys[i]});
+		x = end + 1;
+	}
+	if (others)
+		canvas_printf(c, x, y, STYLE_NORMAL, "+%zu", life->nkeys - named);
+}
+
+/* The tie from column x to the first key, which breaks when the lease is revoked. */
+static void draw_keys(const struct scene *s, struct canvas *c, struct rect tie,
+		      const struct lease_life *life)
+{
+	int key_x = tie.x + max_int(tie.w, 2);
+
 	if (!life->nkeys) {
-		canvas_puts(c, key_x, y, STYLE_HINT, "no keys");
+		canvas_puts(c, key_x, tie.y, STYLE_HINT, "no keys");
 		return;
 	}
-	canvas_fill(c, (struct rect){x, y, key_x - x - 1, 1},
+	canvas_fill(c, (struct rect){tie.x, tie.y, key_x - tie.x - 1, 1},
 		    life->lease ? STYLE_RULE : STYLE_ERROR_TEXT, life->lease ? GLYPH_RULE : 0x254c);
-	canvas_puts(c, key_x - 2, y, life->lease ? STYLE_RULE : STYLE_ERROR_TEXT,
+	canvas_puts(c, key_x - 2, tie.y, life->lease ? STYLE_RULE : STYLE_ERROR_TEXT,
 		    life->lease ? "►" : "×");
-	x = draw_key_name(c, key_x, y, c->columns - key_x - others,
-			  life->lease ? STYLE_NORMAL : STYLE_REMOVED, life->key);
-	if (others)
-		canvas_printf(c, x, y, STYLE_NORMAL, " +%zu", life->nkeys - 1);
+	draw_key_names(s, c, key_x, tie.y, life);
 }
 
 /* --- the last change */
@@ -233,13 +317,16 @@ static void put_ending(struct buf *out, const struct lease_life *life)
 }
 
 static void draw_details(const struct scene *s, struct canvas *c, int x, int y,
-			 const struct lease_life *life)
+			 const struct lease_life *life, struct lock_role role)
 {
 	struct buf text = {0}, ending = {0};
 
-	if (life->nchanges)
+	if (role.lock)
+		lock_role_put_details(&text, s->w, role);
+	if (!text.n && life->nchanges)
 		put_change(&text, life);
-	put_ending(&ending, life);
+	if (!role.lock)
+		put_ending(&ending, life);
 	buf_printf(&text, "%s%s", text.n && ending.n ? "; " : "", buf_str(&ending));
 	x = max_int(min_int(x, c->columns - 1 - (int)text.n), 1);
 	draw_bytes(c, x, y, c->columns - x,
@@ -250,25 +337,32 @@ static void draw_details(const struct scene *s, struct canvas *c, int x, int y,
 }
 
 void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
-		      const struct lease_life *life, struct gauge_scale scale)
+		      const struct lease_life *life, const struct gauge_scale *scale)
 {
-	struct gauge_columns at = columns_for(c->columns, scale.key);
-	double share = scale.ttl > 0 ? (double)life->ttl / (double)scale.ttl : 1;
+	struct lock_role role = lock_role_of(scale->locks, player_shell(s->p), life->id);
+	struct gauge_columns at = columns_for(c->columns, scale->key);
+	double share = scale->ttl > 0 ? (double)life->ttl / (double)scale->ttl : 1;
 	int width = max_int((int)(at.width * share), max_int(at.width / 2, min_int(at.width, 10)));
 	struct buf name = {0};
 
+	/* A fixed key that the user typed is drawn as what it is: a key with a lease. */
+	if (role.lock && role.own->fixed && !s->v->clients)
+		role.lock = NULL;
+	draw_selectable(s, c, (struct rect){0, y, c->columns, rows},
+			(struct selection){.kind = SELECT_LEASE, .id = life->id},
+			marks_lease(s, life->id));
 	put_lease_id(&name, life->id);
 	at.name = max_int(at.name + 1 - (int)name.n, 1);
-	draw_owner(s, c, y, at.name, life);
+	draw_owner(s, c, (struct rect){1, y, at.name - 2, 1}, life, role);
 	int x = canvas_printf(c, at.name, y, STYLE_CHANGED, "lease %s", buf_str(&name)) + 2;
 
-	x = draw_level(c, (struct rect){x, y, width, 1}, life);
+	x = draw_level(c, (struct rect){x, y, width, 1}, life, scale->touching);
 	if (lease_life_end(life)) /* the gauge is empty, so the longer text may begin on it */
 		x = min_int(x, at.keys - (int)sizeof " x EXPIRED at 10 s --x");
 	x = draw_status(s, c, canvas_puts(c, x, y, STYLE_NORMAL, " "), y, life, rows == 1);
 	canvas_puts(c, x, y, STYLE_NORMAL, " ");
-	draw_keys(c, x + 1, y, at.keys, life);
+	draw_keys(s, c, (struct rect){x + 1, y, at.keys - x - 1, 1}, life);
 	if (rows > 1)
-		draw_details(s, c, at.gauge, y + 1, life);
+		draw_details(s, c, at.gauge, y + 1, life, role);
 	buf_free(&name);
 }

@@ -203,7 +203,7 @@ static bool is_left_out(struct moment_reader *a)
 static void read_record(struct moment_reader *a)
 {
 	if (a->r->level > TRACE_STORY || (a->m->folded && is_routine(a->r)) ||
-	    (a->m->served && is_left_out(a)))
+	    (a->m->hides_renewals && is_left_out(a)))
 		return;
 	if (a->r->endpoint) {
 		read_endpoint(a);

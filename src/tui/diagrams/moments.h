@@ -70,8 +70,8 @@ struct moments {
 	VEC(struct moment) list;
 	/* Under Kubernetes: of all the routine, only who writes what matters; the clock in seconds. */
 	bool folded;
-	bool served;		 /* real clients: their keep-alives are left out */
-	struct bytes followed;	 /* and all but the requests of this client or key prefix */
+	bool hides_renewals;	 /* keep-alives that succeed are left out */
+	struct bytes followed;	 /* so are all but the requests of this client or key prefix */
 	bool cut;		 /* its first step began before the records that were read */
 	uint8_t line[LANES_MAX]; /* the members' lines before the first of them */
 	uint16_t walls;		 /* likewise; the caller's, where none of them is another */
@@ -83,7 +83,7 @@ void moments_read(struct moments *m, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts);
 struct scene;
 /* Reads at most so many of the scene's newest records.  Free the result with moments_free. */
-void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most);
+void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals);
 void moments_free(struct moments *m);
 
 #endif

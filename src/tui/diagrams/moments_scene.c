@@ -75,12 +75,12 @@ static uint16_t walls_now(const struct world *w)
 	return (uint16_t)walls;
 }
 
-void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most)
+void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals)
 {
 	const struct trace *t = player_trace(s->p);
 	struct step_start starts[STARTS_MAX];
 
-	*m = (struct moments){.served = s->v->clients != NULL,
+	*m = (struct moments){.hides_renewals = hides_renewals || s->v->clients,
 			      .followed = s->v->followed,
 			      .folded = s->kube && !s->v->unfolded,
 			      .walls = walls_now(s->w)};

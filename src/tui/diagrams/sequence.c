@@ -3,7 +3,13 @@
 
 #include <string.h>
 
-enum { PITCH_MIN = 6, PITCH_MAX = 34, MOMENTS_MAX = 600, TRACE_RECORDS = 16384 };
+enum {
+	PITCH_MIN = 6,
+	PITCH_MAX = 34,
+	EARLIER_MOMENTS = 150,
+	MOMENTS_MAX = 600,
+	TRACE_RECORDS = 16384
+};
 
 enum detail {
 	DETAIL_ALL,	   /* of the current step; earlier ones never have their minor moments */
@@ -368,6 +374,27 @@ static void select_rows(struct sequence *q, int rows)
 			q->rows.v[i].y = q->shown++;
 }
 
+/* Leaves out each earlier step of which a part would be missing. */
+static void keep_whole_steps(struct sequence *q, int rows)
+{
+	int n = (int)q->rows.n, first = max_int(n - rows, 0);
+	bool has_room = true;
+
+	for (int i = 0; i < first; i++)
+		has_room = has_room && !q->rows.v[i].is_current;
+	bool is_cut = first || q->first || q->m.cut;
+	size_t cut_step = first ? q->rows.v[first - 1].step : 0;
+
+	if (!first && is_cut && q->m.list.n)
+		cut_step = q->m.list.v[q->first - (q->first > 0)].step;
+	for (int i = 0; i < n; i++) {
+		struct sequence_row *row = &q->rows.v[i];
+		bool is_whole = has_room && i >= first && (!is_cut || row->step > cut_step);
+
+		row->y = row->is_current || is_whole ? q->shown++ : -1;
+	}
+}
+
 /* A tall pane has a blank row above each row, while all of them fit. */
 static void spread_rows(struct sequence *q, int rows)
 {
@@ -391,7 +418,7 @@ bool sequence_fits(unsigned members, int columns)
 	return pitch_for(members, columns, 1) >= PITCH_MIN;
 }
 
-static void begin(struct sequence *q, const struct scene *s, int columns, uint64_t records)
+static void begin(struct sequence *q, const struct scene *s, int columns)
 {
 	enum { CLOCK_COLUMNS = 8 };
 	unsigned members = s->w->nmembers;
@@ -402,16 +429,22 @@ static void begin(struct sequence *q, const struct scene *s, int columns, uint64
 			       .columns = columns,
 			       .left = left,
 			       .pitch = max_int(pitch_for(members, columns, left), 2)};
-	moments_of_scene(&q->m, s, records);
 }
 
-void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows)
+bool sequence_is_whole_or_absent(const struct scene *s)
 {
-	enum { MOMENTS_A_ROW = 6 };
-	struct placer p = {.q = q, .step_record = s->mark.ntrace};
-	size_t earlier = (size_t)rows * MOMENTS_A_ROW, current;
+	return s->is_free_play && !s->w->cfg.stepping && !s->v->zoom &&
+	       (player_inputs_begun(s->p) == player_at(s->p).input || player_clock(s->p));
+}
 
-	begin(q, s, columns, MOMENTS_LOOK_BACK);
+/* Places the step, after at most so many earlier moments, with the most detail that fits in `rows`.
+ * Returns the rows that the step takes. */
+static int place_step(struct sequence *q, const struct scene *s, size_t earlier, int rows)
+{
+	struct placer p = {.q = q, .step_record = s->mark.ntrace};
+	size_t current;
+
+	moments_of_scene(&q->m, s, MOMENTS_LOOK_BACK, !s->renews);
 	q->is_all_minor = true;
 	for (current = q->m.list.n; current && q->m.list.v[current - 1].record >= p.step_record;
 	     current--) {
@@ -425,17 +458,45 @@ void sequence_of_step(struct sequence *q, const struct scene *s, int columns, in
 		q->first = q->m.list.n - MOMENTS_MAX;
 	for (p.detail = DETAIL_ALL;; p.detail++) {
 		place_moments(p);
-		if (mark_current_rows(q, p.step_record) <= rows || p.detail == DETAIL_NO_ROUTINE ||
-		    q->is_all_minor)
-			break;
+		int needed = mark_current_rows(q, p.step_record);
+
+		if (needed <= rows || p.detail == DETAIL_NO_ROUTINE || q->is_all_minor)
+			return needed;
 	}
-	select_rows(q, rows);
+}
+
+int sequence_rows_needed(const struct scene *s, int columns)
+{
+	struct sequence q;
+
+	begin(&q, s, columns);
+	int rows = place_step(&q, s, EARLIER_MOMENTS, 0);
+	bool lacks_start = q.first && q.m.list.v[q.first - 1].record >= s->mark.ntrace;
+
+	sequence_free(&q);
+	return lacks_start || s->touch.partial ? -1 : rows;
+}
+
+void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows)
+{
+	enum { MOMENTS_A_ROW = 6 };
+	bool is_whole = sequence_is_whole_or_absent(s);
+
+	begin(q, s, columns);
+	int needed =
+	    place_step(q, s, is_whole ? EARLIER_MOMENTS : (size_t)rows * MOMENTS_A_ROW, rows);
+
+	if (is_whole && needed <= rows)
+		keep_whole_steps(q, rows);
+	else
+		select_rows(q, rows);
 	spread_rows(q, rows);
 }
 
 void sequence_of_trace(struct sequence *q, const struct scene *s, int columns)
 {
-	begin(q, s, columns, TRACE_RECORDS);
+	begin(q, s, columns);
+	moments_of_scene(&q->m, s, TRACE_RECORDS, false);
 	place_moments((struct placer){.q = q, .has_headings = true});
 	select_rows(q, (int)q->rows.n);
 }

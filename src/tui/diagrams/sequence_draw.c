@@ -136,12 +136,14 @@ static void add_spot(const struct drawing *d, struct rect r, const struct moment
 
 static bool is_dim(const struct drawing *d, const struct moment *m)
 {
-	uint64_t chosen = scene_entry(d->s);
+	uint64_t chosen = (uint64_t)scene_selected(d->s, SELECT_ENTRY);
 	const struct moment *last =
 	    m->kind == MOMENT_MESSAGE && m->other != NO_MOMENT ? moment_at(d, m->other) : m;
 
 	if (chosen)
 		return chosen < m->first_entry || chosen > m->last_entry;
+	if (d->dims && d->s->selection.kind > SELECT_MEMBER)
+		return true;
 	return d->dims && last->record < d->s->mark.ntrace;
 }
 

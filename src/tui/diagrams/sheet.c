@@ -9,25 +9,6 @@
 
 /* --- which entries, and what they did */
 
-const struct request *sheet_request_of(const struct entry *e)
-{
-	return e && e->payload ? e->payload->req : NULL;
-}
-
-const struct entry *sheet_entry_shown(const struct world *w, uint64_t i)
-{
-	const struct entry *found = NULL;
-
-	for (unsigned k = 0; k < w->nmembers; k++) {
-		const struct entry *e = server_entry(w->members[k], i);
-		if (e && i <= server_committed(w->members[k]))
-			return e;
-		if (e && (!found || e->term > found->term))
-			found = e;
-	}
-	return found;
-}
-
 static bool is_disputed(const struct world *w, const struct entry *e)
 {
 	for (unsigned i = 0; i < w->nmembers; i++) {
@@ -46,7 +27,7 @@ static void put_cell_text(struct buf *out, const struct world *w, const struct e
 	if (!synced || wide)
 		buf_putc(out, synced ? ' ' : '~');
 	if (wide)
-		buf_puts(out, sheet_entry_kind(e));
+		buf_puts(out, entry_kind(e));
 	if (is_disputed(w, e))
 		buf_printf(out, wide ? " term %llu" : " t%llu", (unsigned long long)e->term);
 }
@@ -75,47 +56,95 @@ static int column_width(const struct world *w, uint64_t index, bool wide, int us
 
 /* The entry that must be in sight, however old: the selected one, or the one whose revision the step
  * reads.  0: none. */
-static uint64_t entry_of_interest(const struct scene *s, uint64_t last)
+static uint64_t entry_of_interest(const struct scene *s)
 {
 	const struct request *q = s->call ? s->call->req : NULL;
-	const struct recent *recent = player_recent(s->p);
 
-	if (scene_entry(s) || !q || q->kind != REQ_RANGE || q->range.revision <= 0)
-		return scene_entry(s);
-	for (uint64_t i = last; i > 0 && last - i < RECENT_ENTRIES; i--) {
-		const struct made *made = recent_entry(recent, i);
+	if (q && q->kind == REQ_RANGE && q->range.revision > 0)
+		return recent_entry_of_revision(player_recent(s->p), q->range.revision);
+	return (uint64_t)scene_selected(s, SELECT_ENTRY);
+}
 
-		if (made && made->before < q->range.revision)
-			return made->after >= q->range.revision ? i : 0;
+/* Places the entries h->index[0 .. n - 1] from the left, as far as they fit; at least one. */
+static void place_columns(struct log_columns *h, const struct world *w, int n, int usual, int room)
+{
+	for (h->n = 0; h->n < n; h->n++) {
+		h->x[h->n + 1] = h->x[h->n] + column_width(w, h->index[h->n], h->wide, usual);
+		if (h->n && h->x[h->n + 1] - h->x[0] > room)
+			break;
 	}
-	return 0;
+}
+
+static int usual_width(const struct scene *s, bool wide, int room)
+{
+	enum { NARROW = 5, WIDE = 9, WIDEST = 11, WIDEST_FROM = 80 };
+	int digits = decimal_digits(members_newest_index(s->w));
+
+	if (!wide)
+		return digits + NARROW;
+	return digits + (room >= WIDEST_FROM ? WIDEST : WIDE);
+}
+
+/* How many of the entries fit, which are given newest first. */
+static int count_fitting(const struct scene *s, const uint64_t *entries, int n, bool wide, int room)
+{
+	int usual = usual_width(s, wide, room), fit = 0, used = 0;
+
+	while (fit < n && (used += column_width(s->w, entries[fit], wide, usual)) <= room)
+		fit++;
+	return clamp_int(fit, n > 0, n);
+}
+
+/* Only the selection's entries.  The cells lose their words if more entries fit that way. */
+static void choose_selected_columns(struct log_columns *h, const struct scene *s, int room)
+{
+	int all = min_int((int)s->touch.nentries, LOG_COLUMNS_MAX);
+
+	h->is_of_selection = true;
+	h->wide = h->wide && count_fitting(s, s->touch.entries, all, true, room) == all;
+	int n = count_fitting(s, s->touch.entries, all, h->wide, room);
+
+	for (int i = 0; i < n; i++)
+		h->index[i] = s->touch.entries[n - 1 - i];
+	place_columns(h, s->w, n, usual_width(s, h->wide, room), room);
+}
+
+static void choose_newest_columns(struct log_columns *h, const struct scene *s, int room)
+{
+	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w);
+	uint64_t wanted = entry_of_interest(s), newest[LOG_COLUMNS_MAX];
+	int n = 0;
+
+	for (; n < LOG_COLUMNS_MAX && last >= oldest + (uint64_t)n; n++)
+		newest[n] = last - (uint64_t)n;
+	uint64_t first = last + 1 - (uint64_t)count_fitting(s, newest, n, h->wide, room);
+
+	if (wanted >= oldest && wanted && wanted < first) /* a selected entry keeps a neighbour */
+		first = wanted - (s->selection.kind && wanted > oldest && last - first > 1);
+	for (n = 0; n < LOG_COLUMNS_MAX && first + (uint64_t)n <= last; n++)
+		h->index[n] = first + (uint64_t)n;
+	place_columns(h, s->w, n, usual_width(s, h->wide, room), room);
 }
 
 struct log_columns sheet_columns(const struct scene *s, int x)
 {
-	enum { WIDE_FROM = 44, WIDEST_FROM = 80, MEMBER_NAME = 2 }; /* columns */
-	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w);
-	uint64_t wanted = entry_of_interest(s, last);
-	int room = s->l.columns - x - MEMBER_NAME - s->l.framed, used = 0;
-	struct log_columns h = {.first = last + 1, .x = {x}, .wide = room >= WIDE_FROM};
-	int usual = decimal_digits(last) + (room >= WIDEST_FROM ? 11 : h.wide ? 9 : 5);
+	enum { WIDE_FROM = 44, MEMBER_NAME = 2 }; /* columns */
+	int room = s->l.columns - x - MEMBER_NAME - s->l.framed;
+	struct log_columns h = {.x = {x}, .wide = room >= WIDE_FROM};
 
-	while (h.first > oldest && last - h.first + 1 < LOG_COLUMNS_MAX &&
-	       (used += column_width(s->w, h.first - 1, h.wide, usual)) <= room)
-		h.first--;
-	if (h.first > last && last >= oldest)
-		h.first = last;
-	if (wanted >= oldest && wanted && wanted < h.first)
-		h.first = wanted;
-	for (h.last = h.first - 1; h.last < last && h.last + 1 - h.first < LOG_COLUMNS_MAX;
-	     h.last++) {
-		size_t i = (size_t)(h.last + 1 - h.first);
-
-		h.x[i + 1] = h.x[i] + column_width(s->w, h.last + 1, h.wide, usual);
-		if (i && h.x[i + 1] - x > room)
-			break;
-	}
+	if (s->touch.nentries && s->selection.kind != SELECT_ENTRY)
+		choose_selected_columns(&h, s, room);
+	else
+		choose_newest_columns(&h, s, room);
 	return h;
+}
+
+int sheet_column_of(const struct log_columns *h, uint64_t index)
+{
+	for (int i = 0; i < h->n; i++)
+		if (h->index[i] == index)
+			return i;
+	return -1;
 }
 
 int sheet_revision_x(const struct scene *s, int64_t revision)
@@ -124,126 +153,20 @@ int sheet_revision_x(const struct scene *s, int64_t revision)
 	const struct recent *recent = player_recent(s->p);
 	int x = REVISION_IS_OLDER;
 
-	for (uint64_t i = h->first; i <= h->last && !s->store_endpoint; i++) {
-		const struct made *made = recent_entry(recent, i);
+	for (int i = 0; i < h->n && !s->store_endpoint; i++) {
+		const struct made *made = recent_entry(recent, h->index[i]);
 
 		if (made && revision > made->after)
 			x = REVISION_IS_NEWER;
-		else if (made && revision > made->before)
-			return sheet_cell_x(h, i);
+		else if (made && (revision > made->before || x == REVISION_IS_NEWER))
+			return h->x[i];
 	}
 	return x;
 }
 
-/* --- one of them */
-
-/* What an entry holds, in a word. */
-const char *sheet_entry_kind(const struct entry *e)
+uint64_t sheet_revision_entry(const struct scene *s, int64_t revision)
 {
-	static const struct {
-		uint8_t kind;
-		const char *name;
-	} names[] = {
-	    {REQ_PUT, "put"},
-	    {REQ_DELETE_RANGE, "del"},
-	    {REQ_TXN, "txn"},
-	    {REQ_COMPACTION, "compact"},
-	    {REQ_LEASE_GRANT, "grant"},
-	    {REQ_LEASE_REVOKE, "revoke"},
-	    {REQ_LEASE_CHECKPOINT, "checkpoint"},
-	    {REQ_ALARM_LIST, "alarm"},
-	    {REQ_ALARM_ACTIVATE, "alarm"},
-	    {REQ_ALARM_DEACTIVATE, "alarm"},
-	    {REQ_PUBLISH, "publish"},
-	    {REQ_CLUSTER_VERSION, "version"},
-	};
-	const struct request *q = sheet_request_of(e);
-
-	for (size_t i = 0; q && i < sizeof names / sizeof *names; i++)
-		if (names[i].kind == q->kind)
-			return names[i].name;
-	if (e->type != ENTRY_NORMAL)
-		return "member";
-	return !q ? "empty" : request_is_auth(q) ? "auth" : "other";
-}
-
-uint64_t scene_entry(const struct scene *s)
-{
-	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w),
-		 i = s->v->entry;
-
-	if (!i || s->v->focus != PANE_MEMBERS)
-		return 0;
-	return i < oldest ? oldest : i > last ? last : i;
-}
-
-uint64_t sheet_entry_beside(const struct scene *s, bool right)
-{
-	uint64_t oldest = members_oldest_index(s->w), last = members_newest_index(s->w),
-		 i = scene_entry(s);
-
-	if (!i)
-		return last;
-	return right ? i + (i < last) : i - (i > oldest);
-}
-
-static bool belongs(const struct member *m)
-{
-	return m->condition != MEMBER_REMOVED && m->condition != MEMBER_ABSENT;
-}
-
-static unsigned count_members(const struct world *w)
-{
-	unsigned n = 0;
-
-	for (unsigned i = 0; i < w->nmembers; i++)
-		n += belongs(w->members[i]);
-	return n;
-}
-
-/* Members that have this very entry on disk. */
-static unsigned disks_of(const struct world *w, const struct entry *e)
-{
-	unsigned n = 0;
-
-	for (unsigned i = 0; i < w->nmembers; i++) {
-		const struct entry *own = server_entry(w->members[i], e->index);
-		n += belongs(w->members[i]) && own && own->term == e->term &&
-		     e->index <= w->members[i]->wal.durable;
-	}
-	return n;
-}
-
-void sheet_tell_entry(const struct scene *s, uint64_t index, struct buf *out)
-{
-	const struct entry *e = sheet_entry_shown(s->w, index);
-	const struct made *made = recent_entry(player_recent(s->p), index);
-
-	if (!e)
-		return;
-	buf_printf(out, "Entry %llu of term %llu: %s", (unsigned long long)index,
-		   (unsigned long long)e->term, sheet_entry_kind(e));
-	if (made && made->request)
-		buf_printf(out, " of request %llu", (unsigned long long)made->request);
-	buf_printf(out, ", on %u of %u disks", disks_of(s->w, e), count_members(s->w));
-	if (made && made->after > made->before)
-		buf_printf(out, ", revision %lld", (long long)made->after);
-	else if (made)
-		buf_puts(out, ", no revision");
-	else if (index > world_member(s->w, world_counters_member(s->w))->applied)
-		buf_puts(out, ", not applied");
-	buf_puts(out, ".");
-}
-
-void sheet_mark_entry(const struct scene *s, struct canvas *c, int y, int rows)
-{
-	const struct log_columns *h = &s->l.log;
-	uint64_t i = scene_entry(s);
-
-	if (i >= h->first && i <= h->last)
-		canvas_restyle_attr(
-		    c, (struct rect){sheet_cell_x(h, i), y, sheet_cell_width(h, i), rows},
-		    ATTR_REVERSE);
+	return s->store_endpoint ? 0 : recent_entry_of_revision(player_recent(s->p), revision);
 }
 
 /* --- cells */
@@ -262,46 +185,60 @@ void sheet_put_cell(struct canvas *c, struct rect r, bool done, const char *text
 static void draw_older(const struct log_columns *h, struct canvas *c, int y, const struct member *m)
 {
 	unsigned long long snapshot = server_first_index(m) - 1, last = server_last_index(m);
+	int covered = 0;
 	char text[40];
 
-	if (last && last < h->first) {
+	while (covered < h->n && h->index[covered] <= snapshot)
+		covered++;
+	if (last && (!h->n || last < h->index[0])) {
 		canvas_printf(c, h->x[0], y, STYLE_HINT, "log ends at %llu", last);
-	} else if (snapshot >= h->first && snapshot <= h->last) {
-		int end = sheet_cell_x(h, snapshot + 1) - 1;
+	} else if (covered) {
+		int end = h->x[covered] - 1;
 		bool fits = snprintf(text, sizeof text, "snapshot %llu", snapshot) <= end - h->x[0];
 		canvas_puts_right(c, end, y, STYLE_NORMAL, fits ? text : "snap");
-	} else if (last && h->first > 1) {
+	} else if (last && h->index[0] > 1) {
 		canvas_puts(c, h->x[0] - 1, y, STYLE_HINT, c->ascii ? "<" : "…");
 	}
+}
+
+static void draw_entry(const struct scene *s, struct canvas *c, struct rect cell,
+		       const struct member *m, const struct entry *e)
+{
+	bool done = e->index <= server_committed(m), synced = e->index <= m->wal.durable;
+	enum style pending = synced ? STYLE_UNCOMMITTED : STYLE_UNSYNCED;
+	struct selection entry = {.kind = SELECT_ENTRY, .id = (int64_t)e->index};
+	struct buf text = {0};
+
+	put_cell_text(&text, s->w, e, s->l.log.wide, synced);
+	sheet_put_cell(c, cell, done, buf_str(&text), done ? term_style(e->term) : pending);
+	if (selection_equals(s->selection, entry))
+		canvas_restyle_attr(c, cell, ATTR_REVERSE);
+	select_on_click(s, cell, entry);
+	buf_free(&text);
 }
 
 int sheet_member(const struct scene *s, struct canvas *c, int y, const struct member *m)
 {
 	const struct log_columns *h = &s->l.log;
 	uint64_t last = server_last_index(m);
-	struct buf text = {0};
 	int end = h->x[0];
 
 	draw_older(h, c, y, m);
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct entry *e = server_entry(m, i);
+	for (int i = 0; i < h->n; i++) {
+		const struct entry *e = server_entry(m, h->index[i]);
+
 		if (!e)
 			continue;
-		struct rect cell = {sheet_cell_x(h, i), y, sheet_cell_width(h, i), 1};
-		bool done = i <= server_committed(m), synced = i <= m->wal.durable;
-		enum style pending = synced ? STYLE_UNCOMMITTED : STYLE_UNSYNCED;
-
-		buf_clear(&text);
-		put_cell_text(&text, s->w, e, h->wide, synced);
-		sheet_put_cell(c, cell, done, buf_str(&text), done ? term_style(e->term) : pending);
-		spots_add(s->spots, cell, "entry %llu", (unsigned long long)i);
-		end = cell.x + cell.w;
+		draw_entry(s, c, sheet_cell(h, i, y), m, e);
+		if (i && h->index[i] > h->index[i - 1] + 1)
+			canvas_puts(c, h->x[i] - 1, y, STYLE_HINT, c->ascii ? "." : "…");
+		end = h->x[i + 1] - 1;
 	}
-	buf_free(&text);
-	if (s->v->asks && last >= h->first &&
-	    last <= h->last) /* what the step adds is the question */
+	if (s->v->asks && sheet_column_of(h, last) >= 0) /* what the step adds is the question */
 		return canvas_puts(c, end + 1, y, STYLE_NORMAL, "?");
-	return last > h->last && !s->v->moving ? canvas_puts(c, end, y, STYLE_HINT, "…") : end;
+	if (h->n && last > h->index[h->n - 1] && !s->v->moving)
+		return canvas_puts(c, end, y, STYLE_HINT, "…");
+	return end;
 }
 
 /* How many voters have the entry on disk, as far as the leader knows; 0: nobody leads. */
@@ -338,11 +275,11 @@ void sheet_revisions(const struct scene *s, struct canvas *c, int y, int from, e
 	const struct log_columns *h = &s->l.log;
 	const struct recent *recent = player_recent(s->p);
 
-	for (uint64_t i = h->first; i <= h->last; i++) {
-		const struct made *made = recent_entry(recent, i);
+	for (int i = 0; i < h->n; i++) {
+		const struct made *made = recent_entry(recent, h->index[i]);
 
-		if (made && made->after > made->before && sheet_cell_x(h, i) >= from)
-			canvas_printf(c, sheet_cell_x(h, i), y, st,
-				      h->wide ? " rev %lld " : " r%lld ", (long long)made->after);
+		if (made && made->after > made->before && h->x[i] >= from)
+			canvas_printf(c, h->x[i], y, st, h->wide ? " rev %lld " : " r%lld ",
+				      (long long)made->after);
 	}
 }

@@ -22,23 +22,28 @@ enum delivery_kind {
 struct event_cell {
 	enum delivery_kind kind;
 	const struct row *row; /* one of them; NULL if GONE */
-	unsigned count;
+	unsigned count, deletes;
 	bool accent;
 };
 
 /* Consumes the received events of a revision from a list that is newest first. */
-static struct event_cell received_cell(const struct scene *s, const struct got_event **list,
-				       const struct made *made)
+static struct event_cell received_cell(const struct scene *s, const struct watch_client *k,
+				       const struct got_event **list, const struct made *made)
 {
-	int64_t revision = made->after;
 	struct event_cell cell = {0};
 
-	for (int n = 0; *list && (*list)->e.row->main >= revision && n < EVENTS_READ;
-	     *list = (*list)->before, n++)
-		if ((*list)->e.row->main == revision && (*list)->at >= made->at)
-			cell = (struct event_cell){(*list)->replayed ? REPLAYED : CAME_LIVE,
-						   (*list)->e.row, cell.count + 1,
-						   scene_is_new(s, (*list)->at)};
+	for (int n = 0; *list && (*list)->e.row->main >= made->after && n < EVENTS_READ;
+	     *list = (*list)->before, n++) {
+		const struct got_event *e = *list;
+
+		if (e->e.row->main != made->after || e->at < made->at)
+			continue;
+		cell.kind = e->replayed ? REPLAYED : CAME_LIVE;
+		cell.row = e->e.row;
+		cell.count++;
+		cell.deletes += row_is_tombstone(cell.row);
+		cell.accent = cell.accent || marks_event(s, k, e);
+	}
 	return cell;
 }
 
@@ -69,11 +74,13 @@ static struct event_cell missed_cell(const struct scene *s, const struct watch_c
 				 mvcc_row(store, i)->main == revision;
 	     i++) {
 		const struct row *row = mvcc_row(store, i);
-		if (watch_wants(k, row_key(row), row_is_tombstone(row)) && !cell.count++)
-			cell.row = row;
+		if (!watch_wants(k, row_key(row), row_is_tombstone(row)))
+			continue;
+		cell.row = cell.count++ ? cell.row : row;
+		cell.deletes += row_is_tombstone(row);
 	}
 	if (revision < store->compact_rev && !k->stalled &&
-	    (cell.row || request_concerns(sheet_request_of(sheet_entry_shown(s->w, index)), k)))
+	    (cell.row || request_concerns(entry_request(entry_at(s->w, index)), k)))
 		return (struct event_cell){.kind = GONE};
 	if (cell.row) {
 		const struct touched_row *touched = touch_find(&s->touch, cell.row);
@@ -119,32 +126,25 @@ static void read_cells(struct stream *t)
 	int64_t arrived = watch_revision_in_motion(t->s, t->k);
 	bool is_synced = watch_phase_of(t->s->w, t->k) == PHASE_SYNCED;
 
-	t->n = (int)(h->last + 1 - h->first);
+	t->n = h->n;
 	for (int i = t->n; i-- > 0;) {
-		const struct made *made = recent_entry(recent, h->first + (uint64_t)i);
+		const struct made *made = recent_entry(recent, h->index[i]);
 		struct event_cell *cell = &t->cells[i];
 
 		if (!made || made->after == made->before)
 			continue;
-		*cell = received_cell(t->s, &received, made);
+		*cell = received_cell(t->s, t->k, &received, made);
 		if (cell->kind != NO_EVENT)
 			continue;
-		*cell = missed_cell(t->s, t->k, h->first + (uint64_t)i, made);
+		*cell = missed_cell(t->s, t->k, h->index[i], made);
 		if (cell->row && arrived && made->after <= arrived + 1) {
-			*cell = (struct event_cell){is_synced ? CAME_LIVE : REPLAYED, cell->row,
-						    cell->count, true};
+			cell->kind = is_synced ? CAME_LIVE : REPLAYED;
+			cell->accent = true;
 			t->moving = made->after > arrived ? i : t->moving;
 		} else if (cell->kind == NOT_YET && is_synced && t->s->v->moving) {
 			cell->kind = NO_EVENT; /* it is about to move */
 		}
 	}
-}
-
-static struct rect cell_area(const struct stream *t, int i, int y)
-{
-	const struct log_columns *h = &t->s->l.log;
-
-	return (struct rect){h->x[i], y, h->x[i + 1] - h->x[i] - 1, 1};
 }
 
 /* --- the wire */
@@ -180,6 +180,21 @@ static void draw_wire(const struct stream *t)
 
 /* --- cells */
 
+/* "PUT", "DELETE", "DEL x2" or "2 mixed", in at most `room` columns if that is possible. */
+static void name_events(char *out, size_t size, const struct event_cell *cell, int room)
+{
+	const char *more = cell->count >= EVENTS_READ ? "+" : "";
+
+	if (cell->deletes && cell->deletes < cell->count)
+		snprintf(out, size, room >= (int)strlen("2 mixed") ? "%u mixed" : "%u",
+			 cell->count);
+	else if (cell->count == 1 || snprintf(out, size, "%s x%u%s", cell->deletes ? "DEL" : "PUT",
+					      cell->count, more) > room)
+		snprintf(out, size, "%s", cell->deletes ? "DELETE" : "PUT");
+	if (cell->deletes == cell->count && (int)strlen(out) > room)
+		out[strlen("DEL")] = 0;
+}
+
 static void draw_cell(const struct stream *t, struct rect r, const struct event_cell *cell)
 {
 	bool wide = t->s->l.log.wide;
@@ -190,17 +205,12 @@ static void draw_cell(const struct stream *t, struct rect r, const struct event_
 			      wide ? " × gone" : "gone");
 		return;
 	}
-	const char *name = !row_is_tombstone(cell->row) ? "PUT" : wide ? "DELETE" : "DEL";
-	if (cell->count > 1 && wide) {
-		snprintf(text, sizeof text, "%u%s", cell->count,
-			 cell->count >= EVENTS_READ ? "+" : " keys");
-		name = text;
-	}
+	name_events(text, sizeof text, cell, r.w - 2);
 	enum style missed = cell->kind == TO_REPLAY || (cell->kind == NOT_YET && !is_broken(t))
 				? STYLE_CHANGED
 				: STYLE_ERROR_TEXT;
 
-	sheet_put_cell(t->c, r, is_received(cell), name,
+	sheet_put_cell(t->c, r, is_received(cell), text,
 		       !is_received(cell) ? missed
 		       : cell->accent	  ? STYLE_ACCENT
 					  : STYLE_EVENT);
@@ -211,7 +221,7 @@ static void draw_cell(const struct stream *t, struct rect r, const struct event_
 static void draw_moving_cell(const struct stream *t)
 {
 	enum { SLIDE_PERCENT = 60 };
-	struct rect r = cell_area(t, t->moving, t->rows.wire);
+	struct rect r = sheet_cell(&t->s->l.log, t->moving, t->rows.wire);
 	int percent = scene_beat(t->s, BEAT_EVENT)->percent, start = max_int(t->end - r.w, r.x);
 	int lit = r.x - (r.x - t->x) * max_int(percent - SLIDE_PERCENT, 0) / (100 - SLIDE_PERCENT);
 
@@ -223,16 +233,22 @@ static void draw_moving_cell(const struct stream *t)
 	draw_cell(t, r, &t->cells[t->moving]);
 }
 
+/* "/a/1 x", or if that is too long "../1 x", or "web-1 v1". */
 static void draw_caption(const struct stream *t, int i)
 {
 	const struct event_cell *cell = &t->cells[i];
-	struct rect r = cell_area(t, i, t->rows.captions);
+	struct rect r = sheet_cell(&t->s->l.log, i, t->rows.captions);
 	struct bytes value = cell->count > 1 ? BYTES("…") : row_value(cell->row);
+	struct bytes key = row_key(cell->row), name = key_last_part(key);
 	enum style st = cell->accent ? STYLE_NORMAL : STYLE_HINT;
-	int end = r.x + r.w, x = draw_bytes(t->c, r.x + 1, r.y, r.w - 1, st,
-					    key_last_part(row_key(cell->row)), true) +
-				 1;
+	size_t room = (size_t)max_int(r.w - 1, 0);
+	int x = r.x + 1, end = r.x + r.w;
 
+	if (key.n + 1 + value.n <= room || (key.n <= room && name.n + 1 + value.n > room))
+		name = key;
+	else if (name.n < key.n && strlen("../") + name.n + 1 + value.n <= room)
+		x = canvas_puts(t->c, x, r.y, st, "../");
+	x = draw_bytes(t->c, x, r.y, end - x, st, name, true) + 1;
 	if (value.n <= (size_t)max_int(end - x, 0))
 		draw_bytes(t->c, x, r.y, end - x, st, value, false);
 }
@@ -302,12 +318,14 @@ void draw_watch_stream(const struct scene *s, struct canvas *c, int x, struct st
 
 		if (cell->kind == NO_EVENT)
 			continue;
+		struct rect r = sheet_cell(
+		    &s->l.log, i, is_received(cell) || rows.missed < 0 ? rows.wire : rows.missed);
+
 		if (i != t.moving)
-			draw_cell(&t,
-				  cell_area(&t, i,
-					    is_received(cell) || rows.missed < 0 ? rows.wire
-										 : rows.missed),
-				  cell);
+			draw_cell(&t, r, cell);
+		select_on_click(
+		    s, r,
+		    (struct selection){.kind = SELECT_ENTRY, .id = (int64_t)s->l.log.index[i]});
 		if (rows.captions >= 0 && cell->row && s->l.log.wide)
 			draw_caption(&t, i);
 	}

@@ -74,28 +74,55 @@ static void share_minimum(struct shares *s, const struct layout_wants *w, int ti
 	give(s, w, PART_CLIENT, min_int(w->rows[PART_CLIENT].least, 2));
 	give(s, w, PART_STORY, min_int(w->rows[PART_STORY].least, 1));
 	s->titles = take(s, titles);
+	if (w->hides_idle_panes) {
+		give(s, w, PART_STORY, w->rows[PART_STORY].least);
+		give(s, w, PART_CLIENT, w->rows[PART_CLIENT].least);
+	}
 	give(s, w, PART_STORE, 1);
 	give(s, w, PART_WATCH, 1);
 }
 
+enum { LEAST, USEFUL, MOST, LEVELS };
+/* In an order, the place of the subject's part.  Each order ends with PART_STRIP, which is 0. */
+#define SUBJECT_PART PART_COUNT
+
+static const enum layout_part script_order[LEVELS][PART_COUNT] = {
+    [LEAST] = {PART_STORY, PART_PROXIES, PART_EVENTS_STORE, PART_CLIENT, PART_WATCH, PART_STORE,
+	       PART_WRITERS, PART_SEQUENCE},
+    [USEFUL] = {SUBJECT_PART, PART_CLIENT, PART_STORY, PART_WRITERS, PART_STORE, PART_WATCH,
+		PART_LOGS, PART_SEQUENCE},
+    [MOST] = {SUBJECT_PART, PART_STORY, PART_WATCH, PART_STORE, PART_WRITERS, PART_HINT,
+	      PART_CLIENT, PART_SEQUENCE}};
+
+/* What the selection touches; the other watchers and leases; the other keys; the timeline. */
+static const enum layout_part free_play_order[LEVELS][PART_COUNT] = {
+    [LEAST] = {PART_STORY, PART_PROXIES, PART_EVENTS_STORE, PART_CLIENT, PART_WATCH, PART_STORE,
+	       PART_SEQUENCE, PART_HINT},
+    [USEFUL] = {SUBJECT_PART, PART_WATCH, PART_STORE, PART_CLIENT, PART_SEQUENCE, PART_STORY},
+    [MOST] = {SUBJECT_PART, PART_STORE, PART_WATCH, PART_STORY, PART_CLIENT, PART_SEQUENCE}};
+
+/* CLIENT takes the usual rows of a timeline that is left out only because it is unusually long. */
+static void keep_lower_panes_in_place(struct shares *s, const struct layout_wants *w)
+{
+	if (!s->rows[PART_SEQUENCE] && s->rows[PART_CLIENT] && s->left >= SEQUENCE_ROWS_OF_A_PUT)
+		s->rows[PART_CLIENT] += take(s, w->usual_sequence_rows);
+}
+
 static void share(struct shares *s, const struct layout_wants *w)
 {
-	enum { LEAST, USEFUL, MOST, LEVELS };
-	const enum layout_part order[LEVELS][PART_COUNT] = {
-	    [LEAST] = {PART_STORY, PART_PROXIES, PART_EVENTS_STORE, PART_CLIENT, PART_WATCH,
-		       PART_STORE, PART_WRITERS, PART_SEQUENCE},
-	    [USEFUL] = {w->subject, PART_CLIENT, PART_STORY, PART_WRITERS, PART_STORE, PART_WATCH,
-			PART_LOGS, PART_SEQUENCE},
-	    [MOST] = {w->subject == PART_SEQUENCE ? PART_STORE : w->subject, PART_STORY, PART_WATCH,
-		      PART_STORE, PART_WRITERS, PART_HINT, PART_CLIENT, PART_SEQUENCE}};
-
-	/* Each order ends with PART_STRIP, which is 0. */
 	for (int level = LEAST; level < LEVELS; level++)
 		for (int i = 0; i < PART_COUNT; i++) {
-			const struct row_claim *claim = &w->rows[order[level][i]];
+			enum layout_part part =
+			    w->is_free_play ? free_play_order[level][i] : script_order[level][i];
 
-			give(s, w, order[level][i],
-			     (int[]){claim->least, claim->useful, claim->most}[level]);
+			if (part == SUBJECT_PART) /* a timeline would take every row */
+				part = level == MOST && w->subject == PART_SEQUENCE ? PART_STORE
+										    : w->subject;
+			const struct row_claim *claim = &w->rows[part];
+
+			give(s, w, part, (int[]){claim->least, claim->useful, claim->most}[level]);
+			if (w->is_free_play && part == PART_SEQUENCE && level == USEFUL)
+				keep_lower_panes_in_place(s, w);
 		}
 }
 
@@ -228,7 +255,8 @@ static void cut_micro(struct layout *l)
 /* Rows that no part has claimed go to the transcript, which has a past to show; else to the subject. */
 static enum layout_part filler(const struct layout *l, const struct layout_wants *w)
 {
-	if (!l->two_columns && w->rows[PART_CLIENT].most > w->rows[PART_CLIENT].least)
+	if (!l->two_columns &&
+	    (w->is_free_play || w->rows[PART_CLIENT].most > w->rows[PART_CLIENT].least))
 		return PART_CLIENT;
 	return w->subject == PART_WATCH ? PART_WATCH : PART_STORE;
 }

@@ -29,6 +29,8 @@ enum layout_part {
 	PART_COUNT
 };
 
+enum { SEQUENCE_ROWS_OF_A_PUT = 5 }; /* with the members' names */
+
 struct row_claim {
 	int least, useful, most;
 	int at_once; /* fewer rows are of no use, so the part then gets none */
@@ -37,6 +39,9 @@ struct row_claim {
 struct layout_wants {
 	struct row_claim rows[PART_COUNT];
 	enum layout_part subject; /* it comes first for its useful and its largest height */
+	bool is_free_play;	  /* the rows are given out in the order of free play */
+	int usual_sequence_rows;  /* in free play */
+	bool hides_idle_panes;	  /* panes 3 and 4 get rows only after CLIENT has its least */
 	int client_columns;	  /* of the widest table in CLIENT */
 	bool start_page;	  /* CLIENT and STORY are plain text, above and below the frame */
 	enum pane_number zoom;	  /* PANE_STAGE: none */
@@ -48,9 +53,11 @@ enum { LOG_COLUMNS_MAX = 48 };
 /* The columns of the log entries that are shown.  An entry, its revision, its watch events and the
  * start of its values share one column in all panes. */
 struct log_columns {
-	uint64_t first, last;	    /* none if first > last */
-	int x[LOG_COLUMNS_MAX + 1]; /* of entry first + i; one more closes the last column */
-	bool wide;		    /* cells have room for words */
+	int n;
+	uint64_t index[LOG_COLUMNS_MAX]; /* ascending; a selection leaves entries out */
+	int x[LOG_COLUMNS_MAX + 1];	 /* one more closes the last column */
+	bool is_of_selection;
+	bool wide; /* cells have room for words */
 };
 
 struct layout {

@@ -39,9 +39,9 @@ struct world;
 
 /* What the arrows do in a pane that has the focus. */
 enum pane_moves {
-	MOVES_TEXT,   /* they scroll it */
-	MOVES_CHOICE, /* they choose one of a few things */
-	MOVES_LIST    /* they choose a line of a long list, of which / shows what matches */
+	MOVES_TEXT,	 /* they scroll it */
+	MOVES_SELECTION, /* they move the selection (tui/model/selection.h) */
+	MOVES_LIST	 /* they choose a line of a long list, of which / shows what matches */
 };
 
 struct pane {
@@ -54,9 +54,8 @@ struct pane {
 	void (*draw)(const struct scene *s, struct canvas *c, struct rect r, int titled);
 
 	enum pane_moves moves;
-	/* Lines that can be moved over in a body of that size. */
+	/* Lines that can be moved over in a body of that size; NULL with MOVES_SELECTION. */
 	size_t (*lines)(const struct scene *s, struct rect body);
-	bool has_details; /* ENTER shows more of what is chosen */
 	bool newest_last; /* a list that begins at its end */
 	/* A tree, whose lines are not its places, moves by itself: so many lines down, or to the right
 	 * (negative: up, left).  Its small form has no places, so moving gives it the screen. */

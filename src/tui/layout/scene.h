@@ -34,7 +34,11 @@ struct scene {
 	enum subject subject;	 /* of the demo or the newest command; never SUBJECT_AUTO */
 	struct bytes keys;	 /* subject_keys, with Kubernetes; else empty */
 	unsigned store_endpoint; /* the address whose store is shown instead of a member's, or 0 */
-	struct touch touch;
+	bool is_free_play; /* with the plain simulator: no script, Kubernetes or real client */
+	bool renews;	   /* the step has a `lease keep-alive`; other renewals are routine */
+	struct selection
+	    selection;	    /* the user's; SELECT_NONE: the panes show what the step changed */
+	struct touch touch; /* of that selection, or else of the step */
 	struct strip strip;
 };
 

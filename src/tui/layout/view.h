@@ -9,6 +9,7 @@
 
 #include "base/buf.h"
 #include "tui/layout/pane.h"
+#include "tui/model/selection.h"
 #include "tui/model/subject.h"
 
 /* What lies over the panes. */
@@ -37,7 +38,6 @@ struct place {
 	size_t top;	 /* first line shown */
 	size_t selected; /* line */
 	bool follow;	 /* keeps to what is newest, until somebody scrolls */
-	bool details;
 };
 
 /* The selected cell of whatif's table. */
@@ -58,10 +58,11 @@ struct view {
 	bool zoom;
 	struct place place[PANE_COUNT];
 	const struct moving *moving; /* while a step is animated; else NULL */
-	bool cells;		     /* the open store shows when each key has changed */
-	unsigned fold;	/* depth of the folders that the open store shows closed; 0: none */
-	bool unfolded;	/* what Kubernetes writes all the time is shown too, and Raft under it */
-	uint64_t entry; /* of the log, chosen in the members' pane; 0: none */
+	bool cells;		     /* the zoomed store has bars, however many keys there are */
+	unsigned fold; /* depth of the folders that the open store shows closed; 0: none */
+	bool unfolded; /* what Kubernetes writes all the time is shown too, and Raft under it */
+	struct kept_selection selected; /* by the user, since the player last moved */
+	size_t menu_line;		/* of the selection's menu, from 1; 0: the menu is closed */
 	enum overlay overlay;
 	struct place over; /* in the overlay */
 	int menu_number;   /* typed in the menu so far: it can become a longer one */
@@ -76,6 +77,7 @@ struct view {
 	bool live;   /* somebody is there to press keys; a picture in a script has nobody */
 	bool typing; /* the command line has the keys */
 	bool playing;
+	bool clock_runs;	       /* with `playing`: at the end of free play, in real time */
 	int speed;		       /* the pace is 2^speed times the usual one */
 	bool welcome;		       /* nothing has been done yet */
 	const struct example *example; /* a demo that has run aside (example.h); NULL: none */

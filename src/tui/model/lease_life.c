@@ -11,6 +11,14 @@ const struct lessor *lessor_in_charge(const struct world *w)
 	return &world_member(w, world_counters_member(w))->lessor;
 }
 
+const struct lease_stream *lease_stream_of(const struct world *w, int64_t id)
+{
+	for (size_t i = 0; i < w->lease_streams.n; i++)
+		if (w->lease_streams.v[i].number && w->lease_streams.v[i].lease == id)
+			return &w->lease_streams.v[i];
+	return NULL;
+}
+
 int64_t lease_next_to_expire(const struct world *w)
 {
 	const struct lessor *lessor = lessor_in_charge(w);
@@ -45,17 +53,18 @@ const struct lease_change *lease_life_end(const struct lease_life *life)
 
 static void collect_changes(struct lease_life *life, const struct lease_change *change)
 {
-	for (int n = 0; change && n < LEASE_HISTORY_KEPT && life->nchanges < LEASE_CHANGES_MAX;
+	for (int n = 0; change && n < LEASE_HISTORY_KEPT && !life->grant;
 	     change = change->previous, n++) {
 		if (change->lease && change->lease != life->id)
 			continue;
 		if (change->kind == LEASE_CHANGE_REVOKE) /* nothing later concerns it */
 			life->nchanges = 0;
-		life->changes[life->nchanges++] = change;
+		if (life->nchanges < LEASE_CHANGES_MAX)
+			life->changes[life->nchanges++] = change;
 		if (change->kind == LEASE_CHANGE_GRANT || change->kind == LEASE_CHANGE_KEEP_ALIVE)
 			life->ttl = change->seconds;
 		if (change->kind == LEASE_CHANGE_GRANT)
-			return;
+			life->grant = change;
 	}
 }
 
@@ -72,8 +81,8 @@ static void find_deleted_keys(struct lease_life *life, const struct recent *rece
 	uint64_t end = mvcc_row_at_or_after(store, (struct revision){.main = made->after + 1});
 	life->deleted_at = made->after;
 	life->nkeys = (size_t)(end - first);
-	if (life->nkeys)
-		life->key = row_key(mvcc_row(store, first));
+	for (size_t i = 0; i < life->nkeys && i < LEASE_KEYS_NAMED; i++)
+		life->keys[i] = row_key(mvcc_row(store, first + i));
 }
 
 void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
@@ -88,10 +97,11 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 		find_deleted_keys(life, player_recent(p), &m->store);
 		return;
 	}
+	life->stream = lease_stream_of(w, id);
 	life->ttl = lease->ttl;
 	life->nkeys = lease->keys.n;
-	if (life->nkeys)
-		life->key = lease->keys.v[0];
+	for (size_t i = 0; i < life->nkeys && i < LEASE_KEYS_NAMED; i++)
+		life->keys[i] = lease->keys.v[i];
 	if (world_leader(w) && lease->expiry_ms != LEASE_NEVER)
 		life->left_ms = lease_left_ms(lease, server_clock_ms(m, w->now_ms));
 }

@@ -5,25 +5,29 @@
 #include "session/script/player/view.h"
 #include "base/text.h"
 
-enum { LEASE_CHANGES_MAX = 64, LEASE_UNCOUNTED = -1, LEASE_UNKNOWN = -2 };
+enum { LEASE_KEYS_NAMED = 3, LEASE_CHANGES_MAX = 64, LEASE_UNCOUNTED = -1, LEASE_UNKNOWN = -2 };
 
 /* Owns nothing; valid until the player moves. */
 struct lease_life {
 	const struct world *w;
 	int64_t id;
-	const struct lease *lease;			       /* NULL once it is revoked */
-	int64_t ttl;					       /* seconds; 0: unknown */
-	int64_t left_ms;				       /* now, or LEASE_UNCOUNTED */
+	const struct lease *lease;	   /* NULL once it is revoked */
+	const struct lease_stream *stream; /* that keeps it alive; NULL: none does */
+	int64_t ttl;			   /* seconds; 0: unknown */
+	int64_t left_ms;		   /* now, or LEASE_UNCOUNTED */
 	const struct lease_change *changes[LEASE_CHANGES_MAX]; /* newest first */
 	size_t nchanges;
-	size_t nkeys;	      /* attached now, or deleted by its revoke */
-	struct bytes key;     /* the first of them */
-	int64_t deleted_at;   /* the revision of those deletes; 0: none */
-	bool deleted_nothing; /* its revoke is known to have found no keys */
+	const struct lease_change *grant;    /* even if `changes` is full; NULL: it is too old */
+	size_t nkeys;			     /* attached now, or deleted by its revoke */
+	struct bytes keys[LEASE_KEYS_NAMED]; /* the first of them */
+	int64_t deleted_at;		     /* the revision of those deletes; 0: none */
+	bool deleted_nothing;		     /* its revoke is known to have found no keys */
 };
 
 /* The leader's lessor; without a leader, that of the member with the highest commit index. */
 const struct lessor *lessor_in_charge(const struct world *w);
+/* The first keep-alive stream of a lease; NULL if it has none. */
+const struct lease_stream *lease_stream_of(const struct world *w, int64_t id);
 /* The lease that expires next; 0 if there is none. */
 int64_t lease_next_to_expire(const struct world *w);
 

@@ -52,7 +52,6 @@ static void count_command(struct outline *o, const struct command_facts *f, bool
 	o->writes += f->writes;
 	o->watchers += f->row == &cmd_watch || f->row == &cmd_watcher;
 	o->leases += f->row == &cmd_lease_grant || f->row == &cmd_lock || f->row == &cmd_elect;
-	o->locks |= f->row == &cmd_lock || f->row == &cmd_elect;
 }
 
 /* f must outlive the reader. */

@@ -15,7 +15,7 @@ struct outline {
 	bool reads_past; /* a command reads an old revision, or compacts */
 	int keys, writes;
 	int watchers; /* without the informers that no write concerns */
-	int informers, leases, locks;
+	int informers, leases;
 	int clients; /* that are named with `as` and read or compare keys */
 	int gauges;  /* of the store: the quota, a backup */
 };

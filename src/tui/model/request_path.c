@@ -77,19 +77,18 @@ bool request_path_read(struct request_path *out, struct player *p, const struct 
 	return call || out->path.open || out->path.event > player_mark(p).events;
 }
 
-bool recovery_path_read(struct path *out, struct player *p)
+void path_without_keep_alives(struct path *out, struct player *p)
 {
 	const struct trace *t = player_trace(p);
 	uint64_t step_start = player_mark(p).ntrace;
 
 	*out = (struct path){0};
 	if (!t)
-		return false;
+		return;
 	for (uint64_t i = step_start > t->first ? step_start : t->first; i < t->end; i++) {
 		const struct trace_record *r = trace_get(t, i);
 
 		if (r->kind != TRACE_REQUEST || r->request.req->kind != REQ_LEASE_KEEP_ALIVE)
 			path_read(out, r);
 	}
-	return out->kind == PATH_ELECTION || out->kind == PATH_REPAIR || out->kind == PATH_SNAPSHOT;
 }

@@ -8,6 +8,7 @@
 #include "kube/components/view.h"
 #include "commands/etcdctl/rows.h"
 #include "sim/cluster/sim.h"
+#include "tui/model/entry.h"
 #include "tui/model/request_path.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/watch_status.h"
@@ -369,7 +370,8 @@ static void lease_strip(struct strip *s, struct player *p, const struct touch *t
 	finish(s, false);
 }
 
-/* The lease that the step is about; 0 if it is about something else. */
+/* The lease that the step is about; 0 if it is about something else.  Time that passes without any other
+ * change is about the lease that expires next. */
 static int64_t lease_of_step(struct player *p, const struct touch *t, const struct call *call,
 			     bool raft_moved)
 {
@@ -378,7 +380,7 @@ static int64_t lease_of_step(struct player *p, const struct touch *t, const stru
 
 	if (call)
 		return response && !response->error && call->req->kind != REQ_RANGE ? t->lease : 0;
-	if (t->lease || raft_moved || w->now_ms == player_mark(p).ms)
+	if (t->lease || t->watcher || raft_moved || w->now_ms == player_mark(p).ms)
 		return t->lease;
 	return lease_next_to_expire(w);
 }
@@ -446,13 +448,15 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
-/* Is the newest path that of a keep-alive, in a step whose command made no request? */
-static bool is_background_keep_alive(struct player *p, const struct call *call)
+/* The newest path, unless that is of a keep-alive in a step whose command made no request. */
+static struct path newest_path_of_step(struct player *p, const struct call *call)
 {
-	const struct path *path = &player_recent(p)->path;
+	struct path path = player_recent(p)->path;
 
-	return path->kind == PATH_KEEP_ALIVE && (!call || call->id == path->call) &&
-	       !account_request(&player_shell(p)->account, player_world(p));
+	if (path.kind == PATH_KEEP_ALIVE && !call &&
+	    !account_request(&player_shell(p)->account, player_world(p)))
+		path_without_keep_alives(&path, p);
+	return path;
 }
 
 /* A step after the end of a request, such as the followers' apply, is at none of its stations. */
@@ -488,7 +492,7 @@ static bool checked_strip(struct strip *s, struct player *p, const struct touch 
 void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		   const struct call *call, enum subject subject)
 {
-	const struct path *path = &player_recent(p)->path;
+	const struct path newest = newest_path_of_step(p, call), *path = &newest;
 	bool moved = path->event > player_mark(p).events;
 	bool raft_moved = moved && !path->call && subject == SUBJECT_RAFT;
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
@@ -501,9 +505,6 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		return;
 	if (call && call->endpoint && call->endpoint != ADDRESS_E1)
 		endpoint_strip(s, player_world(p), t, call);
-	else if (subject == SUBJECT_RAFT && is_background_keep_alive(p, call) &&
-		 recovery_path_read(&own.path, p))
-		raft_strip(s, player_world(p), &own.path);
 	else if (lease && (subject == SUBJECT_LEASE || !call))
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && !call && !raft_moved)
@@ -512,11 +513,53 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		strip_of_path(s, player_world(p), &own.path);
 	else if (moved || path->open || (call && call->id == path->call) ||
 		 (!path->call && sim_pending(player_world(p))))
-		strip_of_newest_path(s, p);
+		strip_of_path(s, player_world(p), path);
 	else
 		begin(s, STRIP_NONE, 0, "");
 	if (s->kind == STRIP_RAFT)
 		leave_finished_path(s, p);
+}
+
+/* ---- the user's selection ---- */
+
+static void entry_strip(struct strip *s, struct player *p, const struct touch *t, uint64_t index)
+{
+	const struct world *w = player_world(p);
+	const struct entry *e = entry_at(w, index);
+	const struct made *made = recent_entry(player_recent(p), index);
+	bool is_committed = entry_is_committed(w, e), is_told = false;
+
+	for (size_t i = 0; i < w->watches.n && !is_told; i++)
+		for (size_t k = 0; k < t->nrows && t->rows[k].number == (int64_t)index; k++)
+			is_told = is_told || delivery_is_done(
+						 delivery_of(p, &w->watches.v[i], t->rows[k].row));
+	begin(s, STRIP_RAFT, 0, "");
+	snprintf(s->title, sizeof s->title, "ENTRY %" PRIu64, index);
+	add(s, "append", true);
+	snprintf(add(s, "WAL fsync", entry_disks(w, e) > 0)->detail, STRIP_TEXT, " %u of %u",
+		 entry_disks(w, e), w->nmembers);
+	add(s, "commit", is_committed);
+	add(s, "apply", made || index <= world_member(w, world_counters_member(w))->applied);
+	if (!made || made->after > made->before) {
+		set_number(add(s, "revision", made), made ? made->after : 0);
+		add(s, "watch", is_told);
+	}
+	finish(s, false);
+}
+
+void strip_of_selection(struct strip *s, struct player *p, const struct touch *t,
+			struct selection chosen)
+{
+	const struct world *w = player_world(p);
+
+	if (chosen.kind == SELECT_LEASE)
+		lease_strip(s, p, t, chosen.id);
+	else if (chosen.kind == SELECT_WATCHER)
+		watch_strip(s, p, world_watch(w, (uint32_t)chosen.id));
+	else if (t->nentries && entry_at(w, t->entries[0]))
+		entry_strip(s, p, t, t->entries[0]);
+	else if (chosen.kind == SELECT_KEY)
+		begin(s, STRIP_NONE, 0, "");
 }
 
 /* ---- reading ---- */

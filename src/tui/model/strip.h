@@ -5,8 +5,8 @@
 #ifndef TUI_MODEL_STRIP_H
 #define TUI_MODEL_STRIP_H
 
+#include "tui/model/selection.h"
 #include "tui/model/subject.h"
-#include "tui/model/touch.h"
 
 enum station_state {
 	STATION_AHEAD, /* or skipped */
@@ -48,6 +48,9 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 /* The same with Kubernetes, for the request that request_path_read selects. */
 void strip_of_kube_step(struct strip *s, struct player *p, const struct touch *t,
 			const struct call *call);
+/* Replaces the step's strip, unless a member is selected.  t is the selection's. */
+void strip_of_selection(struct strip *s, struct player *p, const struct touch *t,
+			struct selection chosen);
 /* The strip of the newest request, election or repair, however old. */
 void strip_of_newest_path(struct strip *s, struct player *p);
 

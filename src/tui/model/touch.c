@@ -281,7 +281,18 @@ static bool is_known_lease(const struct reader *r, int64_t id)
 	return id && ((newest && newest->lease == id) || lessor_find(lessor_in_charge(r->w), id));
 }
 
-static void read_subjects(const struct reader *r)
+/* A long wait leaves the end of a lease outside the records that are read. */
+static int64_t lease_ended_in_step(const struct reader *r)
+{
+	const struct lease_change *change = player_shell(r->p)->account.leases.newest;
+
+	for (; change && change->event > player_mark(r->p).events; change = change->previous)
+		if (change->kind >= LEASE_CHANGE_EXPIRY)
+			return change->lease;
+	return 0;
+}
+
+static void read_subjects(const struct reader *r, bool renews)
 {
 	for (uint64_t i = r->first; i < r->trace->end; i++) {
 		const struct trace_record *record = trace_get(r->trace, i);
@@ -292,7 +303,8 @@ static void read_subjects(const struct reader *r)
 		}
 		if (record->kind == TRACE_WATCH || record->kind == TRACE_WATCH_REQUEST)
 			note_watcher(r, record->watch.watcher);
-		else if (record->kind == TRACE_LEASE && is_known_lease(r, record->lease.id))
+		else if (record->kind == TRACE_LEASE && is_known_lease(r, record->lease.id) &&
+			 (renews || record->lease.news != LEASE_RENEWED))
 			r->t->lease = record->lease.id;
 		else if (record->kind == TRACE_TRUNCATE)
 			r->t->truncation = record;
@@ -359,7 +371,7 @@ void touch_read(struct touch *t, struct player *p, const struct touch_query *q)
 
 	*t = (struct touch){.partial = q->first_record < oldest};
 	r.first = t->partial ? oldest : q->first_record;
-	read_subjects(&r);
+	read_subjects(&r, q->renews);
 	t->member = q->member || q->call ? q->member : restored_member(&r);
 	t->member = t->member ? t->member : responding_member(r.w, q->call, t->watcher);
 	r.store = &world_member(r.w, t->member)->store;
@@ -373,6 +385,8 @@ void touch_read(struct touch *t, struct player *p, const struct touch_query *q)
 		read_watcher(&r, world_watch(r.w, t->watcher));
 	if (t->nrows && t->rows[0].kind == TOUCH_WRITTEN && row_lease(t->rows[0].row))
 		t->lease = row_lease(t->rows[0].row);
+	if (!q->call && lease_ended_in_step(&r))
+		t->lease = lease_ended_in_step(&r);
 }
 
 void touch_put_note(struct buf *out, const struct touch *t, const struct touched_row *r, bool brief)
@@ -388,18 +402,15 @@ void touch_put_note(struct buf *out, const struct touch *t, const struct touched
 	    [TOUCH_LISTED] = {"listed", "listed by w"},
 	    [TOUCH_KEPT] = {"kept", "kept: newest up to "},
 	    [TOUCH_REMOVED] = {"removed", NULL},
+	    [TOUCH_SELECTED] = {"", "by entry "},
 	};
 
 	if (r->kind == TOUCH_READ && row_is_tombstone(r->row)) {
 		buf_puts(out, brief ? "deleted" : "deleted: nothing to read");
 	} else if (touch_is_late(t, r->row)) {
-		buf_puts(out, brief ? "late" : "late: ");
-		if (!brief)
-			buf_printf(out,
-				   t->late_call->number ? "r%" PRIu64 " had failed"
-							: "request had failed",
-				   t->late_call->number);
-	} else if (brief || r->kind == TOUCH_REMOVED || r->kind == TOUCH_PREVIOUS) {
+		buf_puts(out, brief ? "late" : "late, after its error");
+	} else if (brief || r->kind == TOUCH_REMOVED || r->kind == TOUCH_PREVIOUS ||
+		   (r->kind == TOUCH_SELECTED && !r->number)) {
 		buf_puts(out, notes[r->kind].brief);
 	} else if (r->kind == TOUCH_COMPARED) {
 		buf_puts(out, t->comparison);

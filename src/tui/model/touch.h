@@ -18,7 +18,8 @@ enum touch_kind {
 	TOUCH_REPLAYED, /* number: the watcher */
 	TOUCH_LISTED,	/* number: the informer */
 	TOUCH_KEPT,	/* number: the compact revision */
-	TOUCH_REMOVED	/* the row is no longer in the store */
+	TOUCH_REMOVED,	/* the row is no longer in the store */
+	TOUCH_SELECTED /* by the user (selection.h); number: the log entry, or 0 if it is not known */
 };
 
 struct touched_row {
@@ -34,13 +35,15 @@ struct touch {
 	unsigned member;			 /* whose store the rows are in */
 	struct touched_row rows[TOUCH_ROWS_MAX]; /* the most important first */
 	size_t nrows;
+	uint64_t entries[TOUCH_ROWS_MAX]; /* of the user's selection, newest first */
+	size_t nentries;
 	uint64_t removed;	     /* rows that a compaction removed, listed or not */
 	char comparison[TOUCH_TEXT]; /* "mod is 3, not 2: else" */
 	char
 	    remark[TOUCH_TEXT]; /* an outcome that has no row: "4 is below compacted 5: rejected" */
 	bool rejected;		/* the remark is about an error or a stale read */
 	uint32_t watcher;	/* connected, cut or canceled; 0: none */
-	int64_t lease;		/* granted, attached to, renewed, expired or revoked; 0: none */
+	int64_t lease;		/* ended, or else granted, attached to or renewed; 0: none */
 	int64_t written_ms;	/* of the last write among the rows */
 	/* A row that was written after its request had failed, and that request; NULL: none. */
 	const struct row *late_row;
@@ -54,6 +57,7 @@ struct touch {
 struct touch_query {
 	uint64_t first_record;	 /* of the step */
 	const struct call *call; /* the request that the step is about; may be NULL */
+	bool renews;		 /* the step has a `lease keep-alive`; other renewals are routine */
 	unsigned member;	 /* whose store to use; 0: that of the member that responded */
 };
 

@@ -14,7 +14,7 @@ enum { ENTRIES_READ = 200 };
 /* NULL: the entry is no transaction about an object, or is folded. */
 static const char *sender_of(const struct scene *s, const struct entry *e)
 {
-	const struct request *q = sheet_request_of(e);
+	const struct request *q = entry_request(e);
 
 	if (!q || q->kind != REQ_TXN || (kube_noise_of_request(q) && !s->v->unfolded))
 		return NULL;
@@ -56,7 +56,7 @@ static void draw_transaction(const struct scene *s, struct canvas *c, int y, con
 {
 	enum { OUTCOME = 17 }; /* columns from the right */
 	int request = c->columns >= COLUMNS_WIDE ? 36 : 25, end = c->columns - OUTCOME;
-	const struct txn_request *txn = &sheet_request_of(e)->txn;
+	const struct txn_request *txn = &entry_request(e)->txn;
 	const struct made *made = recent_entry(player_recent(s->p), e->index);
 	int x = canvas_printf(c, 1, y, STYLE_HINT, "log %llu ", (unsigned long long)e->index);
 
@@ -83,7 +83,7 @@ int draw_transactions(const struct scene *s, struct canvas *c, struct rect r)
 	if (r.w < COLUMNS_STANDARD || last - s->mark.log > ENTRIES_READ)
 		return 0;
 	for (uint64_t i = s->mark.log + 1; i <= last; i++) {
-		const struct entry *e = sheet_entry_shown(s->w, i);
+		const struct entry *e = entry_at(s->w, i);
 		if (sender_of(s, e))
 			found[n++] = e;
 	}

@@ -268,7 +268,7 @@ void client_measure(const struct scene *s, int columns, struct layout_wants *w)
 		measure_script(s->p, max_int(columns - INDENT, 1), w);
 		return;
 	}
-	if (!needed && !s->v->clients && s->v->focus != PANE_STORE && !s->v->moving)
+	if (!needed && !s->v->clients && !s->v->moving)
 		needed = measure_reply(s, columns, w);
 	w->rows[PART_CLIENT] = (struct row_claim){max_int(needed, usual), 4, 6, 0};
 }
@@ -302,12 +302,37 @@ static void put_watch_request(struct buf *out, const struct scene *s)
 		buf_printf(out, ": last seen %lld, plus 1", from - 1);
 }
 
+/* "step 7, at 0 s" or "steps 4, 5, 11" */
+static void put_steps_of_selection(struct buf *out, const struct scene *s)
+{
+	size_t inputs[SELECTION_INPUTS_MAX],
+	    n = selection_inputs(inputs, s->selection, &s->touch, s->p);
+
+	for (size_t i = n, previous = SIZE_MAX; i-- > 0;) {
+		size_t step = player_step_of_input(s->p, inputs[i]);
+
+		if (!out->n && step)
+			buf_printf(out, "%s %zu", n > 1 ? "steps" : "step", step);
+		else if (!out->n)
+			buf_puts(out, "set-up");
+		else if (step != previous)
+			buf_printf(out, ", %zu", step);
+		previous = step;
+	}
+	if (n == 1) {
+		buf_puts(out, ", at ");
+		time_put_clock(out, player_input_ms(s->p, inputs[0]));
+	}
+}
+
 /* "etcdctl asks S1" */
 static void put_parties(struct buf *out, const struct scene *s)
 {
 	const struct call *k = s->call;
 
-	if (s->v->asks)
+	if (s->selection.kind && s->selection.kind != SELECT_MEMBER)
+		put_steps_of_selection(out, s);
+	else if (s->v->asks)
 		put_next_client(out, s);
 	else if (player_command_row(s->p) == &cmd_open_exercise)
 		buf_puts(out, "set-up");
@@ -359,6 +384,8 @@ static const char *hint_for(const struct scene *s, const struct exchange *newest
 {
 	const struct call *k = s->call;
 
+	if (!newest->command.n && s->selection.kind)
+		return "no command is known to have made it";
 	if (!newest->command.n)
 		return s->v->asks      ? "no command in this step"
 		       : s->v->clients ? "no recent request (keep-alives are not shown)"

@@ -77,14 +77,45 @@ static void draw_members_title(const struct scene *s, struct canvas *c, struct r
 
 /* --- the logs */
 
-/* Two members have applied the same entries, and yet their stores differ. */
+/* Compares the newest rows of two stores.  Equal stores share their rows, so this is quick. */
+static bool have_equal_rows(const struct mvcc *a, const struct mvcc *b)
+{
+	enum { ROWS_COMPARED = 256 };
+	uint64_t count = mvcc_row_count(a);
+
+	for (uint64_t i = count; i > 0 && count - i < ROWS_COMPARED; i--) {
+		const struct row *x = mvcc_row(a, i - 1), *y = mvcc_row(b, i - 1);
+
+		if (x != y &&
+		    (!bytes_eq(row_key(x), row_key(y)) || !bytes_eq(row_value(x), row_value(y))))
+			return false;
+	}
+	return true;
+}
+
+static bool stores_differ(const struct member *a, const struct member *b)
+{
+	const struct mvcc *x = &a->store, *y = &b->store;
+
+	if (a->applied != b->applied || member_role(a) == ROLE_DOWN || member_role(b) == ROLE_DOWN)
+		return false;
+	if (x->current_rev != y->current_rev || x->live_keys != y->live_keys)
+		return true;
+	return x->compact_rev == y->compact_rev &&
+	       (mvcc_row_count(x) != mvcc_row_count(y) || !have_equal_rows(x, y));
+}
+
+/* Members have applied the same entries, and yet this one's store differs from at least half of them. */
 static bool has_diverged(const struct world *w, const struct member *m)
 {
-	const struct member *other = world_member(w, world_counters_member(w));
+	unsigned comparable = 0, differing = 0;
 
-	return m->applied == other->applied && member_role(m) != ROLE_DOWN &&
-	       (m->store.current_rev != other->store.current_rev ||
-		m->store.live_keys != other->store.live_keys);
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		comparable +=
+		    w->members[i]->applied == m->applied && member_role(w->members[i]) != ROLE_DOWN;
+		differing += stores_differ(m, w->members[i]);
+	}
+	return differing && 2 * differing >= comparable;
 }
 
 /* A follower is always behind for a moment during a write, which is not worth a mark. */
@@ -96,7 +127,22 @@ static bool is_behind(const struct scene *s, const struct member *m)
 	       member_role(m) != ROLE_DOWN && (s->w->faulty || !sim_pending(s->w));
 }
 
-/* In order of importance, as far as they fit: a fault, a differing term, the revision. */
+/* "revision 2"; "rev 2, 1 behind" or "rev 2 of 3" if it is behind. */
+static void add_revision(struct buf *text, int room, const struct world *w, const struct member *m,
+			 bool behind)
+{
+	int64_t own = m->store.current_rev;
+	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
+
+	if (behind &&
+	    (title_add(text, room, "rev %" PRId64 ", %" PRId64 " behind", own, newest - own) ||
+	     title_add(text, room, "rev %" PRId64 " of %" PRId64, own, newest)))
+		return;
+	if (!title_add(text, room, "revision %" PRId64, own))
+		title_add(text, room, "rev %" PRId64, own);
+}
+
+/* In order of importance, as far as they fit: a differing store, a fault, a differing term, the revision. */
 static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 			 const struct member *m)
 {
@@ -110,18 +156,18 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 		buf_free(&text);
 		return;
 	}
-	put_member_fault(&text, s->w, m, r.w);
+	if (differs && !title_add(&text, r.w, "rev %" PRId64 " differs", m->store.current_rev))
+		title_add(&text, r.w, "differs");
+	if (!differs)
+		put_member_fault(&text, s->w, m, r.w);
 	if (s->subject == SUBJECT_LATENCY) /* there a bare delay is understood */
 		shorten_delay(&text,
 			      r.w - snprintf(NULL, 0, "  rev %" PRId64, m->store.current_rev));
 	if (!common_term(s->w))
 		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;
-	if (!((differs || behind) &&
-	      title_add(&text, r.w, "rev %" PRId64 " %s", m->store.current_rev,
-			differs ? "differs" : "behind")) &&
-	    !title_add(&text, r.w, "revision %" PRId64, m->store.current_rev))
-		title_add(&text, r.w, "rev %" PRId64, m->store.current_rev);
+	if (!differs)
+		add_revision(&text, r.w, s->w, m, behind);
 	if (text.n)
 		hide_numbers(s, text.p + public);
 	draw_bytes(c, r.x, r.y, r.w,
@@ -144,12 +190,12 @@ static void draw_logs(const struct scene *s, struct canvas *c, int y, bool has_d
 		int x = has_diagram ? canvas_printf(c, 1, y, STYLE_HINT, "S%u log ", i)
 				    : draw_badge(c, 1, y, BADGE_COLUMNS, s->w, m);
 
-		spots_add(s->spots, (struct rect){0, y, s->l.log.x[0], 1}, "select members %u", i);
-		if (s->v->focus == PANE_MEMBERS && s->v->place[PANE_MEMBERS].selected + 1 == i)
-			canvas_puts(c, 0, y, STYLE_SELECTED, ">");
-		draw_numbers(
-		    s, c, (struct rect){x + 1, y, s->l.log.x[0] - x - 2 - (s->l.log.first > 1), 1},
-		    m);
+		bool has_older = s->l.log.n && s->l.log.index[0] > 1;
+
+		draw_selectable(s, c, (struct rect){0, y, s->l.log.x[0], 1},
+				(struct selection){.kind = SELECT_MEMBER, .id = i}, false);
+		draw_numbers(s, c, (struct rect){x + 1, y, s->l.log.x[0] - x - 2 - has_older, 1},
+			     m);
 		x = sheet_member(s, c, y, m) + 2;
 		if (!acks.n || i != world_leader(s->w) || s->kube)
 			continue;
@@ -198,7 +244,8 @@ static void draw_heading(const struct scene *s, struct canvas *c, int y, const s
 		int x = sequence_x(q, i) - overhang;
 		int end = draw_badge(c, x, y, width, s->w, m);
 
-		spots_add(s->spots, (struct rect){x, y, width, 1}, "select members %u", i);
+		select_on_click(s, (struct rect){x, y, width, 1},
+				(struct selection){.kind = SELECT_MEMBER, .id = i});
 		if (member_has_started(m))
 			draw_timer(
 			    s, c,
@@ -237,21 +284,35 @@ static void draw_diagram(const struct scene *s, struct canvas *c, struct rect r,
 
 /* --- the pane */
 
-static void draw_parts(const struct scene *s, struct canvas *c, struct buf *news)
+/* What the title says in place of the timeline. */
+static void put_missing_news(struct buf *news, const struct scene *s)
 {
 	const struct trace_record *dropped = s->touch.truncation;
+
+	if (dropped)
+		buf_printf(news, "S%u × drops %" PRIu64, dropped->member, dropped->entries.first);
+	else if (s->w->net_head < s->w->net.n && !s->kube && !s->v->moving)
+		buf_printf(news, "Raft messages in flight: %zu", s->w->net.n - s->w->net_head);
+	else if (s->is_free_play && s->v->live && !scene_is_phone(s))
+		buf_printf(news, "timeline: %st", s->v->typing ? "ESC " : "");
+}
+
+static void draw_parts(const struct scene *s, struct canvas *c, struct buf *news)
+{
 	struct rect diagram = s->l.part[PART_SEQUENCE], logs = s->l.part[PART_LOGS];
 
 	draw_writer_lanes(s, c, s->l.part[PART_WRITERS]);
 	if (diagram.h)
 		draw_diagram(s, c, diagram, news);
-	else if (dropped)
-		buf_printf(news, "S%u × drops %" PRIu64, dropped->member, dropped->entries.first);
-	else if (s->w->net_head < s->w->net.n && !s->kube && !s->v->moving)
-		buf_printf(news, "Raft messages in flight: %zu", s->w->net.n - s->w->net_head);
+	else
+		put_missing_news(news, s);
+	if (s->l.log.is_of_selection) {
+		buf_clear(news);
+		buf_puts(news, "only the selection's entries");
+	}
 	if (s->kube && logs.h == 1 && members_share_a_row(s)) {
 		draw_shared_log(s, c, logs.y);
-		if (s->w->nmembers > 1 && members_agree(s->w))
+		if (s->w->nmembers > 1 && members_agree(s->w) && !news->n)
 			buf_puts(news, "all Raft logs are equal");
 	} else {
 		draw_logs(s, c, logs.y, diagram.h > 0, news);
@@ -260,36 +321,20 @@ static void draw_parts(const struct scene *s, struct canvas *c, struct buf *news
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
-	const struct place *place = &s->v->place[PANE_MEMBERS];
-	bool has_details = s->v->zoom && place->details;
 	struct rect before = canvas_clip(c, r);
-	int members = (int)s->w->nmembers;
 	struct buf news = {0};
 
-	if (s->w->sole_endpoint || !has_details)
-		draw_endpoint_lanes(s, c, r);
+	draw_endpoint_lanes(s, c, r);
 	if (s->w->sole_endpoint) {
 		canvas_clip(c, before);
 		draw_title(s, c, &members_pane, r.x, r.w, " none: no Raft", "SQLite, one file");
 		return;
 	}
-	if (has_details) {
-		draw_logs(s, c, r.y, false, &news);
-		draw_member_details(s, c, (struct rect){r.x, r.y + members, r.w, r.h - members},
-				    (unsigned)place->selected + 1);
-	} else {
-		draw_parts(s, c, &news);
-	}
+	draw_parts(s, c, &news);
 	canvas_clip(c, before);
 	if (titled)
 		draw_members_title(s, c, r, buf_str(&news));
 	buf_free(&news);
-}
-
-static size_t lines(const struct scene *s, struct rect body)
-{
-	(void)body;
-	return s->w->nmembers;
 }
 
 const struct pane members_pane = {
@@ -297,7 +342,5 @@ const struct pane members_pane = {
     .name = "members",
     .title = "MEMBERS",
     .draw = draw,
-    .moves = MOVES_CHOICE,
-    .lines = lines,
-    .has_details = true,
+    .moves = MOVES_SELECTION,
 };

@@ -12,16 +12,11 @@
 #include "tui/panes/endpoints/endpoints.h"
 #include "sim/cluster/client/address.h"
 
-static bool is_open(const struct scene *s)
-{
-	return s->v->focus == PANE_STORE && s->v->zoom;
-}
-
 /* With Kubernetes the pane lists objects, unless an etcdctl command read or compacted rows, or the
  * subject is the stored bytes of the named keys. */
 static bool shows_objects(const struct scene *s)
 {
-	if (s->keys.n && s->subject == SUBJECT_STORE)
+	if ((s->keys.n && s->subject == SUBJECT_STORE) || s->v->zoom)
 		return false;
 	return s->kube && !(s->call && (s->call->req->kind == REQ_RANGE ||
 					s->call->req->kind == REQ_COMPACTION));
@@ -35,14 +30,16 @@ static void draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 	store_draw_tree(s, c, (struct rect){r.x + 1, r.y, r.w - 1, r.h});
 	canvas_clip(c, before);
 	snprintf(member, sizeof member, "of %s", scene_store_name(s));
-	draw_title(s, c, &store_pane, r.x, r.w, member, "← → fold   c cells   ENTER value");
+	draw_title(s, c, &store_pane, r.x, r.w, member, "← → fold   c bars");
 }
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
 	(void)titled;
-	if (is_open(s))
+	if (store_shows_tree(s))
 		draw_tree(s, c, r);
+	else if (s->selection.kind && s->selection.kind != SELECT_MEMBER)
+		store_draw_overview(s, c, &store_pane, r);
 	else if (s->store_endpoint == ADDRESS_K1)
 		draw_kine_table(s, c, store_pane, r);
 	else if (s->subject == SUBJECT_DISK && !s->store_endpoint)
@@ -60,8 +57,5 @@ const struct pane store_pane = {
     .name = "store",
     .title = "MVCC STORE",
     .draw = draw,
-    .moves = MOVES_LIST,
-    .lines = store_lines,
-    .move = store_move,
-    .open = store_open,
+    .moves = MOVES_SELECTION,
 };

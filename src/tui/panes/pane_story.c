@@ -8,6 +8,7 @@
 #include "tui/layout/scene.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/story/commentary.h"
+#include "tui/panes/story/selection_story.h"
 #include "tui/panes/parts.h"
 
 enum { CAPTION_ROW = 5 }; /* at the lowest */
@@ -116,6 +117,12 @@ static struct story story_at_rest(const struct scene *s)
 
 static struct story story_of(const struct scene *s)
 {
+	struct story t = {0};
+
+	if (s->selection.kind) {
+		selection_put_story(&t.told, s);
+		return t;
+	}
 	return s->v->moving && !s->v->clients ? story_in_motion(s) : story_at_rest(s);
 }
 
@@ -129,14 +136,29 @@ static int all_rows(const struct canvas *c, const struct story *t, int w)
 	return rows_of(c, &t->told, w) + rows_of(c, &t->question, w) + rows_of(c, &t->answer, w);
 }
 
-static int count_rows(const struct scene *s, int columns)
+/* A screen that nobody uses names no keys. */
+static struct story story_without_hints(const struct scene *s)
+{
+	struct scene bare = *s;
+	struct view v = *s->v;
+
+	v.live = false;
+	bare.v = &v;
+	return story_of(&bare);
+}
+
+static int count_rows(struct story t, int columns)
 {
 	struct canvas measure = {.ascii = false};
-	struct story t = story_of(s);
 	int n = all_rows(&measure, &t, columns - 2);
 
 	story_free(&t);
 	return n;
+}
+
+int story_rows(const struct scene *s, int columns)
+{
+	return count_rows(story_without_hints(s), columns);
 }
 
 /* Where there is no room for everything the answer replaces the narration, and narration is cut
@@ -184,7 +206,7 @@ static const char *keys_of(const struct scene *s, const struct story *t)
 {
 	bool answers = t->question.n && !t->answer.n && player_next_answer(s->p)[0];
 
-	if (scene_is_phone(s) || !s->v->live)
+	if (scene_is_phone(s) || !s->v->live || s->selection.kind)
 		return "";
 	if (s->v->moving)
 		return "ESC skips ahead";
@@ -225,6 +247,10 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	bool focused = s->v->focus == PANE_STORY;
 	struct story t = story_of(s);
 
+	if (s->is_free_play && !focused && all_rows(c, &t, inside.w) > r.h) {
+		story_free(&t);
+		t = story_without_hints(s);
+	}
 	if (titled && all_rows(c, &t, inside.w) + 3 < r.h && s->l.two_columns)
 		inside.y++, inside.h--;
 	if (s->v->moving && t.answer.n) { /* the caption has the last rows */
@@ -254,7 +280,7 @@ static size_t lines(const struct scene *s, struct rect body)
 {
 	if (player_exercise(s->p))
 		return goals_pane.lines(s, body);
-	return lines_to_scroll(count_rows(s, body.w), body.h);
+	return lines_to_scroll(count_rows(story_of(s), body.w), body.h);
 }
 
 const struct pane story_pane = {

@@ -4,7 +4,6 @@
 #include "tui/diagrams/sheet.h"
 #include "tui/layout/pane.h"
 #include "tui/panes/kubernetes.h"
-#include "tui/panes/lock_rows.h"
 #include "tui/panes/watch_overview.h"
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
@@ -16,10 +15,8 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 		return;
 	}
 	struct rect before = canvas_clip(c, r);
-	size_t hidden = draw_locks(s, c, &r);
+	size_t hidden = draw_watch_overview(s, c, r);
 
-	if (r.h > 0)
-		hidden += draw_watch_overview(s, c, r);
 	canvas_clip(c, before);
 	if (hidden)
 		snprintf(more, sizeof more, "%zu more", hidden);
@@ -29,18 +26,11 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 		sheet_revisions(s, c, s->l.title[PANE_WATCH], end - 1, STYLE_NORMAL);
 }
 
-static size_t lines(const struct scene *s, struct rect body)
-{
-	return lines_to_scroll((int)watch_overview_count(s), body.h);
-}
-
 const struct pane watch_pane = {
     .number = PANE_WATCH,
     .name = "watch",
     .alias = "leases",
     .title = "WATCH and LEASES",
     .draw = draw,
-    .moves = MOVES_TEXT,
-    .lines = lines,
-    .has_details = true,
+    .moves = MOVES_SELECTION,
 };

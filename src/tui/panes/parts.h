@@ -9,6 +9,8 @@ void client_measure(const struct scene *s, int columns, struct layout_wants *w);
 /* The one line that says how the last command went. */
 void client_reply_line(const struct scene *s, struct buf *out);
 const struct call *client_pane_call(const struct scene *s);
+/* The rows that STORY's text takes in a pane of that width, without its hints about keys. */
+int story_rows(const struct scene *s, int columns);
 struct sequence;
 /* Reads the sequence diagram as MEMBERS draws it.  Free it with sequence_free. */
 void members_read_sequence(const struct scene *s, struct sequence *q);

@@ -243,6 +243,21 @@ static void add_rejected_line(struct transcript *t, const char *line)
 	t->current = 1;
 }
 
+/* The commands that made what the user has selected.  Returns false if none is known. */
+static bool add_origins(struct transcript *t, const struct scene *s)
+{
+	size_t inputs[SELECTION_INPUTS_MAX];
+	size_t n = s->selection.kind ? selection_inputs(inputs, s->selection, &s->touch, s->p) : 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (player_input_at(s->p, inputs[i]).row)
+			add_input(t, s, inputs[i], inputs[i] + 1);
+	if (!t->list.n && s->selection.kind && s->selection.kind != SELECT_MEMBER)
+		vec_push(&t->list, (struct exchange){0});
+	t->current = t->list.n;
+	return t->current > 0;
+}
+
 void transcript_read(struct transcript *t, const struct scene *s, size_t earlier)
 {
 	size_t end = player_inputs_begun(s->p), step = player_step_input(s->p);
@@ -250,6 +265,8 @@ void transcript_read(struct transcript *t, const struct scene *s, size_t earlier
 	    s->v->rejected[0] || s->v->asks || s->v->clients || !reply_command_before(s, end);
 
 	*t = (struct transcript){0};
+	if (add_origins(t, s))
+		return;
 	if (s->v->rejected[0])
 		add_rejected_line(t, s->v->rejected);
 	else if (single)
@@ -302,7 +319,7 @@ bool transcript_failed(const struct transcript *t, const struct scene *s)
 	struct output reply = exchange_reply(&t->list.v[0]);
 	size_t at;
 
-	if (s->v->asks || s->v->rejected[0] || !reply.text.n)
+	if (s->v->asks || s->v->rejected[0] || s->selection.kind || !reply.text.n)
 		return false;
 	if (s->call && s->call->response && s->call->response->error &&
 	    output_find_error(reply, &at).text.n)

@@ -35,7 +35,7 @@ struct transcript {
 	size_t current;		   /* so many of them belong to the step */
 };
 
-/* Reads the step's exchanges, and up to `earlier` before them.  Long replies are cut some pages
+/* Reads the step's exchanges, and up to `earlier` before them; or those that made the selection.  Long replies are cut some pages
  * beyond what is in sight.  Free the result with transcript_free. */
 void transcript_read(struct transcript *t, const struct scene *s, size_t earlier);
 void transcript_free(struct transcript *t);

@@ -4,6 +4,7 @@
 
 #include "tui/diagrams/lease_line.h"
 #include "tui/diagrams/lease_gauge.h"
+#include "tui/layout/marks.h"
 #include "tui/panes/watcher_box.h"
 #include "tui/model/watch_status.h"
 #include "etcd/grpc/follow.h"
@@ -18,7 +19,84 @@ enum {
 	PADDED_FROM = 2 /* spare rows */
 };
 
-/* ---- selection ---- */
+/* ---- what there is ---- */
+
+/* Many demos start an informer that nothing in them concerns: no command writes its keys. */
+static bool is_unused(const struct scene *s, const struct watch_client *k)
+{
+	return s->outline.is_script && k->informer && !k->actor && !k->nevents &&
+	       s->v->focus != PANE_WATCH && !outline_writes_below(s->p, k->range.key);
+}
+
+static int by_id(const void *a, const void *b)
+{
+	int64_t x = ((const struct selection *)a)->id, y = ((const struct selection *)b)->id;
+
+	return (x > y) - (x < y);
+}
+
+static void add_ended_lease(selection_list *list, const struct scene *s, int64_t id)
+{
+	if (id && !lessor_find(lessor_in_charge(s->w), id))
+		vec_push(list, ((struct selection){.kind = SELECT_LEASE, .id = id}));
+}
+
+/* A lease that has ended stays for its step, while it is selected, and while its owner acts as a holder. */
+static void list_leases(selection_list *list, const struct scene *s, const struct lock_list *locks)
+{
+	const struct lessor *lessor = lessor_in_charge(s->w);
+	const struct lease_change *change = player_shell(s->p)->account.leases.newest;
+	size_t first = list->n, kept = first;
+
+	for (; change && scene_is_new(s, change->event); change = change->previous)
+		if (change->kind == LEASE_CHANGE_REVOKE)
+			add_ended_lease(list, s, change->lease);
+	add_ended_lease(list, s, s->selection.kind ? s->touch.lease : 0);
+	for (size_t i = 0; i < locks->locks.n; i++)
+		add_ended_lease(list, s, lock_stale_holder(&locks->locks.v[i], player_shell(s->p)));
+	bool is_sorted = list->n == first;
+
+	for (size_t i = 0; i < lessor->leases.n; i++) {
+		const struct lease *l = lessor->leases.v[i];
+		struct key_range keys = {.key = l->keys.n ? l->keys.v[0] : BYTES("")};
+
+		if (follows_keys(s->v->followed, l->owner, keys))
+			vec_push(list, ((struct selection){.kind = SELECT_LEASE, .id = l->id}));
+	}
+	if (!is_sorted)
+		qsort(list->v + first, list->n - first, sizeof *list->v, by_id);
+	for (size_t i = first; i < list->n; i++)
+		if (i == first || list->v[i].id != list->v[kept - 1].id)
+			list->v[kept++] = list->v[i];
+	list->n = kept;
+}
+
+static void list_all(selection_list *list, const struct scene *s, struct lock_list *locks)
+{
+	locks_find(world_member(s->w, world_counters_member(s->w)), locks);
+	for (size_t i = 0; i < s->w->watches.n; i++) {
+		const struct watch_client *k = &s->w->watches.v[i];
+
+		if (!k->gone && follows_keys(s->v->followed, k->client, k->range) &&
+		    !is_unused(s, k))
+			vec_push(list,
+				 ((struct selection){.kind = SELECT_WATCHER, .id = k->number}));
+	}
+	if (!s->kube || s->subject == SUBJECT_LEASE || s->v->focus == PANE_WATCH)
+		list_leases(list, s, locks);
+}
+
+void watch_overview_list(selection_list *list, const struct scene *s)
+{
+	struct lock_list locks;
+
+	list_all(list, s, &locks);
+	locks_free(&locks);
+}
+
+/* ---- which of them get rows ---- */
+
+enum rank { RANK_IDLE, RANK_HAS_EVENTS, RANK_NOT_SYNCED, RANK_MARKED, RANK_SUBJECT };
 
 /* The highest ranked of many watchers or leases, highest first. */
 struct ranking {
@@ -27,38 +105,24 @@ struct ranking {
 		int rows;
 	} v[SHOWN_MAX + 1];
 	int n;
-	size_t total;
-	/* Somebody scrolls, so they are listed by id, from that position on; SIZE_MAX: nobody does. */
-	size_t top;
+	int marked, shown; /* so many of the first */
 };
 
+/* Of equals, the later one is preferred. */
 static void rank(struct ranking *r, int64_t id, int64_t value)
 {
 	int i = r->n;
 
-	if (r->top != SIZE_MAX && r->total < r->top) {
-		r->total++;
+	if (i == SHOWN_MAX && r->v[i - 1].rank > value)
 		return;
-	}
-	if (r->top != SIZE_MAX)
-		value = -(int64_t)r->total;
-	for (; i > 0 && r->v[i - 1].rank < value; i--)
+	for (; i > 0 && r->v[i - 1].rank <= value; i--)
 		r->v[i] = r->v[i - 1];
 	r->v[i] = (struct ranked){id, value, 1};
 	r->n = min_int(r->n + 1, SHOWN_MAX);
-	r->total++;
+	r->marked = min_int(r->marked + (value >= RANK_MARKED), r->n);
 }
 
-static int by_id(const void *a, const void *b)
-{
-	int64_t x = ((const struct ranked *)a)->id, y = ((const struct ranked *)b)->id;
-
-	return (x > y) - (x < y);
-}
-
-enum watcher_rank { RANK_IDLE, RANK_HAS_EVENTS, RANK_NEW_EVENT, RANK_NOT_SYNCED, RANK_TOUCHED };
-
-/* Below every enum watcher_rank: the more recent the last event that matters, the higher. */
+/* Below every enum rank: the more recent the last event that matters, the higher. */
 static int64_t rank_in_kubernetes(const struct scene *s, const struct watch_client *k,
 				  const struct got_event *last)
 {
@@ -72,64 +136,105 @@ static int64_t rank_in_kubernetes(const struct scene *s, const struct watch_clie
 	       (watch_feeds_cache(s->w, k->number, &cache) ? (int64_t)cache.watches : 0);
 }
 
-/* Many demos start an informer that nothing in them concerns: no command writes its keys. */
-static bool is_unused(const struct scene *s, const struct watch_client *k)
+static int64_t rank_of_watcher(const struct scene *s, const struct watch_client *k)
 {
-	return s->outline.is_script && k->informer && !k->actor && !k->nevents &&
-	       s->v->focus != PANE_WATCH && !outline_writes_below(s->p, k->range.key);
+	const struct got_event *last = recent_watcher(player_recent(s->p), k->number).last;
+
+	if (k->number == s->touch.watcher)
+		return RANK_SUBJECT;
+	if (marks_watcher(s, k))
+		return RANK_MARKED;
+	if (k->stalled || (k->state != WATCH_LIVE && k->state != WATCH_IS_CANCELED))
+		return RANK_NOT_SYNCED;
+	if (k->actor && s->kube)
+		return rank_in_kubernetes(s, k, last);
+	return last && !s->is_free_play ? RANK_HAS_EVENTS : RANK_IDLE;
 }
 
-static void rank_watchers(const struct scene *s, struct ranking *out)
+/* In a demo, those that expire first come first.  In free play that order would change all the time. */
+static int64_t rank_of_lease(const struct scene *s, int64_t id)
 {
-	const struct recent *recent = player_recent(s->p);
+	const struct lease *lease =
+	    s->is_free_play ? NULL : lessor_find(lessor_in_charge(s->w), id);
 
-	for (size_t i = 0; i < s->w->watches.n; i++) { /* of equals, the newest is preferred */
-		const struct watch_client *k =
-		    &s->w->watches.v[out->top == SIZE_MAX ? s->w->watches.n - 1 - i : i];
-		if (k->gone || !follows_keys(s->v->followed, k->client, k->range))
-			continue;
-		const struct got_event *last = recent_watcher(recent, k->number).last;
-		if (is_unused(s, k))
-			continue;
-		if (k->number == s->touch.watcher)
-			rank(out, k->number, RANK_TOUCHED);
-		else if (k->stalled || (k->state != WATCH_LIVE && k->state != WATCH_IS_CANCELED))
-			rank(out, k->number, RANK_NOT_SYNCED);
-		else if (k->actor && s->kube)
-			rank(out, k->number, rank_in_kubernetes(s, k, last));
-		else
-			rank(out, k->number,
-			     !last			 ? RANK_IDLE
-			     : scene_is_new(s, last->at) ? RANK_NEW_EVENT
-							 : RANK_HAS_EVENTS);
-	}
+	if (id == s->touch.lease)
+		return RANK_SUBJECT;
+	if (marks_lease(s, id))
+		return RANK_MARKED;
+	return lease ? -lease->expiry_ms : RANK_IDLE;
 }
-
-/* The step's lease, then those that ended in the step, then those that expire first. */
-static void rank_leases(const struct scene *s, struct ranking *out)
-{
-	const struct lessor *lessor = lessor_in_charge(s->w);
-	const struct lease_change *change = player_shell(s->p)->account.leases.newest;
-
-	for (; change && scene_is_new(s, change->event); change = change->previous)
-		if (change->kind == LEASE_CHANGE_REVOKE && !lessor_find(lessor, change->lease))
-			rank(out, change->lease, 1 + (change->lease == s->touch.lease));
-	for (size_t i = 0; i < lessor->leases.n; i++) {
-		const struct lease *l = lessor->leases.v[i];
-		if (follows_keys(s->v->followed, l->owner,
-				 (struct key_range){.key = l->keys.n ? l->keys.v[0] : BYTES("")}))
-			rank(out, l->id, l->id == s->touch.lease ? 2 : -l->expiry_ms);
-	}
-}
-
-/* ---- rows ---- */
 
 struct overview {
+	selection_list all;
+	struct lock_list locks;
 	struct ranking watchers, leases;
 	struct lease_life first_lease; /* the highest ranked; valid if there is one */
 	int chart;		       /* rows for the past of that lease */
+	int also;		       /* 1 if a row names those that are left out */
 	int left;		       /* rows not yet allocated */
 };
+
+/* Around a selected watcher or lease come its neighbours, so that the arrows scroll the list. */
+static void rank_all(struct overview *o, const struct scene *s)
+{
+	size_t cursor = 0;
+
+	list_all(&o->all, s, &o->locks);
+	while (cursor < o->all.n && !selection_equals(o->all.v[cursor], s->selection))
+		cursor++;
+	for (size_t i = 0; i < o->all.n; i++) {
+		struct selection thing = o->all.v[i];
+		bool is_lease = thing.kind == SELECT_LEASE;
+		int64_t value = is_lease
+				    ? rank_of_lease(s, thing.id)
+				    : rank_of_watcher(s, world_watch(s->w, (uint32_t)thing.id));
+
+		if (cursor < o->all.n && value < RANK_MARKED)
+			value = -llabs((long long)i - (long long)cursor);
+		rank(is_lease ? &o->leases : &o->watchers, thing.id, value);
+	}
+}
+
+static void overview_free(struct overview *o)
+{
+	vec_free(&o->all);
+	locks_free(&o->locks);
+}
+
+/* Its past is of interest once a leader has changed or a checkpoint was written. */
+static bool has_eventful_past(const struct scene *s, const struct lease_life *life)
+{
+	return !s->kube && (lease_life_find(life, LEASE_CHANGE_NEW_LEADER) ||
+			    lease_life_find(life, LEASE_CHANGE_LEADER_LOST) ||
+			    lease_life_find(life, LEASE_CHANGE_CHECKPOINT));
+}
+
+struct row_claim watch_overview_claim(const struct scene *s)
+{
+	enum { ROWS_TO_NAME_THE_REST = 1, ROWS_FOR_MISSED_EVENTS = 2 };
+	struct overview o = {0};
+	bool is_one_behind = false;
+
+	rank_all(&o, s);
+	int marked = o.watchers.marked + o.leases.marked, all = o.watchers.n + o.leases.n;
+	struct row_claim claim = {max_int(marked + (all > marked ? ROWS_TO_NAME_THE_REST : 0), 1),
+				  all, LEASE_ROWS * o.leases.n, 0};
+
+	for (int i = 0; i < o.watchers.n; i++) {
+		const struct watch_client *k = world_watch(s->w, (uint32_t)o.watchers.v[i].id);
+
+		claim.most += watcher_rows_wanted(s, k);
+		is_one_behind = is_one_behind || (!i && watch_phase_of(s->w, k) != PHASE_SYNCED);
+	}
+	claim.useful += is_one_behind && all <= 2 ? ROWS_FOR_MISSED_EVENTS : 0;
+	if (o.leases.n)
+		lease_life_read(&o.first_lease, s->p, o.leases.v[0].id);
+	claim.most += o.leases.n && has_eventful_past(s, &o.first_lease) ? CHART_ROWS : 0;
+	overview_free(&o);
+	return claim;
+}
+
+/* ---- rows ---- */
 
 /* Raises *rows towards `wanted`, if at least `at_least` can be had. */
 static void grow(struct overview *o, int *rows, int at_least, int wanted)
@@ -142,28 +247,32 @@ static void grow(struct overview *o, int *rows, int at_least, int wanted)
 	o->left -= more;
 }
 
-/* Its past is of interest once a leader has changed or a checkpoint was written. */
-static bool has_eventful_past(const struct scene *s, const struct lease_life *life)
-{
-	return !s->kube && (lease_life_find(life, LEASE_CHANGE_NEW_LEADER) ||
-			    lease_life_find(life, LEASE_CHANGE_LEADER_LOST) ||
-			    lease_life_find(life, LEASE_CHANGE_CHECKPOINT));
-}
-
-/* Each watcher and lease that is shown has one row.  If the rows are too few, both kinds get half,
- * and the kind that the step is about gets the odd one. */
-static void select_shown(struct overview *o, const struct scene *s)
+/* Gives a row each to more watchers and leases, up to these numbers.  If the rows are too few, both kinds
+ * get half, and the kind that the step is about gets the odd one. */
+static void show_more(struct overview *o, const struct scene *s, int watchers, int leases)
 {
 	bool leases_first = s->strip.kind == STRIP_LEASE || s->touch.lease || s->kube ||
-			    (o->watchers.n && o->watchers.v[0].rank < RANK_NEW_EVENT &&
-			     s->subject != SUBJECT_WATCH);
-	int half = o->watchers.top != SIZE_MAX		  ? 0
-		   : s->kube && s->v->focus != PANE_WATCH ? o->left
-							  : (o->left + leases_first) / 2;
+			    (!o->watchers.marked && s->subject != SUBJECT_WATCH);
+	int half = s->kube && s->v->focus != PANE_WATCH ? o->left : (o->left + leases_first) / 2;
 
-	o->leases.n = min_int(o->leases.n, max_int(half, o->left - o->watchers.n));
-	o->watchers.n = min_int(o->watchers.n, o->left - o->leases.n);
-	o->left -= o->watchers.n + o->leases.n;
+	watchers -= o->watchers.shown;
+	leases = min_int(leases - o->leases.shown, max_int(half, o->left - watchers));
+	watchers = min_int(watchers, o->left - leases);
+	o->watchers.shown += watchers;
+	o->leases.shown += leases;
+	o->left -= watchers + leases;
+}
+
+static void select_shown(struct overview *o, const struct scene *s)
+{
+	size_t rows = (size_t)o->left;
+
+	show_more(o, s, o->watchers.marked, o->leases.marked);
+	o->also = (s->is_free_play || s->selection.kind) && o->left && o->all.n > rows;
+	o->left -= o->also;
+	show_more(o, s, o->watchers.n, o->leases.n);
+	o->watchers.n = o->watchers.shown;
+	o->leases.n = o->leases.shown;
 }
 
 static void grow_watchers(struct overview *o, const struct scene *s, bool whole)
@@ -188,6 +297,13 @@ static void grow_leases(struct overview *o, const struct scene *s)
 		grow(o, &o->leases.v[i].rows, LEASE_ROWS, LEASE_ROWS);
 }
 
+static int ranked_by_id(const void *a, const void *b)
+{
+	int64_t x = ((const struct ranked *)a)->id, y = ((const struct ranked *)b)->id;
+
+	return (x > y) - (x < y);
+}
+
 static void allocate(struct overview *o, const struct scene *s)
 {
 	select_shown(o, s);
@@ -200,8 +316,8 @@ static void allocate(struct overview *o, const struct scene *s)
 	if (o->chart)
 		grow(o, &o->chart, CHART_ROWS + 2, CHART_ROWS + LEVEL_ROWS_MAX);
 	grow_watchers(o, s, true);
-	qsort(o->watchers.v, (size_t)o->watchers.n, sizeof *o->watchers.v, by_id);
-	qsort(o->leases.v, (size_t)o->leases.n, sizeof *o->leases.v, by_id);
+	qsort(o->watchers.v, (size_t)o->watchers.n, sizeof *o->watchers.v, ranked_by_id);
+	qsort(o->leases.v, (size_t)o->leases.n, sizeof *o->leases.v, ranked_by_id);
 }
 
 /* ---- drawing ---- */
@@ -241,18 +357,21 @@ static void draw_chart(const struct scene *s, struct canvas *c, struct rect r,
 static void draw_leases(const struct overview *o, const struct scene *s, struct canvas *c, int y)
 {
 	int gap = o->leases.n > 1 && o->left >= o->leases.n - 1;
-	struct gauge_scale scale = {0};
+	struct gauge_scale scale = {.locks = &o->locks};
 	struct lease_life life;
 
 	for (int i = 0; i < o->leases.n; i++) {
 		read_lease(&life, s, o->leases.v[i].id);
 		scale.ttl = life.ttl > scale.ttl ? life.ttl : scale.ttl;
-		scale.key = life.key.n > scale.key ? life.key.n : scale.key;
+		scale.key =
+		    gauge_keys_length(&life) > scale.key ? gauge_keys_length(&life) : scale.key;
+		scale.touching =
+		    scale.touching || (i + 1 < o->leases.n && o->leases.v[i].rows + gap == 1);
 	}
 	for (int i = 0; i < o->leases.n; y += o->leases.v[i++].rows) {
 		y += i ? gap : 0;
 		read_lease(&life, s, o->leases.v[i].id);
-		draw_lease_gauge(s, c, y, o->leases.v[i].rows, &life, scale);
+		draw_lease_gauge(s, c, y, o->leases.v[i].rows, &life, &scale);
 	}
 	if (o->chart)
 		draw_chart(s, c, (struct rect){0, y, c->columns, o->chart}, &o->first_lease);
@@ -266,48 +385,58 @@ static bool has_watcher(const struct scene *s)
 	return false;
 }
 
-static void rank_all(struct overview *o, const struct scene *s)
+static bool has_row(const struct ranking *r, int64_t id)
 {
-	const struct place *place = &s->v->place[PANE_WATCH];
-	size_t top = s->v->focus == PANE_WATCH && !place->follow ? place->top : SIZE_MAX;
-
-	o->watchers.top = top;
-	rank_watchers(s, &o->watchers);
-	o->leases.top = top == SIZE_MAX		  ? top
-			: top > o->watchers.total ? top - o->watchers.total
-						  : 0;
-	if (!s->kube || s->subject == SUBJECT_LEASE || s->v->focus == PANE_WATCH)
-		rank_leases(s, &o->leases);
+	for (int i = 0; i < r->n; i++)
+		if (r->v[i].id == id)
+			return true;
+	return false;
 }
 
-size_t watch_overview_count(const struct scene *s)
+static void draw_also(const struct overview *o, const struct scene *s, struct canvas *c, int y,
+		      size_t hidden)
 {
-	struct overview o = {0};
+	struct also_row row = also_begin(s, c, y, hidden);
+	struct buf name = {0};
 
-	rank_all(&o, s);
-	return o.watchers.total + o.leases.total;
+	for (const struct selection *thing = o->all.v; thing < o->all.v + o->all.n; thing++) {
+		if (has_row(thing->kind == SELECT_LEASE ? &o->leases : &o->watchers, thing->id))
+			continue;
+		buf_clear(&name);
+		buf_printf(&name, thing->kind == SELECT_LEASE ? "lease %" PRIx64 : "w%" PRIu64,
+			   (uint64_t)thing->id);
+		if (!also_name(&row, *thing, buf_bytes(&name)))
+			break;
+	}
+	also_end(&row, &watch_pane);
+	buf_free(&name);
 }
 
 size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect r)
 {
 	struct overview o = {.left = r.h};
+	int y = r.y;
 
 	rank_all(&o, s);
-	if (!o.watchers.total && !o.leases.total)
-		canvas_puts(c, 1, r.y, STYLE_HINT,
+	if (!o.all.n)
+		canvas_puts(c, 1, y, STYLE_HINT,
 			    has_watcher(s) ? "no watch events, no leases"
 					   : "no watchers, no leases");
 	if (o.leases.n)
 		read_lease(&o.first_lease, s, o.leases.v[0].id);
 	allocate(&o, s);
 	if (o.left > PADDED_FROM && s->outline.is_script && s->l.two_columns)
-		r.y++, o.left--;
-	for (int i = 0; i < o.watchers.n; r.y += o.watchers.v[i++].rows)
-		draw_watcher(s, c, r.y, o.watchers.v[i].rows,
+		y++, o.left--;
+	for (int i = 0; i < o.watchers.n; y += o.watchers.v[i++].rows)
+		draw_watcher(s, c, y, o.watchers.v[i].rows,
 			     world_watch(s->w, (uint32_t)o.watchers.v[i].id));
 	int gap = o.watchers.n && o.left > 0;
+	size_t hidden = o.all.n - (size_t)(o.watchers.n + o.leases.n);
 
 	o.left -= gap;
-	draw_leases(&o, s, c, r.y + gap);
-	return o.watchers.total + o.leases.total - (size_t)(o.watchers.n + o.leases.n);
+	draw_leases(&o, s, c, y + gap);
+	if (o.also)
+		draw_also(&o, s, c, r.y + r.h - 1, hidden);
+	overview_free(&o);
+	return o.also ? 0 : hidden;
 }

@@ -17,20 +17,21 @@ static enum style phase_style(enum watch_phase phase)
 	return phase == PHASE_SYNCED ? STYLE_NORMAL : STYLE_CHANGED;
 }
 
-/* "w1 NAME /registry/pods/"; returns the column after it. */
+/* "w1 NAME KEYS"; returns the column after it. */
 static int draw_name(struct canvas *c, struct rect r, const struct watch_client *k)
 {
 	const char *name = k->outside ? k->client : k->name;
 	int end = r.x + r.w, x = canvas_printf(c, r.x, r.y, STYLE_CHANGED, "w%u ", k->number);
+	struct buf range = {0};
 
 	if (name)
 		x = canvas_puts(
 		    c, draw_bytes(c, x, r.y, (end - x) / 2, STYLE_NORMAL, bytes_of(name), false),
 		    r.y, STYLE_NORMAL, " ");
-	if (!k->shown.n && bytes_eq(k->range.key, BYTES("\0")) && key_range_is_from_key(k->range))
-		return draw_bytes(c, x, r.y, end - x, STYLE_NORMAL, BYTES("all keys"), false);
-	return draw_key_name(c, x, r.y, end - x, STYLE_NORMAL,
-			     k->shown.n ? k->shown : k->range.key);
+	watch_put_range(&range, k);
+	x = draw_key_name(c, x, r.y, end - x, STYLE_NORMAL, buf_bytes(&range));
+	buf_free(&range);
+	return x;
 }
 
 /* Only the phase, if the whole status does not fit.  Returns the column after it. */
@@ -204,14 +205,15 @@ static void draw_as_text(const struct scene *s, struct canvas *c, int y,
 	buf_free(&fan_out);
 }
 
+/* The arrow's head needs one column before the cells, and has a space before it if there is room. */
 static void draw_in_one_row(const struct scene *s, struct canvas *c, int y,
 			    const struct watch_client *k)
 {
-	int end = s->l.log.x[0] - 2, phase = (int)strlen(watch_phase_name(watch_phase_of(s->w, k)));
+	int end = s->l.log.x[0] - 1, phase = (int)strlen(watch_phase_name(watch_phase_of(s->w, k)));
 	int x = draw_name(c, (struct rect){1, y, end - phase - 2, 1}, k) + 1;
 
 	x = draw_status(s, c, (struct rect){x, y, end - x, 1}, k) + 1;
-	draw_connection(s, c, x, (struct stream_rows){-1, y, -1, -1}, k);
+	draw_connection(s, c, min_int(x, end), (struct stream_rows){-1, y, -1, -1}, k);
 }
 
 static void draw_without_box(const struct scene *s, struct canvas *c, int y, int rows,
@@ -257,6 +259,9 @@ int watcher_rows_wanted(const struct scene *s, const struct watch_client *k)
 void draw_watcher(const struct scene *s, struct canvas *c, int y, int rows,
 		  const struct watch_client *k)
 {
+	draw_selectable(s, c, (struct rect){0, y, c->columns, rows},
+			(struct selection){.kind = SELECT_WATCHER, .id = k->number},
+			marks_watcher(s, k));
 	if (rows == 1 && s->kube)
 		draw_as_text(s, c, y, k);
 	else if (rows == 1)

@@ -7,6 +7,8 @@
 #include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/store/gauges.h"
+#include "tui/panes/store/store.h"
+#include "tui/panes/watch_overview.h"
 
 enum { ANY_ROWS = 1000 };
 
@@ -19,73 +21,59 @@ struct occasion {
 	bool kube;
 };
 
-static int in_steps(size_t n)
+/* Real clients and Kubernetes change the counts all the time, so the claims assume usual ones. */
+static void assume_counts(struct outline *o, const struct scene *s)
 {
-	return n > 2 ? 3 : (int)n;
-}
-
-/* In free play the counts rise in a few steps, and the store has room for some keys from the start,
- * so that panes seldom move.  Real clients type no commands. */
-static void round_counts(struct outline *o, const struct scene *s)
-{
-	size_t watchers = s->w->watches.n, leases = (size_t)o->leases;
-
-	o->keys = 3;
+	o->keys = o->watchers = 3;
+	o->leases = 4;
 	o->writes = 6;
-	o->reads_past = true;
-	o->watchers = s->v->clients ? 3 : in_steps(watchers > 0 ? watchers : (size_t)o->watchers);
-	o->leases = s->v->clients || leases > 2 ? 4 : leases ? 2 : 0;
 	o->gauges = max_int(o->gauges, store_gauge_count(s));
 }
 
 static struct row_claim claim_of_store(const struct occasion *n)
 {
-	enum { AXIS = 1, HEADING = 1, KEYS_MAX = 8, ROWS_MAX = 12, FREE_PLAY_MOST = 20 };
+	enum { AXIS = 1, HEADING = 1, KEYS_MAX = 8, ROWS_MAX = 12 };
 	const struct outline *o = &n->o;
 	int keys = clamp_int(o->keys, 1, KEYS_MAX), writes = clamp_int(o->writes, 1, ROWS_MAX);
 	int notes = 1 + o->gauges + (o->clients > 1 ? min_int(o->clients, 3) : 0);
 	int all = AXIS + keys + notes + HEADING + writes;
-	int most = o->is_script ? all + (n->s->subject == SUBJECT_STORE) * keys : FREE_PLAY_MOST;
+	int most = all + (n->s->subject == SUBJECT_STORE) * keys;
 
 	if (o->subject == SUBJECT_DISK || o->subject == SUBJECT_LATENCY)
 		return (struct row_claim){6, 8, 9, 0};
 	if (n->kube || n->s->w->sole_endpoint)
 		return (struct row_claim){o->subject == SUBJECT_RAFT ? 3 : 4, 8, 14, 0};
-	if (o->subject == SUBJECT_STORE && (o->is_script || !n->large))
+	if (o->subject == SUBJECT_STORE)
 		return (struct row_claim){4, all, most, 0};
 	return (struct row_claim){
-	    o->is_script ? min_int(keys, 2 + n->large) + (o->subject != SUBJECT_RAFT)
-			 : 2 + n->large,
-	    min_int(keys, 3) + o->gauges + (o->subject == SUBJECT_RAFT && o->is_script ? 1 : 3),
-	    most, 0};
+	    min_int(keys, 2 + n->large) + (o->subject != SUBJECT_RAFT),
+	    min_int(keys, 3) + o->gauges + (o->subject == SUBJECT_RAFT ? 1 : 3), most, 0};
 }
 
 static struct row_claim claim_of_watch(const struct occasion *n)
 {
-	enum { BOX = 4, LOCK = 3, CHART = 3, LEVELS = 4, ROWS_MAX = 6 };
+	enum { BOX = 4, CHART = 3, LEVELS = 4, ROWS_MAX = 6 };
 	const struct outline *o = &n->o;
 	int watchers = min_int(o->watchers, ROWS_MAX), leases = min_int(o->leases, ROWS_MAX);
-	int cache = o->informers ? min_int(o->keys, 4) : 0, locks = LOCK * o->locks;
+	int cache = o->informers ? min_int(o->keys, 4) : 0;
 	int boxes = watchers == 1   ? BOX + max_int(cache - 1, 0)
 		    : watchers == 2 ? 2 * BOX
 				    : watchers + 2 * !!watchers;
 	int chart = o->is_script && o->has_faults && leases ? CHART : 0;
-	int lines = max_int(watchers + leases, 1), most = boxes + locks + 3 * leases;
+	int lines = max_int(watchers + leases, 1), most = boxes + 3 * leases;
 
 	if (n->kube)
 		return (struct row_claim){o->subject == SUBJECT_LEASE	? 4
 					  : o->subject == SUBJECT_WATCH ? 3
 									: 2,
 					  4, 8, 0};
-	if (o->subject == SUBJECT_WATCH && (o->is_script || !n->large))
+	if (o->subject == SUBJECT_WATCH)
 		return (struct row_claim){3, boxes + leases, most + 1, 0};
-	if (o->subject == SUBJECT_LEASE && (o->is_script || !n->large))
-		return (struct row_claim){min_int(lines + locks + chart, 4),
-					  lines + locks + leases + chart,
+	if (o->subject == SUBJECT_LEASE)
+		return (struct row_claim){min_int(lines + chart, 4), lines + leases + chart,
 					  most + chart + (chart ? LEVELS : 0), 0};
 	if (!o->is_script)
-		return (struct row_claim){n->large ? min_int(lines, 3) : 1 + (leases > 0),
-					  watchers ? lines + 2 : lines, most, 0};
+		return (struct row_claim){3, lines, most, 0};
 	return (struct row_claim){1, min_int(lines, 3), most, 0};
 }
 
@@ -102,10 +90,74 @@ static struct row_claim claim_of_sequence(const struct occasion *n)
 		return (struct row_claim){0, 0, ANY_ROWS, LEAST};
 	if (n->kube && !s->v->clients)
 		return (struct row_claim){0};
-	if (o->subject == SUBJECT_RAFT || (n->large && !o->is_script && !player_exercise(s->p)))
+	if (o->subject == SUBJECT_RAFT || (n->large && !o->is_script))
 		return (struct row_claim){LEAST, USEFUL, ANY_ROWS, LEAST - 1};
 	return o->has_faults ? (struct row_claim){0, USEFUL, ANY_ROWS, LEAST}
 			     : (struct row_claim){0, 0, SPARE_MOST, SPARE};
+}
+
+/* A large screen keeps room for a forwarded put with two events. */
+static int usual_sequence_rows(const struct occasion *n)
+{
+	return SEQUENCE_ROWS_OF_A_PUT + (n->large ? 3 : 0);
+}
+
+static struct row_claim claim_of_whole_sequence(const struct occasion *n)
+{
+	enum { NAMES = 1 };
+	int needed = sequence_rows_needed(n->s, n->columns);
+	int rows = max_int(NAMES + needed, SEQUENCE_ROWS_OF_A_PUT);
+
+	if (needed < 0)
+		return (struct row_claim){0};
+	return (struct row_claim){0, max_int(rows, usual_sequence_rows(n)), ANY_ROWS, rows};
+}
+
+/* The claims follow from what there is, and from what the selection marks. */
+static void claim_for_free_play(struct layout_wants *w, const struct occasion *n, int rows)
+{
+	enum { WINDOW = 5, HINT_FROM_ROWS = 36, STORY_LEAST = 2, CLIENT_LEAST = 2 };
+	const struct scene *s = n->s;
+	struct row_claim *client = &w->rows[PART_CLIENT], *story = &w->rows[PART_STORY];
+	bool has_read = s->call && !request_is_write(s->call->req);
+
+	w->is_free_play = true;
+	w->usual_sequence_rows = usual_sequence_rows(n);
+	w->subject = s->v->subject ? w->subject : PART_STRIP;
+	w->rows[PART_WATCH] = watch_overview_claim(s);
+	if (n->o.subject != SUBJECT_DISK && n->o.subject != SUBJECT_LATENCY)
+		w->rows[PART_STORE] = store_overview_claim(s);
+	if (sequence_fits(s->w->nmembers, n->columns) && !s->v->zoom)
+		w->rows[PART_SEQUENCE] =
+		    sequence_is_whole_or_absent(s)
+			? claim_of_whole_sequence(n)
+			: (struct row_claim){WINDOW, 2 * WINDOW, ANY_ROWS, WINDOW - 1};
+	if (w->subject == PART_WATCH ||
+	    w->subject == PART_STORE) /* the user has chosen that layout */
+		w->rows[w->subject].useful = w->rows[w->subject].most;
+	w->rows[PART_HINT].least = n->large && rows >= HINT_FROM_ROWS;
+	story->least = clamp_int(story_rows(s, n->columns), STORY_LEAST + n->large, story->most);
+	client->useful = client->least;
+	if (!has_read && !program_listing_rows(s)) /* a long wait prints much that the panes show */
+		client->least = CLIENT_LEAST;
+}
+
+/* What the user has selected needs rows even where a script's plan has none for it. */
+static void claim_for_selection(struct layout_wants *w, const struct occasion *n)
+{
+	enum { ANSWER_ROWS_MAX = 4 };
+	const struct scene *s = n->s;
+	size_t inputs[SELECTION_INPUTS_MAX];
+	int commands = (int)selection_inputs(inputs, s->selection, &s->touch, s->p);
+
+	w->rows[PART_CLIENT].least = max_int(
+	    w->rows[PART_CLIENT].least, min_int(commands + n->large, ANSWER_ROWS_MAX - !n->large));
+	w->rows[PART_WATCH].least =
+	    max_int(w->rows[PART_WATCH].least, watch_overview_claim(s).least);
+	w->rows[PART_STORE].least =
+	    max_int(w->rows[PART_STORE].least, store_overview_claim(s).least);
+	w->rows[PART_STORY].least =
+	    max_int(w->rows[PART_STORY].least, min_int(story_rows(s, n->columns), ANSWER_ROWS_MAX));
 }
 
 /* With Kubernetes the writers have lanes: in MEMBERS, or on a small screen in CLIENT. */
@@ -155,7 +207,7 @@ static void claim_for_observed(struct layout_wants *w, const struct occasion *n,
 		w->rows[PART_STORE].most = ANY_ROWS;
 }
 
-/* A counterexample is read whole, so the panes that are not its subject keep one row each. */
+/* A counterexample is read whole, so it takes the rows of the other panes. */
 static void claim_for_counterexample(struct layout_wants *w, const struct scene *s)
 {
 	enum { GOALS_ROWS = 3 };
@@ -165,6 +217,7 @@ static void claim_for_counterexample(struct layout_wants *w, const struct scene 
 	w->rows[PART_STRIP].least = w->rows[PART_SEQUENCE].least = 0;
 	w->rows[PART_WATCH].least = w->rows[PART_STORE].least = 1;
 	w->rows[PART_STORY].least = GOALS_ROWS;
+	w->hides_idle_panes = !s->selection.kind;
 	w->subject = PART_CLIENT;
 }
 
@@ -186,13 +239,13 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	n.columns = columns - 2 * n.large;
 	n.kube = s->kube || (n.o.has_kube && n.o.is_script && s->w->sole_endpoint);
 	if (!n.o.is_script)
-		round_counts(&n.o, s);
+		assume_counts(&n.o, s);
 	if (v->subject)
-		n.o.subject = v->subject, n.o.is_script = true;
+		n.o.subject = v->subject;
 
 	struct layout_wants w = {
-	    .subject = part_of(n.large && !n.o.is_script && !player_exercise(s->p) ? SUBJECT_WATCH
-										   : n.o.subject),
+	    .subject =
+		part_of(n.large && !n.o.is_script && !v->subject ? SUBJECT_WATCH : n.o.subject),
 	    .zoom = v->zoom ? v->focus : PANE_STAGE,
 	    .choice = v->layout};
 
@@ -206,6 +259,10 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	w.rows[PART_STORY] = (struct row_claim){story, story, story + n.large, 0};
 	w.rows[PART_HINT].most = n.large;
 	client_measure(s, n.columns, &w);
+	if (s->is_free_play)
+		claim_for_free_play(&w, &n, rows);
+	if (s->selection.kind)
+		claim_for_selection(&w, &n);
 	if (player_exercise(s->p))
 		goals_measure(s, n.columns, &w);
 	if (program_listing_least_rows(s))

@@ -103,6 +103,24 @@ static void put_left(struct buf *out, const struct scene *s, const struct canvas
 	buf_free(&place);
 }
 
+/* "selected: lease 1", in place of the title if both do not fit. */
+static void put_selection(struct buf *out, const struct scene *s, const struct canvas *c, int room)
+{
+	struct buf name = {0};
+
+	if (!s->selection.kind)
+		return;
+	buf_puts(&name, "selected: ");
+	selection_put_name(&name, s->selection);
+	if (!title_add(out, room, " %s", name.p)) {
+		buf_clear(out);
+		put_step(out, s, false);
+		buf_puts(out, out->n ? "   " : "");
+		canvas_shorten(c, out, buf_bytes(&name), room - (int)out->n, false);
+	}
+	buf_free(&name);
+}
+
 /* One dot for each step of a demo, filled up to the present one. */
 static void draw_progress(const struct scene *s, struct canvas *c, struct rect r)
 {
@@ -131,6 +149,7 @@ void draw_header(const struct scene *s, struct canvas *c, int y)
 		put_revisions(&right, s);
 	put_right(&right, s, columns);
 	put_left(&left, s, c, c->columns - 4 - canvas_width(c, buf_bytes(&right)), columns);
+	put_selection(&left, s, c, c->columns - 4 - canvas_width(c, buf_bytes(&right)));
 	int x = canvas_puts(c, 1, y, STYLE_HEADER, buf_str(&left)) + 3;
 	int end = canvas_puts_right(c, c->columns - 1, y, STYLE_HEADER, buf_str(&right)) - 2;
 	draw_progress(s, c, (struct rect){x, y, end - x, 1});

@@ -2,7 +2,7 @@
 #include "tui/screen/keys.h"
 
 #include "session/script/player/view.h"
-#include "tui/layout/pane.h"
+#include "tui/layout/view.h"
 #include "tui/panes/pane.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -10,9 +10,9 @@
 /* clang-format off */
 static const struct bar_item stage[] = {
     {"SPACE", "next", {' '}}, {"←", "back", {K_LEFT}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
-    {":", "type", {':'}}, {"L", "layout", {'L'}}, {"d", "demos", {'d'}},
-    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"[ ]", "command", {'[', ']'}},
-    {"a", "play", {'a'}}, {"x", "explain", {'x'}}, {"t", "trace", {'t'}},
+    {":", "type", {':'}}, {"d", "demos", {'d'}}, {"TAB", "select", {K_TAB}},
+    {"a", "play", {'a'}}, {"L", "layout", {'L'}}, {"z", "zoom", {'z'}},
+    {"[ ]", "command", {'[', ']'}}, {"x", "explain", {'x'}}, {"t", "trace", {'t'}},
     {"+ -", "speed", {'+', '-'}}, {"T", "theme", {'T'}}, {"Q", "quiz", {'Q'}},
     {"E", "export", {'E'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
 static const struct bar_item ended[] = {
@@ -68,10 +68,16 @@ static const struct bar_item list[] = {
     {"↑↓", "move", {K_UP, K_DOWN}}, {"/", "find", {'/'}}, {"z", "zoom", {'z'}},
     {"ESC", "back", {K_ESC}}, {"f", "follow", {'f'}}, {"m", "member", {'m'}},
     {"TAB", "pane", {K_TAB}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item details[] = {
-    {"↑↓", "move", {K_UP, K_DOWN}}, {"ENTER", "details", {K_ENTER}},
-    {"z", "zoom", {'z'}}, {"ESC", "back", {K_ESC}}, {"TAB", "pane", {K_TAB}},
+static const struct bar_item selects[] = {
+    {"← →", "entry", {K_LEFT, K_RIGHT}}, {"↑ ↓", "row", {K_UP, K_DOWN}},
+    {"ENTER", "commands", {K_ENTER}}, {"ESC", "back", {K_ESC}}, {"z", "zoom", {'z'}},
+    {"TAB", "pane", {K_TAB}}, {"/", "find key", {'/'}}, {"a", "play", {'a'}},
     {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
+static const struct bar_item offers[] = {
+    {"↑ ↓", "choose", {K_UP, K_DOWN}}, {"ENTER", "run", {K_ENTER}}, {"ESC", "back", {K_ESC}}};
+static const struct bar_item clock_runs[] = {
+    {"SPACE", "pause", {' '}}, {"+ -", "speed", {'+', '-'}}, {":", "type", {':'}},
+    {"TAB", "select", {K_TAB}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
 static const struct bar_item pages[] = {
     {"PgDn", "next page", {K_PAGE_DOWN}}, {"/", "find", {'/'}},
     {"↑↓", "move", {K_UP, K_DOWN}}, {"ESC", "back", {K_ESC}}, {"q", "close", {'q'}}};
@@ -86,6 +92,7 @@ static const struct bar_item menu[] = {
 static const struct bar_item empty_line[] = {
     {"SPACE", "next", {' '}}, {"←", "back", {K_LEFT}}, {"↑", "history", {K_UP}},
     {"ESC", "leave", {K_ESC}}, {"ESC ↑", "events", {K_ESC}},
+    {"ESC TAB", "select", {K_ESC}}, {"F5", "play", {K_F5}},
     {"F1", "help", {K_F1}}, {"F10", "quit", {K_F10}}};
 static const struct bar_item typing[] = {
     {"ENTER", "run", {K_ENTER}}, {"TAB", "complete", {K_TAB}}, {"ESC", "leave", {K_ESC}},
@@ -134,12 +141,16 @@ const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole,
 		return *n = COUNT(menu), menu;
 	if (v->focus != PANE_STAGE && pane_row(v->focus)->moves == MOVES_LIST)
 		return *n = COUNT(list), list;
-	if (v->focus != PANE_STAGE && pane_row(v->focus)->has_details)
-		return *n = COUNT(details), details;
+	if (v->menu_line)
+		return *n = COUNT(offers), offers;
+	if (v->focus != PANE_STAGE && pane_row(v->focus)->moves == MOVES_SELECTION)
+		return *n = COUNT(selects), selects;
 	if (v->focus != PANE_STAGE)
 		return *n = COUNT(pane), pane;
 	if (v->clients)
 		return v->playing ? (*n = COUNT(serves), serves) : (*n = COUNT(holds), holds);
+	if (v->clock_runs)
+		return *n = COUNT(clock_runs), clock_runs;
 	if (v->asks)
 		return *n = COUNT(asks), asks;
 	return v->quiz ? (*n = COUNT(quiz), quiz) : (*n = COUNT(stage), stage);

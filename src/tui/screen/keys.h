@@ -6,7 +6,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "tui/layout/view.h"
+#include "base/buf.h"
+
+struct view;
 
 /* Keys that are not characters. */
 enum key_code {

@@ -56,7 +56,7 @@ static void tell_time(const struct scene *s, struct canvas *c, struct rect r)
 	struct moments m;
 	int y = 0;
 
-	moments_of_scene(&m, s, MOMENTS_LOOK_BACK);
+	moments_of_scene(&m, s, MOMENTS_LOOK_BACK, false);
 	for (size_t i = m.list.n > MOMENTS_TOLD ? m.list.n - MOMENTS_TOLD : 0;
 	     i < m.list.n && y < r.h; i++) {
 		struct buf b = {0};

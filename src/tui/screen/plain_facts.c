@@ -31,7 +31,8 @@ static void put_row(struct buf *out, const struct touch *t, const struct touched
 	}
 	if (row_lease(row))
 		buf_printf(out, ", lease %" PRIx64, (uint64_t)row_lease(row));
-	buf_puts(out, touched->kind == TOUCH_READ ? ": read, " : ": ");
+	if (touched->kind != TOUCH_SELECTED || touched->number)
+		buf_puts(out, touched->kind == TOUCH_READ ? ": read, " : ": ");
 	touch_put_note(out, t, touched, false);
 	buf_puts(out, ".\n");
 }
@@ -43,7 +44,7 @@ static bool is_folded(const struct scene *s, const struct touched_row *touched)
 	       kube_noise_of_key(row_key(touched->row)) != KUBE_NO_NOISE;
 }
 
-static void put_store(struct buf *out, const struct scene *s)
+void plain_put_rows(struct buf *out, const struct scene *s)
 {
 	const struct touch *t = &s->touch;
 
@@ -92,7 +93,7 @@ static void put_lease(struct buf *out, const struct scene *s, int64_t id)
 	lease_life_read(&life, s->p, id);
 	buf_printf(out, "Lease %" PRIx64 ": ", (uint64_t)id);
 	lease_life_put_status(out, &life);
-	put_text(out, life.nkeys ? ", key " : ", no keys", life.nkeys ? life.key : BYTES(""));
+	put_text(out, life.nkeys ? ", key " : ", no keys", life.nkeys ? life.keys[0] : BYTES(""));
 	if (life.nkeys > 1)
 		buf_printf(out, " and %zu more", life.nkeys - 1);
 	if (life.nchanges && scene_is_new(s, life.changes[0]->event)) {
@@ -109,7 +110,7 @@ void plain_put_facts(struct buf *out, struct player *p)
 	struct scene s;
 
 	scene_init(&s, p, &v, NULL);
-	put_store(out, &s);
+	plain_put_rows(out, &s);
 	put_watchers(out, &s);
 	if (s.kube && s.touch.events)
 		buf_printf(out, "Watch events sent by etcd: %" PRIu64 "%s.\n", s.touch.events,

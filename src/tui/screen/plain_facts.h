@@ -7,5 +7,8 @@
 /* Appends one line for each row, watcher and lease that the step concerns, up to a limit.  Keys
  * and values are made safe for a terminal. */
 void plain_put_facts(struct buf *out, struct player *p);
+struct scene;
+/* Appends a line for each of the first bbolt rows that the step or the selection touches. */
+void plain_put_rows(struct buf *out, const struct scene *s);
 
 #endif

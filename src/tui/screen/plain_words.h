@@ -59,6 +59,8 @@ void plain_notes(struct plain *t);
 /* What has changed since something was said last, without the events. */
 void plain_news(struct plain *t);
 
+/* Says what the panes would show for the arguments of `select`. */
+void plain_select(struct plain *t, struct bytes arguments);
 /* Says what STORY says of a step without narration. */
 void plain_narrative(struct plain *t);
 

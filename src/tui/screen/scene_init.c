@@ -1,6 +1,7 @@
 /* What panes draw from, as a player and a view have it now (screen.h). */
 #include "tui/layout/scene.h"
 
+#include "commands/etcdctl/rows.h"
 #include "kube/components/api.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/exercises.h"
@@ -16,6 +17,8 @@ static unsigned chosen_member(const struct scene *s)
 {
 	const struct view *v = s->v;
 
+	if (v->selected.kind == SELECT_MEMBER && v->selected.id <= s->w->nmembers && !v->asks)
+		return (unsigned)v->selected.id;
 	if (v->member && v->member <= s->w->nmembers && v->member_over == world_view(s->w))
 		return v->member;
 	return s->w->cfg.view ? world_view(s->w) : 0;
@@ -33,6 +36,7 @@ static void read_step(struct scene *s)
 	bool has_run = !s->v->asks && (player_step_number(s->p) || !player_steps(s->p));
 	struct touch_query query = {.first_record = s->mark.ntrace,
 				    .call = has_run ? s->call : NULL,
+				    .renews = s->renews,
 				    .member = chosen_member(s)};
 
 	touch_read(&s->touch, s->p, &query);
@@ -51,6 +55,71 @@ static void read_step(struct scene *s)
 	if (scene_beat(s, BEAT_LOOKUP) ||
 	    (s->v->stations_held && strip_is_before(&s->strip, "keyIndex")))
 		s->touch = (struct touch){.member = s->touch.member};
+}
+
+/* A quiz's question hides the answers that a selection would give. */
+static void read_selection(struct scene *s)
+{
+	struct selection chosen = selection_kept(&s->v->selected);
+	const struct mvcc *store = &scene_store_member(s)->store;
+
+	if (s->v->asks || s->v->moving || !selection_exists(chosen, s->p, store))
+		return;
+	s->selection = chosen;
+	if (chosen.kind == SELECT_MEMBER)
+		return;
+	s->call = NULL;
+	selection_touch(&s->touch, chosen, s->p, store);
+	strip_of_selection(&s->strip, s->p, &s->touch, chosen);
+}
+
+static bool step_has_command(const struct player *p, const struct command_row *row)
+{
+	enum { INPUTS_READ = 64 };
+	size_t first = player_step_input(p), end = player_inputs_begun(p);
+
+	for (size_t i = end; i > first && end - i < INPUTS_READ; i--)
+		if (player_input_at(p, i - 1).row == row)
+			return true;
+	return false;
+}
+
+/* The request that the step is about.  A background keep-alive is one only if it fails. */
+static const struct call *call_of_step(const struct scene *s)
+{
+	const struct call *call = client_pane_call(s);
+	bool is_routine = call && call->req->kind == REQ_LEASE_KEEP_ALIVE && !s->renews &&
+			  !(call->response && call->response->error);
+
+	return is_routine ? NULL : call;
+}
+
+/* What time has brought comes before the subject of the newest command that has one. */
+static enum subject subject_of_free_play(const struct scene *s)
+{
+	const struct account *a = &player_shell(s->p)->account;
+	const struct lease_change *change = a->leases.newest;
+
+	for (; !s->call && change && scene_is_new(s, change->event); change = change->previous)
+		if (change->kind == LEASE_CHANGE_EXPIRY)
+			return SUBJECT_LEASE;
+	if (!s->call && a->command.start_event >= s->mark.events &&
+	    account_effect(a, EFFECT_ELECTION))
+		return SUBJECT_RAFT;
+	return subject_of_newest_command(s->p);
+}
+
+static enum subject subject_of(const struct scene *s)
+{
+	unsigned leader = world_leader(s->w);
+
+	if (s->v->subject)
+		return s->v->subject;
+	if (s->v->clients && leader && world_member(s->w, leader)->lock_changes[0])
+		return SUBJECT_LEASE; /* real clients type no `lock` that would select it */
+	if (s->outline.is_script || player_exercise(s->p))
+		return s->outline.subject;
+	return subject_of_free_play(s);
 }
 
 void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session)
@@ -73,15 +142,14 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 	}
 	s->kube = kube_is_on(s->w);
 	s->keys = s->kube ? subject_keys(p) : BYTES("");
-	s->call = client_pane_call(s);
+	s->renews = step_has_command(p, &cmd_lease_keep_alive);
+	s->call = call_of_step(s);
 	s->outline = outline_of(p);
-	s->subject = v->subject					  ? v->subject
-		     : s->outline.is_script || player_exercise(p) ? s->outline.subject
-								  : subject_of_newest_command(p);
-	if (v->clients && !v->subject && world_leader(s->w) &&
-	    world_member(s->w, world_leader(s->w))->lock_changes[0])
-		s->subject = SUBJECT_LEASE; /* real clients type no `lock` that would select it */
+	s->is_free_play = !s->outline.is_script && !s->kube && !v->clients &&
+			  !s->w->sole_endpoint && !observation_of(s->w);
+	s->subject = subject_of(s);
 	read_step(s);
+	read_selection(s);
 	if (observation_of(s->w)) {
 		s->mark.rev = observation_of(s->w)->previous_revision;
 		s->subject = v->subject ? v->subject : SUBJECT_WATCH;

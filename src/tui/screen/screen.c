@@ -37,11 +37,6 @@ static void draw_panes(const struct scene *s, struct canvas *c)
 		if (s->l.body[p].h > 0)
 			scene_draw_pane(s, c, p);
 	draw_pane_frame(&s->l, c);
-	if (scene_entry(s) && !s->v->place[PANE_MEMBERS].details) {
-		struct canvas window = pane_window(s, c, PANE_MEMBERS);
-
-		sheet_mark_entry(s, &window, s->l.part[PART_LOGS].y, s->l.part[PART_LOGS].h);
-	}
 }
 
 /* Too small for panes: counters, the last reply, a word about size. */
@@ -117,6 +112,8 @@ void scene_draw_line(struct scene *s, struct canvas *c)
 		draw_overlay(s, c);
 	if (s->v->overlay == OVERLAY_NONE || s->v->overlay == OVERLAY_TEXT)
 		draw_notice(s, c);
+	if (s->v->menu_line)
+		draw_selection_menu(s, c);
 	if (s->v->overlay != OVERLAY_BLANK)
 		draw_keys(s, c, s->l.keys);
 }

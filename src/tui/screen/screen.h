@@ -35,6 +35,8 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y);
  * above it as it needs. */
 void draw_notice(const struct scene *s, struct canvas *c);
 void draw_hint(const struct scene *s, struct canvas *c, int y);
+/* The commands that the selection offers, in a box above the prompt. */
+void draw_selection_menu(const struct scene *s, struct canvas *c);
 void draw_overlay(const struct scene *s, struct canvas *c);
 
 /* Pages of help on a screen of that size: a large one has all keys on one. */

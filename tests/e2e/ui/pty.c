@@ -357,3 +357,28 @@ void stop(struct seen *s)
 	buf_free(&s->text);
 	free(s);
 }
+
+void keys_of_click(char keys[CLICK_KEYS], struct seen *s, int button, const char *words, int below)
+{
+	const char *text = screen_text(s), *at = strstr(text, words), *line = text;
+	int row = 1 + below;
+
+	if (!at)
+		fail_msg("not on the screen: %s\n%s", words, text);
+	for (const char *p = text; p < at; p++)
+		if (*p == '\n')
+			row++, line = p + 1;
+	int column = text_columns((struct bytes){line, (size_t)(at - line)}) + 1;
+	int n = snprintf(keys, CLICK_KEYS, "\033[<%d;%d;%dM", button, column, row);
+
+	if (button == 0) /* the wheel is not let go */
+		snprintf(keys + n, CLICK_KEYS - (size_t)n, "\033[<%d;%d;%dm", button, column, row);
+}
+
+void click_on(struct seen *s, const char *words)
+{
+	char keys[CLICK_KEYS];
+
+	keys_of_click(keys, s, 0, words, 0);
+	press(s, keys);
+}

@@ -61,6 +61,12 @@ void type(struct seen *s, const char *keys);
 void sync_screen(struct seen *s);
 void press(struct seen *s, const char *keys);
 
+enum { CLICK_KEYS = 64 };
+/* What the terminal sends for a button (0: left, 64 and 65: wheel) on the first cell of words that are
+ * shown, or so many rows below. */
+void keys_of_click(char keys[CLICK_KEYS], struct seen *s, int button, const char *words, int below);
+void click_on(struct seen *s, const char *words);
+
 const char *screen_text(struct seen *s);
 bool shows(struct seen *s, const char *text);
 #define assert_shows(s, words)                                                                     \

@@ -69,6 +69,7 @@ void rig_close(struct rig *r)
 	buf_free(&r->picture);
 	buf_free(&r->v.notice);
 	buf_free(&r->v.over_text);
+	buf_free(&r->v.selected.key);
 	canvas_free(&r->c);
 }
 

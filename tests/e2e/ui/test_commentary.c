@@ -209,7 +209,7 @@ static void the_story_of_offline_commands_and_of_entries_without_keys(void **sta
 
 static void the_title_of_a_lock_shows_its_characters(void **state)
 {
-	static const struct session_case c = {{"lock ключ &"}, " lock ключ  holder", "\\xd0"};
+	static const struct session_case c = {{"lock ключ &"}, " holds ключ ", "\\xd0"};
 	struct rig r;
 
 	(void)state;

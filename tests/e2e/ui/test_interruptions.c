@@ -12,6 +12,7 @@
 #include "base/prng.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "tui/layout/pane.h"
 #include "tui/screen/keys.h"
 
 static const char *const motion_on[] = {"ETCDSCOPE_MOTION", "on", NULL};

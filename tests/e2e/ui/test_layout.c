@@ -73,7 +73,7 @@ static void keys_stay_whole_where_a_command_can_be_wrapped(void **state)
 	player_goto(r.p, 8, 0);
 	rig_draw(&r, 200, 55);
 	expect(&r, "'put /election/leader node-a");
-	assert_false(rig_shows(&r, "../"));
+	assert_false(rig_shows(&r, "put ../"));
 	rig_close(&r);
 }
 
@@ -125,7 +125,7 @@ static void a_member_that_is_cut_off_is_behind(void **state)
 	rig_draw(&r, 200, 55);
 	assert_true(r.s.l.two_columns);
 	expect(&r, "S2 log  revision 3");
-	expect(&r, "S3 log  rev 2 behind");
+	expect(&r, "S3 log  rev 2, 1 behind");
 	expect(&r, "×▒");
 	rig_close(&r);
 }
@@ -268,7 +268,8 @@ static void the_store_marks_previous_rows_and_late_writes(void **state)
 	rig_open_demo(&r, -19);
 	player_goto(r.p, 3, 0);
 	rig_draw(&r, 120, 40);
-	expect(&r, "had failed ► (6,0)");
+	expect(&r, "after its error ► (6,0)");
+	expect(&r, "commit√  apply√  ×REPLY");
 	rig_close(&r);
 }
 
@@ -314,34 +315,33 @@ static void spelling_does_not_change_the_layout(void **state)
 		assert_true(layout_of_demo(faults[i]).part[PART_SEQUENCE].h > 7);
 }
 
-static void in_free_play_a_pane_does_not_jump_back(void **state)
+/* The timeline comes and goes, and CLIENT makes up for it. */
+static void in_free_play_panes_move_only_when_their_things_change(void **state)
 {
 	static const char *const commands[] = {
-	    "put a 1",	     "get a",	      "watch a",	   "put a 2",
-	    "get a --rev=2", "lease grant 5", "put b 1 --lease=1", "get b",
-	    "wait 6",	     "compact 3",     "drop w1",	   "put a 3",
-	    "resume w1",     "kill S2",	      "put a 4",	   "restart S2",
-	    "get a",	     "del a"};
-	static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 40}, {200, 55}};
+	    "get a",	     "put a 2",	   "put b 2 --endpoints=S2",
+	    "get a --rev=2", "wait 1",	   "kill S2",
+	    "put a 4",	     "restart S2", "get b"};
+	static const int sizes[][2] = {{100, 30}, {120, 40}, {200, 55}};
 
 	(void)state;
 	for (size_t z = 0; z < sizeof sizes / sizeof *sizes; z++) {
-		struct layout seen[8];
-		size_t n = 0;
 		struct rig r;
 
 		rig_open_bare(&r, 3);
+		type_all(&r, (const char *[]){"watch a", "lease grant 60", "put b 1", NULL});
+		for (int i = 0; i < 8; i++)
+			rig_type(&r, "put a 1");
+		rig_draw(&r, sizes[z][0], sizes[z][1]);
+		struct layout first = r.s.l;
+
 		for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 			rig_type(&r, commands[i]);
 			rig_draw(&r, sizes[z][0], sizes[z][1]);
-			if (n && memcmp(seen[n - 1].title, r.s.l.title, sizeof r.s.l.title) == 0)
-				continue;
-			for (size_t k = 0; k < n && z;
-			     k++) /* at 80x24 the first fault brings the diagram back */
-				assert_memory_not_equal(seen[k].title, r.s.l.title,
-							sizeof r.s.l.title);
-			assert_true(n < (z ? 3 : 5));
-			seen[n++] = r.s.l;
+			if (first.title[PANE_WATCH] != r.s.l.title[PANE_WATCH] ||
+			    first.title[PANE_STORE] != r.s.l.title[PANE_STORE])
+				fail_msg("`%s` moves a pane:\n%s", commands[i],
+					 buf_str(&r.picture));
 		}
 		rig_close(&r);
 	}
@@ -440,7 +440,7 @@ int main(void)
 	    cmocka_unit_test(a_removed_member_is_not_called_down),
 	    cmocka_unit_test(the_store_marks_previous_rows_and_late_writes),
 	    cmocka_unit_test(spelling_does_not_change_the_layout),
-	    cmocka_unit_test(in_free_play_a_pane_does_not_jump_back),
+	    cmocka_unit_test(in_free_play_panes_move_only_when_their_things_change),
 	    cmocka_unit_test(the_diagram_appears_whenever_it_fits),
 	    cmocka_unit_test(only_a_message_on_a_cut_link_ends_at_a_wall),
 	    cmocka_unit_test(a_txn_is_tied_only_to_a_key_that_it_compares),

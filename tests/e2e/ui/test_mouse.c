@@ -5,27 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
-
 static const char *const demo1[] = {"demo", "1", NULL};
 
-/* A press of a button (0: left, 64 and 65: wheel) on the first cell of words that are shown, or in
- * a row below. */
 static void press_below(struct seen *s, int button, const char *words, int below)
 {
-	const char *text = screen_text(s), *at = strstr(text, words), *line = text;
-	char keys[64];
-	int row = 1 + below;
+	char keys[CLICK_KEYS];
 
-	if (!at)
-		fail_msg("not on the screen: %s\n%s", words, text);
-	for (const char *p = text; p < at; p++)
-		if (*p == '\n')
-			row++, line = p + 1;
-	int column = text_columns((struct bytes){line, (size_t)(at - line)}) + 1;
-	int n = snprintf(keys, sizeof keys, "\033[<%d;%d;%dM", button, column, row);
-	if (button == 0) /* the wheel is not let go */
-		snprintf(keys + n, sizeof keys - (size_t)n, "\033[<%d;%d;%dm", button, column, row);
+	keys_of_click(keys, s, button, words, below);
 	press(s, keys);
 }
 
@@ -45,7 +31,7 @@ static void words_and_cells_of_the_pictures(void **state)
 	assert_shows(s, "step 3 of 10");
 	assert_shows(s, "║ append 2, fsync");
 	press_on(s, 0, "(2 put");
-	assert_shows(s, "Entry 2 of term 1: put");
+	assert_shows(s, "Entry 2 of term 1 is on 1 disk, and is not committed");
 	stop(s);
 }
 
@@ -107,12 +93,15 @@ static void panes_rows_and_the_timeline(void **state)
 	press(s, "       ");
 	assert_shows(s, "step 7 of 10");
 	press_on(s, 0, "(2,0)");
+	assert_shows(s, "selected: entry 2");
+	press_on(s, 0, "web-1 {2}");
 	assert_shows(s, ">4 MVCC STORE");
 	press_on(s, 0, "S2 follower");
 	assert_shows(s, ">2 MEMBERS");
 	assert_shows(s, ">S2 log");
 	press_on(s, 0, "S2 follower");
-	assert_shows(s, "election timer"); /* its details */
+	press_on(s, 0, "details");
+	assert_shows(s, "election timer");
 	press(s, "\033\033");
 	press_on(s, 0, "5 STORY");
 	assert_shows(s, ">5 STORY");
@@ -140,17 +129,17 @@ static void the_wheel_scrolls(void **state)
 	s = start(120, 40, NULL);
 	sync_screen(s);
 	press(s, ":informer /registry/pods/\r");
-	for (int i = 1; i <= 14; i++) {
+	for (int i = 1; i <= 40; i++) {
 		char line[64];
 		snprintf(line, sizeof line, ":lease grant %d00\r", i);
 		press(s, line);
 	}
-	assert_false(shows(s, "lease 9 "));
-	press_below(s, 65, "3 WATCH", 1);
+	assert_false(shows(s, "lease 9  "));
+	press_below(s, 64, "3 WATCH", 1);
 	assert_shows(s, ">3 WATCH and LEASES");
-	for (int i = 0; i < 4; i++)
-		press_below(s, 65, "3 WATCH", 1);
-	assert_shows(s, "lease 9 ");
+	for (int i = 0; i < 9; i++)
+		press_below(s, 64, "3 WATCH", 1);
+	assert_shows(s, "lease 9  ");
 	buf_free(&before);
 	stop(s);
 }

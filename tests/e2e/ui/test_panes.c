@@ -70,19 +70,24 @@ static void expect_marked(struct rig *r, const struct row *row)
 		assert_int_equal(canvas_at(&r->c, column_of(r, y, "► (") + 2, y)->style,
 				 STYLE_ACCENT_TEXT);
 	}
-	expect(r, PANE_STORE, " %.*s ", (int)key_last_part(row_key(row)).n,
+	expect(r, PANE_STORE, "%.*s {", (int)key_last_part(row_key(row)).n,
 	       key_last_part(row_key(row)).p);
 	buf_free(&name);
 }
 
-/* The keys that are drawn and those that the title counts are all keys of the index. */
+/* The keys that are drawn and those that are named or counted are all keys of the index. */
 static void expect_key_count(struct rig *r, const struct mvcc *store)
 {
 	struct rect body = r->s.l.body[PANE_STORE];
 	uint64_t shown = 0;
 
-	for (int y = body.y; y < body.y + body.h; y++)
-		shown += strstr(rig_row(r, y), " {") != NULL;
+	for (int y = body.y; y < body.y + body.h; y++) {
+		const char *row = rig_row(r, y), *also = strstr(row, "also /");
+
+		shown += strstr(row, " {") != NULL;
+		for (; also; also = strstr(also + 1, ", /"))
+			shown++;
+	}
 	if (shown != mvcc_index_count(store) && !r->s.touch.removed)
 		expect(r, PANE_STORE, " %" PRIu64 " more", mvcc_index_count(store) - shown);
 }
@@ -363,14 +368,14 @@ static void the_subject_stays_visible_among_a_thousand(void **state)
 	run(&r, "get /k7");
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_STORE, "► (8,0)");
-	expect(&r, PANE_STORE, " 999 more");
+	expect(&r, PANE_STORE, "/k105 and 990 more");
 	run(&r, "drop w500");
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_WATCH, "w500 /k500 CUT");
 	run(&r, "lease revoke 9");
 	rig_draw(&r, 80, 24);
 	assert_int_equal(expect(&r, PANE_WATCH, "× /k9"), expect(&r, PANE_WATCH, "REVOKED"));
-	expect(&r, PANE_WATCH, " 1995 more");
+	expect(&r, PANE_WATCH, "also w1, w2, ");
 	rig_close(&r);
 }
 

@@ -217,8 +217,8 @@ static void numbers_of_the_client(void **state)
 	rig_type(&r, "put /registry/pods/default/web-1 v1");
 	rig_draw(&r, 80, 24);
 	assert_true(rig_shows(&r, "─ 1 CLIENT etcdctl asks S1 ─"));
-	assert_true(rig_shows(&r, "─ header.revision 2 ─\n"
-				  " > put /registry/pods/default/web-1 v1\n   OK\n"));
+	assert_true(rig_shows(&r, "─ header.revision 2 ─\n"));
+	assert_true(rig_shows(&r, " > put /registry/pods/default/web-1 v1\n   OK\n"));
 	assert_true(rig_shows(&r, "[PUT    ]")); /* the watcher has been told */
 	rig_type(&r, "lease grant 60");		 /* the index moves, the revision does not */
 	rig_draw(&r, 80, 24);
@@ -368,7 +368,7 @@ static void errors_are_explained_without_covering_a_pane(void **state)
 		rig_draw(&r, sizes[i][0], sizes[i][1]);
 		assert_non_null(strstr(rig_row(&r, r.s.l.body[PANE_STORY].y + r.s.l.two_columns),
 				       " ! The store is at revision 2; revision 9"));
-		assert_true(rig_shows(&r, "(2,0)"));
+		assert_true(rig_shows(&r, "/a {2}"));
 	}
 	rig_close(&r);
 }

@@ -26,14 +26,21 @@ static void folders_close_and_open(void **state)
 	(void)state;
 	sync_screen(s);
 	press(s, ":put /r/nodes/a 1\rput /r/nodes/b 2\rput /r/pods/x/a 3\rput /r/pods/x/b "
-		 "whole\rzoom store\r");
+		 "whole\r");
+	for (int i = 0; i < 16; i++) { /* the tree is for more keys than rows */
+		char line[32];
+
+		snprintf(line, sizeof line, "put /s/%d v\r", i);
+		press(s, line);
+	}
+	press(s, "zoom store\r");
 	assert_shows(s, "▼ /r/  4 keys");
 	assert_shows(s, "▼ pods/x/  2 keys");
 	press(s, "\033OD");
 	assert_shows(s, ">   ► nodes/  2 keys");
 	press(s, "j");
 	assert_shows(s, ">   ► pods/  2 keys");
-	press(s, "\033OC\033OCj\r");
+	press(s, "\033OC\033OCj:details\r");
 	assert_shows(s, "etcdscope  /r/pods/x/b");
 	assert_shows(s, "\n whole");
 	stop(s);
@@ -50,8 +57,9 @@ static void the_chosen_key_is_in_sight_under_its_folder(void **state)
 	r.v.focus = PANE_STORE, r.v.zoom = true;
 	for (size_t i = 0; i < 600; i += 13) {
 		char line[32];
-		r.v.place[PANE_STORE].selected = i;
-		r.v.cells = i % 2;
+		snprintf(line, sizeof line, "/%c/k%04zu", i < 300 ? 'a' : 'b', i % 300);
+		selection_keep(&r.v.selected,
+			       (struct selection){.kind = SELECT_KEY, .key = bytes_of(line)});
 		rig_draw(&r, 80, 24);
 		snprintf(line, sizeof line, ">   k%04zu", i % 300);
 		assert_true(rig_shows(&r, line));

@@ -214,25 +214,21 @@ static void check_strip(struct session_check *s, const char *command, const char
 		report(s, strip->title, "has the wrong outcome");
 }
 
+/* A lease that is said to hold the lock has the lock's oldest key. */
 static void check_lock_rows(struct session_check *s, const char *name)
 {
 	const struct row *oldest = oldest_key_under(player_world(s->rig.p), name);
-	char title[16], expected[64];
+	char role[16], expected[64];
 
-	snprintf(title, sizeof title, " lock %s  ", name);
-	for (int y = 0; y < ROWS; y++) {
+	snprintf(role, sizeof role, " holds %s ", name);
+	snprintf(expected, sizeof expected, " lease %llx ",
+		 oldest ? (long long)row_lease(oldest) : 0);
+	for (int y = s->rig.s.l.body[PANE_WATCH].y; y < s->rig.s.l.title[PANE_STORE]; y++) {
 		const char *row = rig_row(&s->rig, y);
 
-		if (!strstr(row, title) || strstr(row, title) > row + strlen("│"))
-			continue;
-		totals.lock_rows++;
-		if (oldest && row_lease(oldest))
-			snprintf(expected, sizeof expected, " (lease %llx)",
-				 (long long)row_lease(oldest));
-		else
-			snprintf(expected, sizeof expected, "blocker the key %s/x", name);
-		if (!oldest || !strstr(row, expected) || strstr(row, "kube-apiserver"))
-			report(s, row, "does not name the oldest key");
+		totals.lock_rows += strstr(row, role) != NULL;
+		if (strstr(row, role) && !strstr(row, expected))
+			report(s, row, "names the wrong holder");
 	}
 }
 

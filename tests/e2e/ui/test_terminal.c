@@ -136,8 +136,8 @@ static void finds_in_what_has_the_focus(void **state)
 	press(s, ":find v7\r");
 	assert_shows(s, "\n   v7");
 	press(s, "\0334/k7\r");
-	assert_shows(s, "filter k7");
-	assert_shows(s, "> k7");
+	assert_shows(s, "selected: key k7");
+	assert_shows(s, ">k7");
 	press(s, "\033?/in flight, lost\r"); /* the page that has it, not the store */
 	assert_shows(s, "what the screen means");
 	press(s, "\033:help put\r");
@@ -312,8 +312,8 @@ static void theme_and_layout_are_kept(void **state)
 	stop(s);
 	s = start(80, 24, NULL);
 	sync_screen(s);
-	press(s, ":put /a 1\r");
-	assert_shows(s, "[2 put  ]");
+	press(s, ":lease grant 5\r");
+	assert_shows(s, "granted at 0 s by entry 2");
 	assert_false(shows(s, "clients")); /* auto would draw the sequence diagram */
 	press(s, "layout kinds\r");
 	assert_shows(s, "! Layout kinds.");

@@ -136,6 +136,7 @@ const struct command_row cmd_lease_keep_alive = {
     .usage = "lease keep-alive [options] <leaseID>",
     .summary = "Renews a lease until interrupted; end the line with & to run it in the background",
     .example = "lease keep-alive 1 --once",
+    .offers = {{OFFER_LEASE, "--once @", "renew it"}},
     .stream = true,
     .cost = "No log entry and no revision.",
     .arguments = "@lease",

@@ -49,6 +49,7 @@ const struct command_row cmd_lease_revoke = {
     .usage = "lease revoke <leaseID>",
     .summary = "Revokes a lease, and deletes its keys in one revision",
     .example = "lease revoke 1",
+    .offers = {{OFFER_LEASE, "@", "end it now"}},
     .cost = "Adds one log entry, and one revision if the lease had keys. A lease that expires has "
 	    "the same cost.",
     .arguments = "@lease",

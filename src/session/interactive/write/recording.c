@@ -351,7 +351,7 @@ bool session_resume_recording(struct session *s, struct buf *err)
 
 void session_sync(struct session *s, struct buf *warnings)
 {
-	if (s->restoring)
+	if (s->restoring || player_clock(s->player)) /* its `wait` is not final yet */
 		return;
 	session_write_place(s);
 	session_update_recording(s);

@@ -159,6 +159,16 @@ size_t branch_fresh(const struct branch *b)
 	return i;
 }
 
+void branch_remove_last(struct branch *b)
+{
+	size_t last = --b->inputs.n;
+
+	input_drop(b->inputs.v[last]);
+	if (b->starts.n && b->starts.v[b->starts.n - 1] == last)
+		b->starts.n--;
+	branch_drop_points(b, last);
+}
+
 void branch_drop_points(struct branch *b, size_t i)
 {
 	while (b->points.n &&

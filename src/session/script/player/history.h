@@ -105,6 +105,8 @@ struct branch *branch_fork(const struct branch *b, const char *name, struct play
 /* Takes over the input, which becomes number i; what followed comes after it, in the steps that it
  * was in. */
 void branch_insert(struct branch *b, size_t i, struct input *in, bool begins_step);
+/* Removes the last input, which no other branch has, and the checkpoints behind its beginning. */
+void branch_remove_last(struct branch *b);
 /* Forgets the checkpoints behind the beginning of input i. */
 void branch_drop_points(struct branch *b, size_t i);
 /* Input i and what follows are as if they had never run; none of them is in another branch. */

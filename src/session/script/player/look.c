@@ -336,8 +336,9 @@ struct player_input player_input_at(const struct player *p, size_t i)
 {
 	const struct input *in = p->b->inputs.v[i];
 
-	return in->kind == ITEM_COMMAND ? (struct player_input){in->text, in->row}
-					: (struct player_input){0};
+	if (in->kind != ITEM_COMMAND || (p->clock == CLOCK_IN_LAST_STEP && i == p->at.input))
+		return (struct player_input){0};
+	return (struct player_input){in->text, in->row};
 }
 
 const struct command_facts *player_input_facts(const struct player *p, size_t i)

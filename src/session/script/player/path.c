@@ -111,8 +111,10 @@ static void mark(struct path *p, enum stage s)
 {
 	int i = place_of(p->kind, s);
 
-	if (i < 0 || p->failed >= 0)
+	if (i < 0 || (p->failed >= 0 && (!p->may_go_on || s == REPLY)))
 		return;
+	if (p->failed >= 0 && i >= p->failed && s != WATCH)
+		p->failed = (int8_t)(i + 1);
 	if (!(p->done >> i & 1))
 		p->event = p->reading;
 	p->done |= 1u << i;
@@ -188,6 +190,7 @@ static void refused(struct path *p, enum error e)
 		p->failed = p->current;
 	else
 		fail(p, write ? APPLY : READ);
+	p->may_go_on = write && is_silence(e);
 }
 
 static void reply(struct path *p, const struct trace_record *r)
@@ -210,15 +213,19 @@ static void reply(struct path *p, const struct trace_record *r)
 
 /* ---- the log ---- */
 
+static bool is_own_entry(const struct path *p, const struct entry *e)
+{
+	const struct proposal *what = e->payload;
+
+	if (p->kind == PATH_EXPIRY)
+		return what && what->call == 0 && what->req->kind == REQ_LEASE_REVOKE;
+	return what && what->call && what->call == p->call;
+}
+
 /* Does the path's own entry get its index? */
 static void entry(struct path *p, const struct entry *e)
 {
-	const struct proposal *what = e->payload;
-	bool own =
-	    what && (p->kind == PATH_EXPIRY ? what->call == 0 && what->req->kind == REQ_LEASE_REVOKE
-					    : what->call && what->call == p->call);
-
-	if (p->index || !own)
+	if (p->index || !is_own_entry(p, e))
 		return;
 	p->index = e->index;
 	mark(p, FORWARD);
@@ -257,12 +264,13 @@ static void applied(struct path *p, const struct trace_record *r)
 	}
 	if (!r->apply.entry && p->kind == PATH_SNAPSHOT && own)
 		mark(p, RESTORE);
-	if (r->apply.entry && p->index == r->apply.index && own) {
+	if (!r->apply.entry || p->index != r->apply.index || !is_own_entry(p, r->apply.entry))
+		return;
+	if (own)
 		mark(p, APPLY);
-		p->revision = r->apply.revision_after > r->apply.revision_before
-				  ? r->apply.revision_after
-				  : 0;
-	}
+	/* A watcher at the leader gets its event before a follower applies the entry. */
+	if (r->apply.revision_after > r->apply.revision_before)
+		p->revision = r->apply.revision_after;
 }
 
 /* ---- messages ---- */

@@ -27,6 +27,7 @@ struct path {
 	uint64_t call;		   /* 0: none (election, expiry, repair) */
 	const struct request *req; /* of the call */
 	bool open;		   /* the call has no reply yet */
+	bool may_go_on;		   /* a write whose client has given up can still be applied */
 	uint64_t index;		   /* log index it is about */
 	uint64_t read_index;	   /* of a linearizable read; 0: not known */
 	int64_t revision;	   /* that its entry created; 0: none yet */

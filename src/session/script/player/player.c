@@ -273,10 +273,24 @@ bool player_seek(struct player *p, struct player_position at)
 	return true;
 }
 
+bool player_add_step_of_time(struct player *p, struct bytes command)
+{
+	volatile sig_atomic_t *interrupt = p->interrupt;
+	struct buf err = {0};
+
+	if (p->told)
+		p->told(p->told_arg, command);
+	p->interrupt = NULL; /* it was announced as a whole */
+	bool ok = player_pass_time(p, command, &err) == SHELL_OK;
+	p->interrupt = interrupt;
+	buf_free(&err);
+	return ok;
+}
+
 /* At the end of free play time goes on, as a command that can be recorded.  A script ends. */
 static bool live_on(struct player *p)
 {
-	struct buf line = {0}, err = {0};
+	struct buf line = {0};
 	const struct world *w = p->stage.sh->w;
 
 	if (p->b->script || !attempt_lets_time_pass(&p->stage.attempt))
@@ -285,14 +299,8 @@ static bool live_on(struct player *p)
 		buf_puts(&line, "step");
 	else
 		buf_printf(&line, "wait %lldms", (long long)(sim_next_ms(w) - w->now_ms));
-	if (p->told)
-		p->told(p->told_arg, buf_bytes(&line));
-	volatile sig_atomic_t *interrupt = p->interrupt;
-	p->interrupt = NULL; /* it was announced as a whole, and takes one instant */
-	bool ok = player_pass_time(p, buf_bytes(&line), &err) == SHELL_OK;
-	p->interrupt = interrupt;
+	bool ok = player_add_step_of_time(p, buf_bytes(&line));
 	buf_free(&line);
-	buf_free(&err);
 	return ok;
 }
 

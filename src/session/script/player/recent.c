@@ -34,15 +34,9 @@ static void asks(struct recent *r, const struct trace_record *t)
 {
 	struct asked *a = call_of(r, t->request.call, t->request.number);
 
+	a->command = t->request.command;
 	if (!a->log_before) /* else it is another try */
 		a->log_before = t->request.log_end;
-}
-
-static uint64_t request_number(const struct recent *r, const struct entry *e)
-{
-	const struct asked *a = e->payload ? recent_call(r, e->payload->call) : NULL;
-
-	return a ? a->number : 0;
 }
 
 static void applied(struct recent *r, struct heap *h, const struct trace_record *t)
@@ -64,8 +58,11 @@ static void applied(struct recent *r, struct heap *h, const struct trace_record 
 		pvec_init(v, t->apply.index);
 	while (v->end < t->apply.index)
 		pvec_push(v, h, NULL);
+	const struct asked *asked = recent_call(r, call);
+
 	m = heap_alloc_as(h, sizeof *m, HEAP_BYTES);
-	*m = (struct made){.request = request_number(r, e),
+	*m = (struct made){.request = asked ? asked->number : 0,
+			   .command = asked ? asked->command : 0,
 			   .before = t->apply.revision_before,
 			   .after = t->apply.revision_after,
 			   .term = e->term,
@@ -82,6 +79,25 @@ const struct made *recent_entry(const struct recent *r, uint64_t index)
 								   : NULL;
 }
 
+uint64_t recent_entry_of_revision(const struct recent *r, int64_t revision)
+{
+	uint64_t low = r->entries.first, high = r->entries.end;
+
+	while (low < high) {
+		uint64_t middle = low + (high - low) / 2, known = middle;
+
+		while (known < high && !recent_entry(r, known))
+			known++;
+		if (known == high || recent_entry(r, known)->before >= revision)
+			high = middle;
+		else if (recent_entry(r, known)->after < revision)
+			low = known + 1;
+		else
+			return known;
+	}
+	return 0;
+}
+
 /* --- watchers */
 
 static struct recent_watcher *watcher_of(struct recent *r, uint32_t number)
@@ -95,8 +111,10 @@ static void connected(struct recent *r, const struct trace_record *t)
 {
 	struct recent_watcher *x = watcher_of(r, t->watch.watcher);
 
-	if (t->watch.news == WATCH_CREATED)
+	if (t->watch.news == WATCH_CREATED) {
 		x->from = t->watch.revision;
+		x->created_at = t->event;
+	}
 	if (t->watch.news == WATCH_CREATED || t->watch.news == WATCH_RESUMED)
 		x->requested = t->watch.revision;
 	if (t->watch.news == WATCH_MOVED) {

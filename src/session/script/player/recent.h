@@ -27,10 +27,12 @@ struct made {
 	int64_t before, after; /* revisions */
 	uint64_t term, call;   /* tell the entry from another one at its index */
 	uint64_t at;	       /* number of the world's event */
+	uint32_t command;      /* the shell command that made the call; 0: none, or not known */
 };
 
 struct recent_watcher {
 	int64_t from;		      /* the revision after which it wanted to be told */
+	uint64_t created_at;	      /* number of the world's event */
 	const struct got_event *last; /* in the world's heap */
 	unsigned nevents;	      /* received; at least the last RECENT_EVENTS are chained */
 	unsigned moved_from;	      /* the member that it left last; 0: it never moved */
@@ -43,6 +45,7 @@ struct recent_watcher {
 /* A call that has reached a member, or has ended. */
 struct asked {
 	uint64_t id, number;
+	uint32_t command;
 	/* The end of the leader's log at its first arrival, and at its reply (0: not seen). */
 	uint64_t log_before, log_after;
 };
@@ -64,6 +67,8 @@ struct recent {
 
 /* NULL: no member has applied it yet, or more than RECENT_ENTRIES have come since. */
 const struct made *recent_entry(const struct recent *r, uint64_t index);
+/* The index of the entry that created a revision; 0 if it is not among the recent ones. */
+uint64_t recent_entry_of_revision(const struct recent *r, int64_t revision);
 /* NULL: it is still on its way, or more than RECENT_REQUESTS have come since. */
 const struct asked *recent_call(const struct recent *r, uint64_t id);
 /* All zeros for one that began before all that is known. */

@@ -25,7 +25,8 @@ struct player_mark player_look(const struct player *p)
 				   .ntrace = p->trace->end,
 				   .rev = highest_revision(w),
 				   .leader = world_leader(w),
-				   .ms = w->now_ms};
+				   .ms = w->now_ms,
+				   .commands = p->stage.sh->commands};
 
 	if (m && m->raft) {
 		mark.term = raft_term(m->raft);

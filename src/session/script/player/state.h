@@ -56,6 +56,7 @@ struct player {
 	char *name;	  /* of the script, for messages; NULL: none was loaded */
 
 	struct player_position at;
+	enum clock_state clock;
 	bool under_way;		  /* the input at `at` has begun and not ended */
 	struct command_line line; /* the input that was begun last */
 	uint64_t work;		  /* inputs begun and events since the start of the branch */
@@ -84,8 +85,8 @@ struct player {
 	uint64_t interrupts;
 	bool keeps_lessons;
 	enum stepping_reset stepping_reset;
-	bool left_inside;     /* the branch for the next command has been begun already */
-	uint64_t stop_typed;  /* what is typed next is interrupted after so many events */
+	bool left_inside;    /* the branch for the next command has been begun already */
+	uint64_t stop_typed; /* what is typed next is interrupted after so many events */
 	struct player_position stop_set_up; /* {0, 0}: none */
 	bool legacy_interrupts, legacy_history;
 	struct buf opening; /* annotations made before the first command of free play */
@@ -134,6 +135,8 @@ bool player_find_rewind(const struct player *p, struct input *in, struct buf *er
 void player_consider_interrupt(struct player *p, struct input *in);
 /* interrupt.c: writes an input that was interrupted as what it has been. */
 void player_write_interrupt(struct player *p);
+/* Adds a command that lets time pass at the end of free play, and tells the session of it. */
+bool player_add_step_of_time(struct player *p, struct bytes command);
 /* Keeps a checkpoint of the present position. */
 void player_save_point(struct player *p, bool passing);
 /* The first position that one can go back to: behind the set-up. */

@@ -27,7 +27,8 @@ struct player_mark {
 	int64_t rev;				/* highest store revision of any member */
 	uint64_t term, log, committed, applied; /* as the header showed them */
 	unsigned leader;
-	int64_t ms; /* simulated time */
+	int64_t ms;	   /* simulated time */
+	uint32_t commands; /* that the shell had begun */
 };
 
 /* --- the simulation */
@@ -54,6 +55,10 @@ uint64_t player_step_record(const struct player *p, size_t k);
 bool player_is_lesson(const struct player *p);
 /* True in a branch of free play that left a script. */
 bool player_left_script(const struct player *p);
+
+/* See clock.h. */
+enum clock_state { CLOCK_STOPPED, CLOCK_IN_LAST_STEP, CLOCK_OWN_STEP };
+enum clock_state player_clock(const struct player *p);
 
 /* --- the script's text; "" where there is none */
 

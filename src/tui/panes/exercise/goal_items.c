@@ -5,6 +5,7 @@
 #include "session/script/exercise/allow.h"
 #include "session/script/exercise/notes.h"
 #include "tui/panes/story/commentary.h"
+#include "tui/panes/story/selection_story.h"
 
 enum item_look { LOOK_TEXT, LOOK_ASIDE, LOOK_TASK, LOOK_OPEN, LOOK_MET, LOOK_FAILED, LOOK_ADVICE };
 
@@ -49,7 +50,9 @@ static void add_commands(struct reader *r, enum item_rank rank, const char *labe
 
 static void add_story(struct reader *r, enum item_rank rank)
 {
-	if (!r->has_begun)
+	if (r->s->selection.kind)
+		selection_put_story(add(r, LOOK_TEXT, RANK_NEWS, ""), r->s);
+	if (!r->has_begun || r->s->selection.kind)
 		return;
 	struct buf *text =
 	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : "");

@@ -8,8 +8,8 @@
 enum item_rank {
 	RANK_NEWS,    /* what the last key or command has brought */
 	RANK_NEEDED,  /* for the next command */
-	RANK_STORY,   /* what the last command did */
 	RANK_TASK,    /* the task, once work on it has begun */
+	RANK_STORY,   /* what the last command did */
 	RANK_CONTEXT, /* what has been shown before */
 	RANK_ZOOMED   /* only in the zoomed pane */
 };

@@ -45,7 +45,7 @@ static int share_rows(const struct goal_items *g, struct rect r, enum item_rank 
 			if (g->list.v[i].rank != rank)
 				continue;
 			int wanted = item_rows(&g->list.v[i], r.w);
-			rows[i] = wanted <= r.h ? wanted : rank < RANK_TASK ? r.h : 0;
+			rows[i] = wanted <= r.h ? wanted : rank < RANK_CONTEXT ? r.h : 0;
 			r.h -= rows[i];
 		}
 	return r.h;
@@ -135,20 +135,21 @@ static size_t lines(const struct scene *s, struct rect body)
 	return n;
 }
 
+/* The task stays until it is solved; the explanation of a command gives way first. */
 void goals_measure(const struct scene *s, int columns, struct layout_wants *w)
 {
-	enum { USUAL_ROWS = 5, OPENING_ROWS_MAX = 7 };
+	enum { USUAL_ROWS = 5, TASK_ROWS_MAX = 8 };
+	struct row_claim *claim = &w->rows[PART_STORY];
 	struct goal_items g;
 
 	goal_items_read(&g, s);
-	struct row_claim *claim = &w->rows[PART_STORY];
-
-	claim->useful = count_rows(&g, columns - 2, RANK_TASK);
 	if (player_attempt(s->p)->exercise)
-		claim->least = player_step_number(s->p)
-				   ? USUAL_ROWS
-				   : clamp_int(claim->useful, USUAL_ROWS, OPENING_ROWS_MAX);
-	claim->useful = max_int(claim->useful, USUAL_ROWS + 1);
+		claim->least =
+		    clamp_int(count_rows(&g, columns - 2, RANK_TASK), USUAL_ROWS, TASK_ROWS_MAX);
+	claim->useful = max_int(count_rows(&g, columns - 2, RANK_STORY), USUAL_ROWS + 1);
+	claim->most = count_rows(&g, columns - 2, RANK_CONTEXT);
+	if (s->is_free_play) /* an exercise is read, so its text comes before a timeline */
+		w->subject = s->v->subject ? w->subject : PART_STORY;
 	goal_items_free(&g);
 }
 

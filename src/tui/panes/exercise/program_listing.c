@@ -26,7 +26,9 @@ int program_listing_rows(const struct scene *s)
 
 	if (result)
 		return (int)result->nlines + schedule_table_rows(result);
-	return attempt_takes_program(a) && s->v->focus != PANE_CLIENT ? (int)a->nlines : 0;
+	return attempt_takes_program(a) && s->v->focus != PANE_CLIENT && !s->selection.kind
+		   ? (int)a->nlines
+		   : 0;
 }
 
 int program_listing_least_rows(const struct scene *s)

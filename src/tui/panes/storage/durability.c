@@ -29,8 +29,7 @@ struct durability {
 
 static struct rect cell_area(const struct durability *d, int y, uint64_t index)
 {
-	return (struct rect){sheet_cell_x(&d->sheet, index), y, sheet_cell_width(&d->sheet, index),
-			     1};
+	return sheet_cell(&d->sheet, sheet_column_of(&d->sheet, index), y);
 }
 
 static struct committed_backend file_of(const struct member *m)
@@ -88,8 +87,8 @@ static void draw_write(const struct durability *d, int y, uint64_t index, const 
 		buf_add(&text, value.p, value.n < VALUE_BYTES ? value.n : VALUE_BYTES);
 	}
 	sheet_put_cell(d->c, cell_area(d, y, index), index <= d->file.applied, "", style);
-	draw_bytes(d->c, sheet_cell_x(&d->sheet, index) + 1, y,
-		   sheet_cell_width(&d->sheet, index) - 2, style, buf_bytes(&text), false);
+	draw_bytes(d->c, cell_area(d, y, index).x + 1, y, cell_area(d, y, index).w - 2, style,
+		   buf_bytes(&text), false);
 	buf_free(&text);
 }
 
@@ -116,7 +115,7 @@ static void draw_column(const struct durability *d, uint64_t index)
 
 	if (e && index <= m->wal.last) {
 		snprintf(text, sizeof text, "%" PRIu64 " %s", index,
-			 d->sheet.wide ? sheet_entry_kind(e) : "");
+			 d->sheet.wide ? entry_kind(e) : "");
 		sheet_put_cell(d->c, cell_area(d, d->y + ROW_WAL, index), synced, text,
 			       synced ? STYLE_NORMAL : STYLE_UNSYNCED);
 	}
@@ -136,9 +135,8 @@ static void draw_consistent_index(const struct durability *d)
 	int y = d->y + ROW_INDEX;
 
 	canvas_printf(d->c, 3, y, STYLE_NORMAL, "consistent index %" PRIu64, index);
-	if (index >= d->sheet.first && index <= d->sheet.last)
-		canvas_puts(d->c, sheet_cell_x(&d->sheet, index) + 1, y, STYLE_TITLE,
-			    arrow_up(d->c));
+	if (sheet_column_of(&d->sheet, index) >= 0)
+		canvas_puts(d->c, cell_area(d, y, index).x + 1, y, STYLE_TITLE, arrow_up(d->c));
 }
 
 static void put_entries(struct buf *out, const char *label, uint64_t after, uint64_t last)
@@ -247,8 +245,8 @@ void draw_durability(const struct scene *s, struct canvas *c, struct rect r)
 	d.sheet = s->l.log;
 	find_step_start(&d);
 	draw_labels(&d);
-	for (uint64_t index = d.sheet.first; index <= d.sheet.last; index++)
-		draw_column(&d, index);
+	for (int i = 0; i < d.sheet.n; i++)
+		draw_column(&d, d.sheet.index[i]);
 	draw_consistent_index(&d);
 	buf_clear(&text);
 	put_state(&text, &d);

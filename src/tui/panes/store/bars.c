@@ -8,7 +8,12 @@
 #include "tui/panes/store/rows.h"
 #include "tui/panes/store/store.h"
 
-enum { HISTORY_READ = 4096, GLYPH_HEAVY_LINE = 0x2503, GLYPH_DOTTED_LINE = 0x250a };
+enum {
+	HISTORY_READ = 4096,
+	GLYPH_HEAVY_RULE = 0x2501,
+	GLYPH_HEAVY_LINE = 0x2503,
+	GLYPH_DOTTED_LINE = 0x250a
+};
 
 /* The column after the bars of current values. */
 static int right_edge(const struct canvas *c)
@@ -34,43 +39,41 @@ static int compaction_x(const struct scene *s)
 
 static enum style bar_style(const struct scene *s, const struct row *row, bool is_current, int x)
 {
+	enum style usual = is_current ? STYLE_VALUE : STYLE_OLD_VALUE;
 	const struct touched_row *mark = store_row_mark(s, row);
 
 	if (mark && mark->kind == TOUCH_REMOVED &&
 	    (!scene_beat(s, BEAT_COMPACTION) || x <= compaction_x(s)))
 		return STYLE_ERROR;
-	if (mark && s->subject == SUBJECT_STORE && mark->kind != TOUCH_REMOVED &&
-	    mark->kind == s->touch.rows->kind && (mark->kind != TOUCH_KEPT || row_prev(row)))
+	if (mark && mark->kind == TOUCH_SELECTED)
+		return row->main == s->touch.rows->row->main ? STYLE_ACCENT : usual;
+	if (mark && (s->subject == SUBJECT_STORE || s->is_free_play) &&
+	    mark->kind != TOUCH_REMOVED && mark->kind == s->touch.rows->kind &&
+	    (mark->kind != TOUCH_KEPT || row_prev(row)))
 		return STYLE_ACCENT;
-	return is_current ? STYLE_VALUE : STYLE_OLD_VALUE;
+	return usual;
 }
 
-/* "[v1, lease 1"; "…v1" if it was written before the columns that are shown. */
-static void draw_bar_text(struct canvas *c, struct rect r, enum style st, const struct row *row,
-			  bool is_older, bool with_fields)
+/* "[v1, lease 1"; "…v1" if it was written before the column in which the bar begins.  Returns the
+ * column after the text. */
+static int draw_bar_text(const struct scene *s, struct canvas *c, struct rect r, enum style st,
+			 const struct row *row)
 {
-	int end = r.x + r.w, x = canvas_puts(c, r.x, r.y, st,
-					     !is_older	? "["
-					     : c->ascii ? "<"
-							: "…");
-	struct buf more = {0};
+	const char *older = c->ascii ? "<" : "…";
+	bool begins_here = sheet_column_of(&s->l.log, sheet_revision_entry(s, row->main)) >= 0;
+	int end = r.x + r.w, x = canvas_puts(c, r.x, r.y, st, begins_here ? "[" : older);
+	struct buf lease = {0};
 
-	x = draw_value(c, x, r.y, end - x, st, row);
-	if (with_fields) {
-		buf_printf(&more, " (%" PRId64 ",%u) ", row->main, row_sub(row));
-		store_put_fields(&more, row);
+	x = row_value(row).n ? draw_value(c, x, r.y, end - x, st, row)
+			     : canvas_puts(c, x, r.y, st, "\"\"");
+	if (row_lease(row)) {
+		buf_puts(&lease, ", lease ");
+		put_lease_id(&lease, row_lease(row));
 	}
-	bool is_whole = with_fields && x + (int)more.n <= end;
-
-	if (with_fields && !is_whole)
-		more.p[more.n = strcspn(more.p, ")") + 1] = 0;
-	if (!is_whole && row_lease(row)) {
-		buf_puts(&more, ", lease ");
-		put_lease_id(&more, row_lease(row));
-	}
-	if (x + (int)more.n <= end)
-		canvas_puts(c, x, r.y, st, buf_str(&more));
-	buf_free(&more);
+	if (x + (int)lease.n <= end)
+		x = canvas_puts(c, x, r.y, st, buf_str(&lease));
+	buf_free(&lease);
+	return x;
 }
 
 static void draw_tombstone(const struct scene *s, struct canvas *c, struct rect r,
@@ -94,7 +97,7 @@ static int grown_width(const struct scene *s, const struct row *row, int width)
 }
 
 void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
-		     bool with_fields)
+		     bool is_thin)
 {
 	const struct row *row = newest;
 	int end = right_edge(c), left = s->l.log.x[0];
@@ -107,6 +110,7 @@ void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struc
 		if (x == REVISION_IS_NEWER || bar.w <= 0)
 			continue;
 		end = bar.x - 1;
+		select_entry_on_click(s, bar, row);
 		if (row_is_tombstone(row)) {
 			draw_tombstone(s, c, bar, row);
 			continue;
@@ -116,11 +120,19 @@ void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struc
 		    canvas_clip(c, (struct rect){bar.x, y, grown_width(s, row, bar.w + 1), 1});
 
 		canvas_fill(c, bar, st, ' ');
-		draw_bar_text(c, bar, st, row, x < 0, with_fields && row == newest);
+		int line = draw_bar_text(s, c, bar, st, row) + 1;
+
+		if (is_thin && (st == STYLE_VALUE || st == STYLE_OLD_VALUE))
+			canvas_fill(c, (struct rect){line, y, bar.x + bar.w - line, 1}, STYLE_RULE,
+				    st == STYLE_VALUE ? GLYPH_HEAVY_RULE : GLYPH_RULE);
 		if (bar.x + bar.w == right_edge(c))
-			canvas_puts(c, right_edge(c), y, STYLE_RULE, "►");
+			canvas_puts(c, right_edge(c), y, STYLE_RULE,
+				    row == newest || c->ascii ? "►" : "…");
 		canvas_clip(c, before);
 	}
+	if (end == right_edge(c) && sheet_revision_x(s, newest->main) == REVISION_IS_NEWER &&
+	    !s->v->moving)
+		canvas_puts_right(c, end + 1, y, STYLE_HINT, "written later ►");
 }
 
 /* --- markers */
@@ -131,11 +143,14 @@ static void mark_cell(struct canvas *c, int x, int y, uint32_t glyph, enum style
 	if (x < 1 || x + 1 >= c->columns)
 		return;
 	const struct cell *cell = canvas_at(c, x, y);
+	bool is_line = cell->code == GLYPH_RULE || cell->code == GLYPH_HEAVY_RULE;
 	bool is_bare = cell->style == STYLE_NORMAL;
 	bool after_text = cell[-1].code != ' ' && cell[-1].code != GLYPH_SHADE;
 
-	if ((cell->code == ' ' || cell->code == GLYPH_SHADE) &&
-	    (is_bare || !after_text || cell[1].code == ' ' || cell[1].code == GLYPH_SHADE))
+	if (is_line && cell->style == STYLE_RULE && glyph != GLYPH_SHADE)
+		canvas_fill(c, (struct rect){x, y, 1, 1}, on_blank, glyph);
+	else if ((cell->code == ' ' || cell->code == GLYPH_SHADE) &&
+		 (is_bare || !after_text || cell[1].code == ' ' || cell[1].code == GLYPH_SHADE))
 		canvas_fill(c, (struct rect){x, y, 1, 1},
 			    is_bare ? on_blank : (enum style)cell->style, glyph);
 }

@@ -9,10 +9,10 @@
 
 #include "tui/layout/scene.h"
 
-/* Draws the values of a key in row y, given its newest row.  with_fields: the newest bar also has the
- * row's create and mod revisions and its version, if they fit. */
+/* Draws the values of a key in row y, given its newest row.  is_thin: a bar without the accent is a line
+ * after its text, so that bars in neighbouring rows stay apart. */
 void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
-		     bool with_fields);
+		     bool is_thin);
 /* Is there a read or a compaction to label? */
 bool store_has_marker(const struct scene *s);
 /* Draws the step's read and the last compaction across the bars in `keys`, without covering their

@@ -84,10 +84,9 @@ static void draw_client(const struct store_client *client, const struct scene *s
 		canvas_printf(c, x, y, STYLE_NORMAL, "read mod %" PRId64, read);
 		canvas_puts(c, from, y, STYLE_NORMAL, arrow_up(c));
 	}
-	if (client->entry < h->first || client->entry > h->last || !client->entry)
+	if (sheet_column_of(h, client->entry) < 0)
 		return;
-	struct rect cell = {sheet_cell_x(h, client->entry), y, sheet_cell_width(h, client->entry),
-			    1};
+	struct rect cell = sheet_cell(h, sheet_column_of(h, client->entry), y);
 	bool is_new = scene_is_new(s, client->event);
 	enum style won = is_new ? STYLE_ACCENT : STYLE_EVENT,
 		   lost = is_new ? STYLE_ERROR : STYLE_ERROR_TEXT;
@@ -95,6 +94,8 @@ static void draw_client(const struct store_client *client, const struct scene *s
 	if (read)
 		canvas_fill(c, (struct rect){from + 1, y, cell.x - from - 1, 1}, STYLE_RULE,
 			    GLYPH_RULE);
+	select_on_click(s, cell,
+			(struct selection){.kind = SELECT_ENTRY, .id = (int64_t)client->entry});
 	sheet_put_cell(c, cell, true, client->succeeded ? "SUCCESS" : "FAILURE",
 		       client->succeeded ? won : lost);
 }

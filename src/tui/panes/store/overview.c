@@ -20,7 +20,7 @@
 
 /* The heights of the pane's parts, from top to bottom. */
 struct store_shares {
-	int axis, keys, spacing, marker, clients, remark, table;
+	int axis, keys, spacing, also, marker, clients, remark, table;
 };
 
 struct overview {
@@ -49,15 +49,84 @@ static void grow(int *part, int rows, int *left)
 	*left -= more;
 }
 
-/* The table has a heading, unless it is a single row.  A demo keeps the rows of keys that are yet to
- * come, so that its table stays in place. */
-static struct store_shares share_rows(const struct overview *o, int left, int lost)
+/* The rows that the table could list. */
+static int count_rows(const struct scene *s, int lost)
+{
+	uint64_t stored = mvcc_row_count(store_of(s)) + s->touch.removed;
+
+	if (s->selection.kind && s->touch.nrows)
+		return (int)s->touch.nrows;
+	return (stored < STORE_ROWS_MAX ? (int)stored : STORE_ROWS_MAX) + lost;
+}
+
+/* The table has a heading, unless it is a single row. */
+static int table_height(int rows)
+{
+	return rows + (rows > 1);
+}
+
+/* A selected key or lease shows its newest rows; anything else only has a line for them. */
+static int marked_table_height(const struct scene *s)
+{
+	enum { OWN_ROWS = 3 };
+	bool has_history = s->selection.kind == SELECT_KEY || s->selection.kind == SELECT_LEASE;
+
+	return table_height(min_int((int)s->touch.nrows, has_history ? OWN_ROWS : 1));
+}
+
+static bool is_in_order_of_free_play(const struct scene *s)
+{
+	return s->is_free_play || s->selection.kind;
+}
+
+/* What the selection touches comes first, then each other key, then the rest. */
+static struct store_shares share_in_free_play(const struct overview *o, int left, int lost)
 {
 	const struct scene *s = o->s;
-	int stored =
-	    (int)(mvcc_row_count(store_of(s)) < STORE_ROWS_MAX ? mvcc_row_count(store_of(s))
-							       : STORE_ROWS_MAX);
-	int used = (int)s->touch.nrows + lost, all = stored + (int)s->touch.removed + lost;
+	int all = count_rows(s, lost), marked = max_int(o->keys.marked, 1);
+	struct store_shares h = {0};
+
+	grow(&h.keys, 1, &left);
+	grow(&h.remark, remark_of(s)[0] != 0, &left);
+	grow(&h.table, s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN, &left);
+	grow(&h.keys, marked, &left);
+	grow(&h.table, marked_table_height(s), &left);
+	grow(&h.also, o->keys.hidden || o->keys.n > h.keys + left, &left);
+	grow(&h.keys, o->keys.n, &left);
+	grow(&h.marker, store_has_marker(s), &left);
+	grow(&h.clients, o->clients.n, &left);
+	if (left > 1 || (left && h.table > 1) || all == 1)
+		grow(&h.table, all ? min_int(max_int((int)s->touch.nrows + lost, 2), all) + 1 : 0,
+		     &left);
+	grow(&h.axis, 1, &left);
+	grow(&h.table, all ? all + 1 : 0, &left);
+	return h;
+}
+
+struct row_claim store_overview_claim(const struct scene *s)
+{
+	enum { AXIS = 1, ROWS_TO_NAME_THE_REST = 1, TABLE_ROWS_MOST = 8 };
+	struct store_clients clients;
+	struct store_rows keys;
+
+	store_rows_select_keys(&keys, s, STORE_ROWS_MAX, 0);
+	store_clients_read(&clients, s);
+	int notes = store_gauge_count(s) + (remark_of(s)[0] != 0), table = marked_table_height(s);
+	int rows = max_int(min_int(count_rows(s, 0), TABLE_ROWS_MOST), (int)s->touch.nrows);
+	int all = notes + max_int(keys.n, 1) + (keys.hidden > 0);
+
+	return (struct row_claim){
+	    notes + max_int(keys.marked + (keys.n > keys.marked ? ROWS_TO_NAME_THE_REST : 0), 1) +
+		table,
+	    all + max_int(table, 1), all + AXIS + !remark_of(s)[0] + clients.n + rows + 1, 0};
+}
+
+/* A demo keeps the rows of keys that are yet to
+ * come, so that its table stays in place. */
+static struct store_shares share_in_script(const struct overview *o, int left, int lost)
+{
+	const struct scene *s = o->s;
+	int used = (int)s->touch.nrows + lost, all = count_rows(s, lost);
 	int keys = max_int(o->keys.n, 1), height = left;
 	bool has_note = used && (s->touch.rows->kind != TOUCH_WRITTEN || s->touch.late_row);
 	struct store_shares h = {0};
@@ -113,6 +182,23 @@ static bool is_in_table(const struct overview *o, const struct row *row)
 	return false;
 }
 
+/* Names the keys other than the first `shown`, which are sorted. */
+static void draw_also(const struct overview *o, int shown, int y)
+{
+	uint64_t hidden = o->keys.hidden + (uint64_t)(o->keys.n - shown);
+	struct also_row also = also_begin(o->s, o->c, y, (size_t)hidden);
+	const struct row *row;
+
+	for (uint64_t rank = 0; also.left && (row = scene_key_at(o->s, rank)); rank++) {
+		struct selection key = {.kind = SELECT_KEY, .key = row_key(row)};
+
+		if (!bsearch(&row, o->keys.v, (size_t)shown, sizeof *o->keys.v, by_key) &&
+		    !also_name(&also, key, key.key))
+			break;
+	}
+	also_end(&also, &store_pane);
+}
+
 /* Returns the row after them. */
 static int draw_keys(struct overview *o, int y)
 {
@@ -128,15 +214,20 @@ static int draw_keys(struct overview *o, int y)
 	for (int i = 0; i < n; i++, y += pitch) {
 		const struct row *row = o->keys.v[i];
 
+		draw_selectable(s, o->c, (struct rect){0, y, o->c->columns, 1},
+				(struct selection){.kind = SELECT_KEY, .key = row_key(row)},
+				marks_key(s, row_key(row)));
 		draw_key_name(o->c, 1, y, width, STYLE_NORMAL, store_rows_key(&o->keys, row));
 		draw_generations(s, o->c, (struct rect){width + 2, y, end - width - 2, 1}, row);
-		row = store_newest_of_key(s, row);
-		draw_value_bars(s, o->c, y, row, !is_in_table(o, row));
+		draw_value_bars(s, o->c, y, store_newest_of_key(s, row),
+				n > 1 && is_in_order_of_free_play(s));
 	}
 	if (!n)
 		canvas_puts(o->c, 1, all.y, STYLE_HINT, "no keys");
 	draw_store_markers(s, o->c, all, o->h.marker ? all.y + all.h : -1);
-	return all.y + all.h + o->h.marker;
+	if (o->h.also)
+		draw_also(o, n, all.y + all.h + o->h.marker);
+	return all.y + all.h + o->h.marker + o->h.also;
 }
 
 /* ---- the table ---- */
@@ -163,6 +254,26 @@ static void draw_mark(struct overview *o, int x, int y, const struct touched_row
 	buf_free(&note);
 }
 
+/* After a single row, as many as fit of the others that the step touched: "also (9,0)". */
+static void draw_other_marked_rows(const struct overview *o, int x, int y, const struct row *drawn)
+{
+	const struct touch *t = &o->s->touch;
+	struct buf text = {0};
+
+	for (size_t i = t->nrows; i-- > 0;) {
+		const struct row *row = t->rows[i].row;
+
+		if (row != drawn && t->rows[i].kind != TOUCH_KEPT &&
+		    (t->rows[i].kind == t->rows->kind || t->rows[i].kind == TOUCH_PREVIOUS))
+			buf_printf(&text, "%s (%" PRId64 ",%u)%s", text.n ? "" : "also", row->main,
+				   row_sub(row),
+				   t->rows[i].kind == TOUCH_PREVIOUS ? " --prev-kv" : "");
+	}
+	if (x + (int)text.n <= o->c->columns)
+		canvas_puts(o->c, x, y, STYLE_HINT, buf_str(&text));
+	buf_free(&text);
+}
+
 /* "(3,0) web-1 create 2 mod 3 version 2 lease 1" */
 static void draw_single_row(const struct overview *o, int x, int y, const struct row *row)
 {
@@ -170,15 +281,17 @@ static void draw_single_row(const struct overview *o, int x, int y, const struct
 	struct buf fields = {0};
 
 	store_put_fields(&fields, row);
-	if (x > 2 &&
-	    (!store_row_mark(o->s, row) || store_row_mark(o->s, row)->kind == TOUCH_WRITTEN))
+	if (x > 2 && (!store_row_mark(o->s, row) ||
+		      store_row_mark(o->s, row)->kind == TOUCH_WRITTEN || o->s->selection.kind))
 		canvas_puts(o->c, 1, y, STYLE_HINT, "bbolt");
 	x = canvas_printf(o->c, x, y, st, "(%" PRId64 ",%u) ", row->main, row_sub(row));
 	if (o->keys.n > 1)
 		x = draw_key_name(o->c, x, y, o->c->columns - x - (int)fields.n - 1, st,
 				  store_rows_key(&o->rows, row)) +
 		    1;
-	draw_bytes(o->c, x, y, o->c->columns - x, st, buf_bytes(&fields), false);
+	x = draw_bytes(o->c, x, y, o->c->columns - x, st, buf_bytes(&fields), false);
+	select_entry_on_click(o->s, (struct rect){0, y, o->c->columns, 1}, row);
+	draw_other_marked_rows(o, x + 2, y, row);
 	buf_free(&fields);
 }
 
@@ -190,7 +303,7 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 	struct store_rows rows;
 	struct buf text = {0};
 
-	if (all <= shown)
+	if (all <= shown || o->s->selection.kind)
 		return;
 	store_rows_select(&rows, o->s, o->rows.n + columns, BYTES(""));
 	buf_puts(&text, "also");
@@ -277,7 +390,7 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 	int room = title_room(o->s, o->c, pane, buf_str(&left));
 	uint64_t hidden = o->keys.hidden + (uint64_t)max_int(o->keys.n - o->h.keys, 0);
 
-	if (hidden)
+	if (hidden && !o->h.also)
 		title_add(&right, room, "%" PRIu64 " more%s", hidden,
 			  o->overflow.n || room < 16 ? ""
 			  : hidden == 1		     ? " key"
@@ -291,6 +404,8 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 	if (part.n && !title_add(&right, room, "keys in %s", part.p) &&
 	    !title_add(&right, room, "in %s", part.p))
 		title_add(&right, room, "in ../%s", key_last_part(buf_bytes(&part)).p);
+	if (!o->h.axis && o->keys.n && o->s->is_free_play)
+		title_add(&right, room, "keyIndex in { }");
 	draw_title(o->s, o->c, pane, r.x, r.w, buf_str(&left), buf_str(&right));
 	if (has_note && o->s->touch.rejected && !o->h.remark)
 		canvas_restyle(o->c,
@@ -309,7 +424,8 @@ static void select_rows(struct overview *o, int height)
 	store_rows_select_keys(&o->keys, o->s, height, o->s->l.log.x[0] / 3);
 	store_clients_read(&o->clients, o->s);
 	add_lost_rows(o, &lost, STORE_ROWS_MAX);
-	o->h = share_rows(o, height, lost.n);
+	o->h = is_in_order_of_free_play(o->s) ? share_in_free_play(o, height, lost.n)
+					      : share_in_script(o, height, lost.n);
 
 	int most = min_int(o->h.table - (o->h.table > 1), STORE_ROWS_MAX);
 
@@ -341,8 +457,12 @@ void store_draw_overview(const struct scene *s, struct canvas *c, const struct p
 	else
 		buf_puts(&o.overflow, remark_of(s));
 	draw_table(&o, y);
-	if (!o.overflow.n && s->touch.nrows && !o.rows.n && s->touch.rows->kind != TOUCH_REPLAYED)
+	if (!o.overflow.n && s->touch.nrows && !o.rows.n && s->touch.rows->kind != TOUCH_REPLAYED &&
+	    !s->selection.kind) {
+		buf_printf(&o.overflow, "(%" PRId64 ",%u) ", s->touch.rows->row->main,
+			   row_sub(s->touch.rows->row));
 		touch_put_note(&o.overflow, &s->touch, s->touch.rows, false);
+	}
 	canvas_clip(c, before);
 	draw_overview_title(&o, pane, r);
 	buf_free(&o.overflow);

@@ -5,6 +5,7 @@
 #include "kube/components/view.h"
 #include "kube/object/object.h"
 #include "session/script/player/view.h"
+#include "tui/diagrams/sheet.h"
 #include "tui/layout/columns.h"
 #include "tui/model/observation.h"
 #include "tui/panes/store/store.h"
@@ -56,17 +57,21 @@ static bool is_plainly_kept(const struct touched_row *mark)
 	return mark->kind == TOUCH_KEPT && !row_prev(mark->row);
 }
 
+/* With Kubernetes a step writes many rows that are not shown. */
+static bool is_shown_for_its_mark(const struct scene *s, const struct touched_row *mark)
+{
+	return !is_plainly_kept(mark) &&
+	       (mark->kind == TOUCH_READ || mark->kind == TOUCH_SELECTED ||
+		is_relevant(s, mark->row));
+}
+
 static void select_touched(struct store_rows *rows, const struct scene *s, int most)
 {
 	const struct touch *t = &s->touch;
 
-	for (size_t i = 0; i < t->nrows && rows->n < most; i++) {
-		const struct touched_row *mark = &t->rows[i];
-
-		if (!is_plainly_kept(mark) &&
-		    (mark->kind == TOUCH_READ || is_relevant(s, mark->row)))
-			insert(rows, mark->row);
-	}
+	for (size_t i = 0; i < t->nrows && rows->n < most; i++)
+		if (is_shown_for_its_mark(s, &t->rows[i]))
+			insert(rows, t->rows[i].row);
 }
 
 static void select_newest(struct store_rows *rows, const struct scene *s, int most)
@@ -101,9 +106,11 @@ void store_rows_select(struct store_rows *rows, const struct scene *s, int most,
 	*rows = (struct store_rows){0};
 	most = min_int(most, STORE_ROWS_MAX);
 	select_touched(rows, s, most);
-	if (s->subject == SUBJECT_LEASE && !s->kube && rows->n)
+	if (s->subject == SUBJECT_LEASE && s->outline.is_script && !s->kube && !s->selection.kind &&
+	    rows->n)
 		select_leased(rows, s, most);
-	select_newest(rows, s, most);
+	if (!s->selection.kind || !rows->n)
+		select_newest(rows, s, most);
 	for (int i = 0; i < rows->n; i++)
 		if (!bytes_starts(row_key(rows->v[i]), prefix))
 			prefix = BYTES("");
@@ -136,6 +143,19 @@ static void add_probed_keys(struct store_rows *keys, const struct scene *s, int 
 	command_line_free(&l);
 }
 
+/* The nearest first, so that the arrows scroll the list. */
+static void add_neighbours(struct store_rows *keys, const struct scene *s, int most)
+{
+	uint64_t rank = scene_key_rank(s, s->selection.key);
+
+	for (uint64_t distance = 1; distance < STORE_ROWS_MAX; distance++) {
+		if (keys->n < most && scene_key_at(s, rank + distance))
+			add_key(keys, scene_key_at(s, rank + distance));
+		if (keys->n < most && distance <= rank)
+			add_key(keys, scene_key_at(s, rank - distance));
+	}
+}
+
 void store_rows_select_keys(struct store_rows *keys, const struct scene *s, int most,
 			    int key_columns)
 {
@@ -147,13 +167,17 @@ void store_rows_select_keys(struct store_rows *keys, const struct scene *s, int 
 	*keys = (struct store_rows){0};
 	most = min_int(most, STORE_ROWS_MAX);
 	for (size_t i = 0; i < t->nrows && keys->n < most; i++)
-		if (!is_plainly_kept(&t->rows[i]) &&
-		    (t->rows[i].kind == TOUCH_READ || is_relevant(s, t->rows[i].row)))
+		if (is_shown_for_its_mark(s, &t->rows[i]))
 			add_key(keys, t->rows[i].row);
+	keys->marked = keys->n;
+	if (s->selection.kind == SELECT_KEY)
+		add_neighbours(keys, s, most);
 	add_probed_keys(keys, s, most);
 	for (uint64_t i = count; i > 0 && count - i < ROWS_READ && keys->n < most; i--)
 		if (is_relevant(s, mvcc_row(store, i - 1)))
 			add_key(keys, mvcc_row(store, i - 1));
+	for (uint64_t i = 0; !s->kube && i < indexed && keys->n < most; i++) /* written long ago */
+		add_key(keys, scene_key_at(s, i));
 	keys->hidden = indexed > (uint64_t)keys->n ? indexed - (uint64_t)keys->n : 0;
 	keys->prefix = common_prefix(keys, key_columns);
 }
@@ -191,6 +215,17 @@ struct bytes store_rows_key(const struct store_rows *rows, const struct row *row
 	struct bytes key = row_key(row);
 
 	return (struct bytes){key.p + rows->prefix.n, key.n - rows->prefix.n};
+}
+
+void select_entry_on_click(const struct scene *s, struct rect r, const struct row *row)
+{
+	uint64_t index = s->spots ? sheet_revision_entry(s, row->main) : 0;
+
+	if (entry_at(s->w, index))
+		select_on_click(s, r,
+				(struct selection){.kind = SELECT_ENTRY, .id = (int64_t)index});
+	else
+		select_on_click(s, r, (struct selection){.kind = SELECT_KEY, .key = row_key(row)});
 }
 
 const struct touched_row *store_row_mark(const struct scene *s, const struct row *row)
@@ -350,7 +385,11 @@ void store_rows_draw(const struct store_rows *rows, const struct scene *s, struc
 	table_draw_headings(&t, c, r.y);
 	if (observation_of(s->w))
 		canvas_puts(c, r.x, r.y, STYLE_HINT, "rev  ");
-	for (int i = 0; i < rows->n; i++)
+	for (int i = 0; i < rows->n; i++) {
 		table_draw_row(&t, c, r.y + 1 + i, i);
+		if (!observation_of(s->w))
+			select_entry_on_click(s, (struct rect){r.x, r.y + 1 + i, r.w, 1},
+					      rows->v[i]);
+	}
 	table_free(&t);
 }

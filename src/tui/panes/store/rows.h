@@ -9,6 +9,7 @@ enum { STORE_ROWS_MAX = 64 };
 struct store_rows {
 	const struct row *v[STORE_ROWS_MAX]; /* in order of revision */
 	int n;
+	int marked;	     /* so many of the first keys are touched (store_rows_select_keys) */
 	int lost;	     /* so many at the end are not in the store: a restore lost them */
 	uint64_t hidden;     /* keys that store_rows_select_keys has left out */
 	struct bytes prefix; /* common to their keys and left out; ends with a slash, or is empty */
@@ -31,6 +32,8 @@ struct bytes store_rows_key(const struct store_rows *rows, const struct row *row
 /* Draws the column heads in the first row of r and the rows below them. */
 void store_rows_draw(const struct store_rows *rows, const struct scene *s, struct canvas *c,
 		     struct rect r);
+/* Makes a click in r select the entry that wrote the row, or its key if the entry is not known. */
+void select_entry_on_click(const struct scene *s, struct rect r, const struct row *row);
 /* How the step touched a bbolt row; NULL if it did not, or the strip has not reached bbolt. */
 const struct touched_row *store_row_mark(const struct scene *s, const struct row *row);
 

@@ -1,0 +1,35 @@
+#include "session/script/player/origin.h"
+
+#include "session/script/player/state.h"
+
+static uint64_t counter_before(const struct input *in, enum origin_counter counter)
+{
+	if (counter == ORIGIN_EVENT)
+		return in->mark.events;
+	return counter == ORIGIN_COMMAND ? in->mark.commands : (uint64_t)in->mark.rev;
+}
+
+size_t player_find_origin(const struct player *p, struct origin_query query, size_t end)
+{
+	for (size_t i = end; i-- > 0;) {
+		const struct input *in = p->b->inputs.v[i];
+
+		if (in->kind != ITEM_COMMAND)
+			continue;
+		/* The mark of a new cluster is taken after its set-up. */
+		if (counter_before(in, query.counter) < query.value ||
+		    (in->new_world && !in->rewinds))
+			return i;
+	}
+	return NO_INPUT;
+}
+
+size_t player_step_of_input(const struct player *p, size_t i)
+{
+	return branch_step(p->b, (struct player_position){i + 1, 0});
+}
+
+int64_t player_input_ms(const struct player *p, size_t i)
+{
+	return p->b->inputs.v[i]->mark.ms;
+}

@@ -1,0 +1,74 @@
+#include "tui/model/entry.h"
+
+const struct entry *entry_at(const struct world *w, uint64_t index)
+{
+	const struct entry *found = NULL;
+
+	for (unsigned k = 0; k < w->nmembers; k++) {
+		const struct entry *e = server_entry(w->members[k], index);
+
+		if (e && index <= server_committed(w->members[k]))
+			return e;
+		if (e && (!found || e->term > found->term))
+			found = e;
+	}
+	return found;
+}
+
+const struct request *entry_request(const struct entry *e)
+{
+	return e && e->payload ? e->payload->req : NULL;
+}
+
+const char *entry_kind(const struct entry *e)
+{
+	static const struct {
+		uint8_t kind;
+		const char *name;
+	} names[] = {
+	    {REQ_PUT, "put"},
+	    {REQ_DELETE_RANGE, "del"},
+	    {REQ_TXN, "txn"},
+	    {REQ_COMPACTION, "compact"},
+	    {REQ_LEASE_GRANT, "grant"},
+	    {REQ_LEASE_REVOKE, "revoke"},
+	    {REQ_LEASE_CHECKPOINT, "checkpoint"},
+	    {REQ_ALARM_LIST, "alarm"},
+	    {REQ_ALARM_ACTIVATE, "alarm"},
+	    {REQ_ALARM_DEACTIVATE, "alarm"},
+	    {REQ_PUBLISH, "publish"},
+	    {REQ_CLUSTER_VERSION, "version"},
+	};
+	const struct request *q = entry_request(e);
+
+	for (size_t i = 0; q && i < sizeof names / sizeof *names; i++)
+		if (names[i].kind == q->kind)
+			return names[i].name;
+	if (e->type != ENTRY_NORMAL)
+		return "member";
+	return !q ? "empty" : request_is_auth(q) ? "auth" : "other";
+}
+
+static bool has_entry(const struct member *m, const struct entry *e)
+{
+	const struct entry *own = server_entry(m, e->index);
+
+	return m->condition != MEMBER_REMOVED && own && own->term == e->term;
+}
+
+unsigned entry_disks(const struct world *w, const struct entry *e)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		n += has_entry(w->members[i], e) && e->index <= w->members[i]->wal.durable;
+	return n;
+}
+
+bool entry_is_committed(const struct world *w, const struct entry *e)
+{
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (has_entry(w->members[i], e) && e->index <= server_committed(w->members[i]))
+			return true;
+	return false;
+}

@@ -1,0 +1,17 @@
+/* A log entry as the members hold it together. */
+#ifndef TUI_MODEL_ENTRY_H
+#define TUI_MODEL_ENTRY_H
+
+#include "sim/cluster/world.h"
+
+/* The committed entry at that index, else the one of the highest term; NULL if no log has one. */
+const struct entry *entry_at(const struct world *w, uint64_t index);
+/* NULL if e is NULL or holds no request. */
+const struct request *entry_request(const struct entry *e);
+/* "put", "grant", "empty" ...; static. */
+const char *entry_kind(const struct entry *e);
+/* The members that have this very entry on disk. */
+unsigned entry_disks(const struct world *w, const struct entry *e);
+bool entry_is_committed(const struct world *w, const struct entry *e);
+
+#endif

@@ -1,0 +1,81 @@
+/* The selection: one entry, member, watcher, lease or key, which every pane shows.
+ *
+ * After a command it is what the command changed (touch.h).  The user can select something else, until
+ * the player moves.  This file reads what a selection concerns; it changes nothing.
+ */
+#ifndef TUI_MODEL_SELECTION_H
+#define TUI_MODEL_SELECTION_H
+
+#include "session/script/player/origin.h"
+#include "tui/model/touch.h"
+
+/* From SELECT_MEMBER on, in the order of the rows on the screen. */
+enum selection_kind {
+	SELECT_NONE,
+	SELECT_ENTRY,
+	SELECT_MEMBER,
+	SELECT_WATCHER,
+	SELECT_LEASE,
+	SELECT_KEY
+};
+
+/* Owns nothing. */
+struct selection {
+	enum selection_kind kind;
+	int64_t id; /* the log index, or the number of the member, watcher or lease */
+	struct bytes key;
+};
+
+/* A selection that outlives the simulation's memory.  Zeroed it is SELECT_NONE; free `key`. */
+struct kept_selection {
+	enum selection_kind kind;
+	int64_t id;
+	struct buf key;
+};
+
+void selection_keep(struct kept_selection *kept, struct selection chosen);
+/* Valid until `kept` changes. */
+struct selection selection_kept(const struct kept_selection *kept);
+bool selection_equals(struct selection a, struct selection b);
+
+/* Reads "entry 6", "member S2", "watcher w1", "lease 1f" or "key /a"; the key points into the text.
+ * Returns SELECT_NONE if the first word is another one, and an id of 0 for an invalid number. */
+struct selection selection_parse(struct bytes text);
+/* Appends its name in that form, safe for a terminal. */
+void selection_put_name(struct buf *out, struct selection chosen);
+/* A static error message for a selection that does not exist, or with SELECT_NONE has no valid form. */
+const char *selection_missing_text(enum selection_kind kind);
+/* A lease still exists for this purpose while the history has its end.  Keys are those of `store`. */
+bool selection_exists(struct selection chosen, struct player *p, const struct mvcc *store);
+
+/* Replaces what the step touched by what the selection concerns: its bbolt rows, newest first, its
+ * log entries and its lease.  The selection must exist. */
+void selection_touch(struct touch *t, struct selection chosen, struct player *p,
+		     const struct mvcc *store);
+
+enum { SELECTION_INPUTS_MAX = 8 };
+/* Finds the commands that made the newest of those entries, and the one that started a selected
+ * watcher.  Returns their number; the newest comes first. */
+size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection chosen,
+			const struct touch *t, struct player *p);
+/* The input during which an entry was applied, a key last written, a lease granted or a watcher
+ * started; NO_INPUT if that is not known. */
+size_t selection_step_input(struct selection chosen, const struct touch *t, struct player *p);
+
+enum delivery_state {
+	DELIVERY_UNWANTED,  /* the watcher's range or filters exclude the row */
+	DELIVERY_TOO_EARLY, /* the row is older than the watch */
+	DELIVERY_FORGOTTEN, /* the player keeps only a watcher's last events */
+	DELIVERY_MISSING,
+	DELIVERY_REPLAYED,
+	DELIVERY_DONE
+};
+static inline bool delivery_is_done(enum delivery_state state)
+{
+	return state == DELIVERY_DONE || state == DELIVERY_REPLAYED;
+}
+/* Whether the watcher has received the event of a row. */
+enum delivery_state delivery_of(struct player *p, const struct watch_client *k,
+				const struct row *row);
+
+#endif

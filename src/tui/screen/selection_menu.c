@@ -1,0 +1,68 @@
+/* Draws the commands that the selection offers (offers.h) in a box above the prompt. */
+#include "tui/layout/card.h"
+#include "tui/screen/offers.h"
+#include "tui/screen/screen.h"
+
+enum { LINE_X = 4, GAP = 2, RIGHT_EDGE = 2 };
+
+static void draw_box(const struct scene *s, struct canvas *c, struct rect box)
+{
+	struct buf name = {0};
+
+	canvas_fill(c, box, STYLE_NORMAL, ' ');
+	draw_frame(c, box, STYLE_ACCENT_TEXT);
+	spots_add(s->spots, box, "%s", "");
+	selection_put_name(&name, s->selection);
+	int x = canvas_puts(c, box.x + GAP, box.y, STYLE_TITLE, " ");
+	struct buf shown = {0};
+
+	canvas_shorten(c, &shown, buf_bytes(&name), box.w - LINE_X - RIGHT_EDGE, false);
+	canvas_printf(c, x, box.y, STYLE_TITLE, "%s ", buf_str(&shown));
+	buf_free(&shown);
+	buf_free(&name);
+}
+
+/* Its line is ASCII. */
+static void draw_offer(struct canvas *c, struct rect row, int line_columns,
+		       const struct offer *offer)
+{
+	struct rect before = canvas_clip(c, row);
+	struct buf line = {0};
+
+	canvas_shorten(c, &line, buf_bytes(&offer->line), line_columns, false);
+	canvas_puts(c, LINE_X, row.y, STYLE_KEY, buf_str(&line));
+	canvas_puts(c, LINE_X + line_columns + GAP, row.y, STYLE_HINT, offer->hint);
+	canvas_clip(c, before);
+	buf_free(&line);
+}
+
+void draw_selection_menu(const struct scene *s, struct canvas *c)
+{
+	struct offers o;
+	int lines = 0, hints = 0;
+
+	offers_read(&o, s);
+	for (size_t i = 0; i < o.n; i++) {
+		lines = max_int(lines, (int)o.v[i].line.n);
+		hints = max_int(hints, (int)strlen(o.v[i].hint));
+	}
+	int around = LINE_X + GAP + hints + RIGHT_EDGE, rows = (int)o.n + 2;
+
+	lines = min_int(lines, max_int(c->columns - around, c->columns * 2 / 3));
+	struct rect box = {0, max_int(s->l.prompt - rows, 0), min_int(lines + around, c->columns),
+			   rows};
+
+	if (o.n)
+		draw_box(s, c, box);
+	for (size_t i = 0; i < o.n; i++) {
+		struct rect row = {1, box.y + 1 + (int)i, box.w - 2, 1};
+
+		draw_offer(c, row, lines, &o.v[i]);
+		if (i + 1 == s->v->menu_line) {
+			canvas_puts(c, GAP, row.y, STYLE_SELECTED, ">");
+			canvas_restyle(c, row, STYLE_SELECTED, 0);
+		}
+		spots_add(s->spots, row, "menu %zu", i + 1);
+	}
+	offers_free(&o);
+}

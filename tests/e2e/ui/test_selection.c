@@ -1,0 +1,227 @@
+/* The selection, its menu and the running clock, on a pseudo-terminal. */
+#include "pty.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define LEFT "\033OD"
+#define DOWN "\033OB"
+#define PAGE_DOWN "\033[6~"
+
+static struct seen *start_with(int columns, int rows, const char *lines)
+{
+	struct seen *s = start(columns, rows, NULL);
+
+	sync_screen(s);
+	press(s, ":");
+	press(s, lines);
+	return s;
+}
+
+static const char session[] = "put /cfg/color red\rwatch /cfg/ --prefix\rlease grant 30\r"
+			      "put /svc/db x --lease=1\rwatch /svc/ --prefix\rput /cfg/color blue\r"
+			      "put /svc/db y --lease=1\rwait 35\r";
+
+static void every_pane_answers(void **state)
+{
+	struct seen *s = start_with(100, 30, session);
+
+	(void)state;
+	press(s, "\033");
+	press(s, "\t" LEFT);
+	assert_shows(s, "selected: entry 6");
+	assert_shows(s, "> put /svc/db y --lease=1");
+	assert_shows(s, "by entry 6 ► (5,0)");
+	assert_shows(s, "w2 got the event");
+	assert_shows(s, "clock 35 s");
+	click_on(s, "lease 1  ");
+	assert_shows(s, "selected: lease 1");
+	assert_shows(s, "[3 grant] [4 put  ]…[6 put  ] [7 revoke]");
+	assert_shows(s, "It expired at 30 s");
+	press(s, DOWN);
+	assert_shows(s, "selected: key /cfg/color");
+	assert_shows(s, "[2 put  ]…[5 put  ]");
+	assert_shows(s, "w1 got the event");
+	press(s, "\r");
+	assert_shows(s, "> goto 6");
+	press(s, "\r");
+	assert_shows(s, "clock 0 s");
+	assert_shows(s, "> put /cfg/color blue");
+	assert_false(shows(s, "selected:"));
+	stop(s);
+}
+
+static void escape_returns_to_the_usual_keys(void **state)
+{
+	struct seen *s = start_with(80, 24, "put a 1\rput a 2\r");
+	struct buf before = {0};
+
+	(void)state;
+	press(s, "\033");
+	buf_puts(&before, screen_text(s));
+	click_on(s, "[2 put");
+	assert_shows(s, "replaced at revision 3");
+	press(s, "\033");
+	assert_string_equal(screen_text(s), buf_str(&before));
+	press(s, LEFT);
+	assert_false(shows(s, "[3 put"));
+	buf_free(&before);
+	stop(s);
+}
+
+/* Two clicks at one place open the menu, even if the first has moved the thing. */
+static void choose(struct seen *s, const char *thing, const char *command)
+{
+	char keys[CLICK_KEYS];
+
+	keys_of_click(keys, s, 0, thing, 0);
+	press(s, keys);
+	press(s, keys);
+	click_on(s, command);
+}
+
+static void the_mouse_alone_injects_faults(void **state)
+{
+	struct seen *s = start_with(80, 24, "watch a\rlease grant 5\rput a 1 --lease=1\r");
+
+	(void)state;
+	choose(s, "w1 a", "drop w1");
+	assert_shows(s, "> drop w1");
+	assert_shows(s, "CUT");
+	choose(s, "lease 1  ", "wait 6");
+	assert_shows(s, "EXPIRED at 5 s");
+	choose(s, "S1 LEADER", "kill S1");
+	assert_shows(s, "S1 DOWN");
+	choose(s, "S1 DOWN", "restart S1");
+	assert_shows(s, "> restart S1");
+	stop(s);
+}
+
+static void the_menu_quotes_keys(void **state)
+{
+	static const char *const keys[] = {"'a b'", "-- -x", "'$HOME;\"`'", "\"\\x00\\xff\\n\""};
+	char line[64];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		snprintf(line, sizeof line, "put %s 1\r", keys[i]);
+		struct seen *s = start_with(100, 30, line);
+
+		choose(s, " {2}", "write a value");
+		press(s, "second\r");
+		choose(s, " {2 3}", "delete it");
+		assert_shows(s, "{2 3 4t}");
+		stop(s);
+	}
+}
+
+static void one_click_finds_the_writer_among_30_keys(void **state)
+{
+	struct seen *s = start_with(100, 30, "watch /k --prefix\r");
+	char line[32];
+
+	(void)state;
+	for (int i = 0; i < 39; i++) {
+		snprintf(line, sizeof line, "put /k%02d v%d\r", i % 30, i);
+		press(s, line);
+	}
+	press(s, "\033");
+	press(s, "4z" PAGE_DOWN);
+	click_on(s, "/k17");
+	press(s, "z");
+	assert_shows(s, "> put /k17 v17");
+	assert_shows(s, "w1 got the event");
+	press(s, "/k23\r");
+	assert_shows(s, "> put /k23 v23");
+	stop(s);
+}
+
+static void an_exercise_offers_only_what_it_allows(void **state)
+{
+	struct seen *s = start(100, 30, (const char *const[]){"demo", "e22", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":member list\r");
+	assert_shows(s, "127.0.0.1:42380"); /* the task stays */
+	click_on(s, "/config {2}");
+	press(s, "\r");
+	assert_shows(s, "details");
+	assert_false(shows(s, "del /config"));
+	stop(s);
+}
+
+static void a_quiz_hides_the_selection(void **state)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "2", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, " Q ");
+	assert_shows(s, "revision ?");
+	click_on(s, "[2 put");
+	assert_shows(s, "revision ?");
+	assert_false(shows(s, "selected:"));
+	stop(s);
+}
+
+static void await(struct seen *s, const char *text)
+{
+	for (int waited = 0; waited < PATIENCE_MS && !shows(s, text); waited += 50)
+		pump(s, 50);
+	assert_shows(s, text);
+}
+
+static int count_waits(const char *path)
+{
+	struct buf script = {0};
+	int waits = 0;
+
+	assert_int_equal(buf_read_file(&script, path), 0);
+	for (const char *at = buf_str(&script); (at = strstr(at, "\nwait ")); at++)
+		waits++;
+	buf_free(&script);
+	return waits;
+}
+
+static void the_clock_runs_and_is_recorded(void **state)
+{
+	struct seen *s = start_with(100, 30, "watch a\rlease grant 8\rput a 1 --lease=1\r");
+	char path[256], line[512];
+
+	(void)state;
+	press(s, "\033");
+	press(s, "+++a");
+	click_on(s, "w1 a");
+	await(s, "EXPIRED at 8 s");
+	assert_shows(s, "selected: watcher w1");
+	press(s, ":put b 2\r");
+	assert_shows(s, "playing");
+	await(s, "clock 2");
+	press(s, " ");
+	snprintf(path, sizeof path, "%s/clock.scope", state_dir);
+	snprintf(line, sizeof line, "save %s\r", path);
+	press(s, line);
+	stop(s);
+	assert_int_equal(count_waits(path), 2);
+	s = start(80, 24, (const char *const[]){"run", "--verify=all", path, NULL});
+	assert_int_equal(ended(s), 0);
+	stop(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(every_pane_answers),
+	    cmocka_unit_test(escape_returns_to_the_usual_keys),
+	    cmocka_unit_test(the_mouse_alone_injects_faults),
+	    cmocka_unit_test(the_menu_quotes_keys),
+	    cmocka_unit_test(one_click_finds_the_writer_among_30_keys),
+	    cmocka_unit_test(an_exercise_offers_only_what_it_allows),
+	    cmocka_unit_test(a_quiz_hides_the_selection),
+	    cmocka_unit_test(the_clock_runs_and_is_recorded),
+	};
+
+	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
+}
