@@ -43,7 +43,8 @@ static uint64_t link_setting(const struct world *w, enum active_kind kind, unsig
 		return w->cut[from][to];
 	if ((kind == ACTIVE_CLIENT_LINK) != (from == LINK_CLIENT || to == LINK_CLIENT))
 		return 0;
-	return (uint64_t)l->delay_max_ms << 24 | l->loss << 16 | l->duplicate << 8 | l->reorder;
+	return (uint64_t)l->delay_max_ms << 24 |
+	       (unsigned)(l->loss << 16 | l->duplicate << 8 | l->reorder);
 }
 
 static uint64_t setting_of(const struct world *w, struct active_fault f)
