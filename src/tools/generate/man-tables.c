@@ -120,6 +120,16 @@ static void put_flags(const struct command_row *row, const struct command_row *a
 	buf_free(&shared);
 }
 
+/* For the simulator's own commands, one plain argument only repeats the synopsis: "demo 1". */
+static bool example_adds_to_usage(const struct command_row *row)
+{
+	if (!bytes_starts(bytes_of(row->example), bytes_of(row->name)))
+		return true;
+	const char *arguments = row->example + strlen(row->name);
+
+	return *arguments && (!command_is_own(row) || strpbrk(arguments + 1, " ="));
+}
+
 /* `above` is the entry that precedes this one in its list, or NULL. */
 static void put_command(const struct command_row *row, const struct command_row *above,
 			bool is_brief)
@@ -140,7 +150,7 @@ static void put_command(const struct command_row *row, const struct command_row 
 	buf_free(&text);
 	if (row->nflags)
 		put_flags(row, above);
-	if (strcmp(row->example, row->name) != 0) {
+	if (example_adds_to_usage(row)) {
 		fputs(".Dl Example: ", stdout);
 		put_argument(row->example);
 		putchar('\n');
