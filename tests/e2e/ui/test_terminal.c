@@ -375,7 +375,7 @@ static void overlays_open_and_close(void **state)
 	press(s, "\033");
 	assert_shows(s, "S3 follower");
 	press(s, "d");
-	assert_shows(s, "a number opens a demo; or ↑ ↓ and ENTER");
+	assert_shows(s, "↑ ↓ and ENTER, or a demo's number");
 	press(s, "3");
 	assert_shows(s, "Demo 3 Compaction");
 	press(s, " "); /* else 4 would select Demo 34 */
@@ -538,7 +538,7 @@ static void demos_by_number(void **state)
 
 	(void)state;
 	sync_screen(s);
-	press(s, "d");
+	press(s, "d\t");
 	assert_shows(s, "19  Lost response               retrying a write that succeeded");
 	press(s, "1");
 	assert_shows(s, "1_  ENTER, or one more digit");
@@ -581,7 +581,7 @@ static void own_work_is_kept(void **state)
 	assert_shows(s, "/keep");
 	press(s, "d");
 	assert_shows(s, "Your commands are saved to a file first.");
-	press(s, "\r");
+	press(s, "\t\r");
 	assert_shows(s, "Demo 1 ");
 	assert_shows(s, "Your 2 commands are kept:");
 	stop(s);
