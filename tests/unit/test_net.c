@@ -306,7 +306,7 @@ static void silence_is_noticed(void **state)
 	talk_end(&k);
 }
 
-/* That takes only 6 s if a request is not acknowledged (conformance/clients, unlock-is-cut-off). */
+/* A request that is not acknowledged ends 6 s after its first retransmission. */
 static void an_unacknowledged_request_is_noticed_sooner(void **state)
 {
 	struct talk k = TALK("seed 1");
@@ -318,7 +318,7 @@ static void an_unacknowledged_request_is_noticed_sooner(void **state)
 	uint64_t read = ask_for(
 	    &k, (struct request){.kind = REQ_RANGE, .range = {.range = {.key = BYTES("a")}}}, 0,
 	    INT64_MAX);
-	wait_ms(&k, 5999);
+	wait_ms(&k, 6209);
 	assert_string_equal(outcome(&k, write), "...");
 	assert_string_equal(outcome(&k, read), "...");
 	wait_ms(&k, 1);

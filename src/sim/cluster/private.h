@@ -15,10 +15,12 @@ enum { KILL_WHEN_FOLLOWER = 100, KILL_WHEN_RESUMED };
 /* etcd's limit for reading from a peer and writing to it; a silent connection is lost then. */
 enum { NOTICE_MS = 5000 };
 
-/* When TCP next sends what was first lost at lost_ms: after 210 ms, and each pause is twice the last. */
+enum { RETRANSMIT_MS = 210 }; /* TCP's first timeout */
+
+/* When TCP next sends what was first lost at lost_ms: each pause is twice the last. */
 static inline int64_t link_resend_ms(const struct world *w, int64_t lost_ms)
 {
-	return w->now_ms + (w->now_ms - lost_ms) + 210;
+	return w->now_ms + (w->now_ms - lost_ms) + RETRANSMIT_MS;
 }
 
 /* How long TCP goes on sending on a link whose other direction is cut: its first retransmission
@@ -30,7 +32,8 @@ enum { STALL_MS = 300 };
 enum {
 	CLIENT_PING_MS = 10000,
 	CLIENT_ACK_MS = 6000,
-	CLIENT_NOTICE_MS = CLIENT_PING_MS + CLIENT_ACK_MS
+	CLIENT_NOTICE_MS = CLIENT_PING_MS + CLIENT_ACK_MS,
+	CLIENT_UNACKED_MS = RETRANSMIT_MS + CLIENT_ACK_MS /* Linux counts from the retransmission */
 };
 
 /* Its process runs. */

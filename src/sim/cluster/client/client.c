@@ -85,7 +85,7 @@ static void lose(struct world *w, struct call *c, const struct response *reply)
 		c->lost_ms = w->now_ms;
 		c->lost_life = world_member(w, c->at)->life;
 		set_limit(w, c, &c->gives_up_ms,
-			  w->now_ms + (reply ? CLIENT_NOTICE_MS : CLIENT_ACK_MS));
+			  w->now_ms + (reply ? CLIENT_NOTICE_MS : CLIENT_UNACKED_MS));
 		observe_fault(w, c->at, 0,
 			      (struct trace_fault){.kind = reply ? &lost_reply : &lost_request,
 						   .request_number = c->number});
@@ -339,8 +339,6 @@ void client_fail(struct world *w, struct call *c, enum error e, enum call_ending
 
 	c->ending = ending;
 	c->obstacle = call_obstacle(w, c);
-	if (!c->obstacle.kind && c->parked && c->lease_stream && c->at)
-		c->obstacle = member_obstacle(w, c->at, w->now_ms - c->start_ms);
 	*r = (struct response){.kind = c->req->kind, .error = e};
 	if (c->endpoint)
 		endpoint_cancel(w, c);

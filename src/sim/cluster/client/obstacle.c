@@ -295,6 +295,9 @@ struct obstacle call_obstacle(const struct world *w, const struct call *c)
 
 	if (c->replied || (c->gives_up_ms && c->lost_reply))
 		return of_link(w, c->at, LINK_CLIENT, waited_ms);
+	if (c->parked && c->lease_stream) /* a member also closes a stream that it cannot serve */
+		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms),
+				member_obstacle(w, c->at, waited_ms));
 	if (c->parked || c->under_way || c->gives_up_ms)
 		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms));
 	struct obstacle held = member_obstacle(w, c->at, waited_ms);

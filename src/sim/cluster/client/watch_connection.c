@@ -64,7 +64,7 @@ void watch_client_break(struct world *w, struct watch_client *c)
 void watch_client_lose_request(struct world *w, struct watch_client *c)
 {
 	watch_client_break(w, c);
-	close_by(w, c, w->now_ms + CLIENT_ACK_MS);
+	close_by(w, c, w->now_ms + CLIENT_UNACKED_MS);
 }
 
 void watch_client_is_alone(struct world *w, struct watch_client *c)
