@@ -94,7 +94,7 @@ static void resume_watcher_or_member(struct shell *s, struct job *j, const struc
 		return;
 	}
 	uint32_t watcher =
-	    command_arguments(s, j, p, 1, 1) ? command_watcher(s, j, p->args.v[0]) : 0;
+	    command_arguments(s, j, p, 1, 1) ? command_watcher_or_waiter(s, j, p->args.v[0]) : 0;
 
 	if (watcher)
 		sim_resume(s->w, watcher);

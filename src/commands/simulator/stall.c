@@ -14,13 +14,14 @@ static void stall_run(struct shell *s, struct job *j, const struct parsed *p)
 
 	if (!command_arguments(s, j, p, 1, 1))
 		return;
-	w = command_watcher(s, j, p->args.v[0]);
+	w = command_watcher_or_waiter(s, j, p->args.v[0]);
 	if (!w)
 		return;
 	bool stalls = !flag_bool(p, STALL_OFF) && !flag_bool(p, STALL_RESET);
 
 	if (world_watch(s->w, w)->stalled == stalls)
-		command_note(s, "w%u was %s stalled", w, stalls ? "already" : "not");
+		command_note(s, "%.*s was %s stalled", (int)p->args.v[0].n, p->args.v[0].p,
+			     stalls ? "already" : "not");
 	sim_stall(s->w, w, stalls);
 	command_end(j);
 }

@@ -23,18 +23,18 @@ const struct command_row cmd_drop = {
     .summary = "Disconnects a watcher, to simulate a lost connection",
     .description =
 	"The watcher gets no events until you reconnect it with `resume`. Watchers are named w1, "
-	"w2 and so on in the order of their creation, and the watch pane lists them.",
+	"w2 and so on in the order of their creation; r2 names a waiting lock's watcher.",
     .example = "drop w1",
     .offers = {{OFFER_CONNECTED_WATCHER, "@", "cut its connection"}},
     .arguments = "@watcher",
     .run = unwatch_run,
 };
 
-static void drop(struct shell *s, uint32_t watcher)
+static void drop(struct shell *s, uint32_t watcher, struct bytes name)
 {
 	if (world_watch(s->w, watcher)->state == WATCH_IS_CUT)
-		command_note(s, "w%u was already disconnected; `resume w%u` reconnects it", watcher,
-			     watcher);
+		command_note(s, "%.*s was already disconnected; `resume %.*s` reconnects it",
+			     (int)name.n, name.p, (int)name.n, name.p);
 	sim_drop(s->w, watcher);
 }
 
@@ -48,12 +48,12 @@ static void unwatch_run(struct shell *s, struct job *j, const struct parsed *p)
 		command_end(j); /* as it is to be */
 		return;
 	}
-	w = command_watcher(s, j, p->args.v[0]);
+	w = (j->row == &cmd_drop ? command_watcher_or_waiter : command_watcher)(s, j, p->args.v[0]);
 	if (!w)
 		return;
 	if (j->row == &cmd_unwatch)
 		sim_unwatch(s->w, w);
 	else
-		drop(s, w);
+		drop(s, w, p->args.v[0]);
 	command_end(j);
 }

@@ -144,6 +144,8 @@ uint32_t command_watcher(struct shell *s, struct job *j,
 			 struct bytes name); /* "w1"; 0: it has failed */
 /* The same without an error. */
 uint32_t command_find_watcher(const struct shell *s, struct bytes name);
+/* As command_watcher, but "r2" names the watch of a `lock` or `elect` that waits. */
+uint32_t command_watcher_or_waiter(struct shell *s, struct job *j, struct bytes name);
 /* Was the watcher of that number cancelled as soon as it was there? */
 bool command_watcher_never_was(const struct shell *s, struct bytes name);
 
