@@ -31,7 +31,7 @@ BEGIN {
 	independent = "^etcd/(raft|wal|mvcc|lease|watch)$"
 	core = "^(etcd/|sim/|kube/|shell/interpreter|commands/)"
 	drawing = "^tui/(canvas|model|layout|diagrams|panes)$"
-	read_only = "^session/script/(scope|rows|exercise/(allow|notes)|player/(view|outputs|recent|path|roles))[.]h$"
+	read_only = "^session/script/(scope|rows|exercise/(allow|notes)|player/(view|outputs|recent|path|roles|origin))[.]h$"
 }
 input == "order" {
 	sub(/#.*/, "")

@@ -254,7 +254,11 @@ static void put_label(struct buf *out, const struct drawing *d, const struct mom
 
 	if ((int)strlen(text) > room && strncmp(text, "Msg", 3) == 0)
 		text += 3;
-	put_fitting(d->c, out, bytes_of(text), room, false);
+	struct bytes label = bytes_of(text);
+
+	if ((int)label.n == room + 1 && label.p[room] == '?')
+		label.n--;
+	put_fitting(d->c, out, label, room, false);
 	if (arrival->ms > m->ms && (int)out->n + (int)sizeof " +100ms " <= room)
 		buf_printf(out, arrival->ms - m->ms < 1000 ? " +%lldms" : " +%llds",
 			   (long long)(arrival->ms - m->ms < 1000 ? arrival->ms - m->ms

@@ -428,7 +428,7 @@ static bool own_strip(struct strip *s, struct player *p, const struct call *show
 	    a->command.start_event >= player_mark(p).events ? account_request(a, w) : NULL;
 	struct request_path own;
 
-	if (!call || call->endpoint || sim_pending(w))
+	if (!call || call->endpoint || sim_pending(w) || a->command.start.row == &cmd_watch)
 		return false;
 	if (a->command.start.row == &cmd_lock || a->command.start.row == &cmd_elect)
 		lock_strip(s, a, call);
@@ -507,7 +507,7 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		endpoint_strip(s, player_world(p), t, call);
 	else if (lease && (subject == SUBJECT_LEASE || !call))
 		lease_strip(s, p, t, lease);
-	else if (t->watcher && !call && !raft_moved)
+	else if (t->watcher && (!call || call->req->kind == REQ_AUTHENTICATE) && !raft_moved)
 		watch_strip(s, p, world_watch(player_world(p), t->watcher));
 	else if (call && is_incidental_repair(path, call) && request_path_read(&own, p, call))
 		strip_of_path(s, player_world(p), &own.path);

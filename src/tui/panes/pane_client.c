@@ -340,7 +340,7 @@ static void put_parties(struct buf *out, const struct scene *s)
 		buf_puts(out, k ? "your program: " : "your program");
 	else if (s->strip.kind == STRIP_WATCH)
 		put_watch_request(out, s);
-	if (!k)
+	if (!k || s->strip.kind == STRIP_WATCH) /* a watch's only call is to authenticate */
 		return;
 	if (strcmp(k->client, DEFAULT_CLIENT) != 0 || s->l.columns >= COLUMNS_STANDARD) {
 		text_safe(out, bytes_of(k->client), false);

@@ -320,7 +320,7 @@ static void in_free_play_panes_move_only_when_their_things_change(void **state)
 {
 	static const char *const commands[] = {
 	    "get a",	     "put a 2",	   "put b 2 --endpoints=S2",
-	    "get a --rev=2", "wait 1",	   "kill S2",
+	    "get a -w json", "wait 1",	   "kill S2",
 	    "put a 4",	     "restart S2", "get b"};
 	static const int sizes[][2] = {{100, 30}, {120, 40}, {200, 55}};
 

@@ -52,6 +52,18 @@ static void every_pane_answers(void **state)
 	stop(s);
 }
 
+static void a_watch_with_a_password_has_the_strip_of_a_watch(void **state)
+{
+	struct seen *s = start_with(100, 30,
+				    "user add root:x\rrole add root\ruser grant-role root root\r"
+				    "auth enable\rwatch a --user=root:x\r");
+
+	(void)state;
+	assert_shows(s, "WATCH w1  from 2√");
+	assert_shows(s, "w1 watches from revision 2 ─");
+	stop(s);
+}
+
 static void escape_returns_to_the_usual_keys(void **state)
 {
 	struct seen *s = start_with(80, 24, "put a 1\rput a 2\r");
@@ -214,6 +226,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_pane_answers),
+	    cmocka_unit_test(a_watch_with_a_password_has_the_strip_of_a_watch),
 	    cmocka_unit_test(escape_returns_to_the_usual_keys),
 	    cmocka_unit_test(the_mouse_alone_injects_faults),
 	    cmocka_unit_test(the_menu_quotes_keys),

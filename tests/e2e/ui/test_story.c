@@ -208,6 +208,8 @@ static void check_strip(struct session_check *s, const char *command, const char
 
 	if (!expected || (strip->kind == STRIP_LEASE && strstr(command, "--lease")))
 		return;
+	if (s->rig.s.touch.late_call && strip->id == s->rig.s.touch.late_call->id)
+		return; /* a write that had timed out took effect during this command */
 	if (!strstr(strip->title, expected))
 		report(s, strip->title, "is the strip of something else");
 	else if (!strchr(command, '&') && failed != !strncmp(output, "Error: ", 7))
