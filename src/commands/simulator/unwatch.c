@@ -32,9 +32,13 @@ const struct command_row cmd_drop = {
 
 static void drop(struct shell *s, uint32_t watcher, struct bytes name)
 {
-	if (world_watch(s->w, watcher)->state == WATCH_IS_CUT)
-		command_note(s, "%.*s was already disconnected; `resume %.*s` reconnects it",
-			     (int)name.n, name.p, (int)name.n, name.p);
+	const struct watch_client *c = world_watch(s->w, watcher);
+
+	if (c->state == WATCH_IS_CUT && watch_is_relay(c))
+		command_note(s, "%.*s was already disconnected", (int)name.n, name.p);
+	else if (c->state == WATCH_IS_CUT)
+		command_note(s, "w%u was already disconnected; `resume w%u` reconnects it", watcher,
+			     watcher);
 	sim_drop(s->w, watcher);
 }
 
