@@ -33,22 +33,25 @@ static const struct step reclaim[] = {
 /* The script only creates keys, so it is safe on the diverged cluster and can run twice. */
 static const struct step reconcile[] = {
     {.text =
-	 "Stop the clients that write. Save the data of a member of the majority (A) and of the "
-	 "member that differs (C), and keep both files. If C is down, use its data directory "
-	 "for c.db. If no majority agrees, take the member with the best data as A, and after "
-	 "step 3 rebuild the cluster from a new snapshot of A: `etcdscope why restore-snapshot`.",
+	 "Stop the clients, also those that only watch: a watch that resumes at a revision that "
+	 "the majority has not reached misses changes. Save the data of a member of the "
+	 "majority (A) and of the member that differs (C), and keep both files. If C is down, "
+	 "use its data directory for c.db. If no majority agrees, take the member with the best "
+	 "data as A, and after step 3 rebuild the cluster from a new snapshot of A: `etcdscope "
+	 "why restore-snapshot`.",
      .commands = {"etcdctl --endpoints=A snapshot save a.db",
 		  "etcdctl --endpoints=C snapshot save c.db"}},
-    {.text =
-	 "List what the replacement of C would lose. Only C has the `added` keys. For `changed` "
-	 "and "
-	 "`deleted` keys, decide which member is right. Leases, users and roles are not compared.",
+    {.text = "List what the replacement of C would lose. Only C has the `added` keys. For "
+	     "`changed` and `deleted` keys, decide which member is right. Leases, users and roles "
+	     "are not compared.",
      .commands = {"etcdscope open a.db c.db diff"}},
-    {.text = "Copy the added keys, unless the majority deleted them on purpose. For each other key "
-	     "that is right on C, read and run the script of `etcdscope open a.db c.db diff a.db "
-	     "c.db KEY --script`. If a CORRUPT alarm rejects the scripts, run them after the last "
-	     "step. If several members differ, do all steps for each, with new file names and a "
-	     "leader from the majority: a new member copies the leader's data.",
+    {.text =
+	 "Copy the added keys, if there are any, unless the majority deleted them on purpose. "
+	 "For each other key that is right on C, read and run the script of `etcdscope open "
+	 "a.db c.db diff a.db c.db KEY --script`. Skip a script that says that its key will not "
+	 "expire: a lock would never be released. If a CORRUPT alarm rejects the scripts, run "
+	 "them after the last step. If several members differ, do all steps for each, with new "
+	 "file names and a leader from the majority: a new member copies the leader's data.",
      .commands = {"etcdscope open c.db a.db undelete --missing-in=a.db --out=added.sh",
 		  "sh added.sh --endpoints=A"}},
     {0},

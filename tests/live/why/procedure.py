@@ -53,7 +53,10 @@ def begin_step(steps, prose):
         listed = re.findall(r"^(?:changed|deleted) +\w+ (\S+)", steps.output, re.M)
         has_added = re.search("^added ", steps.output, re.M)
         for key in sorted(set(listed) & set(steps.bed.values.get("RIGHT_ON_C", "").split(","))):
-            steps(re.search("`(.*?)`", prose)[1].replace("KEY", key) + " | sh -s -- --endpoints=A")
+            script = re.search("`(.*?)`", prose)[1].replace("KEY", key)
+            unwanted = re.search("Skip a script that says that its key (.*?):", prose)
+            if not (unwanted and unwanted[1] in steps.bed.succeed(script)):
+                steps(script + " | sh -s -- --endpoints=A")
         return bool(has_added)
     if "Only if no good version is left" in prose:
         return False
