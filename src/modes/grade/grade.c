@@ -290,8 +290,10 @@ static int finish(struct grading *g)
 	gradebook_find_students(&g->gradebook);
 	if (!g->assigned.n)
 		gradebook_list_exercises(&g->assigned, &g->gradebook, g->exercises);
-	if (r->format == REPORT_GRADEBOOK)
+	if (r->format == REPORT_GRADEBOOK) {
+		gradebook_warn_of_one_student(&g->gradebook);
 		gradebook_put(&text, &g->gradebook, &g->assigned, r->csv_newline);
+	}
 	grade_put_footer(&text, r);
 	return print(&text) && r->counts[VERDICT_PASS] == grade_report_count(r) ? PROGRAM_FINE
 										: PROGRAM_FAILED;

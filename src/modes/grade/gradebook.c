@@ -251,6 +251,22 @@ static const struct gradebook_entry *best_of(struct student_row r, const struct 
 	return best;
 }
 
+void gradebook_warn_of_one_student(const struct gradebook *b)
+{
+	struct student_row r = {0};
+
+	if (!next_row(b, &r) || r.n < b->entries.n || r.entries->student.id.n || is_one_student(b))
+		return;
+	for (const struct gradebook_entry *e = r.entries; e < r.entries + r.n; e++) {
+		if (!e->exercise || strcmp(best_of(r, e->exercise)->path, e->path) == 0)
+			continue;
+		message_printf("warning: several solutions of %s count for the only student, %.*s: "
+			       "for a class, name the directory that has an entry for each student",
+			       e->exercise->name, (int)e->student.name.n, e->student.name.p);
+		return;
+	}
+}
+
 static void put_notes(struct buf *out, struct student_row r)
 {
 	struct buf notes = {0};

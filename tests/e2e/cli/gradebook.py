@@ -242,6 +242,11 @@ class Downloads(unittest.TestCase):
         ]:
             self.assertEqual([row[0] for row in self.rows(self.unpacked(dict.fromkeys(files, SWAP)))[1:]], students)
 
+    def test_a_class_that_becomes_one_row_gets_a_warning(self):
+        root = self.unpacked({'download/class/ada/a.scope': SWAP, 'download/class/bo/a.scope': WRONG})
+        self.assertIn('count for the only student, download', grade('gradebook', root).stderr)
+        self.assertEqual(self.rows(root / 'download')[1:], [['ada', 'pass', '1'], ['bo', 'fail', '0']])
+
     def test_a_repository_without_work_gets_a_row(self):
         path = self.unpacked({'class.zip': zipped({'ada/a.scope': SWAP, 'bo/README.md': 'x'})}) / 'class.zip'
         self.assertEqual(self.rows(path, warnings=1)[2], ['bo', 'missing', '0'])
