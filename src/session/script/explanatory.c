@@ -162,6 +162,26 @@ static bool differs_in_client_name(struct bytes recorded, struct bytes actual)
 	return bytes_eq(recorded, actual);
 }
 
+/* `check` counts the simulator's own events, as in "(139 events checked)" and "(event 5, 0.000 s)".
+ * Returns true if the lines differ only in the first number after their last parenthesis. */
+static bool differs_in_event_count(struct bytes recorded, struct bytes actual)
+{
+	size_t from = actual.n, to;
+
+	while (from > 0 && actual.p[from - 1] != '(')
+		from--;
+	while (from && from < actual.n && !isdigit((unsigned char)actual.p[from]))
+		from++;
+	for (to = from; to < actual.n && isdigit((unsigned char)actual.p[to]);)
+		to++;
+	if (to == from || !bytes_starts(recorded, (struct bytes){actual.p, from}))
+		return false;
+	while (from < recorded.n && isdigit((unsigned char)recorded.p[from]))
+		from++;
+	return bytes_eq((struct bytes){recorded.p + from, recorded.n - from},
+			(struct bytes){actual.p + to, actual.n - to});
+}
+
 static bool shows_locks(const struct command_line *l)
 {
 	return l && l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks");
@@ -213,7 +233,8 @@ static bool results_agree(const struct command_line *command, struct bytes recor
 		struct bytes now = next_line(&actual);
 
 		while (!is_note(line) && !lines_agree(old = next_line(&recorded), now, line) &&
-		       !(shows_locks(command) && differs_in_client_name(old, now)))
+		       !(shows_locks(command) && differs_in_client_name(old, now)) &&
+		       !(command && command->row == &cmd_check && differs_in_event_count(old, now)))
 			if (!may_be_note(old) || notes-- == 0)
 				return false;
 	}

@@ -147,6 +147,10 @@ for command in help why 'show members | head -1' 'wait --help' kubectl 'kubectl 
 	verifies 1 --verify "$command" '| old wording' "$release"
 	verifies 1 --verify=all "$command" '| old wording'
 done
+# The simulator's number of events may change with a release, but not the verdict of `check`.
+verifies 0 --verify 'new --check=step' check '| all rules hold (99999 events checked)' '# recorded by etcdscope 0.4.0'
+verifies 1 --verify 'new --check=step' check '| all rules hold (99999 events checked)' "$release"
+verifies 1 --verify 'new --check=step' check '| a rule is broken (0 events checked)' '# recorded by etcdscope 0.4.0'
 # A demo's screen has a title and steps, which `run` lacks.
 verifies 0 --verify 'show screen | head -1' '| a title' "$release"
 verifies 1 --verify=all 'show screen | head -1' '| a title' "$release"
