@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/whatif/cell.h"
+#include "etcd/grpc/words.h"
 
 struct runs {
 	const struct outcome *v;
@@ -125,7 +126,24 @@ static bool compares_false_after_error(const struct outcome *o)
 	       second->kind == REQ_TXN && !second->txn.succeeded;
 }
 
-/* The second command repeats the first, perhaps at another member. */
+/* Whether the second command sends the same write as the first, perhaps to another member. */
+static bool is_retry(const struct outcome *o)
+{
+	const struct request *first = o->of[WHATIF_FIRST].facts.write;
+	const struct request *second = o->of[WHATIF_SECOND].facts.write;
+	struct buf first_text = {0}, second_text = {0};
+
+	if (!first || !second)
+		return false;
+	rpc_put_request(&first_text, first);
+	rpc_put_request(&second_text, second);
+	bool is_same = bytes_eq(buf_bytes(&first_text), buf_bytes(&second_text));
+
+	buf_free(&first_text);
+	buf_free(&second_text);
+	return is_same;
+}
+
 static void conclude_retry(struct buf *out, const struct runs *r)
 {
 	if (find(r, stores_both_after_error)) {
@@ -158,7 +176,7 @@ static void conclude_both(struct buf *out, const struct runs *r)
 
 	if (c->row[WHATIF_SECOND] == &cmd_get && has_response(r, WHATIF_SECOND, WHATIF_OK))
 		conclude_second_get(out, r);
-	else if (c->row[WHATIF_FIRST] == c->row[WHATIF_SECOND] && writes(r, WHATIF_FIRST))
+	else if (is_retry(c->baseline) && writes(r, WHATIF_FIRST))
 		conclude_retry(out, r);
 	else
 		conclude_failure(out, r, WHATIF_SECOND);
