@@ -127,9 +127,10 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct lease *lease = c->lease ? lessor_find(&m->lessor, c->lease) : NULL;
+	const struct row *key = c->key.n ? mvcc_get(&m->store, c->key, 0) : NULL;
 
 	if (!lease || last_renewer(&s->account, c->lease) != c ||
-	    why_lease_is_renewed(s, c->lease) || (c->key.n && !mvcc_get(&m->store, c->key, 0)))
+	    why_lease_is_renewed(s, c->lease) || (c->key.n && (!key || row_lease(key) != c->lease)))
 		return false;
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
 

@@ -111,6 +111,7 @@ static void explain_last(const struct shell *s, struct buf *out)
 {
 	const struct explanation *e = &s->explanation;
 	bool is_of_last = e->subject.n && is_of_last_command(s);
+	size_t start = out->n;
 	struct buf text = {0};
 
 	if (is_of_last)
@@ -126,7 +127,7 @@ static void explain_last(const struct shell *s, struct buf *out)
 	put_line(out, "", &text);
 	if (!is_of_last || e->command == s->account.command.start.number)
 		narrative_put_rest(&text, s);
-	put_line(out, "Also: ", &text);
+	put_line(out, out->n > start ? "Also: " : "", &text);
 	if (e->is_error && !is_of_last)
 		put_explanation(s, out, true);
 	buf_free(&text);
