@@ -1,5 +1,7 @@
 #include "session/script/gather.h"
 
+#include <ctype.h>
+
 #include "session/script/scope.h"
 
 /* An apostrophe in a transcript's prose opens no quote. */
@@ -21,13 +23,26 @@ static enum gather_result add_line(struct gathered *g, struct bytes line)
 	return GATHER_COMPLETE;
 }
 
+/* `... <<EOF` or `... \`, as opposed to the text `a << b` or `C:\`. */
+static bool announces_more(const struct gathered *g, struct bytes line)
+{
+	struct pasted_state state = pasted_scan_state(&g->extent.scan);
+	unsigned char last = (unsigned char)line.p[line.n - 1];
+
+	if (state.phase == PASTED_HERE_DOCUMENT)
+		return isupper(last) || last == '\'' || last == '"';
+	return line.n > 1 && last == '\\' && line.p[line.n - 2] == ' ';
+}
+
 /* If the first line of a block were skipped, its other lines would run as commands.  So a block is read
  * whole before it is judged, unless that line continues the output of the command above. */
 static enum gather_result begin(struct gathered *g, struct line_reader *reader, struct bytes line)
 {
 	g->extent = (struct extent){0};
 	enum gather_result result = add_line(g, line);
-	bool opens_block = result == GATHER_MORE && g->extent.block;
+	bool opens_block =
+	    result == GATHER_MORE &&
+	    (g->extent.block || (announces_more(g, line) && !reader->echo.expects_value));
 
 	if (opens_block ? line_reader_skip_answer(reader, line)
 			: line_reader_skip_output(reader, line)) {

@@ -170,6 +170,9 @@ static enum mistyped judge(struct bytes command)
 		return MISTYPED_NO;
 	if (bytes_is(next_word(&rest), "as") && next_word(&rest).n)
 		command = rest;
+	rest = command;
+	if (is_close(next_word(&rest), BYTES("etcdctl")) && shell_opens_block(rest))
+		return MISTYPED_BLOCK;
 	for (size_t i = 0; i < command_count() && !result; i++) {
 		const struct command_row *row = command_at(i);
 

@@ -304,6 +304,8 @@ static bool put_rest(struct reading *r, size_t first, struct buf *out, size_t fr
 	struct bytes command = {buf_str(out) + from, out->n - from};
 	enum shell_block kind = r->has_input ? shell_opens_block(command) : BLOCK_NONE;
 
+	if (r->has_input && !kind && command.n && !command_row_of(command))
+		return true; /* the parser will reject its name */
 	if (r->has_input && !kind && !bytes_starts(command, BYTES("put ")))
 		return pasted_refuse(r, "%.*s reads no input: remove the < or |",
 				     (int)pasted_raw_word(command).n, command.p);

@@ -118,6 +118,21 @@ for mode in $modes; do
 	[ "$mode" = source ] || is "what $mode prints of a mistyped txn" "$(grep -c '^a$' out)" 0
 done
 
+is_rejected 'did you mean etcdctl?' 'etcdctl put a 1' 'etcdclt put b 2'
+
+# The further lines of a mistyped command are no commands.
+for first in 'etcdctl put a 1' '$ etcdctl put a 1'; do
+	is_rejected 'unknown command "ptu"' "$first" OK 'ptu b \' 2
+	for head in 'tnx <<EOF' "etcdclt txn << 'EOF'" 'kubctl apply -f - <<EOF' 'etcdclt txn'; do
+		printf '%s\n' "$first" OK "$head" '' 'put b 2' '' 'get a' EOF >s.scope
+		for mode in $modes; do
+			play "$mode" && complain "$mode accepts: $head"
+			[ "$mode" = source ] || is "what $mode prints of $head" "$(grep -c '^a$' out)" 0
+		done
+	done
+done
+leaves 'a=1 b=2' '$ etcdctl put a 1' '$ etcdctl get x' x 'C:\' '$ etcdctl put b 2'
+
 # A block is read whole, also in a transcript.
 for first in 'etcdctl put a 1' '$ etcdctl put a 1'; do
 	leaves 'a=1 b=yes' "$first" txn 'value("a") = "1"' '' 'put b yes' '' 'del a' end

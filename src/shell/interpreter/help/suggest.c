@@ -65,9 +65,13 @@ const char *command_advice(struct command_table table, struct bytes word)
  * finds `lease grant`.  Empty if none is close. */
 static struct bytes similar_name(struct command_table table, struct bytes word)
 {
-	struct bytes best = {0};
-	size_t fewest = SIZE_MAX;
+	struct bytes best = BYTES("etcdctl"); /* a prefix of commands, which has no row */
+	size_t fewest = mistakes_between(word, best);
 
+	if (!fewest || !mistakes_are_few(word, fewest)) {
+		best = (struct bytes){0};
+		fewest = SIZE_MAX;
+	}
 	for (size_t i = 0; i < table.n; i++) {
 		const char *name = table.rows[i]->name;
 		struct bytes first = {name, strcspn(name, " ")};
