@@ -16,7 +16,10 @@
 struct own_file {
 	char *path; /* absolute; owned */
 	struct file_stamp stamp;
+	bool is_hand_in; /* only HAND_IN_COMMAND may replace it, and that replaces no other file */
 };
+
+#define HAND_IN_COMMAND "save --solutions"
 
 struct session {
 	struct player *player;
@@ -90,6 +93,7 @@ bool session_write_branch(struct session *s, const char *path, struct buf *err);
 /* own_files.c: a file that the session wrote or opened may be written over while it is unchanged;
  * another is refused, with what to type for it, unless it is empty. */
 void session_owns(struct session *s, const char *path);
+void session_owns_hand_in(struct session *s, const char *path);
 bool session_may_write(const struct session *s, const char *path, const char *command,
 		       struct buf *err);
 void session_free_own_files(struct session *s);

@@ -46,6 +46,11 @@ is 'the file to hand in' "$(sed 1d "$work/out" | cut -d , -f 2,3 | tr -d '"' | x
 	'counter,pass exactly-once,fail swap,pass withdraw,fail'
 repl "save $work/all.scope --solutions"
 has "$work/err" "\`save --solutions $work/all.scope --force\` replaces it"
+repl "save --solutions $work/mine" "save --solutions $work/mine" "save $work/mine"
+has "$work/mine" 'exercise swap'
+is 'refusals to replace the file to hand in' "$(grep -c 'already exists' "$work/err")" 1
+repl 'put a 1' "save $work/played" "save --solutions $work/played"
+has "$work/played" 'put a 1'
 rm -r "$solutions"
 repl "save --solutions $work/all.scope --force"
 has "$work/err" 'no exercise is solved yet'

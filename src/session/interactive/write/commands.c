@@ -97,7 +97,7 @@ static struct to_write what_to_write(const struct typed *t)
 static bool may_write(const struct session *s, const struct typed *t, const struct to_write *w,
 		      const char *path)
 {
-	const char *command = w->solutions ? "save --solutions" : t->l->row->name;
+	const char *command = w->solutions ? HAND_IN_COMMAND : t->l->row->name;
 
 	return w->force || session_may_write(s, path, command, t->err);
 }
@@ -157,11 +157,11 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 
 static bool save_solutions(struct session *s, const char *path, struct buf *err)
 {
-	bool ok = session_hand_in(s, path, err);
-
-	if (ok)
-		session_wrote_file(s, path);
-	return ok;
+	if (!session_hand_in(s, path, err))
+		return false;
+	session_wrote_file(s, path);
+	session_owns_hand_in(s, path);
+	return true;
 }
 
 static bool run_save(struct session *s, const struct typed *t)

@@ -29,11 +29,19 @@ void session_owns(struct session *s, const char *path)
 
 	if (own) {
 		own->stamp = files_stamp(path);
+		own->is_hand_in = false;
 		return;
 	}
 	files_absolute(&whole, path);
-	vec_push(&s->own_files, (struct own_file){xstrdup(buf_str(&whole)), files_stamp(path)});
+	vec_push(&s->own_files,
+		 (struct own_file){.path = xstrdup(buf_str(&whole)), .stamp = files_stamp(path)});
 	buf_free(&whole);
+}
+
+void session_owns_hand_in(struct session *s, const char *path)
+{
+	session_owns(s, path);
+	find(s, path)->is_hand_in = true;
 }
 
 bool session_may_write(const struct session *s, const char *path, const char *command,
@@ -42,6 +50,8 @@ bool session_may_write(const struct session *s, const char *path, const char *co
 	const struct own_file *own = find(s, path);
 	struct stat st;
 
+	if (own && own->is_hand_in != (strcmp(command, HAND_IN_COMMAND) == 0))
+		own = NULL;
 	if (s->restoring || stat(path, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size == 0 ||
 	    (own && files_unchanged(path, own->stamp)))
 		return true;
