@@ -6,7 +6,8 @@
 # A program that needs only the C library.  glibc stays dynamic: linked statically, it would still load the system's modules for
 # host names and character sets, which crash if their version differs.
 # Debian has no static cJSON, so it is compiled from the source that the page uses.
-static_libraries = ncursesw edit tinfo bsd md yaml nghttp2 ev ssl crypto archive nettle acl lzma zstd bz2 z crypt \
+# libbsd follows the libraries that use arc4random_buf, which would otherwise come from glibc 2.36.
+static_libraries = ncursesw edit tinfo yaml nghttp2 ev ssl crypto archive nettle acl lzma zstd bz2 z crypt bsd md \
 	$(if $(llhttp_objects),,llhttp)
 # The functions that library_load() looks up by name.  It finds them in the program if they are exported.
 loaded_symbols = $(sort $(shell $(compile) -E $$(grep -l 'library_load(' $(src)) | grep -o 'library_symbol){"[^"]*' | cut -d '"' -f 2))

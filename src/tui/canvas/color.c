@@ -126,12 +126,18 @@ static double pow7(double c)
 	return sqrt(c7 / (c7 + 6103515625.0)); /* 25 to the 7th */
 }
 
+/* Not hypot, whose newest version would tie the program to glibc 2.35. */
+static double chroma(double a, double b)
+{
+	return sqrt(a * a + b * b);
+}
+
 double color_distance(struct rgb p, struct rgb q)
 {
 	struct lab x = to_lab(p), y = to_lab(q);
-	double g = 0.5 * (1 - pow7((hypot(x.a, x.b) + hypot(y.a, y.b)) / 2));
+	double g = 0.5 * (1 - pow7((chroma(x.a, x.b) + chroma(y.a, y.b)) / 2));
 	double a1 = (1 + g) * x.a, a2 = (1 + g) * y.a;
-	double c1 = hypot(a1, x.b), c2 = hypot(a2, y.b);
+	double c1 = chroma(a1, x.b), c2 = chroma(a2, y.b);
 	double h1 = hue(a1, x.b), h2 = hue(a2, y.b);
 	double dl = y.l - x.l, dc = c2 - c1;
 	double dh = 2 * sqrt(c1 * c2) * sin(radians(hue_difference(c1 * c2, h1, h2)) / 2);
