@@ -154,7 +154,7 @@ help:
 #: make install uninstall  take DESTDIR= PREFIX= bindir= mandir= datadir= FAST=
 #: make install-strip      install without debug information
 #: make package [WEB=no]   package `make fast` for Debian; WEB=no omits the page
-#: make web site           build the page for `export FILE.html`; all demos
+#: make web site           install Emscripten and build the page; all demos
 #: make man docs           regenerate the man pages' lists; render them as HTML
 #: make gdb [ARGS=...]     run the program under gdb, with pretty-printers
 #: make clean              remove build/
@@ -175,6 +175,7 @@ docs:
 page = build/web/page.html
 .PHONY: web site
 web:
+	@$(deps) web
 	@command -v emcc >/dev/null && command -v node >/dev/null && command -v xz >/dev/null || \
 		{ echo 'make web needs emcc, node and xz (Debian: apt-get install emscripten xz-utils)' >&2; exit 1; }
 	$(Q)$(MAKE) $(jobs) -f src/modes/web/Makefile V=$(V)

@@ -1,4 +1,5 @@
-# The README's two commands on Ubuntu and macOS, and the files of a release for a tag.
+# The README's two commands on Ubuntu and macOS, and for a tag the files of a release, whose site goes to GitHub Pages.
+# Publishing needs "GitHub Actions" as the source of Pages, and a github-pages environment that accepts tags.
 name: build
 
 on:
@@ -38,3 +39,19 @@ jobs:
         with:
           name: etcdscope-${{ github.run_number }}
           path: build/dist/
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: build/site
+
+  site:
+    needs: dist
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v4

@@ -66,6 +66,9 @@ deps check
 has "$work/calls" mandoc
 lacks "$work/calls" valgrind
 lacks "$work/calls" clang
+deps web
+has "$work/calls" emscripten
+lacks "$work/calls" chromium
 stand_in brew 'echo "brew $*" >>"$work/calls"'
 rm "$machine/apt-get"
 deps slow
