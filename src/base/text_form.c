@@ -1,9 +1,7 @@
 #include "base/text_form.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/text.h"
 
@@ -132,23 +130,6 @@ int text_read_raw(struct buf *file, int fd)
 const char *text_read_error(int error)
 {
 	return error == EFBIG ? "it is too large: expected at most 1000 MiB" : strerror(error);
-}
-
-int text_read_file(struct buf *text, const char *path)
-{
-	struct buf file = {0};
-	struct text_form form;
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-
-	if (fd < 0)
-		return -1;
-	int result = text_read_raw(&file, fd), error = errno;
-	close(fd);
-	if (result == 0 && !text_take_over(text, buf_bytes(&file), &form))
-		buf_put_bytes(text, buf_bytes(&file));
-	buf_free(&file);
-	errno = error;
-	return result;
 }
 
 void text_give_back(struct buf *out, struct bytes text, const struct text_form *form)

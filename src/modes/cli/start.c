@@ -32,17 +32,15 @@ static int message(const struct buf *text, int status)
 static struct session *new_session(const struct arguments *a, struct buf *said)
 {
 	const struct options *o = &a->common;
-	struct session_options so = {.cfg = o->run.cfg,
-				     .format = o->run.format,
-				     .picture =
-					 o->ascii ? screen_ascii_picture_hook : screen_picture_hook,
-				     .draw_shell = shell_picture,
-				     .restore = o->restore,
-				     .journal_name = o->journal,
-				     .offer = isatty(STDIN_FILENO) && isatty(STDERR_FILENO),
-				     .remembers_version = isatty(STDIN_FILENO),
-				     .journal = true};
+	struct session_options so = ui_session_options(o->ascii);
 
+	so.cfg = o->run.cfg;
+	so.format = o->run.format;
+	so.restore = o->restore;
+	so.journal_name = o->journal;
+	so.offer = isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
+	so.remembers_version = isatty(STDIN_FILENO);
+	so.journal = true;
 	/* Piped input may rely on the informer that takes the name w1. */
 	so.informer = a->mode == MODE_SCREEN && o->nwords == 0 && !isatty(STDIN_FILENO);
 	struct session *s = session_new(&so, said);

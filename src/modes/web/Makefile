@@ -1,6 +1,6 @@
 # The page for `export FILE.html`, by `make web`: the program as WebAssembly, in one file with its script.
 #
-# What a page has no use for is left out, and src/modes/web/ stands in its place (parts.h).
+# What a page has no use for is left out, and src/modes/web/ stands in its place.
 B       := build/web
 EMCC    ?= emcc
 Q       := $(if $(V),,@)
@@ -15,8 +15,9 @@ CFLAGS  := -Oz $(shell cat $(B)/lto-flag)
 
 without := src/tools/% src/modes/cli/% src/modes/grade/% src/modes/open/% src/datadir/recovery/% src/modes/serve/% src/modes/net/% src/modes/connect/% \
 	$(addprefix src/etcd/grpc/,message.c method.c status.c streams.c json_%) \
-	src/tui/editor/% src/tui/terminal/curses% src/tui/app/ui.c src/modes/repl/% src/modes/sim/% src/base/os/replace.c src/session/interactive/ready_page.c src/datadir/member/database.c \
-	src/session/interactive/builtin.c src/session/interactive/solutions.c src/shell/explain/why_main.c src/shell/explain/log_file.c
+	$(filter-out %/paste.c,$(wildcard src/tui/editor/*.c)) src/base/text_file.c \
+	src/tui/terminal/curses% src/tui/app/ui.c src/modes/repl/% src/modes/sim/% src/base/os/replace.c src/session/interactive/ready_page.c src/datadir/member/database.c \
+	$(addprefix src/session/interactive/,builtin.c solutions.c replaced.c journal/keep.c) src/shell/explain/why_main.c src/shell/explain/log_file.c
 src     := $(filter-out $(without) src/modes/web/unpack/%,$(sort $(wildcard src/*/*.c src/*/*/*.c src/*/*/*/*.c)))
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
 demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope demos/exercises/*.scope))
@@ -31,7 +32,7 @@ blank   := $(subst ,, )
 calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/modes/web/web.h) _collector_stress
 exported = $(subst $(blank),$(comma),$(strip $(calls)))
 
-$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/modes/web/,page.html page.js engine.js style.css build.js) src/base/os/program.h $(demos)
+$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/modes/web/,page.html style.css) $(wildcard src/modes/web/*.js) src/base/os/program.h $(demos)
 	$(call say,PAGE,$@)
 	$(Q)node src/modes/web/build.js $(filter %.wasm,$^) $(version) $(demos) >$@.new && mv $@.new $@
 

@@ -57,7 +57,7 @@ const withoutComments = (text) => text.replace(/^ *(\/\/.*\n|\n)?/gm, "");
 const demos = process.argv.slice(5).map((file) => [path.basename(file), fs.readFileSync(file, "utf8").replace(/^[|~].*\n/gm, "")]);
 
 const [program, unpacker] = process.argv.slice(2, 4).map((file) => fs.readFileSync(file));
-const script = "\n" + withoutComments(read("engine.js") + read("page.js"));
+const script = "\n" + withoutComments(["engine", "storage", "screen", "work", "links", "input", "page"].map((name) => read(name + ".js")).join(""));
 const parts = {
   hash: "sha256-" + crypto.createHash("sha256").update(script).digest("base64"),
   version: process.argv[4],

@@ -1,8 +1,50 @@
-#include "modes/web/buttons.h"
-
+/* The page's buttons: when each is shown, and what it does. */
 #include <string.h>
 
-#include "kube/components/api.h"
+#include "modes/web/parts.h"
+#include "modes/web/state.h"
+#include "modes/web/web.h"
+#include "session/interactive/demos.h"
+#include "tui/screen/keys.h"
+#include "tui/screen/menu.h"
+
+/* ---- when they are shown ---- */
+
+static bool can_close(const struct app *a)
+{
+	return a->v.typing || web_scrolls();
+}
+
+static bool has_left_lesson(const struct app *a)
+{
+	return player_left_script(a->p) || player_submission(a->p).is_counterexample;
+}
+
+static bool has_next_lesson(const struct app *a)
+{
+	const struct exercise *e = player_exercise(a->p);
+
+	if (e)
+		return player_has_solved(a->p) &&
+		       (session_next_demo(a->session) || menu_next_exercise(a->session, e));
+	return !web_scrolls() && player_end_text(a->p)[0] && session_next_demo(a->session);
+}
+
+static bool has_answer(const struct app *a)
+{
+	const struct exercise *e = player_exercise(a->p);
+
+	return e ? e->hints.n > 0 : !web_scrolls() && player_next_answer(a->p)[0];
+}
+
+static bool needs_submit(const struct app *a)
+{
+	const struct exercise *e = player_exercise(a->p);
+
+	return e && (e->kind == EXERCISE_SAFE || e->kind == EXERCISE_PREDICT);
+}
+
+/* ---- commands for the cluster ---- */
 
 /* 0: no member is in that condition. */
 static unsigned first_member(const struct world *w, enum member_condition condition)
@@ -19,28 +61,158 @@ static void put_fault(struct buf *out, const char *name, const struct world *w)
 
 	if (strcmp(name, "restart") == 0)
 		member = first_member(w, MEMBER_DOWN);
-	else if (strcmp(name, "kill") == 0 || strcmp(name, "partition") == 0)
+	else
 		member = world_leader(w) ? world_leader(w) : first_member(w, MEMBER_UP);
 	if (member && !w->sole_endpoint)
 		buf_printf(out, "%s S%u", name, member);
 }
 
-void button_put_command(struct buf *out, const char *name, const struct world *w)
+/* Appends nothing if no member suits the command. */
+static void put_cluster_command(struct buf *out, const char *name, const struct world *w)
 {
-	/* The informer of free play watches Pods; a simulated API server could not decode the value. */
-	const char *key = kube_is_on(w) ? "/example" : "/registry/pods/default/web-1";
-	long long revision = world_member(w, world_counters_member(w))->store.current_rev;
-
-	if (strcmp(name, "put") == 0)
-		buf_printf(out, "put %s v%lld", key, revision);
-	else if (strcmp(name, "get") == 0)
-		buf_printf(out, "get %s", key);
-	else if (strcmp(name, "compact") == 0)
-		buf_printf(out, "compact %lld", revision);
+	if (strcmp(name, "compact") == 0)
+		buf_printf(out, "compact %lld",
+			   (long long)world_member(w, world_counters_member(w))->store.current_rev);
 	else if (strcmp(name, "wait") == 0)
 		buf_puts(out, "wait 3");
 	else if (strcmp(name, "heal") == 0)
 		buf_puts(out, "heal");
 	else
 		put_fault(out, name, w);
+}
+
+/* ---- the table: any other name is that of a command for the cluster ---- */
+
+static const struct button {
+	const char *name, *label, *label_in_exercise, *command;
+	uint32_t scroll_key; /* replaces the command in an overlay and in whatif's table */
+	bool (*is_shown)(const struct app *a);	 /* NULL: always */
+	bool (*is_enabled)(const struct app *a); /* NULL: always */
+} buttons[] = {
+    {.name = "back", .label = "Back", .command = "previous", .scroll_key = K_LEFT},
+    {.name = "next", .label = "Next", .command = "next", .scroll_key = K_RIGHT},
+    {.name = "event", .label = "Event", .command = "next event", .scroll_key = K_DOWN},
+    {.name = "play", .label = "Play", .command = "play toggle"},
+    {.name = "type", .label = "Type", .command = "type"},
+    {.name = "menu", .label = "Demos", .label_in_exercise = "Exercises", .command = "demos"},
+    {.name = "to-lesson",
+     .label = "To demo",
+     .label_in_exercise = "To program",
+     .command = "lesson",
+     .is_shown = has_left_lesson},
+    {.name = "next-lesson",
+     .label = "Next lesson",
+     .command = "demos next",
+     .is_shown = has_next_lesson},
+    {.name = "answer",
+     .label = "Answer",
+     .label_in_exercise = "Hint",
+     .command = "reveal",
+     .is_shown = has_answer},
+    {.name = "help", .label = "Help", .command = "keys"},
+    {.name = "close", .label = "Close", .command = "stage", .is_enabled = can_close},
+    {.name = "submit", .label = "Submit", .command = "submit", .is_shown = needs_submit},
+    {.name = "hand-in", .label = "Hand in", .command = "save --solutions"},
+};
+
+static const struct button *button_named(const char *name)
+{
+	for (size_t i = 0; i < sizeof buttons / sizeof *buttons; i++)
+		if (strcmp(buttons[i].name, name) == 0)
+			return &buttons[i];
+	return NULL;
+}
+
+static const char *label_of(const struct button *b, const struct app *a)
+{
+	if (a->v.playing && strcmp(b->name, "play") == 0)
+		return "Pause";
+	return b->label_in_exercise && player_exercise(a->p) ? b->label_in_exercise : b->label;
+}
+
+const char *web_button(void)
+{
+	const struct app *a = &page.app;
+	const char *name = buf_str(&page.room);
+	const struct button *b = button_named(name);
+
+	buf_clear(&page.answer);
+	if (b && (!b->is_shown || b->is_shown(a))) {
+		buf_printf(&page.answer, "%s\t%s", label_of(b, a),
+			   !b->is_enabled || b->is_enabled(a) ? b->command : "");
+	} else if (!b && !needs_submit(a)) {
+		buf_printf(&page.answer, "%s\t", name);
+		if (!session_asks(a->session)[0])
+			put_cluster_command(&page.answer, name, player_world(a->p));
+	}
+	return buf_str(&page.answer);
+}
+
+/* ---- pressing them ---- */
+
+/* ESC closes one at a time: the prompt, an overlay, a menu, the zoom, the focus, whatif's table. */
+static void close_all(struct app *a)
+{
+	enum { LAYERS = 6 };
+
+	for (int i = 0; i < LAYERS && can_close(a); i++)
+		app_key(a, K_ESC);
+}
+
+/* It first enters the text in the prompt: as a line of the program, or as the answer. */
+static void submit(struct app *a)
+{
+	bool is_prediction = player_exercise(a->p)->kind == EXERCISE_PREDICT;
+	const char *typed = line_page_text(a->loop.line);
+	struct buf text = {0};
+
+	if (is_prediction && !typed[0]) {
+		app_type(a, "submit ");
+		return;
+	}
+	bool has_submit = command_row_of(bytes_of(typed)) == command_row_of(BYTES("submit"));
+
+	if (is_prediction)
+		buf_printf(&text, "%s%s\n", has_submit ? "" : "submit ", typed);
+	else
+		buf_printf(&text, "%s\n%s", typed, has_submit ? "" : "submit\n");
+	line_set(a->loop.line, "");
+	tty_page_add_paste(a->loop.tty, buf_bytes(&text));
+	buf_free(&text);
+}
+
+static void run_cluster_command(struct app *a, const char *name)
+{
+	struct buf command = {0};
+
+	put_cluster_command(&command, name, player_world(a->p));
+	a->v.overlay = OVERLAY_NONE;
+	app_execute(a, buf_str(&command));
+	buf_free(&command);
+}
+
+void web_press(void)
+{
+	struct app *a = &page.app;
+	const char *name = buf_str(&page.room);
+	const struct button *b = button_named(name);
+	bool is_covered =
+	    a->v.overlay != OVERLAY_NONE || (a->v.focus == PANE_STAGE && web_scrolls());
+
+	page_begin_moment();
+	app_end_motion(a);
+	buf_clear(&a->v.notice);
+	if (!b)
+		run_cluster_command(a, name);
+	else if (b->scroll_key && is_covered && !a->v.typing)
+		app_key(a, b->scroll_key);
+	else if (strcmp(name, "close") == 0)
+		close_all(a);
+	else if (strcmp(name, "submit") == 0)
+		submit(a);
+	else
+		app_run_binding(a, b->command);
+	a->panes = PANES_CHANGED;
+	if (!player_is_resting(a->p))
+		web_go_on();
 }

@@ -1,5 +1,7 @@
 #include "modes/web/css.h"
 
+#include <string.h>
+
 #include "tui/canvas/color.h"
 
 static void put_color(struct buf *out, const char *what, int32_t color, const char *usual)
@@ -26,6 +28,11 @@ static void put_rule(struct buf *out, int style, struct look l, bool reverse)
 
 void css_put_theme(struct buf *out, const struct theme *t)
 {
+	/* The other themes suit either background. */
+	if (strcmp(t->name, "light") == 0)
+		buf_puts(out, ":root{color-scheme:light;--paper:#fff;--ink:#000}\n");
+	else if (strcmp(t->name, "dark") == 0 || strcmp(t->name, "page") == 0)
+		buf_puts(out, ":root{color-scheme:dark;--paper:#1c1c1c;--ink:#e4e4e4}\n");
 	for (int s = 0; s < STYLE_COUNT; s++) {
 		struct look l = theme_look(t, (enum style)s, DEPTH_TRUE);
 		put_rule(out, s, l, false);

@@ -1,36 +1,92 @@
-/* A page has no files: what a command writes waits here until the page has offered it as a
- * download. */
-#include <stdlib.h>
+/* What replaces the host's files in a page.  It reads what the page's script has added, and what it
+ * writes goes to the outbox. */
+#include <errno.h>
 #include <string.h>
 
 #include "base/die.h"
+#include "base/os/replace.h"
+#include "base/split.h"
+#include "base/text_form.h"
 #include "base/vec.h"
 #include "datadir/member/database.h"
-#include "base/os/replace.h"
-#include "session/interactive/ready_page.h"
-#include "modes/web/parts.h"
+#include "modes/web/outbox.h"
+#include "modes/web/state.h"
+#include "modes/web/web.h"
 #include "session/interactive/builtin.h"
+#include "session/interactive/ready_page.h"
+#include "session/interactive/replaced.h"
 #include "session/interactive/solutions.h"
 
-struct written {
+/* In the home that engine.js names. */
+#define SETTINGS_PATH "/./.config/etcdscope/settings.json"
+
+struct named_text {
 	char *name;
 	struct buf text;
 };
 
-static VEC(struct written) written;
-static struct buf page;
+typedef VEC(struct named_text) text_table;
 
-/* Settings last as long as the page: they lie in the home that engine.js names. */
+static text_table files, solutions;
+static VEC(struct builtin) demos;
+static struct buf page_source;
+static bool solutions_are_protected;
+
+/* NULL: the table has no such name. */
+static struct buf *find(const text_table *table, const char *name)
+{
+	for (size_t i = 0; i < table->n; i++)
+		if (strcmp(table->v[i].name, name) == 0)
+			return &table->v[i].text;
+	return NULL;
+}
+
+static void put(text_table *table, const char *name, struct bytes text)
+{
+	if (!find(table, name))
+		vec_push(table, ((struct named_text){.name = xstrdup(name)}));
+	buf_clear(find(table, name));
+	buf_put_bytes(find(table, name), text);
+}
+
+/* The room has a name, which is also its string, and then this text. */
+static struct bytes text_in_room(void)
+{
+	struct bytes text = buf_bytes(&page.room), name;
+
+	bytes_split(&text, 0, &name);
+	return text;
+}
+
+/* ---- files ---- */
+
+void web_add_file(void)
+{
+	put(&files, page.room.p[0] ? page.room.p : SETTINGS_PATH, text_in_room());
+}
+
+int text_read_file(struct buf *text, const char *path)
+{
+	const struct buf *file = find(&files, path);
+	struct text_form form;
+
+	if (!file) {
+		errno = ENOENT;
+		return -1;
+	}
+	if (!text_take_over(text, buf_bytes(file), &form))
+		buf_put_bytes(text, buf_bytes(file));
+	return 0;
+}
+
 bool replace_file(const char *path, struct bytes text, struct buf *err)
 {
-	struct written w = {0};
+	bool is_settings = strcmp(path, SETTINGS_PATH) == 0;
 
 	(void)err;
-	if (bytes_starts(bytes_of(path), BYTES("/./.config/")))
-		return true;
-	w.name = xstrdup(path);
-	buf_put_bytes(&w.text, text);
-	vec_push(&written, w);
+	if (is_settings)
+		put(&files, path, text);
+	outbox_add(is_settings ? OUTBOX_SETTINGS : OUTBOX_DOWNLOAD, path, text);
 	return true;
 }
 
@@ -39,25 +95,6 @@ bool append_file(const char *path, struct bytes text, struct buf *err)
 	(void)text;
 	buf_printf(err, "%s is a download and cannot be appended to", path);
 	return false;
-}
-
-const char *files_page_name(void)
-{
-	return written.n ? written.v[0].name : "";
-}
-
-struct bytes files_page_text(void)
-{
-	return written.n ? buf_bytes(&written.v[0].text) : BYTES("");
-}
-
-void files_page_next(void)
-{
-	if (!written.n)
-		return;
-	free(written.v[0].name);
-	buf_free(&written.v[0].text);
-	memmove(written.v, written.v + 1, --written.n * sizeof *written.v);
 }
 
 /* ---- new --from=FILE ---- */
@@ -83,30 +120,28 @@ bool database_load(struct store_image *image, const char *path, struct heap *h, 
 
 /* ---- export FILE.html ---- */
 
-void files_page_set(struct bytes text)
+void web_page(void)
 {
-	buf_clear(&page);
-	buf_put_bytes(&page, text);
+	buf_clear(&page_source);
+	buf_put_bytes(&page_source, buf_bytes(&page.room));
 }
 
 bool ready_page(struct buf *out, struct buf *err)
 {
-	if (!page.n)
+	if (!page_source.n)
 		buf_puts(err, "the page is not ready yet: try again in a moment");
-	buf_put_bytes(out, buf_bytes(&page));
-	return page.n > 0;
+	buf_put_bytes(out, buf_bytes(&page_source));
+	return page_source.n > 0;
 }
 
 /* ---- demos: outside the program, so that a page can be exported without their answers ---- */
 
-static VEC(struct builtin) demos;
-
-void files_page_add_demo(const char *name, struct bytes text)
+void web_add_demo(void)
 {
 	struct buf copy = {0};
 
-	buf_put_bytes(&copy, text);
-	vec_push(&demos, (struct builtin){xstrdup(name), buf_str(&copy), copy.n});
+	buf_put_bytes(&copy, text_in_room());
+	vec_push(&demos, (struct builtin){xstrdup(page.room.p), buf_str(&copy), copy.n});
 }
 
 const struct builtin *builtin_solution(const char *name)
@@ -120,53 +155,48 @@ const struct builtin *builtin_demo(size_t i)
 	return i < demos.n ? &demos.v[i] : NULL;
 }
 
-/* ---- solutions: page.js keeps the files named SOLUTION_PREFIX in the browser's storage ---- */
+/* ---- solutions ---- */
 
-#define SOLUTION_PREFIX "/./solutions/"
-
-static VEC(struct written) solutions;
-
-/* NULL: the exercise has no solution. */
-static struct written *find_solution(const char *name)
+void web_add_solution(void)
 {
-	for (size_t i = 0; i < solutions.n; i++)
-		if (strcmp(solutions.v[i].name, name) == 0)
-			return &solutions.v[i];
-	return NULL;
+	put(&solutions, page.room.p, text_in_room());
 }
 
-void files_page_add_solution(const char *name, struct bytes text)
+void web_protect_solutions(int on)
 {
-	if (!find_solution(name))
-		vec_push(&solutions, ((struct written){.name = xstrdup(name)}));
-	struct written *solution = find_solution(name);
-
-	buf_clear(&solution->text);
-	buf_put_bytes(&solution->text, text);
+	solutions_are_protected = on;
 }
 
 bool solutions_read(const char *name, struct buf *text)
 {
-	const struct written *solution = find_solution(name);
+	const struct buf *solution = find(&solutions, name);
 
 	if (solution)
-		buf_put_bytes(text, buf_bytes(&solution->text));
+		buf_put_bytes(text, buf_bytes(solution));
 	return solution != NULL;
 }
 
 bool solutions_write(const char *name, struct bytes text, struct buf *err)
 {
-	struct buf path = {0};
-
-	files_page_add_solution(name, text);
-	buf_printf(&path, SOLUTION_PREFIX "%s", name);
-	bool ok = replace_file(path.p, text, err);
-	buf_free(&path);
-	return ok;
+	if (solutions_are_protected && find(&solutions, name)) {
+		buf_puts(err, "a link does not replace your own");
+		return false;
+	}
+	put(&solutions, name, text);
+	outbox_add(OUTBOX_SOLUTION, name, text);
+	return true;
 }
 
 void solutions_put_names(struct buf *out)
 {
 	for (size_t i = 0; i < solutions.n; i++)
 		buf_add(out, solutions.v[i].name, strlen(solutions.v[i].name) + 1);
+}
+
+bool replaced_keep(const char *name, struct bytes text, struct buf *path)
+{
+	buf_printf(path, "%s.replaced.scope", name);
+	if (!solutions_are_protected)
+		outbox_add(OUTBOX_DOWNLOAD, path->p, text);
+	return !solutions_are_protected;
 }

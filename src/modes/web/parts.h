@@ -1,5 +1,4 @@
-/* What stands in a page for the terminal, the line editor and the files; the interfaces are
- * tui/terminal/tty.h, tui/editor/line.h and base/os/replace.h, and here is what the page does with them. */
+/* The page's side of its terminal (tui/terminal/tty.h) and of its line editor (tui/editor/line.h). */
 #ifndef WEB_PARTS_H
 #define WEB_PARTS_H
 
@@ -8,24 +7,19 @@
 #include "tui/terminal/tty.h"
 
 void tty_page_resize(struct tty *t, int columns, int rows);
-/* Where the next K_CLICK, K_WHEEL_UP or K_WHEEL_DOWN is. */
-void tty_page_point(struct tty *t, int x, int y);
+/* These two add to the keys that tty_key returns.  x and y are the cell of a click or the wheel. */
+void tty_page_add_key(struct tty *t, uint32_t key, int x, int y);
+void tty_page_add_paste(struct tty *t, struct bytes text);
+/* Returns how many keys wait, and sets *first if there is one. */
+size_t tty_page_keys(const struct tty *t, uint32_t *first);
+void tty_page_drop_keys(struct tty *t);
 
+/* The text under edit, and the cursor in bytes. */
 const char *line_page_text(struct line *l);
-/* The text as a person has it, the cursor behind so many bytes. */
+size_t line_page_cursor(const struct line *l);
 void line_page_edit(struct line *l, const char *text, size_t cursor);
-/* False: nothing to add or to list. */
-bool line_page_complete(struct line *l);
-
-/* Adds a copy of a script to the list of builtin_demo. */
-void files_page_add_demo(const char *name, struct bytes text);
-/* Adds a copy of an exercise's solution to those of solutions_read. */
-void files_page_add_solution(const char *name, struct bytes text);
-/* The page that the program runs in. */
-void files_page_set(struct bytes page);
-/* The oldest file that was written and not taken yet; its name is "" if there is none. */
-const char *files_page_name(void);
-struct bytes files_page_text(void);
-void files_page_next(void);
+bool line_page_is_pasting(const struct line *l);
+/* As line_history_add, for a line that the browser has already stored. */
+void line_page_remember(struct line *l, const char *text);
 
 #endif

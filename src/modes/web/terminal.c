@@ -1,11 +1,23 @@
-/* A terminal that only knows its size: the page draws the canvas and sends the keys. */
+/* A terminal that has only a size and a queue of keys: the page draws the canvas. */
 #include <stdlib.h>
 
 #include "base/die.h"
+#include "base/text.h"
+#include "base/vec.h"
 #include "modes/web/parts.h"
+#include "tui/screen/keys.h"
+
+struct tty_event {
+	uint32_t key;
+	int x, y;
+	wchar_t *pasted; /* owned */
+	size_t npasted;
+};
 
 struct tty {
-	int columns, rows, x, y;
+	int columns, rows;
+	VEC(struct tty_event) waiting;
+	struct tty_event last; /* that tty_key has returned */
 };
 
 struct tty *tty_open(const char *color, const char **why)
@@ -21,6 +33,8 @@ struct tty *tty_open(const char *color, const char **why)
 
 void tty_close(struct tty *t)
 {
+	tty_page_drop_keys(t);
+	free(t->last.pasted);
 	free(t);
 }
 
@@ -30,10 +44,37 @@ void tty_page_resize(struct tty *t, int columns, int rows)
 	t->rows = rows;
 }
 
-void tty_page_point(struct tty *t, int x, int y)
+void tty_page_add_key(struct tty *t, uint32_t key, int x, int y)
 {
-	t->x = x;
-	t->y = y;
+	vec_push(&t->waiting, ((struct tty_event){.key = key, .x = x, .y = y}));
+}
+
+void tty_page_add_paste(struct tty *t, struct bytes text)
+{
+	struct tty_event e = {.key = K_PASTE, .pasted = xcalloc(text.n + 1, sizeof *e.pasted)};
+
+	for (size_t i = 0; i < text.n;) {
+		uint32_t code = '?';
+		int n = utf8_decode(text.p + i, text.n - i, &code);
+
+		e.pasted[e.npasted++] = (wchar_t)code;
+		i += n > 0 ? (size_t)n : 1;
+	}
+	vec_push(&t->waiting, e);
+}
+
+size_t tty_page_keys(const struct tty *t, uint32_t *first)
+{
+	if (t->waiting.n)
+		*first = t->waiting.v[0].key;
+	return t->waiting.n;
+}
+
+void tty_page_drop_keys(struct tty *t)
+{
+	for (size_t i = 0; i < t->waiting.n; i++)
+		free(t->waiting.v[i].pasted);
+	vec_free(&t->waiting);
 }
 
 enum charset_kind tty_charset(const struct tty *t)
@@ -50,22 +91,25 @@ void tty_size(const struct tty *t, int *columns, int *rows)
 
 void tty_mouse_at(const struct tty *t, int *x, int *y)
 {
-	*x = t->x;
-	*y = t->y;
+	*x = t->last.x;
+	*y = t->last.y;
 }
 
 const wchar_t *tty_pasted(const struct tty *t, size_t *n)
 {
-	(void)t;
-	*n = 0;
-	return L"";
+	*n = t->last.npasted;
+	return t->last.pasted;
 }
 
 uint32_t tty_key(struct tty *t, int timeout_ms)
 {
-	(void)t;
 	(void)timeout_ms;
-	return 0;
+	if (!t->waiting.n)
+		return 0;
+	free(t->last.pasted);
+	t->last = t->waiting.v[0];
+	vec_remove(&t->waiting, 0);
+	return t->last.key;
 }
 
 bool tty_is_gone(const struct tty *t)

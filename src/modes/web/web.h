@@ -1,7 +1,7 @@
-/* The program as a page uses it: keys and text in; cells, words and files out.
+/* The program as a page uses it: keys and text in; cells, words and messages out.
  *
- * Nothing here knows what a page is.  Texts go in through web_room, several with a NUL between
- * them, and come out as UTF-8 that ends with a NUL and is valid until the next call.
+ * Texts go in through web_room, several with a NUL between them, and come out as UTF-8 that ends with a
+ * NUL and is valid until the next call.
  */
 #ifndef WEB_WEB_H
 #define WEB_WEB_H
@@ -11,82 +11,108 @@
 
 /* Room for n bytes of text, with a NUL behind them. */
 char *web_room(size_t n);
+/* Begins free play.  Call it once, after the demos and the settings file have been added. */
+void web_begin(void);
 
-/* Adds a demo, before web_begin: its file name and its text are in the room. */
+/* ---- files.c.  The room has a name and a text, which are copied. */
+
 void web_add_demo(void);
-/* The same for a solution that the browser has kept: the exercise's name, and the script. */
+/* The name is the exercise's. */
 void web_add_solution(void);
-/* Begins from a lesson (session/interactive/lesson.h): its text is in the room; "": free play.  False: it could
- * not be understood, web_words says why, and free play has begun. */
-int web_begin(int dark);
-/* The lesson that would begin here. */
-const char *web_lesson(void);
+/* A file that commands can then read.  An empty name means the settings. */
+void web_add_file(void);
+/* The room has only the page itself: `export FILE.html` makes the next one of it. */
+void web_page(void);
+/* While this is on, no solution that is kept gets replaced. */
+void web_protect_solutions(int on);
 
-/* The name of a key, as a page has it ("a", "ArrowUp"), is in the room.  Does it do anything here
- * but to write? */
-int web_means(void);
+/* The oldest message for the page (outbox.h); its kind is "" if there is none. */
+const char *web_outbox_kind(void);
+const char *web_outbox_name(void);
+const char *web_outbox_text(void);
+size_t web_outbox_size(void);
+void web_outbox_next(void);
+
+/* ---- lessons.c.  The first four return false if they fail, and web_error then says why. */
+
+/* Opens the lesson (session/interactive/lesson.h) in the room.  It fails if that takes more than
+ * limit_s seconds; 0: no limit.  After a failure, a part of it may be open. */
+int web_open_lesson(int limit_s);
+/* Opens what the room names, as `demo` does. */
+int web_open_demo(void);
+/* Opens the file (web_add_file) that the room names. */
+int web_open_file(void);
+/* In the lesson's own branch. */
+int web_go_to_step(int step);
+const char *web_error(void);
+/* The open lesson with all branches, or with only those that lead to the present one. */
+const char *web_lesson(int all_branches);
+/* A text that is the same whenever this lesson has just been opened.  For a built-in exercise it is
+ * "exercise NAME". */
+const char *web_lesson_identity(void);
+/* Has it just been opened, with no commands of the user's in it or about to be pasted? */
+int web_lesson_is_untouched(void);
+int web_has_typed(void);
+int web_has_password(void);
+int web_has_unsaved_recording(void);
+int web_follows_course(void);
+void web_follow_course(int on);
+
+/* ---- input.c.  Input waits in a queue while the program is busy. */
+
+/* The room names a key: "a", "ArrowUp", "Ctrl-d".  False: the key is the browser's or the input field's. */
+int web_takes_key(void);
 void web_key(void);
-/* Which buttons stand for keys now: ESC, =, F3, D. */
-int web_can_close(void);
-int web_has_answer(void);
-int web_left_lesson(void);
-int web_has_next_demo(void);
-/* In an exercise those buttons have other labels. */
-int web_in_exercise(void);
-/* The command for the button named in the room (buttons.h); "": it has none now. */
-const char *web_button_command(void);
-/* Runs the command in the room as if it were typed. */
-void web_execute(void);
+/* Pastes the text in the room. */
+void web_paste(void);
 void web_click(int x, int y);
 void web_wheel(int x, int y, int down);
+/* Does something scroll that has the focus or lies over the panes? */
+int web_scrolls(void);
 
-/* Is the line open, and which column does it begin in?  -1: it is closed. */
+/* The column in which the prompt's text begins; -1: the prompt is closed. */
 int web_line_column(void);
 int web_line_row(void);
-/* What the program has written into the line. */
 const char *web_line_text(void);
-/* A person has changed it: the text is in the room, the cursor behind so many bytes of it. */
-void web_line_edit(size_t cursor);
-/* Completes the word at the cursor; false: there was nothing to add or to list. */
-int web_line_complete(void);
-void web_line_enter(void);
-/* The lines to be typed for a pasted text in the room; "": it is refused, and the screen says why. */
-const char *web_paste(void);
-/* Shows the text in the room as a message. */
-void web_notice(void);
+/* In bytes. */
+size_t web_line_cursor(void);
 int web_line_is_secret(void);
+/* The input field has the text in the room, and its cursor after so many bytes. */
+void web_line_edit(size_t cursor);
+/* Adds the line in the room to those that ↑ recalls. */
+void web_add_history(void);
 
-/* A long command runs for a moment at a time.  Goes on with it; false: nothing is under way. */
-int web_go_on(void);
+/* A long command or paste runs for a moment at a time.  While it is busy, call web_go_on. */
 int web_is_busy(void);
-void web_stop(void);
-/* Is an animation running?  Is play mode on? */
-int web_is_moving(void);
-int web_is_playing(void);
-/* Motion is off until the page turns it on. */
-void web_motion(int on);
-/* Milliseconds until web_play has a frame or a step to show; -1: it has none. */
+/* Milliseconds until web_go_on has something to do; -1: never. */
 int web_due(void);
-void web_play(void);
+void web_go_on(void);
+/* Interrupts it, and drops the input that waits. */
+void web_stop(void);
+
+/* ---- buttons.c.  The room has a button's name. */
+
+/* Its label, a tab and its command, which is empty if it is disabled; "": it is hidden. */
+const char *web_button(void);
+void web_press(void);
+
+/* ---- web.c */
 
 /* Draws, and returns the cells, row by row (struct cell). */
 const void *web_draw(int columns, int rows);
-/* Style rules for the classes s0, s1 ... (enum style), and s0r ... for the same reversed. */
-const char *web_styles(void);
+/* Style rules for the page's colours, for the classes s0, s1 ... (enum style), and s0r ... for the
+ * same reversed.  `dark` is the system's wish, which counts until a theme is chosen. */
+const char *web_styles(int dark);
 /* A line for each sign: style, sign and meaning, separated by tabs. */
 const char *web_legend(void);
-void web_dark(int dark);
 /* What has changed since the last call, as sentences for those who listen. */
 const char *web_words(void);
-
-/* The page itself is in the room: `export FILE.html` makes the next one of it. */
-void web_page(void);
-/* The name of a file that a command has written, and what is in it; "": none.  web_file_taken goes
- * on to the next. */
-const char *web_file_name(void);
-const char *web_file(void);
-size_t web_file_size(void);
-void web_file_taken(void);
+/* Shows the text in the room as a message. */
+void web_notice(void);
+/* Is an animation or the clock running, which web_lesson would cut short? */
+int web_is_moving(void);
+/* Motion is off until the page turns it on. */
+void web_motion(int on);
 
 /* For tests: runs the script in the room as `etcdscope run --verify` does; "": it prints what
  * stands in it.  all: explanatory output is compared too. */

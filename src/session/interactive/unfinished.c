@@ -131,8 +131,8 @@ void session_keep_unfinished(struct session *s)
 	s->unfinished.loads = s->loads;
 	if (is_new)
 		s->unfinished.stamp = (struct file_stamp){.size = -1};
-	/* Only a session at a terminal remembers its version. */
-	if (!s->remembers_version || s->sourcing || s->unfinished.has_failed ||
+	/* Only a user's session remembers its version.  The web page keeps whole lessons instead. */
+	if (!s->remembers_version || !s->keeps_work || s->sourcing || s->unfinished.has_failed ||
 	    !attempt_takes_program(a) || !files_state(&directory))
 		return;
 	buf_puts(&directory, "/unfinished");

@@ -293,6 +293,8 @@ static void handle_key(void *arg, uint32_t key)
 
 	if (key)
 		app_key(a, key);
+	if (player_is_resting(a->p)) /* the web page continues the command later */
+		return;
 	app_move_on(a);
 	app_play(a);
 	if (!a->animation.p)
@@ -342,10 +344,11 @@ static void handle_line(void *arg, enum line_result result, const char *text)
 	} else if (result == LINE_ENDED) {
 		end_of_input(a);
 	} else {
-		app_notice(
-		    a, result == LINE_TOO_LONG
-			   ? text
-			   : "The line is cleared. quit or Ctrl-D exits; ESC leaves the prompt.");
+		const char *cleared =
+		    a->v.page ? "The line is cleared. ESC leaves the prompt."
+			      : "The line is cleared. quit or Ctrl-D exits; ESC leaves the prompt.";
+
+		app_notice(a, result == LINE_TOO_LONG ? text : cleared);
 		session_cancel_block(a->session);
 	}
 }
@@ -373,7 +376,7 @@ static void init_view(struct app *a)
 	a->v.trace = TRACE_PANE_LADDER;
 }
 
-void app_begin(struct app *a, const struct ui_options *o)
+static void begin(struct app *a, const struct ui_options *o)
 {
 	const char *mouse = session_setting(a->session, "mouse");
 
@@ -438,9 +441,8 @@ static int finish_opening(const struct ui_options *o)
 	return UI_NO_SCREEN;
 }
 
-int ui_run(struct session *s, const struct ui_options *o)
+bool app_open(struct app *a, const struct ui_options *o)
 {
-	struct app a = {.session = s, .p = session_player(s)};
 	static const struct event_ops ops = {
 	    .draw = draw,
 	    .skip_frame = look,
@@ -453,12 +455,21 @@ int ui_run(struct session *s, const struct ui_options *o)
 	    .pasted = pasted,
 	};
 
-	if (!event_loop_open(&a.loop, &ops, &a, o->color))
+	if (!event_loop_open(&a->loop, &ops, a, o->color))
+		return false;
+	begin(a, o);
+	player_interrupt_on(a->p, signals_interrupt());
+	return true;
+}
+
+int ui_run(struct session *s, const struct ui_options *o)
+{
+	struct app a = {.session = s, .p = session_player(s)};
+
+	if (!app_open(&a, o))
 		return finish_opening(o);
 	if (a.loop.line && !o->no_history_file)
 		ui_load_history(a.loop.line);
-	app_begin(&a, o);
-	player_interrupt_on(a.p, signals_interrupt());
 	player_on_the_way(a.p, show_the_way, &a);
 	player_show_whatif(a.p, show_whatif_work, &a);
 	if (o->screen)

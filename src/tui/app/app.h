@@ -67,8 +67,9 @@ struct app {
 	bool slow;		    /* the terminal did not keep up with motion */
 };
 
-/* From a session, a terminal and a line to a screen that can be drawn. */
-void app_begin(struct app *a, const struct ui_options *o);
+/* Opens the terminal and the event loop for an app that has its session and player.  False: as
+ * event_loop_open. */
+bool app_open(struct app *a, const struct ui_options *o);
 /* The scene at the player's present position, arranged for the terminal.  It points into the
  * simulation, which any move of the player can free.  The app therefore stores no scene: a handler
  * takes a new one, and drops it before it moves the player. */

@@ -166,6 +166,9 @@ static void run_line(struct app *a, const char *line)
 	if ((player_has_solved(a->p) && !was_solved) ||
 	    (player_submission(a->p).is_counterexample && !steps))
 		a->v.typing = false;
+	if (session_loads(a->session) != loads && a->v.typing && !a->v.notice.n &&
+	    attempt_awaits_answer(player_attempt(a->p)))
+		app_notice(a, "Type `submit ANSWER`, or press SPACE.");
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
 	    a->p == player && is_rejection(r, session_output(a->session, &out)))
 		snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);

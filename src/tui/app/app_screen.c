@@ -201,8 +201,12 @@ static void do_cancel(struct app *a, const char *arg)
 		app_notice(a, "Stopped.");
 		return;
 	}
-	app_notice(a, a->v.typing ? "Nothing to interrupt. Ctrl-D quits, ESC leaves the prompt."
-				  : "Nothing to interrupt. q quits.");
+	if (a->v.page)
+		app_notice(a, "Nothing to interrupt.");
+	else if (a->v.typing)
+		app_notice(a, "Nothing to interrupt. Ctrl-D quits, ESC leaves the prompt.");
+	else
+		app_notice(a, "Nothing to interrupt. q quits.");
 }
 
 static void do_redraw(struct app *a, const char *arg)

@@ -6,6 +6,16 @@
 #include "base/text.h"
 #include "tui/editor/line.h"
 #include "session/interactive/files.h"
+#include "tui/app/ui.h"
+#include "tui/screen/picture.h"
+#include "tui/screen/shell_picture.h"
+
+struct session_options ui_session_options(bool ascii)
+{
+	return (struct session_options){.picture =
+					    ascii ? screen_ascii_picture_hook : screen_picture_hook,
+					.draw_shell = shell_picture};
+}
 
 void ui_put_wide(struct buf *out, const wchar_t *text, size_t n)
 {

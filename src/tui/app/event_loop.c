@@ -116,6 +116,10 @@ static int next_character(void *arg, wchar_t *c)
 	if (l->prefill[0])
 		line_set(l->line, l->prefill);
 	l->prefill[0] = 0;
+	if (l->is_polled && l->head == l->tail) {
+		*c = next_pasted(l);
+		return *c != 0;
+	}
 	while (l->head == l->tail) {
 		if (is_over(l))
 			return 0;
@@ -202,4 +206,19 @@ int event_loop_run(struct event_loop *l)
 	tty_close(l->tty);
 	line_close(l->line);
 	return signal_number ? 128 + signal_number : 0;
+}
+
+void event_loop_poll(struct event_loop *l)
+{
+	struct buf text = {0};
+
+	l->is_polled = true;
+	enum line_result result = line_read(l->line, &text);
+
+	l->ops->skip_frame(l->arg);
+	if (result == LINE_PENDING)
+		handle_key(l, l->ops->wait(l->arg, 0));
+	else
+		l->ops->line(l->arg, result, buf_str(&text));
+	buf_free(&text);
 }

@@ -42,7 +42,8 @@ struct event_loop {
 	int64_t drawn_ms; /* time of the last frame */
 	bool test_mode;	  /* F12 requests a barrier (tty_barrier) */
 	unsigned barriers;
-	bool quit; /* set by the owner */
+	bool is_polled; /* by event_loop_poll */
+	bool quit;	/* set by the owner */
 };
 
 /* Takes over the terminal.  False: it cannot be a screen, and a message has said why. */
@@ -50,6 +51,9 @@ bool event_loop_open(struct event_loop *l, const struct event_ops *ops, void *ar
 		     const char *color);
 /* Runs until `quit`, a signal or a hangup, then restores the terminal.  Returns 0 or 128 + signal. */
 int event_loop_run(struct event_loop *l);
+/* One turn of the loop for an owner that cannot wait, the web page: it lets the editor take what is
+ * queued or pasted, and handles the line if that ends, or else the next key.  It draws nothing. */
+void event_loop_poll(struct event_loop *l);
 void event_loop_show(struct event_loop *l, const struct canvas *frame);
 /* Hands a key to the line editor. */
 void event_loop_edit(struct event_loop *l, uint32_t key);

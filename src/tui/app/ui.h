@@ -20,6 +20,9 @@ struct ui_options {
 	struct app **screen; /* is set for ui_draw_during_command; may be NULL */
 };
 
+/* The options that a terminal's session and the web page's share: how it draws its pictures. */
+struct session_options ui_session_options(bool ascii);
+
 /* Is the screen possible and wanted?  False for TERM=dumb, ETCDSCOPE_PLAIN, ACCESSIBLE, or where
  * standard input or output is no terminal: then plain_run is the one to call. */
 bool ui_can_draw(void);

@@ -94,6 +94,19 @@ static unsigned char delete_to_space(EditLine *el, int ch)
 	return CC_REFRESH;
 }
 
+static unsigned char insert_pasted(EditLine *el, int ch)
+{
+	struct line *l = line_of(el);
+	const wchar_t *piece = paste_take_piece(&l->paste, line_span(l).n);
+
+	(void)ch;
+	if (!piece) /* a search has changed the line */
+		return CC_REFRESH_BEEP;
+	if (piece[0])
+		el_winsertstr(el, piece);
+	return CC_REFRESH;
+}
+
 static wchar_t *no_prompt(EditLine *el)
 {
 	static wchar_t none[1];
@@ -194,7 +207,7 @@ struct line *line_open(const struct line_calls *calls, const struct termios *use
 	line_history_open(l);
 	el_wset(l->el, EL_ADDFN, L"es-complete", L"complete", line_complete);
 	el_wset(l->el, EL_ADDFN, L"es-search", L"search", line_search);
-	el_wset(l->el, EL_ADDFN, L"es-paste", L"paste", line_insert_pasted);
+	el_wset(l->el, EL_ADDFN, L"es-paste", L"paste", insert_pasted);
 	el_wset(l->el, EL_ADDFN, L"es-cancel", L"cancel", cancel);
 	el_wset(l->el, EL_ADDFN, L"es-delete-to-space", L"delete to a space", delete_to_space);
 	el_wset(l->el, EL_BIND, L"^W", L"es-delete-to-space", NULL);
@@ -256,6 +269,21 @@ enum line_result line_read(struct line *l, struct buf *out)
 	}
 	put_wide(out, text, (size_t)n);
 	return LINE_READ;
+}
+
+bool line_paste(struct line *l, const wchar_t *text, size_t n, struct buf *why)
+{
+	return paste_begin(&l->paste, &l->calls, text, n, line_span(l).n, why);
+}
+
+wchar_t line_pasted_key(struct line *l)
+{
+	return paste_next_key(&l->paste);
+}
+
+void line_drop_pasted(struct line *l)
+{
+	paste_drop(&l->paste);
 }
 
 void line_set(struct line *l, const char *text)

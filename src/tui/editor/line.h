@@ -17,6 +17,13 @@
 
 struct line;
 
+enum { LINE_LIMIT = 1000 }; /* characters: libedit loses the end of longer lines on Up and Down */
+
+static inline bool line_is_text(wchar_t c)
+{
+	return c >= 32 && c != 127 && !(c >= 0x80 && c < 0xa0);
+}
+
 /* What the caller does for the editor. */
 struct line_calls {
 	/* Waits for the next key of the editor: a character, or one of enum line_key.  1: *c is
@@ -58,7 +65,8 @@ enum line_result {
 	LINE_TOO_LONG = -2, /* characters were lost: out says how many fit, in place of the line */
 	LINE_CANCELLED,	    /* Ctrl-C */
 	LINE_ENDED,	    /* end of input */
-	LINE_READ
+	LINE_READ,
+	LINE_PENDING /* only in the web page, which cannot wait: the line has not ended yet */
 };
 /* Reads one line (without newline) into out. */
 enum line_result line_read(struct line *l, struct buf *out);

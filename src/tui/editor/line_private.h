@@ -5,13 +5,9 @@
 #include <histedit.h>
 #include <stdio.h>
 
-#include "tui/editor/line.h"
+#include "tui/editor/paste.h"
 
-enum {
-	LINE_LIMIT = 1000, /* characters: libedit loses the end of longer ones on Up and Down */
-	LINE_BUFFER = LINE_LIMIT + 64,
-	FIFO = 16
-};
+enum { LINE_BUFFER = LINE_LIMIT + 64, FIFO = 16 };
 
 struct line {
 	struct line_calls calls;
@@ -22,11 +18,8 @@ struct line {
 	int master, slave;	 /* the private pseudo-terminal */
 	bool vi;
 	bool cancelled;
-	size_t lost;			/* characters of this line that did not fit */
-	wchar_t pasted[LINE_LIMIT + 1]; /* what LINE_PASTE inserts; paste.c */
-	bool unused_piece;		/* it has been asked for and not been inserted */
-	wchar_t *rest;			/* pasted, and not yet handed out from rest_at on */
-	size_t nrest, rest_at;
+	size_t lost; /* characters of this line that did not fit */
+	struct paste paste;
 	struct buf candidates;
 	wchar_t text[LINE_BUFFER]; /* what line_look hands out */
 	wchar_t prompt[256];
@@ -47,7 +40,6 @@ struct line_span {
 };
 struct line_span line_span(const struct line *l);
 
-bool line_is_text(wchar_t c);
 void line_history_open(struct line *l);
 
 /* NULL if it cannot be read or is no regular file. */
@@ -55,8 +47,7 @@ FILE *line_open_regular(const char *path);
 /* The user's ~/.editrc or $EDITRC; el_source() crashes on a line with an open quote. */
 void line_source(EditLine *el);
 
-unsigned char line_search(EditLine *el, int ch); /* Ctrl-R, Ctrl-S */
-unsigned char line_insert_pasted(EditLine *el, int ch);
+unsigned char line_search(EditLine *el, int ch);   /* Ctrl-R, Ctrl-S */
 unsigned char line_complete(EditLine *el, int ch); /* TAB */
 
 #endif

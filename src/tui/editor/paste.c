@@ -1,9 +1,4 @@
-/* Pasted text: the keys that somebody would have typed.
- *
- * Each of its lines is a line; what stands behind the last newline stays under edit.  A line that
- * does not fit would be another command when cut, so such a paste is refused as a whole.
- */
-#include "tui/editor/line_private.h"
+#include "tui/editor/paste.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,12 +6,12 @@
 #include "base/die.h"
 #include "base/text.h"
 
-void line_drop_pasted(struct line *l)
+void paste_drop(struct paste *p)
 {
-	free(l->rest);
-	l->rest = NULL;
-	l->nrest = l->rest_at = 0;
-	l->unused_piece = false;
+	free(p->rest);
+	p->rest = NULL;
+	p->nrest = p->rest_at = 0;
+	p->unused_piece = false;
 }
 
 /* The newline of any system, or a blank for what cannot stand in a line.  A tab stays: it may be part of a value. */
@@ -58,16 +53,16 @@ static size_t longest(const wchar_t *text, size_t n, size_t before)
 }
 
 /* Asks the caller what is to be typed for a text of several lines. */
-static bool ask(struct line *l, wchar_t **text, size_t *n, struct buf *why)
+static bool ask(const struct line_calls *calls, wchar_t **text, size_t *n, struct buf *why)
 {
 	struct buf pasted = {0}, typed = {0};
 	char utf8[4];
 
-	if (!l->calls.pasted || !wmemchr(*text, L'\n', *n))
+	if (!calls->pasted || !wmemchr(*text, L'\n', *n))
 		return true;
 	for (size_t i = 0; i < *n; i++)
 		buf_add(&pasted, utf8, (size_t)utf8_encode(utf8, (uint32_t)(*text)[i]));
-	bool ok = l->calls.pasted(l->calls.arg, buf_bytes(&pasted), &typed, why);
+	bool ok = calls->pasted(calls->arg, buf_bytes(&pasted), &typed, why);
 	if (ok) {
 		*text = xrealloc(*text, (typed.n + 1) * sizeof **text);
 		*n = 0;
@@ -83,7 +78,8 @@ static bool ask(struct line *l, wchar_t **text, size_t *n, struct buf *why)
 	return ok;
 }
 
-bool line_paste(struct line *l, const wchar_t *text, size_t n, struct buf *why)
+bool paste_begin(struct paste *p, const struct line_calls *calls, const wchar_t *text, size_t n,
+		 size_t typed, struct buf *why)
 {
 	if (n > LINE_PASTE_MAX) {
 		buf_printf(why, "pasted text has more than %d characters: use source FILE",
@@ -92,11 +88,11 @@ bool line_paste(struct line *l, const wchar_t *text, size_t n, struct buf *why)
 	}
 	wchar_t *copy = xmalloc((n + 1) * sizeof *copy);
 	size_t used = normalise(copy, text, n);
-	if (!ask(l, &copy, &used, why)) {
+	if (!ask(calls, &copy, &used, why)) {
 		free(copy);
 		return false;
 	}
-	size_t most = longest(copy, used, line_span(l).n);
+	size_t most = longest(copy, used, typed);
 	if (most > LINE_LIMIT) {
 		buf_printf(why,
 			   "pasted line has %zu characters and the limit is %d: use source FILE",
@@ -104,47 +100,40 @@ bool line_paste(struct line *l, const wchar_t *text, size_t n, struct buf *why)
 		free(copy);
 		return false;
 	}
-	line_drop_pasted(l);
-	l->rest = copy;
-	l->nrest = used;
+	paste_drop(p);
+	p->rest = copy;
+	p->nrest = used;
 	return true;
 }
 
-wchar_t line_pasted_key(struct line *l)
+wchar_t paste_next_key(struct paste *p)
 {
-	if (l->unused_piece) { /* another key was waiting for a second one and took it */
-		l->unused_piece = false;
+	if (p->unused_piece) { /* another key was waiting for a second one and took it */
+		p->unused_piece = false;
 		return LINE_PASTE;
 	}
-	if (l->rest_at == l->nrest) {
-		line_drop_pasted(l);
+	if (p->rest_at == p->nrest) {
+		paste_drop(p);
 		return 0;
 	}
-	const wchar_t *rest = l->rest + l->rest_at;
-	size_t n = line_length(rest, l->nrest - l->rest_at);
+	const wchar_t *rest = p->rest + p->rest_at;
+	size_t n = line_length(rest, p->nrest - p->rest_at);
 	if (n == 0) {
-		l->rest_at++;
+		p->rest_at++;
 		return L'\n';
 	}
-	wmemcpy(l->pasted, rest, n);
-	l->pasted[n] = 0;
-	l->rest_at += n;
-	l->unused_piece = true;
+	wmemcpy(p->piece, rest, n);
+	p->piece[n] = 0;
+	p->rest_at += n;
+	p->unused_piece = true;
 	return LINE_PASTE;
 }
 
-unsigned char line_insert_pasted(EditLine *el, int ch)
+const wchar_t *paste_take_piece(struct paste *p, size_t typed)
 {
-	struct line *l = line_of(el);
-
-	(void)ch;
-	l->unused_piece = false;
-	if (line_span(l).n + wcslen(l->pasted) > LINE_LIMIT) { /* a search has changed the line */
-		line_drop_pasted(l);
-		return CC_REFRESH_BEEP;
-	}
-	if (l->pasted[0])
-		el_winsertstr(el, l->pasted);
-	l->pasted[0] = 0;
-	return CC_REFRESH;
+	p->unused_piece = false;
+	if (typed + wcslen(p->piece) <= LINE_LIMIT)
+		return p->piece;
+	paste_drop(p);
+	return NULL;
 }

@@ -20,8 +20,3 @@ struct line_span line_span(const struct line *l)
 	return (struct line_span){i->buffer, (size_t)(end - i->buffer),
 				  (size_t)(cursor - i->buffer)};
 }
-
-bool line_is_text(wchar_t c)
-{
-	return c >= 32 && c != 127 && !(c >= 0x80 && c < 0xa0);
-}

@@ -13,11 +13,12 @@
 
 enum { CAPTION_ROW = 5 }; /* at the lowest */
 
-static void put_welcome(struct buf *b)
+static void put_welcome(struct buf *b, const struct view *v)
 {
 	buf_puts(b, "etcdscope simulates an etcd cluster and shows each step of a request.\n"
 		    "SPACE starts the first demo   d chooses one   : types a command\n"
-		    "? lists all keys   q quit");
+		    "? lists all keys");
+	buf_puts(b, v->page ? "" : "   q quit");
 }
 
 /* For a script that begins without narration: what SPACE will do. */
@@ -94,7 +95,7 @@ static struct story story_at_rest(const struct scene *s)
 	if (s->v->asked[0])
 		question = s->v->asked, answer = "";
 	if (s->v->welcome && player_steps(s->p) == 0)
-		put_welcome(&t.told);
+		put_welcome(&t.told, s->v);
 	else if (told[0])
 		buf_puts(&t.told, player_step_number(s->p) ? told : without_name(told));
 	else if (s->v->live && player_steps(s->p) && player_step_number(s->p) == 0 &&

@@ -49,16 +49,31 @@ static const struct bar_item *item_for(const struct view *v, const struct bar_it
 	return v->zoom && item->press[0] == 'q' ? &closes : item;
 }
 
-/* A page is not quit: what would do it, the last item, is left out. */
-static size_t without_quit(const struct view *v, const struct bar_item *items, size_t n)
+/* A browser keeps F5 and Ctrl-R for itself, and a web page cannot quit. */
+static bool works_in_browser(const struct bar_item *item)
 {
-	return n - (v->page && strcmp(item_for(v, &items[n - 1])->word, "quit") == 0);
+	enum { CTRL_R = 18 };
+
+	return item->press[0] != K_F5 && item->press[0] != CTRL_R &&
+	       strcmp(item->word, "quit") != 0;
+}
+
+/* Copies the items that work where the screen runs, and returns their number. */
+static size_t copy_working(struct bar_copy *copy, const struct view *v,
+			   const struct bar_item *items, size_t n)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (!v->page || works_in_browser(item_for(v, &items[i])))
+			copy->items[kept++] = items[i];
+	return kept;
 }
 
 /* When it gets narrow items go from the middle: the last two always stay. */
 void draw_keys(const struct scene *s, struct canvas *c, int y)
 {
-	struct bar_copy with_whatif;
+	struct bar_copy with_whatif, working;
 	size_t n, keep = 0;
 
 	if (y < 0 || !s->v->live)
@@ -73,7 +88,8 @@ void draw_keys(const struct scene *s, struct canvas *c, int y)
 	else if (s->has_next_lesson && where_of(s->v) == ON_STAGE)
 		items = key_bar_demo_ended(&n);
 	items = whatif_key_bar(s, where_of(s->v), items, &n, &with_whatif);
-	n = without_quit(s->v, items, n);
+	n = copy_working(&working, s->v, items, n);
+	items = working.items;
 	int room = c->columns - item_width(c, &items[n - 2]) -
 		   item_width(c, item_for(s->v, &items[n - 1])) + 1;
 	while (keep < n - 2 && room - item_width(c, &items[keep]) >= 0)

@@ -65,7 +65,8 @@ struct binding {
 	const char *help;    /* NULL: another row tells it */
 	bool panes;	     /* the keys of all panes, as their rows say */
 	bool terminal;	     /* about the terminal itself: nothing in a page (view.h) */
-	int page;	     /* of the help, from 1; and in it a column and a heading */
+	const char *web_label, *web_help; /* replace label and help in the web page; may be NULL */
+	int page; /* of the help, from 1; and in it a column and a heading */
 	int column;
 	const char *heading; /* NULL: the one above */
 };

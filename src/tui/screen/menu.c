@@ -299,10 +299,15 @@ void draw_menu(const struct scene *s, struct canvas *c)
 	size_t below = draw_list(s, c, list, &rows, selected);
 
 	vec_free(&rows);
-	if (below)
+	if (below) {
 		canvas_printf(c, TITLE, list.y + list.h, STYLE_HINT, "↓ %zu more", below);
+		spots_add(s->spots, (struct rect){0, list.y + list.h, c->columns, 1},
+			  "scroll pagedown");
+	}
 	draw_preview(s, c, (struct rect){0, list.y + list.h + 1, c->columns, preview}, chosen);
-	draw_bytes(c, 1, r.y + r.h - 1, c->columns - 2, STYLE_HINT,
-		   BYTES("Each starts a new cluster. Your commands are saved to a file first."),
-		   false);
+	const char *footnote =
+	    s->v->page ? "Your commands in each lesson stay under My work."
+		       : "Each starts a new cluster. Your commands are saved to a file first.";
+
+	draw_bytes(c, 1, r.y + r.h - 1, c->columns - 2, STYLE_HINT, bytes_of(footnote), false);
 }

@@ -33,6 +33,18 @@ static bool is_on(const struct view *v, const struct binding *b, int page, int c
 	       (column < 0 || b->column == column) && (b->help || b->panes);
 }
 
+/* Row i of the table, as it applies where the screen runs. */
+static struct binding binding_for(const struct view *v, size_t i)
+{
+	struct binding b = key_table[i];
+
+	if (v->page && b.web_label)
+		b.label = b.web_label;
+	if (v->page && b.web_help)
+		b.help = b.web_help;
+	return b;
+}
+
 enum { HELP_TEXT = 24 }; /* columns of what a key does, at most */
 
 /* Draws what a key does, in lines of HELP_TEXT columns; returns their number, *widest gets the
@@ -64,13 +76,14 @@ static int help_width(const struct view *v, const struct canvas *c, int page, in
 	struct buf b = {0};
 
 	for (size_t i = 0; i < key_count(); i++) {
-		if (!is_on(v, &key_table[i], page, column))
+		struct binding row = binding_for(v, i);
+		if (!is_on(v, &row, page, column))
 			continue;
 		buf_clear(&b);
-		binding_put_label(&b, &key_table[i]);
+		binding_put_label(&b, &row);
 		int l = canvas_width(c, buf_bytes(&b));
 		label = l > label ? l : label;
-		draw_help_text(c, NULL, 0, 0, &key_table[i], &help);
+		draw_help_text(c, NULL, 0, 0, &row, &help);
 	}
 	buf_free(&b);
 	return label + 2 + (whole ? help : 0);
@@ -83,7 +96,7 @@ static void draw_help_column(const struct view *v, struct canvas *c, struct rect
 	struct buf label = {0};
 
 	for (size_t i = 0; i < key_count() && y < r.y + r.h; i++) {
-		const struct binding *b = &key_table[i];
+		const struct binding row = binding_for(v, i), *b = &row;
 		if (!is_on(v, b, page, column))
 			continue;
 		if (b->heading) {

@@ -32,13 +32,13 @@ static void draw_versions(const struct scene *s, struct canvas *c, int x, int y)
 static void draw_choices(const struct scene *s, struct canvas *c, struct rect r)
 {
 	enum { KEY_COLUMNS = 7, VERSIONS_COLUMN = 40 };
-	static const struct {
+	const struct {
 		const char *key, *what, *command;
 	} choices[] = {
 	    {"SPACE", "follow a write step by step, forward and back", "press 32"},
 	    {"d", "demos, incidents and exercises", "demos"},
 	    {":", "type a command:  put /a 1    get /a    kill S1", "type "},
-	    {"? q", "help, quit", "keys"},
+	    {s->v->page ? "?" : "? q", s->v->page ? "help" : "help, quit", "keys"},
 	};
 	int y = r.y;
 

@@ -257,10 +257,18 @@ static int draw_table(const struct scene *s, struct canvas *c, const struct what
 	draw_column_headers(c, w, &g);
 	for (size_t row = g.first_row; row < g.first_row + g.rows; row++)
 		draw_row(s, c, w, &g, row);
-	if (g.first_column)
-		canvas_puts(c, column_x(&g, g.first_column) - 2, g.top, STYLE_ACCENT, "←");
-	if (g.first_column + g.columns < w->columns.n)
+	if (g.first_column) {
+		int x = column_x(&g, g.first_column) - 2;
+
+		canvas_puts(c, x, g.top, STYLE_ACCENT, "←");
+		spots_add(s->spots, (struct rect){x - 1, g.top, 3, g.header_lines}, "press %u",
+			  K_LEFT);
+	}
+	if (g.first_column + g.columns < w->columns.n) {
 		canvas_puts(c, c->columns - 1, g.top + (g.header_lines > 1), STYLE_ACCENT, "→");
+		spots_add(s->spots, (struct rect){c->columns - 3, g.top, 3, g.header_lines},
+			  "press %u", K_RIGHT);
+	}
 	if (g.rows < w->rows.n || g.columns < w->columns.n)
 		buf_printf(position, " row %zu of %zu, column %zu of %zu ", at.row + 1, w->rows.n,
 			   at.column + 1, w->columns.n);

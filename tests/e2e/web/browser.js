@@ -1,79 +1,110 @@
-// A page of `export FILE.html`, opened from the disk by a browser without a window: node browser.js CHROMIUM FOLDER PAGE HOMEWORK EXERCISE [PICTURE.png]
-//
-// It is driven through a pipe, so it needs no port and no further package.  FOLDER is empty and takes what the browser keeps.
+// node browser.js PAGE HOMEWORK EXERCISE: see browser.sh.
 "use strict";
-const { spawn } = require("child_process"), fs = require("fs"), path = require("path"), assert = require("assert");
-const [chromium, folder, page, homework, exercise, picture] = process.argv.slice(2);
+const fs = require("fs"), path = require("path"), assert = require("assert");
+const { ask, value, screen, words, until, shows, idle, lacks, wish, open, reload, resize, key, type, run, paste, find, mouse, click, swipe, check, CTRL, SHIFT } = require("./chromium.js");
+const [page, homework, exercise] = process.argv.slice(2), plain = path.resolve("build/web/page.html");
+const field = () => value("$('line').value");
+const hears = (pattern) => until("to hear " + pattern, async () => pattern.test(await words()));
 
-const flags = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
-  "--disable-sync", "--user-data-dir=" + folder, "--remote-debugging-pipe", "--window-size=1200,800"];
-if (process.getuid() === 0) flags.push("--no-sandbox");
-const browser = spawn(chromium, [...flags, "about:blank"], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
-const waiting = new Map();
-let number = 0, received = "", session;
+async function steps() {
+  await open(page);
+  const start = await screen(), first = await value("Number(document.documentElement.dataset.ms)");
+  await key(" ");
+  await shows("step 1 of");
+  await key("ArrowLeft");
+  await until("the start again", (text) => text === start);
+  const times = await value(`Array.from({ length: 60 }, (_, i) => {
+    const before = performance.now();
+    press(i % 12 < 6 ? " " : "ArrowLeft");
+    $("screen").getBoundingClientRect();
+    return performance.now() - before;
+  }).sort((a, b) => a - b)`);
+  const median = times[times.length >> 1];
+  console.log(`first picture ${first} ms, median step ${median.toFixed(1)} ms, ${fs.statSync(page).size} bytes`);
+  // Beside other tests a browser takes several times as long, so times are judged only when asked: TIMED=1 tests/run web/browser
+  if (process.env.TIMED) assert.ok(first <= 400 && median <= 16, "the first picture may take 400 ms, a step 16");
+}
 
-browser.stdio[4].on("data", (data) => {
-  const parts = (received + data).split("\0");
-  received = parts.pop();
-  for (const message of parts.map((part) => JSON.parse(part))) {
-    if (!waiting.has(message.id)) continue;
-    waiting.get(message.id)(message);
-    waiting.delete(message.id);
+async function typing() {
+  await open(plain);
+  await type("lease grant 60\n"); // its l is also a key
+  await shows("etcd 3.6");
+  await shows("> lease grant 60");
+  await run("put /typed '<b>&amp; é'");
+  await shows("<b>&amp; é");
+  await key("F4");
+  await shows("error, STORED");
+  await key("Escape");
+  for (const view of ["store", "members"]) {
+    await run("show " + view);
+    await shows(view === "store" ? "/typed" : "LEADER");
+    await lacks("unknown view");
+    await key("Escape");
   }
-});
-
-function ask(method, params = {}) {
-  const id = ++number;
-  browser.stdio[3].write(JSON.stringify({ id, method, params, sessionId: session }) + "\0");
-  return new Promise((resolve, reject) => waiting.set(id, (m) => (m.error ? reject(new Error(method + ": " + m.error.message)) : resolve(m.result))));
+  await type(":defr");
+  await key("Tab");
+  assert.strictEqual(await field(), "defrag ");
+  await key("ArrowUp");
+  assert.strictEqual(await field(), "show members");
+  await key("c", CTRL);
+  const point = await find("MEMBERS");
+  await mouse("mousePressed", point);
+  for (const type of ["mouseMoved", "mouseReleased"]) await mouse(type, { x: point.x + 90, y: point.y });
+  assert.ok(await value("!getSelection().isCollapsed"), "dragging selects text");
+  await type("put k v\n");
+  await shows("> put k v");
+  await run("exercise revisions");
+  await shows("`submit ANSWER`");
 }
 
-async function value(expression) {
-  const { result, exceptionDetails } = await ask("Runtime.evaluate", { expression, awaitPromise: true, returnByValue: true });
-  if (exceptionDetails) throw new Error(expression + ": " + JSON.stringify(exceptionDetails));
-  return result.value;
+async function pasting() {
+  await open(plain);
+  await paste("put a 1\nhelp put\nput b 2\n");
+  await shows("> put b 2");
+  await paste("$ etcdctl put /pasted 1\nOK\n$ etcdctl txn -i\ncompares:\nvalue(\"a\") = \"1\"\n\nsuccess requests (get, put, del):\nput c 3\n\nfailure requests (get, put, del):\n\n");
+  await shows("SUCCESS");
+  await paste("put d 4\nput e");
+  assert.strictEqual(await field(), "put e");
+  await type(" 5\n");
+  await paste("put f " + "x".repeat(1000) + "\n");
+  await shows("the limit is 1000");
+  await run("history");
+  assert.match(await screen(), /put a 1[^]*put b 2[^]*put \/pasted 1[^]*txn[^]*put d 4[^]*put e 5/);
+  await lacks("put f");
+  await paste(fs.readFileSync("demos/exercises/solutions/14-stale-read.scope", "utf8"));
+  await shows("GOALS solved");
 }
 
-const screen = () => value("[...document.querySelectorAll('#screen > div')].map((row) => row.textContent).join('\\n')");
-
-async function key(name, text) {
-  await ask("Input.dispatchKeyEvent", { type: "keyDown", key: name, text });
-  await ask("Input.dispatchKeyEvent", { type: "keyUp", key: name });
+async function longCommand() {
+  await open(plain);
+  await type(":wait 604800\nput lost 1\n");
+  await shows("Still running");
+  await key("Escape");
+  await shows("Stopped.");
+  await lacks("put lost");
+  await run("new");
+  await type("wait 3000\nput first 1\nput second 2\n");
+  await shows("> put second 2");
+  await shows("> put first 1");
 }
 
-async function until(what, test) {
-  let text;
-  for (let i = 0; i < 1200; i++) {
-    if (test((text = await screen()))) return text;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  throw new Error(what + " is not on the screen:\n" + text + "\n" + (await value("document.getElementById('words').textContent")));
-}
-const shows = (text) => until(text, (all) => all.includes(text));
-
-const paste = (text) => value(`{
-  const clipboardData = new DataTransfer();
-  clipboardData.setData("text", ${JSON.stringify(text)});
-  document.getElementById("line").dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
-}`);
-
-async function open(file = page) {
-  await value("document.getElementById('screen')?.replaceChildren()");
-  await ask("Page.navigate", { url: "file://" + path.resolve(file) });
-  await shows("LEADER");
+async function namedKeys() {
+  const absent = async () => assert.doesNotMatch(await screen(), /quit|F5|F10|Ctrl-[RLZ]|previous pane/);
+  await open(plain);
+  await absent();
+  for (const name of ["?", "PageDown", "Escape", ":", "g"]) await key(name), await absent();
+  await key("Escape");
+  await key("F2");
+  await shows("►Course◄");
+  await key("Tab");
+  await shows("►How etcd works◄");
+  await key("Tab", SHIFT);
+  assert.strictEqual(await value("document.activeElement.textContent"), "Back");
 }
 
-async function click(selector) {
-  await value(`document.querySelector("${selector}").click()`);
-  while (await value("calls.web_is_busy()"));
-}
-
-async function resize(width, height) {
-  await ask("Emulation.setDeviceMetricsOverride", { width, height, deviceScaleFactor: 1, mobile: width < 800 });
-  await value("dispatchEvent(new Event('resize'))");
-}
-
-async function checkSizes() {
+async function sizes() {
+  await open(page);
+  await key(" ");
   for (const [width, height, leastPixels] of [[390, 750, 12], [750, 390, 12], [1366, 680, 14], [1920, 970, 20]]) {
     await resize(width, height);
     assert.match(await screen(), /1 CLIENT[^]*2 MEMBERS[^]*3 WATCH[^]*4 MVCC STORE/);
@@ -81,57 +112,132 @@ async function checkSizes() {
     const buttons = await value("[...document.querySelectorAll('nav button')].map((b) => b.getBoundingClientRect().toJSON())");
     for (const b of buttons.filter((b) => b.width)) assert.ok(b.height >= 44 && b.right <= width && b.bottom <= height, `buttons at ${width}x${height}`);
   }
+  const pixels = () => value("parseFloat($('stage').style.fontSize) * devicePixelRatio"), before = await pixels();
+  await resize(1536, 776, 1.25);
+  assert.ok((await pixels()) > 1.2 * before, "zooming to 125% enlarges the text");
   assert.match(await value("$('legend').textContent"), /tombstone/);
 }
 
-async function checkTapOnPhone() {
-  await resize(390, 750);
-  const row = (await screen()).split("\n").findIndex((line) => line.includes("1 CLIENT")) + 1;
-  const y = await value(`$("screen").children[${row}].getBoundingClientRect().top + 5`);
-  for (const type of ["mousePressed", "mouseReleased"]) await ask("Input.dispatchMouseEvent", { type, x: 60, y, button: "left", clickCount: 1 });
-  await until("CLIENT alone", (text) => text.includes("CLIENT") && !text.includes("MEMBERS"));
-  await click("#close");
-  await shows("MEMBERS");
-}
-
-async function checkButtons() {
-  await value("engine.put('demo 1'), act(calls.web_execute)");
-  for (let step = 0; step < 10; step++) await click("#next");
-  const results = { put: "revision 3", get: "> get", compact: "compacted 3", kill: "S1 DOWN", wait: "S2 LEADER", restart: "S1 follower", partition: "> partition S2", heal: "> heal" };
+async function buttons() {
+  await open(plain);
+  await run("demo 1", "goto end");
+  const results = { compact: "compacted 2", kill: "S1 DOWN", wait: "S2 LEADER", restart: "S1 follower", partition: "> partition S2", heal: "> heal" };
   for (const [name, result] of Object.entries(results)) {
-    await click(`[name=${name}]`);
+    await click(name);
     await shows(result);
   }
-  const before = await screen();
-  await open();
-  assert.strictEqual(await screen(), before);
-  await click("#to-lesson");
-  assert.ok(await value("$('next-demo').offsetWidth"), "the next demo is offered");
-  await click("#next-demo");
+  await click("To demo");
+  await click("Next lesson");
   await shows("Demo 2");
+  await run("exercise counter", "get /n");
+  await type("put /n $((VALUE+1))");
+  await click("Submit");
+  await shows("fails in 3 of 6 schedules");
+  await click("To program");
+  await click("Hint");
+  await shows("Hint 1 of 3");
 }
 
-const reduceMotion = (wish) => ask("Emulation.setEmulatedMedia", { features: [{ name: "prefers-reduced-motion", value: wish }] });
+// Only the answers are typed.
+async function firstUnitByTouch() {
+  const answer = async (text) => (await ask("Input.insertText", { text }), await key("Enter"), idle());
+  async function playDemo(title) {
+    await shows(title);
+    while (await value("document.querySelector('[name=next-lesson]').hidden")) await click("Next");
+    await click("Next lesson");
+  }
+  await resize(390, 664);
+  await open(plain);
+  await click("Demos");
+  await click("Write path");
+  await playDemo("Demo 1");
+  await playDemo("Demo 2");
+  for (const text of "33414") await click("Submit"), await answer(text);
+  await click("Next lesson");
+  await playDemo("Demo 3");
+  await click("Type");
+  for (const line of ["get /password --rev=2", "compact 4"]) await answer(line);
+  await reload();
+  await click("Exercises");
+  assert.deepStrictEqual((await screen()).match(/\w+√/g), ["1√", "2√", "e1√", "3√", "e2√"]);
+}
 
-async function checkMotion() {
-  await reduceMotion("no-preference");
-  await open();
-  await value("engine.put('demo 8'), act(calls.web_execute)");
-  assert.ok(await value("$('next').click(), calls.web_is_moving()"), "Next starts an animation");
+async function touch() {
+  const middle = { x: 200, y: 300 };
+  await resize(390, 664);
+  await open(plain);
+  await click("Demos");
+  await click("How etcd works");
+  const top = await screen();
+  await swipe(middle, 0, -250);
+  await until("the menu to scroll", (text) => text !== top);
+  assert.strictEqual(await value("scrollY"), 0);
+  const swiped = await screen();
+  await click(" more");
+  await until("the next page", (text) => text !== swiped);
+  await click("Close");
+  await run("put /a 1", "whatif");
+  const columns = await screen();
+  for (let i = 0; i < 3; i++) await swipe(middle, -150, 0);
+  await until("other columns", (text) => text !== columns);
+  await click("Close");
+  await click("1 CLIENT");
+  await lacks("MEMBERS");
+  await click("Close");
+  await click("S3 log");
+  await click("S3 log");
+  await click("kill S3");
+  await shows("DOWN");
+}
+
+async function theme() {
+  const paper = () => value("getComputedStyle(document.body).backgroundColor");
+  await wish({ "prefers-color-scheme": "dark" });
+  await open(plain);
+  assert.strictEqual(await paper(), "rgb(28, 28, 28)");
+  await run("theme light");
+  await reload();
+  assert.strictEqual(await paper(), "rgb(255, 255, 255)");
+  await wish({ "prefers-color-scheme": "light" });
+  await run("theme dark");
+  assert.strictEqual(await paper(), "rgb(28, 28, 28)");
+  await run("theme auto");
+  assert.strictEqual(await paper(), "rgb(255, 255, 255)");
+}
+
+async function liveRegion() {
+  await open(page);
+  const answer = fs.readFileSync("demos/08-leader-crash.scope", "utf8").match(/^#= (\S+ \S+ \S+)/m)[1];
+  await key("=");
+  await until("to hear " + answer, async () => (await words()).includes(answer));
+  for (const [name, pattern] of [["F2", /Write path/], ["ArrowDown", /^> /m], ["?", /go to next step/]]) await key(name), await hears(pattern);
+  await key("Escape");
+  await run("help put");
+  await hears(/--prev-kv/);
+  await run("put /a 1", "whatif");
+  await hears(/error, STORED/);
+}
+
+async function motion() {
+  await wish({ "prefers-reduced-motion": "no-preference" });
+  await open(page);
+  await wish({ "prefers-reduced-motion": "reduce" }); // for later pages
+  assert.ok(await value("document.querySelector('[name=next]').click(), calls.web_is_moving()"), "Next starts an animation");
   await until("its end", (text) => text.includes("step 1 of 11") && text.includes("►WATCH◄"));
-  await click("#event");
+  await click("Event");
   await shows("step 2 of 11");
-  await click("#play");
-  assert.strictEqual(await value("$('play').textContent"), "Pause");
+  await type("+++");
+  await click("Play");
   await shows("step 3 of 11");
-  await click("#play");
-  assert.strictEqual(await value("$('play').textContent"), "Play");
+  await click("Pause");
+  await find("Play");
 }
 
 // The program's memory holds all that is packed in the file: its own data, the lesson and the demos.
-async function checkHomework() {
+async function withoutAnswers() {
   const inMemory = (text) => value(`new TextDecoder().decode(calls.memory.buffer).includes(${JSON.stringify(text)})`);
   const [, answer, narration] = fs.readFileSync("demos/01-write-path.scope", "utf8").match(/^#= (.*)\n# (.*)/m);
+  await open(page);
   assert.ok(await inMemory(answer), "the complete page has the answer");
   await open(homework);
   await shows("step 2 of 10");
@@ -145,94 +251,4 @@ async function checkHomework() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-async function typeLine(line) {
-  await ask("Input.insertText", { text: line });
-  await key("Enter", "\r");
-  while (await value("calls.web_is_busy()"));
-}
-
-async function checkExercise() {
-  await open();
-  await value("engine.put('exercise counter'), act(calls.web_execute)");
-  await key(":", ":");
-  for (const line of ["get /n", "put /n $((VALUE+1))", "submit"]) await typeLine(line);
-  await shows("fails in 3 of 6 schedules");
-  await click("#to-lesson");
-  await click("#answer");
-  await shows("Hint 1 of 3");
-  await key("ArrowLeft");
-  await key(":", ":");
-  for (const line of [`txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "retry if $TXN = FAILURE", "submit"]) await typeLine(line);
-  await shows("Holds in all 25 schedules");
-  await value("keepWork()");
-  await open();
-  await click("#menu");
-  await shows("1 of 27 solved");
-}
-
-async function main() {
-  const { targetInfos } = await ask("Target.getTargets");
-  const target = targetInfos.find((t) => t.type === "page").targetId;
-  session = (await ask("Target.attachToTarget", { targetId: target, flatten: true })).sessionId;
-  if (process.env.TIMED) await new Promise((resolve) => setTimeout(resolve, 2000)); // the browser's own start is not the page's
-  await reduceMotion("reduce");
-  await open();
-  const start = await screen();
-  const first = await value("Number(document.documentElement.dataset.ms)");
-  await key(" ", " ");
-  await until("another step", (text) => text !== start);
-  await key("ArrowLeft");
-  await until("the start again", (text) => text === start);
-  const times = await value(`(async () => {
-    const times = [];
-    for (let i = 0; i < 60; i++) {
-      const before = performance.now();
-      press(i % 12 < 6 ? " " : "ArrowLeft");
-      document.getElementById("screen").getBoundingClientRect();
-      times.push(performance.now() - before);
-    }
-    return times.sort((a, b) => a - b);
-  })()`);
-  await key(":", ":");
-  await ask("Input.insertText", { text: "put /typed <b>&amp;" });
-  await shows("put /typed <b>&amp;");
-  await key("Enter", "\r");
-  await until("the reply", (text) => /put \/typed/.test(text) && /OK/.test(text));
-  await paste("$ etcdctl put /pasted 1\nOK\n");
-  await shows("> put /pasted 1");
-  await key("F4");
-  await shows("error, STORED");
-  await key("Escape");
-  await shows("> put /pasted 1");
-  await key(":", ":");
-  await ask("Input.insertText", { text: "wait 604800" });
-  await key("Enter", "\r");
-  await value("new Promise((resolve) => setTimeout(resolve, 60))");
-  await key("Escape");
-  await shows("Stopped.");
-  if (!(await value("!calls.web_is_busy()"))) throw new Error("ESC does not stop a long command");
-  await value("keepWork()");
-  await open();
-  await shows("You left the demo");
-  await shows("/typed");
-  await value("document.getElementById('to-lesson').click()");
-  await until("the lesson, behind a reload", (text) => text.includes("Demo 8") && !text.includes("/typed"));
-  if (picture) fs.writeFileSync(picture, Buffer.from((await ask("Page.captureScreenshot")).data, "base64"));
-  await checkTapOnPhone();
-  await checkSizes();
-  await checkButtons();
-  await checkHomework();
-  await checkExercise();
-  await value("localStorage.clear()");
-  await checkMotion();
-  const median = times[times.length >> 1];
-  console.log(`first picture ${first} ms, median step ${median.toFixed(1)} ms, ${fs.statSync(page).size} bytes`);
-  // Beside other tests a browser takes several times as long, so times are judged only when asked: TIMED=1 tests/run web/browser
-  if (process.env.TIMED && (first > 400 || median > 16)) throw new Error("the first picture may take 400 ms, a step 16");
-}
-
-const end = (status) => {
-  browser.kill();
-  process.exit(status);
-};
-main().then(() => end(0), (error) => { console.log(error.message); end(1); });
+check(steps, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, theme, liveRegion, motion, withoutAnswers);

@@ -34,8 +34,9 @@ async function screens() {
     engine.put(name + "\0" + fs.readFileSync("demos/exercises/" + name)); // the end of a demo offers one
     engine.calls.web_add_demo();
   }
+  engine.calls.web_begin();
   engine.put(JSON.stringify({ title, left: 1e9, branches: [{ script: text.toString("base64") }] }));
-  if (!engine.calls.web_begin(1)) throw new Error(engine.get(engine.calls.web_words()));
+  if (!engine.calls.web_open_lesson(0)) throw new Error(engine.get(engine.calls.web_error()));
   for (let steps = text.toString().split("\n#?").length; steps-- > 0; ) {
     process.stdout.write(screenOf(engine) + "\f");
     engine.put(" ");

@@ -4,3 +4,10 @@ need_page()
 {
 	[ -e build/web/page.html ] || { echo 'make web has not built the page (it needs emcc)' && exit 77; }
 }
+
+need_browser()
+{
+	need_page
+	CHROMIUM=$(command -v chromium || command -v chromium-browser) || { echo 'chromium is not installed' && exit 77; }
+	export CHROMIUM
+}

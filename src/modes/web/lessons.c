@@ -1,0 +1,169 @@
+/* Opens and writes the lessons that the page's script stores (work.js) and links to (links.js). */
+#include "base/os/signals.h"
+#include "modes/web/outbox.h"
+#include "modes/web/parts.h"
+#include "modes/web/state.h"
+#include "modes/web/web.h"
+#include "session/interactive/course.h"
+#include "session/interactive/lesson.h"
+#include "session/interactive/session_state.h"
+#include "session/interactive/write/passwords.h"
+#include "session/script/player/exercises.h"
+
+/* Replaces journal/keep.c. */
+void session_keep_typed(struct session *s, struct buf *told)
+{
+	struct buf lesson = {0};
+
+	(void)told;
+	lesson_write(s->player, LESSON_ALL_BRANCHES, &lesson);
+	outbox_add(OUTBOX_LEFT, player_typed(s->player) ? "typed" : "", buf_bytes(&lesson));
+	buf_free(&lesson);
+}
+
+/* A lesson is opened within one call, so the player must not rest. */
+static void prepare(struct app *a)
+{
+	app_end_motion(a);
+	app_stop_clock(a);
+	player_rest_when(a->p, NULL, NULL);
+	buf_clear(&page.error);
+	a->v.playing = false;
+	a->panes = PANES_CHANGED;
+}
+
+static void show_lesson(struct app *a)
+{
+	session_cancel_block(a->session);
+	a->v.overlay = OVERLAY_NONE;
+	app_moved(a);
+}
+
+static void interrupt_if_late(void *deadline_ms, bool first)
+{
+	(void)first;
+	if (app_clock_ms() > *(int64_t *)deadline_ms)
+		*signals_interrupt() = 1;
+}
+
+int web_open_lesson(int limit_s)
+{
+	struct app *a = &page.app;
+	int64_t deadline_ms = app_clock_ms() + (int64_t)limit_s * 1000;
+	uint64_t interrupts = player_interrupts(a->p);
+	unsigned loads = session_loads(a->session);
+
+	prepare(a);
+	player_on_the_way(a->p, limit_s ? interrupt_if_late : NULL, &deadline_ms);
+	bool ok = lesson_open(a->session, buf_bytes(&page.room), &page.error);
+	player_on_the_way(a->p, NULL, NULL);
+	*signals_interrupt() = 0;
+	if (session_loads(a->session) != loads)
+		show_lesson(a);
+	if (player_interrupts(a->p) == interrupts)
+		return ok;
+	buf_clear(&page.error);
+	buf_printf(&page.error, "its commands take more than %d seconds", limit_s);
+	return false;
+}
+
+static bool open_named(bool (*load)(struct session *, const char *, struct buf *))
+{
+	struct app *a = &page.app;
+
+	prepare(a);
+	if (!load(a->session, buf_str(&page.room), &page.error))
+		return false;
+	show_lesson(a);
+	session_sync(a->session, &page.error);
+	app_notice(a, buf_str(&page.error));
+	return true;
+}
+
+int web_open_demo(void)
+{
+	return open_named(session_load_demo);
+}
+
+int web_open_file(void)
+{
+	return open_named(session_load_file);
+}
+
+int web_go_to_step(int step)
+{
+	struct app *a = &page.app;
+	struct buf command = {0}, ignored = {0};
+
+	prepare(a);
+	if (player_branches(a->p) > 1)
+		player_switch(a->p, player_branch_at(a->p, 0));
+	buf_printf(&command, "goto %d", step);
+	bool ok =
+	    session_exec_binding(a->session, command.p, &ignored, &page.error) != SESSION_ERROR;
+	buf_free(&command);
+	buf_free(&ignored);
+	return ok;
+}
+
+const char *web_error(void)
+{
+	return buf_str(&page.error);
+}
+
+const char *web_lesson(int all_branches)
+{
+	app_end_motion(&page.app);
+	app_stop_clock(&page.app);
+	page.saved_inputs = player_end(page.app.p).input;
+	buf_clear(&page.answer);
+	lesson_write(page.app.p, all_branches ? LESSON_ALL_BRANCHES : LESSON_CURRENT, &page.answer);
+	return buf_str(&page.answer);
+}
+
+const char *web_lesson_identity(void)
+{
+	const struct exercise *e = player_first_exercise(page.app.p);
+
+	buf_clear(&page.answer);
+	if (e && e->number)
+		buf_printf(&page.answer, "exercise %s", e->name);
+	else if (e)
+		buf_put_bytes(&page.answer, e->source);
+	else
+		player_write_own(page.app.p, 0, &page.answer);
+	return buf_str(&page.answer);
+}
+
+int web_lesson_is_untouched(void)
+{
+	const struct player *p = page.app.p;
+
+	return !line_page_is_pasting(page.app.loop.line) && !player_typed(p) &&
+	       (!player_first_exercise(p) || player_commands(p) <= 1);
+}
+
+int web_has_typed(void)
+{
+	return player_typed(page.app.p) > 0;
+}
+
+int web_has_password(void)
+{
+	return any_branch_has_password(page.app.p);
+}
+
+int web_has_unsaved_recording(void)
+{
+	return session_unsaved(page.app.session);
+}
+
+int web_follows_course(void)
+{
+	return session_course_lesson(page.app.session) != NULL;
+}
+
+void web_follow_course(int on)
+{
+	session_follow_course(page.app.session, on);
+}

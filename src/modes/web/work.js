@@ -1,0 +1,202 @@
+// Keeps the work of each lesson in the browser.
+//
+// A record is {id, work, time, key, linked, course}: `id` names the lesson, and `work` is the session (session/interactive/lesson.h).
+// Once something has been typed, a record has a key of its own in the storage.  Only a tab that has read its newest commands overwrites it.
+// Any other tab, and whatever starts the lesson again, makes a new record.
+const WORK = "etcdscope work ", IMPORTED = "etcdscope imported";
+const LAST = "etcdscope last " + location.pathname; // the record that this page reopens
+const TAB = "etcdscope tab " + location.pathname; // in sessionStorage: the record that a reload restores
+const ownLesson = $("lesson").textContent === "null" ? null : $("lesson").textContent;
+const ownId = ownLesson && "page " + hash(ownLesson);
+
+let current = { id: "free" }; // null while another lesson is being opened
+let knownCommands = null; // as `current` had them when it was opened or last stored
+let leftId = null;
+
+// Two rounds of FNV-1a.
+function hash(text) {
+  const round = (seed) => [...text].reduce((h, c) => Math.imul(h ^ c.codePointAt(0), 16777619), seed) >>> 0;
+  return round(2166136261).toString(36) + round(text.length).toString(36);
+}
+
+const commandsOf = (work) => JSON.stringify(work.branches);
+// The engine names a branch that has left the lesson "free play", so the title stays the one that the lesson was opened with.
+const readWork = (text) => ({ ...JSON.parse(text), ...(current?.work && { title: current.work.title }) });
+const openWork = (allBranches = true) => readWork(engine.get(calls.web_lesson(allBranches)));
+
+// The newest first.
+function records() {
+  return storedKeys(WORK).map(stored).filter((record) => record?.work).sort((a, b) => b.time - a.time);
+}
+
+// ---- storing
+
+function storeRecord(work, hasTyped) {
+  const before = current.key && stored(current.key), isChanged = commandsOf(work) !== knownCommands;
+  const isOurs = before && commandsOf(before.work) === knownCommands;
+  const isMoved = JSON.stringify(work) !== JSON.stringify(current.work);
+  current = { ...current, work, time: isMoved || isChanged ? Date.now() : current.time };
+  if (!isOurs && isChanged && (hasTyped || current.key)) current.key = WORK + crypto.getRandomValues(new Uint32Array(2)).join("-");
+  if (current.key && (isChanged || (isOurs && isMoved))) store(current.key, current);
+  knownCommands = commandsOf(work);
+}
+
+function keepWork() {
+  current.course = calls.web_follows_course();
+  storeRecord(openWork(), calls.web_has_typed());
+  const place = current.id === "free" && !current.key ? {} : current; // without work, the start page returns
+  try {
+    if (!ownId || place.id === ownId) localStorage.setItem(LAST, JSON.stringify(place.key ? { key: place.key } : place));
+    sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash }));
+  } catch { /* only the position is lost */ }
+}
+
+// A command may open several lessons, of which only the last is ever shown.
+function leaveLesson(text, hasTyped) {
+  if (!current) return;
+  storeRecord(readWork(text), hasTyped);
+  leftId = current.id;
+  current = null;
+}
+
+// ---- opening
+
+function adopt(record) {
+  current = { ...record };
+  if (!current.key) current.work = openWork();
+  knownCommands = commandsOf(current.work);
+  calls.web_protect_solutions(record.linked);
+}
+
+// A built-in exercise is opened with today's goals, which are those that --grade checks.
+function withBuiltInExercise({ id, work }) {
+  return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
+}
+
+// Returns the error, or "".  What does not open whole is not overwritten.
+function openRecord(record, limitSeconds = 0) {
+  const ok = callWith(JSON.stringify(withBuiltInExercise(record)), calls.web_open_lesson, limitSeconds);
+  const error = ok ? "" : engine.get(calls.web_error());
+  emptyOutbox();
+  if (ok) {
+    adopt(record);
+    calls.web_follow_course(record.course);
+  } else if (!current) adopt({ id: "partial", linked: record.linked });
+  return error;
+}
+
+function restore(record) {
+  const error = openRecord(record);
+  if (error) notice("Your work cannot be opened, and stays under My work: " + error);
+  return !error;
+}
+
+function idOfOpenLesson() {
+  const identity = engine.get(calls.web_lesson_identity());
+  return /^exercise \S+$/.test(identity) ? identity : "script " + hash(identity);
+}
+
+// After a command has opened a lesson.  Opening the same one twice starts it again.
+function enterLesson() {
+  const id = idOfOpenLesson(), course = calls.web_follows_course();
+  const earlier = id !== leftId && calls.web_lesson_is_untouched() && records().find((record) => record.id === id && !record.linked);
+  adopt({ id });
+  if (!earlier || !restore({ ...earlier, course })) return;
+  if (earlier.work.exercise) return notice("Your earlier work is back. Open the exercise again to start over.");
+  calls.web_go_to_step(0);
+  notice("Your earlier commands are branches of this lesson: B lists them.");
+}
+
+const openOwnLesson = () => restore(records().find((record) => record.id === ownId) ?? { id: ownId, work: JSON.parse(ownLesson) });
+
+// Only a reload returns to where the tab was: an address that is opened again shows what it names.
+function resumeTab() {
+  let tab = null;
+  try { tab = JSON.parse(sessionStorage.getItem(TAB)); } catch { /* the storage is blocked */ }
+  if (!tab || tab.hash !== location.hash || performance.getEntriesByType("navigation")[0]?.type === "navigate") return false;
+  if (tab.work) restore(tab);
+  else if (ownLesson) restore({ id: ownId, work: JSON.parse(ownLesson) });
+  return true;
+}
+
+function openStart() {
+  const last = stored(LAST), record = last?.key ? stored(last.key) : last;
+  if (record?.work && (!ownId || record.id === ownId)) restore(record);
+  else if (ownLesson) openOwnLesson();
+}
+
+function startOver() {
+  if (calls) keepWork();
+  calls = null;
+  try { sessionStorage.setItem(TAB, JSON.stringify({ hash: "" })); } catch { /* then nothing is restored anyway */ }
+  history.replaceState(null, "", location.href.split("#")[0]);
+  location.reload();
+}
+
+const FILE_BYTES_MAX = 4 << 20;
+
+// The file can then also be named in commands, as in `source FILE`.
+async function openFile(file) {
+  if (file.size > FILE_BYTES_MAX) return act(() => notice(`${file.name} is too large: expected a script of at most 4 MiB`));
+  const data = await new Blob([file.name, "\0", file]).arrayBuffer().catch(() => null);
+  if (!data) return act(() => notice(`cannot read ${file.name}: expected a script or an exercise`));
+  act(() => {
+    callWith(new Uint8Array(data), calls.web_add_file);
+    if (!callWith(file.name, calls.web_open_file)) notice(engine.get(calls.web_error()));
+  });
+}
+
+// ---- releases up to 0.4 kept one {lesson, work} for each page, under its path
+
+function idOfReleased(lessonText, work) {
+  const scriptOf = ({ branches }) => atob(branches[0].script), lesson = JSON.parse(lessonText);
+  if (lesson && scriptOf(work).startsWith(scriptOf(lesson))) return "page " + hash(lessonText);
+  return (work.exercise && scriptOf(work).match(/^exercise \S+/m)?.[0]) ?? "released";
+}
+
+// The old values stay, for pages of those releases.
+function importReleasedWork() {
+  for (const oldKey of storedKeys("etcdscope /")) {
+    const digest = hash(storedText(oldKey)), imported = stored(IMPORTED) ?? [], key = WORK + digest;
+    if (imported.includes(digest)) continue;
+    try {
+      const old = stored(oldKey), work = JSON.parse(old.work);
+      store(key, { key, work, time: Date.now(), id: idOfReleased(old.lesson, work) });
+    } catch { continue; } // not a value of ours
+    if (refused.has(key)) continue;
+    store("etcdscope last " + oldKey.slice("etcdscope ".length), { key });
+    store(IMPORTED, [...imported, digest]);
+  }
+}
+
+// ---- the dialog
+
+function showDialog(title, ...content) {
+  $("dialog-title").textContent = title;
+  $("dialog-content").replaceChildren(...content);
+  if (!$("dialog").open) $("dialog").showModal();
+}
+
+const element = (tag, properties, ...children) => {
+  const made = Object.assign(document.createElement(tag), properties);
+  made.append(...children);
+  return made;
+};
+
+function entry(text, open, ...more) {
+  const onclick = () => ($("dialog").close(), act(open));
+  return element("p", {}, element("button", { onclick }, text), ...more);
+}
+
+function entryOf(record) {
+  const text = `${record.work.title || "Free play"}, ${new Date(record.time).toLocaleString()}`;
+  const onclick = () => confirm(`Delete "${text}"?`) && (unstore(record.key), showWork());
+  return entry(text, () => restore(record), element("button", { onclick, disabled: record.key === current.key }, "Delete"));
+}
+
+function showWork() {
+  if (calls.web_is_busy()) return;
+  keepWork();
+  const own = ownLesson ? [entry("This page's lesson: " + JSON.parse(ownLesson).title, openOwnLesson)] : [];
+  showDialog("My work", ...own, entry(ownLesson ? "Start this page's lesson again" : "Start a new cluster", startOver), ...records().map(entryOf));
+}

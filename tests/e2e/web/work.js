@@ -1,0 +1,201 @@
+// node work.js PAGE TEACHERS_PAGE: see work.sh.  The teacher's page opens step 2 of Demo 8.
+"use strict";
+const fs = require("fs"), path = require("path"), zlib = require("zlib"), http = require("http"), assert = require("assert"), { execFileSync } = require("child_process");
+const { ask, value, until, shows, lacks, download, newTab, useTab, open, reload, key, run, paste, click, drop, check } = require("./chromium.js");
+const [page, teachers] = process.argv.slice(2);
+
+const solution = (name) => fs.readFileSync(`demos/exercises/solutions/${name}.scope`, "utf8").split("\n").filter((line) => /^\w/.test(line));
+const storedWork = () => value("records().map((record) => record.work.branches.map((branch) => atob(branch.script)).join(''))");
+const linkTo = (lesson) => page + "#session=" + zlib.gzipSync(JSON.stringify(lesson)).toString("base64url");
+const branch = (script, more) => ({ parent: 0, left: 0, script: Buffer.from(script).toString("base64"), ...more });
+
+function write(name, text) {
+  fs.writeFileSync(path.join(process.env.TMPDIR, name), text);
+  return path.join(process.env.TMPDIR, name);
+}
+
+// The names of the exercises that pass.
+async function handIn() {
+  await click("Hand in");
+  const file = write("solutions.scope", fs.readFileSync(await download("solutions.scope")));
+  const report = execFileSync(process.env.ETCDSCOPE, ["run", "--grade=csv", file], { encoding: "utf8" });
+  return [...report.matchAll(/,"([\w-]+)","pass",/g)].map((match) => match[1]).sort();
+}
+
+async function fiveExercises() {
+  await open(page);
+  for (const name of ["01-revisions", "02-old-value", "03-swap", "04-counter", "14-stale-read"]) {
+    const [opening, first, ...rest] = [...solution(name), ...(name === "04-counter" ? ["submit"] : [])];
+    await run(opening, first, "demo 5");
+    await key(" ");
+    await reload();
+    await shows("step 1 of");
+    await run(opening);
+    await shows("Your earlier work is back");
+    await reload();
+    await run(...rest);
+    await shows("GOALS solved");
+  }
+  await click("Next lesson");
+  await open(page);
+  assert.deepStrictEqual(await handIn(), ["counter", "old-value", "revisions", "stale-read", "swap"]);
+}
+
+async function startingAgainKeepsWork() {
+  await open(page);
+  await reload();
+  await shows("follow a write");
+  await run("put /free 1", "demo 1", "put /in-demo 1", "exercise counter", "get /other", "exercise counter");
+  await lacks("get /other");
+  await run("get /n --consistency=s", "demo 1");
+  await shows("B lists them");
+  await paste(solution("04-counter").join("\n") + "\nsubmit\n");
+  await shows("3 lines, par 3");
+  await click("My work");
+  await click("free play");
+  await shows("> put /free 1");
+  await click("My work");
+  await click("Start a new cluster");
+  await shows("follow a write");
+  const work = await storedWork();
+  for (const line of ["put /free 1", "put /in-demo 1", "get /other", "--consistency=s", "retry if"]) assert.strictEqual(work.filter((text) => text.includes(line)).length, 1, line);
+}
+
+async function twoTabs() {
+  const first = await newTab();
+  await open(page);
+  await run("exercise counter", "get /n");
+  await reload();
+  const second = await newTab({ shares: true });
+  await open(page);
+  await run("put /n second");
+  await reload();
+  await useTab(first);
+  await run("put /n first");
+  await reload();
+  await shows("put /n first");
+  await run(...solution("03-swap"));
+  await useTab(second);
+  await reload();
+  await shows("put /n second");
+  await run(...solution("02-old-value"));
+  await useTab(first);
+  assert.deepStrictEqual(await handIn(), ["old-value", "swap"]);
+  for (const line of ["put /n first", "put /n second"]) assert.ok((await storedWork()).some((text) => text.includes(line)), line);
+}
+
+async function teachersPage() {
+  await open(teachers);
+  await run("put /mine 1", "demo 3");
+  await reload();
+  await shows("Demo 3");
+  await click("My work");
+  await click("This page's lesson");
+  await shows("> put /mine 1");
+  await run("demo 3");
+  await open(teachers);
+  await shows("> put /mine 1");
+  await click("To demo");
+  await shows("Demo 8 Leader crash step 2");
+}
+
+async function fullStorage() {
+  await open(page);
+  await value("for (let size = 1 << 23, i = 0; size; i++) try { localStorage.setItem(i, 'x'.repeat(size)); } catch { size >>= 1; }");
+  await run("exercise counter", "get /other", ...solution("03-swap"));
+  await until("a warning", () => value("$('refused').offsetHeight"));
+  assert.deepStrictEqual(await handIn(), ["swap"]);
+  await run("exercise counter");
+  await shows("get /other");
+}
+
+async function files() {
+  await open(page);
+  await drop(write("my.scope", "# My lesson\r\n#? Which revision?\r\nput /lesson 1\r\n#? And now?\r\nput /lesson 2\r\n"));
+  await shows("Which revision?");
+  await run("new", "source my.scope");
+  await shows("> put /lesson 2");
+  await drop(write("wrong.scope", "put a 1\nfrobnicate\n"));
+  await shows("wrong.scope:2");
+  await drop(write("huge.scope", Buffer.alloc(5 << 20)));
+  await shows("at most 4 MiB");
+  const own = write("own.scope", fs.readFileSync("demos/exercises/03-swap.scope", "utf8").replace("exercise swap", "exercise own-swap"));
+  const { result } = await ask("Runtime.evaluate", { expression: "$('file')" });
+  await ask("DOM.setFileInputFiles", { objectId: result.objectId, files: [own] });
+  await shows("GOALS 0 of 1");
+  await reload();
+  await run(solution("03-swap")[1]);
+  await click("Hand in");
+  assert.match(fs.readFileSync(await download("solutions.scope"), "utf8"), /^exercise own-swap\ntxn/m);
+}
+
+async function links() {
+  await open(page + "#demo=8&step=5");
+  await shows("Demo 8 Leader crash step 5");
+  await run("put /linked 'é <b>'");
+  await click("Copy link");
+  await shows("The link is copied");
+  const link = await value("navigator.clipboard.readText()");
+  await run("demo 2");
+  await open(page + "#demo=8&step=5");
+  await shows("Demo 8 Leader crash step 5");
+  await newTab();
+  await open(link);
+  await shows("> put /linked 'é <b>'");
+  await value("location.hash = '#demo=e14'");
+  await shows("Exercise 14");
+  const errors = [[link.slice(0, -9), "damaged"], [link + "A".repeat(32000), "too large"], [linkTo({ title: "x".repeat(2 << 20) }), "too large"],
+    [linkTo([]), "invalid session data"], [page + "#demo=999", "999"], [page + "#demo=8&step=x", "#demo=8&step=5"]];
+  for (const [address, error] of errors) {
+    await open(address);
+    await shows("The link cannot be opened");
+    await shows(error);
+  }
+}
+
+// A download would fail the check at its end.
+async function linksChangeNothing() {
+  await open(page);
+  await run("exercise swap", "get /primary", solution("03-swap")[1]);
+  await reload();
+  const kept = () => value("JSON.stringify([stored(SOLUTIONS), records()])"), before = await kept();
+  for (const line of ["save a.scope", "export a.txt", "record a.scope", "snapshot save a.db --to-host"]) {
+    await open(linkTo({ title: "a", branches: [branch(`put a 1\n${line}\n`)], left: 2 }));
+    await key("End");
+    await open(linkTo({ title: "a", branches: [branch("put a 1\n"), branch(line + "\n")], here: 1 }));
+  }
+  await open(linkTo({ title: "a", branches: [branch(solution("03-swap").join("\n") + "\n")], left: 1 }));
+  for (const name of ["Escape", "End"]) await key(name);
+  await shows("a link does not replace your own");
+  await reload();
+  assert.strictEqual(await kept(), before);
+}
+
+// That release's page wrote page-storage.json in Chromium, at these three paths.
+async function releasedStorage() {
+  const storage = JSON.parse(fs.readFileSync("tests/golden/released/b18db529/page-storage.json", "utf8"));
+  const lessonOf = (name) => JSON.parse(storage["etcdscope " + name] ?? "null");
+  const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(
+    lessonOf(request.url) ? fs.readFileSync(page, "utf8").replace('id="lesson">null', () => 'id="lesson">' + lessonOf(request.url).lesson) : "<!doctype html>"));
+  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const origin = "http://127.0.0.1:" + server.address().port;
+  await ask("Page.navigate", { url: origin + "/empty" });
+  await until("an empty page", () => value("location.pathname === '/empty'"));
+  await value(`Object.assign(localStorage, ${JSON.stringify(storage)}), 0`);
+  for (const [name, text] of [["/class.html", "> put /other é"], ["/free.html", "> kill S3"], ["/etcdscope.html", "> get /a"]]) {
+    await open(origin + name);
+    await shows(text);
+    const { exercise, ...was } = JSON.parse(lessonOf(name).work), { exercise: today, ...is } = await value("openWork()");
+    assert.deepStrictEqual(is, was);
+  }
+  await run("demo 1", "exercise swap");
+  await shows("> get /a");
+  assert.deepStrictEqual(await handIn(), ["counter", "stale-read"]);
+  assert.strictEqual((await storedWork()).length, 3);
+  await key("Escape");
+  for (const name of [":", "ArrowUp", "ArrowUp", "ArrowUp"]) await key(name);
+  assert.strictEqual(await value("$('line').value"), "kill S3");
+  server.close();
+}
+
+check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, files, links, linksChangeNothing, releasedStorage);
