@@ -71,7 +71,7 @@ static void the_story_of_a_lease_follows_its_keys(void **state)
 	     "revision 4, which deletes 2 keys at once",
 	     NULL},
 	    {{"lease grant 5", "lease grant 5", "put k v --lease=1", "wait 6"},
-	     "Other expired leases",
+	     "Also expired: lease ",
 	     "nothing was deleted"},
 	    {{"lease grant 5", "lease timetolive 1"}, "rounded down", NULL},
 	    {{"lease grant 1"}, "TTL of 2 s, etcd's minimum", NULL},

@@ -372,8 +372,8 @@ static void tell_other_expiries(struct narrator *n, const struct lease_change *t
 	     change && change->event > n->account->command.start_event; change = change->previous)
 		if (change->kind == LEASE_CHANGE_REVOKE && !change->client && change != told &&
 		    change->lease != n->told_lease && count++ < NAMED)
-			buf_printf(n->out, "%s %" PRIx64, count > 1 ? "," : "Other expired leases:",
-				   (uint64_t)change->lease);
+			buf_printf(n->out, "%s lease %" PRIx64,
+				   count > 1 ? "," : "Also expired:", (uint64_t)change->lease);
 	if (count)
 		buf_puts(n->out, count > NAMED ? " and more. " : ". ");
 }
