@@ -76,22 +76,40 @@ static void print_lost(struct buf *out, const struct trace_record *r)
 static const struct fault_kind lost_request = {.word = "request", .print = print_lost},
 			       lost_reply = {.word = "reply", .print = print_lost};
 
+/* How long after the loss TCP's retransmission timer starts.  A renewal or its response is the only
+ * segment in flight, so Linux first sends it again as a loss probe (RFC 8985): the repeats come after
+ * 0.21, 0.42, 0.84, 1.68 and 3.36 s.  With exact timers a renewal leaves before the tick at which etcd's
+ * client sends it, and the repeats count from that tick. */
+static int64_t backoff_delay_ms(const struct world *w, const struct call *c)
+{
+	enum { SEND_TICK_MS = 500 }; /* etcd: client/v3/lease.go, sendKeepAliveLoop */
+
+	if (!c->lease_stream)
+		return 0;
+	if (c->lost_reply || w->cfg.keep_alive_check_ms)
+		return RETRANSMIT_MS;
+	int64_t idle_ms = w->now_ms - w->lease_streams.v[c->lease_stream - 1].connection.heard_ms;
+
+	return (SEND_TICK_MS - idle_ms % SEND_TICK_MS) % SEND_TICK_MS + RETRANSMIT_MS;
+}
+
 /* TCP sends it again until the client gives the connection up.  reply NULL: the request is lost. */
 static void lose(struct world *w, struct call *c, const struct response *reply)
 {
 	c->under_way = c->replied = false;
 	c->lost_reply = reply;
 	if (!c->gives_up_ms) {
-		c->lost_ms = w->now_ms;
+		c->lost_ms = w->now_ms + backoff_delay_ms(w, c);
 		c->lost_life = world_member(w, c->at)->life;
 		set_limit(w, c, &c->gives_up_ms,
-			  w->now_ms + (reply ? CLIENT_NOTICE_MS : CLIENT_UNACKED_MS));
+			  reply ? w->now_ms + CLIENT_NOTICE_MS : c->lost_ms + CLIENT_UNACKED_MS);
 		observe_fault(w, c->at, 0,
 			      (struct trace_fault){.kind = reply ? &lost_reply : &lost_request,
 						   .request_number = c->number});
 	}
 	if (member_alive(world_member(w, c->at)))
-		set_limit(w, c, &c->again_ms, link_resend_ms(w, c->lost_ms));
+		set_limit(w, c, &c->again_ms,
+			  w->now_ms < c->lost_ms ? c->lost_ms : link_resend_ms(w, c->lost_ms));
 }
 
 static void send_request(struct world *w, struct call *c)
