@@ -19,6 +19,34 @@ static const struct flag_row flags[LOCK_FLAGS] = {
 		  .help = "set the TTL of the session's lease, in seconds"},
 };
 
+/* The lock's own client.  The command under the lock is another process, whose flags do not change it. */
+struct lock_client {
+	uint8_t nendpoints, endpoints[MEMBERS_MAX];
+	uint32_t max_send_bytes, max_recv_bytes;
+};
+
+static const struct job_state_kind lock_client_kind = {sizeof(struct lock_client)};
+
+static void save_client(struct job *j)
+{
+	struct lock_client *own = job_add_state(j, &lock_client_kind);
+
+	*own = (struct lock_client){.nendpoints = j->nshown,
+				    .max_send_bytes = j->max_send_bytes,
+				    .max_recv_bytes = j->max_recv_bytes};
+	memcpy(own->endpoints, j->endpoints, sizeof own->endpoints);
+}
+
+static void restore_client(struct job *j)
+{
+	const struct lock_client *own = job_state(j, &lock_client_kind);
+
+	j->nshown = own->nendpoints;
+	memcpy(j->endpoints, own->endpoints, sizeof j->endpoints);
+	j->max_send_bytes = own->max_send_bytes;
+	j->max_recv_bytes = own->max_recv_bytes;
+}
+
 static void expired(struct shell *s, struct job *j)
 {
 	command_fail(s, j, STATUS_ERROR, "session expired");
@@ -45,6 +73,7 @@ static void unlock(struct shell *s, struct job *j)
 	if (failed)
 		j->after = unlocked;
 	j->timeout_ms = INT64_MAX;
+	restore_client(j);
 	recipe_release(s, j);
 }
 
@@ -60,6 +89,7 @@ static void run_command(struct shell *s, struct job *j)
 	};
 	j->lost_lease = 0; /* what fails from here on is the command */
 	j->after = unlock;
+	save_client(j);
 	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v)))
 		j->failed = false; /* it has not run, so it has no exit status */
 }

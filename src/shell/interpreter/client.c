@@ -26,9 +26,11 @@ static bool reject_endpoint(struct shell *s, struct job *j, struct bytes name)
 	return false;
 }
 
-/* --endpoints: a list of names, ids and URLs, kept as typed. */
+/* --endpoints: a list of names, ids and URLs, kept as typed.  It replaces those that a command
+ * inherits from its lock. */
 static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 {
+	j->nshown = 0;
 	while (list.n) {
 		const char *comma = memchr(list.p, ',', list.n);
 		struct bytes one = {list.p, comma ? (size_t)(comma - list.p) : list.n};
