@@ -70,12 +70,10 @@ bool why_misses_release(const struct shell *s, const struct job *j)
 	       !mvcc_get(&most_applied_member(s->w)->store, recipe(j)->before, 0);
 }
 
-bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
+static bool put_wait(struct buf *out, const struct shell *s, const struct job *j)
 {
 	const struct recipe *own = recipe(j);
 
-	if (!own || own->keeps_alive)
-		return false;
 	if (put_lost_key(out, s, j))
 		return true;
 	if (j->wait != WAIT_STORE || !own->before.n)
@@ -93,6 +91,18 @@ bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
 	buf_puts(out, " is gone, but its watch has not reported that yet. ");
 	why_put_obstacle(out, s->w, watch_obstacle(s->w, world_watch(s->w, j->relay)), PRESENT);
 	return true;
+}
+
+bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
+{
+	if (!recipe(j) || recipe(j)->keeps_alive)
+		return false;
+	const struct watch_client *k = j->relay ? world_watch(s->w, j->relay) : NULL;
+	bool told = put_wait(out, s, j);
+
+	if (k && (k->stalled || k->state == WATCH_IS_CUT))
+		told |= why_watcher_is_silent(out, s, k);
+	return told;
 }
 
 bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease)

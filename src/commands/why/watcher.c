@@ -1,7 +1,9 @@
 /* Why a watcher was canceled, or gets no events. */
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "commands/why/why.h"
+#include "shell/interpreter/job.h"
 #include "shell/account/watch_phase.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/compaction.h"
@@ -75,14 +77,44 @@ static void put_canceled(struct buf *out, const struct shell *s, const struct wa
 		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 
-static void put_connecting(struct buf *out, const struct world *w, const struct watch_client *k)
+/* "w1" and "w1", or for the watcher of a `lock` or `elect`, "r2's watcher" and "r2". */
+struct watcher_name {
+	char subject[40], argument[24];
+};
+
+/* NULL: it is not the watcher of a background command. */
+static const struct job *waiter_of(const struct shell *s, const struct watch_client *k)
 {
-	buf_printf(out, "w%" PRIu32 " has no connection. ", k->number);
+	for (size_t i = 0; watch_is_relay(k) && i < s->bg.n; i++)
+		if (s->bg.v[i]->relay == k->number)
+			return s->bg.v[i];
+	return NULL;
+}
+
+static struct watcher_name name_of(const struct shell *s, const struct watch_client *k)
+{
+	const struct job *waiter = waiter_of(s, k);
+	struct watcher_name name;
+
+	if (waiter)
+		snprintf(name.argument, sizeof name.argument, "r%" PRIu64, waiter->number);
+	else
+		snprintf(name.argument, sizeof name.argument, "w%" PRIu32, k->number);
+	snprintf(name.subject, sizeof name.subject, "%s%s", name.argument,
+		 waiter ? "'s watcher" : "");
+	return name;
+}
+
+static void put_connecting(struct buf *out, const struct world *w, const struct watch_client *k,
+			   const struct watcher_name *name)
+{
+	buf_printf(out, "%s has no connection. ", name->subject);
 	why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT);
 }
 
 /* Returns false if the watcher's member is not missing any of its events. */
-static bool put_lagging(struct buf *out, const struct world *w, const struct watch_client *k)
+static bool put_lagging(struct buf *out, const struct world *w, const struct watch_client *k,
+			const struct watcher_name *name)
 {
 	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
 
@@ -90,60 +122,66 @@ static bool put_lagging(struct buf *out, const struct world *w, const struct wat
 		return false;
 	if (world_member(w, k->at)->store.current_rev < newest) {
 		buf_printf(out,
-			   "w%" PRIu32 " is synced with S%u, which lags at revision %" PRId64
+			   "%s is synced with S%u, which lags at revision %" PRId64
 			   ": it has neither the new events nor an error. ",
-			   k->number, k->at, world_member(w, k->at)->store.current_rev);
+			   name->subject, k->at, world_member(w, k->at)->store.current_rev);
 		return true;
 	}
 	if (!w->cut[LINK_CLIENT][k->at] && !w->cut[k->at][LINK_CLIENT])
 		return false;
-	buf_printf(out, "w%" PRIu32 " gets no events: its link to S%u is cut. ", k->number, k->at);
+	buf_printf(out, "%s gets no events: its link to S%u is cut. ", name->subject, k->at);
 	return true;
 }
 
-static bool put_early(struct buf *out, const struct world *w, const struct watch_client *k)
+static bool put_early(struct buf *out, const struct world *w, const struct watch_client *k,
+		      const struct watcher_name *name)
 {
 	if (!k->at || watch_next_revision(k) <= world_member(w, k->at)->store.current_rev + 1)
 		return false;
 	buf_printf(out,
-		   "w%" PRIu32 " waits for revision %" PRId64 ", but S%u is only at %" PRId64
+		   "%s waits for revision %" PRId64 ", but S%u is only at %" PRId64
 		   ": it misses earlier writes, without an error. ",
-		   k->number, watch_next_revision(k), k->at,
+		   name->subject, watch_next_revision(k), k->at,
 		   world_member(w, k->at)->store.current_rev);
 	return true;
 }
 
-static bool put_stalled(struct buf *out, const struct watch_client *k)
+static bool put_stalled(struct buf *out, const struct watch_client *k,
+			const struct watcher_name *name)
 {
 	if (k->stalled)
 		buf_printf(out,
-			   "w%" PRIu32 " does not read its stream, so its events queue up. "
-			   "`stall w%" PRIu32 " --off` lets it read. ",
-			   k->number, k->number);
+			   "%s does not read its stream, so its events queue up. "
+			   "`stall %s --off` lets it read. ",
+			   name->subject, name->argument);
 	return k->stalled;
 }
 
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
+	struct watcher_name name = name_of(s, k);
+
 	switch (watch_phase_of(s->w, k)) {
 	case PHASE_CANCELED:
+		if (watch_is_relay(k)) /* its command reports the error */
+			return false;
 		put_canceled(out, s, k);
 		return true;
 	case PHASE_CUT:
 		buf_printf(out,
-			   "w%" PRIu32 " is disconnected and gets no events. `resume w%" PRIu32
-			   "` reconnects it at the first revision that it missed. ",
-			   k->number, k->number);
+			   "%s is disconnected and gets no events. `resume %s` reconnects it at "
+			   "the first revision that it missed. ",
+			   name.subject, name.argument);
 		return true;
 	case PHASE_CONNECTING:
-		if (!put_stalled(out, k))
-			put_connecting(out, s->w, k);
+		if (!put_stalled(out, k, &name))
+			put_connecting(out, s->w, k, &name);
 		return true;
 	case PHASE_STALLED:
 	case PHASE_VICTIM:
-		return put_stalled(out, k);
+		return put_stalled(out, k, &name);
 	case PHASE_SYNCED:
-		return put_lagging(out, s->w, k) || put_early(out, s->w, k);
+		return put_lagging(out, s->w, k, &name) || put_early(out, s->w, k, &name);
 	case PHASE_UNSYNCED:
 		break;
 	}
@@ -152,13 +190,19 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
+	if (watch_is_relay(k) && (!waiter_of(s, k) || k->state == WATCH_IS_CANCELED)) {
+		buf_puts(out, "The command no longer waits on that watcher. ");
+		return;
+	}
 	if (k->gone) {
 		buf_printf(out, "w%" PRIu32 " has been stopped. ", k->number);
 		return;
 	}
 	if (why_watcher_is_silent(out, s, k))
 		return;
-	buf_printf(out, "w%" PRIu32 " watches ", k->number);
+	struct watcher_name name = name_of(s, k);
+
+	buf_printf(out, "%s watches ", name.subject);
 	why_put_range(out, k->range);
 	buf_printf(out, " on %s", address_name(watch_address(k)));
 	if (watch_phase_of(s->w, k) != PHASE_SYNCED || watch_backlog(s->w, k).events)

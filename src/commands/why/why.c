@@ -103,7 +103,8 @@ static const struct watch_client *affected_watcher(const struct shell *s)
 
 	if (k && k->seen < k->asked_rev)
 		return k;
-	return world_watch(s->w, resume ? resume->watch.watcher : s->account.command.start.watcher);
+	k = world_watch(s->w, resume ? resume->watch.watcher : s->account.command.start.watcher);
+	return k && !watch_is_relay(k) ? k : NULL;
 }
 
 /* The newest cause comes first: the last command's, what is held up now, an earlier error's. */

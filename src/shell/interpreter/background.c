@@ -148,7 +148,9 @@ uint32_t command_watcher_or_waiter(struct shell *s, struct job *j, struct bytes 
 	if (command_find_watcher(s, name) || !background_number(name, &number))
 		return command_watcher(s, j, name);
 	for (const struct job *waiter; (waiter = background_next(s, &position));)
-		if (waiter->number == number && waiter->relay)
-			return waiter->relay;
+		if (waiter->number == number && waiter->relay) {
+			j->watcher = waiter->relay;
+			return j->watcher;
+		}
 	return command_watcher(s, j, name);
 }

@@ -399,11 +399,42 @@ static void a_failure_names_the_only_fault(void **state)
 	assert_true(failures > 100);
 }
 
+static void a_waiters_watcher_is_named_by_its_command(void **state)
+{
+	static const struct {
+		const char *command, *story;
+	} steps[] = {
+	    {"drop r2", "r2's watcher is disconnected"},
+	    {"resume r2", "r2's watcher watches \"L/1\" on S1"},
+	    {"stall r2", "r2's watcher does not read its stream"},
+	    {"interrupt r1", "`stall r2 --off` lets it read"},
+	    {"stall r2 --off", "no longer waits"},
+	};
+	struct buf story = {0};
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type(&rig, "lock L &");
+	rig_type(&rig, "lock L &");
+	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+		rig_type(&rig, steps[i].command);
+		rig_draw(&rig, COLUMNS, ROWS);
+		buf_clear(&story);
+		commentary_put(&rig.s, &story);
+		if (!strstr(buf_str(&story), steps[i].story))
+			fail_msg("%s: %s", steps[i].command, buf_str(&story));
+	}
+	rig_close(&rig);
+	buf_free(&story);
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
-	    cmocka_unit_test(a_failure_names_the_only_fault)};
+	    cmocka_unit_test(a_failure_names_the_only_fault),
+	    cmocka_unit_test(a_waiters_watcher_is_named_by_its_command)};
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);
