@@ -108,7 +108,8 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 static void put_connecting(struct buf *out, const struct world *w, const struct watch_client *k,
 			   const struct watcher_name *name)
 {
-	buf_printf(out, "%s has no connection. ", name->subject);
+	buf_printf(out, "%s %s. ", name->subject,
+		   k->connection.open ? "hears nothing on its connection" : "has no connection");
 	why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT);
 }
 

@@ -965,7 +965,7 @@ static const struct {
     {"w" N " is disconnected", watcher_is_cut},
     {"w" N " was canceled: it [a-z ]* revision " N ", and revisions below " N, watcher_is_canceled},
     {"w" N " was canceled because S. had no leader", watcher_is_canceled},
-    {"w" N " has no connection", watcher_is_waiting},
+    {"w" N " (has no|hears nothing on its) connection", watcher_is_waiting},
     {"w" N " resumed on S", watcher_resumed},
     {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
     {"Lease " ID " (expired|was revoked)", lease_ended},
