@@ -76,7 +76,8 @@ const struct command_row cmd_wait = {
 	"leader` advances the clock until a leader has been elected. `wait quiet` advances it "
 	"until no request or message is in flight, apart from heartbeats.",
     .example = "wait 3",
-    .offers = {{OFFER_COUNTED_LEASE, "#", "let its time pass"}},
+    .offers = {{OFFER_NO_LEADER, "leader", "let the members elect one"},
+	       {OFFER_TIMER, "#", "let its time pass"}},
     .arguments = "1|3|10|leader|quiet",
     .stopped_as = STOPPED_TIME,
     .run = wait_run,

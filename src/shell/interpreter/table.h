@@ -105,11 +105,13 @@ enum offer_state {
 	OFFER_CONNECTED_WATCHER = 1 << 6,
 	OFFER_CUT_WATCHER = 1 << 7,
 	OFFER_LEASE = 1 << 8,
-	OFFER_COUNTED_LEASE = 1 << 9, /* a leader counts it down */
+	OFFER_TIMER =
+	    1 << 9, /* of a lease that a leader counts down, or of a member that is cut off */
 	OFFER_KEY = 1 << 10,
 	OFFER_EXISTING_KEY = 1 << 11,
 	OFFER_READABLE_REVISION = 1 << 12, /* of an entry */
-	OFFER_NEW_REVISION = 1 << 13	   /* the same, after the last compaction */
+	OFFER_NEW_REVISION = 1 << 13,	   /* the same, after the last compaction */
+	OFFER_NO_LEADER = 1 << 14	   /* but a quorum could elect one */
 };
 
 /* A line of the selection's menu. */

@@ -25,8 +25,11 @@ void app_stop_clock(struct app *a)
 static bool start_stretch(struct app *a)
 {
 	struct scene s = app_scene(a);
+	struct view running = a->v;
 	struct buf story = {0};
 
+	running.clock_runs = true;
+	s.v = &running;
 	if (!s.selection.kind)
 		commentary_put(&s, &story);
 	bool has_started = player_clock_start(a->p);
@@ -66,7 +69,8 @@ static void advance(struct app *a)
 
 bool app_run_clock(struct app *a)
 {
-	bool is_hidden = a->v.overlay != OVERLAY_NONE || shown_whatif(a->p, &a->v);
+	bool is_hidden =
+	    a->v.overlay != OVERLAY_NONE || a->v.menu_line || shown_whatif(a->p, &a->v);
 
 	if (a->v.clock_runs &&
 	    (is_hidden || session_asks(a->session)[0] || player_is_resting(a->p))) {

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/go/number.h"
 #include "kube/object/object.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
@@ -224,6 +225,8 @@ static void do_menu(struct app *a, const char *arg)
 		move_in_tree(a, &s, "right");
 	else if (chosen && chosen <= o.n)
 		run_offer(a, &o.v[chosen - 1].line);
+	else if (arg[0])
+		app_notice(a, "The menu has no such line: `menu` lists them, from line 1.");
 	else
 		a->v.menu_line = 1;
 	offers_free(&o);
@@ -314,11 +317,16 @@ static void do_select(struct app *a, const char *arg)
 static void do_entry(struct app *a, const char *arg)
 {
 	const struct world *w = player_world(a->p);
-	uint64_t index = strtoull(arg, NULL, 10);
+	uint64_t index = 0;
 
+	if (arg[0] && !go_parse_uint(bytes_of(arg), 10, &index, NULL)) {
+		app_notice(a, "Expected the index of an entry, such as `entry 5`.");
+		return;
+	}
 	index = index < members_oldest_index(w) ? members_oldest_index(w) : index;
 	index = index > members_newest_index(w) ? members_newest_index(w) : index;
-	app_select(a, (struct selection){.kind = SELECT_ENTRY, .id = (int64_t)index});
+	app_select(a, (struct selection){0}); /* so that a repetition opens no menu */
+	select_existing(a, (struct selection){.kind = SELECT_ENTRY, .id = (int64_t)index});
 }
 
 const struct command_row cmd_select = {

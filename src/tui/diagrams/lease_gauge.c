@@ -153,6 +153,7 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 
 	if (role.lock)
 		lock_role_put(&text, s->w, role, end - x - (role.is_former ? 0 : 1 + wire));
+	buf_puts(&text, text.n && is_silent ? "," : "");
 	if (text.n)
 		x = canvas_puts(c, x, r.y, role.is_former ? STYLE_ERROR_TEXT : STYLE_CHANGED,
 				text.p) +
@@ -183,6 +184,14 @@ static int draw_level(struct canvas *c, struct rect r, const struct lease_life *
 	return r.x + r.w;
 }
 
+static const char reset_text[] = ", new leader";
+
+static bool is_just_reset(const struct scene *s, const struct lease_life *life)
+{
+	return life->left_ms > 0 && life->nchanges &&
+	       life->changes[0]->kind == LEASE_CHANGE_NEW_LEADER && is_new(s, life->changes[0]);
+}
+
 /* Returns the column after it. */
 static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 		       const struct lease_life *life, bool says_reset)
@@ -203,9 +212,7 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 					       : "%" PRId64 " of %" PRId64 " s",
 			   seconds, life->ttl);
 	}
-	if (says_reset && life->left_ms > 0 && life->nchanges &&
-	    life->changes[0]->kind == LEASE_CHANGE_NEW_LEADER)
-		buf_puts(&text, ", new leader");
+	buf_puts(&text, says_reset ? reset_text : "");
 	x = canvas_puts(c, x, y,
 			lease_life_end(life) ? STYLE_ERROR_TEXT
 			: is_subject	     ? STYLE_ACCENT_TEXT
@@ -256,7 +263,8 @@ static void draw_keys(const struct scene *s, struct canvas *c, struct rect tie,
 	int key_x = tie.x + max_int(tie.w, 2);
 
 	if (!life->nkeys) {
-		canvas_puts(c, key_x, tie.y, STYLE_HINT, "no keys");
+		canvas_puts(c, key_x, tie.y, STYLE_HINT,
+			    life->deleted_at ? "compacted" : "no keys");
 		return;
 	}
 	canvas_fill(c, (struct rect){tie.x, tie.y, key_x - tie.x - 1, 1},
@@ -359,7 +367,11 @@ void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 	x = draw_level(c, (struct rect){x, y, width, 1}, life, scale->touching);
 	if (lease_life_end(life)) /* the gauge is empty, so the longer text may begin on it */
 		x = min_int(x, at.keys - (int)sizeof " x EXPIRED at 10 s --x");
-	x = draw_status(s, c, canvas_puts(c, x, y, STYLE_NORMAL, " "), y, life, rows == 1);
+	bool says_reset = rows == 1 && is_just_reset(s, life);
+
+	if (says_reset) /* likewise, as it is nearly full */
+		x = min_int(x, at.keys - (int)sizeof " 11 s, TTL 10 -" - (int)sizeof reset_text);
+	x = draw_status(s, c, canvas_puts(c, x, y, STYLE_NORMAL, " "), y, life, says_reset);
 	canvas_puts(c, x, y, STYLE_NORMAL, " ");
 	draw_keys(s, c, (struct rect){x + 1, y, at.keys - x - 1, 1}, life);
 	if (rows > 1)

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "tui/model/lease_life.h"
+#include "tui/model/partition.h"
 
 static bool has_selected_row(const struct scene *s, const struct watch_client *k)
 {
@@ -15,6 +16,19 @@ static bool has_selected_row(const struct scene *s, const struct watch_client *k
 	return false;
 }
 
+bool marks_member(const struct scene *s, unsigned member)
+{
+	static const enum effect_kind kinds[] = {EFFECT_ELECTION, EFFECT_EXIT, EFFECT_START};
+	const struct account *a = &player_shell(s->p)->account;
+
+	if (s->selection.kind || s->v->moving || a->command.start_event < s->mark.events)
+		return false;
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		if (a->command.effects[kinds[i]].members >> member & 1)
+			return true;
+	return account_effect(a, EFFECT_LINKS) && member_is_in_minority(s->w, member);
+}
+
 bool marks_watcher(const struct scene *s, const struct watch_client *k)
 {
 	const struct got_event *last = recent_watcher(player_recent(s->p), k->number).last;
@@ -25,6 +39,8 @@ bool marks_watcher(const struct scene *s, const struct watch_client *k)
 		return k->at == s->selection.id;
 	if (s->selection.kind)
 		return has_selected_row(s, k);
+	if (k->connection.moved.from && scene_is_new(s, k->connection.moved.event) && !k->actor)
+		return true;
 	/* The API server's watchers get events in every step. */
 	return k->number == s->touch.watcher || (last && scene_is_new(s, last->at) && !k->actor);
 }

@@ -11,6 +11,7 @@ static inline int64_t scene_selected(const struct scene *s, enum selection_kind 
 	return s->selection.kind == kind ? s->selection.id : 0;
 }
 
+bool marks_member(const struct scene *s, unsigned member);
 bool marks_watcher(const struct scene *s, const struct watch_client *k);
 bool marks_lease(const struct scene *s, int64_t id);
 bool marks_key(const struct scene *s, struct bytes key);

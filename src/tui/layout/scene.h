@@ -37,8 +37,9 @@ struct scene {
 	bool is_free_play; /* with the plain simulator: no script, Kubernetes or real client */
 	bool renews;	   /* the step has a `lease keep-alive`; other renewals are routine */
 	struct selection
-	    selection;	    /* the user's; SELECT_NONE: the panes show what the step changed */
-	struct touch touch; /* of that selection, or else of the step */
+	    selection; /* the user's; SELECT_NONE: the panes show what the step changed */
+	size_t inputs[SELECTION_INPUTS_MAX], ninputs; /* its selection_inputs */
+	struct touch touch;			      /* of that selection, or else of the step */
 	struct strip strip;
 };
 

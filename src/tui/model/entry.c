@@ -56,6 +56,23 @@ static bool has_entry(const struct member *m, const struct entry *e)
 	return m->condition != MEMBER_REMOVED && own && own->term == e->term;
 }
 
+struct rival entry_rival(const struct world *w, uint64_t index)
+{
+	const struct entry *chosen = entry_at(w, index);
+	struct rival rival = {0};
+
+	for (unsigned i = 0; chosen && i < w->nmembers; i++) {
+		const struct entry *own = server_entry(w->members[i], index);
+
+		if (!rival.entry && own && own->term != chosen->term &&
+		    has_entry(w->members[i], own))
+			rival.entry = own;
+		if (rival.entry && has_entry(w->members[i], rival.entry))
+			rival.members |= 1u << w->members[i]->number;
+	}
+	return rival;
+}
+
 unsigned entry_disks(const struct world *w, const struct entry *e)
 {
 	unsigned n = 0;

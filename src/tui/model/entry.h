@@ -6,6 +6,15 @@
 
 /* The committed entry at that index, else the one of the highest term; NULL if no log has one. */
 const struct entry *entry_at(const struct world *w, uint64_t index);
+
+/* Another entry at the same index, of another term. */
+struct rival {
+	const struct entry *entry; /* NULL: all logs agree there */
+	unsigned members;	   /* bit i: S(i) has it */
+};
+
+/* The first member's entry that differs from entry_at. */
+struct rival entry_rival(const struct world *w, uint64_t index);
 /* NULL if e is NULL or holds no request. */
 const struct request *entry_request(const struct entry *e);
 /* "put", "grant", "empty" ...; static. */

@@ -80,7 +80,7 @@ static void find_deleted_keys(struct lease_life *life, const struct recent *rece
 	uint64_t first = mvcc_row_at_or_after(store, (struct revision){.main = made->after});
 	uint64_t end = mvcc_row_at_or_after(store, (struct revision){.main = made->after + 1});
 	life->deleted_at = made->after;
-	life->nkeys = (size_t)(end - first);
+	life->nkeys = made->after > store->compact_rev ? (size_t)(end - first) : 0;
 	for (size_t i = 0; i < life->nkeys && i < LEASE_KEYS_NAMED; i++)
 		life->keys[i] = row_key(mvcc_row(store, first + i));
 }

@@ -34,3 +34,15 @@ void sides_put(struct buf *out, const struct sides *sides, unsigned members)
 				separator = " ";
 			}
 }
+
+bool member_is_in_minority(const struct world *w, unsigned member)
+{
+	if (!w->faulty)
+		return false;
+	struct sides sides = network_sides(w);
+	unsigned together = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		together += sides.of[i] == sides.of[member];
+	return sides.count > 1 && together < world_quorum(w);
+}

@@ -41,14 +41,18 @@ bool selection_equals(struct selection a, struct selection b)
 	return a.kind == b.kind && a.id == b.id && bytes_eq(a.key, b.key);
 }
 
-static int64_t read_id(enum selection_kind kind, struct bytes text)
+/* SELECT_NONE if the text is no number of that kind. */
+static struct selection parse_numbered(enum selection_kind kind, struct bytes text)
 {
 	char prefix = kinds[kind].prefix[0];
 	uint64_t id;
 
 	if (prefix && text.n && tolower((unsigned char)text.p[0]) == tolower(prefix))
 		text = (struct bytes){text.p + 1, text.n - 1};
-	return go_parse_uint(text, kinds[kind].base, &id, NULL) ? (int64_t)id : 0;
+	if (!go_parse_uint(text, kinds[kind].base, &id, NULL) ||
+	    (id > INT64_MAX && kind != SELECT_LEASE))
+		return (struct selection){0};
+	return (struct selection){.kind = kind, .id = (int64_t)id};
 }
 
 struct selection selection_parse(struct bytes text)
@@ -58,8 +62,8 @@ struct selection selection_parse(struct bytes text)
 	bytes_split(&text, ' ', &word);
 	for (enum selection_kind kind = SELECT_ENTRY; kind < SELECT_KEY; kind++)
 		if (bytes_is(word, kinds[kind].word))
-			return (struct selection){.kind = kind, .id = read_id(kind, text)};
-	if (bytes_is(word, kinds[SELECT_KEY].word))
+			return parse_numbered(kind, text);
+	if (bytes_is(word, kinds[SELECT_KEY].word) && text.n)
 		return (struct selection){.kind = SELECT_KEY, .key = text};
 	return (struct selection){0};
 }
@@ -77,12 +81,11 @@ void selection_put_name(struct buf *out, struct selection chosen)
 const char *selection_missing_text(enum selection_kind kind)
 {
 	static const char *const texts[] = {
-	    [SELECT_NONE] = "Expected entry 5, member S2, watcher w1, lease 1, key KEY, or a pane "
-			    "and one of its lines.",
+	    [SELECT_NONE] = "Expected entry 5, member S2, watcher w1, lease 1 or key KEY.",
 	    [SELECT_ENTRY] = "No member's log has that entry.",
 	    [SELECT_MEMBER] = "There is no such member: expected a name such as S1.",
 	    [SELECT_WATCHER] = "There is no such watcher: expected a name such as w1.",
-	    [SELECT_LEASE] = "There is no such lease: expected an ID in hexadecimal.",
+	    [SELECT_LEASE] = "No lease has that hexadecimal ID.",
 	    [SELECT_KEY] = "The store has no such key."};
 
 	return texts[kind];
@@ -271,19 +274,24 @@ static size_t find(struct player *p, enum origin_counter counter, uint64_t value
 	return player_find_origin(p, (struct origin_query){counter, value}, player_inputs_begun(p));
 }
 
+static size_t input_of_proposal(struct player *p, const struct entry *e)
+{
+	const struct asked *asked =
+	    e && e->payload ? recent_call(player_recent(p), e->payload->call) : NULL;
+
+	return asked && asked->command ? find(p, ORIGIN_COMMAND, asked->command) : NO_INPUT;
+}
+
 /* The command that asked for an entry, which may have ended long before the entry was applied.  For the
  * server's own entries, the command that ran then. */
 static size_t input_of_entry(struct player *p, uint64_t index)
 {
 	const struct made *made = recent_entry(player_recent(p), index);
-	const struct entry *e = made ? NULL : entry_at(player_world(p), index);
-	const struct asked *asked =
-	    e && e->payload ? recent_call(player_recent(p), e->payload->call) : NULL;
 
-	if (made)
-		return made->command ? find(p, ORIGIN_COMMAND, made->command)
-				     : find(p, ORIGIN_EVENT, made->at);
-	return asked && asked->command ? find(p, ORIGIN_COMMAND, asked->command) : NO_INPUT;
+	if (!made)
+		return input_of_proposal(p, entry_at(player_world(p), index));
+	return made->command ? find(p, ORIGIN_COMMAND, made->command)
+			     : find(p, ORIGIN_EVENT, made->at);
 }
 
 static size_t input_of_watcher(struct player *p, int64_t number)
@@ -321,6 +329,11 @@ size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection ch
 
 	if (chosen.kind == SELECT_WATCHER)
 		n = add_input(inputs, n, input_of_watcher(p, chosen.id));
+	if (chosen.kind == SELECT_ENTRY) {
+		struct rival rival = entry_rival(player_world(p), (uint64_t)chosen.id);
+
+		n = add_input(inputs, n, input_of_proposal(p, rival.entry));
+	}
 	for (size_t i = 0; i < t->nentries && n < SELECTION_INPUTS_MAX; i++)
 		n = add_input(inputs, n, input_of_entry(p, t->entries[i]));
 	return n;

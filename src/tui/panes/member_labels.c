@@ -7,7 +7,7 @@
 #include "tui/panes/parts.h"
 
 /* It learns of its removal only from a running peer, so its own state does not tell. */
-static bool is_removed(const struct world *w, const struct member *m)
+bool member_is_removed(const struct world *w, const struct member *m)
 {
 	return m->condition == MEMBER_REMOVED ||
 	       (m->condition == MEMBER_DOWN &&
@@ -17,7 +17,7 @@ static bool is_removed(const struct world *w, const struct member *m)
 
 static const char *member_word(const struct world *w, const struct member *m, int columns)
 {
-	if (is_removed(w, m))
+	if (member_is_removed(w, m))
 		return "REMOVED";
 	if (m->condition == MEMBER_PAUSED)
 		return "PAUSED"; /* the glyph says what it believes to be */

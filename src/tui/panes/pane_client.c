@@ -305,11 +305,10 @@ static void put_watch_request(struct buf *out, const struct scene *s)
 /* "step 7, at 0 s" or "steps 4, 5, 11" */
 static void put_steps_of_selection(struct buf *out, const struct scene *s)
 {
-	size_t inputs[SELECTION_INPUTS_MAX],
-	    n = selection_inputs(inputs, s->selection, &s->touch, s->p);
+	size_t n = s->ninputs;
 
 	for (size_t i = n, previous = SIZE_MAX; i-- > 0;) {
-		size_t step = player_step_of_input(s->p, inputs[i]);
+		size_t step = player_step_of_input(s->p, s->inputs[i]);
 
 		if (!out->n && step)
 			buf_printf(out, "%s %zu", n > 1 ? "steps" : "step", step);
@@ -321,7 +320,7 @@ static void put_steps_of_selection(struct buf *out, const struct scene *s)
 	}
 	if (n == 1) {
 		buf_puts(out, ", at ");
-		time_put_clock(out, player_input_ms(s->p, inputs[0]));
+		time_put_clock(out, player_input_ms(s->p, s->inputs[0]));
 	}
 }
 

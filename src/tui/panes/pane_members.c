@@ -7,6 +7,7 @@
 #include "tui/diagrams/motion.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/layout/pane.h"
+#include "tui/model/partition.h"
 #include "tui/panes/endpoints/endpoints.h"
 #include "tui/panes/kubernetes.h"
 #include "tui/panes/parts.h"
@@ -193,7 +194,10 @@ static void draw_logs(const struct scene *s, struct canvas *c, int y, bool has_d
 		bool has_older = s->l.log.n && s->l.log.index[0] > 1;
 
 		draw_selectable(s, c, (struct rect){0, y, s->l.log.x[0], 1},
-				(struct selection){.kind = SELECT_MEMBER, .id = i}, false);
+				(struct selection){.kind = SELECT_MEMBER, .id = i},
+				marks_member(s, i));
+		if (!has_diagram && member_is_in_minority(s->w, i))
+			canvas_puts(c, x, y, STYLE_ERROR_TEXT, "▒");
 		draw_numbers(s, c, (struct rect){x + 1, y, s->l.log.x[0] - x - 2 - has_older, 1},
 			     m);
 		x = sheet_member(s, c, y, m) + 2;
@@ -308,7 +312,7 @@ static void draw_parts(const struct scene *s, struct canvas *c, struct buf *news
 		put_missing_news(news, s);
 	if (s->l.log.is_of_selection) {
 		buf_clear(news);
-		buf_puts(news, "only the selection's entries");
+		buf_puts(news, "logs: only the selection's entries");
 	}
 	if (s->kube && logs.h == 1 && members_share_a_row(s)) {
 		draw_shared_log(s, c, logs.y);

@@ -22,6 +22,7 @@ int draw_badge(struct canvas *c, int x, int y, int columns, const struct world *
 void put_links(struct buf *out, const struct world *w);
 bool member_has_started(const struct member *m);
 /* In the cluster's configuration, whether or not the member runs. */
+bool member_is_removed(const struct world *w, const struct member *m);
 bool member_is_learner(const struct world *w, const struct member *m);
 /* That it has been removed, or a fault of its disk, its process or its clock, in an empty buffer.  Nothing if all is well. */
 void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns);

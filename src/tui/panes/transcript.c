@@ -246,12 +246,9 @@ static void add_rejected_line(struct transcript *t, const char *line)
 /* The commands that made what the user has selected.  Returns false if none is known. */
 static bool add_origins(struct transcript *t, const struct scene *s)
 {
-	size_t inputs[SELECTION_INPUTS_MAX];
-	size_t n = s->selection.kind ? selection_inputs(inputs, s->selection, &s->touch, s->p) : 0;
-
-	for (size_t i = 0; i < n; i++)
-		if (player_input_at(s->p, inputs[i]).row)
-			add_input(t, s, inputs[i], inputs[i] + 1);
+	for (size_t i = 0; i < s->ninputs; i++)
+		if (player_input_at(s->p, s->inputs[i]).row)
+			add_input(t, s, s->inputs[i], s->inputs[i] + 1);
 	if (!t->list.n && s->selection.kind && s->selection.kind != SELECT_MEMBER)
 		vec_push(&t->list, (struct exchange){0});
 	t->current = t->list.n;

@@ -147,8 +147,7 @@ static void claim_for_selection(struct layout_wants *w, const struct occasion *n
 {
 	enum { ANSWER_ROWS_MAX = 4 };
 	const struct scene *s = n->s;
-	size_t inputs[SELECTION_INPUTS_MAX];
-	int commands = (int)selection_inputs(inputs, s->selection, &s->touch, s->p);
+	int commands = (int)s->ninputs;
 
 	w->rows[PART_CLIENT].least = max_int(
 	    w->rows[PART_CLIENT].least, min_int(commands + n->large, ANSWER_ROWS_MAX - !n->large));

@@ -43,6 +43,10 @@ static const struct bar_item *item_for(const struct view *v, const struct bar_it
 	static const struct bar_item closes = {"q", "close", {'q'}},
 				     pauses = {"SPACE", "pause", {' '}},
 				     resumes = {"SPACE", "resume", {' '}};
+	static const struct bar_item stops[] = {{"a", "pause", {'a'}}, {"F5", "pause", {K_F5}}};
+
+	if (v->playing && (item->press[0] == 'a' || item->press[0] == K_F5))
+		return &stops[item->press[0] == K_F5];
 
 	if (v->clients && v->overlay == OVERLAY_NONE && item->press[0] == ' ')
 		return v->playing ? &pauses : &resumes;

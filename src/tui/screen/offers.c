@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <inttypes.h>
 
+#include "commands/why/story/narrative.h"
 #include "tui/model/lease_life.h"
 
 /* What a command's arguments can name. */
@@ -47,7 +48,7 @@ static unsigned states_of_member(const struct world *w, const struct member *m)
 		return 0;
 	unsigned states = is_cut ? OFFER_CUT_OFF_MEMBER : 0;
 
-	if (!is_cut && w->nmembers > 1)
+	if (!is_cut && w->nmembers > 1 && member_role(m) != ROLE_DOWN)
 		states |= OFFER_CONNECTED_MEMBER;
 	if (m->condition == MEMBER_PAUSED)
 		states |= OFFER_PAUSED_MEMBER;
@@ -72,7 +73,7 @@ static void read_lease(struct target *t, const struct scene *s)
 	buf_printf(&t->name, "%" PRIx64, (uint64_t)life.id);
 	t->states = life.lease ? OFFER_LEASE : 0;
 	if (life.left_ms > 0 && !s->v->clients) {
-		t->states |= OFFER_COUNTED_LEASE;
+		t->states |= OFFER_TIMER;
 		t->number = (life.left_ms + 999) / 1000 + 1; /* the leader checks twice a second */
 	}
 }
@@ -93,13 +94,24 @@ static void read_row(struct target *t, const struct scene *s, const struct row *
 		    OFFER_READABLE_REVISION | (row->main > compacted ? OFFER_NEW_REVISION : 0);
 }
 
+static void read_member(struct target *t, const struct scene *s)
+{
+	enum { ELECTION_SECONDS = 3 };
+
+	buf_printf(&t->name, "S%" PRId64, s->selection.id);
+	t->states = states_of_member(s->w, world_member(s->w, (unsigned)s->selection.id));
+	if (t->states & OFFER_CUT_OFF_MEMBER && !s->v->clients) {
+		t->states |= OFFER_TIMER;
+		t->number = ELECTION_SECONDS;
+	}
+}
+
 static struct target target_of(const struct scene *s)
 {
 	struct target t = {0};
 
 	if (s->selection.kind == SELECT_MEMBER) {
-		buf_printf(&t.name, "S%" PRId64, s->selection.id);
-		t.states = states_of_member(s->w, world_member(s->w, (unsigned)s->selection.id));
+		read_member(&t, s);
 	} else if (s->selection.kind == SELECT_WATCHER) {
 		buf_printf(&t.name, "w%" PRId64, s->selection.id);
 		t.states = states_of_watcher(world_watch(s->w, (uint32_t)s->selection.id));
@@ -108,6 +120,9 @@ static struct target target_of(const struct scene *s)
 	} else if (s->touch.nrows) {
 		read_row(&t, s, s->touch.rows->row);
 	}
+	if (!world_leader(s->w) && !narrative_lacks_quorum(s->w) && !s->v->clients &&
+	    !s->w->sole_endpoint)
+		t.states |= OFFER_NO_LEADER;
 	return t;
 }
 

@@ -6,13 +6,13 @@
 
 static void say_commands(struct plain *t, const struct scene *s)
 {
-	size_t inputs[SELECTION_INPUTS_MAX];
 	struct buf line = {0};
 
-	for (size_t i = selection_inputs(inputs, s->selection, &s->touch, s->p); i-- > 0;) {
+	for (size_t i = s->ninputs; i-- > 0;) {
 		buf_clear(&line);
-		buf_printf(&line, "Step %zu: ", player_step_of_input(s->p, inputs[i]));
-		buf_put_bytes(&line, scope_shown(bytes_of(player_input_at(s->p, inputs[i]).text)));
+		buf_printf(&line, "Step %zu: ", player_step_of_input(s->p, s->inputs[i]));
+		buf_put_bytes(&line,
+			      scope_shown(bytes_of(player_input_at(s->p, s->inputs[i]).text)));
 		plain_prose(t, "", buf_str(&line));
 	}
 	buf_free(&line);

@@ -70,6 +70,7 @@ static void read_selection(struct scene *s)
 		return;
 	s->call = NULL;
 	selection_touch(&s->touch, chosen, s->p, store);
+	s->ninputs = selection_inputs(s->inputs, chosen, &s->touch, s->p);
 	strip_of_selection(&s->strip, s->p, &s->touch, chosen);
 }
 

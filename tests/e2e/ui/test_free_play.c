@@ -293,7 +293,7 @@ static void check_spots(struct session_under_test *t, const struct spots *spots)
 		}
 }
 
-/* Selects something that a click can select.  It is named, and each command of its menu is valid. */
+/* Selects something that a click can select.  It is named, and each line of its menu begins with a command. */
 static void check_a_selection(struct session_under_test *t, const struct spots *spots)
 {
 	const char *command = spots->v.v[pick(t, (unsigned)spots->v.n)].command;

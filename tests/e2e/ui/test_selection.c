@@ -64,6 +64,37 @@ static void a_watch_with_a_password_has_the_strip_of_a_watch(void **state)
 	stop(s);
 }
 
+static void faults_mark_their_members_and_watchers(void **state)
+{
+	struct seen *s = start_with(80, 24,
+				    "watch a\rwatch b\rlease grant 9\rput a 1\rput b 1\rput c 1\r"
+				    "partition S1\r");
+
+	(void)state;
+	assert_shows(s, ">▲S1 LEADER  ▒");
+	press(s, "wait 4\r");
+	assert_shows(s, ">w1 a");
+	assert_shows(s, ">w2 b");
+	stop(s);
+}
+
+static void the_tree_counts_the_keys_without_a_line(void **state)
+{
+	struct seen *s = start_with(80, 24, "");
+	char line[32];
+
+	(void)state;
+	for (int i = 10; i < 40; i++) {
+		snprintf(line, sizeof line, "put k%d v\r", i);
+		press(s, line);
+	}
+	press(s, "\033");
+	press(s, "4z");
+	assert_shows(s, "k26");
+	assert_shows(s, "more keys: 0 above, 13 below");
+	stop(s);
+}
+
 static void escape_returns_to_the_usual_keys(void **state)
 {
 	struct seen *s = start_with(80, 24, "put a 1\rput a 2\r");
@@ -105,6 +136,8 @@ static void the_mouse_alone_injects_faults(void **state)
 	assert_shows(s, "EXPIRED at 5 s");
 	choose(s, "S1 LEADER", "kill S1");
 	assert_shows(s, "S1 DOWN");
+	choose(s, "S1 DOWN", "wait leader");
+	assert_shows(s, "LEADER");
 	choose(s, "S1 DOWN", "restart S1");
 	assert_shows(s, "> restart S1");
 	stop(s);
@@ -210,6 +243,7 @@ static void the_clock_runs_and_is_recorded(void **state)
 	assert_shows(s, "selected: watcher w1");
 	press(s, ":put b 2\r");
 	assert_shows(s, "playing");
+	assert_shows(s, "F5 pause");
 	await(s, "clock 2");
 	press(s, " ");
 	snprintf(path, sizeof path, "%s/clock.scope", state_dir);
@@ -227,6 +261,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_pane_answers),
 	    cmocka_unit_test(a_watch_with_a_password_has_the_strip_of_a_watch),
+	    cmocka_unit_test(faults_mark_their_members_and_watchers),
+	    cmocka_unit_test(the_tree_counts_the_keys_without_a_line),
 	    cmocka_unit_test(escape_returns_to_the_usual_keys),
 	    cmocka_unit_test(the_mouse_alone_injects_faults),
 	    cmocka_unit_test(the_menu_quotes_keys),

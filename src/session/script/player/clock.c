@@ -5,8 +5,8 @@
 #include "session/script/player/insert.h"
 #include "sim/cluster/sim.h"
 
-/* The longest wait that is allowed with Kubernetes. */
-static const char stretch[] = "wait 720h";
+/* The longest stretch.  Stopping replays it, and only then does the journal get it. */
+static const char stretch[] = "wait 10m";
 
 static void put_wait(struct buf *out, int64_t ms)
 {

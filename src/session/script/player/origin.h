@@ -4,7 +4,7 @@
 
 #include "session/script/player/view.h"
 
-/* The counters that a search can use.  Each only grows while a cluster lives. */
+/* The counters that a search can use.  While a cluster lives, only a restore lowers one: the revision. */
 enum origin_counter { ORIGIN_EVENT, ORIGIN_COMMAND, ORIGIN_REVISION };
 
 struct origin_query {
@@ -14,7 +14,7 @@ struct origin_query {
 
 #define NO_INPUT SIZE_MAX
 
-/* The input below `end` that raised the counter to the value; NO_INPUT if none did.  `end` is at most
+/* The input below `end` that raised the counter to the value; NO_INPUT if none or several did.  `end` is at most
  * player_inputs_begun.  The time grows with the distance from `end`. */
 size_t player_find_origin(const struct player *p, struct origin_query query, size_t end);
 /* The number of the step that has input i; 0 for the set-up. */

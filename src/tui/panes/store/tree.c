@@ -181,6 +181,25 @@ static void draw_rows_of(const struct scene *s, struct canvas *c, struct rect r,
 			(struct rect){r.x + INDENT, r.y + 1, r.w - INDENT - 1, r.h - 1});
 }
 
+/* The keys that have no line. */
+static void draw_counts(const struct scene *s, struct canvas *c, int x, int y, const node_list *l)
+{
+	size_t first = 0;
+
+	while (first + 1 < l->n && l->v[first].open)
+		first++;
+	if (!l->n)
+		return;
+	const struct node *last = &l->v[l->n - 1];
+	unsigned long long above = l->v[first].first;
+	unsigned long long below =
+	    mvcc_index_count(store_of(s)) - (last->open ? last->first : last->end);
+
+	if (above || below)
+		canvas_printf(c, x, y, STYLE_HINT, "more keys: %llu above, %llu below", above,
+			      below);
+}
+
 bool store_shows_tree(const struct scene *s)
 {
 	enum { TABLE_ROWS = 4 };
@@ -192,7 +211,8 @@ bool store_shows_tree(const struct scene *s)
 
 void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 {
-	int below = r.h >= 10 ? r.h / 4 : 0, top = r.y + 1, rows = max_int(r.h - 1 - below, 1);
+	int below = r.h >= 10 && s->selection.kind == SELECT_KEY ? r.h / 4 : 0;
+	int top = r.y + 1, rows = max_int(r.h - 2 - below, 1);
 	uint64_t chosen = chosen_place(s);
 	struct buf numbers = {0};
 	node_list l = {0};
@@ -212,6 +232,7 @@ void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 			draw_rows_of(s, c, (struct rect){r.x, r.y + r.h - below, r.w, below},
 				     n->path);
 	}
+	draw_counts(s, c, r.x + INDENT, top + rows, &l);
 	buf_free(&numbers);
 	vec_free(&l);
 }

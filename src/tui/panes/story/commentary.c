@@ -144,7 +144,7 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 			      "command starts a branch.");
 	else if (player_next_text(s->p)[0] ||
 		 (narrative_lacks_quorum(s->w) && narrative_put_outlook(out, player_shell(s->p))) ||
-		 (s->kube && put_kube_hint(s, out)))
+		 s->v->clock_runs || (s->kube && put_kube_hint(s, out)))
 		return;
 	else if (sim_under_way(s->w) && is_proposal_on_cut_link(s->w))
 		buf_puts(out,

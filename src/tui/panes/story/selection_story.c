@@ -7,6 +7,7 @@
 #include "tui/model/lease_life.h"
 #include "tui/model/lock_role.h"
 #include "tui/model/watch_status.h"
+#include "tui/panes/parts.h"
 
 enum { NAME_COLUMNS = 40, WATCHERS_NAMED = 4 };
 
@@ -165,6 +166,19 @@ static void put_revision(struct buf *out, const struct scene *s, int64_t revisio
 		put_fate(out, s, row);
 }
 
+static void put_rival(struct buf *out, const struct scene *s, const struct entry *e)
+{
+	struct rival rival = entry_rival(s->w, e->index);
+
+	if (!rival.entry)
+		return;
+	buf_printf(out, "Entry %" PRIu64 " of term %" PRIu64 " (%s) is on ", e->index,
+		   rival.entry->term, entry_kind(rival.entry));
+	put_member_list(out, rival.members);
+	buf_puts(out, entry_is_committed(s->w, e) ? ", and can never be committed. "
+						  : ", and is not committed. ");
+}
+
 static void put_entry(struct buf *out, const struct scene *s)
 {
 	const struct entry *e = entry_at(s->w, (uint64_t)s->selection.id);
@@ -172,6 +186,7 @@ static void put_entry(struct buf *out, const struct scene *s)
 	const struct request *q = entry_request(e);
 	unsigned disks = entry_disks(s->w, e);
 
+	put_rival(out, s, e);
 	buf_printf(out, "Entry %" PRIu64 " of term %" PRIu64 " is on %u disk%s", e->index, e->term,
 		   disks, plural(disks));
 	buf_puts(out, entry_is_committed(s->w, e) ? ". " : ", and is not committed. ");
@@ -276,8 +291,12 @@ static void put_lease_end(struct buf *out, const struct scene *s, const struct l
 		 end->ms, ". ");
 	if (!revoke || !life->deleted_at)
 		return;
-	buf_printf(out, "Entry %" PRIu64 " deleted %zu key%s at revision %" PRId64 ". ",
-		   revoke->entry, life->nkeys, plural((int64_t)life->nkeys), life->deleted_at);
+	buf_printf(out, "Entry %" PRIu64 " deleted ", revoke->entry);
+	if (life->nkeys)
+		buf_printf(out, "%zu key%s", life->nkeys, plural((int64_t)life->nkeys));
+	else /* their tombstones are compacted */
+		buf_puts(out, "its keys");
+	buf_printf(out, " at revision %" PRId64 ". ", life->deleted_at);
 	if (s->touch.nrows && s->touch.rows->row->main == life->deleted_at)
 		put_deliveries(out, s);
 }
@@ -298,7 +317,9 @@ static void put_lease(struct buf *out, const struct scene *s)
 	if (renewal)
 		put_time(out, ". It was last renewed at ", renewal->ms, ". ");
 	else
-		buf_puts(out, life.grant ? ". It was never renewed. " : ". ");
+		buf_puts(out, lease_life_find(&life, LEASE_CHANGE_GRANT)
+				  ? ". It was never renewed. "
+				  : ". ");
 	if (lease_life_end(&life))
 		put_lease_end(out, s, &life);
 	else if (life.nkeys)
@@ -324,6 +345,10 @@ static void put_member(struct buf *out, const struct scene *s)
 	const struct member *m = world_member(s->w, (unsigned)s->selection.id);
 	unsigned cut = 0;
 
+	if (member_is_removed(s->w, m)) {
+		buf_printf(out, "S%u was removed from the cluster. ", m->number);
+		return;
+	}
 	buf_printf(out, "S%u is %s%s", m->number, m->condition == MEMBER_PAUSED ? "paused as " : "",
 		   roles[member_role(m)]);
 	if (member_role(m) != ROLE_DOWN)
