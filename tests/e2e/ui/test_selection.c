@@ -75,6 +75,7 @@ static void faults_mark_their_members_and_watchers(void **state)
 	press(s, "wait 4\r");
 	assert_shows(s, ">w1 a");
 	assert_shows(s, ">w2 b");
+	assert_shows(s, "and 1 more");
 	stop(s);
 }
 

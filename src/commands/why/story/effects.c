@@ -440,6 +440,27 @@ static void tell_ended_client(struct narrator *n)
 
 /* ---- watchers ---- */
 
+static void tell_resume(struct narrator *n, const struct trace_record *resume)
+{
+	size_t others = 0;
+
+	buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64,
+		   resume->watch.watcher,
+		   address_name(resume->endpoint ? resume->endpoint : resume->member),
+		   resume->watch.revision);
+	for (size_t i = 0; i < n->w->watches.n; i++) {
+		const struct watch_client *k = &n->w->watches.v[i];
+
+		others += !k->actor && k->number != resume->watch.watcher &&
+			  k->connection.moved.from &&
+			  k->connection.moved.event > n->account->command.start_event;
+	}
+	if (others)
+		buf_printf(n->out, ", and %zu more watcher%s moved", others,
+			   plural((int64_t)others));
+	buf_puts(n->out, ". ");
+}
+
 static void tell_watch_changes(struct narrator *n)
 {
 	const struct trace_record *cancel = account_effect(n->account, EFFECT_WATCH_CANCEL);
@@ -452,10 +473,7 @@ static void tell_watch_changes(struct narrator *n)
 	else if (k && k->number != n->account->command.start.watcher)
 		why_watcher_is_silent(n->out, n->sh, k);
 	else if (!k && resume && resume->watch.watcher != n->account->command.start.watcher)
-		buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
-			   resume->watch.watcher,
-			   address_name(resume->endpoint ? resume->endpoint : resume->member),
-			   resume->watch.revision);
+		tell_resume(n, resume);
 }
 
 static void tell_events(struct narrator *n)
