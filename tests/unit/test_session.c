@@ -16,6 +16,7 @@
 #include "base/os/replace.h"
 #include "base/prng.h"
 #include "modes/sim/digest/digest.h"
+#include "session/script/player/clock.h"
 #include "session/script/rerun.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
@@ -1224,6 +1225,21 @@ static void waits_made_by_keys_are_merged(void **state)
 	session_free(s);
 }
 
+static void a_long_run_of_the_clock_is_saved_whole(void **state)
+{
+	(void)state;
+	struct session *s = begin_quietly();
+	struct player *p = session_player(s);
+
+	while (player_world(p)->now_ms < 661500) {
+		assert_true(player_clock(p) || player_clock_start(p));
+		player_clock_run(p, 661500);
+	}
+	player_clock_stop(p);
+	assert_script(s, "wait 661500ms\n");
+	session_free(s);
+}
+
 static void a_demo_that_was_only_viewed_is_not_offered(void **state)
 {
 	struct buf offer = {0};
@@ -1246,6 +1262,7 @@ int main(void)
 	    cmocka_unit_test(an_old_journal_keeps_its_positions),
 	    cmocka_unit_test(a_demo_can_be_written_by_playing_it),
 	    cmocka_unit_test(waits_made_by_keys_are_merged),
+	    cmocka_unit_test(a_long_run_of_the_clock_is_saved_whole),
 	    cmocka_unit_test(a_demo_that_was_only_viewed_is_not_offered),
 	    cmocka_unit_test(lines_give_output_messages_and_questions),
 	    cmocka_unit_test(a_good_end_leaves_no_journal),

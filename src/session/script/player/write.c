@@ -141,14 +141,19 @@ static size_t needs_question_at(const struct player *p)
 	return has_set_up ? first : SIZE_MAX;
 }
 
-/* The duration of input i if a key made it as `wait Nms`; else -1. */
+/* The duration of input i if a key made it as `wait N` or `wait Nms`; else -1. */
 static int64_t key_wait_ms(const struct branch *b, size_t i)
 {
 	const struct input *in = i < b->inputs.n ? b->inputs.v[i] : NULL;
+	char *unit;
 
 	if (!in || !in->by_key || !bytes_starts(input_text(in), BYTES("wait ")))
 		return -1;
-	return strtoll(in->text + strlen("wait "), NULL, 10);
+	int64_t number = strtoll(in->text + strlen("wait "), &unit, 10);
+
+	if (strcmp(unit, "ms") == 0)
+		return number;
+	return *unit ? -1 : number * 1000;
 }
 
 /* Writes input i, merged with the waits that keys made directly after it.  Returns the next input.
