@@ -37,6 +37,15 @@ static bool group_exists(struct bytes group, unsigned version)
 	return false;
 }
 
+static void put_help_instead(struct shell *s, const struct command_row *row, struct bytes group,
+			     bool was_removed)
+{
+	if (was_removed)
+		command_note_now(s, "nothing was done: since %s this is `etcdutl %s`",
+				 etcd_release(row->removed)->name, row->name);
+	command_put_help(s, group);
+}
+
 /* For an unknown subcommand etcdctl prints the help of its group, and succeeds. */
 static void run_missing(struct shell *s, struct job *j, const struct command_line *l,
 			struct parsed *p)
@@ -45,16 +54,13 @@ static void run_missing(struct shell *s, struct job *j, const struct command_lin
 	const struct command_row *row = l->row;
 	struct bytes group = {row->name, strcspn(row->name, " ")};
 
-	if (row->since <= p->etcd_version)
-		command_note_now(s, "nothing was done: since %s this is `etcdutl %s`",
-				 etcd_release(row->removed)->name, row->name);
 	if (!group_exists(group, p->etcd_version))
 		command_fail(s, j, STATUS_ERROR, "unknown command \"%.*s\" for \"etcdctl\"",
 			     (int)group.n, group.p);
 	else if (!parse_flags(p, &without_flags, l->args, l->nargs, &s->scratch->message))
 		command_fail_flags(s, j, p);
 	else
-		command_put_help(s, group);
+		put_help_instead(s, row, group, row->since <= p->etcd_version);
 	if (row->since > p->etcd_version)
 		command_hint_version(s, "", row->name, row->since);
 }
