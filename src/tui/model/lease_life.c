@@ -2,6 +2,8 @@
 
 #include <inttypes.h>
 
+#include "tui/model/entry.h"
+
 enum {
 	SPREAD_FROM = 1000 /* a new leader spreads the expiries of so many leases */
 };
@@ -85,6 +87,18 @@ static void find_deleted_keys(struct lease_life *life, const struct recent *rece
 		life->keys[i] = row_key(mvcc_row(store, first + i));
 }
 
+/* A restore from a backup begins a new log, in which the grant's index names another entry. */
+static bool is_of_former_log(const struct lease_life *life)
+{
+	const struct entry *e = entry_at(life->w, life->grant->entry);
+	const struct request *q = entry_request(e);
+
+	if (!e)
+		return life->grant->entry >
+		       server_last_index(world_member(life->w, world_counters_member(life->w)));
+	return !q || q->kind != REQ_LEASE_GRANT || q->grant.id != life->id;
+}
+
 void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 {
 	const struct world *w = player_world(p);
@@ -93,6 +107,8 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 
 	*life = (struct lease_life){.w = w, .id = id, .lease = lease, .left_ms = LEASE_UNCOUNTED};
 	collect_changes(life, player_shell(p)->account.leases.newest);
+	if (life->grant && is_of_former_log(life))
+		life->grant = NULL;
 	if (!lease) {
 		find_deleted_keys(life, player_recent(p), &m->store);
 		return;

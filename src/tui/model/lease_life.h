@@ -17,7 +17,8 @@ struct lease_life {
 	int64_t left_ms;		   /* now, or LEASE_UNCOUNTED */
 	const struct lease_change *changes[LEASE_CHANGES_MAX]; /* newest first */
 	size_t nchanges;
-	const struct lease_change *grant; /* even if `changes` is full; NULL: it is too old */
+	const struct lease_change
+	    *grant;   /* even if `changes` is full; NULL: it is too old, or from before a restore */
 	size_t nkeys; /* attached now, or deleted by a revoke that is not compacted */
 	struct bytes keys[LEASE_KEYS_NAMED]; /* the first of them */
 	int64_t deleted_at;		     /* the revision of those deletes; 0: none */

@@ -1,5 +1,7 @@
 #include "tui/model/partition.h"
 
+#include "etcd/raft/conf_set.h"
+
 static void join_side(const struct world *w, struct sides *sides, bool *seen, unsigned member)
 {
 	seen[member] = true;
@@ -43,6 +45,7 @@ bool member_is_in_minority(const struct world *w, unsigned member)
 	unsigned together = 0;
 
 	for (unsigned i = 1; i <= w->nmembers; i++)
-		together += sides.of[i] == sides.of[member];
+		together += sides.of[i] == sides.of[member] &&
+			    conf_is_voter(world_conf(w), world_member(w, i)->id);
 	return sides.count > 1 && together < world_quorum(w);
 }

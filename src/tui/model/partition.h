@@ -11,7 +11,7 @@ struct sides {
 };
 
 struct sides network_sides(const struct world *w);
-/* Does a partition leave the member with fewer members than a quorum? */
+/* Does a partition leave the member with fewer voters than a quorum? */
 bool member_is_in_minority(const struct world *w, unsigned member);
 /* Appends "S1 S2 | S3 S4 S5". */
 void sides_put(struct buf *out, const struct sides *sides, unsigned members);

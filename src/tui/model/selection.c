@@ -222,7 +222,7 @@ static void touch_lease(const struct gatherer *g, int64_t id)
 	}
 	for (size_t i = 0; i < life.nchanges; i++)
 		if (life.changes[i]->kind == LEASE_CHANGE_CHECKPOINT ||
-		    life.changes[i]->kind == LEASE_CHANGE_REVOKE)
+		    (life.changes[i]->kind == LEASE_CHANGE_REVOKE && !life.lease))
 			add_entry(g->t, life.changes[i]->entry);
 	if (life.grant)
 		add_entry(g->t, life.grant->entry);

@@ -100,7 +100,8 @@ static void read_member(struct target *t, const struct scene *s)
 
 	buf_printf(&t->name, "S%" PRId64, s->selection.id);
 	t->states = states_of_member(s->w, world_member(s->w, (unsigned)s->selection.id));
-	if (t->states & OFFER_CUT_OFF_MEMBER && !s->v->clients) {
+	if (t->states & OFFER_CUT_OFF_MEMBER && t->states & OFFER_RUNNING_MEMBER &&
+	    !s->v->clients) {
 		t->states |= OFFER_TIMER;
 		t->number = ELECTION_SECONDS;
 	}

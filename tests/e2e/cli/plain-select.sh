@@ -32,8 +32,9 @@ done
 answers 'granted it at 0 s' "$@" 'select lease 1'
 is 'claims of no renewal' "$(grep -c 'never renewed' "$work/out")" 0
 
-answers 'created "a" at revision 2' 'put a 1' 'snapshot save b.db' 'kill S1 S2 S3 --power' 'disk S1 S2 S3 --wipe' \
+answers 'created "a" on lease 1 at revision 2' 'lease grant 100' 'put a 1 --lease=1' 'snapshot save b.db' 'kill S1 S2 S3 --power' 'disk S1 S2 S3 --wipe' \
 	'etcdutl snapshot restore b.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 --initial-advertise-peer-urls=http://127.0.0.1:12380' \
-	'start S1' 'wait 2' 'select key a'
-is 'commands named as the writer' "$(grep -c '^Step .*: start S1' "$work/out")" 0
+	'start S1' 'wait 2' 'select key a' 'select lease 1'
+has "$work/out" 'Lease 1 has a TTL of 100 s.'
+is 'commands named as the writer' "$(grep -c -E '^Step .*: (start S1|wait 2)' "$work/out")" 0
 finish

@@ -121,7 +121,7 @@ class Control(Case):
         self.ctl("wait 31")
         self.assertEqual(waiting.status(), (0, ""))
         self.assertIn("lock job passes to c2-test (lease 2): lease 1 of c1-test expired", self.ctl("show activity")[1])
-        self.assertRegex(self.ctl("show screen 120x40")[1], r"lock job +holder +c2-test.*\n.* next +nobody waits.*\n.* cause +lease 1 of c1-test expired")
+        self.assertRegex(self.ctl("show screen 120x40")[1], r"c2-test holds job .*lease 2 .*\n.*holder since revision 4: lease 1 of c1-test expired")
         self.ctl("heal")
         self.assertEqual(renewal.next()[3], 0)
         self.assertIn("A lock that depended on it is lost", self.ctl("why")[1])
