@@ -118,6 +118,7 @@ static void won(struct shell *s, struct job *j)
 
 static void opened(struct shell *s, struct job *j)
 {
+	recipe(j)->is_lock = true;
 	recipe_acquire(s, j, won);
 }
 

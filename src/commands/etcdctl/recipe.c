@@ -221,7 +221,7 @@ static void give_up(struct shell *s, struct job *j, enum error e)
 {
 	recipe(j)->error = e;
 	j->cause.kind = e == ERR_COMPACTED ? CAUSE_WAIT_COMPACTED : CAUSE_NONE;
-	if (j->row == &cmd_lock)
+	if (recipe(j)->is_lock)
 		recipe_release(s, j);
 	else
 		command_fail(s, j, STATUS_ERROR, "%s", error_text(e));

@@ -14,6 +14,7 @@
 /* The state of such a job. */
 struct recipe {
 	void (*next)(struct shell *s, struct job *j); /* when the step under way is done */
+	bool is_lock;				      /* else an election */
 	bool keeps_alive;     /* this job only renews the lease of another one's session */
 	uint64_t holder;      /* the turn of that other job, once it is known */
 	int64_t lease;	      /* of the session; 0: none yet */

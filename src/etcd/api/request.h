@@ -251,8 +251,8 @@ struct response {
 	enum error error; /* if not ERR_NONE, the header is all that is valid below */
 	struct response_header header;
 	union {
-		const char *error_text; /* of ERR_OTHER, as a client prints it */
-		struct voter_check {	/* of ERR_UNHEALTHY and ERR_NOT_ENOUGH_STARTED */
+		const char *error_text;		/* of ERR_OTHER, as a client prints it */
+		struct voter_check {		/* of ERR_UNHEALTHY and ERR_NOT_ENOUGH_STARTED */
 			size_t present, needed; /* voters that are connected, or have started */
 		} voters;
 		struct range_response range;

@@ -285,7 +285,7 @@ static int finish(struct grading *g)
 					     : "files named *.scope");
 		return PROGRAM_USAGE;
 	}
-	if (!g->argument_is_student && stat(g->argument, &st) == 0)
+	if (!g->argument_is_student && g->argument && stat(g->argument, &st) == 0)
 		gradebook_skip_common_directory(&g->gradebook, S_ISREG(st.st_mode));
 	gradebook_find_students(&g->gradebook);
 	if (!g->assigned.n)

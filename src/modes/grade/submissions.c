@@ -31,8 +31,8 @@ struct place {
 static bool is_incidental(const char *below)
 {
 	static const char *const usual[] = {
-	    "README",	"README.md",  "README.rst",    "[Rr]eadme.md",	   "LICEN[CS]E*",
-	    "COPYING*", "CHANGELOG*", "CONTRIBUTING*", "CODE_OF_CONDUCT*", "CODEOWNERS",
+	    "README",	"README.md",  "README.rst",    "[Rr]eadme.[Mm][Dd]", "LICEN[CS]E*",
+	    "COPYING*", "CHANGELOG*", "CONTRIBUTING*", "CODE_OF_CONDUCT*",   "CODEOWNERS",
 	    "Makefile", "Thumbs.db",  "desktop.ini"};
 	const char *slash = strrchr(below, '/');
 

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
 #include "session/script/player/exercises.h"
 
@@ -96,7 +97,8 @@ static struct demo entry_for(const struct session *s, struct demo d, struct cour
 	return d;
 }
 
-void session_add_course(const struct session *s, struct demo_list *menu)
+/* Appends to a menu of demos and exercises a copy of each that is in the course, with its unit. */
+static void add_course(const struct session *s, struct demo_list *menu)
 {
 	size_t n = menu->v.n;
 
@@ -110,6 +112,44 @@ void session_add_course(const struct session *s, struct demo_list *menu)
 		struct demo entry = entry_for(s, menu->v.v[i], lesson_at(position));
 		vec_push(&menu->v, entry);
 	}
+}
+
+size_t session_demos(struct session *s, const struct demo **list)
+{
+	if (!s->looked_for_demos)
+		demos_find(&s->demos);
+	s->looked_for_demos = true;
+	*list = s->demos.v.v;
+	return s->demos.v.n;
+}
+
+size_t session_menu(struct session *s, const struct demo **list)
+{
+	const struct exercise *e;
+
+	if (!s->menu.v.n) {
+		for (size_t i = 0, n = session_demos(s, list); i < n; i++)
+			vec_push(&s->menu.v, (*list)[i]);
+		for (size_t i = 0; (e = session_exercise(s, i)); i++)
+			vec_push(&s->menu.v, ((struct demo){.exercise = e,
+							    .own = !e->number,
+							    .is_solved = exercise_is_solved(e)}));
+		add_course(s, &s->menu);
+	}
+	*list = s->menu.v.v;
+	return s->menu.v.n;
+}
+
+size_t session_current_demo(struct session *s)
+{
+	const struct demo *list;
+	size_t n = s->loads ? session_demos(s, &list) : 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (strcmp(list[i].title, s->loaded.title) == 0 &&
+		    (!s->loaded.number || list[i].number == s->loaded.number))
+			return i;
+	return SIZE_MAX;
 }
 
 static const struct demo *followed_entry(struct session *s, size_t position)

@@ -11,8 +11,6 @@
 
 /* The name of a unit, from 1. */
 const char *course_unit_name(int unit);
-/* Appends to a menu of demos and exercises a copy of each that is in the course, with its unit. */
-void session_add_course(const struct session *s, struct demo_list *menu);
 
 /* These return entries of session_menu. */
 

@@ -218,44 +218,6 @@ unsigned session_loads(const struct session *s)
 	return s->loads;
 }
 
-size_t session_demos(struct session *s, const struct demo **list)
-{
-	if (!s->looked_for_demos)
-		demos_find(&s->demos);
-	s->looked_for_demos = true;
-	*list = s->demos.v.v;
-	return s->demos.v.n;
-}
-
-size_t session_menu(struct session *s, const struct demo **list)
-{
-	const struct exercise *e;
-
-	if (!s->menu.v.n) {
-		for (size_t i = 0, n = session_demos(s, list); i < n; i++)
-			vec_push(&s->menu.v, (*list)[i]);
-		for (size_t i = 0; (e = session_exercise(s, i)); i++)
-			vec_push(&s->menu.v, ((struct demo){.exercise = e,
-							    .own = !e->number,
-							    .is_solved = exercise_is_solved(e)}));
-		session_add_course(s, &s->menu);
-	}
-	*list = s->menu.v.v;
-	return s->menu.v.n;
-}
-
-size_t session_current_demo(struct session *s)
-{
-	const struct demo *list;
-	size_t n = s->loads ? session_demos(s, &list) : 0;
-
-	for (size_t i = 0; i < n; i++)
-		if (strcmp(list[i].title, s->loaded.title) == 0 &&
-		    (!s->loaded.number || list[i].number == s->loaded.number))
-			return i;
-	return SIZE_MAX;
-}
-
 const struct demo *session_next_demo(struct session *s)
 {
 	size_t current = session_current_demo(s);

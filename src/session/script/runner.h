@@ -39,7 +39,7 @@ struct runner {
 	bool numbering;	       /* as given to runner_init */
 	struct buf output;     /* of the last line, unless the shell has all of it */
 	struct output_parts parts;
-	bool violated; /* a rule was broken: the script ends here */
+	bool violated;	 /* a rule was broken: the script ends here */
 	bool noted_host; /* see pasted_warn_of_host */
 };
 

@@ -58,7 +58,7 @@ struct deliveries {
 
 /* An error as its command printed it, and what it is about. */
 struct command_error {
-	struct bytes text;  /* NUL-terminated; empty: there is none */
+	struct bytes text;	/* NUL-terminated; empty: there is none */
 	struct bytes explained; /* explanation.h's `cause`; p is NULL until it is written */
 	bool is_outage;		/* likewise */
 	const struct command_row *row;

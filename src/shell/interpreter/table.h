@@ -188,11 +188,12 @@ struct command_row {
 	/* For the floors above.  A command that only looks is printed, and becomes no part of a
 	 * session's past; GROUP_LOOKING does so anyway. */
 	bool looks;
-	size_t changes_from;	    /* with so many arguments it does not only look; 0: never */
-	bool changes_no_state;	    /* only how one moves: the text of a lesson stays true */
-	bool sets;		    /* NAME VALUE of a setting, maybe one that shapes a new world */
-	const char *setting;	    /* that its one argument sets, as `set` would; or NULL */
-	bool takes_line;	    /* its arguments end with a line of a program */
+	bool keeps_menu;       /* it acts on the selection's open menu; other commands close that */
+	size_t changes_from;   /* with so many arguments it does not only look; 0: never */
+	bool changes_no_state; /* only how one moves: the text of a lesson stays true */
+	bool sets;	       /* NAME VALUE of a setting, maybe one that shapes a new world */
+	const char *setting;   /* that its one argument sets, as `set` would; or NULL */
+	bool takes_line;       /* its arguments end with a line of a program */
 	enum stopped_as stopped_as; /* when it is interrupted */
 	enum rewind_kind rewinds;
 	const char

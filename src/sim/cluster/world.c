@@ -113,6 +113,14 @@ const struct call *world_call(const struct world *w, uint64_t id)
 	return find_call(w, id);
 }
 
+void watch_client_free(struct watch_client *c)
+{
+	vec_free(&c->parts);
+	vec_free(&c->unread);
+	vec_free(&c->cache);
+	vec_free(&c->inbox);
+}
+
 struct watch_client *watch_client_named(struct world *w, uint32_t number)
 {
 	return number >= FIRST_RELAY ? &w->relays.v[number - FIRST_RELAY]

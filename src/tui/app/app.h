@@ -114,14 +114,8 @@ void app_leave_line(struct app *a);
 void app_move(struct app *a, const char *how);
 /* The same in the pane under the mouse; it gets the focus, if there is anything to scroll. */
 void app_scroll(struct app *a, enum pane_number p, const char *how);
-/* The position in a list of n lines after such a move. */
-size_t app_shifted(size_t at, const char *how, size_t page, size_t n);
-/* The lines that a page of the overlay or the focused pane has. */
-size_t app_page_rows(const struct app *a);
 /* Gives the focus to a pane that has lines of its own, and chooses one, counted from 0. */
 void app_select_line(struct app *a, enum pane_number p, size_t line);
-/* Shows the selection or the chosen line in full. */
-void app_show_details(struct app *a);
 /* How long play mode stays at the present step. */
 int app_play_interval_ms(const struct app *a);
 /* Clears the welcome, the revealed answer and the last message, since the cluster has moved. */
@@ -157,8 +151,12 @@ void app_select(struct app *a, struct selection thing);
 bool app_move_selection(struct app *a, const char *how, bool stays);
 /* Selects a key that contains the text of `find`: the first (0), the next (1) or the previous one (-1). */
 void app_find_key(struct app *a, int direction);
-/* Shows a member's state or a value in full; for anything else, zooms its pane. */
-void app_show_selection(struct app *a);
+/* The thing in a line of panes 2 to 4, counted from 1; SELECT_NONE if there is no such line. */
+struct selection app_row_of_pane(const struct scene *s, enum pane_number pane, uint64_t line);
+/* The position in a list of n lines after a move of app_move. */
+size_t app_shifted(size_t at, const char *how, size_t page, size_t n);
+/* The lines that a page of the overlay or the focused pane has. */
+size_t app_page_rows(const struct app *a);
 
 /* app_clock.c */
 /* Lets the clock run as far as is due.  False: play mode steps through commands instead. */

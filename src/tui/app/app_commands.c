@@ -187,7 +187,7 @@ void app_run_binding(struct app *a, const char *command)
 
 	if (!row || row->layer != LAYER_SCREEN || !row->looks)
 		app_stop_clock(a);
-	if (row != &cmd_menu && row != &cmd_scroll && row != &cmd_stage)
+	if (!row || !row->keeps_menu)
 		a->v.menu_line = 0;
 	struct player_position before = player_at(a->p);
 	uint64_t interrupts = player_interrupts(a->p);

@@ -87,29 +87,6 @@ static size_t lines_of(const struct app *a)
 		   : 0;
 }
 
-size_t app_page_rows(const struct app *a)
-{
-	struct layout l = app_scene(a).l;
-	int h = a->v.overlay != OVERLAY_NONE ? l.rows - 3 : l.body[a->v.focus].h;
-
-	return h > 2 ? (size_t)h - 1 : 1;
-}
-
-size_t app_shifted(size_t at, const char *how, size_t page, size_t n)
-{
-	size_t last = n ? n - 1 : 0;
-
-	if (strcmp(how, "up") == 0)
-		return at ? at - 1 : 0;
-	if (strcmp(how, "down") == 0)
-		return at < last ? at + 1 : last;
-	if (strcmp(how, "pageup") == 0)
-		return at > page ? at - page : 0;
-	if (strcmp(how, "pagedown") == 0)
-		return at + page < last ? at + page : last;
-	return strcmp(how, "home") == 0 ? 0 : strcmp(how, "end") == 0 ? last : at;
-}
-
 static void move_in_menu(struct app *a, const char *how)
 {
 	const struct demo *demos;
@@ -227,35 +204,6 @@ void app_select_line(struct app *a, enum pane_number p, size_t line)
 	at->follow = false;
 }
 
-static void open_line(struct app *a)
-{
-	struct scene s = app_scene(a);
-	struct buf title = {0}, text = {0};
-
-	if (app_focused(a)->open(&s, &a->v, &title, &text))
-		app_show_text(a, buf_str(&title), buf_bytes(&text));
-	buf_free(&title);
-	buf_free(&text);
-}
-
-void app_show_details(struct app *a)
-{
-	if (app_scene(a).selection.kind && a->v.focus != PANE_TRACE)
-		app_show_selection(a);
-	else if (a->v.zoom && app_focused(a) && app_focused(a)->open)
-		open_line(a);
-	else
-		a->v.zoom = app_focused(a) && (!a->v.zoom || app_focus_moves(a, MOVES_LIST));
-}
-
-static void do_details(struct app *a, const char *arg)
-{
-	(void)arg;
-	if (!app_scene(a).selection.kind && app_focus_moves(a, MOVES_SELECTION))
-		app_move_selection(a, "down", true);
-	app_show_details(a);
-}
-
 /* Zooms the store, and changes between its tree and its bars. */
 static void do_cells(struct app *a, const char *arg)
 {
@@ -318,6 +266,7 @@ const struct command_row cmd_zoom = {
 
 const struct command_row cmd_stage = {
     .name = "stage",
+    .keeps_menu = true,
     KEY_COMMAND,
     .looks = true,
     .usage = "stage",
@@ -329,6 +278,7 @@ const struct command_row cmd_stage = {
 
 const struct command_row cmd_scroll = {
     .name = "scroll",
+    .keeps_menu = true,
     KEY_COMMAND,
     .looks = true,
     .usage = "scroll <up | down | pageup | pagedown | home | end | left | right>",
@@ -336,16 +286,6 @@ const struct command_row cmd_scroll = {
     .example = "scroll up",
     .arguments = "up|down|pageup|pagedown|home|end|left|right",
     .on_screen = app_move,
-};
-
-const struct command_row cmd_details = {
-    .name = "details",
-    KEY_COMMAND,
-    .looks = true,
-    .usage = "details",
-    .summary = "Shows the selected value or member in full, or zooms the pane",
-    .example = "details",
-    .on_screen = do_details,
 };
 
 const struct command_row cmd_follow = {

@@ -13,10 +13,10 @@
 extern const struct command_row cmd_play, cmd_pause, cmd_next, cmd_previous, cmd_faster, cmd_slower,
     cmd_rewind, cmd_lesson;
 /* app_panes.c */
-extern const struct command_row cmd_focus, cmd_zoom, cmd_stage, cmd_scroll, cmd_details, cmd_follow,
-    cmd_cells, cmd_next_store, cmd_moment;
-/* app_select.c */
-extern const struct command_row cmd_select, cmd_entry, cmd_menu;
+extern const struct command_row cmd_focus, cmd_zoom, cmd_stage, cmd_scroll, cmd_follow, cmd_cells,
+    cmd_next_store, cmd_moment;
+/* app_menu.c */
+extern const struct command_row cmd_details, cmd_select, cmd_entry, cmd_menu;
 /* app_find.c */
 extern const struct command_row cmd_find;
 /* app_overlay.c */

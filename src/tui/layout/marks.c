@@ -18,7 +18,8 @@ static bool has_selected_row(const struct scene *s, const struct watch_client *k
 
 bool marks_member(const struct scene *s, unsigned member)
 {
-	static const enum effect_kind kinds[] = {EFFECT_ELECTION, EFFECT_EXIT, EFFECT_START};
+	static const enum effect_kind kinds[] = {EFFECT_ELECTION, EFFECT_EXIT, EFFECT_START,
+						 EFFECT_OTHER_FAULT};
 	const struct account *a = &player_shell(s->p)->account;
 
 	if (s->selection.kind || s->v->moving || a->command.start_event < s->mark.events)
@@ -161,7 +162,7 @@ bool also_name(struct also_row *row, struct selection thing, struct bytes name)
 	return fits;
 }
 
-void also_end(const struct also_row *row, const struct pane *pane)
+void also_end(const struct also_row *row, const char *pane_name)
 {
 	if (!row->left)
 		return;
@@ -169,5 +170,5 @@ void also_end(const struct also_row *row, const struct pane *pane)
 				row->has_name ? " and" : "", row->left);
 
 	spots_add(row->s->spots, (struct rect){row->x, row->y, end - row->x, 1}, "zoom %s",
-		  pane->name);
+		  pane_name);
 }

@@ -37,7 +37,7 @@ struct also_row also_begin(const struct scene *s, struct canvas *c, int y, size_
 /* Returns false, and draws nothing, if the name does not fit. */
 bool also_name(struct also_row *row, struct selection thing, struct bytes name);
 /* Counts the rest.  A click on that zooms the pane. */
-void also_end(const struct also_row *row, const struct pane *pane);
+void also_end(const struct also_row *row, const char *pane_name);
 
 /* The position of a key in the key index of the store that is shown, or of the next key after it. */
 uint64_t scene_key_rank(const struct scene *s, struct bytes key);

@@ -408,7 +408,7 @@ static void draw_also(const struct overview *o, const struct scene *s, struct ca
 		if (!also_name(&row, *thing, buf_bytes(&name)))
 			break;
 	}
-	also_end(&row, &watch_pane);
+	also_end(&row, "watch");
 	buf_free(&name);
 }
 

@@ -94,6 +94,8 @@ void draw_keys(const struct scene *s, struct canvas *c, int y)
 	items = whatif_key_bar(s, where_of(s->v), items, &n, &with_whatif);
 	n = copy_working(&working, s->v, items, n);
 	items = working.items;
+	if (n < 2)
+		return;
 	int room = c->columns - item_width(c, &items[n - 2]) -
 		   item_width(c, item_for(s->v, &items[n - 1])) + 1;
 	while (keep < n - 2 && room - item_width(c, &items[keep]) >= 0)

@@ -248,7 +248,7 @@ class Downloads(unittest.TestCase):
         self.assertEqual(self.rows(root / 'download')[1:], [['ada', 'pass', '1'], ['bo', 'fail', '0']])
 
     def test_a_repository_without_work_gets_a_row(self):
-        path = self.unpacked({'class.zip': zipped({'ada/a.scope': SWAP, 'bo/README.md': 'x'})}) / 'class.zip'
+        path = self.unpacked({'class.zip': zipped({'ada/a.scope': SWAP, 'bo/LICENSE': 'x'})}) / 'class.zip'
         self.assertEqual(self.rows(path, warnings=1)[2], ['bo', 'missing', '0'])
 
     def test_only_assigned_exercises_count(self):

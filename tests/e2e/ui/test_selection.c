@@ -76,6 +76,9 @@ static void faults_mark_their_members_and_watchers(void **state)
 	assert_shows(s, ">w1 a");
 	assert_shows(s, ">w2 b");
 	assert_shows(s, "and 1 more");
+	press(s, "select member S2\r");
+	press(s, ":menu 1x\r");
+	assert_shows(s, "The menu has no such line");
 	stop(s);
 }
 

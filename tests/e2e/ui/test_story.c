@@ -167,11 +167,11 @@ static void check_failure_is_first(struct session_check *s, const char *command,
 
 	cause += strncmp(cause, "Then: ", 6) ? 0 : 6;
 	if (!is_watch &&
-	    (subject[0] != '`' || strncmp(subject + 1, command, strcspn(subject + 1, "`."))))
+	    (subject[0] != '`' || strncmp(subject + 1, command, strcspn(subject + 1, "`.")) != 0))
 		report(s, why, "is about another command");
 	else if (story[0] != '!' || !strstr(story, "! ") ||
-		 (strncmp(story + 2, cause, strcspn(cause, "\n")) &&
-		  strncmp(command, "endpoint ", 9)))
+		 (strncmp(story + 2, cause, strcspn(cause, "\n")) != 0 &&
+		  strncmp(command, "endpoint ", 9) != 0))
 		report(s, story, why);
 	totals.failures++;
 }

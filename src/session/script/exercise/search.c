@@ -456,7 +456,8 @@ static size_t count_writing_lines(const struct search *s)
 	size_t n = 0;
 
 	for (size_t i = 0; i < s->nlines; i++)
-		n += s->lines[i].row == &cmd_put || s->lines[i].row == &cmd_txn || s->lines[i].row == &cmd_del;
+		n += s->lines[i].row == &cmd_put || s->lines[i].row == &cmd_txn ||
+		     s->lines[i].row == &cmd_del;
 	return n;
 }
 

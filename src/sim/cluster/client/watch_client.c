@@ -3,14 +3,6 @@
  */
 #include "sim/cluster/private.h"
 
-void watch_client_free(struct watch_client *c)
-{
-	vec_free(&c->parts);
-	vec_free(&c->unread);
-	vec_free(&c->cache);
-	vec_free(&c->inbox);
-}
-
 /* Returns the number of an empty place for a new watcher. */
 static uint32_t take_number(struct world *w, const struct watch_options *o)
 {

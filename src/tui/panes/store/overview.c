@@ -196,7 +196,7 @@ static void draw_also(const struct overview *o, int shown, int y)
 		    !also_name(&also, key, key.key))
 			break;
 	}
-	also_end(&also, &store_pane);
+	also_end(&also, "store");
 }
 
 /* Returns the row after them. */

@@ -1,0 +1,32 @@
+/* A key or value as an explanation quotes it (why.h). */
+#include "base/text.h"
+#include "commands/why/why.h"
+
+enum { KEY_SHOWN = 60 }; /* bytes */
+
+/* Appends the character at the start of s, escaped unless it is printable.  Returns its length. */
+static size_t put_key_character(struct buf *out, struct bytes s)
+{
+	uint32_t code;
+	size_t n = (size_t)utf8_decode(s.p, s.n, &code);
+	struct buf quoted = {0};
+
+	if (n > 1 && !text_is_unsafe(code)) {
+		buf_add(out, s.p, n);
+		return n;
+	}
+	text_quote(&quoted, (struct bytes){s.p, 1});
+	buf_add(out, quoted.p + 1, quoted.n - 2);
+	buf_free(&quoted);
+	return 1;
+}
+
+void why_put_key(struct buf *out, struct bytes key)
+{
+	size_t i = 0;
+
+	buf_putc(out, '"');
+	while (i < key.n && i < KEY_SHOWN)
+		i += put_key_character(out, (struct bytes){key.p + i, key.n - i});
+	buf_puts(out, i < key.n ? "\"..." : "\"");
+}
