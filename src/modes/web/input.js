@@ -149,7 +149,7 @@ function listen() {
   on($("dialog"), { close: () => (document.activeElement.blur(), act()) });
   on(dark, { change: () => act() });
   on(document.querySelector("nav"), { click: onButton });
-  const clicks = { stop: () => act(calls.web_stop), open: () => $("file").click(), link: copyLink, work: showWork, "start-over": startOver,
+  const clicks = { stop: () => act(calls.web_stop), open: () => $("file").click(), link: copyLink, work: showWork,
     "close-dialog": () => $("dialog").close(), "to-legend": () => $("legend").parentNode.scrollIntoView() };
   for (const [id, click] of Object.entries(clicks)) on($(id), { click });
   new ResizeObserver(() => act(fitScreen)).observe($("stage"));

@@ -1,4 +1,5 @@
 // Addresses that open a lesson: #demo=8&step=5, and #session=DATA with a lesson in gzip and base64url.
+// With #course, the page's own lesson continues in the order of the course (site.sh).
 // A lesson only drives the simulation, so it writes no file, and it gets a record of its own (work.js).
 const LINK_CHARACTERS_MAX = 32000, LINK_BYTES_MAX = 1 << 20, LINK_SECONDS_MAX = 10;
 
@@ -22,9 +23,10 @@ async function readSession(data) {
   }
 }
 
-// Returns {demo, step}, {work, id} or {error}; null if the address names nothing.
+// Returns {demo, step}, {work, id}, {course} or {error}; null if the address names nothing.
 async function readLink() {
   if (location.hash.length < 2) return null;
+  if (location.hash === "#course") return { course: true };
   const fields = new URLSearchParams(location.hash.slice(1)), demo = fields.get("demo"), step = fields.get("step");
   if (fields.has("session")) return readSession(fields.get("session"));
   if (!demo || demo.length > 100 || !/^\d{1,6}$/.test(step ?? "0")) return { error: "expected an address that ends like #demo=8&step=5" };
@@ -41,9 +43,20 @@ function openDemo({ demo, step }) {
   return "";
 }
 
+// Returns the error, or "".
+function openSession(link) {
+  const error = openRecord({ ...link, linked: true }, LINK_SECONDS_MAX);
+  if (!error) mentionEarlierAttempt(link.id);
+  return error;
+}
+
 function openLink(link, otherwise = () => {}) {
   if (!link) return otherwise();
-  const error = link.error ?? (link.work ? openRecord({ ...link, linked: true }, LINK_SECONDS_MAX) : openDemo(link));
+  if (link.course) {
+    otherwise();
+    return calls.web_follow_course(true);
+  }
+  const error = link.error ?? (link.work ? openSession(link) : openDemo(link));
   if (!error) return;
   otherwise();
   notice("The link cannot be opened: " + error);

@@ -14,9 +14,9 @@ function emptyOutbox() {
   for (let kind; (kind = engine.get(calls.web_outbox_kind())); calls.web_outbox_next()) {
     const name = engine.get(calls.web_outbox_name()), text = () => engine.get(calls.web_outbox_text());
     if (kind === "download") download(name, new Uint8Array(calls.memory.buffer, calls.web_outbox_text(), calls.web_outbox_size()).slice());
-    else if (kind === "solution") store(SOLUTIONS, { ...stored(SOLUTIONS), [name]: text() });
+    else if (kind === "solution") storeSolution(name, text());
     else if (kind === "settings") store(SETTINGS, text());
-    else if (kind === "history") store(HISTORY, [...(stored(HISTORY) ?? []).filter((line) => line !== text()), text()].slice(-1000));
+    else if (kind === "history") store(HISTORY, [...textsIn(stored(HISTORY)).filter((line) => line !== text()), text()].slice(-1000));
     else leaveLesson(text(), name === "typed");
   }
 }
@@ -24,8 +24,8 @@ function emptyOutbox() {
 // Another tab may have changed these.
 function readSharedFiles() {
   if (hasChanged(SOLUTIONS))
-    for (const [name, text] of Object.entries(stored(SOLUTIONS) ?? {})) callWith(name + "\0" + text, calls.web_add_solution);
-  if (hasChanged(SETTINGS)) callWith("\0" + (stored(SETTINGS) ?? ""), calls.web_add_file);
+    for (const [name, text] of Object.entries(solutionsIn(stored(SOLUTIONS)))) callWith(name + "\0" + text, calls.web_add_solution);
+  if (hasChanged(SETTINGS)) callWith("\0" + (isText(stored(SETTINGS)) ? stored(SETTINGS) : ""), calls.web_add_file);
 }
 
 function scheduleNext() {
@@ -88,6 +88,7 @@ async function addDemos() {
 }
 
 async function main() {
+  $("start-over").onclick = startOver; // first, since it is the way out of a failed start
   if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined")
     return fail("This browser is too old: the page needs Chrome 97, Firefox 113, Safari 16.4 or later.");
   engine = await startEngine(await unpack(), (text) => (dyingWords = text));
@@ -97,7 +98,7 @@ async function main() {
   readSharedFiles();
   calls.web_begin();
   calls.web_motion(!matchMedia("(prefers-reduced-motion: reduce)").matches);
-  for (const line of stored(HISTORY) ?? []) callWith(line, calls.web_add_history);
+  for (const line of textsIn(stored(HISTORY))) callWith(line, calls.web_add_history);
   showLegend();
   fitScreen();
   listen();

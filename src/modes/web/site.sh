@@ -31,7 +31,7 @@ done
 
 escape() { sed 's/&/\&amp;/g; s/</\&lt;/g'; }
 
-# link ID: a list item for a lesson such as 2, i1 or e4.
+# link ID FRAGMENT: a list item for a lesson such as 2, i1 or e4.
 link() {
 	case $1 in
 	i*) folder=demos/incidents ;;
@@ -41,16 +41,16 @@ link() {
 	for demo in "$folder/$(printf %02d "${1#[ie]}")"-*.scope; do
 		title=$(sed -n '1s/^# //p' "$demo" | escape)
 		[ "$folder" != demos/exercises ] || title="Exercise ${1#e} - $title"
-		printf '<li><a href="%s.html">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "${title%% - *}" "${title#* - }"
+		printf '<li><a href="%s.html%s">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "$2" "${title%% - *}" "${title#* - }"
 	done
 }
 
-# list FILE MACRO TAG [LETTER]: for each line of that macro, a heading and a list of links.
+# list FILE MACRO TAG [LETTER [FRAGMENT]]: for each line of that macro, a heading and a list of links.
 list() {
 	sed -n "s/^$2(\"\([^\"]*\)\", \(.*\))\$/\1|\2/p" "$1" | while IFS='|' read -r heading lessons; do
 		printf '<h3>%s</h3>\n<%s>\n' "$heading" "$3"
 		for lesson in $(echo "$lessons" | tr -d '",'); do
-			link "${4-}$lesson"
+			link "${4-}$lesson" "${5-}"
 		done
 		echo "</$3>"
 	done
@@ -71,7 +71,7 @@ list() {
 		<p><a href="etcdscope.html">Open a cluster</a>, or follow the course. The lists after it have every lesson, by topic.</p>
 		<h2>Course</h2>
 	END
-	list src/session/interactive/course.def UNIT ol
+	list src/session/interactive/course.def UNIT ol '' '#course'
 	echo '<h2>Demos</h2>'
 	list src/tui/screen/topics.def DEMOS ul
 	echo '<h2>Incidents</h2>'

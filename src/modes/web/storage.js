@@ -2,25 +2,39 @@
 const SOLUTIONS = "etcdscope solutions", SETTINGS = "etcdscope settings", HISTORY = "etcdscope history";
 const refused = new Map(), lastRead = new Map();
 
+// Stored values may be damaged, so each is read through a function that checks its shape.
+function parseOrNull(text) {
+  try { return JSON.parse(text); } catch { return null; }
+}
+const isText = (value) => typeof value === "string";
+const isObject = (value) => value?.constructor === Object;
+const textsIn = (value) => (Array.isArray(value) ? value.filter(isText) : []);
+const solutionsIn = (value) => Object.fromEntries(Object.entries(isObject(value) ? value : {}).filter(([, text]) => isText(text)));
+
+function browserText(key) {
+  try { return localStorage.getItem(key); } catch { return null; }
+}
+
+// Refused solutions are added to the browser's, which another tab may have changed.  Any other refused value replaces the browser's.
 function storedText(key) {
-  try { return refused.get(key) ?? localStorage.getItem(key); } catch { return null; }
+  if (!refused.has(key)) return browserText(key);
+  if (key !== SOLUTIONS) return refused.get(key);
+  return JSON.stringify({ ...solutionsIn(parseOrNull(browserText(key))), ...JSON.parse(refused.get(key)) });
 }
 
 // null: there is no such value.
-function stored(key) {
-  try { return JSON.parse(storedText(key)); } catch { return null; }
-}
+const stored = (key) => parseOrNull(storedText(key));
 
 function store(key, value) {
-  const text = JSON.stringify(value);
+  refused.set(key, JSON.stringify(value));
   try {
-    localStorage.setItem(key, text);
+    localStorage.setItem(key, storedText(key));
     refused.delete(key);
-  } catch {
-    refused.set(key, text);
-  }
+  } catch { /* it stays in memory */ }
   showRefusal();
 }
+
+const storeSolution = (name, text) => store(SOLUTIONS, { ...parseOrNull(refused.get(SOLUTIONS)), [name]: text });
 
 function unstore(key) {
   refused.delete(key);

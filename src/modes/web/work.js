@@ -6,6 +6,7 @@
 const WORK = "etcdscope work ", IMPORTED = "etcdscope imported";
 const LAST = "etcdscope last " + location.pathname; // the record that this page reopens
 const TAB = "etcdscope tab " + location.pathname; // in sessionStorage: the record that a reload restores
+const LAST_CHARACTERS_MAX = 100000; // a larger lesson without work is not reopened, to leave room for work
 const ownLesson = $("lesson").textContent === "null" ? null : $("lesson").textContent;
 const ownId = ownLesson && "page " + hash(ownLesson);
 
@@ -24,15 +25,23 @@ const commandsOf = (work) => JSON.stringify(work.branches);
 const readWork = (text) => ({ ...JSON.parse(text), ...(current?.work && { title: current.work.title }) });
 const openWork = (allBranches = true) => readWork(engine.get(calls.web_lesson(allBranches)));
 
+const isRecord = (value) => isText(value?.id) && isObject(value.work) && isText(value.key ?? "");
+
+// null: it is missing or damaged.
+function storedRecord(key) {
+  const record = stored(key);
+  return isRecord(record) ? record : null;
+}
+
 // The newest first.
 function records() {
-  return storedKeys(WORK).map(stored).filter((record) => record?.work).sort((a, b) => b.time - a.time);
+  return storedKeys(WORK).map(storedRecord).filter(Boolean).sort((a, b) => b.time - a.time);
 }
 
 // ---- storing
 
 function storeRecord(work, hasTyped) {
-  const before = current.key && stored(current.key), isChanged = commandsOf(work) !== knownCommands;
+  const before = current.key && storedRecord(current.key), isChanged = commandsOf(work) !== knownCommands;
   const isOurs = before && commandsOf(before.work) === knownCommands;
   const isMoved = JSON.stringify(work) !== JSON.stringify(current.work);
   current = { ...current, work, time: isMoved || isChanged ? Date.now() : current.time };
@@ -45,8 +54,9 @@ function keepWork() {
   current.course = calls.web_follows_course();
   storeRecord(openWork(), calls.web_has_typed());
   const place = current.id === "free" && !current.key ? {} : current; // without work, the start page returns
+  const last = JSON.stringify(place.key ? { key: place.key } : place);
   try {
-    if (!ownId || place.id === ownId) localStorage.setItem(LAST, JSON.stringify(place.key ? { key: place.key } : place));
+    if (!ownId || place.id === ownId) localStorage.setItem(LAST, last.length > LAST_CHARACTERS_MAX ? "{}" : last);
     sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash }));
   } catch { /* only the position is lost */ }
 }
@@ -96,11 +106,16 @@ function idOfOpenLesson() {
   return /^exercise \S+$/.test(identity) ? identity : "script " + hash(identity);
 }
 
+function mentionEarlierAttempt(id) {
+  if (records().some((record) => record.id === id)) notice("This is a new attempt. Your earlier one is under My work.");
+}
+
 // After a command has opened a lesson.  Opening the same one twice starts it again.
 function enterLesson() {
-  const id = idOfOpenLesson(), course = calls.web_follows_course();
-  const earlier = id !== leftId && calls.web_lesson_is_untouched() && records().find((record) => record.id === id && !record.linked);
+  const id = idOfOpenLesson(), course = calls.web_follows_course(), isUntouched = calls.web_lesson_is_untouched();
+  const earlier = id !== leftId && isUntouched && records().find((record) => record.id === id && !record.linked);
   adopt({ id });
+  if (isUntouched && !earlier) mentionEarlierAttempt(id);
   if (!earlier || !restore({ ...earlier, course })) return;
   if (earlier.work.exercise) return notice("Your earlier work is back. Open the exercise again to start over.");
   calls.web_go_to_step(0);
@@ -114,14 +129,14 @@ function resumeTab() {
   let tab = null;
   try { tab = JSON.parse(sessionStorage.getItem(TAB)); } catch { /* the storage is blocked */ }
   if (!tab || tab.hash !== location.hash || performance.getEntriesByType("navigation")[0]?.type === "navigate") return false;
-  if (tab.work) restore(tab);
+  if (isRecord(tab)) restore(tab);
   else if (ownLesson) restore({ id: ownId, work: JSON.parse(ownLesson) });
   return true;
 }
 
 function openStart() {
-  const last = stored(LAST), record = last?.key ? stored(last.key) : last;
-  if (record?.work && (!ownId || record.id === ownId)) restore(record);
+  const last = stored(LAST), record = isText(last?.key) ? stored(last.key) : last;
+  if (isRecord(record) && (!ownId || record.id === ownId)) restore(record);
   else if (ownLesson) openOwnLesson();
 }
 
@@ -157,7 +172,7 @@ function idOfReleased(lessonText, work) {
 // The old values stay, for pages of those releases.
 function importReleasedWork() {
   for (const oldKey of storedKeys("etcdscope /")) {
-    const digest = hash(storedText(oldKey)), imported = stored(IMPORTED) ?? [], key = WORK + digest;
+    const digest = hash(storedText(oldKey)), imported = textsIn(stored(IMPORTED)), key = WORK + digest;
     if (imported.includes(digest)) continue;
     try {
       const old = stored(oldKey), work = JSON.parse(old.work);

@@ -97,9 +97,14 @@ async function teachersPage() {
   await shows("> put /mine 1");
   await click("To demo");
   await shows("Demo 8 Leader crash step 2");
+  await open(teachers + "#course");
+  await reload();
+  for (const name of ["End", "D"]) await key(name);
+  await shows("Exercise 17");
 }
 
 async function fullStorage() {
+  const first = await newTab();
   await open(page);
   await value("for (let size = 1 << 23, i = 0; size; i++) try { localStorage.setItem(i, 'x'.repeat(size)); } catch { size >>= 1; }");
   await run("exercise counter", "get /other", ...solution("03-swap"));
@@ -107,6 +112,25 @@ async function fullStorage() {
   assert.deepStrictEqual(await handIn(), ["swap"]);
   await run("exercise counter");
   await shows("get /other");
+  await newTab({ shares: true });
+  await open(page);
+  await value("localStorage.clear()");
+  await run(...solution("02-old-value"));
+  await useTab(first);
+  await run(...solution("14-stale-read"));
+  assert.deepStrictEqual(await value("Object.keys(JSON.parse(localStorage[SOLUTIONS])).sort()"), ["old-value", "stale-read", "swap"]);
+}
+
+async function damagedStorage() {
+  await open(page);
+  for (const text of ["{}", "[1,null]", '{"work":{}}']) {
+    await value(`calls = null; for (const key of [HISTORY, SOLUTIONS, SETTINGS, IMPORTED, LAST, WORK + 1, "etcdscope /old"]) localStorage[key] = '${text}'`);
+    await open(page);
+    await run("exercise swap", "get /primary");
+    await shows("> get /primary");
+  }
+  await run(solution("03-swap")[1]);
+  assert.deepStrictEqual(await handIn(), ["swap"]);
 }
 
 async function files() {
@@ -119,6 +143,9 @@ async function files() {
   await shows("wrong.scope:2");
   await drop(write("huge.scope", Buffer.alloc(5 << 20)));
   await shows("at most 4 MiB");
+  await drop(write("long.scope", `put /a ${"x".repeat(900)}\n`.repeat(200)));
+  await shows("200 steps");
+  assert.ok(await value("keepWork(), JSON.stringify(localStorage).length < 100000"), "a large lesson without work is not stored");
   const own = write("own.scope", fs.readFileSync("demos/exercises/03-swap.scope", "utf8").replace("exercise swap", "exercise own-swap"));
   const { result } = await ask("Runtime.evaluate", { expression: "$('file')" });
   await ask("DOM.setFileInputFiles", { objectId: result.objectId, files: [own] });
@@ -127,6 +154,8 @@ async function files() {
   await run(solution("03-swap")[1]);
   await click("Hand in");
   assert.match(fs.readFileSync(await download("solutions.scope"), "utf8"), /^exercise own-swap\ntxn/m);
+  await drop(own);
+  await shows("Your earlier one is under My work");
 }
 
 async function links() {
@@ -142,6 +171,10 @@ async function links() {
   await newTab();
   await open(link);
   await shows("> put /linked 'é <b>'");
+  await lacks("My work");
+  await run("put /more 1");
+  await open(link);
+  await shows("Your earlier one is under My work");
   await value("location.hash = '#demo=e14'");
   await shows("Exercise 14");
   const errors = [[link.slice(0, -9), "damaged"], [link + "A".repeat(32000), "too large"], [linkTo({ title: "x".repeat(2 << 20) }), "too large"],
@@ -198,4 +231,4 @@ async function releasedStorage() {
   server.close();
 }
 
-check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, files, links, linksChangeNothing, releasedStorage);
+check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, damagedStorage, files, links, linksChangeNothing, releasedStorage);
