@@ -4,8 +4,6 @@
 
 #include "tui/diagrams/sheet.h"
 
-enum { RECORDS_READ = 2048 };
-
 /* NULL if there are too many. */
 static struct store_client *client_named(struct store_clients *clients, const char *name)
 {
@@ -51,14 +49,13 @@ static void read_response(struct store_client *client, const struct call *call)
 
 void store_clients_read(struct store_clients *clients, const struct scene *s)
 {
-	const struct trace *t = player_trace(s->p);
-	uint64_t first = t->end - t->first > RECORDS_READ ? t->end - RECORDS_READ : t->first;
+	/* Not the trace: how far that reaches back depends on the way to this position. */
+	const struct recent *r = player_recent(s->p);
+	unsigned first = r->nasked > RECENT_REQUESTS ? r->nasked - RECENT_REQUESTS : 0;
 
 	clients->n = 0;
-	for (uint64_t i = first; s->outline.clients > 1 && !s->kube && i < t->end; i++) {
-		const struct trace_record *r = trace_get(t, i);
-		const struct call *call =
-		    r->kind == TRACE_REPLY ? world_call(s->w, r->reply.call) : NULL;
+	for (unsigned i = first; s->outline.clients > 1 && !s->kube && i < r->nasked; i++) {
+		const struct call *call = world_call(s->w, r->asked[i % RECENT_REQUESTS].id);
 
 		if (!call || !call->response || call->response->error || !call->number ||
 		    strcmp(call->client, DEFAULT_CLIENT) == 0 ||
