@@ -25,7 +25,7 @@ struct input *input_new(enum item_kind kind, struct bytes text, size_t line)
 	struct input *in = xmalloc_unscanned(sizeof *in);
 
 	*in = (struct input){.kind = kind,
-			     .line = line,
+			     .line = (uint32_t)line,
 			     .text = copy_text(text),
 			     .ntext = text.n,
 			     .stop_at = UINT64_MAX,

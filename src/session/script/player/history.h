@@ -26,20 +26,21 @@ struct input {
 	bool free_play;	  /* it ends a script: requests take numbers from here on */
 	uint32_t refs;	  /* branches that hold it */
 	uint32_t command_at; /* in its text, behind `as NAME`; known with its row */
-	size_t rewind_to;
-	size_t line; /* in its script */
+	uint32_t rewind_to;
+	uint32_t line; /* in its script */
 	char *text, *output;
 	struct buf *annotations; /* script lines that follow it (annotate.c); owned; may be NULL */
 	const struct command_row *row; /* known once it has begun; NULL: none */
 	struct command_facts *facts;   /* owned; NULL until player_input_facts asks */
 	struct output_part *parts;     /* of the output; owned */
-	size_t ntext, noutput, nparts;
-	uint64_t work;			/* done from the start of the branch until it began */
-	uint64_t events;		/* shell_step was called so often until its end */
-	uint64_t next_number;		/* the next request's rN after it; known once it is done */
-	uint64_t stop_at;		/* interrupted after so many; UINT64_MAX: never */
-	struct player_mark mark;	/* before it */
-	struct member_roles roles;	/* likewise */
+	size_t ntext, noutput;
+	uint64_t work;		   /* done from the start of the branch until it began */
+	uint64_t events;	   /* shell_step was called so often until its end */
+	uint64_t next_number;	   /* the next request's rN after it; known once it is done */
+	uint64_t stop_at;	   /* interrupted after so many; UINT64_MAX: never */
+	struct player_mark mark;   /* before it */
+	struct member_roles roles; /* likewise */
+	uint32_t nparts;
 	struct text_size recorded_size; /* see player_recorded_size */
 };
 

@@ -74,10 +74,16 @@ static bool find_goto(const struct player *p, const struct command_line *l, size
 
 bool player_find_rewind(const struct player *p, struct input *in, struct buf *err)
 {
+	size_t to = 0;
+	bool found = false;
+
 	if (in->row->rewinds == REWIND_BY_STEPS)
-		return find_back(p, &p->line, &in->rewind_to, err);
-	if (in->row->rewinds == REWIND_TO_STEP)
-		return find_goto(p, &p->line, &in->rewind_to, err);
-	buf_printf(err, "%s has no effect in a script that is stepped through", in->row->name);
-	return false;
+		found = find_back(p, &p->line, &to, err);
+	else if (in->row->rewinds == REWIND_TO_STEP)
+		found = find_goto(p, &p->line, &to, err);
+	else
+		buf_printf(err, "%s has no effect in a script that is stepped through",
+			   in->row->name);
+	in->rewind_to = (uint32_t)to;
+	return found;
 }

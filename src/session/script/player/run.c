@@ -175,7 +175,7 @@ static void keep_output(struct input *in, struct output out)
 	in->output = copy_of(out.text.p, out.text.n);
 	in->noutput = out.text.n;
 	in->parts = copy_of(out.parts, out.nparts * sizeof *out.parts);
-	in->nparts = out.nparts;
+	in->nparts = (uint32_t)out.nparts;
 }
 
 static void finish_input(struct player *p)
@@ -214,7 +214,7 @@ void player_enter(struct player *p, bool shell_began, uint32_t world)
 /* A line that cannot be begun says so where its output would stand; frees err. */
 static void print_mistake(struct player *p, const struct input *in, struct buf *err)
 {
-	buf_printf(&p->stage.sh->out, "%s:%zu: %s\n", p->name ? p->name : "input", in->line,
+	buf_printf(&p->stage.sh->out, "%s:%zu: %s\n", p->name ? p->name : "input", (size_t)in->line,
 		   buf_str(err));
 	buf_free(err);
 }

@@ -27,8 +27,8 @@ struct player_mark {
 	int64_t rev;				/* highest store revision of any member */
 	uint64_t term, log, committed, applied; /* as the header showed them */
 	unsigned leader;
-	int64_t ms;	   /* simulated time */
 	uint32_t commands; /* that the shell had begun */
+	int64_t ms;	   /* simulated time */
 };
 
 /* --- the simulation */
