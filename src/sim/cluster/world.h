@@ -92,15 +92,15 @@ struct call {
 	bool arrived;	     /* it has reached a member */
 	bool parked;	     /* no member that it may ask is up */
 	bool under_way;	     /* the request is */
-	int64_t due_ms;	     /* when the request that is under way arrives */
 	bool replied;	     /* the reply is under way */
+	int64_t due_ms;	     /* when the request that is under way arrives */
 	int64_t gives_up_ms; /* request or reply is lost: when the client notices the silence of its
 				connection; 0: nothing is lost */
 	int64_t parked_ms;   /* since when no member is up */
 	int64_t lost_ms;     /* when what TCP sends again was first lost */
 	uint32_t lost_life;  /* of its member then */
+	uint32_t tries;	     /* that have failed and may be repeated */
 	const struct response *lost_reply; /* NULL: it is the request */
-	uint32_t tries;			   /* that have failed and may be repeated */
 	int64_t again_ms;		   /* when the next one is due; 0: none is */
 	int64_t start_ms, deadline_ms;	   /* of the client; INT64_MAX: none */
 	int64_t end_ms;
@@ -113,10 +113,10 @@ struct call {
 	struct obstacle obstacle; /* what held it when it failed */
 	struct obstacle forward;  /* its latest forwarded proposal; kind: what lost it */
 	uint32_t command;	  /* the shell command that made it; 0: none did */
+	uint32_t lease_stream;	  /* that carries this renewal; 0: none */
 	call_end *answered;	  /* NULL: nobody in the world waits for it */
 	uint32_t actor;		  /* whose it is; 0: no actor's */
 	uint32_t connection;	  /* see sim_disconnect */
-	uint32_t lease_stream;	  /* that carries this renewal; 0: none */
 	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
 };
 
