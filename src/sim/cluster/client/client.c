@@ -127,12 +127,6 @@ static void send_request(struct world *w, struct call *c)
 	sim_cause_at(w, WORK_REQUEST, c->at, c->id, f.due_ms);
 }
 
-void client_set_address(struct call *c, unsigned address)
-{
-	c->at = address_is_endpoint(address) ? 0 : (uint8_t)address;
-	c->endpoint = address_is_endpoint(address) ? (uint8_t)address : 0;
-}
-
 bool client_is_accepted(const struct world *w, unsigned address)
 {
 	if (address_is_endpoint(address))
@@ -404,10 +398,12 @@ static bool end_if_once(struct world *w, struct call *c, enum call_ending ending
 
 static void connection_lost(struct world *w, struct call *c, enum call_ending ending)
 {
-	if (c->lease_stream)
-		lease_stream_lost(w, c->lease_stream, ending);
-	else if (!end_if_once(w, c, ending))
+	if (c->lease_stream) {
+		lease_stream_disconnect(w, lease_stream_named(w, c->lease_stream), ending);
+		client_fail(w, c, client_unavailable(w), ending);
+	} else if (!end_if_once(w, c, ending)) {
 		client_dispatch(w, c);
+	}
 }
 
 void client_member_died(struct world *w, unsigned member)

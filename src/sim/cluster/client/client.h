@@ -44,16 +44,22 @@ void connection_give_up(struct world *w, unsigned member);
 void connection_note_move(const struct world *w, struct client_connection *c, unsigned from);
 /* Has the member had no leader for so long that it cancels the streams that require one? */
 bool connection_lacks_leader(const struct world *w, const struct member *m);
-/* Must follow each change of a member's process or of a link to clients. */
-void connections_review(struct world *w);
 
-/* lease_stream.c */
+/* lease_connection.c */
+static inline struct lease_stream *lease_stream_named(struct world *w, uint64_t number)
+{
+	return &w->lease_streams.v[number - 1];
+}
+/* Sets when the stream times out, or opens again; INT64_MAX: never. */
+void lease_stream_set_timer(struct world *w, const struct lease_stream *s, int64_t ms);
+/* Closes the connection until the stream opens again.  The caller ends the renewal. */
+void lease_stream_disconnect(struct world *w, struct lease_stream *s, enum call_ending ending);
 /* Makes the call its stream's renewal.  Returns the stream's address, or 0 while it is closed. */
 unsigned lease_stream_route(struct world *w, struct call *c);
 /* The response to a renewal has arrived.  An error closes the stream. */
 void lease_stream_responded(struct world *w, const struct call *c, enum error e);
-/* The connection has closed, which fails the renewal. */
-void lease_stream_lost(struct world *w, uint32_t number, enum call_ending ending);
+
+/* lease_stream.c */
 void lease_streams_review(struct world *w);
 void lease_streams_check_leader(struct world *w, const struct member *m);
 static inline int64_t lease_streams_next_ms(const struct world *w)
@@ -69,7 +75,11 @@ void lease_streams_run_timer(struct world *w);
 unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first);
 /* Does the address accept a connection?  A paused member does. */
 bool client_is_accepted(const struct world *w, unsigned address);
-void client_set_address(struct call *c, unsigned address);
+static inline void client_set_address(struct call *c, unsigned address)
+{
+	c->at = address_is_endpoint(address) ? 0 : (uint8_t)address;
+	c->endpoint = address_is_endpoint(address) ? (uint8_t)address : 0;
+}
 /* Sends the request, or parks the call until that is possible. */
 void client_dispatch(struct world *w, struct call *c);
 /* Ends an open call without a response. */
@@ -196,5 +206,12 @@ void watch_client_read_unread(struct world *w, struct watch_client *c);
 void watch_client_receive(struct world *w, const struct delivery *d);
 /* A client's question arrives. */
 void watch_client_ask_progress(struct world *w, struct member *m, uint64_t stream);
+
+/* Must follow each change of a member's process or of a link to clients. */
+static inline void connections_review(struct world *w)
+{
+	lease_streams_review(w);
+	watch_client_review(w);
+}
 
 #endif

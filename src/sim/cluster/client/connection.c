@@ -77,9 +77,3 @@ bool connection_lacks_leader(const struct world *w, const struct member *m)
 	return w->now_ms - m->leaderless_since_ms >=
 	       LEADERLESS_TIMEOUTS * (int64_t)w->cfg.election_ms;
 }
-
-void connections_review(struct world *w)
-{
-	lease_streams_review(w);
-	watch_client_review(w);
-}

@@ -5,20 +5,6 @@
  */
 #include "sim/cluster/private.h"
 
-static struct lease_stream *numbered(struct world *w, uint64_t number)
-{
-	return &w->lease_streams.v[number - 1];
-}
-
-/* INT64_MAX: nothing is due. */
-static void set_timer(struct world *w, const struct lease_stream *s, int64_t ms)
-{
-	if (ms == INT64_MAX)
-		agenda_remove(&w->index.lease_streams, s->number);
-	else
-		agenda_set(&w->index.lease_streams, s->number, ms);
-}
-
 static struct call *open_renewal(struct world *w, const struct lease_stream *s)
 {
 	struct call *c = s->renewal ? client_call(w, s->renewal) : NULL;
@@ -47,24 +33,16 @@ static void open_stream(struct world *w, struct lease_stream *s)
 
 	s->is_stranded = !address;
 	if (!address) {
-		set_timer(w, s, INT64_MAX);
+		lease_stream_set_timer(w, s, INT64_MAX);
 		return;
 	}
 	if (s->address && s->address != address)
 		connection_note_move(w, &s->connection, s->address);
 	s->address = (uint8_t)address;
 	connection_open(w, &s->connection, address);
-	set_timer(w, s, connection_timeout_ms(w, &s->connection, address));
+	lease_stream_set_timer(w, s, connection_timeout_ms(w, &s->connection, address));
 	if (renewal && renewal->parked)
 		client_dispatch(w, renewal);
-}
-
-static void close_stream(struct world *w, struct lease_stream *s, enum call_ending ending)
-{
-	s->connection.open = false;
-	s->closed_ms = w->now_ms;
-	s->ending = ending;
-	set_timer(w, s, w->now_ms + LEASE_STREAM_REOPEN_MS);
 }
 
 /* A response that is already on its way still arrives. */
@@ -73,7 +51,7 @@ static void end_stream(struct world *w, struct lease_stream *s, enum error e,
 {
 	struct call *renewal = open_renewal(w, s);
 
-	close_stream(w, s, ending);
+	lease_stream_disconnect(w, s, ending);
 	if (renewal && !renewal->replied)
 		client_fail(w, renewal, e, ending);
 }
@@ -87,7 +65,7 @@ uint32_t sim_open_lease_stream(struct world *w, int64_t lease, const struct call
 		vec_push(unused, w->lease_streams.n);
 	}
 	uint32_t number = (uint32_t)unused->v[--unused->n];
-	struct lease_stream *s = numbered(w, number);
+	struct lease_stream *s = lease_stream_named(w, number);
 
 	*s = (struct lease_stream){.number = number,
 				   .lease = lease,
@@ -101,10 +79,10 @@ uint32_t sim_open_lease_stream(struct world *w, int64_t lease, const struct call
 
 void sim_close_lease_stream(struct world *w, uint32_t number)
 {
-	struct lease_stream *s = numbered(w, number);
+	struct lease_stream *s = lease_stream_named(w, number);
 	struct call *renewal = open_renewal(w, s);
 
-	set_timer(w, s, INT64_MAX);
+	lease_stream_set_timer(w, s, INT64_MAX);
 	*s = (struct lease_stream){0};
 	vec_push(&w->index.unused_lease_streams, number);
 	if (!renewal)
@@ -112,34 +90,6 @@ void sim_close_lease_stream(struct world *w, uint32_t number)
 	renewal->lease_stream = 0;
 	if (renewal->parked || renewal->gives_up_ms)
 		sim_call_cancel(w, renewal->id);
-}
-
-unsigned lease_stream_route(struct world *w, struct call *c)
-{
-	struct lease_stream *s = numbered(w, c->lease_stream);
-
-	s->renewal = c->id;
-	if (s->address)
-		client_set_address(c, s->address);
-	return s->connection.open ? s->address : 0;
-}
-
-void lease_stream_responded(struct world *w, const struct call *c, enum error e)
-{
-	struct lease_stream *s = numbered(w, c->lease_stream);
-
-	if (!s->connection.open)
-		return;
-	s->connection.heard_ms = w->now_ms;
-	if (e == ERR_NONE || e == ERR_LEASE_NOT_FOUND)
-		set_timer(w, s, connection_timeout_ms(w, &s->connection, s->address));
-	else
-		close_stream(w, s, ENDED_BY_RESPONSE);
-}
-
-void lease_stream_lost(struct world *w, uint32_t number, enum call_ending ending)
-{
-	end_stream(w, numbered(w, number), client_unavailable(w), ending);
 }
 
 /* A refused connection is tried again after gRPC's backoff.  Any other attempt is still pending, and
@@ -154,11 +104,11 @@ static int64_t reopen_ms(const struct world *w, const struct lease_stream *s)
 static void review(struct world *w, struct lease_stream *s)
 {
 	if (connection_is_reset(w, &s->connection, s->address))
-		lease_stream_lost(w, s->number, ENDED_BY_EXIT);
+		end_stream(w, s, client_unavailable(w), ENDED_BY_EXIT);
 	else if (s->connection.open)
-		set_timer(w, s, connection_timeout_ms(w, &s->connection, s->address));
+		lease_stream_set_timer(w, s, connection_timeout_ms(w, &s->connection, s->address));
 	else if (s->is_stranded && next_address(w, s) && reopen_ms(w, s) > w->now_ms)
-		set_timer(w, s, reopen_ms(w, s));
+		lease_stream_set_timer(w, s, reopen_ms(w, s));
 	else if (s->is_stranded)
 		open_stream(w, s);
 }
@@ -186,10 +136,10 @@ void lease_streams_check_leader(struct world *w, const struct member *m)
 
 void lease_streams_run_timer(struct world *w)
 {
-	struct lease_stream *s = numbered(w, agenda_first(&w->index.lease_streams).id);
+	struct lease_stream *s = lease_stream_named(w, agenda_first(&w->index.lease_streams).id);
 
 	if (s->connection.open)
-		lease_stream_lost(w, s->number, client_time_out(w, s->address));
+		end_stream(w, s, client_unavailable(w), client_time_out(w, s->address));
 	else
 		open_stream(w, s);
 }
