@@ -6,6 +6,7 @@
 
 #include "etcd/api/version.h"
 #include "commands/etcdctl/rows.h"
+#include "shell/interpreter/login.h"
 #include "shell/interpreter/nested.h"
 #include "commands/etcdctl/recipe.h"
 
@@ -23,6 +24,7 @@ static const struct flag_row flags[LOCK_FLAGS] = {
 struct lock_client {
 	uint8_t nendpoints, endpoints[MEMBERS_MAX];
 	uint32_t max_send_bytes, max_recv_bytes;
+	struct bytes user;
 };
 
 static const struct job_state_kind lock_client_kind = {sizeof(struct lock_client)};
@@ -33,7 +35,8 @@ static void save_client(struct job *j)
 
 	*own = (struct lock_client){.nendpoints = j->nshown,
 				    .max_send_bytes = j->max_send_bytes,
-				    .max_recv_bytes = j->max_recv_bytes};
+				    .max_recv_bytes = j->max_recv_bytes,
+				    .user = j->user};
 	memcpy(own->endpoints, j->endpoints, sizeof own->endpoints);
 }
 
@@ -45,6 +48,7 @@ static void restore_client(struct job *j)
 	memcpy(j->endpoints, own->endpoints, sizeof j->endpoints);
 	j->max_send_bytes = own->max_send_bytes;
 	j->max_recv_bytes = own->max_recv_bytes;
+	j->user = own->user;
 }
 
 static void expired(struct shell *s, struct job *j)
@@ -90,6 +94,7 @@ static void run_command(struct shell *s, struct job *j)
 	j->lost_lease = 0; /* what fails from here on is the command */
 	j->after = unlock;
 	save_client(j);
+	j->login = LOGIN_NOT; /* the command logs in if it has a --user of its own */
 	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v)))
 		j->failed = false; /* it has not run, so it has no exit status */
 }

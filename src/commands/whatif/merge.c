@@ -230,19 +230,19 @@ static void name_column(struct whatif_column *c, const struct group *g, const st
 					    "the client"};
 	enum injected_kind first = m->w->faults.v[g->fault].kind;
 	unsigned others = g->kinds & ~(1U << first);
+	bool is_every_kind = __builtin_popcount(others) > 1;
 	bool has_role = g->role != ROLE_FOLLOWER || world_leader(m->start);
 
 	buf_puts(&c->header[0], has_role ? roles[g->role] : "a member");
-	buf_puts(&c->header[1], verb_of(first));
-	if (g->role == ROLE_CLIENT) {
+	buf_puts(&c->header[1], is_every_kind ? "any fault" : verb_of(first));
+	if (g->role == ROLE_CLIENT || is_every_kind) {
+		buf_puts(&c->header[2], is_every_kind ? "of " : "");
 		put_targets(&c->header[2], g);
 		return;
 	}
 	buf_putc(&c->header[1], ' ');
 	put_targets(&c->header[1], g);
-	if (others & (others - 1))
-		buf_puts(&c->header[2], "or any fault");
-	else if (others)
+	if (others)
 		buf_printf(&c->header[2], "or %s", verb_of(first_kind(others)));
 }
 

@@ -13,6 +13,7 @@
 #include "shell/interpreter/spelling.h"
 
 enum {
+	SILENCE_MS = 16000,	/* after which a client gives a silent connection up */
 	TIMEOUT_MAX_MS = 30000, /* that a fault waits for; the client may then be still waiting */
 	WINDOW_EVENTS_MAX = 200000,
 	/* A `wait` is sampled if it is longer, or if its runs would have more events. */
@@ -26,7 +27,8 @@ struct beginning {
 	struct observer first; /* after its first event */
 	unsigned asked;	       /* its member; 0 for `wait` */
 	int64_t timeout_ms[WHATIF_COMMANDS_MAX];
-	int64_t wait_ms; /* 0 unless the first command waits for a time */
+	int64_t wait_ms;	/* 0 unless the first command waits for a time */
+	bool second_has_choice; /* of more than one member */
 };
 
 static int64_t larger(int64_t a, int64_t b)
@@ -134,12 +136,20 @@ static int64_t timeout_of(const struct observer *o)
 	return o->sh->fg ? o->sh->fg->timeout_ms : 0;
 }
 
+static bool has_choice(const struct observer *o)
+{
+	const struct job *j = o->sh->fg;
+
+	return j && (j->nshown ? j->nshown > 1 : !o->sh->w->cfg.endpoint && o->sh->w->nmembers > 1);
+}
+
 static bool begin_second(struct plan *p, struct beginning *b, struct buf *err)
 {
 	struct observer o = begin_command(p, WHATIF_SECOND);
 	bool ok = check_begun(p, &o, WHATIF_SECOND, err);
 
 	b->timeout_ms[WHATIF_SECOND] = timeout_of(&o);
+	b->second_has_choice = has_choice(&o);
 	p->endpoints |= (uint16_t)(1U << injected_asked_member(o.sh));
 	whatif_observer_free(&o);
 	return ok;
@@ -448,10 +458,7 @@ static int64_t result_ms(int64_t timeout_ms, int64_t default_ms)
 /* A fault outlasts the clients' timeouts, and an election after which the leases expire. */
 static void plan_durations(struct plan *p, const struct beginning *b, const struct observer *ended)
 {
-	enum {
-		SILENCE_MS = 16000,
-		SERVER_TIMEOUT_MS = 7000
-	}; /* that end a call without a timeout */
+	enum { SERVER_TIMEOUT_MS = 7000 }; /* ends a call without a timeout, as SILENCE_MS does */
 	struct whatif *w = p->w;
 	int64_t election_ms = whole_seconds_ms(3 * (int64_t)p->start.sh->w->cfg.election_ms);
 	int64_t ttl_ms = follow_leases(p, ended);
@@ -465,6 +472,10 @@ static void plan_durations(struct plan *p, const struct beginning *b, const stru
 	if (!whatif_has_second(w))
 		return;
 	w->second_ms = larger(w->fault_ms, whole_seconds_ms(p->window_ms));
+	/* A new etcdctl never connects over a cut link, but the simulated client keeps its connections.
+	 * Once it has given that one up, the cell holds for both. */
+	if (b->second_has_choice)
+		w->second_ms = larger(w->second_ms, SILENCE_MS);
 	w->fault_ms = w->second_ms + result_ms(b->timeout_ms[WHATIF_SECOND], SERVER_TIMEOUT_MS);
 }
 

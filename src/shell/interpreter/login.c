@@ -42,7 +42,6 @@ static void logged_in(struct shell *s, struct job *j)
 	else
 		j->login = j->login == LOGIN_NOT && j->row->stream ? LOGIN_STREAM : LOGIN_DONE;
 	j->ncalls = 0;
-	j->nshown = 0;
 	j->wait = WAIT_TO_BEGIN;
 }
 

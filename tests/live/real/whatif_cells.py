@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Stages cells of whatif on real etcd: those behind its conclusions for a keep-alive, a lock and the two kinds of read.
+"""Stages cells of whatif on real etcd: those behind its conclusions for a keep-alive, a lock, the two kinds of read and a retry.
 
 A cell's own script runs on a new cluster, and the result is put into the cell's words.  Real members give no control of single events,
 so only the first row is staged: the fault comes before the request, or when the wait begins.
@@ -52,6 +52,13 @@ def describe_read(stage):
     return "OK; " + read + (" (stale)" if read == "old" else "")
 
 
+def describe_retry(stage):
+    """The first put writes k, and the second one writes `again`."""
+    cells = ["OK" if lines_of(stage, name) == ["OK"] else "error, " + ("stored" if has_key(stage, key) else "lost")
+             for name, key in zip(stage.clients, ["k", "again"])]
+    return "; ".join(cells)
+
+
 def keep_alive(ttl, faults, seconds=1):
     set_up = ["lease grant %d" % ttl, "put k v --lease=1", "lease keep-alive 1 --endpoints=S2,S1,S3 &", "wait %g" % seconds]
     return Table(set_up, "wait 1", faults, describe_lease)
@@ -59,6 +66,10 @@ def keep_alive(ttl, faults, seconds=1):
 
 def read(flags):
     return Table(["put k old"], "put k new --endpoints=S1; get k --endpoints=S3" + flags, ["partition S3", "kill S3", "kill S2"], describe_read)
+
+
+def retry(flags):
+    return Table([], "put k v --endpoints=S1; put again v" + flags, ["cut client S1", "kill S1", "kill --power S1"], describe_retry)
 
 
 TABLES = {
@@ -69,6 +80,9 @@ TABLES = {
                   ["kill S1", "kill S2", "cut client S2", "kill S3", "partition client"], describe_lock),
     "serializable": read(" --consistency=s"),
     "linearizable": read(""),
+    "read-anywhere": Table(["put k old"], "put k new --endpoints=S1; get k", ["cut client S1"], describe_read),
+    "retry-anywhere": retry(" --endpoints=S1,S2,S3"),
+    "retry-there": retry(" --endpoints=S1"),
 }
 
 

@@ -119,7 +119,27 @@ void lease_streams_review(struct world *w)
 		review(w, &w->lease_streams.v[i]);
 }
 
-/* A member that had no leader when the stream arrived rejects it without waiting. */
+/* Real members lose their leader at a random time, so a stream behind a cut moves 3.6 to 5.2 s after the
+ * cut began.  A short lease is then a race, which the latest of these times makes it lose. */
+static bool is_cut_too_recent(const struct world *w, unsigned member, unsigned leader)
+{
+	int64_t cancel_ms = (int64_t)w->cfg.election_ms * 47 / 10;
+
+	return leader && !net_connected(w, member, leader) &&
+	       w->now_ms < w->cut_ms[member][leader] + cancel_ms;
+}
+
+/* A member rejects a stream that arrives while it has no leader.  If no member has one, the client would
+ * retry until the election ends, so the stream waits here instead. */
+static bool is_canceled(const struct world *w, const struct lease_stream *s, const struct member *m)
+{
+	unsigned leader = world_leader(w);
+
+	if (m->leaderless_since_ms <= s->connection.opened_ms)
+		return leader != 0;
+	return connection_lacks_leader(w, m) && !is_cut_too_recent(w, m->number, leader);
+}
+
 void lease_streams_check_leader(struct world *w, const struct member *m)
 {
 	if (raft_lead(m->raft) || connection_is_silent(w, m->number))
@@ -127,9 +147,7 @@ void lease_streams_check_leader(struct world *w, const struct member *m)
 	for (size_t i = 0; i < w->lease_streams.n; i++) {
 		struct lease_stream *s = &w->lease_streams.v[i];
 
-		if (s->connection.open && s->address == m->number &&
-		    (connection_lacks_leader(w, m) ||
-		     m->leaderless_since_ms <= s->connection.opened_ms))
+		if (s->connection.open && s->address == m->number && is_canceled(w, s, m))
 			end_stream(w, s, ERR_NO_LEADER, ENDED_BY_RESPONSE);
 	}
 }
