@@ -20,7 +20,7 @@ static void put_fault_story(struct buf *out, struct injected_fault fault)
 		buf_puts(out, " before the request is sent.\n");
 }
 
-/* These are the commands that search.c runs. */
+/* These are the commands that search_faults.c runs. */
 static void put_request_with_fault(struct buf *out, const struct move *m)
 {
 	uint64_t events = m->fault.after_events;
