@@ -170,6 +170,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: whatif      cells of whatif for a keep-alive, a lock and two reads; needs root
 #real: exercises   solutions of the make and repair exercises, on clusters [ETCD=]
 #real: safe        safe programs and the outcomes of a put, on a cluster that stalls [N=3 ETCD=]
+#real: next-steps  the simulator's advice, followed on clusters [ONLY=PATTERN ETCD=]
 #real: proxy       random scripts through `etcd grpc-proxy` [N=200 SEED= ETCD=]
 #real: clients     Node, Python, Patroni, curl and promtool on `serve` [ETCD=]
 #real: kubernetes  a real control plane on `serve` [KUBERNETES=DIRECTORY ETCD=]
@@ -193,6 +194,8 @@ real-exercises: etcd-$(ETCD)
 	@tests/live/real/exercises.sh build/exercises $(call with_etcd,$(ETCD)) --clusters=3
 real-safe: etcd-$(ETCD)
 	@tests/live/real/safe_programs.py $(call with_etcd,$(ETCD)) --rounds=$(or $(N),3)
+real-next-steps: etcd-$(ETCD)
+	@$(python) tests/live/real/next_steps.py $(call with_etcd,$(ETCD)) $(if $(ONLY),'$(ONLY)')
 real-proxy: etcd-$(ETCD)
 	@$(python) tests/live/real/test_proxy.py --etcd=$(ETCD) --scripts=$(or $(N),200) --seed=$(SEED)
 real-clients: etcd-$(ETCD)

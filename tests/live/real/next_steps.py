@@ -1,0 +1,153 @@
+#!/usr/bin/env python3
+"""Follows the advice that STORY and `why` give in the simulator on a real cluster, through to the user's goal.
+
+A scenario's steps are separated by semicolons:
+  COMMAND    must succeed in the simulator and on the cluster
+  ! COMMAND  must fail in both, with the same error
+  ? PATTERN  the simulator must say this; the commands that the match quotes are then run in both
+  = PATTERN  the real cluster's last response, or the output of its last background command, must match; `= ^$` means that it waits
+
+usage: next_steps.py --etcdscope=PROGRAM --etcd=DIRECTORY [PATTERN]
+"""
+
+import argparse
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+
+import cluster
+import scope
+
+ADD = "member add S4 --peer-urls=http://127.0.0.1:42380"
+TIMEOUTS = re.compile("context deadline exceeded|etcdserver: request timed out")  # either side may notice the deadline first
+SCENARIOS = {
+    "restart-followers": (3, r"kill S2 S3; ! put a 1; ? After .* can succeed; put b 1"),
+    "restart-leader": (3, r"kill S1 S2; wait 3; ! get a --endpoints=S3; ? After .* can succeed; get a --endpoints=S3"),
+    "restart-three-of-five": (5, r"kill S1 S2 S3; ! lease grant 5 --endpoints=S4; ? After .* can succeed; lease grant 5 --endpoints=S4"),
+    "restart-only-member": (1, r"kill S1; ! put a 1; ? After .* can succeed; put a 1"),
+    "heal": (3, r"partition S1; ! put a 1 --endpoints=S1; ? After .* can succeed; put b 1 --endpoints=S1"),
+    "resume-followers": (3, r"pause-member S2 S3; ! put a 1; ? Undo the faults with `.*?`; wait 3; put b 1"),
+    "resume-leader": (3, r"pause-member S1; ! put a 1 --endpoints=S1; ? Undo the faults with `.*?`; wait 3; put b 1 --endpoints=S1"),
+    "replace-member": (3, rf"wait 6; kill S3; wait 2; ! {ADD}; ? 2 connected, 3 needed; ? To replace .*? first; {ADD}; start S4; wait 3; "
+                          r"put a 1 --endpoints=S4"),
+    "add-learner": (3, rf"wait 6; kill S3; wait 2; ! {ADD} --learner; ? 2 connected, 3 needed; ? Undo the faults with `.*?`; "
+                       rf"! {ADD} --learner; ? five seconds or less; wait 7; {ADD} --learner"),
+    "remove-of-three": (3, r"wait 6; kill S3; wait 2; ! member remove S2; ? 2 connected, 3 needed; ? Undo the faults with `.*?`; wait 7; "
+                           r"member remove S2"),
+    "remove-of-five": (5, r"wait 6; kill S4 S5; wait 2; ! member remove S3; ? 3 connected, 4 needed; restart S4; wait 7; member remove S3"),
+    "add-to-one": (1, rf"wait 6; {ADD.replace('4', '2')}; ? Until then, no write can be committed; ! put a 1; "
+                      r"? Undo the faults with `.*?`; wait 5; put b 1"),
+    "key-without-lease": (3, r"put m/x v; lock m &; ? never ends unless; wait 3; = ^$; del m/x; wait 1; = ^m/"),
+    "detached-key": (3, r"lock m --ttl=2 &; put m/1 id; kill r1; lock m &; wait 6; = ^$; ? never ends unless; del m/1; wait 1; = ^m/"),
+    "killed-holder": (3, r"lock m --ttl=60 &; lock m &; kill r1; wait 2; = ^$; ? until the expiry or `.*?`; wait 1; = ^m/"),
+    "killed-holder-expires": (3, r"lock m --ttl=6 &; lock m &; kill r1; ? which has 6 s left; wait 2; = ^$; wait 6; = ^m/"),
+    "unrenewed-lease": (3, r"lease grant 5; put k v --lease=1; lease keep-alive 1 &; kill r3; ? nobody renews lease 1; wait 7; "
+                           r"get k; = ^$"),
+    "renewed-again": (3, r"lease grant 5; put k v --lease=1; lease keep-alive 1 &; kill r3; ? `[^`]*` renews it again; wait 7; "
+                         r"get k; = ^k\nv"),
+}
+
+
+class Mismatch(Exception):
+    pass
+
+
+class Session:
+    """The same commands in the simulator and on a real cluster."""
+
+    def __init__(self, etcdscope: str, release: str, real: cluster.Cluster) -> None:
+        self.etcdscope, self.real, self.run = etcdscope, real, cluster.ClusterRun(real, False)
+        self.typed = [f"new --etcd={release} --members={len(real.names)}"]
+        self.background: dict[str, tuple] = {}  # by the simulator's name, such as r1
+        self.latest = cluster.Said()
+
+    def simulate(self, lines: list[str]) -> str:
+        return subprocess.run([self.etcdscope, "--plain"], input="\n".join(lines) + "\n", stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True, check=False).stdout
+
+    def said_since(self, count: int, *more: str) -> str:
+        """What the simulator prints after its first `count` commands."""
+        return self.simulate([*self.typed, *more])[len(self.simulate(self.typed[:count])):]
+
+    def learn_leases(self) -> None:
+        """The simulator numbers leases from 1, also those of locks."""
+        for lease in json.loads(self.real.ask("S1", "/v3/lease/leases", {})).get("leases", []):
+            self.run.leases.setdefault(int(lease["ID"]), len(self.run.leases) + 1)
+
+    def run_real(self, line: str, simulated: str) -> list[str]:
+        """Returns the errors."""
+        if line.startswith("kill r"):
+            self.background[line.split()[1]][1].kill()
+            return []
+        for real, number in self.run.leases.items():
+            line = line.replace(f" m/{number}", f" m/{real:x}")
+        self.run.one(scope.Command(re.sub(r"^resume ", "resume-member ", line)))
+        if line.endswith("&"):
+            name = re.search(r"\br\d+", simulated)
+            self.background[name.group() if name else ""] = self.run.running[-1]
+            self.latest = self.run.running[-1][2]
+            self.learn_leases()
+        elif line.startswith("get "):
+            self.latest = self.run.times[-1][2]
+        said = self.run.times[-1][2]
+        return [text for text in self.run.lines(said) if text.startswith("Error: ")] if said else []
+
+    def type(self, line: str, must_fail: bool) -> None:
+        self.typed.append(line)
+        simulated = self.said_since(len(self.typed) - 1)
+        ours, theirs = re.findall(r"(?m)^Error: .*", simulated), self.run_real(line, simulated)
+        if [TIMEOUTS.sub("", e) for e in ours] != [TIMEOUTS.sub("", e) for e in theirs] or bool(theirs) != must_fail:
+            raise Mismatch(f"`{line}` gives {ours or 'no error'} in the simulator and {theirs or 'no error'} on real etcd")
+
+    def follow(self, pattern: str) -> None:
+        said = self.said_since(1, "why")
+        advice = re.findall(pattern, said)
+        if not advice:
+            raise Mismatch(f"the simulator does not say {pattern!r}:\n{said}")
+        for command in re.findall(r"`(.*?)`", advice[-1]):
+            self.type(command, False)
+
+    def step(self, text: str) -> None:
+        if text.startswith("? "):
+            self.follow(text[2:])
+        elif not text.startswith("= "):
+            self.type(text.removeprefix("! "), text.startswith("! "))
+        elif not re.search(text[2:], output := "\n".join(self.run.lines(self.latest))):
+            raise Mismatch(f"after `{self.typed[-1]}`, real etcd's output {output!r} does not match {text[2:]!r}")
+
+
+def judge(etcdscope: str, release: str, name: str) -> bool:
+    members, steps = SCENARIOS[name]
+    real = cluster.Cluster([f"--members={members}"], relayed="partition" in steps)
+    try:
+        session = Session(etcdscope, release, real.wait())
+        for step in steps.split("; "):
+            session.step(step)
+    except Mismatch as problem:
+        print(f"FAIL {name}: {problem}", flush=True)
+        return False
+    finally:
+        real.stop()
+    print(f"ok   {name}: {'; '.join(session.typed[1:])}", flush=True)
+    return True
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("--etcdscope", required=True)
+    parser.add_argument("--etcd", required=True)
+    parser.add_argument("pattern", nargs="?", default="")
+    args = parser.parse_args()
+    os.environ["PATH"] = os.path.abspath(args.etcd) + os.pathsep + os.environ["PATH"]
+    for ending in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
+        signal.signal(ending, cluster.stop_all)
+    release = subprocess.run(["etcd", "--version"], capture_output=True, text=True, check=True).stdout.split()[2][:3]
+    results = [judge(args.etcdscope, release, name) for name in SCENARIOS if re.search(args.pattern, name)]
+    return 0 if results and all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
