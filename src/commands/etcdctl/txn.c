@@ -235,6 +235,7 @@ static void txn_answer(struct shell *s, struct job *j)
 	const struct response *r = j->results[0];
 
 	if (r->error == ERR_NONE && !r->txn.succeeded) {
+		j->cause.kind = CAUSE_COMPARE_FAILED;
 		accounting_note_error(s, j, BYTES("FAILURE"), j->calls[0]);
 	}
 	command_finish(s, j);

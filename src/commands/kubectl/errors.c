@@ -115,11 +115,9 @@ static enum cause_kind cause_of_status(int code)
 
 static void record_cause(struct kubectl *k, const struct kube_reply *r)
 {
-	k->cause = (struct error_cause){.kind = cause_of_status(r->code)};
+	k->cause = (struct error_cause){.kind = cause_of_status(r->code), .storage = r->storage};
 	if (k->cause.kind == CAUSE_CONFLICT && strcmp(r->reason, "AlreadyExists") == 0)
 		k->cause.kind = CAUSE_OBJECT_EXISTS;
-	if (r->code >= 500)
-		k->cause.detail = kubectl_keep_text(k, r->message);
 }
 
 static const char *network_error(struct kubectl *k, int code)

@@ -24,25 +24,22 @@ static const char *const meanings[CAUSE_KIND_COUNT] = {
     [CAUSE_BAD_REQUEST] = "The API server could not parse this request, and wrote nothing to etcd.",
 };
 
-/* A status of 500 or 504 passes on the storage layer's error, and has no reason of its own. */
-static const struct {
-	const char *says, *means;
-} storage_errors[] = {
-    {"space exceeded", "etcd is over its quota and rejects puts; even deleting a Pod starts with a "
-		       "put. Compact with --physical, defrag, and disarm the alarm."},
-    {"encrypted data", "The value is encrypted, and the API server does not have its key."},
-    {"no matching key", "The value is encrypted with a key that the EncryptionConfiguration lacks. "
-			"Add the old key again, after the new one."},
-    {"no matching prefix", "No configured encryption provider can read this value. Keep the old "
-			   "provider, or identity, until all objects are rewritten."},
-    {"invalid PKCS7",
-     "The encryption key has the right name but a different secret, or the value is corrupt."},
-    {"lease not found",
-     "The API server reuses one lease for a minute of Events, and etcd no longer "
-     "has it. Restart the API server."},
-    {"Too large resource version",
-     "The store of this resource has not reached that revision. Use a "
-     "resourceVersion only with the resource that it came from."},
+static const char *const storage_errors[KUBE_STORAGE_ERRORS] = {
+    [KUBE_STORAGE_NO_SPACE] =
+	"etcd is over its quota and rejects puts; even deleting a Pod starts with a put. Compact "
+	"with --physical, defrag, and disarm the alarm.",
+    [KUBE_STORAGE_NO_LEASE] = "The API server reuses one lease for a minute of Events, and etcd no "
+			      "longer has it. Restart the API server.",
+    [KUBE_STORAGE_FUTURE_VERSION] = "The store of this resource has not reached that revision. Use "
+				    "a resourceVersion only with the resource that it came from.",
+    [KUBE_STORAGE_NO_ENCRYPTION] =
+	"The value is encrypted, and the API server does not have its key.",
+    [KUBE_STORAGE_NO_PROVIDER] = "No configured encryption provider can read this value. Keep the "
+				 "old provider, or identity, until all objects are rewritten.",
+    [KUBE_STORAGE_NO_KEY] = "The value is encrypted with a key that the EncryptionConfiguration "
+			    "lacks. Add the old key again, after the new one.",
+    [KUBE_STORAGE_WRONG_SECRET] =
+	"The encryption key has the right name but a different secret, or the value is corrupt.",
 };
 
 /* The store that the API server's latest request for kubectl was waiting for, and what held it. */
@@ -70,31 +67,18 @@ static bool put_awaited_store(struct buf *out, const struct shell *s)
 	return true;
 }
 
-static bool put_storage_error(struct buf *out, const struct world *w, const char *message)
-{
-	const struct member *events = events_etcd_member(w);
-
-	if (events && alarms_have(&events->alarms, ALARM_NO_SPACE) &&
-	    strstr(message, error_text(ERR_NO_SPACE))) {
-		why_put_full_events_etcd(out);
-		return true;
-	}
-	for (size_t i = 0; i < sizeof storage_errors / sizeof *storage_errors; i++)
-		if (strstr(message, storage_errors[i].says)) {
-			buf_puts(out, storage_errors[i].means);
-			return true;
-		}
-	return false;
-}
-
 bool why_kubectl(struct buf *out, const struct shell *s, const struct error_cause *cause)
 {
 	const struct member *events = events_etcd_member(s->w);
 
 	if (put_awaited_store(out, s))
 		return true;
-	if (cause->kind == CAUSE_INTERRUPTED ||
-	    (cause->detail && put_storage_error(out, s->w, cause->detail)))
+	if (cause->storage == KUBE_STORAGE_NO_SPACE && events &&
+	    alarms_have(&events->alarms, ALARM_NO_SPACE))
+		why_put_full_events_etcd(out);
+	else if (cause->storage)
+		buf_puts(out, storage_errors[cause->storage]);
+	if (cause->storage || cause->kind == CAUSE_INTERRUPTED)
 		return false;
 	if (cause->kind == CAUSE_NO_API_SERVER && events && events->condition != MEMBER_UP)
 		buf_puts(out, "An API server does not start without E1. ");

@@ -3,47 +3,6 @@
 
 #include "commands/why/why.h"
 
-enum { CONNECTED_MS = 5000 }; /* so long a connection must last before it counts */
-
-/* The number of a member of the cluster; 0: it has none here. */
-static unsigned number_of(const struct world *w, uint64_t id)
-{
-	return world_member_with_id(w, id);
-}
-
-/* Why the member that was asked does not count another voter as connected; NULL: it does. */
-static const char *not_connected(const struct world *w, unsigned from, unsigned to)
-{
-	enum member_condition condition = world_member(w, to)->condition;
-	int64_t since = w->active_ms[from - 1][to - 1];
-
-	if (condition == MEMBER_UNSTARTED)
-		return "was added and never started";
-	if (condition == MEMBER_PAUSED)
-		return "is paused";
-	if (condition != MEMBER_UP)
-		return "is down";
-	if (w->cut[from][to] || w->cut[to][from])
-		return "is partitioned";
-	return since != NOT_CONNECTED && w->now_ms - since > CONNECTED_MS
-		   ? NULL
-		   : "has been connected for five seconds or less";
-}
-
-static void put_in_the_way(struct buf *out, const struct question *q)
-{
-	unsigned at = q->m->number;
-
-	for (size_t i = 0; i < q->m->membership.n; i++) {
-		const struct member_info *info = &q->m->membership.members[i];
-		unsigned m = number_of(q->w, info->id);
-		const char *why =
-		    m && m != at && !info->is_learner ? not_connected(q->w, at, m) : NULL;
-		if (why)
-			buf_printf(out, "S%u %s. ", m, why);
-	}
-}
-
 /* "S1, S3": the voters, or the learners. */
 static void put_members(struct buf *out, const struct question *q, bool learners)
 {
@@ -59,7 +18,7 @@ static void put_members(struct buf *out, const struct question *q, bool learners
 
 static void put_learner(struct buf *out, const struct question *q)
 {
-	unsigned leader = world_leader(q->w), m = number_of(q->w, q->c->req->member.id);
+	unsigned leader = world_leader(q->w), m = world_member_with_id(q->w, q->c->req->member.id);
 	uint64_t last = 0, has = 0;
 
 	if (!leader || !m)
@@ -85,12 +44,13 @@ static void put_url(struct buf *out, const struct question *q)
 
 	for (size_t i = 0; i < q->m->membership.n; i++) {
 		const struct member_info *info = &q->m->membership.members[i];
-		if (url && info->peer_url && strcmp(info->peer_url, url) == 0 &&
-		    number_of(q->w, info->id)) {
+		unsigned m = world_member_with_id(q->w, info->id);
+
+		if (m && url && info->peer_url && strcmp(info->peer_url, url) == 0) {
 			buf_printf(out,
 				   "S%u has the peer URL %s. To replace it, run `member remove "
 				   "S%u` first.",
-				   number_of(q->w, info->id), url, number_of(q->w, info->id));
+				   m, url, m);
 			return;
 		}
 	}
@@ -109,20 +69,32 @@ static void put_unknown(struct buf *out, const struct question *q)
 	buf_puts(out, "`member list` shows the current members.");
 }
 
+static const char *absence(const struct question *q, unsigned member)
+{
+	if (q->c->response->voters.recent >> member & 1)
+		return "has been connected for five seconds or less";
+	if (q->error == ERR_UNHEALTHY && world_member(q->w, member)->condition != MEMBER_UNSTARTED)
+		return "is not connected";
+	return "was added and never started";
+}
+
 static void put_voter_check(struct buf *out, const struct question *q)
 {
-	const struct response *r = q->c->response;
+	const struct voter_check *v = &q->c->response->voters;
 
 	if (q->error == ERR_UNHEALTHY)
 		buf_printf(out,
 			   "S%u counts the voters that have been connected for over five seconds: "
 			   "%zu connected, %zu needed. ",
-			   q->m->number, r->voters.present, r->voters.needed);
+			   q->m->number, v->present, v->needed);
 	else
 		buf_printf(out,
 			   "After the change, too few voters would have started: %zu started, %zu "
 			   "needed. ",
-			   r->voters.present, r->voters.needed);
+			   v->present, v->needed);
+	for (unsigned m = 1; m <= q->w->nmembers; m++)
+		if (v->missing >> m & 1)
+			buf_printf(out, "S%u %s. ", m, absence(q, m));
 }
 
 void why_member(struct buf *out, const struct question *q)
@@ -131,7 +103,6 @@ void why_member(struct buf *out, const struct question *q)
 	case ERR_UNHEALTHY:
 	case ERR_NOT_ENOUGH_STARTED:
 		put_voter_check(out, q);
-		put_in_the_way(out, q);
 		break;
 	case ERR_MEMBER_NOT_FOUND:
 		put_unknown(out, q);

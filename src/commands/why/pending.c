@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "commands/faults/faults.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
 
@@ -60,9 +61,10 @@ static unsigned end_line(struct buf *out, bool has_text)
 
 static bool put_own_exit(struct buf *out, const struct shell *s, const struct member *m)
 {
-	if (!m->failure || m->condition != MEMBER_DOWN ||
-	    bytes_find(buf_bytes(&s->explanation.subject),
-		       bytes_of(m->failure))) /* a failed start */
+	bool is_explained =
+	    m->refusal && s->explanation.is_error && s->last_error_row == &cmd_restart;
+
+	if (!m->failure || m->condition != MEMBER_DOWN || is_explained)
 		return false;
 	buf_printf(out, "S%u exited by itself: ", m->number);
 	text_safe(out, bytes_of(m->failure), false);

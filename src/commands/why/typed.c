@@ -32,34 +32,27 @@ static void put_flag(struct buf *out, const struct command_row *row, struct byte
 		buf_printf(out, "`help %s` lists the flags.", row->name);
 }
 
-/* A process that does not start from its disk.  text is the server's own message. */
-static void put_refusal(struct buf *out, const char *text)
-{
-	if (strstr(text, "crc mismatch"))
-		buf_puts(out, "A WAL record fails its checksum. etcd repairs only a torn last "
-			      "record, because any other record may have been acknowledged. If the "
-			      "other members are a healthy majority, replace this one with `member "
-			      "remove`, then `member add`.");
-	else if (strstr(text, "bootstrapped"))
-		buf_puts(out, "The data directory is empty, but the cluster knows that this member "
-			      "has run before. The member has lost entries that it acknowledged. "
-			      "Replace it with `member remove`, then `member add`. In the "
-			      "simulator, --initial-cluster-state=existing shows what happens if "
-			      "it rejoins under its old ID.");
-	else if (strstr(text, "removed all voters"))
-		buf_puts(out, "In its own log this member is a learner, so removing the other "
-			      "members would leave "
-			      "no voter. Use --force-new-cluster on a voting member.");
-	else if (strstr(text, "own log does not list"))
-		buf_puts(out, "This member stopped before it received the log entry that adds it. "
-			      "Use --force-new-cluster on a member that has the cluster's data.");
-	else if (strstr(text, "cluster info"))
-		buf_puts(out, "The data directory is empty, and no peer is reachable to supply the "
-			      "cluster's membership.");
-	else
-		buf_puts(out, "The process exited during its start. `why` followed by the error's "
-			      "text looks it up.");
-}
+static const char *const refusals[REFUSAL_COUNT] = {
+    [REFUSAL_NONE] =
+	"The process exited during its start. `why` followed by the error's text looks it up.",
+    [REFUSAL_CORRUPT_WAL] =
+	"A WAL record is corrupt. etcd repairs only a torn last record, because any other record "
+	"may have been acknowledged. If the other members are a healthy majority, replace this one "
+	"with `member remove`, then `member add`.",
+    [REFUSAL_BOOTSTRAPPED] =
+	"The data directory is empty, but the cluster knows that this member has run before. The "
+	"member has lost entries that it acknowledged. Replace it with `member remove`, then "
+	"`member add`. In the simulator, --initial-cluster-state=existing shows what happens if it "
+	"rejoins under its old ID.",
+    [REFUSAL_NO_PEER] =
+	"The data directory is empty, and no peer is reachable to supply the cluster's membership.",
+    [REFUSAL_UNKNOWN_TO_PEER] =
+	"The data directory is empty, and the peer that it asked does not list this member.",
+    [REFUSAL_LEARNER] = "In its own log this member is a learner, so removing the other members "
+			"would leave no voter. Use --force-new-cluster on a voting member.",
+    [REFUSAL_NOT_IN_OWN_LOG] = "This member stopped before it received the log entry that adds it. "
+			       "Use --force-new-cluster on a member that has the cluster's data.",
+};
 
 /* etcdctl's usage hides required flags behind "[options]", so an example follows. */
 static void put_usage(struct buf *out, const struct command_row *row)
@@ -94,9 +87,9 @@ void why_typed(struct buf *out, const struct command_error *e)
 	if (meanings[e->cause.kind]) {
 		buf_puts(out, meanings[e->cause.kind]);
 	} else if (e->cause.kind == CAUSE_UNKNOWN_FLAG) {
-		put_flag(out, e->row, bytes_of(e->cause.detail));
+		put_flag(out, e->row, bytes_of(e->cause.flag));
 	} else if (e->cause.kind == CAUSE_REFUSED_START) {
-		put_refusal(out, e->cause.detail);
+		buf_puts(out, refusals[e->cause.refusal]);
 	} else if (e->call) {
 		buf_puts(out, "The client reported this after its last request.");
 	} else {

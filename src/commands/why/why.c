@@ -160,28 +160,28 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	return true;
 }
 
-/* Only the error's text is known, not the members' state. */
-static void explain_on_real_cluster(const struct shell *s, struct bytes given, struct buf *out)
+/* The members' state is not known, so the cluster's own errors are looked up by their text. */
+static void explain_on_real_cluster(const struct shell *s, struct buf *out)
 {
-	struct bytes error = given.n ? given : buf_bytes(&s->last_error);
+	struct command_error e = shell_last_error(s);
 
-	if (!error.n)
+	if (!e.text.n)
 		buf_puts(out, "No command has failed so far.\n");
-	else if (bytes_is(error, "FAILURE"))
+	else if (e.cause.kind == CAUSE_COMPARE_FAILED)
 		buf_puts(out, "A comparison of the txn was false, so its failure branch ran.\n");
-	else if (bytes_is(error, "interrupted"))
+	else if (e.cause.kind == CAUSE_INTERRUPTED)
 		buf_puts(
 		    out,
 		    "The command was interrupted. A write that was sent may still take effect.\n");
-	else if (given.n || s->last_error_call || bytes_starts(error, BYTES("canceled")))
-		error_text_explain(error, out, "etcdscope ");
-	else if (s->last_error_row)
-		buf_printf(out, "%s\nUsage: %s\n", error.p, s->last_error_row->usage);
+	else if (e.call || e.cause.watcher)
+		error_text_explain(e.text, out, "etcdscope ");
+	else if (e.row)
+		buf_printf(out, "%s\nUsage: %s\n", e.text.p, e.row->usage);
 	else
 		buf_printf(out,
 			   "%s\nThis error is from etcdscope, not from the cluster: see "
 			   "etcdscope-connect(1).\n",
-			   error.p);
+			   e.text.p);
 }
 
 static void why_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -192,7 +192,10 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 
 	command_end(j);
 	if (endpoint_real(s->w)) {
-		explain_on_real_cluster(s, p->args.n ? p->args.v[0] : BYTES(""), out);
+		if (p->args.n)
+			error_text_explain(p->args.v[0], out, "etcdscope ");
+		else
+			explain_on_real_cluster(s, out);
 		return;
 	}
 	if (p->args.n) {

@@ -254,6 +254,8 @@ struct response {
 		const char *error_text;		/* of ERR_OTHER, as a client prints it */
 		struct voter_check {		/* of ERR_UNHEALTHY and ERR_NOT_ENOUGH_STARTED */
 			size_t present, needed; /* voters that are connected, or have started */
+			/* The others, and those of them that have connected too recently.  Bit i is S(i). */
+			uint16_t missing, recent;
 		} voters;
 		struct range_response range;
 		struct {

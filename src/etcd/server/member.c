@@ -140,6 +140,7 @@ void server_start(struct member *m, const struct raft_config *cfg, struct raft_l
 	m->condition = MEMBER_UP;
 	m->silent = m->given_up = false;
 	m->failure = NULL;
+	m->refusal = REFUSAL_NONE;
 	m->disk.empty = false;
 	m->since_ms = m->started_ms = m->corrupt_checked_ms = now_ms;
 	m->stats = (struct member_stats){.leader_changes = leader != 0};

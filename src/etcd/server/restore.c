@@ -128,16 +128,15 @@ static enum conf_change_type own_role(const struct member *m)
 	return conf_is_voter(conf, m->id) ? CONF_CHANGE_ADD_NODE : CONF_CHANGE_REMOVE_NODE;
 }
 
-const char *server_force_new_cluster_error(const struct member *m)
+enum start_refusal server_force_new_cluster_refusal(const struct member *m)
 {
 	switch (own_role(m)) {
 	case CONF_CHANGE_ADD_NODE:
-		return NULL;
+		return REFUSAL_NONE;
 	case CONF_CHANGE_ADD_LEARNER:
-		return "panic: removed all voters";
+		return REFUSAL_LEARNER;
 	default:
-		return "--force-new-cluster is not simulated for a member that its own log does "
-		       "not list";
+		return REFUSAL_NOT_IN_OWN_LOG;
 	}
 }
 

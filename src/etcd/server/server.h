@@ -23,6 +23,7 @@
 #include "etcd/server/clock.h"
 #include "etcd/server/compactor.h"
 #include "etcd/server/disk.h"
+#include "etcd/server/refusal.h"
 #include "etcd/server/cluster/identity.h"
 #include "etcd/server/cluster/membership.h"
 #include "etcd/server/stats.h"
@@ -325,7 +326,8 @@ struct member {
 	const struct lost_lease *lost_lease; /* the latest that it saw as leader; NULL: none */
 	const char *failure; /* why the process ends or ended by itself, or refuses to start, in
 				etcd's words; in the heap; NULL: it does not */
-	uint8_t kill_at, kill_how; /* enum kill_point, kill_how of sim.h: it dies just before it
+	enum start_refusal refusal; /* of its last start */
+	uint8_t kill_at, kill_how;  /* enum kill_point, kill_how of sim.h: it dies just before it
 				      would next do that */
 };
 
@@ -345,9 +347,9 @@ struct member *server_new_booted(unsigned number, uint64_t id, struct heap *h,
  * its log begins with the entries that add the members. */
 struct member *server_new_restored(unsigned number, uint64_t id, struct heap *h,
 				   const struct origin *origin, const struct store_image *image);
-/* Why --force-new-cluster would leave this member's cluster without a voter (a static string); NULL if
- * it would not. */
-const char *server_force_new_cluster_error(const struct member *m);
+/* Why --force-new-cluster would leave this member's cluster without a voter; REFUSAL_NONE if it
+ * would not. */
+enum start_refusal server_force_new_cluster_refusal(const struct member *m);
 /* --force-new-cluster: a member that is down throws away the entries that its log does not know to
  * be committed, and removes all others.  Returns how many entries it threw away. */
 uint64_t server_force_new_cluster(struct member *m);

@@ -88,15 +88,18 @@ const struct object *codec_decode(struct process *p, const struct resource *r, s
 	return o;
 }
 
-const char *codec_why_not(const struct process *p, const struct operation *op, struct bytes value)
+void codec_respond_unreadable(struct process *p, const struct operation *op, struct bytes value,
+			      const char *context)
 {
+	const struct resource *r = op->request->resource;
 	struct buf room = {0};
-	const char *error = transform_from_storage(p, op->request->resource, value, &room).error;
+	enum kube_storage_error error = transform_from_storage(p, r, value, &room).error;
+	const char *why = error ? transform_error_text(error)
+				: plane_text(p, "the stored value is no %s", r->kind);
 
 	buf_free(&room);
-	if (error)
-		return error;
-	return plane_text(p, "the stored value is no %s", op->request->resource->kind);
+	respond_storage_error(p, op, error, 500, "InternalError",
+			      plane_text(p, "Internal error occurred: %s%s", context, why));
 }
 
 const struct object *codec_written(struct process *p, const struct operation *op, int64_t revision)

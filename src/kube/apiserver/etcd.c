@@ -250,9 +250,7 @@ static bool take_current(struct process *p, struct operation *op,
 	op->confirmed = true;
 	if (!found->n || op->current)
 		return true;
-	respond_status(p, op, 500, "InternalError",
-		       plane_text(p, "Internal error occurred: %s",
-				  codec_why_not(p, op, row_value(found->kvs[0]))));
+	codec_respond_unreadable(p, op, row_value(found->kvs[0]), "");
 	return false;
 }
 

@@ -50,6 +50,9 @@ void respond_object(struct process *p, const struct operation *op, int code,
 		    const struct object *o);
 void respond_status(struct process *p, const struct operation *op, int code, const char *reason,
 		    const char *message);
+void respond_storage_error(struct process *p, const struct operation *op,
+			   enum kube_storage_error cause, int code, const char *reason,
+			   const char *message);
 void respond_not_found(struct process *p, const struct operation *op);
 void respond_conflict(struct process *p, const struct operation *op, const char *why);
 void respond_forbidden(struct process *p, const struct operation *op, const char *why);
@@ -62,9 +65,11 @@ const char *respond_subject(const struct process *p, const struct operation *op)
 /* transformer.c */
 struct plaintext {
 	struct bytes value;
-	const char *error; /* why the value cannot be read, or NULL */
-	bool stale;	   /* it was not written with the current key */
+	enum kube_storage_error error;
+	bool stale; /* it was not written with the current key */
 };
+/* The API server's words for a plaintext's error. */
+const char *transform_error_text(enum kube_storage_error error);
 /* Encrypts `value` in place if the server's configuration asks for it. */
 void transform_to_storage(struct process *p, const struct resource *r, struct buf *value);
 /* The result points into `value` or into `room`, which the caller frees. */
@@ -96,7 +101,9 @@ struct bytes codec_encode(struct process *p, const struct resource *r, const cJS
 /* NULL: the value is no object of the resource. */
 const struct object *codec_decode(struct process *p, const struct resource *r,
 				  struct stored stored);
-const char *codec_why_not(const struct process *p, const struct operation *op, struct bytes value);
+/* Responds that codec_decode rejects the value.  `context` precedes the reason. */
+void codec_respond_unreadable(struct process *p, const struct operation *op, struct bytes value,
+			      const char *context);
 /* What op->value is at that revision. */
 const struct object *codec_written(struct process *p, const struct operation *op, int64_t revision);
 /* Would putting op->value change nothing? */

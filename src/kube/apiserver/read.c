@@ -17,8 +17,8 @@ static void too_large(struct process *p, struct operation *op)
 	const struct cacher *c = cacher_of(p, op->kind);
 	int64_t read_at = op->response && !op->response->error ? op->response->header.revision : 0;
 
-	respond_status(
-	    p, op, 504, "Timeout",
+	respond_storage_error(
+	    p, op, KUBE_STORAGE_FUTURE_VERSION, 504, "Timeout",
 	    plane_text(p, "Timeout: Too large resource version: %" PRId64 ", current: %" PRId64,
 		       op->page && op->page->after ? op->page->revision : op->request->revision,
 		       c ? c->revision : read_at));
@@ -92,10 +92,9 @@ static void respond_unreadable(struct process *p, const struct operation *op)
 		struct stored s = stored_in(range->kvs[i]);
 		if (codec_decode(p, op->request->resource, s) && !memchr(s.key.p, 0, s.key.n))
 			continue;
-		respond_status(
-		    p, op, 500, "InternalError",
-		    plane_text(p, "Internal error occurred: unable to transform key \"%.*s\": %s",
-			       (int)s.key.n, s.key.p, codec_why_not(p, op, s.value)));
+		codec_respond_unreadable(
+		    p, op, s.value,
+		    plane_text(p, "unable to transform key \"%.*s\": ", (int)s.key.n, s.key.p));
 		return;
 	}
 }

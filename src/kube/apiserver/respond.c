@@ -20,11 +20,20 @@ void respond_object(struct process *p, const struct operation *op, int code, con
 		respond_not_found(p, op);
 }
 
+void respond_storage_error(struct process *p, const struct operation *op,
+			   enum kube_storage_error cause, int code, const char *reason,
+			   const char *message)
+{
+	struct kube_reply reply = {
+	    .code = code, .storage = cause, .reason = reason, .message = message};
+
+	respond(p, op, (struct answer){.reply = reply});
+}
+
 void respond_status(struct process *p, const struct operation *op, int code, const char *reason,
 		    const char *message)
 {
-	respond(p, op,
-		(struct answer){.reply = {.code = code, .reason = reason, .message = message}});
+	respond_storage_error(p, op, KUBE_STORAGE_OK, code, reason, message);
 }
 
 const char *respond_subject(const struct process *p, const struct operation *op)
@@ -64,6 +73,13 @@ void respond_not_ready(struct process *p, const struct operation *op)
 	respond_status(p, op, 429, "TooManyRequests", "storage is (re)initializing");
 }
 
+static enum kube_storage_error storage_error_of(enum error e)
+{
+	if (e == ERR_NO_SPACE)
+		return KUBE_STORAGE_NO_SPACE;
+	return e == ERR_LEASE_NOT_FOUND ? KUBE_STORAGE_NO_LEASE : KUBE_STORAGE_OK;
+}
+
 void respond_etcd_error(struct process *p, const struct operation *op)
 {
 	enum error e = op->response->error;
@@ -76,8 +92,8 @@ void respond_etcd_error(struct process *p, const struct operation *op)
 			       "Timeout: request did not complete within requested timeout - "
 			       "context deadline exceeded");
 	else if (op->kind == NAMESPACES && op->request->verb == KUBE_DELETE)
-		respond_status(p, op, 500, "InternalError",
-			       plane_text(p, "Internal error occurred: %s", error_text(e)));
+		respond_storage_error(p, op, storage_error_of(e), 500, "InternalError",
+				      plane_text(p, "Internal error occurred: %s", error_text(e)));
 	else
-		respond_status(p, op, 500, "", error_text(e));
+		respond_storage_error(p, op, storage_error_of(e), 500, "", error_text(e));
 }

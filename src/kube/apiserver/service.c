@@ -139,8 +139,8 @@ static void allocated(struct process *p, const struct exchange *x, const struct 
 	else if (a->reply.code == 409)
 		refuse_address(p, &op, op.address, "provided IP is already allocated");
 	else
-		respond_status(
-		    p, &op, 500, "InternalError",
+		respond_storage_error(
+		    p, &op, a->reply.storage, 500, "InternalError",
 		    plane_text(p, "Internal error occurred: failed to allocate a serviceIP: %s",
 			       a->reply.message));
 }

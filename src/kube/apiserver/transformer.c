@@ -28,7 +28,7 @@ static bool is_encrypted(struct bytes value)
 
 static struct plaintext try_keys(const encryption_keys *keys, struct bytes value, struct buf *room)
 {
-	const char *error = NULL;
+	enum kube_storage_error error = KUBE_STORAGE_OK;
 
 	for (size_t i = 0; i < keys->n; i++) {
 		const struct encryption_key *key = &keys->v[i];
@@ -41,11 +41,11 @@ static struct plaintext try_keys(const encryption_keys *keys, struct bytes value
 		if (aescbc_decrypt(room, key, value))
 			return (struct plaintext){.value = buf_bytes(room), .stale = i > 0};
 		if (aescbc_names_key(key, value))
-			error = "invalid PKCS7 data (empty or not padded)";
+			error = KUBE_STORAGE_WRONG_SECRET;
 		else if (!error && bytes_is(object_head(value).provider, key->provider))
-			error = "no matching key was found for the provided AES transformer";
+			error = KUBE_STORAGE_NO_KEY;
 	}
-	return (struct plaintext){.error = error ? error : "no matching prefix found"};
+	return (struct plaintext){.error = error ? error : KUBE_STORAGE_NO_PROVIDER};
 }
 
 struct plaintext transform_from_storage(const struct process *p, const struct resource *r,
@@ -57,7 +57,19 @@ struct plaintext transform_from_storage(const struct process *p, const struct re
 	if (keys.n)
 		result = try_keys(&keys, value, room);
 	else if (is_encrypted(value))
-		result.error = "identity transformer tried to read encrypted data";
+		result.error = KUBE_STORAGE_NO_ENCRYPTION;
 	vec_free(&keys);
 	return result;
+}
+
+const char *transform_error_text(enum kube_storage_error error)
+{
+	static const char *const texts[KUBE_STORAGE_ERRORS] = {
+	    [KUBE_STORAGE_NO_ENCRYPTION] = "identity transformer tried to read encrypted data",
+	    [KUBE_STORAGE_NO_PROVIDER] = "no matching prefix found",
+	    [KUBE_STORAGE_NO_KEY] = "no matching key was found for the provided AES transformer",
+	    [KUBE_STORAGE_WRONG_SECRET] = "invalid PKCS7 data (empty or not padded)",
+	};
+
+	return texts[error];
 }

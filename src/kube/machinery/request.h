@@ -7,6 +7,7 @@
 #define MACHINERY_REQUEST_H
 
 #include "base/heap.h"
+#include "kube/machinery/storage_error.h"
 #include "kube/object/resource.h"
 #include "kube/object/tree.h"
 
@@ -64,7 +65,8 @@ struct kube_item {
 
 /* A watch is answered once, as soon as there are changes; its client asks again from `revision`. */
 struct kube_reply {
-	int code;		       /* 200, 201, 404 ... */
+	int code; /* 200, 201, 404 ... */
+	enum kube_storage_error storage;
 	const char *reason, *message;  /* of a failure: "NotFound", `pods "x" not found`; else "" */
 	const cJSON *object;	       /* of a delete: its last state */
 	bool gone;		       /* the request has removed the key */

@@ -145,6 +145,7 @@ static void remember_error(struct live *lv, struct bytes text)
 	buf_put_bytes(&shell->last_error, text);
 	shell->last_error_call = 0;
 	shell->last_error_row = NULL;
+	shell->last_error_cause = (struct error_cause){0};
 }
 
 /* The bridge's shell has the last error.  `why` sends nothing. */

@@ -3,7 +3,8 @@
 #ifndef SHELL_ACCOUNT_ERROR_CAUSE_H
 #define SHELL_ACCOUNT_ERROR_CAUSE_H
 
-#include "base/buf.h"
+#include "etcd/server/refusal.h"
+#include "kube/machinery/storage_error.h"
 #include "sim/cluster/trace/cause.h"
 
 enum cause_kind {
@@ -16,6 +17,7 @@ enum cause_kind {
 	CAUSE_NO_FILE,
 	CAUSE_COUNT_FORMAT, /* get --count-only without -w fields */
 	CAUSE_TXN_UNFINISHED,
+	CAUSE_COMPARE_FAILED, /* a txn's FAILURE, which is no error */
 	CAUSE_LOCK_KEY_DELETED,
 	CAUSE_WAIT_COMPACTED, /* the watch by which `lock` or `elect` waits */
 	CAUSE_REFUSED_START,
@@ -37,10 +39,11 @@ enum cause_kind {
 
 struct error_cause {
 	enum cause_kind kind;
-	/* In the world's heap: the unknown flag's name, or the server's own message. */
-	const char *detail;
-	int64_t session_lease;	  /* that `lock` or `elect` has lost; 0: none */
-	uint32_t watcher;	  /* that was canceled */
+	enum start_refusal refusal;
+	const char *flag;      /* the unknown one's name, in the world's heap */
+	int64_t session_lease; /* that `lock` or `elect` has lost; 0: none */
+	uint32_t watcher;      /* that was canceled */
+	enum kube_storage_error storage;
 	struct obstacle obstacle; /* of the watcher that an interrupted command waited for */
 };
 

@@ -8,9 +8,10 @@ static const struct fault_kind disk = {.word = "disk"}, refused = {.word = "refu
 /* ---- a start ---- */
 
 /* The process looks, says why, and ends. */
-static bool refuse(struct world *w, struct member *m, const char *why)
+static bool refuse(struct world *w, struct member *m, enum start_refusal cause, const char *why)
 {
 	m->failure = why;
+	m->refusal = cause;
 	m->touched++;
 	observe_fault_text(w, &refused, m->number, why);
 	return false;
@@ -36,16 +37,21 @@ bool disk_lets_start(struct world *w, struct member *m)
 		break;
 	}
 	observe_log(w, m, "%s", why);
-	return refuse(w, m, why);
+	return refuse(w, m, REFUSAL_CORRUPT_WAL, why);
 }
 
 bool disk_lets_force_new_cluster(struct world *w, struct member *m)
 {
 	if (!disk_lets_start(w, m))
 		return false;
-	const char *error = server_force_new_cluster_error(m);
+	enum start_refusal cause = server_force_new_cluster_refusal(m);
 
-	return !error || refuse(w, m, error);
+	if (cause == REFUSAL_LEARNER)
+		return refuse(w, m, cause, "panic: removed all voters");
+	return !cause ||
+	       refuse(w, m, cause,
+		      "--force-new-cluster is not simulated for a member that its own log "
+		      "does not list");
 }
 
 /* The first that answers what it asks about the cluster; NULL: nobody does. */
@@ -83,11 +89,12 @@ static bool joins_existing(struct world *w, struct member *m, const struct membe
 {
 	if (!peer)
 		return refuse(
-		    w, m,
+		    w, m, REFUSAL_NO_PEER,
 		    "cannot fetch cluster info from peer urls: could not retrieve cluster "
 		    "information from the given URLs");
 	if (!membership_find(&peer->membership, m->id))
-		return refuse(w, m, "error validating peerURLs: member count is unequal");
+		return refuse(w, m, REFUSAL_UNKNOWN_TO_PEER,
+			      "error validating peerURLs: member count is unequal");
 	return true;
 }
 
@@ -97,7 +104,7 @@ bool disk_lets_join(struct world *w, struct member *m, bool existing)
 	const struct member *peer = heard(w, m);
 
 	if (!existing && is_bootstrapped(w, m, peer))
-		return refuse(w, m, already_bootstrapped(w, m));
+		return refuse(w, m, REFUSAL_BOOTSTRAPPED, already_bootstrapped(w, m));
 	/* An added member was told that its cluster exists. */
 	if (existing || !roster_is_first(w, m->number))
 		return joins_existing(w, m, peer);

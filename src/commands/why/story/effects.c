@@ -155,11 +155,10 @@ static bool is_fault(const struct trace_record *r, const char *word)
 /* What follows the fault's word in the trace, with a leading space. */
 static void put_fault_details(struct buf *out, const struct trace_record *r)
 {
-	struct buf line = {0};
-
-	trace_print(&line, r);
-	buf_puts(out, strstr(line.p, r->fault.kind->word) + strlen(r->fault.kind->word));
-	buf_free(&line);
+	if (r->fault.kind->print)
+		r->fault.kind->print(out, r);
+	else if (r->fault.text)
+		buf_printf(out, " %s", r->fault.text);
 }
 
 static void tell_member_fault(struct buf *out, const struct effect *faults)

@@ -66,15 +66,31 @@ bool server_connected_since(const struct member *m, const struct server_env *env
 	return p && env->active_since[p - env->peers] < ms;
 }
 
-static size_t connected_voters(const struct member *m, const struct server_env *env, int64_t ms)
+static uint16_t bit_of(const struct server_env *env, uint64_t id)
 {
-	size_t n = 0;
+	const struct peer *p = peer_of(env, id);
 
+	return p ? (uint16_t)(2U << (p - env->peers)) : 0;
+}
+
+static bool enough_connected(const struct member *m, const struct server_env *env, size_t needed,
+			     struct voter_check *check)
+{
+	*check = (struct voter_check){.needed = needed};
 	for (size_t i = 0; i < m->membership.n; i++) {
 		const struct member_info *peer = &m->membership.members[i];
-		n += !peer->is_learner && server_connected_since(m, env, peer->id, ms);
+
+		if (peer->is_learner)
+			continue;
+		if (server_connected_since(m, env, peer->id, env->now_ms - HEALTHY_MS)) {
+			check->present++;
+			continue;
+		}
+		check->missing |= bit_of(env, peer->id);
+		if (server_connected_since(m, env, peer->id, NOT_CONNECTED))
+			check->recent |= bit_of(env, peer->id);
 	}
-	return n;
+	return check->present >= needed;
 }
 
 bool server_connected_to_quorum_since(const struct member *m, const struct server_env *env,
@@ -89,27 +105,26 @@ bool server_connected_to_quorum_since(const struct member *m, const struct serve
 
 /* ---- before raft ---- */
 
-static bool suffices(struct voter_check *check, size_t present, size_t needed)
-{
-	*check = (struct voter_check){present, needed};
-	return present >= needed;
-}
-
 /* Voters, and how many of them have started, without one and with so many more. */
 static bool enough_started(const struct member *m, const struct server_env *env, uint64_t without,
 			   size_t members, size_t started, struct voter_check *check)
 {
+	uint16_t missing = 0;
+
 	for (size_t i = 0; i < m->membership.n; i++) {
 		struct member_info info = as_listed(env, &m->membership.members[i]);
 		if (info.is_learner || info.id == without)
 			continue;
 		members++;
 		started += *info.name != 0;
+		missing |= *info.name ? 0 : bit_of(env, info.id);
 	}
 	/* Adding a second member to a cluster of one must be possible. */
 	if (!without && started == 1 && members == 2)
 		return true;
-	return suffices(check, started, members / 2 + 1);
+	*check =
+	    (struct voter_check){.present = started, .needed = members / 2 + 1, .missing = missing};
+	return started >= check->needed;
 }
 
 static size_t voters(const struct member *m)
@@ -129,16 +144,13 @@ static enum error may_add(const struct member *m, const struct server_env *env, 
 	size_t needed = voters(m), new_majority = (needed + 1) / 2 + 1;
 	if (etcd_has(m->etcd_version, ETCD_ADD_NEEDS_ONLY_QUORUM) && new_majority < needed)
 		needed = new_majority;
-	return suffices(check, connected_voters(m, env, env->now_ms - HEALTHY_MS), needed)
-		   ? ERR_NONE
-		   : ERR_UNHEALTHY;
+	return enough_connected(m, env, needed, check) ? ERR_NONE : ERR_UNHEALTHY;
 }
 
 static enum error may_remove(const struct member *m, const struct server_env *env, uint64_t id,
 			     struct voter_check *check)
 {
 	const struct member_info *info = membership_find(&m->membership, id);
-	size_t active;
 
 	if (info && info->is_learner)
 		return ERR_NONE;
@@ -147,8 +159,7 @@ static enum error may_remove(const struct member *m, const struct server_env *en
 	/* Removing a member that is not connected cannot cost the quorum. */
 	if (!server_connected_since(m, env, id, NOT_CONNECTED))
 		return ERR_NONE;
-	active = connected_voters(m, env, env->now_ms - HEALTHY_MS);
-	return suffices(check, active, 2 + (voters(m) - 1) / 2) ? ERR_NONE : ERR_UNHEALTHY;
+	return enough_connected(m, env, 2 + (voters(m) - 1) / 2, check) ? ERR_NONE : ERR_UNHEALTHY;
 }
 
 /* A learner must have nine tenths of the leader's log.  Whether there is such a learner is asked

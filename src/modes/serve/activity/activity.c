@@ -72,6 +72,7 @@ void activity_add(struct activity *a, enum activity_kind kind, struct activity_s
 		buf_putc(a->printed, '\n');
 	}
 	if (kind == ACTIVITY_FAILURE) {
+		a->reason = NULL;
 		buf_clear(&a->failure);
 		buf_put_bytes(&a->failure, buf_bytes(&line.text));
 	}

@@ -49,6 +49,8 @@ struct activity {
 	uint64_t total; /* lines ever kept */
 	struct ended_watcher ended[ACTIVITY_ENDED_WATCHERS];
 	struct buf failure; /* the latest one, unless the simulator's `why` knows a later one */
+	const char
+	    *reason; /* its static text, if the line also quotes a client's keys; else NULL */
 };
 
 void activity_free(struct activity *a);

@@ -44,16 +44,17 @@ static const struct {
 
 void activity_explain(const struct activity *a, struct buf *out)
 {
+	const char *reason = a->reason ? a->reason : buf_str(&a->failure);
 	struct buf known = {0};
 
 	buf_printf(out, "%s\n", buf_str(&a->failure));
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
-		if (strstr(buf_str(&a->failure), causes[i].text)) {
+		if (strstr(reason, causes[i].text)) {
 			buf_printf(out, "%s\n", causes[i].explanation);
 			return;
 		}
 	}
-	if (error_text_explain(buf_bytes(&a->failure), &known, ""))
+	if (error_text_explain(bytes_of(reason), &known, ""))
 		buf_put_bytes(out, buf_bytes(&known));
 	buf_free(&known);
 }

@@ -83,12 +83,15 @@ void narrate_response(const struct exchange *x, const struct answer *a)
 
 void narrate_abandoned(const struct exchange *x)
 {
-	if (x->stream->code == RPC_CANCELED)
-		activity_add(&x->sv->activity, ACTIVITY_FAILURE,
-			     (struct activity_subject){.client = x->from.name},
-			     "r%" PRIu64 " %s at S%u: %s ended without a response", x->call,
-			     x->from.name, x->from.member,
-			     x->brief.n ? x->brief.p : rpc_method_name(x->stream->method));
+	static const char reason[] = "ended without a response";
+
+	if (x->stream->code != RPC_CANCELED)
+		return;
+	activity_add(&x->sv->activity, ACTIVITY_FAILURE,
+		     (struct activity_subject){.client = x->from.name},
+		     "r%" PRIu64 " %s at S%u: %s %s", x->call, x->from.name, x->from.member,
+		     x->brief.n ? x->brief.p : rpc_method_name(x->stream->method), reason);
+	x->sv->activity.reason = reason;
 }
 
 /* ---- watchers ---- */

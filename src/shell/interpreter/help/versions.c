@@ -21,7 +21,7 @@ void command_fail_flags(struct shell *s, struct job *j, const struct parsed *p)
 		struct bytes name = {word.p + 2, (equals ? (size_t)(equals - word.p) : word.n) - 2};
 
 		j->cause = (struct error_cause){.kind = CAUSE_UNKNOWN_FLAG,
-						.detail = command_keep(s, name).p};
+						.flag = command_keep(s, name).p};
 	} else if (p->error.flag && p->error.flag->type == FLAG_INT64 && p->error.value.p) {
 		j->cause.kind = CAUSE_BAD_NUMBER;
 	}
