@@ -72,6 +72,7 @@ const struct command_row cmd_interrupt = {
     .summary = "Sends Ctrl-C (SIGINT) to a background command",
     .description = "`jobs` lists the background commands with their names.",
     .example = "interrupt r1",
+    .offers = {{OFFER_RENEWED_LEASE, "r#", "end its client with Ctrl-C"}},
     .arguments = "@job",
     .run = interrupt_run,
 };

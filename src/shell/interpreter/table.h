@@ -111,14 +111,15 @@ enum offer_state {
 	OFFER_EXISTING_KEY = 1 << 11,
 	OFFER_READABLE_REVISION = 1 << 12, /* of an entry */
 	OFFER_NEW_REVISION = 1 << 13,	   /* the same, after the last compaction */
-	OFFER_NO_LEADER = 1 << 14	   /* but a quorum could elect one */
+	OFFER_NO_LEADER = 1 << 14,	   /* but a quorum could elect one */
+	OFFER_RENEWED_LEASE = 1 << 15	   /* by a background command */
 };
 
 /* A line of the selection's menu. */
 struct command_offer {
 	enum offer_state state; /* in which it is offered; 0: never */
-	/* @ is the thing's name or key, and # its revision or the seconds that it has left.  After a final
-	 * space the user types a word. */
+	/* @ is the thing's name or key, and # its revision, its seconds left or its renewing job.  After
+	 * a final space the user types a word. */
 	const char *arguments;
 	const char *hint;
 };

@@ -82,8 +82,17 @@ struct moments {
 void moments_read(struct moments *m, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts);
 struct scene;
+
+struct record_span {
+	uint64_t first, end;
+};
+/* The trace records of the step that the timeline is about: the current one, or the newest that changed
+ * the user's selection.  `end` is 0 if the trace does not reach back to that. */
+struct record_span timeline_span(const struct scene *s);
 /* Reads at most so many of the scene's newest records.  Free the result with moments_free. */
 void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals);
+/* Drops the moments from that record on. */
+void moments_end_at(struct moments *m, uint64_t record);
 void moments_free(struct moments *m);
 
 #endif

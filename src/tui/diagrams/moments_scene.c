@@ -75,6 +75,31 @@ static uint16_t walls_now(const struct world *w)
 	return (uint16_t)walls;
 }
 
+struct record_span timeline_span(const struct scene *s)
+{
+	if (!s->selection.kind || s->selection.kind == SELECT_MEMBER)
+		return (struct record_span){s->mark.ntrace, UINT64_MAX};
+	size_t step = s->ninputs ? player_step_of_input(s->p, s->inputs[0]) : 0;
+
+	if (!step || step < player_first_traced(s->p))
+		return (struct record_span){0};
+	return (struct record_span){
+	    player_step_record(s->p, step),
+	    step < player_step_number(s->p) ? player_step_record(s->p, step + 1) : UINT64_MAX};
+}
+
+/* What arrived later is then still in flight. */
+void moments_end_at(struct moments *m, uint64_t record)
+{
+	while (m->list.n && m->list.v[m->list.n - 1].record >= record)
+		m->list.n--;
+	for (struct moment *kept = m->list.v; kept != m->list.v + m->list.n; kept++)
+		if (kept->kind == MOMENT_MESSAGE && kept->other >= m->list.n) {
+			kept->other = NO_MOMENT;
+			kept->lost = false;
+		}
+}
+
 void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals)
 {
 	const struct trace *t = player_trace(s->p);

@@ -441,10 +441,13 @@ bool sequence_is_whole_or_absent(const struct scene *s)
  * Returns the rows that the step takes. */
 static int place_step(struct sequence *q, const struct scene *s, size_t earlier, int rows)
 {
-	struct placer p = {.q = q, .step_record = s->mark.ntrace};
+	struct record_span span = timeline_span(s);
+	struct placer p = {.q = q, .step_record = span.first};
 	size_t current;
 
-	moments_of_scene(&q->m, s, MOMENTS_LOOK_BACK, !s->renews);
+	moments_of_scene(&q->m, s, span.end ? MOMENTS_LOOK_BACK : 0, !s->renews);
+	moments_end_at(&q->m, span.end);
+	q->step_record = span.first;
 	q->is_all_minor = true;
 	for (current = q->m.list.n; current && q->m.list.v[current - 1].record >= p.step_record;
 	     current--) {
@@ -467,14 +470,17 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 
 int sequence_rows_needed(const struct scene *s, int columns)
 {
+	struct record_span span = timeline_span(s);
 	struct sequence q;
 
+	if (!span.end || player_trace(s->p)->end - span.first > MOMENTS_LOOK_BACK)
+		return -1;
 	begin(&q, s, columns);
 	int rows = place_step(&q, s, EARLIER_MOMENTS, 0);
-	bool lacks_start = q.first && q.m.list.v[q.first - 1].record >= s->mark.ntrace;
+	bool lacks_start = q.first && q.m.list.v[q.first - 1].record >= span.first;
 
 	sequence_free(&q);
-	return lacks_start || s->touch.partial ? -1 : rows;
+	return lacks_start ? -1 : rows;
 }
 
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows)

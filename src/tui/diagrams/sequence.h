@@ -39,7 +39,8 @@ struct sequence_row {
 
 struct sequence {
 	struct moments m;
-	size_t first; /* earlier moments are not placed */
+	uint64_t step_record; /* where the step that it is about begins */
+	size_t first;	      /* earlier moments are not placed */
 	unsigned members;
 	int columns, left, pitch; /* left: the column of the clients' line */
 	VEC(struct sequence_item) items;
@@ -56,7 +57,7 @@ bool sequence_fits(unsigned members, int columns);
 bool sequence_is_whole_or_absent(const struct scene *s);
 /* The rows of the whole step, without the members' names; -1 if the step is too long to be read. */
 int sequence_rows_needed(const struct scene *s, int columns);
-/* The diagram of the current step in `rows` rows, not counting the members' names.  Spare rows show
+/* The diagram of that step (timeline_span) in `rows` rows, not counting the members' names.  Spare rows show
  * earlier steps.  Free it with sequence_free. */
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows);
 /* The diagram of all that the trace holds, with a heading for each step. */

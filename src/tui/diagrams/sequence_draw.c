@@ -140,11 +140,9 @@ static bool is_dim(const struct drawing *d, const struct moment *m)
 	const struct moment *last =
 	    m->kind == MOMENT_MESSAGE && m->other != NO_MOMENT ? moment_at(d, m->other) : m;
 
-	if (chosen)
+	if (chosen && (m->last_entry || !d->dims))
 		return chosen < m->first_entry || chosen > m->last_entry;
-	if (d->dims && d->s->selection.kind > SELECT_MEMBER)
-		return true;
-	return d->dims && last->record < d->s->mark.ntrace;
+	return d->dims && last->record < d->q->step_record;
 }
 
 static enum style word_style(const struct drawing *d, const struct moment *m)

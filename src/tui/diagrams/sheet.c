@@ -201,6 +201,13 @@ static void draw_older(const struct log_columns *h, struct canvas *c, int y, con
 	}
 }
 
+static bool is_new_entry(const struct scene *s, const struct entry *e)
+{
+	const struct made *made = recent_entry(player_recent(s->p), e->index);
+
+	return made && scene_is_new(s, made->at);
+}
+
 static void draw_entry(const struct scene *s, struct canvas *c, struct rect cell,
 		       const struct member *m, const struct entry *e)
 {
@@ -213,6 +220,11 @@ static void draw_entry(const struct scene *s, struct canvas *c, struct rect cell
 	sheet_put_cell(c, cell, done, buf_str(&text), done ? term_style(e->term) : pending);
 	if (selection_equals(s->selection, entry))
 		canvas_restyle_attr(c, cell, ATTR_REVERSE);
+	else if (s->is_free_play && !s->selection.kind && done && is_new_entry(s, e)) {
+		canvas_restyle(c, (struct rect){cell.x, cell.y, 1, 1}, STYLE_ACCENT, 0);
+		canvas_restyle(c, (struct rect){cell.x + cell.w - 1, cell.y, 1, 1}, STYLE_ACCENT,
+			       0);
+	}
 	select_on_click(s, cell, entry);
 	buf_free(&text);
 }

@@ -338,20 +338,6 @@ unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up)
 	return world_quorum(w);
 }
 
-uint64_t next_ended_lease(const struct scene *s, uint64_t i)
-{
-	const struct trace *t = player_trace(s->p);
-	uint64_t first = s->mark.ntrace > t->first ? s->mark.ntrace : t->first;
-
-	for (i = i > first ? i : first; i < t->end; i++) {
-		const struct trace_record *r = trace_get(t, i);
-		if (r->kind == TRACE_LEASE && r->lease.news == LEASE_REVOKED &&
-		    scene_is_new(s, r->event))
-			return i;
-	}
-	return 0;
-}
-
 struct rect draw_page_frame(const struct scene *s, struct canvas *c, const char *title,
 			    const char *right)
 {

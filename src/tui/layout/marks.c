@@ -7,6 +7,11 @@
 
 static bool has_selected_row(const struct scene *s, const struct watch_client *k)
 {
+	const struct made *made =
+	    recent_entry(player_recent(s->p), (uint64_t)scene_selected(s, SELECT_ENTRY));
+
+	if (made && made->after > made->before)
+		return delivery_of_revision(s->p, k, &s->touch, made->after) > DELIVERY_TOO_EARLY;
 	for (size_t i = 0; i < s->touch.nrows; i++) {
 		enum delivery_state state = delivery_of(s->p, k, s->touch.rows[i].row);
 

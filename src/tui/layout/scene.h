@@ -49,9 +49,6 @@ static inline bool scene_is_new(const struct scene *s, uint64_t event)
 	return event > s->mark.events;
 }
 
-/* Number of the trace record, from i on, by which a lease has ended in this step; 0: there is none. */
-uint64_t next_ended_lease(const struct scene *s, uint64_t i);
-
 /* A title in a rule: "─ 2 MEMBERS  quorum 2 of 3 ───── right ──".  Returns the column after
  * its left text.  `right` is left out if it does not fit. */
 int draw_title(const struct scene *s, struct canvas *c, const struct pane *p, int x, int w,

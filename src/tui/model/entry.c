@@ -89,3 +89,14 @@ bool entry_is_committed(const struct world *w, const struct entry *e)
 			return true;
 	return false;
 }
+
+const struct made *entry_made_by(struct player *p, uint64_t index, uint64_t event)
+{
+	const struct made *made = recent_entry(player_recent(p), index);
+	const struct world *w = player_world(p);
+	uint64_t last = 0;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		last = w->members[i]->applied > last ? w->members[i]->applied : last;
+	return made && made->at <= event && index <= last ? made : NULL;
+}

@@ -2,7 +2,7 @@
 #ifndef TUI_MODEL_ENTRY_H
 #define TUI_MODEL_ENTRY_H
 
-#include "sim/cluster/world.h"
+#include "session/script/player/view.h"
 
 /* The committed entry at that index, else the one of the highest term; NULL if no log has one. */
 const struct entry *entry_at(const struct world *w, uint64_t index);
@@ -22,5 +22,8 @@ const char *entry_kind(const struct entry *e);
 /* The members that have this very entry on disk. */
 unsigned entry_disks(const struct world *w, const struct entry *e);
 bool entry_is_committed(const struct world *w, const struct entry *e);
+/* What an entry made of the store, if it had been applied by that event; else NULL.  A restore from a
+ * backup uses indexes and revisions again, so an older reference to them needs this check. */
+const struct made *entry_made_by(struct player *p, uint64_t index, uint64_t event);
 
 #endif

@@ -70,11 +70,10 @@ static void collect_changes(struct lease_life *life, const struct lease_change *
 	}
 }
 
-static void find_deleted_keys(struct lease_life *life, const struct recent *recent,
-			      const struct mvcc *store)
+static void find_deleted_keys(struct lease_life *life, struct player *p, const struct mvcc *store)
 {
 	const struct lease_change *revoke = lease_life_find(life, LEASE_CHANGE_REVOKE);
-	const struct made *made = revoke ? recent_entry(recent, revoke->entry) : NULL;
+	const struct made *made = revoke ? entry_made_by(p, revoke->entry, revoke->event) : NULL;
 
 	life->deleted_nothing = made && made->after == made->before;
 	if (!made || life->deleted_nothing)
@@ -87,18 +86,6 @@ static void find_deleted_keys(struct lease_life *life, const struct recent *rece
 		life->keys[i] = row_key(mvcc_row(store, first + i));
 }
 
-/* A restore from a backup begins a new log, in which the grant's index names another entry. */
-static bool is_of_former_log(const struct lease_life *life)
-{
-	const struct entry *e = entry_at(life->w, life->grant->entry);
-	const struct request *q = entry_request(e);
-
-	if (!e)
-		return life->grant->entry >
-		       server_last_index(world_member(life->w, world_counters_member(life->w)));
-	return !q || q->kind != REQ_LEASE_GRANT || q->grant.id != life->id;
-}
-
 void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 {
 	const struct world *w = player_world(p);
@@ -107,10 +94,10 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 
 	*life = (struct lease_life){.w = w, .id = id, .lease = lease, .left_ms = LEASE_UNCOUNTED};
 	collect_changes(life, player_shell(p)->account.leases.newest);
-	if (life->grant && is_of_former_log(life))
+	if (life->grant && !entry_made_by(p, life->grant->entry, life->grant->event))
 		life->grant = NULL;
 	if (!lease) {
-		find_deleted_keys(life, player_recent(p), &m->store);
+		find_deleted_keys(life, p, &m->store);
 		return;
 	}
 	life->stream = lease_stream_of(w, id);
@@ -120,6 +107,18 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 		life->keys[i] = lease->keys.v[i];
 	if (world_leader(w) && lease->expiry_ms != LEASE_NEVER)
 		life->left_ms = lease_left_ms(lease, server_clock_ms(m, w->now_ms));
+}
+
+bool lease_life_has_had_keys(const struct lease_life *life)
+{
+	enum { ROWS_READ = 4096 };
+	const struct mvcc *store = &world_member(life->w, world_counters_member(life->w))->store;
+	uint64_t count = mvcc_row_count(store);
+	bool found = life->nkeys || life->deleted_at;
+
+	for (uint64_t i = count; i > 0 && count - i < ROWS_READ && !found; i--)
+		found = row_lease(mvcc_row(store, i - 1)) == life->id;
+	return found;
 }
 
 /* Rounds down, as `lease timetolive` does. */

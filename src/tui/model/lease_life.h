@@ -33,6 +33,8 @@ const struct lease_stream *lease_stream_of(const struct world *w, int64_t id);
 int64_t lease_next_to_expire(const struct world *w);
 
 void lease_life_read(struct lease_life *life, struct player *p, int64_t id);
+/* Also if a later put or a delete has detached them, as far as the store's newest rows tell. */
+bool lease_life_has_had_keys(const struct lease_life *life);
 /* The newest change of that kind; NULL if none is known. */
 const struct lease_change *lease_life_find(const struct lease_life *life,
 					   enum lease_change_kind kind);

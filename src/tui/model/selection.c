@@ -147,6 +147,14 @@ static uint64_t entry_of(const struct gatherer *g, int64_t revision)
 	return recent_entry_of_revision(player_recent(g->p), revision);
 }
 
+/* The event is from before a restore, and another write has taken its revision. */
+static bool is_of_former_log(struct player *p, const struct got_event *e)
+{
+	uint64_t index = recent_entry_of_revision(player_recent(p), e->e.row->main);
+
+	return index && !entry_made_by(p, index, e->at);
+}
+
 static bool has_room(const struct gatherer *g)
 {
 	return g->t->nrows < TOUCH_ROWS_MAX;
@@ -221,8 +229,9 @@ static void touch_lease(const struct gatherer *g, int64_t id)
 			add_row(g, row);
 	}
 	for (size_t i = 0; i < life.nchanges; i++)
-		if (life.changes[i]->kind == LEASE_CHANGE_CHECKPOINT ||
-		    (life.changes[i]->kind == LEASE_CHANGE_REVOKE && !life.lease))
+		if ((life.changes[i]->kind == LEASE_CHANGE_CHECKPOINT ||
+		     life.changes[i]->kind == LEASE_CHANGE_REVOKE) &&
+		    entry_made_by(g->p, life.changes[i]->entry, life.changes[i]->event))
 			add_entry(g->t, life.changes[i]->entry);
 	if (life.grant)
 		add_entry(g->t, life.grant->entry);
@@ -246,7 +255,8 @@ static void touch_watcher(const struct gatherer *g, const struct watch_client *k
 			add_row(g, row);
 	}
 	for (const struct got_event *e = past.last; e && !k->endpoint; e = e->before)
-		add_entry(g->t, entry_of(g, e->e.row->main)); /* its row may be compacted */
+		if (!is_of_former_log(g->p, e)) /* its row may be compacted */
+			add_entry(g->t, entry_of(g, e->e.row->main));
 }
 
 void selection_touch(struct touch *t, struct selection chosen, struct player *p,
@@ -362,9 +372,29 @@ enum delivery_state delivery_of(struct player *p, const struct watch_client *k,
 	if (!watch_wants(k, row_key(row), row_is_tombstone(row)))
 		return DELIVERY_UNWANTED;
 	for (const struct got_event *e = past.last; e; e = e->before, kept++)
-		if (e->e.row->main == row->main && bytes_eq(row_key(e->e.row), row_key(row)))
+		if (e->e.row->main == row->main && bytes_eq(row_key(e->e.row), row_key(row)) &&
+		    (k->endpoint || !is_of_former_log(p, e)))
 			return e->replayed ? DELIVERY_REPLAYED : DELIVERY_DONE;
 	if (!past.from || row->main < past.from)
 		return DELIVERY_TOO_EARLY;
 	return kept < past.nevents && row->main <= k->seen ? DELIVERY_FORGOTTEN : DELIVERY_MISSING;
+}
+
+enum delivery_state delivery_of_revision(struct player *p, const struct watch_client *k,
+					 const struct touch *t, int64_t revision)
+{
+	const struct got_event *e = recent_watcher(player_recent(p), k->number).last;
+	enum delivery_state state = DELIVERY_UNWANTED;
+
+	for (size_t i = 0; i < t->nrows; i++) {
+		enum delivery_state own = t->rows[i].row->main == revision
+					      ? delivery_of(p, k, t->rows[i].row)
+					      : DELIVERY_UNWANTED;
+
+		state = own > state ? own : state;
+	}
+	for (; e && !k->endpoint && !t->nrows; e = e->before)
+		if (e->e.row->main == revision && !is_of_former_log(p, e))
+			return e->replayed ? DELIVERY_REPLAYED : DELIVERY_DONE;
+	return state;
 }

@@ -77,5 +77,9 @@ static inline bool delivery_is_done(enum delivery_state state)
 /* Whether the watcher has received the event of a row. */
 enum delivery_state delivery_of(struct player *p, const struct watch_client *k,
 				const struct row *row);
+/* The same for the selection's row of that revision that has come furthest.  If a compaction has removed
+ * its rows, only a received event is known. */
+enum delivery_state delivery_of_revision(struct player *p, const struct watch_client *k,
+					 const struct touch *t, int64_t revision);
 
 #endif

@@ -4,6 +4,7 @@
 #include "commands/simulator/rows.h"
 #include "session/script/player/outputs.h"
 #include "session/script/rows.h"
+#include "tui/layout/marks.h"
 #include "tui/layout/pane.h"
 #include "tui/model/watch_status.h"
 #include "tui/panes/condense.h"
@@ -305,13 +306,17 @@ static void put_watch_request(struct buf *out, const struct scene *s)
 /* "step 7, at 0 s" or "steps 4, 5, 11" */
 static void put_steps_of_selection(struct buf *out, const struct scene *s)
 {
+	const struct made *made =
+	    recent_entry(player_recent(s->p), (uint64_t)scene_selected(s, SELECT_ENTRY));
 	size_t n = s->ninputs;
 
 	for (size_t i = n, previous = SIZE_MAX; i-- > 0;) {
 		size_t step = player_step_of_input(s->p, s->inputs[i]);
 
 		if (!out->n && step)
-			buf_printf(out, "%s %zu", n > 1 ? "steps" : "step", step);
+			buf_printf(out, "%sstep%s %zu",
+				   made && !made->call ? "by the server, during " : "",
+				   n > 1 ? "s" : "", step);
 		else if (!out->n)
 			buf_puts(out, "set-up");
 		else if (step != previous)

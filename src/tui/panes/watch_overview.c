@@ -275,17 +275,25 @@ static void select_shown(struct overview *o, const struct scene *s)
 	o->leases.n = o->leases.shown;
 }
 
+/* In free play the watchers that are not marked all get a box, or none does. */
 static void grow_watchers(struct overview *o, const struct scene *s, bool whole)
 {
 	enum { BOX = 3, BOXES_MAX = 2 };
+	int n = whole ? o->watchers.n : min_int(o->watchers.n, BOXES_MAX);
 
-	for (int i = 0; i < o->watchers.n && (i < BOXES_MAX || whole); i++) {
-		const struct watch_client *k = world_watch(s->w, (uint32_t)o->watchers.v[i].id);
+	for (int i = 0; i < n; i++) {
+		struct ranked *r = &o->watchers.v[i];
+		const struct watch_client *k = world_watch(s->w, (uint32_t)r->id);
+		bool has_box = !s->kube || r->rank >= RANK_NOT_SYNCED || s->v->focus == PANE_WATCH;
 
-		if (!s->kube || o->watchers.v[i].rank >= RANK_NOT_SYNCED ||
-		    s->v->focus == PANE_WATCH)
-			grow(o, &o->watchers.v[i].rows, i ? BOX : 2,
-			     whole ? watcher_rows_wanted(s, k) : BOX);
+		if (s->is_free_play && r->rank < RANK_NOT_SYNCED && r->rows < BOX) {
+			has_box = whole && o->left >= (BOX - 1) * (o->watchers.n - i);
+			if (!has_box)
+				return;
+			grow(o, &r->rows, BOX, BOX);
+		} else if (has_box) {
+			grow(o, &r->rows, i ? BOX : 2, whole ? watcher_rows_wanted(s, k) : BOX);
+		}
 	}
 }
 

@@ -73,8 +73,10 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 		buf_puts(out, columns >= 120 ? "leader-send parallel  " : "parallel send  ");
 	if (s->w->cfg.seed != 1 && columns >= 120)
 		buf_printf(out, "seed %llu  ", (unsigned long long)s->w->cfg.seed);
-	if (s->v->playing || s->v->quiz || s->v->clients)
-		buf_puts(out, s->v->playing ? "playing  " : s->v->quiz ? "QUIZ  " : "paused  ");
+	if (s->v->playing && !(s->v->clock_runs && s->v->menu_line))
+		buf_puts(out, "playing  ");
+	else if (s->v->playing || s->v->quiz || s->v->clients)
+		buf_puts(out, s->v->quiz ? "QUIZ  " : "paused  ");
 	if (s->v->speed) {
 		put_speed(out, s);
 		buf_puts(out, "  ");

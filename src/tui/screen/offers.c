@@ -2,28 +2,41 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <wctype.h>
 
+#include "commands/simulator/interrupt.h"
 #include "commands/why/story/narrative.h"
+#include "shell/interpreter/background.h"
 #include "tui/model/lease_life.h"
 
 /* What a command's arguments can name. */
 struct target {
 	unsigned states; /* enum offer_state, or-ed */
 	struct buf name; /* one word of a line */
-	int64_t number;	 /* a revision, or the seconds until a lease has expired */
+	int64_t number;	 /* a revision, the seconds until a lease has expired, or its job */
 };
 
 /* ---- the target ---- */
 
-/* In quotes, unless it has only characters that mean nothing to the reader. */
+/* The length of the character at the start of the text if it means nothing to the reader; else 0. */
+static size_t plain_length(struct bytes text)
+{
+	uint32_t code;
+	int length = text.n ? utf8_decode(text.p, text.n, &code) : 0;
+
+	if (length == 1)
+		return code && (isalnum((int)code) || strchr("/_.:-", (int)code));
+	return length && iswalnum((wint_t)code) ? (size_t)length : 0;
+}
+
+/* In quotes, unless it has only such characters. */
 static void put_key_word(struct buf *out, struct bytes key)
 {
 	struct buf quoted = {0};
 	size_t plain = 0;
 
-	while (plain < key.n && key.p[plain] &&
-	       (isalnum((unsigned char)key.p[plain]) || strchr("/_.:-", key.p[plain])))
-		plain++;
+	for (size_t n; (n = plain_length((struct bytes){key.p + plain, key.n - plain}));)
+		plain += n;
 	buf_puts(out, key.n && key.p[0] == '-' ? "-- " : "");
 	if (plain == key.n) {
 		buf_put_bytes(out, key);
@@ -65,6 +78,17 @@ static unsigned states_of_watcher(const struct watch_client *k)
 	       (k->state == WATCH_IS_CUT ? OFFER_CUT_WATCHER : OFFER_CONNECTED_WATCHER);
 }
 
+/* N of the background command rN that renews the lease; 0 if none does. */
+static uint64_t renewing_job(const struct shell *sh, int64_t lease)
+{
+	size_t position = 0;
+
+	for (const struct job *j; (j = background_next(sh, &position));)
+		if (job_renewed_lease(j) == lease)
+			return j->number;
+	return 0;
+}
+
 static void read_lease(struct target *t, const struct scene *s)
 {
 	struct lease_life life;
@@ -72,7 +96,10 @@ static void read_lease(struct target *t, const struct scene *s)
 	lease_life_read(&life, s->p, s->selection.id);
 	buf_printf(&t->name, "%" PRIx64, (uint64_t)life.id);
 	t->states = life.lease ? OFFER_LEASE : 0;
-	if (life.left_ms > 0 && !s->v->clients) {
+	t->number = life.lease ? (int64_t)renewing_job(player_shell(s->p), life.id) : 0;
+	if (t->number) {
+		t->states |= OFFER_RENEWED_LEASE;
+	} else if (life.left_ms > 0 && !s->v->clients) {
 		t->states |= OFFER_TIMER;
 		t->number = (life.left_ms + 999) / 1000 + 1; /* the leader checks twice a second */
 	}

@@ -22,7 +22,6 @@ static void draw_box(const struct scene *s, struct canvas *c, struct rect box)
 	buf_free(&name);
 }
 
-/* Its line is ASCII. */
 static void draw_offer(struct canvas *c, struct rect row, int line_columns,
 		       const struct offer *offer)
 {
@@ -43,7 +42,7 @@ void draw_selection_menu(const struct scene *s, struct canvas *c)
 
 	offers_read(&o, s);
 	for (size_t i = 0; i < o.n; i++) {
-		lines = max_int(lines, (int)o.v[i].line.n);
+		lines = max_int(lines, canvas_width(c, buf_bytes(&o.v[i].line)));
 		hints = max_int(hints, (int)strlen(o.v[i].hint));
 	}
 	int around = LINE_X + GAP + hints + RIGHT_EDGE, rows = (int)o.n + 2;

@@ -149,7 +149,8 @@ static void the_mouse_alone_injects_faults(void **state)
 
 static void the_menu_quotes_keys(void **state)
 {
-	static const char *const keys[] = {"'a b'", "-- -x", "'$HOME;\"`'", "\"\\x00\\xff\\n\""};
+	static const char *const keys[] = {"'a b'", "-- -x", "'$HOME;\"`'", "\"\\x00\\xff\\n\"",
+					   "größe"};
 	char line[64];
 
 	(void)state;

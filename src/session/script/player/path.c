@@ -384,8 +384,10 @@ static void role(struct path *p, const struct trace_record *r)
 		begin(p, PATH_ELECTION, r);
 		mark(p, TIMEOUT);
 		count(p, r->member);
-	} else if (r->role.state == STATE_CANDIDATE) {
-		mark(p, PRE_VOTE);
+	}
+	if (r->role.state == STATE_CANDIDATE) {
+		if (r->role.state_before == STATE_PRE_CANDIDATE)
+			mark(p, PRE_VOTE);
 		count_anew(p);
 		count(p, r->member);
 	} else if (r->role.state == STATE_LEADER) {

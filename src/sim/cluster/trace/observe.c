@@ -51,6 +51,7 @@ static void role_changed(struct world *w, struct member *m, const struct observe
 
 	record(w, TRACE_STORY, .kind = TRACE_ROLE, .member = (uint8_t)m->number,
 	       .role = {.state = role,
+			.state_before = before->raft.role,
 			.term = raft_term(m->raft),
 			.leader_id = known_id(w, raft_lead(m->raft)),
 			.log_end = raft_last_index(m->raft)},

@@ -137,7 +137,7 @@ struct trace_delivery {
 };
 
 struct trace_role {
-	enum raft_state state;
+	enum raft_state state, state_before;
 	uint64_t term, leader_id, log_end;
 };
 

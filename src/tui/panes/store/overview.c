@@ -49,14 +49,18 @@ static void grow(int *part, int rows, int *left)
 	*left -= more;
 }
 
-/* The rows that the table could list. */
-static int count_rows(const struct scene *s, int lost)
+static int count_stored_rows(const struct scene *s)
 {
 	uint64_t stored = mvcc_row_count(store_of(s)) + s->touch.removed;
 
-	if (s->selection.kind && s->touch.nrows)
-		return (int)s->touch.nrows;
-	return (stored < STORE_ROWS_MAX ? (int)stored : STORE_ROWS_MAX) + lost;
+	return stored < STORE_ROWS_MAX ? (int)stored : STORE_ROWS_MAX;
+}
+
+/* The rows that the table could list. */
+static int count_rows(const struct scene *s, int lost)
+{
+	return s->selection.kind && s->touch.nrows ? (int)s->touch.nrows
+						   : count_stored_rows(s) + lost;
 }
 
 /* The table has a heading, unless it is a single row. */
@@ -112,7 +116,7 @@ struct row_claim store_overview_claim(const struct scene *s)
 	store_rows_select_keys(&keys, s, STORE_ROWS_MAX, 0);
 	store_clients_read(&clients, s);
 	int notes = store_gauge_count(s) + (remark_of(s)[0] != 0), table = marked_table_height(s);
-	int rows = max_int(min_int(count_rows(s, 0), TABLE_ROWS_MOST), (int)s->touch.nrows);
+	int rows = max_int(min_int(count_stored_rows(s), TABLE_ROWS_MOST), (int)s->touch.nrows);
 	int all = notes + max_int(keys.n, 1) + (keys.hidden > 0);
 
 	return (struct row_claim){

@@ -29,24 +29,17 @@ static void put_time(struct buf *out, const char *before, int64_t ms, const char
 
 /* ---- watchers of a revision ---- */
 
-/* Of the selection's newest revision, the row that has come furthest on its way to the watcher. */
-static enum delivery_state delivery_of_revision(const struct scene *s, const struct watch_client *k)
-{
-	enum delivery_state state = DELIVERY_UNWANTED;
-
-	for (size_t i = 0;
-	     i < s->touch.nrows && s->touch.rows[i].row->main == s->touch.rows->row->main; i++) {
-		enum delivery_state own = delivery_of(s->p, k, s->touch.rows[i].row);
-
-		state = own > state ? own : state;
-	}
-	return state;
-}
-
 /* "w1 and w3 got the event. " */
-static size_t put_watchers_in(struct buf *out, const struct scene *s, enum delivery_state state,
-			      const char *of_one, const char *of_several)
+static size_t put_watchers_in(struct buf *out, const struct scene *s, int64_t revision,
+			      enum delivery_state state)
 {
+	static const char *const of_one_and_several[][2] = {
+	    [DELIVERY_TOO_EARLY] = {"watches only later revisions", "watch only later revisions"},
+	    [DELIVERY_FORGOTTEN] = {"is past it; older events are not kept here",
+				    "are past it; older events are not kept here"},
+	    [DELIVERY_MISSING] = {"has not received it", "have not received it"},
+	    [DELIVERY_REPLAYED] = {"got it later, from bbolt", "got it later, from bbolt"},
+	    [DELIVERY_DONE] = {"got the event", "got events"}};
 	uint32_t named[WATCHERS_NAMED];
 	size_t n = 0;
 
@@ -54,7 +47,8 @@ static size_t put_watchers_in(struct buf *out, const struct scene *s, enum deliv
 		const struct watch_client *k = &s->w->watches.v[i];
 		bool is_listed = !k->gone || delivery_is_done(state);
 
-		if (is_listed && delivery_of_revision(s, k) == state && n++ < WATCHERS_NAMED)
+		if (is_listed && delivery_of_revision(s->p, k, &s->touch, revision) == state &&
+		    n++ < WATCHERS_NAMED)
 			named[n - 1] = k->number;
 	}
 	for (size_t i = 0; i < n && i < WATCHERS_NAMED; i++) {
@@ -65,26 +59,19 @@ static size_t put_watchers_in(struct buf *out, const struct scene *s, enum deliv
 	if (n > WATCHERS_NAMED)
 		buf_printf(out, " and %zu more", n - WATCHERS_NAMED);
 	if (n)
-		buf_printf(out, " %s. ", n == 1 ? of_one : of_several);
+		buf_printf(out, " %s. ", of_one_and_several[state][n > 1]);
 	return n;
 }
 
-static void put_deliveries(struct buf *out, const struct scene *s)
+static void put_deliveries(struct buf *out, const struct scene *s, int64_t revision)
 {
 	size_t concerned = 0;
 
-	concerned += put_watchers_in(out, s, DELIVERY_DONE, "got the event", "got events");
-	concerned += put_watchers_in(out, s, DELIVERY_REPLAYED, "got it later, from bbolt",
-				     "got it later, from bbolt");
-	concerned += put_watchers_in(out, s, DELIVERY_MISSING, "has not received it",
-				     "have not received it");
-	concerned += put_watchers_in(out, s, DELIVERY_FORGOTTEN,
-				     "is past it; older events are not kept here",
-				     "are past it; older events are not kept here");
-	if (!concerned)
-		buf_puts(out, "No watcher was told. ");
-	put_watchers_in(out, s, DELIVERY_TOO_EARLY, "watches only later revisions",
-			"watch only later revisions");
+	for (enum delivery_state state = DELIVERY_DONE; state > DELIVERY_TOO_EARLY; state--)
+		concerned += put_watchers_in(out, s, revision, state);
+	if (!concerned && s->touch.nrows) /* the events of a lock's waiter are not kept */
+		buf_printf(out, "No %swatcher was told. ", s->w->relays.n ? "numbered " : "");
+	put_watchers_in(out, s, revision, DELIVERY_TOO_EARLY);
 }
 
 /* ---- rows ---- */
@@ -150,6 +137,7 @@ static void put_revision(struct buf *out, const struct scene *s, int64_t revisio
 	if (!s->touch.nrows) {
 		buf_printf(out, ", which %s %s. ", scene_store_name(s),
 			   revision > store->current_rev ? "has not reached" : "has compacted");
+		put_deliveries(out, s, revision);
 		return;
 	}
 	const struct row *row = s->touch.rows->row;
@@ -161,7 +149,7 @@ static void put_revision(struct buf *out, const struct scene *s, int64_t revisio
 			   plural((int64_t)rows - 1));
 	put_lease_cause(out, s, mvcc_row_before(store, row), revision);
 	buf_puts(out, ". ");
-	put_deliveries(out, s);
+	put_deliveries(out, s, revision);
 	if (rows == 1)
 		put_fate(out, s, row);
 }
@@ -217,7 +205,7 @@ static void put_key(struct buf *out, const struct scene *s)
 	buf_printf(out, " at revision %" PRId64, row->main);
 	put_lease_cause(out, s, mvcc_row_before(store, row), row->main);
 	buf_puts(out, ". ");
-	put_deliveries(out, s);
+	put_deliveries(out, s, row->main);
 	if (s->touch.nrows > 1)
 		buf_printf(out, "bbolt has %s%zu rows of this key. ",
 			   s->touch.nrows == TOUCH_ROWS_MAX ? "at least " : "", s->touch.nrows);
@@ -243,6 +231,8 @@ static void put_watcher(struct buf *out, const struct scene *s)
 	buf_printf(out, ". It has received %u event%s", past.nevents, plural(past.nevents));
 	if (past.last)
 		buf_printf(out, ", the last of revision %" PRId64, past.last->e.row->main);
+	if (past.requested && past.requested < past.from)
+		buf_printf(out, ". Its client reconnected from revision %" PRId64, past.requested);
 	buf_puts(out, ". Its state is: ");
 	watch_put_status(out, s->w, k);
 	if (watch_address(k))
@@ -298,7 +288,7 @@ static void put_lease_end(struct buf *out, const struct scene *s, const struct l
 		buf_puts(out, "its keys");
 	buf_printf(out, " at revision %" PRId64 ". ", life->deleted_at);
 	if (s->touch.nrows && s->touch.rows->row->main == life->deleted_at)
-		put_deliveries(out, s);
+		put_deliveries(out, s, life->deleted_at);
 }
 
 static void put_lease(struct buf *out, const struct scene *s)

@@ -1,0 +1,96 @@
+/* Builds and reads the stations of a strip (strip.h, stations.h). */
+#include "tui/model/stations.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+void strip_begin(struct strip *s, enum strip_kind kind, uint64_t id, const char *title)
+{
+	*s = (struct strip){.kind = kind, .id = id, .current = -1};
+	snprintf(s->title, sizeof s->title, "%s", title);
+}
+
+struct station *strip_add(struct strip *s, const char *name, bool reached)
+{
+	if (reached)
+		s->current = s->n;
+	s->stations[s->n] =
+	    (struct station){.name = name, .state = reached ? STATION_PASSED : STATION_AHEAD};
+	return &s->stations[s->n++];
+}
+
+void station_set_number(struct station *station, int64_t number)
+{
+	if (number > 0)
+		snprintf(station->detail, STRIP_TEXT, " %" PRId64, number);
+}
+
+void strip_finish(struct strip *s, bool failed)
+{
+	if (s->current >= 0)
+		s->stations[s->current].state = failed ? STATION_FAILED : STATION_CURRENT;
+}
+
+/* ---- reading ---- */
+
+int strip_stations_jumped(const struct strip *before, const struct strip *after)
+{
+	bool same = before->kind == after->kind && before->id == after->id &&
+		    (after->kind != STRIP_WATCH ||
+		     strcmp(before->stations->name, after->stations->name) == 0);
+	int n = 0;
+
+	if (after->kind == STRIP_RAFT || after->kind == STRIP_KUBE ||
+	    (!same && after->kind == STRIP_LEASE))
+		return 0;
+	for (int i = same ? before->current + 1 : 0; i < after->current; i++)
+		n += after->stations[i].state == STATION_PASSED;
+	return n;
+}
+
+void strip_rewind(struct strip *s, int n)
+{
+	while (n > 0 && s->current > 0) {
+		s->stations[s->current--].state = STATION_AHEAD;
+		n -= s->stations[s->current].state == STATION_PASSED;
+		s->stations[s->current].state = STATION_CURRENT;
+	}
+}
+
+bool strip_is_before(const struct strip *s, const char *name)
+{
+	for (int i = s->current + 1; i < s->n; i++)
+		if (strcmp(s->stations[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* Names from etcd's source, such as keyIndex and bbolt, keep their spelling. */
+static void put_emphasised(struct buf *out, const char *name)
+{
+	bool keep = strcmp(name, "bbolt") == 0;
+
+	for (const char *c = name; *c; c++)
+		keep = keep || isupper((unsigned char)*c);
+	for (; *name; name++)
+		buf_putc(out, keep ? *name : (char)toupper((unsigned char)*name));
+}
+
+void station_put(struct buf *out, const struct station *station)
+{
+	static const char *const marks[][2] = {
+	    [STATION_AHEAD] = {"", ""},
+	    [STATION_PASSED] = {"", "√"},
+	    [STATION_CURRENT] = {"►", "◄"},
+	    [STATION_FAILED] = {"×", ""},
+	};
+
+	buf_puts(out, marks[station->state][0]);
+	if (station->state == STATION_CURRENT || station->state == STATION_FAILED)
+		put_emphasised(out, station->name);
+	else
+		buf_puts(out, station->name);
+	buf_puts(out, station->detail);
+	buf_puts(out, marks[station->state][1]);
+}
