@@ -80,7 +80,7 @@ static void put_advice(struct buf *out, const struct compare *k, const struct ro
 		buf_puts(out, " The key does not exist.");
 }
 
-static void put_failed_compare(struct buf *out, const struct question *q, bool advise)
+void why_failed_compare(struct buf *out, const struct question *q, bool advises)
 {
 	static const char *const names[] = {"version", "create_revision", "mod_revision", "value",
 					    "lease"};
@@ -114,21 +114,11 @@ static void put_failed_compare(struct buf *out, const struct question *q, bool a
 		why_put_key(out, k->range.key);
 		buf_printf(out, " is %" PRId64 ", compared with %s%" PRId64 ".",
 			   compare_number(row, k->target), operators[k->result], k->number);
-		if (advise)
+		if (advises)
 			put_advice(out, k, row);
 		return;
 	}
 	buf_puts(out, "A compare failed.");
-}
-
-void why_failed_compare(struct buf *out, const struct question *q)
-{
-	put_failed_compare(out, q, false);
-}
-
-void why_failure(struct buf *out, const struct question *q)
-{
-	put_failed_compare(out, q, true);
 }
 
 /* ---- a read that found nothing ---- */
@@ -200,43 +190,45 @@ static struct range_sample sample_range(const struct mvcc *store, struct key_ran
 	return sample;
 }
 
-/* Keys that may have been meant: those that begin so, or the one with a slash before it. */
-static bool put_meant(struct buf *out, const struct mvcc *store, struct key_range r)
+/* Keys that may have been meant: those that begin with the key. */
+static bool put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r)
+{
+	struct buf end = {0};
+
+	if (r.end.n || !r.key.n || (uint8_t)r.key.p[r.key.n - 1] == 0xff)
+		return false;
+	buf_put_bytes(&end, r.key);
+	end.p[end.n - 1]++;
+	struct range_sample under = sample_range(store, (struct key_range){r.key, buf_bytes(&end)});
+
+	buf_free(&end);
+	if (!under.live)
+		return false;
+	buf_puts(out, "No key is named ");
+	why_put_key(out, r.key);
+	if (under.live == 1 && !under.is_partial)
+		buf_puts(out, ", but one key has that prefix: --prefix reads it.");
+	else
+		buf_printf(out, ", but %s%" PRId64 " keys have that prefix: --prefix reads them.",
+			   under.is_partial ? "at least " : "", under.live);
+	return true;
+}
+
+static bool put_key_with_slash(struct buf *out, const struct mvcc *store, struct bytes key)
 {
 	struct buf other = {0};
-	bool found = false;
 
-	if (r.end.n == 0 && r.key.n) {
-		buf_put_bytes(&other, r.key);
-		other.p[other.n - 1]++;
-		struct range_sample under = {0};
-
-		if ((uint8_t)r.key.p[r.key.n - 1] != 0xff)
-			under = sample_range(store, (struct key_range){r.key, buf_bytes(&other)});
-		if (under.live > 0) {
-			buf_puts(out, "No key is named ");
-			why_put_key(out, r.key);
-			if (under.live == 1 && !under.is_partial)
-				buf_puts(out, ", but one key has that prefix: --prefix reads it.");
-			else
-				buf_printf(out,
-					   ", but %s%" PRId64
-					   " keys have that prefix: --prefix reads them.",
-					   under.is_partial ? "at least " : "", under.live);
-			found = true;
-		}
-	}
-	buf_clear(&other);
 	buf_putc(&other, '/');
-	buf_put_bytes(&other, r.key);
-	if (!found && r.key.n && r.key.p[0] != '/' && mvcc_get(store, buf_bytes(&other), 0)) {
+	buf_put_bytes(&other, key);
+	bool exists = key.n && key.p[0] != '/' && mvcc_get(store, buf_bytes(&other), 0);
+
+	if (exists) {
 		buf_puts(out, "There is a key ");
 		why_put_key(out, buf_bytes(&other));
 		buf_puts(out, ", with a leading slash.");
-		found = true;
 	}
 	buf_free(&other);
-	return found;
+	return exists;
 }
 
 bool why_put_meant_revision(struct buf *out, struct key_range r)
@@ -253,18 +245,6 @@ bool why_put_meant_revision(struct buf *out, struct key_range r)
 }
 
 /* ---- a read that found what is old ---- */
-
-/* The member of m's cluster that has applied most. */
-static const struct member *newest_member(const struct world *w, const struct member *m)
-{
-	const struct member *newest = m;
-
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (world_member(w, i)->cluster == m->cluster &&
-		    world_member(w, i)->store.current_rev > newest->store.current_rev)
-			newest = world_member(w, i);
-	return newest;
-}
 
 /* A key's latest row in the range, above a revision; NULL: none was found. */
 static const struct row *changed_since(const struct mvcc *m, struct key_range r, int64_t rev)
@@ -283,7 +263,7 @@ static const struct row *changed_since(const struct mvcc *m, struct key_range r,
 bool why_stale(struct buf *out, const struct question *q)
 {
 	const struct range_request *r = &q->c->req->range;
-	const struct mvcc *newest = &newest_member(q->w, q->m)->store;
+	const struct mvcc *newest = &why_newest_member(q)->store;
 	int64_t rev = q->c->response->header.revision;
 	const struct row *row =
 	    r->serializable && !r->revision ? changed_since(newest, r->range, rev) : NULL;
@@ -349,10 +329,9 @@ void why_nothing(struct buf *out, const struct question *q)
 		return;
 	struct question newest = *q;
 
-	newest.m = newest_member(q->w, q->m);
-	if (put_deleted(out, &newest, r->range, rev) || put_meant(out, store, r->range))
-		return;
-	if (put_unfinished(out, q->w, r->range))
+	newest.m = why_newest_member(q);
+	if (put_deleted(out, &newest, r->range, rev) || put_longer_keys(out, store, r->range) ||
+	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range))
 		return;
 	buf_puts(out, "Nothing was ever written to ");
 	why_put_range(out, r->range);

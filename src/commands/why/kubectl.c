@@ -49,10 +49,11 @@ static bool put_awaited_store(struct buf *out, const struct shell *s)
 	const struct call *open = account_open_request(&s->account, s->w);
 	bool has_failed = failure && !failure->call.command &&
 			  failure->call.start_ms >= s->account.command.start_ms;
-	const struct call *c = open ? open : has_failed ? &failure->call : NULL;
-	struct obstacle obstacle = open ? call_obstacle(s->w, c)
-				   : c	? c->obstacle
-					: (struct obstacle){0};
+
+	if (!open && !has_failed)
+		return false;
+	const struct call *c = open ? open : &failure->call;
+	struct obstacle obstacle = open ? call_obstacle(s->w, c) : c->obstacle;
 
 	if (!obstacle.kind || !s->account.command.start.program)
 		return false;

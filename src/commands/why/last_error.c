@@ -33,7 +33,7 @@ static void put_question(struct buf *out, struct question q)
 
 	if (q.error == ERR_NONE && c->req->kind == REQ_TXN && c->response &&
 	    !c->response->txn.succeeded)
-		why_failure(out, &q);
+		why_failed_compare(out, &q, true);
 	if (q.error == ERR_NONE && c->req->kind == REQ_LEASE_KEEP_ALIVE && c->response &&
 	    c->response->keep_alive.ttl <= 0)
 		q.error = ERR_LEASE_NOT_FOUND;

@@ -9,8 +9,9 @@
 #include "etcd/server/locks/locks.h"
 #include "sim/cluster/client/obstacle.h"
 
-void why_put_older_key(struct buf *out, const struct shell *s, struct bytes prefix,
-		       struct bytes key)
+/* "the key "m/1" of r1 is older than its own. "  prefix ends with a slash. */
+static void put_older_key(struct buf *out, const struct shell *s, struct bytes prefix,
+			  struct bytes key)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct row *row = mvcc_get(&m->store, key, 0);
@@ -83,7 +84,7 @@ static bool put_wait(struct buf *out, const struct shell *s, const struct job *j
 	why_put_key(out, (struct bytes){own->prefix.p, own->prefix.n - 1});
 	buf_puts(out, ": ");
 	if (!why_misses_release(s, j)) {
-		why_put_older_key(out, s, own->prefix, own->before);
+		put_older_key(out, s, own->prefix, own->before);
 		return true;
 	}
 	buf_puts(out, "the older key ");
@@ -132,7 +133,7 @@ bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct c
 
 	if (check->response->range.n) {
 		buf_puts(out, "It was still waiting when it was interrupted: ");
-		why_put_older_key(out, s, prefix, row_key(check->response->range.kvs[0]));
+		put_older_key(out, s, prefix, row_key(check->response->range.kvs[0]));
 		return true;
 	}
 	buf_puts(out, e->row == &cmd_lock ? "It got the lock " : "It won the election ");

@@ -73,9 +73,9 @@ static const char *absence(const struct question *q, unsigned member)
 {
 	if (q->c->response->voters.recent >> member & 1)
 		return "has been connected for five seconds or less";
-	if (q->error == ERR_UNHEALTHY && world_member(q->w, member)->condition != MEMBER_UNSTARTED)
-		return "is not connected";
-	return "was added and never started";
+	if (world_member(q->w, member)->condition == MEMBER_UNSTARTED)
+		return "was added and never started";
+	return q->error == ERR_UNHEALTHY ? "is not connected" : "has not published its name yet";
 }
 
 static void put_voter_check(struct buf *out, const struct question *q)

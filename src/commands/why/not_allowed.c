@@ -5,11 +5,6 @@
 
 static const char *const kinds[] = {"read", "write", "read and write"};
 
-static void put_name(struct buf *out, struct bytes name)
-{
-	buf_put_bytes(out, name);
-}
-
 /* ---- what was missing ---- */
 
 struct missing {
@@ -75,7 +70,7 @@ static void put_role(struct buf *out, const struct auth_role *r)
 	enum { SHOWN = 3 };
 
 	buf_puts(out, "role ");
-	put_name(out, r->name);
+	buf_put_bytes(out, r->name);
 	if (r->npermissions == 0)
 		buf_puts(out, " (no permission)");
 	for (size_t i = 0; i < r->npermissions && i < SHOWN; i++) {
@@ -88,7 +83,7 @@ static void put_role(struct buf *out, const struct auth_role *r)
 
 static void put_roles(struct buf *out, const struct auth *a, const struct auth_user *u)
 {
-	put_name(out, u->name);
+	buf_put_bytes(out, u->name);
 	if (u->nroles == 0)
 		buf_puts(out, " has no role.");
 	for (size_t i = 0; i < u->nroles; i++) {
@@ -127,7 +122,7 @@ static void put_denied(struct buf *out, const struct question *q)
 			 "Only a user with the role root may do this. Add --user=root:PASSWORD.");
 		return;
 	}
-	put_name(out, user);
+	buf_put_bytes(out, user);
 	buf_printf(out, " may not %s ", m.writes ? "write" : "read");
 	why_put_range(out, m.range);
 	buf_puts(out, ". ");
@@ -141,26 +136,29 @@ static void put_denied(struct buf *out, const struct question *q)
 
 /* ---- names ---- */
 
-static void put_users(struct buf *out, const struct auth *a)
+/* " Users: a, b." */
+static void put_names(struct buf *out, const struct auth *a, bool of_roles)
 {
-	buf_puts(out, a->nusers ? " Users:" : " There is no user yet.");
-	for (size_t i = 0; i < a->nusers; i++) {
-		buf_puts(out, i ? ", " : " ");
-		put_name(out, auth_user_at(a, i)->name);
+	size_t n = of_roles ? a->nroles : a->nusers;
+
+	if (!n) {
+		buf_puts(out, of_roles ? " There is no role yet. `role add` creates one."
+				       : " There is no user yet.");
+		return;
 	}
-	if (a->nusers)
-		buf_putc(out, '.');
+	buf_puts(out, of_roles ? " Roles: " : " Users: ");
+	for (size_t i = 0; i < n; i++) {
+		buf_put_bytes(out, of_roles ? auth_role_at(a, i)->name : auth_user_at(a, i)->name);
+		buf_puts(out, i + 1 < n ? ", " : ".");
+	}
 }
 
-static void put_role_names(struct buf *out, const struct auth *a)
+static void put_not_found(struct buf *out, const struct auth *a, struct bytes name, bool is_role)
 {
-	buf_puts(out, a->nroles ? " Roles:" : " There is no role yet. `role add` creates one.");
-	for (size_t i = 0; i < a->nroles; i++) {
-		buf_puts(out, i ? ", " : " ");
-		put_name(out, auth_role_at(a, i)->name);
-	}
-	if (a->nroles)
-		buf_putc(out, '.');
+	buf_printf(out, "There is no %s ", is_role ? "role" : "user");
+	buf_put_bytes(out, name);
+	buf_putc(out, '.');
+	put_names(out, a, is_role);
 }
 
 /* etcd does not tell its clients which of the two is wrong; here one may know. */
@@ -168,30 +166,16 @@ static void put_login(struct buf *out, const struct question *q)
 {
 	struct bytes user =
 	    q->c->req->kind == REQ_AUTHENTICATE ? q->c->req->auth.user : q->c->req->user;
-	const struct auth_user *u = auth_find_user(&q->m->auth, user);
 
-	if (u) {
-		buf_puts(out, "The password of ");
-		put_name(out, user);
-		buf_puts(out, " does not match. etcd does not tell a client whether the name or "
-			      "the password is wrong.");
+	if (!auth_find_user(&q->m->auth, user)) {
+		put_not_found(out, &q->m->auth, user, false);
 		return;
 	}
-	buf_puts(out, "There is no user ");
-	put_name(out, user);
-	buf_puts(out, ".");
-	put_users(out, &q->m->auth);
-}
-
-static void put_not_found(struct buf *out, const struct question *q, bool role)
-{
-	buf_printf(out, "There is no %s ", role ? "role" : "user");
-	put_name(out, role ? q->c->req->auth.role : q->c->req->auth.user);
-	buf_putc(out, '.');
-	if (role)
-		put_role_names(out, &q->m->auth);
-	else
-		put_users(out, &q->m->auth);
+	buf_puts(out, "The password of ");
+	buf_put_bytes(out, user);
+	buf_puts(out,
+		 " does not match. etcd does not tell a client whether the name or the password "
+		 "is wrong.");
 }
 
 static void put_not_granted(struct buf *out, const struct question *q)
@@ -237,7 +221,7 @@ void why_not_allowed(struct buf *out, const struct question *q)
 	case ERR_MAINTENANCE_NO_USER:
 		buf_puts(out, "Authentication is enabled, and the request had no credentials: add "
 			      "--user=NAME:PASSWORD.");
-		put_users(out, a);
+		put_names(out, a, false);
 		break;
 	case ERR_AUTH_FAILED:
 		put_login(out, q);
@@ -247,10 +231,10 @@ void why_not_allowed(struct buf *out, const struct question *q)
 			      "certificate. `user passwd` sets a password.");
 		break;
 	case ERR_USER_NOT_FOUND:
-		put_not_found(out, q, false);
+		put_not_found(out, a, q->c->req->auth.user, false);
 		break;
 	case ERR_ROLE_NOT_FOUND:
-		put_not_found(out, q, true);
+		put_not_found(out, a, q->c->req->auth.role, true);
 		break;
 	case ERR_USER_EXISTS:
 		buf_puts(out, "The user already exists. `user passwd` changes the password.");

@@ -52,16 +52,14 @@ static void put_compacted(struct buf *out, const struct question *q)
 
 static void put_future(struct buf *out, const struct question *q)
 {
-	int64_t asked = asked_revision(q->c->req), now = q->m->store.current_rev, newest = now;
+	int64_t asked = asked_revision(q->c->req), now = q->m->store.current_rev;
+	int64_t newest = why_newest_member(q)->store.current_rev;
 
 	buf_printf(out, "The store is at revision %" PRId64 "; ", now);
 	if (asked > 0)
 		buf_printf(out, "revision %" PRId64 " does not exist yet.", asked);
 	else
 		buf_puts(out, "the requested revision does not exist yet.");
-	for (unsigned m = 1; m <= q->w->nmembers; m++)
-		if (world_member(q->w, m)->store.current_rev > newest)
-			newest = world_member(q->w, m)->store.current_rev;
 	if (newest >= asked && newest > now)
 		buf_printf(out, " S%u lags behind: other members are at revision %" PRId64 ".",
 			   q->m->number, newest);

@@ -119,18 +119,13 @@ static bool put_lagging(struct buf *out, const struct world *w, const struct wat
 {
 	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
 
-	if (!k->at || !watch_backlog(w, k).events)
+	if (!k->at || !watch_backlog(w, k).events ||
+	    world_member(w, k->at)->store.current_rev >= newest)
 		return false;
-	if (world_member(w, k->at)->store.current_rev < newest) {
-		buf_printf(out,
-			   "%s is synced with S%u, which lags at revision %" PRId64
-			   ": it has neither the new events nor an error. ",
-			   name->subject, k->at, world_member(w, k->at)->store.current_rev);
-		return true;
-	}
-	if (!w->cut[LINK_CLIENT][k->at] && !w->cut[k->at][LINK_CLIENT])
-		return false;
-	buf_printf(out, "%s gets no events: its link to S%u is cut. ", name->subject, k->at);
+	buf_printf(out,
+		   "%s is synced with S%u, which lags at revision %" PRId64
+		   ": it has neither the new events nor an error. ",
+		   name->subject, k->at, world_member(w, k->at)->store.current_rev);
 	return true;
 }
 

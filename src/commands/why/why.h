@@ -23,6 +23,8 @@ struct question {
 
 /* If an endpoint has forwarded the call, the question is about the forwarded one. */
 struct question why_question(const struct shell *s, const struct call *c);
+/* The member of q->m's cluster that has the highest revision. */
+const struct member *why_newest_member(const struct question *q);
 
 /* The call as the world has it now, else as the account kept it; NULL if both have forgotten it. */
 const struct call *why_find_call(const struct shell *s, uint64_t id);
@@ -70,9 +72,8 @@ bool why_entry_is_lost(const struct world *w, const struct call *c);
 /* Is the entry of a write committed, or so old that no log can tell? */
 bool why_entry_is_done(const struct world *w, const struct call *c);
 
-/* The first compare of a transaction that was false; why_failure adds advice. */
-void why_failed_compare(struct buf *out, const struct question *q);
-void why_failure(struct buf *out, const struct question *q);
+/* The first compare of a transaction that was false, and optionally what that means for a client. */
+void why_failed_compare(struct buf *out, const struct question *q, bool advises);
 /* A read that a member answered from its own store, and a newer change of the range that it did not
  * know.  False: there is none, and nothing is said. */
 bool why_stale(struct buf *out, const struct question *q);
@@ -103,9 +104,6 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 
 /* "r2", or its command's name. */
 void why_put_job_name(struct buf *out, const struct job *j);
-/* "the key "m/1" of r1 is older than its own. "  prefix ends with a slash. */
-void why_put_older_key(struct buf *out, const struct shell *s, struct bytes prefix,
-		       struct bytes key);
 /* That nobody renews the lease any more.  False: somebody does, or it no longer matters. */
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);
 /* Whether a background command renews the lease. */

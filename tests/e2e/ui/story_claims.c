@@ -602,6 +602,11 @@ static bool member_has_faulty_link(const struct claim *c)
 	       has_faulty_link(c->f->before, (unsigned)c->n[2]);
 }
 
+static bool is_disconnected(const struct claim *c)
+{
+	return member(c, 2)->condition != MEMBER_UP || member_has_faulty_link(c);
+}
+
 static bool has_slow_disk(const struct claim *c)
 {
 	return member(c, 1)->disk.delay_most_ms;
@@ -904,7 +909,7 @@ static const struct {
      too_few_present},
     {"(Pending kill:|Also) S" N " just before its next fsync", has_deferred_kill},
     {"The link (from the client to|between the client and|from) S" N, member_has_faulty_link},
-    {"()S" N " is partitioned", member_has_faulty_link},
+    {"()S" N " is not connected", is_disconnected},
     {"S" N " (is|was) waiting for an fsync", has_slow_disk},
     {"Messages or disk writes are in flight", is_in_flight},
     {"The failed `[^`]*` was committed after all, as entry " N " and revision " N "(.*)",

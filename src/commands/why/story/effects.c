@@ -35,7 +35,8 @@ static void tell_exits(struct narrator *n)
 {
 	const struct effect *exits = &n->account->command.effects[EFFECT_EXIT];
 
-	if (!exits->count || n->account->command.error.cause.kind == CAUSE_REFUSED_START)
+	if (!exits->count || n->account->command.error.cause.kind == CAUSE_REFUSED_START ||
+	    (n->lists_pending && exits->count == 1 && exits->last.fault.text))
 		return;
 	put_member_list(n->out, exits->members);
 	if (exits->count == 1 && exits->last.fault.text)

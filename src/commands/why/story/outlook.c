@@ -2,6 +2,7 @@
 
 #include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
+#include "etcd/raft/conf_set.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/sim.h"
 #include "commands/why/story/narrative.h"
@@ -18,12 +19,7 @@ static unsigned reached_voters(struct obstacle o)
 
 static bool is_voter(const struct world *w, unsigned member)
 {
-	const struct conf_state *conf = server_conf(most_applied_member(w));
-
-	for (size_t i = 0; i < conf->nvoters; i++)
-		if (conf->voters[i] == world_member(w, member)->id)
-			return true;
-	return false;
+	return conf_is_voter(server_conf(most_applied_member(w)), world_member(w, member)->id);
 }
 
 static unsigned running_voters(const struct world *w)

@@ -116,7 +116,7 @@ static void tell_txn(struct narrator *n, const struct call *c)
 	struct question q = why_question(n->sh, c);
 
 	if (!c->response->txn.succeeded) {
-		why_failed_compare(n->out, &q);
+		why_failed_compare(n->out, &q, false);
 		buf_puts(n->out, " The else branch ran. ");
 	} else if (c->req->txn.ncompares) {
 		buf_printf(n->out, "%s held, so the then branch ran. ",

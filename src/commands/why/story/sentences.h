@@ -10,7 +10,7 @@ struct narrator {
 	const struct world *w;
 	const struct account *account;
 	struct buf *out;
-	bool lists_pending;    /* the caller says itself what is waiting or silent */
+	bool lists_pending;    /* the caller says itself what is waiting, silent or has exited */
 	int64_t told_revision; /* the latest that a sentence has explained; 0: none */
 	int64_t told_lease;    /* whose end a sentence has explained */
 	bool told_events, told_lock, told_leader;
