@@ -336,19 +336,17 @@ static void check_clicks(struct session_under_test *t)
 
 /* ---- sessions ---- */
 
-static void run_command(struct session_under_test *t, unsigned *timelines)
+static void run_command(struct session_under_test *t, const char *command, unsigned *timelines)
 {
 	static const int sizes[][2] = {{80, 24}, {100, 30}};
 	int64_t revision = 0;
-	struct buf command = {0};
 	struct things things;
 
 	for (unsigned i = 1; i <= player_world(t->r.p)->nmembers; i++)
 		if (world_member(player_world(t->r.p), i)->store.current_rev > revision)
 			revision = world_member(player_world(t->r.p), i)->store.current_rev;
-	put_command(&command, t);
-	buf_printf(&t->script, "%s\n", command.p);
-	rig_type(&t->r, command.p);
+	buf_printf(&t->script, "%s\n", command);
+	rig_type(&t->r, command);
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
 		rig_draw(&t->r, sizes[i][0], sizes[i][1]);
 		things = read_things(t, revision);
@@ -361,7 +359,6 @@ static void run_command(struct session_under_test *t, unsigned *timelines)
 		check_clicks(t);
 	}
 	t->things = things;
-	buf_free(&command);
 }
 
 static void random_sessions(void **state)
@@ -373,12 +370,39 @@ static void random_sessions(void **state)
 		struct session_under_test t = {.prng = {seed}};
 
 		rig_open_bare(&t.r, 3);
-		for (int i = 0; i < COMMANDS; i++)
-			run_command(&t, &timelines);
+		for (int i = 0; i < COMMANDS; i++) {
+			struct buf command = {0};
+
+			put_command(&command, &t);
+			run_command(&t, command.p, &timelines);
+			buf_free(&command);
+		}
 		buf_free(&t.script);
 		rig_close(&t.r);
 	}
 	assert_true(timelines >= sessions);
+}
+
+/* The random sessions seldom have more than one row can name. */
+static void a_crowded_session(void **state)
+{
+	enum { ROUNDS = 14 };
+	struct session_under_test t = {.prng = {1}};
+	unsigned timelines = 0;
+	char put[NAME];
+
+	(void)state;
+	rig_open_bare(&t.r, 3);
+	for (int i = 0; i < ROUNDS; i++) {
+		run_command(&t, "watch /k --prefix", &timelines);
+		run_command(&t, "lease grant 60", &timelines);
+		for (int k = 0; k < 2; k++) {
+			snprintf(put, sizeof put, "put /k%d v", 2 * i + k);
+			run_command(&t, put, &timelines);
+		}
+	}
+	buf_free(&t.script);
+	rig_close(&t.r);
 }
 
 static void the_first_put_has_a_whole_timeline(void **state)
@@ -430,6 +454,7 @@ int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(random_sessions),
+	    cmocka_unit_test(a_crowded_session),
 	    cmocka_unit_test(the_first_put_has_a_whole_timeline),
 	    cmocka_unit_test(an_expiry_comes_before_a_keep_alive),
 	};
