@@ -284,7 +284,7 @@ struct bytes scope_following(const struct scope *s, struct bytes text)
 
 static bool plain_byte(unsigned char c)
 {
-	return (c >= 0x20 && c != 0x7f) || c == '\t';
+	return (c >= 0x20 && c != 0x7f) || c == '\t' || c == '\n';
 }
 
 /* The length of the character with which s begins; 0 if it must be escaped. */
@@ -299,10 +299,10 @@ static size_t plain_length(struct bytes s)
 	return n > 0 && !text_is_unsafe(code) ? (size_t)n : 0;
 }
 
-static bool fits_a_line(struct bytes line)
+bool scope_is_plain(struct bytes text)
 {
-	for (size_t i = 0, n; i < line.n; i += n)
-		if (!(n = plain_length((struct bytes){line.p + i, line.n - i})))
+	for (size_t i = 0, n; i < text.n; i += n)
+		if (!(n = plain_length((struct bytes){text.p + i, text.n - i})))
 			return false;
 	return true;
 }
@@ -336,7 +336,7 @@ void scope_put_output(struct buf *out, struct bytes line)
 		buf_puts(out, "|\n");
 		return;
 	}
-	if (fits_a_line(line)) {
+	if (scope_is_plain(line)) {
 		buf_add(out, "| ", 2);
 		buf_put_bytes(out, line);
 		buf_putc(out, '\n');

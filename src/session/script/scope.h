@@ -81,6 +81,8 @@ bool scope_has_extension(const char *name);
 /* The text of the first command; empty if there is none. */
 struct bytes scope_first_command(const struct scope *s);
 
+/* Whether a script can hold the text without escapes. */
+bool scope_is_plain(struct bytes text);
 /* A line of output as a recording has it, with its newline: "| text", "|" or |"...". */
 void scope_put_output(struct buf *out, struct bytes line);
 /* The same for every line of a text. */

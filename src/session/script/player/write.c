@@ -1,6 +1,7 @@
 /* A player's inputs as a script that runs without the session's command-line options. */
 #include <stdlib.h>
 
+#include "session/script/escape.h"
 #include "session/script/player/branch_rest.h"
 #include "session/script/player/exercises.h"
 #include "session/script/player/state.h"
@@ -58,18 +59,21 @@ static void write_settings(const struct player *p, const struct branch *b, struc
 }
 
 /* Every `new` starts from the session's options, so each one repeats them. */
-static void write_text(const struct config *base, const struct input *in, struct buf *out)
+static void write_command(const struct config *base, const struct input *in, struct buf *out)
 {
 	struct command_line l = {0};
+	struct buf text = {0};
 	size_t written = 0;
 
-	if (in->kind == ITEM_COMMAND && (!in->row || in->row == &cmd_new) &&
-	    command_line_peek(&l, input_text(in)) && l.row == &cmd_new) {
+	if ((!in->row || in->row == &cmd_new) && command_line_peek(&l, input_text(in)) &&
+	    l.row == &cmd_new) {
 		written = (size_t)(l.command.p - in->text) + strcspn(l.command.p, " \t");
-		buf_add(out, in->text, written);
-		write_flags(base, &l, out);
+		buf_add(&text, in->text, written);
+		write_flags(base, &l, &text);
 	}
-	buf_add(out, in->text + written, in->ntext - written);
+	buf_add(&text, in->text + written, in->ntext - written);
+	escape_command(out, buf_bytes(&text));
+	buf_free(&text);
 	command_line_free(&l);
 }
 
@@ -84,7 +88,10 @@ static void write_input(const struct player *p, const struct input *in, struct b
 
 	if (in->kind != ITEM_BLANK)
 		buf_puts(out, mark[in->kind]);
-	write_text(&p->stage.base, in, out);
+	if (in->kind == ITEM_COMMAND)
+		write_command(&p->stage.base, in, out);
+	else
+		buf_put_bytes(out, input_text(in));
 	buf_putc(out, '\n');
 	if (with_output && in->noutput)
 		scope_put_outputs(out, (struct bytes){in->output, in->noutput});

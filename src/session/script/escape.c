@@ -1,0 +1,124 @@
+#include "session/script/escape.h"
+
+#include <ctype.h>
+
+#include "base/go/quote.h"
+#include "base/split.h"
+#include "base/text.h"
+#include "commands/simulator/rows.h"
+#include "session/script/scope.h"
+#include "shell/interpreter/syntax/command_line.h"
+
+static struct bytes cut(struct bytes *rest, size_t n)
+{
+	struct bytes front = {rest->p, n};
+
+	*rest = (struct bytes){rest->p + n, rest->n - n};
+	return front;
+}
+
+/* --- the command line, whose syntax is that of words.h */
+
+/* The length of the word or the blank with which s begins. */
+static size_t word_length(struct bytes s)
+{
+	size_t n = 0;
+
+	while (n < s.n && s.p[n] != ' ' && s.p[n] != '\t' && s.p[n] != '\n')
+		n += s.p[n] == '"' || s.p[n] == '\''
+			 ? words_quoted_length((struct bytes){s.p + n, s.n - n})
+			 : 1;
+	return n ? n : 1;
+}
+
+static void escape_word(struct buf *out, struct bytes word)
+{
+	struct buf line = {0}, ignored = {0};
+	struct words cut = {0};
+
+	buf_puts(&line, "put "); /* a first word has rules of its own */
+	buf_put_bytes(&line, word);
+	if (words_cut(&cut, buf_bytes(&line), &ignored) && cut.words.n == 2)
+		text_quote(out, cut.words.v[1]);
+	else
+		buf_put_bytes(out, word);
+	words_free(&cut);
+	buf_free(&line);
+	buf_free(&ignored);
+}
+
+static void escape_head(struct buf *out, struct bytes head)
+{
+	while (head.n) {
+		struct bytes word = cut(&head, word_length(head));
+
+		if (scope_is_plain(word))
+			buf_put_bytes(out, word);
+		else
+			escape_word(out, word);
+	}
+}
+
+/* --- the lines of txn and watch -i, whose syntax is etcdctl's */
+
+/* In a comparison only the quoted strings are words. */
+static void escape_block_line(struct buf *out, struct bytes line, bool is_comparison)
+{
+	struct buf value = {0};
+
+	for (size_t used; line.n; buf_clear(&value)) {
+		bool is_quoted = *line.p == '"' || *line.p == (is_comparison ? '`' : '\'');
+		size_t n = is_quoted ? words_quoted_length(line) : 1;
+
+		while (!is_quoted && !is_comparison && n < line.n &&
+		       !isspace((unsigned char)*line.p) && !isspace((unsigned char)line.p[n]))
+			n++;
+		struct bytes word = cut(&line, n);
+
+		if (scope_is_plain(word) || (is_comparison && !is_quoted))
+			buf_put_bytes(out, word);
+		else if (isspace((unsigned char)*word.p))
+			buf_putc(out, ' ');
+		else if (!is_quoted)
+			text_quote(out, word);
+		else if (*word.p == '\'' && word.p[n - 1] == '\'')
+			text_quote(out, (struct bytes){word.p + 1, n - 2});
+		else if (go_unquote(word, &used, &value))
+			text_quote(out, buf_bytes(&value));
+		else
+			buf_put_bytes(out, word);
+	}
+	buf_free(&value);
+}
+
+/* block begins with the newline that ends the command line. */
+static void escape_block(struct buf *out, struct bytes block, enum shell_block kind)
+{
+	bool in_comparisons = kind == BLOCK_TXN;
+
+	cut(&block, block.n > 0);
+	for (struct bytes line; bytes_split(&block, '\n', &line);) {
+		buf_putc(out, '\n');
+		escape_block_line(out, line, in_comparisons);
+		in_comparisons = in_comparisons && line.n;
+	}
+}
+
+void escape_command(struct buf *out, struct bytes text)
+{
+	struct command_line l = {0};
+
+	if (scope_is_plain(text) || !command_line_peek(&l, text) || l.row == &cmd_why) {
+		buf_put_bytes(out, text);
+	} else {
+		struct bytes head = cut(&text, text.n - l.cut.rest.n);
+		enum shell_block kind = shell_opens_block(head);
+
+		escape_head(out, head);
+		if (kind == BLOCK_TXN || kind == BLOCK_WATCH)
+			escape_block(out, text, kind);
+		else
+			buf_put_bytes(out, text);
+	}
+	command_line_free(&l);
+}
