@@ -342,7 +342,7 @@ static const struct show_view {
 	void (*print)(const struct show_call *q);
 	void (*json)(const struct show_call *q); /* NULL: it has no JSON format */
 	bool explanatory;			 /* its text may change between releases */
-	bool pictures_session;			 /* so its text depends on the mode */
+	bool pictures_session;			 /* see show_view_pictures_session */
 } views[] = {
 #define VIEW(word, text, ...) {.name = word, .summary = text, __VA_ARGS__},
 #define DRAWN(word, function, columns, ...) VIEW(word, __VA_ARGS__)

@@ -11,8 +11,8 @@
  * `output` is what the actual lines were made from.  An error must stay an error, in any wording. */
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
 			    struct bytes actual, struct output output);
-/* Whether the command's output depends on the mode, so that no recording is held to it.  command may
- * be NULL. */
+/* Whether the command's output may depend on the mode (see replica_agrees), so that no recording is
+ * held to it.  command may be NULL. */
 bool output_depends_on_mode(const struct command_line *command);
 
 #endif

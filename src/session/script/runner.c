@@ -11,19 +11,32 @@
 
 #include "base/os/message.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 #include "sim/invariants/check.h"
 #include "session/script/player/player.h"
+#include "session/script/player/replica.h"
 #include "session/script/player/whatif.h"
 #include "session/script/to_host.h"
+
+static bool pictures_session(const struct command_line *l)
+{
+	return l->row == &cmd_show && l->nargs && show_view_pictures_session(l->args[0]);
+}
+
+static const struct stage *stage_of(const struct runner *r)
+{
+	return r->player ? player_stage(r->player) : &r->stage;
+}
 
 static bool picture(void *arg, const char *what, int columns, int rows, struct buf *out)
 {
 	struct runner *r = arg;
 
+	if (r->screen && !r->screen_is_lost && show_view_pictures_session(bytes_of(what)) &&
+	    replica_agrees(r->screen, stage_of(r)))
+		return r->picture(r->screen, what, columns, rows, out);
 	if (r->player)
 		return r->picture(r->player, what, columns, rows, out);
-	if (r->screen && !r->screen_is_lost && strcmp(what, "screen") == 0)
-		return r->picture(r->screen, what, columns, rows, out);
 	struct player *p = player_around(&r->stage);
 	bool ok = r->picture(p, what, columns, rows, out);
 	player_release(p);
@@ -100,41 +113,18 @@ static void keep_for_screen(struct runner *r, struct bytes text)
 		buf_free(&r->unrepeated);
 }
 
-static void start_screen(struct runner *r)
-{
-	struct stage copy;
-
-	stage_init(&copy, &r->stage.base, trace_new(TRACE_STORY), r->numbering);
-	copy.format = copy.sh->format = r->stage.format;
-	copy.catalog = r->stage.catalog;
-	r->screen = player_adopt(&copy);
-}
-
 static void repeat_for_screen(struct runner *r)
 {
-	struct command_line line = {0};
-	struct buf ignored = {0};
 	struct bytes text;
 
 	if (!r->screen)
-		start_screen(r);
+		r->screen = replica_new(stage_of(r), r->numbering);
 	for (size_t at = 0; at < r->unrepeated.n; at += sizeof text.n + text.n) {
 		memcpy(&text.n, r->unrepeated.p + at, sizeof text.n);
 		text.p = r->unrepeated.p + at + sizeof text.n;
-		if (!text.n)
-			player_ask(r->screen, text);
-		else if (command_line_read(&line, text, &ignored))
-			player_line(r->screen, &line, &ignored, &ignored);
-		buf_clear(&ignored);
+		replica_repeat(r->screen, text);
 	}
 	buf_clear(&r->unrepeated);
-	command_line_free(&line);
-	buf_free(&ignored);
-}
-
-static bool shows_screen(const struct command_line *l)
-{
-	return l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "screen");
 }
 
 void runner_free(struct runner *r)
@@ -153,11 +143,6 @@ void runner_free(struct runner *r)
 	vec_free(&r->parts);
 	buf_free(&r->trace_text);
 	buf_free(&r->output);
-}
-
-static const struct stage *stage_of(const struct runner *r)
-{
-	return r->player ? player_stage(r->player) : &r->stage;
 }
 
 const struct attempt *runner_attempt(const struct runner *r)
@@ -266,16 +251,12 @@ static bool command_with_history(struct runner *r, struct buf *err)
 
 static bool command(struct runner *r, struct buf *err)
 {
-	if (!r->screen_is_lost && shows_screen(&r->reader.command))
-		repeat_for_screen(r);
 	if (r->whatif && r->reader.command.row != &cmd_whatif)
 		keep_whatif(r, NULL);
 	if (stage_begin(&r->stage, &r->reader.command, err) == STAGE_MALFORMED)
 		return false;
 	run_to_end(r);
 	take_trace(r);
-	if (r->reader.command.row)
-		keep_for_screen(r, r->reader.command.text);
 	consider_history(r);
 	return true;
 }
@@ -318,10 +299,15 @@ static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 
 static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 {
+	const struct command_line *l = &r->reader.command;
 	struct buf note = {0};
-	bool ok = dispatch(r, recorded, err) &&
-		  to_host_write(stage_of(r)->sh, &r->reader.command, &note, err);
 
+	if (!r->screen_is_lost && pictures_session(l))
+		repeat_for_screen(r);
+	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
+
+	if (ok && l->row)
+		keep_for_screen(r, l->text);
 	if (note.n) {
 		message_put(buf_bytes(&note));
 		buf_free(&note);

@@ -29,8 +29,8 @@ struct runner {
 	struct bytes expected;
 	size_t agreed;
 	struct player *player; /* after `set history on`: has taken over the stage's shell */
-	/* `show screen` needs a history, which would change the output of other commands.  So a
-	 * second simulation repeats the commands when it is asked for, unless they were too many. */
+	/* A replica (replica.h) repeats the commands when it is asked for, unless they were too
+	 * many. */
 	struct player *screen; /* owned; NULL until then */
 	struct buf unrepeated; /* each command's length and text */
 	bool screen_is_lost;

@@ -15,6 +15,7 @@
 #include "tui/panes/pane.h"
 #include "tui/panes/reply.h"
 #include "commands/simulator/store_view.h"
+#include "session/script/player/replica.h"
 #include "session/script/watch_view.h"
 #include "shell/interpreter/screen_setting.h"
 
@@ -265,13 +266,13 @@ static bool draw_picture(struct player *p, const char *what, int columns, int ro
 
 	columns = limited(columns, 80);
 	if (strcmp(what, "screen") == 0) {
-		draw_scene(p, NULL, columns, rows, ascii, out);
+		draw_scene(player_pictured(p), NULL, columns, rows, ascii, out);
 	} else if (!find_wish(player_world(p), what, &wish)) {
 		return false;
 	} else if (wish.pane == &store_pane || wish.pane == &watch_pane) {
 		print_view(p, wish.pane, columns, limited(rows, PICTURE_ROWS), ascii, out);
 	} else if (wish.pane == &story_pane) {
-		draw_scene(p, &wish, columns, rows, ascii, out);
+		draw_scene(player_pictured(p), &wish, columns, rows, ascii, out);
 	} else {
 		struct player *bare = player_around(player_stage(p));
 
@@ -288,7 +289,7 @@ bool screen_picture(struct player *p, const char *what, int columns, int rows, s
 
 bool screen_ascii_picture_hook(void *arg, const char *what, int columns, int rows, struct buf *out)
 {
-	return draw_picture(arg, what, columns, rows, true, out);
+	return draw_picture(arg, what, columns, rows, !player_begins_script_line(arg), out);
 }
 
 bool screen_picture_hook(void *arg, const char *what, int columns, int rows, struct buf *out)

@@ -13,7 +13,7 @@ bool screen_picture(struct player *p, const char *what, int columns, int rows, s
 
 /* screen_picture for shell_hooks.picture; arg is the player. */
 bool screen_picture_hook(void *arg, const char *what, int columns, int rows, struct buf *out);
-/* The same with ASCII characters only. */
+/* The same with ASCII characters only, except for a line of a script, whose output is recorded. */
 bool screen_ascii_picture_hook(void *arg, const char *what, int columns, int rows, struct buf *out);
 
 #endif

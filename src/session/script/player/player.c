@@ -108,6 +108,7 @@ void player_free(struct player *p)
 {
 	if (!p)
 		return;
+	player_free(p->replica);
 	stage_free(&p->stage);
 	trace_free(p->trace);
 	player_release(p);

@@ -138,6 +138,7 @@ static void restore(struct player *p, const struct checkpoint *c, bool continue_
 	p->stage.sh = shell_copy(c->stage.sh);
 	p->stage.hooks = p->stage.sh->hooks = hooks;
 	shell_free(old);
+	p->replica_inputs = 0;
 	buf_clear(&p->line_error.text);
 	restore_trace(p, c, continue_ring);
 	recent_free(&p->recent);
@@ -234,8 +235,10 @@ static bool read_command(struct player *p, struct input *in)
 static bool begin_command(struct player *p, struct input *in)
 {
 	struct buf err = {0};
-	enum stage_result result = stage_begin(&p->stage, &p->line, &err);
 
+	p->begins_script_line = !in->typed;
+	enum stage_result result = stage_begin(&p->stage, &p->line, &err);
+	p->begins_script_line = false;
 	if (result == STAGE_MALFORMED)
 		print_mistake(p, in, &err);
 	return result == STAGE_BEGUN;
@@ -455,6 +458,7 @@ void player_begin_world(struct player *p, bool numbering)
 	recent_free(&p->recent);
 	p->recent = (struct recent){0};
 	stage_free(&p->stage);
+	p->replica_inputs = 0;
 	p->trace->level = TRACE_STORY;
 	stage_init(&p->stage, &p->cfg, p->trace, numbering);
 	p->stage.hooks = p->stage.sh->hooks = hooks;

@@ -103,6 +103,9 @@ struct player {
 	VEC(struct submission *) submissions; /* owned; oldest first */
 	struct hints hints;
 	struct player_whatif whatif;
+	bool begins_script_line;
+	struct player *replica; /* owned; NULL until a script pictures itself (replica.h) */
+	size_t replica_inputs;	/* that it has repeated; 0 after a jump */
 };
 
 /* The trace has gone on. */
