@@ -59,6 +59,7 @@ CASES = {
     "a chain of commands": (lambda n: each(n, 'sudo etcdctl put /k{} "a\nb" &&') + "get /k1\n", "OK"),
     "a value with many quotes": (lambda n: 'etcdctl put /k "\n' + each(10 * n, '"v"') + '"\nget /k\n', "v"),
     "a here-document at the prompt": (lambda n: "etcdctl put /k <<END\n" + each(10 * n, "v END") + "END\nget /k\n", "v"),
+    "open quotes at the prompt": (lambda n: each(n, "$ etcdctl put /k{} v", "for example", "Shift << left{}"), "OK"),
     "one transaction at the prompt": (lambda n: "%stxn\n\n%s\nend\n" % transaction(n), "OK"),
     "keys at the prompt": (lambda n: each(n, "put /k{} v") + "show screen\n", "OK"),
     "screens of a large value": (lambda n: f"put /k @repeat({100 * n},x)\nget /k\n" + each(n // 100, "show screen"), "x"),

@@ -125,7 +125,7 @@ static int leave(struct prompt *p)
 {
 	int signal_number = prompt_loop_end(&p->loop);
 
-	buf_free(&p->lines.text);
+	gather_free(&p->lines);
 	if (p->loop.interactive)
 		signals_end();
 	if (signal_number)

@@ -222,7 +222,7 @@ static bool end_of_input(void *arg)
 	if (signals_ending())
 		return false;
 	if (session_asks(t->session)[0])
-		return handle_line(c, (struct bytes){0}) && t->prompts;
+		return handle_line(c, (struct bytes){0});
 	/* Nobody is there to press ENTER: a script is told to its end. */
 	signals_working(true);
 	while (!c->has_input && !player_interrupts(t->p) &&
@@ -262,7 +262,7 @@ int plain_run(struct session *s)
 	c.t.columns = terminal_columns();
 	c.t.prompts = c.loop.interactive;
 	if (!c.t.prompts)
-		session_is_piped(s);
+		c.loop.piped = session_is_piped(s);
 	signals_begin(false);
 	player_interrupt_on(c.t.p, signals_interrupt());
 	progress_follow(&c.progress, c.t.p);

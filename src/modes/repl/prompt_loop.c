@@ -9,6 +9,7 @@
 #include "base/os/message.h"
 #include "base/os/signals.h"
 #include "base/text_form.h"
+#include "session/script/gather.h"
 
 void prompt_loop_init(struct prompt_loop *r, struct terminal *terminal)
 {
@@ -80,6 +81,8 @@ static enum line_result read_line(struct prompt_loop *r, const char *prompt, boo
 				  struct buf *line)
 {
 	buf_clear(line);
+	if (r->piped && gather_reread(r->piped, line))
+		return LINE_READ;
 	if (r->terminal)
 		return terminal_read(r->terminal, prompt, secret, line);
 	if (r->interactive && r->out.terminal)

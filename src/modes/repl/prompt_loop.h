@@ -18,6 +18,7 @@ struct prompt_ops {
 
 struct prompt_loop {
 	struct terminal *terminal; /* owned; NULL: lines are read as they come */
+	struct gathered *piped;	   /* its lines to read again come first; may be NULL */
 	struct sink out;
 	bool interactive; /* the input was a terminal at the start */
 	bool refused;	  /* a line was rejected, or the input could not be read */

@@ -121,7 +121,7 @@ static bool end_of_input(void *arg)
 
 	if (!session_asks(r->session)[0] || signals_ending())
 		return false;
-	return run_line(r, (struct bytes){0}) && r->loop.terminal;
+	return run_line(r, (struct bytes){0}) && (r->loop.terminal || r->loop.piped);
 }
 
 static void discard(void *arg)
@@ -164,7 +164,7 @@ int repl_run(struct session *s)
 	progress_follow(&r.progress, session_player(s));
 	prompt_loop_init(&r.loop, terminal_open(s));
 	if (!r.loop.interactive)
-		session_is_piped(s);
+		r.loop.piped = session_is_piped(s);
 	prompt_loop_run(&r.loop, &ops, &r);
 	return leave(&r);
 }

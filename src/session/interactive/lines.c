@@ -183,6 +183,8 @@ enum session_result session_end_block(struct session *s, struct buf *out, struct
 	s->told_of_interrupt = false;
 	if (sourced_question(s))
 		return sourced_answer(s, BYTES("no"), out, err);
+	if (gather_give_up(&s->lines))
+		return run_block(s, out, err);
 	if (kind == BLOCK_WATCH || kind == BLOCK_MANIFEST) {
 		buf_puts(&s->lines.text, "\nend");
 		return run_block(s, out, err);
@@ -195,9 +197,10 @@ enum session_result session_end_block(struct session *s, struct buf *out, struct
 	return SESSION_ERROR;
 }
 
-void session_is_piped(struct session *s)
+struct gathered *session_is_piped(struct session *s)
 {
 	s->reader.is_typed = false;
+	return &s->lines;
 }
 
 enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,

@@ -164,7 +164,7 @@ static void end(struct session *s, bool keep_journal)
 	vec_free(&s->menu.v);
 	vec_free(&s->unfinished.pasted);
 	session_free_own_files(s);
-	buf_free(&s->lines.text);
+	gather_free(&s->lines);
 	line_reader_free(&s->reader);
 	recording_free(&s->recording);
 	buf_free(&s->warning);

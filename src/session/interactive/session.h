@@ -89,8 +89,9 @@ enum session_result session_end_block(struct session *s, struct buf *out, struct
 bool session_misread(const struct session *s);
 /* Whether the last line's message says what Ctrl-C has left undone. */
 bool session_told_of_interrupt(const struct session *s);
-/* The lines come from a file or a program: answers of a page among them are passed over. */
-void session_is_piped(struct session *s);
+/* The lines come from a file or a program: answers of a page among them are passed over.
+ * The caller must take the result's lines from gather_reread before any new ones. */
+struct gathered *session_is_piped(struct session *s);
 /* Gives up the command and its lines (Ctrl-C, ESC). */
 void session_cancel_block(struct session *s);
 

@@ -1,6 +1,7 @@
 #include "session/script/extent.h"
 
 #include "base/split.h"
+#include "session/script/mistyped.h"
 #include "shell/interpreter/syntax/block.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
@@ -45,7 +46,7 @@ static void read_shell_lines(struct extent *e, struct bytes text)
 
 	e->only_continued =
 	    open && shell_continues(text) && pasted_scan_state(&e->scan).only_continued;
-	if (open)
+	if (open && !(e->head == text.n && line_is_sentence_with_apostrophe(text)))
 		return;
 	if (length > e->head)
 		e->head = length;

@@ -2,7 +2,8 @@
  * linear in the length of the command.
  *
  * A command is a head and an optional block.  The head continues after a final backslash, and while
- * shell syntax is open (shell/paste/end.h).  The block is the input of txn, watch -i and others.
+ * shell syntax is open (shell/paste/end.h); the apostrophe of a sentence opens no quote.  The block is
+ * the input of txn, watch -i and others.
  */
 #ifndef SESSION_SCRIPT_EXTENT_H
 #define SESSION_SCRIPT_EXTENT_H

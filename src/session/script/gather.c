@@ -4,17 +4,58 @@
 
 #include "session/script/scope.h"
 
-/* An apostrophe in a transcript's prose opens no quote. */
-static bool is_sentence(struct line_reader *reader, struct bytes line)
+void gather_free(struct gathered *g)
 {
-	return !memchr(line.p, ';', line.n) && pasted_is_prose(line) &&
-	       line_reader_may_excuse(reader, line, BYTES(""));
+	buf_free(&g->text);
+	buf_free(&g->unread);
+	unclosed_free(&g->unclosed);
 }
+
+/* --- lines that are read again */
+
+static struct bytes cut_last_line(struct buf *lines)
+{
+	const char *newline = bytes_last(buf_bytes(lines), '\n');
+	struct bytes line = {newline + 1, (size_t)(lines->p + lines->n - newline) - 1};
+
+	lines->n -= line.n + 1;
+	return line;
+}
+
+static void unread(struct gathered *g, struct bytes line)
+{
+	buf_putc(&g->unread, '\n');
+	buf_put_bytes(&g->unread, line);
+	g->line--;
+}
+
+bool gather_reread(struct gathered *g, struct buf *line)
+{
+	if (!g->unread.n)
+		return false;
+	buf_put_bytes(line, cut_last_line(&g->unread));
+	return true;
+}
+
+bool gather_give_up(struct gathered *g)
+{
+	if (!g->may_stand_alone || g->extent.stage != EXTENT_SHELL || g->extent.only_continued ||
+	    !unclosed_add(&g->unclosed, buf_bytes(&g->text)))
+		return false;
+	while (g->line > g->first_line)
+		unread(g, cut_last_line(&g->text));
+	return true;
+}
+
+/* --- gathering */
 
 static enum gather_result add_line(struct gathered *g, struct bytes line)
 {
 	buf_put_bytes(&g->text, line);
 	if (!extent_wants_more(&g->extent, buf_bytes(&g->text)))
+		return GATHER_COMPLETE;
+	if (g->may_stand_alone && unclosed_is_dead_end(&g->unclosed, g->first_line, &g->extent) &&
+	    gather_give_up(g))
 		return GATHER_COMPLETE;
 	if (g->extent.blank_lines != PASTED_TXN_PARTS)
 		return GATHER_MORE;
@@ -34,31 +75,53 @@ static bool announces_more(const struct gathered *g, struct bytes line)
 	return line.n > 1 && last == '\\' && line.p[line.n - 2] == ' ';
 }
 
-/* If the first line of a block were skipped, its other lines would run as commands.  So a block is read
- * whole before it is judged, unless that line continues the output of the command above. */
+/* If the first line of a command were skipped, its other lines would run as commands.  So a command is
+ * read whole before it is judged, unless that line belongs to the output of the command above. */
+static bool skip_first_line(const struct gathered *g, struct line_reader *reader, struct bytes line,
+			    bool wants_more)
+{
+	if (!wants_more)
+		return line_reader_skip_output(reader, line);
+	if (g->extent.block || (announces_more(g, line) && !reader->echo.expects_value))
+		return line_reader_skip_answer(reader, line);
+	return line_reader_skip_expected(reader, line);
+}
+
 static enum gather_result begin(struct gathered *g, struct line_reader *reader, struct bytes line)
 {
 	g->extent = (struct extent){0};
+	g->first_line = g->line;
+	g->may_stand_alone = !reader->is_typed && reader->has_fronted;
 	enum gather_result result = add_line(g, line);
-	bool opens_block =
-	    result == GATHER_MORE &&
-	    (g->extent.block || (announces_more(g, line) && !reader->echo.expects_value));
 
-	if (opens_block ? line_reader_skip_answer(reader, line)
-			: line_reader_skip_output(reader, line)) {
+	if (skip_first_line(g, reader, line, result == GATHER_MORE)) {
 		buf_clear(&g->text);
 		return GATHER_SKIPPED;
 	}
-	return result == GATHER_MORE && !opens_block && is_sentence(reader, line) ? GATHER_COMPLETE
-										  : result;
+	g->is_prose = result == GATHER_MORE &&
+		      (pasted_is_prose(line) || pasted_is_foreign_answer(&reader->pasted, line));
+	return result;
+}
+
+/* A recorded line ends prose, as in a script.  In a command's quotes it is text. */
+static enum gather_result go_on(struct gathered *g, struct bytes line)
+{
+	if (g->is_prose && scope_ends_command(&g->extent, line)) {
+		unread(g, line);
+		if (gather_give_up(g))
+			return GATHER_COMPLETE;
+		cut_last_line(&g->unread);
+		g->line++;
+	}
+	buf_putc(&g->text, '\n');
+	return add_line(g, line);
 }
 
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line)
 {
-	if (g->text.n) {
-		buf_putc(&g->text, '\n');
-		return add_line(g, line);
-	}
+	g->line++;
+	if (g->text.n)
+		return go_on(g, line);
 	enum line_kind kind = scope_line_kind(line);
 	bool is_end = g->may_end && bytes_is(line, "end");
 

@@ -2,19 +2,30 @@
  *
  * A command ends where it does in a script (extent.h).  As in etcdctl, the empty line after the third
  * part of a transaction also ends it.
+ *
+ * In a piped transcript, a line whose quote or loop never closes stands alone (unclosed.h).  The caller
+ * then takes the lines after it from gather_reread, before any new ones.
  */
 #ifndef SESSION_SCRIPT_GATHER_H
 #define SESSION_SCRIPT_GATHER_H
 
 #include "session/script/extent.h"
 #include "session/script/line_reader.h"
+#include "session/script/unclosed.h"
 
 /* Starts zeroed. */
 struct gathered {
 	struct buf text;      /* the lines so far; the caller clears it after the command has run */
 	struct extent extent; /* of text */
 	bool may_end;	      /* a transaction has just ended: the `end` of a script may follow */
+
+	bool may_stand_alone, is_prose; /* the first line of text */
+	size_t first_line, line;	/* the numbers of that line and of the last one */
+	struct unclosed_lines unclosed;
+	struct buf unread; /* a stack of lines, with a newline before each */
 };
+
+void gather_free(struct gathered *g);
 
 enum gather_result {
 	GATHER_SKIPPED, /* no command: a comment, a recorded line or pasted output; see reader->note */
@@ -24,5 +35,9 @@ enum gather_result {
 
 /* Takes the next line, without its line ending. */
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line);
+/* Call it at the end of the input.  True: the text has been cut to its first line, and is complete. */
+bool gather_give_up(struct gathered *g);
+/* Appends the next line that must be read again.  False: there is none. */
+bool gather_reread(struct gathered *g, struct buf *line);
 
 #endif

@@ -24,7 +24,7 @@ static bool may_be_foreign(struct bytes line)
 	return !pasted_prompt(line) && !pasted_is_shells(line) && !bytes_find(line, BYTES("\n$ "));
 }
 
-bool line_reader_skip_output(struct line_reader *r, struct bytes line)
+static bool skip_output(struct line_reader *r, struct bytes line, bool may_be_prose)
 {
 	buf_clear(&r->note);
 	if (!r->pasted.fronted)
@@ -39,12 +39,22 @@ bool line_reader_skip_output(struct line_reader *r, struct bytes line)
 		return true;
 	r->echo.is_foreign = r->echo.is_foreign || is_key || is_value;
 	if (!r->is_typed && pasted_is_foreign_answer(&r->pasted, line))
-		return is_key || is_value || !line_is_mistyped(line);
+		return is_key || is_value || (may_be_prose && !line_is_mistyped(line));
 	if ((is_value || (is_key && r->echo.is_range)) && pasted_is_own(line))
 		buf_printf(&r->note,
 			   "note: this line was skipped as a %s that the command above printed",
 			   is_key ? "key" : "value");
 	return is_key || is_value;
+}
+
+bool line_reader_skip_output(struct line_reader *r, struct bytes line)
+{
+	return skip_output(r, line, true);
+}
+
+bool line_reader_skip_expected(struct line_reader *r, struct bytes line)
+{
+	return skip_output(r, line, false);
 }
 
 bool line_reader_skip_answer(struct line_reader *r, struct bytes line)

@@ -62,6 +62,8 @@ void line_reader_printed(struct line_reader *r, struct bytes output);
 /* Skips a line of pasted output, for a prompt that must know before it asks for further lines.
  * False: it is none, and must be read. */
 bool line_reader_skip_output(struct line_reader *r, struct bytes line);
+/* The same only for a line that the last command printed, or a key or value that it asked for. */
+bool line_reader_skip_expected(struct line_reader *r, struct bytes line);
 /* The same without any guess: the line above repeated the last command's output, and so does this. */
 bool line_reader_skip_answer(struct line_reader *r, struct bytes line);
 /* Reports a blank line or a comment, for a caller that does not know what follows a line. */

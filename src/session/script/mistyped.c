@@ -185,7 +185,7 @@ static enum mistyped judge(struct bytes command)
 	return result;
 }
 
-enum mistyped line_is_mistyped(struct bytes line)
+static enum mistyped judge_line(struct bytes line)
 {
 	struct pasted_commands commands = {0};
 	struct buf ignored = {0};
@@ -197,4 +197,66 @@ enum mistyped line_is_mistyped(struct bytes line)
 	pasted_commands_free(&commands);
 	buf_free(&ignored);
 	return result;
+}
+
+/* --- open quotes */
+
+static bool is_closed_by(struct bytes line, char quote, struct buf *closed)
+{
+	bool is_open;
+
+	buf_clear(closed);
+	buf_put_bytes(closed, line);
+	buf_putc(closed, quote);
+	pasted_line(buf_bytes(closed), &is_open);
+	return !is_open;
+}
+
+/* Sets `mended` to the line without an open quote: an apostrophe is removed, and any other quote is
+ * closed.  Returns true for an apostrophe. */
+static bool mend_quote(struct bytes line, struct buf *mended)
+{
+	const char *last = bytes_last(line, '\'');
+	bool is_open;
+
+	pasted_line(line, &is_open);
+	if (is_open && is_closed_by(line, '"', mended))
+		return false;
+	bool is_single = is_open && last && is_closed_by(line, '\'', mended);
+	bool is_apostrophe = is_single && last > line.p && isalnum((unsigned char)last[-1]);
+
+	if (is_single && !is_apostrophe)
+		return false;
+	buf_clear(mended);
+	for (size_t i = 0; i < line.n; i++)
+		if (!is_apostrophe || line.p + i != last)
+			buf_putc(mended, line.p[i]);
+	return is_apostrophe;
+}
+
+enum mistyped line_is_mistyped(struct bytes line)
+{
+	struct buf mended = {0};
+
+	mend_quote(line, &mended);
+	enum mistyped result = judge_line(buf_bytes(&mended));
+	const char *here_document = bytes_find(buf_bytes(&mended), BYTES(" <<"));
+
+	if (!result && here_document) { /* it may be the last argument */
+		mended.n = (size_t)(here_document - mended.p);
+		buf_puts(&mended, " value");
+		result = judge_line(buf_bytes(&mended));
+	}
+	buf_free(&mended);
+	return result;
+}
+
+bool line_is_sentence_with_apostrophe(struct bytes line)
+{
+	struct buf mended = {0};
+	bool is_sentence = !memchr(line.p, ';', line.n) && pasted_is_prose(line) &&
+			   mend_quote(line, &mended) && !judge_line(buf_bytes(&mended));
+
+	buf_free(&mended);
+	return is_sentence;
 }

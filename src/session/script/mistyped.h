@@ -14,4 +14,7 @@ enum mistyped {
  * arguments, or into one that opens a block. */
 enum mistyped line_is_mistyped(struct bytes line);
 
+/* Whether the line is a sentence whose only open quote is an apostrophe, as in "That's all". */
+bool line_is_sentence_with_apostrophe(struct bytes line);
+
 #endif

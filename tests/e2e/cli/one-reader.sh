@@ -131,6 +131,22 @@ for first in 'etcdctl put a 1' '$ etcdctl put a 1'; do
 		done
 	done
 done
+for first in 'etcdctl put a 1' '$ etcdctl put a 1'; do
+	for lines in 'ptu b "x|y"' "ptu b 'x|y'" "ptu b it's|y'" 'ptu b <<eof|eof' 'etcdclt put b "x|y"'; do
+		printf '%s\n' "$first" OK "${lines%|*}" 'get a' "${lines#*|}" >s.scope
+		for mode in $modes; do
+			play "$mode" && complain "$mode accepts: $lines"
+			is "what $mode prints of $lines" "$(grep -c '^a$' out)" 0
+		done
+	done
+	is_rejected 'unterminated quote' "$first" OK 'ptu b "x'
+	# An apostrophe opens no quote, and prose that never closes stands alone.
+	leaves 'a=1 b=2 c=3' "$first" OK "It's stored" 'put b 2' "That's all" 'put c 3'
+	leaves 'a=1 b=2 c=3' "$first" OK 'A 3" disk' 'etcdctl put b 2' 'Shift << left' 'put c 3'
+	leaves 'a=1 b=2 c=3' "$first" OK 'A 3" disk' 'etcdctl put b 2' '| OK' 'A 5" disk' 'put c 3'
+done
+leaves 'a=1 b=2 c=3' '$ etcdctl put a 1' 'for example' 'put b 2' 'if so' 'put c 3'
+leaves 'a=1 c=3' '$ etcdctl put a 1' 'for i in 1 2' 'do' 'put b 2' 'done' 'put c 3'
 leaves 'a=1 b=2' '$ etcdctl put a 1' '$ etcdctl get x' x 'C:\' '$ etcdctl put b 2'
 
 # A block is read whole, also in a transcript.
