@@ -227,15 +227,22 @@ static struct key_cell *cell_new(struct heap *h, struct bytes key)
 	return cell;
 }
 
-/* Skips of 1, 1, 3, 1, 1, 3, 7 ... changes reach any older one in a logarithmic number of steps (Myers,
- * "An applicative random-access stack", 1983). */
+/* Every STRIDE-th change of a key is a milestone, and the others skip to the milestone before them.
+ * Milestones skip 1, 1, 3, 1, 1, 3, 7 ... milestones, and so reach any older one in a logarithmic number
+ * of steps (Myers, "An applicative random-access stack", 1983).  Only they read old changes, which have
+ * usually left the processor's cache. */
 static void link_to_past(struct version *v, struct version *prev)
 {
-	const struct version *far = prev ? prev->skip : NULL;
+	enum { STRIDE = 16 };
 
-	v->prev = v->skip = prev;
+	v->prev = prev;
 	v->depth = prev ? prev->depth + 1 : 0;
-	if (far && far->skip && prev->depth - far->depth == far->depth - far->skip->depth)
+	v->skip = prev && prev->depth % STRIDE ? prev->skip : prev;
+	if (v->depth % STRIDE || !v->skip)
+		return;
+	const struct version *near = v->skip, *far = near->skip;
+
+	if (far && far->skip && near->depth - far->depth == far->depth - far->skip->depth)
 		v->skip = far->skip;
 }
 
