@@ -22,6 +22,13 @@ static bool has_note(const struct shell *s, const struct job *j)
 	return world_watch(s->w, j->relay)->inbox.n > 0;
 }
 
+static void set_relay(struct shell *s, struct job *j, uint32_t relay)
+{
+	j->relay = relay;
+	if (j->lease_stream)
+		sim_share_lease_stream(s->w, j->lease_stream, relay);
+}
+
 void command_watch(struct shell *s, struct job *j, struct key_range range, int64_t revision,
 		   void (*resume)(struct shell *, struct job *))
 {
@@ -36,7 +43,7 @@ void command_watch(struct shell *s, struct job *j, struct key_range range, int64
 
 	command_unwatch(s, j);
 	memcpy(o.endpoints, j->endpoints, sizeof o.endpoints);
-	j->relay = sim_watch(s->w, &o);
+	set_relay(s, j, sim_watch(s->w, &o));
 	j->wait = WAIT_STORE;
 	j->changed = has_note;
 	j->resume = resume;
@@ -44,7 +51,8 @@ void command_watch(struct shell *s, struct job *j, struct key_range range, int64
 
 void command_unwatch(struct shell *s, struct job *j)
 {
-	if (j->relay)
-		sim_unwatch(s->w, j->relay);
-	j->relay = 0;
+	if (!j->relay)
+		return;
+	sim_unwatch(s->w, j->relay);
+	set_relay(s, j, 0);
 }

@@ -62,6 +62,8 @@ enum { LEASE_STREAM_REOPEN_MS = 500 };
 uint32_t sim_open_lease_stream(struct world *w, int64_t lease, const struct call_options *o);
 /* A renewal that has not been sent, or has been lost, is canceled. */
 void sim_close_lease_stream(struct world *w, uint32_t stream);
+/* Names the relay, or 0, that shares the stream's connection while both are on one member. */
+void sim_share_lease_stream(struct world *w, uint32_t stream, uint32_t relay);
 
 struct watch_options {
 	const char *client;

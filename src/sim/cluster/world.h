@@ -148,6 +148,7 @@ struct lease_stream {
 	/* When and why it was last closed.  ENDED_BY_RESPONSE: by an error such as "no leader". */
 	int64_t closed_ms;
 	enum call_ending ending;
+	uint32_t relay;	  /* a watcher of the same client; 0: none */
 	uint64_t renewal; /* its latest call; 0: none */
 };
 

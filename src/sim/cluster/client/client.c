@@ -106,6 +106,8 @@ static void lose(struct world *w, struct call *c, const struct response *reply)
 		observe_fault(w, c->at, 0,
 			      (struct trace_fault){.kind = reply ? &lost_reply : &lost_request,
 						   .request_number = c->number});
+		if (c->lease_stream)
+			lease_stream_unacknowledged(w, c);
 	}
 	if (member_alive(world_member(w, c->at)))
 		set_limit(w, c, &c->again_ms,

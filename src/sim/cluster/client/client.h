@@ -56,6 +56,8 @@ void lease_stream_set_timer(struct world *w, const struct lease_stream *s, int64
 void lease_stream_disconnect(struct world *w, struct lease_stream *s, enum call_ending ending);
 /* Makes the call its stream's renewal.  Returns the stream's address, or 0 while it is closed. */
 unsigned lease_stream_route(struct world *w, struct call *c);
+/* The renewal is lost.  Its connection's timeout also ends a watch there, even if the session ends first. */
+void lease_stream_unacknowledged(struct world *w, const struct call *c);
 /* The response to a renewal has arrived.  An error closes the stream. */
 void lease_stream_responded(struct world *w, const struct call *c, enum error e);
 
@@ -163,6 +165,15 @@ int64_t watch_client_resumes_from(const struct world *w, const struct watch_clie
 void watch_client_reconnect(struct world *w, struct watch_client *c);
 /* A client that is bound to no member has no connection until a member leads, and goes on there. */
 void watch_client_wait_for_leader(struct world *w, struct watch_client *c);
+/* Sets when the client makes a new connection; 0: never. */
+static inline void watch_client_retry_at(struct world *w, struct watch_client *c, int64_t ms)
+{
+	c->retry_ms = ms;
+	if (ms)
+		agenda_set(&w->index.retries, c->number, ms);
+	else
+		agenda_remove(&w->index.retries, c->number);
+}
 /* Broken connections are made again when their time has come. */
 static inline int64_t watch_client_next_retry(const struct world *w)
 {

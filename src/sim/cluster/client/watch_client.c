@@ -130,6 +130,13 @@ static bool is_gone(const struct watch_client *c, const struct member *m)
 	return !member_up(m) && !c->connection.open;
 }
 
+/* Would a waiter's watch fail at the member?  A real one that had picked that member would not. */
+static bool is_compacted_at(const struct world *w, const struct watch_client *c, unsigned member)
+{
+	return watch_is_relay(c) && !c->actor &&
+	       watch_client_resumes_from(w, c) < world_member(w, member)->store.compact_rev;
+}
+
 /* With endpoints of its own it moves only when its member is gone, and only to another of them.
  * Without any, it also leaves for a new leader if its member is down or has none: a simplification,
  * whose output is that of a real client which had picked another member. */
@@ -144,8 +151,10 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return gone && watch_client_choose(w, c) != watch_address(c);
 	if (!leader || c->at == leader)
 		return false;
-	return gone ||
-	       (m && !c->stays && (!member_alive(m) || (member_up(m) && !raft_lead(m->raft))));
+	if (gone)
+		return true;
+	return m && !c->stays && !is_compacted_at(w, c, leader) &&
+	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft)));
 }
 
 void watch_client_move_all(struct world *w)

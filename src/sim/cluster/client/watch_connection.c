@@ -20,16 +20,6 @@ bool watch_client_is_connected(const struct watch_client *c)
 	       c->state != WATCH_IS_CANCELED;
 }
 
-/* 0: no new connection is due. */
-static void retry_at(struct world *w, struct watch_client *c, int64_t ms)
-{
-	c->retry_ms = ms;
-	if (ms)
-		agenda_set(&w->index.retries, c->number, ms);
-	else
-		agenda_remove(&w->index.retries, c->number);
-}
-
 static void print_broken(struct buf *out, const struct trace_record *r)
 {
 	buf_printf(out, " w%" PRIu32 " broken", r->fault.watcher);
@@ -41,7 +31,7 @@ static const struct fault_kind broken = {.word = "connection of", .print = print
 static void close_by(struct world *w, struct watch_client *c, int64_t ms)
 {
 	if (ms != INT64_MAX && (!c->retry_ms || ms < c->retry_ms))
-		retry_at(w, c, ms);
+		watch_client_retry_at(w, c, ms);
 }
 
 static int64_t timeout_ms(const struct world *w, const struct watch_client *c)
@@ -83,7 +73,7 @@ void watch_client_connect(struct world *w, struct watch_client *c)
 	c->state = WATCH_WAITING;
 	observe_watch_request(w, c);
 	watch_client_set_stream(w, c, w->next_stream++);
-	retry_at(w, c, 0);
+	watch_client_retry_at(w, c, 0);
 	if (c->endpoint ? !client_can_connect(w, address)
 			: !member_alive(world_member(w, address))) {
 		watch_client_is_alone(w, c);
@@ -113,7 +103,7 @@ void watch_client_leave(struct world *w, struct watch_client *c)
 	watch_client_set_stream(w, c, 0);
 	c->connection.open = false;
 	c->parts.n = c->unread.n = 0;
-	retry_at(w, c, 0);
+	watch_client_retry_at(w, c, 0);
 }
 
 /* Last seen + 1; one that has seen nothing yet still begins where it was asked to.  Who was told of
@@ -153,7 +143,7 @@ void watch_client_retry(struct world *w)
 	struct watch_client *c =
 	    watch_client_named(w, (uint32_t)agenda_first(&w->index.retries).id);
 
-	retry_at(w, c, 0);
+	watch_client_retry_at(w, c, 0);
 	if (!watch_client_is_connected(c))
 		return;
 	if (c->at)
@@ -169,11 +159,11 @@ static void review(struct world *w, struct watch_client *c)
 		close_by(w, c, timeout_ms(w, c));
 	} else if (connection_is_reset(w, &c->connection, c->at)) {
 		c->connection.open = false;
-		retry_at(w, c, 0);
+		watch_client_retry_at(w, c, 0);
 	} else if (c->retry_ms && !c->stream) {
 		watch_client_reconnect(w, c);
 	} else {
-		retry_at(w, c, 0);
+		watch_client_retry_at(w, c, 0);
 	}
 }
 
@@ -205,7 +195,7 @@ void watch_client_endpoint_started(struct world *w, unsigned address)
 		    watch_client_choose(w, c) != address)
 			continue;
 		if (c->nasked && !c->actor)
-			retry_at(w, c, retry_dial_ms(c->alone_ms, w->now_ms + 1));
+			watch_client_retry_at(w, c, retry_dial_ms(c->alone_ms, w->now_ms + 1));
 		else
 			watch_client_reconnect(w, c);
 	}
