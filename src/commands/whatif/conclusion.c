@@ -89,6 +89,22 @@ static bool is_stale_after_success(const struct outcome *o)
 	return is_second_stale(o) && is(&o->of[WHATIF_FIRST], WHATIF_OK, WHATIF_STORED);
 }
 
+/* The simulated client's choice of a member is only one of those that etcdctl makes. */
+static void put_other_choice(struct buf *out, const struct runs *r)
+{
+	if (r->c->second_has_choice)
+		buf_puts(out,
+			 ", but only because it avoids the isolated member, which real etcdctl "
+			 "can pick");
+}
+
+static bool is_second_serializable(const struct outcome *o)
+{
+	const struct request *req = o->of[WHATIF_SECOND].facts.request;
+
+	return req && req->kind == REQ_RANGE && req->range.serializable;
+}
+
 static void conclude_second_get(struct buf *out, const struct runs *r)
 {
 	const struct outcome *stale = find(r, is_stale_after_success);
@@ -104,6 +120,8 @@ static void conclude_second_get(struct buf *out, const struct runs *r)
 				  ? "the get can fail, but it"
 				  : "the get");
 		buf_puts(out, " never returns a stale value");
+		if (is_second_serializable(r->c->baseline) && writes(r, WHATIF_FIRST))
+			put_other_choice(out, r);
 	}
 }
 
@@ -162,12 +180,15 @@ static void conclude_failure(struct buf *out, const struct runs *r, size_t index
 {
 	const char *command = index == WHATIF_SECOND ? "the second command" : "the command";
 
-	if (!has_response(r, index, WHATIF_OK) && r->c->kind[index] != COMMAND_STREAM)
+	if (!has_response(r, index, WHATIF_OK) && r->c->kind[index] != COMMAND_STREAM) {
 		buf_printf(out, "%s never succeeds", command);
-	else if (has_response(r, index, WHATIF_ERROR))
+	} else if (has_response(r, index, WHATIF_ERROR)) {
 		buf_printf(out, "a fault can make %s fail", command);
-	else
+	} else {
 		buf_printf(out, "no fault makes %s fail", command);
+		if (index == WHATIF_SECOND && r->c->baseline->of[index].facts.write)
+			put_other_choice(out, r);
+	}
 }
 
 static void conclude_both(struct buf *out, const struct runs *r)

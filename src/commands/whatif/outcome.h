@@ -65,6 +65,7 @@ struct comparison {
 	size_t ncommands;
 	enum command_kind kind[WHATIF_COMMANDS_MAX];
 	const struct command_row *row[WHATIF_COMMANDS_MAX];
+	bool second_has_choice; /* of more than one member */
 	const struct observer *start;
 	const char *lock;		/* "the lock", if there are contenders; else NULL */
 	bool shows_holders;		/* in all cells; known after the last run */

@@ -27,8 +27,7 @@ struct beginning {
 	struct observer first; /* after its first event */
 	unsigned asked;	       /* its member; 0 for `wait` */
 	int64_t timeout_ms[WHATIF_COMMANDS_MAX];
-	int64_t wait_ms;	/* 0 unless the first command waits for a time */
-	bool second_has_choice; /* of more than one member */
+	int64_t wait_ms; /* 0 unless the first command waits for a time */
 };
 
 static int64_t larger(int64_t a, int64_t b)
@@ -149,7 +148,7 @@ static bool begin_second(struct plan *p, struct beginning *b, struct buf *err)
 	bool ok = check_begun(p, &o, WHATIF_SECOND, err);
 
 	b->timeout_ms[WHATIF_SECOND] = timeout_of(&o);
-	b->second_has_choice = has_choice(&o);
+	p->comparison.second_has_choice = has_choice(&o);
 	p->endpoints |= (uint16_t)(1U << injected_asked_member(o.sh));
 	whatif_observer_free(&o);
 	return ok;
@@ -474,7 +473,7 @@ static void plan_durations(struct plan *p, const struct beginning *b, const stru
 	w->second_ms = larger(w->fault_ms, whole_seconds_ms(p->window_ms));
 	/* A new etcdctl never connects over a cut link, but the simulated client keeps its connections.
 	 * Once it has given that one up, the cell holds for both. */
-	if (b->second_has_choice)
+	if (p->comparison.second_has_choice)
 		w->second_ms = larger(w->second_ms, SILENCE_MS);
 	w->fault_ms = w->second_ms + result_ms(b->timeout_ms[WHATIF_SECOND], SERVER_TIMEOUT_MS);
 }
