@@ -233,17 +233,21 @@ static void draw_moving_cell(const struct stream *t)
 	draw_cell(t, r, &t->cells[t->moving]);
 }
 
-/* "/a/1 x", or if that is too long "../1 x", or "web-1 v1". */
+/* "/a/1 x", or if that is too long "../1 x", or "web-1 v1".  Of several events: "/a/1 +2". */
 static void draw_caption(const struct stream *t, int i)
 {
 	const struct event_cell *cell = &t->cells[i];
 	struct rect r = sheet_cell(&t->s->l.log, i, t->rows.captions);
-	struct bytes value = cell->count > 1 ? BYTES("…") : row_value(cell->row);
+	char others[16];
+	struct bytes value = row_value(cell->row);
 	struct bytes key = row_key(cell->row), name = key_last_part(key);
 	enum style st = cell->accent ? STYLE_NORMAL : STYLE_HINT;
 	size_t room = (size_t)max_int(r.w - 1, 0);
 	int x = r.x + 1, end = r.x + r.w;
 
+	if (cell->count > 1)
+		value = (struct bytes){
+		    others, (size_t)snprintf(others, sizeof others, "+%u", cell->count - 1)};
 	if (key.n + 1 + value.n <= room || (key.n <= room && name.n + 1 + value.n > room))
 		name = key;
 	else if (name.n < key.n && strlen("../") + name.n + 1 + value.n <= room)

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "etcd/server/locks/locks.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/partition.h"
 
@@ -51,6 +52,18 @@ bool marks_watcher(const struct scene *s, const struct watch_client *k)
 	return k->number == s->touch.watcher || (last && scene_is_new(s, last->at) && !k->actor);
 }
 
+static bool has_just_got_a_lock(const struct scene *s, int64_t lease)
+{
+	const struct lock_change *const *changes =
+	    world_member(s->w, world_counters_member(s->w))->lock_changes;
+
+	for (size_t i = 0; i < LOCK_CHANGES && changes[i] && changes[i]->revision > s->mark.rev;
+	     i++)
+		if (changes[i]->to.lease == lease)
+			return true;
+	return false;
+}
+
 bool marks_lease(const struct scene *s, int64_t id)
 {
 	const struct lease_change *change = player_shell(s->p)->account.leases.newest;
@@ -66,7 +79,7 @@ bool marks_lease(const struct scene *s, int64_t id)
 		if (change->lease == id && change->kind != LEASE_CHANGE_KEEP_ALIVE &&
 		    change->kind != LEASE_CHANGE_CHECKPOINT)
 			return true;
-	return id == s->touch.lease;
+	return id == s->touch.lease || (!s->selection.kind && has_just_got_a_lock(s, id));
 }
 
 bool marks_key(const struct scene *s, struct bytes key)

@@ -77,7 +77,7 @@ bool request_path_read(struct request_path *out, struct player *p, const struct 
 	return call || out->path.open || out->path.event > player_mark(p).events;
 }
 
-void path_without_keep_alives(struct path *out, struct player *p)
+void path_without_routine(struct path *out, struct player *p)
 {
 	const struct trace *t = player_trace(p);
 	uint64_t step_start = player_mark(p).ntrace;
@@ -88,7 +88,8 @@ void path_without_keep_alives(struct path *out, struct player *p)
 	for (uint64_t i = step_start > t->first ? step_start : t->first; i < t->end; i++) {
 		const struct trace_record *r = trace_get(t, i);
 
-		if (r->kind != TRACE_REQUEST || r->request.req->kind != REQ_LEASE_KEEP_ALIVE)
+		if (r->kind != TRACE_REQUEST || (r->request.req->kind != REQ_LEASE_KEEP_ALIVE &&
+						 r->request.req->kind != REQ_RANGE))
 			path_read(out, r);
 	}
 }

@@ -14,7 +14,7 @@ struct request_path {
 /* Follows `call`.  If that is NULL, follows kubectl's last write in this step, or else the last
  * write that is not routine.  Returns false if there is none, or if the step did not advance it. */
 bool request_path_read(struct request_path *out, struct player *p, const struct call *call);
-/* Follows the step as if no client had sent a keep-alive.  The path may be PATH_NONE. */
-void path_without_keep_alives(struct path *out, struct player *p);
+/* Follows the step as if no client had sent a keep-alive or a read.  The path may be PATH_NONE. */
+void path_without_routine(struct path *out, struct player *p);
 
 #endif

@@ -168,14 +168,15 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
-/* The newest path, unless that is of a keep-alive in a step whose command made no request. */
+/* The newest path, unless that is of a keep-alive or of a lock's read, in a step that is about no request. */
 static struct path newest_path_of_step(struct player *p, const struct call *call)
 {
 	struct path path = player_recent(p)->path;
+	bool is_read = path.req && path.req->kind == REQ_RANGE && !path.open;
 
-	if (path.kind == PATH_KEEP_ALIVE && !call &&
+	if ((path.kind == PATH_KEEP_ALIVE || is_read) && !call &&
 	    !account_request(&player_shell(p)->account, player_world(p)))
-		path_without_keep_alives(&path, p);
+		path_without_routine(&path, p);
 	return path;
 }
 

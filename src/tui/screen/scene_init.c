@@ -9,6 +9,7 @@
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
 #include "tui/panes/parts.h"
+#include "shell/interpreter/labels.h"
 #include "shell/interpreter/screen_setting.h"
 #include "sim/cluster/client/endpoint.h"
 
@@ -85,14 +86,20 @@ static bool step_has_command(const struct player *p, const struct command_row *r
 	return false;
 }
 
-/* The request that the step is about.  A background keep-alive is one only if it fails. */
+/* The request that the step is about.  A background keep-alive is one only if it fails.  In free play, so
+ * is the read by which a lock checks its place in the queue: it would hide what the step has changed. */
 static const struct call *call_of_step(const struct scene *s)
 {
 	const struct call *call = client_pane_call(s);
-	bool is_routine = call && call->req->kind == REQ_LEASE_KEEP_ALIVE && !s->renews &&
-			  !(call->response && call->response->error);
 
-	return is_routine ? NULL : call;
+	if (!call || (call->response && call->response->error))
+		return call;
+	if (call->req->kind == REQ_LEASE_KEEP_ALIVE && !s->renews)
+		return NULL;
+	bool checks_queue = call->req->kind == REQ_RANGE && call->state == CALL_DONE &&
+			    label_of(player_shell(s->p), call)->row->holds;
+
+	return checks_queue && s->is_free_play && !s->w->cfg.stepping ? NULL : call;
 }
 
 /* What time has brought comes before the subject of the newest command that has one. */
@@ -144,10 +151,10 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 	s->kube = kube_is_on(s->w);
 	s->keys = s->kube ? subject_keys(p) : BYTES("");
 	s->renews = step_has_command(p, &cmd_lease_keep_alive);
-	s->call = call_of_step(s);
 	s->outline = outline_of(p);
 	s->is_free_play = !s->outline.is_script && !s->kube && !v->clients &&
 			  !s->w->sole_endpoint && !observation_of(s->w);
+	s->call = call_of_step(s);
 	s->subject = subject_of(s);
 	read_step(s);
 	read_selection(s);

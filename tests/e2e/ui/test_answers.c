@@ -190,6 +190,22 @@ static void the_menu_of_a_renewed_lease_ends_its_client(void **state)
 	rig_close(&r);
 }
 
+static void a_lock_marks_the_key_that_it_wrote(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, "as A lock m &;as B lock m &");
+	expect(&r, "►WAIT FOR OLDER KEYS◄", true);
+	expect(&r, ">m/2", true);
+	expect(&r, ">m/1", false);
+	rig_type(&r, "interrupt r1");
+	rig_draw(&r, 100, 30);
+	expect(&r, "WRITE  client√", true);
+	expect(&r, ">B holds m", true);
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -203,6 +219,7 @@ int main(void)
 	    cmocka_unit_test(a_new_entry_has_accented_brackets),
 	    cmocka_unit_test(an_election_after_a_lost_quorum_has_its_pre_vote),
 	    cmocka_unit_test(the_menu_of_a_renewed_lease_ends_its_client),
+	    cmocka_unit_test(a_lock_marks_the_key_that_it_wrote),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
