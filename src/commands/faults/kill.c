@@ -191,7 +191,8 @@ const struct command_row cmd_kill = {
 		   "directory is kept, so `restart` can start it again. Given a background "
 		   "request, as in `kill r1`, the command kills the client that sent it.",
     .example = "kill S1",
-    .offers = {{OFFER_RUNNING_MEMBER, "@", "crash it"}},
+    .offers = {{OFFER_RUNNING_MEMBER, "@", "crash it"},
+	       {OFFER_RENEWED_LEASE, "r#", "crash its client"}},
     .arguments = "@process|@job ...",
     .flags = flags,
     .nflags = KILL_FLAGS,

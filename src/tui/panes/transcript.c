@@ -103,6 +103,8 @@ static struct origin_text origin_of_request(const struct scene *s, uint64_t numb
 
 static void add_output(struct exchange *e, const struct scene *s, struct output output, size_t most)
 {
+	uint64_t named = 0; /* the request of the line before */
+
 	for (struct output line; e->reply.n < most && output_next_line(&output, &line);) {
 		struct output_part part = output_part_at(line, 0);
 		struct origin_text origin =
@@ -111,8 +113,9 @@ static void add_output(struct exchange *e, const struct scene *s, struct output 
 		line = output_slice(line, origin.command ? output_request_prefix(line) : 0, most);
 		if (origin.command && !line.text.n) /* an empty line needs no origin */
 			continue;
-		if (origin.command)
+		if (origin.command && part.request != named)
 			put_origin(e, origin);
+		named = part.request;
 		if (part.kind == OUTPUT_VIOLATION)
 			buf_puts(&e->reply, "invariant ");
 		reply_put_line(&e->reply, &e->parts, line);

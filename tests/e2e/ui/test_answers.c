@@ -143,6 +143,10 @@ static void a_late_reply_names_its_client(void **state)
 	choose(&r, "key m/1");
 	expect(&r, "No numbered watcher was told", true);
 	rig_close(&r);
+	play(&r, "as A elect m x &;as B elect m y &;del m/1");
+	expect(&r, "as B elect m y &: m/2", true);
+	expect(&r, "&: y", false);
+	rig_close(&r);
 }
 
 static void a_new_entry_has_accented_brackets(void **state)
@@ -183,6 +187,7 @@ static void the_menu_of_a_renewed_lease_ends_its_client(void **state)
 	r.v.menu_line = 1;
 	choose(&r, "lease 2");
 	expect(&r, "interrupt r2", true);
+	expect(&r, "kill r2", true);
 	expect(&r, "let its time pass", false);
 	choose(&r, "lease 1");
 	expect(&r, "interrupt", false);
