@@ -83,13 +83,23 @@ static void add_failure(struct account *a, struct heap *heap, const struct call 
 	a->failures[0] = failure;
 }
 
+/* A command's first request takes the place of the previous command's, unless a copy of the world
+ * may refer to that. */
+static struct call *place_of_first_request(struct account *a, struct heap *heap)
+{
+	if (!a->first_request || a->first_request_epoch != heap->epoch) {
+		a->first_request = heap_alloc(heap, sizeof *a->first_request);
+		a->first_request_epoch = heap->epoch;
+	}
+	return a->first_request;
+}
+
 /* A proxy's call has no entry of its own, and a lone member applies before its append is traced. */
 static const struct call *keep_call(const struct account *a, const struct world *w,
-				    const struct call *c)
+				    const struct call *c, struct call *copy)
 {
 	const struct call *forwarded = c->forwarded ? world_call(w, c->forwarded) : NULL;
 	const struct entry *newest = a->newest_commit.apply.entry;
-	struct call *copy = heap_alloc(w->heap, sizeof *copy);
 
 	*copy = *c;
 	if (forwarded)
@@ -121,11 +131,14 @@ static void read_reply(struct account *a, const struct world *w, const struct tr
 		add_failure(a, w->heap, c);
 	if (!is_own(a, c)) {
 		if (c->number && !is_keep_alive(c))
-			own->background = keep_call(a, w, c);
+			own->background = keep_call(a, w, c, heap_alloc(w->heap, sizeof *c));
 	} else if (!is_session_keep_alive(own, c)) {
+		struct call *place = own->nrequests ? heap_alloc(w->heap, sizeof *c)
+						    : place_of_first_request(a, w->heap);
+
 		if (!own->nrequests)
 			own->ordinal = ++a->commands_with_requests;
-		add_request(own, keep_call(a, w, c));
+		add_request(own, keep_call(a, w, c, place));
 	}
 }
 

@@ -112,6 +112,9 @@ struct account {
 	struct active_faults faults;
 	struct lease_history leases;
 	struct trace_record compaction; /* the latest EFFECT_COMPACTION; .compaction NULL: none */
+	/* The memory of command.requests[0], which the next command may overwrite. */
+	struct call *first_request;
+	uint32_t first_request_epoch;
 	/* The reader's position. */
 	uint64_t next_record, commands_with_requests;
 	uint32_t cluster;
