@@ -30,10 +30,13 @@ $(fast)/.trained: $(src) $(main) $(headers) $(bench) $(demos) $(B)/.flags
 	$(Q)$(if $(filter 0,$(is_clang)),,$(PROFDATA) merge -o $(profile)/default.profdata $(profile)/*.profraw)
 	$(Q)touch $@
 
-.PHONY: fast bench-fast
+.PHONY: fast bench-fast bench-libraft
 fast: $(fast)/.trained
 	+$(Q)$(make_fast) $(fast)/etcdscope
 	$(Q)touch $(fast)/.built
 bench-fast: fast
 	+$(Q)$(make_fast) $(fast)/etcdscope-bench >&2
 	@$(fast)/etcdscope-bench $(LAYERS)
+bench-libraft:
+	+@if CC='$(CC)' tests/bench/libraft/ratio.sh -n; then \
+		$(MAKE) bench-fast LAYERS=put >&2 && CC='$(CC)' tests/bench/libraft/ratio.sh $(fast)/etcdscope-bench; fi
