@@ -8,6 +8,7 @@
 #include "commands/simulator/rows.h"
 #include "session/script/scope.h"
 #include "shell/interpreter/syntax/command_line.h"
+#include "shell/paste/paste.h"
 
 static struct bytes cut(struct bytes *rest, size_t n)
 {
@@ -100,7 +101,7 @@ static void escape_block(struct buf *out, struct bytes block, enum shell_block k
 	for (struct bytes line; bytes_split(&block, '\n', &line);) {
 		buf_putc(out, '\n');
 		escape_block_line(out, line, in_comparisons);
-		in_comparisons = in_comparisons && line.n;
+		in_comparisons = in_comparisons && !pasted_is_blank(line);
 	}
 }
 
