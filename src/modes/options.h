@@ -4,6 +4,8 @@
 
 #include "session/script/run.h"
 
+enum { ASSIGNED_LISTS_MAX = 64 };
+
 /* Strings point into argv; NULL: not given. */
 struct options {
 	struct run_options run; /* cfg is every mode's */
@@ -11,7 +13,8 @@ struct options {
 	bool ascii, plain, restore;
 	const char *journal;	       /* --restore=NAME; NULL: the newest */
 	const char *grade, *exercises; /* the format of --grade; the directory of --exercises */
-	const char *assigned;
+	const char *assigned[ASSIGNED_LISTS_MAX]; /* each --assigned */
+	size_t nassigned;
 	bool bom;
 	char **words; /* the operands, without the mode's name */
 	size_t nwords;

@@ -76,7 +76,7 @@ static bool check_run(const struct arguments *a, struct buf *err)
 	if (o->grade && (o->run.mode != RUN_PRINT || o->run.trace != TRACE_NONE))
 		return invalid(err, "--grade cannot be combined with --verify, --update, "
 				    "--transcript or --trace");
-	if (o->assigned && !o->grade)
+	if (o->nassigned && !o->grade)
 		return invalid(err, "--assigned requires --grade");
 	if (o->bom &&
 	    (!o->grade || (strcmp(o->grade, "csv") != 0 && strcmp(o->grade, "gradebook") != 0)))

@@ -132,6 +132,17 @@ static bool add_wal_directory(struct arguments *a, const char *path, struct buf 
 	return true;
 }
 
+static bool add_assigned(struct arguments *a, const char *list, struct buf *err)
+{
+	if (a->common.nassigned == ASSIGNED_LISTS_MAX) {
+		buf_printf(err, "too many --assigned options: expected at most %d",
+			   ASSIGNED_LISTS_MAX);
+		return false;
+	}
+	a->common.assigned[a->common.nassigned++] = list;
+	return true;
+}
+
 static bool add_endpoints(struct arguments *a, const char *urls, struct buf *err)
 {
 	char *all = a->connect.endpoints;
@@ -273,7 +284,7 @@ const struct option_row option_table[] = {
      .details = "See etcdscope-exercises(7)."},
     {.name = "exercises", .modes = RUN, .value = "DIRECTORY", TEXT(common.exercises),
      .help = "also take exercises from DIRECTORY"},
-    {.name = "assigned", .modes = RUN, .value = "EXERCISES", TEXT(common.assigned),
+    {.name = "assigned", .modes = RUN, .value = "EXERCISES", CUSTOM(add_assigned),
      .help = "grade only these exercises, as in swap,4,e8"},
     {.name = "bom", .modes = RUN, FLAG(common.bom),
      .help = "begin a CSV with a byte order mark, for Excel"},

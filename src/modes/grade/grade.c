@@ -322,8 +322,10 @@ int grade_paths(struct catalog *exercises, struct grade_options options, char *c
 				       .csv_newline = isatty(STDOUT_FILENO) ? "\n" : "\r\n",
 				       .has_bom = options.has_bom},
 			    .argument_is_student = n > 1};
-	bool is_valid = can_read_all(paths, n) &&
-			(!options.assigned || read_assigned(&g, bytes_of(options.assigned)));
+	bool is_valid = can_read_all(paths, n);
+
+	for (size_t i = 0; is_valid && i < options.nassigned; i++)
+		is_valid = read_assigned(&g, bytes_of(options.assigned[i]));
 	int status = is_valid ? grade_all(&g, paths, n) : PROGRAM_USAGE;
 
 	gradebook_free(&g.gradebook);

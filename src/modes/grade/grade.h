@@ -5,9 +5,10 @@
 #include "session/script/exercise/catalog.h"
 
 struct grade_options {
-	const char *format;   /* "text", "csv", "json" or "gradebook" */
-	const char *assigned; /* names or numbers of exercises, with commas; NULL: all count */
-	bool has_bom;	      /* the report begins with a byte order mark */
+	const char *format;	     /* "text", "csv", "json" or "gradebook" */
+	const char *const *assigned; /* lists of exercises, by name or number, with commas */
+	size_t nassigned;	     /* 0: all count */
+	bool has_bom;		     /* the report begins with a byte order mark */
 };
 
 /* Prints a record for each solution, or a gradebook.  Returns the exit status: 0 if all pass, 1 if any

@@ -156,7 +156,6 @@ static struct bytes file_name_of(const struct gradebook_entry *e)
 	return (struct bytes){e->path + start, end - start};
 }
 
-/* Names such as lab_1_2_ann.zip have Canvas's form too, but all have the same "user". */
 static bool has_several_canvas_users(const struct gradebook *b)
 {
 	struct bytes first = BYTES("");
@@ -171,13 +170,39 @@ static bool has_several_canvas_users(const struct gradebook *b)
 	return false;
 }
 
+/* Whether all files have Canvas's form, each with an ID and exercises of its own. */
+static bool is_one_canvas_download(const struct gradebook *b)
+{
+	const struct gradebook_entry *all = b->entries.v;
+
+	for (size_t i = 0; i < b->entries.n; i++) {
+		struct student student = student_of_canvas(file_name_of(&all[i]));
+
+		if (all[i].exercise && !student.id.n)
+			return false;
+		for (size_t k = 0; k < i && student.id.n; k++)
+			if (!bytes_eq(head_of(&all[k]), head_of(&all[i])) &&
+			    ((all[i].exercise && all[k].exercise == all[i].exercise) ||
+			     bytes_eq(student_of_canvas(file_name_of(&all[k])).file_id,
+				      student.file_id)))
+				return false;
+	}
+	return true;
+}
+
+/* A class with names such as lab_1_2_ann.zip has Canvas's form too, and must not become one "user". */
+static bool is_from_canvas(const struct gradebook *b)
+{
+	return has_several_canvas_users(b) || is_one_canvas_download(b);
+}
+
 static struct student student_of(const struct gradebook_entry *e, bool is_canvas)
 {
 	struct student student = student_of_moodle(file_name_of(e));
 
 	if (!student.id.n && is_canvas)
 		student = student_of_canvas(file_name_of(e));
-	return student.id.n ? student : (struct student){head_of(e), BYTES("")};
+	return student.id.n ? student : (struct student){.name = head_of(e)};
 }
 
 static int compare_students(struct student a, struct student b)
@@ -226,7 +251,7 @@ static bool is_empty(struct student_row r)
 void gradebook_find_students(struct gradebook *b)
 {
 	drop_strays(b);
-	bool is_canvas = has_several_canvas_users(b);
+	bool is_canvas = is_from_canvas(b);
 
 	for (size_t i = 0; i < b->entries.n; i++)
 		b->entries.v[i].student = student_of(&b->entries.v[i], is_canvas);
@@ -251,20 +276,41 @@ static const struct gradebook_entry *best_of(struct student_row r, const struct 
 	return best;
 }
 
+/* Whether several files solve one exercise. */
+static bool has_repeated_exercise(struct student_row r)
+{
+	for (const struct gradebook_entry *e = r.entries; e < r.entries + r.n; e++)
+		if (e->exercise && strcmp(best_of(r, e->exercise)->path, e->path) != 0)
+			return true;
+	return false;
+}
+
+/* Whether several loose files are not named after an exercise that they solve. */
+static bool has_unexplained_names(struct student_row r)
+{
+	const char *first = NULL;
+
+	for (const struct gradebook_entry *e = r.entries; e < r.entries + r.n; e++) {
+		if (!is_loose_solution(e) || strstr(rest_of(e), e->exercise->name))
+			continue;
+		if (first && strcmp(first, e->path) != 0)
+			return true;
+		first = e->path;
+	}
+	return false;
+}
+
 void gradebook_warn_of_one_student(const struct gradebook *b)
 {
 	struct student_row r = {0};
 
-	if (!next_row(b, &r) || r.n < b->entries.n || r.entries->student.id.n || is_one_student(b))
+	if (!next_row(b, &r) || r.n < b->entries.n || r.entries->student.id.n)
 		return;
-	for (const struct gradebook_entry *e = r.entries; e < r.entries + r.n; e++) {
-		if (!e->exercise || strcmp(best_of(r, e->exercise)->path, e->path) == 0)
-			continue;
-		message_printf("warning: several solutions of %s count for the only student, %.*s: "
-			       "for a class, name the directory that has an entry for each student",
-			       e->exercise->name, (int)e->student.name.n, e->student.name.p);
-		return;
-	}
+	if (has_unexplained_names(r) || (!is_one_student(b) && has_repeated_exercise(r)))
+		message_printf(
+		    "warning: all files count for the only student, %.*s: for a class, name "
+		    "the unpacked directory that has an entry for each student",
+		    (int)r.entries->student.name.n, r.entries->student.name.p);
 }
 
 static void put_notes(struct buf *out, struct student_row r)

@@ -29,8 +29,8 @@ void gradebook_skip_common_directory(struct gradebook *b, bool is_archive);
 /* Groups the entries by student, and warns of each who has neither a verdict nor a note.  Call it
  * after the last gradebook_add. */
 void gradebook_find_students(struct gradebook *b);
-/* Warns if the only student has solved an exercise in several subdirectories, as a class in nested
- * directories would.  Call it after gradebook_find_students. */
+/* Warns if the only student may be a class: several subdirectories solve one exercise, or several files
+ * are not named after theirs.  Call it after gradebook_find_students. */
 void gradebook_warn_of_one_student(const struct gradebook *b);
 /* Appends the exercises that have a verdict or are not built in. */
 void gradebook_list_exercises(exercise_list *out, const struct gradebook *b,

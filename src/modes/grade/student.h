@@ -11,7 +11,8 @@
 /* Parts of a file's name. */
 struct student {
 	struct bytes name;
-	struct bytes id; /* empty: the name does not have the platform's form */
+	struct bytes id;      /* empty: the name does not have the platform's form */
+	struct bytes file_id; /* Canvas's, or else the name of its text or link */
 };
 
 /* Each returns the whole name and no ID if the name has another form. */

@@ -247,6 +247,24 @@ class Downloads(unittest.TestCase):
         self.assertIn('count for the only student, download', grade('gradebook', root).stderr)
         self.assertEqual(self.rows(root / 'download')[1:], [['ada', 'pass', '1'], ['bo', 'fail', '0']])
 
+    def test_files_that_may_be_of_several_students_get_a_warning(self):
+        files = {'class/ada.scope': SWAP, 'class/bo.scope': STALE}
+        root = self.unpacked(files)
+        for path in root, self.unpacked({'class.zip': zipped(files)}) / 'class.zip':
+            self.assertEqual(self.rows(path, warnings=1)[1:], [['class', 'pass', 'pass', '2']])
+        self.assertEqual([row[0] for row in self.rows(root / 'class')[1:]], ['ada.scope', 'bo.scope'])
+        self.assertEqual(len(self.rows(self.unpacked({'ada/swap.scope': SWAP, 'ada/14-stale-read.scope': STALE}))), 2)
+
+    def test_a_canvas_download_of_one_student(self):
+        for files, students in [
+            ({'ngbo_71_5_swap.scope': SWAP, 'ngbo_LATE_71_6_b.scope': STALE}, ['ngbo']),
+            ({'download/ngbo_71_5_solutions.scope': SWAP + STALE}, ['ngbo']),
+            ({'lab_1_2_ada.scope': SWAP, 'lab_1_2_bo.scope': STALE}, ['lab_1_2_ada.scope', 'lab_1_2_bo.scope']),
+            ({'lab_1_501_ada.scope': SWAP, 'lab_1_502_bo.scope': SWAP}, ['lab_1_501_ada.scope', 'lab_1_502_bo.scope']),
+            ({'lab_1_2_ada.scope': SWAP, 'bo.scope': STALE}, ['bo.scope', 'lab_1_2_ada.scope']),
+        ]:
+            self.assertEqual([row[0] for row in self.rows(self.unpacked(files))[1:]], students)
+
     def test_a_repository_without_work_gets_a_row(self):
         path = self.unpacked({'class.zip': zipped({'ada/a.scope': SWAP, 'bo/LICENSE': 'x'})}) / 'class.zip'
         self.assertEqual(self.rows(path, warnings=1)[2], ['bo', 'missing', '0'])
@@ -256,6 +274,7 @@ class Downloads(unittest.TestCase):
         self.assertEqual(self.rows('--assigned=14,counter,e14', root, warnings=1),
                          [['student', 'stale-read', 'counter', 'total'], ['ada.scope', 'pass', 'missing', '1'],
                           ['bo.scope', 'missing', 'missing', '0']])
+        self.assertEqual(self.rows('--assigned=14', '--assigned=swap,14', root)[0], ['student', 'stale-read', 'swap', 'total'])
         self.assertEqual(grade('text', '--assigned=14', root).returncode, 0)
         for assigned in 'sawp', '', '3,,14', 'counter':
             report = grade('text', '--assigned=' + assigned, root)
