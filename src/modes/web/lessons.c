@@ -1,10 +1,12 @@
 /* Opens and writes the lessons that the page's script stores (work.js) and links to (links.js). */
 #include "base/os/signals.h"
+#include "base/text_form.h"
 #include "modes/web/outbox.h"
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
 #include "modes/web/web.h"
 #include "session/interactive/course.h"
+#include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/passwords.h"
@@ -85,9 +87,43 @@ int web_open_demo(void)
 	return open_named(session_load_demo);
 }
 
+static void put_restored(struct buf *out, struct restored *r)
+{
+	size_t kept = r->counts[RESTORE_KEPT], unneeded = r->counts[RESTORE_UNNEEDED];
+
+	buf_printf(out, "Restored %zu solution%s.", kept, kept == 1 ? "" : "s");
+	if (unneeded)
+		buf_printf(out, " Already solved here: %zu.", unneeded);
+	if (r->counts[RESTORE_FAILS])
+		buf_printf(out, " Not passing, and left out: %s.", buf_str(&r->failing));
+}
+
+/* A hand-in file is no lesson, so the open one stays.  A saved attempt is opened, and may be a solution. */
 int web_open_file(void)
 {
-	return open_named(session_load_file);
+	struct app *a = &page.app;
+	struct buf text = {0}, said = {0};
+	struct restored restored = {0};
+
+	text_read_file(&text, buf_str(&page.room));
+	bool is_hand_in = hand_in_has_heading(buf_bytes(&text));
+	bool ok = is_hand_in || open_named(session_load_file);
+	if (ok && (is_hand_in || player_first_exercise(a->p))) {
+		buf_clear(&page.error);
+		ok = session_restore_solutions(a->session, page.room.p, buf_bytes(&text), &restored,
+					       &page.error) ||
+		     !is_hand_in;
+	}
+	if (ok && (is_hand_in || restored.counts[RESTORE_KEPT])) {
+		put_restored(&said, &restored);
+		session_sync(a->session, &said);
+		app_notice(a, said.p);
+		a->panes = PANES_CHANGED;
+	}
+	buf_free(&text);
+	buf_free(&said);
+	buf_free(&restored.failing);
+	return ok;
 }
 
 int web_go_to_step(int step)

@@ -14,9 +14,9 @@ function emptyOutbox() {
   for (let kind; (kind = engine.get(calls.web_outbox_kind())); calls.web_outbox_next()) {
     const name = engine.get(calls.web_outbox_name()), text = () => engine.get(calls.web_outbox_text());
     if (kind === "download") download(name, new Uint8Array(calls.memory.buffer, calls.web_outbox_text(), calls.web_outbox_size()).slice());
-    else if (kind === "solution") storeSolution(name, text());
+    else if (kind === "solution") store(SOLUTIONS, { [name]: text() });
     else if (kind === "settings") store(SETTINGS, text());
-    else if (kind === "history") store(HISTORY, [...textsIn(stored(HISTORY)).filter((line) => line !== text()), text()].slice(-1000));
+    else if (kind === "history") store(HISTORY, [text()]);
     else leaveLesson(text(), name === "typed");
   }
 }
@@ -24,8 +24,8 @@ function emptyOutbox() {
 // Another tab may have changed these.
 function readSharedFiles() {
   if (hasChanged(SOLUTIONS))
-    for (const [name, text] of Object.entries(solutionsIn(stored(SOLUTIONS)))) callWith(name + "\0" + text, calls.web_add_solution);
-  if (hasChanged(SETTINGS)) callWith("\0" + (isText(stored(SETTINGS)) ? stored(SETTINGS) : ""), calls.web_add_file);
+    for (const [name, text] of Object.entries(fieldsIn(stored(SOLUTIONS)))) callWith(name + "\0" + text, calls.web_add_solution);
+  if (hasChanged(SETTINGS)) callWith("\0" + JSON.stringify(settingsIn(stored(SETTINGS))), calls.web_add_file);
 }
 
 function scheduleNext() {

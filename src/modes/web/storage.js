@@ -9,32 +9,36 @@ function parseOrNull(text) {
 const isText = (value) => typeof value === "string";
 const isObject = (value) => value?.constructor === Object;
 const textsIn = (value) => (Array.isArray(value) ? value.filter(isText) : []);
-const solutionsIn = (value) => Object.fromEntries(Object.entries(isObject(value) ? value : {}).filter(([, text]) => isText(text)));
+const fieldsIn = (value) => Object.fromEntries(Object.entries(isObject(value) ? value : {}).filter(([, text]) => isText(text)));
 
 function browserText(key) {
   try { return localStorage.getItem(key); } catch { return null; }
 }
 
-// Refused solutions are added to the browser's, which another tab may have changed.  Any other refused value replaces the browser's.
-function storedText(key) {
-  if (!refused.has(key)) return browserText(key);
-  if (key !== SOLUTIONS) return refused.get(key);
-  return JSON.stringify({ ...solutionsIn(parseOrNull(browserText(key))), ...JSON.parse(refused.get(key)) });
-}
+const HISTORY_LINES_MAX = 1000;
+const settingsIn = (value) => fieldsIn(parseOrNull(value));
+
+// All tabs add to these values, so an addition is merged with what the browser has by then.  Any other value replaces the browser's.
+const MERGES = {
+  [SOLUTIONS]: (old, added) => ({ ...fieldsIn(old), ...added }),
+  [SETTINGS]: (old, added) => JSON.stringify({ ...settingsIn(old), ...settingsIn(added) }),
+  [HISTORY]: (old, added) => [...textsIn(old).filter((line) => !added.includes(line)), ...added].slice(-HISTORY_LINES_MAX),
+};
+const merged = (key, oldText, added) => JSON.stringify(MERGES[key]?.(parseOrNull(oldText), added) ?? added);
+
+const storedText = (key) => (refused.has(key) ? merged(key, browserText(key), JSON.parse(refused.get(key))) : browserText(key));
 
 // null: there is no such value.
 const stored = (key) => parseOrNull(storedText(key));
 
 function store(key, value) {
-  refused.set(key, JSON.stringify(value));
+  refused.set(key, merged(key, refused.get(key), value));
   try {
     localStorage.setItem(key, storedText(key));
     refused.delete(key);
   } catch { /* it stays in memory */ }
   showRefusal();
 }
-
-const storeSolution = (name, text) => store(SOLUTIONS, { ...parseOrNull(refused.get(SOLUTIONS)), [name]: text });
 
 function unstore(key) {
   refused.delete(key);

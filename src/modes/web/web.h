@@ -40,7 +40,7 @@ void web_outbox_next(void);
 int web_open_lesson(int limit_s);
 /* Opens what the room names, as `demo` does. */
 int web_open_demo(void);
-/* Opens the file (web_add_file) that the room names. */
+/* Opens the file (web_add_file) that the room names, and restores the solutions that it has. */
 int web_open_file(void);
 /* In the lesson's own branch. */
 int web_go_to_step(int step);

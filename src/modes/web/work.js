@@ -157,7 +157,9 @@ async function openFile(file) {
   if (!data) return act(() => notice(`cannot read ${file.name}: expected a script or an exercise`));
   act(() => {
     callWith(new Uint8Array(data), calls.web_add_file);
+    calls.web_protect_solutions(false);
     if (!callWith(file.name, calls.web_open_file)) notice(engine.get(calls.web_error()));
+    calls.web_protect_solutions(current.linked);
   });
 }
 

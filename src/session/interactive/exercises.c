@@ -164,3 +164,21 @@ void session_keep_solution(struct session *s)
 		write_solution(s);
 	session_keep_unfinished(s);
 }
+
+enum restore_result session_restore_solution(struct session *s, const struct exercise *e,
+					     struct bytes text)
+{
+	struct buf old = {0}, ignored = {0};
+	int64_t commands = passes_with(e, text, GRADE_FULLY);
+	enum restore_result result = RESTORE_FAILS;
+
+	solutions_read(e->name, &old);
+	if (commands >= 0 && old.n && !may_replace(s, e, buf_bytes(&old), commands + 1))
+		result = RESTORE_UNNEEDED;
+	else if (commands >= 0 && solutions_write(e->name, text, &ignored))
+		result = RESTORE_KEPT;
+	s->menu.v.n = 0;
+	buf_free(&old);
+	buf_free(&ignored);
+	return result;
+}

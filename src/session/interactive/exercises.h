@@ -20,4 +20,14 @@ bool exercise_is_solved(const struct exercise *e);
  * unfinished program (unfinished.h). */
 void session_keep_solution(struct session *s);
 
+enum restore_result {
+	RESTORE_KEPT,
+	RESTORE_UNNEEDED, /* the user's solution is at least as short */
+	RESTORE_FAILS	  /* it does not pass, or cannot be written */
+};
+
+/* Keeps a solution from a file if it passes, and is shorter than the user's. */
+enum restore_result session_restore_solution(struct session *s, const struct exercise *e,
+					     struct bytes text);
+
 #endif

@@ -119,14 +119,45 @@ async function fullStorage() {
   await useTab(first);
   await run(...solution("14-stale-read"));
   assert.deepStrictEqual(await value("Object.keys(JSON.parse(localStorage[SOLUTIONS])).sort()"), ["old-value", "stale-read", "swap"]);
+  const history = await value("JSON.parse(localStorage[HISTORY])");
+  for (const line of ["get /other", "exercise old-value", "exercise stale-read"]) assert.ok(history.includes(line), line);
+}
+
+// Each tab has an empty storage.
+async function anotherComputer() {
+  const [swap, txn] = solution("03-swap"), kept = () => value("stored(SOLUTIONS)");
+  await open(page);
+  await run(swap, "get /primary", txn, ...solution("02-old-value"), ...solution("14-stale-read"));
+  await click("Hand in");
+  const text = fs.readFileSync(await download("solutions.scope"), "utf8");
+  await newTab();
+  await open(page);
+  await run(swap, txn, "exercise stale-read", "get /color", ...solution("14-stale-read").slice(1), "exercise counter", "get /other");
+  const before = await kept();
+  await drop(write("in.scope", `${text}exercise teachers-own\nput a 1\nexercise counter\nget /n\nput /n $((VALUE+1))\n`.replaceAll("\n", "\r\n")));
+  await shows("Restored 3 solutions. Already solved here: 1. Not passing, and left out: counter.");
+  await reload();
+  await shows("get /other");
+  const after = await kept();
+  assert.deepStrictEqual(Object.keys(after).sort(), ["old-value", "stale-read", "swap", "teachers-own"]);
+  assert.strictEqual(after.swap, before.swap);
+  assert.notStrictEqual(after["stale-read"], before["stale-read"]);
+  await newTab();
+  await open(page);
+  await drop(write("in.scope", text));
+  await shows("Restored 3 solutions.");
+  await drop(write("saved.scope", solution("04-counter").join("\n")));
+  await shows("Restored 1 solution.");
+  assert.deepStrictEqual(await handIn(), ["counter", "old-value", "stale-read", "swap"]);
 }
 
 async function damagedStorage() {
   await open(page);
-  for (const text of ["{}", "[1,null]", '{"work":{}}']) {
+  for (const text of ["{}", "[1,null]", '"{"', '{"work":{}}']) {
     await value(`calls = null; for (const key of [HISTORY, SOLUTIONS, SETTINGS, IMPORTED, LAST, WORK + 1, "etcdscope /old"]) localStorage[key] = '${text}'`);
     await open(page);
-    await run("exercise swap", "get /primary");
+    await run("theme dark", "exercise swap", "get /primary");
+    assert.strictEqual(await value("settingsIn(stored(SETTINGS)).theme"), "dark");
     await shows("> get /primary");
   }
   await run(solution("03-swap")[1]);
@@ -231,4 +262,4 @@ async function releasedStorage() {
   server.close();
 }
 
-check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, damagedStorage, files, links, linksChangeNothing, releasedStorage);
+check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, anotherComputer, damagedStorage, files, links, linksChangeNothing, releasedStorage);
