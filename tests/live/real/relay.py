@@ -30,8 +30,10 @@ class Connection:
         """A forwarded keep-alive does not name its sender; it counts as one from the majority."""
         return any((self.target in group) != (self.sender in group) for group in partitions)
 
-    def deliver(self):
-        for end, data in self.held.items():
+    def deliver(self, deaf):
+        for (end, data), recipient in zip(self.held.items(), (self.sender, self.target)):
+            if recipient in deaf:
+                continue
             self.held[end] = b""
             try:
                 if data and not self.closed:
@@ -41,12 +43,13 @@ class Connection:
 
 
 class Relay:
-    """ports: for each member the port that its peers know, and the one on which it listens.  partitions: groups that are each cut off from the rest."""
+    """ports: for each member the port that its peers know, and the one on which it listens.  partitions: groups that are each cut off from the rest.
+    deaf: members that can send, but receive nothing."""
 
     def __init__(self, ports, ids):
         self.names = {number: name for name, number in ids.items()}
         self.doors = {socket.create_server(("127.0.0.1", known)): (name, own) for name, (known, own) in ports.items()}
-        self.connections, self.partitions, self.stopped = [], [], False
+        self.connections, self.partitions, self.deaf, self.stopped = [], [], set(), False
         threading.Thread(target=self.run, daemon=True).start()
 
     def accept(self, door):
@@ -75,7 +78,7 @@ class Relay:
                 else:
                     ends[s].read(s, self.names)
             for c in [c for c in self.connections if not c.is_cut(self.partitions)]:
-                c.deliver()
+                c.deliver(self.deaf)
                 if c.closed:
                     self.connections.remove(c)
                     for end in c.other:

@@ -25,6 +25,7 @@ import cluster
 
 TIMEOUT = "--command-timeout=300ms"
 STARTS_MAX = 8
+CONTENDED_WRITES = 4
 FOLLOWERS = ("S2", "S3")
 NOT_STAGED = ("a fault after a chosen event, which real members give no control of; a power failure; a cut between client and member; "
               "the expiry of fenced-write's lease, which is revoked instead")
@@ -99,21 +100,23 @@ class Exercise:
 
 
 class Counter(Exercise):
-    faults = ("none",)  # it is not meant to survive an error
+    faults = ("none", "contend")  # it is not meant to survive an error
 
     def __init__(self, client: Client) -> None:
         super().__init__(client)
         client.must("put /n 5")
+        self.turns = 0
 
     def rival(self) -> None:
+        self.turns += 1
         self.client.must(f"put /n {int(self.client.value('/n')) + 1}")
 
     def holds(self, seen: list[str]) -> bool:
-        return self.client.value("/n") == "7"
+        return self.client.value("/n") == str(5 + self.turns + 1)
 
 
 class ExactlyOnce(Counter):
-    faults = Exercise.faults
+    faults = Exercise.faults + ("deaf", "contend")
 
 
 class ListThenWatch(Exercise):
@@ -121,13 +124,13 @@ class ListThenWatch(Exercise):
 
     def __init__(self, client: Client) -> None:
         super().__init__(client)
-        client.must("put /jobs/a new")
+        client.must("txn then 'put /jobs/a new' 'put /jobs-old x' 'put /jobs0 x'")
 
     def rival(self) -> None:
-        self.client.must("put /jobs/b new")
+        self.client.must("txn then 'put /jobs/ new' 'put /jobs/~~~ new' 'put /jobs-old y' 'put /jobs0 y'")
 
     def holds(self, seen: list[str]) -> bool:
-        return sorted(seen) == ["/jobs/a", "/jobs/b"]
+        return sorted(seen) == ["/jobs/", "/jobs/a", "/jobs/~~~"]
 
 
 class FencedWrite(Exercise):
@@ -159,8 +162,8 @@ class Claim(Exercise):
 
 
 # The wrong programs are files of tests/golden/exercises/attempts.
-EXERCISES = {"04-counter": (Counter, "a"), "08-list-then-watch": (ListThenWatch, "a"), "13-fenced-write": (FencedWrite, "b"),
-             "19-claim": (Claim, "ad"), "20-exactly-once": (ExactlyOnce, "c")}
+EXERCISES = {"04-counter": (Counter, "ae"), "08-list-then-watch": (ListThenWatch, "acdg"), "13-fenced-write": (FencedWrite, "b"),
+             "19-claim": (Claim, "ad"), "20-exactly-once": (ExactlyOnce, "cef")}
 
 
 # --- a program, as etcdscope-exercises(7) defines it
@@ -192,11 +195,13 @@ class Trial:
     stall   The followers stop before the first write, until the next request waits for them.
     late    The first write goes through S3, whose links stall until the next request has its response.
     lag     S3 is cut off, and serves the serializable reads.
+    deaf    S3 forwards the first write, receives nothing from then on, and serves the serializable reads.
+    contend The rival runs before each of the first CONTENDED_WRITES writes.
     """
 
     def __init__(self, client: Client, exercise: Exercise, rival_before: int, fault: str) -> None:
         self.client, self.exercise, self.rival_before, self.fault = client, exercise, rival_before, fault
-        self.requests = 0
+        self.requests = self.writes = 0
         self.is_stalled = self.is_late = False
         self.watch: subprocess.Popen[str] | None = None
         self.seen: list[str] = []
@@ -218,6 +223,12 @@ class Trial:
         if self.requests == self.rival_before:
             self.run_rival()
         self.requests += 1
+        self.writes += words[0] != "get"
+        if self.fault == "contend" and words[0] != "get" and self.writes <= CONTENDED_WRITES:
+            self.run_rival()
+        if self.fault == "deaf" and words[0] != "get":
+            self.fault, self.client.real.relay.deaf = "lag", {"S3"}
+            return self.client.finish(self.client.start(words + [TIMEOUT], "S3"))
         if self.fault == "stall" and words[0] != "get":
             self.fault, self.is_stalled = "none", True
             self.client.signal_followers(signal.SIGSTOP)
@@ -258,6 +269,9 @@ class Trial:
         """False: the program starts again."""
         variables: dict[str, str] = {}
         for line in program:
+            if assignment := re.fullmatch(r"(\w+)=(\S*)", line):
+                variables[assignment[1]] = expand(assignment[2], variables)
+                continue
             words = [expand(word, variables) for word in shlex.split(self.exercise.adapt(line))]
             if words[0] in ("retry", "stop"):
                 if {"=": words[2] == words[4], "!=": words[2] != words[4]}[words[3]]:
@@ -278,6 +292,7 @@ class Trial:
             self.run_rival()
         self.resume()
         self.client.real.fault(["heal"])
+        self.client.real.relay.deaf = set()
         if self.watch:
             self.end_watch(self.watch)
         return finished and self.exercise.holds(self.seen)
