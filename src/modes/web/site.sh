@@ -25,6 +25,7 @@ for demo in demos/*.scope demos/incidents/*.scope demos/exercises/*.scope; do
 done
 rm "$dir/log"
 cp man/screen.svg "$dir"
+cat src/modes/web/storage.js src/modes/web/progress.js >"$dir/progress.js"
 for manual in man/*.[1-9]; do
 	mandoc -Thtml -O man=%N.%S.html "$manual" >"$dir/$(basename "$manual").html"
 done
@@ -40,8 +41,12 @@ link() {
 	esac
 	for demo in "$folder/$(printf %02d "${1#[ie]}")"-*.scope; do
 		title=$(sed -n '1s/^# //p' "$demo" | escape)
-		[ "$folder" != demos/exercises ] || title="Exercise ${1#e} - $title"
-		printf '<li><a href="%s.html%s">%s</a>: %s</li>\n' "$(basename "$demo" .scope)" "$2" "${title%% - *}" "${title#* - }"
+		mark="data-setting=\"played-$1\""
+		if [ "$folder" = demos/exercises ]; then
+			title="Exercise ${1#e} - $title"
+			mark=$(sed -n '2s/^#! exercise \([^ ]*\).*/data-exercise="\1"/p' "$demo")
+		fi
+		printf '<li %s><a href="%s.html%s">%s</a>: %s<b></b></li>\n' "$mark" "$(basename "$demo" .scope)" "$2" "${title%% - *}" "${title#* - }"
 	done
 }
 
@@ -62,14 +67,15 @@ list() {
 		<html lang="en">
 		<meta charset="utf-8">
 		<meta name="viewport" content="width=device-width, initial-scale=1">
-		<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src 'self'; style-src 'unsafe-inline'">
+		<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src 'self'; script-src 'self'; style-src 'unsafe-inline'">
 		<title>etcdscope</title>
-		<style>:root { color-scheme: light dark; } body { font: 17px/1.5 system-ui, sans-serif; max-width: 40em; margin: 2em auto; padding: 0 1em; } img { width: 100%; }</style>
+		<style>:root { color-scheme: light dark; } body { font: 17px/1.5 system-ui, sans-serif; max-width: 40em; margin: 2em auto; padding: 0 1em; } img { width: 100%; } li b { white-space: nowrap; }</style>
 		<h1>etcdscope</h1>
 		<p>See what etcd does between your <code>put</code> and its <code>OK</code>: three members of etcd, simulated in the page.</p>
 		<p><a href="etcdscope.html"><img src="screen.svg" alt="etcdscope's screen: a write, a leader's crash and an election"></a></p>
 		<p><a href="etcdscope.html">Open a cluster</a>, or follow the course. The lists after it have every lesson, by topic.</p>
 		<h2>Course</h2>
+		<p id="progress"></p>
 	END
 	list src/session/interactive/course.def UNIT ol '' '#course'
 	echo '<h2>Demos</h2>'
@@ -83,6 +89,6 @@ list() {
 		name=$(basename "$manual")
 		printf ' <a href="%s.html">%s(%s)</a>' "$name" "${name%.*}" "${name##*.}"
 	done
-	printf '</p>\n</html>\n'
+	printf '</p>\n<script src="progress.js"></script>\n</html>\n'
 } >"$dir/index.html"
 echo "$dir"
