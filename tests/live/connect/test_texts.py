@@ -19,6 +19,14 @@ class Texts(Case):
         self.assertIn(self.etcdscope("why", "etcdserver: mvcc: required revision is a future revision")[1], text)
         self.assertRegex(text, "(?s)^No command has failed.*--allow=write.*not from the cluster")
 
+    def test_why_explains_a_failed_compare_and_a_canceled_watch(self):
+        member = self.member()
+        for command in ("put", "a", "1"), ("put", "a", "2"), ("compact", "3"):
+            member.ctl(*command)
+        text = self.pipe(member, "txn if 'mod(\"a\") = \"2\"' then 'get a'\nwhy\nwatch a --rev=2\nwait 1\nwhy\n")
+        self.assertIn("A comparison of the txn was false", text)
+        self.assertIn(self.etcdscope("why", "etcdserver: mvcc: required revision has been compacted")[1], text)
+
     def test_help_promises_no_undo(self):
         text = self.pipe(self.member(), "help\nhelp all\nhelp back\nhelp export\nhelp kill\n")
         self.assertEqual(text.count("undoes nothing"), 3)
