@@ -167,7 +167,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: random      random commands [N=1000 SEED= ETCD=3.5]
 #real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
 #real: streams     watches, keep-alives and locks under packet loss; needs root [ONLY=PATTERN N=1]
-#real: whatif      cells of whatif for a keep-alive, a lock and two reads; needs root
+#real: whatif      cells of whatif for a keep-alive, a lock, reads and retries; needs root
 #real: exercises   solutions of the make and repair exercises, on clusters [ETCD=]
 #real: safe        safe programs and the outcomes of a put, on a cluster that stalls [N=3 ETCD=]
 #real: next-steps  the simulator's advice, followed on clusters [ONLY=PATTERN ETCD=]
