@@ -16,8 +16,8 @@ fi
 
 export LC_ALL=C RUNS=3
 for _ in $(seq "$pairs"); do
-	ours=$("$benchmark" put)
+	ours=$("$benchmark" put | head -n 1)
 	theirs=$("$work/put")
-	echo "$ours $theirs" | awk '{ printf "etcdscope %.2f us, libraft %.2f us, ratio %.3f\n", $2, $5, $2 / $5; exit }' | tee -a "$work/pairs"
+	echo "$ours $theirs" | awk '{ printf "etcdscope %.2f us, libraft %.2f us, ratio %.3f\n", $2, $5, $2 / $5 }' | tee -a "$work/pairs"
 done
 awk '{ print $NF }' "$work/pairs" | sort -n | awk '{ ratio[NR] = $1 } END { print "median ratio " ratio[int((NR + 1) / 2)] }'
