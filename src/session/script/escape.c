@@ -123,3 +123,17 @@ void escape_command(struct buf *out, struct bytes text)
 	}
 	command_line_free(&l);
 }
+
+void escape_comments(struct buf *out, struct bytes lines)
+{
+	while (lines.n) {
+		const char *newline = memchr(lines.p, '\n', lines.n);
+		struct bytes line =
+		    cut(&lines, newline ? (size_t)(newline - lines.p) + 1 : lines.n);
+
+		if (bytes_starts(line, BYTES("#!")))
+			buf_put_bytes(out, line);
+		else
+			text_safe(out, line, true);
+	}
+}

@@ -199,7 +199,7 @@ for file in saved exported; do
 done
 # So are those that were typed in a command, which must still write the same bytes.
 c=$(printf '\302\233\342\200\256\033')
-printf '%s\n' "put a$c x$c" "put 'b $c' \"y\\t$c\"" "put c @repeat(2,$c)" "etcdctl put d \$'z$c\\xff'" "get a$c | grep $c" \
+printf '%s\n' "# $c" "put a$c x$c" "#? $c" "put 'b $c' \"y\\t$c\"" "put c @repeat(2,$c)" "etcdctl put d \$'z$c\\xff'" "get a$c | grep $c" \
 	"txn if value(\"a$c\") = \"x$c\" then put e $c" "txn if 'value(\"a$c\") = \"x$c\"' then 'put f $c'" \
 	txn "value(\"b $c\") != \`$c\`" '' "put g$c 'x $c'" "put h \"\\n$c\"" "put i @repeat(2,$c)" '' end \
 	'watch -i' "watch j$c" end "put j$c 1" 'get "" --prefix --hex' "save $work/typed.scope" | "$ETCDSCOPE" repl >"$work/typed" 2>&1
@@ -207,6 +207,11 @@ is "failures among the typed commands" "$(grep -c 'Error\|FAILURE' "$work/typed"
 is 'raw bytes in typed.scope' "$(LC_ALL=C grep -c '[^ -~]' "$work/typed.scope")" 0
 try run --verify=all "$work/typed.scope"
 is "--verify of typed control characters: $(cat "$work/out")" $status 0
+printf '%s\n' "# $c" "whatif put a $c | head -1" >"$work/raw.scope"
+printf '%s\n' "demo $work/raw.scope" "save $work/lesson.scope" | "$ETCDSCOPE" repl >/dev/null
+is 'raw bytes in lesson.scope' "$(LC_ALL=C grep -c '[^ -~]' "$work/lesson.scope")" 0
+try run --verify=all "$work/lesson.scope"
+is "--verify of a lesson with control characters: $(cat "$work/out")" $status 0
 verifies 0 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\233y')" '# recorded by etcdscope 0.4.0'
 verifies 1 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\234y')" '# recorded by etcdscope 0.4.0'
 finish

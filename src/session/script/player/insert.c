@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "session/script/escape.h"
 #include "session/script/player/legacy.h"
 #include "session/script/player/live.h"
 #include "session/script/player/outputs.h"
@@ -29,6 +30,20 @@ void player_fork(struct player *p, struct player_position at)
 	p->b = f;
 }
 
+/* A command runs in the form in which it is saved, because its output may quote it. */
+static struct input *input_of_item(const struct scope_item *it)
+{
+	struct buf escaped = {0};
+
+	if (it->kind != ITEM_COMMAND || scope_is_plain(it->text))
+		return input_new(it->kind, it->text, it->line);
+	escape_command(&escaped, it->text);
+	struct input *in = input_new(it->kind, buf_bytes(&escaped), it->line);
+
+	buf_free(&escaped);
+	return in;
+}
+
 void branch_add_script(struct branch *b, const struct scope *s)
 {
 	size_t since = 0, commands = 0;
@@ -36,7 +51,7 @@ void branch_add_script(struct branch *b, const struct scope *s)
 	for (size_t i = 0; i < s->items.n; i++) {
 		const struct scope_item *it = &s->items.v[i];
 		bool command = it->kind == ITEM_COMMAND;
-		struct input *in = input_new(it->kind, it->text, it->line);
+		struct input *in = input_of_item(it);
 		in->row = it->row || !command ? it->row : command_row_of(it->text);
 		if (s->has_questions)
 			in->recorded_size = recorded_output_size(it->output);

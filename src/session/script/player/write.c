@@ -1,6 +1,7 @@
 /* A player's inputs as a script that runs without the session's command-line options. */
 #include <stdlib.h>
 
+#include "base/text.h"
 #include "session/script/escape.h"
 #include "session/script/player/branch_rest.h"
 #include "session/script/player/exercises.h"
@@ -91,7 +92,7 @@ static void write_input(const struct player *p, const struct input *in, struct b
 	if (in->kind == ITEM_COMMAND)
 		write_command(&p->stage.base, in, out);
 	else
-		buf_put_bytes(out, input_text(in));
+		text_safe(out, input_text(in), true);
 	buf_putc(out, '\n');
 	if (with_output && in->noutput)
 		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
@@ -100,7 +101,7 @@ static void write_input(const struct player *p, const struct input *in, struct b
 static void write_annotations(const struct input *in, struct buf *out)
 {
 	if (in->annotations)
-		buf_put_bytes(out, buf_bytes(in->annotations));
+		escape_comments(out, buf_bytes(in->annotations));
 }
 
 /* The offset of the first `#?` line; the length of the text if it has none. */
@@ -197,12 +198,12 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 	struct bytes opening = buf_bytes(&p->opening);
 	size_t heading = first_question(opening), question_at = needs_question_at(p), i = 0;
 
-	buf_add(out, opening.p, heading);
+	escape_comments(out, (struct bytes){opening.p, heading});
 	write_settings(p, p->b, out);
 	while (i < end && p->b->inputs.v[i]->setup)
 		i = write_merged(p, i, end, out, with_output);
 	if (heading < opening.n)
-		buf_add(out, opening.p + heading, opening.n - heading);
+		escape_comments(out, (struct bytes){opening.p + heading, opening.n - heading});
 	while (i < end) {
 		if (i == question_at)
 			buf_puts(out, "#?\n");
