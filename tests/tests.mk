@@ -217,6 +217,7 @@ real-recovery: etcd-3.5
 
 #bench: timings       timings of each layer (the default)
 #bench: fast          timings of the profile-guided build [LAYERS="cluster script"]
+#bench: libraft       a put in the profile-guided build, relative to libraft
 #bench: count         instruction counts
 #bench: bounds        make today's instruction counts the limits
 #bench: screen        CPU time and output of an animation frame and of a key
