@@ -76,6 +76,15 @@ static bool put_pause(struct buf *out, const struct lease_end *end)
 	return true;
 }
 
+static void put_skew(struct buf *out, const struct lease_change *expiry)
+{
+	if (!expiry || !expiry->clock_rate_ppm)
+		return;
+	buf_printf(out, "S%u counted the TTL on a clock that was skewed by ", expiry->member);
+	clock_put_skew(out, &(struct clock){.rate_ppm = expiry->clock_rate_ppm});
+	buf_puts(out, ". ");
+}
+
 /* The latest keep-alive of a lease that failed; NULL: none is known. */
 static const struct call *failed_keep_alive(const struct account *a, int64_t lease)
 {
@@ -167,11 +176,13 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 	if (end.expiry && last_renewer(a, lease) && last_renewer(a, lease)->ms < end.expiry->ms) {
 		buf_printf(out, ": nobody renewed it after `%s`. ",
 			   last_renewer(a, lease)->command);
+		put_skew(out, end.expiry);
 		return true;
 	}
 	if (end.expiry && end.renewal)
 		put_last_renewal(out, end.renewal);
 	buf_puts(out, ". ");
+	put_skew(out, end.expiry);
 	if (end.expiry && end.renewal && !put_pause(out, &end))
 		put_held_keep_alive(out, failed_keep_alive(a, lease), &end);
 	return true;

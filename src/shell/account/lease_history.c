@@ -49,7 +49,10 @@ static void read_lease(struct lease_history *h, struct heap *heap, const struct 
 	struct lease_change *change = append(h, heap, r, kinds[r->lease.news]);
 
 	change->lease = r->lease.id;
-	change->seconds = r->lease.ttl_s;
+	if (r->lease.news == LEASE_EXPIRED)
+		change->clock_rate_ppm = r->lease.clock_rate_ppm;
+	else
+		change->seconds = r->lease.ttl_s;
 	if (r->lease.news == LEASE_EXPIRED && h->pause.member == r->member)
 		change->pause = h->pause;
 	if (r->lease.news != LEASE_REVOKED)

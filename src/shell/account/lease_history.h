@@ -27,8 +27,11 @@ struct lease_change {
 	unsigned member;
 	int64_t lease; /* 0: all leases */
 	int64_t ms;
-	uint64_t event;		   /* its number in the world */
-	int64_t seconds;	   /* grant, keep-alive: the TTL; checkpoint: the time left */
+	uint64_t event; /* its number in the world */
+	union {
+		int64_t seconds;	/* grant, keep-alive: the TTL; checkpoint: the time left */
+		int64_t clock_rate_ppm; /* expiry: of the member's clock; 0: it was right */
+	};
 	uint64_t entry;		   /* grant, checkpoint, revoke: the log index */
 	const char *client;	   /* revoke: who asked for it; NULL: the lease expired */
 	int64_t revision;	   /* revoke: that deleted its keys; 0: it had none */

@@ -1006,7 +1006,7 @@ static const struct {
     /* These repeat the command. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     /* These add to the sentence before them. */
-    {"(Also expired|That key has no lease|No log has the write|Raft dropped the "
+    {"(Also expired|S. counted the TTL|That key has no lease|No log has the write|Raft dropped the "
      "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
      NULL},
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "

@@ -361,7 +361,10 @@ void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news
 		   int64_t ttl_s)
 {
 	record(w, TRACE_STORY, .kind = TRACE_LEASE, .member = (uint8_t)member,
-	       .lease = {.id = id, .news = news, .ttl_s = ttl_s},
+	       .lease = {.id = id,
+			 .news = news,
+			 .ttl_s = ttl_s,
+			 .clock_rate_ppm = world_member(w, member)->clock.rate_ppm},
 	       .quorum = news == LEASE_EXPIRED ? (uint8_t)world_quorum(w) : 0);
 }
 
