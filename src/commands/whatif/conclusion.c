@@ -120,7 +120,8 @@ static void conclude_second_get(struct buf *out, const struct runs *r)
 				  ? "the get can fail, but it"
 				  : "the get");
 		buf_puts(out, " never returns a stale value");
-		if (is_second_serializable(r->c->baseline) && writes(r, WHATIF_FIRST))
+		if (is_second_serializable(r->c->baseline) &&
+		    r->c->baseline->of[WHATIF_SECOND].reads_a_change)
 			put_other_choice(out, r);
 	}
 }

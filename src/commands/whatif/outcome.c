@@ -100,16 +100,14 @@ static void judge_write(struct command_outcome *out, const struct world *w,
 
 /* --- a read */
 
-static bool is_stale(const struct facts *f, const struct mvcc *store)
+/* Whether a get of the current revision covers a key that changed after that revision, before it began. */
+static bool covers_change_after(const struct facts *f, const struct mvcc *store, int64_t revision)
 {
 	const struct request *req = f->request;
 
-	if (!req || req->kind != REQ_RANGE || req->range.revision || !f->response ||
-	    f->response->error)
+	if (!req || req->kind != REQ_RANGE || req->range.revision)
 		return false;
-	struct revision next = {f->response->header.revision + 1, 0};
-
-	for (uint64_t i = mvcc_row_at_or_after(store, next);
+	for (uint64_t i = mvcc_row_at_or_after(store, (struct revision){revision + 1, 0});
 	     i < mvcc_row_count(store) && mvcc_row(store, i)->main <= f->begin_revision; i++)
 		if (key_range_has(req->range.range, row_key(mvcc_row(store, i))))
 			return true;
@@ -310,7 +308,11 @@ static struct command_outcome judge_command(const struct observer *o, size_t ind
 		out.facts.commit.member = 0;
 	else
 		judge_write(&out, o->sh->w, base);
-	out.is_stale = is_stale(f, &newest_member(o->sh->w)->store);
+	const struct mvcc *store = &newest_member(o->sh->w)->store;
+
+	out.is_stale = f->response && !f->response->error &&
+		       covers_change_after(f, store, f->response->header.revision);
+	out.reads_a_change = covers_change_after(f, store, o->shared->start_revision);
 	return out;
 }
 
