@@ -76,13 +76,12 @@ static bool put_pause(struct buf *out, const struct lease_end *end)
 	return true;
 }
 
-static void put_skew(struct buf *out, const struct lease_change *expiry)
+static void put_skew(struct buf *out, const struct lease_end *end)
 {
-	if (!expiry || !expiry->clock_rate_ppm)
-		return;
-	buf_printf(out, "S%u counted the TTL on a clock that was skewed by ", expiry->member);
-	clock_put_skew(out, &(struct clock){.rate_ppm = expiry->clock_rate_ppm});
-	buf_puts(out, ". ");
+	if (end->expiry && end->renewal && end->expiry->skewed_ms > end->renewal->ms)
+		buf_printf(out,
+			   "S%u counted the TTL on its own clock, which was skewed meanwhile. ",
+			   end->expiry->member);
 }
 
 /* The latest keep-alive of a lease that failed; NULL: none is known. */
@@ -176,13 +175,13 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 	if (end.expiry && last_renewer(a, lease) && last_renewer(a, lease)->ms < end.expiry->ms) {
 		buf_printf(out, ": nobody renewed it after `%s`. ",
 			   last_renewer(a, lease)->command);
-		put_skew(out, end.expiry);
+		put_skew(out, &end);
 		return true;
 	}
 	if (end.expiry && end.renewal)
 		put_last_renewal(out, end.renewal);
 	buf_puts(out, ". ");
-	put_skew(out, end.expiry);
+	put_skew(out, &end);
 	if (end.expiry && end.renewal && !put_pause(out, &end))
 		put_held_keep_alive(out, failed_keep_alive(a, lease), &end);
 	return true;

@@ -2,7 +2,6 @@
 #include <inttypes.h>
 
 #include "base/text.h"
-#include "commands/faults/faults.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
 
@@ -61,8 +60,8 @@ static unsigned end_line(struct buf *out, bool has_text)
 
 static bool put_own_exit(struct buf *out, const struct shell *s, const struct member *m)
 {
-	bool is_explained =
-	    m->refusal && s->explanation.is_error && s->last_error_row == &cmd_restart;
+	bool is_explained = m->refusal && s->explanation.is_error &&
+			    shell_last_error(s).cause.refusal == m->refusal;
 
 	if (!m->failure || m->condition != MEMBER_DOWN || is_explained)
 		return false;

@@ -27,6 +27,8 @@ int64_t clock_world_ms(const struct clock *c, int64_t own_ms)
 
 void clock_set_rate(struct clock *c, int64_t now_ms, int64_t rate_ppm)
 {
+	if (!c->rate_ppm && (!rate_ppm || rate_ppm == CLOCK_RIGHT))
+		return;
 	c->said_ms = clock_own_ms(c, now_ms);
 	c->from_ms = now_ms;
 	c->rate_ppm = rate_ppm == CLOCK_RIGHT ? 0 : rate_ppm;

@@ -50,7 +50,7 @@ static void read_lease(struct lease_history *h, struct heap *heap, const struct 
 
 	change->lease = r->lease.id;
 	if (r->lease.news == LEASE_EXPIRED)
-		change->clock_rate_ppm = r->lease.clock_rate_ppm;
+		change->skewed_ms = r->lease.skewed_ms;
 	else
 		change->seconds = r->lease.ttl_s;
 	if (r->lease.news == LEASE_EXPIRED && h->pause.member == r->member)

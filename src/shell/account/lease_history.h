@@ -29,8 +29,8 @@ struct lease_change {
 	int64_t ms;
 	uint64_t event; /* its number in the world */
 	union {
-		int64_t seconds;	/* grant, keep-alive: the TTL; checkpoint: the time left */
-		int64_t clock_rate_ppm; /* expiry: of the member's clock; 0: it was right */
+		int64_t seconds;   /* grant, keep-alive: the TTL; checkpoint: the time left */
+		int64_t skewed_ms; /* expiry: see struct trace_lease */
 	};
 	uint64_t entry;		   /* grant, checkpoint, revoke: the log index */
 	const char *client;	   /* revoke: who asked for it; NULL: the lease expired */

@@ -1012,7 +1012,7 @@ static const struct {
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
      "still exist|A write to .* has not been committed|No leader can be elected|It is waiting for "
      "a member|It missed no event|It awaits an fsync|A later keep-alive failed|Progress notif|A "
-     "put without --lease)",
+     "put without --lease|Only a put with --lease)",
      NULL},
     {"(The background command has ended|r[0-9]+ was interrupted|`|--rev=|"
      "List again|A linearizable read|--consistency|Without --consistency|"

@@ -354,7 +354,7 @@ static void tell_expiry(struct narrator *n, const struct lease_change *revoke)
 	if (revoke->lease != n->told_lease)
 		why_put_lease_end(n->out, n->account, revoke->lease, revoke->revision);
 	if (!revoke->revision) {
-		buf_puts(n->out, "It had no keys by then: each put of a key must repeat --lease. ");
+		buf_puts(n->out, "It had no keys by then. Only a put with --lease attaches one. ");
 		return;
 	}
 	buf_printf(n->out, "The revoke of lease %" PRIx64 " became revision %" PRId64,

@@ -360,11 +360,13 @@ void observe_moved(struct world *w, const struct watch_client *c, unsigned from)
 void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news news,
 		   int64_t ttl_s)
 {
+	const struct clock *clock = &world_member(w, member)->clock;
+
 	record(w, TRACE_STORY, .kind = TRACE_LEASE, .member = (uint8_t)member,
 	       .lease = {.id = id,
 			 .news = news,
 			 .ttl_s = ttl_s,
-			 .clock_rate_ppm = world_member(w, member)->clock.rate_ppm},
+			 .skewed_ms = clock->rate_ppm ? w->now_ms : clock->from_ms},
 	       .quorum = news == LEASE_EXPIRED ? (uint8_t)world_quorum(w) : 0);
 }
 

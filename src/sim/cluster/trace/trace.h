@@ -144,9 +144,9 @@ struct trace_role {
 struct trace_lease {
 	int64_t id; /* 0 with LEASE_PROMOTED, which concerns all leases */
 	enum lease_news news;
-	bool expired;		/* LEASE_REVOKED: by the lessor, not by a client */
-	int64_t ttl_s;		/* LEASE_GRANTED, LEASE_RENEWED */
-	int64_t clock_rate_ppm; /* of the member's clock (clock.h) */
+	bool expired;	   /* LEASE_REVOKED: by the lessor, not by a client */
+	int64_t ttl_s;	   /* LEASE_GRANTED, LEASE_RENEWED */
+	int64_t skewed_ms; /* the latest time at which the member's clock was skewed; 0: never */
 };
 
 struct trace_watch {
