@@ -86,8 +86,8 @@ struct scene;
 struct record_span {
 	uint64_t first, end;
 };
-/* The trace records of the step that the timeline is about: the current one, or the newest that changed
- * the user's selection.  `end` is 0 if the trace does not reach back to that. */
+/* The trace records of the steps that the timeline is about: the current one, or those that made the
+ * newest entry of the user's selection.  `end` is 0 if the trace does not reach back to that. */
 struct record_span timeline_span(const struct scene *s);
 /* Reads at most so many of the scene's newest records.  Free the result with moments_free. */
 void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals);

@@ -3,6 +3,7 @@
 #include "session/script/player/roles.h"
 #include "tui/diagrams/moments.h"
 #include "tui/layout/scene.h"
+#include "tui/model/entry.h"
 
 enum { STARTS_MAX = 33 };
 
@@ -75,17 +76,59 @@ static uint16_t walls_now(const struct world *w)
 	return (uint16_t)walls;
 }
 
+/* From the request for an entry to its first apply and its reply; `end` is 0 if the request is too old. */
+static struct record_span records_of_entry(const struct scene *s, uint64_t index)
+{
+	const struct trace *t = player_trace(s->p);
+	const struct made *made = recent_entry(player_recent(s->p), index);
+	const struct entry *e = entry_at(s->w, index);
+	uint64_t call = e && e->payload ? e->payload->call : 0;
+	struct record_span span = {0};
+	bool has_request = false;
+
+	call = made ? made->call : call;
+	for (uint64_t i = t->end; i-- > t->first && t->end - i <= MOMENTS_LOOK_BACK;) {
+		const struct trace_record *r = trace_get(t, i);
+		bool asks = call && r->kind == TRACE_REQUEST && r->request.call == call;
+
+		has_request = has_request || asks;
+		if (asks || (made && r->event == made->at) ||
+		    (call && r->kind == TRACE_REPLY && r->reply.call == call))
+			span = (struct record_span){i, span.end ? span.end : i + 1};
+	}
+	return has_request || !call ? span : (struct record_span){0};
+}
+
+/* Widens the span to whole steps. */
+static struct record_span steps_around(const struct player *p, struct record_span inner)
+{
+	struct record_span span = {UINT64_MAX, UINT64_MAX};
+
+	for (size_t k = player_step_number(p); k > 0 && k >= player_first_traced(p); k--) {
+		uint64_t start = player_step_record(p, k);
+
+		if (start >= inner.end)
+			span.end = start;
+		if (start <= inner.first)
+			return (struct record_span){start, span.end};
+	}
+	return (struct record_span){0};
+}
+
 struct record_span timeline_span(const struct scene *s)
 {
 	if (!s->selection.kind || s->selection.kind == SELECT_MEMBER)
 		return (struct record_span){s->mark.ntrace, UINT64_MAX};
 	size_t step = s->ninputs ? player_step_of_input(s->p, s->inputs[0]) : 0;
+	struct record_span inner = {0};
 
-	if (!step || step < player_first_traced(s->p))
-		return (struct record_span){0};
-	return (struct record_span){
-	    player_step_record(s->p, step),
-	    step < player_step_number(s->p) ? player_step_record(s->p, step + 1) : UINT64_MAX};
+	if (s->touch.nentries) {
+		inner = records_of_entry(s, s->touch.entries[0]);
+	} else if (step && step >= player_first_traced(s->p)) {
+		inner.first = player_step_record(s->p, step);
+		inner.end = inner.first + 1;
+	}
+	return inner.end ? steps_around(s->p, inner) : inner;
 }
 
 /* What arrived later is then still in flight. */

@@ -337,8 +337,8 @@ size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection ch
 {
 	size_t n = add_input(inputs, 0, input_of_old_row(t, p));
 
-	if (chosen.kind == SELECT_WATCHER)
-		n = add_input(inputs, n, input_of_watcher(p, chosen.id));
+	if (chosen.kind == SELECT_WATCHER || (chosen.kind != SELECT_LEASE && t->nentries))
+		n = add_input(inputs, n, selection_step_input(chosen, t, p));
 	if (chosen.kind == SELECT_ENTRY) {
 		struct rival rival = entry_rival(player_world(p), (uint64_t)chosen.id);
 

@@ -54,8 +54,8 @@ void selection_touch(struct touch *t, struct selection chosen, struct player *p,
 		     const struct mvcc *store);
 
 enum { SELECTION_INPUTS_MAX = 8 };
-/* Finds the commands that made the newest of those entries, and the one that started a selected
- * watcher.  Returns their number; the newest comes first. */
+/* Finds the commands that asked for the newest of those entries, and selection_step_input unless a lease
+ * is selected.  Returns their number; the newest comes first. */
 size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection chosen,
 			const struct touch *t, struct player *p);
 /* The input during which an entry was applied, a key last written, a lease granted or a watcher

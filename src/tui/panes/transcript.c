@@ -57,29 +57,12 @@ static void put_scene_command(const struct scene *s, struct buf *out)
 					 : player_command_text(s->p));
 }
 
-/* Who made a request.  `command` is NULL if it is not known. */
-struct origin_text {
-	const char *client, *command;
-};
-
-static struct origin_text origin_of_call(const struct scene *s, const struct call *call)
-{
-	const struct label *label = label_of(player_shell(s->p), call);
-
-	return (struct origin_text){call->client, label ? label->text : NULL};
-}
-
-/* Appends "as A put /a 2: ", unless that is the exchange's own command. */
-static void put_origin(struct exchange *e, struct origin_text origin)
+/* Appends "put /a 2: ", unless that is the exchange's own command. */
+static void put_origin(struct exchange *e, const char *label)
 {
 	struct buf typed = {0}, brief = {0};
 
-	if (origin.client && strcmp(origin.client, DEFAULT_CLIENT) != 0) {
-		buf_puts(&typed, "as ");
-		text_safe(&typed, bytes_of(origin.client), false);
-		buf_putc(&typed, ' ');
-	}
-	put_as_typed(&typed, origin.command);
+	put_as_typed(&typed, label);
 	if (!bytes_find(buf_bytes(&e->command),
 			(struct bytes){typed.p, typed.n < LABEL_MAX ? typed.n : LABEL_MAX})) {
 		const struct canvas measure = {.ascii = false};
@@ -92,13 +75,19 @@ static void put_origin(struct exchange *e, struct origin_text origin)
 	buf_free(&brief);
 }
 
-/* Of request rN.  kubectl makes no call of its own. */
-static struct origin_text origin_of_request(const struct scene *s, uint64_t number)
+/* The command that made request rN, with its `as NAME` if it runs in the background; NULL if it is not
+ * known. */
+static const char *command_of_request(const struct scene *s, uint64_t number)
 {
-	for (size_t k = s->w->calls.n; k-- > 0 && s->w->calls.n - k < CALLS_SEARCHED;)
-		if (s->w->calls.v[k].number == number)
-			return origin_of_call(s, &s->w->calls.v[k]);
-	return (struct origin_text){.command = player_background_command(s->p, number)};
+	const char *typed = player_background_command(s->p, number);
+
+	for (size_t k = s->w->calls.n; !typed && k-- > 0 && s->w->calls.n - k < CALLS_SEARCHED;)
+		if (s->w->calls.v[k].number == number) {
+			const struct label *label = label_of(player_shell(s->p), &s->w->calls.v[k]);
+
+			return label ? label->text : NULL;
+		}
+	return typed;
 }
 
 static void add_output(struct exchange *e, const struct scene *s, struct output output, size_t most)
@@ -107,14 +96,13 @@ static void add_output(struct exchange *e, const struct scene *s, struct output 
 
 	for (struct output line; e->reply.n < most && output_next_line(&output, &line);) {
 		struct output_part part = output_part_at(line, 0);
-		struct origin_text origin =
-		    part.request ? origin_of_request(s, part.request) : (struct origin_text){0};
+		const char *command = part.request ? command_of_request(s, part.request) : NULL;
 
-		line = output_slice(line, origin.command ? output_request_prefix(line) : 0, most);
-		if (origin.command && !line.text.n) /* an empty line needs no origin */
+		line = output_slice(line, command ? output_request_prefix(line) : 0, most);
+		if (command && !line.text.n) /* an empty line needs no origin */
 			continue;
-		if (origin.command && part.request != named)
-			put_origin(e, origin);
+		if (command && part.request != named)
+			put_origin(e, command);
 		named = part.request;
 		if (part.kind == OUTPUT_VIOLATION)
 			buf_puts(&e->reply, "invariant ");
@@ -155,10 +143,11 @@ static void add_pending(struct exchange *e, const struct scene *s)
 	     k-- > 0 && w->calls.n - k < CALLS_SEARCHED && shown < PENDING_MAX;) {
 		const struct call *call = &w->calls.v[k];
 		bool waits = call->state == CALL_OPEN && (call->number || call == s->call);
+		const struct label *label = waits ? label_of(player_shell(s->p), call) : NULL;
 
-		if (!waits || !origin_of_call(s, call).command)
+		if (!label)
 			continue;
-		put_origin(e, origin_of_call(s, call));
+		put_origin(e, label->text);
 		buf_printf(&e->reply, "waiting for %s to respond ...\n",
 			   address_name(call_address(call)));
 		shown++;

@@ -176,6 +176,9 @@ static void an_election_after_a_lost_quorum_has_its_pre_vote(void **state)
 	play(&r, "set pre-vote off;kill S1;wait 3");
 	expect(&r, "timeout√  pre-vote  vote√", true);
 	rig_close(&r);
+	play(&r, "set pre-vote off;kill S2 S3;wait 5;restart S2;wait 3");
+	expect(&r, "timeout√  pre-vote  vote√", true);
+	rig_close(&r);
 }
 
 static void the_menu_of_a_renewed_lease_ends_its_client(void **state)
@@ -211,6 +214,41 @@ static void a_lock_marks_the_key_that_it_wrote(void **state)
 	rig_close(&r);
 }
 
+static void a_plain_lock_is_shown_as_typed(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, "lock m &");
+	expect(&r, "&: m/1", false);
+	rig_type(&r, "lock m --ttl=9 &");
+	rig_type(&r, "interrupt r1");
+	rig_draw(&r, 100, 30);
+	expect(&r, "  lock m --ttl=9 &: m/2", true);
+	choose(&r, "key m/1");
+	expect(&r, "> interrupt r1", true);
+	rig_close(&r);
+}
+
+static void a_timeline_follows_its_write_over_several_steps(void **state)
+{
+	static const char *const sessions[] = {
+	    "kill S2 S3;put a 1 &;restart S2;wait 1;get b",
+	    "set stepping on;put a 1;step 2;step 2;step 2;step 10;set stepping off;get b"};
+	struct rig r;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		play(&r, sessions[i]);
+		rig_draw(&r, 200, 55);
+		choose(&r, "key a");
+		expect(&r, "─ put ─", true);
+		expect(&r, "─ OK ─", true);
+		expect(&r, "─ get ─", false);
+		rig_close(&r);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -225,6 +263,8 @@ int main(void)
 	    cmocka_unit_test(an_election_after_a_lost_quorum_has_its_pre_vote),
 	    cmocka_unit_test(the_menu_of_a_renewed_lease_ends_its_client),
 	    cmocka_unit_test(a_lock_marks_the_key_that_it_wrote),
+	    cmocka_unit_test(a_plain_lock_is_shown_as_typed),
+	    cmocka_unit_test(a_timeline_follows_its_write_over_several_steps),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -379,7 +379,11 @@ static void role(struct path *p, const struct trace_record *r)
 {
 	if (!r->quorum)
 		return;
-	if (r->role.state == STATE_PRE_CANDIDATE ||
+	/* A candidate that could not win at first has had no path. */
+	bool wins_unseen = r->role.state == STATE_LEADER && !p->open &&
+			   (p->kind != PATH_ELECTION || is_done(p, LEADER));
+
+	if (r->role.state == STATE_PRE_CANDIDATE || wins_unseen ||
 	    (r->role.state == STATE_CANDIDATE && p->kind != PATH_ELECTION)) {
 		begin(p, PATH_ELECTION, r);
 		mark(p, TIMEOUT);
