@@ -92,6 +92,21 @@ static void escape_block_line(struct buf *out, struct bytes line, bool is_compar
 	buf_free(&value);
 }
 
+static bool is_margin(char c)
+{
+	return !c || isspace((unsigned char)c);
+}
+
+/* txn ignores white space and NUL at both ends of a line, but would not ignore their escapes. */
+static struct bytes without_margins(struct bytes line)
+{
+	while (line.n && is_margin(line.p[0]))
+		cut(&line, 1);
+	while (line.n && is_margin(line.p[line.n - 1]))
+		line.n--;
+	return line;
+}
+
 /* block begins with the newline that ends the command line. */
 static void escape_block(struct buf *out, struct bytes block, enum shell_block kind)
 {
@@ -100,6 +115,8 @@ static void escape_block(struct buf *out, struct bytes block, enum shell_block k
 	cut(&block, block.n > 0);
 	for (struct bytes line; bytes_split(&block, '\n', &line);) {
 		buf_putc(out, '\n');
+		if (kind == BLOCK_TXN && memchr(line.p, 0, line.n))
+			line = without_margins(line);
 		escape_block_line(out, line, in_comparisons);
 		in_comparisons = in_comparisons && !pasted_is_blank(line);
 	}
