@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "commands/why/last_error.h"
 #include "session/interactive/session.h"
+#include "session/script/player/whatif.h"
 #include "tui/model/event_sentence.h"
 #include "commands/why/story/narrative.h"
 #include "tui/screen/plain_facts.h"
@@ -246,6 +247,15 @@ static void plain_question(struct plain *t)
 		plain_say(t, "= shows the answer, ENTER continues.");
 }
 
+static void tell_output(struct plain *t)
+{
+	struct buf output = {0};
+
+	player_put_listed_output(t->p, &output);
+	plain_put(t, buf_bytes(&output));
+	buf_free(&output);
+}
+
 void plain_step(struct plain *t, bool events)
 {
 	struct player *p = t->p;
@@ -257,7 +267,7 @@ void plain_step(struct plain *t, bool events)
 		plain_prose(t, "Command: ", player_command_text(p));
 	if (events)
 		tell_events(t);
-	plain_put(t, player_output(p));
+	tell_output(t);
 	plain_members(t, false);
 	tell_flights(t);
 	plain_prose(t, "", player_narration(p));
@@ -312,8 +322,7 @@ void plain_news(struct plain *t)
 	else if (moved && steps && player_step_number(t->p) != t->step)
 		plain_step(t, false);
 	else if (moved)
-		plain_put(t, player_output(t->p)), plain_error(t), plain_members(t, false),
-		    plain_narrative(t);
+		tell_output(t), plain_error(t), plain_members(t, false), plain_narrative(t);
 	plain_notes(t);
 	t->at = at;
 	t->steps = steps;

@@ -212,6 +212,12 @@ printf '%s\n' "demo $work/raw.scope" "save $work/lesson.scope" | "$ETCDSCOPE" re
 is 'raw bytes in lesson.scope' "$(LC_ALL=C grep -c '[^ -~]' "$work/lesson.scope")" 0
 try run --verify=all "$work/lesson.scope"
 is "--verify of a lesson with control characters: $(cat "$work/out")" $status 0
+# Plain mode reads a lesson's whatif as a list, but records its table.
+echo 'whatif put a 1' >"$work/whatif.scope"
+printf '%s\n' 'goto end' "save $work/listed.scope" | "$ETCDSCOPE" demo "$work/whatif.scope" >"$work/listed"
+has "$work/listed" 'Row 0, '
+try run --verify=all "$work/listed.scope"
+is "--verify of a whatif that plain mode saved: $(cat "$work/out")" $status 0
 verifies 0 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\233y')" '# recorded by etcdscope 0.4.0'
 verifies 1 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\234y')" '# recorded by etcdscope 0.4.0'
 finish

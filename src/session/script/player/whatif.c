@@ -1,6 +1,7 @@
 #include "session/script/player/whatif.h"
 
 #include "base/text.h"
+#include "commands/whatif/print.h"
 #include "commands/whatif/script.h"
 #include "session/script/player/insert.h"
 #include "session/script/player/inside.h"
@@ -102,7 +103,21 @@ void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), v
 
 void player_list_whatif(struct player *p)
 {
-	p->whatif.host.prints_list = true;
+	p->whatif.prints_list = true;
+}
+
+void player_put_listed_output(const struct player *p, struct buf *out)
+{
+	const struct whatif *w = player_whatif(p);
+	struct buf table = {0};
+
+	if (w)
+		whatif_put_table(&table, w);
+	if (w && bytes_eq(player_output(p), buf_bytes(&table))) /* no filter has changed it */
+		whatif_put_list(out, w);
+	else
+		buf_put_bytes(out, player_output(p));
+	buf_free(&table);
 }
 
 void player_forget_whatif(struct player *p)
@@ -255,6 +270,7 @@ bool player_type_whatif(struct player *p, const struct command_line *l, struct b
 	}
 	struct shell *sh = player_copy_aside(p, true);
 	struct whatif_host host = p->whatif.host;
+	host.prints_list = p->whatif.prints_list;
 	host.keep = keep_typed;
 	host.open = note_opened;
 	host.waiter = p->whatif.waiter;

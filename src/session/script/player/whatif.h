@@ -19,6 +19,7 @@ struct player_whatif {
 	const struct whatif_run *opened; /* by the line that is running */
 	enum whatif_news news;
 	struct whatif_waiter waiter; /* for typed lines */
+	bool prints_list;	     /* see player_list_whatif */
 	bool prints_steps;	     /* see player_print_whatif_steps */
 };
 
@@ -38,8 +39,11 @@ enum whatif_news player_take_whatif_news(struct player *p);
 bool player_offers_whatif(const struct player *p);
 /* Calls show after each run of a typed whatif; it may look, but not move.  NULL: nobody is called. */
 void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), void *arg);
-/* Makes `whatif` print lists instead of tables, for a screen reader. */
+/* Makes a typed `whatif` print lists instead of tables, for a screen reader.  That of a script still
+ * prints its table, because the output is recorded. */
 void player_list_whatif(struct player *p);
+/* Appends player_output, with a list in place of a whatif's table. */
+void player_put_listed_output(const struct player *p, struct buf *out);
 /* Makes `continue` print the steps of an opened run, for a mode that shows them in no other way. */
 void player_print_whatif_steps(struct player *p);
 /* Appends the inputs from `first` up to the present position, if they are such steps. */
