@@ -143,9 +143,9 @@ static bool take_command(struct pasting *p, struct buf *err)
  * is not: the output of another cluster must never be sent to a real one. */
 static bool is_plain_command(const struct session *s, struct bytes line)
 {
-	const struct command_row *row = s->host ? NULL : command_row_of(line);
+	const struct command_row *row = command_row_of(line);
 
-	return row && row->group != GROUP_KEYS;
+	return !s->host && (row ? row->group != GROUP_KEYS : line_is_unfinished_command(line));
 }
 
 bool session_paste(struct session *s, struct bytes text, struct buf *out, struct buf *err)

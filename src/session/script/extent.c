@@ -1,7 +1,6 @@
 #include "session/script/extent.h"
 
 #include "base/split.h"
-#include "session/script/mistyped.h"
 #include "shell/interpreter/syntax/block.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
@@ -9,6 +8,13 @@
 static struct bytes after(struct bytes text, size_t offset)
 {
 	return offset < text.n ? (struct bytes){text.p + offset, text.n - offset} : BYTES("");
+}
+
+static struct bytes last_line(struct bytes text)
+{
+	const char *newline = bytes_last(text, '\n');
+
+	return newline ? after(text, (size_t)(newline - text.p) + 1) : text;
 }
 
 /* --- the head */
@@ -46,7 +52,11 @@ static void read_shell_lines(struct extent *e, struct bytes text)
 
 	e->only_continued =
 	    open && shell_continues(text) && pasted_scan_state(&e->scan).only_continued;
-	if (open && !(e->head == text.n && line_is_sentence_with_apostrophe(text)))
+	if (open && e->head == text.n)
+		e->first_line = open_line_judge(text);
+	else if (e->first_line == OPEN_LINE_LOOP && line_begins_loop_body(last_line(text)))
+		e->first_line = OPEN_LINE_DOUBTFUL;
+	if (open && e->first_line != OPEN_LINE_PROSE)
 		return;
 	if (length > e->head)
 		e->head = length;
@@ -119,6 +129,15 @@ struct extent extent_begin(struct bytes line, struct bytes following)
 	if (!starts_manifest(next))
 		return (struct extent){0};
 	return (struct extent){.stage = EXTENT_BLOCK, .block = BLOCK_MANIFEST, .head = line.n};
+}
+
+bool extent_proves_prose(const struct extent *e, struct bytes next)
+{
+	if (e->stage != EXTENT_SHELL)
+		return false;
+	if (e->first_line == OPEN_LINE_LOOP)
+		return !line_begins_loop_body(next);
+	return e->first_line == OPEN_LINE_DOUBTFUL && pasted_prompt(next);
 }
 
 bool extent_may_end(const struct extent *e)

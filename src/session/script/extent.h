@@ -2,12 +2,13 @@
  * linear in the length of the command.
  *
  * A command is a head and an optional block.  The head continues after a final backslash, and while
- * shell syntax is open (shell/paste/end.h); the apostrophe of a sentence opens no quote.  The block is
+ * shell syntax is open (shell/paste/end.h), unless its first line is prose (open_line.h).  The block is
  * the input of txn, watch -i and others.
  */
 #ifndef SESSION_SCRIPT_EXTENT_H
 #define SESSION_SCRIPT_EXTENT_H
 
+#include "session/script/open_line.h"
 #include "shell/interpreter/table.h"
 #include "shell/paste/end.h"
 
@@ -21,11 +22,12 @@ enum extent_stage {
 /* Start with all zeros, or with extent_begin. */
 struct extent {
 	enum extent_stage stage;
-	enum shell_block block; /* BLOCK_NONE until the head is complete */
-	size_t head, seen;	/* bytes in the head, and bytes examined */
-	size_t blank_lines;	/* in a transaction */
-	bool in_last_part;	/* after etcdctl's heading "failure requests" */
-	bool only_continued;	/* a final backslash is ignored if no command line follows */
+	enum shell_block block;	   /* BLOCK_NONE until the head is complete */
+	enum open_line first_line; /* if shell syntax is open there */
+	size_t head, seen;	   /* bytes in the head, and bytes examined */
+	size_t blank_lines;	   /* in a transaction */
+	bool in_last_part;	   /* after etcdctl's heading "failure requests" */
+	bool only_continued;	   /* a final backslash is ignored if no command line follows */
 	struct pasted_scan scan;
 };
 
@@ -35,6 +37,8 @@ struct extent extent_begin(struct bytes line, struct bytes following);
 /* Whether the command needs another line.  text is all its lines so far, without a final newline;
  * it may move between calls. */
 bool extent_wants_more(struct extent *e, struct bytes text);
+/* Whether the next line, which is not blank or a comment, shows that the first one was prose. */
+bool extent_proves_prose(const struct extent *e, struct bytes next);
 /* Whether the end of the input completes the command, as it does a transcript of `txn -i`. */
 bool extent_may_end(const struct extent *e);
 /* The static error message for a command that needs another line and gets none. */

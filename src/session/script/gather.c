@@ -99,11 +99,12 @@ static enum gather_result begin(struct gathered *g, struct line_reader *reader, 
 		return GATHER_SKIPPED;
 	}
 	g->is_prose = result == GATHER_MORE &&
-		      (pasted_is_prose(line) || pasted_is_foreign_answer(&reader->pasted, line));
+		      (g->extent.first_line != OPEN_LINE_COMMAND || pasted_is_prose(line) ||
+		       pasted_is_foreign_answer(&reader->pasted, line));
 	return result;
 }
 
-/* A recorded line ends prose, as in a script.  In a command's quotes it is text. */
+/* Prose ends where it does in a script.  In a command's quotes a recorded line is text. */
 static enum gather_result go_on(struct gathered *g, struct bytes line)
 {
 	if (g->is_prose && scope_ends_command(&g->extent, line)) {

@@ -4,6 +4,7 @@
 #include "commands/whatif/command.h"
 #include "session/script/from.h"
 #include "session/script/mistyped.h"
+#include "session/script/open_line.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 
@@ -89,18 +90,24 @@ static bool has_prompts(struct line_reader *r, struct bytes following)
 	return r->has_prompts;
 }
 
-bool line_reader_may_excuse(struct line_reader *r, struct bytes line, struct bytes following)
+static bool is_prose(struct bytes line)
+{
+	return pasted_is_prose(line) ||
+	       (pasted_is_open(line) && open_line_judge(line) == OPEN_LINE_PROSE);
+}
+
+static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes following)
 {
 	if (r->is_typed || command_mode() == IN_CONNECT || !may_be_foreign(line))
 		return false;
-	return (has_prompts(r, following) || (r->has_fronted && pasted_is_prose(line))) &&
-	       !line_is_mistyped(line);
+	return (has_prompts(r, following) || (r->has_fronted && is_prose(line))) &&
+	       !line_is_mistyped(line) && !line_is_unfinished_command(line);
 }
 
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
 			struct buf *err)
 {
-	if (!line_reader_may_excuse(r, line, following))
+	if (!may_excuse(r, line, following))
 		return false;
 	buf_printf(&r->note, "note: this line was skipped: %s", buf_str(err));
 	buf_clear(err);

@@ -68,11 +68,9 @@ bool line_reader_skip_expected(struct line_reader *r, struct bytes line);
 bool line_reader_skip_answer(struct line_reader *r, struct bytes line);
 /* Reports a blank line or a comment, for a caller that does not know what follows a line. */
 void line_reader_pass_gap(struct line_reader *r);
-/* Whether the line may be a transcript's output or prose, so that it is no error if it is invalid.
- * A mistyped command (mistyped.h) is neither. */
-bool line_reader_may_excuse(struct line_reader *r, struct bytes line, struct bytes following);
 /* Call it when the line that was read last is rejected, by the reader or by the mode.  True: the
- * script continues with the next line, and the reason has moved from err to r->note. */
+ * script continues with the next line, and the reason has moved from err to r->note.  That holds
+ * only for a transcript, and not for a mistyped or unfinished command (mistyped.h). */
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
 			struct buf *err);
 

@@ -4,11 +4,13 @@
 
 #include "base/mistakes.h"
 #include "base/split.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
 #include "commands/whatif/command.h"
 #include "shell/interpreter/shell.h"
 #include "shell/paste/paste.h"
+#include "shell/paste/quotes.h"
 
 /* --- arguments */
 
@@ -18,7 +20,7 @@ static bool is_prose_word(struct bytes word)
 	if (word.n > 1 && strchr(".,:!?", word.p[word.n - 1]))
 		word.n--;
 	for (size_t i = 0; i < word.n; i++)
-		if (!isalpha((unsigned char)word.p[i]) && word.p[i] != '\'')
+		if (!isalpha((unsigned char)word.p[i]) && word.p[i] != '\'' && word.p[i] != ' ')
 			return false;
 	return true;
 }
@@ -138,10 +140,13 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 	struct command_line l = {0};
 	struct buf corrected = {0};
 	enum mistyped result = MISTYPED_NO;
-	bool is_capitalised = isupper((unsigned char)command.p[0]);
+	struct bytes first = next_word(&rest);
 
-	if (!is_close(next_word(&rest), next_word(&words)))
+	if (!is_close(first, next_word(&words)))
 		return MISTYPED_NO;
+	bool is_capitalised = isupper((unsigned char)first.p[0]);
+	/* "Get", "but" and "yet" are other words; "upt" and "ut" are slips. */
+	bool is_other_word = first.p[0] != name[0] && first.p[0] != name[1];
 	struct bytes second = words.n ? next_word(&rest) : words;
 	bool has_subcommand = words.n && bytes_eq(second, words) && !is_capitalised;
 
@@ -152,7 +157,7 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 	if (command_line_peek(&l, buf_bytes(&corrected))) {
 		if (shell_opens_block(l.text) && (l.nargs || has_letters_of(command, name)))
 			result = MISTYPED_BLOCK;
-		else if (l.nargs ? !(is_capitalised && is_sentence(&l)) && has_valid_arguments(&l)
+		else if (l.nargs ? !(is_other_word && is_sentence(&l)) && has_valid_arguments(&l)
 				 : has_subcommand)
 			result = MISTYPED_COMMAND;
 	}
@@ -161,7 +166,7 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 	return result;
 }
 
-static enum mistyped judge(struct bytes command)
+static enum mistyped judge_name(struct bytes command)
 {
 	struct bytes rest = command;
 	enum mistyped result = MISTYPED_NO;
@@ -185,78 +190,98 @@ static enum mistyped judge(struct bytes command)
 	return result;
 }
 
-static enum mistyped judge_line(struct bytes line)
+/* --- lines */
+
+/* Appends the line without apostrophes, and closes its last argument.  Returns true if a quote or a
+ * here-document was open for any other reason than an apostrophe. */
+static bool mend(struct bytes line, struct buf *mended)
+{
+	char quote = pasted_drop_apostrophes(line, mended).open;
+	const char *here_document = bytes_find(buf_bytes(mended), BYTES(" <<"));
+
+	if (quote) {
+		buf_putc(mended, quote);
+	} else if (here_document) {
+		mended->n = (size_t)(here_document - mended->p);
+		buf_puts(mended, " value");
+	}
+	return quote || here_document;
+}
+
+typedef enum mistyped judge_command(struct bytes command);
+
+/* Returns the first verdict other than MISTYPED_NO on the line's first `limit` commands. */
+static enum mistyped judge_commands(struct bytes line, size_t limit, judge_command *judge)
 {
 	struct pasted_commands commands = {0};
 	struct buf ignored = {0};
 	enum mistyped result = MISTYPED_NO;
 
 	if (pasted_read(NULL, line, &commands, &ignored))
-		for (size_t i = 0; i < commands.v.n && !result; i++)
+		for (size_t i = 0; i < commands.v.n && i < limit && !result; i++)
 			result = judge(pasted_command(&commands, i));
 	pasted_commands_free(&commands);
 	buf_free(&ignored);
 	return result;
 }
 
-/* --- open quotes */
-
-static bool is_closed_by(struct bytes line, char quote, struct buf *closed)
+/* If only an apostrophe is open, the first command decides, and `of_apostrophe` judges it.  A word with
+ * an apostrophe, such as "what's", names none. */
+static enum mistyped judge_open_line(struct bytes line, judge_command *of_quote,
+				     judge_command *of_apostrophe)
 {
-	bool is_open;
-
-	buf_clear(closed);
-	buf_put_bytes(closed, line);
-	buf_putc(closed, quote);
-	pasted_line(buf_bytes(closed), &is_open);
-	return !is_open;
-}
-
-/* Sets `mended` to the line without an open quote: an apostrophe is removed, and any other quote is
- * closed.  Returns true for an apostrophe. */
-static bool mend_quote(struct bytes line, struct buf *mended)
-{
-	const char *last = bytes_last(line, '\'');
-	bool is_open;
-
-	pasted_line(line, &is_open);
-	if (is_open && is_closed_by(line, '"', mended))
-		return false;
-	bool is_single = is_open && last && is_closed_by(line, '\'', mended);
-	bool is_apostrophe = is_single && last > line.p && isalnum((unsigned char)last[-1]);
-
-	if (is_single && !is_apostrophe)
-		return false;
-	buf_clear(mended);
-	for (size_t i = 0; i < line.n; i++)
-		if (!is_apostrophe || line.p + i != last)
-			buf_putc(mended, line.p[i]);
-	return is_apostrophe;
-}
-
-enum mistyped line_is_mistyped(struct bytes line)
-{
+	struct bytes rest = line, first = next_word(&rest);
 	struct buf mended = {0};
+	enum mistyped result = MISTYPED_NO;
 
-	mend_quote(line, &mended);
-	enum mistyped result = judge_line(buf_bytes(&mended));
-	const char *here_document = bytes_find(buf_bytes(&mended), BYTES(" <<"));
-
-	if (!result && here_document) { /* it may be the last argument */
-		mended.n = (size_t)(here_document - mended.p);
-		buf_puts(&mended, " value");
-		result = judge_line(buf_bytes(&mended));
-	}
+	if (first.n && !memchr(first.p, '\'', first.n))
+		result = mend(line, &mended)
+			     ? judge_commands(buf_bytes(&mended), SIZE_MAX, of_quote)
+			     : judge_commands(buf_bytes(&mended), 1, of_apostrophe);
 	buf_free(&mended);
 	return result;
 }
 
-bool line_is_sentence_with_apostrophe(struct bytes line)
+enum mistyped line_is_mistyped(struct bytes line)
 {
-	struct buf mended = {0};
-	bool is_sentence = !memchr(line.p, ';', line.n) && pasted_is_prose(line) &&
-			   mend_quote(line, &mended) && !judge_line(buf_bytes(&mended));
+	enum mistyped result = judge_commands(line, SIZE_MAX, judge_name);
 
-	buf_free(&mended);
-	return is_sentence;
+	if (!result && (pasted_is_open(line) || bytes_find(line, BYTES(" <<"))))
+		result = judge_open_line(line, judge_name, judge_name);
+	return result;
+}
+
+/* Common words such as "the" and "in" abbreviate commands, but not those of etcdctl.  put takes any
+ * text, so its words say nothing. */
+static enum mistyped judge_as_typed(struct bytes command, bool may_be_sentence)
+{
+	struct command_line l = {0};
+	bool is_command = command_line_peek(&l, command) && l.row->group != GROUP_KEYS;
+
+	if (is_command && l.row != &cmd_put) {
+		struct bytes typed = l.command, name = bytes_of(l.row->name);
+
+		is_command = (l.row->group == GROUP_ETCDCTL ||
+			      bytes_eq(next_word(&typed), next_word(&name))) &&
+			     l.nargs && !(may_be_sentence && l.nargs > 1 && is_sentence(&l)) &&
+			     has_valid_arguments(&l);
+	}
+	command_line_free(&l);
+	return is_command ? MISTYPED_COMMAND : MISTYPED_NO;
+}
+
+static enum mistyped judge_with_quote(struct bytes command)
+{
+	return judge_as_typed(command, false);
+}
+
+static enum mistyped judge_with_apostrophe(struct bytes command)
+{
+	return judge_as_typed(command, true);
+}
+
+bool line_is_unfinished_command(struct bytes line)
+{
+	return pasted_is_open(line) &&
+	       judge_open_line(line, judge_with_quote, judge_with_apostrophe);
 }

@@ -11,10 +11,11 @@ enum mistyped {
 };
 
 /* Whether the line has an unknown command that a correction of its name would turn into one with valid
- * arguments, or into one that opens a block. */
+ * arguments, or into one that opens a block.  A line of plain words whose first letter would have to
+ * change is a sentence: "but it is". */
 enum mistyped line_is_mistyped(struct bytes line);
 
-/* Whether the line is a sentence whose only open quote is an apostrophe, as in "That's all". */
-bool line_is_sentence_with_apostrophe(struct bytes line);
+/* Whether the line is a valid command but for an open quote or here-document: put b "x */
+bool line_is_unfinished_command(struct bytes line);
 
 #endif

@@ -56,6 +56,8 @@ bool scope_ends_command(const struct extent *e, struct bytes line)
 {
 	enum line_kind kind = scope_line_kind(line);
 
+	if (kind == LINE_COMMAND)
+		return extent_proves_prose(e, line);
 	return e->block < BLOCK_PASSWORD &&
 	       (kind == LINE_TRACE || (kind == LINE_OUTPUT && line.n > 1));
 }

@@ -31,7 +31,8 @@ enum line_kind {
 };
 
 enum line_kind scope_line_kind(struct bytes line);
-/* Whether a line after an unfinished command is its recorded output or trace.  A password never is. */
+/* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
+ * password never is, or it shows that the command was prose. */
 struct extent;
 bool scope_ends_command(const struct extent *e, struct bytes line);
 /* What is said of a LINE_CR. */

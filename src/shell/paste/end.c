@@ -202,6 +202,14 @@ size_t pasted_line(struct bytes text, bool *open)
 	return c.at;
 }
 
+bool pasted_is_open(struct bytes text)
+{
+	bool open;
+
+	pasted_line(text, &open);
+	return open;
+}
+
 /* Advances *c to the last line, and returns the state at the end of the text.  That state is not
  * kept, because a newline changes the meaning of a final backslash. */
 static struct pasted_scan scan_new_lines(struct pasted_scan *c, struct bytes text)

@@ -198,8 +198,7 @@ static bool looks_like_output(struct bytes line)
 			   isdigit((unsigned char)first.p[0]) || pasted_has_any(first, ",:"));
 }
 
-/* Words such as "for example", which only begin like a loop. */
-static bool only_looks_compound(struct bytes line)
+bool pasted_only_looks_compound(struct bytes line)
 {
 	return pasted_beginning(line) == COMPOUND && !pasted_has_any(line, ";&|\n") &&
 	       !bytes_find(line, BYTES("etcdctl "));
@@ -210,7 +209,7 @@ bool pasted_is_foreign_answer(const struct pasted *p, struct bytes line)
 	if (!p->fronted || (p->is_program && pasted_is_assignment(line)))
 		return false;
 	return bytes_starts(line, BYTES("etcdctl version: ")) ||
-	       (p->prompted && only_looks_compound(line)) ||
+	       (p->prompted && pasted_only_looks_compound(line)) ||
 	       ((p->prompted || looks_like_output(line)) && pasted_is_prose(line));
 }
 

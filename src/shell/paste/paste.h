@@ -60,6 +60,8 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 /* Length of a command's own line, which an open quote, a last word &&, lines behind << or a loop
  * make longer than one; open: it goes on behind the text. */
 size_t pasted_line(struct bytes text, bool *open);
+/* Whether the text's first command goes on after it. */
+bool pasted_is_open(struct bytes text);
 /* The lines that its command reads, if there is one. */
 enum shell_block pasted_block(struct bytes text);
 
@@ -80,6 +82,8 @@ bool pasted_is_answer(struct pasted *p, struct bytes line);
 bool pasted_is_foreign_answer(const struct pasted *p, struct bytes line);
 /* Whether the line is neither a command nor a condition for one. */
 bool pasted_is_prose(struct bytes line);
+/* Whether it may be words such as "for example", which only begin like a loop. */
+bool pasted_only_looks_compound(struct bytes line);
 /* A line has run that needed no pasted_read: no answer is expected any more. */
 void pasted_ran_plain(struct pasted *p);
 

@@ -7,6 +7,7 @@ if ! echo quit | "$ETCDSCOPE" serve $listen >/dev/null 2>&1; then
 	echo 'skip: this build has no serve'
 	modes=${modes% serve}
 fi
+all_modes=$modes
 probe='get "" --prefix -w fields'
 
 # Runs s.scope and then reads the store.  A script that quits cannot be followed by a probe in run and repl, so it has one itself.
@@ -148,6 +149,57 @@ done
 leaves 'a=1 b=2 c=3' '$ etcdctl put a 1' 'for example' 'put b 2' 'if so' 'put c 3'
 leaves 'a=1 c=3' '$ etcdctl put a 1' 'for i in 1 2' 'do' 'put b 2' 'done' 'put c 3'
 leaves 'a=1 b=2' '$ etcdctl put a 1' '$ etcdctl get x' x 'C:\' '$ etcdctl put b 2'
+
+# Prose swallows no command and is no error.
+modes='run repl source demo'
+prompted()
+{
+	expected=$1
+	shift
+	leaves "$expected" '$ etcdctl put a 1' OK "$@"
+}
+for lines in "It's stored; see below.|That's all." 'A 3" disk|A 5" disk' "In the '90s|That's all." "in the '90s|it's over" \
+	'for example|done' 'case closed|esac' "the key's value|the lease's ttl" 'Error: bad "x|Error: bad "y' \
+	'Shift << left|left' "Use etcdctl when it's up|It's up" "what's next|but don't worry" "but it's fine|yet it's stored" \
+	'but it is|yet another' "wait until it's done|get the key's value" "(see below|(it's fine)"; do
+	prompted 'a=1 b=2 c=3' "${lines%|*}" 'put b 2' '$ etcdctl put c 3' OK "${lines#*|}"
+done
+leaves 'a=1 b=2' 'etcdctl put a 1' OK "the key's value" 'put b 2' "the lease's ttl"
+# A line that may be prose or another program ends at a prompt.
+prompted 'a=1 b=2' 'she said "yes' '$ etcdctl put b 2' OK 'and then no"'
+prompted 'a=1 b=2' 'for example' 'do this' '$ etcdctl put b 2' OK 'done'
+
+# The inside of another program's argument never runs.
+for lines in "curl -d'|'" "psql -c'select|'" 'curl -H "a b" -d "x|"' "Rscript -e 'x|'" "PGUSER=u psql 'x|'" "psql db 'x|'" \
+	"curl -d a' b|'" 'psql <<eof|eof' "if grep -q 'x|'; then :; fi"; do
+	prompted 'a=1' "${lines%|*}" 'del a' "${lines#*|}"
+done
+prompted 'a=1 b=x\n$ del a\n' 'put b "x' '$ del a' '"'
+
+# A command that is not finished is an error.
+for line in 'put b "x' "put b it's fine" "del 'a" 'put b 2; put c "x'; do
+	is_rejected 'unterminated quote' '$ etcdctl put a 1' OK "$line"
+done
+is_rejected 'unknown command "Put"' '$ etcdctl put a 1' OK 'Put b "x' 'del a' '"'
+
+# A pipe answers the command after prose, although more input may follow.
+mkfifo to from
+for line in 'for example' 'while it runs' 'Shift << left' 'A 3" disk' 'Error: bad "x' "It's fine; go on"; do
+	timeout 20 "$ETCDSCOPE" repl <to >from 2>&1 &
+	exec 3>to
+	printf '%s\n' '$ etcdctl put a 1' "$line" 'get a' quit >&3
+	is "the answer after: $line" "$(tr '\n' ' ' <from)" 'OK a 1 '
+	exec 3>&-
+	wait
+done
+
+# txn ignores NUL at the end of a line, also in a lesson.
+printf 'txn\n\nput e \0\n\nend\ntxn\n\n\0put f 1\0\n\0\nend\n' >s.scope
+for mode in $modes; do
+	play "$mode"
+	is "the store after $mode of NUL" "$(store)" 'f=1'
+done
+modes=$all_modes
 
 # A block is read whole, also in a transcript.
 for first in 'etcdctl put a 1' '$ etcdctl put a 1'; do
