@@ -37,11 +37,15 @@ LOCK = threading.Lock()  # for taking a port, and for starting a process
 
 
 def stop_all(*_):
-    """Whoever ends this program, or its time limit, leaves no member behind."""
-    LOCK.acquire()
-    for c in list(CLUSTERS):
-        c.stop()
-    os._exit(143)
+    """Whoever ends this program, or its time limit, leaves no member behind.
+
+    A signal handler interrupts the main thread, which may hold LOCK or wait for a process, so another thread does the work."""
+    def stop_and_exit():
+        LOCK.acquire()
+        for c in list(CLUSTERS):
+            c.stop()
+        os._exit(143)
+    threading.Thread(target=stop_and_exit).start()
 
 
 def seconds(word):
