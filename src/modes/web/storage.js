@@ -7,7 +7,7 @@ function parseOrNull(text) {
   try { return JSON.parse(text); } catch { return null; }
 }
 const isText = (value) => typeof value === "string";
-const isObject = (value) => value?.constructor === Object;
+const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 const textsIn = (value) => (Array.isArray(value) ? value.filter(isText) : []);
 const fieldsIn = (value) => Object.fromEntries(Object.entries(isObject(value) ? value : {}).filter(([, text]) => isText(text)));
 
