@@ -15,6 +15,7 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -45,6 +46,7 @@ def stop_all(*_):
         for c in list(CLUSTERS):
             c.stop()
         os._exit(143)
+    sys.excepthook = lambda *_: None  # the main thread sees its members fail
     threading.Thread(target=stop_and_exit).start()
 
 
