@@ -26,7 +26,8 @@ struct grading {
 	const char *argument;	  /* the path that is being searched */
 	bool argument_is_student; /* else its entries are */
 	const struct submission_file *file;
-	int pipe; /* of a child */
+	bool file_is_solution; /* one of its grades so far has an exercise */
+	int pipe;	       /* of a child */
 };
 
 /* In the pipe, the message and the counterexample follow.  A child's exercises have the parent's
@@ -55,13 +56,14 @@ static void add_to_gradebook(struct grading *g, const struct exercise *e, enum v
 {
 	const struct submission_file *file = g->file;
 	bool is_argument = g->argument_is_student || !*file->below;
-	struct gradebook_entry entry = {.path = is_argument ? g->argument : file->below,
-					.head_length = is_argument ? strlen(g->argument)
-								   : strcspn(file->below, "/"),
-					.exercise = e,
-					.verdict = verdict,
-					.note = buf_str(&note),
-					.is_incidental = file->is_incidental && !e && !note.n};
+	struct gradebook_entry entry = {
+	    .path = is_argument ? g->argument : file->below,
+	    .head_length = is_argument ? strlen(g->argument) : strcspn(file->below, "/"),
+	    .exercise = e,
+	    .verdict = verdict,
+	    .note = buf_str(&note),
+	    .is_solution = g->file_is_solution,
+	    .is_incidental = file->is_incidental && !g->file_is_solution && !note.n};
 
 	gradebook_add(&g->gradebook, entry);
 	buf_free(&note);
@@ -105,8 +107,11 @@ static bool record(struct grading *g, struct grade grade)
 {
 	struct buf text = {0}, note = {0};
 
-	/* Notes may have a line such as `exercise counter`. */
-	if (g->file->kind == SUBMISSION_TEXT && grade.verdict == VERDICT_REJECTED) {
+	g->file_is_solution |= grade.exercise != NULL;
+	if (!exercise_is_assigned(&g->assigned, grade.exercise)) {
+		add_student(g);
+	} else if (g->file->kind == SUBMISSION_TEXT && grade.verdict == VERDICT_REJECTED) {
+		/* Notes may have a line such as `exercise counter`. */
 		skip_file(g, grade.exercise ? grade.line : -1, buf_bytes(&grade.message));
 	} else if (g->file->kind == SUBMISSION_TEXT && grade.verdict == VERDICT_FAIL &&
 		   !grade.commands) {
@@ -206,8 +211,6 @@ static bool grade_in_child(struct grading *g)
 	if (!ok)
 		message_printf("cannot run a process to grade %s: %s", g->file->path,
 			       strerror(errno));
-	if (!received.n) /* all its exercises are unassigned */
-		add_student(g);
 	for (struct bytes rest = buf_bytes(&received); ok && receive_grade(&rest, &grade);)
 		ok = record(g, grade);
 	buf_free(&received);
@@ -223,6 +226,7 @@ static bool take_file(void *grading, const struct submission_file *file)
 	struct grade unread;
 
 	g->file = file;
+	g->file_is_solution = false;
 	switch (file->kind) {
 	case SUBMISSION_SCRIPT:
 	case SUBMISSION_TEXT:
@@ -291,7 +295,7 @@ static int finish(struct grading *g)
 	if (!g->assigned.n)
 		gradebook_list_exercises(&g->assigned, &g->gradebook, g->exercises);
 	if (r->format == REPORT_GRADEBOOK) {
-		gradebook_warn_of_one_student(&g->gradebook);
+		gradebook_warn_of_ambiguity(&g->gradebook);
 		gradebook_put(&text, &g->gradebook, &g->assigned, r->csv_newline);
 	}
 	grade_put_footer(&text, r);

@@ -39,11 +39,6 @@ static struct bytes inner_name(const struct gradebook_entry *e)
 	return (struct bytes){rest_of(e), strcspn(rest_of(e), "/")};
 }
 
-static bool is_loose_solution(const struct gradebook_entry *e)
-{
-	return e->exercise && !strchr(rest_of(e), '/');
-}
-
 /* Removes the incidental entries that are in no student's directory. */
 static void drop_strays(struct gradebook *b)
 {
@@ -68,9 +63,9 @@ static bool is_one_student(const struct gradebook *b)
 	for (size_t i = 0; i < b->entries.n; i++) {
 		struct bytes name = inner_name(&b->entries.v[i]);
 
-		if (!b->entries.v[i].exercise)
+		if (!b->entries.v[i].is_solution)
 			continue;
-		if (is_loose_solution(&b->entries.v[i]))
+		if (name.p[name.n] != '/')
 			has_own = true;
 		else if (subdirectory.n && !bytes_eq(subdirectory, name))
 			return false;
@@ -78,19 +73,6 @@ static bool is_one_student(const struct gradebook *b)
 			subdirectory = name;
 	}
 	return has_own;
-}
-
-/* As when each student has handed in one file. */
-static bool loose_files_share_exercise(const struct gradebook *b)
-{
-	const struct gradebook_entry *all = b->entries.v;
-
-	for (size_t i = 0; i < b->entries.n; i++)
-		for (size_t k = 0; k < i && is_loose_solution(&all[i]); k++)
-			if (all[k].exercise == all[i].exercise && is_loose_solution(&all[k]) &&
-			    strcmp(all[k].path, all[i].path) != 0)
-				return true;
-	return false;
 }
 
 static bool is_from_platform(struct bytes name)
@@ -116,8 +98,7 @@ static bool common_directory_is_class(const struct gradebook *b, bool is_archive
 		has_several |= !bytes_eq(name, first);
 		has_directory |= name.p[name.n] == '/';
 	}
-	return (has_directory && (has_several || is_archive) && !is_one_student(b)) ||
-	       loose_files_share_exercise(b);
+	return has_directory && (has_several || is_archive) && !is_one_student(b);
 }
 
 void gradebook_skip_common_directory(struct gradebook *b, bool is_archive)
@@ -137,7 +118,7 @@ void gradebook_skip_common_directory(struct gradebook *b, bool is_archive)
 			all[i].path = name.p;
 			all[i].head_length = name.n;
 		} else {
-			all[i].is_incidental = !all[i].exercise && !*all[i].note;
+			all[i].is_incidental = !all[i].is_solution && !*all[i].note;
 		}
 	}
 }
@@ -156,44 +137,21 @@ static struct bytes file_name_of(const struct gradebook_entry *e)
 	return (struct bytes){e->path + start, end - start};
 }
 
+/* A class with names such as lab_1_2_ann.zip has Canvas's form too, but all have the "name" lab. */
 static bool has_several_canvas_users(const struct gradebook *b)
 {
-	struct bytes first = BYTES("");
+	struct student first = {0};
 
 	for (size_t i = 0; i < b->entries.n; i++) {
-		struct bytes id = student_of_canvas(file_name_of(&b->entries.v[i])).id;
+		struct student user = student_of_canvas(file_name_of(&b->entries.v[i]));
 
-		if (id.n && first.n && !bytes_eq(id, first))
+		if (!first.id.n)
+			first = user;
+		else if (user.id.n && !bytes_eq(user.id, first.id) &&
+			 (!bytes_eq(user.name, first.name) || bytes_is(user.name, "anon")))
 			return true;
-		first = first.n ? first : id;
 	}
 	return false;
-}
-
-/* Whether all files have Canvas's form, each with an ID and exercises of its own. */
-static bool is_one_canvas_download(const struct gradebook *b)
-{
-	const struct gradebook_entry *all = b->entries.v;
-
-	for (size_t i = 0; i < b->entries.n; i++) {
-		struct student student = student_of_canvas(file_name_of(&all[i]));
-
-		if (all[i].exercise && !student.id.n)
-			return false;
-		for (size_t k = 0; k < i && student.id.n; k++)
-			if (!bytes_eq(head_of(&all[k]), head_of(&all[i])) &&
-			    ((all[i].exercise && all[k].exercise == all[i].exercise) ||
-			     bytes_eq(student_of_canvas(file_name_of(&all[k])).file_id,
-				      student.file_id)))
-				return false;
-	}
-	return true;
-}
-
-/* A class with names such as lab_1_2_ann.zip has Canvas's form too, and must not become one "user". */
-static bool is_from_canvas(const struct gradebook *b)
-{
-	return has_several_canvas_users(b) || is_one_canvas_download(b);
 }
 
 static struct student student_of(const struct gradebook_entry *e, bool is_canvas)
@@ -251,7 +209,7 @@ static bool is_empty(struct student_row r)
 void gradebook_find_students(struct gradebook *b)
 {
 	drop_strays(b);
-	bool is_canvas = is_from_canvas(b);
+	bool is_canvas = has_several_canvas_users(b);
 
 	for (size_t i = 0; i < b->entries.n; i++)
 		b->entries.v[i].student = student_of(&b->entries.v[i], is_canvas);
@@ -276,22 +234,12 @@ static const struct gradebook_entry *best_of(struct student_row r, const struct 
 	return best;
 }
 
-/* Whether several files solve one exercise. */
-static bool has_repeated_exercise(struct student_row r)
-{
-	for (const struct gradebook_entry *e = r.entries; e < r.entries + r.n; e++)
-		if (e->exercise && strcmp(best_of(r, e->exercise)->path, e->path) != 0)
-			return true;
-	return false;
-}
-
-/* Whether several loose files are not named after an exercise that they solve. */
-static bool has_unexplained_names(struct student_row r)
+static bool has_several_files(struct student_row r)
 {
 	const char *first = NULL;
 
 	for (const struct gradebook_entry *e = r.entries; e < r.entries + r.n; e++) {
-		if (!is_loose_solution(e) || strstr(rest_of(e), e->exercise->name))
+		if (!e->is_solution && !*e->note)
 			continue;
 		if (first && strcmp(first, e->path) != 0)
 			return true;
@@ -300,17 +248,43 @@ static bool has_unexplained_names(struct student_row r)
 	return false;
 }
 
-void gradebook_warn_of_one_student(const struct gradebook *b)
+static void warn_of_one_student(const struct gradebook *b)
 {
 	struct student_row r = {0};
 
-	if (!next_row(b, &r) || r.n < b->entries.n || r.entries->student.id.n)
-		return;
-	if (has_unexplained_names(r) || (!is_one_student(b) && has_repeated_exercise(r)))
+	if (next_row(b, &r) && r.n == b->entries.n && !r.entries->student.id.n &&
+	    has_several_files(r))
 		message_printf(
 		    "warning: all files count for the only student, %.*s: for a class, name "
 		    "the unpacked directory that has an entry for each student",
 		    (int)r.entries->student.name.n, r.entries->student.name.p);
+}
+
+/* Names that are not grouped are sorted, so those with one beginning are adjacent. */
+static void warn_of_one_canvas_user(const struct gradebook *b)
+{
+	struct student previous = {0};
+
+	for (struct student_row r = {0}; next_row(b, &r);) {
+		struct student user = student_of_canvas(file_name_of(r.entries));
+
+		if (r.entries->student.id.n || !user.id.n)
+			continue;
+		if (previous.id.n && compare_students(user, previous) == 0) {
+			message_printf(
+			    "warning: the files of \"%.*s\" have a row each: if that is one "
+			    "student of Canvas, grade them with the whole class",
+			    (int)user.name.n, user.name.p);
+			return;
+		}
+		previous = user;
+	}
+}
+
+void gradebook_warn_of_ambiguity(const struct gradebook *b)
+{
+	warn_of_one_student(b);
+	warn_of_one_canvas_user(b);
 }
 
 static void put_notes(struct buf *out, struct student_row r)

@@ -11,6 +11,7 @@ struct gradebook_entry {
 	const struct exercise *exercise; /* NULL: it has no verdict */
 	enum verdict verdict;
 	const char *note;	/* "": none */
+	bool is_solution;	/* its file names an exercise, assigned or not */
 	bool is_incidental;	/* it only shows that its directory exists */
 	struct student student; /* set by gradebook_find_students */
 };
@@ -29,9 +30,9 @@ void gradebook_skip_common_directory(struct gradebook *b, bool is_archive);
 /* Groups the entries by student, and warns of each who has neither a verdict nor a note.  Call it
  * after the last gradebook_add. */
 void gradebook_find_students(struct gradebook *b);
-/* Warns if the only student may be a class: several subdirectories solve one exercise, or several files
- * are not named after theirs.  Call it after gradebook_find_students. */
-void gradebook_warn_of_one_student(const struct gradebook *b);
+/* Warns if the only row may be a class, or if several rows may be one student of Canvas.  Call it after
+ * gradebook_find_students. */
+void gradebook_warn_of_ambiguity(const struct gradebook *b);
 /* Appends the exercises that have a verdict or are not built in. */
 void gradebook_list_exercises(exercise_list *out, const struct gradebook *b,
 			      const struct catalog *exercises);

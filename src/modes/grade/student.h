@@ -11,8 +11,7 @@
 /* Parts of a file's name. */
 struct student {
 	struct bytes name;
-	struct bytes id;      /* empty: the name does not have the platform's form */
-	struct bytes file_id; /* Canvas's, or else the name of its text or link */
+	struct bytes id; /* empty: the name does not have the platform's form */
 };
 
 /* Each returns the whole name and no ID if the name has another form. */

@@ -232,11 +232,8 @@ class Downloads(unittest.TestCase):
     def test_who_is_one_student(self):
         for files, students in [
             (['class/ada/a.scope', 'class/bo/a.scope', 'README.md'], ['ada', 'bo']),
-            (['class/ada.scope', 'class/bo.scope'], ['ada.scope', 'bo.scope']),
             (['ada/solutions/a.scope'], ['ada']),
-            (['ada/a.scope', 'ada/old/a.scope'], ['ada']),
-            (['lab_1_2_ada.scope', 'lab_1_2_bo.scope'], ['lab_1_2_ada.scope', 'lab_1_2_bo.scope']),
-            (['ngbo_1_5_a.scope', 'ngbo_LATE_1_6_b.scope', 'ngbo_2_7_a.scope'], ['ngbo (1)', 'ngbo (2)']),
+            (['ngbo_1_5_a.scope', 'ngbo_LATE_1_6_b.scope', 'ngbo_2_7_a.scope', 'li_3_8_a.scope'], ['li', 'ngbo (1)', 'ngbo (2)']),
             (['anon_x7Kp2_5_a.scope', 'LATE_anon_Qr4_6_a.scope'], ['anon (Qr4)', 'anon (x7Kp2)']),
             (['Bo_Ng_1_assignsubmission_file/v1/a.scope', 'Bo_Ng_1_assignsubmission_file/v2/a.scope'], ['Bo_Ng']),
         ]:
@@ -247,23 +244,24 @@ class Downloads(unittest.TestCase):
         self.assertIn('count for the only student, download', grade('gradebook', root).stderr)
         self.assertEqual(self.rows(root / 'download')[1:], [['ada', 'pass', '1'], ['bo', 'fail', '0']])
 
-    def test_files_that_may_be_of_several_students_get_a_warning(self):
-        files = {'class/ada.scope': SWAP, 'class/bo.scope': STALE}
-        root = self.unpacked(files)
-        for path in root, self.unpacked({'class.zip': zipped(files)}) / 'class.zip':
-            self.assertEqual(self.rows(path, warnings=1)[1:], [['class', 'pass', 'pass', '2']])
-        self.assertEqual([row[0] for row in self.rows(root / 'class')[1:]], ['ada.scope', 'bo.scope'])
-        self.assertEqual(len(self.rows(self.unpacked({'ada/swap.scope': SWAP, 'ada/14-stale-read.scope': STALE}))), 2)
-
-    def test_a_canvas_download_of_one_student(self):
-        for files, students in [
-            ({'ngbo_71_5_swap.scope': SWAP, 'ngbo_LATE_71_6_b.scope': STALE}, ['ngbo']),
-            ({'download/ngbo_71_5_solutions.scope': SWAP + STALE}, ['ngbo']),
-            ({'lab_1_2_ada.scope': SWAP, 'lab_1_2_bo.scope': STALE}, ['lab_1_2_ada.scope', 'lab_1_2_bo.scope']),
-            ({'lab_1_501_ada.scope': SWAP, 'lab_1_502_bo.scope': SWAP}, ['lab_1_501_ada.scope', 'lab_1_502_bo.scope']),
-            ({'lab_1_2_ada.scope': SWAP, 'bo.scope': STALE}, ['bo.scope', 'lab_1_2_ada.scope']),
+    def test_ambiguous_names_get_a_warning_whatever_the_files_hold(self):
+        """The rows are those of 0.4.0.  None: each file has one."""
+        for names, students in [
+            (['class/ada.scope', 'class/bo.scope'], ['class']),
+            (['class/ada-swap.scope', 'class/bo-stale-read.scope'], ['class']),
+            (['ada/a.scope', 'ada/old/a.scope'], ['ada']),
+            (['ada/a.scope', 'ada/old/a.txt'], ['ada']),
+            (['lab_1_2_ada.scope', 'lab_1_2_bo.scope'], None),
+            (['lab_1_501_ada.scope', 'lab_1_502_bo.scope'], None),
+            (['lab_1_501_ada.scope', 'lab_1_502_bo.scope', 'lab_2_503_cy.scope'], None),
+            (['ngbo_71_5_solutions.scope', 'ngbo_71_6_solutions-1.scope'], None),
+            (['ngbo_71_5_swap.scope', 'ngbo_LATE_71_6_b.scope'], None),
         ]:
-            self.assertEqual([row[0] for row in self.rows(self.unpacked(files))[1:]], students)
+            for first, options in (SWAP, []), (STALE, []), (STALE, ['--assigned=swap']), ('exercise sawp\n' + STALE, ['--assigned=swap']):
+                with self.subTest(names=names, first=first, options=options):
+                    report = grade('gradebook', *options, self.unpacked(dict.fromkeys(names, SWAP) | {names[0]: first}))
+                    self.assertEqual([row[0] for row in csv.reader(io.StringIO(report.stdout))][1:], students or names)
+                    self.assertIn('count for the only student' if students else 'have a row each', report.stderr)
 
     def test_a_repository_without_work_gets_a_row(self):
         path = self.unpacked({'class.zip': zipped({'ada/a.scope': SWAP, 'bo/LICENSE': 'x'})}) / 'class.zip'

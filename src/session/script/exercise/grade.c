@@ -75,6 +75,8 @@ void grade_free(struct grade *g)
 {
 	buf_free(&g->message);
 	buf_free(&g->counterexample);
+	buf_free(&g->unknown_name);
+	buf_free(&g->script);
 }
 
 /* Shortens the student's text in a message, and any other long text between two quotes. */
@@ -144,8 +146,7 @@ bool exercise_list_has(const exercise_list *list, const struct exercise *e)
 	return false;
 }
 
-/* An unknown exercise may be a misspelt assigned one. */
-static bool is_assigned(const exercise_list *assigned, const struct exercise *e)
+bool exercise_is_assigned(const exercise_list *assigned, const struct exercise *e)
 {
 	return !e || !assigned || !assigned->n || exercise_list_has(assigned, e);
 }
@@ -156,7 +157,7 @@ static void judge_program(struct grader *g)
 	struct grade *grade = &g->solution.grade;
 
 	if (g->solution.is_searched || g->request.depth != GRADE_FULLY ||
-	    !is_assigned(g->request.assigned, a->exercise))
+	    !exercise_is_assigned(g->request.assigned, a->exercise))
 		return;
 	struct search *search = search_all(a);
 	const struct search_result *r = search_result(search);
@@ -235,7 +236,10 @@ static void begin_solution(struct grader *g)
 		reject(g, "too many solutions in one file: expected at most 64");
 	} else if (!s->grade.exercise) {
 		reject(g, buf_str(&err));
+		if (g->reader.command.nargs == 1)
+			buf_put_bytes(&s->grade.unknown_name, g->reader.command.args[0]);
 	} else {
+		buf_printf(&s->grade.script, "exercise %s\n", s->grade.exercise->name);
 		exercise_open(&g->stage, s->grade.exercise);
 		g->stage.sh->hooks =
 		    (struct shell_hooks){.picture = s->grade.exercise->draw, .arg = g->stage.sh};
@@ -300,6 +304,8 @@ static bool run_command(struct grader *g, const struct command_line *l)
 		return reject(g, "too many commands: expected at most 200");
 	if (has_no_effect(a, l))
 		return true;
+	buf_put_bytes(&g->solution.grade.script, l->text);
+	buf_putc(&g->solution.grade.script, '\n');
 	if (!begin_command(g, l, &err))
 		reject(g, buf_str(&err));
 	buf_free(&err);
@@ -495,7 +501,6 @@ void grade_each_solution(struct catalog *exercises, struct bytes file, struct gr
 	    file);
 
 	for (size_t i = 0; i < grades.n; i++)
-		if (is_assigned(visitor.assigned, grades.v[i].exercise))
-			visitor.take(visitor.arg, &grades.v[i]);
+		visitor.take(visitor.arg, &grades.v[i]);
 	free_grades(&grades);
 }

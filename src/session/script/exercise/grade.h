@@ -14,6 +14,8 @@ struct grade {
 	int64_t goals_met, commands, schedules, line;
 	struct buf message;	   /* empty after a pass; it may quote any bytes */
 	struct buf counterexample; /* empty: none */
+	struct buf unknown_name;   /* of an exercise that the catalog lacks */
+	struct buf script; /* the commands that have run, one on a line; empty after a rejection */
 };
 
 enum grade_depth {
@@ -29,13 +31,15 @@ typedef VEC(const struct exercise *) exercise_list;
 struct grade_visitor {
 	void (*take)(void *arg, const struct grade *g); /* the grade is valid during the call */
 	void *arg;
-	const exercise_list *assigned; /* other exercises get no grade; NULL or empty: all do */
+	const exercise_list *assigned; /* only their programs are searched; NULL or empty: all */
 };
 
 /* Grades each solution in a file, from one `exercise` command to the next.  A file without any gets
  * one rejection. */
 void grade_each_solution(struct catalog *exercises, struct bytes file,
 			 struct grade_visitor visitor);
+/* NULL is assigned, since an unknown exercise may be a misspelt assigned one. */
+bool exercise_is_assigned(const exercise_list *assigned, const struct exercise *e);
 bool exercise_list_has(const exercise_list *list, const struct exercise *e);
 /* Returns the grade of a file that could not be read. */
 struct grade grade_unread(const char *reason);
