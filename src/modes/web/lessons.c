@@ -87,42 +87,46 @@ int web_open_demo(void)
 	return open_named(session_load_demo);
 }
 
-static void put_restored(struct buf *out, struct restored *r)
+static void put_restored(struct buf *out, const struct restored *r)
 {
-	size_t kept = r->counts[RESTORE_KEPT], unneeded = r->counts[RESTORE_UNNEEDED];
-
-	buf_printf(out, "Restored %zu solution%s.", kept, kept == 1 ? "" : "s");
-	if (unneeded)
-		buf_printf(out, " Already solved here: %zu.", unneeded);
-	if (r->counts[RESTORE_FAILS])
-		buf_printf(out, " Not passing, and left out: %s.", buf_str(&r->failing));
+	buf_printf(out, "Restored %zu solution%s.", r->kept, r->kept == 1 ? "" : "s");
+	if (r->unneeded)
+		buf_printf(out, " Already solved here: %zu.", r->unneeded);
+	if (r->failing.n)
+		buf_printf(out, " Not passing, and left out: %s.", r->failing.p);
+	if (r->unknown.n)
+		buf_printf(out,
+			   " Keep the file, and open it again after these unknown exercises, "
+			   "which are left out: %s.",
+			   r->unknown.p);
 }
 
 /* A hand-in file is no lesson, so the open one stays.  A saved attempt is opened, and may be a solution. */
 int web_open_file(void)
 {
 	struct app *a = &page.app;
-	struct buf text = {0}, said = {0};
+	struct buf text = {0}, said = {0}, err = {0};
 	struct restored restored = {0};
 
 	text_read_file(&text, buf_str(&page.room));
 	bool is_hand_in = hand_in_has_heading(buf_bytes(&text));
 	bool ok = is_hand_in || open_named(session_load_file);
-	if (ok && (is_hand_in || player_first_exercise(a->p))) {
-		buf_clear(&page.error);
-		ok = session_restore_solutions(a->session, page.room.p, buf_bytes(&text), &restored,
-					       &page.error) ||
-		     !is_hand_in;
-	}
-	if (ok && (is_hand_in || restored.counts[RESTORE_KEPT])) {
+	if (ok && (is_hand_in || player_first_exercise(a->p)))
+		session_restore_solutions(a->session, page.room.p, buf_bytes(&text), &restored,
+					  &err);
+	if (is_hand_in || restored.kept) {
 		put_restored(&said, &restored);
+		if (err.n)
+			buf_printf(&said, " %s", err.p);
 		session_sync(a->session, &said);
 		app_notice(a, said.p);
 		a->panes = PANES_CHANGED;
 	}
 	buf_free(&text);
 	buf_free(&said);
+	buf_free(&err);
 	buf_free(&restored.failing);
+	buf_free(&restored.unknown);
 	return ok;
 }
 

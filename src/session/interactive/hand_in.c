@@ -8,7 +8,6 @@
 #include "session/interactive/solutions.h"
 #include "session/script/exercise/grade.h"
 #include "session/script/exercise/open.h"
-#include "session/script/exercise/parse.h"
 #include "session/script/rows.h"
 
 #define HEADING "# Solutions of exercises, for `etcdscope run --grade`"
@@ -78,15 +77,23 @@ static size_t put_solutions(struct buf *out, struct session *s)
 	return count;
 }
 
-/* A grade has no exercise if the whole file is rejected, or if this session does not know the exercise. */
+static bool is_of_whole_file(const struct grade *g)
+{
+	return !g->exercise && !g->unknown_name.n;
+}
+
 static void warn_of_failure(void *session, const struct grade *g)
 {
 	struct session *s = session;
 
 	if (g->verdict == VERDICT_PASS)
 		return;
-	buf_printf(session_warning(s), "%s%s", g->exercise ? g->exercise->name : "",
-		   g->exercise ? " does not pass: " : "not checked: ");
+	if (g->exercise)
+		buf_printf(session_warning(s), "%s does not pass: ", g->exercise->name);
+	else if (is_of_whole_file(g))
+		buf_puts(session_warning(s), "no solution will count, since --grade says: ");
+	else
+		buf_puts(session_warning(s), "not checked: ");
 	text_safe(&s->warning, buf_bytes(&g->message), false);
 }
 
@@ -119,59 +126,49 @@ bool hand_in_has_heading(struct bytes text)
 	return scope_next_line(&text, &line) && bytes_is(line, HEADING);
 }
 
-/* A teacher's exercise may not have been opened here yet, so its solution cannot be checked. */
-static enum restore_result restore_unchecked(const char *name, struct bytes text)
-{
-	struct buf ignored = {0};
-	enum restore_result result = RESTORE_UNNEEDED;
+struct restoring {
+	struct session *session;
+	struct restored *restored;
+	struct buf rejection; /* of the whole file */
+};
 
-	if (!exercise_name_is_valid(bytes_of(name)))
-		result = RESTORE_FAILS;
-	else if (!solutions_read(name, &ignored))
-		result = solutions_write(name, text, &ignored) ? RESTORE_KEPT : RESTORE_FAILS;
-	buf_free(&ignored);
-	return result;
+static void list_name(struct buf *list, struct bytes name)
+{
+	buf_puts(list, list->n ? ", " : "");
+	text_safe(list, name, false);
 }
 
-static void restore_solution(struct session *s, const struct scope *script, size_t first,
-			     struct restored *r)
+static void restore_solution(void *restoring, const struct grade *g)
 {
-	struct command_line l = {0};
-	struct buf name = {0}, text = {0};
+	struct restoring *r = restoring;
+	enum restore_result result = RESTORE_FAILS;
 
-	if (command_line_peek(&l, script->items.v[first].text) && l.nargs == 1)
-		buf_put_bytes(&name, l.args[0]);
-	put_commands(&text, script, first);
-	const struct exercise *e = session_exercise_named(s, buf_str(&name));
-	enum restore_result result = e ? session_restore_solution(s, e, buf_bytes(&text))
-				       : restore_unchecked(buf_str(&name), buf_bytes(&text));
-	r->counts[result]++;
-	if (result == RESTORE_FAILS) {
-		buf_puts(&r->failing, r->failing.n ? ", " : "");
-		text_safe(&r->failing, buf_bytes(&name), false);
-	}
-	command_line_free(&l);
-	buf_free(&name);
-	buf_free(&text);
+	if (g->verdict == VERDICT_PASS)
+		result = session_restore_solution(r->session, g->exercise, buf_bytes(&g->script));
+	if (result == RESTORE_KEPT)
+		r->restored->kept++;
+	else if (result == RESTORE_UNNEEDED)
+		r->restored->unneeded++;
+	else if (g->exercise)
+		list_name(&r->restored->failing, bytes_of(g->exercise->name));
+	else if (!is_of_whole_file(g))
+		list_name(&r->restored->unknown, buf_bytes(&g->unknown_name));
+	else if (!r->rejection.n)
+		text_safe(&r->rejection, buf_bytes(&g->message), false);
 }
 
-bool session_restore_solutions(struct session *s, const char *name, struct bytes text,
+void session_restore_solutions(struct session *s, const char *name, struct bytes text,
 			       struct restored *r, struct buf *err)
 {
+	struct restoring restoring = {.session = s, .restored = r};
 	struct scope script = {0};
-	size_t count = 0;
-	bool ok = text.n <= SUBMISSION_BYTES_MAX && scope_parse(&script, name, text, err);
 
-	for (size_t i = 0; ok && i < script.items.n; i++)
-		count += row_of(&script.items.v[i]) == &cmd_open_exercise;
-	if (text.n > SUBMISSION_BYTES_MAX || count > SOLUTIONS_MAX) {
-		buf_printf(err, "%s is too large: expected at most 256 KiB and %d solutions", name,
-			   SOLUTIONS_MAX);
-		ok = false;
-	}
-	for (size_t i = 0; ok && i < script.items.n; i++)
-		if (row_of(&script.items.v[i]) == &cmd_open_exercise)
-			restore_solution(s, &script, i, r);
+	grade_each_solution(&s->exercises, text,
+			    (struct grade_visitor){.take = restore_solution, .arg = &restoring});
+	if (restoring.rejection.n)
+		buf_printf(err, "%s: %s", name, restoring.rejection.p);
+	else /* grading ends at a malformed line, silently if that follows a complete solution */
+		scope_parse(&script, name, text, err);
 	scope_free(&script);
-	return ok;
+	buf_free(&restoring.rejection);
 }

@@ -11,15 +11,15 @@ bool session_hand_in(struct session *s, const char *path, struct buf *err);
 /* Whether a text begins like a file of session_hand_in. */
 bool hand_in_has_heading(struct bytes text);
 
-/* Begins zeroed.  The caller frees `failing`. */
+/* Begins zeroed.  The caller frees the lists, which have names of exercises with commas. */
 struct restored {
-	size_t counts[RESTORE_FAILS + 1]; /* of the solutions */
-	struct buf failing;		  /* the names of their exercises, with commas */
+	size_t kept, unneeded; /* solutions */
+	struct buf failing, unknown;
 };
 
-/* Gives each solution of a script to session_restore_solution.  That of an unknown exercise is kept
- * unless its name has one.  False: err says why the script, which has that name, cannot be read. */
-bool session_restore_solutions(struct session *s, const char *name, struct bytes text,
+/* Gives each solution that --grade passes in a file to session_restore_solution.  If the file,
+ * which has that name, or the rest of it cannot be read, err says why. */
+void session_restore_solutions(struct session *s, const char *name, struct bytes text,
 			       struct restored *r, struct buf *err);
 
 #endif

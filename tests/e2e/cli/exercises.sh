@@ -51,6 +51,9 @@ has "$work/mine" 'exercise swap'
 is 'refusals to replace the file to hand in' "$(grep -c 'already exists' "$work/err")" 1
 repl 'put a 1' "save $work/played" "save --solutions $work/played"
 has "$work/played" 'put a 1'
+{ echo 'exercise old-value' && printf 'put a %0262100d\n' 1; } >"$solutions/old-value.scope"
+repl "save --solutions $work/large.scope"
+has "$work/err" 'no solution will count, since --grade says: the file is too large'
 rm -r "$solutions"
 repl "save --solutions $work/all.scope --force"
 has "$work/err" 'no exercise is solved yet'

@@ -135,11 +135,11 @@ async function anotherComputer() {
   await run(swap, txn, "exercise stale-read", "get /color", ...solution("14-stale-read").slice(1), "exercise counter", "get /other");
   const before = await kept();
   await drop(write("in.scope", `${text}exercise teachers-own\nput a 1\nexercise counter\nget /n\nput /n $((VALUE+1))\n`.replaceAll("\n", "\r\n")));
-  await shows("Restored 3 solutions. Already solved here: 1. Not passing, and left out: counter.");
+  await shows("Restored 2 solutions. Already solved here: 1. Not passing, and left out: counter.");
   await reload();
   await shows("get /other");
   const after = await kept();
-  assert.deepStrictEqual(Object.keys(after).sort(), ["old-value", "stale-read", "swap", "teachers-own"]);
+  assert.deepStrictEqual(Object.keys(after).sort(), ["old-value", "stale-read", "swap"]);
   assert.strictEqual(after.swap, before.swap);
   assert.notStrictEqual(after["stale-read"], before["stale-read"]);
   await newTab();
@@ -149,6 +149,63 @@ async function anotherComputer() {
   await drop(write("saved.scope", solution("04-counter").join("\n")));
   await shows("Restored 1 solution.");
   assert.deepStrictEqual(await handIn(), ["counter", "old-value", "stale-read", "swap"]);
+}
+
+const HEADING = "# Solutions of exercises, for `etcdscope run --grade`\n";
+const swapNamed = (name) => write("own.scope", fs.readFileSync("demos/exercises/03-swap.scope", "utf8").replace("exercise swap", "exercise " + name));
+
+async function restore(text, message) {
+  await drop(write("in.scope", HEADING + text));
+  await shows(message);
+}
+
+async function uncheckedSolutionsAreLeftOut() {
+  const txn = solution("03-swap")[1];
+  await open(page);
+  await restore("exercise own-swap\n", "left out: own-swap.");
+  await restore("exercise stale-r\nexercise 99\nexercise __proto__\n", "left out: stale-r, 99, __proto__.");
+  await restore("exercise zz\n" + `put a ${"x".repeat(993)}\n`.repeat(262), "left out: zz.");
+  await restore(`exercise swap\n${txn}\n` + "# x\n".repeat(70000), "in.scope: the file is too large");
+  assert.strictEqual(await value("stored(SOLUTIONS)"), null);
+  await drop(swapNamed("own-swap"));
+  await shows("GOALS 0 of 1");
+  await restore(`exercise own-swap\n${txn}\n`, "Restored 1 solution.");
+}
+
+async function whatPassesIsRestored() {
+  const commands = (name) => solution(name).slice(1).join("\n");
+  await open(page);
+  await restore(`exercise 14\n${commands("14-stale-read")}\nexercise swap; ${commands("03-swap")}; exercise e1\n${commands("01-revisions")}\n`, "Restored 3 solutions.");
+  await restore("S1> exercise old-value\nS1> get /password --rev=2 && compact 4\n/password\n", "Restored 1 solution.");
+  await restore(`exercise swap\n${commands("03-swap")}\n|x\n`, "Already solved here: 1. in.scope:4");
+  await reload();
+  assert.deepStrictEqual(await handIn(), ["old-value", "revisions", "stale-read", "swap"]);
+}
+
+async function solutionThatNoLongerPasses() {
+  const counter = fs.readFileSync("tests/golden/exercises/attempts/04-counter-e.scope", "utf8");
+  await open(page);
+  await value(`store(SOLUTIONS, ${JSON.stringify({ counter })})`);
+  await click("Hand in");
+  await download("solutions.scope");
+  await shows("counter does not pass");
+  await restore(solution("04-counter").join("\n"), "Restored 1 solution.");
+  assert.strictEqual(fs.readFileSync(await download("counter.replaced.scope"), "utf8"), counter);
+  assert.deepStrictEqual(await handIn(), ["counter"]);
+}
+
+async function namesOfObjectProperties() {
+  const names = ["constructor", "toString", "toJSON"];
+  await open(page);
+  await run(...solution("03-swap"));
+  for (const name of names) {
+    await drop(swapNamed(name));
+    await shows("GOALS 0 of 1");
+    await run(solution("03-swap")[1]);
+    await reload();
+  }
+  await click("Hand in");
+  assert.deepStrictEqual(fs.readFileSync(await download("solutions.scope"), "utf8").match(/(?<=^exercise ).*/gm), ["swap", ...names]);
 }
 
 async function damagedStorage() {
@@ -177,7 +234,7 @@ async function files() {
   await drop(write("long.scope", `put /a ${"x".repeat(900)}\n`.repeat(200)));
   await shows("200 steps");
   assert.ok(await value("keepWork(), JSON.stringify(localStorage).length < 100000"), "a large lesson without work is not stored");
-  const own = write("own.scope", fs.readFileSync("demos/exercises/03-swap.scope", "utf8").replace("exercise swap", "exercise own-swap"));
+  const own = swapNamed("own-swap");
   const { result } = await ask("Runtime.evaluate", { expression: "$('file')" });
   await ask("DOM.setFileInputFiles", { objectId: result.objectId, files: [own] });
   await shows("GOALS 0 of 1");
@@ -262,4 +319,5 @@ async function releasedStorage() {
   server.close();
 }
 
-check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, anotherComputer, damagedStorage, files, links, linksChangeNothing, releasedStorage);
+check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, anotherComputer, uncheckedSolutionsAreLeftOut, whatPassesIsRestored,
+  solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links, linksChangeNothing, releasedStorage);

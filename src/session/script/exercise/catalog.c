@@ -39,7 +39,7 @@ const struct exercise *catalog_named(struct catalog *c, struct bytes which)
 	for (size_t i = 0; number && i < c->all.n; i++)
 		if ((uint64_t)c->all.v[i]->number == number)
 			return c->all.v[i];
-	return NULL;
+	return number && c->only && (uint64_t)c->only->number == number ? c->only : NULL;
 }
 
 const struct exercise *catalog_add(struct catalog *c, struct exercise *e)

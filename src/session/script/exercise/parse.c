@@ -28,7 +28,7 @@ static const char *join_text(struct exercise *e, const char *start, struct bytes
 	return kept;
 }
 
-bool exercise_name_is_valid(struct bytes word)
+static bool is_name(struct bytes word)
 {
 	for (size_t i = 0; i < word.n; i++) {
 		char c = word.p[i];
@@ -58,7 +58,7 @@ static bool parse_heading(struct exercise *e, struct bytes text)
 	line = (struct bytes){line.p + strlen("#!"), line.n - strlen("#!")};
 	pattern_next_word(&line);
 	struct bytes name = pattern_next_word(&line), kind = pattern_trim(line);
-	if (!exercise_name_is_valid(name))
+	if (!is_name(name))
 		return exercise_fail(e, 2,
 				     "invalid name \"%.*s\": expected up to %d letters, digits and "
 				     "hyphens, as in `#! exercise stale-read make`",

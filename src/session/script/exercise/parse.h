@@ -1,13 +1,10 @@
-/* The parts of the exercise parser. */
+/* What the two halves of the exercise parser share. */
 #ifndef SESSION_SCRIPT_EXERCISE_PARSE_H
 #define SESSION_SCRIPT_EXERCISE_PARSE_H
 
 #include "session/script/exercise/exercise.h"
 
-/* Whether a `#! exercise` line may give this name. */
-bool exercise_name_is_valid(struct bytes word);
-
-/* Each of the other functions reads the text after a `#!` line's keyword, and returns false after exercise_fail. */
+/* Each function reads the text after a `#!` line's keyword, and returns false after exercise_fail. */
 
 /* Adds a condition to a check.  The text begins with its first word: or, not, probe, ... */
 bool parse_condition(struct exercise *e, struct exercise_check *check, struct bytes text,
