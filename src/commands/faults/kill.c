@@ -175,6 +175,7 @@ static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
 		if (world_member(s->w, m)->condition != MEMBER_DOWN)
 			continue;
 		j->cause = (struct error_cause){.kind = CAUSE_REFUSED_START,
+						.member = (uint8_t)m,
 						.refusal = world_member(s->w, m)->refusal};
 		command_fail(s, j, STATUS_ERROR, "S%u refuses to start: %s", m,
 			     world_member(s->w, m)->failure);

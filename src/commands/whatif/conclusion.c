@@ -93,9 +93,8 @@ static bool is_stale_after_success(const struct outcome *o)
 static void put_other_choice(struct buf *out, const struct runs *r)
 {
 	if (r->c->second_has_choice)
-		buf_puts(out,
-			 ", but only because it avoids the isolated member, which real etcdctl "
-			 "can pick");
+		buf_puts(out, ". That is only because it avoids the isolated member, which real "
+			      "etcdctl can pick");
 }
 
 static bool is_second_serializable(const struct outcome *o)

@@ -114,6 +114,19 @@ static bool covers_change_after(const struct facts *f, const struct mvcc *store,
 	return false;
 }
 
+/* That a member may be at: the one of the start, unless a running member still lags behind it. */
+static int64_t oldest_revision(const struct observer *o)
+{
+	const struct world *w = o->sh->w;
+	int64_t oldest = o->shared->start_revision;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->condition == MEMBER_UP &&
+		    w->members[i]->store.current_rev < oldest)
+			oldest = w->members[i]->store.current_rev;
+	return oldest;
+}
+
 /* --- the watchers */
 
 /* The changes that the watcher is to get after the revision `after`, up to and including `last`. */
@@ -312,7 +325,7 @@ static struct command_outcome judge_command(const struct observer *o, size_t ind
 
 	out.is_stale = f->response && !f->response->error &&
 		       covers_change_after(f, store, f->response->header.revision);
-	out.reads_a_change = covers_change_after(f, store, o->shared->start_revision);
+	out.reads_a_change = covers_change_after(f, store, oldest_revision(o));
 	return out;
 }
 

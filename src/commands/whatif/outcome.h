@@ -26,7 +26,7 @@ struct command_outcome {
 	bool is_pending;     /* its entry is still in a log, and not committed */
 	bool is_dropped;     /* it is in none that counts, as without a fault */
 	bool is_stale;	     /* a read that lacks a change which was applied before it began */
-	bool reads_a_change; /* a read of a key that changed between the start and its beginning */
+	bool reads_a_change; /* a read of a key whose newest change a member may lack */
 	bool holds;	     /* its lock, at the end */
 	int64_t ended_lease; /* that has since deleted a key which it wrote; 0: none */
 };

@@ -60,8 +60,8 @@ static unsigned end_line(struct buf *out, bool has_text)
 
 static bool put_own_exit(struct buf *out, const struct shell *s, const struct member *m)
 {
-	bool is_explained = m->refusal && s->explanation.is_error &&
-			    shell_last_error(s).cause.refusal == m->refusal;
+	bool is_explained =
+	    m->refusal && s->explanation.is_error && shell_last_error(s).cause.member == m->number;
 
 	if (!m->failure || m->condition != MEMBER_DOWN || is_explained)
 		return false;

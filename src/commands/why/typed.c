@@ -41,7 +41,8 @@ static const char *const refusals[REFUSAL_COUNT] = {
 	"with `member remove`, then `member add`.",
     [REFUSAL_BOOTSTRAPPED] =
 	"The data directory is empty, but the cluster knows that this member has run before. The "
-	"member has lost entries that it acknowledged. Replace it with `member remove`, then "
+	"member has lost entries that it acknowledged. If the other members are a healthy "
+	"majority, replace it with `member remove`, then "
 	"`member add`. In the simulator, --initial-cluster-state=existing shows what happens if it "
 	"rejoins under its old ID.",
     [REFUSAL_NO_PEER] =

@@ -39,6 +39,7 @@ enum cause_kind {
 
 struct error_cause {
 	enum cause_kind kind;
+	uint8_t member; /* that refused to start */
 	enum start_refusal refusal;
 	const char *flag;      /* the unknown one's name, in the world's heap */
 	int64_t session_lease; /* that `lock` or `elect` has lost; 0: none */
