@@ -62,6 +62,15 @@ static bool arguments_fit(const struct command_line *l)
 	       (!strchr(choices, '|') || (l->nargs == 1 && choice_index(choices, l->args[0]) >= 0));
 }
 
+/* The screen takes its argument as a C string. */
+static bool has_nul_argument(const struct command_line *l)
+{
+	for (size_t i = 0; i < l->nargs; i++)
+		if (l->args[i].n && memchr(l->args[i].p, 0, l->args[i].n))
+			return true;
+	return false;
+}
+
 static void warn_of_no_screen(const char *name, struct buf *err)
 {
 	buf_printf(err, "warning: %s has no effect without the screen", name);
@@ -79,6 +88,10 @@ static enum session_result run_on_screen(struct session *s, const struct typed *
 	}
 	if (screen_of(s) && !arguments_fit(t->l)) {
 		typed_wrong(t);
+		return SESSION_ERROR;
+	}
+	if (screen_of(s) && !row->annotates && has_nul_argument(t->l)) {
+		buf_printf(t->err, "Error: on the screen, %s takes no NUL byte", row->name);
 		return SESSION_ERROR;
 	}
 	if (!s->screen && !s->sourcing && !row->annotates)

@@ -207,14 +207,15 @@ void app_end_block(struct app *a)
 }
 
 /* Does the line stay open for the next command?  Not if a key had asked for this one, unless a
- * program is being typed, and not if the command opened something that wants the keys: a page, a pane. */
+ * program is being typed, and not if the command opened something that wants the keys: a page, a menu. */
 static bool stays_open(const struct app *a, enum pane_number focus, bool zoom)
 {
 	const struct view *v = &a->v;
 
 	return session_asks(a->session)[0] || a->opened ||
 	       ((!a->asked || attempt_takes_program(player_attempt(a->p))) &&
-		v->overlay == OVERLAY_NONE && v->focus == focus && v->zoom == zoom);
+		v->overlay == OVERLAY_NONE && !v->menu_line && v->focus == focus &&
+		v->zoom == zoom);
 }
 
 void app_execute(struct app *a, const char *line)

@@ -67,6 +67,32 @@ static void read_lease(struct moment_reader *a)
 		moment_add_word(a, a->r->member, "a lease %s", what);
 }
 
+/* A partition has a record for each member on its other side, and one wall. */
+static void read_wall(struct moment_reader *a)
+{
+	const struct trace_record *r = a->r;
+	const struct moment *last = a->m->list.n ? &a->m->list.v[a->m->list.n - 1] : NULL;
+	char text[MOMENT_TEXT];
+
+	if (!a->saw_cut)
+		a->m->walls = r->fault.cuts.before;
+	a->saw_cut = true;
+	if (r->member && r->peer)
+		snprintf(text, sizeof text, "%s S%u-S%u", r->fault.kind->word, r->member, r->peer);
+	else if (r->fault.kind->print) /* a client's link */
+		snprintf(text, sizeof text, "%s client-S%u", r->fault.kind->word,
+			 (unsigned)(r->member | r->peer));
+	else
+		snprintf(text, sizeof text, "%s", r->fault.kind->word);
+	if (last && last->kind == MOMENT_WALL && last->step == a->step &&
+	    last->walls == r->fault.cuts.after && strcmp(last->text, text) == 0)
+		return;
+	struct moment *wall = moment_add(a, MOMENT_WALL, 0, 0);
+
+	wall->walls = r->fault.cuts.after;
+	memcpy(wall->text, text, sizeof text);
+}
+
 static void read_fault(struct moment_reader *a)
 {
 	static const uint8_t lines[] = {[FAULT_LEAVES] = LIFELINE_SAME,
@@ -76,20 +102,7 @@ static void read_fault(struct moment_reader *a)
 	const struct fault_kind *f = a->r->fault.kind;
 
 	if (f->cuts) {
-		if (!a->saw_cut)
-			a->m->walls = a->r->fault.cuts.before;
-		a->saw_cut = true;
-		struct moment *wall = moment_add(a, MOMENT_WALL, 0, 0);
-
-		wall->walls = a->r->fault.cuts.after;
-		if (a->r->member && a->r->peer)
-			snprintf(wall->text, MOMENT_TEXT, "%s S%u-S%u", f->word, a->r->member,
-				 a->r->peer);
-		else if (f->print) /* a client's link */
-			snprintf(wall->text, MOMENT_TEXT, "%s client-S%u", f->word,
-				 (unsigned)(a->r->member | a->r->peer));
-		else
-			snprintf(wall->text, MOMENT_TEXT, "%s", f->word);
+		read_wall(a);
 		return;
 	}
 	if (!a->r->member && a->r->fault.text && f->brief) /* a program of Kubernetes */

@@ -122,7 +122,7 @@ struct record_span timeline_span(const struct scene *s)
 	size_t step = s->ninputs ? player_step_of_input(s->p, s->inputs[0]) : 0;
 	struct record_span inner = {0};
 
-	if (s->touch.nentries) {
+	if (s->touch.nentries && !selection_replay_event(s->selection, s->p)) {
 		inner = records_of_entry(s, s->touch.entries[0]);
 	} else if (step && step >= player_first_traced(s->p)) {
 		inner.first = player_step_record(s->p, step);

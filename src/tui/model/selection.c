@@ -332,6 +332,16 @@ static size_t add_input(size_t *inputs, size_t n, size_t input)
 	return n + 1;
 }
 
+uint64_t selection_replay_event(struct selection chosen, struct player *p)
+{
+	const struct got_event *last =
+	    chosen.kind == SELECT_WATCHER
+		? recent_watcher(player_recent(p), (uint32_t)chosen.id).last
+		: NULL;
+
+	return last && last->replayed ? last->at : 0;
+}
+
 size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection chosen,
 			const struct touch *t, struct player *p)
 {
@@ -339,6 +349,8 @@ size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection ch
 
 	if (chosen.kind == SELECT_WATCHER || (chosen.kind != SELECT_LEASE && t->nentries))
 		n = add_input(inputs, n, selection_step_input(chosen, t, p));
+	if (selection_replay_event(chosen, p))
+		n = add_input(inputs, n, find(p, ORIGIN_EVENT, selection_replay_event(chosen, p)));
 	if (chosen.kind == SELECT_ENTRY) {
 		struct rival rival = entry_rival(player_world(p), (uint64_t)chosen.id);
 

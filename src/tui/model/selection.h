@@ -53,6 +53,9 @@ bool selection_exists(struct selection chosen, struct player *p, const struct mv
 void selection_touch(struct touch *t, struct selection chosen, struct player *p,
 		     const struct mvcc *store);
 
+/* For a watcher whose last event was replayed from bbolt, the world's event that did so; else 0. */
+uint64_t selection_replay_event(struct selection chosen, struct player *p);
+
 enum { SELECTION_INPUTS_MAX = 8 };
 /* Finds the commands that asked for the newest of those entries, and selection_step_input unless a lease
  * is selected.  Returns their number; the newest comes first. */

@@ -147,7 +147,9 @@ static void add_pending(struct exchange *e, const struct scene *s)
 
 		if (!label)
 			continue;
-		put_origin(e, label->text);
+		const char *typed = player_background_command(s->p, call->number);
+
+		put_origin(e, typed ? typed : label->text);
 		buf_printf(&e->reply, "waiting for %s to respond ...\n",
 			   address_name(call_address(call)));
 		shown++;

@@ -141,7 +141,7 @@ static void a_late_reply_names_its_client(void **state)
 	play(&r, "as A lock m &;as B lock m &;interrupt r1");
 	expect(&r, "as B lock m &: m/2", true);
 	choose(&r, "key m/1");
-	expect(&r, "No numbered watcher was told", true);
+	expect(&r, "Leaving aside a lock's waiters", true);
 	rig_close(&r);
 	play(&r, "as A elect m x &;as B elect m y &;del m/1");
 	expect(&r, "as B elect m y &: m/2", true);
@@ -249,6 +249,44 @@ static void a_timeline_follows_its_write_over_several_steps(void **state)
 	}
 }
 
+static void waiting_commands_name_their_clients(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, "kill S2 S3;as al put a 1 &;as bob put a 1 &");
+	expect(&r, "as al put a 1 &: waiting", true);
+	rig_close(&r);
+}
+
+static void a_watcher_shows_its_replay(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, "watch k;drop w1;put k 1;get y;resume w1;get z");
+	rig_draw(&r, 120, 40);
+	choose(&r, "watcher w1");
+	expect(&r, "> resume w1", true);
+	expect(&r, "w1 PUT ─", true);
+	rig_close(&r);
+}
+
+static void a_partition_is_one_row_of_the_timeline(void **state)
+{
+	struct rig r;
+	int rows = 0;
+
+	(void)state;
+	play(&r, "partition S1");
+	struct rect timeline = r.s.l.part[PART_SEQUENCE];
+
+	for (int y = timeline.y; y < timeline.y + timeline.h; y++)
+		rows += strstr(rig_row(&r, y), "partition") != NULL;
+	assert_int_equal(rows, 1);
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -265,6 +303,9 @@ int main(void)
 	    cmocka_unit_test(a_lock_marks_the_key_that_it_wrote),
 	    cmocka_unit_test(a_plain_lock_is_shown_as_typed),
 	    cmocka_unit_test(a_timeline_follows_its_write_over_several_steps),
+	    cmocka_unit_test(waiting_commands_name_their_clients),
+	    cmocka_unit_test(a_watcher_shows_its_replay),
+	    cmocka_unit_test(a_partition_is_one_row_of_the_timeline),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -166,6 +166,21 @@ static void the_menu_quotes_keys(void **state)
 	}
 }
 
+static void typed_selections_are_exact_and_get_the_keys(void **state)
+{
+	struct seen *s =
+	    start_with(100, 30, "put a 1\rput \"a\\x00b\" 2\rselect key \"a\\x00b\"\r");
+
+	(void)state;
+	assert_shows(s, "select takes no NUL byte");
+	assert_false(shows(s, "selected:"));
+	press(s, "select key a\r");
+	press(s, ":menu\r");
+	press(s, DOWN DOWN "\r");
+	assert_shows(s, "> get a");
+	stop(s);
+}
+
 static void one_click_finds_the_writer_among_30_keys(void **state)
 {
 	struct seen *s = start_with(100, 30, "watch /k --prefix\r");
@@ -271,6 +286,7 @@ int main(void)
 	    cmocka_unit_test(escape_returns_to_the_usual_keys),
 	    cmocka_unit_test(the_mouse_alone_injects_faults),
 	    cmocka_unit_test(the_menu_quotes_keys),
+	    cmocka_unit_test(typed_selections_are_exact_and_get_the_keys),
 	    cmocka_unit_test(one_click_finds_the_writer_among_30_keys),
 	    cmocka_unit_test(an_exercise_offers_only_what_it_allows),
 	    cmocka_unit_test(a_quiz_hides_the_selection),

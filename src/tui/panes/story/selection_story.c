@@ -70,7 +70,9 @@ static void put_deliveries(struct buf *out, const struct scene *s, int64_t revis
 	for (enum delivery_state state = DELIVERY_DONE; state > DELIVERY_TOO_EARLY; state--)
 		concerned += put_watchers_in(out, s, revision, state);
 	if (!concerned && s->touch.nrows) /* the events of a lock's waiter are not kept */
-		buf_printf(out, "No %swatcher was told. ", s->w->relays.n ? "numbered " : "");
+		buf_puts(out, s->w->relays.n
+				  ? "Leaving aside a lock's waiters, no watcher was told. "
+				  : "No watcher was told. ");
 	put_watchers_in(out, s, revision, DELIVERY_TOO_EARLY);
 }
 
