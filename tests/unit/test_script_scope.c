@@ -255,28 +255,12 @@ static void a_reader_puts_together_what_was_read_in_pieces(void **state)
 static void put_open_lines(struct buf *text, struct prng *random)
 {
 	enum { LINES = 24 };
-	static const char *const lines[] = {"for a",
-					    "for a; do if b",
-					    "done",
-					    "fi; done",
-					    "it's",
-					    "for a;\\",
-					    "done;\\",
-					    "a \"",
-					    "a \\\"",
-					    "a &&",
-					    "etcdctl a |",
-					    "a <<X",
-					    "$ a <<Y",
-					    "done <<X",
-					    "X",
-					    "> Y",
-					    "a \\\nb",
-					    "a\\",
-					    "a && txn '",
-					    "end",
-					    "",
-					    "a\n| b"};
+	static const char *const lines[] = {
+	    "for a",  "for a\ndo", "a << x",	  "x",	      "$ a",	    "for a; do if b",
+	    "done",   "fi; done",  "it's",	  "for a;\\", "done;\\",    "a \"",
+	    "a \\\"", "a &&",	   "etcdctl a |", "a <<X",    "$ a <<Y",    "done <<X",
+	    "X",      "> Y",	   "a \\\nb",	  "a\\",      "a && txn '", "end",
+	    "",	      "a\n| b"};
 
 	for (int i = 0; i < LINES; i++)
 		buf_printf(text, "%s\n", lines[prng_below(random, sizeof lines / sizeof *lines)]);

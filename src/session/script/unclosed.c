@@ -8,11 +8,17 @@
 enum { PHASE_BITS = 2, CODE_BITS = 16 };
 enum { SEARCH_ALLOWANCE = 2 << 20, PASSES_MAX = 16 };
 
+static void forget(struct failed_searches *f)
+{
+	idmap_free(&f->dead_ends);
+	idmap_free(&f->delimiters);
+}
+
 void unclosed_free(struct unclosed_lines *u)
 {
 	vec_free(&u->trail);
-	idmap_free(&u->dead_ends);
-	idmap_free(&u->delimiters);
+	forget(&u->failed[false]);
+	forget(&u->failed[true]);
 }
 
 static struct pasted_state state_of(const struct extent *e)
@@ -35,14 +41,14 @@ static uint64_t rank_of(int64_t depth)
 	return depth < INT_MIN ? 0 : (uint64_t)(depth - INT_MIN);
 }
 
-static bool never_closes(const struct unclosed_lines *u, size_t line,
+static bool never_closes(const struct failed_searches *f, size_t line,
 			 const struct pasted_state *state)
 {
-	if (line >= u->last_line)
+	if (line >= f->last_line)
 		return false;
 	if (state->phase != PASTED_HERE_DOCUMENT)
-		return rank_of(state->depth) >= idmap_get(&u->dead_ends, key_of(line, state));
-	uint64_t last = idmap_get(&u->delimiters, state->delimiter_hash);
+		return rank_of(state->depth) >= idmap_get(&f->dead_ends, key_of(line, state));
+	uint64_t last = idmap_get(&f->delimiters, state->delimiter_hash);
 	return state->delimiter_hash && (last == IDMAP_NONE || last <= line);
 }
 
@@ -52,22 +58,24 @@ bool unclosed_is_dead_end(struct unclosed_lines *u, size_t first_line, const str
 
 	if (is_first) {
 		u->first_line = first_line;
+		u->may_be_prose = e->first_line != OPEN_LINE_COMMAND;
 		u->trail.n = 0;
 	}
 	if (is_first ? e->stage != EXTENT_SHELL : !u->trail.n)
 		return false;
 	struct pasted_state state = state_of(e);
 	vec_push(&u->trail, state);
-	return never_closes(u, first_line + u->trail.n - 1, &state);
+	return never_closes(&u->failed[u->may_be_prose], first_line + u->trail.n - 1, &state);
 }
 
 static void index_delimiters(struct unclosed_lines *u, struct bytes text)
 {
+	struct failed_searches *f = &u->failed[u->may_be_prose];
 	struct bytes line;
 
 	for (size_t number = u->first_line; bytes_split(&text, '\n', &line); number++) {
-		idmap_set(&u->delimiters, bytes_hash(pasted_delimiter(line, false)), number);
-		idmap_set(&u->delimiters, bytes_hash(pasted_delimiter(line, true)), number);
+		idmap_set(&f->delimiters, bytes_hash(pasted_delimiter(line, false)), number);
+		idmap_set(&f->delimiters, bytes_hash(pasted_delimiter(line, true)), number);
 	}
 }
 
@@ -80,8 +88,9 @@ static int64_t smaller(int64_t a, int64_t b)
  * be missing from the depth without letting the command end on any later line. */
 static void add_dead_ends(struct unclosed_lines *u)
 {
+	struct failed_searches *f = &u->failed[u->may_be_prose];
 	const struct pasted_state *last = &u->trail.v[u->trail.n - 1];
-	uint64_t known = idmap_get(&u->dead_ends, key_of(u->first_line + u->trail.n - 1, last));
+	uint64_t known = idmap_get(&f->dead_ends, key_of(u->first_line + u->trail.n - 1, last));
 	int64_t spare =
 	    known <= rank_of(last->depth) ? (int64_t)(rank_of(last->depth) - known) : INT_MAX;
 
@@ -90,7 +99,7 @@ static void add_dead_ends(struct unclosed_lines *u)
 		if (state->depends_on_depth)
 			spare = smaller(spare, state->depth - 1);
 		if (state->code)
-			idmap_set(&u->dead_ends, key_of(u->first_line + i, state),
+			idmap_set(&f->dead_ends, key_of(u->first_line + i, state),
 				  rank_of(state->depth - spare));
 	}
 }
@@ -104,12 +113,12 @@ bool unclosed_add(struct unclosed_lines *u, struct bytes text)
 {
 	if (!u->trail.n)
 		return false;
+	struct failed_searches *f = &u->failed[u->may_be_prose];
 	size_t last_line = u->first_line + u->trail.n - 1;
-	if (last_line > u->last_line) {
-		u->last_line = last_line;
+	if (last_line > f->last_line) {
+		f->last_line = last_line;
 		u->bytes_covered += text.n;
-		idmap_free(&u->dead_ends);
-		idmap_free(&u->delimiters);
+		forget(f);
 		index_delimiters(u, text);
 	}
 	add_dead_ends(u);

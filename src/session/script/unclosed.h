@@ -12,15 +12,20 @@
 #include "base/vec.h"
 #include "session/script/extent.h"
 
+struct failed_searches {
+	size_t last_line;	 /* that one of them has read */
+	struct idmap dead_ends;	 /* line and state: the lowest depth that never closes */
+	struct idmap delimiters; /* hash of a line: its last line number */
+};
+
 /* Starts zeroed. */
 struct unclosed_lines {
 	size_t first_line;		/* of the present search */
 	VEC(struct pasted_state) trail; /* after each of its lines; empty: it cannot stand alone */
-	size_t last_line;		/* that a failed search has read */
-	struct idmap dead_ends;		/* line and state: the lowest depth that never closes */
-	struct idmap delimiters;	/* hash of a line: its last line number */
-	uint64_t bytes_searched;	/* by all failed searches */
-	uint64_t bytes_covered;		/* the same, but each byte counts once */
+	bool may_be_prose;		/* its first line, so that a prompt ends it (open_line.h) */
+	struct failed_searches failed[2]; /* by may_be_prose */
+	uint64_t bytes_searched;	  /* by all failed searches */
+	uint64_t bytes_covered;		  /* the same, but each byte counts once */
 };
 
 void unclosed_free(struct unclosed_lines *u);
