@@ -8,13 +8,14 @@ const flags = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run"
   "--disable-sync", "--user-data-dir=" + folder, "--remote-debugging-pipe", "--window-size=1366,780"];
 if (process.getuid() === 0) flags.push("--no-sandbox");
 const browser = spawn(process.env.CHROMIUM, [...flags, "about:blank"], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
-const waiting = new Map(), downloaded = [], problems = [];
+const waiting = new Map(), downloaded = [], completed = new Set(), problems = [];
 let number = 0, received = "", session, loads = 0;
 
 const events = {
   "Page.loadEventFired": () => loads++,
   "Page.javascriptDialogOpening": () => ask("Page.handleJavaScriptDialog", { accept: true }),
   "Browser.downloadWillBegin": ({ suggestedFilename, guid }) => downloaded.push({ name: suggestedFilename, file: path.join(downloads, guid) }),
+  "Browser.downloadProgress": ({ guid, state }) => state === "completed" && completed.add(path.join(downloads, guid)),
   "Runtime.exceptionThrown": ({ exceptionDetails }) => problems.push(exceptionDetails.exception.description),
 };
 
@@ -60,7 +61,7 @@ const picture = async (file) => fs.writeFileSync(file, Buffer.from((await ask("P
 
 // The path of the next download, which must have this name.
 async function download(name) {
-  await until("a download", () => downloaded.length && fs.existsSync(downloaded[0].file));
+  await until("a download", () => downloaded.length && completed.has(downloaded[0].file));
   assert.strictEqual(downloaded[0].name, name);
   return downloaded.shift().file;
 }
