@@ -75,13 +75,13 @@ static bool is_number(struct bytes word)
 	return word.n && digits == word.n;
 }
 
-/* "Get the key", "Step 2", "Put a 1 first:" */
+/* "Get the key", "Step 2", "Put a 1 first:", "Watch /a and wait" */
 static bool is_sentence(const struct command_line *l)
 {
 	bool is_heading =
 	    l->nargs == 1 && is_number(l->args[0]) && l->row->stopped_as != STOPPED_TIME;
 
-	return is_heading || count_prose_words(l) == l->nargs ||
+	return is_heading || count_prose_words(l) == l->nargs || count_prose_words(l) > 1 ||
 	       strchr(".:", l->text.p[l->text.n - 1]);
 }
 
@@ -100,7 +100,8 @@ static bool has_valid_arguments(const struct command_line *l)
 		return command_row_of(l->args[0]) != NULL;
 	if (l->row->layer != LAYER_SHELL)
 		return count_prose_words(l) == 0;
-	return l->row->is_program || names_object(l->args[0]) || new_cluster_accepts(l);
+	return l->row->is_program || (names_object(l->args[0]) && !count_prose_words(l)) ||
+	       new_cluster_accepts(l);
 }
 
 /* --- names */
@@ -155,10 +156,11 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 	buf_printf(&corrected, "%s ", name);
 	buf_put_bytes(&corrected, rest);
 	if (command_line_peek(&l, buf_bytes(&corrected))) {
-		if (shell_opens_block(l.text) && (l.nargs || has_letters_of(command, name)))
+		if (l.nargs && is_other_word && is_sentence(&l))
+			result = MISTYPED_NO;
+		else if (shell_opens_block(l.text) && (l.nargs || has_letters_of(command, name)))
 			result = MISTYPED_BLOCK;
-		else if (l.nargs ? !(is_other_word && is_sentence(&l)) && has_valid_arguments(&l)
-				 : has_subcommand)
+		else if (l.nargs ? has_valid_arguments(&l) : has_subcommand)
 			result = MISTYPED_COMMAND;
 	}
 	command_line_free(&l);
