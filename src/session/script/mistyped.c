@@ -244,8 +244,19 @@ static enum mistyped judge_open_line(struct bytes line, judge_command *of_quote,
 	return result;
 }
 
+/* "Kill S1 (the leader)" and "Kill S1; the others vote", which a shell would split into commands. */
+static bool is_punctuated_sentence(struct bytes line)
+{
+	if (!line.n || !isupper((unsigned char)line.p[0]))
+		return false;
+	return bytes_find(line, BYTES(" (")) || bytes_find(line, BYTES("; ")) ||
+	       bytes_find(line, BYTES(" & "));
+}
+
 enum mistyped line_is_mistyped(struct bytes line)
 {
+	if (is_punctuated_sentence(line))
+		return MISTYPED_NO;
 	enum mistyped result = judge_commands(line, SIZE_MAX, judge_name);
 
 	if (!result && (pasted_is_open(line) || bytes_find(line, BYTES(" <<"))))

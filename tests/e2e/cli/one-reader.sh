@@ -163,7 +163,8 @@ for lines in "It's stored; see below.|That's all." 'A 3" disk|A 5" disk' "In the
 	'Shift << left|left' "Use etcdctl when it's up|It's up" "what's next|but don't worry" "but it's fine|yet it's stored" \
 	'but it is|yet another' "wait until it's done|get the key's value" "(see below|(it's fine)" \
 	"Kill S1 and see what's left|Restart S1 now" "Watch /jobs and see what's sent|Get /a from S1's store" \
-	"Txn doesn't print that.|Kill S1 and see what is left" "restart S1 once it's down|Resume w1 when it's back"; do
+	"Txn doesn't print that.|Kill S1 and see what is left" "restart S1 once it's down|Resume w1 when it's back" \
+	'Kill S1 (the leader)|Kill S1 & restart it' 'Kill S1; the others elect a leader|Restart S2 (optional)'; do
 	prompted 'a=1 b=2 c=3' "${lines%|*}" 'put b 2' '$ etcdctl put c 3' OK "${lines#*|}"
 done
 leaves 'a=1 b=2' 'etcdctl put a 1' OK "the key's value" 'put b 2' "the lease's ttl"
@@ -182,7 +183,7 @@ prompted 'a=1 b=x\n$ del a\n' 'put b "x' '$ del a' '"'
 for line in 'put b "x' "put b it's fine" "del 'a" 'put b 2; put c "x'; do
 	is_rejected 'unterminated quote' '$ etcdctl put a 1' OK "$line"
 done
-for line in 'Kill S1' 'Put /a hello' 'Resume w1' 'klil S2 leader'; do
+for line in 'Kill S1' 'Put /a hello' 'Resume w1' 'Put b 2 &' 'klil S2 leader'; do
 	is_rejected 'unknown command' '$ etcdctl put a 1' OK "$line"
 done
 is_rejected 'unknown command "Put"' '$ etcdctl put a 1' OK 'Put b "x' 'del a' '"'
