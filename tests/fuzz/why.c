@@ -2,8 +2,8 @@
 #include <stdint.h>
 
 #include "base/die.h"
-#include "shell/explain/error_log.h"
-#include "shell/explain/log_file.h"
+#include "explain/error_log.h"
+#include "explain/log_file.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

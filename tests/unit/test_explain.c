@@ -10,10 +10,10 @@
 #include <stdlib.h>
 
 #include "base/die.h"
-#include "shell/explain/error_log.h"
-#include "shell/explain/find.h"
-#include "shell/explain/patterns.h"
-#include "shell/explain/say.h"
+#include "explain/error_log.h"
+#include "explain/find.h"
+#include "explain/patterns.h"
+#include "explain/say.h"
 
 static struct bytes next_line(struct bytes *rest)
 {

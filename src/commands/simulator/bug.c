@@ -1,8 +1,8 @@
 /* bug: known ways to get etcd and Raft wrong, to switch on and see (etcd/api/bug.h has the table). */
 #include <string.h>
 
+#include "base/wrap.h"
 #include "etcd/api/bug.h"
-#include "shell/explain/say.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
 

@@ -1,5 +1,5 @@
 /* set: lists, shows and changes settings (sim/cluster/config.h has the table). */
-#include "shell/explain/say.h"
+#include "base/wrap.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/rules.h"

@@ -1,8 +1,8 @@
 /* step runs events one at a time, or up to one of a kind; stepping makes every command stop after
  * its first event. */
-#include "shell/explain/say.h"
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
+#include "base/wrap.h"
 
 /* Raft's log lines are made only if the trace keeps them, so `step until` cannot wait for one. */
 static bool is_kind(int k)

@@ -4,8 +4,8 @@
 
 #include "base/go/quote.h"
 #include "base/text.h"
+#include "base/wrap.h"
 #include "commands/whatif/script.h"
-#include "shell/explain/say.h"
 
 enum { TITLE_BYTES = 48, GAP = 2, LINE_COLUMNS = 80 };
 

@@ -7,7 +7,7 @@
 #include "base/go/number.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/screen_setting.h"
-#include "shell/explain/error_log.h"
+#include "explain/error_log.h"
 #include "shell/paste/paste.h"
 #include "commands/simulator/own_faults.h"
 #include "commands/why/story/narrative.h"

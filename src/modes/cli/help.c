@@ -1,6 +1,6 @@
 /* The text of --help, from the tables of modes and options. */
+#include "base/wrap.h"
 #include "modes/cli/cli.h"
-#include "shell/explain/say.h"
 
 enum { OPTION_COLUMNS = 23, USAGE_COLUMNS = 40 };
 

@@ -16,7 +16,7 @@
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/opening.h"
 #include "session/script/progress.h"
-#include "shell/explain/explain.h"
+#include "explain/explain.h"
 #include "tui/app/ui.h"
 #include "tui/screen/export.h"
 #include "tui/screen/picture.h"

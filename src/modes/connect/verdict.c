@@ -1,7 +1,8 @@
 #include "modes/connect/verdict.h"
 
 #include "base/text.h"
-#include "shell/explain/say.h"
+#include "base/wrap.h"
+#include "explain/say.h"
 #include "tui/model/health.h"
 
 static const struct known_error divergence = {

@@ -15,7 +15,7 @@
 #include "shell/interpreter/syntax/parse.h"
 #include "commands/simulator/show.h"
 #include "shell/interpreter/table.h"
-#include "shell/explain/glossary.h"
+#include "shell/glossary/glossary.h"
 #include "sim/cluster/config.h"
 #include "tui/screen/keys.h"
 #include "tui/canvas/style.h"

@@ -2,7 +2,7 @@
 #ifndef TUI_MODEL_HEALTH_H
 #define TUI_MODEL_HEALTH_H
 
-#include "shell/explain/divergence.h"
+#include "explain/divergence.h"
 #include "tui/model/observation.h"
 
 enum health {

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "shell/explain/glossary.h"
+#include "shell/glossary/glossary.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/menu.h"
 #include "tui/layout/scene.h"

@@ -8,7 +8,7 @@ import re
 import shlex
 import subprocess
 
-SOURCES = sorted(glob.glob("src/shell/explain/errors/*.c")) + ["src/shell/explain/procedure.c"]
+SOURCES = sorted(glob.glob("src/explain/errors/*.c")) + ["src/explain/procedure.c"]
 STRING = r'"(?:\\.|[^"\\])*"'
 # A row has designated fields, and at most one level of braces inside.
 ROW = re.compile(r'\{\s*\.(?:%s|[^{}"]|\{(?:%s|[^{}"])*\})*\}' % (STRING, STRING))

@@ -1,11 +1,11 @@
 /* compare: the post-mortem of a cluster.  Where each member stood, who voted for whom, and where
  * logs and stores first differ. */
+#include "base/wrap.h"
 #include "commands/history/change.h"
 #include "modes/open/commands/entry.h"
 #include "modes/open/commands/query.h"
-#include "shell/explain/divergence.h"
-#include "shell/explain/procedure.h"
-#include "shell/explain/say.h"
+#include "explain/divergence.h"
+#include "explain/procedure.h"
 #include "commands/history/history.h"
 
 static const char *const parting_names[] = {[PARTING_NONE] = "equal",

@@ -11,7 +11,7 @@
 #include "etcd/api/version.h"
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
-#include "shell/explain/procedure.h"
+#include "explain/procedure.h"
 
 static const char *const digests[] = {[DIGEST_NONE] = "none",
 				      [DIGEST_UNCHECKED] = "not checked",

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "base/split.h"
-#include "shell/explain/procedure.h"
+#include "explain/procedure.h"
 #include "shell/output/report.h"
 
 /* etcd cuts a torn last record off by itself. */

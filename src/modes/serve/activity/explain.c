@@ -1,6 +1,6 @@
 /* `why` for failures that the simulator's shell never sees. */
 #include "modes/serve/activity/activity.h"
-#include "shell/explain/error_log.h"
+#include "explain/error_log.h"
 
 /* The first row whose text occurs in the failure applies. */
 static const struct {

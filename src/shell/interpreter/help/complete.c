@@ -10,7 +10,7 @@
 #include "shell/interpreter/help/lookup.h"
 #include "sim/cluster/client/endpoint.h"
 #include "shell/interpreter/background.h"
-#include "shell/explain/glossary.h"
+#include "shell/glossary/glossary.h"
 
 enum { WORDS_MAX = 64, CANDIDATES_MAX = 200 };
 

@@ -1,9 +1,9 @@
 /* help, from the table. */
 #include "shell/interpreter/help/help.h"
+#include "base/wrap.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/table.h"
-#include "shell/explain/glossary.h"
-#include "shell/explain/say.h"
+#include "shell/glossary/glossary.h"
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/overview.h"
 #include "shell/interpreter/help/search.h"

@@ -1,6 +1,6 @@
 #include "shell/interpreter/help/overview.h"
 
-#include "shell/explain/say.h"
+#include "base/wrap.h"
 #include "shell/interpreter/help/real_cluster.h"
 #include "shell/interpreter/screen_setting.h"
 

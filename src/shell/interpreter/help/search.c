@@ -4,8 +4,8 @@
 #include <strings.h>
 
 #include "base/mistakes.h"
-#include "shell/explain/glossary.h"
-#include "shell/explain/say.h"
+#include "base/wrap.h"
+#include "shell/glossary/glossary.h"
 #include "sim/cluster/config.h"
 
 enum { HITS_SHOWN = 12, NAME_COLUMNS = 24, SHORTEST_TEXT = 3 };
