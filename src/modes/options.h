@@ -2,7 +2,7 @@
 #ifndef MODES_OPTIONS_H
 #define MODES_OPTIONS_H
 
-#include "session/script/run.h"
+#include "session/run/run.h"
 
 enum { ASSIGNED_LISTS_MAX = 64 };
 

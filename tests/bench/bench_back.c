@@ -10,7 +10,7 @@
 
 #include "base/prng.h"
 #include "bench.h"
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 #include "tui/screen/picture.h"
 
 enum { SESSION = 10000, LONG_SESSION = 100000, STEPS = 500, JUMPS = 200, VALUE = 1024 };

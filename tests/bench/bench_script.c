@@ -8,7 +8,7 @@
 
 #include "base/buf.h"
 #include "bench.h"
-#include "session/script/run.h"
+#include "session/run/run.h"
 
 enum { COMMANDS = 100000, MIXED = 100000 };
 

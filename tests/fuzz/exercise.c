@@ -1,7 +1,7 @@
 /* Any bytes are an exercise, or a submission with a verdict, or a message that says why not. */
 #include "session/interactive/exercise_files.h"
-#include "session/script/exercise/grade.h"
-#include "session/script/exercise/open.h"
+#include "session/exercise/grade.h"
+#include "session/exercise/open.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

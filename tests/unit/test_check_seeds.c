@@ -9,7 +9,7 @@
 
 #include "modes/sim/digest/digest.h"
 #include "modes/sim/seed.h"
-#include "session/script/runner.h"
+#include "session/run/runner.h"
 #include "kube/components/kube.h"
 
 static const struct seed_options options = {.events = 1000, .classes = CLASSES_ALL, .check = true};

@@ -7,9 +7,9 @@
 #include <cmocka.h>
 
 #include "session/interactive/exercise_files.h"
-#include "session/script/exercise/grade.h"
-#include "session/script/exercise/open.h"
-#include "session/script/exercise/pattern.h"
+#include "session/exercise/grade.h"
+#include "session/exercise/open.h"
+#include "session/attempt/pattern.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

@@ -12,8 +12,8 @@
 #include "base/prng.h"
 #include "modes/sim/digest/digest.h"
 #include "modes/sim/seed.h"
-#include "session/script/player/live.h"
-#include "session/script/player/player.h"
+#include "session/player/live.h"
+#include "session/player/player.h"
 
 static struct player *load(const char *text)
 {

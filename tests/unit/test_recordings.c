@@ -21,7 +21,7 @@
 #include "random_commands.h"
 #include "session/interactive/session.h"
 #include "session/script/release.h"
-#include "session/script/rerun.h"
+#include "session/run/rerun.h"
 #include "tui/screen/picture.h"
 
 #define PICK(prng, list) (list)[prng_below(prng, sizeof(list) / sizeof *(list))]

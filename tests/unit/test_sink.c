@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "base/os/signals.h"
-#include "session/script/sink.h"
+#include "session/run/sink.h"
 
 enum { MUCH = 300000 }; /* more than a pipe holds */
 

@@ -15,7 +15,7 @@
 #include "modes/sim/explore.h"
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/opening.h"
-#include "session/script/progress.h"
+#include "session/run/progress.h"
 #include "explain/explain.h"
 #include "tui/app/ui.h"
 #include "tui/screen/export.h"

@@ -5,7 +5,7 @@
 #include "modes/connect/commands/bridge.h"
 #include "modes/connect/observe/observer.h"
 #include "session/interactive/host.h"
-#include "session/script/sink.h"
+#include "session/run/sink.h"
 
 struct live {
 	struct remote remote;

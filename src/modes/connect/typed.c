@@ -14,7 +14,7 @@
 #include "modes/connect/past.h"
 #include "modes/connect/verdict.h"
 #include "session/interactive/rows.h"
-#include "session/script/player/outputs.h"
+#include "session/player/outputs.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
 #include "tui/app/rows.h"

@@ -4,7 +4,7 @@
 
 #include "base/go/quote.h"
 #include "base/text.h"
-#include "session/script/exercise/notes.h"
+#include "session/exercise/notes.h"
 
 const char *const verdict_names[] = {
     [VERDICT_PASS] = "pass", [VERDICT_FAIL] = "fail", [VERDICT_REJECTED] = "rejected"};

@@ -3,7 +3,7 @@
 #ifndef MODES_GRADE_FORMAT_H
 #define MODES_GRADE_FORMAT_H
 
-#include "session/script/exercise/grade.h"
+#include "session/exercise/grade.h"
 
 enum report_format { REPORT_TEXT, REPORT_CSV, REPORT_JSON, REPORT_GRADEBOOK };
 

@@ -15,7 +15,7 @@
 #include "modes/grade/format.h"
 #include "modes/grade/gradebook.h"
 #include "modes/grade/submissions.h"
-#include "session/script/run.h"
+#include "session/run/run.h"
 
 struct grading {
 	struct catalog *exercises;

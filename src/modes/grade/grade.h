@@ -2,7 +2,7 @@
 #ifndef MODES_GRADE_GRADE_H
 #define MODES_GRADE_GRADE_H
 
-#include "session/script/exercise/catalog.h"
+#include "session/exercise/catalog.h"
 
 struct grade_options {
 	const char *format;	     /* "text", "csv", "json" or "gradebook" */

@@ -3,7 +3,7 @@
 #define MODES_GRADE_GRADEBOOK_H
 
 #include "modes/grade/student.h"
-#include "session/script/exercise/grade.h"
+#include "session/exercise/grade.h"
 
 struct gradebook_entry {
 	const char *path;		 /* "ann/swap.scope" */

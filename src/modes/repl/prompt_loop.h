@@ -3,7 +3,7 @@
 #define MODES_REPL_PROMPT_LOOP_H
 
 #include "modes/repl/terminal.h"
-#include "session/script/sink.h"
+#include "session/run/sink.h"
 
 struct prompt_ops {
 	/* Appends the prompt.  True: the line is a password. */

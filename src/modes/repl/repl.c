@@ -4,8 +4,8 @@
 #include "base/os/signals.h"
 #include "base/split.h"
 #include "modes/repl/prompt_loop.h"
-#include "session/script/player/whatif.h"
-#include "session/script/progress.h"
+#include "session/player/whatif.h"
+#include "session/run/progress.h"
 #include "shell/interpreter/command.h"
 
 struct repl {

@@ -1,6 +1,6 @@
 /* In place of this folder, where the program is built without nghttp2 and OpenSSL. */
 #include "base/os/message.h"
-#include "session/script/run.h"
+#include "session/run/run.h"
 #include "modes/serve/serve.h"
 
 static const char missing[] = "this program was built without serve, which needs nghttp2, llhttp, "

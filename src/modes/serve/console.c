@@ -6,9 +6,9 @@
 #include "base/os/echo.h"
 #include "base/os/message.h"
 #include "base/os/signals.h"
-#include "session/script/sink.h"
+#include "session/run/sink.h"
 #include "modes/serve/serving.h"
-#include "session/script/progress.h"
+#include "session/run/progress.h"
 
 struct console {
 	struct serving *sv;

@@ -2,7 +2,7 @@
 #ifndef SERVE_SERVING_H
 #define SERVE_SERVING_H
 
-#include "session/script/player/live.h"
+#include "session/player/live.h"
 #include "modes/serve/activity/activity.h"
 #include "modes/serve/activity/lease_uses.h"
 #include "modes/serve/index.h"

@@ -10,7 +10,7 @@
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/passwords.h"
-#include "session/script/player/exercises.h"
+#include "session/player/exercises.h"
 
 /* Replaces journal/keep.c. */
 void session_keep_typed(struct session *s, struct buf *told)

@@ -8,7 +8,7 @@
 #include "modes/web/css.h"
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
-#include "session/script/rerun.h"
+#include "session/run/rerun.h"
 #include "tui/screen/legend.h"
 #include "tui/screen/picture.h"
 

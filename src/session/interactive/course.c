@@ -4,7 +4,7 @@
 
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/exercises.h"
+#include "session/player/exercises.h"
 
 enum { UNIT_LESSONS_MAX = 8 };
 

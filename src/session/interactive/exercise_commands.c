@@ -3,9 +3,9 @@
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/typed.h"
-#include "session/script/exercise/explain.h"
-#include "session/script/exercise/notes.h"
-#include "session/script/player/exercises.h"
+#include "session/exercise/explain.h"
+#include "session/exercise/notes.h"
+#include "session/player/exercises.h"
 #include "session/script/rows.h"
 
 static const char no_exercise[] = "no exercise is open: `exercise` lists them";

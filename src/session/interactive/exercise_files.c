@@ -7,7 +7,7 @@
 #include "base/text_form.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
-#include "session/script/exercise/open.h"
+#include "session/exercise/open.h"
 #include "session/script/scope.h"
 
 void exercises_add_builtin(struct catalog *c)

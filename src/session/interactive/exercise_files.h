@@ -2,7 +2,7 @@
 #ifndef SESSION_INTERACTIVE_EXERCISE_FILES_H
 #define SESSION_INTERACTIVE_EXERCISE_FILES_H
 
-#include "session/script/exercise/catalog.h"
+#include "session/exercise/catalog.h"
 
 /* Adds the built-in exercises, in the order of their numbers. */
 void exercises_add_builtin(struct catalog *c);

@@ -2,9 +2,9 @@
 #include "base/go/number.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/typed.h"
-#include "session/script/exercise/edit.h"
-#include "session/script/exercise/notes.h"
-#include "session/script/player/exercises.h"
+#include "session/exercise/edit.h"
+#include "session/exercise/notes.h"
+#include "session/player/exercises.h"
 #include "session/script/rows.h"
 
 bool session_open_exercise(struct session *s, const struct typed *t)

@@ -4,8 +4,8 @@
 #include "session/interactive/session_state.h"
 #include "session/interactive/solutions.h"
 #include "session/interactive/unfinished.h"
-#include "session/script/exercise/grade.h"
-#include "session/script/player/exercises.h"
+#include "session/exercise/grade.h"
+#include "session/player/exercises.h"
 
 /* A built-in exercise is listed even if a copy has its name. */
 const struct exercise *session_exercise(struct session *s, size_t i)

@@ -6,8 +6,8 @@
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/solutions.h"
-#include "session/script/exercise/grade.h"
-#include "session/script/exercise/open.h"
+#include "session/exercise/grade.h"
+#include "session/exercise/open.h"
 #include "session/script/rows.h"
 
 #define HEADING "# Solutions of exercises, for `etcdscope run --grade`"

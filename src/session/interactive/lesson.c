@@ -9,9 +9,9 @@
 #include "base/go/quote.h"
 #include "session/interactive/session_state.h"
 #include "shell/output/html.h"
-#include "session/script/exercise/open.h"
-#include "session/script/player/exercises.h"
-#include "session/script/player/lessons.h"
+#include "session/exercise/open.h"
+#include "session/player/exercises.h"
+#include "session/player/lessons.h"
 
 /* ---- as text ---- */
 

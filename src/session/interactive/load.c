@@ -7,15 +7,15 @@
 #include "base/text_form.h"
 #include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
-#include "session/script/exercise/grade.h"
-#include "session/script/exercise/open.h"
-#include "session/script/player/exercises.h"
-#include "session/script/player/loader.h"
+#include "session/exercise/grade.h"
+#include "session/exercise/open.h"
+#include "session/player/exercises.h"
+#include "session/player/loader.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/long_runs.h"
+#include "session/player/long_runs.h"
 
 static void set_title(struct session *s, int number, const char *title)
 {

@@ -6,7 +6,7 @@
 
 #include "base/text_form.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/loader.h"
+#include "session/player/loader.h"
 
 enum { LONG_FILE = 256 << 10, HEAD_BYTES = 8 << 10, ITEMS_A_TURN = 20000 };
 

@@ -9,8 +9,8 @@
 #include "session/script/stage.h"
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/exercises.h"
-#include "session/script/player/long_runs.h"
+#include "session/player/exercises.h"
+#include "session/player/long_runs.h"
 #include "session/interactive/source.h"
 
 /* --- the journal follows */

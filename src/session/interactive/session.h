@@ -5,7 +5,7 @@
 #ifndef SESSION_SESSION_H
 #define SESSION_SESSION_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 
 struct session;
 

@@ -2,13 +2,13 @@
 #ifndef SESSION_SESSION_STATE_H
 #define SESSION_SESSION_STATE_H
 
-#include "session/script/exercise/catalog.h"
+#include "session/exercise/catalog.h"
 #include "session/script/gather.h"
 #include "session/script/line_reader.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
 #include "session/interactive/session.h"
-#include "session/script/player/lessons.h"
+#include "session/player/lessons.h"
 #include "session/interactive/settings.h"
 #include "session/interactive/write/recording.h"
 

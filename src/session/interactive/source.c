@@ -9,7 +9,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/long_runs.h"
+#include "session/player/long_runs.h"
 #include "session/script/rows.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"

@@ -6,7 +6,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "session/script/rows.h"
-#include "session/script/player/lessons.h"
+#include "session/player/lessons.h"
 
 unsigned session_start_version(const struct session *s)
 {

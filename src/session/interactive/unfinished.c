@@ -6,8 +6,8 @@
 #include "session/interactive/files.h"
 #include "session/interactive/replaced.h"
 #include "session/interactive/session_state.h"
-#include "session/script/exercise/allow.h"
-#include "session/script/exercise/open.h"
+#include "session/attempt/allow.h"
+#include "session/exercise/open.h"
 
 /* --- pasted programs */
 

@@ -7,7 +7,7 @@
 #define SCRIPT_STAGE_H
 
 #include "shell/interpreter/shell.h"
-#include "session/script/exercise/attempt.h"
+#include "session/attempt/attempt.h"
 #include "session/script/rows.h"
 
 struct catalog;

@@ -16,7 +16,7 @@ struct scratch {
 	bool to_reply;	    /* print there */
 	struct buf message; /* an error text under construction */
 	struct bytes
-	    to_host; /* a file of the world that is to become real (session/script/to_host.h) */
+	    to_host; /* a file of the world that is to become real (session/run/to_host.h) */
 	VEC(uint64_t) order;		    /* of watch notes */
 	VEC(struct command_result) results; /* see results_take */
 };

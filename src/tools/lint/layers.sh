@@ -31,7 +31,7 @@ BEGIN {
 	independent = "^etcd/(raft|wal|mvcc|lease|watch)$"
 	core = "^(etcd/|sim/|kube/|shell/interpreter|commands/)"
 	drawing = "^tui/(canvas|model|layout|diagrams|panes)$"
-	read_only = "^session/script/(scope|rows|exercise/(allow|notes)|player/(view|outputs|recent|path|roles|origin))[.]h$"
+	read_only = "^session/(script/(scope|rows)|attempt/allow|exercise/notes|player/(view|outputs|recent|path|roles|origin))[.]h$"
 }
 input == "order" {
 	sub(/#.*/, "")
@@ -62,7 +62,7 @@ FNR == 1 {
 	else if (quoted[2] ~ /^base\/os\// && layer ~ core)
 		reject("the core does no I/O")
 	else if (quoted[2] ~ /^session\// && quoted[2] !~ read_only && layer ~ drawing)
-		reject("drawing must not move the player: include session/script/player/view.h")
+		reject("drawing must not move the player: include session/player/view.h")
 	else if (!may_use(layer, layer_of(quoted[2])))
 		reject(layer " may not include " layer_of(quoted[2]))
 }

@@ -1,5 +1,5 @@
 /* Play mode at the end of free play: the simulated clock follows the real one (player/clock.h). */
-#include "session/script/player/clock.h"
+#include "session/player/clock.h"
 #include "sim/cluster/sim.h"
 #include "tui/app/app.h"
 #include "tui/panes/story/commentary.h"

@@ -4,7 +4,7 @@
 
 #include "base/split.h"
 #include "base/text.h"
-#include "session/script/player/whatif.h"
+#include "session/player/whatif.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "etcd/api/version.h"
 #include "session/interactive/files.h"
-#include "session/script/player/exercises.h"
+#include "session/player/exercises.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 

@@ -6,7 +6,7 @@
 #include "tui/app/rows.h"
 #include "tui/screen/screen.h"
 #include "session/interactive/demos.h"
-#include "session/script/player/exercises.h"
+#include "session/player/exercises.h"
 
 static void move(struct app *a, bool (*how)(struct player *), const char *at_end)
 {

@@ -1,6 +1,6 @@
 /* Which records of a scene's trace become moments, and the members' states before them (moments.h). */
 #include "etcd/raft/raft.h"
-#include "session/script/player/roles.h"
+#include "session/player/roles.h"
 #include "tui/diagrams/moments.h"
 #include "tui/layout/scene.h"
 #include "tui/model/entry.h"

@@ -4,7 +4,7 @@
 #define SCENE_SCENE_H
 
 #include "base/text.h"
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 #include "tui/canvas/canvas.h"
 #include "tui/layout/layout.h"
 #include "tui/layout/spots.h"

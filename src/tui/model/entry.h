@@ -2,7 +2,7 @@
 #ifndef TUI_MODEL_ENTRY_H
 #define TUI_MODEL_ENTRY_H
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 
 /* The committed entry at that index, else the one of the highest term; NULL if no log has one. */
 const struct entry *entry_at(const struct world *w, uint64_t index);

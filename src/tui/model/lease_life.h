@@ -2,7 +2,7 @@
 #ifndef TUI_MODEL_LEASE_LIFE_H
 #define TUI_MODEL_LEASE_LIFE_H
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 #include "base/text.h"
 
 enum { LEASE_KEYS_NAMED = 3, LEASE_CHANGES_MAX = 64, LEASE_UNCOUNTED = -1, LEASE_UNKNOWN = -2 };

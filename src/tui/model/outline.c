@@ -2,7 +2,7 @@
 
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 #include "session/script/rows.h"
 
 enum { INPUTS_READ = 256, NAMES_MAX = 16 };

@@ -2,7 +2,7 @@
 #ifndef TUI_MODEL_REQUEST_PATH_H
 #define TUI_MODEL_REQUEST_PATH_H
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 
 /* Owns nothing; valid until the player moves. */
 struct request_path {

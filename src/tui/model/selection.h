@@ -6,7 +6,7 @@
 #ifndef TUI_MODEL_SELECTION_H
 #define TUI_MODEL_SELECTION_H
 
-#include "session/script/player/origin.h"
+#include "session/player/origin.h"
 #include "tui/model/touch.h"
 
 /* From SELECT_MEMBER on, in the order of the rows on the screen. */

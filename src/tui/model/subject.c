@@ -1,6 +1,6 @@
 #include "tui/model/subject.h"
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 
 enum { INPUTS_SEARCHED = 256 };
 

@@ -8,7 +8,7 @@
 #ifndef TUI_MODEL_TOUCH_H
 #define TUI_MODEL_TOUCH_H
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 
 enum touch_kind {
 	TOUCH_WRITTEN, /* number: the log entry */

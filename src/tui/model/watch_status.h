@@ -2,7 +2,7 @@
 #ifndef TUI_MODEL_WATCH_STATUS_H
 #define TUI_MODEL_WATCH_STATUS_H
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 #include "shell/account/watch_phase.h"
 
 /* The start revision that etcd rejected as compacted, if the watcher is still canceled or that

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "commands/simulator/rows.h"
-#include "session/script/player/outputs.h"
+#include "session/player/outputs.h"
 #include "session/script/rows.h"
 #include "tui/layout/marks.h"
 #include "tui/layout/pane.h"

@@ -6,7 +6,7 @@
 #include "commands/etcdctl/rows.h"
 #include "shell/interpreter/command_fields.h"
 #include "shell/interpreter/labels.h"
-#include "session/script/player/outputs.h"
+#include "session/player/outputs.h"
 #include "session/script/rows.h"
 #include "tui/panes/condense.h"
 #include "tui/panes/reply.h"

@@ -7,7 +7,7 @@
 #ifndef TUI_SCREEN_ANIMATION_H
 #define TUI_SCREEN_ANIMATION_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 #include "tui/screen/frames.h"
 
 /* Where a player stood before a step. */

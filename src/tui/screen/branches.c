@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 #include "tui/screen/menu.h"
 
 enum { GRAPH_X = 10, DESCRIPTION = 26, FOOT = 3 };

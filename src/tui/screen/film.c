@@ -1,6 +1,6 @@
 #include "tui/screen/film.h"
 
-#include "session/script/player/long_runs.h"
+#include "session/player/long_runs.h"
 #include "tui/model/observation.h"
 #include "tui/screen/animation.h"
 #include "tui/screen/screen.h"

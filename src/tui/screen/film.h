@@ -2,7 +2,7 @@
 #ifndef TUI_SCREEN_FILM_H
 #define TUI_SCREEN_FILM_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 #include "tui/layout/scene.h"
 
 struct film {

@@ -1,7 +1,7 @@
 /* The keys that the last row names, in each place where a person can be. */
 #include "tui/screen/keys.h"
 
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 #include "tui/layout/view.h"
 #include "tui/panes/pane.h"
 

@@ -15,8 +15,8 @@
 #include "tui/panes/pane.h"
 #include "tui/panes/reply.h"
 #include "commands/simulator/store_view.h"
-#include "session/script/player/replica.h"
-#include "session/script/watch_view.h"
+#include "session/player/replica.h"
+#include "session/run/watch_view.h"
 #include "shell/interpreter/screen_setting.h"
 
 enum { MOST = 1000 };

@@ -2,7 +2,7 @@
 #ifndef SCREEN_PICTURE_H
 #define SCREEN_PICTURE_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 
 /* Draws what is shown of a player at columns x rows and appends it, a line a row, without blanks at
  * the ends of lines.  what: "screen", a pane, a DRAWN view of views.def, or a member: "S1".

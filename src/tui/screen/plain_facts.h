@@ -2,7 +2,7 @@
 #ifndef TUI_SCREEN_PLAIN_FACTS_H
 #define TUI_SCREEN_PLAIN_FACTS_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 
 /* Appends one line for each row, watcher and lease that the step concerns, up to a limit.  Keys
  * and values are made safe for a terminal. */

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "commands/why/last_error.h"
 #include "session/interactive/session.h"
-#include "session/script/player/whatif.h"
+#include "session/player/whatif.h"
 #include "tui/model/event_sentence.h"
 #include "commands/why/story/narrative.h"
 #include "tui/screen/plain_facts.h"

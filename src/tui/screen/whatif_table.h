@@ -2,7 +2,7 @@
 #ifndef TUI_SCREEN_WHATIF_TABLE_H
 #define TUI_SCREEN_WHATIF_TABLE_H
 
-#include "session/script/player/whatif.h"
+#include "session/player/whatif.h"
 #include "tui/layout/scene.h"
 #include "tui/screen/keys.h"
 

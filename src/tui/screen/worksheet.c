@@ -4,7 +4,7 @@
 
 #include "shell/output/html.h"
 #include "commands/simulator/rows.h"
-#include "session/script/player/lessons.h"
+#include "session/player/lessons.h"
 #include "tui/screen/export_canvas.h"
 #include "tui/screen/legend.h"
 #include "tui/screen/screen.h"

@@ -5,7 +5,7 @@
 #ifndef SCREEN_WORKSHEET_H
 #define SCREEN_WORKSHEET_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 
 /* True for the export forms "worksheet" and "answer key". */
 bool worksheet_is_form(const char *form);

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 #include "tui/screen/picture.h"
 #include "tui/layout/scene.h"
 

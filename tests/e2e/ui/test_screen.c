@@ -1,7 +1,7 @@
 /* The screen as text, at all sizes, and whole pictures where they say more than words do. */
 #include "support.h"
 
-#include "session/script/player/whatif.h"
+#include "session/player/whatif.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "session/script/player/lessons.h"
+#include "session/player/lessons.h"
 #include "story_advice.h"
 #include "story_claims.h"
 #include "tui/panes/story/commentary.h"

@@ -2,7 +2,7 @@
 #ifndef TESTS_DEMO_H
 #define TESTS_DEMO_H
 
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 
 /* The numbers of the demos, in order; 0 ends the list. */
 extern const int demo_numbers[];

@@ -10,7 +10,7 @@
 #include "base/os/echo.h"
 #include "base/split.h"
 #include "etcd/api/version.h"
-#include "session/script/run.h"
+#include "session/run/run.h"
 #include "tui/app/common.h"
 
 enum {

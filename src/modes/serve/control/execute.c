@@ -1,5 +1,5 @@
 /* Runs one command of the control socket (control.h). */
-#include "session/script/run.h"
+#include "session/run/run.h"
 #include "modes/serve/control/control.h"
 #include "shell/output/report.h"
 

@@ -39,7 +39,7 @@
 #define SESSION_JOURNAL_JOURNAL_H
 
 #include "base/vec.h"
-#include "session/script/player/player.h"
+#include "session/player/player.h"
 
 struct journal;
 

@@ -12,8 +12,8 @@
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/long_runs.h"
-#include "session/script/progress.h"
+#include "session/player/long_runs.h"
+#include "session/run/progress.h"
 #include "session/interactive/write/recording.h"
 
 #include <string.h>

@@ -11,7 +11,7 @@
 #include "session/interactive/ready_page.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
-#include "session/script/player/exercises.h"
+#include "session/player/exercises.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/passwords.h"

@@ -2,7 +2,7 @@
 
 #include "commands/etcdctl/rows.h"
 #include "session/script/password_words.h"
-#include "session/script/player/live.h"
+#include "session/player/live.h"
 #include "session/interactive/session_state.h"
 
 static bool omits_password(const struct command_line *l)

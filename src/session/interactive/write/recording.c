@@ -10,7 +10,7 @@
 #include "session/interactive/write/backup.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
-#include "session/script/player/branch_rest.h"
+#include "session/player/branch_rest.h"
 #include "session/script/release.h"
 
 const char *session_recording(const struct session *s)

@@ -2,8 +2,8 @@
 
 #include <inttypes.h>
 
-#include "session/script/exercise/allow.h"
-#include "session/script/exercise/notes.h"
+#include "session/attempt/allow.h"
+#include "session/exercise/notes.h"
 #include "tui/panes/story/commentary.h"
 #include "tui/panes/story/selection_story.h"
 

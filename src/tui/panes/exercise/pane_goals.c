@@ -1,5 +1,5 @@
 /* GOALS: as many of an exercise's items (goal_items.h) as fit, chosen by rank and kept in order. */
-#include "session/script/exercise/notes.h"
+#include "session/exercise/notes.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/exercise/goal_items.h"
 #include "tui/panes/parts.h"

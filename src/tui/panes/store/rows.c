@@ -4,7 +4,7 @@
 
 #include "kube/components/view.h"
 #include "kube/object/object.h"
-#include "session/script/player/view.h"
+#include "session/player/view.h"
 #include "tui/diagrams/sheet.h"
 #include "tui/layout/columns.h"
 #include "tui/model/observation.h"

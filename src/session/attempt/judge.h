@@ -1,0 +1,67 @@
+/* Runs commands in a shell and evaluates an exercise's checks on what has happened.
+ *
+ * No history is stored.  A condition is marked when a matching response or trace line appears, and a
+ * `then` condition can be marked only after the one before it.  A judge is a plain value: a copy
+ * that is made together with the shell's copy continues from the same point.
+ */
+#ifndef SESSION_ATTEMPT_JUDGE_H
+#define SESSION_ATTEMPT_JUDGE_H
+
+#include "session/attempt/exercise.h"
+#include "shell/interpreter/shell.h"
+
+/* What has become of a command. */
+struct outcome {
+	uint32_t command; /* its number in the shell */
+	bool ended, failed;
+	const struct response *response; /* NULL: there is none */
+	struct bytes output;
+	int64_t watched_after; /* the revision at which a watch without --rev was created; else 0 */
+};
+
+struct judge {
+	const struct exercise *exercise;
+	uint64_t marked[CONDITIONS_MAX / 64];
+	uint64_t next_record;		  /* of the trace */
+	uint64_t events;		  /* since the set-up */
+	struct bytes answer;		  /* for $ANSWER */
+	const struct variable *variables; /* of the set-up, and $TURNS */
+	int64_t revision;		  /* up to which the nevers have been judged */
+	bool disturbed;			  /* see CONDITION_UNDISTURBED */
+	struct outcome request;		  /* of the latest etcdctl command */
+	/* The work of judge_holds, which the caller may reset. */
+	uint64_t probe_events;
+	bool probe_too_long; /* one has passed RUN_EVENTS_MAX */
+};
+
+/* A judge of everything that happens in the shell from now on. */
+struct judge judge_new(const struct exercise *e, size_t set_up, const struct shell *sh);
+
+/* Begins a command of LAYER_SHELL.  With may_reject, it is shell_try. */
+bool judge_begin(struct judge *j, struct shell *sh, const struct command_line *l, bool may_reject);
+/* Runs one event of it.  Past RUN_EVENTS_MAX, the command is interrupted. */
+void judge_step(struct judge *j, struct shell *sh);
+/* Runs a valid command to its end. */
+void judge_run(struct judge *j, struct shell *sh, struct bytes command);
+
+/* Whether a check holds now.  A `never` whose conditions only read keys also holds if it has become true
+ * at any revision after j->revision.  Probes run in copies of the shell. */
+bool judge_holds(struct judge *j, struct shell *sh, const struct exercise_check *check);
+/* The first of n checks that holds; NULL if none does. */
+const struct exercise_check *judge_first(struct judge *j, struct shell *sh,
+					 const struct exercise_check *checks, size_t n);
+/* Whether condition i holds now, without its `not`.  Appends what a probe prints. */
+bool judge_matches(struct judge *j, struct shell *sh, size_t i, struct buf *output);
+/* Appends a pattern or a command with the variables of the set-up expanded. */
+void judge_put_expanded(struct buf *out, const struct judge *j, struct bytes text);
+/* Sets the variables that the latest etcdctl command defines, if it has succeeded. */
+struct program_memory;
+void judge_set_variables(const struct judge *j, struct program_memory *m, struct heap *heap);
+/* Moves j->revision to the present one. */
+void judge_accept_revisions(struct judge *j, const struct shell *sh);
+/* The goals that hold, as bits. */
+uint32_t judge_goals(struct judge *j, struct shell *sh);
+/* The first goal that is missing from such bits; NULL if none is. */
+const struct exercise_check *first_unmet_goal(const struct exercise *e, uint32_t met);
+
+#endif

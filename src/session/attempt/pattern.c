@@ -1,0 +1,162 @@
+#include "session/attempt/pattern.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "base/text.h"
+
+static bool is_space(char c)
+{
+	return c == ' ' || (c >= '\t' && c <= '\r');
+}
+
+struct bytes pattern_trim(struct bytes text)
+{
+	while (text.n && is_space(text.p[0]))
+		text = (struct bytes){text.p + 1, text.n - 1};
+	while (text.n && is_space(text.p[text.n - 1]))
+		text.n--;
+	return text;
+}
+
+struct bytes pattern_next_word(struct bytes *text)
+{
+	size_t from = 0, end;
+
+	if (!text->n)
+		return *text;
+	while (from < text->n && is_space(text->p[from]))
+		from++;
+	for (end = from; end < text->n && !is_space(text->p[end]);)
+		end++;
+	struct bytes word = {text->p + from, end - from};
+	*text = (struct bytes){text->p + end, text->n - end};
+	return word;
+}
+
+void pattern_put_words(struct buf *out, struct bytes text)
+{
+	enum { SHOWN_MAX = 200 }; /* bytes */
+	struct bytes rest = {text.p, text.n < SHOWN_MAX ? text.n : SHOWN_MAX};
+	const char *space = "";
+
+	for (struct bytes word; (word = pattern_next_word(&rest)).n; space = " ") {
+		buf_puts(out, space);
+		text_safe(out, word, false);
+	}
+	buf_puts(out, text.n > SHOWN_MAX ? "..." : "");
+}
+
+/* strtod would depend on the locale, and accept nan and 0x10. */
+static bool read_decimal(struct bytes word, double *number)
+{
+	bool negative = bytes_starts(word, BYTES("-")), has_point = false;
+	double digits = 0, divisor = 1;
+
+	for (size_t i = negative; i < word.n; i++) {
+		if (word.p[i] == '.' && !has_point) {
+			has_point = true;
+		} else if (word.p[i] >= '0' && word.p[i] <= '9') {
+			digits = digits * 10 + (word.p[i] - '0');
+			divisor *= has_point ? 10 : 1;
+		} else {
+			return false;
+		}
+	}
+	*number = (negative ? -digits : digits) / divisor;
+	return word.n > (size_t)negative + has_point;
+}
+
+static bool has_wildcard(struct bytes pattern)
+{
+	for (size_t i = 0; i < pattern.n; i++)
+		if (strchr("*?[\\", pattern.p[i]))
+			return true;
+	return false;
+}
+
+static bool glob_matches(struct bytes pattern, struct bytes word)
+{
+	struct buf both = {0};
+
+	buf_put_bytes(&both, pattern);
+	buf_putc(&both, 0);
+	buf_put_bytes(&both, word);
+	bool matches = fnmatch(both.p, both.p + pattern.n + 1, 0) == 0;
+	buf_free(&both);
+	return matches;
+}
+
+static bool equal_in_any_case(struct bytes a, struct bytes b)
+{
+	return a.n == b.n && (!a.n || strncasecmp(a.p, b.p, a.n) == 0);
+}
+
+static bool spells(struct bytes word, struct bytes answer)
+{
+	static const char *const names[] = {"zero", "one",   "two",   "three", "four", "five",
+					    "six",  "seven", "eight", "nine",  "ten"};
+	double number;
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (equal_in_any_case(answer, bytes_of(names[i])) && read_decimal(word, &number))
+			return number == (double)i;
+	return equal_in_any_case(word, answer);
+}
+
+/* The student may have ended the answer as a sentence. */
+static bool is_answer(struct bytes word, struct bytes answer)
+{
+	bool is_sentence = answer.n > 1 && strchr(".!", answer.p[answer.n - 1]);
+
+	return spells(word, answer) ||
+	       (is_sentence && spells(word, (struct bytes){answer.p, answer.n - 1}));
+}
+
+bool pattern_is_literal(struct bytes pattern)
+{
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;)
+		if (has_wildcard(word) || bytes_starts(word, BYTES(">=")))
+			return false;
+	return true;
+}
+
+static bool word_matches(struct bytes pattern, struct bytes word, struct bytes answer)
+{
+	double least, number;
+
+	if (bytes_is(pattern, "$ANSWER"))
+		return is_answer(word, answer);
+	if (bytes_starts(pattern, BYTES(">=")) &&
+	    read_decimal((struct bytes){pattern.p + 2, pattern.n - 2}, &least))
+		return read_decimal(word, &number) && number >= least;
+	return has_wildcard(pattern) ? glob_matches(pattern, word) : bytes_eq(pattern, word);
+}
+
+/* After a mismatch, the latest `*` takes one more word.  No earlier one ever has to. */
+bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answer)
+{
+	struct bytes after_star = {0}, star_end = {0};
+
+	for (;;) {
+		struct bytes wanted = pattern_next_word(&pattern);
+
+		if (bytes_is(wanted, "*")) {
+			if (!pattern_trim(pattern).n)
+				return true;
+			after_star = pattern;
+			star_end = text;
+			continue;
+		}
+		struct bytes word = pattern_next_word(&text);
+		if (!wanted.n && !word.n)
+			return true;
+		if (wanted.n && word.n && word_matches(wanted, word, answer))
+			continue;
+		if (!after_star.n || !pattern_next_word(&star_end).n)
+			return false;
+		pattern = after_star;
+		text = star_end;
+	}
+}

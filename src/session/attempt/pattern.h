@@ -1,0 +1,24 @@
+/* The patterns of exercises.  Pattern and text are split into words at white space.
+ *
+ *   *          any number of words
+ *   >=N        a decimal number that is at least N
+ *   $ANSWER    the student's word, in any letter case; "zero" to "ten" are numbers too
+ *   otherwise  one word, as in fnmatch(3)
+ */
+#ifndef SESSION_ATTEMPT_PATTERN_H
+#define SESSION_ATTEMPT_PATTERN_H
+
+#include "base/buf.h"
+
+/* Whether the pattern matches the whole text. */
+bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answer);
+/* Whether the pattern has no wildcard and no >=N, and so reads as the text that it matches. */
+bool pattern_is_literal(struct bytes pattern);
+/* Takes the first word off a text.  The word is empty if there is none. */
+struct bytes pattern_next_word(struct bytes *text);
+/* The text without white space at either end. */
+struct bytes pattern_trim(struct bytes text);
+/* Appends the start of a text as one line that is safe to show, with one space between its words. */
+void pattern_put_words(struct buf *out, struct bytes text);
+
+#endif

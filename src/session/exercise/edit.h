@@ -1,0 +1,11 @@
+/* The commands that change a safe exercise's program. */
+#ifndef SESSION_EXERCISE_EDIT_H
+#define SESSION_EXERCISE_EDIT_H
+
+#include "shell/interpreter/table.h"
+
+/* Whether it is `edit`, `insert` or `remove`; the row may be NULL.  These check their new line
+ * themselves, so they do not pass attempt_accepts. */
+bool command_edits_program(const struct command_row *row);
+
+#endif

@@ -1,0 +1,160 @@
+#include "session/exercise/open.h"
+
+#include "commands/etcdctl/rows.h"
+#include "session/exercise/catalog.h"
+#include "shell/interpreter/help/usage.h"
+#include "shell/interpreter/results.h"
+
+/* Runs one command of the set-up.  False: err says why it was rejected or stopped. */
+static bool run_command(struct stage *d, struct bytes text, uint64_t *events, struct buf *err)
+{
+	struct command_line l = {0};
+
+	d->sh->keeps_results = true; /* for those that stay in the background */
+	enum stage_result result =
+	    command_line_read(&l, text, err) ? stage_try(d, &l, err) : STAGE_MALFORMED;
+	command_line_free(&l);
+	if (result == STAGE_REJECTED)
+		buf_add(err, d->sh->out.p, strcspn(buf_str(&d->sh->out), "\n"));
+	while (shell_busy(d->sh) && ++*events <= RUN_EVENTS_MAX)
+		shell_step(d->sh);
+	if (*events > RUN_EVENTS_MAX)
+		buf_printf(err, "the set-up is too long: expected at most %d events",
+			   RUN_EVENTS_MAX);
+	return !err->n;
+}
+
+/* Returns the command that has failed; NULL if all have run. */
+static const struct exercise_command *run_set_up(struct stage *d, const struct exercise *e,
+						 struct index_range commands, struct buf *err)
+{
+	struct config base = d->base;
+	const struct exercise_command *failed = NULL;
+	uint64_t events = 0;
+
+	config_init(&d->base);
+	d->base.history = base.history;
+	d->numbering = false;
+	stage_replace_world(d, &d->base);
+	for (size_t i = commands.first; !failed && i < commands.first + commands.n; i++)
+		if (!run_command(d, e->commands.v[i].text, &events, err))
+			failed = &e->commands.v[i];
+	d->base = base;
+	return failed;
+}
+
+/* Whether the command's arguments are right or wrong whatever the student has done. */
+static bool has_fixed_arguments(const struct command_line *l)
+{
+	for (size_t i = 0; i < l->nargs; i++)
+		if (memchr(l->args[i].p, '$', l->args[i].n) ||
+		    bytes_starts(l->args[i], BYTES("--endpoints")))
+			return false;
+	return !l->block.p &&
+	       (l->row == &cmd_put || l->row == &cmd_get || l->row == &cmd_del ||
+		l->row == &cmd_txn || l->row == &cmd_compact || l->row == &cmd_lease_grant);
+}
+
+/* Returns the first command that rejects its arguments; NULL if there is none. */
+static const struct exercise_command *try_rival(struct shell *sh, const struct exercise *e,
+						struct index_range commands, struct buf *err)
+{
+	const struct exercise_command *failed = NULL;
+	struct command_line l = {0};
+
+	for (size_t i = commands.first; !failed && i < commands.first + commands.n; i++) {
+		if (!command_line_peek(&l, e->commands.v[i].text) || !has_fixed_arguments(&l))
+			continue;
+		struct shell *copy = shell_copy(sh);
+		if (!shell_try(copy, &l)) {
+			buf_add(err, copy->out.p, strcspn(buf_str(&copy->out), "\n"));
+			failed = &e->commands.v[i];
+		}
+		shell_free(copy);
+	}
+	command_line_free(&l);
+	return failed;
+}
+
+struct exercise *exercise_load(const char *path, struct bytes text)
+{
+	struct exercise *e = exercise_parse(path, text);
+	struct buf err = {0};
+	struct config cfg;
+	struct stage d;
+
+	if (e->error)
+		return e;
+	config_init(&cfg);
+	stage_init(&d, &cfg, NULL, false);
+	const struct exercise_command *failed = NULL;
+	for (size_t i = 0; !failed && i < e->set_ups.n; i++)
+		failed = run_set_up(&d, e, e->set_ups.v[i].commands, &err);
+	for (size_t i = 0; !failed && i < e->rivals.n; i++)
+		failed = try_rival(d.sh, e, e->rivals.v[i], &err);
+	if (failed)
+		exercise_fail(e, failed->line, "%s", buf_str(&err));
+	stage_free(&d);
+	buf_free(&err);
+	return e;
+}
+
+void exercise_open(struct stage *d, const struct exercise *e)
+{
+	exercise_open_set_up(d, e, 0);
+}
+
+void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_up)
+{
+	const struct command_result *of_set_up;
+	struct buf ignored = {0};
+
+	run_set_up(d, e, e->set_ups.v[set_up].commands, &ignored);
+	results_take(d->sh, &of_set_up);
+	shell_clear_output(d->sh);
+	d->sh->exit_status = 0;
+	d->sh->keeps_results = true;
+	d->fresh = false;
+	stage_question(d);
+	d->attempt = attempt_new(e, set_up, d->sh);
+	buf_free(&ignored);
+}
+
+const struct exercise *exercise_named_by(struct catalog *c, const struct command_line *l,
+					 struct buf *err)
+{
+	if (l->nargs != 1) {
+		usage_reject(err, l->row, l->nargs);
+		return NULL;
+	}
+	const struct exercise *e = c ? catalog_named(c, l->args[0]) : NULL;
+	if (e && !e->error)
+		return e;
+	if (e)
+		buf_puts(err, e->error);
+	else
+		buf_printf(err,
+			   "unknown exercise \"%.*s\": expected a name such as stale-read, or "
+			   "one from --exercises=DIR",
+			   (int)l->args[0].n, l->args[0].p);
+	return NULL;
+}
+
+static bool open_named(struct stage *d, const struct command_line *l, struct buf *err)
+{
+	const struct exercise *e = exercise_named_by(d->catalog, l, err);
+
+	if (e)
+		exercise_open(d, e);
+	return e != NULL;
+}
+
+const struct command_row cmd_open_exercise = {
+    .name = "exercise",
+    .group = GROUP_SESSION,
+    .layer = LAYER_STAGE,
+    .usage = "exercise <name>",
+    .summary = "Opens an exercise",
+    .example = "exercise stale-read",
+    .on_stage = open_named,
+};

@@ -1,0 +1,23 @@
+/* What the two halves of the exercise parser share. */
+#ifndef SESSION_EXERCISE_PARSE_H
+#define SESSION_EXERCISE_PARSE_H
+
+#include "session/attempt/exercise.h"
+
+/* Each function reads the text after a `#!` line's keyword, and returns false after exercise_fail. */
+
+/* Adds a condition to a check.  The text begins with its first word: or, not, probe, ... */
+bool parse_condition(struct exercise *e, struct exercise_check *check, struct bytes text,
+		     size_t line);
+/* Whether a `#!` line that begins with this word is a condition. */
+bool parse_is_condition(struct bytes word);
+bool parse_allow(struct exercise *e, struct bytes text, size_t line);
+bool parse_rival(struct exercise *e, struct bytes text, size_t line);
+bool parse_set_up(struct exercise *e, struct bytes text, size_t line);
+/* Adds a command of the set-up or of a prediction. */
+bool parse_command(struct exercise *e, struct bytes text, size_t line);
+/* Call it after the last line.  If the exercise has `setup` lines, each must define the variables of
+ * the rival and the conditions.  Without any, a `$` in a condition is text. */
+void parse_check_variables(struct exercise *e);
+
+#endif

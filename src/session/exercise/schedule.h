@@ -1,0 +1,56 @@
+/* The record of one schedule of a safe exercise, and the script that replays it. */
+#ifndef SESSION_EXERCISE_SCHEDULE_H
+#define SESSION_EXERCISE_SCHEDULE_H
+
+#include "commands/whatif/injection.h"
+#include "session/attempt/judge.h"
+
+#define RIVAL_PREFIX "as B "
+
+enum move_kind {
+	MOVE_REQUEST,
+	MOVE_RIVAL,	 /* the first command of a rival line */
+	MOVE_RIVAL_MORE, /* a further one */
+	MOVE_ERROR,	 /* the program starts again after its request has failed */
+	MOVE_RETRY,
+	MOVE_STOP,
+	/* Faults that outlast a request.  The command causes them; fault.member is the follower. */
+	MOVE_DELAY,  /* the next request is held between the follower and the leader */
+	MOVE_ARRIVE, /* it reaches the leader */
+	MOVE_LAG,    /* the follower gets no more entries, and serves the serializable reads */
+	MOVE_DEAFEN  /* the same, but it still forwards the next request to the leader */
+};
+
+/* Moves form an immutable list in the world's heap, newest first. */
+struct move {
+	enum move_kind kind;
+	size_t line;	      /* of the program, from 1 */
+	struct bytes command; /* expanded */
+	struct injected_fault fault;
+	struct bytes output; /* of a request */
+	const struct move *previous;
+};
+
+enum row_actor { ROW_PROGRAM, ROW_RIVAL, ROW_FAULT };
+
+/* A move as a row of a table. */
+struct schedule_row {
+	enum row_actor actor;
+	size_t step; /* of the script, from 1 */
+	size_t line; /* of the program, from 1; 0: none */
+	bool failed;
+	struct buf text, reply; /* one line each, and safe to show */
+};
+
+typedef VEC(struct schedule_row) schedule_rows;
+
+/* Replaces the rows by those of the moves up to `last`; with NULL, frees them. */
+void schedule_set_rows(schedule_rows *rows, const struct move *last);
+
+/* Appends a script with the set-up, a step for each request or rival line, and a last step that runs
+ * the probes of the violated check, which may be NULL.  `conclusion` is that step's narration. */
+void schedule_put_script(struct buf *out, const struct judge *j, struct index_range set_up,
+			 const struct move *last, const struct exercise_check *violated,
+			 const char *conclusion);
+
+#endif

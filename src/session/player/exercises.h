@@ -1,0 +1,29 @@
+/* What a player does for exercises: it tests programs, opens counterexamples and gives hints. */
+#ifndef SESSION_PLAYER_EXERCISES_H
+#define SESSION_PLAYER_EXERCISES_H
+
+#include "session/exercise/catalog.h"
+#include "session/player/player.h"
+
+/* Sets where `exercise NAME` looks.  Call it before the first input; the catalog must outlive p. */
+void player_set_catalog(struct player *p, struct catalog *c);
+
+/* The exercise that the session's first command opens; NULL if that is another command. */
+const struct exercise *player_first_exercise(const struct player *p);
+
+/* Searches the schedules of the program that has been typed; player_submission has the result.  A
+ * counterexample becomes a branch, which a player that keeps lessons also switches to.  The search
+ * shows its progress and may rest like a long command.  False: Ctrl-C has stopped it. */
+bool player_submit(struct player *p);
+/* From a counterexample back to the program.  False: none is shown. */
+bool player_leave_counterexample(struct player *p);
+/* Whether branch i is a counterexample, or has left one. */
+bool player_is_in_counterexample(const struct player *p, size_t i);
+
+/* Moves to the next hint; the task follows the last one.  player_hint returns it. */
+void player_next_hint(struct player *p);
+
+/* Appends the inputs before the present position as a script. */
+void player_write_so_far(const struct player *p, struct buf *out, bool with_output);
+
+#endif

@@ -1,0 +1,385 @@
+/* What a player shows: the story of the present step, the command that ran last, branches. */
+#include "session/player/state.h"
+#include "base/text.h"
+#include "session/exercise/notes.h"
+
+#include <stdio.h>
+
+const struct shell *player_shell(const struct player *p)
+{
+	return p->stage.sh;
+}
+
+const struct stage *player_stage(const struct player *p)
+{
+	return &p->stage;
+}
+
+struct shell *player_mutable_shell(struct player *p)
+{
+	return p->stage.sh;
+}
+
+const struct world *player_world(const struct player *p)
+{
+	return p->stage.sh->w;
+}
+
+const struct trace *player_trace(const struct player *p)
+{
+	return p->trace;
+}
+
+const struct recent *player_recent(struct player *p)
+{
+	player_read_trace(p);
+	return &p->recent;
+}
+
+/* An input that has begun belongs to its step, even before its first event. */
+static struct player_position begun_at(const struct player *p)
+{
+	return (struct player_position){p->at.input, p->at.event ? p->at.event : p->under_way};
+}
+
+struct player_mark player_mark(const struct player *p)
+{
+	const struct input *first = player_marked(p, begun_at(p));
+
+	return first ? first->mark : player_look(p);
+}
+
+size_t player_step_number(const struct player *p)
+{
+	return branch_step(p->b, begun_at(p));
+}
+
+static size_t count_steps(const struct player *p, const struct branch *b)
+{
+	return b->script && !b->submission && !b->is_whatif_run ? p->nsteps : b->starts.n;
+}
+
+size_t player_steps(const struct player *p)
+{
+	return p->b->script ? count_steps(p, p->b) : 0;
+}
+
+size_t player_first_traced(const struct player *p)
+{
+	return player_traced_from(p, p->at);
+}
+
+static const char *exercise_title(const struct player *p, const struct exercise *e)
+{
+	struct buf *title = &p->looks->exercise_title;
+
+	buf_clear(title);
+	if (player_submission(p).is_counterexample && e->number)
+		buf_printf(title, "Exercise %d counterexample", e->number);
+	else if (player_submission(p).is_counterexample)
+		buf_puts(title, "Counterexample");
+	else
+		exercise_put_title(title, e);
+	return buf_str(title);
+}
+
+const char *player_title(const struct player *p)
+{
+	if (player_exercise(p))
+		return exercise_title(p, player_exercise(p));
+	if (p->name && !p->b->script)
+		return "free play";
+	if (p->looks->title.n)
+		return buf_str(&p->looks->title);
+	return p->name ? p->name : "free play";
+}
+
+void player_set_title(struct player *p, const char *title)
+{
+	buf_clear(&p->looks->title);
+	text_safe(&p->looks->title, bytes_of(title), false);
+}
+
+/* --- story */
+
+/* The texts of one kind from input i to input end, a line each. */
+static const char *collect(const struct player *p, struct buf *out, enum item_kind kind, size_t i,
+			   size_t end)
+{
+	buf_clear(out);
+	for (; i < end; i++) {
+		const struct input *in = p->b->inputs.v[i];
+		if (in->kind != kind)
+			continue;
+		if (out->n)
+			buf_putc(out, '\n');
+		buf_put_bytes(out, input_text(in));
+	}
+	return buf_str(out);
+}
+
+static const char *story(const struct player *p, struct buf *out, enum item_kind kind, size_t k)
+{
+	return collect(p, out, kind, branch_step_begin(p->b, k).input,
+		       branch_step_end(p->b, k).input);
+}
+
+const char *player_question(const struct player *p)
+{
+	return story(p, &p->looks->question, ITEM_QUESTION, player_step_number(p));
+}
+
+const char *player_narration(const struct player *p)
+{
+	return story(p, &p->looks->narration, ITEM_NARRATION, player_step_number(p));
+}
+
+const char *player_answer(const struct player *p)
+{
+	return story(p, &p->looks->answer, ITEM_ANSWER, player_step_number(p));
+}
+
+const char *player_next_question(const struct player *p)
+{
+	size_t k = player_step_number(p) + 1;
+
+	if (k > p->b->starts.n)
+		return "";
+	const struct input *in = p->b->inputs.v[p->b->starts.v[k - 1]];
+	return in->kind == ITEM_QUESTION ? in->text : "";
+}
+
+const char *player_next_answer(const struct player *p)
+{
+	size_t k = player_step_number(p) + 1;
+
+	return k > p->b->starts.n ? "" : story(p, &p->looks->next_answer, ITEM_ANSWER, k);
+}
+
+const char *player_end_text(const struct player *p)
+{
+	struct buf *b = &p->looks->end;
+
+	buf_clear(b);
+	if (p->at.input < p->b->inputs.n || p->under_way)
+		return "";
+	if (p->b->script && p->b->parent[0])
+		buf_printf(b, "This is the end of branch %s: `branch %s` goes back.", p->b->name,
+			   p->b->parent);
+	else if (p->b->script)
+		buf_puts(b, "This is the end.");
+	return buf_str(b);
+}
+
+/* --- commands */
+
+static const struct input *last_command(const struct player *p)
+{
+	for (size_t i = p->at.input + p->under_way; i > 0; i--)
+		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
+			return p->b->inputs.v[i - 1];
+	return NULL;
+}
+
+const char *player_command_text(const struct player *p)
+{
+	return last_command(p) ? last_command(p)->text : "";
+}
+
+const char *player_command_alone(const struct player *p)
+{
+	if (p->stage.attempt.command)
+		return p->stage.attempt.command;
+	return last_command(p) ? last_command(p)->text + last_command(p)->command_at : "";
+}
+
+const struct command_row *player_command_row(const struct player *p)
+{
+	if (p->stage.attempt.row)
+		return p->stage.attempt.row;
+	return last_command(p) ? last_command(p)->row : NULL;
+}
+
+const char *player_next_text(const struct player *p)
+{
+	for (size_t i = p->at.input + p->under_way; i < p->b->inputs.n; i++)
+		if (p->b->inputs.v[i]->kind == ITEM_COMMAND)
+			return p->b->inputs.v[i]->text;
+	return "";
+}
+
+const char *player_next_commands(const struct player *p)
+{
+	size_t k = player_step_number(p) + 1;
+
+	return k > p->b->starts.n ? "" : story(p, &p->looks->next_commands, ITEM_COMMAND, k);
+}
+
+const char *player_next_command(const struct player *p)
+{
+	size_t k = player_step_number(p) + 1;
+
+	if (k > p->b->starts.n)
+		return "";
+	for (size_t i = branch_step_end(p->b, k).input; i > branch_step_begin(p->b, k).input; i--)
+		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
+			return p->b->inputs.v[i - 1]->text;
+	return "";
+}
+
+/* --- branches */
+
+const char *player_branch_name(const struct player *p)
+{
+	return p->b->name;
+}
+
+size_t player_branches(const struct player *p)
+{
+	return p->branches.n;
+}
+
+const char *player_branch_at(const struct player *p, size_t i)
+{
+	return p->branches.v[i]->name;
+}
+
+static size_t count_commands(const struct branch *b, size_t end)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < end; i++)
+		n += b->inputs.v[i]->kind == ITEM_COMMAND;
+	return n;
+}
+
+static bool is_own_set_up(const struct input *in)
+{
+	return in->kind == ITEM_COMMAND && in->setup && !in->line;
+}
+
+size_t player_commands(const struct player *p)
+{
+	size_t n = count_commands(p->b, p->b->inputs.n);
+
+	for (size_t i = 0; i < p->b->inputs.n && is_own_set_up(p->b->inputs.v[i]); i++)
+		n--;
+	return n;
+}
+
+size_t player_branch_typed(const struct player *p, size_t i)
+{
+	const struct branch *b = p->branches.v[i];
+	size_t n = 0;
+
+	for (size_t k = b->from_input; k < b->inputs.n; k++)
+		n += b->inputs.v[k]->typed;
+	return n;
+}
+
+size_t player_typed(const struct player *p)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < p->branches.n; i++)
+		n += player_branch_typed(p, i);
+	return n;
+}
+
+/* "; left main in step 2, after `put a 1`" */
+static void describe_origin(const struct branch *b, struct buf *out)
+{
+	size_t i = b->from_input;
+
+	buf_printf(out, "; left %s in step %zu", b->parent, b->from_step);
+	while (i > 0 && b->inputs.v[i - 1]->kind != ITEM_COMMAND)
+		i--;
+	if (i == 0)
+		return;
+	struct bytes rest = input_text(b->inputs.v[i - 1]), line = {0};
+	scope_next_line(&rest, &line);
+	buf_puts(out, ", after `");
+	buf_put_bytes(out, line);
+	buf_puts(out, rest.n ? " ...`" : "`");
+}
+
+struct branch_line player_branch_line(const struct player *p, size_t i)
+{
+	const struct branch *b = p->branches.v[i];
+	struct player_position at = b == p->b ? p->at : b->left_at;
+	struct branch_line l = {.parent = SIZE_MAX,
+				.left = b->from_step,
+				.steps = count_steps(p, b),
+				.at = branch_step(b, at),
+				.inputs_ahead = b->inputs.n - at.input,
+				.event = at.event};
+
+	for (size_t k = 0; b->parent[0] && k < p->branches.n; k++)
+		if (strcmp(p->branches.v[k]->name, b->parent) == 0)
+			l.parent = k;
+	return l;
+}
+
+void player_branch_describe(const struct player *p, size_t i, struct buf *out)
+{
+	const struct branch *b = p->branches.v[i];
+	size_t n = count_commands(b, b->inputs.n);
+	size_t step = branch_step(b, b == p->b ? p->at : b->left_at);
+
+	buf_printf(out, "step %zu of %zu, %zu command%s", step, count_steps(p, b), n,
+		   n == 1 ? "" : "s");
+	if (b->parent[0])
+		describe_origin(b, out);
+}
+
+struct player_input player_input_at(const struct player *p, size_t i)
+{
+	const struct input *in = p->b->inputs.v[i];
+
+	if (in->kind != ITEM_COMMAND || (p->clock == CLOCK_IN_LAST_STEP && i == p->at.input))
+		return (struct player_input){0};
+	return (struct player_input){in->text, in->row};
+}
+
+const struct command_facts *player_input_facts(const struct player *p, size_t i)
+{
+	struct input *in = p->b->inputs.v[i];
+
+	if (in->kind == ITEM_COMMAND && !in->facts) {
+		in->facts = xmalloc_unscanned(sizeof *in->facts);
+		*in->facts = command_facts_of(input_text(in));
+	}
+	return in->facts;
+}
+
+size_t player_inputs_begun(const struct player *p)
+{
+	return p->at.input + p->under_way;
+}
+
+size_t player_step_input(const struct player *p)
+{
+	return branch_step_begin(p->b, player_step_number(p)).input;
+}
+
+bool player_is_lesson(const struct player *p)
+{
+	const struct branch *b = p->b;
+
+	return b->script && b->starts.n && b->inputs.v[b->starts.v[0]]->kind == ITEM_QUESTION;
+}
+
+size_t player_first_step_input(const struct player *p)
+{
+	return branch_step_end(p->b, 0).input;
+}
+
+int player_line_status(const struct player *p)
+{
+	return p->line_status;
+}
+
+bool player_is_fresh(const struct player *p)
+{
+	return p->stage.fresh;
+}

@@ -1,0 +1,27 @@
+/* What the commands of the player's current branch print. */
+#ifndef SESSION_PLAYER_OUTPUTS_H
+#define SESSION_PLAYER_OUTPUTS_H
+
+#include <stdint.h>
+
+#include "base/table_size.h"
+#include "shell/output/output_parts.h"
+
+struct player;
+
+/* What input i has printed so far; i must have begun.  Valid until the player changes. */
+struct output player_input_output(const struct player *p, size_t i);
+/* The parts of the buffer to which player_line appends.  Cut them to its length before each line. */
+struct output_parts *player_line_parts(struct player *p);
+/* The text of the recent finished command that started request rN in the background; NULL if
+ * there is none.  Valid until the player changes. */
+const char *player_background_command(const struct player *p, uint64_t number);
+/* The size of the output that a lesson has recorded for input i, with 0 columns unless it is a table.
+ * It is known before the input runs.  The web page and some lessons have no recorded output, so a
+ * table that the newest command has printed counts too. */
+struct text_size player_recorded_size(const struct player *p, size_t i);
+
+/* The same from the recorded lines of a script, with their marks. */
+struct text_size recorded_output_size(struct bytes lines);
+
+#endif

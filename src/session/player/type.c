@@ -1,0 +1,163 @@
+/* Typing at a position: what becomes of the line, and of what stood behind the position.
+ *
+ *   it changes nothing             printed, and forgotten (player_line)
+ *   a person's, inside a lesson    a branch of free play: the lesson's text speaks of it alone
+ *   nothing behind has run yet     one more input of this branch, inside the present step
+ *   something behind has run       a branch: the old future is kept, the new one begins here
+ *   in the middle of a command     a branch as well: what ran of the command becomes `step`s
+ */
+#include "session/player/insert.h"
+#include "session/exercise/edit.h"
+#include "session/player/inside.h"
+#include "session/player/live.h"
+#include "session/player/whatif.h"
+#include "commands/simulator/rows.h"
+
+/* --- stepping that the user did not ask for */
+
+/* The input that has turned stepping on; NULL if it is off. */
+static const struct input *stepping_input(const struct player *p)
+{
+	for (size_t i = p->at.input; i > 0 && p->stage.sh->w->cfg.stepping; i--) {
+		const struct input *in = p->b->inputs.v[i - 1];
+
+		if (in->row == &cmd_stepping ||
+		    (in->row == &cmd_set && strstr(in->text, " stepping ")))
+			return in;
+	}
+	return NULL;
+}
+
+/* Is the command about to leave a lesson that has turned stepping on?  `step` keeps it on. */
+static bool inherits_stepping(const struct player *p, const struct command_row *row)
+{
+	return p->stepping_reset != RESET_NEVER && row != &cmd_step &&
+	       player_leaves_lesson(p, row) && stepping_input(p) && !stepping_input(p)->typed;
+}
+
+/* Stepping that holds a command which was left in its middle lasts while `step` continues it. */
+static bool ends_implied_stepping(const struct player *p, const struct command_row *row)
+{
+	const struct shell *sh = p->stage.sh;
+	const struct input *in = stepping_input(p);
+
+	if (p->stepping_reset != RESET_ALWAYS || !in || !in->implied || !row ||
+	    row == &cmd_stepping)
+		return false;
+	return row != &cmd_step || !(sh->held || sim_pending(sh->w));
+}
+
+/* It runs no event, so a fault that follows hits this instant. */
+static void stop_stepping(struct player *p)
+{
+	player_retype(p, BYTES("stepping off"));
+}
+
+/* --- new, where a script is shown */
+
+/* The script stays in its branch; this one begins with nothing but the new world, and is free
+ * play. */
+static enum shell_result leave_script(struct player *p, struct bytes text)
+{
+	size_t step = branch_step(p->b, p->at);
+
+	player_fork(p, (struct player_position){0, 0});
+	p->b->script = false;
+	p->b->from_step = step;
+	player_jump(p, (struct player_position){0, 0}, true);
+	struct input *in = input_new(ITEM_COMMAND, text, 0);
+	in->setup = in->free_play = true;
+	branch_insert(p->b, 0, in, false);
+	player_run_to(p, player_end(p));
+	return SHELL_OK;
+}
+
+/* --- from outside */
+
+static bool can_insert(const struct command_line *l, struct buf *err)
+{
+	if (stage_runs(l))
+		return true;
+	buf_printf(err, "%s is not allowed here: expected a command that acts on the cluster",
+		   l->row->name);
+	return false;
+}
+
+enum shell_result player_run(struct player *p, const struct command_line *l, struct buf *err)
+{
+	struct buf out = {0};
+
+	if (!can_insert(l, err))
+		return SHELL_MALFORMED;
+	if (p->under_way)
+		player_leave_inside(p);
+	enum shell_result result = player_insert(p, l, FROM_SCRIPT, &out, err);
+	player_write_interrupt(p);
+	buf_free(&out);
+	return result;
+}
+
+enum shell_result player_type(struct player *p, struct bytes text, struct buf *err)
+{
+	struct command_line l = {0};
+	enum shell_result result =
+	    command_line_read(&l, text, err) ? player_run(p, &l, err) : SHELL_MALFORMED;
+
+	command_line_free(&l);
+	return result;
+}
+
+enum shell_result player_pass_time(struct player *p, struct bytes text, struct buf *err)
+{
+	if (ends_implied_stepping(p, &cmd_step))
+		stop_stepping(p);
+	enum shell_result result = player_insert_text(p, text, FROM_KEY, err);
+
+	player_write_interrupt(p);
+	return result;
+}
+
+enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
+			      struct buf *err)
+{
+	bool new = l->row == &cmd_new, inside = p->under_way;
+	enum shell_result result;
+
+	if (!can_insert(l, err) || (new && !stage_check_new(&p->stage, l, err)))
+		return SHELL_MALFORMED;
+	if (new && p->b->script)
+		return leave_script(p, l->text);
+	if (l->row == &cmd_whatif)
+		return player_type_whatif(p, l, out, err) ? SHELL_OK : SHELL_MALFORMED;
+	const struct attempt *attempt = &p->stage.attempt;
+	if (!new && !command_edits_program(l->row) &&
+	    !attempt_accepts(attempt, p->stage.sh->w, l, err))
+		return SHELL_MALFORMED;
+	bool inherits = inherits_stepping(p, l->row);
+	bool resets = inherits || ends_implied_stepping(p, l->row);
+	bool looks = player_only_looks(l) && !attempt_observes(attempt, l->row);
+	bool may_be_rejected =
+	    (inside || resets) && !player_only_looks(l) && attempt_lets_time_pass(attempt);
+	if (!new && (looks || may_be_rejected) && !player_try_aside(p, l, out))
+		return SHELL_OK;
+	size_t branches = p->branches.n;
+	if (inside)
+		player_leave_inside(p);
+	if (inherits && p->branches.n == branches)
+		player_fork(p, p->at);
+	if (inherits || ends_implied_stepping(p, l->row))
+		stop_stepping(p);
+	p->left_inside = inside || inherits;
+	result = player_insert(p, l, FROM_PERSON, out, err);
+	player_retract_whatif_story(p);
+	player_write_interrupt(p);
+	return result;
+}
+
+enum shell_result player_set_up(struct player *p, struct bytes text, struct buf *err)
+{
+	enum shell_result result = player_insert_text(p, text, FROM_SETUP, err);
+
+	player_write_interrupt(p);
+	return result;
+}

@@ -1,0 +1,63 @@
+/* What a player does for `whatif`: it finds the last command, keeps the table, and opens its runs. */
+#ifndef SESSION_PLAYER_WHATIF_H
+#define SESSION_PLAYER_WHATIF_H
+
+#include "commands/whatif/command.h"
+#include "session/player/player.h"
+
+enum whatif_news { WHATIF_NO_NEWS, WHATIF_MADE_TABLE, WHATIF_OPENED_RUN };
+
+/* The player's part of its state. */
+struct player_whatif {
+	struct whatif_host host;     /* for the whatif lines of a script */
+	struct whatif *table;	     /* owned; the latest; may be NULL */
+	bool is_typed;		     /* else a line of the script has made it */
+	uint64_t tables;	     /* counts them */
+	const struct branch *branch; /* with `after`: where it was made */
+	struct player_position after;
+	size_t from_input; /* its runs begin before this input; SIZE_MAX: where it was made */
+	const struct whatif_run *opened; /* by the line that is running */
+	enum whatif_news news;
+	struct whatif_waiter waiter; /* for typed lines */
+	bool prints_list;	     /* see player_list_whatif */
+	bool prints_steps;	     /* see player_print_whatif_steps */
+};
+
+/* Makes the player the host of its shells' whatif lines. */
+void player_host_whatif(struct player *p);
+void player_forget_whatif(struct player *p);
+
+/* The table that was made at the present position; NULL if there is none.  It belongs to the player. */
+const struct whatif *player_whatif(const struct player *p);
+/* Whether that table belongs to the present step of a script. */
+bool player_whatif_is_step(const struct player *p);
+/* A number that differs for each table. */
+uint64_t player_whatif_number(const struct player *p);
+/* Returns what typed lines have done since the last call. */
+enum whatif_news player_take_whatif_news(struct player *p);
+/* Whether a `whatif` without a command is allowed here, and has a command to take. */
+bool player_offers_whatif(const struct player *p);
+/* Calls show after each run of a typed whatif; it may look, but not move.  NULL: nobody is called. */
+void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), void *arg);
+/* Makes a typed `whatif` print lists instead of tables, for a screen reader.  That of a script still
+ * prints its table, because the output is recorded. */
+void player_list_whatif(struct player *p);
+/* Appends player_output, with a list in place of a whatif's table. */
+void player_put_listed_output(const struct player *p, struct buf *out);
+/* Makes `continue` print the steps of an opened run, for a mode that shows them in no other way. */
+void player_print_whatif_steps(struct player *p);
+/* Appends the inputs from `first` up to the present position, if they are such steps. */
+void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out);
+/* Whether a typed command has changed the opened run that the branch replays, so that its remaining
+ * steps no longer lead to its cell. */
+bool player_has_changed_whatif_run(const struct player *p);
+/* Call it after a typed command: takes back the story of a run that the command has changed. */
+void player_retract_whatif_story(struct player *p);
+/* A whatif_host.rewind whose argument is a player. */
+struct shell *player_rewind_for_whatif(void *player, struct buf *command, struct buf *err);
+
+/* Runs a typed whatif line, which becomes no input.  False: err says why it is not allowed. */
+bool player_type_whatif(struct player *p, const struct command_line *l, struct buf *out,
+			struct buf *err);
+
+#endif

@@ -1,0 +1,294 @@
+/* A player's inputs as a script that runs without the session's command-line options. */
+#include <stdlib.h>
+
+#include "base/text.h"
+#include "session/script/escape.h"
+#include "session/player/branch_rest.h"
+#include "session/player/exercises.h"
+#include "session/player/state.h"
+#include "session/script/rows.h"
+
+static bool has_flag(const struct command_line *l, const char *name)
+{
+	size_t end = strlen("--") + strlen(name);
+
+	for (size_t i = 0; i < l->nargs; i++) {
+		struct bytes word = l->args[i];
+		if (word.n >= end && (word.n == end || word.p[end] == '=') &&
+		    bytes_is((struct bytes){word.p + 2, end - 2}, name))
+			return true;
+	}
+	return false;
+}
+
+/* Appends " --NAME=VALUE" for each setting that differs from a script's default and that the command
+ * does not name.  `history` and `check` are on in every session. */
+static void write_flags(const struct config *cfg, const struct command_line *l, struct buf *out)
+{
+	struct buf value = {0};
+
+	for (size_t i = 0; i < config_nsettings(); i++) {
+		const struct setting *s = config_setting(i);
+		buf_clear(&value);
+		config_get(cfg, s->name, &value);
+		if (strcmp(buf_str(&value), s->fallback) != 0 && strcmp(s->name, "history") != 0 &&
+		    strcmp(s->name, "check") != 0 && !has_flag(l, s->name))
+			buf_printf(out, " --%s=%s", s->name, buf_str(&value));
+	}
+	buf_free(&value);
+}
+
+/* An exercise has the default settings, and its line must come first. */
+static bool begins_with_exercise(const struct branch *b)
+{
+	for (size_t i = 0; i < b->inputs.n; i++)
+		if (b->inputs.v[i]->kind == ITEM_COMMAND)
+			return b->inputs.v[i]->row == &cmd_open_exercise;
+	return false;
+}
+
+static void write_settings(const struct player *p, const struct branch *b, struct buf *out)
+{
+	struct buf flags = {0};
+
+	if (!begins_with_exercise(b))
+		write_flags(b->submission ? &p->stage.base : &p->cfg, &(struct command_line){0},
+			    &flags);
+	if (flags.n)
+		buf_printf(out, "new%s\n", flags.p);
+	buf_free(&flags);
+}
+
+/* Every `new` starts from the session's options, so each one repeats them. */
+static void write_command(const struct config *base, const struct input *in, struct buf *out)
+{
+	struct command_line l = {0};
+	struct buf text = {0};
+	size_t written = 0;
+
+	if ((!in->row || in->row == &cmd_new) && command_line_peek(&l, input_text(in)) &&
+	    l.row == &cmd_new) {
+		written = (size_t)(l.command.p - in->text) + strcspn(l.command.p, " \t");
+		buf_add(&text, in->text, written);
+		write_flags(base, &l, &text);
+	}
+	buf_add(&text, in->text + written, in->ntext - written);
+	escape_command(out, buf_bytes(&text));
+	buf_free(&text);
+	command_line_free(&l);
+}
+
+static void write_input(const struct player *p, const struct input *in, struct buf *out,
+			bool with_output)
+{
+	static const char *const mark[] = {[ITEM_COMMAND] = "",
+					   [ITEM_NARRATION] = "# ",
+					   [ITEM_QUESTION] = "#? ",
+					   [ITEM_ANSWER] = "#= ",
+					   [ITEM_BLANK] = ""};
+
+	if (in->kind != ITEM_BLANK)
+		buf_puts(out, mark[in->kind]);
+	if (in->kind == ITEM_COMMAND)
+		write_command(&p->stage.base, in, out);
+	else
+		text_safe(out, input_text(in), true);
+	buf_putc(out, '\n');
+	if (with_output && in->noutput)
+		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
+}
+
+static void write_annotations(const struct input *in, struct buf *out)
+{
+	if (in->annotations)
+		escape_comments(out, buf_bytes(in->annotations));
+}
+
+/* The offset of the first `#?` line; the length of the text if it has none. */
+static size_t first_question(struct bytes lines)
+{
+	struct bytes rest = lines, line;
+
+	while (scope_next_line(&rest, &line))
+		if (scope_line_kind(line) == LINE_QUESTION)
+			return (size_t)(line.p - lines.p);
+	return lines.n;
+}
+
+static bool has_question(const struct buf *lines)
+{
+	return lines && first_question(buf_bytes(lines)) < lines->n;
+}
+
+static bool asks(const struct input *in)
+{
+	return in->kind == ITEM_QUESTION || has_question(in->annotations);
+}
+
+/* A script's requests have numbers from its first question on, or all of them if it has none.
+ * Returns the input before which a bare `#?` gives them the numbers that they had in the session;
+ * SIZE_MAX if none is needed. */
+static size_t needs_question_at(const struct player *p)
+{
+	const struct branch *b = p->b;
+	/* A counterexample has a start of its own, without numbers. */
+	bool numbering = p->numbering && !b->submission, has_set_up = false;
+	size_t first = SIZE_MAX;
+
+	if (has_question(&p->opening))
+		return SIZE_MAX;
+	for (size_t i = 0; i < b->inputs.n; i++) {
+		const struct input *in = b->inputs.v[i];
+		numbering = numbering || in->free_play;
+		has_set_up = has_set_up || !numbering;
+		if (first == SIZE_MAX && numbering && in->kind == ITEM_COMMAND && !in->setup)
+			first = i;
+		if (asks(in))
+			return first;
+	}
+	return has_set_up ? first : SIZE_MAX;
+}
+
+/* The duration of input i if a key made it as `wait N` or `wait Nms`; else -1. */
+static int64_t key_wait_ms(const struct branch *b, size_t i)
+{
+	const struct input *in = i < b->inputs.n ? b->inputs.v[i] : NULL;
+	char *unit;
+
+	if (!in || !in->by_key || !bytes_starts(input_text(in), BYTES("wait ")))
+		return -1;
+	int64_t number = strtoll(in->text + strlen("wait "), &unit, 10);
+
+	if (strcmp(unit, "ms") == 0)
+		return number;
+	return *unit ? -1 : number * 1000;
+}
+
+/* Writes input i, merged with the waits that keys made directly after it.  Returns the next input.
+ * The last one must pass time: `wait 0ms` runs what an earlier wait has left for this instant. */
+static size_t write_merged(const struct player *p, size_t i, size_t end, struct buf *out,
+			   bool with_output)
+{
+	const struct branch *b = p->b;
+	int64_t total = 0, merged = 0;
+	size_t last = i;
+
+	for (size_t k = i; k < end && key_wait_ms(b, k) >= 0; k++) {
+		total += key_wait_ms(b, k);
+		if (key_wait_ms(b, k) > 0) {
+			last = k;
+			merged = total;
+		}
+		if (b->inputs.v[k]->noutput || b->inputs.v[k]->annotations)
+			break;
+	}
+	const struct input *in = b->inputs.v[last];
+	if (last == i)
+		write_input(p, in, out, false);
+	else
+		buf_printf(out, "wait %lldms\n", (long long)merged);
+	if (with_output)
+		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
+	write_annotations(in, out);
+	return last + 1;
+}
+
+static void write_until(const struct player *p, size_t end, struct buf *out, bool with_output)
+{
+	struct bytes opening = buf_bytes(&p->opening);
+	size_t heading = first_question(opening), question_at = needs_question_at(p), i = 0;
+
+	escape_comments(out, (struct bytes){opening.p, heading});
+	write_settings(p, p->b, out);
+	while (i < end && p->b->inputs.v[i]->setup)
+		i = write_merged(p, i, end, out, with_output);
+	if (heading < opening.n)
+		escape_comments(out, (struct bytes){opening.p + heading, opening.n - heading});
+	while (i < end) {
+		if (i == question_at)
+			buf_puts(out, "#?\n");
+		i = write_merged(p, i, end, out, with_output);
+	}
+}
+
+/* The steps of whatif that have not run are left out once they no longer apply. */
+static size_t written_inputs(const struct player *p)
+{
+	return player_has_changed_whatif_run(p) ? branch_fresh(p->b) : p->b->inputs.n;
+}
+
+void player_write(const struct player *p, struct buf *out, bool with_output)
+{
+	write_until(p, written_inputs(p), out, with_output);
+}
+
+void player_write_so_far(const struct player *p, struct buf *out, bool with_output)
+{
+	write_until(p, p->at.input, out, with_output);
+}
+
+static void write_from(const struct player *p, const struct branch *b, size_t first,
+		       struct buf *out)
+{
+	for (size_t i = first; i < b->inputs.n; i++) {
+		write_input(p, b->inputs.v[i], out, true);
+		write_annotations(b->inputs.v[i], out);
+	}
+}
+
+void player_write_from(const struct player *p, size_t first, struct buf *out)
+{
+	write_from(p, p->b, first, out);
+}
+
+struct branch_rest player_write_rest_of_parent(const struct player *p, const char *parent,
+					       struct buf *out)
+{
+	struct branch_rest rest = {.first = p->b->from_input};
+	size_t i = p->branches.n;
+
+	if (strcmp(p->b->parent, parent) != 0 || p->b->submission)
+		return (struct branch_rest){0};
+	while (strcmp(p->branches.v[--i]->name, parent) != 0)
+		;
+	const struct branch *b = p->branches.v[i];
+	for (size_t k = rest.first; k < b->inputs.n; k++)
+		rest.commands += b->inputs.v[k]->kind == ITEM_COMMAND;
+	write_from(p, b, rest.first, out);
+	return rest;
+}
+
+uint64_t player_rewrites(const struct player *p)
+{
+	return p->rewrites;
+}
+
+size_t player_write_own(const struct player *p, size_t i, struct buf *out)
+{
+	const struct branch *b = p->branches.v[i];
+	size_t parent = player_branch_line(p, i).parent;
+
+	if (parent == SIZE_MAX)
+		write_settings(p, b, out);
+	for (size_t k = b->from_input; k < b->inputs.n; k++)
+		write_input(p, b->inputs.v[k], out, false);
+	return parent == SIZE_MAX ? 0 : p->branches.v[parent]->inputs.n - b->from_input;
+}
+
+void player_write_all(struct player *p, struct buf *out)
+{
+	struct player_position at = p->at;
+	size_t fresh = branch_fresh(p->b), n = written_inputs(p);
+	bool all_done = n == 0 || p->b->inputs.v[n - 1]->done;
+
+	p->aside = true;
+	p->may_show = !all_done;
+	if (!all_done)
+		player_jump(p, player_end(p), false);
+	player_write(p, out, true);
+	if (!all_done)
+		player_jump(p, at, false);
+	branch_forget(p->b, fresh);
+	p->stopped = (struct stopped){0};
+	p->aside = false;
+}

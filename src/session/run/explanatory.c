@@ -1,0 +1,273 @@
+#include "session/run/explanatory.h"
+
+#include <ctype.h>
+
+#include "commands/etcdctl/rows.h"
+#include "commands/kubectl/rows.h"
+#include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
+#include "commands/whatif/command.h"
+#include "commands/whatif/recorded.h"
+#include "session/script/rows.h"
+#include "session/script/scope.h"
+
+static bool has_help_flag(const struct command_line *l)
+{
+	for (size_t i = 0; i < l->nargs && !bytes_is(l->args[i], "--"); i++)
+		if (bytes_is(l->args[i], "--help") || bytes_is(l->args[i], "-h"))
+			return true;
+	return false;
+}
+
+/* `new --from=FILE` prints only notes about the file. */
+static bool loads_file(const struct command_line *l)
+{
+	for (size_t i = 0; l->row == &cmd_new && i < l->nargs; i++)
+		if (bytes_starts(l->args[i], BYTES("--from")))
+			return true;
+	return false;
+}
+
+static bool only_explains(const struct command_line *l)
+{
+	if (l->row == &cmd_help || l->row == &cmd_why || l->row == &cmd_bug || has_help_flag(l) ||
+	    loads_file(l))
+		return true;
+	if (l->row == &cmd_whatif)
+		return !whatif_prints_json(l);
+	if (l->row == &cmd_kubectl)
+		return kubectl_prints_help(l->args, l->nargs);
+	if (l->row == &cmd_set)
+		return l->nargs == 0;
+	return l->row == &cmd_show && l->nargs && show_view_is_explanatory(l->args[0]);
+}
+
+/* Several commands count too. */
+static bool prints_data(const struct command_line *l)
+{
+	return !l || l->row == &cmd_get || l->row == &cmd_put || l->row == &cmd_del ||
+	       l->row == &cmd_txn;
+}
+
+/* --- recorded lines: a file keeps only their text */
+
+/* Cuts the next output line; empty at the end. */
+static struct bytes next_line(struct bytes *rest)
+{
+	struct bytes line;
+
+	while (scope_next_line(rest, &line))
+		if (scope_line_kind(line) == LINE_OUTPUT)
+			return line;
+	return BYTES("");
+}
+
+static bool may_be_note(struct bytes line)
+{
+	return bytes_starts(line, BYTES("| note: "));
+}
+
+static struct bytes first_result_line(struct bytes recorded)
+{
+	struct bytes line;
+
+	while (may_be_note(line = next_line(&recorded)))
+		;
+	return line;
+}
+
+/* etcdctl prints help for a subcommand that its version lacks, and etcdutl does if it gets none. */
+static bool may_be_help(struct bytes line)
+{
+	return bytes_is(line, "| NAME:") || bytes_starts(line, BYTES("| Usage:"));
+}
+
+/* --- actual lines */
+
+static bool is_note(struct output line)
+{
+	return output_first_kind(line) == OUTPUT_NOTE && !output_request_prefix(line);
+}
+
+static size_t count_notes(struct output output)
+{
+	size_t n = 0;
+
+	for (struct output line; output_next_line(&output, &line);)
+		n += is_note(line);
+	return n;
+}
+
+static enum output_kind first_result_kind(struct output output)
+{
+	for (struct output line; output_next_line(&output, &line);)
+		if (!is_note(line))
+			return output_first_kind(line);
+	return OUTPUT_RESPONSE;
+}
+
+/* Of etcdscope's own messages only the label must agree: "| Error:", "| r2: Error:". */
+static bool lines_agree(struct bytes recorded, struct bytes actual, struct output line)
+{
+	enum output_kind kind = output_first_kind(line);
+	size_t from = output_request_prefix(line) ? strlen("| ") + output_request_prefix(line) : 0;
+	bool is_own = kind == OUTPUT_USAGE_ERROR || kind == OUTPUT_NOTICE || kind == OUTPUT_NOTE;
+	const char *colon = is_own ? memchr(actual.p + from, ':', actual.n - from) : NULL;
+
+	return colon ? bytes_starts(recorded,
+				    (struct bytes){actual.p, (size_t)(colon - actual.p) + 1})
+		     : bytes_eq(recorded, actual);
+}
+
+/* --- changes of earlier releases */
+
+/* In etcdscope 0.2, `show writes` left out old heartbeats and said so.  Returns true if the recorded
+ * output is such a list, and each of its other lines is still printed, in the same order. */
+static bool is_abridged_write_list(struct bytes recorded, struct bytes actual)
+{
+	const struct bytes omitted = BYTES(" old heartbeats and leader elections");
+	struct bytes line, found;
+
+	if (!bytes_find(recorded, omitted))
+		return false;
+	while ((line = next_line(&recorded)).n) {
+		if (bytes_starts(line, BYTES("| omitted: ")) && bytes_find(line, omitted))
+			continue;
+		do
+			found = next_line(&actual);
+		while (found.n && !bytes_eq(found, line));
+		if (!found.n)
+			return false;
+	}
+	return true;
+}
+
+/* Up to 0.2, a client without a name was called kube-apiserver.  Returns true if the lines differ
+ * only in that it is now etcdctl, or rN. */
+static bool differs_in_client_name(struct bytes recorded, struct bytes actual)
+{
+	const struct bytes old_name = BYTES("kube-apiserver");
+	const char *name;
+
+	while ((name = bytes_find(recorded, old_name))) {
+		size_t before = (size_t)(name - recorded.p), after = before;
+
+		if (!bytes_starts(actual, (struct bytes){recorded.p, before}))
+			return false;
+		while (after < actual.n && isalnum((unsigned char)actual.p[after]))
+			after++;
+		recorded = (struct bytes){name + old_name.n, recorded.n - before - old_name.n};
+		actual = (struct bytes){actual.p + after, actual.n - after};
+	}
+	return bytes_eq(recorded, actual);
+}
+
+/* `check` counts the simulator's own events, as in "(139 events checked)" and "(event 5, 0.000 s)".
+ * Returns true if the lines differ only in the first number after their last parenthesis. */
+static bool differs_in_event_count(struct bytes recorded, struct bytes actual)
+{
+	size_t from = actual.n, to;
+
+	while (from > 0 && actual.p[from - 1] != '(')
+		from--;
+	while (from && from < actual.n && !isdigit((unsigned char)actual.p[from]))
+		from++;
+	for (to = from; to < actual.n && isdigit((unsigned char)actual.p[to]);)
+		to++;
+	if (to == from || !bytes_starts(recorded, (struct bytes){actual.p, from}))
+		return false;
+	while (from < recorded.n && isdigit((unsigned char)recorded.p[from]))
+		from++;
+	return bytes_eq((struct bytes){recorded.p + from, recorded.n - from},
+			(struct bytes){actual.p + to, actual.n - to});
+}
+
+static bool shows_locks(const struct command_line *l)
+{
+	return l && l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks");
+}
+
+/* Up to 0.4, a demo or a script with a history ended lines of `show store` and `show watch` with "*new",
+ * which could shorten them, and listed the leases that had just ended. */
+static bool differs_in_step_marks(struct bytes recorded, struct bytes actual)
+{
+	const struct bytes mark = BYTES("*new");
+	bool lease_ended = false;
+
+	for (struct bytes old; (old = next_line(&recorded)).n;) {
+		if (bytes_starts(old, BYTES("|  lease ")) &&
+		    (bytes_find(old, BYTES("  EXPIRED at ")) ||
+		     bytes_find(old, BYTES("  revoked at ")))) {
+			lease_ended = true;
+			continue;
+		}
+		struct bytes now = next_line(&actual);
+
+		if (old.n < mark.n || memcmp(old.p + old.n - mark.n, mark.p, mark.n) != 0) {
+			if (!bytes_eq(old, now))
+				return false;
+			continue;
+		}
+		const char *cut = bytes_find(old, BYTES(".."));
+
+		old.n = cut ? (size_t)(cut - old.p) : old.n - mark.n;
+		while (old.p[old.n - 1] == ' ')
+			old.n--;
+		if (!bytes_starts(now, old))
+			return false;
+	}
+	struct bytes rest = next_line(&actual);
+
+	return !rest.n || (lease_ended && bytes_is(rest, "|  leases     none"));
+}
+
+/* A recorded line that agrees with no actual one may be a note that has changed or gone.  Among keys and
+ * values, only as many may be as there are notes now. */
+static bool results_agree(const struct command_line *command, struct bytes recorded,
+			  struct bytes actual, struct output output)
+{
+	size_t notes = prints_data(command) ? count_notes(output) : SIZE_MAX;
+	struct bytes old;
+
+	for (struct output line; output_next_line(&output, &line);) {
+		struct bytes now = next_line(&actual);
+
+		while (!is_note(line) && !lines_agree(old = next_line(&recorded), now, line) &&
+		       !(shows_locks(command) && differs_in_client_name(old, now)) &&
+		       !(command && command->row == &cmd_check && differs_in_event_count(old, now)))
+			if (!may_be_note(old) || notes-- == 0)
+				return false;
+	}
+	while ((old = next_line(&recorded)).n)
+		if (!may_be_note(old) || notes-- == 0)
+			return false;
+	return true;
+}
+
+bool explanatory_difference(const struct command_line *command, struct bytes recorded,
+			    struct bytes actual, struct output output)
+{
+	struct bytes first = first_result_line(recorded);
+	enum output_kind kind = first_result_kind(output);
+
+	if (command && only_explains(command))
+		return bytes_starts(first, BYTES("| Error: ")) || !output_is_error(kind);
+	if (command && command->row == &cmd_whatif && first.n > strlen("| ") &&
+	    whatif_runs_agree((struct bytes){first.p + strlen("| "), first.n - strlen("| ")},
+			      output.text))
+		return true;
+	if (command && command->row == &cmd_show && is_abridged_write_list(recorded, actual))
+		return true;
+	if (command && command->row == &cmd_show && command->nargs &&
+	    show_view_marked_step(command->args[0]) && differs_in_step_marks(recorded, actual))
+		return true;
+	if (command && kind == OUTPUT_HELP && may_be_help(first))
+		return true;
+	return results_agree(command, recorded, actual, output);
+}
+
+bool output_depends_on_mode(const struct command_line *command)
+{
+	return command && command->row == &cmd_show && command->nargs &&
+	       show_view_pictures_session(command->args[0]);
+}

@@ -1,0 +1,23 @@
+/* Progress of a long command on standard error, for the modes that have no screen.
+ *
+ * A terminal gets a line after two seconds, and then at growing intervals.  Anything else gets one
+ * each minute.  Lines are only appended, which suits screen readers and logs.
+ */
+#ifndef SESSION_RUN_PROGRESS_H
+#define SESSION_RUN_PROGRESS_H
+
+#include "session/player/player.h"
+
+struct progress_report {
+	const struct player *player; /* of progress_follow */
+	int64_t begin_s, due_s;	     /* on the monotonic clock */
+	int64_t sample_s, sample_ms; /* that clock and the cluster's at a command's first tick */
+	bool spans_commands;	     /* the time counts from the first tick of all */
+};
+
+/* Call it every few thousand events of a command; first: for the first time in that command. */
+void progress_tick(struct progress_report *r, const struct shell *sh, bool first);
+/* Reports the long commands of a player.  r must last as long as the player moves. */
+void progress_follow(struct progress_report *r, struct player *p);
+
+#endif

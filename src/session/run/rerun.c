@@ -1,0 +1,401 @@
+/* A script run again, with new recorded lines in the place of the old ones.
+ *
+ * Everything but recorded lines is copied as it stands.  Recorded lines that are still right are
+ * copied too, so that comments between them stay where they are; else the new ones stand where the
+ * first of the old ones stood, or right below the command.
+ */
+#include "session/run/rerun.h"
+
+#include "base/diff.h"
+#include "session/run/explanatory.h"
+#include "session/script/release.h"
+#include "session/run/runner.h"
+#include "session/script/scope.h"
+
+struct rerun {
+	const struct run_options *o;
+	struct scope scope;
+	struct runner runner;
+	struct bytes left; /* of the file: not yet copied */
+	bool want_output, want_trace;
+	bool differs, printed;
+	struct buf *out;
+	struct diff diff;
+	struct buf notes;      /* one line for each tolerated difference */
+	VEC(struct buf) fresh; /* recorded text that the diff points to */
+};
+
+/* --- copying */
+
+static void keep(struct rerun *x, struct bytes text)
+{
+	if (x->o->mode == RUN_VERIFY)
+		diff_keep(&x->diff, text);
+	else
+		buf_put_bytes(x->out, text);
+}
+
+static void replace(struct rerun *x, struct bytes old, struct bytes new)
+{
+	if (x->o->mode == RUN_VERIFY) {
+		struct buf copy = {0};
+		buf_put_bytes(&copy, new);
+		vec_push(&x->fresh, copy);
+		diff_replace(&x->diff, old, buf_bytes(&copy));
+		return;
+	}
+	if (x->out->n && x->out->p[x->out->n - 1] != '\n')
+		buf_putc(x->out, '\n');
+	buf_put_bytes(x->out, new);
+}
+
+/* Cuts the file's next bytes up to p. */
+static struct bytes cut_to(struct rerun *x, const char *p)
+{
+	struct bytes cut = {x->left.p, (size_t)(p - x->left.p)};
+
+	x->left = (struct bytes){p, x->left.n - cut.n};
+	return cut;
+}
+
+/* The end of a text in the file, and of its line. */
+static const char *end_of_line(const struct rerun *x, struct bytes text)
+{
+	const char *p = text.p + text.n;
+
+	return p < x->left.p + x->left.n && *p == '\n' ? p + 1 : p;
+}
+
+/* --- comparing */
+
+static bool is_record(struct bytes line, char mark)
+{
+	return line.n && line.p[0] == mark && scope_line_kind(line) != LINE_WRONG;
+}
+
+/* Are the lines with this mark in a region the lines of the new text? */
+static bool same_records(struct bytes region, char mark, struct bytes new)
+{
+	struct bytes old_line, new_line;
+
+	while (scope_next_line(&region, &old_line)) {
+		if (!is_record(old_line, mark))
+			continue;
+		if (!scope_next_line(&new, &new_line) || !bytes_eq(old_line, new_line))
+			return false;
+	}
+	return new.n == 0;
+}
+
+/* The common case: a region that is just the new output and the new trace. */
+static bool is_joined(struct bytes region, struct bytes output, struct bytes traced)
+{
+	if (!bytes_starts(region, output))
+		return false;
+	struct bytes rest = {region.p + output.n, region.n - output.n};
+	return rest.p == traced.p ? rest.n == traced.n : bytes_eq(rest, traced);
+}
+
+static bool is_any_record(struct bytes line)
+{
+	return is_record(line, '|') || is_record(line, '~');
+}
+
+static bool has_records(struct bytes region)
+{
+	struct bytes line;
+
+	while (scope_next_line(&region, &line))
+		if (is_any_record(line))
+			return true;
+	return false;
+}
+
+/* Replaces the recorded lines of a region: the first run of them by everything new, later ones by
+ * nothing. */
+static void rewrite_region(struct rerun *x, struct bytes region, struct bytes new)
+{
+	struct bytes rest = region, line;
+	const char *run = NULL; /* where a run of recorded lines began */
+
+	if (!has_records(region)) {
+		replace(x, (struct bytes){region.p, 0}, new);
+		keep(x, region);
+		return;
+	}
+	while (rest.n || run) {
+		const char *at = rest.p;
+		bool more = scope_next_line(&rest, &line);
+		bool record = more && is_any_record(line);
+		if (record && !run)
+			run = at;
+		if (!record && run) {
+			replace(x, (struct bytes){run, (size_t)(at - run)}, new);
+			new.n = 0;
+			run = NULL;
+		}
+		if (more && !record)
+			keep(x, (struct bytes){at, (size_t)(rest.p - at)});
+	}
+}
+
+static void put_records(struct rerun *x, const struct scope_item *it, struct buf *out,
+			struct buf *trace)
+{
+	bool trace_first = it->trace.n && it->output.n && it->trace.p < it->output.p;
+
+	if (x->want_trace)
+		buf_put_bytes(trace, runner_trace(&x->runner));
+	if (trace_first) {
+		buf_put_bytes(trace, buf_bytes(out));
+		struct buf swap = *out;
+		*out = *trace;
+		*trace = swap;
+	} else {
+		buf_put_bytes(out, buf_bytes(trace));
+	}
+}
+
+/* Whether --verify accepts output that differs from the recorded lines of a region. */
+static bool is_tolerated(const struct rerun *x, struct bytes region, struct bytes output)
+{
+	const struct runner *r = &x->runner;
+	const struct command_line *command = r->reader.count == 1 ? &r->reader.command : NULL;
+
+	if (x->o->mode != RUN_VERIFY || x->o->verify_all || !x->scope.has_output ||
+	    (x->scope.of_this_release && !output_depends_on_mode(command)))
+		return false;
+	return explanatory_difference(command, region, output, runner_output(r));
+}
+
+/* Up to release 0.4, control characters beyond ASCII were recorded without escapes. */
+static bool differs_in_escapes(struct bytes region, struct bytes output)
+{
+	struct buf escaped = {0};
+
+	for (struct bytes line; scope_next_line(&region, &line);)
+		if (scope_line_kind(line) == LINE_OUTPUT)
+			scope_put_escaped(&escaped, line);
+	bool is_same = same_records(buf_bytes(&escaped), '|', output);
+
+	buf_free(&escaped);
+	return is_same;
+}
+
+static bool same_output(const struct rerun *x, struct bytes region, struct bytes output)
+{
+	return same_records(region, '|', output) ||
+	       (x->o->mode == RUN_VERIFY && !x->scope.of_this_release &&
+		differs_in_escapes(region, output));
+}
+
+/* What stands between a command and the next one, with the recorded lines brought up to date. */
+static void finish_region(struct rerun *x, const struct scope_item *it, struct bytes region)
+{
+	struct buf out = {0}, trace = {0};
+
+	struct bytes traced = x->want_trace ? runner_trace(&x->runner) : (struct bytes){"", 0};
+
+	scope_put_outputs(&out, runner_output(&x->runner).text);
+	x->printed = x->printed || out.n;
+	if (is_joined(region, buf_bytes(&out), traced) ||
+	    (same_output(x, region, buf_bytes(&out)) && same_records(region, '~', traced))) {
+		keep(x, region);
+	} else if (is_tolerated(x, region, buf_bytes(&out)) && same_records(region, '~', traced)) {
+		keep(x, region);
+		scope_error(&x->notes, x->scope.name, it->line,
+			    "note: explanatory output differs; --verify=all shows how\n");
+	} else {
+		x->differs = true;
+		put_records(x, it, &out, &trace);
+		rewrite_region(x, region, buf_bytes(&out));
+	}
+	buf_free(&out);
+	buf_free(&trace);
+}
+
+/* --- running */
+
+static bool is_command(const struct scope_item *it)
+{
+	return it->kind == ITEM_COMMAND;
+}
+
+static const char *region_end(const struct rerun *x, size_t i)
+{
+	for (i++; i < x->scope.items.n; i++)
+		if (is_command(&x->scope.items.v[i]))
+			return x->scope.items.v[i].text.p;
+	return x->scope.text.p + x->scope.text.n;
+}
+
+static void questions_before(struct rerun *x, size_t from, size_t to)
+{
+	for (size_t i = from; i < to; i++)
+		if (x->scope.items.v[i].kind == ITEM_QUESTION)
+			runner_question(&x->runner);
+}
+
+/* A transcript has the text of the files that a command has read, so that it runs anywhere. */
+static void put_with_files(struct rerun *x, size_t from)
+{
+	const struct pasted_commands *c = &x->runner.reader.commands;
+
+	if (x->o->mode != RUN_TRANSCRIPT || !c->with_files || c->v.n != 1)
+		return;
+	x->out->n = from;
+	buf_put_bytes(x->out, buf_bytes(&c->text));
+}
+
+/* Before 0.3.0, `pause S1` ignored its argument, so the recorded output is that of a running S1.
+ * Before 0.4.0, `wait` without an argument was rejected. */
+static struct bytes as_recorded(const struct rerun *x, const struct scope_item *it)
+{
+	if (x->o->mode != RUN_VERIFY)
+		return it->text;
+	if (x->scope.before_0_3 && bytes_starts(it->text, BYTES("pause ")) &&
+	    pasted_is_plain(it->text))
+		return BYTES("pause");
+	if (!x->scope.since_0_4 && bytes_is(it->text, "wait") &&
+	    bytes_starts(it->output, BYTES("| Error: ")))
+		return BYTES("wait \"\"");
+	return it->text;
+}
+
+static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
+{
+	const struct scope_item *it = &x->scope.items.v[i];
+	struct buf what = {0};
+	size_t from = x->out->n;
+
+	keep(x, cut_to(x, end_of_line(x, it->text)));
+	x->runner.expected = it->trace;
+	if (it->trace.n)
+		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);
+	struct scope_item command = *it;
+	command.text = as_recorded(x, it);
+	bool ok = runner_command(&x->runner, &command, scope_following(&x->scope, it->text), &what);
+	put_with_files(x, from);
+	if (!ok)
+		scope_error(err, x->scope.name, it->line, buf_str(&what));
+	else
+		finish_region(x, it, cut_to(x, region_end(x, i)));
+	buf_free(&what);
+	return ok;
+}
+
+static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
+{
+	size_t seen = 0;
+	bool ok = true;
+
+	for (size_t i = 0;
+	     ok && i < x->scope.items.n && !x->runner.reader.has_quit && !x->runner.violated; i++) {
+		if (!is_command(&x->scope.items.v[i]))
+			continue;
+		if (seen == 0)
+			keep(x, cut_to(x, x->scope.items.v[i].text.p));
+		questions_before(x, seen, i);
+		seen = i + 1;
+		ok = rerun_item(x, i, err);
+		if (flow) {
+			sink_put(flow, buf_bytes(x->out));
+			buf_clear(x->out);
+		}
+	}
+	if (ok && x->runner.violated && x->o->mode == RUN_TRANSCRIPT && x->left.n)
+		keep(x,
+		     bytes_of("# An invariant was violated: the commands below were not run.\n"));
+	if (ok)
+		keep(x, x->left);
+	return ok;
+}
+
+static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct buf *err)
+{
+	x->left = x->scope.text;
+	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
+	runner_init(&x->runner, x->o, x->scope.name, !x->scope.has_questions, x->want_trace);
+	diff_init(&x->diff, x->scope.name, x->out);
+	x->diff.marks_spaces = true;
+	bool ok = rerun_items(x, flow, err);
+	struct buf rule = {0};
+	bool holds = runner_end(&x->runner, &rule);
+	if (ok && !holds)
+		buf_printf(err, "%s: %s", x->scope.name, buf_str(&rule));
+	buf_free(&rule);
+	diff_end(&x->diff);
+	buf_put_bytes(x->out, buf_bytes(&x->notes));
+	buf_free(&x->notes);
+	for (size_t i = 0; i < x->fresh.n; i++)
+		buf_free(&x->fresh.v[i]);
+	vec_free(&x->fresh);
+	runner_free(&x->runner);
+	if (!ok)
+		return RERUN_BROKEN;
+	if (!holds)
+		return RERUN_VIOLATED;
+	bool recorded = x->scope.has_output || x->scope.has_trace;
+	if (x->o->mode == RUN_VERIFY && x->printed && !recorded) {
+		buf_clear(x->out);
+		buf_printf(x->out, "%s: nothing recorded: run --update\n", x->scope.name);
+	}
+	return x->differs ? RERUN_DIFFERS : RERUN_SAME;
+}
+
+static enum rerun_result rerun_text(const struct run_options *o, const char *name,
+				    struct bytes text, struct buf *out, struct sink *flow,
+				    struct buf *err)
+{
+	struct rerun x = {.o = o, .out = out};
+	bool parsed = scope_parse(&x.scope, name, text, err);
+	enum rerun_result result = RERUN_BROKEN;
+
+	/* What stands before a broken line still has its transcript, and perhaps an earlier
+	 * mistake. */
+	if (parsed || o->mode == RUN_TRANSCRIPT) {
+		struct buf earlier = {0};
+		result = rerun_scope(&x, flow, &earlier);
+		if (earlier.n) {
+			buf_clear(err);
+			buf_put_bytes(err, buf_bytes(&earlier));
+		} else if (!parsed) {
+			result = RERUN_BROKEN;
+		}
+		buf_free(&earlier);
+	}
+	scope_free(&x.scope);
+	return result;
+}
+
+/* Before release lines existed, kube-apiserver retried a rejected watch at once, so later watchers got
+ * higher numbers.  Returns true if the script is such a recording, and verifies in that way. */
+static bool verifies_with_immediate_retries(const struct run_options *o, const char *name,
+					    struct bytes text)
+{
+	struct run_options old = *o;
+	struct buf out = {0}, err = {0};
+
+	if (o->mode != RUN_VERIFY || o->verify_all || o->target ||
+	    bytes_find(text, BYTES(RELEASE_PREFIX)) || !bytes_find(text, BYTES("kube")))
+		return false;
+	old.cfg.kube_watch_retry_ms = 0;
+	bool same = rerun_text(&old, name, text, &out, NULL, &err) == RERUN_SAME;
+
+	buf_free(&out);
+	buf_free(&err);
+	return same;
+}
+
+enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
+			struct buf *out, struct sink *flow, struct buf *err)
+{
+	enum rerun_result result = rerun_text(o, name, text, out, flow, err);
+
+	if (result == RERUN_SAME || !verifies_with_immediate_retries(o, name, text))
+		return result;
+	buf_clear(out);
+	buf_clear(err);
+	scope_error(out, name, 1, "note: this recording needs `set apiserver-watch-retry 0`\n");
+	return RERUN_SAME;
+}

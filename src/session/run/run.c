@@ -1,0 +1,343 @@
+/* `etcdscope run`: scripts without a screen, each in a new world.
+ *
+ * Printing reads a script as a stream and runs a command at a time; the other modes need the whole
+ * file, since they write it again (rerun.c).
+ */
+#include "session/run/run.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/message.h"
+#include "base/text_form.h"
+#include "session/exercise/notes.h"
+#include "session/script/reader.h"
+#include "base/os/replace.h"
+#include "session/script/release.h"
+#include "session/run/rerun.h"
+#include "session/run/runner.h"
+
+struct run {
+	const struct run_options *o;
+	struct sink out;
+	struct attempt noted; /* as the notes so far describe it */
+	size_t passed, failed;
+	int status;
+};
+
+static void worse(struct run *r, int status)
+{
+	if (status > r->status)
+		r->status = status;
+}
+
+static void complain(struct run *r, struct bytes text, int status)
+{
+	sink_flush(&r->out);
+	message_put(text);
+	worse(r, status);
+}
+
+static bool is_standard_input(const char *name)
+{
+	return strcmp(name, "-") == 0;
+}
+
+static int open_script(struct run *r, const char *name)
+{
+	struct stat st;
+	int fd = is_standard_input(name) ? STDIN_FILENO : open(name, O_RDONLY | O_CLOEXEC);
+	int why = fd < 0 ? errno : fstat(fd, &st) < 0 ? errno : S_ISDIR(st.st_mode) ? EISDIR : 0;
+
+	if (!why && !is_standard_input(name) && text_file_is_too_large(fd))
+		why = EFBIG;
+	if (!why)
+		return fd;
+	struct buf text = {0};
+	buf_printf(&text, "%s:1: the script cannot be read (%s)", name, text_read_error(why));
+	complain(r, buf_bytes(&text), PROGRAM_USAGE);
+	buf_free(&text);
+	if (fd > STDIN_FILENO)
+		close(fd);
+	return -1;
+}
+
+/* --- printing */
+
+/* Whether a file has a line that begins with #?.  False for a pipe, which cannot be read ahead. */
+static bool has_question(int fd)
+{
+	const struct bytes mark = BYTES("\n#?");
+	char part[64 << 10] = "\n"; /* the first line has one before it, too */
+	size_t kept = 1;
+	struct stat st;
+	ssize_t n;
+
+	if (fstat(fd, &st) < 0 || !S_ISREG(st.st_mode))
+		return false;
+	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
+		size_t all = kept + (size_t)n;
+		if (bytes_find((struct bytes){part, all}, mark))
+			return true;
+		kept = all < mark.n ? all : mark.n - 1;
+		memmove(part, part + all - kept, kept);
+	}
+	return false;
+}
+
+static void print_exercise_notes(struct run *r, const struct runner *x)
+{
+	const struct attempt *now = runner_attempt(x);
+	struct buf notes = {0};
+
+	notes_put_changes(&notes, &r->noted, now);
+	if (x->reader.count && x->reader.command.row == &cmd_submit && attempt_takes_program(now)) {
+		struct search *search = search_all(now);
+		notes_put_search(&notes, now->exercise, search_result(search));
+		search_free(search);
+	}
+	sink_put(&r->out, buf_bytes(&notes));
+	r->noted = *now;
+	buf_free(&notes);
+}
+
+static void print_command(struct run *r, struct runner *x)
+{
+	sink_put(&r->out, runner_output(x).text);
+	if (runner_attempt(x)->exercise || r->noted.exercise)
+		print_exercise_notes(r, x);
+	if (x->trace_text.n)
+		sink_put(&r->out, buf_bytes(&x->trace_text));
+}
+
+/* For a mistake that does not stop the script.  A recorded error is expected. */
+static void put_warning(struct runner *x, const struct scope_item *it, struct buf *out)
+{
+	size_t at;
+
+	pasted_lookalikes(it->text, out);
+	pasted_warn_of_host(it->text, &x->noted_host, out);
+	if (out->n)
+		return;
+	if (output_first_kind(output_find_error(runner_output(x), &at)) == OUTPUT_USAGE_ERROR &&
+	    !it->output.n)
+		buf_puts(out, "warning: this command was rejected, and the script continues");
+	else if (x->reader.count)
+		command_line_warn(&x->reader.command, out);
+}
+
+static bool print_item(struct run *r, struct runner *x, const char *name,
+		       const struct scope_item *it, struct bytes following)
+{
+	struct buf what = {0}, where = {0};
+
+	if (it->kind == ITEM_QUESTION) {
+		runner_question(x);
+		return true;
+	}
+	bool ok = runner_command(x, it, following, &what);
+	if (ok) {
+		print_command(r, x);
+		put_warning(x, it, &what);
+		if (what.n) {
+			scope_error(&where, name, it->line, buf_str(&what));
+			complain(r, buf_bytes(&where), 0);
+		}
+	} else {
+		scope_error(&where, name, it->line, buf_str(&what));
+		complain(r, buf_bytes(&where), PROGRAM_USAGE);
+	}
+	buf_free(&what);
+	buf_free(&where);
+	return ok;
+}
+
+/* Printing reads a file as it goes.  One that was written anew meanwhile may end in the midst of a
+ * line. */
+static bool has_shrunk(int fd)
+{
+	struct stat st;
+
+	return fstat(fd, &st) == 0 && S_ISREG(st.st_mode) && st.st_size < lseek(fd, 0, SEEK_CUR);
+}
+
+static void print_script(struct run *r, const char *name, int fd)
+{
+	struct reader in;
+	struct runner x;
+	struct scope_item it;
+	struct buf err = {0};
+	int got = 0;
+
+	r->noted.exercise = NULL;
+	reader_init(&in, name, fd);
+	runner_init(&x, r->o, name, !has_question(fd), r->o->trace != TRACE_NONE);
+	do {
+		if (r->out.terminal || !reader_has_line(&in))
+			sink_flush(&r->out);
+		got = reader_next(&in, &it, &err);
+	} while (got > 0 && print_item(r, &x, name, &it, reader_following(&in)) &&
+		 !x.reader.has_quit && !x.violated && !r->out.error);
+	if (got == 0 && has_shrunk(fd)) {
+		buf_printf(&err, "%s:%zu: the file became shorter while it ran: run it again", name,
+			   in.line);
+		got = -1;
+	}
+	if (got < 0)
+		complain(r, buf_bytes(&err), PROGRAM_USAGE);
+	buf_clear(&err);
+	buf_printf(&err, "%s: ", name);
+	if (!runner_end(&x, &err))
+		complain(r, buf_bytes(&err), PROGRAM_FAILED);
+	buf_free(&err);
+	runner_free(&x);
+	reader_free(&in);
+}
+
+/* --- on a target */
+
+static void print_scope(struct run *r, const struct scope *scope)
+{
+	struct runner x;
+	bool ok = true;
+
+	runner_init(&x, r->o, scope->name, !scope->has_questions, false);
+	for (size_t i = 0; ok && i < scope->items.n && !x.reader.has_quit && !r->out.error; i++) {
+		const struct scope_item *it = &scope->items.v[i];
+		if (it->kind == ITEM_COMMAND || it->kind == ITEM_QUESTION)
+			ok = print_item(r, &x, scope->name, it, scope_following(scope, it->text));
+		sink_flush(&r->out);
+	}
+	runner_free(&x);
+}
+
+/* Has the target check the script, and runs it for RUN_PRINT.  Returns whether it is still to run. */
+static bool begin_on_target(struct run *r, const char *name, struct bytes file)
+{
+	const struct run_target *target = r->o->target;
+	struct buf converted = {0}, err = {0};
+	struct text_form form = {0};
+	struct scope scope = {0};
+	struct bytes text = text_take_over(&converted, file, &form) ? buf_bytes(&converted) : file;
+	int status = scope_parse(&scope, name, text, &err)
+			 ? target->prepare(target->arg, &scope, &err)
+			 : PROGRAM_USAGE;
+
+	if (status != PROGRAM_FINE) {
+		complain(r, buf_bytes(&err), status);
+		r->failed++;
+	} else if (r->o->mode == RUN_PRINT) {
+		print_scope(r, &scope);
+	}
+	scope_free(&scope);
+	buf_free(&converted);
+	buf_free(&err);
+	return status == PROGRAM_FINE && r->o->mode != RUN_PRINT;
+}
+
+/* --- running again */
+
+/* replace_file needs only the directory's permission. */
+static bool is_writable(const char *name, struct buf *err)
+{
+	struct stat st;
+
+	if (stat(name, &st) != 0 || st.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH))
+		return true;
+	buf_printf(err, "%s is read-only and was not updated: make it writable with chmod u+w",
+		   name);
+	return false;
+}
+
+static void count(struct run *r, const char *name, enum rerun_result result, struct buf *out,
+		  const struct text_form *form)
+{
+	bool bad = result == RERUN_BROKEN || result == RERUN_VIOLATED ||
+		   (r->o->mode == RUN_VERIFY && result == RERUN_DIFFERS);
+
+	r->passed += !bad;
+	r->failed += bad;
+	if (bad)
+		worse(r, PROGRAM_FAILED);
+	if (r->o->mode == RUN_UPDATE && result == RERUN_DIFFERS) {
+		struct buf err = {0}, file = {0};
+		release_stamp(out);
+		text_give_back(&file, buf_bytes(out), form);
+		if (!is_writable(name, &err) || !replace_file(name, buf_bytes(&file), &err))
+			complain(r, buf_bytes(&err), PROGRAM_USAGE);
+		buf_free(&file);
+		buf_free(&err);
+	}
+	if (r->o->mode == RUN_VERIFY)
+		sink_put(&r->out, buf_bytes(out));
+}
+
+/* The whole script is read first: an editor may write the file while it runs. */
+static void rerun_script(struct run *r, const char *name, int fd)
+{
+	struct buf file = {0}, text = {0}, out = {0}, err = {0};
+	struct text_form form = {0};
+	bool flow = r->o->mode == RUN_TRANSCRIPT;
+	int status = PROGRAM_USAGE;
+
+	if (text_read_raw(&file, fd) < 0) {
+		buf_printf(&err, "%s:1: the script cannot be read (%s)", name,
+			   text_read_error(errno));
+		r->failed++;
+	} else if (!r->o->target || begin_on_target(r, name, buf_bytes(&file))) {
+		bool other = text_take_over(&text, buf_bytes(&file), &form);
+		enum rerun_result result = rerun(r->o, name, buf_bytes(other ? &text : &file), &out,
+						 flow ? &r->out : NULL, &err);
+		if (flow)
+			sink_put(&r->out, buf_bytes(&out));
+		count(r, name, result, &out, &form);
+		if (result == RERUN_VIOLATED)
+			status = PROGRAM_FAILED;
+	}
+	if (err.n)
+		complain(r, buf_bytes(&err), status);
+	buf_free(&file);
+	buf_free(&text);
+	buf_free(&out);
+	buf_free(&err);
+}
+
+static void run_script(struct run *r, const char *name)
+{
+	int fd = open_script(r, name);
+
+	if (fd < 0) {
+		r->failed++;
+		return;
+	}
+	if (r->o->mode == RUN_PRINT && !r->o->target)
+		print_script(r, name, fd);
+	else
+		rerun_script(r, name, fd);
+	if (!is_standard_input(name))
+		close(fd);
+}
+
+int run_files(const struct run_options *o, char *const *files, size_t n)
+{
+	struct run r = {.o = o};
+	struct buf last = {0};
+
+	sink_init(&r.out, STDOUT_FILENO);
+	for (size_t i = 0; i < n && !r.out.error; i++)
+		run_script(&r, files[i]);
+	if (o->mode == RUN_VERIFY) {
+		buf_printf(&last, "%zu passed, %zu failed\n", r.passed, r.failed);
+		sink_put(&r.out, buf_bytes(&last));
+		buf_free(&last);
+	}
+	int error = sink_end(&r.out);
+	if (error) {
+		message_printf("standard output cannot be written: %s", strerror(error));
+		worse(&r, PROGRAM_FAILED);
+	}
+	return r.status;
+}
