@@ -9,7 +9,7 @@
 #include "tui/model/watch_status.h"
 #include "tui/panes/condense.h"
 #include "tui/panes/exercise/exercise.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/reply.h"
 #include "tui/panes/transcript_rows.h"

@@ -9,7 +9,7 @@
 #include "tui/layout/pane.h"
 #include "tui/model/partition.h"
 #include "tui/panes/endpoints/endpoints.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/parts.h"
 
 enum { BADGE_COLUMNS = 12 };

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/storage/storage.h"
 #include "tui/panes/store/store.h"
 #include "tui/layout/pane.h"

@@ -3,7 +3,7 @@
 
 #include "tui/diagrams/sheet.h"
 #include "tui/layout/pane.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/watch_overview.h"
 
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)

@@ -4,7 +4,7 @@
 #include "tui/model/observation.h"
 #include "tui/panes/endpoints/endpoints.h"
 #include "tui/panes/exercise/exercise.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/store/gauges.h"
 #include "tui/panes/store/store.h"

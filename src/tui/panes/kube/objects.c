@@ -13,7 +13,7 @@
 #include "kube/machinery/audit.h"
 #include "kube/object/object.h"
 #include "tui/layout/columns.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/gauges.h"
 #include "tui/panes/store/store.h"
 

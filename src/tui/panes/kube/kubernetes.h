@@ -1,7 +1,7 @@
-/* The panes while Kubernetes runs: a lane for each writer (kube_lanes.c), objects in place of the
- * store's rows (kube_objects.c), and nodes below the etcd watches (kube_machines.c). */
-#ifndef PANES_KUBERNETES_H
-#define PANES_KUBERNETES_H
+/* The panes while Kubernetes runs: a lane for each writer (lanes.c), objects in place of the
+ * store's rows (objects.c), and nodes below the etcd watches (machines.c). */
+#ifndef TUI_PANES_KUBE_KUBERNETES_H
+#define TUI_PANES_KUBE_KUBERNETES_H
 
 #include "tui/layout/scene.h"
 

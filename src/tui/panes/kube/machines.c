@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "kube/components/view.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/model/lease_life.h"
 #include "tui/panes/watch_overview.h"
 

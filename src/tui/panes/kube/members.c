@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "tui/diagrams/sheet.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/parts.h"
 
 enum { MEMBERS_IN_A_ROW = 3 };

@@ -4,7 +4,7 @@
 
 #include "kube/components/view.h"
 #include "kube/object/object.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 
 static bool is_ready(const cJSON *object)
 {

@@ -12,7 +12,7 @@
 #include "kube/machinery/audit.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/writers.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/store.h"
 
 struct lanes {

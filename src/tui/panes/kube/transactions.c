@@ -4,7 +4,7 @@
  *   log 48 controller-b    if mod = 44 then put /registry/configmaps/default/jobs    no: mod is 45
  */
 #include "kube/components/view.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/store.h"
 #include "tui/diagrams/sheet.h"
 

@@ -6,7 +6,7 @@
 
 #include "kube/components/view.h"
 #include "kube/machinery/audit.h"
-#include "tui/panes/kubernetes.h"
+#include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/store.h"
 
 enum { REASONS_MAX = 4, REVISIONS_READ = 2000, ROWS_PER_REASON = 4, MARGIN = 10 };
