@@ -112,7 +112,7 @@ $(archive): $(call obj,$(src)) $(embedded) $(B)/.files
 define link
 $(call say,LD,$@)
 $(Q)mkdir -p $(@D)
-$(Q)$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $(filter %.o %.a,$^) $(1) $(es_ldlibs) $(LDLIBS)
+$(Q)$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(1) $(es_ldlibs) $(LDLIBS)
 endef
 
 # All objects, not the archive: two functions of one name are noticed here.

@@ -21,7 +21,7 @@ bench   := $(sort $(wildcard tests/bench/*.c))
 tests   := $(sort $(wildcard tests/unit/test_*.c tests/e2e/ui/test_*.c tests/unit/demos/test_*.c))
 support := $(filter-out $(tests),$(sort $(wildcard tests/unit/*.c tests/e2e/ui/*.c tests/unit/demos/*.c)))
 fuzzers := $(filter-out $(left_out),$(sort $(wildcard tests/fuzz/*.c)))
-test_c  := $(wildcard tests/fuzz/tools/*.c) $(raft_tests) $(bench) $(tests) $(support)
+test_c  := $(wildcard tests/fuzz/tools/*.c tests/suite/*.c) $(raft_tests) $(bench) $(tests) $(support)
 
 # cmocka 2 deprecates assert_in_range, and cmocka 1 lacks its successors.
 test_cppflags := -DCMOCKA_DISABLE_DEPRECATION_WARNINGS $(call heads,cmocka vterm)
@@ -37,19 +37,26 @@ $(B)/rafttest: $(call obj,$(raft_tests)) $(archive)
 $(B)/etcdscope-bench: $(call obj,$(bench)) $(archive)
 	$(call link)
 
-test_start = $(call obj,tests/unit/register.c tests/unit/filter.c)
-# One binary a test file.  Other files of a test folder are help for its tests: an archive, used where asked for.
-support_of = $(call obj,$(filter $(wildcard tests/$(1)/*.c),$(support)))
-$(B)/tests/%/support.a: $(B)/.files
-	$(Q)mkdir -p $(@D) && rm -f $@ && $(AR) rcs $@ $(filter %.o,$^)
-$(B)/tests/unit/support.a: $(call support_of,unit)
-$(B)/tests/e2e/ui/support.a: $(call support_of,e2e/ui)
-$(B)/tests/unit/demos/support.a: $(call support_of,unit/demos)
-$(B)/tests/unit/test_%: $(B)/obj/tests/unit/test_%.o $(test_start) $(B)/tests/unit/support.a $(archive)
-	$(call link,$(test_ldlibs))
-$(B)/tests/e2e/ui/test_%: $(B)/obj/tests/e2e/ui/test_%.o $(test_start) $(B)/tests/e2e/ui/support.a $(archive)
-	$(call link,$(test_ldlibs) $(vterm_ldlibs) -lutil)
-$(B)/tests/unit/demos/test_%: $(B)/obj/tests/unit/demos/test_%.o $(test_start) $(B)/tests/unit/demos/support.a $(archive)
+# One program for each directory of tests, and a symbolic link to it for each test_NAME.c: see tests/suite.
+$(call obj,$(tests)): es_extra = $(test_cppflags) -include tests/suite/suite.h -DSUITE=$(basename $(notdir $@))
+$(call obj,$(tests)): tests/suite/suite.h
+test_start = $(call obj,tests/suite/main.c tests/unit/register.c)
+objects_in = $(call obj,$(sort $(wildcard tests/$(1)/*.c)))
+$(B)/tests/unit/suites: $(call objects_in,unit)
+$(B)/tests/unit/demos/suites: $(call objects_in,unit/demos)
+$(B)/tests/e2e/ui/suites: $(call objects_in,e2e/ui)
+$(B)/tests/e2e/ui/suites: suite_ldlibs = $(vterm_ldlibs) -lutil
+$(B)/tests/%/suites: $(test_start) $(archive)
+	$(call link,$(test_ldlibs) $(suite_ldlibs))
+$(filter $(B)/tests/unit/test_%,$(test_bins)): $(B)/tests/unit/suites
+$(filter $(B)/tests/unit/demos/%,$(test_bins)): $(B)/tests/unit/demos/suites
+$(filter $(B)/tests/e2e/ui/%,$(test_bins)): $(B)/tests/e2e/ui/suites
+$(test_bins):
+	$(Q)ln -sf suites $@
+
+# One unit suite alone, for a build in which the others would take long to compile.
+unit_support = $(call obj,$(filter $(wildcard tests/unit/*.c),$(support)))
+$(B)/alone/test_%: $(B)/obj/tests/unit/test_%.o $(test_start) $(unit_support) $(archive)
 	$(call link,$(test_ldlibs))
 
 # All fuzzers in one program, which replays their seeds in the build with sanitizers.
@@ -79,7 +86,7 @@ slow-programs: test-programs
 	@$(deps) slow
 	$(Q)$(MAKE) asan-programs page-if-possible
 asan-programs:
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/tests/unit/test_recordings
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/alone/test_recordings
 page-if-possible:
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 

@@ -44,7 +44,7 @@ who_notices() {
 	*) sed -n 's/^--- tests.\(.*\)\.scope$/\1/p' "$dir/log" | grep -m 1 . || echo scripts; return ;;
 	esac
 	for t in $units; do
-		args= run "$t" "$b/obj/tests/unit/$t.o" "$b/tests/unit/support.a" "$b/libetcdscope.a" -lcmocka
+		args= run "$t" "$b/obj/tests/unit/$t.o" "$b/obj/tests/suite/main.o" "$b/obj/tests/unit/talk.o" "$b/libetcdscope.a" -lcmocka
 		case $? in
 		0) ;;
 		99) echo linker; return ;;
