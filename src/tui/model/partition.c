@@ -2,41 +2,6 @@
 
 #include "etcd/raft/conf_set.h"
 
-static void join_side(const struct world *w, struct sides *sides, bool *seen, unsigned member)
-{
-	seen[member] = true;
-	sides->of[member] = sides->count;
-	for (unsigned peer = 1; peer <= w->nmembers; peer++)
-		if (!seen[peer] && !(w->cut[member][peer] && w->cut[peer][member]))
-			join_side(w, sides, seen, peer);
-}
-
-struct sides network_sides(const struct world *w)
-{
-	bool seen[MEMBERS_MAX + 1] = {false};
-	struct sides sides = {0};
-
-	for (unsigned i = 1; i <= w->nmembers; i++) {
-		if (seen[i])
-			continue;
-		join_side(w, &sides, seen, i);
-		sides.count++;
-	}
-	return sides;
-}
-
-void sides_put(struct buf *out, const struct sides *sides, unsigned members)
-{
-	const char *separator = "";
-
-	for (unsigned side = 0; side < sides->count; side++, separator = " | ")
-		for (unsigned i = 1; i <= members; i++)
-			if (sides->of[i] == side) {
-				buf_printf(out, "%sS%u", separator, i);
-				separator = " ";
-			}
-}
-
 bool member_is_in_minority(const struct world *w, unsigned member)
 {
 	if (!w->faulty)
@@ -48,4 +13,21 @@ bool member_is_in_minority(const struct world *w, unsigned member)
 		together += sides.of[i] == sides.of[member] &&
 			    conf_is_voter(world_conf(w), world_member(w, i)->id);
 	return sides.count > 1 && together < world_quorum(w);
+}
+
+static void put_end(struct buf *out, unsigned end)
+{
+	if (end == LINK_CLIENT)
+		buf_puts(out, "client");
+	else
+		buf_printf(out, "S%u", end);
+}
+
+void cut_put(struct buf *out, const struct sides *sides, unsigned a, unsigned b)
+{
+	enum cut_direction direction = sides->cut[a][b];
+
+	put_end(out, direction == CUT_BACKWARD ? b : a);
+	buf_puts(out, direction == CUT_BOTH ? "-" : "→");
+	put_end(out, direction == CUT_BACKWARD ? a : b);
 }

@@ -1,19 +1,13 @@
-/* The groups of members that no message can pass between. */
+/* Partitions and cut links, as the panes name them. */
 #ifndef TUI_MODEL_PARTITION_H
 #define TUI_MODEL_PARTITION_H
 
-#include "sim/cluster/world.h"
+#include "sim/cluster/sides.h"
 
-struct sides {
-	unsigned count; /* 1: there is no partition */
-	/* By member number: the side, from 0, in order of the sides' first members. */
-	unsigned of[MEMBERS_MAX + 1];
-};
-
-struct sides network_sides(const struct world *w);
 /* Does a partition leave the member with fewer voters than a quorum? */
 bool member_is_in_minority(const struct world *w, unsigned member);
-/* Appends "S1 S2 | S3 S4 S5". */
-void sides_put(struct buf *out, const struct sides *sides, unsigned members);
+/* Appends the name of a cut link: "S1-S2", or "S2→S1" if only that direction is cut.  An end may be
+ * LINK_CLIENT. */
+void cut_put(struct buf *out, const struct sides *sides, unsigned a, unsigned b);
 
 #endif

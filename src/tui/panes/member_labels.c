@@ -125,14 +125,11 @@ static void put_cut_links(struct buf *out, const struct world *w)
 	size_t begin = out->n;
 	for (unsigned a = 0; a <= w->nmembers; a++)
 		for (unsigned b = a + 1; b <= w->nmembers; b++) {
-			if ((!w->cut[a][b] && !w->cut[b][a]) ||
+			if (sides.cut[a][b] == CUT_NEITHER ||
 			    (a != LINK_CLIENT && sides.of[a] != sides.of[b]))
 				continue;
 			buf_puts(out, n++ ? " " : ", cut ");
-			if (a == LINK_CLIENT)
-				buf_printf(out, "client-S%u", b);
-			else
-				buf_printf(out, "S%u-S%u", a, b);
+			cut_put(out, &sides, a, b);
 		}
 	if (n <= NAMED)
 		return;

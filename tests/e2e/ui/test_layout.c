@@ -376,6 +376,9 @@ static void only_a_message_on_a_cut_link_ends_at_a_wall(void **state)
 	rig_type(&r, "cut client S2");
 	rig_draw(&r, 120, 40);
 	expect(&r, "cut client-S2");
+	type_all(&r, (const char *[]){"new", "cut S2 S1 --oneway", NULL});
+	rig_draw(&r, 120, 40);
+	expect(&r, "cut S2→S1");
 	rig_close(&r);
 }
 

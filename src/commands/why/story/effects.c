@@ -13,6 +13,7 @@
 #include "shell/interpreter/table.h"
 #include "shell/output/locks.h"
 #include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/sides.h"
 #include "sim/cluster/trace/compaction.h"
 #include "commands/why/story/sentences.h"
 
@@ -62,74 +63,55 @@ static void tell_starts(struct narrator *n)
 	buf_puts(n->out, ". ");
 }
 
-/* The members that `member` cannot exchange messages with. */
-static unsigned cut_off_from(const struct world *w, unsigned member)
+static void tell_one_way_cut(struct buf *out, unsigned from, unsigned to)
 {
-	unsigned members = 0;
-
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (w->cut[member][i] || w->cut[i][member])
-			members |= 1U << i;
-	return members;
+	buf_printf(out, "The link from %s to %s is cut, in that direction only. ",
+		   from == LINK_CLIENT ? "the client" : address_name(from),
+		   to == LINK_CLIENT ? "the client" : address_name(to));
 }
 
-/* The member and all that it reaches through others. */
-static unsigned group_of(const struct world *w, unsigned member)
+/* Names the smaller of two groups first: that of the member, and the one that it is cut off from. */
+static void tell_cut_off(struct narrator *n, const struct sides *sides, unsigned member)
 {
-	unsigned group = 1U << member;
+	unsigned others = sides->cut_off[member], side = 0;
 
-	for (unsigned round = 1; round < w->nmembers; round++)
-		for (unsigned a = 1; a <= w->nmembers; a++)
-			for (unsigned b = 1; group >> a & 1 && b <= w->nmembers; b++)
-				group |= w->cut[a][b] && w->cut[b][a] ? 0 : 1U << b;
-	return group;
-}
-
-/* Returns false if there are fewer than three groups. */
-static bool tell_groups(struct narrator *n)
-{
-	unsigned groups[MEMBERS_MAX], count = 0, seen = 0;
-
+	if (!others)
+		return;
 	for (unsigned i = 1; i <= n->w->nmembers; i++)
-		if (!(seen >> i & 1))
-			seen |= groups[count++] = group_of(n->w, i);
-	if (count < 3)
-		return false;
-	buf_printf(n->out, "The network is split into %u groups:", count);
-	for (unsigned k = 0; k < count; k++) {
-		buf_puts(n->out, k ? " |" : "");
-		for (unsigned i = 1; i <= n->w->nmembers; i++)
-			if (groups[k] >> i & 1)
-				buf_printf(n->out, " S%u", i);
-	}
-	buf_puts(n->out, ". ");
-	return true;
-}
-
-static void tell_links(struct narrator *n)
-{
-	const struct trace_record *r = account_effect(n->account, EFFECT_LINKS);
-	unsigned member = r ? (r->member ? r->member : r->peer) : 0, side = 0;
-
-	if (r && !member)
-		buf_puts(n->out, "No link is cut any more. ");
-	if (!member)
-		return;
-	unsigned others = cut_off_from(n->w, member);
-
-	if (n->w->cut[LINK_CLIENT][member] || n->w->cut[member][LINK_CLIENT])
-		buf_printf(n->out, "The link between the client and S%u is cut. ", member);
-	if (tell_groups(n))
-		return;
-	for (unsigned i = 1; others && i <= n->w->nmembers; i++)
-		side |= cut_off_from(n->w, i) == others ? 1U << i : 0;
-	if (!side)
-		return;
+		side |= sides->cut_off[i] == others ? 1U << i : 0;
 	unsigned smaller = __builtin_popcount(side) <= __builtin_popcount(others) ? side : others;
 
 	put_member_list(n->out, smaller);
 	buf_puts(n->out, smaller & (smaller - 1) ? " are cut off from " : " is cut off from ");
 	put_member_list(n->out, side ^ others ^ smaller);
+	buf_puts(n->out, ". ");
+}
+
+static void tell_links(struct narrator *n)
+{
+	const struct trace_record *r = account_effect(n->account, EFFECT_LINKS);
+
+	if (!r)
+		return;
+	struct sides sides = network_sides(n->w);
+	unsigned member = r->member ? r->member : r->peer;
+
+	if (!member) {
+		buf_puts(n->out, "No link is cut any more. ");
+		return;
+	}
+	if (sides.cut[r->member][r->peer] == CUT_FORWARD && sides.count == 1) {
+		tell_one_way_cut(n->out, r->member, r->peer);
+		return;
+	}
+	if (sides.cut[LINK_CLIENT][member] != CUT_NEITHER)
+		buf_printf(n->out, "The link between the client and S%u is cut. ", member);
+	if (sides.count < 3) {
+		tell_cut_off(n, &sides, member);
+		return;
+	}
+	buf_printf(n->out, "The network is split into %u groups: ", sides.count);
+	sides_put(n->out, &sides, n->w->nmembers);
 	buf_puts(n->out, ". ");
 }
 
