@@ -305,6 +305,12 @@ static void turn(struct script *s)
 	bridge_turn(&s->bridge);
 }
 
+static bool turn_unless_stopped(void *script)
+{
+	turn(script);
+	return !stop_signal();
+}
+
 static size_t count_lines(struct bytes text, struct bytes prefix)
 {
 	struct bytes line;
@@ -423,6 +429,10 @@ int connect_run_script(const struct options *common, const struct connect_option
 	run.target = &target;
 	s.heap = heap_new();
 	int status = run_files(&run, common->words, 1);
+	if (status == PROGRAM_FINE && s.bridge.shell) {
+		remote_require_login(&s.remote, turn_unless_stopped, &s);
+		buf_put_bytes(err, buf_bytes(&s.remote.fatal));
+	}
 	if (s.bridge.lost_request || s.bridge.failed_write || s.remote.fatal.n)
 		status = PROGRAM_FAILED;
 	if (s.bridge.shell) {

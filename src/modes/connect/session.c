@@ -166,6 +166,8 @@ static int run_console(struct live *lv)
 	}
 	while (lv->bridge.calls.n && !live_is_interrupted(lv)) /* those of `COMMAND &` */
 		live_turn(lv);
+	if (!isatty(STDIN_FILENO) && !pipe_status(lv) && !out.error)
+		remote_require_login(&lv->remote, live_wait, lv);
 	bridge_take_output(&lv->bridge, &lv->log);
 	sink_put(&out, buf_bytes(&lv->log));
 	lv->console = NULL;

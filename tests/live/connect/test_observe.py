@@ -49,6 +49,9 @@ class Failures(Case):
         session.expect("Watching")
         end_process(second.process)
         session.expect("m1 has no leader")
+        status, text = self.etcdscope("connect", endpoints([first]), "--user=root:pw", lines="endpoint status\n")
+        self.assertEqual(status, 1)
+        self.assertRegex(text, "(?s)^http:.*not logged in: the login needs a quorum")
         second.start()
         session.expect("Watching")
         first.ctl("put", "a", "1")
@@ -126,13 +129,22 @@ class Connecting(Case):
             with self.subTest(expected):
                 self.assertIn(expected, self.etcdscope("connect", "--endpoints=" + url, *options, lines="lease list\n")[1])
 
+    def test_input_that_ends_before_the_login(self):
+        member = self.member("--bcrypt-cost=11")  # the login takes longer than the other requests
+        member.ctl("user", "add", "root:pw")
+        member.ctl("auth", "enable")
+        for mode, lines in ((["connect"], ""), (["connect"], "quit\n"), (["run", "-"], "wait 1ms\n")):
+            with self.subTest(mode=mode, lines=lines):
+                status, text = self.etcdscope(*mode, endpoints([member]), "--user=root:wrong", lines=lines)
+                self.assertEqual((status, text.count("check --user and --password")), (1, 1), text)
+        self.assertEqual(self.etcdscope("connect", endpoints([member]), "--user=root:pw"), (0, ""))
+
     def test_logins_permissions_and_an_expired_token(self):
         member = self.member("--auth-token-ttl=2")
         for line in ("user add root:pw", "user add bob:pw", "role add app", "role grant-permission app readwrite /app/ --prefix",
                      "user grant-role bob app", "auth enable"):
             member.ctl(*line.split())
         self.assertIn("give --user", self.pipe(member, "history a\n"))
-        self.assertIn("check --user and --password", self.pipe(member, "", "--user=bob:wrong"))
         self.assertIn("give a --prefix", self.pipe(member, "history a\n", "--user=bob:pw"))
         lines = "wait 4\nput /app/a 1\nwait 4\nwatch /app/a\nget /app/a -w fields\n"
         text = self.etcdscope("run", endpoints([member]), "--user=bob:pw", "--allow=write", "-", lines=lines)[1]

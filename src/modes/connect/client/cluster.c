@@ -290,7 +290,19 @@ static void poll_login(struct remote *r)
 			   response_error_text(response));
 	} else if (response->error == ERR_NO_LEADER) {
 		r->login_failure = "the login needs a quorum, and the member has no leader";
+	} else if (response->error != ERR_DEADLINE) {
+		r->login_failure = response_error_text(response);
 	}
+}
+
+void remote_require_login(struct remote *r, bool (*wait)(void *arg), void *arg)
+{
+	while (!r->logins && r->login.request && !r->fatal.n)
+		if (!wait(arg))
+			return;
+	if (r->options->user && !r->logins && !r->fatal.n)
+		buf_printf(&r->fatal, "not logged in: %s",
+			   r->login_failure ? r->login_failure : "the login got no response");
 }
 
 /* Returns NULL without a terminal. */

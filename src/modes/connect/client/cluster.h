@@ -10,6 +10,10 @@ int remote_open(struct remote *r, const struct connect_options *o, struct buf *e
 void remote_close(struct remote *r);
 /* Waits for the network for at most timeout_ms, and handles what has arrived. */
 void remote_turn(struct remote *r, int timeout_ms);
+/* remote_open does not wait for the login of --user, so that a lost quorum can be seen.  Call this
+ * before reporting success: it waits for an attempt in flight, and sets `fatal` unless a login has
+ * succeeded.  wait(arg) must call remote_turn, and returns false to give up. */
+void remote_require_login(struct remote *r, bool (*wait)(void *arg), void *arg);
 /* Returns the number, from 1, of the member with this ID, URL or unique name; 0 if none. */
 unsigned remote_member_named(const struct remote *r, struct bytes name);
 /* Returns the URL of that member, in the heap, if it was given as an endpoint or, with `discovered`,
