@@ -1,6 +1,6 @@
 # Tests and benchmarks.  Included by the top Makefile; README.md describes the suites.
 
-#: make check [T=NAME]     test every feature, or run the tests that match NAME
+#: make check [T=NAME]     test every mode, or run the tests that match NAME
 #: make check-all          also run the slow suites (alone: make check-slow)
 #: make check-root         as root: `make run check` on a new Debian SUITE=unstable
 #: make update             rewrite golden output and the README's pictures
@@ -78,6 +78,7 @@ run_tests = CC='$(CC)' MAKE='$(MAKE)' tests/run
 .PHONY: check check-slow check-all check-root test-programs selected-programs slow-programs asan-programs page-if-possible asan update
 test-programs:
 	@$(deps) check
+	@for series in 3.4 3.5; do tests/live/real-etcd.sh $$series build/etcd-$$series || true; done
 	$(Q)$(progress) $(MAKE) -k $(jobs) tests
 selected-programs:
 	@$(deps) check

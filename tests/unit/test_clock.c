@@ -133,7 +133,7 @@ static void step(struct world *w)
 	}
 }
 
-static void a_copy_goes_on_as_its_original_does(void **state)
+static void slow_a_copy_goes_on_as_its_original_does(void **state)
 {
 	static uint64_t hash[EVENTS];
 	struct config c;
@@ -168,7 +168,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(clocks_and_the_world_agree),
 	    cmocka_unit_test(members_tick_by_their_clocks),
-	    cmocka_unit_test(a_copy_goes_on_as_its_original_does),
+	    cmocka_unit_test(slow_a_copy_goes_on_as_its_original_does),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

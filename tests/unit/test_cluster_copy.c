@@ -109,7 +109,7 @@ static struct world *fresh(void)
 	return world_new(&c, NULL, actor_kinds);
 }
 
-static void a_copy_goes_on_as_its_original_does(void **state)
+static void slow_a_copy_goes_on_as_its_original_does(void **state)
 {
 	static uint64_t hash[EVENTS + 1];
 	struct world *w = fresh();
@@ -159,7 +159,7 @@ static void the_same_again_gives_the_same(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(a_copy_goes_on_as_its_original_does),
+	    cmocka_unit_test(slow_a_copy_goes_on_as_its_original_does),
 	    cmocka_unit_test(the_same_again_gives_the_same),
 	};
 

@@ -231,14 +231,14 @@ static const char lesson[] = "# A lesson\n"
 			     "#? eighth: records that no event of the world makes\n"
 			     "partition S3\nwait 5\nheal\nwait 300ms\n";
 
-static void random_moves_through_a_lesson(void **state)
+static void slow_random_moves_through_a_lesson(void **state)
 {
 	(void)state;
 	wander(lesson, 1500, 1);
 }
 
 /* Some hundred commands, so that there are checkpoints to begin from. */
-static void random_moves_through_a_long_script(void **state)
+static void slow_random_moves_through_a_long_script(void **state)
 {
 	struct buf text = {0};
 	struct prng r = {3};
@@ -267,7 +267,7 @@ static void random_moves_through_a_long_script(void **state)
 enum { COLLECT_EVERY = 2000 }; /* events */
 
 /* Distant checkpoints are dropped, and what only they held is overwritten. */
-static void random_moves_in_little_memory(void **state)
+static void slow_random_moves_in_little_memory(void **state)
 {
 	(void)state;
 	collector_stress(COLLECT_EVERY);
@@ -313,7 +313,7 @@ static void large_values_count_against_the_budget(void **state)
 	player_free(p);
 }
 
-static void memory_is_given_back(void **state)
+static void slow_memory_is_given_back(void **state)
 {
 	struct player *p = free_play();
 	struct prng r = {2};
@@ -339,7 +339,7 @@ static void memory_is_given_back(void **state)
 	player_free(p);
 }
 
-static void random_moves_through_a_new_world(void **state)
+static void slow_random_moves_through_a_new_world(void **state)
 {
 	(void)state;
 	wander(
@@ -347,7 +347,7 @@ static void random_moves_through_a_new_world(void **state)
 	    600, 5);
 }
 
-static void a_long_wait_has_checkpoints_inside(void **state)
+static void slow_a_long_wait_has_checkpoints_inside(void **state)
 {
 	(void)state;
 	wander("put a 1\nwait 300\nput a 2\n", 150, 6);
@@ -386,14 +386,14 @@ static void wander_in_steps(const char *script, size_t lines, int moves, uint64_
 	buf_free(&text);
 }
 
-static void random_moves_through_faults(void **state)
+static void slow_random_moves_through_faults(void **state)
 {
 	(void)state;
 	wander_in_steps(faults, 1, 200, 13);
 }
 
 /* What `etcdscope sim` would run, as scripts. */
-static void random_moves_through_random_scripts(void **state)
+static void slow_random_moves_through_random_scripts(void **state)
 {
 	const struct seed_options options = {.events = 200, .classes = CLASSES_ALL};
 
@@ -735,7 +735,7 @@ static void what_is_typed_at_the_front_is_inserted(void **state)
 	player_free(p);
 }
 
-static void random_moves_where_something_was_inserted(void **state)
+static void slow_random_moves_where_something_was_inserted(void **state)
 {
 	struct player *p = load(lesson);
 	struct seen_list list = {0};
@@ -1080,7 +1080,7 @@ static void back_in_a_script_says_what_it_takes(void **state)
 	player_free(p);
 }
 
-static void random_moves_where_a_script_goes_back(void **state)
+static void slow_random_moves_where_a_script_goes_back(void **state)
 {
 	(void)state;
 	wander(lesson_that_goes_back, 400, 11);
@@ -1123,7 +1123,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(why_explains_what_was_refused),
 	    cmocka_unit_test(a_mistake_in_the_middle_of_a_command_begins_no_branch),
 	    cmocka_unit_test(what_is_typed_at_the_front_is_inserted),
-	    cmocka_unit_test(random_moves_where_something_was_inserted),
+	    cmocka_unit_test(slow_random_moves_where_something_was_inserted),
 	    cmocka_unit_test(what_is_typed_in_the_past_is_a_what_if),
 	    cmocka_unit_test(saving_does_not_count_as_having_run),
 	    cmocka_unit_test(new_leaves_the_script_for_free_play),
@@ -1134,18 +1134,18 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(what_was_interrupted_is_written_as_it_was),
 	    cmocka_unit_test(back_in_a_script_goes_back),
 	    cmocka_unit_test(back_in_a_script_says_what_it_takes),
-	    cmocka_unit_test(random_moves_where_a_script_goes_back),
-	    cmocka_unit_test(random_moves_through_a_lesson),
-	    cmocka_unit_test(random_moves_through_a_long_script),
-	    cmocka_unit_test(random_moves_through_a_new_world),
-	    cmocka_unit_test(random_moves_through_faults),
-	    cmocka_unit_test(random_moves_through_random_scripts),
-	    cmocka_unit_test(random_moves_in_little_memory),
+	    cmocka_unit_test(slow_random_moves_where_a_script_goes_back),
+	    cmocka_unit_test(slow_random_moves_through_a_lesson),
+	    cmocka_unit_test(slow_random_moves_through_a_long_script),
+	    cmocka_unit_test(slow_random_moves_through_a_new_world),
+	    cmocka_unit_test(slow_random_moves_through_faults),
+	    cmocka_unit_test(slow_random_moves_through_random_scripts),
+	    cmocka_unit_test(slow_random_moves_in_little_memory),
 	    cmocka_unit_test(a_step_is_reached_after_its_checkpoints_were_dropped),
 	    cmocka_unit_test(large_values_count_against_the_budget),
-	    cmocka_unit_test(memory_is_given_back),
+	    cmocka_unit_test(slow_memory_is_given_back),
 	    cmocka_unit_test(what_entries_made_is_remembered),
-	    cmocka_unit_test(a_long_wait_has_checkpoints_inside),
+	    cmocka_unit_test(slow_a_long_wait_has_checkpoints_inside),
 	};
 
 	(void)argc;

@@ -266,7 +266,7 @@ static void put_open_lines(struct buf *text, struct prng *random)
 		buf_printf(text, "%s\n", lines[prng_below(random, sizeof lines / sizeof *lines)]);
 }
 
-static void earlier_unclosed_lines_do_not_change_where_a_command_ends(void **state)
+static void slow_earlier_unclosed_lines_do_not_change_where_a_command_ends(void **state)
 {
 	enum { SCRIPTS = 1000 };
 	struct prng random = {1};
@@ -297,7 +297,7 @@ int main(void)
 	    cmocka_unit_test(a_block_runs_to_its_end_and_may_hold_anything_else),
 	    cmocka_unit_test(a_one_line_transaction_has_no_block),
 	    cmocka_unit_test(a_lone_backslash_continues_a_line),
-	    cmocka_unit_test(earlier_unclosed_lines_do_not_change_where_a_command_ends),
+	    cmocka_unit_test(slow_earlier_unclosed_lines_do_not_change_where_a_command_ends),
 	    cmocka_unit_test(mistakes_name_their_line),
 	    cmocka_unit_test(output_is_written_as_the_format_says),
 	    cmocka_unit_test(a_reader_hands_out_questions_and_commands),

@@ -120,7 +120,7 @@ static void start_animation(struct seen *s, enum pane_number focus)
 	press(s, keys);
 }
 
-static void every_input_with_every_focus(void **state)
+static void slow_every_input_with_every_focus(void **state)
 {
 	(void)state;
 	for (enum pane_number focus = PANE_STAGE; focus < PANE_COUNT; focus++) {
@@ -226,7 +226,7 @@ static void random_input_at_random_moments(void **state)
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(every_input_with_every_focus),
+	    cmocka_unit_test(slow_every_input_with_every_focus),
 	    cmocka_unit_test(quitting_during_an_animation),
 	    cmocka_unit_test(a_crash_names_restore),
 	    cmocka_unit_test(random_input_at_random_moments),

@@ -6,7 +6,7 @@ import unittest
 from harness import Case, Session, endpoints
 from certificates import certificate
 from proxies import Relay
-from realetcd import programs
+from realetcd import Unavailable, programs
 
 
 class Listing(Case):
@@ -47,7 +47,10 @@ class Past(Case):
     def test_history_reaches_the_versions_that_the_cluster_has(self):
         writes = "put a 1\nput a 2\nput b 1\ndel a\nput a 3\nput a 4\ndel b\n"
         for series in "3.4", "3.5":
-            member = self.member(programs=programs(series))
+            try:
+                member = self.member(programs=programs(series))
+            except Unavailable as reason:
+                self.skipTest(str(reason))
             for lines in writes, "compact 4\n":
                 self.pipe(member, lines, "--allow=admin")
                 script = writes if lines == writes else writes + lines

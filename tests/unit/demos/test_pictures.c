@@ -137,7 +137,7 @@ static void must_end_like(const struct album *a, size_t step, const struct seen 
 
 /* Where a step ends by events, it is as it is where it ends by steps.  (A step without an event of
  * its own, which only asks a question, is passed over.) */
-static void by_events(void **state)
+static void slow_by_events(void **state)
 {
 	(void)state;
 	for (const int *n = short_demos; *n; n++) {
@@ -177,7 +177,7 @@ static bool is_a_state_of(const struct album *a, uint64_t hash)
 /* Back by events: every state was there on the way forward, and a position in the middle of a
  * command has the same picture.  (Between commands there are several positions for one state: the
  * lines of narration.) */
-static void back_by_events(void **state)
+static void slow_back_by_events(void **state)
 {
 	(void)state;
 	for (const int *n = short_demos; *n; n++) {
@@ -201,8 +201,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(by_steps),
-	    cmocka_unit_test(by_events),
-	    cmocka_unit_test(back_by_events),
+	    cmocka_unit_test(slow_by_events),
+	    cmocka_unit_test(slow_back_by_events),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
