@@ -4,6 +4,7 @@
  *   2. Each run's script, typed into a copy of the shell, gives the response and the effect of its cell.
  *   3. No run loses an acknowledged write or violates an invariant.
  *   4. Each run equals the cell of its row in some column, or the run without a fault.
+ *   5. What the stories and the conclusion say about a write or a watcher is true of the replay.
  *
  * The replay is judged as a user would judge it, from the output and with a `get`.
  *
@@ -119,6 +120,21 @@ static bool any_member_has_probe(const struct world *w)
 	return false;
 }
 
+static bool says(const struct buf *text, const char *words)
+{
+	return strstr(buf_str(text), words) != NULL;
+}
+
+/* Of a run with one command. */
+static bool story_is_true(const struct buf *story, enum whatif_response response, bool is_stored)
+{
+	bool says_lost = says(story, "is never committed") || says(story, "still not committed") ||
+			 says(story, "the store lacks");
+	bool is_unknown = is_stored && response == WHATIF_ERROR;
+
+	return says(story, "unknown to the client") == is_unknown && !(says_lost && is_stored);
+}
+
 static void check_replay(struct trial *t, const struct whatif *w, const struct whatif_run *run)
 {
 	struct shell *sh = shell_copy(t->sh);
@@ -133,6 +149,10 @@ static void check_replay(struct trial *t, const struct whatif *w, const struct w
 	       "the response differs", &script);
 	expect(t, any_member_has_probe(sh->w) == (effect == WHATIF_STORED), "the effect differs",
 	       &script);
+	expect(t,
+	       whatif_has_second(w) ||
+		   story_is_true(&run->story, response, any_member_has_probe(sh->w)),
+	       buf_str(&run->story), &script);
 	t->errors_stored += response == WHATIF_ERROR && effect == WHATIF_STORED;
 	t->errors_lost += response == WHATIF_ERROR && effect == WHATIF_LOST;
 	buf_free(&script);
@@ -170,14 +190,13 @@ static void check_table(struct trial *t, const struct whatif *w)
 	buf_free(&script);
 }
 
-static void test_runs_replay_to_their_cells(void **state)
+static void check_states(unsigned long first, unsigned long count)
 {
 	struct trial t = {0};
 	struct buf err = {0};
 	unsigned long tables = 0;
 
-	(void)state;
-	for (unsigned long seed = first_seed; seed < first_seed + states; seed++) {
+	for (unsigned long seed = first; seed < first + count; seed++) {
 		t.prng = (struct prng){seed};
 		begin_state(&t);
 		uint64_t hash = world_hash(t.sh->w);
@@ -194,9 +213,90 @@ static void test_runs_replay_to_their_cells(void **state)
 		whatif_free(w);
 		shell_free(t.sh);
 	}
-	assert_true(2 * tables > states && t.errors_stored && t.errors_lost);
+	assert_true(2 * tables > count && t.errors_stored && t.errors_lost);
 	buf_free(&t.log);
 	buf_free(&err);
+}
+
+static void test_runs_of_a_put_replay_to_their_cells(void **state)
+{
+	(void)state;
+	check_states(1, 2);
+}
+
+static void slow_runs_replay_to_their_cells(void **state)
+{
+	(void)state;
+	check_states(first_seed, states);
+}
+
+/* A watch that resumes before its first event also gets the put of 1, which is not counted. */
+static int64_t count_events(const char *output)
+{
+	int64_t n = 0;
+
+	for (const char *at = output; (at = strstr(at, "w1: ")); at++)
+		n += bytes_starts(bytes_of(at), BYTES("w1: PUT a 2")) ||
+		     bytes_starts(bytes_of(at), BYTES("w1: DELETE"));
+	return n;
+}
+
+/* Replays a run in which only the watched key changes.  Returns the events that the watcher
+ * printed, less the revisions that the members made. */
+static int64_t surplus_events(struct shell *from, const struct whatif *w,
+			      const struct whatif_run *run)
+{
+	struct shell *sh = shell_copy(from);
+	struct buf script = {0};
+	int64_t events = 0, start = world_member(from->w, 1)->store.current_rev, newest = start;
+
+	whatif_put_script(&script, w, run);
+	for (char *line = script.p, *end; (end = strchr(line, '\n')); line = end + 1) {
+		*end = 0;
+		events += count_events(say(sh, line));
+	}
+	for (unsigned n = 1; n <= sh->w->nmembers; n++)
+		if (world_member(sh->w, n)->store.current_rev > newest)
+			newest = world_member(sh->w, n)->store.current_rev;
+	buf_free(&script);
+	shell_free(sh);
+	return events - (newest - start);
+}
+
+/* Returns whether the conclusion vouches for the watcher. */
+static bool check_watcher(const char *first, const char *second)
+{
+	struct shell *sh = shell_with(3);
+	struct whatif_query query = {.first = bytes_of(first), .second = bytes_of(second)};
+	struct buf err = {0};
+
+	say(sh, "put a 1");
+	say(sh, "watch a");
+	struct whatif *w = whatif_new(sh, query, &(struct whatif_waiter){0}, &err);
+	assert_non_null(w);
+	bool vouches = says(&w->conclusion, "watchers get each change once");
+	for (size_t i = 0; i < w->runs.n; i++) {
+		const struct buf *story = &w->runs.v[i].story;
+		int64_t surplus = surplus_events(sh, w, &w->runs.v[i]);
+		bool says_fewer = says(story, "has a gap") || says(story, "has not yet received");
+
+		if ((vouches && surplus) || (says_fewer && surplus >= 0) ||
+		    says(story, "more events") != (surplus > 0))
+			fail_msg("%s; %s: %+d events, but: %s %s", first, second, (int)surplus,
+				 buf_str(story), buf_str(&w->conclusion));
+	}
+	whatif_free(w);
+	shell_free(sh);
+	return vouches;
+}
+
+static void test_claims_about_a_watcher_are_true(void **state)
+{
+	(void)state;
+	assert_true(check_watcher("put a 2", ""));
+	/* A compacted store no longer shows which changes the watcher was to get. */
+	check_watcher("del a", "compact 3");
+	assert_false(check_watcher("put a 2", "compact 3"));
 }
 
 static void test_an_interrupt_stops_it(void **state)
@@ -215,8 +315,11 @@ static void test_an_interrupt_stops_it(void **state)
 
 int main(int argc, char **argv)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(test_runs_replay_to_their_cells),
-					   cmocka_unit_test(test_an_interrupt_stops_it)};
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(test_runs_of_a_put_replay_to_their_cells),
+	    cmocka_unit_test(slow_runs_replay_to_their_cells),
+	    cmocka_unit_test(test_claims_about_a_watcher_are_true),
+	    cmocka_unit_test(test_an_interrupt_stops_it)};
 
 	states = argc > 1 ? strtoul(argv[1], NULL, 10) : states;
 	first_seed = argc > 2 ? strtoul(argv[2], NULL, 10) : first_seed;
