@@ -193,6 +193,7 @@ static struct shell *copy_for_probe(struct shell *sh)
 	copy->trace = copy->w->trace = NULL;
 	copy->keeps_results = false;
 	copy->format = "simple";
+	shell_hold(copy);
 	shell_release_held(copy);
 	if (copy->w->cfg.stepping) {
 		struct config cfg = copy->w->cfg;

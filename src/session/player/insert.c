@@ -140,8 +140,7 @@ struct shell *player_copy_aside(const struct player *p, bool looks)
 	sh->w->trace = NULL;
 	if (!looks)
 		sh->trace = NULL;
-	sh->in_step = sh->settling = false;
-	sh->held = sh->fg != NULL;
+	shell_hold(sh);
 	buf_clear(&sh->late);
 	sh->late_parts.n = 0;
 	shell_clear_output(sh);

@@ -85,8 +85,7 @@ void rules_stop(struct shell *s)
 {
 	size_t from = s->out.n;
 
-	s->in_step = s->settling = false;
-	s->held = s->fg != NULL;
+	shell_hold(s);
 	rules_put(&s->out, check_violation(s->checker));
 	output_mark(&s->parts,
 		    (struct output_part){

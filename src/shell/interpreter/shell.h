@@ -151,6 +151,12 @@ static inline void shell_clear_output(struct shell *s)
 }
 /* Is the command still under way (or its instant not at rest)? */
 bool shell_busy(const struct shell *s);
+/* Suspends the command that is running, as `stepping on` would, so that another one can begin. */
+static inline void shell_hold(struct shell *s)
+{
+	s->in_step = s->settling = false;
+	s->held = s->fg != NULL;
+}
 /* Runs one event for the command under way, moving the clock first if its command waits for
  * something and nothing is pending.  With `stepping on` a command that was begun stays open after
  * each event; then shell_busy is false between events and the next `step` goes on. */
