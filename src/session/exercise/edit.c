@@ -58,21 +58,6 @@ static bool run_program(struct stage *d, struct attempt old, const struct edited
 	return ok;
 }
 
-/* The program is tried on another stage first, so that a rejected edit changes nothing. */
-static bool replace_program(struct stage *d, struct edited_program *p, struct buf *err)
-{
-	struct heap *arena = heap_new(); /* the lines outlive their cluster */
-	struct stage trial;
-
-	for (size_t i = 0; i < p->lines.n; i++)
-		p->lines.v[i].p = heap_dup_bytes(arena, p->lines.v[i].p, p->lines.v[i].n);
-	stage_init(&trial, &d->base, NULL, false);
-	bool ok = run_program(&trial, d->attempt, p, err) && run_program(d, d->attempt, p, err);
-	stage_free(&trial);
-	heap_free(arena);
-	return ok;
-}
-
 /* Reads the first argument, which must be from 1 to `last`. */
 static bool read_line_number(const struct command_line *l, size_t last, size_t *line,
 			     struct buf *err)
@@ -120,20 +105,42 @@ static bool change_lines(struct edited_program *p, const struct command_line *l,
 	return true;
 }
 
-static bool edit_program(struct stage *d, const struct command_line *l, struct buf *err)
+/* Opens the attempt's exercise on the stage, and runs the changed program there. */
+static bool run_edit(struct stage *d, struct attempt old, const struct command_line *l,
+		     struct buf *err)
 {
+	struct heap *arena = heap_new(); /* the lines outlive their cluster */
 	struct edited_program p = {0};
+
+	vec_reserve(&p.lines, PROGRAM_LINES_MAX + 1);
+	for (size_t i = 0; i < old.nlines; i++)
+		vec_push(&p.lines, old.lines[i]);
+	bool ok = change_lines(&p, l, err);
+	for (size_t i = 0; i < p.lines.n; i++)
+		p.lines.v[i].p = heap_dup_bytes(arena, p.lines.v[i].p, p.lines.v[i].n);
+	ok = ok && run_program(d, old, &p, err);
+	vec_free(&p.lines);
+	heap_free(arena);
+	return ok;
+}
+
+bool edit_is_valid(const struct stage *d, const struct command_line *l, struct buf *err)
+{
+	struct stage trial;
 
 	if (!attempt_takes_program(&d->attempt)) {
 		buf_printf(err, "%s works only on the program of a safe exercise", l->row->name);
 		return false;
 	}
-	vec_reserve(&p.lines, PROGRAM_LINES_MAX + 1);
-	for (size_t i = 0; i < d->attempt.nlines; i++)
-		vec_push(&p.lines, d->attempt.lines[i]);
-	bool ok = change_lines(&p, l, err) && replace_program(d, &p, err);
-	vec_free(&p.lines);
+	stage_init(&trial, &d->base, NULL, false);
+	bool ok = run_edit(&trial, d->attempt, l, err);
+	stage_free(&trial);
 	return ok;
+}
+
+static bool edit_program(struct stage *d, const struct command_line *l, struct buf *err)
+{
+	return edit_is_valid(d, l, err) && run_edit(d, d->attempt, l, err);
 }
 
 const struct command_row cmd_edit = {

@@ -207,6 +207,8 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	/* Such as a lone &.  In a program, it is an assignment. */
 	if (!l->row && !attempt_takes_program(player_attempt(s->player)))
 		return SESSION_OK;
+	if (session_refuses_edit(s, &t))
+		return SESSION_ERROR;
 	struct journaled before = begin_in_journal(s, l);
 	switch (l->row ? l->row->layer : LAYER_SHELL) {
 	case LAYER_SHELL:

@@ -59,14 +59,24 @@ static bool offer_line(struct session *s, const struct command_line *l)
 	return true;
 }
 
+static bool only_lists_program(const struct session *s, const struct command_line *l)
+{
+	return l->row == &cmd_edit && l->nargs <= 1 &&
+	       attempt_takes_program(player_attempt(s->player));
+}
+
+bool session_refuses_edit(const struct session *s, const struct typed *t)
+{
+	return command_edits_program(t->l->row) && !s->restoring && !only_lists_program(s, t->l) &&
+	       !edit_is_valid(player_stage(s->player), t->l, t->err);
+}
+
 bool session_edit_program(struct session *s, const struct typed *t)
 {
-	const struct attempt *a = player_attempt(s->player);
-
-	if (t->l->row != &cmd_edit || t->l->nargs > 1 || !attempt_takes_program(a))
+	if (!only_lists_program(s, t->l))
 		return player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
 	if (!offer_line(s, t->l))
-		notes_put_program(t->out, a);
+		notes_put_program(t->out, player_attempt(s->player));
 	return true;
 }
 

@@ -45,6 +45,12 @@ echo "save $work/u.scope" | "$ETCDSCOPE" --restore repl >"$work/out" 2>"$work/er
 try run --verify "$work/u.scope"
 is 'a script with a restored empty password' $status 0
 
+# Release 0.5.0 began a branch for a refused edit, here in the middle of a put.  SPACE then stepped in that branch.
+journal 'v 2' '* branches' '> put a 1' . '@ main 0 3' '> edit 1 get a' ! '> step' '~' .
+try --restore repl
+is 'status after a refused edit' $status 0
+has "$work/err" 'restored 2 commands'
+
 # The script of the session was edited after the crash.
 echo 'put a 2' >"$work/s.scope"
 journal "< $work/s.scope" '| put a 1' .

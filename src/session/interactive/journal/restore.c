@@ -9,6 +9,7 @@
  */
 #include "base/text_form.h"
 #include "etcd/api/version.h"
+#include "session/exercise/edit.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
@@ -142,13 +143,34 @@ static bool interrupt_input(struct session *s, const struct record *r, struct bu
 	return ok;
 }
 
+static bool pass_time(struct restoring *g, struct bytes command)
+{
+	if (player_at(g->s->player).event) {
+		buf_puts(&g->why, "the command before it has not ended");
+		return false;
+	}
+	g->commands++;
+	session_note_step(g->s, command);
+	return player_pass_time(g->s->player, command, &g->why) == SHELL_OK;
+}
+
+/* A journal has a refused edit only if the player got it, as in releases up to 0.5.0.  The player may
+ * have begun a branch for it, on which the later records depend. */
+static void repeat_refused_edit(struct session *s, struct bytes text)
+{
+	struct buf ignored = {0};
+
+	if (command_edits_program(command_row_of(text)))
+		run_again(s, text, &ignored);
+	buf_free(&ignored);
+}
+
 static bool run_command(struct restoring *g, const struct record *r)
 {
-	if (r->untyped) {
-		g->commands++;
-		session_note_step(g->s, buf_bytes(&r->text));
-		return player_pass_time(g->s->player, buf_bytes(&r->text), &g->why) == SHELL_OK;
-	}
+	if (r->untyped)
+		return pass_time(g, buf_bytes(&r->text));
+	if (r->refused)
+		repeat_refused_edit(g->s, buf_bytes(&r->text));
 	player_interrupt_typed(g->s->player, r->stop);
 	bool ok = r->refused || run_again(g->s, buf_bytes(&r->text), &g->why);
 	player_interrupt_typed(g->s->player, UINT64_MAX);
