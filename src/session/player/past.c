@@ -24,7 +24,7 @@ static void repeat_input(struct stage *d, const struct input *in)
 	buf_free(&ignored);
 }
 
-static struct stage stage_before(const struct player *p, size_t input)
+struct stage player_stage_before(const struct player *p, size_t input)
 {
 	const struct checkpoint *c =
 	    p->b->points.v[branch_point(p->b, (struct player_position){input, 0})];
@@ -34,7 +34,7 @@ static struct stage stage_before(const struct player *p, size_t input)
 	while (first > c->at.input && !p->b->inputs.v[first - 1]->rewinds)
 		first--;
 	if (first > c->at.input) {
-		d = stage_before(p, p->b->inputs.v[first - 1]->rewind_to);
+		d = player_stage_before(p, p->b->inputs.v[first - 1]->rewind_to);
 	} else {
 		d = c->stage;
 		d.sh = shell_copy(c->stage.sh);
@@ -48,7 +48,22 @@ static struct stage stage_before(const struct player *p, size_t input)
 	return d;
 }
 
-struct shell *player_shell_before(const struct player *p, size_t input)
+bool past_stage_runs(struct stage *d, const struct scope *script)
 {
-	return stage_before(p, input).sh;
+	struct command_line l = {0};
+	struct buf ignored = {0};
+	bool runs = true;
+
+	for (size_t i = 0; runs && i < script->items.n; i++) {
+		const struct scope_item *it = &script->items.v[i];
+
+		runs =
+		    it->kind != ITEM_COMMAND || (command_line_read(&l, it->text, &ignored) &&
+						 stage_begin(d, &l, &ignored) != STAGE_MALFORMED);
+		while (shell_busy(d->sh))
+			stage_step(d);
+	}
+	command_line_free(&l);
+	buf_free(&ignored);
+	return runs;
 }

@@ -45,7 +45,7 @@ struct shell *player_rewind_for_whatif(void *player, struct buf *command, struct
 	command_line_read(&l, input_text(p->b->inputs.v[input]), err);
 	whatif_put_plain_command(command, &l);
 	command_line_free(&l);
-	return player_shell_before(p, input);
+	return player_stage_before(p, input).sh;
 }
 
 static bool is_allowed(const struct player *p)
@@ -191,13 +191,39 @@ static void fork_for_run(struct player *p)
 	player_jump(p, player_end(p), true);
 }
 
-static void open_run(struct player *p, const struct whatif_run *run, struct buf *out)
+/* An exercise limits the commands until it is solved, and those of a program for good. */
+static bool exercise_allows(const struct player *p, const struct scope *run, struct buf *err)
 {
-	struct buf text = {0}, ignored = {0};
+	size_t from = p->whatif.from_input;
+
+	if (!player_exercise(p) || p->whatif.opens_any_run)
+		return true;
+	if (attempt_takes_program(player_attempt(p))) {
+		buf_puts(err, "a run cannot be opened inside a program: `new` leaves the exercise");
+		return false;
+	}
+	if (from == SIZE_MAX)
+		return true;
+	struct stage past = player_stage_before(p, from);
+	bool allows = past_stage_runs(&past, run);
+
+	stage_free(&past);
+	if (!allows)
+		buf_puts(err, "this run begins before the exercise was solved, where it is not "
+			      "allowed: type a command first, and then whatif again");
+	return allows;
+}
+
+static bool open_run(struct player *p, const struct whatif_run *run, struct buf *out,
+		     struct buf *err)
+{
+	struct buf text = {0};
 	struct scope script;
 
 	whatif_put_steps(&text, p->whatif.table, run);
-	if (scope_parse(&script, "whatif", buf_bytes(&text), &ignored)) {
+	bool opens = scope_parse(&script, "whatif", buf_bytes(&text), err) &&
+		     exercise_allows(p, &script, err);
+	if (opens) {
 		fork_for_run(p);
 		branch_add_script(p->b, &script);
 		buf_printf(out, "Branch %s replays this run in 3 steps; `branch %s` returns.\n",
@@ -205,7 +231,13 @@ static void open_run(struct player *p, const struct whatif_run *run, struct buf 
 	}
 	scope_free(&script);
 	buf_free(&text);
-	buf_free(&ignored);
+	p->whatif.news = opens ? WHATIF_OPENED_RUN : WHATIF_NO_NEWS;
+	return opens;
+}
+
+void player_open_any_whatif_run(struct player *p, bool on)
+{
+	p->whatif.opens_any_run = on;
 }
 
 void player_print_whatif_steps(struct player *p)
@@ -258,7 +290,6 @@ static void note_opened(void *player, const struct whatif_run *run)
 	struct player *p = player;
 
 	p->whatif.opened = run;
-	p->whatif.news = WHATIF_OPENED_RUN;
 }
 
 bool player_type_whatif(struct player *p, const struct command_line *l, struct buf *out,
@@ -287,7 +318,5 @@ bool player_type_whatif(struct player *p, const struct command_line *l, struct b
 		*p->interrupt = 0;
 		p->interrupts++;
 	}
-	if (p->whatif.opened)
-		open_run(p, p->whatif.opened, out);
-	return true;
+	return !p->whatif.opened || open_run(p, p->whatif.opened, out, err);
 }

@@ -14,6 +14,7 @@
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
+#include "session/player/whatif.h"
 #include "session/run/progress.h"
 #include "session/interactive/write/recording.h"
 
@@ -351,6 +352,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	progress_follow(&progress, s->player);
 	player_batch_progress(s->player, true);
 	s->restoring = true;
+	player_open_any_whatif_run(s->player, true);
 	player_use_legacy_history(s->player, true);
 	for (size_t i = 0; i < l->records.n && !g.stopped; i++) {
 		const struct record *r = &l->records.v[i];
@@ -369,6 +371,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	}
 	s->script_then = (struct bytes){0};
 	s->restoring = false;
+	player_open_any_whatif_run(s->player, false);
 	use_current_rules(&g);
 	player_use_legacy_interrupts(s->player, false);
 	player_batch_progress(s->player, false);
