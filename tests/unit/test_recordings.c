@@ -1,9 +1,12 @@
 /* What a session saves replays.  For seeded random sessions of the screen and of the REPL:
  *
- *   1. A command that does not become part of the history leaves the simulation unchanged.
+ *   1. A command that does not become part of the history leaves the simulation unchanged, and one
+ *      that is refused also leaves the history and the position unchanged.
  *   2. Going back and forward again gives the same state and the same screen.
  *   3. The saved script verifies, breaks no invariant and never reaches the event limit.
  *   4. The recording, and the script of the restored session, equal the saved script.
+ *
+ * The commands are random, or the examples of the command table, so that every command is covered.
  *
  * usage: test_recordings [SESSIONS [FIRST_SEED]]
  * A session that fails prints its lines.
@@ -19,14 +22,19 @@
 
 #include "modes/sim/digest/digest.h"
 #include "random_commands.h"
+#include "session/interactive/builtin.h"
+#include "session/interactive/exercise_files.h"
 #include "session/interactive/session.h"
 #include "session/script/release.h"
+#include "session/script/scope.h"
 #include "session/run/rerun.h"
 #include "tui/screen/picture.h"
+#include "tui/screen/shell_picture.h"
 
 #define PICK(prng, list) (list)[prng_below(prng, sizeof(list) / sizeof *(list))]
 
-enum { ACTIONS = 50 };
+enum { ACTIONS = 50, EXAMPLES = 20 }; /* in one session */
+enum { EXAMPLE_EVENTS = 500 }; /* after which an example, such as `check perf`, is interrupted */
 
 static unsigned long sessions = 30, first_seed = 1;
 static char home[] = "/tmp/recordingsXXXXXX";
@@ -51,15 +59,24 @@ static void begin(struct trial *t)
 	buf_free(&err);
 }
 
-static void type(struct trial *t, const char *line)
+static enum session_result type_bytes(struct trial *t, struct bytes line)
 {
 	struct buf out = {0}, err = {0};
 
-	buf_printf(&t->log, "%s\n", line);
-	if (session_exec(t->session, bytes_of(line), &out, &err) == SESSION_MORE)
-		session_cancel_block(t->session);
+	buf_printf(&t->log, "%.*s\n", (int)line.n, line.p);
+	enum session_result result = session_exec(t->session, line, &out, &err);
 	buf_free(&out);
 	buf_free(&err);
+	return result;
+}
+
+static enum session_result type(struct trial *t, const char *line)
+{
+	enum session_result result = type_bytes(t, bytes_of(line));
+
+	if (result == SESSION_MORE)
+		session_cancel_block(t->session);
+	return result;
 }
 
 static void expect_equal(struct trial *t, const char *what, const struct buf *a,
@@ -76,8 +93,19 @@ static void type_command(struct trial *t, const char *line)
 {
 	uint64_t hash = world_hash(player_world(t->player));
 	size_t inputs = player_end(t->player).input, branches = player_branches(t->player);
+	struct player_position at = player_at(t->player);
+	const struct command_row *row = command_row_of(bytes_of(line));
+	unsigned loads = session_loads(t->session);
+	bool is_refused = type(t, line) == SESSION_ERROR;
+	struct player_position now = player_at(t->player);
 
-	type(t, line);
+	if (row && row->layer == LAYER_PLAYER) /* a jump that fails stops on its way */
+		return;
+	if (session_loads(t->session) != loads) /* a lesson replaces the history */
+		return;
+	if (is_refused && (branches != player_branches(t->player) || at.input != now.input ||
+			   at.event != now.event))
+		buf_puts(&t->failure, "the last line was refused, but has moved the session\n");
 	if (inputs == player_end(t->player).input && branches == player_branches(t->player) &&
 	    hash != world_hash(player_world(t->player)))
 		buf_puts(&t->failure, "the last line is not in the history, but had an effect\n");
@@ -204,8 +232,12 @@ static void put_script(struct trial *t, struct buf *out)
 
 static void verify(struct trial *t, const struct buf *script)
 {
-	struct run_options o = {
-	    .format = "simple", .mode = RUN_VERIFY, .verify_all = true, .picture = screen_picture};
+	struct catalog exercises = {.fill = exercises_add_builtin, .draw = shell_picture};
+	struct run_options o = {.exercises = &exercises,
+				.format = "simple",
+				.mode = RUN_VERIFY,
+				.verify_all = true,
+				.picture = screen_picture};
 	struct buf diff = {0}, err = {0};
 
 	config_init(&o.cfg);
@@ -214,6 +246,7 @@ static void verify(struct trial *t, const struct buf *script)
 	    strstr(buf_str(script), "no time has passed"))
 		buf_printf(&t->failure, "the saved script fails: %s\n%s%s", buf_str(&err),
 			   buf_str(&diff), buf_str(script));
+	catalog_free(&exercises);
 	buf_free(&diff);
 	buf_free(&err);
 }
@@ -224,9 +257,15 @@ static void check_script(struct trial *t)
 
 	put_script(t, &saved);
 	verify(t, &saved);
+	char *recording =
+	    session_recording(t->session) ? xstrdup(session_recording(t->session)) : NULL;
 	session_abandon(t->session);
-	buf_read_file(&recorded, "recording.scope");
-	expect_equal(t, "the recording", &saved, &recorded);
+	if (recording) {
+		buf_read_file(&recorded, recording);
+		expect_equal(t, "the recording", &saved, &recorded);
+		unlink(recording);
+		free(recording);
+	}
 	t->options.restore = true;
 	begin(t);
 	put_script(t, &restored);
@@ -236,35 +275,58 @@ static void check_script(struct trial *t)
 	buf_free(&restored);
 }
 
+static void begin_trial(struct trial *t)
+{
+	bool screen = prng_below(&t->prng, 2);
+	char state[sizeof home + 16];
+
+	/* An earlier session's unfinished program would return with its exercise. */
+	snprintf(state, sizeof state, "%s/stateXXXXXX", home);
+	assert_non_null(mkdtemp(state));
+	setenv("XDG_STATE_HOME", state, 1);
+	t->options = (struct session_options){.journal = true,
+					      .picture = screen_picture_hook,
+					      .draw_shell = shell_picture,
+					      .keeps_lessons = screen,
+					      .remembers_version = screen};
+	config_init(&t->options.cfg);
+	t->options.cfg.check = CHECK_STEP;
+	begin(t);
+}
+
+/* Checks the saved script, and frees the trial.  Returns whether all properties hold. */
+static bool end_trial(struct trial *t, uint64_t seed)
+{
+	if (!t->failure.n)
+		check_script(t);
+	session_free(t->session);
+	unlink("recording.scope");
+	unlink("recording-1.scope");
+	bool holds = !t->failure.n;
+	if (!holds)
+		printf("=== seed %llu, %s\n%s=== %s", (unsigned long long)seed,
+		       t->options.keeps_lessons ? "screen" : "REPL", buf_str(&t->log),
+		       t->failure.p);
+	buf_free(&t->log);
+	buf_free(&t->failure);
+	return holds;
+}
+
+/* --- random commands */
+
 static bool holds_for(uint64_t seed, void (*generate)(struct prng *, struct buf *))
 {
 	struct trial t = {.prng = {seed}, .generate = generate};
-	bool screen = prng_below(&t.prng, 2);
 
-	t.options = (struct session_options){.journal = true,
-					     .picture = screen_picture_hook,
-					     .keeps_lessons = screen,
-					     .remembers_version = screen};
-	config_init(&t.options.cfg);
-	t.options.cfg.check = CHECK_STEP;
-	begin(&t);
+	begin_trial(&t);
 	start(&t);
 	if (generate == random_recovery_commands)
 		type(&t, "snapshot save s.db");
 	for (int i = 0; i < ACTIONS && !t.failure.n; i++)
 		act(&t);
-	if (!t.failure.n)
-		check_script(&t);
-	session_free(t.session);
-	unlink("recording.scope");
-	unlink("recording-1.scope");
-	bool holds = !t.failure.n;
-	if (!holds)
-		printf("=== seed %llu, %s\n%s=== %s", (unsigned long long)seed,
-		       screen ? "screen" : "REPL", buf_str(&t.log), t.failure.p);
-	buf_free(&t.log);
-	buf_free(&t.failure);
-	return holds;
+	if (!t.failure.n && !session_recording(t.session))
+		buf_puts(&t.failure, "the recording has ended\n");
+	return end_trial(&t, seed);
 }
 
 static void check_sessions(void (*generate)(struct prng *, struct buf *))
@@ -303,10 +365,160 @@ static void a_word_without_a_line_is_left_out(void **state)
 	assert_true(holds_for(2000192, random_command));
 }
 
+/* --- the examples of the command table */
+
+/* Where the examples are typed: after an exercise's reference solution, or after all of it but the
+ * last command. */
+struct situation {
+	const struct builtin *solution; /* NULL: free play */
+	bool is_solved;
+};
+
+static void enter(struct trial *t, struct situation where)
+{
+	struct buf ignored = {0};
+	struct scope script;
+
+	if (!where.solution) {
+		type(t, "put /a 1");
+		return;
+	}
+	struct bytes text = {where.solution->text, where.solution->length}, line;
+
+	assert_true(scope_parse(&script, where.solution->name, text, &ignored));
+	if (!where.is_solved)
+		text.n = (size_t)(script.items.v[script.items.n - 1].text.p - text.p);
+	while (scope_next_line(&text, &line))
+		type_bytes(t, line);
+	if (where.is_solved && !player_has_solved(t->player))
+		type(t, "submit");
+	if (player_has_solved(t->player) != where.is_solved)
+		buf_puts(&t->failure, "these lines do not lead to the situation\n");
+	scope_free(&script);
+}
+
+static struct situation situation_in(const char *file, bool is_solved)
+{
+	assert_non_null(builtin_solution(file));
+	return (struct situation){builtin_solution(file), is_solved};
+}
+
+/* Steps back into the latest command that has several events, if there is one. */
+static void enter_command(struct trial *t)
+{
+	for (int i = 0; i < 10 && !player_at(t->player).event; i++)
+		type(t, "back event");
+}
+
+/* Types the examples from *row on, until one leaves the lesson or the session is long enough. */
+static bool holds_for_examples(uint64_t seed, struct situation where, size_t *row, bool inside)
+{
+	struct trial t = {.prng = {seed}};
+
+	begin_trial(&t);
+	enter(&t, where);
+	const struct exercise *exercise = player_exercise(t.player);
+	unsigned loads = session_loads(t.session);
+
+	for (int i = 0; i < EXAMPLES && *row < command_count() && !t.failure.n; i++) {
+		if (player_exercise(t.player) != exercise || session_loads(t.session) != loads)
+			break;
+		if (inside)
+			enter_command(&t);
+		player_interrupt_typed(t.player, EXAMPLE_EVENTS);
+		type_command(&t, command_at((*row)++)->example);
+		player_interrupt_typed(t.player, UINT64_MAX);
+	}
+	if (!t.failure.n)
+		press_key(&t);
+	return end_trial(&t, seed);
+}
+
+static void check_examples(struct situation where, bool inside)
+{
+	uint64_t seed = first_seed;
+	unsigned failed = 0;
+
+	for (size_t row = 0, before = SIZE_MAX; row < command_count() && row != before; seed++) {
+		before = row;
+		failed += !holds_for_examples(seed, where, &row, inside);
+	}
+	assert_int_equal(failed, 0);
+}
+
+static void examples_replay_inside_a_command(void **state)
+{
+	(void)state;
+	check_examples((struct situation){0}, true);
+}
+
+static void examples_replay_inside_a_command_of_an_exercise(void **state)
+{
+	(void)state;
+	check_examples(situation_in("25-lost-update.scope", false), true);
+}
+
+static void examples_replay_inside_a_line_of_a_program(void **state)
+{
+	(void)state;
+	check_examples(situation_in("04-counter.scope", false), true);
+}
+
+static void slow_examples_replay_in_each_kind_of_exercise(void **state)
+{
+	static const char *const kinds[] = {"01-revisions.scope", "17-lost-write.scope",
+					    "22-replace-leader.scope", "04-counter.scope"};
+
+	(void)state;
+	check_examples((struct situation){0}, false);
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		check_examples(situation_in(kinds[i], false), true);
+		check_examples(situation_in(kinds[i], true), true);
+		check_examples(situation_in(kinds[i], true), false);
+	}
+}
+
+/* --- runs of whatif */
+
+/* The saved script verifies only if the exercise allows every line of the run.  Returns whether the run
+ * has opened. */
+static bool opens_run(struct situation where, const char *whatif)
+{
+	struct trial t = {.prng = {first_seed}};
+
+	begin_trial(&t);
+	enter(&t, where);
+	size_t branches = player_branches(t.player);
+	type_command(&t, whatif);
+	bool has_opened = player_branches(t.player) > branches;
+	type(&t, "goto end");
+	assert_true(end_trial(&t, first_seed));
+	return has_opened;
+}
+
+static void a_run_opens_only_if_the_exercise_allows_its_lines(void **state)
+{
+	(void)state;
+	assert_false(opens_run(situation_in("25-lost-update.scope", true), "whatif --open=1,1"));
+	assert_true(
+	    opens_run(situation_in("25-lost-update.scope", true), "whatif --open=1,1 get /n"));
+	assert_false(opens_run(situation_in("04-counter.scope", true), "whatif --open=1,1 get /n"));
+}
+
+static void slow_runs_replay_in_every_solved_exercise(void **state)
+{
+	size_t opened = 0;
+
+	(void)state;
+	for (size_t i = 0; i < builtin_nsolutions; i++)
+		opened +=
+		    opens_run((struct situation){&builtin_solutions[i], true}, "whatif --open=1,1");
+	assert_int_not_equal(opened, 0);
+}
+
 static int make_home(void **state)
 {
 	(void)state;
-	unsetenv("XDG_STATE_HOME");
 	unsetenv("XDG_CONFIG_HOME");
 	unsetenv("XDG_DATA_HOME");
 	return !mkdtemp(home) || chdir(home) || setenv("HOME", home, 1);
@@ -327,7 +539,13 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(random_sessions_replay),
 	    cmocka_unit_test(sessions_with_quotas_and_restores_replay),
 	    cmocka_unit_test(roles_are_drawn_the_same_without_older_records),
-	    cmocka_unit_test(a_word_without_a_line_is_left_out)};
+	    cmocka_unit_test(a_word_without_a_line_is_left_out),
+	    cmocka_unit_test(examples_replay_inside_a_command),
+	    cmocka_unit_test(examples_replay_inside_a_command_of_an_exercise),
+	    cmocka_unit_test(examples_replay_inside_a_line_of_a_program),
+	    cmocka_unit_test(slow_examples_replay_in_each_kind_of_exercise),
+	    cmocka_unit_test(a_run_opens_only_if_the_exercise_allows_its_lines),
+	    cmocka_unit_test(slow_runs_replay_in_every_solved_exercise)};
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);
