@@ -187,6 +187,12 @@ bool solutions_write(const char *name, struct bytes text, struct buf *err)
 	return true;
 }
 
+bool solutions_hold(const char *name, struct bytes text)
+{
+	(void)name, (void)text;
+	return false; /* only a link's solution is ever refused */
+}
+
 void solutions_put_names(struct buf *out)
 {
 	for (size_t i = 0; i < solutions.n; i++)

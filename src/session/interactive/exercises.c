@@ -78,23 +78,26 @@ static const struct exercise *original_of(const struct session *s, const struct 
 	return NULL;
 }
 
-static bool back_up(struct session *s, const char *name, struct bytes text)
+/* A file that fails may solve another exercise of that name, so it is never lost.  False: err says why
+ * it must stay. */
+static bool back_up(struct session *s, const char *name, struct bytes text, struct buf *err)
 {
 	struct buf path = {0};
 	bool ok = replaced_keep(name, text, &path);
 
-	buf_printf(session_warning(s),
-		   ok ? "The earlier solution fails this exercise, and is now %s"
-		      : "the solution was not kept, since %s cannot be written: type `save FILE`",
-		   path.p);
+	if (ok)
+		buf_printf(session_warning(s),
+			   "The earlier solution fails this exercise, and is now %s", path.p);
+	else
+		buf_printf(err, "cannot write %s", path.p);
 	buf_free(&path);
 	return ok;
 }
 
-/* Whether the old file may give way to a solution with so many commands.  A file that fails may solve
- * another exercise of that name, so it is never lost. */
+/* Whether the old file may give way to a solution with so many commands.  err is set only if a failed
+ * write is in the way. */
 static bool may_replace(struct session *s, const struct exercise *e, struct bytes old,
-			int64_t commands)
+			int64_t commands, struct buf *err)
 {
 	const struct exercise *original = original_of(s, e);
 
@@ -106,7 +109,7 @@ static bool may_replace(struct session *s, const struct exercise *e, struct byte
 		return false;
 	}
 	int64_t old_commands = passes_with(e, old, GRADE_FULLY);
-	return old_commands < 0 ? back_up(s, e->name, old) : old_commands >= commands;
+	return old_commands < 0 ? back_up(s, e->name, old, err) : old_commands >= commands;
 }
 
 static void put_solution(struct buf *text, const struct player *p)
@@ -122,15 +125,23 @@ static void put_solution(struct buf *text, const struct player *p)
 	}
 }
 
-static void store(struct session *s, const char *name, struct bytes text)
+static void store(struct session *s, const struct exercise *e, struct bytes text, int64_t commands)
 {
-	struct buf err = {0};
+	struct buf old = {0}, err = {0};
 
-	if (solutions_write(name, text, &err))
+	solutions_read(e->name, &old);
+	if ((!old.n || may_replace(s, e, buf_bytes(&old), commands, &err)) &&
+	    solutions_write(e->name, text, &err))
 		buf_puts(session_warning(s), "Kept. To hand in all solutions: `save --solutions`");
-	else
+	else if (err.n && solutions_hold(e->name, text))
+		buf_printf(session_warning(s),
+			   "Type `save --solutions FILE` before you quit: the solution is only in "
+			   "memory (%s)",
+			   err.p);
+	else if (err.n)
 		buf_printf(session_warning(s), "the solution was not kept (%s): type `save FILE`",
 			   err.p);
+	buf_free(&old);
 	buf_free(&err);
 }
 
@@ -138,21 +149,19 @@ static void store(struct session *s, const char *name, struct bytes text)
 static void write_solution(struct session *s)
 {
 	const struct exercise *e = player_exercise(s->player);
-	struct buf text = {0}, old = {0};
+	struct buf text = {0};
 
 	put_solution(&text, s->player);
-	solutions_read(e->name, &old);
 	struct grade g = grade_for(e, buf_bytes(&text), GRADE_WITHOUT_SEARCH);
 	if (g.verdict != VERDICT_PASS)
 		buf_printf(session_warning(s),
 			   "the solution was not kept, since it fails grading: %s",
 			   buf_str(&g.message));
-	else if (!old.n || may_replace(s, e, buf_bytes(&old), g.commands))
-		store(s, e->name, buf_bytes(&text));
+	else
+		store(s, e, buf_bytes(&text), g.commands);
 	s->menu.v.n = 0;
 	grade_free(&g);
 	buf_free(&text);
-	buf_free(&old);
 }
 
 void session_keep_solution(struct session *s)
@@ -168,17 +177,17 @@ void session_keep_solution(struct session *s)
 enum restore_result session_restore_solution(struct session *s, const struct exercise *e,
 					     struct bytes text)
 {
-	struct buf old = {0}, ignored = {0};
+	struct buf old = {0}, err = {0};
 	int64_t commands = passes_with(e, text, GRADE_FULLY);
 	enum restore_result result = RESTORE_FAILS;
 
 	solutions_read(e->name, &old);
-	if (commands >= 0 && old.n && !may_replace(s, e, buf_bytes(&old), commands + 1))
-		result = RESTORE_UNNEEDED;
-	else if (commands >= 0 && solutions_write(e->name, text, &ignored))
+	if (commands >= 0 && old.n && !may_replace(s, e, buf_bytes(&old), commands + 1, &err))
+		result = err.n ? RESTORE_FAILS : RESTORE_UNNEEDED;
+	else if (commands >= 0 && solutions_write(e->name, text, &err))
 		result = RESTORE_KEPT;
 	s->menu.v.n = 0;
 	buf_free(&old);
-	buf_free(&ignored);
+	buf_free(&err);
 	return result;
 }

@@ -9,6 +9,9 @@
 bool solutions_read(const char *name, struct buf *text);
 /* Replaces it atomically.  False: err says why that has failed. */
 bool solutions_write(const char *name, struct bytes text, struct buf *err);
+/* For a solution that could not be written: the other functions return it in the place of its file,
+ * until the program ends or solutions_write succeeds.  False: this store does not take it. */
+bool solutions_hold(const char *name, struct bytes text);
 /* Appends the name of each exercise that has a solution, followed by a NUL byte. */
 void solutions_put_names(struct buf *out);
 

@@ -59,6 +59,24 @@ repl "save --solutions $work/all.scope --force"
 has "$work/err" 'no exercise is solved yet'
 has "$work/all.scope" 'exercise swap'
 
+# Solutions that cannot be stored are handed in too.  A file in a directory's place stops root as well.
+handed_in() { "$ETCDSCOPE" run --grade=csv "$work/all.scope" | sed 1d | cut -d , -f 2,3,6 | tr -d '"' | sort | xargs; }
+stale_read='partition S3; put /color blue; get /color --endpoints=S3 --consistency=s'
+: >"$solutions"
+repl 'exercise swap' 'get /primary' "$swap" 'exercise stale-read' "$stale_read" 'exercise swap' "$swap" \
+	'exercise swap' 'get /primary' "$swap" exercise "save --solutions $work/all.scope --force"
+has "$work/err" 'Type `save --solutions FILE` before you quit'
+is 'the solutions in memory' "$(handed_in)" 'stale-read,pass,3 swap,pass,1'
+is 'the exercises solved in memory' "$(awk '$4 == "solved" { print $2 }' "$work/out" | xargs)" 'swap stale-read'
+rm "$solutions"
+repl 'exercise stale-read' "$stale_read"
+echo 'exercise swap' >"$solutions/swap.scope"
+: >"$XDG_DATA_HOME/etcdscope/replaced"
+repl 'exercise swap' "$swap" "save --solutions $work/all.scope --force"
+is 'stored solutions and those in memory' "$(handed_in)" 'stale-read,pass,3 swap,pass,1'
+is 'a failing solution that cannot be moved' "$(cat "$solutions/swap.scope")" 'exercise swap'
+rm -r "$solutions" "$XDG_DATA_HOME/etcdscope/replaced"
+
 repl 'exercise counter' 'get /n' 'put /n 6' submit 'branch b' 'put /x 1 &' "save $work/branch.scope"
 has "$work/branch.scope" '# Counterexample for counter'
 try run --verify "$work/branch.scope"
