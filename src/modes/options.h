@@ -15,7 +15,7 @@ struct options {
 	const char *grade, *exercises; /* the format of --grade; the directory of --exercises */
 	const char *assigned[ASSIGNED_LISTS_MAX]; /* each --assigned */
 	size_t nassigned;
-	bool bom;
+	bool bom, student_ids;
 	char **words; /* the operands, without the mode's name */
 	size_t nwords;
 };

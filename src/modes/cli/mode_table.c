@@ -81,6 +81,8 @@ static bool check_run(const struct arguments *a, struct buf *err)
 	if (o->bom &&
 	    (!o->grade || (strcmp(o->grade, "csv") != 0 && strcmp(o->grade, "gradebook") != 0)))
 		return invalid(err, "--bom requires --grade=csv or --grade=gradebook");
+	if (o->student_ids && (!o->grade || strcmp(o->grade, "gradebook") != 0))
+		return invalid(err, "--ids requires --grade=gradebook");
 	if (o->grade && o->nwords == 0)
 		return invalid(
 		    err, "--grade requires files or directories: etcdscope run --grade PATH...");

@@ -288,6 +288,8 @@ const struct option_row option_table[] = {
      .help = "grade only these exercises, as in swap,4,e8"},
     {.name = "bom", .modes = RUN, FLAG(common.bom),
      .help = "begin a CSV with a byte order mark, for Excel"},
+    {.name = "ids", .modes = RUN, FLAG(common.student_ids),
+     .help = "end a gradebook's rows with the ID from Canvas or Moodle"},
     {.name = "write-out", .letter = 'w', .shortest = 1, .modes = RUN | REAL_RUN | OPEN, .value = "FORMAT",
      TEXT(common.run.format), .choices = "simple|json|fields|table",
      .help = "set the default output format"},

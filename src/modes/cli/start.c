@@ -155,7 +155,8 @@ int start_run(struct arguments *a, struct buf *err)
 	struct options *o = &a->common;
 	struct catalog exercises = {.fill = o->grade ? exercises_add_builtin : exercises_add_all,
 				    .draw = shell_picture};
-	struct grade_options grading = {o->grade, o->assigned, o->nassigned, o->bom};
+	struct grade_options grading = {o->grade, o->assigned, o->nassigned, o->bom,
+					o->student_ids};
 	int status = PROGRAM_USAGE;
 
 	o->run.picture = screen_picture;

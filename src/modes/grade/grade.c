@@ -325,6 +325,7 @@ int grade_paths(struct catalog *exercises, struct grade_options options, char *c
 			    .report = {.format = report_format_named(options.format),
 				       .csv_newline = isatty(STDOUT_FILENO) ? "\n" : "\r\n",
 				       .has_bom = options.has_bom},
+			    .gradebook = {.prints_ids = options.has_ids},
 			    .argument_is_student = n > 1};
 	bool is_valid = can_read_all(paths, n);
 

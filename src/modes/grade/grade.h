@@ -9,6 +9,7 @@ struct grade_options {
 	const char *const *assigned; /* lists of exercises, by name or number, with commas */
 	size_t nassigned;	     /* 0: all count */
 	bool has_bom;		     /* the report begins with a byte order mark */
+	bool has_ids;		     /* a gradebook ends with a column of student IDs */
 };
 
 /* Prints a record for each solution, or a gradebook.  Returns the exit status: 0 if all pass, 1 if any

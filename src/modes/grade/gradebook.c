@@ -352,10 +352,14 @@ void gradebook_put(struct buf *out, const struct gradebook *b, const exercise_li
 	buf_puts(out, "student");
 	for (size_t i = 0; i < columns->n; i++)
 		buf_printf(out, ",%s", columns->v[i]->name);
-	buf_printf(out, ",total,notes%s", newline);
+	buf_printf(out, ",total,notes%s%s", b->prints_ids ? ",id" : "", newline);
 	for (struct student_row r = {0}; next_row(b, &r);) {
 		put_student(out, b, r);
 		put_results(out, r, columns);
+		if (b->prints_ids) {
+			buf_putc(out, ',');
+			grade_put_csv_text(out, r.entries->student.id);
+		}
 		buf_puts(out, newline);
 	}
 }

@@ -20,6 +20,7 @@ struct gradebook_entry {
 struct gradebook {
 	VEC(struct gradebook_entry) entries;
 	struct heap *arena; /* of the texts */
+	bool prints_ids;    /* set by the caller: the last column is the student's ID, or empty */
 };
 
 /* Adds a verdict, a note, or with neither only the student.  The texts are copied. */

@@ -79,9 +79,12 @@ static enum submission_kind kind_of(const char *name)
 					  : SUBMISSION_OTHER;
 }
 
-static bool is_metadata(struct bytes path)
+/* What macOS adds to an archive, and the mark of a download that Windows copies into WSL. */
+static bool is_metadata(const char *path)
 {
-	for (struct bytes name; bytes_split(&path, '/', &name);)
+	if (has_suffix(path, "Zone.Identifier"))
+		return true;
+	for (struct bytes rest = bytes_of(path), name; bytes_split(&rest, '/', &name);)
 		if (bytes_is(name, "__MACOSX") || bytes_is(name, ".DS_Store") ||
 		    bytes_starts(name, BYTES("._")))
 			return true;
@@ -118,7 +121,7 @@ static bool enter(struct open_archive *a, const char *name, struct place *at)
 	buf_printf(&a->path, "%s:%s", a->at.path, name);
 	buf_printf(&a->below, "%s%s%s", a->at.below, *a->at.below ? "/" : "", name);
 	*at = (struct place){a->path.p, a->below.p};
-	return *name && !is_metadata(bytes_of(name));
+	return *name && !is_metadata(name);
 }
 
 static void visit_content(struct open_archive *a, struct place at, const struct mapping *content)
@@ -248,7 +251,7 @@ static int list_directory(found_list *list, const char *path)
 		struct bytes name = bytes_of(entry->d_name);
 		struct stat st = {0};
 
-		if (bytes_is(name, ".") || bytes_is(name, "..") || is_metadata(name))
+		if (bytes_is(name, ".") || bytes_is(name, "..") || is_metadata(name.p))
 			continue;
 		buf_clear(&child);
 		buf_printf(&child, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",

@@ -229,6 +229,25 @@ class Downloads(unittest.TestCase):
             for path in enclosed, self.unpacked({'class.zip': zipped(files)}) / 'class.zip':
                 self.assertEqual(self.rows(path, warnings=comments)[1:], sorted(expected))
 
+    def test_ids_are_the_last_column(self):
+        for pack in canvas, moodle('/'), classroom:
+            files, ids = {}, {}
+            for i, name in enumerate(NAMES[:5]):
+                student, own = pack(i, name)
+                files |= own
+                ids[student] = '' if pack is classroom else str(700 + i)
+            root = self.unpacked(files)
+            plain, with_ids = (list(csv.reader(io.StringIO(grade('gradebook', *flags, root).stdout))) for flags in ([], ['--ids']))
+            self.assertEqual([row[:-1] for row in with_ids], plain)
+            self.assertEqual({row[0]: row[-1] for row in with_ids}, {'student': 'id'} | ids)
+        self.assertEqual(grade('csv', '--ids', root).returncode, 2)
+
+    def test_the_download_marks_of_windows_are_ignored(self):
+        marks = dict.fromkeys(['ada/a.scope:Zone.Identifier', 'bo.scope:Zone.Identifier'], '[ZoneTransfer]')
+        files = {'ada/a.scope': SWAP, 'bo.scope': SWAP} | marks
+        for path in self.unpacked(files), self.unpacked({'class.zip': zipped(files)}) / 'class.zip':
+            self.assertEqual(self.rows(path)[1:], [['ada', 'pass', '1'], ['bo.scope', 'pass', '1']])
+
     def test_who_is_one_student(self):
         for files, students in [
             (['class/ada/a.scope', 'class/bo/a.scope', 'README.md'], ['ada', 'bo']),
