@@ -20,6 +20,7 @@
 #include "session/run/rerun.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
+#include "session/interactive/lesson.h"
 #include "session/interactive/session.h"
 #include "session/script/release.h"
 #include "session/interactive/settings.h"
@@ -1059,6 +1060,60 @@ static void what_was_typed_survives_a_demo(void **state)
 	buf_free(&file);
 }
 
+static void wrong_answers_get_no_notice(void **state)
+{
+	struct session *s = begin_quietly();
+	struct buf out = {0};
+
+	(void)state;
+	exec(s, "exercise revisions", &out);
+	exec(s, "submit 99", &out);
+	assert_int_equal(exec(s, "exercise swap", &out), SESSION_OK);
+	assert_null(strstr(buf_str(&out), "kept"));
+	exec(s, "get /primary", &out);
+	assert_int_equal(exec(s, "exercise revisions", &out), SESSION_OK);
+	assert_non_null(strstr(buf_str(&out), "Your 1 command is kept"));
+	session_free(s);
+	buf_free(&out);
+}
+
+/* Whether a new session that opens the lesson of `from` has solved its exercise. */
+static bool reopens_solved(struct session *from)
+{
+	struct session *s = begin_quietly();
+	struct buf lesson = {0}, err = {0};
+
+	lesson_write(session_player(from), LESSON_ALL_BRANCHES, &lesson);
+	assert_true(lesson_open(s, buf_bytes(&lesson), &err));
+	bool is_solved = player_has_solved(session_player(s));
+
+	session_free(s);
+	buf_free(&lesson);
+	buf_free(&err);
+	return is_solved;
+}
+
+static void a_solved_program_returns_solved(void **state)
+{
+	struct session *s = begin_quietly();
+	struct buf out = {0};
+
+	(void)state;
+	session_keep_lessons(s);
+	exec(s, "exercise counter", &out);
+	exec(s, "get /n", &out);
+	exec(s, "txn if 'mod(\"/n\") = \"$MOD\"' then 'put /n $((VALUE+1))'", &out);
+	exec(s, "retry if $TXN = FAILURE", &out);
+	assert_false(reopens_solved(s));
+	exec(s, "submit", &out);
+	assert_true(reopens_solved(s));
+	session_abandon(s);
+	s = begin(true, &out);
+	assert_true(player_has_solved(session_player(s)));
+	session_free(s);
+	buf_free(&out);
+}
+
 static void two_sessions_keep_each_others_settings(void **state)
 {
 	struct session *a = begin_quietly(), *b = begin_quietly();
@@ -1297,6 +1352,8 @@ int main(void)
 	    cmocka_unit_test(demos_are_found_by_number_and_name),
 	    cmocka_unit_test(ones_own_demos_hide_no_others),
 	    cmocka_unit_test(what_was_typed_survives_a_demo),
+	    cmocka_unit_test(wrong_answers_get_no_notice),
+	    cmocka_unit_test(a_solved_program_returns_solved),
 	    cmocka_unit_test(two_sessions_keep_each_others_settings),
 	    cmocka_unit_test(settings_are_kept_and_mistakes_named),
 	};

@@ -160,7 +160,10 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 				   i ? written_number(p, player_branch_line(p, i).parent, content)
 				     : 0,
 				   content);
-	buf_printf(out, "], \"here\": %zu, \"left\": %zu, \"event\": %llu}",
+	buf_putc(out, ']');
+	if (player_submission(p).result && player_has_solved(p))
+		buf_puts(out, ", \"submitted\": true");
+	buf_printf(out, ", \"here\": %zu, \"left\": %zu, \"event\": %llu}",
 		   written_number(p, current_branch(p), content), here.inputs_ahead,
 		   (unsigned long long)here.event);
 }
@@ -221,6 +224,14 @@ static void add_exercise(struct session *s, const cJSON *exercise)
 	buf_free(&text);
 }
 
+/* The verdict on a program is no part of its script, so the search runs again. */
+static void submit_again(struct player *p, const cJSON *lesson)
+{
+	if (cJSON_IsTrue(cJSON_GetObjectItem(lesson, "submitted")) &&
+	    attempt_takes_program(player_attempt(p)))
+		player_submit(p);
+}
+
 bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 {
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
@@ -237,8 +248,10 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		ok = session_load_text(s, title, buf_bytes(&script), err);
 	while (ok && (branch = branch->next))
 		ok = type_branch(session_player(s), branch, err);
-	if (ok)
+	if (ok) {
 		go_to(session_player(s), root, "here");
+		submit_again(session_player(s), root);
+	}
 	buf_free(&script);
 	cJSON_Delete(root);
 	return ok;

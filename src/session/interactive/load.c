@@ -102,12 +102,21 @@ static void warn_of_rejection(struct session *s, const char *name, struct bytes 
 	grade_free(&g);
 }
 
+/* A solved exercise has told of its solution's file, and nobody returns to wrong answers. */
+static bool is_worth_returning_to(const struct session *s)
+{
+	const struct exercise *e = player_exercise(s->player);
+
+	return !s->is_solved && !(e && e->kind == EXERCISE_PREDICT);
+}
+
 static bool load_script(struct session *s, const char *name, struct bytes text, struct buf *err)
 {
 	struct scope scope;
 	struct player_loader loader;
 	struct demo d = {0};
 	struct buf kept = {0};
+	bool tells_of_kept = is_worth_returning_to(s);
 	bool ok = scope_parse(&scope, name, text, err) && check_exercise(s, &scope, err);
 
 	player_loader_init(&loader, s->player, &scope);
@@ -123,7 +132,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 			warn_of_rejection(s, name, text);
 	}
 	player_loader_free(&loader);
-	if (ok && !s->is_solved) /* else the user has been told of the solution's file */
+	if (ok && tells_of_kept)
 		buf_put_bytes(err, buf_bytes(&kept));
 	buf_free(&kept);
 	if (!ok)
