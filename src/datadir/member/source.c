@@ -144,14 +144,19 @@ static void tell_unapplied(struct source *s)
 	uint64_t requests = source_count_requests(s, source_applied(s), UINT64_MAX);
 	uint64_t committed = source_count_requests(s, source_applied(s), s->log.state.commit);
 	bool has_gap = disk_log_continues_to(&s->log, source_applied(s)) < disk_log_last(&s->log);
+	struct buf command = {0};
 
-	if (requests)
-		notes_add(&s->notes,
-			  "the log has %" PRIu64 " request%s that the database lacks (%" PRIu64
-			  " known to be committed); in `open`, `log %" PRIu64
-			  "` lists them and `%s` applies them",
-			  requests, requests == 1 ? "" : "s", committed, source_applied(s) + 1,
-			  has_gap ? "snapshot save" : "replay");
+	if (!requests)
+		return;
+	buf_puts(&command, has_gap ? "snapshot save" : "replay");
+	if (!has_gap && committed < requests) /* by default, `replay` stops at the commit index */
+		buf_printf(&command, " %" PRIu64, disk_log_last(&s->log));
+	notes_add(&s->notes,
+		  "the log has %" PRIu64 " request%s that the database lacks (%" PRIu64
+		  " known to be committed); in `open`, `log %" PRIu64
+		  "` lists them and `%s` applies them",
+		  requests, requests == 1 ? "" : "s", committed, source_applied(s) + 1, command.p);
+	buf_free(&command);
 }
 
 static void compare_with_log(struct source *s)

@@ -88,6 +88,10 @@ has "$work/err" 'WARNING: no WAL was read'
 
 # a separate WAL directory
 member=$work/promoted-learner
+try open "$member" status
+replay=$(sed -n 's/.*(0 known to be committed).* and `\(.*\)` applies them$/\1/p' "$work/out")
+# shellcheck disable=SC2086
+is 'the advice for an uncommitted request' "$(ask "$member" $replay)" 'applied up to entry 15: revision 4'
 mv "$member/member/wal" "$work/wal"
 try open "$member" verify -w json
 is 'verify without the WAL' $status 1
