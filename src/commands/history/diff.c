@@ -163,6 +163,8 @@ static void report_leased(const struct history_call *call, const struct leased_k
 {
 	leased_keys_put_comments(leased, call->out);
 	leased_keys_report(leased, HOW_TO_SELECT_LEASED, call->message);
+	if (call->message_is_apart) /* the script has its own comment at each such key */
+		leased_keys_report_permanent(leased->permanent, call->message);
 }
 
 static void put_difference(const struct history_call *call, const struct merge *m)

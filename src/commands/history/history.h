@@ -11,7 +11,8 @@ struct history_call {
 	const struct parsed *p; /* by the command's row (rows.h) */
 	bool json;
 	struct buf *out;
-	struct buf *message; /* gets the error, or a hint */
+	struct buf *message;   /* gets the error, or a hint */
+	bool message_is_apart; /* it goes to standard error, not into the output as a comment */
 	/* Called between lines; it may drain `out`.  False: stop.  May be NULL. */
 	bool (*proceed)(void *arg);
 	void *arg;

@@ -7,8 +7,10 @@ enum leased_key_fate leased_keys_decide(struct leased_keys *l, struct bytes key,
 {
 	if (destination_has_lease)
 		return LEASED_KEY_KEEPS_LEASE;
-	if (l->requested)
+	if (l->requested) {
+		l->permanent++;
 		return LEASED_KEY_PERMANENT;
+	}
 	names_add(&l->left_out, key, bytes_hash(key));
 	return LEASED_KEY_LEFT_OUT;
 }
@@ -29,6 +31,13 @@ void leased_keys_report(const struct leased_keys *l, const char *how_to_ask, str
 		text_word(out, names_at(&l->left_out, i));
 	}
 	buf_printf(out, "%s); %s\n", count > KEYS_NAMED ? " ..." : "", how_to_ask);
+}
+
+void leased_keys_report_permanent(size_t count, struct buf *out)
+{
+	if (count)
+		buf_printf(out, "restored keys that had a lease, and will now never expire: %zu\n",
+			   count);
 }
 
 void leased_keys_put_comments(const struct leased_keys *l, struct buf *out)

@@ -63,6 +63,14 @@ for flag in --prefix --exclude=pods; do
 done
 is 'no exclusion' "$(restored "$work/events.db" "$work/one.db" undelete --missing-in=one.db --exclude= | wc -w)" 3
 
+# A script that makes a leased key permanent says so, and one that keeps the lease does not.
+printf 'lease grant 60\nput lock a --lease=1\nput lock b --lease=1\ndel lock\n' | make_snapshot lock.db
+try open "$work/lock.db" diff end 3 lock --script
+has "$work/err" 'will now never expire: 1'
+try open "$work/lock.db" diff 3 2 lock --script
+has "$work/out" ignore-lease
+is 'notes on a key that keeps its lease' "$(cat "$work/err")" ''
+
 # compacted values
 printf 'set etcd 3.5\nput lost text\nput kept text\ndel lost\ncompact 4\ndel kept\n' | make_snapshot compacted.db
 is 'a search in compacted values' "$(restored "$work/compacted.db" undelete --contains=text)" 'kept '

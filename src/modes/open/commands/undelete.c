@@ -333,10 +333,7 @@ static void tell_what_is_missing(struct query *q, const struct undelete *u)
 static void tell_what_is_skipped(struct query *q, const struct undelete *u)
 {
 	leased_keys_report(&u->leased, HOW_TO_SELECT_LEASED, q->message);
-	if (u->plan.leased)
-		buf_printf(q->message,
-			   "restored keys that had a lease, and will now never expire: %zu\n",
-			   u->plan.leased);
+	leased_keys_report_permanent(u->plan.leased, q->message);
 	if (u->unsearched)
 		buf_printf(
 		    q->message,
