@@ -2,7 +2,7 @@
 
 #include "base/wrap.h"
 
-enum { PROCEDURE_PARTS = 3, STEP_COMMANDS = 3, STEP_INDENT = 3 };
+enum { PROCEDURE_PARTS = 3, STEP_COMMANDS = 4, STEP_INDENT = 3 };
 
 /* A list of steps ends with one without text. */
 struct step {
@@ -30,30 +30,32 @@ static const struct step reclaim[] = {
     {0},
 };
 
-/* The script only creates keys, so it is safe on the diverged cluster and can run twice. */
+/* Nothing is merged: after a compaction, a key that one member has missed looks like a key whose
+ * deletion the other has missed. */
 static const struct step reconcile[] = {
+    {.text = "Stop the clients, also those that only watch: a resumed watch may miss changes. Save "
+	     "every member to its own file, and keep all files. For a member that is down, use "
+	     "`etcdscope open DATA_DIR snapshot save c.db`.",
+     .commands = {"etcdctl --endpoints=A snapshot save a.db"}},
     {.text =
-	 "Stop the clients, also those that only watch: a watch that resumes at a revision that "
-	 "the majority has not reached misses changes. Save the data of a member of the "
-	 "majority (A) and of the member that differs (C), and keep both files. If C is down, "
-	 "use its data directory for c.db. If no majority agrees, take the member with the best "
-	 "data as A, and after step 3 rebuild the cluster from a new snapshot of A: `etcdscope "
-	 "why restore-snapshot`.",
-     .commands = {"etcdctl --endpoints=A snapshot save a.db",
-		  "etcdctl --endpoints=C snapshot save c.db"}},
-    {.text = "List what the replacement of C would lose. Only C has the `added` keys. For "
-	     "`changed` and `deleted` keys, decide which member is right. Leases, users and roles "
-	     "are not compared.",
-     .commands = {"etcdscope open a.db c.db diff"}},
+	 "Choose one member's data: the majority's, unless another member has newer writes that "
+	 "you need. Writes that it lacks stay only in the other files. Do not merge them: a "
+	 "member with a lower revision usually has old values, and keys that the others have "
+	 "deleted. Only the second file of `diff` has the `added` keys. Leases, users and roles "
+	 "are not compared.",
+     .commands = {"etcdscope open a.db b.db c.db compare", "etcdscope open a.db c.db diff"}},
     {.text =
-	 "Copy the added keys, if there are any, unless the majority deleted them on purpose. "
-	 "For each other key that is right on C, read and run the script of `etcdscope open "
-	 "a.db c.db diff a.db c.db KEY --script`. Skip a script that says that its key will not "
-	 "expire: a lock would never be released. If a CORRUPT alarm rejects the scripts, run "
-	 "them after the last step. If several members differ, do all steps for each, with new "
-	 "file names and a leader from the majority: a new member copies the leader's data.",
-     .commands = {"etcdscope open c.db a.db undelete --missing-in=a.db --out=added.sh",
-		  "sh added.sh --endpoints=A"}},
+	 "Only if a healthy majority (here A and B) has the chosen data, remove all other "
+	 "members, so that none of them can be the leader: a new member copies the leader's "
+	 "data. If you get \"unhealthy cluster\", retry in 5 s. Then replace them one at a time: "
+	 "`etcdscope why replace-member`.",
+     .commands = {"etcdctl --endpoints=A,B endpoint status -w table",
+		  "etcdctl --endpoints=A member list", "etcdctl --endpoints=A member remove ID"}},
+    {.text = "Otherwise, restore the chosen file: `etcdscope why restore-snapshot`."},
+    {.text = "Check that all hashes are equal; if they stay different, do step 4. Then disarm any "
+	     "CORRUPT alarm, and start the clients.",
+     .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv",
+		  "etcdctl --endpoints=A alarm disarm"}},
     {0},
 };
 
@@ -92,15 +94,16 @@ static const struct step stop_all[] = {
 static const struct step rescue[] = {
     {.text =
 	 "Check each directory, and choose the one with the highest commit or applied index, not "
-	 "the largest file. If that directory is corrupt, compare it with the others and with a "
-	 "backup. If etcd runs with --wal-dir, pass that flag to every `etcdscope open`. "
+	 "the largest file. If that directory is corrupt, compare it with the others. "
+	 "If etcd runs with --wal-dir, pass that flag to every `etcdscope open`. "
 	 "Writes that only the other directories have stay only there.",
      .commands = {"etcdscope open DATA_DIR status", "etcdscope open DATA_DIR verify"}},
     {.text =
 	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
     {.text = "If a warning says that keys may be missing and you have a backup, add the WAL to the "
-	     "backup instead. Step 3 can write the first file again.",
+	     "backup instead. If the backup has later entries than the WAL, go to step 7 with the "
+	     "backup. After another error, repeat step 3.",
      .commands = {"rm -f rescued.db",
 		  "etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save rescued.db"}},
     {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. To "
@@ -108,24 +111,31 @@ static const struct step rescue[] = {
      .commands = {"mv rescued.db partial.db",
 		  "printf 'replay INDEX\\nsnapshot save rescued.db\\n' | \\",
 		  "  etcdscope open DATA_DIR"}},
+    /* Only now: the revision that `status` shows for a directory does not count its WAL. */
+    {.text = "If you have backups, the latest may be newer than every directory. Of the two files, "
+	     "restore the one with the higher revision, unless it is damaged.",
+     .commands = {"etcdscope open rescued.db verify", "etcdscope open BACKUP verify"}},
     {0},
 };
 
 static const struct step restore[] = {
-    {.text = "Writes that the snapshot lacks stay only in the old directories; `etcdscope open "
-	     "SNAPSHOT DATA_DIR diff` lists them. Restore the snapshot into a new directory (3.4: "
-	     "use etcdctl). For Kubernetes, add "
-	     "--bump-revision=1000000000 --mark-compacted (since 3.4.27 and 3.5.10).",
+    {.text =
+	 "Writes that the snapshot lacks stay only in the old directories; `etcdscope open "
+	 "SNAPSHOT DATA_DIR diff` lists the differences. Restore the snapshot into a new "
+	 "directory (3.4: use etcdctl). The last two flags must raise the revision above any that "
+	 "a client has seen, or its watch misses changes without an error. Before 3.4.27 and "
+	 "3.5.10, omit them; once the new member runs, restart each client that watches.",
      .commands = {"etcdutl snapshot restore SNAPSHOT --data-dir=NEW_DIR --name=NAME \\",
 		  "  --initial-cluster=NAME=PEER_URL \\",
-		  "  --initial-advertise-peer-urls=PEER_URL"}},
+		  "  --initial-advertise-peer-urls=PEER_URL \\",
+		  "  --bump-revision=1000000000 --mark-compacted"}},
     {.text = "Make etcd's user the owner of the new directory, and start one member on it, without "
 	     "the old --wal-dir.",
      .commands = {"chown -R USER NEW_DIR"}},
     {.text =
 	 "Add the other members one at a time with `member add`. Start each one with new, empty "
 	 "directories and the settings that the command prints. Writes block until the second "
-	 "member runs."},
+	 "member runs. If you get \"unhealthy cluster\", retry in 5 s."},
     {0},
 };
 
@@ -168,9 +178,7 @@ static const struct {
 } procedures[PROCEDURE_COUNT] = {
     [PROCEDURE_RECLAIM] = {"reclaim-space", "To reclaim space", {reclaim}},
     [PROCEDURE_REPLACE] = {"replace-member", "To replace a member", {replace}},
-    [PROCEDURE_RECONCILE] = {"reconcile-members",
-			     "To repair diverged members",
-			     {reconcile, replace}},
+    [PROCEDURE_RECONCILE] = {"reconcile-members", "To repair diverged members", {reconcile}},
     [PROCEDURE_RESCUE] = {"rescue-data",
 			  "Only if no majority can be brought back, rescue the data",
 			  {stop_all, rescue, restore}},

@@ -8,7 +8,7 @@ enum procedure {
 	PROCEDURE_NONE,
 	PROCEDURE_RECLAIM,   /* compact, defragment, disarm */
 	PROCEDURE_REPLACE,   /* replace a member */
-	PROCEDURE_RECONCILE, /* copy the writes of a diverged member, and replace it */
+	PROCEDURE_RECONCILE, /* choose one member's data, and replace or restore */
 	PROCEDURE_RESCUE,    /* make a new cluster from one member's data */
 	PROCEDURE_RESTORE,   /* make a new cluster from a snapshot */
 	PROCEDURE_REPAIR,    /* repair or delete a corrupt Kubernetes object */

@@ -111,9 +111,9 @@ static const struct known_error rows[] = {
      .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv --rev=REVISION",
 		  "etcdscope open a.db b.db  # the keys that differ"},
      .fix =
-	 "Compare the hashes at one revision. A member whose hash differs from the "
-	 "majority's may hold writes that the others lack: save them before you replace it. Then "
-	 "run `etcdctl alarm disarm`.",
+	 "Compare the hashes at one revision. If they differ, save every member before you change "
+	 "any: each may hold writes that the others lack. Once they are equal, run `etcdctl alarm "
+	 "disarm`.",
      .avoid = "Disarming the alarm while the hashes differ.",
      .procedure = PROCEDURE_RECONCILE},
     {.title = "the MVCC store is inconsistent",

@@ -12,8 +12,8 @@ static const struct known_error divergence = {
 	"bugs, as in 3.5.0 to 3.5.2.",
     .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv",
 		 "etcdscope open DATA_DIR1 DATA_DIR2 DATA_DIR3 compare"},
-    .fix = "List the keys that differ with `diff`, and copy those that the majority lacks with "
-	   "`undelete`. Only then replace the members that differ from the majority.",
+    .fix = "Stop the clients, and save every member before you change any. Then choose one "
+	   "member's data with `diff`.",
     .procedure = PROCEDURE_RECONCILE};
 
 /* NULL: the verdict has too many causes. */

@@ -35,7 +35,7 @@ def load():
 def start_cluster(steps, scenario):
     bed = steps.bed
     steps(scenario.get("prepare", ""))
-    steps.start("".join(member.name.upper() for member in bed.cluster) + " " + scenario.get("flags", ""))
+    steps.start("".join(member.letter for member in bed.cluster) + " " + scenario.get("flags", ""))
     bed.wait_ready(bed.cluster)
     bed.learn_ids(bed.cluster[0])
     for item in DATA.items():
@@ -90,8 +90,11 @@ def check_advice(steps, scenario):
 
 
 def check_goal(bed):
-    """The members form one cluster without alarms, and each accepts writes and has the data."""
+    """The members form one cluster without alarms, and each accepts writes and has the data.  A watcher gets an event or an error."""
     bed.wait_ready(bed.cluster)
+    if bed.watcher:
+        bed.succeed("etcdctl put watched after")
+        bed.watcher.expect("after|has been compacted")
     for member in bed.cluster:
         etcdctl = "etcdctl --endpoints=%s " % member.url
         bed.succeed(etcdctl + "put goal reached")

@@ -8,7 +8,7 @@ import signal
 import time
 
 import procedure
-from testbed import TRANSIENT, Member, require, until
+from testbed import TRANSIENT, Member, Watcher, require, until
 from realetcd import Unavailable
 
 HEAD_BYTES = 1 << 20  # covers the used part of the scenarios' WAL and database files
@@ -93,6 +93,21 @@ class Steps:
         self("etcdutl snapshot restore %s --data-dir=NEW_DIR --name=c --initial-cluster=c=PEER_C --initial-advertise-peer-urls=PEER_C" % arguments)
         self.roll("C --data-dir=NEW_DIR")
 
+    def diverge(self, files):
+        """diverge FILE...: restarts the cluster with one snapshot for each member."""
+        letters = "".join(member.letter for member in self.bed.cluster)
+        self.kill(letters)
+        for member, file in zip(self.bed.cluster, files.split(), strict=True):
+            self("rm -r lib/{0} && etcdutl snapshot restore {1} --data-dir=lib/{0} --name={0} --initial-cluster=CLUSTER "
+                 "--initial-advertise-peer-urls={2}".format(member.name, file, member.peer_url))
+        self.start(letters)
+        self.ready(letters)
+
+    def lead(self, letter):
+        """lead MEMBER: makes it the leader."""
+        self.bed.learn_ids(self.bed.members[letter])
+        self.eventually("etcdctl --endpoints=%s move-leader ID_%s" % (",".join(member.url for member in self.bed.cluster), letter))
+
     def logs(self, text):
         """logs MEMBER PATTERN: waits for a line since its last start.  The whole log is the evidence."""
         letter, pattern = text.split(" ", 1)
@@ -129,6 +144,13 @@ class Steps:
     def eventually(self, command):
         """eventually COMMAND: repeats it until it succeeds."""
         until(lambda: self.bed.run(command)[0] == 0, command)
+
+    def watch(self, _):
+        """watch: starts a client that keeps watching, and waits until it has seen the current revision."""
+        self.bed.watcher = Watcher(self.bed)
+        self.bed.watcher.start()
+        self("etcdctl put watched before")
+        self.bed.watcher.expect("before")
 
     def export(self, text):
         """export VARIABLE=VALUE...: for all later commands.  An empty value unsets."""
@@ -188,7 +210,7 @@ class Steps:
 
     def follow(self, name):
         """follow NAME: runs a procedure that the advice names."""
-        procedure.follow(self, name)
+        procedure.follow(self, name, self.advice)
 
     def rescue(self, path):
         """rescue PATH: writes NEW.db, and does what the warning about entries that may be committed says."""
@@ -198,6 +220,5 @@ class Steps:
 
     def regrow(self, _):
         """regrow: adds the other members to a restored C, each with a new data directory."""
-        for letter in "AB":
-            if self.bed.members[letter] in self.bed.cluster:
-                self("etcdctl member add {1} --peer-urls=PEER_{0}\njoin {0} --data-dir=lib/new-{1}\nready {0}".format(letter, letter.lower()))
+        for letter in (member.letter for member in self.bed.cluster if member.letter != "C"):
+            self("etcdctl member add {1} --peer-urls=PEER_{0}\njoin {0} --data-dir=lib/new-{1}\nready {0}".format(letter, letter.lower()))

@@ -1,19 +1,24 @@
-"""The scenarios that are marked as quick.  `make real-advice` runs all."""
+"""The scenarios that are marked as quick.  `make real T=advice` runs all."""
 
+import concurrent.futures
 import unittest
 
 import scenario
 from realetcd import Unavailable
 
+JOBS = 2  # a scenario spends most of its time waiting for etcd's timers
+
 
 class Advice(unittest.TestCase):
     def test_quick_scenarios(self):
-        runs = [(name, row, series) for name, row in scenario.load().items() for series in row.get("quick", "").split()]
+        with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:
+            runs = {(name, series): pool.submit(scenario.run, row, series)
+                    for name, row in scenario.load().items() for series in row.get("quick", "").split()}
         self.assertTrue(runs)
-        for name, row, series in runs:
+        for (name, series), done in runs.items():
             with self.subTest(name, series=series):
                 try:
-                    scenario.run(row, series)
+                    done.result()
                 except Unavailable as lack:
                     self.skipTest(str(lack))
 

@@ -37,6 +37,7 @@ def loopback_url(scheme):
 class Member:
     def __init__(self, directory, name, series, scheme):
         self.directory, self.name, self.process = directory, name, None
+        self.letter = name.upper()
         self.url, self.peer_url = loopback_url(scheme), loopback_url(scheme)
         self.log = directory / (name + ".log")
         self.run_offset = 0  # where the log of the latest start begins
@@ -67,17 +68,44 @@ class Member:
         return self.log.read_bytes()[offset:].decode(errors="replace")
 
 
+class Watcher:
+    """A client that reads the revision when it starts, and watches the key `watched` on C from there."""
+
+    def __init__(self, bed):
+        self.bed, self.process, self.log = bed, None, bed.directory / "watcher.out"
+
+    def start(self):
+        revision = int(re.search(r'"revision":(\d+)', self.bed.succeed("etcdctl get watched -w json"))[1])
+        with self.log.open("w") as log:
+            self.process = subprocess.Popen(["etcdctl", "--endpoints=" + self.bed.values["C"], "watch", "watched", "--rev=%d" % (revision + 1)],
+                                            env=self.bed.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def is_running(self):
+        return self.process is not None and self.process.poll() is None
+
+    def stop(self):
+        if self.is_running():
+            self.process.kill()
+            self.process.wait()
+
+    def expect(self, pattern):
+        until(lambda: re.search(pattern, self.log.read_text()), "the watcher to print " + pattern)
+
+
 class Testbed:
-    """The cluster is the last SIZE of A, B and C, so that C, the faulty member of our advice, always exists.  D is a spare."""
+    """The cluster is the last SIZE of A, B and C, so that C, the faulty member of our advice, always exists.  D is a spare.
+
+    A cluster of five is A to E."""
 
     def __init__(self, series, size, scheme="http"):
         self.series, self.transcript, self.mounts = series, [], []
+        self.watcher = None
         self.environment = {"PATH": os.pathsep.join([programs(series), os.path.dirname(ETCDSCOPE), os.environ["PATH"]]), "ETCDCTL_API": "3"}
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="etcdscope-advice-"))
         self.directory.chmod(0o755)
         (self.directory / "lib").mkdir()
-        self.members = {letter: Member(self.directory, letter.lower(), series, scheme) for letter in "ABCD"}
-        self.cluster = [self.members[letter] for letter in "ABC"[-size:]]
+        self.members = {letter: Member(self.directory, letter.lower(), series, scheme) for letter in "ABCDE"}
+        self.cluster = [self.members[letter] for letter in ("ABC"[-size:] if size <= 3 else "ABCDE")]
         self.values = {"DATA_DIR": "lib/c", "NEW_DIR": "lib/new", "OLD_DIR": "lib/old", "USER": str(os.getuid()),
                        "NAME": "c", "PEER_URL": self.members["C"].peer_url,
                        "CLUSTER": ",".join("%s=%s" % (member.name, member.peer_url) for member in self.cluster)}
@@ -92,6 +120,8 @@ class Testbed:
         return self
 
     def __exit__(self, *_):
+        if self.watcher:
+            self.watcher.stop()
         for member in self.members.values():
             member.stop(signal.SIGKILL)
         for path in self.mounts:
@@ -138,7 +168,7 @@ class Testbed:
             until(functools.partial(is_ready, member), member.name + " to serve")
 
     def learn_ids(self, through):
-        """Sets the placeholders ID_A to ID_D, and ID, which is C's."""
+        """Sets the placeholders ID_A to ID_E, and ID, which is C's."""
         listing = self.succeed("etcdctl --endpoints=%s member list" % through.url)
         for letter, member in self.members.items():
             if found := re.search(r"^(\w+), .*%s," % member.peer_url, listing, re.M):

@@ -189,9 +189,6 @@ static void put_key_differences(struct query *q, const size_t pair[2])
 	}
 	buf_printf(q->out, "Keys: %zu added, %zu changed, %zu deleted. `diff %s %s` lists them.\n",
 		   n.added, n.changed, n.deleted, first, second);
-	if (n.deleted && pair[0] == q->in->shown)
-		buf_printf(q->out, "`undelete --missing-in=%s` restores the deleted keys.\n",
-			   second);
 }
 
 static void report_row(struct query *q, const char *name, size_t source,
@@ -284,8 +281,8 @@ static void put_next_steps(struct query *q, const diverged_pairs diverged, uint6
 	divergence_put_groups(q->out, &d);
 	buf_putc(q->out, '\n');
 	divergence_put_risk(&text, &d);
-	buf_puts(&text, " Before you replace a member, list the keys that differ with `diff`, and "
-			"copy those that the others lack with `undelete`.");
+	buf_puts(&text, " Save every member before you change any, and choose one member's data "
+			"with `diff`.");
 	say_wrapped(q->out, text.p, 0);
 	buf_printf(q->out, "Steps: `etcdscope why %s`\n", procedure_name(PROCEDURE_RECONCILE));
 	buf_free(&text);
