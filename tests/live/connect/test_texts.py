@@ -1,11 +1,26 @@
 """Explanations describe the real cluster, not the simulator."""
 
+import os
+import re
+import shutil
+import subprocess
+import textwrap
 import unittest
 
-from harness import Case
+from harness import ETCDSCOPE, Case, run
 
 
 class Texts(Case):
+    @unittest.skipUnless(shutil.which("mandoc"), "mandoc is not installed")
+    def test_the_sessions_of_the_manual_as_rendered(self):
+        page = re.sub(".\b", "", subprocess.check_output(["mandoc", "-Tascii", "man/etcdscope-connect.1"], text=True))
+        sessions = "".join(textwrap.dedent(block) for block in re.findall(r"(?m)^ +\$ .*\n(?:.+\n)*", page))
+        commands = "".join(re.findall(r"(?m)^\$ (.*\n)", sessions))
+        commands = re.sub(r"(?i)(endpoints[= ])\S+", r"\g<1>" + self.member().url, commands)
+        self.assertIn("etcdscope run", commands)
+        environment = dict(self.environment, PATH=os.path.dirname(ETCDSCOPE) + os.pathsep + os.environ["PATH"])
+        self.assertEqual(run("sh", "-c", commands, input="", cwd=self.home, env=environment), (0, re.sub(r"(?m)^\$ .*\n", "", sessions)))
+
     def test_unobserved_revisions_are_not_called_compacted(self):
         member = self.member()
         member.ctl("put", "a", "1")
