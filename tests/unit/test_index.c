@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 #include <cmocka.h>
+#include <sha2.h>
 
 #include "base/prng.h"
-#include "base/sum/sha256.h"
 #include "datadir/member/parting.h"
 #include "datadir/member/snapshot.h"
 

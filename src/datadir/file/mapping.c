@@ -2,12 +2,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <sha2.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#include "base/sum/sha256.h"
 
 /* Linux maps 64 KiB around each page that is touched. */
 enum { WINDOW = 64 << 10, WINDOWS_KEPT = 96 };
@@ -143,7 +142,7 @@ void mapping_sha256(struct mapping *m, size_t n, unsigned char digest[32])
 	SHA256Init(&sha);
 	for (size_t at = 0; at < n; at += PIECE) {
 		struct bytes piece = {m->bytes.p + at, n - at < PIECE ? n - at : PIECE};
-		sha256_update(&sha, piece);
+		SHA256Update(&sha, (const uint8_t *)piece.p, piece.n);
 		mapping_touch(m, piece);
 	}
 	SHA256Final(digest, &sha);

@@ -1,5 +1,6 @@
 /* kubectl create configmap and create secret: keys and values from flags and files. */
-#include "base/sum/sha256.h"
+#include <sha2.h>
+
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "base/text.h"
@@ -107,7 +108,7 @@ static void append_hash(struct kubectl *k, cJSON *object)
 	tree_set(hashed, "name", tree_copy(object, "metadata.name"));
 	object_put_compact_json(json, hashed);
 	SHA256Init(&sha);
-	sha256_update(&sha, buf_bytes(json));
+	SHA256Update(&sha, (const uint8_t *)json->p, json->n);
 	SHA256Final(sum, &sha);
 	buf_printf(name, "%s-", tree_text(hashed, "name"));
 	for (int i = 0; i < 10; i++)

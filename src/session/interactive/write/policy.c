@@ -1,10 +1,10 @@
 #include "session/interactive/write/policy.h"
 
 #include <libgen.h>
+#include <sha2.h>
 #include <stdlib.h>
 
 #include "base/os/replace.h"
-#include "base/sum/sha256.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
 
@@ -61,7 +61,7 @@ static void put_digest(struct buf *out, struct bytes data)
 	SHA2_CTX sha;
 
 	SHA256Init(&sha);
-	sha256_update(&sha, data);
+	SHA256Update(&sha, (const uint8_t *)data.p, data.n);
 	SHA256Final(digest, &sha);
 	for (size_t i = 0; i < sizeof digest; i++)
 		buf_printf(out, "%02x", digest[i]);
