@@ -1,7 +1,7 @@
 # The modes that use a real network need more libraries.  Without them, or with SERVE=no, everything else is built.
 network_lacks := $(if $(filter no,$(SERVE)),,$(shell $(deps) network))
 SERVE := $(if $(network_lacks)$(filter no,$(SERVE)),no,yes)
-network_message = `serve` and `connect` are left out, because these libraries are missing: $(network_lacks); `make run` installs them
+network_message = `serve` and `connect` are left out, because these libraries are missing: $(network_lacks); `make run` installs those that this system has
 network_note = $(if $(network_lacks),echo 'note: $(network_message)' >&2,:)
 network_sources = $(wildcard src/modes/net/*.[ch] $(foreach mode,serve connect,src/modes/$(mode)/*.[ch] src/modes/$(mode)/*/*.[ch])) \
 	tests/fuzz/frames.c tests/fuzz/url.c

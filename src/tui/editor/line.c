@@ -286,6 +286,18 @@ void line_drop_pasted(struct line *l)
 	paste_drop(&l->paste);
 }
 
+/* The libedit of Ubuntu 22.04 and RHEL 9 lacks el_wreplacestr. */
+void line_replace(struct line *l, const wchar_t *text)
+{
+	size_t old = line_span(l).n;
+
+	el_cursor(l->el, (int)old - el_cursor(l->el, 0));
+	if (old)
+		el_wdeletestr(l->el, (int)old);
+	if (text[0])
+		el_winsertstr(l->el, text);
+}
+
 void line_set(struct line *l, const char *text)
 {
 	wchar_t wide[LINE_BUFFER];
@@ -294,12 +306,7 @@ void line_set(struct line *l, const char *text)
 	if (n == (size_t)-1)
 		return;
 	wide[n] = 0;
-	size_t old = line_span(l).n;
-	el_cursor(l->el, (int)old - el_cursor(l->el, 0));
-	if (old)
-		el_wdeletestr(l->el, (int)old);
-	if (n)
-		el_winsertstr(l->el, wide);
+	line_replace(l, wide);
 }
 
 static struct line_view look_search(struct line *l)

@@ -39,6 +39,8 @@ struct line_span {
 	size_t n, cursor;
 };
 struct line_span line_span(const struct line *l);
+/* Replaces the whole line with a copy of text, and puts the cursor at its end. */
+void line_replace(struct line *l, const wchar_t *text);
 
 void line_history_open(struct line *l);
 

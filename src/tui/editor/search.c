@@ -95,7 +95,7 @@ unsigned char line_search(EditLine *el, int ch)
 	}
 	l->searching = false;
 	if (l->found[0])
-		el_wreplacestr(el, l->found);
+		line_replace(l, l->found);
 	el_cursor(el, (int)l->found_at - el_cursor(el, 0));
 	if (again[0])
 		el_wpush(el, again); /* the key that ended the search acts too */

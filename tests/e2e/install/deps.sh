@@ -3,7 +3,7 @@
 . tests/e2e/cli/expect.inc
 machine=$work/machine
 mkdir "$machine"
-for tool in sh env mktemp rm tail cat grep sed; do
+for tool in sh env mktemp rm tail grep sed tr head; do
 	ln -s "$(command -v $tool)" "$machine/$tool"
 done
 
@@ -22,6 +22,7 @@ deps() # GOAL [VARIABLE=VALUE]; leaves $status, $work/out and $work/calls
 
 lacks() { ! grep -qF -e "$2" "$1" || complain "$1 has: $2"; }
 
+stand_in cat "case \$1 in /etc/apt/*) set -- '$work/sources' ;; esac; exec $(command -v cat) \"\$@\""
 stand_in id 'echo 1000'
 stand_in cc 'grep -q gcc "$work/installed" && { ! grep -q "curses.h\|ev.h" || grep -q libncurses-dev "$work/installed"; }'
 : >"$work/installed"
@@ -30,6 +31,14 @@ required='libncurses-dev libedit-dev libcjson-dev libmd-dev libyaml-dev'
 deps run
 is 'without a compiler' "$status $(cat "$work/out")" \
 	'1 etcdscope cannot be built without a C compiler (cc); to fix that: on Debian, apt-get install gcc libc6-dev'
+
+stand_in uname 'echo Darwin'
+deps run
+has "$work/out" 'without a C compiler (cc); to fix that: xcode-select --install'
+echo gcc >"$work/installed"
+deps run
+has "$work/out" 'without ncurses; to fix that: put Homebrew (https://brew.sh) on the PATH, then brew install ncurses'
+rm "$machine/uname"
 
 # It knows no packages before its first update.
 stand_in apt-get 'echo "apt-get $*" >>"$work/calls"
@@ -66,6 +75,10 @@ deps check
 has "$work/calls" mandoc
 lacks "$work/calls" valgrind
 lacks "$work/calls" clang
+echo 'deb http://mirror.test/ubuntu jammy main' >"$work/sources"
+(cd "$work" && ln -s "$ROOT/src" . && deps web && is 'the page on Ubuntu' "$status $(cat "$work/calls")" '1 ' && finish) || failed=1
+has "$work/out" 'only on Debian'
+echo 'deb http://mirror.test/debian stable main' >"$work/sources"
 deps web
 has "$work/calls" emscripten
 lacks "$work/calls" chromium
@@ -86,6 +99,12 @@ lacks_libev() { env HOMEBREW_PREFIX=/nowhere "$@" src/tools/build/deps network |
 if [ ! -d /usr/local/opt/libev ]; then
 	is 'a hidden header' "$(lacks_libev CPPFLAGS="-I$work/hide")" 1
 	is 'a header without its library' "$(lacks_libev CPPFLAGS="-I'$libev/include'")" 1
+	mkdir "$work/old"
+	echo 'typedef struct editline EditLine;' | tee "$work/old/ev.h" >"$work/old/histedit.h"
+	CPPFLAGS="-I$work/old" src/tools/build/deps network >"$work/out"
+	has "$work/out" 'libev (too old)'
+	CPPFLAGS="-I$work/old" src/tools/build/deps build 2>"$work/out" && complain 'an old libedit is accepted'
+	[ "$(uname)" = Darwin ] || has "$work/out" 'the installed libedit is too old'
 	is 'CPPFLAGS and LDFLAGS' "$(lacks_libev CPPFLAGS="-I'$libev/include'" LDFLAGS="-L'$libev/lib'")" 0
 
 	make_without_libev() { HOMEBREW_PREFIX=/nowhere ${MAKE:-make} B="$work/build" CPPFLAGS="-I$work/hide" "$@" >"$work/out" 2>&1; }
