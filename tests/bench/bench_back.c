@@ -4,9 +4,14 @@
  * player adds to each put, and the memory that it keeps for each, against a shell that keeps
  * nothing.
  */
-#include <malloc.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#if defined(__APPLE__)
+#include <malloc/malloc.h>
+#elif defined(__GLIBC__)
+#include <malloc.h>
+#endif
 
 #include "base/prng.h"
 #include "bench.h"
@@ -92,11 +97,18 @@ static void measure_jump(void)
 
 /* --- what it costs forward */
 
+/* NAN if the C library does not tell. */
 static double bytes_in_use(void)
 {
+#if defined(__APPLE__)
+	return (double)mstats().bytes_used;
+#elif defined(__GLIBC__)
 	struct mallinfo2 m = mallinfo2();
 
 	return (double)m.uordblks + (double)m.hblkhd;
+#else
+	return NAN;
+#endif
 }
 
 /* The same commands without a past; *kept gets the bytes that they left. */

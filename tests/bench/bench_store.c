@@ -94,7 +94,7 @@ static void update(struct rig *g, size_t members)
 		put(g, pick(g), members);
 }
 
-static void gets(struct rig *g, int64_t rev, size_t n)
+static void run_gets(struct rig *g, int64_t rev, size_t n)
 {
 	char out[VALUE];
 
@@ -181,9 +181,9 @@ static void once(size_t n, double ns[FIGURES])
 	int64_t at = g.m[0].current_rev;
 	update(&g, 1);
 	ns[1] = lap(&t, g.updates);
-	gets(&g, 0, GETS);
+	run_gets(&g, 0, GETS);
 	ns[2] = lap(&t, GETS);
-	gets(&g, at, GETS);
+	run_gets(&g, at, GETS);
 	ns[3] = lap(&t, GETS);
 	ns[4] = lap(&t, ranges(&g, RANGES));
 	replay(&g);
@@ -224,7 +224,7 @@ void bench_store_count(const char *operation, size_t n)
 	if (strcmp(operation, "update") == 0)
 		update(&g, 1);
 	else if (strcmp(operation, "get") == 0)
-		gets(&g, 0, n);
+		run_gets(&g, 0, n);
 	else if (strcmp(operation, "range") == 0)
 		ranges(&g, n / GROUP);
 	else if (strcmp(operation, "replay") == 0)

@@ -191,7 +191,7 @@ is_rejected 'unknown command "Put"' '$ etcdctl put a 1' OK 'Put b "x' 'del a' '"
 # A pipe answers the command after prose, although more input may follow.
 mkfifo to from
 for line in 'for example' 'while it runs' 'Shift << left' 'A 3" disk' 'Error: bad "x' "It's fine; go on"; do
-	timeout 20 "$ETCDSCOPE" repl <to >from 2>&1 &
+	"$ETCDSCOPE" repl <to >from 2>&1 &
 	exec 3>to
 	printf '%s\n' '$ etcdctl put a 1' "$line" 'get a' quit >&3
 	is "the answer after: $line" "$(tr '\n' ' ' <from)" 'OK a 1 '

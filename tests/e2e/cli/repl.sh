@@ -44,7 +44,7 @@ has "$work/err" 'invalid arguments: expected `continue`'
 
 # Ctrl-C ends a command that runs, and the session goes on.  (A shell starts what stands before `&` with SIGINT ignored.)
 mkfifo "$work/in"
-env --default-signal=INT "$ETCDSCOPE" repl <"$work/in" >"$work/out" 2>"$work/err" &
+perl -e '$SIG{INT} = "DEFAULT"; exec @ARGV' "$ETCDSCOPE" repl <"$work/in" >"$work/out" 2>"$work/err" &
 pid=$!
 exec 3>"$work/in"
 printf 'put a 1\nwait 1000000000\n' >&3

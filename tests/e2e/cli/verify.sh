@@ -48,7 +48,9 @@ is 'a changed line' "$(cat "$work/out")" "--- $work/a.scope
  mod(\"a\") = \"2\"
  
 0 passed, 1 failed"
-for edit in '/^| OK$/d' '/^| 1$/d' '/^|$/d' '3a | more' '$a | more'; do
+for edit in '/^| OK$/d' '/^| 1$/d' '/^|$/d' '3a\
+| more' '$a\
+| more'; do
 	sed "$edit" "$work/good" >"$work/a.scope"
 	try run --verify "$work/a.scope"
 	is "status of $edit" $status 1

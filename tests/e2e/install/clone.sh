@@ -9,7 +9,7 @@ step git clone -q "file://$(git rev-parse --show-toplevel)" "$dir/clone"
 rm -rf "$dir/clone/tests" "$dir/clone/.ci"
 step ${MAKE:-make} -C "$dir/clone" -j2 CFLAGS=-O0 FAST=no PREFIX="$dir/usr" install
 mv "$dir/clone" "$dir/moved"
-sed -i '1s/.*/# Demo 3: Installed - and found/' "$dir/usr/share/etcdscope/demos/03-compaction.scope"
+sed '1s/.*/# Demo 3: Installed - and found/' "$dir/moved/demos/03-compaction.scope" >"$dir/usr/share/etcdscope/demos/03-compaction.scope"
 (cd / && "$dir/usr/bin/etcdscope" demo 3 </dev/null) >"$dir/out" 2>&1 || { cat "$dir/out" && exit 1; }
 grep -q '^Demo 3 Installed' "$dir/out" || { head "$dir/out" && exit 1; }
 step ${MAKE:-make} -C "$dir/moved" PREFIX="$dir/usr" uninstall
