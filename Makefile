@@ -16,6 +16,16 @@ INSTALL    ?= install
 PKG_CONFIG ?= src/tools/build/pkg-config
 CFLAGS     ?= -O2 -g
 
+# Only bash expands the ~ of PREFIX=~/.local.
+define expand_home
+ifneq ($$(filter ~ ~/%,$$(firstword $$($(1)))),)
+override $(1) := $$(HOME)$$(patsubst ~%,%,$$($(1)))
+else ifneq ($$(filter ~%,$$(firstword $$($(1)))),)
+$$(error invalid $(1) "$$($(1))": expected a path that starts with / or ~/)
+endif
+endef
+$(foreach v,PREFIX DESTDIR bindir datadir mandir docdir bashdir zshdir,$(eval $(call expand_home,$(v))))
+
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 # Targets that build everything use all processors, unless -j says how many.
 jobs = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell getconf _NPROCESSORS_ONLN))
@@ -204,7 +214,7 @@ $(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion
 	$(Q)$< $* $(notdir $(demos:.scope=)) >$@.$$$$ && mv $@.$$$$ $@
 
 # The README's pictures and the pages that it links to keep their relative paths.  Its links to man pages become plain names.
-linked_docs = $(wildcard man/*.svg) $(wildcard $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
+linked_docs = $(wildcard man/*.svg NEWS.md .github/CONTRIBUTING.md) $(wildcard $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
 
 # WEB=no leaves the page out, even if it has been built.  FAST=yes or no decides whether build/fast is installed; by default it is, if it is current.
 with_page = $(filter-out no,$(or $(WEB),yes))
@@ -231,8 +241,8 @@ install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(INSTALL) -m 644 $(themes) '$(DESTDIR)$(datadir)/etcdscope/themes'
 	$(if $(and $(with_page),$(wildcard $(page))),$(INSTALL) -m 644 $(page) '$(DESTDIR)$(datadir)/etcdscope')
 	sed 's|\[\([^]]*\)](man/[^)]*\.[1-9])|\1|g' README.md >$(place)/README.md
-	$(INSTALL) -m 644 $(place)/README.md LICENSE '$(DESTDIR)$(docdir)'
-	for f in $(linked_docs); do $(INSTALL) -d '$(DESTDIR)$(docdir)'/$${f%/*} && $(INSTALL) -m 644 $$f '$(DESTDIR)$(docdir)'/$$f || exit 1; done
+	$(INSTALL) -m 644 $(place)/README.md LICENSE NOTICE '$(DESTDIR)$(docdir)'
+	for f in $(linked_docs); do $(INSTALL) -d '$(DESTDIR)$(docdir)'/$$(dirname $$f) && $(INSTALL) -m 644 $$f '$(DESTDIR)$(docdir)'/$$f || exit 1; done
 	$(INSTALL) -m 644 $(B)/etcdscope.bash '$(DESTDIR)$(bashdir)/etcdscope'
 	$(INSTALL) -m 644 $(B)/etcdscope.zsh '$(DESTDIR)$(zshdir)/_etcdscope'
 

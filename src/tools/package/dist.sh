@@ -30,7 +30,7 @@ print_licenses() # LIBRARY...
 		[ ! -e "$file" ] || { printf '\n==> llhttp <==\n' && cat "$file" && break; }
 	done
 	printf '\n==> etcdscope <==\n'
-	cat LICENSE
+	cat NOTICE LICENSE
 }
 
 rm -rf $dist && mkdir -p $dist

@@ -36,8 +36,8 @@ Upstream-Name: etcdscope
 Files: *
 Copyright: the authors of etcdscope
 License: Apache-2.0
-Comment: The texts of etcdctl's commands, their help and errors are etcd's.
- Copyright: The etcd Authors, under the same license.
+Comment: NOTICE credits The etcd Authors and The Kubernetes Authors for the behaviour
+ and texts that etcdscope reproduces, under the same license.
 
 License: Apache-2.0
  On Debian systems its text is in /usr/share/common-licenses/Apache-2.0.

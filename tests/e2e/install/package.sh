@@ -11,7 +11,7 @@ mkdir -p "$system/var/lib/dpkg/updates" "$system/var/lib/dpkg/info" "$system/tmp
 : >"$system/var/lib/dpkg/status"
 manage() { dpkg --root="$system" --log=/dev/null --force-not-root --force-depends "$@" >"$system/log" 2>&1 || { cat "$system/log" && exit 1; }; }
 manage --install "$package"
-for file in bin/etcdscope share/man/man1/etcdscope.1.gz share/doc/etcdscope/copyright share/doc/etcdscope/changelog.Debian.gz \
+for file in bin/etcdscope share/man/man1/etcdscope.1.gz share/doc/etcdscope/copyright share/doc/etcdscope/NOTICE share/doc/etcdscope/changelog.Debian.gz \
 	share/bash-completion/completions/etcdscope share/zsh/vendor-completions/_etcdscope; do
 	[ -s "$system/usr/$file" ] || { echo "$file is missing" && exit 1; }
 done
