@@ -63,6 +63,7 @@ static void a_member(void **state)
 	TELLS(&k, w->members[1]->lead_seen++);
 	TELLS(&k, w->members[1]->role_seen++);
 	TELLS(&k, w->members[1]->read_context++);
+	TELLS(&k, w->members[1]->first_context++);
 	TELLS(&k, w->members[1]->next_context++);
 	TELLS(&k, w->members[1]->read_asked_ms++);
 	TELLS(&k, w->members[1]->leaderless_since_ms--);

@@ -2,7 +2,7 @@
  * asks the leader how far it has to be, waits until it has applied that much, and answers from its
  * own store.  One question is under way at a time; every read that came before it was asked rides
  * on it.  One that came later must not: the index on its way may be older than a write that has
- * been confirmed since.
+ * been confirmed since.  The question is repeated every 500 ms, and the first answer counts.
  *
  * The question has a limit of its own, whoever still waits for it, and a new leader ends it: what
  * rides on it fails then, and what came later has the next one.
@@ -40,6 +40,7 @@ void server_ask_read_index(struct member *m, struct server_env *env)
 	if (m->read_until_ms == INT64_MAX) {
 		if (!board(m))
 			return;
+		m->first_context = m->next_context;
 		m->read_until_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 	}
 	if (must_commit_first(m))
@@ -83,8 +84,8 @@ void server_read_states(struct member *m, struct server_env *env, const struct r
 	if (rs->context.n != sizeof context)
 		return;
 	memcpy(&context, rs->context.p, sizeof context);
-	if (context != m->read_context)
-		return; /* an answer to a question that was asked again since */
+	if (context < m->first_context || context > m->read_context)
+		return; /* the answer for an earlier batch of reads */
 	m->read_until_ms = INT64_MAX;
 	for (size_t i = 0; i < m->waiting.n; i++)
 		if (m->waiting.v[i].phase == AWAITS_READ) {

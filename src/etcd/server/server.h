@@ -312,6 +312,7 @@ struct member {
 	bool asks_leader, reads_wait;
 	VEC(const struct proposal *) held; /* proposals that wait for a leader */
 	uint64_t read_context;		   /* of the ReadIndex under way; 0: none */
+	uint64_t first_context;		   /* of the first ReadIndex for the same reads */
 	uint64_t next_context;
 	int64_t read_asked_ms;
 	int64_t read_until_ms;	     /* when it is given up; INT64_MAX: no read waits for one */

@@ -28,7 +28,7 @@ from relay import Relay
 
 PEER = {"S1": 12380, "S2": 22380, "S3": 32380, "S4": 42380, "S5": 52380}  # as etcdscope has them
 CLIENT = {"S1": 2379, "S2": 22379, "S3": 32379, "S4": 42379, "S5": 52379}
-FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk", "partition", "heal")
+FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk", "partition", "heal", "net")
 # Other settings have etcd's own names.  3.4.23 crashes at its start if it has checkpoints and its default logger.
 FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint --logger=zap", "--pre-vote=off": "--pre-vote=false"}
 
@@ -64,7 +64,7 @@ def end_of_records(path):
 
 class Cluster:
     def __init__(self, settings=(), relayed=False):
-        """settings: the flags of `new`; relayed: there will be partitions."""
+        """settings: the flags of `new`; relayed: there will be partitions or slow links."""
         size = next((int(s[10:]) for s in settings if s.startswith("--members=")), 3)
         args = [flag for s in settings if not s.startswith("--members=") for flag in FLAGS.get(s, s).split()]
         self.env = dict(os.environ, ETCDCTL_API="3", GOMAXPROCS="1", GOGC="400")  # many clusters share few processors
@@ -216,6 +216,8 @@ class Cluster:
                 self.signal(name, signal.SIGCONT)
             elif words[0] == "disk":
                 self.disk(name, words[-1])
+            elif words[0] == "net":
+                self.relay.delays[name] = seconds(words[-1].removeprefix("--delay="))
             elif name not in self.process or self.process[name].poll() is not None:
                 self.start(name, [w for w in words if w.startswith("--")] + self.state.get(name, []))
 
@@ -423,7 +425,7 @@ def record(settings, commands):
     lines of requests left running ("r") and of watches ("w"), each with its time."""
     check_addresses(commands)
     words = {c.line.split()[0] for c in commands}
-    cluster = Cluster(settings, relayed="partition" in words)
+    cluster = Cluster(settings, relayed=bool(words & {"partition", "net"}))
     try:
         run = ClusterRun(cluster.wait(), "progress" in words)
         try:

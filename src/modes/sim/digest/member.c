@@ -165,6 +165,7 @@ static void memory(struct digest *d, const struct member *m)
 	digest_add(d, m->store_ahead | 2u * m->store_behind);
 	digest_add(d, m->ids);
 	digest_add(d, m->read_context);
+	digest_add(d, m->first_context);
 	digest_add(d, m->next_context);
 	digest_int(d, m->read_asked_ms);
 	digest_int(d, m->read_until_ms);
