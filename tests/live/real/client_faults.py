@@ -35,6 +35,7 @@ class Stage:
     def __init__(self, cluster):
         self.cluster, self.transcript, self.clients = cluster, [], {}
         self.counts, self.lease = collections.Counter(), None
+        self.endpoints = cluster.names  # of a command without --endpoints
         self.started = None  # when the latest command other than `wait` began
 
     def run(self, command):
@@ -45,7 +46,9 @@ class Stage:
             time.sleep(max(0, self.started - time.monotonic()))
             return
         self.started = time.monotonic()
-        if not self.fault(words):
+        if words[:2] == ["set", "endpoint"]:
+            self.endpoints = words[2:]
+        elif not self.fault(words):
             self.request(words)
 
     def fault(self, words):
@@ -82,7 +85,7 @@ class Stage:
 
     def request(self, words):
         endpoints = [word for word in words if word.startswith("--endpoints=")]
-        names = endpoints[0].split("=")[1].split(",") if endpoints else self.cluster.names
+        names = endpoints[0].split("=")[1].split(",") if endpoints else self.endpoints
         arguments = self.real_words([word for word in words if word not in endpoints and word != "&"])
         letter = "w" if words[0] == "watch" else "r"
         self.counts[letter] += 1

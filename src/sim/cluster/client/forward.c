@@ -62,24 +62,33 @@ static void send(struct world *w, struct waiting *at, const struct forward *what
 	sim_queue(w, (struct work){.kind = WORK_FORWARD, .forward = f, .due_ms = fate.due_ms});
 }
 
+/* The life of the process that peers take to be running; NO_PROCESS if its port refuses them.  Nobody
+ * hears of a power failure until the machine is back. */
+enum { NO_PROCESS = -1 };
+
+static int64_t apparent_life(const struct member *m)
+{
+	if (member_alive(m))
+		return m->life;
+	return m->condition == MEMBER_DOWN && m->silent ? (int64_t)m->life - 1 : NO_PROCESS;
+}
+
 /* Whom to ask: the leader that is known, but who has been asked keeps the call until it answers or
- * its process ends.  etcd's call has no other limit than the request's, so a leader that hangs
+ * closes the connection.  etcd's call has no other limit than the request's, so a silent leader
  * holds it although there is a new one (etcdserver: v3_server.go, LeaseRenew;
  * lease/leasehttp/http.go).
  */
 static unsigned whom_to_ask(const struct world *w, const struct member *m, struct waiting *at)
 {
-	const struct member *asked = at->asked ? world_member(w, at->asked) : NULL;
-
-	if (asked && (!member_alive(asked) || asked->life != at->asked_life))
+	if (at->asked && apparent_life(world_member(w, at->asked)) != at->asked_life)
 		at->asked = 0;
 	if (at->asked)
 		return at->asked;
 	unsigned leader = world_member_with_id(w, raft_lead(m->raft));
-	if (!leader || !member_alive(world_member(w, leader)))
+	if (!leader || apparent_life(world_member(w, leader)) == NO_PROCESS)
 		return 0;
 	at->asked = (uint8_t)leader;
-	at->asked_life = world_member(w, leader)->life;
+	at->asked_life = (uint32_t)apparent_life(world_member(w, leader));
 	return leader;
 }
 

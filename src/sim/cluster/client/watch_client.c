@@ -137,6 +137,20 @@ static bool is_compacted_at(const struct world *w, const struct watch_client *c,
 	       watch_client_resumes_from(w, c) < world_member(w, member)->store.compact_rev;
 }
 
+/* Without --endpoints, only etcdctl's kind of watcher gives up; an informer or actor tries again. */
+static bool outlasts_leader(const struct watch_client *c)
+{
+	return !c->nasked && (c->informer || c->actor);
+}
+
+/* The member to which `set endpoint` confines a watch of etcdctl, as --endpoints does; 0: none. */
+static unsigned confined_to(const struct world *w, const struct watch_client *c)
+{
+	bool is_etcdctl = watch_requires_leader(c) && !outlasts_leader(c);
+
+	return is_etcdctl && w->cfg.endpoint <= w->nmembers ? w->cfg.endpoint : 0;
+}
+
 /* With endpoints of its own it moves only when its member is gone, and only to another of them.
  * Without any, it also leaves for a new leader if its member is down or has none: a simplification,
  * whose output is that of a real client which had picked another member. */
@@ -153,6 +167,8 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return false;
 	if (gone)
 		return true;
+	if (confined_to(w, c) && confined_to(w, c) == c->at)
+		return false;
 	return m && !c->stays && !is_compacted_at(w, c, leader) &&
 	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft)));
 }
@@ -192,12 +208,6 @@ void watch_client_member_started(struct world *w, unsigned member)
 	}
 }
 
-/* Without --endpoints, only etcdctl's kind of watcher gives up; an informer or actor tries again. */
-static bool outlasts_leader(const struct watch_client *c)
-{
-	return !c->nasked && (c->informer || c->actor);
-}
-
 static void lose_leader(struct world *w, struct watch_client *c, struct member *m)
 {
 	if (outlasts_leader(c)) {
@@ -213,6 +223,8 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
  * had no leader since it started accepts no clients. */
 static bool would_serve(const struct world *w, const struct member *m, const struct watch_client *c)
 {
+	if (confined_to(w, c) && confined_to(w, c) != m->number)
+		return false;
 	return !c->nasked && !c->endpoint && !c->connection.open && !outlasts_leader(c) &&
 	       m->leaderless_since_ms > m->since_ms && !world_leader(w) &&
 	       !connection_is_silent(w, m->number);
