@@ -12,8 +12,8 @@ static bool was_never_delivered(const struct call *c)
 
 static bool is_server_timeout(enum error e)
 {
-	return e == ERR_DEADLINE || e == ERR_DEADLINE_UNKNOWN || e == ERR_TIMEOUT ||
-	       e == ERR_TIMEOUT_LEADER_FAIL || e == ERR_TIMEOUT_CONN_LOST;
+	return e == ERR_DEADLINE || e == ERR_DEADLINE_UNKNOWN || e == ERR_DEADLINE_EXCEEDED ||
+	       e == ERR_TIMEOUT || e == ERR_TIMEOUT_LEADER_FAIL || e == ERR_TIMEOUT_CONN_LOST;
 }
 
 bool why_is_unanswered(const struct question *q)

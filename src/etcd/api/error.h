@@ -73,6 +73,8 @@
 	X(ERR_CANCELED, "context canceled")                                                        \
 	X(ERR_NOT_PRIMARY, "rpc error: code = Unknown desc = not a primary lessor")                \
 	X(ERR_DEADLINE_UNKNOWN, "rpc error: code = Unknown desc = context deadline exceeded")      \
+	X(ERR_DEADLINE_EXCEEDED,                                                                   \
+	  "rpc error: code = DeadlineExceeded desc = context deadline exceeded")                   \
 	X(ERR_PROPOSAL_DROPPED, "rpc error: code = Unknown desc = raft proposal dropped")          \
 	X(ERR_UNAVAILABLE_34, "rpc error: code = Unavailable desc = transport is closing")         \
 	X(ERR_UNAVAILABLE_35,                                                                      \

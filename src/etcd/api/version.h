@@ -33,7 +33,7 @@ enum etcd_behavior {
 	ETCD_LINEARIZABLE_MEMBER_LIST  = IN(0,  1,  1),
 	ETCD_LEARNER_SERVES_SNAPSHOT   = IN(0,  1,  1),
 	ETCD_PROMOTE_CHECKS_MEMBER     = IN(0,  1,  1), /* an unknown id is "member not found" */
-	ETCD_CLIENT_DEADLINE_DECIDES   = IN(0,  1,  1), /* no deadline error with code Unknown */
+	ETCD_DEADLINE_KEEPS_CODE       = IN(0,  1,  1), /* DeadlineExceeded, not Unknown */
 	ETCD_ALARM_ERRORS_KEEP_CODE    = IN(0,  1,  1), /* so the client retries them */
 	ETCD_STUCK_LEADER_KEEPS_LEASES = IN(0,  1,  1), /* etcd issue 15247 */
 	ETCD_TXN_CHECKED_IN_ORDER      = IN(0,  0,  1), /* else all puts before the gets */

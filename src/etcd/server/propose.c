@@ -367,8 +367,11 @@ static enum error timeout_error(const struct member *m, const struct server_env 
 		return raft_lead(m->raft) ? ERR_TIMEOUT : ERR_NO_LEADER;
 	if (w->phase == AWAITS_APPLY)
 		return lost_proposal(m, env, w);
+	if (w->phase != AWAITS_PROPOSE)
+		return ERR_TIMEOUT;
 	/* While there is no leader etcd does not even hand it to raft, and answers otherwise. */
-	return w->phase == AWAITS_PROPOSE ? ERR_DEADLINE_UNKNOWN : ERR_TIMEOUT;
+	return etcd_has(env->set->etcd_version, ETCD_DEADLINE_KEEPS_CODE) ? ERR_DEADLINE_EXCEEDED
+									  : ERR_DEADLINE_UNKNOWN;
 }
 
 void server_check_limits(struct member *m, struct server_env *env)
@@ -380,18 +383,7 @@ void server_check_limits(struct member *m, struct server_env *env)
 		if (w->limit_ms > env->now_ms || w->phase == AWAITS_REPLY ||
 		    w->phase == AWAITS_READY)
 			continue;
-		if (w->req->kind == REQ_LEASE_TIME_TO_LIVE) { /* etcdctl asks again, for ever */
-			w->limit_ms =
-			    env->now_ms + server_request_timeout_ms(env->set->election_ms);
-			w->asked = 0;
-			continue;
-		}
-		enum error e = timeout_error(m, env, w);
-		if (e == ERR_DEADLINE_UNKNOWN &&
-		    etcd_has(env->set->etcd_version, ETCD_CLIENT_DEADLINE_DECIDES))
-			w->limit_ms = INT64_MAX; /* the client's own limit decides */
-		else
-			server_reply_error(m, env, w, e);
+		server_reply_error(m, env, w, timeout_error(m, env, w));
 	}
 }
 

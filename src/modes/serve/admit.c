@@ -115,8 +115,9 @@ static void deliver_error(struct exchange *x, enum error e)
 	if (e == ERR_UNAVAILABLE_34 || e == ERR_UNAVAILABLE_35) {
 		if (exchange_member(x)->raft && s->connection)
 			connection_break(s->connection);
-	} else if (x->service == &recipe_service) {
-		stream_end(s, RPC_UNKNOWN, rpc_status_of(e).text); /* etcd loses the code there */
+	} else if (x->service == &recipe_service && e != ERR_DEADLINE_EXCEEDED) {
+		/* etcd loses the code there; gRPC itself restores only that of a deadline. */
+		stream_end(s, RPC_UNKNOWN, rpc_status_of(e).text);
 	} else {
 		exchange_fail(x, e);
 	}

@@ -144,6 +144,9 @@ static void skip_chosen_lease_ids(struct feed *f)
 
 uint64_t feed_request(struct feed *f, const struct sender *from, const struct request *r)
 {
+	/* A line of its own too: the clients in a recording without it went on waiting. */
+	if (player_world(f->player)->cfg.grpc_retry)
+		feed_printf(f, "set grpc-retry off");
 	if (r->kind == REQ_LEASE_GRANT && !r->grant.id)
 		skip_chosen_lease_ids(f);
 	uint64_t number = player_world(f->player)->next_number;

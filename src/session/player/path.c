@@ -171,9 +171,9 @@ static void request(struct path *p, const struct trace_record *r)
 
 static bool is_silence(enum error e)
 {
-	return e == ERR_DEADLINE || e == ERR_DEADLINE_UNKNOWN || e == ERR_TIMEOUT ||
-	       e == ERR_TIMEOUT_LEADER_FAIL || e == ERR_TIMEOUT_CONN_LOST || e == ERR_CANCELED ||
-	       e == ERR_UNAVAILABLE_34 || e == ERR_UNAVAILABLE_35;
+	return e == ERR_DEADLINE || e == ERR_DEADLINE_UNKNOWN || e == ERR_DEADLINE_EXCEEDED ||
+	       e == ERR_TIMEOUT || e == ERR_TIMEOUT_LEADER_FAIL || e == ERR_TIMEOUT_CONN_LOST ||
+	       e == ERR_CANCELED || e == ERR_UNAVAILABLE_34 || e == ERR_UNAVAILABLE_35;
 }
 
 /* Where it ended: an answer that did not come, a refusal before the log or where the entry is

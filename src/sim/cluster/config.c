@@ -305,6 +305,14 @@ static const struct field fields[] = {
 	   .values = "a hexadecimal number"},
      .type = HEX,
      AT(next_lease)},
+    {.s = {.name = "grpc-retry",
+	   .fallback = "on",
+	   .meaning = "Whether a `grpc` request that times out for lack of a leader is sent again, "
+		      "as etcdctl does. `serve` turns this off, because its clients decide that.",
+	   .when = SETTING_ANY,
+	   .values = "on|off"},
+     .type = ON_OFF,
+     AT(grpc_retry)},
     {.s = {.name = "patience",
 	   .fallback = "60",
 	   .meaning = "Seconds of virtual time after which a command that is still waiting for a "

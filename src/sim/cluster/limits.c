@@ -55,6 +55,7 @@ void limits_run(struct world *w)
 		if (member_up(m) && server_next_limit(m) <= w->now_ms) {
 			int64_t active[MEMBERS_MAX];
 			struct server_env env = roster_env(w, m->number, active);
+			retry_at_member_limits(w, m);
 			server_check_limits(m, &env);
 			return;
 		}

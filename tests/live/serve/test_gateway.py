@@ -3,6 +3,7 @@
 import csv
 import json
 import os
+import select
 import socket
 
 import gateway
@@ -69,6 +70,51 @@ class Recorded(Case):
                     compared += 1
             self.server.stop_and_replay()
         self.assertEqual(compared, 115)
+
+
+class WithoutQuorum(Case):
+    """A member without a leader responds when its own timeout of 7 s ends.  Only etcdctl would try again."""
+
+    @staticmethod
+    def error(text):
+        """The code and message of a call's error, or of a stream's."""
+        body = json.loads(text)
+        error = body if "message" in body else body["error"]
+        return error.get("code", error.get("grpc_code")), error["message"]
+
+    def send(self, row):
+        sent = self.server.recording().count(" grpc S2 ")
+        c = gateway.connect(self.server.ports[1])
+        self.addCleanup(c.close)
+        c.request("POST", "/v3/" + row["path"], row["body"])
+        until(lambda: self.server.recording().count(" grpc S2 ") > sent)
+        return c
+
+    def compare(self, version, recorded_version):
+        table = csv.DictReader(read(RECORDED + "no-quorum.tsv").splitlines(), delimiter="\t")
+        rows = [row for row in table if row["etcd"] == recorded_version]
+        self.assertEqual({row["seconds"] for row in rows}, {"7.0"})
+        s = self.serve(self.file("start", "set etcd %s\n" % version))
+        gateway.post(s.ports[0], "lease/grant", TTL=600, ID=7)
+        s.type("kill S1 S3", "wait 5")
+        calls = [self.send(row) for row in rows]
+        s.type("wait 5")
+        self.assertEqual(select.select([c.sock for c in calls], [], [], 0)[0], [])
+        s.type("wait 2.1")
+        for row, c in zip(rows, calls):
+            response = c.getresponse()
+            self.assertEqual((response.status, self.error(response.readline())), (int(row["status"]), self.error(row["response"])), row)
+        s.type("restart S1 S3", "wait 5")
+
+    def test_3_4(self):
+        self.compare("3.4", "3.4")
+
+    def test_3_5(self):
+        self.compare("3.5", "3.5")
+
+    def test_3_6_is_like_3_5(self):
+        """By etcd's source."""
+        self.compare("3.6", "3.5")
 
 
 class Metrics(Case):

@@ -56,6 +56,11 @@ class Released(Case):
         self.serve(self.file("old.scope", "as c1 grpc S1 -- lease grant 600 --id=1\nas c1 grpc S1 -- lease grant 600\n"))
         self.assertEqual([lease[1] for lease in self.connect().call("Lease/LeaseLeases", {}).all(2)], [1])
 
+    def test_a_recorded_write_without_a_quorum_still_waits(self):
+        old = "set etcd 3.5\nkill S1 S3\nwait 5\nas c1 grpc S2 -- put k v\nwait 20\nrestart S1 S3\nwait 5\n"
+        self.serve(self.file("old.scope", old))
+        self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 5], b"v")
+
     def test_new_grants_skip_chosen_lease_ids(self):
         self.serve()
         c = self.connect()

@@ -86,7 +86,7 @@ static void expire_streams(struct traffic *t, const struct connection *c)
 		if (s->deadline_ms <= t->now_ms)
 			stream_end(s,
 				   s->format == STREAM_JSON ||
-					   etcd_has(t->etcd_version, ETCD_CLIENT_DEADLINE_DECIDES)
+					   etcd_has(t->etcd_version, ETCD_DEADLINE_KEEPS_CODE)
 				       ? RPC_DEADLINE_EXCEEDED
 				       : RPC_UNKNOWN,
 				   "context deadline exceeded");

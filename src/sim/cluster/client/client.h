@@ -28,6 +28,8 @@ void retry_order_endpoints(struct world *w, uint8_t *order, const uint8_t *liste
 void retry_note_failure(struct world *w, unsigned address, enum error e);
 /* When a client that has found no member since alone_ms next tries to connect, now or later. */
 int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms);
+/* Extends those of the member's expired limits after which the client would send the request again. */
+void retry_at_member_limits(struct world *w, struct member *m);
 
 /* connection.c: `address` is that of the connection's member or endpoint. */
 void connection_open(const struct world *w, struct client_connection *c, unsigned address);

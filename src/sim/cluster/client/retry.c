@@ -67,6 +67,33 @@ int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e)
 	return c->tries % (c->nasked / 2 + 1u) ? 0 : PAUSE_MS;
 }
 
+static bool retries_like_etcdctl(struct world *w, uint64_t call)
+{
+	const struct call *c = client_call(w, call);
+
+	return !c || !c->outside || w->cfg.grpc_retry;
+}
+
+/* etcd's client repeats a time-to-live that has timed out, and any request that ends with the code
+ * DeadlineExceeded before its own deadline.  That is simplified: the request stays at the member. */
+void retry_at_member_limits(struct world *w, struct member *m)
+{
+	bool keeps_code = etcd_has(w->cfg.etcd_version, ETCD_DEADLINE_KEEPS_CODE);
+
+	for (size_t i = 0; i < m->waiting.n; i++) {
+		struct waiting *at = &m->waiting.v[i];
+
+		if (at->limit_ms > w->now_ms || !retries_like_etcdctl(w, at->call))
+			continue;
+		if (at->phase == AWAITS_LEASE && at->req->kind == REQ_LEASE_TIME_TO_LIVE) {
+			at->limit_ms = w->now_ms + server_request_timeout_ms(w->cfg.election_ms);
+			at->asked = 0;
+		} else if (at->phase == AWAITS_PROPOSE && !at->no_space && keeps_code) {
+			at->limit_ms = INT64_MAX;
+		}
+	}
+}
+
 void retry_order_endpoints(struct world *w, uint8_t *order, const uint8_t *listed, unsigned n)
 {
 	unsigned first = 0;
