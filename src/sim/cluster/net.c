@@ -9,9 +9,8 @@
 #include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
 
-/* 3.5 sets no time limit on reading from a peer: a silent connection lasts until TCP's keep-alive ends
- * it (pkg/transport).  Raft's messages flow as soon as a link is healed, so pauses stay short. */
-enum { KEEP_ALIVE_MS = 30000 + 9 * 15000, LONGEST_PAUSE_MS = 2000 };
+/* Raft's messages flow as soon as a link is healed, so pauses between retransmissions stay short. */
+enum { LONGEST_PAUSE_MS = 2000 };
 
 /* The sender of a snapshot is told whether it arrived. */
 void net_report_snapshot(struct world *w, struct member *sender, uint64_t to, bool ok)
@@ -111,9 +110,7 @@ static bool send_again(struct world *w, struct flight f)
 	f.due_ms = link_resend_ms(w, f.lost_ms);
 	if (f.due_ms > w->now_ms + LONGEST_PAUSE_MS)
 		f.due_ms = w->now_ms + LONGEST_PAUSE_MS;
-	if (f.due_ms - f.lost_ms > (etcd_has(w->cfg.etcd_version, ETCD_PEER_STREAMS_KEEP_ALIVE)
-					? KEEP_ALIVE_MS
-					: NOTICE_MS)) {
+	if (f.due_ms - f.lost_ms > peer_notice_ms(w)) {
 		/* the connection is given up, and made anew */
 		w->active_ms[f.from - 1][f.to - 1] = w->now_ms;
 		w->active_ms[f.to - 1][f.from - 1] = w->now_ms;
@@ -161,7 +158,7 @@ void net_take_proposals_last(struct world *w, const struct member *m)
 	size_t kept = w->net_head, end = place_of(w, w->now_ms);
 
 	if (!etcd_has(w->cfg.etcd_version, ETCD_PEER_STREAMS_KEEP_ALIVE) &&
-	    w->now_ms - m->still_ms > NOTICE_MS)
+	    w->now_ms - m->still_ms > peer_notice_ms(w))
 		return;
 	for (size_t i = w->net_head; i < end; i++)
 		if (w->net.v[i].to == m->number && w->net.v[i].m.type == MSG_PROP)

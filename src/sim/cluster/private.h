@@ -2,6 +2,7 @@
 #ifndef SIM_PRIVATE_H
 #define SIM_PRIVATE_H
 
+#include "etcd/api/version.h"
 #include "sim/cluster/client/client.h"
 #include "sim/cluster/sim.h"
 #include "sim/cluster/trace/observe.h"
@@ -12,8 +13,13 @@ enum instant_stage { STAGE_TICKS, STAGE_LESSORS, STAGE_LIMITS, STAGE_ACTORS, STA
  * it learns of it when it goes on. */
 enum { KILL_WHEN_FOLLOWER = 100, KILL_WHEN_RESUMED };
 
-/* etcd's limit for reading from a peer and writing to it; a silent connection is lost then. */
-enum { NOTICE_MS = 5000 };
+/* How long a silent connection between peers lasts.  etcd 3.4 limits each read and write to 5 s.  Later
+ * versions do not, so only TCP's keep-alive ends it (pkg/transport). */
+static inline int64_t peer_notice_ms(const struct world *w)
+{
+	return etcd_has(w->cfg.etcd_version, ETCD_PEER_STREAMS_KEEP_ALIVE) ? 30000 + 9 * 15000
+									   : 5000;
+}
 
 enum { RETRANSMIT_MS = 210 }; /* TCP's first timeout */
 

@@ -23,7 +23,7 @@ int64_t roster_active_since(const struct world *w, unsigned from, unsigned to)
 		lost = peer->silent || member_alive(peer) ? peer->still_ms : LONG_AGO;
 	else if (!net_connected(w, from, to))
 		lost = w->cut_ms[from][to];
-	return lost == INT64_MAX || w->now_ms - lost < NOTICE_MS ? since : NOT_CONNECTED;
+	return lost == INT64_MAX || w->now_ms - lost < peer_notice_ms(w) ? since : NOT_CONNECTED;
 }
 
 void roster_connect_all(struct world *w, unsigned member)
@@ -43,13 +43,14 @@ void roster_heal(struct world *w)
 {
 	for (unsigned a = 1; a <= w->nmembers; a++)
 		for (unsigned b = 1; b <= w->nmembers; b++)
-			if (!net_connected(w, a, b) && w->now_ms - w->cut_ms[a][b] >= NOTICE_MS)
+			if (!net_connected(w, a, b) &&
+			    w->now_ms - w->cut_ms[a][b] >= peer_notice_ms(w))
 				w->active_ms[a - 1][b - 1] = w->now_ms;
 }
 
 void roster_resume(struct world *w, const struct member *m)
 {
-	if (w->now_ms - m->still_ms >= NOTICE_MS)
+	if (w->now_ms - m->still_ms >= peer_notice_ms(w))
 		roster_connect_all(w, m->number);
 }
 
