@@ -169,6 +169,8 @@ static uint32_t hash_rows(struct index *x, struct span rows, int64_t rev, uint32
 		const struct index_row *r = &x->rows.v[i];
 		bool counts =
 		    r->main > x->compacted || !leave_out || index_get(x, r->key, rev) == r;
+		if (r->main == x->compacted && r->deleted)
+			continue; /* as in mvcc_hash */
 		if (counts && index_fetch(x, r, &kv))
 			crc = crc32c(crc, x->fetched.p, x->fetched.n);
 	}

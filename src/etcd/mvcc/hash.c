@@ -91,6 +91,9 @@ enum error mvcc_hash(const struct mvcc *m, int64_t rev, uint32_t *hash)
 		const struct row *r = mvcc_row(m, i);
 		if (r->main > rev)
 			break;
+		/* A tombstone that compaction kept for watchers must not change the hash. */
+		if (r->main == m->compact_rev && row_is_tombstone(r))
+			continue;
 		if (r->main > m->compact_rev || !leave_out || mvcc_get(m, row_key(r), rev) == r)
 			crc = crc_row(crc, r);
 	}
