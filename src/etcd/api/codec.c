@@ -122,7 +122,7 @@ size_t field_count(const struct schema *s, const struct field *f, const void *fr
 		return field_number(f, value) != 0;
 	if (f->type < FIELD_MESSAGE)
 		return field_bytes(f, value).n != 0;
-	return value && !is_empty(f->message, value);
+	return value && (f->form == FIELD_LINK || !is_empty(f->message, value));
 }
 
 /* ---- writing ---- */

@@ -28,6 +28,7 @@ enum etcd_behavior {
 	ETCD_AUTO_COMPACTS_ONCE        = IN(0,  0,  1), /* else it repeats a revision */
 	ETCD_QUOTA_COUNTS_NESTED_TXN   = IN(0,  0,  1), /* etcd pull request 22134 */
 	ETCD_LONE_VOTER_SYNCS_COMMIT   = IN(1,  1,  0), /* its commit index, with the entry */
+	ETCD_FORCE_NEW_KEEPS_APPLIED   = IN(0,  0,  1), /* else only the WAL's commit index counts */
 
 	/* Requests */
 	ETCD_LINEARIZABLE_MEMBER_LIST  = IN(0,  1,  1),
@@ -52,6 +53,7 @@ enum etcd_behavior {
 	ETCD_CHECKS_PERMISSION_RANGE   = IN(0,  1,  1), /* a granted range must not be empty */
 	ETCD_AUTH_EVERY_REQUEST        = IN(0,  0,  1), /* also leases, status and maintenance */
 	ETCD_AUTH_WHOLE_TXN            = IN(0,  0,  1), /* also leases, prev_kv and nested ones */
+	ETCD_PROMOTE_FORWARDS_LOGIN    = IN(0,  0,  1), /* from a follower to the leader */
 	ETCD_NOSPACE_SKIPS_AUTH        = IN(1,  1,  0), /* no checks while that alarm is new */
 
 	/* Transport and HTTP */

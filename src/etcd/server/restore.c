@@ -2,6 +2,7 @@
  * snapshot (etcd: clientv3/snapshot/v3_snapshot.go, Restore), and a member that is told to go on
  * alone (etcd: etcdserver/raft.go, restartAsStandaloneNode).
  */
+#include "etcd/api/version.h"
 #include "etcd/server/private.h"
 
 #include "base/die.h"
@@ -64,10 +65,20 @@ struct member *server_new_restored(unsigned number, uint64_t id, struct heap *h,
 
 /* ---- alone ---- */
 
+/* The commit index from which --force-new-cluster starts (etcd: bootstrap.go). */
+static uint64_t forced_commit(const struct member *m)
+{
+	uint64_t commit = wal_commit(&m->wal);
+
+	return etcd_has(m->etcd_version, ETCD_FORCE_NEW_KEEPS_APPLIED) && m->applied > commit
+		   ? m->applied
+		   : commit;
+}
+
 /* Cuts uncommitted entries off the log.  Some may have been applied: the store keeps them. */
 static uint64_t discard_uncommitted(struct member *m)
 {
-	uint64_t commit = wal_commit(&m->wal), last = storage_last_index(&m->storage);
+	uint64_t commit = forced_commit(m), last = storage_last_index(&m->storage);
 
 	if (commit < m->storage.dummy_index)
 		commit = m->storage.dummy_index;
@@ -98,7 +109,7 @@ static void remove_member(struct member *m, uint64_t id)
  * successor counts, even if a simulated restart has kept the index from being written again. */
 static uint64_t last_known_committed(const struct member *m)
 {
-	uint64_t commit = wal_commit(&m->wal), last = storage_last_index(&m->storage);
+	uint64_t commit = forced_commit(m), last = storage_last_index(&m->storage);
 
 	if (commit >= last)
 		return last;

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 """Compares the simulator with recordings of real clusters, or makes a recording.
 
-usage: recordings.py compare PROGRAM
+usage: recordings.py compare PROGRAM SERIES...
+       recordings.py defaults PROGRAM SERIES
        recordings.py record SERIES SCRIPT >SERIES/NAME.json
 """
 
+import csv
 import json
 import os
 import pathlib
@@ -20,18 +22,47 @@ from real_cluster import parse_script, show
 SIMULATIONS = 10  # per script, at most
 
 
-def compare_all(program):
-    """Prints the differences.  Returns true if a recording matches none of its simulations."""
-    paths, differing = sorted(HERE.glob("*/*.json")), 0
-    for path in paths:
+def known_differences():
+    """Returns the names of the recordings that no simulation matches."""
+    with open(HERE / "differences.tsv", encoding="utf-8") as file:
+        return {row["recording"] for row in csv.DictReader(file, delimiter="\t")}
+
+
+def load(series):
+    """Yields each script of a series with its recording."""
+    for path in sorted(HERE.glob(series + "/*.json")):
         recording = json.loads(path.read_text())
-        script = parse_script(path.parent.name + "/" + path.stem, recording["script"])
-        found, _, _ = compare.nearest(program, path.parent.name, script.settings, script.commands, recording, SIMULATIONS)
-        if found:
-            differing += 1
+        yield parse_script(series + "/" + path.stem, recording["script"]), recording
+
+
+def differences(program, series, script, recording, **options):
+    return compare.nearest(program, series, script.settings, script.commands, recording, **options)[0]
+
+
+def compare_series(program, series, known):
+    """Prints the unexpected results and the counts.  Returns the number of unexpected results."""
+    total = equal = unexpected = 0
+    for script, recording in load(series):
+        found = differences(program, series, script, recording, draws=SIMULATIONS)
+        total += 1
+        equal += not found
+        if bool(found) != (script.name in known):
+            unexpected += 1
             show(script, found)
-    print("%d of %d equal" % (len(paths) - differing, len(paths)))
-    return differing > 0
+            if not found:
+                print("This recording matches now: remove it from differences.tsv.")
+    print("%s: %d of %d recordings match one of %d varied simulations" % (series, equal, total, SIMULATIONS))
+    return unexpected + (total == 0)
+
+
+def compare_all(program, *series):
+    """Returns true if a recording differs without being listed, or is listed without differing."""
+    return sum(compare_series(program, one, known_differences()) for one in series) > 0
+
+
+def count_with_defaults(program, series):
+    matches = [not differences(program, series, *pair, draws=1, defaults=True) for pair in load(series)]
+    print("%s: %d of %d recordings match one simulation with default settings" % (series, sum(matches), len(matches)))
 
 
 def record(series, path):
@@ -42,5 +73,5 @@ def record(series, path):
 
 
 if __name__ == "__main__":
-    action = {("compare", 3): compare_all, ("record", 4): record}.get(("".join(sys.argv[1:2]), len(sys.argv)))
-    sys.exit(action(*sys.argv[2:]) if action else __doc__)
+    action = {"compare": compare_all, "defaults": count_with_defaults, "record": record}.get("".join(sys.argv[1:2]))
+    sys.exit(action(*sys.argv[2:]) if action and len(sys.argv) >= 4 else __doc__)

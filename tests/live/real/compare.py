@@ -13,8 +13,11 @@ from real import looks, sorted_keys
 
 IDS = {"8211f1d0f64f3269": "S1", "91bc3c398fb3c146": "S2", "fd422379fda50e48": "S3"}
 NO_REQUESTS = FAULTS + ("wait", "fill", "progress", "unwatch")
+AS_REAL = ["--boot=etcd", "--leader-send=parallel", "--backend-batch-interval=100ms"]  # settings that undo simplifications
 LATE = 2.0  # seconds by which two clusters may differ
 MARK = re.compile(r"t ([0-9.]+) term \d+ leader .*")
+STILL_WAITING = re.compile(r"interrupted: .* was still waiting after .*|\(still running\)")
+OWN_KEY = re.compile(r"^(\S+/)([0-9a-f]+)$")  # of a lock or an election: its name, and the ID of a lease
 LEFT = re.compile(r"remaining\((-?\d+)s\)")
 # The member gets the client's deadline with the request: etcdctl names the limit that it hears of first.
 TIMEOUTS = re.compile(r"etcdserver: request timed out(, possibly due to [a-z ]+)?|"
@@ -47,8 +50,7 @@ def text_of(version, settings, commands, draw, pauses):
     """Draw 0 has elections in their fixed order.  pauses: the seconds of each command; the draw says when in them it acts."""
     election = "--election=random --seed=%d" % draw if draw else "--election=fixed"
     every = "S1" if "--members=1" in settings else "S1,S2,S3"
-    lines = ["new --check=step --boot=etcd --leader-send=parallel --backend-batch-interval=100ms --etcd=%s %s %s"
-             % (version, election, " ".join(settings))]
+    lines = ["new --check=step --etcd=%s %s %s" % (version, election, " ".join(settings))]
     if draw and any("--term" in c.line for c in commands):  # a leader hands over to the peer that connected first
         for member in random.Random(draw).sample(["S1", "S2", "S3"], 3):
             lines += ["kill " + member, "restart " + member, "wait 4000ms"]
@@ -144,6 +146,9 @@ class Comparison:
             lines = [TIMEOUTS.sub("context deadline exceeded", l) for l in lines]
         if at_limit and typed.startswith("member promote"):
             lines = [l.replace("etcdserver: no leader", "context deadline exceeded") for l in lines]
+        if typed.startswith(("lock ", "elect ")):
+            leases = list(dict.fromkeys(key.group(2) for key in map(OWN_KEY.match, lines) if key))
+            lines = [OWN_KEY.sub(lambda key: "%sLEASE%d" % (key.group(1), leases.index(key.group(2))), l) for l in lines]
         if "hashkv" in typed and self.leases_in_rows:  # only which of them are equal
             hashes = re.findall(r"\d{5,}$", "\n".join(lines), re.M)
             lines = [re.sub(r"\d{5,}$", lambda m: "HASH%d" % hashes.index(m.group()), l) for l in lines]
@@ -161,6 +166,8 @@ class Comparison:
         return False
 
     def command(self, i, typed, a, b):
+        if all(len(side["lines"]) == 1 and STILL_WAITING.fullmatch(side["lines"][0]) for side in (a, b)):
+            return
         if self.same(i, typed, a["lines"], b["lines"], took(b)) and (a["status"] != b["status"] or abs(took(a) - took(b)) > LATE):
             self.found.append((i, *(["(exit status %d after %.1f s)" % (x["status"], took(x))] for x in (a, b))))
 
@@ -192,15 +199,15 @@ def once(lines):
     return [l for i, l in enumerate(lines) if not i or l[0] != lines[i - 1][0] or "keepalived" not in l[0]]
 
 
-def nearest(program, version, settings, commands, there, draws=41):
-    """The differences of the draw that has fewest, its script, and its number.
+def nearest(program, version, settings, commands, there, draws=41, defaults=False):
+    """The differences of the draw that has fewest, its script, and its number.  defaults: leave out the settings AS_REAL.
 
     A real etcdctl takes time to start.  That time passes here too, up to a second a command."""
     pauses = [0 if c.line.startswith("wait") or took(real) > 1 and c.line.split()[0] not in ("fill", "watch", "kill") else took(real)
               for c, real in zip(commands, there["commands"])]
     best = None
     for draw in range(draws):
-        text = text_of(version, settings, commands, draw, pauses)
+        text = text_of(version, settings if defaults else AS_REAL + settings, commands, draw, pauses)
         found = Comparison(commands, ours(program, text), there).found
         if best is None or len(found) < len(best[0]):
             best = found, text, draw

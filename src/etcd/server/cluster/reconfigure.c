@@ -264,9 +264,10 @@ bool server_promote(struct member *leader, struct server_env *env, struct member
 
 	if (raft_role(leader->raft) != STATE_LEADER || !w || w->phase != AWAITS_PROMOTE)
 		return false;
-	/* A follower forwards no login: the leader refuses, and the follower asks again and again (etcd:
-	 * server.go, PromoteMember). */
-	if (from != leader && leader->auth.enabled)
+	/* Without the login the leader refuses, and the follower asks again and again (etcd: server.go,
+	 * PromoteMember). */
+	if (from != leader && leader->auth.enabled &&
+	    !etcd_has(from->etcd_version, ETCD_PROMOTE_FORWARDS_LOGIN))
 		return true;
 	struct voter_check check = {0};
 	enum error e = may_promote(leader, env, w->req->member.id, &check);
