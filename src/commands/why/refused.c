@@ -5,6 +5,8 @@
 #include "commands/why/why.h"
 #include "sim/cluster/trace/compaction.h"
 
+#define DEFRAG_BLOCKS "A real member serves no requests during its `defrag`."
+
 static int64_t asked_revision(const struct request *r)
 {
 	switch (r->kind) {
@@ -65,36 +67,68 @@ static void put_future(struct buf *out, const struct question *q)
 			   q->m->number, newest);
 }
 
-/* The way out of NOSPACE as far as it is still to go. */
+static const struct member *member_with_largest_file(const struct world *w)
+{
+	const struct member *largest = world_member(w, 1);
+
+	for (unsigned i = 2; i <= w->nmembers; i++)
+		if (world_member(w, i)->file_size > largest->file_size)
+			largest = world_member(w, i);
+	return largest;
+}
+
+static bool exceeds_quota(const struct question *q, int64_t row_bytes)
+{
+	int64_t quota = q->w->cfg.quota_bytes;
+
+	return quota > 0 && server_file_size(row_bytes) + server_cost(q->m, q->c->req) >= quota;
+}
+
+/* The steps that are still needed to get rid of NOSPACE. */
+static void put_space_advice(struct buf *out, const struct question *q, int64_t file_size)
+{
+	enum { MAX_KEYS = 1000 }; /* every rejected write is explained */
+	const struct mvcc *store = &q->m->store;
+	bool can_compact = store->compact_rev < store->current_rev &&
+			   mvcc_row_count(store) > (uint64_t)store->live_keys;
+
+	if (exceeds_quota(q, 0))
+		buf_puts(out, "The request does not fit even into an empty database: raise "
+			      "quota-backend-bytes, then run `alarm disarm`.");
+	else if (exceeds_quota(q, mvcc_live_size(store, MAX_KEYS)))
+		buf_puts(out,
+			 "Existing keys leave no room for the request. Delete some, compact and "
+			 "defragment, or raise quota-backend-bytes. Then run `alarm disarm`.");
+	else if (can_compact)
+		buf_printf(out,
+			   "Deleting keys is not enough. Run `compact %" PRId64
+			   " --physical`, `defrag` on each member (--endpoints), then `alarm "
+			   "disarm`. " DEFRAG_BLOCKS,
+			   store->current_rev);
+	else if (file_size > server_file_size(store->size))
+		buf_puts(out, "Next, run `defrag` on each member (--endpoints), then `alarm "
+			      "disarm`. " DEFRAG_BLOCKS);
+	else
+		buf_puts(out, "The request would fit, but the alarm never clears itself: run "
+			      "`alarm disarm`.");
+}
+
 static void put_no_space(struct buf *out, const struct question *q)
 {
-	int64_t quota = q->w->cfg.quota_bytes, largest = 0, compacted = q->m->store.compact_rev;
-	unsigned at = 1;
+	const struct member *largest = member_with_largest_file(q->w);
 
-	for (unsigned m = 1; m <= q->w->nmembers; m++)
-		if (world_member(q->w, m)->file_size > largest) {
-			largest = world_member(q->w, m)->file_size;
-			at = m;
-		}
 	if (!alarms_have(&q->m->alarms, ALARM_NO_SPACE))
 		buf_puts(
 		    out,
 		    "The database file has reached its quota, which raises the NOSPACE alarm. ");
 	else
 		buf_puts(out, "Alarm NOSPACE is set. ");
-	buf_printf(out, "S%u's database file has %" PRId64 " bytes", at, largest);
-	if (quota)
-		buf_printf(out, " (quota %" PRId64 ")", quota);
-	if (compacted < q->m->store.current_rev)
-		buf_printf(
-		    out,
-		    ". Deleting keys is not enough. Run `compact %" PRId64
-		    " --physical`, `defrag` on each member (--endpoints), then `alarm disarm`.",
-		    q->m->store.current_rev);
-	else
-		buf_puts(out,
-			 ". Next, run `defrag` on each member (--endpoints), then `alarm disarm`.");
-	buf_puts(out, " A real member serves no requests during its `defrag`.");
+	buf_printf(out, "S%u's database file has %" PRId64 " bytes", largest->number,
+		   largest->file_size);
+	if (q->w->cfg.quota_bytes)
+		buf_printf(out, " (quota %" PRId64 ")", q->w->cfg.quota_bytes);
+	buf_puts(out, ". ");
+	put_space_advice(out, q, largest->file_size);
 }
 
 /* The first key that a branch writes twice. */

@@ -130,6 +130,9 @@ bool mvcc_index_at(const struct mvcc *m, uint64_t i,
 		   struct key_index_view *out); /* the i-th key, from 0 */
 /* The row before r of the same key, if it can still be read (a tombstone too); NULL if not. */
 const struct row *mvcc_row_before(const struct mvcc *m, const struct row *r);
+/* The part of m->size that a compaction at the current revision would keep.  To bound the time, it
+ * may count only the first max_keys keys of the index, and is then a lower limit. */
+int64_t mvcc_live_size(const struct mvcc *m, uint64_t max_keys);
 uint64_t mvcc_index_count(const struct mvcc *m); /* keys in the index, dead ones included */
 
 #endif

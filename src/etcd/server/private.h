@@ -106,8 +106,6 @@ void server_monitor_version(struct member *m, struct server_env *env);
 /* quota.c */
 /* The quota in bytes, with etcd's default for 0. */
 int64_t server_quota(const struct server_env *env);
-/* Bytes that the request may add to the file, as etcd estimates them; 0: it writes nothing. */
-int64_t server_cost(const struct member *m, const struct request *req);
 /* Are the pages of the file enough for what the request may write?  If the disk is full it gets no
  * more. */
 bool server_fits_file(const struct member *m, const struct request *req);

@@ -497,6 +497,8 @@ uint64_t server_committed(const struct member *m);
 /* Bytes of a database file that holds rows of this many bytes.  An estimate: an empty bbolt file,
  * and a page for each 4096 of rows. */
 int64_t server_file_size(int64_t row_bytes);
+/* Bytes that the request may add to the file, as etcd estimates them; 0: it writes nothing. */
+int64_t server_cost(const struct member *m, const struct request *req);
 struct response_header server_header(const struct member *m);
 
 #endif
