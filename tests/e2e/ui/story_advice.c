@@ -6,7 +6,6 @@
 struct trial {
 	struct shell *sh;
 	const char *sentence, *failed;
-	uint64_t applied_before; /* by the leader */
 };
 
 /* The copy leaves the session's trace alone. */
@@ -58,14 +57,6 @@ static bool has_leader(const struct trial *t)
 	return sim_has_leader(t->sh->w);
 }
 
-static bool has_caught_up(const struct trial *t)
-{
-	const struct world *w = t->sh->w;
-	unsigned member = (unsigned)strtoul(t->sentence + 1, NULL, 10);
-
-	return world_member(w, member)->applied >= t->applied_before;
-}
-
 /* A deferred kill may strike, or a removed member stop, as the others resume. */
 static bool has_no_fault(const struct trial *t)
 {
@@ -97,7 +88,6 @@ static const struct {
     {"renews it again", NULL},
     {"Undo the faults with ", has_no_fault},
     {"`wait leader`", has_leader},
-    {"lets it catch up", has_caught_up},
     {"To replace S", NULL},
     {"starts it", NULL},
     {"no quorum to commit", write_fails},
@@ -111,8 +101,7 @@ const char *story_advice_error(struct shell *sh, const char *sentence, const cha
 	for (size_t i = 0; i < sizeof promises / sizeof *promises; i++) {
 		if (!strstr(sentence, promises[i].words))
 			continue;
-		struct trial t = {copy_aside(sh), sentence, failed,
-				  world_member(sh->w, world_counters_member(sh->w))->applied};
+		struct trial t = {copy_aside(sh), sentence, failed};
 		const char *problem = NULL;
 
 		if (!type_quoted_commands(&t))

@@ -79,10 +79,7 @@ static void put_leader_side(const struct shell *sh, unsigned leader, bool is_new
 			   "3` lets the election timers run.",
 			   leader);
 	else if (lagging && active_faults_are_simple(&sh->account.faults, sh->w))
-		buf_printf(out,
-			   "S%u is connected to the leader but still behind it: `wait 1` lets it "
-			   "catch up.",
-			   lagging);
+		buf_printf(out, "S%u is connected to the leader but still behind it.", lagging);
 	else if (is_news && reached_voters(count) < count.voters)
 		buf_printf(out, "The leader reaches %u of %u voters, a quorum.",
 			   reached_voters(count), count.voters);
