@@ -190,8 +190,13 @@ static struct range_sample sample_range(const struct mvcc *store, struct key_ran
 	return sample;
 }
 
-/* Keys that may have been meant: those that begin with the key. */
-static bool put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r)
+bool why_range_has_keys(const struct mvcc *store, struct key_range r)
+{
+	return sample_range(store, r).live > 0;
+}
+
+bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
+			 const char *verb)
 {
 	struct buf end = {0};
 
@@ -207,10 +212,10 @@ static bool put_longer_keys(struct buf *out, const struct mvcc *store, struct ke
 	buf_puts(out, "No key is named ");
 	why_put_key(out, r.key);
 	if (under.live == 1 && !under.is_partial)
-		buf_puts(out, ", but one key has that prefix: --prefix reads it.");
+		buf_printf(out, ", but one key has that prefix: --prefix %s it.", verb);
 	else
-		buf_printf(out, ", but %s%" PRId64 " keys have that prefix: --prefix reads them.",
-			   under.is_partial ? "at least " : "", under.live);
+		buf_printf(out, ", but %s%" PRId64 " keys have that prefix: --prefix %s them.",
+			   under.is_partial ? "at least " : "", under.live, verb);
 	return true;
 }
 
@@ -330,7 +335,8 @@ void why_nothing(struct buf *out, const struct question *q)
 	struct question newest = *q;
 
 	newest.m = why_newest_member(q);
-	if (put_deleted(out, &newest, r->range, rev) || put_longer_keys(out, store, r->range) ||
+	if (put_deleted(out, &newest, r->range, rev) ||
+	    why_put_longer_keys(out, store, r->range, "reads") ||
 	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range))
 		return;
 	buf_puts(out, "Nothing was ever written to ");

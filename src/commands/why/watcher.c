@@ -207,3 +207,18 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 		buf_printf(out, " from revision %" PRId64 ", and is synced. ",
 			   k->from > 0 ? k->from : k->seen + 1);
 }
+
+void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k)
+{
+	if (k->gone || k->informer || k->nevents || !k->at || k->endpoint)
+		return;
+	if (watch_phase_of(w, k) != PHASE_SYNCED || watch_backlog(w, k).events)
+		return;
+	const struct mvcc *store = &world_member(w, k->at)->store;
+
+	if (why_range_has_keys(store, k->range))
+		buf_printf(out, "A watch sends changes, not the keys that exist: `get` them%s. ",
+			   k->asked_rev ? "" : ", or give --rev");
+	else
+		why_put_longer_keys(out, store, k->range, "watches");
+}

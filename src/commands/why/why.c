@@ -148,12 +148,14 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 
 	for (size_t i = 0; name.p[0] == 'r' && i < s->bg.n; i++)
 		j = s->bg.v[i]->number == n ? s->bg.v[i] : j;
-	if (k)
+	if (k) {
 		why_watcher(out, s, k);
-	else if (!j)
+		why_put_unsent_keys(out, s->w, k);
+	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
-	else if (!why_job_waits(out, s, j))
+	} else if (!why_job_waits(out, s, j)) {
 		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
+	}
 	why_end_line(out);
 	if (k)
 		own_faults_explain_watcher(out, k);

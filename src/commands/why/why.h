@@ -79,6 +79,12 @@ void why_failed_compare(struct buf *out, const struct question *q, bool advises)
 bool why_stale(struct buf *out, const struct question *q);
 /* Asks about a range whose end looks like a revision, as in `get a 2`.  False: it does not. */
 bool why_put_meant_revision(struct buf *out, struct key_range r);
+/* Whether a key exists in the range; only its first keys are searched. */
+bool why_range_has_keys(const struct mvcc *store, struct key_range r);
+/* For a single key that does not exist: that others begin with it, and that "--prefix VERB them".
+ * False: there are none, and nothing is said. */
+bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
+			 const char *verb);
 /* Why a read of a range came back empty. */
 void why_nothing(struct buf *out, const struct question *q);
 
@@ -101,6 +107,8 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 /* The state of a watcher.  The second appends nothing, and returns false, if it gets its events. */
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k);
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* For a synced watcher that has had no event: the existing keys that its user may have expected. */
+void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k);
 
 /* "r2", or its command's name. */
 void why_put_job_name(struct buf *out, const struct job *j);
