@@ -182,9 +182,35 @@ static bool differs_in_event_count(struct bytes recorded, struct bytes actual)
 			(struct bytes){actual.p + to, actual.n - to});
 }
 
-static bool shows_locks(const struct command_line *l)
+/* Up to 0.4, `jobs` called some commands pending that wait for a lock or an election.  Returns true if
+ * the lines differ only in that status. */
+static bool differs_in_job_status(struct bytes recorded, struct bytes actual)
 {
-	return l && l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks");
+	const struct bytes old_status = BYTES(" pending ");
+	const char *status = bytes_find(recorded, old_status);
+	struct buf renamed = {0};
+
+	if (!status || !bytes_starts(recorded, BYTES("| r")))
+		return false;
+	buf_put_bytes(&renamed, recorded);
+	memcpy(renamed.p + (status - recorded.p), " waiting ", old_status.n);
+	bool is_same = bytes_eq(buf_bytes(&renamed), actual);
+
+	buf_free(&renamed);
+	return is_same;
+}
+
+/* Whether a line of the command differs only as it did in an earlier release. */
+static bool is_earlier_form(const struct command_line *l, struct bytes recorded,
+			    struct bytes actual)
+{
+	if (!l)
+		return false;
+	if (l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks"))
+		return differs_in_client_name(recorded, actual);
+	if (l->row == &cmd_jobs)
+		return differs_in_job_status(recorded, actual);
+	return l->row == &cmd_check && differs_in_event_count(recorded, actual);
 }
 
 /* Up to 0.4, a demo or a script with a history ended lines of `show store` and `show watch` with "*new",
@@ -233,8 +259,7 @@ static bool results_agree(const struct command_line *command, struct bytes recor
 		struct bytes now = next_line(&actual);
 
 		while (!is_note(line) && !lines_agree(old = next_line(&recorded), now, line) &&
-		       !(shows_locks(command) && differs_in_client_name(old, now)) &&
-		       !(command && command->row == &cmd_check && differs_in_event_count(old, now)))
+		       !is_earlier_form(command, old, now))
 			if (!may_be_note(old) || notes-- == 0)
 				return false;
 	}

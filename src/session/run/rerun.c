@@ -311,6 +311,20 @@ static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
 	return ok;
 }
 
+/* A recording of another release may fail because a result has been corrected since. */
+static void note_other_release(struct rerun *x)
+{
+	const struct scope *s = &x->scope;
+
+	if (x->o->mode != RUN_VERIFY || x->o->target || !s->release.n || s->of_this_release)
+		return;
+	buf_printf(&x->notes,
+		   "%s: note: recorded by etcdscope %.*s, and this is " PROGRAM_VERSION ". "
+		   "For the results that were corrected, see COMPATIBILITY in `man etcdscope`. "
+		   "`etcdscope run --update` records the new output.\n",
+		   s->name, (int)s->release.n, s->release.p);
+}
+
 static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct buf *err)
 {
 	x->left = x->scope.text;
@@ -325,6 +339,8 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 		buf_printf(err, "%s: %s", x->scope.name, buf_str(&rule));
 	buf_free(&rule);
 	diff_end(&x->diff);
+	if (x->differs)
+		note_other_release(x);
 	buf_put_bytes(x->out, buf_bytes(&x->notes));
 	buf_free(&x->notes);
 	for (size_t i = 0; i < x->fresh.n; i++)

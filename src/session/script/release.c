@@ -14,6 +14,11 @@ bool release_is_line(struct bytes line)
 	return line.n > prefix.n;
 }
 
+struct bytes release_version(struct bytes line)
+{
+	return (struct bytes){line.p + strlen(RELEASE_PREFIX), line.n - strlen(RELEASE_PREFIX)};
+}
+
 bool release_is_current(struct bytes line)
 {
 	return bytes_is(line, RELEASE_LINE);

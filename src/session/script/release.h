@@ -14,6 +14,8 @@
 
 /* Whether a line, without its newline, names a release. */
 bool release_is_line(struct bytes line);
+/* The version in a line that names a release; it points into the line. */
+struct bytes release_version(struct bytes line);
 /* Whether a line names this program's release. */
 bool release_is_current(struct bytes line);
 /* Whether a line names a release before 0.3.0. */

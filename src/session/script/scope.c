@@ -183,6 +183,7 @@ static bool parse_line(struct parser *p, struct bytes line)
 		return true;
 	case LINE_NARRATION:
 		if (release_is_line(line)) {
+			p->s->release = release_version(line);
 			p->s->of_this_release = release_is_current(line);
 			p->s->since_0_4 = release_is_since_0_4(line);
 			p->s->before_0_3 = release_is_before_0_3(line);

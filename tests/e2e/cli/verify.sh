@@ -153,6 +153,23 @@ done
 verifies 0 --verify 'new --check=step' check '| all rules hold (99999 events checked)' '# recorded by etcdscope 0.4.0'
 verifies 1 --verify 'new --check=step' check '| all rules hold (99999 events checked)' "$release"
 verifies 1 --verify 'new --check=step' check '| a rule is broken (0 events checked)' '# recorded by etcdscope 0.4.0'
+# 0.4.0 called this waiter pending.
+waiter_is() # status of --verify, the waiter's line, release line
+{
+	verifies "$1" --verify 'lock L &' '| r1: L/1' '| r1: ' 'lock L --endpoints=S2 &' 'kill S2' 'interrupt r1' jobs "$2" "$3"
+}
+waiter_is 0 '| r2    pending   lock L --endpoints=S2' '# recorded by etcdscope 0.4.0'
+waiter_is 0 '| r2    waiting   lock L --endpoints=S2' '# recorded by etcdscope 0.5.0'
+waiter_is 1 '| r2    acquired  lock L --endpoints=S2' '# recorded by etcdscope 0.4.0'
+waiter_is 1 '| r2    pending   lock M --endpoints=S2' '# recorded by etcdscope 0.4.0'
+waiter_is 1 '| r2    pending   lock L --endpoints=S2' "$release"
+# One note says why a recording of another release may fail.
+verifies 1 --verify 'put a 1' '| KO' 'put a 2' '| KO' '# recorded by etcdscope 0.4.0'
+is 'notes on the release' "$(grep -c "note: recorded by etcdscope 0.4.0, and this is ${release##* }.*COMPATIBILITY.*--update" "$work/out")" 1
+verifies 1 --verify 'put a 1' '| KO' "$release"
+is 'notes on this release' "$(grep -c note: "$work/out")" 0
+verifies 0 --verify 'put a 1' '| OK' '# recorded by etcdscope 0.4.0'
+is 'notes on a recording that passes' "$(grep -c note: "$work/out")" 0
 # A demo's screen has a title and steps, which `run` lacks.
 verifies 0 --verify 'show screen | head -1' '| a title' "$release"
 verifies 1 --verify=all 'show screen | head -1' '| a title' "$release"
