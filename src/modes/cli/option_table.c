@@ -234,8 +234,8 @@ const struct option_row option_table[] = {
      .choices = "16|256|true|never",
      .help = "set the colour depth",
      .details = "The default comes from NO_COLOR, COLORTERM and the terminal type. True colour "
-		"needs a direct-colour terminfo entry from the package ncurses-term; without it, "
-		"256 colours are used."},
+		"is used only if the theme at the start has #rrggbb colours, and needs a "
+		"direct-colour terminfo entry (Debian: ncurses-term)."},
     {.name = "ascii", .shortest = 1, .modes = DISPLAY, FLAG(common.ascii),
      .help = "draw with ASCII characters only",
      .details = "This option is implied if the locale does not use UTF-8. In the C locale, "

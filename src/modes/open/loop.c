@@ -141,18 +141,16 @@ static void handle_line(void *arg, enum line_result result, const char *text)
 
 /* ---- start and end ---- */
 
-static void take_settings(struct screen *s, const struct ui_options *o)
+static void take_settings(struct screen *s, const struct ui_options *o,
+			  const struct settings *settings)
 {
-	struct settings settings = {0};
+	const char *mouse = settings_get(settings, "mouse");
 
-	settings_load(&settings, &s->b.notice);
-	const char *mouse = settings_get(&settings, "mouse");
-	ui_load_theme(&s->theme, o->theme, settings_get(&settings, "theme"), &s->b.notice);
+	ui_load_theme(&s->theme, o->theme, settings_get(settings, "theme"), &s->b.notice);
 	tty_set_theme(s->loop.tty, &s->theme);
 	tty_mouse(s->loop.tty, !mouse || strcmp(mouse, "off") != 0);
 	canvas_init(&s->canvas, 1, 1, o->ascii || tty_charset(s->loop.tty) != CHARSET_UTF8);
 	s->canvas.letters = !o->ascii && tty_charset(s->loop.tty) == CHARSET_UNKNOWN;
-	settings_free(&settings);
 }
 
 int open_screen_run(struct inspector *in, const struct ui_options *o)
@@ -169,11 +167,23 @@ int open_screen_run(struct inspector *in, const struct ui_options *o)
 	    .complete = complete,
 	};
 
-	if (!event_loop_open(&s.loop, &ops, &s, o->color))
+	struct settings settings = {0};
+	struct buf warning = {0};
+
+	settings_load(&settings, &warning);
+	bool is_open = event_loop_open(
+	    &s.loop, &ops, &s, ui_colors(o->color, o->theme, settings_get(&settings, "theme")));
+
+	if (is_open) {
+		browser_init(&s.b, in);
+		s.b.interrupt = signals_interrupt();
+		buf_put_bytes(&s.b.notice, buf_bytes(&warning));
+		take_settings(&s, o, &settings);
+	}
+	settings_free(&settings);
+	buf_free(&warning);
+	if (!is_open)
 		return -1;
-	browser_init(&s.b, in);
-	s.b.interrupt = signals_interrupt();
-	take_settings(&s, o);
 	for (int64_t end = app_clock_ms() + BEFORE_FIRST_FRAME_MS;
 	     !s.b.ready && app_clock_ms() < end;)
 		browser_work(&s.b);

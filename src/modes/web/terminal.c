@@ -20,11 +20,11 @@ struct tty {
 	struct tty_event last; /* that tty_key has returned */
 };
 
-struct tty *tty_open(const char *color, const char **why)
+struct tty *tty_open(struct tty_colors colors, const char **why)
 {
 	struct tty *t = xcalloc(1, sizeof *t);
 
-	(void)color;
+	(void)colors;
 	*why = "";
 	t->columns = 80;
 	t->rows = 24;
@@ -160,12 +160,6 @@ void tty_beep(struct tty *t)
 void tty_work(struct tty *t)
 {
 	(void)t;
-}
-
-bool tty_is_quick(const struct tty *t)
-{
-	(void)t;
-	return true;
 }
 
 bool tty_is_slow(const struct tty *t)

@@ -455,7 +455,10 @@ bool app_open(struct app *a, const struct ui_options *o)
 	    .pasted = pasted,
 	};
 
-	if (!event_loop_open(&a->loop, &ops, a, o->color))
+	struct tty_colors colors =
+	    ui_colors(o->color, o->theme, session_setting(a->session, "theme"));
+
+	if (!event_loop_open(&a->loop, &ops, a, colors))
 		return false;
 	begin(a, o);
 	player_interrupt_on(a->p, signals_interrupt());

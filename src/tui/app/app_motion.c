@@ -21,9 +21,8 @@ static bool is_wanted(const struct app *a)
 	if (strcmp(own, "off") == 0 || (strcmp(own, "auto") == 0 &&
 					(a->loop.test_mode || a->slow || tty_is_slow(a->loop.tty))))
 		return false;
-	return tty_is_quick(a->loop.tty) && a->v.speed <= FASTEST_SPEED && !a->v.asks &&
-	       !a->v.clients && !a->opening && a->v.overlay == OVERLAY_NONE &&
-	       (!a->v.zoom || a->v.focus == PANE_MEMBERS);
+	return a->v.speed <= FASTEST_SPEED && !a->v.asks && !a->v.clients && !a->opening &&
+	       a->v.overlay == OVERLAY_NONE && (!a->v.zoom || a->v.focus == PANE_MEMBERS);
 }
 
 static int frame_interval_ms(const struct app *a)

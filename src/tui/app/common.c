@@ -42,6 +42,19 @@ bool ui_load_theme(struct theme *t, const char *option, const char *setting, str
 	return false;
 }
 
+struct tty_colors ui_colors(const char *depth, const char *theme_option, const char *theme_setting)
+{
+	struct tty_colors colors = {.depth = depth};
+	struct buf ignored = {0};
+	struct theme theme;
+
+	ui_load_theme(&theme, theme_option, theme_setting, &ignored);
+	for (int s = 0; s < STYLE_COUNT; s++)
+		colors.has_rgb |= theme.look[s].fg >= COLOR_RGB || theme.look[s].bg >= COLOR_RGB;
+	buf_free(&ignored);
+	return colors;
+}
+
 int64_t app_clock_ms(void)
 {
 	struct timespec t;

@@ -14,5 +14,7 @@ void ui_load_history(struct line *line);
 /* Loads the theme of the option, else of $ETCDSCOPE_THEME, else of the settings; each may be NULL.
  * False: err says why it is `auto` instead. */
 bool ui_load_theme(struct theme *t, const char *option, const char *setting, struct buf *err);
+/* What to ask of the terminal for --color and for the theme that ui_load_theme will load. */
+struct tty_colors ui_colors(const char *depth, const char *theme_option, const char *theme_setting);
 
 #endif

@@ -166,7 +166,7 @@ static void line_full(void *arg, bool first)
 /* ---- start and end ---- */
 
 bool event_loop_open(struct event_loop *l, const struct event_ops *ops, void *arg,
-		     const char *color)
+		     struct tty_colors colors)
 {
 	struct line_calls calls = {.key = next_character,
 				   .complete = complete,
@@ -180,7 +180,7 @@ bool event_loop_open(struct event_loop *l, const struct event_ops *ops, void *ar
 	    .ops = ops, .arg = arg, .test_mode = test && strcmp(test, "1") == 0};
 	/* libedit and curses share terminfo's current terminal, so curses must set it last. */
 	l->line = line_open(&calls, tcgetattr(STDIN_FILENO, &modes) == 0 ? &modes : NULL);
-	l->tty = tty_open(color, &why);
+	l->tty = tty_open(colors, &why);
 	if (!l->tty) {
 		line_close(l->line);
 		message_printf("cannot start the screen: %s; using plain mode", why);

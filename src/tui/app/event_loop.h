@@ -48,7 +48,7 @@ struct event_loop {
 
 /* Takes over the terminal.  False: it cannot be a screen, and a message has said why. */
 bool event_loop_open(struct event_loop *l, const struct event_ops *ops, void *arg,
-		     const char *color);
+		     struct tty_colors colors);
 /* Runs until `quit`, a signal or a hangup, then restores the terminal.  Returns 0 or 128 + signal. */
 int event_loop_run(struct event_loop *l);
 /* One turn of the loop for an owner that cannot wait, the web page: it lets the editor take what is

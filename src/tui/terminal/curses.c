@@ -1,7 +1,7 @@
 /* The terminal by ncurses (tty.h).
  *
- * A frame is a canvas; what differs from the one on the screen is sent (curses_send.c), so one
- * changed digit costs a dozen bytes.  Nothing is sent and no timer runs while nothing happens.
+ * The rows of a canvas that have changed go to curses, which sends the cells that differ.  Nothing is
+ * sent and no timer runs while nothing happens.
  */
 #include "tui/terminal/curses_private.h"
 
@@ -112,6 +112,15 @@ static void define_keys(void)
 	}
 }
 
+/* keypad() puts the numeric keypad into application mode, in which some terminals send ESC O and a letter. */
+static void define_keypad(void)
+{
+	static const char letters[] = "pqrstuvwxyjklmnoXM", typed[] = "0123456789*+,-./=\r";
+
+	for (size_t i = 0; letters[i]; i++)
+		define_key((const char[]){'\033', 'O', letters[i], 0}, typed[i]);
+}
+
 static void set_modes(void)
 {
 	raw();
@@ -123,13 +132,15 @@ static void set_modes(void)
 	meta(stdscr, TRUE);
 	intrflush(stdscr, FALSE);
 	leaveok(stdscr, FALSE);
+	typeahead(-1); /* the event loop decides which frames to skip */
 	define_keys();
+	define_keypad();
 }
 
-static SCREEN *new_screen(const char *color, const char **why)
+static SCREEN *new_screen(struct tty_colors colors, const char **why)
 {
 	char entry[64];
-	const char *term = curses_entry(color, entry, sizeof entry);
+	const char *term = curses_entry(colors, entry, sizeof entry);
 
 	use_tioctl(TRUE); /* the window's size counts, not what LINES and COLUMNS have said since it
 			     was resized */
@@ -147,7 +158,7 @@ static SCREEN *new_screen(const char *color, const char **why)
 	return NULL;
 }
 
-struct tty *tty_open(const char *color, const char **why)
+struct tty *tty_open(struct tty_colors colors, const char **why)
 {
 	struct termios modes;
 
@@ -157,7 +168,7 @@ struct tty *tty_open(const char *color, const char **why)
 		return NULL;
 	}
 	signals_begin(true);
-	SCREEN *screen = new_screen(color, why);
+	SCREEN *screen = new_screen(colors, why);
 	if (!screen) {
 		signals_end();
 		return NULL;
@@ -169,7 +180,7 @@ struct tty *tty_open(const char *color, const char **why)
 	t->screen = screen;
 	t->modes = modes;
 	t->all = true;
-	t->depth = curses_depth(color);
+	t->depth = curses_depth(colors.depth);
 	if (t->depth != DEPTH_MONO) {
 		start_color();
 		use_default_colors();
@@ -180,7 +191,6 @@ struct tty *tty_open(const char *color, const char **why)
 	prepare_restore(t);
 	set_paste_mode(t, true);
 	canvas_init(&t->shown, 1, 1, false);
-	send_begin(t);
 	query_begin(t, curses_capability("smcup") != NULL);
 	return t;
 }
@@ -212,13 +222,11 @@ void tty_close(struct tty *t)
 	query_end(t);
 	set_paste_mode(t, false);
 	tty_mouse(t, false);
-	send_show_cursor(t);
 	endwin();
 	signals_set_restore(NULL, 0, NULL);
 	delscreen(t->screen);
 	signals_end();
 	canvas_free(&t->shown);
-	send_end(t);
 	vec_free(&t->pasted);
 	free(t->row);
 	free(t);
@@ -250,117 +258,67 @@ void tty_set_theme(struct tty *t, const struct theme *theme)
 		struct look l = theme_look(theme, (enum style)s, t->depth);
 		t->look[s] = curses_attr(l.attr) | (t->depth != DEPTH_MONO ? curses_pair(s, l) : 0);
 	}
-	send_forget_looks(t);
 	t->all = true;
 }
 
 /* Another character stands for one whose width curses sees differently: it would shift its row. */
-wchar_t curses_drawable(uint32_t code, bool wide)
+static wchar_t drawable(uint32_t code, bool wide)
 {
 	return code < 0x7f || wcwidth((wchar_t)code) == 1 + wide ? (wchar_t)code : L'?';
 }
 
-attr_t curses_look(const struct tty *t, const struct cell *cell)
-{
-	return t->look[cell->style] | curses_attr(cell->attr);
-}
-
 static void to_curses(const struct tty *t, cchar_t *out, const struct cell *cell, bool wide)
 {
-	wchar_t text[2 + CANVAS_MARKS] = {curses_drawable(cell->code, wide)};
-	attr_t a = curses_look(t, cell);
+	wchar_t text[2 + CANVAS_MARKS] = {drawable(cell->code, wide)};
+	attr_t a = t->look[cell->style] | curses_attr(cell->attr);
 
 	for (int i = 0; i < CANVAS_MARKS && cell->mark[i]; i++)
 		text[i + 1] = (wchar_t)cell->mark[i];
 	setcchar(out, text, a & ~A_COLOR, (short)PAIR_NUMBER(a), NULL);
 }
 
-/* Shows the cells from `from` to `to` of a row. */
-static void show_cells(struct tty *t, const struct canvas *c, int y, int from, int to)
+static void show_row(struct tty *t, const struct canvas *c, int y)
 {
 	int n = 0;
 
-	for (int x = from; x < to; x++) {
+	for (int x = 0; x < c->columns; x++) {
 		const struct cell *cell = canvas_at(c, x, y);
 		bool wide = x + 1 < c->columns && cell[1].code == 0;
 		if (cell->code == 0)
 			continue;
 		to_curses(t, &t->row[n++], cell, wide);
-		if (wide && curses_drawable(cell->code, true) == L'?')
+		if (wide && drawable(cell->code, true) == L'?')
 			t->row[n] = t->row[n - 1], n++;
 	}
-	mvadd_wchnstr(y, from, t->row, n);
-	memcpy(canvas_at(&t->shown, from, y), canvas_at(c, from, y),
-	       (size_t)(to - from) * sizeof(struct cell));
-}
-
-static bool same_cells(const struct cell *a, const struct cell *b, int n)
-{
-	return memcmp(a, b, (size_t)n * sizeof *a) == 0;
-}
-
-/* Shows what is another in a row than on the screen; a wide character goes whole. */
-static void show_changes(struct tty *t, const struct canvas *c, int y)
-{
-	const struct cell *new = canvas_at(c, 0, y), *old = canvas_at(&t->shown, 0, y);
-	int from = 0, to = c->columns;
-
-	if (same_cells(new, old, c->columns))
-		return;
-	while (same_cells(new + from, old + from, 1))
-		from++;
-	while (same_cells(new + to - 1, old + to - 1, 1))
-		to--;
-	while (from > 0 && (new[from].code == 0 || old[from].code == 0))
-		from--;
-	while (to < c->columns && (new[to].code == 0 || old[to].code == 0))
-		to++;
-	show_cells(t, c, y, from, to);
-}
-
-/* On a terminal that curses knows better than we do. */
-static void show_by_curses(struct tty *t, const struct canvas *c, bool all)
-{
-	if (t->row_cap < c->columns) {
-		t->row = xrealloc(t->row, (size_t)c->columns * sizeof *t->row);
-		t->row_cap = c->columns;
-	}
-	if (all)
-		canvas_reset(&t->shown, c->columns, c->rows);
-	for (int y = 0; y < c->rows && y < LINES; y++)
-		if (all)
-			show_cells(t, c, y, 0, c->columns);
-		else
-			show_changes(t, c, y);
-	curs_set(c->cursor_x >= 0);
-	if (c->cursor_x >= 0)
-		move(c->cursor_y, c->cursor_x);
-	wnoutrefresh(stdscr);
-	doupdate();
+	mvadd_wchnstr(y, 0, t->row, n);
 }
 
 void tty_show(struct tty *t, const struct canvas *c)
 {
 	bool all = t->all || t->shown.columns != c->columns || t->shown.rows != c->rows;
+	size_t row_size = (size_t)c->columns * sizeof(struct cell);
 
+	if (all)
+		t->row = xrealloc(t->row, (size_t)c->columns * sizeof *t->row);
+	for (int y = 0; y < c->rows && y < LINES; y++)
+		if (all || memcmp(canvas_at(c, 0, y), canvas_at(&t->shown, 0, y), row_size) != 0)
+			show_row(t, c, y);
+	canvas_copy(&t->shown, c);
 	t->all = false;
-	if (t->send.on)
-		send_frame(t, c, all);
+	if (c->cursor_x >= 0)
+		move(c->cursor_y, c->cursor_x);
 	else
-		show_by_curses(t, c, all);
+		curs_set(0);
+	refresh();
+	if (c->cursor_x >= 0)
+		curs_set(1);
 	query_note_frame(t);
-}
-
-bool tty_is_quick(const struct tty *t)
-{
-	return t->send.on;
 }
 
 void tty_redraw(struct tty *t)
 {
 	t->all = true;
-	if (!t->send.on)
-		clearok(curscr, TRUE);
+	clearok(curscr, TRUE);
 }
 
 void tty_beep(struct tty *t)
@@ -394,7 +352,6 @@ void tty_suspend(struct tty *t)
 	query_end(t);
 	def_prog_mode();
 	set_paste_mode(t, false);
-	send_show_cursor(t);
 	endwin();
 	signals_set_restore(NULL, 0, NULL);
 	signals_stop();
@@ -413,8 +370,5 @@ void curses_resize(struct tty *t)
 
 	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_row > 0 && size.ws_col > 0)
 		resize_term(size.ws_row, size.ws_col);
-	erase();
-	if (t->send.on)
-		refresh(); /* else curses would erase the next frame while it waits for a key */
 	tty_redraw(t);
 }

@@ -2,7 +2,8 @@
  *
  * TERM is often more modest than the terminal: `xterm` has eight colours, its sister
  * `xterm-256color` 256, and `xterm-direct` all of them.  Whoever asks for more (--color, COLORTERM)
- * gets the sister, if this machine knows it.
+ * gets the sister, if this machine knows it.  Some terminals that set COLORTERM misread the sequences
+ * of `-direct`, so only a theme that needs it gets that entry.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,16 +55,16 @@ static bool has_sister(const char *term, const char *ending, int colors, char *o
 	return colors_of(out) >= colors;
 }
 
-const char *curses_entry(const char *color, char *out, size_t size)
+const char *curses_entry(struct tty_colors colors, char *out, size_t size)
 {
 	const char *term = getenv("TERM");
-	int wanted = wanted_depth(color), has = colors_of(term);
+	int wanted = wanted_depth(colors.depth), has = colors_of(term);
 
 	if (has < 0) /* a terminal newer than this machine's list */
 		term = "xterm-256color", has = colors_of(term);
 	if (has < 0)
 		return NULL;
-	if (wanted == DEPTH_TRUE && has <= DEPTH_256 &&
+	if (colors.has_rgb && wanted == DEPTH_TRUE && has <= DEPTH_256 &&
 	    has_sister(term, "-direct", DEPTH_256 + 1, out, size))
 		return out;
 	if (wanted > has && has < DEPTH_256 && has_sister(term, "-256color", DEPTH_256, out, size))

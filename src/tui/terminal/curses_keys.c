@@ -109,10 +109,6 @@ static uint32_t special_key(int c)
 	    {KEY_BTAB, K_BACK_TAB},
 	    {KEY_BACKSPACE, K_BACKSPACE},
 	    {KEY_ENTER, K_ENTER},
-	    {KEY_A1, K_HOME},
-	    {KEY_A3, K_PAGE_UP},
-	    {KEY_C1, K_END},
-	    {KEY_C3, K_PAGE_DOWN},
 	    {CODE_WORD_LEFT, K_WORD_LEFT},
 	    {CODE_WORD_RIGHT, K_WORD_RIGHT},
 	};

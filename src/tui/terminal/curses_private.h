@@ -2,7 +2,6 @@
 #ifndef UI_CURSES_PRIVATE_H
 #define UI_CURSES_PRIVATE_H
 
-#include <limits.h>
 #include <termios.h>
 
 #include <curses.h>
@@ -23,31 +22,6 @@ enum { WHEEL_UP = BUTTON4_PRESSED, WHEEL_DOWN = BUTTON5_PRESSED };
 enum { WHEEL_UP = BUTTON4_PRESSED, WHEEL_DOWN = 0 };
 #endif
 
-enum { ATTR_CHOICES = 16 }; /* every choice of enum attr */
-
-/* Cells of a row that are to be written in one look; from == to: the rest of the row is erased. */
-struct run {
-	unsigned look; /* SENT: it has been */
-	int y, from, to;
-};
-
-#define SENT UINT_MAX
-
-/* Frames sent by ourselves (curses_send.c). */
-struct sender {
-	bool erases;	      /* it has ECH, which blanks cells without moving the cursor */
-	bool moves_to_column; /* it has CHA */
-	bool on;	      /* the terminal moves and erases as ANSI says; else curses sends */
-	bool hidden;	      /* the cursor */
-	int x, y;	      /* where it is; y -1: nobody knows */
-	unsigned look;	      /* of what was written last: style * ATTR_CHOICES + attr; 0: plain */
-	char hide[16], show[24];
-	bool fills[STYLE_COUNT * ATTR_CHOICES];	    /* one sees it on a blank */
-	uint16_t alike[STYLE_COUNT * ATTR_CHOICES]; /* the look that stands for it */
-	VEC(struct run) runs;
-	struct buf out, look_parameters[STYLE_COUNT * ATTR_CHOICES]; /* of ESC [ m */
-};
-
 /* The measurement of the link to the terminal (curses_query.c). */
 struct link {
 	enum { LINK_DONE, LINK_GREETED, LINK_RESPONDS, LINK_MEASURING } state;
@@ -64,10 +38,8 @@ struct tty {
 	struct canvas shown; /* what is on the screen */
 	bool all;	     /* nothing of it can be relied on */
 	attr_t look[STYLE_COUNT];
-	struct sender send;
 	struct link link;
-	cchar_t *row;
-	int row_cap;
+	cchar_t *row; /* has room for a row of `shown` */
 	VEC(wchar_t) pasted;
 	struct charset charset;
 	char partial[4]; /* of a character whose bytes have not all come */
@@ -82,21 +54,6 @@ void curses_resize(struct tty *t);
 
 /* The string of a terminfo capability; NULL: the terminal has none. */
 const char *curses_capability(const char *name);
-/* The curses attributes of a cell. */
-attr_t curses_look(const struct tty *t, const struct cell *cell);
-/* Another character stands for one whose width curses sees differently: it would shift its row. */
-wchar_t curses_drawable(uint32_t code, bool wide);
-
-/* Begins after curses has; t->send.on says whether this terminal is known well enough. */
-void send_begin(struct tty *t);
-void send_end(struct tty *t);
-/* The sequences of all looks are asked for anew. */
-void send_forget_looks(struct tty *t);
-/* Sends what differs between t->shown and the canvas, in one write; all: the screen is erased
- * before. */
-void send_frame(struct tty *t, const struct canvas *c, bool all);
-/* Before somebody else gets the terminal. */
-void send_show_cursor(struct tty *t);
 
 /* Reads the rest of a terminal's response, up to BEL or ESC \\, and stores as much as fits. */
 void query_read_response(char *text, size_t size);
@@ -109,10 +66,9 @@ void query_note_identity(struct tty *t);
 /* Consumes a response that is still due, so that the shell does not read it. */
 void query_end(struct tty *t);
 
-/* A terminfo entry for this terminal that can be used as a screen and, if there is one, has the
- * colours asked for
- * (--color, NO_COLOR, COLORTERM); NULL: the terminal is unknown. */
-const char *curses_entry(const char *color, char *out, size_t size);
+/* The terminfo entry for this terminal, with the colours that were asked for if there is one.  It is
+ * TERM, a constant or `out`; NULL: the terminal is unknown. */
+const char *curses_entry(struct tty_colors colors, char *out, size_t size);
 /* Colours of the entry in use, at most those asked for. */
 enum depth curses_depth(const char *color);
 /* The pair of a style, and the attribute that stands for it; 0: the terminal's own colours. */

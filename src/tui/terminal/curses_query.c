@@ -87,8 +87,10 @@ void query_begin(struct tty *t, bool has_alternate_screen)
 	bool wants_background =
 	    t->depth != DEPTH_MONO && !getenv("COLORFGBG") && has_alternate_screen;
 
+	bool is_ansi = strcmp(curses_capability("cup"), "\033[%i%p1%d;%p2%dH") == 0;
+
 	/* A key that was typed ahead may end the program before the response comes. */
-	if (!t->send.on || signals_wait(0) != NEWS_NONE)
+	if (!is_ansi || signals_wait(0) != NEWS_NONE)
 		return;
 	ask(wants_background ? ASK_BACKGROUND ASK_IDENTITY : ASK_IDENTITY);
 	t->link.state = LINK_GREETED;

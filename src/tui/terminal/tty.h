@@ -14,8 +14,13 @@ struct tty;
 
 enum { KEY_ALT = 0x200000 }; /* or-ed to a character: Alt with it */
 
+struct tty_colors {
+	const char *depth; /* --color; NULL: the environment decides */
+	bool has_rgb;	   /* the theme has a #rrggbb colour */
+};
+
 /* Takes the terminal over.  NULL: it cannot be used as a screen, *why says so. */
-struct tty *tty_open(const char *color, const char **why);
+struct tty *tty_open(struct tty_colors colors, const char **why);
 /* Gives it back as it was. */
 void tty_close(struct tty *t);
 
@@ -25,8 +30,6 @@ void tty_size(const struct tty *t, int *columns, int *rows);
 void tty_set_theme(struct tty *t, const struct theme *theme);
 /* Brings the screen to what the canvas shows, with one update; what is unchanged costs nothing. */
 void tty_show(struct tty *t, const struct canvas *c);
-/* Do frames go out fast enough for a picture that moves? */
-bool tty_is_quick(const struct tty *t);
 /* Did the first frame take more than a second to reach the terminal? */
 bool tty_is_slow(const struct tty *t);
 void tty_redraw(struct tty *t);

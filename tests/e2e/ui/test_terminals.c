@@ -205,22 +205,51 @@ static void as_many_colours_as_asked_for(void **state)
 	static const char *const c256[] = {"--color=256", "demo", "1", NULL},
 				 *const c16[] = {"--color=16", "demo", "1", NULL},
 				 *const ctrue[] = {"--color=true", "demo", "1", NULL};
-	char folder[256];
-	const char *env[] = {"TERMINFO", folder, "COLORTERM", "truecolor", NULL};
 
 	(void)state;
 	assert_false(writes("xterm", demo1, NULL, "48;5;24m"));
-	assert_true(writes("xterm", c256, NULL, "48;5;24m"));  /* term 1 */
-	assert_true(writes("xterm", ctrue, NULL, "48;5;24m")); /* no entry has more */
+	assert_true(writes("xterm", c256, NULL, "48;5;24m")); /* term 1 */
+	assert_true(writes("xterm", ctrue, NULL, "48;5;24m"));
 	assert_false(writes("xterm-256color", c16, NULL, "48;5;24m"));
-	snprintf(folder, sizeof folder, "%s/terminfo", state_dir);
+}
+
+static void only_a_theme_with_rgb_colours_gets_direct_colour(void **state)
+{
+	char folder[256], theme[256];
+	const char *const own[] = {"--theme", theme, "demo", "1", NULL};
+	const char *env[] = {"TERMINFO", folder, "COLORTERM", "truecolor", NULL};
+
+	(void)state;
 	if (!add_direct_entry(state_dir)) {
-		print_message("tic is not installed: direct colours are not tried\n");
-		return;
+		print_message("tic is not installed\n");
+		skip();
 	}
-	assert_true(writes("xterm-256color", demo1, env, "48:2::0:95:135m"));
+	snprintf(folder, sizeof folder, "%s/terminfo", state_dir);
+	snprintf(theme, sizeof theme, "%s/rgb.json", state_dir);
+	FILE *f = fopen(theme, "w");
+
+	assert_non_null(f);
+	fputs("{\"term1\": {\"fg\": \"white\", \"bg\": \"#123456\"}}\n", f);
+	fclose(f);
+	assert_true(writes("xterm-256color", demo1, env, "48;5;24m"));
+	assert_true(writes("xterm-256color", own, env, "48:2::18:52:86m"));
 	assert_true(writes("xterm-direct", demo1, env, "48:2::0:95:135m"));
-	assert_true(writes("xterm-256color", c256, env, "48;5;24m"));
+}
+
+static void the_numeric_keypad_types(void **state)
+{
+	static const char *const terms[] = {"xterm-256color", "screen-256color"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof terms / sizeof *terms; i++) {
+		struct seen *s = start_as(terms[i], 80, 24, NULL, NULL);
+
+		sync_screen(s);
+		press(s, ":wait \033Oq\033Op\033On\033Ou\033OM");
+		assert_shows(s, "> wait 10.5");
+		assert_shows(s, "clock 10.5 s");
+		stop(s);
+	}
 }
 
 /* ---- signals ---- */
@@ -300,6 +329,8 @@ int main(void)
 	    cmocka_unit_test(the_window_has_the_say),
 	    cmocka_unit_test(korean_in_parts),
 	    cmocka_unit_test(as_many_colours_as_asked_for),
+	    cmocka_unit_test(only_a_theme_with_rgb_colours_gets_direct_colour),
+	    cmocka_unit_test(the_numeric_keypad_types),
 	    cmocka_unit_test(a_stopped_program_can_be_ended),
 	    cmocka_unit_test(what_was_ignored_stays_ignored),
 	    cmocka_unit_test(a_frozen_terminal_keeps_nobody_alive),
