@@ -92,7 +92,8 @@ static void move_in_time(struct live *lv, const struct command_line *l, struct b
 	enum { LONG_STEP_S = 10 };
 	const struct command_row *row = l->row;
 	int64_t seconds = has_argument(l, "command") ? LONG_STEP_S : 1;
-	bool toggles = (row == &cmd_next && !l->nargs) || has_argument(l, "toggle");
+	bool toggles = (row == &cmd_next && (!l->nargs || has_argument(l, "step"))) ||
+		       has_argument(l, "toggle");
 
 	if (row == &cmd_back && l->nargs &&
 	    (!go_parse_int(l->args[0], 10, &seconds, NULL) || seconds < 1))

@@ -108,7 +108,8 @@ static bool line_is(const struct command_line *l, const struct command_row *row,
 /* False: the command of a key means the same as without clients. */
 static bool press(struct serving *sv, const struct command_line *l)
 {
-	bool toggles = line_is(l, &cmd_next, NULL) || line_is(l, &cmd_play, "toggle");
+	bool toggles = line_is(l, &cmd_next, NULL) || line_is(l, &cmd_next, "step") ||
+		       line_is(l, &cmd_play, "toggle");
 
 	if (line_is(l, &cmd_next, "event"))
 		return step(sv, "step");

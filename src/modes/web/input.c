@@ -62,8 +62,7 @@ static void continue_command(struct app *a)
 
 	page_begin_moment();
 	if (!player_go_on(a->p)) {
-		if (is_search && player_submission(a->p).result)
-			a->v.typing = false;
+		app_settle(a);
 		if (player_interrupts(a->p) != interrupts)
 			buf_puts(&progress, "Stopped.");
 		session_sync(a->session, &progress);
@@ -177,7 +176,7 @@ void web_click(int x, int y)
 	add_key(K_CLICK, x, y);
 	struct scene s = app_scene(a);
 
-	if (scene_is_phone(&s) && a->v.focus != focus && !s.selection.kind)
+	if (scene_is_phone(&s) && a->v.focus != focus && a->selecting_click.x < 0)
 		a->v.zoom = a->v.focus != PANE_STAGE;
 }
 

@@ -58,7 +58,7 @@ const char *web_legend(void)
 {
 	buf_clear(&page.answer);
 	for (int i = 0; i < legend_count; i++)
-		buf_printf(&page.answer, "%d\t%s\t%s\n", legend[i].style, legend[i].sign,
+		buf_printf(&page.answer, "%d\t%s\t%s\n", legend_style(&legend[i]), legend[i].sample,
 			   legend[i].text);
 	return buf_str(&page.answer);
 }

@@ -167,6 +167,13 @@ const struct demo *session_course_lesson(struct session *s)
 	return followed_entry(s, s->course.position);
 }
 
+const char *session_course_unit(const struct session *s)
+{
+	int unit = s->course.is_followed ? lesson_at(s->course.position).unit : 0;
+
+	return unit ? course_unit_name(unit) : NULL;
+}
+
 const struct demo *session_course_next(struct session *s)
 {
 	return followed_entry(s, s->course.position + 1);
@@ -206,8 +213,5 @@ static size_t position_of_loaded(struct session *s)
 
 void session_locate_in_course(struct session *s)
 {
-	size_t before = s->course.position, now = position_of_loaded(s);
-
-	s->course.position = now;
-	session_follow_course(s, s->course.is_followed && (now == before || now == before + 1));
+	s->course.position = position_of_loaded(s);
 }

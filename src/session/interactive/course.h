@@ -1,7 +1,7 @@
 /* The course: one order of built-in demos, incidents and exercises (course.def).
  *
- * A session follows it from session_follow_course until it loads anything but the same lesson or the
- * next one.  An exercise is done once it is solved, and a demo once it has been played to its end,
+ * A session follows it from session_follow_course on, whichever lessons it opens in
+ * between.  An exercise is done once it is solved, and a demo once it has been played to its end,
  * which the setting "played-ID" keeps.
  */
 #ifndef SESSION_INTERACTIVE_COURSE_H
@@ -11,10 +11,12 @@
 
 /* The name of a unit, from 1. */
 const char *course_unit_name(int unit);
+/* The unit of the loaded lesson; NULL unless that is in the course, and the session follows it. */
+const char *session_course_unit(const struct session *s);
 
 /* These return entries of session_menu. */
 
-/* The loaded lesson; NULL unless the session follows the course. */
+/* The loaded lesson; NULL unless it is in the course, and the session follows that. */
 const struct demo *session_course_lesson(struct session *s);
 /* The lesson after that one; NULL if there is none. */
 const struct demo *session_course_next(struct session *s);

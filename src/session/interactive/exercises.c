@@ -34,7 +34,7 @@ const struct exercise *session_demo_exercise(struct session *s)
 {
 	const struct exercise *e;
 
-	if (s->course.is_followed)
+	if (session_course_unit(s))
 		return NULL;
 	for (size_t i = 0; s->loaded.number && (e = session_exercise(s, i)); i++)
 		if (e->demo == s->loaded.number && !exercise_is_solved(e))

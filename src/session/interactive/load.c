@@ -231,7 +231,7 @@ const struct demo *session_next_demo(struct session *s)
 {
 	size_t current = session_current_demo(s);
 
-	if (s->course.is_followed)
+	if (session_course_unit(s))
 		return session_course_next(s);
 	return current != SIZE_MAX && current + 1 < s->demos.v.n ? &s->demos.v.v[current + 1]
 								 : NULL;

@@ -11,10 +11,10 @@
 
 #include "session/player/view.h"
 
-/* Begins a stretch.  Returns false unless the player is at the end of free play, without stepping and
- * without an exercise.  Call player_clock_stop before any other function that moves the player. */
+/* Begins a stretch.  Returns false unless player_can_wait.
+ * Call player_clock_stop before any other function that moves the player. */
 bool player_clock_start(struct player *p);
-/* Runs all instants up to that simulated time. */
+/* Runs all instants up to that simulated time.  In an exercise the stretch ends when something happens. */
 void player_clock_run(struct player *p, int64_t until_ms);
 /* Ends the stretch, if there is one.  A stretch in which no time has passed leaves no input. */
 void player_clock_stop(struct player *p);

@@ -104,6 +104,12 @@ struct failed_request {
 	int64_t commit_ms;
 };
 
+/* The lease of a `lock` or `elect` that failed because its session ended.  Immutable; in the world's heap. */
+struct lost_session {
+	const struct lost_session *previous;
+	int64_t lease;
+};
+
 /* Owns nothing: assignment copies it. */
 struct account {
 	struct command_account command;
@@ -111,6 +117,7 @@ struct account {
 	const struct failed_request *failures[ACCOUNT_FAILURES]; /* newest first */
 	struct active_faults faults;
 	struct lease_history leases;
+	const struct lost_session *lost_sessions; /* newest first */
 	struct trace_record compaction; /* the latest EFFECT_COMPACTION; .compaction NULL: none */
 	/* The memory of command.requests[0], which the next command may overwrite. */
 	struct call *first_request;

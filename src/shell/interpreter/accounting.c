@@ -147,6 +147,12 @@ static bool begin_error(struct shell *s, bool is_typed, uint64_t call)
 
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call)
 {
+	if (j->lost_lease) {
+		struct lost_session *lost = heap_alloc(s->w->heap, sizeof *lost);
+
+		*lost = (struct lost_session){s->account.lost_sessions, j->lost_lease};
+		s->account.lost_sessions = lost;
+	}
 	if (j->turn && j->number && j->lost_lease) {
 		s->account.command.lost_session = j->lost_lease;
 		s->account.command.lost_session_of = j->number;

@@ -19,6 +19,7 @@
 #include "session/player/whatif.h"
 #include "tui/app/common.h"
 #include "tui/model/observation.h"
+#include "tui/screen/free_play_claims.h"
 #include "tui/screen/screen.h"
 
 /* ---- drawing ---- */
@@ -92,8 +93,10 @@ static void render(struct app *a)
 		animation_draw(&a->animation, a->p, a->session, &a->canvas);
 		return;
 	}
+	app_update_view(a);
 	scene_init(&s, a->p, &a->v, a->session);
 	scene_draw(&s, &a->canvas);
+	hold_rows(&a->v.held, &s);
 }
 
 /* Typing changes the line, and no pane: these are drawn once and kept meanwhile. */
@@ -297,8 +300,10 @@ static void handle_key(void *arg, uint32_t key)
 		return;
 	app_move_on(a);
 	app_play(a);
-	if (!a->animation.p)
-		sync_session(a);
+	if (a->animation.p)
+		return;
+	app_settle(a);
+	sync_session(a);
 }
 
 static void complete(void *arg, struct bytes line, size_t cursor, size_t *start, struct buf *out)
@@ -372,6 +377,7 @@ static void init_view(struct app *a)
 	a->v.welcome = player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p);
 	if (!a->v.welcome) /* what was restored, if anything was */
 		app_say(a, session_notice(a->session));
+	a->v.prompt_text = "";
 	a->v.live = true;
 	a->v.trace = TRACE_PANE_LADDER;
 }
@@ -396,6 +402,7 @@ static void begin(struct app *a, const struct ui_options *o)
 	tty_mouse(a->loop.tty, a->mouse);
 	session_on_export(a->session, export_screen, a);
 	session_set_screen(a->session, a);
+	app_settle(a);
 }
 
 static void end(struct app *a)

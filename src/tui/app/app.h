@@ -46,7 +46,17 @@ struct app {
 		struct view v; /* without its buffers, which are not the copy's */
 		struct kept_selection selected;
 	} letters;
-	uint32_t next_key; /* it ended the wait after a letter, and is handled next; 0: none */
+	uint32_t next_key;     /* it ended the wait after a letter, and is handled next; 0: none */
+	bool asked_to_discard; /* r was the last key, and a second one removes the program */
+	bool awaited_student;  /* after the last input; see app_exercise.c */
+	bool has_left_prompt;  /* by ESC, while the exercise waits */
+	uint64_t
+	    forecast_key; /* 1 + the world's events when the view got its forecast; 0: it needs one */
+	struct {
+		size_t input;
+		uint32_t world;
+		unsigned loads;
+	} pictured;		       /* where the player was at the last app_update_view */
 	int64_t second_digit_until_ms; /* a digit until then extends the demo number just typed */
 	const char *motion_option;     /* --motion, until `set motion`; NULL: none */
 	bool ascii, mouse;
@@ -120,6 +130,11 @@ void app_select_line(struct app *a, enum pane_number p, size_t line);
 int app_play_interval_ms(const struct app *a);
 /* Clears the welcome, the revealed answer and the last message, since the cluster has moved. */
 void app_moved(struct app *a);
+/* Call it after each input: drops a focus that has no selection, and follows the exercise. */
+void app_settle(struct app *a);
+/* Call it before a picture: finds what SPACE would run to, and lets the panes choose their heights again
+ * after a step back and in another cluster. */
+void app_update_view(struct app *a);
 /* Does the next step while the script plays by itself, in a quiz first its question; false: it has
  * ended. */
 bool app_play_step(struct app *a);
@@ -157,6 +172,17 @@ struct selection app_row_of_pane(const struct scene *s, enum pane_number pane, u
 size_t app_shifted(size_t at, const char *how, size_t page, size_t n);
 /* The lines that a page of the overlay or the focused pane has. */
 size_t app_page_rows(const struct app *a);
+
+/* Selects the pane's marked row, or else its first.  False: it has no rows. */
+bool app_select_in_pane(struct app *a, enum pane_number pane);
+/* The pane whose row the last command changed; MEMBERS if it changed none. */
+enum pane_number app_changed_pane(const struct app *a);
+
+/* app_exercise.c */
+/* Opens the prompt while an exercise waits for the student, and closes it when the exercise ends. */
+void app_follow_exercise(struct app *a);
+/* Appends the line to run for a typed one: in a prediction, a word that is no command is the answer. */
+void app_put_meant_line(const struct app *a, const char *line, struct buf *out);
 
 /* app_clock.c */
 /* Lets the clock run as far as is due.  False: play mode steps through commands instead. */

@@ -14,8 +14,10 @@
 /* One BACKSPACE too many deletes nothing; only a line that was just opened is left by it. */
 static void do_leave(struct app *a, const char *when)
 {
-	if (a->opened || strcmp(when, "unused") != 0)
-		app_leave_line(a);
+	if (!a->opened && strcmp(when, "unused") == 0)
+		return;
+	app_leave_line(a);
+	a->has_left_prompt = true;
 }
 
 static void do_type(struct app *a, const char *text)
@@ -108,7 +110,7 @@ static bool show_whatif(struct app *a)
 	if (news == WHATIF_OPENED_RUN) {
 		struct buf text = {0};
 
-		buf_printf(&text, "Branch %s replays this run; F3 returns to the table.",
+		buf_printf(&text, "Branch %s replays this run; r returns to the table.",
 			   player_branch_name(a->p));
 		app_notice(a, buf_str(&text));
 		buf_free(&text);
@@ -156,19 +158,11 @@ static void run_line(struct app *a, const char *line)
 	struct animation_start start = animation_start_here(a->p);
 	size_t steps = player_steps(a->p);
 	unsigned loads = session_loads(a->session);
-	bool was_solved = player_has_solved(a->p);
 	bool in_block = session_asks(a->session)[0]; /* the line may be a password */
 	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
 				     : session_end_block(a->session, &out, &err);
 
 	show_result(a, line ? line : "", r, start.at, &out, &err);
-	/* The next thing to do is a key: D, SPACE or r. */
-	if ((player_has_solved(a->p) && !was_solved) ||
-	    (player_submission(a->p).is_counterexample && !steps))
-		a->v.typing = false;
-	if (session_loads(a->session) != loads && a->v.typing && !a->v.notice.n &&
-	    attempt_awaits_answer(player_attempt(a->p)))
-		app_notice(a, "Type `submit ANSWER`, or press SPACE.");
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
 	    a->p == player && is_rejection(r, session_output(a->session, &out)))
 		snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);
@@ -197,6 +191,8 @@ void app_run_binding(struct app *a, const char *command)
 	if (player_interrupts(a->p) != interrupts)
 		app_notice(a, "Stopped. END continues.");
 	app_look_at_clients(a);
+	if (!a->animation.p)
+		app_settle(a);
 	buf_free(&out);
 	buf_free(&err);
 }
@@ -206,22 +202,22 @@ void app_end_block(struct app *a)
 	run_line(a, NULL);
 }
 
-/* Does the line stay open for the next command?  Not if a key had asked for this one, unless a
- * program is being typed, and not if the command opened something that wants the keys: a page, a menu. */
+/* Does the line stay open for the next command?  Not if a key had asked for this one, and not if the
+ * command opened something that wants the keys: a page, a menu. */
 static bool stays_open(const struct app *a, enum pane_number focus, bool zoom)
 {
 	const struct view *v = &a->v;
 
 	return session_asks(a->session)[0] || a->opened ||
-	       ((!a->asked || attempt_takes_program(player_attempt(a->p))) &&
-		v->overlay == OVERLAY_NONE && !v->menu_line && v->focus == focus &&
-		v->zoom == zoom);
+	       ((!a->asked || a->awaited_student) && v->overlay == OVERLAY_NONE && !v->menu_line &&
+		(v->focus == focus || v->focus == PANE_STAGE) && v->zoom == zoom);
 }
 
 void app_execute(struct app *a, const char *line)
 {
 	enum pane_number focus = a->v.focus;
 	bool zoom = a->v.zoom;
+	struct buf meant = {0};
 
 	app_end_motion(a);
 	a->opened = false;
@@ -230,9 +226,13 @@ void app_execute(struct app *a, const char *line)
 	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) &&
 	    command_row_of(bytes_of(line)) != &cmd_find)
 		a->v.overlay = OVERLAY_NONE;
+	app_put_meant_line(a, line, &meant);
 	if (session_asks(a->session)[0] || line[0])
-		run_line(a, line);
+		run_line(a, buf_str(&meant));
 	a->v.typing = a->v.typing && stays_open(a, focus, zoom);
+	if (!a->animation.p)
+		app_settle(a);
+	buf_free(&meant);
 }
 
 const struct command_row cmd_type = {

@@ -64,7 +64,7 @@ static bool help_page_has(const struct app *a, size_t page)
 /* Turns to the page that has it: this one first, or one behind or before it. */
 static void find_in_help(struct app *a, const char *how)
 {
-	size_t n = (size_t)help_pages(a->canvas.columns, a->canvas.rows), at = a->v.over.top % n;
+	size_t n = HELP_PAGES, at = a->v.over.top % n;
 	size_t step = strcmp(how, "previous") == 0 ? n - 1 : 1;
 	struct buf none = {0};
 

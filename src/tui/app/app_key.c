@@ -16,7 +16,7 @@ enum {
 	LINES_A_NOTCH = 3, /* of the wheel */
 	SURELY_A_WORD = 3, /* letters of a command's name, though each is a key */
 	WORD_MS = 700,	   /* letters that follow each other faster are a word */
-	QUIT_MS = 250	   /* the same after q, which should not seem slow */
+	QUICK_MS = 250	   /* the same after q and r, which should not seem slow */
 };
 
 /* `d 3` opened Demo 3 at once before there was a Demo 30, and must still do so. */
@@ -199,14 +199,15 @@ static void begin_command(struct app *a, uint32_t key)
 }
 
 /* Whether the key's command may do what take_letters_back cannot undo: leave the start page, save a
- * setting, let time pass, or quit. */
+ * setting, let time pass, open the prompt, or quit. */
 static bool is_final(const struct app *a, const struct command_row *row)
 {
 	bool moves_on = row == &cmd_next || row == &cmd_play;
+	bool opens_prompt = row == &cmd_rewind && player_exercise(a->p) && !a->has_left_prompt;
 
 	if (a->v.overlay != OVERLAY_NONE || row == &cmd_demos)
 		return false;
-	return a->v.welcome || row == &cmd_close || row == &cmd_etcd_version ||
+	return a->v.welcome || row == &cmd_close || row == &cmd_etcd_version || opens_prompt ||
 	       (moves_on && (player_exercise(a->p) || !player_next_text(a->p)[0]));
 }
 
@@ -219,7 +220,7 @@ int app_key_delay_ms(const struct app *a, uint32_t key)
 		return 0;
 	const struct command_row *row = command_row_of(bytes_of(command));
 
-	return !is_final(a, row) ? 0 : row == &cmd_close ? QUIT_MS : WORD_MS;
+	return !is_final(a, row) ? 0 : row == &cmd_close || row == &cmd_rewind ? QUICK_MS : WORD_MS;
 }
 
 bool app_begin_word(struct app *a, uint32_t first, uint32_t second)
@@ -275,6 +276,10 @@ void app_key(struct app *a, uint32_t key)
 	a->selecting_click.x = -1;
 	if (key != 'q' && key != K_F10)
 		a->v.quit_asked = false;
+	if (key != 'r')
+		a->asked_to_discard = false;
+	if (key == ' ' && a->v.menu_line)
+		key = K_ESC;
 	if (is_menu_digit(a, key)) {
 		a->letters.text[0] = 0;
 		tty_work(a->loop.tty);

@@ -40,6 +40,7 @@ static void begin(struct app *a, struct player *p, const struct animation_start 
 	tty_size(a->loop.tty, &columns, &rows);
 	canvas_reset(&a->canvas, columns, rows);
 	a->panes = PANES_CHANGED;
+	app_update_view(a);
 	scene_init(&s, a->p, &a->v, NULL);
 	scene_arrange(&s, columns, rows);
 	if (p != a->p && !shows_start(&s))
@@ -54,6 +55,7 @@ static void begin(struct app *a, struct player *p, const struct animation_start 
 void app_begin_motion(struct app *a, const struct animation_start *start)
 {
 	app_end_motion(a);
+	app_settle(a); /* the player is at the end of the step only now */
 	begin(a, a->p, start);
 }
 

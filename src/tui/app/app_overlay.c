@@ -18,8 +18,6 @@ static void do_keys(struct app *a, const char *arg)
 {
 	(void)arg;
 	open_overlay(a, OVERLAY_HELP);
-	if (a->v.focus != PANE_STAGE || a->v.typing)
-		a->v.over.top = 1;
 	if (a->v.typing)
 		app_leave_line(a);
 }
@@ -35,8 +33,8 @@ static void start_listed(struct app *a, const struct demo *d)
 		app_start_exercise(a, d->exercise);
 	else
 		app_start_demo(a, buf_str(&which));
-	if (session_loads(a->session) != loads)
-		session_follow_course(a->session, is_course);
+	if (session_loads(a->session) != loads && is_course)
+		session_follow_course(a->session, true);
 	buf_free(&which);
 }
 
@@ -107,9 +105,8 @@ static void do_shelf(struct app *a, const char *arg)
 	int shelf = a->v.over.selected < n ? (int)menu_shelf(&demos[a->v.over.selected]) : 0;
 	int step = strcmp(arg, "previous") == 0 ? SHELVES - 1 : 1;
 
-	/* One key reaches the incidents, and toggles between them and the demos. */
-	if (step != 1 && shelf < SHELF_INCIDENTS)
-		named = SHELF_INCIDENTS;
+	if (strcmp(arg, "toggle") == 0)
+		named = shelf == SHELF_INCIDENTS ? SHELF_DEMOS : SHELF_INCIDENTS;
 	if (named >= 0 && named < SHELVES) {
 		select_shelf(a, (enum shelf)named);
 		return;
@@ -152,7 +149,7 @@ const struct command_row cmd_keys = {
     KEY_COMMAND,
     .looks = true,
     .usage = "keys",
-    .summary = "Toggles the list of keyboard shortcuts",
+    .summary = "Toggles the legend and the list of keys",
     .example = "keys",
     .on_screen = do_keys,
 };
@@ -172,10 +169,11 @@ const struct command_row cmd_shelf = {
     .name = "shelf",
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
-    .usage = "shelf [course | demos | incidents | exercises | previous]",
+    .usage = "shelf [course | demos | incidents | exercises | previous | toggle]",
     .summary = "Switches the menu between the course, demos, production incidents and exercises",
     .example = "shelf",
-    .arguments = "course|demos|incidents|exercises|previous", /* in the order of enum shelf */
+    .arguments =
+	"course|demos|incidents|exercises|previous|toggle", /* in the order of enum shelf */
     .on_screen = do_shelf,
 };
 

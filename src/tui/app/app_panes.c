@@ -44,30 +44,58 @@ static void tell_panes(struct app *a)
 	buf_free(&b);
 }
 
-static void do_focus(struct app *a, const char *arg)
+static bool has_rows_to_select(const struct app *a, enum pane_number pane)
 {
-	struct view *v = &a->v;
-	int next = (int)v->focus;
+	return pane != PANE_STAGE && app_can_select(a) && pane_row(pane)->moves == MOVES_SELECTION;
+}
 
-	if (strcmp(arg, "next") == 0)
-		next = ((int)v->focus + 1) % PANE_COUNT;
-	else if (strcmp(arg, "previous") == 0)
-		next = ((int)v->focus + PANE_COUNT - 1) % PANE_COUNT;
-	else if (pane_named(arg) < PANE_COUNT)
-		next = (int)pane_named(arg);
-	else
-		tell_panes(a);
-	v->focus = (enum pane_number)next;
-	v->overlay = OVERLAY_NONE;
-	if (v->focus == PANE_STAGE) {
-		v->zoom = false;
+static void focus_pane(struct app *a, enum pane_number pane)
+{
+	a->v.focus = pane;
+	if (pane == PANE_STAGE) {
+		a->v.zoom = false;
 		app_select(a, (struct selection){0});
 	}
+}
+
+/* direction: 1 or -1.  The panes of a real cluster have no selection, so each gets the focus in turn. */
+static void select_in_next_pane(struct app *a, int direction)
+{
+	int pane = (int)a->v.focus;
+
+	if (!app_can_select(a)) {
+		focus_pane(a, (enum pane_number)((pane + direction + PANE_COUNT) % PANE_COUNT));
+		return;
+	}
+	if (!has_rows_to_select(a, a->v.focus))
+		pane = (int)app_changed_pane(a) - direction;
+	for (int i = 0; i < PANE_COUNT; i++) {
+		pane = (pane + direction + PANE_COUNT) % PANE_COUNT;
+		if (has_rows_to_select(a, (enum pane_number)pane) &&
+		    app_select_in_pane(a, (enum pane_number)pane))
+			return;
+	}
+}
+
+static void do_focus(struct app *a, const char *arg)
+{
+	enum pane_number pane = pane_named(arg);
+
+	a->v.overlay = OVERLAY_NONE;
+	if (strcmp(arg, "next") == 0 || strcmp(arg, "previous") == 0)
+		select_in_next_pane(a, strcmp(arg, "next") == 0 ? 1 : -1);
+	else if (pane == PANE_COUNT)
+		tell_panes(a);
+	else if (!has_rows_to_select(a, pane) || a->v.zoom)
+		focus_pane(a, pane);
+	else if (!app_select_in_pane(a, pane))
+		app_notice(a, "That pane has nothing to select yet.");
 }
 
 static void do_zoom(struct app *a, const char *arg)
 {
 	if (arg[0]) {
+		a->v.zoom = true;
 		do_focus(a, arg);
 		a->v.zoom = a->v.focus != PANE_STAGE;
 		return;
@@ -109,7 +137,7 @@ static void move_overlay(struct app *a, const char *how)
 				     strstr(how, "up")	   ? "up"
 				     : strstr(how, "down") ? "down"
 							   : how,
-				     1, (size_t)help_pages(a->canvas.columns, a->canvas.rows));
+				     1, HELP_PAGES);
 		break;
 	case OVERLAY_MENU:
 		move_in_menu(a, how);
@@ -245,7 +273,7 @@ const struct command_row cmd_focus = {
     .layer = LAYER_SCREEN,
     .looks = true,
     .usage = "focus <pane>",
-    .summary = "Moves the focus to a pane",
+    .summary = "Selects the marked or first row of a pane, or lets the arrows scroll its text",
     .example = "focus store",
     .arguments = "@pane",
     .on_screen = do_focus,
@@ -270,8 +298,8 @@ const struct command_row cmd_stage = {
     KEY_COMMAND,
     .looks = true,
     .usage = "stage",
-    .summary =
-	"Returns to the main view by closing an overlay, unzooming a pane or clearing the focus",
+    .summary = "Returns to the main view by closing an overlay, unzooming a pane or clearing the "
+	       "selection",
     .example = "stage",
     .on_screen = do_stage,
 };

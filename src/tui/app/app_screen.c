@@ -6,6 +6,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/files.h"
 #include "session/player/exercises.h"
+#include "shell/interpreter/screen_setting.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 
@@ -172,24 +173,23 @@ static void do_motion(struct app *a, const char *arg)
 	buf_free(&said);
 }
 
-/* t opens the pane, and then changes its form. */
+/* t opens the timeline, then the list, and then returns to the main view. */
 static void do_trace_pane(struct app *a, const char *arg)
 {
-	static const char *const names[] = {"list", "ladder", "off"};
 	bool is_open = a->v.focus == PANE_TRACE;
-	int form = (int)a->v.trace;
+	int form = choice_index(cmd_trace_pane.arguments, bytes_of(arg));
 
-	if (is_open)
-		form = form == TRACE_PANE_LIST ? TRACE_PANE_LADDER : TRACE_PANE_LIST;
-	for (int i = 0; i < 3; i++)
-		if (strcmp(arg, names[i]) == 0)
-			form = i;
+	if (form < 0 && is_open)
+		form = a->v.trace == TRACE_PANE_LADDER ? TRACE_PANE_LIST : TRACE_PANE_OFF;
+	else if (form < 0)
+		form = TRACE_PANE_LADDER;
 	a->v.place[PANE_TRACE] = (struct place){.follow = true};
 	if (form != TRACE_PANE_OFF) {
 		a->v.trace = (enum trace_mode)form;
 		a->v.focus = PANE_TRACE;
 	} else if (is_open) {
-		a->v.focus = PANE_STAGE, a->v.zoom = false;
+		a->v.focus = PANE_STAGE;
+		a->v.zoom = false;
 	}
 }
 
@@ -401,10 +401,9 @@ const struct command_row cmd_trace_pane = {
     KEY_COMMAND,
     .looks = true,
     .usage = "trace-pane [list | ladder | off]",
-    .summary = "Opens the trace pane, or switches it between the list view and the timeline view "
-	       "(`ladder`)",
+    .summary = "Opens the trace as a timeline (`ladder`), then as a list, and then closes it",
     .example = "trace-pane list",
-    .arguments = "list|ladder|off",
+    .arguments = "list|ladder|off", /* in the order of enum trace_mode */
     .on_screen = do_trace_pane,
 };
 

@@ -74,22 +74,59 @@ static struct selection row_at_position(const struct rows *r, uint64_t i)
 				  .key = row_key(scene_key_at(r->s, i - r->start[PANE_STORE]))};
 }
 
-/* The pane's first row that is marked, else its first row. */
-static uint64_t first_position(const struct rows *r, enum pane_number pane)
+enum { NO_POSITION = -1 };
+
+/* The pane's first row that is marked. */
+static int64_t marked_position(const struct rows *r, enum pane_number pane)
 {
 	const struct scene *s = r->s;
 
-	if (pane == PANE_STORE && s->touch.nrows)
-		return r->start[pane] + scene_key_rank(s, row_key(s->touch.rows->row));
-	for (size_t i = 0; pane == PANE_WATCH && i < r->middle.n; i++) {
-		struct selection thing = r->middle.v[i];
+	if (pane == PANE_STORE && s->touch.nrows) {
+		uint64_t rank = scene_key_rank(s, row_key(s->touch.rows->row));
 
-		if (thing.kind == SELECT_LEASE
-			? marks_lease(s, thing.id)
-			: marks_watcher(s, world_watch(s->w, (uint32_t)thing.id)))
-			return r->start[pane] + i;
+		return scene_key_at(s, rank) ? (int64_t)(r->start[pane] + rank) : NO_POSITION;
 	}
-	return r->start[pane];
+	for (uint64_t i = r->start[pane]; pane != PANE_STORE && i < r->start[pane + 1]; i++)
+		if (marks_thing(s, row_at_position(r, i)))
+			return (int64_t)i;
+	return NO_POSITION;
+}
+
+static uint64_t first_position(const struct rows *r, enum pane_number pane)
+{
+	int64_t marked = marked_position(r, pane);
+
+	return marked == NO_POSITION ? r->start[pane] : (uint64_t)marked;
+}
+
+bool app_select_in_pane(struct app *a, enum pane_number pane)
+{
+	struct scene s = app_scene(a);
+	struct rows r = rows_of(&s);
+	bool has_rows = r.start[pane] < r.start[pane + 1];
+
+	if (s.selection.kind && pane_of(s.selection.kind) == pane)
+		a->v.focus = pane;
+	else if (has_rows)
+		app_select(a, row_at_position(&r, first_position(&r, pane)));
+	vec_free(&r.middle);
+	return has_rows;
+}
+
+/* A fault of a member may also move its watchers, and a write may reach them. */
+enum pane_number app_changed_pane(const struct app *a)
+{
+	struct scene s = app_scene(a);
+	struct rows r = rows_of(&s);
+	enum pane_number pane = PANE_MEMBERS;
+
+	if (marked_position(&r, PANE_STORE) != NO_POSITION)
+		pane = PANE_STORE;
+	else if (marked_position(&r, PANE_MEMBERS) == NO_POSITION &&
+		 marked_position(&r, PANE_WATCH) != NO_POSITION)
+		pane = PANE_WATCH;
+	vec_free(&r.middle);
+	return pane;
 }
 
 /* The selection must be a row. */

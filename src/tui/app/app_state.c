@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "session/player/forecast.h"
+#include "session/player/live.h"
 #include "tui/app/app.h"
 #include "tui/panes/pane.h"
 #include "tui/screen/screen.h"
@@ -107,14 +109,13 @@ bool app_choose_layout(struct app *a, const char *name)
 void app_show_theme(struct app *a)
 {
 	tty_set_theme(a->loop.tty, &a->theme);
-	a->v.theme = a->theme.name;
-	a->v.uncommitted_underlined = (a->theme.look[STYLE_UNCOMMITTED].attr & ATTR_UNDERLINE) != 0;
 }
 
 /* ---- time ---- */
 
 void app_moved(struct app *a)
 {
+	a->forecast_key = 0;
 	a->v.welcome = false;
 	a->v.reveal = a->v.asks = false;
 	a->v.stations_held = 0;
@@ -124,6 +125,28 @@ void app_moved(struct app *a)
 	buf_clear(&a->v.notice);
 }
 
+static void update_forecast(struct app *a)
+{
+	uint64_t key = 1 + player_world(a->p)->events;
+
+	a->v.at_present = !a->v.clients && !a->v.playing && player_can_wait(a->p);
+	if (!a->v.at_present || a->forecast_key == key)
+		return;
+	a->v.next_happening = happening_name(player_forecast(a->p).what);
+	a->forecast_key = key;
+}
+
+void app_update_view(struct app *a)
+{
+	if (player_at(a->p).input < a->pictured.input || player_worlds(a->p) != a->pictured.world ||
+	    session_loads(a->session) != a->pictured.loads)
+		a->v.held = (struct held_rows){0};
+	a->pictured.input = player_at(a->p).input;
+	a->pictured.world = player_worlds(a->p);
+	a->pictured.loads = session_loads(a->session);
+	update_forecast(a);
+}
+
 static void start(struct app *a, bool (*load)(struct session *, const char *, struct buf *),
 		  const char *which)
 {
@@ -131,6 +154,7 @@ static void start(struct app *a, bool (*load)(struct session *, const char *, st
 
 	if (load(a->session, which, &err)) {
 		a->p = session_player(a->session);
+		a->has_left_prompt = false;
 		app_moved(a);
 	}
 	if (err.n)
@@ -173,4 +197,11 @@ const struct pane *app_focused(const struct app *a)
 bool app_focus_moves(const struct app *a, enum pane_moves how)
 {
 	return app_focused(a) && app_focused(a)->moves == how;
+}
+
+void app_settle(struct app *a)
+{
+	if (app_focus_moves(a, MOVES_SELECTION) && !a->v.selected.kind && !a->v.zoom)
+		a->v.focus = PANE_STAGE;
+	app_follow_exercise(a);
 }

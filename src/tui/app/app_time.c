@@ -7,6 +7,8 @@
 #include "tui/screen/screen.h"
 #include "session/interactive/demos.h"
 #include "session/player/exercises.h"
+#include "session/player/forecast.h"
+#include "tui/panes/story/commentary.h"
 
 static void move(struct app *a, bool (*how)(struct player *), const char *at_end)
 {
@@ -70,26 +72,61 @@ static bool asks_for_line(struct app *a)
 	return true;
 }
 
-static void next_step(struct app *a)
+/* At the end of free play, runs to the next thing that happens as one `wait`.  False: nothing would
+ * happen, and the screen says what is needed. */
+static bool wait_for_happening(struct app *a)
 {
-	if (a->v.playing) { /* SPACE pauses */
-		a->v.playing = false;
-		return;
+	struct forecast next = player_forecast(a->p);
+	struct buf advice = {0};
+
+	app_moved(a);
+	if (next.what) {
+		player_wait(a->p, next.in_ms);
+		return true;
 	}
-	if (a->v.welcome && player_steps(a->p) == 0) {
-		app_start_demo(a, "1");
-		return;
-	}
-	if (asks_for_line(a) || ask_first(a))
-		return;
+	commentary_put_standstill(a->p, &advice);
+	if (player_exercise(a->p))
+		app_notice(a, buf_str(&advice));
+	else
+		app_say(a, buf_str(&advice));
+	buf_free(&advice);
+	return false;
+}
+
+static void stay_at_present(struct app *a)
+{
+	app_notice(a, "There is no later step. SPACE lets time pass until something happens.");
+}
+
+static void run_next_step(struct app *a)
+{
 	struct animation_start start = animation_start_here(a->p);
 	const char *end = player_end_text(a->p);
 	bool at_end = end[0];
+
 	move(a, player_step,
 	     at_end ? end : "This is the end. : types a command, d chooses another demo.");
 	if (at_end)
 		offer_next_demo(a);
 	else
+		app_begin_motion(a, &start);
+}
+
+static void next_step(struct app *a, bool may_wait)
+{
+	struct animation_start start = animation_start_here(a->p);
+
+	if (a->v.playing) /* SPACE pauses */
+		a->v.playing = false;
+	else if (a->v.welcome && player_steps(a->p) == 0)
+		app_start_demo(a, "course");
+	else if (asks_for_line(a) || ask_first(a))
+		return;
+	else if (!player_can_wait(a->p))
+		run_next_step(a);
+	else if (!may_wait)
+		stay_at_present(a);
+	else if (wait_for_happening(a))
 		app_begin_motion(a, &start);
 }
 
@@ -101,13 +138,50 @@ static struct strip current_strip(struct app *a)
 	return s.strip;
 }
 
-/* A countdown consists of ticks and idle heartbeats.  Runs on to the next second, the next trace
- * record or the end of the command. */
-static void skip_idle_events(struct player *p, uint64_t records, int64_t second)
+/* Ticks and idle heartbeats change nothing on the screen: it needs a trace record or a new second. */
+struct visible_state {
+	size_t input;
+	uint64_t records;
+	int64_t second;
+};
+
+static struct visible_state visible_state_of(const struct player *p)
 {
-	while (player_inputs_begun(p) > player_at(p).input && player_trace(p)->end == records &&
-	       player_world(p)->now_ms / 1000 == second)
+	return (struct visible_state){player_at(p).input, player_trace(p)->end,
+				      player_world(p)->now_ms / 1000};
+}
+
+static bool is_idle_since(const struct player *p, struct visible_state before)
+{
+	struct visible_state now = visible_state_of(p);
+
+	return player_at(p).event && now.input == before.input && now.records == before.records &&
+	       now.second == before.second;
+}
+
+static bool step_to_visible_event(struct player *p)
+{
+	struct visible_state before = visible_state_of(p);
+	bool moved = player_step_event(p);
+
+	while (moved && is_idle_since(p, before))
 		player_step_event(p);
+	return moved;
+}
+
+static bool back_to_visible_event(struct player *p)
+{
+	if (!player_back_event(p))
+		return false;
+	struct visible_state reached = visible_state_of(p);
+	struct player_position first = player_at(p);
+
+	while (player_at(p).event && player_back_event(p) && is_idle_since(p, reached))
+		first = player_at(p);
+	if (!player_at(p).event && visible_state_of(p).records == reached.records &&
+	    visible_state_of(p).second == reached.second)
+		return true;
+	return player_seek(p, first);
 }
 
 /* Runs one event, unless the strip has yet to stop at a station that the last one passed. */
@@ -117,14 +191,16 @@ static void next_station(struct app *a)
 		a->v.stations_held--;
 		return;
 	}
+	if (player_can_wait(a->p)) {
+		a->v.playing = false;
+		if (!wait_for_happening(a))
+			return;
+		player_back_command(a->p);
+	}
 	struct strip before = current_strip(a);
-	uint64_t records = player_trace(a->p)->end;
-	int64_t second = player_world(a->p)->now_ms / 1000;
 	struct animation_start start = animation_start_here(a->p);
 
-	move(a, player_step_event, "This is the end.");
-	if (before.kind == STRIP_LEASE)
-		skip_idle_events(a->p, records, second);
+	move(a, step_to_visible_event, "This is the end.");
 	struct strip after = current_strip(a);
 	a->v.stations_held = strip_stations_jumped(&before, &after);
 	if (!a->v.stations_held)
@@ -135,16 +211,18 @@ static void do_next(struct app *a, const char *unit)
 {
 	if (strcmp(unit, "event") == 0)
 		next_station(a);
-	else if (strcmp(unit, "command") == 0)
-		move(a, player_step_command, "There is no later command.");
+	else if (strcmp(unit, "command") != 0)
+		next_step(a, strcmp(unit, "step") != 0);
+	else if (player_can_wait(a->p))
+		stay_at_present(a);
 	else
-		next_step(a);
+		move(a, player_step_command, "There is no later command.");
 }
 
 static void do_previous(struct app *a, const char *unit)
 {
 	if (strcmp(unit, "event") == 0)
-		move(a, player_back_event, "This is the start.");
+		move(a, back_to_visible_event, "This is the start.");
 	else if (strcmp(unit, "command") == 0)
 		move(a, player_back_command, "There is no earlier command.");
 	else if (a->v.asks) /* the step has not run */
@@ -177,7 +255,7 @@ static void do_play(struct app *a, const char *arg)
 	a->v.overlay = OVERLAY_NONE;
 	a->due_ms = app_clock_ms() + (player_next_text(a->p)[0] ? FIRST_STEP_MS : 0);
 	if (a->v.playing && a->v.welcome)
-		app_start_demo(a, "1");
+		app_start_demo(a, "course");
 }
 
 static void do_pause(struct app *a, const char *arg)
@@ -201,12 +279,21 @@ static void do_slower(struct app *a, const char *arg)
 /* Out of a branch of one's own it leads to the lesson, where it was left. */
 static void do_rewind(struct app *a, const char *arg)
 {
+	bool is_confirmed = a->v.typing || a->asked_to_discard;
+
 	(void)arg;
-	app_moved(a);
-	if (player_attempt(a->p)->nlines) /* an input, so that a step back restores the program */
-		app_run_binding(a, "remove all");
-	else if (!player_leave_counterexample(a->p) && !player_back_to_script(a->p))
+	a->asked_to_discard = false;
+	if (player_leave_counterexample(a->p) || player_back_to_script(a->p)) {
+		app_moved(a);
+	} else if (!player_attempt(a->p)->nlines) {
+		app_moved(a);
 		player_goto(a->p, 0, UINT64_MAX);
+	} else if (is_confirmed) { /* an input, so that a step back restores the program */
+		app_run_binding(a, "remove all");
+	} else {
+		a->asked_to_discard = true;
+		app_notice(a, "r again removes your whole program; `remove N` removes one line.");
+	}
 }
 
 static void do_lesson(struct app *a, const char *arg)
@@ -251,10 +338,13 @@ const struct command_row cmd_next = {
     .name = "next",
     .without_screen = "continue",
     KEY_COMMAND,
-    .usage = "next [event | command]",
+    .usage = "next [step | event | command]",
     .summary = "Goes forward one step, event or command",
+    .description =
+	"At the end of free play on the screen, `next` waits for the next election, catch-up, "
+	"expiry or reply within a simulated minute, and `next step` does not move the clock.",
     .example = "next event",
-    .arguments = "event|command",
+    .arguments = "step|event|command",
     .on_screen = do_next,
 };
 

@@ -108,14 +108,19 @@ static void handle_key(struct event_loop *l, uint32_t key)
 
 /* ---- the editor's callbacks ---- */
 
+static void apply_prefill(struct event_loop *l)
+{
+	if (l->prefill[0])
+		line_set(l->line, l->prefill);
+	l->prefill[0] = 0;
+}
+
 static int next_character(void *arg, wchar_t *c)
 {
 	struct event_loop *l = arg;
 	bool after_key = true;
 
-	if (l->prefill[0])
-		line_set(l->line, l->prefill);
-	l->prefill[0] = 0;
+	apply_prefill(l);
 	if (l->is_polled && l->head == l->tail) {
 		*c = next_pasted(l);
 		return *c != 0;
@@ -133,6 +138,7 @@ static int next_character(void *arg, wchar_t *c)
 			return 1;
 		uint32_t key = l->ops->wait(l->arg, delay_ms ? delay_ms : -1);
 		handle_key(l, key);
+		apply_prefill(l);
 		after_key = key != 0;
 	}
 	*c = l->queue[l->head++ % EDITOR_QUEUE];

@@ -7,6 +7,7 @@
 
 #include "base/die.h"
 #include "base/text.h"
+#include "shell/glossary/legend.h"
 
 static const struct {
 	uint16_t code;
@@ -365,17 +366,19 @@ static size_t fitting_end(const struct canvas *c, struct bytes text, int w)
 void canvas_shorten(const struct canvas *c, struct buf *out, struct bytes text, int w,
 		    bool keep_end)
 {
+	int mark = canvas_width(c, BYTES(MARK_OMITTED));
+
 	if (canvas_width(c, text) <= w) {
 		buf_put_bytes(out, text);
-	} else if (w < 2) {
-		buf_add(out, "..", (size_t)max(w, 0));
+	} else if (w < mark) {
+		buf_add(out, ".", (size_t)max(w, 0));
 	} else if (keep_end) {
-		size_t from = fitting_end(c, text, w - 2);
-		buf_puts(out, "..");
+		size_t from = fitting_end(c, text, w - mark);
+		buf_puts(out, MARK_OMITTED);
 		buf_add(out, text.p + from, text.n - from);
 	} else {
-		buf_add(out, text.p, fitting(c, text, w - 2));
-		buf_puts(out, "..");
+		buf_add(out, text.p, fitting(c, text, w - mark));
+		buf_puts(out, MARK_OMITTED);
 	}
 }
 

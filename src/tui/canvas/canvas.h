@@ -76,8 +76,8 @@ void canvas_fill(struct canvas *c, struct rect r, enum style s, uint32_t code);
 
 /* Columns that a text takes on this canvas. */
 int canvas_width(const struct canvas *c, struct bytes text);
-/* Text shortened to at most w columns: `keep_end` keeps the end behind "..", else the start before
- * "..".  Appended. */
+/* Text shortened to at most w columns: `keep_end` keeps the end behind "…", else the start before
+ * "…".  Appended. */
 void canvas_shorten(const struct canvas *c, struct buf *out, struct bytes text, int w,
 		    bool keep_end);
 

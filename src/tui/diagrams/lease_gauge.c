@@ -80,7 +80,8 @@ static void put_stream(struct buf *out, const struct scene *s, const struct leas
 		return;
 	if (has_just_moved(s, stream))
 		buf_printf(out, "%s→", address_name(stream->connection.moved.from));
-	buf_printf(out, "%s%s", stream->connection.open ? "" : "×", address_name(stream->address));
+	buf_printf(out, "%s%s", stream->connection.open ? "" : MARK_LOST,
+		   address_name(stream->address));
 }
 
 /* In place of the wire, while no keep-alive arrives. */
@@ -96,13 +97,21 @@ static void draw_silence(struct canvas *c, struct rect r, int64_t seconds, const
 	buf_free(&text);
 }
 
+static bool is_just_renewed(const struct scene *s, const struct lease_life *life)
+{
+	const struct beat *beat = scene_beat(s, BEAT_KEEP_ALIVE);
+
+	return (beat && beat->lease == life->id) ||
+	       is_new(s, lease_life_find(life, LEASE_CHANGE_KEEP_ALIVE));
+}
+
 /* The wire in r carries the keep-alives, and names the member of their stream. */
 static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 		      const struct lease_life *life)
 {
 	const struct beat *beat = scene_beat(s, BEAT_KEEP_ALIVE);
 	bool is_moving = beat && beat->lease == life->id;
-	bool is_renewed = is_moving || is_new(s, lease_life_find(life, LEASE_CHANGE_KEEP_ALIVE));
+	bool is_renewed = is_just_renewed(s, life);
 	bool is_news =
 	    (is_renewed && s->renews && !s->selection.kind) || has_just_moved(s, life->stream);
 	enum style st = is_news ? STYLE_ACCENT_TEXT : STYLE_HINT;
@@ -133,53 +142,62 @@ static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 	buf_free(&label);
 }
 
-/* The owner and its role in a lock come before the wire. */
+/* The owner and its role in a lock come before the wire.  The unnamed client has them only while it acts. */
 static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 		       const struct lease_life *life, struct lock_role role)
 {
 	enum { WIRE = sizeof "no renewal", SHORT_WIRE = sizeof "S1>" - 1, ROLE = sizeof "holds" };
 	const char *owner = role.lock && role.own->owner ? role.own->owner : owner_of(life);
-	bool is_silent = seconds_unrenewed(life) && !role.is_former;
+	bool has_no_wire = role.is_former || role.has_given_up;
+	bool is_silent = seconds_unrenewed(life) && !has_no_wire;
 	int end = r.x + r.w, wire = s->v->clients || (role.lock && !is_silent) ? SHORT_WIRE : WIRE;
 	wire += has_just_moved(s, life->stream) && wire == SHORT_WIRE ? SHORT_WIRE : 0;
 	int room = r.w - 1 - wire - (role.lock && !is_silent ? ROLE : 0);
 	struct buf text = {0};
 
-	if (room <= 0)
+	bool is_named = role.lock || life->stream || (owner && strcmp(owner, DEFAULT_CLIENT) != 0);
+	int x = r.x;
+
+	if (room <= 0 || (!is_named && !is_silent && !is_just_renewed(s, life)))
 		return;
-	int x =
-	    draw_bytes(c, r.x, r.y, room, STYLE_NORMAL, bytes_of(owner ? owner : "client"), false) +
-	    1;
+	if (is_named)
+		x = draw_bytes(c, x, r.y, room, STYLE_NORMAL, bytes_of(owner ? owner : "client"),
+			       false) +
+		    1;
 
 	if (role.lock)
-		lock_role_put(&text, s->w, role, end - x - (role.is_former ? 0 : 1 + wire));
+		lock_role_put(&text, s->w, role, end - x - (has_no_wire ? 0 : 1 + wire));
 	buf_puts(&text, text.n && is_silent ? "," : "");
 	if (text.n)
-		x = canvas_puts(c, x, r.y, role.is_former ? STYLE_ERROR_TEXT : STYLE_CHANGED,
-				text.p) +
+		x = canvas_puts(c, x, r.y, has_no_wire ? STYLE_ERROR_TEXT : STYLE_CHANGED, text.p) +
 		    1;
-	if (!role.is_former)
+	if (!has_no_wire)
 		draw_wire(s, c, (struct rect){x, r.y, end - x, 1}, life);
 	buf_free(&text);
 }
 
 /* --- the gauge */
 
-/* Returns the column after it.  A new leader's extra second does not show. */
+/* Returns the column after it.  A new leader's extra second does not show.  Without a leader the
+ * gauge is full and dim, because nobody counts and the next leader starts again. */
 static int draw_level(struct canvas *c, struct rect r, const struct lease_life *life, bool touching)
 {
-	double part =
-	    life->left_ms > 0 && life->ttl ? (double)life->left_ms / 1000 / (double)life->ttl : 0;
+	bool is_stopped = !lease_life_end(life) && life->left_ms < 0;
+	enum style st = is_stopped ? STYLE_HINT : STYLE_GAUGE;
+	double part = is_stopped ? 1
+		      : life->left_ms > 0 && life->ttl
+			  ? (double)life->left_ms / 1000 / (double)life->ttl
+			  : 0;
 	int eighths = part >= 1 ? r.w * EIGHTHS : (int)(part * r.w * EIGHTHS + 0.999);
 
 	canvas_fill(c, r, STYLE_HINT, GLYPH_SHADE);
-	canvas_fill(c, (struct rect){r.x, r.y, eighths / EIGHTHS, 1}, STYLE_GAUGE,
+	canvas_fill(c, (struct rect){r.x, r.y, eighths / EIGHTHS, 1}, st,
 		    touching ? GLYPH_LOWER_BLOCK : GLYPH_BLOCK);
 	if (eighths % EIGHTHS && touching)
-		canvas_fill(c, (struct rect){r.x + eighths / EIGHTHS, r.y, 1, 1}, STYLE_GAUGE,
+		canvas_fill(c, (struct rect){r.x + eighths / EIGHTHS, r.y, 1, 1}, st,
 			    GLYPH_LOWER_BLOCK + 1 - EIGHTHS + (uint32_t)(eighths % EIGHTHS));
 	else if (eighths % EIGHTHS) /* the glyphs after the full block are 7/8 to 1/8 wide */
-		canvas_fill(c, (struct rect){r.x + eighths / EIGHTHS, r.y, 1, 1}, STYLE_GAUGE,
+		canvas_fill(c, (struct rect){r.x + eighths / EIGHTHS, r.y, 1, 1}, st,
 			    GLYPH_BLOCK + EIGHTHS - (uint32_t)(eighths % EIGHTHS));
 	return r.x + r.w;
 }
@@ -205,7 +223,7 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 		buf_puts(&text, "× ");
 		lease_life_put_status(&text, life);
 	} else if (life->left_ms < 0) {
-		buf_puts(&text, "no leader counts");
+		buf_puts(&text, "stopped: no leader");
 	} else {
 		buf_printf(&text,
 			   seconds > life->ttl ? "%" PRId64 " s, TTL %" PRId64
@@ -270,7 +288,7 @@ static void draw_keys(const struct scene *s, struct canvas *c, struct rect tie,
 	canvas_fill(c, (struct rect){tie.x, tie.y, key_x - tie.x - 1, 1},
 		    life->lease ? STYLE_RULE : STYLE_ERROR_TEXT, life->lease ? GLYPH_RULE : 0x254c);
 	canvas_puts(c, key_x - 2, tie.y, life->lease ? STYLE_RULE : STYLE_ERROR_TEXT,
-		    life->lease ? "►" : "×");
+		    life->lease ? "►" : MARK_LOST);
 	draw_key_names(s, c, key_x, tie.y, life);
 }
 
@@ -351,22 +369,25 @@ void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 	struct gauge_columns at = columns_for(c->columns, scale->key);
 	double share = scale->ttl > 0 ? (double)life->ttl / (double)scale->ttl : 1;
 	int width = max_int((int)(at.width * share), max_int(at.width / 2, min_int(at.width, 10)));
+	struct selection lease = {.kind = SELECT_LEASE, .id = life->id};
 	struct buf name = {0};
 
 	/* A fixed key that the user typed is drawn as what it is: a key with a lease. */
 	if (role.lock && role.own->fixed && !s->v->clients)
 		role.lock = NULL;
-	draw_selectable(s, c, (struct rect){0, y, c->columns, rows},
-			(struct selection){.kind = SELECT_LEASE, .id = life->id},
-			marks_lease(s, life->id));
+	draw_selectable(s, c, (struct rect){0, y, c->columns, rows}, lease);
 	put_lease_id(&name, life->id);
-	at.name = max_int(at.name + 1 - (int)name.n, 1);
+	at.name = max_int(at.name + 1 - canvas_width(c, buf_bytes(&name)), 1);
 	draw_owner(s, c, (struct rect){1, y, at.name - 2, 1}, life, role);
-	int x = canvas_printf(c, at.name, y, STYLE_CHANGED, "lease %s", buf_str(&name)) + 2;
+	int x = canvas_printf(c, at.name, y, name_style(s, lease, STYLE_CHANGED), "lease %s",
+			      buf_str(&name)) +
+		2;
 
 	x = draw_level(c, (struct rect){x, y, width, 1}, life, scale->touching);
 	if (lease_life_end(life)) /* the gauge is empty, so the longer text may begin on it */
 		x = min_int(x, at.keys - (int)sizeof " x EXPIRED at 10 s --x");
+	else if (life->left_ms < 0) /* likewise, as its level says nothing */
+		x = min_int(x, at.keys - (int)sizeof " stopped: no leader ->");
 	bool says_reset = rows == 1 && is_just_reset(s, life);
 
 	if (says_reset) /* likewise, as it is nearly full */

@@ -32,7 +32,7 @@ enum rank {
 struct placer {
 	struct sequence *q;
 	enum detail detail;
-	bool has_headings, has_election;
+	bool has_headings, has_election, omits_events;
 	uint64_t step_record;	     /* of the current step */
 	const struct moment *last;   /* placed */
 	int floor;		     /* no later moment goes above this row */
@@ -85,6 +85,8 @@ static bool is_left_out(const struct placer *p, const struct moment *m)
 {
 	enum { JOINED_PITCH = sizeof " append 2, fsync " };
 
+	if (m->delivers && p->omits_events)
+		return true;
 	if (m->covered && !m->commits &&
 	    (p->q->pitch < JOINED_PITCH || p->detail == DETAIL_NO_ROUTINE))
 		return true;
@@ -468,19 +470,46 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 	}
 }
 
-int sequence_rows_needed(const struct scene *s, int columns)
+/* Whether the step's first moments are older than those that were read or placed. */
+static bool lacks_start(const struct sequence *q, const struct scene *s)
 {
-	struct record_span span = timeline_span(s);
-	struct sequence q;
+	return player_trace(s->p)->end - q->step_record > MOMENTS_LOOK_BACK ||
+	       (q->first && q->m.list.v[q->first - 1].record >= q->step_record);
+}
 
-	if (!span.end || player_trace(s->p)->end - span.first > MOMENTS_LOOK_BACK)
-		return -1;
-	begin(&q, s, columns);
-	int rows = place_step(&q, s, EARLIER_MOMENTS, 0);
-	bool lacks_start = q.first && q.m.list.v[q.first - 1].record >= span.first;
+static bool has_request(const struct scene *s)
+{
+	return s->touch.nentries || (s->call && s->call->command > s->mark.commands);
+}
 
-	sequence_free(&q);
-	return lacks_start ? -1 : rows;
+static void leave_out_all(struct sequence *q, int needed)
+{
+	for (size_t i = 0; i < q->rows.n; i++)
+		q->rows.v[i].y = -1;
+	q->hidden = max_int(needed, 1);
+}
+
+/* WATCH shows the events too.  Returns the rows that the step then takes. */
+static int place_without_events(struct sequence *q)
+{
+	place_moments((struct placer){.q = q,
+				      .step_record = q->step_record,
+				      .detail = DETAIL_NO_ROUTINE,
+				      .omits_events = true});
+	return mark_current_rows(q, q->step_record);
+}
+
+/* For a request that is too long: all of it but its watch events, or else nothing. */
+static void shorten_request(struct sequence *q, const struct scene *s, int needed, int rows)
+{
+	int shorter = lacks_start(q, s) ? needed : place_without_events(q);
+
+	if (shorter >= needed || shorter > rows) {
+		leave_out_all(q, needed);
+		return;
+	}
+	keep_whole_steps(q, rows);
+	q->hidden = needed - shorter;
 }
 
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows)
@@ -492,8 +521,10 @@ void sequence_of_step(struct sequence *q, const struct scene *s, int columns, in
 	int needed =
 	    place_step(q, s, is_whole ? EARLIER_MOMENTS : (size_t)rows * MOMENTS_A_ROW, rows);
 
-	if (is_whole && needed <= rows)
+	if (is_whole && needed <= rows && !lacks_start(q, s))
 		keep_whole_steps(q, rows);
+	else if (is_whole && has_request(s))
+		shorten_request(q, s, needed, rows);
 	else
 		select_rows(q, rows);
 	spread_rows(q, rows);

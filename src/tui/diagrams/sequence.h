@@ -52,11 +52,9 @@ struct sequence {
 
 /* Is there room for so many members' lines? */
 bool sequence_fits(unsigned members, int columns);
-/* In free play the diagram has all of a command or is left out.  In a demo, and between two events, it
- * is a window that leaves out the least important rows. */
+/* In free play the diagram has all of a request, if need be without its watch events, or nothing of it.  For a wait, in a demo, and between two
+ * events, it is a window that leaves out the least important rows. */
 bool sequence_is_whole_or_absent(const struct scene *s);
-/* The rows of the whole step, without the members' names; -1 if the step is too long to be read. */
-int sequence_rows_needed(const struct scene *s, int columns);
 /* The diagram of that step (timeline_span) in `rows` rows, not counting the members' names.  Spare rows show
  * earlier steps.  Free it with sequence_free. */
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows);

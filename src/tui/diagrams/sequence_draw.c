@@ -292,7 +292,7 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 static void draw_head(const struct drawing *d, const struct arrow *a, bool lost)
 {
 	canvas_puts(d->c, a->tip, a->y, a->style,
-		    lost && a->has_ended ? "×"
+		    lost && a->has_ended ? MARK_LOST
 		    : a->direction > 0	 ? "►"
 					 : "◄");
 }

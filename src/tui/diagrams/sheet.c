@@ -25,7 +25,7 @@ static void put_cell_text(struct buf *out, const struct world *w, const struct e
 {
 	buf_put_u64(out, e->index);
 	if (!synced || wide)
-		buf_putc(out, synced ? ' ' : '~');
+		buf_putc(out, synced ? ' ' : MARK_UNSYNCED[0]);
 	if (wide)
 		buf_puts(out, entry_kind(e));
 	if (is_disputed(w, e))
@@ -197,7 +197,7 @@ static void draw_older(const struct log_columns *h, struct canvas *c, int y, con
 		bool fits = snprintf(text, sizeof text, "snapshot %llu", snapshot) <= end - h->x[0];
 		canvas_puts_right(c, end, y, STYLE_NORMAL, fits ? text : "snap");
 	} else if (last && h->index[0] > 1) {
-		canvas_puts(c, h->x[0] - 1, y, STYLE_HINT, c->ascii ? "<" : "…");
+		canvas_puts(c, h->x[0] - 1, y, STYLE_HINT, c->ascii ? "<" : MARK_OMITTED);
 	}
 }
 
@@ -243,13 +243,13 @@ int sheet_member(const struct scene *s, struct canvas *c, int y, const struct me
 			continue;
 		draw_entry(s, c, sheet_cell(h, i, y), m, e);
 		if (i && h->index[i] > h->index[i - 1] + 1)
-			canvas_puts(c, h->x[i] - 1, y, STYLE_HINT, c->ascii ? "." : "…");
+			canvas_puts(c, h->x[i] - 1, y, STYLE_HINT, c->ascii ? "." : MARK_OMITTED);
 		end = h->x[i + 1] - 1;
 	}
 	if (s->v->asks && sheet_column_of(h, last) >= 0) /* what the step adds is the question */
 		return canvas_puts(c, end + 1, y, STYLE_NORMAL, "?");
 	if (h->n && last > h->index[h->n - 1] && !s->v->moving)
-		return canvas_puts(c, end, y, STYLE_HINT, "…");
+		return canvas_puts(c, end, y, STYLE_HINT, MARK_OMITTED);
 	return end;
 }
 

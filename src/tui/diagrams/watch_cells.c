@@ -175,7 +175,7 @@ static void draw_wire(const struct stream *t)
 	for (int x = t->end - 1; x > end; x -= 2)
 		canvas_puts(t->c, x, y, STYLE_RULE, "·");
 	canvas_puts(t->c, t->rows.missed < 0 ? end - 1 : min_int(end, t->end - 4), y,
-		    STYLE_ERROR_TEXT, t->rows.missed < 0 ? "×" : word);
+		    STYLE_ERROR_TEXT, t->rows.missed < 0 ? MARK_LOST : word);
 }
 
 /* --- cells */
@@ -233,7 +233,7 @@ static void draw_moving_cell(const struct stream *t)
 	draw_cell(t, r, &t->cells[t->moving]);
 }
 
-/* "/a/1 x", or if that is too long "../1 x", or "web-1 v1".  Of several events: "/a/1 +2". */
+/* "/a/1 x", or if that is too long "…/1 x", or "web-1 v1".  Of several events: "/a/1 +2". */
 static void draw_caption(const struct stream *t, int i)
 {
 	const struct event_cell *cell = &t->cells[i];
@@ -250,8 +250,9 @@ static void draw_caption(const struct stream *t, int i)
 		    others, (size_t)snprintf(others, sizeof others, "+%u", cell->count - 1)};
 	if (key.n + 1 + value.n <= room || (key.n <= room && name.n + 1 + value.n > room))
 		name = key;
-	else if (name.n < key.n && strlen("../") + name.n + 1 + value.n <= room)
-		x = canvas_puts(t->c, x, r.y, st, "../");
+	else if (name.n < key.n &&
+		 (size_t)canvas_width(t->c, BYTES("…/")) + name.n + 1 + value.n <= room)
+		x = canvas_puts(t->c, x, r.y, st, "…/");
 	x = draw_bytes(t->c, x, r.y, end - x, st, name, true) + 1;
 	if (value.n <= (size_t)max_int(end - x, 0))
 		draw_bytes(t->c, x, r.y, end - x, st, value, false);

@@ -10,22 +10,35 @@
 #include "tui/layout/scene.h"
 #include "sim/endpoints/events/events.h"
 
-static void put_heading(const struct scene *s, struct buf *out, const struct pane *p)
+int title_room(const struct canvas *c, const struct pane *p, const char *text)
 {
-	buf_puts(out, s->v->focus == p->number ? " >" : " ");
-	buf_put_u64(out, p->number);
-	buf_putc(out, ' ');
-	buf_puts(out, p->title);
-	buf_putc(out, ' ');
+	enum { FRAME = 8 }; /* the spaces and the ends of the rule */
+
+	return c->columns - FRAME - (int)strlen(p->title) - canvas_width(c, bytes_of(text));
 }
 
-int title_room(const struct scene *s, const struct canvas *c, const struct pane *p,
-	       const char *text)
+struct short_text key_hint(const struct scene *s, const char *keys)
 {
-	enum { FRAME = 10 }; /* the number, the spaces and the ends of the rule */
+	struct short_text hint = {""};
 
-	return c->columns - FRAME - (s->v->focus == p->number) - (int)strlen(p->title) -
-	       canvas_width(c, bytes_of(text));
+	if (s->v->live && scene_is_phone(s))
+		snprintf(hint.text, sizeof hint.text, " (tap)");
+	else if (s->v->live)
+		snprintf(hint.text, sizeof hint.text, " (%s%s)", s->v->typing ? "ESC " : "", keys);
+	return hint;
+}
+
+struct short_text omission(const struct scene *s, enum pane_number pane, size_t count)
+{
+	const char zoom[] = {(char)('0' + pane), ' ', 'z', 0};
+	struct short_text hint = key_hint(s, s->v->focus == pane ? "↓" : zoom), mark;
+
+	if (count)
+		snprintf(mark.text, sizeof mark.text, MARK_OMITTED " %zu more%.15s", count,
+			 hint.text);
+	else
+		snprintf(mark.text, sizeof mark.text, MARK_OMITTED "%.15s", hint.text);
+	return mark;
 }
 
 bool title_add(struct buf *right, int room, const char *fmt, ...)
@@ -62,14 +75,14 @@ int draw_title(const struct scene *s, struct canvas *c, const struct pane *p, in
 	       const char *text, const char *right)
 {
 	int y = s->l.title[p->number], end = x + w - 2;
-	bool focused = s->v->focus == p->number;
+	bool focused = s->v->focus == p->number && (p->moves != MOVES_SELECTION || s->v->zoom);
 	enum style own = subject_pane(s) == p->number ? STYLE_ACCENT_TEXT : STYLE_TITLE;
 	struct buf b = {0};
 
 	if (y < 0)
 		return x;
 	canvas_fill(c, (struct rect){x, y, w, 1}, STYLE_RULE, GLYPH_RULE);
-	put_heading(s, &b, p);
+	buf_printf(&b, " %s ", p->title);
 	x = canvas_puts(c, x + 1, y, focused ? STYLE_TITLE_FOCUSED : own, buf_str(&b));
 	buf_clear(&b);
 	canvas_shorten(c, &b, bytes_of(text), end - x, false);
@@ -126,8 +139,9 @@ int draw_key_name(struct canvas *c, int x, int y, int w, enum style st, struct b
 
 	put_fitting(c, &cut, key, w, true);
 	const char *text = buf_str(&cut), *slash = strchr(text, '/');
-	if (slash && slash[1] && key.n > (size_t)w && strncmp(text, "..", 2) == 0) {
-		x = canvas_puts(c, x, y, st, "..");
+	if (slash && slash[1] && key.n > (size_t)w &&
+	    bytes_starts(bytes_of(text), BYTES(MARK_OMITTED))) {
+		x = canvas_puts(c, x, y, st, MARK_OMITTED);
 		text = slash;
 	}
 	x = canvas_puts(c, x, y, st, text);
@@ -276,12 +290,12 @@ static const struct {
 	const char *word, *glyph;
 	enum style style;
 } roles[] = {
-    [ROLE_LEADER] = {"LEADER", "▲", STYLE_LEADER},
-    [ROLE_FOLLOWER] = {"follower", "○", STYLE_FOLLOWER},
-    [ROLE_PRE_CANDIDATE] = {"pre-cand", "◇", STYLE_PRE_CANDIDATE},
-    [ROLE_CANDIDATE] = {"candidate", "◆", STYLE_CANDIDATE},
-    [ROLE_LEARNER] = {"(learner)", "◌", STYLE_LEARNER},
-    [ROLE_DOWN] = {"DOWN", "×", STYLE_DOWN},
+    [ROLE_LEADER] = {"LEADER", MARK_LEADER, STYLE_LEADER},
+    [ROLE_FOLLOWER] = {"follower", MARK_FOLLOWER, STYLE_FOLLOWER},
+    [ROLE_PRE_CANDIDATE] = {"pre-cand", MARK_PRE_CANDIDATE, STYLE_PRE_CANDIDATE},
+    [ROLE_CANDIDATE] = {"candidate", MARK_CANDIDATE, STYLE_CANDIDATE},
+    [ROLE_LEARNER] = {"(learner)", MARK_LEARNER, STYLE_LEARNER},
+    [ROLE_DOWN] = {"DOWN", MARK_LOST, STYLE_DOWN},
 };
 
 const char *role_word(enum role r)

@@ -2,6 +2,8 @@
 
 #include <inttypes.h>
 
+#include "shell/glossary/legend.h"
+
 struct bytes key_prefix(struct bytes key)
 {
 	size_t n = key.n ? key.n - 1 : 0;
@@ -25,7 +27,7 @@ void put_lease_id(struct buf *out, int64_t id)
 	else if ((uint64_t)id <= 0xffffff)
 		buf_printf(out, "%" PRIx64, (uint64_t)id);
 	else
-		buf_printf(out, "..%04" PRIx64, (uint64_t)id & 0xffff);
+		buf_printf(out, MARK_OMITTED "%04" PRIx64, (uint64_t)id & 0xffff);
 }
 
 int decimal_digits(uint64_t number)

@@ -94,19 +94,12 @@ static const enum layout_part script_order[LEVELS][PART_COUNT] = {
     [MOST] = {SUBJECT_PART, PART_STORY, PART_WATCH, PART_STORE, PART_WRITERS, PART_HINT,
 	      PART_CLIENT, PART_SEQUENCE}};
 
-/* What the selection touches; the other watchers and leases; the other keys; the timeline. */
+/* What is marked; a row for each other thing; the timeline.  The store gets the rest. */
 static const enum layout_part free_play_order[LEVELS][PART_COUNT] = {
     [LEAST] = {PART_STORY, PART_PROXIES, PART_EVENTS_STORE, PART_CLIENT, PART_WATCH, PART_STORE,
 	       PART_SEQUENCE, PART_HINT},
-    [USEFUL] = {SUBJECT_PART, PART_WATCH, PART_STORE, PART_CLIENT, PART_SEQUENCE, PART_STORY},
-    [MOST] = {SUBJECT_PART, PART_STORE, PART_WATCH, PART_STORY, PART_CLIENT, PART_SEQUENCE}};
-
-/* CLIENT takes the usual rows of a timeline that is left out only because it is unusually long. */
-static void keep_lower_panes_in_place(struct shares *s, const struct layout_wants *w)
-{
-	if (!s->rows[PART_SEQUENCE] && s->rows[PART_CLIENT] && s->left >= SEQUENCE_ROWS_OF_A_PUT)
-		s->rows[PART_CLIENT] += take(s, w->usual_sequence_rows);
-}
+    [USEFUL] = {SUBJECT_PART, PART_WATCH, PART_STORE, PART_SEQUENCE, PART_STORY, PART_CLIENT},
+    [MOST] = {SUBJECT_PART, PART_WATCH}};
 
 static void share(struct shares *s, const struct layout_wants *w)
 {
@@ -121,8 +114,6 @@ static void share(struct shares *s, const struct layout_wants *w)
 			const struct row_claim *claim = &w->rows[part];
 
 			give(s, w, part, (int[]){claim->least, claim->useful, claim->most}[level]);
-			if (w->is_free_play && part == PART_SEQUENCE && level == USEFUL)
-				keep_lower_panes_in_place(s, w);
 		}
 }
 
@@ -252,11 +243,12 @@ static void cut_micro(struct layout *l)
 		l->body[PANE_STORY] = (struct rect){0, 2, l->columns, l->prompt - 2};
 }
 
-/* Rows that no part has claimed go to the transcript, which has a past to show; else to the subject. */
+/* In a script, rows that no part has claimed go to the transcript, which has a past to show, or else to
+ * the subject.  In free play they go where they move nothing. */
 static enum layout_part filler(const struct layout *l, const struct layout_wants *w)
 {
-	if (!l->two_columns &&
-	    (w->is_free_play || w->rows[PART_CLIENT].most > w->rows[PART_CLIENT].least))
+	if (!w->is_free_play && !l->two_columns &&
+	    w->rows[PART_CLIENT].most > w->rows[PART_CLIENT].least)
 		return PART_CLIENT;
 	return w->subject == PART_WATCH ? PART_WATCH : PART_STORE;
 }

@@ -12,6 +12,8 @@
 
 /* Widths from which panes put things side by side, and spell everything out. */
 enum { COLUMNS_STANDARD = 76, COLUMNS_WIDE = 110 };
+/* On a lower screen, free play gives each thing one row. */
+enum { ROWS_TALL = 36 };
 
 /* From top to bottom.  The parts from PART_PROXIES to PART_EVENTS_STORE make up MEMBERS. */
 enum layout_part {
@@ -29,6 +31,7 @@ enum layout_part {
 	PART_COUNT
 };
 
+enum { ANY_ROWS = 1000 };
 enum { SEQUENCE_ROWS_OF_A_PUT = 5 }; /* with the members' names */
 
 struct row_claim {
@@ -40,7 +43,6 @@ struct layout_wants {
 	struct row_claim rows[PART_COUNT];
 	enum layout_part subject; /* it comes first for its useful and its largest height */
 	bool is_free_play;	  /* the rows are given out in the order of free play */
-	int usual_sequence_rows;  /* in free play */
 	bool hides_idle_panes;	  /* panes 3 and 4 get rows only after CLIENT has its least */
 	int client_columns;	  /* of the widest table in CLIENT */
 	bool start_page;	  /* CLIENT and STORY are plain text, above and below the frame */

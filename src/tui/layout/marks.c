@@ -90,6 +90,17 @@ bool marks_key(const struct scene *s, struct bytes key)
 	return false;
 }
 
+bool marks_thing(const struct scene *s, struct selection thing)
+{
+	if (thing.kind == SELECT_MEMBER)
+		return marks_member(s, (unsigned)thing.id);
+	if (thing.kind == SELECT_WATCHER)
+		return marks_watcher(s, world_watch(s->w, (uint32_t)thing.id));
+	if (thing.kind == SELECT_LEASE)
+		return marks_lease(s, thing.id);
+	return thing.kind == SELECT_KEY && marks_key(s, thing.key);
+}
+
 bool marks_event(const struct scene *s, const struct watch_client *k, const struct got_event *e)
 {
 	if (s->selection.kind == SELECT_WATCHER)
@@ -141,27 +152,33 @@ void select_on_click(const struct scene *s, struct rect r, struct selection thin
 	buf_free(&name);
 }
 
-void draw_selectable(const struct scene *s, struct canvas *c, struct rect r, struct selection thing,
-		     bool is_marked)
+void draw_selectable(const struct scene *s, struct canvas *c, struct rect r, struct selection thing)
 {
 	select_on_click(s, r, thing);
 	if (selection_equals(s->selection, thing))
-		canvas_puts(c, r.x, r.y, STYLE_SELECTED, ">");
-	else if (is_marked && (s->selection.kind || s->is_free_play))
-		canvas_puts(c, r.x, r.y, STYLE_ACCENT_TEXT, ">");
+		canvas_puts(c, r.x, r.y, STYLE_SELECTED, MARK_CURSOR);
+}
+
+enum style name_style(const struct scene *s, struct selection thing, enum style usual)
+{
+	if (selection_equals(s->selection, thing))
+		return STYLE_SELECTED;
+	return (s->selection.kind || s->is_free_play) && marks_thing(s, thing) ? STYLE_ACCENT_TEXT
+									       : usual;
 }
 
 /* ---- things without a row ---- */
 
-struct also_row also_begin(const struct scene *s, struct canvas *c, int y, size_t things)
+struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things)
 {
-	return (struct also_row){s, c, canvas_puts(c, 1, y, STYLE_HINT, "also"), y, things, false};
+	return (struct rest_row){s, c,	    canvas_puts(c, 1, y, STYLE_HINT, MARK_OMITTED),
+				 y, things, false};
 }
 
-bool also_name(struct also_row *row, struct selection thing, struct bytes name)
+bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
 {
 	enum { NAME_COLUMNS = 32 };
-	int rest = row->left > 1 ? (int)sizeof " and more" + decimal_digits(row->left) : 0;
+	int rest = row->left > 1 ? (int)sizeof ", more" + decimal_digits(row->left) : 0;
 	struct buf text = {0};
 
 	put_fitting(row->c, &text, name, NAME_COLUMNS, true);
@@ -180,12 +197,12 @@ bool also_name(struct also_row *row, struct selection thing, struct bytes name)
 	return fits;
 }
 
-void also_end(const struct also_row *row, const char *pane_name)
+void rest_end(const struct rest_row *row, const char *pane_name)
 {
 	if (!row->left)
 		return;
 	int end = canvas_printf(row->c, row->x, row->y, STYLE_HINT, "%s %zu more",
-				row->has_name ? " and" : "", row->left);
+				row->has_name ? "," : "", row->left);
 
 	spots_add(row->s->spots, (struct rect){row->x, row->y, end - row->x, 1}, "zoom %s",
 		  pane_name);

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "session/player/view.h"
+#include "shell/glossary/legend.h"
 #include "tui/canvas/canvas.h"
 #include "tui/layout/layout.h"
 #include "tui/layout/spots.h"
@@ -24,6 +25,7 @@ struct scene {
 	const struct demo *demos;
 	size_t ndemos;
 	const struct exercise *offered; /* at the end of the demo that teaches it; else NULL */
+	const char *unit;		/* of the course, if it is followed; else NULL */
 	bool has_next_lesson;		/* the demo is at its end, and D opens another */
 	bool lacks_journal;		/* a crash would lose the session */
 	bool kube;			/* a control plane of Kubernetes runs in the world */
@@ -49,13 +51,26 @@ static inline bool scene_is_new(const struct scene *s, uint64_t event)
 	return event > s->mark.events;
 }
 
-/* A title in a rule: "─ 2 MEMBERS  quorum 2 of 3 ───── right ──".  Returns the column after
+/* A narrow web page has no keys for hints to name: a tap opens a pane in full. */
+static inline bool scene_is_phone(const struct scene *s)
+{
+	return s->v->page && s->l.columns < COLUMNS_STANDARD;
+}
+
+struct short_text {
+	char text[48];
+};
+/* " (t)", " (ESC t)" at the prompt, " (tap)" on a phone, and "" if nobody can press a key. */
+struct short_text key_hint(const struct scene *s, const char *keys);
+/* "… 3 more (1 z)": what a pane leaves out, and the keys that show it.  count 0: it is not known. */
+struct short_text omission(const struct scene *s, enum pane_number pane, size_t count);
+
+/* A title in a rule: "─ MEMBERS  quorum 2 of 3 ───── right ──".  Returns the column after
  * its left text.  `right` is left out if it does not fit. */
 int draw_title(const struct scene *s, struct canvas *c, const struct pane *p, int x, int w,
 	       const char *text, const char *right);
 /* The columns that a full-width title with this text has for its right end. */
-int title_room(const struct scene *s, const struct canvas *c, const struct pane *p,
-	       const char *text);
+int title_room(const struct canvas *c, const struct pane *p, const char *text);
 /* Appends a part to a title's right end.  Returns false, and leaves it, if it would exceed room. */
 bool title_add(struct buf *right, int room, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));

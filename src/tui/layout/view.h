@@ -47,14 +47,22 @@ struct whatif_place {
 	bool is_closed;
 };
 
+/* The heights of the last picture of free play, which the next one keeps if it can. */
+struct held_rows {
+	int columns,
+	    rows; /* inside the frame, and of the screen; the rest does not apply to another size */
+	int timeline, watch;
+};
+
 enum { VIEW_TEXT = 128 };
 
 struct example;
 struct moving;
 
 struct view {
-	bool more_steps;	/* only the beginning of the script has been read */
-	enum pane_number focus; /* PANE_STAGE: none */
+	bool more_steps; /* only the beginning of the script has been read */
+	/* PANE_STAGE: none.  Unless they are zoomed, panes 2 to 4 have it only with a selection. */
+	enum pane_number focus;
 	bool zoom;
 	struct place place[PANE_COUNT];
 	const struct moving *moving; /* while a step is animated; else NULL */
@@ -70,6 +78,7 @@ struct view {
 	struct buf over_text; /* OVERLAY_TEXT */
 	struct whatif_place whatif;
 	enum layout_choice layout;
+	struct held_rows held;
 	enum subject subject; /* which pane gets the rows; SUBJECT_AUTO: the commands decide */
 	int stations_held; /* stations that the last event passed and the strip has yet to stop at */
 	enum trace_mode trace;
@@ -77,9 +86,12 @@ struct view {
 	bool live;   /* somebody is there to press keys; a picture in a script has nobody */
 	bool typing; /* the command line has the keys */
 	bool playing;
-	bool clock_runs;	       /* with `playing`: at the end of free play, in real time */
-	int speed;		       /* the pace is 2^speed times the usual one */
-	bool welcome;		       /* nothing has been done yet */
+	bool clock_runs; /* with `playing`: at the end of free play, in real time */
+	bool at_present; /* player_can_wait */
+	const char
+	    *next_happening; /* there: what SPACE runs to, such as "election"; NULL: nothing */
+	int speed;	     /* the pace is 2^speed times the usual one */
+	bool welcome;	     /* nothing has been done yet */
 	const struct example *example; /* a demo that has run aside (example.h); NULL: none */
 	bool reveal;		       /* the answer of the step is shown */
 	bool quiz;		       /* asks before each step */
@@ -90,19 +102,17 @@ struct view {
 	uint64_t dismissed; /* violation that was seen: 1 + its event; 0: none */
 	/* m: whose store is shown, as long as the world's own view is that one; 0: the world's */
 	unsigned member, member_over;
-	char find[VIEW_TEXT];	     /* what / looks for in a pane */
-	char rejected[VIEW_TEXT];    /* the line that was just typed, if it was not run */
-	char said[256], asked[256];  /* by the commands say and ask */
-	struct buf notice;	     /* one message: an error of the line, a new branch ... */
-	struct bytes followed;	     /* the real client or key prefix of `follow`; empty: all */
-	const char *clients;	     /* what real clients do, as the story; NULL: none are served */
-	const char *theme;	     /* its name; NULL: nobody chose one */
-	bool uncommitted_underlined; /* by the theme, as light ones have it */
-	const char *prompt_text;     /* the line under edit, UTF-8, made by the caller; "" */
-	int prompt_cursor;	     /* in columns; -1: no cursor */
-	const char *prompt;	     /* "" or the editor's own question */
-	const char *hint;	     /* rest of the syntax */
-	const char *candidates;	     /* of the last completion */
+	char find[VIEW_TEXT];	    /* what / looks for in a pane */
+	char rejected[VIEW_TEXT];   /* the line that was just typed, if it was not run */
+	char said[256], asked[256]; /* by the commands say and ask */
+	struct buf notice;	    /* one message: an error of the line, a new branch ... */
+	struct bytes followed;	    /* the real client or key prefix of `follow`; empty: all */
+	const char *clients;	    /* what real clients do, as the story; NULL: none are served */
+	const char *prompt_text;    /* the line under edit, UTF-8, made by the caller; "" */
+	int prompt_cursor;	    /* in columns; -1: no cursor */
+	const char *prompt;	    /* "" or the editor's own question */
+	const char *hint;	    /* rest of the syntax */
+	const char *candidates;	    /* of the last completion */
 };
 
 #endif

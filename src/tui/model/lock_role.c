@@ -29,14 +29,27 @@ int64_t lock_stale_holder(const struct lock *lock, const struct shell *sh)
 	return j && j->wait == WAIT_SIGNAL ? former->lease : 0;
 }
 
+static bool has_lost_session(const struct shell *sh, int64_t lease)
+{
+	const struct lost_session *lost = sh->account.lost_sessions;
+
+	while (lost && lost->lease != lease)
+		lost = lost->previous;
+	return lost != NULL;
+}
+
 static struct lock_role role_in_queue(const struct lock *lock, size_t i, const struct shell *sh)
 {
-	const struct job *j = i ? job_of(sh, lock->queue[i].key) : NULL;
+	const struct contender *own = &lock->queue[i];
+	const struct job *j = job_of(sh, own->key);
 
+	if (!j && has_lost_session(sh, own->lease))
+		return (struct lock_role){.lock = lock, .own = own, .has_given_up = true};
 	return (struct lock_role){.lock = lock,
-				  .own = &lock->queue[i],
+				  .own = own,
 				  .before = i ? &lock->queue[i - 1] : NULL,
-				  .watch = j && j->relay ? world_watch(sh->w, j->relay) : NULL};
+				  .watch =
+				      i && j && j->relay ? world_watch(sh->w, j->relay) : NULL};
 }
 
 struct lock_role lock_role_of(const struct lock_list *locks, const struct shell *sh, int64_t lease)
@@ -77,10 +90,13 @@ static const char *const *wordings_of(const struct world *w, struct lock_role ro
 	static const char *const watching[WORDINGS] = {"waits, watches ", "watches ", "waits"};
 	static const char *const blind[WORDINGS] = {"waits, watch is down", "watch is down",
 						    "no watch"};
+	static const char *const ended[WORDINGS] = {"lost its session", "session lost", "gave up"};
 	static const char *const waiting[WORDINGS] = {"waits for ", "waits"};
 	static const char *const leading[WORDINGS] = {"leads ", "leads"};
 	static const char *const holding[WORDINGS] = {"holds ", "holds"};
 
+	if (role.has_given_up)
+		return ended;
 	if (role.is_former)
 		return former;
 	if (role.watch)
@@ -127,6 +143,9 @@ void lock_role_put_details(struct buf *out, const struct world *w, struct lock_r
 	} else if (role.before) {
 		buf_puts(out, "waits for the deletion of ");
 		text_safe(out, role.before->key, false);
+	} else if (role.has_given_up) {
+		buf_puts(out,
+			 "its command has failed, and its key stays until the lease is revoked");
 	} else if (role.is_former) {
 		buf_puts(out, "its command has not noticed, and still acts as the holder");
 	} else if (change && change->from.key.n) {

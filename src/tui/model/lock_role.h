@@ -14,6 +14,7 @@ struct lock_role {
 	const struct watch_client
 	    *watch; /* with which it waits; NULL: its client is not simulated, or gone */
 	bool is_former;
+	bool has_given_up; /* its session has ended, though its key still exists */
 };
 
 struct lock_role lock_role_of(const struct lock_list *locks, const struct shell *sh, int64_t lease);

@@ -5,6 +5,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "shell/glossary/legend.h"
+
 void strip_begin(struct strip *s, enum strip_kind kind, uint64_t id, const char *title)
 {
 	*s = (struct strip){.kind = kind, .id = id, .current = -1};
@@ -81,7 +83,7 @@ void station_put(struct buf *out, const struct station *station)
 {
 	static const char *const marks[][2] = {
 	    [STATION_AHEAD] = {"", ""},
-	    [STATION_PASSED] = {"", "√"},
+	    [STATION_PASSED] = {"", MARK_DONE},
 	    [STATION_CURRENT] = {"►", "◄"},
 	    [STATION_FAILED] = {"×", ""},
 	};

@@ -206,7 +206,7 @@ static void add_writer(struct strip *s, struct bytes name)
 	bool fits = name.n <= WRITER_MAX;
 
 	snprintf(text, STRIP_TEXT, "%.*s%s", fits ? (int)name.n : WRITER_MAX - ELLIPSIS, name.p,
-		 fits ? "" : "..");
+		 fits ? "" : "…");
 	for (; *text; text++)
 		if (*text < ' ' || *text > '~')
 			*text = '?';

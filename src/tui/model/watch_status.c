@@ -1,6 +1,7 @@
 #include "tui/model/watch_status.h"
 
 #include "kube/components/view.h"
+#include "shell/glossary/legend.h"
 
 int64_t watch_rejected_revision(struct player *p, const struct watch_client *k)
 {
@@ -37,7 +38,7 @@ void watch_put_range(struct buf *out, const struct watch_client *k)
 		buf_put_bytes(out, k->range.end);
 		buf_putc(out, ')');
 	} else if (watch_is_of_prefix(k)) {
-		buf_putc(out, '*');
+		buf_puts(out, MARK_PREFIX);
 	}
 }
 

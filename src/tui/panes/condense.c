@@ -76,7 +76,7 @@ static void put_level(struct buf *out, struct output_parts *parts, struct output
 			continue;
 		part.begin = out->n;
 		if (prefix && is_path(field)) {
-			buf_puts(out, level < CONDENSE_BARE ? "../" : "");
+			buf_puts(out, level < CONDENSE_BARE ? "…/" : "");
 			field = output_slice(field, prefix, SIZE_MAX);
 		} else if (part.kind == OUTPUT_ERROR && level >= CONDENSE_QUOTES) {
 			field.text = put_error_label(out, field.text);

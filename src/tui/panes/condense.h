@@ -8,9 +8,9 @@
 enum condense_level {
 	CONDENSE_JOIN,	  /* lines are joined; a value's own newlines become \n */
 	CONDENSE_NUMBERS, /* also: events lose their numbers */
-	CONDENSE_PREFIX,  /* also: the keys' common prefix becomes "../" */
+	CONDENSE_PREFIX,  /* also: the keys' common prefix becomes "…/" */
 	CONDENSE_QUOTES,  /* also: a transaction's quotes and an error's namespaces go */
-	CONDENSE_BARE,	  /* also: "../" goes */
+	CONDENSE_BARE,	  /* also: "…/" goes */
 	CONDENSE_LEVELS
 };
 

@@ -14,7 +14,7 @@
 #include "tui/panes/reply.h"
 #include "tui/panes/transcript_rows.h"
 
-enum { INDENT = 3, MORE_COLUMNS = 11 /* of " more (1 z)" */ };
+enum { INDENT = 3 };
 
 /* ---- rows ---- */
 
@@ -101,29 +101,12 @@ static struct output telling_part(struct output text)
 	return output_slice(text, best, SIZE_MAX);
 }
 
-/* The keys of a hint would be typed into an open command line. */
-static const char *leave_line(const struct scene *s)
-{
-	return s->v->typing ? "ESC " : "";
-}
-
-/* Says how many lines are out of sight, and the keys that show them. */
+/* Says how many lines are out of sight, if they were all read. */
 static void draw_more(const struct scene *s, struct canvas *c, struct rect at, size_t n)
 {
-	const char *esc = leave_line(s);
-	bool is_uncounted = player_output(s->p).n > reply_bytes_in_sight(s);
+	bool is_counted = player_output(s->p).n <= reply_bytes_in_sight(s);
 
-	if (!s->v->live && is_uncounted)
-		canvas_puts(c, at.x, at.y, STYLE_HINT, "… much more");
-	else if (!s->v->live)
-		canvas_printf(c, at.x, at.y, STYLE_HINT, "… %zu more lines", n);
-	else if (scene_is_phone(s) && !s->v->zoom)
-		canvas_puts(c, at.x, at.y, STYLE_HINT, "… more (tap)");
-	else if (is_uncounted)
-		canvas_printf(c, at.x, at.y, STYLE_HINT, "… much more (%s1 z)", esc);
-	else
-		canvas_printf(c, at.x, at.y, STYLE_HINT, "… %zu more lines: %s%s↓", n, esc,
-			      s->v->focus == PANE_CLIENT ? "" : "1, then ");
+	canvas_puts(c, at.x, at.y, STYLE_HINT, omission(s, PANE_CLIENT, is_counted ? n : 0).text);
 }
 
 /* Draws a response of several rows condensed to one.  If it does not fit even so, it is cut when r
@@ -138,15 +121,16 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 	if (whole) {
 		draw_text(c, r, STYLE_NORMAL, output_of(&line, &parts));
 	} else if (r.h == 1) {
-		int room = r.w - MORE_COLUMNS - (int)strlen(leave_line(s));
+		struct short_text more = omission(s, PANE_CLIENT, 0);
+		int room = r.w - 1 - canvas_width(c, bytes_of(more.text));
+
 		condense(&line, &parts, telling_part(text), room);
-		r.x = draw_bytes(c, r.x, r.y, room, STYLE_NORMAL, buf_bytes(&line), false) + 1;
-		if (!s->v->live)
-			canvas_puts(c, r.x, r.y, STYLE_HINT, "and more");
-		else if (scene_is_phone(s))
-			canvas_puts(c, r.x, r.y, STYLE_HINT, "more (tap)");
-		else
-			canvas_printf(c, r.x, r.y, STYLE_HINT, "more (%s1 z)", leave_line(s));
+		bool is_cut =
+		    canvas_width(c, buf_bytes(&line)) > room; /* the two marks then coincide */
+
+		r.x = draw_bytes(c, r.x, r.y, room, STYLE_NORMAL, buf_bytes(&line), false);
+		r.x += is_cut ? -canvas_width(c, BYTES(MARK_OMITTED)) : 1;
+		canvas_puts(c, r.x, r.y, STYLE_HINT, more.text);
 	}
 	buf_free(&line);
 	vec_free(&parts);
@@ -263,7 +247,8 @@ static int measure_reply(const struct scene *s, int columns, struct layout_wants
 void client_measure(const struct scene *s, int columns, struct layout_wants *w)
 {
 	enum { LARGE_FROM = 96 };
-	int needed = program_listing_rows(s), usual = columns >= LARGE_FROM ? 3 : 2;
+	int needed = program_listing_rows(s),
+	    usual = columns >= LARGE_FROM && !s->is_free_play ? 3 : 2;
 
 	if (s->outline.is_script && !needed) {
 		measure_script(s->p, max_int(columns - INDENT, 1), w);
@@ -362,7 +347,7 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 	struct buf left = {0}, right = {0};
 
 	put_parties(&left, s);
-	int room = title_room(s, c, &client_pane, buf_str(&left));
+	int room = title_room(c, &client_pane, buf_str(&left));
 	if (failed)
 		title_add(&right, room, "exit %d", max_int(player_shell(s->p)->exit_status, 1));
 	else if (k && k->response->header.revision &&
@@ -393,8 +378,8 @@ static const char *hint_for(const struct scene *s, const struct exchange *newest
 	if (!newest->command.n)
 		return s->v->asks      ? "no command in this step"
 		       : s->v->clients ? "no recent request (keep-alives are not shown)"
-		       : s->v->live    ? "no command yet: press : and type one"
-				       : "no command yet";
+		       : s->v->live && !s->v->typing ? "no command yet: press : and type one"
+						     : "no command yet";
 	if (!newest->reply.n && k && k->req->kind == REQ_RANGE && k->response &&
 	    !k->response->error && !k->response->range.count && call_is_of_last_command(s, k))
 		return "  (no key was found, so nothing is printed)";

@@ -60,7 +60,7 @@ static void draw_members_title(const struct scene *s, struct canvas *c, struct r
 		buf_printf(&left, ", up %u%s", up, up < quorum ? ": NO QUORUM" : "");
 	put_configuration(&left, s->w);
 	put_links(&left, s->w);
-	int room = title_room(s, c, &members_pane, buf_str(&left));
+	int room = title_room(c, &members_pane, buf_str(&left));
 	put_alarm(&right, s->w);
 	int alarm = (int)right.n;
 	if (alarm > room)
@@ -188,16 +188,17 @@ static void draw_logs(const struct scene *s, struct canvas *c, int y, bool has_d
 	sheet_put_acks(&acks, s->w);
 	for (unsigned i = 1; i <= s->w->nmembers; i++, y++) {
 		const struct member *m = world_member(s->w, i);
-		int x = has_diagram ? canvas_printf(c, 1, y, STYLE_HINT, "S%u log ", i)
+		struct selection member = {.kind = SELECT_MEMBER, .id = i};
+		int x = has_diagram ? canvas_printf(c, 1, y, name_style(s, member, STYLE_HINT),
+						    "S%u log", i) +
+					  1
 				    : draw_badge(c, 1, y, BADGE_COLUMNS, s->w, m);
 
 		bool has_older = s->l.log.n && s->l.log.index[0] > 1;
 
-		draw_selectable(s, c, (struct rect){0, y, s->l.log.x[0], 1},
-				(struct selection){.kind = SELECT_MEMBER, .id = i},
-				marks_member(s, i));
+		draw_selectable(s, c, (struct rect){0, y, s->l.log.x[0], 1}, member);
 		if (!has_diagram && member_is_in_minority(s->w, i))
-			canvas_puts(c, x, y, STYLE_ERROR_TEXT, "▒");
+			canvas_puts(c, x, y, STYLE_ERROR_TEXT, MARK_PARTITION);
 		draw_numbers(s, c, (struct rect){x + 1, y, s->l.log.x[0] - x - 2 - has_older, 1},
 			     m);
 		x = sheet_member(s, c, y, m) + 2;
@@ -282,7 +283,10 @@ static void draw_diagram(const struct scene *s, struct canvas *c, struct rect r,
 	draw_heading(s, c, r.y, q);
 	sequence_draw(q, s, c, (struct rect){r.x, r.y + 1, r.w, diagram_rows(s)}, 0, true);
 	if (q->hidden)
-		buf_printf(news, s->v->live ? "%d more: t" : "%d more", q->hidden);
+		buf_printf(news, "%d more%s", q->hidden, key_hint(s, "t").text);
+	if (q->hidden && !q->shown)
+		canvas_printf(c, q->left + 2, r.y + r.h / 2, STYLE_HINT,
+			      " too long for this pane%s ", key_hint(s, "t").text);
 	sequence_free(&own);
 }
 
@@ -298,7 +302,7 @@ static void put_missing_news(struct buf *news, const struct scene *s)
 	else if (s->w->net_head < s->w->net.n && !s->kube && !s->v->moving)
 		buf_printf(news, "Raft messages in flight: %zu", s->w->net.n - s->w->net_head);
 	else if (s->is_free_play && s->v->live && !scene_is_phone(s))
-		buf_printf(news, "timeline: %st", s->v->typing ? "ESC " : "");
+		buf_printf(news, "timeline%s", key_hint(s, "t").text);
 }
 
 static void draw_parts(const struct scene *s, struct canvas *c, struct buf *news)

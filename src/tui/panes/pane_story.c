@@ -16,7 +16,7 @@ enum { CAPTION_ROW = 5 }; /* at the lowest */
 static void put_welcome(struct buf *b, const struct view *v)
 {
 	buf_puts(b, "etcdscope simulates an etcd cluster and shows each step of a request.\n"
-		    "SPACE starts the first demo   d chooses one   : types a command\n"
+		    "SPACE starts the course   d chooses a demo   : types a command\n"
 		    "? lists all keys");
 	buf_puts(b, v->page ? "" : "   q quit");
 }
@@ -120,7 +120,7 @@ static struct story story_of(const struct scene *s)
 {
 	struct story t = {0};
 
-	if (s->selection.kind) {
+	if (s->selection.kind && !s->v->said[0] && !s->v->asked[0]) {
 		selection_put_story(&t.told, s);
 		return t;
 	}
@@ -261,16 +261,13 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 		draw_block(c,
 			   (struct rect){inside.x, inside.y + min_int(inside.h, CAPTION_ROW),
 					 inside.w, rows},
-			   STYLE_ACCENT_TEXT, 0, t.answer.p, "…");
+			   STYLE_ACCENT_TEXT, 0, t.answer.p, MARK_OMITTED);
 		buf_clear(&t.answer);
 	}
 	if (focused && all_rows(c, &t, inside.w) > r.h)
 		draw_scrolled(c, inside, &t, s->v->place[PANE_STORY].top);
 	else
-		draw_parts(c, inside, &t,
-			   !s->v->live	       ? "…"
-			   : scene_is_phone(s) ? "(tap: more)"
-					       : "(5 z: more)");
+		draw_parts(c, inside, &t, omission(s, PANE_STORY, 0).text);
 	canvas_clip(c, before);
 	if (titled)
 		draw_story_title(s, c, r, &t);

@@ -34,10 +34,4 @@ void put_disk_word(struct buf *out, const struct member *m);
 /* A line a member: its WAL and its database file. */
 void draw_disks(const struct scene *s, struct canvas *c, struct rect r);
 
-/* A narrow web page has no keys for hints to name: a tap opens a pane in full. */
-static inline bool scene_is_phone(const struct scene *s)
-{
-	return s->v->page && s->l.columns < COLUMNS_STANDARD;
-}
-
 #endif

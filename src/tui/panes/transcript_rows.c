@@ -152,7 +152,7 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 		}
 		bool joins = line.n > 0;
 
-		buf_puts(&line, joins ? "; " : n < t->current && i + 1 == n ? "..; " : "");
+		buf_puts(&line, joins ? "; " : n < t->current && i + 1 == n ? "…; " : "");
 		put_inline(&line, &of_line, &t->list.v[i], i ? SIZE_MAX : newest_lines);
 		whole =
 		    condense(&condensed, &of_condensed, output_of(&line, &of_line), rows->columns);
@@ -194,8 +194,8 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 			pack(rows, t, n, SIZE_MAX);
 			if ((int)rows->list.n > h) {
 				pack(rows, t, n, 1);
-				buf_puts(&rows->text, " ..");
-				rows->list.v[rows->list.n - 1].length += strlen(" ..");
+				buf_puts(&rows->text, " …");
+				rows->list.v[rows->list.n - 1].length += strlen(" …");
 			}
 			return false;
 		}

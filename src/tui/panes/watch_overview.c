@@ -170,7 +170,7 @@ struct overview {
 	struct ranking watchers, leases;
 	struct lease_life first_lease; /* the highest ranked; valid if there is one */
 	int chart;		       /* rows for the past of that lease */
-	int also;		       /* 1 if a row names those that are left out */
+	int rest;		       /* 1 if a row names those that are left out */
 	int left;		       /* rows not yet allocated */
 };
 
@@ -209,24 +209,26 @@ static bool has_eventful_past(const struct scene *s, const struct lease_life *li
 			    lease_life_find(life, LEASE_CHANGE_CHECKPOINT));
 }
 
+/* With a box for each watcher and two rows for each lease. */
+static int rows_in_full(const struct overview *o, const struct scene *s)
+{
+	int rows = LEASE_ROWS * o->leases.n;
+
+	for (int i = 0; i < o->watchers.n; i++)
+		rows += watcher_rows_wanted(s, world_watch(s->w, (uint32_t)o->watchers.v[i].id));
+	return rows;
+}
+
 struct row_claim watch_overview_claim(const struct scene *s)
 {
-	enum { ROWS_TO_NAME_THE_REST = 1, ROWS_FOR_MISSED_EVENTS = 2 };
+	enum { ROWS_TO_NAME_THE_REST = 1 };
 	struct overview o = {0};
-	bool is_one_behind = false;
-
 	rank_all(&o, s);
 	int marked = o.watchers.marked + o.leases.marked, all = o.watchers.n + o.leases.n;
 	struct row_claim claim = {max_int(marked + (all > marked ? ROWS_TO_NAME_THE_REST : 0), 1),
-				  all, LEASE_ROWS * o.leases.n, 0};
+				  all, 0, 0};
 
-	for (int i = 0; i < o.watchers.n; i++) {
-		const struct watch_client *k = world_watch(s->w, (uint32_t)o.watchers.v[i].id);
-
-		claim.most += watcher_rows_wanted(s, k);
-		is_one_behind = is_one_behind || (!i && watch_phase_of(s->w, k) != PHASE_SYNCED);
-	}
-	claim.useful += is_one_behind && all <= 2 ? ROWS_FOR_MISSED_EVENTS : 0;
+	claim.most = rows_in_full(&o, s);
 	if (o.leases.n)
 		lease_life_read(&o.first_lease, s->p, o.leases.v[0].id);
 	claim.most += o.leases.n && has_eventful_past(s, &o.first_lease) ? CHART_ROWS : 0;
@@ -268,14 +270,13 @@ static void select_shown(struct overview *o, const struct scene *s)
 	size_t rows = (size_t)o->left;
 
 	show_more(o, s, o->watchers.marked, o->leases.marked);
-	o->also = (s->is_free_play || s->selection.kind) && o->left && o->all.n > rows;
-	o->left -= o->also;
+	o->rest = (s->is_free_play || s->selection.kind) && o->left && o->all.n > rows;
+	o->left -= o->rest;
 	show_more(o, s, o->watchers.n, o->leases.n);
 	o->watchers.n = o->watchers.shown;
 	o->leases.n = o->leases.shown;
 }
 
-/* In free play the watchers that are not marked all get a box, or none does. */
 static void grow_watchers(struct overview *o, const struct scene *s, bool whole)
 {
 	enum { BOX = 3, BOXES_MAX = 2 };
@@ -286,20 +287,17 @@ static void grow_watchers(struct overview *o, const struct scene *s, bool whole)
 		const struct watch_client *k = world_watch(s->w, (uint32_t)r->id);
 		bool has_box = !s->kube || r->rank >= RANK_NOT_SYNCED || s->v->focus == PANE_WATCH;
 
-		if (s->is_free_play && r->rank < RANK_NOT_SYNCED && r->rows < BOX) {
-			has_box = whole && o->left >= (BOX - 1) * (o->watchers.n - i);
-			if (!has_box)
-				return;
-			grow(o, &r->rows, BOX, BOX);
-		} else if (has_box) {
+		if (has_box)
 			grow(o, &r->rows, i ? BOX : 2, whole ? watcher_rows_wanted(s, k) : BOX);
-		}
 	}
 }
 
 static void grow_leases(struct overview *o, const struct scene *s)
 {
-	if (o->leases.n && has_eventful_past(s, &o->first_lease))
+	bool has_room = !s->is_free_play || s->v->subject ||
+			o->left + o->leases.n + o->watchers.n >= rows_in_full(o, s) + CHART_ROWS;
+
+	if (o->leases.n && has_room && has_eventful_past(s, &o->first_lease))
 		grow(o, &o->chart, CHART_ROWS, CHART_ROWS);
 	for (int i = 0; i < o->leases.n; i++)
 		grow(o, &o->leases.v[i].rows, LEASE_ROWS, LEASE_ROWS);
@@ -312,9 +310,8 @@ static int ranked_by_id(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-static void allocate(struct overview *o, const struct scene *s)
+static void grow_all(struct overview *o, const struct scene *s)
 {
-	select_shown(o, s);
 	if (s->subject == SUBJECT_LEASE)
 		grow_leases(o, s);
 	grow_watchers(o, s, false);
@@ -324,6 +321,19 @@ static void allocate(struct overview *o, const struct scene *s)
 	if (o->chart)
 		grow(o, &o->chart, CHART_ROWS + 2, CHART_ROWS + LEVEL_ROWS_MAX);
 	grow_watchers(o, s, true);
+}
+
+/* In free play everything has its full form, or everything has one row. */
+static void allocate(struct overview *o, const struct scene *s)
+{
+	bool is_tall = s->l.rows >= ROWS_TALL && rows_in_full(o, s) <= o->left;
+	bool grows = !s->is_free_play || s->v->zoom || s->v->subject || is_tall;
+
+	select_shown(o, s);
+	if (grows)
+		grow_all(o, s);
+	if (s->is_free_play && !s->v->zoom)
+		o->left = 0; /* gaps would come and go */
 	qsort(o->watchers.v, (size_t)o->watchers.n, sizeof *o->watchers.v, ranked_by_id);
 	qsort(o->leases.v, (size_t)o->leases.n, sizeof *o->leases.v, ranked_by_id);
 }
@@ -401,10 +411,10 @@ static bool has_row(const struct ranking *r, int64_t id)
 	return false;
 }
 
-static void draw_also(const struct overview *o, const struct scene *s, struct canvas *c, int y,
+static void draw_rest(const struct overview *o, const struct scene *s, struct canvas *c, int y,
 		      size_t hidden)
 {
-	struct also_row row = also_begin(s, c, y, hidden);
+	struct rest_row row = rest_begin(s, c, y, hidden);
 	struct buf name = {0};
 
 	for (const struct selection *thing = o->all.v; thing < o->all.v + o->all.n; thing++) {
@@ -413,10 +423,10 @@ static void draw_also(const struct overview *o, const struct scene *s, struct ca
 		buf_clear(&name);
 		buf_printf(&name, thing->kind == SELECT_LEASE ? "lease %" PRIx64 : "w%" PRIu64,
 			   (uint64_t)thing->id);
-		if (!also_name(&row, *thing, buf_bytes(&name)))
+		if (!rest_name(&row, *thing, buf_bytes(&name)))
 			break;
 	}
-	also_end(&row, "watch");
+	rest_end(&row, "watch");
 	buf_free(&name);
 }
 
@@ -443,8 +453,8 @@ size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect 
 
 	o.left -= gap;
 	draw_leases(&o, s, c, y + gap);
-	if (o.also)
-		draw_also(&o, s, c, r.y + r.h - 1, hidden);
+	if (o.rest)
+		draw_rest(&o, s, c, r.y + r.h - 1, hidden);
 	overview_free(&o);
-	return o.also ? 0 : hidden;
+	return o.rest ? 0 : hidden;
 }

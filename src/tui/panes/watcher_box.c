@@ -18,10 +18,15 @@ static enum style phase_style(enum watch_phase phase)
 }
 
 /* "w1 NAME KEYS"; returns the column after it. */
-static int draw_name(struct canvas *c, struct rect r, const struct watch_client *k)
+static int draw_name(const struct scene *s, struct canvas *c, struct rect r,
+		     const struct watch_client *k)
 {
 	const char *name = k->outside ? k->client : k->name;
-	int end = r.x + r.w, x = canvas_printf(c, r.x, r.y, STYLE_CHANGED, "w%u ", k->number);
+	enum style st = name_style(s, (struct selection){.kind = SELECT_WATCHER, .id = k->number},
+				   STYLE_CHANGED);
+	int end = r.x + r.w, x = canvas_printf(c, r.x, r.y, st, "w%u", k->number);
+
+	x = canvas_puts(c, x, r.y, STYLE_NORMAL, " ");
 	struct buf range = {0};
 
 	if (name)
@@ -210,7 +215,7 @@ static void draw_in_one_row(const struct scene *s, struct canvas *c, int y,
 			    const struct watch_client *k)
 {
 	int end = s->l.log.x[0] - 1, phase = (int)strlen(watch_phase_name(watch_phase_of(s->w, k)));
-	int x = draw_name(c, (struct rect){1, y, end - phase - 2, 1}, k) + 1;
+	int x = draw_name(s, c, (struct rect){1, y, end - phase - 2, 1}, k) + 1;
 
 	x = draw_status(s, c, (struct rect){x, y, end - x, 1}, k) + 1;
 	draw_connection(s, c, min_int(x, end), (struct stream_rows){-1, y, -1, -1}, k);
@@ -221,7 +226,7 @@ static void draw_without_box(const struct scene *s, struct canvas *c, int y, int
 {
 	int end = s->l.log.x[0] - 2;
 
-	draw_name(c, (struct rect){1, y, end, 1}, k);
+	draw_name(s, c, (struct rect){1, y, end, 1}, k);
 	int x = draw_status(s, c, (struct rect){INDENT, y + 1, end - INDENT, 1}, k) + 1;
 
 	if (rows > 2 && k->informer)
@@ -238,7 +243,7 @@ static void draw_in_box(const struct scene *s, struct canvas *c, int y, int rows
 
 	draw_frame(c, box, STYLE_RULE);
 	canvas_puts(c, box.x + 1, y, STYLE_NORMAL, " ");
-	canvas_puts(c, draw_name(c, (struct rect){inside.x, y, inside.w, 1}, k), y, STYLE_NORMAL,
+	canvas_puts(c, draw_name(s, c, (struct rect){inside.x, y, inside.w, 1}, k), y, STYLE_NORMAL,
 		    " ");
 	draw_status(s, c, inside, k);
 	if (k->informer)
@@ -260,8 +265,7 @@ void draw_watcher(const struct scene *s, struct canvas *c, int y, int rows,
 		  const struct watch_client *k)
 {
 	draw_selectable(s, c, (struct rect){0, y, c->columns, rows},
-			(struct selection){.kind = SELECT_WATCHER, .id = k->number},
-			marks_watcher(s, k));
+			(struct selection){.kind = SELECT_WATCHER, .id = k->number});
 	if (rows == 1 && s->kube)
 		draw_as_text(s, c, y, k);
 	else if (rows == 1)

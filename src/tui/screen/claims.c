@@ -9,8 +9,7 @@
 #include "tui/panes/store/gauges.h"
 #include "tui/panes/store/store.h"
 #include "tui/panes/watch_overview.h"
-
-enum { ANY_ROWS = 1000 };
+#include "tui/screen/free_play_claims.h"
 
 /* What the claims depend on. */
 struct occasion {
@@ -32,11 +31,11 @@ static void assume_counts(struct outline *o, const struct scene *s)
 
 static struct row_claim claim_of_store(const struct occasion *n)
 {
-	enum { AXIS = 1, HEADING = 1, KEYS_MAX = 8, ROWS_MAX = 12 };
+	enum { HEADING = 1, KEYS_MAX = 8, ROWS_MAX = 12 };
 	const struct outline *o = &n->o;
 	int keys = clamp_int(o->keys, 1, KEYS_MAX), writes = clamp_int(o->writes, 1, ROWS_MAX);
 	int notes = 1 + o->gauges + (o->clients > 1 ? min_int(o->clients, 3) : 0);
-	int all = AXIS + keys + notes + HEADING + writes;
+	int all = keys + notes + HEADING + writes;
 	int most = all + (n->s->subject == SUBJECT_STORE) * keys;
 
 	if (o->subject == SUBJECT_DISK || o->subject == SUBJECT_LATENCY)
@@ -94,52 +93,6 @@ static struct row_claim claim_of_sequence(const struct occasion *n)
 		return (struct row_claim){LEAST, USEFUL, ANY_ROWS, LEAST - 1};
 	return o->has_faults ? (struct row_claim){0, USEFUL, ANY_ROWS, LEAST}
 			     : (struct row_claim){0, 0, SPARE_MOST, SPARE};
-}
-
-/* A large screen keeps room for a forwarded put with two events. */
-static int usual_sequence_rows(const struct occasion *n)
-{
-	return SEQUENCE_ROWS_OF_A_PUT + (n->large ? 3 : 0);
-}
-
-static struct row_claim claim_of_whole_sequence(const struct occasion *n)
-{
-	enum { NAMES = 1 };
-	int needed = sequence_rows_needed(n->s, n->columns);
-	int rows = max_int(NAMES + needed, SEQUENCE_ROWS_OF_A_PUT);
-
-	if (needed < 0)
-		return (struct row_claim){0};
-	return (struct row_claim){0, max_int(rows, usual_sequence_rows(n)), ANY_ROWS, rows};
-}
-
-/* The claims follow from what there is, and from what the selection marks. */
-static void claim_for_free_play(struct layout_wants *w, const struct occasion *n, int rows)
-{
-	enum { WINDOW = 5, HINT_FROM_ROWS = 36, STORY_LEAST = 2, CLIENT_LEAST = 2 };
-	const struct scene *s = n->s;
-	struct row_claim *client = &w->rows[PART_CLIENT], *story = &w->rows[PART_STORY];
-	bool has_read = s->call && !request_is_write(s->call->req);
-
-	w->is_free_play = true;
-	w->usual_sequence_rows = usual_sequence_rows(n);
-	w->subject = s->v->subject ? w->subject : PART_STRIP;
-	w->rows[PART_WATCH] = watch_overview_claim(s);
-	if (n->o.subject != SUBJECT_DISK && n->o.subject != SUBJECT_LATENCY)
-		w->rows[PART_STORE] = store_overview_claim(s);
-	if (sequence_fits(s->w->nmembers, n->columns) && !s->v->zoom)
-		w->rows[PART_SEQUENCE] =
-		    sequence_is_whole_or_absent(s)
-			? claim_of_whole_sequence(n)
-			: (struct row_claim){WINDOW, 2 * WINDOW, ANY_ROWS, WINDOW - 1};
-	if (w->subject == PART_WATCH ||
-	    w->subject == PART_STORE) /* the user has chosen that layout */
-		w->rows[w->subject].useful = w->rows[w->subject].most;
-	w->rows[PART_HINT].least = n->large && rows >= HINT_FROM_ROWS;
-	story->least = clamp_int(story_rows(s, n->columns), STORY_LEAST + n->large, story->most);
-	client->useful = client->least;
-	if (!has_read && !program_listing_rows(s)) /* a long wait prints much that the panes show */
-		client->least = CLIENT_LEAST;
 }
 
 /* What the user has selected needs rows even where a script's plan has none for it. */
@@ -259,9 +212,12 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	w.rows[PART_HINT].most = n.large;
 	client_measure(s, n.columns, &w);
 	if (s->is_free_play)
-		claim_for_free_play(&w, &n, rows);
+		claim_for_free_play(&w, s, n.columns, rows);
 	if (s->selection.kind)
 		claim_for_selection(&w, &n);
+	if (player_is_lesson(s->p) && !player_step_number(s->p) && !s->selection.kind)
+		w.rows[PART_STORY].least = /* its introduction is read whole, beside empty panes */
+		    max_int(w.rows[PART_STORY].least, min_int(story_rows(s, n.columns), rows / 3));
 	if (player_exercise(s->p))
 		goals_measure(s, n.columns, &w);
 	if (program_listing_least_rows(s))

@@ -3,24 +3,10 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "tui/screen/keys.h"
+#include "tui/screen/key_bar.h"
 #include "tui/layout/scene.h"
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
-#include "tui/screen/whatif_table.h"
-
-static unsigned where_of(const struct view *v)
-{
-	if (v->typing)
-		return v->prompt_text && !v->prompt_text[0] && !(v->prompt && v->prompt[0])
-			   ? ON_EMPTY_LINE
-			   : WHILE_TYPING;
-	if (v->overlay == OVERLAY_MENU)
-		return IN_MENU;
-	if (v->overlay != OVERLAY_NONE)
-		return IN_PAGES;
-	return v->focus == PANE_STAGE ? ON_STAGE : IN_PANE;
-}
 
 static int item_width(const struct canvas *c, const struct bar_item *i)
 {
@@ -37,78 +23,27 @@ static void add_item_spots(const struct scene *s, int x, int y, int w, const str
 		spots_add(s->spots, (struct rect){x, y, (w + 1) / 2, 1}, "press %u", first);
 }
 
-/* q closes a pane that has the whole screen; with real clients SPACE is no step. */
-static const struct bar_item *item_for(const struct view *v, const struct bar_item *item)
-{
-	static const struct bar_item closes = {"q", "close", {'q'}},
-				     pauses = {"SPACE", "pause", {' '}},
-				     resumes = {"SPACE", "resume", {' '}};
-	static const struct bar_item stops[] = {{"a", "pause", {'a'}}, {"F5", "pause", {K_F5}}};
-
-	if (v->playing && (item->press[0] == 'a' || item->press[0] == K_F5))
-		return &stops[item->press[0] == K_F5];
-
-	if (v->clients && v->overlay == OVERLAY_NONE && item->press[0] == ' ')
-		return v->playing ? &pauses : &resumes;
-	return v->zoom && item->press[0] == 'q' ? &closes : item;
-}
-
-/* A browser keeps F5 and Ctrl-R for itself, and a web page cannot quit. */
-static bool works_in_browser(const struct bar_item *item)
-{
-	enum { CTRL_R = 18 };
-
-	return item->press[0] != K_F5 && item->press[0] != CTRL_R &&
-	       strcmp(item->word, "quit") != 0;
-}
-
-/* Copies the items that work where the screen runs, and returns their number. */
-static size_t copy_working(struct bar_copy *copy, const struct view *v,
-			   const struct bar_item *items, size_t n)
-{
-	size_t kept = 0;
-
-	for (size_t i = 0; i < n; i++)
-		if (!v->page || works_in_browser(item_for(v, &items[i])))
-			copy->items[kept++] = items[i];
-	return kept;
-}
-
-/* When it gets narrow items go from the middle: the last two always stay. */
 void draw_keys(const struct scene *s, struct canvas *c, int y)
 {
-	struct bar_copy with_whatif, working;
-	size_t n, keep = 0;
+	enum { ALWAYS_SHOWN = 2 }; /* the last items */
 
 	if (y < 0 || !s->v->live)
 		return;
-	const struct bar_item *items = key_bar(where_of(s->v), s->v, overlay_is_whole(s, c), &n);
-	if (observation_of(s->w) && where_of(s->v) == ON_STAGE)
-		items = key_bar_observing(&n);
-	else if (observation_of(s->w) && where_of(s->v) == ON_EMPTY_LINE)
-		items = key_bar(WHILE_TYPING, s->v, false, &n); /* there are no steps or events */
-	else if (player_exercise(s->p) && where_of(s->v) & (ON_STAGE | ON_EMPTY_LINE))
-		items = key_bar_exercise(s->p, where_of(s->v), &n);
-	else if (s->has_next_lesson && where_of(s->v) == ON_STAGE)
-		items = key_bar_demo_ended(&n);
-	items = whatif_key_bar(s, where_of(s->v), items, &n, &with_whatif);
-	n = copy_working(&working, s->v, items, n);
-	items = working.items;
-	if (n < 2)
-		return;
-	int room = c->columns - item_width(c, &items[n - 2]) -
-		   item_width(c, item_for(s->v, &items[n - 1])) + 1;
-	while (keep < n - 2 && room - item_width(c, &items[keep]) >= 0)
-		room -= item_width(c, &items[keep++]);
-	int x = 1;
-	for (size_t i = 0; i < n; i++) {
-		if (i >= keep && i < n - 2)
+	struct key_bar bar = key_bar_of(s, !overlay_is_whole(s, c));
+	size_t last = bar.n - ALWAYS_SHOWN, fitting = 0;
+	int room = c->columns + 1, x = 1;
+
+	for (size_t i = last; i < bar.n; i++)
+		room -= item_width(c, &bar.items[i]);
+	while (fitting < last && item_width(c, &bar.items[fitting]) <= room)
+		room -= item_width(c, &bar.items[fitting++]);
+	for (size_t i = 0; i < bar.n; i++) {
+		if (i >= fitting && i < last)
 			continue;
-		const struct bar_item *item = item_for(s->v, &items[i]);
-		int from = x;
-		x = canvas_puts(c, x, y, STYLE_KEY, item->key);
-		add_item_spots(s, from, y, x - from, item);
-		x = canvas_printf(c, x, y, STYLE_NORMAL, " %s", item->word) + 2;
+		int end = canvas_puts(c, x, y, STYLE_KEY, bar.items[i].key);
+
+		add_item_spots(s, x, y, end - x, &bar.items[i]);
+		x = canvas_printf(c, end, y, STYLE_NORMAL, " %s", bar.items[i].word) + 2;
 	}
 }
 
@@ -131,7 +66,7 @@ static void draw_candidates(const struct scene *s, struct canvas *c, int x, int 
 	while (p && *p) {
 		size_t n = strcspn(p, "\n");
 		if (x + (int)n + 2 >= c->columns) {
-			canvas_puts(c, x, y, STYLE_HINT, "...");
+			canvas_puts(c, x, y, STYLE_HINT, MARK_OMITTED);
 			return;
 		}
 		x = draw_bytes(c, x, y, c->columns - x, STYLE_HINT, (struct bytes){p, n}, false) +
@@ -153,9 +88,7 @@ static void draw_closed_prompt(const struct scene *s, struct canvas *c, int y)
 	int x = canvas_printf(c, 0, y, STYLE_HINT, "%s>", prompt_name(s)) + 2;
 
 	if (s->v->live && !s->v->notice.n && s->v->overlay == OVERLAY_NONE)
-		canvas_puts(c, x, y, STYLE_HINT,
-			    attempt_awaits_answer(player_attempt(s->p)) ? "SPACE to answer"
-									: ": to type");
+		canvas_puts(c, x, y, STYLE_HINT, ": to type");
 }
 
 void draw_prompt(const struct scene *s, struct canvas *c, int y)
@@ -179,6 +112,8 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y)
 	const char *text =
 	    scrolled(c, v->prompt_text ? v->prompt_text : "", &cursor, c->columns - x - 1);
 	int end = canvas_puts(c, x, y, STYLE_NORMAL, text);
+	if (!text[0] && attempt_awaits_answer(player_attempt(s->p)))
+		canvas_puts(c, x + 1, y, STYLE_HINT, "type your answer, then ENTER");
 	if (s->l.hint < 0) {
 		if (v->candidates && v->candidates[0])
 			draw_candidates(s, c, end + 2, y);

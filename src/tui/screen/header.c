@@ -85,7 +85,8 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 	time_put_clock(out, s->w->now_ms);
 }
 
-/* Where there is little room the program's name goes first, then the title's end; never the step. */
+/* Where there is little room the program's name goes first, then the unit, then the title's end;
+ * never the step. */
 static void put_left(struct buf *out, const struct scene *s, const struct canvas *c, int room,
 		     int columns)
 {
@@ -98,8 +99,13 @@ static void put_left(struct buf *out, const struct scene *s, const struct canvas
 	int spare = room - canvas_width(c, title) - (int)strlen(program);
 	if (strcmp(branch, "main") != 0 && !player_exercise(s->p))
 		buf_printf(&place, c->columns >= 120 ? "   (branch %s)" : "  (%s)", branch);
-	if (c->columns >= 80 && spare >= (int)place.n)
+	spare -= (int)place.n;
+	int unit = s->unit ? (int)(strlen(s->unit) + strlen(": ")) : 0;
+
+	if (c->columns >= 80 && spare >= unit)
 		buf_puts(out, program);
+	if (unit && spare + (int)strlen(program) >= unit)
+		buf_printf(out, "%s: ", s->unit);
 	put_fitting(c, out, title, room - (int)place.n, false);
 	buf_put_bytes(out, buf_bytes(&place));
 	buf_free(&place);

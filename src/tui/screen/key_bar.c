@@ -1,157 +1,189 @@
-/* The keys that the last row names, in each place where a person can be. */
-#include "tui/screen/keys.h"
+/* The main view has three bars: for stepping, for a selection and for the prompt. */
+#include "tui/screen/key_bar.h"
 
-#include "session/player/view.h"
-#include "tui/layout/view.h"
+#include "tui/model/observation.h"
 #include "tui/panes/pane.h"
+#include "tui/screen/keys.h"
+#include "tui/screen/whatif_table.h"
 
-#define COUNT(a) (sizeof(a) / sizeof *(a))
+enum { CTRL_D = 4 };
 
-/* clang-format off */
-static const struct bar_item stage[] = {
-    {"SPACE", "next", {' '}}, {"←", "back", {K_LEFT}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
-    {":", "type", {':'}}, {"d", "demos", {'d'}}, {"TAB", "select", {K_TAB}},
-    {"a", "play", {'a'}}, {"L", "layout", {'L'}}, {"z", "zoom", {'z'}},
-    {"[ ]", "command", {'[', ']'}}, {"x", "explain", {'x'}}, {"t", "trace", {'t'}},
-    {"+ -", "speed", {'+', '-'}}, {"T", "theme", {'T'}}, {"Q", "quiz", {'Q'}},
-    {"E", "export", {'E'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item ended[] = {
-    {"D", "next lesson", {'D'}}, {"←", "back", {K_LEFT}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
-    {":", "type", {':'}}, {"L", "layout", {'L'}}, {"d", "demos", {'d'}},
-    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item serves[] = {
-    {"SPACE", "pause", {' '}}, {"←", "step back", {K_LEFT}}, {"+ -", "speed", {'+', '-'}},
-    {":", "type", {':'}}, {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}},
-    {"↓", "event", {K_DOWN}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item holds[] = {
-    {"SPACE", "next", {' '}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
-    {"[ ]", "command", {'[', ']'}}, {"←", "back", {K_LEFT}}, {":", "type", {':'}},
-    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"?", "help", {'?'}},
-    {"q", "quit", {'q'}}};
-static const struct bar_item observes[] = {
-    {"SPACE", "pause", {' '}}, {"↑ ↓", "1 s", {K_UP, K_DOWN}}, {"[ ]", "10 s", {'[', ']'}},
-    {":", "type", {':'}}, {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}},
-    {"E", "export", {'E'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item asks[] = {
-    {"SPACE", "step and answer", {' '}}, {"←", "back", {K_LEFT}}, {"=", "answer", {'='}},
-    {"Q", "quiz off", {'Q'}}, {":", "type", {':'}}, {"?", "help", {'?'}},
-    {"q", "quit", {'q'}}};
-static const struct bar_item quiz[] = {
-    {"SPACE", "next question", {' '}}, {"←", "back", {K_LEFT}}, {"Q", "quiz off", {'Q'}},
-    {":", "type", {':'}}, {"TAB", "pane", {K_TAB}}, {"?", "help", {'?'}},
-    {"q", "quit", {'q'}}};
-static const struct bar_item exercise[] = {
-    {":", "type", {':'}}, {"←", "undo", {K_LEFT}}, {"=", "hint", {'='}},
-    {"r", "start again", {'r'}}, {"d", "exercises", {'d'}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
-    {"TAB", "pane", {K_TAB}}, {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item prediction[] = {
-    {"SPACE", "answer", {' '}}, {"←", "undo", {K_LEFT}}, {"r", "start again", {'r'}},
-    {"d", "exercises", {'d'}}, {"↑ ↓", "event", {K_UP, K_DOWN}}, {"TAB", "pane", {K_TAB}},
-    {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item solved[] = {
-    {"D", "next lesson", {'D'}}, {"←", "undo", {K_LEFT}}, {"r", "start again", {'r'}},
-    {"d", "exercises", {'d'}}, {":", "type", {':'}}, {"↑ ↓", "event", {K_UP, K_DOWN}},
-    {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item counterexample[] = {
-    {"SPACE", "next", {' '}}, {"←", "back", {K_LEFT}}, {"r", "your program", {'r'}},
-    {"↑ ↓", "event", {K_UP, K_DOWN}}, {"=", "hint", {'='}}, {"TAB", "pane", {K_TAB}},
-    {"z", "zoom", {'z'}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item exercise_line[] = {
-    {"←", "undo", {K_LEFT}}, {"=", "hint", {'='}}, {"↑", "history", {K_UP}},
-    {"ESC", "leave", {K_ESC}}, {"F2", "exercises", {K_F2}},
-    {"F1", "help", {K_F1}}, {"F10", "quit", {K_F10}}};
-static const struct bar_item pane[] = {
-    {"↑↓", "move", {K_UP, K_DOWN}}, {"SPACE", "next", {' '}}, {"z", "zoom", {'z'}},
-    {"ESC", "back", {K_ESC}}, {"TAB", "pane", {K_TAB}}, {":", "type", {':'}},
-    {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item list[] = {
-    {"↑↓", "move", {K_UP, K_DOWN}}, {"/", "find", {'/'}}, {"z", "zoom", {'z'}},
-    {"ESC", "back", {K_ESC}}, {"f", "follow", {'f'}}, {"m", "member", {'m'}},
-    {"TAB", "pane", {K_TAB}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item selects[] = {
-    {"← →", "entry", {K_LEFT, K_RIGHT}}, {"↑ ↓", "row", {K_UP, K_DOWN}},
-    {"ENTER", "commands", {K_ENTER}}, {"ESC", "back", {K_ESC}}, {"z", "zoom", {'z'}},
-    {"TAB", "pane", {K_TAB}}, {"/", "find key", {'/'}}, {"a", "play", {'a'}},
-    {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item offers[] = {
-    {"↑ ↓", "choose", {K_UP, K_DOWN}}, {"ENTER", "run", {K_ENTER}}, {"ESC", "back", {K_ESC}}};
-static const struct bar_item clock_runs[] = {
-    {"SPACE", "pause", {' '}}, {"+ -", "speed", {'+', '-'}}, {":", "type", {':'}},
-    {"TAB", "select", {K_TAB}}, {"?", "help", {'?'}}, {"q", "quit", {'q'}}};
-static const struct bar_item pages[] = {
-    {"PgDn", "next page", {K_PAGE_DOWN}}, {"/", "find", {'/'}},
-    {"↑↓", "move", {K_UP, K_DOWN}}, {"ESC", "back", {K_ESC}}, {"q", "close", {'q'}}};
-static const struct bar_item one_page[] = {
-    {"ESC", "back", {K_ESC}}, {"q", "close", {'q'}}};
-static const struct bar_item branches[] = {
-    {"ENTER", "switch", {K_ENTER}}, {"↑↓", "move", {K_UP, K_DOWN}},
-    {"ESC", "back", {K_ESC}}, {"q", "close", {'q'}}};
-static const struct bar_item menu[] = {
-    {"ENTER", "start", {K_ENTER}}, {"↑↓", "move", {K_UP, K_DOWN}},
-    {"?", "help", {'?'}}, {"q", "close", {'q'}}};
-static const struct bar_item empty_line[] = {
-    {"SPACE", "next", {' '}}, {"←", "back", {K_LEFT}}, {"↑", "history", {K_UP}},
-    {"ESC", "leave", {K_ESC}}, {"ESC ↑", "events", {K_ESC}},
-    {"ESC TAB", "select", {K_ESC}}, {"F5", "play", {K_F5}},
-    {"F1", "help", {K_F1}}, {"F10", "quit", {K_F10}}};
-static const struct bar_item typing[] = {
-    {"ENTER", "run", {K_ENTER}}, {"TAB", "complete", {K_TAB}}, {"ESC", "leave", {K_ESC}},
-    {"↑↓", "history", {K_UP, K_DOWN}}, {"Ctrl-R", "search", {18}},
-    {"F1", "help", {K_F1}}, {"F10", "quit", {K_F10}}}; /* ? and q can be typed */
-/* clang-format on */
-
-const struct bar_item *key_bar_observing(size_t *n)
+static void add_pair(struct key_bar *bar, const char *keys, const char *word, uint32_t first,
+		     uint32_t second)
 {
-	*n = COUNT(observes);
-	return observes;
+	check_that(bar->n < BAR_ITEMS_MAX);
+	if (word)
+		bar->items[bar->n++] = (struct bar_item){keys, word, {first, second}};
 }
 
-const struct bar_item *key_bar_demo_ended(size_t *n)
+/* Adds nothing if word is NULL. */
+static void add(struct key_bar *bar, const char *key, const char *word, uint32_t press)
 {
-	*n = COUNT(ended);
-	return ended;
+	add_pair(bar, key, word, press, 0);
 }
 
-const struct bar_item *key_bar_exercise(const struct player *p, unsigned where, size_t *n)
+/* A web page cannot quit. */
+static void add_help_and_quit(struct key_bar *bar, const struct view *v)
 {
-	if (where & ON_EMPTY_LINE)
-		return *n = COUNT(exercise_line), exercise_line;
-	if (player_submission(p).is_counterexample)
-		return *n = COUNT(counterexample), counterexample;
-	if (player_has_solved(p))
-		return *n = COUNT(solved), solved;
-	if (attempt_awaits_answer(player_attempt(p)))
-		return *n = COUNT(prediction), prediction;
-	if (player_exercise(p)->kind == EXERCISE_PREDICT)
-		return *n = COUNT(solved), solved;
-	return *n = COUNT(exercise), exercise;
+	add(bar, "?", "help", '?');
+	if (v->typing)
+		add(bar, "Ctrl-D", v->page ? NULL : "quit", CTRL_D);
+	else
+		add(bar, "q", v->zoom ? "close" : v->page ? NULL : "quit", 'q');
 }
 
-const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole, size_t *n)
+/* NULL if SPACE has nothing to do. */
+static const char *meaning_of_space(const struct scene *s)
 {
-	if (where & ON_EMPTY_LINE)
-		return *n = COUNT(empty_line), empty_line;
-	if (where & WHILE_TYPING)
-		return *n = COUNT(typing), typing;
-	if (where & IN_PAGES && v->overlay == OVERLAY_BRANCHES)
-		return *n = COUNT(branches), branches;
-	if (where & IN_PAGES)
-		return whole ? (*n = COUNT(one_page), one_page) : (*n = COUNT(pages), pages);
-	if (where & IN_MENU)
-		return *n = COUNT(menu), menu;
-	if (v->focus != PANE_STAGE && pane_row(v->focus)->moves == MOVES_LIST)
-		return *n = COUNT(list), list;
-	if (v->menu_line)
-		return *n = COUNT(offers), offers;
-	if (v->focus != PANE_STAGE && pane_row(v->focus)->moves == MOVES_SELECTION)
-		return *n = COUNT(selects), selects;
-	if (v->focus != PANE_STAGE)
-		return *n = COUNT(pane), pane;
-	if (v->clients)
-		return v->playing ? (*n = COUNT(serves), serves) : (*n = COUNT(holds), holds);
-	if (v->clock_runs)
-		return *n = COUNT(clock_runs), clock_runs;
+	const struct view *v = s->v;
+
+	if (v->playing)
+		return "pause";
+	if (v->clients || observation_of(s->w))
+		return "resume";
+	if (v->welcome && !player_steps(s->p))
+		return "course";
 	if (v->asks)
-		return *n = COUNT(asks), asks;
-	return v->quiz ? (*n = COUNT(quiz), quiz) : (*n = COUNT(stage), stage);
+		return "step and answer";
+	if (v->at_present)
+		return v->next_happening;
+	if (!attempt_lets_time_pass(player_attempt(s->p)) && !player_next_text(s->p)[0])
+		return NULL;
+	if (s->has_next_lesson)
+		return NULL;
+	return v->quiz ? "next question" : "next";
+}
+
+static bool has_finished_lesson(const struct scene *s)
+{
+	const struct exercise *e = player_exercise(s->p);
+
+	if (e && e->kind == EXERCISE_PREDICT)
+		return !attempt_awaits_answer(player_attempt(s->p));
+	return e ? player_has_solved(s->p) : s->has_next_lesson;
+}
+
+static void add_steps(struct key_bar *bar, const struct scene *s)
+{
+	const struct exercise *e = player_exercise(s->p);
+
+	add(bar, "SPACE", meaning_of_space(s), ' ');
+	if (!observation_of(s->w))
+		add(bar, "←", player_attempt(s->p)->exercise ? "undo" : "back", K_LEFT);
+	if (e && e->hints.n && !has_finished_lesson(s))
+		add(bar, "=", "hint", '=');
+}
+
+static bool has_clock(const struct scene *s)
+{
+	return !s->v->clients && attempt_lets_time_pass(player_attempt(s->p));
+}
+
+static void add_stage_keys(struct key_bar *bar, const struct scene *s)
+{
+	bool is_observed = observation_of(s->w) != NULL;
+
+	add(bar, "D", has_finished_lesson(s) ? "next lesson" : NULL, 'D');
+	add_steps(bar, s);
+	if (player_exercise(s->p))
+		add(bar, "r",
+		    player_submission(s->p).is_counterexample ? "your program" : "start again",
+		    'r');
+	if (is_observed) {
+		add_pair(bar, "↑ ↓", "1 s", K_UP, K_DOWN);
+		add_pair(bar, "[ ]", "10 s", '[', ']');
+	} else if (s->v->playing) {
+		add_pair(bar, "+ -", "speed", '+', '-');
+	}
+	add(bar, ":", "type", ':');
+	add(bar, "TAB", is_observed ? "pane" : "select", K_TAB);
+	add(bar, "a", has_clock(s) && !s->v->playing ? "play" : NULL, 'a');
+	add(bar, "d", s->v->clients ? NULL : "demos", 'd');
+	add_pair(bar, "↑ ↓", is_observed ? NULL : "event", K_UP, K_DOWN);
+	add(bar, "z", "zoom", 'z');
+	add(bar, "t", is_observed ? NULL : "trace", 't');
+	add(bar, "Q", s->v->quiz ? "quiz off" : NULL, 'Q');
+	add_help_and_quit(bar, s->v);
+}
+
+static void add_selection_keys(struct key_bar *bar, const struct scene *s)
+{
+	enum pane_moves moves = pane_row(s->v->focus)->moves;
+	bool selects = moves == MOVES_SELECTION;
+
+	add_pair(bar, "↑ ↓", moves == MOVES_TEXT ? "scroll" : "select", K_UP, K_DOWN);
+	if (s->v->menu_line) {
+		add(bar, "ENTER", "run", K_ENTER);
+		add(bar, "ESC", "back", K_ESC);
+		return;
+	}
+	add_pair(bar, "← →", selects ? "entry" : NULL, K_LEFT, K_RIGHT);
+	add(bar, "ENTER", selects ? "commands" : NULL, K_ENTER);
+	add(bar, "ESC", "back", K_ESC);
+	add(bar, "z", "zoom", 'z');
+	add(bar, "TAB", "pane", K_TAB);
+	add(bar, "/", "find", '/');
+	add_help_and_quit(bar, s->v);
+}
+
+/* On an empty line some keys keep their meaning. */
+static void add_prompt_keys(struct key_bar *bar, const struct scene *s)
+{
+	const struct view *v = s->v;
+	bool is_empty = v->prompt_text && !v->prompt_text[0] && !(v->prompt && v->prompt[0]);
+
+	
+	if (is_empty) {
+		add_steps(bar, s);
+		if (player_attempt(s->p)->exercise && has_clock(s) && !v->playing)
+			add(bar, "ESC a", "clock", K_F5);
+	} else {
+		add(bar, "ENTER", "run", K_ENTER);
+		add(bar, "TAB", "complete", K_TAB);
+	}
+	add(bar, "ESC", "leave", K_ESC);
+	add(bar, "↑", "history", K_UP);
+	add(bar, "TAB", is_empty ? "commands" : NULL, K_TAB);
+	if (is_empty)
+		add_help_and_quit(bar, v);
+}
+
+static void add_overlay_keys(struct key_bar *bar, enum overlay overlay, bool has_more_pages)
+{
+	if (overlay == OVERLAY_MENU || overlay == OVERLAY_BRANCHES) {
+		add(bar, "ENTER", overlay == OVERLAY_MENU ? "start" : "switch", K_ENTER);
+		add_pair(bar, "↑ ↓", "select", K_UP, K_DOWN);
+	} else if (has_more_pages) {
+		add(bar, "SPACE", "next page", ' ');
+		add_pair(bar, "↑ ↓", "scroll", K_UP, K_DOWN);
+		add(bar, "/", "find", '/');
+	}
+	add(bar, "ESC", "back", K_ESC);
+	add(bar, "q", "close", 'q');
+}
+
+static void add_whatif_keys(struct key_bar *bar, const struct scene *s)
+{
+	add(bar, "SPACE", player_step_number(s->p) < player_steps(s->p) ? "next" : NULL, ' ');
+	add_pair(bar, "← ↑ → ↓", "choose", K_UP, K_DOWN);
+	add(bar, "ENTER", "step through this run", K_ENTER);
+	add(bar, "ESC", "close", K_ESC);
+	add(bar, "?", "help", '?');
+}
+
+struct key_bar key_bar_of(const struct scene *s, bool has_more_pages)
+{
+	struct key_bar bar = {0};
+
+	if (s->v->typing)
+		add_prompt_keys(&bar, s);
+	else if (s->v->overlay != OVERLAY_NONE)
+		add_overlay_keys(&bar, s->v->overlay, has_more_pages);
+	else if (shown_whatif(s->p, s->v))
+		add_whatif_keys(&bar, s);
+	else if (s->v->focus != PANE_STAGE)
+		add_selection_keys(&bar, s);
+	else
+		add_stage_keys(&bar, s);
+	return bar;
 }

@@ -8,8 +8,6 @@
 
 #include "base/buf.h"
 
-struct view;
-
 /* Keys that are not characters. */
 enum key_code {
 	KEY_CODE_FIRST = 0x110000,
@@ -66,7 +64,7 @@ struct binding {
 	bool panes;	     /* the keys of all panes, as their rows say */
 	bool terminal;	     /* about the terminal itself: nothing in a page (view.h) */
 	const char *web_label, *web_help; /* replace label and help in the web page; may be NULL */
-	int page; /* of the help, from 1; and in it a column and a heading */
+	int page; /* of the help, after the legend's page 0; and in it a column and a heading */
 	int column;
 	const char *heading; /* NULL: the one above */
 };
@@ -80,21 +78,5 @@ void binding_put_help(struct buf *out, const struct binding *b);
 const char *binding_find(const struct binding *table, size_t n, uint32_t key, unsigned where);
 /* The command of a key in a place; NULL: it does nothing there. */
 const char *key_command(uint32_t key, unsigned where);
-
-/* Items of the key bar of a place; the last two always stay: `? help` and `q quit`, or what comes
- * nearest.  whole: a page of text has no next one.  press: the key that a
- * click on the item means, of two keys the one for the left half first. */
-struct bar_item {
-	const char *key, *word;
-	uint32_t press[2];
-};
-const struct bar_item *key_bar(unsigned where, const struct view *v, bool whole, size_t *n);
-/* The same on the stage of a real cluster. */
-const struct bar_item *key_bar_observing(size_t *n);
-/* At the end of a demo that another lesson follows. */
-const struct bar_item *key_bar_demo_ended(size_t *n);
-/* The same in an exercise, ON_STAGE or ON_EMPTY_LINE. */
-struct player;
-const struct bar_item *key_bar_exercise(const struct player *p, unsigned where, size_t *n);
 
 #endif

@@ -1,17 +1,13 @@
-/* The signs of the panes and their meanings, for the help, the worksheet and the web page. */
+/* Draws the legend, for the help, the worksheet and the web page. */
 #ifndef SCREEN_LEGEND_H
 #define SCREEN_LEGEND_H
 
+#include "shell/glossary/legend.h"
 #include "tui/canvas/canvas.h"
 
-struct legend_entry {
-	enum style style;
-	const char *sign, *text;
-};
+enum { LEGEND_COLUMNS = LEGEND_SAMPLE_COLUMNS + LEGEND_TEXT_COLUMNS };
 
-extern const struct legend_entry legend[];
-extern const int legend_count;
-
+enum style legend_style(const struct legend_entry *entry);
 /* Draws one entry in each row of r, from entry `first` on. */
 void legend_draw(struct canvas *c, int first, struct rect r);
 

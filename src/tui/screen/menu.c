@@ -136,7 +136,7 @@ static void draw_number(struct canvas *c, int y, enum style st, const struct dem
 		canvas_printf(c, 3 - (d->exercise != NULL), y, st, "%2d", menu_number(d));
 	}
 	if (d->is_solved)
-		canvas_puts(c, TITLE - 2, y, STYLE_LEADER, "√");
+		canvas_puts(c, TITLE - 2, y, STYLE_LEADER, MARK_DONE);
 	buf_free(&id);
 }
 

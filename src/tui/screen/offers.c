@@ -101,7 +101,7 @@ static void read_lease(struct target *t, const struct scene *s)
 		t->states |= OFFER_RENEWED_LEASE;
 	} else if (life.left_ms > 0 && !s->v->clients) {
 		t->states |= OFFER_TIMER;
-		t->number = (life.left_ms + 999) / 1000 + 1; /* the leader checks twice a second */
+		t->number = lease_life_wait_seconds(&life);
 	}
 }
 
@@ -217,12 +217,11 @@ void offers_read(struct offers *o, const struct scene *s)
 	size_t input = selection_step_input(s->selection, &s->touch, s->p);
 	struct target t = target_of(s);
 
+	buf_puts(add(o, "show it in full"), "details");
 	if (input != NO_INPUT && !s->v->clients)
 		buf_printf(add(o, "go to its step"), "goto %zu", player_step_of_input(s->p, input));
 	if (!player_submission(s->p).is_counterexample)
 		add_commands(o, s, &t);
-	if (o->n < OFFERS_MAX)
-		buf_puts(add(o, "show it in full"), "details");
 	buf_free(&t.name);
 }
 

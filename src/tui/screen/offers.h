@@ -1,11 +1,11 @@
-/* The selection's menu: the way to its step, and the commands that apply to it.  Each command says in its
- * row of the command table when it does (struct command_offer). */
+/* The selection's menu: its details, the way to its step, and the commands that apply to it.  Each command
+ * says in its row of the command table when it does (struct command_offer). */
 #ifndef TUI_SCREEN_OFFERS_H
 #define TUI_SCREEN_OFFERS_H
 
 #include "tui/layout/scene.h"
 
-enum { OFFERS_MAX = 8 };
+enum { OFFERS_MAX = 9 };
 
 struct offers {
 	struct offer {

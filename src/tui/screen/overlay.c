@@ -11,10 +11,45 @@
 
 /* ---- help ---- */
 
-static const char *const page_title[] = {"keys of the main view", "panes and the command line",
-					 "what the screen means", "Raft terms (see help TERM)",
-					 "store terms (see help TERM)"};
-enum { LEGEND_PAGE = 3, WORDS_PAGE };
+enum { LEGEND_PAGE, FIRST_KEYS_PAGE, FIRST_WORDS_PAGE = FIRST_KEYS_PAGE + 2 };
+
+static const char *const page_title[HELP_PAGES] = {
+    "legend and first keys", "keys of the main view", "panes and the command line",
+    "Raft terms (see help TERM)", "store terms (see help TERM)"};
+
+static void draw_first_keys(const struct view *v, struct canvas *c, struct rect r)
+{
+	enum { KEY_COLUMNS = 6 };
+	static const char *const keys[][2] = {{"SPACE", "next"},	 {"←", "back"},
+					      {"↑ ↓", "event by event"}, {":", "type a command"},
+					      {"TAB", "select"},	 {"ESC", "leave or close"},
+					      {"a", "play or pause"},	 {"=", "answer or hint"},
+					      {"d", "lessons"},		 {"q", "quit"}};
+	int n = (int)(sizeof keys / sizeof *keys) - v->page; /* a web page cannot quit */
+
+	for (int i = 0; i < n && i < r.h; i++) {
+		canvas_puts(c, r.x, r.y + i, STYLE_KEY, keys[i][0]);
+		canvas_puts(c, r.x + KEY_COLUMNS, r.y + i, STYLE_NORMAL, keys[i][1]);
+	}
+	draw_block(
+	    c, (struct rect){r.x, r.y + n + 1, r.w, r.h - n - 1}, STYLE_HINT, 0,
+	    "The next pages list all keys. `help` lists the commands, and `whatif` tries every "
+	    "fault on the last request.",
+	    "");
+}
+
+/* The keys are beside the legend, or on a narrow screen below it. */
+static void draw_legend_page(const struct view *v, struct canvas *c, struct rect r)
+{
+	enum { KEYS_X = LEGEND_COLUMNS + 4, KEYS_COLUMNS = 22 };
+	int top = r.h > legend_count, below = top + legend_count + 1;
+
+	legend_draw(c, 0, (struct rect){1, r.y + top, r.w, r.h - top});
+	if (r.w >= KEYS_X + KEYS_COLUMNS)
+		draw_first_keys(v, c, (struct rect){KEYS_X, r.y + top, KEYS_COLUMNS, r.h - top});
+	else
+		draw_first_keys(v, c, (struct rect){1, r.y + below, r.w - 1, r.h - below});
+}
 
 static void draw_words(struct canvas *c, struct rect r, enum word_page page)
 {
@@ -112,67 +147,21 @@ static void draw_help_column(const struct view *v, struct canvas *c, struct rect
 	buf_free(&label);
 }
 
-/* Says what filled and white cells mean in the present theme. */
-static void draw_colours(const struct scene *s, struct canvas *c, int y)
-{
-	const char *name = s->v->theme && s->v->theme[0] ? s->v->theme : "dark";
-	const char *open = s->v->uncommitted_underlined ? "hollow, underlined"
-			   : strcmp(name, "mono") == 0	? "( ) plain"
-							: "white";
-
-	canvas_printf(c, 2, y, STYLE_NORMAL,
-		      "Theme %s: [ ] = committed, coloured by term; %s = pending.", name, open);
-}
-
-enum { WHOLE_COLUMNS = 120, WHOLE_ROWS = 38, LEGEND = 40 };
-
-/* Where there is room: all keys, and the legend, on one page. */
-static void draw_whole_help(const struct scene *s, struct canvas *c)
-{
-	struct rect r = draw_page_frame(s, c, "Help", "PgDn terms   ESC closes");
-	int right = c->columns - LEGEND, stage = r.h * 3 / 5;
-
-	for (int page = 1; page < LEGEND_PAGE; page++) {
-		int y = page == 1 ? r.y : r.y + stage, h = page == 1 ? stage : r.h - stage;
-		int left = help_width(s->v, c, page, 0, true) + 3;
-		draw_help_column(s->v, c, (struct rect){1, y, left, h}, page, 0);
-		draw_help_column(s->v, c, (struct rect){left, y, right - left, h}, page, 1);
-	}
-	canvas_puts(c, right, r.y + 1, STYLE_KEY, "What the screen means");
-	legend_draw(c, 0, (struct rect){right, r.y + 2, LEGEND, r.h - 2});
-	draw_colours(s, c, r.y + r.h - 1);
-}
-
-int help_pages(int columns, int rows)
-{
-	bool whole = columns >= WHOLE_COLUMNS && rows >= WHOLE_ROWS;
-
-	return whole ? HELP_PAGES - LEGEND_PAGE + 1 : HELP_PAGES;
-}
-
 static void draw_help(const struct scene *s, struct canvas *c)
 {
 	char title[80];
-	int skipped = HELP_PAGES - help_pages(c->columns, c->rows);
-	int page = (int)(s->v->over.top % HELP_PAGES) + 1;
+	int page = (int)(s->v->over.top % HELP_PAGES);
 
-	if (skipped && page == 1) {
-		draw_whole_help(s, c);
-		return;
-	}
-	page = page + skipped < HELP_PAGES ? page + skipped : HELP_PAGES;
-
-	snprintf(title, sizeof title, "Help   %d of %d: %s", page, HELP_PAGES,
-		 page_title[page - 1]);
+	snprintf(title, sizeof title, "Help   %d of %d: %s", page + 1, HELP_PAGES,
+		 page_title[page]);
 	struct rect r = draw_page_frame(s, c, title, "ESC closes");
+
 	if (page == LEGEND_PAGE) {
-		legend_draw(c, 0, (struct rect){2, r.y + 1, c->columns, r.h - 1});
-		if (r.h > legend_count + 1)
-			draw_colours(s, c, r.y + r.h - 1);
+		draw_legend_page(s->v, c, r);
 		return;
 	}
-	if (page >= WORDS_PAGE) {
-		draw_words(c, r, (enum word_page)(page - WORDS_PAGE));
+	if (page >= FIRST_WORDS_PAGE) {
+		draw_words(c, r, (enum word_page)(page - FIRST_WORDS_PAGE));
 		return;
 	}
 	int left = help_width(s->v, c, page, 0, true) + 2,

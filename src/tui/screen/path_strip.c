@@ -55,12 +55,12 @@ void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 	bool roomy = x + 2 + span_width(width, 0, last, 2) + last - strip->current <= c->columns;
 	int gap = roomy && strip->kind != STRIP_KUBE ? 2 : 1;
 	int from = first_shown(strip, width, c->columns - x - gap);
-	x = canvas_puts(c, x + gap, y, STYLE_HINT, from ? ".. " : "");
+	x = canvas_puts(c, x + gap, y, STYLE_HINT, from ? MARK_OMITTED " " : "");
 	for (int i = from; i <= last; i++) {
 		enum style st = styles[strip->stations[i].state];
 
 		if (i > strip->current && x + width[i] + (i < last ? ELLIPSIS : 0) > c->columns) {
-			canvas_puts(c, x, y, STYLE_HINT, "..");
+			canvas_puts(c, x, y, STYLE_HINT, MARK_OMITTED);
 			break;
 		}
 		x = canvas_text(c, x, y, st, 0,

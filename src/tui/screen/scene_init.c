@@ -3,7 +3,7 @@
 
 #include "commands/etcdctl/rows.h"
 #include "kube/components/api.h"
-#include "session/interactive/demos.h"
+#include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
 #include "tui/diagrams/motion.h"
 #include "tui/model/observation.h"
@@ -134,6 +134,7 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 {
 	*s = (struct scene){.p = p, .w = player_world(p), .mark = player_mark(p), .v = v};
 	s->lacks_journal = session && session_lacks_journal(session);
+	s->unit = session ? session_course_unit(session) : NULL;
 	/* These read files, so they are asked for only where they are shown. */
 	if (session && v->overlay == OVERLAY_MENU)
 		s->ndemos = session_menu(session, &s->demos);

@@ -58,7 +58,7 @@ static void draw_micro(const struct scene *s, struct canvas *c)
 /* With Kubernetes a low screen has no row for the strip, but kubectl leaves CLIENT's title empty. */
 static void draw_strip_in_title(const struct scene *s, struct canvas *c)
 {
-	enum { AFTER_NAME = sizeof "- 1 CLIENT " - 1, EXIT_STATUS = sizeof " exit 1 -" - 1 };
+	enum { AFTER_NAME = sizeof "- CLIENT " - 1, EXIT_STATUS = sizeof " exit 1 -" - 1 };
 	int y = s->l.title[PANE_CLIENT], width = strip_columns(&s->strip, c) + 1;
 	int room = c->columns - AFTER_NAME - (player_shell(s->p)->exit_status ? EXIT_STATUS : 0);
 

@@ -35,12 +35,10 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y);
  * above it as it needs. */
 void draw_notice(const struct scene *s, struct canvas *c);
 void draw_hint(const struct scene *s, struct canvas *c, int y);
-/* The commands that the selection offers, in a box above the prompt. */
+/* The commands that the selection offers, in a box beside its row. */
 void draw_selection_menu(const struct scene *s, struct canvas *c);
 void draw_overlay(const struct scene *s, struct canvas *c);
 
-/* Pages of help on a screen of that size: a large one has all keys on one. */
-int help_pages(int columns, int rows);
 /* The width of a page of text: at 80 columns, help that is wrapped at 79 is not wrapped again. */
 int overlay_text_columns(const struct canvas *c);
 /* Does a page of text show all that it has? */

@@ -35,7 +35,7 @@ static void draw_choices(const struct scene *s, struct canvas *c, struct rect r)
 	const struct {
 		const char *key, *what, *command;
 	} choices[] = {
-	    {"SPACE", "follow a write step by step, forward and back", "press 32"},
+	    {"SPACE", "start or resume the course: a write, step by step", "press 32"},
 	    {"d", "demos, incidents and exercises", "demos"},
 	    {":", "type a command:  put /a 1    get /a    kill S1", "type "},
 	    {s->v->page ? "?" : "? q", s->v->page ? "help" : "help, quit", "keys"},

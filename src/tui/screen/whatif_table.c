@@ -4,6 +4,7 @@
 #include "commands/whatif/print.h"
 #include "commands/whatif/script.h"
 #include "tui/layout/card.h"
+#include "tui/screen/keys.h"
 
 enum {
 	MARGIN = 2, /* the frame and a space */
@@ -378,10 +379,10 @@ static void draw_story(const struct scene *s, struct canvas *c, const struct wha
 	int rows = min_int(story_rows(c, w, r.w), r.h - below);
 
 	draw_block(c, (struct rect){r.x, r.y, r.w, rows}, STYLE_NORMAL, 0,
-		   buf_str(&whatif_cell(w, at.row, at.column)->story), "...");
+		   buf_str(&whatif_cell(w, at.row, at.column)->story), MARK_OMITTED);
 	rows += r.h > rows + below;
 	rows += draw_block(c, (struct rect){r.x, r.y + rows, r.w, r.h - rows}, STYLE_TITLE, 0,
-			   closing, "...") +
+			   closing, MARK_OMITTED) +
 		1;
 	draw_commands(c, w, whatif_cell(w, at.row, at.column),
 		      (struct rect){r.x, r.y + rows, r.w, r.h - rows});
@@ -429,36 +430,3 @@ void draw_whatif(const struct scene *s, struct canvas *c)
 }
 
 /* --- the key bar */
-
-const struct bar_item *whatif_key_bar(const struct scene *s, unsigned where,
-				      const struct bar_item *items, size_t *n,
-				      struct bar_copy *copy)
-{
-	enum { OFFER_AT = 2 }; /* on an empty line it replaces "↑ history", which every shell has */
-	static const struct bar_item offer = {"F4", "what if", {K_F4}};
-	static const struct bar_item table[] = {{"SPACE", "next", {' '}},
-						{"← ↑ → ↓", "choose", {K_UP, K_DOWN}},
-						{"ENTER", "step through this run", {K_ENTER}},
-						{"ESC", "close", {K_ESC}},
-						{"?", "help", {'?'}},
-						{"F10", "quit", {K_F10}}};
-	const struct command_row *row = player_command_row(s->p);
-
-	if (shown_whatif(s->p, s->v) && where == ON_STAGE) {
-		size_t skipped = player_step_number(s->p) >= player_steps(s->p);
-
-		*n = sizeof table / sizeof *table - skipped;
-		return table + skipped;
-	}
-	if (!(where & (ON_STAGE | ON_EMPTY_LINE)) || !row || row->group != GROUP_ETCDCTL ||
-	    !whatif_takes(row) || s->v->asks || !player_offers_whatif(s->p))
-		return items;
-	check_that(*n >= OFFER_AT && *n < BAR_ITEMS_MAX);
-	size_t kept =
-	    where == ON_EMPTY_LINE && items[OFFER_AT].press[0] == K_UP ? OFFER_AT + 1 : OFFER_AT;
-	memcpy(copy->items, items, OFFER_AT * sizeof *items);
-	copy->items[OFFER_AT] = offer;
-	memcpy(copy->items + OFFER_AT + 1, items + kept, (*n - kept) * sizeof *items);
-	*n += OFFER_AT + 1 - kept;
-	return copy->items;
-}

@@ -4,7 +4,6 @@
 
 #include "session/player/whatif.h"
 #include "tui/layout/scene.h"
-#include "tui/screen/keys.h"
 
 /* The table that the screen shows; NULL if it shows the panes. */
 const struct whatif *shown_whatif(const struct player *p, const struct view *v);
@@ -12,15 +11,5 @@ const struct whatif *shown_whatif(const struct player *p, const struct view *v);
 struct whatif_place whatif_place_of(const struct player *p, const struct view *v);
 /* Draws the header, the shown table and the selected cell's story, down to the prompt. */
 void draw_whatif(const struct scene *s, struct canvas *c);
-
-enum { BAR_ITEMS_MAX = 32 };
-struct bar_copy {
-	struct bar_item items[BAR_ITEMS_MAX];
-};
-/* Returns the key bar for `where`: the table's own, or `items` with F4 after a request, in which case
- * the result points into `copy`.  Updates *n. */
-const struct bar_item *whatif_key_bar(const struct scene *s, unsigned where,
-				      const struct bar_item *items, size_t *n,
-				      struct bar_copy *copy);
 
 #endif

@@ -70,9 +70,9 @@ static void put_legend(const struct worksheet *w)
 	int rows = (legend_count + 1) / 2;
 	struct canvas c;
 
-	canvas_init(&c, COLUMNS, rows, false);
-	legend_draw(&c, 0, (struct rect){1, 0, COLUMNS / 2, rows});
-	legend_draw(&c, rows, (struct rect){COLUMNS / 2, 0, COLUMNS / 2, rows});
+	canvas_init(&c, 2 * (LEGEND_COLUMNS + 1), rows, false);
+	legend_draw(&c, 0, (struct rect){1, 0, LEGEND_COLUMNS, rows});
+	legend_draw(&c, rows, (struct rect){LEGEND_COLUMNS + 2, 0, LEGEND_COLUMNS, rows});
 	buf_puts(w->out, "<section>\n<h2>Legend</h2>\n");
 	export_canvas(&c, &w->theme, "svg", w->out);
 	buf_puts(w->out, "</section>\n");

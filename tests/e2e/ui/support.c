@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/screen/free_play_claims.h"
 #include "tui/screen/screen.h"
 
 static void begin(struct rig *r, unsigned members)
@@ -78,6 +79,7 @@ const char *rig_draw(struct rig *r, int columns, int rows)
 	canvas_reset(&r->c, columns, rows);
 	scene_init(&r->s, r->p, &r->v, NULL);
 	scene_draw(&r->s, &r->c);
+	hold_rows(&r->v.held, &r->s);
 	buf_clear(&r->picture);
 	canvas_print(&r->c, &r->picture);
 	return buf_str(&r->picture);
@@ -97,4 +99,16 @@ const char *rig_row(const struct rig *r, int y)
 bool rig_shows(const struct rig *r, const char *text)
 {
 	return strstr(buf_str(&r->picture), text) != NULL;
+}
+
+bool rig_shows_styled(const struct rig *r, const char *text, enum style style)
+{
+	for (int y = 0; y < r->c.rows; y++) {
+		const char *row = rig_row(r, y), *at = strstr(row, text);
+		int x = at ? text_columns((struct bytes){row, (size_t)(at - row)}) : 0;
+
+		if (at && canvas_at(&r->c, x, y)->style == style)
+			return true;
+	}
+	return false;
 }

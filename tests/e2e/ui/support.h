@@ -36,5 +36,7 @@ const char *rig_draw(struct rig *r, int columns, int rows);
 /* Row y of the last picture, in a buffer that the next call uses again. */
 const char *rig_row(const struct rig *r, int y);
 bool rig_shows(const struct rig *r, const char *text);
+/* Whether the text begins in that style somewhere. */
+bool rig_shows_styled(const struct rig *r, const char *text, enum style style);
 
 #endif

@@ -38,6 +38,11 @@ static void expect(const struct rig *r, const char *text, bool is_shown)
 		fail_msg("\"%s\" is %s:\n%s", text, is_shown ? "missing" : "shown", r->picture.p);
 }
 
+static bool is_marked(const struct rig *r, const char *name)
+{
+	return rig_shows_styled(r, name, STYLE_ACCENT_TEXT);
+}
+
 static void the_timeline_is_of_the_selection(void **state)
 {
 	static const char *const things[] = {"key a", "entry 3", "watcher w1", "lease 1"};
@@ -67,7 +72,7 @@ static void a_selection_older_than_the_trace_has_no_timeline(void **state)
 		rig_type(&r, "put b 1");
 	choose(&r, "key a");
 	expect(&r, "> put a 1", true);
-	assert_int_equal(r.s.l.part[PART_SEQUENCE].h, 0);
+	expect(&r, "MsgApp", false);
 	rig_close(&r);
 }
 
@@ -95,8 +100,8 @@ static void a_compacted_entry_keeps_its_event(void **state)
 	choose(&r, "entry 2");
 	expect(&r, "►WATCH◄", true);
 	expect(&r, "w1 got the event", true);
-	expect(&r, ">w1 a", true);
-	expect(&r, ">w2 b", false);
+	assert_true(is_marked(&r, "w1 a"));
+	assert_false(is_marked(&r, "w2 b"));
 	rig_close(&r);
 }
 
@@ -205,12 +210,13 @@ static void a_lock_marks_the_key_that_it_wrote(void **state)
 	(void)state;
 	play(&r, "as A lock m &;as B lock m &");
 	expect(&r, "►WAIT FOR OLDER KEYS◄", true);
-	expect(&r, ">m/2", true);
-	expect(&r, ">m/1", false);
+	assert_true(is_marked(&r, "m/2 {"));
+	assert_false(is_marked(&r, "m/1 {"));
 	rig_type(&r, "interrupt r1");
 	rig_draw(&r, 100, 30);
 	expect(&r, "WRITE  client√", true);
-	expect(&r, ">B holds m", true);
+	expect(&r, "B holds m", true);
+	assert_true(is_marked(&r, "lease 2"));
 	rig_close(&r);
 }
 

@@ -99,10 +99,10 @@ static const char *shortened(const char *text, int w, bool keep_end)
 static void shortening_says_where(void **state)
 {
 	(void)state;
-	assert_string_equal(shortened("/registry/pods/web-1", 8, true), "../web-1");
-	assert_string_equal(shortened("/registry/pods/web-1", 8, false), "/regis..");
+	assert_string_equal(shortened("/registry/pods/web-1", 8, true), "…s/web-1");
+	assert_string_equal(shortened("/registry/pods/web-1", 8, false), "/regist…");
 	assert_string_equal(shortened("short", 8, true), "short");
-	assert_string_equal(shortened("abcdef", 1, true), ".");
+	assert_string_equal(shortened("abcdef", 1, true), "…");
 	assert_string_equal(shortened("abcdef", 0, true), "");
 	for (int w = 0; w < 12; w++) {
 		shortened("\xe4\xb8\xad\xe4\xb8\xad"
@@ -111,8 +111,8 @@ static void shortening_says_where(void **state)
 		assert_true(canvas_width(&c, buf_bytes(&out)) <= w);
 	}
 	c.ascii = true; /* a letter takes six columns, and is there or not */
-	assert_string_equal(shortened("schl\xc3\xbcssel", 7, true), "..ssel");
-	assert_string_equal(shortened("schl\xc3\xbcssel", 12, true), "..\xc3\xbcssel");
+	assert_string_equal(shortened("schl\xc3\xbcssel", 7, true), "…ssel");
+	assert_string_equal(shortened("schl\xc3\xbcssel", 12, true), "…\xc3\xbcssel");
 	c.ascii = false;
 }
 

@@ -16,41 +16,56 @@ static void the_course_mixes_demos_and_exercises(void **state)
 	assert_shows(s, "D starts the next exercise: Count the revisions");
 	press(s, "D");
 	assert_shows(s, "Exercise 1");
+	press(s, "\033");
 	press(s, "D");
 	assert_shows(s, "Demo 3 Compaction");
 	press(s, "d");
 	assert_shows(s, "2 of 25 done");
 	assert_shows(s, " 2√ Revisions");
 	assert_shows(s, ">  3  Compaction");
-	press(s, "2\rD"); /* a number opens the demo outside the course */
-	assert_shows(s, "Demo 3 Compaction");
-	press(s, ":demo course\r");
+	press(s, "2\rD"); /* a number does not leave the course */
 	assert_shows(s, "Exercise 1");
 	stop(s);
 	s = start(80, 24, (const char *const[]){"demo", "course", NULL});
 	sync_screen(s);
 	assert_shows(s, "Exercise 1");
-	press(s, " 3\r 3\r 4\r 1\r 4\rd");
+	press(s, "3\r3\r4\r1\r4\rd");
 	assert_shows(s, "3 of 25 done");
 	stop(s);
 }
 
-static void d_leaves_the_course_with_another_lesson(void **state)
+static void another_lesson_does_not_end_the_course(void **state)
 {
-	struct seen *s = start(80, 24, (const char *const[]){"demo", "course", NULL});
+	struct seen *s = start(80, 24, NULL);
 
 	(void)state;
 	sync_screen(s);
-	press(s, ":demo 5\rdemos next\r");
-	assert_shows(s, "Demo 6 ");
+	press(s, " ");
+	assert_shows(s, "Writes: Demo 1 ");
+	press(s, ":demo 20\rdemo 5\r");
+	assert_shows(s, "Transactions: Demo 5 ");
+	press(s, "demos next\r");
+	assert_shows(s, "Exercise 3 ");
+	stop(s);
+}
+
+static void without_the_course_demos_follow_by_number(void **state)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "5", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, "D");
+	assert_shows(s, "etcdscope  Demo 6 ");
 	stop(s);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(another_lesson_does_not_end_the_course),
 	    cmocka_unit_test(the_course_mixes_demos_and_exercises),
-	    cmocka_unit_test(d_leaves_the_course_with_another_lesson),
+	    cmocka_unit_test(without_the_course_demos_follow_by_number),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

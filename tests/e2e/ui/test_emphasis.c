@@ -6,14 +6,8 @@
 
 static void expect_styled(struct rig *r, const char *text, enum style style)
 {
-	for (int y = 0; y < r->c.rows; y++) {
-		const char *row = rig_row(r, y), *at = strstr(row, text);
-
-		if (at && canvas_at(&r->c, text_columns((struct bytes){row, (size_t)(at - row)}), y)
-				  ->style == style)
-			return;
-	}
-	fail_msg("no \"%s\" in style %d:\n%s", text, style, buf_str(&r->picture));
+	if (!rig_shows_styled(r, text, style))
+		fail_msg("no \"%s\" in style %d:\n%s", text, style, buf_str(&r->picture));
 }
 
 static void the_subject_of_a_step_stands_out(void **state)
@@ -27,8 +21,8 @@ static void the_subject_of_a_step_stands_out(void **state)
 	    {6, 7, "2 of 5 s", STYLE_ACCENT_TEXT},
 	    {6, 7, "[2 grant", STYLE_TERM1},
 	    {6, 8, "EXPIRED", STYLE_ERROR_TEXT},
-	    {6, 8, "3 WATCH", STYLE_ACCENT_TEXT},
-	    {6, 8, "2 MEMBERS", STYLE_TITLE},
+	    {6, 8, "WATCH", STYLE_ACCENT_TEXT},
+	    {6, 8, "MEMBERS", STYLE_TITLE},
 	    {4, 6, "stale", STYLE_ERROR_TEXT},
 	    {5, 4, "[FAILURE", STYLE_ERROR},
 	    {7, 3, "partition  ", STYLE_ERROR},

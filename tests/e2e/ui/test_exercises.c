@@ -53,18 +53,19 @@ static void the_menu_opens_a_prediction(void **state)
 	assert_shows(s, "exercises");
 	press(s, "d\t\t\t\r");
 	assert_shows(s, "GOALS question 1 of 5");
-	press(s, " 3\r");
+	press(s, "3\r");
 	assert_shows(s, "√ Right: 3.");
 	press(s, " 4\r");
 	assert_shows(s, "× Not 4, but 3.");
 	assert_shows(s, "> del /b");
+	press(s, "\033");
 	press(s, "r");
 	assert_shows(s, "GOALS question 1 of 5");
 	press(s, " 2\r"); /* a new answer, not the earlier one again */
 	assert_shows(s, "× Not 2, but 3.");
-	assert_shows(s, "SPACE answer");
-	press(s, " 1\r 1\r 1\r 1\r");
-	assert_false(shows(s, "SPACE answer"));
+	assert_true(s->cursor_visible);
+	press(s, "1\r 1\rsubmit 1\r1\r");
+	assert_false(s->cursor_visible);
 	assert_shows(s, "D next lesson");
 	stop(s);
 }
@@ -90,6 +91,33 @@ static void a_counterexample_is_stepped_through(void **state)
 	stop(s);
 }
 
+/* The first letter of `remove` is also the key that starts again. */
+static void typing_is_input_before_and_after_a_counterexample(void **state)
+{
+	struct seen *s = start_with("demo", "e19");
+
+	(void)state;
+	assert_shows(s, "= hint");
+	press(s, "get /n\rput /n 7\rsubmit\r");
+	assert_false(s->cursor_visible);
+	press(s, "r");
+	assert_true(s->cursor_visible);
+	press(s, "remove 2\r");
+	assert_shows(s, "1  get /n");
+	assert_false(shows(s, "2  put /n 7"));
+	stop(s);
+}
+
+static void an_exercise_has_the_clock(void **state)
+{
+	struct seen *s = start_with("demo", "e26");
+
+	(void)state;
+	assert_shows(s, "ESC a clock");
+	assert_true(s->cursor_visible);
+	stop(s);
+}
+
 static void an_unfinished_program_comes_back(void **state)
 {
 	struct seen *s = start_with("demo", "e13");
@@ -100,6 +128,10 @@ static void an_unfinished_program_comes_back(void **state)
 	ended(s);
 	stop(s);
 	s = start_with("demo", "e13");
+	assert_shows(s, "2  get /lock");
+	press(s, "\033");
+	press(s, "r");
+	assert_shows(s, "r again removes your whole program");
 	assert_shows(s, "2  get /lock");
 	press(s, "r");
 	assert_false(shows(s, "2  get /lock"));
@@ -119,8 +151,10 @@ static void the_next_exercise_follows_the_menu(void **state)
 	struct seen *s = start_with("demo", "e3");
 
 	(void)state;
+	press(s, "\033");
 	press(s, "D");
 	assert_shows(s, "Exercise 25");
+	press(s, "\033");
 	press(s, "D");
 	assert_shows(s, "Exercise 4 ");
 	stop(s);
@@ -158,6 +192,8 @@ int main(void)
 	    cmocka_unit_test(goals_follow_commands_and_undo),
 	    cmocka_unit_test(the_menu_opens_a_prediction),
 	    cmocka_unit_test(a_counterexample_is_stepped_through),
+	    cmocka_unit_test(typing_is_input_before_and_after_a_counterexample),
+	    cmocka_unit_test(an_exercise_has_the_clock),
 	    cmocka_unit_test(an_unfinished_program_comes_back),
 	    cmocka_unit_test(the_next_exercise_follows_the_menu),
 	    cmocka_unit_test(a_demo_offers_its_exercise),

@@ -65,11 +65,11 @@ static void broken_rules_are_told(void **state)
 		assert_true(rig_shows(&r, "INVARIANT Committed Is Durable"));
 	}
 	rig_draw(&r, 80, 24);
-	const char *title = strstr(buf_str(&r.picture), "5 STORY");
+	const char *title = strstr(buf_str(&r.picture), "STORY");
 	assert_true(strncmp(title + strcspn(title, "I"), "INVARIANT Committed Is Durable ", 31) ==
 		    0);
 	int y = 0;
-	while (!strstr(rig_row(&r, y), "5 STORY"))
+	while (!strstr(rig_row(&r, y), "STORY"))
 		y++;
 	assert_int_equal(canvas_at(&r.c, 76, y)->style, STYLE_ERROR);
 	r.v.dismissed = 1;

@@ -1,5 +1,5 @@
 /* Random sessions of free play: what a command changed is drawn, everything else is drawn, named or
- * counted, a timeline is whole, and everything responds to a click.
+ * counted, a timeline is whole, everything responds to a click, and the panes keep still.
  *
  * usage: test_free_play [SESSIONS [FIRST-SEED]]
  */
@@ -34,11 +34,19 @@ struct things {
 	int n;
 };
 
+/* Counts over all sessions at one size. */
+struct tally {
+	unsigned commands, moves, moves_up, crowded, writes, whole_timelines;
+};
+
 struct session_under_test {
+	int columns, rows;
+	struct tally *tally;
 	struct rig r;
 	struct prng prng;
 	struct buf script;
 	struct things things;
+	struct layout layout; /* after the last command */
 	int watchers, leases, locks;
 };
 
@@ -150,11 +158,11 @@ static bool has_word(const char *row, const char *word)
 	return false;
 }
 
-static bool is_also_row(const char *row)
+static bool is_row_of_names(const char *row)
 {
-	const char *at = strstr(row, "also ");
+	const char *at = strstr(row, "… ");
 
-	return at && at - row <= (int)sizeof "│" && !strstr(row, "also (");
+	return at && at - row <= (int)sizeof "│" && !strstr(row, "… (") && !strstr(row, "bbolt");
 }
 
 enum presence { ABSENT, NAMED, DRAWN };
@@ -167,7 +175,7 @@ static enum presence presence_of(struct rig *r, const struct thing *thing)
 	for (int y = body.y; y < body.y + body.h; y++) {
 		const char *row = rig_row(r, y);
 
-		if (has_word(row, thing->name) && is_also_row(row))
+		if (has_word(row, thing->name) && is_row_of_names(row))
 			found = NAMED;
 		else if (has_word(row, thing->name) &&
 			 (thing->pane == PANE_WATCH || strstr(row, " {")))
@@ -176,7 +184,7 @@ static enum presence presence_of(struct rig *r, const struct thing *thing)
 	return found;
 }
 
-/* The number before " more" in the pane's title or its `also` row; 0 if there is none. */
+/* The number before " more" in the pane's title or its row of names; 0 if there is none. */
 static int count_in(struct rig *r, enum pane_number pane)
 {
 	struct rect body = r->s.l.body[pane];
@@ -184,7 +192,7 @@ static int count_in(struct rig *r, enum pane_number pane)
 	for (int y = body.y - 1; y < body.y + body.h; y++) {
 		const char *row = rig_row(r, y), *at = strstr(row, " more");
 
-		if (!at || (y >= body.y && !is_also_row(row)))
+		if (!at || (y >= body.y && !is_row_of_names(row)))
 			continue;
 		while (at[-1] != ' ')
 			at--;
@@ -193,17 +201,19 @@ static int count_in(struct rig *r, enum pane_number pane)
 	return 0;
 }
 
-static void check_pane(struct session_under_test *t, const struct things *things,
+/* Returns true if something has no row. */
+static bool check_pane(struct session_under_test *t, const struct things *things,
 		       enum pane_number pane)
 {
 	const char *hidden_change = NULL;
-	int absent = 0, drawn = 0, changed = 0;
+	int absent = 0, drawn = 0, changed = 0, all = 0;
 
 	for (const struct thing *thing = things->v; thing < things->v + things->n; thing++) {
 		enum presence presence = thing->pane == pane ? presence_of(&t->r, thing) : NAMED;
 
 		absent += presence == ABSENT;
 		drawn += presence == DRAWN;
+		all += thing->pane == pane;
 		changed += thing->pane == pane && thing->has_changed;
 		if (thing->pane == pane && thing->has_changed && presence != DRAWN)
 			hidden_change = thing->name;
@@ -216,6 +226,7 @@ static void check_pane(struct session_under_test *t, const struct things *things
 	if (t->r.s.l.part[PART_SEQUENCE].h && absent)
 		fail_here(t, "the timeline has taken rows from", pane_row(pane)->name);
 	assert_true(drawn >= (changed > 0));
+	return drawn < all;
 }
 
 /* ---- the timeline ---- */
@@ -240,13 +251,20 @@ static bool is_drawn(const struct sequence *q, size_t moment)
 	return false;
 }
 
-/* Each request and reply of the command is drawn, and so is the MsgApp before each ack that counts. */
-static void check_timeline(struct session_under_test *t)
+/* Each request and reply of the command is drawn, and so is the MsgApp before each ack that counts.
+ * Returns false if there is no such timeline. */
+static bool check_timeline(struct session_under_test *t)
 {
 	const struct trace *trace = player_trace(t->r.p);
 	struct sequence q;
 
+	if (!t->r.s.l.part[PART_SEQUENCE].h)
+		return false;
 	members_read_sequence(&t->r.s, &q);
+	if (q.hidden) {
+		sequence_free(&q);
+		return false;
+	}
 	assert_in_range(q.shown, 0, t->r.s.l.part[PART_SEQUENCE].h - 1);
 	for (size_t i = 0; i < q.m.list.n; i++) {
 		const struct trace_record *record = trace_get(trace, q.m.list.v[i].record);
@@ -265,6 +283,7 @@ static void check_timeline(struct session_under_test *t)
 			fail_here(t, "the timeline lacks the cause of", m->text);
 	}
 	sequence_free(&q);
+	return true;
 }
 
 /* ---- clicks ---- */
@@ -336,69 +355,126 @@ static void check_clicks(struct session_under_test *t)
 
 /* ---- sessions ---- */
 
-static void run_command(struct session_under_test *t, const char *command, unsigned *timelines)
+static void count_moves(struct tally *tally, const struct layout *before, const struct layout *now)
 {
-	static const int sizes[][2] = {{80, 24}, {100, 30}};
-	int64_t revision = 0;
-	struct things things;
+	bool has_moved = false, has_moved_up = false;
 
-	for (unsigned i = 1; i <= player_world(t->r.p)->nmembers; i++)
-		if (world_member(player_world(t->r.p), i)->store.current_rev > revision)
-			revision = world_member(player_world(t->r.p), i)->store.current_rev;
-	buf_printf(&t->script, "%s\n", command);
-	rig_type(&t->r, command);
-	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-		rig_draw(&t->r, sizes[i][0], sizes[i][1]);
-		things = read_things(t, revision);
-		check_pane(t, &things, PANE_WATCH);
-		check_pane(t, &things, PANE_STORE);
-		if (t->r.s.l.part[PART_SEQUENCE].h) {
-			check_timeline(t);
-			++*timelines;
-		}
-		check_clicks(t);
+	for (enum pane_number p = PANE_CLIENT; p <= PANE_STORY; p++) {
+		has_moved = has_moved || now->title[p] != before->title[p];
+		has_moved_up = has_moved_up || now->title[p] < before->title[p];
 	}
-	t->things = things;
+	tally->moves += has_moved;
+	tally->moves_up += has_moved_up;
 }
 
-static void random_sessions(void **state)
+static int64_t newest_revision(const struct world *w)
 {
-	unsigned timelines = 0;
+	int64_t revision = 0;
 
-	(void)state;
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (world_member(w, i)->store.current_rev > revision)
+			revision = world_member(w, i)->store.current_rev;
+	return revision;
+}
+
+static void run_command(struct session_under_test *t, const char *command)
+{
+	int64_t revision = newest_revision(player_world(t->r.p));
+	struct layout before = t->layout;
+
+	buf_printf(&t->script, "%s\n", command);
+	rig_type(&t->r, command);
+	rig_draw(&t->r, t->columns, t->rows);
+	t->layout = t->r.s.l;
+	t->things = read_things(t, revision);
+	bool hides_watch = check_pane(t, &t->things, PANE_WATCH);
+	bool hides_key = check_pane(t, &t->things, PANE_STORE);
+	bool is_write = t->r.s.call && request_is_write(t->r.s.call->req);
+	bool is_whole = check_timeline(t);
+
+	count_moves(t->tally, &before, &t->layout);
+	t->tally->commands++;
+	t->tally->crowded += hides_watch || hides_key;
+	t->tally->writes += is_write;
+	t->tally->whole_timelines += is_write && is_whole;
+	check_clicks(t);
+}
+
+static void begin_session(struct session_under_test *t)
+{
+	rig_open_bare(&t->r, 3);
+	rig_draw(&t->r, t->columns, t->rows);
+	t->layout = t->r.s.l;
+}
+
+static struct tally run_random_sessions(int columns, int rows)
+{
+	struct tally tally = {0};
+
 	for (unsigned seed = first_seed; seed < first_seed + sessions; seed++) {
-		struct session_under_test t = {.prng = {seed}};
+		struct session_under_test t = {columns, rows, &tally, .prng = {seed}};
 
-		rig_open_bare(&t.r, 3);
+		begin_session(&t);
 		for (int i = 0; i < COMMANDS; i++) {
 			struct buf command = {0};
 
 			put_command(&command, &t);
-			run_command(&t, command.p, &timelines);
+			run_command(&t, command.p);
 			buf_free(&command);
 		}
 		buf_free(&t.script);
 		rig_close(&t.r);
 	}
-	assert_true(timelines >= sessions);
+	return tally;
+}
+
+static double percent(unsigned part, unsigned whole)
+{
+	return 100.0 * part / whole;
+}
+
+static void random_sessions(void **state)
+{
+	/* In percent.  The last two are what release 0.5.0 reaches in the default sessions.  At 80x24 the
+	 * timeline leaves once in each session, which alone moves titles up after 4 % of the commands. */
+	static const struct {
+		int columns, rows;
+		double moves_up_max, crowded_max, timelines_min;
+	} sizes[] = {{80, 24, 6, 35.3, 6.7}, {100, 30, 5, 6.1, 33.5}, {120, 40, 5, 0, 90.5}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+		struct tally n = run_random_sessions(sizes[i].columns, sizes[i].rows);
+
+		print_message(
+		    "%dx%d: a title moves after %.1f %% of the commands, and up after %.1f %%; "
+		    "%.1f %% leave something without a row; %.1f %% of the writes have a whole "
+		    "timeline\n",
+		    sizes[i].columns, sizes[i].rows, percent(n.moves, n.commands),
+		    percent(n.moves_up, n.commands), percent(n.crowded, n.commands),
+		    percent(n.whole_timelines, n.writes));
+		assert_true(percent(n.moves_up, n.commands) <= sizes[i].moves_up_max);
+		assert_true(percent(n.crowded, n.commands) <= sizes[i].crowded_max);
+		assert_true(percent(n.whole_timelines, n.writes) >= sizes[i].timelines_min);
+	}
 }
 
 /* The random sessions seldom have more than one row can name. */
 static void a_crowded_session(void **state)
 {
 	enum { ROUNDS = 14 };
-	struct session_under_test t = {.prng = {1}};
-	unsigned timelines = 0;
+	struct tally tally = {0};
+	struct session_under_test t = {80, 24, &tally, .prng = {1}};
 	char put[NAME];
 
 	(void)state;
-	rig_open_bare(&t.r, 3);
+	begin_session(&t);
 	for (int i = 0; i < ROUNDS; i++) {
-		run_command(&t, "watch /k --prefix", &timelines);
-		run_command(&t, "lease grant 60", &timelines);
+		run_command(&t, "watch /k --prefix");
+		run_command(&t, "lease grant 60");
 		for (int k = 0; k < 2; k++) {
 			snprintf(put, sizeof put, "put /k%d v", 2 * i + k);
-			run_command(&t, put, &timelines);
+			run_command(&t, put);
 		}
 	}
 	buf_free(&t.script);

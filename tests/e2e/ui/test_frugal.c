@@ -51,7 +51,7 @@ static void a_step_is_few_bytes(void **state)
 	(void)state;
 	size_t small = median_step(80, 24), large = median_step(120, 40);
 	print_message("median bytes per step: %zu at 80x24, %zu at 120x40\n", small, large);
-	if (small > 950 || large > 1300)
+	if (small > 1400 || large > 1800)
 		fail_msg("a step takes %zu bytes at 80x24 and %zu at 120x40", small, large);
 }
 

@@ -27,10 +27,14 @@ static void no_title_moves_within_a_demo(void **state)
 		struct rig r;
 
 		rig_open_demo(&r, demos[d]);
+		if (demos[d] == 1) /* its introduction takes rows from the empty panes */
+			player_step(r.p);
+		size_t first_step = player_step_number(r.p);
+
 		do
 			for (size_t i = 0; i < 3; i++) {
 				rig_draw(&r, sizes[i][0], sizes[i][1]);
-				if (!player_step_number(r.p))
+				if (player_step_number(r.p) == first_step)
 					first[i] = r.s.l;
 				if (memcmp(first[i].title, r.s.l.title, sizeof r.s.l.title) != 0 ||
 				    first[i].columns != r.s.l.columns)
@@ -39,6 +43,20 @@ static void no_title_moves_within_a_demo(void **state)
 		while (player_step(r.p));
 		rig_close(&r);
 	}
+}
+
+static void the_introduction_is_read_whole(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 1);
+	rig_draw(&r, 80, 24);
+	expect(&r, "etcd is a key-value store");
+	expect(&r, "Raft");
+	expect(&r, "lose?");
+	expect(&r, player_next_question(r.p));
+	rig_close(&r);
 }
 
 static void the_subject_has_more_rows_than_healthy_members(void **state)
@@ -73,7 +91,7 @@ static void keys_stay_whole_where_a_command_can_be_wrapped(void **state)
 	player_goto(r.p, 8, 0);
 	rig_draw(&r, 200, 55);
 	expect(&r, "'put /election/leader node-a");
-	assert_false(rig_shows(&r, "put ../"));
+	assert_false(rig_shows(&r, "put …/"));
 	rig_close(&r);
 }
 
@@ -156,7 +174,7 @@ static void each_command_of_a_step_has_its_own_reply(void **state)
 	expect(&r, "--consistency=s → v1");
 	expect(&r, "get web-1 --endpoints=S1\n   Error: context deadline");
 	rig_draw(&r, 200, 55);
-	expect(&r, "put ../web-1 x --endpoints=S1 &: Error: context");
+	expect(&r, "put …/web-1 x --endpoints=S1 &: Error: context");
 	rig_close(&r);
 }
 
@@ -315,33 +333,33 @@ static void spelling_does_not_change_the_layout(void **state)
 		assert_true(layout_of_demo(faults[i]).part[PART_SEQUENCE].h > 7);
 }
 
-/* The timeline comes and goes, and CLIENT makes up for it. */
-static void in_free_play_panes_move_only_when_their_things_change(void **state)
+static void in_free_play_a_pane_does_not_jump_back(void **state)
 {
 	static const char *const commands[] = {
-	    "get a",	     "put a 2",	   "put b 2 --endpoints=S2",
-	    "get a -w json", "wait 1",	   "kill S2",
-	    "put a 4",	     "restart S2", "get b"};
-	static const int sizes[][2] = {{100, 30}, {120, 40}, {200, 55}};
+	    "put a 1",	     "get a",	      "watch a",	   "put a 2",
+	    "get a --rev=2", "lease grant 5", "put b 1 --lease=1", "get b",
+	    "wait 6",	     "compact 3",     "drop w1",	   "put a 3",
+	    "resume w1",     "kill S2",	      "put a 4",	   "restart S2",
+	    "get a",	     "del a"};
+	static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 40}, {200, 55}};
 
 	(void)state;
 	for (size_t z = 0; z < sizeof sizes / sizeof *sizes; z++) {
+		struct layout seen[8];
+		size_t n = 0;
 		struct rig r;
 
 		rig_open_bare(&r, 3);
-		type_all(&r, (const char *[]){"watch a", "lease grant 60", "put b 1", NULL});
-		for (int i = 0; i < 8; i++)
-			rig_type(&r, "put a 1");
-		rig_draw(&r, sizes[z][0], sizes[z][1]);
-		struct layout first = r.s.l;
-
 		for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 			rig_type(&r, commands[i]);
 			rig_draw(&r, sizes[z][0], sizes[z][1]);
-			if (first.title[PANE_WATCH] != r.s.l.title[PANE_WATCH] ||
-			    first.title[PANE_STORE] != r.s.l.title[PANE_STORE])
-				fail_msg("`%s` moves a pane:\n%s", commands[i],
-					 buf_str(&r.picture));
+			if (n && memcmp(seen[n - 1].title, r.s.l.title, sizeof r.s.l.title) == 0)
+				continue;
+			for (size_t k = 0; k < n; k++)
+				assert_memory_not_equal(seen[k].title, r.s.l.title,
+							sizeof r.s.l.title);
+			assert_true(n < (z ? 3 : 5));
+			seen[n++] = r.s.l;
 		}
 		rig_close(&r);
 	}
@@ -405,10 +423,10 @@ static void the_store_names_the_rows_that_it_omits(void **state)
 	rig_open_demo(&r, 3);
 	player_goto(r.p, 5, 0);
 	rig_draw(&r, 80, 24);
-	expect(&r, "also (2,0) (3,0) (4,0)");
+	expect(&r, "… (2,0) (3,0)  ");
 	player_step(r.p);
 	rig_draw(&r, 80, 24);
-	expect(&r, "also ×(2,0) (6,0)");
+	expect(&r, "… ×(2,0) (6,0)");
 	rig_close(&r);
 }
 
@@ -428,6 +446,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(no_title_moves_within_a_demo),
+	    cmocka_unit_test(the_introduction_is_read_whole),
 	    cmocka_unit_test(the_subject_has_more_rows_than_healthy_members),
 	    cmocka_unit_test(keys_stay_whole_where_a_command_can_be_wrapped),
 	    cmocka_unit_test(the_first_of_many_pre_votes_stays_in_the_diagram),
@@ -443,7 +462,7 @@ int main(void)
 	    cmocka_unit_test(a_removed_member_is_not_called_down),
 	    cmocka_unit_test(the_store_marks_previous_rows_and_late_writes),
 	    cmocka_unit_test(spelling_does_not_change_the_layout),
-	    cmocka_unit_test(in_free_play_panes_move_only_when_their_things_change),
+	    cmocka_unit_test(in_free_play_a_pane_does_not_jump_back),
 	    cmocka_unit_test(the_diagram_appears_whenever_it_fits),
 	    cmocka_unit_test(only_a_message_on_a_cut_link_ends_at_a_wall),
 	    cmocka_unit_test(a_txn_is_tied_only_to_a_key_that_it_compares),

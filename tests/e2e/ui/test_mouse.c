@@ -37,7 +37,7 @@ static void words_and_cells_of_the_pictures(void **state)
 
 static void words_of_the_key_bar(void **state)
 {
-	struct seen *s = start(80, 24, demo1);
+	struct seen *s = start(100, 24, demo1);
 
 	(void)state;
 	sync_screen(s);
@@ -47,9 +47,9 @@ static void words_of_the_key_bar(void **state)
 	press_on(s, 0, "← back");
 	assert_shows(s, "step 1 of 10");
 	press_on(s, 0, "? help");
-	assert_shows(s, "keys of the main view");
-	press_on(s, 0, "next page");
-	assert_shows(s, "panes and the command line");
+	assert_shows(s, "legend and first keys");
+	press_on(s, 0, "SPACE next page");
+	assert_shows(s, "2 of 5");
 	press_on(s, 0, "ESC back");
 	press_on(s, 0, "S1>");
 	assert_true(s->cursor_visible);
@@ -95,16 +95,15 @@ static void panes_rows_and_the_timeline(void **state)
 	press_on(s, 0, "(2,0)");
 	assert_shows(s, "selected: entry 2");
 	press_on(s, 0, "web-1 {2}");
-	assert_shows(s, ">4 MVCC STORE");
+	assert_shows(s, "selected: key ");
 	press_on(s, 0, "S2 follower");
-	assert_shows(s, ">2 MEMBERS");
 	assert_shows(s, ">S2 log");
 	press_on(s, 0, "S2 follower");
 	press_on(s, 0, "details");
 	assert_shows(s, "election timer");
 	press(s, "\033\033");
-	press_on(s, 0, "5 STORY");
-	assert_shows(s, ">5 STORY");
+	press_on(s, 0, "STORY");
+	assert_shows(s, "↑ ↓ scroll");
 	stop(s);
 }
 
@@ -124,7 +123,7 @@ static void the_wheel_scrolls(void **state)
 	assert_string_equal(screen_text(s), buf_str(&before));
 	press(s, "\033");
 	press_on(s, 65, "S2 follower"); /* nothing to scroll: nothing happens */
-	assert_false(shows(s, ">2 MEMBERS"));
+	assert_false(shows(s, "selected: "));
 	stop(s);
 	s = start(120, 40, NULL);
 	sync_screen(s);
@@ -135,10 +134,10 @@ static void the_wheel_scrolls(void **state)
 		press(s, line);
 	}
 	assert_false(shows(s, "lease 9  "));
-	press_below(s, 64, "3 WATCH", 1);
-	assert_shows(s, ">3 WATCH and LEASES");
+	press_below(s, 64, "WATCH", 1);
+	assert_shows(s, "selected: lease ");
 	for (int i = 0; i < 9; i++)
-		press_below(s, 64, "3 WATCH", 1);
+		press_below(s, 64, "WATCH", 1);
 	assert_shows(s, "lease 9  ");
 	buf_free(&before);
 	stop(s);

@@ -49,8 +49,8 @@ static int column_of(struct rig *r, int y, const char *text)
 
 static void expect_titles(struct rig *r)
 {
-	static const char *const titles[] = {"─ 1 CLIENT", "─ 2 MEMBERS", "─ 3 WATCH and LEASES",
-					     "─ 4 MVCC STORE"};
+	static const char *const titles[] = {"─ CLIENT", "─ MEMBERS", "─ WATCH and LEASES",
+					     "─ MVCC STORE"};
 	const char *at = buf_str(&r->picture);
 
 	for (size_t i = 0; at && i < sizeof titles / sizeof *titles; i++)
@@ -82,10 +82,10 @@ static void expect_key_count(struct rig *r, const struct mvcc *store)
 	uint64_t shown = 0;
 
 	for (int y = body.y; y < body.y + body.h; y++) {
-		const char *row = rig_row(r, y), *also = strstr(row, "also /");
+		const char *row = rig_row(r, y), *named = strstr(row, " … /");
 
 		shown += strstr(row, " {") != NULL;
-		for (; also; also = strstr(also + 1, ", /"))
+		for (; named; named = strstr(named + 1, ", /"))
 			shown++;
 	}
 	if (shown != mvcc_index_count(store) && !r->s.touch.removed)
@@ -187,8 +187,7 @@ static void what_the_story_names_is_in_a_pane(void **state)
 		struct rig r;
 		rig_open_demo(&r, demo);
 		while (player_step(r.p)) {
-			const char *screen = rig_draw(&r, 80, 24),
-				   *story = strstr(screen, "5 STORY");
+			const char *screen = rig_draw(&r, 80, 24), *story = strstr(screen, "STORY");
 			struct bytes panes = {screen, (size_t)(story - screen)};
 
 			for (size_t i = 0; i < sizeof names / sizeof *names; i++)
@@ -368,14 +367,14 @@ static void the_subject_stays_visible_among_a_thousand(void **state)
 	run(&r, "get /k7");
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_STORE, "► (8,0)");
-	expect(&r, PANE_STORE, "/k105 and 990 more");
+	expect(&r, PANE_STORE, "/k106, 989 more");
 	run(&r, "drop w500");
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_WATCH, "w500 /k500 CUT");
 	run(&r, "lease revoke 9");
 	rig_draw(&r, 80, 24);
 	assert_int_equal(expect(&r, PANE_WATCH, "× /k9"), expect(&r, PANE_WATCH, "REVOKED"));
-	expect(&r, PANE_WATCH, "also w1, w2, ");
+	expect(&r, PANE_WATCH, "… w1, w2, ");
 	rig_close(&r);
 }
 
@@ -447,7 +446,7 @@ static void demos_draw_what_happened(void **state)
 	    {35, 1, "pod/late created"},
 	    {35, 5, "error."},
 	    {35, 6, "LOST: Pod late, Pod new"},
-	    {8, 4, "put ../web-1 v2: waiting for S1"},
+	    {8, 4, "put …/web-1 v2: waiting for S1"},
 	    {13, 5, "/registry/deployments/  synced  [PUT"},
 	    {13, 5, "3 Pods web"},
 	    {21, 5, "202──102"}, /* at 500 s and 600 s; it ends at 702 s */
@@ -499,7 +498,7 @@ static void a_deposed_leader_does_not_end_the_lease_line(void **state)
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_WATCH, "new leader");
 	run(&r, "wait 4");
-	rig_draw(&r, 120, 40);
+	rig_draw(&r, 200, 55);
 	expect(&r, PANE_WATCH, "S1 proposes the revoke; ends at 7 s, as S2 counts");
 	assert_false(rig_shows(&r, "EXPIRED"));
 	rig_close(&r);

@@ -19,9 +19,9 @@ static void a_step_has_two_halves(void **state)
 	assert_shows(s, "QUIZ  clock");
 	press(s, " ");
 	assert_shows(s, "step 4 of 7");
-	assert_shows(s, "1 CLIENT B ");
-	assert_shows(s, "\n > as B txn if mod(../web-1) = 2 then put ../web-1 new,red else get "
-			"../web-1\n   ?\n");
+	assert_shows(s, "CLIENT B ");
+	assert_shows(s, "\n > as B txn if mod(…/web-1) = 2 then put …/web-1 new,red else get "
+			"…/web-1\n   ?\n");
 	assert_false(shows(s, "header.revision"));
 	assert_shows(s, "[3 txn  ] ?\n");
 	assert_shows(s, "LEADER   revision ?");
@@ -64,7 +64,7 @@ static void it_names_the_command(void **state)
 	sync_screen(s);
 	press(s, "    Q ");
 	assert_shows(s, "step 5 of 9");
-	assert_shows(s, "1 CLIENT node-a ");
+	assert_shows(s, "CLIENT node-a ");
 	assert_shows(s, "\n > as node-a txn if create(");
 	stop(s);
 	s = start(80, 24, demo5);
@@ -91,7 +91,7 @@ static void notes_show_what_comes(void **state)
 	press(s, ":set notes perhaps\r");
 	assert_shows(s, "for notes: expected on|off");
 	press(s, ":set trace ladder\r");
-	assert_shows(s, "6 TRACE rows ");
+	assert_shows(s, "TRACE rows ");
 	stop(s);
 }
 
@@ -101,9 +101,9 @@ static void pgdn_can_step_everywhere(void **state)
 
 	(void)state;
 	sync_screen(s);
-	press(s, "4\033[6~");
+	press(s, "2\033[6~");
 	assert_shows(s, "step 0 of 7");
-	press(s, "\033\033\033:set pgdn step\r4\033[6~\033[6~\033[5~");
+	press(s, "\033\033\033:set pgdn step\r\0332\033[6~\033[6~\033[5~");
 	assert_shows(s, "step 1 of 7");
 	stop(s);
 }

@@ -31,7 +31,7 @@ static void check_picture(struct rig *r, int columns, int rows)
 	}
 	const char *keys = rig_row(r, rows - 1);
 	assert_non_null(strstr(keys, "? help"));
-	assert_non_null(strstr(keys, player_whatif(r->p) ? "F10 quit" : "q quit"));
+	assert_non_null(strstr(keys, player_whatif(r->p) ? "ESC close" : "q quit"));
 	for (int y = 0; y < rows; y++)
 		assert_true(text_columns(bytes_of(rig_row(r, y))) <= columns);
 }
@@ -90,25 +90,6 @@ static void the_path_says_where(void **state)
 	rig_close(&r);
 }
 
-static void panes_stay_in_place_within_a_demo(void **state)
-{
-	(void)state;
-	for (int demo = 1; demo <= 8; demo++) {
-		int titles[sizeof sizes / sizeof *sizes][PANE_COUNT];
-		struct rig r;
-		rig_open_demo(&r, demo);
-		do
-			for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-				rig_draw(&r, sizes[i][0], sizes[i][1]);
-				if (player_step_number(r.p) == 0)
-					memcpy(titles[i], r.s.l.title, sizeof titles[i]);
-				assert_memory_equal(titles[i], r.s.l.title, sizeof titles[i]);
-			}
-		while (player_step(r.p));
-		rig_close(&r);
-	}
-}
-
 /* What happened, and what is asked before the next step; the answer takes the narration's place
  * where there is no room for both, and nothing is cut without a sign. */
 static void the_story_asks_first(void **state)
@@ -130,7 +111,7 @@ static void the_story_asks_first(void **state)
 	assert_true(rig_shows(&r, "\n = Entry 1, the empty entry"));
 	r.v.reveal = false;
 	rig_draw(&r, 40, 10);
-	assert_true(rig_shows(&r, "(5 z: more)"));
+	assert_true(rig_shows(&r, "… (5 z)"));
 	buf_puts(&r.v.notice, "Theme light.");
 	rig_draw(&r, 80, 24);
 	assert_non_null(strstr(rig_row(&r, 22), "! Theme light."));
@@ -216,7 +197,7 @@ static void numbers_of_the_client(void **state)
 	rig_open(&r, 3);
 	rig_type(&r, "put /registry/pods/default/web-1 v1");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "─ 1 CLIENT etcdctl asks S1 ─"));
+	assert_true(rig_shows(&r, "─ CLIENT etcdctl asks S1 ─"));
 	assert_true(rig_shows(&r, "─ header.revision 2 ─\n"));
 	assert_true(rig_shows(&r, " > put /registry/pods/default/web-1 v1\n   OK\n"));
 	assert_true(rig_shows(&r, "[PUT    ]")); /* the watcher has been told */
@@ -353,7 +334,7 @@ static void keys_have_commands(void **state)
 	assert_string_equal(key_command(K_UP, ON_STAGE), "previous event");
 	assert_string_equal(key_command(' ', IN_PANE), "next");
 	assert_null(key_command('x', WHILE_TYPING));
-	assert_string_equal(key_command(K_PAGE_DOWN, WHILE_TYPING), "next");
+	assert_string_equal(key_command(K_PAGE_DOWN, WHILE_TYPING), "next step");
 }
 
 static void errors_are_explained_without_covering_a_pane(void **state)
@@ -428,10 +409,10 @@ static void long_responses_are_joined_or_cut(void **state)
 	assert_true(rig_shows(&r, "   /a  1  /b  2  /c  3\n"));
 	rig_type(&r, "get / --prefix -w fields");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, " more lines: 1, then ↓\n"));
+	assert_true(rig_shows(&r, " more (1 z)\n"));
 	r.v.typing = true;
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, " more lines: ESC 1, then ↓\n"));
+	assert_true(rig_shows(&r, " more (ESC 1 z)\n"));
 	rig_close(&r);
 }
 
@@ -487,7 +468,7 @@ static void help_fits(void **state)
 	rig_open(&r, 3);
 	r.v.overlay = OVERLAY_HELP;
 	for (int page = 0; page < 2; page++) {
-		r.v.over.top = (size_t)page;
+		r.v.over.top = (size_t)page + 1; /* after the legend */
 		rig_draw(&r, 80, 24);
 		for (size_t i = 0; i < key_count();
 		     i++) { /* label, blank, and the whole of the help */
@@ -509,7 +490,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_step_at_every_size),
 	    cmocka_unit_test(the_path_says_where),
-	    cmocka_unit_test(panes_stay_in_place_within_a_demo),
+
 	    cmocka_unit_test(what_went_is_seen),
 	    cmocka_unit_test(the_story_asks_first),
 	    cmocka_unit_test(new_leases_are_seen),

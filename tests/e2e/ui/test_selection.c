@@ -29,7 +29,9 @@ static void every_pane_answers(void **state)
 
 	(void)state;
 	press(s, "\033");
-	press(s, "\t" LEFT);
+	press(s, "\t");
+	assert_shows(s, "selected: key /svc/db");
+	press(s, LEFT LEFT);
 	assert_shows(s, "selected: entry 6");
 	assert_shows(s, "> put /svc/db y --lease=1");
 	assert_shows(s, "by entry 6 ► (5,0)");
@@ -44,8 +46,8 @@ static void every_pane_answers(void **state)
 	assert_shows(s, "[2 put  ]…[5 put  ]");
 	assert_shows(s, "w1 got the event");
 	press(s, "\r");
-	assert_shows(s, "> goto 6");
-	press(s, "\r");
+	assert_shows(s, "details");
+	click_on(s, "goto 6");
 	assert_shows(s, "clock 0 s");
 	assert_shows(s, "> put /cfg/color blue");
 	assert_false(shows(s, "selected:"));
@@ -71,11 +73,17 @@ static void faults_mark_their_members_and_watchers(void **state)
 				    "partition S1\r");
 
 	(void)state;
+	assert_false(shows(s, ">▲"));
+	press(s, "\033");
+	press(s, "\t");
 	assert_shows(s, ">▲S1 LEADER  ▒");
-	press(s, "wait 4\r");
-	assert_shows(s, ">w1 a");
-	assert_shows(s, ">w2 b");
-	assert_shows(s, "and 1 more");
+	press(s, "\r\r"); /* the first item changes nothing */
+	assert_shows(s, "election timer");
+	press(s, "\033");
+	press(s, "\033");
+	press(s, ":wait 4\r");
+	assert_shows(s, "w1 a");
+	assert_shows(s, "w2 b");
 	press(s, "select member S2\r");
 	press(s, ":menu 1x\r");
 	assert_shows(s, "The menu has no such line");
@@ -94,8 +102,8 @@ static void the_tree_counts_the_keys_without_a_line(void **state)
 	}
 	press(s, "\033");
 	press(s, "4z");
-	assert_shows(s, "k26");
-	assert_shows(s, "more keys: 0 above, 13 below");
+	assert_shows(s, "> k39");
+	assert_shows(s, "more keys: 23 above, 0 below");
 	stop(s);
 }
 
@@ -176,7 +184,7 @@ static void typed_selections_are_exact_and_get_the_keys(void **state)
 	assert_false(shows(s, "selected:"));
 	press(s, "select key a\r");
 	press(s, ":menu\r");
-	press(s, DOWN DOWN "\r");
+	press(s, DOWN DOWN DOWN "\r");
 	assert_shows(s, "> get a");
 	stop(s);
 }
@@ -263,7 +271,7 @@ static void the_clock_runs_and_is_recorded(void **state)
 	assert_shows(s, "selected: watcher w1");
 	press(s, ":put b 2\r");
 	assert_shows(s, "playing");
-	assert_shows(s, "F5 pause");
+	assert_shows(s, "SPACE pause");
 	await(s, "clock 2");
 	press(s, " ");
 	snprintf(path, sizeof path, "%s/clock.scope", state_dir);

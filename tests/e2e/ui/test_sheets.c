@@ -158,7 +158,7 @@ static void a_watcher_sees_what_compaction_took(void **state)
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		rig_type(&r, lines[i]);
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "[PUT    ] × cut") && rig_shows(&r, "× gone   (PUT    )"));
+	assert_true(rig_shows(&r, "CUT, needs 3 ◄════════[PUT    ]  × gone   (PUT    )"));
 	rig_close(&r);
 }
 

@@ -286,9 +286,9 @@ static void a_table_omits_columns_by_priority(void **state)
 		const char *text;
 	} cases[] = {
 	    {26, "key      first        last\nabcdefgh abcdefgh abcdefgh\n"},
-	    {22, "key  first        last\nab.. abcdefgh abcdefgh\n"},
+	    {22, "key  first        last\nabc… abcdefgh abcdefgh\n"},
 	    {21, "key          last\nabcdefgh abcdefgh\n"},
-	    {6, "key\nabcd..\n"},
+	    {6, "key\nabcde…\n"},
 	};
 
 	(void)state;

@@ -43,7 +43,7 @@ static void types_commands(void **state)
 
 	(void)state;
 	sync_screen(s);
-	assert_shows(s, "follow a write step by step");
+	assert_shows(s, "start or resume the course");
 	assert_shows(s, "\nS1>  : to type\n");
 	assert_false(s->cursor_visible);
 	press(s, ":put /a 1\r");
@@ -139,7 +139,7 @@ static void finds_in_what_has_the_focus(void **state)
 	assert_shows(s, "selected: key k7");
 	assert_shows(s, ">k7");
 	press(s, "\033?/in flight, lost\r"); /* the page that has it, not the store */
-	assert_shows(s, "what the screen means");
+	assert_shows(s, "legend and first keys");
 	press(s, "\033:help put\r");
 	assert_shows(s, "ESC closes\n Usage: put");
 	assert_shows(s, "Example: put");
@@ -333,12 +333,12 @@ static void screen_commands_are_commands(void **state)
 
 	(void)state;
 	sync_screen(s);
-	press(s, ":foc store\r");
-	assert_shows(s, ">4 MVCC STORE");
+	press(s, ":foc watch\r");
+	assert_shows(s, "selected: watcher w1");
 	press(s, ":say 'watch the  revision'\r");
 	assert_shows(s, "\n watch the  revision\n");
 	press(s, ":zoom 2\r");
-	assert_shows(s, ">2 MEMBERS  term 1  quorum 2 of 3  ZOOMED");
+	assert_shows(s, "─ MEMBERS  term 1  quorum 2 of 3  ZOOMED");
 	press(s, ":focus nothing\r");
 	assert_shows(s, "Unknown pane: expected client, members, watch, store, story, trace");
 	stop(s);
@@ -385,7 +385,7 @@ static void overlays_open_and_close(void **state)
 	assert_false(shows(s, "ZOOMED"));
 	press(s, ":help get\r");
 	assert_shows(s, "Reads a key or a range");
-	assert_shows(s, "PgDn next page");
+	assert_shows(s, "SPACE next page");
 	/* a page over a line that is being typed: ESC closes the page first, then it leaves the
 	 * line */
 	press(s, ":q");
@@ -393,7 +393,7 @@ static void overlays_open_and_close(void **state)
 	press(s, "\033");
 	assert_false(shows(s, "Reads a key or a range"));
 	assert_shows(s, "S1> q");
-	assert_shows(s, "F1 help  F10 quit"); /* q is a letter here */
+	assert_false(shows(s, "q quit")); /* q is a letter here */
 	press(s, "\033");
 	assert_false(shows(s, "S1> q"));
 	assert_false(s->cursor_visible);
@@ -440,9 +440,9 @@ static void a_touched_lesson_stays_true(void **state)
 	sync_screen(s);
 	press(s, "    :kill S1\r");
 	assert_shows(s, "free play  (b)");
-	assert_shows(s, "You left the demo; F3 returns to it.");
+	assert_shows(s, "You left the demo; `lesson` returns to it.");
 	press(s, "    ");
-	assert_false(shows(s, "? "));
+	assert_false(shows(s, "\n ? "));
 	press(s, "\033OR"); /* F3, with the line still open */
 	assert_shows(s, "step 4 of 10");
 	assert_shows(s, "S1 LEADER");
@@ -567,7 +567,7 @@ static void own_work_is_kept(void **state)
 
 	(void)state;
 	sync_screen(s);
-	assert_shows(s, "follow a write step by step");
+	assert_shows(s, "start or resume the course");
 	press(s, ":put /keep 1\r:put /keep 2\r");
 	kill(s->pid, SIGTERM);
 	ended(s);

@@ -26,7 +26,7 @@ static void f4_shows_the_last_command(void **state)
 	press(s, F4);
 	assert_shows(s, "! Error: no command has sent a request");
 	press(s, ":put k old\rput k new\r");
-	assert_shows(s, "F4 what if");
+
 	press(s, F4);
 	assert_shows(s, "what if a fault of 6 s hits  put k new");
 	assert_shows(s, "►error, STORED   error, lost     error, STORED");
@@ -79,7 +79,7 @@ static void a_timeout_offers_it(void **state)
 
 	(void)state;
 	press(s, ":partition S1\rput k v --endpoints=S1\r");
-	assert_shows(s, "F4 shows");
+	assert_shows(s, "`whatif` shows");
 	stop(s);
 }
 

@@ -21,7 +21,7 @@ static void put_key(struct buf *out, struct bytes key, int width)
 	const struct bytes registry = BYTES("/registry/");
 	size_t skip = width < 100 && bytes_starts(key, registry) ? registry.n - 1 : 0;
 
-	buf_puts(out, skip ? ".." : "");
+	buf_puts(out, skip ? "…" : "");
 	buf_add(out, key.p + skip, key.n - skip);
 }
 

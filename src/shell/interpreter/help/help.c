@@ -4,6 +4,7 @@
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/table.h"
 #include "shell/glossary/glossary.h"
+#include "shell/glossary/legend.h"
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/overview.h"
 #include "shell/interpreter/help/search.h"
@@ -308,6 +309,8 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 	} else if (bytes_is(name, "words") || bytes_is(name, "glossary")) {
 		words_list(out);
 		buf_puts(out, "\n`help TERM` defines a term.\n");
+	} else if (bytes_is(name, "legend") || bytes_is(name, "marks")) {
+		legend_put(out);
 	} else if (bytes_is(name, "flags")) {
 		put_global_flags(out, version);
 	} else if (asks_for_scripts(name)) {

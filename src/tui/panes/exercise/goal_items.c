@@ -14,8 +14,8 @@ static const struct goal_item looks[] = {
     [LOOK_ASIDE] = {.mark = "", .style = STYLE_HINT},
     [LOOK_TASK] = {.mark = "?", .attr = ATTR_BOLD},
     [LOOK_OPEN] = {.mark = "·"},
-    [LOOK_MET] = {.mark = "√", .mark_style = STYLE_LEADER},
-    [LOOK_FAILED] = {.mark = "×", .mark_style = STYLE_ERROR, .style = STYLE_ERROR_TEXT},
+    [LOOK_MET] = {.mark = MARK_DONE, .mark_style = STYLE_LEADER},
+    [LOOK_FAILED] = {.mark = MARK_LOST, .mark_style = STYLE_ERROR, .style = STYLE_ERROR_TEXT},
     [LOOK_ADVICE] = {.mark = "!", .mark_style = STYLE_ACCENT, .style = STYLE_ACCENT_TEXT},
 };
 

@@ -68,10 +68,7 @@ static void draw_items(const struct scene *s, struct canvas *c, struct rect r,
 		canvas_puts(c, r.x, y, item->mark_style, item->mark);
 		y += draw_block(
 		    c, (struct rect){r.x + indent_of(item), y, r.w - indent_of(item), rows[i]},
-		    item->style, item->attr, buf_str(&item->text),
-		    !s->v->live		? "…"
-		    : scene_is_phone(s) ? "(tap: more)"
-					: "(5 z: more)");
+		    item->style, item->attr, buf_str(&item->text), omission(s, PANE_STORY, 0).text);
 	}
 	free(rows);
 }
@@ -81,7 +78,7 @@ static void draw_goals_title(const struct scene *s, struct canvas *c, struct rec
 {
 	const struct exercise *e = player_exercise(s->p);
 	const struct attempt *a = player_attempt(s->p);
-	int room = title_room(s, c, &goals_pane, buf_str(&g->status));
+	int room = title_room(c, &goals_pane, buf_str(&g->status));
 	struct buf right = {0}, count = {0};
 
 	if (a->exercise && e->kind != EXERCISE_PREDICT)

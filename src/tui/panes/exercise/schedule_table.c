@@ -111,7 +111,7 @@ static void draw_result(struct canvas *c, struct rect r, const struct search_res
 			bool is_current)
 {
 	canvas_puts(c, r.x, r.y, STYLE_ACCENT_TEXT, is_current ? "►" : "");
-	canvas_puts(c, r.x + 2, r.y, STYLE_ERROR, "×");
+	canvas_puts(c, r.x + 2, r.y, STYLE_ERROR, MARK_LOST);
 	draw_bytes(c, r.x + MARGIN, r.y, r.w - MARGIN, STYLE_ERROR_TEXT, result_text(result),
 		   false);
 }

@@ -145,7 +145,7 @@ static void draw_cells(const struct lanes *l, struct canvas *c)
 			    cell->is_new ? STYLE_ACCENT : STYLE_NORMAL, buf_str(&text));
 	}
 	if (l->first)
-		canvas_puts(c, l->r.x - 1, l->r.y - 1, STYLE_HINT, "…");
+		canvas_puts(c, l->r.x - 1, l->r.y - 1, STYLE_HINT, MARK_OMITTED);
 	buf_free(&text);
 }
 

@@ -53,7 +53,7 @@ static void draw_pods(struct canvas *c, int x, int y, const struct kube_node_vie
 		const struct kube_sandbox *box = &n->sandboxes[i];
 		enum style st = runs(n, i) ? STYLE_LEADER : STYLE_UNCOMMITTED;
 		if (x + (int)strlen(box->pod) + 20 > c->columns) {
-			canvas_printf(c, x, y, STYLE_NORMAL, "(%zu more)", n->nsandboxes - i);
+			canvas_printf(c, x, y, STYLE_NORMAL, "%zu more", n->nsandboxes - i);
 			return;
 		}
 		x = draw_bytes(c, x, y, c->columns - x, st, bytes_of(box->pod), false);
@@ -121,7 +121,7 @@ static void draw_fan_out(const struct scene *s, struct canvas *c, const struct p
 	if (c->columns >= COLUMNS_STANDARD)
 		buf_printf(&left, " feed%s %zu API watch%s", upstream == 1 ? "s" : "", served,
 			   served == 1 ? "" : "es");
-	int room = title_room(s, c, pane, buf_str(&left));
+	int room = title_room(c, pane, buf_str(&left));
 	if (s->touch.events)
 		title_add(&right, room, "%llu%s event%s", (unsigned long long)s->touch.events,
 			  s->touch.partial ? "+" : "", s->touch.events == 1 ? "" : "s");

@@ -14,7 +14,7 @@ static const struct {
 	enum role role;
 } roles[] = {
     [OBSERVED_NOT_DIALED] = {"not dialed", " ", STYLE_HINT, ROLE_LEARNER},
-    [OBSERVED_SILENT] = {"no response", "×", STYLE_ERROR, ROLE_DOWN},
+    [OBSERVED_SILENT] = {"no response", MARK_LOST, STYLE_ERROR, ROLE_DOWN},
     [OBSERVED_LEADERLESS] = {"no leader", "?", STYLE_CANDIDATE, ROLE_CANDIDATE},
     [OBSERVED_HAS_LEADER] = {"responds", "─", STYLE_NORMAL, ROLE_FOLLOWER},
     [OBSERVED_LEARNER] = {"learner", ".", STYLE_LEARNER, ROLE_LEARNER},

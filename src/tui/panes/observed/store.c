@@ -132,7 +132,7 @@ static void draw_key(const struct observation *o, struct canvas *c, struct rect 
 	if (full)
 		draw_value(c, x, r.y, end - x - 1, observed_row_style(o, row), full);
 	else
-		canvas_puts(c, x, r.y, STYLE_HINT, "…");
+		canvas_puts(c, x, r.y, STYLE_HINT, MARK_OMITTED);
 	canvas_printf(c, end, r.y, STYLE_HINT, "mod %" PRId64 " version %" PRIu32, row->main,
 		      row->version);
 }

@@ -83,8 +83,11 @@ static void draw_client(const struct scene *s, struct canvas *c, struct rect r, 
 	if (titled)
 		draw_title(s, c, observed_panes[PANE_CLIENT], r.x, r.w, "", "");
 	if (draw_text(s, c, r, PANE_CLIENT) && r.h > 0)
-		canvas_puts_right(c, r.x + r.w - 1, r.y + r.h - 1, STYLE_HINT,
-				  s->v->focus == PANE_CLIENT ? " … more (↓)" : " … more (1 z)");
+		canvas_puts(c,
+			    canvas_puts_right(c, r.x + r.w - 1, r.y + r.h - 1, STYLE_HINT,
+					      omission(s, PANE_CLIENT, 0).text) -
+				1,
+			    r.y + r.h - 1, STYLE_HINT, " ");
 }
 
 static void draw_story(const struct scene *s, struct canvas *c, struct rect r, int titled)

@@ -54,26 +54,35 @@ static enum style bar_style(const struct scene *s, const struct row *row, bool i
 	return usual;
 }
 
-/* "[v1, lease 1"; "…v1" if it was written before the column in which the bar begins.  Returns the
- * column after the text. */
-static int draw_bar_text(const struct scene *s, struct canvas *c, struct rect r, enum style st,
-			 const struct row *row)
+/* "[v1"; "…v1" if it was written before the column in which the bar begins.  Returns the column after
+ * the text. */
+static int draw_bar_value(const struct scene *s, struct canvas *c, struct rect r, enum style st,
+			  const struct row *row)
 {
-	const char *older = c->ascii ? "<" : "…";
+	const char *older = c->ascii ? "<" : MARK_OMITTED;
 	bool begins_here = sheet_column_of(&s->l.log, sheet_revision_entry(s, row->main)) >= 0;
-	int end = r.x + r.w, x = canvas_puts(c, r.x, r.y, st, begins_here ? "[" : older);
-	struct buf lease = {0};
+	int x = canvas_puts(c, r.x, r.y, st, begins_here ? "[" : older);
 
-	x = row_value(row).n ? draw_value(c, x, r.y, end - x, st, row)
-			     : canvas_puts(c, x, r.y, st, "\"\"");
-	if (row_lease(row)) {
-		buf_puts(&lease, ", lease ");
-		put_lease_id(&lease, row_lease(row));
-	}
-	if (x + (int)lease.n <= end)
-		x = canvas_puts(c, x, r.y, st, buf_str(&lease));
-	buf_free(&lease);
-	return x;
+	return row_value(row).n ? draw_value(c, x, r.y, r.x + r.w - x, st, row)
+				: canvas_puts(c, x, r.y, st, "\"\"");
+}
+
+/* ", lease 1" from column *x, which it advances.  Returns false if there is a lease, and no room for it. */
+static bool draw_bar_lease(struct canvas *c, struct rect bar, int *x, enum style st,
+			   const struct row *row)
+{
+	struct buf text = {0};
+
+	if (!row_lease(row))
+		return true;
+	buf_puts(&text, ", lease ");
+	put_lease_id(&text, row_lease(row));
+	bool fits = *x + canvas_width(c, buf_bytes(&text)) <= bar.x + bar.w;
+
+	if (fits)
+		*x = canvas_puts(c, *x, bar.y, st, buf_str(&text));
+	buf_free(&text);
+	return fits;
 }
 
 static void draw_tombstone(const struct scene *s, struct canvas *c, struct rect r,
@@ -84,7 +93,7 @@ static void draw_tombstone(const struct scene *s, struct canvas *c, struct rect 
 			: mark->kind == TOUCH_REMOVED ? STYLE_ERROR_TEXT
 						      : STYLE_ACCENT_TEXT;
 
-	canvas_puts(c, r.x, r.y, st, r.w >= (int)sizeof "x deleted" - 1 ? "× deleted" : "×");
+	canvas_puts(c, r.x, r.y, st, r.w >= (int)sizeof "x deleted" - 1 ? "× deleted" : MARK_LOST);
 }
 
 /* While the write is applied, its bar grows from its column to the right. */
@@ -96,11 +105,12 @@ static int grown_width(const struct scene *s, const struct row *row, int width)
 						   : width;
 }
 
-void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
+bool draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
 		     bool is_thin)
 {
 	const struct row *row = newest;
 	int end = right_edge(c), left = s->l.log.x[0];
+	bool lacks_lease = false;
 
 	for (int n = 0; store_index_lists(s, row) && end > left && n < HISTORY_READ;
 	     row = row_prev(row), n++) {
@@ -120,19 +130,24 @@ void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struc
 		    canvas_clip(c, (struct rect){bar.x, y, grown_width(s, row, bar.w + 1), 1});
 
 		canvas_fill(c, bar, st, ' ');
-		int line = draw_bar_text(s, c, bar, st, row) + 1;
+		int line = draw_bar_value(s, c, bar, st, row);
+
+		if (!draw_bar_lease(c, bar, &line, st, row) && row == newest)
+			lacks_lease = true;
+		line++;
 
 		if (is_thin && (st == STYLE_VALUE || st == STYLE_OLD_VALUE))
 			canvas_fill(c, (struct rect){line, y, bar.x + bar.w - line, 1}, STYLE_RULE,
 				    st == STYLE_VALUE ? GLYPH_HEAVY_RULE : GLYPH_RULE);
 		if (bar.x + bar.w == right_edge(c))
 			canvas_puts(c, right_edge(c), y, STYLE_RULE,
-				    row == newest || c->ascii ? "►" : "…");
+				    row == newest || c->ascii ? "►" : MARK_OMITTED);
 		canvas_clip(c, before);
 	}
 	if (end == right_edge(c) && sheet_revision_x(s, newest->main) == REVISION_IS_NEWER &&
 	    !s->v->moving)
 		canvas_puts_right(c, end + 1, y, STYLE_HINT, "written later ►");
+	return lacks_lease;
 }
 
 /* --- markers */

@@ -10,8 +10,8 @@
 #include "tui/layout/scene.h"
 
 /* Draws the values of a key in row y, given its newest row.  is_thin: a bar without the accent is a line
- * after its text, so that bars in neighbouring rows stay apart. */
-void draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
+ * after its text, so that bars in neighbouring rows stay apart.  Returns true if the current value has a lease for which its bar has no room. */
+bool draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
 		     bool is_thin);
 /* Is there a read or a compaction to label? */
 bool store_has_marker(const struct scene *s);

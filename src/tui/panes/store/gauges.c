@@ -163,10 +163,10 @@ static void put_newer_keys(struct buf *out, const struct scene *s, const struct 
 
 static void describe_backup(const struct scene *s, const struct backup_gap *b, struct gauge *g)
 {
-	*g = (struct gauge){
-	    .label = "restored",
-	    .parts = {{b->revision, "█", STYLE_NORMAL},
-		      {b->newer, b->restored ? "×" : "·", b->restored ? STYLE_ERROR : STYLE_HINT}}};
+	*g = (struct gauge){.label = "restored",
+			    .parts = {{b->revision, "█", STYLE_NORMAL},
+				      {b->newer, b->restored ? MARK_LOST : "·",
+				       b->restored ? STYLE_ERROR : STYLE_HINT}}};
 	if (!b->restored)
 		g->label = b->file;
 	buf_printf(&g->notes[0].text, "up to revision %" PRId64, b->revision);

@@ -60,7 +60,7 @@ void draw_generations(const struct scene *s, struct canvas *c, struct rect r, co
 	if (newer)
 		collect(&h, s, row, r.w - ELLIPSIS);
 
-	int x = canvas_puts(c, r.x, r.y, STYLE_NORMAL, h.older ? "{.." : "{");
+	int x = canvas_puts(c, r.x, r.y, STYLE_NORMAL, h.older ? "{" MARK_OMITTED : "{");
 	for (int i = h.n; i-- > 0;) {
 		const struct touched_row *mark = touch_find(&s->touch, h.v[i]);
 		bool removed = mark && mark->kind == TOUCH_REMOVED,
@@ -71,10 +71,10 @@ void draw_generations(const struct scene *s, struct canvas *c, struct rect r, co
 		if (mark && !removed && mark->kind != TOUCH_REPLAYED &&
 		    mark->kind == s->touch.rows[0].kind)
 			st = STYLE_ACCENT_TEXT;
-		x = canvas_printf(c, x, r.y, st, "%s%" PRId64 "%s", removed ? "×" : "",
-				  h.v[i]->main, tombstone ? "t" : "");
+		x = canvas_printf(c, x, r.y, st, "%s%" PRId64 "%s", removed ? MARK_LOST : "",
+				  h.v[i]->main, tombstone ? MARK_TOMBSTONE : "");
 		if (i)
 			x = canvas_puts(c, x, r.y, STYLE_NORMAL, tombstone ? "} {" : " ");
 	}
-	canvas_puts(c, x, r.y, STYLE_NORMAL, newer ? "..}" : "}");
+	canvas_puts(c, x, r.y, STYLE_NORMAL, newer ? MARK_OMITTED "}" : "}");
 }

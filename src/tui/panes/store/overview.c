@@ -1,6 +1,5 @@
 /* MVCC STORE in the main view: each key's values over the revisions, above the bbolt rows.
  *
- *     keyIndex, in memory      rev 2     rev 3     rev 4
  *     web-1 {2 3 4t}          [v1       [v2       × deleted
  *                                            ▲ get --rev=3
  *                             bbolt key   value     create mod version lease
@@ -15,12 +14,13 @@
 #include "tui/panes/store/clients.h"
 #include "tui/panes/store/gauges.h"
 #include "tui/panes/store/index.h"
+#include "tui/panes/store/key_label.h"
 #include "tui/panes/store/rows.h"
 #include "tui/panes/store/store.h"
 
 /* The heights of the pane's parts, from top to bottom. */
 struct store_shares {
-	int axis, keys, spacing, also, marker, clients, remark, table;
+	int keys, spacing, rest, marker, clients, remark, table;
 };
 
 struct overview {
@@ -59,8 +59,8 @@ static int count_stored_rows(const struct scene *s)
 /* The rows that the table could list. */
 static int count_rows(const struct scene *s, int lost)
 {
-	return s->selection.kind && s->touch.nrows ? (int)s->touch.nrows
-						   : count_stored_rows(s) + lost;
+	return s->selection.kind && s->touch.nrows && !s->v->zoom ? (int)s->touch.nrows
+								  : count_stored_rows(s) + lost;
 }
 
 /* The table has a heading, unless it is a single row. */
@@ -83,46 +83,49 @@ static bool is_in_order_of_free_play(const struct scene *s)
 	return s->is_free_play || s->selection.kind;
 }
 
+/* On a low screen each bbolt row is a line of its own, so that one row looks like many. */
+static bool has_lines_for_table(const struct scene *s)
+{
+	return s->is_free_play && s->l.rows < ROWS_TALL && !s->selection.kind && !s->v->zoom;
+}
+
 /* What the selection touches comes first, then each other key, then the rest. */
 static struct store_shares share_in_free_play(const struct overview *o, int left, int lost)
 {
 	const struct scene *s = o->s;
 	int all = count_rows(s, lost), marked = max_int(o->keys.marked, 1);
+	bool is_plain_write = s->touch.nrows && s->touch.rows->kind == TOUCH_WRITTEN;
 	struct store_shares h = {0};
 
 	grow(&h.keys, 1, &left);
 	grow(&h.remark, remark_of(s)[0] != 0, &left);
-	grow(&h.table, s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN, &left);
+	grow(&h.table, s->touch.nrows && !is_plain_write, &left);
 	grow(&h.keys, marked, &left);
+	if (!o->keys.hidden && o->keys.n == h.keys + left && !s->selection.kind)
+		grow(&h.keys, o->keys.n, &left); /* the title then names the written row */
 	grow(&h.table, marked_table_height(s), &left);
-	grow(&h.also, o->keys.hidden || o->keys.n > h.keys + left, &left);
+	grow(&h.rest, o->keys.hidden || o->keys.n > h.keys + left, &left);
 	grow(&h.keys, o->keys.n, &left);
 	grow(&h.marker, store_has_marker(s), &left);
 	grow(&h.clients, o->clients.n, &left);
-	if (left > 1 || (left && h.table > 1) || all == 1)
-		grow(&h.table, all ? min_int(max_int((int)s->touch.nrows + lost, 2), all) + 1 : 0,
-		     &left);
-	grow(&h.axis, 1, &left);
-	grow(&h.table, all ? all + 1 : 0, &left);
+	grow(&h.table, all + (all && !has_lines_for_table(s)), &left);
 	return h;
 }
 
 struct row_claim store_overview_claim(const struct scene *s)
 {
-	enum { AXIS = 1, ROWS_TO_NAME_THE_REST = 1, TABLE_ROWS_MOST = 8 };
-	struct store_clients clients;
+	enum { ROWS_TO_NAME_THE_REST = 1, USUAL_LEAST = 3 };
 	struct store_rows keys;
 
 	store_rows_select_keys(&keys, s, STORE_ROWS_MAX, 0);
-	store_clients_read(&clients, s);
-	int notes = store_gauge_count(s) + (remark_of(s)[0] != 0), table = marked_table_height(s);
-	int rows = max_int(min_int(count_stored_rows(s), TABLE_ROWS_MOST), (int)s->touch.nrows);
-	int all = notes + max_int(keys.n, 1) + (keys.hidden > 0);
+	int gauges = store_gauge_count(s), table = max_int(marked_table_height(s), 1);
+	int all = gauges + max_int(keys.n, 1) + (keys.hidden > 0) + table;
+	int marked = keys.marked + (keys.n > keys.marked ? ROWS_TO_NAME_THE_REST : 0) + table;
+	bool needs_table =
+	    s->selection.kind || (s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN);
+	int least = min_int(gauges + max_int(marked, USUAL_LEAST), needs_table ? all : all - table);
 
-	return (struct row_claim){
-	    notes + max_int(keys.marked + (keys.n > keys.marked ? ROWS_TO_NAME_THE_REST : 0), 1) +
-		table,
-	    all + max_int(table, 1), all + AXIS + !remark_of(s)[0] + clients.n + rows + 1, 0};
+	return (struct row_claim){least, all, ANY_ROWS, 0};
 }
 
 /* A demo keeps the rows of keys that are yet to
@@ -152,7 +155,6 @@ static struct store_shares share_in_script(const struct overview *o, int left, i
 	grow(&h.keys, min_int(keys, (height + 1) / 2), &left);
 	grow(&h.marker, store_has_marker(s), &left);
 	grow(&h.table, all ? min_int(max_int(used, 2), all) + 1 : 0, &left);
-	grow(&h.axis, 1, &left);
 	grow(&h.keys, min_int(keys, height * 2 / 3), &left);
 	grow(&h.clients, o->clients.n, &left);
 	grow(&h.table, all ? all + 1 : 0, &left);
@@ -187,20 +189,20 @@ static bool is_in_table(const struct overview *o, const struct row *row)
 }
 
 /* Names the keys other than the first `shown`, which are sorted. */
-static void draw_also(const struct overview *o, int shown, int y)
+static void draw_rest(const struct overview *o, int shown, int y)
 {
 	uint64_t hidden = o->keys.hidden + (uint64_t)(o->keys.n - shown);
-	struct also_row also = also_begin(o->s, o->c, y, (size_t)hidden);
+	struct rest_row rest = rest_begin(o->s, o->c, y, (size_t)hidden);
 	const struct row *row;
 
-	for (uint64_t rank = 0; also.left && (row = scene_key_at(o->s, rank)); rank++) {
+	for (uint64_t rank = 0; rest.left && (row = scene_key_at(o->s, rank)); rank++) {
 		struct selection key = {.kind = SELECT_KEY, .key = row_key(row)};
 
 		if (!bsearch(&row, o->keys.v, (size_t)shown, sizeof *o->keys.v, by_key) &&
-		    !also_name(&also, key, key.key))
+		    !rest_name(&rest, key, key.key))
 			break;
 	}
-	also_end(&also, "store");
+	rest_end(&rest, "store");
 }
 
 /* Returns the row after them. */
@@ -217,27 +219,28 @@ static int draw_keys(struct overview *o, int y)
 		    clamp_int((int)store_rows_key(&o->keys, o->keys.v[i]).n, width, end * 3 / 5);
 	for (int i = 0; i < n; i++, y += pitch) {
 		const struct row *row = o->keys.v[i];
+		struct selection key = {.kind = SELECT_KEY, .key = row_key(row)};
 
-		draw_selectable(s, o->c, (struct rect){0, y, o->c->columns, 1},
-				(struct selection){.kind = SELECT_KEY, .key = row_key(row)},
-				marks_key(s, row_key(row)));
-		draw_key_name(o->c, 1, y, width, STYLE_NORMAL, store_rows_key(&o->keys, row));
-		draw_generations(s, o->c, (struct rect){width + 2, y, end - width - 2, 1}, row);
-		draw_value_bars(s, o->c, y, store_newest_of_key(s, row),
-				n > 1 && is_in_order_of_free_play(s));
+		draw_selectable(s, o->c, (struct rect){0, y, o->c->columns, 1}, key);
+		bool lacks_lease = draw_value_bars(s, o->c, y, store_newest_of_key(s, row),
+						   s->is_free_play || (n > 1 && s->selection.kind));
+
+		draw_key_label(s, o->c, (struct rect){1, y, end - 1, 1},
+			       &(struct key_label){row, &o->keys, n, width, lacks_lease});
 	}
 	if (!n)
 		canvas_puts(o->c, 1, all.y, STYLE_HINT, "no keys");
 	draw_store_markers(s, o->c, all, o->h.marker ? all.y + all.h : -1);
-	if (o->h.also)
-		draw_also(o, n, all.y + all.h + o->h.marker);
-	return all.y + all.h + o->h.marker + o->h.also;
+	if (o->h.rest)
+		draw_rest(o, n, all.y + all.h + o->h.marker);
+	return all.y + all.h + o->h.marker + o->h.rest;
 }
 
 /* ---- the table ---- */
 
-/* Says left of a row what the step did with it.  An explanation that does not fit goes into the title. */
-static void draw_mark(struct overview *o, int x, int y, const struct touched_row *mark)
+/* Says left of a row what the step did with it.  An explanation that does not fit goes into the title.
+ * Returns the first column that it has used. */
+static int draw_mark(struct overview *o, int x, int y, const struct touched_row *mark)
 {
 	const struct touch *t = &o->s->touch;
 	enum style st = mark->kind == TOUCH_REMOVED ? STYLE_ERROR_TEXT : STYLE_CHANGED;
@@ -252,13 +255,14 @@ static void draw_mark(struct overview *o, int x, int y, const struct touched_row
 		buf_clear(&note);
 		touch_put_note(&note, t, mark, true);
 	}
-	if ((int)note.n <= x - 3)
-		canvas_puts_right(o->c, x - 3, y, st, buf_str(&note));
-	canvas_puts(o->c, x - 2, y, st, mark->kind == TOUCH_REMOVED ? "×" : "►");
+	int first =
+	    (int)note.n <= x - 3 ? canvas_puts_right(o->c, x - 3, y, st, buf_str(&note)) : x - 2;
+	canvas_puts(o->c, x - 2, y, st, mark->kind == TOUCH_REMOVED ? MARK_LOST : "►");
 	buf_free(&note);
+	return first;
 }
 
-/* After a single row, as many as fit of the others that the step touched: "also (9,0)". */
+/* After a single row, as many as fit of the others that the step touched: "… (9,0)". */
 static void draw_other_marked_rows(const struct overview *o, int x, int y, const struct row *drawn)
 {
 	const struct touch *t = &o->s->touch;
@@ -269,8 +273,8 @@ static void draw_other_marked_rows(const struct overview *o, int x, int y, const
 
 		if (row != drawn && t->rows[i].kind != TOUCH_KEPT &&
 		    (t->rows[i].kind == t->rows->kind || t->rows[i].kind == TOUCH_PREVIOUS))
-			buf_printf(&text, "%s (%" PRId64 ",%u)%s", text.n ? "" : "also", row->main,
-				   row_sub(row),
+			buf_printf(&text, "%s (%" PRId64 ",%u)%s", text.n ? "" : MARK_OMITTED,
+				   row->main, row_sub(row),
 				   t->rows[i].kind == TOUCH_PREVIOUS ? " --prev-kv" : "");
 	}
 	if (x + (int)text.n <= o->c->columns)
@@ -279,15 +283,12 @@ static void draw_other_marked_rows(const struct overview *o, int x, int y, const
 }
 
 /* "(3,0) web-1 create 2 mod 3 version 2 lease 1" */
-static void draw_single_row(const struct overview *o, int x, int y, const struct row *row)
+static void draw_row_as_line(const struct overview *o, int x, int y, const struct row *row)
 {
 	enum style st = store_row_mark(o->s, row) ? STYLE_ACCENT_TEXT : STYLE_HINT;
 	struct buf fields = {0};
 
 	store_put_fields(&fields, row);
-	if (x > 2 && (!store_row_mark(o->s, row) ||
-		      store_row_mark(o->s, row)->kind == TOUCH_WRITTEN || o->s->selection.kind))
-		canvas_puts(o->c, 1, y, STYLE_HINT, "bbolt");
 	x = canvas_printf(o->c, x, y, st, "(%" PRId64 ",%u) ", row->main, row_sub(row));
 	if (o->keys.n > 1)
 		x = draw_key_name(o->c, x, y, o->c->columns - x - (int)fields.n - 1, st,
@@ -295,11 +296,12 @@ static void draw_single_row(const struct overview *o, int x, int y, const struct
 		    1;
 	x = draw_bytes(o->c, x, y, o->c->columns - x, st, buf_bytes(&fields), false);
 	select_entry_on_click(o->s, (struct rect){0, y, o->c->columns, 1}, row);
-	draw_other_marked_rows(o, x + 2, y, row);
+	if (o->rows.n == 1)
+		draw_other_marked_rows(o, x + 2, y, row);
 	buf_free(&fields);
 }
 
-/* Names the rows that the table has no room for, left of its heading: "also (2,0) (3,0)". */
+/* Names the rows that the table has no room for, left of its heading: "… (2,0) (3,0)". */
 static void draw_omitted_rows(const struct overview *o, int columns, int y)
 {
 	uint64_t all = mvcc_row_count(store_of(o->s)) + o->s->touch.removed;
@@ -310,45 +312,55 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 	if (all <= shown || o->s->selection.kind)
 		return;
 	store_rows_select(&rows, o->s, o->rows.n + columns, BYTES(""));
-	buf_puts(&text, "also");
+	buf_puts(&text, MARK_OMITTED);
 	for (int i = 0; i < rows.n; i++) {
 		const struct touched_row *mark = store_row_mark(o->s, rows.v[i]);
 
 		if (!is_in_table(o, rows.v[i]))
 			buf_printf(&text, " %s(%" PRId64 ",%u)",
-				   mark && mark->kind == TOUCH_REMOVED ? "×" : "", rows.v[i]->main,
-				   row_sub(rows.v[i]));
+				   mark && mark->kind == TOUCH_REMOVED ? MARK_LOST : "",
+				   rows.v[i]->main, row_sub(rows.v[i]));
 	}
 	if ((uint64_t)rows.n < all || text_columns(buf_bytes(&text)) > columns) {
 		buf_clear(&text);
-		title_add(&text, columns, "%" PRIu64 " more row%s", all - shown,
-			  all - shown == 1 ? "" : "s");
+		title_add(&text, columns, MARK_OMITTED " %" PRIu64 " more", all - shown);
 	}
 	canvas_puts(o->c, 1, y, STYLE_HINT, buf_str(&text));
 	buf_free(&text);
 }
 
+static bool has_heading(const struct overview *o)
+{
+	return o->h.table > 1 && !has_lines_for_table(o->s);
+}
+
 static void draw_table(struct overview *o, int y)
 {
 	int x = o->c->columns >= COLUMNS_STANDARD ? o->s->l.log.x[0] : 2,
-	    first = y + (o->h.table > 1);
+	    first = y + has_heading(o);
 
-	if (o->h.table == 1 && o->rows.n)
-		draw_single_row(o, x, y, o->rows.v[0]);
-	else if (o->rows.n)
+	for (int i = 0; !has_heading(o) && i < o->rows.n; i++)
+		draw_row_as_line(o, x, y + i, o->rows.v[i]);
+	if (has_heading(o) && o->rows.n)
 		store_rows_draw(&o->rows, o->s, o->c,
 				(struct rect){x, y, o->c->columns - x - 1, o->h.table});
-	if (o->h.table > 1 && o->rows.n && x > 2)
+	if (has_heading(o) && o->rows.n && x > 2)
 		draw_omitted_rows(o, x - 2, y);
+	int free_columns = x;
+
 	for (int i = 0; i < o->rows.n; i++) {
 		const struct touched_row *mark = store_row_mark(o->s, o->rows.v[i]);
+		int note_x = i < o->rows.n - o->rows.lost ? x : 0;
 
 		if (i >= o->rows.n - o->rows.lost)
 			canvas_puts_right(o->c, x - 1, first + i, STYLE_ERROR,
-					  x > 2 ? " lost in the restore ×" : "×");
+					  x > 2 ? " lost in the restore ×" : MARK_LOST);
 		else if (mark)
-			draw_mark(o, x, first + i, mark);
+			note_x = draw_mark(o, x, first + i, mark);
+		free_columns = i ? free_columns : note_x;
 	}
+	if (!has_heading(o) && o->rows.n && free_columns > (int)sizeof " bbolt")
+		canvas_puts(o->c, 1, y, STYLE_HINT, "bbolt");
 }
 
 /* ---- the pane ---- */
@@ -391,14 +403,11 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 	struct buf left = {0}, right = {0}, part = {0};
 
 	put_revisions(&left, o->s, r.w);
-	int room = title_room(o->s, o->c, pane, buf_str(&left));
+	int room = title_room(o->c, pane, buf_str(&left));
 	uint64_t hidden = o->keys.hidden + (uint64_t)max_int(o->keys.n - o->h.keys, 0);
 
-	if (hidden && !o->h.also)
-		title_add(&right, room, "%" PRIu64 " more%s", hidden,
-			  o->overflow.n || room < 16 ? ""
-			  : hidden == 1		     ? " key"
-						     : " keys");
+	if (hidden && !o->h.rest)
+		title_add(&right, room, "%" PRIu64 " more", hidden);
 	size_t note = right.n + (right.n ? 2 : 0);
 	bool has_note = o->overflow.n && title_add(&right, room, "%s", o->overflow.p);
 
@@ -407,8 +416,8 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 	put_fitting(o->c, &part, o->keys.prefix, r.w, true);
 	if (part.n && !title_add(&right, room, "keys in %s", part.p) &&
 	    !title_add(&right, room, "in %s", part.p))
-		title_add(&right, room, "in ../%s", key_last_part(buf_bytes(&part)).p);
-	if (!o->h.axis && o->keys.n && o->s->is_free_play)
+		title_add(&right, room, "in …/%s", key_last_part(buf_bytes(&part)).p);
+	if (o->keys.n)
 		title_add(&right, room, "keyIndex in { }");
 	draw_title(o->s, o->c, pane, r.x, r.w, buf_str(&left), buf_str(&right));
 	if (has_note && o->s->touch.rejected && !o->h.remark)
@@ -431,7 +440,7 @@ static void select_rows(struct overview *o, int height)
 	o->h = is_in_order_of_free_play(o->s) ? share_in_free_play(o, height, lost.n)
 					      : share_in_script(o, height, lost.n);
 
-	int most = min_int(o->h.table - (o->h.table > 1), STORE_ROWS_MAX);
+	int most = min_int(o->h.table - has_heading(o), STORE_ROWS_MAX);
 
 	store_rows_select(&o->rows, o->s, most - min_int(lost.n, (most + 1) / 2), o->keys.prefix);
 	add_lost_rows(o, &o->rows, most);
@@ -446,12 +455,7 @@ void store_draw_overview(const struct scene *s, struct canvas *c, const struct p
 
 	store_draw_gauges(s, c, (struct rect){r.x, r.y + r.h - gauges, r.w, gauges});
 	select_rows(&o, r.h - gauges);
-	if (o.h.axis) {
-		canvas_puts(c, 1, r.y, STYLE_HINT, "keyIndex, in memory");
-		if (!s->store_endpoint)
-			sheet_revisions(s, c, r.y, 0, STYLE_HINT);
-	}
-	int y = draw_keys(&o, r.y + o.h.axis);
+	int y = draw_keys(&o, r.y);
 
 	draw_store_clients(&o.clients, s, c, (struct rect){0, y, r.w, o.h.clients});
 	y += o.h.clients;

@@ -109,7 +109,7 @@ void store_rows_select(struct store_rows *rows, const struct scene *s, int most,
 	if (s->subject == SUBJECT_LEASE && s->outline.is_script && !s->kube && !s->selection.kind &&
 	    rows->n)
 		select_leased(rows, s, most);
-	if (!s->selection.kind || !rows->n)
+	if (!s->selection.kind || !rows->n || s->v->zoom)
 		select_newest(rows, s, most);
 	for (int i = 0; i < rows->n; i++)
 		if (!bytes_starts(row_key(rows->v[i]), prefix))

@@ -90,11 +90,10 @@ static bool put_kube_hint(const struct scene *s, struct buf *out)
 		buf_printf(out,
 			   "Kubernetes has pending work, but the clock is paused. `wait 3` "
 			   "advances it by three seconds%s.",
-			   s->v->live ? ", SPACE to the next event" : "");
+			   s->v->live ? ", SPACE to the next write" : "");
 	return !sim_quiet(w);
 }
 
-/* SPACE advances the clock by one tick, which is too little for a lease. */
 static bool put_lease_hint(const struct scene *s, struct buf *out)
 {
 	int64_t lease = (int64_t)s->strip.id;
@@ -167,13 +166,13 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 static void put_whatif_hint(const struct scene *s, struct buf *out)
 {
 	enum { ROWS = 3, WRAP_COLUMNS = 8 };
-	static const char hint[] = "F4 shows all outcomes.";
+	static const char hint[] = "`whatif` shows all outcomes.";
 	const struct account *a = &player_shell(s->p)->account;
 	const struct call *c = account_request(a, s->w);
 
 	if (!s->v->live || !c || !c->response || a->command.start.program || s->v->clients ||
 	    observation_of(s->w) || s->w->sole_endpoint || player_exercise(s->p) ||
-	    scene_is_phone(s) || !s->v->live)
+	    scene_is_phone(s))
 		return;
 	if ((c->ending == ENDED_BY_DEADLINE || c->response->error == ERR_TIMEOUT) &&
 	    out->n + sizeof hint <= ROWS * (size_t)(s->l.columns - WRAP_COLUMNS))
@@ -188,7 +187,7 @@ void commentary_put(const struct scene *s, struct buf *out)
 
 	if (player_left_script(s->p))
 		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
-						: "You left the demo; F3 returns to it. ");
+						: "You left the demo; `lesson` returns to it. ");
 	bool is_of_step = sh->account.command.start_event >= s->mark.events;
 	bool failed = is_of_step && sh->account.command.error.text.n;
 
@@ -208,4 +207,53 @@ void commentary_put(const struct scene *s, struct buf *out)
 	while (out->n && out->p[out->n - 1] == ' ')
 		out->p[--out->n] = 0;
 	buf_free(&next);
+}
+
+/* ---- when nothing would happen ---- */
+
+/* The lease that expires first among those that nobody renews; NULL if there is none. */
+static const struct lease *first_unrenewed_lease(const struct shell *sh)
+{
+	const struct lessor *lessor = lessor_in_charge(sh->w);
+	const struct lease *first = NULL;
+
+	for (size_t i = 0; i < lessor->leases.n; i++) {
+		const struct lease *l = lessor->leases.v[i];
+
+		if ((!first || l->expiry_ms < first->expiry_ms) && !why_lease_is_renewed(sh, l->id))
+			first = l;
+	}
+	return first;
+}
+
+static bool put_distant_expiry(struct player *p, struct buf *out)
+{
+	const struct lease *lease = first_unrenewed_lease(player_shell(p));
+	struct lease_life life;
+
+	if (!lease)
+		return false;
+	lease_life_read(&life, p, lease->id);
+	if (life.left_ms > 0)
+		buf_printf(out, "`wait %" PRId64 "` lets lease %" PRIx64 " expire.",
+			   lease_life_wait_seconds(&life), (uint64_t)lease->id);
+	return life.left_ms > 0;
+}
+
+void commentary_put_standstill(struct player *p, struct buf *out)
+{
+	const struct shell *sh = player_shell(p);
+	bool lacks_quorum = narrative_lacks_quorum(sh->w);
+	struct buf undo = {0};
+
+	buf_puts(out, "Nothing happens within a minute");
+	buf_puts(out, lacks_quorum ? ": no member reaches a quorum. " : ". ");
+	if (!lacks_quorum && put_distant_expiry(p, out))
+		return;
+	if (!player_attempt(p)->exercise &&
+	    active_faults_put_undo(&undo, &sh->account.faults, sh->w))
+		buf_printf(out, "To repair the cluster, type %s.", undo.p);
+	else
+		buf_puts(out, "Type a command.");
+	buf_free(&undo);
 }

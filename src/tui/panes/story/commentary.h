@@ -8,5 +8,7 @@
 void commentary_put(const struct scene *s, struct buf *out);
 /* Appends why the shown command failed.  Returns false if it did not. */
 bool commentary_put_failure(const struct scene *s, struct buf *out);
+/* Appends what the user must type, if nothing happens by itself at the end of free play. */
+void commentary_put_standstill(struct player *p, struct buf *out);
 
 #endif

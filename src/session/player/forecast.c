@@ -1,0 +1,126 @@
+#include "session/player/forecast.h"
+
+#include <inttypes.h>
+
+#include "session/player/state.h"
+#include "sim/invariants/check.h"
+
+const char *happening_name(enum happening what)
+{
+	static const char *const names[] = {
+	    [HAPPENS_WATCH] = "watch",		 [HAPPENS_WRITE] = "write",
+	    [HAPPENS_COMPACTION] = "compaction", [HAPPENS_CATCH_UP] = "catch-up",
+	    [HAPPENS_REPLY] = "reply",		 [HAPPENS_FAULT] = "fault",
+	    [HAPPENS_EXPIRY] = "expiry",	 [HAPPENS_ELECTION] = "election"};
+
+	return names[what];
+}
+
+static bool has_revoked_expired_lease(const struct account *a)
+{
+	const struct lease_change *change = a->leases.newest;
+
+	for (; change && change->event > a->command.start_event; change = change->previous)
+		if (change->kind == LEASE_CHANGE_REVOKE && !change->client)
+			return true;
+	return false;
+}
+
+static bool has_reply(const struct command_account *command)
+{
+	return command->lost_session ||
+	       (command->background && command->background->req->kind != REQ_LEASE_KEEP_ALIVE);
+}
+
+enum happening happening_of_command(const struct shell *sh)
+{
+	static const enum happening of_effect[EFFECT_KIND_COUNT] = {
+	    [EFFECT_COMMIT] = HAPPENS_WRITE,	    [EFFECT_LATE_COMMIT] = HAPPENS_WRITE,
+	    [EFFECT_CATCH_UP] = HAPPENS_CATCH_UP,   [EFFECT_SNAPSHOT] = HAPPENS_CATCH_UP,
+	    [EFFECT_TRUNCATION] = HAPPENS_CATCH_UP, [EFFECT_COMPACTION] = HAPPENS_COMPACTION,
+	    [EFFECT_ELECTION] = HAPPENS_ELECTION,   [EFFECT_EXIT] = HAPPENS_FAULT,
+	    [EFFECT_START] = HAPPENS_FAULT,	    [EFFECT_LINKS] = HAPPENS_FAULT,
+	    [EFFECT_OTHER_FAULT] = HAPPENS_FAULT,   [EFFECT_WATCH_RESUME] = HAPPENS_WATCH,
+	    [EFFECT_WATCH_CANCEL] = HAPPENS_WATCH};
+	const struct account *a = &sh->account;
+	enum happening what = a->command.deliveries.events ? HAPPENS_WATCH : HAPPENS_NOTHING;
+
+	if (has_reply(&a->command))
+		what = HAPPENS_REPLY;
+	if (account_effect(a, EFFECT_COMMIT) && has_revoked_expired_lease(a))
+		what = HAPPENS_EXPIRY;
+	for (enum effect_kind kind = 0; kind < EFFECT_KIND_COUNT; kind++)
+		if (of_effect[kind] > what && account_effect(a, kind))
+			what = of_effect[kind];
+	return what;
+}
+
+void put_wait_command(struct buf *out, int64_t ms)
+{
+	if (ms % 1000)
+		buf_printf(out, "wait %" PRId64 "ms", ms);
+	else
+		buf_printf(out, "wait %" PRId64, ms / 1000);
+}
+
+bool player_can_wait(const struct player *p)
+{
+	const struct shell *sh = p->stage.sh;
+
+	return !p->b->script && !p->under_way && p->at.input == p->b->inputs.n && !sh->held &&
+	       !sh->w->cfg.stepping && attempt_lets_time_pass(&p->stage.attempt);
+}
+
+/* The copy writes to its own trace, which the caller frees, and checks no invariants. */
+static struct shell *copy_for_forecast(struct shell *original)
+{
+	struct shell *sh = shell_copy(original);
+
+	sh->trace = sh->w->trace = trace_new(TRACE_STORY);
+	sh->trace->heap = sh->w->heap;
+	sh->trace->now_ms = sh->w->now_ms;
+	sh->account.next_record = 0;
+	sh->hooks = (struct shell_hooks){0};
+	sh->keeps_results = false;
+	check_free(sh->checker);
+	sh->checker = NULL;
+	return sh;
+}
+
+static bool is_instant_over(const struct shell *sh)
+{
+	return !sim_pending(sh->w) || shell_instant_is_long(sh);
+}
+
+struct forecast player_forecast(const struct player *p)
+{
+	struct forecast next = {0};
+	struct buf command = {0}, ignored = {0};
+
+	if (!player_can_wait(p))
+		return next;
+	struct shell *sh = copy_for_forecast(p->stage.sh);
+	struct trace *trace = sh->trace;
+
+	put_wait_command(&command, FORECAST_MS);
+	shell_begin(sh, buf_bytes(&command), &ignored);
+	while (shell_busy(sh) && !next.what) {
+		shell_step(sh);
+		next.what = is_instant_over(sh) ? happening_of_command(sh) : HAPPENS_NOTHING;
+	}
+	next.in_ms = sh->w->now_ms - p->stage.sh->w->now_ms;
+	shell_free(sh);
+	trace_free(trace);
+	buf_free(&command);
+	buf_free(&ignored);
+	return next;
+}
+
+void player_wait(struct player *p, int64_t ms)
+{
+	struct buf command = {0};
+
+	put_wait_command(&command, ms);
+	player_add_step_of_time(p, buf_bytes(&command));
+	buf_free(&command);
+}

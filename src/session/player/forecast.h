@@ -1,0 +1,44 @@
+/* What happens next in free play if only time passes. */
+#ifndef SESSION_PLAYER_FORECAST_H
+#define SESSION_PLAYER_FORECAST_H
+
+#include "shell/interpreter/shell.h"
+
+struct player;
+
+/* Of several in one instant, the last in this list names it.  Keep-alives do not count. */
+enum happening {
+	HAPPENS_NOTHING,
+	HAPPENS_WATCH, /* a watcher gets events, reconnects or is canceled */
+	HAPPENS_WRITE,
+	HAPPENS_COMPACTION,
+	HAPPENS_CATCH_UP,
+	HAPPENS_REPLY,
+	HAPPENS_FAULT,
+	HAPPENS_EXPIRY,
+	HAPPENS_ELECTION
+};
+
+/* A minute, and the time that a new leader and the expiry check add to a TTL of 60 s. */
+enum { FORECAST_MS = 62000 };
+
+struct forecast {
+	enum happening what;
+	int64_t in_ms;
+};
+
+/* A static noun, such as "election"; NULL for HAPPENS_NOTHING. */
+const char *happening_name(enum happening what);
+/* What has happened during the shell's latest command. */
+enum happening happening_of_command(const struct shell *sh);
+
+/* Whether the player is at the end of free play, and a `wait` may follow. */
+bool player_can_wait(const struct player *p);
+/* Runs a copy of the cluster for at most FORECAST_MS.  HAPPENS_NOTHING unless player_can_wait. */
+struct forecast player_forecast(const struct player *p);
+/* Adds a `wait` of that length as a step, and runs it.  Requires player_can_wait. */
+void player_wait(struct player *p, int64_t ms);
+/* Appends that command: "wait 2" or "wait 1500ms". */
+void put_wait_command(struct buf *out, int64_t ms);
+
+#endif

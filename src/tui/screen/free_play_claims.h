@@ -1,0 +1,13 @@
+/* The heights of the panes in free play.  The screen's size chooses them, and not the last command: a
+ * pane grows when a new thing needs a row and then keeps it, and a timeline that had to go stays away. */
+#ifndef TUI_SCREEN_FREE_PLAY_CLAIMS_H
+#define TUI_SCREEN_FREE_PLAY_CLAIMS_H
+
+#include "tui/layout/scene.h"
+
+/* Replaces the claims of the panes in w.  columns: inside the frame; rows: of the screen. */
+void claim_for_free_play(struct layout_wants *w, const struct scene *s, int columns, int rows);
+/* Notes the heights of an arranged scene for the next one, unless they are only temporary. */
+void hold_rows(struct held_rows *held, const struct scene *s);
+
+#endif

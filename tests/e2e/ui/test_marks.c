@@ -1,0 +1,163 @@
+/* The legend explains the marks, and states that differ look different. */
+#include "support.h"
+
+#include "session/player/whatif.h"
+#include "tui/canvas/color.h"
+#include "tui/canvas/theme.h"
+
+static void play(struct rig *r, const char *const *commands)
+{
+	rig_open_bare(r, 3);
+	for (; *commands; commands++) {
+		rig_type(r, *commands);
+		rig_draw(r, 80, 24);
+	}
+}
+
+/* The row of the pane's body that has the text. */
+static const char *row_with(const struct rig *r, enum pane_number pane, const char *text)
+{
+	struct rect body = r->s.l.body[pane];
+
+	for (int y = body.y; y < body.y + body.h; y++)
+		if (strstr(rig_row(r, y), text))
+			return rig_row(r, y);
+	fail_msg("no \"%s\" in\n%s", text, buf_str(&r->picture));
+	return "";
+}
+
+/* Frames, and the eighths of a gauge. */
+static bool needs_no_legend(uint32_t code)
+{
+	enum { EIGHTHS_FIRST = 0x2581, EIGHTHS_LAST = 0x258f };
+	static const uint32_t frame[] = {0x2502, 0x251c, 0x2524, 0x253c, 0x256b, 0x256d,
+					 0x256e, 0x256f, 0x2570, 0x2514, 0x2518};
+
+	for (size_t i = 0; i < sizeof frame / sizeof *frame; i++)
+		if (code == frame[i])
+			return true;
+	return code < 0x80 || (code >= EIGHTHS_FIRST && code <= EIGHTHS_LAST);
+}
+
+static bool has_code(const struct canvas *c, uint32_t code)
+{
+	for (int y = 0; y < c->rows; y++)
+		for (int x = 0; x < c->columns; x++)
+			if (canvas_at(c, x, y)->code == code)
+				return true;
+	return false;
+}
+
+static void expect_legend_explains(const struct rig *help, const struct rig *r)
+{
+	for (int y = 1; y < r->s.l.title[PANE_STORY]; y++)
+		for (int x = 0; x < r->c.columns; x++) {
+			uint32_t code = canvas_at(&r->c, x, y)->code;
+
+			if (!needs_no_legend(code) && !has_code(&help->c, code))
+				fail_msg("the legend lacks U+%04X of\n%s", code, rig_row(r, y));
+		}
+}
+
+static void the_first_page_of_help_has_each_symbol_of_the_first_demos(void **state)
+{
+	struct rig help, r;
+
+	(void)state;
+	rig_open_bare(&help, 3);
+	help.v.overlay = OVERLAY_HELP;
+	rig_draw(&help, 80, 24);
+	for (int i = 0; i < legend_count; i++)
+		assert_true(rig_shows(&help, legend[i].text));
+	for (int demo = 1; demo <= 8; demo++) {
+		rig_open_demo(&r, demo);
+		while (player_step(r.p)) {
+			rig_draw(&r, 80, 24);
+			if (!player_whatif(r.p))
+				expect_legend_explains(&help, &r);
+		}
+		rig_close(&r);
+	}
+	rig_close(&help);
+}
+
+static void a_key_shows_its_lease_beside_a_short_bar(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, (const char *[]){"lease grant 10", "put a 1 --lease=1", "put b 1",
+				  "put a 2 --lease=1", NULL});
+	assert_non_null(strstr(row_with(&r, PANE_STORE, " {2 4}"), "lease 1"));
+	rig_type(&r, "put a 3");
+	rig_type(&r, "put a-key-with-a-very-long-name a-long-value --lease=1");
+	rig_draw(&r, 80, 24);
+	assert_non_null(strstr(row_with(&r, PANE_STORE, "name {6}"), "lease 1"));
+	assert_null(strstr(row_with(&r, PANE_STORE, "{2 4 5}"), "} lease"));
+	rig_close(&r);
+}
+
+static void long_keys_with_one_ending_have_different_labels(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, (const char *[]){"put alpha-with-the-same-long-ending 1",
+				  "put beta-with-the-same-long-ending 1",
+				  "put same-long-beginning-7-with-the-same-long-ending 1",
+				  "put same-long-beginning-8-with-the-same-long-ending 1", NULL});
+	assert_non_null(strstr(row_with(&r, PANE_STORE, "{2}"), "alpha"));
+	assert_non_null(strstr(row_with(&r, PANE_STORE, "{3}"), "beta"));
+	assert_non_null(strstr(row_with(&r, PANE_STORE, "{4}"), "…7-with"));
+	assert_non_null(strstr(row_with(&r, PANE_STORE, "{5}"), "…8-with"));
+	rig_close(&r);
+}
+
+static void a_stopped_lease_and_a_lost_session_are_named(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	play(&r, (const char *[]){"as A lock j --ttl=5 &", "kill S1 S2", NULL});
+	assert_non_null(strstr(row_with(&r, PANE_WATCH, "A holds"), "█ stopped: no leader"));
+	rig_type(&r, "wait 10");
+	rig_draw(&r, 80, 24);
+	row_with(&r, PANE_WATCH, "A lost its session");
+	assert_false(rig_shows(&r, "holds"));
+	rig_close(&r);
+}
+
+static struct rgb fill_as_seen(const struct theme *t, enum style style, enum vision vision)
+{
+	return color_seen(color_linear(color_hex(t->look[style].bg)), vision);
+}
+
+/* Most sessions show only these two.  `theme --check` asks less, of all eight. */
+static void terms_1_and_2_differ_for_everybody(void **state)
+{
+	enum { DISTANCE_MIN = 25 };
+	static const char *const names[] = {"dark", "light", "page"};
+	struct theme t;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		assert_true(theme_builtin(&t, names[i]));
+		for (enum vision v = 0; v < VISION_COUNT; v++)
+			assert_true(color_distance(fill_as_seen(&t, STYLE_TERM1, v),
+						   fill_as_seen(&t, STYLE_TERM2, v)) >
+				    DISTANCE_MIN);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(the_first_page_of_help_has_each_symbol_of_the_first_demos),
+	    cmocka_unit_test(a_key_shows_its_lease_beside_a_short_bar),
+	    cmocka_unit_test(long_keys_with_one_ending_have_different_labels),
+	    cmocka_unit_test(a_stopped_lease_and_a_lost_session_are_named),
+	    cmocka_unit_test(terms_1_and_2_differ_for_everybody),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,129 @@
+/* What SPACE and the other keys do at the end of free play. */
+#include "pty.h"
+#include "support.h"
+
+#include "base/prng.h"
+#include "session/player/forecast.h"
+
+#define RIGHT "\033OC"
+#define DOWN "\033OB"
+
+static struct seen *start_with(const char *lines)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	sync_screen(s);
+	press(s, ":");
+	press(s, lines);
+	return s;
+}
+
+static void space_runs_to_the_election_and_the_catch_up(void **state)
+{
+	struct seen *s = start_with("put a 1\rkill S1\r");
+
+	(void)state;
+	assert_shows(s, "SPACE election");
+	press(s, " ");
+	assert_shows(s, "S2 LEADER");
+	assert_shows(s, "> wait 1");
+	press(s, " ");
+	assert_shows(s, "`restart S1`");
+	assert_shows(s, "clock 1 s");
+	press(s, "put a 2\rrestart S1\r ");
+	assert_shows(s, "S1 follower");
+	assert_false(shows(s, "behind"));
+	stop(s);
+}
+
+static void space_runs_to_an_expiry_or_names_the_wait(void **state)
+{
+	struct seen *s = start_with("lease grant 60\rlease grant 600\rput a 1 --lease=1\r");
+
+	(void)state;
+	assert_shows(s, "SPACE expiry");
+	press(s, " ");
+	assert_shows(s, "EXPIRED at 60 s");
+	press(s, " ");
+	assert_shows(s, "`wait 541`");
+	assert_shows(s, "clock 60 s");
+	stop(s);
+}
+
+static void enter_and_right_do_not_move_the_clock(void **state)
+{
+	struct seen *s = start_with("kill S1\r" RIGHT "\033");
+
+	(void)state;
+	press(s, "\r" RIGHT "]");
+	assert_shows(s, "> kill S1");
+	assert_shows(s, "clock 0 s");
+	press(s, DOWN);
+	assert_shows(s, "clock 1 s");
+	stop(s);
+}
+
+/* The forecast changes nothing.  Nothing happens until the tick before its time, and then what it names
+ * does.  Returns false if it names nothing. */
+static bool check_forecast(struct rig *r)
+{
+	const struct world *w = player_world(r->p);
+	uint64_t events = w->events;
+	struct forecast next = player_forecast(r->p);
+	int64_t quiet_ms = next.what ? next.in_ms - w->cfg.heartbeat_ms - 1 : FORECAST_MS;
+
+	assert_int_equal(w->events, events);
+	if (quiet_ms > 0) {
+		player_wait(r->p, quiet_ms);
+		assert_int_equal(happening_of_command(player_shell(r->p)), HAPPENS_NOTHING);
+	}
+	if (!next.what)
+		return false;
+	player_wait(r->p, quiet_ms > 0 ? next.in_ms - quiet_ms : next.in_ms);
+	assert_int_equal(happening_of_command(player_shell(r->p)), next.what);
+	return true;
+}
+
+static void a_forecast_comes_true(void **state)
+{
+	enum { SESSIONS = 6, COMMANDS = 8 };
+	static const char *const commands[] = {"kill S1",
+					       "restart S1",
+					       "partition S2",
+					       "heal",
+					       "put a 1 &",
+					       "lease grant 7",
+					       "watch a",
+					       "as A lock j --ttl=5 &",
+					       "disk S3 --delay=300ms",
+					       "kill S3",
+					       "restart S3"};
+	unsigned forecasts = 0;
+
+	(void)state;
+	for (uint64_t seed = 1; seed <= SESSIONS; seed++) {
+		struct prng prng = {seed};
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		for (int i = 0; i < COMMANDS; i++) {
+			rig_type(&r,
+				 commands[prng_below(&prng, sizeof commands / sizeof *commands)]);
+			forecasts += check_forecast(&r);
+		}
+		rig_close(&r);
+	}
+	assert_true(forecasts >= SESSIONS);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(space_runs_to_the_election_and_the_catch_up),
+	    cmocka_unit_test(space_runs_to_an_expiry_or_names_the_wait),
+	    cmocka_unit_test(enter_and_right_do_not_move_the_clock),
+	    cmocka_unit_test(a_forecast_comes_true),
+	};
+
+	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
+}
