@@ -13,6 +13,7 @@
 #include "session/run/run.h"
 #include "modes/repl/prompt_loop.h"
 #include "session/interactive/demos.h"
+#include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
 
 /* Columns of the terminal; 0: there is none. */

@@ -174,6 +174,18 @@ const char *session_course_unit(const struct session *s)
 	return unit ? course_unit_name(unit) : NULL;
 }
 
+const struct exercise *session_demo_exercise(struct session *s)
+{
+	const struct exercise *e;
+
+	if (session_course_unit(s))
+		return NULL;
+	for (size_t i = 0; s->loaded.number && (e = session_exercise(s, i)); i++)
+		if (e->demo == s->loaded.number && !exercise_is_solved(e))
+			return e;
+	return NULL;
+}
+
 const struct demo *session_course_next(struct session *s)
 {
 	return followed_entry(s, s->course.position + 1);

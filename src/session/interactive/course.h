@@ -14,6 +14,10 @@ const char *course_unit_name(int unit);
 /* The unit of the loaded lesson; NULL unless that is in the course, and the session follows it. */
 const char *session_course_unit(const struct session *s);
 
+/* The first unsolved exercise that the loaded demo teaches; NULL if there is none, or if the
+ * session follows the course. */
+const struct exercise *session_demo_exercise(struct session *s);
+
 /* These return entries of session_menu. */
 
 /* The loaded lesson; NULL unless it is in the course, and the session follows that. */

@@ -30,18 +30,6 @@ const struct exercise *session_exercise_named(struct session *s, const char *whi
 	return catalog_named(&s->exercises, bytes_of(which));
 }
 
-const struct exercise *session_demo_exercise(struct session *s)
-{
-	const struct exercise *e;
-
-	if (session_course_unit(s))
-		return NULL;
-	for (size_t i = 0; s->loaded.number && (e = session_exercise(s, i)); i++)
-		if (e->demo == s->loaded.number && !exercise_is_solved(e))
-			return e;
-	return NULL;
-}
-
 /* Grades a text for this exercise, whatever else has its name. */
 static struct grade grade_for(const struct exercise *e, struct bytes text, enum grade_depth depth)
 {

@@ -10,9 +10,6 @@
 const struct exercise *session_exercise(struct session *s, size_t i);
 /* By name, or by number: "14" or "e14".  NULL: there is none. */
 const struct exercise *session_exercise_named(struct session *s, const char *which);
-/* The first unsolved exercise that the loaded demo teaches; NULL if there is none, or if the
- * session follows the course. */
-const struct exercise *session_demo_exercise(struct session *s);
 /* Whether the user has a solution file that passes it.  A safe program is not searched. */
 bool exercise_is_solved(const struct exercise *e);
 

@@ -5,6 +5,7 @@
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 #include "tui/screen/screen.h"
+#include "session/interactive/course.h"
 #include "session/interactive/demos.h"
 #include "session/player/exercises.h"
 #include "session/player/forecast.h"

@@ -286,18 +286,6 @@ void line_drop_pasted(struct line *l)
 	paste_drop(&l->paste);
 }
 
-/* The libedit of Ubuntu 22.04 and RHEL 9 lacks el_wreplacestr. */
-void line_replace(struct line *l, const wchar_t *text)
-{
-	size_t old = line_span(l).n;
-
-	el_cursor(l->el, (int)old - el_cursor(l->el, 0));
-	if (old)
-		el_wdeletestr(l->el, (int)old);
-	if (text[0])
-		el_winsertstr(l->el, text);
-}
-
 void line_set(struct line *l, const char *text)
 {
 	wchar_t wide[LINE_BUFFER];

@@ -20,3 +20,15 @@ struct line_span line_span(const struct line *l)
 	return (struct line_span){i->buffer, (size_t)(end - i->buffer),
 				  (size_t)(cursor - i->buffer)};
 }
+
+/* The libedit of Ubuntu 22.04 and RHEL 9 lacks el_wreplacestr. */
+void line_replace(struct line *l, const wchar_t *text)
+{
+	size_t old = line_span(l).n;
+
+	el_cursor(l->el, (int)old - el_cursor(l->el, 0));
+	if (old)
+		el_wdeletestr(l->el, (int)old);
+	if (text[0])
+		el_winsertstr(l->el, text);
+}

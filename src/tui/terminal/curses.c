@@ -27,13 +27,6 @@ enum charset_kind tty_charset(const struct tty *t)
 
 /* ---- start and end ---- */
 
-const char *curses_capability(const char *name)
-{
-	const char *s = tigetstr(name);
-
-	return s && s != (const char *)-1 && *s ? s : NULL;
-}
-
 static void add_capability(struct buf *out, const char *s)
 {
 	while (s && *s) {

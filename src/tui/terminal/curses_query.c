@@ -81,6 +81,13 @@ static bool reports_light_background(void)
 	return false;
 }
 
+const char *curses_capability(const char *name)
+{
+	const char *s = tigetstr(name);
+
+	return s && s != (const char *)-1 && *s ? s : NULL;
+}
+
 void query_begin(struct tty *t, bool has_alternate_screen)
 {
 	/* Consoles without an alternate screen may print the first query as text. */
