@@ -178,7 +178,6 @@ static void a_call(void **state)
 	TELLS(&k, w->calls.v[0].arrived = true);
 	TELLS(&k, w->calls.v[0].parked = true);
 	TELLS(&k, w->calls.v[0].follows_leader = false);
-	TELLS(&k, w->calls.v[0].index++);
 	TELLS(&k, w->later.v[0].life++);
 	talk_end(&k);
 }

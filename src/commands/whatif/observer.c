@@ -1,6 +1,7 @@
 #include "commands/whatif/observer.h"
 
 #include "commands/whatif/script.h"
+#include "commands/why/why.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/scratch.h"
@@ -59,23 +60,6 @@ void whatif_observer_free(struct observer *o)
 	vec_free(&o->received);
 }
 
-/* Logins and lists of users or alarms go through the log too, but change nothing. */
-static bool changes_something(const struct request *req)
-{
-	switch (req->kind) {
-	case REQ_AUTHENTICATE:
-	case REQ_AUTH_STATUS:
-	case REQ_USER_GET:
-	case REQ_USER_LIST:
-	case REQ_ROLE_GET:
-	case REQ_ROLE_LIST:
-	case REQ_ALARM_LIST:
-		return false;
-	default:
-		return request_is_write(req);
-	}
-}
-
 /* The facts of a command of the shell; NULL if it is not observed. */
 static struct facts *facts_of(struct observer *o, uint32_t command)
 {
@@ -109,25 +93,23 @@ static void read_request(struct observer *o, const struct trace_request *r, unsi
 	f->call = r->call;
 	if (is_call_of_lock(o->sh, r->call)) {
 		f->has_session = true;
-	} else if (changes_something(r->req) && r->call != f->write_call) {
+	} else if (why_changes_state(r->req) && r->call != f->write_call) {
 		f->write = r->req;
 		f->write_call = r->call;
 		f->writes++;
-		f->commit.member = 0;
+		f->progress = (struct call_progress){0};
 	}
 }
 
-/* A client may retry a call, which then has two entries. */
-static void read_apply(struct facts *f, const struct trace_record *r)
+/* The world forgets finished calls, and a run goes on long after its command. */
+static void keep_progress(struct facts *f, const struct world *w, const struct entry *applied)
 {
-	const struct trace_apply *a = &r->apply;
+	bool is_own =
+	    f->write_call && applied && applied->payload && applied->payload->call == f->write_call;
+	const struct call *c = is_own ? world_recall(w, f->write_call) : NULL;
 
-	if (!f->write_call || !a->entry || !a->entry->payload ||
-	    a->entry->payload->call != f->write_call)
-		return;
-	if (!f->commit.member || (a->index != f->commit.apply.index &&
-				  (a->revision_after > a->revision_before || a->changed_leases)))
-		f->commit = *r;
+	if (c)
+		f->progress = c->progress;
 }
 
 /* The first member that applies a revocation deletes the lease's keys. */
@@ -165,7 +147,7 @@ static void read_record(struct observer *o, const struct trace_record *r)
 	} else if (r->kind == TRACE_APPLY) {
 		read_revocation(o, r);
 		for (size_t i = 0; i < WHATIF_COMMANDS_MAX; i++)
-			read_apply(&o->facts[i], r);
+			keep_progress(&o->facts[i], o->sh->w, r->apply.entry);
 	} else if (r->kind == TRACE_EVENT) {
 		read_delivery(o, &r->delivery);
 	} else if (r->kind == TRACE_ROLE && r->role.state == STATE_LEADER &&

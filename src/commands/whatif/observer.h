@@ -28,10 +28,14 @@ struct facts {
 	size_t writes;			 /* among the calls, without those of a lock itself */
 	const struct request *write;	 /* the latest of those; may be NULL */
 	uint64_t write_call;
-	/* Trace records; `member` is 0 if there was none. */
-	struct trace_record reply;  /* its last */
-	struct trace_record commit; /* the first apply of the write, or a later one that wrote */
+	struct call_progress progress; /* of that write, as of its latest apply; else all 0 */
+	struct trace_record reply;     /* its last; `member` is 0 if there was none */
 };
+
+static inline bool write_is_applied(const struct facts *f)
+{
+	return stage_is_passed(&f->progress, STAGE_APPLY);
+}
 
 struct cluster_facts {
 	struct trace_record election;	       /* the first; member 0: none */

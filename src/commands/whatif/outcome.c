@@ -31,11 +31,11 @@ static const struct member *newest_member(const struct world *w)
 }
 
 /* An applied entry can vanish only through an injected bug. */
-static bool still_has(const struct member *m, const struct trace_apply *a)
+static bool still_has(const struct member *m, const struct call_progress *a)
 {
 	const struct entry *e = server_entry(m, a->index);
 
-	if (m->applied < a->index || (e && e->term != a->entry->term))
+	if (m->applied < a->index || (e && e->term != a->term))
 		return false;
 	if (a->revision_after == a->revision_before || a->revision_after <= m->store.compact_rev)
 		return true;
@@ -45,25 +45,22 @@ static bool still_has(const struct member *m, const struct trace_apply *a)
 
 static bool was_rejected_by_server(const struct facts *f)
 {
-	return f->commit.member && f->failed && f->reply.reply.ending == ENDED_BY_RESPONSE &&
-	       f->reply.ms == f->commit.ms;
+	return write_is_applied(f) && f->failed && f->reply.reply.ending == ENDED_BY_RESPONSE &&
+	       f->reply.ms == f->progress.applied_ms;
 }
 
 /* Whether applying the command's entry changed anything.  `base` has the facts without a fault. */
 static bool has_written(const struct facts *f, const struct facts *base)
 {
-	const struct trace_apply *a = &f->commit.apply;
-
-	if (!f->commit.member)
+	if (!write_is_applied(f))
 		return false;
-	const struct request *req = a->entry->payload->req;
-	if (request_changes_store(req) && req->kind != REQ_COMPACTION)
-		return a->revision_after > a->revision_before || a->changed_leases;
+	if (request_changes_store(f->write) && f->write->kind != REQ_COMPACTION)
+		return created_revision(&f->progress) || f->progress.changed_leases;
 	return !was_rejected_by_server(base);
 }
 
 /* A lease to which the entry has attached a key, and that no longer exists; 0 if there is none. */
-static int64_t find_ended_lease(const struct member *m, const struct trace_apply *a)
+static int64_t find_ended_lease(const struct member *m, const struct call_progress *a)
 {
 	const struct mvcc *store = &m->store;
 
@@ -86,16 +83,16 @@ static void judge_write(struct command_outcome *out, const struct world *w,
 	bool is_expected = base && base->effect == WHATIF_STORED;
 
 	if (has_written(f, base ? &base->facts : f))
-		out->effect = still_has(newest, &f->commit.apply) ? WHATIF_STORED : WHATIF_LOST;
-	else if (is_expected && !(f->commit.member && out->response == WHATIF_OK))
+		out->effect = still_has(newest, &f->progress) ? WHATIF_STORED : WHATIF_LOST;
+	else if (is_expected && !(write_is_applied(f) && out->response == WHATIF_OK))
 		out->effect = WHATIF_LOST;
 	if (out->effect == WHATIF_STORED)
-		out->ended_lease = find_ended_lease(newest, &f->commit.apply);
-	for (unsigned n = 1; n <= w->nmembers && !f->commit.member; n++)
+		out->ended_lease = find_ended_lease(newest, &f->progress);
+	for (unsigned n = 1; n <= w->nmembers && !write_is_applied(f); n++)
 		out->is_pending |=
 		    outcome_find_entry(world_member(w, n), f->write_call, newest->applied) > 0;
-	out->is_dropped = f->write_call && !f->commit.member && !out->is_pending &&
-			  !(base && base->facts.commit.member);
+	out->is_dropped = f->write_call && !write_is_applied(f) && !out->is_pending &&
+			  !(base && write_is_applied(&base->facts));
 }
 
 /* --- a read */
@@ -318,7 +315,7 @@ static struct command_outcome judge_command(const struct observer *o, size_t ind
 
 	/* A command with several writes has no one write that is stored or lost. */
 	if ((base ? &base->facts : f)->writes > 1)
-		out.facts.commit.member = 0;
+		out.facts.progress = (struct call_progress){0};
 	else
 		judge_write(&out, o->sh->w, base);
 	const struct mvcc *store = &newest_member(o->sh->w)->store;

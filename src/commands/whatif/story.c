@@ -87,7 +87,7 @@ static void tell_fault(const struct story *s, const struct whatif_moment *m)
 	if (!s->entry.index)
 		return;
 	buf_printf(s->out, " Entry %" PRIu64 " is %son ", s->entry.index,
-		   s->before->commit.member ? "committed, and " : "");
+		   write_is_applied(s->before) ? "committed, and " : "");
 	put_members(s->out, s->entry.holders);
 	buf_puts(s->out, recipients ? ", and in flight to " : "");
 	put_members(s->out, recipients);
@@ -107,7 +107,7 @@ static void tell_election(const struct story *s)
 	const struct command_outcome *of = &s->o->of[WHATIF_FIRST];
 	const struct trace_record *r = &s->o->cluster.election;
 	bool lacks_entry = s->entry.index && (of->effect == WHATIF_LOST || of->is_dropped) &&
-			   !of->facts.commit.member && !of->is_pending &&
+			   !write_is_applied(&of->facts) && !of->is_pending &&
 			   !(s->entry.holders >> r->member & 1);
 
 	buf_printf(s->out, " S%u wins term %" PRIu64 "%s.", r->member, r->role.term,
@@ -116,14 +116,14 @@ static void tell_election(const struct story *s)
 
 static void tell_commit(const struct story *s, size_t index)
 {
-	const struct trace_record *commit = &s->o->of[index].facts.commit;
-	bool is_late = !s->entry.index && commit->event > s->o->cluster.repair_event;
+	const struct call_progress *p = &s->o->of[index].facts.progress;
+	bool is_late = !s->entry.index && p->events[STAGE_APPLY] > s->o->cluster.repair_event;
 
 	if (index == WHATIF_SECOND || is_late)
 		buf_printf(s->out, " The %s request is committed as entry %" PRIu64 ".",
-			   index == WHATIF_SECOND ? "second" : "delayed", commit->apply.index);
+			   index == WHATIF_SECOND ? "second" : "delayed", p->index);
 	else
-		buf_printf(s->out, " Entry %" PRIu64 " is committed.", commit->apply.index);
+		buf_printf(s->out, " Entry %" PRIu64 " is committed.", p->index);
 }
 
 static const char *client_of(size_t index)
@@ -201,8 +201,8 @@ static void find_topics(const struct story *s, uint64_t events[TOPICS])
 	for (size_t i = 0; i < s->c->ncommands; i++) {
 		const struct facts *f = &s->o->of[i].facts;
 
-		if (f->commit.member && (i == WHATIF_SECOND || !s->before->commit.member))
-			events[TOPIC_COMMIT + i] = f->commit.event;
+		if (write_is_applied(f) && (i == WHATIF_SECOND || !write_is_applied(s->before)))
+			events[TOPIC_COMMIT + i] = f->progress.events[STAGE_APPLY];
 		if (f->ended && s->c->kind[i] != COMMAND_WAIT)
 			events[TOPIC_REPLY + i] = f->ended_event;
 	}
@@ -243,7 +243,7 @@ static void tell_effect(const struct story *s, size_t index)
 	else if (of->is_pending)
 		buf_printf(s->out, " The %s is still not committed, and may take effect later.",
 			   write);
-	else if (of->effect == WHATIF_LOST && of->facts.commit.member)
+	else if (of->effect == WHATIF_LOST && write_is_applied(&of->facts))
 		buf_printf(s->out, " In the end, the store lacks the %s.", write);
 	else if (of->effect == WHATIF_LOST || of->is_dropped)
 		buf_printf(s->out, " The %s is never committed.", write);

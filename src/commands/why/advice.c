@@ -19,7 +19,7 @@ static unsigned promised_member(const struct shell *s, const struct call *c)
 	const struct world *w = s->w;
 
 	if (!c || c->endpoint || !c->obstacle.kind || !needs_only_quorum(c->req) ||
-	    (c->index && why_entry_is_done(w, c)) ||
+	    (c->progress.index && why_entry_is_done(w, c)) ||
 	    !active_faults_are_simple(&s->account.faults, w))
 		return 0;
 	unsigned member = c->follows_leader ? world_default_endpoint(w) : c->at;
@@ -57,7 +57,7 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 {
 	enum { ELECTION_TIMEOUTS = 3 };
 
-	if (c && c->index && why_entry_is_done(s->w, c) &&
+	if (c && c->progress.index && why_entry_is_done(s->w, c) &&
 	    c->command != s->account.command.start.number)
 		return; /* nothing is left to retry, and the faults may be later ones */
 	if (c && c->at &&

@@ -44,7 +44,7 @@ static bool is_passed(const struct world *w, uint64_t index)
 static bool is_in_a_log(const struct world *w, const struct call *c)
 {
 	for (unsigned m = 1; m <= w->nmembers; m++)
-		if (term_in_log(world_member(w, m), c->index) == c->entry_term)
+		if (term_in_log(world_member(w, m), c->progress.index) == c->progress.term)
 			return true;
 	return false;
 }
@@ -57,8 +57,8 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 		if (m->type == MSG_PROP)
 			return true;
 		for (size_t k = 0; k < m->nentries; k++)
-			if (m->entries[k]->index == c->index &&
-			    m->entries[k]->term == c->entry_term)
+			if (m->entries[k]->index == c->progress.index &&
+			    m->entries[k]->term == c->progress.term)
 				return true;
 	}
 	return false;
@@ -66,9 +66,9 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 
 bool why_entry_is_done(const struct world *w, const struct call *c)
 {
-	uint64_t term = committed_term(w, c->index);
+	uint64_t term = committed_term(w, c->progress.index);
 
-	return term ? term == c->entry_term : is_passed(w, c->index);
+	return term ? term == c->progress.term : is_passed(w, c->progress.index);
 }
 
 /* Whether a member that has the entry in its log would keep it through a power failure. */
@@ -76,7 +76,16 @@ static bool is_synced(const struct member *m, const struct call *c)
 {
 	uint64_t term = 0;
 
-	return storage_term(&m->storage, c->index, &term) == STORAGE_OK && term == c->entry_term;
+	return storage_term(&m->storage, c->progress.index, &term) == STORAGE_OK &&
+	       term == c->progress.term;
+}
+
+static bool is_on_a_disk(const struct world *w, const struct call *c)
+{
+	for (unsigned m = 1; m <= w->nmembers; m++)
+		if (is_synced(world_member(w, m), c))
+			return true;
+	return false;
 }
 
 /* Names the members whose log has the entry, on disk or not.  Returns their number. */
@@ -88,7 +97,8 @@ static unsigned put_holders(struct buf *out, const struct world *w, const struct
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
 
-		if (term_in_log(m, c->index) == c->entry_term && is_synced(m, c) == on_disk)
+		if (term_in_log(m, c->progress.index) == c->progress.term &&
+		    is_synced(m, c) == on_disk)
 			buf_printf(out, "%sS%u", n++ ? ", " : before, i);
 	}
 	return n;
@@ -110,19 +120,19 @@ static void put_open_entry(struct buf *out, const struct world *w, const struct 
 
 bool why_entry_is_lost(const struct world *w, const struct call *c)
 {
-	uint64_t term = committed_term(w, c->index);
+	uint64_t term = committed_term(w, c->progress.index);
 
-	return term && term != c->entry_term;
+	return term && term != c->progress.term;
 }
 
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 {
-	buf_printf(out, "Entry %" PRIu64 " ", c->index);
+	buf_printf(out, "Entry %" PRIu64 " ", c->progress.index);
 	if (why_entry_is_lost(w, c)) {
 		buf_printf(out,
 			   "of term %" PRIu64 " will never be committed: one of term %" PRIu64
 			   " was committed at that index.",
-			   c->entry_term, committed_term(w, c->index));
+			   c->progress.term, committed_term(w, c->progress.index));
 	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c)) {
 		buf_puts(out, "is neither in a log nor in flight; it will never be committed.");
 	} else {
@@ -130,16 +140,26 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 	}
 }
 
-static void put_late_commit(struct buf *out, const struct failed_request *failure)
+/* The only voter commits before its fsync, so a crash can still take the entry. */
+static bool is_committed(const struct world *w, const struct call *c)
 {
-	const struct trace_apply *commit = &failure->commit;
+	if (why_entry_is_done(w, c))
+		return committed_term(w, c->progress.index) ||
+		       stage_is_passed(&c->progress, STAGE_COMMIT);
+	return stage_is_passed(&c->progress, STAGE_COMMIT) && !why_entry_is_lost(w, c) &&
+	       is_on_a_disk(w, c);
+}
 
-	buf_printf(out, "The write was applied anyway, as entry %" PRIu64, commit->index);
-	if (commit->revision_after > commit->revision_before)
-		buf_printf(out, " and revision %" PRId64, commit->revision_after);
-	if (failure->commit_ms > failure->call.end_ms) {
+static void put_late_commit(struct buf *out, const struct call *failure)
+{
+	const struct call_progress *p = &failure->progress;
+
+	buf_printf(out, "The write was applied anyway, as entry %" PRIu64, p->index);
+	if (created_revision(p))
+		buf_printf(out, " and revision %" PRId64, created_revision(p));
+	if (p->applied_ms > failure->end_ms) {
 		buf_puts(out, ", ");
-		time_put_clock(out, failure->commit_ms - failure->call.end_ms);
+		time_put_clock(out, p->applied_ms - failure->end_ms);
 		buf_puts(out, " after the client gave up");
 	}
 	buf_putc(out, '.');
@@ -147,28 +167,28 @@ static void put_late_commit(struct buf *out, const struct failed_request *failur
 
 void why_put_write_outcome(struct buf *out, const struct question *q)
 {
-	const struct failed_request *failure = account_failure(q->account, q->c->id);
-	const struct call *c = q->c;
+	const struct call *c = q->c, *failure = account_failure(q->account, c->id);
 
 	if (!why_is_in_doubt(q))
 		return;
-	if (failure && failure->commit.index) {
+	failure = failure ? failure : c;
+	if (call_is_applied_late(failure)) {
 		put_late_commit(out, failure);
-	} else if (!c->index && c->forward.forward == FORWARD_LOST) {
+	} else if (!c->progress.index && c->forward.forward == FORWARD_LOST) {
 		buf_puts(out, "The write is lost, but the client cannot know that.");
-	} else if (!c->index) {
+	} else if (!c->progress.index) {
 		buf_puts(out, "The write has not been committed, but the client cannot know that.");
-	} else if (committed_term(q->w, c->index) == c->entry_term) {
+	} else if (is_committed(q->w, c)) {
 		buf_printf(out,
 			   "Entry %" PRIu64 " is committed, so the write takes effect, but the "
 			   "client was not told.",
-			   c->index);
+			   c->progress.index);
 	} else if (why_entry_is_done(q->w, c)) {
 		buf_printf(out,
 			   "Entry %" PRIu64
 			   " has been compacted out of the logs, so they no longer "
 			   "show whether the write took effect.",
-			   c->index);
+			   c->progress.index);
 	} else {
 		why_put_entry(out, q->w, c);
 	}

@@ -307,7 +307,7 @@ static bool put_unfinished(struct buf *out, const struct world *w, struct key_ra
 {
 	for (size_t i = w->calls.n; i-- > 0 && w->calls.n - i <= SEARCH_MAX;) {
 		const struct call *c = &w->calls.v[i];
-		struct bytes key = c->index ? key_put(c->req, r) : (struct bytes){0};
+		struct bytes key = c->progress.index ? key_put(c->req, r) : (struct bytes){0};
 		if (!key.p || why_entry_is_done(w, c))
 			continue;
 		buf_puts(out, "A write to ");

@@ -45,14 +45,14 @@ static const char *const storage_errors[KUBE_STORAGE_ERRORS] = {
 /* The store that the API server's latest request for kubectl was waiting for, and what held it. */
 static bool put_awaited_store(struct buf *out, const struct shell *s)
 {
-	const struct failed_request *failure = s->account.failures[0];
+	const struct call *failure = s->account.failures[0];
 	const struct call *open = account_open_request(&s->account, s->w);
-	bool has_failed = failure && !failure->call.command &&
-			  failure->call.start_ms >= s->account.command.start_ms;
+	bool has_failed =
+	    failure && !failure->command && failure->start_ms >= s->account.command.start_ms;
 
 	if (!open && !has_failed)
 		return false;
-	const struct call *c = open ? open : &failure->call;
+	const struct call *c = open ? open : failure;
 	struct obstacle obstacle = open ? call_obstacle(s->w, c) : c->obstacle;
 
 	if (!obstacle.kind || !s->account.command.start.program)

@@ -10,10 +10,9 @@
 
 const struct call *why_find_call(const struct shell *s, uint64_t id)
 {
-	const struct call *c = id ? world_call(s->w, id) : NULL;
-	const struct failed_request *failure = id ? account_failure(&s->account, id) : NULL;
+	const struct call *c = id ? world_recall(s->w, id) : NULL;
 
-	return c ? c : failure ? &failure->call : NULL;
+	return c || !id ? c : account_failure(&s->account, id);
 }
 
 static void trim_spaces(struct buf *out, size_t start)

@@ -88,7 +88,7 @@ static void put_skew(struct buf *out, const struct lease_end *end)
 static const struct call *failed_keep_alive(const struct account *a, int64_t lease)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
-		const struct call *c = &a->failures[i]->call;
+		const struct call *c = a->failures[i];
 
 		if (c->req->kind == REQ_LEASE_KEEP_ALIVE && c->req->keep_alive.id == lease)
 			return c;

@@ -38,16 +38,16 @@ bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 /* The client's library gives up a lease when no keep-alive has been answered for its TTL. */
 bool why_abandoned_lease(struct buf *out, const struct shell *s)
 {
-	const struct failed_request *newest = s->account.failures[0];
+	const struct call *newest = s->account.failures[0];
 
-	if (!newest || newest->call.req->kind != REQ_LEASE_KEEP_ALIVE ||
-	    newest->call.ending != ENDED_BY_DEADLINE)
+	if (!newest || newest->req->kind != REQ_LEASE_KEEP_ALIVE ||
+	    newest->ending != ENDED_BY_DEADLINE)
 		return false;
 	for (size_t i = 0; i < s->bg.n; i++)
-		if (s->bg.v[i]->command == newest->call.command)
+		if (s->bg.v[i]->command == newest->command)
 			return false;
-	if (!why_put_lease_end(out, &s->account, newest->call.req->keep_alive.id, 0))
-		why_put_unrenewed_lease(out, s, newest->call.req->keep_alive.id);
+	if (!why_put_lease_end(out, &s->account, newest->req->keep_alive.id, 0))
+		why_put_unrenewed_lease(out, s, newest->req->keep_alive.id);
 	return true;
 }
 

@@ -65,7 +65,7 @@ void why_put_retry_rule(struct buf *out, const struct question *q);
 void why_put_check(struct buf *out, const struct question *q);
 void why_put_demo(struct buf *out, const struct question *q);
 
-/* Where the uncommitted entry of a write is.  c->index is not 0. */
+/* Where the uncommitted entry of a write is.  c->progress.index is not 0. */
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c);
 /* Whether another entry has been committed at the index of a write's entry. */
 bool why_entry_is_lost(const struct world *w, const struct call *c);

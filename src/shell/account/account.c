@@ -68,19 +68,29 @@ static bool is_session_keep_alive(const struct command_account *own, const struc
 	return is_keep_alive(c) && own->nrequests && !is_keep_alive(own->requests[0]);
 }
 
-/* A client that renews a lease fails twice a second, so each command keeps only one such failure. */
-static void add_failure(struct account *a, struct heap *heap, const struct call *c)
+/* A proxy's call has the progress of the one that the proxy made for it. */
+static const struct call *keep_call(const struct world *w, const struct call *c, struct call *copy)
 {
-	struct failed_request *failure = heap_alloc(heap, sizeof *failure);
+	const struct call *forwarded =
+	    c->forwarded && c->endpoint != ADDRESS_E1 ? world_recall(w, c->forwarded) : NULL;
+
+	*copy = *c;
+	if (forwarded)
+		copy->progress = forwarded->progress;
+	return copy;
+}
+
+/* A client that renews a lease fails twice a second, so each command keeps only one such failure. */
+static void add_failure(struct account *a, const struct world *w, const struct call *c)
+{
 	size_t replaced = 0;
 
-	*failure = (struct failed_request){.call = *c};
 	while (replaced < ACCOUNT_FAILURES - 1 && a->failures[replaced] &&
-	       !(is_keep_alive(c) && is_keep_alive(&a->failures[replaced]->call) &&
-		 a->failures[replaced]->call.command == c->command))
+	       !(is_keep_alive(c) && is_keep_alive(a->failures[replaced]) &&
+		 a->failures[replaced]->command == c->command))
 		replaced++;
-	memmove(a->failures + 1, a->failures, replaced * sizeof(const struct failed_request *));
-	a->failures[0] = failure;
+	memmove(a->failures + 1, a->failures, replaced * sizeof(const struct call *));
+	a->failures[0] = keep_call(w, c, heap_alloc(w->heap, sizeof *c));
 }
 
 /* A command's first request takes the place of the previous command's, unless a copy of the world
@@ -92,21 +102,6 @@ static struct call *place_of_first_request(struct account *a, struct heap *heap)
 		a->first_request_epoch = heap->epoch;
 	}
 	return a->first_request;
-}
-
-/* A proxy's call has no entry of its own, and a lone member applies before its append is traced. */
-static const struct call *keep_call(const struct account *a, const struct world *w,
-				    const struct call *c, struct call *copy)
-{
-	const struct call *forwarded = c->forwarded ? world_call(w, c->forwarded) : NULL;
-	const struct entry *newest = a->newest_commit.apply.entry;
-
-	*copy = *c;
-	if (forwarded)
-		copy->index = forwarded->index;
-	if (newest && newest->payload && newest->payload->call == (forwarded ? forwarded : c)->id)
-		copy->index = newest->index;
-	return copy;
 }
 
 static void add_request(struct command_account *own, const struct call *c)
@@ -128,17 +123,17 @@ static void read_reply(struct account *a, const struct world *w, const struct tr
 	if (!c || !(c->command || is_own(a, c)))
 		return;
 	if (reply->response->error && !(is_keep_alive(c) && reply->ending == ENDED_BY_INTERRUPT))
-		add_failure(a, w->heap, c);
+		add_failure(a, w, c);
 	if (!is_own(a, c)) {
 		if (c->number && !is_keep_alive(c))
-			own->background = keep_call(a, w, c, heap_alloc(w->heap, sizeof *c));
+			own->background = keep_call(w, c, heap_alloc(w->heap, sizeof *c));
 	} else if (!is_session_keep_alive(own, c)) {
 		struct call *place = own->nrequests ? heap_alloc(w->heap, sizeof *c)
 						    : place_of_first_request(a, w->heap);
 
 		if (!own->nrequests)
 			own->ordinal = ++a->commands_with_requests;
-		add_request(own, keep_call(a, w, c, place));
+		add_request(own, keep_call(w, c, place));
 	}
 }
 
@@ -150,17 +145,16 @@ static bool is_call(const struct call *c, uint64_t id)
 	return c->id == id || (c->forwarded && c->forwarded == id && c->endpoint != ADDRESS_E1);
 }
 
-/* Returns whether the entry is that of a request whose client has given up. */
-static bool add_late_commit(struct account *a, struct heap *heap, const struct trace_record *r)
+/* Returns whether the client of a call whose entry has been applied had given up. */
+static bool add_late_commit(struct account *a, struct heap *heap, const struct call *c)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
-		if (!is_call(&a->failures[i]->call, r->apply.entry->payload->call))
+		if (!is_call(a->failures[i], c->id))
 			continue;
-		struct failed_request *failure = heap_alloc(heap, sizeof *failure);
+		struct call *failure = heap_alloc(heap, sizeof *failure);
 
-		*failure = (struct failed_request){a->failures[i]->call, r->apply, r->ms};
-		failure->call.index = r->apply.index;
-		failure->call.entry_term = r->apply.entry->term;
+		*failure = *a->failures[i];
+		failure->progress = c->progress;
 		a->failures[i] = failure;
 		return true;
 	}
@@ -175,16 +169,12 @@ static void read_commit(struct account *a, const struct world *w, const struct t
 	note(a, EFFECT_COMMIT, r);
 	if (r->apply.entry->type != ENTRY_NORMAL)
 		active_faults_update(&a->faults, w, NULL);
-	if (!p || !p->call)
-		return;
-	const struct call *c = world_call(w, p->call);
+	const struct call *c = p && p->call ? world_recall(w, p->call) : NULL;
 
-	if (add_late_commit(a, w->heap, r)) {
+	if (c && add_late_commit(a, w->heap, c))
 		note(a, EFFECT_LATE_COMMIT, r);
-	} else if (c && is_own(a, c)) {
+	else if (c && is_own(a, c))
 		note(a, EFFECT_OWN_COMMIT, r);
-		a->command.stored_on = a->stored_on;
-	}
 }
 
 /* A restored cluster uses the log's indexes again. */
@@ -280,9 +270,6 @@ static void read_record(struct account *a, const struct world *w, const struct t
 	case TRACE_WATCH:
 		read_watch(a, w, r);
 		return;
-	case TRACE_COMMIT:
-		a->stored_on = r->leads ? r->commit.stored_on : a->stored_on;
-		return;
 	case TRACE_TRUNCATE:
 		note(a, EFFECT_TRUNCATION, r);
 		return;
@@ -354,10 +341,10 @@ const struct call *account_request(const struct account *a, const struct world *
 	return own->requests[own->nrequests - 1];
 }
 
-const struct failed_request *account_failure(const struct account *a, uint64_t call)
+const struct call *account_failure(const struct account *a, uint64_t call)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++)
-		if (is_call(&a->failures[i]->call, call))
+		if (is_call(a->failures[i], call))
 			return a->failures[i];
 	return NULL;
 }

@@ -3,7 +3,7 @@
  *
  * The shell builds it from the trace, one event at a time, and it is copied with the shell.  So it
  * is the same after stepping back, and it outlives the trace records and calls that it came from.
- * STORY, `why`, the path strip and --plain all read it.  Commands that only look, and lines that
+ * STORY, `why` and --plain read it.  Commands that only look, and lines that
  * were rejected, do not replace it.
  */
 #ifndef SHELL_ACCOUNT_ACCOUNT_H
@@ -85,8 +85,6 @@ struct command_account {
 	 * keep-alives of a lock's session are left out. */
 	const struct call *requests[ACCOUNT_REQUESTS];
 	size_t nrequests;
-	uint16_t
-	    stored_on; /* the voters that had EFFECT_OWN_COMMIT's entry at its commit, as bits */
 	const struct call
 	    *background; /* the latest numbered request of an earlier command that ended */
 	struct command_error error; /* its text is in the world's heap */
@@ -95,13 +93,6 @@ struct command_account {
 	uint64_t lost_session_of; /* its rN */
 	struct deliveries deliveries;
 	struct effect effects[EFFECT_KIND_COUNT];
-};
-
-/* A request that ended with an error.  Immutable; in the world's heap. */
-struct failed_request {
-	struct call call;
-	struct trace_apply commit; /* of its entry; index 0: none was applied after the error */
-	int64_t commit_ms;
 };
 
 /* The lease of a `lock` or `elect` that failed because its session ended.  Immutable; in the world's heap. */
@@ -114,7 +105,9 @@ struct lost_session {
 struct account {
 	struct command_account command;
 	/* What explanations need of earlier commands. */
-	const struct failed_request *failures[ACCOUNT_FAILURES]; /* newest first */
+	/* The requests that ended with an error, newest first, in the world's heap.  Each has its progress at
+	 * that time, or at its late commit. */
+	const struct call *failures[ACCOUNT_FAILURES];
 	struct active_faults faults;
 	struct lease_history leases;
 	const struct lost_session *lost_sessions; /* newest first */
@@ -125,7 +118,6 @@ struct account {
 	/* The reader's position. */
 	uint64_t next_record, commands_with_requests;
 	uint32_t cluster;
-	uint16_t stored_on;		   /* of a leader's latest TRACE_COMMIT */
 	struct trace_record newest_commit; /* in that cluster; .apply.index 0: none */
 };
 
@@ -154,6 +146,6 @@ const struct call *account_request(const struct account *a, const struct world *
 /* The last request by which `lock` or `elect` asked for a key older than its own; NULL: none. */
 const struct call *account_lock_check(const struct account *a);
 /* NULL if that call did not fail, or ACCOUNT_FAILURES others have failed since. */
-const struct failed_request *account_failure(const struct account *a, uint64_t call);
+const struct call *account_failure(const struct account *a, uint64_t call);
 
 #endif

@@ -6,6 +6,7 @@
 #include "sim/cluster/client/client.h"
 #include "sim/cluster/sim.h"
 #include "sim/cluster/trace/observe.h"
+#include "sim/cluster/trace/stages.h"
 
 enum instant_stage { STAGE_TICKS, STAGE_LESSORS, STAGE_LIMITS, STAGE_ACTORS, STAGE_REST };
 

@@ -113,6 +113,15 @@ const struct call *world_call(const struct world *w, uint64_t id)
 	return find_call(w, id);
 }
 
+const struct call *world_recall(const struct world *w, uint64_t id)
+{
+	const struct call *c = find_call(w, id);
+
+	for (size_t i = 0; !c && i < PAST_WRITES && w->past_writes.v[i]; i++)
+		c = w->past_writes.v[i]->id == id ? w->past_writes.v[i] : NULL;
+	return c;
+}
+
 void watch_client_free(struct watch_client *c)
 {
 	vec_free(&c->parts);

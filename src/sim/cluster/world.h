@@ -18,6 +18,7 @@
 #include "etcd/server/server.h"
 #include "sim/cluster/client/address.h"
 #include "sim/cluster/config.h"
+#include "sim/cluster/trace/call_progress.h"
 #include "sim/cluster/trace/trace.h"
 #include "etcd/watch/watchable.h"
 
@@ -104,9 +105,9 @@ struct call {
 	int64_t again_ms;		   /* when the next one is due; 0: none is */
 	int64_t start_ms, deadline_ms;	   /* of the client; INT64_MAX: none */
 	int64_t end_ms;
-	int64_t rev_before;		 /* the revision that the request found, for `why` */
-	uint64_t term;			 /* that it found, then that of the response */
-	uint64_t index, entry_term;	 /* of its entry in the log; 0: it has none (yet) */
+	int64_t rev_before; /* the revision that the request found, for `why` */
+	uint64_t term;	    /* that it found, then that of the response */
+	struct call_progress progress;
 	uint64_t done_event;		 /* event number at which it ended */
 	const struct response *response; /* set when done; error inside */
 	enum call_ending ending;
@@ -118,6 +119,14 @@ struct call {
 	uint32_t actor;		  /* whose it is; 0: no actor's */
 	uint32_t connection;	  /* see sim_disconnect */
 	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
+};
+
+/* The latest writes that have left w->calls, except those whose command got their result: a failed one can
+ * still be applied, and the screen shows those of actors.  Kept only with a trace. */
+enum { PAST_WRITES = 128 };
+struct past_writes {
+	const struct call *v[PAST_WRITES]; /* a ring; in the heap; NULL: unused */
+	uint64_t count;			   /* ever added */
 };
 
 /* The latest time that a stream was opened again at another address. */
@@ -257,6 +266,12 @@ static inline unsigned call_address(const struct call *c)
 	return c->endpoint ? c->endpoint : c->at;
 }
 
+/* Whether the call's entry was first applied after the call had ended. */
+static inline bool call_is_applied_late(const struct call *c)
+{
+	return c->state == CALL_DONE && c->progress.events[STAGE_APPLY] > c->done_event;
+}
+
 /* A program that acts by itself (sim/cluster/actor.h). */
 struct actor {
 	const struct actor_kind *kind; /* NULL: it has been killed */
@@ -366,9 +381,11 @@ struct world {
 	/* The latest list of several endpoints that a client was given, and the address in it that failed
 	 * last; 0: none has. */
 	uint8_t endpoint_list[MEMBERS_MAX], failed_endpoint;
-	int64_t next_lease;		  /* id that the next granted lease gets */
-	bool numbering;			  /* client requests take numbers now (not in set-up) */
-	VEC(struct call) calls;		  /* open ones and the latest finished ones, oldest first */
+	int64_t next_lease;	/* id that the next granted lease gets */
+	bool numbering;		/* client requests take numbers now (not in set-up) */
+	VEC(struct call) calls; /* open ones and the latest finished ones, oldest first */
+	struct past_writes past_writes;
+	struct call_progress expiry;	  /* of the revoke for the lease that expired last */
 	VEC(struct watch_client) watches; /* w1 is watches.v[0] */
 	VEC(struct watch_note) notes;
 	struct client_index index;
@@ -410,6 +427,8 @@ static inline unsigned world_default_address(const struct world *w)
 unsigned world_member_named(const struct world *w, struct bytes name);
 unsigned world_member_with_id(const struct world *w, uint64_t id);
 const struct call *world_call(const struct world *w, uint64_t id);
+/* The same, or else the call in w->past_writes; NULL if neither has it. */
+const struct call *world_recall(const struct world *w, uint64_t id);
 /* What holds an open call now; OBSTACLE_NONE if nothing does. */
 struct obstacle call_obstacle(const struct world *w, const struct call *c);
 /* What keeps a member from completing writes and linearizable reads now.  A latency counts only if

@@ -272,8 +272,6 @@ static void read_record(struct moment_reader *a)
 	case TRACE_LOG:
 	case TRACE_TICK:
 	case TRACE_HARD_STATE:
-	case TRACE_ENTRY:
-	case TRACE_LESSOR:
 	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION:
 		return;

@@ -22,6 +22,22 @@ struct station *strip_add(struct strip *s, const char *name, bool reached)
 	return &s->stations[s->n++];
 }
 
+struct station *strip_add_kind(struct strip *s, enum station_kind kind, bool reached)
+{
+	struct station *station = strip_add(s, station_name(kind), reached);
+
+	station->kind = kind;
+	return station;
+}
+
+void station_set_count(struct station *station, const struct world *w, unsigned members)
+{
+	unsigned n = (unsigned)__builtin_popcount(members);
+
+	if (n < world_quorum(w) && station->state == STATION_PASSED)
+		snprintf(station->detail, STRIP_TEXT, " %u of %u", n, world_conf(w)->nvoters);
+}
+
 void station_set_number(struct station *station, int64_t number)
 {
 	if (number > 0)
@@ -60,18 +76,29 @@ void strip_rewind(struct strip *s, int n)
 	}
 }
 
-bool strip_is_before(const struct strip *s, const char *name)
+bool strip_is_before(const struct strip *s, enum station_kind kind)
 {
 	for (int i = s->current + 1; i < s->n; i++)
-		if (strcmp(s->stations[i].name, name) == 0)
+		if (s->stations[i].kind == kind)
 			return true;
 	return false;
 }
 
-/* Names from etcd's source, such as keyIndex and bbolt, keep their spelling. */
-static void put_emphasised(struct buf *out, const char *name)
+/* A compaction passes keyIndex and bbolt for another purpose than a read. */
+const char *strip_meaning(const struct strip *s)
 {
-	bool keep = strcmp(name, "bbolt") == 0;
+	const struct station *station = s->current >= 0 ? &s->stations[s->current] : NULL;
+
+	if (!station || station->state != STATION_CURRENT || s->kind == STRIP_COMPACT)
+		return NULL;
+	return station_meaning(station->kind);
+}
+
+/* Names from etcd's source, such as keyIndex and bbolt, keep their spelling. */
+static void put_emphasised(struct buf *out, const struct station *station)
+{
+	const char *name = station->name;
+	bool keep = station->kind == AT_BBOLT;
 
 	for (const char *c = name; *c; c++)
 		keep = keep || isupper((unsigned char)*c);
@@ -90,7 +117,7 @@ void station_put(struct buf *out, const struct station *station)
 
 	buf_puts(out, marks[station->state][0]);
 	if (station->state == STATION_CURRENT || station->state == STATION_FAILED)
-		put_emphasised(out, station->name);
+		put_emphasised(out, station);
 	else
 		buf_puts(out, station->name);
 	buf_puts(out, station->detail);

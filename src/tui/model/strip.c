@@ -6,7 +6,6 @@
 #include "sim/cluster/sim.h"
 #include "tui/model/entry.h"
 #include "tui/model/lease_life.h"
-#include "tui/model/request_path.h"
 #include "tui/model/stations.h"
 #include "tui/model/watch_status.h"
 
@@ -42,8 +41,8 @@ static void add_connection(struct strip *s, struct player *p, const struct watch
 
 	station_set_number(strip_add(s, k->from > 0 ? "from" : "from now", true), k->from);
 	strip_add(s, "not compacted", served || (k->endpoint && phase != PHASE_CONNECTING));
-	strip_add(s, "unsynced", behind || replayed);
-	strip_add(s, "replay", replayed);
+	strip_add_kind(s, AT_UNSYNCED, behind || replayed);
+	strip_add_kind(s, AT_REPLAY, replayed);
 	strip_add(s, "synced", phase == PHASE_SYNCED);
 }
 
@@ -57,7 +56,7 @@ static void watch_strip(struct strip *s, struct player *p, const struct watch_cl
 	if (phase == PHASE_CUT) {
 		strip_add(s, "cut", true);
 		station_set_number(strip_add(s, "resume from", false), watch_next_revision(k));
-		strip_add(s, "replay", false);
+		strip_add_kind(s, AT_REPLAY, false);
 		strip_add(s, "synced", false);
 	} else if (rejected) {
 		add_rejection(s, k, rejected, phase);
@@ -91,9 +90,9 @@ static void lease_strip(struct strip *s, struct player *p, const struct touch *t
 	strip_add(s, "attach", lease_life_has_had_keys(&life));
 	strip_add(s, "keep-alive", renewal != NULL);
 	strip_add(s, "countdown", !attaches && (!start || life.w->now_ms > start->ms));
-	strip_add(s, "expiry", end && end->kind == LEASE_CHANGE_EXPIRY);
-	strip_add(s, "revoke",
-		  !life.lease || (end && path_has_passed(&player_recent(p)->path, "append")));
+	strip_add_kind(s, AT_EXPIRY, end && end->kind == LEASE_CHANGE_EXPIRY);
+	strip_add_kind(s, AT_REVOKE,
+		       !life.lease || (end && stage_is_passed(&life.w->expiry, STAGE_APPEND)));
 	strip_add(s, "delete", life.deleted_at != 0);
 	if (life.deleted_at && t->event_revision >= life.deleted_at)
 		strip_add(s, "watch", true);
@@ -146,7 +145,6 @@ static bool own_strip(struct strip *s, struct player *p, const struct call *show
 	const struct account *a = &player_shell(p)->account;
 	const struct call *call =
 	    a->command.start_event >= player_mark(p).events ? account_request(a, w) : NULL;
-	struct request_path own;
 
 	if (!call || call->endpoint || sim_pending(w) || a->command.start.row == &cmd_watch)
 		return false;
@@ -155,10 +153,8 @@ static bool own_strip(struct strip *s, struct player *p, const struct call *show
 	else if (call->req->kind == REQ_MOVE_LEADER ||
 		 (shown && shown->id == call->id && call->id == player_recent(p)->path.call))
 		return false;
-	else if (call->arrived && request_path_read(&own, p, call))
-		strip_of_path(s, w, &own.path);
-	else
-		strip_of_untraced_call(s, call);
+	else /* the account's copy does not advance after the response */
+		strip_of_call(s, w, world_recall(w, call->id) ? world_recall(w, call->id) : call);
 	return true;
 }
 
@@ -168,16 +164,38 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
+/* Follows the step as if no client had sent a keep-alive or a read.  The path may be PATH_NONE. */
+static struct path path_without_routine(struct player *p)
+{
+	const struct trace *t = player_trace(p);
+	uint64_t step_start = player_mark(p).ntrace;
+	struct path path = {0};
+
+	for (uint64_t i = step_start > t->first ? step_start : t->first; i < t->end; i++) {
+		const struct trace_record *r = trace_get(t, i);
+
+		if (r->kind != TRACE_REQUEST || (r->request.req->kind != REQ_LEASE_KEEP_ALIVE &&
+						 r->request.req->kind != REQ_RANGE))
+			path_read(&path, r);
+	}
+	return path;
+}
+
+static bool is_routine(const struct path *path)
+{
+	return path->req && (path->req->kind == REQ_LEASE_KEEP_ALIVE ||
+			     (path->req->kind == REQ_RANGE && !path->open));
+}
+
 /* The newest path, unless that is of a keep-alive or of a lock's read, in a step that is about no request. */
 static struct path newest_path_of_step(struct player *p, const struct call *call)
 {
-	struct path path = player_recent(p)->path;
-	bool is_read = path.req && path.req->kind == REQ_RANGE && !path.open;
+	const struct path *path = &player_recent(p)->path;
 
-	if ((path.kind == PATH_KEEP_ALIVE || is_read) && !call &&
+	if (is_routine(path) && !call &&
 	    !account_request(&player_shell(p)->account, player_world(p)))
-		path_without_routine(&path, p);
-	return path;
+		return path_without_routine(p);
+	return *path;
 }
 
 /* A step after the end of a request, such as the followers' apply, is at none of its stations. */
@@ -185,9 +203,10 @@ static void leave_finished_path(struct strip *s, struct player *p)
 {
 	const struct path *path = &player_recent(p)->path;
 	uint64_t step_start = player_mark(p).events;
+	bool has_ended = !path->open && last_event_of_path(player_world(p), path) <= step_start;
 
-	if (!path->open && path->event <= step_start && player_world(p)->events > step_start &&
-	    s->current >= 0 && s->stations[s->current].state == STATION_CURRENT)
+	if (has_ended && player_world(p)->events > step_start && s->current >= 0 &&
+	    s->stations[s->current].state == STATION_CURRENT)
 		s->stations[s->current].state = STATION_PASSED;
 }
 
@@ -197,14 +216,13 @@ static bool checked_strip(struct strip *s, struct player *p, const struct touch 
 			  const struct call *call, enum subject subject)
 {
 	const struct world *w = player_world(p);
-	struct request_path late;
 
 	if (!call || call->req->kind != REQ_RANGE || !call->response || call->response->error)
 		return false;
 	if (t->lease && subject == SUBJECT_LEASE && !lessor_find(lessor_in_charge(w), t->lease))
 		lease_strip(s, p, t, t->lease);
-	else if (t->late_call && request_path_read(&late, p, t->late_call))
-		strip_of_path(s, w, &late.path);
+	else if (t->late_call)
+		strip_of_call(s, w, t->late_call);
 	else
 		return false;
 	return true;
@@ -214,10 +232,9 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		   const struct call *call, enum subject subject)
 {
 	const struct path newest = newest_path_of_step(p, call), *path = &newest;
-	bool moved = path->event > player_mark(p).events;
+	bool moved = last_event_of_path(player_world(p), path) > player_mark(p).events;
 	bool raft_moved = moved && !path->call && subject == SUBJECT_RAFT;
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
-	struct request_path own;
 
 	if (checked_strip(s, p, t, call, subject))
 		return;
@@ -230,8 +247,8 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && (!call || call->req->kind == REQ_AUTHENTICATE) && !raft_moved)
 		watch_strip(s, p, world_watch(player_world(p), t->watcher));
-	else if (call && is_incidental_repair(path, call) && request_path_read(&own, p, call))
-		strip_of_path(s, player_world(p), &own.path);
+	else if (call && is_incidental_repair(path, call))
+		strip_of_call(s, player_world(p), call);
 	else if (moved || path->open || (call && call->id == path->call) ||
 		 (!path->call && sim_pending(player_world(p))))
 		strip_of_path(s, player_world(p), path);

@@ -6,6 +6,7 @@
 #define TUI_MODEL_STRIP_H
 
 #include "tui/model/selection.h"
+#include "tui/model/station_kind.h"
 #include "tui/model/subject.h"
 
 enum station_state {
@@ -28,6 +29,7 @@ enum strip_kind {
 enum { STATIONS_MAX = 12, STRIP_TEXT = 32 };
 
 struct station {
+	enum station_kind kind;
 	const char *name;
 	char detail[STRIP_TEXT]; /* follows the name: " 1 of 3" */
 	enum station_state state;
@@ -45,7 +47,7 @@ struct strip {
 /* The strip of the current step; STRIP_NONE if the step has none.  call may be NULL. */
 void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		   const struct call *call, enum subject subject);
-/* The same with Kubernetes, for the request that request_path_read selects. */
+/* The same with Kubernetes, for `call` or else the last write of an object that the step has advanced. */
 void strip_of_kube_step(struct strip *s, struct player *p, const struct touch *t,
 			const struct call *call);
 /* Replaces the step's strip, unless a member is selected.  t is the selection's. */
@@ -59,8 +61,8 @@ void strip_of_newest_path(struct strip *s, struct player *p);
 int strip_stations_jumped(const struct strip *before, const struct strip *after);
 /* Moves the current station back over n passed ones. */
 void strip_rewind(struct strip *s, int n);
-/* True if the strip has a station of that name and has not reached it. */
-bool strip_is_before(const struct strip *s, const char *name);
+/* True if the strip has a station of that kind and has not reached it. */
+bool strip_is_before(const struct strip *s, enum station_kind kind);
 /* A static sentence on what happens at the current station; NULL if there is none. */
 const char *strip_meaning(const struct strip *s);
 /* Appends a station with its state: "fsync√", "►ACK 1 of 3◄". */

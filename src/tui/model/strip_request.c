@@ -1,54 +1,118 @@
-/* The strips of requests, elections and repairs (strip.h, stations.h). */
-#include <stdio.h>
-
+/* The strips of requests, from their records of progress (strip.h, stations.h). */
 #include "commands/why/why.h"
-#include "kube/components/view.h"
 #include "sim/endpoints/kine/kine.h"
-#include "tui/model/request_path.h"
 #include "tui/model/stations.h"
 
-/* The count includes the leader's own disk, so it is left out until an ack has arrived. */
-static void set_count(struct station *station, const struct world *w, const struct path *path)
+uint64_t last_event_of_progress(const struct call_progress *p, uint64_t done_event)
 {
-	if (path->acks <= 1 && strcmp(station->name, "ack") == 0)
-		return;
-	if (path->acks < path->needed && station->state == STATION_PASSED)
-		snprintf(station->detail, STRIP_TEXT, " %u of %u", path->acks,
-			 world_conf(w)->nvoters);
+	uint64_t last = done_event;
+
+	for (size_t stage = 0; stage < CALL_STAGE_COUNT; stage++)
+		last = p->events[stage] > last ? p->events[stage] : last;
+	return last;
 }
 
-bool path_has_passed(const struct path *path, const char *stage)
+static bool has_failed(const struct call *call)
 {
-	for (int i = 0; path_stage_name(path->kind, i); i++)
-		if (strcmp(path_stage_name(path->kind, i), stage) == 0)
-			return path->done >> i & 1;
-	return false;
+	return call->response && call->response->error;
 }
 
-static void raft_strip(struct strip *s, const struct world *w, const struct path *path)
+static bool has_succeeded(const struct call *call)
 {
-	static const char *const titles[PATH_KIND_COUNT] = {
-	    [PATH_WRITE] = "WRITE",	  [PATH_WRITE_FORWARDED] = "WRITE",
-	    [PATH_KEEP_ALIVE] = "LEASE",  [PATH_EXPIRY] = "LEASE",
-	    [PATH_ELECTION] = "ELECTION", [PATH_REPAIR] = "REPAIR",
-	    [PATH_SNAPSHOT] = "SNAPSHOT",
-	};
+	return call->response && !call->response->error;
+}
 
-	bool only_reads = path->req && request_is_write(path->req) && !why_changes_state(path->req);
+static bool is_unanswered(const struct call *call)
+{
+	return has_failed(call) && why_is_unanswered(&(struct question){
+				       .error = call->response->error, .ending = call->ending});
+}
 
-	strip_begin(s, STRIP_RAFT, path->call,
-		    titles[path->kind] && !only_reads ? titles[path->kind] : "REQUEST");
-	for (int i = 0; path_stage_name(path->kind, i); i++) {
-		struct station *station =
-		    strip_add(s, path_stage_name(path->kind, i), path->done >> i & 1);
+static const char *title_of(const struct call *call)
+{
+	if (why_changes_state(call->req))
+		return "WRITE";
+	return call->req->kind == REQ_RANGE ? "READ" : "REQUEST";
+}
 
-		if (i == path->current && path->failed < 0 && path->kind != PATH_REPAIR &&
-		    path_stage_counts(path->kind, i))
-			set_count(station, w, path);
-	}
-	if (path->failed >= 0)
-		s->current = (uint8_t)path->failed;
-	strip_finish(s, path->failed >= 0);
+/* ---- writes ---- */
+
+/* The stations from the append to the commit.  The acks are counted once one has arrived. */
+static void add_replication(struct strip *s, const struct world *w, const struct call_progress *p,
+			    bool counts_acks)
+{
+	strip_add_kind(s, AT_APPEND, stage_is_passed(p, STAGE_APPEND));
+	strip_add_kind(s, AT_FSYNC, stage_is_passed(p, STAGE_FSYNC));
+	strip_add_kind(s, AT_MSG_APP, stage_is_passed(p, STAGE_SEND));
+	struct station *ack = strip_add_kind(s, AT_ACK, stage_is_passed(p, STAGE_ACK));
+
+	if (counts_acks && !stage_is_passed(p, STAGE_COMMIT) && __builtin_popcount(p->acks) > 1)
+		station_set_count(ack, w, p->acks);
+	strip_add_kind(s, AT_COMMIT, stage_is_passed(p, STAGE_COMMIT));
+}
+
+/* The first station that an unanswered write has not completed.  A message completes its station when it
+ * arrives, and the acks complete theirs with the commit. */
+static enum station_kind station_of_silence(const struct call *call)
+{
+	const struct call_progress *p = &call->progress;
+
+	if (call_is_applied_late(call))
+		return AT_REPLY;
+	if (!stage_is_passed(p, STAGE_APPEND))
+		return p->at_follower ? AT_FORWARD : AT_APPEND;
+	if (!stage_is_passed(p, STAGE_FSYNC) && !stage_is_passed(p, STAGE_SEND))
+		return AT_FSYNC; /* the only voter commits and applies even before it */
+	if (stage_is_passed(p, STAGE_COMMIT))
+		return stage_is_passed(p, STAGE_APPLY) ? AT_REPLY : AT_APPLY;
+	return stage_is_passed(p, STAGE_DELIVERY) ? AT_ACK : AT_MSG_APP;
+}
+
+/* AT_OTHER, the first station, if the member rejected the write before it reached the log. */
+static enum station_kind station_of_failure(const struct call *call)
+{
+	if (is_unanswered(call))
+		return station_of_silence(call);
+	return stage_is_passed(&call->progress, STAGE_RESULT) ? AT_APPLY : AT_OTHER;
+}
+
+static void fail_at(struct strip *s, enum station_kind kind)
+{
+	for (int i = s->n; i-- > 0;)
+		if (s->stations[i].kind == kind)
+			s->current = i;
+}
+
+/* A client that still waits needs the apply at its own member. */
+static void write_strip(struct strip *s, const struct world *w, const struct call *call)
+{
+	const struct call_progress *p = &call->progress;
+
+	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
+	strip_add(s, "client", true);
+	if (p->at_follower || stage_is_passed(p, STAGE_FORWARD))
+		strip_add_kind(s, AT_FORWARD,
+			       stage_is_passed(p, STAGE_FORWARD) ||
+				   stage_is_passed(p, STAGE_APPEND));
+	add_replication(s, w, p, !has_failed(call));
+	strip_add_kind(s, AT_APPLY,
+		       stage_is_passed(p, has_failed(call) ? STAGE_APPLY : STAGE_RESULT));
+	strip_add_kind(s, AT_REPLY, has_succeeded(call));
+	strip_add_kind(s, AT_WATCH, stage_is_passed(p, STAGE_WATCH_EVENT));
+	if (has_failed(call))
+		fail_at(s, station_of_failure(call));
+	strip_finish(s, has_failed(call));
+}
+
+void strip_of_expiry(struct strip *s, const struct world *w)
+{
+	strip_begin(s, STRIP_RAFT, 0, "LEASE");
+	strip_add_kind(s, AT_EXPIRY, true);
+	add_replication(s, w, &w->expiry, true);
+	strip_add_kind(s, AT_APPLY, stage_is_passed(&w->expiry, STAGE_APPLY));
+	strip_add(s, "-", false);
+	strip_add_kind(s, AT_WATCH, stage_is_passed(&w->expiry, STAGE_WATCH_EVENT));
+	strip_finish(s, false);
 }
 
 static bool is_revision_error(const struct response *r)
@@ -56,94 +120,103 @@ static bool is_revision_error(const struct response *r)
 	return r && (r->error == ERR_COMPACTED || r->error == ERR_FUTURE_REV);
 }
 
-static void read_strip(struct strip *s, const struct world *w, const struct path *path,
-		       const struct call *call, const struct response *response)
+static void add_revision_error(struct strip *s, const struct response *r)
 {
-	bool ok = response ? !response->error : call->replied;
-	bool looked_up = ok || is_revision_error(response);
-	bool found = ok && (!response || response->kind != REQ_RANGE || response->range.n);
-
-	strip_begin(s, STRIP_READ, call->id,
-		    path->kind == PATH_READ_SERIALIZABLE ? "SERIALIZABLE READ" : "READ");
-	strip_add(s, "client", true);
-	if (path->kind == PATH_READ_LINEARIZABLE) {
-		station_set_number(strip_add(s, "ReadIndex",
-					     looked_up || path_has_passed(path, "ReadIndex") ||
-						 (response && response->error == ERR_DEADLINE)),
-				   (int64_t)path->read_index);
-		struct station *majority = strip_add(
-		    s, "majority", looked_up || path->acks > 1 || (response && path->acks));
-		if (!looked_up)
-			set_count(majority, w, path);
-	}
-	if (is_revision_error(response))
-		strip_add(s, response->error == ERR_COMPACTED ? "compacted" : "future revision",
-			  true);
-	if (response &&
-	    (response->error == ERR_PERMISSION_DENIED || response->error == ERR_USER_EMPTY))
-		strip_add(s, "permission", true);
-	strip_add(s, "keyIndex", ok);
-	strip_add(s, "bbolt", found);
-	strip_add(s, "reply", ok && call->state == CALL_DONE);
-	strip_finish(s, response && response->error);
+	if (is_revision_error(r))
+		strip_add(s, r->error == ERR_COMPACTED ? "compacted" : "future revision", true);
 }
 
-static void compact_strip(struct strip *s, const struct path *path, const struct call *call,
-			  const struct response *response)
+static void compact_strip(struct strip *s, const struct call *call, const struct response *response)
 {
-	bool done = path_has_passed(path, "apply") && !is_revision_error(response);
+	const struct call_progress *p = &call->progress;
+	bool done = stage_is_passed(p, has_failed(call) ? STAGE_APPLY : STAGE_RESULT) &&
+		    !is_revision_error(response);
 	bool replied = done && call->state == CALL_DONE, physical = call->req->compaction.physical;
 	bool removed = physical ? done : replied && !(response && response->error);
 
 	strip_begin(s, STRIP_COMPACT, call->id, "COMPACT");
 	strip_add(s, "client", true);
-	strip_add(s, "Raft", path_has_passed(path, "append"));
-	if (is_revision_error(response))
-		strip_add(s, response->error == ERR_COMPACTED ? "compacted" : "future revision",
-			  true);
+	strip_add(s, "Raft", stage_is_passed(p, STAGE_APPEND));
+	add_revision_error(s, response);
 	if (!physical) /* etcd responds first, and removes the rows in the background */
 		strip_add(s, "reply", replied);
-	strip_add(s, "keyIndex", removed);
-	strip_add(s, "bbolt", removed);
+	strip_add_kind(s, AT_KEY_INDEX, removed);
+	strip_add_kind(s, AT_BBOLT, removed);
 	if (physical)
 		strip_add(s, "reply", replied);
 	strip_finish(s, response && response->error);
 }
 
-void strip_of_path(struct strip *s, const struct world *w, const struct path *path)
-{
-	const struct call *call = path->call ? world_call(w, path->call) : NULL;
+/* ---- other requests ---- */
 
-	if (path->kind == PATH_NONE)
-		strip_begin(s, STRIP_NONE, 0, "");
-	else if (call && (call->req->kind == REQ_RANGE ||
-			  (call->req->kind == REQ_TXN && !request_is_write(call->req))))
-		read_strip(s, w, path, call, call_response(w, call));
-	else if (call && call->req->kind == REQ_COMPACTION)
-		compact_strip(s, path, call, call_response(w, call));
-	else
-		raft_strip(s, w, path);
+static void add_read_index(struct strip *s, const struct world *w, const struct call *call,
+			   bool is_confirmed)
+{
+	const struct call_progress *p = &call->progress;
+	bool has_asked = stage_is_passed(p, STAGE_FORWARD) || stage_is_passed(p, STAGE_SEND);
+
+	station_set_number(
+	    strip_add_kind(s, AT_READ_INDEX, is_confirmed || has_asked || is_unanswered(call)),
+	    (int64_t)p->read_index);
+	struct station *majority = strip_add_kind(
+	    s, AT_MAJORITY,
+	    is_confirmed || stage_is_passed(p, has_failed(call) ? STAGE_SEND : STAGE_ACK));
+
+	if (!is_confirmed)
+		station_set_count(majority, w, p->acks);
 }
 
-void strip_of_newest_path(struct strip *s, struct player *p)
+static void read_strip(struct strip *s, const struct world *w, const struct call *call,
+		       const struct response *response)
 {
-	strip_of_path(s, player_world(p), &player_recent(p)->path);
-}
+	bool ok = response ? !response->error : call->replied;
+	bool found = ok && (!response || response->kind != REQ_RANGE || response->range.n);
+	bool is_serializable = call->req->kind == REQ_RANGE && call->req->range.serializable;
 
-static const char *title_of(const struct call *call)
-{
-	if (request_is_write(call->req))
-		return "WRITE";
-	return call->req->kind == REQ_RANGE ? "READ" : "REQUEST";
-}
-
-void strip_of_untraced_call(struct strip *s, const struct call *call)
-{
-	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
+	strip_begin(s, STRIP_READ, call->id, is_serializable ? "SERIALIZABLE READ" : "READ");
 	strip_add(s, "client", true);
-	strip_add(s, address_name(call->at), call->arrived);
-	strip_add(s, "reply", call->response && !call->response->error);
-	strip_finish(s, call->response && call->response->error);
+	if (!is_serializable)
+		add_read_index(s, w, call, ok || is_revision_error(response));
+	add_revision_error(s, response);
+	if (response &&
+	    (response->error == ERR_PERMISSION_DENIED || response->error == ERR_USER_EMPTY))
+		strip_add(s, "permission", true);
+	strip_add_kind(s, AT_KEY_INDEX, ok);
+	strip_add_kind(s, AT_BBOLT, found);
+	strip_add(s, "reply", ok && call->state == CALL_DONE);
+	strip_finish(s, response && response->error);
+}
+
+/* A request with one station between the client and the reply. */
+static void short_strip(struct strip *s, const struct call *call, const char *title,
+			const char *station, bool reached)
+{
+	strip_begin(s, STRIP_RAFT, call->id, title);
+	strip_add(s, "client", true);
+	strip_add(s, station, reached);
+	strip_add(s, "reply", has_succeeded(call));
+	strip_finish(s, has_failed(call));
+}
+
+void strip_of_call(struct strip *s, const struct world *w, const struct call *call)
+{
+	enum request_kind kind = call->req->kind;
+	bool is_answered = call->response && !is_unanswered(call);
+
+	if (!call->arrived || call->endpoint)
+		short_strip(s, call, title_of(call), address_name(call_address(call)),
+			    call->arrived);
+	else if (kind == REQ_COMPACTION)
+		compact_strip(s, call, call_response(w, call));
+	else if (request_is_write(call->req))
+		write_strip(s, w, call);
+	else if (kind == REQ_RANGE || kind == REQ_TXN)
+		read_strip(s, w, call, call_response(w, call));
+	else if (kind == REQ_LEASE_KEEP_ALIVE || kind == REQ_LEASE_TIME_TO_LIVE)
+		short_strip(s, call, "LEASE", "lessor",
+			    stage_is_passed(&call->progress, STAGE_RESULT));
+	else
+		short_strip(s, call, "REQUEST", "execute", is_answered);
 }
 
 /* ---- endpoints that are not members ---- */
@@ -194,63 +267,4 @@ void strip_of_endpoint(struct strip *s, const struct world *w, const struct touc
 		strip_add(s, "watch", t->event_revision >= revision);
 	}
 	strip_finish(s, r && r->error);
-}
-
-/* ---- Kubernetes ---- */
-
-/* The first station is the writer's name, in printable ASCII. */
-static void add_writer(struct strip *s, struct bytes name)
-{
-	enum { WRITER_MAX = sizeof "replicaset-controller" - 1, ELLIPSIS = 2 };
-	char *text = strip_add(s, "", true)->detail;
-	bool fits = name.n <= WRITER_MAX;
-
-	snprintf(text, STRIP_TEXT, "%.*s%s", fits ? (int)name.n : WRITER_MAX - ELLIPSIS, name.p,
-		 fits ? "" : "…");
-	for (; *text; text++)
-		if (*text < ' ' || *text > '~')
-			*text = '?';
-}
-
-/* "WRITE kubectl√ append√ commit√ apply√ ►WATCH◄" */
-static void object_write_strip(struct strip *s, const struct request_path *write)
-{
-	static const char *const stages[] = {"append", "commit", "apply"};
-	const struct path *path = &write->path;
-	bool failed = path->failed >= 0, before = true;
-
-	strip_begin(s, STRIP_KUBE, path->call, "WRITE");
-	add_writer(s, kube_short_name(write->client));
-	for (size_t i = 0; i < sizeof stages / sizeof *stages; i++) {
-		bool passed = path_has_passed(path, stages[i]);
-
-		/* A failure is shown at the first stage that the write did not pass. */
-		strip_add(s, stages[i], passed || (failed && before));
-		before = passed;
-	}
-	if (write->compare_failed)
-		strip_add(s, "compare", true);
-	else if (failed && path->revision)
-		strip_add(s, "reply", true);
-	else
-		strip_add(s, "watch", path_has_passed(path, "watch"));
-	strip_finish(s, failed || write->compare_failed);
-}
-
-void strip_of_kube_step(struct strip *s, struct player *p, const struct touch *t,
-			const struct call *call)
-{
-	struct request_path followed;
-
-	if (call && call->endpoint && call->endpoint != ADDRESS_E1) {
-		strip_of_endpoint(s, player_world(p), t, call);
-	} else if (!request_path_read(&followed, p, call)) {
-		strip_begin(s, STRIP_NONE, 0, "");
-		return;
-	} else if (call) {
-		strip_of_path(s, player_world(p), &followed.path);
-	} else {
-		object_write_strip(s, &followed);
-	}
-	s->kind = STRIP_KUBE;
 }

@@ -149,11 +149,12 @@ static void read_txn(const struct reader *r, const struct call *call,
 		     const struct response *response)
 {
 	const struct txn_request *q = &call->req->txn;
-	const struct made *made = recent_entry(player_recent(r->p), call->index);
+	const struct call_progress *p = &call->progress;
 	const struct request *branch = response->txn.succeeded ? q->success : q->failure;
 
-	read_compares(r, q, made ? made->before : response->header.revision,
-		      response->txn.succeeded);
+	read_compares(
+	    r, q, stage_is_passed(p, STAGE_APPLY) ? p->revision_before : response->header.revision,
+	    response->txn.succeeded);
 	for (size_t i = 0; i < response->txn.n; i++)
 		if (branch[i].kind == REQ_RANGE)
 			read_range(r, &branch[i].range, &response->txn.responses[i].range,
@@ -222,9 +223,8 @@ static void read_call(const struct reader *r, const struct call *call)
 static void read_apply(const struct reader *r, const struct trace_record *record)
 {
 	const struct trace_apply *apply = &record->apply;
-	const struct made *made = recent_entry(player_recent(r->p), apply->index);
-	const struct call *call = made && made->call ? world_call(r->w, made->call) : NULL;
-	bool late = call && call->response && call->response->error && call->done_event < made->at;
+	const struct proposal *proposal = apply->entry->payload;
+	const struct call *call = proposal ? world_recall(r->w, proposal->call) : NULL;
 	uint64_t i =
 	    mvcc_row_at_or_after(r->store, (struct revision){.main = apply->revision_after + 1});
 
@@ -234,7 +234,7 @@ static void read_apply(const struct reader *r, const struct trace_record *record
 
 		add(r->t, row, TOUCH_WRITTEN, (int64_t)apply->index);
 		r->t->written_ms = record->ms > r->t->written_ms ? record->ms : r->t->written_ms;
-		if (late)
+		if (call && call_is_applied_late(call))
 			r->t->late_row = row, r->t->late_call = call;
 	}
 }
@@ -315,7 +315,7 @@ static bool has_just_listed(struct player *p, const struct watch_client *k)
 {
 	const struct path *path = &player_recent(p)->path;
 	bool step_reads =
-	    path->kind == PATH_READ_LINEARIZABLE && path->event > player_mark(p).events;
+	    path->req && path->req->kind == REQ_RANGE && path->event > player_mark(p).events;
 
 	return step_reads && k->informer && !k->list_call && k->seen == k->listed_rev;
 }

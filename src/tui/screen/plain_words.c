@@ -150,8 +150,6 @@ void plain_put_sentence(struct buf *b, const struct trace_record *r)
 	case TRACE_FSYNC:
 	case TRACE_RECV:
 	case TRACE_LOG:
-	case TRACE_ENTRY:
-	case TRACE_LESSOR:
 	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION:
 	case TRACE_TICK:

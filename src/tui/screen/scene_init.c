@@ -54,7 +54,7 @@ static void read_step(struct scene *s)
 	strip_of_step(&s->strip, s->p, &s->touch, s->call, s->subject);
 	strip_rewind(&s->strip, s->v->stations_held);
 	if (scene_beat(s, BEAT_LOOKUP) ||
-	    (s->v->stations_held && strip_is_before(&s->strip, "keyIndex")))
+	    (s->v->stations_held && strip_is_before(&s->strip, AT_KEY_INDEX)))
 		s->touch = (struct touch){.member = s->touch.member};
 }
 

@@ -6,8 +6,10 @@
 #include <stdlib.h>
 
 #include "session/player/lessons.h"
+#include "sim/cluster/sim.h"
 #include "story_advice.h"
 #include "story_claims.h"
+#include "strip_claims.h"
 #include "tui/panes/story/commentary.h"
 
 enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30 };
@@ -194,6 +196,27 @@ static void check_texts(struct session_check *s, const char *command,
 	buf_free(&subject);
 }
 
+static bool is_strip_of_write(const struct strip *strip, const struct world *w)
+{
+	const struct call *c = world_call(w, strip->id);
+
+	return strip->kind == STRIP_RAFT && !strcmp(strip->title, "WRITE") && c && c->arrived;
+}
+
+static void check_stages(struct session_check *s)
+{
+	const struct world *w = player_world(s->rig.p);
+	struct entry_facts facts = {.call = s->rig.s.strip.id};
+
+	if (!is_strip_of_write(&s->rig.s.strip, w) || sim_pending(w))
+		return;
+	entry_facts_read(&facts, w);
+	const char *problem = strip_understates(&s->rig.s.strip, &facts, w);
+
+	if (problem)
+		report(s, "the strip", problem);
+}
+
 /* A request's strip is its own, and it fails exactly if the command does. */
 static void check_strip(struct session_check *s, const char *command, const char *output)
 {
@@ -268,6 +291,7 @@ static void type_and_check(struct session_check *s, const char *command)
 		rig_draw(&s->rig, COLUMNS, ROWS);
 		check_texts(s, command, is_inside ? NULL : &facts);
 		check_strip(s, command, facts.output);
+		check_stages(s);
 		check_lock_rows(s, "m");
 		check_lock_rows(s, "n");
 		totals.hidden += !shows_effect(s, &facts);
@@ -399,6 +423,107 @@ static void a_failure_names_the_only_fault(void **state)
 	assert_true(failures > 100);
 }
 
+/* Follows the last command's write through every event.  Returns the number of strips checked. */
+static unsigned follow_write(struct rig *rig, const char *session)
+{
+	struct entry_facts facts = {0};
+	struct player_position end = player_at(rig->p);
+	unsigned checked = 0;
+
+	assert_true(player_back_command(rig->p));
+	facts.call = player_world(rig->p)->next_call;
+	for (bool is_at_end = false; !is_at_end;) {
+		is_at_end = !player_step_event(rig->p) || player_at(rig->p).input >= end.input;
+		const struct world *w = player_world(rig->p);
+
+		entry_facts_read(&facts, w);
+		scene_init(&rig->s, rig->p, &rig->v, NULL);
+		if (!is_strip_of_write(&rig->s.strip, w) || rig->s.strip.id != facts.call)
+			continue;
+		const char *problem = strip_overstates(&rig->s.strip, &facts, w);
+
+		if (!problem && is_at_end)
+			problem = strip_understates(&rig->s.strip, &facts, w);
+		if (problem) {
+			print_message("%s: the strip %s\n", session, problem);
+			totals.wrong++;
+			break;
+		}
+		checked++;
+	}
+	return checked;
+}
+
+static unsigned check_write_under_fault(unsigned members, const char *faults, const char *command)
+{
+	struct buf session = {0};
+	struct rig rig;
+
+	rig_open_bare(&rig, members);
+	rig_type(&rig, "watch a");
+	for (const char *rest = faults; *rest; rest += strspn(rest, "; ")) {
+		size_t n = strcspn(rest, ";");
+
+		buf_clear(&session);
+		buf_add(&session, rest, n);
+		rig_type(&rig, buf_str(&session));
+		rest += n;
+	}
+	rig_type(&rig, command);
+	buf_clear(&session);
+	buf_printf(&session, "%u members; %s; %s", members, faults, command);
+	unsigned checked = follow_write(&rig, buf_str(&session));
+
+	rig_close(&rig);
+	buf_free(&session);
+	return checked;
+}
+
+static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
+{
+	static const char *const faults_of_one[] = {
+	    "kill S1 --at=append", "kill S1 --at=fsync",	 "kill S1 --at=commit",
+	    "kill S1 --at=apply",  "kill S1 --at=reply",	 "kill S1 --power --at=fsync",
+	    "disk S1 --delay=6s",  "kill S1 --power --at=apply", "cut S1 client --oneway",
+	    "disk S1 --full",	   "net client --delay=3s",	 "clock S1 --skew=2x"};
+	static const char *const faults_of_several[] = {
+	    "kill S1 --at=send",
+	    "kill S1",
+	    "kill S2 S3",
+	    "kill S2 --at=apply",
+	    "kill S1 --term",
+	    "pause S1",
+	    "pause S2 S3",
+	    "partition S1",
+	    "partition S1,S2",
+	    "cut S1 S2 --oneway",
+	    "cut S2 S1 --oneway",
+	    "cut S2 S1 --oneway; cut S3 S1 --oneway",
+	    "disk S2 S3 --delay=6s",
+	    "net S1 --loss=70%",
+	    "net S1 --delay=3s",
+	    "net --duplicate=100%",
+	    "timeout S2",
+	    "partition S1; put a 0 --endpoints=S1; heal"};
+	unsigned checked = 0;
+
+	(void)state;
+	totals.wrong = 0;
+	for (size_t i = 0; i < sizeof faults_of_one / sizeof *faults_of_one; i++) {
+		checked += check_write_under_fault(1, faults_of_one[i], "put a 1");
+		checked += check_write_under_fault(3, faults_of_one[i], "put a 1");
+		checked += check_write_under_fault(3, faults_of_one[i], "put a 1 --endpoints=S2");
+	}
+	for (size_t i = 0; i < sizeof faults_of_several / sizeof *faults_of_several; i++) {
+		checked +=
+		    check_write_under_fault(3, faults_of_several[i], "put a 1 --endpoints=S2");
+		checked += check_write_under_fault(i % 2 ? 3 : 5, faults_of_several[i], "put a 1");
+	}
+	print_message("%u strips\n", checked);
+	assert_int_equal(totals.wrong, 0);
+	assert_true(checked > 1000);
+}
+
 static void a_waiters_watcher_is_named_by_its_command(void **state)
 {
 	static const struct {
@@ -434,6 +559,7 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
+	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
 	    cmocka_unit_test(a_waiters_watcher_is_named_by_its_command)};
 
 	if (argc > 1)

@@ -93,9 +93,9 @@ static void tell_count(struct narrator *n, const struct call *c, size_t count, c
 {
 	buf_printf(n->out, "%s lists %zu %s%s. ", address_name(call_address(c)), count, noun,
 		   plural((int64_t)count));
-	if (c->index)
+	if (c->progress.index)
 		buf_printf(n->out, "etcd sends this read through the log, as entry %" PRIu64 ". ",
-			   c->index);
+			   c->progress.index);
 }
 
 bool tell_administration(struct narrator *n, const struct call *c)

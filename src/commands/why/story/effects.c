@@ -208,13 +208,13 @@ static void tell_leader(struct narrator *n)
 static void tell_late_commit(struct narrator *n)
 {
 	const struct trace_record *r = account_effect(n->account, EFFECT_LATE_COMMIT);
-	const struct failed_request *failure =
+	const struct call *failure =
 	    r ? account_failure(n->account, r->apply.entry->payload->call) : NULL;
 
-	if (!failure || failure->call.command == n->account->command.start.number)
+	if (!failure || failure->command == n->account->command.start.number)
 		return;
 	buf_puts(n->out, "The failed ");
-	put_request(n->out, failure->call.req);
+	put_request(n->out, failure->req);
 	buf_printf(n->out, " was committed after all, as entry %" PRIu64, r->apply.index);
 	if (r->apply.revision_after == r->apply.revision_before) {
 		buf_puts(n->out, ". ");
@@ -227,16 +227,15 @@ static void tell_late_commit(struct narrator *n)
 static void tell_lost_write(struct narrator *n)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && n->account->failures[i]; i++) {
-		const struct failed_request *failure = n->account->failures[i];
-		const struct call *c = &failure->call;
+		const struct call *c = n->account->failures[i];
 
-		if (c->index <= n->account->command.start_index || failure->commit.index ||
+		if (c->progress.index <= n->account->command.start_index ||
 		    c->command == n->account->command.start.number || !why_entry_is_lost(n->w, c))
 			continue;
 		buf_puts(n->out, "The failed ");
 		put_request(n->out, c->req);
 		buf_printf(n->out, " is lost: another entry was committed at index %" PRIu64 ". ",
-			   c->index);
+			   c->progress.index);
 		return;
 	}
 }
@@ -275,16 +274,15 @@ static bool is_running(const struct shell *sh, uint32_t command)
 static void tell_background(struct narrator *n)
 {
 	const struct call *c = n->account->command.background;
-	const struct failed_request *failure = n->account->failures[0];
+	const struct call *failure = n->account->failures[0];
 
 	if (!c || (!c->response->error && is_running(n->sh, c->command)))
 		return;
 	uint64_t number = c->number;
 
 	/* Only a command's first request has a number, but a later one may have ended it. */
-	if (failure && failure->call.command == c->command &&
-	    failure->call.done_event > c->done_event)
-		c = &failure->call;
+	if (failure && failure->command == c->command && failure->done_event > c->done_event)
+		c = failure;
 	if (c->ending == ENDED_BY_INTERRUPT) {
 		struct question q = why_question(n->sh, c);
 
@@ -311,9 +309,9 @@ static void tell_background_error(struct narrator *n)
 		why_session_ended(n->out, n->sh, own->lost_session);
 		n->told_lease = own->lost_session;
 	} else if (n->account->failures[0] &&
-		   n->account->failures[0]->call.done_event > own->start_event) {
+		   n->account->failures[0]->done_event > own->start_event) {
 		if (why_abandoned_lease(n->out, n->sh))
-			n->told_lease = n->account->failures[0]->call.req->keep_alive.id;
+			n->told_lease = n->account->failures[0]->req->keep_alive.id;
 	}
 }
 

@@ -19,8 +19,8 @@ void put_member_list(struct buf *out, unsigned members)
 /* Only members have a Raft log. */
 void put_commit(struct buf *out, const struct call *c)
 {
-	if (c->index)
-		buf_printf(out, "Entry %" PRIu64 " was committed", c->index);
+	if (c->progress.index)
+		buf_printf(out, "Entry %" PRIu64 " was committed", c->progress.index);
 	else
 		buf_printf(out, "The write was accepted by %s", address_name(call_address(c)));
 }

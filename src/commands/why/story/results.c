@@ -84,11 +84,9 @@ void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t
 
 static void put_quorum_on_disk(struct narrator *n, const struct call *c)
 {
-	const struct trace_record *commit = account_effect(n->account, EFFECT_OWN_COMMIT);
-	unsigned stored_on = n->account->command.stored_on, voters = world_conf(n->w)->nvoters;
+	unsigned stored_on = c->progress.stored_on, voters = world_conf(n->w)->nvoters;
 
-	if (!commit || commit->apply.index != c->index || !stored_on || voters < 2 ||
-	    n->w->cfg.bugs)
+	if (!stored_on || voters < 2 || n->w->cfg.bugs)
 		return;
 	buf_puts(n->out, " once ");
 	put_member_list(n->out, stored_on);
@@ -143,7 +141,7 @@ static void tell_compaction(struct narrator *n, const struct call *c)
 	}
 	put_commit(n->out, c);
 	buf_printf(n->out, " and compacted the store at revision %" PRId64, revision);
-	if (c->index && sample && sample->revision == revision) {
+	if (c->progress.index && sample && sample->revision == revision) {
 		int64_t removed = (int64_t)(sample->rows_before - sample->rows_after);
 
 		buf_printf(n->out, ", removing %" PRId64 " row%s", removed, plural(removed));
@@ -245,7 +243,7 @@ static void tell_revoke(struct narrator *n, const struct call *c)
 
 	put_commit(n->out, c);
 	buf_printf(n->out, " and revoked lease %" PRIx64, (uint64_t)lease);
-	if (!revoke || revoke->entry != c->index) {
+	if (!revoke || revoke->entry != c->progress.index) {
 		buf_puts(n->out, ". ");
 	} else if (!revoke->revision) {
 		buf_puts(n->out, ", which had no keys. ");
@@ -314,11 +312,11 @@ static void tell_other(struct narrator *n, const struct call *c)
 
 	if (c->req->kind == REQ_MOVE_LEADER || tell_administration(n, c))
 		return; /* a transfer's effect is an election */
-	if (c->index)
+	if (c->progress.index)
 		buf_printf(n->out,
 			   "Entry %" PRIu64
 			   " was committed, but changed no key: the revision stays %" PRId64 ". ",
-			   c->index, m->store.current_rev);
+			   c->progress.index, m->store.current_rev);
 	else
 		buf_printf(n->out,
 			   "%s responded without a log entry; its store is at revision %" PRId64

@@ -122,8 +122,6 @@ static void call(struct digest *d, const struct call *c)
 	digest_int(d, c->end_ms);
 	digest_int(d, c->rev_before);
 	digest_add(d, c->term);
-	digest_add(d, c->index);
-	digest_add(d, c->entry_term);
 	digest_add(d, c->done_event);
 	digest_response(d, c->response);
 }

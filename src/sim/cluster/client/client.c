@@ -18,8 +18,9 @@ static void trim(struct world *w)
 	for (size_t i = 0; i < w->calls.n; i++) {
 		bool done = w->calls.v[i].state == CALL_DONE;
 		if (done && finished-- > KEEP_FINISHED)
-			continue;
-		w->calls.v[kept++] = w->calls.v[i];
+			stages_note_forgotten(w, &w->calls.v[i]);
+		else
+			w->calls.v[kept++] = w->calls.v[i];
 	}
 	w->calls.n = kept;
 }

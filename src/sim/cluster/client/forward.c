@@ -31,7 +31,7 @@ static const struct response *ask_lessor(struct world *w, struct member *leader,
 
 	if (!r)
 		return NULL;
-	observe_lessor(w, leader->number);
+	stages_note_lessor(w, at->call);
 	if (r->kind == REQ_LEASE_KEEP_ALIVE && r->keep_alive.ttl)
 		observe_lease(w, leader->number, r->keep_alive.id, LEASE_RENEWED,
 			      r->keep_alive.ttl);

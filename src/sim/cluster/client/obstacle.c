@@ -240,8 +240,8 @@ void obstacle_note_drop(struct world *w, unsigned from, unsigned to, const struc
 
 static struct obstacle of_forward(const struct world *w, const struct call *c, int64_t waited_ms)
 {
-	if (c->index || c->forward.forward != FORWARD_PENDING)
-		return c->index ? (struct obstacle){0} : c->forward;
+	if (c->progress.index || c->forward.forward != FORWARD_PENDING)
+		return c->progress.index ? (struct obstacle){0} : c->forward;
 	struct obstacle o = of_forward_path(w, c->forward.from, c->forward.address, waited_ms);
 
 	o.forward = FORWARD_PENDING;

@@ -80,11 +80,14 @@ static uint16_t counted_voters(const struct world *w, const struct member *m)
 	return (uint16_t)voters;
 }
 
-static void committed(struct world *w, const struct member *m)
+static void committed(struct world *w, const struct member *m, uint64_t before)
 {
+	if (!w->trace)
+		return;
+	if (leads(m))
+		stages_note_commit(w, m, before, counted_voters(w, m));
 	record(w, TRACE_STORY, .kind = TRACE_COMMIT, .member = (uint8_t)m->number,
-	       .commit = {raft_commit(m->raft), leads(m) ? counted_voters(w, m) : 0},
-	       .leads = leads(m));
+	       .commit = {raft_commit(m->raft)}, .leads = leads(m));
 }
 
 bool observe_after(struct world *w, struct member *m, const struct observed *before)
@@ -96,7 +99,7 @@ bool observe_after(struct world *w, struct member *m, const struct observed *bef
 	if (role)
 		role_changed(w, m, before);
 	if (now.commit != was->commit)
-		committed(w, m);
+		committed(w, m, was->commit);
 	return role;
 }
 
@@ -110,6 +113,12 @@ static uint64_t end_of_log(const struct world *w)
 
 void observe_request(struct world *w, const struct call *c, unsigned member)
 {
+	if (!w->trace)
+		return;
+	bool at_leader = member == world_leader(w);
+
+	if (!c->endpoint)
+		stages_note_arrival(w, c->id, at_leader);
 	record(w, TRACE_STORY, .kind = TRACE_REQUEST, .member = (uint8_t)member,
 	       .endpoint = c->endpoint,
 	       .request = {.call = c->id,
@@ -119,12 +128,7 @@ void observe_request(struct world *w, const struct call *c, unsigned member)
 			   .client = c->client,
 			   .command = c->command,
 			   .abandoned = c->state == CALL_DONE},
-	       .leads = member == world_leader(w), .quorum = (uint8_t)world_quorum(w));
-}
-
-void observe_lessor(struct world *w, unsigned member)
-{
-	record(w, TRACE_UNTOLD, .kind = TRACE_LESSOR, .member = (uint8_t)member);
+	       .leads = at_leader, .quorum = (uint8_t)world_quorum(w));
 }
 
 void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample)
@@ -145,18 +149,8 @@ void observe_append(struct world *w, struct member *m)
 	const struct entry *first = m->cycle.entries.v[0], *last = m->cycle.entries.v[n - 1];
 	record(w, TRACE_STORY, .kind = TRACE_APPEND, .member = (uint8_t)m->number,
 	       .entries = {first->index, last->index, last->term, first}, .leads = leads(m));
-	for (size_t i = 0; i < n && leads(m); i++) {
-		const struct entry *e = m->cycle.entries.v[i];
-		struct call *c =
-		    e->payload && e->payload->call ? client_call(w, e->payload->call) : NULL;
-		if (c) {
-			c->index = e->index;
-			c->entry_term = e->term;
-		}
-		if (i && e->payload)
-			record(w, TRACE_UNTOLD, .kind = TRACE_ENTRY, .member = (uint8_t)m->number,
-			       .entries = {e->index, e->index, e->term, e});
-	}
+	if (leads(m))
+		stages_note_append(w, m);
 }
 
 void observe_fsync(struct world *w, struct member *m)
@@ -166,6 +160,8 @@ void observe_fsync(struct world *w, struct member *m)
 			: c->snapshot ? c->snapshot->index
 				      : 0;
 
+	if (w->trace)
+		stages_note_fsync(w, m);
 	record(w, TRACE_STORY, .kind = TRACE_FSYNC, .member = (uint8_t)m->number,
 	       .fsync = {.index = last,
 			 .term = c->hard_state.term,
@@ -228,6 +224,10 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 {
 	if (!w->trace)
 		return;
+	if (kind == TRACE_SEND)
+		stages_note_send(w, world_member(w, member), m);
+	else if (kind == TRACE_RECV)
+		stages_note_receipt(w, world_member(w, member), peer, m);
 	bool beat = m->type == MSG_HEARTBEAT || m->type == MSG_HEARTBEAT_RESP;
 	bool lost = kind == TRACE_LOST || (kind == TRACE_SEND && w->cut[member][peer]);
 	bool idle = beat && ((lost && !m->has_context) ||
@@ -264,12 +264,16 @@ static void lease_applied(struct world *w, struct member *m, const struct entry 
 void observe_apply(struct world *w, struct member *m, const struct entry *e, int64_t rev_before,
 		   size_t leases_before)
 {
-	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number,
-	       .apply = {.index = e->index,
-			 .entry = e,
-			 .revision_before = rev_before,
-			 .revision_after = m->store.current_rev,
-			 .changed_leases = m->lessor.leases.n != leases_before},
+	if (!w->trace)
+		return;
+	struct trace_apply apply = {.index = e->index,
+				    .entry = e,
+				    .revision_before = rev_before,
+				    .revision_after = m->store.current_rev,
+				    .changed_leases = m->lessor.leases.n != leases_before};
+
+	stages_note_apply(w, m, &apply);
+	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number, .apply = apply,
 	       .leads = leads(m));
 	lease_applied(w, m, e);
 	if (!e->payload && leads(m) && m->lessor.leases.n)
@@ -316,6 +320,8 @@ void observe_reply(struct world *w, const struct call *c)
 void observe_event(struct world *w, const struct watch_client *c, const struct event *e,
 		   bool replayed)
 {
+	if (w->trace && !watch_is_relay(c))
+		stages_note_watch_event(w, e->row->main);
 	record_watcher(
 	    w, TRACE_STORY, c, .kind = TRACE_EVENT,
 	    .delivery = {
@@ -362,12 +368,13 @@ void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news
 {
 	const struct clock *clock = &world_member(w, member)->clock;
 
+	if (news == LEASE_EXPIRED)
+		stages_note_expiry(w);
 	record(w, TRACE_STORY, .kind = TRACE_LEASE, .member = (uint8_t)member,
 	       .lease = {.id = id,
 			 .news = news,
 			 .ttl_s = ttl_s,
-			 .skewed_ms = clock->rate_ppm ? w->now_ms : clock->from_ms},
-	       .quorum = news == LEASE_EXPIRED ? (uint8_t)world_quorum(w) : 0);
+			 .skewed_ms = clock->rate_ppm ? w->now_ms : clock->from_ms});
 }
 
 /* A MsgApp that does not agree with what the member has: its own entries from there on will go. */

@@ -41,6 +41,5 @@ void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace
 void observe_fault_text(struct world *w, const struct fault_kind *kind, unsigned member,
 			const char *text);
 void observe_tick(struct world *w, unsigned member);
-void observe_lessor(struct world *w, unsigned member);
 
 #endif

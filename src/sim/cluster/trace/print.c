@@ -30,8 +30,6 @@ static const char *const kind_names[] = {
     [TRACE_LOG] = "log",
     [TRACE_TICK] = "tick",
     [TRACE_HARD_STATE] = "state",
-    [TRACE_ENTRY] = "entry",
-    [TRACE_LESSOR] = "lessor",
     [TRACE_WATCH_REQUEST] = "watch request",
     [TRACE_COMPACTION] = "compaction",
 };
@@ -389,8 +387,6 @@ static void put_details(struct trace_line *out, const struct trace_record *r)
 		put_format(out, " %s", r->log_line);
 		break;
 	case TRACE_TICK:
-	case TRACE_ENTRY:
-	case TRACE_LESSOR:
 	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION:
 		break;

@@ -41,8 +41,6 @@ enum trace_kind {
 	TRACE_TICK,
 	TRACE_HARD_STATE, /* hard_state: it is written to the WAL */
 	/* Made with the story, but never printed. */
-	TRACE_ENTRY,	     /* entries: one that follows the first of a leader's TRACE_APPEND */
-	TRACE_LESSOR,	     /* the leader's lessor responds */
 	TRACE_WATCH_REQUEST, /* watch: a client asks to watch from `revision` (0: from now) */
 	TRACE_COMPACTION     /* compaction: a member has compacted its store */
 };
@@ -184,8 +182,8 @@ struct trace_record {
 	uint8_t peer;
 	uint8_t endpoint; /* with member 0: the address of the endpoint where it happens, or 0 */
 	bool leads;	  /* the member is the leader */
-	uint8_t quorum;	  /* where something begins that a majority decides: how many that is; of
-			   TRACE_ROLE 0: the role is the same, or nobody hears the member */
+	/* TRACE_REQUEST, TRACE_ROLE: the size of a quorum; 0: the role is the same, or nobody hears it. */
+	uint8_t quorum;
 	union {
 		struct trace_request request;
 		struct trace_reply reply;
@@ -193,8 +191,6 @@ struct trace_record {
 		struct trace_fsync fsync;
 		struct {
 			uint64_t index;
-			uint16_t
-			    stored_on; /* at a leader: the voters that it counted; bit i is S(i) */
 		} commit;
 		struct trace_apply apply;
 		struct trace_delivery delivery;

@@ -40,7 +40,7 @@ static void read_response(struct store_client *client, const struct call *call)
 	if (response->kind != REQ_TXN)
 		return;
 	client->relied = compares_key_of(&call->req->txn, client->read) ? client->read : NULL;
-	client->entry = call->index;
+	client->entry = call->progress.index;
 	client->succeeded = response->txn.succeeded;
 	client->event = call->done_event;
 	for (size_t i = 0; i < response->txn.n; i++)

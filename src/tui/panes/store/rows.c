@@ -230,7 +230,7 @@ void select_entry_on_click(const struct scene *s, struct rect r, const struct ro
 
 const struct touched_row *store_row_mark(const struct scene *s, const struct row *row)
 {
-	return s->v->stations_held && strip_is_before(&s->strip, "bbolt")
+	return s->v->stations_held && strip_is_before(&s->strip, AT_BBOLT)
 		   ? NULL
 		   : touch_find(&s->touch, row);
 }

@@ -1,0 +1,54 @@
+/* How far a request has got.  The engine keeps one such record in each call (stages.h), and the path strip,
+ * STORY, `why` and `whatif` read it. */
+#ifndef SIM_TRACE_CALL_PROGRESS_H
+#define SIM_TRACE_CALL_PROGRESS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* A request skips the stages that it does not need, and may pass the others in another order. */
+enum call_stage {
+	STAGE_ARRIVAL,	/* a member has the request */
+	STAGE_FORWARD,	/* a follower sends its leader the proposal, or MsgReadIndex */
+	STAGE_APPEND,	/* the leader appends the entry */
+	STAGE_FSYNC,	/* the entry is on that leader's disk */
+	STAGE_SEND,	/* a leader sends the entry, or the heartbeats that confirm a read */
+	STAGE_DELIVERY, /* a follower receives the entry, or the leader MsgReadIndex */
+	STAGE_ACK,	/* a follower sends its ack of the entry; the leader gets one for a read */
+	STAGE_COMMIT,	/* a leader commits the entry */
+	STAGE_APPLY,	/* the first member applies it */
+	STAGE_RESULT,	/* the member that has the call applies it, or the lessor answers */
+	STAGE_WATCH_EVENT, /* a watcher receives an event of the write */
+	CALL_STAGE_COUNT
+};
+
+/* A client may repeat a write, which then has several entries.  The record follows the newest until one is
+ * committed, and after that only a later one that changes something. */
+struct call_progress {
+	uint64_t
+	    events[CALL_STAGE_COUNT]; /* the world's event that passed the stage; 0: none has */
+	uint64_t index, term;	      /* of its entry; 0: it has none */
+	uint64_t read_index;	      /* of a linearizable read; 0: it has none */
+	/* Valid from STAGE_APPLY on. */
+	int64_t applied_ms, revision_before, revision_after;
+	bool changed_leases; /* it added or removed one */
+
+	uint8_t author;	  /* the leader that has written the entry to its WAL; 0: none has */
+	bool at_follower; /* the member that it reached last did not lead */
+	/* Voters, with bit i for S(i). */
+	uint16_t acks; /* that the leader has counted for the entry or the read, perhaps itself */
+	uint16_t stored_on; /* that had the entry at its commit */
+};
+
+static inline bool stage_is_passed(const struct call_progress *p, enum call_stage stage)
+{
+	return p->events[stage] != 0;
+}
+
+/* The revision that the entry has created; 0 if it has created none. */
+static inline int64_t created_revision(const struct call_progress *p)
+{
+	return p->revision_after > p->revision_before ? p->revision_after : 0;
+}
+
+#endif

@@ -1,0 +1,310 @@
+/* Advances the records of progress (stages.h). */
+#include "sim/cluster/private.h"
+
+static void pass(const struct world *w, struct call_progress *p, enum call_stage stage)
+{
+	if (!p->events[stage])
+		p->events[stage] = w->events;
+}
+
+/* ---- calls ---- */
+
+void stages_note_arrival(struct world *w, uint64_t call, bool at_leader)
+{
+	struct call_progress *p = &client_call(w, call)->progress;
+
+	if (!p->index) /* an earlier try has left nothing behind */
+		*p = (struct call_progress){0};
+	p->events[STAGE_ARRIVAL] = w->events;
+	p->events[STAGE_RESULT] = 0;
+	p->at_follower = !at_leader;
+}
+
+void stages_note_lessor(struct world *w, uint64_t call)
+{
+	struct call *c = client_call(w, call);
+
+	if (c)
+		pass(w, &c->progress, STAGE_RESULT);
+}
+
+void stages_note_expiry(struct world *w)
+{
+	w->expiry = (struct call_progress){.events[STAGE_ARRIVAL] = w->events};
+}
+
+static struct call *copy_to_heap(struct world *w, const struct call *c)
+{
+	struct call *copy = heap_alloc(w->heap, sizeof *copy);
+
+	*copy = *c;
+	return copy;
+}
+
+void stages_note_forgotten(struct world *w, const struct call *c)
+{
+	bool is_reported = c->command && !c->response->error; /* its command has the result */
+
+	if (w->trace && !is_reported && c->arrived && request_is_write(c->req))
+		w->past_writes.v[w->past_writes.count++ % PAST_WRITES] = copy_to_heap(w, c);
+}
+
+/* A forgotten write that is still to be applied.  It is copied, because checkpoints share it. */
+static struct call *edit_past_write(struct world *w, uint64_t id)
+{
+	for (size_t i = 0; i < PAST_WRITES && w->past_writes.v[i]; i++) {
+		const struct call *past = w->past_writes.v[i];
+
+		if (past->id == id && !stage_is_passed(&past->progress, STAGE_APPLY)) {
+			struct call *copy = copy_to_heap(w, past);
+
+			w->past_writes.v[i] = copy;
+			return copy;
+		}
+	}
+	return NULL;
+}
+
+/* ---- entries ---- */
+
+/* The record of the request that proposed an entry; NULL if there is none. */
+static struct call_progress *proposer_of(struct world *w, const struct entry *e)
+{
+	const struct proposal *proposal = e ? e->payload : NULL;
+
+	if (!proposal)
+		return NULL;
+	if (!proposal->call)
+		return proposal->req->kind == REQ_LEASE_REVOKE ? &w->expiry : NULL;
+	struct call *c = client_call(w, proposal->call);
+
+	c = c ? c : edit_past_write(w, proposal->call);
+	return c ? &c->progress : NULL;
+}
+
+static bool follows(const struct call_progress *p, const struct entry *e)
+{
+	return p && p->index == e->index && p->term == e->term;
+}
+
+static bool is_newer(const struct entry *e, const struct call_progress *p)
+{
+	return e->term != p->term ? e->term > p->term : e->index > p->index;
+}
+
+static void follow(const struct world *w, struct call_progress *p, const struct entry *e)
+{
+	if (p->index)
+		*p = (struct call_progress){.events[STAGE_ARRIVAL] = p->events[STAGE_ARRIVAL],
+					    .events[STAGE_FORWARD] = p->events[STAGE_FORWARD],
+					    .at_follower = p->at_follower};
+	p->index = e->index;
+	p->term = e->term;
+	pass(w, p, STAGE_APPEND);
+}
+
+/* The record that follows an entry; NULL if none does.  Any stage may be the first to name the entry,
+ * because a leader may send or commit it before it writes it to its WAL. */
+static struct call_progress *progress_of(struct world *w, const struct entry *e)
+{
+	struct call_progress *p = proposer_of(w, e);
+
+	if (p && !stage_is_passed(p, STAGE_COMMIT) && is_newer(e, p))
+		follow(w, p, e);
+	return follows(p, e) ? p : NULL;
+}
+
+static void pass_entries(struct world *w, const struct entry *const *entries, size_t n,
+			 enum call_stage stage)
+{
+	for (size_t i = 0; i < n; i++) {
+		struct call_progress *p = progress_of(w, entries[i]);
+
+		if (p)
+			pass(w, p, stage);
+	}
+}
+
+void stages_note_append(struct world *w, const struct member *leader)
+{
+	for (size_t i = 0; i < leader->cycle.entries.n; i++) {
+		struct call_progress *p = progress_of(w, leader->cycle.entries.v[i]);
+
+		if (p && p->term == raft_term(leader->raft))
+			p->author = (uint8_t)leader->number;
+	}
+}
+
+/* A leader may have stepped down while it waited for its disk. */
+void stages_note_fsync(struct world *w, const struct member *m)
+{
+	for (size_t i = 0; i < m->cycle.entries.n; i++) {
+		struct call_progress *p = progress_of(w, m->cycle.entries.v[i]);
+
+		if (p && p->author == m->number) {
+			pass(w, p, STAGE_FSYNC);
+			p->acks |= (uint16_t)(1U << m->number);
+		}
+	}
+}
+
+void stages_note_commit(struct world *w, const struct member *leader, uint64_t before,
+			uint16_t voters)
+{
+	for (uint64_t i = before + 1; i <= raft_commit(leader->raft); i++) {
+		struct call_progress *p = progress_of(w, server_entry(leader, i));
+
+		if (p && !stage_is_passed(p, STAGE_COMMIT)) {
+			pass(w, p, STAGE_COMMIT);
+			p->stored_on = voters;
+		}
+	}
+}
+
+static bool replaces_result(const struct call_progress *p, const struct trace_apply *apply)
+{
+	bool has_changed = apply->revision_after > apply->revision_before || apply->changed_leases;
+
+	return !stage_is_passed(p, STAGE_APPLY) || (apply->index > p->index && has_changed);
+}
+
+void stages_note_apply(struct world *w, const struct member *m, const struct trace_apply *apply)
+{
+	const struct entry *e = apply->entry;
+	struct call_progress *p = proposer_of(w, e);
+
+	if (!p)
+		return;
+	if (replaces_result(p, apply)) {
+		if (!follows(p, e))
+			follow(w, p, e);
+		pass(w, p, STAGE_COMMIT);
+		pass(w, p, STAGE_APPLY);
+		p->applied_ms = w->now_ms;
+		p->revision_before = apply->revision_before;
+		p->revision_after = apply->revision_after;
+		p->changed_leases = apply->changed_leases;
+	}
+	if (e->payload->member == m->id)
+		pass(w, p, STAGE_RESULT);
+}
+
+void stages_note_watch_event(struct world *w, int64_t revision)
+{
+	enum { CALLS_SEARCHED = 64 }; /* bounds the cost of an event */
+	struct call_progress *p = &w->expiry;
+
+	for (size_t back = 1; created_revision(p) != revision; back++) {
+		if (back > w->calls.n || back > CALLS_SEARCHED)
+			return;
+		p = &w->calls.v[w->calls.n - back].progress;
+	}
+	pass(w, p, STAGE_WATCH_EVENT);
+}
+
+/* ---- reads ---- */
+
+/* The record of a call that waits for the answer to its member's ReadIndex; NULL for another one. */
+static struct call_progress *waiting_read(struct world *w, const struct waiting *waiting)
+{
+	struct call *c = waiting->phase == AWAITS_READ ? client_call(w, waiting->call) : NULL;
+
+	return c && c->state == CALL_OPEN ? &c->progress : NULL;
+}
+
+static void pass_reads(struct world *w, const struct member *m, enum call_stage stage)
+{
+	for (size_t i = 0; i < m->waiting.n; i++) {
+		struct call_progress *p = waiting_read(w, &m->waiting.v[i]);
+
+		if (p)
+			pass(w, p, stage);
+	}
+}
+
+/* `voter` confirms the leader for those of a member's reads that the leader knows. */
+static void confirm_reads_at(struct world *w, const struct member *m, const struct member *leader,
+			     unsigned voter)
+{
+	for (size_t i = 0; i < m->waiting.n; i++) {
+		struct call_progress *p = waiting_read(w, &m->waiting.v[i]);
+
+		if (!p || (m != leader && !stage_is_passed(p, STAGE_DELIVERY)))
+			continue;
+		if (!p->read_index)
+			p->read_index = raft_commit(leader->raft);
+		pass(w, p, voter == leader->number ? STAGE_SEND : STAGE_ACK);
+		p->acks |= (uint16_t)(1U << voter);
+	}
+}
+
+static void confirm_reads(struct world *w, const struct member *leader, unsigned voter)
+{
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (member_up(w->members[i]) && raft_lead(w->members[i]->raft) == leader->id)
+			confirm_reads_at(w, w->members[i], leader, voter);
+}
+
+/* ---- messages ---- */
+
+static void pass_proposals(struct world *w, const struct message *msg)
+{
+	for (size_t i = 0; i < msg->nentries; i++) {
+		struct call_progress *p = proposer_of(w, msg->entries[i]);
+
+		if (p)
+			pass(w, p, STAGE_FORWARD);
+	}
+}
+
+/* A follower acknowledges entries with the Ready that has written them. */
+static void pass_acknowledged(struct world *w, const struct member *m, const struct message *msg)
+{
+	size_t n = m->cycle.entries.n;
+
+	while (n && m->cycle.entries.v[n - 1]->index > msg->index)
+		n--;
+	pass_entries(w, m->cycle.entries.v, n, STAGE_ACK);
+}
+
+/* An ack covers all earlier entries too. */
+static void count_ack(struct world *w, const struct member *leader, const struct member *follower,
+		      uint64_t index)
+{
+	for (; index > raft_commit(leader->raft) && !server_is_learner(follower); index--) {
+		struct call_progress *p = progress_of(w, server_entry(leader, index));
+
+		if (p && p->acks >> follower->number & 1)
+			return;
+		if (p)
+			p->acks |= (uint16_t)(1U << follower->number);
+	}
+}
+
+void stages_note_send(struct world *w, const struct member *sender, const struct message *msg)
+{
+	if (msg->type == MSG_APP)
+		pass_entries(w, msg->entries, msg->nentries, STAGE_SEND);
+	else if (msg->type == MSG_APP_RESP && !msg->reject)
+		pass_acknowledged(w, sender, msg);
+	else if (msg->type == MSG_PROP)
+		pass_proposals(w, msg);
+	else if (msg->type == MSG_READ_INDEX)
+		pass_reads(w, sender, STAGE_FORWARD);
+	else if (msg->type == MSG_HEARTBEAT && msg->has_context)
+		confirm_reads(w, sender, sender->number);
+}
+
+void stages_note_receipt(struct world *w, const struct member *receiver, unsigned from,
+			 const struct message *msg)
+{
+	if (msg->type == MSG_APP)
+		pass_entries(w, msg->entries, msg->nentries, STAGE_DELIVERY);
+	else if (msg->type == MSG_APP_RESP && !msg->reject &&
+		 msg->term == raft_term(receiver->raft))
+		count_ack(w, receiver, world_member(w, from), msg->index);
+	else if (msg->type == MSG_READ_INDEX)
+		pass_reads(w, world_member(w, from), STAGE_DELIVERY);
+	else if (msg->type == MSG_HEARTBEAT_RESP && msg->has_context)
+		confirm_reads(w, receiver, from);
+}

@@ -1,0 +1,25 @@
+/* Keeps each call's record of progress (call_progress.h).  A world without a trace notes only the append. */
+#ifndef SIM_TRACE_STAGES_H
+#define SIM_TRACE_STAGES_H
+
+#include "sim/cluster/world.h"
+
+void stages_note_arrival(struct world *w, uint64_t call, bool at_leader);
+void stages_note_lessor(struct world *w, uint64_t call);
+/* These two concern the entries of the member's Ready. */
+void stages_note_append(struct world *w, const struct member *leader);
+void stages_note_fsync(struct world *w, const struct member *m);
+void stages_note_send(struct world *w, const struct member *sender, const struct message *msg);
+void stages_note_receipt(struct world *w, const struct member *receiver, unsigned from,
+			 const struct message *msg);
+/* The leader's commit index has risen from `before`, with these voters as bits. */
+void stages_note_commit(struct world *w, const struct member *leader, uint64_t before,
+			uint16_t voters);
+void stages_note_apply(struct world *w, const struct member *m, const struct trace_apply *apply);
+void stages_note_watch_event(struct world *w, int64_t revision);
+/* Starts w->expiry again. */
+void stages_note_expiry(struct world *w);
+/* The world is about to forget a finished call.  Keeps it in w->past_writes if it belongs there. */
+void stages_note_forgotten(struct world *w, const struct call *c);
+
+#endif

@@ -1,0 +1,27 @@
+/* Checks the stages of a write's strip against the members' logs and disks. */
+#ifndef TESTS_UI_STRIP_CLAIMS_H
+#define TESTS_UI_STRIP_CLAIMS_H
+
+#include "tui/model/strip.h"
+
+/* What the members have shown of a call's entry so far.  Set `call`, and zero the rest. */
+struct entry_facts {
+	uint64_t call;
+	unsigned author; /* the leader that appended it; 0: not seen */
+	unsigned disks;	 /* bit i: S(i) has had it on disk */
+	bool is_appended, is_synced_by_leader, is_replicated, is_committed, is_applied;
+	bool is_logged; /* it has been in a log, perhaps only in memory */
+};
+
+/* Adds what the members show now. */
+void entry_facts_read(struct entry_facts *f, const struct world *w);
+
+/* Each returns a static description of the first false stage, or NULL. */
+/* A stage that is shown as reached but has not happened.  The facts were read after every event. */
+const char *strip_overstates(const struct strip *s, const struct entry_facts *f,
+			     const struct world *w);
+/* A stage that has happened but is shown as failed or ahead.  No event of this instant is left. */
+const char *strip_understates(const struct strip *s, const struct entry_facts *f,
+			      const struct world *w);
+
+#endif
