@@ -1,6 +1,6 @@
 /* All commands, in the order of `help`.  The language (cmd/) knows none of them: it looks them up
  * here, so a new command is its file, its name in its folder's rows.h, and its line below.
- * A fault needs only its file and its row in faults.def.
+ * The commands of faults come from faults.def; sim/cluster/README.md says what else a new fault takes.
  */
 #include "modes/commands.h"
 

@@ -1,4 +1,4 @@
-/* The kinds of fault.  Each has one file here, with its command (cmd_NAME) and its part in random
+/* The commands of faults.  Each has one file here, with its command (cmd_NAME) and its part in random
  * schedules (fault_NAME), and one row in faults.def.  sim/cluster/README.md says how to add one. */
 #ifndef FAULTS_FAULTS_H
 #define FAULTS_FAULTS_H

@@ -5,6 +5,41 @@
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/spelling.h"
 
+static const struct injected_row rows[] = {
+    [INJECT_KILL] = {.command = "kill",
+		     .verb = "kill",
+		     .predicate = "is killed",
+		     .target = TARGET_MEMBER,
+		     .repair = REPAIR_BY_RESTART},
+    [INJECT_POWER_OFF] = {.command = "kill --power",
+			  .verb = "power off",
+			  .predicate = "loses power",
+			  .target = TARGET_MEMBER,
+			  .repair = REPAIR_BY_RESTART},
+    [INJECT_PARTITION] = {.command = "partition",
+			  .verb = "partition",
+			  .predicate = "is isolated",
+			  .target = TARGET_MEMBER,
+			  .repair = REPAIR_BY_HEAL},
+    [INJECT_CUT_CLIENT] = {.command = "cut client",
+			   .verb = "cut client",
+			   .predicate = "is cut",
+			   .target = TARGET_CLIENT_LINK,
+			   .repair = REPAIR_BY_HEAL},
+    [INJECT_ISOLATE_CLIENT] = {.command = "partition client",
+			       .verb = "cut client",
+			       .predicate = "are isolated",
+			       .target = TARGET_ALL_CLIENT_LINKS,
+			       .repair = REPAIR_BY_HEAL},
+};
+
+_Static_assert(sizeof rows / sizeof *rows == INJECTED_KIND_COUNT, "each kind needs a row");
+
+const struct injected_row *injected_row(enum injected_kind kind)
+{
+	return &rows[kind];
+}
+
 static bool can_inject(const struct world *w, struct injected_fault fault)
 {
 	const struct member *m = world_member(w, fault.member);
@@ -46,20 +81,14 @@ void injected_put_steps(struct buf *out, struct bytes command, uint64_t events)
 
 void injected_put_command(struct buf *out, struct injected_fault fault)
 {
-	static const char *const commands[] = {[INJECT_KILL] = "kill",
-					       [INJECT_POWER_OFF] = "kill --power",
-					       [INJECT_PARTITION] = "partition",
-					       [INJECT_CUT_CLIENT] = "cut client"};
-
-	if (fault.kind == INJECT_ISOLATE_CLIENT)
-		buf_puts(out, "partition client");
-	else
-		buf_printf(out, "%s S%u", commands[fault.kind], fault.member);
+	buf_puts(out, rows[fault.kind].command);
+	if (rows[fault.kind].target != TARGET_ALL_CLIENT_LINKS)
+		buf_printf(out, " S%u", fault.member);
 }
 
 void injected_put_repair(struct buf *out, struct injected_fault fault)
 {
-	if (fault.kind == INJECT_KILL || fault.kind == INJECT_POWER_OFF)
+	if (rows[fault.kind].repair == REPAIR_BY_RESTART)
 		buf_printf(out, "restart S%u", fault.member);
 	else
 		buf_puts(out, "heal");
@@ -67,17 +96,14 @@ void injected_put_repair(struct buf *out, struct injected_fault fault)
 
 void injected_put_clause(struct buf *out, struct injected_fault fault)
 {
-	static const char *const verbs[] = {[INJECT_KILL] = "is killed",
-					    [INJECT_POWER_OFF] = "loses power",
-					    [INJECT_PARTITION] = "is isolated",
-					    [INJECT_CUT_CLIENT] = "is cut"};
+	const struct injected_row *row = &rows[fault.kind];
 
-	if (fault.kind == INJECT_ISOLATE_CLIENT)
-		buf_puts(out, "All clients are isolated");
+	if (row->target == TARGET_ALL_CLIENT_LINKS)
+		buf_printf(out, "All clients %s", row->predicate);
 	else
 		buf_printf(out, "%sS%u %s",
-			   fault.kind == INJECT_CUT_CLIENT ? "The client's link to " : "",
-			   fault.member, verbs[fault.kind]);
+			   row->target == TARGET_CLIENT_LINK ? "The client's link to " : "",
+			   fault.member, row->predicate);
 }
 
 static void put_words(struct buf *out, const struct bytes *words, size_t n, bool with_endpoints)

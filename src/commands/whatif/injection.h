@@ -7,14 +7,30 @@
 
 #include "shell/interpreter/shell.h"
 
+/* The order decides the numbers of whatif's columns, which scripts use. */
 enum injected_kind {
 	INJECT_NOTHING,
 	INJECT_KILL,
 	INJECT_POWER_OFF,
 	INJECT_PARTITION,
 	INJECT_CUT_CLIENT,
-	INJECT_ISOLATE_CLIENT /* from all members; injected_next does not yield it */
+	INJECT_ISOLATE_CLIENT, /* from all members; injected_next does not yield it */
+	INJECTED_KIND_COUNT
 };
+
+enum injected_target { TARGET_MEMBER, TARGET_CLIENT_LINK, TARGET_ALL_CLIENT_LINKS };
+enum injected_repair { REPAIR_BY_RESTART, REPAIR_BY_HEAL };
+
+struct injected_row {
+	const char *command;   /* without the member: "kill --power" */
+	const char *verb;      /* above a column: "power off" */
+	const char *predicate; /* in a story: "loses power" */
+	enum injected_target target;
+	enum injected_repair repair;
+};
+
+/* The row is static.  INJECT_NOTHING has no texts. */
+const struct injected_row *injected_row(enum injected_kind kind);
 
 struct injected_fault {
 	enum injected_kind kind;
@@ -24,7 +40,7 @@ struct injected_fault {
 
 static inline bool injected_hits_client(struct injected_fault fault)
 {
-	return fault.kind >= INJECT_CUT_CLIENT;
+	return injected_row(fault.kind)->target != TARGET_MEMBER;
 }
 
 /* Advances to the next fault at the same event: each kind for each running member, and last the cut

@@ -204,21 +204,10 @@ static enum injected_kind first_kind(unsigned kinds)
 	return (enum injected_kind)__builtin_ctz(kinds);
 }
 
-static const char *verb_of(enum injected_kind kind)
-{
-	static const char *const verbs[] = {[INJECT_KILL] = "kill",
-					    [INJECT_POWER_OFF] = "power off",
-					    [INJECT_PARTITION] = "partition",
-					    [INJECT_CUT_CLIENT] = "cut client",
-					    [INJECT_ISOLATE_CLIENT] = "cut client"};
-
-	return verbs[kind];
-}
-
 static void put_targets(struct buf *out, const struct group *g)
 {
 	buf_puts(out, g->role == ROLE_CLIENT ? "from " : "");
-	if (g->kinds >> INJECT_ISOLATE_CLIENT)
+	if (g->kinds >> INJECT_ISOLATE_CLIENT & 1)
 		buf_puts(out, "all");
 	else
 		put_one_of(out, g->members);
@@ -234,7 +223,7 @@ static void name_column(struct whatif_column *c, const struct group *g, const st
 	bool has_role = g->role != ROLE_FOLLOWER || world_leader(m->start);
 
 	buf_puts(&c->header[0], has_role ? roles[g->role] : "a member");
-	buf_puts(&c->header[1], is_every_kind ? "any fault" : verb_of(first));
+	buf_puts(&c->header[1], is_every_kind ? "any fault" : injected_row(first)->verb);
 	if (g->role == ROLE_CLIENT || is_every_kind) {
 		buf_puts(&c->header[2], is_every_kind ? "of " : "");
 		put_targets(&c->header[2], g);
@@ -243,7 +232,7 @@ static void name_column(struct whatif_column *c, const struct group *g, const st
 	buf_putc(&c->header[1], ' ');
 	put_targets(&c->header[1], g);
 	if (others)
-		buf_printf(&c->header[2], "or %s", verb_of(first_kind(others)));
+		buf_printf(&c->header[2], "or %s", injected_row(first_kind(others))->verb);
 }
 
 static bool changes_nothing(const struct whatif *w, size_t fault)
@@ -272,7 +261,8 @@ static unsigned harmless_members(const struct whatif *w)
 static void put_group(struct buf *out, const struct group *g)
 {
 	for (unsigned left = g->kinds; left; left &= left - 1)
-		buf_printf(out, "%s%s ", left == g->kinds ? "" : "or ", verb_of(first_kind(left)));
+		buf_printf(out, "%s%s ", left == g->kinds ? "" : "or ",
+			   injected_row(first_kind(left))->verb);
 	put_targets(out, g);
 }
 

@@ -45,7 +45,7 @@ void whatif_put_fault(struct buf *out, const struct whatif *w, const struct what
 /* With stepping on, no event runs between `heal` and the cuts. */
 void whatif_put_repair(struct buf *out, const struct whatif *w, const struct whatif_run *run)
 {
-	bool cuts_again = w->repair.n && run->fault.kind >= INJECT_PARTITION;
+	bool cuts_again = w->repair.n && injected_row(run->fault.kind)->repair == REPAIR_BY_HEAL;
 
 	buf_puts(out, cuts_again ? "stepping on\n" : "");
 	injected_put_repair(out, run->fault);

@@ -96,7 +96,7 @@ static void tell_fault(const struct story *s, const struct whatif_moment *m)
 
 static void tell_repair(const struct story *s)
 {
-	if (s->fault.kind == INJECT_KILL || s->fault.kind == INJECT_POWER_OFF)
+	if (injected_row(s->fault.kind)->repair == REPAIR_BY_RESTART)
 		buf_printf(s->out, " S%u is restarted.", s->fault.member);
 	else
 		buf_puts(s->out, " The network is healed.");

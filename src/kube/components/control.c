@@ -185,11 +185,11 @@ static void inflict(struct process *p, enum kube_fault fault)
 
 void kube_inflict(struct world *w, struct kube_target t, enum kube_fault fault)
 {
-	static const struct fault_kind kinds[] = {[KUBE_KILL] = {.word = "kill"},
-						  [KUBE_TERMINATE] = {.word = "terminate"},
-						  [KUBE_RESTART] = {.word = "restart"},
-						  [KUBE_PAUSE] = {.word = "pause"},
-						  [KUBE_RESUME] = {.word = "resume"}};
+	static const enum fault_kind kinds[] = {[KUBE_KILL] = FAULT_PROGRAM_KILL,
+						[KUBE_TERMINATE] = FAULT_PROGRAM_TERMINATE,
+						[KUBE_RESTART] = FAULT_PROGRAM_RESTART,
+						[KUBE_PAUSE] = FAULT_PROGRAM_PAUSE,
+						[KUBE_RESUME] = FAULT_PROGRAM_RESUME};
 	struct process *p = &kube_enter(w)->processes.v[t.index];
 	struct buf why = {0};
 	bool may = kube_may(w, t, fault, &why);
@@ -197,7 +197,7 @@ void kube_inflict(struct world *w, struct kube_target t, enum kube_fault fault)
 	buf_free(&why);
 	if (!may)
 		return;
-	actor_observe(w, &kinds[fault], t.machine ? p->host : p->name);
+	actor_observe(w, kinds[fault], t.machine ? p->host : p->name);
 	inflict(p, fault);
 	if (t.machine) {
 		struct machine *m = p->state;

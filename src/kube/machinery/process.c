@@ -38,12 +38,11 @@ static void forget(struct process *p, enum kube_condition condition)
 
 void process_end(struct process *p, const char *exit)
 {
-	static const struct fault_kind exits = {.word = "exit"};
-
 	forget(p, KUBE_DOWN);
 	p->exit = exit;
 	if (exit)
-		actor_observe(p->plane->w, &exits, plane_text(p, "%s: %s", p->name, exit));
+		actor_observe(p->plane->w, FAULT_PROGRAM_EXIT,
+			      plane_text(p, "%s: %s", p->name, exit));
 	for (size_t i = 0; i < p->plane->processes.n; i++)
 		if (p->plane->processes.v[i].parent == p->index)
 			forget(&p->plane->processes.v[i], KUBE_WAITS);

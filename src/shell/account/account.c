@@ -245,11 +245,11 @@ static void read_watch(struct account *a, const struct world *w, const struct tr
 
 static void read_fault(struct account *a, const struct trace_record *r)
 {
-	if (r->fault.kind->cuts)
+	if (fault_row(r->fault.kind)->cuts)
 		note(a, EFFECT_LINKS, r);
-	else if (r->member && r->fault.kind->effect == FAULT_STARTS)
+	else if (r->member && fault_row(r->fault.kind)->effect == FAULT_STARTS)
 		note(a, EFFECT_START, r);
-	else if (r->member && r->fault.kind->effect != FAULT_LEAVES)
+	else if (r->member && fault_row(r->fault.kind)->effect != FAULT_LEAVES)
 		note(a, EFFECT_EXIT, r);
 	else
 		note(a, EFFECT_OTHER_FAULT, r);
@@ -289,7 +289,7 @@ static void read_record(struct account *a, const struct world *w, const struct t
 		break;
 	case TRACE_FAULT:
 		read_fault(a, r);
-		if (r->fault.kind->effect != FAULT_LEAVES)
+		if (fault_row(r->fault.kind)->effect != FAULT_LEAVES)
 			active_faults_update(&a->faults, w, NULL);
 		break;
 	default:

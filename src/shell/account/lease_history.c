@@ -81,12 +81,12 @@ static void read_apply(struct lease_history *h, struct heap *heap, const struct 
 static bool ends_leadership(const struct trace_record *r)
 {
 	return (r->kind == TRACE_ROLE && r->role.state != STATE_LEADER) ||
-	       (r->kind == TRACE_FAULT && r->fault.kind->effect == FAULT_ENDS);
+	       (r->kind == TRACE_FAULT && fault_row(r->fault.kind)->effect == FAULT_ENDS);
 }
 
-static bool is_fault(const struct trace_record *r, const char *word)
+static bool is_fault(const struct trace_record *r, enum fault_kind kind)
 {
-	return r->kind == TRACE_FAULT && strcmp(r->fault.kind->word, word) == 0;
+	return r->kind == TRACE_FAULT && r->fault.kind == kind;
 }
 
 void lease_history_read(struct lease_history *h, struct heap *heap, const struct trace_record *r)
@@ -95,9 +95,10 @@ void lease_history_read(struct lease_history *h, struct heap *heap, const struct
 		read_lease(h, heap, r);
 	else if (r->kind == TRACE_APPLY && r->leads)
 		read_apply(h, heap, r);
-	else if (r->member == h->primary && is_fault(r, "pause"))
+	else if (r->member == h->primary && is_fault(r, FAULT_PAUSE))
 		h->pause = (struct leader_pause){r->member, r->ms, r->ms};
-	else if (r->member == h->pause.member && r->member == h->primary && is_fault(r, "resume"))
+	else if (r->member == h->pause.member && r->member == h->primary &&
+		 is_fault(r, FAULT_RESUME))
 		h->pause.end_ms = r->ms;
 	else if (h->primary && r->member == h->primary && ends_leadership(r))
 		append(h, heap, r, LEASE_CHANGE_LEADER_LOST);

@@ -73,7 +73,7 @@ void actor_kill(struct world *w, struct actor *a)
 	*a = (struct actor){.number = a->number};
 }
 
-void actor_observe(struct world *w, const struct fault_kind *f, const char *text)
+void actor_observe(struct world *w, enum fault_kind kind, const char *text)
 {
-	observe_fault_text(w, f, 0, text);
+	observe_fault_text(w, kind, 0, text);
 }

@@ -51,6 +51,6 @@ uint32_t actor_watch(struct world *w, const struct actor *a, const struct watch_
 void actor_kill(struct world *w, struct actor *a);
 
 /* Tells the trace what has happened to an actor; the text is constant or in the heap. */
-void actor_observe(struct world *w, const struct fault_kind *f, const char *text);
+void actor_observe(struct world *w, enum fault_kind kind, const char *text);
 
 #endif

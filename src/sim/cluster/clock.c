@@ -41,15 +41,13 @@ static int64_t left_of(const struct world *w, const struct clock *c, int64_t own
 	return c->rate_ppm ? own_at - clock_own_ms(c, w->now_ms) : at_ms - w->now_ms;
 }
 
-static const struct fault_kind skewed = {.word = "clock"};
-
 static void tell(struct world *w, const struct member *m)
 {
 	struct buf b = {0};
 
 	buf_puts(&b, "--skew=");
 	clock_put_skew(&b, &m->clock);
-	observe_fault_text(w, &skewed, m->number, heap_dup(w->heap, b.p, b.n));
+	observe_fault_text(w, FAULT_CLOCK, m->number, heap_dup(w->heap, b.p, b.n));
 	buf_free(&b);
 }
 

@@ -1,10 +1,6 @@
 /* What can happen to a disk, and what a process finds on it when it starts. */
 #include "sim/cluster/private.h"
 
-static const struct fault_kind disk = {.word = "disk"}, refused = {.word = "refuses to start:",
-								   .brief = "× cannot start",
-								   .effect = FAULT_KEEPS_DOWN};
-
 /* ---- a start ---- */
 
 /* The process looks, says why, and ends. */
@@ -13,7 +9,7 @@ static bool refuse(struct world *w, struct member *m, enum start_refusal cause, 
 	m->failure = why;
 	m->refusal = cause;
 	m->touched++;
-	observe_fault_text(w, &refused, m->number, why);
+	observe_fault_text(w, FAULT_REFUSED_START, m->number, why);
 	return false;
 }
 
@@ -30,7 +26,7 @@ bool disk_lets_start(struct world *w, struct member *m)
 			    "0000000000000000-0000000000000000.wal",
 			    m->number);
 		observe_log(w, m, "repaired WAL error (%s)", why);
-		observe_fault_text(w, &disk, m->number,
+		observe_fault_text(w, FAULT_DISK, m->number,
 				   "repaired: the last record of the WAL was torn");
 		return true;
 	case WAL_REFUSED:
@@ -207,7 +203,8 @@ static void note(struct world *w, unsigned member, const struct disk_change *c)
 
 	put_change(&text, c);
 	if (text.n)
-		observe_fault_text(w, &disk, member, heap_dup(w->heap, text.p + 1, text.n - 1));
+		observe_fault_text(w, FAULT_DISK, member,
+				   heap_dup(w->heap, text.p + 1, text.n - 1));
 	buf_free(&text);
 }
 

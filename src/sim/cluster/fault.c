@@ -3,14 +3,6 @@
 
 /* ---- links ---- */
 
-static void print_cut(struct buf *out, const struct trace_record *r)
-{
-	if (r->peer)
-		buf_printf(out, " S%u", r->peer);
-	else
-		buf_puts(out, " client");
-}
-
 static void print_end(struct buf *out, uint8_t end)
 {
 	if (end == LINK_CLIENT)
@@ -20,10 +12,8 @@ static void print_end(struct buf *out, uint8_t end)
 }
 
 /* " S1 S2 delay 20-80ms loss 5%" */
-static void print_net(struct buf *out, const struct trace_record *r)
+static void print_net(struct buf *out, const struct link_change *c)
 {
-	const struct link_change *c = r->fault.link;
-
 	print_end(out, c->from);
 	print_end(out, c->to);
 	if (c->oneway)
@@ -33,11 +23,6 @@ static void print_net(struct buf *out, const struct trace_record *r)
 	else
 		link_print(out, &c->link, c->fields);
 }
-
-static const struct fault_kind parted = {.word = "partition", .cuts = true},
-			       cut = {.word = "cut", .print = print_cut, .cuts = true},
-			       healed = {.word = "heal", .cuts = true},
-			       net = {.word = "net", .print = print_net};
 
 /* A link to or from clients is another now, or cuts are undone. */
 static void client_links_changed(struct world *w)
@@ -56,11 +41,10 @@ static uint16_t neighbours_cut(const struct world *w)
 	return bits;
 }
 
-static void observe_cut(struct world *w, const struct fault_kind *kind, unsigned member,
-			unsigned peer, uint16_t before)
+static struct trace_fault fault_of_links(const struct world *w, enum fault_kind kind,
+					 uint16_t before)
 {
-	observe_fault(w, member, peer,
-		      (struct trace_fault){.kind = kind, .cuts = {before, neighbours_cut(w)}});
+	return (struct trace_fault){.kind = kind, .cuts = {before, neighbours_cut(w)}};
 }
 
 void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
@@ -75,7 +59,7 @@ void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 			}
 	for (unsigned i = 0; i < w->nmembers; i++)
 		if (group[i] != group[0] || w->nmembers == 1)
-			observe_cut(w, &parted, i + 1, 0, before);
+			observe_fault(w, i + 1, 0, fault_of_links(w, FAULT_PARTITION, before));
 }
 
 void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)
@@ -86,7 +70,11 @@ void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)
 	w->cut[from][to] = true;
 	if (!oneway)
 		w->cut[to][from] = true;
-	observe_cut(w, &cut, from, to, before);
+	struct trace_fault fault =
+	    fault_of_links(w, oneway ? FAULT_ONE_WAY_CUT : FAULT_CUT, before);
+
+	fault.text = to == LINK_CLIENT ? "client" : NULL;
+	observe_fault(w, from, to, fault);
 	client_links_changed(w);
 }
 
@@ -98,23 +86,22 @@ void sim_heal(struct world *w)
 	memset(w->cut, 0, sizeof w->cut);
 	memset(w->unreachable, 0, sizeof w->unreachable);
 	w->failed_endpoint = 0;
-	observe_cut(w, &healed, 0, 0, before);
+	observe_fault(w, 0, 0, fault_of_links(w, FAULT_HEAL, before));
 	client_links_changed(w);
 }
 
 void sim_set_link(struct world *w, const struct link_change *c)
 {
+	struct buf text = {0};
+
 	link_set(w, c);
-	observe_fault(w, 0, 0,
-		      (struct trace_fault){.kind = &net,
-					   .link = (const void *)heap_dup(w->heap, c, sizeof *c)});
+	print_net(&text, c);
+	observe_fault_text(w, FAULT_NET, 0, heap_dup_bytes(w->heap, text.p + 1, text.n - 1));
+	buf_free(&text);
 	client_links_changed(w);
 }
 
 /* ---- processes that stand still ---- */
-
-static const struct fault_kind paused = {.word = "pause", .brief = "paused"},
-			       resumed = {.word = "resume", .brief = "resumes"};
 
 void sim_pause_member(struct world *w, unsigned member)
 {
@@ -126,7 +113,7 @@ void sim_pause_member(struct world *w, unsigned member)
 	m->condition = MEMBER_PAUSED;
 	m->since_ms = m->still_ms = w->now_ms;
 	pause_begin(w, m);
-	observe_fault_text(w, &paused, member, NULL);
+	observe_fault_text(w, FAULT_PAUSE, member, NULL);
 	connections_review(w);
 }
 
@@ -143,7 +130,7 @@ void sim_resume_member(struct world *w, unsigned member)
 	pause_end(w, m);
 	if (!w->cfg.election_random || prng_below(&w->prng, 4))
 		net_take_proposals_last(w, m);
-	observe_fault_text(w, &resumed, member, NULL);
+	observe_fault_text(w, FAULT_RESUME, member, NULL);
 	connections_review(w);
 	for (unsigned i = 0; i < w->nmembers; i++) /* it answers before it hears of a successor */
 		if (member_up(w->members[i]) && server_wants_lease_answer(w->members[i]))

@@ -6,14 +6,11 @@
 /* The process is gone.  Connections close (unless the power failed): clients and peers are told. */
 void process_die(struct world *w, struct member *m, enum kill_how how)
 {
-	static const struct fault_kind kinds[] = {
-	    [KILL_PROCESS] = {.word = "kill", .brief = "× killed", .effect = FAULT_ENDS},
-	    [KILL_POWER] = {.word = "kill --power", .brief = "× power off", .effect = FAULT_ENDS},
-	    [KILL_TERM] = {.word = "kill --term", .brief = "× stopped", .effect = FAULT_ENDS},
-	    [KILL_REMOVED] = {.word = "stops: removed",
-			      .brief = "× removed",
-			      .effect = FAULT_KEEPS_DOWN},
-	    [KILL_FATAL] = {.word = "dies:", .brief = "× exits", .effect = FAULT_ENDS}};
+	static const enum fault_kind kinds[] = {[KILL_PROCESS] = FAULT_KILL,
+						[KILL_POWER] = FAULT_POWER_OFF,
+						[KILL_TERM] = FAULT_TERMINATE,
+						[KILL_REMOVED] = FAULT_REMOVAL,
+						[KILL_FATAL] = FAULT_FATAL_ERROR};
 	bool stood_still = m->condition == MEMBER_PAUSED;
 
 	m->condition = how == KILL_REMOVED ? MEMBER_REMOVED : MEMBER_DOWN;
@@ -30,7 +27,7 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 	server_crash(m, &w->prng);
 	if (how == KILL_FATAL)
 		observe_log(w, m, "%s", m->failure);
-	observe_fault_text(w, &kinds[how], m->number, how == KILL_FATAL ? m->failure : NULL);
+	observe_fault_text(w, kinds[how], m->number, how == KILL_FATAL ? m->failure : NULL);
 	if (!m->silent) {
 		for (unsigned i = 0; i < w->nmembers; i++) {
 			struct member *peer = w->members[i];
@@ -141,12 +138,6 @@ void process_run_stop(struct world *w)
 
 void process_start(struct world *w, unsigned member, bool again)
 {
-	static const struct fault_kind started = {.word = "start",
-						  .brief = "starts",
-						  .effect = FAULT_STARTS},
-				       restarted = {.word = "restart",
-						    .brief = "restarts",
-						    .effect = FAULT_STARTS};
 	struct member *m = world_member(w, member);
 	struct raft_config cfg = sim_raft_config(w, member);
 
@@ -156,7 +147,7 @@ void process_start(struct world *w, unsigned member, bool again)
 	server_start(m, &cfg, sim_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
 	compactor_configure(w, m);
 	roster_connect_all(w, member);
-	observe_fault_text(w, again ? &restarted : &started, member, NULL);
+	observe_fault_text(w, again ? FAULT_RESTART : FAULT_START, member, NULL);
 	net_introduce(w, m);
 	/* Whoever still waited for the old process hears from the new one that it knows nothing of
 	 * the request. */

@@ -52,26 +52,6 @@ static void put_in_place(struct world *w, unsigned number, const struct data_dir
 					     .publishes = true};
 }
 
-/* " from revision 5, 2 forgotten" */
-static void print_restored(struct buf *out, const struct trace_record *r)
-{
-	buf_printf(out, " from revision %" PRId64 ", %" PRId64 " forgotten",
-		   r->fault.new_cluster.revision, r->fault.new_cluster.forgotten_revisions);
-}
-
-static const struct fault_kind restored = {.word = "new cluster", .print = print_restored};
-
-/* ", 1 discarded, 2 forgotten": entries, and revisions */
-static void print_alone(struct buf *out, const struct trace_record *r)
-{
-	buf_printf(out, ", %" PRIu64 " discarded", r->fault.new_cluster.discarded_entries);
-	if (r->fault.new_cluster.forgotten_revisions)
-		buf_printf(out, ", %" PRId64 " forgotten",
-			   r->fault.new_cluster.forgotten_revisions);
-}
-
-static const struct fault_kind alone = {.word = "new cluster alone", .print = print_alone};
-
 void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir)
 {
 	struct data_dir *d = &w->dirs.v[dir - w->dirs.v];
@@ -89,10 +69,8 @@ void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir
 	roster_reach(w, member);
 	put_in_place(w, member, d);
 	if (!cluster)
-		observe_fault(w, member, 0,
-			      (struct trace_fault){
-				  .kind = &restored,
-				  .new_cluster = {.revision = rev, .forgotten_revisions = lost}});
+		observe_fault_format(w, FAULT_RESTORE, member,
+				     "from revision %" PRId64 ", %" PRId64 " forgotten", rev, lost);
 	process_start(w, member, false);
 }
 
@@ -117,9 +95,12 @@ void sim_restart_alone(struct world *w, unsigned member)
 			    (unsigned long long)last - discarded + 1,
 			    (unsigned long long)last - discarded, (unsigned long long)discarded);
 	m->cluster = w->cluster = ++w->nclusters;
-	observe_fault(w, member, 0,
-		      (struct trace_fault){.kind = &alone,
-					   .new_cluster = {.forgotten_revisions = lost,
-							   .discarded_entries = discarded}});
+	if (lost)
+		observe_fault_format(w, FAULT_FORCE_NEW_CLUSTER, member,
+				     "%" PRIu64 " discarded, %" PRId64 " forgotten", discarded,
+				     lost);
+	else
+		observe_fault_format(w, FAULT_FORCE_NEW_CLUSTER, member, "%" PRIu64 " discarded",
+				     discarded);
 	process_start(w, member, true);
 }

@@ -12,16 +12,16 @@ enum cut_direction {
 	CUT_BOTH
 };
 
-/* A side is a group of members that no message can enter or leave, so a one-way cut makes none.
- * Sets of members have bit i for S(i). */
+/* An end is a member's number or LINK_CLIENT. */
+enum cut_direction link_cut_direction(const struct world *w, unsigned first, unsigned second);
+/* The members whose link with an end is cut in both directions, with bit i for S(i). */
+unsigned members_cut_off_from(const struct world *w, unsigned end);
+
+/* A side is a group of members that no message can enter or leave, so a one-way cut makes none. */
 struct sides {
 	unsigned count; /* 1: there is no partition */
-	/* By member number: the side, from 0, in order of the sides' first members. */
+	/* By member number: the side, from 1, in order of the sides' first members. */
 	unsigned of[MEMBERS_MAX + 1];
-	uint16_t members[MEMBERS_MAX]; /* by side */
-	/* By member number or LINK_CLIENT: the members whose link with it is cut in any direction. */
-	uint16_t cut_off[LINK_ENDS];
-	uint8_t cut[LINK_ENDS][LINK_ENDS]; /* enum cut_direction, by first and second end */
 };
 
 struct sides network_sides(const struct world *w);

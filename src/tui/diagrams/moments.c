@@ -8,6 +8,7 @@
 #include "etcd/raft/raft.h"
 #include "tui/diagrams/moments_reader.h"
 #include "tui/layout/scene.h"
+#include "tui/model/partition.h"
 #include "etcd/grpc/follow.h"
 
 /* Everybody has entry 1 from the start, and knows that the others have it. */
@@ -67,6 +68,21 @@ static void read_lease(struct moment_reader *a)
 		moment_add_word(a, a->r->member, "a lease %s", what);
 }
 
+/* "partition", "cut S1-S2", "cut S3→S2" */
+static void name_wall(char text[MOMENT_TEXT], const struct trace_record *r)
+{
+	struct buf name = {0};
+
+	buf_puts(&name, fault_row(r->fault.kind)->word);
+	if (r->fault.kind == FAULT_CUT || r->fault.kind == FAULT_ONE_WAY_CUT) {
+		buf_putc(&name, ' ');
+		cut_put(&name, r->fault.kind == FAULT_CUT ? CUT_BOTH : CUT_FORWARD, r->member,
+			r->peer);
+	}
+	snprintf(text, MOMENT_TEXT, "%s", buf_str(&name));
+	buf_free(&name);
+}
+
 /* A partition has a record for each member on its other side, and one wall. */
 static void read_wall(struct moment_reader *a)
 {
@@ -77,13 +93,7 @@ static void read_wall(struct moment_reader *a)
 	if (!a->saw_cut)
 		a->m->walls = r->fault.cuts.before;
 	a->saw_cut = true;
-	if (r->member && r->peer)
-		snprintf(text, sizeof text, "%s S%u-S%u", r->fault.kind->word, r->member, r->peer);
-	else if (r->fault.kind->print) /* a client's link */
-		snprintf(text, sizeof text, "%s client-S%u", r->fault.kind->word,
-			 (unsigned)(r->member | r->peer));
-	else
-		snprintf(text, sizeof text, "%s", r->fault.kind->word);
+	name_wall(text, r);
 	if (last && last->kind == MOMENT_WALL && last->step == a->step &&
 	    last->walls == r->fault.cuts.after && strcmp(last->text, text) == 0)
 		return;
@@ -99,14 +109,12 @@ static void read_fault(struct moment_reader *a)
 					[FAULT_ENDS] = LIFELINE_DOWN,
 					[FAULT_KEEPS_DOWN] = LIFELINE_DOWN,
 					[FAULT_STARTS] = LIFELINE_FOLLOWS};
-	const struct fault_kind *f = a->r->fault.kind;
+	const struct fault_row *f = fault_row(a->r->fault.kind);
 
 	if (f->cuts) {
 		read_wall(a);
 		return;
 	}
-	if (!a->r->member && a->r->fault.text && f->brief) /* a program of Kubernetes */
-		moment_add_word(a, 0, "%s %s", f->brief, a->r->fault.text);
 	if (!a->r->member || !f->brief)
 		return;
 	struct moment *m = moment_add_word(a, a->r->member, "%s", f->brief);

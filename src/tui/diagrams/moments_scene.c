@@ -14,9 +14,9 @@ static enum lifeline line_after(const struct trace_record *r)
 		return r->role.state == STATE_LEADER ? LIFELINE_LEADS : LIFELINE_FOLLOWS;
 	if (r->kind != TRACE_FAULT)
 		return LIFELINE_SAME;
-	if (r->fault.kind->effect == FAULT_LEAVES)
+	if (fault_row(r->fault.kind)->effect == FAULT_LEAVES)
 		return LIFELINE_SAME;
-	return r->fault.kind->effect == FAULT_STARTS ? LIFELINE_FOLLOWS : LIFELINE_DOWN;
+	return fault_row(r->fault.kind)->effect == FAULT_STARTS ? LIFELINE_FOLLOWS : LIFELINE_DOWN;
 }
 
 static enum lifeline line_now(const struct member *m)

@@ -15,19 +15,12 @@ bool member_is_in_minority(const struct world *w, unsigned member)
 	return sides.count > 1 && together < world_quorum(w);
 }
 
-static void put_end(struct buf *out, unsigned end)
+void cut_put(struct buf *out, enum cut_direction direction, unsigned a, unsigned b)
 {
-	if (end == LINK_CLIENT)
-		buf_puts(out, "client");
-	else
-		buf_printf(out, "S%u", end);
-}
+	bool is_reversed = direction == CUT_BOTH ? b == LINK_CLIENT : direction == CUT_BACKWARD;
+	unsigned from = is_reversed ? b : a, to = is_reversed ? a : b;
 
-void cut_put(struct buf *out, const struct sides *sides, unsigned a, unsigned b)
-{
-	enum cut_direction direction = sides->cut[a][b];
-
-	put_end(out, direction == CUT_BACKWARD ? b : a);
-	buf_puts(out, direction == CUT_BOTH ? "-" : "→");
-	put_end(out, direction == CUT_BACKWARD ? a : b);
+	buf_printf(out, "%s%s%s", from == LINK_CLIENT ? "client" : address_name(from),
+		   direction == CUT_BOTH ? "-" : "→",
+		   to == LINK_CLIENT ? "client" : address_name(to));
 }

@@ -8,6 +8,6 @@
 bool member_is_in_minority(const struct world *w, unsigned member);
 /* Appends the name of a cut link: "S1-S2", or "S2→S1" if only that direction is cut.  An end may be
  * LINK_CLIENT. */
-void cut_put(struct buf *out, const struct sides *sides, unsigned a, unsigned b);
+void cut_put(struct buf *out, enum cut_direction direction, unsigned a, unsigned b);
 
 #endif

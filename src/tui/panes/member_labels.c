@@ -125,11 +125,11 @@ static void put_cut_links(struct buf *out, const struct world *w)
 	size_t begin = out->n;
 	for (unsigned a = 0; a <= w->nmembers; a++)
 		for (unsigned b = a + 1; b <= w->nmembers; b++) {
-			if (sides.cut[a][b] == CUT_NEITHER ||
+			if (link_cut_direction(w, a, b) == CUT_NEITHER ||
 			    (a != LINK_CLIENT && sides.of[a] != sides.of[b]))
 				continue;
 			buf_puts(out, n++ ? " " : ", cut ");
-			cut_put(out, &sides, a, b);
+			cut_put(out, link_cut_direction(w, a, b), a, b);
 		}
 	if (n <= NAMED)
 		return;

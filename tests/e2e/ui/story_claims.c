@@ -414,7 +414,7 @@ static bool all_started(const struct claim *c)
 static bool is_cut_from_all(const struct claim *c, unsigned number)
 {
 	for (const char *p = strchr(c->text[3], 'S'); p; p = strchr(p + 1, 'S'))
-		if (!c->w->cut[number][p[1] - '0'] && !c->w->cut[p[1] - '0'][number])
+		if (!c->w->cut[number][p[1] - '0'] || !c->w->cut[p[1] - '0'][number])
 			return false;
 	return true;
 }

@@ -43,7 +43,7 @@ static void tell_exits(struct narrator *n)
 	if (exits->count == 1 && exits->last.fault.text)
 		buf_printf(n->out, " exited by itself, with the error \"%s\". ",
 			   exits->last.fault.text);
-	else if (exits->count == 1 && exits->last.fault.kind->effect == FAULT_KEEPS_DOWN)
+	else if (exits->count == 1 && fault_row(exits->last.fault.kind)->effect == FAULT_KEEPS_DOWN)
 		buf_puts(n->out, " stopped, because it was removed. ");
 	else
 		buf_puts(n->out, " went down. ");
@@ -71,20 +71,32 @@ static void tell_one_way_cut(struct buf *out, unsigned from, unsigned to)
 }
 
 /* Names the smaller of two groups first: that of the member, and the one that it is cut off from. */
-static void tell_cut_off(struct narrator *n, const struct sides *sides, unsigned member)
+static void tell_cut_off(struct narrator *n, unsigned member)
 {
-	unsigned others = sides->cut_off[member], side = 0;
+	unsigned others = members_cut_off_from(n->w, member), side = 0;
 
 	if (!others)
 		return;
 	for (unsigned i = 1; i <= n->w->nmembers; i++)
-		side |= sides->cut_off[i] == others ? 1U << i : 0;
+		side |= members_cut_off_from(n->w, i) == others ? 1U << i : 0;
 	unsigned smaller = __builtin_popcount(side) <= __builtin_popcount(others) ? side : others;
 
 	put_member_list(n->out, smaller);
 	buf_puts(n->out, smaller & (smaller - 1) ? " are cut off from " : " is cut off from ");
 	put_member_list(n->out, side ^ others ^ smaller);
 	buf_puts(n->out, ". ");
+}
+
+static void tell_client_link(struct narrator *n, unsigned member)
+{
+	enum cut_direction direction = link_cut_direction(n->w, LINK_CLIENT, member);
+
+	if (direction == CUT_BOTH)
+		buf_printf(n->out, "The link between the client and S%u is cut. ", member);
+	else if (direction == CUT_FORWARD)
+		tell_one_way_cut(n->out, LINK_CLIENT, member);
+	else if (direction == CUT_BACKWARD)
+		tell_one_way_cut(n->out, member, LINK_CLIENT);
 }
 
 static void tell_links(struct narrator *n)
@@ -96,18 +108,18 @@ static void tell_links(struct narrator *n)
 	struct sides sides = network_sides(n->w);
 	unsigned member = r->member ? r->member : r->peer;
 
-	if (!member) {
+	if (r->fault.kind == FAULT_HEAL) {
 		buf_puts(n->out, "No link is cut any more. ");
 		return;
 	}
-	if (sides.cut[r->member][r->peer] == CUT_FORWARD && sides.count == 1) {
+	if (r->fault.kind == FAULT_ONE_WAY_CUT &&
+	    link_cut_direction(n->w, r->member, r->peer) == CUT_FORWARD) {
 		tell_one_way_cut(n->out, r->member, r->peer);
 		return;
 	}
-	if (sides.cut[LINK_CLIENT][member] != CUT_NEITHER)
-		buf_printf(n->out, "The link between the client and S%u is cut. ", member);
+	tell_client_link(n, member);
 	if (sides.count < 3) {
-		tell_cut_off(n, &sides, member);
+		tell_cut_off(n, member);
 		return;
 	}
 	buf_printf(n->out, "The network is split into %u groups: ", sides.count);
@@ -130,61 +142,42 @@ static void tell_endpoints(struct narrator *n)
 				   row == &cmd_restart ? "running" : "down");
 }
 
-static bool is_fault(const struct trace_record *r, const char *word)
-{
-	return bytes_starts(bytes_of(r->fault.kind->word), bytes_of(word));
-}
-
-/* What follows the fault's word in the trace, with a leading space. */
-static void put_fault_details(struct buf *out, const struct trace_record *r)
-{
-	if (r->fault.kind->print)
-		r->fault.kind->print(out, r);
-	else if (r->fault.text)
-		buf_printf(out, " %s", r->fault.text);
-}
-
-static void tell_member_fault(struct buf *out, const struct effect *faults)
-{
-	const struct trace_record *r = &faults->last;
-	bool several = faults->members & (faults->members - 1);
-
-	if (is_fault(r, "pause")) {
-		put_member_list(out, faults->members);
-		buf_puts(out,
-			 several ? " are paused: their connections stay open, but they do nothing. "
-				 : " is paused: its connections stay open, but it does nothing. ");
-	} else if (is_fault(r, "resume")) {
-		put_member_list(out, faults->members);
-		buf_puts(out, several ? " continue. " : " continues. ");
-	} else if (is_fault(r, "new cluster")) {
-		buf_printf(out, "S%u belongs to a new cluster. ", r->member);
-	} else if (is_fault(r, "disk") || is_fault(r, "clock")) {
-		buf_printf(out, "The %s of ", r->fault.kind->word);
-		put_member_list(out, faults->members);
-		buf_puts(out, " changed:");
-		put_fault_details(out, r);
-		buf_puts(out, ". ");
-	}
-}
-
 static void tell_other_fault(struct narrator *n)
 {
 	const struct effect *faults = &n->account->command.effects[EFFECT_OTHER_FAULT];
 	const struct trace_record *r = &faults->last;
+	bool several = faults->members & (faults->members - 1);
 
 	if (!faults->count || n->account->command.start.row->group != GROUP_FAULTS)
 		return;
-	if (is_fault(r, "net")) {
-		buf_puts(n->out, "The network changed:");
-		put_fault_details(n->out, r);
-		buf_puts(n->out, ". ");
-	} else if (r->member) {
-		tell_member_fault(n->out, faults);
-	} else if (r->fault.text) { /* the name of a Kubernetes component */
-		buf_printf(n->out, "The %s of", r->fault.kind->word);
-		put_fault_details(n->out, r);
-		buf_puts(n->out, " has taken effect. ");
+	switch (r->fault.kind) {
+	case FAULT_PAUSE:
+		put_member_list(n->out, faults->members);
+		buf_puts(n->out,
+			 several ? " are paused: their connections stay open, but they do nothing. "
+				 : " is paused: its connections stay open, but it does nothing. ");
+		break;
+	case FAULT_RESUME:
+		put_member_list(n->out, faults->members);
+		buf_puts(n->out, several ? " continue. " : " continues. ");
+		break;
+	case FAULT_RESTORE:
+	case FAULT_FORCE_NEW_CLUSTER:
+		buf_printf(n->out, "S%u belongs to a new cluster. ", r->member);
+		break;
+	case FAULT_DISK:
+	case FAULT_CLOCK:
+		buf_printf(n->out, "The %s of ", fault_row(r->fault.kind)->word);
+		put_member_list(n->out, faults->members);
+		buf_printf(n->out, " changed: %s. ", r->fault.text);
+		break;
+	case FAULT_NET:
+		buf_printf(n->out, "The network changed: %s. ", r->fault.text);
+		break;
+	default:
+		if (r->fault.kind >= FAULT_PROGRAM_KILL)
+			buf_printf(n->out, "The %s of %s has taken effect. ",
+				   fault_row(r->fault.kind)->word, r->fault.text);
 	}
 }
 

@@ -27,19 +27,17 @@ static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 
 static void narrate_fault(struct serving *sv, const struct trace_record *r)
 {
-	static const char *const sentences[][2] = {
-	    {"kill", "was killed"},	    {"kill --term", "was stopped"},
-	    {"kill --power", "lost power"}, {"start", "was started"},
-	    {"pause", "was paused"},	    {"resume", "was resumed"}};
+	static const char *const sentences[FAULT_KIND_COUNT] = {
+	    [FAULT_KILL] = "was killed",      [FAULT_TERMINATE] = "was stopped",
+	    [FAULT_POWER_OFF] = "lost power", [FAULT_START] = "was started",
+	    [FAULT_PAUSE] = "was paused",     [FAULT_RESUME] = "was resumed"};
 	struct buf line = {0};
 
-	for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
-		if (r->member && strcmp(r->fault.kind->word, sentences[i][0]) == 0 &&
-		    !r->fault.text) {
-			activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "S%u %s",
-				     r->member, sentences[i][1]);
-			return;
-		}
+	if (sentences[r->fault.kind]) {
+		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "S%u %s", r->member,
+			     sentences[r->fault.kind]);
+		return;
+	}
 	trace_print(&line, r);
 	const char *after_time = line.p + strcspn(line.p, " ");
 	activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "%s",

@@ -67,15 +67,13 @@ static unsigned choose(const struct world *w, const struct call *c)
 	return client_choose(w, c->asked, c->nasked, c->tries);
 }
 
-static void print_lost(struct buf *out, const struct trace_record *r)
+static void observe_loss(struct world *w, const struct call *c, enum fault_kind kind)
 {
-	if (r->fault.request_number)
-		buf_printf(out, " r%" PRIu64, r->fault.request_number);
-	buf_puts(out, " lost");
+	if (c->number)
+		observe_fault_format(w, kind, c->at, "r%" PRIu64 " lost", c->number);
+	else
+		observe_fault_text(w, kind, c->at, "lost");
 }
-
-static const struct fault_kind lost_request = {.word = "request", .print = print_lost},
-			       lost_reply = {.word = "reply", .print = print_lost};
 
 /* How long after the loss TCP's retransmission timer starts.  A renewal or its response is the only
  * segment in flight, so Linux first sends it again as a loss probe (RFC 8985): the repeats come after
@@ -104,9 +102,7 @@ static void lose(struct world *w, struct call *c, const struct response *reply)
 		c->lost_life = world_member(w, c->at)->life;
 		set_limit(w, c, &c->gives_up_ms,
 			  reply ? w->now_ms + CLIENT_NOTICE_MS : c->lost_ms + CLIENT_UNACKED_MS);
-		observe_fault(w, c->at, 0,
-			      (struct trace_fault){.kind = reply ? &lost_reply : &lost_request,
-						   .request_number = c->number});
+		observe_loss(w, c, reply ? FAULT_LOST_REPLY : FAULT_LOST_REQUEST);
 		if (c->lease_stream)
 			lease_stream_unacknowledged(w, c);
 	}

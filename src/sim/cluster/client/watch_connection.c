@@ -20,13 +20,6 @@ bool watch_client_is_connected(const struct watch_client *c)
 	       c->state != WATCH_IS_CANCELED;
 }
 
-static void print_broken(struct buf *out, const struct trace_record *r)
-{
-	buf_printf(out, " w%" PRIu32 " broken", r->fault.watcher);
-}
-
-static const struct fault_kind broken = {.word = "connection of", .print = print_broken};
-
 /* The connection ends at the latest at this time. */
 static void close_by(struct world *w, struct watch_client *c, int64_t ms)
 {
@@ -42,8 +35,8 @@ static int64_t timeout_ms(const struct world *w, const struct watch_client *c)
 void watch_client_break(struct world *w, struct watch_client *c)
 {
 	if (c->state != WATCH_WAITING && !watch_is_relay(c))
-		observe_fault(w, c->at, 0,
-			      (struct trace_fault){.kind = &broken, .watcher = c->number});
+		observe_fault_format(w, FAULT_BROKEN_WATCH, c->at, "w%" PRIu32 " broken",
+				     c->number);
 	if (member_alive(world_member(w, c->at)))
 		watchable_cancel(&world_member(w, c->at)->watchable, c->stream);
 	watch_client_set_stream(w, c, 0);

@@ -405,10 +405,24 @@ void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace
 	       .peer = (uint8_t)peer, .fault = fault);
 }
 
-void observe_fault_text(struct world *w, const struct fault_kind *kind, unsigned member,
-			const char *text)
+void observe_fault_text(struct world *w, enum fault_kind kind, unsigned member, const char *text)
 {
 	observe_fault(w, member, 0, (struct trace_fault){.kind = kind, .text = text});
+}
+
+void observe_fault_format(struct world *w, enum fault_kind kind, unsigned member, const char *fmt,
+			  ...)
+{
+	struct buf text = {0};
+	va_list args;
+
+	if (!w->trace)
+		return;
+	va_start(args, fmt);
+	buf_vprintf(&text, fmt, args);
+	va_end(args);
+	observe_fault_text(w, kind, member, heap_dup_bytes(w->heap, text.p, text.n));
+	buf_free(&text);
 }
 
 void observe_tick(struct world *w, unsigned member)

@@ -38,8 +38,10 @@ void observe_truncate(struct world *w, struct member *m, const struct message *m
 /* member and peer may be 0. */
 void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace_fault fault);
 /* For a fault without further fields.  text is constant, in the heap, or NULL. */
-void observe_fault_text(struct world *w, const struct fault_kind *kind, unsigned member,
-			const char *text);
+void observe_fault_text(struct world *w, enum fault_kind kind, unsigned member, const char *text);
+/* The same, with a text that is formatted only if there is a trace. */
+void observe_fault_format(struct world *w, enum fault_kind kind, unsigned member, const char *fmt,
+			  ...) __attribute__((format(printf, 4, 5)));
 void observe_tick(struct world *w, unsigned member);
 
 #endif

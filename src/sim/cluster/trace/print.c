@@ -280,12 +280,7 @@ static void put_watch(struct trace_line *out, const struct trace_record *r)
 static void put_fault(struct trace_line *out, const struct trace_record *r)
 {
 	put_text(out, " ");
-	put_text(out, r->fault.kind->word);
-	if (r->fault.kind->print) {
-		r->fault.kind->print(out->text, r);
-		put_printed(out);
-		return;
-	}
+	put_text(out, fault_row(r->fault.kind)->word);
 	if (r->peer)
 		put_n(out, " S", r->peer);
 	if (r->fault.text)

@@ -16,6 +16,7 @@
 #include "base/vec.h"
 #include "etcd/raft/raft.h"
 #include "sim/cluster/trace/cause.h"
+#include "sim/cluster/trace/fault_kind.h"
 
 /* Each kind names the member of trace_record's union that holds its fields. */
 enum trace_kind {
@@ -62,21 +63,8 @@ enum watch_news {
 
 struct compaction_sample;
 struct event;
-struct link_change;
 struct request;
 struct response;
-struct trace_record;
-
-/* What is done to a world from outside, or goes wrong: a row in the file that knows it. */
-struct fault_kind {
-	const char *word; /* in the trace: "clock" */
-	/* What follows the word; NULL: the other member and the text, where there are any. */
-	void (*print)(struct buf *out, const struct trace_record *r);
-	/* For a picture of time: in a word or two, and what becomes of the member's process. */
-	const char *brief;
-	enum fault_effect { FAULT_LEAVES, FAULT_ENDS, FAULT_KEEPS_DOWN, FAULT_STARTS } effect;
-	bool cuts; /* it cuts or repairs links, and its record has fault.cuts */
-};
 
 /* What a message record keeps of its message. */
 struct trace_msg {
@@ -157,20 +145,12 @@ struct trace_watch {
 };
 
 struct trace_fault {
-	const struct fault_kind *kind;
-	const char *text; /* constant or in the heap; may be NULL */
-	union {		  /* chosen by the kind */
-		struct {
-			uint16_t before, after; /* bit i: S(i) is cut off from S(i + 1) */
-		} cuts;
-		const struct link_change *link;
-		uint64_t request_number; /* of a lost request or response; 0: it has none */
-		uint32_t watcher;	 /* whose connection broke */
-		struct {
-			int64_t revision, forgotten_revisions;
-			uint64_t discarded_entries;
-		} new_cluster;
-	};
+	enum fault_kind kind;
+	struct {
+		uint16_t before, after; /* bit i: S(i) is cut off from S(i + 1) */
+	} cuts;
+	const char
+	    *text; /* follows the kind's word and the peer; constant or in the heap; may be NULL */
 };
 
 struct trace_record {
