@@ -66,8 +66,9 @@ $(B)/fuzz-replay: $(call obj,tests/fuzz/tools/replay.c tests/unit/register.c $(f
 $(B)/fuzz-seeds: $(call obj,tests/fuzz/tools/seeds.c) $(archive)
 	$(call link)
 
-.PHONY: tests
-tests: all $(rafttest) $(test_bins) $(bench_bin) $(B)/man-tables $(B)/completion
+.PHONY: tests quick-tests
+quick-tests: all $(rafttest) $(test_bins) $(B)/man-tables
+tests: quick-tests $(bench_bin) $(B)/completion
 
 # --- suites
 
@@ -79,12 +80,13 @@ run_tests = CC='$(CC)' MAKE='$(MAKE)' tests/run
 test-programs:
 	@$(deps) check
 	@for series in 3.4 3.5; do tests/live/real-etcd.sh $$series build/etcd-$$series || true; done
-	$(Q)$(progress) $(MAKE) -k $(jobs) tests
+	$(Q)$(progress) $(MAKE) -k $(jobs) quick-tests
 selected-programs:
 	@$(deps) check
 	$(Q)targets=$$($(run_tests) -b $(B) -t $(T)) && $(progress) $(MAKE) -s -k $(jobs) $$targets
 slow-programs: test-programs
 	@$(deps) slow
+	$(Q)$(MAKE) $(jobs) tests
 	$(Q)$(MAKE) asan-programs page-if-possible
 asan-programs:
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/alone/test_recordings

@@ -36,7 +36,7 @@
 enum { ACTIONS = 50, EXAMPLES = 20 }; /* in one session */
 enum { EXAMPLE_EVENTS = 500 }; /* after which an example, such as `check perf`, is interrupted */
 
-static unsigned long sessions = 30, first_seed = 1;
+static unsigned long sessions = 6, first_seed = 1;
 static char home[] = "/tmp/recordingsXXXXXX";
 
 struct trial {

@@ -87,7 +87,7 @@ static void ctrl_c_drops_the_rest_of_the_line(void **state)
 	assert_int_equal(system("grep -q '^wait' before.scope && ! grep -q never before.scope"), 0);
 }
 
-static void slow_an_interrupted_set_up_is_restored(void **state)
+static void an_interrupted_set_up_is_restored(void **state)
 {
 	(void)state;
 	assert_int_equal(system("printf 'wait 1000000000\\n#? Why?\\n' >slow.scope"), 0);
@@ -128,7 +128,7 @@ int main(void)
 	    cmocka_unit_test_setup(the_prompt_asks_before_a_script_replaces, write_lesson),
 	    cmocka_unit_test(plain_shows_progress_and_survives_ctrl_c),
 	    cmocka_unit_test(ctrl_c_drops_the_rest_of_the_line),
-	    cmocka_unit_test(slow_an_interrupted_set_up_is_restored),
+	    cmocka_unit_test(an_interrupted_set_up_is_restored),
 	    cmocka_unit_test(the_screen_shows_the_progress_of_a_set_up),
 	    cmocka_unit_test(a_script_of_short_commands_shows_progress),
 	};
