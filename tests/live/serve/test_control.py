@@ -13,6 +13,7 @@ from served import ETCD, ETCDSCOPE, Case, main, read, run, until
 from wire import PATIENCE
 
 MANUAL = os.path.join(os.path.dirname(__file__), "../../../man/etcdscope-serve.1")
+EXAMPLE_PATH = os.pathsep.join([os.path.dirname(ETCDSCOPE), ETCD, os.environ["PATH"]])
 
 
 class Control(Case):
@@ -173,11 +174,14 @@ class Activity(Case):
 
 
 class Manual(Case):
+    @staticmethod
+    def example(title):
+        return re.search(r"(?s)\.Ss %s\n.*?\.Bd[^\n]*\n(.*?)\.Ed" % title, read(MANUAL))[1].replace("\\e", "\\").replace("\\(aq", "'")
+
     def run_example(self, title):
-        script = re.search(r"(?s)\.Ss %s\n.*?\.Bd[^\n]*\n(.*?)\.Ed" % title, read(MANUAL))[1].replace("\\e", "\\").replace("\\(aq", "'")
-        path = os.pathsep.join([os.path.dirname(ETCDSCOPE), ETCD, os.environ["PATH"]])
+        script = self.example(title)
         with open(self.file("output"), "w") as output:
-            shell = subprocess.Popen(["sh", "-ec", script], cwd=self.folder, env={"PATH": path}, stdout=output, stderr=output,
+            shell = subprocess.Popen(["sh", "-ec", script], cwd=self.folder, env={"PATH": EXAMPLE_PATH}, stdout=output, stderr=output,
                                      start_new_session=True)
         try:
             self.assertEqual(shell.wait(PATIENCE), 0, read(output.name))
@@ -185,6 +189,15 @@ class Manual(Case):
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(shell.pid, signal.SIGKILL)
         return read(output.name)
+
+    def test_first_session(self):
+        """The server is the test's own, so the environment names its port."""
+        session = self.example("A first session").splitlines()
+        server = self.serve("--control=ctl.sock")
+        script = "\n".join(line[2:] for line in session if line.startswith("$ "))
+        environment = {"PATH": EXAMPLE_PATH, "ETCDCTL_ENDPOINTS": server.urls[0], "ETCDCTL_DIAL_TIMEOUT": "60s", "ETCDCTL_COMMAND_TIMEOUT": "60s"}
+        expected = "".join(line + "\n" for line in session if not line.startswith("$ "))
+        self.assertEqual(run("sh", "-ec", script, cwd=self.folder, env=environment), (0, expected))
 
     def test_lock_holder(self):
         output = self.run_example("Cutting off a lock holder")
