@@ -3,6 +3,7 @@
 
 usage: recordings.py compare PROGRAM SERIES...
        recordings.py defaults PROGRAM SERIES
+       recordings.py count SERIES...
        recordings.py record SERIES SCRIPT >SERIES/NAME.json
 """
 
@@ -17,6 +18,7 @@ sys.dont_write_bytecode = True
 sys.path.append(str(HERE.parents[1] / "live/real"))
 import cluster
 import compare
+import scope
 from real_cluster import parse_script, show
 
 SIMULATIONS = 10  # per script, at most
@@ -60,6 +62,11 @@ def compare_all(program, *series):
     return sum(compare_series(program, one, known_differences()) for one in series) > 0
 
 
+def count_scripts(*series):
+    scripts = [(tuple(script.settings), scope.write(script.commands)) for one in series for script, _ in load(one)]
+    print("%s: %d recordings of %d distinct scripts" % (", ".join(series), len(scripts), len(set(scripts))))
+
+
 def count_with_defaults(program, series):
     matches = [not differences(program, series, *pair, draws=1, defaults=True) for pair in load(series)]
     print("%s: %d of %d recordings match one simulation with default settings" % (series, sum(matches), len(matches)))
@@ -73,5 +80,6 @@ def record(series, path):
 
 
 if __name__ == "__main__":
-    action = {"compare": compare_all, "defaults": count_with_defaults, "record": record}.get("".join(sys.argv[1:2]))
-    sys.exit(action(*sys.argv[2:]) if action and len(sys.argv) >= 4 else __doc__)
+    actions = {"compare": compare_all, "defaults": count_with_defaults, "count": count_scripts, "record": record}
+    action = actions.get("".join(sys.argv[1:2]))
+    sys.exit(action(*sys.argv[2:]) if action and len(sys.argv) > 2 else __doc__)
