@@ -166,7 +166,7 @@ static const struct field fields[] = {
     {.s = {.name = "apiserver-watch-retry",
 	   .fallback = "1s",
 	   .meaning = "Delay before kube-apiserver retries a watch that etcd rejected. Each "
-		      "attempt takes a watcher number. Scripts for etcdscope 0.1 may need 0.",
+		      "attempt takes a watcher number.",
 	   .when = SETTING_ANY,
 	   .values = "a time such as 1s"},
      .type = DURATION,

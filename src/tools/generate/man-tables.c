@@ -93,46 +93,25 @@ static void put_flag(const struct flag_row *f, bool has_versions)
 		printf("(only in etcdutl since %s)\n", etcd_release(f->removed)->name);
 }
 
-static bool has_flag(const struct command_row *row, const struct flag_row *f)
+static void put_flags(const struct command_row *row)
 {
-	for (size_t i = 0; row && i < row->nflags; i++)
-		if (strcmp(row->flags[i].name, f->name) == 0 &&
-		    strcmp(row->flags[i].help, f->help) == 0)
-			return true;
-	return false;
-}
-
-/* The flags that the entry above has already described share one item. */
-static void put_flags(const struct command_row *row, const struct command_row *above)
-{
-	struct buf shared = {0};
-
 	puts(".Bl -tag -width 16n -compact");
-	for (size_t i = 0; i < row->nflags; i++) {
-		if (has_flag(above, &row->flags[i]))
-			buf_printf(&shared, "%s -%s", shared.n ? " ," : "", row->flags[i].name);
-		else
-			put_flag(&row->flags[i], row->group == GROUP_ETCDCTL);
-	}
-	if (shared.n)
-		printf(".It Fl%s\nas above\n", buf_str(&shared));
+	for (size_t i = 0; i < row->nflags; i++)
+		put_flag(&row->flags[i], row->group == GROUP_ETCDCTL);
 	puts(".El");
-	buf_free(&shared);
 }
 
-/* For the simulator's own commands, one plain argument only repeats the synopsis: "demo 1". */
+/* For an own command without flags, one plain argument only repeats the synopsis: "demo 1". */
 static bool example_adds_to_usage(const struct command_row *row)
 {
 	if (!bytes_starts(bytes_of(row->example), bytes_of(row->name)))
 		return true;
 	const char *arguments = row->example + strlen(row->name);
 
-	return *arguments && (!command_is_own(row) || strpbrk(arguments + 1, " ="));
+	return *arguments && (!command_is_own(row) || row->nflags || strpbrk(arguments + 1, " ="));
 }
 
-/* `above` is the entry that precedes this one in its list, or NULL. */
-static void put_command(const struct command_row *row, const struct command_row *above,
-			bool is_brief)
+static void put_command(const struct command_row *row, bool is_brief)
 {
 	struct buf text = {0};
 
@@ -149,7 +128,7 @@ static void put_command(const struct command_row *row, const struct command_row 
 	put_sentences(buf_str(&text));
 	buf_free(&text);
 	if (row->nflags)
-		put_flags(row, above);
+		put_flags(row);
 	if (example_adds_to_usage(row)) {
 		fputs(".Dl Example: ", stdout);
 		put_argument(row->example);
@@ -186,8 +165,6 @@ static bool is_selected(const struct command_row *row, const char *name)
  * so that none is written twice. */
 static void put_commands(char *list, bool *done)
 {
-	const struct command_row *above = NULL;
-
 	for (char *name = strtok(list, ",\n"); name; name = strtok(NULL, ",\n")) {
 		char *star = strchr(name, '*');
 
@@ -196,8 +173,7 @@ static void put_commands(char *list, bool *done)
 		for (size_t i = 0; i < command_count(); i++) {
 			if (done[i] || !is_selected(command_at(i), name + strspn(name, " ")))
 				continue;
-			put_command(command_at(i), above, star != NULL);
-			above = command_at(i);
+			put_command(command_at(i), star != NULL);
 			done[i] = true;
 		}
 	}
