@@ -118,3 +118,16 @@ bool mvcc_index_next(const struct mvcc *m, struct bytes after, struct key_index_
 		view_fill(m, r, out);
 	return r != NULL;
 }
+
+int64_t mvcc_live_size(const struct mvcc *m, uint64_t max_keys)
+{
+	struct key_index_view view;
+	int64_t size = 0;
+
+	if (mvcc_row_count(m) == (uint64_t)m->live_keys)
+		return m->size;
+	for (uint64_t i = 0; i < max_keys && mvcc_index_at(m, i, &view); i++)
+		if (view.latest && !row_is_tombstone(view.latest))
+			size += row_size(view.latest);
+	return size;
+}

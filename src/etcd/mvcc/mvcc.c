@@ -140,19 +140,6 @@ uint64_t mvcc_row_at_or_after(const struct mvcc *m, struct revision rev)
 	return lo;
 }
 
-int64_t mvcc_live_size(const struct mvcc *m, uint64_t max_keys)
-{
-	struct key_index_view view;
-	int64_t size = 0;
-
-	if (mvcc_row_count(m) == (uint64_t)m->live_keys)
-		return m->size;
-	for (uint64_t i = 0; i < max_keys && mvcc_index_at(m, i, &view); i++)
-		if (view.latest && !row_is_tombstone(view.latest))
-			size += row_size(view.latest);
-	return size;
-}
-
 uint64_t mvcc_index_count(const struct mvcc *m)
 {
 	return m->index.nkeys;
