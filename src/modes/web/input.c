@@ -191,11 +191,17 @@ void web_wheel(int x, int y, int down)
 		add_key(down ? K_WHEEL_DOWN : K_WHEEL_UP, x, y);
 }
 
-int web_scrolls(void)
+int web_is_covered(void)
 {
 	const struct view *v = &page.app.v;
 
-	return v->overlay != OVERLAY_NONE || v->focus != PANE_STAGE || shown_whatif(page.app.p, v);
+	return v->overlay != OVERLAY_NONE || v->zoom || v->focus == PANE_TRACE ||
+	       shown_whatif(page.app.p, v);
+}
+
+int web_scrolls(void)
+{
+	return web_is_covered() || page.app.v.focus != PANE_STAGE;
 }
 
 /* ---- the input field ---- */

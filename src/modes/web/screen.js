@@ -130,7 +130,7 @@ function showLegend() {
   }
 }
 
-// The live region gets the program's sentences.  Overlays, answers and selections have none, so it gets their new rows.
+// The live region gets the program's sentences.  What fills the screen has none, so it gets the new rows of that.
 function announce() {
   if (calls.web_is_busy()) return;
   const words = engine.get(calls.web_words()).trim(), news = words === lastWords ? "" : words;
@@ -138,7 +138,7 @@ function announce() {
   let newRows = [];
   if (!calls.web_is_moving()) {
     const rowsNow = new Set([...$("screen").children].map((row) => row.textContent.replace(/[\s\u2500-\u259f]+/g, " ").trim()));
-    if (calls.web_scrolls() || (!news && $("line").hidden)) newRows = [...rowsNow].filter((row) => row && !heardRows.has(row));
+    if (calls.web_is_covered()) newRows = [...rowsNow].filter((row) => row && !heardRows.has(row));
     heardRows = rowsNow;
   }
   if (news || newRows.length) $("words").textContent = [news, ...newRows].join("\n");

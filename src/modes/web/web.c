@@ -9,7 +9,9 @@
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
 #include "session/run/rerun.h"
+#include "tui/panes/story/selection_story.h"
 #include "tui/screen/legend.h"
+#include "tui/screen/offers.h"
 #include "tui/screen/picture.h"
 
 void web_begin(void)
@@ -63,6 +65,39 @@ const char *web_legend(void)
 	return buf_str(&page.answer);
 }
 
+static void put_selection(struct buf *out, const struct scene *s)
+{
+	struct offers menu;
+
+	if (!s->v->menu_line) {
+		selection_put_story(out, s);
+		return;
+	}
+	offers_read(&menu, s);
+	if (s->v->menu_line <= menu.n)
+		buf_printf(out, "%s: %s", buf_str(&menu.v[s->v->menu_line - 1].line),
+			   menu.v[s->v->menu_line - 1].hint);
+	offers_free(&menu);
+}
+
+/* What the user has asked STORY or GOALS for. */
+static void put_requested(struct buf *out, const struct app *a)
+{
+	const struct exercise *e = player_exercise(a->p);
+	size_t hint = e ? player_hint(a->p).shown : 0;
+
+	if (a->v.selected.kind) {
+		struct scene s = app_scene(a);
+
+		if (s.selection.kind)
+			put_selection(out, &s);
+	} else if (hint) {
+		buf_printf(out, "Hint: %s", e->hints.v[hint - 1]);
+	} else {
+		buf_puts(out, a->v.reveal ? player_next_answer(a->p) : a->v.said);
+	}
+}
+
 const char *web_words(void)
 {
 	buf_clear(&page.answer);
@@ -72,6 +107,8 @@ const char *web_words(void)
 	buf_put_bytes(&page.answer, buf_bytes(&page.listener.out));
 	if (page.app.v.notice.n)
 		buf_printf(&page.answer, "%s\n", buf_str(&page.app.v.notice));
+	if (!web_is_busy() && !web_is_moving())
+		put_requested(&page.answer, &page.app);
 	return buf_str(&page.answer);
 }
 

@@ -69,6 +69,8 @@ void web_click(int x, int y);
 void web_wheel(int x, int y, int down);
 /* Does something scroll that has the focus or lies over the panes? */
 int web_scrolls(void);
+/* Does one page, pane or table fill the screen? */
+int web_is_covered(void);
 
 /* The column in which the prompt's text begins; -1: the prompt is closed. */
 int web_line_column(void);
