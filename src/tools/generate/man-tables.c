@@ -17,7 +17,11 @@
 #include "shell/interpreter/table.h"
 #include "shell/glossary/glossary.h"
 #include "sim/cluster/config.h"
+#include "base/text.h"
+#include "shell/glossary/legend.h"
+#include "tui/layout/layout.h"
 #include "tui/screen/keys.h"
+#include "tui/screen/picture.h"
 #include "tui/canvas/style.h"
 #include "tui/canvas/theme.h"
 #include "modes/cli/cli.h"
@@ -43,8 +47,14 @@ static size_t put_character(const char *s)
 			return n;
 		}
 	}
-	putchar(*s);
-	return 1;
+	uint32_t code;
+	int length = utf8_decode(s, strlen(s), &code);
+
+	if (length > 1)
+		printf("\\[u%04X]", (unsigned)code);
+	else
+		putchar(*s);
+	return length > 1 ? (size_t)length : 1;
 }
 
 /* Text in a line of its own: a dot or quote at its beginning would be a request. */
@@ -353,6 +363,59 @@ static void put_mode_words(const struct mode_row *row)
 	putchar('\n');
 }
 
+static void put_synopsis(void)
+{
+	for (enum mode m = MODE_SCREEN; m < MODE_COUNT; m++) {
+		fputs(".Nm\n.Op Ar OPTIONS\n.", stdout);
+		put_mode_words(&mode_table[m]);
+	}
+}
+
+/* Frees the text.  A line loses its first column if that is a margin or a rule. */
+static void put_literal(struct buf *text)
+{
+	struct bytes rest = buf_bytes(text), line;
+	struct buf copy = {0};
+
+	puts(".Bd -literal");
+	while (scope_next_line(&rest, &line)) {
+		size_t margin =
+		    bytes_starts(line, BYTES("─")) ? strlen("─") : bytes_starts(line, BYTES(" "));
+
+		buf_clear(&copy);
+		buf_add(&copy, line.p + margin, line.n - margin);
+		put_text(buf_str(&copy));
+	}
+	puts(".Ed");
+	buf_free(&copy);
+	buf_free(text);
+}
+
+/* The narrowest screen that spells everything out.  Without its margin it fits in a page of 80 columns. */
+static void put_screen(void)
+{
+	static const char *const commands[] = {"watch a", "put a 1"};
+	struct buf text = {0};
+	struct config cfg;
+
+	config_init(&cfg);
+	struct player *p = player_new(&cfg);
+
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+		check_that(player_type(p, bytes_of(commands[i]), &text) == SHELL_OK);
+	screen_picture(p, "screen", COLUMNS_STANDARD, 24, &text);
+	put_literal(&text);
+	player_free(p);
+}
+
+static void put_legend(void)
+{
+	struct buf text = {0};
+
+	legend_put(&text);
+	put_literal(&text);
+}
+
 static void put_modes(void)
 {
 	puts(".Bl -tag -width Ds -compact");
@@ -422,6 +485,8 @@ static const struct {
     {.name = "styles", .put = put_styles},	{.name = "words", .put = put_words},
     {.name = "flags", .put = put_global_flags}, {.name = "boundary", .put = put_boundary},
     {.name = "modes", .put = put_modes},	{.name = "views", .put = put_views},
+    {.name = "synopsis", .put = put_synopsis},	{.name = "screen", .put = put_screen},
+    {.name = "legend", .put = put_legend},
 };
 
 /* The table that a line begins or ends; NULL: none. */

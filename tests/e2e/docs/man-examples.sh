@@ -1,35 +1,51 @@
-# The examples in the manual pages do what they say.
-set -u
-dir=${TMPDIR:-/tmp}/examples
-mkdir -p "$dir"
+# The examples in the manual pages reach the reader unchanged, and do what they say.
+. tests/e2e/cli/expect.inc
+command -v mandoc >/dev/null || { echo 'mandoc is not installed' && exit 77; }
 
-# Blocks of literal text under EXAMPLES, one file each.
-rm -f "$dir"/*
-awk -v dir="$dir" '
-FNR == 1 { page++; inside = 0 }
-/^\.Sh|^\.Ss (Examples|Options)/ { inside = /EXAMPLES|Examples/ }
+render() # PAGE [WIDTH]
+{
+	mandoc -Tutf8 -Owidth="${2:-78}" "$1" | sed "s/.$(printf '\b')//g"
+}
+
+# roff removes quotes and backslashes in silence.  Generated pictures are left out.
+for page in man/*.[1-9]; do
+	render "$page" 1000 | tr -s ' \t' ' ' >"$work/rendered"
+	awk '/^\.Ed/ { block = 0 } block || sub(/^\.Dl /, ""); /^\.Bd -literal/ { block = 1 }' "$page" | grep -vF '\[u' |
+		sed 's/"\\&\(.*\)"$/\1/; s/\\&//g; s/\\(dq/"/g; s/\\(ga/`/g; s/\\(aq/'"'"'/g; s/\\e/\\/g' | tr -s ' \t' ' ' >"$work/examples"
+	while read -r line; do
+		grep -qF -- "$line" "$work/rendered" || complain "$page does not show: $line"
+	done <"$work/examples"
+done
+
+# In etcdscope(1), each command of a shell or of the prompt goes to N.sh or N.typed, and its output to N.shown.
+render man/etcdscope.1 200 | awk -v dir="$work" '
+!/[^ ]/ { margin = 0 }
+!margin && match($0, /^ +(\$|S1>) /) { margin = match($0, /[^ ]/); n++ }
+!margin { next }
+{ line = substr($0, margin) }
+line ~ /^\$ / { print substr(line, 3) >(dir "/" n ".sh"); next }
+line ~ /^S1> / { print substr(line, 5) >(dir "/" n ".typed"); next }
+{ print line >(dir "/" n ".shown") }'
+awk -v dir="$work" '
+/^\.Sh/ { inside = /EXAMPLES/ }
 inside && /^\.Bd -literal/ { n++; block = 1; next }
 /^\.Ed/ { block = 0 }
-block { gsub(/\\e/, "\\"); print >(dir "/" page "-" n) }' man/etcdscope.1 man/etcdscope-script.5
+block { gsub(/\\e/, "\\"); print >(dir "/" n ".scope") }' man/etcdscope-script.5
+ln -s "$PWD/demos" "$work/demos"
+cd "$work" || exit 1
 
-status=0
-for f in "$dir"/1-*; do
-	# "$ command" and what it prints
-	sed -n 's/^\$ //p' "$f" | sed "s|etcdscope run|\"\$ETCDSCOPE\" run|g" >"$f.sh"
-	sed '/^\$ /d' "$f" >"$f.expected"
-	sh "$f.sh" >"$f.out" 2>&1
-	cmp "$f.expected" "$f.out" || { cat "$f" "$f.out" && status=1; }
+etcdscope() { "$ETCDSCOPE" "$@"; }
+for script in [0-9]*.sh; do
+	command=$(cat "$script")
+	case $command in kubectl*) continue ;; esac # it needs a real cluster
+	printed=$(eval "$command" 2>&1 </dev/null) || complain "$command failed: $printed"
+	[ ! -e "${script%sh}shown" ] || is "$command" "$printed" "$(cat "${script%sh}shown")"
 done
-for f in "$dir"/2-*; do
-	if grep -q '^|' "$f"; then
-		"$ETCDSCOPE" run --verify=all "$f" >"$f.out" 2>&1 || { cat "$f.out" && status=1; }
-	else
-		"$ETCDSCOPE" run "$f" >"$f.out" 2>&1 || { cat "$f.out" && status=1; }
-	fi
+for typed in [0-9]*.typed; do
+	is "$typed" "$(etcdscope repl <"$typed" 2>&1)" "$(cat "${typed%typed}shown")"
 done
-[ -e "$dir/1-1" ] && [ "$(ls "$dir" | grep -c '^2-[0-9]*$')" -ge 2 ] || { echo 'no examples were found' && status=1; }
-
-# One-line examples: the files that they name exist, and they run.
-sed -n 's/^\.Dl \$ //p' man/etcdscope.1 | grep 'etcdscope run' | sed "s|etcdscope run|\"\$ETCDSCOPE\" run|g; s|\\\\e|\\\\|g" >"$dir/lines.sh"
-sh -e "$dir/lines.sh" >"$dir/lines.out" 2>&1 || { tail -n 5 "$dir/lines.out" && status=1; }
-exit $status
+for script in [0-9]*.scope; do
+	if grep -q '^|' "$script"; then verify=--verify=all; else verify=--check=end; fi
+	etcdscope run $verify "$script" >out 2>&1 || complain "$(cat "$script" out)"
+done
+finish

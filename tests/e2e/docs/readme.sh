@@ -30,8 +30,15 @@ grep '^| follow a write' README.md | grep -o '`[^`]*`' | tr -d '`' >"$dir/steppi
 first_step 'read an old value' 'OK k a$'
 first_step 'disconnect and resume' 'w1: PUT k a'
 first_step 'let a lease expire' 'OK$'
-first_step 'get a stale read' 'OK k a$'
-first_step 'crash the leader' 'Unavailable'
+first_step 'lose the response' 'Unavailable.* k a$'
+{ grep '^| crash the leader' README.md | grep -o '`[^`]*`' | tr -d '`' && printf 'wait 3\nleader\n'; } | "$ETCDSCOPE" run - | grep -q S2 ||
+	fail 'crash the leader: S2 was not elected'
+
+# The first session prints what it shows, and its recording verifies.
+sed -n '/^    \$ etcdscope repl$/,/^$/s/^    //p' README.md | sed 1d >"$dir/session"
+sed -n 's/^S1> //p' "$dir/session" | (cd "$dir" && "$ETCDSCOPE" repl) >"$dir/printed"
+grep -v '^S1> ' "$dir/session" | diff -u - "$dir/printed" || status=1
+"$ETCDSCOPE" run --verify=all "$dir/stale.scope" || status=1
 
 # Each topic in the table of demos opens its demo.
 sed -n '/^| start here/,/^| operations/p' README.md | cut -d '|' -f 3 | tr ',' '\n' >"$dir/topics"
@@ -40,10 +47,6 @@ while read -r number topic; do
 	# shellcheck disable=SC2086
 	"$ETCDSCOPE" demo $topic </dev/null | head -n 1 | grep -q "^Demo $number " || fail "demo $topic does not open Demo $number"
 done <"$dir/topics"
-
-# The course is the program's.
-sed -n 's/^UNIT("\([^"]*\)", \(.*\))$/| \1 | \2 |/p' src/session/interactive/course.def | tr -d '"' >"$dir/units"
-[ "$(grep -cFf "$dir/units" README.md)" -eq 5 ] || fail 'the course differs from course.def'
 
 for file in $(grep -oE '(man|src|tests)/[A-Za-z/-]*\.(md|svg|[157])' README.md); do
 	[ -e "$file" ] || fail "the README names $file, which does not exist"

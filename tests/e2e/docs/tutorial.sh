@@ -1,7 +1,7 @@
 # The commands of etcdscope-tutorial(7) print what the page shows.
 # The first character of a literal block gives its type: > the session, $ the shell, # the reader's demo.
 set -eu
-page=$PWD/man/etcdscope-tutorial.7
+page=$PWD/man/etcdscope-tutorial.7 course=$PWD/src/session/interactive/course.def
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir"
@@ -26,3 +26,11 @@ grep -v '^> ' session | diff -u - printed
 } >commands
 sh -e commands >printed
 grep -v '^\$ ' shell | diff -u - printed
+
+# The course is the program's, and each lesson has its own title.
+sed -n '/^.Sh THE COURSE/,/^.El/p' "$page" | sed -n '/^.It /{s/^.It //;N;s/\n/; /p;}' >units
+sed -n 's/^UNIT(\(.*\))$/\1/p' "$course" | tr -d '",' >expected
+sed -E 's/; ([ei]?[0-9]+) [^;]*/ \1/g' units | diff -u expected -
+cut -d ';' -f 2- units | tr ';' '\n' | while read -r lesson title; do
+	"$ETCDSCOPE" demo "$lesson" </dev/null 2>&1 | grep -q "[0-9] $title" || { echo "$lesson is not $title" && exit 1; }
+done
