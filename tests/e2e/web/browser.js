@@ -107,7 +107,7 @@ async function sizes() {
   await key(" ");
   for (const [width, height, leastPixels] of [[390, 750, 12], [750, 390, 12], [1366, 680, 14], [1920, 970, 20]]) {
     await resize(width, height);
-    assert.match(await screen(), /1 CLIENT[^]*2 MEMBERS[^]*3 WATCH[^]*4 MVCC STORE/);
+    assert.match(await screen(), /CLIENT[^]*MEMBERS[^]*WATCH and[^]*MVCC STORE/);
     assert.ok(await value(`parseFloat($("stage").style.fontSize) >= ${leastPixels} && columns <= 140`), `type at ${width}x${height}`);
     const buttons = await value("[...document.querySelectorAll('nav button')].map((b) => b.getBoundingClientRect().toJSON())");
     for (const b of buttons.filter((b) => b.width)) assert.ok(b.height >= 44 && b.right <= width && b.bottom <= height, `buttons at ${width}x${height}`);
@@ -181,7 +181,7 @@ async function touch() {
   for (let i = 0; i < 3; i++) await swipe(middle, -150, 0);
   await until("other columns", (text) => text !== columns);
   await click("Close");
-  await click("1 CLIENT");
+  await click("CLIENT");
   await lacks("MEMBERS");
   await click("Close");
   await click("S3 log");
@@ -210,7 +210,7 @@ async function liveRegion() {
   const answer = fs.readFileSync("demos/08-leader-crash.scope", "utf8").match(/^#= (\S+ \S+ \S+)/m)[1];
   await key("=");
   await until("to hear " + answer, async () => (await words()).includes(answer));
-  for (const [name, pattern] of [["F2", /Write path/], ["ArrowDown", /^> /m], ["?", /go to next step/]]) await key(name), await hears(pattern);
+  for (const [name, pattern] of [["F2", /Write path/], ["ArrowDown", /^> /m], ["?", /the selection/]]) await key(name), await hears(pattern);
   await key("Escape");
   await run("help put");
   await hears(/--prev-kv/);
