@@ -338,7 +338,7 @@ struct player_input player_input_at(const struct player *p, size_t i)
 
 	if (in->kind != ITEM_COMMAND || (p->clock == CLOCK_IN_LAST_STEP && i == p->at.input))
 		return (struct player_input){0};
-	return (struct player_input){in->text, in->row};
+	return (struct player_input){in->text, in->row, in->mark.commands + 1};
 }
 
 const struct command_facts *player_input_facts(const struct player *p, size_t i)

@@ -19,10 +19,11 @@ struct output_parts *player_line_parts(struct player *p)
 	return &p->line_parts;
 }
 
-const char *player_background_command(const struct player *p, uint64_t number)
+struct player_input player_background_command(const struct player *p, uint64_t number)
 {
 	enum { INPUTS_SEARCHED = 256 };
 	const struct input *later = NULL;
+	size_t found = 0;
 
 	for (size_t i = p->at.input; i-- > 0 && p->at.input - i <= INPUTS_SEARCHED;) {
 		const struct input *in = p->b->inputs.v[i];
@@ -32,10 +33,12 @@ const char *player_background_command(const struct player *p, uint64_t number)
 		if (in->next_number <= number)
 			break;
 		later = in;
+		found = i;
 	}
 	if (!later || later->next_number != number + 1 || !later->ntext)
-		return NULL;
-	return later->text[later->ntext - 1] == '&' ? later->text : NULL;
+		return (struct player_input){0};
+	return later->text[later->ntext - 1] == '&' ? player_input_at(p, found)
+						    : (struct player_input){0};
 }
 
 /* SIZE_MAX if no command has begun. */

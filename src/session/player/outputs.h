@@ -5,17 +5,15 @@
 #include <stdint.h>
 
 #include "base/table_size.h"
-#include "shell/output/output_parts.h"
-
-struct player;
+#include "session/player/view.h"
 
 /* What input i has printed so far; i must have begun.  Valid until the player changes. */
 struct output player_input_output(const struct player *p, size_t i);
 /* The parts of the buffer to which player_line appends.  Cut them to its length before each line. */
 struct output_parts *player_line_parts(struct player *p);
-/* The text of the recent finished command that started request rN in the background; NULL if
+/* The recent finished command that started request rN in the background; its text is NULL if
  * there is none.  Valid until the player changes. */
-const char *player_background_command(const struct player *p, uint64_t number);
+struct player_input player_background_command(const struct player *p, uint64_t number);
 /* The size of the output that a lesson has recorded for input i, with 0 columns unless it is a table.
  * It is known before the input runs.  The web page and some lessons have no recorded output, so a
  * table that the newest command has printed counts too. */

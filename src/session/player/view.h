@@ -90,6 +90,7 @@ const char *player_next_command(const struct player *p); /* the last of them */
 struct player_input {
 	const char *text;	       /* NULL: narration, a question or an answer */
 	const struct command_row *row; /* NULL: it is not a command */
+	uint32_t command; /* once it has begun: the number of the first shell command from it on */
 };
 
 /* Input i of the current branch; i must be below player_end(p).input. */

@@ -36,7 +36,9 @@ void label_add(struct shell *s, struct job *j, uint64_t call)
 	if (!j->label)
 		j->label = keep_text(s->w, j->text);
 	trim(s);
-	vec_push(&s->labels, ((struct label){.call = call, .row = j->row, .text = j->label}));
+	vec_push(
+	    &s->labels,
+	    ((struct label){.call = call, .command = j->command, .row = j->row, .text = j->label}));
 }
 
 const struct label *label_of(const struct shell *s, const struct call *c)

@@ -65,6 +65,7 @@ struct watch_format {
 /* The command that made a call (labels.h). */
 struct label {
 	uint64_t call;
+	uint32_t command; /* its number; a real client's call has it only here */
 	const struct command_row *row;
 	const char *text; /* without `as NAME`; in the world's heap */
 };

@@ -24,6 +24,8 @@ struct print_options {
 	bool keys;	/* lease timetolive --keys */
 	int64_t id;	/* move-leader: the leader before; revoke, keep-alive: the lease */
 	int64_t target; /* move-leader: whom to */
+	/* Appends another form of a value in the simple format, or returns false; may be NULL. */
+	bool (*put_value)(struct buf *out, struct bytes value);
 	struct output_marker
 	    *marker; /* gets the keys and values of the simple format; may be NULL */
 };

@@ -13,7 +13,7 @@ static void put_line(struct buf *out, struct bytes s, enum output_field field,
 	output_mark_field(o->marker, out->n, OUTPUT_PLAIN);
 	if (o->hex)
 		go_put_hex_bytes(out, s);
-	else
+	else if (field != OUTPUT_VALUE || !o->put_value || !o->put_value(out, s))
 		buf_put_bytes(out, s);
 	output_mark_field(o->marker, out->n, field);
 	buf_putc(out, '\n');

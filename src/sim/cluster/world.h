@@ -121,7 +121,7 @@ struct call {
 	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
 };
 
-/* The latest writes that have left w->calls, except those whose command got their result: a failed one can
+/* The latest writes that have left w->calls, except those whose command or real client got the result: a failed one can
  * still be applied, and the screen shows those of actors.  Kept only with a trace. */
 enum { PAST_WRITES = 128 };
 struct past_writes {

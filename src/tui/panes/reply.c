@@ -1,6 +1,6 @@
 #include "tui/panes/reply.h"
 
-#include <string.h>
+#include <inttypes.h>
 
 #include "shell/output/print.h"
 #include "shell/interpreter/table.h"
@@ -11,13 +11,10 @@
 
 bool call_is_of_last_command(const struct scene *s, const struct call *c)
 {
-	const char *label = label_of(player_shell(s->p), c)->text,
-		   *command = player_command_alone(s->p);
-	size_t n = strlen(label);
+	const struct shell *sh = player_shell(s->p);
+	const struct command_row *row = player_command_row(s->p);
 
-	if (n > LABEL_MAX)
-		return strncmp(label, command, LABEL_MAX) == 0;
-	return strncmp(label, command, n) == 0 && (!command[n] || command[n] == ' ');
+	return row && row->layer == LAYER_SHELL && label_of(sh, c)->command == sh->commands;
 }
 
 /* Commands during which an older request can still be answered. */
@@ -89,83 +86,53 @@ const struct call *client_pane_call(const struct scene *s)
 		return c;
 	if (only_drives(player_attempt(s->p)->row ? player_attempt(s->p)->row : command.row))
 		return alive ? c : NULL;
-	return strstr(command.text, label_of(player_shell(s->p), c)->text) ||
-		       (alive && only_steps(player_command_row(s->p)))
-		   ? c
-		   : NULL;
+	bool is_its_own = label_of(player_shell(s->p), c)->command >= command.command;
+
+	return is_its_own || (alive && only_steps(player_command_row(s->p))) ? c : NULL;
 }
 
 /* ---- the reply ---- */
 
-static void put_rows(struct buf *out, struct output_parts *parts, const struct range_response *r)
+/* etcdctl's commands print these two themselves.  Returns false for any other response. */
+static bool put_without_printer(struct buf *out, const struct call *c)
 {
-	for (size_t i = 0; i < r->n; i++) {
-		struct output_marker marker = {parts, {.begin = out->n}};
+	const struct response *r = c->response;
 
-		buf_put_bytes(out, row_key(r->kvs[i]));
-		output_mark_field(&marker, out->n, OUTPUT_KEY);
-		buf_putc(out, '\n');
-		output_mark_field(&marker, out->n, OUTPUT_PLAIN);
-		if (!object_put_summary(out, row_value(r->kvs[i])))
-			buf_put_bytes(out, row_value(r->kvs[i]));
-		output_mark_field(&marker, out->n, OUTPUT_VALUE);
-		buf_putc(out, '\n');
-	}
+	if (r->kind == REQ_COMPACTION)
+		buf_printf(out, "compacted revision %" PRId64 "\n", c->req->compaction.revision);
+	else if (r->kind == REQ_LEASE_KEEP_ALIVE && r->keep_alive.ttl <= 0)
+		buf_printf(out, "lease %016" PRIx64 " expired or revoked.\n",
+			   (uint64_t)r->keep_alive.id);
+	return r->kind == REQ_COMPACTION ||
+	       (r->kind == REQ_LEASE_KEEP_ALIVE && r->keep_alive.ttl <= 0);
 }
 
-/* A response without keys, in etcdctl's words where the response alone determines them. */
-static void put_other_response(struct buf *out, const struct call *c, unsigned version)
+static int64_t lease_named_by(const struct request *req)
 {
-	struct print_options options = {.version = version};
+	if (req->kind == REQ_LEASE_REVOKE)
+		return req->revoke.id;
+	return req->kind == REQ_LEASE_KEEP_ALIVE ? req->keep_alive.id : 0;
+}
+
+/* A Kubernetes object is summarised.  A response alone does not tell who led before a move-leader. */
+static void put_response(const struct scene *s, struct buf *out, struct output_parts *parts)
+{
+	const struct call *c = s->call;
 	struct buf text = {0};
+	struct output_parts fields = {0};
+	struct print_options options = {.version = s->w->cfg.etcd_version,
+					.id = lease_named_by(c->req),
+					.put_value = object_put_summary,
+					.marker = &(struct output_marker){.parts = &fields}};
 
-	if (c->req->kind == REQ_LEASE_REVOKE)
-		options.id = c->req->revoke.id;
-	if (c->req->kind == REQ_COMPACTION)
-		buf_printf(&text, "compacted revision %lld",
-			   (long long)c->req->compaction.revision);
-	else if (c->req->kind != REQ_MOVE_LEADER)
+	if (!put_without_printer(&text, c) && c->req->kind != REQ_MOVE_LEADER)
 		print_simple(&text, c->response, c->req, &options);
-	text_safe(out, text.n ? buf_bytes(&text) : BYTES("The request succeeded."), true);
+	if (!text.n && c->req->kind != REQ_RANGE)
+		buf_puts(&text, "The request succeeded.\n");
+	for (struct output rest = output_of(&text, &fields), line; output_next_line(&rest, &line);)
+		reply_put_line(out, parts, line);
 	buf_free(&text);
-}
-
-/* r is the response to the scene's call, or a part of it. */
-static void put_response(const struct scene *s, struct buf *out, struct output_parts *parts,
-			 const struct response *r)
-{
-	switch (r->kind) {
-	case REQ_PUT:
-		buf_puts(out, "OK\n");
-		break;
-	case REQ_RANGE:
-		put_rows(out, parts, &r->range);
-		break;
-	case REQ_DELETE_RANGE:
-		buf_printf(out, "%lld\n", (long long)r->del.deleted);
-		break;
-	case REQ_TXN:
-		buf_puts(out, r->txn.succeeded ? "SUCCESS\n" : "FAILURE\n");
-		for (size_t i = 0; i < r->txn.n; i++) {
-			buf_putc(out, '\n');
-			put_response(s, out, parts, &r->txn.responses[i]);
-		}
-		break;
-	case REQ_LEASE_GRANT:
-		buf_printf(out, "lease %016llx granted with TTL(%llds)\n",
-			   (unsigned long long)r->grant.id, (long long)r->grant.ttl);
-		break;
-	case REQ_LEASE_KEEP_ALIVE:
-		buf_printf(out, "lease %016llx ", (unsigned long long)r->keep_alive.id);
-		if (r->keep_alive.ttl > 0)
-			buf_printf(out, "keepalived with TTL(%lld)\n",
-				   (long long)r->keep_alive.ttl);
-		else
-			buf_puts(out, "expired or revoked.\n");
-		break;
-	default:
-		put_other_response(out, s->call, s->w->cfg.etcd_version);
-	}
+	vec_free(&fields);
 }
 
 static void put_outcome(const struct scene *s, struct buf *out, struct output_parts *parts)
@@ -174,7 +141,7 @@ static void put_outcome(const struct scene *s, struct buf *out, struct output_pa
 	size_t from = out->n;
 
 	if (r->error == ERR_NONE) {
-		put_response(s, out, parts, r);
+		put_response(s, out, parts);
 		return;
 	}
 	buf_printf(out, "Error: %s\n", response_error_text(r));

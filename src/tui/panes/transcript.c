@@ -57,37 +57,47 @@ static void put_scene_command(const struct scene *s, struct buf *out)
 					 : player_command_text(s->p));
 }
 
-/* Appends "put /a 2: ", unless that is the exchange's own command. */
-static void put_origin(struct exchange *e, const char *label)
+/* The command that made a request. */
+struct origin_of_request {
+	const char
+	    *text; /* with its `as NAME` if it runs in the background; NULL: it is not known */
+	uint32_t command; /* its number */
+};
+
+static struct origin_of_request origin_of(const struct scene *s, uint64_t number,
+					  const struct call *call)
 {
-	struct buf typed = {0}, brief = {0};
+	const struct label *label = call ? label_of(player_shell(s->p), call) : NULL;
+	struct player_input typed = player_background_command(s->p, number);
 
-	put_as_typed(&typed, label);
-	if (!bytes_find(buf_bytes(&e->command),
-			(struct bytes){typed.p, typed.n < LABEL_MAX ? typed.n : LABEL_MAX})) {
-		const struct canvas measure = {.ascii = false};
-
-		condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
-		canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
-		buf_puts(&e->reply, ": ");
-	}
-	buf_free(&typed);
-	buf_free(&brief);
+	if (typed.text || !label)
+		return (struct origin_of_request){typed.text, typed.command};
+	return (struct origin_of_request){label->text, label->command};
 }
 
-/* The command that made request rN, with its `as NAME` if it runs in the background; NULL if it is not
- * known. */
-static const char *command_of_request(const struct scene *s, uint64_t number)
+/* The call of request rN; NULL if it is not among the latest. */
+static const struct call *numbered_call(const struct world *w, uint64_t number)
 {
-	const char *typed = player_background_command(s->p, number);
+	for (size_t k = w->calls.n; k-- > 0 && w->calls.n - k < CALLS_SEARCHED;)
+		if (w->calls.v[k].number == number)
+			return &w->calls.v[k];
+	return NULL;
+}
 
-	for (size_t k = s->w->calls.n; !typed && k-- > 0 && s->w->calls.n - k < CALLS_SEARCHED;)
-		if (s->w->calls.v[k].number == number) {
-			const struct label *label = label_of(player_shell(s->p), &s->w->calls.v[k]);
+/* Appends "put /a 2: ", unless that is the exchange's own command. */
+static void put_origin(struct exchange *e, struct origin_of_request origin)
+{
+	const struct canvas measure = {.ascii = false};
+	struct buf typed = {0}, brief = {0};
 
-			return label ? label->text : NULL;
-		}
-	return typed;
+	if (origin.command >= e->number)
+		return;
+	put_as_typed(&typed, origin.text);
+	condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
+	canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
+	buf_puts(&e->reply, ": ");
+	buf_free(&typed);
+	buf_free(&brief);
 }
 
 static void add_output(struct exchange *e, const struct scene *s, struct output output, size_t most)
@@ -96,13 +106,15 @@ static void add_output(struct exchange *e, const struct scene *s, struct output 
 
 	for (struct output line; e->reply.n < most && output_next_line(&output, &line);) {
 		struct output_part part = output_part_at(line, 0);
-		const char *command = part.request ? command_of_request(s, part.request) : NULL;
+		struct origin_of_request origin = {0};
 
-		line = output_slice(line, command ? output_request_prefix(line) : 0, most);
-		if (command && !line.text.n) /* an empty line needs no origin */
+		if (part.request)
+			origin = origin_of(s, part.request, numbered_call(s->w, part.request));
+		line = output_slice(line, origin.text ? output_request_prefix(line) : 0, most);
+		if (origin.text && !line.text.n) /* an empty line needs no origin */
 			continue;
-		if (command && part.request != named)
-			put_origin(e, command);
+		if (origin.text && part.request != named)
+			put_origin(e, origin);
 		named = part.request;
 		if (part.kind == OUTPUT_VIOLATION)
 			buf_puts(&e->reply, "invariant ");
@@ -143,13 +155,10 @@ static void add_pending(struct exchange *e, const struct scene *s)
 	     k-- > 0 && w->calls.n - k < CALLS_SEARCHED && shown < PENDING_MAX;) {
 		const struct call *call = &w->calls.v[k];
 		bool waits = call->state == CALL_OPEN && (call->number || call == s->call);
-		const struct label *label = waits ? label_of(player_shell(s->p), call) : NULL;
 
-		if (!label)
+		if (!waits || !label_of(player_shell(s->p), call))
 			continue;
-		const char *typed = player_background_command(s->p, call->number);
-
-		put_origin(e, typed ? typed : label->text);
+		put_origin(e, origin_of(s, call->number, call));
 		buf_printf(&e->reply, "waiting for %s to respond ...\n",
 			   address_name(call_address(call)));
 		shown++;
@@ -174,7 +183,8 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 {
 	const struct command_row *row = player_input_at(s->p, first).row;
 	bool newest = end == player_inputs_begun(s->p);
-	struct exchange e = {.events_apart = row->group != GROUP_WATCHERS &&
+	struct exchange e = {.number = player_input_at(s->p, first).command,
+			     .events_apart = row->group != GROUP_WATCHERS &&
 					     row->stopped_as != STOPPED_TIME && !row->stream};
 
 	put_as_typed(&e.command, player_input_at(s->p, first).text);

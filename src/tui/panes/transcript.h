@@ -13,6 +13,7 @@
 
 /* Both texts are safe for a terminal. */
 struct exchange {
+	uint32_t number; /* of its command in the shell; 0: it has none */
 	struct buf command;
 	struct output_parts command_parts;
 	struct buf reply;	   /* lines, without a final newline */

@@ -43,7 +43,7 @@ static struct call *copy_to_heap(struct world *w, const struct call *c)
 
 void stages_note_forgotten(struct world *w, const struct call *c)
 {
-	bool is_reported = c->command && !c->response->error; /* its command has the result */
+	bool is_reported = (c->command || c->outside) && !c->response->error;
 
 	if (w->trace && !is_reported && c->arrived && request_is_write(c->req))
 		w->past_writes.v[w->past_writes.count++ % PAST_WRITES] = copy_to_heap(w, c);
