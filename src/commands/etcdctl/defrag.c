@@ -2,6 +2,7 @@
 #include "base/go/number.h"
 #include "commands/etcdctl/endpoints.h"
 #include "etcd/api/version.h"
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/login.h"
 #include "sim/cluster/files.h"
 
@@ -73,6 +74,9 @@ static void defrag_answer(struct shell *s, struct job *j)
 	if (e) {
 		buf_printf(out, " (%s)", response_error_text(j->results[j->ncalls - 1]));
 		s->exit_status = STATUS_ERROR;
+		accounting_note_error(s, j,
+				      bytes_of(response_error_text(j->results[j->ncalls - 1])),
+				      j->calls[j->ncalls - 1]);
 	}
 	buf_putc(out, '\n');
 	if (++j->at < j->nshown)

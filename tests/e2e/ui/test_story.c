@@ -408,9 +408,9 @@ static bool check_single_fault(unsigned members, size_t fault, const char *comma
 static void a_failure_names_the_only_fault(void **state)
 {
 	static const char *const commands[] = {
-	    "put a 1",	      "put a 1 --endpoints=S1", "get a --endpoints=S1",
-	    "lease grant 5",  "watch a --endpoints=S1", "endpoint health --cluster",
-	    "lock m -- get a"};
+	    "put a 1",	       "put a 1 --endpoints=S1", "get a --endpoints=S1",
+	    "lease grant 5",   "watch a --endpoints=S1", "endpoint health --cluster",
+	    "lock m -- get a", "defrag --cluster",	 "endpoint hashkv --cluster"};
 	unsigned failures = 0;
 
 	(void)state;
