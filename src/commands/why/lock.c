@@ -1,6 +1,7 @@
 /* Why a `lock` or `elect` waits or has failed.  etcd's rule: the key with the lowest create revision
  * under the prefix holds the lock, whoever put it. */
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "base/text.h"
 #include "commands/etcdctl/recipe.h"
@@ -40,10 +41,23 @@ static void put_older_key(struct buf *out, const struct shell *s, struct bytes p
 	buf_puts(out, " counts, whoever put it. ");
 }
 
+void why_put_request_name(struct buf *out, const char *client, uint64_t number)
+{
+	char own[sizeof "r18446744073709551615"]; /* also the name of a `lock` without `as` */
+
+	snprintf(own, sizeof own, "r%" PRIu64, number);
+	if (!client || strcmp(client, DEFAULT_CLIENT) == 0 || strcmp(client, own) == 0) {
+		buf_puts(out, own);
+		return;
+	}
+	text_safe(out, bytes_of(client), false);
+	buf_printf(out, " (%s)", own);
+}
+
 void why_put_job_name(struct buf *out, const struct job *j)
 {
 	if (j->number)
-		buf_printf(out, "r%" PRIu64, j->number);
+		why_put_request_name(out, j->client, j->number);
 	else
 		buf_printf(out, "`%s`", j->row->name);
 }

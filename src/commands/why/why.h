@@ -110,7 +110,9 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 /* For a synced watcher that has had no event: the existing keys that its user may have expected. */
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k);
 
-/* "r2", or its command's name. */
+/* "r2", or "B (r2)" for a named client, whom the panes label with that name.  client may be NULL. */
+void why_put_request_name(struct buf *out, const char *client, uint64_t number);
+/* The same, or its command's name. */
 void why_put_job_name(struct buf *out, const struct job *j);
 /* That nobody renews the lease any more.  False: somebody does, or it no longer matters. */
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);

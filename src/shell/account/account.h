@@ -90,7 +90,8 @@ struct command_account {
 	struct command_error error; /* its text is in the world's heap */
 	int64_t
 	    lost_session; /* the lease that a `lock` or `elect` in the background lost; 0: none */
-	uint64_t lost_session_of; /* its rN */
+	uint64_t lost_session_of;	 /* its rN */
+	const char *lost_session_client; /* its name, in the world's heap; NULL: it has none */
 	struct deliveries deliveries;
 	struct effect effects[EFFECT_KIND_COUNT];
 };

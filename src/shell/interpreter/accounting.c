@@ -156,6 +156,7 @@ void accounting_note_error(struct shell *s, const struct job *j, struct bytes te
 	if (j->turn && j->number && j->lost_lease) {
 		s->account.command.lost_session = j->lost_lease;
 		s->account.command.lost_session_of = j->number;
+		s->account.command.lost_session_client = j->client;
 	}
 	if (!begin_error(s, j->command == s->commands, call))
 		return;

@@ -265,6 +265,22 @@ static void read_store_records(const struct reader *r)
 	}
 }
 
+/* The rows that the member has read for the watchers with --prev-kv. */
+static void read_previous_rows(const struct reader *r)
+{
+	for (uint64_t i = r->trace->end; i > r->first && !is_full(r->t); i--) {
+		const struct trace_record *record = trace_get(r->trace, i - 1);
+
+		if (record->kind != TRACE_EVENT || record->member != r->t->member ||
+		    !record->delivery.event->prev)
+			continue;
+		const struct watch_client *k = world_watch(r->w, record->delivery.watcher);
+
+		if (k && k->prev_kv && !k->actor)
+			add_copies(r, &record->delivery.event->prev, 1, TOUCH_PREVIOUS, 0);
+	}
+}
+
 static void note_watcher(const struct reader *r, uint32_t number)
 {
 	const struct watch_client *k = world_watch(r->w, number);
@@ -383,6 +399,8 @@ void touch_read(struct touch *t, struct player *p, const struct touch_query *q)
 		read_call(&r, q->call);
 	if (t->watcher && !q->call)
 		read_watcher(&r, world_watch(r.w, t->watcher));
+	if (t->events)
+		read_previous_rows(&r);
 	if (t->nrows && t->rows[0].kind == TOUCH_WRITTEN && row_lease(t->rows[0].row))
 		t->lease = row_lease(t->rows[0].row);
 	if (!q->call && lease_ended_in_step(&r))

@@ -393,6 +393,45 @@ static void an_event_is_described_with_its_stage(void **state)
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
+static void a_named_client_has_its_name_in_the_story(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"as A lock j &"}, "A (r1) holds the lock", NULL},
+	    {{"as A lock j &", "as B lock j &"}, "B (r2) is waiting for the lock", NULL},
+	    {{"net client --delay=1s", "as C put a 1 &", "wait 3"}, "C (r1) finished", NULL},
+	    {{"as A lock j --ttl=5 &", "lease revoke 1", "wait 3"}, "A (r1) failed", NULL},
+	    {{"lock j &", "lock j &"}, "r2 is waiting for the lock", "(r2)"}};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void a_watcher_with_prev_kv_marks_the_row_that_it_reads(void **state)
+{
+	static const struct {
+		const char *watch, *write;
+		bool is_marked;
+	} cases[] = {{"watch a --prev-kv", "put a 2", true},
+		     {"watch a --prev-kv", "del a", true},
+		     {"watch a", "put a 2", false},
+		     {"watch b --prev-kv", "put a 2", false}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		play(&r, &(struct session_case){
+			     .commands = {"put a 1", cases[i].watch, cases[i].write}});
+		const struct touch *t = &r.s.touch;
+
+		assert_int_equal(t->nrows, 1 + cases[i].is_marked);
+		assert_int_equal(t->rows[0].kind, TOUCH_WRITTEN);
+		assert_true(!cases[i].is_marked ||
+			    (t->rows[1].kind == TOUCH_PREVIOUS && t->rows[1].row->main == 2));
+		rig_close(&r);
+	}
+}
+
 static void a_command_with_several_failed_requests_is_explained(void **state)
 {
 	static const struct session_case no_quorum = {
@@ -490,6 +529,8 @@ int main(void)
 	    cmocka_unit_test(a_step_after_the_response_is_at_no_stage),
 	    cmocka_unit_test(advice_appears_above_the_prompt_where_it_fits),
 	    cmocka_unit_test(an_event_is_described_with_its_stage),
+	    cmocka_unit_test(a_named_client_has_its_name_in_the_story),
+	    cmocka_unit_test(a_watcher_with_prev_kv_marks_the_row_that_it_reads),
 	    cmocka_unit_test(a_command_with_several_failed_requests_is_explained),
 	    cmocka_unit_test(a_rejected_line_does_not_explain_the_step_before_it),
 	    cmocka_unit_test(a_keep_alive_in_the_background_does_not_hide_a_recovery),

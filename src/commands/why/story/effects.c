@@ -271,20 +271,18 @@ static void tell_background(struct narrator *n)
 
 	if (!c || (!c->response->error && is_running(n->sh, c->command)))
 		return;
-	uint64_t number = c->number;
-
+	why_put_request_name(n->out, c->client, c->number);
 	/* Only a command's first request has a number, but a later one may have ended it. */
 	if (failure && failure->command == c->command && failure->done_event > c->done_event)
 		c = failure;
 	if (c->ending == ENDED_BY_INTERRUPT) {
 		struct question q = why_question(n->sh, c);
 
-		buf_printf(n->out, "r%" PRIu64 " was interrupted before its response. ", number);
+		buf_puts(n->out, " was interrupted before its response. ");
 		why_put_write_outcome(n->out, &q);
 		return;
 	}
-	buf_printf(n->out, "r%" PRIu64 " %s ", number,
-		   c->response->error ? "failed." : "finished.");
+	buf_puts(n->out, c->response->error ? " failed. " : " finished. ");
 	if (c->response->error) {
 		shell_explain_call(n->sh, c, n->out);
 		buf_putc(n->out, ' ');
@@ -298,7 +296,8 @@ static void tell_background_error(struct narrator *n)
 	const struct command_account *own = &n->account->command;
 
 	if (own->lost_session) {
-		buf_printf(n->out, "r%" PRIu64 " failed. ", own->lost_session_of);
+		why_put_request_name(n->out, own->lost_session_client, own->lost_session_of);
+		buf_puts(n->out, " failed. ");
 		why_session_ended(n->out, n->sh, own->lost_session);
 		n->told_lease = own->lost_session;
 	} else if (n->account->failures[0] &&
