@@ -264,9 +264,9 @@ static int64_t surplus_events(struct shell *from, const struct whatif *w,
 }
 
 /* Returns whether the conclusion vouches for the watcher. */
-static bool check_watcher(const char *first, const char *second)
+static bool check_watcher(uint32_t members, const char *first, const char *second)
 {
-	struct shell *sh = shell_with(3);
+	struct shell *sh = shell_with(members);
 	struct whatif_query query = {.first = bytes_of(first), .second = bytes_of(second)};
 	struct buf err = {0};
 
@@ -293,10 +293,31 @@ static bool check_watcher(const char *first, const char *second)
 static void test_claims_about_a_watcher_are_true(void **state)
 {
 	(void)state;
-	assert_true(check_watcher("put a 2", ""));
-	/* A compacted store no longer shows which changes the watcher was to get. */
-	check_watcher("del a", "compact 3");
-	assert_false(check_watcher("put a 2", "compact 3"));
+	assert_true(check_watcher(1, "put a 2", ""));
+	/* This watcher follows the leader.  Real etcdctl stays on an isolated one, and is canceled. */
+	assert_false(check_watcher(3, "put a 2", ""));
+	check_watcher(1, "del a", "");
+}
+
+/* A compacted store no longer shows which changes the watcher was to get. */
+static void test_a_compaction_does_not_put_a_watcher_in_the_wrong(void **state)
+{
+	struct shell *sh = shell_with(3);
+	struct whatif_query query = {.first = BYTES("wait 1"), .second = BYTES("compact 3")};
+	struct buf err = {0};
+
+	(void)state;
+	say(sh, "watch a");
+	say(sh, "net client --delay=10ms");
+	say(sh, "put a 1 &");
+	say(sh, "put a 2 &");
+	struct whatif *w = whatif_new(sh, query, &(struct whatif_waiter){0}, &err);
+
+	assert_non_null(w);
+	assert_non_null(strstr(say(sh, "wait 1"), "w1: PUT a 2"));
+	assert_false(says(&w->conclusion, "w1 lacks events"));
+	whatif_free(w);
+	shell_free(sh);
 }
 
 static void test_an_interrupt_stops_it(void **state)
@@ -319,6 +340,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(test_runs_of_a_put_replay_to_their_cells),
 	    cmocka_unit_test(slow_runs_replay_to_their_cells),
 	    cmocka_unit_test(test_claims_about_a_watcher_are_true),
+	    cmocka_unit_test(test_a_compaction_does_not_put_a_watcher_in_the_wrong),
 	    cmocka_unit_test(test_an_interrupt_stops_it)};
 
 	states = argc > 1 ? strtoul(argv[1], NULL, 10) : states;

@@ -52,6 +52,8 @@ void cell_put_read(struct buf *out, const struct outcome *o, size_t index,
 		buf_puts(out, of->is_stale ? " (stale)" : "");
 	} else if (c->row[index] == &cmd_txn && r->kind == REQ_TXN && !r->txn.succeeded) {
 		buf_puts(out, "FAILURE");
+	} else if (r->kind == REQ_LEASE_TIME_TO_LIVE && !r->time_to_live.granted_ttl) {
+		buf_puts(out, "no lease");
 	} else if (r->kind == REQ_LEASE_TIME_TO_LIVE) {
 		buf_printf(out, "%" PRId64 " s left", r->time_to_live.ttl);
 	}
@@ -191,10 +193,11 @@ static void put_troubles(struct buf *text, const struct outcome *o)
 static void put_cell(struct buf *text, const struct outcome *o, const struct comparison *c)
 {
 	put_commands(text, o, c);
-	if (c->shows_holders) {
+	if (c->shows_holders && (o->holders.n || !outcome_has_own_holder(o))) {
 		put_separator(text);
 		cell_put_holders(text, &o->holders);
-		buf_puts(text, o->holders.n > 1 ? "" : " it");
+		if (o->holders.n <= 1)
+			buf_puts(text, outcome_has_own_holder(o) ? " another" : " it");
 	}
 	put_leases(text, o, c->start->shared);
 	if (!text->n || c->row[WHATIF_FIRST] == &cmd_move_leader)

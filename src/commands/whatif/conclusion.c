@@ -181,7 +181,10 @@ static void conclude_failure(struct buf *out, const struct runs *r, size_t index
 	const char *command = index == WHATIF_SECOND ? "the second command" : "the command";
 
 	if (!has_response(r, index, WHATIF_OK) && r->c->kind[index] != COMMAND_STREAM) {
-		buf_printf(out, "%s never succeeds", command);
+		buf_printf(out, "%s never succeeds%s", command,
+			   r->c->baseline->of[index].response == WHATIF_OK
+			       ? ""
+			       : ", even without a fault");
 	} else if (has_response(r, index, WHATIF_ERROR)) {
 		buf_printf(out, "a fault can make %s fail", command);
 	} else {
@@ -212,7 +215,7 @@ static bool has_loser(const struct outcome *o)
 
 static bool changes_hands(const struct outcome *o)
 {
-	return has_loser(o) && o->holders.winner.command;
+	return has_loser(o) && (o->holders.winner.command || outcome_has_own_holder(o));
 }
 
 static bool has_winner(const struct outcome *o)
@@ -231,6 +234,8 @@ static void conclude_holders(struct buf *out, const struct runs *r)
 			buf_puts(out, ", and ");
 			cell_put_contender(out, o->holders.winner);
 			buf_puts(out, " can get it");
+		} else if (outcome_has_own_holder(o) && !outcome_has_own_holder(r->c->baseline)) {
+			buf_puts(out, ", and the client can get it");
 		}
 	} else if (find(r, has_winner)) {
 		buf_printf(out, "the fault decides who holds %s", r->c->lock);
@@ -356,6 +361,11 @@ static bool has_watched(const struct outcome *o)
 	return o->has_watched;
 }
 
+static bool follows_leader(const struct outcome *o)
+{
+	return o->follows_leader;
+}
+
 static bool has_trouble(const struct outcome *o)
 {
 	return o->trouble != WATCHERS_COMPLETE;
@@ -369,8 +379,22 @@ static void conclude_checks(struct buf *out, const struct runs *r)
 	else if (r->c->troubled.n)
 		buf_printf(out, "; w%" PRIu64 " lacks events even without a fault",
 			   (uint64_t)r->c->troubled.v[0]);
-	else if (find(r, has_watched) && !find(r, has_trouble))
+	else if (find(r, has_watched) && !find(r, has_trouble) && !find(r, follows_leader))
 		buf_puts(out, "; watchers get each change once");
+}
+
+/* What a reader would wrongly conclude from a table of locks. */
+static void put_limit_of_table(struct buf *out, const struct runs *r)
+{
+	if (!r->c->shows_holders || !find(r, has_loser))
+		return;
+	if (r->c->shared_member)
+		buf_printf(
+		    out,
+		    " All contenders use S%u and share its faults; --endpoints separates them.",
+		    r->c->shared_member);
+	else if (find(r, changes_hands))
+		buf_puts(out, " Cells show only the end: Demo 17 has two holders at once.");
 }
 
 static void begin_subject(struct buf *out, const char *words)
@@ -425,4 +449,5 @@ void whatif_conclude(struct whatif *w, const struct outcome *outcomes, const str
 	conclude_main(&w->conclusion, &r);
 	conclude_checks(&w->conclusion, &r);
 	buf_putc(&w->conclusion, '.');
+	put_limit_of_table(&w->conclusion, &r);
 }

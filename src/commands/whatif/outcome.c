@@ -74,9 +74,24 @@ static int64_t find_ended_lease(const struct member *m, const struct call_progre
 	return 0;
 }
 
+/* The lease that a key which the entry has written had at the start; 0 if there is none. */
+static int64_t find_former_lease(const struct mvcc *store, const struct call_progress *p,
+				 const struct world *start)
+{
+	for (uint64_t i = mvcc_row_at_or_after(store, (struct revision){p->revision_after, 0});
+	     i < mvcc_row_count(store) && mvcc_row(store, i)->main == created_revision(p); i++) {
+		const struct row *former =
+		    mvcc_get(&newest_member(start)->store, row_key(mvcc_row(store, i)), 0);
+
+		if (former && row_lease(former))
+			return row_lease(former);
+	}
+	return 0;
+}
+
 /* `base` is the outcome without a fault; NULL in that run itself. */
 static void judge_write(struct command_outcome *out, const struct world *w,
-			const struct command_outcome *base)
+			const struct world *start, const struct command_outcome *base)
 {
 	const struct facts *f = &out->facts;
 	const struct member *newest = newest_member(w);
@@ -86,8 +101,12 @@ static void judge_write(struct command_outcome *out, const struct world *w,
 		out->effect = still_has(newest, &f->progress) ? WHATIF_STORED : WHATIF_LOST;
 	else if (is_expected && !(write_is_applied(f) && out->response == WHATIF_OK))
 		out->effect = WHATIF_LOST;
+	out->former_lease =
+	    base ? base->former_lease : find_former_lease(&newest->store, &f->progress, start);
 	if (out->effect == WHATIF_STORED)
 		out->ended_lease = find_ended_lease(newest, &f->progress);
+	else if (out->effect == WHATIF_LOST && !lessor_find(&newest->lessor, out->former_lease))
+		out->ended_lease = out->former_lease;
 	for (unsigned n = 1; n <= w->nmembers && !write_is_applied(f); n++)
 		out->is_pending |=
 		    outcome_find_entry(world_member(w, n), f->write_call, newest->applied) > 0;
@@ -155,6 +174,7 @@ static enum watch_trouble trouble_of(struct outcome *out, const struct observer 
 		return WATCHERS_COMPLETE; /* a list, or the compaction, has replaced events */
 	uint64_t changes = count_changes(store, c, start, INT64_MAX);
 	out->has_watched |= changes > 0;
+	out->follows_leader |= changes && !c->nasked && !c->stays && o->sh->w->nmembers > 1;
 	if (received >= changes)
 		return received == changes ? WATCHERS_COMPLETE : WATCHER_GETS_MORE;
 	return received < count_changes(store, c, start, c->seen) ? WATCHER_MISSES
@@ -317,7 +337,7 @@ static struct command_outcome judge_command(const struct observer *o, size_t ind
 	if ((base ? &base->facts : f)->writes > 1)
 		out.facts.progress = (struct call_progress){0};
 	else
-		judge_write(&out, o->sh->w, base);
+		judge_write(&out, o->sh->w, c->start->sh->w, base);
 	const struct mvcc *store = &newest_member(o->sh->w)->store;
 
 	out.is_stale = f->response && !f->response->error &&
@@ -353,6 +373,31 @@ struct outcome outcome_at_end(const struct observer *o, const struct comparison 
 	return out;
 }
 
+/* Where a command's session renews its lease; 0 if it has none. */
+static unsigned address_of_session(const struct world *w, uint32_t command)
+{
+	for (size_t i = 0; i < w->lease_streams.n; i++)
+		if (w->lease_streams.v[i].number && w->lease_streams.v[i].command == command)
+			return w->lease_streams.v[i].address;
+	return 0;
+}
+
+static unsigned find_shared_member(const struct shell *sh)
+{
+	unsigned shared = 0, contenders = 0;
+
+	for (size_t i = 0; i < sh->bg.n; i++) {
+		if (!contends(sh->bg.v[i]))
+			continue;
+		unsigned address = address_of_session(sh->w, sh->bg.v[i]->command);
+
+		if (contenders++ && address != shared)
+			return 0;
+		shared = address;
+	}
+	return contenders > 1 && sh->w->nmembers > 1 && !address_is_endpoint(shared) ? shared : 0;
+}
+
 static void find_contenders(const struct observer *o, struct comparison *c)
 {
 	for (size_t i = 0; i < c->start->sh->bg.n && !c->lock; i++)
@@ -377,6 +422,7 @@ void outcome_of_baseline(struct outcome *out, const struct observer *o, struct c
 		    trouble_of(&(struct outcome){0}, o, &w->watches.v[i]))
 			vec_push(&c->troubled, w->watches.v[i].number);
 	find_contenders(o, c);
+	c->shared_member = find_shared_member(c->start->sh);
 	*out = outcome_at_end(o, c);
 	c->baseline = out;
 }

@@ -28,7 +28,9 @@ struct command_outcome {
 	bool is_stale;	     /* a read that lacks a change which was applied before it began */
 	bool reads_a_change; /* a read of a key whose newest change a member may lack */
 	bool holds;	     /* its lock, at the end */
-	int64_t ended_lease; /* that has since deleted a key which it wrote; 0: none */
+	int64_t
+	    ended_lease; /* that has since deleted a key which it wrote or was to write; 0: none */
+	int64_t former_lease; /* that such a key had at the start; 0: none */
 };
 
 /* A `lock` or `elect` that was running at the start. */
@@ -58,6 +60,7 @@ struct outcome {
 	enum watch_trouble trouble;
 	uint32_t watcher;     /* that has the trouble */
 	bool has_watched;     /* a watcher was to get an event */
+	bool follows_leader;  /* such a watcher does, which real etcdctl does not */
 	const char *violated; /* the name of an invariant; NULL: none */
 };
 
@@ -68,8 +71,9 @@ struct comparison {
 	const struct command_row *row[WHATIF_COMMANDS_MAX];
 	bool second_has_choice; /* of more than one member */
 	const struct observer *start;
-	const char *lock;		/* "the lock", if there are contenders; else NULL */
-	bool shows_holders;		/* in all cells; known after the last run */
+	const char *lock;	/* "the lock", if there are contenders; else NULL */
+	unsigned shared_member; /* the one that all of several contenders use; 0: there is none */
+	bool shows_holders;	/* in all cells; known after the last run */
 	VEC(struct contender) holders;	/* without a fault */
 	id_list troubled;		/* the watchers that have a trouble even without a fault */
 	const struct outcome *baseline; /* the run without a fault; NULL for that run itself */
@@ -88,6 +92,12 @@ static inline bool outcome_is_unsettled(const struct outcome *o)
 static inline bool outcome_has_other_holders(const struct outcome *o)
 {
 	return o->holders.loser.command || o->holders.winner.command;
+}
+
+/* Whether one of whatif's own commands holds a lock.  o->holders has only the others. */
+static inline bool outcome_has_own_holder(const struct outcome *o)
+{
+	return o->of[WHATIF_FIRST].holds || o->of[WHATIF_SECOND].holds;
 }
 
 /* Whether it matters to a run who holds the locks that others had asked for before it. */

@@ -281,6 +281,21 @@ static void tell_living_leases(const struct story *s)
 	}
 }
 
+static void tell_other_holders(const struct story *s)
+{
+	const struct holders *h = &s->o->holders;
+	bool is_held = outcome_has_own_holder(s->o); /* that has been told */
+
+	if (is_held && !h->n)
+		return;
+	buf_puts(s->out, " In the end, ");
+	cell_put_holders(s->out, h);
+	if (h->n > 1)
+		buf_puts(s->out, " locks.");
+	else
+		buf_printf(s->out, " %s.", is_held ? "another one" : s->c->lock);
+}
+
 static void tell_end(const struct story *s)
 {
 	static const char *const troubles[] = {
@@ -292,11 +307,8 @@ static void tell_end(const struct story *s)
 
 	for (size_t i = 0; i < s->c->ncommands; i++)
 		tell_end_of_command(s, i);
-	if (outcome_concerns_holders(o, s->c)) {
-		buf_puts(s->out, " In the end, ");
-		cell_put_holders(s->out, &o->holders);
-		buf_printf(s->out, " %s.", o->holders.n > 1 ? "locks" : s->c->lock);
-	}
+	if (outcome_concerns_holders(o, s->c))
+		tell_other_holders(s);
 	tell_living_leases(s);
 	if (o->trouble)
 		buf_printf(s->out, " w%" PRIu32 " %s.", o->watcher, troubles[o->trouble]);

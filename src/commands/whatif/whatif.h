@@ -80,15 +80,16 @@ typedef VEC(size_t) whatif_index_list;
 
 struct whatif {
 	struct whatif_command commands[WHATIF_COMMANDS_MAX];
-	struct buf subject;    /* what the cells show */
-	struct buf unchanged;  /* a sentence about the columns that are left out; may be empty */
-	struct buf conclusion; /* one sentence that holds for all runs */
-	struct buf key;	       /* that the first command writes, as a word; may be empty */
-	struct buf repair;     /* the lines that cut again what `heal` should not have repaired */
-	int64_t fault_ms;      /* how long each fault lasts */
-	int64_t second_ms;     /* from the fault to the start of the second command */
-	bool is_past;	       /* set by the caller: it began before the last command */
-	bool is_sampled;       /* a `wait` with only about ten moments, evenly spaced */
+	struct buf subject;   /* what the cells show */
+	struct buf unchanged; /* a sentence about the columns that are left out; may be empty */
+	struct buf
+	    conclusion;	   /* a sentence that holds for all runs, and perhaps one on their limits */
+	struct buf key;	   /* that the first command writes, as a word; may be empty */
+	struct buf repair; /* the lines that cut again what `heal` should not have repaired */
+	int64_t fault_ms;  /* how long each fault lasts */
+	int64_t second_ms; /* from the fault to the start of the second command */
+	bool is_past;	   /* set by the caller: it began before the last command */
+	bool is_sampled;   /* a `wait` with only about ten moments, evenly spaced */
 	VEC(struct whatif_moment) moments;
 	VEC(struct injected_fault) faults; /* the same at each moment */
 	VEC(struct whatif_run) runs;	   /* by moment, and then by fault */

@@ -271,8 +271,10 @@ static int draw_table(const struct scene *s, struct canvas *c, const struct what
 			  "press %u", K_RIGHT);
 	}
 	if (g.rows < w->rows.n || g.columns < w->columns.n)
-		buf_printf(position, " row %zu of %zu, column %zu of %zu ", at.row + 1, w->rows.n,
-			   at.column + 1, w->columns.n);
+		buf_printf(position, " row %s (last: %s), column %zu (last: %zu) ",
+			   buf_str(&w->rows.v[at.row].name),
+			   buf_str(&w->rows.v[w->rows.n - 1].name), w->columns.v[at.column].number,
+			   w->columns.v[w->columns.n - 1].number);
 	return min_int(g.top + g.header_lines + (int)g.rows * g.pitch, area.y + area.h);
 }
 
@@ -362,11 +364,10 @@ static void put_closing(struct buf *out, const struct scene *s, const struct wha
 
 	if (is_step && s->v->quiz && player_answer(s->p)[0])
 		buf_printf(out, "= %s", player_answer(s->p));
-	else if (told[0])
-		buf_puts(out, told);
 	else
-		buf_printf(out, "%s%s%s", buf_str(&w->conclusion), w->unchanged.n ? " " : "",
-			   buf_str(&w->unchanged));
+		buf_puts(out, told[0] ? told : buf_str(&w->conclusion));
+	if (w->unchanged.n) /* the table has no column for these faults */
+		buf_printf(out, " %s", buf_str(&w->unchanged));
 	if (is_step && !s->v->quiz && player_next_question(s->p)[0])
 		buf_printf(out, "\n? %s", player_next_question(s->p));
 }

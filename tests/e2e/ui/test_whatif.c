@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "pty.h"
+#include "support.h"
 
 #define F4 "\033OS"
 #define F3 "\033OR"
@@ -105,7 +106,7 @@ static void a_large_table_scrolls(void **state)
 	(void)state;
 	press(s, ":whatif put k v --endpoints=S2\r" RIGHT RIGHT RIGHT RIGHT RIGHT);
 	press(s, DOWN DOWN DOWN DOWN DOWN DOWN DOWN);
-	assert_shows(s, "row 8 of 8, column 5 of 5");
+	assert_shows(s, "row 7 (last: 7), column ");
 	assert_shows(s, "cut client");
 	assert_shows(s, "►OK, stored");
 	stop(s);
@@ -135,7 +136,7 @@ static void a_script_shows_it_in_its_step(void **state)
 	struct seen *s = start_with(80, 24, "demo", path.p);
 	press(s, "  ");
 	assert_shows(s, "what if a fault of 6 s hits  put k v");
-	assert_shows(s, "Errors are ambiguous.");
+	assert_shows(s, "Errors are ambiguous. No fault of S2 or S3 changes the result.");
 	press(s, "\r" F3);
 	assert_shows(s, "WHAT IF");
 	press(s, LEFT);
@@ -145,6 +146,26 @@ static void a_script_shows_it_in_its_step(void **state)
 	assert_false(shows(s, "Errors are ambiguous."));
 	stop(s);
 	buf_free(&path);
+}
+
+static void a_demo_says_which_faults_have_no_column(void **state)
+{
+	static const struct {
+		int demo;
+		const char *ending;
+	} cases[] = {{6, "the client."}, {8, "the result."}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		rig_open_demo(&r, cases[i].demo);
+		while (player_step(r.p))
+			;
+		rig_draw(&r, 80, 24);
+		assert_true(rig_shows(&r, cases[i].ending));
+		rig_close(&r);
+	}
 }
 
 static void an_unsolved_exercise_forbids_it(void **state)
@@ -170,6 +191,7 @@ int main(void)
 	    cmocka_unit_test(a_large_table_scrolls),
 	    cmocka_unit_test(a_row_of_a_long_wait_opens),
 	    cmocka_unit_test(a_script_shows_it_in_its_step),
+	    cmocka_unit_test(a_demo_says_which_faults_have_no_column),
 	    cmocka_unit_test(an_unsolved_exercise_forbids_it),
 	};
 
