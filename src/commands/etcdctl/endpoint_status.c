@@ -35,6 +35,8 @@ static void print_all(struct shell *s, struct job *j)
 				     .hex = j->hex};
 	bool hash = j->row == &cmd_endpoint_hashkv;
 	struct buf *out = command_out(s);
+	const char *error = NULL; /* of the last call that has failed */
+	uint64_t failed_call = 0;
 
 	if (j->format == FORMAT_PROTOBUF) {
 		command_no_form(s, j);
@@ -44,16 +46,18 @@ static void print_all(struct shell *s, struct job *j)
 		good[i] = j->results[i]->error == ERR_NONE ? j->results[i] : NULL;
 		if (good[i])
 			continue;
+		error = response_error_text(j->results[i]);
+		failed_call = j->calls[i];
 		buf_printf(out, "Failed to get the %s of endpoint %.*s (%s)\n",
-			   hash ? "hash" : "status", (int)a.names[i].n, a.names[i].p,
-			   response_error_text(j->results[i]));
-		s->exit_status = STATUS_ERROR;
-		accounting_note_error(s, j, bytes_of(response_error_text(j->results[i])),
-				      j->calls[i]);
+			   hash ? "hash" : "status", (int)a.names[i].n, a.names[i].p, error);
 	}
 	(hash ? print_endpoint_hash : print_endpoint_status)(out, &a, j->format);
-	if (hash && s->exit_status == STATUS_ERROR)
-		command_fail(s, j, STATUS_ERROR, "%s", buf_str(&s->last_error));
+	if (error && hash)
+		command_fail(s, j, STATUS_ERROR, "%s", error);
+	if (error) { /* command_fail blames the last call, which may have succeeded */
+		s->exit_status = STATUS_ERROR;
+		accounting_note_error(s, j, bytes_of(error), failed_call);
+	}
 	command_end(j);
 }
 
