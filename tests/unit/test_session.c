@@ -20,6 +20,7 @@
 #include "session/run/rerun.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
+#include "base/split.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session.h"
 #include "session/script/release.h"
@@ -1060,6 +1061,62 @@ static void what_was_typed_survives_a_demo(void **state)
 	buf_free(&file);
 }
 
+/* Types a paste as the editor does.  *messages gets those of all its lines. */
+static void paste(struct session *s, const char *text, struct buf *messages)
+{
+	struct buf typed = {0}, out = {0}, err = {0};
+
+	buf_clear(messages);
+	assert_true(session_paste(s, bytes_of(text), &typed, messages));
+	for (struct bytes rest = buf_bytes(&typed), line; bytes_split(&rest, '\n', &line);) {
+		buf_clear(&out);
+		buf_clear(&err);
+		session_exec(s, line, &out, &err);
+		buf_put_bytes(messages, buf_bytes(&err));
+	}
+	buf_free(&typed);
+	buf_free(&out);
+	buf_free(&err);
+}
+
+static void a_paste_ends_with_the_note_of_its_transcript(void **state)
+{
+	struct session *s = begin_quietly();
+	struct buf said = {0};
+
+	(void)state;
+	paste(s, "$ etcdctl put a 1\nOK\n$ etcdctl get a\na\n1\n", &said);
+	assert_string_equal(buf_str(&said), "");
+	paste(s, "Try:\n$ etcdctl get b\nb\ndel a\nput c 3\nOK\nDisconnect S1\n", &said);
+	assert_string_equal(buf_str(&said), "pasted text: note: skipped lines 1 (`Try:`), 3-4, 7; "
+					    "ran line 5, which has no prompt");
+	assert_exec(s, "get a", "a\n1\n");
+	paste(s, "$ etcdctl watch -i\nwatch z\n$ etcdctl put a 2\nOK\n", &said);
+	assert_exec(s, "get a", "a\n2\n");
+	session_free(s);
+	buf_free(&said);
+}
+
+static void a_txn_with_operands_is_refused_at_once_only_if_typed(void **state)
+{
+	struct session *s = begin_quietly();
+	struct buf out = {0};
+
+	(void)state;
+	assert_int_equal(exec(s, "txn put a 1 put b 2", &out), SESSION_ERROR);
+	assert_non_null(strstr(buf_str(&out), "txn if "));
+	assert_int_equal(exec(s, "etcdctl txn 'value(\"k\") = \"1\"' 'put k 2'", &out),
+			 SESSION_ERROR);
+	assert_int_equal(exec(s, "txn -w json", &out), SESSION_MORE);
+	session_cancel_block(s);
+	paste(s, "txn x\n\nput a 1\n\n\n", &out);
+	assert_exec(s, "get a", "");
+	session_is_piped(s);
+	assert_int_equal(exec(s, "txn x", &out), SESSION_MORE);
+	session_free(s);
+	buf_free(&out);
+}
+
 static void wrong_answers_get_no_notice(void **state)
 {
 	struct session *s = begin_quietly();
@@ -1352,6 +1409,8 @@ int main(void)
 	    cmocka_unit_test(demos_are_found_by_number_and_name),
 	    cmocka_unit_test(ones_own_demos_hide_no_others),
 	    cmocka_unit_test(what_was_typed_survives_a_demo),
+	    cmocka_unit_test(a_paste_ends_with_the_note_of_its_transcript),
+	    cmocka_unit_test(a_txn_with_operands_is_refused_at_once_only_if_typed),
 	    cmocka_unit_test(wrong_answers_get_no_notice),
 	    cmocka_unit_test(a_solved_program_returns_solved),
 	    cmocka_unit_test(two_sessions_keep_each_others_settings),

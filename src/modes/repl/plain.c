@@ -277,5 +277,6 @@ int plain_run(struct session *s)
 	signals_end();
 	if (signal_number)
 		return 128 + signal_number;
+	session_end_input(s);
 	return c.loop.out.error ? PROGRAM_FAILED : c.loop.is_utf16 ? PROGRAM_USAGE : PROGRAM_FINE;
 }

@@ -66,8 +66,8 @@ static enum line_result read_unedited(struct prompt_loop *r, bool secret, struct
 	echo_hide(false);
 	if (n > 0) {
 		struct bytes got = {text, (size_t)(n - (text[n - 1] == '\n'))};
-		buf_put_bytes(line, r->has_read || r->interactive ? got : check_encoding(r, got));
-		r->has_read = true;
+		buf_put_bytes(line, r->lines_read || r->interactive ? got : check_encoding(r, got));
+		r->lines_read++;
 	}
 	free(text);
 	if (n < 0) {
@@ -83,6 +83,8 @@ static enum line_result read_line(struct prompt_loop *r, const char *prompt, boo
 	buf_clear(line);
 	if (r->piped && gather_reread(r->piped, line))
 		return LINE_READ;
+	if (r->piped) /* a mode may keep lines, such as empty ones, to itself */
+		r->piped->line = r->lines_read;
 	if (r->terminal)
 		return terminal_read(r->terminal, prompt, secret, line);
 	if (r->interactive && r->out.terminal)

@@ -141,6 +141,7 @@ static int leave(struct repl *r)
 		raise(signal_number);
 		return 128 + signal_number; /* it is ignored */
 	}
+	session_end_input(r->session);
 	if (r->loop.interactive || session_was_restored(r->session))
 		session_tell_kept(r->session);
 	bool failed = r->loop.refused || session_restore_failed(r->session);

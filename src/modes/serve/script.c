@@ -51,7 +51,7 @@ static bool feed_line(struct serving *sv, struct line_reader *r, struct bytes li
 
 	while (ok && line_reader_next(r, player_shell(p)->exit_status == 0)) {
 		ok = feed_parsed(sv, &r->command, why);
-		if (!r->is_plain)
+		if (r->has_fronted)
 			buf_put_bytes(&output, buf_bytes(&player_shell(p)->out));
 	}
 	ok = ok || line_reader_excuse(r, line, following, why);
@@ -76,13 +76,11 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 {
 	struct feed *f = &sv->feed;
 
+	if (it->kind == ITEM_COMMAND)
+		line_reader_at(r, it->line);
 	if (it->kind == ITEM_COMMAND &&
 	    !feed_line(sv, r, it->text, scope_following(s, it->text), why))
 		return false;
-	if (it->kind == ITEM_COMMAND && r->note.n) {
-		scope_error(&sv->told, s->name, it->line, buf_str(&r->note));
-		buf_putc(&sv->told, '\n');
-	}
 	if (it->kind == ITEM_QUESTION)
 		feed_question(f, it->text);
 	if (it->kind == ITEM_NARRATION) {
@@ -111,6 +109,7 @@ static bool feed_items(struct serving *sv, const struct scope *s, struct buf *er
 		if (!ok)
 			scope_error(err, s->name, s->items.v[i].line, buf_str(&why));
 	}
+	transcript_note_tell(&r.note, s->name);
 	line_reader_free(&r);
 	buf_free(&why);
 	return ok;

@@ -391,8 +391,10 @@ static void run_text(struct grader *g, struct bytes text)
 		const struct scope_item *it = &scope.items.v[i];
 
 		g->line = (int64_t)it->line;
-		if (it->kind == ITEM_COMMAND)
-			run_line(g, it->text, scope_following(&scope, it->text));
+		if (it->kind != ITEM_COMMAND)
+			continue;
+		line_reader_at(&g->reader, it->line);
+		run_line(g, it->text, scope_following(&scope, it->text));
 	}
 	if (!parsed) { /* err is ":LINE: reason" */
 		g->line = strtoll(err.p + 1, &reason, 10);

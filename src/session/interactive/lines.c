@@ -5,11 +5,14 @@
  * the lines of watch -i.  A line `end`, as scripts have it, ends both at once.
  */
 #include "shell/paste/paste.h"
+#include "commands/etcdctl/rows.h"
 #include "session/script/from.h"
+#include "session/script/open_watch.h"
 #include "session/script/stage.h"
 #include "session/interactive/host.h"
 #include "session/interactive/session_state.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/syntax/parse.h"
 #include "session/interactive/source.h"
 
 static enum shell_block open_block(const struct session *s)
@@ -69,6 +72,7 @@ void session_cancel_block(struct session *s)
 {
 	tell_host(s, "the line was discarded");
 	sourced_drop(s);
+	paste_forget(&s->paste);
 	buf_clear(&s->lines.text);
 	s->lines.may_end = false;
 }
@@ -138,10 +142,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err))
 		result = session_run_parsed(s, &r->command, out, err);
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
-	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err)) {
-		buf_put_bytes(err, buf_bytes(&r->note));
+	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
 		result = SESSION_OK;
-	}
 	line_reader_printed(r, buf_bytes(out));
 	if (result != SESSION_ERROR) {
 		pasted_lookalikes(buf_bytes(&text), err);
@@ -203,20 +205,62 @@ struct gathered *session_is_piped(struct session *s)
 	return &s->lines;
 }
 
-enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
-				 struct buf *err)
+void session_end_input(const struct session *s)
+{
+	if (!s->reader.is_typed)
+		transcript_note_tell(&s->reader.note, NULL);
+}
+
+/* --- one line */
+
+/* The prompt of a host does not say whether its lines are piped. */
+static bool is_at_terminal(const struct session *s)
+{
+	return s->screen || (s->reader.is_typed && !s->host);
+}
+
+static bool has_operands(struct bytes line)
+{
+	struct pasted_commands commands = {0};
+	struct command_line l = {0};
+	struct buf ignored = {0};
+	size_t flags = 0, width;
+
+	if (pasted_read(NULL, line, &commands, &ignored) && commands.v.n &&
+	    command_line_peek(&l, pasted_command(&commands, commands.v.n - 1)))
+		while ((width = flag_width(l.row, l.args + flags, l.nargs - flags)) > 0)
+			flags += width;
+	bool has = flags < l.nargs;
+
+	pasted_commands_free(&commands);
+	command_line_free(&l);
+	buf_free(&ignored);
+	return has;
+}
+
+/* Such a txn fails whatever its block holds.  Other input must still read that block, so that none of
+ * its lines runs. */
+static bool is_mistaken_txn(const struct session *s)
+{
+	return is_at_terminal(s) && open_block(s) == BLOCK_TXN &&
+	       s->lines.text.n == s->lines.extent.head && has_operands(buf_bytes(&s->lines.text));
+}
+
+static enum session_result refuse_txn(struct session *s, struct buf *err)
+{
+	buf_printf(err, "txn on one line needs `if` or `then` first, as in `%s`", cmd_txn.example);
+	session_cancel_block(s);
+	return SESSION_ERROR;
+}
+
+static enum session_result take_line(struct session *s, struct bytes line, struct buf *out,
+				     struct buf *err)
 {
 	bool opened = s->lines.text.n > 0;
-	if (line.n && line.p[line.n - 1] == '\r') /* from a file of Windows */
-		line.n--;
-	enum line_kind kind = scope_line_kind(line);
+	enum line_kind kind = scope_line_kind(scope_unindent(line));
 
-	buf_clear(&s->notice);
-	s->told_of_interrupt = false;
-	if (sourced_question(s))
-		return sourced_answer(s, line, out, err);
 	if (!opened && (kind == LINE_NARRATION || kind == LINE_QUESTION || kind == LINE_ANSWER)) {
-		session_annotate(s, line);
+		session_annotate(s, scope_unindent(line));
 		session_sync(s, err);
 	}
 	if (!opened && bytes_is(line, "=") && player_exercise(s->player)) /* the screen's key */
@@ -225,8 +269,32 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 
 	if (result == GATHER_COMPLETE)
 		return run_block(s, out, err);
-	if (result == GATHER_MORE)
-		return SESSION_MORE;
-	buf_put_bytes(err, buf_bytes(&s->reader.note));
-	return SESSION_OK;
+	return result == GATHER_MORE ? SESSION_MORE : SESSION_OK;
+}
+
+/* A terminal cannot wait to see whether an `end` follows. */
+static bool ends_watch(const struct session *s, struct bytes line)
+{
+	return s->lines.text.n && is_at_terminal(s) && open_watch_may_end(&s->lines.extent, line);
+}
+
+enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
+				 struct buf *err)
+{
+	if (line.n && line.p[line.n - 1] == '\r') /* from a file of Windows */
+		line.n--;
+	buf_clear(&s->notice);
+	s->told_of_interrupt = false;
+	if (sourced_question(s))
+		return sourced_answer(s, line, out, err);
+	if (ends_watch(s, line) && run_block(s, out, err) == SESSION_ERROR)
+		return SESSION_ERROR;
+	bool is_in_paste = paste_take_line(&s->paste, &s->reader, line);
+	enum session_result result = take_line(s, line, out, err);
+
+	if (result == SESSION_MORE && !is_in_paste && is_mistaken_txn(s))
+		return refuse_txn(s, err);
+	if (result != SESSION_MORE)
+		paste_end_command(&s->paste, &s->reader, err);
+	return result;
 }

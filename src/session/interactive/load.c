@@ -126,8 +126,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 		session_keep_typed(s, &kept);
 		run_set_up(s, &loader.resolver.script);
 		warn_of_host_snapshot(s, &loader.resolver.script);
-		if (loader.resolver.notes.n)
-			buf_put_bytes(session_warning(s), buf_bytes(&loader.resolver.notes));
+		resolver_put_note(&s->warning, &loader.resolver);
 		if (player_first_exercise(s->player) && !s->restoring)
 			warn_of_rejection(s, name, text);
 	}

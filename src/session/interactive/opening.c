@@ -77,8 +77,7 @@ static void load(struct opening *o, struct buf *err)
 	player_set_title(p, title);
 	free(title);
 	o->s->opening = false;
-	if (o->loader.resolver.notes.n)
-		buf_put_bytes(session_warning(o->s), buf_bytes(&o->loader.resolver.notes));
+	resolver_put_note(&o->s->warning, &o->loader.resolver);
 	session_wrote_load(o->s, o->path, buf_bytes(&o->text), err);
 	if (at.input >= player_at(p).input)
 		player_seek(p, at);

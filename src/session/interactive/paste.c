@@ -4,16 +4,17 @@
  * that cannot be understood is refused as a whole: what stood before it may have been its
  * condition.
  */
-#include "shell/interpreter/syntax/command_line.h"
+#include "base/blanks.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/unfinished.h"
 #include "session/script/mistyped.h"
 
 struct pasting {
 	struct bytes rest;
-	size_t line;	      /* number of the one that was cut last */
-	bool prompts;	      /* the text is a transcript: what is not a command is its output */
-	struct pasted pasted; /* as it will be then */
+	size_t line;  /* number of the one that was cut last */
+	bool prompts; /* the text is a transcript: what is not a command is its output */
+	struct line_reader reader; /* finds the output; its variables are as they will be then */
+	struct paste_progress *paste;
 	struct pasted_commands commands;
 	struct buf *out;
 };
@@ -61,7 +62,7 @@ static void take_txn(struct pasting *p)
 		if (named >= 0)
 			part = named;
 		headed = headed || named >= 0;
-		if (bytes_is(line, "end"))
+		if (bytes_is(without_outer_blanks(line), "end"))
 			part = PASTED_TXN_PARTS;
 		else if (scope_line_kind(line) != LINE_BLANK)
 			put_line(&parts[part], line);
@@ -85,18 +86,19 @@ static bool understand(struct pasting *p, struct bytes text, struct buf *err)
 {
 	struct command_line l = {0};
 	struct pasted_commands *c = &p->commands;
-	bool ok = pasted_read(&p->pasted, text, c, err);
+	bool ok = pasted_read(&p->reader.pasted, text, c, err);
 	bool has_block = pasted_block(text) != BLOCK_NONE;
 
 	for (size_t i = 0; ok && i < c->v.n; i++) {
 		struct buf what = {0};
-		bool lone = c->v.n == 1 && !p->pasted.fronted;
+		bool lone = c->v.n == 1 && !p->reader.pasted.fronted;
 		if (!has_block && !command_line_read(&l, pasted_command(c, i), &what) && !lone) {
 			buf_put_bytes(err, buf_bytes(&what));
 			ok = false;
 		}
 		buf_free(&what);
 	}
+	echo_expect(&p->reader.echo, &l, p->reader.pasted.prompted);
 	command_line_free(&l);
 	return ok;
 }
@@ -148,43 +150,70 @@ static bool is_plain_command(const struct session *s, struct bytes line)
 	return !s->host && (row ? row->group != GROUP_KEYS : line_is_unfinished_command(line));
 }
 
+static void mark(struct pasting *p, struct bytes skipped)
+{
+	vec_push(&p->paste->marks, (struct paste_mark){p->line, p->out->n, skipped});
+}
+
+static bool is_command(const struct session *s, const struct pasting *p, struct bytes line)
+{
+	return !p->prompts || pasted_prompt(line) || pasted_is_shells(line) ||
+	       is_plain_command(s, line) || line_is_mistyped(line);
+}
+
+/* Takes the next line, or the command that it begins.  False: it is refused. */
+static bool take_item(const struct session *s, struct pasting *p, struct buf *err)
+{
+	struct bytes rest = p->rest, line;
+
+	scope_next_line(&rest, &line);
+	p->line++;
+	enum line_kind kind = scope_line_kind(scope_unindent(line));
+	bool is_text = kind == LINE_COMMAND || kind == LINE_WRONG;
+
+	if (is_text)
+		line_reader_at(&p->reader, p->line);
+	bool is_output = is_text && line_reader_skip_output(&p->reader, line);
+
+	if (!is_output && kind == LINE_COMMAND && is_command(s, p, line)) {
+		mark(p, BYTES(""));
+		return take_command(p, err);
+	}
+	if (!is_output && !p->prompts)
+		buf_add(p->out, line.p, (size_t)(rest.p - line.p));
+	else if (is_text)
+		mark(p, line);
+	p->rest = rest;
+	return true;
+}
+
 bool session_paste(struct session *s, struct bytes text, struct buf *out, struct buf *err)
 {
-	struct pasting p = {.rest = text, .prompts = has_prompts(text), .out = out};
+	struct pasting p = {
+	    .prompts = has_prompts(text), .paste = &s->paste, .out = &s->paste.typed};
 	struct buf why = {0};
 	bool ok = true;
 
+	paste_forget(&s->paste);
+	transcript_note_free(&s->reader.note);
+	buf_put_bytes(&s->paste.text, text);
 	if (session_asks(s)[0]) {
+		buf_put_bytes(p.out, text);
 		buf_put_bytes(out, text);
 		return true;
 	}
-	variables_copy(&p.pasted.variables, &s->reader.pasted.variables);
-	while (ok && p.rest.n) {
-		struct bytes rest = p.rest, line;
-		scope_next_line(&rest, &line);
-		p.line++;
-		bool is_mistyped = (p.prompts || p.pasted.fronted) && line_is_mistyped(line);
-
-		if (!is_mistyped && pasted_is_foreign_answer(&p.pasted, line)) {
-			p.rest = rest;
-			continue;
-		}
-		bool command = scope_line_kind(line) == LINE_COMMAND &&
-			       (!p.prompts || is_mistyped || pasted_prompt(line) ||
-				pasted_is_shells(line) || is_plain_command(s, line));
-		if (command) {
-			ok = take_command(&p, &why);
-			continue;
-		}
-		if (!p.prompts)
-			buf_add(out, line.p, (size_t)(rest.p - line.p));
-		p.rest = rest;
-	}
-	if (!ok)
-		buf_printf(err, "The pasted text was not run: line %zu: %s", p.line, buf_str(&why));
-	else
+	p.rest = buf_bytes(&s->paste.text);
+	variables_copy(&p.reader.pasted.variables, &s->reader.pasted.variables);
+	while (ok && p.rest.n)
+		ok = take_item(s, &p, &why);
+	if (ok) {
+		buf_put_bytes(out, buf_bytes(p.out));
 		session_expect_programs(s, buf_bytes(out));
-	pasted_free(&p.pasted);
+	} else {
+		buf_printf(err, "The pasted text was not run: line %zu: %s", p.line, buf_str(&why));
+		paste_forget(&s->paste);
+	}
+	line_reader_free(&p.reader);
 	pasted_commands_free(&p.commands);
 	buf_free(&why);
 	return ok;

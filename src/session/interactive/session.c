@@ -166,6 +166,7 @@ static void end(struct session *s, bool keep_journal)
 	session_free_own_files(s);
 	gather_free(&s->lines);
 	line_reader_free(&s->reader);
+	paste_forget(&s->paste);
 	recording_free(&s->recording);
 	buf_free(&s->warning);
 	sourced_drop(s);

@@ -92,6 +92,8 @@ bool session_told_of_interrupt(const struct session *s);
 /* The lines come from a file or a program: answers of a page among them are passed over.
  * The caller must take the result's lines from gather_reread before any new ones. */
 struct gathered *session_is_piped(struct session *s);
+/* Call it after the last line.  If they were piped, it tells the transcript's note. */
+void session_end_input(const struct session *s);
 /* Gives up the command and its lines (Ctrl-C, ESC). */
 void session_cancel_block(struct session *s);
 

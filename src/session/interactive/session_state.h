@@ -7,6 +7,7 @@
 #include "session/script/line_reader.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
+#include "session/interactive/paste_progress.h"
 #include "session/interactive/session.h"
 #include "session/player/lessons.h"
 #include "session/interactive/settings.h"
@@ -60,11 +61,12 @@ struct session {
 	bool executing;		   /* session_exec has written the command down already */
 	struct gathered lines;	   /* of a command that is not finished */
 	struct line_reader reader; /* of typed and pasted lines */
-	bool joined;		   /* restored from a journal without `branches` */
-	bool told_of_interrupt;	   /* see session_told_of_interrupt */
-	bool sourcing;		   /* the command comes from a script, through `source` */
-	unsigned loads;		   /* see session_loads */
-	struct app *screen;	   /* for the handlers of LAYER_SCREEN; NULL: there is none */
+	struct paste_progress paste;
+	bool joined;		/* restored from a journal without `branches` */
+	bool told_of_interrupt; /* see session_told_of_interrupt */
+	bool sourcing;		/* the command comes from a script, through `source` */
+	unsigned loads;		/* see session_loads */
+	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	VEC(struct own_file) own_files;
 	struct session_recording recording;

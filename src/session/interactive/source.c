@@ -130,14 +130,13 @@ static enum session_result run_item(struct session *s, const struct scope_item *
 	uint64_t interrupts = player_interrupts(s->player);
 
 	script->line = it->line;
+	line_reader_at(r, it->line);
 	bool is_read = line_reader_read(r, it->text, following,
 					attempt_takes_program(player_attempt(s->player)), err);
 	enum session_result result = is_read ? run_line(s, out, err) : SESSION_ERROR;
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, it->text, following, err))
 		result = SESSION_OK;
-	if (r->note.n)
-		scope_error(session_warning(s), script->path, it->line, buf_str(&r->note));
 	return result;
 }
 
@@ -158,8 +157,10 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 	if (result == SESSION_ERROR)
 		scope_error(err, script->path, script->line, buf_str(&why));
 	player_batch_progress(s->player, false);
-	if (result != SESSION_MORE)
+	if (result != SESSION_MORE) {
+		transcript_note_put(&s->warning, &script->reader.note, script->path);
 		sourced_drop(s);
+	}
 	buf_free(&why);
 	return result != SESSION_ERROR;
 }
@@ -202,6 +203,7 @@ static bool check_syntax(const struct sourced *script, struct buf *err)
 		if (it->kind != ITEM_COMMAND)
 			continue;
 		buf_clear(&why);
+		line_reader_at(&r, it->line);
 		struct bytes following = scope_following(scope, it->text);
 		ok = line_reader_read(&r, it->text, following, false, &why) ||
 		     line_reader_excuse(&r, it->text, following, &why) || !r.is_misread ||

@@ -6,6 +6,7 @@
  */
 #include "session/run/rerun.h"
 
+#include "base/blanks.h"
 #include "base/diff.h"
 #include "session/run/explanatory.h"
 #include "session/script/release.h"
@@ -70,7 +71,15 @@ static const char *end_of_line(const struct rerun *x, struct bytes text)
 
 static bool is_record(struct bytes line, char mark)
 {
+	line = scope_unindent(line);
 	return line.n && line.p[0] == mark && scope_line_kind(line) != LINE_WRONG;
+}
+
+/* An editor may have indented a recorded line, or removed its final blanks. */
+static bool is_same_record(struct bytes recorded, struct bytes new)
+{
+	recorded = scope_unindent(recorded);
+	return bytes_eq(recorded, new) || bytes_eq(recorded, without_trailing_blanks(new));
 }
 
 /* Are the lines with this mark in a region the lines of the new text? */
@@ -81,7 +90,7 @@ static bool same_records(struct bytes region, char mark, struct bytes new)
 	while (scope_next_line(&region, &old_line)) {
 		if (!is_record(old_line, mark))
 			continue;
-		if (!scope_next_line(&new, &new_line) || !bytes_eq(old_line, new_line))
+		if (!scope_next_line(&new, &new_line) || !is_same_record(old_line, new_line))
 			return false;
 	}
 	return new.n == 0;

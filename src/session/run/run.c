@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/blanks.h"
 #include "base/os/message.h"
 #include "base/text_form.h"
 #include "session/exercise/notes.h"
@@ -67,10 +68,24 @@ static int open_script(struct run *r, const char *name)
 
 /* --- printing */
 
-/* Whether a file has a line that begins with #?.  False for a pipe, which cannot be read ahead. */
+static bool begins_question(struct bytes text)
+{
+	for (const char *mark; (mark = bytes_find(text, BYTES("#?")));) {
+		size_t offset = (size_t)(mark - text.p);
+		struct bytes before = without_trailing_blanks((struct bytes){text.p, offset});
+
+		if (before.n && before.p[before.n - 1] == '\n')
+			return true;
+		text = (struct bytes){mark + 1, text.n - offset - 1};
+	}
+	return false;
+}
+
+/* Whether a file has a line that begins with #?, perhaps indented.  False for a pipe, which cannot be
+ * read ahead. */
 static bool has_question(int fd)
 {
-	const struct bytes mark = BYTES("\n#?");
+	enum { OVERLAP = 80 };
 	char part[64 << 10] = "\n"; /* the first line has one before it, too */
 	size_t kept = 1;
 	struct stat st;
@@ -80,9 +95,9 @@ static bool has_question(int fd)
 		return false;
 	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
 		size_t all = kept + (size_t)n;
-		if (bytes_find((struct bytes){part, all}, mark))
+		if (begins_question((struct bytes){part, all}))
 			return true;
-		kept = all < mark.n ? all : mark.n - 1;
+		kept = all < OVERLAP ? all : OVERLAP;
 		memmove(part, part + all - kept, kept);
 	}
 	return false;
@@ -190,6 +205,7 @@ static void print_script(struct run *r, const char *name, int fd)
 		complain(r, buf_bytes(&err), PROGRAM_USAGE);
 	buf_clear(&err);
 	buf_printf(&err, "%s: ", name);
+	sink_flush(&r->out); /* before the transcript's note */
 	if (!runner_end(&x, &err))
 		complain(r, buf_bytes(&err), PROGRAM_FAILED);
 	buf_free(&err);

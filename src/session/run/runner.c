@@ -326,15 +326,6 @@ static void report_script_progress(struct runner *r)
 	progress_tick(&r->progress, r->player ? player_shell(r->player) : r->stage.sh, false);
 }
 
-static void tell_note(const struct line_reader *reader, const struct scope_item *it)
-{
-	struct buf text = {0};
-
-	scope_error(&text, reader->path ? reader->path : "-", it->line, buf_str(&reader->note));
-	message_put(buf_bytes(&text));
-	buf_free(&text);
-}
-
 bool runner_command(struct runner *r, const struct scope_item *it, struct bytes following,
 		    struct buf *err)
 {
@@ -346,18 +337,14 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	r->agreed = 0;
 	buf_clear(&r->output);
 	r->parts.n = 0;
-	if (it->line != r->line + 1)
-		line_reader_pass_gap(reader);
-	r->line = it->line;
+	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);
 	while (ok && line_reader_next(reader, stage_of(r)->sh->exit_status == 0))
 		ok = run_one(r, it->output, err);
 	ok = ok || (!r->target && line_reader_excuse(reader, it->text, following, err));
-	if (reader->note.n)
-		tell_note(reader, it);
-	if (!reader->is_plain)
-		line_reader_printed(reader, buf_bytes(&r->output));
+	if (reader->has_fronted)
+		line_reader_printed(reader, runner_output(r).text);
 	r->violated = shell_violation(stage_of(r)->sh) != NULL;
 	return ok;
 }
@@ -366,6 +353,7 @@ bool runner_end(struct runner *r, struct buf *err)
 {
 	struct violation v;
 
+	transcript_note_tell(&r->reader.note, r->reader.path);
 	if (shell_check_end(r->player ? player_mutable_shell(r->player) : r->stage.sh, &v))
 		return true;
 	buf_printf(err, "%s is broken: %s (event %" PRIu64 ", %" PRId64 ".%03d s)", v.rule, v.text,

@@ -19,7 +19,6 @@ struct runner {
 	bool (*picture)(struct player *p, const char *what, int columns, int rows, struct buf *out);
 	struct progress_report progress;
 	uint64_t lines; /* that have run */
-	size_t line;	/* the number of the last one */
 	bool want_trace;
 	uint64_t traced;       /* number of the next trace record to print */
 	uint32_t worlds;       /* stage.worlds when it was counted */

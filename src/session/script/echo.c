@@ -30,10 +30,12 @@ static bool takes_value(const struct command_line *l, struct bytes flag)
 	return false;
 }
 
-void echo_expect(struct echo *e, const struct command_line *l)
+void echo_expect(struct echo *e, const struct command_line *l, bool has_prompt)
 {
-	e->has_key = e->is_foreign = e->expects_value = false;
-	if (!l->row || has_flag(l, "--print-value-only"))
+	e->has_key = e->is_foreign = false;
+	e->expects_value = l->row == &cmd_get && has_flag(l, "--print-value-only");
+	e->hides_commands = has_prompt && !e->expects_value;
+	if (!l->row || e->expects_value)
 		return;
 	bool reads = l->row == &cmd_get || l->row == &cmd_watch;
 	if (!reads && !has_flag(l, "--prev-kv"))

@@ -9,13 +9,14 @@
 struct echo {
 	struct buf key; /* or the prefix */
 	bool has_key, is_range, has_values;
-	bool is_foreign;    /* a key or value has come that the simulation lacks */
-	bool expects_value; /* the previous line was a key */
+	bool hides_commands; /* a key or value is skipped even if it is a valid command */
+	bool is_foreign;     /* a key or value has come that the simulation lacks */
+	bool expects_value;  /* the next line is a value */
 };
 
 void echo_free(struct echo *e);
 /* Expects the keys that a command prints, if any. */
-void echo_expect(struct echo *e, const struct command_line *l);
+void echo_expect(struct echo *e, const struct command_line *l, bool has_prompt);
 /* Whether the line is one of the expected keys.  In a range only single words count, and in a range
  * without a prefix a command counts only after foreign output, or if the simulation printed it too
  * (is_answer). */

@@ -27,6 +27,7 @@ struct extent {
 	size_t head, seen;	   /* bytes in the head, and bytes examined */
 	size_t blank_lines;	   /* in a transaction */
 	bool in_last_part;	   /* after etcdctl's heading "failure requests" */
+	bool has_end;		   /* the `end` of a watch -i has been found ahead (open_watch.h) */
 	bool only_continued;	   /* a final backslash is ignored if no command line follows */
 	struct pasted_scan scan;
 };

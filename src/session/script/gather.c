@@ -2,6 +2,8 @@
 
 #include <ctype.h>
 
+#include "base/blanks.h"
+#include "session/script/open_watch.h"
 #include "session/script/scope.h"
 
 void gather_free(struct gathered *g)
@@ -26,7 +28,7 @@ static void unread(struct gathered *g, struct bytes line)
 {
 	buf_putc(&g->unread, '\n');
 	buf_put_bytes(&g->unread, line);
-	g->line--;
+	g->unread_line = g->line--;
 }
 
 bool gather_reread(struct gathered *g, struct buf *line)
@@ -34,16 +36,27 @@ bool gather_reread(struct gathered *g, struct buf *line)
 	if (!g->unread.n)
 		return false;
 	buf_put_bytes(line, cut_last_line(&g->unread));
+	g->line = g->unread_line++ - 1; /* the caller may have kept the previous line to itself */
 	return true;
+}
+
+static void keep_up_to(struct gathered *g, size_t last_line)
+{
+	while (g->line > last_line)
+		unread(g, cut_last_line(&g->text));
 }
 
 bool gather_give_up(struct gathered *g)
 {
+	if (g->after_watch) {
+		keep_up_to(g, g->after_watch - 1);
+		g->after_watch = 0;
+		return true;
+	}
 	if (!g->may_stand_alone || g->extent.stage != EXTENT_SHELL || g->extent.only_continued ||
 	    !unclosed_add(&g->unclosed, buf_bytes(&g->text)))
 		return false;
-	while (g->line > g->first_line)
-		unread(g, cut_last_line(&g->text));
+	keep_up_to(g, g->first_line);
 	return true;
 }
 
@@ -91,6 +104,9 @@ static enum gather_result begin(struct gathered *g, struct line_reader *reader, 
 {
 	g->extent = (struct extent){0};
 	g->first_line = g->line;
+	g->after_watch = 0;
+	if (!reader->is_typed)
+		line_reader_at(reader, g->line);
 	g->may_stand_alone = !reader->is_typed && reader->has_fronted;
 	enum gather_result result = add_line(g, line);
 
@@ -112,25 +128,35 @@ static enum gather_result go_on(struct gathered *g, struct bytes line)
 		if (gather_give_up(g))
 			return GATHER_COMPLETE;
 		cut_last_line(&g->unread);
-		g->line++;
+		g->line = g->unread_line++;
 	}
 	buf_putc(&g->text, '\n');
 	return add_line(g, line);
 }
 
+static enum gather_result go_on_in_piped_watch(struct gathered *g, struct bytes line)
+{
+	if (!g->after_watch && open_watch_may_end(&g->extent, line))
+		g->after_watch = g->line;
+	enum gather_result result = go_on(g, line);
+
+	if (result == GATHER_MORE && open_watch_search_stops(line) && gather_give_up(g))
+		return GATHER_COMPLETE;
+	return result;
+}
+
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line)
 {
 	g->line++;
+	if (g->text.n && g->extent.block == BLOCK_WATCH && !reader->is_typed)
+		return go_on_in_piped_watch(g, line);
 	if (g->text.n)
 		return go_on(g, line);
-	enum line_kind kind = scope_line_kind(line);
-	bool is_end = g->may_end && bytes_is(line, "end");
+	enum line_kind kind = scope_line_kind(scope_unindent(line));
+	bool is_end = g->may_end && bytes_is(without_leading_blanks(line), "end");
 
-	buf_clear(&reader->note);
-	if (kind != LINE_COMMAND && kind != LINE_WRONG) {
-		line_reader_pass_gap(reader);
+	if (kind != LINE_COMMAND && kind != LINE_WRONG)
 		return GATHER_SKIPPED;
-	}
 	g->may_end = false;
 	return is_end ? GATHER_SKIPPED : begin(g, reader, line);
 }

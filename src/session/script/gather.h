@@ -3,8 +3,9 @@
  * A command ends where it does in a script (extent.h).  As in etcdctl, the empty line after the third
  * part of a transaction also ends it.
  *
- * In a piped transcript, a line whose quote or loop never closes stands alone (unclosed.h).  The caller
- * then takes the lines after it from gather_reread, before any new ones.
+ * In a piped transcript, a line whose quote or loop never closes stands alone (unclosed.h), and a
+ * watch -i may lack its `end` (open_watch.h).  The caller then takes the lines after it from
+ * gather_reread, before any new ones.
  */
 #ifndef SESSION_SCRIPT_GATHER_H
 #define SESSION_SCRIPT_GATHER_H
@@ -21,21 +22,23 @@ struct gathered {
 
 	bool may_stand_alone, is_prose; /* the first line of text */
 	size_t first_line, line;	/* the numbers of that line and of the last one */
+	size_t after_watch; /* the line before which a watch -i ends if it has no `end`; 0: none */
 	struct unclosed_lines unclosed;
-	struct buf unread; /* a stack of lines, with a newline before each */
+	struct buf unread;  /* a stack of lines, with a newline before each */
+	size_t unread_line; /* the number of its top one */
 };
 
 void gather_free(struct gathered *g);
 
 enum gather_result {
-	GATHER_SKIPPED, /* no command: a comment, a recorded line or pasted output; see reader->note */
+	GATHER_SKIPPED, /* no command: a comment, a recorded line or pasted output */
 	GATHER_MORE,
 	GATHER_COMPLETE /* give the text to line_reader_read */
 };
 
 /* Takes the next line, without its line ending. */
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line);
-/* Call it at the end of the input.  True: the text has been cut to its first line, and is complete. */
+/* Call it at the end of the input.  True: the text has been cut short, and is complete. */
 bool gather_give_up(struct gathered *g);
 /* Appends the next line that must be read again.  False: there is none. */
 bool gather_reread(struct gathered *g, struct buf *line);

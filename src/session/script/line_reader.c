@@ -1,10 +1,12 @@
 #include "session/script/line_reader.h"
 
+#include "base/blanks.h"
 #include "base/split.h"
 #include "commands/whatif/command.h"
 #include "session/script/from.h"
 #include "session/script/mistyped.h"
 #include "session/script/open_line.h"
+#include "session/script/open_watch.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 
@@ -14,8 +16,16 @@ void line_reader_free(struct line_reader *r)
 	pasted_free(&r->pasted);
 	pasted_commands_free(&r->commands);
 	buf_free(&r->relocated);
-	buf_free(&r->note);
+	buf_free(&r->closed);
+	transcript_note_free(&r->note);
 	echo_free(&r->echo);
+}
+
+void line_reader_at(struct line_reader *r, size_t line)
+{
+	if (line != r->line + 1) /* a blank line or a comment ends the output */
+		r->echo.expects_value = r->echo.is_foreign = false;
+	r->line = line;
 }
 
 /* --- pasted output */
@@ -25,11 +35,8 @@ static bool may_be_foreign(struct bytes line)
 	return !pasted_prompt(line) && !pasted_is_shells(line) && !bytes_find(line, BYTES("\n$ "));
 }
 
-static bool skip_output(struct line_reader *r, struct bytes line, bool may_be_prose)
+static bool is_output(struct line_reader *r, struct bytes line, bool may_be_prose)
 {
-	buf_clear(&r->note);
-	if (!r->pasted.fronted)
-		return false;
 	bool is_value = r->echo.expects_value && may_be_foreign(line);
 	bool is_answer = pasted_is_answer(&r->pasted, line);
 	bool is_key = !is_value && echo_is_key(&r->echo, line, is_answer) && may_be_foreign(line);
@@ -39,13 +46,20 @@ static bool skip_output(struct line_reader *r, struct bytes line, bool may_be_pr
 	if (is_answer)
 		return true;
 	r->echo.is_foreign = r->echo.is_foreign || is_key || is_value;
-	if (!r->is_typed && pasted_is_foreign_answer(&r->pasted, line))
-		return is_key || is_value || (may_be_prose && !line_is_mistyped(line));
-	if ((is_value || (is_key && r->echo.is_range)) && pasted_is_own(line))
-		buf_printf(&r->note,
-			   "note: this line was skipped as a %s that the command above printed",
-			   is_key ? "key" : "value");
-	return is_key || is_value;
+	if ((is_key || is_value) && (r->echo.hides_commands || pasted_is_prose(line)))
+		return true;
+	return may_be_prose && !r->is_typed && pasted_is_foreign_answer(&r->pasted, line) &&
+	       !line_is_mistyped(line);
+}
+
+static bool skip_output(struct line_reader *r, struct bytes line, bool may_be_prose)
+{
+	bool skips = (r->pasted.fronted && is_output(r, line, may_be_prose)) ||
+		     (r->pasted.has_shell_lines && !r->is_typed && pasted_has_bare_prompt(line));
+
+	if (skips && !r->follows_answer)
+		transcript_note_skip(&r->note, r->line, line);
+	return skips;
 }
 
 bool line_reader_skip_output(struct line_reader *r, struct bytes line)
@@ -66,20 +80,6 @@ bool line_reader_skip_answer(struct line_reader *r, struct bytes line)
 	return r->follows_answer;
 }
 
-void line_reader_pass_gap(struct line_reader *r)
-{
-	r->echo.expects_value = r->echo.is_foreign = false;
-}
-
-static bool begins_with_gap(struct bytes following)
-{
-	struct bytes line;
-
-	if (bytes_starts(following, BYTES("\n")))
-		following = (struct bytes){following.p + 1, following.n - 1};
-	return bytes_split(&following, '\n', &line) && scope_line_kind(line) != LINE_COMMAND;
-}
-
 static bool has_prompts(struct line_reader *r, struct bytes following)
 {
 	struct bytes line;
@@ -88,6 +88,17 @@ static bool has_prompts(struct line_reader *r, struct bytes following)
 		r->has_prompts = scope_line_kind(line) == LINE_COMMAND && pasted_prompt(line);
 	r->has_looked_ahead = true;
 	return r->has_prompts;
+}
+
+/* Before the first prompt of a shell, too, `> ` marks a quotation. */
+static void look_for_shell_prompt(struct line_reader *r, struct bytes following)
+{
+	struct bytes line;
+
+	while (!r->pasted.has_shell_lines && bytes_split(&following, '\n', &line))
+		r->pasted.has_shell_lines =
+		    scope_line_kind(line) == LINE_COMMAND && pasted_prompt(line) &&
+		    !bytes_starts(without_leading_blanks(line), BYTES("> "));
 }
 
 static bool is_prose(struct bytes line)
@@ -107,9 +118,10 @@ static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes fo
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
 			struct buf *err)
 {
+	transcript_note_reject(&r->note, r->line);
 	if (!may_excuse(r, line, following))
 		return false;
-	buf_printf(&r->note, "note: this line was skipped: %s", buf_str(err));
+	transcript_note_skip(&r->note, r->line, line);
 	buf_clear(err);
 	pasted_answered(&r->pasted, BYTES(""));
 	r->pasted.fronted = r->was_fronted;
@@ -121,18 +133,23 @@ bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes f
 }
 
 /* A sentence before the first command of a transcript with prompts. */
-static bool is_introduction(struct line_reader *r, struct bytes line, struct bytes following)
+static bool skip_introduction(struct line_reader *r, struct bytes line, struct bytes following)
 {
 	const struct pasted after_command = {.fronted = true};
 
-	return !r->has_commands && pasted_is_foreign_answer(&after_command, line) &&
-	       has_prompts(r, following) && !line_is_mistyped(line);
+	if (r->has_commands || !pasted_is_foreign_answer(&after_command, line) ||
+	    !has_prompts(r, following) || line_is_mistyped(line))
+		return false;
+	transcript_note_skip(&r->note, r->line, line);
+	return true;
 }
 
 void line_reader_printed(struct line_reader *r, struct bytes output)
 {
-	if (!r->is_output)
-		pasted_answered(&r->pasted, output);
+	if (r->is_output || !r->has_fronted)
+		return;
+	pasted_answered(&r->pasted, output);
+	transcript_note_output(&r->note, output);
 }
 
 bool line_reader_needs_output(const struct line_reader *r, struct bytes line)
@@ -234,6 +251,29 @@ static bool read_shell_syntax(struct line_reader *r, struct bytes line, bool is_
 	return false;
 }
 
+static bool read_commands(struct line_reader *r, struct bytes line, bool is_program,
+			  struct buf *err)
+{
+	r->is_misread = false;
+	r->is_plain = pasted_is_plain(line) && !r->pasted.variables.n;
+	if (!r->is_plain)
+		return read_shell_syntax(r, line, is_program, err);
+	pasted_ran_plain(&r->pasted);
+	return count_expansion(r, line, err) && parse(r, line, err);
+}
+
+/* The command gets its `end`, so that it can be saved. */
+static bool read_open_watch(struct line_reader *r, struct bytes line, bool is_program,
+			    struct buf *err)
+{
+	if (!is_open_watch(line))
+		return false;
+	buf_clear(err);
+	buf_clear(&r->closed);
+	open_watch_put_closed(&r->closed, line);
+	return read_commands(r, buf_bytes(&r->closed), is_program, err);
+}
+
 bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes following,
 		      bool is_program, struct buf *err)
 {
@@ -241,25 +281,24 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	r->is_plain = r->is_misread = r->has_quit = r->commands.with_files = false;
 	if (r->is_typed)
 		r->repeated = r->commands.expanded = 0;
-	r->is_output = line_reader_skip_output(r, line) || is_introduction(r, line, following);
-	if (r->is_output && r->echo.has_key && begins_with_gap(following))
-		line_reader_pass_gap(r);
+	if (!r->has_fronted && pasted_has_bare_prompt(line))
+		look_for_shell_prompt(r, following);
+	r->is_output = line_reader_skip_output(r, line) || skip_introduction(r, line, following);
 	if (r->is_output)
 		return true;
 	r->was_fronted = r->pasted.fronted;
 	r->was_prompted = r->pasted.prompted;
 	r->echo.has_key = r->follows_answer = false;
-	r->is_plain = pasted_is_plain(line) && !r->pasted.variables.n;
-	if (r->is_plain)
-		pasted_ran_plain(&r->pasted);
-	if (r->is_plain ? !count_expansion(r, line, err) || !parse(r, line, err)
-			: !read_shell_syntax(r, line, is_program, err)) {
+	if (!read_commands(r, line, is_program, err) &&
+	    !read_open_watch(r, line, is_program, err)) {
 		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;
 		pasted_lookalikes(line, err);
 		return false;
 	}
 	r->count = r->is_plain ? 1 : r->commands.v.n;
 	r->has_commands = r->has_commands || r->count;
+	if (r->count)
+		transcript_note_run(&r->note, r->line, r->pasted.prompted);
 	return true;
 }
 
@@ -291,8 +330,8 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 	else
 		return NULL;
 	const struct command_row *row = r->command.row;
-	if (r->pasted.prompted && !r->is_typed)
-		echo_expect(&r->echo, &r->command);
+	if (r->pasted.fronted && !r->is_typed)
+		echo_expect(&r->echo, &r->command, r->pasted.prompted);
 	r->has_quit = row && row->layer == LAYER_QUIT;
 	if (!r->path || !row || row->layer != LAYER_STAGE)
 		return &r->command;

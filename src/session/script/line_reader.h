@@ -1,18 +1,21 @@
 /* Turns the lines of a script or a prompt into parsed commands.  Every mode reads through it, so a
  * text means the same in all of them; what a mode forbids, it checks on the parsed command.
  *
+ *   line_reader_at(&r, number);
  *   if (!line_reader_read(&r, line, following, is_program, &err)) ...
  *   while ((command = line_reader_next(&r, succeeded)))
  *           succeeded = run(command, &output);
  *   line_reader_printed(&r, output);
  *   if (the line was rejected && !line_reader_excuse(&r, line, following, &err)) ...
  *
- * A line is a command with its continuations and its block (extent.h).
+ * A line is a command with its continuations and its block (extent.h).  After the last one, the caller
+ * tells r.note.
  */
 #ifndef SESSION_SCRIPT_LINE_READER_H
 #define SESSION_SCRIPT_LINE_READER_H
 
 #include "session/script/echo.h"
+#include "session/script/transcript_note.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
 
@@ -30,13 +33,13 @@ struct line_reader {
 	bool is_plain;		     /* it is one command without shell syntax */
 	bool is_misread; /* it was rejected, and the lines after it must not run either */
 	bool has_quit;	 /* it has returned `quit`: the script ends */
-	struct buf note; /* why the line was skipped, if the user must be told */
+	struct transcript_note note;
 
 	struct pasted pasted;
 	struct echo echo;
 	struct pasted_commands commands; /* unless the line is plain */
-	struct buf relocated;
-	size_t next;
+	struct buf relocated, closed;	 /* a command, and a line, as they were rewritten */
+	size_t line, next;
 	uint64_t repeated; /* bytes that @repeat has added */
 	bool is_output, has_commands;
 	bool follows_answer;		/* the previous line repeated a line of the output */
@@ -47,6 +50,8 @@ struct line_reader {
 
 void line_reader_free(struct line_reader *r);
 
+/* Sets the number, from 1, of the line that is read or skipped next. */
+void line_reader_at(struct line_reader *r, size_t line);
 /* Reads a line, which must outlive its commands.  An assignment and pasted output have none.
  * following: the rest of the script, as far as it is known.  is_program: the line belongs to the
  * program of a safe exercise.  False: none of its commands may run, and err says why. */
@@ -66,10 +71,8 @@ bool line_reader_skip_output(struct line_reader *r, struct bytes line);
 bool line_reader_skip_expected(struct line_reader *r, struct bytes line);
 /* The same without any guess: the line above repeated the last command's output, and so does this. */
 bool line_reader_skip_answer(struct line_reader *r, struct bytes line);
-/* Reports a blank line or a comment, for a caller that does not know what follows a line. */
-void line_reader_pass_gap(struct line_reader *r);
 /* Call it when the line that was read last is rejected, by the reader or by the mode.  True: the
- * script continues with the next line, and the reason has moved from err to r->note.  That holds
+ * script continues with the next line, err is cleared, and the note lists the line.  That holds
  * only for a transcript, and not for a mistyped or unfinished command (mistyped.h). */
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
 			struct buf *err);

@@ -168,14 +168,32 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 	return result;
 }
 
+/* Many differ by one letter from a command or its alias. */
+static bool is_common_program(struct bytes word)
+{
+	static const char *const programs[] = {
+	    "apk",   "apt",  "awk",   "brew", "cat",	"cd",	"chmod", "chown", "cp",	  "curl",
+	    "date",  "dd",   "df",    "diff", "dig",	"dnf",	"dpkg",	 "du",	  "etcd", "gem",
+	    "gh",    "git",  "go",    "grep", "gzip",	"head", "helm",	 "host",  "jq",	  "killall",
+	    "kind",  "less", "ln",    "ls",   "make",	"man",	"mkdir", "mv",	  "nc",	  "node",
+	    "npm",   "perl", "ping",  "pip",  "pkill",	"ps",	"rm",	 "rpm",	  "scp",  "sed",
+	    "seq",   "snap", "sort",  "stat", "strace", "tail", "tar",	 "tee",	  "test", "top",
+	    "touch", "tree", "unzip", "vi",   "vim",	"wc",	"wget",	 "who",	  "yum",  "zip"};
+
+	for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
+		if (bytes_is(word, programs[i]))
+			return true;
+	return false;
+}
+
 static enum mistyped judge_name(struct bytes command)
 {
-	struct bytes rest = command;
+	struct bytes rest = command, first = next_word(&rest);
 	enum mistyped result = MISTYPED_NO;
 
-	if (!command.n || command_row_of(command))
+	if (!command.n || command_row_of(command) || is_common_program(first))
 		return MISTYPED_NO;
-	if (bytes_is(next_word(&rest), "as") && next_word(&rest).n)
+	if (bytes_is(first, "as") && next_word(&rest).n)
 		command = rest;
 	rest = command;
 	if (is_close(next_word(&rest), BYTES("etcdctl")) && shell_opens_block(rest))

@@ -12,7 +12,7 @@ enum mistyped {
 
 /* Whether the line has an unknown command that a correction of its name would turn into one with valid
  * arguments, or into one that opens a block.  A line of plain words whose first letter would have to
- * change is a sentence: "but it is". */
+ * change is a sentence: "but it is".  A common program, such as wget, is not mistyped either. */
 enum mistyped line_is_mistyped(struct bytes line);
 
 /* Whether the line is a valid command but for an open quote or here-document: put b "x */

@@ -12,6 +12,7 @@
 
 #include "base/die.h"
 #include "base/text_form.h"
+#include "session/script/open_watch.h"
 
 enum { READ_SIZE = 256 << 10, READ_MAX = 16 << 20 };
 
@@ -125,6 +126,11 @@ static int next_line(struct reader *r, size_t *begin, size_t *length)
 	}
 }
 
+static struct bytes line_from(const struct reader *r, size_t begin, size_t length)
+{
+	return (struct bytes){r->buf + r->start + begin, length};
+}
+
 static int wrong(struct reader *r, size_t line, const char *text, struct buf *err)
 {
 	scope_error(err, r->name, line, text);
@@ -156,6 +162,21 @@ static int look_ahead(struct reader *r, struct scope_item *it, struct extent *ex
 	return 0;
 }
 
+/* Reads ahead as far as open_watch_ends needs.  Returns its result, or -1 with errno. */
+static int ends_open_watch(struct reader *r, struct scope_item *it, struct extent *extent)
+{
+	size_t at = r->at - r->start, number = r->line, begin = 0, length = 0;
+	int got = next_line(r, &begin, &length);
+
+	if (got > 0 && open_watch_may_end(extent, line_from(r, begin, length)))
+		while (got > 0 && !open_watch_search_stops(line_from(r, begin, length)))
+			got = next_line(r, &begin, &length);
+	r->at = r->start + at;
+	r->line = number;
+	it->text.p = r->buf + r->start;
+	return got < 0 ? -1 : open_watch_ends(extent, it->text, reader_following(r));
+}
+
 /* The further lines of a command that began with it->text. */
 static int read_command(struct reader *r, struct scope_item *it, struct buf *err)
 {
@@ -165,12 +186,17 @@ static int read_command(struct reader *r, struct scope_item *it, struct buf *err
 	if (look_ahead(r, it, &extent) < 0)
 		return unreadable(r, err);
 	while (extent_wants_more(&extent, it->text)) {
+		int is_complete = extent.block == BLOCK_WATCH ? ends_open_watch(r, it, &extent) : 0;
+		if (is_complete < 0)
+			return unreadable(r, err);
+		if (is_complete)
+			break;
 		size_t begin = 0, length = 0;
 		bool dead_end = unclosed_is_dead_end(&r->unclosed, it->line, &extent);
 		int got = dead_end ? 0 : next_line(r, &begin, &length);
 		if (got < 0)
 			return unreadable(r, err);
-		struct bytes line = {r->buf + r->start + begin, got ? length : 0};
+		struct bytes line = line_from(r, begin, got ? length : 0);
 		enum line_kind kind = got ? scope_line_kind(line) : LINE_TRACE;
 		if (kind == LINE_CR)
 			return wrong(r, r->line, scope_cr, err);
@@ -228,7 +254,7 @@ int reader_next(struct reader *r, struct scope_item *it, struct buf *err)
 			return unreadable(r, err);
 		if (got == 0)
 			return 0;
-		got = take_line(r, (struct bytes){r->buf + r->start + begin, length}, it, err);
+		got = take_line(r, scope_unindent(line_from(r, begin, length)), it, err);
 		if (got)
 			return got;
 	}

@@ -22,7 +22,6 @@ void resolver_free(struct resolver *r)
 	scope_free(&r->script);
 	line_reader_free(&r->reader);
 	buf_free(&r->printed);
-	buf_free(&r->notes);
 }
 
 /* Runs the result so far.  r->printed then has the output of the latest line. */
@@ -59,6 +58,7 @@ static bool read_line(struct resolver *r, struct bytes line, struct buf *err)
 		return false;
 	if (needs_output) {
 		pasted_answered(&r->reader.pasted, buf_bytes(&r->printed));
+		transcript_note_output(&r->reader.note, buf_bytes(&r->printed));
 		r->awaits_output = false;
 	}
 	if (!line_reader_read(&r->reader, line, scope_following(r->source, line),
@@ -111,14 +111,14 @@ static bool read_item(struct resolver *r, const struct scope_item *it, struct bu
 {
 	struct bytes following = scope_following(r->source, it->text);
 
-	if (!read_commands(r, it, err) &&
-	    (r->has_stopped || !line_reader_excuse(&r->reader, it->text, following, err)))
-		return false;
-	if (r->reader.note.n) {
-		buf_puts(&r->notes, r->notes.n ? "; " : "");
-		scope_error(&r->notes, r->source->name, it->line, buf_str(&r->reader.note));
-	}
-	return true;
+	line_reader_at(&r->reader, it->line);
+	return read_commands(r, it, err) ||
+	       (!r->has_stopped && line_reader_excuse(&r->reader, it->text, following, err));
+}
+
+void resolver_put_note(struct buf *out, const struct resolver *r)
+{
+	transcript_note_put(out, &r->reader.note, r->script.name);
 }
 
 bool resolver_is_done(const struct resolver *r)

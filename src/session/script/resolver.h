@@ -26,7 +26,6 @@ struct resolver_mode {
 
 struct resolver {
 	struct scope script; /* the result; it points into the resolver and the source's text */
-	struct buf notes; /* "NAME:LINE: ..." for each line that the user must know was skipped */
 
 	const struct scope *source;
 	struct resolver_mode mode;
@@ -47,5 +46,7 @@ void resolver_free(struct resolver *r);
 /* Reads up to so many further items.  False: err has "NAME:LINE: reason". */
 bool resolver_read(struct resolver *r, size_t items, struct buf *err);
 bool resolver_is_done(const struct resolver *r);
+/* transcript_note_put for the items so far. */
+void resolver_put_note(struct buf *out, const struct resolver *r);
 
 #endif

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "session/script/open_watch.h"
 #include "session/script/unclosed.h"
 #include "session/script/release.h"
 #include "shell/interpreter/syntax/command_line.h"
@@ -17,49 +18,9 @@
 
 const char scope_cr[] = "unexpected carriage return: save the file with LF line endings";
 
-static enum line_kind kind_by_mark(struct bytes line)
-{
-	char next = line.n > 1 ? line.p[1] : 0;
-
-	switch (line.p[0]) {
-	case '#':
-		return next == '?' ? LINE_QUESTION : next == '=' ? LINE_ANSWER : LINE_NARRATION;
-	case '|':
-		return line.n == 1 || next == ' ' || next == '"' ? LINE_OUTPUT : LINE_WRONG;
-	case '~':
-		return next == ' ' ? LINE_TRACE : LINE_WRONG;
-	default:
-		return LINE_COMMAND;
-	}
-}
-
-enum line_kind scope_line_kind(struct bytes line)
-{
-	size_t i = 0;
-
-	while (i < line.n && (line.p[i] == ' ' || line.p[i] == '\t'))
-		i++;
-	if (i == line.n)
-		return LINE_BLANK;
-	enum line_kind kind = kind_by_mark(line);
-	if (line.p[line.n - 1] == '\r' && kind != LINE_OUTPUT && kind != LINE_TRACE)
-		return LINE_CR;
-	return kind;
-}
-
 bool scope_next_line(struct bytes *rest, struct bytes *line)
 {
 	return bytes_split(rest, '\n', line);
-}
-
-bool scope_ends_command(const struct extent *e, struct bytes line)
-{
-	enum line_kind kind = scope_line_kind(line);
-
-	if (kind == LINE_COMMAND)
-		return extent_proves_prose(e, line);
-	return e->block < BLOCK_PASSWORD &&
-	       (kind == LINE_TRACE || (kind == LINE_OUTPUT && line.n > 1));
 }
 
 struct bytes scope_shown(struct bytes text)
@@ -112,6 +73,8 @@ static bool find_end(struct parser *p, struct scope_item *it)
 
 	for (;;) {
 		if (!extent_wants_more(&extent, it->text))
+			return true;
+		if (extent.block == BLOCK_WATCH && open_watch_ends(&extent, it->text, p->rest))
 			return true;
 		if (unclosed_is_dead_end(&p->unclosed, it->line, &extent))
 			break;
@@ -249,7 +212,7 @@ bool scope_parse(struct scope *s, const char *name, struct bytes text, struct bu
 	*s = (struct scope){.name = name, .text = text};
 	while (ok && scope_next_line(&p.rest, &line)) {
 		p.line++;
-		ok = parse_line(&p, line);
+		ok = parse_line(&p, scope_unindent(line));
 		if (!ok)
 			s->text.n = (size_t)(line.p - text.p);
 	}

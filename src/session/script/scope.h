@@ -16,25 +16,9 @@
 #include "base/buf.h"
 #include "base/bytes.h"
 #include "base/vec.h"
+#include "session/script/line_kind.h"
 #include "shell/interpreter/table.h"
 
-enum line_kind {
-	LINE_BLANK,
-	LINE_NARRATION,
-	LINE_QUESTION,
-	LINE_ANSWER,
-	LINE_OUTPUT,
-	LINE_TRACE,
-	LINE_COMMAND,
-	LINE_CR,   /* not a record, and its last byte is a carriage return: another command */
-	LINE_WRONG /* `|x`, `~x`: neither a command nor a record */
-};
-
-enum line_kind scope_line_kind(struct bytes line);
-/* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
- * password never is, or it shows that the command was prose. */
-struct extent;
-bool scope_ends_command(const struct extent *e, struct bytes line);
 /* What is said of a LINE_CR. */
 extern const char scope_cr[];
 /* Cuts the next line, without its newline, off the front of a text; false at its end. */

@@ -1,6 +1,7 @@
 /* What a page has besides its commands: prompts, answers, and the signs of a word processor. */
 #include <ctype.h>
 
+#include "base/blanks.h"
 #include "base/text.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/private.h"
@@ -79,10 +80,32 @@ static bool may_be_prompt(struct bytes s)
 	return sign && !pasted_is_etcdctl(first) && !pasted_names_command(first);
 }
 
+/* `> put a 1`, as opposed to `> /dev/null` or `> Note` */
+static size_t bare_prompt(struct bytes line)
+{
+	struct bytes rest = without_leading_blanks(line);
+
+	if (!bytes_starts(rest, BYTES("> ")))
+		return 0;
+	rest = without_leading_blanks((struct bytes){rest.p + 1, rest.n - 1});
+	size_t length = line.n - rest.n;
+
+	return pasted_names_command(pasted_next_word(&rest)) ? length : 0;
+}
+
+bool pasted_has_bare_prompt(struct bytes line)
+{
+	size_t n = bare_prompt(line);
+
+	return n && !pasted_is_shells((struct bytes){line.p + n, line.n - n});
+}
+
 size_t pasted_prompt(struct bytes line)
 {
 	size_t n = usual_prompt(line);
 
+	if (!n)
+		n = bare_prompt(line);
 	if (n ||
 	    !pasted_has_any((struct bytes){line.p, line.n < LONGEST ? line.n : LONGEST},
 			    "$#%>\xe2") ||

@@ -10,6 +10,7 @@
 
 #include <ctype.h>
 
+#include "base/blanks.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
@@ -347,6 +348,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 {
 	struct buf bare = {0}, joined = {0};
 	bool prompt = pasted_prompt(text) > 0;
+	bool is_bare = bytes_starts(without_leading_blanks(text), BYTES("> "));
 
 	text = pasted_without_page(text, &bare);
 	if (p && p->is_program)
@@ -373,6 +375,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 		p->prompted = prompt;
 		enum beginning how = pasted_beginning(text);
 		p->fronted = prompt || (how != OWN && !(p->is_program && how == VARIABLES));
+		p->has_shell_lines = p->has_shell_lines || (p->fronted && !is_bare);
 	} else if (p) {
 		variables_undo(&p->variables, 0);
 	}

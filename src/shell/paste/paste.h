@@ -21,6 +21,8 @@ struct pasted {
 	struct variables variables;
 	bool fronted;  /* the last command began with a prompt or etcdctl: its answer may follow */
 	bool prompted; /* it began with a prompt */
+	bool
+	    has_shell_lines; /* some command was fronted, and not by `> `, which then marks a quotation */
 	/* Set by the caller for the program of a safe exercise, which expands variables when it runs:
 	 * $ stays, an assignment is a command, and there are no conditions. */
 	bool is_program;
@@ -96,6 +98,8 @@ bool pasted_is_shells(struct bytes line);
 size_t pasted_name(struct bytes s);
 /* Length of a prompt in front of a command: "$ ", "S1> ", "[root@host ~]# "; 0: there is none. */
 size_t pasted_prompt(struct bytes line);
+/* Whether the line is a command of the program, without the word etcdctl, after the prompt `> `. */
+bool pasted_has_bare_prompt(struct bytes line);
 /* Says which sign of a line only looks like a dash, a quote or a blank; nothing if none does. */
 void pasted_lookalikes(struct bytes text, struct buf *out);
 /* Says that `docker exec NAME etcdctl ...` or the like does not choose a member; nothing for other

@@ -132,7 +132,6 @@ static void add_prompt_keys(struct key_bar *bar, const struct scene *s)
 	const struct view *v = s->v;
 	bool is_empty = v->prompt_text && !v->prompt_text[0] && !(v->prompt && v->prompt[0]);
 
-	
 	if (is_empty) {
 		add_steps(bar, s);
 		if (player_attempt(s->p)->exercise && has_clock(s) && !v->playing)

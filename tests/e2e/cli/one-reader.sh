@@ -102,11 +102,43 @@ for line in 'ptu' 'hello world' 'but this is fine' 'Now write c:' "that's all" '
 	for mode in $modes; do
 		play "$mode" || complain "$mode fails on: $line ($(cat err))"
 		is "the store after $mode of: $line" "$(store)" 'a=1 b=2 d=4'
-		cat out err | grep -q 'note: this line was skipped' || complain "$mode skips silently: $line"
+		grep -q 'note: skipped line 3 ' err || complain "$mode skips silently: $line"
 	done
 done
 leaves 'a=1 c=3' 'etcdctl put a 1' 'Get the key' 'Step 2' 'ten' 'put c 3'
 leaves 'a=1' '$ etcdctl put a 1' '$ etcdctl get other' 'other' 'bet 5'
+
+# One note lists the skipped lines that are not the real output, and among prompts the lines without one that ran.
+notes() # the note, and the lines of the script
+{
+	expected=$1
+	shift
+	printf '%s\n' "$@" >s.scope
+	for mode in $modes; do
+		(probe='# none' && play "$mode") || complain "$mode fails on: $* ($(cat err))"
+		is "the note after $mode of: $*" "$(sed -n 's/.*note: //p' err)" "$expected"
+	done
+}
+notes 'skipped line 2 (`Disconnect S1`)' 'etcdctl put a 1' 'Disconnect S1' 'etcdctl get a' a 1
+notes '' '```' '  $ etcdctl put a 1' '  OK' '' '  $ etcdctl get a' '  a' '  1' '```'
+notes 'skipped lines 4-5 (`b`), 8; ran lines 7, 9, which have no prompt' '$ etcdctl put a 1' OK '$ etcdctl get b' b new '' 'kil S3' hael heal
+
+# Other programs and the values of a get are not mistyped.
+leaves 'a=1 b=2' 'etcdctl put a 1' 'wget https://example.com/etcd.tar.gz' 'git pull' 'sed 1' 'etcdctl get x' x 'ptu a 2' \
+	'etcdctl get x --print-value-only' 'bet 5' 'etcdctl get y' y 'put b 2'
+is_rejected 'unknown command "ptu"' 'etcdctl put a 1' 'etcdctl get a' a 1 'ptu a 2'
+is_rejected 'unknown command "ptu"' 'etcdctl get a --print-value-only' '' 'ptu a 2'
+
+# The next command of a shell ends a watch -i that has no end.
+leaves 'a=1 b=2 c=3' '$ etcdctl watch -i' 'watch a' 'del a' '$ etcdctl put a 1' 'watch -i' 'etcdctl put b 2' txn '' 'put c 3' '' '' end
+leaves '' 'watch -i' 'etcdctl put a 1' end
+
+# The prompt of CLIENT, unless a shell's transcript quotes it.
+leaves 'a=1 b=2' '> put a 1' OK '> txn' '' 'put b 2' '' '' end
+leaves 'a=1' '$ etcdctl put a 1' OK '> del a'
+
+# An indented recording.
+leaves 'a=1 b=2' '   #? Why?' '   put a 1' '   | OK' '   txn' '' '   put b 2' '' '' '   end' '   | SUCCESS' '   |' '   # So.' '   | OK'
 
 # A mistyped command is an error all the same.
 for line in 'parition S1' 'ptu b c' 'Put b 2' 'dorp w1' 'shwo store' 'memebr list' 'lease grnat 5' 'as A gte a' 'put b 1; kil1 S2'; do
@@ -191,7 +223,7 @@ is_rejected 'unknown command "Put"' '$ etcdctl put a 1' OK 'Put b "x' 'del a' '"
 # A pipe answers the command after prose, although more input may follow.
 mkfifo to from
 for line in 'for example' 'while it runs' 'Shift << left' 'A 3" disk' 'Error: bad "x' "It's fine; go on"; do
-	"$ETCDSCOPE" repl <to >from 2>&1 &
+	"$ETCDSCOPE" repl <to >from 2>/dev/null &
 	exec 3>to
 	printf '%s\n' '$ etcdctl put a 1' "$line" 'get a' quit >&3
 	is "the answer after: $line" "$(tr '\n' ' ' <from)" 'OK a 1 '
@@ -234,6 +266,7 @@ is_rejected 'the command is too large' "txn then$(printf ' put a @repeat(6710886
 # A pipe cannot look ahead for the first prompt, and serve has neither steps back nor exercises.
 modes='run source demo'
 leaves 'a=1' 'An example session:' '$ etcdctl put a 1' 'OK'
+leaves 'a=1' '> new in this release' '$ etcdctl put a 1'
 leaves 'a=1 b=2' 'put b 2' 'and then:' '$ etcdctl put a 1' 'OK'
 modes='run repl source demo'
 leaves 'a=1 c=3' 'set history on' 'put a 1' 'lease grant 60' 'back' 'put b 2 --lease=1 || put c 3'

@@ -67,7 +67,7 @@ red'
 # A command for etcdctl needs no prompt, though others have one; what etcdctl printed is none.
 printf '%s\n' '$ etcdctl put pa 1' OK 'etcdctl put pb 2' 'ETCDCTL_API=3 ./etcdctl put pc 3' 'sudo etcdctl put pd 4' '$ etcdctl version' \
 	'etcdctl version: 3.4.23' /usr/bin/etcdctl '$ etcdctl get p --prefix --keys-only' >"$work/page.txt"
-"$ETCDSCOPE" run "$work/page.txt" >"$work/out" 2>&1
+"$ETCDSCOPE" run "$work/page.txt" >"$work/out" 2>"$work/err"
 is 'commands without a prompt' "$(grep -v version "$work/out" | tr -s '\n' ' ')" 'OK OK OK OK pa pb pc pd '
 
 # What cannot be understood is refused by its name, and is not stored.
@@ -129,7 +129,7 @@ gives() # lines as printf's %b has them, the output in one line
 {
 	printf '%b\n' "$1" >"$work/lines"
 	for how in repl 'run -'; do
-		is "$how: $1" "$("$ETCDSCOPE" $how <"$work/lines" 2>&1 | grep -v 'note: the container or host' | tr '\n' ' ')" "$2 "
+		is "$how: $1" "$("$ETCDSCOPE" $how <"$work/lines" 2>&1 | grep -Ev 'note: (the container or host|skipped line|ran line)' | tr '\n' ' ')" "$2 "
 	done
 }
 for front in '> ' '❯ ' '➜  ~ ' 'controlplane $ ' '(venv) $ ' 'node1:~ # ' 'host:~ bob$ ' '[root@n ~]#' '$' \
@@ -146,6 +146,10 @@ gives '$ etcdctl put k <<E\n> a\n> E\nget k' 'OK k a '
 gives 'put k 1\netcdctl get k --keys-only | grep -v "^$"' 'OK k'
 gives 'time S2\nput k 1' OK # short for timeout
 gives "etcdctl put k '@repeat(2,x)'\nget k" 'OK k @repeat(2,x)'
+
+gives '$ etcdctl watch -i\nwatch k\n\n# In another terminal:\n$ etcdctl get k' 'watch w1 created'
+printf '%s\n' '$ etcdctl watch -i' '$ etcdctl put k 1' '' Hello 'txn' '' '' '' '' 'Bye' | "$ETCDSCOPE" --plain >"$work/out" 2>"$work/err"
+has "$work/err" 'note: skipped lines 4 (`Hello`), 10; ran line 5,'
 
 # source passes over answers, but over no condition.
 printf 'etcdctl put a 1\ntest -f x || exit\netcdctl put k 1\n' >"$work/page.txt"

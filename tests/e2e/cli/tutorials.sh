@@ -4,6 +4,6 @@ script=tests/golden/scripts/tutorials.scope
 
 grep -v '^|' "$script" | XDG_STATE_HOME=$work "$ETCDSCOPE" repl >"$work/out" 2>"$work/err"
 is 'status' $? 0
-is 'messages' "$(cat "$work/err")" ''
+is 'messages' "$(grep -v '^note: ran lines .* no prompt$' "$work/err")" ''
 sed -n 's/^| \{0,1\}//p' "$script" | diff - "$work/out" || complain 'the output differs'
 finish

@@ -239,4 +239,21 @@ try run --verify=all "$work/listed.scope"
 is "--verify of a whatif that plain mode saved: $(cat "$work/out")" $status 0
 verifies 0 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\233y')" '# recorded by etcdscope 0.4.0'
 verifies 1 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\234y')" '# recorded by etcdscope 0.4.0'
+# A recording verifies after a copy has indented it, or an editor has trimmed its lines.
+printf '%s\n' '#? Who waits?' 'lock m &' 'txn' '' 'put a 1' '' '' end 'help put' >"$work/copied.scope"
+try run --update --trace "$work/copied.scope"
+has "$work/copied.scope" '| r1: '
+sed 's/^/	  /; s/[ 	]*$//' "$work/copied.scope" >"$work/trimmed.scope"
+try run --verify=all "$work/trimmed.scope"
+is 'an indented and trimmed recording' "$status $(cat "$work/out")" '0 1 passed, 0 failed'
+is 'its output' "$("$ETCDSCOPE" run "$work/trimmed.scope")" "$("$ETCDSCOPE" run "$work/copied.scope")"
+sed 's/SUCCESS/FAILURE/' "$work/trimmed.scope" >"$work/copied.scope"
+try run --verify "$work/copied.scope"
+is 'an indented recording that differs' "$status" 1
+
+# So does a transcript whose watch -i has no end.
+printf '%s\n' 'etcdctl put a 1' 'etcdctl watch -i' 'watch a --rev=1' 'etcdctl put a 2' 'etcdctl watch -i' 'watch b' >"$work/copied.scope"
+try run --update "$work/copied.scope"
+try run --verify "$work/copied.scope"
+is 'a recorded watch -i without end' "$status $(grep -c PUT "$work/copied.scope")" '0 2'
 finish

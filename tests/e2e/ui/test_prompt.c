@@ -85,7 +85,8 @@ static void a_pasted_page(void **state)
 	enter(s, PASTE "$ etcdctl put a 1\rOK\r$ etcdctl get a\ra\r1\r" PASTED);
 	assert_shows(s, "S1> $ etcdctl put a 1\nOK\nS1> $ etcdctl get a\na\n1\nS1>");
 	enter(s, PASTE "$ etcdctl put b 1\rOK\retcdctl put c 2\r" PASTED);
-	assert_shows(s, "S1> $ etcdctl put b 1\nOK\nS1> etcdctl put c 2\nOK\nS1>");
+	assert_shows(s, "S1> $ etcdctl put b 1\nOK\nS1> etcdctl put c 2\nOK\n"
+			"pasted text: note: ran line 3, which has no prompt\nS1>");
 	enter(s, PASTE "$ etcdctl put b 1\rOK\rput c \"x\rdel a\r\"\r" PASTED);
 	wait_for(s, "put c \"x");
 	type(s, PASTE "put a 2\rtest -f x || exit 1\rput a 3\r" PASTED);

@@ -1,0 +1,26 @@
+/* Cuts spaces and tabs off a text, without copying. */
+#ifndef BASE_BLANKS_H
+#define BASE_BLANKS_H
+
+#include "base/bytes.h"
+
+static inline struct bytes without_leading_blanks(struct bytes s)
+{
+	while (s.n && (s.p[0] == ' ' || s.p[0] == '\t'))
+		s = (struct bytes){s.p + 1, s.n - 1};
+	return s;
+}
+
+static inline struct bytes without_trailing_blanks(struct bytes s)
+{
+	while (s.n && (s.p[s.n - 1] == ' ' || s.p[s.n - 1] == '\t'))
+		s.n--;
+	return s;
+}
+
+static inline struct bytes without_outer_blanks(struct bytes s)
+{
+	return without_leading_blanks(without_trailing_blanks(s));
+}
+
+#endif

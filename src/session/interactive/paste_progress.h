@@ -1,0 +1,31 @@
+/* Follows the lines of a paste as they are typed, so that its last line can end with the transcript's
+ * note.  Which of the lines that session_paste has left out are real output is known only then. */
+#ifndef SESSION_INTERACTIVE_PASTE_PROGRESS_H
+#define SESSION_INTERACTIVE_PASTE_PROGRESS_H
+
+#include "base/vec.h"
+#include "session/script/line_reader.h"
+
+/* The first line of a command, or a line that is not typed. */
+struct paste_mark {
+	size_t line;	      /* its number in the pasted text */
+	size_t at;	      /* the bytes that are typed before it */
+	struct bytes skipped; /* the line, in `text`; empty for a command */
+};
+
+/* Zeroed: no paste is being typed. */
+struct paste_progress {
+	struct buf text, typed; /* as it was pasted, and as it is typed */
+	VEC(struct paste_mark) marks;
+	size_t next_mark, at; /* at: in `typed` */
+	bool is_abandoned;    /* another line has come in the place of its next one */
+};
+
+/* Forgets the paste, and leaves it zeroed. */
+void paste_forget(struct paste_progress *p);
+/* Call it before each line runs.  Returns whether more lines of a paste follow that one. */
+bool paste_take_line(struct paste_progress *p, struct line_reader *reader, struct bytes line);
+/* Call it after each complete command.  After the paste's last one, it appends the note to err. */
+void paste_end_command(struct paste_progress *p, struct line_reader *reader, struct buf *err);
+
+#endif

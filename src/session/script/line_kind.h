@@ -1,0 +1,28 @@
+/* The type of a script's line, which its first characters determine (scope.h). */
+#ifndef SESSION_SCRIPT_LINE_KIND_H
+#define SESSION_SCRIPT_LINE_KIND_H
+
+#include "base/bytes.h"
+
+enum line_kind {
+	LINE_BLANK,
+	LINE_NARRATION,
+	LINE_QUESTION,
+	LINE_ANSWER,
+	LINE_OUTPUT,
+	LINE_TRACE,
+	LINE_COMMAND,
+	LINE_CR,   /* not a record, and its last byte is a carriage return: another command */
+	LINE_WRONG /* `|x`, `~x`: neither a command nor a record */
+};
+
+enum line_kind scope_line_kind(struct bytes line);
+/* Returns an indented comment or recorded line from its mark on, and any other line as it is.  Not for
+ * the further lines of a command, where such a line is text. */
+struct bytes scope_unindent(struct bytes line);
+/* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
+ * password never is, or it shows that the command was prose. */
+struct extent;
+bool scope_ends_command(const struct extent *e, struct bytes line);
+
+#endif

@@ -1,0 +1,135 @@
+#include "session/script/transcript_note.h"
+
+#include "base/blanks.h"
+#include "base/os/message.h"
+#include "base/split.h"
+#include "base/text.h"
+
+void transcript_note_free(struct transcript_note *n)
+{
+	buf_free(&n->example);
+	buf_free(&n->output);
+	*n = (struct transcript_note){0};
+}
+
+/* --- collecting */
+
+static void add_line(struct line_list *l, size_t line)
+{
+	l->lines++;
+	if (l->nranges && l->ranges[l->nranges - 1].last + 1 == line)
+		l->ranges[l->nranges - 1].last = line;
+	else if (l->nranges < LINE_RANGES_MAX)
+		l->ranges[l->nranges++] = (struct line_range){line, line};
+	else
+		l->unlisted++;
+}
+
+void transcript_note_run(struct transcript_note *n, size_t line, bool has_prompt)
+{
+	if (n->running)
+		add_line(&n->unprompted, n->running);
+	n->running = has_prompt ? 0 : line;
+	n->has_prompts = n->has_prompts || has_prompt;
+}
+
+void transcript_note_reject(struct transcript_note *n, size_t line)
+{
+	if (n->running == line)
+		n->running = 0;
+}
+
+void transcript_note_output(struct transcript_note *n, struct bytes output)
+{
+	buf_clear(&n->output);
+	buf_put_bytes(&n->output, output);
+	n->matched = 0;
+}
+
+static bool repeats_output(struct transcript_note *n, struct bytes text)
+{
+	struct bytes rest = {buf_str(&n->output) + n->matched, n->output.n - n->matched}, line;
+
+	while (bytes_split(&rest, '\n', &line))
+		if (bytes_eq(without_outer_blanks(line), text)) {
+			n->matched = n->output.n - rest.n;
+			return true;
+		}
+	return false;
+}
+
+static void put_example(struct buf *out, struct bytes line)
+{
+	enum { EXAMPLE_MAX = 30 }; /* bytes */
+	size_t n = line.n < EXAMPLE_MAX ? line.n : EXAMPLE_MAX;
+
+	while (n && n < line.n && (line.p[n] & 0xc0) == 0x80) /* inside a character */
+		n--;
+	buf_puts(out, " (`");
+	text_safe(out, (struct bytes){line.p, n}, false);
+	buf_puts(out, n < line.n ? "...`)" : "`)");
+}
+
+void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes text)
+{
+	text = without_outer_blanks(text);
+	if (bytes_starts(text, BYTES("```")) || repeats_output(n, text))
+		return;
+	for (struct bytes part; bytes_split(&text, '\n', &part); line++) {
+		if (!n->skipped.lines)
+			put_example(&n->example, part);
+		add_line(&n->skipped, line);
+	}
+}
+
+/* --- writing */
+
+/* "lines 2 (`PUT`), 5-7 and 90 more" */
+static void put_lines(struct buf *out, const struct line_list *l, const char *after_first)
+{
+	buf_puts(out, l->lines == 1 ? "line " : "lines ");
+	for (size_t i = 0; i < l->nranges; i++) {
+		buf_printf(out, "%s%zu", i ? ", " : "", l->ranges[i].first);
+		if (l->ranges[i].last > l->ranges[i].first)
+			buf_printf(out, "-%zu", l->ranges[i].last);
+		buf_puts(out, i ? "" : after_first);
+	}
+	if (l->unlisted)
+		buf_printf(out, " and %zu more", l->unlisted);
+}
+
+void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name)
+{
+	struct line_list unprompted = n->unprompted;
+
+	if (n->running)
+		add_line(&unprompted, n->running);
+	bool lists_unprompted = n->has_prompts && unprompted.lines;
+
+	if (!n->skipped.lines && !lists_unprompted)
+		return;
+	buf_puts(out, out->n ? "; " : "");
+	if (name)
+		buf_printf(out, "%s: ", name);
+	buf_puts(out, "note: ");
+	if (n->skipped.lines) {
+		buf_puts(out, "skipped ");
+		put_lines(out, &n->skipped, buf_str(&n->example));
+	}
+	if (lists_unprompted) {
+		buf_puts(out, n->skipped.lines ? "; ran " : "ran ");
+		put_lines(out, &unprompted, "");
+		buf_puts(out, unprompted.lines == 1 ? ", which has no prompt"
+						    : ", which have no prompt");
+	}
+}
+
+void transcript_note_tell(const struct transcript_note *n, const char *name)
+{
+	struct buf text = {0};
+
+	transcript_note_put(&text, n, name);
+	if (text.n)
+		message_put(buf_bytes(&text));
+	buf_free(&text);
+}

@@ -1,0 +1,50 @@
+/* The one note that ends a transcript.  It lists the lines that were skipped and are not the real output,
+ * and, if some command has a prompt, the lines without one that ran.  Its memory is bounded: lines beyond
+ * the first ranges are only counted. */
+#ifndef SESSION_SCRIPT_TRANSCRIPT_NOTE_H
+#define SESSION_SCRIPT_TRANSCRIPT_NOTE_H
+
+#include "base/buf.h"
+
+enum { LINE_RANGES_MAX = 50 };
+
+struct line_range {
+	size_t first, last;
+};
+
+struct line_list {
+	struct line_range ranges[LINE_RANGES_MAX];
+	size_t nranges;
+	size_t lines, unlisted; /* all of them, and those that are in no range */
+};
+
+/* Starts zeroed.  Lines are reported in ascending order. */
+struct transcript_note {
+	struct line_list skipped, unprompted;
+	struct buf example; /* the beginning of the first skipped line, quoted */
+	size_t running;	    /* an unprompted line that may still be rejected; 0: none */
+	bool has_prompts;
+	struct buf output; /* of the latest command */
+	size_t matched;	   /* bytes of it, up to the last line that the transcript has repeated */
+};
+
+/* Frees it, and leaves it zeroed. */
+void transcript_note_free(struct transcript_note *n);
+
+/* Reports that the commands of a line begin. */
+void transcript_note_run(struct transcript_note *n, size_t line, bool has_prompt);
+/* Takes that report back, if it was the latest. */
+void transcript_note_reject(struct transcript_note *n, size_t line);
+/* Reports what they have printed; the text is copied. */
+void transcript_note_output(struct transcript_note *n, struct bytes output);
+/* Reports skipped text that begins at this line.  It is left out if it repeats the output, apart from
+ * blanks around it, or is a fence of Markdown. */
+void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes text);
+
+/* Appends "NAME: note: ...", after a semicolon unless out is empty; nothing if there is no line to list.
+ * name may be NULL. */
+void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name);
+/* The same on standard error. */
+void transcript_note_tell(const struct transcript_note *n, const char *name);
+
+#endif
