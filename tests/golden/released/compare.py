@@ -57,7 +57,8 @@ def problems(program, path, listed):
     if is_bug:
         return [] if done.returncode == 1 and " is broken: " in done.stdout else ["(violates no invariant)"]
     diff = [line for line in done.stdout.split("\n") if line.startswith(("-|", "+|", "-~", "+~"))]
-    if done.returncode == (1 if listed else 0) and not done.stderr and net_change(diff) == net_change(listed):
+    messages = [line for line in done.stderr.splitlines() if ": note: ran line" not in line]  # of a transcript
+    if done.returncode == (1 if listed else 0) and not messages and net_change(diff) == net_change(listed):
         return []
     return (diff or [done.stdout]) + ["(exit status %d, %d lines listed) %s" % (done.returncode, len(listed), done.stderr)]
 
