@@ -89,7 +89,7 @@ static void assert_exec(struct session *s, const char *line, const char *want)
 	buf_free(&out);
 }
 
-static void every_command_takes_help(void **state)
+static void slow_every_command_takes_help(void **state)
 {
 	static const char *const tails[] = {"--help", "1 --help", "1 get --help"};
 	static const char *const places[] = {"get /a", "exercise counter; get /n", "demo 8; next"};
@@ -824,7 +824,7 @@ static void save_all(struct session *s, const char *directory)
 	type_lines(s, line);
 }
 
-static void interrupted_random_sessions_restore_equal(void **state)
+static void slow_interrupted_random_sessions_restore_equal(void **state)
 {
 	enum { SESSIONS = 40, LINES = 10 };
 	static const char *const texts[] = {"put a $K",
@@ -1398,13 +1398,13 @@ int main(void)
 	    cmocka_unit_test(sessions_that_broke_off_are_offered),
 	    cmocka_unit_test(an_interrupted_command_is_restored_and_saved),
 	    cmocka_unit_test(an_interrupted_line_of_a_script_is_restored),
-	    cmocka_unit_test(interrupted_random_sessions_restore_equal),
+	    cmocka_unit_test(slow_interrupted_random_sessions_restore_equal),
 	    cmocka_unit_test(a_file_that_was_edited_needs_force),
 	    cmocka_unit_test(saving_to_the_recording_is_not_an_edit),
 	    cmocka_unit_test(an_interrupted_export_writes_nothing),
 	    cmocka_unit_test(a_deleted_journal_is_reported),
 	    cmocka_unit_test(the_temporary_file_of_another_process_stays),
-	    cmocka_unit_test(every_command_takes_help),
+	    cmocka_unit_test(slow_every_command_takes_help),
 	    cmocka_unit_test(a_demo_describes_itself),
 	    cmocka_unit_test(demos_are_found_by_number_and_name),
 	    cmocka_unit_test(ones_own_demos_hide_no_others),
