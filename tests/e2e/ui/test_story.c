@@ -11,6 +11,7 @@
 #include "story_claims.h"
 #include "strip_claims.h"
 #include "tui/panes/story/commentary.h"
+#include "tui/screen/screen.h"
 
 enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30 };
 
