@@ -194,22 +194,19 @@ static bool heartbeat_has_no_effect(const struct world *w, const struct message 
 	return true;
 }
 
-static struct trace_msg message_facts(const struct message *m, bool no_effect, bool repair)
+/* Sets every field but the flags that depend on the members. */
+static void copy_message(struct trace_msg *to, const struct message *m)
 {
-	return (struct trace_msg){
-	    .type = (uint8_t)m->type,
-	    .reject = m->reject,
-	    .has_context = m->has_context,
-	    .no_effect = no_effect,
-	    .repairs = repair,
-	    .term = m->term,
-	    .index = m->snapshot ? m->snapshot->index : m->index,
-	    .log_term = m->log_term,
-	    .commit = m->commit,
-	    .hint = m->reject_hint,
-	    .first = m->nentries ? m->entries[0]->index : 1,
-	    .last = m->nentries ? m->entries[m->nentries - 1]->index : 0,
-	};
+	to->type = (uint8_t)m->type;
+	to->reject = m->reject;
+	to->has_context = m->has_context;
+	to->term = m->term;
+	to->index = m->snapshot ? m->snapshot->index : m->index;
+	to->log_term = m->log_term;
+	to->commit = m->commit;
+	to->hint = m->reject_hint;
+	to->first = m->nentries ? m->entries[0]->index : 1;
+	to->last = m->nentries ? m->entries[m->nentries - 1]->index : 0;
 }
 
 /* A leader that sends what is committed already is bringing a member up to date. */
@@ -235,12 +232,21 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 
 	if (!trace_wants(w->trace, idle ? TRACE_ALL : TRACE_STORY))
 		return;
-	bool repair = kind == TRACE_SEND && repairs(world_member(w, member), m);
-	struct trace_msg facts = message_facts(m, idle, repair);
+	/* Half of all records are these, so each field is written once, in place. */
+	struct trace_record *r = trace_next(w->trace);
 
-	facts.link_is_cut = lost && w->cut[member][peer];
-	record(w, idle ? TRACE_ALL : TRACE_STORY, .kind = (uint8_t)kind, .member = (uint8_t)member,
-	       .peer = (uint8_t)peer, .msg = facts);
+	r->ms = w->trace->now_ms;
+	r->event = w->trace->event;
+	r->kind = (uint8_t)kind;
+	r->level = idle ? TRACE_ALL : TRACE_STORY;
+	r->member = (uint8_t)member;
+	r->peer = (uint8_t)peer;
+	r->endpoint = r->quorum = 0;
+	r->leads = false;
+	copy_message(&r->msg, m);
+	r->msg.no_effect = idle;
+	r->msg.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
+	r->msg.link_is_cut = lost && w->cut[member][peer];
 }
 
 static void lease_applied(struct world *w, struct member *m, const struct entry *e)

@@ -103,15 +103,28 @@ static void follow(const struct world *w, struct call_progress *p, const struct 
 	pass(w, p, STAGE_APPEND);
 }
 
-/* The record that follows an entry; NULL if none does.  Any stage may be the first to name the entry,
- * because a leader may send or commit it before it writes it to its WAL. */
-static struct call_progress *progress_of(struct world *w, const struct entry *e)
+/* Any stage may be the first to name an entry, because a leader may send or commit it before it writes it
+ * to its WAL. */
+static struct call_progress *find_progress(struct world *w, const struct entry *e)
 {
 	struct call_progress *p = proposer_of(w, e);
 
 	if (p && !stage_is_passed(p, STAGE_COMMIT) && is_newer(e, p))
 		follow(w, p, e);
 	return follows(p, e) ? p : NULL;
+}
+
+/* The record that follows an entry; NULL if none does.  It is usually that of the newest call. */
+static inline struct call_progress *progress_of(struct world *w, const struct entry *e)
+{
+	const struct proposal *proposal = e ? e->payload : NULL;
+
+	if (!proposal || !w->calls.n)
+		return find_progress(w, e);
+	struct call *newest = &w->calls.v[w->calls.n - 1];
+
+	return newest->id == proposal->call && follows(&newest->progress, e) ? &newest->progress
+									     : find_progress(w, e);
 }
 
 static void pass_entries(struct world *w, const struct entry *const *entries, size_t n,
@@ -269,9 +282,14 @@ static void pass_acknowledged(struct world *w, const struct member *m, const str
 
 /* An ack covers all earlier entries too. */
 static void count_ack(struct world *w, const struct member *leader, const struct member *follower,
-		      uint64_t index)
+		      const struct message *ack)
 {
-	for (; index > raft_commit(leader->raft) && !server_is_learner(follower); index--) {
+	uint64_t committed = raft_commit(leader->raft);
+
+	if (ack->index <= committed || ack->term != raft_term(leader->raft) ||
+	    server_is_learner(follower))
+		return;
+	for (uint64_t index = ack->index; index > committed; index--) {
 		struct call_progress *p = progress_of(w, server_entry(leader, index));
 
 		if (p && p->acks >> follower->number & 1)
@@ -283,7 +301,7 @@ static void count_ack(struct world *w, const struct member *leader, const struct
 
 void stages_note_send(struct world *w, const struct member *sender, const struct message *msg)
 {
-	if (msg->type == MSG_APP)
+	if (msg->type == MSG_APP && msg->nentries)
 		pass_entries(w, msg->entries, msg->nentries, STAGE_SEND);
 	else if (msg->type == MSG_APP_RESP && !msg->reject)
 		pass_acknowledged(w, sender, msg);
@@ -298,11 +316,10 @@ void stages_note_send(struct world *w, const struct member *sender, const struct
 void stages_note_receipt(struct world *w, const struct member *receiver, unsigned from,
 			 const struct message *msg)
 {
-	if (msg->type == MSG_APP)
+	if (msg->type == MSG_APP && msg->nentries)
 		pass_entries(w, msg->entries, msg->nentries, STAGE_DELIVERY);
-	else if (msg->type == MSG_APP_RESP && !msg->reject &&
-		 msg->term == raft_term(receiver->raft))
-		count_ack(w, receiver, world_member(w, from), msg->index);
+	else if (msg->type == MSG_APP_RESP && !msg->reject)
+		count_ack(w, receiver, world_member(w, from), msg);
 	else if (msg->type == MSG_READ_INDEX)
 		pass_reads(w, world_member(w, from), STAGE_DELIVERY);
 	else if (msg->type == MSG_HEARTBEAT_RESP && msg->has_context)
