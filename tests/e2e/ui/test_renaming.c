@@ -12,14 +12,14 @@ static unsigned long sessions = 20;
 /* Both sets have the same lengths and order, but only in the first does one name begin with another. */
 static const char *const names[2][NAMES] = {{"Q", "QQ", "Z"}, {"J", "XJ", "Y"}};
 
-/* $0 to $2 are the names, and $? is a random one. */
+/* $0 to $2 are the names, and $? is a random one.  $1 is no key, because prefixes of keys do matter. */
 static const char *const templates[] = {"put $0 $?",
 					"put $0 $?",
-					"put $? $?",
+					"put $2 $?",
 					"put $0 $? &",
-					"get $?",
-					"del $?",
-					"watch $?",
+					"get $0",
+					"del $0",
+					"watch $0",
 					"watch $2 -- put $0 $?",
 					"txn then 'put $0 $?'",
 					"lock m -- put $0 $?",
