@@ -16,6 +16,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]  # scripts name tests/fixtures
+NOTES = ": note: ran line", "etcdscope: still running"  # of a transcript; on a busy machine
 
 
 def corrections(release):
@@ -57,7 +58,7 @@ def problems(program, path, listed):
     if is_bug:
         return [] if done.returncode == 1 and " is broken: " in done.stdout else ["(violates no invariant)"]
     diff = [line for line in done.stdout.split("\n") if line.startswith(("-|", "+|", "-~", "+~"))]
-    messages = [line for line in done.stderr.splitlines() if ": note: ran line" not in line]  # of a transcript
+    messages = [line for line in done.stderr.splitlines() if not any(note in line for note in NOTES)]
     if done.returncode == (1 if listed else 0) and not messages and net_change(diff) == net_change(listed):
         return []
     return (diff or [done.stdout]) + ["(exit status %d, %d lines listed) %s" % (done.returncode, len(listed), done.stderr)]
