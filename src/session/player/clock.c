@@ -9,7 +9,7 @@ static const char stretch[] = "wait 10m";
 
 bool player_clock_start(struct player *p)
 {
-	if (!player_can_wait(p))
+	if (!player_can_wait(p) || p->stage.sh->w->cfg.stepping)
 		return false;
 	struct input *in = input_new(ITEM_COMMAND, BYTES(stretch), 0);
 	bool is_first = !p->b->starts.n;

@@ -11,7 +11,7 @@
 
 #include "session/player/view.h"
 
-/* Begins a stretch.  Returns false unless player_can_wait.
+/* Begins a stretch.  Returns false while stepping, or unless player_can_wait.
  * Call player_clock_stop before any other function that moves the player. */
 bool player_clock_start(struct player *p);
 /* Runs all instants up to that simulated time.  In an exercise the stretch ends when something happens. */

@@ -8,10 +8,11 @@
 const char *happening_name(enum happening what)
 {
 	static const char *const names[] = {
-	    [HAPPENS_WATCH] = "watch",		 [HAPPENS_WRITE] = "write",
+	    [HAPPENS_WATCH] = "watch",		 [HAPPENS_COMMIT] = "commit",
 	    [HAPPENS_COMPACTION] = "compaction", [HAPPENS_CATCH_UP] = "catch-up",
-	    [HAPPENS_REPLY] = "reply",		 [HAPPENS_FAULT] = "fault",
-	    [HAPPENS_EXPIRY] = "expiry",	 [HAPPENS_ELECTION] = "election"};
+	    [HAPPENS_REPLY] = "reply",		 [HAPPENS_CHANGE] = "change",
+	    [HAPPENS_STEP_DOWN] = "step-down",	 [HAPPENS_EXPIRY] = "expiry",
+	    [HAPPENS_ELECTION] = "election"};
 
 	return names[what];
 }
@@ -35,13 +36,13 @@ static bool has_reply(const struct command_account *command)
 enum happening happening_of_command(const struct shell *sh)
 {
 	static const enum happening of_effect[EFFECT_KIND_COUNT] = {
-	    [EFFECT_COMMIT] = HAPPENS_WRITE,	    [EFFECT_LATE_COMMIT] = HAPPENS_WRITE,
+	    [EFFECT_COMMIT] = HAPPENS_COMMIT,	    [EFFECT_LATE_COMMIT] = HAPPENS_COMMIT,
 	    [EFFECT_CATCH_UP] = HAPPENS_CATCH_UP,   [EFFECT_SNAPSHOT] = HAPPENS_CATCH_UP,
 	    [EFFECT_TRUNCATION] = HAPPENS_CATCH_UP, [EFFECT_COMPACTION] = HAPPENS_COMPACTION,
-	    [EFFECT_ELECTION] = HAPPENS_ELECTION,   [EFFECT_EXIT] = HAPPENS_FAULT,
-	    [EFFECT_START] = HAPPENS_FAULT,	    [EFFECT_LINKS] = HAPPENS_FAULT,
-	    [EFFECT_OTHER_FAULT] = HAPPENS_FAULT,   [EFFECT_WATCH_RESUME] = HAPPENS_WATCH,
-	    [EFFECT_WATCH_CANCEL] = HAPPENS_WATCH};
+	    [EFFECT_ELECTION] = HAPPENS_ELECTION,   [EFFECT_EXIT] = HAPPENS_CHANGE,
+	    [EFFECT_START] = HAPPENS_CHANGE,	    [EFFECT_LINKS] = HAPPENS_CHANGE,
+	    [EFFECT_OTHER_FAULT] = HAPPENS_CHANGE,  [EFFECT_WATCH_RESUME] = HAPPENS_WATCH,
+	    [EFFECT_WATCH_CANCEL] = HAPPENS_WATCH,  [EFFECT_STEP_DOWN] = HAPPENS_STEP_DOWN};
 	const struct account *a = &sh->account;
 	enum happening what = a->command.deliveries.events ? HAPPENS_WATCH : HAPPENS_NOTHING;
 
@@ -68,7 +69,8 @@ bool player_can_wait(const struct player *p)
 	const struct shell *sh = p->stage.sh;
 
 	return !p->b->script && !p->under_way && p->at.input == p->b->inputs.n && !sh->held &&
-	       !sh->w->cfg.stepping && attempt_lets_time_pass(&p->stage.attempt);
+	       !(sh->w->cfg.stepping && sim_pending(sh->w)) &&
+	       attempt_lets_time_pass(&p->stage.attempt);
 }
 
 /* The copy writes to its own trace, which the caller frees, and checks no invariants. */
@@ -82,6 +84,7 @@ static struct shell *copy_for_forecast(struct shell *original)
 	sh->account.next_record = 0;
 	sh->hooks = (struct shell_hooks){0};
 	sh->keeps_results = false;
+	sh->w->cfg.stepping = false;
 	check_free(sh->checker);
 	sh->checker = NULL;
 	return sh;
@@ -122,5 +125,7 @@ void player_wait(struct player *p, int64_t ms)
 
 	put_wait_command(&command, ms);
 	player_add_step_of_time(p, buf_bytes(&command));
+	if (p->stage.sh->held) /* stepping is on */
+		player_add_step_of_time(p, BYTES("step command"));
 	buf_free(&command);
 }

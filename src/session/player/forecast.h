@@ -10,11 +10,12 @@ struct player;
 enum happening {
 	HAPPENS_NOTHING,
 	HAPPENS_WATCH, /* a watcher gets events, reconnects or is canceled */
-	HAPPENS_WRITE,
+	HAPPENS_COMMIT,
 	HAPPENS_COMPACTION,
 	HAPPENS_CATCH_UP,
 	HAPPENS_REPLY,
-	HAPPENS_FAULT,
+	HAPPENS_CHANGE, /* a process or a fault begins or ends */
+	HAPPENS_STEP_DOWN,
 	HAPPENS_EXPIRY,
 	HAPPENS_ELECTION
 };
@@ -32,7 +33,7 @@ const char *happening_name(enum happening what);
 /* What has happened during the shell's latest command. */
 enum happening happening_of_command(const struct shell *sh);
 
-/* Whether the player is at the end of free play, and a `wait` may follow. */
+/* Whether the player is at the end of free play, between two commands, where a `wait` may follow. */
 bool player_can_wait(const struct player *p);
 /* Runs a copy of the cluster for at most FORECAST_MS.  HAPPENS_NOTHING unless player_can_wait. */
 struct forecast player_forecast(const struct player *p);

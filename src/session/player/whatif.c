@@ -53,12 +53,6 @@ static bool is_allowed(const struct player *p)
 	return !player_exercise(p) || player_has_solved(p);
 }
 
-bool player_offers_whatif(const struct player *p)
-{
-	return command_is_available(&cmd_whatif) && is_allowed(p) &&
-	       !p->stage.sh->w->sole_endpoint && last_candidate(p) != SIZE_MAX;
-}
-
 /* --- the table */
 
 /* The present position, without the narration that follows the last command. */

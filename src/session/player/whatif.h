@@ -36,8 +36,7 @@ bool player_whatif_is_step(const struct player *p);
 uint64_t player_whatif_number(const struct player *p);
 /* Returns what typed lines have done since the last call. */
 enum whatif_news player_take_whatif_news(struct player *p);
-/* Whether a `whatif` without a command is allowed here, and has a command to take. */
-bool player_offers_whatif(const struct player *p);
+
 /* Calls show after each run of a typed whatif; it may look, but not move.  NULL: nobody is called. */
 void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), void *arg);
 /* Makes a typed `whatif` print lists instead of tables, for a screen reader.  That of a script still

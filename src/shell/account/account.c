@@ -282,6 +282,8 @@ static void read_record(struct account *a, const struct world *w, const struct t
 	case TRACE_ROLE:
 		if (r->role.state == STATE_LEADER)
 			note(a, EFFECT_ELECTION, r);
+		else if (r->role.state_before == STATE_LEADER)
+			note(a, EFFECT_STEP_DOWN, r);
 		break;
 	case TRACE_LEASE:
 		if (r->lease.news == LEASE_RENEWED)

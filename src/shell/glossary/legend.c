@@ -23,7 +23,7 @@ const struct legend_entry legend[] = {
     {NULL, "░░░┃  ┊", "compacted revisions; revision read"},
     {"accent", "[v2 ", "changed or used in this step"},
     {"selected", MARK_CURSOR, "the selection"},
-    {"hint", MARK_OMITTED " 3 more", "omitted; z shows a pane in full"},
+    {"hint", MARK_OMITTED " 3 more", "omitted; (5 z) = press 5, then z"},
 };
 
 const int legend_count = sizeof legend / sizeof *legend;

@@ -50,8 +50,8 @@ struct app {
 	bool asked_to_discard; /* r was the last key, and a second one removes the program */
 	bool awaited_student;  /* after the last input; see app_exercise.c */
 	bool has_left_prompt;  /* by ESC, while the exercise waits */
-	uint64_t
-	    forecast_key; /* 1 + the world's events when the view got its forecast; 0: it needs one */
+	/* 1 + the world's events when the view got its forecast; 0: it needs one */
+	uint64_t forecast_event;
 	struct {
 		size_t input;
 		uint32_t world;

@@ -221,6 +221,7 @@ void app_execute(struct app *a, const char *line)
 
 	app_end_motion(a);
 	a->opened = false;
+	a->v.prompt_text = "";
 	if (!session_asks(a->session)[0]) /* a manifest needs its indentation */
 		line += strspn(line, " ");
 	if ((a->v.overlay == OVERLAY_TEXT || a->v.overlay == OVERLAY_HELP) &&

@@ -245,13 +245,22 @@ bool app_key_means(const struct app *a, uint32_t key)
 	return key_command(key, where(a)) != NULL;
 }
 
+/* The picture of the last thing that happened must not be replaced before it has been seen. */
+static bool only_ends_motion(const struct app *a, uint32_t key)
+{
+	return key == ' ' && a->animation.p && a->v.at_present && !a->v.next_happening &&
+	       app_key_means(a, key);
+}
+
 void app_key(struct app *a, uint32_t key)
 {
+	bool is_used_up = only_ends_motion(a, key);
+
 	app_end_motion(a);
 	enum panes before = a->panes;
 
 	a->panes = PANES_CHANGED;
-	if (second_digit(a, key))
+	if (is_used_up || second_digit(a, key))
 		return;
 	if (key == (KEY_ALT | K_BACKSPACE) && where(a) & ON_EMPTY_LINE)
 		return; /* one word too many was deleted */

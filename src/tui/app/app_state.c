@@ -115,7 +115,7 @@ void app_show_theme(struct app *a)
 
 void app_moved(struct app *a)
 {
-	a->forecast_key = 0;
+	a->forecast_event = 0;
 	a->v.welcome = false;
 	a->v.reveal = a->v.asks = false;
 	a->v.stations_held = 0;
@@ -127,13 +127,13 @@ void app_moved(struct app *a)
 
 static void update_forecast(struct app *a)
 {
-	uint64_t key = 1 + player_world(a->p)->events;
+	uint64_t event = 1 + player_world(a->p)->events;
 
 	a->v.at_present = !a->v.clients && !a->v.playing && player_can_wait(a->p);
-	if (!a->v.at_present || a->forecast_key == key)
+	if (!a->v.at_present || a->forecast_event == event)
 		return;
 	a->v.next_happening = happening_name(player_forecast(a->p).what);
-	a->forecast_key = key;
+	a->forecast_event = event;
 }
 
 void app_update_view(struct app *a)

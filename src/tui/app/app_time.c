@@ -185,7 +185,8 @@ static bool back_to_visible_event(struct player *p)
 	return player_seek(p, first);
 }
 
-/* Runs one event, unless the strip has yet to stop at a station that the last one passed. */
+/* Runs to the next visible event, unless the strip has yet to stop at a station that the last one passed.
+ * At the end of free play it first records the `wait` of SPACE, and goes back to its start. */
 static void next_station(struct app *a)
 {
 	if (a->v.stations_held) {

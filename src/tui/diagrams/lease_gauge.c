@@ -362,6 +362,16 @@ static void draw_details(const struct scene *s, struct canvas *c, int x, int y,
 	buf_free(&ending);
 }
 
+/* With the tie to the keys.  0: the status has its usual length, for which there is always room. */
+static int long_status_columns(const struct lease_life *life, bool says_reset)
+{
+	if (lease_life_end(life))
+		return sizeof " x EXPIRED at 10 s --x";
+	if (life->left_ms < 0)
+		return sizeof " stopped: no leader ->";
+	return says_reset ? sizeof " 11 s, TTL 10 -" + sizeof reset_text : 0;
+}
+
 void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 		      const struct lease_life *life, const struct gauge_scale *scale)
 {
@@ -383,15 +393,10 @@ void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 			      buf_str(&name)) +
 		2;
 
-	x = draw_level(c, (struct rect){x, y, width, 1}, life, scale->touching);
-	if (lease_life_end(life)) /* the gauge is empty, so the longer text may begin on it */
-		x = min_int(x, at.keys - (int)sizeof " x EXPIRED at 10 s --x");
-	else if (life->left_ms < 0) /* likewise, as its level says nothing */
-		x = min_int(x, at.keys - (int)sizeof " stopped: no leader ->");
 	bool says_reset = rows == 1 && is_just_reset(s, life);
 
-	if (says_reset) /* likewise, as it is nearly full */
-		x = min_int(x, at.keys - (int)sizeof " 11 s, TTL 10 -" - (int)sizeof reset_text);
+	width = clamp_int(at.keys - x - long_status_columns(life, says_reset), 1, width);
+	x = draw_level(c, (struct rect){x, y, width, 1}, life, scale->touching);
 	x = draw_status(s, c, canvas_puts(c, x, y, STYLE_NORMAL, " "), y, life, says_reset);
 	canvas_puts(c, x, y, STYLE_NORMAL, " ");
 	draw_keys(s, c, (struct rect){x + 1, y, at.keys - x - 1, 1}, life);

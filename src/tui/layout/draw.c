@@ -37,7 +37,7 @@ struct short_text omission(const struct scene *s, enum pane_number pane, size_t 
 		snprintf(mark.text, sizeof mark.text, MARK_OMITTED " %zu more%.15s", count,
 			 hint.text);
 	else
-		snprintf(mark.text, sizeof mark.text, MARK_OMITTED "%.15s", hint.text);
+		snprintf(mark.text, sizeof mark.text, MARK_OMITTED " more%.15s", hint.text);
 	return mark;
 }
 

@@ -98,7 +98,7 @@ static const enum layout_part script_order[LEVELS][PART_COUNT] = {
 static const enum layout_part free_play_order[LEVELS][PART_COUNT] = {
     [LEAST] = {PART_STORY, PART_PROXIES, PART_EVENTS_STORE, PART_CLIENT, PART_WATCH, PART_STORE,
 	       PART_SEQUENCE, PART_HINT},
-    [USEFUL] = {SUBJECT_PART, PART_WATCH, PART_STORE, PART_SEQUENCE, PART_STORY, PART_CLIENT},
+    [USEFUL] = {SUBJECT_PART, PART_WATCH, PART_STORE, PART_STORY, PART_SEQUENCE, PART_CLIENT},
     [MOST] = {SUBJECT_PART, PART_WATCH}};
 
 static void share(struct shares *s, const struct layout_wants *w)

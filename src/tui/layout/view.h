@@ -49,8 +49,8 @@ struct whatif_place {
 
 /* The heights of the last picture of free play, which the next one keeps if it can. */
 struct held_rows {
-	int columns,
-	    rows; /* inside the frame, and of the screen; the rest does not apply to another size */
+	/* Inside the frame, and of the screen.  The heights do not apply to another size. */
+	int columns, rows;
 	int timeline, watch;
 };
 

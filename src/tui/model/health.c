@@ -73,7 +73,7 @@ static bool put_degraded(struct buf *out, const struct observation *o, const str
 		if (problem_of(m, c) && n++ == 0)
 			buf_printf(out, "DEGRADED: %s %s", m->name, problem_of(m, c));
 	if (n > 1)
-		buf_printf(out, " (+%u more)", n - 1);
+		buf_printf(out, ", and %u more", n - 1);
 	return n > 0;
 }
 

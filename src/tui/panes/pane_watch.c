@@ -19,7 +19,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 
 	canvas_clip(c, before);
 	if (hidden)
-		snprintf(more, sizeof more, "%zu more", hidden);
+		snprintf(more, sizeof more, MARK_OMITTED " %zu more", hidden);
 	int end = draw_title(s, c, &watch_pane, r.x, r.w, more, "");
 
 	if (titled)

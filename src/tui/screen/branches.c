@@ -96,7 +96,7 @@ void draw_branches(const struct scene *s, struct canvas *c)
 	g.pitch = snprintf(NULL, 0, "%2zu", g.steps) + 2;
 	g.w = c->columns - GRAPH_X - g.pitch;
 	if (g.end < n)
-		canvas_printf(c, 4, g.y - 2, STYLE_HINT, "↓ %zu more", n - g.end);
+		canvas_printf(c, 4, g.y - 2, STYLE_HINT, MARK_OMITTED " %zu more (↓)", n - g.end);
 	for (size_t i = g.first; i < g.end; i++)
 		draw_line(s, c, &g, i);
 	draw_block(

@@ -38,12 +38,17 @@ static bool is_query(const struct scene *s)
 	return s->call ? !request_is_write(s->call->req) : s->w->events == s->mark.events;
 }
 
+static int usual_client_rows(int rows)
+{
+	return max_int(2, (rows - 32) / 4);
+}
+
 static void claim_for_client(struct row_claim *claim, const struct scene *s, int rows)
 {
-	int usual = max_int(2, (rows - 32) / 4);
+
 	int needed = is_query(s) || program_listing_rows(s) ? claim->least : 0;
 
-	*claim = (struct row_claim){.least = max_int(usual, needed)};
+	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows), needed)};
 }
 
 void claim_for_free_play(struct layout_wants *w, const struct scene *s, int columns, int rows)
@@ -56,6 +61,8 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	w->is_free_play = true;
 	w->subject = v->subject ? w->subject : PART_STRIP;
 	*watch = watch_overview_claim(s);
+	if (held) /* it keeps the row of one thing that has ended, even if a key lacks one */
+		watch->useful += held->watch > watch->useful;
 	if (w->subject != PART_WATCH)
 		watch->most =
 		    max_int(min_int(watch->most, rich_watch_rows(rows)), held ? held->watch : 0);
@@ -67,16 +74,17 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	    w->subject == PART_STORE) /* the user has chosen that layout */
 		w->rows[w->subject].useful = w->rows[w->subject].most;
 	w->rows[PART_HINT].least = w->rows[PART_HINT].most && rows >= ROWS_TALL;
-	w->rows[PART_STORY].least--; /* things and the timeline may take one of its rows */
+	w->rows[PART_STORY].least--; /* a thing may take one of its rows */
 	claim_for_client(&w->rows[PART_CLIENT], s, rows);
 }
 
 void hold_rows(struct held_rows *held, const struct scene *s)
 {
 	const struct layout *l = &s->l;
+	bool has_lent_rows = !l->two_columns && l->body[PANE_CLIENT].h > usual_client_rows(l->rows);
 
-	if (!sequence_is_whole_or_absent(s) || s->selection.kind || s->v->subject ||
-	    s->v->welcome || !l->body[PANE_MEMBERS].h)
+	if (has_lent_rows || !sequence_is_whole_or_absent(s) || s->selection.kind ||
+	    s->v->subject || s->v->welcome || !l->body[PANE_MEMBERS].h)
 		return;
 	*held = (struct held_rows){.columns = l->frame.w - 2 * l->framed,
 				   .rows = l->rows,

@@ -49,7 +49,7 @@ static const char *meaning_of_space(const struct scene *s)
 		return v->next_happening;
 	if (!attempt_lets_time_pass(player_attempt(s->p)) && !player_next_text(s->p)[0])
 		return NULL;
-	if (s->has_next_lesson)
+	if (player_end_text(s->p)[0])
 		return NULL;
 	return v->quiz ? "next question" : "next";
 }

@@ -300,7 +300,8 @@ void draw_menu(const struct scene *s, struct canvas *c)
 
 	vec_free(&rows);
 	if (below) {
-		canvas_printf(c, TITLE, list.y + list.h, STYLE_HINT, "↓ %zu more", below);
+		canvas_printf(c, TITLE, list.y + list.h, STYLE_HINT, MARK_OMITTED " %zu more (↓)",
+			      below);
 		spots_add(s->spots, (struct rect){0, list.y + list.h, c->columns, 1},
 			  "scroll pagedown");
 	}

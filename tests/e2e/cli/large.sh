@@ -11,7 +11,7 @@ export XDG_STATE_HOME
 "$ETCDSCOPE" repl <"$work/lines" >"$work/out" 2>"$work/err"
 is 'status with a large value' $? 0
 has "$work/big.txt" '> get big'
-has "$work/big.txt" '   …'
+has "$work/big.txt" '… more'
 has "$work/json.txt" '{"header"'
 
 awk 'BEGIN { for (i = 0; i < 100000; i++) printf "put /k%05d %d\n", i, i; print "get /k99999" }' >"$work/many"

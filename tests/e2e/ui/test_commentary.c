@@ -47,7 +47,7 @@ static void expect_stories(const struct session_case *cases, size_t n)
 		play(&r, &cases[i]);
 		commentary_put(&r.s, &story);
 		expect_text(&cases[i], buf_str(&story));
-		assert_false(rig_shows(&r, "(5 z: more)"));
+		assert_false(rig_shows(&r, "(5 z)"));
 		buf_free(&story);
 		rig_close(&r);
 	}
@@ -473,7 +473,7 @@ static void a_watcher_and_a_lease_are_both_shown(void **state)
 	    {{"lease grant 5", "put k v --lease=1", "watch k", "get k"}, "w1 k", "1 more"},
 	    {{"lease grant 5", "put k v --lease=1", "watch k", "wait 6"},
 	     "EXPIRED at 5 s",
-	     "1 more"},
+	     "1 more ─"},
 	    /* The store has no row to spare, so the watcher makes room. */
 	    {{"put a 1", "put b 1", "lease grant 5", "put k v --lease=1", "watch k", "wait 6"},
 	     "EXPIRED at 5 s",

@@ -100,6 +100,8 @@ static void typing_is_input_before_and_after_a_counterexample(void **state)
 	assert_shows(s, "= hint");
 	press(s, "get /n\rput /n 7\rsubmit\r");
 	assert_false(s->cursor_visible);
+	press(s, "=");
+	assert_shows(s, "Hint 1 of");
 	press(s, "r");
 	assert_true(s->cursor_visible);
 	press(s, "remove 2\r");
@@ -110,11 +112,20 @@ static void typing_is_input_before_and_after_a_counterexample(void **state)
 
 static void an_exercise_has_the_clock(void **state)
 {
-	struct seen *s = start_with("demo", "e26");
+	struct seen *s = start_with("demo", "e14");
 
 	(void)state;
 	assert_shows(s, "ESC a clock");
-	assert_true(s->cursor_visible);
+	press(s, "partition S3\r\033");
+	press(s, "a:");
+	for (int waited = 0; waited < PATIENCE_MS && shows(s, "clock 0 s"); waited += 50)
+		pump(s, 50);
+	assert_false(shows(s, "clock 0 s"));
+	press(s, "put /color blue\r");
+	press(s, "get /color --endpoints=S3 --consistency=s");
+	press(s, "\r");
+	assert_shows(s, "GOALS solved");
+	assert_false(s->cursor_visible);
 	stop(s);
 }
 

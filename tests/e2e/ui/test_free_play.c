@@ -435,12 +435,12 @@ static double percent(unsigned part, unsigned whole)
 
 static void random_sessions(void **state)
 {
-	/* In percent.  The last two are what release 0.5.0 reaches in the default sessions.  At 80x24 the
-	 * timeline leaves once in each session, which alone moves titles up after 4 % of the commands. */
+	enum { MOVES_UP_MAX = 5 };
+	/* In percent: what release 0.5.0 reaches in the default sessions. */
 	static const struct {
 		int columns, rows;
-		double moves_up_max, crowded_max, timelines_min;
-	} sizes[] = {{80, 24, 6, 35.3, 6.7}, {100, 30, 5, 6.1, 33.5}, {120, 40, 5, 0, 90.5}};
+		double crowded_max, timelines_min;
+	} sizes[] = {{80, 24, 35.3, 6.7}, {100, 30, 6.1, 33.5}, {120, 40, 0, 90.5}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -453,7 +453,7 @@ static void random_sessions(void **state)
 		    sizes[i].columns, sizes[i].rows, percent(n.moves, n.commands),
 		    percent(n.moves_up, n.commands), percent(n.crowded, n.commands),
 		    percent(n.whole_timelines, n.writes));
-		assert_true(percent(n.moves_up, n.commands) <= sizes[i].moves_up_max);
+		assert_true(percent(n.moves_up, n.commands) <= MOVES_UP_MAX);
 		assert_true(percent(n.crowded, n.commands) <= sizes[i].crowded_max);
 		assert_true(percent(n.whole_timelines, n.writes) >= sizes[i].timelines_min);
 	}

@@ -50,6 +50,30 @@ static void space_runs_to_an_expiry_or_names_the_wait(void **state)
 	stop(s);
 }
 
+static void space_runs_to_a_step_down(void **state)
+{
+	struct seen *s = start_with("kill S2 S3\r");
+
+	(void)state;
+	assert_shows(s, "SPACE step-down");
+	press(s, " ");
+	assert_shows(s, "S1 is no longer the leader");
+	stop(s);
+}
+
+static void between_commands_stepping_changes_nothing(void **state)
+{
+	struct seen *s = start_with("kill S1\rstepping on\r" RIGHT RIGHT RIGHT);
+
+	(void)state;
+	assert_shows(s, "clock 0 s");
+	press(s, " ");
+	assert_shows(s, "S2 LEADER");
+	press(s, "put a 1\r ");
+	assert_shows(s, "waiting for S2");
+	stop(s);
+}
+
 static void enter_and_right_do_not_move_the_clock(void **state)
 {
 	struct seen *s = start_with("kill S1\r" RIGHT "\033");
@@ -63,12 +87,25 @@ static void enter_and_right_do_not_move_the_clock(void **state)
 	stop(s);
 }
 
+/* Who leads, and how far each member has committed. */
+static uint64_t digest_of_members(const struct world *w)
+{
+	uint64_t digest = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+
+		digest = digest * 1000 + m->applied * 2 + (member_role(m) == ROLE_LEADER);
+	}
+	return digest;
+}
+
 /* The forecast changes nothing.  Nothing happens until the tick before its time, and then what it names
  * does.  Returns false if it names nothing. */
 static bool check_forecast(struct rig *r)
 {
 	const struct world *w = player_world(r->p);
-	uint64_t events = w->events;
+	uint64_t events = w->events, members = digest_of_members(w);
 	struct forecast next = player_forecast(r->p);
 	int64_t quiet_ms = next.what ? next.in_ms - w->cfg.heartbeat_ms - 1 : FORECAST_MS;
 
@@ -76,6 +113,7 @@ static bool check_forecast(struct rig *r)
 	if (quiet_ms > 0) {
 		player_wait(r->p, quiet_ms);
 		assert_int_equal(happening_of_command(player_shell(r->p)), HAPPENS_NOTHING);
+		assert_int_equal(digest_of_members(player_world(r->p)), members);
 	}
 	if (!next.what)
 		return false;
@@ -90,6 +128,7 @@ static void a_forecast_comes_true(void **state)
 	static const char *const commands[] = {"kill S1",
 					       "restart S1",
 					       "partition S2",
+					       "partition S1",
 					       "heal",
 					       "put a 1 &",
 					       "lease grant 7",
@@ -121,6 +160,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(space_runs_to_the_election_and_the_catch_up),
 	    cmocka_unit_test(space_runs_to_an_expiry_or_names_the_wait),
+	    cmocka_unit_test(space_runs_to_a_step_down),
+	    cmocka_unit_test(between_commands_stepping_changes_nothing),
 	    cmocka_unit_test(enter_and_right_do_not_move_the_clock),
 	    cmocka_unit_test(a_forecast_comes_true),
 	};

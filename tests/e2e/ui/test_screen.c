@@ -111,7 +111,7 @@ static void the_story_asks_first(void **state)
 	assert_true(rig_shows(&r, "\n = Entry 1, the empty entry"));
 	r.v.reveal = false;
 	rig_draw(&r, 40, 10);
-	assert_true(rig_shows(&r, "… (5 z)"));
+	assert_true(rig_shows(&r, "… more (5 z)"));
 	buf_puts(&r.v.notice, "Theme light.");
 	rig_draw(&r, 80, 24);
 	assert_non_null(strstr(rig_row(&r, 22), "! Theme light."));
@@ -383,7 +383,7 @@ static void a_small_screen_tells_the_story(void **state)
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 60, 24);
-	assert_false(rig_shows(&r, "z: more"));
+	assert_false(rig_shows(&r, "(5 z)"));
 	assert_true(rig_shows(&r, "\n w1 "));
 	assert_true(rig_shows(&r, "rev 1"));
 	rig_close(&r);

@@ -58,9 +58,9 @@ class Texts(Case):
     def test_the_client_pane_marks_cut_output(self):
         member = self.member()
         member.fill(["k%d" % i for i in range(100)], "v" * 100)
-        self.assertIn("more (1 z)", self.pipe(member, "get k --prefix\nshow screen\n"))
+        self.assertIn(" more\n", self.pipe(member, "get k --prefix\nshow screen\n"))
         self.assertIn("more bytes are not kept", self.pipe(member, "get k --prefix\nshow client 200x100\n"))
-        self.assertNotIn("more (1 z)", self.pipe(member, "lease list\nshow screen\n"))
+        self.assertNotIn(" more\n", self.pipe(member, "lease list\nshow screen\n"))
 
 
 if __name__ == "__main__":

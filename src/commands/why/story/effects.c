@@ -186,16 +186,15 @@ static void tell_other_fault(struct narrator *n)
 static void tell_leader(struct narrator *n)
 {
 	const struct trace_record *election = account_effect(n->account, EFFECT_ELECTION);
-	unsigned before = n->account->command.start_leader;
+	const struct trace_record *step_down = account_effect(n->account, EFFECT_STEP_DOWN);
 
 	if (n->told_leader)
 		return;
 	if (election)
 		buf_printf(n->out, "S%u became the leader in term %" PRIu64 ". ", election->member,
 			   election->role.term);
-	else if (before && !world_leader(n->w) &&
-		 world_member(n->w, before)->condition == MEMBER_UP)
-		buf_printf(n->out, "S%u is no longer the leader. ", before);
+	else if (step_down)
+		buf_printf(n->out, "S%u is no longer the leader. ", step_down->member);
 }
 
 static void tell_late_commit(struct narrator *n)

@@ -95,7 +95,7 @@ void draw_kine_table(const struct scene *s, struct canvas *c, struct pane pane, 
 	table_free(&t);
 	canvas_clip(c, before);
 	if (first)
-		buf_printf(&hidden, "%" PRIu64 " more: show K1", first);
+		buf_printf(&hidden, MARK_OMITTED " %" PRIu64 " more: show K1", first);
 	pane.title = "STORE";
 	draw_title(s, c, &pane, r.x, r.w, "of K1  one SQL table", buf_str(&hidden));
 	buf_free(&hidden);

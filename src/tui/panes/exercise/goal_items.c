@@ -55,7 +55,7 @@ static void add_story(struct reader *r, enum item_rank rank)
 	if (!r->has_begun || r->s->selection.kind)
 		return;
 	struct buf *text =
-	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : "");
+	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : r->s->v->said);
 	if (!text->n)
 		attempt_put_effect(text, r->a);
 	if (!text->n && r->a->changed_line == r->a->nlines)
@@ -69,7 +69,11 @@ static void add_task(struct reader *r, const struct exercise_task *task, bool is
 				   : r->a->exercise	      ? RANK_TASK
 							      : RANK_CONTEXT;
 
-	add(r, LOOK_TASK, is_needed || is_asked_for ? RANK_NEWS : otherwise, task->question);
+	add(r, LOOK_TASK,
+	    is_asked_for ? RANK_ASKED_FOR
+	    : is_needed	 ? RANK_NEWS
+			 : otherwise,
+	    task->question);
 }
 
 static void add_hints(struct reader *r)
@@ -78,7 +82,7 @@ static void add_hints(struct reader *r)
 
 	for (size_t i = 1; i <= hint.seen; i++)
 		buf_printf(add(r, i == hint.shown ? LOOK_ADVICE : LOOK_ASIDE,
-			       i == hint.shown ? RANK_NEWS : RANK_ZOOMED, ""),
+			       i == hint.shown ? RANK_ASKED_FOR : RANK_ZOOMED, ""),
 			   "Hint %zu of %zu: %s", i, r->e->hints.n, r->e->hints.v[i - 1]);
 }
 

@@ -6,12 +6,13 @@
 
 /* A small pane shows the items of the first ranks only. */
 enum item_rank {
-	RANK_NEWS,    /* what the last key or command has brought */
-	RANK_NEEDED,  /* for the next command */
-	RANK_TASK,    /* the task, once work on it has begun */
-	RANK_STORY,   /* what the last command did */
-	RANK_CONTEXT, /* what has been shown before */
-	RANK_ZOOMED   /* only in the zoomed pane */
+	RANK_ASKED_FOR, /* a hint, or the task, after the key = */
+	RANK_NEWS,	/* what the last key or command has brought */
+	RANK_NEEDED,	/* for the next command */
+	RANK_TASK,	/* the task, once work on it has begun */
+	RANK_STORY,	/* what the last command did */
+	RANK_CONTEXT,	/* what has been shown before */
+	RANK_ZOOMED	/* only in the zoomed pane */
 };
 
 struct goal_item {

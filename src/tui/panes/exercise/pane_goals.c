@@ -40,7 +40,7 @@ static int count_groups(const struct goal_items *g)
 static int share_rows(const struct goal_items *g, struct rect r, enum item_rank last_rank,
 		      int *rows)
 {
-	for (enum item_rank rank = RANK_NEWS; rank <= last_rank; rank++)
+	for (enum item_rank rank = RANK_ASKED_FOR; rank <= last_rank; rank++)
 		for (size_t i = 0; i < g->list.n; i++) {
 			if (g->list.v[i].rank != rank)
 				continue;

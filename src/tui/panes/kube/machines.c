@@ -53,7 +53,8 @@ static void draw_pods(struct canvas *c, int x, int y, const struct kube_node_vie
 		const struct kube_sandbox *box = &n->sandboxes[i];
 		enum style st = runs(n, i) ? STYLE_LEADER : STYLE_UNCOMMITTED;
 		if (x + (int)strlen(box->pod) + 20 > c->columns) {
-			canvas_printf(c, x, y, STYLE_NORMAL, "%zu more", n->nsandboxes - i);
+			canvas_printf(c, x, y, STYLE_NORMAL, MARK_OMITTED " %zu more",
+				      n->nsandboxes - i);
 			return;
 		}
 		x = draw_bytes(c, x, y, c->columns - x, st, bytes_of(box->pod), false);
@@ -78,7 +79,7 @@ static void draw_nodes_in_one(const struct scene *s, struct canvas *c, int x, in
 
 		if (x + (int)strlen(n.name) + 9 + (troubled ? TROUBLE : 0) + (i + 1 < all ? 8 : 0) >
 		    c->columns) {
-			canvas_printf(c, x, y, STYLE_NORMAL, "%zu more", all - i);
+			canvas_printf(c, x, y, STYLE_NORMAL, MARK_OMITTED " %zu more", all - i);
 			return;
 		}
 		x = draw_node(c, x, y, &n);

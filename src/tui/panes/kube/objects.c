@@ -349,10 +349,11 @@ static void draw_headings(const struct scene *s, struct canvas *c, const struct 
 	bool beside_name = c->columns >= COLUMNS_WIDE;
 	char left[48], right[32] = "";
 
-	snprintf(left, sizeof left, l->hidden && beside_name ? "of S%u  %zu more" : "of S%u",
+	snprintf(left, sizeof left,
+		 l->hidden && beside_name ? "of S%u  " MARK_OMITTED " %zu more" : "of S%u",
 		 scene_member(s), l->hidden);
 	if (l->hidden && !beside_name)
-		snprintf(right, sizeof right, "%zu more", l->hidden);
+		snprintf(right, sizeof right, MARK_OMITTED " %zu more", l->hidden);
 	int end = draw_title(s, c, pane, 0, c->columns, left, right);
 
 	for (int i = 1; i < t->ncolumns; i++) {

@@ -141,8 +141,8 @@ static void draw_writers(const struct member *m, struct canvas *c, struct rect r
 	for (int i = 0; (size_t)i < list.n && i + 1 < r.h; i++) {
 		int y = r.y + 1 + i;
 		if (i + 2 == r.h && (size_t)i + 1 < list.n) {
-			canvas_printf(c, r.x + CLIENT, y, STYLE_HINT, "%zu more: show latency",
-				      list.n - (size_t)i);
+			canvas_printf(c, r.x + CLIENT, y, STYLE_HINT,
+				      MARK_OMITTED " %zu more: show latency", list.n - (size_t)i);
 			break;
 		}
 		canvas_printf(c, r.x, y, STYLE_NORMAL, "%6u", list.v[i].writes);

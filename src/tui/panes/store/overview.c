@@ -121,11 +121,12 @@ struct row_claim store_overview_claim(const struct scene *s)
 	int gauges = store_gauge_count(s), table = max_int(marked_table_height(s), 1);
 	int all = gauges + max_int(keys.n, 1) + (keys.hidden > 0) + table;
 	int marked = keys.marked + (keys.n > keys.marked ? ROWS_TO_NAME_THE_REST : 0) + table;
-	bool needs_table =
-	    s->selection.kind || (s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN);
-	int least = min_int(gauges + max_int(marked, USUAL_LEAST), needs_table ? all : all - table);
+	bool needs_table = s->selection.kind || remark_of(s)[0] ||
+			   (s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN);
+	int useful = needs_table ? all : all - table;
+	int least = min_int(gauges + max_int(marked, USUAL_LEAST), useful);
 
-	return (struct row_claim){least, all, ANY_ROWS, 0};
+	return (struct row_claim){least, useful, ANY_ROWS, 0};
 }
 
 /* A demo keeps the rows of keys that are yet to
@@ -407,7 +408,7 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 	uint64_t hidden = o->keys.hidden + (uint64_t)max_int(o->keys.n - o->h.keys, 0);
 
 	if (hidden && !o->h.rest)
-		title_add(&right, room, "%" PRIu64 " more", hidden);
+		title_add(&right, room, MARK_OMITTED " %" PRIu64 " more", hidden);
 	size_t note = right.n + (right.n ? 2 : 0);
 	bool has_note = o->overflow.n && title_add(&right, room, "%s", o->overflow.p);
 

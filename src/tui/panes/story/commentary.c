@@ -228,10 +228,11 @@ static const struct lease *first_unrenewed_lease(const struct shell *sh)
 
 static bool put_distant_expiry(struct player *p, struct buf *out)
 {
+	enum { LONGEST_WAIT_S = 86400 }; /* that is worth advising */
 	const struct lease *lease = first_unrenewed_lease(player_shell(p));
 	struct lease_life life;
 
-	if (!lease)
+	if (!lease || lease->ttl > LONGEST_WAIT_S)
 		return false;
 	lease_life_read(&life, p, lease->id);
 	if (life.left_ms > 0)
@@ -246,7 +247,9 @@ void commentary_put_standstill(struct player *p, struct buf *out)
 	bool lacks_quorum = narrative_lacks_quorum(sh->w);
 	struct buf undo = {0};
 
-	buf_puts(out, "Nothing happens within a minute");
+	buf_puts(out, world_leader(sh->w) || sh->w->sole_endpoint
+			  ? "Nothing happens within a minute"
+			  : "No leader is elected within a minute");
 	buf_puts(out, lacks_quorum ? ": no member reaches a quorum. " : ". ");
 	if (!lacks_quorum && put_distant_expiry(p, out))
 		return;
