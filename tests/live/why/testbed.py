@@ -75,6 +75,9 @@ class Watcher:
         self.bed, self.process, self.log = bed, None, bed.directory / "watcher.out"
 
     def start(self):
+        """A watcher that is still running keeps its old watch."""
+        if self.is_running():
+            return
         revision = int(re.search(r'"revision":(\d+)', self.bed.succeed("etcdctl get watched -w json"))[1])
         with self.log.open("w") as log:
             self.process = subprocess.Popen(["etcdctl", "--endpoints=" + self.bed.values["C"], "watch", "watched", "--rev=%d" % (revision + 1)],
