@@ -84,6 +84,12 @@ static const struct step replace[] = {
     {0},
 };
 
+static const struct step check_snapshot[] = {
+    {.text = "Check the snapshot. If it is damaged, do not continue.",
+     .commands = {"etcdscope open SNAPSHOT verify"}},
+    {0},
+};
+
 static const struct step stop_all[] = {
     {.text =
 	 "Stop all members so that nothing restarts them (systemd: stop the unit; kubeadm: move "
@@ -96,8 +102,10 @@ static const struct step rescue[] = {
 	 "Check each directory, and choose the one with the highest commit or applied index, not "
 	 "the largest file. If that directory is corrupt, compare it with the others. "
 	 "If etcd runs with --wal-dir, pass that flag to every `etcdscope open`. "
-	 "Writes that only the other directories have stay only there.",
-     .commands = {"etcdscope open DATA_DIR status", "etcdscope open DATA_DIR verify"}},
+	 "Writes that only the other directories have stay only there. "
+	 "Of your backups, use only the latest that is not damaged.",
+     .commands = {"etcdscope open DATA_DIR status", "etcdscope open DATA_DIR verify",
+		  "etcdscope open BACKUP verify"}},
     {.text =
 	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
@@ -106,15 +114,16 @@ static const struct step rescue[] = {
 	     "backup. After another error, repeat step 3.",
      .commands = {"rm -f rescued.db",
 		  "etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save rescued.db"}},
-    {.text = "If a warning names `replay INDEX`, the last acknowledged writes may be missing. To "
-	     "include them, save again, with the same arguments of `open` as before.",
+    /* After the committed entries, and before `replay`: a later leader may have replaced the rest. */
+    {.text = "If you have a backup and its revision is higher, go to step 7 with the backup. But "
+	     "unless the stores \"agree\", the revisions may mislead (another cluster, a restore, "
+	     "a gap in the WAL): choose with `diff`.",
+     .commands = {"etcdscope open rescued.db BACKUP compare"}},
+    {.text = "If a warning has named `replay INDEX`, the last acknowledged writes may be missing. "
+	     "To include them, save again, with the same arguments of `open` as before.",
      .commands = {"mv rescued.db partial.db",
 		  "printf 'replay INDEX\\nsnapshot save rescued.db\\n' | \\",
 		  "  etcdscope open DATA_DIR"}},
-    /* Only now: the revision that `status` shows for a directory does not count its WAL. */
-    {.text = "If you have backups, the latest may be newer than every directory. Of the two files, "
-	     "restore the one with the higher revision, unless it is damaged.",
-     .commands = {"etcdscope open rescued.db verify", "etcdscope open BACKUP verify"}},
     {0},
 };
 
@@ -123,8 +132,9 @@ static const struct step restore[] = {
 	 "Writes that the snapshot lacks stay only in the old directories; `etcdscope open "
 	 "SNAPSHOT DATA_DIR diff` lists the differences. Restore the snapshot into a new "
 	 "directory (3.4: use etcdctl). The last two flags must raise the revision above any that "
-	 "a client has seen, or its watch misses changes without an error. Before 3.4.27 and "
-	 "3.5.10, omit them; once the new member runs, restart each client that watches.",
+	 "a client has seen, or its watch misses changes without an error: if the cluster has "
+	 "been restored before, double the number that was used last. Before 3.4.27 and "
+	 "3.5.10, omit both flags; once the new member runs, restart each client that watches.",
      .commands = {"etcdutl snapshot restore SNAPSHOT --data-dir=NEW_DIR --name=NAME \\",
 		  "  --initial-cluster=NAME=PEER_URL \\",
 		  "  --initial-advertise-peer-urls=PEER_URL \\",
@@ -184,7 +194,7 @@ static const struct {
 			  {stop_all, rescue, restore}},
     [PROCEDURE_RESTORE] = {"restore-snapshot",
 			   "To restore a snapshot, which loses all later writes",
-			   {stop_all, restore}},
+			   {check_snapshot, stop_all, restore}},
     [PROCEDURE_REPAIR] = {"repair-object", "To repair a corrupt Kubernetes object", {repair}},
     [PROCEDURE_COPY] = {"copy-keys", "To copy the keys to a new cluster", {copy}},
 };

@@ -136,14 +136,31 @@ bool source_log_lacks_last_put(struct source *s)
 	return expects_put && !found;
 }
 
+/* Has the backup applied entries beyond the WAL's commit index, where another leader may have
+ * replaced the WAL's?  Since 3.5 the backup's term decides that.  Without a term, only a last entry
+ * is trusted: the commit index reaches the disk with the next one. */
+static bool backup_supersedes_log(const struct source *s)
+{
+	uint64_t applied = source_applied(s), commit = s->log.state.commit,
+		 last = disk_log_last(&s->log), term = s->backend.image.term;
+	const struct log_entry *entry = log_entries_at(&s->log.kept, applied);
+
+	if (applied > last)
+		return true;
+	if (applied <= commit)
+		return false;
+	return entry && term ? entry->term != term : last > commit + 1;
+}
+
 /* Returns static text; NULL: the WAL continues the backup, as far as the files show. */
 static const char *find_backup_mismatch(struct source *s)
 {
 	source_finish(s);
 	if (!shares_member(s))
 		return "they have no member in common";
-	if (source_applied(s) > disk_log_last(&s->log))
-		return "the backup has applied later entries than the WAL has";
+	if (backup_supersedes_log(s))
+		return "the backup has applied later entries than the WAL has committed, so use "
+		       "the backup alone";
 	if (source_has_other_term(s) || source_log_lacks_last_put(s))
 		return "the backup has applied other entries, as it has if it is from before a "
 		       "restore";

@@ -4,6 +4,7 @@ import re
 
 from testbed import Failure, require
 
+BUMP = re.compile(r"--bump-revision=(\d+)")
 REPLAY = re.compile(r"replay (\d+)")
 
 
@@ -25,7 +26,7 @@ class Reader:
     def __init__(self, steps, faulty="C"):
         self.steps, self.bed, self.faulty = steps, steps.bed, steps.bed.members[faulty]
         self.source = "DATA_DIR"  # the arguments of `open` that wrote rescued.db
-        self.verified = {}  # the revision of each file in which `verify` found no damage
+        self.saved = ""  # the output of that command
         self.must_restart_watchers = False
         self.resume_at = 1  # earlier steps are skipped
 
@@ -60,7 +61,7 @@ class Reader:
             steps.let("SNAPSHOT=rescued.db")
         if "If a warning says that keys may be missing and you have a backup" in prose:
             return "BACKUP" in values and "keys that were last written before the WAL begins may be missing" in steps.output
-        if "If you have backups, the latest may be newer" in prose:
+        if "If you have a backup and its revision is higher" in prose:
             return "BACKUP" in values
         if "lists the differences" in prose:
             self.bed.run(quoted(prose, "etcdscope open"))  # fails if the old directory is lost
@@ -72,8 +73,8 @@ class Reader:
         if "Start a new cluster with new data directories" in prose:
             steps.roll("C --data-dir=NEW_DIR")
             steps.let("NEW_URL=" + self.bed.members["C"].url)
-        if "If a warning names `replay INDEX`" in prose:
-            if not (replay := REPLAY.search(steps.output)):
+        if "If a warning has named `replay INDEX`" in prose:
+            if not (replay := REPLAY.search(self.saved)):
                 return False
             steps.let("INDEX=" + replay[1])
         return True
@@ -92,28 +93,42 @@ class Reader:
             return [command.replace(" ID", " " + listed[1])] if listed else []
         if "with the same arguments of `open` as before" in prose:
             return [command.replace("DATA_DIR", self.source)]
-        if (old := re.search(r"The last two flags .* Before (\S+) and (\S+), omit them", prose)) and self.is_before(old.groups()):
+        if command == "etcdscope open BACKUP verify" and "BACKUP" not in self.bed.values:
+            return []
+        if (old := re.search(r"The last two flags .* Before (\S+) and (\S+), omit both flags", prose)) and self.is_before(old.groups()):
             self.must_restart_watchers = "once the new member runs, restart each client that watches" in prose
             return [command.rsplit(maxsplit=2)[0]]
+        if "if the cluster has been restored before, double the number that was used last" in prose:
+            if used := BUMP.findall("".join(entry.partition("\n")[0] for entry in self.bed.transcript)):
+                return [BUMP.sub("--bump-revision=%d" % (2 * int(used[-1])), command)]
         return [command]
 
     def run_command(self, prose, command):
         try:
             self.steps(command)
         except Failure as failure:
-            if (jump := re.search(r"later entries than the WAL, go to step (\d) with the backup", prose)) and "later entries" in str(failure):
-                self.resume_at = int(jump[1])
-                self.steps.let("SNAPSHOT=" + self.bed.values["BACKUP"])
+            if "If the backup has later entries than the WAL" in prose and "later entries" in str(failure):
+                self.continue_with_backup(prose)
                 return
+            if command.endswith("BACKUP verify") and "use only the latest that is not damaged" in prose:
+                self.steps.let("BACKUP=" + self.bed.values["OLDER_BACKUP"])
             allowed = re.search('If the error says "(.*?)", go to the next step', prose)
-            is_verdict = command.endswith((" verify", "DATA_DIR status"))
+            is_verdict = command.endswith(("DATA_DIR verify", "BACKUP verify", "DATA_DIR status"))
             if not is_verdict and not (allowed and allowed[1] in str(failure)):
                 raise
             return
         if saved := re.fullmatch("etcdscope open (.*) snapshot save rescued.db", command):
-            self.source = saved[1]
-        if file := re.fullmatch(r"etcdscope open (rescued.db|BACKUP) verify", command):
-            self.verified[self.bed.expand(file[1])] = int(re.search(r", revision (\d+)", self.steps.output)[1])
+            self.source, self.saved = saved[1], self.steps.output
+
+    def continue_with_backup(self, prose):
+        self.resume_at = int(re.search(r"go to step (\d) with the backup", prose)[1])
+        self.steps.let("SNAPSHOT=" + self.bed.values["BACKUP"])
+
+    def is_backup_newer(self, prose):
+        """Reads the output of `compare`.  A backup that the prose casts doubt on is not chosen."""
+        rescued, backup = map(int, re.findall(r"^\W*\w+\.db\b.* (\d+)\W*$", self.steps.output, re.M)[:2])
+        is_doubtful = 'unless the stores "agree"' in prose and " agree " not in self.steps.output
+        return backup > rescued and not is_doubtful
 
     def finish_step(self, prose):
         steps = self.steps
@@ -123,8 +138,8 @@ class Reader:
             steps.let("KEY=" + re.search(r"cannot decode: 1: (\S+);", steps.output)[1])
         if "note the revision of the last good one" in prose:
             steps.let("REVISION=" + re.findall(r"^ *(\d+) +put", steps.output, re.M)[-2])
-        if "restore the one with the higher revision, unless it is damaged" in prose:
-            steps.let("SNAPSHOT=" + max(self.verified, key=self.verified.get))
+        if "If you have a backup and its revision is higher" in prose and self.is_backup_newer(prose):
+            self.continue_with_backup(prose)
         if "and any --wal-dir" in prose and (wal := self.faulty.settings.get("--wal-dir")):
             steps("mv %s OLD_DIR" % wal)
         if "Start the member with the settings" in prose:

@@ -145,6 +145,12 @@ class Steps:
         """eventually COMMAND: repeats it until it succeeds."""
         until(lambda: self.bed.run(command)[0] == 0, command)
 
+    def abandon(self, count):
+        """abandon COUNT: sends puts to C, a leader without a majority, until its WAL has that many, and kills it."""
+        self.eventually("for i in $(seq {0}); do etcdctl --command-timeout=0.3s put data/abandoned-$i 1 & done; wait; "
+                        "test $(head -c {1} DATA_DIR/member/wal/*.wal | grep -ao data/abandoned | wc -l) -ge {0}".format(count, HEAD_BYTES))
+        self.kill("C")
+
     def watch(self, _):
         """watch: starts a client that keeps watching, and waits until it has seen the current revision."""
         self.bed.watcher = Watcher(self.bed)
