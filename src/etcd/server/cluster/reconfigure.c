@@ -70,7 +70,7 @@ static uint16_t bit_of(const struct server_env *env, uint64_t id)
 {
 	const struct peer *p = peer_of(env, id);
 
-	return p ? (uint16_t)(2U << (p - env->peers)) : 0;
+	return (uint16_t)(p ? 2U << (p - env->peers) : 0);
 }
 
 static bool enough_connected(const struct member *m, const struct server_env *env, size_t needed,
