@@ -31,6 +31,10 @@ awk -v dir="$work" '
 inside && /^\.Bd -literal/ { n++; block = 1; next }
 /^\.Ed/ { block = 0 }
 block { gsub(/\\e/, "\\"); print >(dir "/" n ".scope") }' man/etcdscope-script.5
+for page in kubernetes.7 kubectl.7 theme.5; do
+	awk '/^\.Ed/ { block = 0 } block { gsub(/\\e/, "\\"); print } /^\.Bd -literal/ { block = 1 }' man/etcdscope-$page >"$work/$page"
+done
+sim=$(render man/etcdscope-sim.1 200 | sed -n 's/^ *etcdscope \(sim --seeds=1\.\.1\)0000/\1/p')
 ln -s "$PWD/demos" "$work/demos"
 cd "$work" || exit 1
 
@@ -48,4 +52,11 @@ for script in [0-9]*.scope; do
 	if grep -q '^|' "$script"; then verify=--verify=all; else verify=--check=end; fi
 	etcdscope run $verify "$script" >out 2>&1 || complain "$(cat "$script" out)"
 done
+for page in kubernetes.7 kubectl.7; do
+	if ! etcdscope run $page >out 2>&1 || grep -qi '^error' out; then complain "$page: $(cat out)"; fi
+done
+cp theme.5 mine.json
+etcdscope theme --check ./mine.json >out 2>&1 || complain "theme.5: $(cat out)"
+# shellcheck disable=SC2086
+etcdscope ${sim:?} >out 2>&1 || complain "$sim: $(cat out)"
 finish
