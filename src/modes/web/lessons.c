@@ -38,7 +38,9 @@ static void show_lesson(struct app *a)
 {
 	session_cancel_block(a->session);
 	a->v.overlay = OVERLAY_NONE;
+	a->has_left_prompt = false;
 	app_moved(a);
+	app_settle(a);
 }
 
 static void interrupt_if_late(void *deadline_ms, bool first)

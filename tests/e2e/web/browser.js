@@ -54,7 +54,7 @@ async function typing() {
   await type("put k v\n");
   await shows("> put k v");
   await run("exercise revisions");
-  await shows("`submit ANSWER`");
+  await shows("type your answer");
 }
 
 async function pasting() {
@@ -218,6 +218,19 @@ async function liveRegion() {
   await hears(/error, STORED/);
 }
 
+// In two columns a row of the screen has parts of two panes.
+async function liveRegionOfWideWindow() {
+  await resize(1920, 950);
+  await open(plain);
+  await run("demo 1", "goto 2");
+  await key("Escape");
+  await key("=");
+  await hears(/^Not yet\. If that one disk fails, the write is gone\.$/);
+  await run("exercise 14");
+  await key("=");
+  await hears(/^Hint: Keep the put away/);
+}
+
 async function motion() {
   await wish({ "prefers-reduced-motion": "no-preference" });
   await open(page);
@@ -251,4 +264,4 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-check(steps, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, theme, liveRegion, motion, withoutAnswers);
+check(steps, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);

@@ -44,7 +44,7 @@ async function fiveExercises() {
 async function startingAgainKeepsWork() {
   await open(page);
   await reload();
-  await shows("follow a write");
+  await shows("resume the course");
   await run("put /free 1", "demo 1", "put /in-demo 1", "exercise counter", "get /other", "exercise counter");
   await lacks("get /other");
   await run("get /n --consistency=s", "demo 1");
@@ -56,7 +56,7 @@ async function startingAgainKeepsWork() {
   await shows("> put /free 1");
   await click("My work");
   await click("Start a new cluster");
-  await shows("follow a write");
+  await shows("resume the course");
   const work = await storedWork();
   for (const line of ["put /free 1", "put /in-demo 1", "get /other", "--consistency=s", "retry if"]) assert.strictEqual(work.filter((text) => text.includes(line)).length, 1, line);
 }
