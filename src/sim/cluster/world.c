@@ -244,6 +244,8 @@ uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
 			return c->asked[i];
 	if (c->nasked)
 		return watch_address(c) ? (uint8_t)watch_address(c) : c->asked[0];
+	if (c->confined_to && !watch_is_relay(c)) /* a lock's requests follow the present setting */
+		return c->confined_to;
 	return (uint8_t)world_default_address(w);
 }
 

@@ -218,9 +218,10 @@ struct watch_client {
 	enum error cancel_reason;
 	int64_t cancel_compact;		    /* revision told with the cancellation; 0: none */
 	uint8_t asked[MEMBERS_MAX], nasked; /* --endpoints; none: it follows the leader */
-	uint8_t at;			    /* member that serves it; 0: none */
-	uint8_t endpoint;		    /* the address that serves it instead; 0: none */
-	uint64_t listed_count;		    /* informer: of its newest list */
+	uint8_t confined_to;   /* the member that `set endpoint` named at its start; 0: none */
+	uint8_t at;	       /* member that serves it; 0: none */
+	uint8_t endpoint;      /* the address that serves it instead; 0: none */
+	uint64_t listed_count; /* informer: of its newest list */
 	int64_t listed_rev;
 	uint32_t nlists;
 	uint64_t list_call; /* informer: the list under way; 0: none */

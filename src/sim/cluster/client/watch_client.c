@@ -18,6 +18,23 @@ static uint32_t take_number(struct world *w, const struct watch_options *o)
 	return (uint32_t)(FIRST_RELAY + w->relays.n - 1);
 }
 
+/* Without --endpoints, only etcdctl's kind of watcher gives up; an informer or actor tries again. */
+static bool outlasts_leader(const struct watch_client *c)
+{
+	return !c->nasked && (c->informer || c->actor);
+}
+
+/* The member to which `set endpoint` confines a new watch of etcdctl, as --endpoints does; 0: none. */
+static uint8_t confining_member(const struct world *w, const struct watch_client *c)
+{
+	unsigned member = w->cfg.endpoint;
+	bool is_etcdctl = watch_requires_leader(c) && !outlasts_leader(c);
+
+	return is_etcdctl && member <= w->nmembers && member == world_default_address(w)
+		   ? (uint8_t)member
+		   : 0;
+}
+
 uint32_t sim_watch(struct world *w, const struct watch_options *o)
 {
 	struct watch_client c = {.number = take_number(w, o)};
@@ -43,6 +60,7 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.session = o->session;
 	c.asked_rev = c.from = o->rev;
 	c.nasked = o->nendpoints;
+	c.confined_to = confining_member(w, &c);
 	retry_order_endpoints(w, c.asked, o->endpoints, o->nendpoints);
 	struct watch_client *added = watch_client_named(w, c.number);
 	watch_client_free(added);
@@ -137,20 +155,6 @@ static bool is_compacted_at(const struct world *w, const struct watch_client *c,
 	       watch_client_resumes_from(w, c) < world_member(w, member)->store.compact_rev;
 }
 
-/* Without --endpoints, only etcdctl's kind of watcher gives up; an informer or actor tries again. */
-static bool outlasts_leader(const struct watch_client *c)
-{
-	return !c->nasked && (c->informer || c->actor);
-}
-
-/* The member to which `set endpoint` confines a watch of etcdctl, as --endpoints does; 0: none. */
-static unsigned confined_to(const struct world *w, const struct watch_client *c)
-{
-	bool is_etcdctl = watch_requires_leader(c) && !outlasts_leader(c);
-
-	return is_etcdctl && w->cfg.endpoint <= w->nmembers ? w->cfg.endpoint : 0;
-}
-
 /* With endpoints of its own it moves only when its member is gone, and only to another of them.
  * Without any, it also leaves for a new leader if its member is down or has none: a simplification,
  * whose output is that of a real client which had picked another member. */
@@ -167,7 +171,7 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return false;
 	if (gone)
 		return true;
-	if (confined_to(w, c) && confined_to(w, c) == c->at)
+	if (c->confined_to && c->confined_to == c->at)
 		return false;
 	return m && !c->stays && !is_compacted_at(w, c, leader) &&
 	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft)));
@@ -223,7 +227,7 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
  * had no leader since it started accepts no clients. */
 static bool would_serve(const struct world *w, const struct member *m, const struct watch_client *c)
 {
-	if (confined_to(w, c) && confined_to(w, c) != m->number)
+	if (c->confined_to && c->confined_to != m->number)
 		return false;
 	return !c->nasked && !c->endpoint && !c->connection.open && !outlasts_leader(c) &&
 	       m->leaderless_since_ms > m->since_ms && !world_leader(w) &&
