@@ -83,6 +83,25 @@ static void put_advice(const struct shell *s, struct buf *out, bool is_older)
 	buf_free(&text);
 }
 
+/* The steps out of NOSPACE depend on what has been done since the failure.  Returns false for other errors. */
+static bool put_present_space(const struct shell *s, struct buf *out)
+{
+	const struct explanation *e = &s->explanation;
+	const struct call *c = e->cluster == s->w->cluster ? why_find_call(s, e->call) : NULL;
+
+	if (!c || c->endpoint || !c->response || c->response->error != ERR_NO_SPACE)
+		return false;
+	struct question q = why_question(s, c);
+
+	buf_puts(out, "Now: ");
+	if (alarms_have(&q.m->alarms, ALARM_NO_SPACE))
+		why_refused(out, &q);
+	else
+		buf_puts(out, "Alarm NOSPACE is not set.");
+	why_end_line(out);
+	return true;
+}
+
 static void put_explanation(const struct shell *s, struct buf *out, bool is_older)
 {
 	const struct explanation *e = &s->explanation;
@@ -90,7 +109,7 @@ static void put_explanation(const struct shell *s, struct buf *out, bool is_olde
 	buf_puts(out, is_older ? "Earlier, at " : "At ");
 	time_put_clock(out, e->ms);
 	buf_printf(out, ", %s\n", buf_str(&e->subject));
-	if (e->cause.n)
+	if (e->cause.n && (is_of_last_command(s) || !put_present_space(s, out)))
 		buf_printf(out, "%s%s\n", is_older ? "Then: " : "", buf_str(&e->cause));
 	put_advice(s, out, is_older);
 }
