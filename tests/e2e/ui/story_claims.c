@@ -795,10 +795,11 @@ static bool lease_ended(const struct claim *c)
 
 static bool lease_has_left(const struct claim *c)
 {
-	const struct lease *lease =
-	    lessor_find(&world_member(c->w, world_leader(c->w))->lessor, hex(c, 1));
+	const struct member *leader = world_member(c->w, world_leader(c->w));
+	const struct lease *lease = lessor_find(&leader->lessor, hex(c, 1));
 
-	return lease && (lease->expiry_ms - c->w->now_ms) / 1000 == c->n[2];
+	return lease &&
+	       (lease->expiry_ms - server_clock_ms(leader, c->w->now_ms)) / 1000 == c->n[2];
 }
 
 static bool lease_exists(const struct claim *c)
