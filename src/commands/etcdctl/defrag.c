@@ -58,6 +58,15 @@ static void defrag_dir(struct shell *s, struct job *j, struct bytes dir)
 
 static void ask_next(struct shell *s, struct job *j);
 
+/* The command's error is that of its last failed call, and is noted when all members have been asked. */
+static void keep_failure(struct shell *s, struct job *j)
+{
+	struct bytes text = bytes_of(response_error_text(j->results[j->ncalls - 1]));
+
+	j->id = (int64_t)j->calls[j->ncalls - 1];
+	j->kept = (struct bytes){heap_dup_bytes(s->w->heap, text.p, text.n), text.n};
+}
+
 static void defrag_answer(struct shell *s, struct job *j)
 {
 	enum error e = j->results[j->ncalls - 1]->error;
@@ -74,15 +83,16 @@ static void defrag_answer(struct shell *s, struct job *j)
 	if (e) {
 		buf_printf(out, " (%s)", response_error_text(j->results[j->ncalls - 1]));
 		s->exit_status = STATUS_ERROR;
-		accounting_note_error(s, j,
-				      bytes_of(response_error_text(j->results[j->ncalls - 1])),
-				      j->calls[j->ncalls - 1]);
+		keep_failure(s, j);
 	}
 	buf_putc(out, '\n');
-	if (++j->at < j->nshown)
+	if (++j->at < j->nshown) {
 		ask_next(s, j);
-	else
-		command_end(j);
+		return;
+	}
+	if (j->id)
+		accounting_note_error(s, j, j->kept, (uint64_t)j->id);
+	command_end(j);
 }
 
 static void ask_next(struct shell *s, struct job *j)

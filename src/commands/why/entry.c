@@ -165,6 +165,14 @@ static void put_late_commit(struct buf *out, const struct call *failure)
 	buf_putc(out, '.');
 }
 
+static void put_unreported_commit(struct buf *out, const struct call_progress *p)
+{
+	buf_printf(out, "Entry %" PRIu64 " is committed", p->index);
+	if (p->author && p->committer && p->committer != p->author)
+		buf_printf(out, " (by S%u, a later leader)", p->committer);
+	buf_puts(out, ", so the write takes effect, but the client was not told.");
+}
+
 void why_put_write_outcome(struct buf *out, const struct question *q)
 {
 	const struct call *c = q->c, *failure = account_failure(q->account, c->id);
@@ -179,10 +187,7 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	} else if (!c->progress.index) {
 		buf_puts(out, "The write has not been committed, but the client cannot know that.");
 	} else if (is_committed(q->w, c)) {
-		buf_printf(out,
-			   "Entry %" PRIu64 " is committed, so the write takes effect, but the "
-			   "client was not told.",
-			   c->progress.index);
+		put_unreported_commit(out, &c->progress);
 	} else if (why_entry_is_done(q->w, c)) {
 		buf_printf(out,
 			   "Entry %" PRIu64

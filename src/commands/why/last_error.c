@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "commands/etcdctl/rows.h"
+#include "commands/why/story/sentences.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/table.h"
 #include "sim/cluster/client/endpoint.h"
@@ -49,6 +50,50 @@ static void end_sentence(struct buf *out)
 	buf_puts(out, out->n && out->p[out->n - 1] != ' ' ? " " : "");
 }
 
+static bool is_sent_to_each_member(const struct command_row *row)
+{
+	return row == &cmd_defrag || row == &cmd_endpoint_status || row == &cmd_endpoint_hashkv ||
+	       row == &cmd_endpoint_health;
+}
+
+static void put_further_failure(struct buf *out, const struct shell *s, const struct call *c)
+{
+	end_sentence(out);
+	if (c->obstacle.kind) {
+		buf_printf(out, "The request to S%u failed too. ", c->at);
+		why_put_obstacle(out, s->w, c->obstacle, PAST);
+	} else {
+		buf_printf(out, "The request to S%u failed too: %s. ", c->at,
+			   response_error_text(c->response));
+	}
+}
+
+/* What the command of a failed call has met at its other members. */
+static void put_other_members(struct buf *out, const struct shell *s, const struct call *failed)
+{
+	const struct command_account *own = &s->account.command;
+	unsigned defragmented = 0;
+
+	if (failed->command != own->start.number || !is_sent_to_each_member(own->start.row))
+		return;
+	for (size_t i = 0; i < own->nrequests; i++) {
+		const struct call *c = own->requests[i];
+
+		if (!c->at || c->endpoint || c->at == failed->at ||
+		    c->req->kind != failed->req->kind)
+			continue;
+		if (!c->response->error && c->req->kind == REQ_DEFRAGMENT)
+			defragmented |= 1U << c->at;
+		else if (c->response->error)
+			put_further_failure(out, s, c);
+	}
+	if (!defragmented)
+		return;
+	end_sentence(out);
+	put_member_list(out, defragmented);
+	buf_printf(out, " %s defragmented. ", defragmented & (defragmented - 1) ? "were" : "was");
+}
+
 /* Returns whether the call failed in an outage. */
 static bool put_call_cause(struct buf *out, const struct shell *s, const struct call *c)
 {
@@ -57,6 +102,7 @@ static bool put_call_cause(struct buf *out, const struct shell *s, const struct 
 
 	if (!c->endpoint || !why_endpoint(out, s->w, c))
 		put_question(out, q);
+	put_other_members(out, s, c);
 	if (!why_is_outage(&q))
 		return false;
 	end_sentence(out);

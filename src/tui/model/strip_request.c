@@ -1,5 +1,6 @@
 /* The strips of requests, from their records of progress (strip.h, stations.h). */
 #include "commands/why/why.h"
+#include "sim/cluster/client/obstacle.h"
 #include "sim/endpoints/kine/kine.h"
 #include "tui/model/stations.h"
 
@@ -126,7 +127,15 @@ static void add_revision_error(struct strip *s, const struct response *r)
 		strip_add(s, r->error == ERR_COMPACTED ? "compacted" : "future revision", true);
 }
 
-static void compact_strip(struct strip *s, const struct call *call, const struct response *response)
+/* Without a response, only the store tells whether the applied entry had a valid revision. */
+static bool has_compacted_unanswered(const struct world *w, const struct call *call)
+{
+	return is_unanswered(call) && stage_is_passed(&call->progress, STAGE_APPLY) &&
+	       most_applied_member(w)->store.compact_rev == call->req->compaction.revision;
+}
+
+static void compact_strip(struct strip *s, const struct world *w, const struct call *call,
+			  const struct response *response)
 {
 	const struct call_progress *p = &call->progress;
 	bool done = stage_is_passed(p, has_failed(call) ? STAGE_APPLY : STAGE_RESULT) &&
@@ -134,16 +143,20 @@ static void compact_strip(struct strip *s, const struct call *call, const struct
 	bool replied = done && call->state == CALL_DONE, physical = call->req->compaction.physical;
 	bool removed = physical ? done : replied && !(response && response->error);
 
+	if (is_unanswered(call))
+		removed = has_compacted_unanswered(w, call);
 	strip_begin(s, STRIP_COMPACT, call->id, "COMPACT");
 	strip_add(s, "client", true);
 	strip_add(s, "Raft", stage_is_passed(p, STAGE_APPEND));
 	add_revision_error(s, response);
 	if (!physical) /* etcd responds first, and removes the rows in the background */
-		strip_add(s, "reply", replied);
+		strip_add_kind(s, AT_REPLY, replied);
 	strip_add_kind(s, AT_KEY_INDEX, removed);
 	strip_add_kind(s, AT_BBOLT, removed);
 	if (physical)
-		strip_add(s, "reply", replied);
+		strip_add_kind(s, AT_REPLY, replied);
+	if (is_unanswered(call) && done)
+		fail_at(s, AT_REPLY);
 	strip_finish(s, response && response->error);
 }
 
@@ -207,7 +220,7 @@ void strip_of_call(struct strip *s, const struct world *w, const struct call *ca
 		short_strip(s, call, title_of(call), address_name(call_address(call)),
 			    call->arrived);
 	else if (kind == REQ_COMPACTION)
-		compact_strip(s, call, call_response(w, call));
+		compact_strip(s, w, call, call_response(w, call));
 	else if (request_is_write(call->req))
 		write_strip(s, w, call);
 	else if (kind == REQ_RANGE || kind == REQ_TXN)

@@ -37,6 +37,20 @@ static const struct call *reply_newest_call(const struct shell *sh)
 	return NULL;
 }
 
+/* A command that asks several members goes on after a failure.  Once it has failed, that call is shown. */
+static const struct call *deciding_call(const struct shell *sh, const struct call *newest)
+{
+	const struct call *own = account_request(&sh->account, sh->w);
+	bool has_failed = own && own->response && own->response->error;
+
+	if (!newest || !has_failed || own->command != newest->command ||
+	    !sh->account.command.error.text.n)
+		return newest;
+	const struct call *failed = world_call(sh->w, own->id);
+
+	return failed && label_of(sh, failed) ? failed : newest;
+}
+
 /* `set` and `stepping`. */
 static bool only_configures(const struct command_row *row)
 {
@@ -71,7 +85,8 @@ static const struct call *newest_served_call(const struct scene *s)
 
 const struct call *client_pane_call(const struct scene *s)
 {
-	const struct call *c = reply_newest_call(player_shell(s->p));
+	const struct call *c =
+	    deciding_call(player_shell(s->p), reply_newest_call(player_shell(s->p)));
 	size_t newest = reply_command_before(s, player_inputs_begun(s->p));
 
 	if (s->v->asks)

@@ -121,7 +121,32 @@ const char *strip_understates(const struct strip *s, const struct entry_facts *f
 		return "hides an apply";
 	if (c->response && !has_failed && !(is_reached(s, "apply") && is_reached(s, "reply")))
 		return "hides the reply";
-	if (has_failed != (s->current >= 0 && s->stations[s->current].state == STATION_FAILED))
-		return "has the wrong outcome";
-	return NULL;
+	return strip_misstates_outcome(s, c);
+}
+
+const char *strip_misstates_outcome(const struct strip *s, const struct call *c)
+{
+	bool shows_failure = s->current >= 0 && s->stations[s->current].state == STATION_FAILED;
+
+	return shows_failure == (c->response && c->response->error) ? NULL
+								    : "has the wrong outcome";
+}
+
+const char *strip_misstates_compaction(const struct strip *s, const struct entry_facts *f,
+				       const struct world *w)
+{
+	const struct call *c = world_call(w, f->call);
+	bool is_compacted = false;
+
+	if (!c->response || c->ending == ENDED_BY_RESPONSE)
+		return strip_misstates_outcome(s, c);
+	for (unsigned n = 1; n <= w->nmembers && f->is_applied; n++)
+		is_compacted |=
+		    world_member(w, n)->store.compact_rev == c->req->compaction.revision;
+	if (is_compacted != is_reached(s, "keyIndex") || is_compacted != is_reached(s, "bbolt"))
+		return is_compacted ? "hides a compaction"
+				    : "shows a compaction that has not happened";
+	if (f->is_applied && !has_failed_at(s, "reply"))
+		return "hides that only the reply is missing";
+	return strip_misstates_outcome(s, c);
 }

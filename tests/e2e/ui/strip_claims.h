@@ -23,5 +23,10 @@ const char *strip_overstates(const struct strip *s, const struct entry_facts *f,
 /* A stage that has happened but is shown as failed or ahead.  No event of this instant is left. */
 const char *strip_understates(const struct strip *s, const struct entry_facts *f,
 			      const struct world *w);
+/* The strip must fail exactly if the call has. */
+const char *strip_misstates_outcome(const struct strip *s, const struct call *c);
+/* Also, after a compaction without a response, the removal of rows must agree with the stores. */
+const char *strip_misstates_compaction(const struct strip *s, const struct entry_facts *f,
+				       const struct world *w);
 
 #endif

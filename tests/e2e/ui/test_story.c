@@ -204,15 +204,28 @@ static bool is_strip_of_write(const struct strip *strip, const struct world *w)
 	return strip->kind == STRIP_RAFT && !strcmp(strip->title, "WRITE") && c && c->arrived;
 }
 
+/* No event of this instant is left.  Returns NULL if the strip is right, or not a request's. */
+static const char *final_strip_error(const struct strip *strip, const struct world *w)
+{
+	const struct call *c = world_call(w, strip->id);
+	struct entry_facts facts = {.call = strip->id};
+
+	if (!c || !c->arrived)
+		return NULL;
+	if (strip->kind == STRIP_READ ||
+	    (strip->kind == STRIP_RAFT && !strcmp(strip->title, "LEASE")))
+		return strip_misstates_outcome(strip, c);
+	if (strip->kind != STRIP_COMPACT && !is_strip_of_write(strip, w))
+		return NULL;
+	entry_facts_read(&facts, w);
+	return strip->kind == STRIP_COMPACT ? strip_misstates_compaction(strip, &facts, w)
+					    : strip_understates(strip, &facts, w);
+}
+
 static void check_stages(struct session_check *s)
 {
 	const struct world *w = player_world(s->rig.p);
-	struct entry_facts facts = {.call = s->rig.s.strip.id};
-
-	if (!is_strip_of_write(&s->rig.s.strip, w) || sim_pending(w))
-		return;
-	entry_facts_read(&facts, w);
-	const char *problem = strip_understates(&s->rig.s.strip, &facts, w);
+	const char *problem = sim_pending(w) ? NULL : final_strip_error(&s->rig.s.strip, w);
 
 	if (problem)
 		report(s, "the strip", problem);
@@ -455,6 +468,22 @@ static unsigned follow_write(struct rig *rig, const char *session)
 	return checked;
 }
 
+/* The commands are separated by semicolons. */
+static void type_each(struct rig *rig, const char *commands)
+{
+	struct buf command = {0};
+
+	for (const char *rest = commands; *rest; rest += strspn(rest, "; ")) {
+		size_t n = strcspn(rest, ";");
+
+		buf_clear(&command);
+		buf_add(&command, rest, n);
+		rig_type(rig, buf_str(&command));
+		rest += n;
+	}
+	buf_free(&command);
+}
+
 static unsigned check_write_under_fault(unsigned members, const char *faults, const char *command)
 {
 	struct buf session = {0};
@@ -462,16 +491,8 @@ static unsigned check_write_under_fault(unsigned members, const char *faults, co
 
 	rig_open_bare(&rig, members);
 	rig_type(&rig, "watch a");
-	for (const char *rest = faults; *rest; rest += strspn(rest, "; ")) {
-		size_t n = strcspn(rest, ";");
-
-		buf_clear(&session);
-		buf_add(&session, rest, n);
-		rig_type(&rig, buf_str(&session));
-		rest += n;
-	}
+	type_each(&rig, faults);
 	rig_type(&rig, command);
-	buf_clear(&session);
 	buf_printf(&session, "%u members; %s; %s", members, faults, command);
 	unsigned checked = follow_write(&rig, buf_str(&session));
 
@@ -525,6 +546,71 @@ static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
 	assert_true(checked > 1000);
 }
 
+static void an_unanswered_compaction_shows_what_the_store_did(void **state)
+{
+	static const char *const commands[] = {"compact 3", "compact 3 --physical", "compact 9",
+					       "compact 9 --physical"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+		struct rig rig;
+
+		rig_open_bare(&rig, 3);
+		type_each(&rig, "put a 1; put a 2; kill S1 --at=apply");
+		rig_type(&rig, commands[i]);
+		rig_draw(&rig, COLUMNS, ROWS);
+		const char *problem = final_strip_error(&rig.s.strip, player_world(rig.p));
+
+		assert_int_equal(rig.s.strip.kind, STRIP_COMPACT);
+		if (problem)
+			fail_msg("%s: the strip %s", commands[i], problem);
+		rig_close(&rig);
+	}
+}
+
+static void a_failure_is_told_with_the_members_involved(void **state)
+{
+	static const struct {
+		const char *commands, *asks, *story[3];
+	} cases[] = {
+	    {"kill S2; defrag --cluster",
+	     "asks S2",
+	     {"S2 was down", "S1 and S3 were defragmented"}},
+	    {"kill S2; endpoint hashkv --cluster", "asks S2", {"S2 was down"}},
+	    {"kill S2; endpoint health --cluster", "asks S2", {"S2 was down"}},
+	    {"kill S2; pause S3; defrag --cluster",
+	     "asks S3",
+	     {"S2 was down", "S3 was paused", "S1 was defragmented"}},
+	    {"kill S2; pause S3; endpoint status --cluster",
+	     "asks S3",
+	     {"S2 was down", "S3 was paused"}},
+	    {"cut S2 S1 --oneway; cut S3 S1 --oneway; put k a",
+	     "asks S1",
+	     {"by S2, a later leader"}},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf story = {0}, why = {0};
+		struct rig rig;
+
+		rig_open_bare(&rig, 3);
+		type_each(&rig, cases[i].commands);
+		rig_draw(&rig, COLUMNS, ROWS);
+		commentary_put(&rig.s, &story);
+		story_put_why(&why, player_mutable_shell(rig.p));
+		if (!rig_shows(&rig, cases[i].asks))
+			fail_msg("%s: CLIENT lacks \"%s\"", cases[i].commands, cases[i].asks);
+		for (size_t k = 0; k < 3 && cases[i].story[k]; k++)
+			if (!strstr(story.p, cases[i].story[k]) ||
+			    !strstr(why.p, cases[i].story[k]))
+				fail_msg("%s:\n%s\n%s", cases[i].commands, story.p, why.p);
+		rig_close(&rig);
+		buf_free(&story);
+		buf_free(&why);
+	}
+}
+
 static void a_waiters_watcher_is_named_by_its_command(void **state)
 {
 	static const struct {
@@ -561,6 +647,8 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
+	    cmocka_unit_test(an_unanswered_compaction_shows_what_the_store_did),
+	    cmocka_unit_test(a_failure_is_told_with_the_members_involved),
 	    cmocka_unit_test(a_waiters_watcher_is_named_by_its_command)};
 
 	if (argc > 1)

@@ -33,8 +33,9 @@ struct call_progress {
 	int64_t applied_ms, revision_before, revision_after;
 	bool changed_leases; /* it added or removed one */
 
-	uint8_t author;	  /* the leader that has written the entry to its WAL; 0: none has */
-	bool at_follower; /* the member that it reached last did not lead */
+	uint8_t author;	   /* the leader that has written the entry to its WAL; 0: none has */
+	uint8_t committer; /* the leader that has committed it; 0: none is known */
+	bool at_follower;  /* the member that it reached last did not lead */
 	/* Voters, with bit i for S(i). */
 	uint16_t acks; /* that the leader has counted for the entry or the read, perhaps itself */
 	uint16_t stored_on; /* that had the entry at its commit */
