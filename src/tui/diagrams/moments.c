@@ -8,6 +8,7 @@
 #include "etcd/raft/raft.h"
 #include "tui/diagrams/moments_reader.h"
 #include "tui/layout/scene.h"
+#include "tui/model/entry.h"
 #include "tui/model/partition.h"
 #include "etcd/grpc/follow.h"
 
@@ -150,16 +151,26 @@ static uint64_t log_index(const struct trace_record *r)
 	return r->kind == TRACE_COMMIT ? r->commit.index : r->apply.index;
 }
 
-/* "commit 3"; a leader also says which revision an apply has created. */
+/* A put that exceeds the quota gets no entry, but the alarm that it raises does. */
+static bool applies_alarm(const struct trace_record *r)
+{
+	const struct request *req = r->kind == TRACE_APPLY ? entry_request(r->apply.entry) : NULL;
+
+	return req && req->kind == REQ_ALARM_ACTIVATE;
+}
+
+/* "commit 3"; a leader also says which revision an apply has created, or that it raises an alarm. */
 static void read_log(struct moment_reader *a)
 {
 	const char *what = trace_kind_name((enum trace_kind)a->r->kind);
 	unsigned long long index = log_index(a->r);
 	bool creates = a->r->kind == TRACE_APPLY && a->leads[a->r->member] &&
 		       a->r->apply.revision_after > a->r->apply.revision_before;
-	struct moment *m = creates ? moment_add_word(a, a->r->member, "%s %llu: rev %lld", what,
-						     index, (long long)a->r->apply.revision_after)
-				   : moment_add_word(a, a->r->member, "%s %llu", what, index);
+	const char *note = a->leads[a->r->member] && applies_alarm(a->r) ? ": alarm" : "";
+	struct moment *m = creates
+			       ? moment_add_word(a, a->r->member, "%s %llu: rev %lld", what, index,
+						 (long long)a->r->apply.revision_after)
+			       : moment_add_word(a, a->r->member, "%s %llu%s", what, index, note);
 
 	m->first_entry = m->last_entry = index;
 	m->minor = a->r->kind != TRACE_APPEND && !a->leads[a->r->member];

@@ -611,6 +611,18 @@ static void a_failure_is_told_with_the_members_involved(void **state)
 	}
 }
 
+static void the_timeline_tells_an_alarm_from_the_rejected_put(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	type_each(&rig, "set quota-backend-bytes 20000; put a 1");
+	rig_draw(&rig, 2 * COLUMNS, 2 * ROWS);
+	assert_true(rig_shows(&rig, "apply 2: alarm"));
+	rig_close(&rig);
+}
+
 static void a_waiters_watcher_is_named_by_its_command(void **state)
 {
 	static const struct {
@@ -649,6 +661,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
 	    cmocka_unit_test(an_unanswered_compaction_shows_what_the_store_did),
 	    cmocka_unit_test(a_failure_is_told_with_the_members_involved),
+	    cmocka_unit_test(the_timeline_tells_an_alarm_from_the_rejected_put),
 	    cmocka_unit_test(a_waiters_watcher_is_named_by_its_command)};
 
 	if (argc > 1)
