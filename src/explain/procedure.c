@@ -97,10 +97,12 @@ static const struct step stop_all[] = {
     {0},
 };
 
+/* No step deletes a candidate, and where the files cannot tell which is newer, the user chooses. */
 static const struct step rescue[] = {
     {.text =
 	 "Check each directory, and choose the one with the highest commit or applied index, not "
-	 "the largest file. If that directory is corrupt, compare it with the others. "
+	 "the largest file or one from before a restore. "
+	 "If that directory is corrupt, compare it with the others. "
 	 "If etcd runs with --wal-dir, pass that flag to every `etcdscope open`. "
 	 "Writes that only the other directories have stay only there. "
 	 "Of your backups, use only the latest that is not damaged.",
@@ -110,17 +112,20 @@ static const struct step rescue[] = {
 	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
     {.text = "If a warning says that keys may be missing and you have a backup, add the WAL to the "
-	     "backup instead. If the backup has later entries than the WAL, go to step 7 with the "
-	     "backup. After another error, repeat step 3.",
-     .commands = {"rm -f rescued.db",
+	     "backup instead. If that fails, repeat step 3.",
+     .commands = {"mv rescued.db incomplete.db",
 		  "etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save rescued.db"}},
     /* After the committed entries, and before `replay`: a later leader may have replaced the rest. */
-    {.text = "If you have a backup and its revision is higher, go to step 7 with the backup. But "
-	     "unless the stores \"agree\", the revisions may mislead (another cluster, a restore, "
-	     "a gap in the WAL): choose with `diff`.",
+    {.text =
+	 "If you have a backup, choose it if its REVISION is higher, or equal with a higher "
+	 "APPLIED. But the numbers cannot tell which is newer if the stores do not \"agree\", "
+	 "the last save has warned of \"new revisions\", or the backup is from before a "
+	 "restore. Then choose with `diff`, and with each file's `status` for users and leases.",
      .commands = {"etcdscope open rescued.db BACKUP compare"}},
     {.text = "If a warning has named `replay INDEX`, the last acknowledged writes may be missing. "
-	     "To include them, save again, with the same arguments of `open` as before.",
+	     "To include them, save again, with the same arguments of `open` as before. "
+	     "If you chose the backup, keep it unless `diff` now shows writes that you need: a "
+	     "later leader may have discarded these entries.",
      .commands = {"mv rescued.db partial.db",
 		  "printf 'replay INDEX\\nsnapshot save rescued.db\\n' | \\",
 		  "  etcdscope open DATA_DIR"}},
@@ -130,7 +135,8 @@ static const struct step rescue[] = {
 static const struct step restore[] = {
     {.text =
 	 "Writes that the snapshot lacks stay only in the old directories; `etcdscope open "
-	 "SNAPSHOT DATA_DIR diff` lists the differences. Restore the snapshot into a new "
+	 "SNAPSHOT DATA_DIR diff` lists the differences, unless the database is lost. "
+	 "Restore the snapshot into a new "
 	 "directory (3.4: use etcdctl). The last two flags must raise the revision above any that "
 	 "a client has seen, or its watch misses changes without an error: if the cluster has "
 	 "been restored before, double the number that was used last. Before 3.4.27 and "

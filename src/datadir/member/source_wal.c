@@ -159,8 +159,8 @@ static const char *find_backup_mismatch(struct source *s)
 	if (!shares_member(s))
 		return "they have no member in common";
 	if (backup_supersedes_log(s))
-		return "the backup has applied later entries than the WAL has committed, so use "
-		       "the backup alone";
+		return "the backup has applied later entries than the WAL has committed, so it is "
+		       "either newer or from before a restore";
 	if (source_has_other_term(s) || source_log_lacks_last_put(s))
 		return "the backup has applied other entries, as it has if it is from before a "
 		       "restore";
@@ -200,6 +200,11 @@ static bool continue_backup(struct source *s, struct buf *why)
 	if (mismatch)
 		buf_printf(why, "the WAL in %s does not continue %s: %s", s->wal_directory, s->path,
 			   mismatch);
+	if (mismatch && s->log.restored)
+		buf_puts(why,
+			 ". Only if the cluster was last restored from this very file, restore it "
+			 "again with the same flags into a new directory, and use that "
+			 "directory's member/snap/db as the backup");
 	return !mismatch;
 }
 

@@ -214,10 +214,12 @@ static bool has_gap(const struct source *s)
 	return disk_log_continues_to(&s->log, source_applied(s)) < disk_log_last(&s->log);
 }
 
-/* `replay` cannot cross a gap, so entries beyond the commit index are then kept without it. */
+/* `replay` cannot cross a gap or begin without the store, so entries beyond the commit index are
+ * then kept without it. */
 static uint64_t last_rescued_entry(struct source *s)
 {
-	uint64_t last = has_gap(s) ? disk_log_last(&s->log) : membership_commit(s);
+	uint64_t last =
+	    has_gap(s) || lacks_beginning(s) ? disk_log_last(&s->log) : membership_commit(s);
 
 	return s->replay_is_chosen || last < source_applied(s) ? source_applied(s) : last;
 }

@@ -13,9 +13,8 @@ def follow(steps, name, advice, faulty="C"):
     require(re.search(r"etcdscope why %s\b" % name, advice), "the advice does not name the procedure " + name)
     text = steps.bed.succeed("etcdscope why " + name)
     reader = Reconciler(steps) if name == "reconcile-members" else Reader(steps, faulty)
-    for number, step in enumerate(re.split(r"^\d+\. ", text.replace("\\\n", ""), flags=re.M)[1:], 1):
-        if number >= reader.resume_at:
-            reader.do_step(" ".join(step.split()), re.findall(r"^ {5}(\S.*)", step, re.M))
+    for step in re.split(r"^\d+\. ", text.replace("\\\n", ""), flags=re.M)[1:]:
+        reader.do_step(" ".join(step.split()), re.findall(r"^ {5}(\S.*)", step, re.M))
 
 
 def quoted(prose, start):
@@ -28,7 +27,6 @@ class Reader:
         self.source = "DATA_DIR"  # the arguments of `open` that wrote rescued.db
         self.saved = ""  # the output of that command
         self.must_restart_watchers = False
-        self.resume_at = 1  # earlier steps are skipped
 
     def do_step(self, prose, commands):
         if self.begin_step(prose):
@@ -61,7 +59,7 @@ class Reader:
             steps.let("SNAPSHOT=rescued.db")
         if "If a warning says that keys may be missing and you have a backup" in prose:
             return "BACKUP" in values and "keys that were last written before the WAL begins may be missing" in steps.output
-        if "If you have a backup and its revision is higher" in prose:
+        if "If you have a backup, choose it if" in prose:
             return "BACKUP" in values
         if "lists the differences" in prose:
             self.bed.run(quoted(prose, "etcdscope open"))  # fails if the old directory is lost
@@ -107,8 +105,8 @@ class Reader:
         try:
             self.steps(command)
         except Failure as failure:
-            if "If the backup has later entries than the WAL" in prose and "later entries" in str(failure):
-                self.continue_with_backup(prose)
+            if "If that fails, repeat step 3" in prose and "does not continue" in str(failure):
+                self.run_command(prose, "etcdscope open DATA_DIR snapshot save rescued.db")
                 return
             if command.endswith("BACKUP verify") and "use only the latest that is not damaged" in prose:
                 self.steps.let("BACKUP=" + self.bed.values["OLDER_BACKUP"])
@@ -120,15 +118,21 @@ class Reader:
         if saved := re.fullmatch("etcdscope open (.*) snapshot save rescued.db", command):
             self.source, self.saved = saved[1], self.steps.output
 
-    def continue_with_backup(self, prose):
-        self.resume_at = int(re.search(r"go to step (\d) with the backup", prose)[1])
-        self.steps.let("SNAPSHOT=" + self.bed.values["BACKUP"])
+    def choose_with_diff(self):
+        """The user knows the application's data, which the scenario's CHOSEN stands for."""
+        self.steps("etcdscope open rescued.db BACKUP diff")
+        return self.bed.values.get("CHOSEN", "rescued.db")
 
-    def is_backup_newer(self, prose):
-        """Reads the output of `compare`.  A backup that the prose casts doubt on is not chosen."""
-        rescued, backup = map(int, re.findall(r"^\W*\w+\.db\b.* (\d+)\W*$", self.steps.output, re.M)[:2])
-        is_doubtful = 'unless the stores "agree"' in prose and " agree " not in self.steps.output
-        return backup > rescued and not is_doubtful
+    def choose_snapshot(self, prose):
+        """Reads the output of `compare`."""
+        rows = re.findall(r"(\d+) \| +(\d+) \|$", self.steps.output, re.M)
+        rescued, backup = ((int(revision), int(applied) if "equal with a higher APPLIED" in prose else 0) for applied, revision in rows)
+        doubts = {'do not "agree"': " agree " not in self.steps.output,
+                  'warned of "new revisions"': "new revisions" in self.saved,
+                  "the backup is from before a restore": self.bed.values["BACKUP"] == self.bed.values.get("BEFORE_RESTORE")}
+        if any(holds and words in prose for words, holds in doubts.items()):
+            return self.choose_with_diff()
+        return self.bed.values["BACKUP"] if backup > rescued else "rescued.db"
 
     def finish_step(self, prose):
         steps = self.steps
@@ -138,8 +142,10 @@ class Reader:
             steps.let("KEY=" + re.search(r"cannot decode: 1: (\S+);", steps.output)[1])
         if "note the revision of the last good one" in prose:
             steps.let("REVISION=" + re.findall(r"^ *(\d+) +put", steps.output, re.M)[-2])
-        if "If you have a backup and its revision is higher" in prose and self.is_backup_newer(prose):
-            self.continue_with_backup(prose)
+        if "If you have a backup, choose it if" in prose:
+            steps.let("SNAPSHOT=" + self.choose_snapshot(prose))
+        if "keep it unless `diff` now shows writes that you need" in prose and "CHOSEN" in self.bed.values:
+            steps.let("SNAPSHOT=" + self.choose_with_diff())
         if "and any --wal-dir" in prose and (wal := self.faulty.settings.get("--wal-dir")):
             steps("mv %s OLD_DIR" % wal)
         if "Start the member with the settings" in prose:
