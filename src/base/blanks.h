@@ -11,6 +11,11 @@ static inline struct bytes without_leading_blanks(struct bytes s)
 	return s;
 }
 
+static inline size_t count_leading_blanks(struct bytes s)
+{
+	return s.n - without_leading_blanks(s).n;
+}
+
 static inline struct bytes without_trailing_blanks(struct bytes s)
 {
 	while (s.n && (s.p[s.n - 1] == ' ' || s.p[s.n - 1] == '\t'))

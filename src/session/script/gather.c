@@ -105,6 +105,7 @@ static enum gather_result begin(struct gathered *g, struct line_reader *reader, 
 	g->extent = (struct extent){0};
 	g->first_line = g->line;
 	g->after_watch = 0;
+	g->margin = scope_margin(line);
 	if (!reader->is_typed)
 		line_reader_at(reader, g->line);
 	g->may_stand_alone = !reader->is_typed && reader->has_fronted;
@@ -140,7 +141,7 @@ static enum gather_result go_on_in_piped_watch(struct gathered *g, struct bytes 
 		g->after_watch = g->line;
 	enum gather_result result = go_on(g, line);
 
-	if (result == GATHER_MORE && open_watch_search_stops(line) && gather_give_up(g))
+	if (result == GATHER_MORE && open_watch_search_stops(&g->extent, line) && gather_give_up(g))
 		return GATHER_COMPLETE;
 	return result;
 }
@@ -152,7 +153,7 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 		return go_on_in_piped_watch(g, line);
 	if (g->text.n)
 		return go_on(g, line);
-	enum line_kind kind = scope_line_kind(scope_unindent(line));
+	enum line_kind kind = scope_line_kind(scope_unindent_next(&g->margin, line));
 	bool is_end = g->may_end && bytes_is(without_leading_blanks(line), "end");
 
 	if (kind != LINE_COMMAND && kind != LINE_WRONG)

@@ -4,6 +4,8 @@
 
 #include "base/blanks.h"
 #include "session/script/extent.h"
+#include "shell/interpreter/syntax/command_line.h"
+#include "shell/paste/paste.h"
 
 static enum line_kind kind_by_mark(struct bytes line)
 {
@@ -49,8 +51,26 @@ struct bytes scope_unindent(struct bytes line)
 	return is_marked && !bytes_starts(rest, BYTES("#!")) ? rest : line;
 }
 
+size_t scope_margin(struct bytes command)
+{
+	size_t margin = count_leading_blanks(command);
+
+	return margin && (command_row_of(command) || !pasted_is_prose(command)) ? margin : 0;
+}
+
+struct bytes scope_unindent_next(size_t *margin, struct bytes line)
+{
+	struct bytes rest = scope_unindent(line);
+
+	if (count_leading_blanks(line) == line.n)
+		*margin = 0;
+	return rest.n == line.n || rest.p[0] == '#' || line.n - rest.n == *margin ? rest : line;
+}
+
 bool scope_ends_command(const struct extent *e, struct bytes line)
 {
+	if (e->margin && count_leading_blanks(line) == e->margin)
+		line = scope_unindent(line);
 	enum line_kind kind = scope_line_kind(line);
 
 	if (kind == LINE_COMMAND)

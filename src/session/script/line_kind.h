@@ -20,6 +20,11 @@ enum line_kind scope_line_kind(struct bytes line);
 /* Returns an indented comment or recorded line from its mark on, and any other line as it is.  Not for
  * the further lines of a command, where such a line is text. */
 struct bytes scope_unindent(struct bytes line);
+/* Returns the indentation that a command's recorded lines may have: its own, or 0 if it is prose. */
+size_t scope_margin(struct bytes command);
+/* scope_unindent for the next line after a command, whose scope_margin is *margin.  A recorded line
+ * with another indentation stays as it is, and so does one after a blank line, which clears *margin. */
+struct bytes scope_unindent_next(size_t *margin, struct bytes line);
 /* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
  * password never is, or it shows that the command was prose. */
 struct extent;

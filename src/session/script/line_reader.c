@@ -3,6 +3,7 @@
 #include "base/blanks.h"
 #include "base/split.h"
 #include "commands/whatif/command.h"
+#include "session/script/extent.h"
 #include "session/script/from.h"
 #include "session/script/mistyped.h"
 #include "session/script/open_line.h"
@@ -17,6 +18,7 @@ void line_reader_free(struct line_reader *r)
 	pasted_commands_free(&r->commands);
 	buf_free(&r->relocated);
 	buf_free(&r->closed);
+	buf_free(&r->unindented);
 	transcript_note_free(&r->note);
 	echo_free(&r->echo);
 }
@@ -289,6 +291,9 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	r->was_fronted = r->pasted.fronted;
 	r->was_prompted = r->pasted.prompted;
 	r->echo.has_key = r->follows_answer = false;
+	buf_clear(&r->unindented);
+	if (extent_put_unindented(&r->unindented, line))
+		line = buf_bytes(&r->unindented);
 	if (!read_commands(r, line, is_program, err) &&
 	    !read_open_watch(r, line, is_program, err)) {
 		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;

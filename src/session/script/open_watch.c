@@ -1,6 +1,5 @@
 #include "session/script/open_watch.h"
 
-#include "base/blanks.h"
 #include "base/split.h"
 #include "session/script/line_kind.h"
 #include "shell/paste/paste.h"
@@ -11,26 +10,17 @@ static bool is_shell_command(struct bytes line)
 	       (pasted_prompt(line) || pasted_is_shells(line));
 }
 
-static bool is_end(struct bytes line)
-{
-	return bytes_is(without_outer_blanks(line), "end");
-}
-
-static bool is_recorded(struct bytes line)
-{
-	return scope_ends_command(&(struct extent){0}, line);
-}
-
 bool open_watch_may_end(const struct extent *e, struct bytes line)
 {
 	return e->block == BLOCK_WATCH && !e->has_end && is_shell_command(line);
 }
 
-bool open_watch_search_stops(struct bytes line)
+bool open_watch_search_stops(const struct extent *e, struct bytes line)
 {
-	struct extent e = {0};
+	struct extent next = {0};
 
-	return is_end(line) || is_recorded(line) || (extent_wants_more(&e, line) && e.block);
+	return extent_is_end(e, line) || scope_ends_command(e, line) ||
+	       (extent_wants_more(&next, line) && next.block);
 }
 
 bool open_watch_ends(struct extent *e, struct bytes text, struct bytes following)
@@ -40,10 +30,10 @@ bool open_watch_ends(struct extent *e, struct bytes text, struct bytes following
 	if (!bytes_split(&following, '\n', &line))
 		return is_shell_command(text);
 	if (!open_watch_may_end(e, line))
-		return is_recorded(line);
-	while (!open_watch_search_stops(line) && bytes_split(&following, '\n', &line))
+		return scope_ends_command(e, line);
+	while (!open_watch_search_stops(e, line) && bytes_split(&following, '\n', &line))
 		;
-	e->has_end = is_end(line);
+	e->has_end = extent_is_end(e, line);
 	return !e->has_end;
 }
 

@@ -13,7 +13,7 @@
 /* Whether the command is a watch -i that ends before this line, provided it has no `end`. */
 bool open_watch_may_end(const struct extent *e, struct bytes line);
 /* Whether the search for that `end` stops at this line. */
-bool open_watch_search_stops(struct bytes line);
+bool open_watch_search_stops(const struct extent *e, struct bytes line);
 /* Whether the watch -i with this text so far is complete.  following: the next line, and, if it may end
  * there, all lines up to the one at which the search stops. */
 bool open_watch_ends(struct extent *e, struct bytes text, struct bytes following);

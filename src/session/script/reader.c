@@ -169,7 +169,7 @@ static int ends_open_watch(struct reader *r, struct scope_item *it, struct exten
 	int got = next_line(r, &begin, &length);
 
 	if (got > 0 && open_watch_may_end(extent, line_from(r, begin, length)))
-		while (got > 0 && !open_watch_search_stops(line_from(r, begin, length)))
+		while (got > 0 && !open_watch_search_stops(extent, line_from(r, begin, length)))
 			got = next_line(r, &begin, &length);
 	r->at = r->start + at;
 	r->line = number;
@@ -216,6 +216,7 @@ static int read_command(struct reader *r, struct scope_item *it, struct buf *err
 		it->text = (struct bytes){r->buf + r->start, begin + length};
 	}
 	r->has_command = true;
+	r->margin = scope_margin(it->text);
 	return 1;
 }
 
@@ -254,7 +255,8 @@ int reader_next(struct reader *r, struct scope_item *it, struct buf *err)
 			return unreadable(r, err);
 		if (got == 0)
 			return 0;
-		got = take_line(r, scope_unindent(line_from(r, begin, length)), it, err);
+		got = take_line(r, scope_unindent_next(&r->margin, line_from(r, begin, length)), it,
+				err);
 		if (got)
 			return got;
 	}

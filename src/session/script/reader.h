@@ -13,7 +13,8 @@ struct reader {
 	size_t start;	/* of the item handed out last */
 	size_t at, end; /* unread bytes */
 	size_t cap;
-	size_t line; /* number of the line that was cut last */
+	size_t line;   /* number of the line that was cut last */
+	size_t margin; /* of the last command's recorded lines */
 	struct unclosed_lines unclosed;
 	bool begun, eof, has_command;
 };

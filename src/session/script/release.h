@@ -22,7 +22,7 @@ bool release_is_current(struct bytes line);
 bool release_is_before_0_3(struct bytes line);
 /* Whether a line that names a release names 0.4.0 or a later one. */
 bool release_is_since_0_4(struct bytes line);
-/* Removes all release lines from a script and appends this program's. */
+/* Removes all release lines from a script and appends this program's, indented like the last. */
 void release_stamp(struct buf *script);
 
 #endif

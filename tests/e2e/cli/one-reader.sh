@@ -139,6 +139,10 @@ leaves 'a=1' '$ etcdctl put a 1' OK '> del a'
 
 # An indented recording.
 leaves 'a=1 b=2' '   #? Why?' '   put a 1' '   | OK' '   txn' '' '   put b 2' '' '' '   end' '   | SUCCESS' '   |' '   # So.' '   | OK'
+leaves 'b=1' 'watch -i' 'watch a' '  end' 'watch b' end 'put b 1'
+leaves 'b=1' '  watch -i' 'watch a' '  end' 'watch b' end 'put b 1'
+leaves 'b=1' txn '' '  end' 'put a 1' '' end 'put b 1'
+leaves 'a=x\n  y' '  put a "x' '  y"'
 
 # A mistyped command is an error all the same.
 for line in 'parition S1' 'ptu b c' 'Put b 2' 'dorp w1' 'shwo store' 'memebr list' 'lease grnat 5' 'as A gte a' 'put b 1; kil1 S2'; do

@@ -250,8 +250,29 @@ is 'its output' "$("$ETCDSCOPE" run "$work/trimmed.scope")" "$("$ETCDSCOPE" run 
 sed 's/SUCCESS/FAILURE/' "$work/trimmed.scope" >"$work/copied.scope"
 try run --verify "$work/copied.scope"
 is 'an indented recording that differs' "$status" 1
+verifies 1 --verify '    put k a' '    | OK' '    del k' '    | 1' '    get k' '    | k' '    | a'
+for demo in demos/13-*.scope demos/02-*.scope; do
+	sed 's/^/    /' "$demo" >"$work/copied.scope"
+	try run --verify "$work/copied.scope"
+	is "$demo, indented" "$status $(cat "$work/out")" '0 1 passed, 0 failed'
+done
 
-# So does a transcript whose watch -i has no end.
+# --update keeps the indentation, and text that only looks like a record.
+updates() # the script before and after, as printf's %b has them
+{
+	printf '%b\n' "$1" >"$work/copied.scope"
+	try run --update "$work/copied.scope"
+	is "--update of $1" "$(cat "$work/copied.scope")" "$(printf '%b' "$2")"
+	try run --verify "$work/copied.scope"
+	is "--verify after --update of $1" "$status" 0
+}
+updates '  put a 1\n  | KO\n  del a\n  # recorded by etcdscope 0.4.0' "  put a 1\n  | OK\n  del a\n  | 1\n  $release"
+updates '  etcdctl watch -i\n  watch a\n  | x' "  etcdctl watch -i\n  watch a\n  | watch w1 created\n$release"
+for text in 'OK\nSizes:\n\n    | x | y |\n    | 1 | 2 |' '    ~ 0.0 seconds' '  +---+\n  | x |' '\n  | x |'; do
+	updates "  etcdctl put a 1\n$text" "  etcdctl put a 1\n| OK\n$text\n$release"
+done
+
+# A transcript whose watch -i has no end verifies.
 printf '%s\n' 'etcdctl put a 1' 'etcdctl watch -i' 'watch a --rev=1' 'etcdctl put a 2' 'etcdctl watch -i' 'watch b' >"$work/copied.scope"
 try run --update "$work/copied.scope"
 try run --verify "$work/copied.scope"

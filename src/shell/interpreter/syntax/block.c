@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/blanks.h"
 #include "shell/interpreter/syntax/command_line.h"
 
 enum shell_block block_opens(const struct command_row *row, const struct bytes *words, size_t n)
@@ -47,19 +46,18 @@ static size_t lines_of(enum shell_block kind)
 	return kind == BLOCK_PASSWORD ? 1 : kind == BLOCK_PASSWORD_TWICE ? 2 : 0;
 }
 
-/* Returns the newline before a last line `end`; NULL if there is none.  In a manifest, an indented
- * line is YAML. */
-static const char *before_end(enum shell_block kind, struct bytes rest)
+/* Blanks at the end of a line cannot be seen. */
+static struct bytes without_blanks(struct bytes rest)
 {
-	const size_t length = strlen("end");
+	while (rest.n && (rest.p[rest.n - 1] == ' ' || rest.p[rest.n - 1] == '\t'))
+		rest.n--;
+	return rest;
+}
 
-	rest = without_trailing_blanks(rest);
-	if (rest.n <= length || memcmp(rest.p + rest.n - length, "end", length) != 0)
-		return NULL;
-	rest.n -= length;
-	if (kind != BLOCK_MANIFEST)
-		rest = without_trailing_blanks(rest);
-	return rest.n && rest.p[rest.n - 1] == '\n' ? rest.p + rest.n - 1 : NULL;
+static bool ends_with_end(struct bytes rest)
+{
+	rest = without_blanks(rest);
+	return rest.n >= 4 && memcmp(rest.p + rest.n - 4, "\nend", 4) == 0;
 }
 
 bool shell_block_goes_on(enum shell_block kind, struct bytes rest)
@@ -67,7 +65,7 @@ bool shell_block_goes_on(enum shell_block kind, struct bytes rest)
 	size_t lines = lines_of(kind);
 
 	if (!lines)
-		return kind && !before_end(kind, rest);
+		return kind && !ends_with_end(rest);
 	for (size_t i = 0; lines && i < rest.n; i++)
 		lines -= rest.p[i] == '\n';
 	return lines > 0;
@@ -95,9 +93,7 @@ bool block_take(struct bytes *block, struct bytes rest, enum shell_block kind, s
 		return take_lines(block, rest, lines_of(kind), err);
 	while (rest.n && rest.p[rest.n - 1] == '\n')
 		rest.n--;
-	const char *last = before_end(kind, rest);
-
-	if (!last) {
+	if (!ends_with_end(rest)) {
 		buf_puts(err, kind == BLOCK_TXN
 				  ? "unterminated transaction: expected a line `end`, or one line "
 				    "such as `txn if mod(\"a\") = \"0\" then put a 1`"
@@ -107,6 +103,6 @@ bool block_take(struct bytes *block, struct bytes rest, enum shell_block kind, s
 		return false;
 	}
 	/* From behind the first newline to the one before `end`, that one included. */
-	*block = (struct bytes){rest.p + 1, (size_t)(last - rest.p)};
+	*block = (struct bytes){rest.p + 1, without_blanks(rest).n - 4};
 	return true;
 }
