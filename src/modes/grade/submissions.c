@@ -79,10 +79,16 @@ static enum submission_kind kind_of(const char *name)
 					  : SUBMISSION_OTHER;
 }
 
-/* What macOS adds to an archive, and the mark of a download that Windows copies into WSL. */
+/* Windows copies it into WSL beside a downloaded file. */
+static bool is_download_mark(const char *path)
+{
+	return has_suffix(path, "Zone.Identifier");
+}
+
+/* That, and what macOS adds to an archive. */
 static bool is_metadata(const char *path)
 {
-	if (has_suffix(path, "Zone.Identifier"))
+	if (is_download_mark(path))
 		return true;
 	for (struct bytes rest = bytes_of(path), name; bytes_split(&rest, '/', &name);)
 		if (bytes_is(name, "__MACOSX") || bytes_is(name, ".DS_Store") ||
@@ -318,6 +324,8 @@ bool submissions_visit(const char *path, struct submission_visitor visitor)
 	struct place at = {path, ""};
 	struct stat st = {0};
 
+	if (is_download_mark(path)) /* a glob names it too */
+		return true;
 	if (strcmp(path, "-") == 0)
 		visit_descriptor(&w, SUBMISSION_SCRIPT, at, dup(STDIN_FILENO));
 	else if (stat(path, &st) == 0 && S_ISDIR(st.st_mode))

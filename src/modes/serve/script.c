@@ -84,6 +84,7 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 	if (it->kind == ITEM_QUESTION)
 		feed_question(f, it->text);
 	if (it->kind == ITEM_NARRATION) {
+		transcript_note_comment(&r->note, it->line, it->text);
 		buf_printf(&f->line, "# %.*s\n", (int)it->text.n, it->text.p);
 		if (strcmp(f->line.p, RECORDING_TITLE) != 0)
 			recording_add(&f->recording, buf_bytes(&f->line));

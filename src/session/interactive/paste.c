@@ -162,8 +162,15 @@ static void mark(struct pasting *p, struct bytes skipped)
 
 static bool is_command(const struct session *s, const struct pasting *p, struct bytes line)
 {
+	if (p->prompts && !s->host && line_is_other_program(line) && !pasted_is_open(line))
+		return false;
 	return !p->prompts || pasted_prompt(line) || pasted_is_shells(line) ||
 	       is_plain_command(s, line) || line_is_mistyped(line);
+}
+
+static bool has_root_prompt(struct bytes comment)
+{
+	return line_is_etcdctl_command((struct bytes){comment.p + 1, comment.n - 1});
 }
 
 /* Takes the next line, or the command that it begins.  False: it is refused. */
@@ -186,6 +193,8 @@ static bool take_item(const struct session *s, struct pasting *p, struct buf *er
 		mark(p, BYTES(""));
 		return take_command(p, err);
 	}
+	if (kind == LINE_NARRATION && has_root_prompt(scope_unindent(line)))
+		mark(p, line);
 	if (!is_output && !p->prompts)
 		buf_add(p->out, line.p, (size_t)(rest.p - line.p));
 	else if (is_text)
@@ -211,6 +220,7 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 	}
 	p.rest = buf_bytes(&s->paste.text);
 	variables_copy(&p.reader.pasted.variables, &s->reader.pasted.variables);
+	line_reader_look_ahead(&p.reader, p.rest);
 	while (ok && p.rest.n)
 		ok = take_item(s, &p, &why);
 	if (ok) {

@@ -151,6 +151,8 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 	while (script->next < script->scope.items.n &&
 	       (result == SESSION_OK || result == SESSION_SCREEN)) {
 		const struct scope_item *it = &script->scope.items.v[script->next++];
+		if (it->kind == ITEM_NARRATION)
+			transcript_note_comment(&script->reader.note, it->line, it->text);
 		if (it->kind == ITEM_COMMAND)
 			result = run_item(s, it, out, &why);
 	}

@@ -265,6 +265,12 @@ static const char *region_end(const struct rerun *x, size_t i)
 	return x->scope.text.p + x->scope.text.n;
 }
 
+static void take_comment(struct rerun *x, const struct scope_item *it)
+{
+	if (it->kind == ITEM_NARRATION)
+		transcript_note_comment(&x->runner.reader.note, it->line, it->text);
+}
+
 static void questions_before(struct rerun *x, size_t from, size_t to)
 {
 	for (size_t i = from; i < to; i++)
@@ -327,6 +333,7 @@ static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
 
 	for (size_t i = 0;
 	     ok && i < x->scope.items.n && !x->runner.reader.has_quit && !x->runner.violated; i++) {
+		take_comment(x, &x->scope.items.v[i]);
 		if (!is_command(&x->scope.items.v[i]))
 			continue;
 		if (seen == 0)
@@ -354,11 +361,12 @@ static void note_other_release(struct rerun *x)
 
 	if (x->o->mode != RUN_VERIFY || x->o->target || !s->release.n || s->of_this_release)
 		return;
-	buf_printf(&x->notes,
-		   "%s: note: recorded by etcdscope %.*s, and this is " PROGRAM_VERSION ". "
-		   "For the results that were corrected, see COMPATIBILITY in `man etcdscope`. "
-		   "`etcdscope run --update` records the new output.\n",
-		   s->name, (int)s->release.n, s->release.p);
+	buf_printf(
+	    &x->notes,
+	    "%s: note: recorded by etcdscope %.*s, and this is " PROGRAM_VERSION ". "
+	    "%s`etcdscope run --update` records the new output.\n",
+	    s->name, (int)s->release.n, s->release.p,
+	    release_is_newer(s->release) ? "" : "NEWS.md lists the results that were corrected. ");
 }
 
 static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct buf *err)

@@ -190,6 +190,7 @@ static void print_script(struct run *r, const char *name, int fd)
 	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
 	runner_init(&x, r->o, name, !has_question(fd), r->o->trace != TRACE_NONE);
+	in.note = &x.reader.note;
 	do {
 		if (r->out.terminal || !reader_has_line(&in))
 			sink_flush(&r->out);

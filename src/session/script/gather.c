@@ -93,7 +93,8 @@ static bool announces_more(const struct gathered *g, struct bytes line)
 static bool skip_first_line(const struct gathered *g, struct line_reader *reader, struct bytes line,
 			    bool wants_more)
 {
-	if (!wants_more)
+	if (!wants_more ||
+	    (g->extent.block && pasted_has_bare_prompt(line) && reader->pasted.has_shell_lines))
 		return line_reader_skip_output(reader, line);
 	if (g->extent.block || (announces_more(g, line) && !reader->echo.expects_value))
 		return line_reader_skip_answer(reader, line);
@@ -153,9 +154,13 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 		return go_on_in_piped_watch(g, line);
 	if (g->text.n)
 		return go_on(g, line);
-	enum line_kind kind = scope_line_kind(scope_unindent_next(&g->margin, line));
+	struct bytes marked = scope_unindent_next(&g->margin, line);
+	enum line_kind kind = scope_line_kind(marked);
 	bool is_end = g->may_end && bytes_is(without_leading_blanks(line), "end");
 
+	if (kind == LINE_NARRATION && !reader->is_typed)
+		transcript_note_comment(&reader->note, g->line,
+					(struct bytes){marked.p + 1, marked.n - 1});
 	if (kind != LINE_COMMAND && kind != LINE_WRONG)
 		return GATHER_SKIPPED;
 	g->may_end = false;

@@ -67,6 +67,15 @@ struct bytes scope_unindent_next(size_t *margin, struct bytes line)
 	return rest.n == line.n || rest.p[0] == '#' || line.n - rest.n == *margin ? rest : line;
 }
 
+bool scope_is_quotation(bool *has_shell_lines, struct bytes line)
+{
+	if (pasted_has_bare_prompt(line))
+		return *has_shell_lines && !shell_continues(line);
+	if (!*has_shell_lines && !pasted_is_plain(line))
+		*has_shell_lines = pasted_prompt(line) || pasted_is_shells(line);
+	return false;
+}
+
 bool scope_ends_command(const struct extent *e, struct bytes line)
 {
 	if (e->margin && count_leading_blanks(line) == e->margin)

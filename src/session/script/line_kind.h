@@ -25,6 +25,9 @@ size_t scope_margin(struct bytes command);
 /* scope_unindent for the next line after a command, whose scope_margin is *margin.  A recorded line
  * with another indentation stays as it is, and so does one after a blank line, which clears *margin. */
 struct bytes scope_unindent_next(size_t *margin, struct bytes line);
+/* Whether a command's first line is a quotation, which has no further lines: `> txn` after a shell's
+ * command.  Call it for every command; it sets *has_shell_lines. */
+bool scope_is_quotation(bool *has_shell_lines, struct bytes line);
 /* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
  * password never is, or it shows that the command was prose. */
 struct extent;

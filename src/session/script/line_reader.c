@@ -37,6 +37,16 @@ static bool may_be_foreign(struct bytes line)
 	return !pasted_prompt(line) && !pasted_is_shells(line) && !bytes_find(line, BYTES("\n$ "));
 }
 
+/* In a text whose prompt is `> `, the length of that prompt before what pasted_prompt does not take
+ * for a command, as in `> ptu a 2`; else 0. */
+static size_t unknown_after_prompt(const struct line_reader *r, struct bytes line)
+{
+	size_t mark =
+	    r->has_prompts && !r->pasted.has_shell_lines ? pasted_quotation_mark(line) : 0;
+
+	return mark && !pasted_prompt(line) ? mark : 0;
+}
+
 static bool is_output(struct line_reader *r, struct bytes line, bool may_be_prose)
 {
 	bool is_value = r->echo.expects_value && may_be_foreign(line);
@@ -51,7 +61,7 @@ static bool is_output(struct line_reader *r, struct bytes line, bool may_be_pros
 	if ((is_key || is_value) && (r->echo.hides_commands || pasted_is_prose(line)))
 		return true;
 	return may_be_prose && !r->is_typed && pasted_is_foreign_answer(&r->pasted, line) &&
-	       !line_is_mistyped(line);
+	       !line_is_mistyped(line) && !unknown_after_prompt(r, line);
 }
 
 static bool skip_output(struct line_reader *r, struct bytes line, bool may_be_prose)
@@ -82,25 +92,30 @@ bool line_reader_skip_answer(struct line_reader *r, struct bytes line)
 	return r->follows_answer;
 }
 
-static bool has_prompts(struct line_reader *r, struct bytes following)
+void line_reader_look_ahead(struct line_reader *r, struct bytes following)
 {
 	struct bytes line;
 
-	while (!r->has_prompts && !r->has_looked_ahead && bytes_split(&following, '\n', &line))
-		r->has_prompts = scope_line_kind(line) == LINE_COMMAND && pasted_prompt(line);
+	while (!r->has_looked_ahead && bytes_split(&following, '\n', &line)) {
+		if (scope_line_kind(line) != LINE_COMMAND)
+			continue;
+		bool has_prompt = pasted_prompt(line);
+
+		r->has_prompts = r->has_prompts || has_prompt;
+		r->has_shell_ahead = r->has_shell_ahead || pasted_is_shells(line);
+		if (has_prompt && !pasted_has_bare_prompt(line)) {
+			r->pasted.has_shell_lines = true;
+			break;
+		}
+	}
 	r->has_looked_ahead = true;
-	return r->has_prompts;
 }
 
-/* Before the first prompt of a shell, too, `> ` marks a quotation. */
-static void look_for_shell_prompt(struct line_reader *r, struct bytes following)
+static bool has_prompts(struct line_reader *r, struct bytes following)
 {
-	struct bytes line;
-
-	while (!r->pasted.has_shell_lines && bytes_split(&following, '\n', &line))
-		r->pasted.has_shell_lines =
-		    scope_line_kind(line) == LINE_COMMAND && pasted_prompt(line) &&
-		    !bytes_starts(without_leading_blanks(line), BYTES("> "));
+	if (!r->has_prompts)
+		line_reader_look_ahead(r, following);
+	return r->has_prompts;
 }
 
 static bool is_prose(struct bytes line)
@@ -111,7 +126,12 @@ static bool is_prose(struct bytes line)
 
 static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes following)
 {
-	if (r->is_typed || command_mode() == IN_CONNECT || !may_be_foreign(line))
+	if (r->is_typed || command_mode() == IN_CONNECT)
+		return false;
+	if (line_is_other_program(line))
+		return pasted_prompt(line) || has_prompts(r, following) || r->has_fronted ||
+		       r->has_shell_ahead;
+	if (!may_be_foreign(line) || unknown_after_prompt(r, line))
 		return false;
 	return (has_prompts(r, following) || (r->has_fronted && is_prose(line))) &&
 	       !line_is_mistyped(line) && !line_is_unfinished_command(line);
@@ -128,6 +148,7 @@ bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes f
 	pasted_answered(&r->pasted, BYTES(""));
 	r->pasted.fronted = r->was_fronted;
 	r->pasted.prompted = r->was_prompted;
+	r->has_prompts = r->has_prompts || pasted_prompt(line);
 	r->count = r->next = 0;
 	r->is_output = true;
 	r->is_plain = r->is_misread = false;
@@ -140,7 +161,7 @@ static bool skip_introduction(struct line_reader *r, struct bytes line, struct b
 	const struct pasted after_command = {.fronted = true};
 
 	if (r->has_commands || !pasted_is_foreign_answer(&after_command, line) ||
-	    !has_prompts(r, following) || line_is_mistyped(line))
+	    !has_prompts(r, following) || line_is_mistyped(line) || unknown_after_prompt(r, line))
 		return false;
 	transcript_note_skip(&r->note, r->line, line);
 	return true;
@@ -276,6 +297,16 @@ static bool read_open_watch(struct line_reader *r, struct bytes line, bool is_pr
 	return read_commands(r, buf_bytes(&r->closed), is_program, err);
 }
 
+static struct bytes without_margin(struct line_reader *r, struct bytes line)
+{
+	size_t prompt = unknown_after_prompt(r, line);
+
+	if (prompt)
+		return (struct bytes){line.p + prompt, line.n - prompt};
+	buf_clear(&r->unindented);
+	return extent_put_unindented(&r->unindented, line) ? buf_bytes(&r->unindented) : line;
+}
+
 bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes following,
 		      bool is_program, struct buf *err)
 {
@@ -283,17 +314,22 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	r->is_plain = r->is_misread = r->has_quit = r->commands.with_files = false;
 	if (r->is_typed)
 		r->repeated = r->commands.expanded = 0;
-	if (!r->has_fronted && pasted_has_bare_prompt(line))
-		look_for_shell_prompt(r, following);
+	if (!r->has_fronted && pasted_quotation_mark(line))
+		line_reader_look_ahead(r, following);
 	r->is_output = line_reader_skip_output(r, line) || skip_introduction(r, line, following);
 	if (r->is_output)
 		return true;
 	r->was_fronted = r->pasted.fronted;
 	r->was_prompted = r->pasted.prompted;
 	r->echo.has_key = r->follows_answer = false;
-	buf_clear(&r->unindented);
-	if (extent_put_unindented(&r->unindented, line))
-		line = buf_bytes(&r->unindented);
+	bool is_quoted = pasted_has_bare_prompt(line);
+
+	if (is_quoted && command_mode() == IN_CONNECT) {
+		buf_puts(err, "`> ` may mark a quotation, so the line was not sent: remove it to "
+			      "run the command");
+		return false;
+	}
+	line = without_margin(r, line);
 	if (!read_commands(r, line, is_program, err) &&
 	    !read_open_watch(r, line, is_program, err)) {
 		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;
@@ -303,7 +339,10 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	r->count = r->is_plain ? 1 : r->commands.v.n;
 	r->has_commands = r->has_commands || r->count;
 	if (r->count)
-		transcript_note_run(&r->note, r->line, r->pasted.prompted);
+		transcript_note_run(&r->note, r->line,
+				    is_quoted		 ? PROMPT_BARE
+				    : r->pasted.prompted ? PROMPT_SHELL
+							 : PROMPT_NONE);
 	return true;
 }
 

@@ -47,12 +47,16 @@ struct line_reader {
 	bool was_fronted, was_prompted; /* the fields of `pasted` before the line */
 	bool has_fronted, has_prompts;	/* some line of the script is so */
 	bool has_looked_ahead;		/* for prompts */
+	bool has_shell_ahead;		/* and has found a line with etcdctl */
 };
 
 void line_reader_free(struct line_reader *r);
 
 /* Sets the number, from 1, of the line that is read or skipped next. */
 void line_reader_at(struct line_reader *r, size_t line);
+/* Searches the rest of the script for prompts, once.  Before a shell's first prompt, too, `> ` marks a
+ * quotation.  line_reader_read calls it when it needs to. */
+void line_reader_look_ahead(struct line_reader *r, struct bytes following);
 /* Reads a line, which must outlive its commands.  An assignment and pasted output have none.
  * following: the rest of the script, as far as it is known.  is_program: the line belongs to the
  * program of a safe exercise.  False: none of its commands may run, and err says why. */

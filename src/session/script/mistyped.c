@@ -316,3 +316,29 @@ bool line_is_unfinished_command(struct bytes line)
 	return pasted_is_open(line) &&
 	       judge_open_line(line, judge_with_quote, judge_with_apostrophe);
 }
+
+bool line_is_other_program(struct bytes line)
+{
+	size_t prompt = pasted_prompt(line);
+	struct bytes command = {line.p + prompt, line.n - prompt}, rest = command;
+
+	return is_common_program(next_word(&rest)) && !command_row_of(command) &&
+	       !bytes_find(command, BYTES("etcdctl ")) && !bytes_find(command, BYTES("&&")) &&
+	       !bytes_find(command, BYTES("||"));
+}
+
+/* No command needs more plain words than `role grant-permission admin read key`. */
+static enum mistyped judge_arguments(struct bytes command)
+{
+	struct command_line l = {0};
+	bool is_valid = command_line_peek(&l, command) && l.row->group == GROUP_ETCDCTL &&
+			count_prose_words(&l) <= 3;
+
+	command_line_free(&l);
+	return is_valid ? MISTYPED_COMMAND : MISTYPED_NO;
+}
+
+bool line_is_etcdctl_command(struct bytes line)
+{
+	return pasted_is_shells(line) && judge_commands(line, 1, judge_arguments);
+}

@@ -18,4 +18,11 @@ enum mistyped line_is_mistyped(struct bytes line);
 /* Whether the line is a valid command but for an open quote or here-document: put b "x */
 bool line_is_unfinished_command(struct bytes line);
 
+/* Whether the line runs a common program such as wget, after a prompt or not, and is no condition or
+ * input of an etcdctl command. */
+bool line_is_other_program(struct bytes line);
+
+/* Whether the line is a shell's command for etcdctl, and not a sentence about one. */
+bool line_is_etcdctl_command(struct bytes line);
+
 #endif

@@ -239,10 +239,15 @@ static int take_line(struct reader *r, struct bytes line, struct scope_item *it,
 		return wrong(r, r->line,
 			     "a recorded line without a command: output must follow its command",
 			     err);
+	if (kind == LINE_NARRATION && r->note)
+		transcript_note_comment(r->note, r->line, (struct bytes){line.p + 1, line.n - 1});
 	if (kind != LINE_COMMAND)
 		return 0;
 	it->kind = ITEM_COMMAND;
-	return read_command(r, it, err);
+	if (!scope_is_quotation(&r->has_shell_lines, line))
+		return read_command(r, it, err);
+	r->margin = scope_margin(line);
+	return 1;
 }
 
 int reader_next(struct reader *r, struct scope_item *it, struct buf *err)

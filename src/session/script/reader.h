@@ -4,11 +4,13 @@
 #define SCRIPT_READER_H
 
 #include "session/script/scope.h"
+#include "session/script/transcript_note.h"
 #include "session/script/unclosed.h"
 
 struct reader {
-	const char *name; /* for messages */
-	int fd;		  /* not owned */
+	const char *name;	      /* for messages */
+	int fd;			      /* not owned */
+	struct transcript_note *note; /* is told of comments; not owned, and may be NULL */
 	char *buf;
 	size_t start;	/* of the item handed out last */
 	size_t at, end; /* unread bytes */
@@ -16,7 +18,7 @@ struct reader {
 	size_t line;   /* number of the line that was cut last */
 	size_t margin; /* of the last command's recorded lines */
 	struct unclosed_lines unclosed;
-	bool begun, eof, has_command;
+	bool begun, eof, has_command, has_shell_lines;
 };
 
 void reader_init(struct reader *r, const char *name, int fd);

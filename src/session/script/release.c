@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/blanks.h"
+#include "base/split.h"
 
 bool release_is_line(struct bytes line)
 {
@@ -35,6 +36,16 @@ bool release_is_before_0_3(struct bytes line)
 bool release_is_since_0_4(struct bytes line)
 {
 	return !release_is_before_0_3(line) && !bytes_starts(line, BYTES(RELEASE_PREFIX "0.3."));
+}
+
+bool release_is_newer(struct bytes version)
+{
+	struct bytes current = BYTES(PROGRAM_VERSION), a, b;
+
+	while (bytes_split(&version, '.', &a) && bytes_split(&current, '.', &b))
+		if (!bytes_eq(a, b))
+			return a.n == b.n ? memcmp(a.p, b.p, a.n) > 0 : a.n > b.n;
+	return false;
 }
 
 void release_stamp(struct buf *script)

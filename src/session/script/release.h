@@ -22,6 +22,8 @@ bool release_is_current(struct bytes line);
 bool release_is_before_0_3(struct bytes line);
 /* Whether a line that names a release names 0.4.0 or a later one. */
 bool release_is_since_0_4(struct bytes line);
+/* Whether a version such as 0.10.1 is later than this program's. */
+bool release_is_newer(struct bytes version);
 /* Removes all release lines from a script and appends this program's, indented like the last. */
 void release_stamp(struct buf *script);
 

@@ -134,6 +134,8 @@ bool resolver_read(struct resolver *r, size_t items, struct buf *err)
 	for (; ok && items && !resolver_is_done(r); items--) {
 		const struct scope_item *it = &r->source->items.v[r->read++];
 
+		if (it->kind == ITEM_NARRATION)
+			transcript_note_comment(&r->reader.note, it->line, it->text);
 		if (it->kind != ITEM_COMMAND)
 			vec_push(&r->script.items, *it);
 		else if (!(ok = read_item(r, it, &why)))

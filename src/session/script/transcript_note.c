@@ -4,6 +4,7 @@
 #include "base/os/message.h"
 #include "base/split.h"
 #include "base/text.h"
+#include "session/script/mistyped.h"
 
 void transcript_note_free(struct transcript_note *n)
 {
@@ -25,12 +26,15 @@ static void add_line(struct line_list *l, size_t line)
 		l->unlisted++;
 }
 
-void transcript_note_run(struct transcript_note *n, size_t line, bool has_prompt)
+void transcript_note_run(struct transcript_note *n, size_t line, enum line_prompt prompt)
 {
 	if (n->running)
 		add_line(&n->unprompted, n->running);
-	n->running = has_prompt ? 0 : line;
-	n->has_prompts = n->has_prompts || has_prompt;
+	if (prompt == PROMPT_BARE)
+		add_line(&n->bare, line);
+	n->running = prompt == PROMPT_NONE ? line : 0;
+	n->has_prompts = n->has_prompts || prompt != PROMPT_NONE;
+	n->has_shell_prompts = n->has_shell_prompts || prompt == PROMPT_SHELL;
 }
 
 void transcript_note_reject(struct transcript_note *n, size_t line)
@@ -82,6 +86,19 @@ void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes t
 	}
 }
 
+void transcript_note_comment(struct transcript_note *n, size_t line, struct bytes text)
+{
+	struct buf comment = {0};
+
+	text = without_leading_blanks(text);
+	if (!line_is_etcdctl_command(text))
+		return;
+	buf_puts(&comment, "# ");
+	buf_put_bytes(&comment, text);
+	transcript_note_skip(n, line, buf_bytes(&comment));
+	buf_free(&comment);
+}
+
 /* --- writing */
 
 /* "lines 2 (`PUT`), 5-7 and 90 more" */
@@ -105,8 +122,9 @@ void transcript_note_put(struct buf *out, const struct transcript_note *n, const
 	if (n->running)
 		add_line(&unprompted, n->running);
 	bool lists_unprompted = n->has_prompts && unprompted.lines;
+	bool lists_bare = n->has_shell_prompts && n->bare.lines;
 
-	if (!n->skipped.lines && !lists_unprompted)
+	if (!n->skipped.lines && !lists_unprompted && !lists_bare)
 		return;
 	buf_puts(out, out->n ? "; " : "");
 	if (name)
@@ -121,6 +139,11 @@ void transcript_note_put(struct buf *out, const struct transcript_note *n, const
 		put_lines(out, &unprompted, "");
 		buf_puts(out, unprompted.lines == 1 ? ", which has no prompt"
 						    : ", which have no prompt");
+	}
+	if (lists_bare) {
+		buf_puts(out, n->skipped.lines || lists_unprompted ? "; ran " : "ran ");
+		put_lines(out, &n->bare, "");
+		buf_puts(out, ", where `>` may mark a quotation");
 	}
 }
 

@@ -18,12 +18,16 @@ struct line_list {
 	size_t lines, unlisted; /* all of them, and those that are in no range */
 };
 
+enum line_prompt { PROMPT_NONE, PROMPT_BARE /* `> ` */, PROMPT_SHELL };
+
 /* Starts zeroed.  Lines are reported in ascending order. */
 struct transcript_note {
 	struct line_list skipped, unprompted;
+	struct line_list
+	    bare; /* lines that ran after `> `, which a shell's prompt then puts in doubt */
 	struct buf example; /* the beginning of the first skipped line, quoted */
 	size_t running;	    /* an unprompted line that may still be rejected; 0: none */
-	bool has_prompts;
+	bool has_prompts, has_shell_prompts;
 	struct buf output; /* of the latest command */
 	size_t matched;	   /* bytes of it, up to the last line that the transcript has repeated */
 };
@@ -32,7 +36,7 @@ struct transcript_note {
 void transcript_note_free(struct transcript_note *n);
 
 /* Reports that the commands of a line begin. */
-void transcript_note_run(struct transcript_note *n, size_t line, bool has_prompt);
+void transcript_note_run(struct transcript_note *n, size_t line, enum line_prompt prompt);
 /* Takes that report back, if it was the latest. */
 void transcript_note_reject(struct transcript_note *n, size_t line);
 /* Reports what they have printed; the text is copied. */
@@ -40,6 +44,8 @@ void transcript_note_output(struct transcript_note *n, struct bytes output);
 /* Reports skipped text that begins at this line.  It is left out if it repeats the output, apart from
  * blanks around it, or is a fence of Markdown. */
 void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes text);
+/* Reports a comment, without its #.  It is listed as skipped if the # may be root's prompt. */
+void transcript_note_comment(struct transcript_note *n, size_t line, struct bytes text);
 
 /* Appends "NAME: note: ...", after a semicolon unless out is empty; nothing if there is no line to list.
  * name may be NULL. */

@@ -80,17 +80,30 @@ static bool may_be_prompt(struct bytes s)
 	return sign && !pasted_is_etcdctl(first) && !pasted_names_command(first);
 }
 
-/* `> put a 1`, as opposed to `> /dev/null` or `> Note` */
-static size_t bare_prompt(struct bytes line)
+size_t pasted_quotation_mark(struct bytes line)
 {
 	struct bytes rest = without_leading_blanks(line);
 
 	if (!bytes_starts(rest, BYTES("> ")))
 		return 0;
-	rest = without_leading_blanks((struct bytes){rest.p + 1, rest.n - 1});
-	size_t length = line.n - rest.n;
+	return line.n - without_leading_blanks((struct bytes){rest.p + 1, rest.n - 1}).n;
+}
 
-	return pasted_names_command(pasted_next_word(&rest)) ? length : 0;
+/* `> put a 1`, as opposed to `> /dev/null`, `> Note` or `> watch what's next` */
+static size_t bare_prompt(struct bytes line)
+{
+	size_t length = pasted_quotation_mark(line);
+
+	if (!length)
+		return 0;
+	struct bytes command = pasted_line_start((struct bytes){line.p + length, line.n - length});
+	const struct command_row *row = command_row_of(command);
+	struct bytes first = pasted_next_word(&command);
+
+	return (row && row->group != GROUP_KEYS) || bytes_is(first, "sleep") ||
+		       bytes_is(first, "#") || pasted_is_assignment(first)
+		   ? length
+		   : 0;
 }
 
 bool pasted_has_bare_prompt(struct bytes line)

@@ -10,7 +10,6 @@
 
 #include <ctype.h>
 
-#include "base/blanks.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
@@ -348,7 +347,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 {
 	struct buf bare = {0}, joined = {0};
 	bool prompt = pasted_prompt(text) > 0;
-	bool is_bare = bytes_starts(without_leading_blanks(text), BYTES("> "));
+	bool is_bare = pasted_has_bare_prompt(text);
 
 	text = pasted_without_page(text, &bare);
 	if (p && p->is_program)

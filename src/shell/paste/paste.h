@@ -98,6 +98,8 @@ bool pasted_is_shells(struct bytes line);
 size_t pasted_name(struct bytes s);
 /* Length of a prompt in front of a command: "$ ", "S1> ", "[root@host ~]# "; 0: there is none. */
 size_t pasted_prompt(struct bytes line);
+/* Length of `> `, with the blanks around it, at the beginning of a line; 0: there is none. */
+size_t pasted_quotation_mark(struct bytes line);
 /* Whether the line is a command of the program, without the word etcdctl, after the prompt `> `. */
 bool pasted_has_bare_prompt(struct bytes line);
 /* Says which sign of a line only looks like a dash, a quote or a blank; nothing if none does. */

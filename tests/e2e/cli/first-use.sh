@@ -26,7 +26,7 @@ talk "record $work/r.scope\nput a 1\nrecord stop\nrecord off"
 has "$work/out" 'nothing is being recorded'
 
 talk 'help script\nhelp stale'
-has "$work/out" 'man -l man/etcdscope-script.5'
+has "$work/out" 'man ./man/etcdscope-script.5'
 has "$work/out" 'A serializable read'
 talk undo
 has "$work/out" 'already at the start'

@@ -247,6 +247,8 @@ class Downloads(unittest.TestCase):
         files = {'ada/a.scope': SWAP, 'bo.scope': SWAP} | marks
         for path in self.unpacked(files), self.unpacked({'class.zip': zipped(files)}) / 'class.zip':
             self.assertEqual(self.rows(path)[1:], [['ada', 'pass', '1'], ['bo.scope', 'pass', '1']])
+        named = sorted(self.unpacked(files).iterdir())
+        self.assertEqual(grade('gradebook', *named).stdout, grade('gradebook', *named[:2]).stdout)
 
     def test_who_is_one_student(self):
         for files, students in [

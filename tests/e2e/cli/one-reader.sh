@@ -136,6 +136,18 @@ leaves '' 'watch -i' 'etcdctl put a 1' end
 # The prompt of CLIENT, unless a shell's transcript quotes it.
 leaves 'a=1 b=2' '> put a 1' OK '> txn' '' 'put b 2' '' '' end
 leaves 'a=1' '$ etcdctl put a 1' OK '> del a'
+leaves 'a=1 b=2' '$ etcdctl put a 1' '> txn' '> user add bob' '> watch what'\''s next' '$ etcdctl put b 2'
+leaves 'a=1' '> V=1' '> put a $V'
+leaves 'a=1' '> etcdctl put a 1' '> put a 2' '> etcdctl get a'
+leaves 'b=2' '> # A lease:' '> lease grant 2' '> put a 1 --lease=1' '> sleep 5' '> member list' '> --endpoints=S2 put b 2'
+is_rejected 'unknown command "ptu"' '> put a 1' '> ptu a 2'
+
+# Root's prompt begins a comment, which is listed.  So is another program after a prompt.
+notes 'skipped lines 1 (`# etcdctl put root 1`), 5' '# etcdctl put root 1' '# etcdctl get prints a key and its value' 'put a 1' '# etcdctl is a client' '# etcdctl member list'
+leaves '' '# etcdctl put root 1'
+notes 'skipped lines 1-3 (`$ git pull`), 5-6' '$ git pull' 'Already up to date.' '$ wget https://example.com/e.tgz' '$ etcdctl put a 1' '$ tar xf e.tgz' '$ cd e'
+is_rejected '"cd"' '$ etcdctl put a 1' '$ cd e && etcdctl del a'
+is_rejected '"git"' 'git pull' 'put a 1'
 
 # An indented recording.
 leaves 'a=1 b=2' '   #? Why?' '   put a 1' '   | OK' '   txn' '' '   put b 2' '' '' '   end' '   | SUCCESS' '   |' '   # So.' '   | OK'
@@ -270,8 +282,11 @@ is_rejected 'the command is too large' "txn then$(printf ' put a @repeat(6710886
 # A pipe cannot look ahead for the first prompt, and serve has neither steps back nor exercises.
 modes='run source demo'
 leaves 'a=1' 'An example session:' '$ etcdctl put a 1' 'OK'
+leaves 'a=1' 'git pull' 'etcdctl put a 1'
 leaves 'a=1' '> new in this release' '$ etcdctl put a 1'
 leaves 'a=1 b=2' 'put b 2' 'and then:' '$ etcdctl put a 1' 'OK'
+modes=repl
+notes 'ran line 1, where `>` may mark a quotation' '> del a' '$ etcdctl get a'
 modes='run repl source demo'
 leaves 'a=1 c=3' 'set history on' 'put a 1' 'lease grant 60' 'back' 'put b 2 --lease=1 || put c 3'
 leaves '/n=6 /other=x' 'exercise counter' 'S1> get /n' '/n' '5' 'S1> X=$VALUE;put /n $((X + 1))' 'OK'

@@ -258,7 +258,7 @@ static const char about_scripts[] =
     "`etcdscope run --verify FILE` checks the output against the recorded output.\n"
     "`etcdscope run --update FILE` records the output in FILE.\n"
     "For the full format, see: man 5 etcdscope-script\n"
-    "Or, from the source tree: man -l man/etcdscope-script.5\n";
+    "Or, from the source tree: man ./man/etcdscope-script.5\n";
 
 static const char about_serve[] =
     "`etcdscope serve` lets real clients connect, and adds these commands:\n\n"
