@@ -303,7 +303,7 @@ const struct option_row option_table[] = {
      .help = "read the WAL from DIRECTORY; repeat for each PATH, in the same order",
      .details = "The path must be an unpacked data directory, or an unpacked backup that the WAL "
 		"continues; for a backup, DIRECTORY may be the whole data directory. A WAL is "
-		"rejected if the files show that it belongs to another cluster."},
+		"rejected if the files show that it belongs to another cluster. It is also rejected if the backup is newer than the WAL's commit index and does not confirm the uncommitted entries."},
     {.name = "plain", .shortest = 1, .modes = OPEN, FLAG(common.plain),
      .help = "show a prompt instead of the full-screen browser"},
 
