@@ -67,6 +67,7 @@ static bool start_call(struct shell *s, struct job *j, const struct parsed *p, u
 	j->number = c->number;
 	j->text = buf_bytes(text);
 	label_add(s, j, c->id);
+	j->text = bytes_of(j->label); /* the next command reuses the buffer */
 	j->background = true;
 	j->wait = WAIT_CALLS;
 	j->resume = answered;
