@@ -93,6 +93,8 @@ static bool put_present_space(const struct shell *s, struct buf *out)
 		return false;
 	struct question q = why_question(s, c);
 
+	if (q.m->condition != MEMBER_UP)
+		q.m = world_member(s->w, world_counters_member(s->w));
 	buf_puts(out, "Now: ");
 	if (alarms_have(&q.m->alarms, ALARM_NO_SPACE))
 		why_refused(out, &q);
