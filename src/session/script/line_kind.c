@@ -3,6 +3,7 @@
 #include <ctype.h>
 
 #include "base/blanks.h"
+#include "base/split.h"
 #include "session/script/extent.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
@@ -55,7 +56,9 @@ size_t scope_margin(struct bytes command)
 {
 	size_t margin = count_leading_blanks(command);
 
-	return margin && (command_row_of(command) || !pasted_is_prose(command)) ? margin : 0;
+	if (!margin || pasted_prompt(command) || pasted_is_shells(command))
+		return 0;
+	return command_row_of(command) || !pasted_is_prose(command) ? margin : 0;
 }
 
 struct bytes scope_unindent_next(size_t *margin, struct bytes line)
@@ -67,13 +70,24 @@ struct bytes scope_unindent_next(size_t *margin, struct bytes line)
 	return rest.n == line.n || rest.p[0] == '#' || line.n - rest.n == *margin ? rest : line;
 }
 
-bool scope_is_quotation(bool *has_shell_lines, struct bytes line)
+static bool is_shell_line(struct bytes line)
 {
-	if (pasted_has_bare_prompt(line))
-		return *has_shell_lines && !shell_continues(line);
-	if (!*has_shell_lines && !pasted_is_plain(line))
-		*has_shell_lines = pasted_prompt(line) || pasted_is_shells(line);
-	return false;
+	return scope_line_kind(line) == LINE_COMMAND && !pasted_is_plain(line) &&
+	       !pasted_has_bare_prompt(line) && (pasted_prompt(line) || pasted_is_shells(line));
+}
+
+bool scope_is_quotation(struct quotations *q, struct bytes line, struct bytes following)
+{
+	struct bytes next;
+
+	if (!pasted_has_bare_prompt(line)) {
+		q->has_shell_lines = q->has_shell_lines || is_shell_line(line);
+		return false;
+	}
+	while (!q->has_shell_lines && !q->has_looked_ahead && bytes_split(&following, '\n', &next))
+		q->has_shell_lines = is_shell_line(next);
+	q->has_looked_ahead = true;
+	return q->has_shell_lines && !shell_continues(line);
 }
 
 bool scope_ends_command(const struct extent *e, struct bytes line)

@@ -244,7 +244,7 @@ static int take_line(struct reader *r, struct bytes line, struct scope_item *it,
 	if (kind != LINE_COMMAND)
 		return 0;
 	it->kind = ITEM_COMMAND;
-	if (!scope_is_quotation(&r->has_shell_lines, line))
+	if (!scope_is_quotation(&r->quotations, line, reader_following(r)))
 		return read_command(r, it, err);
 	r->margin = scope_margin(line);
 	return 1;

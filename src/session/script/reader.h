@@ -18,7 +18,8 @@ struct reader {
 	size_t line;   /* number of the line that was cut last */
 	size_t margin; /* of the last command's recorded lines */
 	struct unclosed_lines unclosed;
-	bool begun, eof, has_command, has_shell_lines;
+	struct quotations quotations;
+	bool begun, eof, has_command;
 };
 
 void reader_init(struct reader *r, const char *name, int fd);

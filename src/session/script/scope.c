@@ -44,7 +44,7 @@ struct parser {
 	size_t line;	/* number of the line that was cut last */
 	size_t command; /* index of the item that recorded lines belong to, plus 1 */
 	size_t margin;	/* of those lines */
-	bool has_shell_lines;
+	struct quotations quotations;
 	struct unclosed_lines unclosed;
 	struct buf *err;
 };
@@ -109,7 +109,7 @@ static bool parse_command(struct parser *p, struct bytes line)
 {
 	struct scope_item it = {.kind = ITEM_COMMAND, .line = p->line, .text = line};
 
-	if (!scope_is_quotation(&p->has_shell_lines, line) && !find_end(p, &it))
+	if (!scope_is_quotation(&p->quotations, line, p->rest) && !find_end(p, &it))
 		return false;
 	vec_push(&p->s->items, it);
 	p->command = p->s->items.n;

@@ -97,6 +97,10 @@ static size_t bare_prompt(struct bytes line)
 	if (!length)
 		return 0;
 	struct bytes command = pasted_line_start((struct bytes){line.p + length, line.n - length});
+	bool is_indented = line.p[0] != '>';
+
+	if (is_indented && pasted_is_shells((struct bytes){line.p + length, line.n - length}))
+		return 0; /* a quotation within a list */
 	const struct command_row *row = command_row_of(command);
 	struct bytes first = pasted_next_word(&command);
 

@@ -137,6 +137,7 @@ leaves '' 'watch -i' 'etcdctl put a 1' end
 leaves 'a=1 b=2' '> put a 1' OK '> txn' '' 'put b 2' '' '' end
 leaves 'a=1' '$ etcdctl put a 1' OK '> del a'
 leaves 'a=1 b=2' '$ etcdctl put a 1' '> txn' '> user add bob' '> watch what'\''s next' '$ etcdctl put b 2'
+leaves 'a=1' '$ etcdctl put a 1' '  > etcdctl del a'
 leaves 'a=1' '> V=1' '> put a $V'
 leaves 'a=1' '> etcdctl put a 1' '> put a 2' '> etcdctl get a'
 leaves 'b=2' '> # A lease:' '> lease grant 2' '> put a 1 --lease=1' '> sleep 5' '> member list' '> --endpoints=S2 put b 2'

@@ -269,9 +269,17 @@ updates() # the script before and after, as printf's %b has them
 	is "--verify after --update of $1" "$status" 0
 }
 updates '  put a 1\n  | KO\n  del a\n  # recorded by etcdscope 0.4.0' "  put a 1\n  | OK\n  del a\n  | 1\n  $release"
-updates '  etcdctl watch -i\n  watch a\n  | x' "  etcdctl watch -i\n  watch a\n  | watch w1 created\n$release"
+updates '  $ etcdctl put a 1\n  | x | y |' "  \$ etcdctl put a 1\n| OK\n  | x | y |\n$release"
+verifies 1 --verify '  $ etcdctl put a 1' '  | OK' '  $ etcdctl get z' '    | z' '    | 1'
 for text in 'OK\nSizes:\n\n    | x | y |\n    | 1 | 2 |' '    ~ 0.0 seconds' '  +---+\n  | x |' '\n  | x |'; do
 	updates "  etcdctl put a 1\n$text" "  etcdctl put a 1\n| OK\n$text\n$release"
+done
+
+# A quotation opens no block, also before the first prompt.
+printf '%s\n' '> user add bob' '> txn' '$ etcdctl put a 1' '$ etcdctl get a --print-value-only' >"$work/copied.scope"
+for mode in '' --transcript; do
+	try run $mode "$work/copied.scope"
+	is "quoted blocks $mode" "$status $(grep -c '^\(| \)\{0,1\}1$' "$work/out")" '0 1'
 done
 
 # A transcript whose watch -i has no end verifies.
