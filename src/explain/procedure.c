@@ -112,7 +112,7 @@ static const struct step rescue[] = {
 	 "Write the chosen directory's data to a snapshot, and read any warning about lost data.",
      .commands = {"etcdscope open DATA_DIR snapshot save rescued.db"}},
     {.text = "If a warning says that keys may be missing and you have a backup, add the WAL to the "
-	     "backup instead. If that fails, repeat step 3.",
+	     "backup instead. If that fails, follow the error's advice, or repeat step 3.",
      .commands = {"mv rescued.db incomplete.db",
 		  "etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save rescued.db"}},
     /* After the committed entries, and before `replay`: a later leader may have replaced the rest. */
@@ -124,8 +124,8 @@ static const struct step rescue[] = {
      .commands = {"etcdscope open rescued.db BACKUP compare"}},
     {.text = "If a warning has named `replay INDEX`, the last acknowledged writes may be missing. "
 	     "To include them, save again, with the same arguments of `open` as before. "
-	     "If you chose the backup, keep it unless `diff` now shows writes that you need: a "
-	     "later leader may have discarded these entries.",
+	     "If you chose the backup, keep it unless `diff` now shows writes that you need, and "
+	     "none that only the backup has: a later leader may have discarded these entries.",
      .commands = {"mv rescued.db partial.db",
 		  "printf 'replay INDEX\\nsnapshot save rescued.db\\n' | \\",
 		  "  etcdscope open DATA_DIR"}},

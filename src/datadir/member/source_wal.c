@@ -203,7 +203,8 @@ static bool continue_backup(struct source *s, struct buf *why)
 	if (mismatch && s->log.restored)
 		buf_puts(why,
 			 ". Only if the cluster was last restored from this very file, restore it "
-			 "again with the same flags into a new directory, and use that "
+			 "again with the same flags into a new directory (3.4: start etcd on it "
+			 "once, and stop it), and use that "
 			 "directory's member/snap/db as the backup");
 	return !mismatch;
 }

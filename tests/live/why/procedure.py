@@ -105,7 +105,7 @@ class Reader:
         try:
             self.steps(command)
         except Failure as failure:
-            if "If that fails, repeat step 3" in prose and "does not continue" in str(failure):
+            if "or repeat step 3" in prose and "does not continue" in str(failure):
                 self.run_command(prose, "etcdscope open DATA_DIR snapshot save rescued.db")
                 return
             if command.endswith("BACKUP verify") and "use only the latest that is not damaged" in prose:
