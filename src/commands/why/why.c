@@ -93,8 +93,10 @@ static bool put_present_space(const struct shell *s, struct buf *out)
 		return false;
 	struct question q = why_question(s, c);
 
-	if (q.m->condition != MEMBER_UP)
-		q.m = world_member(s->w, world_counters_member(s->w));
+	const struct member *newest = world_member(s->w, world_counters_member(s->w));
+
+	if (q.m->applied < newest->applied) /* it is down or cut off, and has an old alarm */
+		q.m = newest;
 	buf_puts(out, "Now: ");
 	if (alarms_have(&q.m->alarms, ALARM_NO_SPACE))
 		why_refused(out, &q);
