@@ -20,7 +20,9 @@ check-headers:
 # a second a file, not ten.  `make lint TIDY_STATES=225000` lets it look as long as it likes.
 TIDY_STATES ?= 20000
 $(call remember,tidy,$(TIDY_STATES))
-tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(all_c) $(fuzzers))
+# `make lint TIDY_SINCE=COMMIT` leaves out the C files that have not changed since then, unless git does not know that commit.
+changed_files = $(shell git diff --name-only $(TIDY_SINCE) -- 2>/dev/null || echo %)
+tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(filter $(if $(TIDY_SINCE),$(changed_files),%),$(all_c) $(fuzzers)))
 $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
