@@ -1093,6 +1093,13 @@ static void a_paste_ends_with_the_note_of_its_transcript(void **state)
 	assert_exec(s, "get a", "a\n1\n");
 	paste(s, "$ etcdctl watch -i\nwatch z\n$ etcdctl put a 2\nOK\n", &said);
 	assert_exec(s, "get a", "a\n2\n");
+	paste(s, "put a 3\n   | OK\n   #? And now?\n   txn\n\n   put a 4\n   end\n   | SUCCESS\n",
+	      &said);
+	assert_string_equal(buf_str(&said), "");
+	assert_exec(s, "get a", "a\n4\n");
+	paste(s, "$ git pull\n# etcdctl del a\n> del a\n$ etcdctl put b 1\n", &said);
+	assert_string_equal(buf_str(&said), "pasted text: note: skipped lines 1-3 (`$ git pull`)");
+	assert_exec(s, "get a", "a\n4\n");
 	session_free(s);
 	buf_free(&said);
 }

@@ -2,13 +2,13 @@
  * the recording stands alone. */
 #include <errno.h>
 
-#include "base/text_form.h"
 #include "etcd/grpc/words.h"
 #include "session/script/from.h"
 #include "session/script/line_reader.h"
 #include "session/script/rows.h"
 #include "modes/serve/serving.h"
 #include "session/script/stage.h"
+#include "session/script/script_file.h"
 
 /* `new` begins with the program's options, which a replay does not have. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out)
@@ -130,7 +130,7 @@ bool script_feed(struct serving *sv, const char *path, struct buf *err)
 	struct buf text = {0};
 	struct scope s;
 
-	if (text_read_file(&text, path) != 0) {
+	if (script_read_file(&text, path) != 0) {
 		buf_printf(err, "%s:1: the script cannot be read (%s): expected a readable file",
 			   path, text_read_error(errno));
 		buf_free(&text);

@@ -1,6 +1,5 @@
 #include "session/exercise/grade.h"
 
-#include "base/text_form.h"
 #include "session/attempt/allow.h"
 #include "session/exercise/edit.h"
 #include "session/exercise/notes.h"
@@ -8,6 +7,7 @@
 #include "session/exercise/typography.h"
 #include "session/script/line_reader.h"
 #include "session/script/scope.h"
+#include "session/script/script_file.h"
 
 /* In comments, which are not expanded unless a command continues into them. */
 enum { COMMENT_EXPANSION_MAX = 64 << 20 };
@@ -472,18 +472,18 @@ static void retry_as_ascii(grade_list *grades, struct grade_request request, str
 
 static grade_list grade_file(struct grade_request request, struct bytes file)
 {
-	struct buf converted = {0};
-	struct text_form form = {0};
+	struct buf text = {0};
 	grade_list grades = {0};
 
 	if (file.n > SUBMISSION_BYTES_MAX) {
 		vec_push(&grades, grade_unread("the file is too large: expected at most 256 KiB"));
 		return grades;
 	}
-	struct bytes text = text_take_over(&converted, file, &form) ? buf_bytes(&converted) : file;
-	grades = grade_text(request, text);
-	retry_as_ascii(&grades, request, text);
-	buf_free(&converted);
+	buf_put_bytes(&text, file);
+	script_decode(&text);
+	grades = grade_text(request, buf_bytes(&text));
+	retry_as_ascii(&grades, request, buf_bytes(&text));
+	buf_free(&text);
 	return grades;
 }
 

@@ -7,10 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/text_form.h"
 #include "base/os/program.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
+#include "session/script/script_file.h"
 
 #define COMPILED_IN "compiled in: "
 
@@ -115,7 +115,7 @@ static void add_file(struct demo_list *list, const char *folder, const char *nam
 	struct buf text = {0};
 
 	int n = snprintf(d.path, sizeof d.path, "%s/%s", folder, name);
-	if (n > 0 && (size_t)n < sizeof d.path && text_read_file(&text, d.path) == 0)
+	if (n > 0 && (size_t)n < sizeof d.path && script_read_file(&text, d.path) == 0)
 		add(list, d, name, buf_bytes(&text));
 	buf_free(&text);
 }
@@ -347,7 +347,7 @@ bool demos_read(const struct demo *d, struct buf *text, struct buf *err)
 				buf_add(text, builtin_demo(i)->text, builtin_demo(i)->length);
 		return true;
 	}
-	if (text_read_file(text, d->path) == 0)
+	if (script_read_file(text, d->path) == 0)
 		return true;
 	buf_printf(err, "cannot read %s: %s", d->path, strerror(errno));
 	return false;

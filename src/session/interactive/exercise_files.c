@@ -4,11 +4,11 @@
 #include <errno.h>
 
 #include "base/split.h"
-#include "base/text_form.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
 #include "session/exercise/open.h"
 #include "session/script/scope.h"
+#include "session/script/script_file.h"
 
 void exercises_add_builtin(struct catalog *c)
 {
@@ -47,7 +47,7 @@ static int add_file(struct catalog *c, const char *directory, const char *name)
 	int error = 0;
 
 	buf_printf(&path, "%s/%s", directory, name);
-	if (stat(path.p, &st) < 0 || (S_ISREG(st.st_mode) && text_read_file(&text, path.p) < 0))
+	if (stat(path.p, &st) < 0 || (S_ISREG(st.st_mode) && script_read_file(&text, path.p) < 0))
 		error = errno;
 	else if (exercise_is_text(buf_bytes(&text)))
 		catalog_add(c, exercise_load(path.p, buf_bytes(&text)));

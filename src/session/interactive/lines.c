@@ -257,10 +257,10 @@ static enum session_result take_line(struct session *s, struct bytes line, struc
 				     struct buf *err)
 {
 	bool opened = s->lines.text.n > 0;
-	enum line_kind kind = scope_line_kind(scope_unindent(line));
+	enum line_kind kind = scope_line_kind(line);
 
 	if (!opened && (kind == LINE_NARRATION || kind == LINE_QUESTION || kind == LINE_ANSWER)) {
-		session_annotate(s, scope_unindent(line));
+		session_annotate(s, line);
 		session_sync(s, err);
 	}
 	if (!opened && bytes_is(line, "=") && player_exercise(s->player)) /* the screen's key */

@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "base/text.h"
-#include "base/text_form.h"
 #include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
 #include "session/exercise/grade.h"
@@ -16,6 +15,7 @@
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
+#include "session/script/script_file.h"
 
 static void set_title(struct session *s, int number, const char *title)
 {
@@ -176,7 +176,7 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 static bool file_has_text(const char *path, struct bytes text)
 {
 	struct buf file = {0};
-	bool has = files_stamp(path).size > 0 && text_read_file(&file, path) == 0 &&
+	bool has = files_stamp(path).size > 0 && script_read_file(&file, path) == 0 &&
 		   bytes_eq(buf_bytes(&file), text);
 
 	buf_free(&file);
@@ -209,7 +209,7 @@ static bool was_then(const struct session *s, struct buf *text)
 bool session_load_file(struct session *s, const char *path, struct buf *err)
 {
 	struct buf text = {0};
-	bool ok = was_then(s, &text) || text_read_file(&text, path) == 0;
+	bool ok = was_then(s, &text) || script_read_file(&text, path) == 0;
 
 	if (!ok)
 		buf_printf(err, "%s:1: the script cannot be read (%s): see `etcdscope --help`",

@@ -7,12 +7,12 @@
 #include "session/interactive/session_state.h"
 #include "session/interactive/unfinished.h"
 #include "session/script/mistyped.h"
+#include "session/script/script_file.h"
 
 struct pasting {
 	struct bytes rest;
-	size_t line;   /* number of the one that was cut last */
-	size_t margin; /* of the last command's recorded lines */
-	bool prompts;  /* the text is a transcript: what is not a command is its output */
+	size_t line;  /* number of the one that was cut last */
+	bool prompts; /* the text is a transcript: what is not a command is its output */
 	struct line_reader reader; /* finds the output; its variables are as they will be then */
 	struct paste_progress *paste;
 	struct pasted_commands commands;
@@ -33,11 +33,6 @@ static void put_line(struct buf *out, struct bytes line)
 {
 	buf_put_bytes(out, line);
 	buf_putc(out, '\n');
-}
-
-static bool is_end(const struct pasting *p, struct bytes line)
-{
-	return extent_is_end(&(struct extent){.margin = p->margin}, line);
 }
 
 /* --- the lines of a transaction */
@@ -67,7 +62,7 @@ static void take_txn(struct pasting *p)
 		if (named >= 0)
 			part = named;
 		headed = headed || named >= 0;
-		if (is_end(p, line))
+		if (bytes_is(line, "end"))
 			part = PASTED_TXN_PARTS;
 		else if (scope_line_kind(line) != LINE_BLANK)
 			put_line(&parts[part], line);
@@ -113,7 +108,7 @@ static void take_manifest(struct pasting *p)
 {
 	struct bytes line = BYTES("");
 
-	while (!is_end(p, line) && scope_next_line(&p->rest, &line)) {
+	while (!bytes_is(line, "end") && scope_next_line(&p->rest, &line)) {
 		buf_add(p->out, line.p, (size_t)(p->rest.p - line.p));
 		p->line++;
 	}
@@ -180,20 +175,18 @@ static bool take_item(const struct session *s, struct pasting *p, struct buf *er
 
 	scope_next_line(&rest, &line);
 	p->line++;
-	enum line_kind kind = scope_line_kind(scope_unindent_next(&p->margin, line));
+	enum line_kind kind = scope_line_kind(line);
 	bool is_text = kind == LINE_COMMAND || kind == LINE_WRONG;
 
-	if (is_text) {
+	if (is_text)
 		line_reader_at(&p->reader, p->line);
-		p->margin = scope_margin(line);
-	}
 	bool is_output = is_text && line_reader_skip_output(&p->reader, line);
 
 	if (!is_output && kind == LINE_COMMAND && is_command(s, p, line)) {
 		mark(p, BYTES(""));
 		return take_command(p, err);
 	}
-	if (kind == LINE_NARRATION && has_root_prompt(scope_unindent(line)))
+	if (kind == LINE_NARRATION && has_root_prompt(line))
 		mark(p, line);
 	if (!is_output && !p->prompts)
 		buf_add(p->out, line.p, (size_t)(rest.p - line.p));
@@ -218,6 +211,7 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 		buf_put_bytes(out, text);
 		return true;
 	}
+	script_unindent(&s->paste.text);
 	p.rest = buf_bytes(&s->paste.text);
 	variables_copy(&p.reader.pasted.variables, &s->reader.pasted.variables);
 	line_reader_look_ahead(&p.reader, p.rest);

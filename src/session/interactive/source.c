@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "base/text_form.h"
 #include "etcd/api/version.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
@@ -14,6 +13,7 @@
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/policy.h"
+#include "session/script/script_file.h"
 
 struct sourced {
 	char *path;
@@ -223,7 +223,7 @@ static bool check_syntax(const struct sourced *script, struct buf *err)
 static bool read_script(struct sourced *script, struct buf *err)
 {
 	script->reader = new_reader(script);
-	if (text_read_file(&script->text, script->path) == 0)
+	if (script_read_file(&script->text, script->path) == 0)
 		return scope_parse(&script->scope, script->path, buf_bytes(&script->text), err) &&
 		       check_syntax(script, err);
 	buf_printf(err, "cannot read %s: %s", script->path, text_read_error(errno));

@@ -57,8 +57,8 @@ static struct bytes next_line(struct bytes *rest)
 	struct bytes line;
 
 	while (scope_next_line(rest, &line))
-		if (scope_line_kind(scope_unindent(line)) == LINE_OUTPUT)
-			return scope_unindent(line);
+		if (scope_line_kind(line) == LINE_OUTPUT)
+			return line;
 	return BYTES("");
 }
 

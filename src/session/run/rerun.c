@@ -71,14 +71,12 @@ static const char *end_of_line(const struct rerun *x, struct bytes text)
 
 static bool is_record(struct bytes line, char mark)
 {
-	line = scope_unindent(line);
 	return line.n && line.p[0] == mark && scope_line_kind(line) != LINE_WRONG;
 }
 
-/* An editor may have indented a recorded line, or removed its final blanks. */
+/* An editor may have removed the final blanks of a recorded line. */
 static bool is_same_record(struct bytes recorded, struct bytes new)
 {
-	recorded = scope_unindent(recorded);
 	return bytes_eq(recorded, new) || bytes_eq(recorded, without_trailing_blanks(new));
 }
 
@@ -165,32 +163,6 @@ static void put_records(struct rerun *x, const struct scope_item *it, struct buf
 	}
 }
 
-/* That of a region's first recorded line, or else, in an indented recording, that of its command. */
-static struct bytes record_indentation(const struct rerun *x, const struct scope_item *it,
-				       struct bytes region)
-{
-	for (struct bytes line; scope_next_line(&region, &line);)
-		if (is_any_record(line))
-			return (struct bytes){line.p, count_leading_blanks(line)};
-	return (struct bytes){it->text.p,
-			      x->scope.has_indented_records ? scope_margin(it->text) : 0};
-}
-
-static void indent(struct buf *lines, struct bytes indentation)
-{
-	struct buf indented = {0};
-
-	if (!indentation.n)
-		return;
-	for (struct bytes rest = buf_bytes(lines), line; scope_next_line(&rest, &line);) {
-		buf_put_bytes(&indented, indentation);
-		buf_put_bytes(&indented, line);
-		buf_putc(&indented, '\n');
-	}
-	buf_free(lines);
-	*lines = indented;
-}
-
 /* Whether --verify accepts output that differs from the recorded lines of a region. */
 static bool is_tolerated(const struct rerun *x, struct bytes region, struct bytes output)
 {
@@ -210,7 +182,7 @@ static bool differs_in_escapes(struct bytes region, struct bytes output)
 
 	for (struct bytes line; scope_next_line(&region, &line);)
 		if (is_record(line, '|'))
-			scope_put_escaped(&escaped, scope_unindent(line));
+			scope_put_escaped(&escaped, line);
 	bool is_same = same_records(buf_bytes(&escaped), '|', output);
 
 	buf_free(&escaped);
@@ -243,7 +215,6 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 	} else {
 		x->differs = true;
 		put_records(x, it, &out, &trace);
-		indent(&out, record_indentation(x, it, region));
 		rewrite_region(x, region, buf_bytes(&out));
 	}
 	buf_free(&out);

@@ -11,13 +11,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/blanks.h"
 #include "base/os/message.h"
-#include "base/text_form.h"
 #include "session/exercise/notes.h"
 #include "session/script/reader.h"
 #include "base/os/replace.h"
 #include "session/script/release.h"
+#include "session/script/script_file.h"
 #include "session/run/rerun.h"
 #include "session/run/runner.h"
 
@@ -42,6 +41,15 @@ static void complain(struct run *r, struct bytes text, int status)
 	worse(r, status);
 }
 
+static void complain_unreadable(struct run *r, const char *name, int error)
+{
+	struct buf text = {0};
+
+	buf_printf(&text, "%s:1: the script cannot be read (%s)", name, text_read_error(error));
+	complain(r, buf_bytes(&text), PROGRAM_USAGE);
+	buf_free(&text);
+}
+
 static bool is_standard_input(const char *name)
 {
 	return strcmp(name, "-") == 0;
@@ -57,51 +65,13 @@ static int open_script(struct run *r, const char *name)
 		why = EFBIG;
 	if (!why)
 		return fd;
-	struct buf text = {0};
-	buf_printf(&text, "%s:1: the script cannot be read (%s)", name, text_read_error(why));
-	complain(r, buf_bytes(&text), PROGRAM_USAGE);
-	buf_free(&text);
+	complain_unreadable(r, name, why);
 	if (fd > STDIN_FILENO)
 		close(fd);
 	return -1;
 }
 
 /* --- printing */
-
-static bool begins_question(struct bytes text)
-{
-	for (const char *mark; (mark = bytes_find(text, BYTES("#?")));) {
-		size_t offset = (size_t)(mark - text.p);
-		struct bytes before = without_trailing_blanks((struct bytes){text.p, offset});
-
-		if (before.n && before.p[before.n - 1] == '\n')
-			return true;
-		text = (struct bytes){mark + 1, text.n - offset - 1};
-	}
-	return false;
-}
-
-/* Whether a file has a line that begins with #?, perhaps indented.  False for a pipe, which cannot be
- * read ahead. */
-static bool has_question(int fd)
-{
-	enum { OVERLAP = 80 };
-	char part[64 << 10] = "\n"; /* the first line has one before it, too */
-	size_t kept = 1;
-	struct stat st;
-	ssize_t n;
-
-	if (fstat(fd, &st) < 0 || !S_ISREG(st.st_mode))
-		return false;
-	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
-		size_t all = kept + (size_t)n;
-		if (begins_question((struct bytes){part, all}))
-			return true;
-		kept = all < OVERLAP ? all : OVERLAP;
-		memmove(part, part + all - kept, kept);
-	}
-	return false;
-}
 
 static void print_exercise_notes(struct run *r, const struct runner *x)
 {
@@ -185,18 +155,20 @@ static void print_script(struct run *r, const char *name, int fd)
 	struct runner x;
 	struct scope_item it;
 	struct buf err = {0};
-	int got = 0;
 
 	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
-	runner_init(&x, r->o, name, !has_question(fd), r->o->trace != TRACE_NONE);
+	int got = reader_find_question(&in, &err);
+
+	runner_init(&x, r->o, name, got == 0, r->o->trace != TRACE_NONE);
 	in.note = &x.reader.note;
-	do {
+	for (bool continues = got >= 0; continues;) {
 		if (r->out.terminal || !reader_has_line(&in))
 			sink_flush(&r->out);
 		got = reader_next(&in, &it, &err);
-	} while (got > 0 && print_item(r, &x, name, &it, reader_following(&in)) &&
-		 !x.reader.has_quit && !x.violated && !r->out.error);
+		continues = got > 0 && print_item(r, &x, name, &it, reader_following(&in)) &&
+			    !x.reader.has_quit && !x.violated && !r->out.error;
+	}
 	if (got == 0 && has_shrunk(fd)) {
 		buf_printf(&err, "%s:%zu: the file became shorter while it ran: run it again", name,
 			   in.line);
@@ -232,13 +204,11 @@ static void print_scope(struct run *r, const struct scope *scope)
 }
 
 /* Has the target check the script, and runs it for RUN_PRINT.  Returns whether it is still to run. */
-static bool begin_on_target(struct run *r, const char *name, struct bytes file)
+static bool begin_on_target(struct run *r, const char *name, struct bytes text)
 {
 	const struct run_target *target = r->o->target;
-	struct buf converted = {0}, err = {0};
-	struct text_form form = {0};
+	struct buf err = {0};
 	struct scope scope = {0};
-	struct bytes text = text_take_over(&converted, file, &form) ? buf_bytes(&converted) : file;
 	int status = scope_parse(&scope, name, text, &err)
 			 ? target->prepare(target->arg, &scope, &err)
 			 : PROGRAM_USAGE;
@@ -250,7 +220,6 @@ static bool begin_on_target(struct run *r, const char *name, struct bytes file)
 		print_scope(r, &scope);
 	}
 	scope_free(&scope);
-	buf_free(&converted);
 	buf_free(&err);
 	return status == PROGRAM_FINE && r->o->mode != RUN_PRINT;
 }
@@ -270,7 +239,7 @@ static bool is_writable(const char *name, struct buf *err)
 }
 
 static void count(struct run *r, const char *name, enum rerun_result result, struct buf *out,
-		  const struct text_form *form)
+		  const struct script_form *form)
 {
 	bool bad = result == RERUN_BROKEN || result == RERUN_VIOLATED ||
 		   (r->o->mode == RUN_VERIFY && result == RERUN_DIFFERS);
@@ -282,7 +251,7 @@ static void count(struct run *r, const char *name, enum rerun_result result, str
 	if (r->o->mode == RUN_UPDATE && result == RERUN_DIFFERS) {
 		struct buf err = {0}, file = {0};
 		release_stamp(out);
-		text_give_back(&file, buf_bytes(out), form);
+		script_encode(&file, buf_bytes(out), form);
 		if (!is_writable(name, &err) || !replace_file(name, buf_bytes(&file), &err))
 			complain(r, buf_bytes(&err), PROGRAM_USAGE);
 		buf_free(&file);
@@ -292,34 +261,39 @@ static void count(struct run *r, const char *name, enum rerun_result result, str
 		sink_put(&r->out, buf_bytes(out));
 }
 
+static void rerun_text(struct run *r, const char *name, struct buf *text)
+{
+	struct script_form form = script_decode(text);
+	struct buf out = {0}, err = {0};
+	bool flow = r->o->mode == RUN_TRANSCRIPT;
+
+	if (r->o->target && !begin_on_target(r, name, buf_bytes(text)))
+		return;
+	enum rerun_result result =
+	    rerun(r->o, name, buf_bytes(text), &out, flow ? &r->out : NULL, &err);
+
+	if (flow)
+		sink_put(&r->out, buf_bytes(&out));
+	count(r, name, result, &out, &form);
+	if (err.n)
+		complain(r, buf_bytes(&err),
+			 result == RERUN_VIOLATED ? PROGRAM_FAILED : PROGRAM_USAGE);
+	buf_free(&out);
+	buf_free(&err);
+}
+
 /* The whole script is read first: an editor may write the file while it runs. */
 static void rerun_script(struct run *r, const char *name, int fd)
 {
-	struct buf file = {0}, text = {0}, out = {0}, err = {0};
-	struct text_form form = {0};
-	bool flow = r->o->mode == RUN_TRANSCRIPT;
-	int status = PROGRAM_USAGE;
+	struct buf text = {0};
 
-	if (text_read_raw(&file, fd) < 0) {
-		buf_printf(&err, "%s:1: the script cannot be read (%s)", name,
-			   text_read_error(errno));
+	if (text_read_raw(&text, fd) == 0) {
+		rerun_text(r, name, &text);
+	} else {
+		complain_unreadable(r, name, errno);
 		r->failed++;
-	} else if (!r->o->target || begin_on_target(r, name, buf_bytes(&file))) {
-		bool other = text_take_over(&text, buf_bytes(&file), &form);
-		enum rerun_result result = rerun(r->o, name, buf_bytes(other ? &text : &file), &out,
-						 flow ? &r->out : NULL, &err);
-		if (flow)
-			sink_put(&r->out, buf_bytes(&out));
-		count(r, name, result, &out, &form);
-		if (result == RERUN_VIOLATED)
-			status = PROGRAM_FAILED;
 	}
-	if (err.n)
-		complain(r, buf_bytes(&err), status);
-	buf_free(&file);
 	buf_free(&text);
-	buf_free(&out);
-	buf_free(&err);
 }
 
 static void run_script(struct run *r, const char *name)

@@ -1,6 +1,5 @@
 #include "session/script/extent.h"
 
-#include "base/blanks.h"
 #include "base/split.h"
 #include "shell/interpreter/syntax/block.h"
 #include "shell/interpreter/syntax/command_line.h"
@@ -28,8 +27,6 @@ static void end_head(struct extent *e, struct bytes text)
 	e->seen = head.n;
 	if (block_may_open(head))
 		e->block = pasted_is_plain(head) ? shell_opens_block(head) : pasted_block(head);
-	if (e->block && e->block < BLOCK_PASSWORD)
-		e->margin = count_leading_blanks(head);
 }
 
 static void read_joined_lines(struct extent *e, struct bytes text)
@@ -88,29 +85,6 @@ static bool read_txn_lines(struct extent *e, struct bytes text)
 	return false;
 }
 
-static void check_margin(struct extent *e, struct bytes text)
-{
-	struct bytes rest = after(text, e->margin_seen), line;
-
-	while (e->margin && bytes_split(&rest, '\n', &line))
-		if (count_leading_blanks(line) < e->margin && !pasted_is_blank(line))
-			e->margin = 0;
-	e->margin_seen = text.n;
-}
-
-bool extent_is_end(const struct extent *e, struct bytes line)
-{
-	size_t indentation = count_leading_blanks(line);
-
-	return (!indentation || indentation == e->margin) &&
-	       bytes_is(without_outer_blanks(line), "end");
-}
-
-static bool has_indented_end(const struct extent *e, struct bytes text)
-{
-	return e->margin && extent_is_end(e, last_line(text));
-}
-
 bool extent_wants_more(struct extent *e, struct bytes text)
 {
 	if (e->stage == EXTENT_JOINED)
@@ -121,25 +95,7 @@ bool extent_wants_more(struct extent *e, struct bytes text)
 		return e->stage != EXTENT_UNDECIDED;
 	if (e->block == BLOCK_NONE || (e->block == BLOCK_TXN && read_txn_lines(e, text)))
 		return false;
-	check_margin(e, text);
-	return !has_indented_end(e, text) && shell_block_goes_on(e->block, after(text, e->head));
-}
-
-bool extent_put_unindented(struct buf *out, struct bytes text)
-{
-	struct bytes rest = text, line;
-
-	if (!count_leading_blanks(text) || !bytes_split(&rest, '\n', &line) || !rest.n)
-		return false;
-	struct extent e = extent_begin(line, rest);
-
-	if (extent_wants_more(&e, text) || !has_indented_end(&e, text))
-		return false;
-	for (rest = text; bytes_split(&rest, '\n', &line);) {
-		buf_put_bytes(out, after(line, e.margin));
-		buf_puts(out, rest.n ? "\n" : "");
-	}
-	return true;
+	return shell_block_goes_on(e->block, after(text, e->head));
 }
 
 static bool names_manifest(struct bytes line)
@@ -162,22 +118,17 @@ static bool starts_manifest(struct bytes line)
 
 struct extent extent_begin(struct bytes line, struct bytes following)
 {
-	size_t margin = count_leading_blanks(line);
 	struct bytes next;
 
-	if (!names_manifest(after(line, margin)))
+	if (!names_manifest(line))
 		return (struct extent){0};
 	do {
 		if (!bytes_split(&following, '\n', &next))
 			return (struct extent){.stage = EXTENT_UNDECIDED};
-		if (next.n && count_leading_blanks(next) < margin)
-			return (struct extent){0};
-		next = after(next, margin);
 	} while (!next.n || next.p[0] == '#');
 	if (!starts_manifest(next))
 		return (struct extent){0};
-	return (struct extent){
-	    .stage = EXTENT_BLOCK, .block = BLOCK_MANIFEST, .head = line.n, .margin = margin};
+	return (struct extent){.stage = EXTENT_BLOCK, .block = BLOCK_MANIFEST, .head = line.n};
 }
 
 bool extent_proves_prose(const struct extent *e, struct bytes next)

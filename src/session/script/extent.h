@@ -8,7 +8,6 @@
 #ifndef SESSION_SCRIPT_EXTENT_H
 #define SESSION_SCRIPT_EXTENT_H
 
-#include "base/buf.h"
 #include "session/script/open_line.h"
 #include "shell/interpreter/table.h"
 #include "shell/paste/end.h"
@@ -26,8 +25,6 @@ struct extent {
 	enum shell_block block;	   /* BLOCK_NONE until the head is complete */
 	enum open_line first_line; /* if shell syntax is open there */
 	size_t head, seen;	   /* bytes in the head, and bytes examined */
-	size_t margin;		   /* the head's indentation, while the block has it too; else 0 */
-	size_t margin_seen;	   /* bytes examined for that */
 	size_t blank_lines;	   /* in a transaction */
 	bool in_last_part;	   /* after etcdctl's heading "failure requests" */
 	bool has_end;		   /* the `end` of a watch -i has been found ahead (open_watch.h) */
@@ -41,11 +38,6 @@ struct extent extent_begin(struct bytes line, struct bytes following);
 /* Whether the command needs another line.  text is all its lines so far, without a final newline;
  * it may move between calls. */
 bool extent_wants_more(struct extent *e, struct bytes text);
-/* Whether the line ends the block: `end`, not indented or indented like the whole command. */
-bool extent_is_end(const struct extent *e, struct bytes line);
-/* If the command and its block are indented up to the `end`, appends them without that indentation.
- * False: they are not, and nothing is appended. */
-bool extent_put_unindented(struct buf *out, struct bytes text);
 /* Whether the next line, which is not blank or a comment, shows that the first one was prose. */
 bool extent_proves_prose(const struct extent *e, struct bytes next);
 /* Whether the end of the input completes the command, as it does a transcript of `txn -i`. */

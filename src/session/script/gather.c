@@ -106,7 +106,6 @@ static enum gather_result begin(struct gathered *g, struct line_reader *reader, 
 	g->extent = (struct extent){0};
 	g->first_line = g->line;
 	g->after_watch = 0;
-	g->margin = scope_margin(line);
 	if (!reader->is_typed)
 		line_reader_at(reader, g->line);
 	g->may_stand_alone = !reader->is_typed && reader->has_fronted;
@@ -154,13 +153,12 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 		return go_on_in_piped_watch(g, line);
 	if (g->text.n)
 		return go_on(g, line);
-	struct bytes marked = scope_unindent_next(&g->margin, line);
-	enum line_kind kind = scope_line_kind(marked);
+	enum line_kind kind = scope_line_kind(line);
 	bool is_end = g->may_end && bytes_is(without_leading_blanks(line), "end");
 
 	if (kind == LINE_NARRATION && !reader->is_typed)
 		transcript_note_comment(&reader->note, g->line,
-					(struct bytes){marked.p + 1, marked.n - 1});
+					(struct bytes){line.p + 1, line.n - 1});
 	if (kind != LINE_COMMAND && kind != LINE_WRONG)
 		return GATHER_SKIPPED;
 	g->may_end = false;

@@ -23,7 +23,6 @@ struct gathered {
 	bool may_stand_alone, is_prose; /* the first line of text */
 	size_t first_line, line;	/* the numbers of that line and of the last one */
 	size_t after_watch; /* the line before which a watch -i ends if it has no `end`; 0: none */
-	size_t margin;	    /* of the last command's recorded lines */
 	struct unclosed_lines unclosed;
 	struct buf unread;  /* a stack of lines, with a newline before each */
 	size_t unread_line; /* the number of its top one */

@@ -1,7 +1,5 @@
 #include "session/script/line_kind.h"
 
-#include <ctype.h>
-
 #include "base/blanks.h"
 #include "base/split.h"
 #include "session/script/extent.h"
@@ -38,62 +36,48 @@ enum line_kind scope_line_kind(struct bytes line)
 	return kind;
 }
 
-struct bytes scope_unindent(struct bytes line)
+bool scope_has_indented_mark(struct bytes line)
 {
 	struct bytes rest = without_leading_blanks(line);
 
-	if (rest.n == line.n || !rest.n)
-		return line;
+	if (rest.n == line.n || !rest.n || pasted_prompt(line))
+		return false;
 	enum line_kind kind = kind_by_mark(rest);
-	bool is_prompt = kind == LINE_TRACE && !(rest.n > 2 && isdigit((unsigned char)rest.p[2]));
-	bool is_marked = kind != LINE_COMMAND && kind != LINE_WRONG && !is_prompt;
 
-	/* An indented directive of an exercise is commented out. */
-	return is_marked && !bytes_starts(rest, BYTES("#!")) ? rest : line;
+	return kind == LINE_QUESTION || kind == LINE_ANSWER || kind == LINE_OUTPUT ||
+	       kind == LINE_TRACE;
 }
 
-size_t scope_margin(struct bytes command)
+bool scope_is_shell_command(struct bytes line)
 {
-	size_t margin = count_leading_blanks(command);
-
-	if (!margin || pasted_prompt(command) || pasted_is_shells(command))
-		return 0;
-	return command_row_of(command) || !pasted_is_prose(command) ? margin : 0;
+	return scope_line_kind(line) == LINE_COMMAND &&
+	       (pasted_prompt(line) || pasted_is_shells(line));
 }
 
-struct bytes scope_unindent_next(size_t *margin, struct bytes line)
+bool scope_has_shell_prompt(struct bytes text)
 {
-	struct bytes rest = scope_unindent(line);
-
-	if (count_leading_blanks(line) == line.n)
-		*margin = 0;
-	return rest.n == line.n || rest.p[0] == '#' || line.n - rest.n == *margin ? rest : line;
-}
-
-static bool is_shell_line(struct bytes line)
-{
-	return scope_line_kind(line) == LINE_COMMAND && !pasted_is_plain(line) &&
-	       !pasted_has_bare_prompt(line) && (pasted_prompt(line) || pasted_is_shells(line));
+	for (struct bytes line; bytes_split(&text, '\n', &line);)
+		if (scope_line_kind(line) == LINE_COMMAND && pasted_prompt(line) &&
+		    !pasted_has_bare_prompt(line))
+			return true;
+	return false;
 }
 
 bool scope_is_quotation(struct quotations *q, struct bytes line, struct bytes following)
 {
-	struct bytes next;
-
 	if (!pasted_has_bare_prompt(line)) {
-		q->has_shell_lines = q->has_shell_lines || is_shell_line(line);
+		q->has_shell_lines =
+		    q->has_shell_lines || (!pasted_is_plain(line) && scope_is_shell_command(line));
 		return false;
 	}
-	while (!q->has_shell_lines && !q->has_looked_ahead && bytes_split(&following, '\n', &next))
-		q->has_shell_lines = is_shell_line(next);
+	if (!q->has_shell_lines && !q->has_looked_ahead)
+		q->has_shell_lines = scope_has_shell_prompt(following);
 	q->has_looked_ahead = true;
 	return q->has_shell_lines && !shell_continues(line);
 }
 
 bool scope_ends_command(const struct extent *e, struct bytes line)
 {
-	if (e->margin && count_leading_blanks(line) == e->margin)
-		line = scope_unindent(line);
 	enum line_kind kind = scope_line_kind(line);
 
 	if (kind == LINE_COMMAND)

@@ -17,15 +17,13 @@ enum line_kind {
 };
 
 enum line_kind scope_line_kind(struct bytes line);
-/* Returns an indented comment or recorded line from its mark on, and any other line as it is.  Not for
- * the further lines of a command, where such a line is text. */
-struct bytes scope_unindent(struct bytes line);
-/* Returns the indentation that a command's recorded lines may have: its own.  It is 0 for prose and for a line of a
- * transcript, below which an indented `|` may begin a table. */
-size_t scope_margin(struct bytes command);
-/* scope_unindent for the next line after a command, whose scope_margin is *margin.  A recorded line
- * with another indentation stays as it is, and so does one after a blank line, which clears *margin. */
-struct bytes scope_unindent_next(size_t *margin, struct bytes line);
+/* Whether the line would be a question, an answer or a recorded line without its indentation. */
+bool scope_has_indented_mark(struct bytes line);
+/* Whether the line is a command that begins with a prompt or with etcdctl. */
+bool scope_is_shell_command(struct bytes line);
+/* Whether some line of a text has a prompt other than `> `. */
+bool scope_has_shell_prompt(struct bytes text);
+
 /* Zeroed at the start of a script. */
 struct quotations {
 	bool has_shell_lines, has_looked_ahead;

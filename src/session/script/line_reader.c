@@ -18,7 +18,7 @@ void line_reader_free(struct line_reader *r)
 	pasted_commands_free(&r->commands);
 	buf_free(&r->relocated);
 	buf_free(&r->closed);
-	buf_free(&r->unindented);
+
 	transcript_note_free(&r->note);
 	echo_free(&r->echo);
 }
@@ -297,14 +297,15 @@ static bool read_open_watch(struct line_reader *r, struct bytes line, bool is_pr
 	return read_commands(r, buf_bytes(&r->closed), is_program, err);
 }
 
-static struct bytes without_margin(struct line_reader *r, struct bytes line)
+static void explain_rejection(struct bytes line, struct buf *err)
 {
-	size_t prompt = unknown_after_prompt(r, line);
-
-	if (prompt)
-		return (struct bytes){line.p + prompt, line.n - prompt};
-	buf_clear(&r->unindented);
-	return extent_put_unindented(&r->unindented, line) ? buf_bytes(&r->unindented) : line;
+	if (!scope_has_indented_mark(line)) {
+		pasted_lookalikes(line, err);
+		return;
+	}
+	buf_clear(err);
+	buf_puts(err, "unexpected indentation: `#?`, `#=`, `|` and `~` begin a line, unless a "
+		      "whole file is indented");
 }
 
 bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes following,
@@ -329,11 +330,13 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 			      "run the command");
 		return false;
 	}
-	line = without_margin(r, line);
+	size_t prompt = unknown_after_prompt(r, line);
+
+	line = (struct bytes){line.p + prompt, line.n - prompt};
 	if (!read_commands(r, line, is_program, err) &&
 	    !read_open_watch(r, line, is_program, err)) {
 		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;
-		pasted_lookalikes(line, err);
+		explain_rejection(line, err);
 		return false;
 	}
 	r->count = r->is_plain ? 1 : r->commands.v.n;

@@ -39,7 +39,6 @@ struct line_reader {
 	struct echo echo;
 	struct pasted_commands commands; /* unless the line is plain */
 	struct buf relocated, closed;	 /* a command, and a line, as they were rewritten */
-	struct buf unindented;		 /* a line with its block */
 	size_t line, next;
 	uint64_t repeated; /* bytes that @repeat has added */
 	bool is_output, has_commands;

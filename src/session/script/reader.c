@@ -8,11 +8,12 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/die.h"
-#include "base/text_form.h"
 #include "session/script/open_watch.h"
+#include "session/script/script_file.h"
 
 enum { READ_SIZE = 256 << 10, READ_MAX = 16 << 20 };
 
@@ -53,25 +54,36 @@ static void make_room(struct reader *r)
 	r->buf = xrealloc(r->buf, r->cap);
 }
 
-/* UTF-16 is read to its end; it is what editors of Windows write, not what programs do. */
+static bool is_regular_file(int fd)
+{
+	struct stat st;
+
+	return fstat(fd, &st) == 0 && S_ISREG(st.st_mode);
+}
+
+/* Whether a script that begins so is converted in one piece.  UTF-16 is what editors of Windows write,
+ * not what programs do, so even a pipe can be read to its end. */
+static bool needs_whole_text(const struct reader *r, struct bytes begin)
+{
+	return text_is_utf16(begin) || (script_may_be_indented(begin) && is_regular_file(r->fd));
+}
+
 static int take_over(struct reader *r)
 {
-	struct buf file = {0}, text = {0};
-	struct text_form form;
+	struct buf text = {0};
 
-	buf_add(&file, r->buf, r->end);
-	int result = text_read_raw(&file, r->fd);
-	if (result == 0 && text_take_over(&text, buf_bytes(&file), &form)) {
-		free(r->buf);
-		r->buf = text.p;
-		r->end = text.n;
-		r->cap = text.cap;
-	} else {
-		buf_free(&text);
-	}
+	buf_add(&text, r->buf, r->end);
 	r->eof = true;
-	buf_free(&file);
-	return result;
+	if (text_read_raw(&text, r->fd) < 0) {
+		buf_free(&text);
+		return -1;
+	}
+	script_decode(&text);
+	free(r->buf);
+	r->buf = text.p;
+	r->end = text.n;
+	r->cap = text.cap;
+	return 0;
 }
 
 /* 0, or -1 with errno; at the end of the input sets eof. */
@@ -92,7 +104,7 @@ static int fill(struct reader *r)
 	r->end += (size_t)n;
 	struct bytes begin = {r->buf, r->begun ? 0 : r->end};
 	r->begun = r->begun || r->end > 2;
-	if (text_is_utf16(begin))
+	if (needs_whole_text(r, begin))
 		return take_over(r);
 	if (bytes_starts(begin, BYTES("\xef\xbb\xbf")))
 		r->start = r->at = 3;
@@ -141,6 +153,36 @@ static int unreadable(struct reader *r, struct buf *err)
 {
 	buf_printf(err, "%s:%zu: cannot be read: %s", r->name, r->line + 1, text_read_error(errno));
 	return -1;
+}
+
+static bool file_has_mark(int fd, struct bytes mark)
+{
+	char part[64 << 10];
+	size_t kept = 0;
+	ssize_t n;
+
+	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
+		size_t all = kept + (size_t)n;
+		if (bytes_find((struct bytes){part, all}, mark))
+			return true;
+		kept = all < mark.n ? all : mark.n - 1;
+		memmove(part, part + all - kept, kept);
+	}
+	return false;
+}
+
+int reader_find_question(struct reader *r, struct buf *err)
+{
+	const struct bytes mark = BYTES("\n#?");
+
+	if (!is_regular_file(r->fd))
+		return 0;
+	if (fill(r) < 0)
+		return unreadable(r, err);
+	struct bytes text = reader_following(r);
+
+	return bytes_starts(text, BYTES("#?")) ||
+	       (r->eof ? bytes_find(text, mark) != NULL : file_has_mark(r->fd, mark));
 }
 
 /* Reads on until it is known whether a manifest follows the line, so that the answer does not depend on
@@ -216,7 +258,6 @@ static int read_command(struct reader *r, struct scope_item *it, struct buf *err
 		it->text = (struct bytes){r->buf + r->start, begin + length};
 	}
 	r->has_command = true;
-	r->margin = scope_margin(it->text);
 	return 1;
 }
 
@@ -244,10 +285,9 @@ static int take_line(struct reader *r, struct bytes line, struct scope_item *it,
 	if (kind != LINE_COMMAND)
 		return 0;
 	it->kind = ITEM_COMMAND;
-	if (!scope_is_quotation(&r->quotations, line, reader_following(r)))
-		return read_command(r, it, err);
-	r->margin = scope_margin(line);
-	return 1;
+	if (scope_is_quotation(&r->quotations, line, reader_following(r)))
+		return 1;
+	return read_command(r, it, err);
 }
 
 int reader_next(struct reader *r, struct scope_item *it, struct buf *err)
@@ -260,8 +300,7 @@ int reader_next(struct reader *r, struct scope_item *it, struct buf *err)
 			return unreadable(r, err);
 		if (got == 0)
 			return 0;
-		got = take_line(r, scope_unindent_next(&r->margin, line_from(r, begin, length)), it,
-				err);
+		got = take_line(r, line_from(r, begin, length), it, err);
 		if (got)
 			return got;
 	}

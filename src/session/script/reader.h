@@ -15,8 +15,7 @@ struct reader {
 	size_t start;	/* of the item handed out last */
 	size_t at, end; /* unread bytes */
 	size_t cap;
-	size_t line;   /* number of the line that was cut last */
-	size_t margin; /* of the last command's recorded lines */
+	size_t line; /* number of the line that was cut last */
 	struct unclosed_lines unclosed;
 	struct quotations quotations;
 	bool begun, eof, has_command;
@@ -25,6 +24,9 @@ struct reader {
 void reader_init(struct reader *r, const char *name, int fd);
 void reader_free(struct reader *r);
 
+/* Call it before reader_next.  1: the script has a question; 0: it has none, or is a pipe, which cannot be
+ * read ahead; -1: *err says why it cannot be read. */
+int reader_find_question(struct reader *r, struct buf *err);
 /* The next question or command; recorded lines, narration, answers and blank lines are passed over.
  * it->text is valid until the next call.  1: an item; 0: the end; -1: *err has "NAME:LINE: ...". */
 int reader_next(struct reader *r, struct scope_item *it, struct buf *err);

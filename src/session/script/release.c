@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/blanks.h"
 #include "base/split.h"
 
 bool release_is_line(struct bytes line)
@@ -50,7 +49,6 @@ bool release_is_newer(struct bytes version)
 
 void release_stamp(struct buf *script)
 {
-	struct buf indentation = {0};
 	size_t kept = 0;
 
 	if (script->n && script->p[script->n - 1] != '\n')
@@ -58,18 +56,13 @@ void release_stamp(struct buf *script)
 	for (size_t at = 0; at < script->n;) {
 		const char *line = script->p + at, *newline = memchr(line, '\n', script->n - at);
 		size_t length = (size_t)(newline - line);
-		struct bytes text = without_leading_blanks((struct bytes){line, length});
 
-		if (release_is_line(text)) {
-			buf_clear(&indentation);
-			buf_add(&indentation, line, length - text.n);
-		} else {
+		if (!release_is_line((struct bytes){line, length})) {
 			memmove(script->p + kept, line, length + 1);
 			kept += length + 1;
 		}
 		at += length + 1;
 	}
 	script->n = kept;
-	buf_printf(script, "%s" RELEASE_LINE "\n", buf_str(&indentation));
-	buf_free(&indentation);
+	buf_puts(script, RELEASE_LINE "\n");
 }

@@ -24,7 +24,7 @@ bool release_is_before_0_3(struct bytes line);
 bool release_is_since_0_4(struct bytes line);
 /* Whether a version such as 0.10.1 is later than this program's. */
 bool release_is_newer(struct bytes version);
-/* Removes all release lines from a script and appends this program's, indented like the last. */
+/* Removes all release lines from a script and appends this program's. */
 void release_stamp(struct buf *script);
 
 #endif

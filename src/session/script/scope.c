@@ -43,7 +43,7 @@ struct parser {
 	struct bytes rest;
 	size_t line;	/* number of the line that was cut last */
 	size_t command; /* index of the item that recorded lines belong to, plus 1 */
-	size_t margin;	/* of those lines */
+
 	struct quotations quotations;
 	struct unclosed_lines unclosed;
 	struct buf *err;
@@ -113,7 +113,7 @@ static bool parse_command(struct parser *p, struct bytes line)
 		return false;
 	vec_push(&p->s->items, it);
 	p->command = p->s->items.n;
-	p->margin = scope_margin(it.text);
+
 	return true;
 }
 
@@ -131,7 +131,6 @@ static bool parse_record(struct parser *p, struct bytes line, enum line_kind kin
 			     "a recorded line without a command: output must follow its command");
 	struct scope_item *it = &p->s->items.v[p->command - 1];
 
-	p->s->has_indented_records = p->s->has_indented_records || line.p[-1] != '\n';
 	extend(kind == LINE_OUTPUT ? &it->output : &it->trace, line);
 	if (kind == LINE_OUTPUT)
 		p->s->has_output = true;
@@ -216,7 +215,7 @@ bool scope_parse(struct scope *s, const char *name, struct bytes text, struct bu
 	*s = (struct scope){.name = name, .text = text};
 	while (ok && scope_next_line(&p.rest, &line)) {
 		p.line++;
-		ok = parse_line(&p, scope_unindent_next(&p.margin, line));
+		ok = parse_line(&p, line);
 		if (!ok)
 			s->text.n = (size_t)(line.p - text.p);
 	}

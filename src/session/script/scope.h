@@ -48,7 +48,7 @@ struct scope {
 	VEC(struct scope_item) items;
 	bool has_output, has_trace; /* anything recorded at all */
 	size_t steps;		    /* number of #? lines, else of commands */
-	bool has_questions, has_indented_records;
+	bool has_questions;
 	size_t settings; /* leading `set` commands of a recording, which are set-up and no steps */
 	struct bytes release; /* the version that recorded it; empty: not named */
 	bool of_this_release, before_0_3, since_0_4; /* see release.h */

@@ -150,12 +150,21 @@ notes 'skipped lines 1-3 (`$ git pull`), 5-6' '$ git pull' 'Already up to date.'
 is_rejected '"cd"' '$ etcdctl put a 1' '$ cd e && etcdctl del a'
 is_rejected '"git"' 'git pull' 'put a 1'
 
-# An indented recording.
+# An indented recording must be a file.  Valid scripts keep their indentation.
+modes=${all_modes#run repl }
 leaves 'a=1 b=2' '   #? Why?' '   put a 1' '   | OK' '   txn' '' '   put b 2' '' '' '   end' '   | SUCCESS' '   |' '   # So.' '   | OK'
+modes='run repl'
+is_rejected 'unexpected indentation' '  put a 1' '  | OK'
+modes=$all_modes
+for line in '#? Why?' '#= So.' '| OK' '~ 0.000 S1'; do
+	is_rejected 'unexpected indentation' 'put a 1' "  $line" 'put b 2'
+done
+leaves 'b=1' '  watch -i' '  watch a' '  end' '  put a 1' end 'put b 1'
 leaves 'b=1' 'watch -i' 'watch a' '  end' 'watch b' end 'put b 1'
 leaves 'b=1' '  watch -i' 'watch a' '  end' 'watch b' end 'put b 1'
 leaves 'b=1' txn '' '  end' 'put a 1' '' end 'put b 1'
 leaves 'a=x\n  y' '  put a "x' '  y"'
+leaves 'a=x\n  | y' '  put a "x' '  | y"'
 
 # A mistyped command is an error all the same.
 for line in 'parition S1' 'ptu b c' 'Put b 2' 'dorp w1' 'shwo store' 'memebr list' 'lease grnat 5' 'as A gte a' 'put b 1; kil1 S2'; do

@@ -259,6 +259,9 @@ for demo in demos/13-*.scope demos/02-*.scope; do
 	is "$demo, indented" "$status $(cat "$work/out")" '0 1 passed, 0 failed'
 done
 
+printf '%s\n' '  lock m &' '  #? Who waits?' '  lock m &' '  jobs' >"$work/trimmed.scope"
+is 'the set-up of an indented script' "$("$ETCDSCOPE" run "$work/trimmed.scope")" "$(cut -c3- "$work/trimmed.scope" >"$work/copied.scope" && "$ETCDSCOPE" run "$work/copied.scope")"
+
 # --update keeps the indentation, and text that only looks like a record.
 updates() # the script before and after, as printf's %b has them
 {
@@ -269,9 +272,13 @@ updates() # the script before and after, as printf's %b has them
 	is "--verify after --update of $1" "$status" 0
 }
 updates '  put a 1\n  | KO\n  del a\n  # recorded by etcdscope 0.4.0' "  put a 1\n  | OK\n  del a\n  | 1\n  $release"
+updates 'put a 1\n\t| KO\n\n\tdel a' "\tput a 1\n\t| OK\n\n\tdel a\n\t| 1\n\t$release"
+updates '  put a 1\r\n\r\n  | KO\r' "  put a 1\r\n\r\n  | OK\r\n  $release\r"
+updates "  etcdctl put a 1\n  | KO\n  $release" "  etcdctl put a 1\n  | OK\n  $release"
+verifies 0 --verify '  put a "x' '   y"' '  | OK' '  get a' '  | a' '  | x' '  |  y'
 updates '  $ etcdctl put a 1\n  | x | y |' "  \$ etcdctl put a 1\n| OK\n  | x | y |\n$release"
-verifies 1 --verify '  $ etcdctl put a 1' '  | OK' '  $ etcdctl get z' '    | z' '    | 1'
-for text in 'OK\nSizes:\n\n    | x | y |\n    | 1 | 2 |' '    ~ 0.0 seconds' '  +---+\n  | x |' '\n  | x |'; do
+updates '  get this\n  | x | y |\n  $ etcdctl put a 1' "  get this\n  | x | y |\n  \$ etcdctl put a 1\n| OK\n$release"
+for text in 'OK\nSizes:\n\n    | x | y |\n    | 1 | 2 |' '    ~ 0.0 seconds' '  +---+\n  | x |' '\n  | x |' '  get this\n  | x |'; do
 	updates "  etcdctl put a 1\n$text" "  etcdctl put a 1\n| OK\n$text\n$release"
 done
 

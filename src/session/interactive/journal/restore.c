@@ -7,7 +7,6 @@
  * the restoring: whatever followed would run in another world.  Only a recording whose file cannot
  * be written is passed over, since it changes nothing.
  */
-#include "base/text_form.h"
 #include "etcd/api/version.h"
 #include "session/exercise/edit.h"
 #include "session/interactive/files.h"
@@ -20,6 +19,7 @@
 
 #include <string.h>
 #include <sys/stat.h>
+#include "session/script/script_file.h"
 
 bool session_take_settings(struct session_options *o, const struct left_journal *l,
 			   struct buf *notice)
@@ -237,7 +237,7 @@ static void compare_script(struct restoring *g, const struct record *r)
 		else
 			d = demos_named(&g->s->demos, which, &ignored);
 	}
-	if (d ? demos_read(d, &now, &ignored) : text_read_file(&now, name) == 0)
+	if (d ? demos_read(d, &now, &ignored) : script_read_file(&now, name) == 0)
 		tell_change(&g->changed, name, buf_bytes(&r->script), buf_bytes(&now));
 	else
 		buf_printf(&g->changed, "; %s is missing, so the journal's copy is used", name);

@@ -1,0 +1,135 @@
+#include "session/script/script_file.h"
+
+#include <string.h>
+
+#include "base/blanks.h"
+#include "session/script/release.h"
+#include "session/script/scope.h"
+
+static bool next_nonblank_line(struct bytes *rest, struct bytes *line)
+{
+	while (scope_next_line(rest, line))
+		if (without_leading_blanks(*line).n &&
+		    !bytes_is(without_leading_blanks(*line), "\r"))
+			return true;
+	return false;
+}
+
+static size_t common_prefix_length(struct bytes a, struct bytes b)
+{
+	size_t n = 0;
+
+	while (n < a.n && n < b.n && a.p[n] == b.p[n])
+		n++;
+	return n;
+}
+
+/* The spaces and tabs that begin every line.  The first line and blank ones need not have them. */
+static struct bytes common_margin(struct bytes text)
+{
+	struct bytes first, line;
+
+	if (!next_nonblank_line(&text, &first) || !next_nonblank_line(&text, &line))
+		return BYTES("");
+	struct bytes margin = {line.p, count_leading_blanks(line)};
+
+	while (margin.n && next_nonblank_line(&text, &line))
+		margin.n = common_prefix_length(margin, line);
+	return margin.n <= SCRIPT_MARGIN_MAX ? margin : BYTES("");
+}
+
+bool script_may_be_indented(struct bytes begin)
+{
+	const char *end = begin.n ? bytes_last(begin, '\n') : NULL;
+
+	return end && common_margin((struct bytes){begin.p, (size_t)(end - begin.p)}).n;
+}
+
+/* A transcript skips what is not a command, so only its release line shows that it is a recording. */
+static bool is_misread_with_margin(struct bytes text)
+{
+	struct scope scope;
+	struct buf ignored = {0};
+	bool is_valid = scope_parse(&scope, "", text, &ignored);
+	bool has_marks = false, is_transcript = false, has_release = false;
+
+	for (size_t i = 0; i < scope.items.n; i++) {
+		struct bytes line = scope.items.v[i].text;
+
+		if (scope.items.v[i].kind != ITEM_COMMAND)
+			continue;
+		has_marks = has_marks || scope_has_indented_mark(line);
+		is_transcript = is_transcript || scope_is_shell_command(line);
+		has_release = has_release || release_is_line(without_leading_blanks(line));
+	}
+	scope_free(&scope);
+	buf_free(&ignored);
+	return !is_valid || has_release || (has_marks && !is_transcript);
+}
+
+static void remove_margin(struct buf *text, size_t width)
+{
+	struct bytes rest = buf_bytes(text), line;
+	size_t used = 0;
+
+	while (scope_next_line(&rest, &line)) {
+		size_t blanks = count_leading_blanks(line);
+		const char *from = line.p + (blanks < width ? blanks : width);
+		size_t length = (size_t)(rest.p - from);
+
+		memmove(text->p + used, from, length);
+		used += length;
+	}
+	text->n = used;
+	text->p[used] = 0;
+}
+
+static void unindent(struct buf *text, struct script_form *form)
+{
+	struct bytes margin = common_margin(buf_bytes(text));
+
+	if (!margin.n || !is_misread_with_margin(buf_bytes(text)))
+		return;
+	memcpy(form->margin, margin.p, margin.n);
+	remove_margin(text, margin.n);
+}
+
+void script_unindent(struct buf *text)
+{
+	unindent(text, &(struct script_form){0});
+}
+
+struct script_form script_decode(struct buf *file)
+{
+	struct script_form form = {0};
+	struct buf text = {0};
+
+	if (text_take_over(&text, buf_bytes(file), &form.text)) {
+		buf_free(file);
+		*file = text;
+	} else {
+		buf_free(&text);
+	}
+	unindent(file, &form);
+	return form;
+}
+
+void script_encode(struct buf *out, struct bytes text, const struct script_form *form)
+{
+	struct buf indented = {0};
+
+	for (struct bytes line; scope_next_line(&text, &line);) {
+		buf_puts(&indented, line.n ? form->margin : "");
+		buf_add(&indented, line.p, (size_t)(text.p - line.p));
+	}
+	text_give_back(out, buf_bytes(&indented), &form->text);
+	buf_free(&indented);
+}
+
+int script_read_file(struct buf *text, const char *path)
+{
+	if (text_read_file(text, path) < 0)
+		return -1;
+	script_unindent(text);
+	return 0;
+}
