@@ -317,14 +317,41 @@ bool line_is_unfinished_command(struct bytes line)
 	       judge_open_line(line, judge_with_quote, judge_with_apostrophe);
 }
 
+static bool runs_common_program(struct bytes command)
+{
+	struct bytes rest = command, first = next_word(&rest);
+
+	if (bytes_is(first, "sudo")) {
+		command = rest;
+		first = next_word(&rest);
+	}
+	return is_common_program(first) && !command_row_of(command);
+}
+
+/* Cuts a command, and the && or || after it, off the front of a line. */
+static struct bytes next_in_list(struct bytes *rest)
+{
+	struct bytes command = {rest->p, 0};
+
+	while (rest->n && !bytes_starts(*rest, BYTES("&&")) && !bytes_starts(*rest, BYTES("||"))) {
+		*rest = (struct bytes){rest->p + 1, rest->n - 1};
+		command.n++;
+	}
+	if (rest->n)
+		*rest = (struct bytes){rest->p + 2, rest->n - 2};
+	return command;
+}
+
 bool line_is_other_program(struct bytes line)
 {
 	size_t prompt = pasted_prompt(line);
-	struct bytes command = {line.p + prompt, line.n - prompt}, rest = command;
+	struct bytes rest = {line.p + prompt, line.n - prompt};
 
-	return is_common_program(next_word(&rest)) && !command_row_of(command) &&
-	       !bytes_find(command, BYTES("etcdctl ")) && !bytes_find(command, BYTES("&&")) &&
-	       !bytes_find(command, BYTES("||"));
+	do {
+		if (!runs_common_program(next_in_list(&rest)))
+			return false;
+	} while (rest.n);
+	return !bytes_find(line, BYTES("etcdctl "));
 }
 
 /* No command needs more plain words than `role grant-permission admin read key`. */

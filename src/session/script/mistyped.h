@@ -18,8 +18,7 @@ enum mistyped line_is_mistyped(struct bytes line);
 /* Whether the line is a valid command but for an open quote or here-document: put b "x */
 bool line_is_unfinished_command(struct bytes line);
 
-/* Whether the line runs a common program such as wget, after a prompt or not, and is no condition or
- * input of an etcdctl command. */
+/* Whether the line runs only common programs such as wget, after a prompt or sudo or not. */
 bool line_is_other_program(struct bytes line);
 
 /* Whether the line is a shell's command for etcdctl, and not a sentence about one. */

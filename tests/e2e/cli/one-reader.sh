@@ -147,6 +147,8 @@ is_rejected 'unknown command "ptu"' '> put a 1' '> ptu a 2'
 notes 'skipped lines 1 (`# etcdctl put root 1`), 5' '# etcdctl put root 1' '# etcdctl get prints a key and its value' 'put a 1' '# etcdctl is a client' '# etcdctl member list'
 leaves '' '# etcdctl put root 1'
 notes 'skipped lines 1-3 (`$ git pull`), 5-6' '$ git pull' 'Already up to date.' '$ wget https://example.com/e.tgz' '$ etcdctl put a 1' '$ tar xf e.tgz' '$ cd e'
+notes 'skipped lines 2-4 (`$ sudo apt install etcd`)' '$ etcdctl put a 1' '$ sudo apt install etcd' '$ cd e && ls' 'sudo make || sudo ls'
+is_rejected '"cd"' '$ etcdctl put a 1' '$ cd e && del a'
 is_rejected '"cd"' '$ etcdctl put a 1' '$ cd e && etcdctl del a'
 is_rejected '"git"' 'git pull' 'put a 1'
 
