@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "session/player/live.h"
 #include "session/player/state.h"
 #include "sim/invariants/check.h"
 
@@ -27,12 +28,6 @@ static bool has_revoked_expired_lease(const struct account *a)
 	return false;
 }
 
-static bool has_reply(const struct command_account *command)
-{
-	return command->lost_session ||
-	       (command->background && command->background->req->kind != REQ_LEASE_KEEP_ALIVE);
-}
-
 enum happening happening_of_command(const struct shell *sh)
 {
 	static const enum happening of_effect[EFFECT_KIND_COUNT] = {
@@ -46,7 +41,7 @@ enum happening happening_of_command(const struct shell *sh)
 	const struct account *a = &sh->account;
 	enum happening what = a->command.deliveries.events ? HAPPENS_WATCH : HAPPENS_NOTHING;
 
-	if (has_reply(&a->command))
+	if (a->command.background || a->command.lost_session)
 		what = HAPPENS_REPLY;
 	if (account_effect(a, EFFECT_COMMIT) && has_revoked_expired_lease(a))
 		what = HAPPENS_EXPIRY;
@@ -68,7 +63,7 @@ bool player_can_wait(const struct player *p)
 {
 	const struct shell *sh = p->stage.sh;
 
-	return !p->b->script && !p->under_way && p->at.input == p->b->inputs.n && !sh->held &&
+	return !p->b->script && !p->under_way && player_is_at_end(p) && !sh->held &&
 	       !(sh->w->cfg.stepping && sim_pending(sh->w)) &&
 	       attempt_lets_time_pass(&p->stage.attempt);
 }

@@ -45,7 +45,6 @@ static int usual_client_rows(int rows)
 
 static void claim_for_client(struct row_claim *claim, const struct scene *s, int rows)
 {
-
 	int needed = is_query(s) || program_listing_rows(s) ? claim->least : 0;
 
 	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows), needed)};
