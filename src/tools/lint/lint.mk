@@ -2,7 +2,7 @@
 
 #: make lint format        run the linters; reformat the C sources
 #: make layers circles     find upward dependencies; find cycles between files
-.PHONY: format lint layers circles formatted check-headers scripts static
+.PHONY: format lint layers circles formatted check-headers scripts static all-objects
 
 all_sources = $(all_c) $(headers) $(wildcard tests/*/*.h tests/*/*/*.h) $(fuzzers)
 format:
@@ -20,9 +20,9 @@ check-headers:
 # a second a file, not ten.  `make lint TIDY_STATES=225000` lets it look as long as it likes.
 TIDY_STATES ?= 20000
 $(call remember,tidy,$(TIDY_STATES))
-# `make lint TIDY_SINCE=COMMIT` leaves out the C files that have not changed since then, unless git does not know that commit.
-changed_files = $(shell git diff --name-only $(TIDY_SINCE) -- 2>/dev/null || echo %)
-tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(filter $(if $(TIDY_SINCE),$(changed_files),%),$(all_c) $(fuzzers)))
+# `make lint TIDY_SINCE=COMMIT` analyses only the code that has changed since then: see changed.sh.
+changed_c = $(shell src/tools/lint/changed.sh $(TIDY_SINCE) $(B)/obj $(all_c) $(fuzzers) || echo $(all_c) $(fuzzers))
+tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(if $(TIDY_SINCE),$(changed_c),$(all_c) $(fuzzers)))
 $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
@@ -50,6 +50,9 @@ scripts:
 
 static: $(B)/macos/checked scripts layers circles formatted $(tidy)
 	$(Q)mandoc -Tlint -W warning $(man)
+# TIDY_SINCE selects by the objects' .d files.
+all-objects: $(call obj,$(all_c) $(fuzzers))
 lint:
 	@$(deps) lint
+	$(if $(TIDY_SINCE),$(Q)$(MAKE) -k $(jobs) all-objects)
 	$(Q)$(MAKE) -k $(jobs) static
