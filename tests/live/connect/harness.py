@@ -1,6 +1,8 @@
 """Real etcd members on free loopback ports, and etcdscope connected to them."""
 
+import contextlib
 import fcntl
+import http.client
 import json
 import os
 import pathlib
@@ -53,6 +55,12 @@ class Member:
     def status(self):
         return json.loads(self.ctl("endpoint", "status", "-w", "json"))[0]["Status"]
 
+    def requests(self, method):
+        """How many calls of a gRPC method the member has received."""
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port)) as metrics:
+            metrics.request("GET", "/metrics")
+            return int(re.search(r'grpc_server_started_total{grpc_method="%s".* (\d+)' % method, metrics.getresponse().read().decode())[1])
+
     def client(self):
         connection = Connection(self.port)
         self.case.addCleanup(connection.close)
@@ -68,14 +76,14 @@ class Member:
 class Session:
     """A running etcdscope, on pipes or on a terminal.  `text` is all that it has printed."""
 
-    def __init__(self, case, arguments, terminal):
+    def __init__(self, case, arguments, terminal, program=ETCDSCOPE):
         if terminal:
             self.input, child_input = pty.openpty()
             fcntl.ioctl(child_input, termios.TIOCSWINSZ, struct.pack("4H", 24, 120, 0, 0))
             output, child_output = os.dup(self.input), os.dup(child_input)
         else:
             (child_input, self.input), (output, child_output) = os.pipe(), os.pipe()
-        self.process = subprocess.Popen([ETCDSCOPE, *arguments], stdin=child_input, stdout=child_output, stderr=child_output,
+        self.process = subprocess.Popen([program, *arguments], stdin=child_input, stdout=child_output, stderr=child_output,
                                         cwd=case.home, env=case.environment, start_new_session=True)
         os.close(child_input)
         os.close(child_output)

@@ -23,6 +23,9 @@ class Mistakes(Case):
     def writes(self):
         return self.etcd.status()["header"]["revision"] - 2
 
+    def write_requests(self):
+        return {method: self.etcd.requests(method) for method in ("Put", "DeleteRange", "Txn", "LeaseGrant")}
+
     def terminal(self, *options):
         session = Session(self, ["connect", *self.options, *options], terminal=True)
         session.expect("WRITE")
@@ -36,6 +39,21 @@ class Mistakes(Case):
                     self.assertEqual(self.etcdscope(*mode, *self.options, lines=utf8(line))[0], 2)
         self.assertEqual(self.writes(), 0)
         self.assertEqual(self.pipe(self.etcd, utf8("put /a '\u2013x'\ndel /b '>log'\n"), "--allow=write"), "OK\n1\n")
+
+    def test_a_quoted_line_is_not_sent(self):
+        before = self.write_requests()
+        for line in "> put /c 1", "> del /a", "  > del /a", "> txn if mod(/a) > 0 then del /a", "> lease grant 60":
+            with self.subTest(line):
+                status, text = self.etcdscope("connect", *self.options, lines=line + "\n")
+                self.assertEqual((status, "may mark a quotation, so the line was not sent" in text), (2, True), text)
+        session = self.terminal("--plain")
+        session.send("> del /a\n")
+        session.expect("may mark a quotation")
+        session.send("quit\n")
+        session.exit_status()
+        self.assertEqual(self.write_requests(), before)
+        self.assertEqual(self.pipe(self.etcd, "del /a\n", "--allow=write"), "1\n")
+        self.assertNotEqual(self.write_requests(), before)
 
     def test_no_pasted_write_follows_an_error(self):
         for first in "tnx", "sudo docker exec e etcdctl txn", "K=$(date)", "put /a 1 --lease=9", "put /a " + "x" * 5000:

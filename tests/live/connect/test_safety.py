@@ -1,7 +1,5 @@
 """The rules under SAFETY in etcdscope-connect(1)."""
 
-import contextlib
-import http.client
 import pathlib
 import random
 import re
@@ -90,10 +88,7 @@ class Writes(Case):
         first, second = self.cluster(2)
         second.process.send_signal(signal.SIGSTOP)
         self.assertIn("outcome is unknown", self.pipe(first, "lease grant 60 --command-timeout=30s\n", "--allow=write"))
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", first.port)) as metrics:
-            metrics.request("GET", "/metrics")
-            received = re.search(r'grpc_server_started_total{grpc_method="LeaseGrant".* (\d+)', metrics.getresponse().read().decode())
-        self.assertEqual(received[1], "1")
+        self.assertEqual(first.requests("LeaseGrant"), 1)
 
     def test_ctrl_c_drops_the_rest_of_a_paste(self):
         member = self.member()

@@ -2,18 +2,22 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
+import textwrap
 import unittest
 
 from wire import Connection
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from realetcd import PATIENCE, skip, until
+from realetcd.process import ROOT
 
 ETCDSCOPE = os.path.abspath(os.environ.get("ETCDSCOPE", "build/etcdscope"))
 ETCD = os.path.abspath(os.environ.get("ETCD_DIR", "build/etcd-3.4"))
+needs_linux = unittest.skipUnless(sys.platform == "linux", "it needs prlimit or /proc, which only Linux has")
 
 
 def run(*words, **how):
@@ -26,6 +30,15 @@ def run(*words, **how):
 def read(path):
     with open(path, encoding="latin-1") as f:
         return f.read()
+
+
+def manual_examples(page, heading):
+    """The displays under a heading of a man page as a reader sees them, without their indentation.  Skips the test without mandoc."""
+    if not shutil.which("mandoc"):
+        raise unittest.SkipTest("mandoc is not installed")
+    text = re.sub(".\b", "", subprocess.check_output(["mandoc", "-Tascii", ROOT / "man" / page], text=True))
+    section = re.search(r"(?m)^ {0,3}%s\n((?: {4}.*\n|\n)*)" % heading, text)[1]
+    return [textwrap.dedent(display) for display in re.findall(r"(?m)(?:^ {6}.*\n)+", section)]
 
 
 def need_serve():

@@ -9,10 +9,9 @@ import signal
 import stat
 import subprocess
 
-from served import ETCD, ETCDSCOPE, Case, main, read, run, until
+from served import ETCD, ETCDSCOPE, Case, main, manual_examples, read, run, until
 from wire import PATIENCE
 
-MANUAL = os.path.join(os.path.dirname(__file__), "../../../man/etcdscope-serve.1")
 EXAMPLE_PATH = os.pathsep.join([os.path.dirname(ETCDSCOPE), ETCD, os.environ["PATH"]])
 
 
@@ -174,12 +173,8 @@ class Activity(Case):
 
 
 class Manual(Case):
-    @staticmethod
-    def example(title):
-        return re.search(r"(?s)\.Ss %s\n.*?\.Bd[^\n]*\n(.*?)\.Ed" % title, read(MANUAL))[1].replace("\\e", "\\").replace("\\(aq", "'")
-
     def run_example(self, title):
-        script = self.example(title)
+        script, = manual_examples("etcdscope-serve.1", title)
         with open(self.file("output"), "w") as output:
             shell = subprocess.Popen(["sh", "-ec", script], cwd=self.folder, env={"PATH": EXAMPLE_PATH}, stdout=output, stderr=output,
                                      start_new_session=True)
@@ -192,12 +187,18 @@ class Manual(Case):
 
     def test_first_session(self):
         """The server is the test's own, so the environment names its port."""
-        session = self.example("A first session").splitlines()
-        server = self.serve("--control=ctl.sock")
+        start, session = manual_examples("etcdscope-serve.1", "A first session")
+        session = session.splitlines()
+        server = self.serve(*start.removeprefix("etcdscope serve ").split(), name="first.scope")
         script = "\n".join(line[2:] for line in session if line.startswith("$ "))
         environment = {"PATH": EXAMPLE_PATH, "ETCDCTL_ENDPOINTS": server.urls[0], "ETCDCTL_DIAL_TIMEOUT": "60s", "ETCDCTL_COMMAND_TIMEOUT": "60s"}
         expected = "".join(line + "\n" for line in session if not line.startswith("$ "))
         self.assertEqual(run("sh", "-ec", script, cwd=self.folder, env=environment), (0, expected))
+
+    def test_recording(self):
+        recording = manual_examples("etcdscope-serve.1", "RECORDING")[0]
+        status, output = run(ETCDSCOPE, "run", "-", input=recording)
+        self.assertEqual((status, "SUCCESS" in output), (0, True), output)
 
     def test_lock_holder(self):
         output = self.run_example("Cutting off a lock holder")
