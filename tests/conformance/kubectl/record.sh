@@ -49,4 +49,5 @@ if ! grep -qx '+ kill controller-manager' "$1"; then
 	sleep 5
 fi
 "$(dirname "$0")/replay.py" --record "$1"
-sed -i "s/\b$port\b/6443/g" "$1" # the free port is chance
+sed -E "s/(^|[^[:alnum:]_])$port([^[:alnum:]_]|\$)/\\16443\\2/g" "$1" >"$dir/recording" # the free port is chance
+cp "$dir/recording" "$1"

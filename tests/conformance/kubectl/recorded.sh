@@ -23,15 +23,14 @@ grep '^|.*ZW5kCnwg/wo=' "$dir/recorded.scope"
 } | "$ETCDSCOPE" run - | grep -x 'secret/late created (dry run)'
 
 # A script that is named reads files below the working directory or its own folder, and nothing else.
-program=$(realpath "$ETCDSCOPE")
 mkdir "$dir/course" "$dir/course/linked"
 for copy in out.yaml course/in.yaml course/.hidden.yaml; do cp tests/conformance/kubectl/files/conf.yaml "$dir/$copy"; done
 ln -s ../../out.yaml "$dir/course/linked/link.yaml"
-create() (cd "$dir/course" && echo "kubectl create --dry-run=client $1" >script && shift && "$program" run "$@" <script 2>&1)
+create() (cd "$dir/course" && echo "kubectl create --dry-run=client $1" >script && shift && "$ETCDSCOPE" run "$@" <script 2>&1)
 create '-f ./in.yaml' script | grep created
 create 'cm a --from-file=in.yaml' script | grep created
 create "-f $dir/course/in.yaml" script | grep created
-(cd "$dir/course/linked" && "$program" run ../script) | grep created
+(cd "$dir/course/linked" && "$ETCDSCOPE" run ../script) | grep created
 for what in "-f $dir/out.yaml" '-f ../out.yaml' '-f .hidden.yaml' '-f linked' '-Rf .' 'cm a --from-file=../out.yaml'; do
 	create "$what" script | grep 'is not read'
 	create "$what" --transcript script | grep 'is not read'

@@ -22,7 +22,7 @@ if unshare -r true 2>/dev/null; then
 		mkdir -p "$system${library%/*}"
 		cp "$library" "$system$library"
 	done
-	sed -i '1s/.*/# Demo 3: Installed - and found/' "$system/usr/share/etcdscope/demos/03-compaction.scope"
+	sed '1s/.*/# Demo 3: Installed - and found/' demos/03-compaction.scope >"$system/usr/share/etcdscope/demos/03-compaction.scope"
 	unshare -r env -i "$(command -v chroot)" "$system" /usr/bin/etcdscope demo 3 </dev/null >"$system/tmp/out" 2>&1 || { cat "$system/tmp/out" && exit 1; }
 	grep -q '^Demo 3 Installed' "$system/tmp/out" || { head "$system/tmp/out" && exit 1; }
 fi

@@ -16,7 +16,7 @@ grep -lE '^#! exercise .* (make|repair)$' demos/exercises/*.scope | while read -
 		# A real cluster accepts a new member only after its members have been connected for 5 s.
 		awk 'NR > 1 { print (/^member add/ ? "wait 6\n" : "") $0 }' demos/exercises/solutions/??-"$name".scope
 		sed -n 's/^#!.* probe \(.*\) ->.*/\1/p' "$exercise" | awk '!seen[$0]++' | tr ';' '\n' | sed 's/^ *//'
-	} | sed 's/^as [AB] \(get\|put\) /\1 /' >"$script"
+	} | sed -E 's/^as [AB] (get|put) /\1 /' >"$script"
 	if grep -qE '^(drop|cut client|clock|stepping|kube) ' "$script"; then
 		echo "$name is left out: the harness cannot inject its faults"
 		rm "$script"

@@ -20,6 +20,15 @@ else:
 time.sleep(30)
 """
 
+
+def exists(pid):
+    try:
+        os.kill(int(pid), 0)
+    except ProcessLookupError:
+        return False
+    return True
+
+
 for moment in "starting", "waiting":
     rig = subprocess.run([sys.executable, "-c", RIG, moment], cwd=pathlib.Path(__file__).parent, stdout=subprocess.PIPE, text=True, timeout=20)
-    assert (rig.returncode, [os.path.exists("/proc/" + pid) for pid in rig.stdout.split()]) == (143, [False] * 3), (moment, rig)
+    assert (rig.returncode, [exists(pid) for pid in rig.stdout.split()]) == (143, [False] * 3), (moment, rig)

@@ -8,7 +8,7 @@ import struct
 
 import gateway
 import wire
-from served import ETCDSCOPE, Case, main, run, until
+from served import ETCDSCOPE, Case, main, needs_linux, run, until
 
 MIB = 1 << 20
 TOO_MANY = 8, "etcdserver: too many requests"
@@ -68,6 +68,7 @@ class Limits(Case):
         s.type("cut worker")
         self.assertEqual(self.connect().put("a"), 2)
 
+    @needs_linux
     def test_no_descriptor_left(self):
         s = self.serve()
         resource.prlimit(s.process.pid, resource.RLIMIT_NOFILE, (24, 24))
@@ -216,6 +217,7 @@ class Limits(Case):
         unread = [c.start("Maintenance/Snapshot", {}) for _ in range(5)]
         self.assertEqual(unread[-1].status(), TOO_MANY)
 
+    @needs_linux
     def test_memory(self):
         s = self.serve()
         most = int(s.megabytes()) + 10

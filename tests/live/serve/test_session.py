@@ -4,7 +4,7 @@ import os
 import re
 import resource
 
-from served import ETCDSCOPE, Case, main, read, run, until
+from served import ETCDSCOPE, Case, main, needs_linux, read, run, until
 
 
 class Time(Case):
@@ -178,6 +178,7 @@ class Files(Case):
         s.type("save other.scope --force")
         self.assertEqual((read(other), os.stat(other).st_mode & 0o777), (s.recording(), 0o600))
 
+    @needs_linux
     def test_full_disk(self):
         s, c = self.serve(), self.connect()
         resource.prlimit(s.process.pid, resource.RLIMIT_FSIZE, (1000, resource.RLIM_INFINITY))

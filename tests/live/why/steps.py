@@ -133,6 +133,24 @@ class Steps:
         status, self.evidence = self.bed.run(command)
         require(status != 0, command + " succeeded")
 
+    def hangs(self, text):
+        """hangs SECONDS PROGRAM ARGUMENT...: it is still running after that time, and is killed.  Its output is the evidence."""
+        status, self.evidence = self._run_limited(text)
+        require(status is None, "%s ended: %s" % (text, self.evidence))
+
+    def within(self, text):
+        """within SECONDS PROGRAM ARGUMENT...: it must succeed in that time."""
+        def succeeds():
+            status, self.output = self._run_limited(text, patient=True)
+            require(status == 0 or (status and TRANSIENT.search(self.output)), "%s did not succeed: %s" % (text, self.output))
+            return status == 0
+
+        until(succeeds, text)
+
+    def _run_limited(self, text, patient=False):
+        seconds, command = text.split(" ", 1)
+        return self.bed.run("exec " + command, patient, int(seconds))
+
     def rejected(self, command):
         """rejected COMMAND: as `fails`, but retries transient errors."""
         def is_rejected():
@@ -178,6 +196,14 @@ class Steps:
             require(changed != head, pattern + " is unchanged")
             file.seek(0)
             file.write(changed)
+
+    def cut_off(self, text):
+        """cut_off GLOB BYTES: truncates the files to that size."""
+        pattern, size = text.split()
+        files = list(self.bed.directory.glob(self.bed.expand(pattern)))
+        require(files, "no file matches " + pattern)
+        for file in files:
+            os.truncate(file, int(size))
 
     def volume(self, text):
         """volume PATH SIZE: mounts a new file system."""

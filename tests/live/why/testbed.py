@@ -134,8 +134,10 @@ class Testbed:
     def expand(self, text):
         return re.sub(r"(?<![\w-])\w+", lambda word: self.values.get(word[0], word[0]), text)
 
-    def run(self, command, patient=False):
-        """Returns the exit status and all output.  etcdctl's default endpoint is C; patient raises its timeout, for slow machines."""
+    def run(self, command, patient=False, limit_s=None):
+        """Returns the exit status, or None if the shell was killed after limit_s, and all output.
+
+        etcdctl's default endpoint is C; patient raises its timeout, for slow machines."""
         command = self.expand(command)
         for endpoints in re.findall(r"--endpoints[= ](\S+)", command):
             own = {member.url.partition("//")[2] for member in self.members.values()}
@@ -145,10 +147,14 @@ class Testbed:
         defaults = {} if "--endpoints" in command else {"ETCDCTL_ENDPOINTS": self.values["C"]}
         if patient and "--command-timeout" not in command:
             defaults["ETCDCTL_COMMAND_TIMEOUT"] = "30s"
-        done = subprocess.run(command, shell=True, cwd=self.directory, env=self.environment | defaults, text=True, errors="replace",
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        self.transcript.append("$ %s\n%s" % (command, done.stdout))
-        return done.returncode, done.stdout
+        try:
+            done = subprocess.run(command, shell=True, cwd=self.directory, env=self.environment | defaults, text=True, errors="replace",
+                                  stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=limit_s)
+            status, output = done.returncode, done.stdout
+        except subprocess.TimeoutExpired as expired:
+            status, output = None, (expired.output or b"").decode(errors="replace")
+        self.transcript.append("$ %s\n%s" % (command, output))
+        return status, output
 
     def succeed(self, command):
         """Returns the output.  Only transient errors are retried."""
