@@ -172,13 +172,14 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 static bool is_common_program(struct bytes word)
 {
 	static const char *const programs[] = {
-	    "apk",   "apt",  "awk",   "brew", "cat",	"cd",	"chmod", "chown", "cp",	  "curl",
-	    "date",  "dd",   "df",    "diff", "dig",	"dnf",	"dpkg",	 "du",	  "etcd", "gem",
-	    "gh",    "git",  "go",    "grep", "gzip",	"head", "helm",	 "host",  "jq",	  "killall",
-	    "kind",  "less", "ln",    "ls",   "make",	"man",	"mkdir", "mv",	  "nc",	  "node",
-	    "npm",   "perl", "ping",  "pip",  "pkill",	"ps",	"rm",	 "rpm",	  "scp",  "sed",
-	    "seq",   "snap", "sort",  "stat", "strace", "tail", "tar",	 "tee",	  "test", "top",
-	    "touch", "tree", "unzip", "vi",   "vim",	"wc",	"wget",	 "who",	  "yum",  "zip"};
+	    "apk",   "apt",    "apt-get", "awk",     "brew", "cat",  "cd",   "chmod", "chown",
+	    "cp",    "curl",   "date",	  "dd",	     "df",   "diff", "dig",  "dnf",   "dpkg",
+	    "du",    "etcd",   "gem",	  "gh",	     "git",  "go",   "grep", "gzip",  "head",
+	    "helm",  "host",   "jq",	  "killall", "kind", "less", "ln",   "ls",    "make",
+	    "man",   "mkdir",  "mv",	  "nc",	     "node", "npm",  "perl", "ping",  "pip",
+	    "pkill", "ps",     "rm",	  "rpm",     "scp",  "sed",  "seq",  "snap",  "sort",
+	    "stat",  "strace", "tail",	  "tar",     "tee",  "test", "top",  "touch", "tree",
+	    "unzip", "vi",     "vim",	  "wc",	     "wget", "who",  "yum",  "zip"};
 
 	for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
 		if (bytes_is(word, programs[i]))

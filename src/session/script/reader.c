@@ -65,7 +65,8 @@ static bool is_regular_file(int fd)
  * not what programs do, so even a pipe can be read to its end. */
 static bool needs_whole_text(const struct reader *r, struct bytes begin)
 {
-	return text_is_utf16(begin) || (script_may_be_indented(begin) && is_regular_file(r->fd));
+	return text_is_utf16(begin) ||
+	       (begin.n && begin.n <= SCRIPT_INDENTED_MAX && is_regular_file(r->fd));
 }
 
 static int take_over(struct reader *r)

@@ -3,14 +3,16 @@
 #include <string.h>
 
 #include "base/blanks.h"
+#include "session/script/open_watch.h"
 #include "session/script/release.h"
 #include "session/script/scope.h"
+#include "shell/interpreter/syntax/command_line.h"
+#include "shell/paste/paste.h"
 
 static bool next_nonblank_line(struct bytes *rest, struct bytes *line)
 {
 	while (scope_next_line(rest, line))
-		if (without_leading_blanks(*line).n &&
-		    !bytes_is(without_leading_blanks(*line), "\r"))
+		if (without_leading_blanks(*line).n)
 			return true;
 	return false;
 }
@@ -38,11 +40,30 @@ static struct bytes common_margin(struct bytes text)
 	return margin.n <= SCRIPT_MARGIN_MAX ? margin : BYTES("");
 }
 
-bool script_may_be_indented(struct bytes begin)
-{
-	const char *end = begin.n ? bytes_last(begin, '\n') : NULL;
+/* What shows that an indented text is not meant to be read with its margin. */
+struct evidence {
+	bool has_marks;	     /* or prompts `> `, which are read like them */
+	bool has_early_mark; /* one comes before any etcdctl command, whose output it might be */
+	bool has_open_block, has_release;
+	bool has_shell_command, has_quit;
+};
 
-	return end && common_margin((struct bytes){begin.p, (size_t)(end - begin.p)}).n;
+static void examine_command(struct evidence *e, struct bytes text)
+{
+	const struct command_row *row = command_row_of(text);
+
+	e->has_release |= release_is_line(without_leading_blanks(text));
+	if (e->has_quit)
+		return;
+	e->has_quit = row && row->layer == LAYER_QUIT;
+	e->has_open_block |= is_open_watch(text);
+	if (scope_has_indented_mark(text) || pasted_has_bare_prompt(text)) {
+		e->has_marks = true;
+		e->has_early_mark |= !e->has_shell_command;
+	} else if (scope_is_shell_command(text)) {
+		e->has_shell_command = true;
+		e->has_open_block |= pasted_is_open(text) && !shell_continues(text);
+	}
 }
 
 /* A transcript skips what is not a command, so only its release line shows that it is a recording. */
@@ -50,21 +71,15 @@ static bool is_misread_with_margin(struct bytes text)
 {
 	struct scope scope;
 	struct buf ignored = {0};
-	bool is_valid = scope_parse(&scope, "", text, &ignored);
-	bool has_marks = false, is_transcript = false, has_release = false;
+	struct evidence e = {.has_open_block = !scope_parse(&scope, "", text, &ignored)};
 
-	for (size_t i = 0; i < scope.items.n; i++) {
-		struct bytes line = scope.items.v[i].text;
-
-		if (scope.items.v[i].kind != ITEM_COMMAND)
-			continue;
-		has_marks = has_marks || scope_has_indented_mark(line);
-		is_transcript = is_transcript || scope_is_shell_command(line);
-		has_release = has_release || release_is_line(without_leading_blanks(line));
-	}
+	for (size_t i = 0; i < scope.items.n; i++)
+		if (scope.items.v[i].kind == ITEM_COMMAND)
+			examine_command(&e, scope.items.v[i].text);
 	scope_free(&scope);
 	buf_free(&ignored);
-	return !is_valid || has_release || (has_marks && !is_transcript);
+	return e.has_open_block || (e.has_marks && e.has_release) ||
+	       (e.has_early_mark && !scope_has_shell_prompt(text));
 }
 
 static void remove_margin(struct buf *text, size_t width)
@@ -88,7 +103,7 @@ static void unindent(struct buf *text, struct script_form *form)
 {
 	struct bytes margin = common_margin(buf_bytes(text));
 
-	if (!margin.n || !is_misread_with_margin(buf_bytes(text)))
+	if (!margin.n || text->n > SCRIPT_INDENTED_MAX || !is_misread_with_margin(buf_bytes(text)))
 		return;
 	memcpy(form->margin, margin.p, margin.n);
 	remove_margin(text, margin.n);

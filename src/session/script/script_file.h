@@ -5,15 +5,14 @@
 
 #include "base/text_form.h"
 
-enum { SCRIPT_MARGIN_MAX = 64 };
+/* In bytes.  A longer text keeps its indentation, so that it can be read as a stream. */
+enum { SCRIPT_MARGIN_MAX = 64, SCRIPT_INDENTED_MAX = 256 << 10 };
 
 struct script_form {
 	struct text_form text;
 	char margin[SCRIPT_MARGIN_MAX + 1];
 };
 
-/* Whether the first bytes of a file leave it possible that script_unindent changes its text. */
-bool script_may_be_indented(struct bytes begin);
 /* Removes the indentation that all lines after the first have in common, in place.  A text that is valid
  * with it stays as it is, because the spaces may belong to a quoted value or to a transcript's table. */
 void script_unindent(struct buf *text);

@@ -155,6 +155,10 @@ is_rejected '"git"' 'git pull' 'put a 1'
 # An indented recording must be a file.  Valid scripts keep their indentation.
 modes=${all_modes#run repl }
 leaves 'a=1 b=2' '   #? Why?' '   put a 1' '   | OK' '   txn' '' '   put b 2' '' '' '   end' '   | SUCCESS' '   |' '   # So.' '   | OK'
+leaves 'a=1 b=2' '  watch -i' '  watch a' '  end' '  put a 1' '  etcdctl put b 2'
+leaves 'a=x\n' '  etcdctl put a <<EOF' '  x' '  EOF'
+leaves 'a=1' '  #? Why?' '  etcdctl put a 1'
+leaves 'a=new' '  > put a new' '  OK' '  > get a --print-value-only' '  new'
 modes='run repl'
 is_rejected 'unexpected indentation' '  put a 1' '  | OK'
 modes=$all_modes
@@ -166,6 +170,7 @@ leaves 'b=1' 'watch -i' 'watch a' '  end' 'watch b' end 'put b 1'
 leaves 'b=1' '  watch -i' 'watch a' '  end' 'watch b' end 'put b 1'
 leaves 'b=1' txn '' '  end' 'put a 1' '' end 'put b 1'
 leaves 'a=x\n  y' '  put a "x' '  y"'
+leaves 'a=x\n  y' '  put a "x' '  y"' '  # recorded by etcdscope 0.5.0'
 leaves 'a=x\n  | y' '  put a "x' '  | y"'
 
 # A mistyped command is an error all the same.

@@ -253,7 +253,7 @@ sed 's/SUCCESS/FAILURE/' "$work/trimmed.scope" >"$work/copied.scope"
 try run --verify "$work/copied.scope"
 is 'an indented recording that differs' "$status" 1
 verifies 1 --verify '    put k a' '    | OK' '    del k' '    | 1' '    get k' '    | k' '    | a'
-for demo in demos/13-*.scope demos/02-*.scope; do
+for demo in demos/13-*.scope demos/22-*.scope; do
 	sed 's/^/    /' "$demo" >"$work/copied.scope"
 	try run --verify "$work/copied.scope"
 	is "$demo, indented" "$status $(cat "$work/out")" '0 1 passed, 0 failed'
@@ -261,6 +261,9 @@ done
 
 printf '%s\n' '  lock m &' '  #? Who waits?' '  lock m &' '  jobs' >"$work/trimmed.scope"
 is 'the set-up of an indented script' "$("$ETCDSCOPE" run "$work/trimmed.scope")" "$(cut -c3- "$work/trimmed.scope" >"$work/copied.scope" && "$ETCDSCOPE" run "$work/copied.scope")"
+
+printf '  put a 1\n  | OK' >"$work/copied.scope"
+is 'an indented script without its last newline' "$("$ETCDSCOPE" run "$work/copied.scope")" OK
 
 # --update keeps the indentation, and text that only looks like a record.
 updates() # the script before and after, as printf's %b has them
@@ -275,6 +278,7 @@ updates '  put a 1\n  | KO\n  del a\n  # recorded by etcdscope 0.4.0' "  put a 1
 updates 'put a 1\n\t| KO\n\n\tdel a' "\tput a 1\n\t| OK\n\n\tdel a\n\t| 1\n\t$release"
 updates '  put a 1\r\n\r\n  | KO\r' "  put a 1\r\n\r\n  | OK\r\n  $release\r"
 updates "  etcdctl put a 1\n  | KO\n  $release" "  etcdctl put a 1\n  | OK\n  $release"
+updates '  put a 1\n  quit\n  | my | notes |' "  put a 1\n| OK\n  quit\n  | my | notes |\n$release"
 verifies 0 --verify '  put a "x' '   y"' '  | OK' '  get a' '  | a' '  | x' '  |  y'
 updates '  $ etcdctl put a 1\n  | x | y |' "  \$ etcdctl put a 1\n| OK\n  | x | y |\n$release"
 updates '  get this\n  | x | y |\n  $ etcdctl put a 1' "  get this\n  | x | y |\n  \$ etcdctl put a 1\n| OK\n$release"
