@@ -138,6 +138,14 @@ struct progress_view {
 	uint32_t inflight, inflight_limit;
 };
 
+/* A ReadIndex that a leader has not yet confirmed. */
+struct read_view {
+	uint64_t from; /* the member that asked */
+	struct bytes context;
+	uint64_t index;
+	uint64_t round; /* heartbeats with at least this context confirm it */
+};
+
 struct raft;
 
 /* Starts an instance on a storage, which must outlive it and not move; h is where entries and
@@ -212,6 +220,9 @@ uint32_t raft_randomized_timeout(const struct raft *r);
 const struct conf_state *raft_conf(const struct raft *r);
 size_t raft_nprogress(const struct raft *r);
 struct progress_view raft_progress(const struct raft *r, size_t i);
+/* The unconfirmed reads, oldest first. */
+size_t raft_nreads(const struct raft *r);
+struct read_view raft_read(const struct raft *r, size_t i);
 
 /* "voters=(1 2)&&(1 2 3) learners=(4)", as in log lines */
 void raft_print_conf(struct buf *out, const struct conf_state *c);

@@ -155,3 +155,20 @@ void raft_ack_reads(struct raft *r, uint64_t from, uint64_t context)
 	ro->queue.n -= ready;
 	memmove(ro->queue.v, ro->queue.v + ready, ro->queue.n * sizeof *ro->queue.v);
 }
+
+size_t raft_nreads(const struct raft *r)
+{
+	return r->read_only.queue.n;
+}
+
+struct read_view raft_read(const struct raft *r, size_t i)
+{
+	check_that(i < r->read_only.queue.n);
+	const struct read_request *read = &r->read_only.queue.v[i];
+	const struct entry *e = read->request.entries[0];
+
+	return (struct read_view){.from = read->request.from ? read->request.from : r->cfg.id,
+				  .context = {e->data, e->size},
+				  .index = read->index,
+				  .round = r->read_only.confirmed + i + 1};
+}

@@ -74,17 +74,22 @@ void server_end_reads(struct member *m, struct server_env *env, enum error e)
 	server_ask_read_index(m, env); /* for those that came meanwhile */
 }
 
+bool server_awaits_read_index(const struct member *m, struct bytes context)
+{
+	uint64_t number;
+
+	if (context.n != sizeof number)
+		return false;
+	memcpy(&number, context.p, sizeof number);
+	return number >= m->first_context && number <= m->read_context;
+}
+
 void server_read_states(struct member *m, struct server_env *env, const struct ready *rd)
 {
-	uint64_t context;
-
 	if (!rd->nread_states)
 		return;
 	const struct read_state *rs = &rd->read_states[rd->nread_states - 1];
-	if (rs->context.n != sizeof context)
-		return;
-	memcpy(&context, rs->context.p, sizeof context);
-	if (context < m->first_context || context > m->read_context)
+	if (!server_awaits_read_index(m, rs->context))
 		return; /* the answer for an earlier batch of reads */
 	m->read_until_ms = INT64_MAX;
 	for (size_t i = 0; i < m->waiting.n; i++)
@@ -102,6 +107,7 @@ void server_serve_reads(struct member *m, struct server_env *env)
 	if (!m->reads_wait)
 		return;
 	m->reads_wait = false;
+	m->reads_moved = true;
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct waiting *w = &m->waiting.v[i];
 		if (w->phase == AWAITS_APPLIED && m->applied >= w->read_index)

@@ -310,6 +310,7 @@ struct member {
 	/* False: none waits for the leader's answer; none is in AWAITS_APPLIED.  Who looks through the
 	 * queue and finds none clears it. */
 	bool asks_leader, reads_wait;
+	bool reads_moved; /* one may have got its index or its response; the observer clears it */
 	VEC(const struct proposal *) held; /* proposals that wait for a leader */
 	uint64_t read_context;		   /* of the ReadIndex under way; 0: none */
 	uint64_t first_context;		   /* of the first ReadIndex for the same reads */
@@ -460,6 +461,8 @@ const struct response *server_lease_answer(struct member *m, struct server_env *
 					   const struct request *req, uint64_t for_member);
 /* Does a request here wait for the leader's lessor?  Then the simulation forwards it. */
 bool server_wants_lease_answer(const struct member *m);
+/* Whether a ReadIndex with this context was asked for the reads that are in AWAITS_READ now. */
+bool server_awaits_read_index(const struct member *m, struct bytes context);
 /* member promote arrives at the leader, from this member or (over HTTP in etcd) another one:
  * proposes the change, or refuses it.  False: this member does not lead. */
 bool server_promote(struct member *leader, struct server_env *env, struct member *from,

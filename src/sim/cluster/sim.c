@@ -176,7 +176,7 @@ static void run_apply(struct world *w, struct member *m)
 	}
 	observe_apply(w, m, e, rev, leases);
 	if (compaction)
-		observe_compaction(w, m, compaction);
+		observe_compaction(w, m, e, compaction);
 	if (w->actors.n && m->store.current_rev != rev)
 		actors_applied(w, m, e);
 	if (m->snap_index != snap)
@@ -379,8 +379,12 @@ static __attribute__((noinline)) void die_as_follower(struct world *w, struct me
 /* member: the one whose event it was; 0: no member's. */
 static inline void end_event(struct world *w, unsigned member)
 {
-	if (member && world_member(w, member)->kill_at == KILL_WHEN_FOLLOWER)
-		die_as_follower(w, world_member(w, member));
+	struct member *m = member ? world_member(w, member) : NULL;
+
+	if (m && m->reads_moved)
+		stages_note_reads(w, m);
+	if (m && m->kill_at == KILL_WHEN_FOLLOWER)
+		die_as_follower(w, m);
 	if (w->npaused)
 		pause_hold_arrivals(w);
 	if (w->news.n)

@@ -1,6 +1,5 @@
 /* The strips of requests, from their records of progress (strip.h, stations.h). */
 #include "commands/why/why.h"
-#include "sim/cluster/client/obstacle.h"
 #include "sim/endpoints/kine/kine.h"
 #include "tui/model/stations.h"
 
@@ -127,27 +126,17 @@ static void add_revision_error(struct strip *s, const struct response *r)
 		strip_add(s, r->error == ERR_COMPACTED ? "compacted" : "future revision", true);
 }
 
-/* Without a response, only the store tells whether the applied entry had a valid revision. */
-static bool has_compacted_unanswered(const struct world *w, const struct call *call)
-{
-	return is_unanswered(call) && stage_is_passed(&call->progress, STAGE_APPLY) &&
-	       most_applied_member(w)->store.compact_rev == call->req->compaction.revision;
-}
-
-static void compact_strip(struct strip *s, const struct world *w, const struct call *call,
-			  const struct response *response)
+static void compact_strip(struct strip *s, const struct call *call, const struct response *response)
 {
 	const struct call_progress *p = &call->progress;
 	bool done = stage_is_passed(p, has_failed(call) ? STAGE_APPLY : STAGE_RESULT) &&
 		    !is_revision_error(response);
 	bool replied = done && call->state == CALL_DONE, physical = call->req->compaction.physical;
-	bool removed = physical ? done : replied && !(response && response->error);
+	bool removed = p->compacted && (physical ? done : replied);
 
-	if (is_unanswered(call))
-		removed = has_compacted_unanswered(w, call);
 	strip_begin(s, STRIP_COMPACT, call->id, "COMPACT");
 	strip_add(s, "client", true);
-	strip_add(s, "Raft", stage_is_passed(p, STAGE_APPEND));
+	strip_add(s, "Raft", stage_is_passed(p, STAGE_APPEND) || is_unanswered(call));
 	add_revision_error(s, response);
 	if (!physical) /* etcd responds first, and removes the rows in the background */
 		strip_add_kind(s, AT_REPLY, replied);
@@ -162,42 +151,56 @@ static void compact_strip(struct strip *s, const struct world *w, const struct c
 
 /* ---- other requests ---- */
 
-static void add_read_index(struct strip *s, const struct world *w, const struct call *call,
-			   bool is_confirmed)
+static bool has_majority(const struct world *w, const struct call_progress *p)
+{
+	return stage_is_passed(p, STAGE_READ_INDEX) ||
+	       (unsigned)__builtin_popcount(p->acks) >= world_quorum(w);
+}
+
+static void add_read_index(struct strip *s, const struct world *w, const struct call *call)
 {
 	const struct call_progress *p = &call->progress;
-	bool has_asked = stage_is_passed(p, STAGE_FORWARD) || stage_is_passed(p, STAGE_SEND);
+	bool has_asked = stage_is_passed(p, STAGE_FORWARD) || p->read_index;
 
-	station_set_number(
-	    strip_add_kind(s, AT_READ_INDEX, is_confirmed || has_asked || is_unanswered(call)),
-	    (int64_t)p->read_index);
+	station_set_number(strip_add_kind(s, AT_READ_INDEX, has_asked), (int64_t)p->read_index);
 	struct station *majority = strip_add_kind(
 	    s, AT_MAJORITY,
-	    is_confirmed || stage_is_passed(p, has_failed(call) ? STAGE_SEND : STAGE_ACK));
+	    has_majority(w, p) || stage_is_passed(p, has_failed(call) ? STAGE_SEND : STAGE_ACK));
 
-	if (!is_confirmed)
+	if (!has_majority(w, p))
 		station_set_count(majority, w, p->acks);
 }
 
-static void read_strip(struct strip *s, const struct world *w, const struct call *call,
-		       const struct response *response)
+/* The first station that a read without a result has not completed.  The read index completes its station when it reaches
+ * the member, and the member reads its store only when it has applied that far. */
+static enum station_kind station_of_failed_read(const struct world *w,
+						const struct call_progress *p)
 {
-	bool ok = response ? !response->error : call->replied;
-	bool found = ok && (!response || response->kind != REQ_RANGE || response->range.n);
+	if (stage_is_passed(p, STAGE_READ_INDEX))
+		return AT_KEY_INDEX;
+	return stage_is_passed(p, STAGE_SEND) && !has_majority(w, p) ? AT_MAJORITY : AT_READ_INDEX;
+}
+
+static void read_strip(struct strip *s, const struct world *w, const struct call *call)
+{
+	const struct response *result = call->progress.result;
+	bool has_read = stage_is_passed(&call->progress, STAGE_RESULT);
+	bool is_rejected = result && result->error && !is_unanswered(call);
 	bool is_serializable = call->req->kind == REQ_RANGE && call->req->range.serializable;
 
 	strip_begin(s, STRIP_READ, call->id, is_serializable ? "SERIALIZABLE READ" : "READ");
 	strip_add(s, "client", true);
 	if (!is_serializable)
-		add_read_index(s, w, call, ok || is_revision_error(response));
-	add_revision_error(s, response);
-	if (response &&
-	    (response->error == ERR_PERMISSION_DENIED || response->error == ERR_USER_EMPTY))
+		add_read_index(s, w, call);
+	add_revision_error(s, result);
+	if (result && (result->error == ERR_PERMISSION_DENIED || result->error == ERR_USER_EMPTY))
 		strip_add(s, "permission", true);
-	strip_add_kind(s, AT_KEY_INDEX, ok);
-	strip_add_kind(s, AT_BBOLT, found);
-	strip_add(s, "reply", ok && call->state == CALL_DONE);
-	strip_finish(s, response && response->error);
+	strip_add_kind(s, AT_KEY_INDEX, has_read);
+	strip_add_kind(s, AT_BBOLT, has_read && (result->kind != REQ_RANGE || result->range.n));
+	strip_add(s, "reply", has_succeeded(call) || (result && is_unanswered(call)));
+	if (has_failed(call) && !result)
+		fail_at(s, station_of_failed_read(w, &call->progress));
+	strip_finish(s, has_failed(call) || is_rejected);
 }
 
 /* A request with one station between the client and the reply. */
@@ -211,6 +214,18 @@ static void short_strip(struct strip *s, const struct call *call, const char *ti
 	strip_finish(s, has_failed(call));
 }
 
+/* A keep-alive or a time-to-live request, which the leader's lessor answers. */
+static void lessor_strip(struct strip *s, const struct call *call)
+{
+	bool is_answered = stage_is_passed(&call->progress, STAGE_RESULT);
+
+	strip_begin(s, STRIP_RAFT, call->id, "LEASE");
+	strip_add(s, "client", true);
+	strip_add(s, "lessor", is_answered || has_failed(call));
+	strip_add(s, "reply", has_succeeded(call) || (is_answered && is_unanswered(call)));
+	strip_finish(s, has_failed(call));
+}
+
 void strip_of_call(struct strip *s, const struct world *w, const struct call *call)
 {
 	enum request_kind kind = call->req->kind;
@@ -220,14 +235,13 @@ void strip_of_call(struct strip *s, const struct world *w, const struct call *ca
 		short_strip(s, call, title_of(call), address_name(call_address(call)),
 			    call->arrived);
 	else if (kind == REQ_COMPACTION)
-		compact_strip(s, w, call, call_response(w, call));
+		compact_strip(s, call, call_response(w, call));
 	else if (request_is_write(call->req))
 		write_strip(s, w, call);
 	else if (kind == REQ_RANGE || kind == REQ_TXN)
-		read_strip(s, w, call, call_response(w, call));
+		read_strip(s, w, call);
 	else if (kind == REQ_LEASE_KEEP_ALIVE || kind == REQ_LEASE_TIME_TO_LIVE)
-		short_strip(s, call, "LEASE", "lessor",
-			    stage_is_passed(&call->progress, STAGE_RESULT));
+		lessor_strip(s, call);
 	else
 		short_strip(s, call, "REQUEST", "execute", is_answered);
 }

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/cluster/client/obstacle.h"
+
 static bool is_on_disk(const struct member *m, const struct entry *e)
 {
 	uint64_t term = 0;
@@ -47,8 +49,7 @@ void entry_facts_read(struct entry_facts *f, const struct world *w)
 	}
 }
 
-/* By the name that the user reads; NULL if the strip has none. */
-static const struct station *station_named(const struct strip *s, const char *name)
+const struct station *strip_station(const struct strip *s, const char *name)
 {
 	for (int i = 0; i < s->n; i++)
 		if (strcmp(s->stations[i].name, name) == 0)
@@ -56,16 +57,16 @@ static const struct station *station_named(const struct strip *s, const char *na
 	return NULL;
 }
 
-static bool is_reached(const struct strip *s, const char *name)
+bool strip_has_reached(const struct strip *s, const char *name)
 {
-	const struct station *station = station_named(s, name);
+	const struct station *station = strip_station(s, name);
 
 	return station && (station->state == STATION_PASSED || station->state == STATION_CURRENT);
 }
 
-static bool has_failed_at(const struct strip *s, const char *name)
+bool strip_has_failed_at(const struct strip *s, const char *name)
 {
-	return station_named(s, name) && station_named(s, name)->state == STATION_FAILED;
+	return strip_station(s, name) && strip_station(s, name)->state == STATION_FAILED;
 }
 
 static bool has_delivered(const struct world *w)
@@ -80,23 +81,23 @@ const char *strip_overstates(const struct strip *s, const struct entry_facts *f,
 			     const struct world *w)
 {
 	const struct response *response = world_call(w, f->call)->response;
-	const struct station *ack = station_named(s, "ack");
+	const struct station *ack = strip_station(s, "ack");
 
-	if ((is_reached(s, "append") || is_reached(s, "MsgApp")) && !f->is_logged)
+	if ((strip_has_reached(s, "append") || strip_has_reached(s, "MsgApp")) && !f->is_logged)
 		return "shows an entry that no log has had";
-	if (is_reached(s, "WAL fsync") && !(f->disks >> f->author & 1))
+	if (strip_has_reached(s, "WAL fsync") && !(f->disks >> f->author & 1))
 		return "shows an fsync, but the leader's disk lacks the entry";
-	if (is_reached(s, "ack") && !(f->disks & ~(1U << f->author)))
+	if (strip_has_reached(s, "ack") && !(f->disks & ~(1U << f->author)))
 		return "shows an ack, but no follower's disk has the entry";
 	if (ack && strtol(ack->detail, NULL, 10) > __builtin_popcount(f->disks))
 		return "counts more acks than disks";
-	if (is_reached(s, "commit") && !f->is_committed)
+	if (strip_has_reached(s, "commit") && !f->is_committed)
 		return "shows a commit that has not happened";
-	if (is_reached(s, "apply") && !f->is_applied)
+	if (strip_has_reached(s, "apply") && !f->is_applied)
 		return "shows an apply that has not happened";
-	if (is_reached(s, "reply") && (!response || response->error))
+	if (strip_has_reached(s, "reply") && (!response || response->error))
 		return "shows a reply that the client has not got";
-	if (is_reached(s, "watch") && !(f->is_applied && has_delivered(w)))
+	if (strip_has_reached(s, "watch") && !(f->is_applied && has_delivered(w)))
 		return "shows an event that no watcher has got";
 	return NULL;
 }
@@ -108,18 +109,20 @@ const char *strip_understates(const struct strip *s, const struct entry_facts *f
 	bool has_failed = c->response && c->response->error;
 	bool is_durable = f->is_committed && f->disks; /* a lone voter commits before its fsync */
 
-	if (f->is_appended && (!is_reached(s, "append") || has_failed_at(s, "forward")))
+	if (f->is_appended &&
+	    (!strip_has_reached(s, "append") || strip_has_failed_at(s, "forward")))
 		return "hides an append";
-	if (f->is_synced_by_leader && !is_reached(s, "WAL fsync"))
+	if (f->is_synced_by_leader && !strip_has_reached(s, "WAL fsync"))
 		return "hides the leader's fsync";
-	if (f->is_replicated && !is_reached(s, "MsgApp"))
+	if (f->is_replicated && !strip_has_reached(s, "MsgApp"))
 		return "hides that a follower has the entry";
-	if (is_durable && (!is_reached(s, "commit") || has_failed_at(s, "ack")))
+	if (is_durable && (!strip_has_reached(s, "commit") || strip_has_failed_at(s, "ack")))
 		return "hides a commit";
 	if (f->is_applied && has_failed && c->ending != ENDED_BY_RESPONSE &&
-	    !is_reached(s, "apply"))
+	    !strip_has_reached(s, "apply"))
 		return "hides an apply";
-	if (c->response && !has_failed && !(is_reached(s, "apply") && is_reached(s, "reply")))
+	if (c->response && !has_failed &&
+	    !(strip_has_reached(s, "apply") && strip_has_reached(s, "reply")))
 		return "hides the reply";
 	return strip_misstates_outcome(s, c);
 }
@@ -132,21 +135,40 @@ const char *strip_misstates_outcome(const struct strip *s, const struct call *c)
 								    : "has the wrong outcome";
 }
 
+/* Replays the compactions of the applied log.  One that asked for a future revision is told from the
+ * others only while the store is not compacted that far. */
+static bool has_compacted(uint64_t call, const struct world *w)
+{
+	const struct member *m = most_applied_member(w);
+	int64_t compacted = 0;
+
+	for (uint64_t i = 1; i <= m->applied; i++) {
+		const struct proposal *p = server_entry(m, i) ? server_entry(m, i)->payload : NULL;
+		int64_t revision =
+		    p && p->req->kind == REQ_COMPACTION ? p->req->compaction.revision : 0;
+
+		if (revision <= compacted || revision > m->store.compact_rev)
+			continue;
+		if (p->call == call)
+			return true;
+		compacted = revision;
+	}
+	return false;
+}
+
 const char *strip_misstates_compaction(const struct strip *s, const struct entry_facts *f,
 				       const struct world *w)
 {
 	const struct call *c = world_call(w, f->call);
-	bool is_compacted = false;
+	bool is_compacted = has_compacted(f->call, w);
 
-	if (!c->response || c->ending == ENDED_BY_RESPONSE)
+	if (!c->response)
 		return strip_misstates_outcome(s, c);
-	for (unsigned n = 1; n <= w->nmembers && f->is_applied; n++)
-		is_compacted |=
-		    world_member(w, n)->store.compact_rev == c->req->compaction.revision;
-	if (is_compacted != is_reached(s, "keyIndex") || is_compacted != is_reached(s, "bbolt"))
+	if (is_compacted != strip_has_reached(s, "keyIndex") ||
+	    is_compacted != strip_has_reached(s, "bbolt"))
 		return is_compacted ? "hides a compaction"
 				    : "shows a compaction that has not happened";
-	if (f->is_applied && !has_failed_at(s, "reply"))
+	if (f->is_applied && c->ending != ENDED_BY_RESPONSE && !strip_has_failed_at(s, "reply"))
 		return "hides that only the reply is missing";
 	return strip_misstates_outcome(s, c);
 }

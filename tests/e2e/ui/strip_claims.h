@@ -4,6 +4,12 @@
 
 #include "tui/model/strip.h"
 
+/* A station by the name that the user reads; NULL if the strip has none. */
+const struct station *strip_station(const struct strip *s, const char *name);
+/* Whether it is passed or current. */
+bool strip_has_reached(const struct strip *s, const char *name);
+bool strip_has_failed_at(const struct strip *s, const char *name);
+
 /* What the members have shown of a call's entry so far.  Set `call`, and zero the rest. */
 struct entry_facts {
 	uint64_t call;
@@ -25,7 +31,7 @@ const char *strip_understates(const struct strip *s, const struct entry_facts *f
 			      const struct world *w);
 /* The strip must fail exactly if the call has. */
 const char *strip_misstates_outcome(const struct strip *s, const struct call *c);
-/* Also, after a compaction without a response, the removal of rows must agree with the stores. */
+/* Also, after a compaction, the removal of rows must agree with the log and the stores. */
 const char *strip_misstates_compaction(const struct strip *s, const struct entry_facts *f,
 				       const struct world *w);
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "read_claims.h"
 #include "session/player/lessons.h"
 #include "sim/cluster/sim.h"
 #include "story_advice.h"
@@ -546,26 +547,144 @@ static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
 	assert_true(checked > 1000);
 }
 
-static void an_unanswered_compaction_shows_what_the_store_did(void **state)
+static bool is_strip_of_read(const struct strip *strip, uint64_t call)
 {
-	static const char *const commands[] = {"compact 3", "compact 3 --physical", "compact 9",
-					       "compact 9 --physical"};
+	return strip->id == call && (strip->kind == STRIP_READ ||
+				     (strip->kind == STRIP_RAFT && !strcmp(strip->title, "LEASE")));
+}
+
+/* As follow_write, for a read or a lease request. */
+static unsigned follow_read(struct rig *rig, const char *session)
+{
+	struct player_position end = player_at(rig->p);
+	const struct strip *strip = &rig->s.strip;
+	unsigned checked = 0;
+
+	assert_true(player_back_command(rig->p));
+	struct read_facts facts = {.call = player_world(rig->p)->next_call};
+
+	read_facts_read(&facts, player_world(rig->p));
+	for (bool is_at_end = false; !is_at_end;) {
+		is_at_end = !player_step_event(rig->p) || player_at(rig->p).input >= end.input;
+		const struct world *w = player_world(rig->p);
+
+		read_facts_read(&facts, w);
+		scene_init(&rig->s, rig->p, &rig->v, NULL);
+		if (!is_strip_of_read(strip, facts.call) &&
+		    !(strip->kind == STRIP_LEASE && facts.result))
+			continue;
+		const char *problem = read_strip_overstates(strip, &facts, w);
+
+		if (!problem && is_at_end)
+			problem = read_strip_understates(strip, &facts, w);
+		if (problem) {
+			print_message("%s: the strip %s\n", session, problem);
+			totals.wrong++;
+			break;
+		}
+		checked++;
+	}
+	return checked;
+}
+
+static unsigned check_read_under_fault(unsigned members, const char *faults, const char *command)
+{
+	struct buf session = {0};
+	struct rig rig;
+
+	rig_open_bare(&rig, members);
+	type_each(&rig, "set patience 6; put a 1; lease grant 60; wait 100ms");
+	type_each(&rig, faults);
+	rig_type(&rig, command);
+	buf_printf(&session, "%u members; %s; %s", members, faults, command);
+	unsigned checked = follow_read(&rig, buf_str(&session));
+
+	rig_close(&rig);
+	buf_free(&session);
+	return checked;
+}
+
+static void every_stage_of_a_read_or_lease_request_agrees_with_the_members(void **state)
+{
+	static const char *const commands[] = {"get a --endpoints=S1",
+					       "get a --endpoints=S2",
+					       "get b --endpoints=S2 --consistency=s",
+					       "lease keep-alive 1 --once --endpoints=S1",
+					       "lease keep-alive 1 --once --endpoints=S2",
+					       "lease timetolive 1 --endpoints=S2"};
+	static const struct {
+		unsigned members;
+		const char *faults;
+	} cases[] = {
+	    {3, ""},
+	    {3, "kill S1 --at=reply; kill S2 --at=reply"},
+	    {3, "cut S1 client --oneway; cut S2 client --oneway"},
+	    {3, "net client --delay=3s"},
+	    {3, "kill S1"},
+	    {3, "pause S1"},
+	    {3, "partition S1"},
+	    {3, "partition S2"},
+	    {3, "cut S1 S2 --oneway"},
+	    {3, "cut S2 S1 --oneway"},
+	    {3, "net S2 --delay=3s"},
+	    {3, "net S1 --loss=70%"},
+	    {3, "disk S2 --delay=9s; put a 2"},
+	    {3, "disk S1 --delay=9s; put a 2 &"},
+	    {3, "net --delay=300ms; get a &; wait 400ms"},
+	    {3, "net --delay=300ms; get a --endpoints=S2 &; put a 2 &; wait 400ms"},
+	    {3, "partition S2; put a 2; heal; net S2 --delay=100ms"},
+	    {3, "member add S4 --learner --peer-urls=http://127.0.0.1:42380; start S4; wait 1; "
+		"kill S3; net S2 --delay=200ms"},
+	    {5, "partition S1,S2"},
+	    {5, "kill S4 S5; net S3 --delay=400ms"},
+	    {5, "net --duplicate=100%"},
+	};
+	unsigned checked = 0;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+	totals.wrong = 0;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		for (size_t k = 0; k < sizeof commands / sizeof *commands; k++)
+			checked +=
+			    check_read_under_fault(cases[i].members, cases[i].faults, commands[k]);
+	checked += check_read_under_fault(1, "", "get a");
+	checked += check_read_under_fault(1, "kill S1 --at=reply", "get a");
+	print_message("%u strips\n", checked);
+	assert_int_equal(totals.wrong, 0);
+	assert_true(checked > 1000);
+}
+
+static void a_failed_compaction_shows_what_the_store_did(void **state)
+{
+	static const char *const sessions_with_compaction[] = {
+	    "kill S1 --at=apply; compact 3",
+	    "kill S1 --at=apply; compact 3 --physical",
+	    "kill S1 --at=apply; compact 9",
+	    "kill S1 --at=apply; compact 9 --physical",
+	    "kill S1 --at=apply; compact 3; compact 3",
+	    "compact 3; kill S1 --at=reply; compact 3",
+	    "compact 3; cut S1 client --oneway; compact 3 --physical",
+	    "cut S1 client --oneway; compact 3 --endpoints=S2 &; compact 3",
+	    "compact 3; compact 3 --physical"};
+
+	(void)state;
+	totals.wrong = 0;
+	for (size_t i = 0; i < sizeof sessions_with_compaction / sizeof(char *); i++) {
 		struct rig rig;
 
 		rig_open_bare(&rig, 3);
-		type_each(&rig, "put a 1; put a 2; kill S1 --at=apply");
-		rig_type(&rig, commands[i]);
+		type_each(&rig, "put a 1; put a 2");
+		type_each(&rig, sessions_with_compaction[i]);
 		rig_draw(&rig, COLUMNS, ROWS);
 		const char *problem = final_strip_error(&rig.s.strip, player_world(rig.p));
 
 		assert_int_equal(rig.s.strip.kind, STRIP_COMPACT);
 		if (problem)
-			fail_msg("%s: the strip %s", commands[i], problem);
+			print_message("%s: the strip %s\n", sessions_with_compaction[i], problem);
+		totals.wrong += problem != NULL;
 		rig_close(&rig);
 	}
+	assert_int_equal(totals.wrong, 0);
 }
 
 static void a_failure_is_told_with_the_members_involved(void **state)
@@ -659,7 +778,8 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
-	    cmocka_unit_test(an_unanswered_compaction_shows_what_the_store_did),
+	    cmocka_unit_test(every_stage_of_a_read_or_lease_request_agrees_with_the_members),
+	    cmocka_unit_test(a_failed_compaction_shows_what_the_store_did),
 	    cmocka_unit_test(a_failure_is_told_with_the_members_involved),
 	    cmocka_unit_test(the_timeline_tells_an_alarm_from_the_rejected_put),
 	    cmocka_unit_test(a_waiters_watcher_is_named_by_its_command)};

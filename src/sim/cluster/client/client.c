@@ -264,6 +264,8 @@ void client_arrive(struct world *w, unsigned member, uint64_t call)
 	c->forward = forward_to_removed_leader(w, m, c->req);
 	observe_request(w, c, m->number);
 	server_request(m, &env, call, c->client, c->req);
+	if (w->trace && !request_is_write(c->req))
+		stages_note_read(w, server_waiting(m, call));
 	client_answer_leases(w, m);
 }
 

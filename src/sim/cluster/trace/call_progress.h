@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct response;
+
 /* A request skips the stages that it does not need, and may pass the others in another order. */
 enum call_stage {
 	STAGE_ARRIVAL,	/* a member has the request */
@@ -13,11 +15,12 @@ enum call_stage {
 	STAGE_APPEND,	/* the leader appends the entry */
 	STAGE_FSYNC,	/* the entry is on that leader's disk */
 	STAGE_SEND,	/* a leader sends the entry, or the heartbeats that confirm a read */
-	STAGE_DELIVERY, /* a follower receives the entry, or the leader MsgReadIndex */
+	STAGE_DELIVERY, /* a follower receives the entry */
 	STAGE_ACK,	/* a follower sends its ack of the entry; the leader gets one for a read */
 	STAGE_COMMIT,	/* a leader commits the entry */
-	STAGE_APPLY,	/* the first member applies it */
-	STAGE_RESULT,	/* the member that has the call applies it, or the lessor answers */
+	STAGE_READ_INDEX, /* the member that has the call gets its confirmed read index */
+	STAGE_APPLY,	  /* the first member applies it */
+	STAGE_RESULT, /* the member that has the call applies it or reads, or the lessor answers */
 	STAGE_WATCH_EVENT, /* a watcher receives an event of the write */
 	CALL_STAGE_COUNT
 };
@@ -29,9 +32,12 @@ struct call_progress {
 	    events[CALL_STAGE_COUNT]; /* the world's event that passed the stage; 0: none has */
 	uint64_t index, term;	      /* of its entry; 0: it has none */
 	uint64_t read_index;	      /* of a linearizable read; 0: it has none */
+	/* The member's response to a read, which the client may never get; NULL: it has none. */
+	const struct response *result;
 	/* Valid from STAGE_APPLY on. */
 	int64_t applied_ms, revision_before, revision_after;
 	bool changed_leases; /* it added or removed one */
+	bool compacted;	     /* it was a valid compaction */
 
 	uint8_t author;	   /* the leader that has written the entry to its WAL; 0: none has */
 	uint8_t committer; /* the leader that has committed it; 0: none is known */

@@ -131,10 +131,12 @@ void observe_request(struct world *w, const struct call *c, unsigned member)
 	       .leads = at_leader, .quorum = (uint8_t)world_quorum(w));
 }
 
-void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample)
+void observe_compaction(struct world *w, const struct member *m, const struct entry *e,
+			struct compaction_sample *sample)
 {
 	if (m->store.compact_rev != sample->revision)
 		return;
+	stages_note_compaction(w, e);
 	sample->rows_after = mvcc_row_count(&m->store);
 	record(w, TRACE_UNTOLD, .kind = TRACE_COMPACTION, .member = (uint8_t)m->number,
 	       .compaction = sample);

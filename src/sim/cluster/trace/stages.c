@@ -203,6 +203,14 @@ void stages_note_apply(struct world *w, const struct member *m, const struct tra
 		pass(w, p, STAGE_RESULT);
 }
 
+void stages_note_compaction(struct world *w, const struct entry *e)
+{
+	struct call_progress *p = proposer_of(w, e);
+
+	if (p)
+		p->compacted = true;
+}
+
 void stages_note_watch_event(struct world *w, int64_t revision)
 {
 	enum { CALLS_SEARCHED = 64 }; /* bounds the cost of an event */
@@ -218,45 +226,88 @@ void stages_note_watch_event(struct world *w, int64_t revision)
 
 /* ---- reads ---- */
 
-/* The record of a call that waits for the answer to its member's ReadIndex; NULL for another one. */
-static struct call_progress *waiting_read(struct world *w, const struct waiting *waiting)
+/* The record of a waiting request whose client still waits; NULL for another one. */
+static struct call_progress *progress_of_waiting(struct world *w, const struct waiting *waiting)
 {
-	struct call *c = waiting->phase == AWAITS_READ ? client_call(w, waiting->call) : NULL;
+	struct call *c = client_call(w, waiting->call);
 
 	return c && c->state == CALL_OPEN ? &c->progress : NULL;
 }
 
-static void pass_reads(struct world *w, const struct member *m, enum call_stage stage)
+/* The same, if it waits for the answer to its member's ReadIndex. */
+static struct call_progress *waiting_read(struct world *w, const struct waiting *waiting)
+{
+	return waiting->phase == AWAITS_READ ? progress_of_waiting(w, waiting) : NULL;
+}
+
+void stages_note_read(struct world *w, const struct waiting *waiting)
+{
+	struct call_progress *p = progress_of_waiting(w, waiting);
+
+	if (!p)
+		return;
+	if (waiting->read_index) {
+		pass(w, p, STAGE_READ_INDEX);
+		p->read_index = waiting->read_index;
+	}
+	if (waiting->phase != AWAITS_REPLY)
+		return;
+	p->result = waiting->response;
+	if (!p->result->error)
+		pass(w, p, STAGE_RESULT);
+}
+
+void stages_note_reads(struct world *w, struct member *m)
+{
+	m->reads_moved = false;
+	for (size_t i = 0; w->trace && i < m->waiting.n; i++)
+		if (m->waiting.v[i].read_index)
+			stages_note_read(w, &m->waiting.v[i]);
+}
+
+static void forward_reads(struct world *w, const struct member *m)
 {
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct call_progress *p = waiting_read(w, &m->waiting.v[i]);
 
 		if (p)
-			pass(w, p, stage);
+			pass(w, p, STAGE_FORWARD);
 	}
 }
 
-/* `voter` confirms the leader for those of a member's reads that the leader knows. */
-static void confirm_reads_at(struct world *w, const struct member *m, const struct member *leader,
-			     unsigned voter)
+/* `voter` confirms the leader for the requests that share one ReadIndex. */
+static void confirm_read(struct world *w, const struct read_view *read, const struct member *voter,
+			 enum call_stage stage)
 {
+	unsigned asker = world_member_with_id(w, read->from);
+	const struct member *m = asker ? world_member(w, asker) : NULL;
+
+	if (!m || !server_awaits_read_index(m, read->context))
+		return;
 	for (size_t i = 0; i < m->waiting.n; i++) {
 		struct call_progress *p = waiting_read(w, &m->waiting.v[i]);
 
-		if (!p || (m != leader && !stage_is_passed(p, STAGE_DELIVERY)))
+		if (!p)
 			continue;
 		if (!p->read_index)
-			p->read_index = raft_commit(leader->raft);
-		pass(w, p, voter == leader->number ? STAGE_SEND : STAGE_ACK);
-		p->acks |= (uint16_t)(1U << voter);
+			p->read_index = read->index;
+		pass(w, p, stage);
+		p->acks |= (uint16_t)(1U << voter->number);
 	}
 }
 
-static void confirm_reads(struct world *w, const struct member *leader, unsigned voter)
+/* msg is the leader's heartbeat, or the voter's response to one. */
+static void confirm_reads(struct world *w, const struct member *leader, const struct member *voter,
+			  const struct message *msg)
 {
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (member_up(w->members[i]) && raft_lead(w->members[i]->raft) == leader->id)
-			confirm_reads_at(w, w->members[i], leader, voter);
+	if (msg->term != raft_term(leader->raft) || server_is_learner(voter))
+		return;
+	for (size_t i = 0; i < raft_nreads(leader->raft); i++) {
+		struct read_view read = raft_read(leader->raft, i);
+
+		if (read.round <= msg->context)
+			confirm_read(w, &read, voter, voter == leader ? STAGE_SEND : STAGE_ACK);
+	}
 }
 
 /* ---- messages ---- */
@@ -309,9 +360,9 @@ void stages_note_send(struct world *w, const struct member *sender, const struct
 	else if (msg->type == MSG_PROP)
 		pass_proposals(w, msg);
 	else if (msg->type == MSG_READ_INDEX)
-		pass_reads(w, sender, STAGE_FORWARD);
+		forward_reads(w, sender);
 	else if (msg->type == MSG_HEARTBEAT && msg->has_context)
-		confirm_reads(w, sender, sender->number);
+		confirm_reads(w, sender, sender, msg);
 }
 
 void stages_note_receipt(struct world *w, const struct member *receiver, unsigned from,
@@ -321,8 +372,6 @@ void stages_note_receipt(struct world *w, const struct member *receiver, unsigne
 		pass_entries(w, msg->entries, msg->nentries, STAGE_DELIVERY);
 	else if (msg->type == MSG_APP_RESP && !msg->reject)
 		count_ack(w, receiver, world_member(w, from), msg);
-	else if (msg->type == MSG_READ_INDEX)
-		pass_reads(w, world_member(w, from), STAGE_DELIVERY);
 	else if (msg->type == MSG_HEARTBEAT_RESP && msg->has_context)
-		confirm_reads(w, receiver, from);
+		confirm_reads(w, receiver, world_member(w, from), msg);
 }
