@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "commands/why/why.h"
+#include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/compaction.h"
 
 #define DEFRAG_BLOCKS "A real member serves no requests during its `defrag`."
@@ -67,14 +68,41 @@ static void put_future(struct buf *out, const struct question *q)
 			   q->m->number, newest);
 }
 
-static const struct member *member_with_largest_file(const struct world *w)
-{
-	const struct member *largest = world_member(w, 1);
+/* The database files of the cluster's present members. */
+struct files {
+	const struct member *largest;
+	bool has_absent_member; /* which a compaction does not reach now */
+};
 
-	for (unsigned i = 2; i <= w->nmembers; i++)
-		if (world_member(w, i)->file_size > largest->file_size)
-			largest = world_member(w, i);
-	return largest;
+static struct files files_of(const struct world *w, const struct member *newest)
+{
+	struct files files = {.largest = newest};
+
+	for (unsigned i = w->nmembers; i > 0; i--) {
+		const struct member *m = world_member(w, i);
+
+		if (m->cluster != newest->cluster || !membership_find(&newest->membership, m->id))
+			continue;
+		if (m->applied < newest->applied || member_obstacle(w, i, 0).kind)
+			files.has_absent_member = true;
+		if (m->file_size >= files.largest->file_size)
+			files.largest = m;
+	}
+	return files;
+}
+
+static void put_catch_up(struct buf *out, const struct question *q)
+{
+	buf_puts(out,
+		 "A member that is down, cut off or behind may raise the alarm again, so let it "
+		 "catch up first");
+	if (active_faults_are_simple(&q->account->faults, q->w)) {
+		buf_puts(out, " with ");
+		if (active_faults_put_undo(out, &q->account->faults, q->w))
+			buf_puts(out, " and ");
+		buf_puts(out, "`wait`");
+	}
+	buf_puts(out, ". ");
 }
 
 static bool exceeds_quota(const struct question *q, int64_t row_bytes)
@@ -85,10 +113,10 @@ static bool exceeds_quota(const struct question *q, int64_t row_bytes)
 }
 
 /* The steps that are still needed to get rid of NOSPACE. */
-static void put_space_advice(struct buf *out, const struct question *q, int64_t file_size)
+static void put_space_advice(struct buf *out, const struct question *q, const struct mvcc *store,
+			     struct files files)
 {
 	enum { MAX_KEYS = 1000 }; /* every rejected write is explained */
-	const struct mvcc *store = &q->m->store;
 	bool can_compact = store->compact_rev < store->current_rev &&
 			   mvcc_row_count(store) > (uint64_t)store->live_keys;
 
@@ -105,7 +133,8 @@ static void put_space_advice(struct buf *out, const struct question *q, int64_t 
 			   " --physical`, `defrag` on each member (--endpoints), then `alarm "
 			   "disarm`. " DEFRAG_BLOCKS,
 			   store->current_rev);
-	else if (file_size > server_file_size(store->size))
+	else if (files.has_absent_member ||
+		 files.largest->file_size > server_file_size(store->size))
 		buf_puts(out, "Next, run `defrag` on each member (--endpoints), then `alarm "
 			      "disarm`. " DEFRAG_BLOCKS);
 	else
@@ -115,7 +144,9 @@ static void put_space_advice(struct buf *out, const struct question *q, int64_t 
 
 static void put_no_space(struct buf *out, const struct question *q)
 {
-	const struct member *largest = member_with_largest_file(q->w);
+	const struct member *newest = most_applied_member(q->w);
+	struct files files = files_of(q->w, newest);
+	const struct member *largest = files.largest;
 
 	if (!alarms_have(&q->m->alarms, ALARM_NO_SPACE))
 		buf_puts(
@@ -128,7 +159,9 @@ static void put_no_space(struct buf *out, const struct question *q)
 	if (q->w->cfg.quota_bytes)
 		buf_printf(out, " (quota %" PRId64 ")", q->w->cfg.quota_bytes);
 	buf_puts(out, ". ");
-	put_space_advice(out, q, largest->file_size);
+	if (files.has_absent_member)
+		put_catch_up(out, q);
+	put_space_advice(out, q, &newest->store, files);
 }
 
 /* The first key that a branch writes twice. */

@@ -14,6 +14,7 @@
 #include "commands/why/why.h"
 #include "kube/components/view.h"
 #include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/client/obstacle.h"
 
 /* What etcd promises was broken: by what, and how one goes on. */
 static void put_broken_rule(struct buf *out, const struct world *w, const struct violation *v)
@@ -93,10 +94,8 @@ static bool put_present_space(const struct shell *s, struct buf *out)
 		return false;
 	struct question q = why_question(s, c);
 
-	const struct member *newest = world_member(s->w, world_counters_member(s->w));
-
-	if (q.m->applied < newest->applied) /* it is down or cut off, and has an old alarm */
-		q.m = newest;
+	q.m =
+	    most_applied_member(s->w); /* the asked one may be down or cut off, with an old alarm */
 	buf_puts(out, "Now: ");
 	if (alarms_have(&q.m->alarms, ALARM_NO_SPACE))
 		why_refused(out, &q);
