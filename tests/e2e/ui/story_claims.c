@@ -515,9 +515,13 @@ static bool was_elected(const struct claim *c)
 		reachable_voters(c->w, m->number) < world_quorum(c->w));
 }
 
+/* A paused leader learns late that it has been replaced. */
 static bool stepped_down(const struct claim *c)
 {
-	return world_leader(c->f->before) == c->n[1] && world_leader(c->w) != c->n[1];
+	const struct member *before = world_member(c->f->before, (unsigned)c->n[1]);
+
+	return before->raft && raft_role(before->raft) == STATE_LEADER &&
+	       world_leader(c->w) != c->n[1];
 }
 
 static bool reaches_too_few(const struct claim *c)
