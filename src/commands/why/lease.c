@@ -131,6 +131,17 @@ bool why_lease_is_renewed(const struct shell *s, int64_t lease)
 	return false;
 }
 
+bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease)
+{
+	const struct member *m = world_member(w, world_counters_member(w));
+	int64_t wait_ms = clock_world_ms(&m->clock, lease->expiry_ms) - w->now_ms;
+
+	if (m->clock.rate_ppm)
+		buf_printf(out, " on S%u's skewed clock, or %" PRId64 " s of `wait`", m->number,
+			   (wait_ms + 999) / 1000);
+	return m->clock.rate_ppm != 0;
+}
+
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
@@ -143,8 +154,10 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
 
 	buf_printf(out, "Since `%s`, nobody renews lease %" PRIx64, c->command, (uint64_t)c->lease);
-	if (m->condition == MEMBER_UP && left_ms != LEASE_NEVER && left_ms > 0)
+	if (m->condition == MEMBER_UP && left_ms != LEASE_NEVER && left_ms > 0) {
 		buf_printf(out, ", which has %" PRId64 " s left", (left_ms + 999) / 1000);
+		why_put_skewed_expiry(out, s->w, lease);
+	}
 	if (!c->key.n) {
 		buf_printf(out, ". `lease keep-alive %" PRIx64 " &` renews it again. ",
 			   (uint64_t)c->lease);

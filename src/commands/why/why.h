@@ -101,6 +101,9 @@ void why_put_undo(struct buf *out, const struct shell *s);
 void why_put_compaction(struct buf *out, const struct account *a, int64_t revision);
 /* When and how a lease ended; see lease_history_end.  Returns false if that is not known. */
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision);
+/* Follows "5 s left" for a lease of the leader: " on S1's skewed clock, or 10 s of `wait`".  Appends nothing,
+ * and returns false, if that clock is right. */
+bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);
 /* For a lease that its client has given up; it names the faults in force. */
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease);
 

@@ -192,6 +192,16 @@ int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms)
 	return granted < 0 ? LEASE_UNKNOWN : whole_seconds(granted - elapsed);
 }
 
+int64_t lease_life_wait_seconds(const struct lease_life *life)
+{
+	enum { NOTICED_WITHIN_MS = 1000 }; /* the leader checks twice a second */
+	const struct member *leader = world_member(life->w, world_leader(life->w));
+	int64_t noticed_ms =
+	    clock_world_ms(&leader->clock, life->lease->expiry_ms + NOTICED_WITHIN_MS);
+
+	return (noticed_ms - life->w->now_ms + 999) / 1000;
+}
+
 void lease_life_put_status(struct buf *out, const struct lease_life *life)
 {
 	const struct lease_change *end = lease_life_end(life);

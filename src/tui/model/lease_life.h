@@ -43,11 +43,9 @@ const struct lease_change *lease_life_end(const struct lease_life *life);
 /* Seconds left at a time up to now, rounded down.  LEASE_UNCOUNTED while no member led;
  * LEASE_UNKNOWN where the history does not determine it. */
 int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms);
-/* The seconds of a `wait` after which the lease has expired; left_ms must be positive. */
-static inline int64_t lease_life_wait_seconds(const struct lease_life *life)
-{
-	return (life->left_ms + 999) / 1000 + 1; /* the leader checks twice a second */
-}
+/* The seconds of a `wait` after which the lease has expired by its leader's clock, which may be skewed.
+ * left_ms must be positive. */
+int64_t lease_life_wait_seconds(const struct lease_life *life);
 /* Appends "2 s left of 5", "EXPIRED at 8 s" or the like. */
 void lease_life_put_status(struct buf *out, const struct lease_life *life);
 /* Appends "keep-alive: no log entry", or if brief "keep-alive". */

@@ -2,6 +2,9 @@
 #include "pty.h"
 #include "support.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+
 #include "shell/interpreter/syntax/command_line.h"
 #include "tui/panes/story/commentary.h"
 
@@ -97,6 +100,54 @@ static void the_story_of_a_lease_follows_its_keys(void **state)
 
 	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static bool lease_outlives(const struct session_case *session, long wait_s)
+{
+	char wait[32];
+	struct rig r;
+
+	play(&r, session);
+	snprintf(wait, sizeof wait, "wait %ld", wait_s);
+	rig_type(&r, wait);
+	const struct world *w = player_world(r.p);
+	bool exists = lessor_find(&world_member(w, world_leader(w))->lessor, 1) != NULL;
+
+	rig_close(&r);
+	return exists;
+}
+
+static void the_time_until_an_expiry_follows_the_leaders_clock(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"clock S1 --skew=-50%", "lease grant 10"},
+	     "10 s left on S1's skewed clock, or 20 s of `wait`",
+	     "wait N"},
+	    {{"lease grant 30", "clock S1 --skew=3x", "wait 2"},
+	     "24 s left on S1's skewed clock, or 8 s of `wait`",
+	     NULL},
+	    {{"lease grant 10", "lease keep-alive 1 &", "clock S1 --skew=-50%", "kill r2"},
+	     "10 s left on S1's skewed clock, or 20 s of `wait`",
+	     NULL},
+	    {{"clock S2 --skew=-50%", "lease grant 10"}, "10 s left unless", "skewed"},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf advice = {0};
+		struct rig r;
+
+		play(&r, &cases[i]);
+		commentary_put_standstill(r.p, &advice);
+		assert_non_null(strstr(advice.p, "` lets lease 1 expire"));
+		long wait_s = strtol(strstr(advice.p, "`wait ") + strlen("`wait "), NULL, 10);
+
+		rig_close(&r);
+		buf_free(&advice);
+		assert_false(lease_outlives(&cases[i], wait_s));
+		assert_true(lease_outlives(&cases[i], wait_s - 3));
+	}
 }
 
 static void a_watcher_on_a_lagging_member_is_named(void **state)
@@ -516,6 +567,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_story_of_a_lease_follows_its_keys),
+	    cmocka_unit_test(the_time_until_an_expiry_follows_the_leaders_clock),
 	    cmocka_unit_test(a_watcher_on_a_lagging_member_is_named),
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),

@@ -106,10 +106,11 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	lease_life_read(&life, s->p, lease);
 	if (life.left_ms <= 0)
 		return false;
-	buf_printf(out,
-		   "Lease %" PRIx64 " has %" PRId64
-		   " s left unless it is renewed; `wait N` advances the clock by N seconds.",
-		   (uint64_t)lease, lease_life_seconds_at(&life, s->w->now_ms));
+	buf_printf(out, "Lease %" PRIx64 " has %" PRId64 " s left", (uint64_t)lease,
+		   lease_life_seconds_at(&life, s->w->now_ms));
+	if (!why_put_skewed_expiry(out, s->w, life.lease))
+		buf_puts(out, " unless it is renewed; `wait N` advances the clock by N seconds");
+	buf_putc(out, '.');
 	return true;
 }
 
