@@ -2,7 +2,12 @@
 
 const char *bytes_find(struct bytes s, struct bytes what)
 {
-	return what.n == 0 ? s.p : s.n == 0 ? NULL : memmem(s.p, s.n, what.p, what.n);
+	if (what.n == 0)
+		return s.p;
+	/* memchr is many times faster than memmem, and most searches find nothing. */
+	if (s.n < what.n || !memchr(s.p, what.p[what.n - 1], s.n))
+		return NULL;
+	return memmem(s.p, s.n, what.p, what.n);
 }
 
 const char *bytes_last(struct bytes s, char c)

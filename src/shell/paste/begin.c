@@ -109,6 +109,19 @@ static bool is_recorded(struct bytes first, struct bytes text)
 	return bytes_is(first, "grpc");
 }
 
+/* The position of the next sign of a shell or newline, from n on; text.n if there is none. */
+static size_t skip_plain(struct bytes text, size_t n)
+{
+	/* 0xe2 is the first byte of the arrows that prompts have. */
+	static const bool signs[256] = {
+	    [0] = 1,   ['\''] = 1, ['"'] = 1, ['\\'] = 1, [';'] = 1, ['&'] = 1,	 ['<'] = 1,
+	    ['>'] = 1, ['$'] = 1,  ['#'] = 1, ['%'] = 1,  ['|'] = 1, [0xe2] = 1, ['\n'] = 1};
+
+	while (n < text.n && !signs[(unsigned char)text.p[n]])
+		n++;
+	return n;
+}
+
 bool pasted_is_plain(struct bytes text)
 {
 	static const char *const others[] = {"etcdctl", "etcdutl", "export", "unset",
@@ -128,13 +141,11 @@ bool pasted_is_plain(struct bytes text)
 	    pasted_is_starter(first) || pasted_is_one_of(first, sources) ||
 	    pasted_is_one_of(first, compounds))
 		return false;
-	/* 0xe2 is the first byte of the arrows that prompts have. */
-	static const bool signs[256] = {
-	    [0] = 1,   ['\''] = 1, ['"'] = 1, ['\\'] = 1, [';'] = 1, ['&'] = 1, ['<'] = 1,
-	    ['>'] = 1, ['$'] = 1,  ['#'] = 1, ['%'] = 1,  ['|'] = 1, [0xe2] = 1};
-	for (; n < text.n && text.p[n] != '\n'; n++)
-		if (signs[(unsigned char)text.p[n]] && (text.p[n] != '|' || text.p[n - 1] == '|'))
-			return false;
+	n = skip_plain(text, n);
+	while (n < text.n && text.p[n] == '|' && text.p[n - 1] != '|')
+		n = skip_plain(text, n + 1);
+	if (n < text.n && text.p[n] != '\n')
+		return false;
 	return !bytes_starts(first, BYTES("t")) ||
 	       !pasted_has_heading((struct bytes){text.p + n, text.n - n});
 }

@@ -333,7 +333,7 @@ static void deliver(struct world *w, const struct flight *f)
 	}
 	struct server_env env = sim_env(w);
 	observe_message(w, TRACE_RECV, f->to, f->from, &f->m);
-	if (f->m.type == MSG_APP)
+	if (f->m.type == MSG_APP && f->m.nentries)
 		observe_truncate(w, m, &f->m);
 	if (f->m.type == MSG_SNAP && m->disk.full) {
 		observe_log(w, m,

@@ -56,7 +56,17 @@ static inline bool member_alive(const struct member *m)
 }
 
 /* The surroundings of a member, for one event. */
-struct server_env sim_env(struct world *w);
+static inline struct server_env sim_env(struct world *w)
+{
+	return (struct server_env){.now_ms = w->now_ms,
+				   .set = &w->settings,
+				   .next_lease = &w->next_lease,
+				   .prng = &w->prng,
+				   .npeers = w->nmembers,
+				   .peers = w->peers,
+				   .work = &w->work};
+}
+
 /* Queues work for its instant.  Member 0 means "in transit": it stays queued when a member dies. */
 void sim_queue(struct world *w, struct work k);
 /* The same for a member's work that is about a number. */

@@ -3,17 +3,6 @@
  */
 #include "sim/cluster/private.h"
 
-struct server_env sim_env(struct world *w)
-{
-	return (struct server_env){.now_ms = w->now_ms,
-				   .set = &w->settings,
-				   .next_lease = &w->next_lease,
-				   .prng = &w->prng,
-				   .npeers = w->nmembers,
-				   .peers = w->peers,
-				   .work = &w->work};
-}
-
 void sim_queue(struct world *w, struct work k)
 {
 	vec_push(&w->work, k);

@@ -394,15 +394,16 @@ static inline void end_event(struct world *w, unsigned member)
 		w->ntrace = w->trace->end;
 }
 
-bool sim_step(struct world *w)
+/* Runs the next event of this instant, and sets *member as for end_event.  False: there is none. */
+static bool run_event(struct world *w, unsigned *member)
 {
 	struct timed t;
 
 	if (w->instant.stage != STAGE_REST) {
 		if (next_timed(w, &t)) {
+			*member = t.member;
 			begin_event(w);
 			run_timed(w, &t);
-			end_event(w, t.member);
 			return true;
 		}
 		end_beginning(w);
@@ -410,21 +411,30 @@ bool sim_step(struct world *w)
 	settle_work(w);
 	if (w->work_head < w->work.n) {
 		struct work k = take_work(w);
+		*member = k.member;
 		begin_event(w);
 		if (!k.member)
 			run_arrival(w, &k);
 		else if (!process_strikes(w, world_member(w, k.member), point_of(k.kind)))
 			run_work(w, world_member(w, k.member), &k);
-		end_event(w, k.member);
 		return true;
 	}
 	size_t flight = net_next(w);
 	if (flight == SIZE_MAX)
 		return false;
-	unsigned to = w->net.v[flight].to;
+	*member = w->net.v[flight].to;
 	begin_event(w);
 	run_delivery(w, flight);
-	end_event(w, to);
+	return true;
+}
+
+bool sim_step(struct world *w)
+{
+	unsigned member;
+
+	if (!run_event(w, &member))
+		return false;
+	end_event(w, member);
 	return true;
 }
 

@@ -124,11 +124,11 @@ static bool find_row(struct command_line *l, struct buf *err)
 
 void command_line_warn(const struct command_line *l, struct buf *out)
 {
+	if (!l->row || !l->row->warn || l->nargs <= 2)
+		return;
 	struct parsed p = {.etcd_version = ETCD_NEWEST};
 	struct buf ignored = {0};
 
-	if (!l->row || !l->row->warn || l->nargs <= 2)
-		return;
 	if (parse_flags(&p, l->row, l->args, l->nargs, &ignored))
 		l->row->warn(&p, out);
 	parsed_free(&p);

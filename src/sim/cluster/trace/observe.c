@@ -22,11 +22,6 @@
 			       .endpoint = (watcher)->endpoint, __VA_ARGS__);                      \
 	} while (0)
 
-struct observed observe_before(const struct member *m)
-{
-	return (struct observed){.raft = raft_view(m->raft), .life = m->life};
-}
-
 static bool reaches_majority(const struct world *w, const struct member *m)
 {
 	unsigned n = 0;

@@ -8,7 +8,12 @@ struct observed {
 	struct raft_view raft;
 	uint32_t life;
 };
-struct observed observe_before(const struct member *m);
+
+static inline struct observed observe_before(const struct member *m)
+{
+	return (struct observed){.raft = raft_view(m->raft), .life = m->life};
+}
+
 /* True if the member's role, term or leader is another. */
 bool observe_after(struct world *w, struct member *m, const struct observed *before);
 void observe_request(struct world *w, const struct call *c, unsigned member);

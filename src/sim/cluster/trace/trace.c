@@ -20,7 +20,7 @@ void trace_free(struct trace *t)
 
 /* Record i stands at i modulo the ring's size, a power of two; while nothing has been overwritten
  * the ring grows by doubling, so a short session pays for what it has. */
-static __attribute__((noinline)) void grow(struct trace *t)
+void trace_grow(struct trace *t)
 {
 	size_t old = t->ring.n, size = old ? 2 * old : 256;
 
@@ -29,21 +29,6 @@ static __attribute__((noinline)) void grow(struct trace *t)
 	for (uint64_t i = t->first; i < t->end; i++)
 		if (i % size != i % old)
 			t->ring.v[i % size] = t->ring.v[i % old];
-}
-
-struct trace_record *trace_next(struct trace *t)
-{
-	if (t->end - t->first == t->ring.n) {
-		if (t->ring.n < TRACE_RING)
-			grow(t);
-		else
-			t->first++;
-	}
-	/* The ring is larger than the cache. */
-	const char *ahead = (const char *)&t->ring.v[(t->end + 16) & (t->ring.n - 1)];
-	__builtin_prefetch(ahead, 1);
-	__builtin_prefetch(ahead + 64, 1);
-	return &t->ring.v[t->end++ & (t->ring.n - 1)];
 }
 
 void trace_add(struct trace *t, const struct trace_record *r)
@@ -56,12 +41,6 @@ void trace_add(struct trace *t, const struct trace_record *r)
 	*slot = *r;
 	slot->ms = t->now_ms;
 	slot->event = t->event;
-}
-
-const struct trace_record *trace_get(const struct trace *t, uint64_t i)
-{
-	check_that(i >= t->first && i < t->end);
-	return &t->ring.v[i & (t->ring.n - 1)];
 }
 
 void trace_truncate(struct trace *t, uint64_t end)

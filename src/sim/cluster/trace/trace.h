@@ -217,9 +217,31 @@ static inline bool trace_wants(const struct trace *t, unsigned level)
 }
 /* Adds a record, if somebody wants it; time and event are those of the trace. */
 void trace_add(struct trace *t, const struct trace_record *r);
+/* Only for trace_next: doubles the ring. */
+void trace_grow(struct trace *t);
+
 /* Room for one more record, to be filled in by the caller. */
-struct trace_record *trace_next(struct trace *t);
-const struct trace_record *trace_get(const struct trace *t, uint64_t i);
+static inline struct trace_record *trace_next(struct trace *t)
+{
+	if (t->end - t->first == t->ring.n) {
+		if (t->ring.n < TRACE_RING)
+			trace_grow(t);
+		else
+			t->first++;
+	}
+	/* The ring is larger than the cache. */
+	const char *ahead = (const char *)&t->ring.v[(t->end + 16) & (t->ring.n - 1)];
+	__builtin_prefetch(ahead, 1);
+	__builtin_prefetch(ahead + 64, 1);
+	return &t->ring.v[t->end++ & (t->ring.n - 1)];
+}
+
+static inline const struct trace_record *trace_get(const struct trace *t, uint64_t i)
+{
+	check_that(i >= t->first && i < t->end);
+	return &t->ring.v[i & (t->ring.n - 1)];
+}
+
 /* Going back: forgets the records from end on. */
 void trace_truncate(struct trace *t, uint64_t end);
 
