@@ -394,46 +394,50 @@ static inline void end_event(struct world *w, unsigned member)
 		w->ntrace = w->trace->end;
 }
 
-/* Runs the next event of this instant, and sets *member as for end_event.  False: there is none. */
-static bool run_event(struct world *w, unsigned *member)
+/* False: the beginning of this instant is over. */
+static bool find_timed(struct world *w, struct timed *t)
 {
-	struct timed t;
-
-	if (w->instant.stage != STAGE_REST) {
-		if (next_timed(w, &t)) {
-			*member = t.member;
-			begin_event(w);
-			run_timed(w, &t);
-			return true;
-		}
-		end_beginning(w);
-	}
-	settle_work(w);
-	if (w->work_head < w->work.n) {
-		struct work k = take_work(w);
-		*member = k.member;
-		begin_event(w);
-		if (!k.member)
-			run_arrival(w, &k);
-		else if (!process_strikes(w, world_member(w, k.member), point_of(k.kind)))
-			run_work(w, world_member(w, k.member), &k);
-		return true;
-	}
-	size_t flight = net_next(w);
-	if (flight == SIZE_MAX)
+	if (w->instant.stage == STAGE_REST)
 		return false;
-	*member = w->net.v[flight].to;
-	begin_event(w);
-	run_delivery(w, flight);
-	return true;
+	if (next_timed(w, t))
+		return true;
+	end_beginning(w);
+	return false;
+}
+
+static bool find_work(struct world *w)
+{
+	settle_work(w);
+	return w->work_head < w->work.n;
 }
 
 bool sim_step(struct world *w)
 {
+	struct timed t;
 	unsigned member;
 
-	if (!run_event(w, &member))
-		return false;
+	if (find_timed(w, &t)) {
+		member = t.member;
+		begin_event(w);
+		run_timed(w, &t);
+	} else if (find_work(w)) {
+		struct work k = take_work(w);
+
+		member = k.member;
+		begin_event(w);
+		if (!member)
+			run_arrival(w, &k);
+		else if (!process_strikes(w, world_member(w, member), point_of(k.kind)))
+			run_work(w, world_member(w, member), &k);
+	} else {
+		size_t flight = net_next(w);
+
+		if (flight == SIZE_MAX)
+			return false;
+		member = w->net.v[flight].to;
+		begin_event(w);
+		run_delivery(w, flight);
+	}
 	end_event(w, member);
 	return true;
 }

@@ -182,9 +182,16 @@ static bool check_filters(const struct command_line *l, struct buf *err)
 	return true;
 }
 
+/* Forgets the previous line, but keeps the memory of its words. */
+static void begin_line(struct command_line *l, struct bytes text)
+{
+	memset(l, 0, offsetof(struct command_line, cut));
+	l->text = text;
+}
+
 bool command_line_read(struct command_line *l, struct bytes text, struct buf *err)
 {
-	*l = (struct command_line){.text = text, .cut = l->cut};
+	begin_line(l, text);
 	bool ok = words_cut(&l->cut, text, err);
 
 	if (!ok || l->cut.words.n == 0)
@@ -201,7 +208,7 @@ bool command_line_peek(struct command_line *l, struct bytes text)
 {
 	struct buf ignored = {0};
 
-	*l = (struct command_line){.text = text, .cut = l->cut};
+	begin_line(l, text);
 	l->cut.keeps_repeats = true;
 	bool found = words_cut(&l->cut, text, &ignored) && l->cut.words.n && find_row(l, &ignored);
 	l->cut.keeps_repeats = false;

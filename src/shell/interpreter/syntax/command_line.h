@@ -14,7 +14,7 @@ struct command_line {
 	size_t nargs;
 	struct bytes client; /* of `as NAME`; n == 0: the usual one */
 	struct bytes block;  /* the lines below it, without their `end`; p NULL: none */
-	struct words cut;    /* what args point into; filters, & */
+	struct words cut;    /* what args point into; filters, &.  The last field. */
 };
 
 /* Reads a text, which must outlive its use; what was in l before is forgotten, its memory used
