@@ -438,35 +438,64 @@ static void a_failure_names_the_only_fault(void **state)
 	assert_true(failures > 100);
 }
 
-/* Follows the last command's write through every event.  Returns the number of strips checked. */
-static unsigned follow_write(struct rig *rig, const char *session)
+/* What the members have shown of one request, whether it is a write or not. */
+struct request_facts {
+	struct entry_facts entry;
+	struct read_facts read;
+	unsigned strips; /* that were checked */
+};
+
+static bool is_strip_of_read(const struct strip *strip, const struct read_facts *f)
 {
-	struct entry_facts facts = {0};
+	if (strip->kind == STRIP_LEASE)
+		return f->result != NULL;
+	return strip->id == f->call &&
+	       (strip->kind == STRIP_READ || !strcmp(strip->title, "LEASE"));
+}
+
+/* Returns NULL if the strip is right, or is not the request's. */
+static const char *strip_error(const struct strip *strip, struct request_facts *f,
+			       const struct world *w, bool is_at_end)
+{
+	const char *problem = NULL;
+
+	if (is_strip_of_write(strip, w) && strip->id == f->entry.call) {
+		f->strips++;
+		problem = strip_overstates(strip, &f->entry, w);
+		if (!problem && is_at_end)
+			problem = strip_understates(strip, &f->entry, w);
+	} else if (is_strip_of_read(strip, &f->read)) {
+		f->strips++;
+		problem = read_strip_overstates(strip, &f->read, w);
+		if (!problem && is_at_end)
+			problem = read_strip_understates(strip, &f->read, w);
+	}
+	return problem;
+}
+
+/* Follows the last command's request through every event.  Returns the number of strips checked. */
+static unsigned follow_request(struct rig *rig, const char *session)
+{
 	struct player_position end = player_at(rig->p);
-	unsigned checked = 0;
+	struct request_facts facts = {0};
+	const char *problem = NULL;
 
 	assert_true(player_back_command(rig->p));
-	facts.call = player_world(rig->p)->next_call;
-	for (bool is_at_end = false; !is_at_end;) {
+	facts.entry.call = facts.read.call = player_world(rig->p)->next_call;
+	read_facts_read(&facts.read, player_world(rig->p));
+	for (bool is_at_end = false; !is_at_end && !problem;) {
 		is_at_end = !player_step_event(rig->p) || player_at(rig->p).input >= end.input;
 		const struct world *w = player_world(rig->p);
 
-		entry_facts_read(&facts, w);
+		entry_facts_read(&facts.entry, w);
+		read_facts_read(&facts.read, w);
 		scene_init(&rig->s, rig->p, &rig->v, NULL);
-		if (!is_strip_of_write(&rig->s.strip, w) || rig->s.strip.id != facts.call)
-			continue;
-		const char *problem = strip_overstates(&rig->s.strip, &facts, w);
-
-		if (!problem && is_at_end)
-			problem = strip_understates(&rig->s.strip, &facts, w);
-		if (problem) {
-			print_message("%s: the strip %s\n", session, problem);
-			totals.wrong++;
-			break;
-		}
-		checked++;
+		problem = strip_error(&rig->s.strip, &facts, w, is_at_end);
 	}
-	return checked;
+	if (problem)
+		print_message("%s: the strip %s\n", session, problem);
+	totals.wrong += problem != NULL;
+	return facts.strips;
 }
 
 /* The commands are separated by semicolons. */
@@ -495,7 +524,7 @@ static unsigned check_write_under_fault(unsigned members, const char *faults, co
 	type_each(&rig, faults);
 	rig_type(&rig, command);
 	buf_printf(&session, "%u members; %s; %s", members, faults, command);
-	unsigned checked = follow_write(&rig, buf_str(&session));
+	unsigned checked = follow_request(&rig, buf_str(&session));
 
 	rig_close(&rig);
 	buf_free(&session);
@@ -547,46 +576,6 @@ static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
 	assert_true(checked > 1000);
 }
 
-static bool is_strip_of_read(const struct strip *strip, uint64_t call)
-{
-	return strip->id == call && (strip->kind == STRIP_READ ||
-				     (strip->kind == STRIP_RAFT && !strcmp(strip->title, "LEASE")));
-}
-
-/* As follow_write, for a read or a lease request. */
-static unsigned follow_read(struct rig *rig, const char *session)
-{
-	struct player_position end = player_at(rig->p);
-	const struct strip *strip = &rig->s.strip;
-	unsigned checked = 0;
-
-	assert_true(player_back_command(rig->p));
-	struct read_facts facts = {.call = player_world(rig->p)->next_call};
-
-	read_facts_read(&facts, player_world(rig->p));
-	for (bool is_at_end = false; !is_at_end;) {
-		is_at_end = !player_step_event(rig->p) || player_at(rig->p).input >= end.input;
-		const struct world *w = player_world(rig->p);
-
-		read_facts_read(&facts, w);
-		scene_init(&rig->s, rig->p, &rig->v, NULL);
-		if (!is_strip_of_read(strip, facts.call) &&
-		    !(strip->kind == STRIP_LEASE && facts.result))
-			continue;
-		const char *problem = read_strip_overstates(strip, &facts, w);
-
-		if (!problem && is_at_end)
-			problem = read_strip_understates(strip, &facts, w);
-		if (problem) {
-			print_message("%s: the strip %s\n", session, problem);
-			totals.wrong++;
-			break;
-		}
-		checked++;
-	}
-	return checked;
-}
-
 static unsigned check_read_under_fault(unsigned members, const char *faults, const char *command)
 {
 	struct buf session = {0};
@@ -597,7 +586,7 @@ static unsigned check_read_under_fault(unsigned members, const char *faults, con
 	type_each(&rig, faults);
 	rig_type(&rig, command);
 	buf_printf(&session, "%u members; %s; %s", members, faults, command);
-	unsigned checked = follow_read(&rig, buf_str(&session));
+	unsigned checked = follow_request(&rig, buf_str(&session));
 
 	rig_close(&rig);
 	buf_free(&session);
