@@ -1101,7 +1101,7 @@ static void what_entries_made_is_remembered(void **state)
 	assert_non_null(m);
 	assert_int_equal(m->before, 1);
 	assert_int_equal(m->after, 2);
-	assert_int_equal(m->request, 2);
+	assert_int_equal(m->command, 2);
 	assert_null(recent_entry(player_recent(p), PUTS + 2));
 	player_goto(p, 2, 0);
 	assert_int_equal(recent_entry(player_recent(p), 3)->after, 2);

@@ -1,43 +1,8 @@
 #include "session/player/recent.h"
 
-#include <string.h>
-
 #include "etcd/server/server.h"
 
 /* --- entries */
-
-const struct asked *recent_call(const struct recent *r, uint64_t id)
-{
-	for (unsigned back = 1; id && id <= r->highest_call && back <= RECENT_REQUESTS; back++) {
-		const struct asked *a = &r->asked[(r->nasked - back) % RECENT_REQUESTS];
-		if (a->id == id)
-			return a;
-	}
-	return NULL;
-}
-
-/* A new call takes the place of the oldest. */
-static struct asked *call_of(struct recent *r, uint64_t id, uint64_t number)
-{
-	const struct asked *known = recent_call(r, id);
-
-	if (known)
-		return &r->asked[known - r->asked];
-	if (id > r->highest_call)
-		r->highest_call = id;
-	struct asked *a = &r->asked[r->nasked++ % RECENT_REQUESTS];
-	*a = (struct asked){.id = id, .number = number};
-	return a;
-}
-
-static void asks(struct recent *r, const struct trace_record *t)
-{
-	struct asked *a = call_of(r, t->request.call, t->request.number);
-
-	a->command = t->request.command;
-	if (!a->log_before) /* else it is another try */
-		a->log_before = t->request.log_end;
-}
 
 static void applied(struct recent *r, struct heap *h, const struct trace_record *t)
 {
@@ -58,11 +23,8 @@ static void applied(struct recent *r, struct heap *h, const struct trace_record 
 		pvec_init(v, t->apply.index);
 	while (v->end < t->apply.index)
 		pvec_push(v, h, NULL);
-	const struct asked *asked = recent_call(r, call);
-
 	m = heap_alloc_as(h, sizeof *m, HEAP_BYTES);
-	*m = (struct made){.request = asked ? asked->number : 0,
-			   .command = asked ? asked->command : 0,
+	*m = (struct made){.command = t->apply.command,
 			   .before = t->apply.revision_before,
 			   .after = t->apply.revision_after,
 			   .term = e->term,
@@ -178,9 +140,6 @@ static void begin(struct recent *r, uint32_t world)
 	r->path = (struct path){0};
 
 	r->entries = (struct pvec){0};
-	r->nasked = 0;
-	r->highest_call = 0;
-	memset(r->asked, 0, sizeof r->asked);
 	r->read = 0;
 	r->world = world;
 }
@@ -197,11 +156,6 @@ void recent_read(struct recent *r, const struct trace *t, uint32_t world)
 
 		if (next->kind == TRACE_EVENT)
 			got(r, t->heap, next);
-		else if (next->kind == TRACE_REQUEST)
-			asks(r, next);
-		else if (next->kind == TRACE_REPLY)
-			call_of(r, next->reply.call, next->reply.number)->log_after =
-			    next->reply.log_end;
 		else if (next->kind == TRACE_APPLY)
 			applied(r, t->heap, next);
 		else if (next->kind == TRACE_WATCH)

@@ -23,7 +23,6 @@ struct got_event {
 
 /* What an entry has made of the store, as the first member that applied it saw it. */
 struct made {
-	uint64_t request;      /* rN that asked for it; 0: none, or none with a number */
 	int64_t before, after; /* revisions */
 	uint64_t term, call;   /* tell the entry from another one at its index */
 	uint64_t at;	       /* number of the world's event */
@@ -42,15 +41,7 @@ struct recent_watcher {
 	uint64_t rejected_at; /* number of the world's event then */
 };
 
-/* A call that has reached a member, or has ended. */
-struct asked {
-	uint64_t id, number;
-	uint32_t command;
-	/* The end of the leader's log at its first arrival, and at its reply (0: not seen). */
-	uint64_t log_before, log_after;
-};
-
-enum { RECENT_EVENTS = 64, RECENT_ENTRIES = 4096, RECENT_REQUESTS = 64 };
+enum { RECENT_EVENTS = 64, RECENT_ENTRIES = 4096 };
 
 struct recent {
 	uint64_t read;	/* records of the trace so far */
@@ -60,17 +51,12 @@ struct recent {
 
 	struct pvec entries; /* struct made, by log index; NULL: nobody applied it here */
 	VEC(struct recent_watcher) watchers; /* by number */
-	struct asked asked[RECENT_REQUESTS]; /* a ring */
-	unsigned nasked;
-	uint64_t highest_call; /* of them: a new call needs no search */
 };
 
 /* NULL: no member has applied it yet, or more than RECENT_ENTRIES have come since. */
 const struct made *recent_entry(const struct recent *r, uint64_t index);
 /* The index of the entry that created a revision; 0 if it is not among the recent ones. */
 uint64_t recent_entry_of_revision(const struct recent *r, int64_t revision);
-/* NULL: it is still on its way, or more than RECENT_REQUESTS have come since. */
-const struct asked *recent_call(const struct recent *r, uint64_t id);
 /* All zeros for one that began before all that is known. */
 struct recent_watcher recent_watcher(const struct recent *r, uint32_t number);
 /* Puts the last `most` events of a watcher into out, newest first; returns how many there are. */

@@ -107,6 +107,8 @@ struct call {
 	int64_t end_ms;
 	int64_t rev_before; /* the revision that the request found, for `why` */
 	uint64_t term;	    /* that it found, then that of the response */
+	/* The end of the leader's log at its first arrival, and at its reply; 0: not yet, or without a trace. */
+	uint64_t log_before, log_after;
 	struct call_progress progress;
 	uint64_t done_event;		 /* event number at which it ended */
 	const struct response *response; /* set when done; error inside */

@@ -286,10 +286,10 @@ static size_t find(struct player *p, enum origin_counter counter, uint64_t value
 
 static size_t input_of_proposal(struct player *p, const struct entry *e)
 {
-	const struct asked *asked =
-	    e && e->payload ? recent_call(player_recent(p), e->payload->call) : NULL;
+	const struct call *c =
+	    e && e->payload ? world_recall(player_world(p), e->payload->call) : NULL;
 
-	return asked && asked->command ? find(p, ORIGIN_COMMAND, asked->command) : NO_INPUT;
+	return c && c->command ? find(p, ORIGIN_COMMAND, c->command) : NO_INPUT;
 }
 
 /* The command that asked for an entry, which may have ended long before the entry was applied.  For the

@@ -25,19 +25,17 @@ static struct numbers numbers_of_step(const struct scene *s, const struct member
 static struct numbers numbers_of_call(const struct scene *s, const struct member *m,
 				      const struct call *c)
 {
-	const struct asked *known = recent_call(player_recent(s->p), c->id);
-	struct asked asked = known ? *known : (struct asked){0};
 	struct numbers n = numbers_of_step(s, m);
 
 	n.rev_before = c->arrived || c->state == CALL_DONE ? c->rev_before : n.rev;
 	if (c->state == CALL_DONE) {
 		const struct response *r = c->response;
 		n.rev = !r->error && r->header.revision ? r->header.revision : n.rev_before;
-		n.log = asked.log_after;
-		n.has_log = known != NULL;
+		n.log = c->log_after;
+		n.has_log = c->log_after != 0;
 		n.term = c->term ? c->term : n.term;
 	}
-	n.log_before = c->arrived ? asked.log_before : n.log;
+	n.log_before = c->arrived ? c->log_before : n.log;
 	/* Behind an election the log has grown by the new leader's entry, which is not the call's. */
 	const struct entry *last = server_entry(m, n.log);
 	bool elected = n.log > n.log_before && last && last->type == ENTRY_NORMAL && !last->payload;

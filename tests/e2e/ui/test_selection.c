@@ -189,6 +189,22 @@ static void typed_selections_are_exact_and_get_the_keys(void **state)
 	stop(s);
 }
 
+static void an_entry_keeps_its_command_among_many_requests(void **state)
+{
+	struct seen *s = start_with(100, 30, "net S2 --delay=300ms\rkill S3\rput late 1 &\r");
+
+	(void)state;
+	for (int i = 0; i < 70; i++)
+		press(s, "get z --consistency=s\r");
+	press(s, "select entry 2\r");
+	assert_shows(s, "> put late 1 &");
+	press(s, ":wait 2\r");
+	press(s, "select entry 2\r");
+	assert_shows(s, "commit√");
+	assert_shows(s, "> put late 1 &");
+	stop(s);
+}
+
 static void one_click_finds_the_writer_among_30_keys(void **state)
 {
 	struct seen *s = start_with(100, 30, "watch /k --prefix\r");
@@ -295,6 +311,7 @@ int main(void)
 	    cmocka_unit_test(the_mouse_alone_injects_faults),
 	    cmocka_unit_test(the_menu_quotes_keys),
 	    cmocka_unit_test(typed_selections_are_exact_and_get_the_keys),
+	    cmocka_unit_test(an_entry_keeps_its_command_among_many_requests),
 	    cmocka_unit_test(one_click_finds_the_writer_among_30_keys),
 	    cmocka_unit_test(an_exercise_offers_only_what_it_allows),
 	    cmocka_unit_test(a_quiz_hides_the_selection),

@@ -106,19 +106,20 @@ static uint64_t end_of_log(const struct world *w)
 	return m->raft ? raft_last_index(m->raft) : storage_last_index(&m->storage);
 }
 
-void observe_request(struct world *w, const struct call *c, unsigned member)
+void observe_request(struct world *w, struct call *c, unsigned member)
 {
 	if (!w->trace)
 		return;
 	bool at_leader = member == world_leader(w);
 
+	if (!c->log_before) /* else it is another try */
+		c->log_before = end_of_log(w);
 	if (!c->endpoint)
 		stages_note_arrival(w, c->id, at_leader);
 	record(w, TRACE_STORY, .kind = TRACE_REQUEST, .member = (uint8_t)member,
 	       .endpoint = c->endpoint,
 	       .request = {.call = c->id,
 			   .number = c->number,
-			   .log_end = end_of_log(w),
 			   .req = c->req,
 			   .client = c->client,
 			   .command = c->command,
@@ -307,12 +308,13 @@ void observe_log(struct world *w, const struct member *m, const char *fmt, ...)
 	buf_free(&text);
 }
 
-void observe_reply(struct world *w, const struct call *c)
+void observe_reply(struct world *w, struct call *c)
 {
+	if (w->trace)
+		c->log_after = end_of_log(w);
 	record(w, TRACE_STORY, .kind = TRACE_REPLY, .member = c->at, .endpoint = c->endpoint,
 	       .reply = {.call = c->id,
 			 .number = c->number,
-			 .log_end = end_of_log(w),
 			 .req = c->req,
 			 .response = c->response,
 			 .command = c->command,

@@ -16,7 +16,7 @@ static inline struct observed observe_before(const struct member *m)
 
 /* True if the member's role, term or leader is another. */
 bool observe_after(struct world *w, struct member *m, const struct observed *before);
-void observe_request(struct world *w, const struct call *c, unsigned member);
+void observe_request(struct world *w, struct call *c, unsigned member);
 void observe_append(struct world *w, struct member *m);
 void observe_fsync(struct world *w, struct member *m);
 void observe_message(struct world *w, enum trace_kind kind, unsigned member, unsigned peer,
@@ -28,7 +28,7 @@ void observe_install(struct world *w, struct member *m, const struct snapshot *s
 /* A line of the server's own log. */
 void observe_log(struct world *w, const struct member *m, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-void observe_reply(struct world *w, const struct call *c);
+void observe_reply(struct world *w, struct call *c);
 void observe_event(struct world *w, const struct watch_client *c, const struct event *e,
 		   bool replayed);
 void observe_watch_request(struct world *w, const struct watch_client *c);

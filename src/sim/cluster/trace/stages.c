@@ -67,6 +67,13 @@ static struct call *edit_past_write(struct world *w, uint64_t id)
 
 /* ---- entries ---- */
 
+static struct call *proposing_call(struct world *w, const struct proposal *proposal)
+{
+	struct call *c = client_call(w, proposal->call);
+
+	return c ? c : edit_past_write(w, proposal->call);
+}
+
 /* The record of the request that proposed an entry; NULL if there is none. */
 static struct call_progress *proposer_of(struct world *w, const struct entry *e)
 {
@@ -76,9 +83,8 @@ static struct call_progress *proposer_of(struct world *w, const struct entry *e)
 		return NULL;
 	if (!proposal->call)
 		return proposal->req->kind == REQ_LEASE_REVOKE ? &w->expiry : NULL;
-	struct call *c = client_call(w, proposal->call);
+	struct call *c = proposing_call(w, proposal);
 
-	c = c ? c : edit_past_write(w, proposal->call);
 	return c ? &c->progress : NULL;
 }
 
@@ -182,13 +188,15 @@ static bool replaces_result(const struct call_progress *p, const struct trace_ap
 	return !stage_is_passed(p, STAGE_APPLY) || (apply->index > p->index && has_changed);
 }
 
-void stages_note_apply(struct world *w, const struct member *m, const struct trace_apply *apply)
+void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply)
 {
 	const struct entry *e = apply->entry;
-	struct call_progress *p = proposer_of(w, e);
+	struct call *c = e->payload && e->payload->call ? proposing_call(w, e->payload) : NULL;
+	struct call_progress *p = c ? &c->progress : proposer_of(w, e);
 
 	if (!p)
 		return;
+	apply->command = c ? c->command : 0;
 	if (replaces_result(p, apply)) {
 		if (!follows(p, e))
 			follow(w, p, e);

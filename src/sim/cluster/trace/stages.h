@@ -15,7 +15,8 @@ void stages_note_receipt(struct world *w, const struct member *receiver, unsigne
 /* The leader's commit index has risen from `before`, with these voters as bits. */
 void stages_note_commit(struct world *w, const struct member *leader, uint64_t before,
 			uint16_t voters);
-void stages_note_apply(struct world *w, const struct member *m, const struct trace_apply *apply);
+/* Also sets apply->command. */
+void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply);
 /* The entry that was just applied has compacted the store. */
 void stages_note_compaction(struct world *w, const struct entry *e);
 /* These note the read index and the response of one waiting request without an entry, and of all

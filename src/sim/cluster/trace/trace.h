@@ -80,7 +80,6 @@ struct trace_msg {
 /* A call is one request of a client, with its retries. */
 struct trace_request {
 	uint64_t call, number; /* number: rN; 0: none */
-	uint64_t log_end;      /* of the leader */
 	const struct request *req;
 	const char *client;
 	uint32_t command; /* the shell command that made the call; 0: none did */
@@ -88,7 +87,7 @@ struct trace_request {
 };
 
 struct trace_reply {
-	uint64_t call, number, log_end;
+	uint64_t call, number;
 	const struct request *req;
 	const struct response *response;
 	uint32_t command;
@@ -112,6 +111,7 @@ struct trace_apply {
 	uint64_t index;
 	const struct entry *entry; /* NULL: a snapshot up to index */
 	int64_t revision_before, revision_after;
+	uint32_t command;    /* the shell command that made its call; 0: none did */
 	bool changed_leases; /* it added or removed one */
 };
 

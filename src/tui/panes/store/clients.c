@@ -49,15 +49,14 @@ static void read_response(struct store_client *client, const struct call *call)
 
 void store_clients_read(struct store_clients *clients, const struct scene *s)
 {
-	/* Not the trace: how far that reaches back depends on the way to this position. */
-	const struct recent *r = player_recent(s->p);
-	unsigned first = r->nasked > RECENT_REQUESTS ? r->nasked - RECENT_REQUESTS : 0;
+	enum { CALLS_READ = 64 };
+	size_t n = s->w->calls.n, first = n > CALLS_READ ? n - CALLS_READ : 0;
 
 	clients->n = 0;
-	for (unsigned i = first; s->outline.clients > 1 && !s->kube && i < r->nasked; i++) {
-		const struct call *call = world_call(s->w, r->asked[i % RECENT_REQUESTS].id);
+	for (size_t i = first; s->outline.clients > 1 && !s->kube && i < n; i++) {
+		const struct call *call = &s->w->calls.v[i];
 
-		if (!call || !call->response || call->response->error || !call->number ||
+		if (!call->response || call->response->error || !call->number ||
 		    strcmp(call->client, DEFAULT_CLIENT) == 0 ||
 		    (call->req->kind != REQ_RANGE && call->req->kind != REQ_TXN))
 			continue;
