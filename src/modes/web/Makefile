@@ -1,7 +1,7 @@
 # The page for `export FILE.html`, by `make web`: the program as WebAssembly, in one file with its script.
 #
 # What a page has no use for is left out, and src/modes/web/ stands in its place.
-B       := build/web
+override B := build/web
 EMCC    ?= emcc
 Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
