@@ -670,6 +670,28 @@ static void why_explains_what_was_refused(void **state)
 	player_free(p);
 }
 
+static void an_earlier_read_does_not_displace_an_error(void **state)
+{
+	static const char *const reads[] = {"del /none", "get /none", "get /none --endpoints=S2"};
+	struct buf out = {0}, err = {0};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof reads / sizeof *reads; i++) {
+		struct player *p = free_play();
+
+		type(p, "stepping on");
+		type(p, reads[i]);
+		type(p, "lease keep-alive 3 --once");
+		type(p, "step command");
+		buf_clear(&out);
+		assert_int_equal(hand(player_line, p, "why", &out, &err), SHELL_OK);
+		assert_non_null(strstr(buf_str(&out), "`lease keep-alive 3 --once` failed"));
+		player_free(p);
+	}
+	buf_free(&out);
+	buf_free(&err);
+}
+
 static void a_mistake_in_the_middle_of_a_command_begins_no_branch(void **state)
 {
 	struct player *p = load(story);
@@ -1121,6 +1143,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(what_is_no_command_changes_nothing),
 	    cmocka_unit_test(lines_that_change_nothing_are_no_inputs),
 	    cmocka_unit_test(why_explains_what_was_refused),
+	    cmocka_unit_test(an_earlier_read_does_not_displace_an_error),
 	    cmocka_unit_test(a_mistake_in_the_middle_of_a_command_begins_no_branch),
 	    cmocka_unit_test(what_is_typed_at_the_front_is_inserted),
 	    cmocka_unit_test(slow_random_moves_where_something_was_inserted),

@@ -66,10 +66,17 @@ static void explain_error(struct shell *s)
 		keep_explanation(s);
 }
 
+/* An error during the typed command matters more than what an earlier command has read. */
+static bool yields_to_error(const struct shell *s, const struct call *read)
+{
+	return read->command != s->commands && s->explanation.is_error &&
+	       s->explanation.command == s->commands;
+}
+
 static void explain_read(struct shell *s)
 {
 	const struct call *c = world_call(s->w, s->unexplained_read);
-	const struct label *label = c ? label_of(s, c) : NULL;
+	const struct label *label = c && !yields_to_error(s, c) ? label_of(s, c) : NULL;
 	struct buf cause = {0};
 	const char *surprise = label ? explainer->of_read(&cause, s, c) : NULL;
 
