@@ -18,7 +18,6 @@ void line_reader_free(struct line_reader *r)
 	pasted_commands_free(&r->commands);
 	buf_free(&r->relocated);
 	buf_free(&r->closed);
-
 	transcript_note_free(&r->note);
 	echo_free(&r->echo);
 }
@@ -304,8 +303,8 @@ static void explain_rejection(struct bytes line, struct buf *err)
 		return;
 	}
 	buf_clear(err);
-	buf_puts(err, "unexpected indentation: `#?`, `#=`, `|` and `~` begin a line, unless a "
-		      "whole file is indented");
+	buf_puts(err, "unexpected indentation: remove it. Only a whole file of up to 256 KiB may "
+		      "be indented, and a pipe may not");
 }
 
 bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes following,

@@ -43,7 +43,6 @@ struct parser {
 	struct bytes rest;
 	size_t line;	/* number of the line that was cut last */
 	size_t command; /* index of the item that recorded lines belong to, plus 1 */
-
 	struct quotations quotations;
 	struct unclosed_lines unclosed;
 	struct buf *err;
@@ -113,7 +112,6 @@ static bool parse_command(struct parser *p, struct bytes line)
 		return false;
 	vec_push(&p->s->items, it);
 	p->command = p->s->items.n;
-
 	return true;
 }
 

@@ -71,14 +71,15 @@ static bool is_misread_with_margin(struct bytes text)
 {
 	struct scope scope;
 	struct buf ignored = {0};
-	struct evidence e = {.has_open_block = !scope_parse(&scope, "", text, &ignored)};
+	struct evidence e = {0};
+	bool is_valid = scope_parse(&scope, "", text, &ignored);
 
 	for (size_t i = 0; i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND)
 			examine_command(&e, scope.items.v[i].text);
 	scope_free(&scope);
 	buf_free(&ignored);
-	return e.has_open_block || (e.has_marks && e.has_release) ||
+	return (!is_valid && !e.has_quit) || e.has_open_block || (e.has_marks && e.has_release) ||
 	       (e.has_early_mark && !scope_has_shell_prompt(text));
 }
 
@@ -133,11 +134,12 @@ void script_encode(struct buf *out, struct bytes text, const struct script_form 
 {
 	struct buf indented = {0};
 
-	for (struct bytes line; scope_next_line(&text, &line);) {
+	for (struct bytes rest = text, line; scope_next_line(&rest, &line);) {
 		buf_puts(&indented, line.n ? form->margin : "");
-		buf_add(&indented, line.p, (size_t)(text.p - line.p));
+		buf_add(&indented, line.p, (size_t)(rest.p - line.p));
 	}
-	text_give_back(out, buf_bytes(&indented), &form->text);
+	text_give_back(out, indented.n <= SCRIPT_INDENTED_MAX ? buf_bytes(&indented) : text,
+		       &form->text);
 	buf_free(&indented);
 }
 

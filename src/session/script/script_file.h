@@ -18,7 +18,7 @@ struct script_form {
 void script_unindent(struct buf *text);
 /* Converts the contents of a file in place, and returns the form that they had. */
 struct script_form script_decode(struct buf *file);
-/* Appends a text in that form. */
+/* Appends a text in that form, but without the margin if it has grown too long for one. */
 void script_encode(struct buf *out, struct bytes text, const struct script_form *form);
 /* Reads a script into an empty buffer.  Returns 0, or -1 with errno (see text_read_error). */
 int script_read_file(struct buf *text, const char *path);

@@ -265,6 +265,13 @@ is 'the set-up of an indented script' "$("$ETCDSCOPE" run "$work/trimmed.scope")
 printf '  put a 1\n  | OK' >"$work/copied.scope"
 is 'an indented script without its last newline' "$("$ETCDSCOPE" run "$work/copied.scope")" OK
 
+printf '%s\n' '  put a "x' '  y"' '  get a --print-value-only' '  quit' '  txn' >"$work/copied.scope"
+is 'an open block after quit' "$("$ETCDSCOPE" run "$work/copied.scope" | tail -n 1)" '  y'
+printf '%s\n' '  put a @repeat(300000,x)' '  | OK' '  get a' >"$work/copied.scope"
+try run --update "$work/copied.scope"
+try run --verify "$work/copied.scope"
+is 'a recording that has outgrown its indentation' "$status" 0
+
 # --update keeps the indentation, and text that only looks like a record.
 updates() # the script before and after, as printf's %b has them
 {

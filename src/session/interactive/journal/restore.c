@@ -15,11 +15,11 @@
 #include "session/player/long_runs.h"
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
+#include "session/script/script_file.h"
 #include "session/interactive/write/recording.h"
 
 #include <string.h>
 #include <sys/stat.h>
-#include "session/script/script_file.h"
 
 bool session_take_settings(struct session_options *o, const struct left_journal *l,
 			   struct buf *notice)
