@@ -173,6 +173,18 @@ static void put_unreported_commit(struct buf *out, const struct call_progress *p
 	buf_puts(out, ", so the write takes effect, but the client was not told.");
 }
 
+/* The record does not show the effect of other kinds, such as a change of a user. */
+static bool has_changed_nothing(const struct call *c)
+{
+	enum request_kind kind = c->req->kind;
+	bool is_recorded = kind == REQ_PUT || kind == REQ_DELETE_RANGE || kind == REQ_TXN ||
+			   kind == REQ_COMPACTION || kind == REQ_LEASE_GRANT ||
+			   kind == REQ_LEASE_REVOKE;
+
+	return is_recorded && stage_is_passed(&c->progress, STAGE_APPLY) &&
+	       !has_changed_state(&c->progress);
+}
+
 void why_put_write_outcome(struct buf *out, const struct question *q)
 {
 	const struct call *c = q->c, *failure = account_failure(q->account, c->id);
@@ -180,7 +192,10 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	if (!why_is_in_doubt(q))
 		return;
 	failure = failure ? failure : c;
-	if (call_is_applied_late(failure)) {
+	if (has_changed_nothing(failure)) {
+		buf_printf(out, "Entry %" PRIu64 " was applied, but it changed nothing.",
+			   failure->progress.index);
+	} else if (call_is_applied_late(failure)) {
 		put_late_commit(out, failure);
 	} else if (!c->progress.index && c->forward.forward == FORWARD_LOST) {
 		buf_puts(out, "The write is lost, but the client cannot know that.");

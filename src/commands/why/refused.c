@@ -74,16 +74,26 @@ struct files {
 	bool has_absent_member; /* which a compaction does not reach now */
 };
 
+/* A member that lacks only entries without a revision, such as the alarm's own, is not absent. */
+static bool is_absent(const struct world *w, const struct member *m, const struct mvcc *newest)
+{
+	enum obstacle_kind obstacle =
+	    member_obstacle(w, m->number, server_request_timeout_ms(w->cfg.election_ms)).kind;
+
+	return (obstacle && obstacle != OBSTACLE_BEHIND) ||
+	       m->store.current_rev < newest->current_rev ||
+	       m->store.compact_rev < newest->compact_rev;
+}
+
 static struct files files_of(const struct world *w, const struct member *newest)
 {
 	struct files files = {.largest = newest};
-
 	for (unsigned i = w->nmembers; i > 0; i--) {
 		const struct member *m = world_member(w, i);
 
 		if (m->cluster != newest->cluster || !membership_find(&newest->membership, m->id))
 			continue;
-		if (m->applied < newest->applied || member_obstacle(w, i, 0).kind)
+		if (is_absent(w, m, &newest->store))
 			files.has_absent_member = true;
 		if (m->file_size >= files.largest->file_size)
 			files.largest = m;
@@ -148,6 +158,9 @@ static void put_no_space(struct buf *out, const struct question *q)
 	struct files files = files_of(q->w, newest);
 	const struct member *largest = files.largest;
 
+	if (has_changed_state(&q->c->progress))
+		buf_printf(out, "The write was applied anyway, as entry %" PRIu64 ". ",
+			   q->c->progress.index);
 	if (!alarms_have(&q->m->alarms, ALARM_NO_SPACE))
 		buf_puts(
 		    out,

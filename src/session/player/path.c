@@ -88,7 +88,7 @@ static void begin_repair(struct path *p, const struct trace_record *r)
 		return;
 	begin(p, kind, r);
 	p->member = r->peer;
-	p->index = kind == PATH_SNAPSHOT ? r->msg.index : 0;
+	p->index = kind == PATH_SNAPSHOT ? r->msg.index : r->msg.last;
 }
 
 /* r is a record of the member under repair. */
@@ -104,6 +104,7 @@ static void read_repair(struct path *p, const struct trace_record *r)
 	} else if (r->kind == TRACE_APPLY && !r->apply.entry) {
 		pass(p, PATH_RESTORE, r);
 	} else if (r->kind == TRACE_SEND && acknowledges(p, &r->msg)) {
+		pass(p, PATH_APPEND, r); /* perhaps after an earlier copy of the message */
 		pass(p, PATH_ACK, r);
 	}
 }

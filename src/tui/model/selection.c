@@ -166,7 +166,8 @@ static void add_row(const struct gatherer *g, const struct row *row)
 		return;
 	uint64_t index = entry_of(g, row->main);
 
-	g->t->rows[g->t->nrows++] = (struct touched_row){row, TOUCH_SELECTED, (int64_t)index};
+	g->t->rows[g->t->nrows++] =
+	    (struct touched_row){.row = row, .kind = TOUCH_SELECTED, .number = (int64_t)index};
 	add_entry(g->t, index);
 }
 

@@ -73,7 +73,10 @@ static enum station_kind station_of_failure(const struct call *call)
 {
 	if (is_unanswered(call))
 		return station_of_silence(call);
-	return stage_is_passed(&call->progress, STAGE_RESULT) ? AT_APPLY : AT_OTHER;
+	if (!stage_is_passed(&call->progress, STAGE_RESULT))
+		return AT_OTHER;
+	/* etcd applies the write that finds the quota exceeded, and then returns an error. */
+	return has_changed_state(&call->progress) ? AT_REPLY : AT_APPLY;
 }
 
 static void fail_at(struct strip *s, enum station_kind kind)

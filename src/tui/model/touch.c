@@ -46,11 +46,6 @@ const struct touched_row *touch_find(const struct touch *t, const struct row *ro
 	return NULL;
 }
 
-bool touch_is_late(const struct touch *t, const struct row *row)
-{
-	return t->late_row && same_revision(t->late_row, row);
-}
-
 static bool is_full(const struct touch *t)
 {
 	return t->nrows == TOUCH_ROWS_MAX;
@@ -59,7 +54,8 @@ static bool is_full(const struct touch *t)
 static void add(struct touch *t, const struct row *row, enum touch_kind kind, int64_t number)
 {
 	if (row && !is_full(t) && !touch_find(t, row))
-		t->rows[t->nrows++] = (struct touched_row){row, kind, number};
+		t->rows[t->nrows++] =
+		    (struct touched_row){.row = row, .kind = kind, .number = number};
 }
 
 /* The key's newest row at or below a revision, which may be a tombstone; NULL if none is stored. */
@@ -220,6 +216,15 @@ static void read_call(const struct reader *r, const struct call *call)
 
 /* ---- the trace ---- */
 
+/* The newest rows come first. */
+static void mark_late(struct touch *t, const struct row *row, const struct call *call)
+{
+	for (size_t i = 0; i < t->nrows; i++)
+		t->rows[i].is_late |= same_revision(t->rows[i].row, row);
+	if (!t->late_call)
+		t->late_call = call;
+}
+
 static void read_apply(const struct reader *r, const struct trace_record *record)
 {
 	const struct trace_apply *apply = &record->apply;
@@ -235,7 +240,7 @@ static void read_apply(const struct reader *r, const struct trace_record *record
 		add(r->t, row, TOUCH_WRITTEN, (int64_t)apply->index);
 		r->t->written_ms = record->ms > r->t->written_ms ? record->ms : r->t->written_ms;
 		if (call && call_is_applied_late(call))
-			r->t->late_row = row, r->t->late_call = call;
+			mark_late(r->t, row, call);
 	}
 }
 
@@ -425,7 +430,7 @@ void touch_put_note(struct buf *out, const struct touch *t, const struct touched
 
 	if (r->kind == TOUCH_READ && row_is_tombstone(r->row)) {
 		buf_puts(out, brief ? "deleted" : "deleted: nothing to read");
-	} else if (touch_is_late(t, r->row)) {
+	} else if (r->is_late) {
 		buf_puts(out, brief ? "late" : "late, after its error");
 	} else if (brief || r->kind == TOUCH_REMOVED || r->kind == TOUCH_PREVIOUS ||
 		   (r->kind == TOUCH_SELECTED && !r->number)) {

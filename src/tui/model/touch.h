@@ -26,6 +26,7 @@ struct touched_row {
 	const struct row *row;
 	enum touch_kind kind;
 	int64_t number;
+	bool is_late; /* it was written after its request had failed */
 };
 
 enum { TOUCH_ROWS_MAX = 48, TOUCH_TEXT = 96 };
@@ -45,9 +46,7 @@ struct touch {
 	uint32_t watcher;	/* connected, cut or canceled; 0: none */
 	int64_t lease;		/* ended, or else granted, attached to or renewed; 0: none */
 	int64_t written_ms;	/* of the last write among the rows */
-	/* A row that was written after its request had failed, and that request; NULL: none. */
-	const struct row *late_row;
-	const struct call *late_call;
+	const struct call *late_call;	       /* of the newest late row; NULL: there is none */
 	uint64_t events;		       /* watch events delivered */
 	int64_t event_revision;		       /* of the last of them */
 	const struct trace_record *truncation; /* the last TRACE_TRUNCATE; NULL: none */
@@ -65,7 +64,6 @@ void touch_read(struct touch *t, struct player *p, const struct touch_query *q);
 
 /* NULL if the step did not touch the row. */
 const struct touched_row *touch_find(const struct touch *t, const struct row *row);
-bool touch_is_late(const struct touch *t, const struct row *row);
 /* Appends what happened to a row: "new, by entry 3", or if brief "new". */
 void touch_put_note(struct buf *out, const struct touch *t, const struct touched_row *r,
 		    bool brief);

@@ -936,6 +936,7 @@ static const struct {
     {"The oldest readable revision is " N, is_compacted_below},
     {"[0-9.]+ s passed, and the store stays at revision " N, store_is_at},
     {"The latest write became revision " N "(.*)", revision_has_content},
+    {"A lease's expiry became revision " N "(.*)", revision_has_content},
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
     {"The first is older than w" N, got_old_event},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},

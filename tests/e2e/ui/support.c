@@ -31,6 +31,21 @@ void rig_type(struct rig *r, const char *command)
 	buf_free(&err);
 }
 
+void rig_type_each(struct rig *rig, const char *commands)
+{
+	struct buf command = {0};
+
+	for (const char *rest = commands; *rest; rest += strspn(rest, "; ")) {
+		size_t n = strcspn(rest, ";");
+
+		buf_clear(&command);
+		buf_add(&command, rest, n);
+		rig_type(rig, buf_str(&command));
+		rest += n;
+	}
+	buf_free(&command);
+}
+
 void rig_open_bare(struct rig *r, unsigned members)
 {
 	begin(r, members);

@@ -31,6 +31,8 @@ void rig_open_bare(struct rig *r, unsigned members);
 void rig_open_demo(struct rig *r, int number);
 void rig_close(struct rig *r);
 void rig_type(struct rig *r, const char *command);
+/* The commands are separated by semicolons. */
+void rig_type_each(struct rig *rig, const char *commands);
 /* Draws the whole screen; the text is in picture. */
 const char *rig_draw(struct rig *r, int columns, int rows);
 /* Row y of the last picture, in a buffer that the next call uses again. */

@@ -498,22 +498,6 @@ static unsigned follow_request(struct rig *rig, const char *session)
 	return facts.strips;
 }
 
-/* The commands are separated by semicolons. */
-static void type_each(struct rig *rig, const char *commands)
-{
-	struct buf command = {0};
-
-	for (const char *rest = commands; *rest; rest += strspn(rest, "; ")) {
-		size_t n = strcspn(rest, ";");
-
-		buf_clear(&command);
-		buf_add(&command, rest, n);
-		rig_type(rig, buf_str(&command));
-		rest += n;
-	}
-	buf_free(&command);
-}
-
 static unsigned check_write_under_fault(unsigned members, const char *faults, const char *command)
 {
 	struct buf session = {0};
@@ -521,7 +505,7 @@ static unsigned check_write_under_fault(unsigned members, const char *faults, co
 
 	rig_open_bare(&rig, members);
 	rig_type(&rig, "watch a");
-	type_each(&rig, faults);
+	rig_type_each(&rig, faults);
 	rig_type(&rig, command);
 	buf_printf(&session, "%u members; %s; %s", members, faults, command);
 	unsigned checked = follow_request(&rig, buf_str(&session));
@@ -582,8 +566,8 @@ static unsigned check_read_under_fault(unsigned members, const char *faults, con
 	struct rig rig;
 
 	rig_open_bare(&rig, members);
-	type_each(&rig, "set patience 6; put a 1; lease grant 60; wait 100ms");
-	type_each(&rig, faults);
+	rig_type_each(&rig, "set patience 6; put a 1; lease grant 60; wait 100ms");
+	rig_type_each(&rig, faults);
 	rig_type(&rig, command);
 	buf_printf(&session, "%u members; %s; %s", members, faults, command);
 	unsigned checked = follow_request(&rig, buf_str(&session));
@@ -662,8 +646,8 @@ static void a_failed_compaction_shows_what_the_store_did(void **state)
 		struct rig rig;
 
 		rig_open_bare(&rig, 3);
-		type_each(&rig, "put a 1; put a 2");
-		type_each(&rig, sessions_with_compaction[i]);
+		rig_type_each(&rig, "put a 1; put a 2");
+		rig_type_each(&rig, sessions_with_compaction[i]);
 		rig_draw(&rig, COLUMNS, ROWS);
 		const char *problem = final_strip_error(&rig.s.strip, player_world(rig.p));
 
@@ -703,7 +687,7 @@ static void a_failure_is_told_with_the_members_involved(void **state)
 		struct rig rig;
 
 		rig_open_bare(&rig, 3);
-		type_each(&rig, cases[i].commands);
+		rig_type_each(&rig, cases[i].commands);
 		rig_draw(&rig, COLUMNS, ROWS);
 		commentary_put(&rig.s, &story);
 		story_put_why(&why, player_mutable_shell(rig.p));
@@ -725,7 +709,7 @@ static void the_timeline_tells_an_alarm_from_the_rejected_put(void **state)
 
 	(void)state;
 	rig_open_bare(&rig, 3);
-	type_each(&rig, "set quota-backend-bytes 20000; put a 1");
+	rig_type_each(&rig, "set quota-backend-bytes 20000; put a 1");
 	rig_draw(&rig, 2 * COLUMNS, 2 * ROWS);
 	assert_true(rig_shows(&rig, "apply 2: alarm"));
 	rig_close(&rig);

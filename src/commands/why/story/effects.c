@@ -210,10 +210,13 @@ static void tell_late_commit(struct narrator *n)
 	buf_printf(n->out, " was committed after all, as entry %" PRIu64, r->apply.index);
 	if (r->apply.revision_after == r->apply.revision_before) {
 		buf_puts(n->out, ". ");
-		return;
+	} else {
+		buf_printf(n->out, " and revision %" PRId64, r->apply.revision_after);
+		tell_revision_content(n, &world_member(n->w, r->member)->store,
+				      r->apply.revision_after);
 	}
-	buf_printf(n->out, " and revision %" PRId64, r->apply.revision_after);
-	tell_revision_content(n, &world_member(n->w, r->member)->store, r->apply.revision_after);
+	if (n->account->command.effects[EFFECT_LATE_COMMIT].count > 1)
+		buf_puts(n->out, "It is not the only failed write that was committed. ");
 }
 
 static void tell_lost_write(struct narrator *n)
@@ -506,6 +509,16 @@ static void tell_missed_events(struct narrator *n)
 
 /* ---- the rest ---- */
 
+/* Whether the record applies a revoke that no client has asked for, and that created the revision. */
+static bool is_expiry(const struct trace_record *commit, int64_t revision)
+{
+	const struct trace_apply *apply = &commit->apply;
+	const struct proposal *proposal = apply->entry ? apply->entry->payload : NULL;
+
+	return proposal && !proposal->call && proposal->req->kind == REQ_LEASE_REVOKE &&
+	       apply->revision_before < revision && apply->revision_after == revision;
+}
+
 static void tell_other_writes(struct narrator *n)
 {
 	const struct command_account *own = &n->account->command;
@@ -522,7 +535,10 @@ static void tell_other_writes(struct narrator *n)
 			   own->start_revision, revision);
 		return; /* the latest write is usually a heartbeat */
 	}
-	buf_printf(n->out, "The latest write became revision %" PRId64, revision);
+	buf_printf(n->out, "%s became revision %" PRId64,
+		   is_expiry(&n->account->newest_commit, revision) ? "A lease's expiry"
+								   : "The latest write",
+		   revision);
 	tell_revision_content(n, &newest_member(n->w)->store, revision);
 }
 

@@ -85,6 +85,14 @@ static void put_leader_side(const struct shell *sh, unsigned leader, bool is_new
 			   reached_voters(count), count.voters);
 }
 
+/* The faults in force may prevent every election, so waiting promises nothing. */
+static void put_hindered_election(const struct shell *sh, struct buf *out)
+{
+	buf_puts(out, "No running member leads. ");
+	why_put_undo(out, sh);
+	buf_puts(out, "`wait 3` lets the election timers run.");
+}
+
 /* is_news: the command has changed who reaches whom. */
 static void put_quorum(const struct shell *sh, bool is_news, struct buf *out)
 {
@@ -105,7 +113,7 @@ static void put_quorum(const struct shell *sh, bool is_news, struct buf *out)
 		buf_puts(out,
 			 "An election starts after a timeout: `wait leader` advances the clock.");
 	else
-		buf_puts(out, "No running member leads. `wait 3` lets the election timers run.");
+		put_hindered_election(sh, out);
 }
 
 static void put_deferred_kills(const struct world *w, struct buf *out)

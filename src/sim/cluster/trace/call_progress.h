@@ -58,4 +58,10 @@ static inline int64_t created_revision(const struct call_progress *p)
 	return p->revision_after > p->revision_before ? p->revision_after : 0;
 }
 
+/* Whether the entry has changed a key or a lease, or compacted the store. */
+static inline bool has_changed_state(const struct call_progress *p)
+{
+	return created_revision(p) || p->changed_leases || p->compacted;
+}
+
 #endif

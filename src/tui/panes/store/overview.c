@@ -136,7 +136,7 @@ static struct store_shares share_in_script(const struct overview *o, int left, i
 	const struct scene *s = o->s;
 	int used = (int)s->touch.nrows + lost, all = count_rows(s, lost);
 	int keys = max_int(o->keys.n, 1), height = left;
-	bool has_note = used && (s->touch.rows->kind != TOUCH_WRITTEN || s->touch.late_row);
+	bool has_note = used && (s->touch.rows->kind != TOUCH_WRITTEN || s->touch.late_call);
 	struct store_shares h = {0};
 
 	grow(&h.keys, 1, &left);
@@ -246,7 +246,7 @@ static int draw_mark(struct overview *o, int x, int y, const struct touched_row 
 	const struct touch *t = &o->s->touch;
 	enum style st = mark->kind == TOUCH_REMOVED ? STYLE_ERROR_TEXT : STYLE_CHANGED;
 	bool explains = (mark->kind == TOUCH_READ && t->nrows == 1) ||
-			mark->kind == TOUCH_COMPARED || touch_is_late(t, mark->row);
+			mark->kind == TOUCH_COMPARED || mark->is_late;
 	struct buf note = {0};
 
 	touch_put_note(&note, t, mark, mark->kind == TOUCH_READ && t->nrows > 1);

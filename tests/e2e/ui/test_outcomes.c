@@ -1,0 +1,186 @@
+/* Failed writes whose fate is easy to misstate.  The strip, STORY and the store pane are checked against the
+ * members' stores, and advice is followed. */
+#include "support.h"
+
+#include <stdio.h>
+
+#include "strip_claims.h"
+#include "tui/panes/story/commentary.h"
+
+enum { COLUMNS = 100, ROWS = 30 };
+
+static void play(struct rig *rig, const char *commands)
+{
+	rig_open_bare(rig, 3);
+	rig_type_each(rig, commands);
+	rig_draw(rig, COLUMNS, ROWS);
+}
+
+static bool story_has(struct rig *rig, const char *text)
+{
+	struct buf story = {0};
+
+	commentary_put(&rig->s, &story);
+	bool has = strstr(buf_str(&story), text) != NULL;
+
+	buf_free(&story);
+	return has;
+}
+
+static const struct mvcc *leader_store(struct rig *rig)
+{
+	const struct world *w = player_world(rig->p);
+
+	return &world_member(w, world_counters_member(w))->store;
+}
+
+static bool is_stored(struct rig *rig, const char *key)
+{
+	return mvcc_get(leader_store(rig), bytes_of(key), 0) != NULL;
+}
+
+/* Puts that are in flight together pass the first check of the quota. */
+static void a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is(void **state)
+{
+	unsigned stored = 0, rejected = 0;
+
+	(void)state;
+	for (int earlier = 3; earlier < 9; earlier++) {
+		for (int is_parallel = 0; is_parallel < 2; is_parallel++) {
+			struct rig rig;
+
+			play(&rig, "set quota-backend-bytes 26000; net --delay=100ms");
+			for (int i = 0; i < earlier; i++)
+				rig_type(&rig, is_parallel ? "put a @repeat(900,x) &"
+							   : "put a @repeat(900,x)");
+			rig_type(&rig, "put h @repeat(900,x)");
+			rig_draw(&rig, COLUMNS, ROWS);
+			if (player_shell(rig.p)->exit_status) {
+				assert_int_equal(strip_has_reached(&rig.s.strip, "apply"),
+						 is_stored(&rig, "h"));
+				assert_int_equal(rig_shows(&rig, "applied anyway"),
+						 is_stored(&rig, "h"));
+				stored += is_stored(&rig, "h");
+				rejected += !is_stored(&rig, "h");
+			}
+			rig_close(&rig);
+		}
+	}
+	assert_true(stored && rejected);
+}
+
+static void an_unanswered_write_takes_effect_only_if_the_store_changes(void **state)
+{
+	static const char *const faults[] = {"kill S1 --at=reply", "kill S1 --at=apply"};
+	static const char *const writes[] = {"put b 1", "put b 1 --lease=9", "del a",
+					     "del z",	"compact 2",	     "compact 99"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+		for (size_t k = 0; k < sizeof writes / sizeof *writes; k++) {
+			struct rig rig;
+			char commands[80];
+
+			snprintf(commands, sizeof commands, "put a 1; %s; %s --endpoints=S1",
+				 faults[i], writes[k]);
+			play(&rig, commands);
+			bool says_effect =
+			    story_has(&rig, "takes effect") || story_has(&rig, "applied anyway");
+			bool says_nothing = story_has(&rig, "changed nothing");
+
+			rig_type(&rig, "wait 3");
+			bool has_changed = leader_store(&rig)->current_rev > 2 ||
+					   leader_store(&rig)->compact_rev > 0;
+
+			if (says_effect != has_changed || says_nothing == has_changed)
+				fail_msg("%s", commands);
+			rig_close(&rig);
+		}
+	}
+}
+
+static void every_late_write_is_marked(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig,
+	     "put k a; kill S2 S3; put k b &; put j c &; del k &; wait 6; restart S2; wait 5");
+	assert_int_equal(leader_store(&rig)->current_rev, 5);
+	assert_true(rig_shows(&rig, "late, after its error ► (3,0)"));
+	assert_true(rig_shows(&rig, "late, after its error ► (4,0)"));
+	assert_true(rig_shows(&rig, "late, after its error ► (5,0)"));
+	assert_true(story_has(&rig, "not the only failed write"));
+	rig_close(&rig);
+}
+
+static void an_expiry_during_a_lost_write_is_not_taken_for_it(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig,
+	     "lease grant 3; put l x --lease=1; cut client S1 --oneway; put l v --endpoints=S1");
+	assert_false(is_stored(&rig, "l"));
+	assert_true(story_has(&rig, "expir"));
+	assert_false(story_has(&rig, "latest write"));
+	rig_close(&rig);
+}
+
+static void a_repair_by_a_repeated_message_reaches_its_ack(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig, "put k a; disk S1 --delay=8s; put k b; disk S1 --reset; get k; wait 5");
+	const struct world *w = player_world(rig.p);
+
+	assert_int_equal(world_member(w, 1)->applied, world_member(w, world_leader(w))->applied);
+	assert_string_equal(rig.s.strip.title, "REPAIR");
+	assert_true(strip_has_reached(&rig.s.strip, "ack"));
+	rig_close(&rig);
+}
+
+static void a_slow_link_does_not_prolong_the_advice_on_nospace(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig,
+	     "set quota-backend-bytes 600000; put a @repeat(200000,x); put a @repeat(200000,x); "
+	     "put a @repeat(200000,x); net S3 --delay=1ms; compact 3 --physical; wait 5; defrag "
+	     "--cluster; wait 5; put b 1");
+	assert_false(is_stored(&rig, "b"));
+	assert_false(story_has(&rig, "defrag"));
+	assert_true(story_has(&rig, "`alarm disarm`"));
+	rig_type_each(&rig, "alarm disarm; put b 1");
+	assert_true(is_stored(&rig, "b"));
+	rig_close(&rig);
+}
+
+static void the_advice_without_a_leader_names_the_faults(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig, "disk S2 S3 --delay=6s; put k b; wait 60");
+	assert_int_equal(world_leader(player_world(rig.p)), 0);
+	assert_true(story_has(&rig, "`disk S2 S3 --reset`"));
+	rig_type_each(&rig, "disk S2 S3 --reset; wait leader");
+	assert_int_not_equal(world_leader(player_world(rig.p)), 0);
+	rig_close(&rig);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is),
+	    cmocka_unit_test(an_unanswered_write_takes_effect_only_if_the_store_changes),
+	    cmocka_unit_test(every_late_write_is_marked),
+	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
+	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),
+	    cmocka_unit_test(a_repair_by_a_repeated_message_reaches_its_ack),
+	    cmocka_unit_test(a_slow_link_does_not_prolong_the_advice_on_nospace)};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
