@@ -146,6 +146,23 @@ static bool describes_revision(const struct world *w, int64_t revision, const ch
 }
 
 /* Captures: entry, revision, description. */
+/* In these sessions, a put fails only for want of its lease. */
+static bool entry_could_change_nothing(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+
+	return req && (req->kind != REQ_PUT || req->put.lease);
+}
+
+static bool several_writes_were_applied(const struct claim *c)
+{
+	unsigned writes = 0;
+
+	for (uint64_t i = newest(c->f->before)->applied + 1; i <= newest(c->w)->applied; i++)
+		writes += committed_request(c->w, (int64_t)i) != NULL;
+	return writes > 1;
+}
+
 static bool entry_made_revision(const struct claim *c)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
@@ -922,6 +939,8 @@ static const struct {
     {"The failed `[^`]*` was committed after all, as entry " N "$", entry_is_committed},
     {"The failed `[^`]*` is lost: another entry was committed at index " N, entry_is_committed},
     {"The write was applied anyway, as entry " N, entry_is_committed},
+    {"Entry " N " was applied, but it changed nothing", entry_could_change_nothing},
+    {"It is not the only failed write that was committed", several_writes_were_applied},
     {"That made revision " N "(.*)", revision_has_content},
     {"The revoke of lease [0-9a-f]+ became revision " N "(.*)", revision_has_content},
     {"Entry " N " was committed, but changed no key: the revision stays " N, entry_changed_nothing},

@@ -6,6 +6,7 @@
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/sim.h"
 #include "commands/why/story/narrative.h"
+#include "commands/why/why.h"
 
 static bool is_running(const struct world *w, unsigned member)
 {
