@@ -170,7 +170,8 @@ static void put_unreported_commit(struct buf *out, const struct call_progress *p
 	buf_printf(out, "Entry %" PRIu64 " is committed", p->index);
 	if (p->author && p->committer && p->committer != p->author)
 		buf_printf(out, " (by S%u, a later leader)", p->committer);
-	buf_puts(out, ", so the write takes effect, but the client was not told.");
+	buf_printf(out, ", so %s, but the client was not told.",
+		   has_changed_state(p) ? "the write takes effect" : "the members apply it");
 }
 
 /* The record does not show the effect of other kinds, such as a change of a user. */
@@ -192,7 +193,7 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	if (!why_is_in_doubt(q))
 		return;
 	failure = failure ? failure : c;
-	if (has_changed_nothing(failure)) {
+	if (has_changed_nothing(failure) && !has_changed_state(&c->progress)) {
 		buf_printf(out, "Entry %" PRIu64 " was applied, but it changed nothing.",
 			   failure->progress.index);
 	} else if (call_is_applied_late(failure)) {

@@ -99,6 +99,23 @@ static void an_unanswered_write_takes_effect_only_if_the_store_changes(void **st
 	}
 }
 
+static void no_effect_is_claimed_or_denied_without_evidence(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig, "put a 1; disk S1 --flip=db; kill S1 --at=reply; txn if 'value(\"a\") = \"1\"' "
+		   "then 'put w 1'");
+	assert_false(story_has(&rig, "changed nothing"));
+	rig_type(&rig, "wait 3");
+	assert_true(is_stored(&rig, "w"));
+	rig_close(&rig);
+	play(&rig, "kill S1 --at=reply; user delete nobody");
+	assert_true(story_has(&rig, "is committed"));
+	assert_false(story_has(&rig, "takes effect"));
+	rig_close(&rig);
+}
+
 static void every_late_write_is_marked(void **state)
 {
 	struct rig rig;
@@ -176,6 +193,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is),
 	    cmocka_unit_test(an_unanswered_write_takes_effect_only_if_the_store_changes),
+	    cmocka_unit_test(no_effect_is_claimed_or_denied_without_evidence),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),

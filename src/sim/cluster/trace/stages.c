@@ -185,7 +185,11 @@ static bool replaces_result(const struct call_progress *p, const struct trace_ap
 {
 	bool has_changed = apply->revision_after > apply->revision_before || apply->changed_leases;
 
-	return !stage_is_passed(p, STAGE_APPLY) || (apply->index > p->index && has_changed);
+	if (!stage_is_passed(p, STAGE_APPLY))
+		return true;
+	/* The same entry has another result only if a member's store is corrupt. */
+	return has_changed &&
+	       (apply->index == p->index ? !has_changed_state(p) : apply->index > p->index);
 }
 
 void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply)
