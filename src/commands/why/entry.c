@@ -150,6 +150,11 @@ static bool is_committed(const struct world *w, const struct call *c)
 	       is_on_a_disk(w, c);
 }
 
+static bool has_certain_effect(const struct call_progress *p)
+{
+	return has_changed_state(p) && !p->results_differ;
+}
+
 static void put_late_commit(struct buf *out, const struct call *failure)
 {
 	const struct call_progress *p = &failure->progress;
@@ -171,7 +176,7 @@ static void put_unreported_commit(struct buf *out, const struct call_progress *p
 	if (p->author && p->committer && p->committer != p->author)
 		buf_printf(out, " (by S%u, a later leader)", p->committer);
 	buf_printf(out, ", so %s, but the client was not told.",
-		   has_changed_state(p) ? "the write takes effect" : "the members apply it");
+		   has_certain_effect(p) ? "the write takes effect" : "the members apply it");
 }
 
 /* The record does not show the effect of other kinds, such as a change of a user. */
@@ -193,10 +198,10 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	if (!why_is_in_doubt(q))
 		return;
 	failure = failure ? failure : c;
-	if (has_changed_nothing(failure) && !has_changed_state(&c->progress)) {
+	if (has_changed_nothing(failure) && !c->progress.results_differ) {
 		buf_printf(out, "Entry %" PRIu64 " was applied, but it changed nothing.",
 			   failure->progress.index);
-	} else if (call_is_applied_late(failure)) {
+	} else if (call_is_applied_late(failure) && has_certain_effect(&c->progress)) {
 		put_late_commit(out, failure);
 	} else if (!c->progress.index && c->forward.forward == FORWARD_LOST) {
 		buf_puts(out, "The write is lost, but the client cannot know that.");

@@ -99,21 +99,35 @@ static void an_unanswered_write_takes_effect_only_if_the_store_changes(void **st
 	}
 }
 
+/* A corrupt member decides a transaction differently, and a change of users may be rejected. */
 static void no_effect_is_claimed_or_denied_without_evidence(void **state)
 {
-	struct rig rig;
+	static const char *const points[] = {"reply", "apply"};
+	static const char *const writes[] = {
+	    "disk S1 --flip=db; txn if 'value(\"a\") = \"1\"' then 'put w 1'",
+	    "disk S1 --flip=db; txn if 'value(\"a\") != \"1\"' then 'put w 1'",
+	    "disk S2 --flip=db; txn if 'value(\"a\") != \"1\"' then 'put w 1'",
+	    "user delete nobody"};
 
 	(void)state;
-	play(&rig, "put a 1; disk S1 --flip=db; kill S1 --at=reply; txn if 'value(\"a\") = \"1\"' "
-		   "then 'put w 1'");
-	assert_false(story_has(&rig, "changed nothing"));
-	rig_type(&rig, "wait 3");
-	assert_true(is_stored(&rig, "w"));
-	rig_close(&rig);
-	play(&rig, "kill S1 --at=reply; user delete nobody");
-	assert_true(story_has(&rig, "is committed"));
-	assert_false(story_has(&rig, "takes effect"));
-	rig_close(&rig);
+	for (size_t i = 0; i < sizeof points / sizeof *points; i++) {
+		for (size_t k = 0; k < sizeof writes / sizeof *writes; k++) {
+			struct rig rig;
+			char commands[160];
+
+			snprintf(commands, sizeof commands, "put a 1; kill S1 --at=%s; %s",
+				 points[i], writes[k]);
+			play(&rig, commands);
+			bool claims =
+			    story_has(&rig, "takes effect") || story_has(&rig, "applied anyway");
+			bool denies = story_has(&rig, "changed nothing");
+			const struct mvcc *healthy = &world_member(player_world(rig.p), 3)->store;
+
+			if (healthy->current_rev > 2 ? denies : claims)
+				fail_msg("%s", commands);
+			rig_close(&rig);
+		}
+	}
 }
 
 static void every_late_write_is_marked(void **state)

@@ -38,6 +38,7 @@ struct call_progress {
 	int64_t applied_ms, revision_before, revision_after;
 	bool changed_leases; /* it added or removed one */
 	bool compacted;	     /* it was a valid compaction */
+	bool results_differ; /* it changed only some members, as when a store is corrupt */
 
 	uint8_t author;	   /* the leader that has written the entry to its WAL; 0: none has */
 	uint8_t committer; /* the leader that has committed it; 0: none is known */

@@ -181,15 +181,14 @@ void stages_note_commit(struct world *w, const struct member *leader, uint64_t b
 	}
 }
 
+static bool has_changed(const struct trace_apply *apply)
+{
+	return apply->revision_after > apply->revision_before || apply->changed_leases;
+}
+
 static bool replaces_result(const struct call_progress *p, const struct trace_apply *apply)
 {
-	bool has_changed = apply->revision_after > apply->revision_before || apply->changed_leases;
-
-	if (!stage_is_passed(p, STAGE_APPLY))
-		return true;
-	/* The same entry has another result only if a member's store is corrupt. */
-	return has_changed &&
-	       (apply->index == p->index ? !has_changed_state(p) : apply->index > p->index);
+	return !stage_is_passed(p, STAGE_APPLY) || (apply->index > p->index && has_changed(apply));
 }
 
 void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply)
@@ -210,6 +209,9 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 		p->revision_before = apply->revision_before;
 		p->revision_after = apply->revision_after;
 		p->changed_leases = apply->changed_leases;
+	} else if (apply->index == p->index &&
+		   has_changed(apply) != (created_revision(p) || p->changed_leases)) {
+		p->results_differ = true;
 	}
 	if (e->payload->member == m->id)
 		pass(w, p, STAGE_RESULT);
