@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
+#include "base/text_form.h"
 #include "session/interactive/session_state.h"
 #include "session/player/loader.h"
-#include "session/script/script_file.h"
 
 enum { LONG_FILE = 256 << 10, HEAD_BYTES = 8 << 10, ITEMS_A_TURN = 20000 };
 
@@ -23,6 +23,7 @@ struct opening {
 static struct bytes read_head(const char *path, struct buf *text)
 {
 	char head[HEAD_BYTES];
+	struct text_form form;
 	struct stat st;
 	bool is_long = stat(path, &st) == 0 && S_ISREG(st.st_mode) && st.st_size > LONG_FILE;
 	FILE *f = is_long ? fopen(path, "rb") : NULL;
@@ -31,8 +32,8 @@ static struct bytes read_head(const char *path, struct buf *text)
 		return BYTES("");
 	struct bytes raw = {head, fread(head, 1, sizeof head, f)};
 	fclose(f);
-	buf_put_bytes(text, raw);
-	script_decode(text);
+	if (!text_take_over(text, raw, &form))
+		buf_put_bytes(text, raw);
 	const char *end = bytes_last(buf_bytes(text), '\n');
 	return end ? (struct bytes){text->p, (size_t)(end - text->p)} : BYTES("");
 }
@@ -58,7 +59,7 @@ struct opening *opening_begin(struct session *s, const char *path)
 
 static bool read_text(struct opening *o, struct buf *err)
 {
-	if (script_read_file(&o->text, o->path) == 0)
+	if (text_read_file(&o->text, o->path) == 0)
 		return true;
 	buf_printf(err, "%s: the rest of the script cannot be read (%s)", o->path,
 		   text_read_error(errno));

@@ -14,7 +14,8 @@ struct script_form {
 };
 
 /* Removes the indentation that all lines after the first have in common, in place.  A text that is valid
- * with it stays as it is, because the spaces may belong to a quoted value or to a transcript's table. */
+ * with it stays as it is, unless it is a recording that names its release: the spaces may belong to a
+ * quoted value or to a transcript's table. */
 void script_unindent(struct buf *text);
 /* Converts the contents of a file in place, and returns the form that they had. */
 struct script_form script_decode(struct buf *file);
