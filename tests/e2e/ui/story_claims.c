@@ -441,7 +441,7 @@ static bool sides_are_cut(const struct claim *c)
 	return each_named(c, c->text[1], is_cut_from_all);
 }
 
-/* Each member is in a group, and two members are connected exactly if they share one. */
+/* Each member is in a group, and two members are cut off in both directions exactly if they share none. */
 static bool groups_are_cut(const struct claim *c)
 {
 	unsigned group_of[MEMBERS_MAX + 1] = {0}, group = 1;
@@ -453,7 +453,8 @@ static bool groups_are_cut(const struct claim *c)
 			group_of[p[1] - '0'] = group;
 	for (unsigned a = 1; a <= c->w->nmembers; a++)
 		for (unsigned b = 1; b <= c->w->nmembers; b++)
-			if (!group_of[a] || c->w->cut[a][b] != (group_of[a] != group_of[b]))
+			if (!group_of[a] ||
+			    (c->w->cut[a][b] && c->w->cut[b][a]) != (group_of[a] != group_of[b]))
 				return false;
 	return group == c->n[1];
 }
@@ -519,6 +520,13 @@ static bool is_up(const struct claim *c)
 static bool is_down(const struct claim *c)
 {
 	return member(c, 1)->condition == MEMBER_DOWN;
+}
+
+/* The step may have started the member again. */
+static bool is_or_was_down(const struct claim *c)
+{
+	return is_down(c) ||
+	       world_member(c->f->before, (unsigned)c->n[1])->condition == MEMBER_DOWN;
 }
 
 static bool was_elected(const struct claim *c)
@@ -1016,7 +1024,7 @@ static const struct {
     {"(The command was|The server's request timeout|The request was never delivered|Its session "
      "has ended|The client gave up lease)",
      output_has_error},
-    {"S" N " exited during the request", is_down},
+    {"S" N " exited during the request", is_or_was_down},
     {"r" N " (failed|finished)", output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
