@@ -150,11 +150,6 @@ static bool is_committed(const struct world *w, const struct call *c)
 	       is_on_a_disk(w, c);
 }
 
-static bool has_certain_effect(const struct call_progress *p)
-{
-	return has_changed_state(p) && !p->results_differ;
-}
-
 static void put_late_commit(struct buf *out, const struct call *failure)
 {
 	const struct call_progress *p = &failure->progress;
@@ -198,7 +193,7 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	if (!why_is_in_doubt(q))
 		return;
 	failure = failure ? failure : c;
-	if (has_changed_nothing(failure) && !c->progress.results_differ) {
+	if (has_changed_nothing(failure) && !c->progress.result_is_uncertain) {
 		buf_printf(out, "Entry %" PRIu64 " was applied, but it changed nothing.",
 			   failure->progress.index);
 	} else if (call_is_applied_late(failure) && has_certain_effect(&c->progress)) {

@@ -158,7 +158,7 @@ static void put_no_space(struct buf *out, const struct question *q)
 	struct files files = files_of(q->w, newest);
 	const struct member *largest = files.largest;
 
-	if (has_changed_state(&q->c->progress))
+	if (has_certain_effect(&q->c->progress))
 		buf_printf(out, "The write was applied anyway, as entry %" PRIu64 ". ",
 			   q->c->progress.index);
 	if (!alarms_have(&q->m->alarms, ALARM_NO_SPACE))

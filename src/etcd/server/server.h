@@ -476,6 +476,11 @@ static inline int64_t server_clock_ms(const struct member *m, int64_t now_ms)
 {
 	return clock_own_ms(&m->clock, now_ms);
 }
+/* Whether a fault may have made the member's store differ from the others' at the same entry. */
+static inline bool server_has_bad_store(const struct member *m)
+{
+	return m->disk.store_damaged || m->disk.store_split || m->store_behind;
+}
 /* Has the member applied its own removal? */
 bool server_is_removed(const struct member *m);
 bool server_is_learner(const struct member *m);

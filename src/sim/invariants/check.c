@@ -42,7 +42,8 @@ static __attribute__((cold)) void find_damage(struct checker *c, const struct me
 {
 	uint16_t bit = (uint16_t)member_bit(m->number);
 
-	c->bad_stores = (uint16_t)(has_bad_store(m) ? c->bad_stores | bit : c->bad_stores & ~bit);
+	c->bad_stores =
+	    (uint16_t)(server_has_bad_store(m) ? c->bad_stores | bit : c->bad_stores & ~bit);
 	c->lost_logs |= has_lost_log(m);
 }
 
@@ -64,7 +65,7 @@ static void look_at(struct checker *c, const struct member *m, struct changes *n
 	if (s->id != m->id || s->wiped != m->disk.wiped)
 		meet_member(c, s, m);
 	s->wiped = m->disk.wiped;
-	if (has_bad_store(m) || has_lost_log(m) || c->bad_stores)
+	if (server_has_bad_store(m) || has_lost_log(m) || c->bad_stores)
 		find_damage(c, m);
 	if (m->clock.rate_ppm || c->clocks.n)
 		check_clock(c, m);

@@ -95,12 +95,6 @@ struct checker {
 	id_list news;		  /* room for one look */
 };
 
-/* Has something been done to the disk that no promise covers? */
-static inline bool has_bad_store(const struct member *m)
-{
-	return m->disk.store_damaged || m->disk.store_split || m->store_behind;
-}
-
 /* The only member may count an entry as committed once it is written, as etcd's did before 3.6:
  * nobody relies on that before the response. */
 static inline bool is_only_member(const struct member *m)

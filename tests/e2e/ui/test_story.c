@@ -518,10 +518,19 @@ static unsigned check_write_under_fault(unsigned members, const char *faults, co
 static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
 {
 	static const char *const faults_of_one[] = {
-	    "kill S1 --at=append", "kill S1 --at=fsync",	 "kill S1 --at=commit",
-	    "kill S1 --at=apply",  "kill S1 --at=reply",	 "kill S1 --power --at=fsync",
-	    "disk S1 --delay=6s",  "kill S1 --power --at=apply", "cut S1 client --oneway",
-	    "disk S1 --full",	   "net client --delay=3s",	 "clock S1 --skew=2x"};
+	    "kill S1 --at=append",
+	    "kill S1 --at=fsync",
+	    "kill S1 --at=commit",
+	    "kill S1 --at=apply",
+	    "kill S1 --at=reply",
+	    "kill S1 --power --at=fsync",
+	    "disk S1 --delay=6s",
+	    "kill S1 --power --at=apply",
+	    "cut S1 client --oneway",
+	    "disk S1 --full",
+	    "net client --delay=3s",
+	    "clock S1 --skew=2x",
+	    "put a 0; disk S1 --flip=db; kill S1 --at=reply"};
 	static const char *const faults_of_several[] = {
 	    "kill S1 --at=send",
 	    "kill S1",

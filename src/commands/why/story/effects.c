@@ -208,7 +208,8 @@ static void tell_late_commit(struct narrator *n)
 	buf_puts(n->out, "The failed ");
 	put_request(n->out, failure->req);
 	buf_printf(n->out, " was committed after all, as entry %" PRIu64, r->apply.index);
-	if (r->apply.revision_after == r->apply.revision_before) {
+	if (r->apply.revision_after == r->apply.revision_before ||
+	    failure->progress.result_is_uncertain) {
 		buf_puts(n->out, ". ");
 	} else {
 		buf_printf(n->out, " and revision %" PRId64, r->apply.revision_after);
@@ -526,7 +527,7 @@ static void tell_other_writes(struct narrator *n)
 	bool wrote = account_effect(n->account, EFFECT_COMMIT) || n->w->sole_endpoint == ADDRESS_K1;
 
 	if (!wrote || revision <= own->start_revision || revision <= n->told_revision ||
-	    n->told_lock)
+	    n->told_lock || server_has_bad_store(newest_member(n->w)))
 		return;
 	if (kube_is_on(n->w) && !n->told_revision && revision > own->start_revision + 1) {
 		buf_printf(n->out,

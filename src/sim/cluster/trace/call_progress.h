@@ -38,7 +38,8 @@ struct call_progress {
 	int64_t applied_ms, revision_before, revision_after;
 	bool changed_leases; /* it added or removed one */
 	bool compacted;	     /* it was a valid compaction */
-	bool results_differ; /* it changed only some members, as when a store is corrupt */
+	/* The fields above may not hold for all members: they come from a bad store, or another member's differ. */
+	bool result_is_uncertain;
 
 	uint8_t author;	   /* the leader that has written the entry to its WAL; 0: none has */
 	uint8_t committer; /* the leader that has committed it; 0: none is known */
@@ -63,6 +64,12 @@ static inline int64_t created_revision(const struct call_progress *p)
 static inline bool has_changed_state(const struct call_progress *p)
 {
 	return created_revision(p) || p->changed_leases || p->compacted;
+}
+
+/* Whether it has done so on the members whose stores are sound. */
+static inline bool has_certain_effect(const struct call_progress *p)
+{
+	return has_changed_state(p) && !p->result_is_uncertain;
 }
 
 #endif

@@ -209,9 +209,10 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 		p->revision_before = apply->revision_before;
 		p->revision_after = apply->revision_after;
 		p->changed_leases = apply->changed_leases;
+		p->result_is_uncertain = server_has_bad_store(m);
 	} else if (apply->index == p->index &&
 		   has_changed(apply) != (created_revision(p) || p->changed_leases)) {
-		p->results_differ = true;
+		p->result_is_uncertain = true;
 	}
 	if (e->payload->member == m->id)
 		pass(w, p, STAGE_RESULT);
