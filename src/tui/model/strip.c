@@ -137,14 +137,13 @@ static void lock_strip(struct strip *s, const struct account *a, const struct ca
 	strip_finish(s, own->error.text.n && (!check || waits));
 }
 
-/* The strip of the step's command wins over an election or repair that began while it ran.  Returns
+/* The strip of the latest command wins over an election or repair that began while it ran.  Returns
  * false if the command made no request to a member, or if that is `shown` and has the newest path. */
 static bool own_strip(struct strip *s, struct player *p, const struct call *shown)
 {
 	const struct world *w = player_world(p);
 	const struct account *a = &player_shell(p)->account;
-	const struct call *call =
-	    a->command.start_event >= player_mark(p).events ? account_request(a, w) : NULL;
+	const struct call *call = account_request(a, w);
 
 	if (!call || call->endpoint || sim_pending(w) || a->command.start.row == &cmd_watch)
 		return false;
@@ -235,11 +234,13 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 	bool moved = last_event_of_path(player_world(p), path) > player_mark(p).events;
 	bool raft_moved = moved && !path->call && subject == SUBJECT_RAFT;
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
+	bool has_command = player_shell(p)->account.command.start_event >= player_mark(p).events;
 
 	if (checked_strip(s, p, t, call, subject))
 		return;
-	if (own_strip(s, p, call) && !(lease && subject == SUBJECT_LEASE && call &&
-				       call->id == s->id && s->kind != STRIP_LOCK))
+	if (has_command && own_strip(s, p, call) &&
+	    !(lease && subject == SUBJECT_LEASE && call && call->id == s->id &&
+	      s->kind != STRIP_LOCK))
 		return;
 	if (call && call->endpoint && call->endpoint != ADDRESS_E1)
 		strip_of_endpoint(s, player_world(p), t, call);
@@ -256,6 +257,12 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		strip_begin(s, STRIP_NONE, 0, "");
 	if (s->kind == STRIP_RAFT)
 		leave_finished_path(s, p);
+}
+
+void strip_of_latest(struct strip *s, struct player *p)
+{
+	if (!own_strip(s, p, NULL))
+		strip_of_path(s, player_world(p), &player_recent(p)->path);
 }
 
 /* ---- the user's selection ---- */

@@ -56,11 +56,6 @@ void strip_of_path(struct strip *s, const struct world *w, const struct path *pa
 		strip_begin(s, STRIP_NONE, 0, "");
 }
 
-void strip_of_newest_path(struct strip *s, struct player *p)
-{
-	strip_of_path(s, player_world(p), &player_recent(p)->path);
-}
-
 uint64_t last_event_of_path(const struct world *w, const struct path *path)
 {
 	const struct call *call = world_recall(w, path->call);

@@ -4,8 +4,10 @@
 
 #include <stdio.h>
 
+#include "story_advice.h"
 #include "strip_claims.h"
 #include "tui/panes/story/commentary.h"
+#include "tui/screen/picture.h"
 
 enum { COLUMNS = 100, ROWS = 30 };
 
@@ -99,34 +101,95 @@ static void an_unanswered_write_takes_effect_only_if_the_store_changes(void **st
 	}
 }
 
+struct effect_claims {
+	bool claims, denies;
+};
+
+static void read_effect_claims(struct effect_claims *c, struct rig *rig)
+{
+	struct buf text = {0};
+
+	commentary_put(&rig->s, &text);
+	story_put_why(&text, player_mutable_shell(rig->p));
+	const char *said = buf_str(&text);
+
+	c->claims = c->claims || strstr(said, "takes effect") || strstr(said, "applied anyway") ||
+		    strstr(said, "revision 3, which");
+	c->denies = c->denies || strstr(said, "changed nothing");
+	buf_free(&text);
+}
+
+/* S3's store is sound, so it shows the write's effect once the cluster has recovered. */
+static void check_effect_claims(const char *damage, const char *faults, const char *write,
+				const char *later)
+{
+	struct effect_claims said = {0};
+	struct rig rig;
+	char commands[200];
+
+	snprintf(commands, sizeof commands, "put a 1; %s; %s; %s", damage, faults, write);
+	play(&rig, commands);
+	read_effect_claims(&said, &rig);
+	rig_type_each(&rig, later);
+	rig_draw(&rig, COLUMNS, ROWS);
+	read_effect_claims(&said, &rig);
+	rig_type_each(&rig, "restart S1; restart S3; disk S2 S3 --reset; wait 9");
+	const struct world *w = player_world(rig.p);
+
+	assert_int_equal(world_member(w, 3)->applied, world_member(w, 1)->applied);
+	if (world_member(w, 3)->store.current_rev > 2 ? said.denies : said.claims)
+		fail_msg("%s; %s", commands, later);
+	rig_close(&rig);
+}
+
 /* A corrupt member decides a transaction differently, and a change of users may be rejected. */
 static void no_effect_is_claimed_or_denied_without_evidence(void **state)
 {
-	static const char *const points[] = {"reply", "apply"};
-	static const char *const writes[] = {
-	    "disk S1 --flip=db; txn if 'value(\"a\") = \"1\"' then 'put w 1'",
-	    "disk S1 --flip=db; txn if 'value(\"a\") != \"1\"' then 'put w 1'",
-	    "disk S2 --flip=db; txn if 'value(\"a\") != \"1\"' then 'put w 1'",
-	    "user delete nobody"};
+	static const char *const writes[] = {"txn if 'value(\"a\") = \"1\"' then 'put w 1'",
+					     "txn if 'value(\"a\") != \"1\"' then 'put w 1'",
+					     "user delete nobody"};
+	static const struct {
+		const char *damage, *faults, *later;
+	} cases[] = {
+	    {"disk S1 --flip=db", "kill S1 --at=reply", "wait 1"},
+	    {"disk S1 --flip=db", "kill S1 --at=apply", "wait 1"},
+	    {"disk S2 --flip=db", "kill S1 --at=reply", "wait 1"},
+	    {"disk S1 --flip=db", "net --delay=1ms; kill S1 --at=reply", "wait 5"},
+	    {"disk S2 --flip=db", "kill S3; kill S1 --at=apply", "wait 5"},
+	    {"disk S2 --flip=db", "kill S1 S3; set endpoint S2", "wait 1"},
+	    {"disk S1 --flip=db", "disk S2 S3 --delay=6s; kill S1 --at=reply", "wait 5"},
+	    {"disk S1 --flip=db", "kill S2 S3", "restart S2; wait 5"},
+	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof points / sizeof *points; i++) {
-		for (size_t k = 0; k < sizeof writes / sizeof *writes; k++) {
-			struct rig rig;
-			char commands[160];
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		for (size_t k = 0; k < sizeof writes / sizeof *writes; k++)
+			check_effect_claims(cases[i].damage, cases[i].faults, writes[k],
+					    cases[i].later);
+}
 
-			snprintf(commands, sizeof commands, "put a 1; kill S1 --at=%s; %s",
-				 points[i], writes[k]);
-			play(&rig, commands);
-			bool claims =
-			    story_has(&rig, "takes effect") || story_has(&rig, "applied anyway");
-			bool denies = story_has(&rig, "changed nothing");
-			const struct mvcc *healthy = &world_member(player_world(rig.p), 3)->store;
+static void show_path_prints_the_strip_of_the_latest_request(void **state)
+{
+	static const char *const sessions[] = {
+	    "partition S1; put a 1 --endpoints=S1", "partition S1; get a --endpoints=S1",
+	    "pause-member S1; lease grant 5 --endpoints=S1", "lock m &"};
 
-			if (healthy->current_rev > 2 ? denies : claims)
-				fail_msg("%s", commands);
-			rig_close(&rig);
-		}
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		struct buf shown = {0}, station = {0};
+		struct rig rig;
+
+		play(&rig, sessions[i]);
+		const struct strip *strip = &rig.s.strip;
+
+		station_put(&station, &strip->stations[strip->current]);
+		assert_true(screen_picture(rig.p, "path", COLUMNS, 1, &shown));
+		if (!bytes_starts(buf_bytes(&shown), bytes_of(strip->title)) ||
+		    !strstr(buf_str(&shown), buf_str(&station)))
+			fail_msg("%s: %s", sessions[i], buf_str(&shown));
+		buf_free(&shown);
+		buf_free(&station);
+		rig_close(&rig);
 	}
 }
 
@@ -208,6 +271,7 @@ int main(void)
 	    cmocka_unit_test(a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is),
 	    cmocka_unit_test(an_unanswered_write_takes_effect_only_if_the_store_changes),
 	    cmocka_unit_test(no_effect_is_claimed_or_denied_without_evidence),
+	    cmocka_unit_test(show_path_prints_the_strip_of_the_latest_request),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),
