@@ -39,7 +39,8 @@ static void read_joined_lines(struct extent *e, struct bytes text)
 		e->seen += line.n + 1;
 	} while (shell_continues(line));
 	e->head = e->seen - 1;
-	if (pasted_is_plain((struct bytes){text.p, e->head}))
+	e->is_plain = pasted_is_plain((struct bytes){text.p, e->head});
+	if (e->is_plain)
 		end_head(e, text);
 	else
 		e->stage = EXTENT_SHELL;

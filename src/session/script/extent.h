@@ -26,6 +26,7 @@ struct extent {
 	enum open_line first_line; /* if shell syntax is open there */
 	size_t head, seen;	   /* bytes in the head, and bytes examined */
 	size_t blank_lines;	   /* in a transaction */
+	bool is_plain;		   /* the head needs no reading as shell syntax (pasted_is_plain) */
 	bool in_last_part;	   /* after etcdctl's heading "failure requests" */
 	bool has_end;		   /* the `end` of a watch -i has been found ahead (open_watch.h) */
 	bool only_continued;	   /* a final backslash is ignored if no command line follows */

@@ -65,15 +65,18 @@ bool scope_has_shell_prompt(struct bytes text)
 
 bool scope_is_quotation(struct quotations *q, struct bytes line, struct bytes following)
 {
-	if (!pasted_has_bare_prompt(line)) {
-		q->has_shell_lines =
-		    q->has_shell_lines || (!pasted_is_plain(line) && scope_is_shell_command(line));
+	if (!pasted_has_bare_prompt(line))
 		return false;
-	}
 	if (!q->has_shell_lines && !q->has_looked_ahead)
 		q->has_shell_lines = scope_has_shell_prompt(following);
 	q->has_looked_ahead = true;
 	return q->has_shell_lines && !shell_continues(line);
+}
+
+void scope_note_command(struct quotations *q, const struct extent *e, struct bytes line)
+{
+	if (!e->is_plain && !q->has_shell_lines && !pasted_has_bare_prompt(line))
+		q->has_shell_lines = scope_is_shell_command(line);
 }
 
 bool scope_ends_command(const struct extent *e, struct bytes line)

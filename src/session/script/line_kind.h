@@ -29,11 +29,13 @@ struct quotations {
 	bool has_shell_lines, has_looked_ahead;
 };
 /* Whether a command's first line is a quotation, which has no further lines: `> txn` in a text with a
- * shell's commands.  Call it for every command.  following: the rest of the script, as far as it is known. */
+ * shell's commands.  following: the rest of the script, as far as it is known. */
 bool scope_is_quotation(struct quotations *q, struct bytes line, struct bytes following);
+struct extent;
+/* Call this for every other command, with its complete extent and its first line. */
+void scope_note_command(struct quotations *q, const struct extent *e, struct bytes line);
 /* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
  * password never is, or it shows that the command was prose. */
-struct extent;
 bool scope_ends_command(const struct extent *e, struct bytes line);
 
 #endif

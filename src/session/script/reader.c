@@ -258,6 +258,7 @@ static int read_command(struct reader *r, struct scope_item *it, struct buf *err
 			return wrong(r, it->line, unclosed_error(&r->unclosed, &extent), err);
 		it->text = (struct bytes){r->buf + r->start, begin + length};
 	}
+	scope_note_command(&r->quotations, &extent, line_from(r, 0, first));
 	r->has_command = true;
 	return 1;
 }

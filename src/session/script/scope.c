@@ -67,36 +67,35 @@ static void add_item(struct parser *p, enum item_kind kind, struct bytes text)
 }
 
 /* Extends a command by its further lines.  Returns false after an error. */
-static bool find_end(struct parser *p, struct scope_item *it)
+static bool find_end(struct parser *p, struct scope_item *it, struct extent *extent)
 {
 	struct bytes first = it->text, behind = p->rest;
-	struct extent extent = extent_begin(first, p->rest);
 
 	for (;;) {
-		if (!extent_wants_more(&extent, it->text))
+		if (!extent_wants_more(extent, it->text))
 			return true;
-		if (extent.block == BLOCK_WATCH && open_watch_ends(&extent, it->text, p->rest))
+		if (extent->block == BLOCK_WATCH && open_watch_ends(extent, it->text, p->rest))
 			return true;
-		if (unclosed_is_dead_end(&p->unclosed, it->line, &extent))
+		if (unclosed_is_dead_end(&p->unclosed, it->line, extent))
 			break;
 		struct bytes rest = p->rest, next = BYTES("~ ");
 		bool more = scope_next_line(&rest, &next);
 		enum line_kind kind = scope_line_kind(next);
-		bool ends = !more || scope_ends_command(&extent, next);
-		if (ends && extent.only_continued)
+		bool ends = !more || scope_ends_command(extent, next);
+		if (ends && extent->only_continued)
 			return true;
 		p->rest = rest;
 		p->line += more;
 		if (kind == LINE_CR)
 			return wrong(p, p->line, scope_cr);
-		if (kind == LINE_TRACE && extent_may_end(&extent))
+		if (kind == LINE_TRACE && extent_may_end(extent))
 			return true;
 		if (ends)
 			break;
 		it->text.n = (size_t)(next.p + next.n - it->text.p);
 	}
 	if (!unclosed_add(&p->unclosed, it->text))
-		return wrong(p, it->line, unclosed_error(&p->unclosed, &extent));
+		return wrong(p, it->line, unclosed_error(&p->unclosed, extent));
 	it->text = first;
 	p->rest = behind;
 	p->line = it->line;
@@ -108,8 +107,13 @@ static bool parse_command(struct parser *p, struct bytes line)
 {
 	struct scope_item it = {.kind = ITEM_COMMAND, .line = p->line, .text = line};
 
-	if (!scope_is_quotation(&p->quotations, line, p->rest) && !find_end(p, &it))
-		return false;
+	if (!scope_is_quotation(&p->quotations, line, p->rest)) {
+		struct extent extent = extent_begin(line, p->rest);
+
+		if (!find_end(p, &it, &extent))
+			return false;
+		scope_note_command(&p->quotations, &extent, line);
+	}
 	vec_push(&p->s->items, it);
 	p->command = p->s->items.n;
 	return true;
