@@ -71,18 +71,22 @@ static void put_future(struct buf *out, const struct question *q)
 /* The database files of the cluster's present members. */
 struct files {
 	const struct member *largest;
-	bool has_absent_member; /* which a compaction does not reach now */
+	bool has_lagging_member;     /* whose file is still to change */
+	bool has_unreachable_member; /* which a compaction does not reach now */
 };
 
-/* A member that lacks only entries without a revision, such as the alarm's own, is not absent. */
-static bool is_absent(const struct world *w, const struct member *m, const struct mvcc *newest)
+/* Entries without a revision, such as the alarm's own, do not count. */
+static bool lags(const struct mvcc *store, const struct mvcc *newest)
 {
-	enum obstacle_kind obstacle =
-	    member_obstacle(w, m->number, server_request_timeout_ms(w->cfg.election_ms)).kind;
+	return store->current_rev < newest->current_rev || store->compact_rev < newest->compact_rev;
+}
 
-	return (obstacle && obstacle != OBSTACLE_BEHIND) ||
-	       m->store.current_rev < newest->current_rev ||
-	       m->store.compact_rev < newest->compact_rev;
+/* A slow link or disk does not count: no latency explains an endless wait. */
+static bool is_unreachable(const struct world *w, unsigned member)
+{
+	enum obstacle_kind obstacle = member_obstacle(w, member, INT64_MAX).kind;
+
+	return obstacle && obstacle != OBSTACLE_BEHIND;
 }
 
 static struct files files_of(const struct world *w, const struct member *newest)
@@ -93,8 +97,8 @@ static struct files files_of(const struct world *w, const struct member *newest)
 
 		if (m->cluster != newest->cluster || !membership_find(&newest->membership, m->id))
 			continue;
-		if (is_absent(w, m, &newest->store))
-			files.has_absent_member = true;
+		files.has_lagging_member |= lags(&m->store, &newest->store);
+		files.has_unreachable_member |= is_unreachable(w, i);
 		if (m->file_size >= files.largest->file_size)
 			files.largest = m;
 	}
@@ -143,7 +147,7 @@ static void put_space_advice(struct buf *out, const struct question *q, const st
 			   " --physical`, `defrag` on each member (--endpoints), then `alarm "
 			   "disarm`. " DEFRAG_BLOCKS,
 			   store->current_rev);
-	else if (files.has_absent_member ||
+	else if (files.has_lagging_member ||
 		 files.largest->file_size > server_file_size(store->size))
 		buf_puts(out, "Next, run `defrag` on each member (--endpoints), then `alarm "
 			      "disarm`. " DEFRAG_BLOCKS);
@@ -172,7 +176,7 @@ static void put_no_space(struct buf *out, const struct question *q)
 	if (q->w->cfg.quota_bytes)
 		buf_printf(out, " (quota %" PRId64 ")", q->w->cfg.quota_bytes);
 	buf_puts(out, ". ");
-	if (files.has_absent_member)
+	if (files.has_lagging_member || files.has_unreachable_member)
 		put_catch_up(out, q);
 	put_space_advice(out, q, &newest->store, files);
 }
