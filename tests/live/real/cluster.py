@@ -203,6 +203,8 @@ class Cluster:
         if words[0] in ("partition", "heal"):
             self.relay.partitions = self.relay.partitions + [set(members)] if words[0] == "partition" else []
             return
+        if words == ["net", "--reset"]:
+            self.relay.delays.clear()
         for name in members:
             if words[0] == "kill":
                 self.signal(name, signal.SIGTERM if "--term" in words else signal.SIGKILL)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Follows the advice that STORY and `why` give in the simulator on a real cluster, through to the user's goal.
 
-A scenario's steps are separated by semicolons:
+A scenario has a number of members, steps, and any flags of `new`.  The steps are separated by semicolons:
   COMMAND    must succeed in the simulator and on the cluster
   ! COMMAND  must fail in both, with the same error
   ? PATTERN  the simulator must say this; the commands that the match quotes are then run in both
@@ -22,7 +22,14 @@ import cluster
 import scope
 
 ADD = "member add S4 --peer-urls=http://127.0.0.1:42380"
-TIMEOUTS = re.compile("context deadline exceeded|etcdserver: request timed out")  # either side may notice the deadline first
+# Either side may notice the deadline first.
+TIMEOUTS = re.compile("(rpc error: code = Unknown desc = )?context deadline exceeded|etcdserver: request timed out")
+QUOTA, LARGE = "--quota-backend-bytes=200000", "@repeat(120000,x)"  # one such value fits, whatever the file's overhead
+FILL = f"put a {LARGE}; del a; wait 1; ! put b {LARGE}"
+CATCH_UP = r"? catch up first with .*?\."
+DEFRAG = "? on each member; defrag --endpoints=S1,S2,S3"
+DISARM = f"? never clears itself: run `.*?`; put b {LARGE}; wait 3; alarm list; = ^$"
+RECLAIM = f"? Run `compact.*?`; {DEFRAG}; {DISARM}"
 SCENARIOS = {
     "restart-followers": (3, r"kill S2 S3; ! put a 1; ? After .* can succeed; put b 1"),
     "restart-leader": (3, r"kill S1 S2; wait 3; ! get a --endpoints=S3; ? After .* can succeed; get a --endpoints=S3"),
@@ -31,6 +38,27 @@ SCENARIOS = {
     "heal": (3, r"partition S1; ! put a 1 --endpoints=S1; ? After .* can succeed; put b 1 --endpoints=S1"),
     "resume-followers": (3, r"pause-member S2 S3; ! put a 1; ? Undo the faults with `.*?`; wait 3; put b 1"),
     "resume-leader": (3, r"pause-member S1; ! put a 1 --endpoints=S1; ? Undo the faults with `.*?`; wait 3; put b 1 --endpoints=S1"),
+    "restart-all": (3, r"kill S1 S2 S3; ! put a 1; ? After .* can succeed; put a 1"),
+    "restart-after-30-s": (3, r"kill S1 S2; wait 30; ! put a 1 --endpoints=S3; ? After .* can succeed; put b 1 --endpoints=S3"),
+    "restarted-already": (3, r"kill S1 S2; wait 3; ! put a 1 --endpoints=S3; restart S2; ? After .* can succeed; put b 1 --endpoints=S3"),
+    "restart-and-heal": (3, r"kill S2; partition S1; wait 3; ! put a 1 --endpoints=S3; ? After .* can succeed; put b 1 --endpoints=S3"),
+    "heal-three-parts": (3, r"partition S1; partition S2; wait 3; ! get a --endpoints=S2; ? After .* can succeed; get a --endpoints=S2"),
+    "heal-five": (5, r"partition S1,S2; kill S3; wait 3; ! del a --endpoints=S4; ? After .* can succeed; del a --endpoints=S4"),
+    "resume-and-restart": (3, r"pause-member S1; kill S2; wait 3; ! put a 1 --endpoints=S3; ? Undo the faults with .*?\.; wait 3; "
+                              r"put b 1 --endpoints=S3"),
+    "slow-links": (3, r"net S1 --delay=4s; net S2 --delay=4s; wait 3; ! put a 1 --endpoints=S3; ? Undo the faults with .*?\.; "
+                      r"wait 3; put b 1 --endpoints=S3"),
+    "no-space": (3, f"{FILL}; {RECLAIM}", QUOTA),
+    "no-space-live-keys": (3, f"put a {LARGE}; wait 1; ! put b {LARGE}; ? Delete some; del a; {RECLAIM}", QUOTA),
+    "no-space-killed": (3, f"{FILL}; kill S3; {CATCH_UP}; {RECLAIM}", QUOTA),
+    "no-space-missed-puts": (3, f"kill S3; {FILL}; {CATCH_UP}; {RECLAIM}", QUOTA),
+    "no-space-missed-compaction": (3, f"{FILL}; kill S3; ? Run `compact.*?`; defrag --endpoints=S1,S2; {CATCH_UP}; {DEFRAG}; {DISARM}", QUOTA),
+    "no-space-cut-off": (3, f"partition S3; {FILL}; {CATCH_UP}; {RECLAIM}", QUOTA),
+    "no-space-cut-off-leader": (3, f"{FILL}; partition S1; wait 4; compact 3 --physical --endpoints=S2; defrag --endpoints=S2,S3; {CATCH_UP}; "
+                                   f"{DEFRAG}; {DISARM}", QUOTA),
+    "no-space-slow-link": (3, f"net S3 --delay=2s; {FILL}; ? Run `compact.*?`; ? catch up first; wait 6; {DEFRAG}; {DISARM}", QUOTA),
+    "no-space-but-applied": (3, f"net S1 --delay=400ms; wait 1; put a {LARGE} &; wait 0.3; ! put b {LARGE}; ? applied anyway; "
+                                "get b --keys-only; = ^b", QUOTA),
     "replace-member": (3, rf"wait 6; kill S3; wait 2; ! {ADD}; ? 2 connected, 3 needed; ? To replace .*? first; {ADD}; start S4; wait 3; "
                           r"put a 1 --endpoints=S4"),
     "add-learner": (3, rf"wait 6; kill S3; wait 2; ! {ADD} --learner; ? 2 connected, 3 needed; ? Undo the faults with `.*?`; "
@@ -58,9 +86,9 @@ class Mismatch(Exception):
 class Session:
     """The same commands in the simulator and on a real cluster."""
 
-    def __init__(self, etcdscope: str, release: str, real: cluster.Cluster) -> None:
+    def __init__(self, etcdscope: str, settings: list[str], real: cluster.Cluster) -> None:
         self.etcdscope, self.real, self.run = etcdscope, real, cluster.ClusterRun(real, False)
-        self.typed = [f"new --etcd={release} --members={len(real.names)}"]
+        self.typed = [" ".join(["new", *settings])]
         self.background: dict[str, tuple] = {}  # by the simulator's name, such as r1
         self.latest = cluster.Said()
 
@@ -84,13 +112,13 @@ class Session:
             return []
         for real, number in self.run.leases.items():
             line = line.replace(f" m/{number}", f" m/{real:x}")
-        self.run.one(scope.Command(re.sub(r"^resume ", "resume-member ", line)))
+        self.run.one(scope.Command("wait 3" if line == "wait" else re.sub(r"^resume ", "resume-member ", line)))
         if line.endswith("&"):
             name = re.search(r"\br\d+", simulated)
             self.background[name.group() if name else ""] = self.run.running[-1]
             self.latest = self.run.running[-1][2]
             self.learn_leases()
-        elif line.startswith("get "):
+        elif line.startswith(("get ", "alarm list")):
             self.latest = self.run.times[-1][2]
         said = self.run.times[-1][2]
         return [text for text in self.run.lines(said) if text.startswith("Error: ")] if said else []
@@ -120,10 +148,11 @@ class Session:
 
 
 def judge(etcdscope: str, release: str, name: str) -> bool:
-    members, steps = SCENARIOS[name]
-    real = cluster.Cluster([f"--members={members}"], relayed="partition" in steps)
+    members, steps, *flags = SCENARIOS[name]
+    settings = [f"--members={members}", *flags]
+    real = cluster.Cluster(settings, relayed="partition" in steps or "net " in steps)
     try:
-        session = Session(etcdscope, release, real.wait())
+        session = Session(etcdscope, [f"--etcd={release}", *settings], real.wait())
         for step in steps.split("; "):
             session.step(step)
     except Mismatch as problem:
