@@ -221,7 +221,7 @@ static bool client_holds(const struct claim *c)
 
 static bool other_holds(const struct claim *c)
 {
-	return request_holds(c, c->n[1]) && client_holds(c) == !strcmp(c->field[2], "another one");
+	return holder_of(c->r, c->set_up_output, c->field[2][0]) == c->n[1];
 }
 
 static bool nobody_holds(const struct claim *c)
@@ -273,7 +273,7 @@ static const struct {
     {"^Lease " N " (and its keys are deleted|ends later)", lease_is_gone},
     {"^Lease " N " stays alive$", lease_lives},
     {"^In the end, the client holds the lock$", client_holds},
-    {"^In the end, r" N " holds (the lock|another one)$", other_holds},
+    {"^In the end, r" N " holds the lock \"([mn])\"$", other_holds},
     {"^In the end, nobody holds the lock$", nobody_holds},
     {"^In the end, the command is still running$", is_running},
     {"^S" N " is restarted$", is_up},
@@ -448,7 +448,7 @@ static void slow_stories_of_a_lock_command_are_true(void **state)
 	    {{"lock n --endpoints=S2 &"},
 	     "lock m",
 	     "the client can get the lock and then lose it",
-	     "r1 holds another one"}};
+	     "r1 holds the lock \"n\""}};
 
 	(void)state;
 	check_tables(cases, sizeof cases / sizeof *cases);

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/why/why.h"
 
 enum { VALUE_BYTES_SHOWN = 12 };
 
@@ -71,7 +72,7 @@ static void put_response(struct buf *text, const struct outcome *o, size_t index
 	struct buf read = {0};
 
 	cell_put_read(&read, o, index, c);
-	if (of->holds)
+	if (of->held.p)
 		buf_printf(text, "holds %s", lock);
 	else if (of->facts.has_held)
 		buf_printf(text, "loses %s", lock);
@@ -131,7 +132,8 @@ void cell_put_contender(struct buf *out, struct contender who)
 		buf_puts(out, "a client");
 }
 
-void cell_put_holders(struct buf *out, const struct holders *h)
+/* "r1 holds", "r1 and r2 hold" or "nobody holds". */
+static void put_holders(struct buf *out, const struct holders *h)
 {
 	if (!h->n)
 		buf_puts(out, "nobody");
@@ -143,6 +145,33 @@ void cell_put_holders(struct buf *out, const struct holders *h)
 	if (h->n > HOLDERS_NAMED)
 		buf_printf(out, " and %zu more", h->n - HOLDERS_NAMED);
 	buf_puts(out, h->n > 1 ? " hold" : " holds");
+}
+
+void cell_put_holders(struct buf *out, const struct holders *h, const struct comparison *c)
+{
+	put_holders(out, h);
+	if (h->n == 1) {
+		buf_printf(out, " %s ", h->named[0].kind);
+		why_put_key(out, h->named[0].lock);
+	} else {
+		buf_printf(out, " %s", h->n ? "locks" : c->lock);
+	}
+}
+
+static void put_holders_briefly(struct buf *text, const struct holders *h)
+{
+	struct bytes lock = h->named[0].lock;
+
+	put_holders(text, h);
+	if (h->n > 1)
+		return;
+	buf_putc(text, ' ');
+	if (!h->n)
+		buf_puts(text, "it");
+	else if (lock.n > VALUE_BYTES_SHOWN)
+		buf_puts(text, "a lock");
+	else
+		text_word(text, lock);
 }
 
 static void put_lease(struct buf *text, int64_t end_ms, bool is_alone)
@@ -195,9 +224,7 @@ static void put_cell(struct buf *text, const struct outcome *o, const struct com
 	put_commands(text, o, c);
 	if (c->shows_holders && (o->holders.n || !outcome_has_own_holder(o))) {
 		put_separator(text);
-		cell_put_holders(text, &o->holders);
-		if (o->holders.n <= 1)
-			buf_puts(text, outcome_has_own_holder(o) ? " another" : " it");
+		put_holders_briefly(text, &o->holders);
 	}
 	put_leases(text, o, c->start->shared);
 	if (!text->n || c->row[WHATIF_FIRST] == &cmd_move_leader)
@@ -232,7 +259,7 @@ static bool is_surprising(const struct outcome *o, const struct comparison *c)
 				  c->row[WHATIF_SECOND] != &cmd_get;
 
 		if (of->is_stale || (of->response != WHATIF_OK && has_effect) ||
-		    (of->facts.has_held && !of->holds))
+		    (of->facts.has_held && !of->held.p))
 			return true;
 	}
 	for (size_t i = 0; i < FOLLOWED_LEASES; i++)

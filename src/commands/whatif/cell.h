@@ -14,7 +14,7 @@ void cell_put_read(struct buf *out, const struct outcome *o, size_t index,
 		   const struct comparison *c);
 /* Appends the name of a contender's client, or rN. */
 void cell_put_contender(struct buf *out, struct contender who);
-/* Appends a clause such as "r2 holds", without its object. */
-void cell_put_holders(struct buf *out, const struct holders *h);
+/* Appends a clause such as `r2 holds the lock "m"`. */
+void cell_put_holders(struct buf *out, const struct holders *h, const struct comparison *c);
 
 #endif

@@ -213,14 +213,25 @@ static bool has_loser(const struct outcome *o)
 	return o->holders.loser.command != 0;
 }
 
-static bool changes_hands(const struct outcome *o)
-{
-	return has_loser(o) && (o->holders.winner.command || outcome_has_own_holder(o));
-}
-
 static bool has_winner(const struct outcome *o)
 {
 	return o->holders.winner.command != 0;
+}
+
+static bool is_lost_lock(const struct outcome *o, struct bytes lock)
+{
+	return has_loser(o) && lock.p && bytes_eq(lock, o->holders.loser.lock);
+}
+
+static bool goes_to_winner(const struct outcome *o)
+{
+	return is_lost_lock(o, o->holders.winner.lock);
+}
+
+static bool changes_hands(const struct outcome *o)
+{
+	return goes_to_winner(o) || is_lost_lock(o, o->of[WHATIF_FIRST].held) ||
+	       is_lost_lock(o, o->of[WHATIF_SECOND].held);
 }
 
 static void conclude_holders(struct buf *out, const struct runs *r)
@@ -229,25 +240,26 @@ static void conclude_holders(struct buf *out, const struct runs *r)
 
 	if (o || (o = find(r, has_loser))) {
 		cell_put_contender(out, o->holders.loser);
-		buf_printf(out, " can lose %s", r->c->lock);
-		if (has_winner(o)) {
+		buf_printf(out, " can lose %s", o->holders.loser.kind);
+		if (goes_to_winner(o)) {
 			buf_puts(out, ", and ");
 			cell_put_contender(out, o->holders.winner);
 			buf_puts(out, " can get it");
-		} else if (outcome_has_own_holder(o) && !outcome_has_own_holder(r->c->baseline)) {
+		} else if (changes_hands(o)) {
 			buf_puts(out, ", and the client can get it");
 		}
 	} else if (find(r, has_winner)) {
-		buf_printf(out, "the fault decides who holds %s", r->c->lock);
+		buf_printf(out, "the fault decides who holds %s",
+			   find(r, has_winner)->holders.winner.kind);
 	} else {
-		cell_put_holders(out, &r->c->baseline->holders);
-		buf_printf(out, " %s in the end, whatever the fault", r->c->lock);
+		cell_put_holders(out, &r->c->baseline->holders, r->c);
+		buf_puts(out, " in the end, whatever the fault");
 	}
 }
 
 static bool loses_lock(const struct outcome *o)
 {
-	return o->of[WHATIF_FIRST].facts.has_held && !o->of[WHATIF_FIRST].holds;
+	return o->of[WHATIF_FIRST].facts.has_held && !o->of[WHATIF_FIRST].held.p;
 }
 
 /* --- leases */

@@ -43,22 +43,6 @@ static bool still_has(const struct member *m, const struct call_progress *a)
 	return i < mvcc_row_count(&m->store) && mvcc_row(&m->store, i)->main == a->revision_after;
 }
 
-static bool was_rejected_by_server(const struct facts *f)
-{
-	return write_is_applied(f) && f->failed && f->reply.reply.ending == ENDED_BY_RESPONSE &&
-	       f->reply.ms == f->progress.applied_ms;
-}
-
-/* Whether applying the command's entry changed anything.  `base` has the facts without a fault. */
-static bool has_written(const struct facts *f, const struct facts *base)
-{
-	if (!write_is_applied(f))
-		return false;
-	if (request_changes_store(f->write) && f->write->kind != REQ_COMPACTION)
-		return created_revision(&f->progress) || f->progress.changed_leases;
-	return !was_rejected_by_server(base);
-}
-
 /* A lease to which the entry has attached a key, and that no longer exists; 0 if there is none. */
 static int64_t find_ended_lease(const struct member *m, const struct call_progress *a)
 {
@@ -97,7 +81,7 @@ static void judge_write(struct command_outcome *out, const struct world *w,
 	const struct member *newest = newest_member(w);
 	bool is_expected = base && base->effect == WHATIF_STORED;
 
-	if (has_written(f, base ? &base->facts : f))
+	if (f->progress.has_effect)
 		out->effect = still_has(newest, &f->progress) ? WHATIF_STORED : WHATIF_LOST;
 	else if (is_expected && !(write_is_applied(f) && out->response == WHATIF_OK))
 		out->effect = WHATIF_LOST;
@@ -235,7 +219,9 @@ static bool is_other_holder(const struct observer *o, const struct job *j)
 
 static struct contender contender_of(const struct job *j)
 {
-	return (struct contender){j->command, j->number, j->client};
+	struct bytes name = {recipe(j)->prefix.p, recipe(j)->prefix.n - 1};
+
+	return (struct contender){j->command, j->number, j->client, j->row->holds, name};
 }
 
 /* Both lists of holders are in the order of the background, which a job never changes. */
@@ -271,7 +257,8 @@ static void judge_locks(struct outcome *out, const struct observer *o, const str
 
 		out->has_late_waiter |= is_late_waiter(o->sh->w, j);
 		for (size_t k = 0; k < c->ncommands; k++)
-			out->of[k].holds |= j->command == o->facts[k].command && holds(o->sh->w, j);
+			if (j->command == o->facts[k].command && holds(o->sh->w, j))
+				out->of[k].held = contender_of(j).lock;
 	}
 	if (c->baseline && c->baseline->has_late_waiter)
 		out->has_late_waiter = false;

@@ -27,7 +27,8 @@ struct command_outcome {
 	bool is_dropped;     /* it is in none that counts, as without a fault */
 	bool is_stale;	     /* a read that lacks a change which was applied before it began */
 	bool reads_a_change; /* a read of a key whose newest change a member may lack */
-	bool holds;	     /* its lock, at the end */
+	struct bytes
+	    held; /* the name of the lock that it holds at the end; p is NULL if it holds none */
 	int64_t
 	    ended_lease; /* that has since deleted a key which it wrote or was to write; 0: none */
 	int64_t former_lease; /* that such a key had at the start; 0: none */
@@ -38,6 +39,8 @@ struct contender {
 	uint32_t command;
 	uint64_t number;    /* rN; 0: it has none */
 	const char *client; /* NULL: it has no name */
+	const char *kind;   /* "the lock" or "the leadership" */
+	struct bytes lock;  /* its name */
 };
 
 /* The contenders that hold a lock, in the order of their commands. */
@@ -97,7 +100,7 @@ static inline bool outcome_has_other_holders(const struct outcome *o)
 /* Whether one of whatif's own commands holds a lock.  o->holders has only the others. */
 static inline bool outcome_has_own_holder(const struct outcome *o)
 {
-	return o->of[WHATIF_FIRST].holds || o->of[WHATIF_SECOND].holds;
+	return o->of[WHATIF_FIRST].held.p || o->of[WHATIF_SECOND].held.p;
 }
 
 /* Whether it matters to a run who holds the locks that others had asked for before it. */

@@ -254,7 +254,7 @@ static void tell_effect(const struct story *s, size_t index)
 
 static void tell_end_of_command(const struct story *s, size_t index)
 {
-	if (s->o->of[index].holds)
+	if (s->o->of[index].held.p)
 		buf_printf(s->out, " In the end, the %s holds %s.", client_of(index),
 			   s->c->row[index]->holds);
 	else if (!s->o->of[index].facts.ended && s->c->kind[index] != COMMAND_WAIT)
@@ -283,17 +283,11 @@ static void tell_living_leases(const struct story *s)
 
 static void tell_other_holders(const struct story *s)
 {
-	const struct holders *h = &s->o->holders;
-	bool is_held = outcome_has_own_holder(s->o); /* that has been told */
-
-	if (is_held && !h->n)
-		return;
+	if (outcome_has_own_holder(s->o) && !s->o->holders.n)
+		return; /* that has been told */
 	buf_puts(s->out, " In the end, ");
-	cell_put_holders(s->out, h);
-	if (h->n > 1)
-		buf_puts(s->out, " locks.");
-	else
-		buf_printf(s->out, " %s.", is_held ? "another one" : s->c->lock);
+	cell_put_holders(s->out, &s->o->holders, s->c);
+	buf_putc(s->out, '.');
 }
 
 static void tell_end(const struct story *s)

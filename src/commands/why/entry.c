@@ -174,16 +174,9 @@ static void put_unreported_commit(struct buf *out, const struct call_progress *p
 		   has_certain_effect(p) ? "the write takes effect" : "the members apply it");
 }
 
-/* The record does not show the effect of other kinds, such as a change of a user. */
-static bool has_changed_nothing(const struct call *c)
+static bool has_certainly_no_effect(const struct call_progress *p)
 {
-	enum request_kind kind = c->req->kind;
-	bool is_recorded = kind == REQ_PUT || kind == REQ_DELETE_RANGE || kind == REQ_TXN ||
-			   kind == REQ_COMPACTION || kind == REQ_LEASE_GRANT ||
-			   kind == REQ_LEASE_REVOKE;
-
-	return is_recorded && stage_is_passed(&c->progress, STAGE_APPLY) &&
-	       !has_changed_state(&c->progress);
+	return stage_is_passed(p, STAGE_APPLY) && !p->has_effect && !p->result_is_uncertain;
 }
 
 void why_put_write_outcome(struct buf *out, const struct question *q)
@@ -193,9 +186,9 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 	if (!why_is_in_doubt(q))
 		return;
 	failure = failure ? failure : c;
-	if (has_changed_nothing(failure) && !c->progress.result_is_uncertain) {
+	if (has_certainly_no_effect(&c->progress)) {
 		buf_printf(out, "Entry %" PRIu64 " was applied, but it changed nothing.",
-			   failure->progress.index);
+			   c->progress.index);
 	} else if (call_is_applied_late(failure) && has_certain_effect(&c->progress)) {
 		put_late_commit(out, failure);
 	} else if (!c->progress.index && c->forward.forward == FORWARD_LOST) {

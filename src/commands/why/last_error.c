@@ -79,12 +79,11 @@ static void put_other_members(struct buf *out, const struct shell *s, const stru
 	for (size_t i = 0; i < own->nrequests; i++) {
 		const struct call *c = own->requests[i];
 
-		if (!c->at || c->endpoint || c->at == failed->at ||
-		    c->req->kind != failed->req->kind)
+		if (!c->at || c->endpoint || c->req->kind != failed->req->kind)
 			continue;
-		if (!c->response->error && c->req->kind == REQ_DEFRAGMENT)
+		if (c->req->kind == REQ_DEFRAGMENT && stage_is_passed(&c->progress, STAGE_RESULT))
 			defragmented |= 1U << c->at;
-		else if (c->response->error)
+		if (c->response->error && c->at != failed->at)
 			put_further_failure(out, s, c);
 	}
 	if (!defragmented)

@@ -461,10 +461,12 @@ static bool may_write(struct member *m, const struct entry *e)
 	return false;
 }
 
-const struct entry *server_apply(struct member *m, struct server_env *env)
+const struct entry *server_apply(struct member *m, struct server_env *env,
+				 enum apply_result *result)
 {
 	const struct entry *e = m->to_apply.v[m->apply_head];
 
+	*result = APPLY_SKIPPED;
 	if (m->disk.full && !may_write(m, e))
 		return NULL;
 	if (e->type != ENTRY_NORMAL && e->index > m->applied && !server_keeps_a_voter(m, e)) {
@@ -483,6 +485,8 @@ const struct entry *server_apply(struct member *m, struct server_env *env)
 	}
 	const struct response *r = apply_entry(m, env, e);
 	const struct proposal *p = e->payload;
+	if (r)
+		*result = r->error ? APPLY_REJECTED : APPLY_ACCEPTED;
 	answer_applied(m, env, p, r);
 	if (p && !p->call && p->member == m->id && p->req->kind == REQ_COMPACTION)
 		compactor_done(&m->compactor, p->req->compaction.revision, env->now_ms);

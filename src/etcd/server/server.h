@@ -402,9 +402,15 @@ void server_fsync(struct member *m, struct server_env *env);
 size_t server_send(struct member *m, struct server_env *env);
 /* After the messages were taken: goes on with the cycle. */
 void server_sent(struct member *m, struct server_env *env);
-/* Applies the next committed entry; returns it.  NULL: the process has failed (failure of the
+enum apply_result {
+	APPLY_SKIPPED, /* the store had the entry already, or it has no client's request */
+	APPLY_ACCEPTED,
+	APPLY_REJECTED /* the request's result is an error */
+};
+/* Applies the next committed entry; returns it, and sets *result.  NULL: the process has failed (failure of the
  * member says why) and has not applied it. */
-const struct entry *server_apply(struct member *m, struct server_env *env);
+const struct entry *server_apply(struct member *m, struct server_env *env,
+				 enum apply_result *result);
 /* Makes everything that was applied durable in the database file. */
 void server_commit_batch(struct member *m);
 /* Runs a WORK_BACKEND_COMMIT; false if that batch was committed earlier. */

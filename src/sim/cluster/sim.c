@@ -168,15 +168,16 @@ static void run_apply(struct world *w, struct member *m)
 	uint64_t snap = m->snap_index;
 	size_t leases = m->lessor.leases.n;
 	struct compaction_sample *compaction = w->trace ? observe_before_compaction(w, m) : NULL;
-	const struct entry *e = server_apply(m, &env);
+	enum apply_result result;
+	const struct entry *e = server_apply(m, &env, &result);
 
 	if (!e) {
 		process_ends(w, m);
 		return;
 	}
-	observe_apply(w, m, e, rev, leases);
+	observe_apply(w, m, e, rev, leases, result);
 	if (compaction)
-		observe_compaction(w, m, e, compaction);
+		observe_compaction(w, m, compaction);
 	if (w->actors.n && m->store.current_rev != rev)
 		actors_applied(w, m, e);
 	if (m->snap_index != snap)

@@ -76,7 +76,7 @@ static enum station_kind station_of_failure(const struct call *call)
 	if (!stage_is_passed(&call->progress, STAGE_RESULT))
 		return AT_OTHER;
 	/* etcd applies the write that finds the quota exceeded, and then returns an error. */
-	return has_changed_state(&call->progress) ? AT_REPLY : AT_APPLY;
+	return call->progress.has_effect ? AT_REPLY : AT_APPLY;
 }
 
 static void fail_at(struct strip *s, enum station_kind kind)
@@ -135,7 +135,7 @@ static void compact_strip(struct strip *s, const struct call *call, const struct
 	bool done = stage_is_passed(p, has_failed(call) ? STAGE_APPLY : STAGE_RESULT) &&
 		    !is_revision_error(response);
 	bool replied = done && call->state == CALL_DONE, physical = call->req->compaction.physical;
-	bool removed = p->compacted && (physical ? done : replied);
+	bool removed = p->has_effect && (physical ? done : replied);
 
 	strip_begin(s, STRIP_COMPACT, call->id, "COMPACT");
 	strip_add(s, "client", true);
@@ -206,37 +206,35 @@ static void read_strip(struct strip *s, const struct world *w, const struct call
 	strip_finish(s, has_failed(call) || is_rejected);
 }
 
-/* A request with one station between the client and the reply. */
-static void short_strip(struct strip *s, const struct call *call, const char *title,
-			const char *station, bool reached)
+/* A request that has not reached a member. */
+static void address_strip(struct strip *s, const struct call *call)
 {
-	strip_begin(s, STRIP_RAFT, call->id, title);
+	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
 	strip_add(s, "client", true);
-	strip_add(s, station, reached);
+	strip_add(s, address_name(call_address(call)), call->arrived);
 	strip_add(s, "reply", has_succeeded(call));
 	strip_finish(s, has_failed(call));
 }
 
-/* A keep-alive or a time-to-live request, which the leader's lessor answers. */
-static void lessor_strip(struct strip *s, const struct call *call)
+/* A request that is served in one step, without an entry. */
+static void served_strip(struct strip *s, const struct call *call, const char *title,
+			 const char *station)
 {
-	bool is_answered = stage_is_passed(&call->progress, STAGE_RESULT);
+	bool is_served = stage_is_passed(&call->progress, STAGE_RESULT);
 
-	strip_begin(s, STRIP_RAFT, call->id, "LEASE");
+	strip_begin(s, STRIP_RAFT, call->id, title);
 	strip_add(s, "client", true);
-	strip_add(s, "lessor", is_answered || has_failed(call));
-	strip_add(s, "reply", has_succeeded(call) || (is_answered && is_unanswered(call)));
+	strip_add(s, station, is_served || call->response);
+	strip_add(s, "reply", has_succeeded(call) || (is_served && is_unanswered(call)));
 	strip_finish(s, has_failed(call));
 }
 
 void strip_of_call(struct strip *s, const struct world *w, const struct call *call)
 {
 	enum request_kind kind = call->req->kind;
-	bool is_answered = call->response && !is_unanswered(call);
 
 	if (!call->arrived || call->endpoint)
-		short_strip(s, call, title_of(call), address_name(call_address(call)),
-			    call->arrived);
+		address_strip(s, call);
 	else if (kind == REQ_COMPACTION)
 		compact_strip(s, call, call_response(w, call));
 	else if (request_is_write(call->req))
@@ -244,9 +242,9 @@ void strip_of_call(struct strip *s, const struct world *w, const struct call *ca
 	else if (kind == REQ_RANGE || kind == REQ_TXN)
 		read_strip(s, w, call);
 	else if (kind == REQ_LEASE_KEEP_ALIVE || kind == REQ_LEASE_TIME_TO_LIVE)
-		lessor_strip(s, call);
+		served_strip(s, call, "LEASE", "lessor");
 	else
-		short_strip(s, call, "REQUEST", "execute", is_answered);
+		served_strip(s, call, "REQUEST", "execute");
 }
 
 /* ---- endpoints that are not members ---- */

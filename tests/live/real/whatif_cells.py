@@ -41,7 +41,7 @@ def describe_lock(stage):
     """A holder still runs, and the key that it has printed exists."""
     holders = [name for name, process in stage.clients.items()
                if process.poll() is None and any(line.startswith("m/") and has_key(stage, line) for line in lines_of(stage, name))]
-    return "%s holds it" % (" and ".join(holders) or "nobody")
+    return "%s holds m" % " and ".join(holders) if holders else "nobody holds it"
 
 
 def describe_read(stage):

@@ -363,8 +363,10 @@ static bool has_transferred(const struct member *m, const struct waiting *w)
 void server_transferred(struct member *m, struct server_env *env)
 {
 	for (size_t i = 0; i < m->waiting.n; i++)
-		if (has_transferred(m, &m->waiting.v[i]))
+		if (has_transferred(m, &m->waiting.v[i])) {
 			server_reply(m, env, &m->waiting.v[i], server_response(m, REQ_MOVE_LEADER));
+			m->reads_moved = true;
+		}
 }
 
 void server_move_leader(struct member *m, struct server_env *env, struct waiting *w)

@@ -36,8 +36,7 @@ struct call_progress {
 	const struct response *result;
 	/* Valid from STAGE_APPLY on. */
 	int64_t applied_ms, revision_before, revision_after;
-	bool changed_leases; /* it added or removed one */
-	bool compacted;	     /* it was a valid compaction */
+	bool has_effect; /* it changed a key or a lease; or, of another kind, it was not rejected */
 	/* The fields above may not hold for all members: they come from a bad store, or another member's differ. */
 	bool result_is_uncertain;
 
@@ -60,16 +59,10 @@ static inline int64_t created_revision(const struct call_progress *p)
 	return p->revision_after > p->revision_before ? p->revision_after : 0;
 }
 
-/* Whether the entry has changed a key or a lease, or compacted the store. */
-static inline bool has_changed_state(const struct call_progress *p)
-{
-	return created_revision(p) || p->changed_leases || p->compacted;
-}
-
-/* Whether it has done so on the members whose stores are sound. */
+/* Whether the entry has had an effect on the members whose stores are sound. */
 static inline bool has_certain_effect(const struct call_progress *p)
 {
-	return has_changed_state(p) && !p->result_is_uncertain;
+	return p->has_effect && !p->result_is_uncertain;
 }
 
 #endif

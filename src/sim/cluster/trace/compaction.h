@@ -19,7 +19,6 @@ struct compaction_sample {
  * entry is a valid compaction. */
 struct compaction_sample *observe_before_compaction(struct world *w, const struct member *m);
 /* Call after the entry e is applied, if there is a sample. */
-void observe_compaction(struct world *w, const struct member *m, const struct entry *e,
-			struct compaction_sample *sample);
+void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample);
 
 #endif

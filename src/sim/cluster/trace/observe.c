@@ -127,12 +127,10 @@ void observe_request(struct world *w, struct call *c, unsigned member)
 	       .leads = at_leader, .quorum = (uint8_t)world_quorum(w));
 }
 
-void observe_compaction(struct world *w, const struct member *m, const struct entry *e,
-			struct compaction_sample *sample)
+void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample)
 {
 	if (m->store.compact_rev != sample->revision)
 		return;
-	stages_note_compaction(w, e);
 	sample->rows_after = mvcc_row_count(&m->store);
 	record(w, TRACE_UNTOLD, .kind = TRACE_COMPACTION, .member = (uint8_t)m->number,
 	       .compaction = sample);
@@ -266,7 +264,7 @@ static void lease_applied(struct world *w, struct member *m, const struct entry 
 }
 
 void observe_apply(struct world *w, struct member *m, const struct entry *e, int64_t rev_before,
-		   size_t leases_before)
+		   size_t leases_before, enum apply_result result)
 {
 	if (!w->trace)
 		return;
@@ -276,7 +274,7 @@ void observe_apply(struct world *w, struct member *m, const struct entry *e, int
 				    .revision_after = m->store.current_rev,
 				    .changed_leases = m->lessor.leases.n != leases_before};
 
-	stages_note_apply(w, m, &apply);
+	stages_note_apply(w, m, &apply, result);
 	record(w, TRACE_STORY, .kind = TRACE_APPLY, .member = (uint8_t)m->number, .apply = apply,
 	       .leads = leads(m));
 	lease_applied(w, m, e);

@@ -22,7 +22,7 @@ void observe_fsync(struct world *w, struct member *m);
 void observe_message(struct world *w, enum trace_kind kind, unsigned member, unsigned peer,
 		     const struct message *m);
 void observe_apply(struct world *w, struct member *m, const struct entry *e, int64_t rev_before,
-		   size_t leases_before);
+		   size_t leases_before, enum apply_result result);
 void observe_install(struct world *w, struct member *m, const struct snapshot *s,
 		     int64_t rev_before);
 /* A line of the server's own log. */

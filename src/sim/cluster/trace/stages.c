@@ -186,12 +186,22 @@ static bool has_changed(const struct trace_apply *apply)
 	return apply->revision_after > apply->revision_before || apply->changed_leases;
 }
 
+/* A delete may succeed and change nothing, and a put over the quota fails although it is stored. */
+static bool has_effect(const struct trace_apply *apply, enum apply_result result)
+{
+	const struct request *req = apply->entry->payload->req;
+
+	return request_changes_store(req) && req->kind != REQ_COMPACTION ? has_changed(apply)
+									 : result == APPLY_ACCEPTED;
+}
+
 static bool replaces_result(const struct call_progress *p, const struct trace_apply *apply)
 {
 	return !stage_is_passed(p, STAGE_APPLY) || (apply->index > p->index && has_changed(apply));
 }
 
-void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply)
+void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply,
+		       enum apply_result result)
 {
 	const struct entry *e = apply->entry;
 	struct call *c = e->payload && e->payload->call ? proposing_call(w, e->payload) : NULL;
@@ -208,22 +218,14 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 		p->applied_ms = w->now_ms;
 		p->revision_before = apply->revision_before;
 		p->revision_after = apply->revision_after;
-		p->changed_leases = apply->changed_leases;
+		p->has_effect = has_effect(apply, result);
 		p->result_is_uncertain = server_has_bad_store(m);
-	} else if (apply->index == p->index &&
-		   has_changed(apply) != (created_revision(p) || p->changed_leases)) {
+	} else if (result != APPLY_SKIPPED && apply->index == p->index &&
+		   has_effect(apply, result) != p->has_effect) {
 		p->result_is_uncertain = true;
 	}
 	if (e->payload->member == m->id)
 		pass(w, p, STAGE_RESULT);
-}
-
-void stages_note_compaction(struct world *w, const struct entry *e)
-{
-	struct call_progress *p = proposer_of(w, e);
-
-	if (p)
-		p->compacted = true;
 }
 
 void stages_note_watch_event(struct world *w, int64_t revision)
@@ -276,7 +278,7 @@ void stages_note_reads(struct world *w, struct member *m)
 {
 	m->reads_moved = false;
 	for (size_t i = 0; w->trace && i < m->waiting.n; i++)
-		if (m->waiting.v[i].read_index)
+		if (m->waiting.v[i].read_index || m->waiting.v[i].req->kind == REQ_MOVE_LEADER)
 			stages_note_read(w, &m->waiting.v[i]);
 }
 

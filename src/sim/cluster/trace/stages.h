@@ -16,11 +16,10 @@ void stages_note_receipt(struct world *w, const struct member *receiver, unsigne
 void stages_note_commit(struct world *w, const struct member *leader, uint64_t before,
 			uint16_t voters);
 /* Also sets apply->command. */
-void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply);
-/* The entry that was just applied has compacted the store. */
-void stages_note_compaction(struct world *w, const struct entry *e);
+void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply,
+		       enum apply_result result);
 /* These note the read index and the response of one waiting request without an entry, and of all
- * linearizable reads after an event that has set m->reads_moved. */
+ * linearizable reads and transfers of the leadership after an event that has set m->reads_moved. */
 void stages_note_read(struct world *w, const struct waiting *waiting);
 void stages_note_reads(struct world *w, struct member *m);
 void stages_note_watch_event(struct world *w, int64_t revision);
