@@ -1,6 +1,7 @@
 /* endpoint health (etcd: ep_command.go): a linearizable read of the key "health" on every endpoint
  * at once; 3.5 then looks for alarms too. */
 #include "commands/etcdctl/endpoints.h"
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/login.h"
 #include "etcd/api/version.h"
 
@@ -53,9 +54,9 @@ static void print_all(struct shell *s, struct job *j)
 	}
 	print_endpoint_health(command_out(s), &a, errors, j->format);
 	command_end(j);
-	if (failed) {
+	if (failed) { /* command_fail blames the last call, which may have succeeded */
 		command_fail(s, j, STATUS_ERROR, "unhealthy cluster");
-		s->last_error_call = failed;
+		accounting_note_error(s, j, BYTES("unhealthy cluster"), failed);
 	}
 }
 

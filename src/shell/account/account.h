@@ -76,6 +76,14 @@ struct command_start {
 	const char *program; /* the client of requests that an API server makes for it; or NULL */
 };
 
+/* The latest error of a command in the background. */
+struct background_failure {
+	uint64_t number;    /* its rN; 0: there is none */
+	const char *client; /* its name, in the world's heap; NULL: it has none */
+	int64_t lost_lease; /* of a `lock` or `elect` whose session ended; else 0 */
+	uint64_t call;	    /* that caused the error; 0: none did */
+};
+
 struct command_account {
 	struct command_start start; /* row is NULL before the first command */
 	uint64_t ordinal; /* among the commands that made requests, from 1; 0: it has made none */
@@ -89,10 +97,7 @@ struct command_account {
 	const struct call
 	    *background; /* the latest numbered request of an earlier command that ended */
 	struct command_error error; /* its text is in the world's heap */
-	int64_t
-	    lost_session; /* the lease that a `lock` or `elect` in the background lost; 0: none */
-	uint64_t lost_session_of;	 /* its rN */
-	const char *lost_session_client; /* its name, in the world's heap; NULL: it has none */
+	struct background_failure failed;
 	struct deliveries deliveries;
 	struct effect effects[EFFECT_KIND_COUNT];
 };

@@ -160,11 +160,10 @@ void accounting_note_error(struct shell *s, const struct job *j, struct bytes te
 		*lost = (struct lost_session){s->account.lost_sessions, j->lost_lease};
 		s->account.lost_sessions = lost;
 	}
-	if (j->turn && j->number && j->lost_lease) {
-		s->account.command.lost_session = j->lost_lease;
-		s->account.command.lost_session_of = j->number;
-		s->account.command.lost_session_client = j->client;
-	}
+	if (j->turn && j->number &&
+	    (j->lost_lease || (j->command != s->commands && !s->account.command.failed.lost_lease)))
+		s->account.command.failed =
+		    (struct background_failure){j->number, j->client, j->lost_lease, call};
 	if (!begin_error(s, j->command == s->commands, call))
 		return;
 	if (text.p != s->last_error.p) {

@@ -163,6 +163,12 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
+/* A request that was sent after the one that has made a command in the background fail. */
+static bool follows_failure(struct player *p, const struct path *path, const struct call *call)
+{
+	return path->call > call->id && call->id == player_shell(p)->account.command.failed.call;
+}
+
 /* Follows the step as if no client had sent a keep-alive or a read.  The path may be PATH_NONE. */
 static struct path path_without_routine(struct player *p)
 {
@@ -248,7 +254,7 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && (!call || call->req->kind == REQ_AUTHENTICATE) && !raft_moved)
 		watch_strip(s, p, world_watch(player_world(p), t->watcher));
-	else if (call && is_incidental_repair(path, call))
+	else if (call && (is_incidental_repair(path, call) || follows_failure(p, path, call)))
 		strip_of_call(s, player_world(p), call);
 	else if (moved || path->open || (call && call->id == path->call) ||
 		 (!path->call && sim_pending(player_world(p))))

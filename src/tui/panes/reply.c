@@ -40,11 +40,13 @@ static const struct call *reply_newest_call(const struct shell *sh)
 /* A command that asks several members goes on after a failure.  Once it has failed, that call is shown. */
 static const struct call *deciding_call(const struct shell *sh, const struct call *newest)
 {
-	const struct call *own = account_request(&sh->account, sh->w);
+	const struct account *a = &sh->account;
+	const struct call *own = a->command.error.text.n
+				     ? account_request(a, sh->w)
+				     : account_failure(a, a->command.failed.call);
 	bool has_failed = own && own->response && own->response->error;
 
-	if (!newest || !has_failed || own->command != newest->command ||
-	    !sh->account.command.error.text.n)
+	if (!newest || !has_failed || own->command != newest->command)
 		return newest;
 	const struct call *failed = world_call(sh->w, own->id);
 

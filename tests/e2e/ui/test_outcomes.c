@@ -6,6 +6,7 @@
 
 #include "story_advice.h"
 #include "strip_claims.h"
+#include "tui/model/stations.h"
 #include "tui/panes/story/commentary.h"
 #include "tui/screen/picture.h"
 
@@ -193,6 +194,100 @@ static void show_path_prints_the_strip_of_the_latest_request(void **state)
 	}
 }
 
+static const char *failed_station(const struct strip *strip)
+{
+	const struct station *current = &strip->stations[strip->current];
+
+	return current->state == STATION_FAILED ? current->name : "none";
+}
+
+static void a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank(void **state)
+{
+	static const char *const faults[] = {"cut S2 client --oneway", "kill S2 --at=reply",
+					     "cut client S2", "pause-member S2", "kill S2"};
+	unsigned executed = 0;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+		struct rig rig;
+
+		play(&rig, "put a @repeat(50000,x); put a 1; compact 3 --physical; wait 1");
+		int64_t size = world_member(player_world(rig.p), 2)->file_size;
+
+		rig_type(&rig, faults[i]);
+		rig_type(&rig, "defrag --cluster");
+		rig_draw(&rig, COLUMNS, ROWS);
+		bool has_shrunk = world_member(player_world(rig.p), 2)->file_size < size;
+
+		assert_int_equal(strcmp(failed_station(&rig.s.strip), "reply") == 0, has_shrunk);
+		assert_true(story_has(&rig, has_shrunk ? "S1, S2 and S3 were defrag"
+						       : "S1 and S3 were defrag"));
+		executed += has_shrunk;
+		rig_close(&rig);
+	}
+	assert_int_equal(executed, 2);
+}
+
+static void a_request_that_a_member_cannot_finish_fails_there(void **state)
+{
+	static const struct {
+		const char *commands, *station;
+		unsigned leader;
+	} cases[] = {
+	    {"kill S2; move-leader S2", "execute", 1},
+	    {"set etcd 3.6; kill S2 S3; member list", "execute", 0},
+	    {"net --delay=100ms; move-leader S2 &; cut S1 client --oneway; wait 6", "reply", 2}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct strip strip;
+		struct rig rig;
+
+		play(&rig, cases[i].commands);
+		const struct world *w = player_world(rig.p);
+
+		assert_int_equal(world_leader(w), cases[i].leader);
+		strip_of_call(&strip, w, player_shell(rig.p)->account.failures[0]);
+		assert_string_equal(failed_station(&strip), cases[i].station);
+		rig_close(&rig);
+	}
+}
+
+static void a_background_command_shows_the_member_that_failed(void **state)
+{
+	static const char *const commands[] = {"defrag", "endpoint status", "endpoint hashkv",
+					       "endpoint health"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+		struct rig rig;
+		char session[80];
+
+		snprintf(session, sizeof session, "kill S2; %s --cluster &; wait 6", commands[i]);
+		play(&rig, session);
+		if (!story_has(&rig, "r1 failed") || !story_has(&rig, "S2 was down") ||
+		    !rig_shows(&rig, "asks S2") ||
+		    strcmp(failed_station(&rig.s.strip), "client") != 0)
+			fail_msg("%s", session);
+		rig_close(&rig);
+	}
+}
+
+/* A restarted member is handed the entry again, and skips it. */
+static void a_restart_does_not_put_an_effect_in_doubt(void **state)
+{
+	struct buf why = {0};
+	struct rig rig;
+
+	(void)state;
+	play(&rig, "kill S1 --at=reply; put a 1; wait 3; restart S1; wait 1");
+	story_put_why(&why, player_mutable_shell(rig.p));
+	assert_true(is_stored(&rig, "a"));
+	assert_non_null(strstr(buf_str(&why), "the write takes effect"));
+	buf_free(&why);
+	rig_close(&rig);
+}
+
 static void every_late_write_is_marked(void **state)
 {
 	struct rig rig;
@@ -272,6 +367,10 @@ int main(void)
 	    cmocka_unit_test(an_unanswered_write_takes_effect_only_if_the_store_changes),
 	    cmocka_unit_test(no_effect_is_claimed_or_denied_without_evidence),
 	    cmocka_unit_test(show_path_prints_the_strip_of_the_latest_request),
+	    cmocka_unit_test(a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank),
+	    cmocka_unit_test(a_request_that_a_member_cannot_finish_fails_there),
+	    cmocka_unit_test(a_background_command_shows_the_member_that_failed),
+	    cmocka_unit_test(a_restart_does_not_put_an_effect_in_doubt),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),

@@ -267,17 +267,18 @@ static bool is_running(const struct shell *sh, uint32_t command)
 	return false;
 }
 
-static void tell_background(struct narrator *n)
+/* The request, other than a keep-alive, that has made a command in the background fail; NULL if none has. */
+static const struct call *failed_request(const struct account *a)
 {
-	const struct call *c = n->account->command.background;
-	const struct call *failure = n->account->failures[0];
+	const struct background_failure *failed = &a->command.failed;
+	const struct call *c =
+	    failed->call && !failed->lost_lease ? account_failure(a, failed->call) : NULL;
 
-	if (!c || (!c->response->error && is_running(n->sh, c->command)))
-		return;
-	why_put_request_name(n->out, c->client, c->number);
-	/* Only a command's first request has a number, but a later one may have ended it. */
-	if (failure && failure->command == c->command && failure->done_event > c->done_event)
-		c = failure;
+	return c && c->req->kind != REQ_LEASE_KEEP_ALIVE ? c : NULL;
+}
+
+static void tell_end_of_request(struct narrator *n, const struct call *c)
+{
 	if (c->ending == ENDED_BY_INTERRUPT) {
 		struct question q = why_question(n->sh, c);
 
@@ -294,15 +295,34 @@ static void tell_background(struct narrator *n)
 	}
 }
 
+static void tell_background(struct narrator *n)
+{
+	const struct command_account *own = &n->account->command;
+	const struct call *c = own->background, *failure = n->account->failures[0];
+
+	if (failed_request(n->account)) {
+		why_put_request_name(n->out, own->failed.client, own->failed.number);
+		tell_end_of_request(n, failed_request(n->account));
+		return;
+	}
+	if (!c || (!c->response->error && is_running(n->sh, c->command)))
+		return;
+	why_put_request_name(n->out, c->client, c->number);
+	/* Only a command's first request has a number, but a later one may have been interrupted. */
+	if (failure && failure->command == c->command && failure->done_event > c->done_event)
+		c = failure;
+	tell_end_of_request(n, c);
+}
+
 static void tell_background_error(struct narrator *n)
 {
 	const struct command_account *own = &n->account->command;
 
-	if (own->lost_session) {
-		why_put_request_name(n->out, own->lost_session_client, own->lost_session_of);
+	if (own->failed.lost_lease) {
+		why_put_request_name(n->out, own->failed.client, own->failed.number);
 		buf_puts(n->out, " failed. ");
-		why_session_ended(n->out, n->sh, own->lost_session);
-		n->told_lease = own->lost_session;
+		why_session_ended(n->out, n->sh, own->failed.lost_lease);
+		n->told_lease = own->failed.lost_lease;
 	} else if (n->account->failures[0] &&
 		   n->account->failures[0]->done_event > own->start_event) {
 		if (why_abandoned_lease(n->out, n->sh))
