@@ -53,19 +53,13 @@ static const struct call *deciding_call(const struct shell *sh, const struct cal
 	return failed && label_of(sh, failed) ? failed : newest;
 }
 
-/* `set` and `stepping`. */
-static bool only_configures(const struct command_row *row)
-{
-	return row->sets || (row->group == GROUP_TIME && row->stopped_as != STOPPED_TIME);
-}
-
 size_t reply_command_before(const struct scene *s, size_t end)
 {
 	enum { INPUTS_SEARCHED = 256 };
 
 	for (size_t i = end; i > 0 && end - i < INPUTS_SEARCHED; i--) {
 		const struct command_row *row = player_input_at(s->p, i - 1).row;
-		if (!only_steps(row) && (!only_configures(row) || i == player_inputs_begun(s->p)))
+		if (!only_steps(row) && (!row->sets || i == player_inputs_begun(s->p)))
 			return i;
 	}
 	return 0;

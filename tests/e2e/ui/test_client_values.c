@@ -153,6 +153,29 @@ static void only_the_keys_of_a_command_are_shortened(void **state)
 	buf_free(&line);
 }
 
+/* Otherwise what such a command causes would seem to follow from the one before it. */
+static void signals_and_timeouts_stay_among_the_earlier_commands(void **state)
+{
+	static const char *const commands[] = {"interrupt r1", "terminate r1", "timeout S2",
+					       "kill r1"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+		struct rig rig;
+		char typed[40];
+
+		rig_open_bare(&rig, 3);
+		rig_type_each(&rig, "lock m &; lock m &; put a 1");
+		rig_type(&rig, commands[i]);
+		rig_type(&rig, "get a");
+		rig_draw(&rig, 200, 55);
+		snprintf(typed, sizeof typed, "> %s", commands[i]);
+		if (!rig_shows(&rig, typed))
+			fail_msg("CLIENT lacks %s", commands[i]);
+		rig_close(&rig);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -160,6 +183,7 @@ int main(void)
 	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),
 	    cmocka_unit_test(only_the_keys_of_a_command_are_shortened),
+	    cmocka_unit_test(signals_and_timeouts_stay_among_the_earlier_commands),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
