@@ -163,10 +163,13 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
-/* A request that was sent after the one that has made a command in the background fail. */
-static bool follows_failure(struct player *p, const struct path *path, const struct call *call)
+/* The request that has made a command in the background fail since the latest command began; NULL: none has. */
+static const struct call *background_failure(struct player *p)
 {
-	return path->call > call->id && call->id == player_shell(p)->account.command.failed.call;
+	const struct account *a = &player_shell(p)->account;
+	const struct call *c = world_recall(player_world(p), a->command.failed.call);
+
+	return c && c->response && c->response->error ? c : NULL;
 }
 
 /* Follows the step as if no client had sent a keep-alive or a read.  The path may be PATH_NONE. */
@@ -254,7 +257,7 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && (!call || call->req->kind == REQ_AUTHENTICATE) && !raft_moved)
 		watch_strip(s, p, world_watch(player_world(p), t->watcher));
-	else if (call && (is_incidental_repair(path, call) || follows_failure(p, path, call)))
+	else if (call && (is_incidental_repair(path, call) || call == background_failure(p)))
 		strip_of_call(s, player_world(p), call);
 	else if (moved || path->open || (call && call->id == path->call) ||
 		 (!path->call && sim_pending(player_world(p))))
@@ -267,7 +270,11 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 
 void strip_of_latest(struct strip *s, struct player *p)
 {
-	if (!own_strip(s, p, NULL))
+	if (own_strip(s, p, NULL))
+		return;
+	if (background_failure(p))
+		strip_of_call(s, player_world(p), background_failure(p));
+	else
 		strip_of_path(s, player_world(p), &player_recent(p)->path);
 }
 

@@ -169,27 +169,38 @@ static void no_effect_is_claimed_or_denied_without_evidence(void **state)
 					    cases[i].later);
 }
 
+/* Whether the screen has a strip, and `show path` prints its title and its current station. */
+static bool show_path_agrees(struct rig *rig)
+{
+	const struct strip *strip = &rig->s.strip;
+	struct buf shown = {0}, station = {0};
+
+	if (strip->kind == STRIP_NONE)
+		return false;
+	station_put(&station, &strip->stations[strip->current]);
+	assert_true(screen_picture(rig->p, "path", COLUMNS, 1, &shown));
+	bool agrees = bytes_starts(buf_bytes(&shown), bytes_of(strip->title)) &&
+		      strstr(buf_str(&shown), buf_str(&station));
+
+	buf_free(&shown);
+	buf_free(&station);
+	return agrees;
+}
+
 static void show_path_prints_the_strip_of_the_latest_request(void **state)
 {
 	static const char *const sessions[] = {
 	    "partition S1; put a 1 --endpoints=S1", "partition S1; get a --endpoints=S1",
-	    "pause-member S1; lease grant 5 --endpoints=S1", "lock m &"};
+	    "pause-member S1; lease grant 5 --endpoints=S1", "lock m &",
+	    "partition S1; put a 1 --endpoints=S1 &; wait 6"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
-		struct buf shown = {0}, station = {0};
 		struct rig rig;
 
 		play(&rig, sessions[i]);
-		const struct strip *strip = &rig.s.strip;
-
-		station_put(&station, &strip->stations[strip->current]);
-		assert_true(screen_picture(rig.p, "path", COLUMNS, 1, &shown));
-		if (!bytes_starts(buf_bytes(&shown), bytes_of(strip->title)) ||
-		    !strstr(buf_str(&shown), buf_str(&station)))
-			fail_msg("%s: %s", sessions[i], buf_str(&shown));
-		buf_free(&shown);
-		buf_free(&station);
+		if (!show_path_agrees(&rig))
+			fail_msg("%s", sessions[i]);
 		rig_close(&rig);
 	}
 }
@@ -259,17 +270,22 @@ static void a_background_command_shows_the_member_that_failed(void **state)
 					       "endpoint health"};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-		struct rig rig;
-		char session[80];
+	for (unsigned member = 1; member <= 3; member++) {
+		for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+			struct rig rig;
+			char session[80], down[16], asks[16];
 
-		snprintf(session, sizeof session, "kill S2; %s --cluster &; wait 6", commands[i]);
-		play(&rig, session);
-		if (!story_has(&rig, "r1 failed") || !story_has(&rig, "S2 was down") ||
-		    !rig_shows(&rig, "asks S2") ||
-		    strcmp(failed_station(&rig.s.strip), "client") != 0)
-			fail_msg("%s", session);
-		rig_close(&rig);
+			snprintf(session, sizeof session,
+				 "kill S%u; wait 2; %s --cluster &; wait 6", member, commands[i]);
+			snprintf(down, sizeof down, "S%u was down", member);
+			snprintf(asks, sizeof asks, "asks S%u", member);
+			play(&rig, session);
+			if (!story_has(&rig, "r1 failed") || !story_has(&rig, down) ||
+			    !rig_shows(&rig, asks) || !show_path_agrees(&rig) ||
+			    strcmp(failed_station(&rig.s.strip), "client") != 0)
+				fail_msg("%s", session);
+			rig_close(&rig);
+		}
 	}
 }
 

@@ -18,7 +18,7 @@ struct compaction_sample {
 /* Call before a member applies its next entry.  Returns NULL unless the world is traced and that
  * entry is a valid compaction. */
 struct compaction_sample *observe_before_compaction(struct world *w, const struct member *m);
-/* Call after the entry e is applied, if there is a sample. */
+/* Call after the entry is applied, if there is a sample. */
 void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample);
 
 #endif
