@@ -13,17 +13,23 @@ static void put_separator(struct buf *text)
 	buf_puts(text, text->n ? ", " : "");
 }
 
+/* Returns whether it has left out the end of a long word. */
+static bool put_beginning(struct buf *out, struct bytes word)
+{
+	bool is_long = word.n > VALUE_BYTES_SHOWN;
+
+	text_word(out, (struct bytes){word.p, is_long ? VALUE_BYTES_SHOWN / 2 : word.n});
+	buf_puts(out, is_long ? "..." : "");
+	return is_long;
+}
+
 /* --- a command */
 
 /* The revision tells apart values that begin alike. */
 static void put_value(struct buf *out, const struct row *row)
 {
-	struct bytes value = row_value(row);
-	bool is_long = value.n > VALUE_BYTES_SHOWN;
-
-	text_word(out, (struct bytes){value.p, is_long ? VALUE_BYTES_SHOWN / 2 : value.n});
-	if (is_long)
-		buf_printf(out, "... of rev %" PRId64, row->main);
+	if (put_beginning(out, row_value(row)))
+		buf_printf(out, " of rev %" PRId64, row->main);
 }
 
 static void put_range(struct buf *out, const struct response *r, const struct request *req,
@@ -132,46 +138,44 @@ void cell_put_contender(struct buf *out, struct contender who)
 		buf_puts(out, "a client");
 }
 
-/* "r1 holds", "r1 and r2 hold" or "nobody holds". */
-static void put_holders(struct buf *out, const struct holders *h)
-{
-	if (!h->n)
-		buf_puts(out, "nobody");
-	for (size_t i = 0; i < h->n && i < HOLDERS_NAMED; i++) {
-		if (i)
-			buf_puts(out, h->n > HOLDERS_NAMED ? ", " : " and ");
-		cell_put_contender(out, h->named[i]);
-	}
-	if (h->n > HOLDERS_NAMED)
-		buf_printf(out, " and %zu more", h->n - HOLDERS_NAMED);
-	buf_puts(out, h->n > 1 ? " hold" : " holds");
-}
-
 void cell_put_holders(struct buf *out, const struct holders *h, const struct comparison *c)
 {
-	put_holders(out, h);
-	if (h->n == 1) {
-		buf_printf(out, " %s ", h->named[0].kind);
-		why_put_key(out, h->named[0].lock);
-	} else {
-		buf_printf(out, " %s", h->n ? "locks" : c->lock);
+	if (!h->n)
+		buf_printf(out, "nobody holds %s", c->lock);
+	for (size_t i = 0; i < h->n && i < HOLDERS_NAMED; i++) {
+		buf_puts(out, i ? " and " : "");
+		cell_put_contender(out, h->named[i]);
+		buf_printf(out, " holds %s ", h->named[i].kind);
+		why_put_key(out, h->named[i].lock);
 	}
+	if (h->n > HOLDERS_NAMED)
+		buf_printf(out, " (%d of %zu holders)", HOLDERS_NAMED, h->n);
+}
+
+/* "r1 and r2 hold", or "r1, r2 and 3 more hold". */
+static void put_several_holders(struct buf *text, const struct holders *h)
+{
+	for (size_t i = 0; i < HOLDERS_NAMED; i++) {
+		if (i)
+			buf_puts(text, h->n > HOLDERS_NAMED ? ", " : " and ");
+		cell_put_contender(text, h->named[i]);
+	}
+	if (h->n > HOLDERS_NAMED)
+		buf_printf(text, " and %zu more", h->n - HOLDERS_NAMED);
+	buf_puts(text, " hold");
 }
 
 static void put_holders_briefly(struct buf *text, const struct holders *h)
 {
-	struct bytes lock = h->named[0].lock;
-
-	put_holders(text, h);
-	if (h->n > 1)
-		return;
-	buf_putc(text, ' ');
-	if (!h->n)
-		buf_puts(text, "it");
-	else if (lock.n > VALUE_BYTES_SHOWN)
-		buf_puts(text, "a lock");
-	else
-		text_word(text, lock);
+	if (!h->n) {
+		buf_puts(text, "nobody holds it");
+	} else if (h->n > 1) {
+		put_several_holders(text, h);
+	} else {
+		cell_put_contender(text, h->named[0]);
+		buf_puts(text, " holds ");
+		put_beginning(text, h->named[0].lock);
+	}
 }
 
 static void put_lease(struct buf *text, int64_t end_ms, bool is_alone)
@@ -236,7 +240,10 @@ void cell_put_key(struct buf *out, struct outcome o, const struct comparison *c)
 {
 	struct command_outcome *of = &o.of[WHATIF_FIRST];
 
+	if (!of->facts.has_held) /* a command runs under the lock */
+		of->held.p = NULL;
 	of->facts.has_held = false;
+	of->is_pending = of->is_in_log;
 	if (o.trouble == WATCHER_IS_BEHIND)
 		o.trouble = WATCHER_MISSES;
 	put_response(out, &o, WHATIF_FIRST, c);

@@ -68,9 +68,12 @@ static void conclude_write(struct buf *out, const struct runs *r)
 	bool is_not_stored = has_result(r, WHATIF_FIRST, WHATIF_ERROR, WHATIF_LOST) ||
 			     has_result(r, WHATIF_FIRST, WHATIF_ERROR, WHATIF_NO_EFFECT);
 
-	buf_puts(out, has_result(r, WHATIF_FIRST, WHATIF_OK, WHATIF_STORED)
-			  ? "every OK was stored"
-			  : "the client is never told of a stored write");
+	if (!has_result(r, WHATIF_FIRST, WHATIF_OK, WHATIF_STORED))
+		buf_puts(out, "the client is never told of a stored write");
+	else if (has_result(r, WHATIF_FIRST, WHATIF_OK, WHATIF_NO_EFFECT))
+		buf_puts(out, "no write was lost after an OK");
+	else
+		buf_puts(out, "every OK was stored");
 	if (find(r, is_pending) || (is_stored && is_not_stored))
 		buf_puts(out, ", and an error does not tell whether the write took effect");
 	else if (is_stored)
@@ -185,6 +188,10 @@ static void conclude_failure(struct buf *out, const struct runs *r, size_t index
 			   r->c->baseline->of[index].response == WHATIF_OK
 			       ? ""
 			       : ", even without a fault");
+	} else if (r->c->baseline->of[index].response == WHATIF_ERROR) {
+		buf_printf(out, "%s fails without a fault", command);
+		if (has_response(r, index, WHATIF_OK))
+			buf_puts(out, ", but can succeed with one");
 	} else if (has_response(r, index, WHATIF_ERROR)) {
 		buf_printf(out, "a fault can make %s fail", command);
 	} else {
@@ -240,7 +247,8 @@ static void conclude_holders(struct buf *out, const struct runs *r)
 
 	if (o || (o = find(r, has_loser))) {
 		cell_put_contender(out, o->holders.loser);
-		buf_printf(out, " can lose %s", o->holders.loser.kind);
+		buf_printf(out, " can %s %s", o->holders.loser.is_new ? "end up without" : "lose",
+			   o->holders.loser.kind);
 		if (goes_to_winner(o)) {
 			buf_puts(out, ", and ");
 			cell_put_contender(out, o->holders.winner);
@@ -323,7 +331,8 @@ static void conclude_read(struct buf *out, const struct runs *r)
 	for (size_t i = 0; i < r->n; i++) {
 		buf_clear(&read);
 		cell_put_read(&read, &r->v[i], WHATIF_FIRST, r->c);
-		has_other_read |= read.n && !bytes_eq(buf_bytes(&read), buf_bytes(&expected));
+		has_other_read |= r->v[i].of[WHATIF_FIRST].response == WHATIF_OK &&
+				  !bytes_eq(buf_bytes(&read), buf_bytes(&expected));
 	}
 	if (has_other_read)
 		buf_puts(out, "what the command returns depends on the fault");
@@ -385,12 +394,17 @@ static bool has_trouble(const struct outcome *o)
 
 static void conclude_checks(struct buf *out, const struct runs *r)
 {
+	static const char *const troubles[] = {[WATCHER_IS_BEHIND] = "lacks events",
+					       [WATCHER_MISSES] = "lacks events",
+					       [WATCHER_GETS_MORE] = "gets extra events",
+					       [WATCHER_CANCELED] = "is canceled"};
+
 	if (find(r, is_violated))
 		buf_printf(out, "; (!) marks a violated invariant, first %s",
 			   find(r, is_violated)->violated);
 	else if (r->c->troubled.n)
-		buf_printf(out, "; w%" PRIu64 " lacks events even without a fault",
-			   (uint64_t)r->c->troubled.v[0]);
+		buf_printf(out, "; w%" PRIu64 " %s even without a fault",
+			   (uint64_t)r->c->troubled.v[0], troubles[r->c->first_trouble]);
 	else if (find(r, has_watched) && !find(r, has_trouble) && !find(r, follows_leader))
 		buf_puts(out, "; watchers get each change once");
 }

@@ -38,7 +38,7 @@ static inline bool write_is_applied(const struct facts *f)
 }
 
 struct cluster_facts {
-	struct trace_record election;	       /* the first; member 0: none */
+	struct trace_record election;	       /* the first after the fault; member 0: none */
 	int64_t lease_end_ms[FOLLOWED_LEASES]; /* -1: it has not ended */
 	uint64_t lease_end_event[FOLLOWED_LEASES];
 	uint64_t repair_event; /* the last event before the repair; set by the caller */

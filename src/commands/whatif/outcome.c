@@ -1,6 +1,7 @@
 #include "commands/whatif/outcome.h"
 
 #include "commands/etcdctl/recipe.h"
+#include "commands/etcdctl/rows.h"
 #include "sim/invariants/check.h"
 
 /* --- a write */
@@ -73,6 +74,20 @@ static int64_t find_former_lease(const struct mvcc *store, const struct call_pro
 	return 0;
 }
 
+/* Terms never decrease along a log, so no entry is committed after one of a later term. */
+static void judge_uncommitted(struct command_outcome *out, const struct world *w)
+{
+	const struct member *newest = newest_member(w);
+
+	for (unsigned n = 1; n <= w->nmembers; n++) {
+		const struct member *m = world_member(w, n);
+		uint64_t index = outcome_find_entry(m, out->facts.write_call, newest->applied);
+
+		out->is_in_log |= index > 0;
+		out->is_pending |= index && server_entry(m, index)->term >= newest->applied_term;
+	}
+}
+
 /* `base` is the outcome without a fault; NULL in that run itself. */
 static void judge_write(struct command_outcome *out, const struct world *w,
 			const struct world *start, const struct command_outcome *base)
@@ -91,9 +106,8 @@ static void judge_write(struct command_outcome *out, const struct world *w,
 		out->ended_lease = find_ended_lease(newest, &f->progress);
 	else if (out->effect == WHATIF_LOST && !lessor_find(&newest->lessor, out->former_lease))
 		out->ended_lease = out->former_lease;
-	for (unsigned n = 1; n <= w->nmembers && !write_is_applied(f); n++)
-		out->is_pending |=
-		    outcome_find_entry(world_member(w, n), f->write_call, newest->applied) > 0;
+	if (!write_is_applied(f))
+		judge_uncommitted(out, w);
 	out->is_dropped = f->write_call && !write_is_applied(f) && !out->is_pending &&
 			  !(base && write_is_applied(&base->facts));
 }
@@ -196,19 +210,24 @@ static bool has_key(const struct world *w, struct bytes key)
 
 static bool contends(const struct job *j)
 {
-	return j->row->holds && recipe(j) && recipe(j)->key.n && !recipe(j)->keeps_alive;
+	return recipe(j) && recipe(j)->key.n && !recipe(j)->keeps_alive;
+}
+
+/* While a command runs under a lock, the job has that command's row. */
+static bool has_won(const struct job *j)
+{
+	return j->wait == WAIT_SIGNAL || !j->row->holds;
 }
 
 /* A client whose key is gone may not know it, but it holds nothing. */
 static bool holds(const struct world *w, const struct job *j)
 {
-	return contends(j) && j->wait == WAIT_SIGNAL && has_key(w, recipe(j)->key);
+	return contends(j) && has_won(j) && has_key(w, recipe(j)->key);
 }
 
 static bool is_late_waiter(const struct world *w, const struct job *j)
 {
-	return contends(j) && j->wait != WAIT_SIGNAL && recipe(j)->before.n &&
-	       !has_key(w, recipe(j)->before);
+	return contends(j) && !has_won(j) && recipe(j)->before.n && !has_key(w, recipe(j)->before);
 }
 
 /* Whether the job is a holder that was running at the start. */
@@ -220,8 +239,13 @@ static bool is_other_holder(const struct observer *o, const struct job *j)
 static struct contender contender_of(const struct job *j)
 {
 	struct bytes name = {recipe(j)->prefix.p, recipe(j)->prefix.n - 1};
+	const char *kind = recipe(j)->is_lock ? cmd_lock.holds : cmd_elect.holds;
 
-	return (struct contender){j->command, j->number, j->client, j->row->holds, name};
+	return (struct contender){.command = j->command,
+				  .number = j->number,
+				  .client = j->client,
+				  .kind = kind,
+				  .lock = name};
 }
 
 /* Both lists of holders are in the order of the background, which a job never changes. */
@@ -297,8 +321,7 @@ static bool is_failed_renewal(const struct facts *f)
 {
 	const struct response *r = f->response;
 
-	return r && f->request && f->request->kind == REQ_LEASE_KEEP_ALIVE &&
-	       (r->error || r->keep_alive.ttl <= 0);
+	return r && r->kind == REQ_LEASE_KEEP_ALIVE && (r->error || r->keep_alive.ttl <= 0);
 }
 
 static enum whatif_response response_of(const struct facts *f, size_t index,
@@ -385,31 +408,57 @@ static unsigned find_shared_member(const struct shell *sh)
 	return contenders > 1 && sh->w->nmembers > 1 && !address_is_endpoint(shared) ? shared : 0;
 }
 
+static bool held_at_start(const struct comparison *c, uint32_t command)
+{
+	const struct shell *sh = c->start->sh;
+
+	for (size_t i = 0; i < sh->bg.n; i++)
+		if (sh->bg.v[i]->command == command && holds(sh->w, sh->bg.v[i]))
+			return true;
+	return false;
+}
+
 static void find_contenders(const struct observer *o, struct comparison *c)
 {
 	for (size_t i = 0; i < c->start->sh->bg.n && !c->lock; i++)
 		if (contends(c->start->sh->bg.v[i]))
-			c->lock = c->start->sh->bg.v[i]->row->holds;
+			c->lock = contender_of(c->start->sh->bg.v[i]).kind;
 	for (size_t i = 0; i < o->sh->bg.n; i++)
 		if (is_other_holder(o, o->sh->bg.v[i]))
 			vec_push(&c->holders, contender_of(o->sh->bg.v[i]));
+	for (size_t i = 0; i < c->holders.n; i++)
+		c->holders.v[i].is_new = !held_at_start(c, c->holders.v[i].command);
+	c->shared_member = find_shared_member(c->start->sh);
+	if (find_shared_member(o->sh) != c->shared_member) /* whatif's own commands contend too */
+		c->shared_member = 0;
+}
+
+static void find_troubled_watchers(const struct observer *o, struct comparison *c)
+{
+	const struct world *w = o->sh->w;
+
+	for (size_t i = 0; i < w->watches.n; i++) {
+		if (!is_judged(&w->watches.v[i], c))
+			continue;
+		enum watch_trouble trouble = trouble_of(&(struct outcome){0}, o, &w->watches.v[i]);
+
+		if (!c->troubled.n)
+			c->first_trouble = trouble;
+		if (trouble)
+			vec_push(&c->troubled, w->watches.v[i].number);
+	}
 }
 
 void outcome_of_baseline(struct outcome *out, const struct observer *o, struct comparison *c)
 {
 	const struct command_row *second = c->row[WHATIF_SECOND];
-	const struct world *w = o->sh->w;
 
 	c->baseline = NULL;
 	c->holders.n = c->troubled.n = 0;
 	if (second && (second->stream || second->holds) && !o->facts[WHATIF_SECOND].ended)
 		c->kind[WHATIF_SECOND] = COMMAND_STREAM;
-	for (size_t i = 0; i < w->watches.n; i++)
-		if (is_judged(&w->watches.v[i], c) &&
-		    trouble_of(&(struct outcome){0}, o, &w->watches.v[i]))
-			vec_push(&c->troubled, w->watches.v[i].number);
+	find_troubled_watchers(o, c);
 	find_contenders(o, c);
-	c->shared_member = find_shared_member(c->start->sh);
 	*out = outcome_at_end(o, c);
 	c->baseline = out;
 }

@@ -23,14 +23,14 @@ struct command_outcome {
 	struct facts facts;
 	enum whatif_response response;
 	enum whatif_effect effect;
-	bool is_pending;     /* its entry is still in a log, and not committed */
-	bool is_dropped;     /* it is in none that counts, as without a fault */
+	bool is_in_log;	     /* its entry is still in a member's log, and not committed */
+	bool is_pending;     /* and it can still be committed */
+	bool is_dropped;     /* it never will be, as without a fault */
 	bool is_stale;	     /* a read that lacks a change which was applied before it began */
 	bool reads_a_change; /* a read of a key whose newest change a member may lack */
 	struct bytes
 	    held; /* the name of the lock that it holds at the end; p is NULL if it holds none */
-	int64_t
-	    ended_lease; /* that has since deleted a key which it wrote or was to write; 0: none */
+	int64_t ended_lease;  /* that has deleted a key which it wrote or was to write; 0: none */
 	int64_t former_lease; /* that such a key had at the start; 0: none */
 };
 
@@ -41,6 +41,7 @@ struct contender {
 	const char *client; /* NULL: it has no name */
 	const char *kind;   /* "the lock" or "the leadership" */
 	struct bytes lock;  /* its name */
+	bool is_new;	    /* of a holder without a fault: it was still waiting at the start */
 };
 
 /* The contenders that hold a lock, in the order of their commands. */
@@ -77,9 +78,10 @@ struct comparison {
 	const char *lock;	/* "the lock", if there are contenders; else NULL */
 	unsigned shared_member; /* the one that all of several contenders use; 0: there is none */
 	bool shows_holders;	/* in all cells; known after the last run */
-	VEC(struct contender) holders;	/* without a fault */
-	id_list troubled;		/* the watchers that have a trouble even without a fault */
-	const struct outcome *baseline; /* the run without a fault; NULL for that run itself */
+	VEC(struct contender) holders; /* without a fault */
+	id_list troubled;	       /* the watchers that have a trouble even without a fault */
+	enum watch_trouble first_trouble; /* that of the first of them */
+	const struct outcome *baseline;	  /* the run without a fault; NULL for that run itself */
 };
 
 struct outcome outcome_at_end(const struct observer *o, const struct comparison *c);

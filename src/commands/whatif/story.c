@@ -248,7 +248,7 @@ static void tell_effect(const struct story *s, size_t index)
 	else if (of->effect == WHATIF_LOST || of->is_dropped)
 		buf_printf(s->out, " The %s is never committed.", write);
 	if (of->ended_lease)
-		buf_printf(s->out, " Lease %" PRIx64 " ends later, and its keys are deleted.",
+		buf_printf(s->out, " By the end, lease %" PRIx64 " and its keys are deleted.",
 			   (uint64_t)of->ended_lease);
 }
 

@@ -34,6 +34,7 @@ static struct observer play(struct explorer *x, struct observer *at, const struc
 {
 	struct observer o = observer_copy(at);
 
+	o.cluster.election.member = 0; /* a story begins with its fault */
 	buf_clear(&x->lines);
 	whatif_put_fault(&x->lines, x->w, run);
 	observer_run_command(&o, buf_bytes(&x->lines), WHATIF_SECOND,
