@@ -236,6 +236,22 @@ static void put_cell(struct buf *text, const struct outcome *o, const struct com
 	put_troubles(text, o);
 }
 
+/* The effect by the rule of numbering.h.  `base` has the facts without a fault. */
+static enum whatif_effect effect_in_key(const struct command_outcome *of, const struct facts *base)
+{
+	const struct request *write = base->write;
+
+	if (!write_is_applied(base) ||
+	    (request_changes_store(write) && write->kind != REQ_COMPACTION))
+		return of->effect;
+	if (base->failed && base->reply.reply.ending == ENDED_BY_RESPONSE &&
+	    base->reply.ms == base->progress.applied_ms)
+		return WHATIF_NO_EFFECT;
+	if (of->facts.progress.has_effect)
+		return of->effect;
+	return write_is_applied(&of->facts) ? WHATIF_STORED : WHATIF_LOST;
+}
+
 void cell_put_key(struct buf *out, struct outcome o, const struct comparison *c)
 {
 	struct command_outcome *of = &o.of[WHATIF_FIRST];
@@ -244,6 +260,7 @@ void cell_put_key(struct buf *out, struct outcome o, const struct comparison *c)
 		of->held.p = NULL;
 	of->facts.has_held = false;
 	of->is_pending = of->is_in_log;
+	of->effect = effect_in_key(of, &c->baseline->of[WHATIF_FIRST].facts);
 	if (o.trouble == WATCHER_IS_BEHIND)
 		o.trouble = WATCHER_MISSES;
 	put_response(out, &o, WHATIF_FIRST, c);

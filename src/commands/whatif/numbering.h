@@ -7,7 +7,9 @@
  *   - all faults are repaired at the same time, and the run does not wait for clients to reconnect;
  *   - there is no row 0, and `wait` has no faults of the client;
  *   - a cell names no holder of a lock and no new leader, and no write under a lock;
- *   - an entry is pending as long as a log has it.
+ *   - an entry is pending as long as a log has it;
+ *   - a write that changes no key or lease, such as a compaction, is stored once it is applied, unless the run
+ *     without a fault gets a rejection in the same millisecond as the apply.
  *
  * A shown row that has no number by this rule is named after the row above: 2.1, 2.2.  Such a column gets
  * the next free number.  A sampled table has no keys, and names its rows by their times: 30s.

@@ -10,6 +10,10 @@ cut -d , -f 1-7 report.csv | diff - grades
 
 "$ETCDSCOPE" run --verify escapes.scope
 
+# A cell's number opens the same commands.  Its story may change.
+sed -n '/^| [^#]/s/^| //p' whatif-rejected.scope >opened
+"$ETCDSCOPE" run whatif-rejected.scope | grep -v '^#' | diff opened -
+
 # Demos 1 and 2 were played, so the course resumes elsewhere than for a new user.
 resumed() { "$ETCDSCOPE" --plain demo course </dev/null; }
 resumed >new-user
