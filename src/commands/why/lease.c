@@ -215,8 +215,7 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 		why_put_faults(out, &s->account, c->obstacle);
 	}
 	if (live)
-		buf_printf(out,
-			   "The lease%s still exist%s, until a leader with a quorum revokes it. ",
+		buf_printf(out, "The lease%s remain%s until a leader with a quorum revokes it. ",
 			   live->keys.n > 1 ? " and its keys"
 			   : live->keys.n   ? " and its key"
 					    : "",

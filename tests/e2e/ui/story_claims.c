@@ -1043,7 +1043,8 @@ static const struct {
      "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
      NULL},
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
-     "still exist|A write to .* has not been committed|No leader can be elected|It is waiting for "
+     "remains? until a leader|A write to .* has not been committed|No leader can be elected|It is "
+     "waiting for "
      "a member|It missed no event|It awaits an fsync|A later keep-alive failed|Progress notif|A "
      "put without --lease|Only a put with --lease)",
      NULL},
