@@ -346,6 +346,10 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 	const struct call *k = s->call && s->call->response ? s->call : NULL;
 	struct buf left = {0}, right = {0};
 
+	if (s->v->rejected[0]) { /* the scene's request is of the command before it */
+		draw_title(s, c, &client_pane, r.x, r.w, "", "");
+		return;
+	}
 	put_parties(&left, s);
 	int room = title_room(c, &client_pane, buf_str(&left));
 	if (failed)

@@ -66,8 +66,10 @@ static void a_rejected_line_replaces_the_previous_reply(void **state)
 	press(s, ":put /a 1\rkill S9\r");
 	assert_shows(s, "> kill S9");
 	assert_shows(s, "(not run)");
+	assert_false(shows(s, "asks S1"));
 	press(s, "get /a\r\f");
 	assert_false(shows(s, "(not run)"));
+	assert_shows(s, "asks S1");
 	stop(s);
 }
 
