@@ -86,6 +86,15 @@ static void fail_at(struct strip *s, enum station_kind kind)
 			s->current = i;
 }
 
+/* A client may try again at a follower when the entry of its first try exists already. */
+static bool is_forwarded(const struct call_progress *p)
+{
+	if (!stage_is_passed(p, STAGE_APPEND))
+		return p->at_follower || stage_is_passed(p, STAGE_FORWARD);
+	return stage_is_passed(p, STAGE_FORWARD) &&
+	       p->events[STAGE_FORWARD] <= p->events[STAGE_APPEND];
+}
+
 /* A client that still waits needs the apply at its own member. */
 static void write_strip(struct strip *s, const struct world *w, const struct call *call)
 {
@@ -93,10 +102,8 @@ static void write_strip(struct strip *s, const struct world *w, const struct cal
 
 	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
 	strip_add(s, "client", true);
-	if (p->at_follower || stage_is_passed(p, STAGE_FORWARD))
-		strip_add_kind(s, AT_FORWARD,
-			       stage_is_passed(p, STAGE_FORWARD) ||
-				   stage_is_passed(p, STAGE_APPEND));
+	if (is_forwarded(p))
+		strip_add_kind(s, AT_FORWARD, stage_is_passed(p, STAGE_FORWARD));
 	add_replication(s, w, p, !has_failed(call));
 	strip_add_kind(s, AT_APPLY,
 		       stage_is_passed(p, has_failed(call) ? STAGE_APPLY : STAGE_RESULT));

@@ -289,6 +289,31 @@ static void a_background_command_shows_the_member_that_failed(void **state)
 	}
 }
 
+/* etcdctl repeats a grant at another member, but the entry may be that of the first try. */
+static void only_an_entry_that_came_from_a_follower_is_shown_as_forwarded(void **state)
+{
+	static const char *const sessions[] = {"kill S1 --at=reply; lease grant 5",
+					       "kill S1 --at=apply; lease grant 5",
+					       "kill S1 --at=commit; lease grant 5",
+					       "kill S2 --at=reply; lease grant 5 --endpoints=S2"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		struct rig rig;
+
+		play(&rig, sessions[i]);
+		const struct member *m = world_member(player_world(rig.p), 3);
+		const struct entry *e = server_entry(m, 2);
+		bool is_from_follower =
+		    e->payload->member != world_member(player_world(rig.p), 1)->id;
+
+		assert_int_equal(e->term, 1);
+		if (strip_has_reached(&rig.s.strip, "forward") != is_from_follower)
+			fail_msg("%s", sessions[i]);
+		rig_close(&rig);
+	}
+}
+
 /* A restarted member is handed the entry again, and skips it. */
 static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 {
@@ -387,6 +412,7 @@ int main(void)
 	    cmocka_unit_test(a_request_that_a_member_cannot_finish_fails_there),
 	    cmocka_unit_test(a_background_command_shows_the_member_that_failed),
 	    cmocka_unit_test(a_restart_does_not_put_an_effect_in_doubt),
+	    cmocka_unit_test(only_an_entry_that_came_from_a_follower_is_shown_as_forwarded),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),
