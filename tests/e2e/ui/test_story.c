@@ -141,6 +141,13 @@ static void report(const struct session_check *s, const char *what, const char *
 	totals.wrong++;
 }
 
+/* "r4 failed": the advice after it is for that command, which names no endpoint. */
+static bool begins_background_failure(const char *sentence)
+{
+	return sentence[0] == 'r' &&
+	       !strcmp(sentence + 1 + strspn(sentence + 1, "0123456789"), " failed");
+}
+
 /* facts NULL: only the advice is checked. */
 static void check_sentences(struct session_check *s, struct buf *text,
 			    const struct step_facts *facts, const char *failed)
@@ -151,6 +158,8 @@ static void check_sentences(struct session_check *s, struct buf *text,
 	for (char *sentence = text->p + (text->p[0] == '!' ? 2 : 0), *end;
 	     (end = strstr(sentence, ". ")); sentence = end + 2) {
 		*end = 0;
+		if (begins_background_failure(sentence))
+			failed = "";
 		const char *problem = facts ? story_claim_error(facts, sentence) : NULL;
 
 		if (!problem)
