@@ -314,6 +314,22 @@ static void only_an_entry_that_came_from_a_follower_is_shown_as_forwarded(void *
 	}
 }
 
+/* The second write waits for the first one's fsync, and meanwhile the leader steps down. */
+static void a_former_leader_that_writes_an_entry_has_appended_it(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig, "kill S2 S3; disk S1 --delay=4s; put a 1 &; put b 1");
+	const struct member *m = world_member(player_world(rig.p), 1);
+
+	assert_int_equal(world_leader(player_world(rig.p)), 0);
+	assert_true(bytes_is(server_entry(m, 3)->payload->req->put.key, "b"));
+	assert_true(strip_has_reached(&rig.s.strip, "append"));
+	assert_true(story_has(&rig, "Entry 3 is not on any disk yet"));
+	rig_close(&rig);
+}
+
 /* A restarted member is handed the entry again, and skips it. */
 static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 {
@@ -413,6 +429,7 @@ int main(void)
 	    cmocka_unit_test(a_background_command_shows_the_member_that_failed),
 	    cmocka_unit_test(a_restart_does_not_put_an_effect_in_doubt),
 	    cmocka_unit_test(only_an_entry_that_came_from_a_follower_is_shown_as_forwarded),
+	    cmocka_unit_test(a_former_leader_that_writes_an_entry_has_appended_it),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),

@@ -558,7 +558,8 @@ static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
 	    "net S1 --delay=3s",
 	    "net --duplicate=100%",
 	    "timeout S2",
-	    "partition S1; put a 0 --endpoints=S1; heal"};
+	    "partition S1; put a 0 --endpoints=S1; heal",
+	    "kill S2 S3; disk S1 --delay=2s; put a 0 &"};
 	unsigned checked = 0;
 
 	(void)state;

@@ -145,8 +145,8 @@ void observe_append(struct world *w, struct member *m)
 	const struct entry *first = m->cycle.entries.v[0], *last = m->cycle.entries.v[n - 1];
 	record(w, TRACE_STORY, .kind = TRACE_APPEND, .member = (uint8_t)m->number,
 	       .entries = {first->index, last->index, last->term, first}, .leads = leads(m));
-	if (leads(m))
-		stages_note_append(w, m);
+	if (leads(m) || w->trace)
+		stages_note_append(w, m, leads(m));
 }
 
 void observe_fsync(struct world *w, struct member *m)

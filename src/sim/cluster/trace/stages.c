@@ -144,13 +144,14 @@ static void pass_entries(struct world *w, const struct entry *const *entries, si
 	}
 }
 
-void stages_note_append(struct world *w, const struct member *leader)
+/* A leader that waits for its disk may step down before it writes its next entries.  It has sent those to nobody. */
+void stages_note_append(struct world *w, const struct member *m, bool leads)
 {
-	for (size_t i = 0; i < leader->cycle.entries.n; i++) {
-		struct call_progress *p = progress_of(w, leader->cycle.entries.v[i]);
+	for (size_t i = 0; i < m->cycle.entries.n; i++) {
+		struct call_progress *p = progress_of(w, m->cycle.entries.v[i]);
 
-		if (p && p->term == raft_term(leader->raft))
-			p->author = (uint8_t)leader->number;
+		if (p && (leads ? p->term == raft_term(m->raft) : !stage_is_passed(p, STAGE_SEND)))
+			p->author = (uint8_t)m->number;
 	}
 }
 

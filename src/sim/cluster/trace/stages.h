@@ -7,7 +7,7 @@
 void stages_note_arrival(struct world *w, uint64_t call, bool at_leader);
 void stages_note_lessor(struct world *w, uint64_t call);
 /* These two concern the entries of the member's Ready. */
-void stages_note_append(struct world *w, const struct member *leader);
+void stages_note_append(struct world *w, const struct member *m, bool leads);
 void stages_note_fsync(struct world *w, const struct member *m);
 void stages_note_send(struct world *w, const struct member *sender, const struct message *msg);
 void stages_note_receipt(struct world *w, const struct member *receiver, unsigned from,
