@@ -169,20 +169,28 @@ static void no_effect_is_claimed_or_denied_without_evidence(void **state)
 					    cases[i].later);
 }
 
+static bool path_has(struct rig *rig, const char *text)
+{
+	struct buf shown = {0};
+
+	assert_true(screen_picture(rig->p, "path", COLUMNS, 1, &shown));
+	bool has = strstr(buf_str(&shown), text) != NULL;
+
+	buf_free(&shown);
+	return has;
+}
+
 /* Whether the screen has a strip, and `show path` prints its title and its current station. */
 static bool show_path_agrees(struct rig *rig)
 {
 	const struct strip *strip = &rig->s.strip;
-	struct buf shown = {0}, station = {0};
+	struct buf station = {0};
 
 	if (strip->kind == STRIP_NONE)
 		return false;
 	station_put(&station, &strip->stations[strip->current]);
-	assert_true(screen_picture(rig->p, "path", COLUMNS, 1, &shown));
-	bool agrees = bytes_starts(buf_bytes(&shown), bytes_of(strip->title)) &&
-		      strstr(buf_str(&shown), buf_str(&station));
+	bool agrees = path_has(rig, strip->title) && path_has(rig, buf_str(&station));
 
-	buf_free(&shown);
 	buf_free(&station);
 	return agrees;
 }
@@ -330,6 +338,23 @@ static void a_former_leader_that_writes_an_entry_has_appended_it(void **state)
 	rig_close(&rig);
 }
 
+/* The followers write the first revoke after the second lease has expired, and before the leader's fsync. */
+static void a_followers_fsync_of_a_revoke_is_not_the_leaders(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig, "set leader-send parallel; lease grant 5; wait 500ms; lease grant 5; wait 4; "
+		   "net --delay=600ms; disk S1 --delay=900ms; wait 1100ms");
+	const struct world *w = player_world(rig.p);
+
+	assert_int_equal(storage_last_index(&world_member(w, 1)->storage), 3);
+	assert_int_equal(storage_last_index(&world_member(w, 2)->storage), 4);
+	assert_true(path_has(&rig, "expiry"));
+	assert_false(path_has(&rig, "fsync√"));
+	rig_close(&rig);
+}
+
 /* A restarted member is handed the entry again, and skips it. */
 static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 {
@@ -430,6 +455,7 @@ int main(void)
 	    cmocka_unit_test(a_restart_does_not_put_an_effect_in_doubt),
 	    cmocka_unit_test(only_an_entry_that_came_from_a_follower_is_shown_as_forwarded),
 	    cmocka_unit_test(a_former_leader_that_writes_an_entry_has_appended_it),
+	    cmocka_unit_test(a_followers_fsync_of_a_revoke_is_not_the_leaders),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),

@@ -144,13 +144,19 @@ static void pass_entries(struct world *w, const struct entry *const *entries, si
 	}
 }
 
-/* A leader that waits for its disk may step down before it writes its next entries.  It has sent those to nobody. */
+/* A leader that waits for its disk may step down before it writes an entry.  Nobody else can have one that was
+ * never sent.  The record of expiries cannot tell, because the next expiry clears it. */
+static bool was_never_sent(const struct world *w, const struct call_progress *p)
+{
+	return p != &w->expiry && !stage_is_passed(p, STAGE_SEND);
+}
+
 void stages_note_append(struct world *w, const struct member *m, bool leads)
 {
 	for (size_t i = 0; i < m->cycle.entries.n; i++) {
 		struct call_progress *p = progress_of(w, m->cycle.entries.v[i]);
 
-		if (p && (leads ? p->term == raft_term(m->raft) : !stage_is_passed(p, STAGE_SEND)))
+		if (p && (leads ? p->term == raft_term(m->raft) : was_never_sent(w, p)))
 			p->author = (uint8_t)m->number;
 	}
 }
