@@ -1,12 +1,14 @@
 /* What became of the log entry of a write: committed, replaced, gone, or still open.
  *
  * An index is committed with one entry only.  So an entry is lost once another one is committed in
- * its place, or once no log and no message holds it.
+ * its place, or once no log and no message holds it.  Terms never decrease along a log, so it is also lost
+ * once an entry of a later term is committed before it.
  */
 #include <inttypes.h>
 
 #include "base/text.h"
 #include "commands/why/why.h"
+#include "sim/cluster/client/obstacle.h"
 
 /* Term of what a member's log holds at an index; of one that is down, what its disk holds.  0:
  * nothing. */
@@ -127,12 +129,20 @@ bool why_entry_is_lost(const struct world *w, const struct call *c)
 
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 {
+	const struct member *newest = most_applied_member(w);
+
 	buf_printf(out, "Entry %" PRIu64 " ", c->progress.index);
 	if (why_entry_is_lost(w, c)) {
 		buf_printf(out,
 			   "of term %" PRIu64 " will never be committed: one of term %" PRIu64
 			   " was committed at that index.",
 			   c->progress.term, committed_term(w, c->progress.index));
+	} else if (newest->applied < c->progress.index && newest->applied_term > c->progress.term) {
+		buf_printf(out,
+			   "of term %" PRIu64
+			   " will never be committed: the committed entry %" PRIu64
+			   " before it has term %" PRIu64 ".",
+			   c->progress.term, newest->applied, newest->applied_term);
 	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c)) {
 		buf_puts(out, "is neither in a log nor in flight; it will never be committed.");
 	} else {

@@ -212,9 +212,31 @@ static bool entry_is_committed(const struct claim *c)
 	return newest(c->w)->applied >= (uint64_t)c->n[1];
 }
 
+/* Terms never decrease along a log. */
+static bool can_follow_applied_entries(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		const struct entry *e = server_entry(world_member(c->w, i), (uint64_t)c->n[1]);
+
+		if (e && e->term >= newest(c->w)->applied_term)
+			return true;
+	}
+	return false;
+}
+
 static bool entry_is_pending(const struct claim *c)
 {
-	return each_named(c, c->text[2], holds_entry) && newest(c->w)->applied < (uint64_t)c->n[1];
+	return each_named(c, c->text[2], holds_entry) &&
+	       newest(c->w)->applied < (uint64_t)c->n[1] &&
+	       (!c->text[2][0] || can_follow_applied_entries(c));
+}
+
+static bool entry_follows_later_term(const struct claim *c)
+{
+	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[3]);
+
+	return e && e->index <= newest(c->w)->applied && c->n[3] < c->n[1] &&
+	       e->term > (uint64_t)c->n[2];
 }
 
 static bool entry_was_replaced(const struct claim *c)
@@ -959,6 +981,8 @@ static const struct {
     {"Entry " N " is stored on ([^(]*)", entry_is_pending},
     {"Entry " N " is not on any disk yet()", entry_is_pending},
     {"Entry " N " of term " N " will never be committed: one of term " N, entry_was_replaced},
+    {"Entry " N " of term " N " will never be committed: the committed entry " N " before it",
+     entry_follows_later_term},
     {".*revisions below " N " were compacted by etcdctl at [0-9.]+ s$", is_compacted_below},
     {"The oldest readable revision is " N, is_compacted_below},
     {"[0-9.]+ s passed, and the store stays at revision " N, store_is_at},

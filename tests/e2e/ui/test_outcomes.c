@@ -355,6 +355,32 @@ static void a_followers_fsync_of_a_revoke_is_not_the_leaders(void **state)
 	rig_close(&rig);
 }
 
+/* The new leader's log is shorter than the old one's, so no other entry has the write's index yet. */
+static void an_entry_after_one_of_a_later_term_is_never_committed(void **state)
+{
+	static const char *const faults[] = {"partition S1", "cut S1 S2; cut S1 S3",
+					     "cut S1 S2 --oneway; cut S1 S3 --oneway",
+					     "kill S2 S3"};
+	unsigned lost = 0;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+		struct rig rig;
+
+		play(&rig, faults[i]);
+		rig_type_each(&rig, "put a 1 --endpoints=S1 &; put b 1 --endpoints=S1");
+		rig_draw(&rig, COLUMNS, ROWS);
+		bool says_lost = story_has(&rig, "Entry 3 of term 1 will never be committed");
+
+		assert_int_equal(story_has(&rig, "may still be committed"), !says_lost);
+		rig_type_each(&rig, "heal; restart S2; wait 9");
+		assert_int_equal(is_stored(&rig, "b"), !says_lost);
+		lost += says_lost;
+		rig_close(&rig);
+	}
+	assert_int_equal(lost, 3);
+}
+
 /* A restarted member is handed the entry again, and skips it. */
 static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 {
@@ -456,6 +482,7 @@ int main(void)
 	    cmocka_unit_test(only_an_entry_that_came_from_a_follower_is_shown_as_forwarded),
 	    cmocka_unit_test(a_former_leader_that_writes_an_entry_has_appended_it),
 	    cmocka_unit_test(a_followers_fsync_of_a_revoke_is_not_the_leaders),
+	    cmocka_unit_test(an_entry_after_one_of_a_later_term_is_never_committed),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),

@@ -38,6 +38,8 @@ SCENARIOS = {
     "heal": (3, r"partition S1; ! put a 1 --endpoints=S1; ? After .* can succeed; put b 1 --endpoints=S1"),
     "resume-followers": (3, r"pause-member S2 S3; ! put a 1; ? Undo the faults with `.*?`; wait 3; put b 1"),
     "resume-leader": (3, r"pause-member S1; ! put a 1 --endpoints=S1; ? Undo the faults with `.*?`; wait 3; put b 1 --endpoints=S1"),
+    "never-committed": (3, r"partition S1; put a 1 --endpoints=S1 &; ! put b 1 --endpoints=S1; ? will never be committed: the committed; "
+                           r"heal; wait 5; get b --endpoints=S1; = ^$"),
     "restart-all": (3, r"kill S1 S2 S3; ! put a 1; ? After .* can succeed; put a 1"),
     "restart-after-30-s": (3, r"kill S1 S2; wait 30; ! put a 1 --endpoints=S3; ? After .* can succeed; put b 1 --endpoints=S3"),
     "restarted-already": (3, r"kill S1 S2; wait 3; ! put a 1 --endpoints=S3; restart S2; ? After .* can succeed; put b 1 --endpoints=S3"),
