@@ -2,6 +2,7 @@
 
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
+#include "sim/cluster/client/obstacle.h"
 #include "sim/invariants/check.h"
 
 /* --- a write */
@@ -15,20 +16,6 @@ uint64_t outcome_find_entry(const struct member *m, uint64_t call, uint64_t afte
 			return i;
 	}
 	return 0;
-}
-
-/* The member that has applied the most; of equal ones, the leader. */
-static const struct member *newest_member(const struct world *w)
-{
-	const struct member *newest = world_member(w, world_counters_member(w));
-
-	for (unsigned n = 1; n <= w->nmembers; n++) {
-		const struct member *m = world_member(w, n);
-
-		if (m->cluster == newest->cluster && m->applied > newest->applied)
-			newest = m;
-	}
-	return newest;
 }
 
 /* An applied entry can vanish only through an injected bug. */
@@ -66,7 +53,7 @@ static int64_t find_former_lease(const struct mvcc *store, const struct call_pro
 	for (uint64_t i = mvcc_row_at_or_after(store, (struct revision){p->revision_after, 0});
 	     i < mvcc_row_count(store) && mvcc_row(store, i)->main == created_revision(p); i++) {
 		const struct row *former =
-		    mvcc_get(&newest_member(start)->store, row_key(mvcc_row(store, i)), 0);
+		    mvcc_get(&most_applied_member(start)->store, row_key(mvcc_row(store, i)), 0);
 
 		if (former && row_lease(former))
 			return row_lease(former);
@@ -77,7 +64,7 @@ static int64_t find_former_lease(const struct mvcc *store, const struct call_pro
 /* Terms never decrease along a log, so no entry is committed after one of a later term. */
 static void judge_uncommitted(struct command_outcome *out, const struct world *w)
 {
-	const struct member *newest = newest_member(w);
+	const struct member *newest = most_applied_member(w);
 
 	for (unsigned n = 1; n <= w->nmembers; n++) {
 		const struct member *m = world_member(w, n);
@@ -93,7 +80,7 @@ static void judge_write(struct command_outcome *out, const struct world *w,
 			const struct world *start, const struct command_outcome *base)
 {
 	const struct facts *f = &out->facts;
-	const struct member *newest = newest_member(w);
+	const struct member *newest = most_applied_member(w);
 	bool is_expected = base && base->effect == WHATIF_STORED;
 
 	if (f->progress.has_effect)
@@ -162,7 +149,7 @@ static uint64_t count_changes(const struct mvcc *store, const struct watch_clien
 static enum watch_trouble trouble_of(struct outcome *out, const struct observer *o,
 				     const struct watch_client *c)
 {
-	const struct mvcc *store = &newest_member(o->sh->w)->store;
+	const struct mvcc *store = &most_applied_member(o->sh->w)->store;
 	uint64_t received = c->number <= o->received.n ? o->received.v[c->number - 1] : 0;
 	int64_t start = o->shared->start_revision;
 
@@ -205,7 +192,7 @@ static void judge_watchers(struct outcome *out, const struct observer *o,
 
 static bool has_key(const struct world *w, struct bytes key)
 {
-	return mvcc_get(&newest_member(w)->store, key, 0) != NULL;
+	return mvcc_get(&most_applied_member(w)->store, key, 0) != NULL;
 }
 
 static bool contends(const struct job *j)
@@ -348,7 +335,7 @@ static struct command_outcome judge_command(const struct observer *o, size_t ind
 		out.facts.progress = (struct call_progress){0};
 	else
 		judge_write(&out, o->sh->w, c->start->sh->w, base);
-	const struct mvcc *store = &newest_member(o->sh->w)->store;
+	const struct mvcc *store = &most_applied_member(o->sh->w)->store;
 
 	out.is_stale = f->response && !f->response->error &&
 		       covers_change_after(f, store, f->response->header.revision);

@@ -310,7 +310,8 @@ struct member {
 	/* False: none waits for the leader's answer; none is in AWAITS_APPLIED.  Who looks through the
 	 * queue and finds none clears it. */
 	bool asks_leader, reads_wait;
-	bool reads_moved; /* one may have got its index or its response; the observer clears it */
+	bool
+	    reads_moved; /* one, or a move-leader, may have got its index or response; the observer clears it */
 	VEC(const struct proposal *) held; /* proposals that wait for a leader */
 	uint64_t read_context;		   /* of the ReadIndex under way; 0: none */
 	uint64_t first_context;		   /* of the first ReadIndex for the same reads */

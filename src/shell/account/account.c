@@ -351,6 +351,14 @@ const struct call *account_failure(const struct account *a, uint64_t call)
 	return NULL;
 }
 
+const struct call *account_background_failure(const struct account *a)
+{
+	const struct background_failure *failed = &a->command.failed;
+	const struct call *c = failed->lost_lease ? NULL : account_failure(a, failed->call);
+
+	return c && !is_keep_alive(c) ? c : NULL;
+}
+
 const struct call *account_lock_check(const struct account *a)
 {
 	for (size_t i = a->command.nrequests; i-- > 0;) {

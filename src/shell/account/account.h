@@ -154,5 +154,7 @@ const struct call *account_request(const struct account *a, const struct world *
 const struct call *account_lock_check(const struct account *a);
 /* NULL if that call did not fail, or ACCOUNT_FAILURES others have failed since. */
 const struct call *account_failure(const struct account *a, uint64_t call);
+/* The request of command.failed; NULL if there is none, or if that command has lost its lease. */
+const struct call *account_background_failure(const struct account *a);
 
 #endif

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "commands/etcdctl/rows.h"
+#include "commands/why/why.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/entry.h"
 #include "tui/model/lease_life.h"
@@ -163,15 +164,6 @@ static bool is_incidental_repair(const struct path *path, const struct call *cal
 	return path->kind == PATH_REPAIR && (!path->index || call->req->kind == REQ_RANGE);
 }
 
-/* The request that has made a command in the background fail since the latest command began; NULL: none has. */
-static const struct call *background_failure(struct player *p)
-{
-	const struct account *a = &player_shell(p)->account;
-	const struct call *c = world_recall(player_world(p), a->command.failed.call);
-
-	return c && c->response && c->response->error ? c : NULL;
-}
-
 /* Follows the step as if no client had sent a keep-alive or a read.  The path may be PATH_NONE. */
 static struct path path_without_routine(struct player *p)
 {
@@ -243,7 +235,9 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 	bool moved = last_event_of_path(player_world(p), path) > player_mark(p).events;
 	bool raft_moved = moved && !path->call && subject == SUBJECT_RAFT;
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
-	bool has_command = player_shell(p)->account.command.start_event >= player_mark(p).events;
+	const struct account *a = &player_shell(p)->account;
+	const struct call *blamed = account_background_failure(a);
+	bool has_command = a->command.start_event >= player_mark(p).events;
 
 	if (checked_strip(s, p, t, call, subject))
 		return;
@@ -257,7 +251,7 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		lease_strip(s, p, t, lease);
 	else if (t->watcher && (!call || call->req->kind == REQ_AUTHENTICATE) && !raft_moved)
 		watch_strip(s, p, world_watch(player_world(p), t->watcher));
-	else if (call && (is_incidental_repair(path, call) || call == background_failure(p)))
+	else if (call && (is_incidental_repair(path, call) || (blamed && call->id == blamed->id)))
 		strip_of_call(s, player_world(p), call);
 	else if (moved || path->open || (call && call->id == path->call) ||
 		 (!path->call && sim_pending(player_world(p))))
@@ -270,12 +264,15 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 
 void strip_of_latest(struct strip *s, struct player *p)
 {
+	const struct world *w = player_world(p);
+	const struct call *blamed = account_background_failure(&player_shell(p)->account);
+
 	if (own_strip(s, p, NULL))
 		return;
-	if (background_failure(p))
-		strip_of_call(s, player_world(p), background_failure(p));
+	if (blamed)
+		strip_of_call(s, w, why_find_call(player_shell(p), blamed->id));
 	else
-		strip_of_path(s, player_world(p), &player_recent(p)->path);
+		strip_of_path(s, w, &player_recent(p)->path);
 }
 
 /* ---- the user's selection ---- */

@@ -53,7 +53,8 @@ void strip_of_kube_step(struct strip *s, struct player *p, const struct touch *t
 /* Replaces the step's strip, unless a member is selected.  t is the selection's. */
 void strip_of_selection(struct strip *s, struct player *p, const struct touch *t,
 			struct selection chosen);
-/* The strip of the latest command's request, or of one that has failed in the background since; else of the newest request, election or repair, however old. */
+/* The strip of the latest command's request, or of one that has failed in the background since.
+ * Without either, that of the newest request, election or repair, however old. */
 void strip_of_latest(struct strip *s, struct player *p);
 
 /* One event of the engine can pass several stations.  Returns how many it passed without stopping,

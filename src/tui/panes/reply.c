@@ -41,9 +41,8 @@ static const struct call *reply_newest_call(const struct shell *sh)
 static const struct call *deciding_call(const struct shell *sh, const struct call *newest)
 {
 	const struct account *a = &sh->account;
-	const struct call *own = a->command.error.text.n
-				     ? account_request(a, sh->w)
-				     : account_failure(a, a->command.failed.call);
+	const struct call *own =
+	    a->command.error.text.n ? account_request(a, sh->w) : account_background_failure(a);
 	bool has_failed = own && own->response && own->response->error;
 
 	if (!newest || !has_failed || own->command != newest->command)

@@ -267,16 +267,6 @@ static bool is_running(const struct shell *sh, uint32_t command)
 	return false;
 }
 
-/* The request, other than a keep-alive, that has made a command in the background fail; NULL if none has. */
-static const struct call *failed_request(const struct account *a)
-{
-	const struct background_failure *failed = &a->command.failed;
-	const struct call *c =
-	    failed->call && !failed->lost_lease ? account_failure(a, failed->call) : NULL;
-
-	return c && c->req->kind != REQ_LEASE_KEEP_ALIVE ? c : NULL;
-}
-
 static void tell_end_of_request(struct narrator *n, const struct call *c)
 {
 	if (c->ending == ENDED_BY_INTERRUPT) {
@@ -299,10 +289,11 @@ static void tell_background(struct narrator *n)
 {
 	const struct command_account *own = &n->account->command;
 	const struct call *c = own->background, *failure = n->account->failures[0];
+	const struct call *blamed = account_background_failure(n->account);
 
-	if (failed_request(n->account)) {
+	if (blamed) {
 		why_put_request_name(n->out, own->failed.client, own->failed.number);
-		tell_end_of_request(n, failed_request(n->account));
+		tell_end_of_request(n, blamed);
 		return;
 	}
 	if (!c || (!c->response->error && is_running(n->sh, c->command)))

@@ -59,7 +59,7 @@ static inline int64_t created_revision(const struct call_progress *p)
 	return p->revision_after > p->revision_before ? p->revision_after : 0;
 }
 
-/* Whether the entry has had an effect on the members whose stores are sound. */
+/* Whether the entry is known to have had an effect on the members whose stores are sound. */
 static inline bool has_certain_effect(const struct call_progress *p)
 {
 	return p->has_effect && !p->result_is_uncertain;
