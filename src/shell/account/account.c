@@ -353,10 +353,7 @@ const struct call *account_failure(const struct account *a, uint64_t call)
 
 const struct call *account_background_failure(const struct account *a)
 {
-	const struct background_failure *failed = &a->command.failed;
-	const struct call *c = failed->lost_lease ? NULL : account_failure(a, failed->call);
-
-	return c && !is_keep_alive(c) ? c : NULL;
+	return a->command.failed.lost_lease ? NULL : account_failure(a, a->command.failed.call);
 }
 
 const struct call *account_lock_check(const struct account *a)

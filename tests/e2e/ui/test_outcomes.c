@@ -381,6 +381,19 @@ static void an_entry_after_one_of_a_later_term_is_never_committed(void **state)
 	assert_int_equal(lost, 3);
 }
 
+static void a_failed_keep_alive_in_the_background_has_the_strip(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	play(&rig,
+	     "lease grant 5; partition S3; lease keep-alive --once 1 --endpoints=S3 &; wait 12");
+	assert_true(rig_shows(&rig, "no leader"));
+	assert_true(path_has(&rig, "×LESSOR"));
+	assert_true(show_path_agrees(&rig));
+	rig_close(&rig);
+}
+
 /* A restarted member is handed the entry again, and skips it. */
 static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 {
@@ -483,6 +496,7 @@ int main(void)
 	    cmocka_unit_test(a_former_leader_that_writes_an_entry_has_appended_it),
 	    cmocka_unit_test(a_followers_fsync_of_a_revoke_is_not_the_leaders),
 	    cmocka_unit_test(an_entry_after_one_of_a_later_term_is_never_committed),
+	    cmocka_unit_test(a_failed_keep_alive_in_the_background_has_the_strip),
 	    cmocka_unit_test(every_late_write_is_marked),
 	    cmocka_unit_test(the_advice_without_a_leader_names_the_faults),
 	    cmocka_unit_test(an_expiry_during_a_lost_write_is_not_taken_for_it),

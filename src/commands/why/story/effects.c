@@ -291,7 +291,7 @@ static void tell_background(struct narrator *n)
 	const struct call *c = own->background, *failure = n->account->failures[0];
 	const struct call *blamed = account_background_failure(n->account);
 
-	if (blamed) {
+	if (blamed && blamed->req->kind != REQ_LEASE_KEEP_ALIVE) {
 		why_put_request_name(n->out, own->failed.client, own->failed.number);
 		tell_end_of_request(n, blamed);
 		return;
