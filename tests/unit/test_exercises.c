@@ -6,18 +6,13 @@
 
 #include <cmocka.h>
 
+#include "../suite/assert_text.h"
 #include "session/interactive/exercise_files.h"
 #include "session/exercise/grade.h"
 #include "session/exercise/open.h"
 #include "session/attempt/pattern.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
-
-static void assert_contains(const char *text, const char *part)
-{
-	if (!strstr(text, part))
-		fail_msg("\"%s\" lacks \"%s\"", text, part);
-}
 
 static void patterns_match_words(void **state)
 {

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "../../suite/assert_text.h"
 #include "session/player/player.h"
 #include "tui/screen/picture.h"
 #include "tui/layout/scene.h"
