@@ -1,0 +1,24 @@
+# The formats that release 50bf0d9f added: indented recordings, `set grpc-retry` in a recording of `serve`, and the gradebook's IDs.
+# That release wrote or updated every file in the directory 50bf0d9f.  unit/released_lesson opens its submitted.json.
+set -eu
+cp -R tests/golden/released/50bf0d9f/* "$TMPDIR"
+cd "$TMPDIR"
+
+for recording in indented.scope indented-transcript.scope; do
+	"$ETCDSCOPE" run --verify $recording
+	sed 's/ *$//' $recording >trimmed.scope
+	"$ETCDSCOPE" run --verify trimmed.scope
+
+	# --update finds the recorded lines, and keeps their indentation.
+	sed 's/| OK/| stale/' $recording >updated.scope
+	"$ETCDSCOPE" run --update updated.scope
+	grep -v '# recorded by' $recording >expected
+	grep -v '# recorded by' updated.scope | diff expected -
+done
+
+# A client wrote without a quorum.  If the setting were ignored, that write would be sent again, and succeed.
+"$ETCDSCOPE" run --verify serve.scope
+
+for download in canvas moodle; do
+	"$ETCDSCOPE" run --grade=gradebook --ids $download | diff $download.csv -
+done
