@@ -2,6 +2,7 @@
 #include "base/memory/collector.h"
 
 #include "base/memory/private.h"
+#include "base/minmax.h"
 
 /* The collector reads padding and unused capacity, which memcheck would report. */
 #if __has_include(<valgrind/memcheck.h>)
@@ -86,22 +87,17 @@ static size_t mark_and_sweep(void)
 	return live;
 }
 
-static size_t larger(size_t a, size_t b)
-{
-	return a > b ? a : b;
-}
-
 /* Returns the bytes at which to collect next.  The first 128 MiB, and memory that was needed before, are used up to three
  * times the live bytes, so the peak is steady while a Raft log grows and is cut.  Beyond that the heaps
  * grow by an eighth; large ones grow faster, since each collection reads all of them. */
 static size_t next_limit(size_t live)
 {
 	enum { SMALL = 128 << 20, LARGE = 256 << 20 };
-	size_t growth = live / 8 + (larger(live, LARGE) - LARGE) / 2;
-	size_t available = larger(collector.highest_limit, SMALL);
+	size_t growth = live / 8 + (max_size(live, LARGE) - LARGE) / 2;
+	size_t available = max_size(collector.highest_limit, SMALL);
 	size_t reusable = live < available / 3 ? 3 * live : available;
 
-	return larger(reusable, live + larger(growth, COLLECTOR_MIN_ALLOWANCE));
+	return max_size(reusable, live + max_size(growth, COLLECTOR_MIN_ALLOWANCE));
 }
 
 void collector_run(void)
@@ -113,7 +109,7 @@ void collector_run(void)
 	size_t live = mark_and_sweep(), limit = next_limit(live);
 
 	free(stack);
-	collector.highest_limit = larger(collector.highest_limit, limit);
+	collector.highest_limit = max_size(collector.highest_limit, limit);
 	heap_set_allowance(collector.stress_every ? 0 : limit - live);
 }
 

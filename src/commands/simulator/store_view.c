@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/minmax.h"
 #include "shell/output/text_row.h"
 #include "shell/interpreter/screen_setting.h"
 #include "sim/cluster/client/endpoint.h"
@@ -102,11 +103,6 @@ static void end_line(struct tables *t)
 	buf_clear(&t->line);
 }
 
-static size_t least(size_t a, size_t b)
-{
-	return a < b ? a : b;
-}
-
 /* Puts the keys of the newest rows into `keys`, sorted, and returns their number. */
 static size_t newest_keys(const struct mvcc *m, struct bytes *keys, size_t most)
 {
@@ -140,9 +136,9 @@ static struct widths widths_of(const struct mvcc *m, size_t n)
 	uint64_t end = mvcc_row_count(m);
 	struct widths w = {0};
 
-	for (uint64_t i = end - least(n, end); i < end; i++) {
-		int key = (int)least(row_key(mvcc_row(m, i)).n, MOST);
-		int value = (int)least(row_value(mvcc_row(m, i)).n, MOST);
+	for (uint64_t i = end - min_size(n, end); i < end; i++) {
+		int key = (int)min_size(row_key(mvcc_row(m, i)).n, MOST);
+		int value = (int)min_size(row_value(mvcc_row(m, i)).n, MOST);
 
 		w.key = key > w.key ? key : w.key;
 		w.value = value > w.value ? value : w.value;
@@ -155,13 +151,13 @@ static void share_lines(struct tables *t, const struct mvcc *m, size_t lines)
 {
 	enum { KEY_HEADS_FROM = 6 };
 	struct bytes keys[KEYS_MAX];
-	size_t nkeys = newest_keys(m, keys, least(lines, KEYS_MAX));
+	size_t nkeys = newest_keys(m, keys, min_size(lines, KEYS_MAX));
 
 	t->has_key_heads = lines >= KEY_HEADS_FROM;
 	size_t room = lines - t->has_key_heads - 1;
 
-	t->nrows = least(mvcc_row_count(m), room - least(nkeys, (room + 1) / 3));
-	t->nkeys = least(nkeys, room - t->nrows);
+	t->nrows = min_size(mvcc_row_count(m), room - min_size(nkeys, (room + 1) / 3));
+	t->nkeys = min_size(nkeys, room - t->nrows);
 }
 
 static void place_columns(struct tables *t, struct widths w)
@@ -271,7 +267,7 @@ static void put_tables(struct tables *t, const struct mvcc *m)
 {
 	enum { HEADS_AND_GAP = 3 };
 	size_t lines =
-	    least(mvcc_row_count(m) + mvcc_index_count(m) + HEADS_AND_GAP, LINES_MAX - 1);
+	    min_size(mvcc_row_count(m) + mvcc_index_count(m) + HEADS_AND_GAP, LINES_MAX - 1);
 
 	share_lines(t, m, lines);
 	place_columns(t, widths_of(m, t->nrows));

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "base/minmax.h"
 #include "base/text.h"
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
@@ -29,11 +30,6 @@ struct beginning {
 	int64_t timeout_ms[WHATIF_COMMANDS_MAX];
 	int64_t wait_ms; /* 0 unless the first command waits for a time */
 };
-
-static int64_t larger(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
-}
 
 static bool is_wait(const struct plan *p)
 {
@@ -340,7 +336,7 @@ static bool find_every_moment(struct plan *p, struct observer *o, struct buf *er
 static bool sample_moments(struct plan *p, struct observer *o, int64_t wait_ms)
 {
 	enum { PROBE_MS = 10000, PASSES = 3 }; /* this one, the baseline's, and that of the runs */
-	int64_t step_ms = larger(1, (wait_ms / SAMPLES + SECOND_MS / 2) / SECOND_MS) * SECOND_MS;
+	int64_t step_ms = max_i64(1, (wait_ms / SAMPLES + SECOND_MS / 2) / SECOND_MS) * SECOND_MS;
 	uint64_t start = o->sh->w->events;
 
 	observer_run(o, BYTES("stepping off\n"));
@@ -423,7 +419,7 @@ static int64_t follow_leases(struct plan *p, const struct observer *ended)
 		    .id = first->id,
 		    .is_shown = !is_wait(p) || !is_session(p->start.sh, first->id),
 		    .outlasts_runs = is_wait(p) && !awaited_ttl_ms(first)};
-		ttl_ms = larger(ttl_ms, awaited_ttl_ms(first));
+		ttl_ms = max_i64(ttl_ms, awaited_ttl_ms(first));
 	}
 	return ttl_ms;
 }
@@ -466,15 +462,15 @@ static void plan_durations(struct plan *p, const struct beginning *b, const stru
 
 	p->window_ms = observer_elapsed_ms(ended);
 	p->settle_ms = election_ms + ttl_ms;
-	p->key_repair_ms = p->window_ms + larger(first_ms, election_ms);
-	w->fault_ms = larger(first_ms, election_ms + larger(ttl_ms, session_ttl_ms(p, ended)));
+	p->key_repair_ms = p->window_ms + max_i64(first_ms, election_ms);
+	w->fault_ms = max_i64(first_ms, election_ms + max_i64(ttl_ms, session_ttl_ms(p, ended)));
 	if (!whatif_has_second(w))
 		return;
-	w->second_ms = larger(w->fault_ms, whole_seconds_ms(p->window_ms));
+	w->second_ms = max_i64(w->fault_ms, whole_seconds_ms(p->window_ms));
 	/* A new etcdctl never connects over a cut link, but the simulated client keeps its connections.
 	 * Once it has given that one up, the cell holds for both. */
 	if (p->comparison.second_has_choice)
-		w->second_ms = larger(w->second_ms, SILENCE_MS);
+		w->second_ms = max_i64(w->second_ms, SILENCE_MS);
 	w->fault_ms = w->second_ms + result_ms(b->timeout_ms[WHATIF_SECOND], SERVER_TIMEOUT_MS);
 }
 

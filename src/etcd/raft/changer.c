@@ -10,10 +10,7 @@
  */
 #include "etcd/raft/changer.h"
 
-static uint64_t max_u64(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
+#include "base/minmax.h"
 
 /* The primitive changes */
 

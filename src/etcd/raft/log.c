@@ -1,17 +1,8 @@
 /* The log: storage plus the unstable part (etcd-io/raft: log.go, log_unstable.go). */
 #include "etcd/raft/log.h"
 
+#include "base/minmax.h"
 #include "etcd/raft/storage.h"
-
-static uint64_t min_u64(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
-static uint64_t max_u64(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
 
 void log_init(struct raft_log *l, struct storage *storage, const struct raft_logger *logger,
 	      uint64_t max_applying)

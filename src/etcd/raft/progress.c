@@ -1,15 +1,7 @@
 /* What a leader knows of one peer (etcd-io/raft: tracker/progress.go). */
 #include "etcd/raft/progress.h"
 
-static uint64_t min_u64(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
-static uint64_t max_u64(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
+#include "base/minmax.h"
 
 const char *progress_state_name(enum progress_state s)
 {

@@ -2,6 +2,7 @@
  * requests in, and writes.  It is short, so that keys and frames get their turn under any load. */
 #include <time.h>
 
+#include "base/minmax.h"
 #include "base/os/program.h"
 #include "base/os/signals.h"
 #include "sim/invariants/check.h"
@@ -162,11 +163,6 @@ static uint64_t activity(const struct serving *sv)
 	       sv->activity.total + (moves ? w->events : 0);
 }
 
-static int64_t least(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
 enum loop_end loop_serve(struct serving *sv, int input, int ms)
 {
 	struct pace *p = &sv->pace;
@@ -179,10 +175,10 @@ enum loop_end loop_serve(struct serving *sv, int input, int ms)
 		int64_t now = sv->net.traffic.now_ms;
 		int64_t frame_ms =
 		    p->drawn_ms + (activity(sv) == p->drawn_activity ? CLOCK_FRAME_MS : FRAME_MS);
-		int64_t wait = least(least(frame_ms, end_ms) - now, SWEEP_MS);
-		wait = least(wait, sv->net.traffic.next_deadline_ms - now);
+		int64_t wait = min_i64(min_i64(frame_ms, end_ms) - now, SWEEP_MS);
+		wait = min_i64(wait, sv->net.traffic.next_deadline_ms - now);
 		if (serving_runs(sv))
-			wait = least(wait, (scaled(idle_us(sv), -p->speed) + 999) / 1000);
+			wait = min_i64(wait, (scaled(idle_us(sv), -p->speed) + 999) / 1000);
 		if (!poller_wait(&sv->net.poller, more || wait < 0 ? 0 : (int)wait))
 			return LOOP_TIME;
 		bool readable = poller_take(&sv->net.poller, &sv->input);

@@ -2,6 +2,7 @@
 
 #include <limits.h>
 
+#include "base/minmax.h"
 #include "base/split.h"
 #include "base/sum/hash.h"
 
@@ -79,11 +80,6 @@ static void index_delimiters(struct unclosed_lines *u, struct bytes text)
 	}
 }
 
-static int64_t smaller(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
 /* Goes back through the phase in which the search failed.  `spare` is the number of loops that could
  * be missing from the depth without letting the command end on any later line. */
 static void add_dead_ends(struct unclosed_lines *u)
@@ -97,7 +93,7 @@ static void add_dead_ends(struct unclosed_lines *u)
 	for (size_t i = u->trail.n; i-- > 0 && u->trail.v[i].phase == last->phase;) {
 		const struct pasted_state *state = &u->trail.v[i];
 		if (state->depends_on_depth)
-			spare = smaller(spare, state->depth - 1);
+			spare = min_i64(spare, state->depth - 1);
 		if (state->code)
 			idmap_set(&f->dead_ends, key_of(u->first_line + i, state),
 				  rank_of(state->depth - spare));

@@ -6,6 +6,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "base/minmax.h"
 #include "sim/invariants/private.h"
 
 #define U(x) ((unsigned long long)(x))
@@ -42,24 +43,14 @@ static bool look_at_member(const struct world *w, const struct member *m, struct
 		      m->number, U(m->applied), U(commit), U(last));
 }
 
-static uint64_t larger(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
-static uint64_t smaller(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
 /* Where both logs have an entry of one term it is the same, and all that is committed in both is
  * the same. */
 static bool compare_logs(const struct world *w, const struct member *a, const struct member *b,
 			 struct violation *v)
 {
-	uint64_t i = larger(raft_first_index(a->raft), raft_first_index(b->raft));
-	uint64_t end = smaller(raft_last_index(a->raft), raft_last_index(b->raft));
-	uint64_t committed = smaller(raft_commit(a->raft), raft_commit(b->raft));
+	uint64_t i = max_u64(raft_first_index(a->raft), raft_first_index(b->raft));
+	uint64_t end = min_u64(raft_last_index(a->raft), raft_last_index(b->raft));
+	uint64_t committed = min_u64(raft_commit(a->raft), raft_commit(b->raft));
 	unsigned both = member_bit(a->number) | member_bit(b->number);
 
 	for (; i <= end; i++) {
@@ -110,7 +101,7 @@ static bool same_row(const struct row *a, const struct row *b)
 static const struct row *first_difference(const struct mvcc *x, const struct mvcc *y)
 {
 	const struct mvcc *longer = mvcc_row_count(x) > mvcc_row_count(y) ? x : y;
-	uint64_t common = smaller(mvcc_row_count(x), mvcc_row_count(y)), i = 0;
+	uint64_t common = min_u64(mvcc_row_count(x), mvcc_row_count(y)), i = 0;
 
 	while (i < common && same_row(mvcc_row(x, i), mvcc_row(y, i)))
 		i++;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/die.h"
+#include "base/minmax.h"
 #include "base/text.h"
 #include "shell/glossary/legend.h"
 
@@ -99,23 +100,13 @@ struct canvas canvas_window(const struct canvas *c, int x, int w)
 	return window;
 }
 
-static int max(int a, int b)
-{
-	return a > b ? a : b;
-}
-
-static int min(int a, int b)
-{
-	return a < b ? a : b;
-}
-
 /* The part that lies in both. */
 static struct rect common(struct rect a, struct rect b)
 {
-	int x = max(a.x, b.x), y = max(a.y, b.y);
+	int x = max_int(a.x, b.x), y = max_int(a.y, b.y);
 
-	return (struct rect){x, y, max(min(a.x + a.w, b.x + b.w) - x, 0),
-			     max(min(a.y + a.h, b.y + b.h) - y, 0)};
+	return (struct rect){x, y, max_int(min_int(a.x + a.w, b.x + b.w) - x, 0),
+			     max_int(min_int(a.y + a.h, b.y + b.h) - y, 0)};
 }
 
 /* The part of r that lies on the canvas. */
@@ -371,7 +362,7 @@ void canvas_shorten(const struct canvas *c, struct buf *out, struct bytes text, 
 	if (canvas_width(c, text) <= w) {
 		buf_put_bytes(out, text);
 	} else if (w < mark) {
-		buf_add(out, ".", (size_t)max(w, 0));
+		buf_add(out, ".", (size_t)max_int(w, 0));
 	} else if (keep_end) {
 		size_t from = fitting_end(c, text, w - mark);
 		buf_puts(out, MARK_OMITTED);

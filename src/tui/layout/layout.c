@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "tui/canvas/minmax.h"
+#include "base/minmax.h"
 
 enum { MICRO_COLUMNS = 40, MICRO_ROWS = 10 };
 

@@ -3,6 +3,7 @@
 #ifndef SCENE_SCENE_H
 #define SCENE_SCENE_H
 
+#include "base/minmax.h"
 #include "base/text.h"
 #include "session/player/view.h"
 #include "shell/glossary/legend.h"
@@ -12,7 +13,6 @@
 #include "tui/layout/view.h"
 #include "tui/model/outline.h"
 #include "tui/model/strip.h"
-#include "tui/canvas/minmax.h"
 #include "tui/layout/labels.h"
 
 struct demo; /* session/interactive/session.h */

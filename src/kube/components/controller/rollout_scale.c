@@ -1,14 +1,10 @@
 /* The arithmetic of a rolling update: never more Pods than replicas + maxSurge, never fewer available
  * ones than replicas - maxUnavailable (Kubernetes: pkg/controller/deployment: rolling.go, sync.go).
  */
+#include "base/minmax.h"
 #include "kube/components/controller/rollout.h"
 
 #include <inttypes.h>
-
-static int64_t smaller(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
 
 static int64_t available_of(const struct object *rs)
 {
@@ -36,7 +32,7 @@ int64_t rollout_room(const struct rollout *r)
 	int64_t size = r->newest ? replicas_of(r->newest) : 0;
 	int64_t room = r->replicas + r->max_surge - rollout_sum(r, "spec.replicas");
 
-	return smaller(r->replicas, room > 0 ? size + room : size);
+	return min_i64(r->replicas, room > 0 ? size + room : size);
 }
 
 void rollout_set_size(const struct rollout *r, cJSON *rs, int64_t size)
@@ -86,7 +82,7 @@ static bool shrink_old(struct rollout *r, int64_t most, bool only_unavailable)
 	for (size_t i = 0; i < r->sets.n; i++) {
 		const struct object *rs = r->sets.v[i];
 		int64_t n =
-		    smaller(most, replicas_of(rs) - (only_unavailable ? available_of(rs) : 0));
+		    min_i64(most, replicas_of(rs) - (only_unavailable ? available_of(rs) : 0));
 		if (rs == r->newest || n <= 0)
 			continue;
 		any |= rollout_resize(r, rs, replicas_of(rs) - n);
@@ -104,7 +100,7 @@ bool rollout_roll(struct rollout *r)
 	if (rollout_resize(r, r->newest, rollout_room(r)))
 		return true;
 	return shrink_old(r, spare, true) ||
-	       shrink_old(r, smaller(spare, rollout_sum(r, "status.availableReplicas") - least),
+	       shrink_old(r, min_i64(spare, rollout_sum(r, "status.availableReplicas") - least),
 			  false);
 }
 
@@ -134,7 +130,7 @@ static void settle_size(struct rollout *r, const struct object *rs, int64_t size
 static void scale_in_proportion(struct rollout *r, const struct object *largest)
 {
 	int64_t sum = rollout_sum(r, "spec.replicas");
-	int64_t total = r->replicas ? smaller(r->replicas + r->max_surge, INT32_MAX) : 0,
+	int64_t total = r->replicas ? min_i64(r->replicas + r->max_surge, INT32_MAX) : 0,
 		left = total;
 
 	for (size_t i = 0; i < r->sets.n; i++) {
@@ -144,7 +140,7 @@ static void scale_in_proportion(struct rollout *r, const struct object *largest)
 			continue;
 		if (!before)
 			before = sum > 0 ? sum : 1;
-		int64_t size = smaller(left, (replicas_of(rs) * total + before / 2) / before);
+		int64_t size = min_i64(left, (replicas_of(rs) * total + before / 2) / before);
 		settle_size(r, rs, size);
 		left -= size;
 	}
