@@ -1,4 +1,4 @@
-/* Cuts spaces and tabs off a text, without copying. */
+/* Trims a text without copying it.  A blank is a space or a tab, as in isblank(3). */
 #ifndef BASE_BLANKS_H
 #define BASE_BLANKS_H
 
@@ -26,6 +26,21 @@ static inline struct bytes without_trailing_blanks(struct bytes s)
 static inline struct bytes without_outer_blanks(struct bytes s)
 {
 	return without_leading_blanks(without_trailing_blanks(s));
+}
+
+/* Removes the characters of the string `set` from both ends.  NUL bytes stay. */
+static inline struct bytes without_outer(struct bytes s, const char *set)
+{
+	while (s.n && s.p[0] && strchr(set, s.p[0]))
+		s = (struct bytes){s.p + 1, s.n - 1};
+	while (s.n && s.p[s.n - 1] && strchr(set, s.p[s.n - 1]))
+		s.n--;
+	return s;
+}
+
+static inline struct bytes without_outer_whitespace(struct bytes s)
+{
+	return without_outer(s, " \t\n\v\f\r");
 }
 
 #endif

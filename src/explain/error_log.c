@@ -1,5 +1,6 @@
 #include "explain/error_log.h"
 
+#include "base/plural.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "explain/find.h"
@@ -365,11 +366,6 @@ static size_t count_findings(const struct error_log *l, enum error_severity seve
 	for (size_t i = 0; i < l->findings.n; i++)
 		n += severity_of(&l->findings.v[i]) == severity;
 	return n;
-}
-
-static const char *plural(size_t n)
-{
-	return n == 1 ? "" : "s";
 }
 
 static void put_heading(struct buf *out, const char *kind, const char *title,

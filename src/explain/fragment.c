@@ -1,6 +1,7 @@
 /* Finds a known error from a fragment of its text. */
 #include <strings.h>
 
+#include "base/blanks.h"
 #include "explain/find.h"
 #include "explain/patterns.h"
 
@@ -25,11 +26,7 @@ static bool part_holds(const char *says, struct bytes text, size_t *letters)
 /* Without the quotes, colons and blanks around it. */
 static struct bytes trimmed(struct bytes s)
 {
-	while (s.n && strchr(" \"'`:.,()", s.p[0]))
-		s = (struct bytes){s.p + 1, s.n - 1};
-	while (s.n && strchr(" \"'`:.,()", s.p[s.n - 1]))
-		s.n--;
-	return s;
+	return without_outer(s, " \"'`:.,()");
 }
 
 /* One word says too little, unless it is the name of an alarm. */

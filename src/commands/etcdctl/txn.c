@@ -1,6 +1,7 @@
 /* txn (etcd: txn_command.go): compares, operations of success, operations of failure, as three
  * groups of lines, or in one line: txn if mod("/a") = "2" then put /a b else get /a.  In that form,
  * each comparison or operation may also be one quoted word. */
+#include "base/blanks.h"
 #include "commands/etcdctl/operations.h"
 #include "commands/etcdctl/rows.h"
 #include "shell/interpreter/accounting.h"
@@ -46,17 +47,6 @@ static bool take_item(struct reader *r, enum part part, struct bytes line)
 	return true;
 }
 
-static struct bytes trim(struct bytes s)
-{
-	while (s.n && strchr(" \t\r\n\v\f", s.p[s.n - 1]))
-		s.n--;
-	while (s.n && strchr(" \t\r\n\v\f", s.p[0])) {
-		s.p++;
-		s.n--;
-	}
-	return s;
-}
-
 /* The next line of the block, of which `end` is the last and an empty one; false: the input has
  * ended. */
 static bool next_line(struct reader *r, struct bytes *line)
@@ -73,7 +63,7 @@ static bool next_line(struct reader *r, struct bytes *line)
 	size_t n = (size_t)(nl - r->left.p);
 	buf_clear(&r->line);
 	words_expand(&r->line, (struct bytes){r->left.p, n});
-	*line = trim(buf_bytes(&r->line));
+	*line = without_outer_whitespace(buf_bytes(&r->line));
 	r->left = (struct bytes){nl + 1, r->left.n - n - 1};
 	return true;
 }
@@ -205,7 +195,7 @@ static size_t read_item(struct reader *r, enum part part, const struct bytes *w,
 				 r->j->row->example);
 		return 0;
 	}
-	return take_item(r, part, trim(w[0]));
+	return take_item(r, part, without_outer_whitespace(w[0]));
 }
 
 /* if ITEM ... then ITEM ... else ITEM ... */

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/path.h"
 #include "base/sum/crc32c.h"
 #include "datadir/file/file_format.h"
 #include "datadir/member/source.h"
@@ -16,13 +17,6 @@ static bool ends_with(const char *name, const char *end)
 	size_t n = strlen(name), k = strlen(end);
 
 	return n >= k && strcmp(name + n - k, end) == 0;
-}
-
-static const char *base_name(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash ? slash + 1 : path;
 }
 
 static bool add_database_or_log(struct source *s, const char *path, struct mapping file,
@@ -154,15 +148,10 @@ static void look_at_file(struct source *s, const char *folder, const char *name)
 	buf_free(&why);
 }
 
-static int by_name(const struct dirent **a, const struct dirent **b)
-{
-	return strcmp((*a)->d_name, (*b)->d_name);
-}
-
 bool source_add_directory(struct source *s, const char *directory, const char *suffix)
 {
 	struct dirent **files = NULL;
-	int n = scandir(directory, &files, NULL, by_name);
+	int n = scandir(directory, &files, NULL, alphasort);
 
 	if (n < 0 && (errno == ENOENT || errno == ENOTDIR))
 		return false;
@@ -211,7 +200,7 @@ static void suggest_children(const char *directory, struct buf *why)
 	enum { SUGGESTIONS = 5 };
 	struct dirent **files = NULL;
 	struct buf path = {0};
-	int n = scandir(directory, &files, NULL, by_name), found = 0;
+	int n = scandir(directory, &files, NULL, alphasort), found = 0;
 
 	for (int i = n; i-- > 0; free(files[i])) {
 		buf_clear(&path);

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/path.h"
 #include "base/split.h"
 #include "datadir/file/file_format.h"
 #include "datadir/recovery/archive.h"
@@ -16,11 +17,6 @@ struct unpacked_file {
 	size_t position; /* in its archive */
 };
 typedef VEC(struct unpacked_file) unpacked_files;
-
-static const char *base_name(const char *name)
-{
-	return strrchr(name, '/') ? strrchr(name, '/') + 1 : name;
-}
 
 /* A corrupt one is recognized by its name, or by its second meta page. */
 static bool may_be_database(const char *name, struct bytes content)

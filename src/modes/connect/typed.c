@@ -42,14 +42,6 @@ static const char keys_help[] =
     "\n"
     "More: man etcdscope-connect\n";
 
-static bool has_argument(const struct command_line *l, const char *prefix)
-{
-	for (size_t i = 0; i < l->nargs; i++)
-		if (bytes_starts(l->args[i], bytes_of(prefix)))
-			return true;
-	return false;
-}
-
 /* ---- moving in time ---- */
 
 /* NULL returns to the present. */
@@ -91,9 +83,9 @@ static void move_in_time(struct live *lv, const struct command_line *l, struct b
 {
 	enum { LONG_STEP_S = 10 };
 	const struct command_row *row = l->row;
-	int64_t seconds = has_argument(l, "command") ? LONG_STEP_S : 1;
-	bool toggles = (row == &cmd_next && (!l->nargs || has_argument(l, "step"))) ||
-		       has_argument(l, "toggle");
+	int64_t seconds = command_line_has_argument(l, "command") ? LONG_STEP_S : 1;
+	bool toggles = (row == &cmd_next && (!l->nargs || command_line_has_argument(l, "step"))) ||
+		       command_line_has_argument(l, "toggle");
 
 	if (row == &cmd_back && l->nargs &&
 	    (!go_parse_int(l->args[0], 10, &seconds, NULL) || seconds < 1))
@@ -104,9 +96,9 @@ static void move_in_time(struct live *lv, const struct command_line *l, struct b
 		hold(lv, live_show(lv));
 	else if (row == &cmd_next && !toggles)
 		step(lv, seconds);
-	else if (row == &cmd_goto && has_argument(l, "start"))
+	else if (row == &cmd_goto && command_line_has_argument(l, "start"))
 		step(lv, -INT32_MAX);
-	else if (row == &cmd_goto && !has_argument(l, "end"))
+	else if (row == &cmd_goto && !command_line_has_argument(l, "end"))
 		buf_puts(err, "on a real cluster, goto takes start or end; back takes seconds");
 	else
 		hold(lv, NULL);
@@ -209,7 +201,7 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 		return false;
 	}
 	struct past past = past_for_command(lv, l);
-	bool refused = l->row == &cmd_diff && has_argument(l, "--script") &&
+	bool refused = l->row == &cmd_diff && command_line_has_argument(l, "--script") &&
 		       (mirror->hid_secret || mirror->skipped_keys || past.missing);
 	if (refused) {
 		buf_puts(err, "diff --script needs every key and value: ");
@@ -309,8 +301,9 @@ static bool is_sensitive(const struct live *lv, const struct command_line *l)
 		secret |= mentions_secret(l->args[i]);
 	if (lv->remote.options->hide_values && (l->row == &cmd_put || l->row == &cmd_txn))
 		return true;
-	return (secret && !lv->remote.options->show_secrets) || has_argument(l, "--user") ||
-	       has_argument(l, "--password") || l->row == &cmd_user_add ||
+	return (secret && !lv->remote.options->show_secrets) ||
+	       command_line_has_argument(l, "--user") ||
+	       command_line_has_argument(l, "--password") || l->row == &cmd_user_add ||
 	       l->row == &cmd_user_passwd;
 }
 

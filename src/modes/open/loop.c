@@ -1,6 +1,7 @@
 /* The screen of `open` in the event loop: it keeps reading the files while no key comes. */
 #include "modes/open/loop.h"
 
+#include "base/os/monotonic.h"
 #include "base/os/signals.h"
 #include "modes/open/screen/browse.h"
 #include "session/interactive/settings.h"
@@ -57,10 +58,10 @@ static uint32_t wait_for_key(void *arg, int timeout_ms)
 {
 	enum { PROGRESS_FRAME_MS = 80 };
 	struct screen *s = arg;
-	int64_t end = app_clock_ms() + (timeout_ms < 0 ? PROGRESS_FRAME_MS : timeout_ms);
+	int64_t end = monotonic_ms() + (timeout_ms < 0 ? PROGRESS_FRAME_MS : timeout_ms);
 	uint32_t key = tty_key(s->loop.tty, s->b.ready ? timeout_ms : 0);
 
-	while (!key && !s->b.ready && app_clock_ms() < end) {
+	while (!key && !s->b.ready && monotonic_ms() < end) {
 		browser_work(&s->b);
 		key = tty_key(s->loop.tty, 0);
 	}
@@ -184,8 +185,8 @@ int open_screen_run(struct inspector *in, const struct ui_options *o)
 	buf_free(&warning);
 	if (!is_open)
 		return -1;
-	for (int64_t end = app_clock_ms() + BEFORE_FIRST_FRAME_MS;
-	     !s.b.ready && app_clock_ms() < end;)
+	for (int64_t end = monotonic_ms() + BEFORE_FIRST_FRAME_MS;
+	     !s.b.ready && monotonic_ms() < end;)
 		browser_work(&s.b);
 	int status = event_loop_run(&s.loop);
 	canvas_free(&s.canvas);

@@ -1,8 +1,8 @@
 /* One thread, one loop.  A turn reads sockets, moves the cluster's clock up to the machine's, lets
  * requests in, and writes.  It is short, so that keys and frames get their turn under any load. */
-#include <time.h>
 
 #include "base/minmax.h"
+#include "base/os/monotonic.h"
 #include "base/os/program.h"
 #include "base/os/signals.h"
 #include "sim/invariants/check.h"
@@ -19,14 +19,6 @@ enum {
 	CLOCK_FRAME_MS = 500 /* while only clocks move */
 };
 
-static int64_t machine_us(void)
-{
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000;
-}
-
 static int64_t scaled(int64_t us, int speed)
 {
 	return speed >= 0 ? us * (1 << speed) : us / (1 << -speed);
@@ -34,7 +26,7 @@ static int64_t scaled(int64_t us, int speed)
 
 void loop_begin(struct serving *sv)
 {
-	sv->pace.counted_us = machine_us();
+	sv->pace.counted_us = monotonic_us();
 	sv->pace.ran_ms = sv->net.traffic.now_ms = sv->pace.counted_us / 1000;
 }
 
@@ -42,7 +34,7 @@ static void count_time(struct serving *sv)
 {
 	struct traffic *t = &sv->net.traffic;
 	struct pace *p = &sv->pace;
-	int64_t now = machine_us(), passed = now - p->counted_us;
+	int64_t now = monotonic_us(), passed = now - p->counted_us;
 	bool ran = !t->paused;
 
 	p->counted_us = now;
@@ -132,7 +124,8 @@ static bool turn(struct serving *sv)
 	bool more = false;
 
 	count_time(sv);
-	while (poller_dispatch(&sv->net.poller) && machine_us() - sv->pace.counted_us < READING_US)
+	while (poller_dispatch(&sv->net.poller) &&
+	       monotonic_us() - sv->pace.counted_us < READING_US)
 		;
 	count_time(sv); /* a control command may have paused the cluster */
 	traffic_expire(t);
@@ -144,8 +137,8 @@ static bool turn(struct serving *sv)
 	if (!t->paused) {
 		pass_time(sv);
 		more = anew_raise(sv);
-		for (int64_t end = machine_us() + ADMITTING_US;
-		     admit_one(sv) && machine_us() < end;)
+		for (int64_t end = monotonic_us() + ADMITTING_US;
+		     admit_one(sv) && monotonic_us() < end;)
 			;
 		feed_trim(&sv->feed);
 	}
@@ -166,7 +159,7 @@ static uint64_t activity(const struct serving *sv)
 enum loop_end loop_serve(struct serving *sv, int input, int ms)
 {
 	struct pace *p = &sv->pace;
-	int64_t end_ms = ms < 0 ? INT64_MAX : machine_us() / 1000 + ms;
+	int64_t end_ms = ms < 0 ? INT64_MAX : monotonic_us() / 1000 + ms;
 
 	sv->input.fd = input;
 	poller_watch(&sv->net.poller, &sv->input, input < 0 ? 0 : POLLER_READ);

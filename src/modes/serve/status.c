@@ -1,6 +1,7 @@
 /* What the person is told about the clients: where they connect, who is there, who waits. */
 #include <inttypes.h>
 
+#include "base/plural.h"
 #include "base/text.h"
 #include "modes/serve/exchange.h"
 #include "shell/output/report.h"
@@ -10,11 +11,6 @@ enum { STORY_LINES = 2 };
 
 static const char *const states[] = {
     [PORT_CLOSED] = "refuses connections", [PORT_FROZEN] = "is silent", [PORT_OPEN] = "listens"};
-
-static const char *plural(uint64_t n)
-{
-	return n == 1 ? "" : "s";
-}
 
 static void put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out)
 {

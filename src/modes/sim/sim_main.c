@@ -1,6 +1,7 @@
 /* `etcdscope sim`: seeds on all cores, in processes that share nothing but a page on which they say
  * where they are.  Process i of n runs every n-th seed, so what is found does not depend on n.
  */
+#include "base/os/monotonic.h"
 #include "modes/sim/explore.h"
 
 #include <errno.h>
@@ -34,10 +35,7 @@ struct page {
 
 static double now(void)
 {
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (double)t.tv_sec + (double)t.tv_nsec / 1e9;
+	return (double)monotonic_us() / 1e6;
 }
 
 /* ---- one process ---- */

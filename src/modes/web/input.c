@@ -1,6 +1,7 @@
 /* Keys, clicks and pasted text go through the terminal's event loop, which the page turns by hand. */
 #include <string.h>
 
+#include "base/os/monotonic.h"
 #include "base/os/signals.h"
 #include "base/text.h"
 #include "modes/web/parts.h"
@@ -23,7 +24,7 @@ static int letter_waits_ms(void)
 
 	if (page.app.next_key || tty_page_keys(page.app.loop.tty, &key) != 1)
 		return 0;
-	int64_t left = last_key_ms + app_key_delay_ms(&page.app, key) - app_clock_ms();
+	int64_t left = last_key_ms + app_key_delay_ms(&page.app, key) - monotonic_ms();
 	return left > 0 ? (int)left : 0;
 }
 
@@ -148,7 +149,7 @@ int web_takes_key(void)
 
 static void add_key(uint32_t key, int x, int y)
 {
-	last_key_ms = app_clock_ms();
+	last_key_ms = monotonic_ms();
 	tty_page_add_key(page.app.loop.tty, key, x, y);
 	run_loop();
 }

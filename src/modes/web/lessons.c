@@ -1,4 +1,5 @@
 /* Opens and writes the lessons that the page's script stores (work.js) and links to (links.js). */
+#include "base/os/monotonic.h"
 #include "base/os/signals.h"
 #include "base/text_form.h"
 #include "modes/web/outbox.h"
@@ -46,14 +47,14 @@ static void show_lesson(struct app *a)
 static void interrupt_if_late(void *deadline_ms, bool first)
 {
 	(void)first;
-	if (app_clock_ms() > *(int64_t *)deadline_ms)
+	if (monotonic_ms() > *(int64_t *)deadline_ms)
 		*signals_interrupt() = 1;
 }
 
 int web_open_lesson(int limit_s)
 {
 	struct app *a = &page.app;
-	int64_t deadline_ms = app_clock_ms() + (int64_t)limit_s * 1000;
+	int64_t deadline_ms = monotonic_ms() + (int64_t)limit_s * 1000;
 	uint64_t interrupts = player_interrupts(a->p);
 	unsigned loads = session_loads(a->session);
 

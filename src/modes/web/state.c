@@ -1,6 +1,7 @@
 #include "modes/web/state.h"
 
 #include "base/memory/collector.h"
+#include "base/os/monotonic.h"
 #include "modes/web/web.h"
 
 enum { MOMENT_MS = 16, EVENTS_PER_CHECK = 32 };
@@ -23,7 +24,7 @@ char *web_room(size_t n)
 
 bool page_moment_is_over(void)
 {
-	return app_clock_ms() - moment.since_ms >= MOMENT_MS;
+	return monotonic_ms() - moment.since_ms >= MOMENT_MS;
 }
 
 static bool should_rest(void *arg)
@@ -34,7 +35,7 @@ static bool should_rest(void *arg)
 
 void page_begin_moment(void)
 {
-	moment.since_ms = app_clock_ms();
+	moment.since_ms = monotonic_ms();
 	moment.events = 0;
 	player_rest_when(page.app.p, should_rest, NULL);
 }

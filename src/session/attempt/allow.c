@@ -1,5 +1,6 @@
 #include "session/attempt/allow.h"
 
+#include "base/blanks.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "session/attempt/pattern.h"
@@ -23,21 +24,13 @@ static bool moves_time(const struct command_row *row)
 	return row == &cmd_wait || row == &cmd_step || row == &cmd_stepping;
 }
 
-static bool has_argument(const struct command_line *l, const char *prefix)
-{
-	for (size_t i = 0; i < l->nargs; i++)
-		if (bytes_starts(l->args[i], bytes_of(prefix)))
-			return true;
-	return false;
-}
-
 static bool names_host_file(const struct command_line *l)
 {
 	struct buf paths = {0};
 
 	if (l->row->files)
 		l->row->files(l->args, l->nargs, &paths);
-	bool names = paths.n || has_argument(l, "--to-host");
+	bool names = paths.n || command_line_has_argument(l, "--to-host");
 	buf_free(&paths);
 	return names;
 }
@@ -180,7 +173,8 @@ void allow_put_list(struct buf *out, const struct exercise *e)
 		struct bytes pattern = e->allowed.v[i];
 
 		while (pattern.n > 1 && pattern.p[pattern.n - 1] == '*')
-			pattern = pattern_trim((struct bytes){pattern.p, pattern.n - 1});
+			pattern =
+			    without_outer_whitespace((struct bytes){pattern.p, pattern.n - 1});
 		if (bytes_is(pattern, "faults"))
 			put_faults(out);
 		else

@@ -1,5 +1,6 @@
 #include "session/attempt/attempt.h"
 
+#include "base/blanks.h"
 #include "session/attempt/allow.h"
 #include "session/attempt/pattern.h"
 #include "session/attempt/rows.h"
@@ -66,7 +67,7 @@ bool attempt_observes(const struct attempt *a, const struct command_row *row)
 static bool is_program_line(const struct attempt *a, const struct command_line *l)
 {
 	return attempt_takes_program(a) && l->row != &cmd_submit &&
-	       (l->row ? !allow_only_looks(l) : pattern_trim(l->text).n > 0);
+	       (l->row ? !allow_only_looks(l) : without_outer_whitespace(l->text).n > 0);
 }
 
 static bool accepts_program_line(const struct attempt *a, struct world *w,

@@ -1,6 +1,7 @@
 /* Creates, invalidates and frees an exercise.  parse.c fills it. */
 #include "session/attempt/exercise.h"
 
+#include "base/blanks.h"
 #include "base/split.h"
 #include "base/text.h"
 #include "session/attempt/pattern.h"
@@ -21,7 +22,7 @@ size_t exercise_heading_line(struct bytes text)
 	struct bytes first = {0}, line;
 
 	for (size_t number = 1; bytes_split(&text, '\n', &line); number++)
-		if (has_keyword(pattern_trim(line), "exercise"))
+		if (has_keyword(without_outer_whitespace(line), "exercise"))
 			return number;
 		else if (number == 1)
 			first = line;

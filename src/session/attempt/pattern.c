@@ -4,20 +4,12 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include "base/blanks.h"
 #include "base/text.h"
 
 static bool is_space(char c)
 {
 	return c == ' ' || (c >= '\t' && c <= '\r');
-}
-
-struct bytes pattern_trim(struct bytes text)
-{
-	while (text.n && is_space(text.p[0]))
-		text = (struct bytes){text.p + 1, text.n - 1};
-	while (text.n && is_space(text.p[text.n - 1]))
-		text.n--;
-	return text;
 }
 
 struct bytes pattern_next_word(struct bytes *text)
@@ -143,7 +135,7 @@ bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answe
 		struct bytes wanted = pattern_next_word(&pattern);
 
 		if (bytes_is(wanted, "*")) {
-			if (!pattern_trim(pattern).n)
+			if (!without_outer_whitespace(pattern).n)
 				return true;
 			after_star = pattern;
 			star_end = text;

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "base/blanks.h"
 #include "base/go/number.h"
 #include "base/split.h"
 #include "etcd/api/row.h"
@@ -93,7 +94,7 @@ void program_take_response(struct program_memory *m, struct heap *heap, const st
 /* Takes NAME, $NAME or a number off the text.  A value that is not a number counts as 0. */
 static bool take_operand(const struct program_memory *m, struct bytes *text, uint64_t *value)
 {
-	struct bytes word = pattern_trim(*text);
+	struct bytes word = without_outer_whitespace(*text);
 	size_t dollar = bytes_starts(word, BYTES("$")), n = pasted_name(skip(word, dollar));
 	int64_t number = 0;
 
@@ -109,7 +110,7 @@ static bool take_operand(const struct program_memory *m, struct bytes *text, uin
 			return false;
 	}
 	*value = (uint64_t)number;
-	*text = pattern_trim(skip(word, n));
+	*text = without_outer_whitespace(skip(word, n));
 	return true;
 }
 

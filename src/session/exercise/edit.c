@@ -2,6 +2,7 @@
  * once, so an edit is an ordinary input that a script can hold and a step back undoes. */
 #include "session/exercise/edit.h"
 
+#include "base/blanks.h"
 #include "base/go/number.h"
 #include "session/exercise/open.h"
 #include "session/attempt/pattern.h"
@@ -83,7 +84,7 @@ static struct bytes new_text(const struct command_line *l)
 
 	pattern_next_word(&rest);
 	pattern_next_word(&rest);
-	return pattern_trim(rest);
+	return without_outer_whitespace(rest);
 }
 
 static bool change_lines(struct edited_program *p, const struct command_line *l, struct buf *err)

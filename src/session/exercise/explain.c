@@ -1,5 +1,6 @@
 #include "session/exercise/explain.h"
 
+#include "base/blanks.h"
 #include "session/attempt/pattern.h"
 
 enum { SHORT_OUTPUT_MAX = 60 }; /* bytes */
@@ -15,7 +16,7 @@ static void put_expanded(struct buf *out, const struct judge *j, struct bytes te
 
 static void put_output(struct buf *out, struct bytes output)
 {
-	pattern_put_words(out, pattern_trim(output).n ? output : BYTES("nothing"));
+	pattern_put_words(out, without_outer_whitespace(output).n ? output : BYTES("nothing"));
 }
 
 void explain_check(struct buf *out, struct judge j, struct shell *sh,
@@ -86,7 +87,8 @@ static bool put_if_wrong(struct buf *out, struct judge *j, struct shell *sh, siz
 	}
 	if (is_wrong && !matched && pattern_is_literal(c->output)) {
 		buf_puts(out, ", expected ");
-		put_expanded(out, j, pattern_trim(c->output).n ? c->output : BYTES("nothing"));
+		put_expanded(out, j,
+			     without_outer_whitespace(c->output).n ? c->output : BYTES("nothing"));
 	}
 	buf_free(&output);
 	return is_wrong;

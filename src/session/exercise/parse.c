@@ -1,6 +1,7 @@
 /* Reads the file of an exercise: its heading, its tasks and the keywords of its `#!` lines. */
 #include "session/exercise/parse.h"
 
+#include "base/blanks.h"
 #include "base/go/number.h"
 #include "base/text.h"
 #include "session/attempt/pattern.h"
@@ -22,7 +23,7 @@ static const char *join_text(struct exercise *e, const char *start, struct bytes
 	struct buf out = {0};
 
 	buf_printf(&out, "%s%s", start, *start ? " " : "");
-	text_safe(&out, pattern_trim(text), false);
+	text_safe(&out, without_outer_whitespace(text), false);
 	const char *kept = heap_dup_bytes(e->arena, buf_str(&out), out.n);
 	buf_free(&out);
 	return kept;
@@ -57,14 +58,14 @@ static bool parse_heading(struct exercise *e, struct bytes text)
 				     "directly below `# TITLE`");
 	line = (struct bytes){line.p + strlen("#!"), line.n - strlen("#!")};
 	pattern_next_word(&line);
-	struct bytes name = pattern_next_word(&line), kind = pattern_trim(line);
+	struct bytes name = pattern_next_word(&line), kind = without_outer_whitespace(line);
 	if (!is_name(name))
 		return exercise_fail(e, 2,
 				     "invalid name \"%.*s\": expected up to %d letters, digits and "
 				     "hyphens, as in `#! exercise stale-read make`",
 				     (int)name.n, name.p, NAME_LENGTH_MAX);
 	e->title = e->name = join_text(e, "", name);
-	if (!bytes_starts(title, BYTES("# ")) || pattern_trim(title).n < 2)
+	if (!bytes_starts(title, BYTES("# ")) || without_outer_whitespace(title).n < 2)
 		return exercise_fail(e, 1, "missing title: expected `# TITLE`");
 	e->title = join_text(e, "", (struct bytes){title.p + 1, title.n - 1});
 	for (e->kind = EXERCISE_SAFE; !bytes_is(kind, exercise_kind_names[e->kind]); e->kind--)
@@ -229,7 +230,7 @@ static void read_directive(struct parser *p, struct bytes text)
 	if (bytes_is(word, "exercise"))
 		exercise_fail(p->e, p->line, "a second `#! exercise`: expected one in each file");
 	else if (!parse_is_condition(word))
-		read_keyword(p, word, pattern_trim(rest));
+		read_keyword(p, word, without_outer_whitespace(rest));
 	else if (p->check)
 		parse_condition(p->e, p->check, text, p->line);
 	else

@@ -1,4 +1,5 @@
 /* The lines of an exercise that contain commands or patterns of commands. */
+#include "base/blanks.h"
 #include "session/exercise/parse.h"
 
 #include "base/split.h"
@@ -273,7 +274,7 @@ bool parse_allow(struct exercise *e, struct bytes text, size_t line)
 		return exercise_fail(e, line,
 				     "missing commands: expected `allow get, put, faults`");
 	while (!e->error && bytes_split(&text, ',', &item)) {
-		if (bytes_is(pattern_trim(item), "faults"))
+		if (bytes_is(without_outer_whitespace(item), "faults"))
 			pattern = BYTES("faults");
 		else
 			parse_command_pattern(e, item, line, &pattern);
@@ -356,7 +357,7 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 			 split_at_arrow(&text, c->kind == CONDITION_PROBE, &output);
 
 	c->output = has_arrow ? keep(e, output) : BYTES("*");
-	text = pattern_trim(text);
+	text = without_outer_whitespace(text);
 	if (c->kind == CONDITION_UNDISTURBED)
 		return (e->kind == EXERCISE_SAFE && !text.n && !has_arrow) ||
 		       exercise_fail(e, line,
@@ -404,7 +405,7 @@ static bool check_link(struct exercise *e, const struct exercise_condition *c, s
 bool parse_condition(struct exercise *e, struct exercise_check *check, struct bytes text,
 		     size_t line)
 {
-	const struct exercise_command source = {keep(e, pattern_trim(text)), line};
+	const struct exercise_command source = {keep(e, without_outer_whitespace(text)), line};
 	struct bytes word = pattern_next_word(&text);
 	int link = find_word(link_words, word);
 	struct exercise_condition c = {.link = link < 0 ? LINK_OR : (enum condition_link)link,

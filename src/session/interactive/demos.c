@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/os/program.h"
+#include "base/path.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
 #include "session/script/script_file.h"
@@ -81,13 +82,6 @@ static int by_number(const void *a, const void *b)
 	if (x->number != y->number) /* those without one come last */
 		return !y->number || (x->number && x->number < y->number) ? -1 : 1;
 	return x->own != y->own ? x->own - y->own : strcmp(x->path, y->path);
-}
-
-static const char *base_name(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash ? slash + 1 : path;
 }
 
 /* Has the program got it from elsewhere already?  The user's own hide none. */

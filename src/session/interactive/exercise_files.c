@@ -34,11 +34,6 @@ static int is_script(const struct dirent *entry)
 	return entry->d_name[0] != '.' && scope_has_extension(entry->d_name);
 }
 
-static int by_name(const struct dirent **a, const struct dirent **b)
-{
-	return strcmp((*a)->d_name, (*b)->d_name);
-}
-
 /* Returns 0, or an errno. */
 static int add_file(struct catalog *c, const char *directory, const char *name)
 {
@@ -59,7 +54,7 @@ static int add_file(struct catalog *c, const char *directory, const char *name)
 bool exercises_add_directory(struct catalog *c, const char *path)
 {
 	struct dirent **entries;
-	int n = scandir(path, &entries, is_script, by_name), error = 0;
+	int n = scandir(path, &entries, is_script, alphasort), error = 0;
 
 	if (n < 0)
 		return false;

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include "base/path.h"
 #include "base/text.h"
 #include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
@@ -139,12 +140,11 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	struct bytes heading = BYTES("");
 	scope_next_line(&text, &heading);
 	demos_describe(&d, heading);
-	const char *slash = strrchr(name, '/');
 	s->loads++;
-	set_title(s, d.number, d.title[0] ? d.title : slash ? slash + 1 : name);
+	set_title(s, d.number, d.title[0] ? d.title : base_name(name));
 	if (!d.title[0]) {
 		take_lesson_title(s, heading);
-		snprintf(d.title, sizeof d.title, "%s", slash ? slash + 1 : name);
+		snprintf(d.title, sizeof d.title, "%s", base_name(name));
 	}
 	s->loaded = d;
 	s->noted.exercise = NULL;

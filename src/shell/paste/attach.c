@@ -134,16 +134,11 @@ static bool may_read(struct attachment *a, const char *path)
 	return false;
 }
 
-static int by_name(const struct dirent **a, const struct dirent **b)
-{
-	return strcmp((*a)->d_name, (*b)->d_name);
-}
-
 static void attach_directory(struct attachment *a, const char *path)
 {
 	static const char *const endings[] = {".yaml", ".yml", ".json", NULL};
 	struct dirent **entries = NULL;
-	int n = scandir(on_host(a, path), &entries, NULL, by_name);
+	int n = scandir(on_host(a, path), &entries, NULL, alphasort);
 
 	for (int i = 0; i < n; i++) {
 		const char *ending = strrchr(entries[i]->d_name, '.');

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/monotonic.h"
 #include "base/text.h"
 #include "shell/interpreter/table.h"
 #include "session/interactive/host.h"
@@ -205,8 +206,8 @@ static void show_the_way(void *arg, bool first)
 	struct app *a = arg;
 
 	if (first)
-		a->loop.drawn_ms = app_clock_ms();
-	if (app_clock_ms() - a->loop.drawn_ms < 100)
+		a->loop.drawn_ms = monotonic_ms();
+	if (monotonic_ms() - a->loop.drawn_ms < 100)
 		return;
 	if (a->v.moving) /* the player is on its way to a frame */
 		return;
@@ -225,8 +226,8 @@ static void show_whatif_work(void *arg, bool first)
 	struct app *a = arg;
 
 	if (first)
-		a->loop.drawn_ms = app_clock_ms();
-	if (app_clock_ms() - a->loop.drawn_ms >= 100)
+		a->loop.drawn_ms = monotonic_ms();
+	if (monotonic_ms() - a->loop.drawn_ms >= 100)
 		ui_draw_during_command(a, "Trying every fault. Ctrl-C stops.");
 }
 
@@ -238,14 +239,14 @@ void app_play(struct app *a)
 		app_stop_clock(a);
 		a->v.clock_runs = false;
 	}
-	if (a->v.clients || !a->v.playing || a->animation.p || app_clock_ms() < a->due_ms ||
+	if (a->v.clients || !a->v.playing || a->animation.p || monotonic_ms() < a->due_ms ||
 	    app_run_clock(a))
 		return;
 	tty_work(a->loop.tty);
 	a->panes = PANES_CHANGED;
 	if (!app_play_step(a))
 		a->v.playing = false;
-	a->due_ms = app_clock_ms() + app_play_interval_ms(a);
+	a->due_ms = monotonic_ms() + app_play_interval_ms(a);
 }
 
 static void paste_continues(void *arg)

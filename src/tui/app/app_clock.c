@@ -1,4 +1,5 @@
 /* Play mode at the end of free play: the simulated clock follows the real one (player/clock.h). */
+#include "base/os/monotonic.h"
 #include "session/player/clock.h"
 #include "sim/cluster/sim.h"
 #include "tui/app/app.h"
@@ -37,7 +38,7 @@ static bool start_stretch(struct app *a)
 	if (has_started && player_clock(a->p) == CLOCK_IN_LAST_STEP)
 		app_say(a, buf_str(&story));
 	buf_free(&story);
-	a->clock.began_ms = a->clock.real_ms = app_clock_ms();
+	a->clock.began_ms = a->clock.real_ms = monotonic_ms();
 	a->clock.simulated_ms = player_world(a->p)->now_ms;
 	return has_started;
 }
@@ -49,7 +50,7 @@ static int64_t scaled(int64_t ms, int speed)
 
 static void advance(struct app *a)
 {
-	int64_t now = app_clock_ms(), elapsed = now - a->clock.real_ms;
+	int64_t now = monotonic_ms(), elapsed = now - a->clock.real_ms;
 
 	a->clock.real_ms = now;
 	a->clock.simulated_ms +=
@@ -74,7 +75,7 @@ bool app_run_clock(struct app *a)
 
 	if (a->v.clock_runs &&
 	    (is_hidden || session_asks(a->session)[0] || player_is_resting(a->p))) {
-		a->clock.real_ms = app_clock_ms();
+		a->clock.real_ms = monotonic_ms();
 		a->due_ms = a->clock.real_ms + FRAME_MAX_MS;
 	} else if (player_clock(a->p) || start_stretch(a)) {
 		a->v.clock_runs = true;

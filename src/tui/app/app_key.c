@@ -3,6 +3,7 @@
 #include <string.h>
 #include <wctype.h>
 
+#include "base/os/monotonic.h"
 #include "base/text.h"
 #include "shell/interpreter/table.h"
 #include "tui/app/app.h"
@@ -68,7 +69,7 @@ static bool menu_digit(struct app *a, uint32_t key)
 	if (there)
 		app_run_binding(a, "choose");
 	if (immediate)
-		a->second_digit_until_ms = app_clock_ms() + SECOND_DIGIT_MS;
+		a->second_digit_until_ms = monotonic_ms() + SECOND_DIGIT_MS;
 	return there;
 }
 
@@ -79,7 +80,7 @@ static bool second_digit(struct app *a, uint32_t key)
 	const struct demo *demos;
 
 	a->second_digit_until_ms = 0;
-	if (key < '0' || key > '9' || app_clock_ms() >= until_ms)
+	if (key < '0' || key > '9' || monotonic_ms() >= until_ms)
 		return false;
 	for (size_t i = 0, n = session_demos(a->session, &demos); i < n; i++) {
 		if (demos[i].number != IMMEDIATE_DEMO * 10 + (int)(key - '0'))
@@ -107,7 +108,7 @@ static void paste(struct app *a)
 /* How many letters were taken for keys just now. */
 static size_t recent_letters(const struct app *a)
 {
-	return app_clock_ms() - a->letters.ms < WORD_MS ? strlen(a->letters.text) : 0;
+	return monotonic_ms() - a->letters.ms < WORD_MS ? strlen(a->letters.text) : 0;
 }
 
 static bool begins_name(const char *letters, size_t n, uint32_t key)
@@ -133,7 +134,7 @@ static void remember_letter(struct app *a, uint32_t key)
 
 	a->letters.text[n] = !a->v.typing && key >= 'a' && key <= 'z' ? (char)key : 0;
 	a->letters.text[n + 1] = 0;
-	a->letters.ms = app_clock_ms();
+	a->letters.ms = monotonic_ms();
 	if (n)
 		return;
 	snprintf(a->letters.branch, sizeof a->letters.branch, "%s", player_branch_name(a->p));

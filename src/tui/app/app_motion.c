@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/monotonic.h"
 #include "tui/app/app.h"
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
@@ -48,7 +49,7 @@ static void begin(struct app *a, struct player *p, const struct animation_start 
 	if (p != a->p)
 		start_scene_init(&example, &s);
 	animation_begin(&a->animation, p, start, p == a->p ? &s : &example, &a->canvas, &a->v);
-	a->frame_due_ms = app_clock_ms() + frame_interval_ms(a);
+	a->frame_due_ms = monotonic_ms() + frame_interval_ms(a);
 	a->late_frames = 0;
 }
 
@@ -65,7 +66,7 @@ static void pause_opening(struct app *a)
 	enum { PAUSE_MS = 2000 };
 
 	a->opening_plays = player_step_number(a->example.p) < player_steps(a->example.p);
-	a->frame_due_ms = app_clock_ms() + PAUSE_MS;
+	a->frame_due_ms = monotonic_ms() + PAUSE_MS;
 }
 
 static void play_opening_step(struct app *a)
@@ -98,7 +99,7 @@ void app_end_motion(struct app *a)
 
 void app_move_on(struct app *a)
 {
-	int64_t now = app_clock_ms();
+	int64_t now = monotonic_ms();
 
 	if ((!a->animation.p && !a->opening_plays) || now < a->frame_due_ms)
 		return;
@@ -123,6 +124,6 @@ int app_next_due_ms(const struct app *a)
 
 	if (a->v.clients || (!a->v.playing && !moves))
 		return -1;
-	int64_t left = (moves ? a->frame_due_ms : a->due_ms) - app_clock_ms();
+	int64_t left = (moves ? a->frame_due_ms : a->due_ms) - monotonic_ms();
 	return left > 0 ? (int)left : 0;
 }

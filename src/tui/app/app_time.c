@@ -1,6 +1,7 @@
 /* Moving in time: keys and commands that step, go back, play, and start a demo. */
 #include <string.h>
 
+#include "base/os/monotonic.h"
 #include "commands/faults/faults.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
@@ -255,7 +256,7 @@ static void do_play(struct app *a, const char *arg)
 
 	a->v.playing = set_speed(a, arg) || !a->v.playing;
 	a->v.overlay = OVERLAY_NONE;
-	a->due_ms = app_clock_ms() + (player_next_text(a->p)[0] ? FIRST_STEP_MS : 0);
+	a->due_ms = monotonic_ms() + (player_next_text(a->p)[0] ? FIRST_STEP_MS : 0);
 	if (a->v.playing && a->v.welcome)
 		app_start_demo(a, "course");
 }

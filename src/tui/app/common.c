@@ -1,7 +1,6 @@
 #include "tui/app/common.h"
 
 #include <stdlib.h>
-#include <time.h>
 
 #include "base/text.h"
 #include "tui/editor/line.h"
@@ -53,14 +52,6 @@ struct tty_colors ui_colors(const char *depth, const char *theme_option, const c
 		colors.has_rgb |= theme.look[s].fg >= COLOR_RGB || theme.look[s].bg >= COLOR_RGB;
 	buf_free(&ignored);
 	return colors;
-}
-
-int64_t app_clock_ms(void)
-{
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
 void ui_load_history(struct line *line)

@@ -7,8 +7,6 @@
 
 /* Appends characters of the line editor, made safe. */
 void ui_put_wide(struct buf *out, const wchar_t *text, size_t n);
-/* A monotonic clock. */
-int64_t app_clock_ms(void);
 /* Connects the editor to the user's history file. */
 void ui_load_history(struct line *line);
 /* Loads the theme of the option, else of $ETCDSCOPE_THEME, else of the settings; each may be NULL.

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/os/message.h"
+#include "base/os/monotonic.h"
 #include "base/os/signals.h"
 #include "tui/app/common.h"
 
@@ -76,7 +77,7 @@ static wchar_t next_pasted(struct event_loop *l)
 void event_loop_show(struct event_loop *l, const struct canvas *frame)
 {
 	tty_show(l->tty, frame);
-	l->drawn_ms = app_clock_ms();
+	l->drawn_ms = monotonic_ms();
 }
 
 /* Milliseconds that keys may still come before the next frame; 0: it is due.  Who holds a key down
@@ -86,7 +87,7 @@ void event_loop_show(struct event_loop *l, const struct canvas *frame)
 static int frame_waits_ms(const struct event_loop *l)
 {
 	enum { FRAME_MS = 16, SELDOM_MS = 100 };
-	int64_t since = app_clock_ms() - l->drawn_ms;
+	int64_t since = monotonic_ms() - l->drawn_ms;
 
 	return since >= SELDOM_MS ? 0 : since < FRAME_MS ? (int)(FRAME_MS - since) : 1;
 }

@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "base/os/monotonic.h"
 #include "base/os/signals.h"
 #include "tui/terminal/curses_private.h"
 
@@ -18,14 +18,6 @@
 
 enum { BACKGROUND_WAIT_MS = 100, REST_WAIT_MS = 500, BYTE_WAIT_MS = 20, END_WAIT_MS = 1000 };
 enum { SLOW_FRAME_MS = 1000 };
-
-static int64_t clock_ms(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
 
 static void ask(const char *query)
 {
@@ -117,13 +109,14 @@ static void measure_when_ready(struct link *link)
 void query_note_frame(struct tty *t)
 {
 	if (!t->link.first_frame_ms)
-		t->link.first_frame_ms = clock_ms();
+		t->link.first_frame_ms = monotonic_ms();
 	measure_when_ready(&t->link);
 }
 
 void query_note_wait(struct tty *t)
 {
-	if (t->link.state == LINK_MEASURING && clock_ms() - t->link.first_frame_ms > SLOW_FRAME_MS)
+	if (t->link.state == LINK_MEASURING &&
+	    monotonic_ms() - t->link.first_frame_ms > SLOW_FRAME_MS)
 		t->link.is_slow = true;
 }
 

@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <strings.h>
 
+#include "base/blanks.h"
 #include "shell/interpreter/scratch.h"
 #include "base/go/quote.h"
 
@@ -167,20 +168,11 @@ static bool is_good(struct bytes in, struct buf *message)
 	return false;
 }
 
-static struct bytes trim(struct bytes s)
-{
-	while (s.n && isspace((unsigned char)s.p[0]))
-		s = from(s, 1);
-	while (s.n && isspace((unsigned char)s.p[s.n - 1]))
-		s.n--;
-	return s;
-}
-
 bool peer_urls_are_good(struct shell *s, struct job *j, struct bytes urls)
 {
 	buf_clear(&s->scratch->message);
 	for (;;) {
-		if (!is_good(trim(cut(&urls, ',')), &s->scratch->message)) {
+		if (!is_good(without_outer_whitespace(cut(&urls, ',')), &s->scratch->message)) {
 			j->cause.kind = CAUSE_BAD_URL;
 			command_fail_message(s, j, STATUS_ERROR);
 			j->rejected = true;

@@ -4,6 +4,8 @@
 
 #include <stdlib.h>
 
+#include "base/blanks.h"
+
 enum { PAIRS_MAX = 32 };
 
 /* NAME=URL, one of a list. */
@@ -15,15 +17,6 @@ struct pairs {
 	struct pair v[PAIRS_MAX];
 	size_t n;
 };
-
-static struct bytes trim(struct bytes s)
-{
-	while (s.n && (*s.p == ' ' || *s.p == '\t'))
-		s.p++, s.n--;
-	while (s.n && (s.p[s.n - 1] == ' ' || s.p[s.n - 1] == '\t'))
-		s.n--;
-	return s;
-}
 
 /* The part before the next comma; the rest is left in *list. */
 static struct bytes next_part(struct bytes *list, bool *more)
@@ -91,7 +84,7 @@ static const char *complaint(struct bytes url)
 static bool check_urls(struct pairs *all, struct buf *err)
 {
 	for (size_t i = 0; i < all->n; i++) {
-		all->v[i].url = trim(all->v[i].url);
+		all->v[i].url = without_outer_blanks(all->v[i].url);
 		const char *wrong = complaint(all->v[i].url);
 		if (!wrong)
 			continue;

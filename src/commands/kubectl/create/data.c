@@ -1,6 +1,7 @@
 /* kubectl create configmap and create secret: keys and values from flags and files. */
 #include <sha2.h>
 
+#include "base/path.h"
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "base/text.h"
@@ -67,12 +68,11 @@ static void add_files(struct kubectl *k, cJSON *object, const char *source)
 		kubectl_fail(k, "file path for key name %.*s missing", (int)(sign - source),
 			     source);
 	tree_each (file, existing_files(k, sign ? sign + 1 : source), "") {
-		const char *name = file->valuestring, *slash = strrchr(name, '/');
+		const char *name = file->valuestring;
 
 		add_entry(k, object,
-			  sign	  ? kubectl_format(k, "%.*s", (int)(sign - source), source)
-			  : slash ? slash + 1
-				  : name,
+			  sign ? kubectl_format(k, "%.*s", (int)(sign - source), source)
+			       : base_name(name),
 			  manifest_text(k, name));
 	}
 }

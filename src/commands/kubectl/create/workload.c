@@ -1,4 +1,5 @@
 /* kubectl create deployment, job and cronjob, and kubectl run: objects around an image. */
+#include "base/path.h"
 #include "base/sum/crc32c.h"
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
@@ -30,13 +31,12 @@ static void add_port(const struct kubectl *k, cJSON *pod)
 /* example.com/team/log:2 runs in the container `log`. */
 static const char *container_for(struct kubectl *k, const char *image)
 {
-	const char *slash = strrchr(image, '/');
 	struct buf *name = kubectl_buf(k);
 
-	for (const char *c = slash ? slash + 1 : image; *c && *c != ':' && *c != '@'; c++)
+	for (const char *c = base_name(image); *c && *c != ':' && *c != '@'; c++)
 		buf_putc(name, *c == '_' || *c == '.' ? '-' : *c);
 	/* kubectl adds five random letters to a name that it had to change. */
-	if (strncmp(name->p, slash ? slash + 1 : image, name->n) != 0) {
+	if (strncmp(name->p, base_name(image), name->n) != 0) {
 		static const char letters[] = "bcdfghjklmnpqrstvwxz2456789";
 		uint32_t chance = crc32c(0, image, strlen(image));
 

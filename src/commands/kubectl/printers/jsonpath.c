@@ -1,6 +1,7 @@
 /* A path is not compiled: each step is taken off its text and turns one list of nodes into the next. */
 #include "commands/kubectl/printers/jsonpath.h"
 
+#include "base/blanks.h"
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "base/go/number.h"
@@ -21,11 +22,7 @@ static struct bytes slice(struct bytes s, size_t from, size_t to)
 
 static struct bytes trimmed(struct bytes s)
 {
-	while (s.n && s.p[0] == ' ')
-		s = slice(s, 1, s.n);
-	while (s.n && s.p[s.n - 1] == ' ')
-		s.n--;
-	return s;
+	return without_outer(s, " ");
 }
 
 /* Where the first of some signs stands outside of quotes and brackets; s.n: nowhere. */

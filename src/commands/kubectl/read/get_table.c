@@ -1,6 +1,7 @@
 /* The table of `kubectl get`: the kind's own columns between those that flags add, or custom ones. */
 #include <ctype.h>
 
+#include "base/path.h"
 #include "commands/kubectl/output.h"
 #include "commands/kubectl/verbs.h"
 #include "kube/object/json.h"
@@ -58,10 +59,9 @@ static void put_header(struct buf *rows, const struct layout *l, const char *kin
 		table_cell(rows, "NAMESPACE");
 	columns_put_headers(rows, kind, l->wide);
 	tree_each (key, l->labels, "") {
-		const char *slash = strrchr(key->valuestring, '/');
 		size_t i = rows->n;
 
-		for (table_cell(rows, slash ? slash + 1 : key->valuestring); i < rows->n; i++)
+		for (table_cell(rows, base_name(key->valuestring)); i < rows->n; i++)
 			rows->p[i] = (char)toupper((unsigned char)rows->p[i]);
 	}
 	if (l->with_labels)

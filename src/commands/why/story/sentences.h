@@ -3,6 +3,7 @@
 #ifndef COMMANDS_WHY_STORY_SENTENCES_H
 #define COMMANDS_WHY_STORY_SENTENCES_H
 
+#include "base/plural.h"
 #include "commands/why/why.h"
 
 struct narrator {
@@ -29,11 +30,6 @@ void put_watchers(struct buf *out, const struct deliveries *d);
 void put_member_list(struct buf *out, unsigned members);
 /* "Entry 3 was committed" */
 void put_commit(struct buf *out, const struct call *c);
-static inline const char *plural(int64_t n)
-{
-	return n == 1 ? "" : "s";
-}
-
 /* administration.c */
 /* What a request on members, users, roles or alarms changed or found.  False: it is another one. */
 bool tell_administration(struct narrator *n, const struct call *c);

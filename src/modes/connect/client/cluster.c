@@ -8,6 +8,7 @@
 #include "base/go/number.h"
 #include "base/memory/collector.h"
 #include "base/os/echo.h"
+#include "base/os/monotonic.h"
 #include "base/split.h"
 #include "etcd/api/version.h"
 #include "session/run/run.h"
@@ -344,7 +345,7 @@ void remote_turn(struct remote *r, int timeout_ms)
 	poller_wait(&r->poller, timeout_ms);
 	while (poller_dispatch(&r->poller))
 		;
-	r->now_ms = app_clock_ms();
+	r->now_ms = monotonic_ms();
 	for (unsigned i = 0; i < r->nmembers; i++)
 		if (r->members[i].channel)
 			poll_member(r, &r->members[i]);

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/go/number.h"
+#include "base/plural.h"
 #include "base/text.h"
 
 enum { COUNT_TIMEOUT_MS = 5000 };
@@ -20,11 +21,6 @@ bool confirm_is_outdated(int64_t announced, int64_t keys)
 }
 
 /* ---- keys ---- */
-
-static const char *plural(int64_t n)
-{
-	return n == 1 ? "" : "s";
-}
 
 static int64_t describe_deletes(struct buf *out, struct remote *r, const struct dry_run *d,
 				bool (*wait)(void *arg), void *arg)

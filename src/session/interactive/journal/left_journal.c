@@ -17,6 +17,7 @@
 
 #include "base/go/quote.h"
 #include "base/os/file_lock.h"
+#include "base/path.h"
 #include "base/text_form.h"
 #include "session/interactive/files.h"
 
@@ -220,9 +221,7 @@ static const char *read_journal(struct left_journal *l)
 
 const char *journal_name(const struct left_journal *l)
 {
-	const char *slash = strrchr(buf_str(&l->path), '/');
-
-	return slash ? slash + 1 : buf_str(&l->path);
+	return base_name(buf_str(&l->path));
 }
 
 /* Locks and reads a journal.  Returns NULL, or why it cannot be restored.  The caller frees *l. */

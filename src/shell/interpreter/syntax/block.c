@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/blanks.h"
 #include "shell/interpreter/syntax/command_line.h"
 
 enum shell_block block_opens(const struct command_row *row, const struct bytes *words, size_t n)
@@ -46,17 +47,9 @@ static size_t lines_of(enum shell_block kind)
 	return kind == BLOCK_PASSWORD ? 1 : kind == BLOCK_PASSWORD_TWICE ? 2 : 0;
 }
 
-/* Blanks at the end of a line cannot be seen. */
-static struct bytes without_blanks(struct bytes rest)
-{
-	while (rest.n && (rest.p[rest.n - 1] == ' ' || rest.p[rest.n - 1] == '\t'))
-		rest.n--;
-	return rest;
-}
-
 static bool ends_with_end(struct bytes rest)
 {
-	rest = without_blanks(rest);
+	rest = without_trailing_blanks(rest);
 	return rest.n >= 4 && memcmp(rest.p + rest.n - 4, "\nend", 4) == 0;
 }
 
@@ -103,6 +96,6 @@ bool block_take(struct bytes *block, struct bytes rest, enum shell_block kind, s
 		return false;
 	}
 	/* From behind the first newline to the one before `end`, that one included. */
-	*block = (struct bytes){rest.p + 1, without_blanks(rest).n - 4};
+	*block = (struct bytes){rest.p + 1, without_trailing_blanks(rest).n - 4};
 	return true;
 }

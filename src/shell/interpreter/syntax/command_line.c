@@ -225,6 +225,14 @@ const struct command_row *command_row_of(struct bytes text)
 	return l.row;
 }
 
+bool command_line_has_argument(const struct command_line *l, const char *prefix)
+{
+	for (size_t i = 0; i < l->nargs; i++)
+		if (bytes_starts(l->args[i], bytes_of(prefix)))
+			return true;
+	return false;
+}
+
 void command_line_free(struct command_line *l)
 {
 	words_free(&l->cut);

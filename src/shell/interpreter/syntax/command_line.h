@@ -27,6 +27,8 @@ bool command_line_peek(struct command_line *l, struct bytes text);
 const struct command_row *command_row_of(struct bytes text);
 /* Appends a warning if etcdctl would accept the line but ignore a part of it. */
 void command_line_warn(const struct command_line *l, struct buf *out);
+/* Returns true if an argument begins with `prefix`. */
+bool command_line_has_argument(const struct command_line *l, const char *prefix);
 void command_line_free(struct command_line *l);
 
 /* Does a command line open a block: one that ends with `end` (txn without if/then, watch -i), or

@@ -1,0 +1,15 @@
+/* Parts of slash-separated paths. */
+#ifndef BASE_PATH_H
+#define BASE_PATH_H
+
+#include <string.h>
+
+/* Returns the part of `path` after its last slash, or all of it if it has no slash. */
+static inline const char *base_name(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+
+	return slash ? slash + 1 : path;
+}
+
+#endif
