@@ -135,7 +135,7 @@ struct progress_view {
 	uint64_t id, match, next, pending_snapshot;
 	enum progress_state state;
 	bool recent_active, paused, is_learner;
-	uint32_t inflight, inflight_limit;
+	uint32_t inflight;
 };
 
 /* A ReadIndex that a leader has not yet confirmed. */

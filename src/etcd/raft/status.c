@@ -176,7 +176,6 @@ struct progress_view raft_progress(const struct raft *r, size_t i)
 	    .paused = progress_is_paused(p),
 	    .is_learner = p->is_learner,
 	    .inflight = p->inflights.count,
-	    .inflight_limit = p->inflights.limit,
 	};
 }
 

@@ -18,7 +18,7 @@ struct rerun {
 	struct scope scope;
 	struct runner runner;
 	struct bytes left; /* of the file: not yet copied */
-	bool want_output, want_trace;
+	bool want_trace;
 	bool differs, printed;
 	struct buf *out;
 	struct diff diff;

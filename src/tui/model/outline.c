@@ -48,7 +48,6 @@ static void count_command(struct outline *o, const struct command_facts *f, bool
 	o->names_member |= f->names_member;
 	o->has_kube |= f->row == &cmd_kube_on;
 	o->has_events_store |= f->starts_events_store;
-	o->reads_past |= f->row == &cmd_compact || (f->row == &cmd_get && f->reads_past);
 	o->writes += f->writes;
 	o->watchers += f->row == &cmd_watch || f->row == &cmd_watcher;
 	o->leases += f->row == &cmd_lease_grant || f->row == &cmd_lock || f->row == &cmd_elect;

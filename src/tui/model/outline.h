@@ -12,7 +12,6 @@ struct outline {
 	bool has_faults;      /* a command stops, cuts off, slows or replaces a member */
 	bool names_member;    /* one of them does so by name */
 	bool has_kube, has_events_store;
-	bool reads_past; /* a command reads an old revision, or compacts */
 	int keys, writes;
 	int watchers; /* without the informers that no write concerns */
 	int informers, leases;

@@ -14,7 +14,6 @@ struct cutter {
 	struct words *l;
 	struct bytes s; /* what is left of the line */
 	struct buf *err;
-	bool quoted; /* the word has a quoted part */
 };
 
 void words_free(struct words *l)
@@ -251,7 +250,6 @@ static bool cut_word(struct cutter *c)
 	uint64_t times = 0;
 	struct bytes text = {0};
 
-	c->quoted = false;
 	if (n == c->s.n || is_blank(c->s.p[n])) {
 		bool repeated = c->s.p[0] == '@' && !l->keeps_repeats &&
 				repeat_at((struct bytes){c->s.p, n}, &times, &text) == n;
@@ -274,7 +272,6 @@ static bool cut_word(struct cutter *c)
 		skip(c, n);
 		if (c->s.n == 0 || is_blank(c->s.p[0]))
 			break;
-		c->quoted = true;
 		if (c->s.p[0] == '"' ? !cut_double(c) : !cut_single(c))
 			return false;
 	}

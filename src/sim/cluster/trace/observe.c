@@ -240,7 +240,6 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 	r->endpoint = r->quorum = 0;
 	r->leads = false;
 	copy_message(&r->msg, m);
-	r->msg.no_effect = idle;
 	r->msg.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
 	r->msg.link_is_cut = lost && w->cut[member][peer];
 }

@@ -69,9 +69,8 @@ struct response;
 /* What a message record keeps of its message. */
 struct trace_msg {
 	uint8_t type; /* enum message_type */
-	bool reject, has_context,
-	    no_effect; /* no_effect: a heartbeat that changes nothing: level all */
-	bool repairs;  /* sent by a leader that has committed the entries already */
+	bool reject, has_context;
+	bool repairs; /* sent by a leader that has committed the entries already */
 	bool link_is_cut;
 	uint64_t term, index, log_term, commit, hint;
 	uint64_t first, last; /* entries; first > last: none */
