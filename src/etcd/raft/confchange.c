@@ -144,20 +144,3 @@ bool conf_change_enters_joint(const struct conf_change *cc, bool *auto_leave)
 	*auto_leave = cc->transition != CONF_CHANGE_TRANSITION_JOINT_EXPLICIT;
 	return cc->transition != CONF_CHANGE_TRANSITION_AUTO || cc->nchanges > 1;
 }
-
-void conf_change_print(struct buf *out, const struct conf_change *cc)
-{
-	static const char letters[] = {
-	    [CONF_CHANGE_ADD_NODE] = 'v',
-	    [CONF_CHANGE_REMOVE_NODE] = 'r',
-	    [CONF_CHANGE_UPDATE_NODE] = 'u',
-	    [CONF_CHANGE_ADD_LEARNER] = 'l',
-	};
-
-	for (size_t i = 0; i < cc->nchanges; i++) {
-		if (i)
-			buf_putc(out, ' ');
-		buf_putc(out, letters[cc->changes[i].type & 3]);
-		buf_put_u64(out, cc->changes[i].node);
-	}
-}

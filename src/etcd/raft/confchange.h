@@ -48,7 +48,4 @@ bool conf_change_leaves_joint(const struct conf_change *cc);
 /* Does it need a joint configuration?  Then *auto_leave says whether that is left by itself. */
 bool conf_change_enters_joint(const struct conf_change *cc, bool *auto_leave);
 
-/* "v1 l2 r3 u4" */
-void conf_change_print(struct buf *out, const struct conf_change *cc);
-
 #endif

@@ -314,11 +314,6 @@ struct raft *raft_copy(const struct raft *from, struct storage *storage)
 	return r;
 }
 
-void raft_set_logger(struct raft *r, struct raft_logger logger)
-{
-	r->logger = logger;
-}
-
 void raft_set_bugs(struct raft *r, uint32_t bugs)
 {
 	r->bugs = bugs;

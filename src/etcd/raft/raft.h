@@ -229,23 +229,4 @@ void raft_print_conf(struct buf *out, const struct conf_state *c);
 /* "transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:3}", as logs */
 void raft_print_conf_change(struct buf *out, const struct conf_change *cc);
 
-/* Only etcd-io/raft's own suite needs these (tests/conformance/raft). */
-enum raft_error raft_propose_conf_change(struct raft *r, const struct entry *e);
-void raft_forget_leader(struct raft *r);
-uint64_t raft_id(const struct raft *r);
-/* Sends the log lines elsewhere; a copy begins with the logger of its original. */
-void raft_set_logger(struct raft *r, struct raft_logger logger);
-/* Replaces the timeout drawn at the last reset; the next reset draws again.  With 1 the next tick
- * campaigns. */
-void raft_set_randomized_timeout(struct raft *r, uint32_t ticks);
-/* Synchronous mode: is a Ready taken and not yet advanced?  Then it is given again (with the
- * pointers of this raft: after raft_copy those of the original's Ready are not the copy's). */
-bool raft_ready_under_way(const struct raft *r, struct ready *rd);
-/* As etcd-io/raft prints them (util.go; rafttest). */
-void raft_print_message(struct buf *out, const struct message *m);
-void raft_print_entry(struct buf *out, const struct entry *e);
-void raft_print_snapshot(struct buf *out, const struct snapshot *s);
-/* "StateReplicate match=5 next=6" */
-void raft_print_progress(struct buf *out, const struct raft *r, size_t i);
-
 #endif

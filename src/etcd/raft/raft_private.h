@@ -176,4 +176,8 @@ void raft_log_progress(const struct raft *r, const struct progress *p, const cha
 			raft_log_progress(r, p, __VA_ARGS__);                                      \
 	} while (0)
 
+/* Appends `name`, then the IDs between the two characters of `brackets`: "voters=(1 2 3)". */
+void raft_print_set(struct buf *out, const char *name, const uint64_t *ids, size_t n,
+		    const char *brackets);
+
 #endif

@@ -277,13 +277,6 @@ void raft_ready(struct raft *r, struct ready *rd)
 	*rd = r->ready.rd;
 }
 
-bool raft_ready_under_way(const struct raft *r, struct ready *rd)
-{
-	if (r->ready.under_way)
-		*rd = r->ready.rd;
-	return r->ready.under_way;
-}
-
 /* Messages may have raised the term since: then the answer is one of the past like any other. */
 static void acknowledge_append(struct raft *r, const struct append_ack *ack)
 {

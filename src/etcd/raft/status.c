@@ -15,11 +15,6 @@ enum raft_error raft_propose(struct raft *r, const struct entry *e)
 	    &(struct message){.type = MSG_PROP, .from = r->cfg.id, .entries = &e, .nentries = 1});
 }
 
-enum raft_error raft_propose_conf_change(struct raft *r, const struct entry *e)
-{
-	return raft_step_any(r, &(struct message){.type = MSG_PROP, .entries = &e, .nentries = 1});
-}
-
 void raft_read_index(struct raft *r, struct bytes context)
 {
 	struct entry *request = heap_alloc(r->heap, sizeof *request);
@@ -39,11 +34,6 @@ void raft_transfer_leader(struct raft *r, uint64_t to)
 	raft_step_any(r, &(struct message){.type = MSG_TRANSFER_LEADER, .from = to});
 }
 
-void raft_forget_leader(struct raft *r)
-{
-	raft_step_any(r, &(struct message){.type = MSG_FORGET_LEADER});
-}
-
 void raft_report_unreachable(struct raft *r, uint64_t peer)
 {
 	raft_step_any(r, &(struct message){.type = MSG_UNREACHABLE, .from = peer});
@@ -55,11 +45,6 @@ void raft_report_snapshot(struct raft *r, uint64_t peer, bool ok)
 }
 
 /* Looking */
-
-uint64_t raft_id(const struct raft *r)
-{
-	return r->cfg.id;
-}
 
 struct raft_view raft_view(const struct raft *r)
 {
@@ -146,11 +131,6 @@ uint32_t raft_election_elapsed(const struct raft *r)
 	return r->election_elapsed;
 }
 
-void raft_set_randomized_timeout(struct raft *r, uint32_t ticks)
-{
-	r->randomized_election_timeout = ticks;
-}
-
 const struct conf_state *raft_conf(const struct raft *r)
 {
 	return &r->trk.conf;
@@ -177,10 +157,4 @@ struct progress_view raft_progress(const struct raft *r, size_t i)
 	    .is_learner = p->is_learner,
 	    .inflight = p->inflights.count,
 	};
-}
-
-void raft_print_progress(struct buf *out, const struct raft *r, size_t i)
-{
-	check_that(i < r->trk.nprogress);
-	progress_print(out, &r->trk.progress[i]);
 }

@@ -4,7 +4,7 @@
 #define TESTS_RAFT_ENV_H
 
 #include "datadriven.h"
-#include "etcd/raft/raft_private.h"
+#include "raft_extras.h"
 
 struct node {
 	struct raft_config config;
