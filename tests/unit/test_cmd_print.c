@@ -128,7 +128,7 @@ static void members(void **state)
 	     .is_learner = true},
 	};
 	struct response r = {.kind = REQ_MEMBER_LIST, .header = header};
-	struct print_options o = {.format = FORMAT_SIMPLE};
+	struct print_options o = {.flags.format = FORMAT_SIMPLE};
 	struct buf out = {0};
 
 	(void)state;
@@ -142,7 +142,7 @@ static void members(void **state)
 	    "8e81af4513e7e81b, unstarted, , http://10.10.0.1:2380, , true\n");
 	buf_clear(&out);
 	r.member_list.n = 1;
-	o.format = FORMAT_TABLE;
+	o.flags.format = FORMAT_TABLE;
 	assert_true(print_response(&out, &r, NULL, &o));
 	assert_string_equal(buf_str(&out),
 			    "+------------------+---------+------+-----------------------+---------"
@@ -156,7 +156,7 @@ static void members(void **state)
 			    "+------------------+---------+------+-----------------------+---------"
 			    "--------------+------------+\n");
 	buf_clear(&out);
-	o.format = FORMAT_JSON;
+	o.flags.format = FORMAT_JSON;
 	print_response(&out, &r, NULL, &o);
 	assert_string_equal(
 	    buf_str(&out),
@@ -164,7 +164,7 @@ static void members(void **state)
 	    "\"ID\":4733750815467854406,\"name\":\"S2\",\"peerURLs\":[\"http://"
 	    "10.10.0.2:2380\"],\"clientURLs\":[\"http://10.20.0.2:2379\"]}]}\n");
 	buf_clear(&out);
-	o.format = FORMAT_FIELDS;
+	o.flags.format = FORMAT_FIELDS;
 	print_response(&out, &r, NULL, &o);
 	assert_non_null(
 	    strstr(buf_str(&out),
@@ -221,7 +221,7 @@ static void sizes(void **state)
 static void formats(void **state)
 {
 	struct response r = {.kind = REQ_PUT, .header = header};
-	struct print_options o = {.format = FORMAT_TABLE};
+	struct print_options o = {.flags.format = FORMAT_TABLE};
 	struct buf out = {0};
 
 	(void)state;
@@ -231,7 +231,7 @@ static void formats(void **state)
 	assert_false(print_response(&out, &r, NULL, &o));
 	assert_int_equal(out.n, 0);
 	r.kind = REQ_MOVE_LEADER;
-	o = (struct print_options){.format = FORMAT_SIMPLE, .id = 0x8211, .target = 0x91bc};
+	o = (struct print_options){.flags.format = FORMAT_SIMPLE, .id = 0x8211, .target = 0x91bc};
 	assert_true(print_response(&out, &r, NULL, &o));
 	assert_string_equal(buf_str(&out), "Leadership transferred from 8211 to 91bc\n");
 	buf_free(&out);

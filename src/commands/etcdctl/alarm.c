@@ -7,7 +7,7 @@
  * header is printed.) */
 static void finish(struct shell *s, struct job *j, const struct response *r)
 {
-	bool marshals = j->format == FORMAT_JSON || j->format == FORMAT_PROTOBUF;
+	bool marshals = j->print.format == FORMAT_JSON || j->print.format == FORMAT_PROTOBUF;
 
 	if (marshals && !etcd_has(s->w->cfg.etcd_version, ETCDCTL_ALARM_HAS_HEADER)) {
 		struct response *bare = heap_alloc(s->w->heap, sizeof *bare);

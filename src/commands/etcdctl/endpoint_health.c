@@ -43,7 +43,7 @@ static void print_all(struct shell *s, struct job *j)
 	    .n = j->nshown, .names = j->shown, .r = j->results, .took_ms = j->took_ms};
 	uint64_t failed = 0;
 
-	if (j->format == FORMAT_PROTOBUF) {
+	if (j->print.format == FORMAT_PROTOBUF) {
 		command_no_form(s, j);
 		return;
 	}
@@ -52,7 +52,7 @@ static void print_all(struct shell *s, struct job *j)
 		if (*errors[i] && !failed)
 			failed = j->calls[i];
 	}
-	print_endpoint_health(command_out(s), &a, errors, j->format);
+	print_endpoint_health(command_out(s), &a, errors, j->print.format);
 	command_end(j);
 	if (failed) { /* command_fail blames the last call, which may have succeeded */
 		command_fail(s, j, STATUS_ERROR, "unhealthy cluster");

@@ -32,13 +32,13 @@ static void print_all(struct shell *s, struct job *j)
 				     .names = j->shown,
 				     .r = good,
 				     .version = s->w->cfg.etcd_version,
-				     .hex = j->hex};
+				     .hex = j->print.hex};
 	bool hash = j->row == &cmd_endpoint_hashkv;
 	struct buf *out = command_out(s);
 	const char *error = NULL; /* of the last call that has failed */
 	uint64_t failed_call = 0;
 
-	if (j->format == FORMAT_PROTOBUF) {
+	if (j->print.format == FORMAT_PROTOBUF) {
 		command_no_form(s, j);
 		return;
 	}
@@ -51,7 +51,7 @@ static void print_all(struct shell *s, struct job *j)
 		buf_printf(out, "Failed to get the %s of endpoint %.*s (%s)\n",
 			   hash ? "hash" : "status", (int)a.names[i].n, a.names[i].p, error);
 	}
-	(hash ? print_endpoint_hash : print_endpoint_status)(out, &a, j->format);
+	(hash ? print_endpoint_hash : print_endpoint_status)(out, &a, j->print.format);
 	if (error && hash)
 		command_fail(s, j, STATUS_ERROR, "%s", error);
 	if (error) { /* command_fail blames the last call, which may have succeeded */

@@ -234,11 +234,11 @@ static void get_answer(struct shell *s, struct job *j)
 {
 	bool answered = j->results[0]->error == ERR_NONE;
 
-	if (answered && command_asked(s, j)->range.count_only && j->format != FORMAT_FIELDS) {
+	if (answered && command_asked(s, j)->range.count_only && j->print.format != FORMAT_FIELDS) {
 		j->cause.kind = CAUSE_COUNT_FORMAT;
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "--count-only is only for `--write-out=fields`");
-	} else if (answered && j->value_only && j->format != FORMAT_SIMPLE)
+	} else if (answered && j->print.value_only && j->print.format != FORMAT_SIMPLE)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "print-value-only is only for `--write-out=simple`");
 	else
@@ -249,7 +249,7 @@ static void get_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct request *req = command_request(s, REQ_RANGE);
 
-	j->value_only = flag_bool(p, GET_VALUE_ONLY);
+	j->print.value_only = flag_bool(p, GET_VALUE_ONLY);
 	if (get_operation(s, j, p, req) && command_client(s, j, p))
 		command_call(s, j, req, get_answer);
 }

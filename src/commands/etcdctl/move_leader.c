@@ -13,8 +13,9 @@ static void moved(struct shell *s, struct job *j)
 {
 	const struct response *r = j->results[j->ncalls - 1];
 	const struct request *req = command_asked(s, j);
-	struct print_options o = {
-	    .format = j->format, .id = j->id, .target = (int64_t)req->move_leader.target};
+	struct print_options o = {.flags.format = j->print.format,
+				  .id = j->id,
+				  .target = (int64_t)req->move_leader.target};
 
 	command_end(j);
 	if (r->error != ERR_NONE)

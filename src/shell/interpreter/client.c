@@ -98,18 +98,18 @@ bool command_client(struct shell *s, struct job *j, const struct parsed *p)
 
 	if (j->login == LOGIN_NOT) /* else it has been told already */
 		tell_no_effect(s, p);
-	j->format = print_format_of(g[GLOBAL_WRITE_OUT].set ? g[GLOBAL_WRITE_OUT].text
-							    : bytes_of(s->format));
+	j->print.format = print_format_of(g[GLOBAL_WRITE_OUT].set ? g[GLOBAL_WRITE_OUT].text
+								  : bytes_of(s->format));
 	j->max_send_bytes = byte_limit(g[GLOBAL_MAX_REQUEST_BYTES].number);
 	j->max_recv_bytes = byte_limit(g[GLOBAL_MAX_RECV_BYTES].number);
-	j->hex = g[GLOBAL_HEX].set && g[GLOBAL_HEX].number;
+	j->print.hex = g[GLOBAL_HEX].set && g[GLOBAL_HEX].number;
 	j->timeout_ms = g[GLOBAL_COMMAND_TIMEOUT].set ? g[GLOBAL_COMMAND_TIMEOUT].number : 5000;
 	if (j->timeout_ms < 0)
 		j->timeout_ms = 0;
 	j->login_ms = g[GLOBAL_DIAL_TIMEOUT].set ? g[GLOBAL_DIAL_TIMEOUT].number : 2000;
 	if (j->login_ms <= 0)
 		j->login_ms = INT64_MAX;
-	if (j->format == FORMAT_UNKNOWN) {
+	if (j->print.format == FORMAT_UNKNOWN) {
 		command_fail(s, j, STATUS_BAD_FEATURE, "unsupported output format");
 		return false;
 	}

@@ -366,7 +366,7 @@ void command_no_form(struct shell *s, struct job *j)
 	static const char *const names[] = {"simple", "json", "fields", "table", "protobuf"};
 
 	command_fail(s, j, STATUS_BAD_FEATURE, "%s not supported as output format",
-		     names[j->format]);
+		     names[j->print.format]);
 }
 
 static void print_objects(struct shell *s, struct job *j, const struct range_response *r,
@@ -381,12 +381,9 @@ void command_print(struct shell *s, struct job *j, const struct response *r,
 		   const struct request *req)
 {
 	struct output_marker marker = {command_parts(s), {.begin = command_out(s)->n}};
-	struct print_options o = {.format = j->format,
+	struct print_options o = {.flags = j->print,
 				  .marker = j->npipes ? NULL : &marker,
 				  .version = s->w->cfg.etcd_version,
-				  .hex = j->hex,
-				  .value_only = j->value_only,
-				  .keys = j->keys,
 				  .id = j->id};
 
 	command_end(j);

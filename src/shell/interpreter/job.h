@@ -74,7 +74,7 @@ struct job {
 	const char *label; /* the beginning of the text, once a call was made (labels.h) */
 	const struct spelling *spelling; /* NULL unless the shell keeps results (results.h) */
 	struct bytes simple_output;	 /* for its next result, if it prints in another format */
-	enum print_format format;
+	struct print_flags print;
 	struct bytes user;	    /* who has logged in; n == 0: nobody */
 	uint8_t login;		    /* enum login (login.h) */
 	const struct request *auth; /* with which it has logged in */
@@ -83,7 +83,7 @@ struct job {
 		void (*resume)(struct shell *s, struct job *j);
 		uint8_t endpoint, logins;
 	} dial;
-	bool hex, value_only, keys, failed;
+	bool failed;
 	bool rejected; /* it has failed because of its arguments: see shell_try */
 	bool acted;    /* it has changed the simulation, so a failure is no rejection */
 	int64_t id;    /* the lease, revision or target it is about */

@@ -142,9 +142,9 @@ static void put_as_etcdctl(struct shell *s, const struct watch_note *n,
 		w.compact_revision = n->revision;
 	}
 	print_watch(&s->out, &w,
-		    &(struct print_options){.format = (enum print_format)f->format,
+		    &(struct print_options){.flags.format = (enum print_format)f->format,
 					    .version = s->w->cfg.etcd_version,
-					    .hex = f->hex,
+					    .flags.hex = f->hex,
 					    .marker = &marker});
 	if (n->kind == NOTE_CANCELED) { /* its last line is etcdctl's error */
 		const char *newline = bytes_last((struct bytes){s->out.p, s->out.n - 1}, '\n');

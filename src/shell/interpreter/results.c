@@ -14,7 +14,7 @@ size_t results_take(struct shell *s, const struct command_result **results)
 
 static bool prints_simple_format(const struct job *j)
 {
-	return j->format == FORMAT_SIMPLE && !j->hex && !j->value_only &&
+	return j->print.format == FORMAT_SIMPLE && !j->print.hex && !j->print.value_only &&
 	       !(j->npipes && pipe_decodes(j->pipes));
 }
 
@@ -30,8 +30,8 @@ void results_before_resume(struct shell *s, struct job *j)
 	copy->hooks = (struct shell_hooks){0};
 	buf_clear(&copy->out);
 	buf_put_bytes(&copy->out, j->simple_output);
-	simple->format = FORMAT_SIMPLE;
-	simple->hex = simple->value_only = false;
+	simple->print.format = FORMAT_SIMPLE;
+	simple->print.hex = simple->print.value_only = false;
 	simple->npipes = 0;
 	simple->resume(copy, simple);
 	j->simple_output = command_keep(s, buf_bytes(&copy->out));

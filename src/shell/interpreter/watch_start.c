@@ -54,7 +54,7 @@ void watch_start(struct shell *s, struct job *j, struct watch_options *o,
 	j->watcher = sim_watch(s->w, o);
 	if (prints_as_etcdctl(s, j))
 		vec_push(&s->watch_formats,
-			 (struct watch_format){j->watcher, (uint8_t)j->format, j->hex});
+			 (struct watch_format){j->watcher, (uint8_t)j->print.format, j->print.hex});
 	j->wait = WAIT_WATCHER;
 	j->resume = resume ? resume : created;
 }

@@ -26,7 +26,7 @@ static void print_protobuf(struct buf *out, const struct response *r)
 bool print_response(struct buf *out, const struct response *r, const struct request *req,
 		    const struct print_options *o)
 {
-	switch (o->format) {
+	switch (o->flags.format) {
 	case FORMAT_SIMPLE:
 		print_simple(out, r, req, o);
 		return true;

@@ -17,13 +17,18 @@ enum print_format {
 
 enum print_format print_format_of(struct bytes name);
 
-struct print_options {
+/* The flags of a command that decide how its response is printed. */
+struct print_flags {
 	enum print_format format;
-	unsigned version; /* of etcdctl (etcd/api/version.h) */
 	bool hex, value_only;
-	bool keys;	/* lease timetolive --keys */
-	int64_t id;	/* move-leader: the leader before; revoke, keep-alive: the lease */
-	int64_t target; /* move-leader: whom to */
+	bool keys; /* lease timetolive --keys */
+};
+
+struct print_options {
+	struct print_flags flags;
+	unsigned version; /* of etcdctl (etcd/api/version.h) */
+	int64_t id;	  /* move-leader: the leader before; revoke, keep-alive: the lease */
+	int64_t target;	  /* move-leader: whom to */
 	/* Appends another form of a value in the simple format, or returns false; may be NULL. */
 	bool (*put_value)(struct buf *out, struct bytes value);
 	struct output_marker

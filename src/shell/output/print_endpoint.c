@@ -137,7 +137,7 @@ static void status_json(struct buf *out, const struct endpoint_answers *a, size_
 static void header_fields(struct buf *out, const struct endpoint_answers *a, size_t i)
 {
 	print_message_fields(out, &schema_header, &a->r[i]->header, "",
-			     &(struct print_options){.version = a->version, .hex = a->hex});
+			     &(struct print_options){.version = a->version, .flags.hex = a->hex});
 }
 
 static void status_fields(struct buf *out, const struct endpoint_answers *a, size_t i)

@@ -15,7 +15,7 @@ static void put_value(struct buf *out, const struct field *f, const void *value,
 		return;
 	}
 	uint64_t v = field_number(f, value);
-	bool hex = o->hex && etcd_has(o->version, ETCDCTL_FIELDS_HEX_IDS);
+	bool hex = o->flags.hex && etcd_has(o->version, ETCDCTL_FIELDS_HEX_IDS);
 	if (hex && f->id == ID_MEMBER)
 		buf_printf(out, "%" PRIx64, v);
 	else if (hex && f->id == ID_LEASE)

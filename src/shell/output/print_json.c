@@ -157,7 +157,8 @@ void print_json(struct buf *out, const struct response *r, const struct print_op
 {
 	if (print_is_flat(r))
 		put_lease(out, r);
-	else if (r->kind == REQ_MEMBER_LIST && o->hex && etcd_has(o->version, ETCDCTL_JSON_TAGS))
+	else if (r->kind == REQ_MEMBER_LIST && o->flags.hex &&
+		 etcd_has(o->version, ETCDCTL_JSON_TAGS))
 		put_members_hex(out, r, o->version);
 	else
 		put_message(out, schema_response(r->kind), r,

@@ -11,7 +11,7 @@ static void put_line(struct buf *out, struct bytes s, enum output_field field,
 		     const struct print_options *o)
 {
 	output_mark_field(o->marker, out->n, OUTPUT_PLAIN);
-	if (o->hex)
+	if (o->flags.hex)
 		go_put_hex_bytes(out, s);
 	else if (field != OUTPUT_VALUE || !o->put_value || !o->put_value(out, s))
 		buf_put_bytes(out, s);
@@ -21,7 +21,7 @@ static void put_line(struct buf *out, struct bytes s, enum output_field field,
 
 void print_simple_row(struct buf *out, const struct row *row, const struct print_options *o)
 {
-	if (!o->value_only)
+	if (!o->flags.value_only)
 		put_line(out, row_key(row), OUTPUT_KEY, o);
 	put_line(out, row_value(row), OUTPUT_VALUE, o);
 }
@@ -52,7 +52,7 @@ static void put_txn(struct buf *out, const struct response *r, const struct requ
 	struct print_options inner = *o;
 	const struct request *branch = r->txn.succeeded ? req->txn.success : req->txn.failure;
 
-	inner.value_only = false;
+	inner.flags.value_only = false;
 	buf_puts(out, r->txn.succeeded ? "SUCCESS\n" : "FAILURE\n");
 	for (size_t i = 0; i < r->txn.n; i++) {
 		buf_putc(out, '\n');
@@ -76,7 +76,7 @@ static void put_time_to_live(struct buf *out, const struct response *r,
 	}
 	buf_printf(out, " granted with TTL(%" PRId64 "s), remaining(%" PRId64 "s)",
 		   r->time_to_live.granted_ttl, r->time_to_live.ttl);
-	if (o->keys) {
+	if (o->flags.keys) {
 		buf_puts(out, ", attached keys([");
 		for (size_t i = 0; i < r->time_to_live.nkeys; i++) {
 			if (i)

@@ -50,9 +50,9 @@ void print_watch(struct buf *out, const struct watch_output *w, const struct pri
 		buf_printf(out, "watch was canceled (%s)\n", w->canceled);
 	else if (!w->nevents)
 		buf_printf(out, "progress notify: %" PRId64 "\n", w->header.revision);
-	if (o->format == FORMAT_JSON)
+	if (o->flags.format == FORMAT_JSON)
 		put_json(out, w);
-	else if (o->format == FORMAT_FIELDS)
+	else if (o->flags.format == FORMAT_FIELDS)
 		put_fields(out, w, o);
 	else
 		put_simple(out, w, o);

@@ -72,7 +72,7 @@ static void answer_once(struct shell *s, struct job *j)
 
 static void give_up(struct shell *s, struct job *j)
 {
-	if (j->format == FORMAT_SIMPLE) {
+	if (j->print.format == FORMAT_SIMPLE) {
 		buf_puts(command_out(s), "lease ");
 		go_put_hex16(command_out(s), j->id);
 		buf_puts(command_out(s), " expired or revoked.\n");

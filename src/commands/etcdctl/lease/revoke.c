@@ -22,7 +22,7 @@ static void lease_revoke_answer(struct shell *s, struct job *j)
 	if (j->results[0]->error != ERR_NONE)
 		command_fail(s, j, STATUS_ERROR, "failed to revoke lease (%s)",
 			     response_error_text(j->results[0]));
-	else if (j->format == FORMAT_PROTOBUF)
+	else if (j->print.format == FORMAT_PROTOBUF)
 		no_protobuf(s, j, &j->results[0]->header);
 	else
 		command_finish(s, j);

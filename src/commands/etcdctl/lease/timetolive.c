@@ -25,7 +25,7 @@ static void lease_timetolive_run(struct shell *s, struct job *j, const struct pa
 		return;
 	struct request *req = command_request(s, REQ_LEASE_TIME_TO_LIVE);
 	req->time_to_live.id = j->id;
-	req->time_to_live.keys = j->keys = flag_bool(p, TTL_KEYS);
+	req->time_to_live.keys = j->print.keys = flag_bool(p, TTL_KEYS);
 	j->timeout_ms = INT64_MAX;
 	command_call(s, j, req, lease_timetolive_answer);
 }

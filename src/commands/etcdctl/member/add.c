@@ -50,7 +50,7 @@ static void member_add_answer(struct shell *s, struct job *j)
 {
 	const struct response *r = j->results[0];
 	const struct request *req = command_asked(s, j);
-	bool simple = j->format == FORMAT_SIMPLE;
+	bool simple = j->print.format == FORMAT_SIMPLE;
 	struct buf cluster = {0}, *out;
 
 	if (r->error == ERR_NONE)

@@ -63,8 +63,8 @@ static void hashkv_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (e)
 		command_fail(s, j, STATUS_ERROR, "%s", error_text(e) + strlen("etcdserver: "));
 	else
-		print_hash(command_out(s), j->format, hash, rev ? rev : image->store.current_rev,
-			   image->store.compact_rev);
+		print_hash(command_out(s), j->print.format, hash,
+			   rev ? rev : image->store.current_rev, image->store.compact_rev);
 }
 
 const struct command_row etcdutl_hashkv = {

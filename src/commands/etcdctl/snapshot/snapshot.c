@@ -183,10 +183,10 @@ static bool read_format(struct shell *s, struct job *j, const struct parsed *p)
 {
 	const struct flag_value *f = &p->global[GLOBAL_WRITE_OUT];
 
-	j->format = print_format_of(f->set ? f->text : bytes_of(s->format));
-	if (j->format == FORMAT_UNKNOWN)
+	j->print.format = print_format_of(f->set ? f->text : bytes_of(s->format));
+	if (j->print.format == FORMAT_UNKNOWN)
 		command_fail(s, j, STATUS_BAD_FEATURE, "unsupported output format");
-	return j->format != FORMAT_UNKNOWN;
+	return j->print.format != FORMAT_UNKNOWN;
 }
 
 const struct store_image *snapshot_open(struct shell *s, struct job *j, const struct parsed *p)
@@ -202,7 +202,7 @@ const struct store_image *snapshot_open(struct shell *s, struct job *j, const st
 	else if (!f)
 		command_fail(s, j, STATUS_ERROR, "stat %.*s: no such file or directory",
 			     (int)name.n, name.p);
-	else if (j->format == FORMAT_PROTOBUF)
+	else if (j->print.format == FORMAT_PROTOBUF)
 		command_no_form(s, j);
 	else
 		return f->image;
@@ -221,7 +221,7 @@ static void run_status(struct shell *s, struct job *j, const struct parsed *p)
 	if (!image)
 		return;
 	struct database_status d = database_status(image, s->w->cfg.etcd_version);
-	snapshot_print_status(command_out(s), &d, j->format);
+	snapshot_print_status(command_out(s), &d, j->print.format);
 	command_end(j);
 }
 

@@ -61,7 +61,7 @@ static void watch_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (!command_client(s, j, p))
 		return;
 	if (s->w->cfg.etcdctl_watch &&
-	    (j->format == FORMAT_TABLE || j->format == FORMAT_PROTOBUF)) {
+	    (j->print.format == FORMAT_TABLE || j->print.format == FORMAT_PROTOBUF)) {
 		command_no_form(s, j);
 		return;
 	}

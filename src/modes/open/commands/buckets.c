@@ -39,20 +39,20 @@ static void run_time_to_live(struct query *q)
 
 	if (!command_lease(q->shell, &q->job, q->p.args.v[0], &q->job.id))
 		return;
-	q->job.keys = query_flag(q, "keys").number;
+	q->job.print.keys = query_flag(q, "keys").number;
 	r.time_to_live.id = q->job.id;
 	r.time_to_live.ttl = -1;
 	for (size_t i = 0; i < image->nleases; i++)
 		if (image->leases[i].id == q->job.id)
 			r.time_to_live.ttl = r.time_to_live.granted_ttl = image->leases[i].ttl;
-	for (size_t i = 0; q->job.keys && i < x->keys.ends.n; i++) {
+	for (size_t i = 0; q->job.print.keys && i < x->keys.ends.n; i++) {
 		const struct index_row *row = index_get(x, x->order[i], x->revision);
 		if (row && row->leased && index_fetch(x, row, &kv) && kv.lease == q->job.id)
 			vec_push(&keys, index_key(x, row));
 	}
 	r.time_to_live.keys = keys.v;
 	r.time_to_live.nkeys = keys.n;
-	answer(q, &r, (struct request){.time_to_live = {q->job.id, q->job.keys}});
+	answer(q, &r, (struct request){.time_to_live = {q->job.id, q->job.print.keys}});
 	vec_free(&keys);
 }
 

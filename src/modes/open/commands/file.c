@@ -315,7 +315,7 @@ static void run_snapshot_status(struct query *q)
 		return;
 	}
 	struct database_status status = source_status(s, q->shell->w->cfg.etcd_version);
-	snapshot_print_status(q->out, &status, q->job.format);
+	snapshot_print_status(q->out, &status, q->job.print.format);
 }
 
 static void run_hashkv(struct query *q)
@@ -350,7 +350,7 @@ static void run_hashkv(struct query *q)
 	    q->out,
 	    &(struct endpoint_answers){
 		.n = n, .names = names, .r = list, .version = q->shell->w->cfg.etcd_version},
-	    q->job.format);
+	    q->job.print.format);
 }
 
 static const struct flag_row verify_flags[] = {

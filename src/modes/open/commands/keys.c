@@ -97,7 +97,8 @@ static const struct row *read_row(struct query *q, const struct index_row *r, bo
 {
 	struct key_value kv = {.key = index_key(q->index, r), .value = BYTES("")};
 
-	if ((!keys_only || q->job.format != FORMAT_SIMPLE) && !index_fetch(q->index, r, &kv)) {
+	if ((!keys_only || q->job.print.format != FORMAT_SIMPLE) &&
+	    !index_fetch(q->index, r, &kv)) {
 		if (!q->stopped)
 			query_refuse(q, "%s", error_text(ERR_COMPACTED));
 		q->stopped = true;
@@ -160,7 +161,7 @@ static void run_get(struct query *q)
 
 	if (!query_check_selection(q, &q->narrowing))
 		return;
-	q->job.value_only = query_flag(q, "print-value-only").number;
+	q->job.print.value_only = query_flag(q, "print-value-only").number;
 	bool takes_all = !q->p.args.n && selection_is_narrowed(&q->narrowing);
 	if (takes_all)
 		vec_push(&q->p.args, BYTES("/"));
@@ -169,7 +170,7 @@ static void run_get(struct query *q)
 	if (takes_all)
 		req.range.range = q->narrowing.range;
 	if (query_decodes(q)) {
-		q->job.format = FORMAT_SIMPLE;
+		q->job.print.format = FORMAT_SIMPLE;
 		q->json = false;
 	}
 	if (!req.range.revision)
@@ -179,9 +180,9 @@ static void run_get(struct query *q)
 	if (command_failed(q->shell, &q->job, &answer, STATUS_ERROR))
 		return;
 	find_rows(q, &req.range, &found, &answer.range);
-	if (q->job.format == FORMAT_SIMPLE && req.range.count_only)
+	if (q->job.print.format == FORMAT_SIMPLE && req.range.count_only)
 		buf_printf(q->out, "%" PRId64 "\n", answer.range.count);
-	else if (q->job.format == FORMAT_SIMPLE)
+	else if (q->job.print.format == FORMAT_SIMPLE)
 		print_each(q, &req, &found);
 	else if (q->json && found.n)
 		print_json_in_parts(q, &req, &found, &answer);

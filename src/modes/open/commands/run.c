@@ -182,11 +182,11 @@ static bool read_format(struct query *q, const struct reader *r)
 	const struct flag_value own = query_flag(q, "write-out");
 	const struct flag_value *g = q->p.global, *w = own.set ? &own : &g[GLOBAL_WRITE_OUT];
 
-	q->job.format = print_format_of(w->set ? w->text : bytes_of(q->shell->format));
-	q->job.hex = g[GLOBAL_HEX].set && g[GLOBAL_HEX].number;
-	q->json = q->job.format == FORMAT_JSON;
-	if (is_of_etcdctl(r) ? q->job.format != FORMAT_UNKNOWN
-			     : !w->set || q->job.format <= FORMAT_JSON)
+	q->job.print.format = print_format_of(w->set ? w->text : bytes_of(q->shell->format));
+	q->job.print.hex = g[GLOBAL_HEX].set && g[GLOBAL_HEX].number;
+	q->json = q->job.print.format == FORMAT_JSON;
+	if (is_of_etcdctl(r) ? q->job.print.format != FORMAT_UNKNOWN
+			     : !w->set || q->job.print.format <= FORMAT_JSON)
 		return true;
 	return query_refuse(q, "unsupported output format: %s supports only -w simple and -w json",
 			    row_of(r)->name);
