@@ -16,7 +16,6 @@ bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answe
 bool pattern_is_literal(struct bytes pattern);
 /* Takes the first word off a text.  The word is empty if there is none. */
 struct bytes pattern_next_word(struct bytes *text);
-/* The text without white space at either end. */
 /* Appends the start of a text as one line that is safe to show, with one space between its words. */
 void pattern_put_words(struct buf *out, struct bytes text);
 

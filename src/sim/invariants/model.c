@@ -1,5 +1,6 @@
 #include "sim/invariants/model.h"
 
+#include "base/ids.h"
 #include "etcd/api/version.h"
 #include "etcd/server/server.h"
 
@@ -86,18 +87,11 @@ struct model_lease *model_lease(const struct model *m, int64_t id)
 
 bool model_is_lost(const struct model *m, const struct version *v)
 {
-	size_t lo = 0, hi = v->tombstone ? m->lossy.n : 0;
+	if (!v->tombstone)
+		return false;
+	size_t i = ids_place(m->lossy.v, m->lossy.n, sizeof *m->lossy.v, (uint64_t)v->rev);
 
-	while (lo < hi) {
-		size_t mid = (lo + hi) / 2;
-		if (m->lossy.v[mid] == v->rev)
-			return true;
-		if (m->lossy.v[mid] < v->rev)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return false;
+	return i < m->lossy.n && m->lossy.v[i] == v->rev;
 }
 
 bool model_row_is(const struct version *v, const struct row *r)
