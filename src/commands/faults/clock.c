@@ -1,6 +1,8 @@
 /* clock: how fast a member's own clock runs, by which it ticks and counts leases. */
 #include <inttypes.h>
+#include <math.h>
 
+#include "base/decimal.h"
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/faults/arguments.h"
@@ -17,26 +19,18 @@ static const struct flag_row flags[CLOCK_FLAGS] = {
     [CLOCK_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --skew=0"},
 };
 
-/* "12.5" in millionths; at most six digits count on either side.  False: not a number. */
-static bool read_decimal(struct bytes w, int64_t *out)
+/* Reads an unsigned number with at most six decimal places, in millionths.  A number above 1000,
+ * which is out of range both as a factor and as a percentage, is read as 1000. */
+static bool read_millionths(struct bytes w, int64_t *out)
 {
-	int64_t v = 0, unit = 0;
-	size_t digits = 0;
+	struct decimal d;
 
-	for (size_t i = 0; i < w.n; i++) {
-		if (w.p[i] == '.' && !unit) {
-			unit = 1000000;
-			continue;
-		}
-		if (w.p[i] < '0' || w.p[i] > '9' || v > INT64_C(1000000000000))
-			return false;
-		digits++;
-		if (unit && (unit /= 10) == 0)
-			return false;
-		v = v * 10 + (w.p[i] - '0');
-	}
-	*out = v * (unit ? unit : 1000000);
-	return digits > 0;
+	if (!decimal_read(w, &d) || w.p[0] == '-' || d.places > 6)
+		return false;
+	double millionths = (d.value < 1000 ? d.value : 1000) * 1e6;
+
+	*out = llround(millionths);
+	return true;
 }
 
 /* "+10%", "-5%", "2x", "0.5x", "0". */
@@ -52,7 +46,7 @@ static bool read_rate(struct bytes w, int64_t *rate_ppm)
 		return true;
 	}
 	rest.n -= unit == '%' || unit == 'x';
-	if ((unit != '%' && (unit != 'x' || minus || plus)) || !read_decimal(rest, &v))
+	if ((unit != '%' && (unit != 'x' || minus || plus)) || !read_millionths(rest, &v))
 		return false;
 	*rate_ppm = unit == 'x' ? v : CLOCK_RIGHT + (minus ? -v : v) / 100;
 	return true;

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "base/blanks.h"
+#include "base/decimal.h"
 #include "base/text.h"
 
 static bool is_space(char c)
@@ -40,26 +41,6 @@ void pattern_put_words(struct buf *out, struct bytes text)
 	buf_puts(out, text.n > SHOWN_MAX ? "..." : "");
 }
 
-/* strtod would depend on the locale, and accept nan and 0x10. */
-static bool read_decimal(struct bytes word, double *number)
-{
-	bool negative = bytes_starts(word, BYTES("-")), has_point = false;
-	double digits = 0, divisor = 1;
-
-	for (size_t i = negative; i < word.n; i++) {
-		if (word.p[i] == '.' && !has_point) {
-			has_point = true;
-		} else if (word.p[i] >= '0' && word.p[i] <= '9') {
-			digits = digits * 10 + (word.p[i] - '0');
-			divisor *= has_point ? 10 : 1;
-		} else {
-			return false;
-		}
-	}
-	*number = (negative ? -digits : digits) / divisor;
-	return word.n > (size_t)negative + has_point;
-}
-
 static bool has_wildcard(struct bytes pattern)
 {
 	for (size_t i = 0; i < pattern.n; i++)
@@ -89,11 +70,11 @@ static bool spells(struct bytes word, struct bytes answer)
 {
 	static const char *const names[] = {"zero", "one",   "two",   "three", "four", "five",
 					    "six",  "seven", "eight", "nine",  "ten"};
-	double number;
+	struct decimal number;
 
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (equal_in_any_case(answer, bytes_of(names[i])) && read_decimal(word, &number))
-			return number == (double)i;
+		if (equal_in_any_case(answer, bytes_of(names[i])) && decimal_read(word, &number))
+			return number.value == (double)i;
 	return equal_in_any_case(word, answer);
 }
 
@@ -116,13 +97,13 @@ bool pattern_is_literal(struct bytes pattern)
 
 static bool word_matches(struct bytes pattern, struct bytes word, struct bytes answer)
 {
-	double least, number;
+	struct decimal least, number;
 
 	if (bytes_is(pattern, "$ANSWER"))
 		return is_answer(word, answer);
 	if (bytes_starts(pattern, BYTES(">=")) &&
-	    read_decimal((struct bytes){pattern.p + 2, pattern.n - 2}, &least))
-		return read_decimal(word, &number) && number >= least;
+	    decimal_read((struct bytes){pattern.p + 2, pattern.n - 2}, &least))
+		return decimal_read(word, &number) && number.value >= least.value;
 	return has_wildcard(pattern) ? glob_matches(pattern, word) : bytes_eq(pattern, word);
 }
 
