@@ -28,19 +28,19 @@ static inline struct bytes without_outer_blanks(struct bytes s)
 	return without_leading_blanks(without_trailing_blanks(s));
 }
 
-/* Removes the characters of the string `set` from both ends.  NUL bytes stay. */
-static inline struct bytes without_outer(struct bytes s, const char *set)
+/* Returns `s` without the bytes of `set` at either end. */
+static inline struct bytes without_outer(struct bytes s, struct bytes set)
 {
-	while (s.n && s.p[0] && strchr(set, s.p[0]))
+	while (s.n && memchr(set.p, s.p[0], set.n))
 		s = (struct bytes){s.p + 1, s.n - 1};
-	while (s.n && s.p[s.n - 1] && strchr(set, s.p[s.n - 1]))
+	while (s.n && memchr(set.p, s.p[s.n - 1], set.n))
 		s.n--;
 	return s;
 }
 
 static inline struct bytes without_outer_whitespace(struct bytes s)
 {
-	return without_outer(s, " \t\n\v\f\r");
+	return without_outer(s, BYTES(" \t\n\v\f\r"));
 }
 
 #endif

@@ -26,7 +26,7 @@ static bool part_holds(const char *says, struct bytes text, size_t *letters)
 /* Without the quotes, colons and blanks around it. */
 static struct bytes trimmed(struct bytes s)
 {
-	return without_outer(s, " \"'`:.,()");
+	return without_outer(s, BYTES(" \"'`:.,()\0"));
 }
 
 /* One word says too little, unless it is the name of an alarm. */

@@ -47,6 +47,11 @@ static bool take_item(struct reader *r, enum part part, struct bytes line)
 	return true;
 }
 
+static struct bytes trim(struct bytes s)
+{
+	return without_outer(s, BYTES(" \t\r\n\v\f\0"));
+}
+
 /* The next line of the block, of which `end` is the last and an empty one; false: the input has
  * ended. */
 static bool next_line(struct reader *r, struct bytes *line)
@@ -63,7 +68,7 @@ static bool next_line(struct reader *r, struct bytes *line)
 	size_t n = (size_t)(nl - r->left.p);
 	buf_clear(&r->line);
 	words_expand(&r->line, (struct bytes){r->left.p, n});
-	*line = without_outer_whitespace(buf_bytes(&r->line));
+	*line = trim(buf_bytes(&r->line));
 	r->left = (struct bytes){nl + 1, r->left.n - n - 1};
 	return true;
 }
@@ -195,7 +200,7 @@ static size_t read_item(struct reader *r, enum part part, const struct bytes *w,
 				 r->j->row->example);
 		return 0;
 	}
-	return take_item(r, part, without_outer_whitespace(w[0]));
+	return take_item(r, part, trim(w[0]));
 }
 
 /* if ITEM ... then ITEM ... else ITEM ... */

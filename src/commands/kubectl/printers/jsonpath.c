@@ -22,7 +22,7 @@ static struct bytes slice(struct bytes s, size_t from, size_t to)
 
 static struct bytes trimmed(struct bytes s)
 {
-	return without_outer(s, " ");
+	return without_outer(s, BYTES(" "));
 }
 
 /* Where the first of some signs stands outside of quotes and brackets; s.n: nowhere. */
