@@ -10,7 +10,7 @@
 #include "tui/editor/line.h"
 #include "tui/terminal/curses_private.h"
 
-enum { CTRL_C = 3, ESCAPE = 27 };
+enum { CTRL_C = 3, CTRL_Z = 26, ESCAPE = 27 };
 
 /* How long the rest is waited for: of a key, of pasted text. */
 enum { KEY_WAIT_MS = 20, PASTE_WAIT_MS = 500 };
@@ -109,6 +109,7 @@ static uint32_t special_key(int c)
 	    {KEY_BTAB, K_BACK_TAB},
 	    {KEY_BACKSPACE, K_BACKSPACE},
 	    {KEY_ENTER, K_ENTER},
+	    {KEY_SUSPEND, CTRL_Z}, /* with TERM=linux, whose entry has kspd=^Z */
 	    {CODE_WORD_LEFT, K_WORD_LEFT},
 	    {CODE_WORD_RIGHT, K_WORD_RIGHT},
 	};

@@ -609,20 +609,18 @@ static void signals_leave_the_terminal_as_it_was(void **state)
 	assert_int_equal(after_signal(SIGSEGV), 256 + SIGSEGV);
 }
 
-static void suspends_and_comes_back(void **state)
+static void suspend_and_resume(struct seen *s)
 {
-	struct seen *s = start_as("xterm-256color", 80, 24, demo1, as_job);
 	struct termios now;
 	int status;
 
-	(void)state;
 	sync_screen(s);
 	press(s, "  ");
 	type(s, "\032");
-	assert_int_equal(waitpid(s->pid, &status, WUNTRACED), s->pid);
-	assert_true(WIFSTOPPED(status));
 	while (!strstr(buf_str(&s->raw), "STOPPED"))
 		assert_true(pump(s, PATIENCE_MS));
+	assert_int_equal(waitpid(s->pid, &status, WUNTRACED), s->pid);
+	assert_true(WIFSTOPPED(status));
 	assert_int_equal(tcgetattr(s->keep, &now), 0);
 	assert_int_equal(now.c_lflag, s->before.c_lflag);
 	assert_true(s->cursor_visible);
@@ -633,7 +631,26 @@ static void suspends_and_comes_back(void **state)
 	assert_shows(s, "step 3 of 10");
 	type(s, "q");
 	assert_int_equal(ended(s), 0);
+}
+
+static void suspends_and_comes_back(void **state)
+{
+	struct seen *s = start_as("xterm-256color", 80, 24, demo1, as_job);
+
+	(void)state;
+	suspend_and_resume(s);
 	assert_restored(s);
+	stop(s);
+}
+
+/* Its terminfo entry has kspd=^Z, so ncurses reports Ctrl-Z as KEY_SUSPEND. */
+static void suspends_on_the_linux_console(void **state)
+{
+	struct seen *s = start_as("linux", 80, 24, demo1, as_job);
+
+	(void)state;
+	suspend_and_resume(s);
+	assert_modes_restored(s);
 	stop(s);
 }
 
@@ -903,6 +920,7 @@ int main(void)
 	    cmocka_unit_test(own_work_is_kept),
 	    cmocka_unit_test(signals_leave_the_terminal_as_it_was),
 	    cmocka_unit_test(suspends_and_comes_back),
+	    cmocka_unit_test(suspends_on_the_linux_console),
 	    cmocka_unit_test(without_color),
 	    cmocka_unit_test(other_locales_and_terminals),
 	    cmocka_unit_test(unknown_terminal),
