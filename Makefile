@@ -26,6 +26,11 @@ endif
 endef
 $(foreach v,PREFIX DESTDIR bindir datadir mandir docdir bashdir zshdir,$(eval $(call expand_home,$(v))))
 
+# The scripts that install or download read INSTALL_DEPS from their environment.  A mistyped "no" must not allow that.
+ifeq ($(origin INSTALL_DEPS),command line)
+$(if $(filter-out yes no,$(INSTALL_DEPS)),$(error invalid INSTALL_DEPS "$(INSTALL_DEPS)": expected yes or no))
+endif
+
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 # Targets that build everything use all processors, unless -j says how many.
 jobs = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell getconf _NPROCESSORS_ONLN))
@@ -160,6 +165,7 @@ help:
 
 #: make                    build build/etcdscope (V=1 shows the commands)
 #: make run [DEMO=N]       install missing libraries, build quickly and start
+#: make INSTALL_DEPS=no    with run or check: install and download nothing
 #: make fast               build the profile-guided build/fast/etcdscope
 #: make install uninstall  take DESTDIR= PREFIX= bindir= mandir= datadir= FAST=
 #: make install-strip      install without debug information

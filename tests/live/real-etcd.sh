@@ -46,6 +46,7 @@ case $(etcd --version 2>/dev/null) in
 	;;
 esac
 
+[ "${INSTALL_DEPS-}" != no ] || skip "it is not installed, and INSTALL_DEPS=no forbids downloading it"
 command -v apt-get >/dev/null && command -v dpkg-deb >/dev/null || skip "it is not installed, and this system has no apt to fetch Debian's with"
 archive=$("$(dirname "$0")/../../src/tools/build/debian-archive.sh")
 [ -n "$archive" ] || skip "apt knows no archive of Debian"

@@ -4,6 +4,10 @@
 set -eu
 dir=$1
 [ ! -e "$dir/ready" ] || exit 0
+[ "${INSTALL_DEPS-}" != no ] || {
+	echo 'the web page needs the sources of cJSON, libmd, libyaml and 7-Zip, and INSTALL_DEPS=no forbids downloading them' >&2
+	exit 1
+}
 archive=$(src/tools/build/debian-archive.sh)
 [ -n "$archive" ] || {
 	echo "make web takes sources from Debian's archive, and apt knows none here: put the files that the end of $0 names into $dir" >&2

@@ -4,6 +4,7 @@
 set -eu
 [ $# = 2 ] || { sed -n '2s/^# //p' "$0" >&2 && exit 2; }
 [ ! -d "$2" ] || exit 0
+[ "${INSTALL_DEPS-}" != no ] || { echo "$1 is missing, and INSTALL_DEPS=no forbids downloading it" >&2 && exit 1; }
 mkdir -p "$2.$$/lists/partial"
 work=$(cd "$2.$$" && pwd)
 trap 'rm -rf "$work"' EXIT

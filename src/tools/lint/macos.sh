@@ -17,6 +17,7 @@ skip() { echo "the sources are not checked for macOS: $1" && exit 77; }
 fetch_system_headers()
 {
 	command -v micromamba >/dev/null || skip "that needs Zig's headers, by micromamba or in MACOS_HEADERS=ZIG/lib/libc/include/any-macos-any"
+	[ "${INSTALL_DEPS-}" != no ] || skip "INSTALL_DEPS=no forbids downloading Zig's headers"
 	micromamba create -y -q -p "$PWD/$directory/zig" -c conda-forge --no-deps zig=0.13.0 >"$directory/log" 2>&1 ||
 		skip "micromamba cannot install zig: see $directory/log"
 	cp -R "$directory/zig/lib/zig/libc/include/any-macos-any" "$system" && rm -rf "$directory/zig"

@@ -61,6 +61,25 @@ is 'sudo refuses' "$status $(cat "$work/calls")" '1 sudo'
 has "$work/out" 'cannot be built without ncurses;'
 
 stand_in sudo '[ "$1" != -n ] || shift; [ "$1" = true ] || exec "$@"'
+deps run INSTALL_DEPS=no
+is 'INSTALL_DEPS=no without a library' "$status $(cat "$work/calls")" '1 '
+has "$work/out" 'apt-get install libncurses-dev'
+echo libncurses-dev >>"$work/installed"
+deps check INSTALL_DEPS=no
+is 'INSTALL_DEPS=no without the tools of the tests' "$status $(cat "$work/calls")" '0 '
+has "$work/out" 'python3 mandoc'
+
+# make passes the variable on to the scripts that download.
+mkdir "$work/offline"
+stand_in etcd 'exit 1'
+cp "$machine/apt-get" "$machine/etcd" "$work/offline"
+printf '%s\n' "downloads: ; -@tests/live/real-etcd.sh 3.4 '$work/etcd'; src/tools/build/debian-unpack.sh nginx '$work/nginx'" >"$work/test.mk"
+make_downloads() { env work="$work" PATH="$work/offline:$PATH" ${MAKE:-make} -f Makefile -f "$work/test.mk" B="$work/build" SERVE=no downloads "$1" >"$work/out" 2>&1; }
+make_downloads INSTALL_DEPS=no
+is 'downloads that were left out' "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
+make_downloads INSTALL_DEPS=false
+has "$work/out" 'expected yes or no'
+
 : >"$work/installed"
 deps run
 is 'status of the installation' $status 0
