@@ -55,6 +55,11 @@ static void put_names(struct buf *out)
 		buf_printf(&names, "%s%s", i ? ", " : "", config_setting(i)->name);
 	buf_puts(out, "Settings; `help set NAME` explains each:\n  ");
 	say_wrapped(out, buf_str(&names), 2);
+	buf_clear(&names);
+	for (const struct screen_setting *s = screen_settings; s->name; s++)
+		buf_printf(&names, "%s%s", names.n ? ", " : "", s->name);
+	buf_puts(out, "Display settings:\n  ");
+	say_wrapped(out, buf_str(&names), 2);
 	buf_free(&names);
 }
 

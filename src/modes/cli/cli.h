@@ -93,6 +93,7 @@ struct option_row {
 	const char *expected; /* for the error; NULL: derived from choices, kind or `suggest` */
 	const char *example;  /* a valid value, if the other fields imply none */
 	void (*suggest)(struct buf *out); /* appends "a|b|c" for completion */
+	const char *choices_help; /* the choices with their meanings; NULL: help only lists them */
 
 	enum option_kind kind;
 	size_t offset, size; /* of the field in struct arguments */

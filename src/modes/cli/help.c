@@ -1,5 +1,6 @@
 /* The text of --help, from the tables of modes and options. */
 #include "base/wrap.h"
+#include "etcd/api/version.h"
 #include "modes/cli/cli.h"
 
 enum { OPTION_COLUMNS = 23, USAGE_COLUMNS = 40 };
@@ -36,7 +37,9 @@ bool option_is_described_in(const struct option_row *row, enum mode mode)
 void option_put_help(struct buf *out, const struct option_row *row)
 {
 	buf_puts(out, row->help);
-	if (row->choices && strchr(row->choices, '|')) {
+	if (row->choices_help) {
+		buf_printf(out, ": %s", row->choices_help);
+	} else if (row->choices && strchr(row->choices, '|')) {
 		buf_puts(out, ": ");
 		choices_put(out, row->choices);
 	}
@@ -109,6 +112,16 @@ static void put_usage(struct buf *out, enum mode mode, bool is_first, bool with_
 			buf_printf(out, " %s", parts[i]);
 }
 
+static void put_etcd_versions(struct buf *out)
+{
+	buf_puts(out, "\nSimulated etcd versions:");
+	for (unsigned version = ETCD_OLDEST; version <= ETCD_NEWEST; version++)
+		buf_printf(out, " %s%c", etcd_release(version)->server,
+			   version < ETCD_NEWEST ? ',' : '.');
+	buf_puts(out, " To choose, type `set etcd 3.5`.\n"
+		      "The default is 3.6 at a terminal, and 3.4 in demos, scripts and pipes.\n");
+}
+
 static void put_program_help(struct buf *out)
 {
 	struct buf label = {0};
@@ -122,6 +135,7 @@ static void put_program_help(struct buf *out)
 	}
 	put_options(out, "\noptions:\n", MODE_SCREEN);
 	put_options(out, "\noptions of run:\n", MODE_RUN);
+	put_etcd_versions(out);
 	buf_printf(out, "\n%s", program_footer);
 	buf_free(&label);
 }

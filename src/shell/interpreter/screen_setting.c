@@ -55,6 +55,13 @@ const struct screen_setting *screen_setting(struct bytes name)
 	return NULL;
 }
 
+const char *screen_setting_values(const struct screen_setting *row)
+{
+	if (!row->values)
+		return "text";
+	return row->offered ? row->offered : row->values;
+}
+
 int choice_index(const char *choices, struct bytes word)
 {
 	for (int i = 0; choices; i++) {
@@ -71,7 +78,7 @@ bool screen_setting_takes(const struct screen_setting *row, struct bytes value, 
 	if (!row->values || choice_index(row->values, value) >= 0)
 		return true;
 	buf_printf(err, "invalid value \"%.*s\" for %s: expected %s", (int)value.n, value.p,
-		   row->name, row->offered ? row->offered : row->values);
+		   row->name, screen_setting_values(row));
 	return false;
 }
 

@@ -14,13 +14,15 @@ struct screen_setting {
 	const char *command; /* of the screen, which applies it; NULL: it reads the script's line */
 	const char *values;  /* "on|off"; NULL: any */
 	const char *offered; /* what completion and errors list; NULL: `values` */
-	const char *meaning;
+	const char *meaning; /* what `set NAME` prints; recordings compare it */
 };
 
 /* Ends with a row without a name. */
 extern const struct screen_setting screen_settings[];
 /* NULL: it is none. */
 const struct screen_setting *screen_setting(struct bytes name);
+/* Returns the values as help shows them, such as "on|off"; static. */
+const char *screen_setting_values(const struct screen_setting *row);
 /* False: err says which values there are. */
 bool screen_setting_takes(const struct screen_setting *row, struct bytes value, struct buf *err);
 

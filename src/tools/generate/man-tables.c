@@ -12,6 +12,7 @@
 
 #include "etcd/api/version.h"
 #include "shell/interpreter/help/help.h"
+#include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "commands/simulator/show.h"
 #include "shell/interpreter/table.h"
@@ -57,13 +58,22 @@ static size_t put_character(const char *s)
 	return length > 1 ? (size_t)length : 1;
 }
 
-/* Text in a line of its own: a dot or quote at its beginning would be a request. */
+/* Text in a line of its own: a dot or quote at its beginning would be a request.  The hyphens
+ * of a flag are escaped, because mandoc breaks lines at plain ones. */
 static void put_text(const char *s)
 {
+	bool is_in_flag = false;
+	char previous = ' ';
+
 	if (*s == '.' || *s == '\'')
 		fputs("\\&", stdout);
-	while (*s)
+	while (*s) {
+		is_in_flag = (is_in_flag && *s != ' ') || strncmp(s, "--", 2) == 0;
+		if (is_in_flag && *s == '-' && isalpha((unsigned char)previous))
+			putchar('\\');
+		previous = *s;
 		s += put_character(s);
+	}
 	putchar('\n');
 }
 
@@ -121,6 +131,27 @@ static bool example_adds_to_usage(const struct command_row *row)
 	return *arguments && (!command_is_own(row) || row->nflags || strpbrk(arguments + 1, " ="));
 }
 
+/* A long example continues after a backslash, so that it can be copied from a page of 80 columns. */
+static void put_example(const char *example)
+{
+	enum { COLUMNS = 48 };
+	const char *label = "Example: ";
+	struct buf line = {0};
+
+	for (const char *rest = example; *rest; label = "") {
+		const char *flag = strlen(rest) > COLUMNS ? strstr(rest, " --") : NULL;
+		size_t n = flag ? (size_t)(flag + 1 - rest) : strlen(rest);
+
+		buf_clear(&line);
+		buf_printf(&line, "%s%.*s%s", *label ? "" : "  ", (int)n, rest, flag ? "\\" : "");
+		printf(".Dl %s", label);
+		put_argument(buf_str(&line));
+		putchar('\n');
+		rest += n;
+	}
+	buf_free(&line);
+}
+
 static void put_command(const struct command_row *row, bool is_brief)
 {
 	struct buf text = {0};
@@ -139,11 +170,8 @@ static void put_command(const struct command_row *row, bool is_brief)
 	buf_free(&text);
 	if (row->nflags)
 		put_flags(row);
-	if (example_adds_to_usage(row)) {
-		fputs(".Dl Example: ", stdout);
-		put_argument(row->example);
-		putchar('\n');
-	}
+	if (example_adds_to_usage(row))
+		put_example(row->example);
 }
 
 static bool is_command(const char *name)
@@ -213,6 +241,20 @@ static void put_settings(void)
 		printf(" No \"(default %s%s)\"\n", s->default_by_mode ? "by mode" : s->fallback,
 		       s->when == SETTING_START ? ", startup only" : "");
 		put_sentences(s->meaning);
+	}
+	puts(".El");
+}
+
+static void put_display_settings(void)
+{
+	puts(".Bl -tag -width Ds -compact");
+	for (const struct screen_setting *s = screen_settings; s->name; s++) {
+		struct buf text = {0};
+
+		printf(".It Ic %s Ar %s\n", s->name, screen_setting_values(s));
+		help_describe_display_setting(&text, s);
+		put_sentences(buf_str(&text));
+		buf_free(&text);
 	}
 	puts(".El");
 }
@@ -371,16 +413,20 @@ static void put_synopsis(void)
 	}
 }
 
-/* Frees the text.  A line loses its first column if that is a margin or a rule. */
-static void put_literal(struct buf *text)
+static size_t margin_length(struct bytes line)
+{
+	return bytes_starts(line, BYTES("─")) ? strlen("─") : bytes_starts(line, BYTES(" "));
+}
+
+/* Frees the text.  With has_margin, a line loses its first column if that is a space or a rule. */
+static void put_literal(struct buf *text, bool has_margin)
 {
 	struct bytes rest = buf_bytes(text), line;
 	struct buf copy = {0};
 
 	puts(".Bd -literal");
 	while (scope_next_line(&rest, &line)) {
-		size_t margin =
-		    bytes_starts(line, BYTES("─")) ? strlen("─") : bytes_starts(line, BYTES(" "));
+		size_t margin = has_margin ? margin_length(line) : 0;
 
 		buf_clear(&copy);
 		buf_add(&copy, line.p + margin, line.n - margin);
@@ -404,7 +450,7 @@ static void put_screen(void)
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
 		check_that(player_type(p, bytes_of(commands[i]), &text) == SHELL_OK);
 	screen_picture(p, "screen", COLUMNS_STANDARD, 24, &text);
-	put_literal(&text);
+	put_literal(&text, true);
 	player_free(p);
 }
 
@@ -413,7 +459,7 @@ static void put_legend(void)
 	struct buf text = {0};
 
 	legend_put(&text);
-	put_literal(&text);
+	put_literal(&text, false);
 }
 
 static void put_modes(void)
@@ -486,7 +532,7 @@ static const struct {
     {.name = "flags", .put = put_global_flags}, {.name = "boundary", .put = put_boundary},
     {.name = "modes", .put = put_modes},	{.name = "views", .put = put_views},
     {.name = "synopsis", .put = put_synopsis},	{.name = "screen", .put = put_screen},
-    {.name = "legend", .put = put_legend},
+    {.name = "legend", .put = put_legend},	{.name = "display", .put = put_display_settings},
 };
 
 /* The table that a line begins or ends; NULL: none. */

@@ -1,5 +1,7 @@
 /* help, from the table. */
 #include "shell/interpreter/help/help.h"
+
+#include <ctype.h>
 #include "base/wrap.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/table.h"
@@ -297,12 +299,43 @@ static void put_setting(struct buf *out, const struct setting *s)
 		   s->default_by_mode ? "depends on the mode" : s->fallback);
 }
 
+/* Returns the display setting that `set NAME` names, or NULL. */
+static const struct screen_setting *find_screen_setting(struct bytes topic)
+{
+	struct bytes set = BYTES("set ");
+
+	if (!bytes_starts(topic, set))
+		return NULL;
+	return screen_setting((struct bytes){topic.p + set.n, topic.n - set.n});
+}
+
+void help_describe_display_setting(struct buf *out, const struct screen_setting *row)
+{
+	const char *text = row->meaning;
+
+	for (size_t i = 0; row->command && i < command_count(); i++)
+		if (strcmp(command_at(i)->name, row->command) == 0)
+			text = command_at(i)->summary;
+	buf_printf(out, "%c%s.", toupper((unsigned char)text[0]), text + 1);
+}
+
+static void explain_screen_setting(struct buf *out, const struct screen_setting *s)
+{
+	struct buf text = {0};
+
+	buf_printf(out, "set %s <%s>\n  ", s->name, screen_setting_values(s));
+	help_describe_display_setting(&text, s);
+	say_wrapped(out, buf_str(&text), 2);
+	buf_free(&text);
+}
+
 void command_help_in(struct command_table table, struct bytes name, struct buf *out,
 		     unsigned version)
 {
 	struct bytes asked = asked_word(name);
 	const struct word *w = name.n ? word_find(asked.n ? asked : name) : NULL;
 	const struct setting *setting = find_setting(table, name);
+	const struct screen_setting *display = find_screen_setting(name);
 
 	if (bytes_is(name, "all")) {
 		help_all(table, out);
@@ -325,6 +358,8 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 		}
 	} else if (setting) {
 		put_setting(out, setting);
+	} else if (display) {
+		explain_screen_setting(out, display);
 	} else if (asked.n) {
 		buf_printf(out, "unknown term: `help words` lists them\n");
 	} else {

@@ -11,4 +11,8 @@ void help_put_command(struct buf *out, const struct command_row *r, const char *
 /* What help prints after "--flag=": the choices, else the default, else N or VALUE. */
 const char *flag_value_label(const struct flag_row *f);
 
+struct screen_setting;
+/* Appends a sentence that describes a display setting: the summary of its command, if it has one. */
+void help_describe_display_setting(struct buf *out, const struct screen_setting *row);
+
 #endif

@@ -169,8 +169,7 @@ void help_all(struct command_table table, struct buf *out)
 	for (enum command_group group = 0; group < GROUP_KEYS; group++)
 		put_group(table, group, out);
 	put_rare(table, out);
-	buf_puts(out,
-		 "Names can be abbreviated. COMMAND & runs a command in the background.\n"
-		 "Output can be piped to the built-in head, tail, grep and wc -l.\n"
-		 "On the screen, ? lists the keys. etcdscope-commands(7) has every command.\n");
+	buf_puts(out, "Names can be abbreviated. COMMAND & runs a command in the background.\n"
+		      "Output can be piped to the built-in head, tail, grep and wc -l.\n"
+		      "On the screen, ? lists the keys. etcdscope-commands(7) has the details.\n");
 }
