@@ -51,7 +51,6 @@ struct moment {
 	bool rejects;	/* a negative response, or an error */
 	bool elects;	/* a granted vote */
 	bool request;	/* a client's request */
-	bool delivers;	/* a watch event */
 	bool commits;	/* the leader's commit */
 	uint8_t from, to;	/* lanes: 0 the clients, 1..9 members; a word has one lane */
 	bool lost;		/* a message that never arrives */

@@ -107,7 +107,7 @@ void moments_read_event(struct moment_reader *a)
 
 	snprintf(text, sizeof text, "w%llu %s", (unsigned long long)a->r->delivery.watcher,
 		 row_is_tombstone(e->row) ? "DELETE" : "PUT");
-	add_client(a, true, text)->delivers = true;
+	add_client(a, true, text);
 }
 
 void moments_read_watch(struct moment_reader *a)

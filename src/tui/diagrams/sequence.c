@@ -1,7 +1,10 @@
 /* Places moments in the rows of the sequence diagram (sequence.h). */
 #include "tui/diagrams/sequence.h"
 
+#include <stdlib.h>
 #include <string.h>
+
+#include "tui/diagrams/sequence_rank.h"
 
 enum {
 	PITCH_MIN = 6,
@@ -17,22 +20,11 @@ enum detail {
 	DETAIL_NO_ROUTINE, /* nor pre-votes, heartbeats beside an election, or most disk writes */
 };
 
-/* The importance of a row, by its most important item. */
-enum rank {
-	RANK_MINOR,
-	RANK_STORAGE,
-	RANK_CLIENT, /* CLIENT and WATCH show it too */
-	RANK_OTHER,
-	RANK_ENTRIES,
-	RANK_OUTCOME,
-	RANK_DECISIVE,
-	RANK_IN_FLIGHT
-};
-
 struct placer {
 	struct sequence *q;
 	enum detail detail;
-	bool has_headings, has_election, omits_events;
+	bool has_headings, has_election;
+	enum moment_rank *ranks;     /* by moment */
 	uint64_t step_record;	     /* of the current step */
 	const struct moment *last;   /* placed */
 	int floor;		     /* no later moment goes above this row */
@@ -45,11 +37,6 @@ static const struct moment *moment_of(const struct sequence *q, const struct seq
 	return &q->m.list.v[item->moment];
 }
 
-static bool is_in_flight(const struct moment *m)
-{
-	return m->kind == MOMENT_MESSAGE && m->other == NO_MOMENT;
-}
-
 /* It is of the current step, or an earlier message that is in flight or arrives in it. */
 static bool is_current(const struct sequence *q, const struct moment *m, uint64_t step_record)
 {
@@ -58,39 +45,18 @@ static bool is_current(const struct sequence *q, const struct moment *m, uint64_
 		(m->other == NO_MOMENT || q->m.list.v[m->other].record >= step_record));
 }
 
-/* A MsgApp with several entries. */
-static bool is_catch_up(const struct moment *m)
-{
-	return m->kind == MOMENT_MESSAGE && m->last_entry > m->first_entry;
-}
-
-static enum rank rank_of(const struct moment *m)
-{
-	if (is_in_flight(m))
-		return m->minor ? RANK_ENTRIES : RANK_IN_FLIGHT;
-	if (m->line != LIFELINE_SAME || m->look == LOOK_GONE || (m->elects && !m->lost))
-		return RANK_DECISIVE;
-	if (m->minor)
-		return RANK_MINOR;
-	if (m->commits || m->rejects || m->kind == MOMENT_WALL || is_catch_up(m))
-		return RANK_OUTCOME;
-	if (m->kind == MOMENT_MESSAGE && !(m->from && m->to))
-		return RANK_CLIENT;
-	if (m->look == LOOK_CANDIDATE || (m->kind == MOMENT_MESSAGE && !m->routine))
-		return RANK_ENTRIES;
-	return m->stores || (m->routine && m->lost) ? RANK_STORAGE : RANK_OTHER;
-}
-
-static bool is_left_out(const struct placer *p, const struct moment *m)
+static bool is_left_out(const struct placer *p, size_t i)
 {
 	enum { JOINED_PITCH = sizeof " append 2, fsync " };
+	const struct moment *m = &p->q->m.list.v[i];
 
-	if (m->delivers && p->omits_events)
-		return true;
+	if (p->ranks[i] >= RANK_FAILED_REQUEST)
+		return false;
 	if (m->covered && !m->commits &&
 	    (p->q->pitch < JOINED_PITCH || p->detail == DETAIL_NO_ROUTINE))
 		return true;
-	if (is_in_flight(m) || (p->detail == DETAIL_ALL && is_current(p->q, m, p->step_record)))
+	if (moment_is_in_flight(m) ||
+	    (p->detail == DETAIL_ALL && is_current(p->q, m, p->step_record)))
 		return false;
 	return m->minor || (p->detail == DETAIL_NO_ROUTINE && m->routine && p->has_election);
 }
@@ -122,7 +88,7 @@ static void add_item(struct placer *p, struct sequence_item item, unsigned gaps)
 	struct sequence_row *row = row_at_index(p, item.row, m);
 
 	row->gaps |= gaps;
-	row->rank = max_int(row->rank, (int)rank_of(m));
+	row->rank = max_int(row->rank, (int)p->ranks[item.moment]);
 	row->has_loss = row->has_loss || m->lost;
 	p->lane_row[m->from] = item.row;
 	vec_push(&p->q->items, item);
@@ -320,7 +286,7 @@ static void place_moments(struct placer p)
 			note_arrival(&p, m);
 			continue;
 		}
-		if (is_left_out(&p, m) || m->from > q->members || m->to > q->members)
+		if (is_left_out(&p, i) || m->from > q->members || m->to > q->members)
 			continue;
 		advance_floor(&p, m);
 		if (m->kind == MOMENT_WALL)
@@ -352,7 +318,7 @@ static int mark_current_rows(struct sequence *q, uint64_t step_record)
  * Returns how many remain to be left out. */
 static int leave_out(struct sequence *q, int surplus, bool current, int first)
 {
-	for (int rank = RANK_MINOR; surplus > 0 && rank <= RANK_IN_FLIGHT; rank++)
+	for (int rank = RANK_MINOR; surplus > 0 && rank <= RANK_NEWEST; rank++)
 		for (struct sequence_row *row = q->rows.v + first;
 		     surplus > 0 && row < q->rows.v + q->rows.n; row++)
 			if (row->is_current == current && row->rank == rank) {
@@ -433,14 +399,19 @@ static void begin(struct sequence *q, const struct scene *s, int columns)
 			       .pitch = max_int(pitch_for(members, columns, left), 2)};
 }
 
-bool sequence_is_whole_or_absent(const struct scene *s)
+/* Places the moments with the most detail that fits in `rows`, and returns the rows of the step. */
+static int place_fitting(struct placer p, int rows)
 {
-	return s->is_free_play && !s->w->cfg.stepping && !s->v->zoom &&
-	       (player_inputs_begun(s->p) == player_at(s->p).input || player_clock(s->p));
+	for (p.detail = DETAIL_ALL;; p.detail++) {
+		place_moments(p);
+		int needed = mark_current_rows(p.q, p.step_record);
+
+		if (needed <= rows || p.detail == DETAIL_NO_ROUTINE || p.q->is_all_minor)
+			return needed;
+	}
 }
 
-/* Places the step, after at most so many earlier moments, with the most detail that fits in `rows`.
- * Returns the rows that the step takes. */
+/* Places the step, after at most so many earlier moments, and returns the rows that it takes. */
 static int place_step(struct sequence *q, const struct scene *s, size_t earlier, int rows)
 {
 	struct record_span span = timeline_span(s);
@@ -461,13 +432,13 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 	q->first = current > earlier ? current - earlier : 0;
 	if (q->m.list.n - q->first > MOMENTS_MAX)
 		q->first = q->m.list.n - MOMENTS_MAX;
-	for (p.detail = DETAIL_ALL;; p.detail++) {
-		place_moments(p);
-		int needed = mark_current_rows(q, p.step_record);
+	p.ranks = moments_rank(&q->m, current, s);
+	/* Without the minor moments, the newest one could be placed above its cause. */
+	bool keeps_all = s->is_free_play && scene_is_stepping(s);
+	int needed = place_fitting(p, keeps_all ? ANY_ROWS : rows);
 
-		if (needed <= rows || p.detail == DETAIL_NO_ROUTINE || q->is_all_minor)
-			return needed;
-	}
+	free(p.ranks);
+	return needed;
 }
 
 /* Whether the step's first moments are older than those that were read or placed. */
@@ -477,45 +448,10 @@ static bool lacks_start(const struct sequence *q, const struct scene *s)
 	       (q->first && q->m.list.v[q->first - 1].record >= q->step_record);
 }
 
-static bool has_request(const struct scene *s)
-{
-	return s->touch.nentries || (s->call && s->call->command > s->mark.commands);
-}
-
-static void leave_out_all(struct sequence *q, int needed)
-{
-	for (size_t i = 0; i < q->rows.n; i++)
-		q->rows.v[i].y = -1;
-	q->hidden = max_int(needed, 1);
-}
-
-/* WATCH shows the events too.  Returns the rows that the step then takes. */
-static int place_without_events(struct sequence *q)
-{
-	place_moments((struct placer){.q = q,
-				      .step_record = q->step_record,
-				      .detail = DETAIL_NO_ROUTINE,
-				      .omits_events = true});
-	return mark_current_rows(q, q->step_record);
-}
-
-/* For a request that is too long: all of it but its watch events, or else nothing. */
-static void shorten_request(struct sequence *q, const struct scene *s, int needed, int rows)
-{
-	int shorter = lacks_start(q, s) ? needed : place_without_events(q);
-
-	if (shorter >= needed || shorter > rows) {
-		leave_out_all(q, needed);
-		return;
-	}
-	keep_whole_steps(q, rows);
-	q->hidden = needed - shorter;
-}
-
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows)
 {
 	enum { MOMENTS_A_ROW = 6 };
-	bool is_whole = sequence_is_whole_or_absent(s);
+	bool is_whole = s->is_free_play && !s->v->zoom && !scene_is_stepping(s);
 
 	begin(q, s, columns);
 	int needed =
@@ -523,8 +459,6 @@ void sequence_of_step(struct sequence *q, const struct scene *s, int columns, in
 
 	if (is_whole && needed <= rows && !lacks_start(q, s))
 		keep_whole_steps(q, rows);
-	else if (is_whole && has_request(s))
-		shorten_request(q, s, needed, rows);
 	else
 		select_rows(q, rows);
 	spread_rows(q, rows);
@@ -534,7 +468,10 @@ void sequence_of_trace(struct sequence *q, const struct scene *s, int columns)
 {
 	begin(q, s, columns);
 	moments_of_scene(&q->m, s, TRACE_RECORDS, false);
-	place_moments((struct placer){.q = q, .has_headings = true});
+	enum moment_rank *ranks = moments_rank(&q->m, q->m.list.n, s);
+
+	place_moments((struct placer){.q = q, .has_headings = true, .ranks = ranks});
+	free(ranks);
 	select_rows(q, (int)q->rows.n);
 }
 

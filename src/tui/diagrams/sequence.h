@@ -52,11 +52,8 @@ struct sequence {
 
 /* Is there room for so many members' lines? */
 bool sequence_fits(unsigned members, int columns);
-/* In free play the diagram has all of a request, if need be without its watch events, or nothing of it.  For a wait, in a demo, and between two
- * events, it is a window that leaves out the least important rows. */
-bool sequence_is_whole_or_absent(const struct scene *s);
-/* The diagram of that step (timeline_span) in `rows` rows, not counting the members' names.  Spare rows show
- * earlier steps.  Free it with sequence_free. */
+/* The diagram of the scene's step (timeline_span) in `rows` rows, not counting the members' names.  Spare rows show
+ * earlier steps, and surplus ones are left out by rank (sequence_rank.h).  Free it with sequence_free. */
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows);
 /* The diagram of all that the trace holds, with a heading for each step. */
 void sequence_of_trace(struct sequence *q, const struct scene *s, int columns);

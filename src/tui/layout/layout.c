@@ -44,6 +44,7 @@ struct shares {
 	int left; /* rows not yet allocated */
 	int rows[PART_COUNT];
 	int titles; /* of MEMBERS, CLIENT and STORY, in that order, as far as there are rows */
+	bool has_title[PART_COUNT]; /* of panes 3 and 4 */
 };
 
 /* Returns as many of the rows as remain. */
@@ -58,11 +59,12 @@ static int take(struct shares *s, int rows)
  * without their titles. */
 static void give(struct shares *s, const struct layout_wants *w, enum layout_part part, int rows)
 {
-	int title = !s->rows[part] && (part == PART_WATCH || part == PART_STORE);
+	int title = !s->has_title[part] && (part == PART_WATCH || part == PART_STORE);
 
 	if (!s->rows[part] && min_int(rows, s->left - title) < max_int(w->rows[part].at_once, 1))
 		return;
-	take(s, title);
+	if (take(s, title))
+		s->has_title[part] = true;
 	s->rows[part] += take(s, rows - s->rows[part]);
 }
 
@@ -79,7 +81,10 @@ static void share_minimum(struct shares *s, const struct layout_wants *w, int ti
 		give(s, w, PART_CLIENT, w->rows[PART_CLIENT].least);
 	}
 	give(s, w, PART_STORE, 1);
-	give(s, w, PART_WATCH, 1);
+	if (w->is_free_play && !w->rows[PART_WATCH].least)
+		s->has_title[PART_WATCH] = take(s, 1);
+	else
+		give(s, w, PART_WATCH, 1);
 }
 
 enum { LEAST, USEFUL, MOST, LEVELS };
@@ -94,12 +99,21 @@ static const enum layout_part script_order[LEVELS][PART_COUNT] = {
     [MOST] = {SUBJECT_PART, PART_STORY, PART_WATCH, PART_STORE, PART_WRITERS, PART_HINT,
 	      PART_CLIENT, PART_SEQUENCE}};
 
-/* What is marked; a row for each other thing; the timeline.  The store gets the rest. */
+/* What is marked; a small timeline, two keys, and each watcher and lease; the whole timeline, and the
+ * other keys.  The store gets the rest. */
 static const enum layout_part free_play_order[LEVELS][PART_COUNT] = {
     [LEAST] = {PART_STORY, PART_PROXIES, PART_EVENTS_STORE, PART_CLIENT, PART_WATCH, PART_STORE,
-	       PART_SEQUENCE, PART_HINT},
-    [USEFUL] = {SUBJECT_PART, PART_WATCH, PART_STORE, PART_STORY, PART_SEQUENCE, PART_CLIENT},
-    [MOST] = {SUBJECT_PART, PART_WATCH}};
+	       PART_HINT},
+    [USEFUL] = {SUBJECT_PART, PART_STORY, PART_SEQUENCE, PART_STORE, PART_WATCH},
+    [MOST] = {PART_SEQUENCE, PART_STORE, SUBJECT_PART, PART_WATCH}};
+
+/* In free play a small timeline grows only if it can then hold a put.  Each height in between would move
+ * the titles below it once more. */
+static bool stays_small(const struct shares *s, const struct layout_wants *w, enum layout_part part)
+{
+	return w->is_free_play && part == PART_SEQUENCE &&
+	       s->rows[part] + s->left < SEQUENCE_ROWS_OF_A_PUT;
+}
 
 static void share(struct shares *s, const struct layout_wants *w)
 {
@@ -113,6 +127,8 @@ static void share(struct shares *s, const struct layout_wants *w)
 										    : w->subject;
 			const struct row_claim *claim = &w->rows[part];
 
+			if (level == MOST && stays_small(s, w, part))
+				continue;
 			give(s, w, part, (int[]){claim->least, claim->useful, claim->most}[level]);
 		}
 }
@@ -196,8 +212,8 @@ static void place_panes(struct layout *l, const struct shares *s, bool start_pag
 	if (!l->two_columns)
 		place(l, PANE_CLIENT, s->titles > 1, s->rows[PART_CLIENT], &y);
 	place_members(l, s, &y);
-	place(l, PANE_WATCH, s->rows[PART_WATCH] > 0, s->rows[PART_WATCH], &y);
-	place(l, PANE_STORE, s->rows[PART_STORE] > 0, s->rows[PART_STORE], &y);
+	place(l, PANE_WATCH, s->has_title[PART_WATCH], s->rows[PART_WATCH], &y);
+	place(l, PANE_STORE, s->has_title[PART_STORE], s->rows[PART_STORE], &y);
 	if (!l->two_columns && !start_page)
 		place(l, PANE_STORY, s->titles > 2, s->rows[PART_STORY], &y);
 	y += l->framed;

@@ -71,7 +71,7 @@ struct layout {
 	/* A pane is drawn on a window of the canvas that begins at this column, so its body has x 0. */
 	int origin[PANE_COUNT];
 	int header, path;	      /* rows; -1: not shown */
-	struct rect body[PANE_COUNT]; /* without the title; h 0: not shown */
+	struct rect body[PANE_COUNT]; /* without the title; h 0: at most the title is shown */
 	int title[PANE_COUNT];	      /* row; -1: none */
 	struct rect frame;	      /* around all panes, if framed */
 	struct rect part[PART_COUNT]; /* of the parts of MEMBERS; h 0: not shown */

@@ -51,6 +51,13 @@ static inline bool scene_is_new(const struct scene *s, uint64_t event)
 	return event > s->mark.events;
 }
 
+/* Whether the user moves by events: under `stepping on`, or inside a command. */
+static inline bool scene_is_stepping(const struct scene *s)
+{
+	return s->w->cfg.stepping ||
+	       (player_inputs_begun(s->p) != player_at(s->p).input && !player_clock(s->p));
+}
+
 /* A narrow web page has no keys for hints to name: a tap opens a pane in full. */
 static inline bool scene_is_phone(const struct scene *s)
 {

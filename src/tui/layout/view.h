@@ -47,11 +47,11 @@ struct whatif_place {
 	bool is_closed;
 };
 
-/* The heights of the last picture of free play, which the next one keeps if it can. */
+/* The height of WATCH in the last picture of free play, which the next one keeps if it can. */
 struct held_rows {
-	/* Inside the frame, and of the screen.  The heights do not apply to another size. */
+	/* Inside the frame, and of the screen.  The height does not apply to another size. */
 	int columns, rows;
-	int timeline, watch;
+	int watch;
 };
 
 enum { VIEW_TEXT = 128 };

@@ -284,9 +284,6 @@ static void draw_diagram(const struct scene *s, struct canvas *c, struct rect r,
 	sequence_draw(q, s, c, (struct rect){r.x, r.y + 1, r.w, diagram_rows(s)}, 0, true);
 	if (q->hidden)
 		buf_printf(news, MARK_OMITTED " %d more%s", q->hidden, key_hint(s, "t").text);
-	if (q->hidden && !q->shown)
-		canvas_printf(c, q->left + 2, r.y + r.h / 2, STYLE_HINT,
-			      " too long for this pane%s ", key_hint(s, "t").text);
 	sequence_free(&own);
 }
 

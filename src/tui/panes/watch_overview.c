@@ -96,7 +96,14 @@ void watch_overview_list(selection_list *list, const struct scene *s)
 
 /* ---- which of them get rows ---- */
 
-enum rank { RANK_IDLE, RANK_HAS_EVENTS, RANK_NOT_SYNCED, RANK_MARKED, RANK_SUBJECT };
+enum rank {
+	RANK_IDLE,
+	RANK_HAS_EVENTS,
+	RANK_HOLDS_LOCK,
+	RANK_NOT_SYNCED,
+	RANK_MARKED,
+	RANK_SUBJECT
+};
 
 /* The highest ranked of many watchers or leases, highest first. */
 struct ranking {
@@ -151,8 +158,16 @@ static int64_t rank_of_watcher(const struct scene *s, const struct watch_client 
 	return last && !s->is_free_play ? RANK_HAS_EVENTS : RANK_IDLE;
 }
 
+static bool holds_lock(const struct lock_list *locks, int64_t lease)
+{
+	for (size_t i = 0; i < locks->locks.n && i < SHOWN_MAX; i++)
+		if (locks->locks.v[i].queue[0].lease == lease)
+			return true;
+	return false;
+}
+
 /* In a demo, those that expire first come first.  In free play that order would change all the time. */
-static int64_t rank_of_lease(const struct scene *s, int64_t id)
+static int64_t rank_of_lease(const struct scene *s, const struct lock_list *locks, int64_t id)
 {
 	const struct lease *lease =
 	    s->is_free_play ? NULL : lessor_find(lessor_in_charge(s->w), id);
@@ -161,6 +176,8 @@ static int64_t rank_of_lease(const struct scene *s, int64_t id)
 		return RANK_SUBJECT;
 	if (marks_lease(s, id))
 		return RANK_MARKED;
+	if (s->is_free_play && holds_lock(locks, id))
+		return RANK_HOLDS_LOCK;
 	return lease ? -lease->expiry_ms : RANK_IDLE;
 }
 
@@ -186,7 +203,7 @@ static void rank_all(struct overview *o, const struct scene *s)
 		struct selection thing = o->all.v[i];
 		bool is_lease = thing.kind == SELECT_LEASE;
 		int64_t value = is_lease
-				    ? rank_of_lease(s, thing.id)
+				    ? rank_of_lease(s, &o->locks, thing.id)
 				    : rank_of_watcher(s, world_watch(s->w, (uint32_t)thing.id));
 
 		if (cursor < o->all.n && value < RANK_MARKED)
@@ -221,12 +238,11 @@ static int rows_in_full(const struct overview *o, const struct scene *s)
 
 struct row_claim watch_overview_claim(const struct scene *s)
 {
-	enum { ROWS_TO_NAME_THE_REST = 1 };
 	struct overview o = {0};
 	rank_all(&o, s);
 	int marked = o.watchers.marked + o.leases.marked, all = o.watchers.n + o.leases.n;
-	struct row_claim claim = {max_int(marked + (all > marked ? ROWS_TO_NAME_THE_REST : 0), 1),
-				  all, 0, 0};
+	bool names_the_rest = all > marked && s->selection.kind;
+	struct row_claim claim = {max_int(marked + names_the_rest, 1), all, 0, 0};
 
 	claim.most = rows_in_full(&o, s);
 	if (o.leases.n)
@@ -267,10 +283,12 @@ static void show_more(struct overview *o, const struct scene *s, int watchers, i
 
 static void select_shown(struct overview *o, const struct scene *s)
 {
+	enum { NAMES_FROM_ROWS = 3 }; /* in fewer, the title counts the rest */
 	size_t rows = (size_t)o->left;
+	bool names_the_rest = s->selection.kind || (s->is_free_play && rows >= NAMES_FROM_ROWS);
 
 	show_more(o, s, o->watchers.marked, o->leases.marked);
-	o->rest = (s->is_free_play || s->selection.kind) && o->left && o->all.n > rows;
+	o->rest = names_the_rest && o->left && o->all.n > rows;
 	o->left -= o->rest;
 	show_more(o, s, o->watchers.n, o->leases.n);
 	o->watchers.n = o->watchers.shown;

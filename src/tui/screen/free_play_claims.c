@@ -6,10 +6,13 @@
 #include "tui/panes/store/store.h"
 #include "tui/panes/watch_overview.h"
 
+enum { ROWS_FRAMED = 30 };
+enum { SMALL_TIMELINE_ROWS = 3 }; /* with the members' names */
+
 /* A put takes five rows, one that is forwarded or watched six to eight, and an election more. */
 static int timeline_rows(int rows)
 {
-	return rows < 30 ? SEQUENCE_ROWS_OF_A_PUT : max_int(6, 8 + (rows - 40) * 2 / 3);
+	return rows < ROWS_FRAMED ? SEQUENCE_ROWS_OF_A_PUT : max_int(6, 8 + (rows - 40) * 2 / 3);
 }
 
 /* The rows in which WATCH may draw boxes and the details of leases. */
@@ -18,15 +21,40 @@ static int rich_watch_rows(int rows)
 	return rows < ROWS_TALL ? 0 : 4 + (rows - 40) / 2;
 }
 
-static struct row_claim claim_of_timeline(const struct scene *s, const struct held_rows *held,
-					  int rows)
+static struct row_claim claim_of_timeline(int rows)
 {
-	enum { WINDOW = SEQUENCE_ROWS_OF_A_PUT };
-	int usual = held ? held->timeline : timeline_rows(rows);
+	return (struct row_claim){.useful = SMALL_TIMELINE_ROWS,
+				  .most = timeline_rows(rows),
+				  .at_once = SMALL_TIMELINE_ROWS};
+}
 
-	if (!sequence_is_whole_or_absent(s))
-		return (struct row_claim){WINDOW, timeline_rows(rows), 0, WINDOW - 1};
-	return (struct row_claim){0, usual, 0, min_int(timeline_rows(rows), WINDOW + 1)};
+/* In an exercise, and in a layout for another subject, it gets only spare rows. */
+static bool is_timeline_optional(const struct scene *s)
+{
+	if (scene_is_stepping(s))
+		return false;
+	return s->v->subject ? s->v->subject != SUBJECT_RAFT : player_exercise(s->p) != NULL;
+}
+
+/* On a low screen an empty pane may have only its title.  held: its rows in the last picture. */
+static struct row_claim claim_of_watch(const struct scene *s, int held, int rows)
+{
+	struct row_claim claim = watch_overview_claim(s);
+
+	if (!claim.useful && rows < ROWS_TALL)
+		return (struct row_claim){.most = rows >= ROWS_FRAMED};
+	claim.useful += held > claim.useful; /* it keeps the row of one thing that has ended */
+	claim.most = max_int(min_int(claim.most, rich_watch_rows(rows)), held);
+	return claim;
+}
+
+static struct row_claim claim_of_store(const struct scene *s, bool is_subject)
+{
+	struct row_claim claim = store_overview_claim(s);
+
+	if (is_subject)
+		claim.most = ANY_ROWS;
+	return claim;
 }
 
 /* Whether the command was typed for its output.  The panes show what a write or a wait prints, and STORY
@@ -54,26 +82,24 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 {
 	const struct view *v = s->v;
 	bool is_held = v->held.columns == columns && v->held.rows == rows && !v->subject;
-	const struct held_rows *held = is_held ? &v->held : NULL;
-	struct row_claim *watch = &w->rows[PART_WATCH];
+	int held = is_held ? v->held.watch : 0;
 
 	w->is_free_play = true;
 	w->subject = v->subject ? w->subject : PART_STRIP;
-	*watch = watch_overview_claim(s);
-	if (held) /* it keeps the row of one thing that has ended, even if a key lacks one */
-		watch->useful += held->watch > watch->useful;
-	if (w->subject != PART_WATCH)
-		watch->most =
-		    max_int(min_int(watch->most, rich_watch_rows(rows)), held ? held->watch : 0);
+	w->rows[PART_WATCH] =
+	    w->subject == PART_WATCH ? watch_overview_claim(s) : claim_of_watch(s, held, rows);
 	if (s->subject != SUBJECT_DISK && s->subject != SUBJECT_LATENCY)
-		w->rows[PART_STORE] = store_overview_claim(s);
+		w->rows[PART_STORE] = claim_of_store(s, w->subject == PART_STORE);
 	if (sequence_fits(s->w->nmembers, columns) && !v->zoom)
-		w->rows[PART_SEQUENCE] = claim_of_timeline(s, held, rows);
-	if (w->subject == PART_WATCH ||
-	    w->subject == PART_STORE) /* the user has chosen that layout */
+		w->rows[PART_SEQUENCE] = claim_of_timeline(rows);
+	if (v->subject) /* the user has chosen that layout */
 		w->rows[w->subject].useful = w->rows[w->subject].most;
+	if (is_timeline_optional(s)) {
+		w->rows[PART_SEQUENCE].useful = 0;
+		w->rows[PART_STORE].useful = w->rows[PART_STORE].most;
+	}
 	w->rows[PART_HINT].least = w->rows[PART_HINT].most && rows >= ROWS_TALL;
-	w->rows[PART_STORY].least--; /* a thing may take one of its rows */
+	w->rows[PART_STORY].least--; /* a marked thing may take one of its rows */
 	claim_for_client(&w->rows[PART_CLIENT], s, rows);
 }
 
@@ -82,11 +108,9 @@ void hold_rows(struct held_rows *held, const struct scene *s)
 	const struct layout *l = &s->l;
 	bool has_lent_rows = !l->two_columns && l->body[PANE_CLIENT].h > usual_client_rows(l->rows);
 
-	if (has_lent_rows || !sequence_is_whole_or_absent(s) || s->selection.kind ||
-	    s->v->subject || s->v->welcome || !l->body[PANE_MEMBERS].h)
+	if (has_lent_rows || !s->is_free_play || s->v->zoom || scene_is_stepping(s) ||
+	    s->selection.kind || s->v->subject || s->v->welcome || !l->body[PANE_MEMBERS].h)
 		return;
-	*held = (struct held_rows){.columns = l->frame.w - 2 * l->framed,
-				   .rows = l->rows,
-				   .timeline = l->part[PART_SEQUENCE].h,
-				   .watch = l->body[PANE_WATCH].h};
+	*held = (struct held_rows){
+	    .columns = l->frame.w - 2 * l->framed, .rows = l->rows, .watch = l->body[PANE_WATCH].h};
 }

@@ -1,5 +1,6 @@
 /* The heights of the panes in free play.  The screen's size chooses them, and not the last command: a
- * pane grows when a new thing needs a row and then keeps it, and a timeline that had to go stays away. */
+ * pane grows when a new thing needs a row and then keeps it, and the timeline shrinks to make room.  The
+ * timeline goes only while a long reply or the marked things need its last rows. */
 #ifndef TUI_SCREEN_FREE_PLAY_CLAIMS_H
 #define TUI_SCREEN_FREE_PLAY_CLAIMS_H
 

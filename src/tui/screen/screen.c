@@ -34,7 +34,7 @@ void scene_arrange(struct scene *s, int columns, int rows)
 static void draw_panes(const struct scene *s, struct canvas *c)
 {
 	for (enum pane_number p = PANE_CLIENT; p < PANE_COUNT; p++)
-		if (s->l.body[p].h > 0)
+		if (layout_pane_area(&s->l, p).h > 0)
 			scene_draw_pane(s, c, p);
 	draw_pane_frame(&s->l, c);
 }

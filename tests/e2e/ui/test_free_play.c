@@ -1,5 +1,5 @@
 /* Random sessions of free play: what a command changed is drawn, everything else is drawn, named or
- * counted, a timeline is whole, everything responds to a click, and the panes keep still.
+ * counted, the timeline stays, everything responds to a click, and the panes keep still.
  *
  * usage: test_free_play [SESSIONS [FIRST-SEED]]
  */
@@ -36,7 +36,7 @@ struct things {
 
 /* Counts over all sessions at one size. */
 struct tally {
-	unsigned commands, moves, moves_up, crowded, writes, whole_timelines;
+	unsigned commands, moves, moves_up, crowded, timelines, writes, whole_timelines;
 };
 
 struct session_under_test {
@@ -223,8 +223,6 @@ static bool check_pane(struct session_under_test *t, const struct things *things
 			  pane_row(pane)->name);
 	if (hidden_change && (changed <= 2 || t->r.s.l.part[PART_SEQUENCE].h))
 		fail_here(t, "a change is not drawn", hidden_change);
-	if (t->r.s.l.part[PART_SEQUENCE].h && absent)
-		fail_here(t, "the timeline has taken rows from", pane_row(pane)->name);
 	assert_true(drawn >= (changed > 0));
 	return drawn < all;
 }
@@ -262,6 +260,7 @@ static bool check_timeline(struct session_under_test *t)
 		return false;
 	members_read_sequence(&t->r.s, &q);
 	if (q.hidden) {
+		assert_true(q.shown >= 2);
 		sequence_free(&q);
 		return false;
 	}
@@ -395,6 +394,7 @@ static void run_command(struct session_under_test *t, const char *command)
 	count_moves(t->tally, &before, &t->layout);
 	t->tally->commands++;
 	t->tally->crowded += hides_watch || hides_key;
+	t->tally->timelines += t->layout.part[PART_SEQUENCE].h > 0;
 	t->tally->writes += is_write;
 	t->tally->whole_timelines += is_write && is_whole;
 	check_clicks(t);
@@ -435,12 +435,13 @@ static double percent(unsigned part, unsigned whole)
 
 static void random_sessions(void **state)
 {
-	enum { MOVES_UP_MAX = 5 };
-	/* In percent: what release 0.5.0 reaches in the default sessions. */
+	/* In percent.  At 80x24 the timeline shrinks once in a session, which is 4 % of its commands. */
+	enum { MOVES_UP_MAX = 6, TIMELINES_MIN = 98 };
+	/* What release 0.6.0 reaches in the default sessions. */
 	static const struct {
 		int columns, rows;
-		double crowded_max, timelines_min;
-	} sizes[] = {{80, 24, 35.3, 6.7}, {100, 30, 6.1, 33.5}, {120, 40, 0, 90.5}};
+		double moves_max, whole_timelines_min;
+	} sizes[] = {{80, 24, 17.3, 7.9}, {100, 30, 13.5, 39.2}, {120, 40, 9.8, 92.9}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -448,14 +449,15 @@ static void random_sessions(void **state)
 
 		print_message(
 		    "%dx%d: a title moves after %.1f %% of the commands, and up after %.1f %%; "
-		    "%.1f %% leave something without a row; %.1f %% of the writes have a whole "
-		    "timeline\n",
+		    "%.1f %% leave something without a row; %.1f %% have a timeline; "
+		    "%.1f %% of the writes have a whole one\n",
 		    sizes[i].columns, sizes[i].rows, percent(n.moves, n.commands),
 		    percent(n.moves_up, n.commands), percent(n.crowded, n.commands),
-		    percent(n.whole_timelines, n.writes));
+		    percent(n.timelines, n.commands), percent(n.whole_timelines, n.writes));
 		assert_true(percent(n.moves_up, n.commands) <= MOVES_UP_MAX);
-		assert_true(percent(n.crowded, n.commands) <= sizes[i].crowded_max);
-		assert_true(percent(n.whole_timelines, n.writes) >= sizes[i].timelines_min);
+		assert_true(percent(n.moves, n.commands) <= sizes[i].moves_max);
+		assert_true(percent(n.timelines, n.commands) >= TIMELINES_MIN);
+		assert_true(percent(n.whole_timelines, n.writes) >= sizes[i].whole_timelines_min);
 	}
 }
 

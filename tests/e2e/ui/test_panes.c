@@ -349,7 +349,7 @@ static void a_failed_revoke_draws_no_lease(void **state)
 	rig_open_bare(&r, 3);
 	run(&r, "lease revoke 7");
 	rig_draw(&r, 80, 24);
-	expect(&r, PANE_WATCH, "no watchers, no leases");
+	assert_contains(rig_row(&r, r.s.l.title[PANE_WATCH]), "WATCH and LEASES none");
 	rig_close(&r);
 }
 
@@ -367,13 +367,14 @@ static void the_subject_stays_visible_among_a_thousand(void **state)
 	run(&r, "get /k7");
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_STORE, "► (8,0)");
-	expect(&r, PANE_STORE, "/k106, 989 more");
+	assert_contains(rig_row(&r, r.s.l.title[PANE_STORE]), "… 999 more");
 	run(&r, "drop w500");
 	rig_draw(&r, 80, 24);
 	expect(&r, PANE_WATCH, "w500 /k500 CUT");
 	run(&r, "lease revoke 9");
 	rig_draw(&r, 80, 24);
 	assert_int_equal(expect(&r, PANE_WATCH, "× /k9"), expect(&r, PANE_WATCH, "REVOKED"));
+	rig_draw(&r, 100, 30);
 	expect(&r, PANE_WATCH, "… w1, w2, ");
 	rig_close(&r);
 }

@@ -18,6 +18,8 @@
 #include "tui/panes/store/rows.h"
 #include "tui/panes/store/store.h"
 
+enum { KEYS_KEPT = 2 }; /* in free play, before the timeline gets all its rows */
+
 /* The heights of the pane's parts, from top to bottom. */
 struct store_shares {
 	int keys, spacing, rest, marker, clients, remark, table;
@@ -101,6 +103,8 @@ static struct store_shares share_in_free_play(const struct overview *o, int left
 	grow(&h.remark, remark_of(s)[0] != 0, &left);
 	grow(&h.table, s->touch.nrows && !is_plain_write, &left);
 	grow(&h.keys, marked, &left);
+	if (!s->selection.kind)
+		grow(&h.keys, min_int(o->keys.n, KEYS_KEPT), &left);
 	if (!o->keys.hidden && o->keys.n == h.keys + left && !s->selection.kind)
 		grow(&h.keys, o->keys.n, &left); /* the title then names the written row */
 	grow(&h.table, marked_table_height(s), &left);
@@ -112,21 +116,32 @@ static struct store_shares share_in_free_play(const struct overview *o, int left
 	return h;
 }
 
-struct row_claim store_overview_claim(const struct scene *s)
+static struct row_claim claim_with_selection(const struct scene *s, const struct store_rows *keys)
 {
 	enum { ROWS_TO_NAME_THE_REST = 1, USUAL_LEAST = 3 };
+	int gauges = store_gauge_count(s), table = max_int(marked_table_height(s), 1);
+	int all = gauges + max_int(keys->n, 1) + (keys->hidden > 0) + table;
+	int marked = keys->marked + (keys->n > keys->marked ? ROWS_TO_NAME_THE_REST : 0) + table;
+	int least = min_int(gauges + max_int(marked, USUAL_LEAST), all);
+
+	return (struct row_claim){.least = least, .useful = least, .most = all};
+}
+
+struct row_claim store_overview_claim(const struct scene *s)
+{
 	struct store_rows keys;
 
 	store_rows_select_keys(&keys, s, STORE_ROWS_MAX, 0);
-	int gauges = store_gauge_count(s), table = max_int(marked_table_height(s), 1);
-	int all = gauges + max_int(keys.n, 1) + (keys.hidden > 0) + table;
-	int marked = keys.marked + (keys.n > keys.marked ? ROWS_TO_NAME_THE_REST : 0) + table;
-	bool needs_table = s->selection.kind || remark_of(s)[0] ||
-			   (s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN);
-	int useful = needs_table ? all : all - table;
-	int least = min_int(gauges + max_int(marked, USUAL_LEAST), useful);
+	if (s->selection.kind)
+		return claim_with_selection(s, &keys);
+	bool needs_table =
+	    remark_of(s)[0] || (s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN);
+	int gauges = store_gauge_count(s);
+	int notes = gauges + needs_table;
 
-	return (struct row_claim){least, useful, ANY_ROWS, 0};
+	return (struct row_claim){.least = notes + max_int(keys.marked, 1),
+				  .useful = gauges + min_int(keys.n, KEYS_KEPT),
+				  .most = notes + max_int(keys.n, 1) + (keys.hidden > 0)};
 }
 
 /* A demo keeps the rows of keys that are yet to

@@ -22,7 +22,7 @@ bool store_key_is_shown(const struct scene *s, struct bytes key);
 /* The keys over the revisions, and the bbolt rows, with the title. */
 void store_draw_overview(const struct scene *s, struct canvas *c, const struct pane *pane,
 			 struct rect r);
-/* The rows for what the selection marks, for all keys, and for the whole drawing. */
+/* The rows for what the selection marks, for two keys, and for all keys. */
 struct row_claim store_overview_claim(const struct scene *s);
 
 /* Is the pane zoomed, with more keys than rows?  The scene must be arranged. */

@@ -1,0 +1,136 @@
+/* What the timeline of free play keeps when it has few rows. */
+#include "support.h"
+
+#include "tui/diagrams/sequence.h"
+#include "tui/panes/parts.h"
+
+/* At 80x24 this leaves the timeline two rows. */
+#define CROWDED "put a 1; put b 1; put c 1; watch a; lease grant 60; "
+
+enum { PARTS_MAX = 6 };
+
+struct expectation {
+	const char *commands;
+	const char *parts[PARTS_MAX];
+};
+
+static void expect_picture(const struct expectation *e, int columns, int rows)
+{
+	struct rig r;
+
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, e->commands);
+	const char *picture = rig_draw(&r, columns, rows);
+
+	for (size_t i = 0; i < PARTS_MAX && e->parts[i]; i++)
+		assert_contains(picture, e->parts[i]);
+	assert_true(r.s.l.body[PANE_CLIENT].h >= 2);
+	assert_true(r.s.l.body[PANE_STORY].h >= 3);
+	rig_close(&r);
+}
+
+static void a_failed_request_shows_where_it_was_lost(void **state)
+{
+	static const struct expectation cases[] = {
+	    {"put a 1; kill S1; put a 2",
+	     {"─ put ─", "─ forward ─", "LEADER, term 2", "│ client timeout", " more (t)"}},
+	    {"partition S1; put a 1 --endpoints=S1",
+	     {"─ put ─", "×▒", "LEADER, term 2", "│ client timeout"}},
+	    {"partition S1; get a --endpoints=S1",
+	     {"─ get ─", "×▒", "LEADER, term 2", "│ client timeout"}},
+	    {"kill S2 S3; put a 1",
+	     {"─ put ─", "─ MsgApp 2 ─", "│ steps down", "│ client timeout"}},
+	    {"kill S1; get a", {"─ get ─", "ReadIndex?", "LEADER, term 2", "─ reply ─"}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		expect_picture(&cases[i], 80, 24);
+		expect_picture(&cases[i], 100, 30);
+		expect_picture(&cases[i], 120, 40);
+	}
+}
+
+static void two_rows_summarize_the_command(void **state)
+{
+	static const struct expectation cases[] = {
+	    {CROWDED "kill S1; wait leader",
+	     {"─ vote? ─", "─ yes ─", "w1 a", "lease 1", "b {3}", "c {4}"}},
+	    {CROWDED "put a 2", {"─ MsgApp 6 ─", "─ ack 6 ─", "a {2 5}", "[PUT"}},
+	    {CROWDED "kill S1; put a 2", {"─ forward ─", "│ client timeout"}},
+	    {CROWDED "kill S3; get a --rev=9", {"─ get ─", "─ error ─"}},
+	    {CROWDED "wait 61", {"║ lease 1 expired"}},
+	    {"as A lock j &; as B lock j &; as C lock j &",
+	     {"─ MsgApp 7 ─", "A holds j", "C watches B"}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		expect_picture(&cases[i], 80, 24);
+}
+
+static void the_timeline_returns_after_a_large_change(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, CROWDED "put d 1; del a --from-key");
+	assert_contains(rig_draw(&r, 80, 24), "timeline (t)");
+	rig_type(&r, "put a 2");
+	assert_contains(rig_draw(&r, 80, 24), "─ MsgApp 8 ─");
+	rig_close(&r);
+}
+
+static void assert_newest_moment_is_drawn(struct rig *r)
+{
+	struct sequence q;
+	bool is_drawn = false;
+
+	rig_draw(r, 80, 24);
+	members_read_sequence(&r->s, &q);
+	const struct moment *last = &q.m.list.v[q.m.list.n - 1];
+	size_t newest = last->kind == MOMENT_ARRIVAL ? last->other : q.m.list.n - 1;
+
+	for (size_t i = 0; i < q.items.n; i++)
+		if (q.items.v[i].moment == newest)
+			is_drawn = q.rows.v[q.items.v[i].row].y >= 0;
+	if (!is_drawn)
+		fail_msg("\"%s\" is not drawn:\n%s", last->text, buf_str(&r->picture));
+	sequence_free(&q);
+}
+
+static void stepping_shows_the_newest_event(void **state)
+{
+	struct rig r;
+	int events = 0;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, CROWDED);
+	struct player_position start = player_at(r.p);
+
+	rig_type_each(&r, "put a 2 --endpoints=S2; get a --endpoints=S3; kill S1; put a 3; "
+			  "restart S1; wait 1");
+	size_t end = player_at(r.p).input;
+
+	for (player_seek(r.p, start); player_at(r.p).input < end; player_step_event(r.p)) {
+		if (!player_at(r.p).event)
+			continue;
+		assert_newest_moment_is_drawn(&r);
+		assert_int_equal(r.s.l.part[PART_SEQUENCE].h, 3);
+		events++;
+	}
+	assert_true(events > 50);
+	rig_close(&r);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_failed_request_shows_where_it_was_lost),
+	    cmocka_unit_test(two_rows_summarize_the_command),
+	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
+	    cmocka_unit_test(stepping_shows_the_newest_event),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
