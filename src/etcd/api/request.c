@@ -119,3 +119,32 @@ bool response_changed_store(const struct response *r)
 			return true;
 	return false;
 }
+
+static int64_t lease_of_put(const struct request *r)
+{
+	return r->kind == REQ_PUT ? r->put.lease : 0;
+}
+
+int64_t request_lease(const struct request *r)
+{
+	int64_t id = 0;
+
+	switch (r->kind) {
+	case REQ_LEASE_REVOKE:
+		return r->revoke.id;
+	case REQ_LEASE_KEEP_ALIVE:
+		return r->keep_alive.id;
+	case REQ_LEASE_TIME_TO_LIVE:
+		return r->time_to_live.id;
+	case REQ_LEASE_GRANT:
+		return r->grant.id;
+	case REQ_TXN:
+		for (size_t i = 0; i < r->txn.nsuccess && !id; i++)
+			id = lease_of_put(&r->txn.success[i]);
+		for (size_t i = 0; i < r->txn.nfailure && !id; i++)
+			id = lease_of_put(&r->txn.failure[i]);
+		return id;
+	default:
+		return lease_of_put(r);
+	}
+}

@@ -188,6 +188,8 @@ bool request_is_write(const struct request *r);
 bool request_changes_store(const struct request *r);
 /* The first key that a put, del or txn may write; empty for other requests. */
 struct bytes request_written_key(const struct request *r);
+/* Returns the ID of the lease that a request names, or 0.  For a txn, it is the first that a put names. */
+int64_t request_lease(const struct request *r);
 
 /* Is it a change of the configuration (add, remove, update, promote)? */
 bool request_is_conf_change(const struct request *r);

@@ -46,7 +46,8 @@ static enum session_result work(struct repl *r, struct bytes line, struct buf *o
 	enum session_result result = line.p ? session_exec(r->session, line, out, err)
 					    : session_end_block(r->session, out, err);
 	signals_working(false);
-	if (player_interrupts(p) != before || *signals_interrupt())
+	if (player_interrupts(p) != before || *signals_interrupt() ||
+	    session_paste_has_exited(r->session))
 		terminal_drop_pasted(r->loop.terminal);
 	if (player_interrupts(p) != before)
 		tell_stopped(r, err);

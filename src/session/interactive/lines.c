@@ -8,6 +8,8 @@
 #include "commands/etcdctl/rows.h"
 #include "session/script/from.h"
 #include "session/script/open_watch.h"
+#include "session/script/password_lines.h"
+#include "session/script/unknown_lease.h"
 #include "session/script/stage.h"
 #include "session/interactive/host.h"
 #include "session/interactive/session_state.h"
@@ -139,8 +141,11 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	enum session_result result = is_read ? SESSION_OK : SESSION_ERROR;
 	journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
-	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err))
+	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err)) {
 		result = session_run_parsed(s, &r->command, out, err);
+		if (!s->host)
+			unknown_lease_note(r, player_shell(s->player));
+	}
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
 		result = SESSION_OK;
@@ -155,6 +160,11 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);
 	buf_free(&text);
 	return result;
+}
+
+bool session_paste_has_exited(const struct session *s)
+{
+	return s->paste.has_exited;
 }
 
 bool session_misread(const struct session *s)
@@ -272,10 +282,17 @@ static enum session_result take_line(struct session *s, struct bytes line, struc
 	return result == GATHER_MORE ? SESSION_MORE : SESSION_OK;
 }
 
-/* A terminal cannot wait to see whether an `end` follows. */
-static bool ends_watch(const struct session *s, struct bytes line)
+/* Returns whether the unfinished command ends before this line.  A terminal cannot wait to see whether
+ * the `end` of a watch follows, and only a pipe can read a line again (gather.h). */
+static bool ends_block(const struct session *s, struct bytes line)
 {
-	return s->lines.text.n && is_at_terminal(s) && open_watch_may_end(&s->lines.extent, line);
+	const struct gathered *g = &s->lines;
+
+	if (!g->text.n)
+		return false;
+	if (s->reader.is_typed && password_ends_before(&g->extent, buf_bytes(&g->text), line))
+		return true;
+	return is_at_terminal(s) && open_watch_may_end(&g->extent, line);
 }
 
 enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
@@ -287,11 +304,15 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 	s->told_of_interrupt = false;
 	if (sourced_question(s))
 		return sourced_answer(s, line, out, err);
-	if (ends_watch(s, line) && run_block(s, out, err) == SESSION_ERROR)
+	if (ends_block(s, line) && run_block(s, out, err) == SESSION_ERROR)
 		return SESSION_ERROR;
 	bool is_in_paste = paste_take_line(&s->paste, &s->reader, line);
 	enum session_result result = take_line(s, line, out, err);
 
+	if (result == SESSION_QUIT && paste_is_at_shell_exit(&s->paste, &s->reader)) {
+		paste_exit(&s->paste, &s->reader, err);
+		return SESSION_OK;
+	}
 	if (result == SESSION_MORE && !is_in_paste && is_mistaken_txn(s))
 		return refuse_txn(s, err);
 	if (result != SESSION_MORE)

@@ -7,12 +7,15 @@
 #include "session/interactive/session_state.h"
 #include "session/interactive/unfinished.h"
 #include "session/script/mistyped.h"
+#include "session/script/password_lines.h"
 #include "session/script/script_file.h"
 
 struct pasting {
 	struct bytes rest;
-	size_t line;  /* number of the one that was cut last */
-	bool prompts; /* the text is a transcript: what is not a command is its output */
+	size_t line;	    /* number of the one that was cut last */
+	bool prompts;	    /* the text is a transcript: what is not a command is its output */
+	bool has_host;	    /* the commands go to `serve` or `connect` */
+	bool asks_password; /* the user must type the password of the last command */
 	struct line_reader reader; /* finds the output; its variables are as they will be then */
 	struct paste_progress *paste;
 	struct pasted_commands commands;
@@ -114,6 +117,24 @@ static void take_manifest(struct pasting *p)
 	}
 }
 
+/* Passwords stay verbatim, as in a script.  With a host, a transcript's output must not become one. */
+static void take_passwords(struct pasting *p, struct bytes command)
+{
+	struct extent extent = {0};
+	struct bytes rest = p->rest, line;
+
+	p->asks_password = p->has_host && p->prompts;
+	while (!p->asks_password && rest.n && extent_wants_more(&extent, command)) {
+		scope_next_line(&rest, &line);
+		if (password_ends_before(&extent, command, line))
+			return;
+		buf_add(p->out, line.p, (size_t)(rest.p - line.p));
+		command.n = (size_t)(line.p + line.n - command.p);
+		p->rest = rest;
+		p->line++;
+	}
+}
+
 /* A command with all its lines.  False: it is refused. */
 static bool take_command(struct pasting *p, struct buf *err)
 {
@@ -121,6 +142,11 @@ static bool take_command(struct pasting *p, struct buf *err)
 	size_t n = pasted_line(p->rest, &open);
 	struct bytes text = {p->rest.p, n};
 
+	if (p->asks_password) {
+		buf_puts(err,
+			 "the command before it asks for a password: paste the two separately");
+		return false;
+	}
 	for (size_t i = 0; i < n; i++)
 		p->line += text.p[i] == '\n';
 	n += n < p->rest.n;
@@ -138,6 +164,8 @@ static bool take_command(struct pasting *p, struct buf *err)
 		take_txn(p);
 	else if (text.n < n && pasted_block(text) == BLOCK_MANIFEST)
 		take_manifest(p);
+	else if (text.n < n && pasted_block(text) >= BLOCK_PASSWORD)
+		take_passwords(p, text);
 	return true;
 }
 
@@ -198,8 +226,10 @@ static bool take_item(const struct session *s, struct pasting *p, struct buf *er
 
 bool session_paste(struct session *s, struct bytes text, struct buf *out, struct buf *err)
 {
-	struct pasting p = {
-	    .prompts = has_prompts(text), .paste = &s->paste, .out = &s->paste.typed};
+	struct pasting p = {.prompts = has_prompts(text),
+			    .has_host = s->host != NULL,
+			    .paste = &s->paste,
+			    .out = &s->paste.typed};
 	struct buf why = {0};
 	bool ok = true;
 

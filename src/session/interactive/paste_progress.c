@@ -1,5 +1,6 @@
 #include "session/interactive/paste_progress.h"
 
+#include "base/blanks.h"
 #include "base/split.h"
 
 void paste_forget(struct paste_progress *p)
@@ -24,8 +25,24 @@ static const struct paste_mark *report_skipped(struct paste_progress *p, struct 
 	return NULL;
 }
 
+/* Returns the offset in `typed` of the next line that is not blank, or the end.  The screen does not
+ * pass a blank line on, unless a command is reading lines. */
+static size_t after_blank_lines(const struct paste_progress *p)
+{
+	struct bytes rest = {buf_str(&p->typed) + p->at, p->typed.n - p->at};
+
+	for (struct bytes line; bytes_split(&rest, '\n', &line);)
+		if (!pasted_is_blank(line))
+			return (size_t)(line.p - p->typed.p);
+	return p->typed.n;
+}
+
 bool paste_take_line(struct paste_progress *p, struct line_reader *reader, struct bytes line)
 {
+	bool is_first = !p->at;
+
+	if (p->typed.n && !pasted_is_blank(line))
+		p->at = after_blank_lines(p);
 	struct bytes rest = {buf_str(&p->typed) + p->at, p->typed.n - p->at}, expected;
 
 	if (p->is_abandoned || !bytes_split(&rest, '\n', &expected))
@@ -33,7 +50,8 @@ bool paste_take_line(struct paste_progress *p, struct line_reader *reader, struc
 	const struct paste_mark *command = report_skipped(p, reader);
 
 	/* The first line continues what the prompt held, and the user can edit an unended last one. */
-	p->is_abandoned = p->at && rest.n && !bytes_eq(line, expected);
+	p->is_abandoned = !is_first && rest.n &&
+			  !bytes_eq(without_leading_blanks(line), without_leading_blanks(expected));
 	p->at = p->typed.n - rest.n;
 	if (p->is_abandoned) {
 		line_reader_at(reader, 0);
@@ -44,12 +62,32 @@ bool paste_take_line(struct paste_progress *p, struct line_reader *reader, struc
 	return !p->is_abandoned && rest.n;
 }
 
-void paste_end_command(struct paste_progress *p, struct line_reader *reader, struct buf *err)
+static void end_with_note(struct paste_progress *p, const struct line_reader *reader,
+			  struct buf *err)
 {
-	if (!p->text.n || (!p->is_abandoned && p->at < p->typed.n))
-		return;
-	if (!p->is_abandoned)
-		report_skipped(p, reader);
 	transcript_note_put(err, &reader->note, "pasted text");
 	paste_forget(p);
+}
+
+bool paste_is_at_shell_exit(const struct paste_progress *p, const struct line_reader *reader)
+{
+	if (!p->text.n || p->is_abandoned || !reader->note.exit_line)
+		return false;
+	return reader->pasted.prompted || after_blank_lines(p) < p->typed.n;
+}
+
+void paste_exit(struct paste_progress *p, const struct line_reader *reader, struct buf *err)
+{
+	end_with_note(p, reader, err);
+	p->has_exited = true;
+}
+
+void paste_end_command(struct paste_progress *p, struct line_reader *reader, struct buf *err)
+{
+	if (!p->text.n || (!p->is_abandoned && after_blank_lines(p) < p->typed.n))
+		return;
+	p->at = p->typed.n;
+	if (!p->is_abandoned)
+		report_skipped(p, reader);
+	end_with_note(p, reader, err);
 }

@@ -19,12 +19,18 @@ struct paste_progress {
 	VEC(struct paste_mark) marks;
 	size_t next_mark, at; /* at: in `typed` */
 	bool is_abandoned;    /* another line has come in the place of its next one */
+	bool has_exited;      /* it has ended at a shell's `exit`; the other fields are zero */
 };
 
 /* Forgets the paste, and leaves it zeroed. */
 void paste_forget(struct paste_progress *p);
 /* Call it before each line runs.  Returns whether more lines of a paste follow that one. */
 bool paste_take_line(struct paste_progress *p, struct line_reader *reader, struct bytes line);
+/* Returns whether the line that has just quit is a shell's `exit` in the paste: it has a prompt, or
+ * more lines follow it.  Such a line ends the paste, and not the session. */
+bool paste_is_at_shell_exit(const struct paste_progress *p, const struct line_reader *reader);
+/* Ends the paste at that line, and appends the note to err. */
+void paste_exit(struct paste_progress *p, const struct line_reader *reader, struct buf *err);
 /* Call it after each complete command.  After the paste's last one, it appends the note to err. */
 void paste_end_command(struct paste_progress *p, struct line_reader *reader, struct buf *err);
 

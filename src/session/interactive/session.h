@@ -82,6 +82,9 @@ bool session_asks_secret(const struct session *s);
 /* Text that is pasted at once, before its lines are handed over: without prompts' answers, and with
  * what its commands read.  False: err says what cannot be understood, and nothing of it may run. */
 bool session_paste(struct session *s, struct bytes text, struct buf *out, struct buf *err);
+/* Returns whether the latest paste has ended at a shell's `exit`.  The caller must then drop its
+ * remaining lines. */
+bool session_paste_has_exited(const struct session *s);
 /* The input has ended (Ctrl-D): the command runs if its lines may end so, else SESSION_ERROR. */
 enum session_result session_end_block(struct session *s, struct buf *out, struct buf *err);
 /* Was the last line refused because it is no single command that can be read, such as a shell's

@@ -14,6 +14,7 @@
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/policy.h"
 #include "session/script/script_file.h"
+#include "session/script/unknown_lease.h"
 
 struct sourced {
 	char *path;
@@ -114,6 +115,8 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 	       (script->is_pending ||
 		line_reader_next(&script->reader, !script->declined && session_succeeded(s)))) {
 		result = run_command(s, &script->reader.command, out, err);
+		if (!s->host)
+			unknown_lease_note(&script->reader, player_shell(s->player));
 		script->is_pending = result == SESSION_MORE;
 		script->confirmed = script->declined = false;
 	}

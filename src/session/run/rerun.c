@@ -9,6 +9,7 @@
 #include "base/blanks.h"
 #include "base/diff.h"
 #include "session/run/explanatory.h"
+#include "session/script/password_lines.h"
 #include "session/script/release.h"
 #include "session/run/runner.h"
 #include "session/script/scope.h"
@@ -275,6 +276,19 @@ static struct bytes as_recorded(const struct rerun *x, const struct scope_item *
 	return it->text;
 }
 
+/* Without these empty lines, the recorded output would be read as the password. */
+static void add_missing_password_lines(struct rerun *x, struct bytes command)
+{
+	struct buf padded = {0};
+
+	if (x->o->mode == RUN_VERIFY || !password_is_missing(command))
+		return;
+	buf_put_bytes(&padded, command);
+	password_pad(&padded);
+	buf_add(x->out, padded.p + command.n, padded.n - command.n);
+	buf_free(&padded);
+}
+
 static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 {
 	const struct scope_item *it = &x->scope.items.v[i];
@@ -282,6 +296,7 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	size_t from = x->out->n;
 
 	keep(x, cut_to(x, end_of_line(x, it->text)));
+	add_missing_password_lines(x, it->text);
 	x->runner.expected = it->trace;
 	if (it->trace.n)
 		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);

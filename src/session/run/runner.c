@@ -17,6 +17,7 @@
 #include "session/player/replica.h"
 #include "session/player/whatif.h"
 #include "session/run/to_host.h"
+#include "session/script/unknown_lease.h"
 
 static bool pictures_session(const struct command_line *l)
 {
@@ -308,6 +309,8 @@ static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 
 	if (ok && l->row)
 		keep_for_screen(r, l->text);
+	if (r->reader.has_fronted && !r->target)
+		unknown_lease_note(&r->reader, stage_of(r)->sh);
 	if (note.n) {
 		message_put(buf_bytes(&note));
 		buf_free(&note);

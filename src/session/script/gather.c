@@ -4,6 +4,7 @@
 
 #include "base/blanks.h"
 #include "session/script/open_watch.h"
+#include "session/script/password_lines.h"
 #include "session/script/scope.h"
 
 void gather_free(struct gathered *g)
@@ -151,6 +152,11 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 	g->line++;
 	if (g->text.n && g->extent.block == BLOCK_WATCH && !reader->is_typed)
 		return go_on_in_piped_watch(g, line);
+	if (g->text.n && !reader->is_typed &&
+	    password_ends_before(&g->extent, buf_bytes(&g->text), line)) {
+		unread(g, line);
+		return GATHER_COMPLETE;
+	}
 	if (g->text.n)
 		return go_on(g, line);
 	enum line_kind kind = scope_line_kind(line);

@@ -3,9 +3,9 @@
  * A command ends where it does in a script (extent.h).  As in etcdctl, the empty line after the third
  * part of a transaction also ends it.
  *
- * In a piped transcript, a line whose quote or loop never closes stands alone (unclosed.h), and a
- * watch -i may lack its `end` (open_watch.h).  The caller then takes the lines after it from
- * gather_reread, before any new ones.
+ * In a piped transcript, a line whose quote or loop never closes stands alone (unclosed.h), a
+ * watch -i may lack its `end` (open_watch.h), and a password may be missing (password_lines.h).  The
+ * caller then takes the lines after it from gather_reread, before any new ones.
  */
 #ifndef SESSION_SCRIPT_GATHER_H
 #define SESSION_SCRIPT_GATHER_H

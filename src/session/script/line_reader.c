@@ -8,6 +8,7 @@
 #include "session/script/mistyped.h"
 #include "session/script/open_line.h"
 #include "session/script/open_watch.h"
+#include "session/script/password_lines.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 
@@ -267,10 +268,29 @@ static bool read_shell_syntax(struct line_reader *r, struct bytes line, bool is_
 
 	r->has_fronted = r->has_fronted || r->pasted.fronted;
 	r->has_prompts = r->has_prompts || r->pasted.prompted;
+	if (r->pasted.fronted && password_is_shell_command(line))
+		line_list_add(&r->note.command_as_password, r->line);
 	if (is_split && parse_all(r, err))
 		return true;
 	r->is_misread = r->is_misread || !is_split || r->commands.v.n > 1 || r->pasted.fronted;
 	return false;
+}
+
+/* The missing lines count as empty ones, as at the end of etcdctl's input. */
+static bool read_without_password(struct line_reader *r, struct bytes line, bool is_program,
+				  struct buf *err)
+{
+	if (command_mode() == IN_CONNECT) {
+		r->is_misread = true;
+		buf_puts(err, "the password is missing: expected it before the next command, "
+			      "so neither was sent");
+		return false;
+	}
+	line_list_add(&r->note.without_password, r->line);
+	buf_clear(&r->closed);
+	buf_put_bytes(&r->closed, line);
+	password_pad(&r->closed);
+	return read_shell_syntax(r, buf_bytes(&r->closed), is_program, err);
 }
 
 static bool read_commands(struct line_reader *r, struct bytes line, bool is_program,
@@ -278,6 +298,8 @@ static bool read_commands(struct line_reader *r, struct bytes line, bool is_prog
 {
 	r->is_misread = false;
 	r->is_plain = pasted_is_plain(line) && !r->pasted.variables.n;
+	if (!r->is_plain && password_is_missing(line))
+		return read_without_password(r, line, is_program, err);
 	if (!r->is_plain)
 		return read_shell_syntax(r, line, is_program, err);
 	pasted_ran_plain(&r->pasted);
@@ -358,6 +380,14 @@ static void parse_again(struct line_reader *r, struct bytes text)
 	buf_free(&err);
 }
 
+/* In a transcript, `exit` may only have left a container.  No shell has `quit`. */
+static void note_exit(struct line_reader *r)
+{
+	bool is_exit = bytes_is(r->command.cut.words.v[0], "exit");
+
+	r->note.exit_line = r->has_fronted && is_exit ? r->line : 0;
+}
+
 bool line_reader_needs_status(const struct line_reader *r)
 {
 	return r->next && r->next < r->count && r->commands.v.v[r->next].when != PASTED_ALWAYS;
@@ -379,6 +409,8 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 	if (r->pasted.fronted && !r->is_typed)
 		echo_expect(&r->echo, &r->command, r->pasted.prompted);
 	r->has_quit = row && row->layer == LAYER_QUIT;
+	if (r->has_quit)
+		note_exit(r);
 	if (!r->path || !row || row->layer != LAYER_STAGE)
 		return &r->command;
 	buf_clear(&r->relocated);

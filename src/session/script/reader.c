@@ -13,6 +13,7 @@
 
 #include "base/die.h"
 #include "session/script/open_watch.h"
+#include "session/script/password_lines.h"
 #include "session/script/script_file.h"
 
 enum { READ_SIZE = 256 << 10, READ_MAX = 16 << 20 };
@@ -245,6 +246,11 @@ static int read_command(struct reader *r, struct scope_item *it, struct buf *err
 			return wrong(r, r->line, scope_cr, err);
 		bool ends = !got || scope_ends_command(&extent, line);
 		it->text.p = r->buf + r->start;
+		if (password_ends_before(&extent, it->text, line)) {
+			r->at = r->start + begin;
+			r->line--;
+			break;
+		}
 		if ((ends && extent.only_continued) ||
 		    (!got && !dead_end && extent_may_end(&extent)))
 			break;

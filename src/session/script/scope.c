@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "session/script/open_watch.h"
+#include "session/script/password_lines.h"
 #include "session/script/unclosed.h"
 #include "session/script/release.h"
 #include "shell/interpreter/syntax/command_line.h"
@@ -82,7 +83,8 @@ static bool find_end(struct parser *p, struct scope_item *it, struct extent *ext
 		bool more = scope_next_line(&rest, &next);
 		enum line_kind kind = scope_line_kind(next);
 		bool ends = !more || scope_ends_command(extent, next);
-		if (ends && extent->only_continued)
+		if ((ends && extent->only_continued) ||
+		    password_ends_before(extent, it->text, next))
 			return true;
 		p->rest = rest;
 		p->line += more;

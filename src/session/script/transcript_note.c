@@ -1,5 +1,7 @@
 #include "session/script/transcript_note.h"
 
+#include <inttypes.h>
+
 #include "base/blanks.h"
 #include "base/os/message.h"
 #include "base/split.h"
@@ -15,7 +17,7 @@ void transcript_note_free(struct transcript_note *n)
 
 /* --- collecting */
 
-static void add_line(struct line_list *l, size_t line)
+void line_list_add(struct line_list *l, size_t line)
 {
 	l->lines++;
 	if (l->nranges && l->ranges[l->nranges - 1].last + 1 == line)
@@ -29,9 +31,9 @@ static void add_line(struct line_list *l, size_t line)
 void transcript_note_run(struct transcript_note *n, size_t line, enum line_prompt prompt)
 {
 	if (n->running)
-		add_line(&n->unprompted, n->running);
+		line_list_add(&n->unprompted, n->running);
 	if (prompt == PROMPT_BARE)
-		add_line(&n->bare, line);
+		line_list_add(&n->bare, line);
 	n->running = prompt == PROMPT_NONE ? line : 0;
 	n->has_prompts = n->has_prompts || prompt != PROMPT_NONE;
 	n->has_shell_prompts = n->has_shell_prompts || prompt == PROMPT_SHELL;
@@ -82,7 +84,7 @@ void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes t
 	for (struct bytes part; bytes_split(&text, '\n', &part); line++) {
 		if (!n->skipped.lines)
 			put_example(&n->example, part);
-		add_line(&n->skipped, line);
+		line_list_add(&n->skipped, line);
 	}
 }
 
@@ -115,36 +117,73 @@ static void put_lines(struct buf *out, const struct line_list *l, const char *af
 		buf_printf(out, " and %zu more", l->unlisted);
 }
 
-void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name)
+static void begin_clause(struct buf *out)
+{
+	buf_puts(out, out->n ? "; " : "");
+}
+
+/* Appends a clause about the lines, if there are any. */
+static void add_clause(struct buf *out, const char *before, const struct line_list *l,
+		       const char *after)
+{
+	if (!l->lines)
+		return;
+	begin_clause(out);
+	buf_puts(out, before);
+	put_lines(out, l, "");
+	buf_puts(out, after);
+}
+
+static void add_doubtful_lines(struct buf *out, const struct transcript_note *n)
 {
 	struct line_list unprompted = n->unprompted;
 
 	if (n->running)
-		add_line(&unprompted, n->running);
-	bool lists_unprompted = n->has_prompts && unprompted.lines;
-	bool lists_bare = n->has_shell_prompts && n->bare.lines;
+		line_list_add(&unprompted, n->running);
+	if (n->has_prompts)
+		add_clause(out, "ran ", &unprompted,
+			   unprompted.lines == 1 ? ", which has no prompt"
+						 : ", which have no prompt");
+	if (n->has_shell_prompts)
+		add_clause(out, "ran ", &n->bare, ", where `>` may mark a quotation");
+	add_clause(out, "a password is missing below ", &n->without_password, "");
+	add_clause(out, "a command below ", &n->command_as_password, " was read as a password");
+}
 
-	if (!n->skipped.lines && !lists_unprompted && !lists_bare)
-		return;
-	buf_puts(out, out->n ? "; " : "");
-	if (name)
-		buf_printf(out, "%s: ", name);
-	buf_puts(out, "note: ");
+/* `out` must be empty. */
+static void write_clauses(struct buf *out, const struct transcript_note *n)
+{
 	if (n->skipped.lines) {
 		buf_puts(out, "skipped ");
 		put_lines(out, &n->skipped, buf_str(&n->example));
 	}
-	if (lists_unprompted) {
-		buf_puts(out, n->skipped.lines ? "; ran " : "ran ");
-		put_lines(out, &unprompted, "");
-		buf_puts(out, unprompted.lines == 1 ? ", which has no prompt"
-						    : ", which have no prompt");
+	add_doubtful_lines(out, n);
+	if (n->lease) {
+		begin_clause(out);
+		buf_printf(out,
+			   "the lease in line %zu was not found: add `set next-lease %" PRIx64
+			   "` before its grant",
+			   n->lease_line, (uint64_t)n->lease);
 	}
-	if (lists_bare) {
-		buf_puts(out, n->skipped.lines || lists_unprompted ? "; ran " : "ran ");
-		put_lines(out, &n->bare, "");
-		buf_puts(out, ", where `>` may mark a quotation");
+	if (n->exit_line) {
+		begin_clause(out);
+		buf_printf(out, "stopped at `exit`: any lines after line %zu did not run",
+			   n->exit_line);
 	}
+}
+
+void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name)
+{
+	struct buf clauses = {0};
+
+	write_clauses(&clauses, n);
+	if (clauses.n) {
+		begin_clause(out);
+		if (name)
+			buf_printf(out, "%s: ", name);
+		buf_printf(out, "note: %s", buf_str(&clauses));
+	}
+	buf_free(&clauses);
 }
 
 void transcript_note_tell(const struct transcript_note *n, const char *name)

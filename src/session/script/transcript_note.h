@@ -1,6 +1,7 @@
 /* The one note that ends a transcript.  It lists the lines that were skipped and are not the real output,
- * and, if some command has a prompt, the lines without one that ran.  Its memory is bounded: lines beyond
- * the first ranges are only counted. */
+ * and, if some command has a prompt, the lines without one that ran.  It also names doubtful passwords, an
+ * unknown lease and a shell's `exit`.  Its memory is bounded: lines beyond the first ranges
+ * are only counted. */
 #ifndef SESSION_SCRIPT_TRANSCRIPT_NOTE_H
 #define SESSION_SCRIPT_TRANSCRIPT_NOTE_H
 
@@ -18,6 +19,9 @@ struct line_list {
 	size_t lines, unlisted; /* all of them, and those that are in no range */
 };
 
+/* Adds a line that comes after all those in the list. */
+void line_list_add(struct line_list *l, size_t line);
+
 enum line_prompt { PROMPT_NONE, PROMPT_BARE /* `> ` */, PROMPT_SHELL };
 
 /* Starts zeroed.  Lines are reported in ascending order. */
@@ -30,6 +34,13 @@ struct transcript_note {
 	bool has_prompts, has_shell_prompts;
 	struct buf output; /* of the latest command */
 	size_t matched;	   /* bytes of it, up to the last line that the transcript has repeated */
+
+	/* The line reader sets the remaining fields itself. */
+	struct line_list without_password;    /* commands that lacked a line of their password */
+	struct line_list command_as_password; /* commands whose password looks like a command */
+	int64_t lease;	   /* the first ID that was used but never granted; 0: none */
+	size_t lease_line; /* the line that used it */
+	size_t exit_line;  /* the line whose `exit` ended the transcript; 0: none */
 };
 
 /* Frees it, and leaves it zeroed. */

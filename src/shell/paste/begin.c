@@ -71,7 +71,7 @@ enum beginning pasted_beginning(struct bytes s)
 }
 
 /* `etcdctl put`, and not what programs print: "etcdctl version: 3.4.23", "/usr/bin/etcdctl". */
-static bool calls_etcdctl(struct bytes s)
+bool pasted_calls_etcdctl(struct bytes s)
 {
 	for (struct bytes w = pasted_next_word(&s); w.n; w = pasted_next_word(&s)) {
 		if (!pasted_is_etcdctl(w))
@@ -89,9 +89,9 @@ bool pasted_is_shells(struct bytes line)
 
 	switch (pasted_beginning(line)) {
 	case FRONTED:
-		return calls_etcdctl(line);
+		return pasted_calls_etcdctl(line);
 	case STARTER:
-		return bytes_is(first, "sudo") || calls_etcdctl(line);
+		return bytes_is(first, "sudo") || pasted_calls_etcdctl(line);
 	case SOURCE:
 		return bytes_find(line, BYTES("| etcdctl ")) != NULL;
 	case VARIABLES:

@@ -94,6 +94,8 @@ bool pasted_is_own(struct bytes text);
 /* Does a line without a prompt begin as a shell's command for etcdctl?  On a page with prompts all
  * others are what the page says that a command printed. */
 bool pasted_is_shells(struct bytes line);
+/* Returns whether the line has the word etcdctl, followed by a command or a flag. */
+bool pasted_calls_etcdctl(struct bytes line);
 /* Length of a variable's name at the beginning of s. */
 size_t pasted_name(struct bytes s);
 /* Length of a prompt in front of a command: "$ ", "S1> ", "[root@host ~]# "; 0: there is none. */

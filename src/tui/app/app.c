@@ -324,6 +324,8 @@ static void execute(struct app *a, const char *line)
 	tty_work(a->loop.tty);
 	a->panes = PANES_CHANGED;
 	app_execute(a, line);
+	if (session_paste_has_exited(a->session))
+		line_drop_pasted(a->loop.line);
 	if (player_interrupts(a->p) != before) {
 		line_drop_pasted(a->loop.line);
 		if (!session_told_of_interrupt(a->session))

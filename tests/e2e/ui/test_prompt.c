@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../../suite/assert_text.h"
+
 #define PASTE "\033[200~"
 #define PASTED "\033[201~"
 #define WAITS "\033[?2004h" /* written before a key is waited for */
@@ -94,6 +96,51 @@ static void a_pasted_page(void **state)
 	enter(s, "get a\r");
 	assert_shows(s, "S1> get a\na\n1\nS1>");
 	leave(s);
+}
+
+static void a_pasted_user_add_loses_no_command(void **state)
+{
+	struct seen *s = begin();
+
+	(void)state;
+	type(s, PASTE "$ etcdctl user add al\rPassword of al:\rType password of al again:\r"
+		      "$ etcdctl put a 1\r$ etcdctl user add bo\r$ etcdctl put b 2\r"
+		      "$ etcdctl user add cy\rsecret\rsecret\r" PASTED);
+	wait_for(s, "a password is missing below line 5");
+	assert_shows(s, "User cy created");
+	type(s, "get a c\r");
+	wait_for(s, "a\r\n1\r\nb\r\n2");
+	leave(s);
+}
+
+static void a_pasted_exit_ends_only_the_paste(void **state)
+{
+	struct seen *s = begin();
+
+	(void)state;
+	type(s, PASTE "$ etcdctl put a 1\r$ exit\r$ etcdctl put a 2\r" PASTED);
+	wait_for(s, "any lines after line 2 did not run");
+	type(s, "get a\r");
+	wait_for(s, "a\r\n1");
+	type(s, "exit\r");
+	assert_int_equal(ended(s), 0);
+	stop(s);
+}
+
+/* The screen drops empty lines and indentation before the session sees them. */
+static void a_pasted_exit_keeps_the_screen(void **state)
+{
+	struct seen *s = start(120, 30, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":" PASTE "etcdctl put a kept\r\r  exit\r\retcdctl put a changed\r" PASTED);
+	assert_shows(s, "any lines after line 3 did not run");
+	press(s, "get a\r");
+	assert_lacks(screen_text(s), "a changed");
+	type(s, "exit\r");
+	assert_int_equal(ended(s), 0);
+	stop(s);
 }
 
 /* A password can be read nowhere: not as it is typed, not with the arrow up. */
@@ -230,6 +277,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(each_pasted_line_is_a_line),
 	    cmocka_unit_test(a_transaction_ends_or_is_dropped),
+	    cmocka_unit_test(a_pasted_user_add_loses_no_command),
+	    cmocka_unit_test(a_pasted_exit_ends_only_the_paste),
+	    cmocka_unit_test(a_pasted_exit_keeps_the_screen),
 	    cmocka_unit_test(passwords_are_not_shown),
 	    cmocka_unit_test(a_pasted_page),
 	    cmocka_unit_test(what_does_not_fit_is_refused),

@@ -81,6 +81,15 @@ class BadInput(Case):
         for option in "--members=3", "--mem=5", "--seed=2", "--check=step":
             self.assertIn("is not an option of connect", self.pipe(member, "", option))
 
+    def test_a_transcript_without_its_password_creates_no_user(self):
+        member = self.member()
+        lines = "$ etcdctl user add bob --interactive=false\n$ etcdctl put a 1\n"
+        for mode in ["connect"], ["run", "-"]:
+            status, text = self.etcdscope(*mode, endpoints([member]), "--allow=admin", lines=lines)
+            self.assertEqual(status, 2, text)
+            self.assertIn("the password is missing", text)
+        self.assertEqual((member.ctl("user", "list") + member.ctl("get", "a")).split(), [])
+
     def test_switches_take_a_value_as_in_etcdctl(self):
         member = self.member()
         member.ctl("put", "/secrets/a", "hunter2")

@@ -2,6 +2,7 @@
 #include "shell/interpreter/help/help.h"
 
 #include <ctype.h>
+
 #include "base/wrap.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/table.h"

@@ -1,0 +1,22 @@
+/* The lines that `user add` and `user passwd` read in a transcript.
+ *
+ * Passwords are taken verbatim, but a terminal does not echo them, so a transcript often lacks them.
+ * If the command has a prompt, a line with the same prompt and etcdctl is therefore the next command.
+ * In each function, `text` is a command with its lines so far.
+ */
+#ifndef SESSION_SCRIPT_PASSWORD_LINES_H
+#define SESSION_SCRIPT_PASSWORD_LINES_H
+
+#include "base/buf.h"
+#include "session/script/extent.h"
+
+/* Returns whether the command expects a password, and `line` is the next command instead. */
+bool password_ends_before(const struct extent *e, struct bytes text, struct bytes line);
+/* Returns whether the command has a prompt, and lacks a line of its password. */
+bool password_is_missing(struct bytes text);
+/* Appends an empty line for each missing one, so that the command can be saved and read again. */
+void password_pad(struct buf *text);
+/* Returns whether the command takes a line that begins with a prompt or etcdctl as a password. */
+bool password_is_shell_command(struct bytes text);
+
+#endif
