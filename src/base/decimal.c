@@ -27,3 +27,18 @@ bool decimal_read(struct bytes text, struct decimal *out)
 	*out = (struct decimal){(negative ? -digits : digits) / divisor, places};
 	return text.n > (size_t)negative + has_point;
 }
+
+bool decimal_is_quantity(struct bytes text)
+{
+	static const char *const units[] = {"", "ms", "s", "m", "h"};
+	struct decimal ignored;
+
+	for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
+		size_t n = strlen(units[i]);
+
+		if (text.n > n && memcmp(text.p + text.n - n, units[i], n) == 0 &&
+		    decimal_read((struct bytes){text.p, text.n - n}, &ignored))
+			return true;
+	}
+	return false;
+}

@@ -18,6 +18,8 @@ enum {
 	DISK_FLAGS
 };
 
+static const char tail_range[] = "a positive number of bytes, less than 2 GiB";
+
 static const struct flag_row flags[DISK_FLAGS] = {
     [DISK_DELAY] = {.name = "delay",
 		    .type = FLAG_STRING,
@@ -42,10 +44,12 @@ static const struct flag_row flags[DISK_FLAGS] = {
 			   "the newest value in the database or snapshot file"},
     [DISK_ZERO_TAIL] = {.name = "zero-tail",
 			.type = FLAG_INT64,
+			.range = tail_range,
 			.help = "overwrite this many bytes at the end of the WAL with zeros"},
     [DISK_CUT_TAIL] =
 	{.name = "cut-tail",
 	 .type = FLAG_INT64,
+	 .range = tail_range,
 	 .help = "remove this many bytes from the end of the WAL, leaving an incomplete record"},
     [DISK_WIPE] = {.name = "wipe",
 		   .type = FLAG_BOOL,
@@ -96,9 +100,8 @@ static bool read_tail(struct shell *s, struct job *j, const struct parsed *p, si
 	*out = (uint32_t)n;
 	if (!is_given(p, flag) || (n >= 1 && n <= INT32_MAX))
 		return true;
-	command_fail(s, j, STATUS_BAD_ARGS,
-		     "invalid --%s \"%lld\": expected a positive number of bytes, less than 2 GiB",
-		     flags[flag].name, (long long)n);
+	command_fail(s, j, STATUS_BAD_ARGS, "invalid --%s \"%lld\": expected %s", flags[flag].name,
+		     (long long)n, tail_range);
 	return false;
 }
 

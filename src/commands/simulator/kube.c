@@ -31,14 +31,17 @@ enum {
 static const struct flag_row flags[FLAGS] = {
     [NODES_FLAG] = {.name = "nodes",
 		    .type = FLAG_INT64,
+		    .range = "0 to 100",
 		    .fallback = "3",
 		    .help = "set the number of nodes, 0 to 100"},
     [SERVERS_FLAG] = {.name = "apiservers",
 		      .type = FLAG_INT64,
+		      .range = "1 to 3",
 		      .help = "set the number of API servers, 1 to 3; without this flag, the "
 			      "`kube-apiservers` setting decides (1 by default)"},
     [EVENT_TTL_FLAG] = {.name = "event-ttl",
 			.type = FLAG_DURATION,
+			.range = "1s to 8760h",
 			.fallback = "1h",
 			.help = "set the TTL of Events"},
     [KUBELETS_ONLY_FLAG] = {.name = "kubelets-only",
@@ -55,6 +58,7 @@ static const struct flag_row flags[FLAGS] = {
     [EVENTS_QUOTA_FLAG] =
 	{.name = "events-quota-bytes",
 	 .type = FLAG_INT64,
+	 .range = "1 to 9223372036854775807",
 	 .fallback = "2147483648",
 	 .help = "set the storage quota of E1, the second etcd, which stores Kubernetes Events"},
     [ENCRYPTION_FLAG] = {.name = "encryption-provider-config",
@@ -188,8 +192,8 @@ static bool start_override(struct shell *s, struct job *j, const struct parsed *
 				      "the override \"%.*s\" is not simulated: expected /events#E1",
 				      (int)value.n, value.p);
 	if (flag_int(p, EVENTS_QUOTA_FLAG) < 1)
-		return command_refuse(s, j,
-				      "invalid --events-quota-bytes: expected a positive number");
+		return command_refuse(s, j, "invalid --events-quota-bytes: expected %s",
+				      p->row->flags[EVENTS_QUOTA_FLAG].range);
 	events_etcd_start(s->w, flag_int(p, EVENTS_QUOTA_FLAG));
 	return true;
 }
@@ -215,7 +219,8 @@ static void run_on(struct shell *s, struct job *j, const struct parsed *p)
 			     "invalid --apiservers \"%" PRId64 "\": expected 1 to %d", servers,
 			     KUBE_SERVERS_MAX);
 	else if (ttl_s < 1 || ttl_s > YEAR_S)
-		command_fail(s, j, STATUS_BAD_ARGS, "invalid --event-ttl: expected 1s to 8760h");
+		command_fail(s, j, STATUS_BAD_ARGS, "invalid --event-ttl: expected %s",
+			     p->row->flags[EVENT_TTL_FLAG].range);
 	else if (p->own[ENCRYPTION_FLAG].set)
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,

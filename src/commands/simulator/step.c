@@ -47,7 +47,7 @@ static void complain(struct shell *s, struct job *j, const struct parsed *p)
 			     "step` lists the kinds");
 	else
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "invalid argument \"%.*s\": expected a positive number of events, "
+			     "invalid argument \"%.*s\": expected 1 to 4294967295 events, "
 			     "request, commit, command or until KIND",
 			     (int)last.n, last.p);
 }

@@ -1,12 +1,14 @@
 /* wait: cluster time passes, or until there is a leader, or until nothing is under way. */
 #include <inttypes.h>
 
+#include "base/decimal.h"
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 #include "kube/components/control.h"
 
 /* A simulated day of Kubernetes runs for some ten seconds. */
 enum { KUBE_WAIT_MAX_HOURS = 720, HOUR_MS = 3600000 };
+enum { WAIT_MAX_HOURS = 100 * 366 * 24 };
 enum { DEFAULT_WAIT_MS = 3000 }; /* enough for an election */
 
 static void reached(struct shell *s, struct job *j)
@@ -30,7 +32,19 @@ static bool read_time(const struct parsed *p, int64_t *ms)
 	if (n && ((text[n - 1] >= '0' && text[n - 1] <= '9') || text[n - 1] == '.'))
 		text[n++] = 's';
 	return go_parse_duration((struct bytes){text, n}, ms, NULL) && *ms >= 0 &&
-	       *ms <= INT64_C(1000) * 86400 * 366 * 100;
+	       *ms <= (int64_t)WAIT_MAX_HOURS * HOUR_MS;
+}
+
+static void reject_time(struct shell *s, struct job *j, const struct parsed *p)
+{
+	if (p->args.n <= 2 && decimal_is_quantity(p->args.v[0]))
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "invalid duration: expected 0s to %dh, as in `wait 500ms`",
+			     kube_is_on(s->w) ? KUBE_WAIT_MAX_HOURS : WAIT_MAX_HOURS);
+	else
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "wait needs a duration, leader or quiet, as in `wait 3` (seconds) or "
+			     "`wait 500ms`");
 }
 
 static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -47,9 +61,7 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (p->args.n > 2 || (p->args.n && !read_time(p, &ms))) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "wait needs a duration, leader or quiet, as in `wait 3` (seconds) or "
-			     "`wait 500ms`");
+		reject_time(s, j, p);
 		return;
 	}
 	if (kube_is_on(s->w) && ms > (int64_t)KUBE_WAIT_MAX_HOURS * HOUR_MS) {

@@ -61,6 +61,7 @@ struct flag_row {
 	const char *fallback; /* NULL: as in Go, false, 0 or "" (flag_default) */
 	const char *bare;     /* its value where none is given (--flip); NULL: it needs one */
 	const char *help;     /* NULL: a global flag that the simulator ignores */
+	const char *range;    /* the valid numbers, for errors: "1 to 3"; NULL: all of its type */
 	unsigned since;	      /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
 	unsigned removed;     /* the first version in which only etcdutl has it; 0: none */
 	bool chooses_format;  /* it changes only how the response is printed */

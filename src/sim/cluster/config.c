@@ -2,13 +2,19 @@
 #include "sim/cluster/config.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/decimal.h"
 #include "base/mistakes.h"
 #include "sim/cluster/client/address.h"
 #include "etcd/api/version.h"
 #include "base/go/number.h"
+
+enum { RETENTION_MAX = 999999999 };
+/* The most whole hours that go_parse_duration accepts. */
+enum { DURATION_MAX_HOURS = 2555555 };
 
 enum type { ON_OFF, UNSIGNED, SIGNED, HEX, CHOICE, MEMBER, DURATION, RETENTION };
 
@@ -17,6 +23,7 @@ struct field {
 	enum type type;
 	size_t offset, size;
 	int64_t least, most; /* 0: no limit */
+	const char *unit;    /* follows the range in an error, as " bytes"; may be NULL */
 	struct {
 		const char *name;
 		int64_t value;
@@ -60,6 +67,7 @@ static const struct field fields[] = {
 	   .values = "10..60000 milliseconds"},
      .type = UNSIGNED,
      AT(heartbeat_ms),
+     .unit = " milliseconds",
      .least = 10,
      .most = 60000},
     {.s = {.name = "election-timeout",
@@ -69,6 +77,7 @@ static const struct field fields[] = {
 	   .values = "50..50000 milliseconds"},
      .type = UNSIGNED,
      AT(election_ms),
+     .unit = " milliseconds",
      .least = 50,
      .most = 50000},
     {.s = {.name = "election",
@@ -94,7 +103,8 @@ static const struct field fields[] = {
 	   .when = SETTING_ANY,
 	   .values = "a number of bytes"},
      .type = SIGNED,
-     AT(quota_bytes)},
+     AT(quota_bytes),
+     .unit = " bytes"},
     {.s = {.name = "max-request-bytes",
 	   .fallback = "1572864",
 	   .meaning = "Maximum request size, in bytes.",
@@ -102,6 +112,7 @@ static const struct field fields[] = {
 	   .values = "a number of bytes"},
      .type = SIGNED,
      AT(max_request_bytes),
+     .unit = " bytes",
      .least = 1},
     {.s = {.name = "max-size-per-msg",
 	   .fallback = "1048576",
@@ -110,6 +121,7 @@ static const struct field fields[] = {
 	   .values = "a number of bytes"},
      .type = UNSIGNED,
      AT(max_size_per_msg),
+     .unit = " bytes",
      .least = 1},
     {.s = {.name = "max-txn-ops",
 	   .fallback = "128",
@@ -321,6 +333,7 @@ static const struct field fields[] = {
 	   .values = "a number of seconds"},
      .type = UNSIGNED,
      AT(patience_s),
+     .unit = " seconds",
      .least = 1,
      .most = 1000000000},
     {.s = {.name = "stepping",
@@ -436,7 +449,7 @@ static void put_duration(struct buf *out, int64_t ms)
 static bool read_retention(const char *s, int64_t *v)
 {
 	if (read_number(s, 10, v))
-		return *v >= 0 && *v < 1000000000;
+		return *v >= 0 && *v <= RETENTION_MAX;
 	if (!read_duration(s, v))
 		return false;
 	*v = -*v;
@@ -508,6 +521,26 @@ static void put_expected(struct buf *out, const char *values)
 	}
 }
 
+/* Appends what the setting accepts.  If `value` is a number, that includes the range. */
+static void describe_valid(struct buf *out, const struct field *f, const char *value)
+{
+	bool is_number = decimal_is_quantity(bytes_of(value));
+	bool takes_integer = f->type == UNSIGNED || f->type == SIGNED;
+
+	if (takes_integer && is_number)
+		buf_printf(out, "%" PRId64 " to %" PRId64 "%s", f->least,
+			   f->most ? f->most : INT64_MAX, f->unit ? f->unit : "");
+	else if (f->type == RETENTION && is_number)
+		buf_printf(out, "0 to %d, or a time from 0s to %dh", RETENTION_MAX,
+			   DURATION_MAX_HOURS);
+	else if (f->type == DURATION)
+		buf_printf(out, "%s, from 0s to %dh", f->s.values, DURATION_MAX_HOURS);
+	else if (f->type == HEX)
+		buf_printf(out, "%s from 0 to %" PRIx64, f->s.values, (uint64_t)INT64_MAX);
+	else
+		put_expected(out, f->s.values);
+}
+
 bool config_set(struct config *c, const char *name, const char *value, struct buf *err)
 {
 	int i = config_find(name);
@@ -523,7 +556,7 @@ bool config_set(struct config *c, const char *name, const char *value, struct bu
 	}
 	if (!read_value(&fields[i], value, &v)) {
 		buf_printf(err, "invalid value \"%s\" for %s: expected ", value, name);
-		put_expected(err, fields[i].s.values);
+		describe_valid(err, &fields[i], value);
 		return false;
 	}
 	store(c, &fields[i], v);

@@ -32,10 +32,10 @@ usage '--seed requires a value: --seed=N' --seed
 usage '--ascii takes no value' --ascii=yes
 usage 'invalid value --color=blue: expected 16, 256, true or never' --color=blue
 usage 'invalid value --members=0: expected a number from 1 to 9' --members=0
-usage 'invalid value --seed=-1: expected a non-negative integer' --seed=-1
+usage 'invalid value --seed=-1: expected a number from 0 to 9223372036854775807' --seed=-1
 usage 'dmeo is neither a mode nor a file: did you mean demo? see `etcdscope --help`' dmeo 1
 usage 'invalid value --jobs=0: expected a number from 1 to 64' sim --jobs=0
-usage 'invalid value --seeds=5..1: expected a non-negative integer, or a range A..B with A <= B' sim --seeds=5..1
+usage 'invalid value --seeds=5..1: expected a number, or a range A..B with 0 <= A <= B < 2^64-1' sim --seeds=5..1
 usage 'run requires a script: etcdscope run FILE... (- for standard input)' run
 usage '--verify and --update are mutually exclusive' run --verify --update x
 usage '--update cannot write to standard input: name the file' run --update -

@@ -1,5 +1,6 @@
 #include "shell/interpreter/help/usage.h"
 
+#include "base/decimal.h"
 #include "base/mistakes.h"
 
 enum { FLAGS_IN_ERROR = 6 };
@@ -71,21 +72,33 @@ static void put_unknown_flag(struct buf *out, const struct command_row *row, str
 	}
 }
 
+/* `value` is the text that could not be parsed; it is empty if none was given. */
+static const char *expected_value(const struct flag_row *f, struct bytes value)
+{
+	static const char *const syntax[] = {[FLAG_BOOL] = "no value, true or false",
+					     [FLAG_INT64] = "an integer",
+					     [FLAG_STRING] = "a value",
+					     [FLAG_DURATION] =
+						 "a duration with a unit, such as 30s"};
+
+	if (!decimal_is_quantity(value))
+		return syntax[f->type];
+	if (f->range)
+		return f->range;
+	return f->type == FLAG_INT64 ? "an integer from -2^63 to 2^63-1" : syntax[f->type];
+}
+
 void usage_put_flag_error(struct buf *out, const struct parsed *p)
 {
-	static const char *const expected[] = {[FLAG_BOOL] = "no value, true or false",
-					       [FLAG_INT64] = "an integer",
-					       [FLAG_STRING] = "a value",
-					       [FLAG_DURATION] =
-						   "a duration with a unit, such as 30s"};
 	const struct flag_row *f = p->error.flag;
+	struct bytes value = p->error.value;
 
 	if (!f)
 		put_unknown_flag(out, p->row, p->error.word);
-	else if (p->error.value.p)
-		buf_printf(out, "invalid --%s \"%.*s\": expected %s", f->name,
-			   (int)p->error.value.n, p->error.value.p, expected[f->type]);
+	else if (value.p)
+		buf_printf(out, "invalid --%s \"%.*s\": expected %s", f->name, (int)value.n,
+			   value.p, expected_value(f, value));
 	else
-		buf_printf(out, "--%s needs %s: see `help %s`", f->name, expected[f->type],
+		buf_printf(out, "--%s needs %s: see `help %s`", f->name, expected_value(f, value),
 			   p->row->name);
 }

@@ -99,7 +99,8 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 	}
 	if (!used || patterns != 1) {
 		buf_puts(err,
-			 "usage of the built-in grep: grep [-vicaoE] [-A N] [-B N] [-C N] PATTERN");
+			 "usage of the built-in grep: grep [-vicaoE] [-A N] [-B N] [-C N] PATTERN, "
+			 "where N is 0 to 2147483647");
 		return false;
 	}
 	if (!o->extended)

@@ -339,7 +339,7 @@ static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct b
 		if (n > 1 && !go_parse_uint(number, 10, &p.count, NULL)) {
 			buf_printf(
 			    err,
-			    "invalid argument for %s: expected a number of lines, as in `%s -5`",
+			    "invalid argument for %s: expected 0 to 2^64-1 lines, as in `%s -5`",
 			    head ? "head" : "tail", head ? "head" : "tail");
 			return false;
 		}
