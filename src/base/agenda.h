@@ -1,4 +1,4 @@
-/* What is due next: ids, each with a time, the earliest first and of equal times the lowest id.
+/* A priority queue of IDs, ordered by the time at which each is due, and then by ID.
  *
  * A binary heap, and a table that finds an id in it.  A zeroed struct is an empty agenda.
  */
@@ -15,10 +15,11 @@ struct agenda_item {
 
 struct agenda {
 	VEC(struct agenda_item) heap;
-	struct idmap places; /* of all but the first, so that a single item needs no table */
+	/* ID to index in `heap`; omits the first item, so that a single item needs no table. */
+	struct idmap places;
 };
 
-/* The first item; that of an empty agenda is due at INT64_MAX. */
+/* Returns the earliest item.  If the agenda is empty, the result's time is INT64_MAX. */
 static inline struct agenda_item agenda_first(const struct agenda *a)
 {
 	return a->heap.n ? a->heap.v[0] : (struct agenda_item){.at = INT64_MAX};
@@ -28,9 +29,9 @@ static inline struct agenda_item agenda_first(const struct agenda *a)
 void agenda_set(struct agenda *a, uint64_t id, int64_t at);
 /* Removes the id if it is there. */
 void agenda_remove(struct agenda *a, uint64_t id);
-/* Overwrites dst with an agenda of its own. */
+/* Makes `dst` an independent copy, without freeing what it held. */
 void agenda_copy(struct agenda *dst, const struct agenda *src);
-/* Leaves an empty agenda. */
+/* Frees the agenda's memory, and leaves it empty and usable. */
 void agenda_free(struct agenda *a);
 
 #endif

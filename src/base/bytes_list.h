@@ -9,12 +9,12 @@
 struct bytes_list {
 	struct bytes *v;
 	size_t n, cap;
-	uint32_t epoch; /* of the heap, when v was allocated */
+	uint32_t epoch; /* the heap's epoch when `v` was allocated */
 };
 
 /* Makes room for `want` elements.  Until the next heap_freeze the caller may change v in place. */
 void bytes_list_reserve(struct bytes_list *l, struct heap *h, size_t want);
-/* The string becomes element i; its bytes are not copied. */
+/* Inserts `s` at index i, without copying its bytes. */
 void bytes_list_insert(struct bytes_list *l, struct heap *h, size_t i, struct bytes s);
 void bytes_list_remove(struct bytes_list *l, struct heap *h, size_t i);
 

@@ -5,7 +5,8 @@
 #include <stdint.h>
 #include <sys/mman.h>
 
-/* p and n are those of a whole block from malloc.  It is advice, which a system may lack. */
+/* Asks for huge pages for a whole malloc block of n bytes.  Does nothing if the block is small or
+ * the system has no such advice. */
 static inline void prefer_huge_pages(const void *p, size_t n)
 {
 #ifdef MADV_HUGEPAGE

@@ -1,4 +1,4 @@
-/* Arrays in the order of ids, and a memory of the latest ids. */
+/* Arrays that are sorted by ID, and a ring buffer of recently changed IDs. */
 #ifndef BASE_IDS_H
 #define BASE_IDS_H
 
@@ -13,8 +13,9 @@ typedef VEC(uint64_t) id_list;
 /* Sorts the list and keeps each id once. */
 void ids_sort(id_list *ids);
 
-/* The first element whose id is not below the given one, of n ascending ones, each of `size` bytes
- * with its uint64_t id at the beginning; n: all are below.  The last one is asked for most. */
+/* Returns the index of an element with this ID, or else the index at which it would be inserted.
+ * `v` has n elements of `size` bytes, sorted by the uint64_t ID with which each begins.  The last
+ * element is tried first, because it is the usual result. */
 static inline size_t ids_place(const void *v, size_t n, size_t size, uint64_t id)
 {
 	size_t lo = 0;
@@ -33,10 +34,10 @@ static inline size_t ids_place(const void *v, size_t n, size_t size, uint64_t id
 
 enum { LATEST_IDS = 32 };
 
-/* What has changed lately.  Any number of readers follow it without writing to it, each with its
- * own count of what it has read. */
+/* The IDs of the objects that changed most recently.  Any number of readers can follow it without
+ * writing to it; each keeps its own count of the IDs that it has read. */
 struct latest_ids {
-	uint64_t n; /* since the start */
+	uint64_t n; /* the number of IDs ever added */
 	uint64_t ring[LATEST_IDS];
 };
 
@@ -45,8 +46,9 @@ static inline void latest_add(struct latest_ids *l, uint64_t id)
 	l->ring[l->n++ % LATEST_IDS] = id;
 }
 
-/* Replaces `out` with the ids that came after the first *read, sorted, and counts them as read.
- * False: there were too many to remember, and the reader must look at everything. */
+/* Replaces `out` with the IDs that were added after the first *read, sorted and without duplicates,
+ * and advances *read.  Returns false if some were already overwritten; the reader must then inspect
+ * all objects. */
 bool latest_read(const struct latest_ids *l, uint64_t *read, id_list *out);
 
 #endif

@@ -1,7 +1,7 @@
-/* An array that gives up its first element as cheaply as its last: QUEUE(int) q = {0};
+/* A growing array whose first element is as cheap to remove as its last: QUEUE(int) q = {0};
  * queue_push(&q, 3); q.v[0]; q.n; queue_remove(&q, 0); queue_free(&q).
  *
- * It is read like a VEC, but v moves on inside its block.  Every change may move the elements.
+ * It is read like a VEC, but `v` advances inside its block.  Every change may move the elements.
  */
 #ifndef BASE_QUEUE_H
 #define BASE_QUEUE_H
@@ -21,12 +21,13 @@ struct queue_block {
 		struct queue_block block;                                                          \
 	}
 
-/* For the macros; all numbers are bytes.  Each returns where the elements begin afterwards. */
+/* Helpers of the macros below.  Sizes and offsets are in bytes.  Each returns the new address of
+ * the first element. */
 void *queue_open_gap(struct queue_block *b, void *v, size_t used, size_t at, size_t size);
 void *queue_close_gap(void *v, size_t used, size_t at, size_t size);
 void *queue_duplicate(struct queue_block *b, const void *v, size_t used);
 
-/* The new element becomes number i. */
+/* Inserts an element at index i. */
 #define queue_insert(q, i, ...)                                                                    \
 	do {                                                                                       \
 		size_t i_ = (i), size_ = sizeof *(q)->v;                                           \
@@ -48,7 +49,7 @@ void *queue_duplicate(struct queue_block *b, const void *v, size_t used);
 		(q)->n--;                                                                          \
 	} while (0)
 
-/* Overwrites dst with a queue of its own. */
+/* Makes `dst` an independent copy, without freeing what it held. */
 #define queue_copy(dst, src)                                                                       \
 	do {                                                                                       \
 		(dst)->v = queue_duplicate(&(dst)->block, (src)->v, (src)->n * sizeof *(src)->v);  \

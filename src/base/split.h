@@ -4,7 +4,8 @@
 
 #include "base/bytes.h"
 
-/* Takes the next part and its separator off the front; the last part needs none.  False: `rest` is empty. */
+/* Sets *part to the bytes before the first separator, or to all if there is none, and removes them
+ * and the separator from *rest.  Returns false if *rest was empty. */
 static inline bool bytes_split(struct bytes *rest, char separator, struct bytes *part)
 {
 	if (rest->n == 0)

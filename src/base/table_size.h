@@ -8,8 +8,8 @@ struct text_size {
 	int columns, rows;
 };
 
-/* The size of a text, or 0 by 0 if it is no table.  A table has two or more lines, and a border or
- * a run of spaces between words.  Only its first lines are read. */
+/* Returns the size of a table, or 0 by 0 if the text is not one.  A table has two or more lines,
+ * and a border or a run of spaces between words.  Only the first 100 lines are measured. */
 struct text_size text_table_size(struct bytes text);
 
 #endif

@@ -1,5 +1,5 @@
-/* How a text file is written: other systems' editors begin it with a mark, end its lines with CR
- * LF, or use UTF-16.  Inside the program a text is UTF-8 with \n. */
+/* Reads text files, and converts between their encodings and the internal one, which is UTF-8 with
+ * LF.  A file may have a byte order mark, CR LF line endings, or UTF-16. */
 #ifndef BASE_TEXT_FORM_H
 #define BASE_TEXT_FORM_H
 
@@ -9,27 +9,30 @@ enum text_code { TEXT_UTF8, TEXT_UTF16LE, TEXT_UTF16BE };
 
 struct text_form {
 	enum text_code code;
-	bool mark; /* a byte order mark stands at its beginning */
+	bool mark; /* the file begins with a byte order mark */
 	bool crlf;
 };
 
-/* Appends the text as the program has it.  False: it is that already, and nothing was appended. */
+/* Detects the encoding of a file's content, stores it in *form, and appends the text in the
+ * internal encoding.  Returns false, and appends nothing, if no conversion is needed. */
 bool text_take_over(struct buf *out, struct bytes file, struct text_form *form);
-/* Does a text that begins so use UTF-16? */
+/* Returns true if these first bytes of a file indicate UTF-16. */
 bool text_is_utf16(struct bytes begin);
-/* The size of a script, or of any other text file. */
+/* The largest script or other text file, in bytes. */
 enum { TEXT_FILE_MAX = 1000 << 20 };
-/* Whether fd is a regular file of more than TEXT_FILE_MAX bytes. */
+/* Returns true if `fd` is a regular file of more than TEXT_FILE_MAX bytes. */
 bool text_file_is_too_large(int fd);
-/* Reads the rest of fd as it is; 0, or -1 with errno, which is EFBIG past TEXT_FILE_MAX bytes. */
+/* Appends the rest of `fd` unconverted.  Returns 0, or -1 with errno, which is EFBIG past
+ * TEXT_FILE_MAX bytes. */
 int text_read_raw(struct buf *file, int fd);
-/* The same for a file, whose text is appended as the program has it. */
+/* Appends a file's text in the internal encoding.  Returns 0 or -1, as text_read_raw does. */
 int text_read_file(struct buf *text, const char *path);
-/* Like strerror for these two, but it names the limit. */
+/* Returns the message for an errno of text_read_raw or text_read_file.  For EFBIG it names the
+ * limit. */
 const char *text_read_error(int error);
-/* Appends a text as its file has it. */
+/* Appends `text`, converted from the internal encoding to that of `form`. */
 void text_give_back(struct buf *out, struct bytes text, const struct text_form *form);
-/* Takes the CR out of each CR LF, in place; the new length. */
+/* Replaces each CR LF with LF, in place.  Returns the new length. */
 size_t text_drop_cr(char *p, size_t n);
 
 #endif

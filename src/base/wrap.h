@@ -4,7 +4,8 @@
 
 #include "base/buf.h"
 
-/* Appends a text in lines of at most 79 columns; all but the first begin with `indent` blanks. */
+/* Appends `text` and a newline, wrapped at spaces to 79 columns.  Later lines are indented by
+ * `indent` spaces; the caller has already filled that many columns of the first. */
 void say_wrapped(struct buf *out, const char *text, size_t indent);
 
 #endif

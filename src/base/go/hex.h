@@ -1,7 +1,8 @@
+/* Hexadecimal digits, for the readers of numbers and escapes. */
 #ifndef BASE_GO_HEX_H
 #define BASE_GO_HEX_H
 
-/* The value of a hexadecimal digit of either case; -1 for any other character. */
+/* Returns the value of a hexadecimal digit of either case, or -1 for any other character. */
 static inline int hex_digit(char c)
 {
 	if (c >= '0' && c <= '9')

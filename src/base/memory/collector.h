@@ -10,7 +10,7 @@
 /* The fewest bytes that are allocated between two collections. */
 enum { COLLECTOR_MIN_ALLOWANCE = 16 << 20 };
 
-/* Enough has been allocated to pay for a collection. */
+/* True once enough has been allocated to justify a collection. */
 extern bool collector_is_due;
 
 /* Enables collector_poll.  `stack_end` is above all stack frames that hold pointers, as main's argv
@@ -24,6 +24,7 @@ void collector_add_root(void *variable, size_t size);
 /* Collects now.  Without collector_start the stack is not scanned. */
 void collector_run(void);
 
+/* The out-of-line part of collector_poll. */
 void collector_poll_slow(void);
 /* Collects if that is due.  Call it between events, where no library holds the only pointer to an
  * object. */

@@ -1,4 +1,4 @@
-/* Shared by the allocator and the collector.  None of these structures is a root. */
+/* Internal structures of the allocator and the garbage collector.  None of them is a root. */
 #ifndef BASE_MEMORY_PRIVATE_H
 #define BASE_MEMORY_PRIVATE_H
 
@@ -16,8 +16,9 @@ enum pool { POOL_OBJECTS, POOL_STRINGS, POOLS };
 /* One allocation from the system: this header, the bitmaps, then the objects. */
 struct heap_block {
 	struct heap_block *next;
-	size_t size;		 /* of the allocation */
-	struct heap_range whole; /* a multiple of a group; a start bit follows its end */
+	size_t size; /* the bytes of the whole allocation */
+	/* The objects' area, a multiple of GROUP_BYTES; a start bit follows its end. */
+	struct heap_range whole;
 	enum pool pool;
 };
 
@@ -65,9 +66,10 @@ struct heap_holes {
 
 /* ---- heap.c ---- */
 
-/* The first collected heap; NULL: there is none. */
+/* Returns the head of the list of collected heaps, or NULL if there is none. */
 struct heap *heap_first_collected(void);
-/* Sets collector_is_due when so many more bytes have been allocated in collected heaps. */
+/* Arranges for collector_is_due to be set after `bytes` more have been allocated in collected
+ * heaps. */
 void heap_set_allowance(size_t bytes);
 /* Turns the heap's room into a hole, so that the newest object has an end. */
 void heap_leave_room(struct heap *h);
@@ -109,11 +111,11 @@ void roots_add(void *p, size_t n);
 void roots_remove(const void *p);
 /* Appends all registered blocks. */
 void roots_list(struct range_list *out);
-/* Has a collection run?  From then on memory is zeroed before it is reused, since a stale pointer
- * in an uninitialised word would keep garbage alive. */
+/* Returns true once a collection has run.  From then on memory is zeroed before it is reused, since
+ * a stale pointer in an uninitialised word would keep garbage alive. */
 bool roots_were_listed(void);
 
-/* It is no bug, so the message names no source file. */
+/* Ends the program.  Lack of memory is not a bug, so the message names no source file. */
 static inline _Noreturn void die_out_of_memory(void)
 {
 	die_at(NULL, 0, "out of memory; `etcdscope --restore` recovers an interactive session");

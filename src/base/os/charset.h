@@ -1,8 +1,8 @@
-/* The characters of the terminal.
+/* Decodes terminal input into Unicode code points.
  *
- * The program works in UTF-8, whatever the locale is.  Terminals do too nearly always, also where
- * the locale says nothing (C, POSIX) or is one that the machine lacks, as ssh brings them along. So
- * bytes that are UTF-8 are taken as that, and others as letters of the locale's character set.
+ * The program works in UTF-8, whatever the locale is.  So do nearly all terminals, even if the
+ * locale names no character set (C, POSIX) or is not installed, as is common over ssh.  Valid UTF-8
+ * is therefore decoded as such, and other bytes in the locale's character set.
  */
 #ifndef BASE_OS_CHARSET_H
 #define BASE_OS_CHARSET_H
@@ -13,24 +13,25 @@
 
 enum charset_kind {
 	CHARSET_UTF8,
-	CHARSET_UNKNOWN, /* the locale names none */
+	CHARSET_UNKNOWN, /* the locale names no character set */
 	CHARSET_OTHER
 };
 
 struct charset {
 	enum charset_kind kind;
-	uint32_t high[128]; /* what the bytes from 0x80 on stand for; 0: nothing */
+	uint32_t high[128]; /* the code points of the bytes 0x80 to 0xff; 0: unassigned */
 };
 
-/* The program's own characters become UTF-8.  Once, before anything else asks for the locale. */
+/* Sets LC_CTYPE to a UTF-8 locale, if one exists.  Call it once, before any other use of the
+ * locale. */
 void charset_begin(void);
-/* What the user's locale says of the terminal. */
+/* Fills `c` from the user's locale.  `high` is CP1252 unless the kind is CHARSET_OTHER. */
 void charset_init(struct charset *c);
 
-/* The character at the beginning of n > 0 bytes: its length, or 0 if more bytes may belong to it.
- * *code is 0 for what stands for nothing. */
+/* Decodes the first character of n > 0 bytes into *code, which is 0 if it is invalid.  Returns its
+ * length in bytes, or 0 if it may be incomplete. */
 size_t charset_decode(const struct charset *c, const char *s, size_t n, uint32_t *code);
-/* A byte alone, when nothing more has come. */
+/* Returns the code point of a byte that is not part of a UTF-8 sequence, or 0 if it has none. */
 uint32_t charset_byte(const struct charset *c, char byte);
 
 #endif

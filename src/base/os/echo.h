@@ -1,14 +1,14 @@
-/* A terminal that edits lines by itself also shows them: not while a password is typed. */
+/* Hides passwords that are typed at a terminal in canonical (cooked) mode. */
 #ifndef BASE_OS_ECHO_H
 #define BASE_OS_ECHO_H
 
 #include <stdbool.h>
 
-/* Sets the echo of standard input, if that is a terminal.  The program restores it however it
- * ends. */
+/* Turns the echo of standard input off if `on` is true; otherwise restores it and prints a newline.
+ * Does nothing without a terminal.  The program restores the echo however it ends. */
 void echo_hide(bool on);
 
-/* A terminal that edits lines by itself passes on so many characters and drops the others. */
+/* The longest line that a terminal in canonical mode passes on; it drops further characters. */
 enum { COOKED_MAX = 4095 };
 
 #endif

@@ -1,12 +1,15 @@
-/* Advisory locks on files and folders.  POSIX has no flock, so a port changes this one place. */
+/* Advisory locks on files and directories.  POSIX has no flock, so a port changes this one
+ * place. */
 #ifndef BASE_OS_FILE_LOCK_H
 #define BASE_OS_FILE_LOCK_H
 
 #include <stdbool.h>
 
-/* Waits until nobody else has the lock; closing fd gives it back.  False: errno says why. */
+/* Waits for an exclusive lock, which closing `fd` releases.  Returns false and sets errno on
+ * failure. */
 bool file_lock(int fd);
-/* The same without waiting.  False with errno EWOULDBLOCK: somebody else has it. */
+/* Takes an exclusive lock without waiting.  Returns false on failure; errno is EWOULDBLOCK if the
+ * file is already locked. */
 bool file_try_lock(int fd);
 
 #endif

@@ -6,15 +6,15 @@
 
 struct library_symbol {
 	const char *name; /* NULL ends a list */
-	void *pointer;	  /* to the function pointer that is set */
+	void *pointer;	  /* the address of the function pointer to set */
 };
 
 /* For a struct whose function pointers are named as the library's functions. */
 #define LIBRARY_SYMBOL(table, name) ((struct library_symbol){#name, &(table)->name})
 
-/* Loads the first of the files (NULL ends the list) that exists; it stays loaded.  A program that
- * exports the first symbol has the library linked in (`make dist`), and loads no file.  False:
- * there is no such file, or it lacks a symbol. */
+/* Loads the first loadable file of a NULL-terminated list, and sets the symbols' pointers.  The
+ * library stays loaded.  A program that exports the first symbol has the library linked in (`make
+ * dist`), and loads no file.  Returns false if no file loads or a symbol is missing. */
 bool library_load(const char *const *files, const struct library_symbol *symbols);
 
 #endif

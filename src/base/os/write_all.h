@@ -6,7 +6,7 @@
 
 #include "base/bytes.h"
 
-/* Writes all of text.  False: errno says why. */
+/* Writes all of `text`.  Returns false and sets errno on failure. */
 bool write_all_bytes(int fd, struct bytes text);
 
 #endif

@@ -1,4 +1,4 @@
-/* Keys and ranges of keys in order, and which of them hold a given key (etcd: pkg/adt,
+/* An ordered set of keys and key ranges, which finds those that contain a given key (etcd: pkg/adt,
  * IntervalTree).
  *
  * A weight-balanced tree (Hirai and Yamamoto, "Balancing weight-balanced trees", 2011) in which each
@@ -12,7 +12,8 @@
 #include "base/heap.h"
 #include "base/ids.h"
 
-/* The first key and the id together name an item.  Its bytes must live as long as the tree. */
+/* An item is identified by its range's first key and its ID.  The keys' bytes must live as long as
+ * the tree. */
 struct range_item {
 	struct key_range range;
 	uint64_t id;
@@ -24,13 +25,13 @@ struct range_tree {
 };
 
 size_t range_tree_count(const struct range_tree *t);
-/* The i-th item by key and id, from 0; i must be below the count. */
+/* Returns the item at index i, in order of key and ID. i must be below the count. */
 const struct range_item *range_tree_at(const struct range_tree *t, size_t i);
-/* Returns the item with the lowest id that begins at the key; NULL: there is none. */
+/* Returns the item with the lowest ID among those that begin at `key`, or NULL if there is none. */
 const struct range_item *range_tree_find(const struct range_tree *t, struct bytes key);
 /* Appends the ids of the items whose range holds the key. */
 void range_tree_match(const struct range_tree *t, struct bytes key, id_list *out);
-/* Adds the item; one of the same name gets its value instead. */
+/* Adds the item.  If one with the same first key and ID exists, only its value is replaced. */
 void range_tree_set(struct range_tree *t, struct heap *h, struct range_item item);
 /* Removes the item if it is there. */
 void range_tree_remove(struct range_tree *t, struct heap *h, struct bytes key, uint64_t id);

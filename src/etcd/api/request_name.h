@@ -4,7 +4,8 @@
 
 #include "etcd/api/request.h"
 
-/* etcdctl's command for it, such as "lease grant"; NULL for an internal request without a name. */
+/* Returns etcdctl's command for the kind, such as "lease grant", or NULL for an internal request
+ * without a name. */
 const char *request_command_name(enum request_kind kind);
 
 #endif

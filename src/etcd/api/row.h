@@ -1,4 +1,5 @@
-/* A row is what one write left behind: bbolt's key (main, sub) and the KeyValue stored under it.
+/* A row is one version of a key in the MVCC store: bbolt's key (main, sub) and the KeyValue stored
+ * under it.
  *
  * Rows are immutable once made, live in the world's heap, and are shared: between the past and the
  * present of a store, between members that wrote the same, and by replies and watch events that
@@ -23,8 +24,8 @@ enum { ROW_VALUE_INSIDE = 128, ROW_WIDE = 255 };
 struct row {
 	int64_t main;	  /* the row's own revision; main is the KeyValue's mod_revision */
 	uint32_t version; /* 0 in a tombstone */
-	/* The functions below read the rest. */
-	uint32_t key_len; /* with ROW_TOMBSTONE */
+	/* Read the remaining fields only through the functions below. */
+	uint32_t key_len; /* the key's length in bytes, ORed with ROW_TOMBSTONE in a tombstone */
 	uint32_t age;	  /* main - create_revision */
 	uint8_t form;	  /* the length of the value, or ROW_WIDE */
 	char data[];
@@ -36,7 +37,7 @@ struct row_tail {
 	uint32_t value_len, sub;
 };
 
-/* The numbers of a row, for who makes one. */
+/* A row's metadata, unpacked. */
 struct row_head {
 	int64_t main, create, lease;
 	uint32_t sub, version;
@@ -70,13 +71,13 @@ static inline struct bytes row_value(const struct row *r)
 	return (struct bytes){r->data + row_key(r).n, r->form};
 }
 
-/* create_revision; 0 in a tombstone. */
+/* Returns the key's create_revision, or 0 for a tombstone. */
 static inline int64_t row_create(const struct row *r)
 {
 	return r->form == ROW_WIDE ? row_tail(r)->create : r->main - r->age;
 }
 
-/* 0: none. */
+/* Returns the ID of the attached lease, or 0 if there is none. */
 static inline int64_t row_lease(const struct row *r)
 {
 	return r->form == ROW_WIDE ? row_tail(r)->lease : 0;
@@ -93,7 +94,7 @@ static inline struct row_head row_head(const struct row *r)
 				 row_sub(r), r->version,    row_is_tombstone(r)};
 }
 
-/* ---- making one ---- */
+/* ---- creating a row ---- */
 
 static inline bool row_fits_short(const struct row_head *h, struct bytes value)
 {
@@ -101,7 +102,7 @@ static inline bool row_fits_short(const struct row_head *h, struct bytes value)
 	       (uint64_t)h->main - (uint64_t)h->create <= UINT32_MAX;
 }
 
-/* The bytes that row_write needs. */
+/* Returns the number of bytes that row_write needs. */
 static inline size_t row_room(const struct row_head *h, struct bytes key, struct bytes value)
 {
 	if (row_fits_short(h, value))
@@ -110,7 +111,8 @@ static inline size_t row_room(const struct row_head *h, struct bytes key, struct
 	       (value.n <= ROW_VALUE_INSIDE ? value.n : 0);
 }
 
-/* Makes a row in memory from a heap.  A value longer than ROW_VALUE_INSIDE must outlive it. */
+/* Builds a row in `room`, which is row_room() bytes from a heap, and returns it.  A value longer
+ * than ROW_VALUE_INSIDE is not copied, and must outlive the row. */
 static inline const struct row *row_write(void *room, const struct row_head *h, struct bytes key,
 					  struct bytes value)
 {
@@ -137,7 +139,7 @@ static inline const struct row *row_write(void *room, const struct row_head *h, 
 	return r;
 }
 
-/* A row outside of any store, with copies of key and value. */
+/* Returns a new row in the heap that belongs to no store, with copies of the key and the value. */
 static inline const struct row *row_copy(struct heap *heap, const struct row_head *h,
 					 struct bytes key, struct bytes value)
 {

@@ -97,7 +97,7 @@ enum etcd_behavior {
 /* clang-format on */
 #undef IN
 
-/* The simulated version nearest to any version, such as one read from a file. */
+/* Returns the simulated version nearest to any version, such as one read from a file. */
 static inline unsigned etcd_nearest_version(unsigned version)
 {
 	return version < ETCD_OLDEST ? ETCD_OLDEST : version > ETCD_NEWEST ? ETCD_NEWEST : version;
@@ -116,9 +116,9 @@ struct etcd_release {
 	unsigned snapshot_count; /* default of --snapshot-count */
 };
 
-/* The release of the nearest simulated version; static. */
+/* Returns the static release of the nearest simulated version. */
 const struct etcd_release *etcd_release(unsigned version);
-/* The version with a name such as "3.6"; 0 if it is not simulated. */
+/* Returns the version with a name such as "3.6", or 0 if it is not simulated. */
 unsigned etcd_version_named(const char *name);
 
 #endif

@@ -4,10 +4,13 @@
 
 #include "etcd/api/request.h"
 
-/* Does `word` name the client "c3-worker", as itself, "c3" or "worker"? */
+/* Returns true if `word` names the client. "c3-worker" is named by itself, "c3" and "worker". */
 bool client_is_named(const char *client, struct bytes word);
+/* Returns true if a get, put, del or txn may concern a key with the prefix.  Both branches of a txn
+ * count. */
 bool request_touches_prefix(const struct request *r, struct bytes prefix);
-/* Does `word` name the client (may be NULL), or a prefix of the keys?  An empty word selects all. */
+/* Both return true if `word` is empty, names the client (which may be NULL), or is a prefix of a
+ * key concerned. */
 bool follows_keys(struct bytes word, const char *client, struct key_range keys);
 bool follows_request(struct bytes word, const char *client, const struct request *r);
 

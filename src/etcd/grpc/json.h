@@ -32,7 +32,7 @@ enum http_status {
 /* Finds where an object ends in text that arrives in pieces.  Starts zeroed. */
 struct json_scanner {
 	size_t at;    /* bytes scanned */
-	size_t depth; /* 0: only white space so far */
+	size_t depth; /* the number of open braces; 0: only white space so far */
 	bool in_string, escaped;
 };
 
@@ -47,12 +47,15 @@ bool json_to_protobuf(struct buf *out, const struct schema *s, struct bytes json
 
 /* Appends a message that schema_encode or rpc_encode_response wrote, as a JSON object. */
 void json_put_message(struct buf *out, const struct schema *s, struct bytes message);
-/* The same for a response; in a stream it is one line, {"result":...}. */
+/* Appends an encoded response of the method as JSON.  For a streaming method that is one line,
+ * {"result":...}. */
 void json_put_response(struct buf *out, const struct rpc_method *m, struct bytes message);
+/* These append the JSON with which that version's gateway reports an error of a unary or a
+ * streaming call. */
 void json_put_error(struct buf *out, struct rpc_status status, unsigned version);
 void json_put_stream_error(struct buf *out, struct rpc_status status, unsigned version);
 enum http_status http_status_of(enum rpc_code code, unsigned version);
-/* The reason phrase: "Not Found". */
+/* Returns the reason phrase, such as "Not Found". */
 const char *http_status_text(enum http_status status);
 
 static inline const char *json_field_name(const struct field *f)
@@ -60,7 +63,7 @@ static inline const char *json_field_name(const struct field *f)
 	return f->json ? f->json : f->name;
 }
 
-/* The table pads some names for `-w fields`. */
+/* Returns the name of an enum field's value, without the padding that some have for `-w fields`. */
 static inline const char *json_enum_name(const struct field *f, uint64_t value)
 {
 	return f->names[value] + (f->names[value][0] == ' ');

@@ -1,6 +1,5 @@
-/* The messages that only a real client exchanges: those of watch streams, snapshots, logins, locks
- * and elections.  Each is a struct and its rows; schema_encode and rpc_decode do the rest.
- */
+/* The messages that only real clients exchange: those of watch streams, snapshots, logins, locks
+ * and elections.  Each has a struct and a schema, for schema_encode and rpc_decode. */
 #ifndef RPC_STREAMS_H
 #define RPC_STREAMS_H
 
@@ -10,21 +9,21 @@
 enum watch_filter { FILTER_NO_PUT, FILTER_NO_DELETE };
 
 struct watch_create_request {
-	struct watch_create watch; /* but for its filters and its stream */
+	struct watch_create watch; /* its no_put, no_delete and stream are not decoded */
 	const int64_t *filters;
 	size_t nfilters;
-	int64_t id; /* 0: the member chooses */
+	int64_t id; /* the watcher's ID; 0: the member chooses one */
 	bool fragment;
 };
 
-/* One of the three, or none. */
+/* A WatchRequest.  The kinds of request that it does not hold are NULL. */
 struct watch_request {
 	const struct watch_create_request *create;
 	const int64_t *cancel; /* the watcher's id */
 	const void *progress;
 };
 
-/* The id in an answer that is about no single watcher. */
+/* The watch ID of a response that concerns no single watcher. */
 enum { WATCH_ID_NONE = -1 };
 
 struct watch_answer {
@@ -48,13 +47,13 @@ struct word_answer {
 	struct bytes word;
 };
 
-/* v3electionpb.LeaderKey: the key with which a client stands in line. */
+/* v3electionpb.LeaderKey: a candidate's key in an election. */
 struct leader_key {
 	struct bytes name, key;
 	int64_t revision, lease;
 };
 
-/* Every request of Lock and Election fills some of this. */
+/* Any request of the Lock and Election services.  Each uses only some of the fields. */
 struct recipe_request {
 	struct leader_key own;
 	const struct leader_key *leader; /* Proclaim, Resign */
@@ -73,7 +72,7 @@ extern const struct schema schema_health_request;  /* struct bytes: the name of 
 extern const struct schema schema_health_response; /* enum health_status */
 enum health_status { HEALTH_SERVING = 1, HEALTH_SERVICE_UNKNOWN = 3 };
 
-/* The messages of a method; never NULL. */
+/* These return the schemas of a method's messages, never NULL. */
 const struct schema *rpc_request_schema(const struct rpc_method *m);
 const struct schema *rpc_response_schema(const struct rpc_method *m);
 

@@ -1,4 +1,4 @@
-/* A request of a real client in etcdctl's words, and back without loss.
+/* Converts a real client's request to text in etcdctl's syntax, and back without loss.
  *
  *     get /registry/pods/ --prefix --limit=500 --count-only
  *     txn if mod(/a) = 0 then put /a 1 and put /b 2 else get /a
@@ -13,7 +13,7 @@
 #include "base/buf.h"
 #include "base/heap.h"
 
-/* etcdserverpb.WatchCreateRequest, as far as a member sees it. */
+/* The fields of etcdserverpb.WatchCreateRequest that a member uses. */
 struct watch_create {
 	struct key_range range;
 	int64_t revision;
@@ -23,16 +23,17 @@ struct watch_create {
 
 /* Appends any bytes as one word that a script reads back unchanged. */
 void rpc_put_word(struct buf *out, struct bytes word);
-/* Append the words of a request that a client can send; its user is not among them. */
+/* These append a client's request as text, without its user. */
 void rpc_put_request(struct buf *out, const struct request *r);
 void rpc_put_watch(struct buf *out, const struct watch_create *w);
-/* The same for a person: long or binary values stand as their sizes, passwords not at all. */
+/* Appends a request for display: long or binary values appear as their sizes, passwords are
+ * omitted, and a long text is truncated. */
 void rpc_put_brief(struct buf *out, const struct request *r);
-/* An answer in a few words, without a newline: "2 of 7 keys at revision 9". */
+/* Appends a summary of a response, without a newline: "2 of 7 keys at revision 9". */
 void rpc_put_outcome(struct buf *out, const struct response *r);
 
-/* Read n words into a zeroed struct; what it points to is copied into the heap.  False: err says
- * which word is wrong and what would be right. */
+/* These parse n words into a zeroed struct, and copy its strings into the heap.  On invalid input
+ * they return false and append a message to `err`. */
 bool rpc_read_request(struct request *r, const struct bytes *words, size_t n, struct heap *h,
 		      struct buf *err);
 bool rpc_read_watch(struct watch_create *w, const struct bytes *words, size_t n, struct heap *h,

@@ -20,8 +20,8 @@ struct member_stats {
 	struct latency backend_commit; /* empty unless backend-batch-interval is set */
 	struct latency commit; /* from a write's arrival at this member until it is applied here */
 	uint64_t puts, deletes, ranges; /* operations of the store */
-	uint64_t events;		/* sent to watchers */
-	uint32_t leases_expired;	/* found while it was the leader */
+	uint64_t events;		/* events sent to watchers */
+	uint32_t leases_expired;	/* expired leases that it found as the leader */
 	uint32_t leader_changes;
 	uint32_t proposals_failed; /* dropped, timed out, or abandoned by their client */
 };

@@ -12,9 +12,9 @@ enum cut_direction {
 	CUT_BOTH
 };
 
-/* An end is a member's number or LINK_CLIENT. */
+/* Returns how the link between two ends is cut.  An end is a member's number or LINK_CLIENT. */
 enum cut_direction link_cut_direction(const struct world *w, unsigned first, unsigned second);
-/* The members whose link with an end is cut in both directions, with bit i for S(i). */
+/* Returns the members whose link with `end` is cut in both directions, with bit i for S(i). */
 unsigned members_cut_off_from(const struct world *w, unsigned end);
 
 /* A side is a group of members that no message can enter or leave, so a one-way cut makes none. */

@@ -4,7 +4,7 @@
 
 #include "etcd/api/row.h"
 
-/* `data` may be NULL if `size` is 0. */
+/* Returns a copy of `size` bytes in the heap.  `data` may be NULL if `size` is 0. */
 static inline void *keep(struct heap *heap, const void *data, size_t size)
 {
 	void *copy = heap_alloc(heap, size);
@@ -12,7 +12,8 @@ static inline void *keep(struct heap *heap, const void *data, size_t size)
 	return size ? memcpy(copy, data, size) : copy;
 }
 
-/* Unlike row_copy it shares a long value, which must be in the heap. */
+/* Returns a new row in the heap.  Unlike row_copy it shares a long value, which must be in the
+ * heap. */
 static inline const struct row *keep_row(struct heap *heap, struct row_head head, struct bytes key,
 					 struct bytes value)
 {

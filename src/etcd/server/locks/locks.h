@@ -15,11 +15,11 @@
 
 /* A key under a lock's prefix. */
 struct contender {
-	struct bytes name; /* of the lock; a slash follows it, or a NUL if it is fixed */
-	struct bytes key;  /* empty: nobody */
+	struct bytes name; /* the lock's name; in memory a slash follows it, or a NUL if `fixed` */
+	struct bytes key;  /* empty: there is no contender */
 	struct bytes value;
-	int64_t lease;	   /* 0: nobody, or a foreign key */
-	int64_t revision;  /* at which its key was created */
+	int64_t lease;	   /* the lease's ID; 0: no contender, or a foreign key */
+	int64_t revision;  /* the key's create revision */
 	const char *owner; /* the client that granted the lease; NULL: unknown */
 	bool election;
 	bool fixed;   /* the name is the whole key */
@@ -36,29 +36,30 @@ struct lock_change {
 };
 
 struct lock {
-	const struct contender *queue;	  /* by age; the first holds or blocks the lock */
-	size_t n;			  /* at least 1 */
-	const struct lock_change *change; /* that put it first; NULL: no longer known */
+	const struct contender *queue;	  /* oldest first; the first holds or blocks the lock */
+	size_t n;			  /* the length of the queue, at least 1 */
+	const struct lock_change *change; /* the change that made queue[0] first; NULL: forgotten */
 };
 
 struct lock_list {
-	VEC(struct lock) locks; /* by name */
+	VEC(struct lock) locks; /* sorted by name */
 	VEC(struct contender) contenders;
 };
 
-/* The key of a row, which must be under NAME/, as a contender for that lock. */
+/* Returns the contender for the lock `name` that a row represents.  Its key must be under NAME/. */
 struct contender lock_contender(const struct member *m, struct bytes name, const struct row *row);
-/* Lists the locks that have contenders, in time proportional to the keys with leases and the keys
- * under the locks' prefixes. */
+/* Overwrites *out with the locks that have contenders; free it with locks_free.  The time is
+ * proportional to the keys with leases and the keys under the locks' prefixes. */
 void locks_find(const struct member *m, struct lock_list *out);
 void locks_free(struct lock_list *list);
 
-/* What locks_note_applied needs to know of the time before an entry. */
+/* The state before an entry is applied, for locks_note_applied. */
 struct locks_before {
 	uint64_t rows;
 	struct lease revoked; /* a shallow copy of the lease that the entry revokes; id 0: none */
 };
 
+/* Returns true if applying a request of this kind needs the two calls below. */
 static inline bool locks_are_affected(const struct member *m, enum request_kind kind)
 {
 	return kind == REQ_LEASE_GRANT ||
@@ -66,8 +67,8 @@ static inline bool locks_are_affected(const struct member *m, enum request_kind 
 		(kind == REQ_TXN || kind == REQ_DELETE_RANGE || kind == REQ_LEASE_REVOKE));
 }
 
-/* Call these before and after such an entry succeeds.  They update the owners of leases and
- * m->lock_changes. */
+/* Call the first before such an entry is applied, and the second after it has succeeded.  The
+ * second updates the owners of leases and m->lock_changes. */
 struct locks_before locks_before_apply(const struct member *m, const struct request *req);
 void locks_note_applied(struct member *m, const struct proposal *p,
 			const struct locks_before *before);

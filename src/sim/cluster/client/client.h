@@ -1,12 +1,15 @@
-/* The clients' side of calls and watches, as the rest of sim/ drives it. */
+/* The client side of calls, lease streams and watches.  It is internal to sim/; other code uses
+ * sim.h.  Times are in milliseconds of simulated time. */
 #ifndef SIM_CLIENT_CLIENT_H
 #define SIM_CLIENT_CLIENT_H
 
 #include "sim/cluster/world.h"
 
 /* forward.c */
+
+/* Forwards the member's waiting lease and promotion requests to the leader, if it is reachable. */
 void client_answer_leases(struct world *w, struct member *m);
-/* What a member has forwarded to the leader arrives there, or the answer comes back. */
+/* Delivers a forwarded request to the leader, or its response to the member that forwarded it. */
 void forward_arrive(struct world *w, const struct forward *f);
 
 /* endpoint.c: each calls the handler of struct endpoint_kind, if the endpoint is up and has one. */
@@ -18,33 +21,41 @@ void endpoint_request_progress(struct world *w, const struct watch_client *c);
 void endpoint_run_wake(struct world *w, unsigned address);
 
 /* retry.c */
-/* The call has failed: after which pause it is tried again; -1: it is not.  Pauses come each time
- * that a majority of the endpoints has been asked. */
+/* Counts a retry of a call that got `e`, and returns the delay before it, or -1 if the call is not
+ * retried.  The delay is 0 except each time that a majority of the endpoints has been tried. */
 int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e);
 /* Copies n addresses in the order in which a client tries them: as listed, but starting after the
  * one that failed last.  A real client balances its requests, so it does not stay with that one. */
 void retry_order_endpoints(struct world *w, uint8_t *order, const uint8_t *listed, unsigned n);
-/* A request or watch with several endpoints has ended at the address, with e or without an error. */
+/* Records for retry_order_endpoints that the address has failed, if `e` is a timeout or a transient
+ * error. */
 void retry_note_failure(struct world *w, unsigned address, enum error e);
-/* When a client that has found no member since alone_ms next tries to connect, now or later. */
+/* Returns the time, at or after now_ms, of the next connection attempt of a client that has reached
+ * no member since alone_ms. */
 int64_t retry_dial_ms(int64_t alone_ms, int64_t now_ms);
-/* Extends those of the member's expired limits after which the client would send the request again. */
+/* Extends the member's expired request timeouts where the client would only send the request
+ * again. */
 void retry_at_member_limits(struct world *w, struct member *m);
 
 /* connection.c: `address` is that of the connection's member or endpoint. */
 void connection_open(const struct world *w, struct client_connection *c, unsigned address);
-/* Is the member paused, without power, or behind a cut link? */
+/* Returns true if the member is paused, without power, or behind a cut link. */
 bool connection_is_silent(const struct world *w, unsigned address);
-/* Is the connection open, although the client can see that its process has ended? */
+/* Returns true if the connection is open, but the client can see that the server's process has
+ * ended. */
 bool connection_is_reset(const struct world *w, const struct client_connection *c,
 			 unsigned address);
-/* When the client closes it because nothing arrives; INT64_MAX if it is closed, or not silent. */
+/* Returns the time at which the client closes a silent connection, or INT64_MAX if it is closed or
+ * not silent. */
 int64_t connection_timeout_ms(const struct world *w, const struct client_connection *c,
 			      unsigned address);
-/* A connection has timed out.  If its link is cut, clients choose other members until `heal`. */
+/* Records that a connection has timed out.  If its link is cut, clients choose other members until
+ * `heal`. */
 void connection_give_up(struct world *w, unsigned member);
+/* Records that the connection has just moved away from the address `from`. */
 void connection_note_move(const struct world *w, struct client_connection *c, unsigned from);
-/* Has the member had no leader for so long that it cancels the streams that require one? */
+/* Returns true if a member without a leader has had none for so long that it cancels the streams
+ * that require one. */
 bool connection_lacks_leader(const struct world *w, const struct member *m);
 
 /* lease_connection.c */
@@ -58,26 +69,30 @@ void lease_stream_set_timer(struct world *w, const struct lease_stream *s, int64
 void lease_stream_disconnect(struct world *w, struct lease_stream *s, enum call_ending ending);
 /* Makes the call its stream's renewal.  Returns the stream's address, or 0 while it is closed. */
 unsigned lease_stream_route(struct world *w, struct call *c);
-/* The renewal is lost.  Its connection's timeout also ends a watch there, even if the session ends first. */
+/* Handles a lost renewal: its connection's timeout also ends a watch on that connection, even if
+ * the session ends first. */
 void lease_stream_unacknowledged(struct world *w, const struct call *c);
-/* The response to a renewal has arrived.  An error closes the stream. */
+/* Handles the response to a renewal.  Any error but ERR_LEASE_NOT_FOUND closes the stream. */
 void lease_stream_responded(struct world *w, const struct call *c, enum error e);
 
 /* lease_stream.c */
+
+/* Updates every lease stream for connections_review. */
 void lease_streams_review(struct world *w);
+/* Ends with ERR_NO_LEADER the streams that the member cancels because it has no leader. */
 void lease_streams_check_leader(struct world *w, const struct member *m);
 static inline int64_t lease_streams_next_ms(const struct world *w)
 {
 	return agenda_first(&w->index.lease_streams).at;
 }
-/* The first stream that is due times out, or opens again. */
+/* Runs the earliest timer: an open stream times out, and a closed one is reopened. */
 void lease_streams_run_timer(struct world *w);
 
 /* client.c */
 /* Returns the first of n endpoints, counted from `first`, that is up; else one that is paused; else
  * 0. */
 unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first);
-/* Does the address accept a connection?  A paused member does. */
+/* Returns true if the address accepts a connection.  A paused member does. */
 bool client_is_accepted(const struct world *w, unsigned address);
 static inline void client_set_address(struct call *c, unsigned address)
 {
@@ -86,38 +101,42 @@ static inline void client_set_address(struct call *c, unsigned address)
 }
 /* Sends the request, or parks the call until that is possible. */
 void client_dispatch(struct world *w, struct call *c);
-/* Ends an open call without a response. */
+/* Ends an open call with a client-side error. */
 void client_fail(struct world *w, struct call *c, enum error e, enum call_ending ending);
-/* The error of a call whose connection has closed. */
+/* Returns this etcd version's error for a call whose connection has closed. */
 enum error client_unavailable(const struct world *w);
 /* Gives up a silent connection to the member, and returns the cause. */
 enum call_ending client_time_out(struct world *w, unsigned member);
+/* Returns the call with this ID, or NULL if it is unknown or forgotten. */
 struct call *client_call(struct world *w, uint64_t id);
-/* The request reaches a member. */
+/* Delivers the call's request to the member. */
 void client_arrive(struct world *w, unsigned member, uint64_t call);
-/* The member answers. */
+/* Takes the member's response to the call, and sends it to the client. */
 void client_reply(struct world *w, struct member *m, uint64_t call);
-/* The reply reaches the client. */
+/* Delivers a response to its client, which ends or retries the call. */
 void client_reply_arrives(struct world *w, const struct reply *r);
-/* Its member has gone: reads try another, writes end with the Unavailable text.  After a power
- * failure or across a cut link, that happens when the client's keep-alive times out. */
+/* Handles the open calls of a member that has died: reads try another member, and writes that may
+ * have arrived fail as Unavailable.  After a power failure or across a cut link, that happens when
+ * the client's keep-alive times out. */
 void client_member_died(struct world *w, unsigned member);
 void client_endpoint_died(struct world *w, unsigned address);
-/* It stops in good order: what it has taken is not answered, and the client waits for its own limit
+/* Handles the open calls of a removed member, which shuts down cleanly.  Those that are safe to
+ * repeat are sent again; the others wait for their timeouts
  * (tests/golden/cluster/m5-remove-a-follower.scope). */
 void client_member_removed(struct world *w, unsigned member);
-/* Calls that found no member to ask look for one again. */
+/* Retries the parked calls, which found no member: at once, or at their clients' next connection
+ * attempt. */
 void client_ask_again(struct world *w);
-/* The member no longer answers, so clients close their connections. Its requests end or move on, as
- * after its death. */
+/* Closes the connections to a member that no longer responds.  The calls that reached it fail or
+ * move to another member, as after its death. */
 void client_member_silent(struct world *w, unsigned member);
-/* When a client gives up a call next. */
+/* Returns the time of the next timeout or retry of any call, or INT64_MAX if there is none. */
 int64_t client_next_limit(const struct world *w);
-/* Ends the first call whose time is over; false: there is none. */
+/* Runs the earliest timeout or retry of a call.  Returns false if none is due. */
 bool client_run_limit(struct world *w);
 
 /* watch_client.c */
-/* All watchers, then all relays. */
+/* These count and index the watch clients: first all watchers, then all relays. */
 static inline size_t watch_client_count(const struct world *w)
 {
 	return w->watches.n + w->relays.n;
@@ -126,46 +145,56 @@ static inline struct watch_client *watch_client_at(const struct world *w, size_t
 {
 	return i < w->watches.n ? &w->watches.v[i] : &w->relays.v[i - w->watches.n];
 }
-/* Frees what it owns. */
+/* Frees the client's buffers, but not the struct. */
 void watch_client_free(struct watch_client *c);
-/* The number must be that of a watcher or relay. */
+/* Returns the watcher or relay with this number, which must exist. */
 struct watch_client *watch_client_named(struct world *w, uint32_t number);
-/* NULL: the connection has been given up meanwhile. */
+/* Returns the client of a stream, or NULL if the stream has been closed. */
 struct watch_client *watch_client_of_stream(struct world *w, uint64_t stream);
-/* Must follow each change of its connection, of waits_for_leader, and of what it has received. */
+/* Marks the client as changed.  Call it after each change of its connection, of waits_for_leader,
+ * and of what it has received. */
 void watch_client_changed(struct world *w, const struct watch_client *c);
-/* 0: it has no connection. */
+/* Sets the ID of the client's stream; 0 means that it has none. */
 void watch_client_set_stream(struct world *w, struct watch_client *c, uint64_t stream);
+/* Queues a notification for the watcher's owner: an actor, the shell, or the reader of a relay's
+ * inbox. */
 void watch_client_tell(struct world *w, struct watch_note n);
-/* The member to connect to: the first of its endpoints that is up, without any the member that
- * requests go to. */
+/* Returns the address to connect to: the first of the client's endpoints that is up, or its current
+ * or first one if none is.  A client without endpoints gets `confined_to` or the default
+ * address. */
 uint8_t watch_client_choose(const struct world *w, const struct watch_client *c);
-/* Watchers whose member is gone or has no leader move to the leader, if there is one. */
+/* Reconnects the watchers whose member is gone or has no leader, if the cluster has a leader. */
 void watch_client_move_all(struct world *w);
-/* Its member has gone: it waits for that one, or for another. */
+/* Marks the client as waiting, because it has no member to connect to. */
 void watch_client_is_alone(struct world *w, struct watch_client *c);
 void watch_client_member_died(struct world *w, unsigned member);
 void watch_client_member_started(struct world *w, unsigned member);
-/* A member that has had no leader for three election timeouts cancels its watchers
- * (tests/golden/cluster/v2-watcher-without-a-leader.scope); an informer without --endpoints waits for
- * a leader instead. */
+/* Cancels the watchers of a member that has had no leader for three election timeouts
+ * (tests/golden/cluster/v2-watcher-without-a-leader.scope); an informer without --endpoints waits
+ * instead.  If the member has a leader, reconnects the watchers that waited for one. */
 void watch_client_check_leader(struct world *w, struct member *m);
 
 /* watch_connection.c */
+
+/* Opens a new stream to the address of watch_client_choose, and sends the watch request. */
 void watch_client_connect(struct world *w, struct watch_client *c);
+/* Returns true if the client has or wants a connection: it is not closed, dropped, canceled or
+ * listing. */
 bool watch_client_is_connected(const struct watch_client *c);
-/* A response is lost.  No event may be missing, so the connection is closed, and there will be another
- * one.  Over a link that is cut, that happens when the connection times out. */
+/* Handles a lost response.  No event may be missing, so it closes the stream and schedules a
+ * reconnection.  Over a cut link, that happens when the connection times out. */
 void watch_client_break(struct world *w, struct watch_client *c);
-/* The same for a request, which times out sooner because it is not acknowledged. */
+/* Handles a lost request like watch_client_break, but with the shorter timeout of unacknowledged
+ * data. */
 void watch_client_lose_request(struct world *w, struct watch_client *c);
-/* The client closes its connection, and waits for no list any more. */
+/* Closes the client's connection, and cancels its pending list request and reconnection. */
 void watch_client_leave(struct world *w, struct watch_client *c);
-/* Last seen + 1; one that has seen nothing yet still begins where it was asked to, or (0) now. */
+/* Returns the revision at which the watch resumes: normally the last one seen + 1.  If it has seen
+ * none, that is the requested revision, where 0 means the current one. */
 int64_t watch_client_resumes_from(const struct world *w, const struct watch_client *c);
-/* From there on, where requests go now. */
+/* Closes the connection, and resumes the watch on a new one, possibly at another member. */
 void watch_client_reconnect(struct world *w, struct watch_client *c);
-/* A client that is bound to no member has no connection until a member leads, and goes on there. */
+/* Disconnects a client that is bound to no member, until the cluster has a leader. */
 void watch_client_wait_for_leader(struct world *w, struct watch_client *c);
 /* Sets when the client makes a new connection; 0: never. */
 static inline void watch_client_retry_at(struct world *w, struct watch_client *c, int64_t ms)
@@ -176,51 +205,56 @@ static inline void watch_client_retry_at(struct world *w, struct watch_client *c
 	else
 		agenda_remove(&w->index.retries, c->number);
 }
-/* Broken connections are made again when their time has come. */
+/* Returns the time of the next reconnection, or INT64_MAX if none is scheduled. */
 static inline int64_t watch_client_next_retry(const struct world *w)
 {
 	return agenda_first(&w->index.retries).at;
 }
+/* Runs the earliest scheduled reconnection. */
 void watch_client_retry(struct world *w);
+/* Updates every watch at a member for connections_review. */
 void watch_client_review(struct world *w);
 void watch_client_endpoint_died(struct world *w, unsigned address);
 void watch_client_endpoint_started(struct world *w, unsigned address);
 
 /* informer.c */
-/* Asks for all objects; the watch begins when they are there. */
+/* Requests all keys of the informer's range.  The watch begins when the response arrives. */
 void informer_list(struct world *w, struct watch_client *c);
 void informer_update_cache(struct watch_client *c, const struct row *row);
-/* The watch is over; an informer lists again if its history is gone. */
+/* Marks the watch as canceled and notifies its owner.  `compact` is the compaction's revision for
+ * ERR_COMPACTED, after which an informer lists again. */
 void watch_client_cancel(struct world *w, struct watch_client *c, enum error reason,
 			 int64_t compact);
 
-/* watch_receive.c: what a response means to the client.  m is NULL if an endpoint sent it. */
+/* watch_receive.c: updates the client with a response.  `m` is the sender, or NULL for an
+ * endpoint. */
 void watch_client_take(struct world *w, struct watch_client *c, struct member *m,
 		       const struct watch_response *r);
 /* Before the member serves its unsynced watchers: marks those whose delete event is compacted. */
 void watch_client_note_missed_deletes(struct world *w, const struct member *m);
-/* Watchers that had nothing to replay are live at once. */
+/* Marks the member's replaying watch clients as live if they have nothing left to replay. */
 void watch_client_synced(struct world *w, struct member *m);
 
 /* watch_stream.c */
-/* The member ends it with an error. */
+/* Sends the client its member's rejection of the watch. */
 void watch_client_refuse(struct world *w, struct watch_client *c, enum error reason);
-/* Is a response of the stream on its way to the client? */
+/* Returns true if a response of the stream is in flight to the client. */
 bool watch_client_is_under_way(const struct world *w, uint64_t stream);
-/* The request of a connection arrives; void if the watcher has another one by now. */
+/* Delivers a watch request to its member.  Does nothing if the stream has been closed. */
 void watch_client_arrive(struct world *w, uint64_t stream);
-/* The client asks its member how far it is. */
+/* Sends a progress request to the client's member. */
 void watch_client_send_question(struct world *w, struct watch_client *c);
-/* The member sends its oldest watch response. */
+/* Sends the member's oldest queued watch response. */
 void watch_client_send(struct world *w, struct member *m);
-/* A client that was stalled reads what its endpoint has sent meanwhile. */
+/* Processes the responses that an endpoint sent while the client was stalled. */
 void watch_client_read_unread(struct world *w, struct watch_client *c);
-/* A watch response reaches the client. */
+/* Delivers a watch response to its client. */
 void watch_client_receive(struct world *w, const struct delivery *d);
-/* A client's question arrives. */
+/* Delivers a progress request to the member. */
 void watch_client_ask_progress(struct world *w, struct member *m, uint64_t stream);
 
-/* Must follow each change of a member's process or of a link to clients. */
+/* Updates the connections of lease streams and watches.  Call it after each change of a member's
+ * process or of a link to clients. */
 static inline void connections_review(struct world *w)
 {
 	lease_streams_review(w);

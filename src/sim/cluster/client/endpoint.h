@@ -16,27 +16,27 @@
 struct endpoint_kind {
 	struct actor_kind actor;
 
-	/* The process starts, also the first time.  Returns NULL, or why it cannot start. */
+	/* Starts or restarts the process.  Returns NULL, or the reason why it cannot start. */
 	const char *(*start)(struct world *w, void *state);
-	/* The process ends and forgets its clients. */
+	/* Ends the process, which forgets its clients. */
 	void (*stop)(struct world *w, void *state);
-	/* A request arrives.  endpoint_respond ends it, now or later. */
+	/* Handles a request.  It must call endpoint_respond, now or later. */
 	void (*request)(struct world *w, void *state, const struct call *c);
-	/* A watch from revision c->from arrives.  The first response must be `created`. */
+	/* Handles a new watch from revision c->from.  The first response must be `created`. */
 	void (*watch)(struct world *w, void *state, const struct watch_client *c);
-	/* A client closes a watch, which may not have arrived yet. */
+	/* Handles the closing of a watch, which may not have arrived yet. */
 	void (*unwatch)(struct world *w, void *state, uint64_t stream);
 
 	/* The rest may be NULL. */
 
-	/* A client gives up a call, which may not have arrived yet. */
+	/* Handles the cancellation of a call, which may not have arrived yet. */
 	void (*cancel)(struct world *w, void *state, const struct call *c);
 	void (*request_progress)(struct world *w, void *state, uint64_t stream);
 	/* See sim_disconnect. */
 	void (*disconnect)(struct world *w, void *state, uint64_t connection);
 	/* Runs once for each endpoint_wake. */
 	void (*wake)(struct world *w, void *state);
-	/* The world that holds the endpoint's data, if that is not the client's. */
+	/* Returns the world that holds the endpoint's data, if that is not the client's. */
 	const struct world *(*backend)(const void *state);
 
 	/* Only for an endpoint that stands for the members of a real cluster.  It gets the calls and
@@ -44,18 +44,20 @@ struct endpoint_kind {
 
 	/* Returns the number of the member with this name, ID or URL; 0 if none. */
 	unsigned (*member_named)(const void *state, struct bytes name);
-	/* Returns NULL unless the user gave the member's URL, or it is `discovered` and dialed. */
+	/* Returns the member's URL if the user gave it, or if `discovered` is set and the member
+	 * was dialed; otherwise NULL. */
 	const char *(*member_url)(const void *state, unsigned member, bool discovered);
 };
 
 /* ---- reading ---- */
 
-/* Returns NULL if the address is a member's, or nothing was started there. */
+/* Returns the endpoint at the address, or NULL if it is a member's or nothing was started there. */
 const struct endpoint *endpoint_at(const struct world *w, unsigned address);
-/* Returns the state of the endpoint's actor, which the world owns; NULL as endpoint_at. */
+/* Returns the state of the endpoint's actor, which the world owns, or NULL if there is no
+ * endpoint. */
 void *endpoint_state(const struct world *w, unsigned address);
 bool endpoint_is_up(const struct world *w, unsigned address);
-/* As address_of_endpoint, but 0 if it was never started. */
+/* Returns the address of the endpoint with this name or URL, or 0 if none was ever started. */
 unsigned endpoint_named(const struct world *w, struct bytes name);
 /* Returns the world whose members hold the data behind any address. */
 const struct world *endpoint_backend(const struct world *w, unsigned address);
@@ -79,7 +81,7 @@ void endpoint_kill(struct world *w, unsigned address);
 
 /* Returns the actor in whose name the endpoint calls and watches. */
 struct actor *endpoint_actor(struct world *w, unsigned address);
-/* Records that an open call was passed on as another, of the endpoint's backend. */
+/* Records that an open call was forwarded to the endpoint's backend as the call `as`. */
 void endpoint_forwarded(struct world *w, uint64_t call, uint64_t as);
 /* Sends a response, which must be in the heap.  Does nothing if the client has given up. */
 void endpoint_respond(struct world *w, uint64_t call, const struct response *r);

@@ -9,7 +9,7 @@
 
 #include "sim/cluster/client/endpoint.h"
 
-/* Its actor belongs in the list that world_new takes. */
+/* The endpoint K1.  Its actor must be in the list that world_new takes. */
 extern const struct endpoint_kind kine_endpoint;
 
 /* The columns of kine's table.  The bytes are in the world's heap, or static. */
@@ -21,7 +21,7 @@ struct kine_row {
 	struct bytes value, old_value;
 };
 
-/* These need a world with kine.  Rows are in order of id, from 0. */
+/* These read kine's table, and need a world with kine.  Rows are indexed from 0, in order of id. */
 uint64_t kine_row_count(const struct world *w);
 struct kine_row kine_row_at(const struct world *w, uint64_t i);
 int64_t kine_last_id(const struct world *w);

@@ -1,3 +1,4 @@
+/* The state and internal functions of the kine endpoint. */
 #ifndef KINE_PRIVATE_H
 #define KINE_PRIVATE_H
 
@@ -23,7 +24,7 @@ static inline struct mvcc *kine_store(const struct world *w)
 
 /* table.c.  `c` is the client's call, or NULL if kine itself writes. */
 void kine_put(struct world *w, const struct call *c, const struct put_request *put);
-/* The key must exist. */
+/* Deletes a key, which must exist. */
 void kine_delete(struct world *w, const struct call *c, struct bytes key);
 /* Deletes replaced rows and tombstones up to the id, unless that has been done. */
 void kine_compact(struct world *w, int64_t id);
@@ -35,6 +36,9 @@ struct key_range kine_stored_range(struct key_range range);
 const struct row *kine_client_row(struct world *w, const struct row *row, bool keys_only);
 
 /* api.c */
+
+/* Executes the call's request.  Returns its response, which is an error if kine does not support
+ * it. */
 struct response kine_serve(struct world *w, const struct call *c);
 
 /* kv.c: the responses have no header yet, except those nested in a transaction. */

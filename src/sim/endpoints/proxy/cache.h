@@ -19,14 +19,16 @@ struct cached_range {
 
 struct range_cache {
 	VEC(struct cached_range) entries; /* least recently used first */
-	int64_t compacted;		  /* by a request through this proxy; 0: never */
-	uint64_t hits, misses;		  /* of serializable reads */
+	int64_t compacted;     /* the highest revision compacted through this proxy; 0: none */
+	uint64_t hits, misses; /* counts of serializable reads */
 };
 
 /* Returns the response to a serializable read, possibly ERR_COMPACTED; NULL on a miss. */
 const struct response *range_cache_get(struct range_cache *c, const struct range_request *request);
-/* Updates the cache when a request leaves for a member, and when it has succeeded. */
+/* Evicts the entries that a put or del invalidates.  Call it when the request leaves for a
+ * member. */
 void range_cache_forwarded(struct range_cache *c, const struct request *req);
+/* Updates the cache with a successful get, txn or compaction. */
 void range_cache_succeeded(struct range_cache *c, const struct request *req,
 			   const struct response *r);
 

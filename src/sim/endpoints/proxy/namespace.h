@@ -10,10 +10,10 @@ struct key_namespace {
 	struct bytes prefix;
 };
 
-/* An open end becomes the end of the prefix. */
+/* These add the prefix to all keys.  An open range end becomes the end of the prefix. */
 struct key_range namespace_range(struct key_namespace ns, struct key_range range);
 const struct request *namespace_request(struct key_namespace ns, const struct request *req);
-/* The row may be NULL. */
+/* These remove the prefix from all keys.  A NULL row yields NULL. */
 const struct row *namespace_strip_row(struct key_namespace ns, const struct row *row);
 const struct response *namespace_strip_response(struct key_namespace ns, const struct response *r);
 

@@ -12,13 +12,13 @@ enum { PROXY_OWN_WATCHES = 2 };
 
 struct proxy_options {
 	struct key_namespace ns;
-	uint8_t members[MEMBERS_MAX], nmembers; /* none: the default endpoint */
+	uint8_t members[MEMBERS_MAX], nmembers; /* its backends; none: the default endpoint */
 };
 
 struct watch_receiver {
 	uint32_t watcher;
 	uint64_t stream;
-	int64_t next_rev; /* it has all events below */
+	int64_t next_rev; /* the client has all events below this revision */
 };
 
 /* One watch at a member, and the clients' watchers that it feeds. */
@@ -67,16 +67,17 @@ struct proxy {
 	struct range_cache cache;
 	struct shared_watches watches;
 	struct shared_renewals renewals;
-	struct idmap downstream; /* a forwarded call to the client's */
+	struct idmap downstream; /* the ID of a forwarded call to that of the client's call */
 };
 
 /* Starts the next proxy and returns its address; 0 if all are in use. */
 unsigned proxy_start(struct world *w, const struct proxy_options *o);
-/* Returns NULL if no proxy was started at the address. */
+/* Returns the proxy at the address, or NULL if none was started there. */
 const struct proxy *proxy_at(const struct world *w, unsigned address);
 /* Returns the namespace of any address; its prefix is empty if it has none. */
 struct key_namespace proxy_namespace(const struct world *w, unsigned address);
-/* Does the cluster now hold other data than the entry?  The proxy itself cannot know. */
+/* Returns true if the cache entry differs from the cluster's current data.  This is for display:
+ * the proxy itself cannot know. */
 bool proxy_is_stale(const struct world *w, const struct proxy *p, struct cached_range entry);
 
 #endif
