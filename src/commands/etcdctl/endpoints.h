@@ -1,4 +1,5 @@
-/* The endpoints of a command that asks each of them (etcd: ep_command.go, endpointsFromCluster). */
+/* Finds the endpoints for a command that queries each of them (etcd: ep_command.go,
+ * endpointsFromCluster). */
 #ifndef ETCDCTL_ENDPOINTS_H
 #define ETCDCTL_ENDPOINTS_H
 

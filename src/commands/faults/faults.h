@@ -1,5 +1,6 @@
-/* The commands of faults.  Each has one file here, with its command (cmd_NAME) and its part in random
- * schedules (fault_NAME), and one row in faults.def.  sim/cluster/README.md says how to add one. */
+/* Fault injection.  Each fault has one file here, with its command (cmd_NAME) and its behaviour in
+ * random schedules (fault_NAME), and one line in faults.def. sim/cluster/README.md says how to add
+ * one. */
 #ifndef FAULTS_FAULTS_H
 #define FAULTS_FAULTS_H
 
@@ -8,16 +9,19 @@
 
 /* How `etcdscope sim` uses a kind of fault, or a kind of repair. */
 struct fault {
-	struct weight often[2]; /* how often it is drawn, by class */
-	bool ends;		/* it ends one: what was hit last is hit again */
-	bool of_all;		/* it is not about one member */
-	void (*draw)(struct drawing *d, struct action *a); /* the rest of it; NULL: it has none */
-	/* Does it; false: it makes no sense now. */
+	struct weight often[2]; /* its weights in the random choice, for up to two classes */
+	bool ends;   /* it is a repair; in a sequel it targets the member of the last fault */
+	bool of_all; /* it targets no single member */
+	/* Chooses the action's other fields at random; may be NULL. */
+	void (*draw)(struct drawing *d, struct action *a);
+	/* Applies the action.  Returns false if it is not applicable now. */
 	bool (*strike)(struct world *w, struct action *a);
-	/* Appends its command line; NULL: the name of the command and the member. */
+	/* Appends the action's command line.  If this is NULL, that is the command's name and the
+	 * member. */
 	void (*print)(struct buf *out, const struct action *a);
-	/* What ends it at a member, or (member 0) everywhere; false: there is nothing to end. NULL:
-	 * it does not last. */
+	/* Fills *a with the action that repairs this fault at a member, or everywhere for member 0.
+	 * Returns false if there is nothing to repair.  It is NULL for a fault that does not
+	 * last. */
 	bool (*end)(const struct world *w, unsigned member, struct action *a);
 };
 
@@ -26,25 +30,28 @@ struct fault {
 	extern const struct fault fault_##name;
 #include "commands/faults/faults.def"
 
-/* The name of the kind's command; NULL: the kind is a client's action, not a fault. */
+/* Returns the name of the kind's command, or NULL if the kind is a client's action and not a
+ * fault. */
 const char *fault_name(enum action_kind kind);
-/* The word that --faults takes; NULL for CLASS_ALWAYS. */
+/* Returns the class's name for --faults, or NULL for CLASS_ALWAYS. */
 const char *fault_class_name(enum fault_class c);
-/* The class that a plan must allow for the action. */
+/* Returns the class that a plan must allow for the action. */
 enum fault_class fault_class_of(const struct action *a);
 
+/* Returns a random kind of fault or repair from the plan's usual classes. */
 enum action_kind fault_draw_kind(struct drawing *d);
-/* Draws the rest of an action that has its kind. */
+/* Chooses the member and the other fields of an action at random.  Its kind must be set. */
 void fault_draw(struct drawing *d, struct action *a);
-/* Does it to the world.  An action that makes no sense now becomes ACT_NOTHING. */
+/* Applies the action to the simulation.  One that is not applicable now becomes ACT_NOTHING. */
 void fault_strike(struct world *w, struct action *a);
-/* Appends its command line, with the newline. */
+/* Appends the action's command line and a newline. */
 void fault_print(struct buf *out, const struct action *a);
-/* How far one is in ending faults: all of a kind, everywhere and then at each member. */
+/* The cursor of fault_end. */
 struct fault_place {
 	unsigned kind, member;
 };
-/* The next action that ends what lasts; *at is all zeros at first.  False: nothing lasts. */
+/* Iterates over the actions that repair all lasting faults, and stores the next in *a.  Start with
+ * *at zeroed.  Returns false after the last. */
 bool fault_end(const struct world *w, struct fault_place *at, struct action *a);
 
 #endif

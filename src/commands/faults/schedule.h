@@ -1,8 +1,8 @@
-/* What happens to a cluster from outside: a request, a watcher, a fault; each can be written as a
- * command.
+/* Random schedules for `etcdscope sim`.  A schedule is a list of actions (requests, watches and
+ * faults), each of which can be printed as a command.
  *
- * A whole schedule is drawn before the run, and no action depends on what the world does.  So some
- * actions can be left out and the others are still the same: that is how a failure is made small.
+ * The whole schedule is generated before the run, and no action depends on the simulation's state.
+ * Removing some actions therefore leaves the others unchanged, which is how a failure is minimised.
  */
 #ifndef FAULTS_SCHEDULE_H
 #define FAULTS_SCHEDULE_H
@@ -13,7 +13,7 @@
 #include "sim/cluster/sim.h"
 
 enum action_kind {
-	ACT_NOTHING, /* only the events before it */
+	ACT_NOTHING, /* only runs its `events` */
 	ACT_PUT,
 	ACT_GET,
 	ACT_DELETE,
@@ -46,7 +46,7 @@ enum action_kind {
 
 enum { ACT_KEYS = 6, ACT_RANGES = 4, ACT_GROUPS = 3 };
 
-/* Users: nobody, root, and one that may do something; their passwords are their names. */
+/* The users: none, root, and one with limited permissions.  Their passwords are their names. */
 enum { ACT_NOBODY, ACT_ROOT, ACT_USER, ACT_USERS };
 
 /* Which links an ACT_NET is about. */
@@ -54,16 +54,16 @@ enum { LINK_AT_ALL, LINK_AT_MEMBER, LINK_AT_PAIR, LINK_AT_CLIENT };
 
 struct action {
 	enum action_kind kind;
-	uint32_t events;   /* that run before it: steps, each of one event at most */
+	uint32_t events;   /* the simulation steps that run before it, each of at most one event */
 	uint8_t key, key2; /* numbers of keys */
 	uint8_t range;	   /* 0: one key; else a prefix */
-	uint8_t member;	   /* endpoint, or who is hit; 0: the leader, wherever it is */
-	uint8_t peer;	   /* the other one; ACT_PARTITION: how many members there may be */
+	uint8_t member;	   /* the endpoint or the fault's target; 0: the current leader */
+	uint8_t peer;	   /* a second member; for ACT_PARTITION, the possible number of members */
 	uint8_t group[MEMBERS_MAX];
 	uint8_t how, at;  /* enum kill_how, kill_point */
-	uint8_t user;	  /* who has logged in */
-	bool flag, flag2; /* serializable, prev_kv, one way ... */
-	uint32_t value;	  /* v17 */
+	uint8_t user;	  /* ACT_NOBODY, ACT_ROOT or ACT_USER */
+	bool flag, flag2; /* options that depend on the kind: serializable, prev_kv, one-way */
+	uint32_t value;	  /* the number in the value to write: 17 for "v17" */
 	bool twice;	  /* ACT_TXN: it first deletes from its key on, so the key changes twice */
 	int64_t number;	  /* a revision, a TTL, a watcher's number */
 	int64_t lease;
@@ -79,51 +79,52 @@ struct action {
 
 typedef VEC(struct action) action_list;
 
-/* What can go wrong, by the names that --faults takes. */
+/* The classes of faults that --faults selects. */
 enum fault_class {
-	CLASS_ALWAYS, /* no fault, or what ends one */
+	CLASS_ALWAYS, /* not a fault, or a repair */
 #define CLASS(NAME, word) CLASS_##NAME,
 #include "commands/faults/faults.def"
 	CLASSES
 };
 enum { CLASSES_NONE = 1 << CLASS_ALWAYS, CLASSES_ALL = (1 << CLASSES) - 1 };
 
-/* What may be drawn. */
+/* What a schedule may contain. */
 struct plan {
-	uint64_t events;  /* of the world, in the whole run */
-	unsigned allowed; /* classes of faults, as bits */
-	unsigned usual;	  /* those of them that this schedule is mostly made of */
-	bool membership;  /* members come and go */
-	bool contest;	  /* leaders come and go */
+	uint64_t events;  /* the number of simulation events in the whole run */
+	unsigned allowed; /* a bit for each allowed enum fault_class */
+	unsigned usual;	  /* the allowed classes that the weighted choices use */
+	bool membership;  /* members are added and removed */
+	bool contest;	  /* the leader changes often */
 	bool auth;	  /* there are users */
-	bool quota;	  /* there is little room */
-	bool long_leases; /* they last long enough for checkpoints */
+	bool quota;	  /* the storage quota is small */
+	bool long_leases; /* leases last long enough for checkpoints */
 	uint32_t members;
 };
 
-/* What often follows an action, since only together they matter. */
+/* Actions that often follow another one, because they matter only in combination. */
 struct sequel {
-	enum action_kind kinds[12]; /* up to ACT_KINDS */
-	uint32_t least, below;	    /* events before each of them */
-	uint32_t first; /* at least so many before the first of them; 0: as for others */
+	enum action_kind kinds[12]; /* ends with ACT_KINDS */
+	uint32_t least, below;	    /* these bound the random number of events before each action */
+	uint32_t first; /* the fewest events before the first action; 0: as for the others */
 };
 
-/* How far a schedule is drawn: numbers that later actions may mention. */
+/* The state of a schedule's generator, with counts of the objects that later actions may refer
+ * to. */
 struct drawing {
 	struct prng *g;
 	const struct plan *plan;
-	unsigned members; /* with those that may have been added */
+	unsigned members; /* the number of members, with those that may have been added */
 	uint32_t nwrites, nleases, nwatches, nauth;
-	const struct sequel *sequel; /* NULL: none is under way */
-	unsigned place;		     /* in it */
+	const struct sequel *sequel; /* the sequel being generated, or NULL */
+	unsigned place;		     /* the index in sequel->kinds */
 	uint8_t stalled;	     /* the watcher that was stalled last */
-	uint8_t pinned, struck; /* who serves the latest watch; who was hit last; 0: not known */
+	uint8_t pinned, struck;	     /* the members of the latest watch and fault; 0: unknown */
 };
 
 struct weight {
 	enum action_kind kind;
 	unsigned weight;
-	unsigned class; /* enum fault_class: only where that is usual */
+	unsigned class; /* enum fault_class; the weight counts only if it is in plan.usual */
 };
 
 static inline unsigned draw_below(struct drawing *d, unsigned n)
@@ -136,9 +137,10 @@ static inline uint8_t draw_member(struct drawing *d)
 	return (uint8_t)(1 + draw_below(d, d->members));
 }
 
-/* Draws a range of milliseconds. */
+/* Chooses a random range of delays, in milliseconds. */
 void draw_delay(struct drawing *d, uint32_t *least, uint32_t *most);
-/* Draws one of n kinds by weight; ACT_NOTHING: none of their classes is usual in this plan. */
+/* Returns one of n kinds at random, by weight, or ACT_NOTHING if none of their classes is usual in
+ * this plan. */
 enum action_kind draw_weighted(struct drawing *d, const struct weight *w, size_t n);
 
 #endif

@@ -1,4 +1,4 @@
-/* `history`, `deleted` and `diff` on any store. */
+/* Implements `history`, `deleted` and `diff` for any struct store. */
 #ifndef HISTORY_HISTORY_H
 #define HISTORY_HISTORY_H
 
@@ -8,12 +8,13 @@
 struct history_call {
 	const struct store *store;
 	struct shell *shell;
-	const struct parsed *p; /* by the command's row (rows.h) */
+	const struct parsed *p; /* the command line, parsed for a command of rows.h */
 	bool json;
 	struct buf *out;
 	struct buf *message;   /* gets the error, or a hint */
-	bool message_is_apart; /* it goes to standard error, not into the output as a comment */
-	/* Called between lines; it may drain `out`.  False: stop.  May be NULL. */
+	bool message_is_apart; /* the caller prints `message` to standard error, not as a comment */
+	/* Is called between lines, and may drain `out`.  Returns false to stop the listing.  May be
+	 * NULL. */
 	bool (*proceed)(void *arg);
 	void *arg;
 };
@@ -29,17 +30,19 @@ struct diff_side {
 	int64_t revision;
 };
 
-/* These return false after an error. */
+/* These run `history`, `deleted` and `diff`, and append to call->out.  After an error they return
+ * false, with the reason in call->message. */
 bool history_list_changes(const struct history_call *call);
 bool history_list_deletions(const struct history_call *call);
-/* Between the revisions in the arguments; `to` is the default of the second. */
+/* Compares the two revisions in the command's arguments; `to` is the default of the second. */
 bool history_diff_revisions(const struct history_call *call, int64_t to);
-/* The sides may be different stores. */
+/* Compares two sides, which may be different stores. */
 bool history_diff(const struct history_call *call, struct diff_side from, struct diff_side to);
 
 struct diff_counts {
 	size_t added, changed, deleted;
 };
+/* Counts the keys that differ between the sides, in the whole key space. */
 struct diff_counts history_count_differences(struct diff_side from, struct diff_side to);
 
 #endif

@@ -1,4 +1,4 @@
-/* The commands of this directory. */
+/* The definitions of the commands `history`, `diff` and `deleted`. */
 #ifndef HISTORY_ROWS_H
 #define HISTORY_ROWS_H
 

@@ -1,4 +1,4 @@
-/* The keys that a command is about: a range, narrowed by Kubernetes' namespaces and kinds, and by value. */
+/* Selects keys by range, by Kubernetes namespace and kind, and by value. */
 #ifndef HISTORY_SELECTION_H
 #define HISTORY_SELECTION_H
 
@@ -9,7 +9,8 @@ struct selection {
 	struct key_range range;
 	struct bytes ns, kinds, excluded, contained; /* empty: no restriction */
 	const char *empty_flag; /* the name of a flag that was given without a value; NULL: none */
-	bool asks_for_leased;	/* by a single key, --kind or --exclude='' */
+	/* Keys with leases are wanted: by a single key, --kind or --exclude=''. */
+	bool asks_for_leased;
 };
 
 #define HOW_TO_SELECT_LEASED "name one to restore it, or give --exclude='' for all"
@@ -23,19 +24,22 @@ struct selection {
 	{.name = "contains", .type = FLAG_STRING, .help = "select values that contain this text"}
 /* clang-format on */
 
-/* A flag of the command by name; it is not set if the command has no such flag. */
+/* Returns the value of the command's flag with this name.  It is zeroed if the flag was not given
+ * or does not exist. */
 struct flag_value flag_named(const struct parsed *p, const char *name);
-/* Reads those flags, and the key in the given argument; without that argument, all keys. */
+/* Returns the selection of PREFIX_FLAG, SELECTION_FLAGS and the key at index `argument`.  Without
+ * that argument the range is all keys. */
 struct selection selection_read(struct shell *s, const struct parsed *p, size_t argument);
-/* False, with the reason in err, for an empty flag, as an unset shell variable gives, and for a kind
- * that is neither built in nor in one of the stores.  `other` may be NULL. */
+/* Validates the selection.  Returns false, with the reason in `err`, for an empty flag (as an unset
+ * shell variable gives), and for a kind that is neither built in nor in one of the stores.  `other`
+ * may be NULL. */
 bool selection_check(const struct selection *s, const struct store *store,
 		     const struct store *other, struct buf *err);
-/* Does it restrict namespace, kinds or values? */
+/* Returns true if the selection restricts the namespace, kinds or values. */
 bool selection_is_narrowed(const struct selection *s);
 bool selection_has(const struct selection *s, struct bytes key);
-/* Does the value match --contains, after decryption?  A deletion has the value that it deleted; NULL
- * has none.  Always true without the flag. */
+/* Returns true if --contains is absent, or matches the change's decrypted value.  A deletion has
+ * the value that it deleted; a NULL change has none. */
 bool selection_has_value(const struct selection *s, const struct store *store,
 			 const struct change *c);
 

@@ -15,12 +15,12 @@ struct change_head {
 	struct bytes key;
 	struct revision rev;
 	bool deleted;
-	uint64_t wal_entry; /* not 0: only this entry of the WAL has the change, and perhaps: */
-	bool estimated;	    /* its revision is not exact */
-	bool assumed;	    /* its request may have failed */
+	uint64_t wal_entry; /* the index of the WAL entry, if only the WAL has the change; else 0 */
+	bool estimated;	    /* with wal_entry: the revision is not exact */
+	bool assumed;	    /* with wal_entry: the request may have failed */
 };
 
-/* Begin with {.from = REVISION}. */
+/* The cursor of store_ops.next.  Initialise it as {.from = REVISION}. */
 struct change_cursor {
 	int64_t from;
 	size_t row, logged;
@@ -28,18 +28,19 @@ struct change_cursor {
 
 struct store;
 
-/* Those that return a change return NULL if there is none. */
+/* The operations of a store.  Those that return a change return NULL if there is none. */
 struct store_ops {
-	/* The next change in order of revision. */
+	/* Returns the next change in order of revision, and advances the cursor. */
 	const struct change *(*next)(const struct store *s, struct change_cursor *cursor);
 	/* Appends the puts that are current at a readable revision, in order of key. */
 	void (*list)(const struct store *s, struct key_range range, int64_t rev, change_list *out);
-	/* The key's last change at or below rev, which may be a deletion. */
+	/* Returns the key's last change at or below `rev`, which may be a deletion. */
 	const struct change *(*newest)(const struct store *s, struct bytes key, int64_t rev);
-	/* The put that a change has replaced or deleted. */
+	/* Returns the put that a change has replaced or deleted. */
 	const struct change *(*before)(const struct store *s, const struct change *c);
 	struct change_head (*head)(const struct store *s, const struct change *c);
-	/* The stored bytes, valid until the next call.  False: they are gone. */
+	/* Fills *kv with the stored bytes, which are valid until the next call.  Returns false if
+	 * they are gone. */
 	bool (*fetch)(const struct store *s, const struct change *c, struct key_value *kv);
 	/* Replaces an encrypted value by its plain text if it can.  May be NULL. */
 	void (*decrypt)(const struct store *s, struct key_value *kv);
@@ -48,7 +49,7 @@ struct store_ops {
 struct store {
 	const struct store_ops *ops;
 	const void *data;
-	int64_t revision, compacted; /* compacted: -1 if it never was */
+	int64_t revision, compacted; /* the current revision, and the compacted one or -1 */
 	const struct dates *dates;
 	uint32_t etcd_version;
 	bool damaged;
@@ -56,18 +57,20 @@ struct store {
 };
 
 struct mvcc;
-/* The view holds no memory, and has no dates. */
+/* Returns a view of an MVCC store.  It needs no freeing, and has no dates. */
 struct store store_of_mvcc(const struct mvcc *m, uint32_t etcd_version);
 
-/* As fetch, for display: decrypted if possible. */
+/* Fetches a change for display, and decrypts its value if possible.  Returns false if its bytes are
+ * gone. */
 bool store_read(const struct store *s, const struct change *c, struct key_value *kv);
-/* Does the key exist after the last change? */
+/* Returns true if the key's last change is a put that certainly succeeded. */
 bool store_has_key(const struct store *s, struct bytes key);
 void store_sort_by_key(const struct store *s, change_list *list);
 
-/* Parses a readable revision: a number, `start`, `end` or a time.  False: err says what is expected. */
+/* Parses a readable revision: a number, `start`, `end` or a time.  Otherwise returns false, with a
+ * message in `err`. */
 bool store_parse_revision(const struct store *s, struct bytes word, int64_t *rev, struct buf *err);
-/* The same, but the revision may be compacted. */
+/* Parses like store_parse_revision, but also accepts a compacted revision. */
 bool store_parse_since(const struct store *s, struct bytes word, int64_t *rev, struct buf *err);
 
 #endif

@@ -5,13 +5,14 @@
 
 #include "commands/kubectl/kubectl.h"
 
-/* It lasts until the run next waits. */
+/* Parsed selectors.  They are in scratch memory, and valid until the run next waits. */
 struct filter {
 	cJSON *labels; /* a LabelSelector */
 	cJSON *fields; /* a list of {path, value, equal} */
 };
 
-/* False: `err` has the API server's text. */
+/* Parses both flags into *f.  If one is invalid, returns false with the API server's message in
+ * `err`. */
 bool filter_read(struct kubectl *k, const struct resource *resource, struct filter *f,
 		 struct buf *err);
 bool filter_passes(const struct filter *f, const cJSON *object);

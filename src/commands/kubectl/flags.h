@@ -1,28 +1,31 @@
-/* One table has the flags of all verbs; a verb names those that it takes. */
+/* Parses and validates kubectl's flags.  One table has those of all verbs; a verb names those that
+ * it takes. */
 #ifndef KUBECTL_FLAGS_H
 #define KUBECTL_FLAGS_H
 
 #include "commands/kubectl/kubectl.h"
 
-/* A command line, read. */
+/* A parsed command line. */
 struct invocation {
 	const struct verb *verb;
 	struct bytes unknown; /* the first argument, which names no further verb */
 	cJSON *flags, *args;  /* owned */
+	/* The number of arguments before "--", or of all if there is none. */
 	size_t dash;
 	bool help;
-	struct buf err; /* owned; why the flags cannot be read */
+	struct buf err; /* the parse error, or empty; owned */
 };
 
-/* Reads the words that are left when those of line->verb's name are taken out. */
+/* Parses the n words that remain without line->verb's name, and fills in `line`. */
 void flags_read(struct invocation *line, const struct bytes *words, size_t n);
-/* Fails if a required flag is missing or one has a value that cannot be. */
+/* Stops the run and returns false if a required flag is missing or a value is invalid. */
 bool flags_check(struct kubectl *k);
-/* Does kubectl have the flag that `unknown flag: --NAME` names? */
+/* Returns true if an "unknown flag" error names a flag that real kubectl has, but that is not
+ * simulated. */
 bool flags_are_left_out(const char *error);
 /* Appends a line for each flag of a verb. */
 void flags_put_help(struct buf *out, const struct verb *verb);
-/* Is the word in a list with blanks between? */
+/* Returns true if `word` is in a space-separated list.  A "!" after an item is ignored. */
 bool flags_list_has(const char *list, struct bytes word);
 
 #endif

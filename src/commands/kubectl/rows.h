@@ -1,4 +1,4 @@
-/* The row of kubectl in the table of commands. */
+/* The definition of the `kubectl` command. */
 #ifndef KUBECTL_ROWS_H
 #define KUBECTL_ROWS_H
 
@@ -6,7 +6,8 @@
 
 extern const struct command_row cmd_kubectl;
 
-/* True if kubectl with these arguments only prints help: `help VERB`, --help, or no complete verb. */
+/* Returns true if kubectl with these arguments only prints help: `help VERB`, --help, or no
+ * complete verb. */
 bool kubectl_prints_help(const struct bytes *args, size_t n);
 
 #endif

@@ -1,4 +1,5 @@
-/* The verbs, by the file that has them.  command.c lists them in the order of the help. */
+/* kubectl's verbs, and the helpers that several of them share. command.c lists them in the order of
+ * the help. */
 #ifndef KUBECTL_VERBS_H
 #define KUBECTL_VERBS_H
 
@@ -43,16 +44,18 @@ extern const struct verb verb_current_context, verb_get_contexts, verb_set_conte
 
 /* --- for the verbs that make an object from flags (create.c) */
 
-/* An object with nothing but its kind and name. */
+/* Returns a scratch object with only its apiVersion, kind and name. */
 cJSON *create_named(struct kubectl *k, const char *kind, const char *name);
-/* The same with the name from the one argument; fails if there is not just one. */
+/* Returns such an object, named by the command's argument.  Stops the run unless there is exactly
+ * one before "--". */
 cJSON *create_begin(struct kubectl *k, const char *kind);
-/* Creates it, unless the run has stopped. */
+/* Schedules the request that creates the object, unless the run has stopped. */
 void create_send(struct kubectl *k, cJSON *object);
-/* Sets the entries of `a=b,c=d` in the map at a path. */
+/* Replaces the map at `path` by the entries of a text such as `a=b,c=d`.  An empty text changes
+ * nothing. */
 void create_set_labels(struct kubectl *k, cJSON *object, const char *path, const char *text);
 
-/* A new node: the number if the text is one, or else the text. */
+/* Returns a new node: a number if `text` is a 32-bit integer, else a string. */
 cJSON *create_number_or_text(const char *text);
 
 /* Visits the objects of -f, for a verb that takes nothing else. */
@@ -60,16 +63,17 @@ void create_from_files(struct kubectl *k, kubectl_step *visit, kubectl_step *the
 
 /* --- for get */
 
-/* Do the flags ask for a table?  Fails if its columns cannot be read (get_table.c). */
+/* Returns true if the output format is a table.  Stops the run if its custom columns are invalid
+ * (get_table.c). */
 bool get_wants_table(struct kubectl *k);
-/* Prints objects of one resource as rows, under a header unless k->widths says that it is there.
- * `event` is the cell EVENT, or NULL. */
+/* Prints objects of one resource as a table.  The header is omitted if an earlier call has set
+ * k->widths.  `event` is the text for the column EVENT, or NULL. */
 void get_put_table(struct kubectl *k, const struct target *targets, size_t n, const char *event);
-/* "No resources found ..." */
+/* Prints "No resources found", optionally with the namespace. */
 void get_put_none(struct kubectl *k, bool in_namespace);
-/* get --raw (get_raw.c) */
+/* The first step of `get --raw` (get_raw.c). */
 kubectl_step get_raw;
-/* {"type": "ADDED", "object": ...} */
+/* Returns a watch event as a scratch tree: {"type": "ADDED", "object": ...}. */
 cJSON *get_watch_event(struct kubectl *k, struct kube_item item);
 
 #endif

@@ -4,7 +4,8 @@
 
 #include "sim/cluster/world.h"
 
-/* A line for each member and each snapshot file, and what could not be searched. */
+/* Searches the values in each member's store and WAL, and in each snapshot file, for `text`.
+ * Appends a line for each, and says what could not be searched. */
 void copies_put(struct buf *out, const struct world *w, struct bytes text);
 
 #endif

@@ -1,12 +1,14 @@
-/* Background commands that renew a lease, and their end. */
+/* Records the end of background commands that renew a lease. */
 #ifndef COMMANDS_SIMULATOR_INTERRUPT_H
 #define COMMANDS_SIMULATOR_INTERRUPT_H
 
 #include "shell/interpreter/job.h"
 
-/* The lease that `lease keep-alive`, `lock` or `elect` renews; 0 for other commands. */
+/* Returns the ID of the lease that `lease keep-alive`, `lock` or `elect` renews, or 0 for other
+ * commands. */
 int64_t job_renewed_lease(const struct job *j);
-/* Call it before j ends the background command rN.  If that renews a lease, its end is a fault. */
+/* Records a fault in the account if the background command with this number renews a lease.  Call
+ * it before `j` ends that command. */
 void note_ended_client(struct shell *s, const struct job *j, uint64_t number);
 
 #endif

@@ -1,20 +1,22 @@
-/* What other commands do once there is a control plane. */
+/* Support for Kubernetes components in the fault commands and in `show`. */
 #ifndef PLAY_KUBE_H
 #define PLAY_KUBE_H
 
 #include "shell/interpreter/command.h"
 #include "kube/components/control.h"
 
-/* Reads the arguments of a fault command.  Members are marked in `members`; each actor must be in a
- * condition for the fault.  False: the job has failed. */
+/* Validates the arguments of a fault command, and sets members[N - 1] for each member SN.  Fails
+ * the job and returns false if a name is unknown, or the fault cannot be applied to a named
+ * component. */
 bool kube_read_targets(struct shell *s, struct job *j, const struct parsed *p,
 		       enum kube_fault fault, bool members[MEMBERS_MAX]);
-/* Does it to the actors among them. */
+/* Applies the fault to the Kubernetes components among the arguments. */
 void kube_strike_targets(struct shell *s, const struct parsed *p, enum kube_fault fault);
 
-/* `show writes`, from a revision on; with `fold` without heartbeats, elections and Events. */
+/* Appends the output of `show writes`, from the revision `since`.  `fold` omits heartbeats,
+ * elections and Events. */
 void kube_put_writes(struct buf *out, const struct world *w, int64_t since, bool fold, bool json);
-/* `show kube`. */
+/* Appends the output of `show kube`. */
 void kube_put_actors(struct buf *out, const struct world *w);
 
 #endif

@@ -1,18 +1,18 @@
-/* What etcd itself gets wrong, as it has come about in a world: no rule that the viewer, or a
- * mistake of `bug`, has broken.  `check` names it, `why` explains it.
- */
+/* Reports the known bugs of real etcd that have occurred in a simulation, as opposed to those that
+ * `bug` injects.  `check` names them, and `why` explains them. */
 #ifndef PLAY_OWN_FAULTS_H
 #define PLAY_OWN_FAULTS_H
 
 #include "sim/invariants/check.h"
 
-/* A line for each that has come about; false: none has. */
+/* Appends a line for each occurrence.  Returns false if there is none. */
 bool own_faults_put(struct buf *out, const struct world *w);
-/* The same with their causes, the releases in which they were seen, and what helps: those of the members,
- * and those of one watcher. */
+/* These append the occurrences at members, or at one watcher, with their causes, the affected
+ * releases and a remedy. */
 void own_faults_explain(struct buf *out, const struct world *w);
 void own_faults_explain_watcher(struct buf *out, const struct watch_client *c);
-/* Does what was found follow from one of them alone, and from no damage to a disk? */
+/* Returns true if the violation is due to etcd's known divergence of stores, and no disk was
+ * corrupted or wiped. */
 bool own_faults_cause(const struct world *w, const struct violation *v);
 
 #endif

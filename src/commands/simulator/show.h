@@ -8,12 +8,13 @@
 void show_put_views(struct buf *out);
 /* Appends the names for completion, one a line. */
 void show_put_view_names(struct buf *out);
-/* Whether the view's text may change between releases.  The other views print state in a stable
- * format. */
+/* Returns true if the view's text may change between releases.  The other views print state in a
+ * stable format. */
 bool show_view_is_explanatory(struct bytes name);
-/* Whether the view pictures the session, whose title, steps and narration `run` does not have. */
+/* Returns true if the view shows the session, whose title, steps and narration `run` does not
+ * have. */
 bool show_view_pictures_session(struct bytes name);
-/* Whether the view marked what the step had changed, up to release 0.4. */
+/* Returns true if the view marked what the step had changed, up to release 0.4. */
 bool show_view_marked_step(struct bytes name);
 
 #endif

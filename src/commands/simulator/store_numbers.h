@@ -9,7 +9,7 @@
  * at most `top` of each.  Bytes are those of keys and values.  Time grows as n log n with the rows.
  */
 void store_numbers_put(struct buf *out, const struct mvcc *store, size_t top);
-/* The same as one object, with all keys in its lists. */
+/* Appends those statistics as one JSON object, without a limit on the lists. */
 void store_numbers_put_json(struct buf *out, const struct mvcc *store);
 
 #endif

@@ -35,7 +35,8 @@ struct glossary_section {
 
 extern const struct glossary_section *const glossary[WORD_PAGES];
 
-/* Finds a word by any of its names, ignoring case and endings such as -s and -ed; else NULL. */
+/* Returns the word with this name or alias, ignoring case and endings such as -s and -ed, or NULL
+ * if there is none. */
 const struct word *word_find(struct bytes name);
 /* Appends what a word means. */
 void word_explain(struct buf *out, const struct word *w);

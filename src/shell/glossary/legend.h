@@ -21,7 +21,7 @@
 enum { LEGEND_SAMPLE_COLUMNS = 15, LEGEND_TEXT_COLUMNS = 37 };
 
 struct legend_entry {
-	const char *style; /* of the sample, as in theme files; NULL: plain */
+	const char *style; /* the sample's style, as in theme files; NULL: plain */
 	const char *sample, *text;
 };
 

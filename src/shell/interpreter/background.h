@@ -1,4 +1,5 @@
-/* The background commands (r1, r2, ...) and watchers (w1, w2, ...) as the user knows them. */
+/* Finds and lists background commands (r1, r2, ...) and watchers (w1, w2, ...) by the names that
+ * the user sees. */
 #ifndef SHELL_INTERPRETER_BACKGROUND_H
 #define SHELL_INTERPRETER_BACKGROUND_H
 
@@ -13,7 +14,7 @@ const struct job *background_next(const struct shell *s, size_t *position);
 void background_list(const struct shell *s, struct buf *out);
 /* Fails the job because no such command is running, and names those that are. */
 void background_reject(struct shell *s, struct job *j, struct bytes name);
-/* The same for a watcher. */
+/* Fails the job because no such watcher exists, and names those that do. */
 void background_reject_watcher(struct shell *s, struct job *j, struct bytes name);
 
 #endif

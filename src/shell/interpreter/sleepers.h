@@ -1,8 +1,8 @@
-/* Which jobs in the background the shell must look at after an event.
+/* Tracks which background jobs the shell must check after an event.
  *
- * A job that waits for a call, a time or a watch event sleeps until that comes, so ten thousand requests
- * left running cost nothing.  Here a job is only its turn: the number that it got when it went into
- * the background.  Waking a job for nothing does no harm.
+ * A job that waits for a call, a time or a watch event sleeps until then, so ten thousand pending
+ * requests cost nothing.  A job is identified by its turn: the number that it got when it went into
+ * the background.  A spurious wake-up does no harm.
  */
 #ifndef CMD_SLEEPERS_H
 #define CMD_SLEEPERS_H
@@ -13,19 +13,20 @@ typedef QUEUE(uint64_t) turn_list; /* ascending */
 
 struct sleepers {
 	turn_list awake;
-	turn_list due; /* their time has come; they go on when the instant is at rest */
+	turn_list due; /* jobs whose time has come; they resume once no event is pending */
 	struct agenda on_time;
-	struct idmap on_call;		      /* from a call to the job that waits for it */
-	struct idmap on_relay;		      /* from a relay to the job that waits for its inbox */
-	uint64_t calls_ended, inboxes_filled; /* of the world, as seen last */
-	id_list ended;			      /* room for one look */
+	struct idmap on_call;  /* from a call to the job that waits for it */
+	struct idmap on_relay; /* from a relay to the job that waits for its inbox */
+	/* Read positions in the world's rings of these names. */
+	uint64_t calls_ended, inboxes_filled;
+	id_list ended; /* scratch space */
 };
 
 void sleepers_wake(struct sleepers *z, uint64_t turn);
-/* The job is neither awake nor waits for a time any more. */
+/* Removes the job from `awake`, `due` and `on_time`. */
 void sleepers_forget(struct sleepers *z, uint64_t turn);
-/* Wakes those whose cause has come, and returns the first turn behind `after` that may go on now;
- * 0: none. */
+/* Wakes the jobs whose wait has ended.  Returns the lowest turn above `after` that may resume now,
+ * or 0 if there is none. */
 uint64_t sleepers_next(struct sleepers *z, const struct world *w, uint64_t after);
 void sleepers_copy(struct sleepers *dst, const struct sleepers *src);
 void sleepers_free(struct sleepers *z);

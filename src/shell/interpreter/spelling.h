@@ -14,7 +14,8 @@
 /* Words separated by spaces, in the world's heap. */
 struct spelling {
 	struct bytes typed;
-	/* The same with every member as S1, S2, ..., whether it was given as an ID, a URL or `leader`. */
+	/* `typed` with every member as S1, S2, ..., whether it was given as an ID, a URL or
+	 * `leader`. */
 	struct bytes resolved;
 };
 

@@ -14,7 +14,7 @@ void command_close_lease_stream(struct shell *s, uint32_t *stream);
  * The job waits, and `resume` is called for each note, which it must take with sim_take_note. */
 void command_watch(struct shell *s, struct job *j, struct key_range range, int64_t revision,
 		   void (*resume)(struct shell *, struct job *));
-/* Does nothing if the job has no watch. */
+/* Closes the job's watch, if it has one. */
 void command_unwatch(struct shell *s, struct job *j);
 
 #endif

@@ -1,4 +1,4 @@
-/* Users' text in HTML and SVG. */
+/* Escapes users' text for HTML and SVG. */
 #ifndef OUTPUT_HTML_H
 #define OUTPUT_HTML_H
 

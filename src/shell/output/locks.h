@@ -5,15 +5,15 @@
 #include "base/buf.h"
 #include "etcd/server/locks/locks.h"
 
-/* "lock /jobs" or "election /jobs" */
+/* Appends "lock /jobs" or "election /jobs". */
 void print_lock_title(struct buf *out, const struct contender *c);
-/* "worker (lease 2)", or "the key jobs/nightly" */
+/* Appends "worker (lease 2)", or "the key jobs/nightly" for a foreign key. */
 void print_contender(struct buf *out, const struct contender *c);
-/* "lease 1 of worker expired" */
+/* Appends the cause of a change, such as "lease 1 of worker expired". */
 void print_lock_cause(struct buf *out, const struct lock_change *change);
-/* "lock /jobs passes to other (lease 2): lease 1 of worker expired" */
+/* Appends a change: "lock /jobs passes to other (lease 2): lease 1 of worker expired". */
 void print_lock_change(struct buf *out, const struct lock_change *change);
-/* Every lock in the member's store, in lines; as JSON, one object a line. */
+/* These append every lock in the member's store, as text or as one JSON object a line. */
 void print_locks(struct buf *out, const struct member *m, int64_t now_ms);
 void print_locks_json(struct buf *out, const struct member *m, int64_t now_ms);
 

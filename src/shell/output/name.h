@@ -1,10 +1,11 @@
-/* The user's keys and names in text that only people read. */
+/* Formats the user's keys and names for text that is never parsed. */
 #ifndef SHELL_OUTPUT_NAME_H
 #define SHELL_OUTPUT_NAME_H
 
 #include "base/buf.h"
 
-/* Like text_word, but a word of printable characters outside ASCII needs no quotes or escapes. */
+/* Appends a name, quoted and escaped only if it could be misread.  Unlike text_word, it leaves
+ * printable non-ASCII characters alone. */
 void print_name(struct buf *out, struct bytes name);
 
 #endif

@@ -1,6 +1,5 @@
-/* A store in numbers: what fills it.  A simulated member and an opened file both hand in their keys,
- * one at a time and in order.  Bytes are those of keys and values.
- */
+/* Statistics of what fills a store.  The caller adds the keys one at a time, in order.  Sizes are
+ * the bytes of keys and values. */
 #ifndef PRINT_NUMBERS_H
 #define PRINT_NUMBERS_H
 
@@ -11,11 +10,13 @@ struct share {
 	struct bytes name;
 	int64_t keys, bytes;
 	int64_t old_rows, old_bytes;
-	int64_t value, changed; /* of a key: bytes of its value, and its revision */
+	/* For a single key: its value's size in bytes, and its mod revision. */
+	int64_t value, changed;
 };
 typedef VEC(struct share) shares;
 
-/* Counts a row of a key that has its name, oldest first.  current: it holds the value of now. */
+/* Counts one version of a key, whose name must be set.  Add them oldest first.  `current` is true
+ * for the live value. */
 void share_add_row(struct share *key, int64_t revision, size_t value_size, bool current);
 
 struct share_groups {
@@ -26,16 +27,18 @@ struct share_groups {
 /* Set the first three fields; the others begin zeroed. */
 struct numbers {
 	int64_t revision;
-	size_t top;    /* lines of each list; at least 1 */
+	size_t top;    /* the most entries in each list; at least 1 */
 	size_t common; /* bytes of a prefix that all keys have: groups are one level below it */
 	struct share all;
 	struct share_groups prefixes, kinds;
 	shares largest, rewritten;
 };
 
-/* The key's name must stay until it is printed.  kind: of Kubernetes' object; empty: it is none. */
+/* Adds a key, whose name must stay valid until it is printed.  `kind` is that of its Kubernetes
+ * object, or empty. */
 void numbers_add(struct numbers *n, const struct share *key, struct bytes kind);
-/* Each of them prints and frees.  The second appends members to a JSON object that is open. */
+/* Each appends the report and frees the memory of `n`.  The second appends fields to an open JSON
+ * object. */
 void numbers_end_text(struct numbers *n, struct buf *out);
 void numbers_end_json(struct numbers *n, struct buf *out);
 

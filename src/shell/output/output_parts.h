@@ -1,5 +1,6 @@
-/* What each range of a command's output is.  It is recorded when the range is written, because stored
- * data can look like any message.  Text outside the parts is the command's own response. */
+/* Classifies the ranges ("parts") of a command's output.  A part is recorded when it is written,
+ * because stored data can look like any message.  Text outside the parts is the command's own
+ * response. */
 #ifndef SHELL_OUTPUT_OUTPUT_PARTS_H
 #define SHELL_OUTPUT_OUTPUT_PARTS_H
 
@@ -30,8 +31,8 @@ enum output_field {
 };
 
 struct output_part {
-	size_t begin, end; /* bytes of the text */
-	uint64_t request;  /* its lines begin with "rN: "; 0: they do not */
+	size_t begin, end; /* byte offsets in the text */
+	uint64_t request;  /* N if its lines begin with "rN: ", else 0 */
 	enum output_kind kind;
 	uint8_t field; /* enum output_field */
 	bool is_late;  /* it follows the command's own output, and bypasses its filters */
@@ -46,7 +47,7 @@ struct output_parts {
 /* A range of a text with its parts.  It owns neither. */
 struct output {
 	struct bytes text;
-	size_t offset; /* of that range in the whole text */
+	size_t offset; /* the range's byte offset in the whole text */
 	const struct output_part *parts;
 	size_t nparts;
 };
@@ -61,7 +62,8 @@ struct output_marker {
 /* Marks the text from the previous mark up to `end`.  Does nothing if marker is NULL.  Fields are told
  * apart only in the first pages of a text, so that a long one does not need millions of parts. */
 void output_mark_field(struct output_marker *marker, size_t end, enum output_field field);
-/* Appends a line to the marker's text, with its fields and a newline.  `escapes`: as text_safe does. */
+/* Appends a line to the marker's text, with its fields and a newline.  If `escapes` is set, it
+ * passes through text_safe. */
 void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
 		     bool escapes);
 
@@ -73,14 +75,16 @@ void output_cut(struct output_parts *parts, size_t offset);
 void output_append(struct buf *text, struct output_parts *parts, struct output more);
 
 struct output output_of(const struct buf *text, const struct output_parts *parts);
-/* Up to n bytes from byte `from` on. */
+/* Returns up to n bytes of the range, starting at byte `from`. */
 struct output output_slice(struct output o, size_t from, size_t n);
-/* Cuts the next line, without its newline, off the front.  False at the end. */
+/* Removes the first line from *rest, and stores it without its newline.  Returns false if *rest was
+ * empty. */
 bool output_next_line(struct output *rest, struct output *line);
-/* The range before the first late part. */
+/* Returns the range before the first late part, or all of it if there is none. */
 struct output output_before_late(struct output o);
 
-/* The part that has byte i of the range; a zeroed one, which is a response, if none has. */
+/* Returns the part that contains byte i of the range, or a zeroed one (OUTPUT_RESPONSE) if none
+ * does. */
 struct output_part output_part_at(struct output o, size_t i);
 static inline enum output_kind output_first_kind(struct output o)
 {
@@ -90,11 +94,13 @@ static inline bool output_is_error(enum output_kind kind)
 {
 	return kind == OUTPUT_ERROR || kind == OUTPUT_USAGE_ERROR;
 }
-/* Cuts the next range of a single kind and field off the front.  False at the end. */
+/* Moves the first range of a single kind and field from *rest to *field.  Returns false if *rest
+ * was empty. */
 bool output_next_field(struct output *rest, struct output *field);
-/* The first error in the range, and *from its place there.  It is empty if there is none. */
+/* Returns the first error in the range, and sets *from to its offset there.  The result is empty if
+ * there is none. */
 struct output output_find_error(struct output o, size_t *from);
-/* The length of the "rN: " with which a line begins; 0 if it has none. */
+/* Returns the length of the "rN: " with which a line begins, or 0 if it has none. */
 size_t output_request_prefix(struct output line);
 
 #endif

@@ -6,7 +6,8 @@
 
 struct row;
 
-/* The functions write over what is already there, and return the column after their text. */
+/* These functions write at column x, over what is already there, and return the column after their
+ * text. */
 int text_row_printf(struct buf *line, int x, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* These escape their bytes.  ".." replaces what does not fit in `columns`: the start of a key, and the

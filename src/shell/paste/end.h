@@ -11,7 +11,7 @@ struct pasted_scan {
 	struct bytes s;
 	size_t at;
 	size_t mark_at, mark_length; /* the delimiter of an unfinished here-document */
-	int depth;		     /* of if ... fi */
+	int depth;		     /* the nesting of compound commands, such as if ... fi */
 	char quote;		     /* the open quote, or 0 */
 	bool escapes;		     /* a backslash escapes inside that quote */
 	bool own;		     /* script syntax applies, not shell syntax */
@@ -22,7 +22,8 @@ struct pasted_scan {
 	bool at_word, at_command; /* a word or a command may start here */
 };
 
-/* Like pasted_line, for a text that has gained whole lines since the last call and may have moved. */
+/* Returns the length of the first command, and sets *open if it needs more lines, as pasted_line
+ * does.  The text may have moved and gained whole lines since the last call. */
 size_t pasted_line_resume(struct pasted_scan *c, struct bytes text, bool *open);
 
 enum pasted_phase { PASTED_FIRST_QUOTE, PASTED_COMMAND, PASTED_HERE_DOCUMENT, PASTED_ENDED };
@@ -37,9 +38,10 @@ struct pasted_state {
 	uint64_t delimiter_hash; /* of a here-document; 0: its command may continue */
 };
 
-/* The state after pasted_line_resume, whose text must not have moved. */
+/* Returns the state after pasted_line_resume, whose text must not have moved. */
 struct pasted_state pasted_scan_state(const struct pasted_scan *c);
-/* The part of a line that is compared with the delimiter of a here-document. */
+/* Returns the part of a line that is compared with a here-document's delimiter: without leading
+ * tabs, and if `prompted` without "> ". */
 struct bytes pasted_delimiter(struct bytes line, bool prompted);
 
 #endif

@@ -1,12 +1,12 @@
-/* Command lines as people have them: from a shell, a manual, a colleague's notes.
+/* Translates command lines that are pasted from a shell, a manual or notes.
  *
  *   $ sudo ETCDCTL_API=3 etcdctl --endpoints=$HOST:2379 put "my key" 1 && etcdctl get "my key"
  *
- * becomes two commands of the program's own language, the second on the condition that the first
- * went well.  This is the one place that reads such text, for prompt, screen and `run`.  A text is
- * read as a whole before anything of it runs: what cannot be understood is refused by its name.
+ * becomes two commands of the program's own language, of which the second runs only if the first
+ * succeeds.  The prompt, the screen and `run` all use this module.  A text is parsed completely
+ * before any of it runs, and an error names the unsupported syntax.
  *
- * Words behind `etcdctl` follow the shell's quotes, others those of scripts (etcdscope-script(5)).
+ * Words after `etcdctl` are quoted as in a shell, others as in scripts (etcdscope-script(5)).
  */
 #ifndef PASTE_PASTE_H
 #define PASTE_PASTE_H
@@ -16,17 +16,18 @@
 #include "shell/interpreter/table.h"
 #include "shell/paste/variables.h"
 
-/* What earlier lines have set: NAME=VALUE, export. */
+/* The state that lasts from one line to the next, such as variables. */
 struct pasted {
 	struct variables variables;
-	bool fronted;  /* the last command began with a prompt or etcdctl: its answer may follow */
+	/* The last command began with a prompt or etcdctl, so its output may follow. */
+	bool fronted;
 	bool prompted; /* it began with a prompt */
 	bool
 	    has_shell_lines; /* some command was fronted, and not by `> `, which then marks a quotation */
 	/* Set by the caller for the program of a safe exercise, which expands variables when it runs:
 	 * $ stays, an assignment is a command, and there are no conditions. */
 	bool is_program;
-	struct buf answer; /* what it printed, as far as it has not followed yet */
+	struct buf answer; /* the last command's output that no pasted line has matched yet */
 };
 void pasted_free(struct pasted *p);
 
@@ -34,80 +35,90 @@ void pasted_free(struct pasted *p);
 enum pasted_when { PASTED_ALWAYS, PASTED_IF_OK, PASTED_IF_FAILED };
 struct pasted_span {
 	enum pasted_when when;
-	size_t at, n; /* in text */
+	size_t at, n; /* the command's offset and length in pasted_commands.text */
 };
 struct pasted_commands {
 	VEC(struct pasted_span) v;
 	struct buf text;
-	bool of_lesson;	    /* set by the caller: somebody else may have written them */
+	bool of_lesson;	    /* set by the caller: they are from a lesson, not typed by the user */
 	const char *script; /* set by the caller: the file that `run` has them from; NULL: none */
-	bool with_files;    /* of the host, whose text was put into them */
+	bool with_files;    /* the content of host files was embedded in them */
 	/* Set by the caller for untrusted text: no file is read, and variables may add only so many
 	 * bytes to all lines together.  0: the text is trusted. */
 	size_t expansion_limit;
-	size_t expanded; /* bytes so far */
+	size_t expanded; /* the bytes that variables have added so far */
 };
 void pasted_commands_free(struct pasted_commands *c);
 struct bytes pasted_command(const struct pasted_commands *c, size_t i);
-/* Finds the first command from *next on whose condition holds, and moves *next past it.  succeeded:
- * of the command that ran last.  False: none is left. */
+/* Finds the first command from index *next whose condition holds, and moves *next past it.
+ * `succeeded` is the result of the command that ran last.  Returns false if none is left. */
 bool pasted_next(const struct pasted_commands *c, size_t *next, bool succeeded,
 		 struct bytes *command);
 
-/* Is it a plain line of the program's own, which needs no reading?  Nearly all are. */
+/* Returns true if the text has no shell syntax, and so needs no pasted_read.  Nearly all lines are
+ * plain. */
 bool pasted_is_plain(struct bytes text);
-/* Reads a command with all its lines; there may be none in it (NAME=VALUE).  False: err says what
- * cannot be understood, and nothing has been set. */
+/* Translates one command line, with its further lines, and replaces the commands in `out`.  There
+ * may be none, as for NAME=VALUE.  On failure returns false with a message in `err`, and sets no
+ * variable. */
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err);
-/* Length of a command's own line, which an open quote, a last word &&, lines behind << or a loop
- * make longer than one; open: it goes on behind the text. */
+/* Returns the length of the first command line.  An open quote, a final &&, a here-document or a
+ * loop make it span several lines.  Sets *open if it is incomplete. */
 size_t pasted_line(struct bytes text, bool *open);
-/* Whether the text's first command goes on after it. */
+/* Returns true if the text's first command line is incomplete. */
 bool pasted_is_open(struct bytes text);
-/* The lines that its command reads, if there is one. */
+/* Returns the kind of block that the line's last command opens, or BLOCK_NONE. */
 enum shell_block pasted_block(struct bytes text);
 
-/* "success requests (get, put, del):", as etcdctl asks in `txn -i`, and this program's prompts: the
- * part, and the line is what stands behind it.  -1: it is none of them. */
 enum { PASTED_TXN_PARTS = 3 };
+/* Removes a prompt of `txn -i`, such as "success requests (get, put, del):", from the start of
+ * *line.  Returns 0 for compares, 1 for success, 2 for failure, or -1 if there is no such
+ * heading. */
 int pasted_heading(struct bytes *line);
-/* Does one of the lines start with such a heading? */
+/* Returns true if one of the lines starts with such a heading. */
 bool pasted_has_heading(struct bytes lines);
-/* Does the line contain only white space? */
+/* Returns true if the line contains only white space. */
 bool pasted_is_blank(struct bytes line);
 
-/* What a command printed, for pasted_is_answer. */
+/* Records the last command's output for pasted_is_answer, if that command was fronted. */
 void pasted_answered(struct pasted *p, struct bytes output);
-/* Is the line what a page says that the last command printed? */
+/* Returns true if the line equals a line of the recorded output, and then discards the output up to
+ * and including it. */
 bool pasted_is_answer(struct pasted *p, struct bytes line);
-/* The same for a page whose cluster answered otherwise: other ids, other keys.  It is a guess, for texts that nobody types. */
+/* Returns true if the line looks like the last command's output from another cluster, with other
+ * IDs or keys.  It is a guess, so do not use it for typed input. */
 bool pasted_is_foreign_answer(const struct pasted *p, struct bytes line);
-/* Whether the line is neither a command nor a condition for one. */
+/* Returns true if the line is neither a command nor a condition for one. */
 bool pasted_is_prose(struct bytes line);
-/* Whether it may be words such as "for example", which only begin like a loop. */
+/* Returns true if the line begins like a compound command but may be prose, such as "for
+ * example". */
 bool pasted_only_looks_compound(struct bytes line);
-/* A line has run that needed no pasted_read: no answer is expected any more. */
+/* Records that a plain line has run, so that no pasted output is expected any more. */
 void pasted_ran_plain(struct pasted *p);
 
-/* Does the line begin with a command of the program, read by the rules of scripts? */
+/* Returns true if the line, after any prompt, is parsed by the rules of scripts and not those of a
+ * shell. */
 bool pasted_is_own(struct bytes text);
-/* Does a line without a prompt begin as a shell's command for etcdctl?  On a page with prompts all
- * others are what the page says that a command printed. */
+/* Returns true if a line without a prompt is a shell command that runs or configures etcdctl.  In a
+ * transcript with prompts, other such lines are output. */
 bool pasted_is_shells(struct bytes line);
 /* Returns whether the line has the word etcdctl, followed by a command or a flag. */
 bool pasted_calls_etcdctl(struct bytes line);
-/* Length of a variable's name at the beginning of s. */
+/* Returns the length of the variable name with which `s` begins, or 0. */
 size_t pasted_name(struct bytes s);
-/* Length of a prompt in front of a command: "$ ", "S1> ", "[root@host ~]# "; 0: there is none. */
+/* Returns the length of the line's prompt, such as "$ ", "S1> " or "[root@host ~]# ", or 0 if it
+ * has none. */
 size_t pasted_prompt(struct bytes line);
-/* Length of `> `, with the blanks around it, at the beginning of a line; 0: there is none. */
+/* Returns the length of a leading `> ` with the spaces around it, or 0 if there is none. */
 size_t pasted_quotation_mark(struct bytes line);
-/* Whether the line is a command of the program, without the word etcdctl, after the prompt `> `. */
+/* Returns true if the line is a command of the program, without the word etcdctl, after the prompt
+ * `> `. */
 bool pasted_has_bare_prompt(struct bytes line);
-/* Says which sign of a line only looks like a dash, a quote or a blank; nothing if none does. */
+/* Appends a warning about the first Unicode character that only looks like a dash, a quote or a
+ * space, if there is one. */
 void pasted_lookalikes(struct bytes text, struct buf *out);
-/* Says that `docker exec NAME etcdctl ...` or the like does not choose a member; nothing for other
- * lines.  It sets *is_said, and says nothing once that is set. */
+/* For a line such as `docker exec NAME etcdctl ...`, appends a note that NAME does not choose a
+ * member, and sets *is_said.  Does nothing if that is already set. */
 void pasted_warn_of_host(struct bytes text, bool *is_said, struct buf *out);
 
 #endif

@@ -1,28 +1,28 @@
-/* Shared by the files of this folder. */
+/* The internals of the parser for pasted shell lines (paste.h). */
 #ifndef PASTE_PRIVATE_H
 #define PASTE_PRIVATE_H
 
 #include "shell/paste/paste.h"
 
-/* A word of a shell, after quotes and variables. */
+/* A shell word, after quote removal and variable expansion. */
 struct shell_word {
-	size_t at, n;	/* in the reading's words_text */
-	bool quoted;	/* in part at least */
+	size_t at, n;	/* its offset and length in reading.words_text */
+	bool quoted;	/* some part of it was quoted */
 	bool in_prefix; /* it and all words before it are NAME=VALUE */
 };
 
 struct reading {
-	struct pasted *p; /* NULL: only to see what is there; every variable has a value */
-	struct bytes s;	  /* what is left */
+	struct pasted *p; /* NULL: a trial parse, in which every variable counts as set */
+	struct bytes s;	  /* the text that is still unread */
 	struct buf *err;
 	VEC(struct shell_word) words;
 	struct buf words_text;
-	const char *here; /* where the next lines of input behind << begin; NULL: none so far */
-	struct buf input; /* what the command reads */
-	bool has_input, silent; /* > /dev/null */
-	bool filtered;		/* a bar follows the command */
+	const char *here; /* where the next here-document begins; NULL: there was none so far */
+	struct buf input; /* the command's standard input */
+	bool has_input, silent; /* silent: its output goes to /dev/null */
+	bool filtered;		/* a pipe follows the command */
 	size_t expanded;	/* bytes that variables have added; see pasted_value */
-	int depth;		/* of sh -c */
+	int depth;		/* the nesting of sh -c */
 };
 
 static inline bool pasted_in_program(const struct reading *r)
@@ -30,94 +30,107 @@ static inline bool pasted_in_program(const struct reading *r)
 	return r->p && r->p->is_program;
 }
 
-/* Refuses; always false. */
+/* Writes the message to r->err, unless that has one already.  Returns false. */
 bool pasted_refuse(struct reading *r, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 struct bytes pasted_word(const struct reading *r, size_t i);
 
-/* The lines below a txn that have headings, as a script has them. */
+/* Appends the lines of a txn that have headings (see pasted_heading) as a script's block. */
 void pasted_txn_put(struct buf *out, struct bytes rest);
 
 /* --- pieces of a line (word.c) */
 
 void pasted_skip(struct reading *r, size_t n);
-/* Blanks, and a backslash at the end of a line. */
+/* Skips spaces, tabs and line continuations. */
 void pasted_skip_blanks(struct reading *r);
-/* A word as it stands, up to a blank or an operator outside of quotes. */
+/* Returns the word with which `s` begins, with its quotes.  It ends at unquoted white space or an
+ * operator. */
 struct bytes pasted_raw_word(struct bytes s);
-/* The same behind blanks; *s moves behind the word. */
+/* Skips spaces and tabs, then removes such a word from *s and returns it. */
 struct bytes pasted_next_word(struct bytes *s);
-/* The first line of s, cut to a fixed length, so that a search in it takes constant time. */
+/* Returns the first line of `s`, cut to a fixed length, so that a search in it takes constant
+ * time. */
 struct bytes pasted_line_start(struct bytes s);
-/* Length of a backslash that ends its line, with that end; 0: s begins with none. */
+/* Returns the length of the line continuation (backslash to newline) with which `s` begins, or
+ * 0. */
 size_t pasted_continuation(struct bytes s);
-/* Moves behind a bar, to the command that follows it. */
+/* Skips a | and the white space before the next command. */
 void pasted_skip_bar(struct reading *r);
-/* Appends what the backslash at the beginning of s stands for in printf and $'...', or in echo -e.
- * Returns the length of the escape; 0: refused. */
+/* Appends the value of the backslash escape with which `s` begins, as in printf and $'...', or in
+ * echo -e.  Returns its length, or 0 after an error. */
 size_t pasted_escape(struct reading *r, struct bytes s, bool echo, struct buf *out);
-/* Refuses `...`; always false. */
+/* Reports that command substitution with backquotes is unsupported.  Returns false. */
 bool pasted_refuse_program(struct reading *r);
-/* names ends with NULL. */
+/* Returns true if `w` is in the NULL-terminated list. */
 bool pasted_is_one_of(struct bytes w, const char *const *names);
 bool pasted_has_any(struct bytes s, const char *signs);
 bool pasted_is_assignment(struct bytes w);
-/* etcdctl, ./etcdctl, /usr/bin/etcdctl */
+/* Returns true for etcdctl, etcdutl and etcdctl.exe, with or without a path. */
 bool pasted_is_etcdctl(struct bytes w);
 
-/* --- what stands in front */
+/* --- the beginning of a command */
 
 enum beginning { OWN, FRONTED, SOURCE, VARIABLES, COMPOUND, STARTER };
-/* How a command begins, behind its variables. */
+/* Classifies a command by its first word after any assignments: etcdctl or a $VARIABLE (FRONTED), a
+ * producer of input such as echo (SOURCE), export or only assignments (VARIABLES), a loop or the
+ * like (COMPOUND), a launcher such as sudo (STARTER), or anything else (OWN). */
 enum beginning pasted_beginning(struct bytes s);
-/* Is the word a command of the program, or short for one? */
+/* Returns true if the word names or abbreviates a command, other than a key's action. */
 bool pasted_names_command(struct bytes w);
-/* Is the word a program that starts another one? */
+/* Returns true if the word is a program that starts another one, such as sudo or sh. */
 bool pasted_is_starter(struct bytes w);
-/* Whether the word is docker, ssh, kubectl or another program that runs commands elsewhere. */
+/* Returns true if the word is docker, ssh, kubectl or another program that runs commands
+ * elsewhere. */
 bool pasted_runs_elsewhere(struct bytes w);
-/* The N of a name such as etcd2 or etcd-2; 0 if it has none that a member can have. */
+/* Returns the N of a name such as etcd2 or etcd-2, or 0 unless N is 1 to 9. */
 unsigned pasted_member_number(struct bytes name);
-/* Finds the word etcdctl (*at), or the text that another shell reads (script).  Variables on the way go into p.  False: refused. */
+/* Sets *at to the index of the word etcdctl, or appends to `script` the text that another shell
+ * would run.  Assignments before it are set in `p`.  Returns false after an error. */
 bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct buf *script);
-/* Length of the "> " with which a shell asks for a further line. */
+/* Returns the length of the shell's continuation prompt "> " at the start of a line, or 0. */
 size_t pasted_second_prompt(struct bytes line);
-/* A command without its prompts; nothing for a fence of Markdown.  It may lie in room. */
+/* Returns a command without its prompts, or nothing for a Markdown fence.  The result may point
+ * into `room`. */
 struct bytes pasted_without_page(struct bytes text, struct buf *room);
 
-/* --- by the rules of a shell (shell.c); false: refused */
+/* --- parsing by the rules of a shell (shell.c).  A result of false means an error in r->err. */
 
-/* All words of a command, and what it reads. */
+/* Reads the next command's words into r->words, and handles its redirections. */
 bool pasted_cut_words(struct reading *r);
-/* NAME=VALUE from word i on, into p; the first word behind them. */
+/* Sets in `p` the assignments that begin at word i.  Returns the index of the first other word. */
 size_t pasted_take_variables(struct reading *r, struct pasted *p, size_t i, bool exported);
-/* export NAME=VALUE NAME, unset NAME, NAME=VALUE */
+/* Executes r->words as `export NAME=VALUE NAME`, `unset NAME` or `NAME=VALUE`. */
 bool pasted_set_variables(struct reading *r, bool exported);
-/* Exported variables of etcdctl, as flags. */
+/* Appends the exported ETCDCTL_ variables as flags.  It is an error if `words` has the same
+ * flag. */
 bool pasted_put_environment(struct reading *r, const struct pasted *p, const struct bytes *words,
 			    size_t n, struct buf *out);
-/* echo, printf and cat <<EOF are what the next command reads. */
+/* Makes the output of the echo, printf or cat <<EOF in r->words the input of the command after the
+ * pipe. */
 bool pasted_take_source(struct reading *r);
 /* Appends the words from `first` on as a command, with its filters and what it reads. */
 bool pasted_put_command(struct reading *r, const struct pasted *p, size_t first, struct buf *out);
 /* Appends the filters that follow, if any do. */
 bool pasted_put_filters(struct reading *r, struct buf *out);
 
-/* A command by the rules of scripts (own.c). */
+/* Reads a command by the rules of scripts, and appends it to out->text, where it begins at offset
+ * `from` (own.c). */
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from);
 
-/* Cuts the next word and appends it (more than one, or none, where a variable without quotes stands
- * for that).  There is one: s begins with neither blank nor operator. */
+/* Reads the next word into r->words; an unquoted variable may yield several, or none. r->s must not
+ * begin with a space or an operator. */
 bool pasted_cut_word(struct reading *r);
-/* The value of a variable; NULL if it is unset.  Once the values in a line exceed EXPANDED_MAX bytes
- * it returns "", and the line is rejected. */
 enum { EXPANDED_MAX = 64 << 20 };
+/* Returns a variable's value, or NULL if it is unset.  Once the values in a line exceed
+ * EXPANDED_MAX bytes it returns "", and the line is rejected. */
 const char *pasted_value(struct reading *r, struct bytes name);
-/* What $ stands for, at the beginning of s; used: its length. */
+/* Appends the value of the $ expression with which `s` begins, and sets *used to the expression's
+ * length. */
 bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *out);
-/* A word as the program's own language has it. */
+/* Appends a word, quoted for the program's own language if necessary. */
 void pasted_put_word(struct buf *out, struct bytes word);
 
-/* Puts the text of the files that the commands name into them (attach.c).  False: `err` says why not. */
+/* Embeds the content of the host files that the commands name (attach.c).  On failure returns
+ * false, with the reason in `err`. */
 bool pasted_attach_files(struct pasted_commands *c, struct buf *err);
 
 #endif

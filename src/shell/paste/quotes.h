@@ -10,7 +10,8 @@ struct line_quotes {
 	bool has_option; /* a word before it is an option or an assignment */
 };
 
-/* Appends the line without the quotes that belong to words of prose: it's, 3" disk, '90s. */
+/* Appends the line without the quotes that belong to words of prose: it's, 3" disk, '90s.  Returns
+ * which quote stays open. */
 struct line_quotes pasted_drop_apostrophes(struct bytes line, struct buf *out);
 
 #endif

@@ -25,11 +25,12 @@ void variables_free(struct variables *all);
 /* Sets all variables of `from` in `to`. */
 void variables_copy(struct variables *to, const struct variables *from);
 
-/* Returns NULL if it is unset.  The value is valid until the next change. */
+/* Returns the variable's value, valid until the next change, or NULL if it is unset. */
 const char *variables_get(const struct variables *all, struct bytes name);
-/* With value.p NULL the value stays.  An exported variable stays exported. */
+/* Sets a variable to a copy of `value`.  If value.p is NULL it keeps its value, or gets an empty
+ * one.  An exported variable stays exported. */
 void variables_set(struct variables *all, struct bytes name, struct bytes value, bool exported);
-/* The same for a word NAME=VALUE. */
+/* Calls variables_set for a word NAME=VALUE. */
 void variables_assign(struct variables *all, struct bytes word, bool exported);
 void variables_unset(struct variables *all, struct bytes name);
 
@@ -38,7 +39,8 @@ size_t variables_savepoint(const struct variables *all);
 void variables_undo(struct variables *all, size_t savepoint);
 void variables_commit(struct variables *all);
 
-/* The flag that a name such as ETCDCTL_WRITE_OUT sets; NULL: none, or one without effect here. */
+/* Returns the flag that a variable such as ETCDCTL_WRITE_OUT sets, or NULL if there is none or it
+ * has no effect here. */
 const struct flag_row *variables_flag(struct bytes name);
 
 #endif

@@ -1,10 +1,11 @@
-/* The check of peer URLs that etcdctl makes itself, before it asks anybody. */
+/* Validates peer URLs as etcdctl does before it sends a request. */
 #ifndef ETCDCTL_MEMBER_PEER_URLS_H
 #define ETCDCTL_MEMBER_PEER_URLS_H
 
 #include "shell/interpreter/command.h"
 
-/* --peer-urls, with commas between them.  False: the command has failed, with etcdctl's text. */
+/* Checks the comma-separated value of --peer-urls.  If a URL is invalid, fails the job with
+ * etcdctl's message and returns false. */
 bool peer_urls_are_good(struct shell *s, struct job *j, struct bytes urls);
 
 #endif

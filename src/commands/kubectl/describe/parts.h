@@ -1,4 +1,5 @@
-/* The descriptions of the kinds, by the file that has them; describe.c has their table. */
+/* The functions that append the description of each kind to s->out. describe.c chooses among
+ * them. */
 #ifndef DESCRIBE_PARTS_H
 #define DESCRIBE_PARTS_H
 
@@ -15,13 +16,13 @@ describer describe_config_map, describe_secret, describe_account, describe_claim
     describe_namespace;
 describer describe_any;
 
-/* What follows a container's name; `status` may be NULL (container.c). */
+/* Appends the lines that follow a container's name; `status` may be NULL (container.c). */
 void describe_container(const struct sheet *s, const cJSON *container, const cJSON *status);
-/* pod.c */
+/* Appends the section "Pod Template:" (pod.c). */
 void describe_template(const struct sheet *s, const cJSON *template);
-/* All fields of a map, `depth` steps in (any.c). */
+/* Appends all fields of a map recursively, indented by `depth` levels (any.c). */
 void describe_fields(const struct sheet *s, const cJSON *map, int depth);
-/* Appends the text with its tabs turned into blanks (align.c). */
+/* Appends `text` with its tabs expanded into aligned columns (align.c). */
 void describe_align(struct buf *out, struct bytes text);
 
 #endif

@@ -5,12 +5,13 @@
 
 #include "kube/object/tree.h"
 
-/* Both append cells to the row of a table (commands/kubectl/printers/table.h).  `name` is the cell NAME. */
+/* Both append cells to the current line of a table (commands/kubectl/printers/table.h).  `name` is
+ * the text for the column NAME. */
 void columns_put_headers(struct buf *rows, const char *kind, bool wide);
 void columns_put_cells(struct buf *rows, const cJSON *object, const char *name, bool wide,
 		       int64_t now_us);
 
-/* The cell of --show-labels: "app=web,tier=front". */
+/* Appends the cell of --show-labels: "app=web,tier=front". */
 void columns_put_labels(struct buf *rows, const cJSON *object);
 
 #endif

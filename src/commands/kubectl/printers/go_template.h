@@ -7,14 +7,15 @@
 
 #include "kube/object/tree.h"
 
-/* Appends the template, filled from a tree; with a NULL tree it only checks the template.  False: `err`
- * says what is wrong or not simulated. */
+/* Appends the template, filled from a tree; with a NULL tree it only checks the template.  Returns
+ * false, with the reason in `err`, if it is invalid or not simulated. */
 bool go_template_put(struct buf *out, const char *template, const cJSON *tree, struct buf *err);
 
-/* Is there such a function?  If not, `err` says so. */
+/* Returns true if the template function `name` is supported; otherwise appends the reason to `err`,
+ * which must be empty. */
 bool go_template_has(struct bytes name, struct buf *err);
-/* Calls a function of templates with a list of arguments; the caller frees the result.
- *  NULL is no value, and a failure if `err` has a text (go_functions.c). */
+/* Calls a template function, and returns a result that the caller frees, or NULL for no value.  The
+ * call has failed if `err` is not empty (go_functions.c). */
 cJSON *go_template_call(struct bytes name, const cJSON *arguments, struct buf *err);
 bool go_template_is_true(const cJSON *value);
 

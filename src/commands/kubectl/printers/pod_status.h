@@ -1,4 +1,4 @@
-/* READY, STATUS and RESTARTS of a pod.  No field holds them: they sum up the states of its containers. */
+/* Computes the columns READY, STATUS and RESTARTS of a pod from the states of its containers. */
 #ifndef PRINTERS_POD_STATUS_H
 #define PRINTERS_POD_STATUS_H
 
@@ -6,7 +6,8 @@
 
 struct pod_restarts {
 	int64_t count;
-	int64_t last_us; /* 0: not known */
+	/* When a container last terminated, in microseconds since 1970; 0: unknown. */
+	int64_t last_us;
 };
 
 struct pod_status {
@@ -16,7 +17,7 @@ struct pod_status {
 };
 
 struct pod_status pod_status_of(const cJSON *pod);
-/* Has it succeeded or failed? */
+/* Returns true if the pod's phase is Succeeded or Failed. */
 bool pod_status_is_final(const cJSON *pod);
 
 #endif

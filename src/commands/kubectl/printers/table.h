@@ -11,7 +11,7 @@ struct table_widths {
 	uint32_t of[TABLE_COLUMNS];
 };
 
-/* Appends a cell to rows of text; the next one follows a tab.  The text is cut at its first line break. */
+/* Appends a cell and a tab to `rows`.  The text is cut at its first line break. */
 void table_cell(struct buf *rows, const char *text);
 void table_end_row(struct buf *rows);
 /* Appends the rows aligned, after widening the columns as far as they need. */

@@ -11,14 +11,15 @@ struct endpoint_targets {
 };
 
 struct endpoint_targets endpoint_targets_read(struct shell *s, const struct parsed *p);
-/* Fails the job and returns false unless all of them are up (or all down). */
+/* Fails the job and returns false unless all named endpoints are up, or all are down if `up` is
+ * false. */
 bool endpoint_targets_are(struct shell *s, struct job *j, const struct endpoint_targets *t,
 			  bool up);
 /* Fails the job and returns false if a flag that only members take is given with an endpoint. */
 bool endpoint_targets_lack(struct shell *s, struct job *j, const struct endpoint_targets *t,
 			   size_t flag);
 void endpoint_targets_kill(struct shell *s, const struct endpoint_targets *t);
-/* Fails the job if one does not start. */
+/* Starts the named endpoints, and fails the job if one does not start. */
 void endpoint_targets_restart(struct shell *s, struct job *j, const struct endpoint_targets *t);
 
 #endif

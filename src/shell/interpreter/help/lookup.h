@@ -13,18 +13,21 @@ struct command_table {
 };
 
 struct command_table command_table_registered(void);
-/* As command_find. */
+/* Returns the command that the first words name or abbreviate, and sets *used to their number.  If
+ * there is none, returns NULL with a message in `err`. */
 const struct command_row *command_find_in(struct command_table table, const struct bytes *words,
 					  size_t n, size_t *used, struct buf *err);
-/* What to type for a word that people know from other programs; NULL if it is no such word. */
+/* Returns advice on what to type instead of a word known from other programs, or NULL if there is
+ * none. */
 const char *command_advice(struct command_table table, struct bytes word);
 /* Appends the error for an unknown first word, with a suggestion. */
 void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
 		     struct buf *err);
-/* As command_help. */
+/* Appends the output of `help NAME` for that etcd version. */
 void command_help_in(struct command_table table, struct bytes name, struct buf *out,
 		     unsigned version);
-/* As command_complete, without the names of background commands. */
+/* Appends the completions of the word at `cursor`, one a line, and sets *start to the word's
+ * offset.  Background commands are not offered. */
 void command_complete_in(struct command_table table, const struct world *w, struct bytes line,
 			 size_t cursor, size_t *start, struct buf *out);
 

@@ -10,7 +10,7 @@ void usage_put_expected(struct buf *out, const struct command_row *row);
 bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs);
 /* Appends why parse_flags has failed, in place of the message of Go's pflag. */
 void usage_put_flag_error(struct buf *out, const struct parsed *p);
-/* The flag of the row that is most similar to a mistyped name; NULL if none is close. */
+/* Returns the command's flag that is most similar to a mistyped name, or NULL if none is close. */
 const struct flag_row *usage_similar_flag(const struct command_row *row, struct bytes name);
 
 #endif

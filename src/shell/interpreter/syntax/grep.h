@@ -11,7 +11,8 @@ struct grep_options {
 	    extended; /* otherwise the pattern is literal, except for a leading ^ and a trailing $ */
 };
 
-/* Parses the n words after "grep"; *pattern is one of them.  On failure, appends a message to `err`. */
+/* Parses the n words after "grep"; *pattern is one of them.  On failure, returns false and appends
+ * a message to `err`. */
 bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct bytes *words, size_t n,
 		struct buf *err);
 /* Appends grep's output for `text`.  The options and the pattern come from grep_parse. */
