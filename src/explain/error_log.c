@@ -404,7 +404,7 @@ static void put_advice(struct report *r, const struct finding *f)
 /* Lasting root causes come first, and general symptoms such as a timeout last. */
 static int report_rank(const struct known_error *e)
 {
-	if (e->severity == SEVERITY_WARNING && e->procedure)
+	if (e->severity == SEVERITY_WARNING && e->topic)
 		return RANK_ROOT_CAUSE;
 	if (e->cleared_by && e->rank == RANK_ROOT_CAUSE)
 		return RANK_ORDINARY;
@@ -571,8 +571,8 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 bool error_text_explain_with(struct pattern_index *index, struct bytes text, struct buf *out,
 			     const char *program)
 {
-	if (procedure_find(text)) {
-		procedure_print(out, procedure_find(text));
+	if (topic_find(text)) {
+		say_topic(out, topic_find(text));
 		return true;
 	}
 	if (!bytes_find(text, BYTES("\n")))

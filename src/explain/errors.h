@@ -1,8 +1,8 @@
 /* The catalogue of known errors.  The rows are in errors/ (etcd) and ecosystem/ (other programs).
  *
  * A row claims only what its patterns prove, and marks likely causes as such.  Advice must work during
- * the outage that it explains, on etcd 3.4 to 3.6.  Steps that discard data belong in a procedure
- * (procedure.h), which states their precondition and keeps a copy first.
+ * the outage that it explains, on etcd 3.4 to 3.6.  A fix that discards data names a topic
+ * (topic.h), whose risk is printed before it.
  */
 #ifndef EXPLAIN_ERRORS_H
 #define EXPLAIN_ERRORS_H
@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "explain/procedure.h"
+#include "explain/topic.h"
 
 enum { ERROR_LITERAL_MIN = 6, ERROR_COMMANDS = 4, ERROR_DEMOS = 2 };
 
@@ -29,7 +29,7 @@ struct known_error {
 	/* Case-insensitive.  <name> matches any text, including none; <~> at most 40 bytes without
 	 * ": "; <^> and <$> the start and end of the line; {a|b} either alternative (not nested).
 	 * One literal part must have at least ERROR_LITERAL_MIN bytes.  Rows that are harmless or
-	 * have a procedure match only whole words.  After a single word, such as a program's name,
+	 * have a topic match only whole words.  After a single word, such as a program's name,
 	 * <text> skips words without explaining them. */
 	const char *const *patterns; /* PATTERNS(...) */
 	const char *unless;	/* lower-case texts that rule the row out, as "a|b"; may be NULL */
@@ -38,7 +38,7 @@ struct known_error {
 	const char *commands[ERROR_COMMANDS]; /* read-only; the first tells the causes apart */
 	const char *fix;   /* NULL for other programs, unless it was tried on them */
 	const char *avoid; /* may be NULL */
-	enum procedure procedure;
+	enum topic topic;
 	enum error_rank rank;
 	enum error_severity severity;
 	bool is_generic; /* any program may print it, so the line must also mention etcd */
@@ -69,6 +69,11 @@ struct known_error {
 #define NO_LEADER "etcdserver: no leader"
 #define WAL_NOT_FOUND "a WAL file or its snapshot was not found"
 #define SEE_NO_LEADER "see `etcdscope why '" NO_LEADER "'`"
+
+/* Such members give the same timeouts as a broken network. */
+#define MAY_HAVE_SPLIT                                                                             \
+	"Members may also have restarted empty, or belong to different clusters; `compare` shows " \
+	"that."
 
 /* A read before the retry is not enough, because the first attempt can be applied after both. */
 #define SAFE_RETRY                                                                                 \

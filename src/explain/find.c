@@ -133,7 +133,7 @@ static bool overlap(struct bytes a, struct bytes b)
 static bool hides(const struct known_error *better, const struct known_error *e)
 {
 	bool adds_detail = !is_specific(better) && is_specific(e) && e->rank == RANK_ORDINARY &&
-			   e->severity >= SEVERITY_ERROR && e->procedure == PROCEDURE_NONE;
+			   e->severity >= SEVERITY_ERROR && e->topic == TOPIC_NONE;
 
 	return error_is_same(better, e) || (better->rank > e->rank && !adds_detail);
 }

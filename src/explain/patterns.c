@@ -168,7 +168,7 @@ static bool splits_word(struct bytes line, size_t at)
 /* A wrong match of such a row would reassure, or advise discarding data. */
 static bool needs_whole_words(const struct known_error *e)
 {
-	return e->severity == SEVERITY_HARMLESS || e->procedure != PROCEDURE_NONE;
+	return e->severity == SEVERITY_HARMLESS || e->topic != TOPIC_NONE;
 }
 
 /* Whether a phrase at offset may end the match; advances *rest over a <$>. */

@@ -36,24 +36,39 @@ static void say_command(struct buf *out, const char *label, const char *program,
 	buf_printf(out, "  %-*s%s%s\n", LABEL - 2, label, program, command);
 }
 
-static void say_procedure(struct buf *out, enum procedure procedure, const char *program)
+static void say_checks(struct buf *out, const char *const *commands, size_t capacity)
 {
-	buf_printf(out, "  %-*s%swhy %s\n", LABEL - 2, "Steps", program, procedure_name(procedure));
-	if (procedure == PROCEDURE_REPLACE || procedure == PROCEDURE_RECONCILE)
-		buf_printf(out, "%*s%swhy %s  # only if no majority can be brought back\n", LABEL,
-			   "", program, procedure_name(PROCEDURE_RESCUE));
+	for (size_t i = 0; i < capacity && commands[i]; i++)
+		say_command(out, i ? "" : "Check", "", commands[i]);
+}
+
+void say_topic(struct buf *out, enum topic topic)
+{
+	const struct topic_text *text = topic_text(topic);
+
+	buf_printf(out, "%s: %s\n", text->name, text->situation);
+	say_labelled(out, "Risk", text->risk);
+	say_labelled(out, "Limits", text->limits);
+	say_checks(out, text->commands, TOPIC_COMMANDS);
+	for (size_t i = 0; topic_rules[i]; i++)
+		say_labelled(out, "Rule", topic_rules[i]);
+	say_labelled(out, "Docs", text->docs);
+	if (text->url)
+		say_labelled(out, "", text->url);
 }
 
 void say_advice(struct buf *out, const struct known_error *e, const char *program)
 {
 	buf_puts(out, "  ");
 	say_wrapped(out, e->cause, 2);
-	for (size_t i = 0; i < ERROR_COMMANDS && e->commands[i]; i++)
-		say_command(out, i ? "" : "Check", "", e->commands[i]);
+	say_checks(out, e->commands, ERROR_COMMANDS);
+	if (e->topic)
+		say_labelled(out, "Risk", topic_text(e->topic)->risk);
 	if (e->fix)
 		say_labelled(out, "Fix", e->fix);
-	if (e->procedure)
-		say_procedure(out, e->procedure, program);
+	if (e->topic)
+		buf_printf(out, "  %-*s%swhy %s\n", LABEL - 2, "Read", program,
+			   topic_name(e->topic));
 	if (e->avoid)
 		say_labelled(out, "Avoid", e->avoid);
 }
@@ -79,7 +94,7 @@ static void say_possible(struct buf *out, const struct known_error *e,
 		say_labelled(out, "Next",
 			     "The text is only a part of the error named above. Pass the whole "
 			     "line to `why` for advice.");
-	else if (e->rank == RANK_ROOT_CAUSE && !e->procedure && !e->needs_context)
+	else if (e->rank == RANK_ROOT_CAUSE && !e->topic && !e->needs_context)
 		say_labelled(out, "If so", e->fix);
 }
 

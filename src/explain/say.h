@@ -25,6 +25,8 @@ void say_error(struct buf *out, const struct known_error *e, const struct eviden
 	       const char *program);
 /* Appends only the cause, the checks and the fix. */
 void say_advice(struct buf *out, const struct known_error *e, const char *program);
+/* Appends a recovery topic, with the rules that hold for all topics. */
+void say_topic(struct buf *out, enum topic topic);
 /* Appends a labelled quotation of the user's text, shortened to two rows and safe for a terminal. */
 void say_quoted(struct buf *out, const char *label, struct bytes text);
 

@@ -280,9 +280,9 @@ static void advice_needs_no_quorum_and_discards_nothing(void **state)
 			assert_null(strstr(e->commands[k], "etcdctl snapshot status"));
 		}
 		if (e->fix && strstr(e->fix, "eplace the member"))
-			assert_int_equal(e->procedure, PROCEDURE_REPLACE);
+			assert_int_equal(e->topic, TOPIC_REPLACE);
 		if (e->rank <= RANK_WRAPPER || e->is_generic || e->is_universal)
-			assert_int_equal(e->procedure, PROCEDURE_NONE);
+			assert_int_equal(e->topic, TOPIC_NONE);
 	}
 }
 
@@ -307,14 +307,14 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	assert_report("permission denied", "*Possible causes*why 'etcdserver: permission denied'*");
 	error_text_explain(BYTES("permission denied"), &out, "");
 	assert_null(strstr(out.p, "  Fix "));
-	assert_null(strstr(out.p, "  Steps "));
+	assert_null(strstr(out.p, "  Read     "));
 	buf_free(&out);
 	assert_report(fragments[0], "*Check    etcdscope open DATA_DIR verify\n*");
 	assert_report(
 	    "Error: rpc error: code = Unauthenticated desc = etcdserver: invalid auth token",
 	    "*  Fix *");
 	assert_report("Mar  4 09:15:20 node etcd[1]: wal: crc mismatch",
-		      "*Steps    why replace-member*");
+		      "*Risk     Replacing*Fix *Read     why replace-member*");
 	assert_report("etcd backup: x509: certificate is valid for a, not b\"",
 		      "*Matched: \"x509: certificate is valid for a, not b\"\n*");
 	assert_report("NOSPACE", "*  Fix *");
@@ -324,7 +324,39 @@ static void only_a_whole_match_gives_a_fix(void **state)
 		      "*  Fix *");
 	assert_report("lease 32697e065bb41204 expired or revoked.",
 		      "*Either the lease expired*got no response*  Fix *");
-	assert_report("replace-member", "To replace a member:\n1. *");
+}
+
+static void every_topic_has_the_rules_and_fits_a_screen(void **state)
+{
+	static const char *const names[] = {
+	    "reclaim-space",	"replace-member", "reconcile-members", "rescue-data",
+	    "restore-snapshot", "repair-object",  "copy-keys"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		struct buf out = {0};
+		size_t lines = 0;
+		assert_report(names[i],
+			      "*Risk *Check *new "
+			      "names*compare*--initial-cluster-token*--bump-revision*Docs *");
+		assert_true(error_text_explain(bytes_of(names[i]), &out, ""));
+		for (struct bytes rest = buf_bytes(&out); rest.n; lines++)
+			assert_in_range(next_line(&rest).n, 1, 79);
+		assert_in_range(lines, 1, 23);
+		buf_free(&out);
+	}
+}
+
+/* Old etcdctl prints a granted TTL of 0 for a lease that is gone (etcd issue 9006). */
+static void a_lease_without_a_granted_ttl_is_gone(void **state)
+{
+	(void)state;
+	assert_report("granted with TTL(0s), remaining(-1s)", "*No lease has this ID*");
+	assert_report(
+	    "lease 694d604f1cc13e0f granted with TTL(0s), remaining(-1s), attached keys([])",
+	    "*No lease has this ID*");
+	assert_report("lease 694d604f1cc13e0f granted with TTL(30s), remaining(-1s)",
+		      "an expired lease is not revoked*");
 }
 
 static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **state)
@@ -440,7 +472,7 @@ static void no_general_pattern_gives_a_fix_beside_other_words(void **state)
 		put_example(&line, pattern);
 		buf_puts(&line, " during the nightly upload");
 		error_text_explain_with(index, buf_bytes(&line), &out, "");
-		if (strstr(out.p, "\n  Fix ") || strstr(out.p, "\n  Steps "))
+		if (strstr(out.p, "\n  Fix ") || strstr(out.p, "\n  Read     "))
 			fail_msg("%s:\n%s", line.p, out.p);
 	}
 	buf_free(&line);
@@ -571,6 +603,8 @@ int main(void)
 	    cmocka_unit_test(a_short_gap_ends_at_a_colon),
 	    cmocka_unit_test(advice_needs_no_quorum_and_discards_nothing),
 	    cmocka_unit_test(only_a_whole_match_gives_a_fix),
+	    cmocka_unit_test(every_topic_has_the_rules_and_fits_a_screen),
+	    cmocka_unit_test(a_lease_without_a_granted_ttl_is_gone),
 	    cmocka_unit_test(the_details_in_a_message_of_etcd_do_not_withhold_its_fix),
 	    cmocka_unit_test(a_start_without_a_wal_is_noticed),
 	    cmocka_unit_test(every_answer_fits_a_screen),

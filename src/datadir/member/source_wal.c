@@ -201,11 +201,8 @@ static bool continue_backup(struct source *s, struct buf *why)
 		buf_printf(why, "the WAL in %s does not continue %s: %s", s->wal_directory, s->path,
 			   mismatch);
 	if (mismatch && s->log.restored)
-		buf_puts(why,
-			 ". Only if the cluster was last restored from this very file, restore it "
-			 "again with the same flags into a new directory (3.4: start etcd on it "
-			 "once, and stop it), and use that "
-			 "directory's member/snap/db as the backup");
+		buf_puts(why, ". A restore numbers the entries from 1 again: see EXAMPLES in "
+			      "etcdscope-open(1)");
 	return !mismatch;
 }
 

@@ -108,8 +108,8 @@ static void patch(struct store_image *image, struct source *s, uint64_t after, u
 	}
 	buf_printf(report,
 		   "WARNING: the WAL cannot be replayed %s. Keys that were set to their last state "
-		   "in the WAL, at new revisions: %zu. Other writes may be lost: prefer "
-		   "a healthy member's snapshot\n",
+		   "in the WAL, at new revisions: %zu. Other writes may be lost: check the "
+		   "snapshot with `diff` against a backup or another member\n",
 		   s->lost_rows || !source_applied(s) ? "on this database" : "across a gap",
 		   patched);
 	if (assumed)
@@ -234,7 +234,7 @@ static bool add_log(struct store_image *image, struct source *s, uint64_t last, 
 	if (s->lost_rows ? !rebuilt : lacks_beginning(s))
 		buf_puts(report,
 			 "WARNING: keys that were last written before the WAL begins may be "
-			 "missing. If you have a backup, add the WAL to it instead: "
+			 "missing. The WAL can also be added to a backup: "
 			 "`etcdscope open BACKUP --wal-dir=DATA_DIR snapshot save NEW.db`\n");
 	else if (s->log.corrupt || (!rebuilt && source_has_lost_data(s)))
 		buf_puts(report, "WARNING: files are corrupt or unreadable, so committed writes "

@@ -143,7 +143,7 @@ static const struct known_error rows[] = {
 	      "kubectl cannot delete that object.",
      .fix = "If the value in etcd is corrupt, put its last good version back. Delete it only if "
 	    "there is none.",
-     .procedure = PROCEDURE_REPAIR,
+     .topic = TOPIC_REPAIR,
      .rank = RANK_ROOT_CAUSE},
     {.title = "a stored object cannot be converted",
      .patterns = PATTERNS("request to convert CR from an invalid group/version",

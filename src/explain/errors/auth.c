@@ -48,7 +48,7 @@ static const struct known_error rows[] = {
      .fix = "Correct the credentials. etcd keeps passwords in its data, so changing a chart's "
 	    "Secret or a variable has no effect. As root, `etcdctl user passwd NAME` sets a new "
 	    "one. Only if root's password is lost, copy the keys to a new cluster.",
-     .procedure = PROCEDURE_COPY},
+     .topic = TOPIC_COPY},
     {.patterns = PATTERNS("auth: authentication failed, password was given for no password user"),
      .cause = "The user was created with --no-password.",
      .fix = "Authenticate with a client certificate whose common name is the user."},

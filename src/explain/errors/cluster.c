@@ -61,8 +61,8 @@ static const struct known_error rows[] = {
      .cleared_by = "elected leader",
      .cause = "The member heard from no leader for an election timeout. That is normal at start-up "
 	      "and after a leader fails. Repeated elections mean that the member cannot reach a "
-	      "majority, or that leaders stall.",
-     .commands = {CHECK_STATUS},
+	      "majority, or that leaders stall. " MAY_HAVE_SPLIT,
+     .commands = {CHECK_STATUS, CHECK_COMPARE},
      .fix = "If it repeats, check that the other members run and are reachable, and check the "
 	    "leader's disk. If the member asks unexpected members for votes, its data directory "
 	    "holds an old member list. If no leader is elected, " SEE_NO_LEADER ".",
@@ -83,10 +83,10 @@ static const struct known_error rows[] = {
      .unless = OTHER_RAFT_USERS,
      .cleared_by = "elected leader",
      .cause = "The leader heard from no majority for an election timeout, so it stepped down. The "
-	      "others are down or unreachable, or stalled on their disks.",
-     .commands = {CHECK_STATUS},
+	      "others are down or unreachable, or stalled on their disks. " MAY_HAVE_SPLIT,
+     .commands = {CHECK_STATUS, CHECK_COMPARE},
      .fix = "Start the missing members. If all run, check the peer network and disk latency.",
-     .procedure = PROCEDURE_RESCUE,
+     .topic = TOPIC_RESCUE,
      .demos = {20}},
     {.title = "a vote request is ignored",
      .patterns = PATTERNS("ignored Msg<vote> from <id>lease is not expired"),
@@ -103,14 +103,14 @@ static const struct known_error rows[] = {
      .cleared_by = "elected leader",
      .cause = "The member has started but cannot commit its first entry. Usually it has no leader, "
 	      "because a majority is not running or not connected. A very slow disk has the same "
-	      "effect.",
-     .commands = {CHECK_STATUS},
+	      "effect. " MAY_HAVE_SPLIT,
+     .commands = {CHECK_STATUS, CHECK_COMPARE},
      .fix = "Start the other members. If they are running, check peer URLs, firewall and "
 	    "certificates. A member that should run alone may be waiting for peers in its stored "
 	    "member list, which overrides --initial-cluster. To see that list, run `etcdscope open "
 	    "DATA_DIR member list`.",
      .avoid = "Deleting data directories.",
-     .procedure = PROCEDURE_RESCUE,
+     .topic = TOPIC_RESCUE,
      .demos = {9}},
     {.patterns =
 	 PATTERNS("serving /health false", "/health error", "\"msg\":\"Health check error\"",
@@ -208,9 +208,10 @@ static const struct known_error rows[] = {
      .cause = "--force-new-cluster removes all other members from this data directory and drops "
 	      "uncommitted entries. At a normal restart, k3s and RKE2 apply this flag to a "
 	      "temporary copy in etcd-tmp.",
+     .commands = {CHECK_STATUS, CHECK_COMPARE},
      .fix = "If the line follows \"Starting temporary etcd\", no action is needed. If you forced a "
 	    "new cluster yourself, remove the flag before the next start, and do not start the old "
-	    "members on their old data.",
+	    "members on their old data. Keep that data: it may be newer.",
      .severity = SEVERITY_WARNING},
     {.title = "etcd logged a request's duration",
      .patterns = PATTERNS("\"request stats\"<fields>time spent", "\"msg\":\"request stats\""),

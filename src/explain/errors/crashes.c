@@ -105,7 +105,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR},
      .fix = "Verify the data directory. If the WAL is damaged, replace the member. A program that "
 	    "uses the Raft library must set Config.ID.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "the Go runtime found its memory damaged",
      .patterns =

@@ -99,12 +99,12 @@ static const struct known_error rows[] = {
 	      "started empty with --initial-cluster-state=new, had a different --initial-cluster "
 	      "or token, or was restored alone. Alternatively, a former member still contacts an "
 	      "address that has been reused. Both sides log this line.",
-     .commands = {"etcdctl --endpoints=A,B,C endpoint status -w json  # cluster_id, revision"},
-     .fix =
-	 "Compare the cluster IDs, and find out which cluster holds your data. Stop the member "
-	 "that belongs to the other cluster. If that member should join your cluster, replace it.",
+     .commands = {"etcdctl --endpoints=A,B,C endpoint status -w json  # cluster_id, revision",
+		  CHECK_COMPARE},
+     .fix = "Find out which cluster has your data; both may have some. A member can join the other "
+	    "cluster only if you replace it.",
      .avoid = "Assuming that the member that logs the line is the wrong one.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .rank = RANK_ROOT_CAUSE,
      .demos = {12}},
     {.title = "--initial-cluster does not match the member list",
@@ -139,10 +139,10 @@ static const struct known_error rows[] = {
 	 "A member's ID was removed from the cluster, and cannot be used again. etcd never removes "
 	 "a member by itself, so the cause is a person, an operator, a stop hook or "
 	 "--force-new-cluster. HTTP 403 from a proxy between the peers gives the same message.",
-     .commands = {CHECK_MEMBERS},
-     .fix = "If the ID is still listed, check HTTP_PROXY and NO_PROXY, and keep the data. "
-	    "Otherwise stop the removed member. If it should rejoin, replace it.",
-     .procedure = PROCEDURE_REPLACE,
+     .commands = {CHECK_MEMBERS, CHECK_COMPARE},
+     .fix = "If the ID is still listed, check HTTP_PROXY and NO_PROXY. Otherwise stop the removed "
+	    "member, and keep its data. It can rejoin only as a new member.",
+     .topic = TOPIC_REPLACE,
      .rank = RANK_ROOT_CAUSE,
      .demos = {12}},
     {.patterns = PATTERNS("could not retrieve cluster information from the given URLs",
@@ -161,7 +161,7 @@ static const struct known_error rows[] = {
      .fix = "Check --data-dir and that the volume is mounted. If the data is lost, replace the "
 	    "member.",
      .avoid = "Only changing --initial-cluster-state to \"existing\": the member can panic.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {12}},
     {.patterns = PATTERNS("PeerURLs: no match found for existing member",
@@ -228,11 +228,11 @@ static const struct known_error rows[] = {
 	 "couldn't read members{|_removed} from backend"),
      .cause = "The log and the stored member list disagree. It happens after a restore or "
 	      "--force-new-cluster, and through bugs, such as one before 3.6.4.",
-     .commands = {"etcdscope open DATA_DIR member list"},
-     .fix = "Copy the data directory, and try the newest patch release. After a restore, restore "
-	    "again into a new directory with this version's etcdutl, giving --name, "
-	    "--initial-cluster and --initial-advertise-peer-urls. Otherwise replace the member.",
-     .procedure = PROCEDURE_REPLACE,
+     .commands = {"etcdscope open DATA_DIR member list", CHECK_COMPARE},
+     .fix = "Copy the data directory, and try the newest patch release. A restore needs this "
+	    "version's etcdutl, the member's name and URLs, and a new --initial-cluster-token, or "
+	    "old members can reach the restored one.",
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "a member was added but has not started",
      .patterns = PATTERNS("UnstartedEtcdMember found"),
@@ -260,8 +260,8 @@ static const struct known_error rows[] = {
      .patterns = PATTERNS("removed all voters"),
      .cause = "A membership change in the log would leave Raft without a voter.",
      .commands = {CHECK_DATA_DIR},
-     .fix = "Keep the data directory. Write its data out with `etcdscope open DATA_DIR snapshot "
-	    "save rescued.db`, and restore that into a new directory.",
+     .fix = "Keep the data directory. `etcdscope open DATA_DIR snapshot save rescued.db` writes "
+	    "its data to a new snapshot. Before a restore, read `etcdscope why rescue-data`.",
      .severity = SEVERITY_FATAL},
     {.title = "the member has another ID than its peers expect",
      .patterns = PATTERNS("ignored streaming request; ID mismatch",

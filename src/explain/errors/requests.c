@@ -46,12 +46,13 @@ static const struct known_error rows[] = {
 			  "mvcc: required revision is a future revision"),
      .unless = "hash kv|fetch hash|hash-kv|hash of peer|get hashkv",
      .cause = "The store has not reached the requested revision. The number is wrong or from "
-	      "another cluster, the member lags, or a restore has moved the revision back. If the "
+	      "another cluster, the member lags or has restarted empty, or a restore has moved the "
+	      "revision back. If the "
 	      "members' revisions remain different, their data has diverged.",
-     .commands = {"etcdctl --endpoints=A,B,C endpoint status -w json  # revision"},
+     .commands = {"etcdctl --endpoints=A,B,C endpoint status -w json  # revision", CHECK_COMPARE},
      .fix = "Request revision 0 (the newest); the Raft index is not a revision. After a restore, "
-	    "restart clients that remember revisions, or restore with --bump-revision and "
-	    "--mark-compacted (since 3.5.10).",
+	    "restart clients that remember revisions. A restore that raises the revision prevents "
+	    "this: see `etcdscope why restore-snapshot`.",
      .demos = {3, 22}},
     {.patterns = PATTERNS("etcdserver: mvcc: database space exceeded", "etcdserver: no space",
 			  "mvcc: database space exceeded", "database space exceeded"),
@@ -64,12 +65,13 @@ static const struct known_error rows[] = {
 	    "default; Kubernetes compacts by itself), find the client that writes so much, or "
 	    "raise --quota-backend-bytes.",
      .avoid = "Only disarming the alarm: it returns at the next write.",
-     .procedure = PROCEDURE_RECLAIM,
+     .topic = TOPIC_RECLAIM,
      .rank = RANK_ROOT_CAUSE,
      .demos = {10, 28}},
     {.patterns = PATTERNS("etcdserver: requested lease not found",
 			  "failed to revoke <lease>lease not found", "lease <id> already expired",
 			  "lease <id> is expired or revoked", "requested lease not found",
+			  "{granted with |}TTL(0s), remaining(-1s)",
 			  "{err is |\"error\":\"|desc = }lease not found"),
      .cause = "No lease has this ID: it expired, was revoked or never existed. Its keys are "
 	      "deleted too.",
@@ -91,6 +93,7 @@ static const struct known_error rows[] = {
      .demos = {6, 17}},
     {.title = "an expired lease is not revoked",
      .patterns = PATTERNS("granted with TTL(<~>), remaining(-<~>s)", "remaining(-<~>s)"),
+     .unless = "ttl(0s)",
      .cause = "The lease has expired, but the leader's request to revoke it has not been applied, "
 	      "so its keys remain. A second or two is normal.",
      .commands = {"etcdctl alarm list", CHECK_STATUS},
@@ -132,13 +135,13 @@ static const struct known_error rows[] = {
 		  "<^>{|etcd }{lost quorum|quorum lost|no quorum|quorum loss|loss of quorum}<$>"),
      .unless = OTHER_RAFT_USERS,
      .cleared_by = "elected leader",
-     .cause =
-	 "The member knows no leader: an election is in progress, or it cannot reach a majority.",
-     .commands = {CHECK_STATUS, CHECK_LEADER},
+     .cause = "The member knows no leader: an election is in progress, or it cannot reach a "
+	      "majority. " MAY_HAVE_SPLIT,
+     .commands = {CHECK_STATUS, CHECK_LEADER, CHECK_COMPARE},
      .fix = "If it lasts only seconds, retry. Otherwise start the missing members, including any "
 	    "just added. If all run, check the peer network, certificates and disk latency.",
      .avoid = "--force-new-cluster while a majority can still return.",
-     .procedure = PROCEDURE_RESCUE,
+     .topic = TOPIC_RESCUE,
      .demos = {8, 9}},
     {.patterns = PATTERNS("etcdserver: not leader"),
      .cause = "Only the leader can serve this request, for example a leadership transfer or a "
@@ -163,10 +166,11 @@ static const struct known_error rows[] = {
      .fix = "Use another member. If the stop was unexpected, read the member's log. " SAFE_RETRY,
      .demos = {19}},
     {.patterns = PATTERNS("etcdserver: request timed out"),
-     .cause = "The request did not finish in time (at most 5 s plus two election timeouts). A disk "
-	      "is slow, a member lacks CPU, the network is slow, or there is no quorum. A write "
-	      "may still succeed later.",
-     .commands = {CHECK_STATUS},
+     .cause =
+	 "The request did not finish in time (at most 5 s plus two election timeouts). A disk "
+	 "is slow, a member lacks CPU, the network is slow, or there is no quorum. " MAY_HAVE_SPLIT
+	 " A write may still succeed later.",
+     .commands = {CHECK_STATUS, CHECK_COMPARE},
      .fix = "If some requests succeed, check disk latency and CPU. If all fail, " SEE_NO_LEADER
 	    ". " SAFE_RETRY,
      .avoid = "Only raising timeouts.",
@@ -180,8 +184,9 @@ static const struct known_error rows[] = {
     {.patterns = PATTERNS("etcdserver: request timed out, possibly due to connection lost"),
      .cause =
 	 "The request timed out, and the member was not connected to the leader or a majority for "
-	 "the whole duration of the request. The others are down, restarting or unreachable.",
-     .commands = {CHECK_STATUS},
+	 "the whole duration of the request. The others are down, restarting or "
+	 "unreachable. " MAY_HAVE_SPLIT,
+     .commands = {CHECK_STATUS, CHECK_COMPARE},
      .fix =
 	 "Check that the other members run, then the peer URLs, firewall (port 2380) and "
 	 "certificates. If the other members are permanently lost, " SEE_NO_LEADER ". " SAFE_RETRY,

@@ -21,7 +21,7 @@ static const struct known_error rows[] = {
      .fix = "If the file is etcd's and `verify` confirms the damage, check the disk and replace "
 	    "the member. If the file is a backup, rescue its data or use another one.",
      .avoid = "Deleting single files of the data directory.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .rank = RANK_ROOT_CAUSE,
      .severity = SEVERITY_FATAL,
      .demos = {12, 22}},
@@ -36,7 +36,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR},
      .fix = "If it is a backup, check that it is complete and not compressed. If it is a member's "
 	    "database, replace the member.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {22}},
     {.patterns = PATTERNS("failed to open database", "cannot open database at"),
@@ -59,7 +59,7 @@ static const struct known_error rows[] = {
 	 "Reclaim space. Then find the client that writes so much, or raise --quota-backend-bytes. "
 	 "The alarm stays until it is disarmed, even with a higher quota.",
      .avoid = "Only disarming the alarm: it returns at the next write.",
-     .procedure = PROCEDURE_RECLAIM,
+     .topic = TOPIC_RECLAIM,
      .demos = {10, 28}},
     {.title = "an alert reports a large or growing database",
      .patterns = PATTERNS("etcdDatabaseQuotaLowSpace", "etcdBackendQuotaLowSpace",
@@ -68,7 +68,7 @@ static const struct known_error rows[] = {
 	      "At the quota, etcd rejects writes.",
      .commands = {CHECK_STATUS "  # DB SIZE", "etcdscope open backup.db show numbers"},
      .fix = "Find what fills it, and check that compaction runs.",
-     .procedure = PROCEDURE_RECLAIM,
+     .topic = TOPIC_RECLAIM,
      .severity = SEVERITY_WARNING,
      .demos = {10}},
     {.patterns = PATTERNS("etcdDatabaseHighFragmentationRatio",
@@ -92,7 +92,7 @@ static const struct known_error rows[] = {
 	    "version and write one v3 key first. Otherwise replace the member; for a single "
 	    "member, rescue the data.",
      .avoid = "Deleting the .snap files: that loses writes.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {11, 22}},
     {.patterns =
@@ -106,16 +106,16 @@ static const struct known_error rows[] = {
      .unless = "disarmed",
      .cause =
 	 "A hash check found that members differ, or its CORRUPT alarm is still active and rejects "
-	 "requests. Causes are storage faults, a member restored alone, and bugs, as in 3.5.0 to "
+	 "requests. Causes are storage faults, members that restarted empty or were restored "
+	 "alone, and bugs, as in 3.5.0 to "
 	 "3.5.2. The member that the alarm names may be the one with the correct data.",
-     .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv --rev=REVISION",
-		  "etcdscope open a.db b.db  # the keys that differ"},
+     .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv --rev=REVISION", CHECK_COMPARE},
      .fix =
 	 "Compare the hashes at one revision. If they differ, save every member before you change "
-	 "any: each may hold writes that the others lack. Once they are equal, run `etcdctl alarm "
+	 "any. Once they are equal, run `etcdctl alarm "
 	 "disarm`.",
      .avoid = "Disarming the alarm while the hashes differ.",
-     .procedure = PROCEDURE_RECONCILE},
+     .topic = TOPIC_RECONCILE},
     {.title = "the MVCC store is inconsistent",
      .patterns = PATTERNS("range failed to find revision pair", "range cannot find rev",
 			  "'put' with an unexpected smaller revision",
@@ -127,7 +127,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR},
      .fix = "Restart the member once, which rebuilds the index. If the error returns, replace the "
 	    "member.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "a WAL file is locked",
      .patterns = PATTERNS("fileutil: file already locked"),

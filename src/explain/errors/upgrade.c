@@ -63,7 +63,8 @@ static const struct known_error rows[] = {
      .cause = "This etcd binary is older than the version of the cluster or its data.",
      .commands = {"etcd --version"},
      .fix = "Start the newer version again. To go back, follow etcd's downgrade procedure or "
-	    "restore a backup from before the upgrade.",
+	    "restore a backup from before the upgrade. Before a restore, read `etcdscope why "
+	    "restore-snapshot`.",
      .severity = SEVERITY_FATAL,
      .demos = {22}},
     {.patterns = PATTERNS("incompatible with current running cluster"),

@@ -23,7 +23,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR, "etcd --version"},
      .fix = "On those two versions, upgrade. Otherwise check the disk and replace the member.",
      .avoid = "Deleting WAL files: that loses acknowledged writes.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {30, 22}},
     {.title = "max entry size limit exceeded",
@@ -37,7 +37,7 @@ static const struct known_error rows[] = {
      .fix = "Free disk space, copy the data directory, and start the newest patch release, which "
 	    "repairs a truncated last record. If it does not start or writes time out, replace the "
 	    "member.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {30, 22}},
     {.title = WAL_NOT_FOUND,
@@ -49,7 +49,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR, "ls -l DATA_DIR/member/wal DATA_DIR/member/snap"},
      .fix = "Check --wal-dir and the mounts, and put back files that were moved. If they are lost, "
 	    "replace the member.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {30}},
     {.title = "the WAL cannot be opened",
@@ -74,7 +74,7 @@ static const struct known_error rows[] = {
 	      "or its disk lost acknowledged writes in a crash.",
      .commands = {CHECK_DATA_DIR},
      .fix = "Check that the right volume is mounted. If the data is lost, replace the member.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {12}},
     {.title = "a Raft snapshot file is unreadable",
@@ -114,7 +114,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR},
      .fix = "If writes succeed and `verify` finds no damage, you only need to find out why the "
 	    "member stopped. Otherwise replace the member; for a single member, rescue the data.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_WARNING},
     {.title = "the Raft log has a gap",
      .patterns = PATTERNS(
@@ -133,7 +133,7 @@ static const struct known_error rows[] = {
      .commands = {CHECK_DATA_DIR},
      .fix = "For etcd, copy the data directory and restart once. If the panic returns, replace the "
 	    "member.",
-     .procedure = PROCEDURE_REPLACE,
+     .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "the Raft log was compacted past this index",
      .patterns = PATTERNS(
@@ -161,7 +161,7 @@ static const struct known_error rows[] = {
      .cause =
 	 "Up to 3.3, a new leader panics if its log holds several uncommitted membership changes.",
      .fix = "Keep the data directory, and start the other members first.",
-     .procedure = PROCEDURE_RESCUE,
+     .topic = TOPIC_RESCUE,
      .severity = SEVERITY_FATAL},
 };
 

@@ -273,7 +273,7 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	     "in a tar or zip archive.\n\n"
 	     "examples:\n"
 	     "  etcdscope why 'TEXT'              explain an error or a log line\n"
-	     "  etcdscope why replace-member      print a procedure that an answer names\n"
+	     "  etcdscope why replace-member      show the risks of a repair\n"
 	     "  etcdscope why FILE...             explain logs; list fatal errors first\n"
 	     "  kubectl logs POD | etcdscope why  explain a log from standard input\n",
 	 .footer = "Exit status: 0 an error was explained, 1 the input was not recognised or is\n"

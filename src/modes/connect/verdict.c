@@ -8,15 +8,19 @@
 static const struct known_error divergence = {
     .cause =
 	"Members have applied the same entries and have different revisions, so a read depends "
-	"on which member answers it. Causes are storage faults, copied database files, and "
+	"on which member answers it. Causes are members that restarted empty or belong to "
+	"different clusters, storage faults, copied database files, and "
 	"bugs, as in 3.5.0 to 3.5.2.",
-    .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv",
-		 "etcdscope open DATA_DIR1 DATA_DIR2 DATA_DIR3 compare"},
-    .fix = "Stop the clients, and save every member before you change any. Then choose one "
-	   "member's data with `diff`.",
-    .procedure = PROCEDURE_RECONCILE};
+    .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv", CHECK_COMPARE},
+    .fix = "Stop the clients, and save every member to a new file before you change any.",
+    .topic = TOPIC_RECONCILE};
 
-/* NULL: the verdict has too many causes. */
+static const struct known_error unknown_cause = {
+    .cause = "`show story` says what was seen, and `etcdscope why LOG` explains a member's log. If "
+	     "a running member does not serve or may have diverged, members may have restarted "
+	     "empty, or belong to different clusters.",
+    .commands = {CHECK_COMPARE}};
+
 static const struct known_error *error_of(enum health health)
 {
 	switch (health) {
@@ -27,7 +31,7 @@ static const struct known_error *error_of(enum health health)
 	case HEALTH_NO_QUORUM:
 		return error_with_title(NO_LEADER);
 	default:
-		return health == HEALTH_DIVERGED ? &divergence : NULL;
+		return health == HEALTH_DIVERGED ? &divergence : &unknown_cause;
 	}
 }
 
@@ -61,11 +65,7 @@ bool verdict_explain(const struct observation *o, struct buf *out)
 		text_safe(out, buf_bytes(&verdict), false);
 		buf_putc(out, '\n');
 		put_divergence(out, o, health);
-		if (error_of(health))
-			say_advice(out, error_of(health), "etcdscope ");
-		else
-			buf_puts(out, "  `show story` says what was seen, and `etcdscope why LOG` "
-				      "explains a member's log.\n");
+		say_advice(out, error_of(health), "etcdscope ");
 	}
 	buf_free(&verdict);
 	return health != HEALTH_GOOD;

@@ -18,8 +18,8 @@ is_damaged() # path, reason
 	try open "$1" verify
 	is "verify $1" $status 1
 	has "$work/out" "$2"
-	[ -d "$1" ] && procedure=rescue-data || procedure=restore-snapshot
-	has "$work/out" "etcdscope why $procedure"
+	[ -d "$1" ] && topic=rescue-data || topic=restore-snapshot
+	has "$work/out" "etcdscope why $topic"
 }
 
 for archive in $files/*.tar.gz; do

@@ -29,11 +29,11 @@ etcdscope() { "$ETCDSCOPE" "$@"; }
 count=0
 for script in [0-9]*.sh; do
 	command=$(cat "$script")
-	case $command in etcdscope*) ;; *) continue ;; esac # the others need a cluster
+	case $command in *etcdscope\ *) ;; *) continue ;; esac # the others need a cluster
 	count=$((count + 1))
 	printed=$(eval "$command" 2>&1 </dev/null) || complain "$command failed: $printed"
 	[ ! -e "${script%sh}shown" ] || is "$command" "$printed" "$(cat "${script%sh}shown")"
 done
-is 'examples' $count "$(grep -c '\$ etcdscope' page)"
+is 'examples' $count "$(grep -c '\$ .*etcdscope ' page)"
 [ $count -gt 0 ] || complain 'the page has no examples'
 finish

@@ -1,4 +1,4 @@
-"""The advice in the catalogue of `why` and in its procedures, read from the preprocessed sources."""
+"""The advice in the catalogue of `why` and in its recovery topics, read from the preprocessed sources."""
 
 import ast
 import dataclasses
@@ -8,11 +8,11 @@ import re
 import shlex
 import subprocess
 
-SOURCES = sorted(glob.glob("src/explain/errors/*.c")) + ["src/explain/procedure.c"]
+SOURCES = sorted(glob.glob("src/explain/errors/*.c")) + ["src/explain/topic.c"]
 STRING = r'"(?:\\.|[^"\\])*"'
 # A row has designated fields, and at most one level of braces inside.
 ROW = re.compile(r'\{\s*\.(?:%s|[^{}"]|\{(?:%s|[^{}"])*\})*\}' % (STRING, STRING))
-PROSE_FIELDS = ("cause", "fix", "avoid", "text")
+PROSE_FIELDS = ("cause", "fix", "avoid", "risk", "limits", "docs")
 
 
 @dataclasses.dataclass
@@ -38,9 +38,9 @@ def rows():
     for path in SOURCES:
         source = subprocess.check_output([*compiler, "-E", "-P", "-Isrc", path], text=True)
         tables = [fields for fields in map(parse_fields, ROW.findall(source)) if fields.keys() & PROSE_FIELDS]
-        assert len(tables) == len(re.findall(r"\.(?:fix|text) =", source)), "rows were missed in " + path
+        assert len(tables) == len(re.findall(r"\.(?:fix|risk) =", source)), "rows were missed in " + path
         for fields in tables:
-            title = (fields.get("title") or fields.get("patterns") or fields["text"])[0]
+            title = (fields.get("title") or fields.get("patterns") or fields["name"])[0]
             yield Row("%s: %s" % (os.path.basename(path), title),
                       " ".join(text for name in PROSE_FIELDS for text in fields.get(name, [])),
-                      "\n".join(fields.get("commands", [])).replace("\\\n", "").splitlines())
+                      fields.get("commands", []))

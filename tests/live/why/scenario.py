@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Breaks real clusters, gives etcdscope their own errors, and follows its advice until the data is back.  See ../README.md."""
+"""Breaks real clusters, gives etcdscope their own errors, and tries its checks and fixes.  See ../README.md."""
 
 import argparse
 import collections
@@ -79,14 +79,24 @@ def check_diagnosis(steps, scenario):
         require(not alarms, "false alarms: " + "; ".join(alarms))
 
 
+def run_checks(bed, answer, expected):
+    commands = CHECK_COMMAND.findall(re.split("^  (?:Fix|Rule) ", answer, flags=re.M)[0])
+    output = "".join(bed.run(command)[1] for command in commands)
+    require(re.search(bed.expand(expected), output), "the checks do not show: " + expected)
+
+
 def check_advice(steps, scenario):
-    own_text = re.sub(r"^  (Matched|Not explained): .*", "", steps.advice, flags=re.M)
-    procedures = "".join(steps.bed.succeed(command) for command in re.findall(r"^  Steps +(.*)", own_text, re.M))
-    require(re.search(scenario.get("advice", ""), " ".join((own_text + procedures).split())), "the advice lacks: %s" % scenario.get("advice"))
+    answer = re.sub(r"^  (Matched|Not explained): .*", "", steps.advice, flags=re.M)
     if "check" in scenario:
-        commands = CHECK_COMMAND.findall(re.split("^  Fix ", own_text, flags=re.M)[0])
-        output = "".join(steps.bed.run(command)[1] for command in commands)
-        require(re.search(steps.bed.expand(scenario["check"]), output), "the checks do not show: " + scenario["check"])
+        run_checks(steps.bed, answer, scenario["check"])
+    if "topic" in scenario:
+        command = "etcdscope why " + scenario["topic"]
+        require(command in answer, "the advice does not name " + scenario["topic"])
+        topic = steps.bed.succeed(command)
+        answer += topic
+        if "facts" in scenario:
+            run_checks(steps.bed, topic, scenario["facts"])
+    require(re.search(scenario.get("advice", ""), " ".join(answer.split())), "the advice lacks: %s" % scenario.get("advice"))
 
 
 def check_goal(bed):
@@ -122,6 +132,8 @@ def run(scenario, series, logs=None):
                   "advice": lambda: check_advice(steps, scenario),
                   "remedy": lambda: steps(scenario.get("remedy", "")),
                   "goal": lambda: check_goal(bed)}
+        if "topic" in scenario and "remedy" not in scenario:
+            del stages["goal"]  # a topic repairs nothing
         try:
             for name, stage in stages.items():
                 stage()

@@ -7,7 +7,6 @@ import shlex
 import signal
 import time
 
-import procedure
 from testbed import TRANSIENT, Member, Watcher, require, until
 from realetcd import Unavailable
 
@@ -240,17 +239,15 @@ class Steps:
         require(found, "the advice has no command " + start)
         self(found[1])
 
-    def follow(self, name):
-        """follow NAME: runs a procedure that the advice names."""
-        procedure.follow(self, name, self.advice)
-
     def rescue(self, path):
         """rescue PATH: writes NEW.db, and does what the warning about entries that may be committed says."""
         self("etcdscope open %s snapshot save NEW.db" % path)
-        if replay := procedure.REPLAY.search(self.output):
+        if replay := re.search(r"replay \d+", self.output):
             self("rm NEW.db; printf '%s\\nsnapshot save NEW.db\\n' | etcdscope open %s" % (replay[0], path))
 
-    def regrow(self, _):
-        """regrow: adds the other members to a restored C, each with a new data directory."""
-        for letter in (member.letter for member in self.bed.cluster if member.letter != "C"):
-            self("etcdctl member add {1} --peer-urls=PEER_{0}\njoin {0} --data-dir=lib/new-{1}\nready {0}".format(letter, letter.lower()))
+    def recover(self, path):
+        """recover PATH: replaces the cluster by C alone, with the data that `snapshot save` rescues."""
+        self.kill("ABCDE")
+        self.rescue(path)
+        self.bed.cluster = self._members("C --wal-dir=")
+        self.restore("NEW.db --initial-cluster-token=recovered")

@@ -113,7 +113,7 @@ class Commands(unittest.TestCase):
     def test_checks_work_without_a_quorum(self):
         checks = {}
         for row in ROWS:
-            for line in row.commands if LOST_QUORUM.search(row.prose) and not row.name.startswith("procedure.c") else []:
+            for line in row.commands if LOST_QUORUM.search(row.prose) else []:
                 if line.startswith("etcdctl") and not NEEDS_QUORUM.search(line):
                     checks.setdefault(line.partition("#")[0].strip(), []).append(row.name)
         self.assertTrue(checks)

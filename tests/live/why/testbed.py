@@ -75,9 +75,6 @@ class Watcher:
         self.bed, self.process, self.log = bed, None, bed.directory / "watcher.out"
 
     def start(self):
-        """A watcher that is still running keeps its old watch."""
-        if self.is_running():
-            return
         revision = int(re.search(r'"revision":(\d+)', self.bed.succeed("etcdctl get watched -w json"))[1])
         with self.log.open("w") as log:
             self.process = subprocess.Popen(["etcdctl", "--endpoints=" + self.bed.values["C"], "watch", "watched", "--rev=%d" % (revision + 1)],
@@ -112,9 +109,10 @@ class Testbed:
         self.values = {"DATA_DIR": "lib/c", "NEW_DIR": "lib/new", "OLD_DIR": "lib/old", "USER": str(os.getuid()),
                        "NAME": "c", "PEER_URL": self.members["C"].peer_url,
                        "CLUSTER": ",".join("%s=%s" % (member.name, member.peer_url) for member in self.cluster)}
-        for letter, member in self.members.items():
+        for number, (letter, member) in enumerate(self.members.items(), 1):
             member.configure(["--initial-cluster=" + self.values["CLUSTER"]])
             self.values[letter] = member.url if member in self.cluster or letter == "D" else self.cluster[0].url
+            self.values["DATA_DIR%d" % number] = "lib/" + member.name
             self.values["PEER_" + letter] = member.peer_url
             self.values["PORT_" + letter] = member.url.rpartition(":")[2]
             self.values["PEER_PORT_" + letter] = member.peer_url.rpartition(":")[2]

@@ -11,6 +11,7 @@
 #include "base/os/monotonic.h"
 #include "base/split.h"
 #include "etcd/api/version.h"
+#include "explain/topic.h"
 #include "session/run/run.h"
 #include "tui/app/common.h"
 
@@ -418,6 +419,7 @@ static void put_clusters(struct buf *err, const struct remote *r)
 		if (m->revision)
 			buf_printf(err, "  revision %" PRId64, m->revision);
 	}
+	buf_puts(err, "\nEach may have writes that the others lack: `" CHECK_COMPARE "`");
 }
 
 /* After a fatal error nothing more is sent, but the first polls are still awaited. */

@@ -5,7 +5,7 @@
 #include "modes/open/commands/entry.h"
 #include "modes/open/commands/query.h"
 #include "explain/divergence.h"
-#include "explain/procedure.h"
+#include "explain/topic.h"
 #include "commands/history/history.h"
 
 static const char *const parting_names[] = {[PARTING_NONE] = "equal",
@@ -272,7 +272,7 @@ static struct divergence find_groups(struct query *q, const diverged_pairs diver
 	return d;
 }
 
-static void put_next_steps(struct query *q, const diverged_pairs diverged, uint64_t cluster)
+static void print_divergence(struct query *q, const diverged_pairs diverged, uint64_t cluster)
 {
 	struct divergence d = find_groups(q, diverged, cluster);
 	struct buf text = {0};
@@ -281,10 +281,10 @@ static void put_next_steps(struct query *q, const diverged_pairs diverged, uint6
 	divergence_put_groups(q->out, &d);
 	buf_putc(q->out, '\n');
 	divergence_put_risk(&text, &d);
-	buf_puts(&text, " Save every member before you change any, and choose one member's data "
-			"with `diff`.");
+	buf_puts(&text, " Keep every data directory.");
 	say_wrapped(q->out, text.p, 0);
-	buf_printf(q->out, "Steps: `etcdscope why %s`\n", procedure_name(PROCEDURE_RECONCILE));
+	buf_printf(q->out, "Before a repair, read `etcdscope why %s`\n",
+		   topic_name(TOPIC_RECONCILE));
 	buf_free(&text);
 }
 
@@ -347,7 +347,7 @@ static void run_compare(struct query *q)
 			diverged_cluster = q->in->sources[a]->log.cluster;
 	}
 	if (diverged_cluster && !q->json)
-		put_next_steps(q, diverged, diverged_cluster);
+		print_divergence(q, diverged, diverged_cluster);
 	if (q->json)
 		buf_puts(q->out, "]}\n");
 	else if (logs)

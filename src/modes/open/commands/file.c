@@ -11,7 +11,7 @@
 #include "etcd/api/version.h"
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
-#include "explain/procedure.h"
+#include "explain/topic.h"
 
 static const char *const digests[] = {[DIGEST_NONE] = "none",
 				      [DIGEST_UNCHECKED] = "not checked",
@@ -226,7 +226,7 @@ static void note_corrupt_objects(struct query *q, size_t source)
 			  "WARNING: objects that Kubernetes cannot decode: %zu:%s%s; see "
 			  "`etcdscope why %s`",
 			  corrupt, keys.p, corrupt > KEYS_NAMED ? " ..." : "",
-			  procedure_name(PROCEDURE_REPAIR));
+			  topic_name(TOPIC_REPAIR));
 	if (checked < live.n)
 		notes_add(notes,
 			  "%zu of %zu Kubernetes objects were not decoded; `verify --all-objects` "

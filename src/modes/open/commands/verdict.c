@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "base/split.h"
-#include "explain/procedure.h"
+#include "explain/topic.h"
 #include "shell/output/report.h"
 
 /* etcd cuts a torn last record off by itself. */
@@ -116,7 +116,7 @@ static void put_next_steps(struct buf *out, const struct source *s)
 	}
 	if (s->backend.is_mangled) {
 		buf_puts(out, "Undo the conversion, and verify the result:\n"
-			      "  `perl -pe 's/\\r$//' FILE >NEW.db`\n");
+			      "  `(set -C; perl -pe 's/\\r$//' FILE >NEW.db)`\n");
 		return;
 	}
 	if (is_incomplete(s))
@@ -124,16 +124,17 @@ static void put_next_steps(struct buf *out, const struct source *s)
 			      "Only if files are really lost, continue as follows.\n");
 	if (s->is_data_directory || (source_has_log(s) && !s->has_store))
 		buf_printf(out,
-			   "Keep the files. If the other members are a healthy majority,\n"
-			   "replace this one: `etcdscope why %s`\n"
-			   "Otherwise: `etcdscope why %s`\n",
-			   procedure_name(PROCEDURE_REPLACE), procedure_name(PROCEDURE_RESCUE));
+			   "Keep the files: they may have writes that no other copy has.\n"
+			   "`compare` checks them against other members and backups.\n"
+			   "If one member is lost, read `etcdscope why %s`\n"
+			   "If a majority is lost, read `etcdscope why %s`\n",
+			   topic_name(TOPIC_REPLACE), topic_name(TOPIC_RESCUE));
 	else
 		buf_printf(out,
-			   "Keep this file. Prefer a healthy member's snapshot, or a backup that\n"
-			   "verifies. Otherwise `snapshot save NEW.db` rescues what can be read.\n"
-			   "To restore either: `etcdscope why %s`\n",
-			   procedure_name(PROCEDURE_RESTORE));
+			   "Keep this file. `snapshot save NEW.db` rescues what can be read,\n"
+			   "and `compare` checks it against members and other backups.\n"
+			   "Before a restore, read `etcdscope why %s`\n",
+			   topic_name(TOPIC_RESTORE));
 }
 
 static void put_contents(struct buf *out, const struct source *s, bool json)
