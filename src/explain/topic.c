@@ -59,7 +59,9 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 		 "writes that only other members or backups have.",
 	 .limits =
 	     "Neither is needed if a majority can return with its data. A survivor may be older "
-	     "than a backup, and its member/snap/db may lack writes that are in its WAL.",
+	     "than a backup, and its member/snap/db may lack writes that are in its WAL. `compare` "
+	     "and `diff` show those only after `replay`, and cannot show what a damaged file has "
+	     "lost.",
 	 .commands = {"etcdscope open DATA_DIR verify  # and each backup", COMPARE_WITH_BACKUP,
 		      "etcdscope open DATA_DIR BACKUP diff"},
 	 .docs = "etcdscope-open(1) shows how to save damaged files as a snapshot. \"Restoring a "

@@ -21,8 +21,9 @@ is 'a rescue of no keys' $status 2
 [ ! -e "$work/empty.db" ] || complain 'an empty snapshot was written'
 try open "$work/mangled.db" verify
 has "$work/out" 'every LF in the file has become CR LF'
-advice=$(sed -n 's/^ *`\(perl.*\)`$/\1/p' "$work/out")
+advice=$(sed -n 's/^ *`\(.*perl.*\)`$/\1/p' "$work/out")
 (cd "$work" && mv mangled.db FILE && sh -c "$advice")
+(cd "$work" && : >FILE && sh -c "$advice" 2>/dev/null) && complain 'the advice overwrote NEW.db'
 try open "$work/NEW.db" verify
 has "$work/out" 'its SHA-256 is right'
 has "$work/out" '40 keys, revision 41'
