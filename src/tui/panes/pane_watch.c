@@ -20,7 +20,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	canvas_clip(c, before);
 	if (hidden)
 		snprintf(more, sizeof more, MARK_OMITTED " %zu more", hidden);
-	int end = draw_title(s, c, &watch_pane, r.x, r.w, r.h ? more : "none", "");
+	int end = draw_title(s, c, &watch_pane, r.x, r.w, r.h || hidden ? more : "none", "");
 
 	if (titled)
 		sheet_revisions(s, c, s->l.title[PANE_WATCH], end - 1, STYLE_NORMAL);

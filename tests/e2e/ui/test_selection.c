@@ -73,10 +73,11 @@ static void faults_mark_their_members_and_watchers(void **state)
 				    "partition S1\r");
 
 	(void)state;
-	assert_false(shows(s, ">▲"));
+	assert_false(shows(s, ">S1"));
 	press(s, "\033");
 	press(s, "\t");
-	assert_shows(s, ">▲S1 LEADER  ▒");
+	assert_shows(s, ">S1 log");
+	assert_shows(s, "▒");
 	press(s, "\r\r"); /* the first item changes nothing */
 	assert_shows(s, "election timer");
 	press(s, "\033");

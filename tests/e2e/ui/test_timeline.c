@@ -80,6 +80,18 @@ static void the_timeline_returns_after_a_large_change(void **state)
 	rig_close(&r);
 }
 
+static void selecting_a_member_keeps_the_timeline(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, CROWDED "kill S1; wait leader");
+	selection_keep(&r.v.selected, (struct selection){.kind = SELECT_MEMBER, .id = 2});
+	assert_contains(rig_draw(&r, 80, 24), "─ vote? ─");
+	rig_close(&r);
+}
+
 static void assert_newest_moment_is_drawn(struct rig *r)
 {
 	struct sequence q;
@@ -129,6 +141,7 @@ int main(void)
 	    cmocka_unit_test(a_failed_request_shows_where_it_was_lost),
 	    cmocka_unit_test(two_rows_summarize_the_command),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
+	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(stepping_shows_the_newest_event),
 	};
 

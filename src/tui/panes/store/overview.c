@@ -116,6 +116,12 @@ static struct store_shares share_in_free_play(const struct overview *o, int left
 	return h;
 }
 
+/* With a member selected, the marked keys are still those of the step. */
+static bool selects_keys(const struct scene *s, const struct store_rows *keys)
+{
+	return keys->marked && s->selection.kind != SELECT_MEMBER;
+}
+
 static struct row_claim claim_with_selection(const struct scene *s, const struct store_rows *keys)
 {
 	enum { ROWS_TO_NAME_THE_REST = 1, USUAL_LEAST = 3 };
@@ -132,7 +138,7 @@ struct row_claim store_overview_claim(const struct scene *s)
 	struct store_rows keys;
 
 	store_rows_select_keys(&keys, s, STORE_ROWS_MAX, 0);
-	if (s->selection.kind)
+	if (s->selection.kind && (!s->is_free_play || selects_keys(s, &keys)))
 		return claim_with_selection(s, &keys);
 	bool needs_table =
 	    remark_of(s)[0] || (s->touch.nrows && s->touch.rows->kind != TOUCH_WRITTEN);
