@@ -64,6 +64,11 @@ bool session_asks_secret(const struct session *s)
 	return open_block(s) >= BLOCK_PASSWORD;
 }
 
+struct bytes session_unfinished_lines(const struct session *s)
+{
+	return session_asks_secret(s) ? BYTES("") : buf_bytes(&s->lines.text);
+}
+
 static void tell_host(const struct session *s, const char *error)
 {
 	if (s->host && s->host->line_ended)

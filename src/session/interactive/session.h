@@ -79,6 +79,9 @@ void session_set_screen(struct session *s, struct app *screen);
 const char *session_asks(const struct session *s);
 /* Is it a password?  Then nobody may read it on the screen, nor in the history. */
 bool session_asks_secret(const struct session *s);
+/* The lines that an unfinished command has so far, with newlines between them; empty if there is none,
+ * or if it reads a password.  Valid until the next line is given. */
+struct bytes session_unfinished_lines(const struct session *s);
 /* Text that is pasted at once, before its lines are handed over: without prompts' answers, and with
  * what its commands read.  False: err says what cannot be understood, and nothing of it may run. */
 bool session_paste(struct session *s, struct bytes text, struct buf *out, struct buf *err);

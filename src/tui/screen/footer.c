@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "tui/screen/key_bar.h"
+#include "tui/layout/card.h"
 #include "tui/layout/scene.h"
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
@@ -91,6 +92,52 @@ static void draw_closed_prompt(const struct scene *s, struct canvas *c, int y)
 		canvas_puts(c, x, y, STYLE_HINT, ": to type");
 }
 
+/* Removes the last line from the text, and returns it. */
+static struct bytes take_last_line(struct bytes *text)
+{
+	size_t start = text->n;
+
+	while (start && text->p[start - 1] != '\n')
+		start--;
+	struct bytes line = {text->p + start, text->n - start};
+
+	text->n = start ? start - 1 : 0;
+	return line;
+}
+
+/* An exercise has GOALS there, which the user reads while typing. */
+static bool is_story_above_prompt(const struct scene *s)
+{
+	return s->l.title[PANE_STORY] >= 0 && !s->l.two_columns && !s->v->zoom &&
+	       !player_exercise(s->p);
+}
+
+/* The newest lines of an unfinished command, in a box above the prompt that covers all of STORY. */
+static void draw_unfinished_lines(const struct scene *s, struct canvas *c, int prompt)
+{
+	enum { LINES_MAX = 8, EDGES = 2, INDENT = 2 };
+	struct bytes lines[LINES_MAX];
+	struct bytes rest = s->unfinished_lines;
+	int n = 0;
+
+	while (rest.n && n < min_int(LINES_MAX, prompt - EDGES))
+		lines[n++] = take_last_line(&rest);
+	if (!n)
+		return;
+	int top = prompt - n - EDGES;
+
+	if (is_story_above_prompt(s))
+		top = min_int(top, s->l.title[PANE_STORY]);
+	struct rect box = {0, top, c->columns, prompt - top};
+
+	canvas_fill(c, box, STYLE_NORMAL, ' ');
+	draw_frame(c, box, STYLE_RULE);
+	canvas_printf(c, 1, top, STYLE_TITLE, " typed so far%s ", rest.n ? " " MARK_OMITTED : "");
+	for (int i = 0; i < n; i++)
+		draw_bytes(c, INDENT, top + n - i, c->columns - 2 * INDENT, STYLE_NORMAL, lines[i],
+			   false);
+}
+
 void draw_prompt(const struct scene *s, struct canvas *c, int y)
 {
 	const struct view *v = s->v;
@@ -103,6 +150,7 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y)
 		draw_closed_prompt(s, c, y);
 		return;
 	}
+	draw_unfinished_lines(s, c, y);
 	if (v->prompt && v->prompt[0])
 		x = canvas_puts(c, 0, y, STYLE_NORMAL, v->prompt);
 	else

@@ -299,6 +299,30 @@ static void the_stage_comes_back(void **state)
 }
 
 /* What was chosen is chosen at the next start, too. */
+static void an_unfinished_command_is_shown(void **state)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":txn\r");
+	press(s, "version(\"a\") = \"0\"\r");
+	press(s, "\r");
+	press(s, "put a first\r");
+	assert_shows(s, "version(\"a\") = \"0\"");
+	assert_shows(s, "put a first");
+	press(s, "\r");
+	press(s, "\r");
+	assert_shows(s, "SUCCESS");
+	assert_false(shows(s, "typed so far"));
+	press(s, "user add bob\r");
+	press(s, "secret\r");
+	assert_shows(s, "password, again:");
+	assert_false(shows(s, "secret"));
+	press(s, "secret\r");
+	stop(s);
+}
+
 static void theme_and_layout_are_kept(void **state)
 {
 	struct seen *s = start(80, 24, NULL);
@@ -905,6 +929,7 @@ int main(void)
 	    cmocka_unit_test(finds_in_what_has_the_focus),
 	    cmocka_unit_test(a_new_size_erases),
 	    cmocka_unit_test(the_stage_comes_back),
+	    cmocka_unit_test(an_unfinished_command_is_shown),
 	    cmocka_unit_test(theme_and_layout_are_kept),
 	    cmocka_unit_test(screen_commands_are_commands),
 	    cmocka_unit_test(playing_has_speeds),
