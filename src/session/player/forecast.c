@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "base/minmax.h"
 #include "session/player/live.h"
 #include "session/player/state.h"
 #include "sim/invariants/check.h"
@@ -59,13 +60,25 @@ void put_wait_command(struct buf *out, int64_t ms)
 		buf_printf(out, "wait %" PRId64, ms / 1000);
 }
 
+static bool is_at_present(const struct player *p)
+{
+	return !p->b->script && !p->under_way && player_is_at_end(p) &&
+	       attempt_lets_time_pass(&p->stage.attempt);
+}
+
+static bool is_held(const struct shell *sh)
+{
+	return sh->held || (sh->w->cfg.stepping && sim_pending(sh->w));
+}
+
 bool player_can_wait(const struct player *p)
 {
-	const struct shell *sh = p->stage.sh;
+	return is_at_present(p) && !is_held(p->stage.sh);
+}
 
-	return !p->b->script && !p->under_way && player_is_at_end(p) && !sh->held &&
-	       !(sh->w->cfg.stepping && sim_pending(sh->w)) &&
-	       attempt_lets_time_pass(&p->stage.attempt);
+bool player_is_held(const struct player *p)
+{
+	return is_at_present(p) && is_held(p->stage.sh);
 }
 
 /* The copy writes to its own trace, which the caller frees, and checks no invariants. */
@@ -79,7 +92,6 @@ static struct shell *copy_for_forecast(struct shell *original)
 	sh->account.next_record = 0;
 	sh->hooks = (struct shell_hooks){0};
 	sh->keeps_results = false;
-	sh->w->cfg.stepping = false;
 	check_free(sh->checker);
 	sh->checker = NULL;
 	return sh;
@@ -100,6 +112,7 @@ struct forecast player_forecast(const struct player *p)
 	struct shell *sh = copy_for_forecast(p->stage.sh);
 	struct trace *trace = sh->trace;
 
+	sh->w->cfg.stepping = false;
 	put_wait_command(&command, FORECAST_MS);
 	shell_begin(sh, buf_bytes(&command), &ignored);
 	while (shell_busy(sh) && !next.what) {
@@ -123,4 +136,41 @@ void player_wait(struct player *p, int64_t ms)
 	if (p->stage.sh->held) /* stepping is on */
 		player_add_step_of_time(p, BYTES("step command"));
 	buf_free(&command);
+}
+
+static uint64_t count_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back)
+{
+	struct shell *sh = copy_for_forecast(p->stage.sh);
+	struct trace *trace = sh->trace;
+	uint64_t kept = p->trace->end - p->trace->first, events = 0;
+	struct buf ignored = {0};
+
+	for (uint64_t back = min_u64(kept, look_back); back > 0; back--)
+		*trace_next(trace) = *trace_get(p->trace, p->trace->end - back);
+	sh->account.next_record = trace->end;
+	shell_begin(sh, BYTES("step command"), &ignored);
+	for (bool is_reached = false; shell_busy(sh) && !is_reached; events++) {
+		uint64_t first = trace->end;
+
+		shell_step(sh);
+		is_reached = is_met(trace, first);
+	}
+	shell_free(sh);
+	trace_free(trace);
+	buf_free(&ignored);
+	return events;
+}
+
+bool player_step_until(struct player *p, trace_goal *is_met, uint64_t look_back)
+{
+	uint64_t events = count_events_until(p, is_met, look_back);
+	struct buf command = {0};
+
+	buf_puts(&command, "step");
+	if (events > 1)
+		buf_printf(&command, " %" PRIu64, events);
+	bool has_run = player_add_step_of_time(p, buf_bytes(&command));
+
+	buf_free(&command);
+	return has_run;
 }

@@ -42,4 +42,13 @@ void player_wait(struct player *p, int64_t ms);
 /* Appends that command: "wait 2" or "wait 1500ms". */
 void put_wait_command(struct buf *out, int64_t ms);
 
+/* Whether the player is at the end of free play, where `stepping on` holds a command between two events. */
+bool player_is_held(const struct player *p);
+/* Tells whether the records from `first` on, which one event has made, are those sought. */
+typedef bool trace_goal(const struct trace *t, uint64_t first);
+/* Adds a `step N` as a step, and runs it.  It ends with the first event that meets the goal, with the
+ * held command, or when the shell's patience is over.  The goal may read look_back earlier records.
+ * Requires player_is_held.  Returns false if an exercise does not allow the step. */
+bool player_step_until(struct player *p, trace_goal *is_met, uint64_t look_back);
+
 #endif

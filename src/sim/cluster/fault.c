@@ -47,6 +47,19 @@ static struct trace_fault fault_of_links(const struct world *w, enum fault_kind 
 	return (struct trace_fault){.kind = kind, .cuts = {before, neighbours_cut(w)}};
 }
 
+static void observe_partition(struct world *w, unsigned member, const uint8_t group[MEMBERS_MAX],
+			      uint16_t before)
+{
+	struct trace_fault fault = fault_of_links(w, FAULT_PARTITION, before);
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (group[i - 1] == group[member - 1])
+			fault.side |= (uint16_t)(1U << i);
+		else
+			fault.other_sides |= (uint16_t)(1U << i);
+	observe_fault(w, member, 0, fault);
+}
+
 void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 {
 	uint16_t before = neighbours_cut(w);
@@ -59,7 +72,7 @@ void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 			}
 	for (unsigned i = 0; i < w->nmembers; i++)
 		if (group[i] != group[0] || w->nmembers == 1)
-			observe_fault(w, i + 1, 0, fault_of_links(w, FAULT_PARTITION, before));
+			observe_partition(w, i + 1, group, before);
 }
 
 void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)

@@ -163,7 +163,6 @@ static void take_letters_back(struct app *a)
 	buf_clear(&a->v.notice);
 	a->v.reveal = was->reveal;
 	a->v.asks = was->asks;
-	a->v.stations_held = was->stations_held;
 	memcpy(a->v.rejected, was->rejected, sizeof was->rejected);
 	memcpy(a->v.said, was->said, sizeof was->said);
 	memcpy(a->v.asked, was->asked, sizeof was->asked);

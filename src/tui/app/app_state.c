@@ -118,7 +118,6 @@ void app_moved(struct app *a)
 	a->forecast_event = 0;
 	a->v.welcome = false;
 	a->v.reveal = a->v.asks = false;
-	a->v.stations_held = 0;
 	selection_keep(&a->v.selected, (struct selection){0});
 	a->v.menu_line = 0;
 	a->v.said[0] = a->v.asked[0] = a->v.rejected[0] = 0;

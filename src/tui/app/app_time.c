@@ -6,6 +6,7 @@
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 #include "tui/screen/screen.h"
+#include "tui/screen/stops.h"
 #include "session/interactive/course.h"
 #include "session/interactive/demos.h"
 #include "session/player/exercises.h"
@@ -29,6 +30,11 @@ static bool ask_first(struct app *a)
 	return a->v.asks = true;
 }
 
+static bool step_forward(struct player *p)
+{
+	return player_is_held(p) ? stop_next(p) : player_step(p);
+}
+
 bool app_play_step(struct app *a)
 {
 	if (ask_first(a))
@@ -36,7 +42,7 @@ bool app_play_step(struct app *a)
 	struct animation_start start = animation_start_here(a->p);
 
 	app_moved(a);
-	bool stepped = player_step(a->p);
+	bool stepped = step_forward(a->p);
 	app_begin_motion(a, &start);
 	return stepped;
 }
@@ -87,10 +93,7 @@ static bool wait_for_happening(struct app *a)
 		return true;
 	}
 	commentary_put_standstill(a->p, &advice);
-	if (player_exercise(a->p))
-		app_notice(a, buf_str(&advice));
-	else
-		app_say(a, buf_str(&advice));
+	app_notice(a, buf_str(&advice));
 	buf_free(&advice);
 	return false;
 }
@@ -106,7 +109,7 @@ static void run_next_step(struct app *a)
 	const char *end = player_end_text(a->p);
 	bool at_end = end[0];
 
-	move(a, player_step,
+	move(a, step_forward,
 	     at_end ? end : "This is the end. : types a command, d chooses another demo.");
 	if (at_end)
 		offer_next_demo(a);
@@ -132,88 +135,27 @@ static void next_step(struct app *a, bool may_wait)
 		app_begin_motion(a, &start);
 }
 
-static struct strip current_strip(struct app *a)
+/* At the end of free play it first records the `wait` of SPACE, and goes back to its start. */
+static void next_event(struct app *a)
 {
-	struct scene s;
+	struct player_position here = player_at(a->p);
 
-	scene_init(&s, a->p, &a->v, NULL);
-	return s.strip;
-}
-
-/* Ticks and idle heartbeats change nothing on the screen: it needs a trace record or a new second. */
-struct visible_state {
-	size_t input;
-	uint64_t records;
-	int64_t second;
-};
-
-static struct visible_state visible_state_of(const struct player *p)
-{
-	return (struct visible_state){player_at(p).input, player_trace(p)->end,
-				      player_world(p)->now_ms / 1000};
-}
-
-static bool is_idle_since(const struct player *p, struct visible_state before)
-{
-	struct visible_state now = visible_state_of(p);
-
-	return player_at(p).event && now.input == before.input && now.records == before.records &&
-	       now.second == before.second;
-}
-
-static bool step_to_visible_event(struct player *p)
-{
-	struct visible_state before = visible_state_of(p);
-	bool moved = player_step_event(p);
-
-	while (moved && is_idle_since(p, before))
-		player_step_event(p);
-	return moved;
-}
-
-static bool back_to_visible_event(struct player *p)
-{
-	if (!player_back_event(p))
-		return false;
-	struct visible_state reached = visible_state_of(p);
-	struct player_position first = player_at(p);
-
-	while (player_at(p).event && player_back_event(p) && is_idle_since(p, reached))
-		first = player_at(p);
-	if (!player_at(p).event && visible_state_of(p).records == reached.records &&
-	    visible_state_of(p).second == reached.second)
-		return true;
-	return player_seek(p, first);
-}
-
-/* Runs to the next visible event, unless the strip has yet to stop at a station that the last one passed.
- * At the end of free play it first records the `wait` of SPACE, and goes back to its start. */
-static void next_station(struct app *a)
-{
-	if (a->v.stations_held) {
-		a->v.stations_held--;
-		return;
-	}
 	if (player_can_wait(a->p)) {
 		a->v.playing = false;
 		if (!wait_for_happening(a))
 			return;
-		player_back_command(a->p);
+		player_seek(a->p, here);
 	}
-	struct strip before = current_strip(a);
 	struct animation_start start = animation_start_here(a->p);
 
-	move(a, step_to_visible_event, "This is the end.");
-	struct strip after = current_strip(a);
-	a->v.stations_held = strip_stations_jumped(&before, &after);
-	if (!a->v.stations_held)
-		app_begin_motion(a, &start);
+	move(a, stop_next, "This is the end.");
+	app_begin_motion(a, &start);
 }
 
 static void do_next(struct app *a, const char *unit)
 {
 	if (strcmp(unit, "event") == 0)
-		next_station(a);
+		next_event(a);
 	else if (strcmp(unit, "command") != 0)
 		next_step(a, strcmp(unit, "step") != 0);
 	else if (player_can_wait(a->p))
@@ -225,7 +167,7 @@ static void do_next(struct app *a, const char *unit)
 static void do_previous(struct app *a, const char *unit)
 {
 	if (strcmp(unit, "event") == 0)
-		move(a, back_to_visible_event, "This is the start.");
+		move(a, stop_previous, "This is the start.");
 	else if (strcmp(unit, "command") == 0)
 		move(a, player_back_command, "There is no earlier command.");
 	else if (a->v.asks) /* the step has not run */

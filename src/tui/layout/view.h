@@ -80,7 +80,6 @@ struct view {
 	enum layout_choice layout;
 	struct held_rows held;
 	enum subject subject; /* which pane gets the rows; SUBJECT_AUTO: the commands decide */
-	int stations_held; /* stations that the last event passed and the strip has yet to stop at */
 	enum trace_mode trace;
 	bool page;   /* it is in a page of a browser, which has no terminal and is not quit */
 	bool live;   /* somebody is there to press keys; a picture in a script has nobody */

@@ -1,4 +1,4 @@
-/* The stations that STORY explains or that a pane asks about.  Every other one has only a name. */
+/* The stations of the path strip that code refers to.  Every other one has only a name. */
 #ifndef TUI_MODEL_STATION_KIND_H
 #define TUI_MODEL_STATION_KIND_H
 
@@ -36,8 +36,7 @@ enum station_kind {
 	STATION_KIND_COUNT
 };
 
-/* Both return static text, or NULL for AT_OTHER.  The meaning is one sentence. */
+/* Returns the static name that the strip shows, or NULL for AT_OTHER. */
 const char *station_name(enum station_kind kind);
-const char *station_meaning(enum station_kind kind);
 
 #endif

@@ -52,48 +52,6 @@ void strip_finish(struct strip *s, bool failed)
 
 /* ---- reading ---- */
 
-int strip_stations_jumped(const struct strip *before, const struct strip *after)
-{
-	bool same = before->kind == after->kind && before->id == after->id &&
-		    (after->kind != STRIP_WATCH ||
-		     strcmp(before->stations->name, after->stations->name) == 0);
-	int n = 0;
-
-	if (after->kind == STRIP_RAFT || after->kind == STRIP_KUBE ||
-	    (!same && after->kind == STRIP_LEASE))
-		return 0;
-	for (int i = same ? before->current + 1 : 0; i < after->current; i++)
-		n += after->stations[i].state == STATION_PASSED;
-	return n;
-}
-
-void strip_rewind(struct strip *s, int n)
-{
-	while (n > 0 && s->current > 0) {
-		s->stations[s->current--].state = STATION_AHEAD;
-		n -= s->stations[s->current].state == STATION_PASSED;
-		s->stations[s->current].state = STATION_CURRENT;
-	}
-}
-
-bool strip_is_before(const struct strip *s, enum station_kind kind)
-{
-	for (int i = s->current + 1; i < s->n; i++)
-		if (s->stations[i].kind == kind)
-			return true;
-	return false;
-}
-
-/* A compaction passes keyIndex and bbolt for another purpose than a read. */
-const char *strip_meaning(const struct strip *s)
-{
-	const struct station *station = s->current >= 0 ? &s->stations[s->current] : NULL;
-
-	if (!station || station->state != STATION_CURRENT || s->kind == STRIP_COMPACT)
-		return NULL;
-	return station_meaning(station->kind);
-}
-
 /* Names from etcd's source, such as keyIndex and bbolt, keep their spelling. */
 static void put_emphasised(struct buf *out, const struct station *station)
 {

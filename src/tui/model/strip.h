@@ -57,15 +57,6 @@ void strip_of_selection(struct strip *s, struct player *p, const struct touch *t
  * Without either, that of the newest request, election or repair, however old. */
 void strip_of_latest(struct strip *s, struct player *p);
 
-/* One event of the engine can pass several stations.  Returns how many it passed without stopping,
- * given the strips before and after it. */
-int strip_stations_jumped(const struct strip *before, const struct strip *after);
-/* Moves the current station back over n passed ones. */
-void strip_rewind(struct strip *s, int n);
-/* True if the strip has a station of that kind and has not reached it. */
-bool strip_is_before(const struct strip *s, enum station_kind kind);
-/* A static sentence on what happens at the current station; NULL if there is none. */
-const char *strip_meaning(const struct strip *s);
 /* Appends a station with its state: "fsync√", "►ACK 1 of 3◄". */
 void station_put(struct buf *out, const struct station *station);
 

@@ -124,7 +124,14 @@ static struct story story_of(const struct scene *s)
 		selection_put_story(&t.told, s);
 		return t;
 	}
-	return s->v->moving && !s->v->clients ? story_in_motion(s) : story_at_rest(s);
+	if (s->v->moving && !s->v->clients)
+		return story_in_motion(s);
+	if (s->v->clients || s->v->asks || s->v->said[0] || s->v->asked[0] ||
+	    !commentary_is_inside_command(s))
+		return story_at_rest(s);
+	put_violation(s, &t.told);
+	commentary_write_event(s, &t.told);
+	return t;
 }
 
 static int rows_of(const struct canvas *c, const struct buf *b, int w)

@@ -1,10 +1,9 @@
 #include "tui/screen/frames.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 
 #include "base/die.h"
-#include "tui/screen/caption.h"
+#include "tui/model/caption/caption.h"
 
 /* Durations in frames, at the slowest pace. */
 enum {
@@ -96,7 +95,7 @@ static void end_caption(struct planner *p)
 
 static void tell(struct planner *p, size_t moment)
 {
-	caption_put(begin_caption(p), record_of(p, moment));
+	caption_write(begin_caption(p), player_trace(p->end->p), moment_at(p, moment)->record);
 	end_caption(p);
 }
 
@@ -258,18 +257,15 @@ static void plan_watch_event(struct planner *p, size_t i)
 	play_beat(p, beat, subject == SUBJECT_STORE ? SIDE_BEAT : SUBJECT_BEAT);
 }
 
-static void plan_lookup(struct planner *p, const struct trace_record *reply)
+static void plan_lookup(struct planner *p, size_t i)
 {
+	const struct trace_record *reply = record_of(p, i);
 	const struct response *response = reply->reply.response;
 
 	if (!response || reply->reply.req->kind != REQ_RANGE || !p->end->call ||
 	    p->end->call->id != reply->reply.call || (response->error && !p->end->touch.rejected))
 		return;
-	buf_puts(begin_caption(p), response->error
-				       ? "The member checks whether it has that revision."
-				       : "keyIndex finds the newest revision at or below the one "
-					 "that is read; bbolt has its row.");
-	end_caption(p);
+	tell(p, i);
 	play_beat(p, (struct beat){.kind = BEAT_LOOKUP}, beat_frames(p, true) * 3 / 2);
 }
 
@@ -292,7 +288,7 @@ static void plan_client_message(struct planner *p, size_t i)
 		hold(p, HOLD);
 	} else {
 		if (r->kind == TRACE_REPLY)
-			plan_lookup(p, r);
+			plan_lookup(p, i);
 		if (p->follows_raft && p->is_drawn[i])
 			deliver(p, i);
 	}
@@ -309,11 +305,6 @@ static bool plan_apply(struct planner *p, const struct trace_record *r)
 	if (!q || r->member != scene_member(p->end))
 		return false;
 	if (q->kind == REQ_COMPACTION && p->end->touch.nrows) {
-		buf_printf(begin_caption(p),
-			   "S%u compacts at revision %" PRId64
-			   ": older values can no longer be read.",
-			   r->member, q->compaction.revision);
-		end_caption(p);
 		play_beat(p, (struct beat){.kind = BEAT_COMPACTION}, 2 * beat_frames(p, true));
 		return true;
 	}

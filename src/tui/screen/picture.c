@@ -6,7 +6,7 @@
 #include "base/split.h"
 #include "tui/layout/pane.h"
 #include "tui/panes/storage/storage.h"
-#include "tui/screen/plain_words.h"
+#include "tui/model/caption/caption.h"
 #include "tui/layout/scene.h"
 #include "tui/diagrams/moments.h"
 #include "tui/diagrams/sheet.h"
@@ -35,18 +35,15 @@ static void path(const struct scene *s, struct canvas *c, struct rect r)
 		draw_strip(&strip, c, r.x, r.y);
 }
 
-/* "S1 sent S2 MsgApp with entry 2; it has arrived." */
+/* "S1 sends entry 2 to S2 and S3. The message to S2 is in flight." */
 static bool put_moment(struct buf *out, const struct trace *t, const struct moment *m)
 {
-	if (m->covered || m->kind == MOMENT_ARRIVAL)
+	if (m->covered || (m->kind == MOMENT_ARRIVAL && !m->lost))
 		return false;
-	plain_put_sentence(out, trace_get(t, m->record));
-	if (out->n && m->kind == MOMENT_MESSAGE && m->from && m->to)
-		buf_puts(out, m->other == NO_MOMENT ? "; it is in flight"
-			      : m->lost		    ? "; it is lost"
-						    : "; it has arrived");
-	if (out->n)
-		buf_puts(out, ".");
+	if (caption_write(out, t, m->record) == CAPTION_NONE)
+		buf_clear(out);
+	if (m->kind == MOMENT_MESSAGE && m->other == NO_MOMENT)
+		buf_printf(out, "%sThe message to S%u is in flight.", out->n ? " " : "", m->to);
 	return out->n > 0;
 }
 

@@ -9,7 +9,7 @@
 #include "commands/why/last_error.h"
 #include "session/interactive/session.h"
 #include "session/player/whatif.h"
-#include "tui/model/event_sentence.h"
+#include "tui/model/caption/caption.h"
 #include "commands/why/story/narrative.h"
 #include "tui/screen/plain_facts.h"
 #include "commands/simulator/endpoints/describe.h"
@@ -140,33 +140,6 @@ void plain_members(struct plain *t, bool all)
 
 /* ---- events ---- */
 
-void plain_put_sentence(struct buf *b, const struct trace_record *r)
-{
-	size_t from = b->n;
-
-	if (event_put_sentence(b, r))
-		return;
-	switch ((enum trace_kind)r->kind) {
-	case TRACE_FSYNC:
-	case TRACE_RECV:
-	case TRACE_LOG:
-	case TRACE_WATCH_REQUEST:
-	case TRACE_COMPACTION:
-	case TRACE_TICK:
-	case TRACE_HARD_STATE:
-		break;
-	default: /* "0.000 w1 PUT /a 1": words already, behind the clock */
-		trace_print(b, r);
-		size_t clock = from + strcspn(buf_str(b) + from, " ");
-		if (clock < b->n) {
-			memmove(b->p + from, b->p + clock + 1, b->n - clock);
-			b->n -= clock + 1 - from;
-		}
-	}
-	while (b->n > from && b->p[b->n - 1] == ' ')
-		b->p[--b->n] = 0;
-}
-
 static void tell_events(struct plain *t)
 {
 	const struct trace *trace = player_trace(t->p);
@@ -175,11 +148,8 @@ static void tell_events(struct plain *t)
 	for (uint64_t i = trace && t->told < trace->first ? trace->first : t->told;
 	     trace && i < trace->end; i++) {
 		buf_clear(&b);
-		plain_put_sentence(&b, trace_get(trace, i));
-		if (b.n) {
-			buf_puts(&b, ".\n");
-			plain_put(t, buf_bytes(&b));
-		}
+		if (caption_write(&b, trace, i) >= CAPTION_DETAIL)
+			plain_say(t, buf_str(&b));
 	}
 	t->told = trace ? trace->end : 0;
 	buf_free(&b);
@@ -194,7 +164,8 @@ static void tell_flights(struct plain *t)
 	buf_puts(&t->out, "In flight:");
 	for (size_t i = w->net_head; i < w->net.n; i++)
 		buf_printf(&t->out, "%s S%u to S%u, %s", i > w->net_head ? "." : "",
-			   w->net.v[i].from, w->net.v[i].to, message_type_name(w->net.v[i].m.type));
+			   w->net.v[i].from, w->net.v[i].to,
+			   caption_message_noun(w->net.v[i].m.type));
 	buf_puts(&t->out, ".\n");
 }
 

@@ -43,9 +43,6 @@ void plain_say(struct plain *t, const char *line);
 /* Prose: its lines end at words. */
 void plain_prose(struct plain *t, const char *before, const char *text);
 
-/* A record of the trace as a sentence without its full stop; nothing for those that say nothing new
- * to a listener. */
-void plain_put_sentence(struct buf *b, const struct trace_record *r);
 /* How the members stand; all of them, or those that are not as they were. */
 void plain_members(struct plain *t, bool all);
 /* The step that has run; with its events, or only what came of them. */

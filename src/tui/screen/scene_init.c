@@ -52,9 +52,7 @@ static void read_step(struct scene *s)
 	if (s->v->clients && newest && (!s->call || newest > s->call->id))
 		return; /* that request is folded, or not followed */
 	strip_of_step(&s->strip, s->p, &s->touch, s->call, s->subject);
-	strip_rewind(&s->strip, s->v->stations_held);
-	if (scene_beat(s, BEAT_LOOKUP) ||
-	    (s->v->stations_held && strip_is_before(&s->strip, AT_KEY_INDEX)))
+	if (scene_beat(s, BEAT_LOOKUP))
 		s->touch = (struct touch){.member = s->touch.member};
 }
 

@@ -157,8 +157,9 @@ static void a_replay_moves_its_events_one_by_one(void **state)
 			continue;
 		if (!n || moved[n - 1] != a.moving.beat.revision)
 			moved[n++] = a.moving.beat.revision;
-		assert_true(n <= 3 && rig_shows(&r, caches[0]) &&
-			    rig_shows(&r, "from bbolt and sends w1"));
+		assert_true(n <= 3);
+		assert_contains(r.picture.p, caches[0]);
+		assert_contains(r.picture.p, "sends w1 the past event");
 		assert_int_equal(rig_shows(&r, "│ web-1  v2"), n > 1);
 	} while (animation_advance(&a));
 	assert_memory_equal(moved, ((int64_t[]){4, 5, 6, 0}), sizeof moved);

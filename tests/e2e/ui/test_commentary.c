@@ -66,7 +66,7 @@ static void the_story_of_a_lease_follows_its_keys(void **state)
 	     "cut. Lease 1 expired"},
 	    {{"lease grant 5", "put k v --lease=1", "put k w"}, "it will outlive lease 1", NULL},
 	    {{"lease grant 5", "put k v --lease=1", "put k w --ignore-lease"},
-	     "has 5 s left",
+	     "version 2",
 	     "outlive"},
 	    {{"lease grant 5", "put k v --lease=1", "put k w", "wait 6"}, "It had no keys", NULL},
 	    {{"lease grant 5", "put k v --lease=1", "wait 6"}, "a tombstone for \"k\"", NULL},
@@ -93,7 +93,7 @@ static void the_story_of_a_lease_follows_its_keys(void **state)
 	     "skewed"},
 	    {{"lease grant 5", "lease timetolive 1"}, "rounded down", NULL},
 	    {{"lease grant 1"}, "TTL of 2 s, etcd's minimum", NULL},
-	    {{"lease grant 5", "wait 2"}, "has 3 s left", "minimum"},
+	    {{"lease grant 5", "wait 2"}, "2 s passed", "minimum"},
 	    {{"lease grant 10", "wait 7", "kill S1", "wait 3"}, "restarts each lease", NULL},
 	    {{"kill S1", "wait 3"}, "S2 became the leader in term 2", "lease"},
 	};
@@ -129,7 +129,7 @@ static void the_time_until_an_expiry_follows_the_leaders_clock(void **state)
 	    {{"lease grant 10", "lease keep-alive 1 &", "clock S1 --skew=-50%", "kill r2"},
 	     "10 s left on S1's skewed clock, or 20 s of `wait`",
 	     NULL},
-	    {{"clock S2 --skew=-50%", "lease grant 10"}, "10 s left unless", "skewed"},
+	    {{"clock S2 --skew=-50%", "lease grant 10"}, "10 s", "skewed"},
 	};
 
 	(void)state;
@@ -430,14 +430,16 @@ static void an_event_is_described_with_its_stage(void **state)
 {
 	static const struct session_case cases[] = {
 	    {{"stepping on", "put k v", "step until append"},
-	     "S1 appended entry 2. The leader appends",
+	     "appends the put to its log as entry 2. It is not on disk yet",
 	     NULL},
-	    {{"stepping on", "put k v", "step until commit"},
-	     "S1 committed entry 2. A quorum has",
-	     NULL},
+	    {{"stepping on", "put k v", "step until commit"}, "S1 commits entry 2", NULL},
 	    {{"stepping on", "put k v --endpoints=S2", "step until send"},
-	     "a follower forwards",
+	     "S2 forwards the write to S1",
 	     NULL},
+	    {{"stepping on", "put k v", "step until recv"},
+	     "S2 receives S1's append request.",
+	     "Next:"},
+	    {{"stepping on", "wait 1", "step"}, "This event is routine", "Next:"},
 	};
 
 	(void)state;

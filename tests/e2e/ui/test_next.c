@@ -29,6 +29,7 @@ static void space_runs_to_the_election_and_the_catch_up(void **state)
 	assert_shows(s, "> wait 1");
 	press(s, " ");
 	assert_shows(s, "`restart S1`");
+	assert_shows(s, "S2 became the leader");
 	assert_shows(s, "clock 1 s");
 	press(s, "put a 2\rrestart S1\r ");
 	assert_shows(s, "S1 follower");
@@ -71,6 +72,8 @@ static void between_commands_stepping_changes_nothing(void **state)
 	assert_shows(s, "S2 LEADER");
 	press(s, "put a 1\r ");
 	assert_shows(s, "waiting for S2");
+	press(s, "   ");
+	assert_shows(s, "S3 acknowledges to S2");
 	stop(s);
 }
 

@@ -148,6 +148,8 @@ struct trace_fault {
 	struct {
 		uint16_t before, after; /* bit i: S(i) is cut off from S(i + 1) */
 	} cuts;
+	/* FAULT_PARTITION: the members on the side of this record's member, and the rest.  Bit i is S(i). */
+	uint16_t side, other_sides;
 	const char
 	    *text; /* follows the kind's word and the peer; constant or in the heap; may be NULL */
 };

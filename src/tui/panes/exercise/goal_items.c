@@ -56,6 +56,8 @@ static void add_story(struct reader *r, enum item_rank rank)
 		return;
 	struct buf *text =
 	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : r->s->v->said);
+	if (!text->n && commentary_is_inside_command(r->s))
+		commentary_write_event(r->s, text);
 	if (!text->n)
 		attempt_put_effect(text, r->a);
 	if (!text->n && r->a->changed_line == r->a->nlines)

@@ -40,7 +40,7 @@ static int compaction_x(const struct scene *s)
 static enum style bar_style(const struct scene *s, const struct row *row, bool is_current, int x)
 {
 	enum style usual = is_current ? STYLE_VALUE : STYLE_OLD_VALUE;
-	const struct touched_row *mark = store_row_mark(s, row);
+	const struct touched_row *mark = touch_find(&s->touch, row);
 
 	if (mark && mark->kind == TOUCH_REMOVED &&
 	    (!scene_beat(s, BEAT_COMPACTION) || x <= compaction_x(s)))
@@ -88,7 +88,7 @@ static bool draw_bar_lease(struct canvas *c, struct rect bar, int *x, enum style
 static void draw_tombstone(const struct scene *s, struct canvas *c, struct rect r,
 			   const struct row *row)
 {
-	const struct touched_row *mark = store_row_mark(s, row);
+	const struct touched_row *mark = touch_find(&s->touch, row);
 	enum style st = !mark			      ? STYLE_HINT
 			: mark->kind == TOUCH_REMOVED ? STYLE_ERROR_TEXT
 						      : STYLE_ACCENT_TEXT;

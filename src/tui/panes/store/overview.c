@@ -307,7 +307,7 @@ static void draw_other_marked_rows(const struct overview *o, int x, int y, const
 /* "(3,0) web-1 create 2 mod 3 version 2 lease 1" */
 static void draw_row_as_line(const struct overview *o, int x, int y, const struct row *row)
 {
-	enum style st = store_row_mark(o->s, row) ? STYLE_ACCENT_TEXT : STYLE_HINT;
+	enum style st = touch_find(&o->s->touch, row) ? STYLE_ACCENT_TEXT : STYLE_HINT;
 	struct buf fields = {0};
 
 	store_put_fields(&fields, row);
@@ -336,7 +336,7 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 	store_rows_select(&rows, o->s, o->rows.n + columns, BYTES(""));
 	buf_puts(&text, MARK_OMITTED);
 	for (int i = 0; i < rows.n; i++) {
-		const struct touched_row *mark = store_row_mark(o->s, rows.v[i]);
+		const struct touched_row *mark = touch_find(&o->s->touch, rows.v[i]);
 
 		if (!is_in_table(o, rows.v[i]))
 			buf_printf(&text, " %s(%" PRId64 ",%u)",
@@ -371,7 +371,7 @@ static void draw_table(struct overview *o, int y)
 	int free_columns = x;
 
 	for (int i = 0; i < o->rows.n; i++) {
-		const struct touched_row *mark = store_row_mark(o->s, o->rows.v[i]);
+		const struct touched_row *mark = touch_find(&o->s->touch, o->rows.v[i]);
 		int note_x = i < o->rows.n - o->rows.lost ? x : 0;
 
 		if (i >= o->rows.n - o->rows.lost)

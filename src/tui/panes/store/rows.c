@@ -228,13 +228,6 @@ void select_entry_on_click(const struct scene *s, struct rect r, const struct ro
 		select_on_click(s, r, (struct selection){.kind = SELECT_KEY, .key = row_key(row)});
 }
 
-const struct touched_row *store_row_mark(const struct scene *s, const struct row *row)
-{
-	return s->v->stations_held && strip_is_before(&s->strip, AT_BBOLT)
-		   ? NULL
-		   : touch_find(&s->touch, row);
-}
-
 /* ---- the table ---- */
 
 struct shown_row {
@@ -378,7 +371,7 @@ void store_rows_draw(const struct store_rows *rows, const struct scene *s, struc
 
 		table_add(&t, c,
 			  i >= rows->n - rows->lost ? STYLE_ERROR_TEXT
-						    : row_style(s, store_row_mark(s, row)),
+						    : row_style(s, touch_find(&s->touch, row)),
 			  &(struct shown_row){s, row, store_rows_key(rows, row)});
 	}
 	table_fit(&t, r.x, min_int(r.w, WIDEST));

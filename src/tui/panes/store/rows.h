@@ -34,7 +34,5 @@ void store_rows_draw(const struct store_rows *rows, const struct scene *s, struc
 		     struct rect r);
 /* Makes a click in r select the entry that wrote the row, or its key if the entry is not known. */
 void select_entry_on_click(const struct scene *s, struct rect r, const struct row *row);
-/* How the step touched a bbolt row; NULL if it did not, or the strip has not reached bbolt. */
-const struct touched_row *store_row_mark(const struct scene *s, const struct row *row);
 
 #endif

@@ -3,12 +3,13 @@
 #include <inttypes.h>
 
 #include "commands/etcdctl/rows.h"
+#include "commands/simulator/rows.h"
 #include "commands/why/last_error.h"
 #include "commands/why/why.h"
 #include "kube/components/api.h"
 #include "kube/components/view.h"
 #include "sim/cluster/sim.h"
-#include "tui/model/event_sentence.h"
+#include "tui/model/caption/caption.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/observation.h"
 #include "tui/panes/parts.h"
@@ -31,29 +32,39 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 	return failed;
 }
 
-/* The first record of the step's newest event that has a sentence. */
-static void put_last_event(const struct scene *s, struct buf *out)
+/* Returns the step's first record that is not older than that event and time, or the trace's end. */
+static uint64_t first_record_since(const struct scene *s, uint64_t event, int64_t ms)
 {
 	const struct trace *t = player_trace(s->p);
 	uint64_t i = t->end;
 
-	while (i > t->first && i > s->mark.ntrace && trace_get(t, i - 1)->event == s->w->events)
-		i--;
-	while (i < t->end && !event_put_sentence(out, trace_get(t, i)))
-		i++;
-	if (i < t->end)
-		buf_puts(out, ". ");
+	for (; i > t->first && i > s->mark.ntrace; i--)
+		if (trace_get(t, i - 1)->event < event || trace_get(t, i - 1)->ms < ms)
+			break;
+	return i;
 }
 
-/* Between two events of a command. */
-static void put_station(const struct scene *s, struct buf *out)
+bool commentary_is_inside_command(const struct scene *s)
 {
-	const char *meaning = strip_meaning(&s->strip);
+	return player_at(s->p).event && player_clock(s->p) == CLOCK_STOPPED;
+}
 
-	if (!s->v->stations_held) /* otherwise the strip is still before that event */
-		put_last_event(s, out);
-	if (meaning)
-		buf_printf(out, "%s ", meaning);
+void commentary_write_event(const struct scene *s, struct buf *out)
+{
+	const struct trace *t = player_trace(s->p);
+	uint64_t of_instant = first_record_since(s, 0, s->w->now_ms);
+	uint64_t of_event = first_record_since(s, s->w->events, s->w->now_ms);
+
+	if (s->w->now_ms > s->mark.ms &&
+	    caption_highest_rank(t, of_instant, of_event) < CAPTION_STOP) {
+		buf_puts(out, "The clock reaches ");
+		time_put_clock(out, s->w->now_ms);
+		buf_puts(out, ". ");
+	}
+	if (caption_write_event(out, t, of_event) == CAPTION_NONE)
+		buf_puts(out, s->w->events > s->mark.events
+				  ? "This event is routine, like a timer's tick or a heartbeat."
+				  : "The simulation is stopped between two events.");
 }
 
 /* ---- what the user can do next ---- */
@@ -94,24 +105,25 @@ static bool put_kube_hint(const struct scene *s, struct buf *out)
 	return !sim_quiet(w);
 }
 
+/* Under a skewed clock, the gauge does not say how long to wait. */
 static bool put_lease_hint(const struct scene *s, struct buf *out)
 {
 	int64_t lease = (int64_t)s->strip.id;
 	struct lease_life life;
+	struct buf skew = {0};
 
 	if (s->strip.kind != STRIP_LEASE || player_command_row(s->p) == &cmd_lease_timetolive ||
 	    why_lease_is_renewed(player_shell(s->p), lease) ||
 	    account_effect(&player_shell(s->p)->account, EFFECT_RENEWAL))
 		return false;
 	lease_life_read(&life, s->p, lease);
-	if (life.left_ms <= 0)
-		return false;
-	buf_printf(out, "Lease %" PRIx64 " has %" PRId64 " s left", (uint64_t)lease,
-		   lease_life_seconds_at(&life, s->w->now_ms));
-	if (!why_put_skewed_expiry(out, s->w, life.lease))
-		buf_puts(out, " unless it is renewed; `wait N` advances the clock by N seconds");
-	buf_putc(out, '.');
-	return true;
+	bool is_skewed = life.left_ms > 0 && why_put_skewed_expiry(&skew, s->w, life.lease);
+
+	if (is_skewed)
+		buf_printf(out, "Lease %" PRIx64 " has %" PRId64 " s left%s.", (uint64_t)lease,
+			   lease_life_seconds_at(&life, s->w->now_ms), buf_str(&skew));
+	buf_free(&skew);
+	return is_skewed;
 }
 
 /* Only after the session's first request, and if it fits beside the narrative. */
@@ -180,34 +192,49 @@ static void put_whatif_hint(const struct scene *s, struct buf *out)
 		buf_puts(out, hint);
 }
 
-void commentary_put(const struct scene *s, struct buf *out)
+/* True after a `step` that has passed no stop before its last event, as when SPACE ends a held command. */
+static bool is_short_step(const struct scene *s)
+{
+	uint64_t of_event = first_record_since(s, s->w->events, s->w->now_ms);
+
+	return player_command_row(s->p) == &cmd_step &&
+	       !player_shell(s->p)->account.command.failed.number &&
+	       caption_highest_rank(player_trace(s->p), s->mark.ntrace, of_event) < CAPTION_STOP;
+}
+
+static void write_outcome(const struct scene *s, struct buf *out)
 {
 	const struct shell *sh = player_shell(s->p);
-	struct buf next = {0};
-	bool has_next = sim_describe_next(s->w, &next) && next.n;
+	bool is_of_step = sh->account.command.start_event >= s->mark.events;
 
+	if (is_of_step && sh->account.command.error.text.n) {
+		buf_puts(out, "! ");
+		narrative_put(out, sh);
+		put_whatif_hint(s, out);
+	} else if (sh->held || sim_pending(s->w)) {
+		commentary_write_event(s, out);
+	} else if (is_short_step(s)) {
+		commentary_write_event(s, out);
+		buf_putc(out, ' ');
+		put_hint(s, out, false);
+	} else {
+		bool has_narrative = is_of_step && narrative_put(out, sh);
+
+		put_hint(s, out, has_narrative);
+	}
+}
+
+void commentary_put(const struct scene *s, struct buf *out)
+{
 	if (player_left_script(s->p))
 		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
 						: "You left the demo; `lesson` returns to it. ");
-	bool is_of_step = sh->account.command.start_event >= s->mark.events;
-	bool failed = is_of_step && sh->account.command.error.text.n;
-
-	if (failed)
-		buf_puts(out, "! ");
-	bool is_between_events = has_next || (s->w->cfg.stepping && sim_under_way(s->w));
-	bool has_narrative = is_of_step && (!is_between_events || failed) && narrative_put(out, sh);
-
-	if (is_between_events && !has_narrative)
-		put_station(s, out);
-	if (has_next)
-		buf_printf(out, "Next: %s.", buf_str(&next));
-	else if (!failed)
-		put_hint(s, out, has_narrative);
+	if (commentary_is_inside_command(s))
+		commentary_write_event(s, out);
 	else
-		put_whatif_hint(s, out);
+		write_outcome(s, out);
 	while (out->n && out->p[out->n - 1] == ' ')
 		out->p[--out->n] = 0;
-	buf_free(&next);
 }
 
 /* ---- when nothing would happen ---- */

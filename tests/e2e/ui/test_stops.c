@@ -1,0 +1,295 @@
+/* Where the arrow keys stop, and what STORY says there. */
+#include "support.h"
+
+#include <regex.h>
+
+#include "base/prng.h"
+#include "session/player/forecast.h"
+#include "tui/model/caption/caption.h"
+#include "tui/panes/story/commentary.h"
+#include "tui/screen/stops.h"
+
+static void open_after(struct rig *r, unsigned members, const char *commands)
+{
+	rig_open_bare(r, members);
+	rig_type(r, "set etcd 3.6");
+	rig_type_each(r, commands);
+}
+
+static void write_story(struct rig *r, struct buf *out)
+{
+	rig_draw(r, 80, 24);
+	commentary_put(&r->s, out);
+}
+
+/* Appends a line of STORY for each stop of the commands, and returns the number of stops. */
+static int walk(const char *set_up, const char *commands, struct buf *lines)
+{
+	struct rig r;
+	int stops = 0;
+
+	open_after(&r, 3, set_up);
+	struct player_position start = player_at(r.p);
+
+	rig_type_each(&r, commands);
+	player_seek(r.p, start);
+	for (; stop_next(r.p); stops++) {
+		write_story(&r, lines);
+		buf_putc(lines, '\n');
+	}
+	rig_close(&r);
+	return stops;
+}
+
+static void each_path_is_told_in_order(void **state)
+{
+	static const struct {
+		const char *set_up, *commands, *told[10];
+	} paths[] = {
+	    {"watch a",
+	     "put a 1",
+	     {"S1 receives the client's put", "as entry 2", "(fsync)",
+	      "S2 and S3 a copy of entry 2", "S2 acknowledges", "S1 commits entry 2",
+	      "creates revision 2", "S1 responds", "w1 the event PUT a"}},
+	    {"",
+	     "put a 1 --endpoints=S2",
+	     {"S2 forwards the write to S1", "S2 applies entry 2", "S2 responds"}},
+	    {"put a 1",
+	     "get a --endpoints=S2",
+	     {"S2 asks S1", "still leads (ReadIndex)", "S2 answers the heartbeat",
+	      "applied entry 2"}},
+	    {"", "get nope", {"(ReadIndex)", "finds no matching key"}},
+	    {"put a 1; kill S1",
+	     "put a 2",
+	     {"forwards the write to S1. The message does not reach S1",
+	      "reaches 1 s. S2's election timer", "asks S1 and S3 to vote", "S3 votes for S2",
+	      "leader of term 2", "reaches 5 s", "times out"}},
+	    {"kill S3; put a 1; put a 2; restart S3",
+	     "wait 1",
+	     {"S3 a copy of entries 2 to 3", "S3 applies entry 3"}},
+	    {"kill S3; put a 1; move-leader S2; restart S3",
+	     "wait 1",
+	     {"its log lacks", "S3 a copy of entries 2 to 3"}},
+	    {"watch a; put a 0; drop w1; put a 1",
+	     "resume w1",
+	     {"resumes on S1 from revision 3", "past event PUT a of revision 3"}},
+	    {"watch a; lease grant 3; put a 1 --lease=1",
+	     "wait 4",
+	     {"lease 1 has expired", "appends the lease revoke", "deletes its keys in revision 3",
+	      "DELETE a"}},
+	    {"put a 1; put a 2",
+	     "compact 3; compact 3",
+	     {"compacts the history before revision 3", "changes no key", "with an error"}},
+	    {"kill S2 S3", "wait 3", {"S1 steps down"}},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+		struct buf lines = {0};
+
+		walk(paths[i].set_up, paths[i].commands, &lines);
+		const char *rest = buf_str(&lines);
+
+		for (const char *const *part = paths[i].told; *part; part++) {
+			assert_contains(rest, *part);
+			rest = strstr(rest, *part);
+		}
+		buf_free(&lines);
+	}
+}
+
+static void a_put_takes_eleven_presses_with_or_without_stepping(void **state)
+{
+	struct buf lines = {0};
+
+	(void)state;
+	assert_int_equal(walk("", "put a 1", &lines), 11);
+	assert_int_equal(walk("stepping on", "put a 1", &lines), 11);
+	assert_int_equal(walk("", "wait 60", &lines), 1);
+	buf_free(&lines);
+}
+
+static void a_fault_names_its_members(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"kill S1", "S1 crashes."},
+	    {"partition S1", "S1 is cut off from S2, S3, S4 and S5."},
+	    {"partition S3", "S3 is cut off from S1, S2, S4 and S5."},
+	    {"partition S1,S4", "S1 and S4 are cut off from S2, S3 and S5."},
+	    {"cut S2 S3", "The link between S2 and S3 is cut."},
+	    {"heal", "The links are repaired."},
+	    {"drop w1", "Watcher w1 is disconnected."},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf text = {0};
+		struct rig r;
+
+		open_after(&r, 5, "watch a");
+		uint64_t first = player_trace(r.p)->end;
+
+		rig_type(&r, cases[i][0]);
+		caption_write_event(&text, player_trace(r.p), first);
+		assert_string_equal(buf_str(&text), cases[i][1]);
+		buf_free(&text);
+		rig_close(&r);
+	}
+}
+
+/* --- random sessions */
+
+static void type_random_commands(struct rig *r, uint64_t seed)
+{
+	enum { COMMANDS = 10 };
+	static const char *const commands[] = {"put a 1",
+					       "put b 2 --endpoints=S3",
+					       "put a 3 &",
+					       "get a",
+					       "get b --endpoints=S2",
+					       "del a",
+					       "compact 2",
+					       "watch a",
+					       "drop w1",
+					       "resume w1",
+					       "lease grant 2",
+					       "put a 4 --lease=1",
+					       "lease keep-alive 1 &",
+					       "as A lock m --ttl=3 &",
+					       "kill S1",
+					       "kill S2 --power",
+					       "kill S1 --at=commit",
+					       "restart S1",
+					       "restart S2",
+					       "pause-member S3",
+					       "resume S3",
+					       "partition S1",
+					       "cut S2 S3",
+					       "heal",
+					       "net --delay=120ms",
+					       "disk S2 --delay=300ms",
+					       "move-leader S3",
+					       "wait 1",
+					       "wait 3"};
+	struct prng prng = {seed};
+
+	for (int i = 0; i < COMMANDS; i++) {
+		rig_type(r, commands[prng_below(&prng, sizeof commands / sizeof *commands)]);
+		while (player_is_held(r->p) && player_world(r->p)->now_ms < 60000)
+			stop_next(r->p);
+	}
+}
+
+static void assert_is_prose(const regex_t *raw, const char *text)
+{
+	if (regexec(raw, text, 0, NULL, 0) == 0)
+		fail_msg("not a plain sentence: \"%s\"", text);
+}
+
+/* Animations and --plain can show any record. */
+static void check_captions(const regex_t *raw, const struct trace *t)
+{
+	for (uint64_t i = t->first; i < t->end; i++) {
+		struct buf text = {0};
+
+		if (caption_write(&text, t, i) != CAPTION_NONE)
+			assert_is_prose(raw, buf_str(&text));
+		buf_free(&text);
+	}
+}
+
+struct visit {
+	struct player_position at;
+	struct buf story;
+};
+
+/* The header is left out, because it counts the events. */
+static void assert_screen_has_changed(struct rig *r, struct buf *before)
+{
+	const char *now = strchr(buf_str(&r->picture), '\n');
+
+	if (player_at(r->p).event)
+		assert_string_not_equal(now, buf_str(before));
+	buf_clear(before);
+	buf_puts(before, now);
+}
+
+static void assert_is_at(struct rig *r, const struct visit *visit)
+{
+	struct buf story = {0};
+
+	assert_int_equal(player_at(r->p).input, visit->at.input);
+	assert_int_equal(player_at(r->p).event, visit->at.event);
+	write_story(r, &story);
+	assert_string_equal(buf_str(&story), buf_str(&visit->story));
+	buf_free(&story);
+}
+
+static void check_session(const regex_t *raw, uint64_t seed)
+{
+	VEC(struct visit) visits = {0};
+	struct buf screen = {0};
+	struct rig r;
+
+	open_after(&r, seed % 5 ? 3 : 5, seed % 4 ? "" : "stepping on");
+	struct player_position start = player_at(r.p);
+
+	type_random_commands(&r, seed);
+	check_captions(raw, player_trace(r.p));
+	player_seek(r.p, start);
+	while (!player_is_held(r.p) && stop_next(r.p)) {
+		struct visit visit = {.at = player_at(r.p)};
+
+		write_story(&r, &visit.story);
+		assert_is_prose(raw, buf_str(&visit.story));
+		assert_screen_has_changed(&r, &screen);
+		vec_push(&visits, visit);
+	}
+	for (size_t i = visits.n; i > 0; i--) {
+		assert_is_at(&r, &visits.v[i - 1]);
+		assert_true(stop_previous(r.p));
+		buf_free(&visits.v[i - 1].story);
+	}
+	vec_free(&visits);
+	buf_free(&screen);
+	rig_close(&r);
+}
+
+static void check_sessions(uint64_t first_seed, uint64_t last_seed)
+{
+	regex_t raw;
+
+	assert_int_equal(regcomp(&raw,
+				 "^$|Msg[A-Z]|PreCandidate|Next:|S0|\\(null\\)|"
+				 "^(S[1-9]|client) (fault|watch|role|lease|reply|request|event) ",
+				 REG_EXTENDED | REG_NOSUB),
+			 0);
+	for (uint64_t seed = first_seed; seed <= last_seed; seed++)
+		check_session(&raw, seed);
+	regfree(&raw);
+}
+
+static void every_press_tells_something_in_both_directions(void **state)
+{
+	(void)state;
+	check_sessions(1, 5);
+}
+
+static void slow_every_press_tells_something(void **state)
+{
+	(void)state;
+	check_sessions(6, 60);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(each_path_is_told_in_order),
+	    cmocka_unit_test(a_put_takes_eleven_presses_with_or_without_stepping),
+	    cmocka_unit_test(a_fault_names_its_members),
+	    cmocka_unit_test(every_press_tells_something_in_both_directions),
+	    cmocka_unit_test(slow_every_press_tells_something),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
