@@ -122,6 +122,8 @@ const struct command_row cmd_history = {
     .with_arguments = &cmd_key_history,
     .usage = "history [key [--prefix] [--patch] [--since=REV]]",
     .summary = "Lists the commands that you typed; with a key, lists that key's changes",
+    .description = "etcdctl has no such command. On a real cluster, `etcdctl watch KEY --rev=N` "
+		   "replays a key's changes from revision N, unless N has been compacted.",
     .arguments = "@key",
     .example = "history",
     .on_session = run_history,

@@ -84,7 +84,9 @@ static const struct word words[] = {
      .meaning = "A follower that has not heard from a leader for 1 to 2 s (by default) becomes a "
 		"candidate: it increments the term and requests votes. The candidate wins if a "
 		"quorum votes for it. A member votes at most once per term, and only for a "
-		"candidate whose log is at least as up to date as the member's own log.",
+		"candidate whose log is at least as up to date as the member's own log. Of two "
+		"logs, the one whose last entry has the higher term is more up to date. If those "
+		"terms are equal, the longer log is.",
      .demo = 8},
     {.names = {"pre-vote", "prevote", "pre-candidate", "MsgPreVote", "MsgPreVoteResp",
 	       "PreCandidate", "pre-cand"},

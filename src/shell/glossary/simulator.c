@@ -37,11 +37,11 @@ static const struct word words[] = {
 	 "create a worksheet, open a demo and run `export sheet.html --worksheet`. Use "
 	 "--answer-key instead of --worksheet to write the teacher's copy, which has the answers."},
     {.names = {"pane", "story", "overlay"},
-     .brief = "a numbered part of the screen",
+     .brief = "a titled part of the screen",
      .meaning =
-	 "A pane is a numbered part of the screen. Pane 1 shows the client, pane 2 the members, "
-	 "pane 3 the watches and leases, and pane 4 the store. Pane 5, the story pane, explains "
-	 "the current step. TAB moves the focus to the next pane, and z enlarges the focused pane. "
+	 "A pane is a titled part of the screen. The keys 1 to 5 focus the panes CLIENT, MEMBERS, "
+	 "WATCH and LEASES, MVCC STORE and STORY, and z enlarges the focused pane. TAB first "
+	 "selects what the last command changed, and then goes to the next pane. "
 	 "An overlay, such as the list of key bindings, covers the panes until you close it."},
     {.names = {"tutorial", "incident"},
      .brief = "a guided introduction",
@@ -49,6 +49,17 @@ static const struct word words[] = {
 	 "For a twenty-minute introduction, read `man etcdscope-tutorial`. The demo command lists "
 	 "the demos and the incidents. An incident is a demo that reproduces a production failure.",
      .demo = 1},
+    {.names = {"course", "lesson"},
+     .brief = "demos, incidents and exercises in teaching order",
+     .meaning = "The course is a sequence of lessons on writes, transactions, watches, leases and "
+		"failures. A lesson is a demo, an incident or an exercise. `demo course` opens the "
+		"first lesson that you have not finished. On the screen, D opens the next lesson, "
+		"and d shows your progress."},
+    {.names = {"free play"},
+     .brief = "typing your own commands, outside a lesson",
+     .meaning = "In free play, no script or exercise is running: you type commands, and the screen "
+		"shows what the simulated cluster does with them. Press : to type a command. `new` "
+		"starts again with an empty cluster."},
     {.names = {"journal"},
      .brief = "the file from which a session is restored",
      .meaning =

@@ -56,7 +56,10 @@ static const struct word words[] = {
     {.names = {"compaction", "compacted", "compact_revision", "compact_rev", "compact"},
      .brief = "deletes old versions of keys",
      .meaning = "Compaction deletes old versions of keys. Revisions below the compaction revision "
-		"can no longer be read or watched. The current value of each key is always kept.",
+		"can no longer be read or watched. The current value of each key is always kept. A "
+		"real member reports its compaction revision in /metrics, as "
+		"etcd_debugging_mvcc_compact_revision. If history has been removed, `etcdctl watch "
+		"KEY --rev=1 -w json` also prints it, as CompactRevision.",
      .demo = 3},
     {.names = {"defragmentation", "fragmentation", "defragment", "page", "free page", "freelist"},
      .brief = "shrinks the database file",
@@ -99,7 +102,8 @@ static const struct word words[] = {
      .brief = "whether a watcher has caught up",
      .meaning = "A synced watcher receives events as writes are applied. An unsynced watcher is "
 		"behind the current revision. The member reads past events from the database and "
-		"sends them until the watcher has caught up. Unsynced WAL data is data that has "
+		"sends them until the watcher has caught up. In real etcd, writes can wait while "
+		"the member reads a long history. Unsynced WAL data is data that has "
 		"not been fsynced yet.",
      .demo = 4},
     {.names = {"victim", "stalled", "channel"},
@@ -112,7 +116,8 @@ static const struct word words[] = {
     {.names = {"lease", "ttl", "expiry", "time to live"},
      .brief = "a time to live (TTL) to which keys can be attached",
      .meaning = "A lease has a time to live (TTL). Unless a client renews the lease within the "
-		"TTL, the lease expires and etcd deletes all keys attached to it.",
+		"TTL, the lease expires and etcd deletes all keys attached to it. Watchers get "
+		"ordinary DELETE events, which do not say that a lease expired.",
      .demo = 6},
     {.names = {"keep-alive", "keepalive", "renew", "renewal"},
      .brief = "a request that renews a lease",

@@ -163,6 +163,7 @@ static void add_overlay_keys(struct key_bar *bar, enum overlay overlay, bool has
 
 static void add_whatif_keys(struct key_bar *bar, const struct scene *s)
 {
+	add(bar, "D", s->has_next_lesson ? "next lesson" : NULL, 'D');
 	add(bar, "SPACE", player_step_number(s->p) < player_steps(s->p) ? "next" : NULL, ' ');
 	add_pair(bar, "← ↑ → ↓", "choose", K_UP, K_DOWN);
 	add(bar, "ENTER", "step through this run", K_ENTER);

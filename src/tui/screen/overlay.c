@@ -31,11 +31,10 @@ static void draw_first_keys(const struct view *v, struct canvas *c, struct rect 
 		canvas_puts(c, r.x, r.y + i, STYLE_KEY, keys[i][0]);
 		canvas_puts(c, r.x + KEY_COLUMNS, r.y + i, STYLE_NORMAL, keys[i][1]);
 	}
-	draw_block(
-	    c, (struct rect){r.x, r.y + n + 1, r.w, r.h - n - 1}, STYLE_HINT, 0,
-	    "The next pages list all keys. `help` lists the commands, and `whatif` tries every "
-	    "fault on the last request.",
-	    "");
+	draw_block(c, (struct rect){r.x, r.y + n + 1, r.w, r.h - n - 1}, STYLE_HINT, 0,
+		   "The next pages list all keys. `help TERM` defines a term, `help` lists the "
+		   "commands, and `whatif` tries every fault on the last request.",
+		   "");
 }
 
 /* The keys are beside the legend, or on a narrow screen below it. */

@@ -65,6 +65,10 @@ echo "$invariants" | sed 's/^/help /' | "$ETCDSCOPE" repl 2>&1 | grep -E 'unknow
 for pair in fsynced:durable revoked:lease publish:URLs batch:bbolt NotReady:taint Secrets:credentials lag:applied leader-send:fsync; do
 	say "help ${pair%:*}" | grep -q "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
+# A command, then a word of what learners ask about it.
+for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev; do
+	say "help ${pair%:*}" | grep -q -e "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
+done
 say 'help lease' | grep -q 'time to live' || fail 'help lease does not define the term'
 for command in put txn 'lease grant' lease kill new save theme; do
 	[ "$(say "$command --help")" = "$(say "help $command")" ] || fail "$command --help differs from help $command"

@@ -60,12 +60,53 @@ static void without_the_course_demos_follow_by_number(void **state)
 	stop(s);
 }
 
+static void space_starts_the_course_during_the_opening_animation(void **state)
+{
+	static const char *const motion[] = {"ETCDSCOPE_MOTION", "on", NULL};
+	struct seen *s = start_as("xterm-256color", 80, 24, NULL, motion);
+
+	(void)state;
+	while (!shows(s, "A write is committed"))
+		assert_true(pump(s, PATIENCE_MS));
+	press(s, " ");
+	assert_shows(s, "Writes: Demo 1 ");
+	stop(s);
+}
+
+static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **state)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "8", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, "Gend\r");
+	assert_shows(s, "WHAT IF");
+	assert_shows(s, "D next lesson");
+	press(s, "D");
+	assert_shows(s, "Demo 9 ");
+	stop(s);
+}
+
+static void the_first_help_page_says_how_to_look_up_a_term(void **state)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, "?");
+	assert_shows(s, "`help TERM`");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(space_starts_the_course_during_the_opening_animation),
 	    cmocka_unit_test(another_lesson_does_not_end_the_course),
 	    cmocka_unit_test(the_course_mixes_demos_and_exercises),
 	    cmocka_unit_test(without_the_course_demos_follow_by_number),
+	    cmocka_unit_test(a_final_whatif_table_names_the_key_for_the_next_lesson),
+	    cmocka_unit_test(the_first_help_page_says_how_to_look_up_a_term),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

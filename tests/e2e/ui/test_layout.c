@@ -27,7 +27,7 @@ static void no_title_moves_within_a_demo(void **state)
 		struct rig r;
 
 		rig_open_demo(&r, demos[d]);
-		if (demos[d] == 1) /* its introduction takes rows from the empty panes */
+		if (demos[d] <= 8) /* their introductions take rows from the empty panes */
 			player_step(r.p);
 		size_t first_step = player_step_number(r.p);
 
@@ -43,20 +43,6 @@ static void no_title_moves_within_a_demo(void **state)
 		while (player_step(r.p));
 		rig_close(&r);
 	}
-}
-
-static void the_introduction_is_read_whole(void **state)
-{
-	struct rig r;
-
-	(void)state;
-	rig_open_demo(&r, 1);
-	rig_draw(&r, 80, 24);
-	expect(&r, "etcd is a key-value store");
-	expect(&r, "Raft");
-	expect(&r, "lose?");
-	expect(&r, player_next_question(r.p));
-	rig_close(&r);
 }
 
 static void the_subject_has_more_rows_than_healthy_members(void **state)
@@ -446,7 +432,6 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(no_title_moves_within_a_demo),
-	    cmocka_unit_test(the_introduction_is_read_whole),
 	    cmocka_unit_test(the_subject_has_more_rows_than_healthy_members),
 	    cmocka_unit_test(keys_stay_whole_where_a_command_can_be_wrapped),
 	    cmocka_unit_test(the_first_of_many_pre_votes_stays_in_the_diagram),

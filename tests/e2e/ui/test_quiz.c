@@ -28,7 +28,7 @@ static void a_step_has_two_halves(void **state)
 	assert_shows(s, "STORE of S1  revision ?");
 	assert_false(shows(s, "►REPLY"));
 	assert_shows(
-	    s, "? B sends a similar txn to add a label. What will log index and revision be?");
+	    s, "? B's txn compares with 2 as well. What will the log index and revision be?");
 	assert_false(shows(s, "= Log index 4 and revision 3"));
 	press(s, "=");
 	assert_shows(s, "= Log index 4 and revision 3");
@@ -37,7 +37,7 @@ static void a_step_has_two_halves(void **state)
 	assert_shows(s, "step 4 of 7");
 	assert_shows(s, "revision 3    [1 empty] [2 put  ] [3 txn  ] [4 txn  ]");
 	assert_shows(s, "= Log index 4 and revision 3, because B's entry changes nothing.");
-	assert_shows(s, "\n B's entry is replicated"); /* what has happened goes
+	assert_shows(s, "\n The log index is 4, but"); /* what has happened goes
 									  before the question */
 	press(s, " ");
 	assert_shows(s, "step 5 of 7");
@@ -83,7 +83,7 @@ static void notes_show_what_comes(void **state)
 	press(s, "   ");
 	assert_false(shows(s, "= Log index 4"));
 	press(s, "O");
-	assert_shows(s, "? B sends a similar txn");
+	assert_shows(s, "? B's txn compares with 2");
 	assert_shows(s, "\n = Log index 4 and revision 3, because B's entry changes nothing.\n");
 	assert_shows(s, "\n > as B txn if 'mod(");
 	press(s, ":set notes off\r");

@@ -101,14 +101,14 @@ static void the_story_asks_first(void **state)
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
 	assert_true(rig_shows(
-	    &r, "\n S1 and S2, a majority, have the entry on disk. Every later majority includes"));
+	    &r, "\n S1 need not wait: a quorum, S1 and S2, has the entry."));
 	assert_true(rig_shows(&r, "\n ? "));
 	assert_true(rig_shows(&r, player_next_question(r.p)));
 	assert_false(rig_shows(&r, player_question(r.p)));
 	r.v.reveal = true;
 	rig_draw(&r, 80, 24);
 	assert_true(rig_shows(&r, player_next_question(r.p)));
-	assert_true(rig_shows(&r, "\n = Entry 1, the empty entry"));
+	assert_true(rig_shows(&r, "\n = The member applies the committed entry"));
 	r.v.reveal = false;
 	rig_draw(&r, 40, 10);
 	assert_true(rig_shows(&r, "… more (5 z)"));

@@ -42,6 +42,8 @@ const struct command_row cmd_lease_grant = {
     .subject = SUBJECT_LEASE,
     .usage = "lease grant <ttl>",
     .summary = "Creates a lease with a TTL in seconds",
+    .description = "etcd raises a shorter TTL to 1.5 election timeouts, rounded up (2 s by "
+		   "default), so that a lease can outlast an election.",
     .example = "lease grant 60",
     .cost = "Adds one log entry and no revision, even if the TTL is too large.",
     .arguments = "SECONDS",

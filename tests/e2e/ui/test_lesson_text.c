@@ -1,0 +1,116 @@
+/* At 80x24, every step of every lesson shows its whole text. */
+#include "support.h"
+
+#include <ctype.h>
+#include <glob.h>
+#include <string.h>
+
+#include "base/split.h"
+#include "session/interactive/exercise_files.h"
+#include "session/player/exercises.h"
+
+/* Appends the visible ASCII characters, so that line breaks and frames do not affect a search. */
+static void append_visible(struct buf *out, struct bytes text)
+{
+	for (size_t i = 0; i < text.n; i++)
+		if (isascii(text.p[i]) && isgraph(text.p[i]))
+			buf_putc(out, text.p[i]);
+}
+
+static void assert_shown_whole(struct rig *r, struct bytes text)
+{
+	struct buf screen = {0}, expected = {0};
+
+	append_visible(&screen, buf_bytes(&r->picture));
+	append_visible(&expected, text);
+	if (!strstr(buf_str(&screen), buf_str(&expected)))
+		fail_msg("cut or missing: %.*s\n%s", (int)text.n, text.p, buf_str(&r->picture));
+	buf_free(&screen);
+	buf_free(&expected);
+}
+
+/* A negative number is that of an incident. */
+static void check_demo(int number)
+{
+	struct rig r;
+
+	rig_open_demo(&r, number);
+	do {
+		struct bytes narration = bytes_of(player_narration(r.p)), title;
+
+		if (player_step_number(r.p) == 0)
+			bytes_split(&narration, '\n', &title);
+		assert_true(narration.n > 0);
+		rig_draw(&r, 80, 24);
+		assert_shown_whole(&r, narration);
+		assert_shown_whole(&r, bytes_of(player_next_question(r.p)));
+	} while (player_step(r.p));
+	rig_close(&r);
+}
+
+static void check_exercise(struct catalog *catalog, int number)
+{
+	struct buf command = {0};
+	struct rig r;
+
+	rig_open_bare(&r, 3);
+	player_set_catalog(r.p, catalog);
+	buf_printf(&command, "exercise %d", number);
+	rig_type(&r, buf_str(&command));
+	const struct exercise *e = player_exercise(r.p);
+
+	for (size_t i = 0; i < e->tasks.n; i++) {
+		if (i > 0)
+			rig_type(&r, "submit 1"); /* any answer leads to the next question */
+		rig_draw(&r, 80, 24);
+		assert_shown_whole(&r, bytes_of(e->tasks.v[i].question));
+	}
+	buf_free(&command);
+	rig_close(&r);
+}
+
+static int count_files(const char *pattern)
+{
+	glob_t found;
+
+	assert_int_equal(glob(pattern, 0, NULL, &found), 0);
+	int count = (int)found.gl_pathc;
+
+	globfree(&found);
+	return count;
+}
+
+static void demos_are_shown_whole(void **state)
+{
+	(void)state;
+	for (int number = count_files("demos/*.scope"); number > 0; number--)
+		check_demo(number);
+}
+
+static void incidents_are_shown_whole(void **state)
+{
+	(void)state;
+	for (int number = count_files("demos/incidents/*.scope"); number > 0; number--)
+		check_demo(-number);
+}
+
+static void tasks_are_shown_whole(void **state)
+{
+	struct catalog catalog = {.fill = exercises_add_builtin};
+
+	(void)state;
+	for (int number = count_files("demos/exercises/*.scope"); number > 0; number--)
+		check_exercise(&catalog, number);
+	catalog_free(&catalog);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(demos_are_shown_whole),
+	    cmocka_unit_test(incidents_are_shown_whole),
+	    cmocka_unit_test(tasks_are_shown_whole),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,12 @@
+# Every lesson of release 50bf0d9f keeps its file name, its steps and each step's commands, because teachers' notes refer to them by number.
+set -eu
+tar -xzf tests/golden/released/50bf0d9f.tar.gz -C "$TMPDIR" demos
+
+# Prints a lesson's commands, and "#?" where a step begins.  That release's restores had no cluster token.
+steps() { sed -e 's/^#?.*/#?/p' -e '/^[#|]/d' -e '/^$/d' -e 's/ --initial-cluster-token=[^ ]*//' "$1"; }
+
+for released in "$TMPDIR"/demos/*.scope "$TMPDIR"/demos/incidents/*.scope "$TMPDIR"/demos/exercises/*.scope; do
+	lesson=${released#"$TMPDIR"/}
+	steps "$released" >"$TMPDIR/expected"
+	steps "$lesson" | diff -u "$TMPDIR/expected" - || { echo "$lesson has other steps than in the release" && exit 1; }
+done
