@@ -245,10 +245,11 @@ bool app_key_means(const struct app *a, uint32_t key)
 	return key_command(key, where(a)) != NULL;
 }
 
-/* The picture of the last thing that happened must not be replaced before it has been seen. */
+/* The picture of the last thing that happened must not be replaced before it has been seen.  The start
+ * page's animation has its own player, and does not count. */
 static bool only_ends_motion(const struct app *a, uint32_t key)
 {
-	return key == ' ' && a->animation.p && a->v.at_present && !a->v.next_happening &&
+	return key == ' ' && a->animation.p == a->p && a->v.at_present && !a->v.next_happening &&
 	       app_key_means(a, key);
 }
 

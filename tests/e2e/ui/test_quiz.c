@@ -27,8 +27,8 @@ static void a_step_has_two_halves(void **state)
 	assert_shows(s, "LEADER   revision ?");
 	assert_shows(s, "STORE of S1  revision ?");
 	assert_false(shows(s, "►REPLY"));
-	assert_shows(
-	    s, "? B's txn compares with 2 as well. What will the log index and revision be?");
+	assert_shows(s,
+		     "? B's txn compares with 2 as well. What will the log index and revision be?");
 	assert_false(shows(s, "= Log index 4 and revision 3"));
 	press(s, "=");
 	assert_shows(s, "= Log index 4 and revision 3");

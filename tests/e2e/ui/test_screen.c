@@ -100,8 +100,7 @@ static void the_story_asks_first(void **state)
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(
-	    &r, "\n S1 need not wait: a quorum, S1 and S2, has the entry."));
+	assert_true(rig_shows(&r, "\n S1 need not wait: a quorum, S1 and S2, has the entry."));
 	assert_true(rig_shows(&r, "\n ? "));
 	assert_true(rig_shows(&r, player_next_question(r.p)));
 	assert_false(rig_shows(&r, player_question(r.p)));

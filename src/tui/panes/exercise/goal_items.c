@@ -264,7 +264,7 @@ static void read_program(struct reader *r)
 	} else {
 		add_story(r, RANK_NEEDED);
 		add(r, LOOK_ASIDE, RANK_STORY,
-		    "Each line runs once as you type it. `submit` tests every schedule.");
+		    "Lines run as you type. `submit` tests every schedule, or order of requests.");
 		buf_puts(&r->g->status, "not submitted");
 	}
 	add_hints(r);
