@@ -405,6 +405,31 @@ static bool is_about_raft(const struct scene *end, const struct sequence *q, uin
 	return is_about && end->l.part[PART_SEQUENCE].h > 0;
 }
 
+/* Plans at the slowest pace, from p.pace on, that has few enough frames.  Returns that pace. */
+static int plan_fitting(struct planner p, uint64_t first_record)
+{
+	for (;; p.pace++) {
+		plan_at_pace(p, first_record);
+		if (p.f->list.n <= FRAMES_MAX || p.pace == PACE_MAX)
+			return p.pace;
+	}
+}
+
+/* The pace if every moment were drawn.  A small timeline keeps it, and so takes no longer than a large one. */
+static int pace_of_whole_step(struct planner p, uint64_t first_record)
+{
+	bool *is_drawn = xcalloc(p.q->m.list.n + 1, sizeof *is_drawn);
+
+	for (size_t i = 0; i < p.q->m.list.n; i++)
+		is_drawn[i] = true;
+	p.is_drawn = is_drawn;
+	p.pace = 1;
+	int pace = plan_fitting(p, first_record);
+
+	free(is_drawn);
+	return pace;
+}
+
 void frames_plan(struct frames *f, const struct scene *end, const struct sequence *q,
 		 uint64_t first_record, int64_t start_ms)
 {
@@ -417,10 +442,10 @@ void frames_plan(struct frames *f, const struct scene *end, const struct sequenc
 			    .now = {.state.ms = start_ms, .told = first_record}};
 
 	*f = (struct frames){0};
+	p.pace = end->is_free_play && q->hidden ? pace_of_whole_step(p, first_record) : 1;
 	for (size_t i = 0; i < q->items.n; i++)
 		is_drawn[q->items.v[i].moment] = q->rows.v[q->items.v[i].row].y >= 0;
-	for (p.pace = 1; p.pace <= PACE_MAX && (p.pace == 1 || f->list.n > FRAMES_MAX); p.pace++)
-		plan_at_pace(p, first_record);
+	plan_fitting(p, first_record);
 	free(is_drawn);
 	if (f->list.n <= FRAMES_MAX)
 		return;
