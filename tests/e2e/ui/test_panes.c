@@ -387,7 +387,7 @@ static void down_moves_along_the_strip(void **state)
 	    {"2", "  ", {"►ReadIndex", "►REPLY"}},
 	    {"3", "     ", {"►CLIENT", "►Raft", "►bbolt"}},
 	    {"4", "      ", {"►UNSYNCED", "►SYNCED"}},
-	    {"4", "         ", {"×COMPACTED", "►LIST AGAIN", "►SYNCED"}},
+	    {"4", "         ", {"×COMPACTED", "►SYNCED"}},
 	    {"6", "       ", {"►EXPIRY", "►REVOKE", "►DELETE", "►WATCH"}},
 	};
 
