@@ -21,6 +21,7 @@ SET_UP = {
     r"\bP1\b": "grpc-proxy start",
     r"^kubectl|^show writes": "kube on",
     r"^snapshot restore": "snapshot save s.db",
+    r"^back ": "put a 1",
 }
 # Templates, and commands that need more input.  exercises.sh runs the solutions of the example exercises.
 FRAGMENT = re.compile(r"\b[A-Z]{3,}\b|\.\.\.|^submit |^kubectl (describe|get --raw)$|^kube encryption$|^disk E1$|-f -$")
