@@ -13,11 +13,11 @@ enum permission_to_run {
 	RUN_COUNTED /* it matches an `allow` pattern */
 };
 
-/* Decides for a line that has a row, and for the command that it runs in turn.  With RUN_DENIED, err
- * says what is allowed instead. */
+/* Returns whether the exercise allows a command (l->row must be set), including any command nested
+ * in it.  With RUN_DENIED, `err` says what is allowed instead. */
 enum permission_to_run allow_check(const struct exercise *e, struct world *w,
 				   const struct command_line *l, struct buf *err);
-/* Whether the command only looks at the cluster, or changes how it is displayed. */
+/* Returns true if the command only inspects the cluster, or changes how it is displayed. */
 bool allow_only_looks(const struct command_line *l);
 /* Appends the allowed commands, such as "get, put /color blue, kill, restart, wait, step". */
 void allow_put_list(struct buf *out, const struct exercise *e);

@@ -27,8 +27,9 @@ enum {
 	CONDITIONS_MAX = 256,
 	PROGRAM_LINES_MAX = 20,
 	PROGRAM_STARTS_MAX = 8,
-	EXPANDED_BYTES_MAX = 1 << 20, /* of all words of an attempt, or of one schedule */
-	RUN_EVENTS_MAX = 200000	      /* of a set-up, an attempt, a schedule or a probe */
+	/* The total size of the words of an attempt, or of one schedule. */
+	EXPANDED_BYTES_MAX = 1 << 20,
+	RUN_EVENTS_MAX = 200000 /* the events of one set-up, attempt, schedule or probe */
 };
 
 /* The variable that counts the lines which the rival has run. */
@@ -47,7 +48,8 @@ struct exercise_command {
 /* One start of a safe exercise: the commands before the task, and those of one `setup` line. */
 struct exercise_set_up {
 	struct index_range commands;
-	const struct variable *variables; /* of that line, for the rival and the conditions */
+	/* That line's assignments, for the rival and the conditions. */
+	const struct variable *variables;
 };
 
 enum condition_kind {
@@ -64,10 +66,11 @@ enum condition_link { LINK_OR, LINK_AND, LINK_THEN };
 struct exercise_condition {
 	enum condition_kind kind;
 	enum condition_link link;
-	bool negated;		     /* together with the LINK_THEN conditions that follow it */
+	/* `not` applies to it together with the LINK_THEN conditions that follow it. */
+	bool negated;
 	struct bytes subject;	     /* pattern of a command, a trace line or the answer */
-	struct bytes output;	     /* pattern */
-	struct index_range commands; /* of a probe */
+	struct bytes output;	     /* pattern of the command's output */
+	struct index_range commands; /* a probe's commands */
 	bool only_reads;	     /* a probe of `get` commands without --rev */
 	struct exercise_command source;
 };
@@ -100,9 +103,9 @@ struct exercise {
 	const char *error;     /* "PATH:LINE: what is wrong"; NULL if the exercise is valid */
 	const char *title, *name;
 	enum exercise_kind kind;
-	int number; /* of a built-in exercise; else 0 */
-	int demo;   /* that teaches its subject; 0: none */
-	int par;    /* -1: none */
+	int number; /* a built-in exercise's number; else 0 */
+	int demo;   /* the number of the demo that teaches its subject; 0: none */
+	int par;    /* the target number of commands; -1: none */
 	bool has_faults, reads_trace;
 	bool counts_turns; /* a condition uses $TURNS, so the rival may run any number of lines */
 	struct index_range set_up; /* the commands of set_ups.v[0], which the student sees */
@@ -118,12 +121,12 @@ struct exercise {
 	shell_drawer *draw; /* for probes such as `show S1`; set by the catalog */
 };
 
-/* Whether a script has a `#! exercise` line, even in the wrong place. */
+/* Returns true if a script has a `#! exercise` line, even in the wrong place. */
 bool exercise_is_text(struct bytes text);
-/* The number of that line, from 1; 0 if there is none. */
+/* Returns the number of that line, from 1; 0 if there is none. */
 size_t exercise_heading_line(struct bytes text);
-/* Never returns NULL: an invalid exercise has `error` set, and a name and a title in any case.  The
- * arguments are copied.  Free the result with exercise_free. */
+/* Parses an exercise's file, and copies the arguments.  Never returns NULL: an invalid exercise has
+ * `error` set, and still has a name and a title.  Free the result with exercise_free. */
 struct exercise *exercise_parse(const char *path, struct bytes text);
 void exercise_free(struct exercise *e);
 /* Marks the exercise as invalid, unless it is already.  Returns false. */

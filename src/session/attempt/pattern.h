@@ -10,11 +10,12 @@
 
 #include "base/buf.h"
 
-/* Whether the pattern matches the whole text. */
+/* Returns true if the pattern matches the whole text. */
 bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answer);
-/* Whether the pattern has no wildcard and no >=N, and so reads as the text that it matches. */
+/* Returns true if the pattern has no wildcard and no >=N, and so reads as the text that it
+ * matches. */
 bool pattern_is_literal(struct bytes pattern);
-/* Takes the first word off a text.  The word is empty if there is none. */
+/* Removes the first word from *text and returns it.  The result is empty if there is none. */
 struct bytes pattern_next_word(struct bytes *text);
 /* Appends the start of a text as one line that is safe to show, with one space between its words. */
 void pattern_put_words(struct buf *out, struct bytes text);

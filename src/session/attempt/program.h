@@ -31,9 +31,9 @@ enum program_effect {
 	PROGRAM_SENDS /* a command for the cluster */
 };
 
-/* Whether a command may be a line of a program.  If not, err says why. */
+/* Returns true if a command may be a line of a program.  If not, err says why. */
 bool program_check(const struct command_line *l, struct buf *err);
-/* Whether it is `retry` or `stop`. */
+/* Returns true if the command is `retry` or `stop`. */
 bool program_is_jump(const struct command_line *l);
 
 /* Executes a line that program_check has accepted.  For PROGRAM_SENDS, appends the command with its
@@ -45,15 +45,16 @@ void program_take_response(struct program_memory *m, struct heap *heap, const st
 void program_set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n);
 /* Appends a text with its variables and sums expanded. */
 void program_expand(struct buf *out, const struct variable *variables, struct bytes text);
-/* The same, but what needs a variable outside the list stays as it is written. */
+/* Expands like program_expand, but leaves unchanged what needs a variable outside the list. */
 void program_expand_known(struct buf *out, const struct variable *variables, struct bytes text);
-/* Whether a text can be expanded with a set-up's variables alone.  If not, err says why. */
+/* Returns true if a text can be expanded with a set-up's variables alone.  If not, err says why. */
 bool program_check_text(const struct variable *variables, struct bytes text, struct buf *err);
 /* Finds the first use of a variable that is not in the list, and that neither a response nor any of
  * the lines sets.  Returns its line, from 1, and puts it into the empty `name`; 0 if there is none. */
 size_t program_find_unset(const struct variable *variables, const struct bytes *lines, size_t n,
 			  struct buf *name);
-/* The same for a student's program.  Appends a message. */
+/* Checks a student's program like program_find_unset, with an empty list.  Returns the line and
+ * appends a message, or returns 0. */
 size_t program_find_unknown(const struct bytes *lines, size_t n, struct buf *message);
 /* Returns a variable's value, which is empty if it is unset. */
 struct bytes program_variable(const struct program_memory *m, struct bytes name);

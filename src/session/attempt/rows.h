@@ -1,4 +1,4 @@
-/* The rows of the commands that an attempt handles itself. */
+/* The definitions of the commands that an attempt handles itself. */
 #ifndef SESSION_ATTEMPT_ROWS_H
 #define SESSION_ATTEMPT_ROWS_H
 
@@ -6,7 +6,8 @@
 
 extern const struct command_row cmd_submit, cmd_retry, cmd_stop;
 
-/* The error for submit, retry or stop where no exercise takes it; NULL for any other row. */
+/* Returns the error for submit, retry or stop where no exercise takes it; NULL for any other
+ * row. */
 const char *misplaced_command_error(const struct command_row *row);
 
 #endif

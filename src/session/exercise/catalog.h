@@ -13,14 +13,15 @@ struct catalog {
 };
 
 void catalog_free(struct catalog *c);
-/* Returns the number of exercises in `all`, which are there after this call. */
+/* Runs `fill` if it has not run yet, and returns the number of exercises in `all`. */
 size_t catalog_count(struct catalog *c);
-/* Takes over an exercise, valid or not.  Returns it, or an earlier one with the same name and
- * source, which the name then means again. */
+/* Takes ownership of an exercise, valid or not, and returns it.  If the catalog has a valid one
+ * with the same source, it frees `e` and returns that one, which the name then means again. */
 const struct exercise *catalog_add(struct catalog *c, struct exercise *e);
-/* Returns the exercise of that name, which may be invalid; NULL if there is none. */
+/* Returns the exercise of that name, which may be invalid, or NULL if there is none. */
 const struct exercise *catalog_find(struct catalog *c, struct bytes name);
-/* The same, or else the built-in exercise with that number: "14" or "e14". */
+/* Returns the exercise of that name, or else the built-in one with that number ("14" or "e14"), or
+ * NULL. */
 const struct exercise *catalog_named(struct catalog *c, struct bytes which);
 
 #endif

@@ -4,10 +4,11 @@
 
 #include "shell/interpreter/table.h"
 
-/* Whether it is `edit`, `insert` or `remove`; the row may be NULL.  These check their new line
- * themselves, so they do not pass attempt_accepts. */
+/* Returns true for `edit`, `insert` and `remove`; `row` may be NULL.  These check their new line
+ * themselves, so they bypass attempt_accepts. */
 bool command_edits_program(const struct command_row *row);
-/* Tries such a command on a cluster of its own.  False: err says why the stage would refuse it. */
+/* Tries such a command on a separate cluster.  Returns false, with the reason in `err`, if the
+ * stage would reject it. */
 bool edit_is_valid(const struct stage *d, const struct command_line *l, struct buf *err);
 
 #endif

@@ -8,7 +8,7 @@
  * if it is a probe. */
 void explain_check(struct buf *out, struct judge j, struct shell *sh,
 		   const struct exercise_check *check);
-/* The same for all goals, nevers and tips. */
+/* Calls explain_check for all goals, `never` checks and tips. */
 void explain_checks(struct buf *out, struct judge j, struct shell *sh);
 /* For an unmet goal or a never that holds, appends the result of the probe that decides it, such as
  * "`get /n` prints /n 7, expected /n 8".  Appends nothing if there is no such probe with a short output. */

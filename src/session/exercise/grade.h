@@ -14,7 +14,7 @@ struct grade {
 	int64_t goals_met, commands, schedules, line;
 	struct buf message;	   /* empty after a pass; it may quote any bytes */
 	struct buf counterexample; /* empty: none */
-	struct buf unknown_name;   /* of an exercise that the catalog lacks */
+	struct buf unknown_name;   /* the name of an exercise that the catalog lacks */
 	struct buf script; /* the commands that have run, one on a line; empty after a rejection */
 };
 
@@ -38,7 +38,8 @@ struct grade_visitor {
  * one rejection. */
 void grade_each_solution(struct catalog *exercises, struct bytes file,
 			 struct grade_visitor visitor);
-/* NULL is assigned, since an unknown exercise may be a misspelt assigned one. */
+/* Returns true if `e` is in the list, or the list is NULL or empty.  A NULL exercise counts as
+ * assigned, since it may be a misspelt assigned one. */
 bool exercise_is_assigned(const exercise_list *assigned, const struct exercise *e);
 bool exercise_list_has(const exercise_list *list, const struct exercise *e);
 /* Returns the grade of a file that could not be read. */

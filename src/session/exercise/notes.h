@@ -16,20 +16,20 @@ void notes_put_hint(struct buf *out, const struct exercise *e, const struct atte
 		    size_t hint);
 
 /* These phrases have no prefix and no newline. */
-/* "Exercise 14 A stale read" */
+/* Appends the title: "Exercise 14  A stale read". */
 void exercise_put_title(struct buf *out, const struct exercise *e);
-/* "3 commands, par 3" */
+/* Appends a solution's length: "3 commands, par 3". */
 void exercise_put_count(struct buf *out, const struct exercise *e, size_t commands);
-/* "put /a 1; get /a" */
+/* Appends the commands on one line: "put /a 1; get /a". */
 void exercise_put_commands(struct buf *out, const struct exercise *e, struct index_range commands);
-/* The reference solution, in the same form; nothing if there is none. */
+/* Appends the reference solution on one line, if there is one. */
 void exercise_put_solution(struct buf *out, const struct exercise *e);
-/* "Holds in all 5,387 schedules: ..." or "fails in 665 of 2,930 schedules" */
+/* Appends "Holds in all 5,387 schedules: ..." or "fails in 665 of 2,930 schedules". */
 void search_put_summary(struct buf *out, const struct exercise *e, const struct search_result *r);
-/* An unknown variable of a program, or else what its new last line has done, if that is an assignment
- * or a jump. */
+/* Appends a warning if the program uses an unknown variable.  Otherwise appends the effect of its
+ * new last line, if that is an assignment or a jump. */
 void attempt_put_effect(struct buf *out, const struct attempt *a);
-/* What ATTEMPT_OVER_LIMIT means. */
+/* The message for ATTEMPT_OVER_LIMIT. */
 extern const char attempt_limit_text[];
 
 #endif

@@ -4,11 +4,13 @@
 
 #include "session/script/stage.h"
 
-/* Like exercise_parse, but a set-up that cannot run also makes the exercise invalid. */
+/* Returns a new exercise like exercise_parse, but also marks it invalid if a set-up or a rival's
+ * command is rejected. */
 struct exercise *exercise_load(const char *path, struct bytes text);
-/* Replaces the stage's cluster.  The exercise must be valid, and outlive the stage and its copies. */
+/* Replaces the stage's cluster, runs the first set-up and begins an attempt.  The exercise must be
+ * valid, and outlive the stage and its copies. */
 void exercise_open(struct stage *d, const struct exercise *e);
-/* The same with another of its set-ups. */
+/* Opens the exercise like exercise_open, with the set-up at this index. */
 void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_up);
 /* Returns the valid exercise that a line `exercise NAME` or `exercise NUMBER` names; NULL, with a message, if there is none. */
 const struct exercise *exercise_named_by(struct catalog *c, const struct command_line *l,

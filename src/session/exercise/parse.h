@@ -1,4 +1,4 @@
-/* What the two halves of the exercise parser share. */
+/* The exercise parser's functions for commands and conditions. */
 #ifndef SESSION_EXERCISE_PARSE_H
 #define SESSION_EXERCISE_PARSE_H
 
@@ -9,15 +9,15 @@
 /* Adds a condition to a check.  The text begins with its first word: or, not, probe, ... */
 bool parse_condition(struct exercise *e, struct exercise_check *check, struct bytes text,
 		     size_t line);
-/* Whether a `#!` line that begins with this word is a condition. */
+/* Returns true if a `#!` line that begins with this word is a condition. */
 bool parse_is_condition(struct bytes word);
 bool parse_allow(struct exercise *e, struct bytes text, size_t line);
 bool parse_rival(struct exercise *e, struct bytes text, size_t line);
 bool parse_set_up(struct exercise *e, struct bytes text, size_t line);
 /* Adds a command of the set-up or of a prediction. */
 bool parse_command(struct exercise *e, struct bytes text, size_t line);
-/* Call it after the last line.  If the exercise has `setup` lines, each must define the variables of
- * the rival and the conditions.  Without any, a `$` in a condition is text. */
+/* Marks the exercise as invalid unless each `setup` line defines the variables of the rival and the
+ * conditions.  Without such lines, a `$` in a condition is text.  Call it after the last line. */
 void parse_check_variables(struct exercise *e);
 
 #endif

@@ -18,16 +18,16 @@ enum move_kind {
 	MOVE_DELAY,  /* the next request is held between the follower and the leader */
 	MOVE_ARRIVE, /* it reaches the leader */
 	MOVE_LAG,    /* the follower gets no more entries, and serves the serializable reads */
-	MOVE_DEAFEN  /* the same, but it still forwards the next request to the leader */
+	MOVE_DEAFEN  /* like MOVE_LAG, but it still forwards the next request to the leader */
 };
 
 /* Moves form an immutable list in the world's heap, newest first. */
 struct move {
 	enum move_kind kind;
-	size_t line;	      /* of the program, from 1 */
-	struct bytes command; /* expanded */
+	size_t line;	      /* the program's line, from 1 */
+	struct bytes command; /* the command with its variables expanded */
 	struct injected_fault fault;
-	struct bytes output; /* of a request */
+	struct bytes output; /* a request's output */
 	const struct move *previous;
 };
 
@@ -36,8 +36,8 @@ enum row_actor { ROW_PROGRAM, ROW_RIVAL, ROW_FAULT };
 /* A move as a row of a table. */
 struct schedule_row {
 	enum row_actor actor;
-	size_t step; /* of the script, from 1 */
-	size_t line; /* of the program, from 1; 0: none */
+	size_t step; /* the step in the replay script, from 1 */
+	size_t line; /* the program's line, from 1; 0: none */
 	bool failed;
 	struct buf text, reply; /* one line each, and safe to show */
 };

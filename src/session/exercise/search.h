@@ -27,15 +27,15 @@ struct search_result {
 	struct bytes program[PROGRAM_LINES_MAX];
 	size_t nlines;
 	/* The rest describes the first failing schedule with the fewest requests, and then turns. */
-	uint32_t goals_met;		       /* as bits; all of them after a pass */
+	uint32_t goals_met; /* bit i is set if goal i is met; all are after a pass */
 	const struct exercise_check *violated; /* a `never` or a goal; NULL: it started too often */
 	const struct exercise_check *tip;      /* NULL: none holds */
 	struct buf counterexample;	       /* a script */
-	schedule_rows rows;		       /* the same as a table */
+	schedule_rows rows;		       /* the schedule as a table */
 	size_t set_up;			       /* its index in the exercise */
-	size_t line;		 /* of the program that `message` blames, from 1; 0: none */
-	struct buf wrong_result; /* explain_wrong_result */
-	struct buf conditions;	 /* explain_checks */
+	size_t line;		 /* the program's line that `message` blames, from 1; 0: none */
+	struct buf wrong_result; /* the text of explain_wrong_result */
+	struct buf conditions;	 /* the text of explain_checks */
 };
 
 struct search;
@@ -45,9 +45,9 @@ struct search *search_new(const struct attempt *a);
 void search_free(struct search *s);
 /* Does a small part of the work, such as one request.  Returns false once the result is complete. */
 bool search_step(struct search *s);
-/* The result so far; it belongs to the search. */
+/* Returns the result so far; it belongs to the search. */
 const struct search_result *search_result(const struct search *s);
-/* Runs a whole search. */
+/* Runs a whole search and returns it.  Free it with search_free. */
 struct search *search_all(const struct attempt *a);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the files of the search (search.h) share. */
+/* The internal state and steps of the search for schedules (search.h). */
 #ifndef SESSION_EXERCISE_SEARCH_STATE_H
 #define SESSION_EXERCISE_SEARCH_STATE_H
 
@@ -11,9 +11,9 @@ struct run {
 	struct program_memory program, rival;
 	size_t line;	      /* index of the program's next line */
 	size_t turns;	      /* lines that the rival has run */
-	size_t starts;	      /* of the program */
-	size_t requests;      /* that it has made */
-	struct bytes request; /* the next one, expanded; in the world's heap */
+	size_t starts;	      /* the number of times that the program has started */
+	size_t requests;      /* the number of requests that the program has made */
+	struct bytes request; /* the next request, expanded; in the world's heap */
 	bool has_fault;
 	int64_t late_due_ms; /* when the delayed write arrives; 0: none is on its way */
 	unsigned lagging;    /* the follower that lags; 0: none */
@@ -22,9 +22,9 @@ struct run {
 };
 
 enum next_action {
-	CHOOSE_ORDER, /* of the next request and the next rival line */
+	CHOOSE_ORDER, /* branch on whether the next request or the next rival line comes first */
 	SEND_REQUEST,
-	INJECT_FAULTS /* into the request, one after the other; then send it without one */
+	INJECT_FAULTS /* try each fault on the request; then send it without one */
 };
 
 struct frame {
@@ -41,17 +41,17 @@ enum search_pass { PASS_ORDERS, PASS_CONTENTION, PASS_FAULTS };
 struct search {
 	const struct exercise *exercise;
 	struct command_line lines[PROGRAM_LINES_MAX];
-	struct heap *arena; /* of their texts */
+	struct heap *arena; /* holds the texts of `lines` */
 	size_t nlines;
 	struct trace *trace; /* NULL unless a condition reads it */
-	size_t set_up;	     /* of this pass */
+	size_t set_up;	     /* the index of this pass's set-up */
 	struct run start;
 	VEC(struct frame) stack;
 	enum search_pass pass;
 	uint64_t events;
-	int64_t longest_ms;		      /* of the schedules without a fault */
-	size_t fewest_requests, fewest_turns; /* of the counterexample */
-	struct buf text;		      /* room for one command */
+	int64_t longest_ms; /* the duration of the longest schedule without a fault */
+	size_t fewest_requests, fewest_turns; /* the size of the best counterexample so far */
+	struct buf text;		      /* scratch space for one command */
 	struct search_result result;
 };
 
@@ -61,23 +61,24 @@ struct search {
 void search_reject(struct search *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Leaves the rest of a run to a later step.  The search then owns its shell. */
 void search_push(struct search *s, enum next_action action, struct run run);
-/* The caller owns the copy's shell. */
+/* Returns a copy of the run with its own shell, which the caller owns. */
 struct run search_copy_run(const struct run *r);
 /* Runs a command to its end, and records no move. */
 void search_run_command(struct search *s, struct run *r, struct bytes command);
 void search_add_move(struct run *r, struct move move);
-/* Whether the program has finished, or has started too often. */
+/* Returns true if the program has finished, or has started too often. */
 bool search_has_ended(const struct search *s, const struct run *r);
 /* Executes assignments and jumps, up to the next request or the end of the program. */
 void search_find_request(struct search *s, struct run *r);
-/* What the program's next command would send first; NULL if it sends nothing. */
+/* Returns the first request that the program's next command would send, or NULL if it sends
+ * none. */
 const struct request *search_peek_request(struct search *s, struct run *r);
 bool search_writes_next(struct search *s, struct run *r);
 /* Addresses the next request to that member, as a real client may. */
 void search_route_request(struct search *s, struct run *r, unsigned member);
 /* Continues the program after its request has ended, or has been given up. */
 void search_end_request(struct search *s, struct run *r, struct injected_fault fault);
-/* After its last line, the rival begins again. */
+/* Runs the rival's next line.  After its last line, the rival begins again. */
 void search_run_rival_line(struct search *s, struct run *r);
 
 /* --- search_faults.c.  A function that gets a run or a frame by value owns it, and pushes what is

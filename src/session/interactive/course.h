@@ -9,29 +9,31 @@
 
 #include "session/interactive/demos.h"
 
-/* The name of a unit, from 1. */
+/* Returns the name of a unit; units are numbered from 1. */
 const char *course_unit_name(int unit);
-/* The unit of the loaded lesson; NULL unless that is in the course, and the session follows it. */
+/* Returns the unit of the loaded lesson; NULL unless that is in the course, and the session follows
+ * it. */
 const char *session_course_unit(const struct session *s);
 
-/* The first unsolved exercise that the loaded demo teaches; NULL if there is none, or if the
- * session follows the course. */
+/* Returns the first unsolved exercise that the loaded demo teaches, or NULL if there is none, or if
+ * the session follows the course. */
 const struct exercise *session_demo_exercise(struct session *s);
 
 /* These return entries of session_menu. */
 
-/* The loaded lesson; NULL unless it is in the course, and the session follows that. */
+/* Returns the loaded lesson; NULL unless it is in the course, and the session follows that. */
 const struct demo *session_course_lesson(struct session *s);
-/* The lesson after that one; NULL if there is none. */
+/* Returns the lesson after that one, or NULL if there is none. */
 const struct demo *session_course_next(struct session *s);
-/* The first lesson that is not done, or else the first one; NULL if no lesson was found. */
+/* Returns the first lesson that is not done, or else the first one, or NULL if no lesson was
+ * found. */
 const struct demo *session_course_resume(struct session *s);
 
 /* Starts or stops following the course at the loaded lesson.  Outside the course it has no effect. */
 void session_follow_course(struct session *s, bool on);
-/* Call after a script has been loaded. */
+/* Finds the loaded lesson's position in the course.  Call it after a script has been loaded. */
 void session_locate_in_course(struct session *s);
-/* Call between commands.  Notes that a demo of the course is at its end. */
+/* Marks a demo of the course as played if it is at its end.  Call it between commands. */
 void session_keep_progress(struct session *s);
 
 #endif

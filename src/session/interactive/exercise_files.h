@@ -7,11 +7,11 @@
 /* Adds the built-in exercises, in the order of their numbers. */
 void exercises_add_builtin(struct catalog *c);
 /* Adds the exercises among a directory's *.scope files, valid or not, in the order of their names.
- * False: errno says why the directory or one of these files cannot be read. */
+ * Returns false and sets errno if the directory or one of these files cannot be read. */
 bool exercises_add_directory(struct catalog *c, const char *path);
 /* Adds the built-in exercises, and then those in the user's demo directory. */
 void exercises_add_all(struct catalog *c);
-/* For completion: appends the names of those, one on each line. */
+/* Appends the names of the built-in and the user's exercises, one a line, for completion. */
 void exercises_put_names(struct buf *out);
 
 #endif

@@ -6,11 +6,12 @@
 
 /* The exercises that these functions return belong to the session. */
 
-/* The built-in exercises come first, in the order of their numbers; NULL after the last. */
+/* Returns the exercise at index i, or NULL after the last.  The built-in ones come first, in the
+ * order of their numbers. */
 const struct exercise *session_exercise(struct session *s, size_t i);
-/* By name, or by number: "14" or "e14".  NULL: there is none. */
+/* Returns the exercise with this name or number ("14" or "e14"), or NULL if there is none. */
 const struct exercise *session_exercise_named(struct session *s, const char *which);
-/* Whether the user has a solution file that passes it.  A safe program is not searched. */
+/* Returns true if the user has a solution file that passes it.  A safe program is not searched. */
 bool exercise_is_solved(const struct exercise *e);
 
 /* Writes the solution if the attempt has just been solved, unless a shorter one is there.  Keeps an

@@ -1,8 +1,8 @@
 /* A host runs a session for real clients (src/modes/serve) or on a real cluster
  * (src/modes/connect).  The session and the screen know only this.
  *
- * With a host the cluster moves by itself.  The end of the player's branch is the present, where
- * clients live; every other position is a look back, during which they wait.
+ * With a host the cluster runs by itself.  Clients are served at the end of the player's branch;
+ * they wait while the user views an earlier position.
  */
 #ifndef SESSION_HOST_H
 #define SESSION_HOST_H
@@ -14,28 +14,29 @@ struct host_status {
 	bool running;
 	bool ended;	       /* the screen must close */
 	int speed;	       /* the cluster's clock runs at 2^speed times the real one */
-	const char *story;     /* what goes on, or who waits and for how long */
-	const char *notice;    /* to be said once; "" */
+	const char *story;     /* what is happening, or which clients wait and for how long */
+	const char *notice;    /* a message to show once, or "" */
 	struct bytes followed; /* the client or key prefix of `follow`; empty: all */
 };
 
 struct session_host {
 	void *arg;
-	/* Gets every command, typed or of a key, and passes most of them on to session_run_here. */
+	/* Runs every command, typed or bound to a key, usually by calling session_run_here. */
 	enum session_result (*run)(void *arg, const struct command_line *l, struct buf *out,
 				   struct buf *err);
-	/* Told when a typed line or block is over.  `error` is NULL unless it was rejected,
+	/* Is called when a typed line or block has ended.  `error` is NULL unless it was rejected,
 	 * interrupted or discarded.  May be NULL. */
 	void (*line_ended)(void *arg, const char *error);
-	/* Asked before the screen quits.  True: it must not yet; the next status says why.  May be NULL. */
+	/* Is called before the screen quits.  Returns true to prevent that; the next status says
+	 * why.  May be NULL. */
 	bool (*holds_quit)(void *arg);
-	/* Serves until standard input is readable, a signal comes, or ms have passed (-1: no limit).
-	 * True: it has returned because the screen is out of date. */
+	/* Serves clients until standard input is readable, a signal arrives, or `ms` have passed
+	 * (-1: no limit).  Returns true if it stopped because the screen must be redrawn. */
 	bool (*serve)(void *arg, int ms);
 	struct host_status (*status)(void *arg);
 };
 
-/* The host must last until another one is set; NULL: none. */
+/* Sets the session's host, which must stay valid until another is set.  NULL removes it. */
 void session_set_host(struct session *s, const struct session_host *host);
 const struct session_host *session_host(const struct session *s);
 /* Runs a command as a session without a host does. */

@@ -1,8 +1,8 @@
-/* A lesson: a script, the branches that left it, and the place where somebody stands.  A page
- * begins with one, and finds its work again by one.
+/* Saves and restores a lesson: a script, the branches that left it, and the user's position.  The
+ * web page starts from a lesson, and stores the user's work as one.
  *
- * As text it is an object of JSON in ASCII without `<`, so it can stand in a page; the script is in
- * base64, since it may hold any byte.
+ * The format is a JSON object in ASCII without `<`, so that it can be embedded in HTML.  Scripts
+ * are in base64, since they may contain any byte.
  */
 #ifndef SESSION_LESSON_H
 #define SESSION_LESSON_H
@@ -11,15 +11,18 @@
 
 enum lesson_content {
 	LESSON_ALL_BRANCHES,
-	LESSON_CURRENT,	       /* the branches that lead to the current one */
-	LESSON_WITHOUT_ANSWERS /* the same without answers; a page also loses its demos */
+	LESSON_CURRENT, /* the branches that lead to the current one */
+	/* Like LESSON_CURRENT without answers; a page also loses its demos. */
+	LESSON_WITHOUT_ANSWERS
 };
 
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out);
-/* False: err says what is wrong; the session has what came before that. */
+/* Loads the output of lesson_write into the session.  On failure returns false with a message in
+ * `err`, and the session keeps what was loaded until then. */
 bool lesson_open(struct session *s, struct bytes text, struct buf *err);
 
-/* The page (session/interactive/ready_page.h) with the lesson of a player in place of its own. */
+/* Appends `page` (session/interactive/ready_page.h) with the player's lesson in place of its
+ * own. */
 void lesson_put_page(struct player *p, struct bytes page, enum lesson_content content,
 		     struct buf *out);
 

@@ -9,7 +9,7 @@
 /* The first line of a command, or a line that is not typed. */
 struct paste_mark {
 	size_t line;	      /* its number in the pasted text */
-	size_t at;	      /* the bytes that are typed before it */
+	size_t at;	      /* its byte offset in paste_progress.typed */
 	struct bytes skipped; /* the line, in `text`; empty for a command */
 };
 
@@ -17,14 +17,16 @@ struct paste_mark {
 struct paste_progress {
 	struct buf text, typed; /* as it was pasted, and as it is typed */
 	VEC(struct paste_mark) marks;
-	size_t next_mark, at; /* at: in `typed` */
-	bool is_abandoned;    /* another line has come in the place of its next one */
-	bool has_exited;      /* it has ended at a shell's `exit`; the other fields are zero */
+	/* The index of the next mark, and the offset of the next line in `typed`. */
+	size_t next_mark, at;
+	bool is_abandoned; /* another line has come in the place of its next one */
+	bool has_exited;   /* it has ended at a shell's `exit`; the other fields are zero */
 };
 
 /* Forgets the paste, and leaves it zeroed. */
 void paste_forget(struct paste_progress *p);
-/* Call it before each line runs.  Returns whether more lines of a paste follow that one. */
+/* Advances past a line; call it before each line runs.  Returns true if more lines of a paste
+ * follow. */
 bool paste_take_line(struct paste_progress *p, struct line_reader *reader, struct bytes line);
 /* Returns whether the line that has just quit is a shell's `exit` in the paste: it has a prompt, or
  * more lines follow it.  Such a line ends the paste, and not the session. */

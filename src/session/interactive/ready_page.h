@@ -1,4 +1,5 @@
-/* The page that `make web` has made: the program in WebAssembly, in one file, without a lesson. */
+/* Finds the web page's template that `make web` builds: the program in WebAssembly, in one file,
+ * without a lesson. */
 #ifndef SESSION_READY_PAGE_H
 #define SESSION_READY_PAGE_H
 
@@ -6,7 +7,8 @@
 
 #include "base/buf.h"
 
-/* False: err says what is missing, and how it is had. */
+/* Reads the template into `out`.  Returns false if it is missing or of another version; `err` then
+ * says how to get it. */
 bool ready_page(struct buf *out, struct buf *err);
 
 #endif

@@ -5,7 +5,7 @@
 #include "base/buf.h"
 
 /* Writes the text to the first free NAME.N.scope there, and puts that path into the empty `path`.
- * False: it cannot be written. */
+ * Returns false if it cannot be written. */
 bool replaced_keep(const char *name, struct bytes text, struct buf *path);
 
 #endif

@@ -5,12 +5,13 @@
 
 #include "base/buf.h"
 
-/* Appends the solution of the named exercise.  False: there is none. */
+/* Appends the solution of the named exercise.  Returns false if there is none. */
 bool solutions_read(const char *name, struct buf *text);
-/* Replaces it atomically.  False: err says why that has failed. */
+/* Replaces that solution atomically.  On failure returns false, with the reason in `err`. */
 bool solutions_write(const char *name, struct bytes text, struct buf *err);
-/* For a solution that could not be written: the other functions return it in the place of its file,
- * until the program ends or solutions_write succeeds.  False: this store does not take it. */
+/* Keeps in memory a solution that could not be written.  The other functions use it instead of its
+ * file, until the program ends or solutions_write succeeds.  Returns false if this store cannot do
+ * that. */
 bool solutions_hold(const char *name, struct bytes text);
 /* Appends the name of each exercise that has a solution, followed by a NUL byte. */
 void solutions_put_names(struct buf *out);

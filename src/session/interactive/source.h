@@ -5,9 +5,10 @@
 
 #include "session/interactive/session.h"
 
-/* The prompt of a paused script, owned by the session; NULL: none is paused. */
+/* Returns the prompt of a paused script, owned by the session, or NULL if none is paused. */
 const char *sourced_question(const struct session *s);
-/* Runs the pending command after "y" or "yes", else skips it; then continues.  As session_exec. */
+/* Runs the pending command if the answer is "y" or "yes", or else skips it; then resumes the
+ * script.  Returns SESSION_OK, or SESSION_ERROR with a message in `err`. */
 enum session_result sourced_answer(struct session *s, struct bytes answer, struct buf *out,
 				   struct buf *err);
 /* Drops the rest of the script, if there is one. */

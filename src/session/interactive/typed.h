@@ -1,4 +1,4 @@
-/* What the function of a session's command gets. */
+/* The arguments of the handlers of LAYER_SESSION commands. */
 #ifndef SESSION_TYPED_H
 #define SESSION_TYPED_H
 
@@ -9,9 +9,9 @@ struct typed {
 	struct buf *out, *err;
 };
 
-/* False, with a message that says how the command is used. */
+/* Appends the command's usage error to t->err.  Returns false. */
 bool typed_wrong(const struct typed *t);
-/* Word i behind the command's name; free() it. */
+/* Returns a copy of argument i as a string, which the caller frees. */
 char *typed_word(const struct typed *t, size_t i);
 
 #endif

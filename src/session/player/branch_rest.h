@@ -1,4 +1,4 @@
-/* What a branch has left behind, for a recording that follows it. */
+/* Writes the inputs of a parent branch after the fork, so that a recording can remove them. */
 #ifndef SESSION_PLAYER_BRANCH_REST_H
 #define SESSION_PLAYER_BRANCH_REST_H
 
@@ -8,6 +8,7 @@ struct player;
 
 struct branch_rest {
 	size_t first; /* the number of inputs that the two branches share */
+	/* The number of commands that only the parent has. */
 	size_t commands;
 };
 

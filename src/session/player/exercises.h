@@ -8,16 +8,17 @@
 /* Sets where `exercise NAME` looks.  Call it before the first input; the catalog must outlive p. */
 void player_set_catalog(struct player *p, struct catalog *c);
 
-/* The exercise that the session's first command opens; NULL if that is another command. */
+/* Returns the exercise that the session's first command opens, or NULL if that is another
+ * command. */
 const struct exercise *player_first_exercise(const struct player *p);
 
 /* Searches the schedules of the program that has been typed; player_submission has the result.  A
  * counterexample becomes a branch, which a player that keeps lessons also switches to.  The search
- * shows its progress and may rest like a long command.  False: Ctrl-C has stopped it. */
+ * shows its progress and may rest like a long command.  Returns false if Ctrl-C has stopped it. */
 bool player_submit(struct player *p);
-/* From a counterexample back to the program.  False: none is shown. */
+/* Switches from a counterexample back to the program's branch.  Returns false if none is shown. */
 bool player_leave_counterexample(struct player *p);
-/* Whether branch i is a counterexample, or has left one. */
+/* Returns true if branch i is a counterexample, or has left one. */
 bool player_is_in_counterexample(const struct player *p, size_t i);
 
 /* Moves to the next hint; the task follows the last one.  player_hint returns it. */

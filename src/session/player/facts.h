@@ -1,4 +1,5 @@
-/* What a command line says about itself before it runs.  The screen plans a demo's layout from it. */
+/* Extracts facts from a command line without running it.  The screen plans a demo's layout from
+ * them. */
 #ifndef SESSION_PLAYER_FACTS_H
 #define SESSION_PLAYER_FACTS_H
 
@@ -9,8 +10,8 @@ enum { FACT_TEXT = 256 };
 /* Texts are cut to the size of their fields, and are empty if the line has none. */
 struct command_facts {
 	const struct command_row *row; /* NULL: the line names no command */
-	char client[32];	       /* of `as NAME` */
-	char setting[32];	       /* of `set NAME VALUE` */
+	char client[32];	       /* the NAME of `as NAME` */
+	char setting[32];	       /* the NAME of `set NAME VALUE` */
 	/* The key that it writes or watches, a setting's value, or the argument of a screen command. */
 	char argument[FACT_TEXT];
 	bool writes;	   /* it puts or deletes keys */

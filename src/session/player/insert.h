@@ -1,5 +1,5 @@
-/* A line becomes an input at the present position, between two others, and runs.  Where something
- * behind that position has run already, the line begins a branch. */
+/* Inserts a line as an input at the current position, between two others, and runs it.  If a later
+ * input has already run, the line begins a branch. */
 #ifndef SESSION_PLAYER_INSERT_H
 #define SESSION_PLAYER_INSERT_H
 
@@ -13,24 +13,27 @@ enum source {
 	FROM_PERSON  /* forgotten if it rejects its arguments */
 };
 
-/* Runs the line and appends what it prints to out.  If it was interrupted, the caller has that
- * written (player_write_interrupt).  SHELL_MALFORMED: err says why. */
+/* Inserts and runs the line; for FROM_PERSON its output is appended to `out`.  If it is
+ * interrupted, the caller must call player_write_interrupt.  Returns SHELL_OK, or SHELL_MALFORMED
+ * with the reason in `err`. */
 enum shell_result player_insert(struct player *p, const struct command_line *l, enum source source,
 				struct buf *out, struct buf *err);
-/* The same for a text of the program's own, or one that has been read before. */
+/* Parses `text` and calls player_insert, discarding the output. */
 enum shell_result player_insert_text(struct player *p, struct bytes text, enum source source,
 				     struct buf *err);
-/* Returns a copy of the shell that takes a line even inside a command.  The caller frees it. */
+/* Returns a copy of the shell that accepts a line even inside a command.  It never writes to the
+ * trace, and can read it only if `looks` is set.  The caller frees it. */
 struct shell *player_copy_aside(const struct player *p, bool looks);
-/* Runs a line where it can do no harm.  True: it changes something, and is still to be run. */
+/* Tries a line on such a copy.  Returns true if it would change the simulation, and so must still
+ * be run.  Otherwise appends its output. */
 bool player_try_aside(struct player *p, const struct command_line *l, struct buf *out);
 /* Appends a script's items as inputs.  Without questions, a step begins after the previous command,
  * so that what explains a command belongs to its step. */
 void branch_add_script(struct branch *b, const struct scope *s);
-/* Does typing this command leave the lesson?  Settings do not change its subject. */
+/* Returns true if typing this command leaves the lesson for free play.  Settings do not. */
 bool player_leaves_lesson(const struct player *p, const struct command_row *row);
-/* Begins a branch with the present one's inputs up to a position between two of them, and makes
- * it the present one. */
+/* Creates a branch with the current one's inputs up to `at`, which must be between two inputs, and
+ * makes it current. */
 void player_fork(struct player *p, struct player_position at);
 
 #endif

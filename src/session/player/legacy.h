@@ -5,7 +5,8 @@
 
 #include "session/script/stage.h"
 
-/* As shell_try and stage_try, except that a line that is left out may have changed the simulation. */
+/* These begin a line like shell_try and stage_try, and return false or STAGE_REJECTED if it is left
+ * out of the history.  Such a line may still have changed the simulation. */
 bool legacy_shell_try(struct shell *sh, const struct command_line *l);
 enum stage_result legacy_stage_try(struct stage *d, const struct command_line *l, struct buf *err);
 

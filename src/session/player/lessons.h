@@ -17,8 +17,8 @@ void player_reset_stepping(struct player *p, enum stepping_reset when);
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err);
 
-/* A new player at the start of the current branch's script, with p's title and interrupt flag.
- * Free it with player_free.  NULL: the branch is empty. */
+/* Returns a new player at the start of the current branch's script, with p's title and interrupt
+ * flag.  Free it with player_free.  Returns NULL if the branch is empty. */
 struct player *player_copy_script(const struct player *p);
 
 #endif

@@ -1,30 +1,30 @@
-/* A player that real clients feed (`etcdscope serve`): one branch, which grows at its end and is
- * forgotten at its beginning.  The end is the present; every other position is a look back.
- */
+/* Support for a player that real clients feed (`etcdscope serve`).  It has one branch, which grows
+ * at its end and is discarded at its beginning.  The end is the live state. */
 #ifndef SESSION_PLAYER_LIVE_H
 #define SESSION_PLAYER_LIVE_H
 
 #include "session/player/player.h"
 
 bool player_is_at_end(const struct player *p);
-/* Before the first input: requests take no numbers until player_ask, as in a script with
- * questions. */
+/* Leaves requests unnumbered until player_ask, as in a script with questions.  Call it before the
+ * first input. */
 void player_expect_questions(struct player *p);
-/* How often `new` or a setting has replaced the world. */
+/* Returns how often `new` or a setting has replaced the simulation. */
 uint32_t player_worlds(const struct player *p);
-/* The text of input i, a command. */
+/* Returns the text of input i, a command. */
 struct bytes player_input_text(const struct player *p, size_t i);
-/* Bytes that the inputs from i on hold, texts and outputs. */
+/* Returns the memory, in bytes, of the inputs from index i on, with their texts and output. */
 size_t player_input_bytes(const struct player *p, size_t i);
 
 size_t player_checkpoints(const struct player *p);
-/* Does the command only look, whatever the world is like? */
+/* Returns true if the command changes nothing, whatever the simulation's state. */
 bool player_only_looks(const struct command_line *l);
 
-/* Forgets the inputs up to the first checkpoint behind input n, which must exist, and returns how many; never all.  Positions and
- * steps count from there afterwards.  The player stands at its end. */
+/* Discards the inputs up to the first checkpoint after input n, and returns how many; it never
+ * discards all.  Positions and steps then count from there.  Input n must exist, and the player
+ * must be at its end. */
 size_t player_forget_past(struct player *p, size_t n);
-/* Makes the position the end; inside a command, the beginning of that command. */
+/* Discards the inputs after the current position, and the running command if there is one. */
 void player_forget_future(struct player *p);
 
 /* Returns etcdctl's exit status for the last command, and resets it to 0. */

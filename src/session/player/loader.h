@@ -6,7 +6,8 @@
 #include "session/player/player.h"
 #include "session/script/resolver.h"
 
-/* It must not move.  Once the resolver is done, resolver.script is for player_load_checked. */
+/* The struct's address must not change.  Once the resolver is done, pass resolver.script to
+ * player_load_checked. */
 struct player_loader {
 	struct resolver resolver;
 	const struct player *player;
@@ -14,7 +15,8 @@ struct player_loader {
 };
 
 void player_loader_init(struct player_loader *l, const struct player *p, const struct scope *s);
-/* Like resolver_read.  An empty script is an error. */
+/* Reads up to `items` further items.  Returns false, with a message in `err`, if the script is
+ * invalid or empty. */
 bool player_loader_read(struct player_loader *l, size_t items, struct buf *err);
 void player_loader_free(struct player_loader *l);
 

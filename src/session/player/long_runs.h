@@ -10,7 +10,7 @@ void player_batch_progress(struct player *p, bool on);
 void player_show_progress(struct player *p);
 /* Counts a Ctrl-C that came during a command without events, and clears its flag. */
 void player_poll_interrupt(struct player *p);
-/* Whether the commands before a script's first question are running. */
+/* Returns true if the commands before a script's first question are running. */
 bool player_is_in_set_up(const struct player *p);
 /* Interrupts the set-up of the next script that is loaded, at this position: inside a command, or,
  * with event 0, before it. */

@@ -14,12 +14,12 @@ struct origin_query {
 
 #define NO_INPUT SIZE_MAX
 
-/* The input below `end` that raised the counter to the value; NO_INPUT if none or several did.  `end` is at most
- * player_inputs_begun.  The time grows with the distance from `end`. */
+/* Returns the input below `end` that raised the counter to the value; NO_INPUT if none or several
+ * did.  `end` is at most player_inputs_begun.  The time grows with the distance from `end`. */
 size_t player_find_origin(const struct player *p, struct origin_query query, size_t end);
-/* The number of the step that has input i; 0 for the set-up. */
+/* Returns the number of the step that has input i; 0 for the set-up. */
 size_t player_step_of_input(const struct player *p, size_t i);
-/* The simulated time at which input i began; it must have begun. */
+/* Returns the simulated time at which input i began; it must have begun. */
 int64_t player_input_ms(const struct player *p, size_t i);
 
 #endif

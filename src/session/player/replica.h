@@ -14,13 +14,15 @@ struct player;
 struct player *replica_new(const struct stage *stage, bool numbering);
 /* Repeats a command.  An empty text stands for a question. */
 void replica_repeat(struct player *replica, struct bytes text);
-/* False if the simulations have diverged, as they may after `back`, which counts other steps. */
+/* Returns false if the simulations have diverged, as they may after `back`, which counts other
+ * steps. */
 bool replica_agrees(const struct player *replica, const struct stage *stage);
 
-/* Whether the command that p is beginning is a line of a script, whose output `save` records. */
+/* Returns true if the command that p is beginning is a line of a script, whose output `save`
+ * records. */
 bool player_begins_script_line(const struct player *p);
-/* The player that this command pictures: p's replica for a line of a script, else p.  It belongs
- * to p, and is valid until p moves. */
+/* Returns the player that this command pictures: p's replica for a line of a script, else p.  It
+ * belongs to p, and is valid until p moves. */
 struct player *player_pictured(struct player *p);
 
 #endif

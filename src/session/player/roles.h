@@ -1,4 +1,4 @@
-/* The roles of the members where a step began, for those who read the trace from there on. */
+/* The members' roles at the start of a step, for code that reads the trace from there. */
 #ifndef SESSION_PLAYER_ROLES_H
 #define SESSION_PLAYER_ROLES_H
 
@@ -12,7 +12,8 @@ struct member_roles {
 	uint16_t leaders, down;
 };
 
-/* Step k must have begun.  For step 0, the roles with which a cluster starts. */
+/* Returns the roles at the start of step k, which must have begun.  Step 0 has those of a new
+ * cluster. */
 struct member_roles player_step_roles(const struct player *p, size_t k);
 
 #endif

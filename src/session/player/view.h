@@ -27,7 +27,7 @@ struct player_mark {
 	int64_t rev;				/* highest store revision of any member */
 	uint64_t term, log, committed, applied; /* as the header showed them */
 	unsigned leader;
-	uint32_t commands; /* that the shell had begun */
+	uint32_t commands; /* the number of commands that the shell had begun */
 	int64_t ms;	   /* simulated time */
 };
 
@@ -36,7 +36,8 @@ struct player_mark {
 const struct shell *player_shell(const struct player *p);
 const struct world *player_world(const struct player *p);
 const struct trace *player_trace(const struct player *p);
-/* A summary of the recent trace, including earlier steps.  The call brings it up to date. */
+/* Returns a summary of the recent trace, including earlier steps.  The call brings it up to
+ * date. */
 const struct recent *player_recent(struct player *p);
 struct player_mark player_mark(const struct player *p);
 
@@ -49,7 +50,7 @@ size_t player_steps(const struct player *p);	   /* 0: free play */
 /* The trace holds the records of the current step and of some before it: back to every 32nd step,
  * or to the start of the cluster.  Returns the first of these steps. */
 size_t player_first_traced(const struct player *p);
-/* The number of the first trace record of step k. */
+/* Returns the number of the first trace record of step k. */
 uint64_t player_step_record(const struct player *p, size_t k);
 /* True for a script whose steps are marked by its author, such as a demo. */
 bool player_is_lesson(const struct player *p);
@@ -68,22 +69,24 @@ const char *player_narration(const struct player *p);
 const char *player_answer(const struct player *p);
 const char *player_next_question(const struct player *p);
 const char *player_next_answer(const struct player *p);
-/* The message at the end of a script: "This is the end of branch b: `branch main` goes back." */
+/* Returns the message at the end of a script: "This is the end of branch b: `branch main` goes
+ * back." */
 const char *player_end_text(const struct player *p);
 
 /* --- commands */
 
-/* The command that is running or ran last. */
+/* Returns the command that is running or ran last. */
 const char *player_command_text(const struct player *p);
-/* The same without `as NAME`.  In an exercise, this and the row are of the command that runs for the
- * typed one: an expanded line of a program, or a command of a prediction. */
+/* Returns that command without `as NAME`.  In an exercise, this and player_command_row describe the
+ * command that runs for the typed one: an expanded line of a program, or a command of a
+ * prediction. */
 const char *player_command_alone(const struct player *p);
 const struct command_row *player_command_row(const struct player *p); /* NULL: there is none */
-/* What that command has printed so far. */
+/* Returns what that command has printed so far. */
 struct bytes player_output(const struct player *p);
-/* The next command of the script; "" at the end. */
+/* Returns the next command of the script; "" at the end. */
 const char *player_next_text(const struct player *p);
-/* The commands of the next step, one per line. */
+/* Returns the commands of the next step, one per line. */
 const char *player_next_commands(const struct player *p);
 const char *player_next_command(const struct player *p); /* the last of them */
 
@@ -93,24 +96,24 @@ struct player_input {
 	uint32_t command; /* once it has begun: the number of the first shell command from it on */
 };
 
-/* Input i of the current branch; i must be below player_end(p).input. */
+/* Returns input i of the current branch; i must be below player_end(p).input. */
 struct player_input player_input_at(const struct player *p, size_t i);
-/* The facts of input i, whether or not it has run; NULL if it is not a command. */
+/* Returns the facts of input i, whether or not it has run, or NULL if it is not a command. */
 const struct command_facts *player_input_facts(const struct player *p, size_t i);
-/* The number of inputs that have run or are running. */
+/* Returns the number of inputs that have run or are running. */
 size_t player_inputs_begun(const struct player *p);
-/* The first input of the current step. */
+/* Returns the first input of the current step. */
 size_t player_step_input(const struct player *p);
-/* The first input of step 1; those before it are set-up. */
+/* Returns the first input of step 1; those before it are set-up. */
 size_t player_first_step_input(const struct player *p);
 /* Appends the inputs from number `first` on, with their output, as a script. */
 void player_write_from(const struct player *p, size_t first, struct buf *out);
 
 /* --- exercises */
 
-/* The exercise that is open, or whose counterexample is shown; NULL: none. */
+/* Returns the exercise that is open, or whose counterexample is shown, or NULL if there is none. */
 const struct exercise *player_exercise(const struct player *p);
-/* Its `exercise` is NULL unless one is open. */
+/* Returns the attempt, whose `exercise` is NULL unless one is open. */
 const struct attempt *player_attempt(const struct player *p);
 bool player_has_solved(const struct player *p);
 

@@ -7,16 +7,16 @@
 
 enum whatif_news { WHATIF_NO_NEWS, WHATIF_MADE_TABLE, WHATIF_OPENED_RUN };
 
-/* The player's part of its state. */
+/* The player's state for `whatif`. */
 struct player_whatif {
 	struct whatif_host host;     /* for the whatif lines of a script */
-	struct whatif *table;	     /* owned; the latest; may be NULL */
-	bool is_typed;		     /* else a line of the script has made it */
-	uint64_t tables;	     /* counts them */
+	struct whatif *table;	     /* the latest table, or NULL; owned */
+	bool is_typed;		     /* a typed line made the table, not a line of the script */
+	uint64_t tables;	     /* the number of tables made so far */
 	const struct branch *branch; /* with `after`: where it was made */
 	struct player_position after;
 	size_t from_input; /* its runs begin before this input; SIZE_MAX: where it was made */
-	const struct whatif_run *opened; /* by the line that is running */
+	const struct whatif_run *opened; /* the run that the current line has opened, or NULL */
 	enum whatif_news news;
 	struct whatif_waiter waiter; /* for typed lines */
 	bool opens_any_run;	     /* see player_open_any_whatif_run */
@@ -28,16 +28,18 @@ struct player_whatif {
 void player_host_whatif(struct player *p);
 void player_forget_whatif(struct player *p);
 
-/* The table that was made at the present position; NULL if there is none.  It belongs to the player. */
+/* Returns the table that was made at the present position, or NULL if there is none.  It belongs to
+ * the player. */
 const struct whatif *player_whatif(const struct player *p);
-/* Whether that table belongs to the present step of a script. */
+/* Returns true if that table belongs to the present step of a script. */
 bool player_whatif_is_step(const struct player *p);
-/* A number that differs for each table. */
+/* Returns a number that differs for each table. */
 uint64_t player_whatif_number(const struct player *p);
 /* Returns what typed lines have done since the last call. */
 enum whatif_news player_take_whatif_news(struct player *p);
 
-/* Calls show after each run of a typed whatif; it may look, but not move.  NULL: nobody is called. */
+/* Sets a callback for after each run of a typed whatif, or NULL for none.  It must not move the
+ * player. */
 void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), void *arg);
 /* Makes a typed `whatif` print lists instead of tables, for a screen reader.  That of a script still
  * prints its table, because the output is recorded. */
@@ -50,15 +52,18 @@ void player_open_any_whatif_run(struct player *p, bool on);
 void player_print_whatif_steps(struct player *p);
 /* Appends the inputs from `first` up to the present position, if they are such steps. */
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out);
-/* Whether a typed command has changed the opened run that the branch replays, so that its remaining
- * steps no longer lead to its cell. */
+/* Returns true if a typed command has changed the opened run that the branch replays, so that its
+ * remaining steps no longer lead to its cell. */
 bool player_has_changed_whatif_run(const struct player *p);
-/* Call it after a typed command: takes back the story of a run that the command has changed. */
+/* Replaces the remaining narration of an opened run that a typed command has changed.  Call it
+ * after each typed command. */
 void player_retract_whatif_story(struct player *p);
-/* A whatif_host.rewind whose argument is a player. */
+/* Implements whatif_host.rewind for a player.  Appends the last command that whatif could repeat,
+ * and returns a new shell in the state before it; NULL if there is none. */
 struct shell *player_rewind_for_whatif(void *player, struct buf *command, struct buf *err);
 
-/* Runs a typed whatif line, which becomes no input.  False: err says why it is not allowed. */
+/* Runs a typed whatif line, which becomes no input.  On failure it returns false, and `err` says
+ * why it is not allowed. */
 bool player_type_whatif(struct player *p, const struct command_line *l, struct buf *out,
 			struct buf *err);
 

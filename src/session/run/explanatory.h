@@ -6,13 +6,14 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/output/output_parts.h"
 
-/* Whether two outputs of a command are equal apart from explanatory text.  Both are lines of a
- * script; only `|` lines count.  command is NULL if the output is not that of a single command.
- * `output` is what the actual lines were made from.  An error must stay an error, in any wording. */
+/* Returns true if two outputs of a command are equal apart from explanatory text.  Both are lines
+ * of a script; only `|` lines count.  command is NULL if the output is not that of a single
+ * command.  `output` is what the actual lines were made from.  An error must stay an error, in any
+ * wording. */
 bool explanatory_difference(const struct command_line *command, struct bytes recorded,
 			    struct bytes actual, struct output output);
-/* Whether the command's output may depend on the mode (see replica_agrees), so that no recording is
- * held to it.  command may be NULL. */
+/* Returns true if the command's output may depend on the mode (see replica_agrees), so that no
+ * recording is held to it.  command may be NULL. */
 bool output_depends_on_mode(const struct command_line *command);
 
 #endif

@@ -9,13 +9,15 @@
 #include "session/player/player.h"
 
 struct progress_report {
-	const struct player *player; /* of progress_follow */
-	int64_t begin_s, due_s;	     /* on the monotonic clock */
+	const struct player *player; /* the player of progress_follow, or NULL */
+	/* The times of the start and of the next report, on the monotonic clock. */
+	int64_t begin_s, due_s;
 	int64_t sample_s, sample_ms; /* that clock and the cluster's at a command's first tick */
 	bool spans_commands;	     /* the time counts from the first tick of all */
 };
 
-/* Call it every few thousand events of a command; first: for the first time in that command. */
+/* Prints a line of progress if one is due.  Call it every few thousand events, with `first` set the
+ * first time in each command. */
 void progress_tick(struct progress_report *r, const struct shell *sh, bool first);
 /* Reports the long commands of a player.  r must last as long as the player moves. */
 void progress_follow(struct progress_report *r, struct player *p);

@@ -7,7 +7,7 @@
 
 /* Starts zeroed, and then expects nothing. */
 struct echo {
-	struct buf key; /* or the prefix */
+	struct buf key; /* the expected key or prefix */
 	bool has_key, is_range, has_values;
 	bool hides_commands; /* a key or value is skipped even if it is a valid command */
 	bool is_foreign;     /* a key or value has come that the simulation lacks */
@@ -17,9 +17,9 @@ struct echo {
 void echo_free(struct echo *e);
 /* Expects the keys that a command prints, if any. */
 void echo_expect(struct echo *e, const struct command_line *l, bool has_prompt);
-/* Whether the line is one of the expected keys.  In a range only single words count, and in a range
- * without a prefix a command counts only after foreign output, or if the simulation printed it too
- * (is_answer). */
+/* Returns true if the line is one of the expected keys.  In a range only single words count, and in
+ * a range without a prefix a command counts only after foreign output, or if the simulation printed
+ * it too (is_answer). */
 bool echo_is_key(const struct echo *e, struct bytes line, bool is_answer);
 
 #endif

@@ -33,17 +33,19 @@ struct extent {
 	struct pasted_scan scan;
 };
 
-/* The state for a script's command: `kubectl apply -f NAME` has a block if a manifest follows.
- * EXTENT_UNDECIDED: only comments follow so far; if that is all, there is no block. */
+/* Returns the state for a script's command: `kubectl apply -f NAME` has a block if a manifest
+ * follows.  EXTENT_UNDECIDED: only comments follow so far; if that is all, there is no block. */
 struct extent extent_begin(struct bytes line, struct bytes following);
-/* Whether the command needs another line.  text is all its lines so far, without a final newline;
- * it may move between calls. */
+/* Returns true if the command needs another line.  text is all its lines so far, without a final
+ * newline; it may move between calls. */
 bool extent_wants_more(struct extent *e, struct bytes text);
-/* Whether the next line, which is not blank or a comment, shows that the first one was prose. */
+/* Returns true if the next line, which is not blank or a comment, shows that the first one was
+ * prose. */
 bool extent_proves_prose(const struct extent *e, struct bytes next);
-/* Whether the end of the input completes the command, as it does a transcript of `txn -i`. */
+/* Returns true if the end of the input completes the command, as it does a transcript of `txn
+ * -i`. */
 bool extent_may_end(const struct extent *e);
-/* The static error message for a command that needs another line and gets none. */
+/* Returns the static error message for a command that needs another line and gets none. */
 const char *extent_error(const struct extent *e);
 
 #endif

@@ -1,34 +1,37 @@
-/* A cluster that begins with what a real member has left: `new --from=FILE`, and `open`. */
+/* Starts a cluster with the data of a real member: `new --from=FILE`, and `open`. */
 #ifndef SCRIPT_FROM_H
 #define SCRIPT_FROM_H
 
 #include "shell/interpreter/shell.h"
 
-/* The name of the file on the world's own disk: `snapshot status db`. */
+/* The loaded file's name on the simulated disk, as in `snapshot status db`. */
 #define FROM_NAME "db"
 
-/* What `new` was told of a file; path.n == 0: nothing. */
+/* The values of --from and --sha256.  `path` is empty if no file was given. */
 struct from {
 	struct bytes path;
-	struct bytes sha256; /* in hexadecimal; n == 0: whichever the file has */
+	struct bytes sha256; /* in hexadecimal; empty: any content is accepted */
 };
 
-/* Takes --from and --sha256.  False: the setting is another one. */
+/* Stores the value if `name` is "from" or "sha256".  Returns false for any other name. */
 bool from_set(struct from *f, struct bytes name, struct bytes value);
-/* Is there such a database?  Else why says what is wrong. */
+/* Returns false, with the reason in `why`, if the database does not exist or --sha256 lacks
+ * --from. */
 bool from_check(const struct from *f, struct buf *why);
-/* Is it the file that was meant?  The same; it reads all of it if a SHA-256 was told. */
+/* Verifies the file's SHA-256, if one was given.  Returns false, with the reason in `why`, if it
+ * differs or the file is unreadable. */
 bool from_is_meant(const struct from *f, struct buf *why);
-/* The content of the file becomes that of a world that has just begun.  notes: what whoever reads
- * on should know, a line each.  False: why says what is wrong; the world is as it was. */
+/* Loads the database into a simulation that has just begun, and appends notes for the user, one a
+ * line.  On failure returns false with the reason in `why`, and the simulation is unchanged. */
 bool from_fill(struct shell *sh, struct bytes path, struct buf *notes, struct buf *why);
 
-/* Appends a line, and to a `new --from=FILE` without one the file's SHA-256: so what is kept of the
- * line means this file alone. */
+/* Appends a command line for a recording.  A `new --from=FILE` without --sha256 gets that flag, so
+ * that it replays only with the same file. */
 void from_record(struct buf *out, struct bytes line);
 
-/* For a `new` in the file `script` whose --from is missing in the working directory but exists beside
- * the script: appends the line with that absolute path.  False for any other line. */
+/* For a `new` in the file `script` whose --from is missing in the working directory but exists
+ * beside the script, appends the line with that absolute path and returns true.  Returns false for
+ * any other line. */
 bool from_beside_script(struct buf *out, const struct command_line *l, const char *script);
 
 #endif

@@ -20,7 +20,7 @@ struct gathered {
 	struct extent extent; /* of text */
 	bool may_end;	      /* a transaction has just ended: the `end` of a script may follow */
 
-	bool may_stand_alone, is_prose; /* the first line of text */
+	bool may_stand_alone, is_prose; /* both describe the first line of `text` */
 	size_t first_line, line;	/* the numbers of that line and of the last one */
 	size_t after_watch; /* the line before which a watch -i ends if it has no `end`; 0: none */
 	struct unclosed_lines unclosed;
@@ -38,9 +38,10 @@ enum gather_result {
 
 /* Takes the next line, without its line ending. */
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line);
-/* Call it at the end of the input.  True: the text has been cut short, and is complete. */
+/* Call it at the end of the input.  Returns true if it has shortened `text` to a complete command;
+ * gather_reread then yields the other lines. */
 bool gather_give_up(struct gathered *g);
-/* Appends the next line that must be read again.  False: there is none. */
+/* Appends the next line that must be read again.  Returns false if there is none. */
 bool gather_reread(struct gathered *g, struct buf *line);
 
 #endif

@@ -17,25 +17,27 @@ enum line_kind {
 };
 
 enum line_kind scope_line_kind(struct bytes line);
-/* Whether the line would be a question, an answer or a recorded line without its indentation. */
+/* Returns true if the line would be a question, an answer or a recorded line without its
+ * indentation. */
 bool scope_has_indented_mark(struct bytes line);
-/* Whether the line is a command that begins with a prompt or with etcdctl. */
+/* Returns true if the line is a command that begins with a prompt or with etcdctl. */
 bool scope_is_shell_command(struct bytes line);
-/* Whether some line of a text has a prompt other than `> `. */
+/* Returns true if some line of a text has a prompt other than `> `. */
 bool scope_has_shell_prompt(struct bytes text);
 
 /* Zeroed at the start of a script. */
 struct quotations {
 	bool has_shell_lines, has_looked_ahead;
 };
-/* Whether a command's first line is a quotation, which has no further lines: `> txn` in a text with a
- * shell's commands.  following: the rest of the script, as far as it is known. */
+/* Returns true if a command's first line is a quotation, which has no further lines: `> txn` in a
+ * text with a shell's commands.  following: the rest of the script, as far as it is known. */
 bool scope_is_quotation(struct quotations *q, struct bytes line, struct bytes following);
 struct extent;
-/* Call this for every other command, with its complete extent and its first line. */
+/* Updates `q` for a command that is not a quotation, given its complete extent and its first
+ * line. */
 void scope_note_command(struct quotations *q, const struct extent *e, struct bytes line);
-/* Whether a line after an unfinished command is no part of it: it is recorded output or trace, which a
- * password never is, or it shows that the command was prose. */
+/* Returns true if a line after an unfinished command is no part of it: it is recorded output or
+ * trace, which a password never is, or it shows that the command was prose. */
 bool scope_ends_command(const struct extent *e, struct bytes line);
 
 #endif

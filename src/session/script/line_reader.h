@@ -24,8 +24,9 @@ enum { SCRIPT_EXPANSION_MAX = 1000 << 20 };
 
 /* Starts zeroed.  The caller may set the first three fields, and those of `commands` that say so. */
 struct line_reader {
-	const char *path; /* of the script, for `new --from`; NULL: it has none */
-	bool is_typed;	  /* by a person, who must be told of each line that is not a command */
+	const char *path; /* the script's path, for `new --from`; NULL: it has none */
+	/* A person types the lines, and must be told of each that is not a command. */
+	bool is_typed;
 	bool has_own_commands; /* the caller parses them: of `command`, only the text is set */
 
 	struct command_line command; /* the one that line_reader_next returned last */
@@ -44,9 +45,10 @@ struct line_reader {
 	bool is_output, has_commands;
 	bool follows_answer;		/* the previous line repeated a line of the output */
 	bool was_fronted, was_prompted; /* the fields of `pasted` before the line */
-	bool has_fronted, has_prompts;	/* some line of the script is so */
-	bool has_looked_ahead;		/* for prompts */
-	bool has_shell_ahead;		/* and has found a line with etcdctl */
+	/* Some line of the script is fronted (shell/paste/paste.h), or has a prompt. */
+	bool has_fronted, has_prompts;
+	bool has_looked_ahead; /* line_reader_look_ahead has run */
+	bool has_shell_ahead;  /* it has found a line with etcdctl */
 };
 
 void line_reader_free(struct line_reader *r);
@@ -56,32 +58,38 @@ void line_reader_at(struct line_reader *r, size_t line);
 /* Searches the rest of the script for prompts, once.  Before a shell's first prompt, too, `> ` marks a
  * quotation.  line_reader_read calls it when it needs to. */
 void line_reader_look_ahead(struct line_reader *r, struct bytes following);
-/* Reads a line, which must outlive its commands.  An assignment and pasted output have none.
- * following: the rest of the script, as far as it is known.  is_program: the line belongs to the
- * program of a safe exercise.  False: none of its commands may run, and err says why. */
+/* Parses a line, which must outlive its commands.  An assignment and pasted output have none.
+ * `following` is the rest of the script, as far as it is known.  `is_program` says that the line
+ * belongs to the program of a safe exercise.  Returns false, with the reason in `err`, if none of
+ * its commands may run. */
 bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes following,
 		      bool is_program, struct buf *err);
-/* Returns the line's next command whose condition holds, valid until the next call; NULL: none is
- * left.  succeeded: of the command that it returned before. */
+/* Returns the line's next command whose condition holds, valid until the next call, or NULL if none
+ * is left.  `succeeded` is the result of the previous one. */
 const struct command_line *line_reader_next(struct line_reader *r, bool succeeded);
-/* The same whatever its condition, for a caller that checks the commands before any runs. */
+/* Returns the next command whatever its condition, or NULL, for a caller that checks the commands
+ * before any runs. */
 const struct command_line *line_reader_next_any(struct line_reader *r);
-/* Call it with the output of a line's commands: a transcript may repeat that below the line. */
+/* Records the output of a line's commands, which a transcript may repeat below the line. */
 void line_reader_printed(struct line_reader *r, struct bytes output);
-/* Skips a line of pasted output, for a prompt that must know before it asks for further lines.
- * False: it is none, and must be read. */
+/* Skips the line and returns true if it is pasted output; otherwise it must be read.  This is for a
+ * prompt that must know before it asks for further lines. */
 bool line_reader_skip_output(struct line_reader *r, struct bytes line);
-/* The same only for a line that the last command printed, or a key or value that it asked for. */
+/* Skips like line_reader_skip_output, but only a line that the last command printed, or a key or
+ * value that it asked for. */
 bool line_reader_skip_expected(struct line_reader *r, struct bytes line);
-/* The same without any guess: the line above repeated the last command's output, and so does this. */
+/* Skips like line_reader_skip_output, but only if both this line and the previous one repeat the
+ * last command's output. */
 bool line_reader_skip_answer(struct line_reader *r, struct bytes line);
-/* Call it when the line that was read last is rejected, by the reader or by the mode.  True: the
- * script continues with the next line, err is cleared, and the note lists the line.  That holds
- * only for a transcript, and not for a mistyped or unfinished command (mistyped.h). */
+/* Call it when the line that was read last is rejected, by the reader or by the mode.  Returns true
+ * if the script may continue with the next line; `err` is then cleared, and the note lists the
+ * line.  That holds only for a transcript, and not for a mistyped or unfinished command
+ * (mistyped.h). */
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
 			struct buf *err);
 
-/* For a caller that reads ahead of the commands: whether the next call needs their results. */
+/* These return true if the next command's condition needs the previous exit status, or if reading
+ * `line` needs the previous output.  They are for a caller that reads ahead. */
 bool line_reader_needs_status(const struct line_reader *r);
 bool line_reader_needs_output(const struct line_reader *r, struct bytes line);
 

@@ -10,18 +10,20 @@ enum mistyped {
 	MISTYPED_BLOCK	  /* "tnx": the lines below it were not meant as commands */
 };
 
-/* Whether the line has an unknown command that a correction of its name would turn into one with valid
- * arguments, or into one that opens a block.  A line of plain words whose first letter would have to
- * change is a sentence: "but it is".  A common program, such as wget, is not mistyped either. */
+/* Returns MISTYPED_NO unless the line has an unknown command that a correction of its name would
+ * turn into one with valid arguments, or into one that opens a block.  A line of plain words whose
+ * first letter would have to change is a sentence: "but it is".  A common program, such as wget, is
+ * not mistyped either. */
 enum mistyped line_is_mistyped(struct bytes line);
 
-/* Whether the line is a valid command but for an open quote or here-document: put b "x */
+/* Returns true if the line is a valid command but for an open quote or here-document: put b "x */
 bool line_is_unfinished_command(struct bytes line);
 
-/* Whether the line runs only common programs such as wget, after a prompt or sudo or not. */
+/* Returns true if the line runs only common programs such as wget, after a prompt or sudo or
+ * not. */
 bool line_is_other_program(struct bytes line);
 
-/* Whether the line is a shell's command for etcdctl, and not a sentence about one. */
+/* Returns true if the line is a shell's command for etcdctl, and not a sentence about one. */
 bool line_is_etcdctl_command(struct bytes line);
 
 #endif

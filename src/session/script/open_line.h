@@ -9,15 +9,16 @@
 #include "base/bytes.h"
 
 enum open_line {
-	OPEN_LINE_COMMAND,  /* put b "x, ptu b "x, curl -d': it is read to its end */
-	OPEN_LINE_DOUBTFUL, /* psql db "x, she said "x: the same, unless a prompt comes first */
-	OPEN_LINE_LOOP,	    /* for example: doubtful if `do` or `then` follows, else prose */
-	OPEN_LINE_PROSE	    /* It's fine, A 3" disk, Shift << left: it stands alone */
+	OPEN_LINE_COMMAND, /* put b "x, ptu b "x, curl -d': it is read to its end */
+	/* Psql db "x, she said "x: read to its end, unless a prompt comes first. */
+	OPEN_LINE_DOUBTFUL,
+	OPEN_LINE_LOOP, /* for example: doubtful if `do` or `then` follows, else prose */
+	OPEN_LINE_PROSE /* It's fine, A 3" disk, Shift << left: it stands alone */
 };
 
 /* Judges a first line in which shell syntax is open. */
 enum open_line open_line_judge(struct bytes line);
-/* Whether the line begins with `do` or `then`. */
+/* Returns true if the line begins with `do` or `then`. */
 bool line_begins_loop_body(struct bytes line);
 
 #endif

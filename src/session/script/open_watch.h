@@ -10,14 +10,15 @@
 #include "base/buf.h"
 #include "session/script/extent.h"
 
-/* Whether the command is a watch -i that ends before this line, provided it has no `end`. */
+/* Returns true if the command is a watch -i that ends before this line, provided it has no
+ * `end`. */
 bool open_watch_may_end(const struct extent *e, struct bytes line);
-/* Whether the search for that `end` stops at this line. */
+/* Returns true if the search for that `end` stops at this line. */
 bool open_watch_search_stops(const struct extent *e, struct bytes line);
-/* Whether the watch -i with this text so far is complete.  following: the next line, and, if it may end
- * there, all lines up to the one at which the search stops. */
+/* Returns true if the watch -i with this text so far is complete.  following: the next line, and,
+ * if it may end there, all lines up to the one at which the search stops. */
 bool open_watch_ends(struct extent *e, struct bytes text, struct bytes following);
-/* Whether the text is a watch -i that lacks its `end`. */
+/* Returns true if the text is a watch -i that lacks its `end`. */
 bool is_open_watch(struct bytes text);
 /* Appends such a text with its `end`, in the place of the empty lines and comments that it ends with. */
 void open_watch_put_closed(struct buf *out, struct bytes text);

@@ -8,13 +8,13 @@
 
 enum { NO_PASSWORD = -1 };
 
-/* The offset of the password in NAME:PASSWORD, or NO_PASSWORD. */
+/* Returns the offset of the password in NAME:PASSWORD, or NO_PASSWORD. */
 ptrdiff_t password_after_name(struct bytes word);
-/* The offset in argument i of a password that is the value of a flag, or NO_PASSWORD. */
+/* Returns the offset in argument i of a password that is the value of a flag, or NO_PASSWORD. */
 ptrdiff_t password_in_flag(const struct command_line *l, size_t i);
-/* Whether its arguments may be another command, as those of `lock` and `watch`. */
+/* Returns true if its arguments may be another command, as those of `lock` and `watch`. */
 bool runs_another_command(const struct command_line *l);
-/* Whether that command may have a password that password_in_flag does not find. */
+/* Returns true if that command may have a password that password_in_flag does not find. */
 bool inner_command_may_have_password(const struct command_line *l);
 
 #endif

@@ -12,17 +12,17 @@
 #define RELEASE_PREFIX "# recorded by etcdscope "
 #define RELEASE_LINE RELEASE_PREFIX PROGRAM_VERSION
 
-/* Whether a line, without its newline, names a release. */
+/* Returns true if a line, without its newline, names a release. */
 bool release_is_line(struct bytes line);
-/* The version in a line that names a release; it points into the line. */
+/* Returns the version in a line that names a release; it points into the line. */
 struct bytes release_version(struct bytes line);
-/* Whether a line names this program's release. */
+/* Returns true if a line names this program's release. */
 bool release_is_current(struct bytes line);
-/* Whether a line names a release before 0.3.0. */
+/* Returns true if a line names a release before 0.3.0. */
 bool release_is_before_0_3(struct bytes line);
-/* Whether a line that names a release names 0.4.0 or a later one. */
+/* Returns true if a line that names a release names 0.4.0 or a later one. */
 bool release_is_since_0_4(struct bytes line);
-/* Whether a version such as 0.10.1 is later than this program's. */
+/* Returns true if a version such as 0.10.1 is later than this program's. */
 bool release_is_newer(struct bytes version);
 /* Removes all release lines from a script and appends this program's. */
 void release_stamp(struct buf *script);

@@ -18,7 +18,7 @@ struct resolver_mode {
 	 * that simulation; NULL: it cannot continue, and err says why. */
 	const struct stage *(*rehearse)(void *arg, const struct scope_item *it, struct buf *out,
 					struct buf *err);
-	/* Whether the mode allows a command.  If not, err says why.  May be NULL. */
+	/* Returns true if the mode allows a command.  If not, `err` says why.  May be NULL. */
 	bool (*allows)(void *arg, const struct command_line *l, struct buf *err);
 	/* The command after which lines may be those of a program.  NULL: the mode has none. */
 	const struct command_row *opens_exercise;
@@ -40,13 +40,14 @@ struct resolver {
 	struct buf printed;
 };
 
-/* The source must last until the resolver is done. */
+/* Initialises the resolver.  `source` must stay valid until it is done. */
 void resolver_init(struct resolver *r, const struct scope *source, struct resolver_mode mode);
 void resolver_free(struct resolver *r);
-/* Reads up to so many further items.  False: err has "NAME:LINE: reason". */
+/* Reads up to `items` further items.  On an error returns false, with "NAME:LINE: reason" in
+ * `err`. */
 bool resolver_read(struct resolver *r, size_t items, struct buf *err);
 bool resolver_is_done(const struct resolver *r);
-/* transcript_note_put for the items so far. */
+/* Appends the transcript's note (transcript_note.h) for the items read so far. */
 void resolver_put_note(struct buf *out, const struct resolver *r);
 
 #endif

@@ -5,7 +5,8 @@
 
 #include "base/text_form.h"
 
-/* In bytes.  A longer text keeps its indentation, so that it can be read as a stream. */
+/* The widest margin and the longest text, in bytes, that are unindented.  A longer text keeps its
+ * indentation, so that it can be read as a stream. */
 enum { SCRIPT_MARGIN_MAX = 64, SCRIPT_INDENTED_MAX = 256 << 10 };
 
 struct script_form {

@@ -16,7 +16,7 @@ struct line_range {
 struct line_list {
 	struct line_range ranges[LINE_RANGES_MAX];
 	size_t nranges;
-	size_t lines, unlisted; /* all of them, and those that are in no range */
+	size_t lines, unlisted; /* the numbers of all lines, and of those that are in no range */
 };
 
 /* Adds a line that comes after all those in the list. */
@@ -32,7 +32,7 @@ struct transcript_note {
 	struct buf example; /* the beginning of the first skipped line, quoted */
 	size_t running;	    /* an unprompted line that may still be rejected; 0: none */
 	bool has_prompts, has_shell_prompts;
-	struct buf output; /* of the latest command */
+	struct buf output; /* the latest command's output */
 	size_t matched;	   /* bytes of it, up to the last line that the transcript has repeated */
 
 	/* The line reader sets the remaining fields itself. */
@@ -61,7 +61,7 @@ void transcript_note_comment(struct transcript_note *n, size_t line, struct byte
 /* Appends "NAME: note: ...", after a semicolon unless out is empty; nothing if there is no line to list.
  * name may be NULL. */
 void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name);
-/* The same on standard error. */
+/* Prints that note on standard error, if there is one. */
 void transcript_note_tell(const struct transcript_note *n, const char *name);
 
 #endif

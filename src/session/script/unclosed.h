@@ -13,19 +13,20 @@
 #include "session/script/extent.h"
 
 struct failed_searches {
-	size_t last_line;	 /* that one of them has read */
+	size_t last_line;	 /* the last line that any of them has read */
 	struct idmap dead_ends;	 /* line and state: the lowest depth that never closes */
 	struct idmap delimiters; /* hash of a line: its last line number */
 };
 
 /* Starts zeroed. */
 struct unclosed_lines {
-	size_t first_line;		/* of the present search */
-	VEC(struct pasted_state) trail; /* after each of its lines; empty: it cannot stand alone */
-	bool may_be_prose;		/* its first line, so that a prompt ends it (open_line.h) */
-	struct failed_searches failed[2]; /* by may_be_prose */
-	uint64_t bytes_searched;	  /* by all failed searches */
-	uint64_t bytes_covered;		  /* the same, but each byte counts once */
+	size_t first_line; /* the line at which the current search began */
+	/* The state after each of its lines; empty: the first cannot stand alone. */
+	VEC(struct pasted_state) trail;
+	bool may_be_prose; /* its first line may be prose, so that a prompt ends it (open_line.h) */
+	struct failed_searches failed[2]; /* indexed by may_be_prose */
+	uint64_t bytes_searched;	  /* the bytes that all failed searches have read */
+	uint64_t bytes_covered;		  /* like bytes_searched, but each byte counts once */
 };
 
 void unclosed_free(struct unclosed_lines *u);
@@ -35,7 +36,7 @@ bool unclosed_is_dead_end(struct unclosed_lines *u, size_t first_line, const str
 /* Records that the search has failed.  Returns false if its first line cannot stand alone, or at
  * the limit. */
 bool unclosed_add(struct unclosed_lines *u, struct bytes text);
-/* The static error message after unclosed_add has returned false. */
+/* Returns the static error message after unclosed_add has returned false. */
 const char *unclosed_error(const struct unclosed_lines *u, const struct extent *e);
 
 #endif

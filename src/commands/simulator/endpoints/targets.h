@@ -10,6 +10,7 @@ struct endpoint_targets {
 	struct parsed rest; /* the command line without them; it owns no memory */
 };
 
+/* Separates the endpoints among a command's arguments from the other names. */
 struct endpoint_targets endpoint_targets_read(struct shell *s, const struct parsed *p);
 /* Fails the job and returns false unless all named endpoints are up, or all are down if `up` is
  * false. */

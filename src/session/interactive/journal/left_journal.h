@@ -1,4 +1,4 @@
-/* Journals of sessions that broke off: which there are, and what they hold. */
+/* Finds and parses the journals of sessions that ended abnormally. */
 #ifndef SESSION_JOURNAL_LEFT_JOURNAL_H
 #define SESSION_JOURNAL_LEFT_JOURNAL_H
 
@@ -19,12 +19,13 @@ enum record_kind {
 
 struct record {
 	enum record_kind kind;
-	struct bytes name; /* of a setting, a branch, a variable */
-	struct buf text;   /* value, command, path */
-	struct buf script; /* what the path or the demo had in it; empty: not known */
+	struct bytes name; /* the name of a setting, a branch or a variable */
+	struct buf text;   /* a value, a command or a path */
+	struct buf script; /* the content of the loaded file or demo; empty: unknown */
 	struct player_position at;
-	uint64_t stop; /* a command was interrupted after so many events; UINT64_MAX: never */
-	bool counted;  /* its interrupt has JOURNAL_COUNTED */
+	/* The events after which a command was interrupted; UINT64_MAX: it was not. */
+	uint64_t stop;
+	bool counted; /* its interrupt has JOURNAL_COUNTED */
 	bool ended, refused, untyped;
 	bool exported, unset; /* of a variable */
 };
@@ -38,10 +39,10 @@ struct left_journal {
 	struct buf stamps; /* a line for each of them and for this one: name and time of change */
 };
 
-/* The newest journal that holds something and whose session is gone, or the one of that name.
- * False: there is none, err says so. */
+/* Locks and reads the journal `name`, or with NULL the newest one that has commands and whose
+ * session has ended.  Returns false, with a message in `err`, if there is none. */
 bool journal_find(struct left_journal *l, const char *name, struct buf *err);
-/* Its name: "journal-123". */
+/* Returns the journal's file name, such as "journal-123". */
 const char *journal_name(const struct left_journal *l);
 /* Frees and unlocks; the file stays. */
 void journal_forget(struct left_journal *l);

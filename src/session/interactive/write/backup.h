@@ -9,20 +9,20 @@
 struct backup {
 	struct buf path;
 	struct file_stamp stamp;
-	size_t shared;	/* it begins with so many bytes of the recording */
-	bool has_edits; /* of the user, which exist nowhere else */
+	size_t shared;	/* the length in bytes of the prefix that it shares with the recording */
+	bool has_edits; /* it has edits by the user, which exist nowhere else */
 };
 
 enum backup_result { BACKUP_WRITTEN, BACKUP_SKIPPED, BACKUP_FAILED };
 
-/* Whether `whole` has all commands and comments of `part`, in order. */
+/* Returns true if `whole` has all commands and comments of `part`, in order. */
 bool script_includes(struct bytes whole, struct bytes part);
 /* Appends a file's content.  Returns false if it is unreadable or not a regular file. */
 bool backup_read(struct buf *text, const char *path);
 /* Appends a file's content from an offset on.  Returns false if it cannot be read. */
 bool backup_read_from(struct buf *text, const char *path, size_t offset);
-/* Makes the backup equal to the file at path, by copying what follows the shared bytes.  False: it
- * must be written as a whole. */
+/* Makes the backup equal to the file at path, by copying what follows the shared bytes.  Returns
+ * false if it must be written as a whole. */
 bool backup_catch_up(struct backup *b, const char *path);
 /* Writes text to the backup of the file at path, replacing the previous text.  It is skipped if path
  * is not a regular file.  A backup that has the user's edits is never replaced: then text that was

@@ -4,7 +4,8 @@
 
 #include "session/interactive/session.h"
 
-/* Does an input of the present branch, from number `first` on, set or use a password? */
+/* Returns true if an input of the current branch, from index `first` on, sets or uses a
+ * password. */
 bool branch_has_password(const struct player *p, size_t first);
 bool any_branch_has_password(const struct player *p);
 /* Adds the warning "WHAT VERB a password ...". */

@@ -1,4 +1,4 @@
-/* Which files of the host a script may write.  A script may come from anybody.
+/* Decides which files of the host a script may write.  Scripts are untrusted.
  *
  * 1. A script that is run or loaded (`run`, `etcdscope FILE`, `demo`) replaces nothing.  It cannot
  *    contain commands of LAYER_SESSION (stage_check), and --to-host only creates *.db files.
@@ -11,11 +11,12 @@
 
 #include "session/interactive/session.h"
 
-/* Applies rule 2.  False: err says why not. */
+/* Returns true if rule 2 allows writing `path`.  Otherwise `err` says why not. */
 bool script_may_write(const char *path, struct buf *err);
 /* Notes that the session has just written this file, for itself and for later sessions. */
 void session_wrote_file(struct session *s, const char *path);
-/* The format that a file's extension names: "txt", "scope" ...; NULL: none of ours. */
+/* Returns the export format that a file's extension names, such as "txt", or NULL if it is
+ * unknown. */
 const char *export_format_of(const char *path);
 
 #endif

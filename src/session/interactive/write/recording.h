@@ -20,20 +20,22 @@ struct session_recording {
 	uint64_t interrupts, rewrites;
 	size_t inputs, commands;
 	struct file_stamp stamp;
-	bool appended; /* since it was last written as a whole */
-	bool failed;   /* a write did; the next attempt is made when the recording ends */
+	bool appended; /* text was appended since it was last written as a whole */
+	bool failed;   /* a write has failed; the next attempt is made when the recording ends */
 	bool has_password;
 	struct backup backup;
 };
 
 void recording_free(struct session_recording *r);
-/* These three return false with a message in err.  A recording that cannot be ended continues. */
+/* On failure these three return false, with a message in `err`.  A recording that cannot be ended
+ * continues. */
 bool session_begin_recording(struct session *s, const char *path, struct buf *err);
 bool session_end_recording(struct session *s, struct buf *err);
-/* After a restore, during which nothing is written.  A file with other lines is left alone. */
+/* Rewrites the recording after a restore, during which nothing is written.  If the file has lines
+ * that the session lacks, it is left alone and the recording ends. */
 bool session_resume_recording(struct session *s, struct buf *err);
-/* Before a script replaces the history: copies a recording of typed commands to its backup.
- *  Returns false with a message in err. */
+/* Copies a recording of typed commands to its backup, before a script replaces the history.  On
+ * failure returns false, with a message in `err`. */
 bool session_copy_recording(struct session *s, struct buf *err);
 /* Appends a line that player_annotate has just kept, unless the file must be rewritten anyway. */
 void session_record_annotation(struct session *s, struct bytes line);

@@ -30,7 +30,7 @@ enum call_stage {
 struct call_progress {
 	uint64_t
 	    events[CALL_STAGE_COUNT]; /* the world's event that passed the stage; 0: none has */
-	uint64_t index, term;	      /* of its entry; 0: it has none */
+	uint64_t index, term;	      /* the position of its log entry; 0: it has none */
 	uint64_t read_index;	      /* of a linearizable read; 0: it has none */
 	/* The member's response to a read, which the client may never get; NULL: it has none. */
 	const struct response *result;
@@ -44,8 +44,9 @@ struct call_progress {
 	uint8_t committer; /* the leader that has committed it; 0: none is known */
 	bool at_follower;  /* the member that it reached last did not lead */
 	/* Voters, with bit i for S(i). */
-	uint16_t acks; /* that the leader has counted for the entry or the read, perhaps itself */
-	uint16_t stored_on; /* that had the entry at its commit */
+	/* Those that the leader has counted for the entry or the read, perhaps itself. */
+	uint16_t acks;
+	uint16_t stored_on; /* those that had the entry at its commit */
 };
 
 static inline bool stage_is_passed(const struct call_progress *p, enum call_stage stage)
@@ -53,13 +54,14 @@ static inline bool stage_is_passed(const struct call_progress *p, enum call_stag
 	return p->events[stage] != 0;
 }
 
-/* The revision that the entry has created; 0 if it has created none. */
+/* Returns the revision that the entry has created; 0 if it has created none. */
 static inline int64_t created_revision(const struct call_progress *p)
 {
 	return p->revision_after > p->revision_before ? p->revision_after : 0;
 }
 
-/* Whether the entry is known to have had an effect on the members whose stores are sound. */
+/* Returns true if the entry is known to have had an effect on the members whose stores are
+ * sound. */
 static inline bool has_certain_effect(const struct call_progress *p)
 {
 	return p->has_effect && !p->result_is_uncertain;

@@ -44,13 +44,13 @@ enum fault_kind {
 enum fault_effect { FAULT_LEAVES, FAULT_ENDS, FAULT_KEEPS_DOWN, FAULT_STARTS };
 
 struct fault_row {
-	const char *word;  /* in the trace: "clock" */
-	const char *brief; /* on the member's line in the timeline; NULL: it is not drawn there */
+	const char *word;  /* its name in the trace, such as "clock" */
+	const char *brief; /* its label in the timeline; NULL: it is not drawn there */
 	enum fault_effect effect;
 	bool cuts; /* it cuts or repairs links, and its record has fault.cuts */
 };
 
-/* The row is static. */
+/* Returns the static description of a kind of fault. */
 const struct fault_row *fault_row(enum fault_kind kind);
 
 #endif

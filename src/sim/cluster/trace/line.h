@@ -1,19 +1,19 @@
-/* Where print.c puts the words and numbers of a record: into a text, or beside a recorded line,
- * with which they are compared one by one.  So one description of each record serves both, and
- * `run --verify` prints nothing while the records agree.
- */
+/* The destination of a printed trace record.  Each function either appends to a text, or compares
+ * with a recorded line and sets `differs`.  One description of each record thus serves both, and
+ * `run --verify` formats nothing while the records agree. */
 #ifndef SIM_TRACE_LINE_H
 #define SIM_TRACE_LINE_H
 
 #include "base/text.h"
 
 struct trace_line {
-	struct buf *text;     /* when comparing: empty, room for a part that must be printed */
+	struct buf *text;     /* the output; when comparing, scratch space that is kept empty */
 	const char *at, *end; /* what is left of the recording; NULL: the line is printed */
 	bool differs;
 };
 
-/* Always inline, so that a literal costs a move or a comparison of its few bytes. */
+/* Appends or compares n bytes.  It is always inline, so that a literal costs only a move or a
+ * comparison. */
 static inline __attribute__((always_inline)) void put_bytes(struct trace_line *l, const char *p,
 							    size_t n)
 {
@@ -27,7 +27,7 @@ static inline __attribute__((always_inline)) void put_bytes(struct trace_line *l
 
 #define put_text(l, text) put_bytes(l, text, strlen(text))
 
-/* A short text whose length the compiler does not know. */
+/* Appends or compares a short string whose length the compiler does not know. */
 static inline void put_name(struct trace_line *l, const char *name)
 {
 	const char *at = l->at;
@@ -42,7 +42,8 @@ static inline void put_name(struct trace_line *l, const char *name)
 	l->at = at;
 }
 
-/* Must follow whatever prints into l->text itself. */
+/* When comparing, compares what was appended directly to l->text, and clears that.  Call it after
+ * each such append. */
 static inline void put_printed(struct trace_line *l)
 {
 	if (!l->at)
@@ -54,7 +55,8 @@ static inline void put_printed(struct trace_line *l)
 #define put_format(l, ...) (buf_printf((l)->text, __VA_ARGS__), put_printed(l))
 #define put_word(l, word) (text_word((l)->text, word), put_printed(l))
 
-/* Reads digits until they make at least the number; whatever is put next notices more of them. */
+/* Appends or compares a number.  A comparison reads digits only until they reach n; the next
+ * comparison detects any further ones. */
 static inline void put_number(struct trace_line *l, uint64_t n)
 {
 	const char *at = l->at;

@@ -12,10 +12,11 @@ void stages_note_fsync(struct world *w, const struct member *m);
 void stages_note_send(struct world *w, const struct member *sender, const struct message *msg);
 void stages_note_receipt(struct world *w, const struct member *receiver, unsigned from,
 			 const struct message *msg);
-/* The leader's commit index has risen from `before`, with these voters as bits. */
+/* Notes the commit of the entries after index `before`.  Bit i of `voters` is set if S(i) has
+ * stored them. */
 void stages_note_commit(struct world *w, const struct member *leader, uint64_t before,
 			uint16_t voters);
-/* Also sets apply->command. */
+/* Notes that the member has applied an entry, and sets apply->command. */
 void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply,
 		       enum apply_result result);
 /* These note the read index and the response of one waiting request without an entry, and of all
@@ -23,9 +24,10 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 void stages_note_read(struct world *w, const struct waiting *waiting);
 void stages_note_reads(struct world *w, struct member *m);
 void stages_note_watch_event(struct world *w, int64_t revision);
-/* Starts w->expiry again. */
+/* Resets w->expiry, the record of progress for revoking an expired lease. */
 void stages_note_expiry(struct world *w);
-/* The world is about to forget a finished call.  Keeps it in w->past_writes if it belongs there. */
+/* Keeps a finished call in w->past_writes if it is a write whose success no user saw.  Call it
+ * before the call is discarded. */
 void stages_note_forgotten(struct world *w, const struct call *c);
 
 #endif
