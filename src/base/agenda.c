@@ -53,7 +53,10 @@ void agenda_remove(struct agenda *a, uint64_t id)
 {
 	uint64_t i = is_first(a, id) ? 0 : idmap_take(&a->places, id);
 
-	if (i != IDMAP_NONE && i < --a->heap.n)
+	if (i == IDMAP_NONE)
+		return;
+	a->heap.n--;
+	if (i < a->heap.n)
 		sift(a, (size_t)i, a->heap.v[a->heap.n]);
 }
 

@@ -115,7 +115,10 @@ void collector_run(void)
 
 void collector_poll_slow(void)
 {
-	if (collector.stack_end && ++collector.polls >= collector.stress_every) {
+	if (!collector.stack_end)
+		return;
+	collector.polls++;
+	if (collector.polls >= collector.stress_every) {
 		collector.polls = 0;
 		collector_run();
 	}

@@ -78,7 +78,10 @@ static void stop_collecting(struct heap *h)
 
 void heap_free(struct heap *h)
 {
-	if (!h || --h->sharers > 0)
+	if (!h)
+		return;
+	h->sharers--;
+	if (h->sharers > 0)
 		return;
 	if (h->holes)
 		stop_collecting(h);

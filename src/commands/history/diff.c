@@ -31,8 +31,10 @@ static void list_side(struct diff_side side, struct key_range range, change_list
 	struct key_value kv;
 
 	s->ops->list(s, range, side.revision, list);
+	if (!s->observed)
+		return;
 	size_t loaded = list->n;
-	for (const struct change *c; s->observed && (c = s->ops->next(s, &cursor));)
+	for (const struct change *c; (c = s->ops->next(s, &cursor));)
 		if (s->ops->fetch(s, c, &kv) && kv.rev.main > side.revision &&
 		    (kv.deleted || kv.create < kv.rev.main) && key_range_has(range, kv.key) &&
 		    !s->ops->newest(s, kv.key, kv.rev.main - 1))

@@ -98,7 +98,10 @@ static bool list(const struct history_call *call, bool deletions)
 		buf_printf(call->out, "{\"revision\":%" PRId64 ",\"%s\":%" PRId64 ",\"%s\":[",
 			   s->revision, s->observed ? "observed_from" : "compact_revision",
 			   s->compacted, deletions ? "deleted" : "changes");
-	for (const struct change *c; history_proceeds(call) && (c = s->ops->next(s, &cursor));) {
+	while (history_proceeds(call)) {
+		const struct change *c = s->ops->next(s, &cursor);
+		if (!c)
+			break;
 		struct change_head head = s->ops->head(s, c);
 		if ((deletions && !head.deleted) || !selection_has(&selection, head.key) ||
 		    !selection_has_value(&selection, s, c))

@@ -59,7 +59,9 @@ static bool has_kind(const struct store *s, struct bytes kind)
 {
 	struct change_cursor cursor = {0};
 
-	for (const struct change *c; s && (c = s->ops->next(s, &cursor));)
+	if (!s)
+		return false;
+	for (const struct change *c; (c = s->ops->next(s, &cursor));)
 		if (names_kind(s->ops->head(s, c).key, kind))
 			return true;
 	return false;

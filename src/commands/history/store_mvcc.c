@@ -17,8 +17,9 @@ static const struct change *next(const struct store *s, struct change_cursor *cu
 	if (!cursor->row)
 		cursor->row =
 		    (size_t)mvcc_row_at_or_after(s->data, (struct revision){.main = cursor->from});
-	return cursor->row < mvcc_row_count(s->data) ? change_of(mvcc_row(s->data, cursor->row++))
-						     : NULL;
+	if (cursor->row >= mvcc_row_count(s->data))
+		return NULL;
+	return change_of(mvcc_row(s->data, cursor->row++));
 }
 
 static void list(const struct store *s, struct key_range range, int64_t rev, change_list *out)

@@ -42,8 +42,7 @@ static bool at_end_of_requirement(const struct parser *p)
 
 static bool expected(struct parser *p, const char *what)
 {
-	buf_printf(p->err, "found '%s'%s expected: %s", p->token,
-		   strcmp(what, "'('") == 0 ? "" : ",", what);
+	buf_printf(p->err, "found '%s', expected: %s", p->token, what);
 	return false;
 }
 
@@ -69,8 +68,10 @@ static bool read_value(struct parser *p, cJSON *r)
 
 static bool read_set(struct parser *p, cJSON *r)
 {
-	if (!accept(p, "("))
-		return expected(p, "'('");
+	if (!accept(p, "(")) {
+		buf_printf(p->err, "found '%s' expected: '('", p->token);
+		return false;
+	}
 	do {
 		if (!read_value(p, r))
 			return false;

@@ -94,7 +94,9 @@ static void put_go_syntax(struct buf *out, const cJSON *node)
 				go_quote(out, bytes_of((*entry)->string));
 				buf_putc(out, ':');
 			}
-			put_go_syntax(out, *entry ? *entry++ : element);
+			put_go_syntax(out, *entry ? *entry : element);
+			if (*entry)
+				entry++;
 			buf_puts(out, element->next ? ", " : "");
 		}
 		buf_putc(out, '}');
@@ -152,7 +154,8 @@ static void print_tree(struct kubectl *k, cJSON *tree)
 			tree_remove(item, "metadata.managedFields");
 	}
 	if (output_is(k, "yaml")) {
-		buf_puts(k->out, k->printed++ ? "---\n" : "");
+		buf_puts(k->out, k->printed ? "---\n" : "");
+		k->printed++;
 		object_put_yaml(k->out, tree);
 	} else if (k->verb->typed) {
 		shape_arrange(tree);

@@ -179,7 +179,10 @@ void kubectl_run(struct shell *s, struct job *j, struct kubectl k)
 	k.scratch = &scratch;
 	k.out = feeds_kubectl(j) ? kubectl_buf(&k) : command_out(s);
 	k.pause_ms = k.typed && kube_is_on(s->w) ? START_MS : 0;
-	for (kubectl_step *step; !k.ticket && !k.stopped && (step = next_step(&k));) {
+	while (!k.ticket && !k.stopped) {
+		kubectl_step *step = next_step(&k);
+		if (!step)
+			break;
 		step(&k);
 		if (k.pause_ms)
 			break;

@@ -34,7 +34,9 @@ size_t json_scan(struct json_scanner *s, struct bytes text)
 			continue;
 		if (c == '{') {
 			s->depth++;
-		} else if (s->depth == 0 || (c == '}' && --s->depth == 0)) {
+		} else if (c == '}' && s->depth > 1) {
+			s->depth--;
+		} else if (c == '}' || s->depth == 0) {
 			size_t length = c == '}' ? s->at : text.n;
 			*s = (struct json_scanner){0};
 			return length;
@@ -141,8 +143,9 @@ static bool put_base64(struct buf *out, const struct reader *r, const struct fie
 
 	buf_puts(&standard, text);
 	if (r->lenient) {
-		for (char *p = standard.p; p && (p = strpbrk(p, "-_"));)
-			*p = *p == '-' ? '+' : '/';
+		for (char *p = standard.p; p && *p; p++)
+			if (*p == '-' || *p == '_')
+				*p = *p == '-' ? '+' : '/';
 		while (standard.n % 4 && !strchr(text, '='))
 			buf_putc(&standard, '=');
 	}
@@ -227,9 +230,13 @@ static bool put_field(struct buf *out, struct reader *r, const struct field *f, 
 /* Is `key` "rangeEnd" for the name "range_end"? */
 static bool is_camel_case(const char *key, const char *name)
 {
-	for (; *name; name++, key++)
-		if (*key != (*name == '_' ? toupper((unsigned char)*++name) : *name))
+	for (; *name; name++, key++) {
+		bool begins_word = *name == '_';
+		if (begins_word)
+			name++;
+		if (*key != (begins_word ? toupper((unsigned char)*name) : *name))
 			return false;
+	}
 	return !*key;
 }
 

@@ -13,7 +13,10 @@ bool rpc_parse_timeout(struct bytes text, int64_t *ms)
 		     {'m', 1, 1},	{'u', 1, 1000},	 {'n', 1, 1000000}};
 	uint64_t count;
 
-	if (!text.n || --text.n > DIGITS_MAX || !go_parse_uint(text, 10, &count, NULL))
+	if (!text.n)
+		return false;
+	text.n--;
+	if (text.n > DIGITS_MAX || !go_parse_uint(text, 10, &count, NULL))
 		return false;
 	for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
 		if (units[i].letter == text.p[text.n]) {

@@ -34,7 +34,9 @@ static struct bytes peek(const struct reader *r)
 
 static struct bytes take(struct reader *r)
 {
-	return r->next < r->end ? *r->next++ : (struct bytes){0};
+	if (r->next >= r->end)
+		return (struct bytes){0};
+	return *r->next++;
 }
 
 static bool take_if(struct reader *r, const char *word)
@@ -62,8 +64,12 @@ static bool read_choice(struct reader *r, const char *const *choices, struct byt
 /* Reads one field from a word; for a range, its key. */
 static bool read_field(struct reader *r, const struct part *p, struct bytes word, void *field)
 {
-	if (p->type == PART_BOOL)
-		return word.p ? wrong(r, word, "no value") : (*(bool *)field = true);
+	if (p->type == PART_BOOL) {
+		if (word.p)
+			return wrong(r, word, "no value");
+		*(bool *)field = true;
+		return true;
+	}
 	if (!word.p)
 		return wrong(r, word, "an argument");
 	switch (p->type) {

@@ -178,10 +178,14 @@ write_shared(struct store_index *x, struct heap *h, struct row_spec *spec)
 		x->at = x->span->rows.end;
 		return r;
 	}
-	if (spec->tombstone && (!(r = store_index_find(x, spec->key)) || row_is_tombstone(r)))
-		return NULL;
+	if (spec->tombstone) {
+		r = store_index_find(x, spec->key);
+		if (!r || row_is_tombstone(r))
+			return NULL;
+	}
 	begin_child(x, h);
-	return x->span->written = write_into(x->span, h, spec);
+	x->span->written = write_into(x->span, h, spec);
+	return x->span->written;
 }
 
 const struct row *store_index_write(struct store_index *x, struct heap *h, struct row_spec *spec)

@@ -81,11 +81,15 @@ static bool accepts_program_line(const struct attempt *a, struct world *w,
 	if (ok && program_execute(&memory, w->heap, l, &text) == PROGRAM_SENDS)
 		ok = command_line_read(&expanded, buf_bytes(&text), err) &&
 		     allow_check(a->exercise, w, &expanded, err) != RUN_DENIED;
-	if (ok && !(ok = memory.expanded <= EXPANDED_BYTES_MAX))
+	if (ok && memory.expanded > EXPANDED_BYTES_MAX) {
 		buf_puts(err, "the program's words expand to more than 1 MiB");
-	if (ok && !(ok = a->nlines < PROGRAM_LINES_MAX))
+		ok = false;
+	}
+	if (ok && a->nlines >= PROGRAM_LINES_MAX) {
 		buf_printf(err, "the program is too long: expected at most %d lines",
 			   PROGRAM_LINES_MAX);
+		ok = false;
+	}
 	command_line_free(&expanded);
 	buf_free(&text);
 	return ok;
@@ -100,12 +104,14 @@ bool attempt_accepts(const struct attempt *a, struct world *w, const struct comm
 		return accepts_program_line(a, w, l, err);
 	if (l->row != &cmd_submit)
 		return !l->row || allow_check(a->exercise, w, l, err) != RUN_DENIED;
-	if (a->exercise->kind != EXERCISE_PREDICT)
-		return l->nargs == 0 ||
-		       (buf_puts(err, "submit takes a word only in a prediction"), false);
-	return l->nargs == 1 ||
-	       (buf_puts(err, "a prediction is one word: expected `submit WORD`, as in `submit 3`"),
-		false);
+	bool is_prediction = a->exercise->kind == EXERCISE_PREDICT;
+	if (l->nargs == (is_prediction ? 1 : 0))
+		return true;
+	if (is_prediction)
+		buf_puts(err, "a prediction is one word: expected `submit WORD`, as in `submit 3`");
+	else
+		buf_puts(err, "submit takes a word only in a prediction");
+	return false;
 }
 
 /* --- after a command */

@@ -161,7 +161,9 @@ static bool expand(struct buf *out, struct program_memory *m, struct bytes word)
 		size_t n = dollar ? (size_t)(dollar - word.p) : word.n;
 
 		buf_add(out, word.p, n);
-		if (!n && !(n = put_reference(out, m, word)))
+		if (!n)
+			n = put_reference(out, m, word);
+		if (!n)
 			return false;
 		word = skip(word, n);
 	}

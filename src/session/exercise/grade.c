@@ -260,7 +260,8 @@ static void submit_program(struct grader *g)
 	struct solution *s = &g->solution;
 
 	judge_program(g);
-	s->is_decided = s->grade.verdict != VERDICT_FAIL || ++s->searches == SEARCHES_MAX;
+	s->searches++;
+	s->is_decided = s->grade.verdict != VERDICT_FAIL || s->searches == SEARCHES_MAX;
 }
 
 static void note_program_change(struct grader *g)
@@ -300,7 +301,9 @@ static bool run_command(struct grader *g, const struct command_line *l)
 
 	if (!g->solution.grade.exercise)
 		return !l->row || reject(g, "the first command must be `exercise NAME`");
-	if (l->row && ++g->solution.ncommands > SUBMISSION_COMMANDS_MAX)
+	if (l->row)
+		g->solution.ncommands++;
+	if (g->solution.ncommands > SUBMISSION_COMMANDS_MAX)
 		return reject(g, "too many commands: expected at most 200");
 	if (has_no_effect(a, l))
 		return true;
@@ -339,7 +342,6 @@ static void quit(struct grader *g, bool is_transcript)
 static void run_line(struct grader *g, struct bytes text, struct bytes following)
 {
 	struct buf output = {0}, err = {0};
-	const struct command_line *l;
 	bool succeeded = true;
 
 	if (g->awaits_prompt && !pasted_prompt(text))
@@ -347,7 +349,10 @@ static void run_line(struct grader *g, struct bytes text, struct bytes following
 	if (!line_reader_read(&g->reader, text, following, attempt_takes_program(&g->stage.attempt),
 			      &err))
 		reject(g, buf_str(&err));
-	while (!err.n && wants_more(g) && (l = line_reader_next(&g->reader, succeeded))) {
+	while (!err.n && wants_more(g)) {
+		const struct command_line *l = line_reader_next(&g->reader, succeeded);
+		if (!l)
+			break;
 		shell_clear_output(g->stage.sh);
 		if (l->row == &cmd_open_exercise)
 			begin_solution(g);

@@ -16,8 +16,12 @@ static bool run_command(struct stage *d, struct bytes text, uint64_t *events, st
 	command_line_free(&l);
 	if (result == STAGE_REJECTED)
 		buf_add(err, d->sh->out.p, strcspn(buf_str(&d->sh->out), "\n"));
-	while (shell_busy(d->sh) && ++*events <= RUN_EVENTS_MAX)
+	while (shell_busy(d->sh)) {
+		++*events;
+		if (*events > RUN_EVENTS_MAX)
+			break;
 		shell_step(d->sh);
+	}
 	if (*events > RUN_EVENTS_MAX)
 		buf_printf(err, "the set-up is too long: expected at most %d events",
 			   RUN_EVENTS_MAX);

@@ -3,6 +3,7 @@
 
 #include "base/blanks.h"
 #include "base/go/number.h"
+#include "base/path.h"
 #include "base/text.h"
 #include "session/attempt/pattern.h"
 #include "session/script/resolver.h"
@@ -392,12 +393,11 @@ static void parse_body(struct exercise *e)
 struct exercise *exercise_parse(const char *path, struct bytes text)
 {
 	struct exercise *e = xcalloc(1, sizeof *e);
-	const char *slash = strrchr(path, '/');
 
 	e->arena = heap_new();
 	e->path = heap_dup_bytes(e->arena, path, strlen(path));
 	e->source = (struct bytes){heap_dup_bytes(e->arena, text.p, text.n), text.n};
-	e->title = e->name = join_text(e, "", bytes_of(slash ? slash + 1 : path));
+	e->title = e->name = join_text(e, "", bytes_of(base_name(path)));
 	e->par = -1;
 	if (parse_heading(e, e->source))
 		parse_body(e);

@@ -83,7 +83,9 @@ void search_end_schedule(struct search *s, struct run *r)
 		search_run_rival_line(s, r);
 	if (!r->has_fault && r->sh->w->now_ms - s->start.sh->w->now_ms > s->longest_ms)
 		s->longest_ms = r->sh->w->now_ms - s->start.sh->w->now_ms;
-	if (finished && !(violated = judge_first(&r->judge, r->sh, e->nevers.v, e->nevers.n)))
+	if (finished)
+		violated = judge_first(&r->judge, r->sh, e->nevers.v, e->nevers.n);
+	if (finished && !violated)
 		violated = first_unmet_goal(e, judge_goals(&r->judge, r->sh));
 	s->result.schedules++;
 	s->result.failures += violated || !finished;

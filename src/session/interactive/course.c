@@ -178,9 +178,9 @@ const struct exercise *session_demo_exercise(struct session *s)
 {
 	const struct exercise *e;
 
-	if (session_course_unit(s))
+	if (session_course_unit(s) || !s->loaded.number)
 		return NULL;
-	for (size_t i = 0; s->loaded.number && (e = session_exercise(s, i)); i++)
+	for (size_t i = 0; (e = session_exercise(s, i)); i++)
 		if (e->demo == s->loaded.number && !exercise_is_solved(e))
 			return e;
 	return NULL;

@@ -18,10 +18,13 @@ const struct exercise *session_exercise(struct session *s, size_t i)
 			return all[k];
 		builtin += all[k]->number != 0;
 	}
-	for (size_t k = 0; k < n; k++)
-		if (!all[k]->number &&
-		    catalog_find(&s->exercises, bytes_of(all[k]->name)) == all[k] && i-- == builtin)
+	for (size_t k = 0, position = builtin; k < n; k++) {
+		if (all[k]->number || catalog_find(&s->exercises, bytes_of(all[k]->name)) != all[k])
+			continue;
+		if (position == i)
 			return all[k];
+		position++;
+	}
 	return NULL;
 }
 

@@ -206,9 +206,11 @@ static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 
 	go_to(p, branch, "parent");
 	for (size_t i = 0; ok && i < scope.items.n; i++)
-		if (scope.items.v[i].kind == ITEM_COMMAND)
+		if (scope.items.v[i].kind == ITEM_COMMAND) {
 			ok = command_line_read(&line, scope.items.v[i].text, err) &&
-			     player_replay_in_branch(p, &line, commands++ == 0, err);
+			     player_replay_in_branch(p, &line, commands == 0, err);
+			commands++;
+		}
 	command_line_free(&line);
 	scope_free(&scope);
 	buf_free(&text);
@@ -246,8 +248,10 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	add_exercise(s, cJSON_GetObjectItem(root, "exercise"));
 	if (ok && script.n) /* else it is free play in which nothing was done */
 		ok = session_load_text(s, title, buf_bytes(&script), err);
-	while (ok && (branch = branch->next))
+	while (ok && branch->next) {
+		branch = branch->next;
 		ok = type_branch(session_player(s), branch, err);
+	}
 	if (ok) {
 		go_to(session_player(s), root, "here");
 		submit_again(session_player(s), root);

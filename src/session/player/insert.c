@@ -56,10 +56,12 @@ void branch_add_script(struct branch *b, const struct scope *s)
 		if (s->has_questions)
 			in->recorded_size = recorded_output_size(it->output);
 		branch_insert(b, b->inputs.n, in, it->kind == ITEM_QUESTION);
-		if (command && !s->has_questions && commands++ >= s->settings)
+		if (!command)
+			continue;
+		if (!s->has_questions && commands >= s->settings)
 			vec_push(&b->starts, since);
-		if (command)
-			since = b->inputs.n;
+		commands++;
+		since = b->inputs.n;
 	}
 }
 

@@ -14,7 +14,9 @@ const struct exercise *player_exercise(const struct player *p)
 
 static const struct submission *submitted_here(const struct player *p)
 {
-	for (size_t i = p->submissions.n; i-- > 0 && !p->under_way;) {
+	if (p->under_way)
+		return NULL;
+	for (size_t i = p->submissions.n; i-- > 0;) {
 		const struct submission *s = p->submissions.v[i];
 		if (s->branch == p->b && s->input == p->at.input)
 			return s;

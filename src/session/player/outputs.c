@@ -1,5 +1,6 @@
 #include "session/player/outputs.h"
 
+#include "base/minmax.h"
 #include "base/split.h"
 #include "commands/whatif/command.h"
 #include "session/player/state.h"
@@ -23,9 +24,9 @@ struct player_input player_background_command(const struct player *p, uint64_t n
 {
 	enum { INPUTS_SEARCHED = 256 };
 	const struct input *later = NULL;
-	size_t found = 0;
+	size_t found = 0, oldest = p->at.input - min_size(p->at.input, INPUTS_SEARCHED);
 
-	for (size_t i = p->at.input; i-- > 0 && p->at.input - i <= INPUTS_SEARCHED;) {
+	for (size_t i = p->at.input; i-- > oldest;) {
 		const struct input *in = p->b->inputs.v[i];
 
 		if (in->kind != ITEM_COMMAND)

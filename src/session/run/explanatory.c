@@ -258,13 +258,18 @@ static bool results_agree(const struct command_line *command, struct bytes recor
 	for (struct output line; output_next_line(&output, &line);) {
 		struct bytes now = next_line(&actual);
 
-		while (!is_note(line) && !lines_agree(old = next_line(&recorded), now, line) &&
-		       !is_earlier_form(command, old, now))
-			if (!may_be_note(old) || notes-- == 0)
+		if (is_note(line))
+			continue;
+		old = next_line(&recorded);
+		while (!lines_agree(old, now, line) && !is_earlier_form(command, old, now)) {
+			if (!may_be_note(old) || !notes)
 				return false;
+			notes--;
+			old = next_line(&recorded);
+		}
 	}
-	while ((old = next_line(&recorded)).n)
-		if (!may_be_note(old) || notes-- == 0)
+	for (; (old = next_line(&recorded)).n; notes--)
+		if (!may_be_note(old) || !notes)
 			return false;
 	return true;
 }

@@ -105,9 +105,13 @@ static struct from from_of(const struct command_line *l)
 		struct bytes w = l->args[i];
 		const char *eq = memchr(w.p, '=', w.n);
 		size_t n = eq ? (size_t)(eq - w.p) : w.n;
-		if (n > 2 && (eq || i + 1 < l->nargs))
-			from_set(&f, (struct bytes){w.p + 2, n - 2},
-				 eq ? (struct bytes){eq + 1, w.n - n - 1} : l->args[++i]);
+		if (n <= 2)
+			continue;
+		struct bytes name = {w.p + 2, n - 2};
+		if (eq)
+			from_set(&f, name, (struct bytes){eq + 1, w.n - n - 1});
+		else if (i + 1 < l->nargs)
+			from_set(&f, name, l->args[++i]);
 	}
 	return f;
 }

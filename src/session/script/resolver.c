@@ -32,8 +32,10 @@ static bool catch_up(struct resolver *r, struct buf *err)
 
 		if (r->rehearsed <= r->latest)
 			buf_clear(&r->printed);
-		if ((it->kind == ITEM_COMMAND || it->kind == ITEM_QUESTION) &&
-		    !(r->stage = r->mode.rehearse(r->mode.arg, it, &r->printed, err))) {
+		if (it->kind != ITEM_COMMAND && it->kind != ITEM_QUESTION)
+			continue;
+		r->stage = r->mode.rehearse(r->mode.arg, it, &r->printed, err);
+		if (!r->stage) {
 			r->has_stopped = true;
 			return false;
 		}
@@ -138,7 +140,9 @@ bool resolver_read(struct resolver *r, size_t items, struct buf *err)
 			transcript_note_comment(&r->reader.note, it->line, it->text);
 		if (it->kind != ITEM_COMMAND)
 			vec_push(&r->script.items, *it);
-		else if (!(ok = read_item(r, it, &why)))
+		else
+			ok = read_item(r, it, &why);
+		if (!ok)
 			scope_error(err, r->source->name, it->line, buf_str(&why));
 	}
 	buf_free(&why);

@@ -90,8 +90,10 @@ static void add_dead_ends(struct unclosed_lines *u)
 	int64_t spare =
 	    known <= rank_of(last->depth) ? (int64_t)(rank_of(last->depth) - known) : INT_MAX;
 
-	for (size_t i = u->trail.n; i-- > 0 && u->trail.v[i].phase == last->phase;) {
+	for (size_t i = u->trail.n; i-- > 0;) {
 		const struct pasted_state *state = &u->trail.v[i];
+		if (state->phase != last->phase)
+			break;
 		if (state->depends_on_depth)
 			spare = min_i64(spare, state->depth - 1);
 		if (state->code)

@@ -23,7 +23,10 @@ const struct job *background_next(const struct shell *s, size_t *position)
 		if (j->number)
 			return j;
 	}
-	return (*position)++ == s->bg.n && s->fg && s->held && s->fg->number ? s->fg : NULL;
+	if (*position > s->bg.n)
+		return NULL;
+	++*position;
+	return s->fg && s->held && s->fg->number ? s->fg : NULL;
 }
 
 /* The first line of the command, without its &. */

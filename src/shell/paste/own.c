@@ -46,7 +46,8 @@ static bool put_known(struct reading *r, struct buf *out, char quote)
 		pasted_put_word(out, bytes_of(value));
 	if (quote)
 		buf_putc(out, quote);
-	return pasted_skip(r, 1 + name.n + 2u * braces), true;
+	pasted_skip(r, 1 + name.n + 2u * braces);
+	return true;
 }
 
 /* A quote may go on in the next line; the language of scripts writes that as \n. */
@@ -77,7 +78,8 @@ static bool put_quoted(struct reading *r, struct buf *out)
 	if (!r->s.n)
 		return pasted_refuse(r, "unterminated quote: expected a closing %c", quote);
 	buf_putc(out, quote);
-	return pasted_skip(r, 1), true;
+	pasted_skip(r, 1);
+	return true;
 }
 
 /* < > << as words of their own are the shell's. */

@@ -102,12 +102,11 @@ static bool check_etcdctl_name(struct reading *r, size_t first)
 {
 	VEC(struct bytes) words = {0};
 	struct buf ignored = {0};
-	size_t at = 0, used, width;
+	size_t used;
 
 	for (size_t i = first; i < r->words.n; i++)
 		vec_push(&words, pasted_word(r, i));
-	while (at < words.n && (width = flag_width(NULL, words.v + at, words.n - at)) > 0)
-		at += width;
+	size_t at = pasted_leading_flags(words.v, words.n);
 	const struct command_row *row =
 	    at < words.n ? command_find(words.v + at, words.n - at, &used, &ignored) : NULL;
 	struct bytes name = row ? words.v[at] : BYTES("");
@@ -219,8 +218,10 @@ static enum beginning beginning_in_program(struct reading *r)
 
 static bool read_by_beginning(struct reading *r, struct pasted_commands *out, enum pasted_when when)
 {
-	if (bytes_is(pasted_raw_word(r->s), "true"))
-		return pasted_next_word(&r->s), true;
+	if (bytes_is(pasted_raw_word(r->s), "true")) {
+		pasted_next_word(&r->s);
+		return true;
+	}
 	switch (pasted_in_program(r) ? beginning_in_program(r) : pasted_beginning(r->s)) {
 	case COMPOUND:
 		return refuse_compound(r);

@@ -109,6 +109,8 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 bool pasted_take_source(struct reading *r);
 /* Appends the words from `first` on as a command, with its filters and what it reads. */
 bool pasted_put_command(struct reading *r, const struct pasted *p, size_t first, struct buf *out);
+/* Returns the number of words that global flags and their values take before a command's name. */
+size_t pasted_leading_flags(const struct bytes *words, size_t n);
 /* Appends the filters that follow, if any do. */
 bool pasted_put_filters(struct reading *r, struct buf *out);
 

@@ -57,7 +57,9 @@ struct line_quotes pasted_drop_apostrophes(struct bytes line, struct buf *out)
 		n = 1;
 		if (is_quote && !in_option && is_apostrophe(before, line, q.has_option))
 			continue;
-		if (is_quote && !(n = closed_length(line))) {
+		if (is_quote)
+			n = closed_length(line);
+		if (!n) {
 			n = line.n;
 			q.open = c;
 			q.is_bare =

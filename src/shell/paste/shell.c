@@ -95,8 +95,10 @@ static bool read_output(struct reading *r, char digit)
 	struct bytes target;
 
 	pasted_skip(r, r->s.n > 1 && r->s.p[1] == '>' ? 2 : 1);
-	if (r->s.n > 1 && r->s.p[0] == '&' && strchr("12", r->s.p[1]))
-		return pasted_skip(r, 2), true; /* messages go where the output goes, as here */
+	if (r->s.n > 1 && r->s.p[0] == '&' && strchr("12", r->s.p[1])) {
+		pasted_skip(r, 2); /* messages go where the output goes, as here */
+		return true;
+	}
 	if (!take_target(r, &target))
 		return false;
 	if (!bytes_is(target, "/dev/null"))
@@ -229,10 +231,7 @@ static bool put_command(struct reading *r, const struct pasted *p, const struct 
 			size_t n, struct buf *out)
 {
 	struct buf ignored = {0};
-	size_t front = 0, used = 0, width;
-
-	while (front < n && (width = flag_width(NULL, words + front, n - front)) > 0)
-		front += width;
+	size_t front = pasted_leading_flags(words, n), used = 0;
 	const struct command_row *row =
 	    front < n ? command_find(words + front, n - front, &used, &ignored) : NULL;
 	buf_free(&ignored);
@@ -253,6 +252,19 @@ static bool put_command(struct reading *r, const struct pasted *p, const struct 
 		put_argument(out, words[i], r->words.v[r->words.n - n + i].quoted);
 	}
 	return true;
+}
+
+size_t pasted_leading_flags(const struct bytes *words, size_t n)
+{
+	size_t at = 0;
+
+	while (at < n) {
+		size_t width = flag_width(NULL, words + at, n - at);
+		if (!width)
+			break;
+		at += width;
+	}
+	return at;
 }
 
 bool pasted_put_filters(struct reading *r, struct buf *out)

@@ -131,10 +131,14 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 		struct bytes w = pasted_word(r, i);
 		bool found = pasted_is_etcdctl(w) && !pasted_is_assignment(w);
 		*at = i;
-		if (ssh && (found || bytes_find(w, BYTES("etcdctl "))))
-			return join(r, i, script), true;
-		if (w.n && is_script(r, i))
-			return buf_put_bytes(script, w), true;
+		if (ssh && (found || bytes_find(w, BYTES("etcdctl ")))) {
+			join(r, i, script);
+			return true;
+		}
+		if (w.n && is_script(r, i)) {
+			buf_put_bytes(script, w);
+			return true;
+		}
 		if (found || (!names && is_own_kubectl(r, i)))
 			return true;
 		if (!names && !has_reason(r, i)) {

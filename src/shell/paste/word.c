@@ -275,7 +275,8 @@ static bool cut_double(struct reading *r, struct cutting *c)
 	}
 	if (!r->s.n)
 		return pasted_refuse(r, "unterminated quote: expected a closing \"");
-	return pasted_skip(r, 1), true;
+	pasted_skip(r, 1);
+	return true;
 }
 
 static bool cut_single(struct reading *r)
@@ -286,7 +287,8 @@ static bool cut_single(struct reading *r)
 		return pasted_refuse(r, "unterminated quote: expected a closing '");
 	size_t n = (size_t)(end - r->s.p);
 	buf_add(&r->words_text, r->s.p + 1, n - 1);
-	return pasted_skip(r, n + 1), true;
+	pasted_skip(r, n + 1);
+	return true;
 }
 
 /* Reads at most `most` digits, and returns how many there were. */
@@ -311,13 +313,17 @@ size_t pasted_escape(struct reading *r, struct bytes s, bool echo, struct buf *o
 	const char *named = memchr(names, c, sizeof names - (echo ? 3 : 1));
 	size_t from = c == 'x' || echo ? 2 : 1, value = 0, n = 0;
 
-	if (named)
-		return buf_putc(out, values[named - names]), 2;
+	if (named) {
+		buf_putc(out, values[named - names]);
+		return 2;
+	}
 	if (!echo || c == 'x' || c == '0')
 		n = read_digits((struct bytes){s.p + from, s.n - from}, c == 'x' ? 16 : 8,
 				c == 'x' ? 2 : 3, &value);
-	if (!n)
-		return pasted_refuse(r, "unsupported escape \\%c: type the character itself", c), 0;
+	if (!n) {
+		pasted_refuse(r, "unsupported escape \\%c: type the character itself", c);
+		return 0;
+	}
 	buf_putc(out, (char)value);
 	return from + n;
 }
@@ -337,7 +343,8 @@ static bool cut_escaped(struct reading *r)
 	}
 	if (!r->s.n)
 		return pasted_refuse(r, "unterminated quote: expected a closing '");
-	return pasted_skip(r, 1), true;
+	pasted_skip(r, 1);
+	return true;
 }
 
 /* `@repeat(5,x)` is the program's own, and kept as it is; a shell has no such word. */
@@ -351,7 +358,8 @@ static bool cut_repeat(struct reading *r)
 		return pasted_refuse(r, "invalid @repeat(N,TEXT): expected no spaces; quote the "
 					"word to use it literally");
 	buf_add(&r->words_text, r->s.p, n + 1);
-	return pasted_skip(r, n + 1), true;
+	pasted_skip(r, n + 1);
+	return true;
 }
 
 /* One part of a word: quotes, a variable, a character. */
@@ -376,12 +384,14 @@ static bool cut_part(struct reading *r, struct cutting *c)
 	if (first == '\\' && r->s.n > 1) {
 		if (r->s.p[1] != '\n')
 			buf_putc(&r->words_text, r->s.p[1]);
-		return pasted_skip(r, 2), true;
+		pasted_skip(r, 2);
+		return true;
 	}
 	if (bytes_starts(r->s, BYTES("@repeat(")))
 		return cut_repeat(r);
 	buf_putc(&r->words_text, first);
-	return pasted_skip(r, 1), true;
+	pasted_skip(r, 1);
+	return true;
 }
 
 /* Up to the first blank or quote. */

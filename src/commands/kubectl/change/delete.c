@@ -70,9 +70,11 @@ static void deleted(struct kubectl *k)
 
 static void delete_target(struct kubectl *k)
 {
-	if (!k->target->resource->namespaced && *kubectl_flag(k, "namespace") && !k->printed++)
+	if (!k->target->resource->namespaced && *kubectl_flag(k, "namespace") && !k->printed) {
 		buf_puts(k->out, "Warning: deleting cluster-scoped resources, not scoped to the "
 				 "provided namespace\n");
+		k->printed++;
+	}
 	kubectl_ask(k,
 		    (struct kube_request){.verb = KUBE_DELETE,
 					  .propagation = propagation(k),

@@ -89,7 +89,8 @@ static void put_bounds(const struct sheet *s, const char *kind, const char *head
 
 	tree_each (bound, s->others, kind) {
 		if (tree_is(bound, "metadata.namespace", tree_text(s->object, "metadata.name"))) {
-			buf_puts(s->out, n++ ? "" : heading);
+			buf_puts(s->out, n ? "" : heading);
+			n++;
 			sheet_fill(s, bound, "  Name:\t{metadata.name}\n");
 			describe_fields(s, tree_get(bound, "spec"), 1);
 		}

@@ -6,7 +6,10 @@ enum { LISTED = 3 };
 static void put_ready(const struct sheet *s, const cJSON *slice, const cJSON *port, int *all)
 {
 	tree_each (endpoint, slice, "endpoints") {
-		if (cJSON_IsFalse(tree_get(endpoint, "conditions.ready")) || ++*all > LISTED)
+		if (cJSON_IsFalse(tree_get(endpoint, "conditions.ready")))
+			continue;
+		++*all;
+		if (*all > LISTED)
 			continue;
 		sheet_fill(s, endpoint, *all > 1 ? ",{addresses.0}" : "{addresses.0}");
 		sheet_fill(s, port, ":{?port}");

@@ -117,9 +117,12 @@ void sheet_fill(const struct sheet *s, const cJSON *node, const char *form)
 			} else {
 				buf_putc(s->out, *form);
 			}
-		} while (*form++ != '\n' && *form);
-		if (!wanted)
-			s->out->p[s->out->n = start] = 0;
+			form++;
+		} while (form[-1] != '\n' && *form);
+		if (!wanted) {
+			s->out->n = start;
+			s->out->p[start] = 0;
+		}
 	}
 }
 

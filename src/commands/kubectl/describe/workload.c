@@ -51,7 +51,8 @@ static void put_sets(const struct sheet *s, const cJSON *sets, bool newest)
 	buf_puts(s->out, newest ? "NewReplicaSet:\t" : "OldReplicaSets:\t");
 	tree_each (set, sets, "") {
 		if (is_newest(s, set) == newest) {
-			buf_puts(s->out, n++ ? ", " : "");
+			buf_puts(s->out, n ? ", " : "");
+			n++;
 			sheet_fill(
 			    s, set,
 			    "{metadata.name} ({status.replicas}/{spec.replicas} replicas created)");

@@ -428,9 +428,13 @@ void cell_hosts(const struct cell *c)
 {
 	int all = 0;
 
-	tree_each (rule, c->object, "spec.rules")
-		if (tree_get(rule, "host") && ++all <= LISTED)
+	tree_each (rule, c->object, "spec.rules") {
+		if (!tree_get(rule, "host"))
+			continue;
+		all++;
+		if (all <= LISTED)
 			buf_puts(item(c), tree_text(rule, "host"));
+	}
 	put_more(c, all);
 }
 

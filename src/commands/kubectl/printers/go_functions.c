@@ -101,7 +101,10 @@ static void put_formatted(struct buf *out, const char *format, const cJSON *valu
 	char *verb;
 
 	for (; *format; format++) {
-		if (*format != '%' || *++format == '%') {
+		bool is_directive = *format == '%';
+		if (is_directive)
+			format++;
+		if (!is_directive || *format == '%') {
 			buf_putc(out, *format);
 			continue;
 		}

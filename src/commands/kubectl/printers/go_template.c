@@ -87,9 +87,12 @@ static struct bytes read_name(struct run *r)
 /* Its place among r->variables. */
 static size_t find_variable(struct run *r, struct bytes name)
 {
-	for (size_t i = r->variables.n; i-- > 0 && spend(r, 1);)
+	for (size_t i = r->variables.n; i-- > 0;) {
+		if (!spend(r, 1))
+			break;
 		if (bytes_eq(r->variables.v[i].name, name))
 			return i;
+	}
 	fail(r, "undefined variable");
 	return 0;
 }

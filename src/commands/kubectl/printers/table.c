@@ -36,7 +36,8 @@ static void lay_out(struct buf *out, struct bytes rows, struct table_widths *wid
 			continue;
 		}
 		uint32_t needed = length + PADDING < NARROWEST ? NARROWEST : length + PADDING;
-		uint32_t *width = column < TABLE_COLUMNS ? &widths->of[column++] : &needed;
+		uint32_t *width = column < TABLE_COLUMNS ? &widths->of[column] : &needed;
+		column++;
 		if (*width < needed)
 			*width = needed;
 		if (out)

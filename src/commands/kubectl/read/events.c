@@ -78,8 +78,9 @@ static void print_rows(struct kubectl *k)
 	if (wanted.n)
 		qsort(wanted.v, wanted.n, sizeof *wanted.v, by_time);
 	for (size_t i = 0; i < wanted.n; i++) {
-		if (!k->printed++ && !kubectl_on(k, "no-headers"))
+		if (!k->printed && !kubectl_on(k, "no-headers"))
 			put_row(k, rows, NULL);
+		k->printed++;
 		put_row(k, rows, wanted.v[i]->object);
 	}
 	table_put(k->out, buf_bytes(rows), &widths);

@@ -271,10 +271,12 @@ static void name_others(struct left_journal *taken, found_list *found)
 	if (found->n)
 		qsort(found->v, found->n, sizeof *found->v, newest_first);
 	for (size_t i = 0; i < found->n && named < NAMED_MAX; i++)
-		if (strcmp(found->v[i].name, journal_name(taken)) != 0)
-			buf_printf(&taken->others, "%s%s (%zu typed command%s)",
-				   named++ ? ", " : "", found->v[i].name, found->v[i].commands,
+		if (strcmp(found->v[i].name, journal_name(taken)) != 0) {
+			buf_printf(&taken->others, "%s%s (%zu typed command%s)", named ? ", " : "",
+				   found->v[i].name, found->v[i].commands,
 				   found->v[i].commands == 1 ? "" : "s");
+			named++;
+		}
 	if (found->n > NAMED_MAX + 1)
 		buf_printf(&taken->others, " and %zu more", found->n - NAMED_MAX - 1);
 }
@@ -331,7 +333,7 @@ static bool find(struct left_journal *best, const char *name, bool only_typed, s
 	bool unreadable = false;
 
 	*best = (struct left_journal){.fd = -1};
-	for (struct dirent *e; d && (e = readdir(d));) {
+	for (struct dirent *e = d ? readdir(d) : NULL; e; e = readdir(d)) {
 		if (strncmp(e->d_name, "journal-", 8) != 0 ||
 		    (name && strcmp(e->d_name, name) != 0))
 			continue;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/os/replace.h"
+#include "base/path.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
 
@@ -37,13 +38,12 @@ static unsigned place_of_resolved(const char *path)
 /* Both the directory entry and the target of a symbolic link count. */
 static unsigned place_of(const char *path)
 {
-	const char *slash = strrchr(path, '/');
 	char *copy = xstrdup(path), *target = realpath(path, NULL);
 	struct buf entry = {0};
 	struct stat st;
 
 	files_absolute(&entry, dirname(copy));
-	buf_printf(&entry, "/%s", slash ? slash + 1 : path);
+	buf_printf(&entry, "/%s", base_name(path));
 	unsigned place = place_of_resolved(entry.p) | (target ? place_of_resolved(target) : 0);
 	if (stat(path, &st) == 0 && S_ISREG(st.st_mode) && st.st_nlink > 1)
 		place |= OUTSIDE; /* its other names may be anywhere */

@@ -39,7 +39,10 @@ static enum rank rank_of(struct bytes text, const char *name, const char *summar
 static void offer(struct search *s, const char *prefix, const char *name, const char *summary,
 		  bool in_details)
 {
-	if (rank_of(s->text, name, summary, in_details) != s->rank || s->hits++ >= HITS_SHOWN)
+	if (rank_of(s->text, name, summary, in_details) != s->rank)
+		return;
+	s->hits++;
+	if (s->hits > HITS_SHOWN)
 		return;
 	int width = NAME_COLUMNS - (int)strlen(prefix);
 

@@ -14,8 +14,12 @@ static bool is_cheap(struct bytes pattern)
 
 	for (size_t i = 0; i < pattern.n; i++) {
 		repeats += pattern.p[i] == '+' || pattern.p[i] == '*' || pattern.p[i] == '?';
-		if (pattern.p[i] == '{' ||
-		    (pattern.p[i] == '\\' && ++i < pattern.n && strchr("123456789", pattern.p[i])))
+		if (pattern.p[i] == '{')
+			return false;
+		if (pattern.p[i] != '\\')
+			continue;
+		i++;
+		if (i < pattern.n && strchr("123456789", pattern.p[i]))
 			return false;
 	}
 	return pattern.n <= REGEX_BYTES_MAX && repeats <= REPEATS_MAX;
@@ -94,8 +98,10 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 		/* The last word is the pattern if there is no other, even if it starts with a dash. */
 		bool is_flag = bytes_starts(words[i], BYTES("-")) && (patterns || i + 1 < n);
 		used = is_flag ? parse_flag_word(o, words + i, n - i) : 1;
-		if (!is_flag && !patterns++)
+		if (!is_flag) {
 			*pattern = words[i];
+			patterns++;
+		}
 	}
 	if (!used || patterns != 1) {
 		buf_puts(err,
