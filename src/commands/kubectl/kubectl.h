@@ -26,14 +26,19 @@ struct world;
 
 typedef void kubectl_step(struct kubectl *k);
 
+/* The wordings with which kubectl reports that targets_await has timed out. */
+enum timeout_message { TIMEOUT_NAMES_OBJECT, TIMEOUT_PLAIN, TIMEOUT_NOT_SYNCED };
+
 struct verb {
-	const char *name;    /* "create deployment" */
-	const char *usage;   /* what follows the name */
-	const char *summary; /* NULL: it only groups other verbs */
-	const char *flags;   /* the flags' names, separated by spaces; NAME! is required */
-	const char *manager; /* the default writer name in managedFields */
-	const char *done;    /* the word that reports success, such as "created" */
-	bool typed;	     /* its JSON has the field order of Go's structs */
+	const char *name;	 /* "create deployment" */
+	const char *usage;	 /* what follows the name */
+	const char *summary;	 /* NULL: it only groups other verbs */
+	const char *flags;	 /* the flags' names, separated by spaces; NAME! is required */
+	const char *manager;	 /* the default writer name in managedFields */
+	const char *done;	 /* the word that reports success, such as "created" */
+	bool typed;		 /* its JSON has the field order of Go's structs */
+	bool names_service_type; /* its errors say "failed to create NodePort service" */
+	enum timeout_message timeout_message;
 	kubectl_step *begin;
 };
 

@@ -275,9 +275,9 @@ static void time_out(struct kubectl *k)
 	const struct target *t = k->target;
 
 	k->cause = (struct error_cause){.kind = CAUSE_CONDITION_TIMEOUT};
-	if (strcmp(k->verb->name, "scale") == 0)
+	if (k->verb->timeout_message == TIMEOUT_NOT_SYNCED)
 		kubectl_fail(k, "timed out waiting for \"%s\" to be synced", t->name);
-	else if (strstr(k->verb->name, "rollout"))
+	else if (k->verb->timeout_message == TIMEOUT_PLAIN)
 		kubectl_error(k, "timed out waiting for the condition");
 	else
 		kubectl_error(k, "timed out waiting for the condition on %s/%s",

@@ -211,6 +211,7 @@ const struct verb verb_rollout_status = {
     .usage = "deployment/NAME",
     .summary = "Waits for a rollout, printing its progress",
     .flags = "filename selector watch timeout",
+    .timeout_message = TIMEOUT_PLAIN,
     .begin = begin,
 };
 

@@ -99,5 +99,6 @@ const struct verb verb_scale = {
     .summary = "Sets the replica count",
     .flags = "replicas! current-replicas resource-version record timeout dry-run" SELECT_FLAGS
 	PRINT_FLAGS,
+    .timeout_message = TIMEOUT_NOT_SYNCED,
     .begin = begin,
 };

@@ -21,7 +21,7 @@ static const char *failure_of(struct kubectl *k)
 					       {"PriorityClass", "priorityclass:"},
 					       {"PodDisruptionBudget", "poddisruptionbudgets:"}};
 
-	if (strstr(k->verb->name, "create service "))
+	if (k->verb->names_service_type)
 		return kubectl_format(k,
 				      "%s service:", tree_text(k->target->manifest, "spec.type"));
 	for (size_t i = 0; i < sizeof words / sizeof *words && !k->target->file; i++)

@@ -113,6 +113,7 @@ const struct verb verb_create_cluster_ip = {
     .usage = "NAME --tcp=PORT[:TARGET]",
     .summary = "Creates a ClusterIP Service",
     .flags = "tcp clusterip" CREATE_FLAGS,
+    .names_service_type = true,
     .begin = begin_service,
     GENERATOR,
 };
@@ -122,6 +123,7 @@ const struct verb verb_create_node_port = {
     .usage = "NAME --tcp=PORT[:TARGET]",
     .summary = "Creates a NodePort Service",
     .flags = "tcp node-port" CREATE_FLAGS,
+    .names_service_type = true,
     .begin = begin_service,
     GENERATOR,
 };
@@ -131,6 +133,7 @@ const struct verb verb_create_load_balancer = {
     .usage = "NAME --tcp=PORT[:TARGET]",
     .summary = "Creates a LoadBalancer Service",
     .flags = "tcp" CREATE_FLAGS,
+    .names_service_type = true,
     .begin = begin_service,
     GENERATOR,
 };
@@ -140,6 +143,7 @@ const struct verb verb_create_external_name = {
     .usage = "NAME --external-name=HOST",
     .summary = "Creates an ExternalName Service",
     .flags = "tcp external-name!" CREATE_FLAGS,
+    .names_service_type = true,
     .begin = begin_service,
     GENERATOR,
 };
