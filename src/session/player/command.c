@@ -95,8 +95,11 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 		buf_printf(err, "there is no step %llu: the last one is %zu",
 			   (unsigned long long)step, p->b->starts.n);
 	else
-		buf_printf(err, "step %llu has no event %llu: expected a lower number",
-			   (unsigned long long)step, (unsigned long long)event);
+		buf_printf(
+		    err, "step %llu has no event %llu: it has %llu", (unsigned long long)step,
+		    (unsigned long long)event,
+		    step ? (unsigned long long)player_events_since(p, branch_step_begin(p->b, step))
+			 : 0);
 	return false;
 }
 

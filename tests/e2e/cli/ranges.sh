@@ -47,4 +47,7 @@ for n in 4294967297 $huge; do
 	rejects "history --since=$n" '1 to 1'
 done
 rejects "watcher /a --rev=$huge" 'to 2^63-1'
+
+events=$(say 'set history on' 'put a 1' 'goto 2.999' | sed -n 's/.*no event 999: it has //p')
+rejects "set history on; put a 1; goto 2.$events; goto 2.$((events + 1))" "no event $((events + 1)):"
 exit $status
