@@ -8,23 +8,28 @@
 struct sent_message {
 	struct trace_msg msg;
 	uint8_t from, to;
-	size_t moment; /* NO_MOMENT: it is not shown */
+	size_t moment; /* the index of its moment, or NO_MOMENT if it is not shown */
 };
 
 struct moment_reader {
 	const struct trace_record *unfollowed; /* the last request, if `follow` leaves it out */
-	struct moments *m;
-	const struct trace_record *r; /* the present one */
-	uint64_t record;	      /* its number */
+	struct moments *m;		       /* the result */
+	const struct trace_record *r;	       /* the record that is being read */
+	uint64_t record;		       /* its number in the trace */
 	size_t step;
 	VEC(struct sent_message) flights;
-	uint64_t acked[LANES_MAX], told[LANES_MAX]; /* log index, commit index; in this term */
-	uint64_t committed;			    /* by the leader */
-	bool asked[LANES_MAX];			    /* a heartbeat is shown that it has to answer */
+	/* By member, the log index that it has acknowledged and the commit index that it has been
+	 * sent in this term. */
+	uint64_t acked[LANES_MAX], told[LANES_MAX];
+	uint64_t committed;    /* the leader's commit index */
+	bool asked[LANES_MAX]; /* the member has yet to answer a shown heartbeat */
 	bool leads[LANES_MAX];
-	bool saw_cut;
-	unsigned quorum, confirmations; /* of the newest read's heartbeats */
-	size_t first_half[LANES_MAX];	/* 1 + the append or commit that a member did last */
+	bool saw_cut; /* a record that cuts or heals links has been read */
+	/* How many members must confirm the leader for the newest read, and how many have. */
+	unsigned quorum, confirmations;
+	/* By member, 1 + the index of the append or commit moment that an fsync or apply may
+	 * complete; 0 if there is none. */
+	size_t first_half[LANES_MAX];
 };
 
 /* These append a moment for the current record.  The result is valid until the next one is added. */

@@ -1,4 +1,4 @@
-/* What the panes draw of an animation.  Everything that moves has a row of its own in a pane, so it
+/* The moving parts of an animation frame.  Everything that moves has a row of its own in a pane, so it
  * covers no text. */
 #ifndef TUI_DIAGRAMS_MOTION_H
 #define TUI_DIAGRAMS_MOTION_H
@@ -18,20 +18,21 @@ enum beat_kind {
 
 struct beat {
 	enum beat_kind kind;
-	int percent;
+	int percent; /* its progress, from 0 to 100 */
 	int64_t revision, lease;
 	uint64_t watchers; /* bit (number % 64); they have received the earlier revisions */
 };
 
 /* A message that has left and has not arrived. */
 struct token {
-	size_t moment;
-	int percent; /* of its way */
+	size_t moment; /* the message's index among the diagram's moments */
+	int percent;   /* the part of its way that it has covered */
 };
 
+/* The current frame of an animation, as the panes see it. */
 struct moving {
 	/* These are taken from the last frame, so that nothing jumps when the animation ends. */
-	int columns; /* of the screen */
+	int columns; /* the screen's width */
 	struct layout layout;
 	struct sequence sequence;
 
@@ -42,12 +43,13 @@ struct moving {
 	const char *caption; /* what happens now; may be empty */
 };
 
-/* The beat of the scene's frame if it is of that kind; else NULL. */
+/* Returns the current frame's beat, or NULL if no beat of that kind is being animated. */
 static inline const struct beat *scene_beat(const struct scene *s, enum beat_kind kind)
 {
 	return s->v->moving && s->v->moving->beat.kind == kind ? &s->v->moving->beat : NULL;
 }
 
+/* Returns the watcher's bit in beat.watchers.  Numbers that differ by 64 share a bit. */
 static inline uint64_t watcher_bit(uint32_t number)
 {
 	return (uint64_t)1 << number % 64;

@@ -17,11 +17,11 @@
 /* How far along its way a message is drawn while the simulation stands still. */
 enum { RESTING_PERCENT = 35 };
 
-/* A moment in its place. */
+/* The position of one moment in the diagram. */
 struct sequence_item {
-	size_t moment;
-	int row;
-	int x;		/* of a word */
+	size_t moment;	/* an index into the sequence's m.list */
+	int row;	/* an index into the sequence's rows */
+	int x;		/* the screen column of a MOMENT_WORD */
 	bool joined;	/* a word that continues the one before it, without repeating its index */
 	bool has_label; /* a broadcast has one label for each direction */
 };
@@ -29,7 +29,7 @@ struct sequence_item {
 struct sequence_row {
 	int64_t ms;
 	size_t step;
-	uint64_t record;  /* of its first item */
+	uint64_t record;  /* the trace record of its first item */
 	unsigned gaps;	  /* bit i: the space to the right of line i is taken */
 	int rank;	  /* rows of a low rank are the first to be left out */
 	bool begins_step; /* it is only a heading */
@@ -39,38 +39,42 @@ struct sequence_row {
 
 struct sequence {
 	struct moments m;
-	uint64_t step_record; /* where the step that it is about begins */
-	size_t first;	      /* earlier moments are not placed */
+	uint64_t step_record; /* the first trace record of the current step */
+	size_t first;	      /* the index of the first moment that may be placed */
 	unsigned members;
-	int columns, left, pitch; /* left: the column of the clients' line */
+	/* The diagram's width, the column of the clients' line, and the columns from one line to
+	 * the next. */
+	int columns, left, pitch;
 	VEC(struct sequence_item) items;
 	VEC(struct sequence_row) rows;
-	bool is_all_minor; /* the current step has no other moments */
-	int shown;	   /* rows with a y */
-	int hidden;	   /* rows of the current step without one */
+	bool is_all_minor; /* the current step has only minor moments */
+	int shown;	   /* the number of rows that are shown */
+	int hidden;	   /* the number of the current step's rows that are left out */
 };
 
-/* Is there room for so many members' lines? */
+/* Returns true if a diagram of that many members fits in that width. */
 bool sequence_fits(unsigned members, int columns);
-/* The diagram of the scene's step (timeline_span) in `rows` rows, not counting the members' names.  Spare rows show
- * earlier steps, and surplus ones are left out by rank (sequence_rank.h).  Free it with sequence_free. */
+/* Builds in q the diagram of the scene's step (timeline_span) for `rows` rows, not counting the
+ * members' names.  Spare rows show earlier steps, and surplus ones are left out by rank
+ * (sequence_rank.h).  Free it with sequence_free. */
 void sequence_of_step(struct sequence *q, const struct scene *s, int columns, int rows);
-/* The diagram of all that the trace holds, with a heading for each step. */
+/* Builds in q the diagram of the trace's recent records, with a heading for each step and no row
+ * left out.  Free it with sequence_free. */
 void sequence_of_trace(struct sequence *q, const struct scene *s, int columns);
 void sequence_free(struct sequence *q);
 
-/* The column of a line: 0 is the clients', 1 is S1's. */
+/* Returns the screen column of a lane's line.  Lane 0 is the clients', and lane 1 is S1's. */
 static inline int sequence_x(const struct sequence *q, unsigned lane)
 {
 	return q->left + (int)lane * q->pitch;
 }
 
-/* Appends the text of a word as it is drawn. */
+/* Appends the text of a MOMENT_WORD as it is drawn: "fsync 2", or ", fsync" if it is joined. */
 void sequence_put_word(struct buf *out, const struct sequence *q, const struct sequence_item *item);
 /* Draws the names of the lines in row y, for a diagram that spans changes of role. */
 void draw_sequence_names(const struct scene *s, struct canvas *c, int y, const struct sequence *q);
-/* Draws the rows from y = `top` on in r.  What has not happened at the scene's position is left out,
- * except for the tokens of its animation.  dims: earlier steps are dim. */
+/* Draws the diagram in r, scrolled down by `top` rows.  An animation leaves out what has not
+ * happened yet, except for its tokens.  If `dims` is set, earlier steps are dimmed. */
 void sequence_draw(const struct sequence *q, const struct scene *s, struct canvas *c, struct rect r,
 		   int top, bool dims);
 

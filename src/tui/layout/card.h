@@ -34,11 +34,11 @@ void draw_frame(struct canvas *c, struct rect r, enum style st);
 /* Appends a line with that left text and returns it.  The card must have room for it. */
 struct card_line *card_add(struct card *card, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
-/* The place of card i of n (from 0) in a row of cards that fills r. */
+/* Returns the rectangle of card i (from 0) when n cards are spread side by side over r. */
 struct rect card_place(struct rect r, int i, int n);
-/* The columns for a line's text in a card of that width. */
+/* Returns the columns available for text in a card of that width. */
 int card_text_columns(int width);
-/* Draws the first r.h - 2 lines. */
+/* Draws the card in r: its border with the name, role and term, and its first r.h - 2 lines. */
 void draw_card(struct canvas *c, struct rect r, const struct card *card);
 
 #endif

@@ -21,16 +21,17 @@ struct table_cell {
 struct column {
 	const char *heading;
 	const char *short_heading; /* used if the table is cramped; NULL: there is none */
-	int width;		   /* fixed; 0: it depends on the cells */
+	int width; /* a fixed width in screen columns; 0 if it depends on the cells */
 	/* The column shrinks to this width, and its cells are cut.  0: cells are never cut. */
 	int least;
 	/* 0: always shown.  Otherwise columns are omitted in ascending order until the rest fit. */
 	int priority;
-	int share;   /* of the width that remains when all cells fit, in relation to the others */
+	int share;   /* the column's weight when spare width is distributed */
 	bool right;  /* aligned to the right */
 	bool is_key; /* a cut cell keeps its end */
-	bool
-	    optional; /* omitted if all its cells are empty; with a share, unless there are no rows */
+	/* The column is omitted if all its cells are empty.  One with a share stays in a table that
+	 * has no rows. */
+	bool optional;
 	void (*put)(struct table_cell *cell, const void *item);
 };
 
@@ -52,12 +53,13 @@ struct table {
 	bool short_headings;
 };
 
-/* `columns` must outlive the table. */
+/* Initializes an empty table of at most TABLE_COLUMNS_MAX columns, which must outlive it. */
 void table_init(struct table *t, const struct column *columns, int ncolumns);
 /* Appends a row: passes `item` to each column's function. */
 void table_add(struct table *t, const struct canvas *c, enum style style, const void *item);
 /* Places the columns within `width` screen columns from x. */
 void table_fit(struct table *t, int x, int width);
+/* Returns a column's heading, in its short form if table_fit has chosen that. */
 const char *table_heading(const struct table *t, int column);
 void table_draw_headings(const struct table *t, struct canvas *c, int y);
 /* Draws a row, counted from 0 in the order of table_add. */

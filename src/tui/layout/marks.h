@@ -1,31 +1,35 @@
-/* What the selection marks in the panes, and where a click selects something.  Until the user selects,
- * the marked things are those that the step changed. */
+/* Decides which items the panes mark (highlight), and makes items clickable.  The marked items are
+ * those related to the user's selection or, without one, those that the current step changed. */
 #ifndef TUI_LAYOUT_MARKS_H
 #define TUI_LAYOUT_MARKS_H
 
 #include "tui/layout/scene.h"
 
-/* The number of the selected entry, member, watcher or lease; 0 if the selection is of another kind. */
+/* Returns the id of the selected entry, member, watcher or lease, or 0 if nothing of that kind is
+ * selected. */
 static inline int64_t scene_selected(const struct scene *s, enum selection_kind kind)
 {
 	return s->selection.kind == kind ? s->selection.id : 0;
 }
 
+/* These return true if the item is marked.  No member is marked while there is a selection or an
+ * animation. */
 bool marks_member(const struct scene *s, unsigned member);
 bool marks_watcher(const struct scene *s, const struct watch_client *k);
 bool marks_lease(const struct scene *s, int64_t id);
 bool marks_key(const struct scene *s, struct bytes key);
-/* Any of these. */
+/* Returns true if the member, watcher, lease or key is marked; false for any other kind. */
 bool marks_thing(const struct scene *s, struct selection thing);
-/* An event that a watcher has received. */
+/* Returns true if the event e, which watcher k has received, is marked. */
 bool marks_event(const struct scene *s, const struct watch_client *k, const struct got_event *e);
 
 /* Makes the rectangle select that thing when it is clicked. */
 void select_on_click(const struct scene *s, struct rect r, struct selection thing);
-/* The same for the rows of a thing, which get the cursor in their first column if it is selected. */
+/* Calls select_on_click, and draws the cursor in r's top left cell if the item is selected. */
 void draw_selectable(const struct scene *s, struct canvas *c, struct rect r,
 		     struct selection thing);
-/* The style of a thing's name: selected, marked, or else `usual`. */
+/* Returns the style for an item's name: STYLE_SELECTED, STYLE_ACCENT_TEXT if it is marked, or else
+ * `usual`.  Outside free play, only a selection marks names. */
 enum style name_style(const struct scene *s, struct selection thing, enum style usual);
 
 /* A row that names the things that have no row of their own: "… w3, lease 2, 4 more". */
@@ -33,19 +37,21 @@ struct rest_row {
 	const struct scene *s;
 	struct canvas *c;
 	int x, y;
-	size_t left; /* things that are not named yet */
-	bool has_name;
+	size_t left;   /* the number of items that are not named yet */
+	bool has_name; /* at least one name has been drawn */
 };
 
+/* Draws the ellipsis in row y, and returns the state for naming that many items. */
 struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things);
-/* Returns false, and draws nothing, if the name does not fit. */
+/* Draws the next item's clickable name.  Returns false, and draws nothing, if it does not fit. */
 bool rest_name(struct rest_row *row, struct selection thing, struct bytes name);
-/* Counts the rest.  A click on that zooms the pane. */
+/* Draws "4 more" if any items are left unnamed.  A click on that zooms the named pane. */
 void rest_end(const struct rest_row *row, const char *pane_name);
 
-/* The position of a key in the key index of the store that is shown, or of the next key after it. */
+/* Returns the number of keys that sort before `key` in the key index of the store that is shown. */
 uint64_t scene_key_rank(const struct scene *s, struct bytes key);
-/* The newest row of the key at that position; NULL if there is none. */
+/* Returns the newest MVCC row of the key with that rank, or NULL if the rank is past the last
+ * key. */
 const struct row *scene_key_at(const struct scene *s, uint64_t rank);
 
 #endif

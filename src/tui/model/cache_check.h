@@ -6,7 +6,7 @@
 
 enum { CACHE_KEYS_LISTED = 32 };
 
-/* One of the rows may be NULL. */
+/* A key's version in the cache and in the store.  The side that lacks the key has NULL. */
 struct cached_key {
 	const struct row *cached, *stored;
 };
@@ -16,14 +16,16 @@ struct cache_check {
 	/* In order of key.  If there are more, those that differ from the store are preferred. */
 	struct cached_key keys[CACHE_KEYS_LISTED];
 	int n;
-	size_t cached;	       /* keys */
-	size_t stale, missing; /* among the first thousand keys */
+	size_t cached;	       /* the number of keys in the cache */
+	size_t stale, missing; /* the numbers of such keys among the first thousand */
 };
 
-/* as_of: compare the cache as it will be once it has that revision's events; 0: as it is. */
+/* Compares the cache of informer k with the current store.  If as_of is a revision that k has not
+ * yet seen, it compares the cache as it will be at that revision; 0 means as it is now. */
 struct cache_check cache_check_of(const struct world *w, const struct watch_client *k,
 				  int64_t as_of);
-/* "stale" or "missing"; "" if the cache has the key's current row. */
+/* Returns "missing" if the cache lacks the key, "" if it has the current version, or else
+ * "stale". */
 const char *cached_key_fault(const struct cached_key *key);
 
 #endif

@@ -15,9 +15,11 @@ enum health {
 	HEALTH_NO_QUORUM
 };
 
-/* Appends the verdict, such as "DEGRADED: m3 does not respond".  Names are not escaped. */
+/* Appends the verdict, such as "DEGRADED: m3 does not respond", and returns its class.  Names are
+ * not escaped. */
 enum health health_put_verdict(struct buf *out, const struct observation *o);
-/* The members by their revisions; it has none unless some have diverged. */
+/* Returns the members grouped by their revision at a common applied index.  The result is empty
+ * unless some have diverged. */
 struct divergence health_divergence(const struct observation *o);
 
 #endif

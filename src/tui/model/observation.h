@@ -1,5 +1,6 @@
-/* What a client has seen of a real cluster, at one moment.  It is a value: its strings and rows are
- * immutable and live in a collected heap.  The panes find it in the world that they draw. */
+/* A snapshot of what the client has seen of a real cluster.  It can be copied by value: its strings
+ * and rows are immutable and live in a garbage-collected heap.  The panes get it with
+ * observation_of. */
 #ifndef TUI_MODEL_OBSERVATION_H
 #define TUI_MODEL_OBSERVATION_H
 
@@ -33,24 +34,27 @@ struct observed_member {
 	bool too_old;	      /* its Status lacks the applied index and the alarms */
 	const char *peer_url; /* may be NULL */
 	enum observed_role role;
-	const struct member_status *status; /* the last one; NULL: none */
+	const struct member_status *status; /* its last Status response, or NULL */
 	uint64_t term;
 	int64_t revision, latency_ms;
-	int64_t silent_ms; /* -1: it has never responded */
+	int64_t silent_ms; /* the time since its last response; -1 if there was none */
 	uint64_t lag; /* entries that were committed a second earlier and are not applied here */
-	unsigned
-	    behind;  /* comparisons in a row that showed a lower revision at one applied index */
-	bool agreed; /* some comparison has not */
-	int64_t compared_revision; /* after a divergence, at an index common to all; 0: unknown */
+	/* The number of consecutive comparisons in which its revision was lower than another
+	 * member's at the same applied index. */
+	unsigned behind;
+	bool agreed; /* at least one comparison found that it was not behind */
+	/* After a divergence, its revision at an index common to all members; 0 if unknown. */
+	int64_t compared_revision;
 	struct member_sample samples[OBSERVED_SECONDS]; /* newest first */
 };
 
 struct observed_lease {
 	int64_t id;
-	int64_t granted_s; /* 0: not yet known */
-	int64_t left_s;	   /* at polled_ms; negative if it has expired and is not yet revoked */
+	int64_t granted_s; /* the granted TTL; 0 if not yet known */
+	/* The TTL left at polled_ms; negative if the lease has expired and is not yet revoked. */
+	int64_t left_s;
 	int64_t polled_ms;
-	bool renewed;	  /* between the last two polls */
+	bool renewed;	  /* it was renewed between the last two polls */
 	bool ended;	  /* the cluster no longer has it */
 	struct bytes key; /* one of its keys in the store; empty: none */
 	size_t nkeys;
@@ -60,23 +64,23 @@ struct observation {
 	int64_t now_ms;
 	char clock[sizeof "23:59:59"];
 	const char *endpoint; /* the first that was given, as HOST:PORT */
-	bool login_blocked;   /* by a member that has no leader */
+	bool login_blocked;   /* the login is blocked by a member that has no leader */
 	const char *access;   /* "read-only", "WRITE" or "ADMIN" */
 	bool writable;
-	bool held; /* it is not the present */
-	int64_t age_ms;
+	bool held;	/* this is a past observation */
+	int64_t age_ms; /* how old a past observation is */
 
 	struct observed_member members[MEMBERS_MAX];
 	unsigned nmembers;
 
-	struct mvcc store;	 /* compact_rev: after which its changes are known */
+	struct mvcc store;	 /* the observed keys; changes are known after its compact_rev */
 	int64_t listed_revision; /* rows up to this one were listed, and have no values */
 	struct key_tree keys;
 	struct key_browser *browser; /* shared by all observations */
-	const char *prefix;	     /* of the observed keys */
+	const char *prefix;	     /* only keys with this prefix are observed */
 	const char *store_problem;   /* why there is no store; else NULL */
 	const char *watched_member;  /* NULL: the watch is not live */
-	int64_t previous_revision;   /* a sample ago */
+	int64_t previous_revision;   /* the store's revision at the previous sample */
 	uint64_t changes;
 	unsigned gaps;
 
@@ -84,26 +88,28 @@ struct observation {
 	size_t nleases, total_leases;
 	bool leases_known;
 
-	const char *command, *output;	   /* the last typed; NULL: none */
-	const char *story[OBSERVED_STORY]; /* newest first; then NULL */
+	const char *command, *output; /* the last typed command and its output, or NULL */
+	/* The lines of STORY, newest first; unused ones are NULL. */
+	const char *story[OBSERVED_STORY];
 };
 
 /* Makes a world show a copy of the observation; S1 gets its store.  That world must never run. */
 void observation_show(struct world *w, const struct observation *o);
-/* Returns NULL for a simulated world. */
+/* Returns the observation that the world shows, or NULL for a simulated world. */
 const struct observation *observation_of(const struct world *w);
 /* Returns the member that the responding member with the highest term names as its leader; NULL if
  * there is none.  The leader may have no `status`. */
 const struct observed_member *observed_leader(const struct observation *o);
-/* Status reads the revision and the applied index at different moments, so under load a single
- * difference proves nothing. */
+/* Returns true if the member was behind in several consecutive comparisons.  Status reads the
+ * revision and the applied index at different moments, so under load a single difference proves
+ * nothing. */
 static inline bool observed_has_diverged(const struct observed_member *m)
 {
 	enum { COMPARISONS = 5 };
 
 	return m->behind >= COMPARISONS;
 }
-/* Does a row of the store or the tree hold its value? */
+/* Returns true if an MVCC row of the store or the tree holds its value.  Listed rows do not. */
 static inline bool observation_has_value(const struct observation *o, const struct row *row)
 {
 	return row->main > o->listed_revision;

@@ -12,15 +12,17 @@ struct outline {
 	bool has_faults;      /* a command stops, cuts off, slows or replaces a member */
 	bool names_member;    /* one of them does so by name */
 	bool has_kube, has_events_store;
-	int keys, writes;
-	int watchers; /* without the informers that no write concerns */
+	int keys, writes; /* the numbers of distinct written keys (at most 16), and of writes */
+	int watchers;	  /* the number of watchers, including `informers` */
+	/* Their numbers; a script counts only informers whose keys it writes. */
 	int informers, leases;
-	int clients; /* that are named with `as` and read or compare keys */
-	int gauges;  /* of the store: the quota, a backup */
+	int clients; /* the number of clients, named with `as`, that run a get or txn */
+	int gauges;  /* the number of store gauges: one for the quota, one for a backup */
 };
 
+/* Returns the summary of the player's exercise, or of at most 256 of its inputs. */
 struct outline outline_of(const struct player *p);
-/* Does a command of the script write a key with that prefix? */
+/* Returns true if one of the player's first 256 inputs writes a key with that prefix. */
 bool outline_writes_below(const struct player *p, struct bytes prefix);
 
 #endif

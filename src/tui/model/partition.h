@@ -4,7 +4,8 @@
 
 #include "sim/cluster/sides.h"
 
-/* Does a partition leave the member with fewer voters than a quorum? */
+/* Returns true if the network is partitioned, and the member's side has fewer voters than a quorum.
+ * Members count from 1. */
 bool member_is_in_minority(const struct world *w, unsigned member);
 /* Appends the name of a cut link: "S1-S2", or "S2→S1" if only that direction is cut.  An end may be
  * LINK_CLIENT. */

@@ -33,19 +33,22 @@ struct kept_selection {
 	struct buf key;
 };
 
+/* Replaces `kept` with a copy of the selection, and frees its old key. */
 void selection_keep(struct kept_selection *kept, struct selection chosen);
-/* Valid until `kept` changes. */
+/* Returns the kept selection.  Its key is valid until `kept` changes. */
 struct selection selection_kept(const struct kept_selection *kept);
 bool selection_equals(struct selection a, struct selection b);
 
-/* Reads "entry 6", "member S2", "watcher w1", "lease 1f" or "key /a"; the key points into the text.
- * Returns SELECT_NONE if the first word is another one, and an id of 0 for an invalid number. */
+/* Parses "entry 6", "member S2", "watcher w1", "lease 1f" or "key /a"; the key points into the
+ * text.  Returns SELECT_NONE for any other text, including an invalid number. */
 struct selection selection_parse(struct bytes text);
 /* Appends its name in that form, safe for a terminal. */
 void selection_put_name(struct buf *out, struct selection chosen);
-/* A static error message for a selection that does not exist, or with SELECT_NONE has no valid form. */
+/* Returns the static error message for a selected item that does not exist.  For SELECT_NONE it
+ * lists the valid forms. */
 const char *selection_missing_text(enum selection_kind kind);
-/* A lease still exists for this purpose while the history has its end.  Keys are those of `store`. */
+/* Returns true if the selected item exists.  A revoked lease counts while the lease history has its
+ * revoke, and a deleted key while the index of `store` has it. */
 bool selection_exists(struct selection chosen, struct player *p, const struct mvcc *store);
 
 /* Replaces what the step touched by what the selection concerns: its bbolt rows, newest first, its
@@ -53,16 +56,18 @@ bool selection_exists(struct selection chosen, struct player *p, const struct mv
 void selection_touch(struct touch *t, struct selection chosen, struct player *p,
 		     const struct mvcc *store);
 
-/* For a watcher whose last event was replayed from bbolt, the world's event that did so; else 0. */
+/* If a watcher is selected whose last watch event was replayed from bbolt, returns the number of
+ * the simulation event that delivered it.  Otherwise it returns 0. */
 uint64_t selection_replay_event(struct selection chosen, struct player *p);
 
 enum { SELECTION_INPUTS_MAX = 8 };
-/* Finds the commands that asked for the newest of those entries, and selection_step_input unless a lease
- * is selected.  Returns their number; the newest comes first. */
+/* Fills `inputs` with the indexes of the player's inputs that led to the selection, newest first,
+ * and returns their number.  They include the commands that proposed the newest of t's entries, and
+ * selection_step_input unless a lease is selected.  t comes from selection_touch. */
 size_t selection_inputs(size_t inputs[SELECTION_INPUTS_MAX], struct selection chosen,
 			const struct touch *t, struct player *p);
-/* The input during which an entry was applied, a key last written, a lease granted or a watcher
- * started; NO_INPUT if that is not known. */
+/* Returns the index of the input during which the selected entry was applied, key last written,
+ * lease granted or watcher started.  Returns NO_INPUT if that is not known. */
 size_t selection_step_input(struct selection chosen, const struct touch *t, struct player *p);
 
 enum delivery_state {
@@ -77,11 +82,12 @@ static inline bool delivery_is_done(enum delivery_state state)
 {
 	return state == DELIVERY_DONE || state == DELIVERY_REPLAYED;
 }
-/* Whether the watcher has received the event of a row. */
+/* Returns whether and how watcher k has received the event for an MVCC row. */
 enum delivery_state delivery_of(struct player *p, const struct watch_client *k,
 				const struct row *row);
-/* The same for the selection's row of that revision that has come furthest.  If a compaction has removed
- * its rows, only a received event is known. */
+/* Returns the highest delivery_of among t's rows of that revision.  If t has no rows, as after a
+ * compaction, only a received event is recognized; otherwise the result is then
+ * DELIVERY_UNWANTED. */
 enum delivery_state delivery_of_revision(struct player *p, const struct watch_client *k,
 					 const struct touch *t, int64_t revision);
 

@@ -6,20 +6,22 @@
 
 struct player;
 
-/* "auto", "store", "raft", "watch", "lease", "disk" or "latency". */
+/* Returns "auto", "store", "raft", "watch", "lease", "disk" or "latency". */
 const char *subject_name(enum subject subject);
-/* SUBJECT_AUTO for an unknown name. */
+/* Returns the subject with that name, or SUBJECT_AUTO if there is none. */
 enum subject subject_named(struct bytes name);
 
-/* SUBJECT_AUTO if the command has none, or row is NULL. */
+/* Returns the subject of a command's definition; a fault defaults to SUBJECT_RAFT.  Returns
+ * SUBJECT_AUTO if the command has none, or row is NULL. */
 enum subject subject_of_row(const struct command_row *row);
-/* That of the newest command that has one; else SUBJECT_RAFT. */
+/* Returns the subject of the newest command that has one, or SUBJECT_RAFT if no recent one has. */
 enum subject subject_of_newest_command(const struct player *p);
 
-/* The value of the last `set keys`: parts of key names, separated by commas.  Empty if there was
- * none, or it was "all".  Valid until the player changes. */
+/* Returns the value of the last `set keys`: substrings of keys, separated by commas.  It is empty
+ * if there was none, or it was "all".  It is valid until the player changes. */
 struct bytes subject_keys(const struct player *p);
-/* The position, from 1, of the first of those parts that the key contains; 0 if there is none. */
+/* Returns the position, from 1, of the first substring in the list `keys` that `key` contains, or 0
+ * if it contains none. */
 int subject_names_key(struct bytes keys, struct bytes key);
 
 #endif

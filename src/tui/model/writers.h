@@ -32,9 +32,9 @@ struct writer_cell {
 	int lane;
 	struct bytes kind; /* "Pod"; for other keys, the last part of the key */
 	enum writer_change change;
-	unsigned count;
-	int64_t revision; /* of its first write */
-	bool is_new;
+	unsigned count;	  /* the number of writes in the cell */
+	int64_t revision; /* the revision of its first write */
+	bool is_new;	  /* the current step made these writes */
 };
 
 /* Owns nothing; valid until the world changes. */
@@ -49,12 +49,13 @@ struct writers {
 struct writers_query {
 	int64_t last;	     /* the store's revision */
 	int64_t before_step; /* later revisions are new */
-	struct bytes keys;   /* see subject_keys */
+	struct bytes keys;   /* the filter of `set keys` (subject_keys); may be empty */
 	bool unfolded;	     /* include heartbeats and Events */
-	int lanes;	     /* at most so many, and at least 2 */
+	int lanes;	     /* the maximum number of lanes, at least 2 */
 };
 
-/* A program that is down or paused always gets a lane; then come the latest writers. */
+/* Fills `out` from the recent writes.  Programs that are down or paused get lanes first, and then
+ * the latest writers. */
 void writers_read(struct writers *out, const struct world *w, const struct writers_query *q);
 /* Joins the equal cells of each lane even if others lie between them, to save space. */
 void writers_join(struct writers *ws);

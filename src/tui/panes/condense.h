@@ -17,7 +17,7 @@ enum condense_level {
 /* Replaces out, and `parts` unless it is NULL, with the least condensed form of text that takes at most
  * `columns`.  If there is none, returns false and leaves the most condensed one. */
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns);
-/* The same for a command, whose fields it finds. */
+/* Does the same for a command line, whose fields it finds itself.  Returns true if it fits. */
 bool condense_command(struct buf *out, struct bytes command, int columns);
 /* Replaces out with the text at CONDENSE_PREFIX. */
 void condense_keys(struct buf *out, struct output text);

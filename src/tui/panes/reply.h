@@ -1,22 +1,29 @@
-/* Which request the client's pane is about, and its reply as text. */
+/* Finds the request that the CLIENT pane shows, and formats its reply. */
 #ifndef PANES_REPLY_H
 #define PANES_REPLY_H
 
 #include "tui/layout/scene.h"
 
-/* Did the command that ran last make this call, which has a label? */
+/* Returns true if the last command made the call.  The call must have a label (label_of). */
 bool call_is_of_last_command(const struct scene *s, const struct call *c);
-/* 1 + the newest input before `end` that does more than step or look; 0: there is none. */
+/* Returns 1 + the index of the newest input before `end` that CLIENT lists, or 0 if there is no
+ * recent one.  It skips commands that only step or inspect, and settings unless they are the latest
+ * input. */
 size_t reply_command_before(const struct scene *s, size_t end);
-/* Appends a line of output, safe for a terminal and with its newline.  It keeps its kind and fields. */
+/* Appends a line of output and a newline, escaped for a terminal.  Adds the line's kind and fields
+ * to `parts`. */
 void reply_put_line(struct buf *out, struct output_parts *parts, struct output line);
-/* Bytes of a reply that reach some pages beyond what the pane shows. */
+/* Returns how many bytes of a reply are worth formatting: enough for some pages beyond the pane's
+ * scroll position. */
 size_t reply_bytes_in_sight(const struct scene *s);
-/* The reply as etcdctl prints it, safe for a terminal: what is in sight, and all of it. */
+/* Appends the reply as etcdctl prints it, escaped for a terminal and without a final newline, and
+ * adds its fields to `parts`.  A command's output is cut at reply_bytes_in_sight. */
 void reply_put(const struct scene *s, struct buf *out, struct output_parts *parts);
+/* Appends the same reply without cutting it. */
 void reply_put_whole(const struct scene *s, struct buf *out);
 
-/* Appends the numbers of a call, or (c NULL) of the step.  time: also how long it has taken. */
+/* Appends the revision, log index and term of call c, or of the current step if c is NULL.  If
+ * `time` is set, the elapsed simulated time follows. */
 void reply_put_numbers(const struct scene *s, struct buf *out, const struct call *c, bool time);
 
 #endif

@@ -11,14 +11,14 @@
 
 #include "tui/layout/scene.h"
 
-/* Both texts are safe for a terminal. */
+/* A command and its output.  Both texts are safe for a terminal. */
 struct exchange {
-	uint32_t number; /* of its command in the shell; 0: it has none */
+	uint32_t number; /* the command's number in the shell; 0 if it has none */
 	struct buf command;
 	struct output_parts command_parts;
 	struct buf reply;	   /* lines, without a final newline */
-	struct output_parts parts; /* of the reply */
-	bool events_apart; /* the watch events in the reply are a side effect, which pane 3 shows */
+	struct output_parts parts; /* the kinds and fields of the reply's lines */
+	bool events_apart; /* the watch events in the reply are a side effect, which WATCH shows */
 };
 
 static inline struct output exchange_command(const struct exchange *e)
@@ -33,16 +33,18 @@ static inline struct output exchange_reply(const struct exchange *e)
 
 struct transcript {
 	VEC(struct exchange) list; /* newest first */
-	size_t current;		   /* so many of them belong to the step */
+	size_t current;		   /* how many of the first belong to the current step */
 };
 
-/* Reads the step's exchanges, and up to `earlier` before them; or those that made the selection.  Long replies are cut some pages
- * beyond what is in sight.  Free the result with transcript_free. */
+/* Fills t with the current step's exchanges and up to `earlier` older ones, or with those that led
+ * to the user's selection.  Long replies are cut (reply_bytes_in_sight).  Free the result with
+ * transcript_free. */
 void transcript_read(struct transcript *t, const struct scene *s, size_t earlier);
 void transcript_free(struct transcript *t);
 /* Removes the watch events that are side effects.  Returns false if there were none. */
 bool transcript_drop_events(struct transcript *t);
-/* Did the step's newest command fail? */
+/* Returns true if the newest exchange shows a command that ran and failed; false while there is a
+ * selection.  t must not be empty. */
 bool transcript_failed(const struct transcript *t, const struct scene *s);
 
 #endif

@@ -8,24 +8,26 @@ enum row_kind { ROW_OF_COMMAND, ROW_OF_COMMAND_CONTINUED, ROW_OF_REPLY, ROW_OF_W
 
 struct transcript_row {
 	enum row_kind kind;
-	bool earlier;	   /* of an earlier step */
-	size_t at, length; /* in the text of the rows */
+	bool earlier;	   /* the row belongs to an earlier step */
+	size_t at, length; /* its bytes within transcript_rows.text */
 };
 
 struct transcript_rows {
+	/* The canvas that measures text; nothing is drawn on it. */
 	const struct canvas *measure;
-	bool shortens_keys;  /* in a command that would otherwise be wrapped */
-	bool joins_commands; /* a packed step may have several in one row */
-	int columns;	     /* for a row's text */
+	bool shortens_keys;  /* keys lose their common prefix in a command that needs wrapping */
+	bool joins_commands; /* rows_pack_step may place several commands in one row */
+	int columns;	     /* the width available for a row's text */
 	VEC(struct transcript_row) list;
 	struct buf text;
-	struct output_parts parts; /* of the text */
+	struct output_parts parts; /* the kinds and fields of `text` */
 };
 
 /* Appends the rows of a reply.  The lines of a table stay whole, and may be too wide; other lines
- * are wrapped.  tight: without blank lines. */
+ * are wrapped.  If `tight` is set, blank lines are left out. */
 void rows_add_reply(struct transcript_rows *rows, struct output reply, bool tight);
-/* Appends the exchanges first .. first + n - 1 in full, oldest first. */
+/* Appends the rows of the exchanges first ..  first + n - 1, oldest first.  The replies of earlier
+ * steps are cut to a few rows. */
 void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t, size_t first,
 			size_t n);
 /* Replaces the rows with the step's commands, several on a row and each followed by its reply, in at

@@ -5,13 +5,16 @@
 
 #include "tui/layout/scene.h"
 
-/* Draws them in r, and returns the number of those that are neither drawn nor named. */
+/* Draws the watchers and leases in r.  Returns the number left out, for the title; 0 if the last
+ * row already names or counts them. */
 size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect r);
-/* The rows for the marked ones, for all of them, and for their largest drawings. */
+/* Returns the pane's heights: `least` for the marked items, `useful` for one row per item, and
+ * `most` for their largest drawings. */
 struct row_claim watch_overview_claim(const struct scene *s);
 
 typedef VEC(struct selection) selection_list;
-/* Appends all of them in the order of their rows, drawn or not. */
+/* Appends the pane's watchers and then its leases, including those that do not fit.  The caller
+ * frees the list. */
 void watch_overview_list(selection_list *list, const struct scene *s);
 
 #endif

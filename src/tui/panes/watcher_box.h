@@ -10,7 +10,7 @@
 
 #include "tui/layout/scene.h"
 
-/* The rows in which all of a watcher is shown. */
+/* Returns the screen rows of the watcher's full box, including an informer's cache. */
 int watcher_rows_wanted(const struct scene *s, const struct watch_client *k);
 /* Draws the watcher in `rows` rows from y on; without the box if they are too few for it. */
 void draw_watcher(const struct scene *s, struct canvas *c, int y, int rows,

@@ -13,9 +13,9 @@
 /* Where a player stood before a step. */
 struct animation_start {
 	struct player_position at;
-	uint64_t record;
+	uint64_t record; /* the end of the trace */
 	int64_t ms;
-	uint32_t world, members;
+	uint32_t world, members; /* the world's number, and its number of members */
 };
 
 struct animation {
@@ -24,12 +24,13 @@ struct animation {
 	struct player_position end;
 	struct moving moving;
 	struct frames frames;
-	size_t frame;
+	size_t frame; /* the index of the current frame */
 	/* The panes, which are drawn again only when the simulation or the caption has changed. */
 	bool panes_are_current;
 	struct canvas panes;
 };
 
+/* Returns the player's current position.  Call it before the step runs. */
 static inline struct animation_start animation_start_here(struct player *p)
 {
 	return (struct animation_start){.at = player_at(p),
@@ -39,12 +40,14 @@ static inline struct animation_start animation_start_here(struct player *p)
 					.members = player_world(p)->nmembers};
 }
 
-/* Goes to the first frame of the way from `start` to the scene `end`, which has been arranged for
- * that screen and is invalid afterwards.  v is its view, and must outlive the animation.
- * Returns false, and changes nothing, if there is nothing to animate or the way is too long. */
+/* Plans the frames from `start` to the scene `end`, and moves the player back to the first one.
+ * The scene must be arranged for `screen`, and is invalid afterwards.  v is its view, and must
+ * outlive the animation.  Returns false, and changes nothing, if there is nothing to animate or
+ * there are too many events. */
 bool animation_begin(struct animation *a, struct player *p, const struct animation_start *start,
 		     const struct scene *end, const struct canvas *screen, struct view *v);
-/* Goes to the next frame, FRAME_MS later.  Returns false if it has ended instead. */
+/* Moves to the next frame; call it every FRAME_MS.  After the last frame it calls animation_end and
+ * returns false. */
 bool animation_advance(struct animation *a);
 /* Puts the player at the end of the step and frees the frames.  Does nothing if none is running. */
 void animation_end(struct animation *a);
@@ -53,7 +56,8 @@ void animation_end(struct animation *a);
 void animation_draw(struct animation *a, struct player *shown, struct session *session,
 		    struct canvas *c);
 
-/* How long the present step's narration and the next question take to read, at speed 1. */
+/* Returns the time to allow for reading the current step's narration and the next question, at
+ * speed 1. */
 int reading_time_ms(const struct player *p);
 
 #endif

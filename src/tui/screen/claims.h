@@ -4,8 +4,8 @@
 
 #include "tui/layout/scene.h"
 
-/* The claims of a scene on a screen of that size.  They follow from its outline, so they are the same
- * at every step of a demo. */
+/* Returns the heights that the scene's parts claim on a screen of that size.  A demo's claims
+ * follow from its outline, so its panes keep their places from step to step. */
 struct layout_wants claims_of(const struct scene *s, int columns, int rows);
 
 #endif

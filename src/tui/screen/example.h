@@ -1,30 +1,32 @@
-/* A demo that has run aside, to show what it looks like: on the start screen, and for the choice of
- * demos. */
+/* Previews: a script that runs in a player of its own, for the start page and the menu of demos. */
 #ifndef SCREEN_EXAMPLE_H
 #define SCREEN_EXAMPLE_H
 
 #include "tui/layout/scene.h"
 
 struct example {
-	struct buf path;  /* of the demo; empty: the start page's script, or none */
-	struct player *p; /* NULL: it could not be read */
+	struct buf path;  /* the demo's path; empty for the start page's script, or none */
+	struct player *p; /* the preview's player, owned; NULL if there is no preview */
 };
 
-/* Runs a demo to its end, unless it is the one that has run last. */
+/* Loads a demo into e and runs it to its end, unless e already has it.  The user's own demos are
+ * not run, and leave e->p NULL. */
 void example_run(struct example *e, const struct demo *d);
 /* Loads the start page's script and runs its set-up.  Returns false if it is loaded already. */
 bool example_load_opening(struct example *e);
 void example_free(struct example *e);
 
-/* Draws the most important messages of the demo in r. */
+/* Draws the timeline of the view's preview in r; nothing if there is none, or r is too narrow. */
 void example_draw(const struct scene *s, struct canvas *c, struct rect r);
 
-/* What is to be seen before anything has been done: a script that plays, and what one can do. */
+/* Returns true if the screen shows the start page instead of the session's panes.  s->l must be
+ * set. */
 bool shows_start(const struct scene *s);
 /* Sets s->l for the start page. */
 void start_arrange(struct scene *s, int columns, int rows);
-/* The scene of the script on the start page s, which has been arranged. */
+/* Initializes `example` as the scene of the start page's script, with the layout of s. */
 void start_scene_init(struct scene *example, const struct scene *s);
+/* Draws the start page: the script's narration and panes, and the user's first choices. */
 void draw_start(const struct scene *s, struct canvas *c);
 
 #endif

@@ -8,14 +8,14 @@
 struct film {
 	struct player *p;
 	struct view *v;
-	struct canvas *c; /* of the frames' size */
+	struct canvas *c; /* the canvas on which each frame is drawn; it sets the size */
 	/* Receives each frame, which is shown for `ms`.  Its prompt is in row `prompt_row`. */
 	void (*frame)(void *arg, const struct canvas *c, int prompt_row, int ms);
 	void *arg;
 };
 
-/* Moves the player through all steps, and puts it back.  A long session gets one frame for each
- * step.  Ctrl-C skips to the last frame. */
+/* Replays the steps up to the current position, passes each frame to f->frame, and restores the
+ * position.  A long session gets one frame for each step.  Ctrl-C skips to the last frame. */
 void film_play(const struct film *f);
 
 #endif

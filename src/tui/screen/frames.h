@@ -11,7 +11,8 @@
 
 enum { FRAME_MS = 40, FRAMES_MAX = 160 };
 
-/* The simulation runs until it has reached all three. */
+/* The simulation's event count, trace record count and time.  For a frame, the simulation runs
+ * until it has reached all three. */
 struct frame_state {
 	uint64_t events, records;
 	int64_t ms;
@@ -20,11 +21,11 @@ struct frame_state {
 struct frame {
 	struct frame_state state;
 	uint64_t told; /* the sequence diagram shows the trace records before this one */
-	bool
-	    begins_command; /* it shows a request on its way, so the next command must have begun */
+	/* The frame shows a request in transit, so the next command must have begun. */
+	bool begins_command;
 	struct beat beat;
-	size_t first_token, ntokens;
-	size_t caption; /* offset in the captions */
+	size_t first_token, ntokens; /* the frame's slice of frames.tokens */
+	size_t caption;		     /* offset in the captions */
 };
 
 struct frames {
@@ -33,8 +34,9 @@ struct frames {
 	struct buf captions; /* each ends with a NUL */
 };
 
-/* Plans the way from trace record first_record and time start_ms to the scene, whose diagram is q.
- * There are at most FRAMES_MAX frames; a busy step is played faster.  Free them with frames_free. */
+/* Fills f with the frames from trace record first_record and time start_ms to the scene `end`,
+ * whose diagram is q.  There are at most FRAMES_MAX; a busy step is played faster.  Free them with
+ * frames_free. */
 void frames_plan(struct frames *f, const struct scene *end, const struct sequence *q,
 		 uint64_t first_record, int64_t start_ms);
 void frames_free(struct frames *f);

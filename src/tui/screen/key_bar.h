@@ -1,12 +1,15 @@
-/* The keys that the last row names.  It names only keys that every terminal passes on. */
+/* Chooses the keys that the screen's last row lists.  It lists only keys that every terminal passes
+ * on. */
 #ifndef TUI_SCREEN_KEY_BAR_H
 #define TUI_SCREEN_KEY_BAR_H
 
 #include "tui/layout/scene.h"
 
 struct bar_item {
-	const char *key, *word; /* static */
-	uint32_t press[2]; /* what a click presses; of two keys, the first is the left half's */
+	const char *key, *word; /* static texts: the key's name and its action */
+	/* The key code that a click sends.  An item with two keys has one for its left half and one
+	 * for its right; otherwise the second is 0. */
+	uint32_t press[2];
 };
 
 enum { BAR_ITEMS_MAX = 16 };
@@ -17,7 +20,8 @@ struct key_bar {
 	size_t n;
 };
 
-/* has_more_pages: an overlay of text does not fit the screen. */
+/* Returns the items for the scene's mode: prompt, overlay, `whatif`, selection or main view.
+ * has_more_pages adds the keys that scroll an overlay of text. */
 struct key_bar key_bar_of(const struct scene *s, bool has_more_pages);
 
 #endif

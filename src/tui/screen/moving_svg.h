@@ -6,7 +6,8 @@
 #include "tui/canvas/theme.h"
 #include "tui/screen/film.h"
 
-/* f's frame and arg are ignored. */
+/* Plays the film and appends the SVG document, without the prompt and the rows below it.  f.frame
+ * and f.arg are ignored. */
 void export_moving_svg(struct film f, const struct theme *t, struct buf *out);
 
 #endif

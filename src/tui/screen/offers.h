@@ -1,5 +1,5 @@
-/* The selection's menu: its details, the way to its step, and the commands that apply to it.  Each command
- * says in its row of the command table when it does (struct command_offer). */
+/* The items of the selection's menu: `details`, a `goto` to its step, and the commands that apply
+ * to it.  A command's definition declares when it applies (struct command_offer). */
 #ifndef TUI_SCREEN_OFFERS_H
 #define TUI_SCREEN_OFFERS_H
 
@@ -9,14 +9,15 @@ enum { OFFERS_MAX = 9 };
 
 struct offers {
 	struct offer {
-		struct buf
-		    line; /* as the user would type it; it ends with a space if a word is missing */
-		const char *hint; /* static */
+		/* The command line; it ends with a space if the user must add a word. */
+		struct buf line;
+		const char *hint; /* a static description */
 	} v[OFFERS_MAX];
 	size_t n;
 };
 
-/* An exercise leaves out what it does not allow.  Free the result with offers_free. */
+/* Fills o with the items for the scene's selection; none if nothing is selected.  Commands that an
+ * open exercise forbids are left out.  Free the result with offers_free. */
 void offers_read(struct offers *o, const struct scene *s);
 void offers_free(struct offers *o);
 

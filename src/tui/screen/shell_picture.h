@@ -4,7 +4,8 @@
 
 #include "base/buf.h"
 
-/* screen_picture for shell_hooks.picture, with the shell itself as arg.  The trace is empty. */
+/* Appends the picture `what` of a struct shell, drawn with an empty trace.  It implements
+ * shell_hooks.picture, and returns the result of screen_picture. */
 bool shell_picture(void *shell, const char *what, int columns, int rows, struct buf *out);
 
 #endif

@@ -5,9 +5,10 @@
 #include "session/player/whatif.h"
 #include "tui/layout/scene.h"
 
-/* The table that the screen shows; NULL if it shows the panes. */
+/* Returns the player's table, or NULL if there is none or the view shows the panes instead. */
 const struct whatif *shown_whatif(const struct player *p, const struct view *v);
-/* The view's place in the player's table, which must exist.  At first it is the most notable cell. */
+/* Returns the selected cell of the player's table, which must exist.  Until the user selects one,
+ * that is the first cell with the most severe tone. */
 struct whatif_place whatif_place_of(const struct player *p, const struct view *v);
 /* Draws the header, the shown table and the selected cell's story, down to the prompt. */
 void draw_whatif(const struct scene *s, struct canvas *c);

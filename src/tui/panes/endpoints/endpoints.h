@@ -5,7 +5,8 @@
 #include "tui/layout/scene.h"
 #include "tui/layout/pane.h"
 
-/* Rows that their lanes need in the MEMBERS pane, above and below the members. */
+/* These return the screen rows that MEMBERS needs above the members for proxies, and below them for
+ * the etcd for Events. */
 int endpoint_rows_above(const struct world *w);
 int endpoint_rows_below(const struct world *w);
 /* Draws the lanes into the rows that the layout has given them in r, the pane's body. */

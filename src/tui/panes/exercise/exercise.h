@@ -5,14 +5,15 @@
 #include "tui/layout/scene.h"
 
 extern const struct pane goals_pane;
-/* Sets the rows that GOALS wants in a body of that width. */
+/* Sets in w the heights that GOALS claims, as PART_STORY, in a pane of that width. */
 void goals_measure(const struct scene *s, int columns, struct layout_wants *w);
 
-/* The rows of the program, and of its counterexample, that CLIENT lists in place of its
- * transcript; 0: it lists none. */
+/* Returns the screen rows that CLIENT needs for the student's program and any counterexample, or 0
+ * if it shows its transcript instead. */
 int program_listing_rows(const struct scene *s);
-/* Those that a counterexample needs to be shown whole, beside its program; 0: none is shown. */
+/* Returns the screen rows of the counterexample alone, or 0 if none is shown. */
 int program_listing_least_rows(const struct scene *s);
+/* Draws the student's program in r, with the counterexample if one is shown. */
 void draw_program_listing(const struct scene *s, struct canvas *c, struct rect r);
 
 #endif

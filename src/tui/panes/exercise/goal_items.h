@@ -1,4 +1,4 @@
-/* What GOALS has to say about the open exercise, as a list of short paragraphs. */
+/* Builds the text of the GOALS pane for the open exercise, as a list of short paragraphs. */
 #ifndef TUI_PANES_EXERCISE_GOAL_ITEMS_H
 #define TUI_PANES_EXERCISE_GOAL_ITEMS_H
 
@@ -29,7 +29,8 @@ struct goal_items {
 	struct buf status; /* for the title: "1 of 2", "solved" */
 };
 
-/* An exercise must be open.  Free the result with goal_items_free. */
+/* Fills g with the items of all ranks; some may have no text.  An exercise must be open.  Free the
+ * result with goal_items_free. */
 void goal_items_read(struct goal_items *g, const struct scene *s);
 void goal_items_free(struct goal_items *g);
 

@@ -1,12 +1,14 @@
-/* Draws the failing schedule of a search. */
+/* Draws the counterexample to a student's program: the failing order of requests, with a column for
+ * each client. */
 #ifndef TUI_PANES_EXERCISE_SCHEDULE_TABLE_H
 #define TUI_PANES_EXERCISE_SCHEDULE_TABLE_H
 
 #include "tui/layout/scene.h"
 
-/* The rows that show all of it. */
+/* Returns the screen rows of the whole table, including its heading and result. */
 int schedule_table_rows(const struct search_result *result);
-/* Marks the rows of a step of the counterexample, and scrolls to them if r is too low. */
+/* Draws the table in r, and highlights the rows of that step of the counterexample.  It scrolls to
+ * them if r is too low. */
 void draw_schedule_table(struct canvas *c, struct rect r, const struct search_result *result,
 			 size_t step);
 

@@ -10,18 +10,21 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 void draw_kube_watches(const struct scene *s, struct canvas *c, const struct pane *pane,
 		       struct rect r);
 enum { WRITER_LANES_LEAST_ROWS = 3 };
-/* A row of revisions, and a lane in each other row of r; nothing if r is too low. */
+/* Draws a row of revisions, and the writers' lanes below it.  Draws nothing if r has fewer than
+ * WRITER_LANES_LEAST_ROWS rows. */
 void draw_writer_lanes(const struct scene *s, struct canvas *c, struct rect r);
-/* Are all members up, with the same log and the same revision? */
+/* Returns true if all members are healthy, with the same last log index and applied index. */
 bool members_agree(const struct world *w);
-/* May one row stand for all members?  In a demo the result is the same for all steps. */
+/* Returns true if one screen row can represent all members, because they are few and healthy.
+ * Several members never share a row in a script whose faults name one. */
 bool members_share_a_row(const struct scene *s);
-/* That row: every member's role, and the revision and log of the leader. */
+/* Draws that row at y: every member's role, and the leader's revision and log. */
 void draw_shared_log(const struct scene *s, struct canvas *c, int y);
 /* Appends the state of a stored object in a few words, such as "Running on node-2"; nothing for
  * most kinds. */
 void put_object_state(struct buf *out, const struct world *w, const struct row *row);
-/* This step's last transactions, a row each, if at least half of them fit.  Returns the rows used. */
+/* Draws the current step's last transactions, one per row, or nothing if fewer than half of them
+ * fit.  Returns the number of rows used. */
 int draw_transactions(const struct scene *s, struct canvas *c, struct rect r);
 
 /* Draws a stale cache and the reasons for this step's writes at the bottom of r.  Returns the number

@@ -5,15 +5,16 @@
 #include "tui/layout/scene.h"
 #include "tui/model/observation.h"
 
-/* For pane_use_rows. */
+/* The table of panes that pane_use_rows installs for a real cluster. */
 extern const struct pane *const observed_panes[PANE_COUNT];
 extern const struct pane observed_members_pane, observed_watch_pane, observed_store_pane;
 
+/* Draws the health verdict, the time and the access mode in row y, unless y is negative. */
 void observed_draw_header(const struct observation *o, struct canvas *c, int y);
-/* Endpoint, leader, term and revision. */
+/* Draws the endpoint, leader, term, revision and etcd version at (x, y), unless y is negative. */
 void observed_draw_summary(const struct observation *o, struct canvas *c, int x, int y);
 
-/* A row that was written in the last second stands out. */
+/* Returns STYLE_CHANGED for an MVCC row written since the previous sample, or else STYLE_NORMAL. */
 static inline enum style observed_row_style(const struct observation *o, const struct row *row)
 {
 	return row->main > o->previous_revision ? STYLE_CHANGED : STYLE_NORMAL;

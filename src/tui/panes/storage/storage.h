@@ -4,10 +4,10 @@
 
 #include "tui/layout/scene.h"
 
-/* One member's WAL, memory and database file, a column for each entry.  Each view draws its title
- * above r, if the layout has a row for it. */
+/* Draws one member's WAL, memory and database file in r, with a column for each entry.  Each view
+ * draws its title above r, if the layout has a row for it. */
 void draw_durability(const struct scene *s, struct canvas *c, struct rect r);
-/* Fsync and commit latency, watch lag, and recent writes by client and key prefix. */
+/* Draws fsync and commit latency, watch lag, and recent writes by client and key prefix in r. */
 void draw_latency(const struct scene *s, struct canvas *c, struct rect r);
 
 #endif

@@ -13,7 +13,7 @@
  * after its text, so that bars in neighbouring rows stay apart.  Returns true if the current value has a lease for which its bar has no room. */
 bool draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
 		     bool is_thin);
-/* Is there a read or a compaction to label? */
+/* Returns true if there is a read or a compaction for draw_store_markers to label. */
 bool store_has_marker(const struct scene *s);
 /* Draws the step's read and the last compaction across the bars in `keys`, without covering their
  * text, and labels them in row label_y unless that is -1. */

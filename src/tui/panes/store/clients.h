@@ -15,18 +15,19 @@ struct store_clients {
 	struct store_client {
 		const char *name;
 		const struct row *read; /* the last row that it got; NULL: none */
-		const struct row
-		    *relied;	/* the same before its last txn, if that compares its key */
-		uint64_t entry; /* of that txn; 0: none */
-		bool succeeded;
-		uint64_t event; /* of the txn's response */
+		/* The row that it had read before its last txn, if that txn compares its key; else
+		 * NULL. */
+		const struct row *relied;
+		uint64_t entry; /* the log index of that txn; 0 if there is none */
+		bool succeeded; /* that txn's comparisons held */
+		uint64_t event; /* the simulation event of that txn's response */
 	} v[STORE_CLIENTS_MAX];
 	int n; /* 0 unless the commands name at least two */
 };
 
-/* Reads the named clients' last responses from the trace. */
+/* Fills `clients` from the recent gets and txns of the clients that are named with `as`. */
 void store_clients_read(struct store_clients *clients, const struct scene *s);
-/* Draws the first r.h of them, a row each. */
+/* Draws the first r.h clients, one per row. */
 void draw_store_clients(const struct store_clients *clients, const struct scene *s,
 			struct canvas *c, struct rect r);
 

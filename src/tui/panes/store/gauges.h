@@ -8,7 +8,7 @@
 
 #include "tui/layout/scene.h"
 
-/* The number of bars that say something about the present state. */
+/* Returns the number of bars that apply to the scene; each takes one screen row. */
 int store_gauge_count(const struct scene *s);
 /* Draws the first r.h of them, the most important first. */
 void store_draw_gauges(const struct scene *s, struct canvas *c, struct rect r);

@@ -4,9 +4,10 @@
 
 #include "tui/layout/scene.h"
 
-/* The newest row of a row's key, which may be one that this step's compaction removed. */
+/* Returns the newest MVCC row with the same key, which the current step's compaction may have
+ * removed.  Returns `row` itself if the key is unknown. */
 const struct row *store_newest_of_key(const struct scene *s, const struct row *row);
-/* Is the row in the store, or did this step remove it?  row may be NULL. */
+/* Returns true if the MVCC row is in the store, or the current step removed it; false for NULL. */
 bool store_index_lists(const struct scene *s, const struct row *row);
 
 /* Draws the revisions of a row's key in the first row of r: "{2 3 4t} {5}".  If they do not all

@@ -1,38 +1,43 @@
-/* What the two forms of the store's pane share: the main view (overview.c), and the tree of keys
- * that a zoom shows if there are more keys than rows (tree.c). */
+/* The two views of the MVCC STORE pane: the overview (overview.c), and the tree of keys that a zoom
+ * shows if there are more keys than rows (tree.c). */
 #ifndef PANES_STORE_H
 #define PANES_STORE_H
 
 #include "tui/layout/scene.h"
 
+/* Returns the store of the member that the pane shows. */
 static inline const struct mvcc *store_of(const struct scene *s)
 {
 	return &scene_store_member(s)->store;
 }
 
-/* Was the row written in this step?  row may be NULL. */
+/* Returns true if the current step wrote the MVCC row; false for NULL. */
 static inline bool store_is_new(const struct scene *s, const struct row *row)
 {
 	return row && row->main > s->mark.rev;
 }
 
-/* With Kubernetes: is it a key that the demo names, or if it names none, no heartbeat or Event? */
+/* Returns true if a key passes the filter for Kubernetes: it matches `set keys` or, without that
+ * setting, is neither a heartbeat nor an Event.  Every key passes in an unfolded view. */
 bool store_key_is_shown(const struct scene *s, struct bytes key);
 
-/* The keys over the revisions, and the bbolt rows, with the title. */
+/* Draws the pane's title, and in r the keys' values across the revisions and the bbolt rows. */
 void store_draw_overview(const struct scene *s, struct canvas *c, const struct pane *pane,
 			 struct rect r);
-/* The rows for what the selection marks, for two keys, and for all keys. */
+/* Returns the overview's heights: `least` for the marked keys, `useful` usually for two keys, and
+ * `most` for all. */
 struct row_claim store_overview_claim(const struct scene *s);
 
-/* Is the pane zoomed, with more keys than rows?  The scene must be arranged. */
+/* Returns true if the pane shows the tree, because it is zoomed and its keys do not fit.  Requires
+ * scene_arrange. */
 bool store_shows_tree(const struct scene *s);
-/* All keys under their prefixes, around the selected one. */
+/* Draws the keys grouped by prefix in r, scrolled to the selected one. */
 void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r);
-/* Is the tree shown, with the selected key under a collapsed prefix? */
+/* Returns true if the tree is shown, and the selected key is under a collapsed prefix. */
 bool store_tree_is_on_folder(const struct scene *s);
-/* Moves as `scroll` says; left and right collapse and expand.  Returns the newest row of the key to
- * select, or NULL. */
+/* Handles `how`, an argument of `scroll` such as "up" or "pagedown"; "left" and "right" collapse
+ * and expand a prefix in v.  Returns the newest MVCC row of the key that the caller should select,
+ * or NULL. */
 const struct row *store_tree_move(const struct scene *s, struct view *v, const char *how);
 
 #endif
