@@ -107,6 +107,7 @@ bool kube_actor_at(const struct world *w, size_t i, struct kube_actor_view *out)
 					.condition = plane_condition(p),
 					.is_controller = p->parent != 0,
 					.is_kubelet = p->program == &kubelet,
+					.is_scheduler = p->program == &kube_scheduler,
 					.elects = p->program->lease != NULL,
 					.leads = p->election.leads,
 					.leaving = p->leaving,

@@ -57,7 +57,7 @@ static enum writer_class class_of_actor(const struct kube_actor_view *a)
 		return WRITER_CONTROLLER;
 	if (!a->elects)
 		return WRITER_API_SERVER;
-	return strstr(a->name, "scheduler") ? WRITER_SCHEDULER : WRITER_MANAGER;
+	return a->is_scheduler ? WRITER_SCHEDULER : WRITER_MANAGER;
 }
 
 static bool find_actor(const struct world *w, struct bytes name, struct kube_actor_view *a)

@@ -79,27 +79,14 @@ static bool runs_after_removal(const struct world *w, const struct member *m)
 	       !conf_is_voter(world_conf(w), m->id) && !member_is_learner(w, m);
 }
 
-void shorten_delay(struct buf *fault, int columns)
-{
-	size_t digit = strcspn(buf_str(fault), "0123456789");
-
-	if ((int)fault->n <= columns ||
-	    (!bytes_starts(buf_bytes(fault), BYTES("fsync ")) &&
-	     !bytes_starts(buf_bytes(fault), BYTES("disk "))) ||
-	    digit != strcspn(fault->p, " ") + 1)
-		return;
-	fault->n -= digit;
-	memmove(fault->p, fault->p + digit, fault->n + 1);
-}
-
-void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns)
+void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns,
+		      int delay_columns)
 {
 	if (runs_after_removal(w, m)) {
 		buf_puts(out, "not a member");
 		return;
 	}
-	put_disk_word(out, m);
-	shorten_delay(out, columns);
+	put_disk_word(out, m, delay_columns);
 	if (!out->n)
 		put_member_end(out, m, columns);
 	if (!out->n && m->condition != MEMBER_UNSTARTED)
@@ -128,7 +115,8 @@ static void put_cut_links(struct buf *out, const struct world *w)
 			if (link_cut_direction(w, a, b) == CUT_NEITHER ||
 			    (a != LINK_CLIENT && sides.of[a] != sides.of[b]))
 				continue;
-			buf_puts(out, n++ ? " " : ", cut ");
+			buf_puts(out, n ? " " : ", cut ");
+			n++;
 			cut_put(out, link_cut_direction(w, a, b), a, b);
 		}
 	if (n <= NAMED)

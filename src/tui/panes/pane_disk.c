@@ -20,7 +20,19 @@ static const char *failure_word(const struct member *m)
 				 : "data lost";
 }
 
-void put_disk_word(struct buf *out, const struct member *m)
+static void write_delay_label(struct buf *out, const struct disk *d, int columns)
+{
+	const char *noun = d->delay_ms == d->delay_most_ms ? "fsync " : "disk ";
+	struct buf delay = {0};
+
+	put_delay(&delay, d);
+	if ((int)(strlen(noun) + delay.n) <= columns)
+		buf_puts(out, noun);
+	buf_put_bytes(out, buf_bytes(&delay));
+	buf_free(&delay);
+}
+
+void put_disk_word(struct buf *out, const struct member *m, int columns)
 {
 	const struct disk *d = &m->disk;
 
@@ -29,8 +41,7 @@ void put_disk_word(struct buf *out, const struct member *m)
 	} else if (d->store_damaged) {
 		buf_puts(out, "corrupt db");
 	} else if (d->delay_most_ms) {
-		buf_puts(out, d->delay_ms == d->delay_most_ms ? "fsync " : "disk ");
-		put_delay(out, d);
+		write_delay_label(out, d, columns);
 	}
 }
 

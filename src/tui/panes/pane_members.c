@@ -159,11 +159,12 @@ static void draw_numbers(const struct scene *s, struct canvas *c, struct rect r,
 	}
 	if (differs && !title_add(&text, r.w, "rev %" PRId64 " differs", m->store.current_rev))
 		title_add(&text, r.w, "differs");
-	if (!differs)
-		put_member_fault(&text, s->w, m, r.w);
+	int delay_columns = r.w;
+
 	if (s->subject == SUBJECT_LATENCY) /* there a bare delay is understood */
-		shorten_delay(&text,
-			      r.w - snprintf(NULL, 0, "  rev %" PRId64, m->store.current_rev));
+		delay_columns -= snprintf(NULL, 0, "  rev %" PRId64, m->store.current_rev);
+	if (!differs)
+		put_member_fault(&text, s->w, m, r.w, delay_columns);
 	if (!common_term(s->w))
 		title_add(&text, r.w, "term %" PRIu64, server_term(m));
 	size_t public = text.n;

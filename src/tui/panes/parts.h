@@ -31,15 +31,15 @@ bool member_is_removed(const struct world *w, const struct member *m);
 /* Returns true if the cluster's configuration lists the member as a learner, even if it is down. */
 bool member_is_learner(const struct world *w, const struct member *m);
 /* Appends a label for the member's first problem, if it has any: its removal, or a fault of its
- * disk, process or clock.  `columns` chooses shorter forms.  `out` must be empty. */
-void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns);
-/* "fsync 20ms" becomes "20ms" if it is wider than `columns`.  Other faults are unchanged. */
-void shorten_delay(struct buf *fault, int columns);
+ * disk, process or clock.  `columns` chooses shorter forms.  `delay_columns` is passed to
+ * put_disk_word.  `out` must be empty. */
+void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns,
+		      int delay_columns);
 /* Draws the Raft state, store counters and last log entries of member `number` (from 1) in r. */
 void draw_member_details(const struct scene *s, struct canvas *c, struct rect r, unsigned number);
 /* Appends a label for the member's disk fault, such as "disk full" or "fsync 20ms"; nothing if it
- * has none. */
-void put_disk_word(struct buf *out, const struct member *m);
+ * has none.  A delay's label that is wider than `columns` becomes just "20ms". */
+void put_disk_word(struct buf *out, const struct member *m, int columns);
 /* Draws a line for each member in r, about its WAL, its database file and its disk faults. */
 void draw_disks(const struct scene *s, struct canvas *c, struct rect r);
 

@@ -18,7 +18,7 @@ static bool members_are_healthy(const struct world *w)
 
 	for (unsigned i = 0; i < w->nmembers; i++) {
 		up = up && w->members[i]->condition == MEMBER_UP;
-		put_disk_word(&fault, w->members[i]);
+		put_disk_word(&fault, w->members[i], 0);
 	}
 	up = up && !fault.n;
 	buf_free(&fault);
