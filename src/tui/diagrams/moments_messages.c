@@ -64,7 +64,8 @@ static void put_entries(struct moment *out, const struct trace_msg *m)
 		snprintf(out->text, MOMENT_TEXT, "MsgApp %llu..%llu", (unsigned long long)m->first,
 			 (unsigned long long)m->last);
 	out->look = LOOK_ENTRY;
-	out->first_entry = m->first, out->last_entry = m->last;
+	out->first_entry = m->first;
+	out->last_entry = m->last;
 }
 
 /* %llu is the commit index of a MsgApp, else the index. */
@@ -180,6 +181,8 @@ void moments_read_arrival(struct moment_reader *a)
 	a->m->list.v[sent].lost = lost;
 	a->m->list.v[sent].hits_wall = r->msg.link_is_cut;
 	a->m->list.v[sent].minor = is_minor(a, &r->msg);
-	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost)
-		a->m->list.v[sent].minor = ++a->confirmations > a->quorum;
+	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost) {
+		a->confirmations++;
+		a->m->list.v[sent].minor = a->confirmations > a->quorum;
+	}
 }

@@ -87,14 +87,14 @@ static struct record_span records_of_entry(const struct scene *s, uint64_t index
 	bool has_request = false;
 
 	call = made ? made->call : call;
-	for (uint64_t i = t->end; i-- > t->first && t->end - i <= MOMENTS_LOOK_BACK;) {
-		const struct trace_record *r = trace_get(t, i);
+	for (uint64_t i = t->end; i > t->first && t->end - i < MOMENTS_LOOK_BACK; i--) {
+		const struct trace_record *r = trace_get(t, i - 1);
 		bool asks = call && r->kind == TRACE_REQUEST && r->request.call == call;
 
 		has_request = has_request || asks;
 		if (asks || (made && r->event == made->at) ||
 		    (call && r->kind == TRACE_REPLY && r->reply.call == call))
-			span = (struct record_span){i, span.end ? span.end : i + 1};
+			span = (struct record_span){i - 1, span.end ? span.end : i};
 	}
 	return has_request || !call ? span : (struct record_span){0};
 }

@@ -121,8 +121,10 @@ static int widen_cut_columns(struct table *t, int spare)
 	for (int before = -1; spare > 0 && spare != before;) {
 		before = spare;
 		for (int i = 0; i < t->ncolumns && spare > 0; i++)
-			if (t->width[i] && t->width[i] < t->widest[i])
-				t->width[i]++, spare--;
+			if (t->width[i] && t->width[i] < t->widest[i]) {
+				t->width[i]++;
+				spare--;
+			}
 	}
 	return spare;
 }
@@ -147,8 +149,9 @@ void table_fit(struct table *t, int x, int width)
 	start_narrow(t);
 	t->short_headings = total_width(t, 1) > width;
 	start_narrow(t);
-	while (total_width(t, 1) > width && omit_one(t))
-		continue;
+	while (total_width(t, 1) > width)
+		if (!omit_one(t))
+			break;
 	int gap = total_width(t, 2) + missing_width(t) <= width && width > 60 ? 2 : 1;
 
 	share_rest(t, widen_cut_columns(t, width - total_width(t, gap)));

@@ -6,25 +6,40 @@
 
 enum { KEYS_COMPARED = 1000 };
 
+static bool is_current(const struct cached_key *key)
+{
+	return key->cached && key->stored && key->stored->main == key->cached->main;
+}
+
 const char *cached_key_fault(const struct cached_key *key)
 {
 	if (!key->cached)
 		return "missing";
-	return key->stored && key->stored->main == key->cached->main ? "" : "stale";
+	return is_current(key) ? "" : "stale";
+}
+
+static void drop_last_current_key(struct cache_check *check)
+{
+	for (int i = check->n - 1; i >= 0; i--) {
+		if (!is_current(&check->keys[i]))
+			continue;
+		check->n--;
+		memmove(check->keys + i, check->keys + i + 1,
+			(size_t)(check->n - i) * sizeof *check->keys);
+		return;
+	}
 }
 
 static void add_key(struct cache_check *check, struct cached_key key)
 {
 	if (!key.cached && !key.stored)
 		return;
-	bool differs = cached_key_fault(&key)[0];
+	bool differs = !is_current(&key);
 
 	check->missing += !key.cached;
 	check->stale += key.cached && differs;
-	for (int i = check->n; differs && check->n == CACHE_KEYS_LISTED && i-- > 0;)
-		if (!cached_key_fault(&check->keys[i])[0])
-			memmove(check->keys + i, check->keys + i + 1,
-				(size_t)(--check->n - i) * sizeof *check->keys);
+	if (differs && check->n == CACHE_KEYS_LISTED)
+		drop_last_current_key(check);
 	if (check->n < CACHE_KEYS_LISTED)
 		check->keys[check->n++] = key;
 }
@@ -46,8 +61,10 @@ struct cache_check cache_check_of(const struct world *w, const struct watch_clie
 		int order = !has_key	      ? -1
 			    : i == k->cache.n ? 1
 					      : bytes_cmp(row_key(k->cache.v[i]), key.key);
-		struct cached_key both = {.cached = order <= 0 ? k->cache.v[i++] : NULL};
+		struct cached_key both = {0};
 
+		if (order <= 0)
+			both.cached = k->cache.v[i++];
 		if (order >= 0) {
 			both.stored = mvcc_get(store, key.key, store->current_rev);
 			both.cached =

@@ -69,9 +69,15 @@ static bool put_degraded(struct buf *out, const struct observation *o, const str
 {
 	unsigned n = 0;
 
-	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
-		if (problem_of(m, c) && n++ == 0)
-			buf_printf(out, "DEGRADED: %s %s", m->name, problem_of(m, c));
+	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++) {
+		const char *problem = problem_of(m, c);
+
+		if (!problem)
+			continue;
+		if (n == 0)
+			buf_printf(out, "DEGRADED: %s %s", m->name, problem);
+		n++;
+	}
 	if (n > 1)
 		buf_printf(out, ", and %u more", n - 1);
 	return n > 0;

@@ -13,7 +13,7 @@
 
 enum {
 	STEP_EXCHANGES_MAX = 64,
-	CALLS_SEARCHED = 256,
+	CALLS_SEARCHED = 255,
 	PENDING_MAX = 4,
 	EARLIER_BYTES = 2048, /* read of each reply but the newest */
 	NAME_COLUMNS = 32
@@ -78,9 +78,9 @@ static struct origin_of_request origin_of(const struct scene *s, uint64_t number
 /* The call of request rN; NULL if it is not among the latest. */
 static const struct call *numbered_call(const struct world *w, uint64_t number)
 {
-	for (size_t k = w->calls.n; k-- > 0 && w->calls.n - k < CALLS_SEARCHED;)
-		if (w->calls.v[k].number == number)
-			return &w->calls.v[k];
+	for (size_t k = w->calls.n; k > 0 && w->calls.n - k < CALLS_SEARCHED; k--)
+		if (w->calls.v[k - 1].number == number)
+			return &w->calls.v[k - 1];
 	return NULL;
 }
 
@@ -151,9 +151,9 @@ static void add_pending(struct exchange *e, const struct scene *s)
 	const struct world *w = s->w;
 	int shown = 0;
 
-	for (size_t k = w->calls.n;
-	     k-- > 0 && w->calls.n - k < CALLS_SEARCHED && shown < PENDING_MAX;) {
-		const struct call *call = &w->calls.v[k];
+	for (size_t k = w->calls.n; k > 0 && w->calls.n - k < CALLS_SEARCHED && shown < PENDING_MAX;
+	     k--) {
+		const struct call *call = &w->calls.v[k - 1];
 		bool waits = call->state == CALL_OPEN && (call->number || call == s->call);
 
 		if (!waits || !label_of(player_shell(s->p), call))
@@ -171,11 +171,15 @@ static void add_silent_wait(struct exchange *e, const struct scene *s,
 {
 	const struct shell *sh = player_shell(s->p);
 
-	for (size_t i = sh->bg.n;
-	     !e->reply.n && i-- > 0 && sh->bg.v[i]->command == sh->account.command.start.number;)
-		if (sh->bg.v[i]->wait == WAIT_STORE)
+	for (size_t i = sh->bg.n; i > 0 && !e->reply.n; i--) {
+		const struct job *job = sh->bg.v[i - 1];
+
+		if (job->command != sh->account.command.start.number)
+			break;
+		if (job->wait == WAIT_STORE)
 			buf_puts(&e->reply, row == &cmd_lock ? "waiting for the lock ..."
 							     : "waiting in the background ...");
+	}
 }
 
 /* The exchange of input `first`, with the output of the inputs up to `end`. */
@@ -286,7 +290,11 @@ void transcript_read(struct transcript *t, const struct scene *s, size_t earlier
 		add_rejected_line(t, s->v->rejected);
 	else if (single)
 		add_single_exchange(t, s);
-	for (size_t i; !s->v->clients && (i = reply_command_before(s, end)) > 0; end = i - 1) {
+	while (!s->v->clients) {
+		size_t i = reply_command_before(s, end);
+
+		if (!i)
+			break;
 		bool current =
 		    !single && (!t->list.n || (i > step && t->current < STEP_EXCHANGES_MAX));
 
@@ -295,6 +303,7 @@ void transcript_read(struct transcript *t, const struct scene *s, size_t earlier
 		add_input(t, s, i - 1, end);
 		if (current)
 			t->current = t->list.n;
+		end = i - 1;
 	}
 	for (size_t i = 0; i < t->list.n; i++)
 		command_find_fields(&t->list.v[i].command_parts, buf_bytes(&t->list.v[i].command));
@@ -324,8 +333,8 @@ bool transcript_drop_events(struct transcript *t)
 	bool dropped = false;
 
 	for (size_t i = 0; i < t->list.n; i++)
-		if (t->list.v[i].events_apart && drop_events(&t->list.v[i]))
-			dropped = true;
+		if (t->list.v[i].events_apart)
+			dropped |= drop_events(&t->list.v[i]);
 	return dropped;
 }
 

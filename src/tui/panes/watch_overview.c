@@ -461,8 +461,10 @@ size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect 
 	if (o.leases.n)
 		read_lease(&o.first_lease, s, o.leases.v[0].id);
 	allocate(&o, s);
-	if (o.left > PADDED_FROM && s->outline.is_script && s->l.two_columns)
-		y++, o.left--;
+	if (o.left > PADDED_FROM && s->outline.is_script && s->l.two_columns) {
+		y++;
+		o.left--;
+	}
 	for (int i = 0; i < o.watchers.n; y += o.watchers.v[i++].rows)
 		draw_watcher(s, c, y, o.watchers.v[i].rows,
 			     world_watch(s->w, (uint32_t)o.watchers.v[i].id));

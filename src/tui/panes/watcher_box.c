@@ -116,7 +116,8 @@ static void draw_cache(const struct scene *s, struct canvas *c, struct rect r,
 
 	if (check.n > r.h || !check.n || check.n == CACHE_KEYS_LISTED) {
 		draw_cache_summary(c, r, &check);
-		r.y++, r.h--;
+		r.y++;
+		r.h--;
 	} else if (check.n < r.h) {
 		canvas_puts(c, r.x, r.y++, STYLE_HINT, "its cache");
 	}

@@ -93,7 +93,8 @@ bool animation_begin(struct animation *a, struct player *p, const struct animati
 
 bool animation_advance(struct animation *a)
 {
-	if (++a->frame == a->frames.list.n) {
+	a->frame++;
+	if (a->frame == a->frames.list.n) {
 		animation_end(a);
 		return false;
 	}

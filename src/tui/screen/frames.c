@@ -400,8 +400,13 @@ static bool is_about_raft(const struct scene *end, const struct sequence *q, uin
 	bool is_about = end->subject == SUBJECT_RAFT && end->strip.kind != STRIP_LEASE &&
 			end->strip.kind != STRIP_WATCH;
 
-	for (size_t i = q->m.list.n; !is_about && i-- > 0 && q->m.list.v[i].record >= first_record;)
-		is_about = q->m.list.v[i].look == LOOK_CANDIDATE;
+	for (size_t i = q->m.list.n; i > 0 && !is_about; i--) {
+		const struct moment *m = &q->m.list.v[i - 1];
+
+		if (m->record < first_record)
+			break;
+		is_about = m->look == LOOK_CANDIDATE;
+	}
 	return is_about && end->l.part[PART_SEQUENCE].h > 0;
 }
 

@@ -145,10 +145,13 @@ static void draw_demo(struct canvas *c, int y, const struct demo *d, bool select
 	enum style st = selected ? STYLE_SELECTED : STYLE_NORMAL;
 	bool counts = c->columns >= 100; /* else the summary needs the room */
 	int summary = counts ? SUMMARY : c->columns >= 76 ? NARROW : c->columns;
-	if (d->unit && c->columns >= 76)
-		summary = COURSE_SUMMARY, counts = false;
-	else if (d->exercise && c->columns >= 76)
-		summary = STEPS + 2, counts = false;
+	if (d->unit && c->columns >= 76) {
+		summary = COURSE_SUMMARY;
+		counts = false;
+	} else if (d->exercise && c->columns >= 76) {
+		summary = STEPS + 2;
+		counts = false;
+	}
 	int end = TITLE + canvas_width(c, bytes_of(title_of(d))) + 2;
 
 	if (!counts && end > summary) /* a long title pushes its summary aside */

@@ -34,7 +34,8 @@ static void show_piece(struct writer *w, int y, size_t at)
 		if (p->y == y && p->length == length &&
 		    memcmp(w->markup.p + p->at, w->markup.p + at, length) == 0) {
 			p->until_ms = INT64_MAX;
-			w->markup.p[w->markup.n = at] = 0;
+			w->markup.n = at;
+			w->markup.p[at] = 0;
 			return;
 		}
 	}

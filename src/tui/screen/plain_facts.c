@@ -52,9 +52,13 @@ void plain_put_rows(struct buf *out, const struct scene *s)
 		buf_printf(out, "The response has header.revision %" PRId64 ".\n",
 			   s->call->response->header.revision);
 	size_t lines = 0;
-	for (size_t i = 0; i < t->nrows; i++)
-		if (!is_folded(s, &t->rows[i]) && lines++ < LINES_MAX)
+	for (size_t i = 0; i < t->nrows; i++) {
+		if (is_folded(s, &t->rows[i]))
+			continue;
+		if (lines < LINES_MAX)
 			put_row(out, t, &t->rows[i]);
+		lines++;
+	}
 	if (lines > LINES_MAX || t->nrows == TOUCH_ROWS_MAX)
 		buf_puts(out, "More rows were touched; show store lists the rows.\n");
 	if (t->remark[0])
@@ -63,8 +67,8 @@ void plain_put_rows(struct buf *out, const struct scene *s)
 
 static void put_watchers(struct buf *out, const struct scene *s)
 {
-	for (size_t i = s->w->watches.n, lines = 0; i-- > 0 && lines < LINES_MAX;) {
-		const struct watch_client *k = &s->w->watches.v[i];
+	for (size_t i = s->w->watches.n, lines = 0; i > 0 && lines < LINES_MAX; i--) {
+		const struct watch_client *k = &s->w->watches.v[i - 1];
 		bool lags = s->touch.nrows && k->state != WATCH_IS_CANCELED &&
 			    watch_phase_of(s->w, k) != PHASE_SYNCED;
 

@@ -429,5 +429,3 @@ void draw_whatif(const struct scene *s, struct canvas *c)
 		draw_table(s, c, w, (struct rect){0, 1, c->columns, bottom - 1}, &ignored);
 	buf_free(&ignored);
 }
-
-/* --- the key bar */

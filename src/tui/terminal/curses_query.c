@@ -46,7 +46,7 @@ void query_read_response(char *text, size_t size)
 	int code;
 
 	timeout(REST_WAIT_MS);
-	while ((code = getch()) != ERR && code != '\a' && code != '\033')
+	for (code = getch(); code != ERR && code != '\a' && code != '\033'; code = getch())
 		if (n + 1 < size)
 			text[n++] = (char)code;
 	text[n] = 0;

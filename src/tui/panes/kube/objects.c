@@ -126,7 +126,8 @@ static void collect(const struct scene *s, struct listing *l)
 
 static void take_out(struct listing *l, size_t i)
 {
-	memmove(l->v + i, l->v + i + 1, (--l->n - i) * sizeof *l->v);
+	l->n--;
+	memmove(l->v + i, l->v + i + 1, (l->n - i) * sizeof *l->v);
 }
 
 static bool is_kubelet(struct bytes writer)

@@ -26,8 +26,13 @@ static const char *sender_of(const struct scene *s, const struct entry *e)
 /* The key without as many of its first folders as it takes to fit. */
 static struct bytes tail_of(struct bytes key, int columns)
 {
-	for (const char *slash; (int)key.n > columns && (slash = memchr(key.p, '/', key.n));)
+	while ((int)key.n > columns) {
+		const char *slash = memchr(key.p, '/', key.n);
+
+		if (!slash)
+			break;
 		key = (struct bytes){slash + 1, key.n - (size_t)(slash + 1 - key.p)};
+	}
 	return key;
 }
 

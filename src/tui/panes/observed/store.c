@@ -223,7 +223,8 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 			   focused ? "← → close, open   ENTER value" : "press 4 to browse");
 	} else {
 		observed_draw_row(c, r, 0, STYLE_HINT, text.p);
-		r.y++, r.h--;
+		r.y++;
+		r.h--;
 	}
 	struct rect clip = canvas_clip(c, r);
 	if (o->store_problem)

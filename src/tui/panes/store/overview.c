@@ -181,8 +181,10 @@ static struct store_shares share_in_script(const struct overview *o, int left, i
 	grow(&h.clients, o->clients.n, &left);
 	grow(&h.table, all ? all + 1 : 0, &left);
 	grow(&h.keys, keys, &left);
-	if (h.table == 2 && h.keys < keys && !s->kube) /* one row needs no heading */
-		h.table--, h.keys++;
+	if (h.table == 2 && h.keys < keys && !s->kube) { /* one row needs no heading */
+		h.table--;
+		h.keys++;
+	}
 	if (s->outline.is_script) {
 		int later_rows = max_int(s->outline.writes + 1 - h.table, 0);
 
@@ -215,13 +217,17 @@ static void draw_rest(const struct overview *o, int shown, int y)
 {
 	uint64_t hidden = o->keys.hidden + (uint64_t)(o->keys.n - shown);
 	struct rest_row rest = rest_begin(o->s, o->c, y, (size_t)hidden);
-	const struct row *row;
 
-	for (uint64_t rank = 0; rest.left && (row = scene_key_at(o->s, rank)); rank++) {
+	for (uint64_t rank = 0; rest.left; rank++) {
+		const struct row *row = scene_key_at(o->s, rank);
+
+		if (!row)
+			break;
 		struct selection key = {.kind = SELECT_KEY, .key = row_key(row)};
 
-		if (!bsearch(&row, o->keys.v, (size_t)shown, sizeof *o->keys.v, by_key) &&
-		    !rest_name(&rest, key, key.key))
+		if (bsearch(&row, o->keys.v, (size_t)shown, sizeof *o->keys.v, by_key))
+			continue;
+		if (!rest_name(&rest, key, key.key))
 			break;
 	}
 	rest_end(&rest, "store");
@@ -394,7 +400,7 @@ static void add_lost_rows(const struct overview *o, struct store_rows *rows, int
 
 	if (!backup_gap_read(&b, o->s->w, store_of(o->s)) || !b.restored || o->s->kube)
 		return;
-	for (int i = b.nrows; i-- > 0 && rows->n < most;)
+	for (int i = b.nrows - 1; i >= 0 && rows->n < most; i--)
 		if (b.rows[i]->main > store_of(o->s)->current_rev &&
 		    bytes_starts(row_key(b.rows[i]), rows->prefix)) {
 			rows->v[rows->n++] = b.rows[i];

@@ -30,9 +30,14 @@ typedef VEC(struct node) node_list;
 /* Bytes of the key's folder of that depth, with its slash; 0: the key does not lie so deep. */
 static size_t folder_length(struct bytes key, unsigned depth)
 {
-	for (size_t i = 1; depth && depth <= DEPTH_MAX && i < key.n; i++)
-		if (key.p[i] == '/' && --depth == 0)
+	if (!depth || depth > DEPTH_MAX)
+		return 0;
+	for (size_t i = 1; i < key.n; i++) {
+		if (key.p[i] == '/')
+			depth--;
+		if (!depth)
 			return i + 1;
+	}
 	return 0;
 }
 
