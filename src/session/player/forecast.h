@@ -6,7 +6,8 @@
 
 struct player;
 
-/* Of several in one instant, the last in this list names it.  Keep-alives do not count. */
+/* If several happen in one instant, the last in this list is reported.  Keep-alives do not
+ * count. */
 enum happening {
 	HAPPENS_NOTHING,
 	HAPPENS_WATCH, /* a watcher gets events, reconnects or is canceled */
@@ -28,14 +29,16 @@ struct forecast {
 	int64_t in_ms;
 };
 
-/* A static noun, such as "election"; NULL for HAPPENS_NOTHING. */
+/* Returns a static noun, such as "election"; NULL for HAPPENS_NOTHING. */
 const char *happening_name(enum happening what);
-/* What has happened during the shell's latest command. */
+/* Returns what has happened during the shell's latest command. */
 enum happening happening_of_command(const struct shell *sh);
 
-/* Whether the player is at the end of free play, between two commands, where a `wait` may follow. */
+/* Returns true if the player is at the end of free play, between two commands, where a `wait` may
+ * follow. */
 bool player_can_wait(const struct player *p);
-/* Runs a copy of the cluster for at most FORECAST_MS.  HAPPENS_NOTHING unless player_can_wait. */
+/* Returns what happens next and when, by running a copy of the cluster for at most FORECAST_MS.
+ * The result is HAPPENS_NOTHING unless player_can_wait. */
 struct forecast player_forecast(const struct player *p);
 /* Adds a `wait` of that length as a step, and runs it.  Requires player_can_wait. */
 void player_wait(struct player *p, int64_t ms);
