@@ -28,6 +28,13 @@ bool decimal_read(struct bytes text, struct decimal *out)
 	return text.n > (size_t)negative + has_point;
 }
 
+bool decimal_is_integer(struct bytes text)
+{
+	struct decimal d;
+
+	return decimal_read(text, &d) && !d.places;
+}
+
 bool decimal_is_quantity(struct bytes text)
 {
 	static const char *const units[] = {"", "ms", "s", "m", "h"};

@@ -14,6 +14,9 @@ struct decimal {
  * `text` is anything else.  Check the value's range before converting it to an integer. */
 bool decimal_read(struct bytes text, struct decimal *out);
 
+/* Returns true if `text` is such a number, of any size, without decimal places. */
+bool decimal_is_integer(struct bytes text);
+
 /* Returns true if `text` is such a number, of any size, optionally followed by ms, s, m or h.  An
  * error about such a text should name the valid range, and not only the syntax. */
 bool decimal_is_quantity(struct bytes text);

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/decimal.h"
 #include "base/go/number.h"
 
 bool store_read(const struct store *s, const struct change *c, struct key_value *kv)
@@ -53,18 +52,12 @@ static int64_t oldest(const struct store *s)
 	return s->compacted > 1 ? s->compacted : 1;
 }
 
-static bool parse_time(const struct store *s, struct bytes word, int64_t *rev, struct buf *err)
+static bool parse_time(const struct dates *dates, struct bytes word, int64_t *rev, struct buf *err)
 {
-	const struct dates *dates = s->dates;
 	char text[64];
 	int64_t us;
 
 	snprintf(text, sizeof text, "%.*s", (int)word.n, word.p);
-	if (decimal_read(word, &(struct decimal){0})) {
-		buf_printf(err, "invalid revision \"%s\": expected %" PRId64 " to %" PRId64, text,
-			   oldest(s), s->revision);
-		return false;
-	}
 	if (!date_read(text, &us)) {
 		buf_printf(err,
 			   "invalid revision \"%s\": expected a number, start, end, or a time in "
@@ -101,7 +94,7 @@ bool store_parse_since(const struct store *s, struct bytes word, int64_t *rev, s
 		*rev = oldest(s);
 	else if (bytes_is(word, "end"))
 		*rev = s->revision;
-	else if (!go_parse_int(word, 10, rev, NULL) && !parse_time(s, word, rev, err))
+	else if (!go_parse_int(word, 10, rev, NULL) && !parse_time(s->dates, word, rev, err))
 		return false;
 	return *rev <= s->revision || s->ops->next(s, &(struct change_cursor){.from = *rev}) ||
 	       reject(s, *rev, err);

@@ -524,13 +524,12 @@ static void put_expected(struct buf *out, const char *values)
 /* Appends what the setting accepts.  If `value` is a number, that includes the range. */
 static void describe_valid(struct buf *out, const struct field *f, const char *value)
 {
-	bool is_number = decimal_is_quantity(bytes_of(value));
 	bool takes_integer = f->type == UNSIGNED || f->type == SIGNED;
 
-	if (takes_integer && is_number)
+	if (takes_integer && decimal_is_integer(bytes_of(value)))
 		buf_printf(out, "%" PRId64 " to %" PRId64 "%s", f->least,
 			   f->most ? f->most : INT64_MAX, f->unit ? f->unit : "");
-	else if (f->type == RETENTION && is_number)
+	else if (f->type == RETENTION && decimal_is_quantity(bytes_of(value)))
 		buf_printf(out, "0 to %d, or a time from 0s to %dh", RETENTION_MAX,
 			   DURATION_MAX_HOURS);
 	else if (f->type == DURATION)

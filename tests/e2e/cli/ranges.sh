@@ -44,10 +44,16 @@ for n in 4294967297 $huge; do
 	rejects "disk S1 --cut-tail=$n" 'less than 2 GiB'
 	rejects "step $n" '1 to 4294967295'
 	rejects "wait $n" '0s to 878400h'
-	rejects "history --since=$n" '1 to 1'
 done
+rejects "history --since=$int64" '1 to 1'
 rejects "watcher /a --rev=$huge" 'to 2^63-1'
 
 events=$(say 'set history on' 'put a 1' 'goto 2.999' | sed -n 's/.*no event 999: it has //p')
 rejects "set history on; put a 1; goto 2.$events; goto 2.$((events + 1))" "no event $((events + 1)):"
+
+# These are within the range, so the error names the syntax.
+rejects 'kube on --event-ttl=30' 'a duration with a unit'
+rejects 'kube on --nodes=1.5' 'an integer'
+rejects 'disk S1 --cut-tail=1m' 'an integer'
+rejects 'set patience 5s' 'a number of seconds'
 exit $status

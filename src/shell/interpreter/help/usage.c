@@ -72,6 +72,16 @@ static void put_unknown_flag(struct buf *out, const struct command_row *row, str
 	}
 }
 
+/* Returns whether a rejected value has the flag's syntax, so that only its size is wrong. */
+static bool is_out_of_range(const struct flag_row *f, struct bytes value)
+{
+	if (f->type != FLAG_DURATION)
+		return decimal_is_integer(value);
+	bool lacks_unit = decimal_read(value, &(struct decimal){0});
+
+	return decimal_is_quantity(value) && !lacks_unit;
+}
+
 /* `value` is the text that could not be parsed; it is empty if none was given. */
 static const char *expected_value(const struct flag_row *f, struct bytes value)
 {
@@ -81,7 +91,7 @@ static const char *expected_value(const struct flag_row *f, struct bytes value)
 					     [FLAG_DURATION] =
 						 "a duration with a unit, such as 30s"};
 
-	if (!decimal_is_quantity(value))
+	if (!is_out_of_range(f, value))
 		return syntax[f->type];
 	if (f->range)
 		return f->range;
