@@ -389,6 +389,12 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	return x->differs ? RERUN_DIFFERS : RERUN_SAME;
 }
 
+/* Since 0.7.0, a recording has an empty line for each missing password. */
+static bool recorded_command_as_password(const struct scope *s)
+{
+	return s->lacks_password && s->has_output && !s->of_this_release;
+}
+
 static enum rerun_result rerun_text(const struct run_options *o, const char *name,
 				    struct bytes text, struct buf *out, struct sink *flow,
 				    struct buf *err)
@@ -397,6 +403,8 @@ static enum rerun_result rerun_text(const struct run_options *o, const char *nam
 	bool parsed = scope_parse(&x.scope, name, text, err);
 	enum rerun_result result = RERUN_BROKEN;
 
+	if (parsed && o->mode == RUN_VERIFY && !o->target && recorded_command_as_password(&x.scope))
+		scope_reparse_passwords(&x.scope);
 	/* What stands before a broken line still has its transcript, and perhaps an earlier
 	 * mistake. */
 	if (parsed || o->mode == RUN_TRANSCRIPT) {

@@ -44,6 +44,7 @@ struct parser {
 	struct bytes rest;
 	size_t line;	/* number of the line that was cut last */
 	size_t command; /* index of the item that recorded lines belong to, plus 1 */
+	bool reads_commands_as_passwords;
 	struct quotations quotations;
 	struct unclosed_lines unclosed;
 	struct buf *err;
@@ -83,9 +84,13 @@ static bool find_end(struct parser *p, struct scope_item *it, struct extent *ext
 		bool more = scope_next_line(&rest, &next);
 		enum line_kind kind = scope_line_kind(next);
 		bool ends = !more || scope_ends_command(extent, next);
-		if ((ends && extent->only_continued) ||
-		    password_ends_before(extent, it->text, next))
+		if (ends && extent->only_continued)
 			return true;
+		if (!p->reads_commands_as_passwords &&
+		    password_ends_before(extent, it->text, next)) {
+			p->s->lacks_password = true;
+			return true;
+		}
 		p->rest = rest;
 		p->line += more;
 		if (kind == LINE_CR)
@@ -210,10 +215,10 @@ static void count_steps(struct scope *s)
 	s->steps = questions ? questions : commands - s->settings;
 }
 
-bool scope_parse(struct scope *s, const char *name, struct bytes text, struct buf *err)
+static bool parse(struct parser p, const char *name)
 {
-	struct parser p = {.s = s, .rest = text, .err = err};
-	struct bytes line;
+	struct scope *s = p.s;
+	struct bytes text = p.rest, line;
 	bool ok = true;
 
 	*s = (struct scope){.name = name, .text = text};
@@ -226,6 +231,27 @@ bool scope_parse(struct scope *s, const char *name, struct bytes text, struct bu
 	unclosed_free(&p.unclosed);
 	count_steps(s);
 	return ok;
+}
+
+bool scope_parse(struct scope *s, const char *name, struct bytes text, struct buf *err)
+{
+	return parse((struct parser){.s = s, .rest = text, .err = err}, name);
+}
+
+void scope_reparse_passwords(struct scope *s)
+{
+	struct scope old;
+	struct buf ignored = {0};
+	struct parser p = {
+	    .s = &old, .rest = s->text, .err = &ignored, .reads_commands_as_passwords = true};
+
+	if (parse(p, s->name)) {
+		scope_free(s);
+		*s = old;
+	} else {
+		scope_free(&old);
+	}
+	buf_free(&ignored);
 }
 
 void scope_free(struct scope *s)

@@ -49,6 +49,7 @@ struct scope {
 	bool has_output, has_trace; /* anything recorded at all */
 	size_t steps;		    /* number of #? lines, else of commands */
 	bool has_questions;
+	bool lacks_password; /* a command stands where a password is expected */
 	size_t settings; /* leading `set` commands of a recording, which are set-up and no steps */
 	struct bytes release; /* the version that recorded it; empty: not named */
 	bool of_this_release, before_0_3, since_0_4; /* see release.h */
@@ -58,6 +59,9 @@ struct scope {
  * wrong: what would be right"; what stood before the broken line is in the scope all the same, and
  * s->text ends there. */
 bool scope_parse(struct scope *s, const char *name, struct bytes text, struct buf *err);
+/* Parses the text again as releases before 0.7.0 did, which read even a command with a prompt as a
+ * password (password_lines.h).  Leaves the scope unchanged if the text is invalid that way. */
+void scope_reparse_passwords(struct scope *s);
 void scope_free(struct scope *s);
 /* The part of the file that follows an item's text. */
 struct bytes scope_following(const struct scope *s, struct bytes text);

@@ -19,6 +19,20 @@ done
 # A client wrote without a quorum.  If the setting were ignored, that write would be sent again, and succeed.
 "$ETCDSCOPE" run --verify serve.scope
 
+# The errors for invalid numbers.
+"$ETCDSCOPE" run --verify numbers.scope
+
+# That release read commands as passwords.  So does --verify, with a note; --update runs them.
+"$ETCDSCOPE" run --verify passwords.scope 2>note
+grep 'was read as a password' note
+grep -v '# recorded by' passwords.scope >unnamed.scope
+"$ETCDSCOPE" run --verify unnamed.scope
+sed 's/| OK/| stale/' passwords.scope >stale.scope
+"$ETCDSCOPE" run --verify stale.scope | grep -x -e '-| stale'
+"$ETCDSCOPE" run --update passwords.scope
+[ "$(grep -cx '| OK' passwords.scope)" = 5 ]
+"$ETCDSCOPE" run --verify passwords.scope
+
 for download in canvas moodle; do
 	"$ETCDSCOPE" run --grade=gradebook --ids $download | diff $download.csv -
 done
