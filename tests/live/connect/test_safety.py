@@ -124,6 +124,17 @@ class Writes(Case):
         session.send("del a --prefix\r")
         until(lambda: member.status()["header"]["revision"] == 3)
 
+    def test_no_line_of_a_pasted_transcript_becomes_a_password(self):
+        member = self.member()
+        session = self.connect([member], "--allow=admin", terminal=True)
+        session.expect("REAL CLUSTER")
+        transcript = "$ etcdctl put a 1\n$ etcdctl user add bo --interactive=false\nUser bo created\n$ etcdctl put b 1\n"
+        session.send(f":\x1b[200~{transcript}\x1b[201~")
+        session.expect("separately")
+        session.send("quit\r")
+        session.exit_status()
+        self.assertEqual((member.ctl("user", "list") + member.ctl("get", "a", "z")).split(), [])
+
     def test_a_terminal_confirms_a_script_before_its_first_line(self):
         member, script = self.member(), self.home / "a.scope"
         member.fill(["a1", "a2"])
