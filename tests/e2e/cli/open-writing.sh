@@ -21,9 +21,13 @@ restored() # arguments of open
 # which source and revision are saved
 try open $files/monday.db $files/tuesday.db snapshot save "$work/first.db"
 has "$work/err" "only the data of $files/monday.db"
-has "$work/err" "tuesday.db is newer. To save it instead: printf 'use 2"
-try open $files/tuesday.db $files/monday.db snapshot save "$work/newest.db"
-is 'warnings for the newest' "$(grep -c WARNING "$work/err")" 0
+has "$work/err" 'other paths may have writes that it lacks'
+# The backup has the higher revision, but the member's WAL has later writes.
+try open $files/lost-db.tar.gz $files/lost-db-backup.db snapshot save "$work/survivor.db"
+is 'saving a member beside its backup' $status 0
+is 'warnings that prefer the backup' "$(grep -c 'WARNING.*lost-db-backup' "$work/err")" 0
+try open $files/lost-db-backup.db $files/lost-db.tar.gz snapshot save "$work/backup.db"
+has "$work/err" 'other paths may have writes that it lacks'
 printf 'goto 3\nsnapshot save %s\n' "$work/goto.db" | "$ETCDSCOPE" open $files/monday.db >"$work/out" 2>&1
 has "$work/out" 'not at the selected revision 3'
 

@@ -40,35 +40,6 @@ static bool check_destination(struct query *q, const char *path)
 	return inspector_may_write(q->in, path, q->message);
 }
 
-/* Log indexes can be compared only within a cluster.  A later term beats a longer log, as in Raft. */
-static bool is_ahead(const struct source *a, const struct source *b)
-{
-	const log_entries *x = &a->log.kept, *y = &b->log.kept;
-
-	if (!x->n || !y->n || a->log.cluster != b->log.cluster)
-		return a->index.revision > b->index.revision;
-	struct log_entry mine = x->v[x->n - 1], theirs = y->v[y->n - 1];
-	return mine.term != theirs.term ? mine.term > theirs.term : mine.index > theirs.index;
-}
-
-static void report_source(struct query *q)
-{
-	struct inspector *in = q->in;
-	size_t newest = in->shown;
-
-	query_prepare(q, NEEDS_ALL);
-	for (size_t i = 0; i < in->n; i++)
-		if (is_ahead(in->sources[i], in->sources[newest]))
-			newest = i;
-	buf_printf(q->message, "the snapshot contains only the data of %s\n", q->source->path);
-	if (newest != in->shown)
-		buf_printf(
-		    q->message,
-		    "WARNING: %s is newer. To save it instead: printf 'use %zu\\nsnapshot save "
-		    "NEWEST.db\\n' | etcdscope open ...\n",
-		    in->sources[newest]->path, newest + 1);
-}
-
 /* The rescue of a corrupt source may also use the entries that its database has applied. */
 static void use_rescued_entries(struct query *q)
 {
@@ -83,7 +54,10 @@ static void report_saved(struct query *q, const char *path, int64_t keys, int64_
 {
 	use_rescued_entries(q);
 	if (q->in->n > 1)
-		report_source(q);
+		buf_printf(q->message,
+			   "WARNING: the snapshot contains only the data of %s. The other paths "
+			   "may have writes that it lacks: see `compare`\n",
+			   q->source->path);
 	if (inspector_revision(q->in) < q->index->revision)
 		buf_printf(q->message,
 			   "WARNING: the snapshot is at the newest revision, %" PRId64
