@@ -1,8 +1,8 @@
 /* The catalogue of known errors.  The rows are in errors/ (etcd) and ecosystem/ (other programs).
  *
  * A row claims only what its patterns prove, and marks likely causes as such.  Advice must work during
- * the outage that it explains, on etcd 3.4 to 3.6.  A fix that discards data names a topic
- * (topic.h), whose risk is printed before it.
+ * the outage that it explains, on etcd 3.4 to 3.6.  A row whose repair can lose data names a topic
+ * (topic.h), whose risk is printed before the fix.
  */
 #ifndef EXPLAIN_ERRORS_H
 #define EXPLAIN_ERRORS_H
@@ -69,6 +69,10 @@ struct known_error {
 #define NO_LEADER "etcdserver: no leader"
 #define WAL_NOT_FOUND "a WAL file or its snapshot was not found"
 #define SEE_NO_LEADER "see `etcdscope why '" NO_LEADER "'`"
+
+/* Ends the fix for a member whose data is lost.  Its log cannot show that replacing it is safe. */
+#define KEEP_FILES                                                                                 \
+	"keep all remaining files: the repair depends on what other members and backups have."
 
 /* Such members give the same timeouts as a broken network. */
 #define MAY_HAVE_SPLIT                                                                             \

@@ -22,10 +22,12 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 	 .limits =
 	     "Compaction needs a quorum, and frees no space that live keys use. A member serves no "
 	     "requests while it is defragmented, and needs disk space for a copy of its database: "
-	     "before 3.5.17, a full disk crashes it. The NOSPACE alarm stays until it is disarmed.",
+	     "before 3.5.17, a full disk crashes it. Both operations can outlast etcdctl's "
+	     "--command-timeout of 5 s. The NOSPACE alarm stays until it is disarmed.",
 	 .commands = {"etcdctl --endpoints=A,B,C endpoint status -w table  # DB SIZE",
 		      "etcdscope open DATA_DIR show numbers  # what fills it", "df -h DATA_DIR"},
-	 .docs = "\"Space quota\" has the procedure:",
+	 .docs = "The last example of \"Space quota\" has the procedure, for one member. The "
+		 "examples before it fill the database:",
 	 .url = OPERATIONS_GUIDE "maintenance/"},
     [TOPIC_REPLACE] =
 	{.name = "replace-member",
@@ -33,9 +35,10 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 	 .risk = "Replacing a member loses the writes that only it has. The running members may "
 		 "have older data, so `compare` them first.",
 	 .limits =
-	     "The other members must be a majority with a leader. One of two is not a majority: "
-	     "see `etcdscope why rescue-data`. A member that systemd or the kubelet restarts "
-	     "without its data may form a new, empty cluster. Its --wal-dir is part of its data.",
+	     "The other members must be a majority with a leader. One of two is not a majority. "
+	     "Without a majority, or for a single member, see `etcdscope why rescue-data`. A "
+	     "member that systemd or the kubelet restarts without its data may form a new, empty "
+	     "cluster. Its --wal-dir is part of its data.",
 	 .commands = {"etcdctl --endpoints=A,B,C endpoint status -w table", CHECK_COMPARE},
 	 .docs = "\"Replace a failed machine\" has the procedure:",
 	 .url = OPERATIONS_GUIDE "runtime-configuration/"},
@@ -46,11 +49,13 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 		 "data, and the majority's may be the older.",
 	 .limits = "Merging can bring deleted keys back. Clients that keep writing add to the "
 		   "differences, and a resumed watch may miss changes. A new member copies the "
-		   "leader's database or replays its log, so its hash may differ again.",
+		   "leader's database or replays its log, so its hash may differ again. A CORRUPT "
+		   "alarm stays until it is disarmed.",
 	 .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv", CHECK_COMPARE,
 		      "etcdscope open DATA_DIR1 DATA_DIR2 diff"},
 	 .docs = "\"Restoring a corrupted member\" has the procedures. They assume that the leader "
-		 "has the right data:",
+		 "has the right data. Avoid the \"Purge\" procedure: the member can fail to start, "
+		 "or serve with keys missing.",
 	 .url = OPERATIONS_GUIDE "data_corruption/"},
     [TOPIC_RESCUE] =
 	{.name = "rescue-data",
@@ -60,8 +65,8 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 	 .limits =
 	     "Neither is needed if a majority can return with its data. A survivor may be older "
 	     "than a backup, and its member/snap/db may lack writes that are in its WAL. `compare` "
-	     "and `diff` show those only after `replay`, and cannot show what a damaged file has "
-	     "lost.",
+	     "and `diff` show those only after `replay` on that member, and cannot show what a "
+	     "damaged file has lost. Before a restore, read `etcdscope why restore-snapshot`.",
 	 .commands = {"etcdscope open DATA_DIR verify  # and each backup", COMPARE_WITH_BACKUP,
 		      "etcdscope open DATA_DIR BACKUP diff"},
 	 .docs = "etcdscope-open(1) shows how to save damaged files as a snapshot. \"Restoring a "
@@ -77,7 +82,8 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 				 "directory, and the old --wal-dir must not be used with it.",
 		       .commands = {"etcdscope open BACKUP verify", COMPARE_WITH_BACKUP,
 				    "etcdscope open BACKUP DATA_DIR diff  # what a restore loses"},
-		       .docs = "\"Restoring a cluster\" has the procedure (3.4: use etcdctl):",
+		       .docs = "\"Restoring a cluster\" has the procedure (3.4: use etcdctl). Its "
+			       "examples lack the token or the bump:",
 		       .url = OPERATIONS_GUIDE "recovery/"},
     [TOPIC_REPAIR] =
 	{.name = "repair-object",
@@ -100,8 +106,9 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 		 "later writes.",
 	 .limits = "A restore does not help, because a snapshot has the same users and passwords.",
 	 .commands = {"etcdscope open DATA_DIR user list", CHECK_COMPARE},
-	 .docs = "etcd's documentation has no procedure for this. In etcdscope-open(1), `undelete "
-		 "--rev=end` prints a script that puts the keys into another cluster."},
+	 .docs = "`etcdscope open DATA_DIR undelete '' --prefix --rev=end --out=FILE` writes a "
+		 "script that puts the keys into another cluster; see etcdscope-open(1). etcd's "
+		 "documentation has no procedure for this."},
 };
 
 const struct topic_text *topic_text(enum topic topic)

@@ -14,6 +14,7 @@
 #include "explain/find.h"
 #include "explain/patterns.h"
 #include "explain/say.h"
+#include "../suite/assert_text.h"
 
 static struct bytes next_line(struct bytes *rest)
 {
@@ -279,8 +280,8 @@ static void advice_needs_no_quorum_and_discards_nothing(void **state)
 			assert_null(strstr(e->commands[k], "--cluster"));
 			assert_null(strstr(e->commands[k], "etcdctl snapshot status"));
 		}
-		if (e->fix && strstr(e->fix, "eplace the member"))
-			assert_int_equal(e->topic, TOPIC_REPLACE);
+		if (e->fix)
+			assert_lacks(e->fix, "eplace the member");
 		if (e->rank <= RANK_WRAPPER || e->is_generic || e->is_universal)
 			assert_int_equal(e->topic, TOPIC_NONE);
 	}

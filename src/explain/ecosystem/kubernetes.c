@@ -141,8 +141,8 @@ static const struct known_error rows[] = {
      .cause = "kube-apiserver cannot parse an object. If the request was a read, a value in etcd "
 	      "is corrupt or in another format. One such value makes the whole list fail, and "
 	      "kubectl cannot delete that object.",
-     .fix = "If the value in etcd is corrupt, put its last good version back. Delete it only if "
-	    "there is none.",
+     .fix = "If the value in etcd is corrupt, the key's history or a backup may still have a good "
+	    "version.",
      .topic = TOPIC_REPAIR,
      .rank = RANK_ROOT_CAUSE},
     {.title = "a stored object cannot be converted",

@@ -69,7 +69,7 @@ static const struct known_error rows[] = {
     {.title = "`etcdctl backup` leaves out v3 data",
      .patterns = PATTERNS("ignoring v3 raft entry", "ignoring EntryConfChange raft entry"),
      .cause = "The v2 backup command drops membership changes and, by default, the v3 keys.",
-     .fix = "Back up v3 data with `ETCDCTL_API=3 etcdctl snapshot save`.",
+     .fix = "Back up v3 data with `ETCDCTL_API=3 etcdctl snapshot save NEW_FILE`.",
      .severity = SEVERITY_WARNING},
 };
 

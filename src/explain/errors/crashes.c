@@ -103,8 +103,8 @@ static const struct known_error rows[] = {
      .cause = "Raft was started with ID 0. In etcd, the WAL lacks its metadata record, as after a "
 	      "crash or a full disk while it was created.",
      .commands = {CHECK_DATA_DIR},
-     .fix = "Verify the data directory. If the WAL is damaged, replace the member. A program that "
-	    "uses the Raft library must set Config.ID.",
+     .fix = "Verify the data directory. If the WAL is damaged, " KEEP_FILES
+	    " A program that uses the Raft library must set Config.ID.",
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "the Go runtime found its memory damaged",

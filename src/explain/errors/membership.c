@@ -158,8 +158,7 @@ static const struct known_error rows[] = {
      .patterns = PATTERNS("member <~> has already been bootstrapped"),
      .cause = "The member has an empty data directory and --initial-cluster-state=new, but the "
 	      "cluster knows that it has run before.",
-     .fix = "Check --data-dir and that the volume is mounted. If the data is lost, replace the "
-	    "member.",
+     .fix = "Check --data-dir and that the volume is mounted. If the data is lost, " KEEP_FILES,
      .avoid = "Only changing --initial-cluster-state to \"existing\": the member can panic.",
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,

@@ -18,8 +18,9 @@ static const struct known_error rows[] = {
 	      "because it was copied while in use, or through a bug. Other programs, such as "
 	      "containerd, use bbolt too; the stack trace shows whose file it is.",
      .commands = {CHECK_DATA_DIR, "dmesg  # disk errors"},
-     .fix = "If the file is etcd's and `verify` confirms the damage, check the disk and replace "
-	    "the member. If the file is a backup, rescue its data or use another one.",
+     .fix =
+	 "If the file is etcd's and `verify` confirms the damage, check the disk, and " KEEP_FILES
+	 " For a backup, `verify` says how to rescue its data.",
      .avoid = "Deleting single files of the data directory.",
      .topic = TOPIC_REPLACE,
      .rank = RANK_ROOT_CAUSE,
@@ -35,7 +36,7 @@ static const struct known_error rows[] = {
      .cause = "The file is truncated, has corrupt meta pages, or is not a bbolt database.",
      .commands = {CHECK_DATA_DIR},
      .fix = "If it is a backup, check that it is complete and not compressed. If it is a member's "
-	    "database, replace the member.",
+	    "database, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {22}},
@@ -89,8 +90,7 @@ static const struct known_error rows[] = {
 	      "a bug in early 3.5 releases.",
      .commands = {CHECK_DATA_DIR},
      .fix = "If it began with an upgrade from v2 data, copy the data directory, start the old "
-	    "version and write one v3 key first. Otherwise replace the member; for a single "
-	    "member, rescue the data.",
+	    "version and write one v3 key first. Otherwise " KEEP_FILES,
      .avoid = "Deleting the .snap files: that loses writes.",
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
@@ -125,8 +125,7 @@ static const struct known_error rows[] = {
      .cause = "The MVCC store is inconsistent: the key index and the rows of the database "
 	      "disagree, or a row is corrupt.",
      .commands = {CHECK_DATA_DIR},
-     .fix = "Restart the member once, which rebuilds the index. If the error returns, replace the "
-	    "member.",
+     .fix = "Restart the member once, which rebuilds the index. If the error returns, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "a WAL file is locked",

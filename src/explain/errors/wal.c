@@ -21,7 +21,7 @@ static const struct known_error rows[] = {
 	      "fault. etcd repairs only a torn last record. etcd 3.3.21 and 3.4.8 also report a "
 	      "CRC mismatch wrongly after purging WAL files.",
      .commands = {CHECK_DATA_DIR, "etcd --version"},
-     .fix = "On those two versions, upgrade. Otherwise check the disk and replace the member.",
+     .fix = "On those two versions, upgrade. Otherwise check the disk, and " KEEP_FILES,
      .avoid = "Deleting WAL files: that loses acknowledged writes.",
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
@@ -35,8 +35,7 @@ static const struct known_error rows[] = {
 	      "full disk. Older releases also reject a valid record above 10 MiB.",
      .commands = {CHECK_DATA_DIR, "df -h DATA_DIR"},
      .fix = "Free disk space, copy the data directory, and start the newest patch release, which "
-	    "repairs a truncated last record. If it does not start or writes time out, replace the "
-	    "member.",
+	    "repairs a truncated last record. If it does not start or writes time out, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {30, 22}},
@@ -47,8 +46,8 @@ static const struct known_error rows[] = {
      .cause = "The WAL files do not fit the newest readable Raft snapshot. A .wal or .snap file is "
 	      "missing or damaged, or they come from different times.",
      .commands = {CHECK_DATA_DIR, "ls -l DATA_DIR/member/wal DATA_DIR/member/snap"},
-     .fix = "Check --wal-dir and the mounts, and put back files that were moved. If they are lost, "
-	    "replace the member.",
+     .fix = "Check --wal-dir and the mounts, and put back files that were moved. If they are "
+	    "lost, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {30}},
@@ -73,7 +72,7 @@ static const struct known_error rows[] = {
 	      "data directory was emptied (lastIndex is then near 0) or replaced by an older copy; "
 	      "or its disk lost acknowledged writes in a crash.",
      .commands = {CHECK_DATA_DIR},
-     .fix = "Check that the right volume is mounted. If the data is lost, replace the member.",
+     .fix = "Check that the right volume is mounted. If the data is lost, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {12}},
@@ -113,7 +112,7 @@ static const struct known_error rows[] = {
 	      "that the database has applied: then the member starts, but skips new writes.",
      .commands = {CHECK_DATA_DIR},
      .fix = "If writes succeed and `verify` finds no damage, you only need to find out why the "
-	    "member stopped. Otherwise replace the member; for a single member, rescue the data.",
+	    "member stopped. Otherwise " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_WARNING},
     {.title = "the Raft log has a gap",
@@ -131,8 +130,7 @@ static const struct known_error rows[] = {
 	      "were mixed, writes were lost, or it is a bug. Other programs that use etcd's Raft "
 	      "library print this too.",
      .commands = {CHECK_DATA_DIR},
-     .fix = "For etcd, copy the data directory and restart once. If the panic returns, replace the "
-	    "member.",
+     .fix = "For etcd, copy the data directory and restart once. If the panic returns, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL},
     {.title = "the Raft log was compacted past this index",

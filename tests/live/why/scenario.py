@@ -94,6 +94,7 @@ def check_advice(steps, scenario):
         require(command in answer, "the advice does not name " + scenario["topic"])
         topic = steps.bed.succeed(command)
         answer += topic
+        steps.advice += topic
         if "facts" in scenario:
             run_checks(steps.bed, topic, scenario["facts"])
     require(re.search(scenario.get("advice", ""), " ".join(answer.split())), "the advice lacks: %s" % scenario.get("advice"))

@@ -106,8 +106,7 @@ class Testbed:
         (self.directory / "lib").mkdir()
         self.members = {letter: Member(self.directory, letter.lower(), series, scheme) for letter in "ABCDE"}
         self.cluster = [self.members[letter] for letter in ("ABC"[-size:] if size <= 3 else "ABCDE")]
-        self.values = {"DATA_DIR": "lib/c", "NEW_DIR": "lib/new", "OLD_DIR": "lib/old", "USER": str(os.getuid()),
-                       "NAME": "c", "PEER_URL": self.members["C"].peer_url,
+        self.values = {"DATA_DIR": "lib/c", "NEW_DIR": "lib/new", "OLD_DIR": "lib/old", "USER": str(os.getuid()), "NAME": "c",
                        "CLUSTER": ",".join("%s=%s" % (member.name, member.peer_url) for member in self.cluster)}
         for number, (letter, member) in enumerate(self.members.items(), 1):
             member.configure(["--initial-cluster=" + self.values["CLUSTER"]])
