@@ -123,6 +123,7 @@ static void elect_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	if (!command_client(s, j, p))
 		return;
+	j->observes = listen;
 	recipe_open(s, j, p->args.v[0], SESSION_TTL, listen ? observe : campaign);
 	if (!listen)
 		recipe(j)->value = command_keep(s, p->args.v[1]);

@@ -22,6 +22,8 @@ static unsigned promised_member(const struct shell *s, const struct call *c)
 	    (c->progress.index && why_entry_is_done(w, c)) ||
 	    !active_faults_are_simple(&s->account.faults, w))
 		return 0;
+	if (c->obstacle.kind == OBSTACLE_CLUSTER_ID)
+		return 0;
 	unsigned member = c->follows_leader ? world_default_endpoint(w) : c->at;
 	const struct member_info *info =
 	    membership_find(&most_applied_member(w)->membership, world_member(w, member)->id);
@@ -53,9 +55,19 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 			   faults->v->address, faults->v->address);
 }
 
-void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c)
+void why_put_recovery(struct buf *out, const struct shell *s)
 {
 	enum { ELECTION_TIMEOUTS = 3 };
+
+	buf_puts(out, "After ");
+	if (active_faults_put_undo(out, &s->account.faults, s->w))
+		buf_puts(out, " and ");
+	buf_printf(out, "`wait %d`, ",
+		   (int)(ELECTION_TIMEOUTS * s->w->cfg.election_ms + 999) / 1000);
+}
+
+void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c)
+{
 
 	if (c && c->progress.index && why_entry_is_done(s->w, c) &&
 	    c->command != s->account.command.start.number)
@@ -70,11 +82,8 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 		buf_printf(out, "S%u leads now, so a new request can succeed. ",
 			   world_leader(s->w));
 	} else if (promised_member(s, c)) {
-		buf_puts(out, "After ");
-		if (active_faults_put_undo(out, &s->account.faults, s->w))
-			buf_puts(out, " and ");
-		buf_printf(out, "`wait %d`, a new request can succeed. ",
-			   (int)(ELECTION_TIMEOUTS * s->w->cfg.election_ms + 999) / 1000);
+		why_put_recovery(out, s);
+		buf_puts(out, "a new request can succeed. ");
 	} else {
 		put_removal(out, s, c);
 		why_put_undo(out, s);

@@ -16,9 +16,9 @@ const struct call *why_find_call(const struct shell *s, uint64_t id)
 	return c || !id ? c : account_failure(&s->account, id);
 }
 
-static void trim_spaces(struct buf *out, size_t start)
+static void trim_spaces(struct buf *out)
 {
-	while (out->n > start && out->p[out->n - 1] == ' ')
+	while (out->n && out->p[out->n - 1] == ' ')
 		out->p[--out->n] = 0;
 }
 
@@ -159,7 +159,7 @@ static bool explain_error(struct buf *out, const struct shell *s, const struct c
 		is_outage = put_interruption(out, s, e);
 	else if (!out->n)
 		why_typed(out, e);
-	trim_spaces(out, 0);
+	trim_spaces(out);
 	return is_outage;
 }
 
@@ -184,7 +184,7 @@ static const char *explain_read(struct buf *out, const struct shell *s, const st
 
 	q.c = deletes ? &as_read : q.c;
 	why_nothing(out, &q);
-	trim_spaces(out, 0);
+	trim_spaces(out);
 	return "found nothing";
 }
 
@@ -192,9 +192,7 @@ const struct explainer why_explainer = {explain_error, explain_read};
 
 /* ---- later ---- */
 
-/* The next step is left out of a long text, since `why` has it. */
-static void put_aftermath(struct buf *out, const struct shell *s, const struct call *c,
-			  bool is_outage, size_t start)
+static void put_write_outcome(struct buf *out, const struct shell *s, const struct call *c)
 {
 	end_sentence(out);
 	if (c) {
@@ -202,45 +200,55 @@ static void put_aftermath(struct buf *out, const struct shell *s, const struct c
 
 		why_put_write_outcome(out, &q);
 	}
-	size_t without = out->n;
-
-	if (is_outage)
-		why_put_next_step(out, s, c);
-	if (out->n - start > STORY_BYTES)
-		out->p[out->n = without] = 0;
-	trim_spaces(out, start);
 }
 
-static bool put_stored(struct buf *out, const struct shell *s, struct bytes cause, uint64_t call,
-		       bool is_outage)
+void why_put_outage_advice(struct buf *out, const struct shell *s, uint32_t watcher,
+			   const struct call *c)
 {
-	size_t start = out->n;
+	const struct watch_client *k = world_watch(s->w, watcher);
 
-	buf_put_bytes(out, cause);
-	if (cause.n)
-		put_aftermath(out, s, why_find_call(s, call), is_outage, start);
-	return cause.n > 0;
+	if (k)
+		why_put_watch_advice(out, s, k);
+	else
+		why_put_next_step(out, s, c);
 }
 
 bool shell_explain(const struct shell *s, struct buf *out)
 {
 	const struct explanation *e = &s->explanation;
+	const struct call *c = why_find_call(s, e->call);
 
-	return put_stored(out, s, buf_bytes(&e->cause), e->call, e->is_outage);
+	if (!e->cause.n)
+		return false;
+	buf_put_bytes(out, buf_bytes(&e->cause));
+	put_write_outcome(out, s, c);
+	if (e->is_outage)
+		why_put_outage_advice(out, s, s->last_error_cause.watcher, c);
+	trim_spaces(out);
+	return true;
 }
 
 bool shell_explain_command(const struct shell *s, struct buf *out)
 {
 	const struct command_error *e = &s->account.command.error;
 
-	return put_stored(out, s, e->explained, e->call, e->is_outage);
+	if (!e->explained.n)
+		return false;
+	buf_put_bytes(out, e->explained);
+	put_write_outcome(out, s, why_find_call(s, e->call));
+	trim_spaces(out);
+	return true;
 }
 
 /* A call has no stored cause if its command did not print the error, or a later one has failed. */
 void shell_explain_call(const struct shell *s, const struct call *c, struct buf *out)
 {
-	size_t start = out->n;
+	const struct call *present = why_find_call(s, c->id);
 
-	if (s->explanation.call != c->id || !shell_explain(s, out))
-		put_aftermath(out, s, c, put_call_cause(out, s, c), start);
+	if (s->explanation.call == c->id && s->explanation.cause.n)
+		buf_put_bytes(out, buf_bytes(&s->explanation.cause));
+	else
+		put_call_cause(out, s, c);
+	put_write_outcome(out, s, present ? present : c);
+	end_sentence(out);
 }

@@ -10,9 +10,14 @@ extern const struct explainer why_explainer;
 /* Appends the stored cause of the last error, what has become of a write since, and what to do now.
  * False: nothing has failed. */
 bool shell_explain(const struct shell *s, struct buf *out);
-/* The same for the error of the account's command.  False: it has not failed. */
+/* Appends why the account's command failed, and what has become of its write, without advice.  Returns
+ * false if it has not failed. */
 bool shell_explain_command(const struct shell *s, struct buf *out);
-/* The same for a call that failed during the account's command. */
+/* Appends why a call failed during the account's command, what has become of its write, and a space. */
 void shell_explain_call(const struct shell *s, const struct call *c, struct buf *out);
+/* Appends what to type after an outage has canceled a watcher, or has failed c if `watcher` is 0.  c is
+ * NULL if the command made no request. */
+void why_put_outage_advice(struct buf *out, const struct shell *s, uint32_t watcher,
+			   const struct call *c);
 
 #endif

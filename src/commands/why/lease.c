@@ -3,16 +3,18 @@
 
 #include "base/text.h"
 #include "commands/simulator/interrupt.h"
+#include "commands/why/unapplied_expiry.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/background.h"
+#include "shell/output/lease_time.h"
+#include "sim/cluster/client/obstacle.h"
 
 static int64_t lease_of_put(const struct request *r)
 {
 	return r->kind == REQ_PUT ? r->put.lease : 0;
 }
 
-/* The lease that a request names; 0: none, or more than one may be meant. */
-static int64_t lease_asked(const struct request *r)
+int64_t why_lease_of_request(const struct request *r)
 {
 	int64_t id = 0;
 
@@ -53,11 +55,11 @@ static void put_existing(struct buf *out, const struct lessor *l)
 static void put_last_renewal(struct buf *out, const struct lease_change *renewal)
 {
 	if (renewal->kind == LEASE_CHANGE_GRANT)
-		buf_puts(out, ": it was never renewed after its grant at ");
+		buf_puts(out, " was never renewed after its grant at ");
 	else if (renewal->kind == LEASE_CHANGE_KEEP_ALIVE)
-		buf_puts(out, ": its last keep-alive was at ");
+		buf_puts(out, " got its last keep-alive at ");
 	else
-		buf_printf(out, ": it was not renewed after S%u became the leader at ",
+		buf_printf(out, " was not renewed after S%u became the leader at ",
 			   renewal->member);
 	time_put_clock(out, renewal->ms);
 }
@@ -78,7 +80,7 @@ static bool put_pause(struct buf *out, const struct lease_end *end)
 
 static void put_skew(struct buf *out, const struct lease_end *end)
 {
-	if (end->expiry && end->renewal && end->expiry->skewed_ms > end->renewal->ms)
+	if (end->expiry->skewed_ms > end->renewal->ms)
 		buf_printf(out,
 			   "S%u counted the TTL on its own clock, which was skewed meanwhile. ",
 			   end->expiry->member);
@@ -138,7 +140,7 @@ bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct 
 
 	if (m->clock.rate_ppm)
 		buf_printf(out, " on S%u's skewed clock, or %" PRId64 " s of `wait`", m->number,
-			   (wait_ms + 999) / 1000);
+			   lease_seconds_left(wait_ms));
 	return m->clock.rate_ppm != 0;
 }
 
@@ -155,7 +157,7 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 
 	buf_printf(out, "Since `%s`, nobody renews lease %" PRIx64, c->command, (uint64_t)c->lease);
 	if (m->condition == MEMBER_UP && left_ms != LEASE_NEVER && left_ms > 0) {
-		buf_printf(out, ", which has %" PRId64 " s left", (left_ms + 999) / 1000);
+		buf_printf(out, ", which has %" PRId64 " s left", lease_seconds_left(left_ms));
 		why_put_skewed_expiry(out, s->w, lease);
 	}
 	if (!c->key.n) {
@@ -168,6 +170,29 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 	buf_printf(out, " blocks later contenders until the expiry or `lease revoke %" PRIx64 "`. ",
 		   (uint64_t)c->lease);
 	return true;
+}
+
+void why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end)
+{
+	const struct ended_client *client = last_renewer(a, end->revoke->lease);
+
+	if (end->renewal->kind == LEASE_CHANGE_KEEP_ALIVE &&
+	    end->renewal->member != end->expiry->member) {
+		put_last_renewal(out, end->renewal);
+		buf_printf(out, " on S%u, but S%u ran its own countdown. ", end->renewal->member,
+			   end->expiry->member);
+		return;
+	}
+	if (client && client->ms < end->ms) {
+		buf_printf(out, " was not renewed after `%s`. ", client->command);
+		put_skew(out, end);
+		return;
+	}
+	put_last_renewal(out, end->renewal);
+	buf_puts(out, ". ");
+	put_skew(out, end);
+	if (!put_pause(out, end))
+		put_held_keep_alive(out, failed_keep_alive(a, end->revoke->lease), end);
 }
 
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision)
@@ -184,19 +209,10 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 		buf_puts(out, " expired");
 	}
 	buf_puts(out, " at ");
-	time_put_clock(out, (end.expiry ? end.expiry : end.revoke)->ms);
-	if (end.expiry && last_renewer(a, lease) && last_renewer(a, lease)->ms < end.expiry->ms) {
-		buf_printf(out, ": nobody renewed it after `%s`. ",
-			   last_renewer(a, lease)->command);
-		put_skew(out, &end);
-		return true;
-	}
-	if (end.expiry && end.renewal)
-		put_last_renewal(out, end.renewal);
-	buf_puts(out, ". ");
-	put_skew(out, &end);
-	if (end.expiry && end.renewal && !put_pause(out, &end))
-		put_held_keep_alive(out, failed_keep_alive(a, lease), &end);
+	time_put_clock(out, end.ms);
+	buf_puts(out, end.renewal ? ": it" : ". ");
+	if (end.renewal)
+		why_put_expiry_cause(out, a, &end);
 	return true;
 }
 
@@ -222,26 +238,65 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 			   live->keys.n ? "" : "s");
 }
 
-static void put_not_found(struct buf *out, const struct question *q)
+static void put_not_found(struct buf *out, const struct account *a, const struct lessor *lessor,
+			  int64_t id)
 {
-	int64_t id = lease_asked(q->c->req);
-
-	if (why_put_lease_end(out, q->account, id, 0))
-		buf_puts(out, lease_history_end(&q->account->leases, id, 0).revoke->revision
+	if (why_put_lease_end(out, a, id, 0))
+		buf_puts(out, lease_history_end(&a->leases, id, 0).revoke->revision
 				  ? "Its keys were deleted with it."
 				  : "It had no keys.");
 	else
 		buf_printf(out, "No lease has the ID %" PRIx64 " (IDs are hexadecimal).",
 			   (uint64_t)id);
-	put_existing(out, &q->m->lessor);
+	put_existing(out, lessor);
+}
+
+static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
+{
+	const struct member *m = world_member(s->w, world_counters_member(s->w));
+	const struct lease *lease = lessor_find(&m->lessor, id);
+
+	if (!world_leader(s->w) || !lease || lease->expiry_ms == LEASE_NEVER) {
+		buf_printf(out,
+			   "No leader counts lease %" PRIx64 " down, so it cannot expire now. ",
+			   (uint64_t)id);
+		return;
+	}
+	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
+
+	buf_printf(out, "Lease %" PRIx64 " has %" PRId64 " s left", (uint64_t)id,
+		   lease_seconds_left(left_ms));
+	why_put_skewed_expiry(out, s->w, lease);
+	buf_printf(out, ". Its TTL is %" PRId64 " s, and it has %zu key%s. ", lease->ttl,
+		   lease->keys.n, lease->keys.n == 1 ? "" : "s");
+	buf_puts(out, why_lease_is_renewed(s, id)
+			  ? "A background command sends keep-alives for it. "
+			  : "No background command renews it. ");
+}
+
+void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)
+{
+	const struct lessor *lessor = &most_applied_member(s->w)->lessor;
+	struct unapplied_expiries found = unapplied_expiries_find(s, id, 0);
+
+	if (!lessor_find(lessor, id)) {
+		put_not_found(out, &s->account, lessor, id);
+	} else if (found.pending.count) {
+		unapplied_expiries_put_pending(out, s, &found.pending);
+		buf_puts(out, EXPIRY_IS_A_WRITE);
+		unapplied_expiries_put_obstacle(out, s, &found.pending);
+	} else {
+		put_countdown(out, s, id);
+		unapplied_expiries_put_outlived(out, &found.outlived);
+	}
 }
 
 void why_lease(struct buf *out, const struct question *q)
 {
-	int64_t id = lease_asked(q->c->req);
+	int64_t id = why_lease_of_request(q->c->req);
 
 	if (q->error == ERR_LEASE_NOT_FOUND)
-		put_not_found(out, q);
+		put_not_found(out, q->account, &q->m->lessor, id);
 	else if (q->error == ERR_LEASE_EXISTS)
 		buf_printf(out,
 			   "Lease %" PRIx64 " already exists. Omit the ID to let etcd choose one.",

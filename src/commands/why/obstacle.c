@@ -14,27 +14,44 @@ static unsigned put_members(struct buf *out, unsigned listed, uint16_t members, 
 	return listed;
 }
 
-/* "S1 reaches 1 of 3 voters (S2 down, S3 cut off), and 2 are needed" */
-static void put_no_quorum(struct buf *out, const struct world *w, struct obstacle o,
-			  enum tense tense)
+/* " (S2 down, S3 cut off)" */
+static void put_missing_voters(struct buf *out, const struct world *w, struct obstacle o)
 {
-	unsigned missing = (unsigned)__builtin_popcount(o.down | o.paused | o.cut_off | o.slow);
 	unsigned listed = 0;
 	uint16_t unstarted = 0;
 
 	for (unsigned i = 1; w && i <= w->nmembers; i++)
 		if (world_member(w, i)->condition == MEMBER_UNSTARTED)
 			unstarted |= (uint16_t)(o.down & 1U << i);
-	buf_printf(out, "S%u %s %u of %u voters (", o.address,
-		   o.slow ? (tense == PAST ? "had a response from" : "has a response from")
-			  : (tense == PAST ? "reached" : "reaches"),
-		   o.voters - missing, o.voters);
+	buf_puts(out, " (");
 	listed = put_members(out, listed, o.down ^ unstarted, "down");
 	listed = put_members(out, listed, unstarted, "not started");
 	listed = put_members(out, listed, o.paused, "paused");
 	listed = put_members(out, listed, o.cut_off, "cut off");
 	put_members(out, listed, o.slow, "slow");
-	buf_printf(out, "), and %u are needed", o.voters / 2U + 1);
+	buf_putc(out, ')');
+}
+
+/* "S1 can reach no other voter (S2 down, S3 paused), and a quorum is 2 of 3" */
+static void put_no_quorum(struct buf *out, const struct world *w, struct obstacle o,
+			  enum tense tense)
+{
+	bool is_isolated = !o.others && o.cut_off && !(o.down | o.paused | o.slow);
+
+	buf_printf(out, "S%u ", o.address);
+	if (is_isolated)
+		buf_printf(out, "%s cut off from every other voter", tense == PAST ? "was" : "is");
+	else if (o.slow)
+		buf_printf(out, "%s a response from", tense == PAST ? "had" : "has");
+	else
+		buf_printf(out, "%s reach", tense == PAST ? "could" : "can");
+	if (o.others)
+		buf_printf(out, " only %u other voter%s", o.others, o.others == 1 ? "" : "s");
+	else if (!is_isolated)
+		buf_puts(out, " no other voter");
+	if (!is_isolated)
+		put_missing_voters(out, w, o);
+	buf_printf(out, ", and a quorum is %u of %u", o.voters / 2U + 1, o.voters);
 }
 
 /* "S2 forwarded the write to S1, which was down, and nobody sends it again" */
@@ -56,6 +73,10 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 	    [OBSTACLE_PAUSED] = {"is paused", "was paused"},
 	    [OBSTACLE_DISK] = {"is waiting for an fsync", "was waiting for an fsync"},
 	    [OBSTACLE_NO_LEADER] = {"has no leader", "had no leader"},
+	    [OBSTACLE_CLUSTER_ID] = {"has no quorum: a peer of another cluster rejects its "
+				     "messages (cluster ID mismatch)",
+				     "had no quorum: a peer of another cluster rejected its "
+				     "messages (cluster ID mismatch)"},
 	    [OBSTACLE_NEW_TERM] = {"has entered a new term since it got the request",
 				   "entered a new term while the request was pending"},
 	    [OBSTACLE_BEHIND] = {"has yet to apply committed entries",

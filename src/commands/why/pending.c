@@ -36,7 +36,7 @@ bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 }
 
 /* The client's library gives up a lease when no keep-alive has been answered for its TTL. */
-bool why_abandoned_lease(struct buf *out, const struct shell *s)
+static bool put_abandoned_lease(struct buf *out, const struct shell *s)
 {
 	const struct call *newest = s->account.failures[0];
 
@@ -46,6 +46,11 @@ bool why_abandoned_lease(struct buf *out, const struct shell *s)
 	for (size_t i = 0; i < s->bg.n; i++)
 		if (s->bg.v[i]->command == newest->command)
 			return false;
+	const struct lease_change *revoke =
+	    lease_history_end(&s->account.leases, newest->req->keep_alive.id, 0).revoke;
+
+	if (revoke && revoke->event > s->account.command.start_event)
+		return false; /* the narrative tells its end */
 	if (!why_put_lease_end(out, &s->account, newest->req->keep_alive.id, 0))
 		why_put_unrenewed_lease(out, s, newest->req->keep_alive.id);
 	return true;
@@ -76,7 +81,10 @@ bool why_pending(struct buf *out, const struct shell *s)
 	bool is_explained =
 	    s->last_error.n ||
 	    (s->explanation.subject.n && s->explanation.command >= s->account.command.start.number);
-	unsigned lines = end_line(out, !is_explained && why_abandoned_lease(out, s));
+	/* The narrative tells of a lease that was given up during the last command. */
+	bool is_older = s->account.failures[0] &&
+			s->account.failures[0]->done_event <= s->account.command.start_event;
+	unsigned lines = end_line(out, !is_explained && is_older && put_abandoned_lease(out, s));
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		lines += end_line(out, put_own_exit(out, s, world_member(s->w, i)));

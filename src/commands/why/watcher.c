@@ -5,6 +5,7 @@
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
 #include "shell/account/watch_phase.h"
+#include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/compaction.h"
 
@@ -27,17 +28,22 @@ static bool missed_nothing(const struct account *a, const struct watch_client *k
 	return sample->n < COMPACTION_SAMPLE;
 }
 
-static void put_compacted(struct buf *out, const struct world *w, const struct account *a,
-			  const struct watch_client *k)
+static void put_compacted(struct buf *out, const struct account *a, const struct watch_client *k)
 {
 	int64_t from = watch_next_revision(k);
 	/* A client that has had no event resumes one revision earlier than it needs to. */
 	bool resumed_early = from >= k->cancel_compact && k->from < k->cancel_compact;
 
-	buf_printf(out, "w%" PRIu32 " was canceled: it %s revision %" PRId64 ", and ", k->number,
-		   resumed_early ? "resumed at" : "needed", resumed_early ? k->from : from);
+	buf_printf(out, " %s revision %" PRId64 ", and ", resumed_early ? "resumed at" : "needed",
+		   resumed_early ? k->from : from);
 	why_put_compaction(out, a, k->cancel_compact);
-	if (!k->asked_rev && !watch_backlog(w, k).events && missed_nothing(a, k, from))
+}
+
+static void put_relist(struct buf *out, const struct world *w, const struct account *a,
+		       const struct watch_client *k)
+{
+	if (!k->asked_rev && !watch_backlog(w, k).events &&
+	    missed_nothing(a, k, watch_next_revision(k)))
 		buf_puts(out, "It missed no event, but cannot know that. Progress notifications "
 			      "(--progress-notify) make this rarer. ");
 	buf_puts(out, "List again, then watch from the list's revision + 1. ");
@@ -55,26 +61,82 @@ static void put_denied(struct buf *out, const struct shell *s, const struct watc
 	buf_putc(out, ' ');
 }
 
+static bool was_compacted(const struct watch_client *k)
+{
+	return k->cancel_reason == ERR_COMPACTED && k->cancel_compact > 0;
+}
+
+void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	if (k->state != WATCH_IS_CANCELED)
+		buf_puts(out, " needed a compacted revision, so it lists again. ");
+	else if (was_compacted(k))
+		put_compacted(out, &s->account, k);
+	else if (k->cancel_reason == ERR_NO_LEADER && k->at)
+		buf_printf(out,
+			   " was on S%u, which had no leader, and etcdctl asks for a member that "
+			   "has one. ",
+			   k->at);
+	else if (k->cancel_reason == ERR_NONE)
+		buf_puts(out, " has an empty range, because the end is not greater than the key. ");
+	else
+		buf_printf(out, " got the error \"%s\". ", error_text(k->cancel_reason));
+}
+
 static void put_canceled(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
-	if (k->cancel_reason == ERR_COMPACTED && k->cancel_compact > 0)
-		put_compacted(out, s->w, &s->account, k);
-	else if (k->cancel_reason == ERR_WATCH_DENIED || k->cancel_reason == ERR_WATCH_NO_USER)
+	if (k->cancel_reason == ERR_WATCH_DENIED || k->cancel_reason == ERR_WATCH_NO_USER) {
 		put_denied(out, s, k);
-	else if (k->cancel_reason == ERR_NO_LEADER && k->at)
+		return;
+	}
+	buf_printf(out, "w%" PRIu32 " was canceled: it", k->number);
+	why_put_cancel_cause(out, s, k);
+	if (was_compacted(k))
+		put_relist(out, s->w, &s->account, k);
+	if (k->cancel_reason != ERR_NO_LEADER)
+		return;
+	buf_puts(out, "A Go client does not ask by default, and then waits in silence. ");
+	why_put_faults(out, &s->account, (struct obstacle){0});
+}
+
+/* Says so, and returns true, if the revision at which the watcher would resume has been compacted. */
+static bool put_futile_resume(struct buf *out, const struct shell *s, const struct watch_client *k,
+			      const char *name)
+{
+	int64_t next = watch_next_revision(k);
+
+	if (next <= 0 ||
+	    next >= most_applied_member(endpoint_backend(s->w, k->endpoint))->store.compact_rev)
+		return false;
+	buf_printf(out,
+		   "Revision %" PRId64
+		   " has been compacted, so `resume %s` cannot deliver what it missed. ",
+		   next, name);
+	return true;
+}
+
+void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	char name[sizeof "w4294967295"];
+
+	snprintf(name, sizeof name, "w%" PRIu32, k->number);
+	if (k->gone || k->state != WATCH_IS_CANCELED)
+		return;
+	if (was_compacted(k))
+		put_relist(out, s->w, &s->account, k);
+	if (k->cancel_reason != ERR_NO_LEADER || put_futile_resume(out, s, k, name))
+		return;
+	if (!active_faults_are_simple(&s->account.faults, s->w)) {
+		why_put_undo(out, s);
 		buf_printf(
 		    out,
-		    "w%" PRIu32 " was canceled because S%u had no leader, and etcdctl asks "
-		    "for a member that has one. A Go client does not ask by default, and then "
-		    "waits in silence. ",
-		    k->number, k->at);
-	else
-		buf_printf(out, "w%" PRIu32 " was canceled by the server: %s. ", k->number,
-			   k->cancel_reason == ERR_NONE
-			       ? "its range is empty, because the end is not greater than the key"
-			       : error_text(k->cancel_reason));
-	if (k->cancel_reason == ERR_NO_LEADER)
-		why_put_faults(out, &s->account, (struct obstacle){0});
+		    "The watch stays canceled: type `resume %s` once its member has a leader. ",
+		    name);
+		return;
+	}
+	if (watch_obstacle(s->w, k).kind)
+		why_put_recovery(out, s);
+	buf_printf(out, "`resume %s` starts the watch again. ", name);
 }
 
 /* "w1" and "w1", or for the watcher of a `lock` or `elect`, "r2's watcher" and "r2". */
@@ -110,7 +172,14 @@ static void put_connecting(struct buf *out, const struct world *w, const struct 
 {
 	buf_printf(out, "%s %s. ", name->subject,
 		   k->connection.open ? "hears nothing on its connection" : "has no connection");
-	why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT);
+	int64_t dial_ms = k->waits_for_leader ? k->dial_ms : k->retry_ms;
+
+	if (why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT) || k->connection.open ||
+	    dial_ms <= w->now_ms)
+		return;
+	buf_puts(out, "Its client waits between attempts to connect, and tries again in ");
+	time_put_clock(out, dial_ms - w->now_ms);
+	buf_puts(out, ". ");
 }
 
 /* Returns false if the watcher's member is not missing any of its events. */
@@ -164,10 +233,11 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 		put_canceled(out, s, k);
 		return true;
 	case PHASE_CUT:
-		buf_printf(out,
-			   "%s is disconnected and gets no events. `resume %s` reconnects it at "
-			   "the first revision that it missed. ",
-			   name.subject, name.argument);
+		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
+		if (!put_futile_resume(out, s, k, name.argument))
+			buf_printf(
+			    out, "`resume %s` reconnects it at the first revision that it missed. ",
+			    name.argument);
 		return true;
 	case PHASE_CONNECTING:
 		if (!put_stalled(out, k, &name))
@@ -216,7 +286,9 @@ void why_put_unsent_keys(struct buf *out, const struct world *w, const struct wa
 		return;
 	const struct mvcc *store = &world_member(w, k->at)->store;
 
-	if (why_range_has_keys(store, k->range))
+	if (!k->range.end.n && (!k->range.key.n || bytes_eq(k->range.key, BYTES("\0"))))
+		buf_puts(out, "An empty key does not stand for all keys: --prefix watches them. ");
+	else if (why_range_has_keys(store, k->range))
 		buf_printf(out, "A watch sends changes, not the keys that exist: `get` them%s. ",
 			   k->asked_rev ? "" : ", or give --rev");
 	else

@@ -10,6 +10,7 @@
 #include "explain/error_log.h"
 #include "shell/paste/paste.h"
 #include "commands/simulator/own_faults.h"
+#include "commands/why/last_error.h"
 #include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
 #include "kube/components/view.h"
@@ -74,7 +75,7 @@ static void put_advice(const struct shell *s, struct buf *out, bool is_older)
 		why_put_retry_rule(&text, &q);
 	put_line(out, "", &text);
 	if (e->is_outage)
-		why_put_next_step(&text, s, c);
+		why_put_outage_advice(&text, s, s->last_error_cause.watcher, c);
 	if (c && !c->endpoint)
 		why_put_check(&text, &q);
 	put_line(out, "Next: ", &text);
@@ -143,14 +144,16 @@ static void explain_last(const struct shell *s, struct buf *out)
 	own_faults_explain(out, s->w);
 	if (affected_watcher(s))
 		own_faults_explain_watcher(out, affected_watcher(s));
-	if (why_pending(out, s) && !e->is_outage) {
+	bool is_held = why_pending(out, s);
+
+	if (!is_of_last || e->command == s->account.command.start.number)
+		is_held |= narrative_put_rest(&text, s);
+	put_line(out, out->n > start ? "Also: " : "", &text);
+	if (is_held && !e->is_outage) {
 		why_put_faults(&text, &s->account, (struct obstacle){0});
 		why_put_undo(&text, s);
 	}
 	put_line(out, "", &text);
-	if (!is_of_last || e->command == s->account.command.start.number)
-		narrative_put_rest(&text, s);
-	put_line(out, out->n > start ? "Also: " : "", &text);
 	if (e->is_error && !is_of_last)
 		put_explanation(s, out, true);
 	buf_free(&text);
@@ -173,6 +176,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	if (k) {
 		why_watcher(out, s, k);
 		why_put_unsent_keys(out, s->w, k);
+		if (k->cancel_reason == ERR_NO_LEADER)
+			why_put_watch_advice(out, s, k);
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j)) {
@@ -181,6 +186,26 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	why_end_line(out);
 	if (k)
 		own_faults_explain_watcher(out, k);
+	return true;
+}
+
+/* `why lease 1`, and `why 1` if that lease exists or has existed.  Returns false for any other text. */
+static bool explain_lease(const struct shell *s, struct bytes text, struct buf *out)
+{
+	size_t start = bytes_starts(text, BYTES("lease ")) ? strlen("lease ") : 0;
+	uint64_t number;
+
+	while (start < text.n && text.p[start] == ' ')
+		start++;
+	if (!go_parse_uint((struct bytes){text.p + start, text.n - start}, 16, &number, NULL))
+		return false;
+	int64_t id = (int64_t)number;
+
+	if (!start && !lessor_find(&most_applied_member(s->w)->lessor, id) &&
+	    !lease_history_end(&s->account.leases, id, 0).revoke)
+		return false;
+	why_put_lease_state(out, s, id);
+	why_end_line(out);
 	return true;
 }
 
@@ -223,7 +248,7 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (p->args.n) {
-		if (!explain_named(s, p->args.v[0], out))
+		if (!explain_named(s, p->args.v[0], out) && !explain_lease(s, p->args.v[0], out))
 			error_text_explain(p->args.v[0], out, "");
 		return;
 	}
@@ -245,10 +270,11 @@ const struct command_row cmd_why = {
     .name = "why",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "why [<watcher> | <request> | <text>]",
+    .usage = "why [<watcher> | <request> | lease <ID> | <text>]",
     .summary = "Explains the last error, and what is waiting or silent now",
-    .description = "`why w1` explains one watcher, and `why r2` one background command. With any "
-		   "other text, it looks up an error message of a real cluster.",
+    .description =
+	"`why w1` explains one watcher, `why r2` one background command, and `why lease 1` one "
+	"lease. With any other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
     .run = why_run,
 };

@@ -10,8 +10,7 @@
 #include "shell/interpreter/shell.h"
 #include "base/text.h"
 
-enum { STORY_BYTES = 230 }; /* about three rows */
-
+/* A request to explain, with the state that explains it.  Valid until the next event. */
 struct question {
 	const struct account *account;
 	const struct world *w;
@@ -42,13 +41,14 @@ bool why_endpoint(struct buf *out, const struct world *w, const struct call *c);
 /* A successful read. */
 bool why_cached(struct buf *out, const struct world *w, const struct call *c);
 
+/* Explains that the separate etcd for Kubernetes' events has reached its quota. */
 void why_put_full_events_etcd(struct buf *out);
 
 /* As request_is_write, without the reads that etcd sends through the log, such as `alarm list`. */
 bool why_changes_state(const struct request *r);
 /* Whether the request got no result: it timed out, was interrupted or lost its connection. */
 bool why_is_unanswered(const struct question *q);
-/* Whether it was that, or was rejected for the lack of a leader or of members. */
+/* Whether the request got no result, or was rejected for the lack of a leader or of members. */
 bool why_is_outage(const struct question *q);
 /* Whether it is an unanswered write that may have reached a member. */
 bool why_is_in_doubt(const struct question *q);
@@ -58,11 +58,16 @@ void why_put_write_outcome(struct buf *out, const struct question *q);
 /* advice.c.  Each appends sentences about a finished request, or nothing. */
 /* What to do after an outage.  c is NULL if the command made no request. */
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c);
-/* Whether that is only to send it again, because the cluster has a leader again. */
+/* Begins a sentence with the commands that bring a leader back: "After `heal` and `wait 3`, ".
+ * Requires active_faults_are_simple. */
+void why_put_recovery(struct buf *out, const struct shell *s);
+/* Whether a failed request only has to be sent again, because its member has a leader again. */
 bool why_can_succeed_now(const struct shell *s, const struct call *c);
+/* For a write whose outcome its client cannot know: when a retry is safe. */
 void why_put_retry_rule(struct buf *out, const struct question *q);
 /* A command that shows the state behind the result. */
 void why_put_check(struct buf *out, const struct question *q);
+/* The demo that teaches the subject of the result. */
 void why_put_demo(struct buf *out, const struct question *q);
 
 /* Where the uncommitted entry of a write is.  c->progress.index is not 0. */
@@ -101,6 +106,13 @@ void why_put_undo(struct buf *out, const struct shell *s);
 void why_put_compaction(struct buf *out, const struct account *a, int64_t revision);
 /* When and how a lease ended; see lease_history_end.  Returns false if that is not known. */
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision);
+/* Completes a sentence whose subject is an expired lease: " was never renewed after its grant at 0 s. ".
+ * More sentences may follow.  end->renewal must not be NULL. */
+void why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end);
+/* Answers `why lease ID`: the time that the lease has left, or how it ended. */
+void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
+/* Returns the lease that a request names, or the first one in a txn; 0 if it names none. */
+int64_t why_lease_of_request(const struct request *r);
 /* Follows "5 s left" for a lease of the leader: " on S1's skewed clock, or 10 s of `wait`".  Appends nothing,
  * and returns false, if that clock is right. */
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);
@@ -110,6 +122,10 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 /* The state of a watcher.  The second appends nothing, and returns false, if it gets its events. */
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k);
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Completes a sentence whose subject is a canceled watcher: " needed revision 2, and ...". */
+void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing. */
+void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* For a synced watcher that has had no event: the existing keys that its user may have expected. */
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k);
 
@@ -131,8 +147,6 @@ bool why_misses_release(const struct shell *s, const struct job *j);
 bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct command_error *e);
 /* Why `lock` or `elect` has lost the lease of its session.  Returns false if it was revoked. */
 bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease);
-/* The latest failure, if it made a client give up its lease.  False: it did not. */
-bool why_abandoned_lease(struct buf *out, const struct shell *s);
 /* A line for each member that has exited by itself, and each background command and watcher that
  * is held up.  False: there is none. */
 bool why_pending(struct buf *out, const struct shell *s);

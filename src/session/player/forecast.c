@@ -42,7 +42,7 @@ enum happening happening_of_command(const struct shell *sh)
 	const struct account *a = &sh->account;
 	enum happening what = a->command.deliveries.events ? HAPPENS_WATCH : HAPPENS_NOTHING;
 
-	if (a->command.background || a->command.failed.number)
+	if (a->command.background || client_result_find(a->command.results, CLIENT_FAILED))
 		what = HAPPENS_REPLY;
 	if (account_effect(a, EFFECT_COMMIT) && has_revoked_expired_lease(a))
 		what = HAPPENS_EXPIRY;

@@ -4,6 +4,7 @@
 
 #include "etcd/server/server.h"
 #include "shell/output/text_row.h"
+#include "shell/output/lease_time.h"
 #include "shell/account/watch_phase.h"
 
 enum {
@@ -246,7 +247,7 @@ static void put_lease(struct buf *line, int end, const struct world *w, const st
 	if (left_ms == LEASE_NEVER || !world_leader(w)) {
 		buf_puts(&b, "waiting for a leader");
 	} else {
-		int64_t left = (left_ms + 999) / 1000;
+		int64_t left = lease_seconds_left(left_ms);
 		int64_t full = l->ttl > 0 ? (left * BAR + l->ttl - 1) / l->ttl : 0;
 
 		buf_printf(&b, "%" PRId64 " s of %" PRId64 " s", left, l->ttl);

@@ -38,6 +38,16 @@ void account_begin(struct account *a, const struct world *w, struct command_star
 	c->start_index = a->newest_commit.apply.index;
 }
 
+void account_add_result(struct account *a, const struct world *w, struct client_result result)
+{
+	struct client_result *kept = heap_alloc(w->heap, sizeof *kept);
+
+	*kept = result;
+	kept->previous = a->command.results;
+	kept->ms = w->now_ms;
+	a->command.results = kept;
+}
+
 static void note(struct account *a, enum effect_kind kind, const struct trace_record *r)
 {
 	struct effect *e = &a->command.effects[kind];
@@ -239,8 +249,11 @@ static void read_watch(struct account *a, const struct world *w, const struct tr
 		return;
 	if (r->watch.news == WATCH_RESUMED)
 		note(a, EFFECT_WATCH_RESUME, r);
-	else if (r->watch.news == WATCH_CANCELED)
-		note(a, EFFECT_WATCH_CANCEL, r);
+	if (r->watch.news != WATCH_CANCELED)
+		return;
+	note(a, EFFECT_WATCH_CANCEL, r);
+	account_add_result(
+	    a, w, (struct client_result){.kind = CLIENT_CANCELED, .number = r->watch.watcher});
 }
 
 static void read_fault(struct account *a, const struct trace_record *r)
@@ -278,6 +291,8 @@ static void read_record(struct account *a, const struct world *w, const struct t
 		return;
 	case TRACE_APPLY:
 		read_apply(a, w, r);
+		if (!r->apply.changed_leases && !a->leases.newest)
+			return;
 		break;
 	case TRACE_ROLE:
 		if (r->role.state == STATE_LEADER)
@@ -297,7 +312,7 @@ static void read_record(struct account *a, const struct world *w, const struct t
 	default:
 		return;
 	}
-	lease_history_read(&a->leases, w->heap, r);
+	lease_history_read(&a->leases, w, r);
 }
 
 void account_read(struct account *a, const struct world *w)
@@ -351,9 +366,24 @@ const struct call *account_failure(const struct account *a, uint64_t call)
 	return NULL;
 }
 
+const struct client_result *client_result_find(const struct client_result *from,
+					       enum client_result_kind kind)
+{
+	while (from && from->kind != kind)
+		from = from->previous;
+	return from;
+}
+
+const struct call *account_failure_of(const struct account *a, const struct client_result *failed)
+{
+	return failed->lost_lease ? NULL : account_failure(a, failed->call);
+}
+
 const struct call *account_background_failure(const struct account *a)
 {
-	return a->command.failed.lost_lease ? NULL : account_failure(a, a->command.failed.call);
+	const struct client_result *failed = client_result_find(a->command.results, CLIENT_FAILED);
+
+	return failed ? account_failure_of(a, failed) : NULL;
 }
 
 const struct call *account_lock_check(const struct account *a)

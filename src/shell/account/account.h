@@ -61,7 +61,7 @@ struct deliveries {
 struct command_error {
 	struct bytes text;	/* NUL-terminated; empty: there is none */
 	struct bytes explained; /* explanation.h's `cause`; p is NULL until it is written */
-	bool is_outage;		/* likewise */
+	bool is_outage;		/* the faults in force may have caused it; set with `explained` */
 	const struct command_row *row;
 	uint32_t command;
 	uint64_t call; /* the command's last; 0: it made none */
@@ -72,18 +72,35 @@ struct command_error {
 struct command_start {
 	uint32_t number; /* struct call's `command` */
 	const struct command_row *row;
+	bool observes;	     /* it is `elect --listen`, which does not campaign */
 	uint32_t watcher;    /* that it starts or names; 0: none */
 	const char *program; /* the client of requests that an API server makes for it; or NULL */
 };
 
-/* The latest error of a command in the background. */
-struct background_failure {
-	uint64_t number;    /* its rN; 0: there is none */
-	const char *client; /* its name, in the world's heap; NULL: it has none */
-	int64_t lost_lease; /* of a `lock` or `elect` whose session ended; else 0 */
-	uint64_t call;	    /* that caused the error; 0: none did */
+enum client_result_kind {
+	CLIENT_FINISHED,	 /* a background command has ended without an error */
+	CLIENT_FAILED,		 /* it has ended with one */
+	CLIENT_STOPPED_RENEWING, /* `lease keep-alive` has ended, because it takes its lease for gone */
+	CLIENT_GOT_LOCK,	 /* `lock` or `elect` has stopped waiting, and acts as the holder */
+	CLIENT_CANCELED		 /* a watcher was canceled */
 };
 
+/* What became of a watcher, or of an earlier command in the background, while a command ran.  It is
+ * immutable, and lives in the world's heap. */
+struct client_result {
+	const struct client_result *previous; /* the next older result; NULL: none */
+	enum client_result_kind kind;
+	int64_t ms;	 /* virtual time */
+	uint64_t number; /* the N of its name, rN or wN */
+	/* The remaining fields are zero for a watcher. */
+	uint32_t command; /* the background command's number in the shell */
+	const struct command_row *row;
+	const char *client; /* its client's name; NULL: it has none */
+	int64_t lost_lease; /* that it could no longer renew; 0: none */
+	uint64_t call;	    /* CLIENT_FAILED: the request that its error is about; 0: none */
+};
+
+/* What has happened since the latest command began. */
 struct command_account {
 	struct command_start start; /* row is NULL before the first command */
 	uint64_t ordinal; /* among the commands that made requests, from 1; 0: it has made none */
@@ -96,8 +113,8 @@ struct command_account {
 	size_t nrequests;
 	const struct call
 	    *background; /* the latest numbered request of an earlier command that ended */
-	struct command_error error; /* its text is in the world's heap */
-	struct background_failure failed;
+	struct command_error error;	     /* its text is in the world's heap */
+	const struct client_result *results; /* newest first */
 	struct deliveries deliveries;
 	struct effect effects[EFFECT_KIND_COUNT];
 };
@@ -128,7 +145,7 @@ struct account {
 	struct trace_record newest_commit; /* in that cluster; .apply.index 0: none */
 };
 
-/* Starts with a new world. */
+/* Makes *a an empty account, which will read the trace of w from its present end. */
 void account_init(struct account *a, const struct world *w);
 /* What the account needs of the world before a command changes it. */
 struct account_mark {
@@ -143,6 +160,9 @@ void account_begin(struct account *a, const struct world *w, struct command_star
  * they name. */
 void account_read(struct account *a, const struct world *w);
 
+/* Adds a copy of `result`, dated now, to the command's results. */
+void account_add_result(struct account *a, const struct world *w, struct client_result result);
+
 /* The latest record of that effect during the command; NULL if there was none. */
 const struct trace_record *account_effect(const struct account *a, enum effect_kind kind);
 /* The command's oldest open request; NULL if it has none. */
@@ -154,7 +174,13 @@ const struct call *account_request(const struct account *a, const struct world *
 const struct call *account_lock_check(const struct account *a);
 /* NULL if that call did not fail, or ACCOUNT_FAILURES others have failed since. */
 const struct call *account_failure(const struct account *a, uint64_t call);
-/* The request of command.failed; NULL if there is none, or if that command has lost its lease. */
+/* Returns the first result of that kind in the list that begins at `from`; NULL if there is none. */
+const struct client_result *client_result_find(const struct client_result *from,
+					       enum client_result_kind kind);
+/* Returns the request whose error ended a background command.  Returns NULL if it is forgotten, or if the
+ * command failed for another reason, such as a lost lease. */
+const struct call *account_failure_of(const struct account *a, const struct client_result *failed);
+/* Returns that request for the last background command that failed during this command, or NULL. */
 const struct call *account_background_failure(const struct account *a);
 
 #endif

@@ -15,8 +15,9 @@ struct explanation {
 	bool is_error;
 	bool is_outage; /* the faults in force may have caused it */
 	bool is_typed;	/* the error is that of the command itself, not of one in the background */
-	int64_t ms;
-	uint64_t call;	  /* the request that it is about; 0: none */
+	int64_t ms;	/* the virtual time of the failure */
+	uint64_t event; /* of an error: the last simulation event before its cause was written */
+	uint64_t call;	/* the request that it is about; 0: none */
 	uint32_t command; /* the shell's command that was running */
 	uint32_t cluster; /* see struct member */
 };

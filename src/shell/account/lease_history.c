@@ -28,52 +28,95 @@ static struct lease_change *append(struct lease_history *h, struct heap *heap,
 					.kind = kind,
 					.member = r->member,
 					.ms = r->ms,
-					.event = r->event,
-					.entry = h->applied.index};
+					.event = r->event};
 	h->newest = change;
-	h->primary = kind == LEASE_CHANGE_LEADER_LOST ? 0 : r->member;
+	if (r->kind != TRACE_APPLY)
+		h->primary = kind == LEASE_CHANGE_LEADER_LOST ? 0 : r->member;
 	return change;
 }
 
 static void read_lease(struct lease_history *h, struct heap *heap, const struct trace_record *r)
 {
-	static const enum lease_change_kind kinds[] = {
-	    [LEASE_GRANTED] = LEASE_CHANGE_GRANT,	[LEASE_RENEWED] = LEASE_CHANGE_KEEP_ALIVE,
-	    [LEASE_EXPIRED] = LEASE_CHANGE_EXPIRY,	[LEASE_REVOKED] = LEASE_CHANGE_REVOKE,
-	    [LEASE_PROMOTED] = LEASE_CHANGE_NEW_LEADER,
-	};
+	struct lease_change *change;
 
-	if ((r->lease.news == LEASE_GRANTED || r->lease.news == LEASE_REVOKED) &&
-	    !h->applied.changed_leases)
-		return; /* the request failed */
-	struct lease_change *change = append(h, heap, r, kinds[r->lease.news]);
-
-	change->lease = r->lease.id;
-	if (r->lease.news == LEASE_EXPIRED)
-		change->skewed_ms = r->lease.skewed_ms;
-	else
+	switch (r->lease.news) {
+	case LEASE_RENEWED:
+		change = append(h, heap, r, LEASE_CHANGE_KEEP_ALIVE);
+		change->lease = r->lease.id;
 		change->seconds = r->lease.ttl_s;
-	if (r->lease.news == LEASE_EXPIRED && h->pause.member == r->member)
-		change->pause = h->pause;
-	if (r->lease.news != LEASE_REVOKED)
-		return;
-	change->client = r->lease.expired ? NULL : h->applied.entry->payload->client;
-	if (h->applied.revision_after > h->applied.revision_before)
-		change->revision = h->applied.revision_after;
+		break;
+	case LEASE_EXPIRED:
+		change = append(h, heap, r, LEASE_CHANGE_EXPIRY);
+		change->lease = r->lease.id;
+		change->skewed_ms = r->lease.skewed_ms;
+		if (h->pause.member == r->member)
+			change->pause = h->pause;
+		break;
+	case LEASE_PROMOTED:
+		append(h, heap, r, LEASE_CHANGE_NEW_LEADER);
+		break;
+	case LEASE_GRANTED:
+	case LEASE_REVOKED: /* only a leader makes these records, so the entry's apply is read instead */
+		h->primary = r->member;
+	}
 }
 
-static void read_apply(struct lease_history *h, struct heap *heap, const struct trace_record *r)
+static void read_grant(struct lease_history *h, const struct world *w, const struct trace_record *r)
+{
+	const struct request *req = r->apply.entry->payload->req;
+	const struct lease *lease = lessor_find(&world_member(w, r->member)->lessor, req->grant.id);
+	struct lease_change *change = append(h, w->heap, r, LEASE_CHANGE_GRANT);
+
+	change->lease = req->grant.id;
+	change->entry = r->apply.index;
+	change->seconds = lease ? lease->ttl : req->grant.ttl;
+}
+
+static void read_revoke(struct lease_history *h, const struct world *w,
+			const struct trace_record *r)
+{
+	const struct proposal *proposal = r->apply.entry->payload;
+	struct lease_change *change = append(h, w->heap, r, LEASE_CHANGE_REVOKE);
+
+	change->lease = proposal->req->revoke.id;
+	change->entry = r->apply.index;
+	change->member = world_member_with_id(w, proposal->member);
+	change->client = proposal->call ? proposal->client : NULL;
+	if (r->apply.revision_after > r->apply.revision_before)
+		change->revision = r->apply.revision_after;
+}
+
+static void read_grant_or_revoke(struct lease_history *h, const struct world *w,
+				 const struct trace_record *r)
+{
+	const struct entry *e = r->apply.entry;
+	uint32_t cluster = world_member(w, r->member)->cluster;
+	bool is_newer = e->term != h->term ? e->term > h->term : e->index > h->index;
+
+	if (cluster == h->cluster && !is_newer)
+		return;
+	h->cluster = cluster;
+	h->term = e->term;
+	h->index = e->index;
+	if (e->payload->req->kind == REQ_LEASE_GRANT)
+		read_grant(h, w, r);
+	else
+		read_revoke(h, w, r);
+}
+
+static void read_checkpoints(struct lease_history *h, struct heap *heap,
+			     const struct trace_record *r)
 {
 	const struct entry *e = r->apply.entry;
 	const struct request *q = e && e->payload ? e->payload->req : NULL;
 
-	h->applied = r->apply;
 	if (!q || q->kind != REQ_LEASE_CHECKPOINT)
 		return;
 	for (size_t i = 0; i < q->checkpoint.n; i++) {
 		struct lease_change *change = append(h, heap, r, LEASE_CHANGE_CHECKPOINT);
 
 		change->lease = q->checkpoint.v[i].id;
+		change->entry = r->apply.index;
 		change->seconds = q->checkpoint.v[i].remaining_ttl;
 	}
 }
@@ -89,45 +132,94 @@ static bool is_fault(const struct trace_record *r, enum fault_kind kind)
 	return r->kind == TRACE_FAULT && r->fault.kind == kind;
 }
 
-void lease_history_read(struct lease_history *h, struct heap *heap, const struct trace_record *r)
+void lease_history_read(struct lease_history *h, const struct world *w,
+			const struct trace_record *r)
 {
 	if (r->kind == TRACE_LEASE)
-		read_lease(h, heap, r);
+		read_lease(h, w->heap, r);
+	else if (r->kind == TRACE_APPLY && r->apply.changed_leases)
+		read_grant_or_revoke(h, w, r);
 	else if (r->kind == TRACE_APPLY && r->leads)
-		read_apply(h, heap, r);
+		read_checkpoints(h, w->heap, r);
 	else if (r->member == h->primary && is_fault(r, FAULT_PAUSE))
 		h->pause = (struct leader_pause){r->member, r->ms, r->ms};
 	else if (r->member == h->pause.member && r->member == h->primary &&
 		 is_fault(r, FAULT_RESUME))
 		h->pause.end_ms = r->ms;
 	else if (h->primary && r->member == h->primary && ends_leadership(r))
-		append(h, heap, r, LEASE_CHANGE_LEADER_LOST);
+		append(h, w->heap, r, LEASE_CHANGE_LEADER_LOST);
 }
 
-static bool restarts_countdown(const struct lease_change *change)
+/* A deposed leader that has not noticed counts on, whatever its successor does. */
+static bool restarts_countdown(const struct lease_change *change, int64_t lease, unsigned member)
 {
-	return change->kind == LEASE_CHANGE_GRANT || change->kind == LEASE_CHANGE_KEEP_ALIVE ||
-	       change->kind == LEASE_CHANGE_NEW_LEADER;
+	if (change->lease && change->lease != lease)
+		return false;
+	if (change->kind == LEASE_CHANGE_KEEP_ALIVE || change->kind == LEASE_CHANGE_NEW_LEADER)
+		return change->member == member;
+	return change->kind == LEASE_CHANGE_GRANT;
+}
+
+static bool is_expiry(const struct lease_change *change, int64_t lease, unsigned member)
+{
+	return change->kind == LEASE_CHANGE_EXPIRY && change->lease == lease &&
+	       change->member == member;
+}
+
+const struct lease_change *lease_history_first_expiry(const struct lease_change *expiry)
+{
+	const struct lease_change *first = expiry;
+
+	for (const struct lease_change *c = expiry;
+	     c && !restarts_countdown(c, expiry->lease, expiry->member); c = c->previous)
+		if (is_expiry(c, expiry->lease, expiry->member))
+			first = c;
+	return first;
+}
+
+static struct lease_end end_by_expiry(const struct lease_change *revoke)
+{
+	struct lease_end end = {.revoke = revoke, .ms = revoke->ms};
+
+	for (const struct lease_change *c = revoke; c; c = c->previous) {
+		bool is_keep_alive =
+		    c->kind == LEASE_CHANGE_KEEP_ALIVE && c->lease == revoke->lease;
+
+		if (is_expiry(c, revoke->lease, revoke->member)) {
+			end.expiry = c;
+			end.ms = c->ms;
+		} else if (!end.renewal &&
+			   (is_keep_alive ||
+			    (end.expiry && restarts_countdown(c, revoke->lease, revoke->member)))) {
+			end.renewal = c;
+		}
+		if (end.expiry && end.renewal)
+			return end;
+	}
+	end.renewal = NULL;
+	return end;
 }
 
 struct lease_end lease_history_end(const struct lease_history *h, int64_t lease, int64_t revision)
 {
 	const struct lease_change *change = h->newest;
-	struct lease_end end = {0};
 
 	while (change && !(change->kind == LEASE_CHANGE_REVOKE && change->lease == lease &&
 			   (!revision || change->revision == revision)))
 		change = change->previous;
-	end.revoke = change;
-	for (; change && !end.renewal; change = change->previous) {
-		if (change->lease && change->lease != lease)
-			continue;
-		if (change->kind == LEASE_CHANGE_EXPIRY && !end.revoke->client)
-			end.expiry = change;
-		else if (restarts_countdown(change) && (end.expiry || end.revoke->client))
-			end.renewal = change;
-		else if (change->kind == LEASE_CHANGE_GRANT)
-			break;
-	}
-	return end;
+	if (!change)
+		return (struct lease_end){0};
+	return change->client ? (struct lease_end){.revoke = change, .ms = change->ms}
+			      : end_by_expiry(change);
+}
+
+bool lease_has_had_keys(const struct mvcc *store, int64_t lease)
+{
+	enum { ROWS_READ = 4096 };
+	uint64_t count = mvcc_row_count(store);
+
+	for (uint64_t i = count; i > 0 && count - i < ROWS_READ; i--)
+		if (row_lease(mvcc_row(store, i - 1)) == lease)
+			return true;
+	return false;
 }

@@ -1,64 +1,80 @@
-/* The history of all leases, read from the trace.  A lessor knows only the present expiry. */
+/* What has happened to each lease, and when.  A lessor knows only a lease's next expiry, so the shell
+ * collects this from the trace.  The lease pane, the path strip, STORY and `why` all read it.
+ *
+ * An expiry does not end a lease.  The leader that finds the TTL exceeded proposes a revoke, and the lease
+ * ends when the first member applies that entry.  If the entry is never committed, the lease lives on.
+ */
 #ifndef SHELL_ACCOUNT_LEASE_HISTORY_H
 #define SHELL_ACCOUNT_LEASE_HISTORY_H
 
-#include "sim/cluster/trace/trace.h"
+#include "sim/cluster/world.h"
 
 enum lease_change_kind {
-	LEASE_CHANGE_GRANT,
-	LEASE_CHANGE_KEEP_ALIVE,
-	LEASE_CHANGE_CHECKPOINT,
-	LEASE_CHANGE_LEADER_LOST,
-	LEASE_CHANGE_NEW_LEADER,
-	LEASE_CHANGE_EXPIRY,
-	LEASE_CHANGE_REVOKE
+	LEASE_CHANGE_GRANT,	  /* the first member applies the grant */
+	LEASE_CHANGE_KEEP_ALIVE,  /* the leader renews the lease */
+	LEASE_CHANGE_CHECKPOINT,  /* the leader applies an entry that stores the remaining TTL */
+	LEASE_CHANGE_LEADER_LOST, /* the leader exits or steps down, and stops counting */
+	LEASE_CHANGE_NEW_LEADER,  /* a new leader restarts every countdown */
+	LEASE_CHANGE_EXPIRY,	  /* a leader finds the TTL exceeded, and proposes a revoke */
+	LEASE_CHANGE_REVOKE	  /* the first member applies a revoke */
 };
 
-/* A time in which the member that counts leases down was paused. */
+/* A period in which the leader was paused. */
 struct leader_pause {
 	unsigned member; /* 0: there was none */
 	int64_t start_ms, end_ms;
 };
 
-/* Immutable; in the world's heap. */
+/* One item of the history.  It is immutable, and lives in the world's heap. */
 struct lease_change {
-	const struct lease_change *previous; /* of any lease */
+	const struct lease_change *previous; /* the next older change, of any lease; NULL: none */
 	enum lease_change_kind kind;
-	unsigned member;
-	int64_t lease; /* 0: all leases */
-	int64_t ms;
-	uint64_t event; /* its number in the world */
+	unsigned member; /* where it happened; for a revoke, the member that proposed it */
+	int64_t lease;	 /* 0: all leases */
+	int64_t ms;	 /* virtual time */
+	uint64_t event;	 /* the number of the simulation event */
 	union {
 		int64_t seconds;   /* grant, keep-alive: the TTL; checkpoint: the time left */
-		int64_t skewed_ms; /* expiry: see struct trace_lease */
+		int64_t skewed_ms; /* expiry: when the member's clock was last skewed; 0: never */
 	};
 	uint64_t entry;		   /* grant, checkpoint, revoke: the log index */
 	const char *client;	   /* revoke: who asked for it; NULL: the lease expired */
-	int64_t revision;	   /* revoke: that deleted its keys; 0: it had none */
-	struct leader_pause pause; /* expiry: the member's latest */
+	int64_t revision;	   /* revoke: the revision that deleted its keys; 0: it had none */
+	struct leader_pause pause; /* expiry: the member's latest pause */
 };
 
-enum { LEASE_HISTORY_KEPT = 4096 };
+enum { LEASE_HISTORY_KEPT = 4096 }; /* changes; older ones may be forgotten */
 
-/* Zeroed it is empty.  Assignment copies it. */
+/* A zeroed history is empty.  It owns nothing, so assignment copies it. */
 struct lease_history {
 	const struct lease_change *newest;
-	unsigned length;	    /* of that list; once it is full, at least LEASE_HISTORY_KEPT */
-	unsigned primary;	    /* the member that counts down; 0: none is known to */
-	struct trace_apply applied; /* by a leader, last */
-	struct leader_pause pause;  /* the latest */
+	unsigned length;	   /* of that list */
+	unsigned primary;	   /* the member that counts leases down; 0: none is known to */
+	struct leader_pause pause; /* the latest pause of such a member */
+	/* The entry of the newest grant or revoke, which the other members will apply too. */
+	uint32_t cluster;
+	uint64_t term, index;
 };
 
-/* Reads the next trace record. */
-void lease_history_read(struct lease_history *h, struct heap *heap, const struct trace_record *r);
+/* Adds what the next trace record of w says about leases. */
+void lease_history_read(struct lease_history *h, const struct world *w,
+			const struct trace_record *r);
 
-/* How a lease ended. */
+/* How and when a lease ended.  If no end is known, all fields are zero. */
 struct lease_end {
-	const struct lease_change *revoke;  /* NULL: none is known */
-	const struct lease_change *expiry;  /* NULL: a client revoked it, or it is not known */
-	const struct lease_change *renewal; /* the last grant, keep-alive or new leader; or NULL */
+	const struct lease_change *revoke;
+	const struct lease_change
+	    *expiry; /* that led to the revoke; NULL: none, or it is forgotten */
+	/* With an expiry: the last grant, keep-alive or new leader; NULL if it is forgotten.  A keep-alive at
+ * another member than the expiry shows that a deposed leader has revoked a live lease. */
+	const struct lease_change *renewal;
+	int64_t ms; /* the time of the expiry, or else of the revoke */
 };
 /* Finds the latest end of a lease.  If revision is not 0, only the revoke that made it counts. */
 struct lease_end lease_history_end(const struct lease_history *h, int64_t lease, int64_t revision);
+/* A leader repeats an expiry until its revoke is applied.  Returns the first of such a series. */
+const struct lease_change *lease_history_first_expiry(const struct lease_change *expiry);
+/* Whether the store's newest 4096 rows show that a key was ever attached to the lease. */
+bool lease_has_had_keys(const struct mvcc *store, int64_t lease);
 
 #endif

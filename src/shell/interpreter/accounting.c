@@ -49,6 +49,15 @@ static void keep_explanation(struct shell *s)
 	s->account.command.error.is_outage = s->explanation.is_outage;
 }
 
+/* Watchers' lines are printed only at the end of a command, which may be long after the cancellation. */
+static int64_t cancellation_ms(const struct shell *s, uint32_t watcher)
+{
+	for (const struct client_result *r = s->account.command.results; r; r = r->previous)
+		if (r->kind == CLIENT_CANCELED && r->number == watcher)
+			return r->ms;
+	return s->explanation.ms;
+}
+
 static void explain_error(struct shell *s)
 {
 	struct command_error *own = &s->account.command.error;
@@ -58,8 +67,11 @@ static void explain_error(struct shell *s)
 	s->error_is_unexplained = false;
 	s->explanation.is_error = true;
 	s->explanation.call = e.call;
-	if (!e.row)
+	s->explanation.event = s->w->events;
+	if (!e.row) {
+		s->explanation.ms = cancellation_ms(s, e.cause.watcher);
 		buf_printf(&s->explanation.subject, "w%" PRIu32 " was ", e.cause.watcher);
+	}
 	buf_put_bytes(&s->explanation.subject, e.text);
 	s->explanation.is_outage = explainer->of_error(&s->explanation.cause, s, &e);
 	if (is_own)
@@ -103,7 +115,8 @@ void accounting_explain(struct shell *s)
 
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before)
 {
-	struct command_start start = {.number = j->command, .row = j->row, .watcher = j->watcher};
+	struct command_start start = {
+	    .number = j->command, .row = j->row, .observes = j->observes, .watcher = j->watcher};
 
 	if (row_asks_api_server(j->row))
 		start.program = j->client ? j->client : j->row->name;
@@ -152,6 +165,38 @@ static bool begin_error(struct shell *s, bool is_typed, uint64_t call)
 	return true;
 }
 
+/* If a command notes two errors in a row, only the later one counts. */
+static void add_result(struct shell *s, const struct job *j, enum client_result_kind kind,
+		       uint64_t call)
+{
+	struct command_account *own = &s->account.command;
+
+	if (!j->turn || !j->number || j->command == s->commands)
+		return;
+	if (own->results && own->results->command == j->command && own->results->kind == kind)
+		own->results = own->results->previous;
+	account_add_result(&s->account, s->w,
+			   (struct client_result){.kind = kind,
+						  .number = j->number,
+						  .command = j->command,
+						  .row = j->row,
+						  .client = j->client,
+						  .lost_lease = j->lost_lease,
+						  .call = call});
+}
+
+void accounting_note_progress(struct shell *s, const struct job *j)
+{
+	if (j->failed || s->exit_status)
+		return;
+	if (j->wait == WAIT_SIGNAL && j->row->holds)
+		add_result(s, j, CLIENT_GOT_LOCK, 0);
+	else if (j->wait == WAIT_NOTHING && j->lost_lease && !j->row->holds)
+		add_result(s, j, CLIENT_STOPPED_RENEWING, 0);
+	else if (j->wait == WAIT_NOTHING)
+		add_result(s, j, CLIENT_FINISHED, 0);
+}
+
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call)
 {
 	if (j->lost_lease) {
@@ -160,10 +205,8 @@ void accounting_note_error(struct shell *s, const struct job *j, struct bytes te
 		*lost = (struct lost_session){s->account.lost_sessions, j->lost_lease};
 		s->account.lost_sessions = lost;
 	}
-	if (j->turn && j->number &&
-	    (j->lost_lease || (j->command != s->commands && !s->account.command.failed.lost_lease)))
-		s->account.command.failed =
-		    (struct background_failure){j->number, j->client, j->lost_lease, call};
+	if (j->cause.kind != CAUSE_COMPARE_FAILED && !j->after)
+		add_result(s, j, CLIENT_FAILED, call);
 	if (!begin_error(s, j->command == s->commands, call))
 		return;
 	if (text.p != s->last_error.p) {

@@ -23,6 +23,9 @@ void accounting_update(struct shell *s);
  * is copied; call may be 0. */
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call);
 void accounting_note_cancellation(struct shell *s, uint32_t watcher, enum error reason);
+/* Records it if a background command has just finished or got its lock.  Call it after resuming j, while
+ * s->exit_status is still that of j. */
+void accounting_note_progress(struct shell *s, const struct job *j);
 /* Writes the explanations that are due.  accounting_update does so, too. */
 void accounting_explain(struct shell *s);
 

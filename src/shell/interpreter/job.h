@@ -45,6 +45,7 @@ struct job {
 	void (*after)(struct shell *s, struct job *j);
 	struct job_state *states;	 /* owned; two where one command runs another */
 	bool expired;			 /* the lease of its session is gone: ends WAIT_SIGNAL */
+	bool observes;			 /* `elect --listen` */
 	bool background;		 /* typed with & */
 	uint32_t command;		 /* the number of its command in the shell */
 	uint64_t number;		 /* rN of its first call; 0: none */
@@ -89,7 +90,7 @@ struct job {
 	int64_t id;    /* the lease, revision or target it is about */
 	int64_t took_ms[MEMBERS_MAX];
 	const struct response *results[MEMBERS_MAX + 1];
-	int64_t lost_lease;	  /* of its session, once it has noticed the loss; else 0 */
+	int64_t lost_lease;	  /* that it renewed, once it has noticed the loss; else 0 */
 	struct error_cause cause; /* set before the command fails */
 	struct pipe pipes[PIPES_MAX];
 	size_t npipes;

@@ -144,6 +144,7 @@ static void resume_late(struct shell *s, struct job *j)
 	s->scratch->to_reply = true;
 	resume(s, j);
 	shell_job_over(s, j);
+	accounting_note_progress(s, j);
 	s->scratch->to_reply = false;
 	results_add(s, j, buf_bytes(reply));
 	s->exit_status = status;

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "shell/output/lease_time.h"
 #include "shell/output/name.h"
 #include "shell/output/report.h"
 
@@ -82,7 +83,7 @@ static void put_place(struct buf *out, const char *place, const struct contender
 	print_contender(out, c);
 	buf_printf(out, ", create revision %" PRId64, c->revision);
 	if (left != LEASE_NEVER)
-		buf_printf(out, ", %" PRId64 " s left", (left + 999) / 1000);
+		buf_printf(out, ", %" PRId64 " s left", lease_seconds_left(left));
 	if (c->value.n) {
 		buf_puts(out, ", value ");
 		text_word(out, c->value);

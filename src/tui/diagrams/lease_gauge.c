@@ -56,11 +56,11 @@ static const char *owner_of(const struct lease_life *life)
 /* The seconds for which the lease has gone without a keep-alive, once that is half its TTL; else 0. */
 static int64_t seconds_unrenewed(const struct lease_life *life)
 {
-	const struct lease_change *end = lease_life_end(life);
+	const struct lease_change *end = life->end;
 	const struct lease_change *last = lease_life_find(life, LEASE_CHANGE_KEEP_ALIVE);
 
 	last = last ? last : lease_life_find(life, LEASE_CHANGE_GRANT);
-	if (!last || (end && end->kind != LEASE_CHANGE_EXPIRY))
+	if (!last || (end && end->client))
 		return 0;
 	int64_t ms = (end ? end->ms : life->w->now_ms) - last->ms;
 
@@ -182,7 +182,7 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
  * gauge is full and dim, because nobody counts and the next leader starts again. */
 static int draw_level(struct canvas *c, struct rect r, const struct lease_life *life, bool touching)
 {
-	bool is_stopped = !lease_life_end(life) && life->left_ms < 0;
+	bool is_stopped = !life->end && life->left_ms < 0;
 	enum style st = is_stopped ? STYLE_HINT : STYLE_GAUGE;
 	double part = is_stopped ? 1
 		      : life->left_ms > 0 && life->ttl
@@ -216,10 +216,10 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 {
 	bool is_subject = marks_lease(s, life->id) ||
 			  (s->strip.kind == STRIP_LEASE && (int64_t)s->strip.id == life->id);
-	int64_t seconds = life->left_ms / 1000;
+	int64_t seconds = lease_life_seconds_at(life, life->w->now_ms);
 	struct buf text = {0};
 
-	if (lease_life_end(life)) {
+	if (life->end) {
 		buf_puts(&text, "× ");
 		lease_life_put_status(&text, life);
 	} else if (life->left_ms < 0) {
@@ -232,9 +232,9 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 	}
 	buf_puts(&text, says_reset ? reset_text : "");
 	x = canvas_puts(c, x, y,
-			lease_life_end(life) ? STYLE_ERROR_TEXT
-			: is_subject	     ? STYLE_ACCENT_TEXT
-					     : STYLE_NORMAL,
+			life->end    ? STYLE_ERROR_TEXT
+			: is_subject ? STYLE_ACCENT_TEXT
+				     : STYLE_NORMAL,
 			buf_str(&text));
 	buf_free(&text);
 	return x;
@@ -299,7 +299,7 @@ static void put_reset(struct buf *out, const struct lease_life *life, const char
 {
 	bool after_outage =
 	    life->nchanges > 1 && life->changes[1]->kind == LEASE_CHANGE_LEADER_LOST;
-	int64_t before = lease_life_seconds_at(life, life->changes[after_outage]->ms - 1);
+	int64_t before = lease_life_seconds_before(life, life->changes[after_outage]);
 
 	buf_puts(out, "reset");
 	if (before >= 0)
@@ -326,7 +326,8 @@ static void put_change(struct buf *out, const struct lease_life *life)
 	else if (change->kind == LEASE_CHANGE_EXPIRY)
 		buf_printf(out, "S%u proposes the revoke", change->member);
 	else
-		buf_printf(out, "revoked by entry %" PRIu64, change->entry);
+		buf_printf(out, "%s by entry %" PRIu64, change->client ? "revoked" : "removed",
+			   change->entry);
 	buf_free(&at);
 }
 
@@ -365,7 +366,7 @@ static void draw_details(const struct scene *s, struct canvas *c, int x, int y,
 /* With the tie to the keys.  0: the status has its usual length, for which there is always room. */
 static int long_status_columns(const struct lease_life *life, bool says_reset)
 {
-	if (lease_life_end(life))
+	if (life->end)
 		return sizeof " x EXPIRED at 10 s --x";
 	if (life->left_ms < 0)
 		return sizeof " stopped: no leader ->";

@@ -29,7 +29,7 @@ struct lease_axis lease_axis_for(struct rect r, const struct lease_life *lives, 
 	int pitch = r.w >= 66 ? 6 : 4;
 
 	for (int i = 0; i < n; i++) {
-		const struct lease_change *end = lease_life_end(&lives[i]);
+		const struct lease_change *end = lives[i].end;
 		int64_t limit = (end ? end->ms : now) - TTLS_SHOWN * lives[i].ttl * 1000;
 		int64_t since = known_since(&lives[i]) > limit ? known_since(&lives[i]) : limit;
 
@@ -137,7 +137,7 @@ static void draw_future(struct canvas *c, int x, int y, const struct lease_axis 
 bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 		     const struct lease_life *life, enum style now)
 {
-	const struct lease_change *end = lease_life_end(life);
+	const struct lease_change *end = life->end;
 	int64_t until = end ? end->ms : axis->now_ms;
 	int x = column_at(axis, until);
 	struct buf status = {0};
@@ -175,7 +175,7 @@ static void draw_bar(struct canvas *c, int x, int y, enum style st, int64_t eigh
 void draw_lease_level(struct canvas *c, int y, int rows, const struct lease_axis *axis,
 		      const struct lease_life *life, enum style st)
 {
-	const struct lease_change *end = lease_life_end(life);
+	const struct lease_change *end = life->end;
 	int64_t until = end ? end->ms : axis->now_ms;
 	int last = column_at(axis, until) - (end != NULL);
 	int full = rows * 8 - 1; /* a gap parts the bars from the row above */
@@ -186,7 +186,6 @@ void draw_lease_level(struct canvas *c, int y, int rows, const struct lease_axis
 
 		if (left < 0)
 			continue;
-		left += ms < until; /* the second that has begun, as the line below counts it */
 		draw_bar(c, x, y + rows - 1, st,
 			 left < life->ttl ? 1 + left * (full - 1) / life->ttl : full);
 	}

@@ -280,6 +280,8 @@ static void draw_span(const struct stream *t, int first, int last)
 			: is_received(cell)	? STYLE_NORMAL
 						: STYLE_CHANGED;
 
+	if (cell->kind == NOT_YET && t->k->state == WATCH_IS_CANCELED)
+		label = "missed";
 	if (y < 0 || (int)strlen(label) > width - 2)
 		return;
 	canvas_fill(t->c, (struct rect){from, y, width, 1}, st, GLYPH_RULE);

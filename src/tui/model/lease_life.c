@@ -2,6 +2,9 @@
 
 #include <inttypes.h>
 
+#include "commands/why/unapplied_expiry.h"
+#include "shell/output/lease_time.h"
+#include "sim/cluster/client/obstacle.h"
 #include "tui/model/entry.h"
 
 enum {
@@ -41,18 +44,6 @@ const struct lease_change *lease_life_find(const struct lease_life *life,
 	return NULL;
 }
 
-const struct lease_change *lease_life_end(const struct lease_life *life)
-{
-	const struct lease_change *end = NULL;
-
-	if (life->left_ms > 0) /* an expiry on a deposed leader does not end the countdown */
-		return NULL;
-	/* A new leader revives a lease whose revoke was not committed. */
-	for (size_t i = 0; i < life->nchanges && life->changes[i]->kind >= LEASE_CHANGE_EXPIRY; i++)
-		end = life->changes[i];
-	return end;
-}
-
 static void collect_changes(struct lease_life *life, const struct lease_change *change)
 {
 	for (int n = 0; change && n < LEASE_HISTORY_KEPT && !life->grant;
@@ -70,9 +61,10 @@ static void collect_changes(struct lease_life *life, const struct lease_change *
 	}
 }
 
-static void find_deleted_keys(struct lease_life *life, struct player *p, const struct mvcc *store)
+static void find_deleted_keys(struct lease_life *life, struct player *p,
+			      const struct lease_change *revoke)
 {
-	const struct lease_change *revoke = lease_life_find(life, LEASE_CHANGE_REVOKE);
+	const struct mvcc *store = &most_applied_member(life->w)->store;
 	const struct made *made = revoke ? entry_made_by(p, revoke->entry, revoke->event) : NULL;
 
 	life->deleted_nothing = made && made->after == made->before;
@@ -90,14 +82,18 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 {
 	const struct world *w = player_world(p);
 	const struct member *m = world_member(w, world_counters_member(w));
-	const struct lease *lease = lessor_find(&m->lessor, id);
+	const struct lease_history *history = &player_shell(p)->account.leases;
+	const struct lease *newest = lessor_find(&most_applied_member(w)->lessor, id);
+	struct lease_end end = newest ? (struct lease_end){0} : lease_history_end(history, id, 0);
+	const struct lease *lease = end.revoke ? NULL : lessor_find(&m->lessor, id);
 
 	*life = (struct lease_life){.w = w, .id = id, .lease = lease, .left_ms = LEASE_UNCOUNTED};
-	collect_changes(life, player_shell(p)->account.leases.newest);
+	collect_changes(life, history->newest);
 	if (life->grant && !entry_made_by(p, life->grant->entry, life->grant->event))
 		life->grant = NULL;
 	if (!lease) {
-		find_deleted_keys(life, p, &m->store);
+		life->end = end.expiry ? end.expiry : end.revoke;
+		find_deleted_keys(life, p, end.revoke);
 		return;
 	}
 	life->stream = lease_stream_of(w, id);
@@ -107,24 +103,8 @@ void lease_life_read(struct lease_life *life, struct player *p, int64_t id)
 		life->keys[i] = lease->keys.v[i];
 	if (world_leader(w) && lease->expiry_ms != LEASE_NEVER)
 		life->left_ms = lease_left_ms(lease, server_clock_ms(m, w->now_ms));
-}
-
-bool lease_life_has_had_keys(const struct lease_life *life)
-{
-	enum { ROWS_READ = 4096 };
-	const struct mvcc *store = &world_member(life->w, world_counters_member(life->w))->store;
-	uint64_t count = mvcc_row_count(store);
-	bool found = life->nkeys || life->deleted_at;
-
-	for (uint64_t i = count; i > 0 && count - i < ROWS_READ && !found; i--)
-		found = row_lease(mvcc_row(store, i - 1)) == life->id;
-	return found;
-}
-
-/* Rounds down, as `lease timetolive` does. */
-static int64_t whole_seconds(int64_t ms)
-{
-	return ms > 0 ? ms / 1000 : 0;
+	if (life->left_ms <= 0)
+		life->end = unapplied_expiry_of(player_shell(p), id);
 }
 
 static bool resets_countdown(const struct lease_change *change)
@@ -165,15 +145,14 @@ static int64_t granted_ms(const struct lease_life *life, size_t i)
 	return seconds * 1000 + (int64_t)life->w->cfg.election_ms;
 }
 
-int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms)
+/* The seconds left at `ms`, by the countdown that ran at `running_ms`. */
+static int64_t past_seconds(const struct lease_life *life, int64_t running_ms, int64_t ms)
 {
 	bool reset_since = false;
 	size_t i = 0;
 
-	if (ms == life->w->now_ms)
-		return life->left_ms < 0 ? LEASE_UNCOUNTED : whole_seconds(life->left_ms);
 	for (; i < life->nchanges &&
-	       (life->changes[i]->ms > ms || !resets_countdown(life->changes[i]));
+	       (life->changes[i]->ms > running_ms || !resets_countdown(life->changes[i]));
 	     i++)
 		reset_since = reset_since || resets_countdown(life->changes[i]);
 	if (i == life->nchanges)
@@ -186,10 +165,22 @@ int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms)
 	if (clock->from_ms > reset->ms) /* its rate has changed since */
 		return LEASE_UNKNOWN;
 	if (!reset_since && life->left_ms >= 0)
-		return whole_seconds(life->lease->expiry_ms - clock_own_ms(clock, ms));
+		return lease_seconds_left(life->lease->expiry_ms - clock_own_ms(clock, ms));
 	int64_t granted = granted_ms(life, i);
 	int64_t elapsed = clock_own_ms(clock, ms) - clock_own_ms(clock, reset->ms);
-	return granted < 0 ? LEASE_UNKNOWN : whole_seconds(granted - elapsed);
+	return granted < 0 ? LEASE_UNKNOWN : lease_seconds_left(granted - elapsed);
+}
+
+int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms)
+{
+	if (ms == life->w->now_ms)
+		return life->left_ms < 0 ? LEASE_UNCOUNTED : lease_seconds_left(life->left_ms);
+	return past_seconds(life, ms, ms);
+}
+
+int64_t lease_life_seconds_before(const struct lease_life *life, const struct lease_change *change)
+{
+	return past_seconds(life, change->ms - 1, change->ms);
 }
 
 int64_t lease_life_wait_seconds(const struct lease_life *life)
@@ -204,16 +195,16 @@ int64_t lease_life_wait_seconds(const struct lease_life *life)
 
 void lease_life_put_status(struct buf *out, const struct lease_life *life)
 {
-	const struct lease_change *end = lease_life_end(life);
+	const struct lease_change *end = life->end;
 
 	if (end) {
-		buf_puts(out, end->kind == LEASE_CHANGE_EXPIRY ? "EXPIRED at " : "REVOKED at ");
+		buf_puts(out, end->client ? "REVOKED at " : "EXPIRED at ");
 		time_put_clock(out, end->ms);
 	} else if (life->left_ms < 0) {
 		buf_puts(out, "waiting for a leader");
 	} else {
-		buf_printf(out, "%" PRId64 " s left, TTL %" PRId64, whole_seconds(life->left_ms),
-			   life->ttl);
+		buf_printf(out, "%" PRId64 " s left, TTL %" PRId64,
+			   lease_seconds_left(life->left_ms), life->ttl);
 	}
 }
 

@@ -17,6 +17,9 @@ struct lease_life {
 	int64_t left_ms;		   /* now, or LEASE_UNCOUNTED */
 	const struct lease_change *changes[LEASE_CHANGES_MAX]; /* newest first */
 	size_t nchanges;
+	/* Its expiry, even while the revoke is pending, or else its revoke; NULL while it lives.
+ * end->client is set only if a client revoked it. */
+	const struct lease_change *end;
 	const struct lease_change
 	    *grant;   /* even if `changes` is full; NULL: it is too old, or from before a restore */
 	size_t nkeys; /* attached now, or deleted by a revoke that is not compacted */
@@ -32,21 +35,20 @@ const struct lease_stream *lease_stream_of(const struct world *w, int64_t id);
 /* The lease that expires next; 0 if there is none. */
 int64_t lease_next_to_expire(const struct world *w);
 
+/* Fills *life for a lease that exists or has ended, at the player's position. */
 void lease_life_read(struct lease_life *life, struct player *p, int64_t id);
-/* Also if a later put or a delete has detached them, as far as the store's newest rows tell. */
-bool lease_life_has_had_keys(const struct lease_life *life);
 /* The newest change of that kind; NULL if none is known. */
 const struct lease_change *lease_life_find(const struct lease_life *life,
 					   enum lease_change_kind kind);
-/* Its expiry, or else its revoke; NULL while it lives. */
-const struct lease_change *lease_life_end(const struct lease_life *life);
-/* Seconds left at a time up to now, rounded down.  LEASE_UNCOUNTED while no member led;
+/* Seconds left at a virtual time up to now, rounded up.  LEASE_UNCOUNTED while no member led;
  * LEASE_UNKNOWN where the history does not determine it. */
 int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms);
+/* The seconds that were left when a change stopped or restarted the countdown; negative if unknown. */
+int64_t lease_life_seconds_before(const struct lease_life *life, const struct lease_change *change);
 /* The seconds of a `wait` after which the lease has expired by its leader's clock, which may be skewed.
  * left_ms must be positive. */
 int64_t lease_life_wait_seconds(const struct lease_life *life);
-/* Appends "2 s left of 5", "EXPIRED at 8 s" or the like. */
+/* Appends "2 s left, TTL 5", "EXPIRED at 8 s" or the like. */
 void lease_life_put_status(struct buf *out, const struct lease_life *life);
 /* Appends "keep-alive: no log entry", or if brief "keep-alive". */
 void lease_change_put(struct buf *out, const struct lease_change *change, bool brief);

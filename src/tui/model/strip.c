@@ -78,20 +78,21 @@ static void lease_strip(struct strip *s, struct player *p, const struct touch *t
 	struct lease_life life;
 
 	lease_life_read(&life, p, id);
-	const struct lease_change *end = lease_life_end(&life);
+	const struct lease_change *end = life.end;
 	const struct lease_change *renewal = lease_life_find(&life, LEASE_CHANGE_KEEP_ALIVE);
 	const struct lease_change *start =
 	    renewal ? renewal : lease_life_find(&life, LEASE_CHANGE_GRANT);
+	const struct mvcc *store = &world_member(life.w, world_counters_member(life.w))->store;
 	bool attaches = !end && t->nrows && t->rows[0].kind == TOUCH_WRITTEN &&
 			row_lease(t->rows[0].row) == id && t->written_ms == life.w->now_ms;
 
 	strip_begin(s, STRIP_LEASE, (uint64_t)id, "");
 	snprintf(s->title, sizeof s->title, "LEASE %" PRIx64, (uint64_t)id);
 	strip_add(s, "grant", true);
-	strip_add(s, "attach", lease_life_has_had_keys(&life));
+	strip_add(s, "attach", life.nkeys || life.deleted_at || lease_has_had_keys(store, id));
 	strip_add(s, "keep-alive", renewal != NULL);
 	strip_add(s, "countdown", !attaches && (!start || life.w->now_ms > start->ms));
-	strip_add_kind(s, AT_EXPIRY, end && end->kind == LEASE_CHANGE_EXPIRY);
+	strip_add_kind(s, AT_EXPIRY, end && !end->client);
 	strip_add_kind(s, AT_REVOKE,
 		       !life.lease || (end && stage_is_passed(&life.w->expiry, STAGE_APPEND)));
 	strip_add(s, "delete", life.deleted_at != 0);
@@ -138,6 +139,19 @@ static void lock_strip(struct strip *s, const struct account *a, const struct ca
 	strip_finish(s, own->error.text.n && (!check || waits));
 }
 
+static void observer_strip(struct strip *s, const struct command_account *own,
+			   const struct call *last)
+{
+	bool reads = last->req->kind == REQ_RANGE;
+	bool watches = reads && last->response && !last->response->error;
+
+	strip_begin(s, STRIP_LOCK, own->start.number, "OBSERVE");
+	strip_add(s, "grant lease", true);
+	strip_add(s, "get oldest key", reads);
+	strip_add(s, "watch", watches);
+	strip_finish(s, own->error.text.n && !watches);
+}
+
 /* The strip of the latest command wins over an election or repair that began while it ran.  Returns
  * false if the command made no request to a member, or if that is `shown` and has the newest path. */
 static bool own_strip(struct strip *s, struct player *p, const struct call *shown)
@@ -148,7 +162,9 @@ static bool own_strip(struct strip *s, struct player *p, const struct call *show
 
 	if (!call || call->endpoint || sim_pending(w) || a->command.start.row == &cmd_watch)
 		return false;
-	if (a->command.start.row == &cmd_lock || a->command.start.row == &cmd_elect)
+	if (a->command.start.observes)
+		observer_strip(s, &a->command, call);
+	else if (a->command.start.row == &cmd_lock || a->command.start.row == &cmd_elect)
 		lock_strip(s, a, call);
 	else if (call->req->kind == REQ_MOVE_LEADER ||
 		 (shown && shown->id == call->id && call->id == player_recent(p)->path.call))

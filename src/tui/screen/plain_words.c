@@ -198,8 +198,10 @@ void plain_narrative(struct plain *t)
 	if (sh->account.command.start_event < player_mark(t->p).events || sim_pending(sh->w))
 		return;
 	if (!sh->account.command.error.text.n)
-		narrative_put(&b, sh);
-	narrative_put_outlook(&b, sh);
+		narrative_put(&b, sh, &(struct narrative_display){0});
+	else
+		narrative_put_rest(&b, sh);
+	narrative_put_outlook(&b, sh, false);
 	while (b.n && b.p[b.n - 1] == ' ')
 		b.p[--b.n] = 0;
 	plain_prose(t, "", buf_str(&b));

@@ -52,6 +52,14 @@ static bool write_fails(const struct trial *t)
 	return !type(t->sh, BYTES("put probe 1"));
 }
 
+static bool watch_lives(const struct trial *t)
+{
+	unsigned long number =
+	    strtoul(strstr(t->sentence, "`resume w") + strlen("`resume w"), NULL, 10);
+
+	return world_watch(t->sh->w, (uint32_t)number)->state == WATCH_LIVE;
+}
+
 static bool has_leader(const struct trial *t)
 {
 	return sim_has_leader(t->sh->w);
@@ -85,6 +93,7 @@ static const struct {
 	    const struct trial *t); /* after the sentence's commands; NULL: they succeed */
 } promises[] = {
     {"a new request can succeed", write_succeeds},
+    {"starts the watch again", watch_lives},
     {"renews it again", NULL},
     {"Undo the faults with ", has_no_fault},
     {"`wait leader`", has_leader},

@@ -209,7 +209,16 @@ static bool entry_is_committed(const struct claim *c)
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
 		if (server_committed(world_member(c->w, i)) >= (uint64_t)c->n[1])
 			return true;
-	return newest(c->w)->applied >= (uint64_t)c->n[1];
+	/* A leader that dies before its apply loses its commit index, but a quorum has the entry. */
+	unsigned logs = 0;
+	bool has_crashed = false;
+
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		logs += server_entry(world_member(c->w, i), (uint64_t)c->n[1]) != NULL;
+		has_crashed |= world_member(c->w, i)->condition == MEMBER_DOWN;
+	}
+	return newest(c->w)->applied >= (uint64_t)c->n[1] ||
+	       (has_crashed && logs >= world_quorum(c->w));
 }
 
 /* Terms never decrease along a log. */
@@ -384,7 +393,7 @@ static bool entered_new_term(const struct claim *c)
 {
 	return server_term(member(c, 1)) >
 		   server_term(world_member(c->f->before, (unsigned)c->n[1])) ||
-	       strstr(c->f->output, ": Error: ");
+	       strstr(c->f->output, ": Error: ") || strstr(c->f->output, " expired or revoked.");
 }
 
 static bool lists_leases(const struct claim *c)
@@ -573,10 +582,11 @@ static bool stepped_down(const struct claim *c)
 
 static bool reaches_too_few(const struct claim *c)
 {
-	unsigned reached = reached_in(c->w, member(c, 1), (unsigned)c->n[1]);
+	const struct member *m = member(c, 1);
+	unsigned others = reached_in(c->w, m, m->number) - is_voter_for(m, m);
 
-	return (strstr(c->text[2], "response") ? reached > c->n[3] : reached == c->n[3]) &&
-	       c->n[4] == server_conf(member(c, 1))->nvoters && c->n[5] == c->n[4] / 2 + 1;
+	return (strstr(c->text[2], "response") ? others >= c->n[4] : others == c->n[4]) &&
+	       c->n[6] == server_conf(m)->nvoters && c->n[5] == c->n[6] / 2 + 1;
 }
 
 static bool leader_has_quorum(const struct claim *c)
@@ -635,7 +645,7 @@ static bool too_few_present(const struct claim *c)
 
 static bool has_deferred_kill(const struct claim *c)
 {
-	return member(c, 2)->kill_at == KILL_FSYNC;
+	return strcmp(kill_point_name((enum kill_point)member(c, 2)->kill_at), c->text[3]) == 0;
 }
 
 static bool has_faulty_link(const struct world *w, unsigned end)
@@ -788,6 +798,33 @@ static bool watcher_is_canceled(const struct claim *c)
 			: watcher(c)->cancel_reason == ERR_NO_LEADER);
 }
 
+static bool was_just_canceled(const struct claim *c, unsigned number)
+{
+	char line[32];
+
+	snprintf(line, sizeof line, "w%u: canceled", number);
+	return strstr(c->f->output, line) != NULL;
+}
+
+static bool all_were_canceled(const struct claim *c)
+{
+	return each_named(c, c->text[1], was_just_canceled);
+}
+
+static bool a_watcher_lacked_a_leader(const struct claim *c)
+{
+	for (size_t i = 0; i < c->w->watches.n; i++)
+		if (c->w->watches.v[i].cancel_reason == ERR_NO_LEADER &&
+		    c->w->watches.v[i].at == c->n[2])
+			return true;
+	return false;
+}
+
+static bool revision_is_compacted(const struct claim *c)
+{
+	return c->n[1] < newest(c->w)->store.compact_rev;
+}
+
 static bool watcher_is_waiting(const struct claim *c)
 {
 	return watcher(c)->state == WATCH_WAITING;
@@ -850,12 +887,17 @@ static bool lease_has_left(const struct claim *c)
 	const struct lease *lease = lessor_find(&leader->lessor, hex(c, 1));
 
 	return lease &&
-	       (lease->expiry_ms - server_clock_ms(leader, c->w->now_ms)) / 1000 == c->n[2];
+	       (lease->expiry_ms - server_clock_ms(leader, c->w->now_ms) + 999) / 1000 == c->n[2];
 }
 
 static bool lease_exists(const struct claim *c)
 {
 	return lease_in(c->w, hex(c, 1)) || lease_in(c->f->before, hex(c, 1));
+}
+
+static bool lease_remains(const struct claim *c)
+{
+	return lease_in(c->w, hex(c, 1)) != NULL;
 }
 
 static bool lease_is_missing(const struct claim *c)
@@ -916,6 +958,23 @@ static bool lock_is_free(const struct claim *c)
 	return !oldest || !row_lease(oldest) || row_key(oldest).n > strlen(c->text[1]) + 3;
 }
 
+static bool output_has_lines(const struct claim *c)
+{
+	const char *part = strstr(c->text[2], "canceled") ? ": canceled: "
+			   : strstr(c->text[2], "failed") ? ": Error: "
+							  : " expired or revoked.";
+	int64_t count = 0;
+
+	for (const char *p = strstr(c->f->output, part); p; p = strstr(p + 1, part))
+		count++;
+	return count == c->n[1];
+}
+
+static bool leases_existed(const struct claim *c)
+{
+	return c->n[1] < (int64_t)c->w->next_lease;
+}
+
 /* ---- the table ---- */
 
 #define N "([0-9]+)"
@@ -959,7 +1018,7 @@ static const struct {
      is_unstarted},
     {"(S. counts the voters|After the change)[^:]*: " N " (connected|started), " N " needed",
      too_few_present},
-    {"(Pending kill:|Also) S" N " just before its next fsync", has_deferred_kill},
+    {"(Pending kill:|Also) S" N " just before its next ([a-z]+)", has_deferred_kill},
     {"The link (from the client to|between the client and|from) S" N, member_has_faulty_link},
     {"()S" N " is not connected", is_disconnected},
     {"S" N " (is|was) waiting for an fsync", has_slow_disk},
@@ -989,7 +1048,7 @@ static const struct {
     {"The latest write became revision " N "(.*)", revision_has_content},
     {"A lease's expiry became revision " N "(.*)", revision_has_content},
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
-    {"The first is older than w" N, got_old_event},
+    {"w" N " got revision [0-9]+, from before it started", got_old_event},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
     {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
     {"S" N " read ()[^\"]+\"[^\"]*\" at revision " N "(.*)", read_was_possible},
@@ -1009,7 +1068,8 @@ static const struct {
     {"S" N " ((is|was) down|ha. no power|exited by itself)", is_down},
     {"S" N " became the leader in term " N, was_elected},
     {"S" N " is no longer the leader", stepped_down},
-    {"S" N " (reaches|reached|ha. a response from) " N " of " N " voters .* and " N " are needed",
+    {"S" N " (can reach|could reach|ha. a response from|[a-z]+ cut off from) (no|every|only " N
+     ") other voter.* and a quorum is " N " of " N,
      reaches_too_few},
     {"The leader reaches " N, leader_has_quorum},
     {"The leader, S" N ", is cut off from a quorum", leader_lacks_quorum},
@@ -1026,7 +1086,14 @@ static const struct {
     {"w" N " watches .* on S" N, watcher_is_live},
     {"w" N " is disconnected", watcher_is_cut},
     {"w" N " was canceled: it [a-z ]* revision " N ", and revisions below " N, watcher_is_canceled},
-    {"w" N " was canceled because S. had no leader", watcher_is_canceled},
+    {"(It|w[0-9]+|w[0-9]+ was canceled: it) was on S" N ", which had no leader",
+     a_watcher_lacked_a_leader},
+    {"(w[0-9, wand]*) (was|were) canceled$", all_were_canceled},
+    {"Revision " N " has been compacted, so `resume", revision_is_compacted},
+    {"Lease " ID " expired on S. at [0-9.]+ s, but", lease_remains},
+    {"Lease " ID " (had no keys|was never renewed|was not renewed|got its last)", lease_is_missing},
+    {"Leases " ID ".* expired$", lease_is_missing},
+    {"(It|r[0-9]+) lost its session", output_has_error},
     {"w" N " (has no|hears nothing on its) connection", watcher_is_waiting},
     {"w" N " resumed on S", watcher_resumed},
     {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
@@ -1049,7 +1116,7 @@ static const struct {
      "has ended|The client gave up lease)",
      output_has_error},
     {"S" N " exited during the request", is_or_was_down},
-    {"r" N " (failed|finished)", output_has_request},
+    {"r" N "[r0-9, and]* (failed|finished|stopped renewing|got the)", output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
     {"S" N " entered a new term", entered_new_term},
@@ -1058,12 +1125,17 @@ static const struct {
     {"It keeps lease " ID, lease_exists},
     {"Existing leases: " ID, lists_leases},
     {"No lease exists now()", lists_leases},
+    {N " (watchers were canceled|commands failed|commands stopped)", output_has_lines},
+    {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
     /* These repeat the command. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     /* These add to the sentence before them. */
-    {"(Also expired|S. counted the TTL|That key has no lease|No log has the write|Raft dropped the "
+    {"(It (was never renewed|was not renewed|got its last)|An expiry is a write|Until its first "
+     "event|Its client waits|[0-9] other watchers? also|The watch stays canceled)",
+     NULL},
+    {"(S. counted the TTL|That key has no lease|No log has the write|Raft dropped the "
      "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
      NULL},
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "

@@ -59,23 +59,25 @@ static void expect_stories(const struct session_case *cases, size_t n)
 static void the_story_of_a_lease_follows_its_keys(void **state)
 {
 	static const struct session_case cases[] = {
-	    {{"lease grant 5", "wait 6"}, "It had no keys", NULL},
+	    {{"lease grant 5", "wait 6"}, "Lease 1 had no keys", NULL},
 	    {{"lease grant 3", "lease keep-alive 1 &", "put k v --lease=1", "cut client S1",
 	      "wait 5"},
-	     "The link from the client to S1 was cut. The revoke of lease 1",
+	     "The link from the client to S1 was cut.",
 	     "cut. Lease 1 expired"},
 	    {{"lease grant 5", "put k v --lease=1", "put k w"}, "it will outlive lease 1", NULL},
 	    {{"lease grant 5", "put k v --lease=1", "put k w --ignore-lease"},
 	     "version 2",
 	     "outlive"},
-	    {{"lease grant 5", "put k v --lease=1", "put k w", "wait 6"}, "It had no keys", NULL},
+	    {{"lease grant 5", "put k v --lease=1", "put k w", "wait 6"},
+	     "Lease 1 had no keys",
+	     NULL},
 	    {{"lease grant 5", "put k v --lease=1", "wait 6"}, "a tombstone for \"k\"", NULL},
 	    {{"lease grant 5", "put a v --lease=1", "put b v --lease=1", "wait 6"},
 	     "revision 4, which deletes 2 keys at once",
 	     NULL},
 	    {{"lease grant 5", "lease grant 5", "put k v --lease=1", "wait 6"},
-	     "Also expired: lease ",
-	     "It had no keys"},
+	     "Leases 1 and 2 expired",
+	     "Lease 1 had no keys"},
 	    {{"clock S1 --skew=3x", "lease grant 9", "put k v --lease=1", "wait 4"},
 	     "S1 counted the TTL on its own clock",
 	     NULL},
@@ -213,7 +215,9 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	     "from revision 2, and is synced. w1 got 1 event",
 	     NULL},
 	    {{"watch k", "drop w1", "put k a", "resume w1"}, "from revision 2", "revision 3"},
-	    {{"put k a", "watch k", "kill S1", "wait 3"}, "older than w1's start", NULL},
+	    {{"put k a", "watch k", "kill S1", "wait 3"},
+	     "w1 got revision 2, from before it started",
+	     NULL},
 	    {{"lock m &", "lock m &", "del m/1"}, "r1 acts as the holder", NULL},
 	    {{"lock m &", "lock m &", "interrupt r2"}, "a tombstone for \"m/2\"", NULL},
 	    {{"snapshot save b.db"}, "--to-host", NULL},
@@ -488,7 +492,9 @@ static void a_watcher_with_prev_kv_marks_the_row_that_it_reads(void **state)
 static void a_command_with_several_failed_requests_is_explained(void **state)
 {
 	static const struct session_case no_quorum = {
-	    {"kill S2", "kill S3", "endpoint health --cluster"}, "reached 1 of 3 voters", NULL};
+	    {"kill S2", "kill S3", "endpoint health --cluster"},
+	    "could reach no other voter",
+	    NULL};
 	struct rig r;
 
 	(void)state;

@@ -155,7 +155,7 @@ static const struct {
     {6, 5, "Which key is attached to lease 1?", PANE_WATCH, "/leader"},
     {6, 6, "Does a keep-alive go through Raft?", PANE_WATCH, "renewed at 3 s, no log entry"},
     {6, 7, "When will lease 1 expire?", PANE_WATCH, "ends at 8 s"},
-    {6, 8, "What deleted the key?", PANE_WATCH, "revoked by entry 6"},
+    {6, 8, "What deleted the key?", PANE_WATCH, "removed by entry 6"},
     {17, 8, "Who believes that it has the lock?", PANE_WATCH, "still acts as the holder"},
     {21, 2, "How much time was left before the failover?", PANE_WATCH, "reset from 200 s"},
     {7, 2, "What does a follower ask the leader?", PANE_MEMBERS, "ReadIndex?"},

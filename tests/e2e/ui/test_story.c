@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "read_claims.h"
+#include "result_claims.h"
 #include "session/player/lessons.h"
 #include "sim/cluster/sim.h"
 #include "story_advice.h"
@@ -21,12 +22,13 @@ static unsigned long sessions = 100, first_seed = 1;
 struct session_check {
 	struct rig rig;
 	struct prng prng;
-	bool has_all_faults;
+	bool has_all_faults, is_about_clients;
 	struct buf typed; /* the session so far, for a failure's message */
 };
 
 static struct {
 	unsigned screens, sentences, advice, failures, lock_rows, hidden, wrong;
+	struct result_counts results;
 } totals;
 
 /* $k is a key, $m a member, $l a lease, $r a revision, $w a watcher, $j a background command. */
@@ -101,6 +103,29 @@ static const char *const further_faults[] = {"disk $m --delay=300ms",
 					     "start $m",
 					     "member remove $m"};
 
+/* Sessions about clients take most commands from these, so that watchers, leases and locks often end. */
+static const char *const client_templates[] = {"watch $k --endpoints=$m",
+					       "lease grant 3",
+					       "lease grant 5",
+					       "put $k v --lease=$l",
+					       "lease keep-alive $l &",
+					       "lease revoke $l",
+					       "lock m --ttl=3 --endpoints=$m &",
+					       "lock m --ttl=5 &",
+					       "lock n --ttl=3 &",
+					       "kill $j",
+					       "partition $m",
+					       "partition S1",
+					       "kill S2 S3",
+					       "restart S2 S3",
+					       "kill $m --at=commit",
+					       "kill $m --at=apply",
+					       "restart $m",
+					       "heal",
+					       "wait 2.5",
+					       "wait 2.5",
+					       "wait 7"};
+
 static unsigned draw(struct session_check *s, unsigned n)
 {
 	return 1 + (unsigned)prng_below(&s->prng, n);
@@ -116,6 +141,10 @@ static void put_random_command(struct session_check *s, struct buf *out)
 	if (s->has_all_faults && draw(s, 5) == 1)
 		template =
 		    further_faults[draw(s, sizeof further_faults / sizeof *further_faults) - 1];
+	if (s->is_about_clients && draw(s, 4) > 1)
+		template =
+		    client_templates[draw(s, sizeof client_templates / sizeof *client_templates) -
+				     1];
 	for (const char *p = template; *p; p++) {
 		if (*p != '$')
 			buf_putc(out, *p);
@@ -141,13 +170,6 @@ static void report(const struct session_check *s, const char *what, const char *
 	totals.wrong++;
 }
 
-/* "r4 failed": the advice after it is for that command, which names no endpoint. */
-static bool begins_background_failure(const char *sentence)
-{
-	return sentence[0] == 'r' &&
-	       !strcmp(sentence + 1 + strspn(sentence + 1, "0123456789"), " failed");
-}
-
 /* facts NULL: only the advice is checked. */
 static void check_sentences(struct session_check *s, struct buf *text,
 			    const struct step_facts *facts, const char *failed)
@@ -158,8 +180,9 @@ static void check_sentences(struct session_check *s, struct buf *text,
 	for (char *sentence = text->p + (text->p[0] == '!' ? 2 : 0), *end;
 	     (end = strstr(sentence, ". ")); sentence = end + 2) {
 		*end = 0;
-		if (begins_background_failure(sentence))
-			failed = "";
+		if (sentence[0] == 'r' && sentence[1 + strspn(sentence + 1, "0123456789")] == ':')
+			sentence = strchr(sentence, ' ') +
+				   1; /* "r4: " names the command that it is about */
 		const char *problem = facts ? story_claim_error(facts, sentence) : NULL;
 
 		if (!problem)
@@ -171,19 +194,23 @@ static void check_sentences(struct session_check *s, struct buf *text,
 	}
 }
 
-/* `why` begins with the failed command and its cause, and STORY with the same cause. */
+/* `why` begins with the failed command and its cause, and STORY with the same cause, unless other clients'
+ * results need the room. */
 static void check_failure_is_first(struct session_check *s, const char *command, const char *story,
 				   const char *why)
 {
 	const char *subject = strstr(why, " s, ") + 4, *cause = strchr(why, '\n') + 1;
 	bool is_watch = !strncmp(command, "watch ", 6) && subject[0] == 'w';
 
+	const char *after_results = strstr(story, "` failed. ");
+	const char *told = after_results ? after_results + strlen("` failed. ") : story + 2;
+
 	cause += strncmp(cause, "Then: ", 6) ? 0 : 6;
 	if (!is_watch &&
 	    (subject[0] != '`' || strncmp(subject + 1, command, strcspn(subject + 1, "`.")) != 0))
 		report(s, why, "is about another command");
 	else if (story[0] != '!' || !strstr(story, "! ") ||
-		 (strncmp(story + 2, cause, strcspn(cause, "\n")) != 0 &&
+		 (strncmp(told, cause, strcspn(cause, "\n")) != 0 &&
 		  strncmp(command, "endpoint ", 9) != 0))
 		report(s, story, why);
 	totals.failures++;
@@ -299,6 +326,16 @@ static bool shows_effect(const struct session_check *s, const struct step_facts 
 	       (strncmp(text, "OK\n", 3) != 0 || rig_shows(&s->rig, row));
 }
 
+static void check_results(struct session_check *s, const struct step_facts *facts)
+{
+	struct buf problems = {0};
+
+	results_check(&s->rig, facts, &totals.results, &problems);
+	if (problems.n)
+		report(s, "the results", problems.p);
+	buf_free(&problems);
+}
+
 static void type_and_check(struct session_check *s, const char *command)
 {
 	struct shell *before = shell_copy(player_mutable_shell(s->rig.p));
@@ -314,6 +351,8 @@ static void type_and_check(struct session_check *s, const char *command)
 		buf_printf(&s->typed, "; %s", command);
 		rig_draw(&s->rig, COLUMNS, ROWS);
 		check_texts(s, command, is_inside ? NULL : &facts);
+		if (!is_inside)
+			check_results(s, &facts);
 		check_strip(s, command, facts.output);
 		check_stages(s);
 		check_lock_rows(s, "m");
@@ -339,11 +378,12 @@ static void step_back(struct session_check *s)
 	buf_printf(&s->typed, "; goto %zu.%llu", at.input, (unsigned long long)at.event);
 }
 
-static void run_session(unsigned long seed)
+static void run_session(unsigned long seed, bool is_about_clients)
 {
 	static const unsigned sizes[] = {3, 3, 5, 3, 1};
-	unsigned members = sizes[seed % 5];
-	struct session_check s = {.has_all_faults = seed % 2};
+	unsigned members =
+	    sizes[seed % (is_about_clients ? 4 : 5)]; /* a lone member has no peers to lose */
+	struct session_check s = {.has_all_faults = seed % 2, .is_about_clients = is_about_clients};
 	struct buf command = {0};
 
 	s.prng = (struct prng){seed};
@@ -366,7 +406,7 @@ static void every_statement_agrees_with_the_members(void **state)
 {
 	(void)state;
 	for (unsigned long seed = first_seed; seed < first_seed + sessions; seed++)
-		run_session(seed);
+		run_session(seed, false);
 	print_message("%u screens, %u sentences, %u pieces of advice, %u failures, %u wrong, "
 		      "%u screens hide the effect\n",
 		      totals.screens, totals.sentences, totals.advice, totals.failures,
@@ -375,6 +415,23 @@ static void every_statement_agrees_with_the_members(void **state)
 	assert_true(totals.sentences > totals.screens);
 	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
+}
+
+static void every_result_of_a_client_or_lease_is_told(void **state)
+{
+	const struct result_counts *seen = &totals.results;
+
+	(void)state;
+	memset(&totals, 0, sizeof totals);
+	for (unsigned long seed = first_seed; seed < first_seed + sessions / 2; seed++)
+		run_session(seed, true);
+	print_message("%u failures, %u ended keep-alives, %u holders, %u cancellations, %u "
+		      "expiries, %u unapplied expiries, %u times, %u wrong\n",
+		      seen->failures, seen->keep_alives, seen->holders, seen->cancellations,
+		      seen->expiries, seen->unapplied_expiries, seen->times, totals.wrong);
+	assert_int_equal(totals.wrong, 0);
+	assert_true(seen->failures && seen->keep_alives && seen->holders && seen->cancellations);
+	assert_true(seen->expiries && seen->unapplied_expiries && seen->times);
 }
 
 /* A text names a fault by its command, or in the words of an obstacle. */
@@ -768,6 +825,7 @@ int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
+	    cmocka_unit_test(every_result_of_a_client_or_lease_is_told),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
 	    cmocka_unit_test(every_stage_of_a_read_or_lease_request_agrees_with_the_members),

@@ -77,6 +77,8 @@ static void give_up(struct shell *s, struct job *j)
 		go_put_hex16(command_out(s), j->id);
 		buf_puts(command_out(s), " expired or revoked.\n");
 	}
+	if (!j->after) /* under a lock, lost_lease is that of the session */
+		j->lost_lease = j->id;
 	command_end(j);
 }
 

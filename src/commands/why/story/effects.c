@@ -1,5 +1,5 @@
 /* What happened while a command ran, apart from its own result: faults, elections, late writes,
- * expiries, lock changes and watch events. */
+ * lock changes and watch events. */
 #include <inttypes.h>
 
 #include "base/text.h"
@@ -37,7 +37,7 @@ static void tell_exits(struct narrator *n)
 	const struct effect *exits = &n->account->command.effects[EFFECT_EXIT];
 
 	if (!exits->count || n->account->command.error.cause.kind == CAUSE_REFUSED_START ||
-	    (n->lists_pending && exits->count == 1 && exits->last.fault.text))
+	    (n->is_for_why && exits->count == 1 && exits->last.fault.text))
 		return;
 	put_member_list(n->out, exits->members);
 	if (exits->count == 1 && exits->last.fault.text)
@@ -188,7 +188,7 @@ static void tell_leader(struct narrator *n)
 	const struct trace_record *election = account_effect(n->account, EFFECT_ELECTION);
 	const struct trace_record *step_down = account_effect(n->account, EFFECT_STEP_DOWN);
 
-	if (n->told_leader)
+	if (n->told.leader)
 		return;
 	if (election)
 		buf_printf(n->out, "S%u became the leader in term %" PRIu64 ". ", election->member,
@@ -197,13 +197,20 @@ static void tell_leader(struct narrator *n)
 		buf_printf(n->out, "S%u is no longer the leader. ", step_down->member);
 }
 
+/* Whether the command's own outcome, or `why` itself, tells what became of a failed write. */
+static bool is_told_elsewhere(const struct narrator *n, const struct call *failure)
+{
+	return failure->command == n->account->command.start.number ||
+	       (n->is_for_why && failure->id == n->sh->explanation.call);
+}
+
 static void tell_late_commit(struct narrator *n)
 {
 	const struct trace_record *r = account_effect(n->account, EFFECT_LATE_COMMIT);
 	const struct call *failure =
 	    r ? account_failure(n->account, r->apply.entry->payload->call) : NULL;
 
-	if (!failure || failure->command == n->account->command.start.number)
+	if (!failure || is_told_elsewhere(n, failure))
 		return;
 	buf_puts(n->out, "The failed ");
 	put_request(n->out, failure->req);
@@ -226,7 +233,7 @@ static void tell_lost_write(struct narrator *n)
 		const struct call *c = n->account->failures[i];
 
 		if (c->progress.index <= n->account->command.start_index ||
-		    c->command == n->account->command.start.number || !why_entry_is_lost(n->w, c))
+		    is_told_elsewhere(n, c) || !why_entry_is_lost(n->w, c))
 			continue;
 		buf_puts(n->out, "The failed ");
 		put_request(n->out, c->req);
@@ -259,68 +266,6 @@ static void tell_repair(struct narrator *n)
 			   world_member(n->w, applied->member)->store.current_rev);
 }
 
-static bool is_running(const struct shell *sh, uint32_t command)
-{
-	for (size_t i = 0; i < sh->bg.n; i++)
-		if (sh->bg.v[i]->command == command && sh->bg.v[i]->number)
-			return true;
-	return false;
-}
-
-static void tell_end_of_request(struct narrator *n, const struct call *c)
-{
-	if (c->ending == ENDED_BY_INTERRUPT) {
-		struct question q = why_question(n->sh, c);
-
-		buf_puts(n->out, " was interrupted before its response. ");
-		why_put_write_outcome(n->out, &q);
-		return;
-	}
-	buf_puts(n->out, c->response->error ? " failed. " : " finished. ");
-	if (c->response->error) {
-		shell_explain_call(n->sh, c, n->out);
-		buf_putc(n->out, ' ');
-	} else {
-		tell_result(n, c);
-	}
-}
-
-static void tell_background(struct narrator *n)
-{
-	const struct command_account *own = &n->account->command;
-	const struct call *c = own->background, *failure = n->account->failures[0];
-	const struct call *blamed = account_background_failure(n->account);
-
-	if (blamed && blamed->req->kind != REQ_LEASE_KEEP_ALIVE) {
-		why_put_request_name(n->out, own->failed.client, own->failed.number);
-		tell_end_of_request(n, blamed);
-		return;
-	}
-	if (!c || (!c->response->error && is_running(n->sh, c->command)))
-		return;
-	why_put_request_name(n->out, c->client, c->number);
-	/* Only a command's first request has a number, but a later one may have been interrupted. */
-	if (failure && failure->command == c->command && failure->done_event > c->done_event)
-		c = failure;
-	tell_end_of_request(n, c);
-}
-
-static void tell_background_error(struct narrator *n)
-{
-	const struct command_account *own = &n->account->command;
-
-	if (own->failed.lost_lease) {
-		why_put_request_name(n->out, own->failed.client, own->failed.number);
-		buf_puts(n->out, " failed. ");
-		why_session_ended(n->out, n->sh, own->failed.lost_lease);
-		n->told_lease = own->failed.lost_lease;
-	} else if (n->account->failures[0] &&
-		   n->account->failures[0]->done_event > own->start_event) {
-		if (why_abandoned_lease(n->out, n->sh))
-			n->told_lease = n->account->failures[0]->req->keep_alive.id;
-	}
-}
-
 /* Other programs' compactions, and the members' own. */
 static void tell_compaction(struct narrator *n)
 {
@@ -334,49 +279,6 @@ static void tell_compaction(struct narrator *n)
 }
 
 /* ---- leases and locks ---- */
-
-static void tell_expiry(struct narrator *n, const struct lease_change *revoke)
-{
-	if (revoke->lease != n->told_lease)
-		why_put_lease_end(n->out, n->account, revoke->lease, revoke->revision);
-	if (!revoke->revision) {
-		buf_puts(n->out, "It had no keys by then. Only a put with --lease attaches one. ");
-		return;
-	}
-	buf_printf(n->out, "The revoke of lease %" PRIx64 " became revision %" PRId64,
-		   (uint64_t)revoke->lease, revoke->revision);
-	tell_revision_content(n, &newest_member(n->w)->store, revoke->revision);
-}
-
-static void tell_other_expiries(struct narrator *n, const struct lease_change *told)
-{
-	enum { NAMED = 3 };
-	size_t count = 0;
-
-	for (const struct lease_change *change = n->account->leases.newest;
-	     change && change->event > n->account->command.start_event; change = change->previous)
-		if (change->kind == LEASE_CHANGE_REVOKE && !change->client && change != told &&
-		    change->lease != n->told_lease && count++ < NAMED)
-			buf_printf(n->out, "%s lease %" PRIx64,
-				   count > 1 ? "," : "Also expired:", (uint64_t)change->lease);
-	if (count)
-		buf_puts(n->out, count > NAMED ? " and more. " : ". ");
-}
-
-static void tell_expiries(struct narrator *n)
-{
-	const struct lease_change *newest = NULL;
-
-	for (const struct lease_change *change = n->account->leases.newest;
-	     change && change->event > n->account->command.start_event; change = change->previous)
-		if (change->kind == LEASE_CHANGE_REVOKE && !change->client &&
-		    (!newest || (!newest->revision && change->revision)))
-			newest = change;
-	if (!newest || kube_is_on(n->w) || (!newest->revision && n->account->command.nrequests))
-		return;
-	tell_expiry(n, newest);
-	tell_other_expiries(n, newest);
-}
 
 static void tell_restarted_leases(struct narrator *n)
 {
@@ -394,14 +296,17 @@ static void tell_restarted_leases(struct narrator *n)
 
 static void tell_lock_change(struct narrator *n)
 {
-	const struct lock_change *change = newest_member(n->w)->lock_changes[0];
+	const struct lock_change *change = new_lock_change(n);
 
-	if (n->told_lock || !change || change->revision <= n->account->command.start_revision)
+	if (!change)
 		return;
-	buf_puts(n->out, "The ");
-	print_lock_change(n->out, change);
-	buf_puts(n->out, ". ");
-	for (size_t i = 0; i < n->sh->bg.n && !n->lists_pending; i++)
+	if (!change->to.lease) { /* a new holder is among the results */
+		buf_puts(n->out, "The ");
+		print_lock_change(n->out, change);
+		buf_puts(n->out, ". ");
+		narrator_offer(n);
+	}
+	for (size_t i = 0; i < n->sh->bg.n && !n->is_for_why; i++)
 		if ((n->sh->bg.v[i]->wait == WAIT_SIGNAL ||
 		     why_misses_release(n->sh, n->sh->bg.v[i])) &&
 		    why_lock_waits(n->out, n->sh, n->sh->bg.v[i]))
@@ -415,21 +320,30 @@ static void tell_ended_client(struct narrator *n)
 	bool ends_client = row == &cmd_interrupt || row == &cmd_terminate ||
 			   (row == &cmd_kill && !account_effect(n->account, EFFECT_EXIT));
 
-	for (size_t i = 0; i < ENDED_CLIENTS && !n->told_lock; i++) {
+	for (size_t i = 0; i < ENDED_CLIENTS && !n->told.lock; i++) {
 		const struct ended_client *c = &n->account->faults.clients[i];
 
+		if (n->is_for_why && c->key.n)
+			continue; /* told with the contender that it blocks */
 		if ((ends_client && !i) || (row == &cmd_wait && c->key.n))
-			n->told_lock = why_put_ended_client(n->out, n->sh, c);
+			n->told.lock = why_put_ended_client(n->out, n->sh, c);
 	}
 }
 
 /* ---- watchers ---- */
 
-static void tell_resume(struct narrator *n, const struct trace_record *resume)
+static void tell_resume(struct narrator *n)
 {
+	const struct trace_record *resume = account_effect(n->account, EFFECT_WATCH_RESUME);
+	const struct watch_client *resumed =
+	    resume ? world_watch(n->w, resume->watch.watcher) : NULL;
 	size_t others = 0;
 
-	buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64,
+	if (!resumed || resumed->state == WATCH_IS_CANCELED ||
+	    resumed->number == n->account->command.start.watcher)
+		return;
+
+	buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
 		   resume->watch.watcher,
 		   address_name(resume->endpoint ? resume->endpoint : resume->member),
 		   resume->watch.revision);
@@ -441,31 +355,18 @@ static void tell_resume(struct narrator *n, const struct trace_record *resume)
 			  k->connection.moved.event > n->account->command.start_event;
 	}
 	if (others)
-		buf_printf(n->out, ", and %zu more watcher%s moved", others,
-			   plural((int64_t)others));
-	buf_puts(n->out, ". ");
-}
-
-static void tell_watch_changes(struct narrator *n)
-{
-	const struct trace_record *cancel = account_effect(n->account, EFFECT_WATCH_CANCEL);
-	const struct trace_record *resume = account_effect(n->account, EFFECT_WATCH_RESUME);
-	const struct watch_client *k = cancel ? world_watch(n->w, cancel->watch.watcher) : NULL;
-
-	if (k && k->state != WATCH_IS_CANCELED)
-		buf_printf(n->out, "w%" PRIu32 " needed a compacted revision, so it lists again. ",
-			   k->number);
-	else if (k && k->number != n->account->command.start.watcher)
-		why_watcher_is_silent(n->out, n->sh, k);
-	else if (!k && resume && resume->watch.watcher != n->account->command.start.watcher)
-		tell_resume(n, resume);
+		buf_printf(n->out, "%zu other watcher%s also reconnected to another member. ",
+			   others, plural((int64_t)others));
+	if (narrator_offer(n) && !resumed->nevents && resumed->seen == resume->watch.revision)
+		buf_puts(n->out,
+			 "Until its first event, etcd's client resumes one revision early. ");
 }
 
 static void tell_events(struct narrator *n)
 {
 	const struct deliveries *d = &n->account->command.deliveries;
 
-	if (!d->events || n->told_events)
+	if (!d->events || n->told.events)
 		return;
 	put_watchers(n->out, d);
 	buf_printf(n->out, " got %" PRIu64 " event%s%s", d->events, d->events == 1 ? "" : "s",
@@ -478,20 +379,22 @@ static void tell_events(struct narrator *n)
 	buf_puts(n->out, d->replayed == d->events ? ", replayed from the store. " : ". ");
 	const struct watch_client *k = world_watch(n->w, d->watchers[0]);
 
+	if (!narrator_offer(n) || n->is_for_why)
+		return;
 	if (d->nwatchers == 1 && k->got_again && account_effect(n->account, EFFECT_WATCH_RESUME) &&
 	    k->nevents == d->events)
 		buf_printf(n->out,
-			   "The first is older than w%" PRIu32 "'s start: `why w%" PRIu32
-			   "` explains this etcd bug. ",
-			   k->number, k->number);
+			   "w%" PRIu32 " got revision %" PRId64
+			   ", from before it started: `why w%" PRIu32 "` explains this etcd bug. ",
+			   k->number, d->first_revision, k->number);
 }
 
 static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
 {
 	const struct mvcc *store = &newest_member(n->w)->store;
-	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = n->told_revision});
+	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = n->told.revision});
 
-	return k->at && k->state == WATCH_LIVE && k->from > n->told_revision &&
+	return k->at && k->state == WATCH_LIVE && k->from > n->told.revision &&
 	       i < mvcc_row_count(store) && key_range_has(k->range, row_key(mvcc_row(store, i)));
 }
 
@@ -500,7 +403,7 @@ static void tell_missed_events(struct narrator *n)
 {
 	enum { WATCHERS_READ = 32 }; /* bounds the cost of a frame */
 
-	if (!n->told_revision || sim_pending(n->w) || sim_under_way(n->w))
+	if (n->is_for_why || !n->told.revision || sim_pending(n->w) || sim_under_way(n->w))
 		return;
 	for (size_t i = 0; i < n->w->watches.n && i < WATCHERS_READ; i++) {
 		const struct watch_client *k = &n->w->watches.v[i];
@@ -513,8 +416,7 @@ static void tell_missed_events(struct narrator *n)
 				   k->number, watch_next_revision(k));
 			return;
 		}
-		if (!n->lists_pending && watch_backlog(n->w, k).events &&
-		    why_watcher_is_silent(n->out, n->sh, k))
+		if (watch_backlog(n->w, k).events && why_watcher_is_silent(n->out, n->sh, k))
 			return;
 	}
 }
@@ -537,10 +439,12 @@ static void tell_other_writes(struct narrator *n)
 	int64_t revision = newest_member(n->w)->store.current_rev;
 	bool wrote = account_effect(n->account, EFFECT_COMMIT) || n->w->sole_endpoint == ADDRESS_K1;
 
-	if (!wrote || revision <= own->start_revision || revision <= n->told_revision ||
-	    n->told_lock || server_has_bad_store(newest_member(n->w)))
+	if (n->is_for_why || n->told.lock)
 		return;
-	if (kube_is_on(n->w) && !n->told_revision && revision > own->start_revision + 1) {
+	if (!wrote || revision <= own->start_revision || revision <= n->told.revision ||
+	    server_has_bad_store(newest_member(n->w)))
+		return;
+	if (kube_is_on(n->w) && !n->told.revision && revision > own->start_revision + 1) {
 		buf_printf(n->out,
 			   "The store went from revision %" PRId64 " to %" PRId64
 			   "; `show writes` lists who wrote what. ",
@@ -554,11 +458,56 @@ static void tell_other_writes(struct narrator *n)
 	tell_revision_content(n, &newest_member(n->w)->store, revision);
 }
 
-void (*const effect_sentences[])(struct narrator *n) = {
-    tell_exits,		tell_starts,	       tell_links,
-    tell_endpoints,	tell_other_fault,      tell_background_error,
-    tell_leader,	tell_late_commit,      tell_background,
-    tell_lost_write,	tell_expiries,	       tell_lock_change,
-    tell_watch_changes, tell_repair,	       tell_events,
-    tell_missed_events, tell_restarted_leases, tell_compaction,
-    tell_other_writes,	tell_ended_client,     NULL};
+static void tell_next_step(struct narrator *n)
+{
+	const struct command_error *e = &n->account->command.error;
+
+	if (n->is_for_why)
+		return;
+	if (e->is_outage) {
+		why_put_outage_advice(n->out, n->sh, e->cause.watcher,
+				      why_find_call(n->sh, e->call));
+	} else if (n->told.failure) {
+		struct question q = why_question(n->sh, n->told.failure);
+
+		if (why_is_outage(&q))
+			why_put_next_step(n->out, n->sh, n->told.failure);
+	}
+}
+
+/* A `lease keep-alive` in the foreground gives up without an error. */
+static void tell_abandoned_lease(struct narrator *n)
+{
+	const struct call *c = account_request(n->account, n->w);
+
+	if (!c || c->req->kind != REQ_LEASE_KEEP_ALIVE || c->ending != ENDED_BY_DEADLINE)
+		return;
+	if (!lease_history_end(&n->account->leases, c->req->keep_alive.id, 0).revoke)
+		why_put_unrenewed_lease(n->out, n->sh, c->req->keep_alive.id);
+}
+
+void tell_cluster_changes(struct narrator *n)
+{
+	if (!n->is_for_why || n->account->command.start.row->group != GROUP_FAULTS) {
+		tell_exits(n);
+		tell_starts(n);
+		tell_links(n);
+		tell_endpoints(n);
+		tell_other_fault(n);
+	}
+	tell_leader(n);
+}
+
+void tell_details(struct narrator *n)
+{
+	static void (*const details[])(struct narrator * n) = {
+	    tell_late_commit,	   tell_lost_write,    tell_client_causes, tell_abandoned_lease,
+	    tell_next_step,	   tell_expiry_causes, tell_lock_change,   tell_watch_advice,
+	    tell_resume,	   tell_repair,	       tell_events,	   tell_missed_events,
+	    tell_restarted_leases, tell_compaction,    tell_other_writes,  tell_ended_client};
+
+	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
+		details[i](n);
+		narrator_offer(n);
+	}
+}

@@ -44,6 +44,17 @@ static void tell_holder(struct narrator *n, const struct job *j)
 	buf_puts(n->out, ". ");
 }
 
+static void tell_observer(struct narrator *n, const struct job *j)
+{
+	struct bytes prefix = recipe(j)->prefix;
+
+	why_put_job_name(n->out, j);
+	buf_puts(n->out, " observes the election ");
+	why_put_key(n->out, (struct bytes){prefix.p, prefix.n - 1});
+	buf_puts(n->out, " and puts no key. The leader is the oldest key with that prefix, and a "
+			 "watch reports each change. ");
+}
+
 /* `lock NAME -- COMMAND` has ended. */
 static void tell_released(struct narrator *n, const struct call *check, const struct call *release)
 {
@@ -65,11 +76,13 @@ static bool tell_lock(struct narrator *n, const struct job *j, const struct call
 		return false;
 	if (j && j->wait == WAIT_SIGNAL)
 		tell_holder(n, j);
+	else if (j && n->account->command.start.observes)
+		tell_observer(n, j);
 	else if (!j && check && last->req->kind == REQ_DELETE_RANGE && last->response)
 		tell_released(n, check, last);
 	else
 		return false;
-	n->told_lock = true;
+	n->told.lock = true;
 	return true;
 }
 
@@ -140,8 +153,23 @@ static bool tell_waiting(struct narrator *n, const struct job *j, const struct c
 	if (is_open && has_cause)
 		why_put_undo(n->out, n->sh);
 	if (is_open && !sim_under_way(n->w))
-		buf_puts(n->out, "`wait N` lets N seconds pass. ");
+		buf_puts(n->out, n->display->offers_space ? "SPACE advances the clock. "
+							  : "`wait N` lets N seconds pass. ");
 	return is_open || has_cause;
+}
+
+/* The lease whose end the explanation of an error tells; 0 if there is none. */
+static int64_t explained_lease(const struct shell *sh, const struct command_error *e)
+{
+	const struct call *c = why_find_call(sh, e->call);
+	int64_t lease = e->cause.session_lease;
+
+	if (!lease && c && c->response &&
+	    (!c->response->error || c->response->error == ERR_LEASE_NOT_FOUND))
+		lease = why_lease_of_request(c->req);
+	const struct lease_change *revoke = lease_history_end(&sh->account.leases, lease, 0).revoke;
+
+	return revoke && revoke->event <= sh->explanation.event ? lease : 0;
 }
 
 static void tell_own_outcome(struct narrator *n)
@@ -154,12 +182,12 @@ static void tell_own_outcome(struct narrator *n)
 		return;
 	if (shell_explain_command(n->sh, n->out)) {
 		buf_putc(n->out, ' ');
-		n->told_lock = start->row == &cmd_lock || start->row == &cmd_elect;
-		n->told_leader = n->account->command.error.is_outage && !start->program &&
+		n->told.lock = start->row == &cmd_lock || start->row == &cmd_elect;
+		n->told.leader = n->account->command.error.is_outage && !start->program &&
 				 why_can_succeed_now(n->sh, c);
-		n->told_lease = n->account->command.error.cause.session_lease;
+		n->told.lease = explained_lease(n->sh, &n->account->command.error);
 	} else if (j && tell_waiting(n, j, c)) {
-		n->told_lock = true;
+		n->told.lock = true;
 	} else if (start->program) {
 		tell_program(n);
 	} else if (start->watcher) {
@@ -170,7 +198,7 @@ static void tell_own_outcome(struct narrator *n)
 		return;
 	} else if (c->response && c->response->error) {
 		shell_explain_call(n->sh, c, n->out);
-		buf_putc(n->out, ' ');
+		n->told.failure = c;
 	} else if (c->response) {
 		tell_result(n, c);
 	}
@@ -195,64 +223,95 @@ static bool ended_background_command(const struct shell *sh)
 	       (row == &cmd_interrupt || row == &cmd_terminate || row == &cmd_kill);
 }
 
-/* Sentences from `why` may quote the user's text. */
-static void put_escaped(struct buf *out, struct buf *text)
+static void tell_results(struct narrator *n)
 {
-	while (text->n > 1 && text->p[text->n - 1] == ' ' && text->p[text->n - 2] == ' ')
-		text->n--;
-	text_safe(out, buf_bytes(text), false);
-	buf_clear(text);
+	tell_expiries(n);
+	tell_client_results(n);
 }
 
-/* Appends the outcome and the effects that fit in `room` bytes to out, and the others to rest, if
- * that is not NULL. */
-static void narrate(struct buf *out, struct buf *rest, const struct shell *sh, size_t room)
+/* The command's outcome comes first, unless it would push other clients' results out of the display. */
+static void tell_outcome_and_results(struct narrator *n)
 {
-	struct buf text = {0};
+	const struct command_account *own = &n->account->command;
+	struct buf outcome = {0};
+
+	tell_own_outcome(n);
+	narrator_accept(n);
+	size_t outcome_length = n->text.n;
+	struct told told = n->told;
+
+	tell_cluster_changes(n);
+	narrator_accept(n);
+	size_t results_start = n->text.n;
+
+	tell_results(n);
+	if (narrator_has_room(n))
+		return;
+	if (n->text.n > results_start && own->error.text.n)
+		buf_printf(&outcome, "`%s` failed. ", own->start.row->name);
+	buf_put_bytes(&outcome, (struct bytes){n->text.p, outcome_length});
+	buf_clear(&n->text);
+	n->told = told;
+	tell_results(n);
+	buf_put_bytes(&n->text, buf_bytes(&outcome));
+	n->told.subject = NULL;
+	n->accepted = n->told;
+	tell_cluster_changes(n);
+	narrator_offer(n);
+	buf_free(&outcome);
+}
+
+/* `why` tells the last error itself, and leaves a success to STORY. */
+static void tell_results_for_why(struct narrator *n)
+{
+	const struct explanation *e = &n->sh->explanation;
+	struct command_error error = shell_last_error(n->sh);
+
+	tell_own_outcome(n);
+	buf_clear(n->out);
+	n->told.lease = e->is_error ? explained_lease(n->sh, &error) : 0;
+	tell_cluster_changes(n);
+	narrator_accept(n);
+	tell_results(n);
+}
+
+static struct told narrate(struct buf *out, const struct shell *sh,
+			   const struct narrative_display *display, bool is_for_why)
+{
+	struct buf draft = {0};
 	struct narrator n = {.sh = sh,
 			     .w = sh->w,
 			     .account = &sh->account,
-			     .out = &text,
-			     .lists_pending = rest != NULL};
-	size_t start = out->n;
+			     .display = display,
+			     .is_for_why = is_for_why,
+			     .out = &draft};
 
-	tell_own_outcome(&n);
-	put_escaped(out, &text);
-	for (size_t i = 0; effect_sentences[i]; i++) {
-		struct narrator before = n;
-
-		effect_sentences[i](&n);
-		bool fits = out->n == start || out->n - start + text.n <= room;
-
-		if (!fits && room)
-			n = before;
-		if (fits || rest)
-			put_escaped(fits ? out : rest, &text);
-		buf_clear(&text);
-	}
-	buf_free(&text);
+	if (is_for_why)
+		tell_results_for_why(&n);
+	else
+		tell_outcome_and_results(&n);
+	tell_details(&n);
+	buf_put_bytes(out, buf_bytes(&n.text));
+	buf_free(&n.text);
+	buf_free(&draft);
+	return n.told;
 }
 
-void narrative_put_rest(struct buf *out, const struct shell *sh)
+bool narrative_put_rest(struct buf *out, const struct shell *sh)
 {
-	struct buf told = {0};
-
-	if (sh->account.command.start.row)
-		narrate(&told, out, sh,
-			sh->account.command.error.is_outage && !sh->account.command.start.program
-			    ? 0
-			    : STORY_BYTES);
-	buf_free(&told);
+	if (!sh->account.command.start.row)
+		return false;
+	return narrate(out, sh, &(struct narrative_display){0}, true).outage;
 }
 
-bool narrative_put(struct buf *out, const struct shell *sh)
+bool narrative_put(struct buf *out, const struct shell *sh, const struct narrative_display *display)
 {
 	const struct command_account *own = &sh->account.command;
 	size_t start = out->n;
 
 	if (!own->start.row)
 		return false;
-	narrate(out, NULL, sh, STORY_BYTES);
+	narrate(out, sh, display, false);
 	if (out->n == start && sh->w->now_ms > own->start_ms &&
 	    !account_open_request(&sh->account, sh->w) &&
 	    world_member(sh->w, world_counters_member(sh->w))->store.current_rev ==

@@ -5,14 +5,25 @@
 
 #include "shell/interpreter/shell.h"
 
-/* Appends the command's outcome, then its other effects as far as they fit in about three rows.
- * Returns false if there is nothing to say. */
-bool narrative_put(struct buf *out, const struct shell *sh);
-/* Appends the effects that had no room there; after a request has failed in an outage, all of them. */
-void narrative_put_rest(struct buf *out, const struct shell *sh);
-/* Appends what the cluster can do now and which command lets it proceed.  Returns false if it is
- * healthy and idle. */
-bool narrative_put_outlook(struct buf *out, const struct shell *sh);
+/* Where the text is shown.  A zeroed display has unlimited room and no keys. */
+struct narrative_display {
+	/* Returns whether all of a narrative would be visible.  NULL: any narrative would. */
+	bool (*fits)(const void *context, const char *narrative);
+	const void *context;
+	bool offers_space; /* SPACE advances the clock, so advice names that key and not `wait` */
+};
+
+/* Appends the outcome of the shell's latest command, and the results of other clients and of leases, even
+ * if they do not fit.  Causes, further effects and advice follow as far as they fit.  Each sentence ends
+ * with a space.  Returns false if there is nothing to say. */
+bool narrative_put(struct buf *out, const struct shell *sh,
+		   const struct narrative_display *display);
+/* Appends the whole narrative, except for the command's own outcome and the shell's last error.  Returns
+ * whether it tells of a lease that cannot be renewed or revoked. */
+bool narrative_put_rest(struct buf *out, const struct shell *sh);
+/* Appends what the cluster can do now, and what lets it proceed: SPACE if offers_space, else a command.
+ * Returns false, and appends nothing, if the cluster is healthy and idle. */
+bool narrative_put_outlook(struct buf *out, const struct shell *sh, bool offers_space);
 /* Whether no member can reach a quorum, so that waiting cannot help. */
 bool narrative_lacks_quorum(const struct world *w);
 

@@ -67,35 +67,47 @@ static unsigned lagging_member(const struct world *w, unsigned leader)
 	return 0;
 }
 
-static void put_leader_side(const struct shell *sh, unsigned leader, bool is_news, struct buf *out)
+static bool changed_connectivity(const struct account *a)
+{
+	return account_effect(a, EFFECT_EXIT) || account_effect(a, EFFECT_START) ||
+	       account_effect(a, EFFECT_LINKS) || account_effect(a, EFFECT_OTHER_FAULT);
+}
+
+static void put_timer_advice(struct buf *out, bool offers_space)
+{
+	buf_printf(out, "%s lets the election timers run.", offers_space ? "SPACE" : "`wait 3`");
+}
+
+static void put_leader_side(const struct shell *sh, unsigned leader, bool offers_space,
+			    struct buf *out)
 {
 	struct obstacle count = quorum_obstacle(sh->w, leader);
 	unsigned lagging = lagging_member(sh->w, leader);
 
 	if (!is_voter(sh->w, leader))
 		return;
-	if (count.kind)
-		buf_printf(out,
-			   "The leader, S%u, is cut off from a quorum, so it cannot commit. `wait "
-			   "3` lets the election timers run.",
+	if (count.kind) {
+		buf_printf(out, "The leader, S%u, is cut off from a quorum, so it cannot commit. ",
 			   leader);
-	else if (lagging && active_faults_are_simple(&sh->account.faults, sh->w))
+		put_timer_advice(out, offers_space);
+		return;
+	}
+	if (lagging && active_faults_are_simple(&sh->account.faults, sh->w))
 		buf_printf(out, "S%u is connected to the leader but still behind it.", lagging);
-	else if (is_news && reached_voters(count) < count.voters)
+	else if (changed_connectivity(&sh->account) && reached_voters(count) < count.voters)
 		buf_printf(out, "The leader reaches %u of %u voters, a quorum.",
 			   reached_voters(count), count.voters);
 }
 
 /* The faults in force may prevent every election, so waiting promises nothing. */
-static void put_hindered_election(const struct shell *sh, struct buf *out)
+static void put_hindered_election(const struct shell *sh, bool offers_space, struct buf *out)
 {
 	buf_puts(out, "No running member leads. ");
 	why_put_undo(out, sh);
-	buf_puts(out, "`wait 3` lets the election timers run.");
+	put_timer_advice(out, offers_space);
 }
 
-/* is_news: the command has changed who reaches whom. */
-static void put_quorum(const struct shell *sh, bool is_news, struct buf *out)
+static void put_quorum(const struct shell *sh, bool offers_space, struct buf *out)
 {
 	const struct world *w = sh->w;
 	unsigned voters = server_conf(most_applied_member(w))->nvoters;
@@ -109,12 +121,12 @@ static void put_quorum(const struct shell *sh, bool is_news, struct buf *out)
 	else if (narrative_lacks_quorum(w))
 		buf_puts(out, "No member can reach a quorum, so no write can be committed.");
 	else if (is_running(w, world_leader(w)))
-		put_leader_side(sh, world_leader(w), is_news, out);
+		put_leader_side(sh, world_leader(w), offers_space, out);
 	else if (active_faults_are_simple(&sh->account.faults, w))
-		buf_puts(out,
-			 "An election starts after a timeout: `wait leader` advances the clock.");
+		buf_printf(out, "An election starts after a timeout: %s advances the clock.",
+			   offers_space ? "SPACE" : "`wait leader`");
 	else
-		put_hindered_election(sh, out);
+		put_hindered_election(sh, offers_space, out);
 }
 
 static void put_deferred_kills(const struct world *w, struct buf *out)
@@ -144,13 +156,7 @@ static void put_unstarted(const struct world *w, struct buf *out)
 		}
 }
 
-static bool changed_connectivity(const struct account *a)
-{
-	return account_effect(a, EFFECT_EXIT) || account_effect(a, EFFECT_START) ||
-	       account_effect(a, EFFECT_LINKS) || account_effect(a, EFFECT_OTHER_FAULT);
-}
-
-bool narrative_put_outlook(struct buf *out, const struct shell *sh)
+bool narrative_put_outlook(struct buf *out, const struct shell *sh, bool offers_space)
 {
 	const struct command_account *own = &sh->account.command;
 	const struct world *w = sh->w;
@@ -163,6 +169,6 @@ bool narrative_put_outlook(struct buf *out, const struct shell *sh)
 	if (out->n == before && own->start.row == &cmd_member_add)
 		put_unstarted(w, out);
 	if (out->n == before && voters_are_known(w))
-		put_quorum(sh, changed_connectivity(&sh->account), out);
+		put_quorum(sh, offers_space, out);
 	return out->n > before;
 }

@@ -24,3 +24,10 @@ void put_commit(struct buf *out, const struct call *c)
 	else
 		buf_printf(out, "The write was accepted by %s", address_name(call_address(c)));
 }
+
+const char *list_separator(size_t i, size_t count)
+{
+	if (i == 0)
+		return "";
+	return i + 1 == count ? " and " : ", ";
+}

@@ -30,7 +30,7 @@ static void tell_events_of(struct narrator *n, int64_t revision)
 	put_watchers(n->out, d);
 	buf_puts(n->out, d->more_watchers || d->events > d->nwatchers ? " got events. "
 								      : " got the event. ");
-	n->told_events = true;
+	n->told.events = true;
 }
 
 static void put_row(struct buf *out, const struct mvcc *store, const struct row *row)
@@ -78,7 +78,8 @@ void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t
 		buf_printf(n->out, ", which %s %" PRIu64 " keys at once. ",
 			   are_few_tombstones(store, first, end) ? "deletes" : "changes",
 			   end - first);
-	n->told_revision = revision;
+	if (revision > n->told.revision)
+		n->told.revision = revision;
 	tell_events_of(n, revision);
 }
 
@@ -256,7 +257,7 @@ static void tell_revoke(struct narrator *n, const struct call *c)
 static void tell_missing_lease(struct narrator *n, int64_t lease)
 {
 	if (why_put_lease_end(n->out, n->account, lease, 0))
-		n->told_lease = lease;
+		n->told.lease = lease;
 	else
 		buf_printf(n->out, "The leader has no lease %" PRIx64 ". ", (uint64_t)lease);
 }

@@ -1,21 +1,62 @@
-/* The parts of the narrative.  Each function appends whole sentences that end with a space, or
- * nothing. */
+/* The parts of the narrative (narrative.h).  Each tell_ function appends whole sentences that end with a
+ * space to the narrator's `out`, or nothing if it has nothing to say. */
 #ifndef COMMANDS_WHY_STORY_SENTENCES_H
 #define COMMANDS_WHY_STORY_SENTENCES_H
 
 #include "base/plural.h"
+#include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
+
+/* What the sentences so far have said, so that later ones do not repeat it. */
+struct told {
+	int64_t revision; /* the latest whose content is explained; 0: none */
+	int64_t lease;	  /* whose end is explained; 0: none */
+	bool events, lock, leader;
+	bool outage; /* a lease is not renewed, or not revoked, because of the faults in force */
+	/* A failed request for which advice is still due; NULL: none. */
+	const struct call *failure;
+	/* The only client_result or lease_change that the last sentence names, so that "It" can refer to it. */
+	const void *subject;
+};
 
 struct narrator {
 	const struct shell *sh;
 	const struct world *w;
 	const struct account *account;
-	struct buf *out;
-	bool lists_pending;    /* the caller says itself what is waiting, silent or has exited */
-	int64_t told_revision; /* the latest that a sentence has explained; 0: none */
-	int64_t told_lease;    /* whose end a sentence has explained */
-	bool told_events, told_lock, told_leader;
+	const struct narrative_display *display;
+	bool
+	    is_for_why; /* `why` itself explains the last error, and what is waiting or has exited */
+	struct buf *out;      /* the draft: sentences that are not yet accepted */
+	struct told told;     /* including the draft */
+	struct buf text;      /* the accepted sentences, escaped for a terminal */
+	struct told accepted; /* without the draft */
 };
+
+enum { NAMED_RESULTS = 3 }; /* more clients or leases with one result are counted */
+
+/* narrator.c */
+/* Moves the draft to n->text. */
+void narrator_accept(struct narrator *n);
+/* Accepts the draft if the display has room for it, and otherwise discards it and returns false. */
+bool narrator_offer(struct narrator *n);
+/* Whether the display has room for n->text. */
+bool narrator_has_room(const struct narrator *n);
+
+/* clients.c */
+/* Returns the latest change of a lock during the command; NULL if there is none, or its outcome tells it. */
+const struct lock_change *new_lock_change(const struct narrator *n);
+/* Accepts a sentence for each kind of result that watchers and background commands have had. */
+void tell_client_results(struct narrator *n);
+/* Offers the causes of those results, one client at a time. */
+void tell_client_causes(struct narrator *n);
+/* What to type after the latest cancellation of a watcher. */
+void tell_watch_advice(struct narrator *n);
+
+/* expiries.c */
+/* Accepts a sentence for the leases that expired, and one for those whose revoke was not applied. */
+void tell_expiries(struct narrator *n);
+/* Offers what they deleted and why they expired, or what holds the revoke. */
+void tell_expiry_causes(struct narrator *n);
 
 /* results.c */
 /* What a request that succeeded did. */
@@ -28,6 +69,8 @@ void put_watchers(struct buf *out, const struct deliveries *d);
 /* phrases.c */
 /* "S1", "S1 and S2", "S1, S2 and S3"; bit i is S(i). */
 void put_member_list(struct buf *out, unsigned members);
+/* What precedes item i, from 0, in a list of `count` items: nothing, ", " or " and ". */
+const char *list_separator(size_t i, size_t count);
 /* "Entry 3 was committed" */
 void put_commit(struct buf *out, const struct call *c);
 /* administration.c */
@@ -37,9 +80,13 @@ bool tell_administration(struct narrator *n, const struct call *c);
 bool tell_endpoint_survey(struct narrator *n);
 
 /* no_request.c */
+/* What a command did that sends no request, such as `timeout` or `snapshot restore`. */
 void tell_without_request(struct narrator *n);
 
-/* effects.c: in order of importance; NULL-terminated. */
-extern void (*const effect_sentences[])(struct narrator *n);
+/* effects.c */
+/* The faults that began or ended, and a change of the leader. */
+void tell_cluster_changes(struct narrator *n);
+/* Offers the causes of the results, the other effects and the advice, in order of importance. */
+void tell_details(struct narrator *n);
 
 #endif

@@ -78,15 +78,29 @@ static bool loses_all(const struct world *w, unsigned a, unsigned b)
 	return a != b && (w->link[a][b].loss == 100 || w->link[b][a].loss == 100);
 }
 
+/* The member that m takes for a voter; 0 if there is none.  A restore gives the voters new IDs, so a member
+ * that was not restored has only the voter's peer URL. */
+static unsigned process_of_voter(const struct world *w, const struct member *m, uint64_t id)
+{
+	unsigned member = world_member_with_id(w, id);
+	const struct member_info *info = member ? NULL : membership_find(&m->membership, id);
+
+	for (unsigned i = 0; info && info->peer_url && i < w->nmembers; i++)
+		if (w->members[i]->cluster != m->cluster &&
+		    strcmp(w->peers[i].peer_url, info->peer_url) == 0)
+			return i + 1;
+	return member;
+}
+
 /* count_slow: a voter with a slow disk or link does not respond either. */
 static struct obstacle of_voters(const struct world *w, const struct conf_state *conf,
 				 const struct member *m, bool count_slow, int64_t waited_ms)
 {
 	struct obstacle o = {.address = (uint8_t)m->number, .voters = (uint8_t)conf->nvoters};
-	unsigned responding = 0;
+	unsigned responding = 0, foreign = 0;
 
 	for (size_t i = 0; i < conf->nvoters; i++) {
-		unsigned voter = world_member_with_id(w, conf->voters[i]);
+		unsigned voter = process_of_voter(w, m, conf->voters[i]);
 		const struct member *peer = voter ? world_member(w, voter) : NULL;
 		uint16_t bit = (uint16_t)(1U << voter);
 
@@ -96,14 +110,17 @@ static struct obstacle of_voters(const struct world *w, const struct conf_state 
 			o.paused |= bit;
 		else if (!net_connected(w, m->number, voter) || loses_all(w, m->number, voter))
 			o.cut_off |= bit;
+		else if (peer->cluster != m->cluster)
+			foreign |= bit;
 		else if (count_slow && (of_disk(peer, waited_ms).kind ||
 					of_link(w, m->number, voter, waited_ms).kind))
 			o.slow |= bit;
 		else
-			responding++;
+			responding |= bit;
 	}
-	o.kind =
-	    conf->nvoters && responding <= conf->nvoters / 2U ? OBSTACLE_NO_QUORUM : OBSTACLE_NONE;
+	o.others = (uint8_t)__builtin_popcount(responding & ~(1U << m->number));
+	if (conf->nvoters && (unsigned)__builtin_popcount(responding) <= conf->nvoters / 2U)
+		o.kind = foreign ? OBSTACLE_CLUSTER_ID : OBSTACLE_NO_QUORUM;
 	for (unsigned voter = 1; o.kind && voter <= MEMBERS_MAX; voter++)
 		if (o.slow >> voter & 1 &&
 		    of_link(w, m->number, voter, waited_ms).kind == OBSTACLE_LINK_LOSSY)

@@ -23,9 +23,10 @@ enum obstacle_kind {
 	OBSTACLE_NOT_STARTED,
 	OBSTACLE_REMOVED,
 	OBSTACLE_PAUSED,
-	OBSTACLE_DISK,	     /* waits for an fsync */
-	OBSTACLE_NO_LEADER,  /* knows no leader, although it reaches a quorum */
-	OBSTACLE_NO_QUORUM,  /* reaches too few voters */
+	OBSTACLE_DISK,	    /* waits for an fsync */
+	OBSTACLE_NO_LEADER, /* knows no leader, although it reaches a quorum */
+	OBSTACLE_NO_QUORUM, /* reaches too few voters */
+	OBSTACLE_CLUSTER_ID, /* reaches too few voters, because its peers belong to another cluster */
 	OBSTACLE_NEW_TERM,   /* has entered a new term since it got the request */
 	OBSTACLE_BEHIND,     /* has yet to apply entries that its leader has committed */
 	OBSTACLE_ENDPOINT,   /* is not a member, and has the request */
@@ -46,9 +47,10 @@ struct obstacle {
 	uint8_t kind; /* enum obstacle_kind */
 	uint8_t address, from;
 	uint8_t forward; /* enum forward_state: of a proposal that `from` forwarded to `address` */
-	/* OBSTACLE_NO_QUORUM: the number of voters, and those that do not respond.  Bit i is S(i). */
-	uint8_t voters;
-	uint16_t down, paused, cut_off, slow;
+	/* The remaining fields are for OBSTACLE_NO_QUORUM. */
+	uint8_t voters; /* how many the cluster has */
+	uint8_t others; /* how many of them respond, not counting the member at `address` */
+	uint16_t down, paused, cut_off, slow; /* those that do not respond; bit i is S(i) */
 };
 
 #endif

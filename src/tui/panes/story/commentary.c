@@ -13,6 +13,7 @@
 #include "tui/model/lease_life.h"
 #include "tui/model/observation.h"
 #include "tui/panes/parts.h"
+#include "tui/panes/story/story_room.h"
 #include "commands/why/story/narrative.h"
 
 /* ---- what the step did ---- */
@@ -116,6 +117,8 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	    why_lease_is_renewed(player_shell(s->p), lease) ||
 	    account_effect(&player_shell(s->p)->account, EFFECT_RENEWAL))
 		return false;
+	if (player_shell(s->p)->account.faults.clients[0].lease == lease)
+		return false; /* the sentence on its ended client gives the time */
 	lease_life_read(&life, s->p, lease);
 	bool is_skewed = life.left_ms > 0 && why_put_skewed_expiry(&skew, s->w, life.lease);
 
@@ -155,18 +158,19 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 		buf_puts(out, "You have stepped back: SPACE replays your next command, and a new "
 			      "command starts a branch.");
 	else if (player_next_text(s->p)[0] ||
-		 (narrative_lacks_quorum(s->w) && narrative_put_outlook(out, player_shell(s->p))) ||
+		 (narrative_lacks_quorum(s->w) &&
+		  narrative_put_outlook(out, player_shell(s->p), story_offers_space(s))) ||
 		 s->v->clock_runs || (s->kube && put_kube_hint(s, out)))
 		return;
 	else if (sim_under_way(s->w) && is_proposal_on_cut_link(s->w))
 		buf_puts(out,
 			 "A forwarded write waits on a cut link, and may arrive after `heal`.");
 	else if (!attempt_lets_time_pass(player_attempt(s->p)) ||
-		 narrative_put_outlook(out, player_shell(s->p)))
+		 narrative_put_outlook(out, player_shell(s->p), story_offers_space(s)))
 		return;
 	else if (sim_under_way(s->w))
-		buf_puts(out,
-			 "Messages or disk writes are in flight: `wait 1` advances the clock.");
+		buf_printf(out, "Messages or disk writes are in flight: %s advances the clock.",
+			   story_offers_space(s) ? "SPACE" : "`wait 1`");
 	else if (put_lease_hint(s, out) || player_exercise(s->p))
 		return;
 	else if (has_narrative)
@@ -175,10 +179,26 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 		buf_puts(out, "Nothing is in flight. Type a command, such as `put a 1`.");
 }
 
+/* Leaves room for a hint about the cluster.  Hints about keys are dropped if the pane is full. */
+static bool write_narrative(const struct scene *s, struct buf *out)
+{
+	struct scene without_keys = *s;
+	struct view view = *s->v;
+	struct buf hint = {0};
+
+	view.live = false;
+	without_keys.v = &view;
+	if (!player_shell(s->p)->account.command.error.text.n)
+		put_hint(&without_keys, &hint, true);
+	bool has_narrative = story_write_narrative(s, out, buf_str(&hint));
+
+	buf_free(&hint);
+	return has_narrative;
+}
+
 /* After a timeout, if it fits beside the explanation. */
 static void put_whatif_hint(const struct scene *s, struct buf *out)
 {
-	enum { ROWS = 3, WRAP_COLUMNS = 8 };
 	static const char hint[] = "`whatif` shows all outcomes.";
 	const struct account *a = &player_shell(s->p)->account;
 	const struct call *c = account_request(a, s->w);
@@ -188,7 +208,7 @@ static void put_whatif_hint(const struct scene *s, struct buf *out)
 	    scene_is_phone(s))
 		return;
 	if ((c->ending == ENDED_BY_DEADLINE || c->response->error == ERR_TIMEOUT) &&
-	    out->n + sizeof hint <= ROWS * (size_t)(s->l.columns - WRAP_COLUMNS))
+	    story_has_room(s, buf_str(out), hint))
 		buf_puts(out, hint);
 }
 
@@ -198,7 +218,7 @@ static bool is_short_step(const struct scene *s)
 	uint64_t of_event = first_record_since(s, s->w->events, s->w->now_ms);
 
 	return player_command_row(s->p) == &cmd_step &&
-	       !player_shell(s->p)->account.command.failed.number &&
+	       !client_result_find(player_shell(s->p)->account.command.results, CLIENT_FAILED) &&
 	       caption_highest_rank(player_trace(s->p), s->mark.ntrace, of_event) < CAPTION_STOP;
 }
 
@@ -209,7 +229,7 @@ static void write_outcome(const struct scene *s, struct buf *out)
 
 	if (is_of_step && sh->account.command.error.text.n) {
 		buf_puts(out, "! ");
-		narrative_put(out, sh);
+		write_narrative(s, out);
 		put_whatif_hint(s, out);
 	} else if (sh->held || sim_pending(s->w)) {
 		commentary_write_event(s, out);
@@ -218,7 +238,7 @@ static void write_outcome(const struct scene *s, struct buf *out)
 		buf_putc(out, ' ');
 		put_hint(s, out, false);
 	} else {
-		bool has_narrative = is_of_step && narrative_put(out, sh);
+		bool has_narrative = is_of_step && write_narrative(s, out);
 
 		put_hint(s, out, has_narrative);
 	}

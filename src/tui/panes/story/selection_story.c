@@ -275,12 +275,12 @@ static void put_lock_role(struct buf *out, const struct scene *s, int64_t id)
 
 static void put_lease_end(struct buf *out, const struct scene *s, const struct lease_life *life)
 {
-	const struct lease_change *end = lease_life_end(life);
+	const struct lease_change *end = life->end;
 	const struct lease_change *revoke = lease_life_find(life, LEASE_CHANGE_REVOKE);
 
-	put_time(out,
-		 end->kind == LEASE_CHANGE_EXPIRY ? "It expired at " : "A client revoked it at ",
-		 end->ms, ". ");
+	put_time(out, end->client ? "A client revoked it at " : "It expired at ", end->ms, ". ");
+	if (life->lease)
+		buf_puts(out, "Its revoke has not been applied. ");
 	if (!revoke || !life->deleted_at)
 		return;
 	buf_printf(out, "Entry %" PRIu64 " deleted ", revoke->entry);
@@ -312,7 +312,7 @@ static void put_lease(struct buf *out, const struct scene *s)
 		buf_puts(out, lease_life_find(&life, LEASE_CHANGE_GRANT)
 				  ? ". It was never renewed. "
 				  : ". ");
-	if (lease_life_end(&life))
+	if (life.end)
 		put_lease_end(out, s, &life);
 	else if (life.nkeys)
 		buf_printf(out, "Its end will delete %zu key%s. ", life.nkeys,

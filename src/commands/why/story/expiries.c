@@ -1,0 +1,146 @@
+/* The leases that expired while a command ran (sentences.h). */
+#include <inttypes.h>
+
+#include "commands/why/story/sentences.h"
+#include "commands/why/unapplied_expiry.h"
+#include "kube/components/api.h"
+#include "sim/cluster/client/obstacle.h"
+
+/* The revokes of expired leases that were applied during the command. */
+struct expiries {
+	const struct lease_change *newest[NAMED_RESULTS]; /* newest first */
+	size_t count;
+};
+
+/* Kubernetes' own leases expire all the time, and are not told. */
+static struct expiries find_expiries(const struct narrator *n, int64_t excluded)
+{
+	const struct lease_change *c = kube_is_on(n->w) ? NULL : n->account->leases.newest;
+	struct expiries found = {0};
+
+	for (; c && c->event > n->account->command.start_event; c = c->previous) {
+		if (c->kind != LEASE_CHANGE_REVOKE || c->client || c->lease == excluded)
+			continue;
+		if (found.count < NAMED_RESULTS)
+			found.newest[found.count] = c;
+		found.count++;
+	}
+	return found;
+}
+
+static struct unapplied_expiries find_unapplied(const struct narrator *n)
+{
+	const struct trace_record *truncation = account_effect(n->account, EFFECT_TRUNCATION);
+
+	if (kube_is_on(n->w))
+		return (struct unapplied_expiries){0};
+	if (truncation) { /* a former leader may discard its revoke long after the election */
+		struct unapplied_expiries all = unapplied_expiries_find(n->sh, 0, 0);
+
+		if (all.outlived.count && all.outlived.newest->member == truncation->member)
+			return all;
+	}
+	return unapplied_expiries_find(n->sh, 0, n->account->command.start_event);
+}
+
+static bool is_news(const struct narrator *n, const struct expiry_group *group)
+{
+	return group->count && group->newest->event > n->account->command.start_event;
+}
+
+static struct lease_end end_of(const struct narrator *n, const struct lease_change *revoke)
+{
+	return lease_history_end(&n->account->leases, revoke->lease, revoke->revision);
+}
+
+static void tell_applied(struct narrator *n, const struct expiries *found)
+{
+	if (found->count > NAMED_RESULTS) {
+		buf_printf(n->out, "%zu leases expired. ", found->count);
+		return;
+	}
+	buf_printf(n->out, "Lease%s ", plural((int64_t)found->count));
+	for (size_t i = 0; i < found->count; i++)
+		buf_printf(n->out, "%s%" PRIx64, list_separator(i, found->count),
+			   (uint64_t)found->newest[found->count - 1 - i]->lease);
+	buf_puts(n->out, " expired");
+	if (found->count == 1) {
+		buf_puts(n->out, " at ");
+		time_put_clock(n->out, end_of(n, found->newest[0]).ms);
+		n->told.subject = found->newest[0];
+	}
+	buf_puts(n->out, ". ");
+}
+
+void tell_expiries(struct narrator *n)
+{
+	struct expiries applied = find_expiries(n, n->told.lease);
+	struct unapplied_expiries unapplied = find_unapplied(n);
+
+	unapplied_expiries_put_outlived(n->out, &unapplied.outlived);
+	if (is_news(n, &unapplied.pending))
+		unapplied_expiries_put_pending(n->out, n->sh, &unapplied.pending);
+	if (applied.count)
+		tell_applied(n, &applied);
+	narrator_accept(n);
+}
+
+static void tell_cause(struct narrator *n, const struct lease_change *revoke)
+{
+	struct lease_end end = end_of(n, revoke);
+
+	if (!end.renewal || revoke->lease == n->told.lease)
+		return;
+	if (n->told.subject == revoke)
+		buf_puts(n->out, "It");
+	else
+		buf_printf(n->out, "Lease %" PRIx64, (uint64_t)revoke->lease);
+	why_put_expiry_cause(n->out, n->account, &end);
+}
+
+static void tell_deleted_keys(struct narrator *n, const struct lease_change *revoke)
+{
+	const struct mvcc *store = &most_applied_member(n->w)->store;
+
+	if (revoke->revision) {
+		buf_printf(n->out, "The revoke of lease %" PRIx64 " became revision %" PRId64,
+			   (uint64_t)revoke->lease, revoke->revision);
+		tell_revision_content(n, store, revoke->revision);
+		return;
+	}
+	if (revoke->lease == n->told.lease)
+		return;
+	buf_printf(n->out, "Lease %" PRIx64 " had no keys by then. ", (uint64_t)revoke->lease);
+	if (store->compact_rev <= 0 && !lease_has_had_keys(store, revoke->lease))
+		buf_puts(n->out, "Only a put with --lease attaches one. ");
+}
+
+static void tell_unapplied_cause(struct narrator *n)
+{
+	struct unapplied_expiries found = find_unapplied(n);
+
+	if (!found.pending.count && !found.outlived.count)
+		return;
+	if (!is_news(n, &found.pending))
+		unapplied_expiries_put_pending(n->out, n->sh, &found.pending);
+	if (!narrator_offer(n))
+		return;
+	n->told.outage |= found.pending.count > 0;
+	buf_puts(n->out, EXPIRY_IS_A_WRITE);
+	if (narrator_offer(n))
+		unapplied_expiries_put_obstacle(n->out, n->sh, &found.pending);
+	narrator_offer(n);
+}
+
+void tell_expiry_causes(struct narrator *n)
+{
+	struct expiries applied = find_expiries(n, 0);
+
+	tell_unapplied_cause(n);
+	for (size_t i = applied.count < NAMED_RESULTS ? applied.count : NAMED_RESULTS; i-- > 0;) {
+		tell_cause(n, applied.newest[i]);
+		narrator_offer(n);
+		tell_deleted_keys(n, applied.newest[i]);
+		narrator_offer(n);
+	}
+}

@@ -1,0 +1,173 @@
+/* What STORY and the panes say about particular ends of watchers, leases and locks.
+ * test_story.c checks the same properties in random sessions. */
+#include "support.h"
+
+#include "tui/panes/story/commentary.h"
+
+struct result_case {
+	const char *commands; /* separated by semicolons */
+	const char *expected[3], *forbidden;
+};
+
+enum source { FROM_STORY, FROM_SCREEN };
+
+static void check_case(const struct result_case *c, enum source source)
+{
+	struct buf text = {0};
+	struct rig rig;
+
+	rig_open_bare(&rig, 3);
+	rig_type_each(&rig, c->commands);
+	rig_draw(&rig, 100, source == FROM_STORY ? 30 : 50);
+	if (source == FROM_STORY)
+		commentary_put(&rig.s, &text);
+	else
+		buf_puts(&text, buf_str(&rig.picture));
+	for (size_t i = 0; i < 3 && c->expected[i]; i++)
+		assert_contains(buf_str(&text), c->expected[i]);
+	if (c->forbidden)
+		assert_lacks(buf_str(&text), c->forbidden);
+	buf_free(&text);
+	rig_close(&rig);
+}
+
+/* The list ends with a case that has no commands. */
+static void check_cases(const struct result_case *cases, enum source source)
+{
+	for (; cases->commands; cases++)
+		check_case(cases, source);
+}
+
+#define LEASED_KEY "lease grant 5; put a 1 --lease=1; "
+#define ALMOST_EXPIRED LEASED_KEY "wait 4.5; "
+#define WATCH_S3 "watch a --endpoints=S3; "
+#define LOCK_PASSES "lock m --ttl=5 --endpoints=S3 &; lock m --endpoints=S2 &; partition S3; wait 7"
+
+static void results_come_before_their_causes(void **state)
+{
+	static const struct result_case cases[] = {
+	    {LOCK_PASSES,
+	     {"Lease 1 expired at 5 s. The lock m passes to r2 (lease 2). r1 failed."},
+	     NULL},
+	    {"lock m --ttl=3 &; lock m &; lock n --ttl=3 &; lock n &; kill r1; kill r3; wait 5",
+	     {"Leases 1 and 3 expired", "passes to r4", "r2 got the lock"},
+	     NULL},
+	    {"elect e a &; elect e b &; interrupt r1",
+	     {"r1 finished. The election e passes to r2"},
+	     NULL},
+	    {WATCH_S3 WATCH_S3 WATCH_S3 WATCH_S3 "partition S3; wait 9",
+	     {"4 watchers were canceled. "},
+	     NULL},
+	    {WATCH_S3 "partition S3; put a 1 --endpoints=S3", {"w1 was canceled."}, NULL},
+	    {LEASED_KEY "lease keep-alive 1 &; lease revoke 1; wait 3",
+	     {"r3 stopped renewing lease 1. Lease 1 was revoked by etcdctl at 0 s."},
+	     NULL},
+	    {LEASED_KEY "del a; wait 6", {"had no keys by then"}, "Only a put"},
+	    {"elect e a &; elect e b &; elect e -l &", {"r3 observes the election"}, "--limit"},
+	    {"watch a; kill S1; wait 3", {"from revision 1", "resumes one revision early"}, NULL},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_STORY);
+}
+
+static void an_expiry_is_told_as_a_write(void **state)
+{
+	static const struct result_case cases[] = {
+	    {ALMOST_EXPIRED "kill S2 S3; wait 1",
+	     {"its key remains", "An expiry is a write", "S2 down"},
+	     NULL},
+	    {ALMOST_EXPIRED "pause S2 S3; wait 9",
+	     {"expired on S1 at 5 s, but its key remains"},
+	     NULL},
+	    {ALMOST_EXPIRED "disk S2 S3 --delay=400ms; wait 0.6",
+	     {"its key remains", "S2 slow"},
+	     NULL},
+	    {ALMOST_EXPIRED "partition S1; wait 3",
+	     {"lives on: its revoke was not committed"},
+	     NULL},
+	    {ALMOST_EXPIRED "kill S1 --at=append; wait 0.5; wait 3",
+	     {"Lease 1 expired"},
+	     "remains"},
+	    {"lease grant 5; " ALMOST_EXPIRED "kill S2 S3; wait 1",
+	     {"2 leases expired, but"},
+	     NULL},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_STORY);
+}
+
+static void the_panes_agree_with_story(void **state)
+{
+	static const struct result_case cases[] = {
+	    {ALMOST_EXPIRED "kill S1 --at=commit; wait 3",
+	     {"EXPIRED at 5 s", "expiry√", "expired at 5 s"},
+	     "REVOKED"},
+	    {ALMOST_EXPIRED "kill S1 --at=apply; wait 1", {"EXPIRED at 5 s", "►DELETE◄"}, NULL},
+	    {ALMOST_EXPIRED "kill S1 --at=apply; wait 4; get a", {"deleted with its lease"}, NULL},
+	    {ALMOST_EXPIRED "kill S2 S3; wait 5; restart S2; wait 4",
+	     {"EXPIRED at 5 s", "expired at 5 s"},
+	     "REVOKED"},
+	    {ALMOST_EXPIRED "partition S1; wait 9",
+	     {"EXPIRED at 11.5 s", "expired at 11.5 s"},
+	     NULL},
+	    {"lock m --ttl=5 &; kill r1; wait 1.5", {"4 of 5 s", "has 4 s left"}, "3 s"},
+	    {ALMOST_EXPIRED "kill S2 S3; wait 9", {"EXPIRED at 5 s", "expired on S1 at 5 s"}, NULL},
+	    {LEASED_KEY "wait 4.5", {"1 of 5 s"}, NULL},
+	    {"elect e a &; elect e -l &", {"OBSERVE"}, "put key"},
+	    {WATCH_S3 "partition S3; wait 9; put a 1", {"missed"}, "not yet"},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_SCREEN);
+}
+
+static void a_larger_pane_gets_more_causes(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type_each(&rig, LOCK_PASSES);
+	assert_contains(rig_draw(&rig, 80, 24), "passes to r2");
+	assert_lacks(buf_str(&rig.picture), "(5 z)");
+	struct buf small = {0}, large = {0};
+
+	commentary_put(&rig.s, &small);
+	rig_draw(&rig, 200, 55);
+	commentary_put(&rig.s, &large);
+	assert_true(small.n < large.n);
+	assert_contains(large.p, "S3 was cut off from every other voter");
+	assert_contains(large.p, "a tombstone for \"m/1\"");
+	buf_free(&small);
+	buf_free(&large);
+	rig_close(&rig);
+}
+
+static void story_names_space_only_if_the_key_bar_does(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type(&rig, "kill S1");
+	assert_contains(rig_draw(&rig, 100, 30), "`wait leader` advances");
+	rig.v.at_present = true;
+	rig.v.next_happening = "election";
+	assert_contains(rig_draw(&rig, 100, 30), "SPACE advances");
+	assert_lacks(buf_str(&rig.picture), "`wait");
+	rig_close(&rig);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(results_come_before_their_causes),
+	    cmocka_unit_test(an_expiry_is_told_as_a_write),
+	    cmocka_unit_test(the_panes_agree_with_story),
+	    cmocka_unit_test(a_larger_pane_gets_more_causes),
+	    cmocka_unit_test(story_names_space_only_if_the_key_bar_does)};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
