@@ -133,6 +133,10 @@ static void put_space_advice(struct buf *out, const struct question *q, const st
 	enum { MAX_KEYS = 1000 }; /* every rejected write is explained */
 	bool can_compact = store->compact_rev < store->current_rev &&
 			   mvcc_row_count(store) > (uint64_t)store->live_keys;
+	bool fits = !files.has_lagging_member &&
+		    files.largest->file_size + server_cost(q->m, q->c->req) < q->w->cfg.quota_bytes;
+	bool can_shrink =
+	    files.has_lagging_member || files.largest->file_size > server_file_size(store->size);
 
 	if (exceeds_quota(q, 0))
 		buf_puts(out, "The request does not fit even into an empty database: raise "
@@ -141,14 +145,13 @@ static void put_space_advice(struct buf *out, const struct question *q, const st
 		buf_puts(out,
 			 "Existing keys leave no room for the request. Delete some, compact and "
 			 "defragment, or raise quota-backend-bytes. Then run `alarm disarm`.");
-	else if (can_compact)
+	else if (!fits && can_compact)
 		buf_printf(out,
 			   "Deleting keys is not enough. Run `compact %" PRId64
 			   " --physical`, `defrag` on each member (--endpoints), then `alarm "
 			   "disarm`. " DEFRAG_BLOCKS,
 			   store->current_rev);
-	else if (files.has_lagging_member ||
-		 files.largest->file_size > server_file_size(store->size))
+	else if (!fits && can_shrink)
 		buf_puts(out, "Next, run `defrag` on each member (--endpoints), then `alarm "
 			      "disarm`. " DEFRAG_BLOCKS);
 	else
