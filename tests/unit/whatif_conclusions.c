@@ -210,6 +210,18 @@ static bool lease_stays(struct claim *c)
 	return always(c, claim_lease_lives);
 }
 
+#define EXPIRY_BETWEEN                                                                             \
+	"lease " NUMBER " expires in the " CLOCK " that whatif waits before the second command"
+
+static bool lease_expires_between_commands(struct claim *c)
+{
+	struct instant end = c->r->leases[c->n[1]].end;
+
+	return end.event > c->r->start.event &&
+	       end.event <= replay_own(c->r, WHATIF_SECOND)->begin.event &&
+	       claim_is_time(c->field[2], c->table->w->second_ms);
+}
+
 static bool lease_can_end_early(struct claim *c)
 {
 	struct lease_ends ends = ends_of_lease(c);
@@ -306,6 +318,9 @@ static struct form conclusion_forms[] = {
 
     {"the command", .holds = claim_about_first},
     {"the second command", .holds = claim_about_second},
+    {"comes too late to show what a fault changes. Even without a fault, " EXPIRY_BETWEEN,
+     .holds = lease_expires_between_commands},
+    {"Even without a fault, " EXPIRY_BETWEEN, .holds = lease_expires_between_commands},
     {"never succeeds, even without a fault", .is_not = SUCCEEDED, .none = {SUCCEEDED}},
     {"never succeeds", .is = SUCCEEDED, .none = {SUCCEEDED}},
     {"fails without a fault", .is = FAILED},

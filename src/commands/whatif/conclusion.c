@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/why/why.h"
 #include "commands/whatif/cell.h"
 #include "etcd/grpc/words.h"
 
@@ -201,11 +202,32 @@ static void conclude_failure(struct buf *out, const struct runs *r, size_t index
 	}
 }
 
+/* Whether the second command meets a lease, or its key, that has expired only because whatif waits. */
+static bool depends_on_delay(const struct comparison *c)
+{
+	const struct request *second = c->baseline->of[WHATIF_SECOND].facts.request;
+
+	if (!c->expired_lease)
+		return false;
+	return c->baseline->of[WHATIF_FIRST].ended_lease == c->expired_lease ||
+	       (second && why_lease_of_request(second) == c->expired_lease);
+}
+
+static void put_expired_lease(struct buf *out, const struct whatif *w, const struct runs *r)
+{
+	buf_printf(out, " Even without a fault, lease %" PRIx64 " expires in the ",
+		   (uint64_t)r->c->expired_lease);
+	time_put_clock(out, w->second_ms);
+	buf_puts(out, " that whatif waits before the second command.");
+}
+
 static void conclude_both(struct buf *out, const struct runs *r)
 {
 	const struct comparison *c = r->c;
 
-	if (c->row[WHATIF_SECOND] == &cmd_get && has_response(r, WHATIF_SECOND, WHATIF_OK))
+	if (depends_on_delay(c))
+		buf_puts(out, "the second command comes too late to show what a fault changes");
+	else if (c->row[WHATIF_SECOND] == &cmd_get && has_response(r, WHATIF_SECOND, WHATIF_OK))
 		conclude_second_get(out, r);
 	else if (is_retry(c->baseline) && writes(r, WHATIF_FIRST))
 		conclude_retry(out, r);
@@ -475,5 +497,7 @@ void whatif_conclude(struct whatif *w, const struct outcome *outcomes, const str
 	conclude_main(&w->conclusion, &r);
 	conclude_checks(&w->conclusion, &r);
 	buf_putc(&w->conclusion, '.');
+	if (c->expired_lease)
+		put_expired_lease(&w->conclusion, w, &r);
 	put_limit_of_table(&w->conclusion, &r);
 }

@@ -81,11 +81,15 @@ struct comparison {
 	VEC(struct contender) holders; /* without a fault */
 	id_list troubled;	       /* the watchers that have a trouble even without a fault */
 	enum watch_trouble first_trouble; /* that of the first of them */
-	const struct outcome *baseline;	  /* the run without a fault; NULL for that run itself */
+	/* A lease that expires between the two commands without a fault; 0: none does.  If the second
+ * command names such a lease, it is that one. */
+	int64_t expired_lease;
+	const struct outcome *baseline; /* the run without a fault; NULL for that run itself */
 };
 
+/* Returns what holds once the observer has finished its run. */
 struct outcome outcome_at_end(const struct observer *o, const struct comparison *c);
-/* The same for the run without a fault, which completes *c and becomes c->baseline. */
+/* Like outcome_at_end, for the run without a fault, which completes *c and becomes c->baseline. */
 void outcome_of_baseline(struct outcome *out, const struct observer *o, struct comparison *c);
 
 /* Whether a client may still learn of something that has happened. */

@@ -10,6 +10,7 @@
 #include "commands/whatif/numbering.h"
 #include "commands/whatif/script.h"
 #include "commands/whatif/words.h"
+#include "commands/why/why.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/spelling.h"
 
@@ -474,6 +475,27 @@ static void plan_durations(struct plan *p, const struct beginning *b, const stru
 	w->fault_ms = w->second_ms + result_ms(b->timeout_ms[WHATIF_SECOND], SERVER_TIMEOUT_MS);
 }
 
+/* Returns a lease that has expired between the two commands, preferably the one that the second names;
+ * 0 if there is none.  The second command must just have begun. */
+static int64_t find_expired_lease(const struct plan *p, const struct observer *o)
+{
+	const struct account *account = &o->sh->account;
+	const struct call *second = account_request(account, o->sh->w);
+	int64_t named = second ? why_lease_of_request(second->req) : 0, found = 0;
+	int64_t since_ms = o->shared->start_ms + p->window_ms;
+
+	for (const struct lease_change *c = account->leases.newest; c && c->ms > since_ms;
+	     c = c->previous) {
+		if (c->kind != LEASE_CHANGE_REVOKE || c->client)
+			continue;
+		if (c->lease == named)
+			return named;
+		if (!found || c->revision)
+			found = c->lease;
+	}
+	return found;
+}
+
 /* Runs the commands without a fault, for as long as the run of the last moment lasts.  Returns an
  * estimate of the events of the search; for one with keys, of the runs that give those. */
 static uint64_t run_baseline(struct plan *p)
@@ -491,6 +513,7 @@ static uint64_t run_baseline(struct plan *p)
 		whatif_put_wait(&lines, w->second_ms);
 		buf_printf(&lines, "%s\n", buf_str(second));
 		observer_run_command(&o, buf_bytes(&lines), WHATIF_SECOND, buf_bytes(second));
+		p->comparison.expired_lease = find_expired_lease(p, &o);
 		buf_free(&lines);
 	}
 	int64_t end_ms = p->window_ms + w->fault_ms + p->settle_ms;

@@ -81,7 +81,7 @@ static void tell_fault(const struct story *s, const struct whatif_moment *m)
 	if (whatif_is_before_request(m))
 		buf_puts(s->out, " before the request arrives.");
 	else if (m->member == s->fault.member && !injected_hits_client(s->fault))
-		buf_printf(s->out, " after it%s.", m->label.p + strlen("S1"));
+		buf_printf(s->out, " after it %s.", buf_str(&m->action));
 	else
 		buf_printf(s->out, " after %s.", buf_str(&m->label));
 	if (!s->entry.index)

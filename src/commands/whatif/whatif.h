@@ -39,6 +39,7 @@ struct whatif_moment {
 	int64_t ms;	     /* since it began */
 	unsigned member;     /* at which the event happens; 0: none */
 	struct buf label;    /* "S1 sends MsgApp 3", "2 s" */
+	struct buf action;   /* what `member` does: "sends MsgApp 3"; empty if member is 0 */
 	struct buf brief;    /* "send 3"; empty for an event that rows need not list */
 	struct buf script;   /* the lines that lead there */
 	bool is_time;	     /* a whole second of a `wait` */
@@ -124,6 +125,7 @@ void whatif_free(struct whatif *w);
 static inline void whatif_moment_free(struct whatif_moment *m)
 {
 	buf_free(&m->label);
+	buf_free(&m->action);
 	buf_free(&m->brief);
 	buf_free(&m->script);
 }
