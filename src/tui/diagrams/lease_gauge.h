@@ -13,15 +13,16 @@
 
 /* What the gauges of a pane share. */
 struct gauge_scale {
-	int64_t ttl;   /* the longest, in seconds, which gets the widest gauge */
+	int64_t ttl;   /* the longest TTL in seconds, which gets the widest gauge */
 	size_t key;    /* the longest list of keys, in bytes */
 	bool touching; /* gauges are in neighbouring rows, so they leave a gap between them */
 	const struct lock_list *locks;
 };
 
-/* The bytes in which a gauge would name the lease's keys. */
+/* Returns the length in bytes of the list of keys beside the lease's gauge, for gauge_scale.key. */
 size_t gauge_keys_length(const struct lease_life *life);
-/* Draws the gauge in row y, and with a second row the lease's last change. */
+/* Draws the gauge in row y.  If `rows` is more than 1, the lease's details follow in the next
+ * row. */
 void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 		      const struct lease_life *life, const struct gauge_scale *scale);
 

@@ -10,18 +10,19 @@
 
 #include "tui/diagrams/sheet.h"
 
-/* Canvas rows; -1: there is none for it. */
+/* The canvas row of each part of the drawing, or -1 if the part has none. */
 struct stream_rows {
 	int captions; /* the events' keys and values */
-	int wire;
-	int missed; /* without it, events that were not received are on the wire */
+	int wire;     /* the connection, with the received events */
+	int missed;   /* without it, events that were not received are on the wire */
 	int spans; /* how the events were delivered; they share the row of the missed ones if need be */
 };
 
 /* Draws the connection from column x to the right edge. */
 void draw_watch_stream(const struct scene *s, struct canvas *c, int x, struct stream_rows rows,
 		       const struct watch_client *k);
-/* In an animation, the revision before the event that is moving to the watcher; else 0. */
+/* While an animation moves an event to the watcher, returns that event's revision - 1.  Otherwise
+ * it returns 0. */
 int64_t watch_revision_in_motion(const struct scene *s, const struct watch_client *k);
 
 #endif

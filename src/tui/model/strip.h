@@ -37,24 +37,27 @@ struct station {
 
 struct strip {
 	enum strip_kind kind;
-	uint64_t id;		/* of the call, watcher or lease */
+	uint64_t id;		/* the id of the call, watcher or lease */
 	char title[STRIP_TEXT]; /* "WRITE", "LEASE 1" */
 	struct station stations[STATIONS_MAX];
 	int n;
 	int current; /* the current or failed station; -1: none */
 };
 
-/* The strip of the current step; STRIP_NONE if the step has none.  call may be NULL. */
+/* Builds in s the strip of the current step; its kind is STRIP_NONE if the step has none.  `call`
+ * is the step's request, or NULL. */
 void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		   const struct call *call, enum subject subject);
-/* The same with Kubernetes, for `call` or else the last write of an object that the step has advanced. */
+/* Does the same with Kubernetes, for `call` or else for the last write of an object that the step
+ * has advanced. */
 void strip_of_kube_step(struct strip *s, struct player *p, const struct touch *t,
 			const struct call *call);
-/* Replaces the step's strip, unless a member is selected.  t is the selection's. */
+/* Replaces s with the strip of the selected item; for a member it leaves s unchanged.  t comes from
+ * selection_touch. */
 void strip_of_selection(struct strip *s, struct player *p, const struct touch *t,
 			struct selection chosen);
-/* The strip of the latest command's request, or of one that has failed in the background since.
- * Without either, that of the newest request, election or repair, however old. */
+/* Builds the strip of the latest command's request, or of one that has failed in the background
+ * since.  Without either, it uses the newest request, election or repair, however old. */
 void strip_of_latest(struct strip *s, struct player *p);
 
 /* Appends a station with its state: "fsync√", "►ACK 1 of 3◄". */

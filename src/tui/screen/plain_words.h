@@ -1,17 +1,15 @@
-/* What the plain form says of a session: sentences, which go into a buffer.
- *
- * One fact, one line, subject first; only what changed is said.  No text has an escape sequence,
- * whatever a value contains.
- */
+/* Describes a session in sentences, for --plain.  The functions append to plain.out, one fact per
+ * line, and usually report only what has changed.  No text has an escape sequence, whatever a value
+ * contains. */
 #ifndef SCREEN_PLAIN_WORDS_H
 #define SCREEN_PLAIN_WORDS_H
 
 #include "tui/layout/scene.h"
 
-struct said { /* of a member, the last time it was spoken of */
+struct said { /* a member's state when it was last reported */
 	enum role role;
 	bool paused;
-	int64_t rate_ppm; /* of its clock */
+	int64_t rate_ppm; /* the skew of its clock */
 	uint64_t term, last, committed, applied;
 	int64_t rev;
 };
@@ -21,44 +19,49 @@ struct plain {
 	struct player *p;
 	struct said said[MEMBERS_MAX];
 	unsigned nmembers;
-	uint32_t bugs;		   /* mistakes that are on (etcd/api/bug.h) */
-	uint64_t told;		   /* trace records */
-	size_t step;		   /* the step that was told */
-	struct player_position at; /* what plain_news has told: where, of how many steps, of what */
+	uint32_t bugs; /* the injected bugs last reported as on (etcd/api/bug.h) */
+	uint64_t told; /* the number of the first trace record not yet reported */
+	size_t step;   /* the last step reported */
+	/* The player's position, number of steps and title at the last plain_news. */
+	struct player_position at;
 	size_t steps;
 	char title[96];
-	bool asked;	/* the question of the next step has an answer that was not told */
-	bool prompts;	/* somebody is there who can press keys */
-	int columns;	/* in which lines of prose end at words; 0: they do not */
-	struct buf out; /* what is to be said */
+	bool asked;	/* the next step's question has an answer that is not yet shown */
+	bool prompts;	/* the session is interactive, so hints may name keys */
+	int columns;	/* the width at which prose wraps; 0 for no wrapping */
+	struct buf out; /* the pending output */
 };
 
-/* Whose past has been told, up to now; plain_end frees what was to be said. */
+/* Initializes t, and treats the existing trace as already reported.  Free it with plain_end. */
 void plain_begin(struct plain *t, struct session *s);
 void plain_end(struct plain *t);
 
-/* Text from outside, as lines. */
+/* Appends untrusted text, escaped for a terminal, and ends its last line. */
 void plain_put(struct plain *t, struct bytes text);
+/* Appends a trusted line and a newline, without escaping. */
 void plain_say(struct plain *t, const char *line);
-/* Prose: its lines end at words. */
+/* Appends the label `before` and the text, escaped and wrapped at words; nothing if the text is
+ * empty. */
 void plain_prose(struct plain *t, const char *before, const char *text);
 
-/* How the members stand; all of them, or those that are not as they were. */
+/* Appends the state of every member if `all` is set.  Otherwise it appends that of the changed
+ * members, and what the step touched. */
 void plain_members(struct plain *t, bool all);
-/* The step that has run; with its events, or only what came of them. */
+/* Appends the step that has run: its command, output, changes and narration, and the next question.
+ * If `events` is set, it includes the captions of its events. */
 void plain_step(struct plain *t, bool events);
-/* Why the last command failed. */
+/* Appends why the last command failed; nothing if it succeeded or has no explanation. */
 void plain_error(struct plain *t);
-/* A script that was loaded: its title, how the members stand, and the first question. */
+/* Introduces a loaded script with its title, the members' state and the first question. */
 void plain_start(struct plain *t);
-/* What has changed in the open exercise, unless a command has said so. */
+/* Appends what has changed in the open exercise, unless a command has reported it. */
 void plain_notes(struct plain *t);
-/* What has changed since something was said last, without the events. */
+/* Appends what has changed since its last call, without the events. */
 void plain_news(struct plain *t);
 
-/* Says what the panes would show for the arguments of `select`. */
+/* Appends what the panes would show for the arguments of `select`, or an error. */
 void plain_select(struct plain *t, struct bytes arguments);
-/* Says what STORY says of a step without narration. */
+/* Appends what STORY says about a step that has no narration. */
 void plain_narrative(struct plain *t);
 
 #endif
