@@ -76,7 +76,9 @@ static struct event_cell missed_cell(const struct scene *s, const struct watch_c
 		const struct row *row = mvcc_row(store, i);
 		if (!watch_wants(k, row_key(row), row_is_tombstone(row)))
 			continue;
-		cell.row = cell.count++ ? cell.row : row;
+		if (!cell.count)
+			cell.row = row;
+		cell.count++;
 		cell.deletes += row_is_tombstone(row);
 	}
 	if (revision < store->compact_rev && !k->stalled &&

@@ -288,12 +288,16 @@ void plain_news(struct plain *t)
 	bool moved = at.input != t->at.input || at.event != t->at.event;
 	bool other = steps != t->steps || strcmp(t->title, player_title(t->p)) != 0;
 
-	if (other)
+	if (other) {
 		plain_start(t);
-	else if (moved && steps && player_step_number(t->p) != t->step)
+	} else if (moved && steps && player_step_number(t->p) != t->step) {
 		plain_step(t, false);
-	else if (moved)
-		tell_output(t), plain_error(t), plain_members(t, false), plain_narrative(t);
+	} else if (moved) {
+		tell_output(t);
+		plain_error(t);
+		plain_members(t, false);
+		plain_narrative(t);
+	}
 	plain_notes(t);
 	t->at = at;
 	t->steps = steps;

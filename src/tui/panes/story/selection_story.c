@@ -47,9 +47,11 @@ static size_t put_watchers_in(struct buf *out, const struct scene *s, int64_t re
 		const struct watch_client *k = &s->w->watches.v[i];
 		bool is_listed = !k->gone || delivery_is_done(state);
 
-		if (is_listed && delivery_of_revision(s->p, k, &s->touch, revision) == state &&
-		    n++ < WATCHERS_NAMED)
-			named[n - 1] = k->number;
+		if (!is_listed || delivery_of_revision(s->p, k, &s->touch, revision) != state)
+			continue;
+		if (n < WATCHERS_NAMED)
+			named[n] = k->number;
+		n++;
 	}
 	for (size_t i = 0; i < n && i < WATCHERS_NAMED; i++) {
 		const char *separator = i + 1 == n ? " and " : ", ";
