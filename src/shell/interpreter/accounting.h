@@ -6,7 +6,7 @@
 
 /* The functions of `why` that write a shell's explanation.  Each appends to `cause`. */
 struct explainer {
-	/* Returns whether the error is an outage: one that the faults in force may have caused. */
+	/* Returns true if the error is an outage: one that the faults in force may have caused. */
 	bool (*of_error)(struct buf *cause, const struct shell *s, const struct command_error *e);
 	/* For a get or del that succeeded.  Returns what is surprising, such as "found nothing"; NULL
 	 * if nothing is. */
@@ -17,10 +17,11 @@ void accounting_register(const struct explainer *explainer);
 
 /* Makes j the account's command.  Call it after j's run function; `before` is from before that. */
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before);
-/* Call it whenever the world or the command's exit status may have changed. */
+/* Reads the new trace records into the account.  Call it whenever the simulation or the command's
+ * exit status may have changed. */
 void accounting_update(struct shell *s);
-/* Keep an error for `why`, unless the typed command has failed and this is another one's.  The text
- * is copied; call may be 0. */
+/* These record an error for `why`, unless the typed command has failed and this error is another
+ * command's.  The text is copied; `call` may be 0. */
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call);
 void accounting_note_cancellation(struct shell *s, uint32_t watcher, enum error reason);
 /* Records it if a background command has just finished or got its lock.  Call it after resuming j, while

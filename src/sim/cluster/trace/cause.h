@@ -1,5 +1,5 @@
-/* Causes that the engine records when a request or a connection ends, so that nobody has to infer
- * them from an error text. */
+/* Causes that the engine records when a request or a connection ends, so that they need not be
+ * inferred from an error text. */
 #ifndef SIM_TRACE_CAUSE_H
 #define SIM_TRACE_CAUSE_H
 
@@ -12,7 +12,8 @@ enum call_ending {
 	ENDED_BY_INTERRUPT, /* the client canceled it */
 	ENDED_BY_EXIT,	    /* the server's process exited, which closed the connection */
 	ENDED_BY_CUT,	    /* the client closed a connection whose link had carried nothing */
-	ENDED_BY_SILENCE    /* the same, for a paused process or a host without power */
+	/* The client closed a connection to a paused process or a host without power. */
+	ENDED_BY_SILENCE
 };
 
 enum obstacle_kind {
