@@ -4,7 +4,6 @@
 
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
-#include "commands/why/why.h"
 #include "commands/whatif/cell.h"
 #include "etcd/grpc/words.h"
 
@@ -210,7 +209,7 @@ static bool depends_on_delay(const struct comparison *c)
 	if (!c->expired_lease)
 		return false;
 	return c->baseline->of[WHATIF_FIRST].ended_lease == c->expired_lease ||
-	       (second && why_lease_of_request(second) == c->expired_lease);
+	       (second && request_lease(second) == c->expired_lease);
 }
 
 static void put_expired_lease(struct buf *out, const struct whatif *w, const struct runs *r)

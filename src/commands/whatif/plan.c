@@ -10,7 +10,6 @@
 #include "commands/whatif/numbering.h"
 #include "commands/whatif/script.h"
 #include "commands/whatif/words.h"
-#include "commands/why/why.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/spelling.h"
 
@@ -481,7 +480,7 @@ static int64_t find_expired_lease(const struct plan *p, const struct observer *o
 {
 	const struct account *account = &o->sh->account;
 	const struct call *second = account_request(account, o->sh->w);
-	int64_t named = second ? why_lease_of_request(second->req) : 0, found = 0;
+	int64_t named = second ? request_lease(second->req) : 0, found = 0;
 	int64_t since_ms = o->shared->start_ms + p->window_ms;
 
 	for (const struct lease_change *c = account->leases.newest; c && c->ms > since_ms;

@@ -9,35 +9,6 @@
 #include "shell/output/lease_time.h"
 #include "sim/cluster/client/obstacle.h"
 
-static int64_t lease_of_put(const struct request *r)
-{
-	return r->kind == REQ_PUT ? r->put.lease : 0;
-}
-
-int64_t why_lease_of_request(const struct request *r)
-{
-	int64_t id = 0;
-
-	switch (r->kind) {
-	case REQ_LEASE_REVOKE:
-		return r->revoke.id;
-	case REQ_LEASE_KEEP_ALIVE:
-		return r->keep_alive.id;
-	case REQ_LEASE_TIME_TO_LIVE:
-		return r->time_to_live.id;
-	case REQ_LEASE_GRANT:
-		return r->grant.id;
-	case REQ_TXN:
-		for (size_t i = 0; i < r->txn.nsuccess && !id; i++)
-			id = lease_of_put(&r->txn.success[i]);
-		for (size_t i = 0; i < r->txn.nfailure && !id; i++)
-			id = lease_of_put(&r->txn.failure[i]);
-		return id;
-	default:
-		return lease_of_put(r);
-	}
-}
-
 static void put_existing(struct buf *out, const struct lessor *l)
 {
 	enum { SHOWN = 5 };
@@ -293,7 +264,7 @@ void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)
 
 void why_lease(struct buf *out, const struct question *q)
 {
-	int64_t id = why_lease_of_request(q->c->req);
+	int64_t id = request_lease(q->c->req);
 
 	if (q->error == ERR_LEASE_NOT_FOUND)
 		put_not_found(out, q->account, &q->m->lessor, id);

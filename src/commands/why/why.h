@@ -111,8 +111,6 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 void why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end);
 /* Answers `why lease ID`: the time that the lease has left, or how it ended. */
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
-/* Returns the lease that a request names, or the first one in a txn; 0 if it names none. */
-int64_t why_lease_of_request(const struct request *r);
 /* Follows "5 s left" for a lease of the leader: " on S1's skewed clock, or 10 s of `wait`".  Appends nothing,
  * and returns false, if that clock is right. */
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);

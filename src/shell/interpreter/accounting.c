@@ -187,9 +187,13 @@ static void add_result(struct shell *s, const struct job *j, enum client_result_
 
 void accounting_note_progress(struct shell *s, const struct job *j)
 {
-	if (j->failed || s->exit_status)
+	const struct client_result *last = s->account.command.results;
+
+	if (last && last->command == j->command && last->kind == CLIENT_FAILED)
 		return;
-	if (j->wait == WAIT_SIGNAL && j->row->holds)
+	if (j->wait == WAIT_NOTHING && (j->failed || s->exit_status))
+		add_result(s, j, CLIENT_FAILED, 0);
+	else if (j->wait == WAIT_SIGNAL && j->row->holds)
 		add_result(s, j, CLIENT_GOT_LOCK, 0);
 	else if (j->wait == WAIT_NOTHING && j->lost_lease && !j->row->holds)
 		add_result(s, j, CLIENT_STOPPED_RENEWING, 0);

@@ -62,6 +62,7 @@ static void results_come_before_their_causes(void **state)
 	    {LEASED_KEY "lease keep-alive 1 &; lease revoke 1; wait 3",
 	     {"r3 stopped renewing lease 1. Lease 1 was revoked by etcdctl at 0 s."},
 	     NULL},
+	    {"kill S2; defrag --cluster &; wait 9", {"r1 failed. ", "S2 was down"}, "finished"},
 	    {LEASED_KEY "del a; wait 6", {"had no keys by then"}, "Only a put"},
 	    {"elect e a &; elect e b &; elect e -l &", {"r3 observes the election"}, "--limit"},
 	    {"watch a; kill S1; wait 3", {"from revision 1", "resumes one revision early"}, NULL},

@@ -330,6 +330,8 @@ static void check_results(struct session_check *s, const struct step_facts *fact
 {
 	struct buf problems = {0};
 
+	if (s->is_about_clients)
+		rig_draw(&s->rig, 80, 24);
 	results_check(&s->rig, facts, &totals.results, &problems);
 	if (problems.n)
 		report(s, "the results", problems.p);
@@ -351,14 +353,15 @@ static void type_and_check(struct session_check *s, const char *command)
 		buf_printf(&s->typed, "; %s", command);
 		rig_draw(&s->rig, COLUMNS, ROWS);
 		check_texts(s, command, is_inside ? NULL : &facts);
-		if (!is_inside)
-			check_results(s, &facts);
+
 		check_strip(s, command, facts.output);
 		check_stages(s);
 		check_lock_rows(s, "m");
 		check_lock_rows(s, "n");
 		totals.hidden += !shows_effect(s, &facts);
 		totals.screens++;
+		if (!is_inside)
+			check_results(s, &facts);
 	}
 	shell_free(before);
 	command_line_free(&line);

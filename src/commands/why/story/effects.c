@@ -482,8 +482,10 @@ static void tell_abandoned_lease(struct narrator *n)
 
 	if (!c || c->req->kind != REQ_LEASE_KEEP_ALIVE || c->ending != ENDED_BY_DEADLINE)
 		return;
-	if (!lease_history_end(&n->account->leases, c->req->keep_alive.id, 0).revoke)
-		why_put_unrenewed_lease(n->out, n->sh, c->req->keep_alive.id);
+	if (lease_history_end(&n->account->leases, c->req->keep_alive.id, 0).revoke)
+		return;
+	why_put_unrenewed_lease(n->out, n->sh, c->req->keep_alive.id);
+	n->told.outage = true;
 }
 
 void tell_cluster_changes(struct narrator *n)

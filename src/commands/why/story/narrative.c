@@ -166,7 +166,7 @@ static int64_t explained_lease(const struct shell *sh, const struct command_erro
 
 	if (!lease && c && c->response &&
 	    (!c->response->error || c->response->error == ERR_LEASE_NOT_FOUND))
-		lease = why_lease_of_request(c->req);
+		lease = request_lease(c->req);
 	const struct lease_change *revoke = lease_history_end(&sh->account.leases, lease, 0).revoke;
 
 	return revoke && revoke->event <= sh->explanation.event ? lease : 0;

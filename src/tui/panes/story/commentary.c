@@ -99,10 +99,9 @@ static bool put_kube_hint(const struct scene *s, struct buf *out)
 	     put_vacancy(w, out, "scheduler", "new Pods stay Pending")))
 		return true;
 	if (!sim_quiet(w))
-		buf_printf(out,
-			   "Kubernetes has pending work, but the clock is paused. `wait 3` "
-			   "advances it by three seconds%s.",
-			   s->v->live ? ", SPACE to the next write" : "");
+		buf_printf(out, "Kubernetes has pending work, but the clock is paused. %s.",
+			   story_offers_space(s) ? "SPACE advances it"
+						 : "`wait 3` advances it by three seconds");
 	return !sim_quiet(w);
 }
 
