@@ -8,6 +8,8 @@
 #include "base/os/signals.h"
 #include "tui/app/rows.h"
 #include "tui/screen/plain_words.h"
+#include "tui/screen/stops.h"
+#include "session/player/forecast.h"
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
 #include "session/run/run.h"
@@ -63,7 +65,11 @@ static bool next_step(struct plain *t)
 		plain_say(t, "Type the next line, or hint.");
 		return false;
 	}
-	if (!player_step(t->p)) {
+	bool goes_by_stops =
+	    t->prompts && player_is_held(t->p); /* a pipe keeps its single events */
+	bool has_moved = goes_by_stops ? stop_next(t->p) : player_step(t->p);
+
+	if (!has_moved) {
 		const char *end = player_end_text(t->p);
 		plain_say(t, end[0] ? end : "This is the end. Type a command, demo N, or quit.");
 		offer_next_demo(t);
@@ -88,6 +94,8 @@ static void tell_result(struct plain *t, struct player_position before, const st
 		plain_step(t, true);
 		return;
 	}
+	if (player_world(t->p)->cfg.stepping)
+		plain_events(t);
 	plain_error(t);
 	plain_members(t, false);
 	plain_narrative(t);

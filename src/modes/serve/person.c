@@ -7,6 +7,7 @@
 
 #include "commands/simulator/rows.h"
 #include "tui/app/rows.h"
+#include "tui/screen/stops.h"
 #include "session/script/rows.h"
 #include "commands/faults/faults.h"
 #include "modes/serve/control/cut.h"
@@ -89,13 +90,20 @@ bool person_holds_quit(void *serving)
 }
 
 /* In the past the screen steps by itself; at its end the clients go on waiting. */
-static bool step(struct serving *sv, const char *command)
+static bool step(struct serving *sv, bool whole_command)
 {
+	struct buf command = {0};
+
 	sv->pace.paused = true;
 	if (!player_is_at_end(sv->feed.player))
 		return false;
 	prepare_step(sv);
-	feed_printf(&sv->feed, "%s", command);
+	if (whole_command)
+		buf_puts(&command, "step command");
+	else
+		stop_write_step(&command, sv->feed.player);
+	feed_printf(&sv->feed, "%s", buf_str(&command));
+	buf_free(&command);
 	return true;
 }
 
@@ -112,9 +120,9 @@ static bool press(struct serving *sv, const struct command_line *l)
 		       line_is(l, &cmd_play, "toggle");
 
 	if (line_is(l, &cmd_next, "event"))
-		return step(sv, "step");
+		return step(sv, false);
 	if (line_is(l, &cmd_next, "command"))
-		return step(sv, "step command");
+		return step(sv, true);
 	if (toggles && !serving_runs(sv)) {
 		go_on(sv);
 	} else if (toggles || line_is(l, &cmd_goto, "end")) {

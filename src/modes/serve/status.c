@@ -112,11 +112,6 @@ static void put_pause(const struct serving *sv, struct buf *out)
 	buf_printf(out, "%s for %" PRId64 " s. ", present ? "Paused" : "Looking back",
 		   (t->now_ms - sv->pace.ran_ms) / 1000);
 	put_waiting(sv, out);
-	if (!sim_pending(serving_world(sv)))
-		return;
-	buf_puts(out, " Next: ");
-	sim_describe_next(serving_world(sv), out);
-	buf_putc(out, '.');
 }
 
 static void put_story(const struct serving *sv, struct buf *out)

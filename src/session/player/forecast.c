@@ -138,7 +138,7 @@ void player_wait(struct player *p, int64_t ms)
 	buf_free(&command);
 }
 
-static uint64_t count_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back)
+uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back)
 {
 	struct shell *sh = copy_for_forecast(p->stage.sh);
 	struct trace *trace = sh->trace;
@@ -159,18 +159,4 @@ static uint64_t count_events_until(const struct player *p, trace_goal *is_met, u
 	trace_free(trace);
 	buf_free(&ignored);
 	return events;
-}
-
-bool player_step_until(struct player *p, trace_goal *is_met, uint64_t look_back)
-{
-	uint64_t events = count_events_until(p, is_met, look_back);
-	struct buf command = {0};
-
-	buf_puts(&command, "step");
-	if (events > 1)
-		buf_printf(&command, " %" PRIu64, events);
-	bool has_run = player_add_step_of_time(p, buf_bytes(&command));
-
-	buf_free(&command);
-	return has_run;
 }

@@ -49,9 +49,10 @@ void put_wait_command(struct buf *out, int64_t ms);
 bool player_is_held(const struct player *p);
 /* Tells whether the records from `first` on, which one event has made, are those sought. */
 typedef bool trace_goal(const struct trace *t, uint64_t first);
-/* Adds a `step N` as a step, and runs it.  It ends with the first event that meets the goal, with the
- * held command, or when the shell's patience is over.  The goal may read look_back earlier records.
- * Requires player_is_held.  Returns false if an exercise does not allow the step. */
-bool player_step_until(struct player *p, trace_goal *is_met, uint64_t look_back);
+/* Runs a copy of the cluster as `step command` would, but stops at an event that meets the goal.  Returns
+ * the number of events that ran.  The goal may read look_back earlier records. */
+uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back);
+/* Adds a `wait` or `step` that nobody has typed as a step, and runs it.  Returns false if it is rejected. */
+bool player_add_step_of_time(struct player *p, struct bytes command);
 
 #endif

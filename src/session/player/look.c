@@ -383,3 +383,23 @@ bool player_is_fresh(const struct player *p)
 {
 	return p->stage.fresh;
 }
+
+struct player_mark player_command_mark(const struct player *p)
+{
+	for (size_t i = player_inputs_begun(p); i > player_step_input(p); i--)
+		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
+			return p->b->inputs.v[i - 1]->mark;
+	return player_mark(p);
+}
+
+bool player_is_inside_step(const struct player *p)
+{
+	if (p->at.event || !player_is_lesson(p))
+		return p->at.event && p->clock == CLOCK_STOPPED;
+	size_t end = branch_step_end(p->b, player_step_number(p)).input;
+
+	for (size_t i = p->at.input; i < end; i++)
+		if (p->b->inputs.v[i]->kind == ITEM_COMMAND)
+			return true;
+	return false;
+}

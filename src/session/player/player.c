@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/die.h"
+#include "session/player/forecast.h"
 #include "session/player/long_runs.h"
 
 enum { MEMORY_LIMIT = 24 << 20 };

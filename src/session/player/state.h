@@ -138,8 +138,6 @@ bool player_find_rewind(const struct player *p, struct input *in, struct buf *er
 void player_consider_interrupt(struct player *p, struct input *in);
 /* interrupt.c: writes an input that was interrupted as what it has been. */
 void player_write_interrupt(struct player *p);
-/* Adds a command that lets time pass at the end of free play, and tells the session of it. */
-bool player_add_step_of_time(struct player *p, struct bytes command);
 /* Keeps a checkpoint of the present position. */
 void player_save_point(struct player *p, bool passing);
 /* The first position that one can go back to: behind the set-up. */

@@ -40,6 +40,8 @@ const struct trace *player_trace(const struct player *p);
  * date. */
 const struct recent *player_recent(struct player *p);
 struct player_mark player_mark(const struct player *p);
+/* Returns the counters at the start of the step's newest command; player_mark if it has begun none. */
+struct player_mark player_command_mark(const struct player *p);
 
 /* --- position and steps */
 
@@ -54,6 +56,9 @@ size_t player_first_traced(const struct player *p);
 uint64_t player_step_record(const struct player *p, size_t k);
 /* True for a script whose steps are marked by its author, such as a demo. */
 bool player_is_lesson(const struct player *p);
+/* True between two events of a command, and before a further command of a lesson's step.  False while
+ * the clock runs in real time. */
+bool player_is_inside_step(const struct player *p);
 /* True in a branch of free play that left a script. */
 bool player_left_script(const struct player *p);
 

@@ -8,6 +8,7 @@
 #include "tui/layout/scene.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/story/commentary.h"
+#include "tui/panes/story/event_story.h"
 #include "tui/panes/story/selection_story.h"
 #include "tui/panes/parts.h"
 
@@ -116,6 +117,16 @@ static struct story story_at_rest(const struct scene *s)
 	return t;
 }
 
+/* Between two events, their caption replaces the narration, and precedes the status of `serve`. */
+static bool tells_event(const struct scene *s)
+{
+	if (s->v->asks || s->v->said[0] || s->v->asked[0])
+		return false;
+	if (s->v->clients)
+		return !s->v->playing && (player_is_inside_step(s->p) || s->w->cfg.stepping);
+	return player_is_inside_step(s->p);
+}
+
 static struct story story_of(const struct scene *s)
 {
 	struct story t = {0};
@@ -126,11 +137,12 @@ static struct story story_of(const struct scene *s)
 	}
 	if (s->v->moving && !s->v->clients)
 		return story_in_motion(s);
-	if (s->v->clients || s->v->asks || s->v->said[0] || s->v->asked[0] ||
-	    !commentary_is_inside_command(s))
+	if (!tells_event(s))
 		return story_at_rest(s);
 	put_violation(s, &t.told);
-	commentary_write_event(s, &t.told);
+	event_story_write(&t.told, s);
+	if (s->v->clients)
+		buf_printf(&t.told, "\n%s", s->v->clients);
 	return t;
 }
 

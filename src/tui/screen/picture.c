@@ -35,7 +35,7 @@ static void path(const struct scene *s, struct canvas *c, struct rect r)
 		draw_strip(&strip, c, r.x, r.y);
 }
 
-/* "S1 sends entry 2 to S2 and S3. The message to S2 is in flight." */
+/* "S1 sends S2 and S3 a copy of entry 2. The message to S2 is in flight." */
 static bool put_moment(struct buf *out, const struct trace *t, const struct moment *m)
 {
 	if (m->covered || (m->kind == MOMENT_ARRIVAL && !m->lost))

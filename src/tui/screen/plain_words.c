@@ -140,7 +140,7 @@ void plain_members(struct plain *t, bool all)
 
 /* ---- events ---- */
 
-static void tell_events(struct plain *t)
+void plain_events(struct plain *t)
 {
 	const struct trace *trace = player_trace(t->p);
 	struct buf b = {0};
@@ -237,7 +237,7 @@ void plain_step(struct plain *t, bool events)
 	if (player_command_text(p)[0])
 		plain_prose(t, "Command: ", player_command_text(p));
 	if (events)
-		tell_events(t);
+		plain_events(t);
 	tell_output(t);
 	plain_members(t, false);
 	tell_flights(t);

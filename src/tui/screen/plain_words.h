@@ -47,6 +47,8 @@ void plain_prose(struct plain *t, const char *before, const char *text);
 /* Appends the state of every member if `all` is set.  Otherwise it appends that of the changed
  * members, and what the step touched. */
 void plain_members(struct plain *t, bool all);
+/* Says the captions of the trace records that have not been told, except the routine ones. */
+void plain_events(struct plain *t);
 /* Appends the step that has run: its command, output, changes and narration, and the next question.
  * If `events` is set, it includes the captions of its events. */
 void plain_step(struct plain *t, bool events);

@@ -1,5 +1,7 @@
 #include "tui/screen/stops.h"
 
+#include <inttypes.h>
+
 #include "session/player/forecast.h"
 #include "tui/model/caption/caption.h"
 
@@ -19,13 +21,36 @@ static bool run_event(struct player *p)
 	uint64_t first = player_trace(p)->end;
 
 	player_step_event(p);
-	return player_at(p).event % IDLE_EVENTS_MAX == 0 || has_stop(player_trace(p), first);
+	uint64_t event = player_at(p).event;
+
+	return !player_is_inside_step(p) || (event && event % IDLE_EVENTS_MAX == 0) ||
+	       has_stop(player_trace(p), first);
+}
+
+void stop_write_step(struct buf *out, const struct player *p)
+{
+	uint64_t events = player_events_until(p, has_stop, CAPTION_LOOK_BACK);
+
+	buf_puts(out, "step");
+	if (events > 1)
+		buf_printf(out, " %" PRIu64, events);
+}
+
+static bool step_held_command(struct player *p)
+{
+	struct buf command = {0};
+
+	stop_write_step(&command, p);
+	bool has_run = player_add_step_of_time(p, buf_bytes(&command));
+
+	buf_free(&command);
+	return has_run;
 }
 
 bool stop_next(struct player *p)
 {
 	if (player_is_held(p))
-		return player_step_until(p, has_stop, CAPTION_LOOK_BACK);
+		return step_held_command(p);
 	if (!player_at(p).event && !player_next_text(p)[0])
 		return false;
 	while (!run_event(p))
@@ -45,11 +70,10 @@ static uint64_t find_last_stop(struct player *p, uint64_t after, struct player_p
 	return found;
 }
 
-/* The player can only run forward, so this searches ever longer stretches before the present event. */
-bool stop_previous(struct player *p)
+/* Goes to the command's last stop that is not after the present event.  Returns false, at the command's
+ * start, if there is none.  The player can only run forward, so this searches ever longer stretches. */
+static bool seek_in_command(struct player *p)
 {
-	if (!player_back_event(p))
-		return false;
 	struct player_position at = player_at(p);
 	uint64_t found = 0;
 
@@ -59,5 +83,20 @@ bool stop_previous(struct player *p)
 		found = find_last_stop(p, after, at);
 		at.event = after;
 	}
-	return player_seek(p, (struct player_position){at.input, found});
+	player_seek(p, (struct player_position){at.input, found});
+	return found > 0;
+}
+
+bool stop_previous(struct player *p)
+{
+	if (!player_back_event(p))
+		return false;
+	while (!seek_in_command(p) && player_is_inside_step(p)) {
+		if (!player_back_event(p)) /* this is the lesson's first command */
+			return player_back(p);
+		if (run_event(p)) /* the last event of the command before */
+			break;
+		player_back_event(p);
+	}
+	return true;
 }

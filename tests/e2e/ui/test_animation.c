@@ -159,7 +159,7 @@ static void a_replay_moves_its_events_one_by_one(void **state)
 			moved[n++] = a.moving.beat.revision;
 		assert_true(n <= 3);
 		assert_contains(r.picture.p, caches[0]);
-		assert_contains(r.picture.p, "sends w1 the past event");
+		assert_contains(r.picture.p, "w1 gets a past event");
 		assert_int_equal(rig_shows(&r, "│ web-1  v2"), n > 1);
 	} while (animation_advance(&a));
 	assert_memory_equal(moved, ((int64_t[]){4, 5, 6, 0}), sizeof moved);

@@ -73,7 +73,7 @@ static void between_commands_stepping_changes_nothing(void **state)
 	press(s, "put a 1\r ");
 	assert_shows(s, "waiting for S2");
 	press(s, "   ");
-	assert_shows(s, "S3 acknowledges to S2");
+	assert_shows(s, "S3 sends S2 an acknowledgement");
 	stop(s);
 }
 

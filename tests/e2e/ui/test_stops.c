@@ -48,20 +48,20 @@ static void each_path_is_told_in_order(void **state)
 	} paths[] = {
 	    {"watch a",
 	     "put a 1",
-	     {"S1 receives the client's put", "as entry 2", "(fsync)",
-	      "S2 and S3 a copy of entry 2", "S2 acknowledges", "S1 commits entry 2",
-	      "creates revision 2", "S1 responds", "w1 the event PUT a"}},
+	     {"S1 receives the put", "as entry 2", "(fsync)", "S2 and S3 a copy of entry 2",
+	      "S2 sends S1 an acknowledgement", "S1 commits entry 2", "creates revision 2",
+	      "gets S1's response", "w1 gets an event"}},
 	    {"",
 	     "put a 1 --endpoints=S2",
-	     {"S2 forwards the write to S1", "S2 applies entry 2", "S2 responds"}},
+	     {"S2 forwards the write to S1", "S2 applies entry 2", "gets S2's response"}},
 	    {"put a 1",
 	     "get a --endpoints=S2",
 	     {"S2 asks S1", "still leads (ReadIndex)", "S2 answers the heartbeat",
 	      "applied entry 2"}},
-	    {"", "get nope", {"(ReadIndex)", "finds no matching key"}},
+	    {"", "get nope", {"(ReadIndex)", "found no such key"}},
 	    {"put a 1; kill S1",
 	     "put a 2",
-	     {"forwards the write to S1. The message does not reach S1",
+	     {"forwards the write to S1. The message fails to reach S1",
 	      "reaches 1 s. S2's election timer", "asks S1 and S3 to vote", "S3 votes for S2",
 	      "leader of term 2", "reaches 5 s", "times out"}},
 	    {"kill S3; put a 1; put a 2; restart S3",
@@ -72,14 +72,24 @@ static void each_path_is_told_in_order(void **state)
 	     {"its log lacks", "S3 a copy of entries 2 to 3"}},
 	    {"watch a; put a 0; drop w1; put a 1",
 	     "resume w1",
-	     {"resumes on S1 from revision 3", "past event PUT a of revision 3"}},
+	     {"resumes on S1 from revision 3", "past event from S1: the PUT of revision 3"}},
 	    {"watch a; lease grant 3; put a 1 --lease=1",
 	     "wait 4",
 	     {"lease 1 has expired", "appends the lease revoke", "deletes its keys in revision 3",
-	      "DELETE a"}},
+	      "the DELETE"}},
 	    {"put a 1; put a 2",
 	     "compact 3; compact 3",
-	     {"compacts the history before revision 3", "changes no key", "with an error"}},
+	     {"compacts the history before revision 3", "changes no key", "has been compacted"}},
+	    {"stepping on", "watch a", {"w1 asks for events", "creates watcher w1"}},
+	    {"stepping on", "lease grant 5", {"gets S1's response", "S3 applies entry 2"}},
+	    {"", "timeout S2", {"S2's election timer runs out"}},
+	    {"net client S1 --loss=100%", "put a 1 --endpoints=S1", {"the link loses it"}},
+	    {"", "as A put a 1", {"the put from A", "A gets S1's response"}},
+	    {"bug commit-sent --continue",
+	     "put a 1",
+	     {"commits entry 2, which it now knows to be on S1."}},
+	    {"", "member remove S3", {"change the membership"}},
+	    {"kill S1 --at=apply", "put a 1", {"S1 crashes", "no response to its put"}},
 	    {"kill S2 S3", "wait 3", {"S1 steps down"}},
 	};
 
@@ -130,7 +140,7 @@ static void a_fault_names_its_members(void **state)
 		uint64_t first = player_trace(r.p)->end;
 
 		rig_type(&r, cases[i][0]);
-		caption_write_event(&text, player_trace(r.p), first);
+		caption_write_event(&text, player_trace(r.p), first, player_trace(r.p)->end);
 		assert_string_equal(buf_str(&text), cases[i][1]);
 		buf_free(&text);
 		rig_close(&r);
@@ -208,7 +218,7 @@ static void assert_screen_has_changed(struct rig *r, struct buf *before)
 {
 	const char *now = strchr(buf_str(&r->picture), '\n');
 
-	if (player_at(r->p).event)
+	if (player_is_inside_step(r->p))
 		assert_string_not_equal(now, buf_str(before));
 	buf_clear(before);
 	buf_puts(before, now);
@@ -225,10 +235,34 @@ static void assert_is_at(struct rig *r, const struct visit *visit)
 	buf_free(&story);
 }
 
-static void check_session(const regex_t *raw, uint64_t seed)
+/* Goes down to the end, and up again through the same stops. */
+static void check_stops(const regex_t *raw, struct rig *r)
 {
 	VEC(struct visit) visits = {0};
 	struct buf screen = {0};
+
+	while (!player_is_held(r->p) && stop_next(r->p)) {
+		struct visit visit = {.at = player_at(r->p)};
+
+		write_story(r, &visit.story);
+		if (player_is_inside_step(r->p) || !player_is_lesson(r->p))
+			assert_is_prose(raw, buf_str(&visit.story));
+		if (visit.at.event)
+			assert_lacks(buf_str(&visit.story), "is routine");
+		assert_screen_has_changed(r, &screen);
+		vec_push(&visits, visit);
+	}
+	for (size_t i = visits.n; i > 0; i--) {
+		assert_is_at(r, &visits.v[i - 1]);
+		assert_true(stop_previous(r->p));
+		buf_free(&visits.v[i - 1].story);
+	}
+	vec_free(&visits);
+	buf_free(&screen);
+}
+
+static void check_session(const regex_t *raw, uint64_t seed)
+{
 	struct rig r;
 
 	open_after(&r, seed % 5 ? 3 : 5, seed % 4 ? "" : "stepping on");
@@ -237,25 +271,20 @@ static void check_session(const regex_t *raw, uint64_t seed)
 	type_random_commands(&r, seed);
 	check_captions(raw, player_trace(r.p));
 	player_seek(r.p, start);
-	while (!player_is_held(r.p) && stop_next(r.p)) {
-		struct visit visit = {.at = player_at(r.p)};
-
-		write_story(&r, &visit.story);
-		assert_is_prose(raw, buf_str(&visit.story));
-		assert_screen_has_changed(&r, &screen);
-		vec_push(&visits, visit);
-	}
-	for (size_t i = visits.n; i > 0; i--) {
-		assert_is_at(&r, &visits.v[i - 1]);
-		assert_true(stop_previous(r.p));
-		buf_free(&visits.v[i - 1].story);
-	}
-	vec_free(&visits);
-	buf_free(&screen);
+	check_stops(raw, &r);
 	rig_close(&r);
 }
 
-static void check_sessions(uint64_t first_seed, uint64_t last_seed)
+static void check_demo(const regex_t *raw, uint64_t number)
+{
+	struct rig r;
+
+	rig_open_demo(&r, (int)number);
+	check_stops(raw, &r);
+	rig_close(&r);
+}
+
+static void check_each(void (*check)(const regex_t *, uint64_t), uint64_t first, uint64_t last)
 {
 	regex_t raw;
 
@@ -264,21 +293,23 @@ static void check_sessions(uint64_t first_seed, uint64_t last_seed)
 				 "^(S[1-9]|client) (fault|watch|role|lease|reply|request|event) ",
 				 REG_EXTENDED | REG_NOSUB),
 			 0);
-	for (uint64_t seed = first_seed; seed <= last_seed; seed++)
-		check_session(&raw, seed);
+	for (uint64_t i = first; i <= last; i++)
+		check(&raw, i);
 	regfree(&raw);
 }
 
 static void every_press_tells_something_in_both_directions(void **state)
 {
 	(void)state;
-	check_sessions(1, 5);
+	check_each(check_session, 1, 5);
+	check_each(check_demo, 1, 1);
 }
 
 static void slow_every_press_tells_something(void **state)
 {
 	(void)state;
-	check_sessions(6, 60);
+	check_each(check_session, 6, 60);
+	check_each(check_demo, 2, 11);
 }
 
 int main(void)

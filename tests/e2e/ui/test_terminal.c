@@ -298,7 +298,6 @@ static void the_stage_comes_back(void **state)
 	stop(s);
 }
 
-/* What was chosen is chosen at the next start, too. */
 static void an_unfinished_command_is_shown(void **state)
 {
 	struct seen *s = start(80, 24, NULL);
@@ -323,6 +322,7 @@ static void an_unfinished_command_is_shown(void **state)
 	stop(s);
 }
 
+/* What was chosen is chosen at the next start, too. */
 static void theme_and_layout_are_kept(void **state)
 {
 	struct seen *s = start(80, 24, NULL);

@@ -149,7 +149,8 @@ void endpoint_wake(struct world *w, unsigned address)
 	sim_cause_at(w, WORK_SYNC, 0, address, w->now_ms);
 }
 
-void endpoint_log(struct world *w, unsigned address, const char *format, ...)
+void endpoint_log(struct world *w, unsigned address, enum endpoint_news news, const char *format,
+		  ...)
 {
 	struct buf line = {0};
 	va_list ap;
@@ -161,6 +162,7 @@ void endpoint_log(struct world *w, unsigned address, const char *format, ...)
 	va_end(ap);
 	trace_add(w->trace, &(struct trace_record){.kind = TRACE_LOG,
 						   .level = TRACE_STORY,
+						   .endpoint_news = news,
 						   .endpoint = (uint8_t)address,
 						   .log_line = heap_dup(w->heap, line.p, line.n)});
 	buf_free(&line);

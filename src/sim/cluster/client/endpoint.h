@@ -90,8 +90,8 @@ void endpoint_send(struct world *w, uint64_t stream, struct delivery d);
 /* Schedules the kind's `wake` as a later event of this instant. */
 void endpoint_wake(struct world *w, unsigned address);
 /* Adds a line to the trace. */
-void endpoint_log(struct world *w, unsigned address, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+void endpoint_log(struct world *w, unsigned address, enum endpoint_news news, const char *format,
+		  ...) __attribute__((format(printf, 4, 5)));
 /* Tells observers that a request made the newest revision of S1's store; call 0: no client sent it. */
 void endpoint_wrote(struct world *w, uint64_t call, const struct request *req);
 

@@ -31,7 +31,7 @@ const char *endpoint_start(struct world *w, unsigned address)
 	if (failure)
 		return failure;
 	e->up = true;
-	endpoint_log(w, address, "started");
+	endpoint_log(w, address, ENDPOINT_STARTED, "started");
 	client_ask_again(w);
 	lease_streams_review(w);
 	watch_client_endpoint_started(w, address);
@@ -43,7 +43,7 @@ void endpoint_kill(struct world *w, unsigned address)
 	struct endpoint *e = &w->endpoints[address - ADDRESS_FIRST_ENDPOINT];
 
 	e->up = false;
-	endpoint_log(w, address, "killed");
+	endpoint_log(w, address, ENDPOINT_KILLED, "killed");
 	e->kind->stop(w, endpoint_state(w, address));
 	lease_streams_review(w);
 	client_endpoint_died(w, address);

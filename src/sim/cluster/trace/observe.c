@@ -79,10 +79,13 @@ static void committed(struct world *w, const struct member *m, uint64_t before)
 {
 	if (!w->trace)
 		return;
-	if (leads(m))
-		stages_note_commit(w, m, before, counted_voters(w, m));
+	bool is_leader = leads(m);
+	uint16_t voters = is_leader ? counted_voters(w, m) : 0;
+
+	if (is_leader)
+		stages_note_commit(w, m, before, voters);
 	record(w, TRACE_STORY, .kind = TRACE_COMMIT, .member = (uint8_t)m->number,
-	       .commit = {raft_commit(m->raft)}, .leads = leads(m));
+	       .commit = {raft_commit(m->raft), voters}, .leads = is_leader);
 }
 
 bool observe_after(struct world *w, struct member *m, const struct observed *before)

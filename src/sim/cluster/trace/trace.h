@@ -61,6 +61,16 @@ enum watch_news {
 	WATCH_READS	     /* it does again; level raft */
 };
 
+enum endpoint_news {
+	ENDPOINT_STARTED,
+	ENDPOINT_KILLED,
+	ENDPOINT_CACHE_HIT,
+	ENDPOINT_CACHE_MISS,
+	ENDPOINT_SHARED_WATCH,
+	ENDPOINT_RELAYED_EVENTS,
+	ENDPOINT_INSERTED
+};
+
 struct compaction_sample;
 struct event;
 struct request;
@@ -172,6 +182,7 @@ struct trace_record {
 		struct trace_fsync fsync;
 		struct {
 			uint64_t index;
+			uint16_t voters; /* whose copies a leader has counted; bit i is S(i) */
 		} commit;
 		struct trace_apply apply;
 		struct trace_delivery delivery;
@@ -179,7 +190,10 @@ struct trace_record {
 		struct trace_lease lease;
 		struct trace_watch watch;
 		struct trace_fault fault;
-		const char *log_line; /* in the heap */
+		struct {
+			const char *log_line;		  /* in the heap */
+			enum endpoint_news endpoint_news; /* what an endpoint's line reports */
+		};
 		struct hard_state hard_state;
 		const struct compaction_sample *compaction;
 		struct trace_msg msg;

@@ -36,7 +36,7 @@ static void insert(struct world *w, const struct call *c, struct mvcc_txn *txn)
 	if (before)
 		agenda_remove(&k->expiry, (uint64_t)before->main);
 	kine_start_ttl(w, row);
-	endpoint_log(w, ADDRESS_K1, "insert row %" PRId64, row->main);
+	endpoint_log(w, ADDRESS_K1, ENDPOINT_INSERTED, "insert row %" PRId64, row->main);
 	endpoint_wrote(w, c ? c->id : 0, c ? c->req : &own);
 }
 

@@ -23,7 +23,8 @@ static const struct response *local_response(struct world *w, struct proxy *p,
 		return NULL;
 	const struct response *cached = range_cache_get(&p->cache, &req->range);
 
-	endpoint_log(w, p->address, "cache %s", cached ? "hit" : "miss");
+	endpoint_log(w, p->address, cached ? ENDPOINT_CACHE_HIT : ENDPOINT_CACHE_MISS, "cache %s",
+		     cached ? "hit" : "miss");
 	return cached;
 }
 

@@ -166,8 +166,8 @@ static void merge(struct world *w, struct proxy *p, struct shared_watch *s)
 	uint32_t joining = s->receivers.v[0].watcher, first = target->receivers.v[0].watcher;
 
 	if (joining < FIRST_RELAY && first < FIRST_RELAY)
-		endpoint_log(w, p->address, "w%" PRIu32 " shares the watch of w%" PRIu32, joining,
-			     first);
+		endpoint_log(w, p->address, ENDPOINT_SHARED_WATCH,
+			     "w%" PRIu32 " shares the watch of w%" PRIu32, joining, first);
 	for (size_t i = 0; i < s->receivers.n; i++) {
 		struct watch_receiver r = s->receivers.v[i];
 		if (r.next_rev < s->next_rev)
@@ -193,8 +193,8 @@ void proxy_relayed(struct world *w, struct actor *a, uint32_t relay, const struc
 	p->watches.events_in += d->r.nevents;
 	p->watches.events_out += sent;
 	if (d->r.nevents)
-		endpoint_log(w, p->address, "events: %zu from S%u, %zu out", d->r.nevents, d->from,
-			     sent);
+		endpoint_log(w, p->address, ENDPOINT_RELAYED_EVENTS,
+			     "events: %zu from S%u, %zu out", d->r.nevents, d->from, sent);
 	if (d->refused || d->r.canceled) {
 		close_watch(w, &p->watches, s);
 		return;

@@ -3,7 +3,7 @@
 #include "base/minmax.h"
 #include "tui/model/caption/writer.h"
 
-enum { SENTENCES_MAX = 2 }; /* of one event; STORY has two rows at the least */
+enum { SENTENCES_MAX = 3 }; /* of one event */
 
 static enum caption_rank describe(struct caption *c)
 {
@@ -34,6 +34,8 @@ static enum caption_rank describe(struct caption *c)
 		return caption_lease(c);
 	case TRACE_TRUNCATE:
 		return caption_truncate(c);
+	case TRACE_WATCH_REQUEST:
+		return caption_watch_request(c);
 	case TRACE_WATCH:
 		return caption_watch(c);
 	case TRACE_FAULT:
@@ -42,7 +44,6 @@ static enum caption_rank describe(struct caption *c)
 		return caption_log_line(c);
 	case TRACE_TICK:
 	case TRACE_HARD_STATE:
-	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION: /* its apply tells it */
 		break;
 	}
@@ -55,7 +56,8 @@ static enum caption_rank write_sentence(struct caption *c)
 	size_t start = c->out->n;
 
 	c->r = trace_get(c->trace, c->number);
-	enum caption_rank rank = c->r->level == TRACE_STORY ? describe(c) : CAPTION_NONE;
+	bool is_finer = c->r->level == TRACE_RAFT || c->r->level == TRACE_ALL;
+	enum caption_rank rank = is_finer ? CAPTION_NONE : describe(c);
 
 	if (c->out->n > start)
 		buf_putc(c->out, '.');
@@ -83,14 +85,15 @@ enum caption_rank caption_highest_rank(const struct trace *t, uint64_t first, ui
 	return highest;
 }
 
-enum caption_rank caption_write_event(struct buf *out, const struct trace *t, uint64_t first)
+enum caption_rank caption_write_event(struct buf *out, const struct trace *t, uint64_t first,
+				      uint64_t end)
 {
-	enum caption_rank rank = caption_highest_rank(t, first, t->end);
+	enum caption_rank rank = caption_highest_rank(t, first, end);
 	struct buf sentence = {0};
 	const char *rule = NULL;
 	unsigned count = 0;
 
-	for (uint64_t i = first; rank != CAPTION_NONE && i < t->end; i++) {
+	for (uint64_t i = first; rank != CAPTION_NONE && i < end; i++) {
 		struct caption c = {.out = &sentence, .trace = t, .number = i};
 
 		buf_clear(&sentence);

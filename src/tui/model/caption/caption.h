@@ -24,9 +24,10 @@ enum caption_rank {
 enum caption_rank caption_write(struct buf *out, const struct trace *t, uint64_t record);
 /* Returns the highest rank among the records from `first` to before `end` that the trace still has. */
 enum caption_rank caption_highest_rank(const struct trace *t, uint64_t first, uint64_t end);
-/* Appends the captions of the highest rank among the records from `first` on, which must belong to
- * one event.  A single caption may be followed by the rule that it shows.  Returns that rank. */
-enum caption_rank caption_write_event(struct buf *out, const struct trace *t, uint64_t first);
+/* Appends the captions of the highest rank among an event's records, from `first` to before `end`.
+ * A single caption may be followed by the rule that it shows.  Returns that rank. */
+enum caption_rank caption_write_event(struct buf *out, const struct trace *t, uint64_t first,
+				      uint64_t end);
 /* Returns a static noun for a Raft message, such as "request for a vote". */
 const char *caption_message_noun(enum message_type type);
 

@@ -1,6 +1,7 @@
 /* Captions for requests, responses, watches and leases. */
 #include <inttypes.h>
 
+#include "base/plural.h"
 #include "base/text.h"
 #include "etcd/api/request_name.h"
 #include "sim/cluster/world.h"
@@ -10,7 +11,17 @@ static const char *request_noun(const struct request *q)
 {
 	const char *name = request_command_name(q->kind);
 
+	if (q->kind == REQ_STATUS)
+		return "status request";
 	return name ? name : "request";
+}
+
+static void write_client(struct buf *out, const char *name, const char *if_unnamed)
+{
+	if (strcmp(name, DEFAULT_CLIENT) == 0)
+		buf_puts(out, if_unnamed);
+	else
+		text_safe(out, bytes_of(name), false);
 }
 
 enum caption_rank caption_request(struct caption *c)
@@ -18,63 +29,74 @@ enum caption_rank caption_request(struct caption *c)
 	const struct trace_request *request = &c->r->request;
 	const struct request *q = request->req;
 
-	buf_printf(c->out, "%s receives ", caption_place(c));
-	if (strcmp(request->client, DEFAULT_CLIENT) == 0)
-		buf_puts(c->out, "the client");
-	else
-		text_safe(c->out, bytes_of(request->client), false);
+	buf_printf(c->out, "%s receives the ", caption_place(c));
 	if (q->kind == REQ_LEASE_KEEP_ALIVE)
-		buf_printf(c->out, "'s keep-alive for lease %" PRIx64, (uint64_t)q->keep_alive.id);
+		buf_printf(c->out, "keep-alive for lease %" PRIx64, (uint64_t)q->keep_alive.id);
 	else
-		buf_printf(c->out, "'s %s", request_noun(q));
+		buf_puts(c->out, request_noun(q));
+	buf_puts(c->out, " from ");
+	write_client(c->out, request->client, "the client");
 	if (request->abandoned)
-		buf_puts(c->out, ", although the client has given up");
+		buf_puts(c->out, ", which has already given up");
 	return CAPTION_STOP;
 }
 
-/* Appends the first half of "S1 ..., and responds". */
 static void write_lookup(struct caption *c, const struct range_response *found)
 {
-	if (!found->count)
-		buf_puts(c->out, "finds no matching key in its keyIndex, and ");
-	else if (found->count == 1 && found->n)
-		buf_puts(c->out, "finds the key in its keyIndex, reads it from bbolt, and ");
-	else if (found->n)
-		buf_puts(c->out, "finds the keys in its keyIndex, reads from bbolt, and ");
+	if (found->count)
+		buf_printf(c->out,
+			   " gets the key%s that %s found in its keyIndex and read from bbolt",
+			   plural(found->n), caption_place(c));
+	else
+		buf_printf(c->out, " gets an empty response: %s found no such key",
+			   caption_place(c));
 }
 
+/* The record is made when the response arrives, which on a slow link is later than the read. */
 static void write_response(struct caption *c, const char *request)
 {
 	const struct response *response = c->r->reply.response;
+	bool is_lookup = response && response->kind == REQ_RANGE && c->r->member;
 
 	if (response && response->error) {
-		buf_printf(c->out, "The client's %s ends with an error", request);
-		return;
-	}
-	buf_printf(c->out, "%s ", caption_place(c));
-	if (response && response->kind == REQ_RANGE && c->r->member)
+		buf_printf(c->out, " gets an error for its %s: \"", request);
+		text_safe(c->out, bytes_of(response_error_text(response)), false);
+		buf_putc(c->out, '"');
+	} else if (is_lookup && (response->range.n || !response->range.count)) {
 		write_lookup(c, &response->range);
-	buf_printf(c->out, "responds to the %s", request);
+	} else {
+		buf_printf(c->out, " gets %s's response to its %s", caption_place(c), request);
+		if (response && response->kind == REQ_TXN && !response->txn.succeeded)
+			buf_puts(c->out, ": a compare failed");
+	}
+}
+
+static bool is_its_request(const struct trace_record *r, const struct trace_record *other)
+{
+	return other->kind == TRACE_REQUEST && other->request.call == r->reply.call;
 }
 
 enum caption_rank caption_reply(struct caption *c)
 {
+	const struct trace_record *arrival = caption_find_earlier(c, is_its_request);
 	const char *request = request_noun(c->r->reply.req);
 
+	write_client(c->out, arrival ? arrival->request.client : DEFAULT_CLIENT, "The client");
 	switch ((enum call_ending)c->r->reply.ending) {
 	case ENDED_BY_RESPONSE:
 		write_response(c, request);
 		break;
 	case ENDED_BY_DEADLINE:
-		buf_printf(c->out, "The client has no response to its %s, and times out", request);
+		buf_printf(c->out, " has no response to its %s, and times out", request);
 		break;
 	case ENDED_BY_INTERRUPT:
-		buf_printf(c->out, "The client cancels its %s", request);
+		buf_printf(c->out, " cancels its %s", request);
 		break;
 	case ENDED_BY_EXIT:
 	case ENDED_BY_CUT:
 	case ENDED_BY_SILENCE:
-		buf_printf(c->out, "The client loses its connection, so its %s fails", request);
+		buf_printf(c->out, " loses its connection, and gets no response to its %s",
+			   request);
 		break;
 	}
 	return CAPTION_STOP;
@@ -85,14 +107,23 @@ enum caption_rank caption_delivery(struct caption *c)
 	const struct trace_delivery *delivery = &c->r->delivery;
 	const struct row *row = delivery->event->row;
 
-	buf_printf(c->out, "%s sends w%" PRIu32 " the %sevent %s ", caption_place(c),
-		   delivery->watcher, delivery->replayed ? "past " : "",
-		   row_is_tombstone(row) ? "DELETE" : "PUT");
-	text_word(c->out, row_key(row));
-	buf_printf(c->out, " of revision %" PRId64, row->main);
+	buf_printf(c->out,
+		   "Watcher w%" PRIu32 " gets %s event from %s: the %s of revision %" PRId64,
+		   delivery->watcher, delivery->replayed ? "a past" : "an", caption_place(c),
+		   row_is_tombstone(row) ? "DELETE" : "PUT", row->main);
+	if (row_sub(row))
+		buf_printf(c->out, " (its change number %u)", row_sub(row) + 1);
 	if (delivery->replayed)
-		c->rule = "It reads past events from its stored history.";
+		c->rule = "Past events are read from the store's history.";
 	return CAPTION_STOP;
+}
+
+enum caption_rank caption_watch_request(struct caption *c)
+{
+	buf_printf(c->out, "Watcher w%" PRIu32 " asks for events", c->r->watch.watcher);
+	if (c->r->watch.revision > 0)
+		buf_printf(c->out, " from revision %" PRId64 " on", c->r->watch.revision);
+	return CAPTION_DETAIL;
 }
 
 enum caption_rank caption_watch(struct caption *c)
@@ -141,6 +172,7 @@ enum caption_rank caption_lease(struct caption *c)
 		buf_printf(c->out,
 			   "%s restarts the countdown of lease %" PRIx64 ", only in its memory",
 			   place, id);
+		c->rule = "Only the leader counts down, so a follower forwards a keep-alive.";
 		break;
 	case LEASE_EXPIRED:
 		buf_printf(c->out, "%s finds that lease %" PRIx64 " has expired", place, id);

@@ -1,7 +1,7 @@
-/* Captions for changes to a member's log, store and role. */
+/* Captions for what a member does to its log, store and role, and what an endpoint does. */
 #include <inttypes.h>
 
-#include "base/text.h"
+#include "commands/why/story/sentences.h"
 #include "etcd/api/request_name.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/caption/writer.h"
@@ -64,12 +64,10 @@ enum caption_rank caption_commit(struct caption *c)
 			   c->r->commit.index);
 		return CAPTION_DETAIL;
 	}
-	const struct trace_record *receipt = caption_group(c, is_receipt).first;
-
-	buf_printf(c->out, "S%u commits entry %" PRIu64 ": ", c->r->member, c->r->commit.index);
-	if (receipt && receipt->msg.type == MSG_APP_RESP)
-		buf_printf(c->out, "with S%u's acknowledgement, ", receipt->peer);
-	buf_puts(c->out, "a majority has it");
+	buf_printf(c->out, "S%u commits entry %" PRIu64, c->r->member, c->r->commit.index);
+	buf_puts(c->out, c->r->commit.voters ? ", which it now knows to be on " : "");
+	put_member_list(c->out, c->r->commit.voters);
+	c->rule = "Raft requires a majority, and does not wait for the others.";
 	return CAPTION_STOP;
 }
 
@@ -88,14 +86,17 @@ static bool awaits_apply(const struct trace_record *r, const struct trace_record
 	       r->apply.entry->payload && other->request.call == r->apply.entry->payload->call;
 }
 
+/* q is NULL for an entry without a request. */
 static void write_effect(struct caption *c, const struct request *q)
 {
 	const struct trace_apply *apply = &c->r->apply;
 	bool has_revision = apply->revision_after > apply->revision_before;
 
-	if (apply->changed_leases && q->kind == REQ_LEASE_GRANT) {
+	if (apply->entry->type != ENTRY_NORMAL) {
+		buf_puts(c->out, "is a request to change the membership");
+	} else if (q && apply->changed_leases && q->kind == REQ_LEASE_GRANT) {
 		buf_printf(c->out, "creates lease %" PRIx64, (uint64_t)q->grant.id);
-	} else if (apply->changed_leases && q->kind == REQ_LEASE_REVOKE) {
+	} else if (q && apply->changed_leases && q->kind == REQ_LEASE_REVOKE) {
 		buf_printf(c->out, "ends lease %" PRIx64, (uint64_t)q->revoke.id);
 		if (has_revision)
 			buf_printf(c->out, " and deletes its keys in revision %" PRId64,
@@ -103,11 +104,12 @@ static void write_effect(struct caption *c, const struct request *q)
 	} else if (has_revision) {
 		buf_printf(c->out, "creates revision %" PRId64 " of its store",
 			   apply->revision_after);
-	} else if (caption_group(c, is_compaction).first) {
+	} else if (q && caption_group(c, is_compaction).first) {
 		buf_printf(c->out, "compacts the history before revision %" PRId64,
 			   q->compaction.revision);
 	} else {
-		buf_puts(c->out, "changes no key");
+		buf_printf(c->out, "changes no key: its store is at revision %" PRId64,
+			   apply->revision_after);
 	}
 }
 
@@ -123,10 +125,7 @@ enum caption_rank caption_apply(struct caption *c)
 		return CAPTION_STOP;
 	}
 	buf_printf(c->out, "S%u applies entry %" PRIu64 ", which ", c->r->member, apply->index);
-	if (q)
-		write_effect(c, q);
-	else
-		buf_puts(c->out, "changes no key");
+	write_effect(c, q);
 	bool is_awaited = c->r->leads ? q != NULL : caption_find_earlier(c, awaits_apply) != NULL;
 
 	return is_awaited ? CAPTION_STOP : CAPTION_DETAIL;
@@ -146,7 +145,7 @@ static enum caption_rank write_follower(struct caption *c)
 		if (member_ids[i] == role->leader_id)
 			leader = i + 1;
 	if (leader)
-		buf_printf(c->out, " learns that S%u is the leader of term %" PRIu64, leader,
+		buf_printf(c->out, " hears from S%u, the leader of term %" PRIu64, leader,
 			   role->term);
 	else
 		buf_printf(c->out, " is now a follower in term %" PRIu64, role->term);
@@ -190,11 +189,30 @@ enum caption_rank caption_role(struct caption *c)
 	return CAPTION_STOP;
 }
 
+static const char *endpoint_predicate(enum endpoint_news news)
+{
+	switch (news) {
+	case ENDPOINT_STARTED:
+		return "starts";
+	case ENDPOINT_KILLED:
+		return "crashes";
+	case ENDPOINT_CACHE_HIT:
+		return "finds the response in its cache";
+	case ENDPOINT_CACHE_MISS:
+		return "does not have the response in its cache";
+	case ENDPOINT_SHARED_WATCH:
+		return "lets a watcher share a watch that it already has";
+	case ENDPOINT_RELAYED_EVENTS:
+		return "gets events from a member, and copies them to its watchers";
+	case ENDPOINT_INSERTED:
+		break;
+	}
+	return "inserts a row into its SQL table";
+}
+
 /* Only proxies and other endpoints log at the level that has captions. */
 enum caption_rank caption_log_line(struct caption *c)
 {
-	buf_printf(c->out, "%s reports \"", caption_place(c));
-	text_safe(c->out, bytes_of(c->r->log_line), false);
-	buf_putc(c->out, '"');
+	buf_printf(c->out, "%s %s", caption_place(c), endpoint_predicate(c->r->endpoint_news));
 	return CAPTION_STOP;
 }

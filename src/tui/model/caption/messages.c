@@ -65,10 +65,12 @@ static bool is_precedent(const struct trace_record *r, const struct trace_record
 {
 	if (other->kind == TRACE_REQUEST)
 		return serves_request(&r->msg);
-	return other->kind == TRACE_FAULT || (is_copy(r, other) && other->peer == r->peer);
+	if (other->kind == TRACE_FAULT)
+		return r->msg.type != MSG_APP_RESP;
+	return is_copy(r, other) && other->peer == r->peer;
 }
 
-/* True if the same message took the same way before, with no fault or new request in between. */
+/* True if the same message took the same way before, and no fault or request has made it news again. */
 static bool is_repeated(const struct caption *c)
 {
 	const struct trace_record *precedent = caption_find_earlier(c, is_precedent);
@@ -104,10 +106,8 @@ static bool is_upkeep(const struct caption *c)
 	       !announces_commit(c);
 }
 
-static enum caption_rank rank_of_message(const struct caption *c, struct record_group copies)
+static enum caption_rank rank_of_message(const struct caption *c)
 {
-	if (copies.first != c->r)
-		return CAPTION_NONE;
 	if (is_repeated(c))
 		return CAPTION_ROUTINE;
 	return is_upkeep(c) ? CAPTION_DETAIL : CAPTION_STOP;
@@ -126,7 +126,7 @@ static void write_append(struct caption *c, const char *to)
 	} else if (announces_commit(c)) {
 		buf_printf(c->out, "announces to %s that entry %" PRIu64 " is committed", to,
 			   m->commit);
-		c->rule = "Each member applies a committed entry to its own store.";
+		c->rule = "A member may apply an entry once it knows that.";
 	} else {
 		buf_printf(c->out, "asks %s whether their logs match up to entry %" PRIu64, to,
 			   m->index);
@@ -143,8 +143,8 @@ static void write_append_response(struct caption *c, const char *to)
 	else if (!m->index)
 		buf_printf(c->out, "tells %s that it is already in term %" PRIu64, to, m->term);
 	else
-		buf_printf(c->out, "acknowledges to %s that entry %" PRIu64 " is on its disk", to,
-			   m->index);
+		buf_printf(c->out, "sends %s an acknowledgement: entry %" PRIu64 " is on its disk",
+			   to, m->index);
 }
 
 /* Returns false for a message that is not part of an election. */
@@ -188,11 +188,11 @@ static void write_message(struct caption *c, const char *to)
 		buf_printf(c->out, "forwards the write to %s", to);
 		c->rule = "Only the leader adds writes to the log.";
 	} else if (m->type == MSG_READ_INDEX) {
-		buf_printf(c->out, "asks %s for its last committed entry (ReadIndex)", to);
-		c->rule = "A linearizable read must see every committed write.";
+		buf_printf(c->out, "asks %s how far the log is committed (ReadIndex)", to);
+		c->rule = "The read must see every committed write.";
 	} else if (m->type == MSG_READ_INDEX_RESP) {
-		buf_printf(c->out, "tells %s to read once it has applied entry %" PRIu64, to,
-			   m->index);
+		buf_printf(c->out, "answers that %s may read after it has applied entry %" PRIu64,
+			   to, m->index);
 		c->rule = "A majority has confirmed the leader, so that entry is recent enough.";
 	} else if (m->type == MSG_HEARTBEAT && m->has_context) {
 		buf_printf(c->out, "sends %s a heartbeat to check that it still leads (ReadIndex)",
@@ -217,7 +217,7 @@ enum caption_rank caption_send(struct caption *c)
 	buf_printf(c->out, "S%u ", c->r->member);
 	write_message(c, buf_str(&receivers));
 	buf_free(&receivers);
-	return rank_of_message(c, copies);
+	return copies.first == c->r ? rank_of_message(c) : CAPTION_NONE;
 }
 
 enum caption_rank caption_receipt(struct caption *c)
@@ -233,15 +233,18 @@ static bool is_its_send(const struct trace_record *r, const struct trace_record 
 	       is_same_message(&r->msg, &other->msg);
 }
 
+/* A loss in the sender's own event is told after the message, and only together with it. */
 enum caption_rank caption_loss(struct caption *c)
 {
-	struct record_group copies = caption_group(c, is_copy);
+	struct record_group copies = caption_group(c, is_copy),
+			    sent = caption_group(c, is_its_send);
+	struct caption send = {.trace = c->trace, .number = sent.first_number, .r = sent.first};
 
-	if (caption_group(c, is_its_send).first)
-		buf_puts(c->out, "The message does not reach ");
+	if (sent.first)
+		buf_puts(c->out, "The message fails to reach ");
 	else
-		buf_printf(c->out, "S%u's %s does not reach ", c->r->member,
+		buf_printf(c->out, "S%u's %s fails to reach ", c->r->member,
 			   caption_message_noun(c->r->msg.type));
 	put_member_list(c->out, copies.peers);
-	return rank_of_message(c, copies);
+	return copies.first == c->r ? rank_of_message(sent.first ? &send : c) : CAPTION_NONE;
 }

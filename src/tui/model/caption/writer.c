@@ -34,7 +34,7 @@ struct record_group caption_group(const struct caption *c, record_test *test)
 		if (!test(c->r, other))
 			continue;
 		if (!group.first)
-			group.first = other;
+			group = (struct record_group){.first = other, .first_number = i};
 		group.peers |= 1U << other->peer;
 	}
 	return group;

@@ -22,6 +22,7 @@ typedef bool record_test(const struct trace_record *r, const struct trace_record
 /* The records of one event that share a caption. */
 struct record_group {
 	const struct trace_record *first; /* NULL if the group is empty */
+	uint64_t first_number;		  /* its number in the trace */
 	unsigned peers;			  /* bit i is set if S(i) is the peer of a record */
 };
 
@@ -42,6 +43,7 @@ void caption_write_entries(struct caption *c, uint64_t first, uint64_t last);
 enum caption_rank caption_request(struct caption *c);
 enum caption_rank caption_reply(struct caption *c);
 enum caption_rank caption_delivery(struct caption *c);
+enum caption_rank caption_watch_request(struct caption *c);
 enum caption_rank caption_watch(struct caption *c);
 enum caption_rank caption_lease(struct caption *c);
 /* members.c */

@@ -5,6 +5,7 @@
 #include "session/attempt/allow.h"
 #include "session/exercise/notes.h"
 #include "tui/panes/story/commentary.h"
+#include "tui/panes/story/event_story.h"
 #include "tui/panes/story/selection_story.h"
 
 enum item_look { LOOK_TEXT, LOOK_ASIDE, LOOK_TASK, LOOK_OPEN, LOOK_MET, LOOK_FAILED, LOOK_ADVICE };
@@ -56,8 +57,8 @@ static void add_story(struct reader *r, enum item_rank rank)
 		return;
 	struct buf *text =
 	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : r->s->v->said);
-	if (!text->n && commentary_is_inside_command(r->s))
-		commentary_write_event(r->s, text);
+	if (!text->n && player_is_inside_step(r->s->p))
+		event_story_write(text, r->s);
 	if (!text->n)
 		attempt_put_effect(text, r->a);
 	if (!text->n && r->a->changed_line == r->a->nlines)

@@ -9,10 +9,10 @@
 #include "kube/components/api.h"
 #include "kube/components/view.h"
 #include "sim/cluster/sim.h"
-#include "tui/model/caption/caption.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/observation.h"
 #include "tui/panes/parts.h"
+#include "tui/panes/story/event_story.h"
 #include "tui/panes/story/story_room.h"
 #include "commands/why/story/narrative.h"
 
@@ -31,41 +31,6 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 	}
 	buf_free(&why);
 	return failed;
-}
-
-/* Returns the step's first record that is not older than that event and time, or the trace's end. */
-static uint64_t first_record_since(const struct scene *s, uint64_t event, int64_t ms)
-{
-	const struct trace *t = player_trace(s->p);
-	uint64_t i = t->end;
-
-	for (; i > t->first && i > s->mark.ntrace; i--)
-		if (trace_get(t, i - 1)->event < event || trace_get(t, i - 1)->ms < ms)
-			break;
-	return i;
-}
-
-bool commentary_is_inside_command(const struct scene *s)
-{
-	return player_at(s->p).event && player_clock(s->p) == CLOCK_STOPPED;
-}
-
-void commentary_write_event(const struct scene *s, struct buf *out)
-{
-	const struct trace *t = player_trace(s->p);
-	uint64_t of_instant = first_record_since(s, 0, s->w->now_ms);
-	uint64_t of_event = first_record_since(s, s->w->events, s->w->now_ms);
-
-	if (s->w->now_ms > s->mark.ms &&
-	    caption_highest_rank(t, of_instant, of_event) < CAPTION_STOP) {
-		buf_puts(out, "The clock reaches ");
-		time_put_clock(out, s->w->now_ms);
-		buf_puts(out, ". ");
-	}
-	if (caption_write_event(out, t, of_event) == CAPTION_NONE)
-		buf_puts(out, s->w->events > s->mark.events
-				  ? "This event is routine, like a timer's tick or a heartbeat."
-				  : "The simulation is stopped between two events.");
 }
 
 /* ---- what the user can do next ---- */
@@ -214,11 +179,9 @@ static void put_whatif_hint(const struct scene *s, struct buf *out)
 /* True after a `step` that has passed no stop before its last event, as when SPACE ends a held command. */
 static bool is_short_step(const struct scene *s)
 {
-	uint64_t of_event = first_record_since(s, s->w->events, s->w->now_ms);
-
 	return player_command_row(s->p) == &cmd_step &&
 	       !client_result_find(player_shell(s->p)->account.command.results, CLIENT_FAILED) &&
-	       caption_highest_rank(player_trace(s->p), s->mark.ntrace, of_event) < CAPTION_STOP;
+	       !event_story_has_passed_stop(s);
 }
 
 static void write_outcome(const struct scene *s, struct buf *out)
@@ -231,9 +194,9 @@ static void write_outcome(const struct scene *s, struct buf *out)
 		write_narrative(s, out);
 		put_whatif_hint(s, out);
 	} else if (sh->held || sim_pending(s->w)) {
-		commentary_write_event(s, out);
+		event_story_write(out, s);
 	} else if (is_short_step(s)) {
-		commentary_write_event(s, out);
+		event_story_write(out, s);
 		buf_putc(out, ' ');
 		put_hint(s, out, false);
 	} else {
@@ -248,8 +211,8 @@ void commentary_put(const struct scene *s, struct buf *out)
 	if (player_left_script(s->p))
 		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
 						: "You left the demo; `lesson` returns to it. ");
-	if (commentary_is_inside_command(s))
-		commentary_write_event(s, out);
+	if (player_is_inside_step(s->p))
+		event_story_write(out, s);
 	else
 		write_outcome(s, out);
 	while (out->n && out->p[out->n - 1] == ' ')

@@ -4,10 +4,6 @@
 
 #include "tui/layout/scene.h"
 
-/* Whether the user has stopped between two events of a command that runs on by itself. */
-bool commentary_is_inside_command(const struct scene *s);
-/* Appends the caption of the newest event, with the time if that has changed since the last stop. */
-void commentary_write_event(const struct scene *s, struct buf *out);
 /* Appends what the step did, and what the user can do next. */
 void commentary_put(const struct scene *s, struct buf *out);
 /* Appends why the shown command failed.  Returns false if it did not. */

@@ -1,0 +1,73 @@
+#include "tui/panes/story/event_story.h"
+
+#include "base/minmax.h"
+#include "sim/cluster/sim.h"
+#include "tui/model/caption/caption.h"
+
+/* Goes back from record `end` over the command's records that are not older than that event and time. */
+static uint64_t first_record_since(const struct scene *s, uint64_t end, uint64_t event, int64_t ms)
+{
+	const struct trace *t = player_trace(s->p);
+	uint64_t oldest = max_u64(t->first, player_command_mark(s->p).ntrace), i = end;
+
+	for (; i > oldest; i--)
+		if (trace_get(t, i - 1)->event < event || trace_get(t, i - 1)->ms < ms)
+			break;
+	return i;
+}
+
+/* What a command does before its first event is told with that event. */
+static uint64_t first_record_of_event(const struct scene *s)
+{
+	bool is_first = s->w->events <= player_command_mark(s->p).events + 1;
+
+	return first_record_since(s, player_trace(s->p)->end, is_first ? 0 : s->w->events, 0);
+}
+
+bool event_story_has_passed_stop(const struct scene *s)
+{
+	uint64_t first = player_command_mark(s->p).ntrace;
+
+	return caption_highest_rank(player_trace(s->p), first, first_record_of_event(s)) ==
+	       CAPTION_STOP;
+}
+
+/* Returns the end of the records that are more than routine, among those from `first` on. */
+static uint64_t end_of_news(const struct trace *t, uint64_t first)
+{
+	uint64_t end = t->end;
+
+	while (end > first && caption_highest_rank(t, end - 1, end) < CAPTION_DETAIL)
+		end--;
+	return end;
+}
+
+void event_story_write(struct buf *out, const struct scene *s)
+{
+	const struct trace *t = player_trace(s->p);
+	struct player_mark mark = player_command_mark(s->p);
+	uint64_t of_instant = first_record_since(s, t->end, 0, s->w->now_ms);
+	uint64_t first = first_record_of_event(s), end = t->end, news = end_of_news(t, of_instant);
+	bool is_over = !player_at(s->p).event && !sim_pending(s->w);
+
+	if (is_over && news > of_instant && news <= first) {
+		end = news;
+		first = first_record_since(s, end, trace_get(t, end - 1)->event, 0);
+	}
+	bool tells_time = s->w->now_ms > mark.ms && first >= of_instant &&
+			  caption_highest_rank(t, of_instant, first) < CAPTION_STOP;
+
+	if (tells_time) {
+		buf_puts(out, "The clock reaches ");
+		time_put_clock(out, s->w->now_ms);
+		buf_puts(out, ". ");
+	}
+	if (caption_write_event(out, t, first, end) != CAPTION_NONE)
+		return;
+	if (tells_time)
+		buf_puts(out, "The timers count down.");
+	else if (s->w->events > mark.events)
+		buf_puts(out, "This event is routine, like a timer's tick or a heartbeat.");
+	else
+		buf_puts(out, "The simulation is stopped before its next event.");
+}
