@@ -1,4 +1,4 @@
-/* The words of a cell.  c->baseline must not be NULL. */
+/* Turns the outcome of a run into the text of its table cell.  c->baseline must not be NULL. */
 #ifndef COMMANDS_WHATIF_CELL_H
 #define COMMANDS_WHATIF_CELL_H
 
@@ -6,10 +6,12 @@
 
 /* Sets the run's responses, effects, tone and text. */
 void cell_describe(struct whatif_run *run, const struct outcome *o, const struct comparison *c);
-/* Appends the key of a run with one command (numbering.h). */
+/* Appends the text by which rows and columns are numbered (the key of numbering.h).  The run must
+ * have only one command. */
 void cell_put_key(struct buf *out, struct outcome o, const struct comparison *c);
 
-/* Appends what a command has read, or FAILURE for a txn that compared false; else nothing. */
+/* Appends what the command at `index` has read: a value, a count of keys or a TTL, or FAILURE for a
+ * txn whose compare failed.  Appends nothing for other commands, or after an error. */
 void cell_put_read(struct buf *out, const struct outcome *o, size_t index,
 		   const struct comparison *c);
 /* Appends the name of a contender's client, or rN. */

@@ -1,4 +1,5 @@
-/* The whatif command.  A shell alone has no past and no branches: its driver may add both. */
+/* The `whatif` command.  A shell keeps no history and no branches, so the code that drives it
+ * provides them through struct whatif_host. */
 #ifndef COMMANDS_WHATIF_COMMAND_H
 #define COMMANDS_WHATIF_COMMAND_H
 
@@ -6,24 +7,25 @@
 
 extern const struct command_row cmd_whatif;
 
-/* Stands between the two commands of a whatif line, outside quotes. */
+/* Separates the two commands of a whatif line, outside quotes. */
 #define WHATIF_SEPARATOR "; "
 #define WHATIF_IN_EXERCISE "whatif is not allowed until the exercise is solved"
 
-/* What the shell's driver adds (shell_hooks.whatif).  Any member may be NULL. */
+/* The callbacks and options of the shell's driver (shell_hooks.whatif).  Any member may be NULL. */
 struct whatif_host {
 	void *arg;
 	/* Returns a copy of the shell as it was before the last command that whatif takes, and appends
 	 * that command.  If there is none, returns NULL and may append the reason to err. */
 	struct shell *(*rewind)(void *arg, struct buf *command, struct buf *err);
-	/* Takes over a new table.  If it is_past, it began in the shell from `rewind`. */
+	/* Takes ownership of a new table.  If table->is_past, its runs began in the shell that
+	 * `rewind` returned. */
 	void (*keep)(void *arg, struct whatif *table);
-	/* The table that --open means without a command; NULL if there is none. */
+	/* Returns the table that --open means without a command; NULL if there is none. */
 	const struct whatif *(*shown)(void *arg);
 	/* Opens a run of the table that was kept last.  Without it, --open prints the run's script. */
 	void (*open)(void *arg, const struct whatif_run *run);
 	struct whatif_waiter waiter;
-	bool prints_list; /* for a screen reader */
+	bool prints_list; /* print a line per cell, for a screen reader */
 };
 
 /* Appends a command as whatif takes it, without its filters and its `&`. */

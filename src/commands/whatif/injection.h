@@ -14,7 +14,8 @@ enum injected_kind {
 	INJECT_POWER_OFF,
 	INJECT_PARTITION,
 	INJECT_CUT_CLIENT,
-	INJECT_ISOLATE_CLIENT, /* from all members; injected_next does not yield it */
+	/* cuts the client off from all members; injected_next does not yield it */
+	INJECT_ISOLATE_CLIENT,
 	INJECTED_KIND_COUNT
 };
 
@@ -22,20 +23,20 @@ enum injected_target { TARGET_MEMBER, TARGET_CLIENT_LINK, TARGET_ALL_CLIENT_LINK
 enum injected_repair { REPAIR_BY_RESTART, REPAIR_BY_HEAL };
 
 struct injected_row {
-	const char *command;   /* without the member: "kill --power" */
-	const char *verb;      /* above a column: "power off" */
-	const char *predicate; /* in a story: "loses power" */
+	const char *command;   /* the command without the member: "kill --power" */
+	const char *verb;      /* the text above a column: "power off" */
+	const char *predicate; /* the text in a story: "loses power" */
 	enum injected_target target;
 	enum injected_repair repair;
 };
 
-/* The row is static.  INJECT_NOTHING has no texts. */
+/* Returns the static description of a kind of fault.  INJECT_NOTHING has no texts. */
 const struct injected_row *injected_row(enum injected_kind kind);
 
 struct injected_fault {
 	enum injected_kind kind;
 	unsigned member;
-	uint64_t after_events; /* of the command; 0: before it starts */
+	uint64_t after_events; /* how many events of the command precede the fault */
 };
 
 static inline bool injected_hits_client(struct injected_fault fault)
@@ -46,7 +47,7 @@ static inline bool injected_hits_client(struct injected_fault fault)
 /* Advances to the next fault at the same event: each kind for each running member, and last the cut
  * between the client and `asked`.  Start with INJECT_NOTHING.  Returns false after the last one. */
 bool injected_next(const struct world *w, unsigned asked, struct injected_fault *fault);
-/* The member that serves the shell's foreground command, or that would serve a new one. */
+/* Returns the member that serves the shell's foreground command, or that would serve a new one. */
 unsigned injected_asked_member(const struct shell *sh);
 
 /* Appends the lines that run the first `events` events of a command, at least one, and then hold it. */

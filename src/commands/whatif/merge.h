@@ -4,8 +4,9 @@
 
 #include "commands/whatif/whatif.h"
 
-/* Also numbers them, and sets w->unchanged.  `start` gives the members' roles.  Bit i of `endpoints`:
- * S(i) serves one of the commands. */
+/* Merges equal neighbouring moments into w->rows and equal faults into w->columns, numbers both,
+ * and sets w->unchanged.  `start` gives the members' roles.  Bit i of `endpoints` is set if S(i)
+ * serves one of the commands. */
 void whatif_merge(struct whatif *w, const struct world *start, uint16_t endpoints);
 
 #endif

@@ -19,11 +19,12 @@
 
 #include "commands/whatif/whatif.h"
 
-/* Whether the table is of a kind that 0.4 had.  Otherwise it has no keys. */
+/* Returns true if the table has keys: it has one command and is not sampled, as in 0.4. */
 bool numbering_has_keys(const struct whatif *w);
-/* The same for a run of the table, at a moment with a fault. */
+/* Returns true if the run at these indexes of w->moments and w->faults has a key. */
 bool numbering_has_key(const struct whatif *w, size_t moment, size_t fault);
-/* The runs that count towards WHATIF_RUNS_MAX: those with a key, or all in a table without keys. */
+/* Returns how many runs count towards WHATIF_RUNS_MAX: those with a key, or all in a table without
+ * keys. */
 size_t numbering_count_runs(const struct whatif *w);
 
 /* Sets the name of the next row of w->rows.  w->numbered_moments must be complete if w has keys. */

@@ -1,4 +1,4 @@
-/* A table as text. */
+/* Prints a whatif table as columns, as a list or as JSON. */
 #ifndef COMMANDS_WHATIF_PRINT_H
 #define COMMANDS_WHATIF_PRINT_H
 
@@ -8,11 +8,11 @@
 void whatif_put_title(struct buf *out, const struct whatif *w, size_t index, size_t bytes);
 /* Appends ROW,COLUMN for --open; row and column are indexes of w->rows and w->columns. */
 void whatif_put_address(struct buf *out, const struct whatif *w, size_t row, size_t column);
-/* The heading of the rows, such as "the fault comes after". */
+/* Returns the heading of the rows, such as "the fault comes after". */
 const char *whatif_row_heading(const struct whatif *w);
 /* Appends the table with numbered rows and columns, in blocks of columns that fit 80 columns. */
 void whatif_put_table(struct buf *out, const struct whatif *w);
-/* The same as one line for each cell, for a screen reader. */
+/* Appends the table as one line for each cell, for a screen reader. */
 void whatif_put_list(struct buf *out, const struct whatif *w);
 /* Appends an array with an object for each run, and a newline. */
 void whatif_put_json(struct buf *out, const struct whatif *w);

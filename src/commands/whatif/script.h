@@ -1,4 +1,5 @@
-/* The commands of a run.  whatif executes these very lines, so they replay it. */
+/* Generates the command lines of a run. whatif executes exactly these lines, so they also replay
+ * it. */
 #ifndef COMMANDS_WHATIF_SCRIPT_H
 #define COMMANDS_WHATIF_SCRIPT_H
 
@@ -11,7 +12,8 @@ void whatif_put_fault(struct buf *out, const struct whatif *w, const struct what
 void whatif_put_repair(struct buf *out, const struct whatif *w, const struct whatif_run *run);
 /* Appends all lines of a run, from the state in which whatif began. */
 void whatif_put_script(struct buf *out, const struct whatif *w, const struct whatif_run *run);
-/* The same in steps with questions, and with a last step that reads the command's key. */
+/* Appends the same lines as a demo, with a question before each step, and a final `get` of w->key
+ * if there is one. */
 void whatif_put_steps(struct buf *out, const struct whatif *w, const struct whatif_run *run);
 /* Appends "wait 2" or "wait 1500ms", and a newline. */
 void whatif_put_wait(struct buf *out, int64_t ms);

@@ -25,7 +25,7 @@ enum whatif_tone {
 	TONE_EXPECTED,	/* as without a fault */
 	TONE_FAILED,	/* the client was told so, and nothing happened */
 	TONE_SURPRISE,	/* allowed, but not what the response suggests */
-	TONE_VIOLATION, /* of an invariant, or an acknowledged write is lost */
+	TONE_VIOLATION, /* an invariant is violated, or an acknowledged write is lost */
 };
 
 struct whatif_command {
@@ -35,13 +35,13 @@ struct whatif_command {
 
 /* A point of the first command at which a fault is injected. */
 struct whatif_moment {
-	uint64_t events;     /* of the command so far */
-	int64_t ms;	     /* since it began */
-	unsigned member;     /* at which the event happens; 0: none */
+	uint64_t events;     /* how many events of the command have run */
+	int64_t ms;	     /* virtual time since it began */
+	unsigned member;     /* the member at which the event happens; 0: none */
 	struct buf label;    /* "S1 sends MsgApp 3", "2 s" */
 	struct buf action;   /* what `member` does: "sends MsgApp 3"; empty if member is 0 */
 	struct buf brief;    /* "send 3"; empty for an event that rows need not list */
-	struct buf script;   /* the lines that lead there */
+	struct buf script;   /* the command lines that run up to this moment */
 	bool is_time;	     /* a whole second of a `wait` */
 	bool in_background;  /* the script has the command with `&` */
 	uint16_t unaffected; /* bit i: a fault of S(i) does the same here as one event earlier */
@@ -53,16 +53,16 @@ struct whatif_run {
 	enum whatif_response response[WHATIF_COMMANDS_MAX];
 	enum whatif_effect effect[WHATIF_COMMANDS_MAX];
 	enum whatif_tone tone;
-	int64_t fault_ms;  /* from the fault to its repair */
-	int64_t settle_ms; /* from there to the end; longer while a client reconnects */
+	int64_t fault_ms;  /* the time from the fault to its repair */
+	int64_t settle_ms; /* the time after the repair; longer while a client reconnects */
 	bool is_unchanged; /* its cell is that of the run without a fault */
-	struct buf text;   /* of its cell: "error, stored" */
-	struct buf story;  /* a few sentences */
-	struct buf key;	   /* see numbering.h */
+	struct buf text;   /* the text of its cell: "error, stored" */
+	struct buf story;  /* what happened in the run, in a few sentences */
+	struct buf key;	   /* the text that decides its cell's number (numbering.h) */
 };
 
 struct whatif_row {
-	size_t moment;	   /* the first of those that it merges */
+	size_t moment;	   /* the first of the moments that it merges */
 	struct buf name;   /* for --open: "3", "3.1", "30s" (numbering.h) */
 	struct buf label;  /* "S1 sends MsgApp 3", "0 s to 5 s" */
 	struct buf detail; /* its other events: "append 3, fsync 3" */
@@ -71,7 +71,7 @@ struct whatif_row {
 enum { WHATIF_HEADER_LINES = 3, WHATIF_COLUMNS_MAX = 4 * MEMBERS_MAX + 1 };
 
 struct whatif_column {
-	size_t fault;  /* the first of those that it merges */
+	size_t fault;  /* the first of the faults that it merges */
 	size_t number; /* for --open */
 	/* "the leader", "kill S1", "or power off"; the last may be empty */
 	struct buf header[WHATIF_HEADER_LINES];
@@ -83,12 +83,12 @@ struct whatif {
 	struct whatif_command commands[WHATIF_COMMANDS_MAX];
 	struct buf subject;   /* what the cells show */
 	struct buf unchanged; /* a sentence about the columns that are left out; may be empty */
-	struct buf
-	    conclusion;	   /* a sentence that holds for all runs, and perhaps one on their limits */
-	struct buf key;	   /* that the first command writes, as a word; may be empty */
-	struct buf repair; /* the lines that cut again what `heal` should not have repaired */
+	/* A sentence that holds for all runs, and perhaps one on their limits. */
+	struct buf conclusion;
+	struct buf key;	   /* the key that the first command writes, as typed; may be empty */
+	struct buf repair; /* `cut` commands that restore the user's own cuts after `heal` */
 	int64_t fault_ms;  /* how long each fault lasts */
-	int64_t second_ms; /* from the fault to the start of the second command */
+	int64_t second_ms; /* the time from the fault to the start of the second command */
 	bool is_past;	   /* set by the caller: it began before the last command */
 	bool is_sampled;   /* a `wait` with only about ten moments, evenly spaced */
 	VEC(struct whatif_moment) moments;
@@ -100,14 +100,14 @@ struct whatif {
 	whatif_index_list numbered_moments, numbered_faults;
 };
 
-/* Commands have no filter and no `&`. */
+/* The commands to examine.  They must have no filter and no `&`. */
 struct whatif_query {
 	struct bytes first;
 	struct bytes second;	 /* empty: none */
 	bool needs_every_moment; /* a `wait` is sampled only if it is too large otherwise */
 };
 
-/* Somebody who waits for a table.  Any member may be NULL. */
+/* Lets the caller show progress and interrupt the search.  Any member may be NULL. */
 struct whatif_waiter {
 	const volatile sig_atomic_t *interrupt; /* stops the runs when it is set */
 	void (*show)(void *arg, bool first);	/* is called after each run */
@@ -147,7 +147,7 @@ static inline const struct whatif_run *whatif_run_at(const struct whatif *w, siz
 	return &w->runs.v[moment * w->faults.n + fault];
 }
 
-/* The run that stands for a cell; row and column are indexes of w->rows and w->columns. */
+/* Returns the run that a cell shows; row and column are indexes of w->rows and w->columns. */
 static inline const struct whatif_run *whatif_cell(const struct whatif *w, size_t row,
 						   size_t column)
 {

@@ -4,11 +4,11 @@
 
 #include "shell/interpreter/accounting.h"
 
-/* Writes a shell's explanation (shell/account/explanation.h). */
+/* The callbacks that write a shell's explanation (shell/account/explanation.h). */
 extern const struct explainer why_explainer;
 
-/* Appends the stored cause of the last error, what has become of a write since, and what to do now.
- * False: nothing has failed. */
+/* Appends the stored cause of the last error or surprising read, what has become of a write since,
+ * and what to do now.  Returns false if no cause is stored. */
 bool shell_explain(const struct shell *s, struct buf *out);
 /* Appends why the account's command failed, and what has become of its write, without advice.  Returns
  * false if it has not failed. */

@@ -8,9 +8,8 @@
 #define EXPIRY_IS_A_WRITE "An expiry is a write, which a quorum must commit. "
 
 struct expiry_group {
-	size_t count; /* of leases */
-	const struct lease_change
-	    *newest; /* the latest expiry among them; NULL if there are none */
+	size_t count;			   /* the number of leases */
+	const struct lease_change *newest; /* the latest expiry; NULL if count is 0 */
 };
 
 struct unapplied_expiries {
@@ -18,8 +17,8 @@ struct unapplied_expiries {
 	struct expiry_group outlived; /* a later leader has restarted the countdown */
 };
 
-/* Finds those of one lease, or of all if `lease` is 0.  An outlived expiry counts only if it, or the start
- * of the next leader, came after the simulation event `since`. */
+/* Returns the unapplied expiries of one lease, or of all if `lease` is 0.  An outlived expiry
+ * counts only if it, or the start of the next leader, came after the simulation event `since`. */
 struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t lease,
 						  uint64_t since);
 /* Returns the expiry of a lease whose revoke is pending; NULL if none is. */

@@ -15,30 +15,34 @@ struct question {
 	const struct account *account;
 	const struct world *w;
 	const struct call *c;	/* the request that got the error */
-	const struct member *m; /* who answered, or whose store is shown */
+	const struct member *m; /* the member that responded, or whose store is shown */
 	enum error error;
-	enum call_ending ending; /* of the client's own call, even if an endpoint forwarded it */
+	/* How the client's own call ended, even if an endpoint forwarded it. */
+	enum call_ending ending;
 };
 
-/* If an endpoint has forwarded the call, the question is about the forwarded one. */
+/* Returns the question about a call.  If an endpoint has forwarded the call, it is about the
+ * forwarded one. */
 struct question why_question(const struct shell *s, const struct call *c);
-/* The member of q->m's cluster that has the highest revision. */
+/* Returns the member of q->m's cluster that has the highest revision. */
 const struct member *why_newest_member(const struct question *q);
 
-/* The call as the world has it now, else as the account kept it; NULL if both have forgotten it. */
+/* Returns the call as the world has it now, else as the account kept it; NULL if both have
+ * forgotten it. */
 const struct call *why_find_call(const struct shell *s, uint64_t id);
 
-/* Each appends its explanation; nothing if the error is not of its kind. */
+/* Each of these appends the cause of q->error, or nothing if the error is not of its kind. */
 void why_no_answer(struct buf *out, const struct question *q); /* timeouts, members, links */
 void why_refused(struct buf *out, const struct question *q);   /* keys, revisions, space, limits */
 void why_lease(struct buf *out, const struct question *q);
 void why_not_allowed(struct buf *out, const struct question *q); /* users and roles */
 void why_member(struct buf *out, const struct question *q);	 /* changes of the membership */
 
-/* These return false, and append nothing, if P1, E1 or K1 is not the cause. */
-/* A failed call to an endpoint. */
+/* These two return false, and append nothing, unless the cause is a proxy, the etcd for Events (E1)
+ * or kine (K1). */
+/* Appends why a call to such an endpoint failed. */
 bool why_endpoint(struct buf *out, const struct world *w, const struct call *c);
-/* A successful read. */
+/* Appends that a proxy served a successful read from a stale cache. */
 bool why_cached(struct buf *out, const struct world *w, const struct call *c);
 
 /* Explains that the separate etcd for Kubernetes' events has reached its quota. */
@@ -52,59 +56,66 @@ bool why_is_unanswered(const struct question *q);
 bool why_is_outage(const struct question *q);
 /* Whether it is an unanswered write that may have reached a member. */
 bool why_is_in_doubt(const struct question *q);
-/* Whether such a write has taken effect by now; nothing for another request. */
+/* Appends whether a write that is in doubt has taken effect by now; nothing for another request. */
 void why_put_write_outcome(struct buf *out, const struct question *q);
 
 /* advice.c.  Each appends sentences about a finished request, or nothing. */
-/* What to do after an outage.  c is NULL if the command made no request. */
+/* Appends what to do after an outage.  c is NULL if the command made no request. */
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c);
 /* Begins a sentence with the commands that bring a leader back: "After `heal` and `wait 3`, ".
  * Requires active_faults_are_simple. */
 void why_put_recovery(struct buf *out, const struct shell *s);
 /* Whether a failed request only has to be sent again, because its member has a leader again. */
 bool why_can_succeed_now(const struct shell *s, const struct call *c);
-/* For a write whose outcome its client cannot know: when a retry is safe. */
+/* Appends when a retry is safe, if the request is a put, delete or txn that is in doubt. */
 void why_put_retry_rule(struct buf *out, const struct question *q);
-/* A command that shows the state behind the result. */
+/* Suggests a command that shows the state behind the result. */
 void why_put_check(struct buf *out, const struct question *q);
-/* The demo that teaches the subject of the result. */
+/* Names the demo that teaches the subject of the result. */
 void why_put_demo(struct buf *out, const struct question *q);
 
-/* Where the uncommitted entry of a write is.  c->progress.index is not 0. */
+/* Appends which members have the uncommitted entry of a write, or why it will never be committed.
+ * c->progress.index must not be 0. */
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c);
 /* Whether another entry has been committed at the index of a write's entry. */
 bool why_entry_is_lost(const struct world *w, const struct call *c);
-/* Is the entry of a write committed, or so old that no log can tell? */
+/* Returns true if the entry of a write is committed, or if its index has been applied and compacted
+ * out of the logs. */
 bool why_entry_is_done(const struct world *w, const struct call *c);
 
-/* The first compare of a transaction that was false, and optionally what that means for a client. */
+/* Appends the first compare of a txn that failed and, if `advises`, what that means for the
+ * client. */
 void why_failed_compare(struct buf *out, const struct question *q, bool advises);
-/* A read that a member answered from its own store, and a newer change of the range that it did not
- * know.  False: there is none, and nothing is said. */
+/* Appends that a serializable read was stale, and a newer change that it missed.  Returns false,
+ * and appends nothing, if it finds no such change. */
 bool why_stale(struct buf *out, const struct question *q);
-/* Asks about a range whose end looks like a revision, as in `get a 2`.  False: it does not. */
+/* Suggests --rev if the end of the range looks like a revision, as in `get a 2`.  Returns whether
+ * it did. */
 bool why_put_meant_revision(struct buf *out, struct key_range r);
 /* Whether a key exists in the range; only its first keys are searched. */
 bool why_range_has_keys(const struct mvcc *store, struct key_range r);
-/* For a single key that does not exist: that others begin with it, and that "--prefix VERB them".
- * False: there are none, and nothing is said. */
+/* For a single key that does not exist, appends how many keys have it as a prefix, and "--prefix
+ * VERB them".  Returns false, and appends nothing, if there are none or r is not a single key. */
 bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
 			 const char *verb);
-/* Why a read of a range came back empty. */
+/* Appends why a read found no key.  Appends nothing if the read filters by revisions. */
 void why_nothing(struct buf *out, const struct question *q);
 
 enum tense { PRESENT, PAST };
-/* Appends a sentence, or nothing and returns false.  If w is NULL, a voter that never started is
- * called down. */
+/* Appends a sentence on what blocks a request, such as "S2 is down".  Returns false, and appends
+ * nothing, for OBSTACLE_NONE.  If w is NULL, a voter that never started is called down. */
 bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o, enum tense tense);
-/* "In force: `disk S1 --delay=2s`. ", without the faults that `named` states; nothing if none is left. */
+/* Appends "In force: `disk S1 --delay=2s`. ", without the faults that `named` states; nothing if
+ * none is left. */
 void why_put_faults(struct buf *out, const struct account *a, struct obstacle named);
-/* "Undo the faults with `disk S1 --reset`. "; nothing if no fault can be undone. */
+/* Appends "Undo the faults with `disk S1 --reset`. "; nothing if no fault can be undone. */
 void why_put_undo(struct buf *out, const struct shell *s);
 
-/* "revisions below 5 were compacted by etcdctl at 2 s (entry 6). " */
+/* Appends "revisions below 5 were compacted by etcdctl at 2 s. ".  The client and the time are
+ * known only for the latest compaction. */
 void why_put_compaction(struct buf *out, const struct account *a, int64_t revision);
-/* When and how a lease ended; see lease_history_end.  Returns false if that is not known. */
+/* Appends when and how a lease ended; see lease_history_end.  Returns false if that is not
+ * known. */
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision);
 /* Completes a sentence whose subject is an expired lease: " was never renewed after its grant at 0 s. ".
  * More sentences may follow.  end->renewal must not be NULL. */
@@ -114,52 +125,66 @@ void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
 /* Follows "5 s left" for a lease of the leader: " on S1's skewed clock, or 10 s of `wait`".  Appends nothing,
  * and returns false, if that clock is right. */
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);
-/* For a lease that its client has given up; it names the faults in force. */
+/* For a lease that its client has given up, appends what blocked the keep-alives, the faults in
+ * force, and that the lease remains if it does. */
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease);
 
-/* The state of a watcher.  The second appends nothing, and returns false, if it gets its events. */
+/* Appends the state of a watcher: what it watches and whether it is synced, or why it gets no
+ * events. */
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Appends why a watcher gets no events.  Returns false, and appends nothing, if it finds no
+ * reason. */
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* Completes a sentence whose subject is a canceled watcher: " needed revision 2, and ...". */
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing. */
 void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k);
-/* For a synced watcher that has had no event: the existing keys that its user may have expected. */
+/* For a synced watcher that has had no event, appends why existing keys were not sent; else
+ * nothing. */
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k);
 
-/* "r2", or "B (r2)" for a named client, whom the panes label with that name.  client may be NULL. */
+/* Appends "r2", or "B (r2)" for a named client, whom the panes label with that name.  client may be
+ * NULL. */
 void why_put_request_name(struct buf *out, const char *client, uint64_t number);
-/* The same, or its command's name. */
+/* Appends a job's name in the same way, or its command's name if it has no number. */
 void why_put_job_name(struct buf *out, const struct job *j);
-/* That nobody renews the lease any more.  False: somebody does, or it no longer matters. */
+/* Appends that nobody has renewed c's lease since c was ended.  Returns false, and appends nothing,
+ * if another client has renewed it, or if the lease or the lock's key is gone. */
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);
 /* Whether a background command renews the lease. */
 bool why_lease_is_renewed(const struct shell *s, int64_t lease);
-/* What holds a running command; the second only for `lock` and `elect`.  False: nothing does. */
+/* Appends what blocks a running command.  Returns false if it finds nothing. */
 bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j);
+/* Appends which key a `lock` or `elect` waits for, that its own key is gone, or that its watcher is
+ * cut or stalled.  Returns false if none applies. */
 bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j);
 /* Whether a `lock` or `elect` waits for a key that is gone already. */
 bool why_misses_release(const struct shell *s, const struct job *j);
-/* What a `lock` or `elect` in the foreground had reached when it was interrupted.  False: the
- * command is another one. */
+/* Appends whether an interrupted `lock` or `elect` in the foreground was waiting or was the holder.
+ * Returns false for another command. */
 bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct command_error *e);
-/* Why `lock` or `elect` has lost the lease of its session.  Returns false if it was revoked. */
+/* Appends why `lock` or `elect` has lost the lease of its session.  Returns whether an outage may
+ * be the cause, which is false if a client revoked the lease. */
 bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease);
-/* A line for each member that has exited by itself, and each background command and watcher that
- * is held up.  False: there is none. */
+/* Appends a line for each member that has exited by itself, for a lease that its client has given
+ * up, and for the newest blocked background commands and watchers.  Returns false if there is
+ * none. */
 bool why_pending(struct buf *out, const struct shell *s);
 
 /* Replaces trailing spaces by a newline. */
 void why_end_line(struct buf *out);
 
-/* An error of kubectl.  Returns whether it is an outage. */
+/* Appends the cause of an error of kubectl.  Returns whether it is an outage. */
 bool why_kubectl(struct buf *out, const struct shell *s, const struct error_cause *cause);
-/* What was typed wrongly, before any request was made. */
+/* Appends the cause of an error that no response explains, such as an invalid flag or a member that
+ * failed to start. */
 void why_typed(struct buf *out, const struct command_error *e);
 
-/* The bytes of a key in quotes, and a range in words: "a", keys that begin with "a/". */
+/* Appends a key or value in quotes, escaped for a terminal and shortened to about 60 bytes. */
 void why_put_key(struct buf *out, struct bytes key);
-bool why_is_prefix(struct key_range r); /* is it what --prefix makes of its key? */
+/* Returns true if the range is the one that --prefix makes of its key. */
+bool why_is_prefix(struct key_range r);
+/* Appends a range in words, such as `"a"` or `keys with the prefix "a/"`. */
 void why_put_range(struct buf *out, struct key_range r);
 
 #endif

@@ -50,11 +50,12 @@ enum { ACCOUNT_REQUESTS = 2 * MEMBERS_MAX }; /* `endpoint health` asks each memb
 
 /* The events that the user's watchers received. */
 struct deliveries {
+	/* how many in all, and how many were replayed from the store */
 	uint64_t events, replayed;
 	int64_t first_revision, last_revision;
 	uint32_t watchers[NAMED_WATCHERS];
 	size_t nwatchers;
-	bool more_watchers;
+	bool more_watchers; /* more watchers received events than `watchers` holds */
 };
 
 /* An error as its command printed it, and what it is about. */
@@ -64,7 +65,7 @@ struct command_error {
 	bool is_outage;		/* the faults in force may have caused it; set with `explained` */
 	const struct command_row *row;
 	uint32_t command;
-	uint64_t call; /* the command's last; 0: it made none */
+	uint64_t call; /* the ID of the command's last call; 0: it made none */
 	struct error_cause cause;
 };
 
@@ -73,7 +74,7 @@ struct command_start {
 	uint32_t number; /* struct call's `command` */
 	const struct command_row *row;
 	bool observes;	     /* it is `elect --listen`, which does not campaign */
-	uint32_t watcher;    /* that it starts or names; 0: none */
+	uint32_t watcher;    /* the watcher that it starts or names; 0: none */
 	const char *program; /* the client of requests that an API server makes for it; or NULL */
 };
 
@@ -96,14 +97,15 @@ struct client_result {
 	uint32_t command; /* the background command's number in the shell */
 	const struct command_row *row;
 	const char *client; /* its client's name; NULL: it has none */
-	int64_t lost_lease; /* that it could no longer renew; 0: none */
+	int64_t lost_lease; /* the lease that it could no longer renew; 0: none */
 	uint64_t call;	    /* CLIENT_FAILED: the request that its error is about; 0: none */
 };
 
 /* What has happened since the latest command began. */
 struct command_account {
 	struct command_start start; /* row is NULL before the first command */
-	uint64_t ordinal; /* among the commands that made requests, from 1; 0: it has made none */
+	/* Its position among the commands that made requests, from 1; 0 if it has made none. */
+	uint64_t ordinal;
 	int64_t start_ms, start_revision;
 	uint64_t start_event, start_index; /* start_index: the highest entry applied anywhere */
 	unsigned start_leader;
@@ -111,8 +113,9 @@ struct command_account {
 	 * keep-alives of a lock's session are left out. */
 	const struct call *requests[ACCOUNT_REQUESTS];
 	size_t nrequests;
-	const struct call
-	    *background; /* the latest numbered request of an earlier command that ended */
+	/* The last numbered request of an earlier command that ended during this one; NULL if none
+	 * did. */
+	const struct call *background;
 	struct command_error error;	     /* its text is in the world's heap */
 	const struct client_result *results; /* newest first */
 	struct deliveries deliveries;
@@ -125,7 +128,8 @@ struct lost_session {
 	int64_t lease;
 };
 
-/* Owns nothing: assignment copies it. */
+/* The latest command's account, and what is kept of earlier ones.  It owns nothing, so assignment
+ * copies it. */
 struct account {
 	struct command_account command;
 	/* What explanations need of earlier commands. */
@@ -142,7 +146,8 @@ struct account {
 	/* The reader's position. */
 	uint64_t next_record, commands_with_requests;
 	uint32_t cluster;
-	struct trace_record newest_commit; /* in that cluster; .apply.index 0: none */
+	/* The first apply of that cluster's newest entry; .apply.index is 0 if there is none. */
+	struct trace_record newest_commit;
 };
 
 /* Makes *a an empty account, which will read the trace of w from its present end. */
@@ -153,7 +158,8 @@ struct account_mark {
 	unsigned leader;
 };
 struct account_mark account_mark(const struct world *w);
-/* Replaces the command.  The records that it has made so far must be still unread. */
+/* Resets a->command for a new command.  `before` is the account_mark from before it ran.  The trace
+ * records that it has made so far must still be unread. */
 void account_begin(struct account *a, const struct world *w, struct command_start start,
 		   struct account_mark before);
 /* Reads the new trace records.  Call it after each event, while the world still has the calls that
@@ -163,16 +169,18 @@ void account_read(struct account *a, const struct world *w);
 /* Adds a copy of `result`, dated now, to the command's results. */
 void account_add_result(struct account *a, const struct world *w, struct client_result result);
 
-/* The latest record of that effect during the command; NULL if there was none. */
+/* Returns the latest record of that effect during the command; NULL if there was none. */
 const struct trace_record *account_effect(const struct account *a, enum effect_kind kind);
-/* The command's oldest open request; NULL if it has none. */
+/* Returns the command's oldest open request; NULL if it has none. */
 const struct call *account_open_request(const struct account *a, const struct world *w);
-/* The request that decides the command's outcome: its open one, else the last that failed if the
- * command did, else its last.  NULL if it made none. */
+/* Returns the request that decides the command's outcome: its open one, else the last that failed
+ * if the command did, else its last.  NULL if it made none. */
 const struct call *account_request(const struct account *a, const struct world *w);
-/* The last request by which `lock` or `elect` asked for a key older than its own; NULL: none. */
+/* Returns the last request by which `lock` or `elect` asked for a key older than its own; NULL:
+ * none. */
 const struct call *account_lock_check(const struct account *a);
-/* NULL if that call did not fail, or ACCOUNT_FAILURES others have failed since. */
+/* Returns the kept copy of the failed call with that ID; NULL if the call did not fail, or
+ * ACCOUNT_FAILURES others have failed since. */
 const struct call *account_failure(const struct account *a, uint64_t call);
 /* Returns the first result of that kind in the list that begins at `from`; NULL if there is none. */
 const struct client_result *client_result_find(const struct client_result *from,

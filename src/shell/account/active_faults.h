@@ -32,13 +32,13 @@ struct active_fault {
 /* A background command that renewed a lease until another command ended it. */
 struct ended_client {
 	const char *command; /* "kill r1", in the world's heap */
-	int64_t lease, ms;   /* lease 0: there is none */
-	struct bytes key;    /* of a `lock` or `elect`, in the world's heap; else empty */
+	int64_t lease, ms;   /* its lease (0: the slot is unused), and when it was ended */
+	struct bytes key;    /* the key of a `lock` or `elect`, in the world's heap; else empty */
 };
 
 enum { ENDED_CLIENTS = 4 };
 
-/* Zeroed it is empty.  Assignment copies it. */
+/* A zeroed list is empty.  It owns nothing, so assignment copies it. */
 struct active_faults {
 	const struct active_fault *v; /* immutable, in the world's heap; sorted by kind */
 	size_t n;
@@ -47,10 +47,12 @@ struct active_faults {
 
 /* Reads the faults from the world.  New ones get `command`, which is in its heap or NULL. */
 void active_faults_update(struct active_faults *faults, const struct world *w, const char *command);
+/* Adds an ended client as the newest.  Only the last ENDED_CLIENTS are kept. */
 void active_faults_add_client(struct active_faults *faults, struct ended_client client);
 
-/* Whether all are crashes and partitions, so that the links and the running members alone decide
- * what the cluster can do.  Only then may an explanation promise success. */
+/* Returns true if all faults are cut links or kills that `restart` can undo, so that the links and
+ * the running members alone decide what the cluster can do.  Only then may an explanation promise
+ * success. */
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w);
 /* Appends the commands that undo them, as in "`restart S2 S3`, `heal`".  Returns their number. */
 size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,

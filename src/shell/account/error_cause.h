@@ -9,7 +9,7 @@
 
 enum cause_kind {
 	CAUSE_NONE,
-	CAUSE_INTERRUPTED, /* the shell's patience ended */
+	CAUSE_INTERRUPTED, /* the command was interrupted while it was still waiting */
 	CAUSE_UNKNOWN_FLAG,
 	CAUSE_BAD_NUMBER,
 	CAUSE_BAD_MEMBER_ID,
@@ -39,13 +39,14 @@ enum cause_kind {
 
 struct error_cause {
 	enum cause_kind kind;
-	uint8_t member; /* that refused to start */
+	uint8_t member; /* the member that refused to start */
 	enum start_refusal refusal;
-	const char *flag;      /* the unknown one's name, in the world's heap */
-	int64_t session_lease; /* that `lock` or `elect` has lost; 0: none */
-	uint32_t watcher;      /* that was canceled */
+	const char *flag;      /* the unknown flag's name, in the world's heap */
+	int64_t session_lease; /* the lease that `lock` or `elect` has lost; 0: none */
+	uint32_t watcher;      /* the watcher that was canceled */
 	enum kube_storage_error storage;
-	struct obstacle obstacle; /* of the watcher that an interrupted command waited for */
+	/* What blocked the watcher that an interrupted command waited for. */
+	struct obstacle obstacle;
 };
 
 #endif

@@ -9,20 +9,21 @@
 
 /* Zeroed, it explains nothing. */
 struct explanation {
-	struct buf
-	    subject; /* "`put a 1` failed: context deadline exceeded"; empty: there is none */
+	/* What is explained, such as "`put a 1` failed: context deadline exceeded"; empty if
+	 * nothing is. */
+	struct buf subject;
 	struct buf cause;
-	bool is_error;
+	bool is_error;	/* false for a surprising read */
 	bool is_outage; /* the faults in force may have caused it */
 	bool is_typed;	/* the error is that of the command itself, not of one in the background */
 	int64_t ms;	/* the virtual time of the failure */
-	uint64_t event; /* of an error: the last simulation event before its cause was written */
+	uint64_t event; /* for an error, the last simulation event before its cause was written */
 	uint64_t call;	/* the request that it is about; 0: none */
 	uint32_t command; /* the shell's command that was running */
 	uint32_t cluster; /* see struct member */
 };
 
-/* Replaces *to, which must be valid or zeroed. */
+/* Copies *from and its texts to *to, which must be valid or zeroed. */
 void explanation_assign(struct explanation *to, const struct explanation *from);
 void explanation_free(struct explanation *e);
 

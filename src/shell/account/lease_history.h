@@ -43,12 +43,12 @@ struct lease_change {
 	struct leader_pause pause; /* expiry: the member's latest pause */
 };
 
-enum { LEASE_HISTORY_KEPT = 4096 }; /* changes; older ones may be forgotten */
+enum { LEASE_HISTORY_KEPT = 4096 }; /* At least this many of the newest changes are kept. */
 
 /* A zeroed history is empty.  It owns nothing, so assignment copies it. */
 struct lease_history {
 	const struct lease_change *newest;
-	unsigned length;	   /* of that list */
+	unsigned length;	   /* the number of changes in that list */
 	unsigned primary;	   /* the member that counts leases down; 0: none is known to */
 	struct leader_pause pause; /* the latest pause of such a member */
 	/* The entry of the newest grant or revoke, which the other members will apply too. */
@@ -63,10 +63,11 @@ void lease_history_read(struct lease_history *h, const struct world *w,
 /* How and when a lease ended.  If no end is known, all fields are zero. */
 struct lease_end {
 	const struct lease_change *revoke;
-	const struct lease_change
-	    *expiry; /* that led to the revoke; NULL: none, or it is forgotten */
-	/* With an expiry: the last grant, keep-alive or new leader; NULL if it is forgotten.  A keep-alive at
- * another member than the expiry shows that a deposed leader has revoked a live lease. */
+	/* The expiry that led to the revoke; NULL if there was none, or it is forgotten. */
+	const struct lease_change *expiry;
+	/* With an expiry: the last grant, keep-alive or new leader; NULL if it is forgotten.  A
+	 * keep-alive at another member than the expiry shows that a deposed leader has revoked a
+	 * live lease. */
 	const struct lease_change *renewal;
 	int64_t ms; /* the time of the expiry, or else of the revoke */
 };

@@ -14,21 +14,21 @@ enum watch_phase {
 	PHASE_CANCELED
 };
 
-/* The watcher at its member; NULL if the member has none. */
+/* Returns the member's side of a client's watch; NULL if the member has none. */
 const struct watcher *watch_served(const struct world *w, const struct watch_client *k);
 enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k);
-/* "synced", "UNSYNCED", "CUT" ... */
+/* Returns the phase's static label, such as "synced" or "CUT". */
 const char *watch_phase_name(enum watch_phase phase);
-/* The first revision that the client has not received; 0 if its watch has not begun. */
+/* Returns the first revision that the client has not received; 0 if its watch has not begun. */
 int64_t watch_next_revision(const struct watch_client *k);
-/* Does a put or delete of the key pass the watcher's range and filters? */
+/* Returns true if a put or delete of the key matches the watcher's range and filters. */
 bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted);
 
 struct backlog {
 	unsigned events;
-	bool partial; /* the count stopped early */
+	bool partial; /* the count stopped after 1000 rows, so there may be more */
 };
-/* The events that the watcher has not received and whose rows are still stored. */
+/* Counts the events that the watcher has not received and whose rows are still stored. */
 struct backlog watch_backlog(const struct world *w, const struct watch_client *k);
 /* Appends the phase and its cause or extent: "synced, seen 3", "CUT, 3 behind". */
 void watch_put_status(struct buf *out, const struct world *w, const struct watch_client *k);

@@ -9,8 +9,9 @@
 
 /* What the sentences so far have said, so that later ones do not repeat it. */
 struct told {
-	int64_t revision; /* the latest whose content is explained; 0: none */
-	int64_t lease;	  /* whose end is explained; 0: none */
+	int64_t revision; /* the latest revision whose content is explained; 0: none */
+	int64_t lease;	  /* the lease whose end is explained; 0: none */
+	/* Whether the watch events, the state of a lock and the new leader have been told. */
 	bool events, lock, leader;
 	bool outage; /* a lease is not renewed, or not revoked, because of the faults in force */
 	/* A failed request for which advice is still due; NULL: none. */
@@ -24,20 +25,23 @@ struct narrator {
 	const struct world *w;
 	const struct account *account;
 	const struct narrative_display *display;
-	bool
-	    is_for_why; /* `why` itself explains the last error, and what is waiting or has exited */
+	/* The text is for `why`, which itself explains the last error, and what is waiting or has
+	 * exited */
+	bool is_for_why;
 	struct buf *out;      /* the draft: sentences that are not yet accepted */
-	struct told told;     /* including the draft */
+	struct told told;     /* what has been said, including the draft */
 	struct buf text;      /* the accepted sentences, escaped for a terminal */
-	struct told accepted; /* without the draft */
+	struct told accepted; /* what has been said, without the draft */
 };
 
-enum { NAMED_RESULTS = 3 }; /* more clients or leases with one result are counted */
+/* The most clients or leases that a sentence names; more are only counted. */
+enum { NAMED_RESULTS = 3 };
 
 /* narrator.c */
 /* Moves the draft to n->text. */
 void narrator_accept(struct narrator *n);
-/* Accepts the draft if the display has room for it, and otherwise discards it and returns false. */
+/* Accepts the draft if the display has room for it, or if it is the first text.  Otherwise discards
+ * it and returns false. */
 bool narrator_offer(struct narrator *n);
 /* Whether the display has room for n->text. */
 bool narrator_has_room(const struct narrator *n);
@@ -49,7 +53,7 @@ const struct lock_change *new_lock_change(const struct narrator *n);
 void tell_client_results(struct narrator *n);
 /* Offers the causes of those results, one client at a time. */
 void tell_client_causes(struct narrator *n);
-/* What to type after the latest cancellation of a watcher. */
+/* Tells what to type after the latest cancellation of a watcher. */
 void tell_watch_advice(struct narrator *n);
 
 /* expiries.c */
@@ -59,32 +63,37 @@ void tell_expiries(struct narrator *n);
 void tell_expiry_causes(struct narrator *n);
 
 /* results.c */
-/* What a request that succeeded did. */
+/* Tells what a successful request did. */
 void tell_result(struct narrator *n, const struct call *c);
-/* ", which is version 2 of "a". " and who got its events; ". " if the store lacks its rows. */
+/* Completes a sentence that ends in a revision, as with `, which is version 2 of "a".`, and tells
+ * which watchers got its events.  If the store lacks the revision's rows, the sentence just
+ * ends. */
 void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t revision);
-/* "w1 and w2" */
+/* Appends the watchers that received events: "w1 and w2" */
 void put_watchers(struct buf *out, const struct deliveries *d);
 
 /* phrases.c */
-/* "S1", "S1 and S2", "S1, S2 and S3"; bit i is S(i). */
+/* Appends a set of members as "S1", "S1 and S2", "S1, S2 and S3"; bit i is S(i). */
 void put_member_list(struct buf *out, unsigned members);
-/* What precedes item i, from 0, in a list of `count` items: nothing, ", " or " and ". */
+/* Returns what precedes item i, from 0, in a list of `count` items: nothing, ", " or " and ". */
 const char *list_separator(size_t i, size_t count);
-/* "Entry 3 was committed" */
+/* Appends "Entry 3 was committed", or "The write was accepted by K1" for a call without a log
+ * entry. */
 void put_commit(struct buf *out, const struct call *c);
 /* administration.c */
-/* What a request on members, users, roles or alarms changed or found.  False: it is another one. */
+/* Tells what a successful request on members, users, roles or alarms, or `lease list`, changed or
+ * found.  Returns false if it has no sentence for the request. */
 bool tell_administration(struct narrator *n, const struct call *c);
-/* What `endpoint status`, `health` or `hashkv` found.  False: the command is another one. */
+/* Tells what `endpoint status`, `health` or `hashkv` found.  Returns false for another command, if
+ * no member has responded, or if a request is still open. */
 bool tell_endpoint_survey(struct narrator *n);
 
 /* no_request.c */
-/* What a command did that sends no request, such as `timeout` or `snapshot restore`. */
+/* Tells what a command did that sends no request, such as `timeout` or `snapshot restore`. */
 void tell_without_request(struct narrator *n);
 
 /* effects.c */
-/* The faults that began or ended, and a change of the leader. */
+/* Tells the faults that began or ended, and a change of the leader. */
 void tell_cluster_changes(struct narrator *n);
 /* Offers the causes of the results, the other effects and the advice, in order of importance. */
 void tell_details(struct narrator *n);
