@@ -267,8 +267,13 @@ static enum shell_block opens_block(const struct command_row *row, const struct 
 	struct buf ignored = {0};
 	size_t at = 0, used = 0;
 
-	for (size_t width; at < n && (width = flag_width(row, words + at, n - at));)
+	while (at < n) {
+		size_t width = flag_width(row, words + at, n - at);
+
+		if (!width)
+			break;
 		at += width;
+	}
 	for (size_t i = at; i + 1 < n; i++) /* only the second of two commands can have a block */
 		if (words[i].n && words[i].p[words[i].n - 1] == WHATIF_SEPARATOR[0] &&
 		    whatif_takes(command_find(words + i + 1, n - i - 1, &used, &ignored)))

@@ -266,7 +266,9 @@ static void conclude_holders(struct buf *out, const struct runs *r)
 {
 	const struct outcome *o = find(r, changes_hands);
 
-	if (o || (o = find(r, has_loser))) {
+	if (!o)
+		o = find(r, has_loser);
+	if (o) {
 		cell_put_contender(out, o->holders.loser);
 		buf_printf(out, " can %s %s", o->holders.loser.is_new ? "end up without" : "lose",
 			   o->holders.loser.kind);
@@ -455,9 +457,11 @@ static void put_lease_subject(struct buf *out, const struct observation *shared)
 	size_t n = 0;
 
 	for (size_t i = 0; i < shared->nleases; i++)
-		if (shared->leases[i].is_shown)
-			buf_printf(&ids, "%s%" PRIx64, n++ ? ", " : "",
+		if (shared->leases[i].is_shown) {
+			buf_printf(&ids, "%s%" PRIx64, n ? ", " : "",
 				   (uint64_t)shared->leases[i].id);
+			n++;
+		}
 	if (n) {
 		begin_subject(out, n > 1 ? "when the leases " : "when lease ");
 		buf_printf(out, "%s %s, counted from the command's start", buf_str(&ids),

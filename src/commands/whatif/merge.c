@@ -62,9 +62,11 @@ static bool is_listed(const struct whatif *w, size_t first, size_t moment)
 /* Of the moments from `first` to end - 1, the last that is a time; `first` if no other is. */
 static size_t last_time(const struct whatif *w, size_t first, size_t end)
 {
-	while (--end > first && !w->moments.v[end].is_time)
-		;
-	return end;
+	size_t last = end - 1;
+
+	while (last > first && !w->moments.v[last].is_time)
+		last--;
+	return last;
 }
 
 /* The row merges the moments from row->moment to end - 1. */
@@ -88,9 +90,11 @@ static void describe_row(struct whatif_row *row, const struct whatif *w, size_t 
 		return;
 	}
 	for (size_t i = row->moment + 1, listed = 0; i < end && listed < DETAILS_MAX; i++)
-		if (w->moments.v[i].brief.n && !is_listed(w, row->moment, i))
-			buf_printf(&row->detail, "%s%s", listed++ ? ", " : "",
+		if (w->moments.v[i].brief.n && !is_listed(w, row->moment, i)) {
+			buf_printf(&row->detail, "%s%s", listed ? ", " : "",
 				   buf_str(&w->moments.v[i].brief));
+			listed++;
+		}
 }
 
 static void merge_rows(struct whatif *w)
@@ -177,15 +181,17 @@ static group_list find_groups(const struct merging *m, enum merge_by by)
 static void put_members(struct buf *out, unsigned members)
 {
 	bool is_pair = __builtin_popcount(members) == 2;
+	const char *separator = "";
 
-	for (unsigned n = 1, written = 0; members >> n; n++) {
+	for (unsigned n = 1; members >> n; n++) {
 		unsigned last = n;
 
 		if (!(members >> n & 1))
 			continue;
 		while (members >> (last + 1) & 1)
 			last++;
-		buf_printf(out, "%sS%u", !written++ ? "" : is_pair ? " or " : ",", n);
+		buf_printf(out, "%sS%u", separator, n);
+		separator = is_pair ? " or " : ",";
 		if (last > n + 1) {
 			buf_printf(out, "-S%u", last);
 			n = last;

@@ -245,8 +245,9 @@ static void judge_holders(struct holders *h, const struct observer *o, const str
 
 		if (!is_other_holder(o, j))
 			continue;
-		if (h->n++ < HOLDERS_NAMED)
-			h->named[h->n - 1] = contender_of(j);
+		if (h->n < HOLDERS_NAMED)
+			h->named[h->n] = contender_of(j);
+		h->n++;
 		for (; expected < c->holders.n && c->holders.v[expected].command < j->command;
 		     expected++)
 			if (!h->loser.command)
@@ -388,8 +389,9 @@ static unsigned find_shared_member(const struct shell *sh)
 			continue;
 		unsigned address = address_of_session(sh->w, sh->bg.v[i]->command);
 
-		if (contenders++ && address != shared)
+		if (contenders && address != shared)
 			return 0;
+		contenders++;
 		shared = address;
 	}
 	return contenders > 1 && sh->w->nmembers > 1 && !address_is_endpoint(shared) ? shared : 0;

@@ -224,8 +224,10 @@ static void tell_in_order(const struct story *s)
 				next = i;
 		if (next == TOPICS)
 			return;
-		if (!is_repaired && (is_repaired = events[next] > s->o->cluster.repair_event))
+		if (!is_repaired && events[next] > s->o->cluster.repair_event) {
 			tell_repair(s);
+			is_repaired = true;
+		}
 		tell_topic(s, next);
 		events[next] = 0;
 	}

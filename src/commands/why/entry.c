@@ -100,8 +100,10 @@ static unsigned put_holders(struct buf *out, const struct world *w, const struct
 		const struct member *m = world_member(w, i);
 
 		if (term_in_log(m, c->progress.index) == c->progress.term &&
-		    is_synced(m, c) == on_disk)
-			buf_printf(out, "%sS%u", n++ ? ", " : before, i);
+		    is_synced(m, c) == on_disk) {
+			buf_printf(out, "%sS%u", n ? ", " : before, i);
+			n++;
+		}
 	}
 	return n;
 }

@@ -257,9 +257,9 @@ static const struct row *changed_since(const struct mvcc *m, struct key_range r,
 	uint64_t first = mvcc_row_at_or_after(m, (struct revision){.main = rev + 1});
 	uint64_t end = mvcc_row_count(m);
 
-	for (uint64_t i = end; i-- > first && end - i <= SEARCH_MAX;)
-		if (key_range_has(r, row_key(mvcc_row(m, i))))
-			return mvcc_row(m, i);
+	for (uint64_t i = end; i > first && end - i < SEARCH_MAX; i--)
+		if (key_range_has(r, row_key(mvcc_row(m, i - 1))))
+			return mvcc_row(m, i - 1);
 	const struct row *newest = end - first > SEARCH_MAX ? sample_range(m, r).newest : NULL;
 
 	return newest && newest->main > rev ? newest : NULL;
@@ -305,8 +305,8 @@ static struct bytes key_put(const struct request *req, struct key_range r)
 /* The latest write to the range that got into a log and is not done.  False: there is none. */
 static bool put_unfinished(struct buf *out, const struct world *w, struct key_range r)
 {
-	for (size_t i = w->calls.n; i-- > 0 && w->calls.n - i <= SEARCH_MAX;) {
-		const struct call *c = &w->calls.v[i];
+	for (size_t i = w->calls.n; i > 0 && w->calls.n - i < SEARCH_MAX; i--) {
+		const struct call *c = &w->calls.v[i - 1];
 		struct bytes key = c->progress.index ? key_put(c->req, r) : (struct bytes){0};
 		if (!key.p || why_entry_is_done(w, c))
 			continue;

@@ -11,8 +11,10 @@ static void put_members(struct buf *out, const struct question *q, bool learners
 	for (unsigned m = 1; m <= q->w->nmembers; m++) {
 		const struct member_info *info =
 		    membership_find(&q->m->membership, world_member(q->w, m)->id);
-		if (info && info->is_learner == learners)
-			buf_printf(out, "%sS%u", n++ ? ", " : "", m);
+		if (info && info->is_learner == learners) {
+			buf_printf(out, "%sS%u", n ? ", " : "", m);
+			n++;
+		}
 	}
 }
 

@@ -9,8 +9,10 @@ static const char *end_name(unsigned address)
 static unsigned put_members(struct buf *out, unsigned listed, uint16_t members, const char *state)
 {
 	for (unsigned i = 1; i <= MEMBERS_MAX; i++)
-		if (members >> i & 1)
-			buf_printf(out, "%sS%u %s", listed++ ? ", " : "", i, state);
+		if (members >> i & 1) {
+			buf_printf(out, "%sS%u %s", listed ? ", " : "", i, state);
+			listed++;
+		}
 	return listed;
 }
 
@@ -139,7 +141,8 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 			break;
 		}
 		buf_puts(out, count ? ", `" : "In force: `");
-		text_safe(out, bytes_of(shown[count++] = f->command), false);
+		shown[count++] = f->command;
+		text_safe(out, bytes_of(f->command), false);
 		buf_puts(out, f->kind == ACTIVE_SLOW_DISK && (!i || f[-1].kind != f->kind)
 				  ? "` (a slow disk)"
 				  : "`");
@@ -152,8 +155,10 @@ void why_put_undo(struct buf *out, const struct shell *s)
 	size_t start = out->n;
 
 	buf_puts(out, "Undo the faults with ");
-	if (active_faults_put_undo(out, &s->account.faults, s->w))
+	if (active_faults_put_undo(out, &s->account.faults, s->w)) {
 		buf_puts(out, ". ");
-	else
-		out->p[out->n = start] = 0;
+	} else {
+		out->n = start;
+		out->p[start] = 0;
+	}
 }

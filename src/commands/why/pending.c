@@ -88,11 +88,11 @@ bool why_pending(struct buf *out, const struct shell *s)
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		lines += end_line(out, put_own_exit(out, s, world_member(s->w, i)));
-	for (size_t i = s->bg.n; i-- > 0 && lines < LINES_MAX;)
-		if (s->bg.v[i]->number)
-			lines += end_line(out, why_job_waits(out, s, s->bg.v[i]));
-	for (size_t i = s->w->watches.n; i-- > 0 && lines < LINES_MAX;) {
-		const struct watch_client *k = &s->w->watches.v[i];
+	for (size_t i = s->bg.n; i > 0 && lines < LINES_MAX; i--)
+		if (s->bg.v[i - 1]->number)
+			lines += end_line(out, why_job_waits(out, s, s->bg.v[i - 1]));
+	for (size_t i = s->w->watches.n; i > 0 && lines < LINES_MAX; i--) {
+		const struct watch_client *k = &s->w->watches.v[i - 1];
 
 		if (!k->gone && !k->actor && k->state != WATCH_IS_CANCELED)
 			lines += end_line(out, why_watcher_is_silent(out, s, k));

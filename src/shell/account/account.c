@@ -118,9 +118,11 @@ static void add_request(struct command_account *own, const struct call *c)
 {
 	enum { FIRST_KEPT = 2 };
 
-	if (own->nrequests == ACCOUNT_REQUESTS)
+	if (own->nrequests == ACCOUNT_REQUESTS) {
+		own->nrequests--;
 		memmove(own->requests + FIRST_KEPT, own->requests + FIRST_KEPT + 1,
-			(--own->nrequests - FIRST_KEPT) * sizeof(const struct call *));
+			(own->nrequests - FIRST_KEPT) * sizeof(const struct call *));
+	}
 	own->requests[own->nrequests++] = c;
 }
 
@@ -229,10 +231,11 @@ static bool is_users_watcher(const struct world *w, uint32_t number)
 
 static void read_delivery(struct deliveries *d, const struct trace_delivery *delivery)
 {
-	if (!d->events++ || delivery->revision < d->first_revision)
+	if (!d->events || delivery->revision < d->first_revision)
 		d->first_revision = delivery->revision;
 	if (delivery->revision > d->last_revision)
 		d->last_revision = delivery->revision;
+	d->events++;
 	d->replayed += delivery->replayed;
 	for (size_t i = 0; i < d->nwatchers; i++)
 		if (d->watchers[i] == delivery->watcher)
@@ -352,9 +355,9 @@ const struct call *account_request(const struct account *a, const struct world *
 
 	if (open || !own->nrequests)
 		return open;
-	for (size_t i = own->nrequests; own->error.text.n && i-- > 0;)
-		if (own->requests[i]->response->error)
-			return own->requests[i];
+	for (size_t i = own->nrequests; own->error.text.n && i > 0; i--)
+		if (own->requests[i - 1]->response->error)
+			return own->requests[i - 1];
 	return own->requests[own->nrequests - 1];
 }
 

@@ -238,10 +238,15 @@ static unsigned gaps_of_broadcast(const struct sequence *q, size_t i)
 	const struct moment *m = &q->m.list.v[i];
 	unsigned gaps = gaps_of(m);
 
-	while (++i < q->m.list.n &&
-	       (q->m.list.v[i].kind == MOMENT_ARRIVAL ? q->m.list.v[i].lost
-						      : is_same_broadcast(&q->m.list.v[i], m)))
-		gaps |= gaps_of(&q->m.list.v[i]);
+	for (size_t k = i + 1; k < q->m.list.n; k++) {
+		const struct moment *next = &q->m.list.v[k];
+		bool belongs =
+		    next->kind == MOMENT_ARRIVAL ? next->lost : is_same_broadcast(next, m);
+
+		if (!belongs)
+			break;
+		gaps |= gaps_of(next);
+	}
 	return gaps;
 }
 
@@ -266,10 +271,12 @@ static void place_message(struct placer *p, size_t i)
 /* What the receiver does next is not above the message. */
 static void note_arrival(struct placer *p, const struct moment *arrival)
 {
-	for (size_t k = p->q->items.n; k-- > 0 && p->q->items.v[k].moment >= arrival->other;)
-		if (p->q->items.v[k].moment == arrival->other && !arrival->lost) {
+	const struct sequence_item *items = p->q->items.v;
+
+	for (size_t k = p->q->items.n; k > 0 && items[k - 1].moment >= arrival->other; k--)
+		if (items[k - 1].moment == arrival->other && !arrival->lost) {
 			p->lane_row[arrival->to] =
-			    max_int(p->lane_row[arrival->to], p->q->items.v[k].row);
+			    max_int(p->lane_row[arrival->to], items[k - 1].row);
 			p->open_word[arrival->to] = 0;
 		}
 }
@@ -308,8 +315,10 @@ static int mark_current_rows(struct sequence *q, uint64_t step_record)
 	for (size_t i = 0; i < q->items.n; i++) {
 		struct sequence_row *row = &q->rows.v[q->items.v[i].row];
 
-		if (!row->is_current && is_current(q, moment_of(q, &q->items.v[i]), step_record))
-			row->is_current = true, n++;
+		if (!row->is_current && is_current(q, moment_of(q, &q->items.v[i]), step_record)) {
+			row->is_current = true;
+			n++;
+		}
 	}
 	return n;
 }
@@ -359,7 +368,10 @@ static void keep_whole_steps(struct sequence *q, int rows)
 		struct sequence_row *row = &q->rows.v[i];
 		bool is_whole = has_room && i >= first && (!is_cut || row->step > cut_step);
 
-		row->y = row->is_current || is_whole ? q->shown++ : -1;
+		if (row->is_current || is_whole)
+			row->y = q->shown++;
+		else
+			row->y = -1;
 	}
 }
 
