@@ -245,7 +245,7 @@ void kubectl_begin(struct kubectl *k)
 		kubectl_lacks(k, kubectl_quote(k, word));
 	else if (*word && !verb->begin && (verb == &root || !line.err.n))
 		refuse_verb(k, word);
-	else if (flags_are_left_out(buf_str(&line.err)))
+	else if (line.has_unsimulated_flag)
 		kubectl_lacks(k, strchr(line.err.p, '-'));
 	else if (line.err.n)
 		kubectl_fail(k, "%s\nSee 'kubectl %s%s--help' for usage.", line.err.p, verb->name,

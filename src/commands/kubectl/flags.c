@@ -179,6 +179,21 @@ static cJSON *value_of(const struct flag_given *g)
 							  : tree_new_text(g->value.text);
 }
 
+/* Returns true if parsing has stopped at a flag that real kubectl has, but that is not simulated. */
+static bool is_unsimulated(const struct parsed *p)
+{
+	struct bytes name = p->error.unknown;
+
+	if (p->error.is_shorthand)
+		return name.p[0] == 'k' || name.p[0] == 'v' || bytes_starts(name, BYTES("it"));
+	return flags_list_has("allow-missing-template-keys as-group cluster default-backend edit "
+			      "env force-conflicts insecure-skip-tls-verify interactive kubeconfig "
+			      "kustomize list local memory non-resource-url overrides patch-file "
+			      "pod-selector preemption-policy prune record revision rm scopes "
+			      "server-print server-side stdin subresource token tty user v verbs",
+			      name);
+}
+
 void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 {
 	struct flag_row rows[N_FLAGS];
@@ -204,24 +219,8 @@ void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 		cJSON_AddItemToArray(line->args, tree_new_text(p.args.v[i]));
 	line->dash = p.dash ? p.dash_at : p.args.n;
 	line->help = p.help;
+	line->has_unsimulated_flag = is_unsimulated(&p);
 	parsed_free(&p);
-}
-
-bool flags_are_left_out(const char *error)
-{
-	struct bytes front = BYTES("unknown flag: --");
-
-	struct bytes letter = BYTES("unknown shorthand flag: '");
-
-	if (bytes_starts(bytes_of(error), letter))
-		return strchr("kv", error[letter.n]) || strstr(error, " in -it");
-	return bytes_starts(bytes_of(error), front) &&
-	       flags_list_has("allow-missing-template-keys as-group cluster default-backend edit "
-			      "env force-conflicts insecure-skip-tls-verify interactive kubeconfig "
-			      "kustomize list local memory non-resource-url overrides patch-file "
-			      "pod-selector preemption-policy prune record revision rm scopes "
-			      "server-print server-side stdin subresource token tty user v verbs",
-			      bytes_of(error + front.n));
 }
 
 static void check_connection(struct kubectl *k)

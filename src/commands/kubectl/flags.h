@@ -13,16 +13,14 @@ struct invocation {
 	/* The number of arguments before "--", or of all if there is none. */
 	size_t dash;
 	bool help;
-	struct buf err; /* the parse error, or empty; owned */
+	struct buf err;		   /* the parse error, or empty; owned */
+	bool has_unsimulated_flag; /* `err` is about a flag that only real kubectl has */
 };
 
 /* Parses the n words that remain without line->verb's name, and fills in `line`. */
 void flags_read(struct invocation *line, const struct bytes *words, size_t n);
 /* Stops the run and returns false if a required flag is missing or a value is invalid. */
 bool flags_check(struct kubectl *k);
-/* Returns true if an "unknown flag" error names a flag that real kubectl has, but that is not
- * simulated. */
-bool flags_are_left_out(const char *error);
 /* Appends a line for each flag of a verb. */
 void flags_put_help(struct buf *out, const struct verb *verb);
 /* Returns true if `word` is in a space-separated list.  A "!" after an item is ignored. */

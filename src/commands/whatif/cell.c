@@ -95,33 +95,49 @@ static void put_response(struct buf *text, const struct outcome *o, size_t index
 	buf_free(&read);
 }
 
-/* Beside another command, OK implies "stored", and a get shows the effect itself. */
-static void put_effect(struct buf *text, const struct command_outcome *of,
-		       const struct comparison *c)
+/* Beside another command, OK implies "stored", and a get shows the effect itself.
+ * Returns the length of the word that it has appended, or 0. */
+static size_t put_effect(struct buf *text, const struct command_outcome *of,
+			 const struct comparison *c)
 {
 	bool is_implied =
 	    c->ncommands > 1 && (of->response == WHATIF_OK ? of->effect == WHATIF_STORED
 							   : c->row[WHATIF_SECOND] == &cmd_get);
 
 	if (is_implied || !(of->is_pending || of->is_dropped || of->effect))
-		return;
-	put_separator(text);
+		return 0;
+	const char *word = of->effect == WHATIF_STORED ? "stored" : "lost";
+
 	if (of->is_pending)
-		buf_puts(text, "pending");
-	else
-		buf_puts(text, of->effect == WHATIF_STORED ? "stored" : "lost");
+		word = "pending";
+	put_separator(text);
+	buf_puts(text, word);
+	return strlen(word);
 }
 
-static void put_commands(struct buf *text, const struct outcome *o, const struct comparison *c)
+static bool contradicts_response(const struct command_outcome *of)
 {
+	return !of->is_pending &&
+	       of->effect == (of->response == WHATIF_OK ? WHATIF_LOST : WHATIF_STORED);
+}
+
+static void put_commands(struct whatif_run *run, const struct outcome *o,
+			 const struct comparison *c)
+{
+	struct buf *text = &run->text;
 	struct buf part = {0};
 
 	for (size_t i = 0; i < c->ncommands; i++) {
 		buf_clear(&part);
 		put_response(&part, o, i, c);
-		put_effect(&part, &o->of[i], c);
+		size_t effect_length = put_effect(&part, &o->of[i], c);
+
 		buf_puts(text, text->n ? "; " : "");
 		buf_put_bytes(text, buf_bytes(&part));
+		if (i == WHATIF_FIRST && contradicts_response(&o->of[i])) {
+			run->surprise_begin = text->n - effect_length;
+			run->surprise_end = text->n;
+		}
 	}
 	buf_free(&part);
 }
@@ -223,9 +239,11 @@ static void put_troubles(struct buf *text, const struct outcome *o)
 
 /* --- the cell */
 
-static void put_cell(struct buf *text, const struct outcome *o, const struct comparison *c)
+static void put_cell(struct whatif_run *run, const struct outcome *o, const struct comparison *c)
 {
-	put_commands(text, o, c);
+	struct buf *text = &run->text;
+
+	put_commands(run, o, c);
 	if (c->shows_holders && (o->holders.n || !outcome_has_own_holder(o))) {
 		put_separator(text);
 		put_holders_briefly(text, &o->holders);
@@ -311,15 +329,15 @@ static enum whatif_tone tone_of(const struct outcome *o, const struct comparison
 
 void cell_describe(struct whatif_run *run, const struct outcome *o, const struct comparison *c)
 {
-	struct buf expected = {0};
+	struct whatif_run expected = {0};
 
-	put_cell(&run->text, o, c);
+	put_cell(run, o, c);
 	put_cell(&expected, c->baseline, c);
 	for (size_t i = 0; i < c->ncommands; i++) {
 		run->response[i] = o->of[i].response;
 		run->effect[i] = o->of[i].effect;
 	}
-	run->is_unchanged = bytes_eq(buf_bytes(&run->text), buf_bytes(&expected));
+	run->is_unchanged = bytes_eq(buf_bytes(&run->text), buf_bytes(&expected.text));
 	run->tone = tone_of(o, c, run->is_unchanged);
-	buf_free(&expected);
+	buf_free(&expected.text);
 }

@@ -59,6 +59,9 @@ struct whatif_run {
 	struct buf text;   /* the text of its cell: "error, stored" */
 	struct buf story;  /* what happened in the run, in a few sentences */
 	struct buf key;	   /* the text that decides its cell's number (numbering.h) */
+	/* The byte range in `text` of the first command's "stored" or "lost", if its response
+	 * suggests the opposite; else an empty range. */
+	size_t surprise_begin, surprise_end;
 };
 
 struct whatif_row {

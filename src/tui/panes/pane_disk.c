@@ -32,11 +32,21 @@ static void write_delay_label(struct buf *out, const struct disk *d, int columns
 	buf_free(&delay);
 }
 
+static bool has_disk_failure(const struct member *m)
+{
+	return m->failure || m->disk.full || m->disk.empty || m->wal.ndamages;
+}
+
+bool member_has_disk_fault(const struct member *m)
+{
+	return has_disk_failure(m) || m->disk.store_damaged || m->disk.delay_most_ms;
+}
+
 void put_disk_word(struct buf *out, const struct member *m, int columns)
 {
 	const struct disk *d = &m->disk;
 
-	if (m->failure || d->full || d->empty || m->wal.ndamages) {
+	if (has_disk_failure(m)) {
 		buf_puts(out, !m->failure && d->full ? "disk full" : failure_word(m));
 	} else if (d->store_damaged) {
 		buf_puts(out, "corrupt db");

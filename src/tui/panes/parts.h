@@ -37,6 +37,8 @@ void put_member_fault(struct buf *out, const struct world *w, const struct membe
 		      int delay_columns);
 /* Draws the Raft state, store counters and last log entries of member `number` (from 1) in r. */
 void draw_member_details(const struct scene *s, struct canvas *c, struct rect r, unsigned number);
+/* Returns true if the member's disk is full, wiped, corrupt or slow, or the member has failed. */
+bool member_has_disk_fault(const struct member *m);
 /* Appends a label for the member's disk fault, such as "disk full" or "fsync 20ms"; nothing if it
  * has none.  A delay's label that is wider than `columns` becomes just "20ms". */
 void put_disk_word(struct buf *out, const struct member *m, int columns);

@@ -188,14 +188,11 @@ static void draw_column_headers(struct canvas *c, const struct whatif *w, const 
 /* What is surprising is also in capitals, for screens without colours. */
 static void put_cell_text(struct buf *out, const struct whatif_run *run)
 {
-	const char *word = run->effect[WHATIF_FIRST] == WHATIF_STORED ? ", stored" : ", lost";
+	size_t start = out->n;
 
 	buf_put_bytes(out, buf_bytes(&run->text));
-	bool is_contrary = run->effect[WHATIF_FIRST] ==
-			   (run->response[WHATIF_FIRST] == WHATIF_OK ? WHATIF_LOST : WHATIF_STORED);
-	char *at = is_contrary ? strstr(out->p, word) : NULL;
-	for (size_t i = 2; at && word[i]; i++)
-		at[i] = (char)(word[i] - 'a' + 'A');
+	for (size_t i = run->surprise_begin; i < run->surprise_end; i++)
+		out->p[start + i] = (char)(run->text.p[i] - 'a' + 'A');
 }
 
 static void draw_cell(struct canvas *c, struct rect r, int padding, const struct whatif_run *run,

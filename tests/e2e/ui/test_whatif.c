@@ -19,6 +19,17 @@ static struct seen *start_with(int columns, int rows, const char *first, const c
 	return s;
 }
 
+static void a_value_keeps_its_case(void **state)
+{
+	struct seen *s = start_with(200, 55, NULL, NULL);
+
+	(void)state;
+	press(s, ":whatif put k 'a, stored'; get k\r");
+	assert_shows(s, "WHAT IF");
+	assert_shows(s, "error; \"a, stored\"");
+	stop(s);
+}
+
 static void f4_shows_the_last_command(void **state)
 {
 	struct seen *s = start_with(80, 24, NULL, NULL);
@@ -185,6 +196,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_cell_opens_as_a_branch),
 	    cmocka_unit_test(f4_shows_the_last_command),
+	    cmocka_unit_test(a_value_keeps_its_case),
 	    cmocka_unit_test(a_click_opens_a_cell),
 	    cmocka_unit_test(a_timeout_offers_it),
 	    cmocka_unit_test(a_second_command_does_not_run),

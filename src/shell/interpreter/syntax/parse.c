@@ -154,8 +154,10 @@ static bool long_flag(struct parsed *p, struct bytes s, const struct bytes *word
 		vec_push(&p->args, s);
 		return true;
 	}
-	if (!f.row)
+	if (!f.row) {
+		p->error.unknown = name;
 		return fail(err, "unknown flag: --", name);
+	}
 	if (equals)
 		return set_flag(p, f, (struct bytes){equals + 1, (size_t)(s.p + s.n - equals - 1)},
 				err);
@@ -183,6 +185,8 @@ static bool short_flags(struct parsed *p, struct bytes s, const struct bytes *wo
 			continue;
 		}
 		if (!f.row) {
+			p->error.unknown = all;
+			p->error.is_shorthand = true;
 			buf_puts(err, "unknown shorthand flag: ");
 			go_quote_char(err, (unsigned char)all.p[0]);
 			return fail(err, " in -", all);

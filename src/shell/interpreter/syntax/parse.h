@@ -44,6 +44,8 @@ struct parsed {
 		struct bytes word;
 		const struct flag_row *flag; /* NULL: the flag is unknown */
 		struct bytes value;	     /* p NULL: the value is missing */
+		struct bytes unknown;	     /* an unknown flag's name; else empty */
+		bool is_shorthand;	     /* `unknown` is a letter and the rest of its word */
 	} error;
 };
 

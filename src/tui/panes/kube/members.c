@@ -13,16 +13,10 @@ enum { MEMBERS_IN_A_ROW = 3 };
 
 static bool members_are_healthy(const struct world *w)
 {
-	struct buf fault = {0};
-	bool up = world_leader(w) && !w->faulty;
-
-	for (unsigned i = 0; i < w->nmembers; i++) {
-		up = up && w->members[i]->condition == MEMBER_UP;
-		put_disk_word(&fault, w->members[i], 0);
-	}
-	up = up && !fault.n;
-	buf_free(&fault);
-	return up;
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->condition != MEMBER_UP || member_has_disk_fault(w->members[i]))
+			return false;
+	return world_leader(w) && !w->faulty;
 }
 
 bool members_agree(const struct world *w)

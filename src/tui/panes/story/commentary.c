@@ -35,15 +35,18 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 
 /* ---- what the user can do next ---- */
 
-/* Names the work that stops while no running replica of a program leads.  False: one leads. */
-static bool put_vacancy(const struct world *w, struct buf *b, const char *program,
-			const char *effect)
+/* Names the work that stops while no running scheduler, or else no controller manager, leads.
+ * Returns false if one leads. */
+static bool put_vacancy(const struct world *w, struct buf *b, bool of_scheduler)
 {
+	const char *program = of_scheduler ? "scheduler" : "controller-manager";
+	const char *effect =
+	    of_scheduler ? "new Pods stay Pending" : "nobody creates or replaces Pods";
 	struct kube_actor_view a;
 	bool waits = false;
 
 	for (size_t i = 0; kube_actor_at(w, i, &a); i++) {
-		if (!strstr(a.name, program) || a.condition != KUBE_RUNS)
+		if (!a.elects || a.is_scheduler != of_scheduler || a.condition != KUBE_RUNS)
 			continue;
 		if (a.leads)
 			return false;
@@ -60,8 +63,7 @@ static bool put_kube_hint(const struct scene *s, struct buf *out)
 	const struct world *w = s->w;
 
 	if (!kube_has_only_kubelets(w) && sim_has_leader(w) &&
-	    (put_vacancy(w, out, "controller-manager", "nobody creates or replaces Pods") ||
-	     put_vacancy(w, out, "scheduler", "new Pods stay Pending")))
+	    (put_vacancy(w, out, false) || put_vacancy(w, out, true)))
 		return true;
 	if (!sim_quiet(w))
 		buf_printf(out, "Kubernetes has pending work, but the clock is paused. %s.",
