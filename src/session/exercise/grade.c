@@ -389,7 +389,6 @@ static void run_text(struct grader *g, struct bytes text)
 {
 	struct buf err = {0};
 	struct scope scope;
-	char *reason;
 
 	bool parsed = scope_parse(&scope, "", text, &err);
 	for (size_t i = 0; i < scope.items.n && wants_more(g) && !g->has_quit; i++) {
@@ -401,9 +400,9 @@ static void run_text(struct grader *g, struct bytes text)
 		line_reader_at(&g->reader, it->line);
 		run_line(g, it->text, scope_following(&scope, it->text));
 	}
-	if (!parsed) { /* err is ":LINE: reason" */
-		g->line = strtoll(err.p + 1, &reason, 10);
-		reject(g, reason + strlen(": "));
+	if (!parsed) {
+		g->line = (int64_t)scope.error_line;
+		reject(g, err.p + scope.error_reason_at);
 	}
 	g->line = -1;
 	if (!g->solution.grade.exercise)

@@ -53,6 +53,8 @@ struct parser {
 static bool wrong(struct parser *p, size_t line, const char *text)
 {
 	scope_error(p->err, p->s->name, line, text);
+	p->s->error_line = line;
+	p->s->error_reason_at = p->err->n - strlen(text);
 	return false;
 }
 

@@ -53,6 +53,8 @@ struct scope {
 	size_t settings; /* leading `set` commands of a recording, which are set-up and no steps */
 	struct bytes release; /* the version that recorded it; empty: not named */
 	bool of_this_release, before_0_3, since_0_4; /* see release.h */
+	/* After a parse error: its line, and the offset in `err` of the text after "NAME:LINE: ". */
+	size_t error_line, error_reason_at;
 };
 
 /* Cuts a text (which must outlive the scope) into items.  False: *err gets "NAME:LINE: what is
