@@ -46,9 +46,11 @@ static bool read_rate(struct bytes w, int64_t *rate_ppm)
 		return true;
 	}
 	rest.n -= unit == '%' || unit == 'x';
-	if ((unit != '%' && (unit != 'x' || minus || plus)) || !read_millionths(rest, &v))
+	if ((unit != '%' && (unit != 'x' || plus)) || !read_millionths(rest, &v))
 		return false;
-	*rate_ppm = unit == 'x' ? v : CLOCK_RIGHT + (minus ? -v : v) / 100;
+	if (minus)
+		v = -v;
+	*rate_ppm = unit == 'x' ? v : CLOCK_RIGHT + v / 100;
 	return true;
 }
 

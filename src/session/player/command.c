@@ -1,6 +1,7 @@
 /* The commands that move: back, goto, continue, branch. */
 #include "session/player/state.h"
 
+#include "base/decimal.h"
 #include "base/go/number.h"
 #include "session/player/long_runs.h"
 #include "shell/interpreter/help/usage.h"
@@ -29,9 +30,17 @@ static bool usage(const struct command_line *l, struct buf *err)
 	return usage_reject(err, l->row, l->nargs);
 }
 
-static bool number(struct bytes word, uint64_t *n)
+/* Reads an integer of at least `least`.  Otherwise appends the error and returns false. */
+static bool read_number(const struct command_line *l, struct bytes word, unsigned least,
+			uint64_t *n, struct buf *err)
 {
-	return go_parse_uint(word, 10, n, NULL);
+	if (go_parse_uint(word, 10, n, NULL) && *n >= least)
+		return true;
+	if (!decimal_is_integer(word))
+		return usage(l, err);
+	buf_printf(err, "invalid number \"%.*s\": expected %u to 2^64-1, as in `%s`", (int)word.n,
+		   word.p, least, l->row->example);
+	return false;
 }
 
 /* --- back [step|event|command] [N] */
@@ -51,9 +60,9 @@ static bool go_back(struct player *p, const struct command_line *l, struct buf *
 	else if (i < n && bytes_is(w[i], "command"))
 		back = player_back_command;
 	i += i < n && (back != player_back || bytes_is(w[i], "step"));
-	if (i < n && (!number(w[i++], &times) || times == 0))
-		return usage(l, err);
-	if (i < n)
+	if (i < n && !read_number(l, w[i], 1, &times, err))
+		return false;
+	if (i + 1 < n)
 		return usage(l, err);
 	if (!back(p))
 		return nothing_before(err);
@@ -80,10 +89,10 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 		return player_seek(p, player_end(p));
 	const char *dot = memchr(w[0].p, '.', w[0].n);
 	struct bytes head = {w[0].p, dot ? (size_t)(dot - w[0].p) : w[0].n};
-	if (!number(head, &step))
-		return usage(l, err);
-	if (dot && !number((struct bytes){dot + 1, w[0].n - head.n - 1}, &event))
-		return usage(l, err);
+	if (!read_number(l, head, 0, &step, err))
+		return false;
+	if (dot && !read_number(l, (struct bytes){dot + 1, w[0].n - head.n - 1}, 0, &event, err))
+		return false;
 	if (dot && event == 0)
 		event = UINT64_MAX;
 	if (player_goto(p, step, event))

@@ -32,7 +32,7 @@ limit next-lease 7fffffffffffffff 8000000000000000
 rejects 'set max-request-bytes 0' "1 to $int64 bytes"
 rejects 'new --seed=-1' "0 to $int64"
 
-for skew in 9999999999999x ${huge}x -$huge% 10.000001x "1$(printf %0400d 0).$(printf %06d 0)x"; do
+for skew in -1x 9999999999999x ${huge}x -$huge% 10.000001x "1$(printf %0400d 0).$(printf %06d 0)x"; do
 	rejects "clock S1 --skew=$skew" '0.1x to 10x'
 done
 rejects 'clock S1 --skew=+-5%' 'expected a percentage'
@@ -51,9 +51,23 @@ rejects "watcher /a --rev=$huge" 'to 2^63-1'
 events=$(say 'set history on' 'put a 1' 'goto 2.999' | sed -n 's/.*no event 999: it has //p')
 rejects "set history on; put a 1; goto 2.$events; goto 2.$((events + 1))" "no event $((events + 1)):"
 
+for line in 'step -1' 'wait -1' 'wait -0.5s'; do
+	rejects "$line" 'must not be negative'
+done
+for n in -1 $huge; do
+	rejects "set history on; back $n" '1 to 2^64-1'
+	rejects "set history on; goto $n" '0 to 2^64-1'
+	rejects "set history on; goto 1.$n" '0 to 2^64-1'
+done
+
 # These are within the range, so the error names the syntax.
 rejects 'kube on --event-ttl=30' 'a duration with a unit'
 rejects 'kube on --nodes=1.5' 'an integer'
 rejects 'disk S1 --cut-tail=1m' 'an integer'
 rejects 'set patience 5s' 'a number of seconds'
+
+say() { printf '%s\n' "$@" | "$ETCDSCOPE" open tests/fixtures/plain.db 2>&1; }
+rejects 'step -1' 'must not be negative'
+rejects 'goto -1' 'must not be negative'
+rejects "back $huge" '0 to 2^62-2'
 exit $status

@@ -156,8 +156,9 @@ struct flag_value query_flag(const struct query *q, const char *name)
 bool query_number(struct query *q, struct bytes word, int64_t *n)
 {
 	return (go_parse_int(word, 10, n, NULL) && *n >= 0 && *n < INT64_MAX / 2) ||
-	       query_refuse(q, "invalid value \"%.*s\": expected a non-negative integer, as in: %s",
-			    (int)word.n, word.p, q->p.row->example);
+	       query_refuse(
+		   q, "invalid value \"%.*s\": expected an integer from 0 to 2^62-2, as in: %s",
+		   (int)word.n, word.p, q->p.row->example);
 }
 
 bool query_revision(struct query *q, struct bytes word, int64_t *rev)

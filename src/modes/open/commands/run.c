@@ -1,6 +1,8 @@
 /* From a line to its command; help and completion, which read the same rows. */
 #include "modes/open/commands/query.h"
+#include "base/decimal.h"
 #include "shell/interpreter/help/lookup.h"
+#include "shell/interpreter/help/usage.h"
 #include "etcd/api/version.h"
 
 static void run_help(struct query *q);
@@ -233,6 +235,18 @@ static size_t take_narrowing(struct query *q, struct bytes *words, size_t n)
 	return n;
 }
 
+/* Completes the message of parse_flags, or replaces it if the flag is a negative number. */
+static void reject_flag(struct query *q, const struct command_row *row)
+{
+	if (!decimal_is_quantity(q->p.error.word)) {
+		query_refuse(q, "; `help %s` lists the flags", row->name);
+		return;
+	}
+	buf_clear(q->message);
+	usage_put_negative(q->message, row, q->p.error.word);
+	q->result = INSPECT_REFUSED;
+}
+
 static void run_reader(struct query *q, const struct reader *r, struct bytes *args, size_t n)
 {
 	const struct command_row *row = q->job.row = row_of(r);
@@ -243,7 +257,7 @@ static void run_reader(struct query *q, const struct reader *r, struct bytes *ar
 	if (r->narrows)
 		n = take_narrowing(q, args, n);
 	if (!parse_flags(&q->p, &q->row, args, n, q->message))
-		query_refuse(q, "; `help %s` lists the flags", row->name);
+		reject_flag(q, row);
 	else if (q->p.help)
 		explain(q, bytes_of(row->name));
 	else if (q->p.args.n < r->least || q->p.args.n > r->most)

@@ -19,6 +19,13 @@ bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs)
 	return false;
 }
 
+void usage_put_negative(struct buf *out, const struct command_row *row, struct bytes word)
+{
+	buf_printf(out, "invalid argument \"%.*s\" (a number must not be negative)", (int)word.n,
+		   word.p);
+	usage_put_expected(out, row);
+}
+
 const struct flag_row *usage_similar_flag(const struct command_row *row, struct bytes name)
 {
 	size_t globals =
@@ -50,6 +57,10 @@ static void put_unknown_flag(struct buf *out, const struct command_row *row, str
 	const struct flag_row *similar =
 	    usage_similar_flag(row, (struct bytes){word.p + dashes, n - dashes});
 
+	if (decimal_is_quantity(word)) {
+		usage_put_negative(out, row, word);
+		return;
+	}
 	if (word.p[1] >= '0' && word.p[1] <= '9') {
 		buf_printf(out, "invalid argument \"%.*s\"", (int)word.n, word.p);
 		usage_put_expected(out, row);

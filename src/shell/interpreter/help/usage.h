@@ -8,6 +8,8 @@
 void usage_put_expected(struct buf *out, const struct command_row *row);
 /* Appends "invalid arguments" or "missing argument", and what is expected.  Returns false. */
 bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs);
+/* Appends the error for a negative number, which parse_flags rejects as an unknown flag. */
+void usage_put_negative(struct buf *out, const struct command_row *row, struct bytes word);
 /* Appends why parse_flags has failed, in place of the message of Go's pflag. */
 void usage_put_flag_error(struct buf *out, const struct parsed *p);
 /* Returns the command's flag that is most similar to a mistyped name, or NULL if none is close. */
