@@ -9,6 +9,7 @@
 
 #include "shell/output/print.h"
 #include "base/go/number.h"
+#include "../suite/assert_text.h"
 
 static const struct response_header header = {
     .cluster_id = 16763483504251046159u, .revision = 2, .raft_term = 3};
@@ -166,11 +167,11 @@ static void members(void **state)
 	buf_clear(&out);
 	o.flags.format = FORMAT_FIELDS;
 	print_response(&out, &r, NULL, &o);
-	assert_non_null(
-	    strstr(buf_str(&out),
-		   "\"Revision\" : 0\n\"RaftTerm\" : 3\n\"ID\" : 4733750815467854406\n\"Name\" : "
-		   "\"S2\"\n\"PeerURL\" : \"http://10.10.0.2:2380\"\n\"ClientURL\" : "
-		   "\"http://10.20.0.2:2379\"\n\"IsLearner\" : false\n\n"));
+	assert_contains(
+	    buf_str(&out),
+	    "\"Revision\" : 0\n\"RaftTerm\" : 3\n\"ID\" : 4733750815467854406\n\"Name\" : "
+	    "\"S2\"\n\"PeerURL\" : \"http://10.10.0.2:2380\"\n\"ClientURL\" : "
+	    "\"http://10.20.0.2:2379\"\n\"IsLearner\" : false\n\n");
 	buf_free(&out);
 }
 

@@ -277,8 +277,8 @@ static void advice_needs_no_quorum_and_discards_nothing(void **state)
 	(void)state;
 	for (size_t i = 0; (e = error_at(i)); i++) {
 		for (size_t k = 0; k < ERROR_COMMANDS && e->commands[k]; k++) {
-			assert_null(strstr(e->commands[k], "--cluster"));
-			assert_null(strstr(e->commands[k], "etcdctl snapshot status"));
+			assert_lacks(e->commands[k], "--cluster");
+			assert_lacks(e->commands[k], "etcdctl snapshot status");
 		}
 		if (e->fix)
 			assert_lacks(e->fix, "eplace the member");
@@ -307,8 +307,8 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	}
 	assert_report("permission denied", "*Possible causes*why 'etcdserver: permission denied'*");
 	error_text_explain(BYTES("permission denied"), &out, "");
-	assert_null(strstr(out.p, "  Fix "));
-	assert_null(strstr(out.p, "  Read     "));
+	assert_lacks(out.p, "  Fix ");
+	assert_lacks(out.p, "  Read     ");
 	buf_free(&out);
 	assert_report(fragments[0], "*Check    etcdscope open DATA_DIR verify\n*");
 	assert_report(

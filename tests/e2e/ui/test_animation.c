@@ -163,7 +163,7 @@ static void a_replay_moves_its_events_one_by_one(void **state)
 		assert_int_equal(rig_shows(&r, "│ web-1  v2"), n > 1);
 	} while (animation_advance(&a));
 	assert_memory_equal(moved, ((int64_t[]){4, 5, 6, 0}), sizeof moved);
-	assert_non_null(strstr(rig_draw(&r, 120, 40), caches[1]));
+	assert_contains(rig_draw(&r, 120, 40), caches[1]);
 	rig_close(&r);
 }
 

@@ -142,7 +142,7 @@ static void the_time_until_an_expiry_follows_the_leaders_clock(void **state)
 
 		play(&r, &cases[i]);
 		commentary_put_standstill(r.p, &advice);
-		assert_non_null(strstr(advice.p, "` lets lease 1 expire"));
+		assert_contains(advice.p, "` lets lease 1 expire");
 		long wait_s = strtol(strstr(advice.p, "`wait ") + strlen("`wait "), NULL, 10);
 
 		rig_close(&r);

@@ -107,10 +107,10 @@ static void long_keys_with_one_ending_have_different_labels(void **state)
 				  "put same-long-beginning-7-with-the-same-long-ending 1",
 				  "put same-long-beginning-8-with-the-same-long-ending 1", NULL});
 	rig_draw(&r, 80, 26); /* four keys */
-	assert_non_null(strstr(row_with(&r, PANE_STORE, "{2}"), "alpha"));
-	assert_non_null(strstr(row_with(&r, PANE_STORE, "{3}"), "beta"));
-	assert_non_null(strstr(row_with(&r, PANE_STORE, "{4}"), "…7-with"));
-	assert_non_null(strstr(row_with(&r, PANE_STORE, "{5}"), "…8-with"));
+	assert_contains(row_with(&r, PANE_STORE, "{2}"), "alpha");
+	assert_contains(row_with(&r, PANE_STORE, "{3}"), "beta");
+	assert_contains(row_with(&r, PANE_STORE, "{4}"), "…7-with");
+	assert_contains(row_with(&r, PANE_STORE, "{5}"), "…8-with");
 	rig_close(&r);
 }
 

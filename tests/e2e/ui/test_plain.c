@@ -65,11 +65,10 @@ static void enter_goes_through_a_demo(void **state)
 
 	(void)state;
 	assert_int_equal(occurrences(text, "Demo 1 Write path. Step "), 10);
-	assert_non_null(strstr(text, "Step 10 of 10."));
+	assert_contains(text, "Step 10 of 10.");
 	assert_int_equal(occurrences(text, "Question: "), occurrences(text, "Answer: "));
 	assert_contains(text, "\nS1 commits entry 2, ");
-	assert_non_null(
-	    strstr(text, "S1: leader, term 1, last 2, committed 2, applied 1, revision 1.\n"));
+	assert_contains(text, "S1: leader, term 1, last 2, committed 2, applied 1, revision 1.\n");
 	assert_null(strchr(text, '\033'));
 }
 

@@ -100,20 +100,21 @@ static void the_story_asks_first(void **state)
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "\n S1 need not wait: a quorum, S1 and S2, has the entry."));
-	assert_true(rig_shows(&r, "\n ? "));
-	assert_true(rig_shows(&r, player_next_question(r.p)));
-	assert_false(rig_shows(&r, player_question(r.p)));
+	assert_contains(buf_str(&r.picture),
+			"\n S1 need not wait: a quorum, S1 and S2, has the entry.");
+	assert_contains(buf_str(&r.picture), "\n ? ");
+	assert_contains(buf_str(&r.picture), player_next_question(r.p));
+	assert_lacks(buf_str(&r.picture), player_question(r.p));
 	r.v.reveal = true;
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, player_next_question(r.p)));
-	assert_true(rig_shows(&r, "\n = The member applies the committed entry"));
+	assert_contains(buf_str(&r.picture), player_next_question(r.p));
+	assert_contains(buf_str(&r.picture), "\n = The member applies the committed entry");
 	r.v.reveal = false;
 	rig_draw(&r, 40, 10);
-	assert_true(rig_shows(&r, "… more (5 z)"));
+	assert_contains(buf_str(&r.picture), "… more (5 z)");
 	buf_puts(&r.v.notice, "Theme light.");
 	rig_draw(&r, 80, 24);
-	assert_non_null(strstr(rig_row(&r, 22), "! Theme light."));
+	assert_contains(rig_row(&r, 22), "! Theme light.");
 	rig_close(&r);
 }
 
