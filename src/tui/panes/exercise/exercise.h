@@ -5,7 +5,8 @@
 #include "tui/layout/scene.h"
 
 extern const struct pane goals_pane;
-/* Sets in w the heights that GOALS claims, as PART_STORY, in a pane of that width. */
+/* Sets in w the heights that GOALS claims, as PART_STORY, in a pane of that width.  In free play it
+ * also becomes w->subject, unless the view has a subject. */
 void goals_measure(const struct scene *s, int columns, struct layout_wants *w);
 
 /* Returns the screen rows that CLIENT needs for the student's program and any counterexample, or 0
