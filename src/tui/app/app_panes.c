@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/minmax.h"
 #include "sim/invariants/check.h"
 #include "shell/interpreter/screen_setting.h"
 #include "tui/screen/menu.h"
@@ -127,6 +128,15 @@ static void move_in_menu(struct app *a, const char *how)
 	vec_free(&order);
 }
 
+/* Scrolls no further than needed to show the last row.  A search may already have gone further. */
+static void scroll_overlay_text(struct app *a, const char *how)
+{
+	struct scene s = app_scene(a);
+	size_t last_top = max_size(overlay_hidden_rows(&s, &a->canvas), a->v.over.top);
+
+	a->v.over.top = app_shifted(a->v.over.top, how, app_page_rows(a), last_top + 1);
+}
+
 static void move_overlay(struct app *a, const char *how)
 {
 	struct place *o = &a->v.over;
@@ -147,9 +157,7 @@ static void move_overlay(struct app *a, const char *how)
 		    app_shifted(o->selected, how, app_page_rows(a), player_branches(a->p));
 		break;
 	default:
-		o->top = app_shifted(o->top, how, app_page_rows(a),
-				     (size_t)text_rows(&a->canvas, buf_str(&a->v.over_text),
-						       overlay_text_columns(&a->canvas)));
+		scroll_overlay_text(a, how);
 	}
 }
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/minmax.h"
 #include "shell/glossary/glossary.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/menu.h"
@@ -192,10 +193,16 @@ int overlay_text_columns(const struct canvas *c)
 	return c->columns - 1;
 }
 
+size_t overlay_hidden_rows(const struct scene *s, const struct canvas *c)
+{
+	int rows = text_rows(c, buf_str(&s->v->over_text), overlay_text_columns(c));
+
+	return (size_t)max_int(rows - page_rows(s, c), 0);
+}
+
 bool overlay_is_whole(const struct scene *s, const struct canvas *c)
 {
-	return s->v->overlay == OVERLAY_TEXT &&
-	       text_rows(c, buf_str(&s->v->over_text), overlay_text_columns(c)) <= page_rows(s, c);
+	return s->v->overlay == OVERLAY_TEXT && overlay_hidden_rows(s, c) == 0;
 }
 
 /* Lines that are wider than the screen go on in the next row. */

@@ -52,6 +52,8 @@ void draw_overlay(const struct scene *s, struct canvas *c);
 /* Returns the width of an overlay's text.  At 80 columns, help that is wrapped at 79 is not wrapped
  * again. */
 int overlay_text_columns(const struct canvas *c);
+/* Returns the number of rows by which an overlay's text is taller than the page, or 0. */
+size_t overlay_hidden_rows(const struct scene *s, const struct canvas *c);
 /* Returns true if the overlay is a text that fits without scrolling. */
 bool overlay_is_whole(const struct scene *s, const struct canvas *c);
 

@@ -1,6 +1,8 @@
 /* The course on the screen: its order, D, and the progress that a later session finds. */
 #include "pty.h"
 
+#include "../../suite/assert_text.h"
+
 static void the_course_mixes_demos_and_exercises(void **state)
 {
 	struct seen *s = start(80, 24, (const char *const[]){NULL});
@@ -98,6 +100,26 @@ static void the_first_help_page_says_how_to_look_up_a_term(void **state)
 	stop(s);
 }
 
+static void scrolling_stops_when_the_end_of_a_text_is_visible(void **state)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "1", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":help quorum\r");
+	assert_shows(s, "A quorum is");
+	press(s, " jj");
+	assert_shows(s, "A quorum is");
+	press(s, "\033");
+	press(s, ":show limits\r");
+	assert_shows(s, "more: PgDn");
+	press(s, "\033OF"); /* End */
+	assert_lacks(screen_text(s), "more: PgDn");
+	press(s, "k");
+	assert_shows(s, "more: PgDn");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -107,6 +129,7 @@ int main(void)
 	    cmocka_unit_test(without_the_course_demos_follow_by_number),
 	    cmocka_unit_test(a_final_whatif_table_names_the_key_for_the_next_lesson),
 	    cmocka_unit_test(the_first_help_page_says_how_to_look_up_a_term),
+	    cmocka_unit_test(scrolling_stops_when_the_end_of_a_text_is_visible),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
