@@ -200,8 +200,8 @@ static void read_prediction(struct reader *r)
 	} else if (a->state == ATTEMPT_OPEN) {
 		add_task(r, &r->e->tasks.v[a->commands], true);
 		if (!a->is_running)
-			add_commands(r, RANK_NEEDED,
-				     "Your answer runs: ", r->e->tasks.v[a->commands].commands);
+			add_commands(r, RANK_NEEDED, "After you answer, we run: ",
+				     r->e->tasks.v[a->commands].commands);
 		add_hints(r);
 		buf_printf(&r->g->status, "question %zu of %zu", a->commands + 1, r->e->goals.n);
 	} else {
@@ -265,7 +265,7 @@ static void read_program(struct reader *r)
 	} else {
 		add_story(r, RANK_NEEDED);
 		add(r, LOOK_ASIDE, RANK_STORY,
-		    "Lines run as you type. `submit` tests every schedule, or order of requests.");
+		    "Lines run as you type. `submit` tests every order of requests (schedule).");
 		buf_puts(&r->g->status, "not submitted");
 	}
 	add_hints(r);
