@@ -107,7 +107,7 @@ static void the_story_asks_first(void **state)
 	r.v.reveal = true;
 	rig_draw(&r, 80, 24);
 	assert_contains(buf_str(&r.picture), player_next_question(r.p));
-	assert_contains(buf_str(&r.picture), "\n = The member applies the committed entry");
+	assert_contains(buf_str(&r.picture), "\n = Not yet. S1 must first apply the entry");
 	r.v.reveal = false;
 	rig_draw(&r, 40, 10);
 	assert_contains(buf_str(&r.picture), "… more (5 z)");
