@@ -53,7 +53,7 @@ static void add_replication(struct strip *s, const struct world *w, const struct
 
 /* The first station that an unanswered write has not completed.  A message completes its station when it
  * arrives, and the acks complete theirs with the commit. */
-static enum station_kind station_of_silence(const struct call *call)
+static enum station_kind station_of_silence(const struct world *w, const struct call *call)
 {
 	const struct call_progress *p = &call->progress;
 
@@ -65,14 +65,16 @@ static enum station_kind station_of_silence(const struct call *call)
 		return AT_FSYNC; /* the only voter commits and applies even before it */
 	if (stage_is_passed(p, STAGE_COMMIT))
 		return stage_is_passed(p, STAGE_APPLY) ? AT_REPLY : AT_APPLY;
+	if (world_quorum(w) == 1)
+		return AT_COMMIT;
 	return stage_is_passed(p, STAGE_DELIVERY) ? AT_ACK : AT_MSG_APP;
 }
 
 /* AT_OTHER, the first station, if the member rejected the write before it reached the log. */
-static enum station_kind station_of_failure(const struct call *call)
+static enum station_kind station_of_failure(const struct world *w, const struct call *call)
 {
 	if (is_unanswered(call))
-		return station_of_silence(call);
+		return station_of_silence(w, call);
 	if (!stage_is_passed(&call->progress, STAGE_RESULT))
 		return AT_OTHER;
 	/* etcd applies the write that finds the quota exceeded, and then returns an error. */
@@ -110,7 +112,7 @@ static void write_strip(struct strip *s, const struct world *w, const struct cal
 	strip_add_kind(s, AT_REPLY, has_succeeded(call));
 	strip_add_kind(s, AT_WATCH, stage_is_passed(p, STAGE_WATCH_EVENT));
 	if (has_failed(call))
-		fail_at(s, station_of_failure(call));
+		fail_at(s, station_of_failure(w, call));
 	strip_finish(s, has_failed(call));
 }
 

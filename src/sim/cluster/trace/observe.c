@@ -404,8 +404,17 @@ void observe_truncate(struct world *w, struct member *m, const struct message *m
 	}
 }
 
+/* The only voter writes its commit index with the entry, so a kill at the commit does not undo that. */
+static void note_recovered_commit(struct world *w, const struct member *m)
+{
+	if (m->raft && server_conf(m)->nvoters == 1)
+		stages_note_commit(w, m, m->applied, 0);
+}
+
 void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace_fault fault)
 {
+	if (w->trace && fault.kind == FAULT_RESTART)
+		note_recovered_commit(w, world_member(w, member));
 	record(w, TRACE_STORY, .kind = TRACE_FAULT, .member = (uint8_t)member,
 	       .peer = (uint8_t)peer, .fault = fault);
 }

@@ -216,6 +216,8 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 
 	if (!p)
 		return;
+	if (!c && !follows(p, e) && !is_newer(e, p))
+		return; /* the record of expiries has moved on to a later revoke */
 	apply->command = c ? c->command : 0;
 	if (replaces_result(p, apply)) {
 		if (!follows(p, e))
