@@ -199,6 +199,8 @@ static void leases_are_told_truly(void **state)
 	    {3, "lease grant 2\n", "wait 1", "lease keep-alive 1", "second command gives up"},
 	    {1, "", "lease grant 3", "put k 1 --lease=1", "comes too late"},
 	    {1, "lease grant 3\n", "put k 1 --lease=1", "get k", "comes too late"},
+	    {1, "lease grant 5\nlease grant 3\nput z 1 --lease=2\n", "put k 1 --lease=1", "get k",
+	     "comes too late"},
 	    {1, "lease grant 3\n", "put k 1", "put k 1",
 	     "stored. Even without a fault, lease 1 expires"},
 	    {3, "lease grant 5\n", "lease timetolive 1", "", "the response no lease"},

@@ -474,8 +474,8 @@ static void plan_durations(struct plan *p, const struct beginning *b, const stru
 	w->fault_ms = w->second_ms + result_ms(b->timeout_ms[WHATIF_SECOND], SERVER_TIMEOUT_MS);
 }
 
-/* Returns a lease that has expired between the two commands, preferably the one that the second names;
- * 0 if there is none.  The second command must just have begun. */
+/* Returns a lease that has expired between the two commands, preferably the one that the second
+ * names, or else the first; 0 if there is none.  The second command must just have begun. */
 static int64_t find_expired_lease(const struct plan *p, const struct observer *o)
 {
 	const struct account *account = &o->sh->account;
@@ -483,6 +483,8 @@ static int64_t find_expired_lease(const struct plan *p, const struct observer *o
 	int64_t named = second ? request_lease(second->req) : 0, found = 0;
 	int64_t since_ms = o->shared->start_ms + p->window_ms;
 
+	if (!named && o->facts[WHATIF_FIRST].request)
+		named = request_lease(o->facts[WHATIF_FIRST].request);
 	for (const struct lease_change *c = account->leases.newest; c && c->ms > since_ms;
 	     c = c->previous) {
 		if (c->kind != LEASE_CHANGE_REVOKE || c->client)
