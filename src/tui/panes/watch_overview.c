@@ -358,16 +358,6 @@ static void allocate(struct overview *o, const struct scene *s)
 
 /* ---- drawing ---- */
 
-/* A real request takes some time, so `lease timetolive` reports 600 s when exactly 601 s are left.
- * In that step the gauge agrees with the reply. */
-static void read_lease(struct lease_life *life, const struct scene *s, int64_t id)
-{
-	lease_life_read(life, s->p, id);
-	if (s->call && s->call->req->kind == REQ_LEASE_TIME_TO_LIVE && id == s->touch.lease &&
-	    life->left_ms > 1)
-		life->left_ms--;
-}
-
 /* The seconds that a lease had left, along the clock. */
 static void draw_chart(const struct scene *s, struct canvas *c, struct rect r,
 		       const struct lease_life *life)
@@ -397,7 +387,7 @@ static void draw_leases(const struct overview *o, const struct scene *s, struct 
 	struct lease_life life;
 
 	for (int i = 0; i < o->leases.n; i++) {
-		read_lease(&life, s, o->leases.v[i].id);
+		lease_life_read(&life, s->p, o->leases.v[i].id);
 		scale.ttl = life.ttl > scale.ttl ? life.ttl : scale.ttl;
 		scale.key =
 		    gauge_keys_length(&life) > scale.key ? gauge_keys_length(&life) : scale.key;
@@ -406,7 +396,7 @@ static void draw_leases(const struct overview *o, const struct scene *s, struct 
 	}
 	for (int i = 0; i < o->leases.n; y += o->leases.v[i++].rows) {
 		y += i ? gap : 0;
-		read_lease(&life, s, o->leases.v[i].id);
+		lease_life_read(&life, s->p, o->leases.v[i].id);
 		draw_lease_gauge(s, c, y, o->leases.v[i].rows, &life, &scale);
 	}
 	if (o->chart)
@@ -459,7 +449,7 @@ size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect 
 			    has_watcher(s) ? "no watch events, no leases"
 					   : "no watchers, no leases");
 	if (o.leases.n)
-		read_lease(&o.first_lease, s, o.leases.v[0].id);
+		lease_life_read(&o.first_lease, s->p, o.leases.v[0].id);
 	allocate(&o, s);
 	if (o.left > PADDED_FROM && s->outline.is_script && s->l.two_columns) {
 		y++;
