@@ -34,7 +34,7 @@ struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t
 			break;
 		if (c->kind == LEASE_CHANGE_NEW_LEADER)
 			next_leader = c;
-		if (c->kind < LEASE_CHANGE_EXPIRY || (lease && c->lease != lease))
+		if (c->kind < LEASE_CHANGE_EXPIRY || (lease ? c->lease != lease : c->is_routine))
 			continue;
 		if (!lessor_find(lessor, c->lease) ||
 		    idmap_get(&seen, (uint64_t)c->lease) != IDMAP_NONE)

@@ -17,8 +17,9 @@ struct unapplied_expiries {
 	struct expiry_group outlived; /* a later leader has restarted the countdown */
 };
 
-/* Returns the unapplied expiries of one lease, or of all if `lease` is 0.  An outlived expiry
- * counts only if it, or the start of the next leader, came after the simulation event `since`. */
+/* Returns the unapplied expiries of one lease, or of all but routine ones if `lease` is 0.  An
+ * outlived expiry counts only if it, or the start of the next leader, came after the simulation
+ * event `since`. */
 struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t lease,
 						  uint64_t since);
 /* Returns the expiry of a lease whose revoke is pending; NULL if none is. */

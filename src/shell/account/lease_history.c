@@ -1,6 +1,7 @@
 #include "shell/account/lease_history.h"
 
 #include "etcd/server/server.h"
+#include "kube/components/api.h"
 
 /* Checkpoints share the list, so it is shortened by copying. */
 static void forget_oldest(struct lease_history *h, struct heap *heap)
@@ -35,8 +36,20 @@ static struct lease_change *append(struct lease_history *h, struct heap *heap,
 	return change;
 }
 
-static void read_lease(struct lease_history *h, struct heap *heap, const struct trace_record *r)
+/* While Kubernetes runs, a lease whose grant is forgotten counts as one of its own. */
+static bool is_routine(const struct lease_history *h, const struct world *w, int64_t lease)
 {
+	if (!kube_is_on(w))
+		return false;
+	for (const struct lease_change *c = h->newest; c; c = c->previous)
+		if (c->kind == LEASE_CHANGE_GRANT && c->lease == lease)
+			return c->is_routine;
+	return true;
+}
+
+static void read_lease(struct lease_history *h, const struct world *w, const struct trace_record *r)
+{
+	struct heap *heap = w->heap;
 	struct lease_change *change;
 
 	switch (r->lease.news) {
@@ -48,6 +61,7 @@ static void read_lease(struct lease_history *h, struct heap *heap, const struct 
 	case LEASE_EXPIRED:
 		change = append(h, heap, r, LEASE_CHANGE_EXPIRY);
 		change->lease = r->lease.id;
+		change->is_routine = is_routine(h, w, change->lease);
 		change->skewed_ms = r->lease.skewed_ms;
 		if (h->pause.member == r->member)
 			change->pause = h->pause;
@@ -69,6 +83,7 @@ static void read_grant(struct lease_history *h, const struct world *w, const str
 
 	change->lease = req->grant.id;
 	change->entry = r->apply.index;
+	change->is_routine = kube_is_on(w) && !r->apply.command;
 	change->seconds = lease ? lease->ttl : req->grant.ttl;
 }
 
@@ -81,6 +96,7 @@ static void read_revoke(struct lease_history *h, const struct world *w,
 	change->lease = proposal->req->revoke.id;
 	change->entry = r->apply.index;
 	change->member = world_member_with_id(w, proposal->member);
+	change->is_routine = is_routine(h, w, change->lease);
 	change->client = proposal->call ? proposal->client : NULL;
 	if (r->apply.revision_after > r->apply.revision_before)
 		change->revision = r->apply.revision_after;
@@ -136,7 +152,7 @@ void lease_history_read(struct lease_history *h, const struct world *w,
 			const struct trace_record *r)
 {
 	if (r->kind == TRACE_LEASE)
-		read_lease(h, w->heap, r);
+		read_lease(h, w, r);
 	else if (r->kind == TRACE_APPLY && r->apply.changed_leases)
 		read_grant_or_revoke(h, w, r);
 	else if (r->kind == TRACE_APPLY && r->leads)

@@ -37,9 +37,11 @@ struct lease_change {
 		int64_t seconds;   /* grant, keep-alive: the TTL; checkpoint: the time left */
 		int64_t skewed_ms; /* expiry: when the member's clock was last skewed; 0: never */
 	};
-	uint64_t entry;		   /* grant, checkpoint, revoke: the log index */
-	const char *client;	   /* revoke: who asked for it; NULL: the lease expired */
-	int64_t revision;	   /* revoke: the revision that deleted its keys; 0: it had none */
+	uint64_t entry;	    /* grant, checkpoint, revoke: the log index */
+	const char *client; /* revoke: who asked for it; NULL: the lease expired */
+	int64_t revision;   /* revoke: the revision that deleted its keys; 0: it had none */
+	/* Grant, expiry, revoke: the lease is one of Kubernetes' own, which expire all the time. */
+	bool is_routine;
 	struct leader_pause pause; /* expiry: the member's latest pause */
 };
 

@@ -73,8 +73,8 @@ static void check_output_line(struct result_check *c, const char *line)
 		expect(c, &c->story, "(@" OTHERS "|[0-9] commands) stopped renewing", name);
 	} else if (name[0] == 'r' && text[1] == '/') {
 		c->counts->holders++;
-		expect(c, &c->story, "(passes to|taken by) @ |(@" OTHERS "|[0-9] commands) got ",
-		       name);
+		expect(c, &c->story,
+		       "(passes to|taken by) @ |(@" OTHERS "|[0-9] commands) (got|became) ", name);
 	} else if (strcmp(text, "OK") == 0) {
 		expect(c, &c->story, "(@" OTHERS "|[0-9] commands) finished", name);
 	}

@@ -209,16 +209,33 @@ static bool entry_is_committed(const struct claim *c)
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
 		if (server_committed(world_member(c->w, i)) >= (uint64_t)c->n[1])
 			return true;
-	/* A leader that dies before its apply loses its commit index, but a quorum has the entry. */
-	unsigned logs = 0;
-	bool has_crashed = false;
+	return newest(c->w)->applied >= (uint64_t)c->n[1];
+}
 
-	for (unsigned i = 1; i <= c->w->nmembers; i++) {
-		logs += server_entry(world_member(c->w, i), (uint64_t)c->n[1]) != NULL;
-		has_crashed |= world_member(c->w, i)->condition == MEMBER_DOWN;
+static unsigned count_logs_with(const struct world *w, const struct entry *e)
+{
+	unsigned logs = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct entry *copy = server_entry(world_member(w, i), e->index);
+
+		logs += copy && copy->term == e->term;
 	}
-	return newest(c->w)->applied >= (uint64_t)c->n[1] ||
-	       (has_crashed && logs >= world_quorum(c->w));
+	return logs;
+}
+
+/* A leader that dies before its apply loses its commit index, but a quorum has the entry of its term. */
+static bool entry_awaits_apply(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		const struct member *m = world_member(c->w, i);
+		const struct entry *e = server_entry(m, (uint64_t)c->n[1]);
+
+		if (m->condition == MEMBER_DOWN && e && e->term == server_term(m) &&
+		    count_logs_with(c->w, e) >= world_quorum(c->w))
+			return true;
+	}
+	return entry_is_committed(c);
 }
 
 /* Terms never decrease along a log. */
@@ -673,6 +690,18 @@ static bool has_slow_disk(const struct claim *c)
 	return member(c, 1)->disk.delay_most_ms;
 }
 
+/* `kill S2 S3` is in force until both have restarted.  A backquote ends the command. */
+static bool kill_holds(const struct world *w, const char *command)
+{
+	for (const char *p = command; *p != '`'; p++) {
+		const struct member *m = *p == 'S' ? world_member(w, (unsigned)(p[1] - '0')) : NULL;
+
+		if (m && (m->condition == MEMBER_DOWN || m->kill_at))
+			return true;
+	}
+	return false;
+}
+
 /* The first member that the command names has such a fault. */
 static bool fault_holds(const struct world *w, const char *command)
 {
@@ -680,7 +709,7 @@ static bool fault_holds(const struct world *w, const char *command)
 	const struct member *m = world_member(w, number);
 
 	if (!strncmp(command, "kill", 4))
-		return m->condition == MEMBER_DOWN || m->kill_at;
+		return kill_holds(w, command);
 	if (!strncmp(command, "pause", 5))
 		return m->condition == MEMBER_PAUSED;
 	if (!strncmp(command, "disk", 4))
@@ -1036,7 +1065,7 @@ static const struct {
     {"Entry " N " was committed and compacted the store at revision " N ", removing " N, compacted},
     {"Entry " N " was committed and created lease " ID " with a TTL of " N, lease_was_created},
     {"Entry " N " was committed and revoked lease " ID, lease_was_revoked},
-    {"Entry " N " is committed", entry_is_committed},
+    {"Entry " N " is committed", entry_awaits_apply},
     {"Entry " N " is stored on ([^(]*)", entry_is_pending},
     {"Entry " N " is not on any disk yet()", entry_is_pending},
     {"Entry " N " of term " N " will never be committed: one of term " N, entry_was_replaced},
@@ -1116,7 +1145,8 @@ static const struct {
      "has ended|The client gave up lease)",
      output_has_error},
     {"S" N " exited during the request", is_or_was_down},
-    {"r" N "[r0-9, and]* (failed|finished|stopped renewing|got the)", output_has_request},
+    {"r" N "[r0-9, and]* (failed|finished|stopped renewing|got the|became holders)",
+     output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
     {"S" N " entered a new term", entered_new_term},

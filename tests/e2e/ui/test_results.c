@@ -124,6 +124,37 @@ static void the_panes_agree_with_story(void **state)
 	check_cases(cases, FROM_SCREEN);
 }
 
+#define TWO_LEASES LEASED_KEY "lease grant 6; put b 1 --lease=2; "
+
+static void story_tells_only_news_and_tells_it_once(void **state)
+{
+	static const struct result_case cases[] = {
+	    {"kill S1 --at=apply; put a 1", {"S1 exited"}, "went down"},
+	    {"kill S1 --at=apply; put a 1", {"and revision 2"}, "latest write"},
+	    {"kill S1 --at=reply; put a 1 &", {"S1 exited", "revision 2"}, "went down"},
+	    {"kill S2 --at=fsync; put a 1", {"S2 went down"}, NULL},
+	    {ALMOST_EXPIRED
+	     "partition S1; wait 3; lease keep-alive 1 &; heal; wait 9; move-leader S1; "
+	     "partition S1; put x 1 --endpoints=S1; heal; wait 1",
+	     {"S1 replaced"},
+	     "expired"},
+	    {"partition S1; put a 1 --endpoints=S1; kill S1 --at=commit; heal; wait 3",
+	     {"S1 went down"},
+	     "replaced"},
+	    {"kube on; lease grant 5; wait 20", {"Lease 3 expired"}, "Lease 1"},
+	    {"kube on; wait 20", {"The store went"}, "expired"},
+	    {"kube on; lease grant 5; wait 4.5; kill S2 S3; wait 1",
+	     {"Lease 3 expired on S1"},
+	     NULL},
+	    {TWO_LEASES "lease grant 5; lease grant 5; lease grant 60; wait 7",
+	     {"4 leases expired. "},
+	     NULL},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_STORY);
+}
+
 static void a_larger_pane_gets_more_causes(void **state)
 {
 	struct rig rig;
@@ -167,6 +198,7 @@ int main(void)
 	    cmocka_unit_test(results_come_before_their_causes),
 	    cmocka_unit_test(an_expiry_is_told_as_a_write),
 	    cmocka_unit_test(the_panes_agree_with_story),
+	    cmocka_unit_test(story_tells_only_news_and_tells_it_once),
 	    cmocka_unit_test(a_larger_pane_gets_more_causes),
 	    cmocka_unit_test(story_names_space_only_if_the_key_bar_does)};
 

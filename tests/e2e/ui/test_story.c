@@ -384,8 +384,7 @@ static void step_back(struct session_check *s)
 static void run_session(unsigned long seed, bool is_about_clients)
 {
 	static const unsigned sizes[] = {3, 3, 5, 3, 1};
-	unsigned members =
-	    sizes[seed % (is_about_clients ? 4 : 5)]; /* a lone member has no peers to lose */
+	unsigned members = sizes[seed % 5];
 	struct session_check s = {.has_all_faults = seed % 2, .is_about_clients = is_about_clients};
 	struct buf command = {0};
 

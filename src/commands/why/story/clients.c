@@ -82,7 +82,10 @@ static void put_predicate(struct buf *out, const struct client_result *r, bool i
 				   (uint64_t)r->lost_lease);
 		break;
 	case CLIENT_GOT_LOCK:
-		buf_printf(out, " got %s. ", is_plural ? "their turn as holders" : r->row->holds);
+		if (is_plural)
+			buf_puts(out, " became holders. ");
+		else
+			buf_printf(out, " got %s. ", r->row->holds);
 		break;
 	case CLIENT_CANCELED:
 		buf_puts(out, is_plural ? " were canceled. " : " was canceled. ");

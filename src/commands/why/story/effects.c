@@ -39,6 +39,9 @@ static void tell_exits(struct narrator *n)
 	if (!exits->count || n->account->command.error.cause.kind == CAUSE_REFUSED_START ||
 	    (n->is_for_why && exits->count == 1 && exits->last.fault.text))
 		return;
+	if (exits->count == 1 && exits->last.fault.kind == FAULT_KILL &&
+	    exits->last.member == n->told.exited)
+		return;
 	put_member_list(n->out, exits->members);
 	if (exits->count == 1 && exits->last.fault.text)
 		buf_printf(n->out, " exited by itself, with the error \"%s\". ",
@@ -250,10 +253,14 @@ static void tell_repair(struct narrator *n)
 	const struct trace_record *applied = account_effect(n->account, EFFECT_CATCH_UP);
 	unsigned repaired = n->account->command.effects[EFFECT_TRUNCATION].members;
 
+	/* A member that is down may have died before the new entries reached its disk. */
+	for (unsigned i = 1; i <= n->w->nmembers; i++)
+		if (world_member(n->w, i)->condition == MEMBER_DOWN)
+			repaired &= ~(1U << i);
 	if (repaired & (repaired - 1)) {
 		put_member_list(n->out, repaired);
 		buf_puts(n->out, " replaced uncommitted entries with the leader's. ");
-	} else if (truncation) {
+	} else if (truncation && repaired == 1U << truncation->member) {
 		buf_printf(n->out, "S%u replaced its entry %" PRIu64 " with the leader's. ",
 			   truncation->member, truncation->entries.first);
 	}

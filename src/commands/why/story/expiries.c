@@ -1,9 +1,9 @@
 /* The leases that expired while a command ran (sentences.h). */
 #include <inttypes.h>
 
+#include "base/minmax.h"
 #include "commands/why/story/sentences.h"
 #include "commands/why/unapplied_expiry.h"
-#include "kube/components/api.h"
 #include "sim/cluster/client/obstacle.h"
 
 /* The revokes of expired leases that were applied during the command. */
@@ -12,14 +12,14 @@ struct expiries {
 	size_t count;
 };
 
-/* Kubernetes' own leases expire all the time, and are not told. */
 static struct expiries find_expiries(const struct narrator *n, int64_t excluded)
 {
-	const struct lease_change *c = kube_is_on(n->w) ? NULL : n->account->leases.newest;
+	const struct lease_change *c = n->account->leases.newest;
 	struct expiries found = {0};
 
 	for (; c && c->event > n->account->command.start_event; c = c->previous) {
-		if (c->kind != LEASE_CHANGE_REVOKE || c->client || c->lease == excluded)
+		if (c->kind != LEASE_CHANGE_REVOKE || c->client || c->is_routine ||
+		    c->lease == excluded)
 			continue;
 		if (found.count < NAMED_RESULTS)
 			found.newest[found.count] = c;
@@ -28,19 +28,23 @@ static struct expiries find_expiries(const struct narrator *n, int64_t excluded)
 	return found;
 }
 
+/* The simulation event before the latest leader restarted the countdowns; 0 if none has. */
+static uint64_t event_before_promotion(const struct lease_history *h)
+{
+	for (const struct lease_change *c = h->newest; c; c = c->previous)
+		if (c->kind == LEASE_CHANGE_NEW_LEADER)
+			return c->event - 1;
+	return 0;
+}
+
 static struct unapplied_expiries find_unapplied(const struct narrator *n)
 {
-	const struct trace_record *truncation = account_effect(n->account, EFFECT_TRUNCATION);
+	uint64_t since = n->account->command.start_event;
 
-	if (kube_is_on(n->w))
-		return (struct unapplied_expiries){0};
-	if (truncation) { /* a former leader may discard its revoke long after the election */
-		struct unapplied_expiries all = unapplied_expiries_find(n->sh, 0, 0);
-
-		if (all.outlived.count && all.outlived.newest->member == truncation->member)
-			return all;
-	}
-	return unapplied_expiries_find(n->sh, 0, n->account->command.start_event);
+	/* A former leader may discard its revoke long after the election. */
+	if (account_effect(n->account, EFFECT_TRUNCATION))
+		since = min_u64(since, event_before_promotion(&n->account->leases));
+	return unapplied_expiries_find(n->sh, 0, since);
 }
 
 static bool is_news(const struct narrator *n, const struct expiry_group *group)
@@ -77,11 +81,12 @@ void tell_expiries(struct narrator *n)
 	struct expiries applied = find_expiries(n, n->told.lease);
 	struct unapplied_expiries unapplied = find_unapplied(n);
 
+	if (applied.count)
+		tell_applied(n, &applied);
+	narrator_accept(n);
 	unapplied_expiries_put_outlived(n->out, &unapplied.outlived);
 	if (is_news(n, &unapplied.pending))
 		unapplied_expiries_put_pending(n->out, n->sh, &unapplied.pending);
-	if (applied.count)
-		tell_applied(n, &applied);
 	narrator_accept(n);
 }
 

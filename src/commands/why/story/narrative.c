@@ -172,6 +172,20 @@ static int64_t explained_lease(const struct shell *sh, const struct command_erro
 	return revoke && revoke->event <= sh->explanation.event ? lease : 0;
 }
 
+/* The explanation of a request without a response names its member's exit, and a late revision. */
+static void note_unanswered(struct narrator *n, uint64_t call)
+{
+	const struct call *c = why_find_call(n->sh, call);
+
+	if (!c || c->endpoint || n->account->command.start.program ||
+	    c->ending == ENDED_BY_RESPONSE)
+		return;
+	if (c->ending == ENDED_BY_EXIT)
+		n->told.exited = c->at;
+	if (call_is_applied_late(c))
+		n->told.revision = created_revision(&c->progress);
+}
+
 static void tell_own_outcome(struct narrator *n)
 {
 	const struct command_start *start = &n->account->command.start;
@@ -186,6 +200,7 @@ static void tell_own_outcome(struct narrator *n)
 		n->told.leader = n->account->command.error.is_outage && !start->program &&
 				 why_can_succeed_now(n->sh, c);
 		n->told.lease = explained_lease(n->sh, &n->account->command.error);
+		note_unanswered(n, n->account->command.error.call);
 	} else if (j && tell_waiting(n, j, c)) {
 		n->told.lock = true;
 	} else if (start->program) {
@@ -199,6 +214,7 @@ static void tell_own_outcome(struct narrator *n)
 	} else if (c->response && c->response->error) {
 		shell_explain_call(n->sh, c, n->out);
 		n->told.failure = c;
+		note_unanswered(n, c->id);
 	} else if (c->response) {
 		tell_result(n, c);
 	}

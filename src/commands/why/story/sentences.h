@@ -11,6 +11,7 @@
 struct told {
 	int64_t revision; /* the latest revision whose content is explained; 0: none */
 	int64_t lease;	  /* the lease whose end is explained; 0: none */
+	unsigned exited;  /* the member whose exit ended the command; 0: none */
 	/* Whether the watch events, the state of a lock and the new leader have been told. */
 	bool events, lock, leader;
 	bool outage; /* a lease is not renewed, or not revoked, because of the faults in force */
