@@ -51,8 +51,8 @@ rejects "watcher /a --rev=$huge" 'to 2^63-1'
 events=$(say 'set history on' 'put a 1' 'goto 2.999' | sed -n 's/.*no event 999: it has //p')
 rejects "set history on; put a 1; goto 2.$events; goto 2.$((events + 1))" "no event $((events + 1)):"
 
-for line in 'step -1' 'wait -1' 'wait -0.5s'; do
-	rejects "$line" 'must not be negative'
+for line in 'step -1' 'wait -1' 'wait -0.5s' 'heal -1' 'stepping -1' 'trace -1'; do
+	rejects "$line" '": expected '
 done
 for n in -1 $huge; do
 	rejects "set history on; back $n" '1 to 2^64-1'
@@ -67,7 +67,7 @@ rejects 'disk S1 --cut-tail=1m' 'an integer'
 rejects 'set patience 5s' 'a number of seconds'
 
 say() { printf '%s\n' "$@" | "$ETCDSCOPE" open tests/fixtures/plain.db 2>&1; }
-rejects 'step -1' 'must not be negative'
-rejects 'goto -1' 'must not be negative'
+rejects 'step -1' '": expected '
+rejects 'goto -1' '": expected '
 rejects "back $huge" '0 to 2^62-2'
 exit $status

@@ -21,8 +21,7 @@ bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs)
 
 void usage_put_negative(struct buf *out, const struct command_row *row, struct bytes word)
 {
-	buf_printf(out, "invalid argument \"%.*s\" (a number must not be negative)", (int)word.n,
-		   word.p);
+	buf_printf(out, "invalid argument \"%.*s\"", (int)word.n, word.p);
 	usage_put_expected(out, row);
 }
 
@@ -57,13 +56,8 @@ static void put_unknown_flag(struct buf *out, const struct command_row *row, str
 	const struct flag_row *similar =
 	    usage_similar_flag(row, (struct bytes){word.p + dashes, n - dashes});
 
-	if (decimal_is_quantity(word)) {
-		usage_put_negative(out, row, word);
-		return;
-	}
 	if (word.p[1] >= '0' && word.p[1] <= '9') {
-		buf_printf(out, "invalid argument \"%.*s\"", (int)word.n, word.p);
-		usage_put_expected(out, row);
+		usage_put_negative(out, row, word);
 		return;
 	}
 	buf_printf(out, "unknown flag %.*s for %s", (int)n, word.p, row->name);
