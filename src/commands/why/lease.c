@@ -1,6 +1,7 @@
 /* A lease that has ended, does not exist, or cannot be granted. */
 #include <inttypes.h>
 
+#include "base/plural.h"
 #include "base/text.h"
 #include "commands/simulator/interrupt.h"
 #include "commands/why/unapplied_expiry.h"
@@ -239,7 +240,7 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 		   lease_seconds_left(left_ms));
 	why_put_skewed_expiry(out, s->w, lease);
 	buf_printf(out, ". Its TTL is %" PRId64 " s, and it has %zu key%s. ", lease->ttl,
-		   lease->keys.n, lease->keys.n == 1 ? "" : "s");
+		   lease->keys.n, plural((int64_t)lease->keys.n));
 	buf_puts(out, why_lease_is_renewed(s, id)
 			  ? "A background command sends keep-alives for it. "
 			  : "No background command renews it. ");

@@ -1,4 +1,5 @@
 /* Words for what holds a request (sim/cluster/trace/cause.h), and for the faults in force. */
+#include "base/plural.h"
 #include "commands/why/why.h"
 
 static const char *end_name(unsigned address)
@@ -48,7 +49,7 @@ static void put_no_quorum(struct buf *out, const struct world *w, struct obstacl
 	else
 		buf_printf(out, "%s reach", tense == PAST ? "could" : "can");
 	if (o.others)
-		buf_printf(out, " only %u other voter%s", o.others, o.others == 1 ? "" : "s");
+		buf_printf(out, " only %u other voter%s", o.others, plural(o.others));
 	else if (!is_isolated)
 		buf_puts(out, " no other voter");
 	if (!is_isolated)

@@ -1,6 +1,7 @@
 /* What became of watchers and background commands while a command ran (sentences.h). */
 #include <inttypes.h>
 
+#include "base/minmax.h"
 #include "commands/etcdctl/recipe.h"
 #include "commands/why/last_error.h"
 #include "commands/why/story/sentences.h"
@@ -252,8 +253,7 @@ void tell_client_causes(struct narrator *n)
 	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
 		struct client_group group = find_group(n, kinds[k], 0);
 
-		for (size_t i = group.count < NAMED_RESULTS ? group.count : NAMED_RESULTS;
-		     i-- > 0;) {
+		for (size_t i = min_size(group.count, NAMED_RESULTS); i-- > 0;) {
 			tell_cause(n, group.newest[i]);
 			narrator_offer(n);
 		}

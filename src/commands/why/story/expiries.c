@@ -142,7 +142,7 @@ void tell_expiry_causes(struct narrator *n)
 	struct expiries applied = find_expiries(n, 0);
 
 	tell_unapplied_cause(n);
-	for (size_t i = applied.count < NAMED_RESULTS ? applied.count : NAMED_RESULTS; i-- > 0;) {
+	for (size_t i = min_size(applied.count, NAMED_RESULTS); i-- > 0;) {
 		tell_cause(n, applied.newest[i]);
 		narrator_offer(n);
 		tell_deleted_keys(n, applied.newest[i]);
