@@ -3,6 +3,7 @@
 
 #include "base/plural.h"
 #include "base/text.h"
+#include "commands/why/why.h"
 #include "etcd/api/request_name.h"
 #include "sim/cluster/world.h"
 #include "tui/model/caption/writer.h"
@@ -107,12 +108,11 @@ enum caption_rank caption_delivery(struct caption *c)
 	const struct trace_delivery *delivery = &c->r->delivery;
 	const struct row *row = delivery->event->row;
 
-	buf_printf(c->out,
-		   "Watcher w%" PRIu32 " gets %s event from %s: the %s of revision %" PRId64,
-		   delivery->watcher, delivery->replayed ? "a past" : "an", caption_place(c),
-		   row_is_tombstone(row) ? "DELETE" : "PUT", row->main);
-	if (row_sub(row))
-		buf_printf(c->out, " (its change number %u)", row_sub(row) + 1);
+	buf_printf(c->out, "Watcher w%" PRIu32 " gets %s event from %s: %s ", delivery->watcher,
+		   delivery->replayed ? "a past" : "an", caption_place(c),
+		   row_is_tombstone(row) ? "DELETE" : "PUT");
+	why_put_key(c->out, row_key(row));
+	buf_printf(c->out, " at revision %" PRId64, row->main);
 	if (delivery->replayed)
 		c->rule = "Past events are read from the store's history.";
 	return CAPTION_STOP;
