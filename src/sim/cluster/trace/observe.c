@@ -317,6 +317,7 @@ void observe_reply(struct world *w, struct call *c)
 			 .number = c->number,
 			 .req = c->req,
 			 .response = c->response,
+			 .client = c->client,
 			 .command = c->command,
 			 .ending = (uint8_t)c->ending,
 			 .obstacle = c->obstacle});
@@ -355,8 +356,10 @@ void observe_progress(struct world *w, const struct watch_client *c, int64_t rev
 
 void observe_watch(struct world *w, const struct watch_client *c, enum watch_news news, int64_t rev)
 {
-	record_watcher(w, TRACE_STORY, c, .kind = TRACE_WATCH,
-		       .watch = {.watcher = c->number, .news = news, .revision = rev});
+	record_watcher(
+	    w, TRACE_STORY, c, .kind = TRACE_WATCH,
+	    .watch = {
+		.watcher = c->number, .news = news, .revision = rev, .reason = c->cancel_reason});
 }
 
 void observe_moved(struct world *w, const struct watch_client *c, unsigned from)

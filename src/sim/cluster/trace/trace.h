@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "etcd/api/entry.h"
+#include "etcd/api/error.h"
 #include "base/buf.h"
 #include "base/heap.h"
 #include "base/vec.h"
@@ -99,6 +100,7 @@ struct trace_reply {
 	uint64_t call, number;
 	const struct request *req;
 	const struct response *response;
+	const char *client;
 	uint32_t command;
 	uint8_t ending;		  /* enum call_ending */
 	struct obstacle obstacle; /* of a call that timed out or lost its connection */
@@ -151,6 +153,7 @@ struct trace_watch {
 	 * compaction revision, or 0. */
 	int64_t revision;
 	uint8_t moved_from; /* WATCH_MOVED: the member that it left */
+	enum error reason;  /* WATCH_CANCELED: the error that its client got */
 };
 
 struct trace_fault {

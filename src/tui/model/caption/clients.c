@@ -72,17 +72,11 @@ static void write_response(struct caption *c, const char *request)
 	}
 }
 
-static bool is_its_request(const struct trace_record *r, const struct trace_record *other)
-{
-	return other->kind == TRACE_REQUEST && other->request.call == r->reply.call;
-}
-
 enum caption_rank caption_reply(struct caption *c)
 {
-	const struct trace_record *arrival = caption_find_earlier(c, is_its_request);
 	const char *request = request_noun(c->r->reply.req);
 
-	write_client(c->out, arrival ? arrival->request.client : DEFAULT_CLIENT, "The client");
+	write_client(c->out, c->r->reply.client, "The client");
 	switch ((enum call_ending)c->r->reply.ending) {
 	case ENDED_BY_RESPONSE:
 		write_response(c, request);
@@ -126,6 +120,18 @@ enum caption_rank caption_watch_request(struct caption *c)
 	return CAPTION_DETAIL;
 }
 
+static void write_cancellation(struct caption *c, const struct trace_watch *watch)
+{
+	buf_printf(c->out, "Watcher w%" PRIu32 " is canceled", watch->watcher);
+	if (watch->revision)
+		buf_printf(c->out, ": the history before revision %" PRId64 " is compacted",
+			   watch->revision);
+	else if (watch->reason == ERR_NO_LEADER)
+		buf_puts(c->out, ", because its member has no leader");
+	else if (watch->reason)
+		buf_printf(c->out, " with the error \"%s\"", error_text(watch->reason));
+}
+
 enum caption_rank caption_watch(struct caption *c)
 {
 	const struct trace_watch *watch = &c->r->watch;
@@ -136,10 +142,7 @@ enum caption_rank caption_watch(struct caption *c)
 		buf_printf(c->out, "%s creates watcher w%" PRIu32, caption_place(c), number);
 		break;
 	case WATCH_CANCELED:
-		buf_printf(c->out, "Watcher w%" PRIu32 " is canceled", number);
-		if (watch->revision)
-			buf_printf(c->out, ": the history before revision %" PRId64 " is compacted",
-				   watch->revision);
+		write_cancellation(c, watch);
 		break;
 	case WATCH_CUT:
 		buf_printf(c->out, "Watcher w%" PRIu32 " is disconnected", number);
