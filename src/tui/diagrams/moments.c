@@ -301,7 +301,7 @@ static void read_record(struct moment_reader *a)
 void moments_read(struct moments *m, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts)
 {
-	struct moment_reader a = {.m = m};
+	struct moment_reader a = {.m = m, .trace = t};
 	size_t k = 0;
 
 	for (int i = 0; i < LANES_MAX; i++)

@@ -1,9 +1,11 @@
 /* Raft messages in the sequence diagram: which are shown, their labels, and whether they arrived. */
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "etcd/raft/raft.h"
 #include "tui/diagrams/moments_reader.h"
+#include "tui/model/caption/caption.h"
 
 static bool same_message(const struct trace_msg *a, const struct trace_msg *b)
 {
@@ -135,7 +137,10 @@ void moments_read_send(struct moment_reader *a)
 	if (!is_quiet(a, r)) {
 		f.moment = a->m->list.n;
 		struct moment *m = moment_add(a, MOMENT_MESSAGE, r->member, r->peer);
-		put_message_text(m, &r->msg);
+		if (caption_is_probe(a->trace, a->record))
+			snprintf(m->text, MOMENT_TEXT, "probe %" PRIu64, r->msg.index);
+		else
+			put_message_text(m, &r->msg);
 		m->minor = is_minor(a, &r->msg);
 		m->rejects = r->msg.reject;
 		m->elects = r->msg.type == MSG_VOTE_RESP && !r->msg.reject;

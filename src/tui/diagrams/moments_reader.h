@@ -14,8 +14,9 @@ struct sent_message {
 struct moment_reader {
 	const struct trace_record *unfollowed; /* the last request, if `follow` leaves it out */
 	struct moments *m;		       /* the result */
-	const struct trace_record *r;	       /* the record that is being read */
-	uint64_t record;		       /* its number in the trace */
+	const struct trace *trace;
+	const struct trace_record *r; /* the record that is being read */
+	uint64_t record;	      /* its number in the trace */
 	size_t step;
 	VEC(struct sent_message) flights;
 	/* By member, the log index that it has acknowledged and the commit index that it has been

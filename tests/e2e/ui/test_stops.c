@@ -94,6 +94,16 @@ static void each_path_is_told_in_order(void **state)
 	    {"", "member remove S3", {"change the membership"}},
 	    {"kill S1 --at=apply", "put a 1", {"S1 crashes", "no response to its put"}},
 	    {"kill S2 S3", "wait 3", {"S1 steps down"}},
+	    {"watch a --endpoints=S3; partition S3",
+	     "wait 5",
+	     {"w1 is canceled, because its member has no leader"}},
+	    {"put a 1; put a 2; compact 3",
+	     "watch a --rev=2; wait 1",
+	     {"w1 is canceled: the history before revision 3"}},
+	    {"net client S1 --loss=100%",
+	     "as A put a 1 --endpoints=S1; wait 1",
+	     {"A has no response to its put"}},
+	    {"stepping on", "get a", {"S1 receives S3's response to a heartbeat"}},
 	};
 
 	(void)state;

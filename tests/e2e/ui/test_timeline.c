@@ -67,6 +67,18 @@ static void two_rows_summarize_the_command(void **state)
 		expect_picture(&cases[i], 80, 24);
 }
 
+static void a_probe_is_not_labelled_as_a_commit(void **state)
+{
+	static const struct expectation cases[] = {
+	    {"partition S3; put a 1; heal; wait 1", {"─ probe 2 ─", "─ reject ─", "─ MsgApp 2 ─"}},
+	    {"cut S1 S2; put a 1; put a 2; heal; wait 1", {"─ probe 3 ─", "─ MsgApp 2..3 ─"}},
+	    {"put a 1", {"─ commit 2 ─"}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		expect_picture(&cases[i], 200, 55);
+}
+
 static void the_timeline_returns_after_a_large_change(void **state)
 {
 	struct rig r;
@@ -140,6 +152,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_failed_request_shows_where_it_was_lost),
 	    cmocka_unit_test(two_rows_summarize_the_command),
+	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(stepping_shows_the_newest_event),

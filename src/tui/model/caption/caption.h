@@ -28,6 +28,9 @@ enum caption_rank caption_highest_rank(const struct trace *t, uint64_t first, ui
  * A single caption may be followed by the rule that it shows.  Returns that rank. */
 enum caption_rank caption_write_event(struct buf *out, const struct trace *t, uint64_t first,
 				      uint64_t end);
+/* Returns true if a TRACE_SEND record is of a MsgApp that has no entries and announces no commit.  The
+ * leader sends it to learn where a follower's log ends. */
+bool caption_is_probe(const struct trace *t, uint64_t record);
 /* Returns a static noun for a Raft message, such as "request for a vote". */
 const char *caption_message_noun(enum message_type type);
 

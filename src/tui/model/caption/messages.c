@@ -22,11 +22,15 @@ const char *caption_message_noun(enum message_type type)
 	case MSG_SNAP:
 		return "snapshot";
 	case MSG_APP_RESP:
+		return "response to an append request";
 	case MSG_PRE_VOTE_RESP:
+		return "response to a pre-vote";
 	case MSG_VOTE_RESP:
+		return "response to a request for a vote";
 	case MSG_HEARTBEAT_RESP:
+		return "response to a heartbeat";
 	case MSG_READ_INDEX_RESP:
-		return "response";
+		return "ReadIndex response";
 	default:
 		return "message";
 	}
@@ -95,6 +99,13 @@ static bool announces_commit(const struct caption *c)
 	return cause && cause->kind == TRACE_COMMIT && cause->commit.index == c->r->msg.commit;
 }
 
+bool caption_is_probe(const struct trace *t, uint64_t record)
+{
+	struct caption c = {.trace = t, .number = record, .r = trace_get(t, record)};
+
+	return c.r->msg.type == MSG_APP && !has_entries(&c.r->msg) && !announces_commit(&c);
+}
+
 /* A heartbeat matters only for a read, and a probe only if the follower may lack committed entries. */
 static bool is_upkeep(const struct caption *c)
 {
@@ -102,8 +113,7 @@ static bool is_upkeep(const struct caption *c)
 
 	if (m->type == MSG_HEARTBEAT || m->type == MSG_HEARTBEAT_RESP)
 		return !m->has_context;
-	return m->type == MSG_APP && !has_entries(m) && m->index > m->commit &&
-	       !announces_commit(c);
+	return m->index > m->commit && caption_is_probe(c->trace, c->number);
 }
 
 static enum caption_rank rank_of_message(const struct caption *c)
