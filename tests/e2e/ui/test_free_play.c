@@ -435,13 +435,14 @@ static double percent(unsigned part, unsigned whole)
 
 static void random_sessions(void **state)
 {
-	/* In percent.  At 80x24 the timeline shrinks once in a session, which is 4 % of its commands. */
-	enum { MOVES_UP_MAX = 6, TIMELINES_MIN = 98 };
-	/* What release 0.6.0 reaches in the default sessions. */
+	enum { TIMELINES_MIN = 98 };
+	/* In percent: what release 0.6.0 reaches in the default sessions.  The exception is moves_up_max
+	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands. */
 	static const struct {
 		int columns, rows;
-		double moves_max, whole_timelines_min;
-	} sizes[] = {{80, 24, 17.3, 7.9}, {100, 30, 13.5, 39.2}, {120, 40, 9.8, 92.9}};
+		double moves_max, moves_up_max, whole_timelines_min;
+	} sizes[] = {
+	    {80, 24, 17.3, 5.5, 7.9}, {100, 30, 13.5, 3.8, 39.2}, {120, 40, 9.8, 1.0, 92.9}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -454,7 +455,7 @@ static void random_sessions(void **state)
 		    sizes[i].columns, sizes[i].rows, percent(n.moves, n.commands),
 		    percent(n.moves_up, n.commands), percent(n.crowded, n.commands),
 		    percent(n.timelines, n.commands), percent(n.whole_timelines, n.writes));
-		assert_true(percent(n.moves_up, n.commands) <= MOVES_UP_MAX);
+		assert_true(percent(n.moves_up, n.commands) <= sizes[i].moves_up_max);
 		assert_true(percent(n.moves, n.commands) <= sizes[i].moves_max);
 		assert_true(percent(n.timelines, n.commands) >= TIMELINES_MIN);
 		assert_true(percent(n.whole_timelines, n.writes) >= sizes[i].whole_timelines_min);
