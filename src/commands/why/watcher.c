@@ -93,10 +93,8 @@ static void put_canceled(struct buf *out, const struct shell *s, const struct wa
 	why_put_cancel_cause(out, s, k);
 	if (was_compacted(k))
 		put_relist(out, s->w, &s->account, k);
-	if (k->cancel_reason != ERR_NO_LEADER)
-		return;
-	buf_puts(out, "A Go client does not ask by default, and then waits in silence. ");
-	why_put_faults(out, &s->account, (struct obstacle){0});
+	if (k->cancel_reason == ERR_NO_LEADER)
+		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 
 /* Says so, and returns true, if the revision at which the watcher would resume has been compacted. */

@@ -159,6 +159,13 @@ static void explain_last(const struct shell *s, struct buf *out)
 	buf_free(&text);
 }
 
+static void put_leaderless_advice(struct buf *out, const struct shell *s,
+				  const struct watch_client *k)
+{
+	why_put_watch_advice(out, s, k);
+	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
+}
+
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */
 static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
 {
@@ -176,8 +183,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	if (k) {
 		why_watcher(out, s, k);
 		why_put_unsent_keys(out, s->w, k);
-		if (k->cancel_reason == ERR_NO_LEADER)
-			why_put_watch_advice(out, s, k);
+		if (!k->gone && k->state == WATCH_IS_CANCELED && k->cancel_reason == ERR_NO_LEADER)
+			put_leaderless_advice(out, s, k);
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j)) {

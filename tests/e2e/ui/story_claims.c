@@ -1077,7 +1077,7 @@ static const struct {
     {"The latest write became revision " N "(.*)", revision_has_content},
     {"A lease's expiry became revision " N "(.*)", revision_has_content},
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
-    {"w" N " got revision [0-9]+, from before it started", got_old_event},
+    {"Revision [0-9]+ is from before w" N " started", got_old_event},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
     {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
     {"S" N " read ()[^\"]+\"[^\"]*\" at revision " N "(.*)", read_was_possible},
@@ -1176,7 +1176,8 @@ static const struct {
      NULL},
     {"(The background command has ended|r[0-9]+ was interrupted|`|--rev=|"
      "List again|A linearizable read|--consistency|Without --consistency|"
-     "Earlier revisions can|A Go client|Only the leader counts|Every key under|A new leader "
+     "Earlier revisions can|By default a Go client|Only the leader counts|Every key under|A new "
+     "leader "
      "restarts|↑|ESC|F4)",
      NULL},
 };

@@ -216,7 +216,7 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	     NULL},
 	    {{"watch k", "drop w1", "put k a", "resume w1"}, "from revision 2", "revision 3"},
 	    {{"put k a", "watch k", "kill S1", "wait 3"},
-	     "w1 got revision 2, from before it started",
+	     "Revision 2 is from before w1 started",
 	     NULL},
 	    {{"lock m &", "lock m &", "del m/1"}, "r1 acts as the holder", NULL},
 	    {{"lock m &", "lock m &", "interrupt r2"}, "a tombstone for \"m/2\"", NULL},

@@ -23,7 +23,8 @@ struct session_check {
 	struct rig rig;
 	struct prng prng;
 	bool has_all_faults, is_about_clients;
-	struct buf typed; /* the session so far, for a failure's message */
+	struct buf typed;	     /* the session so far, for a failure's message */
+	VEC(struct shell *) earlier; /* a copy from before each command */
 };
 
 static struct {
@@ -170,10 +171,24 @@ static void report(const struct session_check *s, const char *what, const char *
 	totals.wrong++;
 }
 
+/* The obstacle of a past keep-alive may have been removed several commands ago. */
+static bool was_true(const struct session_check *s, const char *sentence)
+{
+	for (size_t i = 0; i < s->earlier.n; i++) {
+		const struct world *w = s->earlier.v[i]->w;
+
+		if (!story_claim_error(&(struct step_facts){w, w, ""}, sentence))
+			return true;
+	}
+	return false;
+}
+
 /* facts NULL: only the advice is checked. */
 static void check_sentences(struct session_check *s, struct buf *text,
 			    const struct step_facts *facts, const char *failed)
 {
+	bool is_about_past = false;
+
 	buf_putc(text, ' ');
 	for (char *newline; (newline = strchr(text->p, '\n'));)
 		*newline = ' ';
@@ -185,6 +200,9 @@ static void check_sentences(struct session_check *s, struct buf *text,
 				   1; /* "r4: " names the command that it is about */
 		const char *problem = facts ? story_claim_error(facts, sentence) : NULL;
 
+		if (problem && is_about_past && was_true(s, sentence))
+			problem = NULL;
+		is_about_past = strcmp(sentence, "A later keep-alive failed") == 0;
 		if (!problem)
 			problem = story_advice_error(player_mutable_shell(s->rig.p), sentence,
 						     failed, &totals.advice);
@@ -338,6 +356,13 @@ static void check_results(struct session_check *s, const struct step_facts *fact
 	buf_free(&problems);
 }
 
+static void forget_earlier(struct session_check *s)
+{
+	for (size_t i = 0; i < s->earlier.n; i++)
+		shell_free(s->earlier.v[i]);
+	vec_free(&s->earlier);
+}
+
 static void type_and_check(struct session_check *s, const char *command)
 {
 	struct shell *before = shell_copy(player_mutable_shell(s->rig.p));
@@ -345,6 +370,7 @@ static void type_and_check(struct session_check *s, const char *command)
 	struct command_line line = {0};
 	struct buf out = {0}, err = {0};
 
+	vec_push(&s->earlier, before);
 	assert_true(command_line_read(&line, bytes_of(command), &err));
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
 	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out)};
@@ -363,7 +389,6 @@ static void type_and_check(struct session_check *s, const char *command)
 		if (!is_inside)
 			check_results(s, &facts);
 	}
-	shell_free(before);
 	command_line_free(&line);
 	buf_free(&out);
 	buf_free(&err);
@@ -399,6 +424,7 @@ static void run_session(unsigned long seed, bool is_about_clients)
 		put_random_command(&s, &command);
 		type_and_check(&s, buf_str(&command));
 	}
+	forget_earlier(&s);
 	rig_close(&s.rig);
 	buf_free(&command);
 	buf_free(&s.typed);

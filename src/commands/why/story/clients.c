@@ -243,6 +243,30 @@ static void tell_ended_request(struct narrator *n)
 	}
 }
 
+/* Whether both are watchers that the same member has canceled for lack of a leader. */
+static bool have_same_cause(const struct world *w, const struct client_result *a,
+			    const struct client_result *b)
+{
+	if (a->kind != CLIENT_CANCELED)
+		return false;
+	const struct watch_client *k = world_watch(w, (uint32_t)a->number);
+	const struct watch_client *other = world_watch(w, (uint32_t)b->number);
+
+	return k->cancel_reason == ERR_NO_LEADER && other->cancel_reason == ERR_NO_LEADER &&
+	       k->at == other->at;
+}
+
+/* Of several clients in a row with one cause, only the newest is explained. */
+static void tell_causes(struct narrator *n, struct client_group group)
+{
+	for (size_t i = min_size(group.count, NAMED_RESULTS); i-- > 0;) {
+		if (i && have_same_cause(n->w, group.newest[i], group.newest[i - 1]))
+			continue;
+		tell_cause(n, group.newest[i]);
+		narrator_offer(n);
+	}
+}
+
 void tell_client_causes(struct narrator *n)
 {
 	static const enum client_result_kind kinds[] = {CLIENT_FAILED, CLIENT_CANCELED,
@@ -250,21 +274,19 @@ void tell_client_causes(struct narrator *n)
 
 	tell_ended_request(n);
 	narrator_offer(n);
-	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
-		struct client_group group = find_group(n, kinds[k], 0);
-
-		for (size_t i = min_size(group.count, NAMED_RESULTS); i-- > 0;) {
-			tell_cause(n, group.newest[i]);
-			narrator_offer(n);
-		}
-	}
+	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
+		tell_causes(n, find_group(n, kinds[k], 0));
 }
 
 void tell_watch_advice(struct narrator *n)
 {
 	struct client_group canceled = find_group(n, CLIENT_CANCELED, 0);
+	const struct watch_client *own = world_watch(n->w, n->account->command.start.watcher);
 
 	if (canceled.count)
 		why_put_watch_advice(n->out, n->sh,
 				     world_watch(n->w, (uint32_t)canceled.newest[0]->number));
+	else if (own && own->cancel_reason == ERR_NO_LEADER && !n->is_for_why &&
+		 !n->account->command.error.is_outage)
+		why_put_watch_advice(n->out, n->sh, own);
 }

@@ -391,9 +391,9 @@ static void tell_events(struct narrator *n)
 	if (d->nwatchers == 1 && k->got_again && account_effect(n->account, EFFECT_WATCH_RESUME) &&
 	    k->nevents == d->events)
 		buf_printf(n->out,
-			   "w%" PRIu32 " got revision %" PRId64
-			   ", from before it started: `why w%" PRIu32 "` explains this etcd bug. ",
-			   k->number, d->first_revision, k->number);
+			   "Revision %" PRId64 " is from before w%" PRIu32
+			   " started: `why w%" PRIu32 "` explains this etcd bug. ",
+			   d->first_revision, k->number, k->number);
 }
 
 static bool starts_after_write(const struct narrator *n, const struct watch_client *k)

@@ -12,7 +12,11 @@ struct expiries {
 	size_t count;
 };
 
-static struct expiries find_expiries(const struct narrator *n, int64_t excluded)
+enum expiry_filter { ALL_EXPIRIES, WITH_KEYS };
+
+/* Leaves out the lease `excluded`, if that is not 0. */
+static struct expiries find_expiries(const struct narrator *n, enum expiry_filter filter,
+				     int64_t excluded)
 {
 	const struct lease_change *c = n->account->leases.newest;
 	struct expiries found = {0};
@@ -20,6 +24,8 @@ static struct expiries find_expiries(const struct narrator *n, int64_t excluded)
 	for (; c && c->event > n->account->command.start_event; c = c->previous) {
 		if (c->kind != LEASE_CHANGE_REVOKE || c->client || c->is_routine ||
 		    c->lease == excluded)
+			continue;
+		if (filter == WITH_KEYS && !c->revision)
 			continue;
 		if (found.count < NAMED_RESULTS)
 			found.newest[found.count] = c;
@@ -78,7 +84,7 @@ static void tell_applied(struct narrator *n, const struct expiries *found)
 
 void tell_expiries(struct narrator *n)
 {
-	struct expiries applied = find_expiries(n, n->told.lease);
+	struct expiries applied = find_expiries(n, ALL_EXPIRIES, n->told.lease);
 	struct unapplied_expiries unapplied = find_unapplied(n);
 
 	if (applied.count)
@@ -137,9 +143,21 @@ static void tell_unapplied_cause(struct narrator *n)
 	narrator_offer(n);
 }
 
+/* Of several leases, those that deleted keys are explained, or else the newest. */
+static struct expiries expiries_to_explain(const struct narrator *n)
+{
+	struct expiries found = find_expiries(n, WITH_KEYS, 0);
+
+	if (found.count)
+		return found;
+	found = find_expiries(n, ALL_EXPIRIES, 0);
+	found.count = min_size(found.count, 1);
+	return found;
+}
+
 void tell_expiry_causes(struct narrator *n)
 {
-	struct expiries applied = find_expiries(n, 0);
+	struct expiries applied = expiries_to_explain(n);
 
 	tell_unapplied_cause(n);
 	for (size_t i = min_size(applied.count, NAMED_RESULTS); i-- > 0;) {
