@@ -11,11 +11,13 @@
 const struct exercise *session_exercise(struct session *s, size_t i);
 /* Returns the exercise with this name or number ("14" or "e14"), or NULL if there is none. */
 const struct exercise *session_exercise_named(struct session *s, const char *which);
-/* Returns true if the user has a solution file that passes it.  A safe program is not searched. */
+/* Returns true if the user has a kept solution that passes the exercise.  The program of a safe
+ * exercise passes here if its lines are allowed: the search for a counterexample is not
+ * repeated. */
 bool exercise_is_solved(const struct exercise *e);
 
 /* Writes the solution if the attempt has just been solved, unless a shorter one is there.  Keeps an
- * unfinished program (unfinished.h). */
+ * unfinished program (unfinished.h).  A failure becomes a warning of the session. */
 void session_keep_solution(struct session *s);
 
 enum restore_result {

@@ -9,9 +9,9 @@
 bool solutions_read(const char *name, struct buf *text);
 /* Replaces that solution atomically.  On failure returns false, with the reason in `err`. */
 bool solutions_write(const char *name, struct bytes text, struct buf *err);
-/* Keeps in memory a solution that could not be written.  The other functions use it instead of its
- * file, until the program ends or solutions_write succeeds.  Returns false if this store cannot do
- * that. */
+/* Keeps in memory a copy of a solution that could not be written.  The other functions use it
+ * instead of its file, until the program ends or solutions_write succeeds.  The web page's store
+ * keeps nothing, and returns false. */
 bool solutions_hold(const char *name, struct bytes text);
 /* Appends the name of each exercise that has a solution, followed by a NUL byte. */
 void solutions_put_names(struct buf *out);

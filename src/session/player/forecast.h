@@ -49,10 +49,12 @@ void put_wait_command(struct buf *out, int64_t ms);
 bool player_is_held(const struct player *p);
 /* Tells whether the records from `first` on, which one event has made, are those sought. */
 typedef bool trace_goal(const struct trace *t, uint64_t first);
-/* Runs a copy of the cluster as `step command` would, but stops at an event that meets the goal.  Returns
- * the number of events that ran.  The goal may read look_back earlier records. */
+/* Runs a copy of the cluster as `step command` would, but stops after an event that meets the goal.
+ * Returns the number of events that ran, including that one.  If none meets the goal, the copy runs
+ * until `step command` ends.  The goal may read look_back earlier records. */
 uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back);
-/* Adds a `wait` or `step` that nobody has typed as a step, and runs it.  Returns false if it is rejected. */
+/* Adds a copy of a `wait` or `step` that nobody has typed as a step, and runs it.  The player must
+ * be at the end of free play.  Returns false if the command is rejected. */
 bool player_add_step_of_time(struct player *p, struct bytes command);
 
 #endif

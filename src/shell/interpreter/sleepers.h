@@ -23,11 +23,13 @@ struct sleepers {
 };
 
 void sleepers_wake(struct sleepers *z, uint64_t turn);
-/* Removes the job from `awake`, `due` and `on_time`. */
+/* Removes the job from `awake`, `due` and `on_time`.  Call it after the job has been checked,
+ * whether it ends or sleeps again.  Its entries in the two maps may stay. */
 void sleepers_forget(struct sleepers *z, uint64_t turn);
 /* Wakes the jobs whose wait has ended.  Returns the lowest turn above `after` that may resume now,
- * or 0 if there is none. */
+ * or 0 if there is none.  The job stays awake until sleepers_forget. */
 uint64_t sleepers_next(struct sleepers *z, const struct world *w, uint64_t after);
+/* Makes `dst` an independent copy, without freeing what it held. */
 void sleepers_copy(struct sleepers *dst, const struct sleepers *src);
 void sleepers_free(struct sleepers *z);
 

@@ -14,7 +14,8 @@ struct outline {
 	bool has_kube, has_events_store;
 	int keys, writes; /* the numbers of distinct written keys (at most 16), and of writes */
 	int watchers;	  /* the number of watchers, including `informers` */
-	/* Their numbers; a script counts only informers whose keys it writes. */
+	/* The numbers of informers and of leases.  In a script, an informer counts only if a
+	 * command writes one of its keys. */
 	int informers, leases;
 	int clients; /* the number of clients, named with `as`, that run a get or txn */
 	int gauges;  /* the number of store gauges: one for the quota, one for a backup */

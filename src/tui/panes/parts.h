@@ -6,7 +6,8 @@
 
 /* Sets in w the heights that CLIENT claims in a pane of that width. */
 void client_measure(const struct scene *s, int columns, struct layout_wants *w);
-/* Appends the first line of the reply, followed by reply_put_numbers. */
+/* Appends the first line of the reply that CLIENT shows, if there is one, followed by
+ * reply_put_numbers for s->call. */
 void client_reply_line(const struct scene *s, struct buf *out);
 /* Returns the call that CLIENT shows.  That is usually the last command's, or an earlier one that
  * is pending or has just ended.  Returns NULL if there is none. */
@@ -31,8 +32,9 @@ bool member_is_removed(const struct world *w, const struct member *m);
 /* Returns true if the cluster's configuration lists the member as a learner, even if it is down. */
 bool member_is_learner(const struct world *w, const struct member *m);
 /* Appends a label for the member's first problem, if it has any: its removal, or a fault of its
- * disk, process or clock.  `columns` chooses shorter forms.  `delay_columns` is passed to
- * put_disk_word.  `out` must be empty. */
+ * disk, process or clock.  `columns` is the width available for the label.  A small one selects a
+ * shorter wording, which may still be too wide.  `delay_columns` is passed to put_disk_word.  `out`
+ * must be empty. */
 void put_member_fault(struct buf *out, const struct world *w, const struct member *m, int columns,
 		      int delay_columns);
 /* Draws the Raft state, store counters and last log entries of member `number` (from 1) in r. */

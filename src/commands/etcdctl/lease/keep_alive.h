@@ -5,10 +5,12 @@
 
 #include "shell/interpreter/command.h"
 
-/* Sets j->deadline_ms to the client's first check after ttl_ms from now.  The checks are whole
- * intervals apart from the old j->deadline_ms, which is the client's start at the first call. */
+/* Sets j->deadline_ms to the client's first check after ttl_ms from now.  The client checks every
+ * cfg.keep_alive_check_ms, counted from the old j->deadline_ms.  Before the first call, set that
+ * field to the time at which the client starts. */
 void keep_alive_set_deadline(const struct shell *s, struct job *j, int64_t ttl_ms);
-/* Returns when to send the next keep-alive: after a third of ttl_ms, at the client's next poll. */
+/* Returns the simulated time at which to send the next keep-alive: the client's first poll after a
+ * third of ttl_ms from now.  It polls twice as often as it checks the deadline. */
 int64_t keep_alive_next_ms(const struct shell *s, const struct job *j, int64_t ttl_ms);
 
 #endif

@@ -24,8 +24,8 @@ void events_etcd_start(struct world *w, int64_t quota_bytes);
 const struct member *events_etcd_member(const struct world *w);
 /* Returns its latest writes (struct events_write), oldest first; NULL if the world has no E1. */
 const struct pvec *events_etcd_writes(const struct world *w);
-/* Changes E1's disk, as sim_disk does for a member.  Returns NULL, or why the change is
- * impossible. */
+/* Changes E1's disk, as sim_disk does for a member.  The world must have an E1.  Returns NULL, or
+ * why the change is impossible. */
 const char *events_etcd_disk(struct world *w, const struct disk_change *change);
 
 #endif
