@@ -37,6 +37,8 @@ bool selection_check(const struct selection *s, const struct store *store,
 		     const struct store *other, struct buf *err);
 /* Returns true if the selection restricts the namespace, kinds or values. */
 bool selection_is_narrowed(const struct selection *s);
+/* Returns true if the key is in the range, and passes the filters for namespace and kind.
+ * selection_has_value checks --contains. */
 bool selection_has(const struct selection *s, struct bytes key);
 /* Returns true if --contains is absent, or matches the change's decrypted value.  A deletion has
  * the value that it deleted; a NULL change has none. */

@@ -15,6 +15,7 @@ struct filter {
  * `err`. */
 bool filter_read(struct kubectl *k, const struct resource *resource, struct filter *f,
 		 struct buf *err);
+/* Returns true if the object matches both selectors. */
 bool filter_passes(const struct filter *f, const cJSON *object);
 
 #endif

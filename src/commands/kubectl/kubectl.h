@@ -145,12 +145,14 @@ const void *kubectl_keep(struct kubectl *k, const void *p, size_t n);
 const char *kubectl_keep_text(struct kubectl *k, const char *text);
 const cJSON *kubectl_keep_tree(struct kubectl *k, const cJSON *tree);
 
+/* Returns true if the flag was given, with any value. */
 bool kubectl_has(const struct kubectl *k, const char *flag);
 /* Returns the flag's last value, or "" if it was not given. */
 const char *kubectl_flag(const struct kubectl *k, const char *flag);
 /* Returns the last value of a boolean, integer or duration flag (in milliseconds), or `fallback` if
  * it was not given. */
 int64_t kubectl_number(const struct kubectl *k, const char *flag, int64_t fallback);
+/* Returns the value of a boolean flag, or false if it was not given. */
 bool kubectl_on(const struct kubectl *k, const char *flag);
 /* Returns a scratch array of all the flag's values, split at commas. */
 cJSON *kubectl_list(struct kubectl *k, const char *flag);
@@ -164,6 +166,7 @@ int64_t kubectl_now_us(const struct kubectl *k);
 void kubectl_record(struct kubectl *k, cJSON *object);
 
 enum dry_run { DRY_RUN_NONE, DRY_RUN_CLIENT, DRY_RUN_SERVER, DRY_RUN_WRONG };
+/* Returns the mode of --dry-run, or DRY_RUN_WRONG if its value is invalid. */
 enum dry_run kubectl_dry_run(const struct kubectl *k);
 
 /* These return names such as "deployments.apps" and "deployment.apps/web", in scratch memory. */
@@ -220,6 +223,7 @@ const char *kubectl_reply_text(struct kubectl *k);
 const char *kubectl_no_answer(struct kubectl *k, const char *method, const char *path, int code);
 /* Removes all recorded errors, and returns their texts as one. */
 const char *kubectl_take_errors(struct kubectl *k);
+/* Appends the recorded errors as kubectl prints them, oldest first and without a final newline. */
 void kubectl_put_errors(struct kubectl *k, struct buf *out);
 /* Returns N of --server=apiserver-N, or 0 for any server. */
 unsigned kubectl_server(const struct kubectl *k);
@@ -235,6 +239,7 @@ bool kubectl_has_cluster(struct kubectl *k);
  * k->reply.  If request.resource is set, the request is for that resource instead, by default in
  * the target's namespace. */
 void kubectl_ask(struct kubectl *k, struct kube_request request, kubectl_step *next);
+/* Calls kubectl_ask with a request that patches the current target. */
 void kubectl_patch(struct kubectl *k, const cJSON *patch, kubectl_step *next);
 /* Asks for the changes since the last reply, a list or a watch, until k->deadline_ms. */
 void kubectl_watch(struct kubectl *k, kubectl_step *next);

@@ -27,9 +27,9 @@ struct plan {
 /* Begins a plan for the valid commands of w.  Free it with plan_free, and do not move it. */
 void plan_init(struct plan *p, struct whatif *w, struct shell *from);
 void plan_free(struct plan *p);
-/* Sets the moments, faults and durations of p->w, and runs the commands without a fault.  Returns
- * false, with the reason in err, if a command is unsuitable, no member runs, or the search is too
- * large. */
+/* Sets the moments, faults and durations of p->w, and runs the commands without a fault.  With
+ * `needs_every_moment`, a `wait` is sampled only if it is too large otherwise.  Returns false, with
+ * the reason in err, if a command is unsuitable, no member runs, or the search is too large. */
 bool plan_search(struct plan *p, bool needs_every_moment, struct buf *err);
 /* Returns a new observer that has run the first command up to m.  Free it with
  * whatif_observer_free. */

@@ -4,7 +4,8 @@
 
 #include "commands/whatif/whatif.h"
 
-/* Appends the first line of a command, safe for a terminal and shortened to `bytes`. */
+/* Appends the first line of w->commands[index], safe for a terminal and shortened to `bytes`.
+ * "..." follows if anything is left out. */
 void whatif_put_title(struct buf *out, const struct whatif *w, size_t index, size_t bytes);
 /* Appends ROW,COLUMN for --open; row and column are indexes of w->rows and w->columns. */
 void whatif_put_address(struct buf *out, const struct whatif *w, size_t row, size_t column);

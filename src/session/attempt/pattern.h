@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 
-/* Returns true if the pattern matches the whole text. */
+/* Returns true if the pattern matches the whole text.  `answer` is the value of $ANSWER. */
 bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answer);
 /* Returns true if the pattern has no wildcard and no >=N, and so reads as the text that it
  * matches. */

@@ -38,6 +38,7 @@ struct session_host {
 
 /* Sets the session's host, which must stay valid until another is set.  NULL removes it. */
 void session_set_host(struct session *s, const struct session_host *host);
+/* Returns the host, or NULL if the session has none. */
 const struct session_host *session_host(const struct session *s);
 /* Runs a command as a session without a host does. */
 enum session_result session_run_here(struct session *s, const struct command_line *l,

@@ -16,6 +16,7 @@ enum lesson_content {
 	LESSON_WITHOUT_ANSWERS
 };
 
+/* Appends the player's lesson in that format. */
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out);
 /* Loads the output of lesson_write into the session.  On failure returns false with a message in
  * `err`, and the session keeps what was loaded until then. */

@@ -10,6 +10,7 @@ enum stepping_reset {
 	RESET_AFTER_LESSON, /* if the command leaves a lesson that turned it on */
 	RESET_ALWAYS	    /* also if it only holds a command that was left in its middle */
 };
+/* Sets that policy for later commands.  It does not turn stepping off itself. */
 void player_reset_stepping(struct player *p, enum stepping_reset when);
 
 /* Runs a command of a stored branch.  The first one begins the branch at the current position; no

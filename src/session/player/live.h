@@ -16,6 +16,7 @@ struct bytes player_input_text(const struct player *p, size_t i);
 /* Returns the memory, in bytes, of the inputs from index i on, with their texts and output. */
 size_t player_input_bytes(const struct player *p, size_t i);
 
+/* Returns the number of checkpoints that the current branch keeps. */
 size_t player_checkpoints(const struct player *p);
 /* Returns true if the command changes nothing, whatever the simulation's state. */
 bool player_only_looks(const struct command_line *l);

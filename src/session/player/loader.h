@@ -14,6 +14,8 @@ struct player_loader {
 	struct player *rehearsal; /* owned; NULL until it is needed */
 };
 
+/* Begins to load the script `s` for p.  Both must stay valid until the resolver is done.  Free the
+ * loader with player_loader_free. */
 void player_loader_init(struct player_loader *l, const struct player *p, const struct scope *s);
 /* Reads up to `items` further items.  Returns false, with a message in `err`, if the script is
  * invalid or empty. */

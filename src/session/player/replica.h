@@ -10,7 +10,9 @@
 
 struct player;
 
-/* Returns a replica at the start of the stage's script.  Free it with player_free. */
+/* Returns a replica at the start of the stage's script.  With `numbering` its requests are numbered
+ * from the start; otherwise it begins with a set-up, in which they are not.  Free it with
+ * player_free. */
 struct player *replica_new(const struct stage *stage, bool numbering);
 /* Repeats a command.  An empty text stands for a question. */
 void replica_repeat(struct player *replica, struct bytes text);

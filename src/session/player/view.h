@@ -46,6 +46,7 @@ struct player_mark player_command_mark(const struct player *p);
 /* --- position and steps */
 
 struct player_position player_at(const struct player *p);
+/* Returns the position after the last input of the current branch. */
 struct player_position player_end(const struct player *p);
 size_t player_step_number(const struct player *p); /* 0: before the first step */
 size_t player_steps(const struct player *p);	   /* 0: free play */
@@ -120,6 +121,8 @@ void player_write_from(const struct player *p, size_t first, struct buf *out);
 const struct exercise *player_exercise(const struct player *p);
 /* Returns the attempt, whose `exercise` is NULL unless one is open. */
 const struct attempt *player_attempt(const struct player *p);
+/* Returns true if the attempt is solved, or the search of a submitted program has ended with a
+ * pass. */
 bool player_has_solved(const struct player *p);
 
 /* The search for the program as it stands at this position, or whose counterexample is shown. */

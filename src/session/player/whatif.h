@@ -26,6 +26,7 @@ struct player_whatif {
 
 /* Makes the player the host of its shells' whatif lines. */
 void player_host_whatif(struct player *p);
+/* Frees the latest table, if there is one. */
 void player_forget_whatif(struct player *p);
 
 /* Returns the table that was made at the present position, or NULL if there is none.  It belongs to

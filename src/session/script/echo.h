@@ -15,7 +15,8 @@ struct echo {
 };
 
 void echo_free(struct echo *e);
-/* Expects the keys that a command prints, if any. */
+/* Expects the keys that a command prints, if any.  `has_prompt` says that the command followed a
+ * prompt; a line that looks like a command may then be one of its keys or values. */
 void echo_expect(struct echo *e, const struct command_line *l, bool has_prompt);
 /* Returns true if the line is one of the expected keys.  In a range only single words count, and in
  * a range without a prefix a command counts only after foreign output, or if the simulation printed

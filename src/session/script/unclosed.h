@@ -33,8 +33,8 @@ void unclosed_free(struct unclosed_lines *u);
 /* Call this whenever extent_wants_more returns true for the command that starts at first_line.
  * Returns true if the search is certain to fail, and the first line can stand alone. */
 bool unclosed_is_dead_end(struct unclosed_lines *u, size_t first_line, const struct extent *e);
-/* Records that the search has failed.  Returns false if its first line cannot stand alone, or at
- * the limit. */
+/* Records that the search has failed; `text` is all the lines that it has read.  Returns false if
+ * its first line cannot stand alone, or at the limit. */
 bool unclosed_add(struct unclosed_lines *u, struct bytes text);
 /* Returns the static error message after unclosed_add has returned false. */
 const char *unclosed_error(const struct unclosed_lines *u, const struct extent *e);

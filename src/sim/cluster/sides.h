@@ -25,7 +25,7 @@ struct sides {
 };
 
 struct sides network_sides(const struct world *w);
-/* Appends "S1 S2 | S3 S4 S5". */
+/* Appends the sides, such as "S1 S2 | S3 S4 S5".  `members` is the number of members. */
 void sides_put(struct buf *out, const struct sides *sides, unsigned members);
 
 #endif

@@ -55,7 +55,7 @@ struct table {
 
 /* Initializes an empty table of at most TABLE_COLUMNS_MAX columns, which must outlive it. */
 void table_init(struct table *t, const struct column *columns, int ncolumns);
-/* Appends a row: passes `item` to each column's function. */
+/* Appends a row: passes `item` to each column's function.  The canvas only measures the text. */
 void table_add(struct table *t, const struct canvas *c, enum style style, const void *item);
 /* Places the columns within `width` screen columns from x. */
 void table_fit(struct table *t, int x, int width);

@@ -33,7 +33,8 @@ struct key_browser {
 	void *arg;
 };
 
-/* Returns NULL if the value of this listed row has not been fetched. */
+/* Returns the fetched value of a listed row, valid until the next one is added, or NULL if it has
+ * not been fetched. */
 const struct fetched_value *key_browser_value(const struct key_browser *b,
 					      const struct row *listed);
 /* Keeps a value, and drops the oldest ones if there are too many. */

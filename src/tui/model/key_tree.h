@@ -47,7 +47,7 @@ void key_tree_add_prefix(struct key_tree *t, struct bytes path, struct bytes chi
 int64_t key_node_listed(const struct key_node *node);
 /* Returns the range of the keys that start with a prefix; its end is in the heap. */
 struct key_range key_range_of_prefix(struct heap *heap, struct bytes prefix);
-/* Returns the next possible key, in the heap. */
+/* Returns the smallest key greater than `key`, in the heap. */
 struct bytes key_after(struct heap *heap, struct bytes key);
 
 #endif

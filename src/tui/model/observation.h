@@ -116,7 +116,8 @@ static inline bool observation_has_value(const struct observation *o, const stru
 }
 /* Returns the lease of the key that a row of the store deletes; 0: none is known, or it is a put. */
 int64_t observation_deleted_lease(const struct observation *o, const struct row *row);
-/* Appends "3 keys", or "312 of 100000 keys" if only some are known, and the prefix. */
+/* Appends the number of keys and the observed prefix: "3 keys", or "312 of 100000 keys" if `known`
+ * differs from the total.  Without a store it appends "keys not loaded". */
 void observation_put_keys(struct buf *out, const struct observation *o, int64_t known);
 /* Appends a row as "8408 PUT /app/mode blue". */
 void observation_put_change(struct buf *out, const struct row *row);

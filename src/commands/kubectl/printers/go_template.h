@@ -17,6 +17,8 @@ bool go_template_has(struct bytes name, struct buf *err);
 /* Calls a template function, and returns a result that the caller frees, or NULL for no value.  The
  * call has failed if `err` is not empty (go_functions.c). */
 cJSON *go_template_call(struct bytes name, const cJSON *arguments, struct buf *err);
+/* Returns true if `if` would accept the value: it is true, a nonzero integer, or a string, list or
+ * map that is not empty. */
 bool go_template_is_true(const cJSON *value);
 
 #endif

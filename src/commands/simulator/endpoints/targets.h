@@ -16,9 +16,11 @@ struct endpoint_targets endpoint_targets_read(struct shell *s, const struct pars
  * false. */
 bool endpoint_targets_are(struct shell *s, struct job *j, const struct endpoint_targets *t,
 			  bool up);
-/* Fails the job and returns false if a flag that only members take is given with an endpoint. */
+/* Fails the job and returns false if a flag that only members take is given with an endpoint.
+ * `flag` is its index in j->row->flags. */
 bool endpoint_targets_lack(struct shell *s, struct job *j, const struct endpoint_targets *t,
 			   size_t flag);
+/* Kills the named endpoints, which must be up. */
 void endpoint_targets_kill(struct shell *s, const struct endpoint_targets *t);
 /* Starts the named endpoints, and fails the job if one does not start. */
 void endpoint_targets_restart(struct shell *s, struct job *j, const struct endpoint_targets *t);

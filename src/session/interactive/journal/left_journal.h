@@ -40,11 +40,12 @@ struct left_journal {
 };
 
 /* Locks and reads the journal `name`, or with NULL the newest one that has commands and whose
- * session has ended.  Returns false, with a message in `err`, if there is none. */
+ * session has ended.  Returns false, with a message in `err`, if there is none.  It overwrites *l;
+ * release that with journal_forget. */
 bool journal_find(struct left_journal *l, const char *name, struct buf *err);
 /* Returns the journal's file name, such as "journal-123". */
 const char *journal_name(const struct left_journal *l);
-/* Frees and unlocks; the file stays. */
+/* Frees the journal's memory and releases its lock.  The file stays. */
 void journal_forget(struct left_journal *l);
 
 /* Appends a line about the newest session with typed commands, if there is one, and one about others.

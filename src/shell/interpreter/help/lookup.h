@@ -20,7 +20,8 @@ const struct command_row *command_find_in(struct command_table table, const stru
 /* Returns advice on what to type instead of a word known from other programs, or NULL if there is
  * none. */
 const char *command_advice(struct command_table table, struct bytes word);
-/* Appends the error for an unknown first word, with a suggestion. */
+/* Appends the error for an unknown first word, with a suggestion.  If the next word, `argument`,
+ * names a member, the suggestion's examples use that member. */
 void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
 		     struct buf *err);
 /* Appends the output of `help NAME` for that etcd version. */

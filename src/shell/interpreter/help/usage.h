@@ -6,7 +6,8 @@
 
 /* Appends ": expected `USAGE`, as in `EXAMPLE`" to the statement of what is wrong. */
 void usage_put_expected(struct buf *out, const struct command_row *row);
-/* Appends "invalid arguments" or "missing argument", and what is expected.  Returns false. */
+/* Appends "invalid arguments", or "missing argument" if nargs is 0, and what is expected.  Returns
+ * false. */
 bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs);
 /* Appends the error for a negative number, which parse_flags rejects as an unknown flag. */
 void usage_put_negative(struct buf *out, const struct command_row *row, struct bytes word);

@@ -119,6 +119,7 @@ void client_reply_arrives(struct world *w, const struct reply *r);
  * have arrived fail as Unavailable.  After a power failure or across a cut link, that happens when
  * the client's keep-alive times out. */
 void client_member_died(struct world *w, unsigned member);
+/* Handles the open calls of an endpoint that has died: they lose their connection at once. */
 void client_endpoint_died(struct world *w, unsigned address);
 /* Handles the open calls of a removed member, which shuts down cleanly.  Those that are safe to
  * repeat are sent again; the others wait for their timeouts
@@ -167,7 +168,9 @@ uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
 void watch_client_move_all(struct world *w);
 /* Marks the client as waiting, because it has no member to connect to. */
 void watch_client_is_alone(struct world *w, struct watch_client *c);
+/* Marks the member's watch clients as waiting, and moves those that can use another member. */
 void watch_client_member_died(struct world *w, unsigned member);
+/* Lets the clients that wait for this member reconnect once it has a leader. */
 void watch_client_member_started(struct world *w, unsigned member);
 /* Cancels the watchers of a member that has had no leader for three election timeouts
  * (tests/golden/cluster/v2-watcher-without-a-leader.scope); an informer without --endpoints waits
@@ -214,12 +217,17 @@ static inline int64_t watch_client_next_retry(const struct world *w)
 void watch_client_retry(struct world *w);
 /* Updates every watch at a member for connections_review. */
 void watch_client_review(struct world *w);
+/* Reconnects the endpoint's watchers, possibly at another address. */
 void watch_client_endpoint_died(struct world *w, unsigned address);
+/* Reconnects the waiting watchers that would choose this endpoint: at once, or at their next
+ * connection attempt. */
 void watch_client_endpoint_started(struct world *w, unsigned address);
 
 /* informer.c */
 /* Requests all keys of the informer's range.  The watch begins when the response arrives. */
 void informer_list(struct world *w, struct watch_client *c);
+/* Stores the row as its key's version in the cache, or removes the key if the row is a
+ * tombstone. */
 void informer_update_cache(struct watch_client *c, const struct row *row);
 /* Marks the watch as canceled and notifies its owner.  `compact` is the compaction's revision for
  * ERR_COMPACTED, after which an informer lists again. */

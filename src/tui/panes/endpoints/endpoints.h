@@ -9,7 +9,8 @@
  * the etcd for Events. */
 int endpoint_rows_above(const struct world *w);
 int endpoint_rows_below(const struct world *w);
-/* Draws the lanes into the rows that the layout has given them in r, the pane's body. */
+/* Draws the proxies, kine and the etcd for Events into the rows that the layout has given them in
+ * r, the pane's body. */
 void draw_endpoint_lanes(const struct scene *s, struct canvas *c, struct rect r);
 /* Draws the STORE pane of a world with kine, including its title. */
 void draw_kine_table(const struct scene *s, struct canvas *c, struct pane pane, struct rect r);

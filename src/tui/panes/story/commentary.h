@@ -8,7 +8,8 @@
 void commentary_put(const struct scene *s, struct buf *out);
 /* Appends why the shown command failed.  Returns false if it did not. */
 bool commentary_put_failure(const struct scene *s, struct buf *out);
-/* Appends what the user must type, if nothing happens by itself at the end of free play. */
+/* Appends that nothing happens within a minute, and what the user can type.  Call it only if
+ * player_forecast has found nothing. */
 void commentary_put_standstill(struct player *p, struct buf *out);
 
 #endif
