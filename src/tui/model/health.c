@@ -41,7 +41,7 @@ static struct census take_census(const struct observation *o)
 		c.voters_with_leader += m->role > OBSERVED_LEADERLESS && !m->is_learner;
 		if (!responds || !m->status)
 			continue;
-		if (m->behind && !m->agreed)
+		if (m->may_be_behind)
 			c.in_doubt = m;
 		if (m->too_old)
 			c.too_old = m;

@@ -39,10 +39,8 @@ struct observed_member {
 	int64_t revision, latency_ms;
 	int64_t silent_ms; /* the time since its last response; -1 if there was none */
 	uint64_t lag; /* entries that were committed a second earlier and are not applied here */
-	/* The number of consecutive comparisons in which its revision was lower than another
-	 * member's at the same applied index. */
-	unsigned behind;
-	bool agreed; /* at least one comparison found that it was not behind */
+	bool behind;  /* its revision is lower than another member's at the same applied index */
+	bool may_be_behind; /* every comparison with some member says so, however few they are */
 	/* After a divergence, its revision at an index common to all members; 0 if unknown. */
 	int64_t compared_revision;
 	struct member_sample samples[OBSERVED_SECONDS]; /* newest first */
@@ -100,14 +98,10 @@ const struct observation *observation_of(const struct world *w);
 /* Returns the member that the responding member with the highest term names as its leader; NULL if
  * there is none.  The leader may have no `status`. */
 const struct observed_member *observed_leader(const struct observation *o);
-/* Returns true if the member was behind in several consecutive comparisons.  Status reads the
- * revision and the applied index at different moments, so under load a single difference proves
- * nothing. */
+/* Of two members that have diverged, returns true for the one with the lower revision. */
 static inline bool observed_has_diverged(const struct observed_member *m)
 {
-	enum { COMPARISONS = 5 };
-
-	return m->behind >= COMPARISONS;
+	return m->behind;
 }
 /* Returns true if an MVCC row of the store or the tree holds its value.  Listed rows do not. */
 static inline bool observation_has_value(const struct observation *o, const struct row *row)

@@ -1,56 +1,10 @@
 """Invalid options, Ctrl-C, and a server whose responses etcd would never send."""
 
-import contextlib
 import signal
-import socket
-import struct
-import threading
 import unittest
 
 from harness import Case, endpoints
-from wire import Inflater, framed, literal
-
-DATA, HEADERS, SETTINGS = 0, 1, 4
-END_STREAM, END_HEADERS = 1, 4
-PREFACE_BYTES, FRAME_HEADER_BYTES = 24, 9
-
-
-def frame(kind, flags, stream, payload=b""):
-    return len(payload).to_bytes(3, "big") + struct.pack(">BBI", kind, flags, stream) + payload
-
-
-def headers(stream, flags, fields):
-    return frame(HEADERS, END_HEADERS | flags, stream, b"".join(b"\0" + literal(k) + literal(v) for k, v in fields.items()))
-
-
-def response_header(revision):
-    return {1: 7, 2: 1, 3: revision}
-
-
-class FakeMember:
-    """Accepts one connection, claims to be the leader, and gives every range the same response."""
-
-    def __init__(self, range_response):
-        self.responses = {"Range": range_response, "Status": {1: response_header(5), 2: "3.5.16", 4: 1}}
-        self.listener = socket.create_server(("127.0.0.1", 0))
-        self.url = "http://127.0.0.1:%d" % self.listener.getsockname()[1]
-        threading.Thread(target=self.serve, daemon=True).start()
-
-    def response(self, stream, path):
-        message = self.responses.get(path.split("/")[-1], {1: response_header(5)})
-        return (headers(stream, 0, {":status": "200", "content-type": "application/grpc"}) + frame(DATA, 0, stream, framed(message))
-                + headers(stream, END_STREAM, {"grpc-status": "0"}))
-
-    def serve(self):
-        inflater = Inflater()
-        with self.listener, self.listener.accept()[0] as peer, peer.makefile("rb") as reader, contextlib.suppress(ConnectionError):
-            reader.read(PREFACE_BYTES)
-            peer.sendall(frame(SETTINGS, 0, 0))
-            while head := reader.read(FRAME_HEADER_BYTES):
-                length, kind, _, stream = struct.unpack(">IBBI", b"\0" + head)
-                payload = reader.read(length)
-                if kind == HEADERS:
-                    peer.sendall(self.response(stream, inflater.read(payload)[":path"]))
+from fakes import FakeMember, response_header
 
 
 class BadInput(Case):

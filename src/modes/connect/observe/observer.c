@@ -114,8 +114,6 @@ static void observe_member(struct observer *ob, struct observed_member *seen,
 	bool changed = role != seen->role;
 	uint64_t lag_before = seen->lag;
 
-	if (seen->id != m->id)
-		seen->behind = 0;
 	seen->url = url_of(ob, m);
 	seen->name = name_of(ob, m);
 	seen->failure = m->failure;

@@ -1,14 +1,21 @@
-/* Finds diverged members: those that have applied the same entries must have the same revision. */
+/* Finds diverged members: those that have applied the same entries must have the same revision.
+ *
+ * Status reads the revision and the applied index at different moments, so under writes a single
+ * comparison may be wrong in either direction.  Two members have diverged when five comparisons in a
+ * row find the same one behind, and until the median of the last five no longer does. */
 #ifndef CONNECT_REVISIONS_H
 #define CONNECT_REVISIONS_H
 
 #include "modes/connect/observe/story.h"
 
-/* How far one member's revision is above another's at the same applied index.  Status reads the two
- * numbers at different moments, so only a difference that repeats replaces the first one. */
+enum { GAP_COMPARISONS = 5 };
+
+/* How far one member's revision was above another's when both reported the same applied index. */
 struct revision_gap {
-	uint64_t ids[2]; /* of the members that were compared; 0: none yet */
-	int64_t last, settled;
+	uint64_t ids[2];		      /* of the two members */
+	int64_t differences[GAP_COMPARISONS]; /* newest first */
+	unsigned n;
+	bool confirmed; /* the first member has diverged, and is behind the second */
 };
 
 /* Begins zeroed. */
@@ -16,8 +23,8 @@ struct revision_check {
 	struct revision_gap gaps[MEMBERS_MAX][MEMBERS_MAX]; /* [a][b]: b's revision minus a's */
 };
 
-/* Call once a second.  Updates `behind`, `agreed` and `compared_revision` of the members, and reports
- * a new divergence. */
+/* Call once a second.  Updates `behind`, `may_be_behind` and `compared_revision` of the members, and
+ * reports a new divergence. */
 void revision_check_turn(struct revision_check *check, struct observed_member members[MEMBERS_MAX],
 			 struct story *story);
 

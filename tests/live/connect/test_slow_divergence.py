@@ -1,0 +1,55 @@
+"""The comparison of revisions, with the Status responses that real members give only now and then, under writes."""
+
+import unittest
+
+from harness import Case, until
+from fakes import ScriptedMember
+
+
+class Divergence(Case):
+    def start(self, *states):
+        self.members = [ScriptedMember(number, state) for number, state in enumerate(states, 1)]
+        self.session = self.connect(self.members, "--plain", "--prefix=quiet")
+        return self.members
+
+    def wait_for_comparison(self):
+        """Returns when the queued responses and the present states have been compared."""
+        until(lambda: not any(member.queue for member in self.members))
+        polls = [member.polls for member in self.members]
+        until(lambda: all(member.polls >= before + 2 for member, before in zip(self.members, polls)))
+
+    def assert_why(self, verdict):
+        self.wait_for_comparison()
+        self.session.send("why\n")
+        self.assertEqual(self.session.expect("(?m)^(DIVERGED|UNKNOWN|No command).*\n")[0], verdict + "\n")
+        self.assertEqual(self.session.text.count("Verdict: DIVERGED"), 1, self.session.text)
+        self.assertNotIn("healthy", self.session.text)
+
+    def test_agreement_within_a_group_ends_no_divergence(self):
+        first, _, _ = self.start((16, 20), (10, 20), (10, 20))
+        self.session.expect("Verdict: DIVERGED")
+        first.state = 17, 21
+        self.assert_why("DIVERGED: m1 at revision 16; m2, m3 at 10")
+
+    def test_inexact_responses_split_no_group(self):
+        _, _, third = self.start((16, 20), (10, 20), (11, 21))
+        self.session.expect("Verdict: DIVERGED")
+        third.queue.extend([(9, 20), (10, 20), (11, 20), (10, 20)])
+        self.assert_why("DIVERGED: m1 at revision 16; m2, m3 at 10")
+
+    def test_a_divergence_outlasts_an_inexact_response_and_ends_with_agreement(self):
+        _, _, third = self.start((11, 20), (11, 20), (10, 20))
+        self.session.expect("Verdict: DIVERGED")
+        third.queue.append((11, 20))
+        self.assert_why("DIVERGED: m1, m2 at revision 11; m3 at 10")
+        third.state = 11, 20
+        self.session.expect("Verdict: healthy")
+
+    def test_a_gap_that_grows_is_a_divergence(self):
+        first, _, _ = self.start((11, 20), (10, 20), (10, 20))
+        first.queue.extend((revision, 20) for revision in range(12, 1000))
+        self.session.expect(r"Verdict: DIVERGED: m1 at revision \d+; m2, m3 at 10")
+
+
+if __name__ == "__main__":
+    unittest.main()
