@@ -266,6 +266,20 @@ static bool ask_to_confirm(struct live *lv, const struct command_line *l, bool c
 	return asks || live_is_interrupted(lv);
 }
 
+/* A member serves requests in any order.  A write that overtook the mirror's first count would not be
+ * observed, and a compaction would discard what the mirror has yet to read.  False: interrupted. */
+static bool wait_for_mirror(struct live *lv, const struct command_line *l)
+{
+	const struct mirror *mirror = &lv->observer.mirror;
+
+	while (mirror_awaits_first_revision(mirror) &&
+	       lv->remote.now_ms - mirror->call.start_ms < CATCH_UP_MS && live_wait(lv))
+		;
+	if (l->row == &cmd_compact)
+		catch_up(lv);
+	return !live_is_interrupted(lv);
+}
+
 static bool may_send(struct live *lv, const struct command_line *l, bool confirmed, struct buf *err)
 {
 	struct dry_run d = {.heap = lv->remote.heap};
@@ -287,6 +301,8 @@ static bool may_send(struct live *lv, const struct command_line *l, bool confirm
 			   lv->unread_error.p);
 		allowed = false;
 	}
+	if (allowed && d.needed != ACCESS_READ)
+		allowed = wait_for_mirror(lv, l);
 	bool asks = allowed && confirm_is_needed(&d) && ask_to_confirm(lv, l, confirmed, err);
 	vec_free(&d.deletes);
 	return allowed && !asks;

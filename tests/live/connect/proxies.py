@@ -6,8 +6,10 @@ import select
 import socket
 import subprocess
 import threading
+import time
 
 from realetcd import free_ports, until
+from wire import DATA, PREFACE
 
 NGINX = "build/nginx/usr/sbin/nginx"
 NGINX_CONFIGURATION = """daemon off; master_process off; pid nginx.pid; events {}
@@ -92,6 +94,15 @@ class VersionRelay(Relay):
         return data.replace(*self.versions)
 
 
+def split_frames(data):
+    """Returns the whole HTTP/2 frames at the start, and the rest."""
+    frames = []
+    while len(data) >= (size := 9 + int.from_bytes(data[:3], "big")):
+        frames.append(data[:size])
+        data = data[size:]
+    return frames, data
+
+
 class LosingRelay(Relay):
     """Drops the member's first HTTP/2 frame that contains `marker`, and the rest of that stream.  The other streams work."""
 
@@ -106,10 +117,40 @@ class LosingRelay(Relay):
                 if source is client:
                     member.sendall(data)
                     continue
-                pending += data
-                while len(pending) >= (size := 9 + int.from_bytes(pending[:3], "big")):
-                    frame, pending, stream = pending[:size], pending[size:], (number, pending[5:9])
+                frames, pending = split_frames(pending + data)
+                for frame in frames:
+                    stream = number, frame[5:9]
                     if not self.lost and self.marker in frame:
                         self.lost = stream
                     if stream != self.lost:
                         client.sendall(frame)
+
+
+class DelayingRelay(Relay):
+    """Delays the client's first request that ends with `marker`, so that later requests overtake it."""
+
+    def __init__(self, case, member, marker, seconds=1):
+        self.marker, self.seconds, self.has_delayed = marker, seconds, threading.Event()
+        super().__init__(case, member)
+
+    def forward(self, client, number):
+        pending, held, release = b"", b"", 0
+        with contextlib.suppress(OSError), client, socket.create_connection(("127.0.0.1", self.port)) as member:
+            member.sendall(client.recv(len(PREFACE), socket.MSG_WAITALL))
+            while True:
+                for source in select.select([client, member], [], [], 0.05)[0]:
+                    if not (data := source.recv(1 << 16)):
+                        return
+                    if source is member:
+                        client.sendall(data)
+                        continue
+                    frames, pending = split_frames(pending + data)
+                    for frame in frames:
+                        if frame[3] == DATA and frame.endswith(self.marker) and not self.has_delayed.is_set():
+                            held, release = frame, time.monotonic() + self.seconds
+                            self.has_delayed.set()
+                        else:
+                            member.sendall(frame)
+                if held and time.monotonic() >= release:
+                    member.sendall(held)
+                    held = b""

@@ -1,12 +1,16 @@
 """Keys are listed without values, prefixes on demand, and older versions when a command needs them."""
 
 import re
+import signal
 import unittest
 
 from harness import Case, Session, endpoints
 from certificates import certificate
-from proxies import Relay
+from proxies import DelayingRelay, Relay
 from realetcd import Unavailable, programs
+from wire import encode
+
+KEYS_ONLY, COUNT_ONLY = encode({8: 1}), encode({9: 1})  # fields of a RangeRequest
 
 
 class Listing(Case):
@@ -82,6 +86,30 @@ class Past(Case):
         fetched, compacted = text.split("compacted revision 4")
         self.assertEqual(fetched.count("early"), 5, text)
         self.assertRegex(compacted, "(?s)value was not observed.*could not be fetched.*diff --script needs")
+
+    def test_the_observed_revisions_begin_before_the_first_write(self):
+        member = self.member()
+        member.fill(["a"], "early")
+        relay = DelayingRelay(self, member, COUNT_ONLY)
+        self.assertRegex(self.pipe(relay, "del a\ndeleted\n", "--allow=write"), "(?s)early.*observed revisions 2 to 3")
+        self.assertTrue(relay.has_delayed.is_set())
+
+    def test_ctrl_c_drops_a_write_that_waits_for_the_first_revision(self):
+        member = self.member()
+        relay = DelayingRelay(self, member, COUNT_ONLY, seconds=3600)
+        session = self.connect([relay], "--allow=write")
+        session.send("lease list\nput a 1\n")
+        session.expect("found 0 leases")
+        session.process.send_signal(signal.SIGINT)
+        self.assertEqual((session.exit_status(), member.requests("Put")), (128 + signal.SIGINT, 0))
+
+    def test_a_compaction_does_not_overtake_the_listing(self):
+        member = self.member()
+        member.fill(["a"])
+        relay = DelayingRelay(self, member, KEYS_ONLY)
+        text = self.pipe(relay, "put b 1\nput b 2\ncompact 4\ndiff 2 4\n", "--allow=admin")
+        self.assertRegex(text, "(?s)added +put b 2.*observed revisions 2 to 4")
+        self.assertTrue(relay.has_delayed.is_set())
 
     def test_hide_values(self):
         member = self.member()

@@ -349,6 +349,12 @@ static void take_response(struct mirror *m, const struct watch_answer *answer)
 	}
 }
 
+bool mirror_awaits_first_revision(const struct mirror *m)
+{
+	return m->phase == MIRROR_COUNTING && !m->request.range.revision && !m->retry_ms &&
+	       !m->story->now.gaps;
+}
+
 void mirror_turn(struct mirror *m)
 {
 	struct watch_answer answer;

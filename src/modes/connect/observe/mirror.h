@@ -38,6 +38,8 @@ void mirror_free(struct mirror *m);
 int64_t mirror_page_keys(const struct mirror *m);
 /* Are the keys ascending and inside the range?  Otherwise a listing might never end. */
 bool range_fits_request(const struct range_response *page, const struct range_request *request);
+/* Is the first count pending, whose response sets the revision at which the store begins? */
+bool mirror_awaits_first_revision(const struct mirror *m);
 /* Call after remote_turn. */
 void mirror_turn(struct mirror *m);
 
