@@ -43,8 +43,20 @@ class Member:
         self.process = start_etcd(flags, self.programs, self.log, cwd=self.case.directory, env=ENVIRONMENT)
         self.case.addCleanup(end_process, self.process)
 
+    def expect(self, pattern):
+        """Waits for a match in the log."""
+        with contextlib.suppress(AssertionError):
+            until(lambda: re.search(pattern, self.log.read_text()) or self.process.poll() is not None)
+        log = self.log.read_text()
+        assert re.search(pattern, log), "no %r in the log of %s (exit status %s):\n%s" % (pattern, self.name, self.process.poll(), log[-2000:])
+
     def wait(self):
-        until(lambda: "ready to serve client requests" in self.log.read_text())
+        self.expect("ready to serve client requests")
+
+    def catch_up(self):
+        """Returns when the member has applied all committed entries, as it must for a linearizable read."""
+        with contextlib.closing(Connection(self.port)) as client:
+            until(lambda: client.start("KV/Range", {1: "any"}).status()[0] == 0)
 
     def ctl(self, *words):
         status, text = run(self.programs + "/etcdctl", "--endpoints=" + self.url, "--dial-timeout=20s", "--command-timeout=20s", *words,
@@ -103,14 +115,18 @@ class Session:
     def send(self, text):
         os.write(self.input, text.encode())
 
-    def expect(self, pattern):
+    def expect(self, pattern, poll=lambda: None, every=0.02):
         """Waits for a match after the previous one."""
         try:
-            match = until(lambda: re.compile(pattern).search(self.text, self.position))
+            match = until(lambda: re.compile(pattern).search(self.text, self.position) or poll(), every=every)
         except AssertionError:
             raise AssertionError("no %r in:\n%s" % (pattern, self.text[-2000:])) from None
         self.position = match.end()
         return match
+
+    def repeat_until(self, line, pattern):
+        """Sends a command again and again until there is a match after the previous one."""
+        return self.expect(pattern, poll=lambda: self.send(line), every=0.2)
 
     def exit_status(self):
         return self.process.wait(PATIENCE)
@@ -138,6 +154,9 @@ class Case(unittest.TestCase):
             member.start()
         for member in members:
             member.wait()
+            member.expect("set (the )?initial cluster version")  # a Raft entry, which may come after the member is ready
+        for member in members if size > 1 else ():
+            member.catch_up()  # it then knows the client URLs of the others
         return members
 
     def member(self, *flags, **options):

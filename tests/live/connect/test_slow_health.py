@@ -76,7 +76,7 @@ class Verdict(Case):
         member.client().call("Lease/LeaseGrant", {1: 60, 2: 1})
         member.ctl("put", "/held", "1", "--lease=1")
         session = self.connect([member], "--plain")
-        self.assertRegex(self.pipe(member, "wait 1\nshow watch\n"), r"~\d+ of 60 s  /held")
+        session.repeat_until("show watch\n", r"~\d+ of 60 s  /held")
 
         def is_shown_as_renewed():
             member.ctl("lease", "keep-alive", "--once", "1")

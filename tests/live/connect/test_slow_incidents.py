@@ -144,7 +144,7 @@ class Paths(Case):
             for key in keys:
                 client.call("KV/Put", {1: key, 3: lease})
         session = self.connect([member], "--plain", "--rev=4")
-        until(lambda: session.send("show watch\n") or "0000000000000003" in session.text, every=0.2)
+        session.repeat_until("show watch\n", "0000000000000003")
         client.call("KV/DeleteRange", {1: "/deleted"})
         client.call("Lease/LeaseRevoke", {1: 3})
         until(lambda: session.text.count("ended (expired or revoked)") == 2)
@@ -158,7 +158,7 @@ class Paths(Case):
         client = member.client()
         client.call("Lease/LeaseGrant", {1: 2, 2: 1})
         client.call("Maintenance/Alarm", {1: 1, 2: 1, 3: CORRUPT})
-        until(lambda: "remaining(-2s)" in member.ctl("lease", "timetolive", "1") or "remaining(-3s)" in member.ctl("lease", "timetolive", "1"))
+        until(lambda: client.call("Lease/LeaseTimeToLive", {1: 1})[3] <= -2, every=0.1)
         self.assertRegex(self.pipe(member, "wait 1\nshow watch\n"), r"-\d+ s, not revoked")
         self.assertIn("alarm list", self.etcdscope("why", member.ctl("lease", "timetolive", "1").strip())[1])
         member.ctl("alarm", "disarm")

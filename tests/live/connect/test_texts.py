@@ -38,9 +38,12 @@ class Texts(Case):
         member = self.member()
         for command in ("put", "a", "1"), ("put", "a", "2"), ("compact", "3"):
             member.ctl(*command)
-        text = self.pipe(member, "txn if 'mod(\"a\") = \"2\"' then 'get a'\nwhy\nwatch a --rev=2\nwait 1\nwhy\n")
-        self.assertIn("A comparison of the txn was false", text)
-        self.assertIn(self.etcdscope("why", "etcdserver: mvcc: required revision has been compacted")[1], text)
+        session = self.connect([member])
+        session.send("txn if 'mod(\"a\") = \"2\"' then 'get a'\nwhy\nwatch a --rev=2\n")
+        session.expect("A comparison of the txn was false")
+        session.expect("w1: canceled")
+        session.send("why\n")
+        session.expect(re.escape(self.etcdscope("why", "etcdserver: mvcc: required revision has been compacted")[1]))
 
     def test_help_promises_no_undo(self):
         text = self.pipe(self.member(), "help\nhelp all\nhelp back\nhelp export\nhelp kill\n")
