@@ -73,8 +73,9 @@ static const struct word words[] = {
      .meaning =
 	 "The command `snapshot restore` creates the data directories of a new cluster from a "
 	 "backup. Writes made after the backup are lost. The new cluster starts at the backup's "
-	 "revision, unless you raise the revision with --bump-revision (added in etcd 3.4.27 and "
-	 "3.5.10). Give each restore a new --initial-cluster-token, so that members of the old "
+	 "revision, unless you raise the revision with --bump-revision (added in etcd 3.5.10, "
+	 "and in late releases of 3.4). Give each restore a new --initial-cluster-token, so that "
+	 "members of the old "
 	 "cluster cannot join the new one. To restore an etcdscope session instead, see `help "
 	 "journal`.",
      .demo = 22},
