@@ -65,18 +65,21 @@ void search_push(struct search *s, enum next_action action, struct run run);
 struct run search_copy_run(const struct run *r);
 /* Runs a command to its end, and records no move. */
 void search_run_command(struct search *s, struct run *r, struct bytes command);
+/* Records a move of the schedule.  The copy is shallow, so its texts must be in the world's heap or constant. */
 void search_add_move(struct run *r, struct move move);
 /* Returns true if the program has finished, or has started too often. */
 bool search_has_ended(const struct search *s, const struct run *r);
 /* Executes assignments and jumps, up to the next request or the end of the program. */
 void search_find_request(struct search *s, struct run *r);
 /* Returns the first request that the program's next command would send, or NULL if it sends
- * none. */
+ * none.  It and the next two functions need search_find_request first.  The heap owns the result. */
 const struct request *search_peek_request(struct search *s, struct run *r);
+/* Returns true if that request goes through the log, as a txn with a write in either branch does. */
 bool search_writes_next(struct search *s, struct run *r);
-/* Addresses the next request to that member, as a real client may. */
+/* Addresses the next request to S(member), as a real client may. */
 void search_route_request(struct search *s, struct run *r, unsigned member);
-/* Continues the program after its request has ended, or has been given up. */
+/* Continues the program after its request has ended, or has been given up, and records the
+ * move with `fault`, which is zeroed if there was none.  A failed request restarts the program. */
 void search_end_request(struct search *s, struct run *r, struct injected_fault fault);
 /* Runs the rival's next line.  After its last line, the rival begins again. */
 void search_run_rival_line(struct search *s, struct run *r);
@@ -98,7 +101,8 @@ void search_deliver_late(struct search *s, struct run r);
 
 /* --- search_verdict.c */
 
-/* Judges and counts a run whose program has ended, and keeps the smallest counterexample. */
+/* Judges and counts a run whose program has ended, and keeps the smallest counterexample.  The
+ * caller still frees the run's shell. */
 void search_end_schedule(struct search *s, struct run *r);
 
 #endif
