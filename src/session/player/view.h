@@ -62,6 +62,8 @@ bool player_is_lesson(const struct player *p);
 bool player_is_inside_step(const struct player *p);
 /* True in a branch of free play that left a script. */
 bool player_left_script(const struct player *p);
+/* The same, but a run that `whatif` opened in free play does not count as a script. */
+bool player_left_lesson(const struct player *p);
 
 /* See clock.h. */
 enum clock_state { CLOCK_STOPPED, CLOCK_IN_LAST_STEP, CLOCK_OWN_STEP };

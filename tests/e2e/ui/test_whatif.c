@@ -73,6 +73,19 @@ static void a_cell_opens_as_a_branch(void **state)
 	stop(s);
 }
 
+static void a_cell_of_free_play_is_no_demo(void **state)
+{
+	struct seen *s = start_with(100, 30, NULL, NULL);
+
+	(void)state;
+	press(s, ":whatif put k new\r\r");
+	assert_shows(s, "Branch b replays this run");
+	press(s, ":new\rput a 1\r");
+	assert_shows(s, "Entry 2 was committed");
+	assert_false(shows(s, "left the demo"));
+	stop(s);
+}
+
 static void a_click_opens_a_cell(void **state)
 {
 	struct seen *s = start_with(80, 24, NULL, NULL);
@@ -197,6 +210,7 @@ int main(void)
 	    cmocka_unit_test(a_cell_opens_as_a_branch),
 	    cmocka_unit_test(f4_shows_the_last_command),
 	    cmocka_unit_test(a_value_keeps_its_case),
+	    cmocka_unit_test(a_cell_of_free_play_is_no_demo),
 	    cmocka_unit_test(a_click_opens_a_cell),
 	    cmocka_unit_test(a_timeout_offers_it),
 	    cmocka_unit_test(a_second_command_does_not_run),
