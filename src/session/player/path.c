@@ -47,6 +47,8 @@ static void read_role(struct path *p, const struct trace_record *r)
 		count(p, r->member);
 		if (state == STATE_CANDIDATE && r->role.state_before == STATE_PRE_CANDIDATE)
 			pass(p, PATH_PRE_VOTE, r);
+		if (state == STATE_CANDIDATE)
+			pass(p, PATH_VOTE, r);
 		return;
 	}
 	pass(p, PATH_VOTE, r);
@@ -65,8 +67,8 @@ static void read_election(struct path *p, const struct trace_record *r)
 
 	if (r->kind == TRACE_SEND && r->msg.type == MSG_PRE_VOTE)
 		pass(p, PATH_PRE_VOTE, r);
-	else if (r->kind == TRACE_SEND && r->msg.type == MSG_VOTE)
-		pass(p, PATH_VOTE, r);
+	else if (r->kind == TRACE_APPEND && is_own && p->index)
+		pass(p, PATH_APPEND, r);
 	else if (r->kind == TRACE_SEND && r->peer == p->member && acknowledges(p, &r->msg))
 		pass(p, PATH_ACK, r);
 	else if (r->kind == TRACE_RECV && is_own &&

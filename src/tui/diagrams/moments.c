@@ -173,6 +173,11 @@ static void read_log(struct moment_reader *a)
 			       : moment_add_word(a, a->r->member, "%s %llu%s", what, index, note);
 
 	m->first_entry = m->last_entry = index;
+	if (a->r->kind == TRACE_APPEND && a->r->entries.last > index) {
+		m->last_entry = a->r->entries.last;
+		snprintf(m->text, MOMENT_TEXT, "%s %llu..%llu", what, index,
+			 (unsigned long long)m->last_entry);
+	}
 	m->minor = a->r->kind != TRACE_APPEND && !a->leads[a->r->member];
 	m->stores = true;
 	m->commits = a->r->kind == TRACE_COMMIT && a->leads[a->r->member];

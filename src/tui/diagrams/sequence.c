@@ -143,8 +143,9 @@ static bool join_word(struct placer *p, size_t i)
 {
 	const struct sequence *q = p->q;
 	const struct moment *m = &q->m.list.v[i];
+	bool is_range = m->first_entry && m->first_entry < m->last_entry;
 
-	if (!p->open_word[m->from] || !m->stores || !m->last_entry)
+	if (!p->open_word[m->from] || !m->stores || !m->last_entry || is_range)
 		return false;
 	const struct sequence_item *open = &q->items.v[p->open_word[m->from] - 1];
 	struct sequence_item item = {

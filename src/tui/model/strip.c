@@ -160,7 +160,9 @@ static bool own_strip(struct strip *s, struct player *p, const struct call *show
 	const struct account *a = &player_shell(p)->account;
 	const struct call *call = account_request(a, w);
 
-	if (!call || call->endpoint || sim_pending(w) || a->command.start.row == &cmd_watch)
+	if (!call || call->endpoint || a->command.start.row == &cmd_watch)
+		return false;
+	if (sim_pending(w) && call->ending != ENDED_BY_DEADLINE)
 		return false;
 	if (a->command.start.observes)
 		observer_strip(s, &a->command, call);

@@ -11,7 +11,7 @@ static void election_strip(struct strip *s, const struct world *w, const struct 
 	strip_add_kind(s, AT_PRE_VOTE, path_has_passed(path, PATH_PRE_VOTE));
 	strip_add_kind(s, AT_VOTE, path_has_passed(path, PATH_VOTE));
 	strip_add_kind(s, AT_LEADER, leads);
-	strip_add_kind(s, AT_EMPTY_ENTRY, leads);
+	strip_add_kind(s, AT_EMPTY_ENTRY, path_has_passed(path, PATH_APPEND));
 	strip_add(s, "ack", path_has_passed(path, PATH_ACK));
 	strip_add(s, "commit", path_has_passed(path, PATH_COMMIT));
 	bool counts_acks = path_has_passed(path, PATH_ACK) && !path_has_passed(path, PATH_COMMIT) &&

@@ -71,7 +71,8 @@ static void a_probe_is_not_labelled_as_a_commit(void **state)
 {
 	static const struct expectation cases[] = {
 	    {"partition S3; put a 1; heal; wait 1", {"─ probe 2 ─", "─ reject ─", "─ MsgApp 2 ─"}},
-	    {"cut S1 S2; put a 1; put a 2; heal; wait 1", {"─ probe 3 ─", "─ MsgApp 2..3 ─"}},
+	    {"cut S1 S2; put a 1; put a 2; heal; wait 1",
+	     {"─ probe 3 ─", "─ MsgApp 2..3 ─", "append 2..3"}},
 	    {"put a 1", {"─ commit 2 ─"}}};
 
 	(void)state;
