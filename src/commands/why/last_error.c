@@ -120,6 +120,8 @@ static void put_cancellation(struct buf *out, const struct shell *s, const struc
 			   "An informer then lists again, and watches from the list's "
 			   "revision + 1.",
 			   k->number, k->cancel_compact);
+	if (k && k->cancel_reason == ERR_NO_LEADER)
+		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 
 /* A command that ran until the shell's patience ended.  Returns whether it waited for the cluster. */

@@ -3,6 +3,7 @@
 
 #include "base/plural.h"
 #include "base/text.h"
+#include "commands/etcdctl/recipe.h"
 #include "commands/simulator/interrupt.h"
 #include "commands/why/unapplied_expiry.h"
 #include "commands/why/why.h"
@@ -76,7 +77,7 @@ static void put_held_keep_alive(struct buf *out, const struct call *c, const str
 	if (!c || !c->obstacle.kind || c->end_ms <= end->renewal->ms ||
 	    c->start_ms > end->expiry->ms)
 		return;
-	buf_puts(out, "A later keep-alive failed. ");
+	buf_printf(out, "A later keep-alive, sent to %s, failed. ", address_name(call_address(c)));
 	why_put_obstacle(out, NULL, c->obstacle, PAST);
 }
 
@@ -223,6 +224,41 @@ static void put_not_found(struct buf *out, const struct account *a, const struct
 	put_existing(out, lessor);
 }
 
+/* The keep-alives of a `lock` or `elect` have a job of their own. */
+static bool sends_keep_alives(const struct job *j, int64_t lease)
+{
+	return job_renewed_lease(j) == lease && (!recipe(j) || recipe(j)->keeps_alive);
+}
+
+/* OBSTACLE_NONE unless every command that renews the lease is held up. */
+static struct obstacle keep_alive_obstacle(const struct shell *s, int64_t lease)
+{
+	struct obstacle obstacle = {0};
+
+	for (size_t i = 0; i < s->bg.n; i++) {
+		if (!sends_keep_alives(s->bg.v[i], lease))
+			continue;
+		obstacle = why_job_obstacle(s, s->bg.v[i]);
+		if (!obstacle.kind)
+			break;
+	}
+	return obstacle;
+}
+
+static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
+{
+	struct obstacle obstacle = keep_alive_obstacle(s, lease);
+
+	if (!why_lease_is_renewed(s, lease)) {
+		buf_puts(out, "No background command renews it. ");
+	} else if (obstacle.kind) {
+		buf_puts(out, "Its latest keep-alive has no response yet. ");
+		why_put_obstacle(out, s->w, obstacle, PRESENT);
+	} else {
+		buf_puts(out, "A background command sends keep-alives for it. ");
+	}
+}
+
 static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
@@ -241,9 +277,7 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	why_put_skewed_expiry(out, s->w, lease);
 	buf_printf(out, ". Its TTL is %" PRId64 " s, and it has %zu key%s. ", lease->ttl,
 		   lease->keys.n, plural((int64_t)lease->keys.n));
-	buf_puts(out, why_lease_is_renewed(s, id)
-			  ? "A background command sends keep-alives for it. "
-			  : "No background command renews it. ");
+	put_renewer(out, s, id);
 }
 
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)

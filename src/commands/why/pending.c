@@ -18,16 +18,22 @@ static const struct call *open_call_of(const struct shell *s, const struct job *
 	return NULL;
 }
 
-bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
+struct obstacle why_job_obstacle(const struct shell *s, const struct job *j)
 {
 	const struct call *c = open_call_of(s, j);
-	struct obstacle obstacle = c ? call_obstacle(s->w, c) : (struct obstacle){0};
+
+	return c ? call_obstacle(s->w, c) : (struct obstacle){0};
+}
+
+bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
+{
+	struct obstacle obstacle = why_job_obstacle(s, j);
 
 	if (!obstacle.kind)
 		return why_lock_waits(out, s, j);
 	why_put_job_name(out, j);
 	buf_puts(out, " is waiting for a response. ");
-	if (obstacle.forward == FORWARD_LOST && retry_is_safe(c->req)) {
+	if (obstacle.forward == FORWARD_LOST && retry_is_safe(open_call_of(s, j)->req)) {
 		obstacle.forward = FORWARD_PENDING; /* this client will send it again */
 		return why_put_obstacle(out, s->w, obstacle, PAST);
 	}

@@ -9,6 +9,9 @@
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/compaction.h"
 
+static const char relist_advice[] =
+    "Read the keys again with `get`, then watch from the response's revision + 1. ";
+
 /* Whether the latest compaction's sample shows that none of the rows from `from` up to the
  * compaction revision is in the watcher's range. */
 static bool missed_nothing(const struct account *a, const struct watch_client *k, int64_t from)
@@ -46,7 +49,7 @@ static void put_relist(struct buf *out, const struct world *w, const struct acco
 	    missed_nothing(a, k, watch_next_revision(k)))
 		buf_puts(out, "It missed no event, but cannot know that. Progress notifications "
 			      "(--progress-notify) make this rarer. ");
-	buf_puts(out, "List again, then watch from the list's revision + 1. ");
+	buf_puts(out, relist_advice);
 }
 
 /* A watcher's user may not read its range: as for a read of it. */
@@ -93,8 +96,6 @@ static void put_canceled(struct buf *out, const struct shell *s, const struct wa
 	why_put_cancel_cause(out, s, k);
 	if (was_compacted(k))
 		put_relist(out, s->w, &s->account, k);
-	if (k->cancel_reason == ERR_NO_LEADER)
-		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 
 /* Says so, and returns true, if the revision at which the watcher would resume has been compacted. */
@@ -110,6 +111,7 @@ static bool put_futile_resume(struct buf *out, const struct shell *s, const stru
 		   "Revision %" PRId64
 		   " has been compacted, so `resume %s` cannot deliver what it missed. ",
 		   next, name);
+	buf_puts(out, relist_advice);
 	return true;
 }
 

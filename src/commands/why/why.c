@@ -76,6 +76,8 @@ static void put_advice(const struct shell *s, struct buf *out, bool is_older)
 	put_line(out, "", &text);
 	if (e->is_outage)
 		why_put_outage_advice(&text, s, s->last_error_cause.watcher, c);
+	if (e->is_error && s->last_error_cause.session_lease)
+		buf_puts(&text, "A lost session does not resume: run the command again. ");
 	if (c && !c->endpoint)
 		why_put_check(&text, &q);
 	put_line(out, "Next: ", &text);
@@ -216,6 +218,15 @@ static bool explain_lease(const struct shell *s, struct bytes text, struct buf *
 	return true;
 }
 
+static void explain_argument(const struct shell *s, struct bytes text, struct buf *out)
+{
+	if (explain_named(s, text, out) || explain_lease(s, text, out) ||
+	    error_text_explain(text, out, ""))
+		return;
+	buf_puts(out, "`why` takes a watcher (w1), a background command (r2), a lease (lease 1) or "
+		      "the text of an error.\n");
+}
+
 /* The members' state is not known, so the cluster's own errors are looked up by their text. */
 static void explain_on_real_cluster(const struct shell *s, struct buf *out)
 {
@@ -255,8 +266,7 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (p->args.n) {
-		if (!explain_named(s, p->args.v[0], out) && !explain_lease(s, p->args.v[0], out))
-			error_text_explain(p->args.v[0], out, "");
+		explain_argument(s, p->args.v[0], out);
 		return;
 	}
 	if (v)

@@ -10,6 +10,8 @@
 #include "shell/interpreter/shell.h"
 #include "base/text.h"
 
+#define RESUMES_EARLY "Until its first event, etcd's client resumes one revision early."
+
 /* A request to explain, with the state that explains it.  Valid until the next event. */
 struct question {
 	const struct account *account;
@@ -153,6 +155,8 @@ void why_put_job_name(struct buf *out, const struct job *j);
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);
 /* Whether a background command renews the lease. */
 bool why_lease_is_renewed(const struct shell *s, int64_t lease);
+/* Returns what holds the open request of a command; OBSTACLE_NONE if nothing does, or none is open. */
+struct obstacle why_job_obstacle(const struct shell *s, const struct job *j);
 /* Appends what blocks a running command.  Returns false if it finds nothing. */
 bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j);
 /* Appends which key a `lock` or `elect` waits for, that its own key is gone, or that its watcher is

@@ -1171,11 +1171,11 @@ static const struct {
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
      "remains? until a leader|A write to .* has not been committed|No leader can be elected|It is "
      "waiting for "
-     "a member|It missed no event|It awaits an fsync|A later keep-alive failed|Progress notif|A "
+     "a member|It missed no event|It awaits an fsync|A later keep-alive, sent|Progress notif|A "
      "put without --lease|Only a put with --lease)",
      NULL},
     {"(The background command has ended|r[0-9]+ was interrupted|`|--rev=|"
-     "List again|A linearizable read|--consistency|Without --consistency|"
+     "Read the keys again|A linearizable read|--consistency|Without --consistency|"
      "Earlier revisions can|By default a Go client|Only the leader counts|Every key under|A new "
      "leader "
      "restarts|↑|ESC|F4)",

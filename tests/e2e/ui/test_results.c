@@ -78,6 +78,10 @@ static void results_come_before_their_causes(void **state)
 	    {"kill S2; defrag --cluster &; wait 9", {"r1 failed. ", "S2 was down"}, "finished"},
 	    {LEASED_KEY "del a; wait 6", {"had no keys by then"}, "Only a put"},
 	    {"elect e a &; elect e b &; elect e -l &", {"r3 observes the election"}, "--limit"},
+	    {WATCH_S3 "kill S3; put a 1; restart S3; wait 3",
+	     {"from revision 1", "resumes one revision early"},
+	     NULL},
+	    {"watch a; put a 1; kill S1; wait 3", {"from revision 3"}, "early"},
 	    {"watch a; kill S1; wait 3", {"from revision 1", "resumes one revision early"}, NULL},
 	    {0}};
 

@@ -61,7 +61,7 @@ static void each_path_is_told_in_order(void **state)
 	    {"", "get nope", {"(ReadIndex)", "found no such key"}},
 	    {"put a 1; kill S1",
 	     "put a 2",
-	     {"forwards the write to S1. The message fails to reach S1",
+	     {"forwards the write to S1. The message fails to reach S1, which is down.",
 	      "reaches 1 s. S2's election timer", "asks S1 and S3 to vote", "S3 votes for S2",
 	      "leader of term 2", "reaches 5 s", "times out"}},
 	    {"kill S3; put a 1; put a 2; restart S3",
@@ -94,6 +94,11 @@ static void each_path_is_told_in_order(void **state)
 	    {"", "member remove S3", {"change the membership"}},
 	    {"kill S1 --at=apply", "put a 1", {"S1 crashes", "no response to its put"}},
 	    {"kill S2 S3", "wait 3", {"S1 steps down"}},
+	    {"kill S2 S3", "put a 1", {"fails to reach S2 and S3, which are down."}},
+	    {"kill S2; cut S1 S3",
+	     "put a 1",
+	     {"fails to reach S2, which is down.", "fails to reach S3: the link is cut."}},
+	    {"watch a; kill S1", "wait 3", {"from revision 1. Until its first event"}},
 	    {"watch a --endpoints=S3; partition S3",
 	     "wait 5",
 	     {"w1 is canceled, because its member has no leader"}},
@@ -130,6 +135,40 @@ static void a_put_takes_eleven_presses_with_or_without_stepping(void **state)
 	assert_int_equal(walk("stepping on", "put a 1", &lines), 11);
 	assert_int_equal(walk("", "wait 60", &lines), 1);
 	buf_free(&lines);
+}
+
+/* Returns the strip at the first stop whose sentence has that text.  It is valid until the next rig_row. */
+static const char *strip_beside(struct rig *r, const char *text)
+{
+	struct buf story = {0};
+
+	while (!strstr(buf_str(&story), text)) {
+		assert_true(stop_next(r->p));
+		buf_clear(&story);
+		write_story(r, &story);
+	}
+	buf_free(&story);
+	return rig_row(r, r->s.l.path);
+}
+
+static void the_strip_agrees_with_the_sentence(void **state)
+{
+	static const char *const stops[][2] = {{"could win an election", "►PRE-VOTE 1 of 3◄"},
+					       {"votes for itself", "►VOTE 1 of 3◄"},
+					       {"has a majority", "►LEADER◄"},
+					       {"appends the empty entry", "►EMPTY ENTRY◄"},
+					       {"times out", "×FORWARD"}};
+	struct rig r;
+
+	(void)state;
+	open_after(&r, 3, "kill S1");
+	struct player_position start = player_at(r.p);
+
+	rig_type(&r, "put a 1");
+	player_seek(r.p, start);
+	for (size_t i = 0; i < sizeof stops / sizeof *stops; i++)
+		assert_contains(strip_beside(&r, stops[i][0]), stops[i][1]);
+	rig_close(&r);
 }
 
 static void a_fault_names_its_members(void **state)
@@ -330,6 +369,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(each_path_is_told_in_order),
 	    cmocka_unit_test(a_put_takes_eleven_presses_with_or_without_stepping),
+	    cmocka_unit_test(the_strip_agrees_with_the_sentence),
 	    cmocka_unit_test(a_fault_names_its_members),
 	    cmocka_unit_test(every_press_tells_something_in_both_directions),
 	    cmocka_unit_test(slow_every_press_tells_something),

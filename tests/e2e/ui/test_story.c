@@ -202,7 +202,7 @@ static void check_sentences(struct session_check *s, struct buf *text,
 
 		if (problem && is_about_past && was_true(s, sentence))
 			problem = NULL;
-		is_about_past = strcmp(sentence, "A later keep-alive failed") == 0;
+		is_about_past = bytes_starts(bytes_of(sentence), BYTES("A later keep-alive"));
 		if (!problem)
 			problem = story_advice_error(player_mutable_shell(s->rig.p), sentence,
 						     failed, &totals.advice);

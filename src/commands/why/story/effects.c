@@ -364,9 +364,8 @@ static void tell_resume(struct narrator *n)
 	if (others)
 		buf_printf(n->out, "%zu other watcher%s also reconnected to another member. ",
 			   others, plural((int64_t)others));
-	if (narrator_offer(n) && !resumed->nevents && resumed->seen == resume->watch.revision)
-		buf_puts(n->out,
-			 "Until its first event, etcd's client resumes one revision early. ");
+	if (narrator_offer(n) && resume->watch.is_early && !resumed->got_again)
+		buf_puts(n->out, RESUMES_EARLY " ");
 }
 
 static void tell_events(struct narrator *n)

@@ -245,6 +245,7 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 	copy_message(&r->msg, m);
 	r->msg.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
 	r->msg.link_is_cut = lost && w->cut[member][peer];
+	r->msg.peer_is_down = kind == TRACE_LOST && !member_alive(world_member(w, peer));
 }
 
 static void lease_applied(struct world *w, struct member *m, const struct entry *e)
@@ -356,10 +357,12 @@ void observe_progress(struct world *w, const struct watch_client *c, int64_t rev
 
 void observe_watch(struct world *w, const struct watch_client *c, enum watch_news news, int64_t rev)
 {
-	record_watcher(
-	    w, TRACE_STORY, c, .kind = TRACE_WATCH,
-	    .watch = {
-		.watcher = c->number, .news = news, .revision = rev, .reason = c->cancel_reason});
+	record_watcher(w, TRACE_STORY, c, .kind = TRACE_WATCH,
+		       .watch = {.watcher = c->number,
+				 .news = news,
+				 .revision = rev,
+				 .is_early = c->repeats && !c->nevents && rev == c->seen,
+				 .reason = c->cancel_reason});
 }
 
 void observe_moved(struct world *w, const struct watch_client *c, unsigned from)

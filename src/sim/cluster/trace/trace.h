@@ -83,6 +83,7 @@ struct trace_msg {
 	bool reject, has_context;
 	bool repairs; /* sent by a leader that has committed the entries already */
 	bool link_is_cut;
+	bool peer_is_down; /* TRACE_LOST only */
 	uint64_t term, index, log_term, commit, hint;
 	uint64_t first, last; /* entries; first > last: none */
 };
@@ -153,7 +154,8 @@ struct trace_watch {
 	 * compaction revision, or 0. */
 	int64_t revision;
 	uint8_t moved_from; /* WATCH_MOVED: the member that it left */
-	enum error reason;  /* WATCH_CANCELED: the error that its client got */
+	bool is_early; /* WATCH_RESUMED: it has had no event, and starts one revision too early */
+	enum error reason; /* WATCH_CANCELED: the error that its client got */
 };
 
 struct trace_fault {

@@ -150,6 +150,7 @@ enum caption_rank caption_watch(struct caption *c)
 	case WATCH_RESUMED:
 		buf_printf(c->out, "Watcher w%" PRIu32 " resumes on %s from revision %" PRId64,
 			   number, caption_place(c), watch->revision);
+		c->rule = watch->is_early ? RESUMES_EARLY : NULL;
 		break;
 	case WATCH_MOVED:
 		buf_printf(c->out, "Watcher w%" PRIu32 " connects to %s", number, caption_place(c));

@@ -243,11 +243,27 @@ static bool is_its_send(const struct trace_record *r, const struct trace_record 
 	       is_same_message(&r->msg, &other->msg);
 }
 
+static bool is_same_loss(const struct trace_record *r, const struct trace_record *other)
+{
+	return is_copy(r, other) && other->msg.peer_is_down == r->msg.peer_is_down &&
+	       other->msg.link_is_cut == r->msg.link_is_cut;
+}
+
+static void write_cause_of_loss(struct caption *c, unsigned receivers)
+{
+	bool is_one = __builtin_popcount(receivers) == 1;
+
+	if (c->r->msg.peer_is_down)
+		buf_puts(c->out, is_one ? ", which is down" : ", which are down");
+	else if (c->r->msg.link_is_cut)
+		buf_puts(c->out, is_one ? ": the link is cut" : ": the links are cut");
+}
+
 /* A loss in the sender's own event is told after the message, and only together with it. */
 enum caption_rank caption_loss(struct caption *c)
 {
-	struct record_group copies = caption_group(c, is_copy),
-			    sent = caption_group(c, is_its_send);
+	struct record_group copies = caption_group(c, is_same_loss);
+	struct record_group sent = caption_group(c, is_its_send);
 	struct caption send = {.trace = c->trace, .number = sent.first_number, .r = sent.first};
 
 	if (sent.first)
@@ -256,5 +272,6 @@ enum caption_rank caption_loss(struct caption *c)
 		buf_printf(c->out, "S%u's %s fails to reach ", c->r->member,
 			   caption_message_noun(c->r->msg.type));
 	put_member_list(c->out, copies.peers);
+	write_cause_of_loss(c, copies.peers);
 	return copies.first == c->r ? rank_of_message(sent.first ? &send : c) : CAPTION_NONE;
 }
