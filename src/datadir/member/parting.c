@@ -144,8 +144,18 @@ static bool is_too_far_ahead(const struct source *a, const struct source *b)
 	       (uint64_t)(a->index.revision - b->index.revision) > entries;
 }
 
+/* After --force-new-cluster, one store can be a prefix of the other although the logs conflict. */
+static bool committed_entries_differ(const struct source *a, const struct source *b)
+{
+	bool overlap = false;
+	uint64_t index = first_conflict(&a->log.kept, &b->log.kept, &overlap);
+
+	return index <= source_commit(a) && index <= source_commit(b);
+}
+
 bool members_have_diverged(const struct source *a, const struct source *b, struct store_parting p)
 {
 	return a->log.cluster && a->log.cluster == b->log.cluster &&
-	       (p.kind == PARTING_CONFLICT || is_too_far_ahead(a, b) || is_too_far_ahead(b, a));
+	       (p.kind == PARTING_CONFLICT || is_too_far_ahead(a, b) || is_too_far_ahead(b, a) ||
+		(p.kind != PARTING_NONE && committed_entries_differ(a, b)));
 }
