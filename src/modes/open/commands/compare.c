@@ -49,6 +49,18 @@ static void end_table(struct table *t, size_t columns)
 	buf_free(&t->cell);
 }
 
+/* After a crash, a member's database can be older than a backup although the member is newer. */
+static void warn_of_unapplied(struct query *q, size_t source)
+{
+	struct source *s = q->in->sources[source];
+
+	if (!s->has_store || !source_count_requests(s, source_applied(s), UINT64_MAX))
+		return;
+	buf_puts(q->out, "WARNING: ");
+	inspector_put_name(q->out, q->in, source);
+	buf_puts(q->out, " may be newer than REVISION shows: its WAL has unapplied requests.\n");
+}
+
 static void put_members(struct query *q)
 {
 	static const char *const titles[] = {"MEMBER", "TERM",	  "VOTE",    "LAST",
@@ -69,6 +81,8 @@ static void put_members(struct query *q)
 		add_number(&t, s->has_store, (uint64_t)s->index.revision);
 	}
 	end_table(&t, sizeof titles / sizeof *titles);
+	for (size_t i = 0; i < q->in->n; i++)
+		warn_of_unapplied(q, i);
 }
 
 /* The newest term below `limit` that a member has lived through; states[i] is what member i wrote
