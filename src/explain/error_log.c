@@ -486,6 +486,10 @@ static void report_log(struct report *r)
 	else
 		buf_printf(r->out, "%zu fatal, %zu error%s, %zu warning%s\n", fatal, errors,
 			   plural(errors), warnings, plural(warnings));
+	if (fatal + errors + warnings == 0 && l->is_server_log)
+		buf_puts(r->out,
+			 "Members that have restarted empty or diverged may log no error. If "
+			 "keys are\nmissing, run `" CHECK_COMPARE "`.\n");
 	put_findings(r, SEVERITY_FATAL, "FATAL");
 	put_unknown(r, &l->unknown_fatal, "FATAL");
 	put_findings(r, SEVERITY_ERROR, "ERROR");
