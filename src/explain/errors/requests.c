@@ -60,7 +60,7 @@ static const struct known_error rows[] = {
 	      "space. The NOSPACE alarm rejects puts and lease grants until it is disarmed: "
 	      "deleting keys, defragmenting or a higher quota does not clear it.",
      .commands = {"etcdctl alarm list", CHECK_STATUS "  # DB SIZE",
-		  "etcdscope open backup.db show numbers  # what fills it"},
+		  "etcdscope open DATA_DIR show numbers  # what fills it"},
      .fix = "Reclaim space. To prevent a recurrence, set --auto-compaction-retention (off by "
 	    "default; Kubernetes compacts by itself), find the client that writes so much, or "
 	    "raise --quota-backend-bytes.",

@@ -67,7 +67,7 @@ static const struct known_error rows[] = {
 			  "etcdExcessiveDatabaseGrowth"),
      .cause = "The database is near its quota, or will reach it soon at its recent rate of growth. "
 	      "At the quota, etcd rejects writes.",
-     .commands = {CHECK_STATUS "  # DB SIZE", "etcdscope open backup.db show numbers"},
+     .commands = {CHECK_STATUS "  # DB SIZE", "etcdscope open DATA_DIR show numbers"},
      .fix = "Find what fills it, and check that compaction runs.",
      .topic = TOPIC_RECLAIM,
      .severity = SEVERITY_WARNING,
@@ -110,10 +110,8 @@ static const struct known_error rows[] = {
 	 "alone, and bugs, as in 3.5.0 to "
 	 "3.5.2. The member that the alarm names may be the one with the correct data.",
      .commands = {"etcdctl --endpoints=A,B,C endpoint hashkv --rev=REVISION", CHECK_COMPARE},
-     .fix =
-	 "Compare the hashes at one revision. If they differ, save every member before you change "
-	 "any. Once they are equal, run `etcdctl alarm "
-	 "disarm`.",
+     .fix = "Compare the hashes at one revision. If they differ, save every member to a new file "
+	    "before you change any. Once they are equal, run `etcdctl alarm disarm`.",
      .avoid = "Disarming the alarm while the hashes differ.",
      .topic = TOPIC_RECONCILE},
     {.title = "the MVCC store is inconsistent",
