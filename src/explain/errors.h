@@ -69,6 +69,8 @@ struct known_error {
 #define NO_LEADER "etcdserver: no leader"
 #define WAL_NOT_FOUND "a WAL file or its snapshot was not found"
 #define SEE_NO_LEADER "see `etcdscope why '" NO_LEADER "'`"
+/* For a row that names no topic, because a lost member is only one of its causes. */
+#define SEE_REPLACE "see `etcdscope why replace-member`"
 
 /* Ends the fix for a member whose data is lost.  Its log cannot show that replacing it is safe. */
 #define KEEP_FILES                                                                                 \

@@ -134,8 +134,7 @@ static const struct known_error rows[] = {
 	      "before it adds a control plane node.",
      .commands = {CHECK_HEALTH, CHECK_MEMBERS},
      .fix = "Try that endpoint with etcdctl from the same machine: check the process, firewall and "
-	    "certificates. Only if its machine is gone and the others are a healthy majority, save "
-	    "a snapshot and run `member remove`.",
+	    "certificates. If its machine is gone, " SEE_REPLACE ".",
      .rank = RANK_WRAPPER,
      .demos = {12}},
     {.patterns =

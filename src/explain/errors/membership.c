@@ -13,8 +13,7 @@ static const struct known_error rows[] = {
 	      "replaced.",
      .commands = {CHECK_MEMBERS},
      .fix = "If the entry is from your own `member add`, start that member. If it belongs to a "
-	    "machine that is gone, remove it with `etcdctl member remove ID`, and add the member "
-	    "again.",
+	    "machine that is gone, " SEE_REPLACE ".",
      .demos = {12}},
     {.patterns = PATTERNS("etcdserver: re-configuration failed due to not enough started members",
 			  "not enough started members", "started member will be less than quorum",
@@ -68,9 +67,10 @@ static const struct known_error rows[] = {
 	      "enough voters for the last 5 s. Most releases reject `member add` while any voter "
 	      "is down or unstarted; 3.5.30 allows it while one voter is down.",
      .commands = {CHECK_STATUS, CHECK_MEMBERS "  # needs a quorum"},
-     .fix = "After a start, wait 5 s. Start members that are down, and check the peer connections "
-	    "of those that run. If a member is permanently lost and the others are a majority, "
-	    "remove it before adding its replacement.",
+     .fix =
+	 "After a start, wait 5 s. Start members that are down, and check the peer connections "
+	 "of those that run. A lost member can block `member add` until it is removed: " SEE_REPLACE
+	 ".",
      .avoid = "Disabling --strict-reconfig-check.",
      .demos = {12}},
     {.patterns = PATTERNS("etcdserver: rpc not supported for learner"),
@@ -199,8 +199,8 @@ static const struct known_error rows[] = {
     {.patterns = PATTERNS("duplicate node name found, please use a unique name"),
      .cause = "etcd's member list already has this k3s or RKE2 node name, usually from an earlier "
 	      "installation.",
-     .fix = "Use another --node-name. If the old node is gone and the others are a healthy "
-	    "majority, take a snapshot and delete its Node."},
+     .fix = "Use another --node-name. If the old node is gone, " SEE_REPLACE
+	    " before you delete its Node."},
     {.title = "an alert reports missing members",
      .patterns = PATTERNS("etcdInsufficientMembers", "etcdMembersDown",
 			  "etcd cluster <name>: insufficient members",
