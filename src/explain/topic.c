@@ -9,8 +9,8 @@ const char *const topic_rules[] = {
     "Run `etcdscope open PATH... compare` on all of them before you replace or restore a member. "
     "etcdscope-open(1) explains the result.",
     "Restore with a new --initial-cluster-token, or old members can overwrite the restored data. "
-    "Since 3.4.27 and 3.5.10, add --bump-revision and --mark-compacted, or watches can miss "
-    "changes.",
+    "Add --bump-revision and --mark-compacted if `snapshot restore --help` lists them, or "
+    "watches can miss changes.",
     NULL};
 
 static const struct topic_text topics[TOPIC_COUNT] = {
@@ -83,7 +83,7 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 		       .commands = {"etcdscope open BACKUP verify", COMPARE_WITH_BACKUP,
 				    "etcdscope open BACKUP DATA_DIR diff  # what a restore loses"},
 		       .docs = "\"Restoring a cluster\" has the procedure (3.4: use etcdctl). Its "
-			       "examples lack the token or the bump:",
+			       "examples lack the bump, or have no token or a fixed one:",
 		       .url = OPERATIONS_GUIDE "recovery/"},
     [TOPIC_REPAIR] =
 	{.name = "repair-object",
