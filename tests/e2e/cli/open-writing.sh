@@ -18,6 +18,9 @@ restored() # arguments of open
 	sed -n 's/^put -- "\([^"]*\)".*/\1/p' "$work/out" | tr '\n' ' '
 }
 
+try open $files/monday.db snapshot save
+has "$work/err" 'for example: snapshot save rescued.db'
+
 # which source and revision are saved
 try open $files/monday.db $files/tuesday.db snapshot save "$work/first.db"
 has "$work/err" "only the data of $files/monday.db"

@@ -261,7 +261,7 @@ static void run_reader(struct query *q, const struct reader *r, struct bytes *ar
 	else if (q->p.help)
 		explain(q, bytes_of(row->name));
 	else if (q->p.args.n < r->least || q->p.args.n > r->most)
-		query_refuse(q, "usage: %s; for example: %s", row->usage, row->example);
+		query_refuse(q, "usage: %s; for example: %s", row->usage, described(r).example);
 	else if (check_filters(q) && read_format(q, r) && query_prepare(q, r->needs))
 		r->run(q);
 }
