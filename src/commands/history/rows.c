@@ -138,6 +138,7 @@ const struct command_row cmd_diff = {
     .usage = "diff <from> [to] [key] [options]",
     .summary = "Lists the keys that differ between two revisions",
     .example = "diff start end /registry/pods/ --prefix",
+    .range = "revisions of 1 or more",
     .flags = diff_flags,
     .nflags = sizeof diff_flags / sizeof *diff_flags,
     .run = run_diff,

@@ -46,10 +46,8 @@ static void complain(struct shell *s, struct job *j, const struct parsed *p)
 			     "step until needs one kind of event, as in `step until commit`; `help "
 			     "step` lists the kinds");
 	else
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "invalid argument \"%.*s\": expected 1 to 4294967295 events, "
-			     "request, commit, command or until KIND",
-			     (int)last.n, last.p);
+		command_fail(s, j, STATUS_BAD_ARGS, "invalid argument \"%.*s\": expected %s",
+			     (int)last.n, last.p, p->row->range);
 }
 
 static bool read_goal(const struct shell *s, const struct parsed *p, struct step_goal *g)
@@ -119,6 +117,7 @@ const struct command_row cmd_step = {
 		   "current virtual time. `step commit` runs until a member commits an entry. "
 		   "`step until KIND` runs until the next event of that kind.",
     .example = "step until commit",
+    .range = "1 to 4294967295 events, request, commit, command or until KIND",
     .arguments = "request|commit|command|until append|fsync|send|commit|apply|reply",
     .table = put_table,
     .stopped_as = STOPPED_STEPS,

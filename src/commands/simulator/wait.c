@@ -88,6 +88,7 @@ const struct command_row cmd_wait = {
 	"leader` advances the clock until a leader has been elected. `wait quiet` advances it "
 	"until no request or message is in flight, apart from heartbeats.",
     .example = "wait 3",
+    .range = "a duration of 0s or more",
     .offers = {{OFFER_NO_LEADER, "leader", "let the members elect one"},
 	       {OFFER_TIMER, "#", "let its time pass"}},
     .arguments = "1|3|10|leader|quiet",

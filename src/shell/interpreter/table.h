@@ -159,9 +159,10 @@ struct command_row {
 	const char *summary;	 /* one sentence */
 	const char *description; /* further sentences; NULL: none */
 	const char *example;	 /* a command line that works */
-	const char *cost;     /* of etcdctl's: what it does to the raft index and to the revision */
-	unsigned since;	      /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
-	unsigned removed;     /* the first version in which only etcdutl has it; 0: none */
+	const char *range; /* the valid numbers, for the error about a negative argument; or NULL */
+	const char *cost;  /* of etcdctl's: what it does to the raft index and to the revision */
+	unsigned since;	   /* 35: etcdctl has it from 3.5 on; 0: 3.4 has it too */
+	unsigned removed;  /* the first version in which only etcdutl has it; 0: none */
 	const char *versions; /* where etcd's answer depends on its version; NULL: nowhere */
 	/* completion of the positional arguments: "@key", "@member ..."; NULL */
 	const char *arguments;

@@ -51,7 +51,13 @@ rejects "watcher /a --rev=$huge" 'to 2^63-1'
 events=$(say 'set history on' 'put a 1' 'goto 2.999' | sed -n 's/.*no event 999: it has //p')
 rejects "set history on; put a 1; goto 2.$events; goto 2.$((events + 1))" "no event $((events + 1)):"
 
-for line in 'step -1' 'wait -1' 'wait -0.5s' 'heal -1' 'stepping -1' 'trace -1'; do
+rejects 'step -1' '1 to 4294967295'
+rejects 'wait -1' '0s or more'
+rejects 'wait -0.5s' '0s or more'
+rejects 'diff 1 -1' '1 or more'
+rejects 'set max-txn-ops -1' '1 to 1000000'
+rejects 'set backend-batch-interval -5ms' 'from 0s to'
+for line in 'heal -1' 'stepping -1' 'trace -1' 'set -1' 'set fold -1' 'set patience 1 -1'; do
 	rejects "$line" '": expected '
 done
 for n in -1 $huge; do

@@ -22,7 +22,10 @@ bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs)
 void usage_put_negative(struct buf *out, const struct command_row *row, struct bytes word)
 {
 	buf_printf(out, "invalid argument \"%.*s\"", (int)word.n, word.p);
-	usage_put_expected(out, row);
+	if (row->range && decimal_is_quantity(word))
+		buf_printf(out, ": expected %s, as in `%s`", row->range, row->example);
+	else
+		usage_put_expected(out, row);
 }
 
 const struct flag_row *usage_similar_flag(const struct command_row *row, struct bytes name)

@@ -1,4 +1,5 @@
 /* Commands and flags that the cluster's version of etcdctl lacks: its output, and a hint. */
+#include "base/decimal.h"
 #include "etcd/api/version.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/scratch.h"
@@ -65,11 +66,26 @@ static void run_missing(struct shell *s, struct job *j, const struct command_lin
 		command_hint_version(s, "", row->name, row->since);
 }
 
+/* In `set NAME -1`, the parser has taken the value for a flag.  Appends the setting's own error and
+ * returns true, unless the line is another one. */
+static bool put_setting_error(struct buf *out, struct shell *s, const struct parsed *p)
+{
+	struct config unused = s->w->cfg;
+
+	if (!p->row->sets || p->args.n != 1 || !decimal_is_quantity(p->error.word))
+		return false;
+	const char *name = command_keep(s, p->args.v[0]).p;
+
+	return config_find(name) >= 0 &&
+	       !config_set(&unused, name, command_keep(s, p->error.word).p, out);
+}
+
 static void reject_flag(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct buf text = {0};
 
-	usage_put_flag_error(&text, p);
+	if (!put_setting_error(&text, s, p))
+		usage_put_flag_error(&text, p);
 	command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&text));
 	buf_free(&text);
 }
