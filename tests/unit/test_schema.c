@@ -6,7 +6,9 @@
 
 #include <cmocka.h>
 
+#include "../suite/assert_text.h"
 #include "etcd/api/schema.h"
+#include "etcd/grpc/rpc.h"
 #include "base/prng.h"
 #include "etcd/server/database.h"
 
@@ -96,6 +98,21 @@ static void refused(const struct schema *s, struct bytes in, const char *why)
 
 	assert_false(schema_decode(s, in, &r, w.heap, &w.why));
 	assert_string_equal(buf_str(&w.why), why);
+	end(&w);
+}
+
+static void grpc_reports_only_a_truncated_message_as_eof(void **state)
+{
+	const struct schema *txn = schema_request(REQ_TXN);
+	struct world_of_bytes w = begin();
+	struct request r;
+
+	(void)state;
+	assert_false(rpc_decode(txn, BYTES("\x12\x03\x12\x01\x18"), &r, w.heap, &w.why));
+	assert_contains(buf_str(&w.why), "unexpected EOF");
+	buf_clear(&w.why);
+	assert_false(rpc_decode(txn, BYTES("\x03"), &r, w.heap, &w.why));
+	assert_contains(buf_str(&w.why), "no field has this form");
 	end(&w);
 }
 
@@ -354,6 +371,7 @@ int main(void)
 	    cmocka_unit_test(an_entry_is_etcds),
 	    cmocka_unit_test(a_user_is_etcds),
 	    cmocka_unit_test(what_is_damaged_is_refused),
+	    cmocka_unit_test(grpc_reports_only_a_truncated_message_as_eof),
 	    cmocka_unit_test(messages_lie_only_so_deep_inside_each_other),
 	    cmocka_unit_test(what_no_row_has_is_passed_over),
 	    cmocka_unit_test(a_comparison_takes_the_operand_of_its_target),

@@ -182,6 +182,7 @@ struct reader {
 	struct heap *heap;
 	size_t room; /* that may still be taken */
 	unsigned depth;
+	bool is_truncated;
 	struct buf *why;
 };
 
@@ -195,6 +196,12 @@ refuse(struct reader *r, const struct schema *s, const struct field *f, const ch
 	buf_vprintf(r->why, why, ap);
 	va_end(ap);
 	return false;
+}
+
+static bool reject_truncated(struct reader *r, const struct schema *s, const struct field *f)
+{
+	r->is_truncated = true;
+	return refuse(r, s, f, "it ends too early");
 }
 
 /* Room for n values of a field, zeroed; NULL: more than a message of such a length can need. */
@@ -330,7 +337,7 @@ static bool read_packed(struct reader *r, const struct schema *s, const struct f
 
 	while (in.n) {
 		if (pb_get_varint(&in, &one.value) != PB_FIELD)
-			return refuse(r, s, f, "it ends too early");
+			return reject_truncated(r, s, f);
 		if (!read_field(r, s, f, &one, message, to))
 			return false;
 	}
@@ -363,9 +370,9 @@ static bool read_fields(struct reader *r, const struct schema *s, struct bytes m
 				     : !read_field(r, s, f, &p, message, to))
 			return false;
 	}
-	return got == PB_END ||
-	       refuse(r, s, find(s, p.number),
-		      got == PB_SHORT ? "it ends too early" : "no field has this form");
+	if (got == PB_SHORT)
+		return reject_truncated(r, s, find(s, p.number));
+	return got == PB_END || refuse(r, s, find(s, p.number), "no field has this form");
 }
 
 /* What stands for an absent field where that is not zero; a message that comes a second time
@@ -406,10 +413,18 @@ static bool read_message(struct reader *r, const struct schema *s, struct bytes 
 	return true;
 }
 
-bool schema_decode(const struct schema *s, struct bytes in, void *to, struct heap *h,
-		   struct buf *why)
+enum pb_result schema_read(const struct schema *s, struct bytes in, void *to, struct heap *h,
+			   struct buf *why)
 {
 	struct reader r = {.heap = h, .room = (in.n + 8) * ROOM_PER_BYTE, .why = why};
 
-	return read_message(&r, s, in, to);
+	if (read_message(&r, s, in, to))
+		return PB_END;
+	return r.is_truncated ? PB_SHORT : PB_MALFORMED;
+}
+
+bool schema_decode(const struct schema *s, struct bytes in, void *to, struct heap *h,
+		   struct buf *why)
+{
+	return schema_read(s, in, to, h, why) == PB_END;
 }

@@ -10,6 +10,7 @@
 #ifndef API_SCHEMA_H
 #define API_SCHEMA_H
 
+#include "etcd/api/pb.h"
 #include "etcd/api/request.h"
 #include "base/buf.h"
 #include "base/heap.h"
@@ -117,6 +118,10 @@ void schema_encode(struct buf *out, const struct schema *s, const void *from);
  */
 bool schema_decode(const struct schema *s, struct bytes in, void *to, struct heap *h,
 		   struct buf *why);
+/* Decodes like schema_decode.  Returns PB_END on success, PB_SHORT if the message is truncated, and
+ * otherwise PB_MALFORMED. */
+enum pb_result schema_read(const struct schema *s, struct bytes in, void *to, struct heap *h,
+			   struct buf *why);
 
 /* What an entry of the log says of its request (InternalRaftRequest). */
 struct entry_header {

@@ -60,10 +60,12 @@ bool rpc_decode(const struct schema *s, struct bytes in, void *to, struct heap *
 	struct buf what = {0};
 
 	memset(to, 0, s->size);
-	if (schema_decode(s, in, to, h, &what))
+	enum pb_result result = schema_read(s, in, to, h, &what);
+
+	if (result == PB_END)
 		return true;
 	buf_printf(why, "grpc: error unmarshalling request: %s",
-		   strstr(buf_str(&what), "ends too early") ? "unexpected EOF" : buf_str(&what));
+		   result == PB_SHORT ? "unexpected EOF" : buf_str(&what));
 	buf_free(&what);
 	return false;
 }
