@@ -379,8 +379,8 @@ size_t program_find_unset(const struct variable *variables, const struct bytes *
 		if (command_line_read(&l, lines[i], &ignored) && !l.row)
 			assign(&m, arena, l.text);
 	m.unset = name;
-	while (!name->n && line < n)
-		if (command_line_read(&l, lines[line++], &ignored))
+	for (; !name->n && line < n; line++)
+		if (command_line_read(&l, lines[line], &ignored))
 			program_execute(&m, arena, &l, &ignored);
 	command_line_free(&l);
 	buf_free(&ignored);

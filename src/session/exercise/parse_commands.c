@@ -418,7 +418,8 @@ bool parse_condition(struct exercise *e, struct exercise_check *check, struct by
 					 : "the first condition takes no `then`, `and` or `or`");
 	if (link >= 0)
 		word = pattern_next_word(&text);
-	if ((c.negated = bytes_is(word, "not")))
+	c.negated = bytes_is(word, "not");
+	if (c.negated)
 		word = pattern_next_word(&text);
 	int kind = find_word(kind_words, word);
 	if (kind < 0)

@@ -245,12 +245,12 @@ struct branch_rest player_write_rest_of_parent(const struct player *p, const cha
 					       struct buf *out)
 {
 	struct branch_rest rest = {.first = p->b->from_input};
-	size_t i = p->branches.n;
+	size_t i = p->branches.n - 1;
 
 	if (strcmp(p->b->parent, parent) != 0 || p->b->submission)
 		return (struct branch_rest){0};
-	while (strcmp(p->branches.v[--i]->name, parent) != 0)
-		;
+	while (strcmp(p->branches.v[i]->name, parent) != 0)
+		i--;
 	const struct branch *b = p->branches.v[i];
 	for (size_t k = rest.first; k < b->inputs.n; k++)
 		rest.commands += b->inputs.v[k]->kind == ITEM_COMMAND;

@@ -69,10 +69,10 @@ static bool may_be_note(struct bytes line)
 
 static struct bytes first_result_line(struct bytes recorded)
 {
-	struct bytes line;
+	struct bytes line = next_line(&recorded);
 
-	while (may_be_note(line = next_line(&recorded)))
-		;
+	while (may_be_note(line))
+		line = next_line(&recorded);
 	return line;
 }
 
