@@ -118,8 +118,10 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	struct demo d = {0};
 	struct buf kept = {0};
 	bool tells_of_kept = is_worth_returning_to(s);
-	bool ok = scope_parse(&scope, name, text, err) && check_exercise(s, &scope, err);
+	bool ok = s->reads_commands_as_passwords ? scope_parse_before_0_7(&scope, name, text, err)
+						 : scope_parse(&scope, name, text, err);
 
+	ok = ok && check_exercise(s, &scope, err);
 	player_loader_init(&loader, s->player, &scope);
 	ok = ok && player_loader_read(&loader, SIZE_MAX, err) && session_copy_recording(s, err);
 	scope_free(&scope);

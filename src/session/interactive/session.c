@@ -113,8 +113,8 @@ struct session *session_new(const struct session_options *options, struct buf *e
 		s->journal = journal_open(err);
 	if (restore)
 		journal_hide(s->journal, left.path.p);
-	else
-		journal_current_rules(s->journal, err);
+	if (!restore || !known)
+		journal_rules(s->journal, JOURNAL_RULES_NOW, err);
 	write_settings(s, &o, err);
 	begin_player(s, &o);
 	if (o.keeps_lessons)

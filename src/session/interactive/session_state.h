@@ -54,8 +54,9 @@ struct session {
 	session_export *export;		    /* NULL: nobody draws */
 	void *export_arg;
 	bool opening; /* the player has the start of a script that is not in the journal yet */
-	bool restored, restore_failed; /* see session_was_restored, session_restore_failed */
-	bool restoring;		       /* what a journal holds is run again */
+	bool restored, restore_failed;	  /* see session_was_restored, session_restore_failed */
+	bool restoring;			  /* what a journal holds is run again */
+	bool reads_commands_as_passwords; /* in a script that a journal before 0.7.0 loads */
 	struct bytes script_then;  /* of the script that is loaded now, while restoring; n 0: its
 				     file is read */
 	bool executing;		   /* session_exec has written the command down already */

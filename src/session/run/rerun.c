@@ -395,6 +395,21 @@ static bool recorded_command_as_password(const struct scope *s)
 	return s->lacks_password && s->has_output && !s->of_this_release;
 }
 
+/* Leaves the scope unchanged if its text is invalid by the earlier rule. */
+static void reparse_passwords(struct scope *s)
+{
+	struct scope old;
+	struct buf ignored = {0};
+
+	if (scope_parse_before_0_7(&old, s->name, s->text, &ignored)) {
+		scope_free(s);
+		*s = old;
+	} else {
+		scope_free(&old);
+	}
+	buf_free(&ignored);
+}
+
 static enum rerun_result rerun_text(const struct run_options *o, const char *name,
 				    struct bytes text, struct buf *out, struct sink *flow,
 				    struct buf *err)
@@ -404,7 +419,7 @@ static enum rerun_result rerun_text(const struct run_options *o, const char *nam
 	enum rerun_result result = RERUN_BROKEN;
 
 	if (parsed && o->mode == RUN_VERIFY && !o->target && recorded_command_as_password(&x.scope))
-		scope_reparse_passwords(&x.scope);
+		reparse_passwords(&x.scope);
 	/* What stands before a broken line still has its transcript, and perhaps an earlier
 	 * mistake. */
 	if (parsed || o->mode == RUN_TRANSCRIPT) {

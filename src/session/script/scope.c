@@ -240,20 +240,11 @@ bool scope_parse(struct scope *s, const char *name, struct bytes text, struct bu
 	return parse((struct parser){.s = s, .rest = text, .err = err}, name);
 }
 
-void scope_reparse_passwords(struct scope *s)
+bool scope_parse_before_0_7(struct scope *s, const char *name, struct bytes text, struct buf *err)
 {
-	struct scope old;
-	struct buf ignored = {0};
-	struct parser p = {
-	    .s = &old, .rest = s->text, .err = &ignored, .reads_commands_as_passwords = true};
+	struct parser p = {.s = s, .rest = text, .err = err, .reads_commands_as_passwords = true};
 
-	if (parse(p, s->name)) {
-		scope_free(s);
-		*s = old;
-	} else {
-		scope_free(&old);
-	}
-	buf_free(&ignored);
+	return parse(p, name);
 }
 
 void scope_free(struct scope *s)

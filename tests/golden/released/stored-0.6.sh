@@ -33,6 +33,26 @@ sed 's/| OK/| stale/' passwords.scope >stale.scope
 [ "$(grep -cx '| OK' passwords.scope)" = 5 ]
 "$ETCDSCOPE" run --verify passwords.scope
 
+# A journal's transcript is read as its release read it, so `put typed 1` still follows `put b 1`.  Only its path was edited.
+state=$XDG_STATE_HOME/etcdscope
+mkdir -p "$state"
+has_keys()
+{
+	keys=$(echo 'get "" --prefix --keys-only' | "$ETCDSCOPE" --restore repl | xargs)
+	[ "$keys" = "$1" ] || { echo "expected the keys $1, and not: $keys" && exit 1; }
+}
+cp journal-1 "$state"
+has_keys 'b typed'
+
+# An unknown demo ends the program after the restore, and leaves the rewritten journal.  It keeps
+# the earlier rule for the earlier records, and has the current one for a script that follows them.
+rewrite_journal() { cp journal-1 "$state" && ! "$ETCDSCOPE" --restore demo 999; }
+rewrite_journal
+has_keys 'b typed'
+rewrite_journal
+sed -n '/^</,$p' journal-1 | tee -a "$state"/journal-* >/dev/null
+has_keys 'a typed'
+
 for download in canvas moodle; do
 	"$ETCDSCOPE" run --grade=gradebook --ids $download | diff $download.csv -
 done

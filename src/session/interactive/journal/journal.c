@@ -96,10 +96,10 @@ void journal_branches(struct journal *j, struct buf *err)
 	put(j, err);
 }
 
-void journal_current_rules(struct journal *j, struct buf *err)
+void journal_rules(struct journal *j, unsigned rules, struct buf *err)
 {
 	if (j)
-		buf_puts(fresh_line(j), "v 2\n");
+		buf_printf(fresh_line(j), "v %u\n", rules);
 	put(j, err);
 }
 

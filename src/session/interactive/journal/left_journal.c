@@ -109,7 +109,8 @@ static void read_record(struct left_journal *l, struct bytes line)
 		buf_put_bytes(&add_record(l, RECORD_ANNOTATION)->text, line);
 		break;
 	case 'v':
-		add_record(l, RECORD_CURRENT_RULES);
+		add_record(l, RECORD_RULES)->rules =
+		    number_of(rest) < JOURNAL_RULES_0_7 ? JOURNAL_RULES_0_3 : JOURNAL_RULES_0_7;
 		break;
 	case '%':
 		if (last) {

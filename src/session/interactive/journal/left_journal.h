@@ -14,7 +14,7 @@ enum record_kind {
 	RECORD_LOAD,
 	RECORD_VARIABLE,
 	RECORD_ANNOTATION,
-	RECORD_CURRENT_RULES
+	RECORD_RULES
 };
 
 struct record {
@@ -25,7 +25,8 @@ struct record {
 	struct player_position at;
 	/* The events after which a command was interrupted; UINT64_MAX: it was not. */
 	uint64_t stop;
-	bool counted; /* its interrupt has JOURNAL_COUNTED */
+	unsigned rules; /* of RECORD_RULES: see journal_rules */
+	bool counted;	/* its interrupt has JOURNAL_COUNTED */
 	bool ended, refused, untyped;
 	bool exported, unset; /* of a variable */
 };

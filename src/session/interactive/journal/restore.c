@@ -61,7 +61,7 @@ struct restoring {
 	struct session *s;
 	const struct left_journal *l;
 	size_t commands;
-	bool current_rules;	      /* see journal_current_rules */
+	unsigned rules;		      /* see journal_rules; 0: those of 0.2.0 */
 	const struct record *stopped; /* it was not done */
 	struct buf why;		      /* empty: it never ended */
 	struct buf aside;	      /* a recording that does not go on */
@@ -261,11 +261,12 @@ static bool precedes_load(const struct left_journal *l, const struct record *r)
 	return r->counted && r + 1 < l->records.v + l->records.n && r[1].script.n;
 }
 
-static void use_current_rules(struct restoring *g)
+static void use_rules(struct restoring *g, unsigned rules)
 {
-	if (!g->current_rules)
-		journal_current_rules(g->s->journal, &g->s->warning);
-	g->current_rules = true;
+	if (rules != g->rules)
+		journal_rules(g->s->journal, rules, &g->s->warning);
+	g->rules = rules;
+	g->s->reads_commands_as_passwords = rules < JOURNAL_RULES_0_7;
 	player_use_legacy_history(g->s->player, false);
 }
 
@@ -294,8 +295,8 @@ static bool bring_back(struct restoring *g, const struct record *r)
 	case RECORD_ANNOTATION:
 		session_annotate(g->s, buf_bytes(&r->text));
 		return true;
-	case RECORD_CURRENT_RULES:
-		use_current_rules(g);
+	case RECORD_RULES:
+		use_rules(g, r->rules);
 		return true;
 	case RECORD_COMMAND:
 		return r->ended && run_command(g, r);
@@ -339,7 +340,7 @@ static size_t records_before_restart(const struct left_journal *l)
 static bool survives_restart(const struct record *r)
 {
 	return r->kind == RECORD_VARIABLE || r->kind == RECORD_ANNOTATION ||
-	       r->kind == RECORD_CURRENT_RULES ||
+	       r->kind == RECORD_RULES ||
 	       (r->kind == RECORD_COMMAND && command_row_of(buf_bytes(&r->text)) == &cmd_record);
 }
 
@@ -352,6 +353,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	progress_follow(&progress, s->player);
 	player_batch_progress(s->player, true);
 	s->restoring = true;
+	s->reads_commands_as_passwords = true;
 	player_open_any_whatif_run(s->player, true);
 	player_use_legacy_history(s->player, true);
 	for (size_t i = 0; i < l->records.n && !g.stopped; i++) {
@@ -372,7 +374,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	s->script_then = (struct bytes){0};
 	s->restoring = false;
 	player_open_any_whatif_run(s->player, false);
-	use_current_rules(&g);
+	use_rules(&g, JOURNAL_RULES_NOW);
 	player_use_legacy_interrupts(s->player, false);
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);
