@@ -77,8 +77,12 @@ printf '%s\n' "downloads: ; -@tests/live/real-etcd.sh 3.4 '$work/etcd'; src/tool
 make_downloads() { env work="$work" PATH="$work/offline:$PATH" ${MAKE:-make} -f Makefile -f "$work/test.mk" B="$work/build" SERVE=no downloads "$1" >"$work/out" 2>&1; }
 make_downloads INSTALL_DEPS=no
 is 'downloads that were left out' "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
-make_downloads INSTALL_DEPS=false
-has "$work/out" 'expected yes or no'
+for value in false 'no ' 'yes no'; do
+	make_downloads INSTALL_DEPS="$value"
+	has "$work/out" 'expected yes or no'
+done
+(export INSTALL_DEPS=false && make_downloads V=)
+is 'downloads with INSTALL_DEPS=false in the environment' "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
 
 : >"$work/installed"
 deps run
