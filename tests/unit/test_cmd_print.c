@@ -100,9 +100,9 @@ static void endpoint_status_without_a_leader(void **state)
 					   "kB, false, false, 3, 10, 10, etcdserver: no leader\n");
 	buf_clear(&out);
 	print_endpoint_status(&out, &all, FORMAT_JSON);
-	assert_non_null(strstr(buf_str(&out), "\"raftAppliedIndex\":10,\"errors\":[\"etcdserver: "
-					      "no leader\"],\"dbSizeInUse\":16384}}]\n"));
-	assert_null(strstr(buf_str(&out), "\"leader\""));
+	assert_contains(buf_str(&out), "\"raftAppliedIndex\":10,\"errors\":[\"etcdserver: "
+				       "no leader\"],\"dbSizeInUse\":16384}}]\n");
+	assert_lacks(buf_str(&out), "\"leader\"");
 	buf_clear(&out);
 	print_endpoint_status(&out, &all, FORMAT_FIELDS);
 	assert_string_equal(buf_str(&out),
