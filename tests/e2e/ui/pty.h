@@ -18,6 +18,7 @@
 #include <vterm.h>
 #undef stop /* a macro of cmocka 2 */
 
+#include "../../suite/assert_text.h"
 #include "base/buf.h"
 
 enum { PATIENCE_MS = 20000 };

@@ -73,7 +73,7 @@ static void faults_mark_their_members_and_watchers(void **state)
 				    "partition S1\r");
 
 	(void)state;
-	assert_false(shows(s, ">S1"));
+	assert_lacks(screen_text(s), ">S1");
 	press(s, "\033");
 	press(s, "\t");
 	assert_shows(s, ">S1 log");

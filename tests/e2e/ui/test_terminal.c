@@ -313,11 +313,11 @@ static void an_unfinished_command_is_shown(void **state)
 	press(s, "\r");
 	press(s, "\r");
 	assert_shows(s, "SUCCESS");
-	assert_false(shows(s, "typed so far"));
+	assert_lacks(screen_text(s), "typed so far");
 	press(s, "user add bob\r");
 	press(s, "secret\r");
 	assert_shows(s, "password, again:");
-	assert_false(shows(s, "secret"));
+	assert_lacks(screen_text(s), "secret");
 	press(s, "secret\r");
 	stop(s);
 }

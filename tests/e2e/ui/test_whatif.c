@@ -82,7 +82,7 @@ static void a_cell_of_free_play_is_no_demo(void **state)
 	assert_shows(s, "Branch b replays this run");
 	press(s, ":new\rput a 1\r");
 	assert_shows(s, "Entry 2 was committed");
-	assert_false(shows(s, "left the demo"));
+	assert_lacks(screen_text(s), "left the demo");
 	stop(s);
 }
 
