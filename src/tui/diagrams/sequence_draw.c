@@ -250,8 +250,8 @@ static void put_label(struct buf *out, const struct drawing *d, const struct mom
 	const struct moment *arrival = has_ended && !m->lost ? moment_at(d, m->other) : m;
 	const char *text = m->text;
 
-	if ((int)strlen(text) > room && strncmp(text, "Msg", 3) == 0)
-		text += 3;
+	if ((int)strlen(text) > room && m->look == LOOK_ENTRY)
+		text += strlen("Msg");
 	struct bytes label = bytes_of(text);
 
 	if ((int)label.n == room + 1 && label.p[room] == '?')

@@ -15,13 +15,16 @@
 static const struct job *own_job(const struct shell *sh)
 {
 	uint32_t command = sh->account.command.start.number;
-	const struct job *found = sh->fg && sh->fg->command == command ? sh->fg : NULL;
 
-	for (size_t i = sh->bg.n; i-- > 0 && !found && sh->bg.v[i]->command >= command;)
-		if (sh->bg.v[i]->command == command &&
-		    !(recipe(sh->bg.v[i]) && recipe(sh->bg.v[i])->keeps_alive))
-			found = sh->bg.v[i];
-	return found;
+	if (sh->fg && sh->fg->command == command)
+		return sh->fg;
+	for (size_t i = sh->bg.n; i > 0 && sh->bg.v[i - 1]->command >= command; i--) {
+		const struct job *j = sh->bg.v[i - 1];
+
+		if (j->command == command && !(recipe(j) && recipe(j)->keeps_alive))
+			return j;
+	}
+	return NULL;
 }
 
 /* ---- locks ---- */

@@ -5,14 +5,13 @@
 
 void put_member_list(struct buf *out, unsigned members)
 {
-	for (unsigned i = 1; i <= MEMBERS_MAX; i++) {
-		unsigned rest = members >> i >> 1;
+	size_t count = (size_t)__builtin_popcount(members >> 1), listed = 0;
 
-		if (members >> i & 1)
-			buf_printf(out, "S%u%s", i,
-				   !rest	       ? ""
-				   : rest & (rest - 1) ? ", "
-						       : " and ");
+	for (unsigned i = 1; i <= MEMBERS_MAX; i++) {
+		if (!(members >> i & 1))
+			continue;
+		buf_printf(out, "%sS%u", list_separator(listed, count), i);
+		listed++;
 	}
 }
 
