@@ -5,6 +5,7 @@
 #include "commands/whatif/script.h"
 #include "tui/layout/card.h"
 #include "tui/screen/keys.h"
+#include "tui/screen/screen.h"
 
 enum {
 	MARGIN = 2, /* the frame and a space */
@@ -277,18 +278,25 @@ static int draw_table(const struct scene *s, struct canvas *c, const struct what
 
 /* --- around it */
 
+static void put_fault(struct buf *out, const struct whatif *w)
+{
+	buf_puts(out, "a fault of ");
+	time_put_clock(out, w->fault_ms);
+	buf_puts(out, " hits  ");
+	whatif_put_title(out, w, WHATIF_FIRST, TEXT_COLUMNS_MAX);
+}
+
 static void draw_header_bar(const struct scene *s, struct canvas *c, const struct whatif *w)
 {
 	struct buf left = {0}, right = {0};
 	unsigned version = s->w->cfg.etcd_version;
 
-	buf_puts(&left, "etcdscope  what if a fault of ");
-	time_put_clock(&left, w->fault_ms);
-	buf_puts(&left, " hits  ");
-	whatif_put_title(&left, w, WHATIF_FIRST, TEXT_COLUMNS_MAX);
+	buf_puts(&left, "etcdscope  what if ");
+	put_fault(&left, w);
 	if (player_steps(s->p))
-		buf_printf(&right, "step %zu/%zu  ", player_step_number(s->p), player_steps(s->p));
-	buf_printf(&right, "etcd %u.%u", version / 10, version % 10);
+		buf_printf(&right, "step %zu/%zu", player_step_number(s->p), player_steps(s->p));
+	else
+		buf_printf(&right, "etcd %u.%u", version / 10, version % 10);
 	canvas_fill(c, (struct rect){0, 0, c->columns, 1}, STYLE_HEADER, ' ');
 	int x = canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, buf_str(&right));
 	draw_text(c, 1, 0, x - 2, STYLE_HEADER, &left);
@@ -308,18 +316,36 @@ static void draw_frame_title(struct canvas *c, int y, const char *name, const ch
 	}
 }
 
-static void draw_subject(struct canvas *c, const struct whatif *w)
+static void put_subject(struct buf *out, const struct whatif *w)
 {
-	struct buf text = {0};
-
 	if (whatif_has_second(w)) {
-		buf_puts(&text, "then `");
-		whatif_put_title(&text, w, WHATIF_SECOND, TEXT_COLUMNS_MAX);
-		buf_puts(&text, "`: ");
+		buf_puts(out, "then `");
+		whatif_put_title(out, w, WHATIF_SECOND, TEXT_COLUMNS_MAX);
+		buf_puts(out, "`: ");
 	}
-	buf_put_bytes(&text, buf_bytes(&w->subject));
-	draw_frame_title(c, 1, "WHAT IF", buf_str(&text));
-	buf_free(&text);
+	buf_put_bytes(out, buf_bytes(&w->subject));
+}
+
+/* Returns the first row of the table.  A script keeps its own header, so the fault and the subject
+ * each move down by one row. */
+static int draw_heading(const struct scene *s, struct canvas *c, const struct whatif *w)
+{
+	struct buf fault = {0}, subject = {0};
+	int y = 1;
+
+	put_subject(&subject, w);
+	if (player_steps(s->p)) {
+		put_fault(&fault, w);
+		draw_header(s, c, 0);
+		draw_frame_title(c, y++, "WHAT IF", buf_str(&fault));
+		draw_text(c, MARGIN, y, c->columns - 2 * MARGIN, STYLE_HINT, &subject);
+	} else {
+		draw_header_bar(s, c, w);
+		draw_frame_title(c, y, "WHAT IF", buf_str(&subject));
+	}
+	buf_free(&fault);
+	buf_free(&subject);
+	return y + 1;
 }
 
 /* The same for all cells, so that the table does not move with the selection. */
@@ -389,8 +415,10 @@ static void draw_story(const struct scene *s, struct canvas *c, const struct wha
 static void draw_framed(const struct scene *s, struct canvas *c, const struct whatif *w, int bottom)
 {
 	int width = c->columns - 2 * MARGIN, text_width = min_int(width, TEXT_COLUMNS_MAX);
-	int inside = bottom - 4; /* without the header and three rules */
 	struct buf position = {0}, closing = {0};
+
+	draw_frame(c, (struct rect){0, 1, c->columns, bottom - 1}, STYLE_RULE);
+	int top = draw_heading(s, c, w), inside = bottom - top - 2; /* without two rules */
 
 	put_closing(&closing, s, w);
 	int text = story_rows(c, w, text_width) + text_rows(c, buf_str(&closing), text_width);
@@ -399,9 +427,8 @@ static void draw_framed(const struct scene *s, struct canvas *c, const struct wh
 	if (beside_gaps >= text)
 		text = min_int(beside_gaps, max_int(text + 1, inside / 4));
 	text = min_int(text, inside / 2);
-	draw_frame(c, (struct rect){0, 1, c->columns, bottom - 1}, STYLE_RULE);
-	draw_subject(c, w);
-	int y = draw_table(s, c, w, (struct rect){MARGIN, 2, width + 1, inside - text}, &position);
+	int y =
+	    draw_table(s, c, w, (struct rect){MARGIN, top, width + 1, inside - text}, &position);
 	canvas_fill(c, (struct rect){1, y, c->columns - 2, 1}, STYLE_RULE, GLYPH_RULE);
 	canvas_puts(c, 0, y, STYLE_RULE, "├");
 	canvas_puts(c, c->columns - 1, y, STYLE_RULE, "┤");
@@ -419,10 +446,11 @@ void draw_whatif(const struct scene *s, struct canvas *c)
 	int bottom = s->l.hint >= 0 && s->l.hint < s->l.prompt ? s->l.hint : s->l.prompt;
 	struct buf ignored = {0};
 
-	draw_header_bar(s, c, w);
-	if (bottom >= FRAMED_ROWS_MIN)
+	if (bottom >= FRAMED_ROWS_MIN) {
 		draw_framed(s, c, w, bottom);
-	else
-		draw_table(s, c, w, (struct rect){0, 1, c->columns, bottom - 1}, &ignored);
+		return;
+	}
+	draw_header_bar(s, c, w);
+	draw_table(s, c, w, (struct rect){0, 1, c->columns, bottom - 1}, &ignored);
 	buf_free(&ignored);
 }
