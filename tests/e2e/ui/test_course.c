@@ -89,6 +89,33 @@ static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **state)
 	stop(s);
 }
 
+static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, " :demo 8\rgoto end\r");
+	assert_shows(s, "Failures: Demo 8 Leader crash   step 11 of 11");
+	assert_shows(s, "a fault of 6 s hits  put /registry/pods/default/web-1 v3");
+	assert_shows(s, "whether the write took effect");
+	assert_lacks(screen_text(s), "etcd 3.4");
+	stop(s);
+}
+
+static void a_solved_prediction_ticks_every_answer(void **state)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "e1", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, "3\r3\r4\r1\r4\r");
+	assert_shows(s, "√ A put of an unchanged value");
+	assert_shows(s, "√ The version of a recreated key");
+	assert_shows(s, "5 of 5 answers are right.");
+	stop(s);
+}
+
 static void the_first_help_page_says_how_to_look_up_a_term(void **state)
 {
 	struct seen *s = start(80, 24, NULL);
@@ -128,6 +155,8 @@ int main(void)
 	    cmocka_unit_test(the_course_mixes_demos_and_exercises),
 	    cmocka_unit_test(without_the_course_demos_follow_by_number),
 	    cmocka_unit_test(a_final_whatif_table_names_the_key_for_the_next_lesson),
+	    cmocka_unit_test(a_whatif_table_keeps_the_header_of_its_lesson),
+	    cmocka_unit_test(a_solved_prediction_ticks_every_answer),
 	    cmocka_unit_test(the_first_help_page_says_how_to_look_up_a_term),
 	    cmocka_unit_test(scrolling_stops_when_the_end_of_a_text_is_visible),
 	};

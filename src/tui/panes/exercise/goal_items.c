@@ -169,8 +169,9 @@ static void add_answers(struct reader *r)
 
 	for (size_t i = 0; i < a->commands; i++) {
 		bool is_right = a->goals_met >> i & 1, is_last = i + 1 == a->commands;
-		enum item_rank earlier =
-		    is_right || a->state == ATTEMPT_OPEN ? RANK_CONTEXT : RANK_STORY;
+		enum item_rank earlier = a->state == ATTEMPT_OPEN ? RANK_CONTEXT
+					 : is_right		  ? RANK_STORY
+								  : RANK_TASK;
 		struct buf *text = add(r, is_right ? LOOK_MET : LOOK_FAILED,
 				       is_last && !a->is_running ? RANK_NEWS : earlier, "");
 
