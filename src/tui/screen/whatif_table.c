@@ -278,21 +278,15 @@ static int draw_table(const struct scene *s, struct canvas *c, const struct what
 
 /* --- around it */
 
-static void put_fault(struct buf *out, const struct whatif *w)
-{
-	buf_puts(out, "a fault of ");
-	time_put_clock(out, w->fault_ms);
-	buf_puts(out, " hits  ");
-	whatif_put_title(out, w, WHATIF_FIRST, TEXT_COLUMNS_MAX);
-}
-
 static void draw_header_bar(const struct scene *s, struct canvas *c, const struct whatif *w)
 {
 	struct buf left = {0}, right = {0};
 	unsigned version = s->w->cfg.etcd_version;
 
-	buf_puts(&left, "etcdscope  what if ");
-	put_fault(&left, w);
+	buf_puts(&left, "etcdscope  what if a fault of ");
+	time_put_clock(&left, w->fault_ms);
+	buf_puts(&left, " hits  ");
+	whatif_put_title(&left, w, WHATIF_FIRST, TEXT_COLUMNS_MAX);
 	if (player_steps(s->p))
 		buf_printf(&right, "step %zu/%zu", player_step_number(s->p), player_steps(s->p));
 	else
@@ -314,6 +308,14 @@ static void draw_frame_title(struct canvas *c, int y, const char *name, const ch
 			       false);
 		canvas_puts(c, x, y, STYLE_HINT, " ");
 	}
+}
+
+static void put_fault(struct buf *out, const struct whatif *w)
+{
+	buf_puts(out, "a fault hits `");
+	whatif_put_title(out, w, WHATIF_FIRST, TEXT_COLUMNS_MAX);
+	buf_puts(out, "` and lasts ");
+	time_put_clock(out, w->fault_ms);
 }
 
 static void put_subject(struct buf *out, const struct whatif *w)

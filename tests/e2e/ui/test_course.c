@@ -97,7 +97,7 @@ static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
 	sync_screen(s);
 	press(s, " :demo 8\rgoto end\r");
 	assert_shows(s, "Failures: Demo 8 Leader crash   step 11 of 11");
-	assert_shows(s, "a fault of 6 s hits  put /registry/pods/default/web-1 v3");
+	assert_shows(s, "a fault hits `put /registry/pods/default/web-1 v3` and lasts 6 s");
 	assert_shows(s, "whether the write took effect");
 	assert_lacks(screen_text(s), "etcd 3.4");
 	stop(s);

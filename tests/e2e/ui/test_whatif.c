@@ -159,7 +159,7 @@ static void a_script_shows_it_in_its_step(void **state)
 	fclose(f);
 	struct seen *s = start_with(80, 24, "demo", path.p);
 	press(s, "  ");
-	assert_shows(s, "WHAT IF  a fault of 6 s hits  put k v");
+	assert_shows(s, "WHAT IF  a fault hits `put k v` and lasts 6 s");
 	assert_shows(s, "Errors are ambiguous. No fault of S2 or S3 changes the result.");
 	press(s, "\r" F3);
 	assert_shows(s, "WHAT IF");
