@@ -25,6 +25,16 @@ async function steps() {
   if (process.env.TIMED) assert.ok(first <= 400 && median <= 16, "the first picture may take 400 ms, a step 16");
 }
 
+// The words are few, because STORY may wrap beside another pane.
+async function events() {
+  await open(plain);
+  await run("put /a 1");
+  for (const name of ["Escape", "ArrowLeft"]) await key(name);
+  const captions = ["S1 receives the put", "S1, the leader, appends", "S1 writes its log", "S1 sends S2 and S3", "S2 sends S1", "S3 sends S1",
+    "S1 commits entry 2", "S1 announces", "S1 applies entry 2", "The client gets"];
+  for (const caption of captions) await key("ArrowDown"), await shows(caption);
+}
+
 async function typing() {
   await open(plain);
   await type("lease grant 60\n"); // its l is also a key
@@ -264,4 +274,4 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-check(steps, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);
+check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);

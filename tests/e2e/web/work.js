@@ -1,7 +1,7 @@
 // node work.js PAGE TEACHERS_PAGE: see work.sh.  The teacher's page opens step 2 of Demo 8.
 "use strict";
 const fs = require("fs"), path = require("path"), zlib = require("zlib"), http = require("http"), assert = require("assert"), { execFileSync } = require("child_process");
-const { ask, value, until, shows, lacks, download, newTab, useTab, open, reload, key, run, paste, click, drop, check } = require("./chromium.js");
+const { ask, value, until, shows, lacks, download, wish, newTab, useTab, open, reload, key, run, paste, click, drop, check } = require("./chromium.js");
 const [page, teachers] = process.argv.slice(2);
 
 const solution = (name) => fs.readFileSync(`demos/exercises/solutions/${name}.scope`, "utf8").split("\n").filter((line) => /^\w/.test(line));
@@ -20,6 +20,45 @@ async function handIn() {
   const file = write("solutions.scope", fs.readFileSync(await download("solutions.scope")));
   const report = execFileSync(process.env.ETCDSCOPE, ["run", "--grade=csv", file], { encoding: "utf8" });
   return [...report.matchAll(/,"([\w-]+)","pass",/g)].map((match) => match[1]).sort();
+}
+
+// Plays the course's first unit with keys, from the start page.
+async function firstUnit() {
+  async function playDemo(title, steps) {
+    await shows(`${title} step 0 of ${steps}`);
+    for (let step = 1; step <= steps; step++) await key(" "), await shows(`step ${step} of ${steps}`);
+    await key("D");
+  }
+  await key(" ");
+  await playDemo("Writes: Demo 1 Write path", 10);
+  await playDemo("Demo 2 Revisions", 9);
+  await shows("question 1 of 5");
+  await run(..."33414");
+  await key("D");
+  await playDemo("Demo 3 Compaction", 11);
+  await run(...solution("02-old-value").slice(1));
+  assert.deepStrictEqual(await handIn(), ["old-value", "revisions"]);
+}
+
+async function firstSpaceOnAStillPage() {
+  await open(page);
+  await shows("resume the course");
+  await firstUnit();
+}
+
+// The page gets no timer while it shows this sentence, so the animation waits there for the key.
+async function firstSpaceDuringTheOpening() {
+  const sentence = "A write is committed once";
+  await ask("Page.addScriptToEvaluateOnNewDocument", { source: `{
+    const later = setTimeout;
+    setTimeout = (...args) => (document.getElementById("screen")?.textContent.includes("${sentence}") ? 0 : later(...args));
+  }` });
+  await wish({ "prefers-reduced-motion": "no-preference" });
+  await open(page);
+  await wish({ "prefers-reduced-motion": "reduce" }); // for later pages
+  await shows(sentence);
+  assert.ok(await value("calls.web_is_moving()"), "the opening plays");
+  await firstUnit();
 }
 
 async function fiveExercises() {
@@ -319,5 +358,5 @@ async function releasedStorage() {
   server.close();
 }
 
-check(fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, anotherComputer, uncheckedSolutionsAreLeftOut, whatPassesIsRestored,
-  solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links, linksChangeNothing, releasedStorage);
+check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, anotherComputer,
+  uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links, linksChangeNothing, releasedStorage);
