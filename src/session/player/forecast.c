@@ -140,6 +140,7 @@ void player_wait(struct player *p, int64_t ms)
 
 uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back)
 {
+	enum { EVENTS_MAX = 1 << 16 };
 	struct shell *sh = copy_for_forecast(p->stage.sh);
 	struct trace *trace = sh->trace;
 	uint64_t kept = p->trace->end - p->trace->first, events = 0;
@@ -153,7 +154,7 @@ uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_
 		uint64_t first = trace->end;
 
 		shell_step(sh);
-		is_reached = is_met(trace, first);
+		is_reached = is_met(trace, first) || events + 1 == EVENTS_MAX;
 	}
 	shell_free(sh);
 	trace_free(trace);

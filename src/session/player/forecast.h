@@ -51,7 +51,8 @@ bool player_is_held(const struct player *p);
 typedef bool trace_goal(const struct trace *t, uint64_t first);
 /* Runs a copy of the cluster as `step command` would, but stops after an event that meets the goal.
  * Returns the number of events that ran, including that one.  If none meets the goal, the copy runs
- * until `step command` ends.  The goal may read look_back earlier records. */
+ * until `step command` ends, or for 65,536 events, so that a long `wait` does not block the screen.
+ * The goal may read look_back earlier records. */
 uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back);
 /* Adds a copy of a `wait` or `step` that nobody has typed as a step, and runs it.  The player must
  * be at the end of free play.  Returns false if the command is rejected. */

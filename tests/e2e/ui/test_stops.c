@@ -171,6 +171,18 @@ static void the_strip_agrees_with_the_sentence(void **state)
 	rig_close(&r);
 }
 
+static void one_press_does_not_run_a_whole_day(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	open_after(&r, 3, "stepping on; wait 86400");
+	assert_true(stop_next(r.p));
+	assert_true(player_is_held(r.p));
+	assert_in_range(player_world(r.p)->now_ms, 1000, 3600000);
+	rig_close(&r);
+}
+
 static void a_fault_names_its_members(void **state)
 {
 	static const char *const cases[][2] = {
@@ -370,6 +382,7 @@ int main(void)
 	    cmocka_unit_test(each_path_is_told_in_order),
 	    cmocka_unit_test(a_put_takes_eleven_presses_with_or_without_stepping),
 	    cmocka_unit_test(the_strip_agrees_with_the_sentence),
+	    cmocka_unit_test(one_press_does_not_run_a_whole_day),
 	    cmocka_unit_test(a_fault_names_its_members),
 	    cmocka_unit_test(every_press_tells_something_in_both_directions),
 	    cmocka_unit_test(slow_every_press_tells_something),
