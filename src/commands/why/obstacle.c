@@ -1,6 +1,8 @@
 /* Words for what holds a request (sim/cluster/trace/cause.h), and for the faults in force. */
 #include "base/plural.h"
 #include "commands/why/why.h"
+#include "shell/interpreter/job.h"
+#include "sim/cluster/client/obstacle.h"
 
 static const char *end_name(unsigned address)
 {
@@ -109,6 +111,24 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 		buf_printf(out, "%s %s", address_name(o.address), phrases[o.kind][tense]);
 	buf_puts(out, ". ");
 	return true;
+}
+
+const struct call *why_open_call(const struct shell *s, const struct job *j)
+{
+	for (size_t i = 0; j->wait == WAIT_CALLS && i < j->ncalls; i++) {
+		const struct call *c = world_call(s->w, j->calls[i]);
+
+		if (c && c->state == CALL_OPEN)
+			return c;
+	}
+	return NULL;
+}
+
+struct obstacle why_job_obstacle(const struct shell *s, const struct job *j)
+{
+	const struct call *c = why_open_call(s, j);
+
+	return c ? call_obstacle(s->w, c) : (struct obstacle){0};
 }
 
 /* ---- the faults in force ---- */

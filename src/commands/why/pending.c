@@ -7,24 +7,6 @@
 
 enum { LINES_MAX = 6 };
 
-static const struct call *open_call_of(const struct shell *s, const struct job *j)
-{
-	for (size_t i = 0; j->wait == WAIT_CALLS && i < j->ncalls; i++) {
-		const struct call *c = world_call(s->w, j->calls[i]);
-
-		if (c && c->state == CALL_OPEN)
-			return c;
-	}
-	return NULL;
-}
-
-struct obstacle why_job_obstacle(const struct shell *s, const struct job *j)
-{
-	const struct call *c = open_call_of(s, j);
-
-	return c ? call_obstacle(s->w, c) : (struct obstacle){0};
-}
-
 bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 {
 	struct obstacle obstacle = why_job_obstacle(s, j);
@@ -33,7 +15,7 @@ bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 		return why_lock_waits(out, s, j);
 	why_put_job_name(out, j);
 	buf_puts(out, " is waiting for a response. ");
-	if (obstacle.forward == FORWARD_LOST && retry_is_safe(open_call_of(s, j)->req)) {
+	if (obstacle.forward == FORWARD_LOST && retry_is_safe(why_open_call(s, j)->req)) {
 		obstacle.forward = FORWARD_PENDING; /* this client will send it again */
 		return why_put_obstacle(out, s->w, obstacle, PAST);
 	}

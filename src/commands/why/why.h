@@ -155,6 +155,8 @@ void why_put_job_name(struct buf *out, const struct job *j);
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);
 /* Whether a background command renews the lease. */
 bool why_lease_is_renewed(const struct shell *s, int64_t lease);
+/* Returns the request for whose response a command waits; NULL if there is none. */
+const struct call *why_open_call(const struct shell *s, const struct job *j);
 /* Returns what holds the open request of a command; OBSTACLE_NONE if nothing does, or none is open. */
 struct obstacle why_job_obstacle(const struct shell *s, const struct job *j);
 /* Appends what blocks a running command.  Returns false if it finds nothing. */
