@@ -167,17 +167,18 @@ static void read_log(struct moment_reader *a)
 	bool creates = a->r->kind == TRACE_APPLY && a->leads[a->r->member] &&
 		       a->r->apply.revision_after > a->r->apply.revision_before;
 	const char *note = a->leads[a->r->member] && applies_alarm(a->r) ? ": alarm" : "";
-	struct moment *m = creates
-			       ? moment_add_word(a, a->r->member, "%s %llu: rev %lld", what, index,
-						 (long long)a->r->apply.revision_after)
-			       : moment_add_word(a, a->r->member, "%s %llu%s", what, index, note);
+	unsigned long long last = a->r->kind == TRACE_APPEND ? a->r->entries.last : index;
+	struct moment *m;
 
-	m->first_entry = m->last_entry = index;
-	if (a->r->kind == TRACE_APPEND && a->r->entries.last > index) {
-		m->last_entry = a->r->entries.last;
-		snprintf(m->text, MOMENT_TEXT, "%s %llu..%llu", what, index,
-			 (unsigned long long)m->last_entry);
-	}
+	if (creates)
+		m = moment_add_word(a, a->r->member, "%s %llu: rev %lld", what, index,
+				    (long long)a->r->apply.revision_after);
+	else if (last > index)
+		m = moment_add_word(a, a->r->member, "%s %llu..%llu", what, index, last);
+	else
+		m = moment_add_word(a, a->r->member, "%s %llu%s", what, index, note);
+	m->first_entry = index;
+	m->last_entry = last;
 	m->minor = a->r->kind != TRACE_APPEND && !a->leads[a->r->member];
 	m->stores = true;
 	m->commits = a->r->kind == TRACE_COMMIT && a->leads[a->r->member];
