@@ -55,10 +55,6 @@ static const struct word words[] = {
 		"failures. A lesson is a demo, an incident or an exercise. `demo course` opens the "
 		"first lesson that you have not finished. On the screen, D opens the next lesson, "
 		"and d shows your progress."},
-    {.names = {"par"},
-     .brief = "the length of an exercise's reference solution",
-     .meaning = "Par is the number of commands in an exercise's reference solution, without waits "
-		"and steps. A longer solution passes too."},
     {.names = {"schedule"},
      .brief = "one order of two clients' requests",
      .meaning = "A schedule is one order in which the requests of your program and of a rival "
