@@ -32,6 +32,8 @@ echo 'int more;' | tee -a src/outer.h >>src/c.c
 selects 'a header of a changed file' src/c.c
 echo 'Checks: "*"' >.clang-tidy
 selects 'other checks' 'src/a.c src/b.c src/c.c'
+echo '# a comment' >.clang-tidy
+selects 'the same checks with a new comment' ''
 rm obj/src/a.d
 selects 'a file whose headers are unknown' src/a.c
 since=ff96ca87
