@@ -29,7 +29,7 @@ $(foreach v,PREFIX DESTDIR bindir datadir mandir docdir bashdir zshdir,$(eval $(
 # The scripts that install or download read INSTALL_DEPS from their environment.  A mistyped "no" must not allow that.
 ifeq ($(origin INSTALL_DEPS),command line)
 $(if $(filter-out "" "yes" "no","$(INSTALL_DEPS)"),$(error invalid INSTALL_DEPS "$(INSTALL_DEPS)": expected yes or no))
-else ifneq ($(filter no No NO false off 0,$(INSTALL_DEPS)),)
+else ifneq ($(filter-out y yes true on 1,$(shell printf %s "$$INSTALL_DEPS" | tr A-Z a-z)),)
 export INSTALL_DEPS := no
 endif
 

@@ -81,8 +81,10 @@ for value in false 'no ' 'yes no'; do
 	make_downloads INSTALL_DEPS="$value"
 	has "$work/out" 'expected yes or no'
 done
-(export INSTALL_DEPS=false && make_downloads V=)
-is 'downloads with INSTALL_DEPS=false in the environment' "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
+for value in False OFF n; do
+	(export INSTALL_DEPS=$value && make_downloads V=)
+	is "downloads with INSTALL_DEPS=$value in the environment" "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
+done
 
 : >"$work/installed"
 deps run
