@@ -344,8 +344,11 @@ static void deliver(struct world *w, const struct flight *f)
 			net_report_snapshot(w, world_member(w, f->from), f->m.to, false);
 		return;
 	}
+	size_t reads = f->m.type == MSG_HEARTBEAT_RESP ? raft_nreads(m->raft) : 0;
 	enum raft_error error = server_step(m, &env, &f->m);
 
+	if (reads)
+		observe_read_quorum(w, m, f->from, reads);
 	if (f->m.type == MSG_PROP && error == RAFT_PROPOSAL_DROPPED)
 		obstacle_note_drop(w, f->from, f->to, &f->m);
 	else if (f->m.type == MSG_PROP)

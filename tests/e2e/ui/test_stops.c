@@ -57,8 +57,14 @@ static void each_path_is_told_in_order(void **state)
 	    {"put a 1",
 	     "get a --endpoints=S2",
 	     {"S2 asks S1", "still leads (ReadIndex)", "S2 answers the heartbeat",
-	      "applied entry 2"}},
-	    {"", "get nope", {"(ReadIndex)", "found no such key"}},
+	      "a majority has confirmed", "applied entry 2"}},
+	    {"",
+	     "get nope",
+	     {"(ReadIndex)", "With S2's response, a majority", "found no such key"}},
+	    {"kill S2", "get a", {"With S3's response, a majority has confirmed that S1"}},
+	    {"new --members=5",
+	     "get a",
+	     {"S4 answers", "S2 answers", "S5 answers", "With S2's response, a majority"}},
 	    {"put a 1; kill S1",
 	     "put a 2",
 	     {"forwards the write to S1. The message fails to reach S1, which is down.",
@@ -66,7 +72,7 @@ static void each_path_is_told_in_order(void **state)
 	      "leader of term 2", "reaches 5 s", "times out"}},
 	    {"kill S3; put a 1; put a 2; restart S3",
 	     "wait 1",
-	     {"S3 a copy of entries 2 to 3", "S3 applies entry 3"}},
+	     {"S3 a copy of entries 2 to 3", "has not acknowledged", "S3 applies entry 3"}},
 	    {"kill S3; put a 1; move-leader S2; restart S3",
 	     "wait 1",
 	     {"its log lacks", "S3 a copy of entries 2 to 3"}},
@@ -122,6 +128,22 @@ static void each_path_is_told_in_order(void **state)
 			assert_contains(rest, *part);
 			rest = strstr(rest, *part);
 		}
+		buf_free(&lines);
+	}
+}
+
+static void a_read_without_a_majority_is_not_confirmed(void **state)
+{
+	static const char *const set_ups[] = {"kill S2 S3", "new --members=5; kill S3 S4 S5",
+					      "partition S1"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof set_ups / sizeof *set_ups; i++) {
+		struct buf lines = {0};
+
+		walk(set_ups[i], "get a --endpoints=S1", &lines);
+		assert_contains(buf_str(&lines), "(ReadIndex)");
+		assert_lacks(buf_str(&lines), "response, a majority");
 		buf_free(&lines);
 	}
 }
@@ -380,6 +402,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(each_path_is_told_in_order),
+	    cmocka_unit_test(a_read_without_a_majority_is_not_confirmed),
 	    cmocka_unit_test(a_put_takes_eleven_presses_with_or_without_stepping),
 	    cmocka_unit_test(the_strip_agrees_with_the_sentence),
 	    cmocka_unit_test(one_press_does_not_run_a_whole_day),

@@ -248,6 +248,14 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 	r->msg.peer_is_down = kind == TRACE_LOST && !member_alive(world_member(w, peer));
 }
 
+void observe_read_quorum(struct world *w, const struct member *m, unsigned peer,
+			 size_t reads_before)
+{
+	if (leads(m) && raft_nreads(m->raft) < reads_before)
+		record(w, TRACE_UNTOLD, .kind = TRACE_READ_QUORUM, .member = (uint8_t)m->number,
+		       .peer = (uint8_t)peer);
+}
+
 static void lease_applied(struct world *w, struct member *m, const struct entry *e)
 {
 	const struct request *q = e->payload ? e->payload->req : NULL;

@@ -63,6 +63,10 @@ void observe_lease(struct world *w, unsigned member, int64_t id, enum lease_news
 /* Records the conflicting entries, if any, that a MsgApp is about to remove from the member's
  * log. */
 void observe_truncate(struct world *w, struct member *m, const struct message *msg);
+/* Records that a message from `peer` has confirmed a ReadIndex, if the member leads and now has fewer
+ * than `reads_before` unconfirmed ones. */
+void observe_read_quorum(struct world *w, const struct member *m, unsigned peer,
+			 size_t reads_before);
 /* Records a fault or a repair.  `member` and `peer` may be 0. */
 void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace_fault fault);
 /* Records a fault that has only a text, which is static, in the heap, or NULL. */

@@ -44,7 +44,8 @@ enum trace_kind {
 	TRACE_HARD_STATE, /* hard_state: it is written to the WAL */
 	/* Made with the story, but never printed. */
 	TRACE_WATCH_REQUEST, /* watch: a client asks to watch from `revision` (0: from now) */
-	TRACE_COMPACTION     /* compaction: a member has compacted its store */
+	TRACE_COMPACTION,    /* compaction: a member has compacted its store */
+	TRACE_READ_QUORUM    /* peer's heartbeat response completes the quorum of a ReadIndex */
 };
 
 enum trace_level { TRACE_NONE, TRACE_STORY, TRACE_RAFT, TRACE_ALL, TRACE_UNTOLD };

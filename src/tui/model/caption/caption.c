@@ -20,6 +20,8 @@ static enum caption_rank describe(struct caption *c)
 		return caption_receipt(c);
 	case TRACE_LOST:
 		return caption_loss(c);
+	case TRACE_READ_QUORUM:
+		return caption_read_quorum(c);
 	case TRACE_COMMIT:
 		return caption_commit(c);
 	case TRACE_APPLY:

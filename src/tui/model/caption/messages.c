@@ -132,7 +132,9 @@ static void write_append(struct caption *c, const char *to)
 	if (has_entries(m)) {
 		buf_printf(c->out, "sends %s a copy of ", to);
 		caption_write_entries(c, m->first, m->last);
-		c->rule = m->repairs ? "That is how a follower catches up." : NULL;
+		if (m->repairs)
+			c->rule = "A follower catches up because the leader sends it the entries "
+				  "that it has not acknowledged.";
 	} else if (announces_commit(c)) {
 		buf_printf(c->out, "announces to %s that entry %" PRIu64 " is committed", to,
 			   m->commit);
@@ -203,7 +205,6 @@ static void write_message(struct caption *c, const char *to)
 	} else if (m->type == MSG_READ_INDEX_RESP) {
 		buf_printf(c->out, "answers that %s may read after it has applied entry %" PRIu64,
 			   to, m->index);
-		c->rule = "A majority has confirmed the leader, so that entry is recent enough.";
 	} else if (m->type == MSG_HEARTBEAT && m->has_context) {
 		buf_printf(c->out, "sends %s a heartbeat to check that it still leads (ReadIndex)",
 			   to);
@@ -235,6 +236,14 @@ enum caption_rank caption_receipt(struct caption *c)
 	buf_printf(c->out, "S%u receives S%u's %s", c->r->member, c->r->peer,
 		   caption_message_noun(c->r->msg.type));
 	return CAPTION_ROUTINE;
+}
+
+enum caption_rank caption_read_quorum(struct caption *c)
+{
+	buf_printf(c->out, "With S%u's response, a majority has confirmed that S%u still leads",
+		   c->r->peer, c->r->member);
+	c->rule = "So it knows of every write that was committed before the read.";
+	return CAPTION_STOP;
 }
 
 static bool is_its_send(const struct trace_record *r, const struct trace_record *other)

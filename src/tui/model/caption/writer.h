@@ -58,6 +58,7 @@ enum caption_rank caption_log_line(struct caption *c);
 enum caption_rank caption_send(struct caption *c);
 enum caption_rank caption_receipt(struct caption *c);
 enum caption_rank caption_loss(struct caption *c);
+enum caption_rank caption_read_quorum(struct caption *c);
 /* faults.c */
 enum caption_rank caption_fault(struct caption *c);
 
