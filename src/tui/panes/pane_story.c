@@ -140,7 +140,7 @@ static struct story story_of(const struct scene *s)
 	if (!tells_event(s))
 		return story_at_rest(s);
 	put_violation(s, &t.told);
-	event_story_write(&t.told, s);
+	event_story_write(&t.told, s->p);
 	if (s->v->clients)
 		buf_printf(&t.told, "\n%s", s->v->clients);
 	return t;

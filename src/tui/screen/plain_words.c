@@ -11,6 +11,7 @@
 #include "session/player/whatif.h"
 #include "tui/model/caption/caption.h"
 #include "commands/why/story/narrative.h"
+#include "tui/panes/story/event_story.h"
 #include "tui/screen/plain_facts.h"
 #include "commands/simulator/endpoints/describe.h"
 
@@ -280,6 +281,12 @@ void plain_start(struct plain *t)
 	plain_question(t);
 }
 
+static void tell_event(struct plain *t)
+{
+	event_story_write(&t->out, t->p);
+	buf_putc(&t->out, '\n');
+}
+
 void plain_news(struct plain *t)
 {
 	t->p = session_player(t->session);
@@ -287,20 +294,25 @@ void plain_news(struct plain *t)
 	size_t steps = player_steps(t->p);
 	bool moved = at.input != t->at.input || at.event != t->at.event;
 	bool other = steps != t->steps || strcmp(t->title, player_title(t->p)) != 0;
+	bool is_inside_step = player_is_inside_step(t->p);
 
 	if (other) {
 		plain_start(t);
+	} else if (moved && is_inside_step) {
+		tell_event(t);
 	} else if (moved && steps && player_step_number(t->p) != t->step) {
 		plain_step(t, false);
 	} else if (moved) {
 		tell_output(t);
 		plain_error(t);
+		if (player_shell(t->p)->held)
+			tell_event(t);
 		plain_members(t, false);
 		plain_narrative(t);
 	}
 	plain_notes(t);
 	t->at = at;
 	t->steps = steps;
-	t->step = player_step_number(t->p);
+	t->step = is_inside_step ? SIZE_MAX : player_step_number(t->p);
 	snprintf(t->title, sizeof t->title, "%s", player_title(t->p));
 }

@@ -21,7 +21,7 @@ struct plain {
 	unsigned nmembers;
 	uint32_t bugs; /* the injected bugs last reported as on (etcd/api/bug.h) */
 	uint64_t told; /* the number of the first trace record not yet reported */
-	size_t step;   /* the last step reported */
+	size_t step;   /* the last step reported; SIZE_MAX after a single event */
 	/* The player's position, number of steps and title at the last plain_news. */
 	struct player_position at;
 	size_t steps;
@@ -58,7 +58,7 @@ void plain_error(struct plain *t);
 void plain_start(struct plain *t);
 /* Appends what has changed in the open exercise, unless a command has reported it. */
 void plain_notes(struct plain *t);
-/* Appends what has changed since its last call, without the events. */
+/* Appends what has changed since its last call.  Inside a command, that is the event's caption. */
 void plain_news(struct plain *t);
 
 /* Appends what the panes would show for the arguments of `select`, or an error. */

@@ -32,7 +32,7 @@ async function events() {
   for (const name of ["Escape", "ArrowLeft"]) await key(name);
   const captions = ["S1 receives the put", "S1, the leader, appends", "S1 writes its log", "S1 sends S2 and S3", "S2 sends S1", "S3 sends S1",
     "S1 commits entry 2", "S1 announces", "S1 applies entry 2", "The client gets"];
-  for (const caption of captions) await key("ArrowDown"), await shows(caption);
+  for (const caption of captions) await key("ArrowDown"), await shows(caption), await hears(new RegExp(caption));
 }
 
 async function typing() {

@@ -58,7 +58,7 @@ static void add_story(struct reader *r, enum item_rank rank)
 	struct buf *text =
 	    add(r, LOOK_TEXT, rank, r->s->v->moving ? "The command is running …" : r->s->v->said);
 	if (!text->n && player_is_inside_step(r->s->p))
-		event_story_write(text, r->s);
+		event_story_write(text, r->s->p);
 	if (!text->n)
 		attempt_put_effect(text, r->a);
 	if (!text->n && r->a->changed_line == r->a->nlines)

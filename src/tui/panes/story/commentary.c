@@ -183,7 +183,7 @@ static bool is_short_step(const struct scene *s)
 {
 	return player_command_row(s->p) == &cmd_step &&
 	       !client_result_find(player_shell(s->p)->account.command.results, CLIENT_FAILED) &&
-	       !event_story_has_passed_stop(s);
+	       !event_story_has_passed_stop(s->p);
 }
 
 static void write_outcome(const struct scene *s, struct buf *out)
@@ -196,9 +196,9 @@ static void write_outcome(const struct scene *s, struct buf *out)
 		write_narrative(s, out);
 		put_whatif_hint(s, out);
 	} else if (sh->held || sim_pending(s->w)) {
-		event_story_write(out, s);
+		event_story_write(out, s->p);
 	} else if (is_short_step(s)) {
-		event_story_write(out, s);
+		event_story_write(out, s->p);
 		buf_putc(out, ' ');
 		put_hint(s, out, false);
 	} else {
@@ -214,7 +214,7 @@ void commentary_put(const struct scene *s, struct buf *out)
 		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
 						: "You left the demo; `lesson` returns to it. ");
 	if (player_is_inside_step(s->p))
-		event_story_write(out, s);
+		event_story_write(out, s->p);
 	else
 		write_outcome(s, out);
 	while (out->n && out->p[out->n - 1] == ' ')

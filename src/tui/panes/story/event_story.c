@@ -5,10 +5,10 @@
 #include "tui/model/caption/caption.h"
 
 /* Goes back from record `end` over the command's records that are not older than that event and time. */
-static uint64_t first_record_since(const struct scene *s, uint64_t end, uint64_t event, int64_t ms)
+static uint64_t first_record_since(const struct player *p, uint64_t end, uint64_t event, int64_t ms)
 {
-	const struct trace *t = player_trace(s->p);
-	uint64_t oldest = max_u64(t->first, player_command_mark(s->p).ntrace), i = end;
+	const struct trace *t = player_trace(p);
+	uint64_t oldest = max_u64(t->first, player_command_mark(p).ntrace), i = end;
 
 	for (; i > oldest; i--)
 		if (trace_get(t, i - 1)->event < event || trace_get(t, i - 1)->ms < ms)
@@ -17,18 +17,19 @@ static uint64_t first_record_since(const struct scene *s, uint64_t end, uint64_t
 }
 
 /* What a command does before its first event is told with that event. */
-static uint64_t first_record_of_event(const struct scene *s)
+static uint64_t first_record_of_event(const struct player *p)
 {
-	bool is_first = s->w->events <= player_command_mark(s->p).events + 1;
+	uint64_t event = player_world(p)->events;
+	bool is_first = event <= player_command_mark(p).events + 1;
 
-	return first_record_since(s, player_trace(s->p)->end, is_first ? 0 : s->w->events, 0);
+	return first_record_since(p, player_trace(p)->end, is_first ? 0 : event, 0);
 }
 
-bool event_story_has_passed_stop(const struct scene *s)
+bool event_story_has_passed_stop(const struct player *p)
 {
-	uint64_t first = player_command_mark(s->p).ntrace;
+	uint64_t first = player_command_mark(p).ntrace;
 
-	return caption_highest_rank(player_trace(s->p), first, first_record_of_event(s)) ==
+	return caption_highest_rank(player_trace(p), first, first_record_of_event(p)) ==
 	       CAPTION_STOP;
 }
 
@@ -42,31 +43,32 @@ static uint64_t end_of_news(const struct trace *t, uint64_t first)
 	return end;
 }
 
-void event_story_write(struct buf *out, const struct scene *s)
+void event_story_write(struct buf *out, const struct player *p)
 {
-	const struct trace *t = player_trace(s->p);
-	struct player_mark mark = player_command_mark(s->p);
-	uint64_t of_instant = first_record_since(s, t->end, 0, s->w->now_ms);
-	uint64_t first = first_record_of_event(s), end = t->end, news = end_of_news(t, of_instant);
-	bool is_over = !player_at(s->p).event && !sim_pending(s->w);
+	const struct trace *t = player_trace(p);
+	const struct world *w = player_world(p);
+	struct player_mark mark = player_command_mark(p);
+	uint64_t of_instant = first_record_since(p, t->end, 0, w->now_ms);
+	uint64_t first = first_record_of_event(p), end = t->end, news = end_of_news(t, of_instant);
+	bool is_over = !player_at(p).event && !sim_pending(w);
 
 	if (is_over && news > of_instant && news <= first) {
 		end = news;
-		first = first_record_since(s, end, trace_get(t, end - 1)->event, 0);
+		first = first_record_since(p, end, trace_get(t, end - 1)->event, 0);
 	}
-	bool tells_time = s->w->now_ms > mark.ms && first >= of_instant &&
+	bool tells_time = w->now_ms > mark.ms && first >= of_instant &&
 			  caption_highest_rank(t, of_instant, first) < CAPTION_STOP;
 
 	if (tells_time) {
 		buf_puts(out, "The clock reaches ");
-		time_put_clock(out, s->w->now_ms);
+		time_put_clock(out, w->now_ms);
 		buf_puts(out, ". ");
 	}
 	if (caption_write_event(out, t, first, end) != CAPTION_NONE)
 		return;
 	if (tells_time)
 		buf_puts(out, "The timers count down.");
-	else if (s->w->events > mark.events)
+	else if (w->events > mark.events)
 		buf_puts(out, "This event is routine, like a timer's tick or a heartbeat.");
 	else
 		buf_puts(out, "The simulation is stopped before its next event.");

@@ -2,12 +2,12 @@
 #ifndef TUI_PANES_STORY_EVENT_STORY_H
 #define TUI_PANES_STORY_EVENT_STORY_H
 
-#include "tui/layout/scene.h"
+#include "session/player/view.h"
 
 /* Appends the caption of the newest event, after the time if that has changed since the last stop.
  * Once a command has ended and nothing is due, it skips the routine events at its end. */
-void event_story_write(struct buf *out, const struct scene *s);
+void event_story_write(struct buf *out, const struct player *p);
 /* Returns true if the command has passed a stop before its newest event. */
-bool event_story_has_passed_stop(const struct scene *s);
+bool event_story_has_passed_stop(const struct player *p);
 
 #endif
