@@ -71,14 +71,15 @@ static const struct call *failed_keep_alive(const struct account *a, int64_t lea
 	return NULL;
 }
 
-/* What held a keep-alive that was sent during the lease's last countdown. */
-static void put_held_keep_alive(struct buf *out, const struct call *c, const struct lease_end *end)
+/* Says what held a keep-alive that was sent during the lease's last countdown; false if nothing did. */
+static bool put_held_keep_alive(struct buf *out, const struct call *c, const struct lease_end *end)
 {
 	if (!c || !c->obstacle.kind || c->end_ms <= end->renewal->ms ||
 	    c->start_ms > end->expiry->ms)
-		return;
+		return false;
 	buf_printf(out, "A later keep-alive, sent to %s, failed. ", address_name(call_address(c)));
 	why_put_obstacle(out, NULL, c->obstacle, PAST);
+	return true;
 }
 
 /* The end of the last client that renewed a lease; NULL if none was ended, or one renewed it later. */
@@ -145,7 +146,7 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 	return true;
 }
 
-void why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end)
+bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end)
 {
 	const struct ended_client *client = last_renewer(a, end->revoke->lease);
 
@@ -154,18 +155,19 @@ void why_put_expiry_cause(struct buf *out, const struct account *a, const struct
 		put_last_renewal(out, end->renewal);
 		buf_printf(out, " on S%u, but S%u ran its own countdown. ", end->renewal->member,
 			   end->expiry->member);
-		return;
+		return false;
 	}
 	if (client && client->ms < end->ms) {
 		buf_printf(out, " was not renewed after `%s`. ", client->command);
 		put_skew(out, end);
-		return;
+		return false;
 	}
 	put_last_renewal(out, end->renewal);
 	buf_puts(out, ". ");
 	put_skew(out, end);
-	if (!put_pause(out, end))
-		put_held_keep_alive(out, failed_keep_alive(a, end->revoke->lease), end);
+	if (put_pause(out, end))
+		return false;
+	return put_held_keep_alive(out, failed_keep_alive(a, end->revoke->lease), end);
 }
 
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision)

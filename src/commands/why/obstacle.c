@@ -161,7 +161,8 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 			buf_puts(out, " and more");
 			break;
 		}
-		buf_puts(out, count ? ", `" : "In force: `");
+		buf_puts(out, count ? ", " : "In force: ");
+		buf_puts(out, f->is_remainder ? "part of `" : "`");
 		shown[count++] = f->command;
 		text_safe(out, bytes_of(f->command), false);
 		buf_puts(out, f->kind == ACTIVE_SLOW_DISK && (!i || f[-1].kind != f->kind)

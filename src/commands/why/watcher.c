@@ -134,9 +134,13 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 		    name);
 		return;
 	}
-	if (watch_obstacle(s->w, k).kind)
+	bool must_recover = watch_obstacle(s->w, k).kind != OBSTACLE_NONE;
+
+	if (must_recover)
 		why_put_recovery(out, s);
-	buf_printf(out, "`resume %s` starts the watch again. ", name);
+	buf_printf(out, "`resume %s` starts the watch again", name);
+	/* Without pre-vote, a member that returns deposes the leader, and elections can take longer. */
+	buf_puts(out, must_recover ? " if its member has a leader. " : ". ");
 }
 
 /* "w1" and "w1", or for the watcher of a `lock` or `elect`, "r2's watcher" and "r2". */

@@ -116,7 +116,7 @@ static void put_explanation(const struct shell *s, struct buf *out, bool is_olde
 	time_put_clock(out, e->ms);
 	buf_printf(out, ", %s\n", buf_str(&e->subject));
 	if (e->cause.n && (is_of_last_command(s) || !put_present_space(s, out)))
-		buf_printf(out, "%s%s\n", is_older ? "Then: " : "", buf_str(&e->cause));
+		buf_printf(out, "%s%s\n", is_older ? "At that time: " : "", buf_str(&e->cause));
 	put_advice(s, out, is_older);
 }
 

@@ -120,8 +120,9 @@ void why_put_compaction(struct buf *out, const struct account *a, int64_t revisi
  * known. */
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision);
 /* Completes a sentence whose subject is an expired lease: " was never renewed after its grant at 0 s. ".
- * More sentences may follow.  end->renewal must not be NULL. */
-void why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end);
+ * More sentences may follow.  end->renewal must not be NULL.
+ * Returns true if a fault held a keep-alive. */
+bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end);
 /* Answers `why lease ID`: the time that the lease has left, or how it ended. */
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
 /* Follows "5 s left" for a lease of the leader: " on S1's skewed clock, or 10 s of `wait`".  Appends nothing,

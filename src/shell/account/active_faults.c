@@ -60,14 +60,25 @@ static uint64_t setting_of(const struct world *w, struct active_fault f)
 	return is_end && f.address ? member_setting(w, f.kind, world_member(w, f.address)) : 0;
 }
 
-static const char *command_of(const struct active_faults *old, struct active_fault f,
-			      const char *command)
+/* Returns the fault as the old list has it, or else as one that `command` has made. */
+static struct active_fault with_origin(const struct active_faults *old, struct active_fault f,
+				       const char *command)
 {
 	for (const struct active_fault *o = old->v; old->n && o < old->v + old->n; o++)
 		if (o->kind == f.kind && o->address == f.address && o->peer == f.peer &&
 		    o->setting == f.setting)
-			return o->command;
-	return command;
+			return *o;
+	f.command = command;
+	return f;
+}
+
+static size_t count_made_by(const char *command, const struct active_fault *faults, size_t n)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < n; i++)
+		count += faults[i].command == command;
+	return count;
 }
 
 void active_faults_update(struct active_faults *faults, const struct world *w, const char *command)
@@ -79,10 +90,16 @@ void active_faults_update(struct active_faults *faults, const struct world *w, c
 			for (f.peer = 0; f.peer <= (f.kind >= ACTIVE_CUT ? w->nmembers : 0);
 			     f.peer++) {
 				f.setting = setting_of(w, f);
-				f.command = f.setting ? command_of(faults, f, command) : NULL;
 				if (f.setting)
-					vec_push(&found, f);
+					vec_push(&found, with_origin(faults, f, command));
 			}
+	for (size_t i = 0; i < found.n; i++) {
+		const char *origin = found.v[i].command;
+
+		if (count_made_by(origin, found.v, found.n) <
+		    count_made_by(origin, faults->v, faults->n))
+			found.v[i].is_remainder = true;
+	}
 	faults->n = found.n;
 	faults->v =
 	    found.n ? (const void *)heap_dup(w->heap, found.v, found.n * sizeof *found.v) : NULL;

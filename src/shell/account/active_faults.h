@@ -25,6 +25,7 @@ enum active_kind {
 struct active_fault {
 	enum active_kind kind;
 	uint8_t address, peer; /* a link leads from address to peer */
+	bool is_remainder;     /* another fault of its command has ended or been replaced */
 	uint64_t setting;      /* changes when the fault is replaced by another of its kind */
 	const char *command;   /* as typed, in the world's heap; NULL: no command made it */
 };

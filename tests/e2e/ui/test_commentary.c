@@ -50,7 +50,7 @@ static void expect_stories(const struct session_case *cases, size_t n)
 		play(&r, &cases[i]);
 		commentary_put(&r.s, &story);
 		expect_text(&cases[i], buf_str(&story));
-		assert_false(rig_shows(&r, "(5 z)"));
+		assert_lacks(buf_str(&r.picture), "(5 z)");
 		buf_free(&story);
 		rig_close(&r);
 	}
@@ -335,6 +335,13 @@ static void the_commonest_faults_name_their_cause(void **state)
 	    {{"kill S2 S3", "wait 3", "lease grant 5"}, "has not been committed", "txn"},
 	    {{"kill S1 --at=send", "put a 1 --endpoints=S3"}, "to S1, which then went down", NULL},
 	    {{"kill S1", "lock m &"}, "to S1, which was down.", "nobody"},
+	    {{"kill S2 S3", "restart S2", "cut client S1", "get a --endpoints=S1"},
+	     "In force: part of `kill S2 S3`.",
+	     NULL},
+	    {{"disk S1 S2 --delay=6s", "disk S2 --reset", "put a 1"}, "part of `disk S1 S2", NULL},
+	    {{"disk S1 S2 --delay=6s", "kill S3", "restart S3", "put a 1"},
+	     "In force: `disk S1 S2",
+	     NULL},
 	    {{"net --loss=90%", "put a 1"}, "was losing packets", "slow"},
 	    {{"net --loss=1%", "kill S1", "put a 1"}, "which was down", "losing"},
 	    {{"net --delay=3ms", "put a 1 &"}, "r1 is waiting", "slow"},

@@ -223,7 +223,8 @@ static void check_failure_is_first(struct session_check *s, const char *command,
 	const char *after_results = strstr(story, "` failed. ");
 	const char *told = after_results ? after_results + strlen("` failed. ") : story + 2;
 
-	cause += strncmp(cause, "Then: ", 6) ? 0 : 6;
+	if (bytes_starts(bytes_of(cause), BYTES("At that time: ")))
+		cause += strlen("At that time: ");
 	if (!is_watch &&
 	    (subject[0] != '`' || strncmp(subject + 1, command, strcspn(subject + 1, "`.")) != 0))
 		report(s, why, "is about another command");

@@ -106,7 +106,8 @@ static void tell_cause(struct narrator *n, const struct lease_change *revoke)
 		buf_puts(n->out, "It");
 	else
 		buf_printf(n->out, "Lease %" PRIx64, (uint64_t)revoke->lease);
-	why_put_expiry_cause(n->out, n->account, &end);
+	if (why_put_expiry_cause(n->out, n->account, &end))
+		n->told.outage = true;
 }
 
 static void tell_deleted_keys(struct narrator *n, const struct lease_change *revoke)
