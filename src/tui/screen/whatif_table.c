@@ -381,18 +381,18 @@ static void draw_commands(struct canvas *c, const struct whatif *w, const struct
 	buf_free(&text);
 }
 
-/* In a demo, the step's own text replaces the conclusion, and the next question follows it. */
+/* In a demo, the step's own text replaces the conclusion.  The next question follows it, or in a
+ * quiz the answer. */
 static void put_closing(struct buf *out, const struct scene *s, const struct whatif *w)
 {
 	bool is_step = player_whatif_is_step(s->p);
 	const char *told = is_step ? player_narration(s->p) : "";
 
-	if (is_step && s->v->quiz && player_answer(s->p)[0])
-		buf_printf(out, "= %s", player_answer(s->p));
-	else
-		buf_puts(out, told[0] ? told : buf_str(&w->conclusion));
+	buf_puts(out, told[0] ? told : buf_str(&w->conclusion));
 	if (w->unchanged.n) /* the table has no column for these faults */
 		buf_printf(out, " %s", buf_str(&w->unchanged));
+	if (is_step && s->v->quiz && player_answer(s->p)[0])
+		buf_printf(out, "\n= %s", player_answer(s->p));
 	if (is_step && !s->v->quiz && player_next_question(s->p)[0])
 		buf_printf(out, "\n? %s", player_next_question(s->p));
 }
@@ -401,8 +401,8 @@ static void draw_story(const struct scene *s, struct canvas *c, const struct wha
 		       const char *closing, struct rect r)
 {
 	struct whatif_place at = whatif_place_of(s->p, s->v);
-	int below = min_int(text_rows(c, closing, r.w), (r.h + 1) / 2);
-	int rows = min_int(story_rows(c, w, r.w), r.h - below);
+	int below = text_rows(c, closing, r.w);
+	int rows = min_int(story_rows(c, w, r.w), max_int(r.h - below, r.h / 2));
 
 	draw_block(c, (struct rect){r.x, r.y, r.w, rows}, STYLE_NORMAL, 0,
 		   buf_str(&whatif_cell(w, at.row, at.column)->story), MARK_OMITTED);
