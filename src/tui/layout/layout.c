@@ -185,11 +185,12 @@ static void place(struct layout *l, enum pane_number p, bool titled, int rows, i
 	*y += rows;
 }
 
-static void place_left_column(struct layout *l)
+static void place_left_column(struct layout *l, int story_least)
 {
-	enum { EDGES = 3, STORY_MIN = 10, STORY_MAX = 15 };
+	enum { EDGES = 3, CLIENT_MIN = 3, STORY_MIN = 10, STORY_USUAL_MAX = 15 };
 	int y = l->frame.y, rows = l->frame.h - EDGES;
-	int story = clamp_int(rows * 2 / 5, STORY_MIN, STORY_MAX);
+	int usual = clamp_int(rows * 2 / 5, STORY_MIN, STORY_USUAL_MAX);
+	int story = clamp_int(story_least, usual, rows - CLIENT_MIN);
 
 	place(l, PANE_CLIENT, true, rows - story, &y);
 	place(l, PANE_STORY, true, story, &y);
@@ -218,8 +219,6 @@ static void place_panes(struct layout *l, const struct shares *s, bool start_pag
 		place(l, PANE_STORY, s->titles > 2, s->rows[PART_STORY], &y);
 	y += l->framed;
 	l->frame.h = y - l->frame.y;
-	if (l->two_columns)
-		place_left_column(l);
 	if (start_page)
 		place(l, PANE_STORY, false, s->rows[PART_STORY], &y);
 }
@@ -306,6 +305,8 @@ void layout_cut(struct layout *l, int columns, int rows, const struct layout_wan
 	}
 	cut_columns(l, columns, w);
 	cut_rows(l, *w);
+	if (l->two_columns)
+		place_left_column(l, w->rows[PART_STORY].least);
 }
 
 struct rect layout_pane_area(const struct layout *l, enum pane_number p)

@@ -178,7 +178,11 @@ static int count_rows(struct story t, int columns)
 
 int story_rows(const struct scene *s, int columns)
 {
-	return count_rows(story_without_hints(s), columns);
+	struct story t = story_without_hints(s);
+
+	if (t.answered)
+		buf_clear(&t.question);
+	return count_rows(t, columns);
 }
 
 /* Where there is no room for everything the answer replaces the narration, and narration is cut

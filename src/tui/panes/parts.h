@@ -13,7 +13,7 @@ void client_reply_line(const struct scene *s, struct buf *out);
  * is pending or has just ended.  Returns NULL if there is none. */
 const struct call *client_pane_call(const struct scene *s);
 /* Returns the rows that STORY's text takes in a pane of that width, without its hints about
- * keys. */
+ * keys and without a question that a quiz has answered. */
 int story_rows(const struct scene *s, int columns);
 struct sequence;
 /* Builds in q the sequence diagram that MEMBERS draws.  Free it with sequence_free. */

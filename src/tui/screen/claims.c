@@ -173,6 +173,22 @@ static void claim_for_counterexample(struct layout_wants *w, const struct scene 
 	w->subject = PART_CLIENT;
 }
 
+/* A lesson's introduction is read whole, and so is its narration with the answer of a quiz. */
+static void claim_for_long_story(struct layout_wants *w, const struct scene *s, int columns,
+				 int rows)
+{
+	struct row_claim *claim = &w->rows[PART_STORY];
+	struct layout trial; /* gives STORY's width, which does not depend on its height */
+
+	layout_cut(&trial, columns, rows, w);
+	if (trial.micro)
+		return;
+	int needed = story_rows(s, trial.body[PANE_STORY].w);
+
+	claim->least =
+	    max_int(claim->least, trial.two_columns ? needed : min_int(needed, rows / 3));
+}
+
 static enum layout_part part_of(enum subject subject)
 {
 	if (subject == SUBJECT_RAFT)
@@ -215,9 +231,8 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 		claim_for_free_play(&w, s, n.columns, rows);
 	if (s->selection.kind)
 		claim_for_selection(&w, &n);
-	if (player_is_lesson(s->p) && !player_step_number(s->p) && !s->selection.kind)
-		w.rows[PART_STORY].least = /* its introduction is read whole, beside empty panes */
-		    max_int(w.rows[PART_STORY].least, min_int(story_rows(s, n.columns), rows / 3));
+	else if (player_is_lesson(s->p) && (!player_step_number(s->p) || v->quiz))
+		claim_for_long_story(&w, s, columns, rows);
 	if (player_exercise(s->p))
 		goals_measure(s, n.columns, &w);
 	if (program_listing_least_rows(s))

@@ -1,13 +1,20 @@
-/* At 80x24, every step of every lesson shows its whole text. */
+/* Every step of every lesson shows its whole text, in one column and in two. */
 #include "support.h"
 
 #include <ctype.h>
 #include <glob.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/split.h"
 #include "session/interactive/exercise_files.h"
 #include "session/player/exercises.h"
+#include "tui/screen/whatif_table.h"
+
+/* The smallest screen of each kind. */
+static const struct size {
+	int columns, rows;
+} sizes[] = {{80, 24}, {132, 30}};
 
 /* Appends the visible ASCII characters, so that line breaks and frames do not affect a search. */
 static void append_visible(struct buf *out, struct bytes text)
@@ -17,16 +24,43 @@ static void append_visible(struct buf *out, struct bytes text)
 			buf_putc(out, text.p[i]);
 }
 
+/* The same for STORY's column of the screen.  A whatif table has only one column. */
+static void append_story_column(struct buf *out, const struct rig *r)
+{
+	struct rect story = layout_pane_area(&r->s.l, PANE_STORY);
+	int columns = shown_whatif(r->p, &r->v) ? r->c.columns : story.x + story.w;
+
+	for (int y = 0; y < r->c.rows; y++)
+		for (int x = 0; x < columns; x++) {
+			int code = (int)canvas_at(&r->c, x, y)->code;
+
+			if (isascii(code) && isgraph(code))
+				buf_putc(out, (char)code);
+		}
+}
+
 static void assert_shown_whole(struct rig *r, struct bytes text)
 {
 	struct buf screen = {0}, expected = {0};
 
-	append_visible(&screen, buf_bytes(&r->picture));
+	append_story_column(&screen, r);
 	append_visible(&expected, text);
-	if (!strstr(buf_str(&screen), buf_str(&expected)))
-		fail_msg("cut or missing: %.*s\n%s", (int)text.n, text.p, buf_str(&r->picture));
+	if (!strstr(buf_str(&screen), buf_str(&expected))) {
+		fputs(buf_str(&r->picture), stderr); /* fail_msg would cut it */
+		fail_msg("cut or missing: %.*s", (int)text.n, text.p);
+	}
 	buf_free(&screen);
 	buf_free(&expected);
+}
+
+/* `below` is the question or answer that follows the text. */
+static void check_screens(struct rig *r, struct bytes text, const char *below)
+{
+	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+		rig_draw(r, sizes[i].columns, sizes[i].rows);
+		assert_shown_whole(r, text);
+		assert_shown_whole(r, bytes_of(below));
+	}
 }
 
 /* A negative number is that of an incident. */
@@ -41,9 +75,10 @@ static void check_demo(int number)
 		if (player_step_number(r.p) == 0)
 			bytes_split(&narration, '\n', &title);
 		assert_true(narration.n > 0);
-		rig_draw(&r, 80, 24);
-		assert_shown_whole(&r, narration);
-		assert_shown_whole(&r, bytes_of(player_next_question(r.p)));
+		r.v.quiz = false;
+		check_screens(&r, narration, player_next_question(r.p));
+		r.v.quiz = true;
+		check_screens(&r, narration, player_answer(r.p));
 	} while (player_step(r.p));
 	rig_close(&r);
 }
@@ -62,8 +97,7 @@ static void check_exercise(struct catalog *catalog, int number)
 	for (size_t i = 0; i < e->tasks.n; i++) {
 		if (i > 0)
 			rig_type(&r, "submit 1"); /* any answer leads to the next question */
-		rig_draw(&r, 80, 24);
-		assert_shown_whole(&r, bytes_of(e->tasks.v[i].question));
+		check_screens(&r, bytes_of(e->tasks.v[i].question), "");
 	}
 	buf_free(&command);
 	rig_close(&r);
