@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/table_size.h"
+#include "base/text.h"
 #include "tui/panes/condense.h"
 
 enum { EARLIER_REPLY_ROWS = 6, COMMAND_ROWS = 3, CONTINUED_INDENT = 2 };
@@ -176,6 +177,43 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 	return whole;
 }
 
+/* Replaces the rows with those of a text that ends in NUL, and returns their number. */
+static int wrap(struct transcript_rows *rows, struct output line)
+{
+	int columns = max_int(rows->columns - CONTINUED_INDENT, 1);
+
+	rows->list.n = 0;
+	for (size_t at = 0, next; line.text.p[at]; at += next) {
+		size_t n = line_break(rows->measure, line.text.p + at, columns, &next);
+
+		add_output_row(rows, at ? ROW_OF_COMMAND_CONTINUED : ROW_OF_COMMAND,
+			       output_slice(line, at, n));
+	}
+	return (int)rows->list.n;
+}
+
+/* Wraps the newest command and its reply as one text, condensed until h rows hold it.  Returns false
+ * if they never do. */
+static bool wrap_inline(struct transcript_rows *rows, const struct transcript *t, int h)
+{
+	struct buf line = {0}, brief = {0};
+	struct output_parts of_line = {0}, of_brief = {0};
+	int width = h * rows->columns;
+	bool whole = false;
+
+	buf_puts(&line, t->current > 1 ? "…; " : "");
+	put_inline(&line, &of_line, &t->list.v[0], SIZE_MAX);
+	while (!whole && condense(&brief, &of_brief, output_of(&line, &of_line), width)) {
+		whole = wrap(rows, output_of(&brief, &of_brief)) <= h;
+		width = text_columns(buf_bytes(&brief)) - 1;
+	}
+	buf_free(&line);
+	buf_free(&brief);
+	vec_free(&of_line);
+	vec_free(&of_brief);
+	return whole;
+}
+
 bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, int h)
 {
 	enum { EXCHANGES_A_ROW = 4 };
@@ -200,6 +238,8 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 			return false;
 		}
 	}
+	if (inlines && !pack(rows, t, 1, 0) && wrap_inline(rows, t, h))
+		return false;
 	pack(rows, t, 1, 0);
 	return true;
 }

@@ -176,9 +176,26 @@ static void signals_and_timeouts_stay_among_the_earlier_commands(void **state)
 	}
 }
 
+static void a_long_command_continues_before_its_reply(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 6);
+	player_goto(r.p, 2, 0);
+	assert_contains(rig_draw(&r, 80, 24), "leader' → SUCCESS  OK\n");
+	player_goto(r.p, 4, 0);
+	assert_contains(rig_draw(&r, 80, 24), " → FAILURE  node-a\n");
+	player_goto(r.p, 9, 0);
+	assert_contains(rig_draw(&r, 80, 24), " > …; as node-b txn if");
+	assert_contains(buf_str(&r.picture), " → SUCCESS  OK\n");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_long_command_continues_before_its_reply),
 	    cmocka_unit_test(values_are_whole_or_marked),
 	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),

@@ -65,7 +65,7 @@ static void it_names_the_command(void **state)
 	press(s, "    Q ");
 	assert_shows(s, "step 5 of 9");
 	assert_shows(s, "CLIENT node-a ");
-	assert_shows(s, "\n > as node-a txn if create(");
+	assert_shows(s, "\n > as node-a txn if 'create(");
 	stop(s);
 	s = start(80, 24, demo5);
 	sync_screen(s);
