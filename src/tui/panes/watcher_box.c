@@ -139,9 +139,7 @@ static void draw_rejection(struct canvas *c, int x, int y, const struct watch_cl
 			   int64_t from)
 {
 	if (c->columns - x >= 48)
-		x = canvas_puts(c, x, y, STYLE_ERROR,
-				k->informer ? "CANCELED (410 Gone)" : "CANCELED") +
-		    1;
+		x = canvas_puts(c, x, y, STYLE_ERROR, "CANCELED") + 1;
 	canvas_printf(c, x, y, STYLE_CHANGED, "%" PRId64 " %s compacted %" PRId64, from,
 		      c->columns - x >= 28 ? "is below" : "<", k->cancel_compact);
 }

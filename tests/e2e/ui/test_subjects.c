@@ -311,9 +311,21 @@ static void a_table_omits_columns_by_priority(void **state)
 	}
 }
 
+static void a_canceled_watch_has_no_http_status(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 4);
+	player_goto(r.p, 10, 0);
+	assert_contains(rig_draw(&r, 80, 24), "CANCELED 8 is below compacted 9");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_canceled_watch_has_no_http_status),
 	    cmocka_unit_test(panes_answer_without_the_story),
 	    cmocka_unit_test(titles_stay_in_place),
 	    cmocka_unit_test(a_small_screen_keeps_the_facts),
