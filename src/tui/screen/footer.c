@@ -172,6 +172,13 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y)
 	c->cursor_y = y;
 }
 
+static bool is_blank_from(const struct canvas *c, int x, int y)
+{
+	while (x < c->columns && canvas_at(c, x, y)->code == ' ')
+		x++;
+	return x == c->columns;
+}
+
 void draw_notice(const struct scene *s, struct canvas *c)
 {
 	const struct layout *l = &s->l;
@@ -182,7 +189,7 @@ void draw_notice(const struct scene *s, struct canvas *c)
 		return;
 	buf_printf(&b, "! %s", buf_str(&s->v->notice));
 	int rows = text_rows(c, buf_str(&b), w), width = canvas_width(c, buf_bytes(&b));
-	bool beside = l->hint < 0 && width + 8 <= c->columns && !s->v->typing;
+	bool beside = l->hint < 0 && width + 8 <= c->columns && is_blank_from(c, w - width - 1, y);
 	if (beside)
 		from = c->columns - 1 - width;
 	else if (l->hint < 0 || (s->v->typing && s->v->hint && s->v->hint[0]))

@@ -117,6 +117,25 @@ static void the_story_asks_first(void **state)
 	rig_close(&r);
 }
 
+static void a_notice_uses_the_free_part_of_the_prompt(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, 3);
+	rig_type(&r, "put a 1");
+	buf_puts(&r.v.notice, "Nothing to interrupt. Ctrl-D quits, ESC leaves the prompt.");
+	r.v.typing = true;
+	r.v.prompt_text = "get a";
+	rig_draw(&r, 80, 24);
+	assert_contains(rig_row(&r, 22), "! Nothing to interrupt.");
+	r.v.prompt_text = "get a --consistency=s";
+	rig_draw(&r, 80, 24);
+	assert_contains(rig_row(&r, 21), "! Nothing to interrupt.");
+	assert_contains(rig_row(&r, 22), r.v.prompt_text);
+	rig_close(&r);
+}
+
 /* A lease that the step grants is there, however small the pane is; the client is the one who
  * asked. */
 static void new_leases_are_seen(void **state)
@@ -487,6 +506,7 @@ static void help_fits(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_notice_uses_the_free_part_of_the_prompt),
 	    cmocka_unit_test(every_step_at_every_size),
 	    cmocka_unit_test(the_path_says_where),
 

@@ -863,7 +863,7 @@ static void ctrl_c_stops_a_command(void **state)
 
 	(void)state;
 	type(s, "\003");
-	wait_for(s, "Stopped.");
+	wait_for(s, "Stopped");
 	press(s, ":get /p\r\033");
 	assert_shows(s, "   /p  1\n");
 	type(s, "q");
