@@ -40,7 +40,7 @@ struct observed_member {
 	int64_t silent_ms; /* the time since its last response; -1 if there was none */
 	uint64_t lag; /* entries that were committed a second earlier and are not applied here */
 	bool behind;  /* its revision is lower than another member's at the same applied index */
-	bool may_be_behind; /* every comparison with some member says so, however few they are */
+	bool may_be_behind; /* all comparisons with some member say so, and one is recent */
 	/* After a divergence, its revision at an index common to all members; 0 if unknown. */
 	int64_t compared_revision;
 	struct member_sample samples[OBSERVED_SECONDS]; /* newest first */

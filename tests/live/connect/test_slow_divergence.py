@@ -45,10 +45,19 @@ class Divergence(Case):
         third.state = 11, 20
         self.session.expect("Verdict: healthy")
 
+    def test_a_doubt_ends_although_the_pair_never_meets_again(self):
+        _, _, third = self.start((10, 20), (11, 21), (9, 20))
+        self.session.expect("Verdict: UNKNOWN: m3 may have diverged")
+        third.state = 11, 21
+        self.session.expect("Verdict: healthy")
+
     def test_a_gap_that_grows_is_a_divergence(self):
         first, _, _ = self.start((11, 20), (10, 20), (10, 20))
+        self.session.expect("may have diverged")
+        first.queue.append((12, 21))  # a poll without a comparison
         first.queue.extend((revision, 20) for revision in range(12, 1000))
         self.session.expect(r"Verdict: DIVERGED: m1 at revision \d+; m2, m3 at 10")
+        self.assertNotIn("healthy", self.session.text)
 
 
 if __name__ == "__main__":

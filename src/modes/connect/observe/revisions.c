@@ -31,6 +31,7 @@ static void add_difference(struct revision_gap *gap, int64_t difference)
 	memmove(gap->differences + 1, gap->differences,
 		sizeof gap->differences - sizeof *gap->differences);
 	gap->differences[0] = difference;
+	gap->age = 0;
 	gap->n += gap->n < GAP_COMPARISONS;
 	gap->confirmed = gap->confirmed ? median_of(*gap) > 0
 					: gap->n == GAP_COMPARISONS && is_always_positive(gap);
@@ -47,6 +48,7 @@ static void compare(struct revision_gap *gap, const struct observed_member *a,
 {
 	if (gap->ids[0] != a->id || gap->ids[1] != b->id)
 		*gap = (struct revision_gap){.ids = {a->id, b->id}};
+	gap->age++;
 	if (a->id != b->id && is_comparable(a) && is_comparable(b) &&
 	    a->status->raft_applied_index == b->status->raft_applied_index)
 		add_difference(gap, b->revision - a->revision);
@@ -76,7 +78,7 @@ static void check_member(struct revision_gap *gaps, const struct observed_member
 		if (gaps[i].confirmed && !is_reported)
 			report(story, m, &members[i]);
 		m->behind |= gaps[i].confirmed;
-		m->may_be_behind |= is_always_positive(&gaps[i]);
+		m->may_be_behind |= gaps[i].age < GAP_DOUBT_TURNS && is_always_positive(&gaps[i]);
 	}
 }
 

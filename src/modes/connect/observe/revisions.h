@@ -2,19 +2,21 @@
  *
  * Status reads the revision and the applied index at different moments, so under writes a single
  * comparison may be wrong in either direction.  Two members have diverged when five comparisons in a
- * row find the same one behind, and until the median of the last five no longer does. */
+ * row find the same one behind, and until the median of the last five no longer does.  Fewer
+ * comparisons raise a doubt.  It expires, because a busy pair may never be compared again. */
 #ifndef CONNECT_REVISIONS_H
 #define CONNECT_REVISIONS_H
 
 #include "modes/connect/observe/story.h"
 
-enum { GAP_COMPARISONS = 5 };
+enum { GAP_COMPARISONS = 5, GAP_DOUBT_TURNS = 5 };
 
 /* How far one member's revision was above another's when both reported the same applied index. */
 struct revision_gap {
 	uint64_t ids[2];		      /* of the two members */
 	int64_t differences[GAP_COMPARISONS]; /* newest first */
 	unsigned n;
+	unsigned age;	/* turns since the newest difference */
 	bool confirmed; /* the first member has diverged, and is behind the second */
 };
 
