@@ -8,6 +8,7 @@ import os
 import pathlib
 import pty
 import re
+import signal
 import struct
 import subprocess
 import sys
@@ -27,6 +28,12 @@ ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.sta
 def end_process(process):
     process.kill()
     process.wait()
+
+
+def freeze_process(process):
+    """Returns when all its threads have stopped, which can be long after the signal on a busy machine."""
+    process.send_signal(signal.SIGSTOP)
+    os.waitpid(process.pid, os.WUNTRACED)
 
 
 class Member:
@@ -54,13 +61,23 @@ class Member:
         self.expect("ready to serve client requests")
 
     def catch_up(self):
-        """Returns when the member has applied all committed entries, as it must for a linearizable read."""
+        """Returns when the member has a live leader and has applied all committed entries, as it must for a linearizable read."""
         with contextlib.closing(Connection(self.port)) as client:
             until(lambda: client.start("KV/Range", {1: "any"}).status()[0] == 0)
 
+    def lead(self, members):
+        """Makes it the leader.  A transfer fails during an election, or if it takes longer than the election timeout."""
+        until(lambda: self.try_ctl(endpoints(members), "move-leader", "%x" % self.status()["header"]["member_id"])[0] == 0,
+              self.name + " to lead", every=0.2)
+        for member in members:
+            member.catch_up()
+
+    def try_ctl(self, *words):
+        return run(self.programs + "/etcdctl", "--endpoints=" + self.url, "--dial-timeout=20s", "--command-timeout=20s", *words,
+                   env=ENVIRONMENT)
+
     def ctl(self, *words):
-        status, text = run(self.programs + "/etcdctl", "--endpoints=" + self.url, "--dial-timeout=20s", "--command-timeout=20s", *words,
-                           env=ENVIRONMENT)
+        status, text = self.try_ctl(*words)
         assert status == 0, text
         return text
 

@@ -4,7 +4,7 @@ import re
 import signal
 import unittest
 
-from harness import Case, Session, endpoints
+from harness import Case, Session, end_process, endpoints
 from certificates import certificate
 from proxies import DelayingRelay, Relay
 from realetcd import Unavailable, programs
@@ -128,6 +128,7 @@ class Questions(Case):
         first.client().call("Lease/LeaseGrant", {1: 3600, 2: 1})
         for key in "ab":
             first.ctl("put", key, "1", "--lease=1")
+        second.catch_up()
         session = self.connect(members, "--allow=admin", "--plain", terminal=True)
         for line, expected in (("lease revoke 1", "ends lease 0+1 and deletes its 2 keys"), ("compact 2", "history before revision 2"),
                                ("defrag", r"on m1 \(.*B\), then m2"), ("defrag --endpoints=m2", r"on m2 \(\d+ kB\)\."),
@@ -179,7 +180,7 @@ class Flags(Case):
         first, second = self.cluster(2)
         text = self.pipe(first, "endpoint status\n", endpoints([second]))
         self.assertEqual(re.findall("(?m)^http[^,]*", text), [first.url, second.url])
-        second.process.kill()
+        end_process(second.process)
         session = self.connect([first], "--allow=write", "--command-timeout=1h", "--plain", terminal=True)
         session.send("put a 1 --command-timeout=100ms\n")
         session.expect("deadline exceeded")

@@ -7,7 +7,7 @@ import threading
 import time
 import unittest
 
-from harness import Case, end_process, endpoints, until
+from harness import Case, end_process, endpoints, freeze_process, until
 from certificates import certificate
 from wire import encode
 
@@ -23,18 +23,20 @@ class Failures(Case):
         session = self.connect(members, "--plain")
         watched = members[int(session.expect(r"Watching at m(\d)")[1]) - 1]
         survivor = next(m for m in members if m is not watched)
-        watched.ctl(endpoints(members), "move-leader", "%x" % watched.status()["header"]["member_id"])
+        watched.lead(members)
         done = threading.Event()
         writer = threading.Thread(target=self.write_until, args=(done, survivor))
         writer.start()
         self.addCleanup(done.set)
         session.expect("PUT")
-        watched.process.send_signal(signal.SIGSTOP)
+        freeze_process(watched.process)
+        survivor.catch_up()
         session.expect(r"(?s)Watching at (?!%s).*PUT" % watched.name)
         watched.process.send_signal(signal.SIGCONT)
         session.expect(watched.name + " follows")
-        watched.ctl(endpoints(members), "move-leader", "%x" % watched.status()["header"]["member_id"])
+        watched.lead(members)
         end_process(watched.process)
+        survivor.catch_up()  # a PUT in the session may be older than the kill, so it proves no new leader
         session.expect(r"(?s)%s does not respond.*PUT" % watched.name)
         done.set()
         writer.join()
@@ -54,6 +56,7 @@ class Failures(Case):
         self.assertRegex(text, "(?s)^http:.*not logged in: the login needs a quorum")
         second.start()
         session.expect("Watching")
+        first.catch_up()
         first.ctl("put", "a", "1")
         session.expect("2 PUT a 1")
 
@@ -61,7 +64,7 @@ class Failures(Case):
         member = self.member()
         session = self.connect([member], "--plain")
         session.expect("Watching")
-        session.process.send_signal(signal.SIGSTOP)
+        freeze_process(session.process)
         end_process(member.process)
         member.start()
         member.wait()

@@ -7,7 +7,7 @@ import signal
 import string
 import unittest
 
-from harness import Case, Session, endpoints, free_ports, until
+from harness import Case, Session, endpoints, free_ports, freeze_process, until
 
 SECRET = "/registry/secrets/default/db"
 
@@ -86,7 +86,7 @@ class Writes(Case):
     def test_a_write_that_times_out_is_not_repeated(self):
         """etcd's own client would retry this grant."""
         first, second = self.cluster(2)
-        second.process.send_signal(signal.SIGSTOP)
+        freeze_process(second.process)
         self.assertIn("outcome is unknown", self.pipe(first, "lease grant 60 --command-timeout=30s\n", "--allow=write"))
         self.assertEqual(first.requests("LeaseGrant"), 1)
 
@@ -174,6 +174,8 @@ class Endpoints(Case):
         last.process.wait()
         last.flags.append("--advertise-client-urls=" + first.url)
         last.start()
+        last.wait()
+        first.lead(members)  # a leader that removes itself may stop before the other learns of the commit
         until(lambda: first.ctl("member", "list").count(first.url) == 2)
         removed = "%x removed" % last.status()["header"]["member_id"]
         self.assertIn(removed, self.pipe(first, "member remove %s\n" % last.name, "--allow=admin"))
@@ -184,6 +186,8 @@ class Endpoints(Case):
         second.process.wait()
         second.name = first.name
         second.start()
+        second.wait()
+        first.lead([first, second])
         until(lambda: first.ctl("member", "list").count(" m1,") == 2)
         for line in "member remove m1", "put a 1 --endpoints=m1":
             status, text = self.etcdscope("connect", endpoints([first, second]), "--allow=admin", lines=line)

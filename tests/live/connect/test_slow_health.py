@@ -5,7 +5,7 @@ import signal
 import time
 import unittest
 
-from harness import Case, Member, end_process, endpoints, until
+from harness import Case, Member, end_process, endpoints, freeze_process, until
 from certificates import certificate
 from proxies import LosingRelay, Nginx, Relay
 from realetcd import Unavailable, free_ports, programs
@@ -38,10 +38,12 @@ class Verdict(Case):
         session, removed = self.connect([follower], "--cluster", "--plain"), member_id(third)
         session.expect("Verdict: healthy: 3 of 3")
         for member in leader, third:
-            member.process.send_signal(signal.SIGSTOP)
+            freeze_process(member.process)
         session.expect("Verdict: NO QUORUM: 1 of 3")
         leader.process.send_signal(signal.SIGCONT)
         session.expect("Verdict: DEGRADED: %s does not respond" % third.name)
+        for member in leader, follower:
+            member.catch_up()
         until(lambda: "removed" in self.etcdscope("run", endpoints(members[:2]), "--allow=admin", "-", lines="member remove " + removed)[1],
               every=1)
         session.expect(r"(?s)%s \(%s\) was removed.*Verdict: healthy: 2 of 2" % (third.name, removed))
@@ -50,6 +52,7 @@ class Verdict(Case):
         first, second = voters = self.cluster(2, "--strict-reconfig-check=false")
         learner = Member(self, "m3", free_ports(2), "http", first.programs)
         first.ctl("member", "add", learner.name, "--learner", "--peer-urls=" + learner.peer_url)
+        second.catch_up()  # the learner exits if the member that it asks does not list it
         learner.flags = ["--initial-cluster-state=existing",
                          "--initial-cluster=" + ",".join("%s=%s" % (m.name, m.peer_url) for m in (*voters, learner))]
         learner.start()
@@ -120,7 +123,7 @@ class Logins(Case):
         session.expect("Watching")
         first.ctl("--user=root:pw", "put", "/app/b", "3")
         session.expect("PUT /app/b 3")
-        second.process.send_signal(signal.SIGSTOP)
+        freeze_process(second.process)
         session.expect("Verdict: NO QUORUM")
 
 
@@ -170,7 +173,7 @@ class Reconnection(Case):
         relay.stall_connections()
         session.send("put a 1 --command-timeout=9s\n")
         session.expect("outcome is unknown|was not sent")
-        self.assertGreater(relay.connections, 1)
+        until(lambda: relay.connections > 1, "a new connection")
         self.assertEqual(member.status()["header"]["revision"], 1)
 
     def test_a_quiet_prefix_has_no_gap_after_a_compaction(self):

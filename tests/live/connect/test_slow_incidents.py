@@ -55,6 +55,8 @@ class Outages(Case):
             member.start()
         for member in members:
             member.wait()
+        for member in members:
+            member.catch_up()
         session, client = self.connect(members, "--plain", "--prefix=quiet"), members[0].client()
         until(lambda: client.put("k") and "DIVERGED" in session.text)
         for _ in range(20):
@@ -67,11 +69,10 @@ class Outages(Case):
 
     def test_writes_are_no_divergence(self):
         members = self.cluster(3)
-        session, client, end = self.connect(members, "--plain", "--prefix=quiet"), members[0].client(), time.monotonic() + 7
-        while time.monotonic() < end:
-            client.put("k")
-            time.sleep(0.01)
-        self.assertIn("healthy", session.text)
+        session, client = self.connect(members, "--plain", "--prefix=quiet"), members[0].client()
+        until(lambda: client.put("k") and "healthy" in session.text, "the verdict healthy", every=0.01)
+        end = time.monotonic() + 7
+        until(lambda: client.put("k") and time.monotonic() > end, every=0.01)
         self.assertNotIn("DIVERGED", session.text)
 
     def test_a_member_that_starts_without_a_quorum(self):
@@ -144,7 +145,11 @@ class Paths(Case):
             for key in keys:
                 client.call("KV/Put", {1: key, 3: lease})
         session = self.connect([member], "--plain", "--rev=4")
-        session.repeat_until("show watch\n", "0000000000000003")
+
+        def renew_and_show():
+            client.call("Lease/LeaseKeepAlive", {1: 1})
+            session.send("show watch\n")
+        session.expect("0000000000000003", poll=renew_and_show, every=0.2)
         client.call("KV/DeleteRange", {1: "/deleted"})
         client.call("Lease/LeaseRevoke", {1: 3})
         until(lambda: session.text.count("ended (expired or revoked)") == 2)
@@ -159,7 +164,7 @@ class Paths(Case):
         client.call("Lease/LeaseGrant", {1: 2, 2: 1})
         client.call("Maintenance/Alarm", {1: 1, 2: 1, 3: CORRUPT})
         until(lambda: client.call("Lease/LeaseTimeToLive", {1: 1})[3] <= -2, every=0.1)
-        self.assertRegex(self.pipe(member, "wait 1\nshow watch\n"), r"-\d+ s, not revoked")
+        self.connect([member]).repeat_until("show watch\n", r"-\d+ s, not revoked")
         self.assertIn("alarm list", self.etcdscope("why", member.ctl("lease", "timetolive", "1").strip())[1])
         member.ctl("alarm", "disarm")
         until(lambda: "already expired" in member.ctl("lease", "timetolive", "1"))
