@@ -120,7 +120,9 @@ const struct snap_file *source_start_snapshot(struct source *s)
 	return NULL;
 }
 
-uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last)
+/* Undecodable entries always count.  matches NULL: so does every request. */
+static uint64_t count_matching(struct source *s, uint64_t after, uint64_t last,
+			       bool (*matches)(const struct request *))
 {
 	const log_entries *kept = &s->log.kept;
 	struct heap *h = heap_new();
@@ -132,10 +134,26 @@ uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last)
 	     i++) {
 		heap_clear(h);
 		n += kept->v[i].undecodable ||
-		     disk_log_request(&s->log, &kept->v[i], &r, &header, h);
+		     (disk_log_request(&s->log, &kept->v[i], &r, &header, h) &&
+		      (!matches || matches(&r)));
 	}
 	heap_free(h);
 	return n;
+}
+
+uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last)
+{
+	return count_matching(s, after, last, NULL);
+}
+
+static bool can_raise_revision(const struct request *r)
+{
+	return r->kind == REQ_LEASE_REVOKE || request_written_key(r).n;
+}
+
+bool source_log_may_raise_revision(struct source *s)
+{
+	return count_matching(s, source_applied(s), UINT64_MAX, can_raise_revision) > 0;
 }
 
 /* The index in a database of 3.4 does not count what members write for themselves. */

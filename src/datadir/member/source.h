@@ -114,6 +114,9 @@ bool source_log_lacks_last_put(struct source *s);
 
 /* The number of requests in the entries after `after`, up to `last`; undecodable ones count. */
 uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last);
+/* Is there a put, a deletion, a txn with either, a lease revoke or an undecodable entry after the
+ * last applied one? */
+bool source_log_may_raise_revision(struct source *s);
 /* The snapshot from which etcd would start: the newest committed one that the WAL records.  NULL: none. */
 const struct snap_file *source_start_snapshot(struct source *s);
 

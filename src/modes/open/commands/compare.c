@@ -54,7 +54,7 @@ static void warn_of_unapplied(struct query *q, size_t source)
 {
 	struct source *s = q->in->sources[source];
 
-	if (!s->has_store || !source_count_requests(s, source_applied(s), UINT64_MAX))
+	if (!s->has_store || !source_log_may_raise_revision(s))
 		return;
 	buf_puts(q->out, "WARNING: ");
 	inspector_put_name(q->out, q->in, source);
