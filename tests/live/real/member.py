@@ -19,10 +19,10 @@ import urllib.request
 import scope
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from realetcd import free_port, member_flags, start_etcd
+from realetcd import PATIENCE, free_port, member_flags, start_etcd
 
 CLUSTER, MEMBER = 17237436991929493444, 9372538179322589801
-PATIENCE = 3.0  # seconds for events that the other side has seen
+EVENT_PATIENCE = 15  # seconds for events that the other side has seen; minimising a difference waits so long many times
 
 
 class Member:
@@ -42,14 +42,15 @@ class Member:
 
     def post(self, path, body):
         request = urllib.request.Request("http://%s%s" % (self.endpoint, path), json.dumps(body).encode())
-        with urllib.request.urlopen(request, timeout=5) as answer:
+        with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
             return json.load(answer)
 
     def wait(self):
-        for _ in range(400):
+        deadline = time.monotonic() + PATIENCE
+        while self.process.poll() is None and time.monotonic() < deadline:
             try:
                 status = self.post("/v3/maintenance/status", {})
-                if int(status.get("leader", 0)) and int(status["raftIndex"]) >= 4:
+                if int(status.get("leader", 0)) and int(status.get("raftAppliedIndex", 0)) >= 4:
                     self.cluster, self.id = int(status["header"]["cluster_id"]), int(status["header"]["member_id"])
                     self.index = int(status["raftIndex"])
                     return self
@@ -59,7 +60,7 @@ class Member:
         raise RuntimeError("etcd does not start")
 
     def metric(self, name):
-        with urllib.request.urlopen("http://%s/metrics" % self.endpoint, timeout=5) as answer:
+        with urllib.request.urlopen("http://%s/metrics" % self.endpoint, timeout=PATIENCE) as answer:
             text = answer.read().decode()
         return int(re.search(r"^etcd_debugging_mvcc_%s (\d+)" % name, text, re.M).group(1))
 
@@ -254,7 +255,7 @@ class Run:
     def watch(self, command):
         before = self.member.metric("watcher_total")
         watch = Watch(self.member, self.real_words(scope.words(command.line)), 1 + len(self.watches))
-        until = time.time() + 10
+        until = time.time() + EVENT_PATIENCE
         while time.time() < until and not watch.ended() and self.member.metric("watcher_total") <= before:
             time.sleep(0.005)
         # One that begins in the past must have caught up before the next command.
@@ -287,7 +288,7 @@ class Run:
             out = self.watch(command)
         else:
             out = self.etcdctl(command)
-        events, until = [], time.time() + PATIENCE
+        events, until = [], time.time() + EVENT_PATIENCE
         while True:
             events += [l for w in self.watches for l in w.take()]
             if len(events) >= expected or time.time() > until:

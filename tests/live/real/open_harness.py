@@ -25,7 +25,7 @@ def b64(data):
 
 def run(*args, text=b"", check=True):
     done = subprocess.run(args, input=text, capture_output=True, timeout=120)
-    assert not check or done.returncode == 0, (args, text, done.stderr)
+    assert not check or done.returncode == 0, (args, text, done.stdout[-2000:], done.stderr)
     return done.stdout
 
 
@@ -50,8 +50,8 @@ class Etcd:
                 "--initial-advertise-peer-urls", self.peer]
 
     def start(self, cluster=None, flags=()):
-        self.process = start_etcd([*member_flags(self.name, self.name, self.url, self.peer), "--backend-batch-interval=5ms", *flags,
-                                   *self.identity(cluster)])
+        self.process = start_etcd([*member_flags(self.name, self.name, self.url, self.peer), "--backend-batch-interval=5ms",
+                                   "--unsafe-no-fsync", *flags, *self.identity(cluster)])
         cleanup.callback(self.kill)
         return self
 
@@ -64,12 +64,17 @@ class Etcd:
         with contextlib.suppress(OSError):
             return bool(self.post("kv/range", key=b64(b"x")))
 
+    def flush(self):
+        """Commits the backend, so that the database file has all applied entries."""
+        self.ctl("snapshot", "save", "flushed.db")
+        return self
+
     def kill(self):
         self.process.kill()
         self.process.wait()
 
-    def ctl(self, *args, check=True):
-        return run("etcdctl", "--endpoints", self.url, "--command-timeout=30s", *args, check=check)
+    def ctl(self, *args, **how):
+        return run("etcdctl", "--endpoints", self.url, "--dial-timeout=30s", "--command-timeout=30s", *args, **how)
 
     def post(self, path, timeout=30, token=None, **body):
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout)) as connection:

@@ -17,7 +17,7 @@ import member
 import scope
 from served import ETCD, PATIENCE, Server, need_serve
 
-member.PATIENCE = PATIENCE
+member.EVENT_PATIENCE = PATIENCE
 
 
 class Served:
