@@ -2,8 +2,10 @@
 
 import base64
 import json
+import os
 import shutil
 import struct
+import types
 
 from open_harness import ALL, Etcd, ours, restored, run, same, until, zero_pages
 from open_recovery import PAGE, attempt, compact, enable_auth, encoded, notes, put_if, revision_of, successor
@@ -160,6 +162,7 @@ def verifying_a_new_database():
     cluster = [Etcd("bootstrapped%d" % n) for n in range(2)]
     for m in [m.start(cluster) for m in cluster]:
         m.ready()
+    cluster[0].ready()  # it then knows that m has started
     m.kill()
     shutil.rmtree(m.name)
     m.start(cluster).process.wait(60)
@@ -181,7 +184,7 @@ def rescuing_without_authentication():
 
 
 def counting_leases():
-    m = Etcd("leases").start(flags=["--unsafe-no-fsync"]).ready()
+    m = Etcd("leases").start().ready()
     for _ in range(1000):
         m.post("lease/grant", TTL=3600)
     until(lambda: m.ctl("defrag"), "defrag")
@@ -190,6 +193,37 @@ def counting_leases():
     assert numbers["leases"] == 1000 and 0.5 < numbers["size_of_leases"] / numbers["size_in_use"] < 1, numbers
 
 
-CASES = (undeleting_a_patroni_cluster, rolling_back_leased_keys, rescuing_leased_keys,
+def comparing_a_lagging_member():
+    """Its --initial-cluster has other names for its peers, so its first entries differ from theirs."""
+    first, second, lagging = cluster = [Etcd("named%d" % n) for n in range(3)]
+    aliases = [types.SimpleNamespace(name="alias-" + m.name, peer=m.peer) for m in (first, second)]
+    for m in first.start(cluster), second.start(cluster), lagging.start([*aliases, lagging]):
+        m.ready()
+    lagging.flush().kill()
+    until(lambda: "header" in first.ready().put(b"later", b"1"), "a put")
+    first.flush().kill()
+    report = json.loads(attempt(first.name, lagging.name, "compare", "-w", "json").stdout)
+    stores, = report["stores"]
+    same("the results", (report["logs"]["result"], stores["result"], stores["diverged"]), ("conflict", "shorter", False))
+
+
+def comparing_unapplied_requests():
+    """Only a request that can raise the revision makes a member newer than its REVISION."""
+    m = Etcd("newer").start().ready()
+    m.post("lease/grant", ID=7, TTL=3600)
+    m.put(b"leased", b"1", lease=7)
+    os.makedirs("newer-copy/member/snap")
+    os.symlink(os.path.abspath("newer/member/wal"), "newer-copy/member/wal")
+    for line, warns in (("lease grant 3600", False), ("compact 2", False), ("role add r", False), ("alarm list", False),
+                        ("put k 1", True), ("del k", True), ("txn", True), ("lease revoke 7", True)):
+        m.put(b"records the applied index", b"")
+        m.ctl("snapshot", "save", "newer.db")
+        m.ctl(*line.split(), text=b"\nput k 2\n\n\n")
+        shutil.copy("newer.db", "newer-copy/member/snap/db")
+        same(line, b"may be newer" in ours("newer-copy newer.db", "compare"), warns)
+
+
+CASES = (comparing_a_lagging_member, comparing_unapplied_requests,
+         undeleting_a_patroni_cluster, rolling_back_leased_keys, rescuing_leased_keys,
          undeleting_single_deletions, verifying_skipped_entries, verifying_rejected_entries,
          verifying_a_new_database, rescuing_without_authentication, counting_leases)
