@@ -9,7 +9,8 @@ struct selection {
 	struct key_range range;
 	struct bytes ns, kinds, excluded, contained; /* empty: no restriction */
 	const char *empty_flag; /* the name of a flag that was given without a value; NULL: none */
-	/* Keys with leases are wanted: by a single key, --kind or --exclude=''. */
+	/* A script that restores keys should include those whose lease it cannot keep, although
+	 * they then never expire.  True if the user gave a single key, --kind or --exclude=''. */
 	bool asks_for_leased;
 };
 
@@ -28,11 +29,11 @@ struct selection {
  * or does not exist. */
 struct flag_value flag_named(const struct parsed *p, const char *name);
 /* Returns the selection of PREFIX_FLAG, SELECTION_FLAGS and the key at index `argument`.  Without
- * that argument the range is all keys. */
+ * that argument the range is all keys.  The result borrows the text of p's arguments and flags. */
 struct selection selection_read(struct shell *s, const struct parsed *p, size_t argument);
-/* Validates the selection.  Returns false, with the reason in `err`, for an empty flag (as an unset
- * shell variable gives), and for a kind that is neither built in nor in one of the stores.  `other`
- * may be NULL. */
+/* Validates the selection.  Returns false, with the reason in `err`, for an empty --namespace,
+ * --kind or --contains (as an unset shell variable gives), and for a kind that is neither built in
+ * nor in one of the stores.  `other` may be NULL. */
 bool selection_check(const struct selection *s, const struct store *store,
 		     const struct store *other, struct buf *err);
 /* Returns true if the selection restricts the namespace, kinds or values. */

@@ -53,7 +53,9 @@ struct cluster_facts {
 
 struct followed_lease {
 	int64_t id;
-	bool is_shown;	    /* cells show its end; false if they name a lock's holder instead */
+	/* whatif's output reports the end of this lease.  False for the lease of a `lock` or
+	 * `elect` when the examined command is `wait`: the output names the holder instead. */
+	bool is_shown;
 	bool outlasts_runs; /* nobody renews it, but its TTL is above TTL_MAX_S */
 };
 

@@ -42,6 +42,7 @@ enum program_effect program_execute(struct program_memory *m, struct heap *heap,
 				    const struct command_line *l, struct buf *command);
 /* Sets the variables that a successful response defines. */
 void program_take_response(struct program_memory *m, struct heap *heap, const struct response *r);
+/* Sets a variable to n in decimal.  The name and the value are copied into the heap. */
 void program_set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n);
 /* Appends a text with its variables and sums expanded. */
 void program_expand(struct buf *out, const struct variable *variables, struct bytes text);

@@ -1,4 +1,7 @@
-/* The record of one schedule of a safe exercise, and the script that replays it. */
+/* The record of one schedule, and the script that replays it.  In an exercise of the kind `safe`,
+ * the student's program must withstand a second client, the rival.  A rival line is one `#! rival`
+ * line of the exercise, whose commands run without interruption.  A schedule is one order of the
+ * program's requests, the rival lines and any faults. */
 #ifndef SESSION_EXERCISE_SCHEDULE_H
 #define SESSION_EXERCISE_SCHEDULE_H
 
@@ -47,8 +50,9 @@ typedef VEC(struct schedule_row) schedule_rows;
 /* Replaces the rows by those of the moves up to `last`; with NULL, frees them. */
 void schedule_set_rows(schedule_rows *rows, const struct move *last);
 
-/* Appends a script with the set-up, a step for each request or rival line, and a last step that runs
- * the probes of the violated check, which may be NULL.  `conclusion` is that step's narration. */
+/* Appends a script with the set-up, a step for each request or rival line, and a last step that
+ * runs the probes of the violated check, which may be NULL.  `conclusion` is that step's narration.
+ * `set_up` is a range of j->exercise->commands. */
 void schedule_put_script(struct buf *out, const struct judge *j, struct index_range set_up,
 			 const struct move *last, const struct exercise_check *violated,
 			 const char *conclusion);

@@ -19,7 +19,9 @@ struct progress_report {
 /* Prints a line of progress if one is due.  Call it every few thousand events, with `first` set the
  * first time in each command. */
 void progress_tick(struct progress_report *r, const struct shell *sh, bool first);
-/* Reports the long commands of a player.  r must last as long as the player moves. */
+/* Makes the player call progress_tick with r during long commands.  It sets only r->player, so
+ * initialise r first; a zeroed struct is valid.  r must stay valid while the player runs commands,
+ * until player_on_the_way replaces the callback. */
 void progress_follow(struct progress_report *r, struct player *p);
 
 #endif

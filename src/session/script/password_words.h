@@ -10,7 +10,8 @@ enum { NO_PASSWORD = -1 };
 
 /* Returns the offset of the password in NAME:PASSWORD, or NO_PASSWORD. */
 ptrdiff_t password_after_name(struct bytes word);
-/* Returns the offset in argument i of a password that is the value of a flag, or NO_PASSWORD. */
+/* Returns the offset in argument i of a password in the value of --user, --password or
+ * --new-user-password, or NO_PASSWORD. */
 ptrdiff_t password_in_flag(const struct command_line *l, size_t i);
 /* Returns true if its arguments may be another command, as those of `lock` and `watch`. */
 bool runs_another_command(const struct command_line *l);

@@ -55,7 +55,8 @@ void active_faults_add_client(struct active_faults *faults, struct ended_client 
  * the running members alone decide what the cluster can do.  Only then may an explanation promise
  * success. */
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w);
-/* Appends the commands that undo them, as in "`restart S2 S3`, `heal`".  Returns their number. */
+/* Appends the commands that undo the faults in force, as in "`restart S2 S3`, `heal`", and returns
+ * the number of commands.  It skips corruption, and crashes that `restart` cannot undo. */
 size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,
 			      const struct world *w);
 

@@ -19,7 +19,8 @@ struct spelling {
 	struct bytes resolved;
 };
 
-/* Returns the spelling of a line that has a row, in the world's heap. */
+/* Returns the spelling of a line, in the world's heap.  The line must name a known command: l->row
+ * must not be NULL. */
 const struct spelling *spelling_of(struct world *w, const struct command_line *l);
 /* Appends a word as it must be typed: in quotes, unless it needs none. */
 void spelling_put_word(struct buf *out, struct bytes word);

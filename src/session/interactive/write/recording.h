@@ -14,25 +14,34 @@
 
 struct session_recording {
 	struct buf path; /* empty: nothing is being recorded */
-	/* What the file holds: */
+	/* The branch's name and the session's and player's values, as of the last write.  If one of
+	 * these five differs from its present value, appending cannot bring the file up to date. */
 	char branch[24];
 	unsigned loads, chosen_version;
 	uint64_t interrupts, rewrites;
+	/* The numbers of the player's inputs and commands that the file holds. */
 	size_t inputs, commands;
+	/* The file's stamp after the last write, which detects edits by other programs. */
 	struct file_stamp stamp;
 	bool appended; /* text was appended since it was last written as a whole */
 	bool failed;   /* a write has failed; the next attempt is made when the recording ends */
+	/* The user has been warned that the file contains a password. */
 	bool has_password;
 	struct backup backup;
 };
 
+/* Frees the paths in r.  It does not write the file or reset the other fields. */
 void recording_free(struct session_recording *r);
-/* On failure these three return false, with a message in `err`.  A recording that cannot be ended
- * continues. */
+/* Ends any current recording, and starts one in `path`.  On failure returns false, with a message
+ * in `err`. */
 bool session_begin_recording(struct session *s, const char *path, struct buf *err);
+/* Completes the file and ends the recording, if there is one.  On failure returns false, with a
+ * message in `err`, and the recording continues. */
 bool session_end_recording(struct session *s, struct buf *err);
-/* Rewrites the recording after a restore, during which nothing is written.  If the file has lines
- * that the session lacks, it is left alone and the recording ends. */
+/* Rewrites the recording, if there is one, after the session has been restored from its journal;
+ * nothing is written during the restore.  A file with lines that the session lacks is left alone.
+ * In that case, or if the write fails, it ends the recording and returns false, with a message in
+ * `err`. */
 bool session_resume_recording(struct session *s, struct buf *err);
 /* Copies a recording of typed commands to its backup, before a script replaces the history.  On
  * failure returns false, with a message in `err`. */

@@ -24,8 +24,9 @@ enum caption_rank {
 enum caption_rank caption_write(struct buf *out, const struct trace *t, uint64_t record);
 /* Returns the highest rank among the records from `first` to before `end` that the trace still has. */
 enum caption_rank caption_highest_rank(const struct trace *t, uint64_t first, uint64_t end);
-/* Appends the captions of the highest rank among an event's records, from `first` to before `end`.
- * A single caption may be followed by the rule that it shows.  Returns that rank. */
+/* Appends the captions of the highest rank among an event's records, from `first` to before `end`,
+ * and returns that rank.  Spaces separate them; after three, the rest are only counted.  A single
+ * caption may be followed by a sentence of explanation, such as "It is not on disk yet." */
 enum caption_rank caption_write_event(struct buf *out, const struct trace *t, uint64_t first,
 				      uint64_t end);
 /* Returns true if a TRACE_SEND record is of a MsgApp that has no entries and announces no commit.  The

@@ -6,7 +6,7 @@
 
 /* A small pane shows the items of the first ranks only. */
 enum item_rank {
-	RANK_ASKED_FOR, /* a hint, or the task, after the key = */
+	RANK_ASKED_FOR, /* the hint or task that the user has requested with the `=` key */
 	RANK_NEWS,	/* what the last key or command has brought */
 	RANK_NEEDED,	/* for the next command */
 	RANK_TASK,	/* the task, once work on it has begun */
@@ -29,8 +29,8 @@ struct goal_items {
 	struct buf status; /* for the title: "1 of 2", "solved" */
 };
 
-/* Fills g with the items of all ranks; some may have no text.  An exercise must be open.  Free the
- * result with goal_items_free. */
+/* Overwrites g with the items of all ranks; some may have no text.  An exercise must be open.  Free
+ * the result with goal_items_free. */
 void goal_items_read(struct goal_items *g, const struct scene *s);
 void goal_items_free(struct goal_items *g);
 

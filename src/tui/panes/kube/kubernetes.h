@@ -13,10 +13,13 @@ enum { WRITER_LANES_LEAST_ROWS = 3 };
 /* Draws a row of revisions, and the writers' lanes below it.  Draws nothing if r has fewer than
  * WRITER_LANES_LEAST_ROWS rows. */
 void draw_writer_lanes(const struct scene *s, struct canvas *c, struct rect r);
-/* Returns true if all members are healthy, with the same last log index and applied index. */
+/* Returns true if the cluster is healthy, and all members have the same last log index and applied
+ * index.  Healthy means that there is a leader, every member is up without a disk fault, and no
+ * link has ever been cut or configured. */
 bool members_agree(const struct world *w);
-/* Returns true if one screen row can represent all members, because they are few and healthy.
- * Several members never share a row in a script whose faults name one. */
+/* Returns true if one screen row can represent all members: there are at most three, and the
+ * cluster is healthy.  With several members, it returns false throughout a script that has a fault
+ * command with a member's name, such as `kill S2`. */
 bool members_share_a_row(const struct scene *s);
 /* Draws that row at y: every member's role, and the leader's revision and log. */
 void draw_shared_log(const struct scene *s, struct canvas *c, int y);
