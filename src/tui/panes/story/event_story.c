@@ -1,6 +1,7 @@
 #include "tui/panes/story/event_story.h"
 
 #include "base/minmax.h"
+#include "base/text.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/caption/caption.h"
 
