@@ -133,8 +133,6 @@ void player_wait(struct player *p, int64_t ms)
 
 	put_wait_command(&command, ms);
 	player_add_step_of_time(p, buf_bytes(&command));
-	if (p->stage.sh->held) /* stepping is on */
-		player_add_step_of_time(p, BYTES("step command"));
 	buf_free(&command);
 }
 

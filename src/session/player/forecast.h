@@ -40,7 +40,8 @@ bool player_can_wait(const struct player *p);
 /* Returns what happens next and when, by running a copy of the cluster for at most FORECAST_MS.
  * The result is HAPPENS_NOTHING unless player_can_wait. */
 struct forecast player_forecast(const struct player *p);
-/* Adds a `wait` of that length as a step, and runs it.  Requires player_can_wait. */
+/* Adds a `wait` of that length as a step, and runs it; `stepping on` holds it after its first event.
+ * Requires player_can_wait. */
 void player_wait(struct player *p, int64_t ms);
 /* Appends that command: "wait 2" or "wait 1500ms". */
 void put_wait_command(struct buf *out, int64_t ms);

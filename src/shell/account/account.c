@@ -33,6 +33,8 @@ void account_begin(struct account *a, const struct world *w, struct command_star
 	c->start = start;
 	c->start_ms = w->now_ms;
 	c->start_event = w->events;
+	c->step_number = start.number;
+	c->step_event = w->events;
 	c->start_revision = before.revision;
 	c->start_leader = before.leader;
 	c->start_index = a->newest_commit.apply.index;

@@ -3,8 +3,8 @@
  *
  * The shell builds it from the trace, one event at a time, and it is copied with the shell.  So it
  * is the same after stepping back, and it outlives the trace records and calls that it came from.
- * STORY, `why` and --plain read it.  Commands that only look, and lines that
- * were rejected, do not replace it.
+ * STORY, `why` and --plain read it.  Commands that only look, lines that were rejected, and a
+ * `step` that continues an unfinished command do not replace it.
  */
 #ifndef SHELL_ACCOUNT_ACCOUNT_H
 #define SHELL_ACCOUNT_ACCOUNT_H
@@ -109,6 +109,10 @@ struct command_account {
 	int64_t start_ms, start_revision;
 	uint64_t start_event, start_index; /* start_index: the highest entry applied anywhere */
 	unsigned start_leader;
+	/* The number and the start event of the latest `step` that has continued the command, or else
+	 * of the command itself. */
+	uint32_t step_number;
+	uint64_t step_event;
 	/* Its finished requests, in the world's heap: the first two, and then the latest.  The
 	 * keep-alives of a lock's session are left out. */
 	const struct call *requests[ACCOUNT_REQUESTS];

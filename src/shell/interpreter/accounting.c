@@ -19,6 +19,14 @@ static struct bytes keep(const struct shell *s, struct bytes text)
 	return (struct bytes){heap_dup_bytes(s->w->heap, text.p, text.n), text.n};
 }
 
+/* Returns the number of the latest command or, if that is a `step`, of the command that it continues. */
+static uint32_t running_command(const struct shell *s)
+{
+	const struct command_account *own = &s->account.command;
+
+	return s->commands == own->step_number ? own->start.number : s->commands;
+}
+
 /* ---- explanations ---- */
 
 /* "`put a 1`": the start of the command's first line. */
@@ -38,7 +46,7 @@ static struct explanation *begin_explanation(struct shell *s, uint64_t call)
 {
 	explanation_assign(&s->explanation, &(struct explanation){.ms = s->w->now_ms,
 								  .call = call,
-								  .command = s->commands,
+								  .command = running_command(s),
 								  .cluster = s->w->cluster});
 	return &s->explanation;
 }
@@ -81,8 +89,8 @@ static void explain_error(struct shell *s)
 /* An error during the typed command matters more than what an earlier command has read. */
 static bool yields_to_error(const struct shell *s, const struct call *read)
 {
-	return read->command != s->commands && s->explanation.is_error &&
-	       s->explanation.command == s->commands;
+	return read->command != running_command(s) && s->explanation.is_error &&
+	       s->explanation.command == running_command(s);
 }
 
 static void explain_read(struct shell *s)
@@ -118,6 +126,11 @@ void accounting_begin(struct shell *s, const struct job *j, struct account_mark 
 	struct command_start start = {
 	    .number = j->command, .row = j->row, .observes = j->observes, .watcher = j->watcher};
 
+	if (s->in_step && (s->held || sim_pending(s->w))) {
+		s->account.command.step_number = j->command;
+		s->account.command.step_event = s->w->events;
+		return;
+	}
 	if (row_asks_api_server(j->row))
 		start.program = j->client ? j->client : j->row->name;
 	account_begin(&s->account, s->w, start, before);
@@ -143,7 +156,7 @@ static void update_command(struct shell *s)
 void accounting_update(struct shell *s)
 {
 	account_read(&s->account, s->w);
-	if (s->commands == s->account.command.start.number)
+	if (running_command(s) == s->account.command.start.number)
 		update_command(s);
 	if (!s->settling)
 		accounting_explain(s);
@@ -152,12 +165,12 @@ void accounting_update(struct shell *s)
 /* Makes room for the next error.  Returns false if the typed command's own error must stay. */
 static bool begin_error(struct shell *s, bool is_typed, uint64_t call)
 {
-	if (!is_typed && s->explanation.is_typed && s->explanation.command == s->commands)
+	if (!is_typed && s->explanation.is_typed && s->explanation.command == running_command(s))
 		return false;
 	if (s->error_is_unexplained && s->account.command.error.text.n &&
 	    !s->account.command.error.explained.p)
 		accounting_explain(s); /* before a later error of the same instant replaces it */
-	s->last_error_command = s->commands;
+	s->last_error_command = running_command(s);
 	s->last_error_call = call;
 	s->error_is_unexplained = true;
 	s->unexplained_read = 0;
@@ -171,7 +184,7 @@ static void add_result(struct shell *s, const struct job *j, enum client_result_
 {
 	struct command_account *own = &s->account.command;
 
-	if (!j->turn || !j->number || j->command == s->commands)
+	if (!(j->turn || j == s->fg) || !j->number || j->command == running_command(s))
 		return;
 	if (own->results && own->results->command == j->command && own->results->kind == kind)
 		own->results = own->results->previous;
@@ -189,6 +202,8 @@ void accounting_note_progress(struct shell *s, const struct job *j)
 {
 	const struct client_result *last = s->account.command.results;
 
+	if (j == s->fg && j->command == running_command(s))
+		update_command(s); /* while exit_status is that of the held command */
 	if (last && last->command == j->command && last->kind == CLIENT_FAILED)
 		return;
 	if (j->wait == WAIT_NOTHING && (j->failed || s->exit_status))
@@ -211,7 +226,7 @@ void accounting_note_error(struct shell *s, const struct job *j, struct bytes te
 	}
 	if (j->cause.kind != CAUSE_COMPARE_FAILED && !j->after)
 		add_result(s, j, CLIENT_FAILED, call);
-	if (!begin_error(s, j->command == s->commands, call))
+	if (!begin_error(s, j->command == running_command(s), call))
 		return;
 	if (text.p != s->last_error.p) {
 		buf_clear(&s->last_error);

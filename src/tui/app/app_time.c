@@ -89,7 +89,7 @@ static bool wait_for_happening(struct app *a)
 
 	app_moved(a);
 	if (next.what) {
-		player_wait(a->p, next.in_ms);
+		stop_wait(a->p, next.in_ms);
 		return true;
 	}
 	commentary_put_standstill(a->p, &advice);
@@ -142,7 +142,7 @@ static void next_event(struct app *a)
 
 	if (player_can_wait(a->p)) {
 		a->v.playing = false;
-		if (!wait_for_happening(a))
+		if (!wait_for_happening(a) || player_is_held(a->p))
 			return;
 		player_seek(a->p, here);
 	}

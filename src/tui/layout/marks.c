@@ -28,7 +28,7 @@ bool marks_member(const struct scene *s, unsigned member)
 						 EFFECT_OTHER_FAULT};
 	const struct account *a = &player_shell(s->p)->account;
 
-	if (s->selection.kind || s->v->moving || a->command.start_event < s->mark.events)
+	if (s->selection.kind || s->v->moving || a->command.step_event < s->mark.events)
 		return false;
 	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
 		if (a->command.effects[kinds[i]].members >> member & 1)

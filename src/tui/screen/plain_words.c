@@ -196,7 +196,7 @@ void plain_narrative(struct plain *t)
 	const struct shell *sh = player_shell(t->p);
 	struct buf b = {0};
 
-	if (sh->account.command.start_event < player_mark(t->p).events || sim_pending(sh->w))
+	if (sh->account.command.step_event < player_mark(t->p).events || sim_pending(sh->w))
 		return;
 	if (!sh->account.command.error.text.n)
 		narrative_put(&b, sh, &(struct narrative_display){0});

@@ -109,7 +109,7 @@ static enum subject subject_of_free_play(const struct scene *s)
 	for (; !s->call && change && scene_is_new(s, change->event); change = change->previous)
 		if (change->kind == LEASE_CHANGE_EXPIRY)
 			return SUBJECT_LEASE;
-	if (!s->call && a->command.start_event >= s->mark.events &&
+	if (!s->call && a->command.step_event >= s->mark.events &&
 	    account_effect(a, EFFECT_ELECTION))
 		return SUBJECT_RAFT;
 	return subject_of_newest_command(s->p);

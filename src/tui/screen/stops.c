@@ -47,6 +47,15 @@ static bool step_held_command(struct player *p)
 	return has_run;
 }
 
+void stop_wait(struct player *p, int64_t ms)
+{
+	uint64_t first = player_trace(p)->end;
+
+	player_wait(p, ms);
+	if (player_is_held(p) && !has_stop(player_trace(p), first))
+		step_held_command(p);
+}
+
 bool stop_next(struct player *p)
 {
 	if (player_is_held(p))

@@ -9,6 +9,9 @@
 /* Goes to the next stop.  If `stepping on` holds the last command, it records one `step N` that leads
  * there.  Returns false, and stays, if there is no later stop. */
 bool stop_next(struct player *p);
+/* Adds a `wait` of that length and runs it: to its end, or under `stepping on` to its first stop.
+ * Requires player_can_wait. */
+void stop_wait(struct player *p, int64_t ms);
 /* Appends the `step N` that leads from the end of the inputs to the next stop, or to the end of the
  * held command or of the instant. */
 void stop_write_step(struct buf *out, const struct player *p);

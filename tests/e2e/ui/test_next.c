@@ -62,13 +62,17 @@ static void space_runs_to_a_step_down(void **state)
 	stop(s);
 }
 
-static void between_commands_stepping_changes_nothing(void **state)
+static void stepping_goes_through_an_election(void **state)
 {
 	struct seen *s = start_with("kill S1\rstepping on\r" RIGHT RIGHT RIGHT);
 
 	(void)state;
 	assert_shows(s, "clock 0 s");
 	press(s, " ");
+	assert_shows(s, "S2's election timer runs out");
+	press(s, " ");
+	assert_shows(s, "(a pre-vote)");
+	press(s, "step command\r");
 	assert_shows(s, "S2 LEADER");
 	press(s, "put a 1\r ");
 	assert_shows(s, "waiting for S2");
@@ -164,7 +168,7 @@ int main(void)
 	    cmocka_unit_test(space_runs_to_the_election_and_the_catch_up),
 	    cmocka_unit_test(space_runs_to_an_expiry_or_names_the_wait),
 	    cmocka_unit_test(space_runs_to_a_step_down),
-	    cmocka_unit_test(between_commands_stepping_changes_nothing),
+	    cmocka_unit_test(stepping_goes_through_an_election),
 	    cmocka_unit_test(enter_and_right_do_not_move_the_clock),
 	    cmocka_unit_test(a_forecast_comes_true),
 	};

@@ -89,8 +89,7 @@ static void each_path_is_told_in_order(void **state)
 	    {"put a 1; put a 2",
 	     "compact 3; compact 3",
 	     {"compacts the history before revision 3", "changes no key", "has been compacted"}},
-	    {"stepping on", "watch a", {"w1 asks for events", "creates watcher w1"}},
-	    {"stepping on", "lease grant 5", {"gets S1's response", "S3 applies entry 2"}},
+	    {"stepping on", "watch a", {"w1 asks for events", "and is synced"}},
 	    {"", "timeout S2", {"S2's election timer runs out"}},
 	    {"net client S1 --loss=100%", "put a 1 --endpoints=S1", {"the link loses it"}},
 	    {"", "as A put a 1", {"the put from A", "A gets S1's response"}},
@@ -114,7 +113,7 @@ static void each_path_is_told_in_order(void **state)
 	    {"net client S1 --loss=100%",
 	     "as A put a 1 --endpoints=S1; wait 1",
 	     {"A has no response to its put"}},
-	    {"stepping on", "get a", {"S1 receives S3's response to a heartbeat"}},
+	    {"stepping on", "put a 1; kill S1", {"r1", "failed"}},
 	};
 
 	(void)state;
@@ -157,6 +156,49 @@ static void a_put_takes_eleven_presses_with_or_without_stepping(void **state)
 	assert_int_equal(walk("stepping on", "put a 1", &lines), 11);
 	assert_int_equal(walk("", "wait 60", &lines), 1);
 	buf_free(&lines);
+}
+
+static void write_last_story(struct buf *out, const char *const input[2], const char *stepping)
+{
+	struct rig r;
+
+	open_after(&r, 3, input[0]);
+	rig_type(&r, stepping);
+	rig_type(&r, input[1]);
+	while (player_is_held(r.p))
+		stop_next(r.p);
+	write_story(&r, out);
+	rig_close(&r);
+}
+
+static void stepping_does_not_change_how_a_command_is_summed_up(void **state)
+{
+	static const char *const inputs[][2] = {
+	    {"put a 1; kill S1", "put a 2"},
+	    {"put a 1", "get a --endpoints=S2"},
+	    {"put a 1; watch a", "del a"},
+	    {"put a 1", "lease grant 5"},
+	    {"put a 1", "put a 2 --lease=9"},
+	    {"put a 1", "watch a --rev=2"},
+	    {"put a 1; put a 2; compact 3", "get a --rev=2"},
+	    {"put a 1; kill S2 S3", "put a 2"},
+	    {"kill S1", "wait 3"},
+	    {"kill S3; put a 1; restart S3", "wait 1"},
+	    {"watch a; lease grant 3; put a 1 --lease=1", "wait 5"},
+	    {"watch a --endpoints=S3; partition S3", "wait 5"},
+	    {"lock m &; lock m &", "interrupt r1"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
+		struct buf stepped = {0}, whole = {0};
+
+		write_last_story(&stepped, inputs[i], "stepping on");
+		write_last_story(&whole, inputs[i], "stepping off");
+		assert_string_equal(buf_str(&stepped), buf_str(&whole));
+		buf_free(&stepped);
+		buf_free(&whole);
+	}
 }
 
 /* Returns the strip at the first stop whose sentence has that text.  It is valid until the next rig_row. */
@@ -404,6 +446,7 @@ int main(void)
 	    cmocka_unit_test(each_path_is_told_in_order),
 	    cmocka_unit_test(a_read_without_a_majority_is_not_confirmed),
 	    cmocka_unit_test(a_put_takes_eleven_presses_with_or_without_stepping),
+	    cmocka_unit_test(stepping_does_not_change_how_a_command_is_summed_up),
 	    cmocka_unit_test(the_strip_agrees_with_the_sentence),
 	    cmocka_unit_test(one_press_does_not_run_a_whole_day),
 	    cmocka_unit_test(a_fault_names_its_members),

@@ -101,7 +101,7 @@ static void put_key_hint(const struct scene *s, struct buf *out)
 	enum { NARRATIVE_BESIDE_HINT = 120 }; /* bytes */
 	const struct account *a = &player_shell(s->p)->account;
 
-	if (out->n <= NARRATIVE_BESIDE_HINT && a->command.ordinal == 1 &&
+	if (out->n <= NARRATIVE_BESIDE_HINT && !s->w->cfg.stepping && a->command.ordinal == 1 &&
 	    !a->command.error.text.n && s->v->live && !scene_is_phone(s) && !player_steps(s->p))
 		buf_printf(out,
 			   "%s goes back through it event by event; `stepping on` stops the next "
@@ -178,10 +178,10 @@ static void put_whatif_hint(const struct scene *s, struct buf *out)
 		buf_puts(out, hint);
 }
 
-/* True after a `step` that has passed no stop before its last event, as when SPACE ends a held command. */
+/* True after a `step` that has passed no stop before its last event, and continued no command. */
 static bool is_short_step(const struct scene *s)
 {
-	return player_command_row(s->p) == &cmd_step &&
+	return player_shell(s->p)->account.command.start.row == &cmd_step &&
 	       !client_result_find(player_shell(s->p)->account.command.results, CLIENT_FAILED) &&
 	       !event_story_has_passed_stop(s->p);
 }
@@ -189,13 +189,15 @@ static bool is_short_step(const struct scene *s)
 static void write_outcome(const struct scene *s, struct buf *out)
 {
 	const struct shell *sh = player_shell(s->p);
-	bool is_of_step = sh->account.command.start_event >= s->mark.events;
+	bool is_of_step = sh->account.command.step_event >= s->mark.events;
+	bool is_unfinished = sh->held || sim_pending(s->w);
+	bool is_continued = is_unfinished && player_command_row(s->p) == &cmd_step;
 
-	if (is_of_step && sh->account.command.error.text.n) {
+	if (is_of_step && sh->account.command.error.text.n && !is_continued) {
 		buf_puts(out, "! ");
 		write_narrative(s, out);
 		put_whatif_hint(s, out);
-	} else if (sh->held || sim_pending(s->w)) {
+	} else if (is_unfinished) {
 		event_story_write(out, s->p);
 	} else if (is_short_step(s)) {
 		event_story_write(out, s->p);

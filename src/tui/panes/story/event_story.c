@@ -2,7 +2,6 @@
 
 #include "base/minmax.h"
 #include "base/text.h"
-#include "sim/cluster/sim.h"
 #include "tui/model/caption/caption.h"
 
 /* Goes back from record `end` over the command's records that are not older than that event and time. */
@@ -34,29 +33,13 @@ bool event_story_has_passed_stop(const struct player *p)
 	       CAPTION_STOP;
 }
 
-/* Returns the end of the records that are more than routine, among those from `first` on. */
-static uint64_t end_of_news(const struct trace *t, uint64_t first)
-{
-	uint64_t end = t->end;
-
-	while (end > first && caption_highest_rank(t, end - 1, end) < CAPTION_DETAIL)
-		end--;
-	return end;
-}
-
 void event_story_write(struct buf *out, const struct player *p)
 {
 	const struct trace *t = player_trace(p);
 	const struct world *w = player_world(p);
 	struct player_mark mark = player_command_mark(p);
 	uint64_t of_instant = first_record_since(p, t->end, 0, w->now_ms);
-	uint64_t first = first_record_of_event(p), end = t->end, news = end_of_news(t, of_instant);
-	bool is_over = !player_at(p).event && !sim_pending(w);
-
-	if (is_over && news > of_instant && news <= first) {
-		end = news;
-		first = first_record_since(p, end, trace_get(t, end - 1)->event, 0);
-	}
+	uint64_t first = first_record_of_event(p);
 	bool tells_time = w->now_ms > mark.ms && first >= of_instant &&
 			  caption_highest_rank(t, of_instant, first) < CAPTION_STOP;
 
@@ -65,7 +48,7 @@ void event_story_write(struct buf *out, const struct player *p)
 		time_put_clock(out, w->now_ms);
 		buf_puts(out, ". ");
 	}
-	if (caption_write_event(out, t, first, end) != CAPTION_NONE)
+	if (caption_write_event(out, t, first, t->end) != CAPTION_NONE)
 		return;
 	if (tells_time)
 		buf_puts(out, "The timers count down.");
@@ -73,4 +56,6 @@ void event_story_write(struct buf *out, const struct player *p)
 		buf_puts(out, "This event is routine, like a timer's tick or a heartbeat.");
 	else
 		buf_puts(out, "The simulation is stopped before its next event.");
+	if (player_shell(p)->held && !player_at(p).event)
+		buf_puts(out, " `step command` runs to the end of the command.");
 }

@@ -4,8 +4,7 @@
 
 #include "session/player/view.h"
 
-/* Appends the caption of the newest event, after the time if that has changed since the last stop.
- * Once a command has ended and nothing is due, it skips the routine events at its end. */
+/* Appends the caption of the newest event, after the time if that has changed since the last stop. */
 void event_story_write(struct buf *out, const struct player *p);
 /* Returns true if the command has passed a stop before its newest event. */
 bool event_story_has_passed_stop(const struct player *p);
