@@ -383,6 +383,19 @@ static unsigned responding_member(const struct world *w, const struct call *call
 		   : world_counters_member(w);
 }
 
+/* The store of a member that could not serve its client must not hide what the step has written. */
+static unsigned shown_member(const struct reader *r, const struct call *call)
+{
+	unsigned member = responding_member(r->w, call, r->t->watcher);
+	unsigned newest = world_counters_member(r->w);
+	int64_t before = player_mark(r->p).rev;
+	bool is_serving = call && !(call->response && call->response->error);
+	bool lacks_writes = world_member(r->w, member)->store.current_rev <= before &&
+			    world_member(r->w, newest)->store.current_rev > before;
+
+	return lacks_writes && !is_serving ? newest : member;
+}
+
 void touch_read(struct touch *t, struct player *p, const struct touch_query *q)
 {
 	struct reader r = {.t = t, .p = p, .w = player_world(p), .trace = player_trace(p)};
@@ -394,7 +407,7 @@ void touch_read(struct touch *t, struct player *p, const struct touch_query *q)
 	r.first = t->partial ? oldest : q->first_record;
 	read_subjects(&r, q->renews);
 	t->member = q->member || q->call ? q->member : restored_member(&r);
-	t->member = t->member ? t->member : responding_member(r.w, q->call, t->watcher);
+	t->member = t->member ? t->member : shown_member(&r, q->call);
 	r.store = &world_member(r.w, t->member)->store;
 
 	if (reads)

@@ -1,5 +1,6 @@
 #include "tui/screen/free_play_claims.h"
 
+#include "commands/simulator/rows.h"
 #include "tui/diagrams/sequence.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/parts.h"
@@ -61,7 +62,7 @@ static struct row_claim claim_of_store(const struct scene *s, bool is_subject)
  * explains an error. */
 static bool is_query(const struct scene *s)
 {
-	if (player_shell(s->p)->exit_status)
+	if (player_shell(s->p)->exit_status || player_command_row(s->p) == &cmd_stepping)
 		return false;
 	return s->call ? !request_is_write(s->call->req) : s->w->events == s->mark.events;
 }

@@ -5,6 +5,7 @@
 #include "kube/components/api.h"
 #include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
+#include "session/player/forecast.h"
 #include "tui/diagrams/motion.h"
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
@@ -155,6 +156,7 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 	s->is_free_play = !s->outline.is_script && !s->kube && !v->clients &&
 			  !s->w->sole_endpoint && !observation_of(s->w);
 	s->call = call_of_step(s);
+	s->is_quiet = !s->call && happening_of_command(player_shell(p)) == HAPPENS_NOTHING;
 	s->subject = subject_of(s);
 	read_step(s);
 	read_selection(s);

@@ -123,6 +123,22 @@ static void assert_newest_moment_is_drawn(struct rig *r)
 	sequence_free(&q);
 }
 
+static void a_quiet_wait_shows_its_keep_alives(void **state)
+{
+	static const struct expectation cases[] = {
+	    {"lease grant 9; lease keep-alive 1 &; wait 15", {"lease 1 renewed"}},
+	    {"lease grant 9; lease keep-alive 1 &; wait 1", {"lease 1 renewed"}},
+	    {"lock m --ttl=6 &; wait 5", {"lease 1 renewed"}},
+	    {"lease grant 3; lease keep-alive 1 &; stepping on; wait 15; step command; stepping "
+	     "off",
+	     {"lease 1 renewed"}},
+	    {"lease grant 9; lease keep-alive 1 &; kill S1; wait 15", {"LEADER, term 2"}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		expect_picture(&cases[i], 80, 24);
+}
+
 static void stepping_shows_the_newest_event(void **state)
 {
 	struct rig r;
@@ -156,6 +172,7 @@ int main(void)
 	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
+	    cmocka_unit_test(a_quiet_wait_shows_its_keep_alives),
 	    cmocka_unit_test(stepping_shows_the_newest_event),
 	};
 
