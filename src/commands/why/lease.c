@@ -4,10 +4,12 @@
 #include "base/plural.h"
 #include "base/text.h"
 #include "commands/etcdctl/recipe.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/simulator/interrupt.h"
 #include "commands/why/unapplied_expiry.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/background.h"
+#include "shell/interpreter/labels.h"
 #include "shell/output/lease_time.h"
 #include "sim/cluster/client/obstacle.h"
 
@@ -16,7 +18,7 @@ static void put_existing(struct buf *out, const struct lessor *l)
 	enum { SHOWN = 5 };
 
 	if (l->leases.n == 0) {
-		buf_puts(out, " No lease exists now. `lease grant` creates one.");
+		buf_puts(out, " There are no leases. `lease grant` creates one.");
 		return;
 	}
 	buf_puts(out, " Existing leases:");
@@ -191,6 +193,22 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 	return true;
 }
 
+/* A `lock` or `elect` must start again instead, with a new lease. */
+static void put_renewal_advice(struct buf *out, const struct shell *s, const struct call *failed)
+{
+	const struct label *label = label_of(s, failed);
+	int64_t lease = failed->req->keep_alive.id;
+
+	if (!label || label->row != &cmd_lease_keep_alive || why_lease_is_renewed(s, lease))
+		return;
+	if (!unapplied_expiries_find(s, lease, 0).pending.count)
+		buf_printf(
+		    out,
+		    "To stay alive under such a leader, it needs a new `lease keep-alive %" PRIx64
+		    " &`. ",
+		    (uint64_t)lease);
+}
+
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
@@ -211,6 +229,8 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 			   : live->keys.n   ? " and its key"
 					    : "",
 			   live->keys.n ? "" : "s");
+	if (live && c)
+		put_renewal_advice(out, s, c);
 }
 
 static void put_not_found(struct buf *out, const struct account *a, const struct lessor *lessor,

@@ -9,17 +9,18 @@ static const char *end_name(unsigned address)
 	return address == LINK_CLIENT ? "the client" : address_name(address);
 }
 
-static unsigned put_members(struct buf *out, unsigned listed, uint16_t members, const char *state)
+static unsigned put_members(struct buf *out, unsigned listed, uint16_t members, const char *prefix,
+			    const char *state)
 {
 	for (unsigned i = 1; i <= MEMBERS_MAX; i++)
 		if (members >> i & 1) {
-			buf_printf(out, "%sS%u %s", listed ? ", " : "", i, state);
+			buf_printf(out, "%s%sS%u %s", listed ? ", " : "", prefix, i, state);
 			listed++;
 		}
 	return listed;
 }
 
-/* " (S2 down, S3 cut off)" */
+/* " (S2 down, link to S3 cut)" */
 static void put_missing_voters(struct buf *out, const struct world *w, struct obstacle o)
 {
 	unsigned listed = 0;
@@ -29,11 +30,11 @@ static void put_missing_voters(struct buf *out, const struct world *w, struct ob
 		if (world_member(w, i)->condition == MEMBER_UNSTARTED)
 			unstarted |= (uint16_t)(o.down & 1U << i);
 	buf_puts(out, " (");
-	listed = put_members(out, listed, o.down ^ unstarted, "down");
-	listed = put_members(out, listed, unstarted, "not started");
-	listed = put_members(out, listed, o.paused, "paused");
-	listed = put_members(out, listed, o.cut_off, "cut off");
-	put_members(out, listed, o.slow, "slow");
+	listed = put_members(out, listed, o.down ^ unstarted, "", "down");
+	listed = put_members(out, listed, unstarted, "", "not started");
+	listed = put_members(out, listed, o.paused, "", "paused");
+	listed = put_members(out, listed, o.cut_off, "link to ", "cut");
+	put_members(out, listed, o.slow, "", "slow");
 	buf_putc(out, ')');
 }
 

@@ -29,7 +29,8 @@ static bool put_abandoned_lease(struct buf *out, const struct shell *s)
 	const struct call *newest = s->account.failures[0];
 
 	if (!newest || newest->req->kind != REQ_LEASE_KEEP_ALIVE ||
-	    newest->ending != ENDED_BY_DEADLINE)
+	    newest->ending != ENDED_BY_DEADLINE ||
+	    why_lease_is_renewed(s, newest->req->keep_alive.id))
 		return false;
 	for (size_t i = 0; i < s->bg.n; i++)
 		if (s->bg.v[i]->command == newest->command)

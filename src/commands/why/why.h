@@ -129,7 +129,7 @@ void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
  * and returns false, if that clock is right. */
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);
 /* For a lease that its client has given up, appends what blocked the keep-alives, the faults in
- * force, and that the lease remains if it does. */
+ * force, and, if the lease remains, how to keep it. */
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease);
 
 /* Appends the state of a watcher: what it watches and whether it is synced, or why it gets no

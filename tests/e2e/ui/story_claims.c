@@ -1154,7 +1154,7 @@ static const struct {
      was_absent},
     {"It keeps lease " ID, lease_exists},
     {"Existing leases: " ID, lists_leases},
-    {"No lease exists now()", lists_leases},
+    {"There are no leases()", lists_leases},
     {N " (watchers were canceled|commands failed|commands stopped)", output_has_lines},
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
@@ -1169,7 +1169,8 @@ static const struct {
      "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
      NULL},
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
-     "remains? until a leader|A write to .* has not been committed|No leader can be elected|It is "
+     "remains? until a leader|To stay alive|A write to .* has not been committed|No leader can be "
+     "elected|It is "
      "waiting for "
      "a member|It missed no event|It awaits an fsync|A later keep-alive, sent|Progress notif|A "
      "put without --lease|Only a put with --lease)",

@@ -9,7 +9,13 @@ struct result_case {
 	const char *expected[3], *forbidden;
 };
 
-enum source { FROM_STORY, FROM_SCREEN };
+enum source { FROM_STORY, FROM_WHY, FROM_SCREEN };
+
+static void write_why(struct buf *out, struct rig *rig)
+{
+	rig_type(rig, "why");
+	buf_put_bytes(out, player_output(rig->p));
+}
 
 static void check_case(const struct result_case *c, enum source source)
 {
@@ -21,6 +27,8 @@ static void check_case(const struct result_case *c, enum source source)
 	rig_draw(&rig, 100, source == FROM_STORY ? 30 : 50);
 	if (source == FROM_STORY)
 		commentary_put(&rig.s, &text);
+	else if (source == FROM_WHY)
+		write_why(&text, &rig);
 	else
 		buf_puts(&text, buf_str(&rig.picture));
 	for (size_t i = 0; i < 3 && c->expected[i]; i++)
@@ -87,6 +95,58 @@ static void results_come_before_their_causes(void **state)
 
 	(void)state;
 	check_cases(cases, FROM_STORY);
+}
+
+#define GIVEN_UP "lease grant 8; put a 1 --lease=1; lease keep-alive 1 &; kill S2 S3; wait 15"
+
+static void a_wait_tells_what_holds_a_background_command(void **state)
+{
+	static const struct result_case cases[] = {
+	    {"lease grant 8; lease keep-alive 1 --endpoints=S3 &; partition S3; wait 5",
+	     {"r2 is waiting", "S3 is cut off"},
+	     NULL},
+	    {"lease grant 9; lease keep-alive 1 --endpoints=S2 &; pause S2; wait 4",
+	     {"r2 is waiting", "S2 is paused"},
+	     NULL},
+	    {"kill S3; partition S1; put a 1 &; wait 0.5",
+	     {"r1 is waiting", "(S3 down, link to S2 cut)"},
+	     NULL},
+	    {"lease grant 8; lease keep-alive 1 &; kill S3; wait 5", {"5 s passed"}, "waiting"},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_STORY);
+}
+
+static void an_abandoned_lease_needs_a_new_keep_alive(void **state)
+{
+	static const struct result_case cases[] = {
+	    {GIVEN_UP, {"needs a new `lease keep-alive 1 &`"}, NULL},
+	    {GIVEN_UP "; restart S2; wait 3", {"needs a new `lease keep-alive 1 &`"}, NULL},
+	    {GIVEN_UP "; restart S2; wait 3; lease keep-alive 1 &", {"has failed"}, "gave up"},
+	    {GIVEN_UP "; restart S2; wait 20", {"expired"}, "needs a new"},
+	    {"lock m --ttl=8 &; kill S2 S3; wait 15", {"gave up"}, "needs a new"},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_WHY);
+}
+
+static void an_expiry_is_drawn_in_a_store_that_has_it(void **state)
+{
+	static const struct result_case cases[] = {
+	    {LEASED_KEY WATCH_S3 "partition S3; wait 9", {"STORE of S1  revision 3"}, NULL},
+	    {WATCH_S3 LOCK_PASSES, {"STORE of S1  revision 4"}, NULL},
+	    {ALMOST_EXPIRED "partition S3; put b 1 --endpoints=S3",
+	     {"STORE of S1  revision 3"},
+	     NULL},
+	    {LEASED_KEY "partition S3; wait 9; get a --endpoints=S3 --consistency=s",
+	     {"STORE of S3  revision 2"},
+	     NULL},
+	    {0}};
+
+	(void)state;
+	check_cases(cases, FROM_SCREEN);
 }
 
 static void an_expiry_is_told_as_a_write(void **state)
@@ -213,6 +273,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(results_come_before_their_causes),
+	    cmocka_unit_test(a_wait_tells_what_holds_a_background_command),
+	    cmocka_unit_test(an_abandoned_lease_needs_a_new_keep_alive),
+	    cmocka_unit_test(an_expiry_is_drawn_in_a_store_that_has_it),
 	    cmocka_unit_test(an_expiry_is_told_as_a_write),
 	    cmocka_unit_test(the_panes_agree_with_story),
 	    cmocka_unit_test(story_tells_only_news_and_tells_it_once),

@@ -78,6 +78,10 @@ SCENARIOS = {
                            r"get k; = ^$"),
     "renewed-again": (3, r"lease grant 5; put k v --lease=1; lease keep-alive 1 &; kill r3; ? `[^`]*` renews it again; wait 7; "
                          r"get k; = ^k\nv"),
+    "renewed-after-outage": (3, r"lease grant 8; put k v --lease=1; lease keep-alive 1 &; kill S2 S3; wait 15; restart S2; wait 4; "
+                                r"? needs a new `.*?`; wait 15; get k; = ^k\nv"),
+    "abandoned-in-outage": (3, r"lease grant 8; put k v --lease=1; lease keep-alive 1 &; kill S2 S3; wait 15; restart S2; wait 4; "
+                               r"? needs a new; wait 15; get k; = ^$"),
 }
 
 

@@ -494,6 +494,24 @@ static void tell_abandoned_lease(struct narrator *n)
 	n->told.outage = true;
 }
 
+/* The newest background command that a `wait` has not freed.  `why` lists them itself. */
+static void tell_blocked_client(struct narrator *n)
+{
+	enum { JOBS_READ = 32 }; /* bounds the cost of a frame */
+	size_t count = n->sh->bg.n;
+
+	if (n->is_for_why || n->account->command.start.row != &cmd_wait)
+		return;
+	for (size_t i = count; i > 0 && count - i < JOBS_READ; i--) {
+		const struct job *j = n->sh->bg.v[i - 1];
+
+		if (j->number && why_job_obstacle(n->sh, j).kind) {
+			why_job_waits(n->out, n->sh, j);
+			return;
+		}
+	}
+}
+
 void tell_cluster_changes(struct narrator *n)
 {
 	if (!n->is_for_why || n->account->command.start.row->group != GROUP_FAULTS) {
@@ -512,7 +530,8 @@ void tell_details(struct narrator *n)
 	    tell_late_commit,	   tell_lost_write,    tell_client_causes, tell_abandoned_lease,
 	    tell_next_step,	   tell_expiry_causes, tell_lock_change,   tell_watch_advice,
 	    tell_resume,	   tell_repair,	       tell_events,	   tell_missed_events,
-	    tell_restarted_leases, tell_compaction,    tell_other_writes,  tell_ended_client};
+	    tell_restarted_leases, tell_compaction,    tell_other_writes,  tell_ended_client,
+	    tell_blocked_client};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);
