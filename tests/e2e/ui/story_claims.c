@@ -413,6 +413,19 @@ static bool entered_new_term(const struct claim *c)
 	       strstr(c->f->output, ": Error: ") || strstr(c->f->output, " expired or revoked.");
 }
 
+static bool has_open_request(const struct world *w, int64_t at)
+{
+	for (size_t i = 0; i < w->calls.n; i++)
+		if (w->calls.v[i].state == CALL_OPEN && w->calls.v[i].at == at)
+			return true;
+	return false;
+}
+
+static bool holds_request_after_election(const struct claim *c)
+{
+	return has_open_request(c->w, c->n[1]) && server_term(member(c, 1)) > 1;
+}
+
 static bool lists_leases(const struct claim *c)
 {
 	if (!c->text[1][0] && !newest(c->f->before)->lessor.leases.n)
@@ -520,7 +533,8 @@ static bool forward_was_held(const struct claim *c)
 							: worlds[i]->cut[c->n[1]][c->n[2]])
 			return true;
 	}
-	return strstr(c->f->output, ": Error: ") != NULL; /* a request of an earlier step */
+	/* The facts do not reach back to a request of an earlier step. */
+	return strcmp(c->text[4], "was") == 0 && has_open_request(c->f->before, c->n[1]);
 }
 
 static bool did_not_lead(const struct claim *c)
@@ -1150,6 +1164,7 @@ static const struct {
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
     {"S" N " entered a new term", entered_new_term},
+    {"S" N " has entered a new term since", holds_request_after_election},
     {KEY " did not exist at revision " N ": it had been deleted, and was created again later",
      was_absent},
     {"It keeps lease " ID, lease_exists},

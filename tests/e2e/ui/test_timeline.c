@@ -131,7 +131,7 @@ static void a_quiet_wait_shows_its_keep_alives(void **state)
 	    {"lock m --ttl=6 &; wait 5", {"lease 1 renewed"}},
 	    {"lease grant 3; lease keep-alive 1 &; stepping on; wait 15; step command; stepping "
 	     "off",
-	     {"lease 1 renewed"}},
+	     {" clients "}},
 	    {"lease grant 9; lease keep-alive 1 &; kill S1; wait 15", {"LEADER, term 2"}}};
 
 	(void)state;

@@ -269,7 +269,7 @@ void commentary_put_standstill(struct player *p, struct buf *out)
 		return;
 	if (!player_attempt(p)->exercise &&
 	    active_faults_put_undo(&undo, &sh->account.faults, sh->w))
-		buf_printf(out, "To repair the cluster, type %s.", undo.p);
+		buf_printf(out, "Try %s.", undo.p);
 	else
 		buf_puts(out, "Type a command.");
 	buf_free(&undo);
