@@ -48,6 +48,7 @@ static void check_cases(const struct result_case *cases, enum source source)
 
 #define LEASED_KEY "lease grant 5; put a 1 --lease=1; "
 #define ALMOST_EXPIRED LEASED_KEY "wait 4.5; "
+#define LATE_REPLY "wait 6; net client S2 --delay=1s; put a 1 --endpoints=S2 &; wait 1.5; "
 #define WATCH_S3 "watch a --endpoints=S3; "
 #define LOCK_PASSES "lock m --ttl=5 --endpoints=S3 &; lock m --endpoints=S2 &; partition S3; wait 7"
 
@@ -60,6 +61,10 @@ static void results_come_before_their_causes(void **state)
 	    {"lock m --ttl=3 &; lock m &; lock n --ttl=3 &; lock n &; kill r1; kill r3; wait 5",
 	     {"Leases 1 and 3 expired", "passes to r4", "r2 got the lock"},
 	     NULL},
+	    {LATE_REPLY "member add S4 --peer-urls=http://127.0.0.1:42380; wait 1",
+	     {"r1 finished", "(2 of 3)"},
+	     NULL},
+	    {LATE_REPLY "member remove S3; wait 1", {"r1 finished", "(2 of 3)"}, NULL},
 	    {"elect e a &; elect e b &; interrupt r1",
 	     {"r1 finished. The election e passes to r2"},
 	     NULL},

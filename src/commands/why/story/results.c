@@ -85,7 +85,7 @@ void tell_revision_content(struct narrator *n, const struct mvcc *store, int64_t
 
 static void put_quorum_on_disk(struct narrator *n, const struct call *c)
 {
-	unsigned stored_on = c->progress.stored_on, voters = world_conf(n->w)->nvoters;
+	unsigned stored_on = c->progress.stored_on, voters = c->progress.nvoters;
 
 	if (!stored_on || voters < 2 || n->w->cfg.bugs)
 		return;

@@ -42,6 +42,7 @@ struct call_progress {
 
 	uint8_t author;	   /* the leader that has written the entry to its WAL; 0: none has */
 	uint8_t committer; /* the leader that has committed it; 0: none is known */
+	uint8_t nvoters;   /* how many voters that leader had then */
 	bool at_follower;  /* the member that it reached last did not lead */
 	/* Voters, with bit i for S(i). */
 	/* Those that the leader has counted for the entry or the read, perhaps itself. */

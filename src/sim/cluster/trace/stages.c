@@ -183,6 +183,7 @@ void stages_note_commit(struct world *w, const struct member *leader, uint64_t b
 		if (p && !stage_is_passed(p, STAGE_COMMIT)) {
 			pass(w, p, STAGE_COMMIT);
 			p->stored_on = voters;
+			p->nvoters = (uint8_t)server_conf(leader)->nvoters;
 			p->committer = (uint8_t)leader->number;
 		}
 	}
