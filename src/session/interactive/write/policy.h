@@ -13,9 +13,9 @@
 
 /* Returns true if rule 2 allows writing `path`.  Otherwise `err` says why not. */
 bool script_may_write(const char *path, struct buf *err);
-/* Notes that the session has just written this file.  If rule 2 protects the file and s->keeps_work
- * is set, it also saves a digest of the content for later sessions, and ignores a failure to do
- * so. */
+/* Notes that the session has just written this file.  If rule 2 protects the file and the session
+ * keeps a journal, it also saves a digest of the content for later sessions, and ignores a failure
+ * to do so. */
 void session_wrote_file(struct session *s, const char *path);
 /* Returns the export format that a file's extension names, such as "txt", or NULL if it is
  * unknown. */

@@ -14,8 +14,8 @@
 
 struct session_recording {
 	struct buf path; /* empty: nothing is being recorded */
-	/* The branch's name and the session's and player's values, as of the last write.  If one of
-	 * these five differs from its present value, appending cannot bring the file up to date. */
+	/* Copies of the session's and the player's state at the last write.  If the state has changed
+	 * since, the file must be written again, because appending cannot bring it up to date. */
 	char branch[24];
 	unsigned loads, chosen_version;
 	uint64_t interrupts, rewrites;
@@ -33,7 +33,7 @@ struct session_recording {
 /* Frees the paths in r.  It does not write the file or reset the other fields. */
 void recording_free(struct session_recording *r);
 /* Ends any current recording, and starts one in `path`.  On failure returns false, with a message
- * in `err`. */
+ * in `err`.  The earlier recording has then ended, unless it could not be completed. */
 bool session_begin_recording(struct session *s, const char *path, struct buf *err);
 /* Completes the file and ends the recording, if there is one.  On failure returns false, with a
  * message in `err`, and the recording continues. */
