@@ -61,8 +61,6 @@ void player_clock_stop(struct player *p)
 	branch_remove_last(p->b);
 	if (ms)
 		player_wait(p, ms);
-	if (p->stage.sh->held) /* stepping is on */
-		player_add_step_of_time(p, BYTES("step command"));
 }
 
 enum clock_state player_clock(const struct player *p)

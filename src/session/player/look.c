@@ -2,6 +2,7 @@
 #include "session/player/state.h"
 #include "base/text.h"
 #include "session/exercise/notes.h"
+#include "sim/cluster/sim.h"
 
 #include <stdio.h>
 
@@ -42,9 +43,32 @@ static struct player_position begun_at(const struct player *p)
 	return (struct player_position){p->at.input, p->at.event ? p->at.event : p->under_way};
 }
 
+bool player_has_finished_stepping(const struct player *p)
+{
+	const struct shell *sh = p->stage.sh;
+
+	if (p->b->script || p->under_way || sh->held || sim_pending(sh->w))
+		return false;
+	return account_is_continued(&sh->account) &&
+	       sh->account.command.step_number == sh->commands;
+}
+
+/* Returns the input of the account's command, or the oldest input that the trace still holds. */
+static const struct input *continued_input(const struct player *p)
+{
+	uint32_t command = p->stage.sh->account.command.start.number;
+	size_t oldest = branch_step_begin(p->b, player_first_traced(p)).input;
+	size_t i = p->at.input - 1;
+
+	while (i > oldest && p->b->inputs.v[i]->mark.commands >= command)
+		i--;
+	return p->b->inputs.v[i];
+}
+
 struct player_mark player_mark(const struct player *p)
 {
-	const struct input *first = player_marked(p, begun_at(p));
+	const struct input *first =
+	    player_has_finished_stepping(p) ? continued_input(p) : player_marked(p, begun_at(p));
 
 	return first ? first->mark : player_look(p);
 }

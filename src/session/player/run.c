@@ -12,6 +12,7 @@
  * beginning of the step.
  */
 #include "session/player/state.h"
+#include "commands/simulator/rows.h"
 
 #include <stdlib.h>
 
@@ -389,12 +390,27 @@ static uint64_t work_at(const struct player *p, struct player_position at)
 	return p->b->inputs.v[at.input]->work + at.event;
 }
 
-enum { STEPS_TRACED = 32 };
+enum { STEPS_TRACED = STEPS_TRACED_MAX / 2 };
+
+/* In free play, goes back from step k over `step` commands, towards the command that they continue. */
+static size_t start_of_stepping(const struct player *p, size_t k)
+{
+	size_t first = k;
+
+	for (; !p->b->script && first > 1 && k - first < STEPS_TRACED; first--) {
+		const struct command_facts *facts =
+		    player_input_facts(p, branch_step_begin(p->b, first).input);
+
+		if (!facts || facts->row != &cmd_step)
+			break;
+	}
+	return first;
+}
 
 size_t player_traced_from(const struct player *p, struct player_position at)
 {
-	size_t now = branch_step(p->b, at),
-	       k = now ? (now - 1) / STEPS_TRACED * STEPS_TRACED + 1 : 0;
+	size_t now = branch_step(p->b, at);
+	size_t k = now ? start_of_stepping(p, (now - 1) / STEPS_TRACED * STEPS_TRACED + 1) : 0;
 	size_t first = k ? branch_step_begin(p->b, k).input : 0;
 
 	for (size_t i = at.input + (at.event > 0); i > first; i--)

@@ -39,6 +39,9 @@ const struct trace *player_trace(const struct player *p);
 /* Returns a summary of the recent trace, including earlier steps.  The call brings it up to
  * date. */
 const struct recent *player_recent(struct player *p);
+/* Returns true in free play if the last `step` has finished a command, and no event is due. */
+bool player_has_finished_stepping(const struct player *p);
+/* Returns the current step's mark; if player_has_finished_stepping, that of the whole command. */
 struct player_mark player_mark(const struct player *p);
 /* Returns the counters at the start of the step's newest command; player_mark if it has begun none. */
 struct player_mark player_command_mark(const struct player *p);
@@ -50,8 +53,9 @@ struct player_position player_at(const struct player *p);
 struct player_position player_end(const struct player *p);
 size_t player_step_number(const struct player *p); /* 0: before the first step */
 size_t player_steps(const struct player *p);	   /* 0: free play */
-/* The trace holds the records of the current step and of some before it: back to every 32nd step,
- * or to the start of the cluster.  Returns the first of these steps. */
+enum { STEPS_TRACED_MAX = 64 };
+/* The trace holds the records of the current step and of some before it: back to every 32nd step, or to
+ * the command that this step continues, or to the start of the cluster.  Returns the first of these steps. */
 size_t player_first_traced(const struct player *p);
 /* Returns the number of the first trace record of step k. */
 uint64_t player_step_record(const struct player *p, size_t k);

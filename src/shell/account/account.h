@@ -173,6 +173,11 @@ void account_read(struct account *a, const struct world *w);
 /* Adds a copy of `result`, dated now, to the command's results. */
 void account_add_result(struct account *a, const struct world *w, struct client_result result);
 
+/* Returns true if a `step` has continued the command. */
+static inline bool account_is_continued(const struct account *a)
+{
+	return a->command.step_number != a->command.start.number;
+}
 /* Returns the latest record of that effect during the command; NULL if there was none. */
 const struct trace_record *account_effect(const struct account *a, enum effect_kind kind);
 /* Returns the command's oldest open request; NULL if it has none. */

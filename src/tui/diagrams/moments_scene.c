@@ -5,7 +5,7 @@
 #include "tui/layout/scene.h"
 #include "tui/model/entry.h"
 
-enum { STARTS_MAX = 33 };
+enum { STARTS_MAX = STEPS_TRACED_MAX + 1 };
 
 /* What a record makes of its member's line. */
 static enum lifeline line_after(const struct trace_record *r)

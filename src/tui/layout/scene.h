@@ -53,10 +53,10 @@ static inline bool scene_is_new(const struct scene *s, uint64_t event)
 	return event > s->mark.events;
 }
 
-/* Whether the user moves by events: under `stepping on`, or inside a command. */
+/* Whether the user moves by events: inside a command, or under `stepping on` until one has finished. */
 static inline bool scene_is_stepping(const struct scene *s)
 {
-	return s->w->cfg.stepping ||
+	return (s->w->cfg.stepping && !player_has_finished_stepping(s->p)) ||
 	       (player_inputs_begun(s->p) != player_at(s->p).input && !player_clock(s->p));
 }
 

@@ -37,7 +37,8 @@ static const struct call *reply_newest_call(const struct shell *sh)
 	return NULL;
 }
 
-/* A command that asks several members goes on after a failure.  Once it has failed, that call is shown. */
+/* A command that asks several members goes on after a failure.  Once it has failed, that call is shown,
+ * also if a background command has made later ones. */
 static const struct call *deciding_call(const struct shell *sh, const struct call *newest)
 {
 	const struct account *a = &sh->account;
@@ -45,7 +46,9 @@ static const struct call *deciding_call(const struct shell *sh, const struct cal
 	    a->command.error.text.n ? account_request(a, sh->w) : account_background_failure(a);
 	bool has_failed = own && own->response && own->response->error;
 
-	if (!newest || !has_failed || own->command != newest->command)
+	if (!newest || !has_failed)
+		return newest;
+	if (!a->command.error.text.n && own->command != newest->command)
 		return newest;
 	const struct call *failed = world_call(sh->w, own->id);
 

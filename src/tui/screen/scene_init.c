@@ -97,8 +97,9 @@ static const struct call *call_of_step(const struct scene *s)
 		return NULL;
 	bool checks_queue = call->req->kind == REQ_RANGE && call->state == CALL_DONE &&
 			    label_of(player_shell(s->p), call)->row->holds;
+	bool is_whole = !s->w->cfg.stepping || player_has_finished_stepping(s->p);
 
-	return checks_queue && s->is_free_play && !s->w->cfg.stepping ? NULL : call;
+	return checks_queue && s->is_free_play && is_whole ? NULL : call;
 }
 
 /* What time has brought comes before the subject of the newest command that has one. */

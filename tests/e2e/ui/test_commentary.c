@@ -413,9 +413,8 @@ static void a_step_after_the_response_is_at_no_stage(void **state)
 	(void)state;
 	play(&r, &reply);
 	assert_true(rig_shows(&r, "►REPLY◄"));
-	rig_type(&r, "step command");
-	rig_draw(&r, 80, 24);
-	assert_true(rig_shows(&r, "reply√"));
+	rig_type(&r, "step");
+	assert_contains(rig_draw(&r, 80, 24), "reply√");
 	assert_null(strstr(rig_row(&r, r.s.l.path), "◄"));
 	rig_close(&r);
 }

@@ -3,6 +3,7 @@
 
 #include "tui/diagrams/sequence.h"
 #include "tui/panes/parts.h"
+#include "tui/screen/stops.h"
 
 /* At 80x24 this leaves the timeline two rows. */
 #define CROWDED "put a 1; put b 1; put c 1; watch a; lease grant 60; "
@@ -123,6 +124,46 @@ static void assert_newest_moment_is_drawn(struct rig *r)
 	sequence_free(&q);
 }
 
+static void background_requests_do_not_hide_a_failure(void **state)
+{
+	static const struct expectation cases[] = {
+	    {"lease grant 6; lease keep-alive 1 &; kill S1; put a 2",
+	     {"─ forward ─", "5 s │ client timeout"}},
+	    {"lock m --ttl=3 --endpoints=S3 &; lock m --endpoints=S2 &; watch a --endpoints=S3; "
+	     "partition S3; put a 1 --endpoints=S3",
+	     {"×forward", "5 s │ client timeout"}},
+	    {"lock m --ttl=3 &; partition S3; get a --endpoints=S3",
+	     {"─ get ─", "×ReadIn", "5 s │ client timeout"}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		expect_picture(&cases[i], 80, 24);
+}
+
+/* The trace is cut at every 32nd step, which may fall among the presses. */
+static void a_stepped_failure_ends_with_its_whole_timeline(void **state)
+{
+	(void)state;
+	for (int earlier = 0; earlier < 40; earlier += 5) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		for (int i = 0; i < earlier; i++)
+			rig_type(&r, "get a");
+		rig_type_each(&r, "kill S1; stepping on; put a 2");
+		while (stop_next(r.p))
+			continue;
+		const char *picture = rig_draw(&r, 80, 24);
+
+		assert_contains(picture, "×FORWARD");
+		assert_contains(picture, "─ put ─");
+		assert_contains(picture, "─ forward ─");
+		assert_contains(picture, "LEADER, term 2");
+		assert_contains(picture, "│ client timeout");
+		rig_close(&r);
+	}
+}
+
 static void a_quiet_wait_shows_its_keep_alives(void **state)
 {
 	static const struct expectation cases[] = {
@@ -172,6 +213,8 @@ int main(void)
 	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
+	    cmocka_unit_test(background_requests_do_not_hide_a_failure),
+	    cmocka_unit_test(a_stepped_failure_ends_with_its_whole_timeline),
 	    cmocka_unit_test(a_quiet_wait_shows_its_keep_alives),
 	    cmocka_unit_test(stepping_shows_the_newest_event),
 	};
