@@ -202,11 +202,10 @@ static void put_renewal_advice(struct buf *out, const struct shell *s, const str
 	if (!label || label->row != &cmd_lease_keep_alive || why_lease_is_renewed(s, lease))
 		return;
 	if (!unapplied_expiries_find(s, lease, 0).pending.count)
-		buf_printf(
-		    out,
-		    "To stay alive under such a leader, it needs a new `lease keep-alive %" PRIx64
-		    " &`. ",
-		    (uint64_t)lease);
+		buf_printf(out,
+			   "Once there is a leader, keeping the lease needs a new `lease "
+			   "keep-alive %" PRIx64 " &`. ",
+			   (uint64_t)lease);
 }
 
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease)
@@ -267,15 +266,32 @@ static struct obstacle keep_alive_obstacle(const struct shell *s, int64_t lease)
 	return obstacle;
 }
 
+/* Returns the member that renewed the lease last; 0 if none has since its grant. */
+static unsigned renewing_member(const struct account *a, int64_t lease)
+{
+	for (const struct lease_change *c = a->leases.newest; c; c = c->previous) {
+		if (c->lease == lease && c->kind == LEASE_CHANGE_KEEP_ALIVE)
+			return c->member;
+		if (c->lease == lease && c->kind == LEASE_CHANGE_GRANT)
+			break;
+	}
+	return 0;
+}
+
 static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 {
 	struct obstacle obstacle = keep_alive_obstacle(s, lease);
+	unsigned member = renewing_member(&s->account, lease);
 
 	if (!why_lease_is_renewed(s, lease)) {
 		buf_puts(out, "No background command renews it. ");
 	} else if (obstacle.kind) {
 		buf_puts(out, "Its latest keep-alive has no response yet. ");
 		why_put_obstacle(out, s->w, obstacle, PRESENT);
+	} else if (member && member != world_leader(s->w)) {
+		buf_printf(out,
+			   "S%u renewed it last. The new leader, S%u, has had no keep-alive yet. ",
+			   member, world_leader(s->w));
 	} else {
 		buf_puts(out, "A background command sends keep-alives for it. ");
 	}

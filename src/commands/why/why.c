@@ -3,6 +3,7 @@
 
 #include "etcd/api/bug.h"
 #include "sim/invariants/check.h"
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 #include "shell/interpreter/labels.h"
@@ -137,11 +138,13 @@ static void explain_last(const struct shell *s, struct buf *out)
 {
 	const struct explanation *e = &s->explanation;
 	bool is_of_last = e->subject.n && is_of_last_command(s);
+	/* A write may have been committed later in the same instant. */
+	bool is_stepped_read = !e->is_error && account_is_continued(&s->account);
 	size_t start = out->n;
 	struct buf text = {0};
 
 	if (is_of_last)
-		put_explanation(s, out, e->ms < s->w->now_ms);
+		put_explanation(s, out, e->ms < s->w->now_ms || is_stepped_read);
 	explain_signs(s, out);
 	own_faults_explain(out, s->w);
 	if (affected_watcher(s))
@@ -168,6 +171,16 @@ static void put_leaderless_advice(struct buf *out, const struct shell *s,
 	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
 }
 
+static const struct job *find_job(const struct shell *s, uint64_t number)
+{
+	size_t position = 0;
+	const struct job *j = background_next(s, &position);
+
+	while (j && j->number != number)
+		j = background_next(s, &position);
+	return j;
+}
+
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */
 static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
 {
@@ -178,10 +191,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	    n > UINT32_MAX)
 		return false;
 	const struct watch_client *k = name.p[0] == 'w' ? world_watch(s->w, (uint32_t)n) : NULL;
-	const struct job *j = NULL;
+	const struct job *j = name.p[0] == 'r' ? find_job(s, n) : NULL;
 
-	for (size_t i = 0; name.p[0] == 'r' && i < s->bg.n; i++)
-		j = s->bg.v[i]->number == n ? s->bg.v[i] : j;
 	if (k) {
 		why_watcher(out, s, k);
 		why_put_unsent_keys(out, s->w, k);

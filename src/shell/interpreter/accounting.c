@@ -165,7 +165,10 @@ void accounting_update(struct shell *s)
 /* Makes room for the next error.  Returns false if the typed command's own error must stay. */
 static bool begin_error(struct shell *s, bool is_typed, uint64_t call)
 {
-	if (!is_typed && s->explanation.is_typed && s->explanation.command == running_command(s))
+	const struct explanation *e = &s->explanation;
+	bool has_stepped_on = account_is_continued(&s->account) && e->ms < s->w->now_ms;
+
+	if (!is_typed && e->is_typed && e->command == running_command(s) && !has_stepped_on)
 		return false;
 	if (s->error_is_unexplained && s->account.command.error.text.n &&
 	    !s->account.command.error.explained.p)

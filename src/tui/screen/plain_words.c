@@ -198,7 +198,8 @@ void plain_narrative(struct plain *t)
 
 	if (sh->account.command.step_event < player_mark(t->p).events || sim_pending(sh->w))
 		return;
-	if (!sh->account.command.error.text.n)
+	/* plain_error explains a failure, except after a `step`, which has succeeded itself. */
+	if (!sh->account.command.error.text.n || account_is_continued(&sh->account))
 		narrative_put(&b, sh, &(struct narrative_display){0});
 	else
 		narrative_put_rest(&b, sh);

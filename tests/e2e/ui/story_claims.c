@@ -1184,7 +1184,8 @@ static const struct {
      "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
      NULL},
     {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
-     "remains? until a leader|To stay alive|A write to .* has not been committed|No leader can be "
+     "remains? until a leader|Once there is a leader|A write to .* has not been committed|No "
+     "leader can be "
      "elected|It is "
      "waiting for "
      "a member|It missed no event|It awaits an fsync|A later keep-alive, sent|Progress notif|A "

@@ -191,7 +191,7 @@ static void write_outcome(const struct scene *s, struct buf *out)
 	const struct shell *sh = player_shell(s->p);
 	bool is_of_step = sh->account.command.step_event >= s->mark.events;
 	bool is_unfinished = sh->held || sim_pending(s->w);
-	bool is_continued = is_unfinished && player_command_row(s->p) == &cmd_step;
+	bool is_continued = is_unfinished && account_is_continued(&sh->account);
 
 	if (is_of_step && sh->account.command.error.text.n && !is_continued) {
 		buf_puts(out, "! ");
@@ -261,10 +261,12 @@ void commentary_put_standstill(struct player *p, struct buf *out)
 	bool lacks_quorum = narrative_lacks_quorum(sh->w);
 	struct buf undo = {0};
 
-	buf_puts(out, world_leader(sh->w) || sh->w->sole_endpoint
-			  ? "Nothing happens within a minute"
-			  : "No leader is elected within a minute");
-	buf_puts(out, lacks_quorum ? ": no member reaches a quorum. " : ". ");
+	if (lacks_quorum)
+		buf_puts(out, "No member reaches a quorum. ");
+	else if (world_leader(sh->w) || sh->w->sole_endpoint)
+		buf_puts(out, "Nothing happens within a minute. ");
+	else
+		buf_puts(out, "No leader is elected within a minute. ");
 	if (!lacks_quorum && put_distant_expiry(p, out))
 		return;
 	if (!player_attempt(p)->exercise &&

@@ -2,6 +2,8 @@
 
 #include "base/minmax.h"
 #include "base/text.h"
+#include "commands/simulator/rows.h"
+#include "shell/interpreter/job.h"
 #include "tui/model/caption/caption.h"
 
 /* Goes back from record `end` over the command's records that are not older than that event and time. */
@@ -36,7 +38,8 @@ bool event_story_has_passed_stop(const struct player *p)
 void event_story_write(struct buf *out, const struct player *p)
 {
 	const struct trace *t = player_trace(p);
-	const struct world *w = player_world(p);
+	const struct shell *sh = player_shell(p);
+	const struct world *w = sh->w;
 	struct player_mark mark = player_command_mark(p);
 	uint64_t of_instant = first_record_since(p, t->end, 0, w->now_ms);
 	uint64_t first = first_record_of_event(p);
@@ -56,6 +59,6 @@ void event_story_write(struct buf *out, const struct player *p)
 		buf_puts(out, "This event is routine, like a timer's tick or a heartbeat.");
 	else
 		buf_puts(out, "The simulation is stopped before its next event.");
-	if (player_shell(p)->held && !player_at(p).event)
-		buf_puts(out, " `step command` runs to the end of the command.");
+	if (sh->held && sh->fg->row == &cmd_wait && !player_at(p).event)
+		buf_puts(out, " `step command` runs to the end of the wait.");
 }
