@@ -66,16 +66,12 @@ uint64_t model_pos_of_rev(const struct model *m, int64_t rev)
 
 static size_t lease_place(const struct model *m, int64_t id)
 {
-	size_t lo = 0, hi = m->leases.n;
+	return ids_place(m->leases.v, m->leases.n, sizeof *m->leases.v, (uint64_t)id);
+}
 
-	while (lo < hi) {
-		size_t mid = (lo + hi) / 2;
-		if (m->leases.v[mid].id < id)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+void model_add_lease(struct model *m, struct model_lease l)
+{
+	vec_insert(&m->leases, lease_place(m, l.id), l);
 }
 
 struct model_lease *model_lease(const struct model *m, int64_t id)
@@ -337,12 +333,9 @@ static enum error grant(struct model *m, int64_t id, int64_t ttl, int64_t now_ms
 		return ERR_LEASE_TTL_TOO_LARGE;
 	if (model_lease(m, id))
 		return ERR_LEASE_EXISTS;
-	size_t i = lease_place(m, id);
 	struct model_lease l = {.id = id, .ttl = ttl < m->min_ttl ? m->min_ttl : ttl};
 	l.promised_ms = now_ms;
-	vec_push(&m->leases, l);
-	memmove(m->leases.v + i + 1, m->leases.v + i, (m->leases.n - i - 1) * sizeof l);
-	m->leases.v[i] = l;
+	model_add_lease(m, l);
 	return ERR_NONE;
 }
 

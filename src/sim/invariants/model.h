@@ -142,6 +142,8 @@ uint64_t model_pos_of_rev(const struct model *m, int64_t rev);
 /* Which branch does a transaction take? */
 bool model_txn_succeeds(const struct model *m, const struct txn_request *t, uint64_t pos);
 struct model_lease *model_lease(const struct model *m, int64_t id);
+/* Inserts a lease whose ID is not in use.  The leases are sorted by their IDs as unsigned numbers. */
+void model_add_lease(struct model *m, struct model_lease l);
 static inline const struct version *model_change(const struct model *m, uint64_t pos)
 {
 	return pvec_get(&m->changes, pos);

@@ -61,7 +61,7 @@ void model_take_lease(struct model *m, const struct lease *l)
 
 	for (size_t i = 0; i < l->keys.n; i++)
 		bytes_list_insert(&found.keys, m->heap, i, l->keys.v[i]);
-	vec_push(&m->leases, found);
+	model_add_lease(m, found);
 }
 
 void model_take_rest(struct model *m, const struct mvcc *s, const struct auth *a,
