@@ -30,7 +30,8 @@ $(foreach v,PREFIX DESTDIR bindir datadir mandir docdir bashdir zshdir,$(eval $(
 ifeq ($(origin INSTALL_DEPS),command line)
 $(if $(filter-out "" "yes" "no","$(INSTALL_DEPS)"),$(error invalid INSTALL_DEPS "$(INSTALL_DEPS)": expected yes or no))
 else ifneq ($(filter-out y yes true on 1,$(shell printf %s "$$INSTALL_DEPS" | tr A-Z a-z)),)
-export INSTALL_DEPS := no
+override INSTALL_DEPS := no
+export INSTALL_DEPS
 endif
 
 MAKEFLAGS += --no-print-directory --no-builtin-rules

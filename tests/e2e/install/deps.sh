@@ -85,6 +85,20 @@ for value in False OFF n; do
 	(export INSTALL_DEPS=$value && make_downloads V=)
 	is "downloads with INSTALL_DEPS=$value in the environment" "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
 done
+(export INSTALL_DEPS=false && make_downloads -e)
+is 'downloads with make -e' "$(grep -c 'forbids downloading' "$work/out") $(cat "$work/calls")" '2 '
+
+# These scripts find only the stand-ins, so they cannot download anything even if they try.
+ln -s "$(command -v mkdir)" "$machine/mkdir"
+env -i PATH="$machine" work="$work" INSTALL_DEPS=no tests/live/serve/clients/install.sh "$work/clients" >"$work/out" 2>&1
+is 'status without the clients' $? 1
+has "$work/out" 'INSTALL_DEPS=no forbids downloading them'
+: >"$work/clients/installed"
+env -i PATH="$machine" INSTALL_DEPS=no tests/live/serve/clients/install.sh "$work/clients"
+is 'status with the clients' $? 0
+env -i PATH="$machine" INSTALL_DEPS=no tests/e2e/install/fresh-root unstable >"$work/out" 2>&1
+has "$work/out" 'INSTALL_DEPS=no forbids'
+rm "$machine/mkdir"
 
 : >"$work/installed"
 deps run

@@ -3,6 +3,7 @@
 set -eu
 mkdir -p "$1" && cd "$1"
 [ ! -e installed ] || exit 0
+[ "${INSTALL_DEPS-}" != no ] || { echo "the Node and Python clients, Patroni and promtool are missing, and INSTALL_DEPS=no forbids downloading them" >&2 && exit 1; }
 for tool in apt-get npm curl openssl /usr/bin/python3; do
 	command -v $tool >/dev/null || { echo "make real-clients needs $tool" >&2 && exit 1; }
 done
