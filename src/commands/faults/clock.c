@@ -19,22 +19,25 @@ static const struct flag_row flags[CLOCK_FLAGS] = {
     [CLOCK_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --skew=0"},
 };
 
-/* Reads an unsigned number with at most six decimal places, in millionths.  A number above 1000,
+enum { PLACES_MAX = 6 };
+
+/* Reads an unsigned number in millionths, and counts its decimal places.  A number above 1000,
  * which is out of range both as a factor and as a percentage, is read as 1000. */
-static bool read_millionths(struct bytes w, int64_t *out)
+static bool read_millionths(struct bytes w, int64_t *out, size_t *places)
 {
 	struct decimal d;
 
-	if (!decimal_read(w, &d) || w.p[0] == '-' || d.places > 6)
+	if (!decimal_read(w, &d) || w.p[0] == '-')
 		return false;
 	double millionths = (d.value < 1000 ? d.value : 1000) * 1e6;
 
 	*out = llround(millionths);
+	*places = d.places;
 	return true;
 }
 
 /* "+10%", "-5%", "2x", "0.5x", "0". */
-static bool read_rate(struct bytes w, int64_t *rate_ppm)
+static bool read_rate(struct bytes w, int64_t *rate_ppm, size_t *places)
 {
 	bool minus = w.n && w.p[0] == '-', plus = w.n && w.p[0] == '+';
 	struct bytes rest = {w.p + (minus || plus), w.n - (minus || plus)};
@@ -43,10 +46,11 @@ static bool read_rate(struct bytes w, int64_t *rate_ppm)
 
 	if (bytes_is(rest, "0")) {
 		*rate_ppm = CLOCK_RIGHT;
+		*places = 0;
 		return true;
 	}
 	rest.n -= unit == '%' || unit == 'x';
-	if ((unit != '%' && (unit != 'x' || plus)) || !read_millionths(rest, &v))
+	if ((unit != '%' && (unit != 'x' || plus)) || !read_millionths(rest, &v, places))
 		return false;
 	if (minus)
 		v = -v;
@@ -58,6 +62,7 @@ static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct bytes skew = flag_bool(p, CLOCK_RESET) ? BYTES("0") : flag_text(p, CLOCK_SKEW);
 	int64_t rate_ppm;
+	size_t places;
 	unsigned m;
 
 	if (!command_arguments(s, j, p, 1, 1))
@@ -68,7 +73,7 @@ static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (skew.n == 0) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "clock needs --skew, as in `clock S%u --skew=+10%%`", m);
-	} else if (!read_rate(skew, &rate_ppm)) {
+	} else if (!read_rate(skew, &rate_ppm, &places)) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "invalid --skew \"%.*s\": expected a percentage such as +10%% or "
 			     "-5%%, a factor such as 2x, or 0",
@@ -77,6 +82,10 @@ static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "invalid --skew \"%.*s\": expected 0.1x to 10x, or -90%% to +900%%",
 			     (int)skew.n, skew.p);
+	} else if (places > PLACES_MAX) {
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "invalid --skew \"%.*s\": expected at most %d decimal places",
+			     (int)skew.n, skew.p, PLACES_MAX);
 	} else if (world_member(s->w, m)->condition == MEMBER_ABSENT) {
 		command_reject_non_member(s, j, m);
 	} else {

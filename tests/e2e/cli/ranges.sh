@@ -36,6 +36,9 @@ for skew in -1x 9999999999999x ${huge}x -$huge% 10.000001x "1$(printf %0400d 0).
 	rejects "clock S1 --skew=$skew" '0.1x to 10x'
 done
 rejects 'clock S1 --skew=+-5%' 'expected a percentage'
+for skew in 1.0000001x -0.0000001%; do
+	rejects "clock S1 --skew=$skew" 'at most 6 decimal places'
+done
 
 for n in 4294967297 $huge; do
 	rejects "kube on --nodes=$n" '0 to 100'
