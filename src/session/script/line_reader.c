@@ -260,6 +260,17 @@ static bool parse_all(struct line_reader *r, struct buf *err)
 	return true;
 }
 
+static void note_doubtful_password(struct line_reader *r, struct bytes line)
+{
+	struct password_doubts doubts = password_doubts_of(line);
+
+	r->note.lost_commands += doubts.commands;
+	if (doubts.commands)
+		line_list_add(&r->note.command_as_password, r->line);
+	if (doubts.are_prompts)
+		line_list_add(&r->note.prompts_as_password, r->line);
+}
+
 static bool read_shell_syntax(struct line_reader *r, struct bytes line, bool is_program,
 			      struct buf *err)
 {
@@ -268,8 +279,8 @@ static bool read_shell_syntax(struct line_reader *r, struct bytes line, bool is_
 
 	r->has_fronted = r->has_fronted || r->pasted.fronted;
 	r->has_prompts = r->has_prompts || r->pasted.prompted;
-	if (r->pasted.fronted && password_is_shell_command(line))
-		line_list_add(&r->note.command_as_password, r->line);
+	if (r->pasted.fronted)
+		note_doubtful_password(r, line);
 	if (is_split && parse_all(r, err))
 		return true;
 	r->is_misread = r->is_misread || !is_split || r->commands.v.n > 1 || r->pasted.fronted;

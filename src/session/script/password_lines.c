@@ -37,19 +37,33 @@ void password_pad(struct buf *text)
 		buf_putc(text, '\n');
 }
 
-bool password_is_shell_command(struct bytes text)
+/* Returns the lines of the password, which are empty if the command reads none. */
+static struct bytes lines_of(struct bytes text)
 {
 	struct extent e = {0};
 
 	if (!bytes_last(text, '\n'))
-		return false;
+		return BYTES("");
 	extent_wants_more(&e, text);
 	if (e.block < BLOCK_PASSWORD)
-		return false;
-	struct bytes rest = {text.p + e.head, text.n - e.head};
+		return BYTES("");
+	return (struct bytes){text.p + e.head, text.n - e.head};
+}
 
-	for (struct bytes line; bytes_split(&rest, '\n', &line);)
+struct password_doubts password_doubts_of(struct bytes text)
+{
+	struct password_doubts doubts = {0};
+	struct bytes rest = lines_of(text);
+	bool follows_prompt = false;
+
+	for (struct bytes line; bytes_split(&rest, '\n', &line);) {
+		struct bytes words = without_leading_blanks(line);
+
 		if (scope_is_shell_command(line))
-			return true;
-	return false;
+			doubts.commands++;
+		if (follows_prompt && bytes_starts(words, BYTES("Type password of ")))
+			doubts.are_prompts = true;
+		follows_prompt = bytes_starts(words, BYTES("Password of "));
+	}
+	return doubts;
 }

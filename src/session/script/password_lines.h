@@ -16,7 +16,13 @@ bool password_ends_before(const struct extent *e, struct bytes text, struct byte
 bool password_is_missing(struct bytes text);
 /* Appends an empty line for each missing one, so that the command can be saved and read again. */
 void password_pad(struct buf *text);
-/* Returns whether the command takes a line that begins with a prompt or etcdctl as a password. */
-bool password_is_shell_command(struct bytes text);
+
+struct password_doubts {
+	size_t commands;  /* the number of lines that begin with a shell's prompt or etcdctl */
+	bool are_prompts; /* the lines are etcdctl's two prompts for the password */
+};
+
+/* Returns what the lines that the command takes as its password look like instead. */
+struct password_doubts password_doubts_of(struct bytes text);
 
 #endif

@@ -147,7 +147,14 @@ static void add_doubtful_lines(struct buf *out, const struct transcript_note *n)
 	if (n->has_shell_prompts)
 		add_clause(out, "ran ", &n->bare, ", where `>` may mark a quotation");
 	add_clause(out, "a password is missing below ", &n->without_password, "");
-	add_clause(out, "a command below ", &n->command_as_password, " was read as a password");
+	if (n->lost_commands == 1)
+		add_clause(out, "a command below ", &n->command_as_password,
+			   " was read as a password");
+	else
+		add_clause(out, "commands below ", &n->command_as_password,
+			   " were read as passwords");
+	add_clause(out, "replace etcdctl's prompts below ", &n->prompts_as_password,
+		   " with the password");
 }
 
 /* `out` must be empty. */

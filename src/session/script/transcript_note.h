@@ -38,9 +38,11 @@ struct transcript_note {
 	/* The line reader sets the remaining fields itself. */
 	struct line_list without_password;    /* commands that lacked a line of their password */
 	struct line_list command_as_password; /* commands whose password looks like a command */
-	int64_t lease;	   /* the first ID that was used but never granted; 0: none */
-	size_t lease_line; /* the line that used it */
-	size_t exit_line;  /* the line whose `exit` ended the transcript; 0: none */
+	struct line_list prompts_as_password; /* commands whose password is etcdctl's prompts */
+	size_t lost_commands; /* the number of password lines that look like commands */
+	int64_t lease;	      /* the first ID that was used but never granted; 0: none */
+	size_t lease_line;    /* the line that used it */
+	size_t exit_line;     /* the line whose `exit` ended the transcript; 0: none */
 };
 
 /* Frees it, and leaves it zeroed. */

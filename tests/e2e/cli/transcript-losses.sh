@@ -30,10 +30,19 @@ has out 'User root created'
 
 # Without the same prompt and etcdctl, a line is a password.
 for password in '% etcdctl put a 1' 'etcdctl put a 1' '$ ls'; do
-	expect 0 'a command below line 1 was read as a password' "$add" "$password" "$password"
+	expect 0 'commands below line 1 were read as passwords' "$add" "$password" "$password"
 	has out 'User root created'
 done
+expect 0 'a command below line 1 was read as a password' "$add" secret '$ ls'
+expect 0 'commands below lines 1, 4 were read as passwords' "$add" secret '$ ls' "$add" '$ ls' secret
 expect 0 '' 'user add root' "$put" "$put"
+has out 'User root created'
+
+# etcdctl's own prompts are passwords too, as in earlier releases, and the note explains the error.
+expect 1 "replace etcdctl's prompts below line 1 with the password" \
+	"$add" 'Password of root: ' 'Type password of root again for confirmation:' "$put"
+has out 'Error: given passwords are different'
+expect 0 '' "$add" 'Password of root:' 'Password of root:'
 has out 'User root created'
 
 stopped='stopped at `exit`: any lines after line 2 did not run'
