@@ -24,6 +24,7 @@ done
 } | sed 's/^/help /' | "$ETCDSCOPE" repl >"$TMPDIR/commands"
 [ "$(grep -c '^Usage:' "$TMPDIR/commands")" -ge 100 ] || fail 'the commands of help all were not found'
 grep -v '^Example:' "$TMPDIR/commands" | grep '.\{81\}' && fail 'the help of a command is wider than the screen'
+say 'help par' | grep -q '^Usage: partition ' || fail "help par does not abbreviate partition: $(say 'help par')"
 say 'help raft mvcc' | grep -q 'expected one' || fail 'help accepts two topics'
 say 'help set check' | grep -q 'Default: depends on the mode' || fail 'help prints a default that no mode uses'
 [ "$(say set | wc -l)" -le 8 ] || fail 'set lists more than the common settings'
