@@ -34,6 +34,7 @@ void source_free(struct source *s)
 	backend_close(&s->backend);
 	disk_log_free(&s->log);
 	vec_free(&s->snap_files);
+	vec_free(&s->bad_snap_files);
 	for (size_t i = 0; i < s->received.n; i++)
 		source_free(s->received.v[i]);
 	vec_free(&s->received);
@@ -203,6 +204,27 @@ static void compare_with_log(struct source *s)
 		tell_unapplied(s);
 }
 
+static bool log_has_snapshot_from(struct disk_log *log, uint64_t index)
+{
+	for (size_t record = log->records.n; record-- > 0;)
+		if (log->records.v[record].type == RECORD_SNAPSHOT &&
+		    disk_log_fields(log, record).number[0] >= index)
+			return true;
+	return false;
+}
+
+/* etcd writes a .snap file in place, and then records it in the WAL.  A crash can leave it
+ * incomplete, and the next start renames it to .broken. */
+static void note_bad_snap_file(struct source *s, const struct bad_snap_file *bad)
+{
+	if (bad->index && source_has_log(s) && !s->lacks_access &&
+	    !log_has_snapshot_from(&s->log, bad->index))
+		notes_add(&s->notes, "%s, but etcd does not need it: the WAL does not record it",
+			  bad->why);
+	else
+		notes_obstacle(&s->notes, "%s", bad->why);
+}
+
 bool source_step(struct source *s)
 {
 	if (s->ready)
@@ -212,6 +234,8 @@ bool source_step(struct source *s)
 		return true;
 	if (s->has_store && source_is_small(s))
 		backend_check_digest(&s->backend);
+	for (size_t i = 0; i < s->bad_snap_files.n; i++)
+		note_bad_snap_file(s, &s->bad_snap_files.v[i]);
 	if (source_has_log(s))
 		compare_with_log(s);
 	if (source_is_too_new(s))

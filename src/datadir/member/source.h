@@ -14,6 +14,11 @@ struct snap_file {
 	struct bytes data;
 };
 
+struct bad_snap_file {
+	uint64_t index; /* from its name; 0: the name has none */
+	const char *why;
+};
+
 /* Points into itself: do not copy. */
 struct source {
 	const char *path;
@@ -25,6 +30,8 @@ struct source {
 	struct index index;
 	struct disk_log log; /* it has no segments if there is none */
 	VEC(struct snap_file) snap_files;
+	VEC(struct bad_snap_file) bad_snap_files; /* noted once the log is read */
+
 	VEC(struct source *) received; /* the .snap.db files that begin as a database; owned */
 	bool has_database_file;
 	bool is_data_directory; /* and not only a part of one */

@@ -120,7 +120,14 @@ bool source_add_file(struct source *s, const char *path, struct mapping file, st
 void source_note_bad_file(struct source *s, const char *name, const char *why)
 {
 	s->log.corrupt |= ends_with(name, ".wal");
-	(ends_with(name, ".snap") ? notes_obstacle : notes_damage)(&s->notes, "%s", why);
+	if (!ends_with(name, ".snap")) {
+		notes_damage(&s->notes, "%s", why);
+		return;
+	}
+	const char *dash = strchr(base_name(name), '-'); /* TERM-INDEX.snap */
+	struct bad_snap_file bad = {.index = dash ? strtoull(dash + 1, NULL, 16) : 0,
+				    .why = heap_dup(s->heap, why, strlen(why))};
+	vec_push(&s->bad_snap_files, bad);
 }
 
 void source_end_files(struct source *s)

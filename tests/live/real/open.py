@@ -286,8 +286,7 @@ def matching_wal():
     for n in range(10):
         old.put(b"k", b"%d" % n)
     until(lambda: len(glob.glob("unrestored/member/snap/*.snap")) > 2, "a later Raft snapshot")
-    old.process.terminate()  # a kill could interrupt the writing of the next one
-    old.process.wait()
+    old.kill()
     for _ in range(2):  # with the .snap file of the restore, and after etcd has purged it
         assert b"no damage" in ours("unrestored --wal-dir=unrestored-wal", "verify")
         done = subprocess.run([options.etcdscope, "open", "unrestored", "--wal-dir=original/member/wal", "verify"], capture_output=True)

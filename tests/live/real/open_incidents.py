@@ -1,6 +1,7 @@
 """Cases of open.py: incidents in which an answer of `open` could do harm."""
 
 import base64
+import glob
 import json
 import os
 import shutil
@@ -170,6 +171,28 @@ def verifying_a_new_database():
     assert done.returncode == 1 and b"new and holds no data" in done.stdout and b"corrupt" not in done.stdout + done.stderr, done
 
 
+def verifying_an_interrupted_snapshot():
+    """A kill can leave an incomplete .snap file.  It is corruption only if the WAL records it."""
+    m = Etcd("interrupted").start(flags=["--snapshot-count=10"]).ready()
+    for n in range(12):
+        m.put(b"k", b"%d" % n)
+    until(lambda: glob.glob("interrupted/member/snap/*.snap"), "a Raft snapshot")
+    m.put(b"after the snapshot", b"")
+    status, values = m.post("maintenance/status"), m.values()
+    m.process.terminate()
+    m.process.wait()
+    recorded = max(glob.glob("interrupted/member/snap/*.snap"))
+    unrecorded = "interrupted/member/snap/%016x-%016x.snap" % (int(status["raftTerm"]), int(status["raftIndex"]))
+    for size in 100, 0:
+        shutil.copy(recorded, unrecorded)
+        os.truncate(unrecorded, size)
+        assert b"etcd does not need it" in ours(m.name, "verify")
+        same("keys after a start", m.start().ready().values(), values)
+        m.flush().kill()
+    os.truncate(recorded, 0)
+    assert b"DAMAGED" in attempt(m.name, "verify").stdout
+
+
 def rescuing_without_authentication():
     m = Etcd("open-door").start(flags=["--bcrypt-cost=4"]).ready()
     for n in range(40):
@@ -226,4 +249,4 @@ def comparing_unapplied_requests():
 CASES = (comparing_a_lagging_member, comparing_unapplied_requests,
          undeleting_a_patroni_cluster, rolling_back_leased_keys, rescuing_leased_keys,
          undeleting_single_deletions, verifying_skipped_entries, verifying_rejected_entries,
-         verifying_a_new_database, rescuing_without_authentication, counting_leases)
+         verifying_a_new_database, verifying_an_interrupted_snapshot, rescuing_without_authentication, counting_leases)
