@@ -18,12 +18,15 @@ bool logs_conflict_at(struct source *const *sources, size_t n, uint64_t index)
 	return false;
 }
 
-/* Ignores two entries whose terms are both below min_term.  UINT64_MAX: there is none. */
-static uint64_t first_conflict(const log_entries *a, const log_entries *b, uint64_t min_term,
-			       bool *overlap)
+/* UINT64_MAX: there is none. */
+static uint64_t first_conflict(const struct disk_log *a, const struct disk_log *b, bool *overlap)
 {
-	for (size_t i = 0, k = 0; i < a->n && k < b->n;) {
-		const struct log_entry *x = &a->v[i], *y = &b->v[k];
+	/* Each member writes term 1 itself, with the names in its own --initial-cluster. */
+	enum { FIRST_ELECTED_TERM = 2 };
+	uint64_t min_term = a->cluster && a->cluster == b->cluster ? FIRST_ELECTED_TERM : 0;
+
+	for (size_t i = 0, k = 0; i < a->kept.n && k < b->kept.n;) {
+		const struct log_entry *x = &a->kept.v[i], *y = &b->kept.v[k];
 		*overlap = *overlap || x->index == y->index;
 		if (x->index == y->index && (x->term >= min_term || y->term >= min_term) &&
 		    entries_differ(x, y))
@@ -46,8 +49,7 @@ struct log_parting logs_part(struct source *const *sources, size_t n)
 		shortest = last < shortest ? last : shortest;
 		longest = last > longest ? last : longest;
 		for (size_t k = 0; k < i; k++) {
-			uint64_t at = first_conflict(&sources[i]->log.kept, &sources[k]->log.kept,
-						     0, &overlap);
+			uint64_t at = first_conflict(&sources[i]->log, &sources[k]->log, &overlap);
 			conflict = at < conflict ? at : conflict;
 		}
 	}
@@ -149,10 +151,8 @@ static bool is_too_far_ahead(const struct source *a, const struct source *b)
 /* After --force-new-cluster, one store can be a prefix of the other although the logs conflict. */
 static bool committed_entries_differ(const struct source *a, const struct source *b)
 {
-	/* Each member writes term 1 itself, with the names in its own --initial-cluster. */
-	enum { FIRST_ELECTED_TERM = 2 };
 	bool overlap = false;
-	uint64_t index = first_conflict(&a->log.kept, &b->log.kept, FIRST_ELECTED_TERM, &overlap);
+	uint64_t index = first_conflict(&a->log, &b->log, &overlap);
 
 	return index <= source_commit(a) && index <= source_commit(b);
 }

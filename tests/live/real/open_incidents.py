@@ -227,7 +227,7 @@ def comparing_a_lagging_member():
     first.flush().kill()
     report = json.loads(attempt(first.name, lagging.name, "compare", "-w", "json").stdout)
     stores, = report["stores"]
-    same("the results", (report["logs"]["result"], stores["result"], stores["diverged"]), ("conflict", "shorter", False))
+    same("the results", (report["logs"]["result"], stores["result"], stores["diverged"]), ("shorter", "shorter", False))
 
 
 def comparing_unapplied_requests():
