@@ -24,7 +24,7 @@ done
 
 # That release read commands as passwords.  So does --verify, with a note; --update runs them.
 "$ETCDSCOPE" run --verify passwords.scope 2>note
-grep 'was read as a password' note
+grep 'lines 1, 7, 10 were read as passwords' note
 grep -v '# recorded by' passwords.scope >unnamed.scope
 "$ETCDSCOPE" run --verify unnamed.scope
 sed 's/| OK/| stale/' passwords.scope >stale.scope
