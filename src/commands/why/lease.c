@@ -290,7 +290,7 @@ static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 		why_put_obstacle(out, s->w, obstacle, PRESENT);
 	} else if (member && member != world_leader(s->w)) {
 		buf_printf(out,
-			   "S%u renewed it last. The new leader, S%u, has had no keep-alive yet. ",
+			   "S%u renewed it last, but the new leader, S%u, runs its own countdown. ",
 			   member, world_leader(s->w));
 	} else {
 		buf_puts(out, "A background command sends keep-alives for it. ");
