@@ -225,6 +225,13 @@ static void note_bad_snap_file(struct source *s, const struct bad_snap_file *bad
 		notes_obstacle(&s->notes, "%s", bad->why);
 }
 
+void source_note_bad_snap_files(struct source *s)
+{
+	for (size_t i = 0; i < s->bad_snap_files.n; i++)
+		note_bad_snap_file(s, &s->bad_snap_files.v[i]);
+	s->bad_snap_files.n = 0;
+}
+
 bool source_step(struct source *s)
 {
 	if (s->ready)
@@ -234,8 +241,7 @@ bool source_step(struct source *s)
 		return true;
 	if (s->has_store && source_is_small(s))
 		backend_check_digest(&s->backend);
-	for (size_t i = 0; i < s->bad_snap_files.n; i++)
-		note_bad_snap_file(s, &s->bad_snap_files.v[i]);
+	source_note_bad_snap_files(s);
 	if (source_has_log(s))
 		compare_with_log(s);
 	if (source_is_too_new(s))

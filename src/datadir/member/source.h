@@ -71,6 +71,8 @@ bool source_add_directory(struct source *s, const char *directory, const char *s
 bool source_add_subdirectory(struct source *s, const char *below);
 /* Records that one of its files cannot be read. */
 void source_note_bad_file(struct source *s, const char *name, const char *why);
+/* Moves bad_snap_files into the notes.  The log, if there is one, must be read to its end. */
+void source_note_bad_snap_files(struct source *s);
 /* Call it after the last source_add_file. */
 void source_end_files(struct source *s);
 void source_free(struct source *s);

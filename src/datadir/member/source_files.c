@@ -1,4 +1,5 @@
 /* Finds the files of a source. */
+#include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
 #include <sys/stat.h>
@@ -117,6 +118,19 @@ bool source_add_file(struct source *s, const char *path, struct mapping file, st
 	return added;
 }
 
+/* Returns 0 unless the name is TERM-INDEX.snap, with both numbers in hexadecimal. */
+static uint64_t index_in_snap_name(const char *name)
+{
+	const char *dash = name + strspn(name, "0123456789abcdef");
+	char *suffix;
+
+	if (dash == name || *dash != '-' || !isxdigit((unsigned char)dash[1]))
+		return 0;
+	uint64_t index = strtoull(dash + 1, &suffix, 16);
+
+	return strcmp(suffix, ".snap") == 0 ? index : 0;
+}
+
 void source_note_bad_file(struct source *s, const char *name, const char *why)
 {
 	s->log.corrupt |= ends_with(name, ".wal");
@@ -124,8 +138,7 @@ void source_note_bad_file(struct source *s, const char *name, const char *why)
 		notes_damage(&s->notes, "%s", why);
 		return;
 	}
-	const char *dash = strchr(base_name(name), '-'); /* TERM-INDEX.snap */
-	struct bad_snap_file bad = {.index = dash ? strtoull(dash + 1, NULL, 16) : 0,
+	struct bad_snap_file bad = {.index = index_in_snap_name(base_name(name)),
 				    .why = heap_dup(s->heap, why, strlen(why))};
 	vec_push(&s->bad_snap_files, bad);
 }
@@ -138,6 +151,8 @@ void source_end_files(struct source *s)
 		has_named |= disk_log_is_segment_name(s->log.segments.v[i].name);
 	if (has_named)
 		disk_log_skip_misnamed(&s->log);
+	if (!source_has_log(s))
+		source_note_bad_snap_files(s);
 }
 
 /* ---- a directory ---- */

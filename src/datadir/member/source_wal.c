@@ -54,6 +54,7 @@ static const char *find_mismatch(struct source *s)
 
 	while (disk_log_step(&s->log))
 		;
+	source_note_bad_snap_files(s);
 	if (!s->log.member)
 		return NULL;
 	if (newest && misses_restore(s, newest))
@@ -61,8 +62,7 @@ static const char *find_mismatch(struct source *s)
 	if (newest ? !snapshot_lists(newest, s->log.member)
 		   : cluster->n && !database_lists(cluster, s->log.member))
 		return "does not list that member";
-	if (newest && !source_start_snapshot(s) && !s->bad_snap_files.n &&
-	    s->notes.damage <= s->log.torn)
+	if (newest && !source_start_snapshot(s) && s->notes.damage <= s->log.torn)
 		return "has only Raft snapshots that this WAL does not record";
 	return NULL;
 }

@@ -136,11 +136,26 @@ iconv -f ISO-8859-1 -t UTF-16 $backup >"$work/utf16.db"
 try open "$work/utf16.db"
 has "$work/err" UTF-16
 
+# a bad .snap file is harmless only under etcd's name for it, and beside a WAL that does not record it
+mkdir -p "$work/only-snap/member/snap" && : >"$work/only-snap/member/snap/2-5.snap"
+try open "$work/only-snap" verify
+has "$work/err" '2-5.snap'
+for case in 2-fff:0 my-backup:1 2-fff-copy:1 2--1:1; do
+	: >"$work/sound/member/snap/${case%:*}.snap"
+	try open "$work/sound" verify
+	is "an empty ${case%:*}.snap" $status "${case#*:}"
+	rm "$work/sound/member/snap/${case%:*}.snap"
+done
+
 # archives
 tar cf "$work/twice.tar" -C "$work/sound" member && tar rf "$work/twice.tar" -C "$work/sound" member
 try open "$work/twice.tar" verify
 grep -q 'install libarchive' "$work/err" && finish
 is 'names that occur twice' $status 0
+tar cf "$work/two.tar" -C "$work" only-snap sound
+try open "$work/two.tar" verify
+is 'a second member that has only a bad .snap file' $status 1
+has "$work/out" '2-5.snap'
 mv "$work/sound/member/wal" "$work/sound/disk2" && ln -s ../disk2 "$work/sound/member/wal"
 tar cf "$work/link.tar" -C "$work/sound" member disk2
 try open "$work/link.tar" verify
