@@ -1,19 +1,32 @@
 #include "datadir/member/parting.h"
 
-static bool entries_differ(const struct log_entry *a, const struct log_entry *b)
+static bool is_same_cluster(const struct disk_log *a, const struct disk_log *b)
 {
+	return a->cluster && a->cluster == b->cluster;
+}
+
+/* Each member of a cluster writes term 1 itself, with the names in its own --initial-cluster. */
+static bool entries_conflict(const struct log_entry *a, const struct log_entry *b,
+			     bool same_cluster)
+{
+	enum { FIRST_ELECTED_TERM = 2 };
+
+	if (same_cluster && a->term < FIRST_ELECTED_TERM && b->term < FIRST_ELECTED_TERM)
+		return false;
 	return a->term != b->term || a->crc != b->crc;
 }
 
 bool logs_conflict_at(struct source *const *sources, size_t n, uint64_t index)
 {
-	const struct log_entry *seen = NULL;
-
 	for (size_t i = 0; i < n; i++) {
-		const struct log_entry *e = log_entries_at(&sources[i]->log.kept, index);
-		if (e && seen && entries_differ(e, seen))
-			return true;
-		seen = e ? e : seen;
+		for (size_t k = 0; k < i; k++) {
+			const struct disk_log *a = &sources[i]->log, *b = &sources[k]->log;
+			const struct log_entry *x = log_entries_at(&a->kept, index);
+			const struct log_entry *y = log_entries_at(&b->kept, index);
+
+			if (x && y && entries_conflict(x, y, is_same_cluster(a, b)))
+				return true;
+		}
 	}
 	return false;
 }
@@ -21,15 +34,10 @@ bool logs_conflict_at(struct source *const *sources, size_t n, uint64_t index)
 /* UINT64_MAX: there is none. */
 static uint64_t first_conflict(const struct disk_log *a, const struct disk_log *b, bool *overlap)
 {
-	/* Each member writes term 1 itself, with the names in its own --initial-cluster. */
-	enum { FIRST_ELECTED_TERM = 2 };
-	uint64_t min_term = a->cluster && a->cluster == b->cluster ? FIRST_ELECTED_TERM : 0;
-
 	for (size_t i = 0, k = 0; i < a->kept.n && k < b->kept.n;) {
 		const struct log_entry *x = &a->kept.v[i], *y = &b->kept.v[k];
 		*overlap = *overlap || x->index == y->index;
-		if (x->index == y->index && (x->term >= min_term || y->term >= min_term) &&
-		    entries_differ(x, y))
+		if (x->index == y->index && entries_conflict(x, y, is_same_cluster(a, b)))
 			return x->index;
 		i += x->index <= y->index;
 		k += y->index <= x->index;
