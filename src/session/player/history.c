@@ -54,6 +54,15 @@ struct bytes input_text(const struct input *in)
 	return (struct bytes){in->text, in->ntext};
 }
 
+const struct command_facts *input_facts(struct input *in)
+{
+	if (in->kind == ITEM_COMMAND && !in->facts) {
+		in->facts = xmalloc_unscanned(sizeof *in->facts);
+		*in->facts = command_facts_of(input_text(in));
+	}
+	return in->facts;
+}
+
 static void input_drop(struct input *in)
 {
 	if (--in->refs)

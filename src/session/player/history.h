@@ -31,7 +31,7 @@ struct input {
 	char *text, *output;
 	struct buf *annotations; /* script lines that follow it (annotate.c); owned; may be NULL */
 	const struct command_row *row; /* known once it has begun; NULL: none */
-	struct command_facts *facts;   /* owned; NULL until player_input_facts asks */
+	struct command_facts *facts;   /* owned; NULL until input_facts asks */
 	struct output_part *parts;     /* of the output; owned */
 	size_t ntext, noutput;
 	uint64_t work;		   /* done from the start of the branch until it began */
@@ -93,6 +93,8 @@ struct branch {
 struct input *input_new(enum item_kind kind, struct bytes text, size_t line);
 struct bytes input_text(const struct input *in);
 void input_set_text(struct input *in, struct bytes text);
+/* Parses the command on the first call.  The input owns the result; NULL: it is no command. */
+const struct command_facts *input_facts(struct input *in);
 /* Keeps what was found when its text was read into l. */
 void input_was_read(struct input *in, const struct command_line *l);
 

@@ -367,13 +367,7 @@ struct player_input player_input_at(const struct player *p, size_t i)
 
 const struct command_facts *player_input_facts(const struct player *p, size_t i)
 {
-	struct input *in = p->b->inputs.v[i];
-
-	if (in->kind == ITEM_COMMAND && !in->facts) {
-		in->facts = xmalloc_unscanned(sizeof *in->facts);
-		*in->facts = command_facts_of(input_text(in));
-	}
-	return in->facts;
+	return input_facts(p->b->inputs.v[i]);
 }
 
 size_t player_inputs_begun(const struct player *p)

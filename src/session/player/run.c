@@ -390,16 +390,16 @@ static uint64_t work_at(const struct player *p, struct player_position at)
 	return p->b->inputs.v[at.input]->work + at.event;
 }
 
-enum { STEPS_TRACED = STEPS_TRACED_MAX / 2 };
+enum { STEPS_TRACED = 32, STEPPING_TRACED = STEPS_TRACED_MAX - STEPS_TRACED };
 
 /* In free play, goes back from step k over `step` commands, towards the command that they continue. */
 static size_t start_of_stepping(const struct player *p, size_t k)
 {
 	size_t first = k;
 
-	for (; !p->b->script && first > 1 && k - first < STEPS_TRACED; first--) {
+	for (; !p->b->script && first > 1 && k - first < STEPPING_TRACED; first--) {
 		const struct command_facts *facts =
-		    player_input_facts(p, branch_step_begin(p->b, first).input);
+		    input_facts(p->b->inputs.v[branch_step_begin(p->b, first).input]);
 
 		if (!facts || facts->row != &cmd_step)
 			break;

@@ -53,7 +53,7 @@ struct player_position player_at(const struct player *p);
 struct player_position player_end(const struct player *p);
 size_t player_step_number(const struct player *p); /* 0: before the first step */
 size_t player_steps(const struct player *p);	   /* 0: free play */
-enum { STEPS_TRACED_MAX = 64 };
+enum { STEPS_TRACED_MAX = 256 };
 /* The trace holds the records of the current step and of some before it: back to every 32nd step, or to
  * the command that this step continues, or to the start of the cluster.  Returns the first of these steps. */
 size_t player_first_traced(const struct player *p);

@@ -255,7 +255,8 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 	int64_t lease = lease_of_step(p, t, call, raft_moved);
 	const struct account *a = &player_shell(p)->account;
 	const struct call *blamed = account_background_failure(a);
-	bool has_command = a->command.start_event >= player_mark(p).events;
+	bool has_command =
+	    a->command.start_event >= player_mark(p).events || player_has_finished_stepping(p);
 
 	if (checked_strip(s, p, t, call, subject))
 		return;

@@ -100,11 +100,14 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	buf_free(&brief);
 }
 
-static void add_output(struct exchange *e, const struct scene *s, struct output output, size_t most)
+/* Adds the lines of the command's own requests to `own`, and all others to `other`, which may be the same. */
+static void add_output(struct exchange *own, struct exchange *other, const struct scene *s,
+		       struct output output, size_t most)
 {
 	uint64_t named = 0; /* the request of the line before */
 
-	for (struct output line; e->reply.n < most && output_next_line(&output, &line);) {
+	for (struct output line;
+	     own->reply.n < most && other->reply.n < most && output_next_line(&output, &line);) {
 		struct output_part part = output_part_at(line, 0);
 		struct origin_of_request origin = {0};
 
@@ -113,6 +116,8 @@ static void add_output(struct exchange *e, const struct scene *s, struct output 
 		line = output_slice(line, origin.text ? output_request_prefix(line) : 0, most);
 		if (origin.text && !line.text.n) /* an empty line needs no origin */
 			continue;
+		struct exchange *e = origin.text && origin.command == own->number ? own : other;
+
 		if (origin.text && part.request != named)
 			put_origin(e, origin);
 		named = part.request;
@@ -182,7 +187,8 @@ static void add_silent_wait(struct exchange *e, const struct scene *s,
 	}
 }
 
-/* The exchange of input `first`, with the output of the inputs up to `end`. */
+/* The exchange of input `first`, with the output of the inputs up to `end`.  The result of a
+ * stepped command precedes what others have printed meanwhile, as it does without stepping. */
 static struct exchange read_exchange(const struct scene *s, size_t first, size_t end)
 {
 	const struct command_row *row = player_input_at(s->p, first).row;
@@ -190,11 +196,15 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 	struct exchange e = {.number = player_input_at(s->p, first).command,
 			     .events_apart = row->group != GROUP_WATCHERS &&
 					     row->stopped_as != STOPPED_TIME && !row->stream};
+	struct exchange meanwhile = {.number = e.number};
 
 	put_as_typed(&e.command, player_input_at(s->p, first).text);
 	for (size_t i = first; i < end; i++)
-		add_output(&e, s, player_input_output(s->p, i),
+		add_output(&e, i == first ? &e : &meanwhile, s, player_input_output(s->p, i),
 			   newest ? reply_bytes_in_sight(s) : EARLIER_BYTES);
+	output_append(&e.reply, &e.parts, exchange_reply(&meanwhile));
+	buf_free(&meanwhile.reply);
+	vec_free(&meanwhile.parts);
 	if (newest) {
 		add_pending(&e, s);
 		add_silent_wait(&e, s, row);

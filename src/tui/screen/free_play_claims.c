@@ -62,7 +62,11 @@ static struct row_claim claim_of_store(const struct scene *s, bool is_subject)
  * explains an error. */
 static bool is_query(const struct scene *s)
 {
-	if (player_shell(s->p)->exit_status || player_command_row(s->p) == &cmd_stepping)
+	const struct shell *sh = player_shell(s->p);
+
+	if (sh->exit_status || player_command_row(s->p) == &cmd_stepping)
+		return false;
+	if (player_has_finished_stepping(s->p) && sh->account.command.error.text.n)
 		return false;
 	return s->call ? !request_is_write(s->call->req) : s->w->events == s->mark.events;
 }

@@ -164,6 +164,40 @@ static void a_stepped_failure_ends_with_its_whole_timeline(void **state)
 	}
 }
 
+static void many_single_steps_keep_the_timeline(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "kill S1; stepping on; put a 2");
+	for (int i = 0; i < 130; i++)
+		rig_type(&r, "step");
+	rig_type(&r, "step command");
+	assert_contains(rig_draw(&r, 80, 24), "×FORWARD");
+	assert_contains(rig_draw(&r, 80, 24), "─ forward ─");
+	rig_close(&r);
+}
+
+static void a_stepped_command_shows_its_own_result(void **state)
+{
+	static const struct expectation cases[] = {
+	    {"lease grant 6; lease keep-alive 1 &; kill S1; stepping on; put a 2; step command",
+	     {"   Error: context deadline exceeded"}},
+	    {"put a result; lease grant 2; lease keep-alive 1 &; net S2 --delay=450ms; kill S3; "
+	     "stepping on; get a; step command",
+	     {"   a  result"}},
+	    {"lease grant 6; lease keep-alive 1 &; kill S1; stepping on; lease grant 9; step "
+	     "command",
+	     {"   Error: "}},
+	    {"kill S3; stepping on; endpoint health --cluster; step command",
+	     {"│ client timeout"}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		expect_picture(&cases[i], 80, 24);
+}
+
 static void a_quiet_wait_shows_its_keep_alives(void **state)
 {
 	static const struct expectation cases[] = {
@@ -215,6 +249,8 @@ int main(void)
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(background_requests_do_not_hide_a_failure),
 	    cmocka_unit_test(a_stepped_failure_ends_with_its_whole_timeline),
+	    cmocka_unit_test(many_single_steps_keep_the_timeline),
+	    cmocka_unit_test(a_stepped_command_shows_its_own_result),
 	    cmocka_unit_test(a_quiet_wait_shows_its_keep_alives),
 	    cmocka_unit_test(stepping_shows_the_newest_event),
 	};
