@@ -50,13 +50,20 @@ function storeRecord(work, hasTyped) {
   knownCommands = commandsOf(work);
 }
 
+// Makes the next visit open this record.  A page that has its own lesson reopens only that.
+function storeLast(place) {
+  const last = JSON.stringify(place.key ? { key: place.key } : place);
+  try {
+    if (!ownId || place.id === ownId) localStorage.setItem(LAST, last.length > LAST_CHARACTERS_MAX ? "{}" : last);
+  } catch { /* only the position is lost */ }
+}
+
 function keepWork() {
   current.course = calls.web_follows_course();
   storeRecord(openWork(), calls.web_has_typed());
   const place = current.id === "free" && !current.key ? {} : current; // without work, the start page returns
-  const last = JSON.stringify(place.key ? { key: place.key } : place);
+  storeLast(place);
   try {
-    if (!ownId || place.id === ownId) localStorage.setItem(LAST, last.length > LAST_CHARACTERS_MAX ? "{}" : last);
     sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash }));
   } catch { /* only the position is lost */ }
 }
@@ -65,6 +72,7 @@ function keepWork() {
 function leaveLesson(text, hasTyped) {
   if (!current) return;
   storeRecord(readWork(text), hasTyped);
+  if (current.key) storeLast(current);
   leftId = current.id;
   current = null;
 }

@@ -142,6 +142,18 @@ async function teachersPage() {
   await shows("Exercise 17");
 }
 
+// One line does the work and leaves the lesson, so that no timer stores anything in between.
+async function teachersLessonLeftAtOnce() {
+  for (const leaving of ["demo 3", "exercise swap", "demo 1; demo 2"]) {
+    await newTab();
+    await open(teachers);
+    await reload();
+    await run("put /mine 1; " + leaving);
+    await open(teachers);
+    await shows("> put /mine 1");
+  }
+}
+
 async function fullStorage() {
   const first = await newTab();
   await open(page);
@@ -358,5 +370,6 @@ async function releasedStorage() {
   server.close();
 }
 
-check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, fullStorage, anotherComputer,
+check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, teachersLessonLeftAtOnce,
+  fullStorage, anotherComputer,
   uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links, linksChangeNothing, releasedStorage);
