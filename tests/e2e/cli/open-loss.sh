@@ -136,7 +136,7 @@ iconv -f ISO-8859-1 -t UTF-16 $backup >"$work/utf16.db"
 try open "$work/utf16.db"
 has "$work/err" UTF-16
 
-# a bad .snap file is harmless only under etcd's name for it, and beside a WAL that does not record it
+# A bad .snap file passes only if an interrupted snapshot explains it.  The other statuses are golden: etcd may start all the same.
 mkdir -p "$work/only-snap/member/snap" && : >"$work/only-snap/member/snap/2-5.snap"
 try open "$work/only-snap" verify
 has "$work/err" '2-5.snap'
