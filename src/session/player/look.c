@@ -47,6 +47,8 @@ bool player_has_finished_stepping(const struct player *p)
 {
 	const struct shell *sh = p->stage.sh;
 
+	if (!p->at.input) /* as in a player that only draws another's shell */
+		return false;
 	if (p->b->script || p->under_way || sh->held || sim_pending(sh->w))
 		return false;
 	return account_is_continued(&sh->account) &&
