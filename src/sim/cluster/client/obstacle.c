@@ -86,7 +86,8 @@ static unsigned process_of_voter(const struct world *w, const struct member *m, 
 	const struct member_info *info = member ? NULL : membership_find(&m->membership, id);
 
 	for (unsigned i = 0; info && info->peer_url && i < w->nmembers; i++)
-		if (w->members[i]->cluster != m->cluster &&
+		if (w->members[i]->condition != MEMBER_ABSENT &&
+		    w->members[i]->cluster != m->cluster &&
 		    strcmp(w->peers[i].peer_url, info->peer_url) == 0)
 			return i + 1;
 	return member;
