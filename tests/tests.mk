@@ -95,12 +95,21 @@ page-if-possible:
 
 # As for `make run`, the quick build serves until `make` has built the optimised one.  The slow suites need the latter.
 ifeq ($(wildcard $(archive))$(filter quick,$(notdir $(B))),)
-check:
-	@echo 'Testing the quick build; after `make`, this tests the optimised program.'
-	$(Q)$(MAKE) B=$(quick) check
+check update:
+	@echo 'Using the quick build; after `make`, this uses the optimised program.'
+	$(Q)$(MAKE) B=$(quick) $@
 else
 check: $(if $(T),selected-programs,test-programs)
 	@$(run_tests) -b $(B) $(or $(T),-s quick)
+
+# Rewrites golden output only, never tests/conformance or a release.  Read the diff before committing it.
+update:
+	$(Q)$(progress) $(MAKE) $(jobs) program
+	$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
+	ETCDSCOPE=$(B)/etcdscope sh tests/golden/traces/demos.sh --update
+	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
+	@src/tools/generate/readme-stills.sh $(B)/etcdscope man
+	git --no-pager diff --stat -- demos tests 'man/*.svg'
 endif
 check-slow: slow-programs
 	@$(run_tests) -b $(B) -s slow
@@ -111,14 +120,6 @@ check-root:
 asan:
 	$(Q)$(MAKE) B=build/asan $(asan_flags) test-programs
 	@$(run_tests) -a -b build/asan $(or $(T),-s quick)
-
-# Rewrites golden output only, never tests/conformance or a release.  Read the diff before committing it.
-update: all
-	$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
-	ETCDSCOPE=$(B)/etcdscope sh tests/golden/traces/demos.sh --update
-	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
-	@src/tools/generate/readme-stills.sh $(B)/etcdscope man
-	git --no-pager diff --stat -- demos tests 'man/*.svg'
 
 # --- long runs
 

@@ -1,0 +1,8 @@
+# `make update` uses the quick build until `make` has built the optimised one.
+. tests/e2e/cli/expect.inc
+updater() { ${MAKE:-make} -n update B="$work/build" SERVE=no | sed -n 's/ run --update .*//p'; }
+
+is 'the program of a fresh clone' "$(updater)" "$work/build/quick/etcdscope"
+touch "$work/build/libetcdscope.a"
+is 'the program after make' "$(updater)" "$work/build/etcdscope"
+finish
