@@ -43,7 +43,7 @@ bool session_was_restored(const struct session *s);
 /* Was a restore asked for that found no journal, or stopped at an error? */
 bool session_restore_failed(const struct session *s);
 
-/* Before a session ends in good order: what was typed, and is in no recording, goes into a file,
+/* Before a session ends in good order: what was typed, and is not saved yet, goes into a file,
  * and a message says where. */
 void session_tell_kept(struct session *s);
 

@@ -99,6 +99,8 @@ void session_owns(struct session *s, const char *path);
 void session_owns_hand_in(struct session *s, const char *path);
 bool session_may_write(const struct session *s, const char *path, const char *command,
 		       struct buf *err);
+/* Returns true if one of those files now contains exactly this text, which must not be empty. */
+bool session_has_file_with(const struct session *s, struct bytes text);
 void session_free_own_files(struct session *s);
 /* Appends "interrupted: ", after which the caller says what was left undone.  Returns err. */
 struct buf *session_interruption(struct session *s, struct buf *err);

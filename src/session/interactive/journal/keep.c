@@ -12,6 +12,7 @@
 #include "base/os/message.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
+#include "session/script/release.h"
 
 enum { KEPT_MAX = 10000 };
 
@@ -112,11 +113,35 @@ void session_keep_typed(struct session *s, struct buf *told)
 	buf_free(&first);
 }
 
+/* Returns true if each branch with typed commands is in a file, as `save` would write it now. */
+static bool is_all_saved(struct session *s)
+{
+	struct buf here = {0}, script = {0};
+	bool is_saved = s->own_files.n > 0;
+
+	buf_puts(&here, player_branch_name(s->player));
+	for (size_t i = 0; is_saved && i < player_branches(s->player); i++) {
+		if (!player_branch_typed(s->player, i))
+			continue;
+		player_switch(s->player, player_branch_at(s->player, i));
+		buf_clear(&script);
+		player_write_all(s->player, &script);
+		release_stamp(&script);
+		is_saved = session_has_file_with(s, buf_bytes(&script));
+	}
+	player_switch(s->player, buf_str(&here));
+	buf_free(&here);
+	buf_free(&script);
+	return is_saved;
+}
+
 void session_tell_kept(struct session *s)
 {
 	struct buf first = {0}, told = {0};
 
 	if (session_recording(s) && !session_unsaved(s) && player_branches(s->player) == 1)
+		return;
+	if (is_all_saved(s))
 		return;
 	if (keep(s, &told, &first)) {
 		buf_printf(&told, "kept: `etcdscope %s` opens %s again", buf_str(&first),

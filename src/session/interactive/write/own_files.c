@@ -60,6 +60,22 @@ bool session_may_write(const struct session *s, const char *path, const char *co
 	return false;
 }
 
+bool session_has_file_with(const struct session *s, struct bytes text)
+{
+	struct buf content = {0};
+	bool has = false;
+
+	for (size_t i = 0; i < s->own_files.n && !has; i++) {
+		const char *path = s->own_files.v[i].path;
+
+		buf_clear(&content);
+		has = files_stamp(path).size == (int64_t)text.n &&
+		      buf_read_file(&content, path) == 0 && bytes_eq(buf_bytes(&content), text);
+	}
+	buf_free(&content);
+	return has;
+}
+
 void session_free_own_files(struct session *s)
 {
 	for (size_t i = 0; i < s->own_files.n; i++)
