@@ -57,8 +57,9 @@ const struct command_row cmd_compact = {
     .cost =
 	"Adds one log entry and no revision, even if the compaction fails. A real member removes "
 	"the rows in the background, so use --physical before `defrag`.",
-    .versions = "If a key was deleted at exactly the compaction revision, etcd 3.5 keeps the key's "
-		"tombstone, but etcd 3.4 removes it.",
+    .versions =
+	"If a key was deleted at exactly the compaction revision, etcd 3.4 removes the key's "
+	"tombstone. From 3.5 on, etcd keeps it.",
     .arguments = "REVISION",
     .flags = flags,
     .nflags = COMPACT_FLAGS,

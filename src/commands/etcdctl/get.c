@@ -261,6 +261,8 @@ const struct command_row cmd_get = {
     .subject = SUBJECT_STORE,
     .usage = "get [options] <key> [range_end]",
     .summary = "Reads a key or a range of keys",
+    .description = "With -w fields or -w json, it also prints each key's create_revision, "
+		   "mod_revision, version and lease.",
     .example = "get /registry/pods/ --prefix",
     .offers = {{OFFER_KEY, "@", "read it"},
 	       {OFFER_READABLE_REVISION, "--rev=# @", "read at this revision"}},

@@ -154,8 +154,8 @@ const struct command_row cmd_lock = {
     .runs_alone = true,
     .cost = "Acquiring the lock adds two log entries (for the lease and the key) and one revision. "
 	    "Releasing the lock adds one entry and one revision.",
-    .versions = "If the command that runs under the lock fails, etcdctl 3.4 exits with status 1, "
-		"and etcdctl 3.5 exits with that command's status.",
+    .versions = "If the command that runs under the lock fails, etcdctl 3.4 exits with status 1. "
+		"From 3.5 on, it exits with that command's status.",
     .arguments = "NAME",
     .flags = flags,
     .nflags = LOCK_FLAGS,

@@ -90,7 +90,7 @@ const struct command_row cmd_put = {
 	    "exist, or if you use --ignore-value or --ignore-lease on a key that does not exist. A "
 	    "put with an empty key is rejected before it reaches the log.",
     .versions = "In etcd 3.4, a put to a cluster that has no leader fails within 7 s with the gRPC "
-		"code Unknown. In etcd 3.5, the put waits until the command times out.",
+		"code Unknown. From 3.5 on, the put waits until the command times out.",
     .arguments = "@key VALUE",
     .flags = flags,
     .nflags = PUT_FLAGS,

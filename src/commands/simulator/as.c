@@ -14,9 +14,8 @@ const struct command_row cmd_as = {
     .group = GROUP_ACTORS,
     .usage = "as <name> <command> ...",
     .summary = "Runs a command under another client name",
-    .description = "The client name appears in the full-screen view and in the output of --trace, "
-		   "so that you can tell clients apart. Without `as`, the trace names the client "
-		   "kube-apiserver. To log in as an etcd user, use --user instead.",
+    .description = "The name appears on the screen and in `show time`, so that you can tell "
+		   "clients apart. To log in as an etcd user, use --user instead.",
     .example = "as node-a put /registry/leases/node-a alive",
     .arguments = "NAME @command",
     .run = as_run,

@@ -22,9 +22,9 @@ const struct command_row cmd_help = {
     .group = GROUP_SESSION,
     .usage = "help [all | flags | script | words | <command> | <term>]",
     .summary = "Explains a command or a term",
-    .description =
-	"`help all` lists the commands, `help flags` the flags that all etcdctl "
-	"commands share, and `help words` the terms. Any other word is searched for in all help.",
+    .description = "`help all` lists the commands, `help flags` the flags that all etcdctl "
+		   "commands share, and `help words` the terms. Any other word is searched for in "
+		   "the descriptions of the commands, terms and settings.",
     .example = "help put",
     .looks = true,
     .arguments = "@topic",

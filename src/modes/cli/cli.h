@@ -102,8 +102,9 @@ struct option_row {
 	/* value is NULL if it was left out.  False: it is invalid, or err has another reason. */
 	bool (*set)(struct arguments *a, const char *value, struct buf *err);
 
-	const char *help;    /* starts with a lower-case verb, and has no final full stop */
-	const char *details; /* further sentences, for the man page only */
+	const char *help;	/* starts with a lower-case verb, and has no final full stop */
+	const char *details;	/* further sentences, for the man page only */
+	bool is_only_in_manual; /* --help omits the option */
 };
 
 extern const struct mode_row mode_table[MODE_COUNT];
@@ -142,6 +143,7 @@ void choices_put(struct buf *out, const char *choices);
 
 /* start.c: the `run` functions of the modes. */
 int start_screen(struct arguments *a, struct buf *err);
+int start_demo(struct arguments *a, struct buf *err);
 int start_repl(struct arguments *a, struct buf *err);
 int start_run(struct arguments *a, struct buf *err);
 int start_open(struct arguments *a, struct buf *err);

@@ -6,10 +6,12 @@
 enum { OPTION_COLUMNS = 23, USAGE_COLUMNS = 40 };
 
 static const char program_footer[] =
-    "In the full-screen view, press ? to list the keyboard shortcuts.\n"
-    "At any prompt, type `help` to list the commands.\n"
     "To export a picture: printf 'goto 5\\nexport x.svg\\n' | etcdscope demo 8\n"
-    "Exit status: 0 success, 1 failed verification, 2 usage or script error.\n";
+    "Exit status: 0 success, 1 failed verification, 2 usage or script error.\n\n"
+    "To begin, run `etcdscope demo course`; `etcdscope demo list` lists all lessons.\n"
+    "In the full-screen view, press d for the lessons, and ? for the other keys.\n"
+    "At any prompt, type `help` to list the commands.\n"
+    "More: man etcdscope\n";
 
 void choices_put(struct buf *out, const char *choices)
 {
@@ -76,7 +78,7 @@ static void put_option(struct buf *out, const struct option_row *row)
 static void put_options(struct buf *out, const char *heading, enum mode mode)
 {
 	for (const struct option_row *row = option_table; row->name; row++) {
-		if (!option_is_described_in(row, mode))
+		if (!option_is_described_in(row, mode) || row->is_only_in_manual)
 			continue;
 		buf_puts(out, heading);
 		heading = "";

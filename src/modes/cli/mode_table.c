@@ -169,7 +169,7 @@ const struct mode_row mode_table[MODE_COUNT] = {
 		   .operands = "[N|NAME|FILE]",
 		   .summary = "step through a demo (default 1)",
 		   .check = check_demo,
-		   .run = start_screen},
+		   .run = start_demo},
     [MODE_REPL] = {.name = "repl",
 		   .summary = "type commands at a plain prompt",
 		   .check = check_repl,

@@ -1,5 +1,6 @@
 /* Starts each mode with the parsed command line. */
 #include <errno.h>
+#include <stdio.h>
 #include <unistd.h>
 
 #include "base/os/message.h"
@@ -13,6 +14,7 @@
 #include "modes/repl/plain.h"
 #include "modes/repl/repl.h"
 #include "modes/sim/explore.h"
+#include "session/interactive/demos.h"
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/opening.h"
 #include "session/run/progress.h"
@@ -118,6 +120,28 @@ int start_screen(struct arguments *a, struct buf *err)
 		status = PROGRAM_USAGE;
 	session_free(s);
 	return status;
+}
+
+/* Returns true if the operand asks for the list.  Its session has no journal, and restores none. */
+static bool print_lesson_list(const struct options *o)
+{
+	struct buf ignored = {0}, text = {0};
+	struct session *s = session_new(&(struct session_options){.cfg = o->run.cfg}, &ignored);
+	bool is_list = session_means_lesson_list(s, o->words[0]);
+
+	if (is_list)
+		session_put_lessons(s, &text);
+	fputs(buf_str(&text), stdout);
+	session_free(s);
+	buf_free(&ignored);
+	buf_free(&text);
+	return is_list;
+}
+
+int start_demo(struct arguments *a, struct buf *err)
+{
+	return a->common.nwords && print_lesson_list(&a->common) ? PROGRAM_FINE
+								 : start_screen(a, err);
 }
 
 int start_repl(struct arguments *a, struct buf *err)

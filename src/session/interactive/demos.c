@@ -243,16 +243,9 @@ static bool is_named(const struct demo *d, const char *title, const char *which)
 	       (strstr(file, which) && strspn(which, "0123456789") < n);
 }
 
-static const char *number_text(const struct demo *d, char text[16])
-{
-	snprintf(text, 16, "%d ", d->number);
-	return d->number ? text : "";
-}
-
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err)
 {
 	char *end;
-	char text[16];
 	long number = strtol(which, &end, 10);
 	bool is_number = *which && *end == 0;
 
@@ -266,14 +259,9 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 	for (size_t i = 0; i < list->v.n && !is_number; i++)
 		if (is_named(&list->v.v[i], list->v.v[i].title, which))
 			return &list->v.v[i];
-	buf_printf(err, "unknown demo %s: the demos are", which);
-	for (size_t i = 0; i < list->v.n && !list->v.v[i].incident; i++)
-		buf_printf(err, "%s %s%s", i ? "," : "", number_text(&list->v.v[i], text),
-			   list->v.v[i].title);
-	if (!list->v.n)
-		buf_puts(err, " none");
-	else if (list->v.v[list->v.n - 1].incident)
-		buf_printf(err, ", and the incidents i1 to i%d", list->v.v[list->v.n - 1].incident);
+	buf_printf(err,
+		   "unknown demo %s: expected a file, or a number or name that `demo list` shows",
+		   which);
 	return NULL;
 }
 

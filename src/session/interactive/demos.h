@@ -14,8 +14,8 @@ struct demo_list {
 void demos_find(struct demo_list *list);
 /* For completion: appends the numbers that `demo` takes ("1", "i1"), one a line. */
 void demos_put_numbers(struct buf *out);
-/* By number ("i5" for an incident), by title or its beginning, by path, or by the file's name; NULL: err lists what there
- * is. */
+/* By number ("i5" for an incident), by title or its beginning, by path, or by the file's name; NULL: err says that
+ * there is none. */
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err);
 /* Is `which` a script's path instead of a demo's name?  An existing *.scope file wins over a demo
  * of that name; any other file does not. */
@@ -26,6 +26,10 @@ const char *demos_of_topic(const char *topic);
 size_t session_current_demo(struct session *s);
 /* The demo after that one, or in the course the next lesson.  The session owns it; NULL: there is none. */
 const struct demo *session_next_demo(struct session *s);
+/* Returns true if `which` is "list", and that is not the name of a lesson or a file. */
+bool session_means_lesson_list(struct session *s, const char *which);
+/* Appends a line for each demo, incident and exercise, which begins with what `demo` takes. */
+void session_put_lessons(struct session *s, struct buf *out);
 /* Appends what `demo` takes to start d: "2", "i5", "e4" or a path. */
 void demos_put_argument(struct buf *out, const struct demo *d);
 /* Its text; false: err says why it cannot be read. */

@@ -83,7 +83,8 @@ static enum session_result run_on_screen(struct session *s, const struct typed *
 	if (!s->screen && !s->sourcing && row->without_screen && !t->l->nargs)
 		return session_run(s, bytes_of(row->without_screen), t->out, t->err);
 	if (!screen_of(s) && row->group == GROUP_KEYS) {
-		buf_printf(t->err, "%s works only when typed on the screen", row->name);
+		buf_printf(t->err, "%s%s works only when typed on the screen", row->name,
+			   row->without_screen && !s->sourcing ? " with an argument" : "");
 		return SESSION_ERROR;
 	}
 	if (screen_of(s) && !arguments_fit(t->l)) {

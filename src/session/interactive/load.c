@@ -312,6 +312,17 @@ static bool means_exercise(struct session *s, const char *which)
 	       session_exercise_named(s, which);
 }
 
+bool session_means_lesson_list(struct session *s, const char *which)
+{
+	const struct demo *list;
+
+	if (strcmp(which, "list") != 0)
+		return false;
+	session_demos(s, &list);
+	return !names_demo(s, which) && !demos_means_file(&s->demos, which) &&
+	       !means_exercise(s, which);
+}
+
 static bool load_course(struct session *s, struct buf *err)
 {
 	struct buf which = {0};

@@ -29,6 +29,24 @@ static bool list_demos(struct session *s, const struct typed *t)
 	return true;
 }
 
+void session_put_lessons(struct session *s, struct buf *out)
+{
+	const struct demo *menu;
+	size_t n = session_menu(s, &menu);
+	struct buf name = {0};
+
+	for (size_t i = 0; i < n && !menu[i].unit; i++) {
+		const struct demo *d = &menu[i];
+
+		buf_clear(&name);
+		demos_put_argument(&name, d);
+		buf_printf(out, "%-4s %s%s%s\n", buf_str(&name),
+			   d->exercise ? d->exercise->title : d->title, d->summary[0] ? ": " : "",
+			   d->summary);
+	}
+	buf_free(&name);
+}
+
 static bool run_demo(struct session *s, const struct typed *t)
 {
 	struct buf which = {0};
@@ -40,7 +58,11 @@ static bool run_demo(struct session *s, const struct typed *t)
 			buf_putc(&which, ' ');
 		buf_put_bytes(&which, t->l->args[i]);
 	}
-	bool ok = session_load_demo(s, buf_str(&which), t->err);
+	bool ok = true;
+	if (session_means_lesson_list(s, buf_str(&which)))
+		session_put_lessons(s, t->out);
+	else
+		ok = session_load_demo(s, buf_str(&which), t->err);
 	buf_free(&which);
 	return ok;
 }
@@ -95,6 +117,8 @@ const struct command_row cmd_demo = {
     .layer = LAYER_SESSION,
     .usage = "demo [number | name | file]",
     .summary = "Lists the demos, or starts one",
+    .description = "`demo course` starts or resumes the course. `demo list` lists all lessons, "
+		   "including the exercises.",
     .example = "demo 1",
     .arguments = "@demo|@file",
     .on_session = run_demo,

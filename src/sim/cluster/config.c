@@ -44,7 +44,9 @@ static const struct field fields[] = {
      AT(seed)},
     {.s = {.name = "etcd",
 	   .fallback = "3.4",
-	   .meaning = "etcd version to simulate.",
+	   .default_by_mode = true,
+	   .meaning = "etcd version to simulate. Free play at a terminal starts with 3.6, or with "
+		      "the version that you last chose. Demos, scripts and pipes start with 3.4.",
 	   .values = ETCD_VERSION_NAMES},
      .type = CHOICE,
      AT(etcd_version),

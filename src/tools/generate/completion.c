@@ -43,6 +43,8 @@ static void put_operands(enum mode mode, char **demos)
 {
 	if (mode == MODE_SCREEN)
 		put_mode_names(" ");
+	if (mode == MODE_DEMO)
+		fputs("course list ", stdout);
 	for (; mode == MODE_DEMO && *demos; demos++) {
 		char *name;
 		long number = strtol(*demos, &name, 10);

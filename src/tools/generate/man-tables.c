@@ -2,8 +2,7 @@
  *
  * The text between the lines  .\" begin NAME  and  .\" end NAME  is replaced.  NAME is one of
  * `tables` below, or "options of MODE".  `begin commands: put, get` and `end commands` enclose the
- * entries of those commands; `informer*` omits the description, which another page has.  `make man`
- * installs the result, and a test compares it with the page.
+ * entries of those commands.  `make man` installs the result, and a test compares it with the page.
  */
 #include <ctype.h>
 #include <stdio.h>
@@ -152,7 +151,7 @@ static void put_example(const char *example)
 	buf_free(&line);
 }
 
-static void put_command(const struct command_row *row, bool is_brief)
+static void put_command(const struct command_row *row)
 {
 	struct buf text = {0};
 
@@ -162,16 +161,18 @@ static void put_command(const struct command_row *row, bool is_brief)
 	buf_printf(&text, "%s.", row->summary);
 	if (row->alias)
 		buf_printf(&text, " It is also named %s.", row->alias);
-	if (row->description && !is_brief)
+	if (row->description)
 		buf_printf(&text, " %s", row->description);
-	if (row->versions)
-		buf_printf(&text, " %s", row->versions);
 	put_sentences(buf_str(&text));
 	buf_free(&text);
 	if (row->nflags)
 		put_flags(row);
 	if (example_adds_to_usage(row))
 		put_example(row->example);
+	if (row->versions) {
+		puts(".Pp");
+		put_sentences(row->versions);
+	}
 }
 
 static bool is_command(const char *name)
@@ -204,14 +205,10 @@ static bool is_selected(const struct command_row *row, const char *name)
 static void put_commands(char *list, bool *done)
 {
 	for (char *name = strtok(list, ",\n"); name; name = strtok(NULL, ",\n")) {
-		char *star = strchr(name, '*');
-
-		if (star)
-			*star = '\0';
 		for (size_t i = 0; i < command_count(); i++) {
 			if (done[i] || !is_selected(command_at(i), name + strspn(name, " ")))
 				continue;
-			put_command(command_at(i), star != NULL);
+			put_command(command_at(i));
 			done[i] = true;
 		}
 	}

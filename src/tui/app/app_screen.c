@@ -269,6 +269,7 @@ const struct command_row cmd_theme = {
     .looks = true,
     .usage = "theme [name]",
     .summary = "Chooses the colour theme",
+    .description = "The built-in themes are auto, dark, light, contrast, mono and page.",
     .example = "theme dark",
     .arguments = "@theme",
     .on_screen = do_theme,

@@ -26,6 +26,8 @@ done
 grep -v '^Example:' "$TMPDIR/commands" | grep '.\{81\}' && fail 'the help of a command is wider than the screen'
 say 'help par' | grep -q '^Usage: partition ' || fail "help par does not abbreviate partition: $(say 'help par')"
 say 'help raft mvcc' | grep -q 'expected one' || fail 'help accepts two topics'
+say 'help deadline exceeded' | grep -q '`why`' || fail 'help does not pass an error message on to why'
+say 'next step' | grep -q '^next with an argument' || fail 'the error of next step also blames plain next'
 say 'help set check' | grep -q 'Default: depends on the mode' || fail 'help prints a default that no mode uses'
 [ "$(say set | wc -l)" -le 8 ] || fail 'set lists more than the common settings'
 say 'set watch-batch 5' set | grep -q '^watch-batch  *5 .*1000' || fail 'set omits a changed setting'
@@ -33,7 +35,7 @@ say 'set watch-progress-notify-interval 1m' set 'help set' 'help request' | grep
 [ "$(say 'help all' | sed -n '2,7s/^  \([a-z]*\) .*/\1/p' | xargs)" = 'put get compact wait kill partition' ] ||
 	fail 'help all does not begin with the six commands'
 # A word that names nothing, then a name that the search must find.
-for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut; do
+for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut w1:drop r2:why; do
 	say "help ${pair%:*}" | grep -q "^ *${pair#*:} " || fail "help ${pair%:*} does not find ${pair#*:}"
 done
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'
@@ -67,7 +69,7 @@ for pair in fsynced:durable revoked:lease publish:URLs batch:bbolt NotReady:tain
 	say "help ${pair%:*}" | grep -q "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
 # A command, then a word of what learners ask about it.
-for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev; do
+for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev get:mod_revision 'set etcd:terminal'; do
 	say "help ${pair%:*}" | grep -q -e "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
 say 'help lease' | grep -q 'time to live' || fail 'help lease does not define the term'

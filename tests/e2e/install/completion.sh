@@ -16,6 +16,7 @@ END
 offer() { bash "$TMPDIR/offer" "$1"; }
 is() { [ "$2" = "$3" ] || { echo "$1: $2 instead of $3" && exit 1; }; }
 is modes "$(offer '')" 'demo repl run open serve connect ctl sim theme why'
+is 'the course' "$(offer 'demo cou')" course
 is 'a part' "$(offer --col)" --color=
 is 'a part of a value' "$(offer --color=t)" true
 is 'options of sim' "$(offer 'sim --fa')" --faults=

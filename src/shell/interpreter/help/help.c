@@ -231,7 +231,8 @@ static void help_command(struct command_table table, struct bytes name, struct b
 	else if (advice || names_command(table, words[0]) || !help_search(table, name, out))
 		buf_printf(out, "%s\n",
 			   n > 1 && !names_command(table, words[0])
-			       ? "unknown topic: expected one command, term or setting"
+			       ? "unknown topic: expected one command, term or setting\n"
+				 "To explain an error, give its whole message to `why`."
 			       : buf_str(&err));
 	if (r && n == 1)
 		put_group(table, out, words[0], "\nRelated commands:\n");

@@ -58,7 +58,8 @@ static bool details_mention(const struct command_row *row, struct bytes text)
 	for (size_t i = 0; i < row->nflags; i++)
 		if (mentions(row->flags[i].name, text) || mentions(row->flags[i].help, text))
 			return true;
-	return mentions(row->description, text) || mentions(row->cost, text);
+	return mentions(row->description, text) || mentions(row->cost, text) ||
+	       mentions(row->versions, text);
 }
 
 static void list_rank(struct search *s, struct command_table table)
@@ -77,13 +78,20 @@ static void list_rank(struct search *s, struct command_table table)
 		offer(s, "set ", config_setting(i)->name, config_setting(i)->meaning, false);
 }
 
+/* A short word would match almost everywhere, unless it is a name such as w1. */
+static bool is_searchable(struct bytes text)
+{
+	bool is_name = text.n == 2 && isdigit((unsigned char)text.p[1]);
+
+	return (text.n >= SHORTEST_TEXT || is_name) && !memchr(text.p, 0, text.n);
+}
+
 bool help_search(struct command_table table, struct bytes text, struct buf *out)
 {
 	struct buf list = {0};
 	struct search s = {.text = text, .out = &list};
 
-	for (; s.text.n >= SHORTEST_TEXT && !memchr(s.text.p, 0, s.text.n) && s.rank < NOWHERE;
-	     s.rank++)
+	for (; is_searchable(text) && s.rank < NOWHERE; s.rank++)
 		list_rank(&s, table);
 	if (s.hits) {
 		buf_puts(out, "unknown topic, but `help NAME` for these names may answer it:\n");

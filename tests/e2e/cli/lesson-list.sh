@@ -1,0 +1,31 @@
+# --help leads to the course, the list of lessons and the manual.
+. tests/e2e/cli/expect.inc
+export XDG_DATA_HOME="$work/data" XDG_STATE_HOME="$work/state"
+
+try --help
+for text in 'etcdscope demo course' 'etcdscope demo list' 'More: man etcdscope' 'man etcdscope-exercises'; do
+	has "$work/out" "$text"
+done
+
+try demo list
+is 'status and errors of the list' "$status $(cat "$work/err")" '0 '
+set -- demos/*.scope demos/incidents/*.scope demos/exercises/*.scope
+is 'lessons in the list' "$(wc -l <"$work/out")" $#
+has "$work/out" '8    Leader crash'
+has "$work/out" 'i1   Incident 1 Missed update'
+has "$work/out" 'e1   Count the revisions'
+is 'the list at the prompt' "$(echo 'demo list' | "$ETCDSCOPE" repl)" "$(cat "$work/out")"
+
+try demo nonesuch
+is 'status of an unknown demo' $status 2
+has "$work/err" '`demo list`'
+
+# A user's file or demo of that name still opens.
+cd "$work" || exit 1
+printf '# Demo 77: Mine\nput a 1\n' >list
+try demo list
+has out 'Demo 77 Mine'
+mkdir -p data/etcdscope/demos && mv list data/etcdscope/demos/list.scope
+try demo list
+has out 'Demo 77 Mine'
+finish
