@@ -141,13 +141,19 @@ static void remember_error(struct live *lv, struct bytes text)
 	shell->last_error_cause = (struct error_cause){0};
 }
 
-/* The bridge's shell has the last error.  `why` sends nothing. */
+/* The bridge's shell has the last error, the watchers and the background commands.  The command must
+ * send nothing. */
+static void inspect_bridge(struct live *lv, const struct command_line *l, struct buf *out)
+{
+	shell_run(lv->bridge.shell, l);
+	bridge_take_output(&lv->bridge, out);
+}
+
 static void explain(struct live *lv, const struct command_line *l, struct buf *out)
 {
 	if (!l->nargs && !lv->bridge.shell->last_error.n && verdict_explain(live_show(lv), out))
 		return;
-	shell_run(lv->bridge.shell, l);
-	bridge_take_output(&lv->bridge, out);
+	inspect_bridge(lv, l, out);
 }
 
 /* These commands run on the session's world, which has no connection. */
@@ -416,6 +422,8 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 		return session_run_here(lv->session, l, out, err);
 	else if (l->row == &cmd_why)
 		explain(lv, l, out);
+	else if (l->row == &cmd_jobs)
+		inspect_bridge(lv, l, out);
 	else if (l->row == &cmd_help)
 		run_offline(lv, l, out);
 	else if (l->row == &cmd_show)

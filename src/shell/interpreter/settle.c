@@ -429,6 +429,8 @@ static void put_interruption(struct shell *s)
 			   "%s was still running after %u s; end the line with & to keep it "
 			   "running in the background\n",
 			   j->row->name, seconds);
+	else if (command_mode() == IN_CONNECT)
+		buf_printf(&s->out, "%s was still waiting after %u s\n", j->row->name, seconds);
 	else
 		buf_printf(&s->out,
 			   "%s was still waiting after %u s; `set patience N` raises this limit\n",

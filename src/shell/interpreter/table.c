@@ -247,7 +247,7 @@ static void reject_subcommand(struct command_table table, struct bytes group, st
 
 	buf_printf(err, "unknown command \"%.*s %.*s\"", (int)group.n, group.p, (int)word.n,
 		   word.p);
-	if (bytes_is(group, "kube") && bytes_is(word, "off")) {
+	if (command_mode() != IN_CONNECT && bytes_is(group, "kube") && bytes_is(word, "off")) {
 		buf_puts(err, ": `new` starts a cluster without Kubernetes");
 		return;
 	}

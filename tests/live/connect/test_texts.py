@@ -7,7 +7,7 @@ import subprocess
 import textwrap
 import unittest
 
-from harness import ETCDSCOPE, Case, run
+from harness import ETCDSCOPE, Case, endpoints, run
 
 
 class Texts(Case):
@@ -49,6 +49,17 @@ class Texts(Case):
         text = self.pipe(self.member(), "help\nhelp all\nhelp back\nhelp export\nhelp kill\n")
         self.assertEqual(text.count("undoes nothing"), 3)
         self.assertNotRegex(text, "resets the cluster|worksheet|SIGKILL")
+
+    def test_no_advice_needs_the_simulator(self):
+        member = self.member()
+        lines = "auth status\nget a --max-mod-rev=1\n"
+        texts = self.pipe(member, lines + "kube off\nhelp why\nget a > file\n"), self.etcdscope("run", endpoints([member]), "-", lines=lines)[1]
+        for text in texts:
+            self.assertIn("--max-mod-rev needs etcd 3.6", text)
+            self.assertNotRegex(text, "new --etcd|`(new|save|start|why w1)")
+
+    def test_jobs_lists_a_watcher(self):
+        self.assertRegex(self.pipe(self.member(), "watch /watched\njobs\n"), "(?m)^w1 .*/watched")
 
     def test_diff_knows_that_an_unloaded_key_existed(self):
         member = self.member()

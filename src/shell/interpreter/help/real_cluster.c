@@ -15,6 +15,7 @@ static const struct {
     {"show", "show screen | <pane> [COLUMNSxROWS]", "Prints the screen or a pane", "show members"},
     {"export", "export <file> [--force]", "Writes the screen (.txt, .ans or .svg)",
      "export screen.txt"},
+    {"why", "why [text]", "Explains the last error, the verdict or an error's text", "why"},
     {"history", "history [key] [--prefix] [--patch] [--since=REV]", "Lists the observed changes",
      "history /app/ --prefix"},
 };

@@ -8,9 +8,14 @@
 void command_hint_version(struct shell *s, const char *prefix, const char *name, unsigned since)
 {
 	const char *needed = etcd_release(since)->name;
+	const char *running = etcd_release(s->w->cfg.etcd_version)->name;
 
-	command_note_now(s, "%s%s needs etcd %s, and this is %s: new --etcd=%s", prefix, name,
-			 needed, etcd_release(s->w->cfg.etcd_version)->name, needed);
+	if (command_mode() == IN_CONNECT)
+		command_note_now(s, "%s%s needs etcd %s, and this is %s", prefix, name, needed,
+				 running);
+	else
+		command_note_now(s, "%s%s needs etcd %s, and this is %s: new --etcd=%s", prefix,
+				 name, needed, running, needed);
 }
 
 void command_fail_flags(struct shell *s, struct job *j, const struct parsed *p)
