@@ -38,10 +38,11 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 	     "The other members must be a majority with a leader. One of two is not a majority. "
 	     "Without a majority, or for a single member, see `etcdscope why rescue-data`. A "
 	     "member that systemd or the kubelet restarts without its data may form a new, empty "
-	     "cluster. Its --wal-dir is part of its data.",
+	     "cluster. The new member needs an empty data directory: on the old one, it exits as "
+	     "\"permanently removed\". Its --wal-dir is part of its data.",
 	 .commands = {"etcdctl --endpoints=A,B,C endpoint status -w table", CHECK_COMPARE},
-	 .docs = "\"Replace a failed machine\" has the procedure:",
-	 .url = OPERATIONS_GUIDE "runtime-configuration/"},
+	 .docs = "\"Replace member\" has all the steps. Avoid the \"Purge\" procedure before it:",
+	 .url = OPERATIONS_GUIDE "data_corruption/"},
     [TOPIC_RECONCILE] =
 	{.name = "reconcile-members",
 	 .situation = "The members have diverged: their data differs.",
@@ -76,7 +77,9 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 		       .situation = "A restore creates a new cluster from a backup.",
 		       .risk = "The new cluster lacks all writes after the backup. Old members "
 			       "that still run, or are restarted, can keep serving clients.",
-		       .limits = "The raised revision must exceed any that a client has seen, so a "
+		       .limits = "A restore without the full --initial-cluster makes a cluster of "
+				 "one member, on each machine. "
+				 "The raised revision must exceed any that a client has seen, so a "
 				 "second restore needs a larger bump. Without a bump, each client "
 				 "that watches needs a restart. etcd's user must own the new "
 				 "directory, and the old --wal-dir must not be used with it.",
