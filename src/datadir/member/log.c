@@ -202,8 +202,10 @@ static bool skip_frame(struct bytes file, size_t at, struct record_reader *behin
 	if (pb_next(&record, &type) != PB_FIELD || type.number != 1 || type.wire != 0 ||
 	    pb_next(&record, &crc) != PB_FIELD || crc.number != 2 || crc.wire != 0)
 		return false;
-	*behind =
-	    (struct record_reader){file, at + FRAME + (size_t)(n + padding), (uint32_t)crc.value};
+	*behind = (struct record_reader){.file = file,
+					 .at = at + FRAME + (size_t)(n + padding),
+					 .crc = (uint32_t)crc.value,
+					 .any_size = true};
 	return true;
 }
 
@@ -273,6 +275,17 @@ static const char *damage_text(enum record_result got)
 					  : "invalid record header";
 }
 
+static void note_frame_size(struct disk_log *l, size_t at)
+{
+	uint64_t n, padding;
+
+	if (l->reader.file.n - at < FRAME)
+		return;
+	record_frame(l->reader.file, at, &n, &padding);
+	if (n + padding >= RECORD_OLD_LIMIT)
+		l->large_segment = l->segments.v[l->reading].name;
+}
+
 /* The reader has met no good record.  False: the segment has no more. */
 static bool pass_damage(struct disk_log *l, enum record_result got)
 {
@@ -280,12 +293,15 @@ static bool pass_damage(struct disk_log *l, enum record_result got)
 	struct record_reader again = l->reader;
 	size_t at = l->reader.at;
 	bool blank, found = find_next_record(l, &blank);
-	struct record r;
+	struct record r = {0};
 
 	if ((got == RECORD_END && blank) || record_next(&again, &r) == RECORD_OK)
 		return false; /* the end, or what was the end before a running member wrote on */
 	l->torn = !found && got == RECORD_TORN && l->reading + 1 == l->segments.n;
 	l->corrupt |= !l->torn;
+	l->searched += r.data.n;
+	if (l->torn)
+		note_frame_size(l, at);
 	if (found && at == 0 && l->reading && got == RECORD_CRC_MISMATCH)
 		notes_damage(l->notes, "%s, byte 0: records are missing before this segment", name);
 	else if (found)
@@ -315,6 +331,7 @@ static bool read_record(struct disk_log *l)
 		return pass_damage(l, got);
 	size_t head = r.data.n ? (size_t)(r.data.p - s->file.bytes.p) - at : 0;
 	s->end = l->reader.at;
+	note_frame_size(l, at);
 	bool is_valid = head <= UINT8_MAX && take_record(l, &r);
 	l->corrupt |= !is_valid;
 	if (is_valid)
@@ -347,6 +364,7 @@ bool disk_log_step(struct disk_log *l)
 	struct mapping *file = &l->segments.v[l->reading].file;
 	mapping_follow(file);
 	l->reader.file = file->bytes;
+	l->reader.any_size = true;
 	if (l->reader.at > file->bytes.n)
 		l->reader.at = file->bytes.n;
 	for (size_t from = l->reader.at; more && l->reader.at - from < BYTES_A_STEP;)

@@ -70,10 +70,11 @@ struct disk_log {
 	struct log_state state;	     /* the last of all */
 	uint64_t member, cluster;
 	uint64_t snapshot_index, snapshot_term;
-	uint32_t etcd_version; /* the last cluster version that an entry sets; 0: none does */
-	bool torn;	       /* the last record is incomplete, which etcd repairs */
-	bool corrupt;	       /* other records may be missing */
-	bool restored;	       /* its cluster began with `snapshot restore` */
+	uint32_t etcd_version;	   /* the last cluster version that an entry sets; 0: none does */
+	bool torn;		   /* the last record is incomplete, which etcd repairs */
+	bool corrupt;		   /* other records may be missing */
+	bool restored;		   /* its cluster began with `snapshot restore` */
+	const char *large_segment; /* the last with a record of RECORD_OLD_LIMIT or more; or NULL */
 	VEC(struct member_info) named; /* members whose names the entries tell */
 
 	size_t reading; /* the segment; segments.n: all are read */

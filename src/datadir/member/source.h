@@ -41,6 +41,9 @@ struct source {
 	struct lost_buckets lost; /* likewise, as backend.lost */
 	bool lacks_access;	  /* a file or directory could not be read */
 	bool verified;
+	/* Once verified: two obstacles to a start that are no fault of the files. */
+	bool is_removed;	   /* its own files or another member's record its removal */
+	bool exceeds_record_limit; /* its version of etcd cannot read one of its WAL records */
 	int64_t unchecked_keys;	 /* once verified: the database's keys that no WAL entry confirms */
 	bool replay_is_chosen;	 /* the user has named the last entry to apply */
 	struct buf replayed;	 /* the database, if it was made from the log (database.h) */

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "datadir/recovery/membership.h"
+#include "etcd/api/version.h"
 
 /* A segment is named SEQUENCE-FIRSTINDEX.wal.  etcd reads from the last one that begins at or before
  * the snapshot. */
@@ -93,16 +94,17 @@ void verify_not_removed(struct source *s, struct source *witness)
 {
 	uint64_t id = s->log.member;
 
-	if (!id || witness->log.cluster != s->log.cluster)
+	if (!id || s->is_removed || witness->log.cluster != s->log.cluster)
 		return;
 	struct membership recovered = membership_recover(witness);
-	if (!membership_find(&recovered, id) &&
-	    (lists_as_removed(&recovered, id) ||
-	     lists_as_removed(&witness->backend.image.membership, id)))
-		notes_obstacle(&s->notes,
-			       "member %" PRIx64 " has been permanently removed from the cluster, "
-			       "so etcd exits",
-			       id);
+	s->is_removed = !membership_find(&recovered, id) &&
+			(lists_as_removed(&recovered, id) ||
+			 lists_as_removed(&witness->backend.image.membership, id));
+	if (s->is_removed)
+		notes_add(&s->notes,
+			  "member %" PRIx64 " has been permanently removed from the cluster, "
+			  "according to %s",
+			  id, witness == s ? "its own files" : witness->path);
 }
 
 static bool has_only_strangers(struct source *s)
@@ -153,6 +155,21 @@ static void check_directory(struct source *s)
 		check_same_history(s, snapshot);
 }
 
+/* The files do not record the patch release, so data of 3.5 gets only the note. */
+static void check_record_sizes(struct source *s)
+{
+	uint32_t version =
+	    s->log.etcd_version ? s->log.etcd_version : s->backend.image.membership.version;
+
+	if (!s->log.large_segment)
+		return;
+	s->exceeds_record_limit = version && version < ETCD_3_5;
+	notes_add(&s->notes,
+		  "%s has a record of 10 MiB or more: etcd before 3.5.5 does not start on it "
+		  "(wal: max entry size limit exceeded)",
+		  s->log.large_segment);
+}
+
 void verify_source(struct source *s)
 {
 	if (s->verified)
@@ -166,6 +183,7 @@ void verify_source(struct source *s)
 					  "and exited before it had joined a cluster");
 	else if (s->is_data_directory)
 		check_directory(s);
+	check_record_sizes(s);
 	s->unchecked_keys = s->index.live_keys;
 	if (s->has_store && source_has_log(s) && !source_has_lost_data(s) &&
 	    source_applied(s) <= disk_log_last(&s->log))

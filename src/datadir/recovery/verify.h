@@ -1,7 +1,7 @@
 /* Checks what bbolt and etcd check when a member starts or a snapshot is restored.
  *
  * Reading a source already checks pages, rows and WAL records.  This adds the rules that matter only
- * to etcd itself.  Every failure is a damage note of the source.
+ * to etcd itself.  Every fault of the files is a damage note of the source.
  */
 #ifndef RECOVERY_VERIFY_H
 #define RECOVERY_VERIFY_H
@@ -12,7 +12,7 @@
  * the database that is to be checked. */
 void verify_source(struct source *s);
 
-/* Adds a damage note to s if the witness, a member of the same cluster, has recorded its removal. */
+/* Sets s->is_removed, with a note, if the witness, a member of the same cluster, has recorded its removal. */
 void verify_not_removed(struct source *s, struct source *witness);
 
 /* The part of verify_source that concerns the database alone. */

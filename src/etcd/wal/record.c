@@ -3,7 +3,7 @@
 #include "etcd/api/pb.h"
 #include "base/sum/crc32c.h"
 
-enum { FRAME_HEAD = 8, SECTOR = 512, MOST = 10 << 20 };
+enum { FRAME_HEAD = 8, SECTOR = 512 };
 
 /* ---- writing ---- */
 
@@ -169,9 +169,10 @@ enum record_result record_next(struct record_reader *in, struct record *r)
 	record_frame(in->file, in->at, &n, &padding);
 	if (n == 0 && padding == 0)
 		return RECORD_END;
-	if (n + padding >= MOST)
+	bool fits_file = n + padding <= in->file.n - body;
+	if (n + padding >= RECORD_OLD_LIMIT && !(in->any_size && fits_file))
 		return RECORD_TOO_LARGE;
-	if (n + padding > in->file.n - body)
+	if (!fits_file)
 		return RECORD_TORN;
 	got = read_record((struct bytes){in->file.p + body, (size_t)n}, r);
 	if (got == RECORD_OK)

@@ -56,10 +56,14 @@ struct record {
 	struct bytes data;
 };
 
+/* Before 3.5.5, etcd writes a record of this many bytes or more, padding included, but cannot read it. */
+enum { RECORD_OLD_LIMIT = 10 << 20 };
+
 struct record_reader {
 	struct bytes file;
-	size_t at;    /* of the next frame: behind the last good record */
-	uint32_t crc; /* running */
+	size_t at;     /* of the next frame: behind the last good record */
+	uint32_t crc;  /* running */
+	bool any_size; /* only the file limits a record, not RECORD_OLD_LIMIT */
 };
 
 /* The next record, which points into the file. */

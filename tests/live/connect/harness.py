@@ -1,5 +1,6 @@
 """Real etcd members on free loopback ports, and etcdscope connected to them."""
 
+import base64
 import contextlib
 import fcntl
 import http.client
@@ -19,7 +20,7 @@ import unittest
 
 sys.path.append("tests/live/serve")
 from served import ETCD, ETCDSCOPE, run
-from realetcd import free_ports, member_flags, start_etcd, until
+from realetcd import Unavailable, free_ports, member_flags, programs, start_etcd, until
 from wire import PATIENCE, Connection
 
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith(("ETCD_", "ETCDCTL_", "XDG_"))}
@@ -49,6 +50,11 @@ class Member:
         flags = member_flags(self.name, self.data, self.url, self.peer_url) + ["--bcrypt-cost=4", "--unsafe-no-fsync", *self.flags]
         self.process = start_etcd(flags, self.programs, self.log, cwd=self.case.directory, env=ENVIRONMENT)
         self.case.addCleanup(end_process, self.process)
+
+    def stop(self):
+        """Ends it cleanly, so that its database has all that it has applied."""
+        self.process.terminate()
+        self.process.wait(PATIENCE)
 
     def expect(self, pattern):
         """Waits for a match in the log."""
@@ -94,6 +100,14 @@ class Member:
         connection = Connection(self.port)
         self.case.addCleanup(connection.close)
         return connection
+
+    def put_json(self, key, value):
+        """Puts through the JSON gateway, which takes larger values than etcdctl and `client` can send."""
+        body = {name: base64.b64encode(text.encode()).decode() for name, text in (("key", key), ("value", value))}
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port)) as gateway:
+            gateway.request("POST", "/v3/kv/put", json.dumps(body))
+            response = gateway.getresponse()
+            assert response.status == 200, response.read()
 
     def fill(self, keys, value="v"):
         """Puts the keys, a hundred in each transaction."""
@@ -187,3 +201,23 @@ class Case(unittest.TestCase):
 
     def connect(self, members, *options, terminal=False):
         return Session(self, ["connect", endpoints(members), *options], terminal)
+
+
+class SeriesCase(Case):
+    """Its members run the etcd of `series`.  A subclass repeats the tests on another series."""
+
+    series = "3.4"
+
+    def setUp(self):
+        super().setUp()
+        try:
+            self.programs = programs(self.series)
+        except Unavailable as reason:
+            self.skipTest(str(reason))
+
+    def cluster(self, size, *flags):
+        return super().cluster(size, *flags, programs=self.programs)
+
+    def topic(self, name):
+        """The text of `why NAME`, on one line."""
+        return " ".join(self.etcdscope("why", name)[1].split())

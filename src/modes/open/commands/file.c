@@ -286,7 +286,7 @@ static void put_verified(struct query *q, size_t i)
 	put_notes(q, i);
 	verdict_put(q->out, s, q->json);
 	buf_puts(q->out, q->json ? "}" : "");
-	q->in->failed_verify = q->in->failed_verify || s->notes.damage;
+	q->in->failed_verify = q->in->failed_verify || !verdict_is_ok(s);
 }
 
 static void run_verify(struct query *q)

@@ -24,21 +24,33 @@ static bool is_incomplete(const struct source *s)
 	return s->lacks_access || lacks_only_wal(s);
 }
 
+static bool is_only_removed(const struct source *s)
+{
+	return s->is_removed && !needs_rescue(s);
+}
+
+bool verdict_is_ok(const struct source *s)
+{
+	return !s->notes.damage && !s->is_removed && !s->exceeds_record_limit;
+}
+
 bool verdict_is_damaged(const struct source *s)
 {
-	return s->notes.damage && !lacks_only_wal(s);
+	return !verdict_is_ok(s) && !lacks_only_wal(s);
 }
 
 const char *verdict_summary(const struct source *s)
 {
-	if (!s->notes.damage)
+	if (verdict_is_ok(s))
 		return "no damage found";
+	if (is_only_removed(s))
+		return "REMOVED from its cluster, but its data is whole";
 	return is_incomplete(s) ? "INCOMPLETE" : "DAMAGED";
 }
 
 static const char *result_name(const struct source *s)
 {
-	if (!s->notes.damage)
+	if (verdict_is_ok(s))
 		return "ok";
 	return is_incomplete(s) ? "incomplete" : "damaged";
 }
@@ -59,7 +71,7 @@ static void put_checks(struct buf *out, const struct source *s)
 		buf_puts(out, "keys and values against the WAL\n");
 }
 
-/* Scripts compare the JSON values of `starts` and `restores`, so those keep their wording. */
+/* Scripts compare the JSON values of `starts` and `restores`, so those keep their first words. */
 static const char *will_start(const struct source *s, bool json)
 {
 	if (source_is_new(s))
@@ -70,6 +82,10 @@ static const char *will_start(const struct source *s, bool json)
 		return "unknown: files are missing or unreadable";
 	if (needs_rescue(s))
 		return "not safely: etcd may reject it, or serve wrong data";
+	if (s->exceeds_record_limit)
+		return "not safely: etcd before 3.5.5 cannot read its WAL";
+	if (s->is_removed)
+		return "not safely: etcd stops if its log or a peer tells it of the removal";
 	if (!source_has_log(s))
 		return "after a restore";
 	if (!s->is_data_directory)
@@ -107,8 +123,10 @@ static const char *will_restore(const struct source *s, bool json)
 
 static void put_next_steps(struct buf *out, const struct source *s)
 {
-	if (!needs_rescue(s))
+	if (!needs_rescue(s) && !s->is_removed && !s->exceeds_record_limit)
 		return;
+	if (is_only_removed(s))
+		buf_puts(out, "--force-new-cluster removes all other members, even newer ones.\n");
 	if (source_is_new(s)) {
 		buf_puts(out, "If you expected data, check --data-dir and its mount.\n"
 			      "To see why etcd exited: `etcdscope why LOG`\n");

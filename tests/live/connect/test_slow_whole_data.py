@@ -1,0 +1,107 @@
+"""Real members whose data is whole although etcd may not start on it, as `open` and `why` describe them."""
+
+import json
+import shutil
+import unittest
+
+from harness import SeriesCase, until
+
+
+class WholeData34(SeriesCase):
+    def verify(self, *members):
+        """Returns the exit status, the text, and the JSON for each member."""
+        arguments = ["open", *(member.data for member in members), "verify"]
+        return *self.etcdscope(*arguments), json.loads(self.etcdscope(*arguments, "-w", "json")[1])["files"]
+
+    def assert_saves(self, member, keys):
+        text = self.etcdscope("open", member.data, "snapshot", "save", member.name + ".db")[1]
+        self.assertIn(" %d keys," % keys, text)
+        self.assertNotIn("WARNING", text)
+
+    def test_members_that_a_lagging_one_has_removed(self):
+        stale, *others = members = self.cluster(3)
+        stale.fill(["k%d" % i for i in range(10)])
+        stale.stop()
+        others[0].catch_up()
+        others[0].fill(["k%d" % i for i in range(10, 50)])
+        others[1].catch_up()
+        for member in others:
+            member.stop()
+        stale.flags.append("--force-new-cluster")
+        stale.start()
+        stale.wait()
+        stale.stop()
+        status, text, files = self.verify(*members)
+        self.assertEqual(status, 1)
+        self.assertNotRegex(text + str(files), "DAMAGED|in part|wrong data|so etcd exits")
+        self.assertEqual([(f["keys"], f["damaged"], f["result"]) for f in files], [(10, False, "ok")] + 2 * [(50, True, "damaged")])
+        for member, file in zip(others, files[1:]):
+            self.assertIn("%s: REMOVED from its cluster, but its data is whole" % member.data, text)
+            self.assertRegex(file["starts"], "^not safely: .*removal")
+            self.assertIn("`compare`", file["next"])
+            self.assert_saves(member, 50)
+        wal = next(others[0].data.glob("member/wal/*.wal"))
+        wal.write_bytes(wal.read_bytes().replace(b"k49", b"x49"))
+        self.assertIn("%s: DAMAGED" % others[0].data, self.verify(*members)[1])
+
+    def test_a_replaced_member_needs_an_empty_directory(self):
+        first, second, third = self.cluster(3, "--strict-reconfig-check=false")
+        first.fill(["kept"])
+        old_id = "%x" % third.status()["header"]["member_id"]
+        third.stop()
+        first.catch_up()
+        first.ctl("member", "remove", old_id)
+        first.ctl("member", "add", third.name, "--peer-urls=" + third.peer_url)
+        second.catch_up()
+        third.flags.append("--initial-cluster-state=existing")
+        third.start()
+        third.expect("permanently removed")
+        until(lambda: third.process.poll() is not None, "the removed member to exit")
+        self.assertIn("why replace-member", self.etcdscope("why", third.log)[1])
+        self.assertRegex(self.topic("replace-member"), "needs an empty data directory.*op-guide/data_corruption/")
+        shutil.rmtree(third.data)
+        third.start()
+        third.wait()
+        self.assertEqual(third.ctl("get", "kept"), "kept\nv\n")
+
+    def member_with_large_record(self):
+        member = self.member("--max-request-bytes=33554432")
+        member.fill(["k%d" % i for i in range(12)])
+        member.put_json("large", "x" * 11_000_000)
+        member.stop()
+        return member
+
+    def assert_start_is_predicted(self, member):
+        """Returns whether etcd starts, and the exit status and text of `verify`."""
+        status, text, (file,) = self.verify(member)
+        self.assertIn("etcd before 3.5.5 does not start", text)
+        self.assertNotRegex(text, "invalid record header|in part")
+        member.start()
+        member.expect("ready to serve client requests|max entry size limit exceeded")
+        starts = "ready to serve" in member.log.read_text()
+        member.stop()
+        self.assertRegex(file["starts"], "^yes" if starts else "^not safely")
+        return starts, status, text
+
+    def test_a_record_of_11_mb(self):
+        member = self.member_with_large_record()
+        starts, status, text = self.assert_start_is_predicted(member)
+        self.assertEqual((status, "DAMAGED" in text), (0, False) if starts else (1, True))
+        (member.data / "member/snap/db").unlink()
+        self.assert_saves(member, 13)
+
+    def test_a_torn_record_of_11_mb(self):
+        member = self.member_with_large_record()
+        (member.data / "member/snap/db").unlink()
+        with next(member.data.glob("member/wal/*.wal")).open("r+b") as wal:
+            wal.truncate(1 << 20)
+            wal.truncate(64_000_000)
+        self.assertIn("the last record is torn", self.assert_start_is_predicted(member)[2])
+
+
+class WholeData35(WholeData34):
+    series = "3.5"
+
+
+if __name__ == "__main__":
+    unittest.main()
