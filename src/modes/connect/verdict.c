@@ -15,13 +15,22 @@ static const struct known_error divergence = {
     .fix = "Stop the clients, and save every member to a new file before you change any.",
     .topic = TOPIC_RECONCILE};
 
+static const struct known_error split_brain = {
+    .cause =
+	"The endpoints may be separate clusters with one cluster ID, each with its own writes. "
+	"That happens after --force-new-cluster, or if members were restored without the full "
+	"--initial-cluster. In one cluster, a member that is cut off or stalled can also name "
+	"the old leader for a while.",
+    .commands = {"etcdctl --endpoints=A member list  # and B and C, each alone", CHECK_COMPARE},
+    .topic = TOPIC_RECONCILE};
+
 static const struct known_error unknown_cause = {
     .cause = "`show story` says what was seen, and `etcdscope why LOG` explains a member's log. If "
 	     "a running member does not serve or may have diverged, members may have restarted "
 	     "empty, or belong to different clusters.",
     .commands = {CHECK_COMPARE}};
 
-static const struct known_error *error_of(enum health health)
+static const struct known_error *error_of(const struct observation *o, enum health health)
 {
 	switch (health) {
 	case HEALTH_NO_SPACE:
@@ -30,16 +39,28 @@ static const struct known_error *error_of(enum health health)
 		return error_with_title("etcdserver: corrupt cluster");
 	case HEALTH_NO_QUORUM:
 		return error_with_title(NO_LEADER);
+	case HEALTH_DIVERGED:
+		return &divergence;
 	default:
-		return health == HEALTH_DIVERGED ? &divergence : &unknown_cause;
+		return o->conflict ? &split_brain : &unknown_cause;
 	}
+}
+
+static void put_paragraph(struct buf *out, struct bytes text)
+{
+	struct buf safe = {0};
+
+	text_safe(&safe, text, false);
+	buf_puts(out, "  ");
+	say_wrapped(out, safe.p, 2);
+	buf_free(&safe);
 }
 
 /* The verdict names the groups, unless an alarm or a lost quorum takes precedence. */
 static void put_divergence(struct buf *out, const struct observation *o, enum health health)
 {
 	struct divergence d = health_divergence(o);
-	struct buf text = {0}, safe = {0};
+	struct buf text = {0};
 
 	if (!d.n)
 		return;
@@ -49,11 +70,8 @@ static void put_divergence(struct buf *out, const struct observation *o, enum he
 		buf_puts(&text, ". ");
 	}
 	divergence_put_risk(&text, &d);
-	text_safe(&safe, buf_bytes(&text), false);
-	buf_puts(out, "  ");
-	say_wrapped(out, safe.p, 2);
+	put_paragraph(out, buf_bytes(&text));
 	buf_free(&text);
-	buf_free(&safe);
 }
 
 bool verdict_explain(const struct observation *o, struct buf *out)
@@ -65,7 +83,9 @@ bool verdict_explain(const struct observation *o, struct buf *out)
 		text_safe(out, buf_bytes(&verdict), false);
 		buf_putc(out, '\n');
 		put_divergence(out, o, health);
-		say_advice(out, error_of(health), "etcdscope ");
+		if (o->conflict)
+			put_paragraph(out, bytes_of(o->conflict_facts));
+		say_advice(out, error_of(o, health), "etcdscope ");
 	}
 	buf_free(&verdict);
 	return health != HEALTH_GOOD;

@@ -138,6 +138,10 @@ enum health health_put_verdict(struct buf *out, const struct observation *o)
 		divergence_put_groups(out, &divergence);
 		return HEALTH_DIVERGED;
 	}
+	if (o->conflict) {
+		buf_printf(out, "UNKNOWN: %s", o->conflict);
+		return HEALTH_UNKNOWN;
+	}
 	if (c.no_space) {
 		buf_puts(out, "NOSPACE alarm: puts are rejected");
 		return HEALTH_NO_SPACE;

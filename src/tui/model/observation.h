@@ -70,6 +70,9 @@ struct observation {
 
 	struct observed_member members[MEMBERS_MAX];
 	unsigned nmembers;
+	/* If the endpoints do not respond as one cluster: a clause that says how, and sentences with two
+	 * of their responses.  Otherwise both are NULL.  Names are not escaped. */
+	const char *conflict, *conflict_facts;
 
 	struct mvcc store;	 /* the observed keys; changes are known after its compact_rev */
 	int64_t listed_revision; /* rows up to this one were listed, and have no values */

@@ -52,16 +52,20 @@ class FakeMember:
 
 
 class ScriptedMember(FakeMember):
-    """Member `number` of an empty cluster of three.  Its Status has the next pair (revision, applied index) of `queue`, or else `state`."""
+    """Member `number` of an empty cluster of three.  Its Status has the next pair (revision, applied index) of `queue`, or else `state`.
+
+    It names the next leader of `leaders`, or else member 1."""
 
     def __init__(self, number, state):
         self.number, self.state, self.queue, self.polls = number, state, collections.deque(), 0
+        self.leaders = collections.deque()
         super().__init__({1: response_header(1)})
         self.responses["MemberList"] = {1: response_header(1), 2: [{1: n, 2: "m%d" % n} for n in (1, 2, 3)]}
 
     def response(self, stream, path):
         if path.endswith("/Status"):
             revision, applied = self.queue.popleft() if self.queue else self.state
-            self.responses["Status"] = {1: response_header(revision, self.number), 2: "3.5.16", 4: 1, 7: applied}
+            leader = self.leaders.popleft() if self.leaders else 1
+            self.responses["Status"] = {1: response_header(revision, self.number), 2: "3.5.16", 4: leader, 7: applied}
             self.polls += 1
         return super().response(stream, path)

@@ -1,4 +1,4 @@
-"""The comparison of revisions, with the Status responses that real members give only now and then, under writes."""
+"""The comparison of revisions and leaders, with the Status responses that real members give only now and then, under writes."""
 
 import unittest
 
@@ -58,6 +58,13 @@ class Divergence(Case):
         first.queue.extend((revision, 20) for revision in range(12, 1000))
         self.session.expect(r"Verdict: DIVERGED: m1 at revision \d+; m2, m3 at 10")
         self.assertNotIn("healthy", self.session.text)
+
+    def test_two_leaders_for_two_polls_are_no_split(self):
+        _, second, _ = self.start((10, 20), (10, 20), (10, 20))
+        self.session.expect("Verdict: healthy")
+        second.leaders.extend([2, 2])
+        self.session.expect("(?s)m2 reports that it is the leader.*m2 follows m1")
+        self.assertNotIn("claim to lead", self.session.text)
 
 
 if __name__ == "__main__":

@@ -190,6 +190,13 @@ static bool is_listed(const struct member_info *list, size_t n, uint64_t id)
 	return false;
 }
 
+static void close_member(struct remote_member *m)
+{
+	remote_call_cancel(&m->poll);
+	remote_call_cancel(&m->own_listing);
+	channel_free(m->channel);
+}
+
 /* A given endpoint is still polled, since a new member may take over its URL. */
 static void drop_removed(struct remote *r, const struct member_info *list, size_t n)
 {
@@ -198,8 +205,7 @@ static void drop_removed(struct remote *r, const struct member_info *list, size_
 		m->removed = n && m->id && !is_listed(list, n, m->id);
 		if (m < r->members + r->ngiven || (m->channel && !m->removed))
 			continue;
-		remote_call_cancel(&m->poll);
-		channel_free(m->channel);
+		close_member(m);
 		*m = (struct remote_member){0};
 	}
 	while (!r->members[r->nmembers - 1].channel)
@@ -235,6 +241,29 @@ static void poll_members(struct remote *r)
 	r->listed_ms = r->now_ms;
 	if (!response->error)
 		take_members(r, response->member_list.members, response->member_list.n);
+}
+
+static bool has_shared_id(const struct remote *r, const struct remote_member *m)
+{
+	for (unsigned i = 0; i < r->nmembers; i++)
+		if (remote_share_id(m, &r->members[i]))
+			return true;
+	return false;
+}
+
+/* Members that were restored from one snapshot can have the same Status, but each publishes its own
+ * name and client URL. */
+static void poll_own_list(struct remote *r, struct remote_member *m)
+{
+	if (!has_shared_id(r, m))
+		m->own_list = NULL;
+	else if (!m->own_listing.request && m->own_listing.start_ms < m->heard_ms)
+		m->own_listing = (struct remote_call){.request = &list_members,
+						      .members = 1u << (m - r->members),
+						      .timeout_ms = LIST_INTERVAL_MS};
+	const struct response *response = remote_call_poll(r, &m->own_listing);
+	if (response)
+		m->own_list = response;
 }
 
 unsigned remote_member_named(const struct remote *r, struct bytes name)
@@ -352,6 +381,8 @@ void remote_turn(struct remote *r, int timeout_ms)
 			poll_member(r, &r->members[i]);
 	poll_login(r);
 	poll_members(r);
+	for (unsigned i = 0; i < r->nmembers; i++)
+		poll_own_list(r, &r->members[i]);
 	collector_poll();
 }
 
@@ -422,6 +453,14 @@ static void put_clusters(struct buf *err, const struct remote *r)
 	buf_puts(err, "\nEach may have writes that the others lack: `" CHECK_COMPARE "`");
 }
 
+static bool awaits_first_lists(const struct remote *r)
+{
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (m->own_listing.request && !m->own_list)
+			return true;
+	return !r->listed_ms;
+}
+
 /* After a fatal error nothing more is sent, but the first polls are still awaited. */
 static bool is_opening(struct remote *r)
 {
@@ -430,7 +469,7 @@ static bool is_opening(struct remote *r)
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
 		if (m->channel && !m->heard_ms && !m->failure && (!r->fatal.n || m->poll.stream))
 			return true;
-	return !r->fatal.n && remote_choose(r, 0) && !r->listed_ms;
+	return !r->fatal.n && remote_choose(r, 0) && awaits_first_lists(r);
 }
 
 int remote_open(struct remote *r, const struct connect_options *o, struct buf *err)
@@ -456,10 +495,8 @@ void remote_close(struct remote *r)
 {
 	remote_call_cancel(&r->login);
 	remote_call_cancel(&r->listing);
-	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
-		remote_call_cancel(&m->poll);
-		channel_free(m->channel);
-	}
+	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		close_member(m);
 	if (r->tls)
 		openssl.SSL_CTX_free(r->tls);
 	poller_free(&r->poller);

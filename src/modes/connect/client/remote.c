@@ -13,6 +13,11 @@ bool remote_member_exists(const struct remote_member *m)
 	return m->listed || (m->channel && !m->removed);
 }
 
+bool remote_share_id(const struct remote_member *a, const struct remote_member *b)
+{
+	return a != b && a->heard_ms && b->heard_ms && a->id && a->id == b->id;
+}
+
 bool remote_is_responsive(const struct remote *r, const struct remote_member *m)
 {
 	return m->channel && m->heard_ms && !m->failure &&

@@ -47,6 +47,10 @@ struct remote_member {
 	bool status_denied;		    /* so MemberList is polled instead */
 	int64_t revision;		    /* 0: unknown */
 	uint64_t term;
+
+	/* While another endpoint has its ID, each poll also asks this one for its member list. */
+	struct remote_call own_listing;
+	const struct response *own_list; /* the last response or error; NULL: none */
 };
 
 struct remote {
@@ -77,6 +81,8 @@ struct remote {
 
 /* Is the slot in use, by a member that has not been removed? */
 bool remote_member_exists(const struct remote_member *m);
+/* Are they two endpoints that have responded with the same member ID? */
+bool remote_share_id(const struct remote_member *a, const struct remote_member *b);
 /* Has it responded to the last poll in time? */
 bool remote_is_responsive(const struct remote *r, const struct remote_member *m);
 /* Is it also a voter that knows a leader? */

@@ -248,6 +248,8 @@ void observer_turn(struct observer *ob)
 	o->now_ms = r->now_ms;
 	strftime(o->clock, sizeof o->clock, "%H:%M:%S", localtime_r(&(time_t){time(NULL)}, &local));
 	observe_members(ob, new_second);
+	if (new_second)
+		split_check_turn(&ob->split, r, &ob->story);
 	report_verdict(ob);
 	if (!prefix_lister_turn(&ob->lister, &ob->mirror, &ob->browser))
 		mirror_turn(&ob->mirror);

@@ -5,6 +5,7 @@
 #include "modes/connect/observe/leases.h"
 #include "modes/connect/observe/prefixes.h"
 #include "modes/connect/observe/revisions.h"
+#include "modes/connect/observe/split.h"
 #include "modes/connect/observe/values.h"
 
 struct sample {
@@ -18,6 +19,7 @@ struct observer {
 	struct mirror mirror;
 	struct lease_poll leases;
 	struct revision_check revisions;
+	struct split_check split;
 	struct key_browser browser;
 	struct prefix_lister lister;
 	struct value_fetch fetch;
