@@ -90,6 +90,8 @@ obj = $(patsubst %.c,$(B)/obj/%.o,$(1))
 program   = $(if $(main),$(B)/etcdscope)
 archive   = $(B)/libetcdscope.a
 embedded  = $(B)/demos_builtin.o $(llhttp_objects)
+# Until `make` has built the optimised program, check, update and man start again in the quick build.
+uses_quick = $(if $(wildcard $(archive))$(filter quick,$(notdir $(B))),no,yes)
 
 # --- building
 
@@ -180,8 +182,13 @@ help:
 
 # --- documents
 
+ifeq ($(uses_quick),yes)
+man:
+	$(Q)$(progress) $(MAKE) $(jobs) B=$(quick) $@
+else
 man: $(B)/man-tables
 	$(Q)for m in $(man); do $< $$m >$(B)/page && { cmp -s $(B)/page $$m || cp $(B)/page $$m; } || exit 1; done
+endif
 
 docs:
 	$(Q)mkdir -p $(B)/docs
@@ -232,10 +239,10 @@ with_page = $(filter-out no,$(or $(WEB),yes))
 install: $(if $(filter yes,$(FAST)),fast)
 	+$(Q)$(if $(filter yes,$(or $(FAST),$(fast_is_current))),$(make_fast),$(MAKE) $(jobs)) install-built strip_option=$(strip_option)
 	@test -z "$(with_page)" || test -e $(page) || echo 'note: the web page is left out, so `export FILE.html` will fail; `make web` builds it (needs emcc)' >&2
+	@$(network_note)
 install-strip: strip_option = -s
 install-strip: install
 install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
-	@$(network_note)
 	$(INSTALL) -d '$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
 		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/demos/exercises/solutions' \
 		'$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \

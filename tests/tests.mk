@@ -93,8 +93,8 @@ asan-programs:
 page-if-possible:
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 
-# As for `make run`, the quick build serves until `make` has built the optimised one.  The slow suites need the latter.
-ifeq ($(wildcard $(archive))$(filter quick,$(notdir $(B))),)
+# The slow suites always need the optimised build.
+ifeq ($(uses_quick),yes)
 check update:
 	@echo 'Using the quick build; after `make`, this uses the optimised program.'
 	$(Q)$(MAKE) B=$(quick) $@

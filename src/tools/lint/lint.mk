@@ -1,8 +1,9 @@
 # Static checks.  Included by the top Makefile.
 
 #: make lint format        run the linters; reformat the C sources
+#: make lint-changed       lint only the C files changed since TIDY_SINCE=HEAD
 #: make layers circles     find upward dependencies; find cycles between files
-.PHONY: format lint layers circles formatted check-headers scripts static all-objects
+.PHONY: format lint lint-changed lint-files layers circles formatted check-headers scripts static all-objects
 
 all_sources = $(all_c) $(headers) $(wildcard tests/*/*.h tests/*/*/*.h) $(fuzzers)
 format:
@@ -41,9 +42,10 @@ circles: $(call obj,$(src))
 	@sh src/tools/lint/circles.sh $^
 
 # Each release of clang-format breaks some lines otherwise.
+check_format = if clang-format --version | grep -q ' 14\.'; then clang-format --dry-run -Werror $(1) </dev/null; \
+	else echo 'the format is not checked: that needs clang-format 14'; fi
 formatted:
-	$(Q)if clang-format --version | grep -q ' 14\.'; then clang-format --dry-run -Werror $(all_sources); \
-		else echo 'the format is not checked: that needs clang-format 14'; fi
+	$(Q)$(call check_format,$(all_sources))
 
 scripts:
 	@src/tools/lint/scripts.sh
@@ -56,3 +58,18 @@ lint:
 	@$(deps) lint
 	$(if $(TIDY_SINCE),$(Q)$(MAKE) -k $(jobs) all-objects)
 	$(Q)$(MAKE) -k $(jobs) static
+
+# The quick build supplies the dependencies.  It has no warnings, so the selected files are compiled again with the usual flags.
+since = $(or $(TIDY_SINCE),HEAD)
+lint-changed:
+	@git rev-parse -q --verify '$(since)^{commit}' >/dev/null || { echo 'invalid TIDY_SINCE "$(since)": expected a commit' >&2; exit 2; }
+	@$(deps) lint
+	$(Q)$(progress) $(MAKE) $(jobs) B=$(quick) TIDY_SINCE= all-objects
+	$(Q)$(MAKE) -k $(jobs) B=$(quick) TIDY_SINCE= layers circles scripts
+	$(Q)$(MAKE) -k $(jobs) TIDY_SINCE= lint-files \
+		to_analyse="$$(src/tools/lint/changed.sh '$(since)' $(quick)/obj $(all_c) $(fuzzers) | xargs)" \
+		to_format="$$({ git diff --name-only --relative '$(since)' --; git ls-files --others --exclude-standard; } | grep '\.[ch]$$' | xargs)"
+	$(Q)mandoc -Tlint -W warning $(man)
+lint-files: $(patsubst %.c,$(B)/tidy/%.clean,$(to_analyse))
+	$(Q)$(call check_format,$(filter $(to_format),$(all_sources)))
+	$(Q)! grep -h '' /dev/null $(addsuffix .warn,$(call obj,$(to_analyse)))

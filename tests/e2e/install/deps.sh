@@ -106,6 +106,29 @@ is 'status of the installation' $status 0
 has "$work/out" "installing with apt-get: gcc libc6-dev $required"
 is 'updates' "$(grep -c update "$work/calls")" 1
 
+# Another program holds a lock of apt until the script has slept for long enough.
+mv "$machine/apt-get" "$machine/idle-apt-get"
+stand_in sleep 'echo $(($(cat "$work/slept") + $1)) >"$work/slept"'
+with_lock() # APT-COMMAND SECONDS
+{
+	stand_in apt-get "[ \$1 = $1 ] && [ \$(cat '$work/slept') -lt $2 ] || exec idle-apt-get \"\$@\"
+echo 'E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7 (apt-get)' >&2; exit 100"
+	echo 0 >"$work/slept"
+	: >"$work/installed"
+	rm -f "$work/updated"
+	deps run
+	is "messages about the lock of $1" "$(grep -c 'waiting up to 60 s' "$work/out")" 1
+}
+lacks "$work/out" waiting
+with_lock install 1000
+is 'a lock that stays' "$status $(cat "$work/slept")" '1 60'
+is "apt's error" "$(grep -c 'held by process 7' "$work/out")" 1
+for locked in install update; do
+	with_lock $locked 20
+	is "a lock of $locked that is released" "$status $(cat "$work/slept")" '0 20'
+done
+mv "$machine/idle-apt-get" "$machine/apt-get"
+
 stand_in pkg-config '[ "$1" = --exists ]'
 deps run
 is 'nothing is missing' "$status $(cat "$work/out" "$work/calls")" '0 '
@@ -149,6 +172,8 @@ if [ ! -d /usr/local/opt/libev ]; then
 	make_without_libev() { HOMEBREW_PREFIX=/nowhere ${MAKE:-make} B="$work/build" CPPFLAGS="-I$work/hide" "$@" >"$work/out" 2>&1; }
 	make_without_libev -o "$work/build/etcdscope" program
 	has "$work/out" 'note: `serve` and `connect` are left out'
+	make_without_libev --no-print-directory install FAST=no WEB=no DESTDIR="$work/root" MAKE='echo installing'
+	is 'the last line of make install' "$(tail -n 1 "$work/out" | cut -d , -f 1)" 'note: `serve` and `connect` are left out'
 	make_without_libev package && complain 'make package succeeds without libev'
 	has "$work/out" libev
 fi
