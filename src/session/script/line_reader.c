@@ -30,7 +30,7 @@ void line_reader_at(struct line_reader *r, size_t line)
 	r->line = line;
 }
 
-/* --- pasted output */
+/* --- pasted output: README.md has a table of these decisions */
 
 static bool may_be_foreign(struct bytes line)
 {
