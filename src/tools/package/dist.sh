@@ -11,7 +11,7 @@ name=etcdscope-$("$program" --version | cut -d ' ' -f 2)
 needed=$(readelf -d "$program" | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | grep -vE '^(lib[cm]\.so|ld-linux)' || true)
 [ -z "$needed" ] || { echo "$program needs $needed" >&2 && exit 1; }
 glibc=$(readelf -V "$program" | sed -n 's/.*Name: GLIBC_\(2\.[0-9]*\).*/\1/p' | sort -V | tail -n 1)
-[ "${glibc#2.}" -le 34 ] || { echo "$program needs glibc $glibc, and README.md promises 2.34" >&2 && exit 1; }
+[ "${glibc#2.}" -le 34 ] || { echo "$program needs glibc $glibc, and src/tools/README.md promises 2.34" >&2 && exit 1; }
 
 owner() { dpkg -S "$(realpath "$1")" | cut -d : -f 1; }
 
