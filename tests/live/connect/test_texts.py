@@ -53,7 +53,7 @@ class Texts(Case):
     def test_no_advice_needs_the_simulator(self):
         member = self.member()
         lines = "auth status\nget a --max-mod-rev=1\n"
-        texts = self.pipe(member, lines + "kube off\nhelp why\nget a > file\n"), self.etcdscope("run", endpoints([member]), "-", lines=lines)[1]
+        texts = self.pipe(member, lines + "kube off\nhelp why\nhelp member\nget a > file\n"), self.etcdscope("run", endpoints([member]), "-", lines=lines)[1]
         for text in texts:
             self.assertIn("--max-mod-rev needs etcd 3.6", text)
             self.assertNotRegex(text, "new --etcd|`(new|save|start|why w1)")

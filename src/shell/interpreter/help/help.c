@@ -169,7 +169,9 @@ static bool put_group(struct command_table table, struct buf *out, struct bytes 
 		if (!bytes_starts(bytes_of(r->name), word) || r->name[word.n] != ' ')
 			continue;
 		buf_printf(out, "%s  %-*s", any ? "" : title, FLAG_COLUMNS - 2, r->name);
-		say_wrapped(out, r->summary, FLAG_COLUMNS);
+		bool is_usable = command_mode() == IN_SIMULATOR || command_is_available(r);
+		say_wrapped(out, is_usable ? r->summary : "Not available on a real cluster",
+			    FLAG_COLUMNS);
 		any = true;
 	}
 	return any;
