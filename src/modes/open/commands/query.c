@@ -39,15 +39,30 @@ static void count_lines(struct query *q)
 	buf_clear(q->out);
 }
 
-/* A first filter that gives the same when it is applied twice can be applied early, so that
- * `get "" --prefix | grep x` does not hold the whole store. */
+/* Filters the output that is new since the last call.  `grep -o` must not see its own output. */
+static void grep_new_output(struct query *q, const struct pipe *grep)
+{
+	struct buf text = {0};
+	struct output_parts parts = {0};
+
+	output_append(&text, &parts, output_slice(shell_output(q->shell), q->filtered, SIZE_MAX));
+	pipes_filter(&text, &parts, grep, 1);
+	q->out->n = q->filtered;
+	output_cut(&q->shell->parts, q->filtered);
+	output_append(q->out, &q->shell->parts, output_of(&text, &parts));
+	buf_free(&text);
+	vec_free(&parts);
+}
+
+/* Applies the first filter early, so that `get "" --prefix | grep x` does not hold the whole store.
+ * head and tail give the same result when they are applied again. */
 static void filter_early(struct query *q)
 {
 	const struct pipe *first = &q->job.pipes[query_decodes(q)];
 	size_t before = q->out->n;
 
 	if (first->kind == PIPE_GREP)
-		pipes_apply(q->out, q->filtered, first, 1);
+		grep_new_output(q, first);
 	else if (first->kind == PIPE_COUNT)
 		count_lines(q);
 	else if (before < 2 * q->filtered)
@@ -72,10 +87,15 @@ bool query_goes_on(struct query *q)
 
 void query_flush(struct query *q)
 {
-	if (q->counted) {
+	struct pipe *first = &q->job.pipes[query_decodes(q)];
+
+	if (q->filtered && first->kind == PIPE_GREP && q->result == INSPECT_OK) {
+		grep_new_output(q, first);
+		first->kind = PIPE_CAT;
+	} else if (q->counted) {
 		count_lines(q);
 		buf_printf(q->out, "%" PRIu64 "\n", q->counted);
-		q->job.pipes[query_decodes(q)].kind = PIPE_CAT;
+		first->kind = PIPE_CAT;
 	}
 	if (q->result == INSPECT_OK)
 		pipes_filter(q->out, &q->shell->parts, q->job.pipes, q->job.npipes);

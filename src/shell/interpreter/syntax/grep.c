@@ -41,16 +41,43 @@ static struct bytes normalized(struct buf *room, struct bytes text, const struct
 	return (struct bytes){buf_str(room), room->n};
 }
 
-static bool compile(regex_t *regex, struct bytes pattern, const struct grep_options *o)
+/* The web page's C library, musl, cannot begin a search in the middle of a string. */
+#ifndef REG_STARTEND
+#define REG_STARTEND 0
+#endif
+
+struct expression {
+	regex_t regex;
+	regex_t continuation; /* ".(PATTERN)", for the later matches of -o without REG_STARTEND */
+	bool has_continuation;
+};
+
+/* If it returns true, free *e with expression_free. */
+static bool compile(struct expression *e, struct bytes pattern, const struct grep_options *o)
 {
+	int flags =
+	    REG_EXTENDED | (o->only_matching ? 0 : REG_NOSUB) | (o->ignore_case ? REG_ICASE : 0);
 	struct buf room = {0};
 	bool valid = is_cheap(pattern) && bytes_eq(normalized(&room, pattern, o), pattern) &&
-		     regcomp(regex, buf_str(&room),
-			     REG_EXTENDED | (o->only_matching ? 0 : REG_NOSUB) |
-				 (o->ignore_case ? REG_ICASE : 0)) == 0;
+		     regcomp(&e->regex, buf_str(&room), flags) == 0;
 
+	e->has_continuation = valid && o->only_matching && REG_STARTEND == 0;
+	if (e->has_continuation) {
+		buf_clear(&room);
+		buf_printf(&room, ".(%.*s)", (int)pattern.n, pattern.p);
+		valid = regcomp(&e->continuation, buf_str(&room), flags) == 0;
+		if (!valid)
+			regfree(&e->regex);
+	}
 	buf_free(&room);
 	return valid;
+}
+
+static void expression_free(struct expression *e)
+{
+	regfree(&e->regex);
+	if (e->has_continuation)
+		regfree(&e->continuation);
 }
 
 static bool parse_context(struct grep_options *o, char flag, struct bytes number)
@@ -92,7 +119,7 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 		struct buf *err)
 {
 	size_t patterns = 0, used = 1;
-	regex_t regex;
+	struct expression regex;
 
 	for (size_t i = 0; i < n && used; i += used) {
 		/* The last word is the pattern if there is no other, even if it starts with a dash. */
@@ -118,7 +145,7 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 			   REGEX_BYTES_MAX, REPEATS_MAX);
 		return false;
 	}
-	regfree(&regex);
+	expression_free(&regex);
 	return true;
 }
 
@@ -136,19 +163,25 @@ static struct bytes find_literal(struct bytes line, size_t from, struct bytes te
 	return (struct bytes){bytes_find(rest, text), text.n};
 }
 
-/* The same for an expression; `line` ends with a NUL. */
-static struct bytes find_regex(struct bytes line, size_t from, const regex_t *regex)
+/* The same for an expression; `line` ends with a NUL.  A word boundary depends on the character
+ * before `from`, so regexec must see it. */
+static struct bytes find_regex(struct bytes line, size_t from, const struct expression *e)
 {
-	regmatch_t m;
+	regmatch_t m = {.rm_so = (regoff_t)from, .rm_eo = (regoff_t)line.n};
 
-	if (regexec(regex, line.p + from, 1, &m, from ? REG_NOTBOL : 0) != 0)
+	if (from && e->has_continuation) {
+		if (regexec(&e->continuation, line.p + from - 1, 1, &m, REG_NOTBOL) != 0)
+			return (struct bytes){0};
+		return (struct bytes){line.p + from + m.rm_so, (size_t)(m.rm_eo - m.rm_so - 1)};
+	}
+	if (regexec(&e->regex, line.p, 1, &m, REG_STARTEND | (from ? REG_NOTBOL : 0)) != 0)
 		return (struct bytes){0};
-	return (struct bytes){line.p + from + m.rm_so, (size_t)(m.rm_eo - m.rm_so)};
+	return (struct bytes){line.p + m.rm_so, (size_t)(m.rm_eo - m.rm_so)};
 }
 
 /* For -o.  `line` is the normalized form of `original`; `regex` is NULL for a literal pattern. */
 static void put_matches(struct buf *out, const char *original, struct bytes line,
-			struct bytes pattern, const regex_t *regex)
+			struct bytes pattern, const struct expression *regex)
 {
 	for (size_t from = 0; from < line.n;) {
 		struct bytes match =
@@ -176,7 +209,7 @@ static line_list select_lines(struct buf *parts, const struct grep_options *o, s
 {
 	struct buf pattern_room = {0}, room = {0};
 	line_list lines = {0};
-	regex_t regex;
+	struct expression regex;
 	bool compiled = o->extended && compile(&regex, pattern, o);
 
 	pattern = normalized(&pattern_room, pattern, o);
@@ -186,7 +219,7 @@ static line_list select_lines(struct buf *parts, const struct grep_options *o, s
 		struct bytes line = {text.p, n - (newline != NULL)};
 		if (compiled || o->ignore_case)
 			line = normalized(&room, line, o);
-		bool matches = compiled ? regexec(&regex, line.p, 0, NULL, 0) == 0
+		bool matches = compiled ? regexec(&regex.regex, line.p, 0, NULL, 0) == 0
 					: find_literal(line, 0, pattern).p != NULL;
 
 		if (matches && parts && !o->invert)
@@ -195,7 +228,7 @@ static line_list select_lines(struct buf *parts, const struct grep_options *o, s
 		text = (struct bytes){text.p + n, text.n - n};
 	}
 	if (compiled)
-		regfree(&regex);
+		expression_free(&regex);
 	buf_free(&pattern_room);
 	buf_free(&room);
 	return lines;
