@@ -23,6 +23,7 @@ struct event_cell {
 	enum delivery_kind kind;
 	const struct row *row; /* one of them; NULL if GONE */
 	unsigned count, deletes;
+	bool is_partial; /* there may be more, because only EVENTS_READ were read */
 	bool accent;
 };
 
@@ -44,6 +45,7 @@ static struct event_cell received_cell(const struct scene *s, const struct watch
 		cell.deletes += row_is_tombstone(cell.row);
 		cell.accent = cell.accent || marks_event(s, k, e);
 	}
+	cell.is_partial = *list && (*list)->e.row->main >= made->after;
 	return cell;
 }
 
@@ -81,6 +83,8 @@ static struct event_cell missed_cell(const struct scene *s, const struct watch_c
 		cell.count++;
 		cell.deletes += row_is_tombstone(row);
 	}
+	cell.is_partial = first + EVENTS_READ < mvcc_row_count(store) &&
+			  mvcc_row(store, first + EVENTS_READ)->main == revision;
 	if (revision < store->compact_rev && !k->stalled &&
 	    (cell.row || request_concerns(entry_request(entry_at(s->w, index)), k)))
 		return (struct event_cell){.kind = GONE};
@@ -185,11 +189,11 @@ static void draw_wire(const struct stream *t)
 /* "PUT", "DELETE", "DEL x2" or "2 mixed", in at most `room` columns if that is possible. */
 static void name_events(char *out, size_t size, const struct event_cell *cell, int room)
 {
-	const char *more = cell->count >= EVENTS_READ ? "+" : "";
+	const char *more = cell->is_partial ? "+" : "";
 
 	if (cell->deletes && cell->deletes < cell->count)
-		snprintf(out, size, room >= (int)strlen("2 mixed") ? "%u mixed" : "%u",
-			 cell->count);
+		snprintf(out, size, room >= (int)strlen("2 mixed") ? "%u%s mixed" : "%u%s",
+			 cell->count, more);
 	else if (cell->count == 1 || snprintf(out, size, "%s x%u%s", cell->deletes ? "DEL" : "PUT",
 					      cell->count, more) > room)
 		snprintf(out, size, "%s", cell->deletes ? "DELETE" : "PUT");
@@ -247,7 +251,9 @@ static void draw_caption(const struct stream *t, int i)
 	size_t room = (size_t)max_int(r.w - 1, 0);
 	int x = r.x + 1, end = r.x + r.w;
 
-	if (cell->count > 1)
+	if (cell->is_partial)
+		value = BYTES("+more");
+	else if (cell->count > 1)
 		value = (struct bytes){
 		    others, (size_t)snprintf(others, sizeof others, "+%u", cell->count - 1)};
 	if (key.n + 1 + value.n <= room || (key.n <= room && name.n + 1 + value.n > room))

@@ -54,9 +54,10 @@ struct cache_check cache_check_of(const struct world *w, const struct watch_clie
 	bool has_key = !k->endpoint && mvcc_index_seek(store, k->range.key, &key);
 	size_t i = 0;
 
-	for (int n = 0; n < KEYS_COMPARED; n++) {
+	for (int n = 0;; n++) {
 		has_key = has_key && watch_wants(k, key.key, false);
-		if (!has_key && i == k->cache.n)
+		check.is_partial = has_key || i < k->cache.n;
+		if (!check.is_partial || n == KEYS_COMPARED)
 			break;
 		int order = !has_key	      ? -1
 			    : i == k->cache.n ? 1

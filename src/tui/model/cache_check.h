@@ -17,7 +17,8 @@ struct cache_check {
 	struct cached_key keys[CACHE_KEYS_LISTED];
 	int n;
 	size_t cached;	       /* the number of keys in the cache */
-	size_t stale, missing; /* the numbers of such keys among the first thousand */
+	size_t stale, missing; /* the numbers of such keys among those that were compared */
+	bool is_partial;       /* the comparison stopped after a thousand keys */
 };
 
 /* Compares the cache of informer k with the current store.  If as_of is a revision that k has not

@@ -76,13 +76,17 @@ static void draw_cached_key(const struct scene *s, struct canvas *c, struct rect
 /* "cache 2 stale, 1 missing"; else its keys with their values, without them, or their number. */
 static void draw_cache_summary(struct canvas *c, struct rect r, const struct cache_check *check)
 {
+	const char *more = check->is_partial ? "+" : "";
 	struct buf text = {0};
 
 	if (check->stale)
-		buf_printf(&text, "%zu stale", check->stale);
+		buf_printf(&text, "%zu%s stale", check->stale, more);
 	if (check->missing)
-		buf_printf(&text, "%s%zu missing", text.n ? ", " : "", check->missing);
-	enum style st = text.n ? STYLE_ERROR_TEXT : STYLE_NORMAL;
+		buf_printf(&text, "%s%zu%s missing", text.n ? ", " : "", check->missing, more);
+	enum style st = text.n ? STYLE_ERROR_TEXT : check->is_partial ? STYLE_HINT : STYLE_NORMAL;
+
+	if (!text.n && check->is_partial)
+		buf_puts(&text, "partly checked");
 	int x = canvas_puts(c, r.x, r.y, STYLE_HINT,
 			    (int)(text.n + strlen("cache ")) <= r.w ? "cache " : "");
 	int room = r.x + r.w - x;
@@ -114,7 +118,7 @@ static void draw_cache(const struct scene *s, struct canvas *c, struct rect r,
 	struct cache_check check = cache_check_of(s->w, k, watch_revision_in_motion(s, k));
 	int key_columns = 0;
 
-	if (check.n > r.h || !check.n || check.n == CACHE_KEYS_LISTED) {
+	if (check.n > r.h || !check.n || check.n == CACHE_KEYS_LISTED || check.is_partial) {
 		draw_cache_summary(c, r, &check);
 		r.y++;
 		r.h--;

@@ -37,6 +37,8 @@ struct listing {
 	size_t n, hidden;
 	bool grew;	 /* this step has made one of them */
 	unsigned folded; /* writes of this step */
+	bool lacks_objects,
+	    lacks_writes; /* a limit was reached: `hidden` or `folded` may be too low */
 };
 
 /* --- who wrote */
@@ -92,6 +94,10 @@ static void add_item(const struct scene *s, struct listing *l, const struct row 
 	for (size_t i = 0; i < l->n; i++)
 		if (bytes_eq(row_key(l->v[i].row), it.name))
 			return;
+	if (l->n == OBJECTS_MAX) {
+		l->lacks_objects = true;
+		return;
+	}
 	if (object_head(row_value(it.live)).form != OBJECT_NONE || kube_kind_of_key(it.name))
 		it.name =
 		    (struct bytes){it.name.p + folder_of(row).n, it.name.n - folder_of(row).n};
@@ -113,8 +119,12 @@ static void collect(const struct scene *s, struct listing *l)
 		const struct row *row = mvcc_row(store_of(s), i - 1);
 		if (!is_shown(s, row))
 			l->folded += store_is_new(s, row);
-		else if (l->n < OBJECTS_MAX)
+		else if (!l->lacks_objects)
 			add_item(s, l, row);
+	}
+	if (n > ROWS_READ) {
+		l->lacks_objects = true;
+		l->lacks_writes = store_is_new(s, mvcc_row(store_of(s), n - ROWS_READ - 1));
 	}
 	int64_t since = INT64_MAX;
 	for (size_t i = 0; i < l->n && !s->keys.n; i++)
@@ -348,14 +358,15 @@ static void draw_headings(const struct scene *s, struct canvas *c, const struct 
 {
 	int y = s->l.title[PANE_STORE];
 	bool beside_name = c->columns >= COLUMNS_WIDE;
-	char left[48], right[32] = "";
+	char left[48], more[32] = "";
 
-	snprintf(left, sizeof left,
-		 l->hidden && beside_name ? "of S%u  " MARK_OMITTED " %zu more" : "of S%u",
-		 scene_member(s), l->hidden);
-	if (l->hidden && !beside_name)
-		snprintf(right, sizeof right, MARK_OMITTED " %zu more", l->hidden);
-	int end = draw_title(s, c, pane, 0, c->columns, left, right);
+	if (l->lacks_objects)
+		snprintf(more, sizeof more, MARK_OMITTED " more");
+	else if (l->hidden)
+		snprintf(more, sizeof more, MARK_OMITTED " %zu more", l->hidden);
+	snprintf(left, sizeof left, more[0] && beside_name ? "of S%u  %s" : "of S%u",
+		 scene_member(s), more);
+	int end = draw_title(s, c, pane, 0, c->columns, left, beside_name ? "" : more);
 
 	for (int i = 1; i < t->ncolumns; i++) {
 		const char *heading = table_heading(t, i);
@@ -375,8 +386,9 @@ static void draw_hidden_writes(const struct scene *s, struct canvas *c, struct r
 		canvas_puts(c, r.x + 1, r.y, STYLE_HINT,
 			    s->v->live ? "F hides heartbeats and Events" : "");
 	else
-		canvas_printf(c, r.x + 1, r.y, STYLE_HINT, "%s%u more write%s: %s",
-			      s->v->live ? "F shows " : "", l->folded, l->folded == 1 ? "" : "s",
+		canvas_printf(c, r.x + 1, r.y, STYLE_HINT, "%s%u%s more write%s: %s",
+			      s->v->live ? "F shows " : "", l->folded, l->lacks_writes ? "+" : "",
+			      l->folded == 1 ? "" : "s",
 			      s->keys.n ? "other keys" : "heartbeats and Events");
 }
 
@@ -405,7 +417,7 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	for (int i = 0; i < (int)l.n; i++, r.y++, r.h--) {
 		table_draw_row(&t, c, r.y, i);
 	}
-	if (!l.n && s->keys.n && !l.folded)
+	if (!l.n && s->keys.n && !l.folded && !l.lacks_objects)
 		canvas_puts(c, r.x + 1, r.y, STYLE_HINT, "no key matches `set keys` yet");
 	int used = draw_transactions(s, c, r);
 
