@@ -12,7 +12,7 @@ bool player_clock_start(struct player *p)
 	if (!player_can_wait(p) || p->stage.sh->w->cfg.stepping)
 		return false;
 	struct input *in = input_new(ITEM_COMMAND, BYTES(stretch), 0);
-	bool is_first = !p->b->starts.n;
+	bool is_first = !p->b->script && !p->b->starts.n;
 
 	branch_insert(p->b, p->at.input, in, is_first);
 	p->clock = is_first ? CLOCK_OWN_STEP : CLOCK_IN_LAST_STEP;
@@ -44,7 +44,8 @@ void player_clock_run(struct player *p, int64_t until_ms)
 	if (p->stage.attempt.exercise) { /* its goals are checked when a command ends */
 		player_clock_stop(p);
 	} else if (p->clock == CLOCK_IN_LAST_STEP) {
-		vec_push(&p->b->starts, p->at.input);
+		if (!p->b->script) /* its steps keep their numbers */
+			vec_push(&p->b->starts, p->at.input);
 		p->clock = CLOCK_OWN_STEP;
 	}
 }

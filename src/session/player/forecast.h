@@ -1,4 +1,5 @@
-/* What happens next in free play if only time passes. */
+/* What happens next in free play if only time passes.  Here a script that the user has continued
+ * with a command also counts as free play. */
 #ifndef SESSION_PLAYER_FORECAST_H
 #define SESSION_PLAYER_FORECAST_H
 

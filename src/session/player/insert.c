@@ -67,8 +67,8 @@ void branch_add_script(struct branch *b, const struct scope *s)
 
 bool player_leaves_lesson(const struct player *p, const struct command_row *row)
 {
-	return p->b->script && (!p->numbering || p->b->submission || p->b->is_whatif_run) &&
-	       p->keeps_lessons && row && !row->sets && !row->changes_no_state;
+	return player_is_narrated(p) && p->keeps_lessons && row && !row->sets &&
+	       !row->changes_no_state;
 }
 
 static void add_begun(struct player *p, struct input *in, struct player_mark mark, bool begins_step)

@@ -199,7 +199,7 @@ const char *player_end_text(const struct player *p)
 
 /* --- commands */
 
-static const struct input *last_command(const struct player *p)
+const struct input *player_last_command(const struct player *p)
 {
 	for (size_t i = p->at.input + p->under_way; i > 0; i--)
 		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
@@ -209,21 +209,23 @@ static const struct input *last_command(const struct player *p)
 
 const char *player_command_text(const struct player *p)
 {
-	return last_command(p) ? last_command(p)->text : "";
+	return player_last_command(p) ? player_last_command(p)->text : "";
 }
 
 const char *player_command_alone(const struct player *p)
 {
 	if (p->stage.attempt.command)
 		return p->stage.attempt.command;
-	return last_command(p) ? last_command(p)->text + last_command(p)->command_at : "";
+	const struct input *in = player_last_command(p);
+
+	return in ? in->text + in->command_at : "";
 }
 
 const struct command_row *player_command_row(const struct player *p)
 {
 	if (p->stage.attempt.row)
 		return p->stage.attempt.row;
-	return last_command(p) ? last_command(p)->row : NULL;
+	return player_last_command(p) ? player_last_command(p)->row : NULL;
 }
 
 const char *player_next_text(const struct player *p)

@@ -108,6 +108,15 @@ struct player {
 	size_t replica_inputs;	/* that it has repeated; 0 after a jump */
 };
 
+/* Whether the branch is a script that tells one particular run: a lesson, a counterexample or a cell
+ * of whatif. */
+static inline bool player_is_narrated(const struct player *p)
+{
+	return p->b->script && (!p->numbering || p->b->submission || p->b->is_whatif_run);
+}
+
+/* Returns the command that began last, which the branch owns, or NULL if none has. */
+const struct input *player_last_command(const struct player *p);
 /* The trace has gone on. */
 void player_read_trace(struct player *p);
 /* The numbers of the world now. */
