@@ -4,7 +4,7 @@
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
 #include "modes/web/web.h"
-#include "session/interactive/demos.h"
+#include "session/interactive/course.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/menu.h"
 
@@ -27,7 +27,8 @@ static bool has_next_lesson(const struct app *a)
 	if (e)
 		return player_has_solved(a->p) &&
 		       (session_next_demo(a->session) || menu_next_exercise(a->session, e));
-	return !web_scrolls() && player_end_text(a->p)[0] && session_next_demo(a->session);
+	return a->v.overlay == OVERLAY_NONE && player_end_text(a->p)[0] &&
+	       session_next_demo(a->session);
 }
 
 static bool has_answer(const struct app *a)
@@ -191,20 +192,30 @@ static void run_cluster_command(struct app *a, const char *name)
 	buf_free(&command);
 }
 
+/* In the table that ends a lesson of the course, Next goes on as SPACE does. */
+static bool scrolls(const struct button *b, const struct app *a)
+{
+	if (!b->scroll_key || a->v.typing)
+		return false;
+	if (a->v.overlay != OVERLAY_NONE)
+		return true;
+	bool goes_on = b->scroll_key == K_RIGHT && session_is_at_lesson_end(a->session);
+
+	return a->v.focus == PANE_STAGE && web_scrolls() && !goes_on;
+}
+
 void web_press(void)
 {
 	struct app *a = &page.app;
 	const char *name = buf_str(&page.room);
 	const struct button *b = button_named(name);
-	bool is_covered =
-	    a->v.overlay != OVERLAY_NONE || (a->v.focus == PANE_STAGE && web_scrolls());
 
 	page_begin_moment();
 	app_end_motion(a);
 	buf_clear(&a->v.notice);
 	if (!b)
 		run_cluster_command(a, name);
-	else if (b->scroll_key && is_covered && !a->v.typing)
+	else if (scrolls(b, a))
 		app_key(a, b->scroll_key);
 	else if (strcmp(name, "close") == 0)
 		close_all(a);

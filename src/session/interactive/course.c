@@ -5,6 +5,7 @@
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
 #include "session/player/exercises.h"
+#include "session/player/live.h"
 
 enum { UNIT_LESSONS_MAX = 8 };
 
@@ -49,6 +50,15 @@ static size_t position_of(const struct demo *d)
 const char *course_unit_name(int unit)
 {
 	return units[unit - 1].name;
+}
+
+size_t course_length(void)
+{
+	size_t n = 0;
+
+	while (lesson_at(n + 1).unit)
+		n++;
+	return n;
 }
 
 /* --- progress */
@@ -167,9 +177,25 @@ const struct demo *session_course_lesson(struct session *s)
 	return followed_entry(s, s->course.position);
 }
 
+size_t session_course_position(const struct session *s)
+{
+	return s->course.is_followed ? s->course.position : 0;
+}
+
+bool session_is_at_lesson_end(const struct session *s)
+{
+	const struct player *p = s->player;
+
+	if (!session_course_position(s) || !player_is_at_end(p))
+		return false;
+	if (player_steps(p))
+		return strcmp(player_branch_name(p), player_branch_at(p, 0)) == 0;
+	return player_has_solved(p) && !player_left_script(p);
+}
+
 const char *session_course_unit(const struct session *s)
 {
-	int unit = s->course.is_followed ? lesson_at(s->course.position).unit : 0;
+	int unit = lesson_at(session_course_position(s)).unit;
 
 	return unit ? course_unit_name(unit) : NULL;
 }

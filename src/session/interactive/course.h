@@ -15,6 +15,14 @@ const char *course_unit_name(int unit);
  * it. */
 const char *session_course_unit(const struct session *s);
 
+/* Returns the number of lessons in the course. */
+size_t course_length(void);
+/* Returns the loaded lesson's position, from 1; 0 where session_course_unit is NULL. */
+size_t session_course_position(const struct session *s);
+/* Whether the session follows the course, and has reached the end of its demo or solved its
+ * exercise.  False in a branch that has left the lesson. */
+bool session_is_at_lesson_end(const struct session *s);
+
 /* Returns the first unsolved exercise that the loaded demo teaches, or NULL if there is none, or if
  * the session follows the course. */
 const struct exercise *session_demo_exercise(struct session *s);

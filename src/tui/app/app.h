@@ -48,6 +48,7 @@ struct app {
 	} letters;
 	uint32_t next_key;     /* it ended the wait after a letter, and is handled next; 0: none */
 	bool asked_to_discard; /* r was the last key, and a second one removes the program */
+	bool has_named_lesson; /* SPACE has named the next lesson, and a second one starts it */
 	bool awaited_student;  /* after the last input; see app_exercise.c */
 	bool has_left_prompt;  /* by ESC, while the exercise waits */
 	/* 1 + the world's events when the view got its forecast; 0: it needs one */
@@ -183,6 +184,11 @@ enum pane_number app_changed_pane(const struct app *a);
 void app_follow_exercise(struct app *a);
 /* Appends the line to run for a typed one: in a prediction, a word that is no command is the answer. */
 void app_put_meant_line(const struct app *a, const char *line, struct buf *out);
+
+/* app_course.c */
+/* At the end of a lesson of the course, names the next lesson, or starts it if it has just been named.
+ * Returns false, and does nothing, elsewhere and while the simulation still has something to show. */
+bool app_continue_course(struct app *a);
 
 /* app_clock.c */
 /* Lets the clock run as far as is due.  False: play mode steps through commands instead. */

@@ -183,6 +183,8 @@ void app_run_binding(struct app *a, const char *command)
 		app_stop_clock(a);
 	if (!row || !row->keeps_menu)
 		a->v.menu_line = 0;
+	if (row != &cmd_next)
+		a->has_named_lesson = false;
 	struct player_position before = player_at(a->p);
 	uint64_t interrupts = player_interrupts(a->p);
 

@@ -116,6 +116,7 @@ void app_show_theme(struct app *a)
 void app_moved(struct app *a)
 {
 	a->forecast_event = 0;
+	a->has_named_lesson = false;
 	a->v.welcome = false;
 	a->v.reveal = a->v.asks = false;
 	selection_keep(&a->v.selected, (struct selection){0});

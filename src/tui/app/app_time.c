@@ -107,7 +107,7 @@ static void run_next_step(struct app *a)
 {
 	struct animation_start start = animation_start_here(a->p);
 	const char *end = player_end_text(a->p);
-	bool at_end = end[0];
+	bool at_end = end[0] && !player_is_held(a->p);
 
 	move(a, step_forward,
 	     at_end ? end : "This is the end. : types a command, d chooses another demo.");
@@ -125,7 +125,7 @@ static void next_step(struct app *a, bool may_wait)
 		a->v.playing = false;
 	else if (a->v.welcome && player_steps(a->p) == 0)
 		app_start_demo(a, "course");
-	else if (asks_for_line(a) || ask_first(a))
+	else if ((may_wait && app_continue_course(a)) || asks_for_line(a) || ask_first(a))
 		return;
 	else if (!player_can_wait(a->p))
 		run_next_step(a);

@@ -26,6 +26,8 @@ struct scene {
 	size_t ndemos;
 	const struct exercise *offered; /* at the end of the demo that teaches it; else NULL */
 	const char *unit;		/* of the course, if it is followed; else NULL */
+	size_t lesson, lessons;		/* the position in that course, from 1, and its length */
+	bool is_at_lesson_end;		/* see session_is_at_lesson_end */
 	bool has_next_lesson;		/* the demo is at its end, and D opens another */
 	bool lacks_journal;		/* a crash would lose the session */
 	bool kube;			/* a control plane of Kubernetes runs in the world */

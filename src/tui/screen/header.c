@@ -50,14 +50,15 @@ static void put_revisions(struct buf *out, const struct scene *s)
 		    (long long)events->store.current_rev);
 }
 
-/* A demo's title needs the room on a narrow screen, and kine has no etcd version. */
-static void put_version(struct buf *out, const struct scene *s, int columns)
+/* A user who types must know which version responds.  Until then, a demo's title needs the room. */
+static bool names_version(const struct scene *s, int columns)
 {
-	unsigned version = s->w->cfg.etcd_version;
-
-	if (version != ETCD_OLDEST && !s->w->sole_endpoint &&
-	    columns >= (player_steps(s->p) ? 120 : 80))
-		buf_printf(out, "etcd %s  ", etcd_release(version)->name);
+	if (s->w->sole_endpoint) /* kine has no etcd version */
+		return false;
+	if (s->w->cfg.etcd_version != ETCD_OLDEST && columns >= (player_steps(s->p) ? 120 : 80))
+		return true;
+	return s->v->live && !s->v->clients && s->l.columns >= COLUMNS_STANDARD &&
+	       player_typed(s->p);
 }
 
 /* Settings appear only while they differ from their defaults. */
@@ -68,7 +69,8 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 	put_bugs(out, s->w->cfg.bugs);
 	if (s->w->cfg.stepping)
 		buf_puts(out, "stepping  ");
-	put_version(out, s, columns);
+	if (names_version(s, columns))
+		buf_printf(out, "etcd %s  ", etcd_release(s->w->cfg.etcd_version)->name);
 	if (s->w->cfg.send_parallel && columns >= 80)
 		buf_puts(out, columns >= 120 ? "leader-send parallel  " : "parallel send  ");
 	if (s->w->cfg.seed != 1 && columns >= 120)
@@ -85,8 +87,20 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 	time_put_clock(out, s->w->now_ms);
 }
 
-/* Where there is little room the program's name goes first, then the unit, then the title's end;
- * never the step. */
+/* "Lesson 6 of 25  Transactions: ", or what fits in `room` columns, but at least "6/25  ". */
+static void put_course_position(struct buf *out, const struct scene *s, int room)
+{
+	buf_printf(out, "Lesson %zu of %zu  ", s->lesson, s->lessons);
+	if ((int)(out->n + strlen(s->unit) + strlen(": ")) <= room) {
+		buf_printf(out, "%s: ", s->unit);
+	} else if ((int)out->n > room) {
+		buf_clear(out);
+		buf_printf(out, "%zu/%zu  ", s->lesson, s->lessons);
+	}
+}
+
+/* Where there is little room, what precedes the title goes first, then the title's end; never the
+ * step.  `out` must be empty. */
 static void put_left(struct buf *out, const struct scene *s, const struct canvas *c, int room,
 		     int columns)
 {
@@ -96,17 +110,15 @@ static void put_left(struct buf *out, const struct scene *s, const struct canvas
 	struct buf place = {0};
 
 	put_step(&place, s, columns < 80);
-	int spare = room - canvas_width(c, title) - (int)strlen(program);
 	if (strcmp(branch, "main") != 0 && !player_exercise(s->p))
 		buf_printf(&place, c->columns >= 120 ? "   (branch %s)" : "  (%s)", branch);
-	spare -= (int)place.n;
-	int unit = s->unit ? (int)(strlen(s->unit) + strlen(": ")) : 0;
+	int spare = room - canvas_width(c, title) - (int)place.n;
 
-	if (c->columns >= 80 && spare >= unit)
+	if (s->unit)
+		put_course_position(out, s, spare);
+	else if (c->columns >= 80 && spare >= (int)strlen(program))
 		buf_puts(out, program);
-	if (unit && spare + (int)strlen(program) >= unit)
-		buf_printf(out, "%s: ", s->unit);
-	put_fitting(c, out, title, room - (int)place.n, false);
+	put_fitting(c, out, title, room - (int)(out->n + place.n), false);
 	buf_put_bytes(out, buf_bytes(&place));
 	buf_free(&place);
 }

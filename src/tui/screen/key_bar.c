@@ -1,6 +1,7 @@
 /* The main view has three bars: for stepping, for a selection and for the prompt. */
 #include "tui/screen/key_bar.h"
 
+#include "session/player/forecast.h"
 #include "tui/model/observation.h"
 #include "tui/panes/pane.h"
 #include "tui/screen/keys.h"
@@ -32,6 +33,14 @@ static void add_help_and_quit(struct key_bar *bar, const struct view *v)
 		add(bar, "q", v->zoom ? "close" : v->page ? NULL : "quit", 'q');
 }
 
+/* What SPACE does once nothing else is left; NULL except at the end of a lesson of the course. */
+static const char *meaning_at_end(const struct scene *s)
+{
+	if (!s->is_at_lesson_end)
+		return NULL;
+	return s->lesson < s->lessons ? "next lesson" : "end the course";
+}
+
 /* NULL if SPACE has nothing to do. */
 static const char *meaning_of_space(const struct scene *s)
 {
@@ -46,11 +55,11 @@ static const char *meaning_of_space(const struct scene *s)
 	if (v->asks)
 		return "step and answer";
 	if (v->at_present)
-		return v->next_happening;
+		return v->next_happening ? v->next_happening : meaning_at_end(s);
 	if (!attempt_lets_time_pass(player_attempt(s->p)) && !player_next_text(s->p)[0])
-		return NULL;
-	if (player_end_text(s->p)[0])
-		return NULL;
+		return meaning_at_end(s);
+	if (player_end_text(s->p)[0] && !player_is_held(s->p))
+		return meaning_at_end(s);
 	return v->quiz ? "next question" : "next";
 }
 
@@ -83,7 +92,7 @@ static void add_stage_keys(struct key_bar *bar, const struct scene *s)
 {
 	bool is_observed = observation_of(s->w) != NULL;
 
-	add(bar, "D", has_finished_lesson(s) ? "next lesson" : NULL, 'D');
+	add(bar, "D", has_finished_lesson(s) && !s->is_at_lesson_end ? "next lesson" : NULL, 'D');
 	add_steps(bar, s);
 	if (player_exercise(s->p))
 		add(bar, "r",
@@ -163,8 +172,9 @@ static void add_overlay_keys(struct key_bar *bar, enum overlay overlay, bool has
 
 static void add_whatif_keys(struct key_bar *bar, const struct scene *s)
 {
-	add(bar, "D", s->has_next_lesson ? "next lesson" : NULL, 'D');
-	add(bar, "SPACE", player_step_number(s->p) < player_steps(s->p) ? "next" : NULL, ' ');
+	add(bar, "D", s->has_next_lesson && !s->is_at_lesson_end ? "next lesson" : NULL, 'D');
+	add(bar, "SPACE",
+	    player_step_number(s->p) < player_steps(s->p) ? "next" : meaning_at_end(s), ' ');
 	add_pair(bar, "← ↑ → ↓", "choose", K_UP, K_DOWN);
 	add(bar, "ENTER", "step through this run", K_ENTER);
 	add(bar, "ESC", "close", K_ESC);

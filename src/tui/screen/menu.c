@@ -253,6 +253,9 @@ static void put_instructions(struct buf *out, const struct scene *s, enum shelf 
 	else if (shelf == SHELF_EXERCISES)
 		buf_printf(out, "%zu of %zu solved; a number opens one, or ↑ ↓ and ENTER", solved,
 			   entries);
+	else if (shelf == SHELF_COURSE && s->is_at_lesson_end && s->lesson == s->lessons)
+		buf_printf(out, "%zu of %zu done; the course is over, and TAB lists more", solved,
+			   entries);
 	else if (shelf == SHELF_COURSE)
 		buf_printf(out, "%zu of %zu done; ↑ ↓ and ENTER, or a demo's number", solved,
 			   entries);

@@ -135,6 +135,11 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 	*s = (struct scene){.p = p, .w = player_world(p), .mark = player_mark(p), .v = v};
 	s->lacks_journal = session && session_lacks_journal(session);
 	s->unit = session ? session_course_unit(session) : NULL;
+	if (s->unit) {
+		s->lesson = session_course_position(session);
+		s->lessons = course_length();
+		s->is_at_lesson_end = session_is_at_lesson_end(session);
+	}
 	s->unfinished_lines = session ? session_unfinished_lines(session) : BYTES("");
 	/* These read files, so they are asked for only where they are shown. */
 	if (session && v->overlay == OVERLAY_MENU)

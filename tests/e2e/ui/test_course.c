@@ -1,7 +1,12 @@
 /* The course on the screen: its order, D, and the progress that a later session finds. */
 #include "pty.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+
 #include "../../suite/assert_text.h"
+#include "session/interactive/builtin.h"
+#include "session/script/scope.h"
 
 static void the_course_mixes_demos_and_exercises(void **state)
 {
@@ -13,8 +18,8 @@ static void the_course_mixes_demos_and_exercises(void **state)
 	assert_shows(s, "►Course◄");
 	assert_shows(s, "0 of 25 done");
 	press(s, "\rGend\r");
-	assert_shows(s, "D next lesson");
-	press(s, "DGend\r ");
+	assert_shows(s, "SPACE next lesson");
+	press(s, "DGend\r\r");
 	assert_shows(s, "D starts the next exercise: Count the revisions");
 	press(s, "D");
 	assert_shows(s, "Exercise 1");
@@ -45,7 +50,7 @@ static void another_lesson_does_not_end_the_course(void **state)
 	press(s, " ");
 	assert_shows(s, "Writes: Demo 1 ");
 	press(s, ":demo 20\rdemo 5\r");
-	assert_shows(s, "Transactions: Demo 5 ");
+	assert_shows(s, "Lesson 6 of 25  Demo 5 ");
 	press(s, "demos next\r");
 	assert_shows(s, "Exercise 3 ");
 	stop(s);
@@ -96,7 +101,8 @@ static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
 	(void)state;
 	sync_screen(s);
 	press(s, " :demo 8\rgoto end\r");
-	assert_shows(s, "Failures: Demo 8 Leader crash   step 11 of 11");
+	assert_shows(s, "Demo 8 Leader crash   step 11 of 11");
+	assert_shows(s, "Lesson 21 of 25");
 	assert_shows(s, "a fault hits `put /registry/pods/default/web-1 v3` and lasts 6 s");
 	assert_shows(s, "whether the write took effect");
 	assert_lacks(screen_text(s), "etcd 3.4");
@@ -147,6 +153,119 @@ static void scrolling_stops_when_the_end_of_a_text_is_visible(void **state)
 	stop(s);
 }
 
+static struct seen *start_in_course(const char *keys)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "course", NULL});
+
+	sync_screen(s);
+	press(s, keys);
+	return s;
+}
+
+/* Types the reference solution, without the command that opens the exercise. */
+static void solve(struct seen *s, long number)
+{
+	const struct builtin *solution = builtin_solutions;
+	struct buf line = {0};
+	struct scope script;
+
+	while (strtol(solution->name, NULL, 10) != number)
+		solution++;
+	assert_true(scope_parse(&script, solution->name,
+				(struct bytes){solution->text, solution->length}, &line));
+	for (size_t i = 0, commands = 0; i < script.items.n; i++) {
+		const struct scope_item *item = &script.items.v[i];
+
+		if (item->kind != ITEM_COMMAND || !commands++)
+			continue;
+		buf_clear(&line);
+		buf_printf(&line, ":%.*s\r", (int)item->text.n, item->text.p);
+		press(s, buf_str(&line));
+	}
+	if (shows(s, "ESC leave")) /* a program is judged only now */
+		press(s, "submit\r");
+	scope_free(&script);
+	buf_free(&line);
+}
+
+static void press_space_until(struct seen *s, const char *text)
+{
+	for (int i = 0; i < 20 && !shows(s, text); i++)
+		press(s, " ");
+	assert_shows(s, text);
+}
+
+static void slow_space_leads_through_the_whole_course(void **state)
+{
+#define UNIT(name, ...) __VA_ARGS__,
+	static const char *const lessons[] = {
+#include "session/interactive/course.def"
+	};
+	struct seen *s = start_in_course(":demo 1\rleave\r");
+	char position[32], next[48];
+
+	(void)state;
+	for (int n = 1; n <= 25; n++) {
+		snprintf(position, sizeof position, "Lesson %d of 25", n);
+		snprintf(next, sizeof next, "SPACE starts lesson %d of 25: ", n + 1);
+		assert_shows(s, position);
+		if (lessons[n - 1][0] == 'e')
+			solve(s, strtol(lessons[n - 1] + 1, NULL, 10));
+		press_space_until(s, n < 25 ? next : "The course is over.");
+		press(s, " ");
+	}
+	assert_shows(s, "25 of 25 done; the course is over");
+	stop(s);
+}
+
+static void space_names_the_next_lesson_before_it_starts_it(void **state)
+{
+	struct seen *s = start_in_course(":demo 3\rgoto end\rleave\r ");
+
+	(void)state;
+	assert_shows(s, "SPACE starts lesson 5 of 25");
+	press(s, "?q "); /* another key came between */
+	assert_shows(s, "SPACE starts lesson 5 of 25");
+	press(s, " ");
+	assert_shows(s, "Lesson 5 of 25");
+	assert_shows(s, "Exercise 2");
+	stop(s);
+}
+
+static void space_goes_on_only_at_the_end_of_a_lesson_of_the_course(void **state)
+{
+	struct seen *s = start_in_course(":demo 2\rgoto end\rput a 1\r   ");
+
+	(void)state;
+	assert_shows(s, "You left the demo");
+	press(s, "demo e14\r   ");
+	assert_shows(s, "Exercise 14");
+	press(s, "demo 7\rgoto end\rwhatif --open=1,1\r:goto end\r   ");
+	assert_shows(s, "This is the end of branch b");
+	stop(s);
+	s = start(80, 24, (const char *const[]){"demo", "2", NULL});
+	sync_screen(s);
+	press(s, "Gend\r   ");
+	assert_shows(s, "Demo 2 ");
+	stop(s);
+}
+
+static void the_title_names_the_version_once_the_student_types(void **state)
+{
+	static const char *const lessons[] = {":demo 4\r", ":demo i1\r", ":demo e25\r",
+					      ":demo e4\r"};
+	struct seen *s = start_in_course("");
+
+	(void)state;
+	for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
+		press(s, lessons[i]);
+		assert_lacks(screen_text(s), "etcd 3.4  ");
+		press(s, "get /n\r");
+		assert_shows(s, "etcd 3.4  ");
+	}
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -159,6 +278,10 @@ int main(void)
 	    cmocka_unit_test(a_solved_prediction_ticks_every_answer),
 	    cmocka_unit_test(the_first_help_page_says_how_to_look_up_a_term),
 	    cmocka_unit_test(scrolling_stops_when_the_end_of_a_text_is_visible),
+	    cmocka_unit_test(slow_space_leads_through_the_whole_course),
+	    cmocka_unit_test(space_names_the_next_lesson_before_it_starts_it),
+	    cmocka_unit_test(space_goes_on_only_at_the_end_of_a_lesson_of_the_course),
+	    cmocka_unit_test(the_title_names_the_version_once_the_student_types),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

@@ -2,6 +2,8 @@
 #include "pty.h"
 #include "support.h"
 
+#include <unistd.h>
+
 #include "base/prng.h"
 #include "session/player/forecast.h"
 
@@ -162,6 +164,54 @@ static void a_forecast_comes_true(void **state)
 	assert_true(forecasts >= SESSIONS);
 }
 
+/* Saves two puts, opens that script, and goes to its end. */
+static struct seen *reopen(void)
+{
+	assert_int_equal(chdir(state_dir), 0);
+	stop(start_with("put a 1\rput b 2\rsave saved.scope --force\r"));
+	struct seen *s = start(80, 24, (const char *const[]){"saved.scope", NULL});
+
+	sync_screen(s);
+	press(s, ":goto end\r");
+	return s;
+}
+
+static void a_continued_script_runs_to_the_election(void **state)
+{
+	struct seen *s = reopen();
+
+	(void)state;
+	press(s, " ");
+	assert_shows(s, "This is the end.");
+	press(s, "kill S1\r");
+	assert_shows(s, "SPACE election");
+	press(s, " ");
+	assert_shows(s, "S2 LEADER");
+	assert_shows(s, "step 2 of 2");
+	stop(s);
+	s = start(80, 24, (const char *const[]){"--restore", NULL});
+	sync_screen(s);
+	assert_shows(s, "S2 LEADER");
+	press(s, ":lease grant 5\r");
+	assert_shows(s, "SPACE expiry");
+	stop(s);
+}
+
+static void a_continued_script_goes_through_a_stepped_command(void **state)
+{
+	struct seen *s = reopen();
+
+	(void)state;
+	press(s, "stepping on\rput c 3\rleave\r");
+	assert_shows(s, "SPACE next");
+	for (int i = 0; i < 20 && !shows(s, "header.revision 4"); i++) {
+		press(s, i % 2 ? DOWN : " ");
+		assert_lacks(screen_text(s), "This is the end");
+	}
+	assert_shows(s, "header.revision 4");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -171,6 +221,8 @@ int main(void)
 	    cmocka_unit_test(stepping_goes_through_an_election),
 	    cmocka_unit_test(enter_and_right_do_not_move_the_clock),
 	    cmocka_unit_test(a_forecast_comes_true),
+	    cmocka_unit_test(a_continued_script_runs_to_the_election),
+	    cmocka_unit_test(a_continued_script_goes_through_a_stepped_command),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

@@ -151,10 +151,11 @@ async function buttons() {
 // Only the answers are typed.
 async function firstUnitByTouch() {
   const answer = async (text) => (await ask("Input.insertText", { text }), await key("Enter"), idle());
+  const goOn = async () => (await click("Next"), await shows("Next starts lesson"), click("Next"));
   async function playDemo(title) {
     await shows(title);
     while (await value("document.querySelector('[name=next-lesson]').hidden")) await click("Next");
-    await click("Next lesson");
+    await goOn();
   }
   await resize(390, 664);
   await open(plain);
@@ -163,13 +164,18 @@ async function firstUnitByTouch() {
   await playDemo("Demo 1");
   await playDemo("Demo 2");
   for (const text of "33414") await click("Submit"), await answer(text);
-  await click("Next lesson");
+  await goOn();
   await playDemo("Demo 3");
   await click("Type");
   for (const line of ["get /password --rev=2", "compact 4"]) await answer(line);
   await reload();
   await click("Exercises");
   assert.deepStrictEqual((await screen()).match(/\w+√/g), ["1√", "2√", "e1√", "3√", "e2√"]);
+  await click("Close");
+  await run("demo 7", "goto end", "leave");
+  await shows("WHAT IF");
+  await goOn();
+  await shows("Exercise 14");
 }
 
 async function touch() {
