@@ -320,6 +320,37 @@ static void a_write_has_the_desired_and_the_observed_count(void **state)
 	assert_int_equal(found, 1);
 }
 
+static int64_t lease_of_new_event(struct rig *r, int number)
+{
+	const struct mvcc *store = &world_member(r->s->w, 1)->store;
+	char text[160];
+
+	snprintf(text, sizeof text,
+		 "{\"metadata\":{\"name\":\"e%d\"},\"involvedObject\":{\"namespace\":\"default\"}}",
+		 number);
+	cJSON *body = cJSON_Parse(text);
+	struct kube_request request =
+	    ASK(KUBE_CREATE, .resource = kind_resource(EVENTS), .ns = "default", .body = body);
+
+	assert_int_equal(await(r, kube_ask(r->s->w, &request))->code, 201);
+	cJSON_Delete(body);
+	snprintf(text, sizeof text, "/registry/events/default/e%d", number);
+	return row_lease(mvcc_get(store, bytes_of(text), store->current_rev));
+}
+
+/* defaultLeaseMaxObjectCount in the API server's storage/etcd3/lease_manager.go. */
+static void a_lease_serves_a_thousand_events(void **state)
+{
+	struct rig *r = *state;
+
+	say(r->s, "wait 61"); /* the lease of earlier Events is no longer reused */
+	int64_t first = lease_of_new_event(r, 1);
+
+	for (int i = 2; i <= 1000; i++)
+		assert_int_equal(lease_of_new_event(r, i), first);
+	assert_int_not_equal(lease_of_new_event(r, 1001), first);
+}
+
 #define WITH_CLUSTER(test) cmocka_unit_test_setup_teardown(test, begin, end)
 
 int main(void)
@@ -339,6 +370,7 @@ int main(void)
 	    cmocka_unit_test(every_kind_has_a_class),
 	    cmocka_unit_test(a_restore_does_not_double_a_pod),
 	    cmocka_unit_test(a_real_encrypted_secret_is_read_and_written_again),
+	    WITH_CLUSTER(a_lease_serves_a_thousand_events),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -306,6 +306,34 @@ static void a_copy_of_the_world_has_the_same_future(void **state)
 	talk_end(&k);
 }
 
+static uint64_t unapplied(const struct member *m)
+{
+	return raft_commit(m->raft) - m->applied;
+}
+
+/* maxGapBetweenApplyAndCommitIndex in etcd's v3_server.go.  A member applies one entry per event. */
+static void a_member_with_more_than_5000_unapplied_entries_rejects_writes(void **state)
+{
+	struct talk k = TALK("members 3");
+
+	(void)state;
+	sim_kill(k.w, 3, KILL_POWER, KILL_NOW);
+	for (int i = 0; i < 5010; i++)
+		answer(&k, put(&k, "a", "1", 1));
+	sim_restart(k.w, 3);
+	while (!unapplied(at(&k, 3)))
+		if (!sim_step(k.w))
+			sim_advance(k.w, sim_next_ms(k.w));
+	assert_int_equal(unapplied(at(&k, 3)), 5010);
+	uint64_t early = put(&k, "b", "1", 3);
+
+	while (unapplied(at(&k, 3)) > 5000)
+		assert_true(sim_step(k.w));
+	assert_string_equal(outcome(&k, early), "etcdserver: too many requests");
+	assert_int_equal(answer(&k, put(&k, "b", "2", 3))->error, 0);
+	talk_end(&k);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -325,6 +353,7 @@ int main(void)
 	    cmocka_unit_test(the_leader_steps_down_at_its_second_quorum_check),
 	    cmocka_unit_test(a_watcher_moves_to_the_new_leader_from_last_seen_plus_one),
 	    cmocka_unit_test(a_copy_of_the_world_has_the_same_future),
+	    cmocka_unit_test(a_member_with_more_than_5000_unapplied_entries_rejects_writes),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

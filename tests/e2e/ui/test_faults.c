@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/invariants/check.h"
+
 static const int sizes[][2] = {{60, 20}, {80, 24}, {100, 30}, {120, 40}, {160, 50}};
 
 static void draw(struct rig *r, size_t i, bool ascii)
@@ -74,6 +76,9 @@ static void broken_rules_are_told(void **state)
 	assert_int_equal(canvas_at(&r.c, 76, y)->style, STYLE_ERROR);
 	r.v.dismissed = 1;
 	assert_non_null(scene_violation(&r.s)); /* another one was dismissed */
+	r.v.dismissed = scene_violation(&r.s)->event + 1;
+	assert_lacks(rig_draw(&r, 80, 24), "INVARIANT");
+	r.v.dismissed = 0;
 	player_back(r.p);
 	rig_draw(&r, 80, 24);
 	assert_false(rig_shows(&r, "INVARIANT"));
