@@ -3,10 +3,11 @@ set -eu
 tar -xzf tests/golden/released/50bf0d9f.tar.gz -C "$TMPDIR" demos
 
 # Prints a lesson's commands, and "#?" where a step begins.  That release's restores had no cluster token.
+# Its Demo 31 had other names for the clients A and B; no command can refer to such a name.
 steps() { sed -e 's/^#?.*/#?/p' -e '/^[#|]/d' -e '/^$/d' -e 's/ --initial-cluster-token=[^ ]*//' "$1"; }
 
 for released in "$TMPDIR"/demos/*.scope "$TMPDIR"/demos/incidents/*.scope "$TMPDIR"/demos/exercises/*.scope; do
 	lesson=${released#"$TMPDIR"/}
-	steps "$released" >"$TMPDIR/expected"
+	steps "$released" | sed -e 's/^as kubelet put/as A put/' -e 's/^as scheduler put/as B put/' >"$TMPDIR/expected"
 	steps "$lesson" | diff -u "$TMPDIR/expected" - || { echo "$lesson has other steps than in the release" && exit 1; }
 done
