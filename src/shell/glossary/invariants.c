@@ -55,7 +55,8 @@ static const struct word words[] = {
 		"revision arrives only after all events up to that revision. Watches Are Filtered: "
 		"only the requested events arrive. Watches Show What Happened: each event matches "
 		"the change that was stored. Watches Show The Previous Value: an event's prev_kv "
-		"holds the value that the key had before the event.",
+		"holds the value that the key had before the event. Watches are not linearizable: "
+		"an event can arrive long after its write was acknowledged.",
      .demo = 4},
     {.names = {"lease guarantees", "Leases Last Their Time", "A Key Has One Lease"},
      .brief = "what a lease's holder can rely on",

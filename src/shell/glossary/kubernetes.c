@@ -39,7 +39,8 @@ static const struct word words[] = {
      .meaning =
 	 "With optimistic concurrency, an update succeeds only if the object is unchanged since it "
 	 "was read. If another client has changed the object, Kubernetes rejects the update with "
-	 "409 Conflict, and the client must read the object again and retry.",
+	 "409 Conflict, and the client must read the object again and retry. A replace has this "
+	 "protection only if it includes the resourceVersion that the client read.",
      .demo = 14},
     {.names = {"Pod", "Deployment", "ReplicaSet", "container", "replica", "image", "template",
 	       "scale", "rollout"},

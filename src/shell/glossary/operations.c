@@ -21,6 +21,13 @@ static const struct word words[] = {
 		"an election timeout. Two members may briefly both act as leader, but only the one "
 		"with a quorum can commit.",
      .demo = 20},
+    {.names = {"split vote", "split-vote"},
+     .brief = "an election in which no candidate gets a quorum",
+     .meaning =
+	 "In a split vote, several candidates divide the votes of a term, and none gets a quorum. "
+	 "The term has no leader. Election timeouts are random, so one member usually starts the "
+	 "next election first and wins it. To cause a split vote in a new cluster of three, type "
+	 "`kill S1`, `net --delay=50ms`, `timeout S2`, `timeout S3` and `wait 0.5`."},
     {.names = {"MsgTimeoutNow", "MsgTransferLeader", "leadership transfer"},
      .brief = "transfers leadership",
      .meaning = "To transfer leadership, the leader brings a follower up to date and sends it a "
@@ -73,11 +80,10 @@ static const struct word words[] = {
      .meaning =
 	 "The command `snapshot restore` creates the data directories of a new cluster from a "
 	 "backup. Writes made after the backup are lost. The new cluster starts at the backup's "
-	 "revision, unless you raise the revision with --bump-revision (added in etcd 3.5.10, "
-	 "and in late releases of 3.4). Give each restore a new --initial-cluster-token, so that "
-	 "members of the old "
-	 "cluster cannot join the new one. To restore an etcdscope session instead, see `help "
-	 "journal`.",
+	 "revision, unless you raise the revision with --bump-revision and --mark-compacted (added "
+	 "in etcd 3.5.10, and in late releases of 3.4). Give each restore a new "
+	 "--initial-cluster-token, so that members of the old cluster cannot join the new one. To "
+	 "restore an etcdscope session instead, see `help journal`.",
      .demo = 22},
     {.names = {"corruption", "corrupt", "damage", "CRC", "checksum", "torn", "hash", "hashkv"},
      .brief = "data that differs from what was written",
@@ -122,10 +128,10 @@ static const struct word words[] = {
      .demo = 11},
     {.names = {"unhealthy", "health", "unhealthy cluster", "healthy"},
      .brief = "unable to serve requests or to change membership safely",
-     .meaning =
-	 "An endpoint is unhealthy if it cannot serve a linearizable read. In etcd 3.5 and later, "
-	 "an endpoint is also unhealthy while an alarm is active. If too few members are "
-	 "connected, etcd rejects a membership change with the error \"unhealthy cluster\"."},
+     .meaning = "An endpoint is unhealthy if it cannot serve a linearizable read. While an alarm "
+		"is active, /health also fails, and from etcd 3.5 on so does `endpoint health`. If "
+		"too few members are connected, etcd rejects a membership change with the error "
+		"\"unhealthy cluster\"."},
     {.names = {"availability", "fault tolerance", "tolerate"},
      .brief = "the ability to serve requests",
      .meaning = "A cluster is available while a quorum of its voters can communicate. A cluster of "

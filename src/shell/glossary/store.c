@@ -18,19 +18,22 @@ static const struct word words[] = {
      .brief = "the revision at which the key was created",
      .meaning =
 	 "A key's create_revision is the revision at which it was created. In a transaction's "
-	 "comparison, a create_revision of 0 means that the key does not exist.",
+	 "comparison, a create_revision of 0 means that the key does not exist. "
+	 "`get KEY -w fields` prints the number as CreateRevision.",
      .demo = 2},
     {.names = {"mod_revision", "resourceVersion", "mod revision", "modrevision", "mod"},
      .brief = "the revision at which the key was last changed",
-     .meaning = "A key's mod_revision is the revision of its last change. Kubernetes exposes this "
-		"number as resourceVersion. To detect a concurrent change, a client uses a "
-		"transaction that compares the key's current mod_revision with the mod_revision "
-		"that the client read earlier.",
+     .meaning =
+	 "A key's mod_revision is the revision of its last change. Kubernetes exposes this "
+	 "number as resourceVersion. To detect a concurrent change, a client uses a "
+	 "transaction that compares the key's current mod_revision with the mod_revision "
+	 "that the client read earlier. `get KEY -w fields` prints the number as ModRevision.",
      .demo = 5},
     {.names = {"version"},
      .brief = "the number of puts since the key was created",
      .meaning = "A key's version is the number of puts to the key since the key was created. After "
-		"a delete, the next put starts again at version 1.",
+		"a delete, the next put starts again at version 1. `get KEY -w fields` prints the "
+		"number as Version.",
      .demo = 2},
     {.names = {"bbolt", "row", "txid", "database file", "database", "backend", "db", "bucket",
 	       "sub", "sub revision"},
@@ -95,8 +98,10 @@ static const struct word words[] = {
      .demo = 2},
     {.names = {"watch", "watcher"},
      .brief = "a subscription to changes of keys",
-     .meaning = "A watch is a subscription to the changes of a key or a range of keys. The client "
-		"receives an event for every change, in revision order.",
+     .meaning =
+	 "A watch is a subscription to the changes of a key or a range of keys. The client "
+	 "receives an event for every change, in revision order. A member serves a watch from its "
+	 "own store, so the watch can lag behind a write that was already acknowledged.",
      .demo = 4},
     {.names = {"synced", "unsynced", "replay"},
      .brief = "whether a watcher has caught up",
@@ -117,7 +122,8 @@ static const struct word words[] = {
      .brief = "a time to live (TTL) to which keys can be attached",
      .meaning = "A lease has a time to live (TTL). Unless a client renews the lease within the "
 		"TTL, the lease expires and etcd deletes all keys attached to it. Watchers get "
-		"ordinary DELETE events, which do not say that a lease expired.",
+		"ordinary DELETE events, which do not say that a lease expired. The TTL cannot be "
+		"changed: grant a new lease, and put the keys again with it.",
      .demo = 6},
     {.names = {"keep-alive", "keepalive", "renew", "renewal"},
      .brief = "a request that renews a lease",
