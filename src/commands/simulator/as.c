@@ -16,7 +16,7 @@ const struct command_row cmd_as = {
     .summary = "Runs a command under another client name",
     .description = "The name appears on the screen and in `show time`, so that you can tell "
 		   "clients apart. To log in as an etcd user, use --user instead.",
-    .example = "as node-a put /registry/leases/node-a alive",
+    .example = "as node-a put /workers/node-a alive",
     .arguments = "NAME @command",
     .run = as_run,
 };
