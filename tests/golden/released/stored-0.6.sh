@@ -53,6 +53,10 @@ rewrite_journal
 sed -n '/^</,$p' journal-1 | tee -a "$state"/journal-* >/dev/null
 has_keys 'a typed'
 
+# This journal has views of `show` after a stepped command has ended, and then a put.
+cp journal-with-show "$state/journal-1"
+has_keys 'a b'
+
 for download in canvas moodle; do
 	"$ETCDSCOPE" run --grade=gradebook --ids $download | diff $download.csv -
 done
