@@ -166,7 +166,7 @@ waiter_is 1 '| r2    pending   lock L --endpoints=S2' "$release"
 # One note says why a recording of another release may fail.
 verifies 1 --verify 'put a 1' '| KO' 'put a 2' '| KO' '# recorded by etcdscope 0.4.0'
 is 'notes on the release' "$(grep -c "note: recorded by etcdscope 0.4.0, and this is ${release##* }.*NEWS.md.*--update" "$work/out")" 1
-verifies 1 --verify 'put a 1' '| KO' '# recorded by etcdscope 0.100.0'
+verifies 1 --verify 'put a 1' '| KO' '# recorded by etcdscope 1.100.0'
 is 'notes on a newer release' "$(grep -c 'note: recorded by' "$work/out") $(grep -c corrected "$work/out")" '1 0'
 verifies 1 --verify 'put a 1' '| KO' "$release"
 is 'notes on this release' "$(grep -c note: "$work/out")" 0
