@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "commands/simulator/show.h"
 #include "shell/interpreter/table.h"
 
 #define COUNT(list) (sizeof(list) / sizeof *(list))
@@ -88,6 +89,22 @@ static const char *const around_alarms[] = {
     "{disk $M --wipe\nrestart $M|wait 3}",
 };
 
+/* Commands that the lists above lack, where the table's example is not enough. */
+static const char *const rare_commands[] = {
+    "stepping on\n{put $K $V|get $K|wait 1}\nstep command\nshow {path|time|$M}\nstepping off",
+    "member update $M --peer-urls=http://127.0.0.1:$N2380",
+    "member {remove|promote} $M$E",
+    "endpoint {status|health|hashkv} {--cluster|--endpoints=$M,$M}",
+    "clock $M --skew={+10|-10|0}%",
+    "grpc $M -- {get $K|put $K 1}",
+    "watcher $K --filter={noput|nodelete}$E",
+    "why{| $W| r$N| lease $L}",
+    "user add root:rootpw\nuser grant-role root root\nauth enable\nget $K\nauth disable "
+    "--user=root:rootpw",
+    "net {client $M|$M $M} --{delay=50ms|duplicate=30|reorder=30|reset}",
+    "set {view|endpoint} $M",
+};
+
 static void expand(struct prng *prng, struct bytes template, struct buf *line);
 
 static void expand_choice(struct prng *prng, struct bytes choices, struct buf *line)
@@ -134,15 +151,22 @@ static bool is_quick_and_harmless(const struct command_row *row)
 	return row->layer == LAYER_SHELL && !row->block && command_is_available(row);
 }
 
-/* Any command of the table, with some of its flags and arguments that rarely fit. */
-static void near_miss(struct prng *prng, struct buf *line)
+static const struct command_row *random_row(struct prng *prng)
 {
-	static const char value[] = "{x|0|-1|$N|$M|$K|$W|''|S1,|1ms|r1}";
 	const struct command_row *row;
 
 	do
 		row = command_at(prng_below(prng, command_count()));
 	while (!is_quick_and_harmless(row));
+	return row;
+}
+
+/* Any command of the table, with some of its flags and arguments that rarely fit. */
+static void near_miss(struct prng *prng, struct buf *line)
+{
+	static const char value[] = "{x|0|-1|$N|$M|$K|$W|''|S1,|1ms|r1}";
+	const struct command_row *row = random_row(prng);
+
 	buf_puts(line, row->name);
 	for (uint64_t n = prng_below(prng, 4); n > 0; n--) {
 		const struct flag_row *flag = row->nflags && prng_below(prng, 2)
@@ -216,4 +240,75 @@ void random_recovery_commands(struct prng *prng, struct buf *lines)
 		expand(prng, bytes_of(PICK(prng, requests)), lines);
 	else
 		random_command(prng, lines);
+}
+
+/* Returns a random set of the members S1 to S5, which is not empty; bit N stands for member N. */
+static unsigned random_members(struct prng *prng)
+{
+	return 2 * (1 + (unsigned)prng_below(prng, 31));
+}
+
+/* Restores a snapshot for members whose numbers may have gaps, and starts most of them one by one. */
+static void restore_any_members(struct prng *prng, struct buf *lines)
+{
+	unsigned members = random_members(prng);
+	struct buf cluster = {0};
+
+	for (unsigned n = 1; members >> n; n++)
+		if (members >> n & 1)
+			buf_printf(&cluster, "%sS%u=http://127.0.0.1:%u2380", cluster.n ? "," : "",
+				   n, n);
+	for (unsigned n = 1; members >> n; n++) {
+		if (!(members >> n & 1) || !prng_below(prng, 4))
+			continue;
+		expand(prng, BYTES("{|etcdutl }snapshot restore s.db --data-dir=dir$N$N$N"), lines);
+		buf_printf(lines,
+			   " --name=S%u --initial-cluster=%s "
+			   "--initial-advertise-peer-urls=http://127.0.0.1:%u2380\n",
+			   n, cluster.p, n);
+		buf_printf(lines, "kill S%u\nstart S%u\nget a --endpoints=S%u\n", n, n, n);
+	}
+	buf_puts(lines, "why");
+	buf_free(&cluster);
+}
+
+static void add_any_member(struct prng *prng, struct buf *lines)
+{
+	unsigned n = 2 + (unsigned)prng_below(prng, 6);
+
+	buf_printf(lines, "member add S%u --peer-urls=http://127.0.0.1:%u2380", n, n);
+	expand(prng, BYTES("{|| --learner}"), lines);
+	if (prng_below(prng, 3))
+		buf_printf(lines, "\nstart S%u", n);
+}
+
+static void show_any_view(struct prng *prng, struct buf *line)
+{
+	struct buf views = {0};
+
+	show_put_view_names(&views);
+	for (char *end; (end = strchr(views.p, '\n'));)
+		*end = '|';
+	buf_puts(&views, "$M|wal $M");
+	buf_puts(line, "show ");
+	expand_choice(prng, buf_bytes(&views), line);
+	buf_free(&views);
+}
+
+void random_commands_of_any_kind(struct prng *prng, struct buf *lines)
+{
+	uint64_t percent = prng_below(prng, 100);
+
+	if (percent < 6)
+		restore_any_members(prng, lines);
+	else if (percent < 14)
+		add_any_member(prng, lines);
+	else if (percent < 30)
+		show_any_view(prng, lines);
+	else if (percent < 50)
+		buf_puts(lines, random_row(prng)->example);
+	else if (percent < 70)
+		expand(prng, bytes_of(PICK(prng, rare_commands)), lines);
+	else
+		random_recovery_commands(prng, lines);
 }

@@ -13,5 +13,7 @@ void random_command(struct prng *prng, struct buf *line);
 /* The same, with quotas, alarms, restores and several clusters at once.  It may append several
  * commands, separated by newlines. */
 void random_recovery_commands(struct prng *prng, struct buf *lines);
+/* The same, with unused member numbers, the views of `show`, and the examples of the command table. */
+void random_commands_of_any_kind(struct prng *prng, struct buf *lines);
 
 #endif

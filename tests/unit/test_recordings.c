@@ -320,7 +320,7 @@ static bool holds_for(uint64_t seed, void (*generate)(struct prng *, struct buf 
 
 	begin_trial(&t);
 	start(&t);
-	if (generate == random_recovery_commands)
+	if (generate != random_command)
 		type(&t, "snapshot save s.db");
 	for (int i = 0; i < ACTIONS && !t.failure.n; i++)
 		act(&t);
@@ -349,6 +349,12 @@ static void sessions_with_quotas_and_restores_replay(void **state)
 {
 	(void)state;
 	check_sessions(random_recovery_commands);
+}
+
+static void sessions_with_commands_of_any_kind_replay(void **state)
+{
+	(void)state;
+	check_sessions(random_commands_of_any_kind);
 }
 
 /* The trace no longer holds the record in which S1 stepped down before it was killed. */
@@ -538,6 +544,7 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(random_sessions_replay),
 	    cmocka_unit_test(sessions_with_quotas_and_restores_replay),
+	    cmocka_unit_test(sessions_with_commands_of_any_kind_replay),
 	    cmocka_unit_test(roles_are_drawn_the_same_without_older_records),
 	    cmocka_unit_test(a_word_without_a_line_is_left_out),
 	    cmocka_unit_test(examples_replay_inside_a_command),
