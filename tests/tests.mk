@@ -105,7 +105,7 @@ check: $(if $(T),selected-programs,test-programs)
 # Rewrites golden output only, never tests/conformance or a release.  Read the diff before committing it.
 update:
 	$(Q)$(progress) $(MAKE) $(jobs) program
-	$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
+	$(Q)$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
 	ETCDSCOPE=$(B)/etcdscope sh tests/golden/traces/demos.sh --update
 	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
 	@src/tools/generate/readme-stills.sh $(B)/etcdscope man
