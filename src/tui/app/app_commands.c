@@ -183,13 +183,14 @@ void app_run_binding(struct app *a, const char *command)
 		app_stop_clock(a);
 	if (!row || !row->keeps_menu)
 		a->v.menu_line = 0;
-	if (row != &cmd_next)
-		a->has_named_lesson = false;
 	struct player_position before = player_at(a->p);
 	uint64_t interrupts = player_interrupts(a->p);
+	bool had_named_lesson = a->has_named_lesson;
 
 	show_result(a, command, session_exec_binding(a->session, command, &out, &err), before, &out,
 		    &err);
+	if (had_named_lesson) /* that holds for one key */
+		a->has_named_lesson = false;
 	if (player_interrupts(a->p) != interrupts)
 		app_notice(a, "Stopped. END continues.");
 	app_look_at_clients(a);
