@@ -8,6 +8,8 @@
 struct own_fault {
 	bool (*of_member)(const struct member *m);
 	bool (*of_watcher)(const struct watch_client *c);
+	/* For `why`: whether a real watcher would have been unharmed.  May be NULL. */
+	bool (*is_excused)(const struct watch_client *c);
 	const char *what; /* behind the name of the member or watcher */
 	const char
 	    *more_exactly; /* for `why`, since recordings fix the words of `check`; or NULL */
@@ -24,6 +26,11 @@ static bool has_repeated(const struct watch_client *c)
 	return c->got_again;
 }
 
+static bool was_repeated_by_move(const struct watch_client *c)
+{
+	return c->got_again_by_move;
+}
+
 static bool came_early(const struct watch_client *c)
 {
 	return c->got_early;
@@ -32,6 +39,11 @@ static bool came_early(const struct watch_client *c)
 static bool missed_delete(const struct watch_client *c)
 {
 	return c->missed_delete;
+}
+
+static bool missed_only_old_delete(const struct watch_client *c)
+{
+	return !c->missed_delete_event;
 }
 
 static const struct own_fault faults[] = {
@@ -47,6 +59,7 @@ static const struct own_fault faults[] = {
     },
     {
 	.of_watcher = has_repeated,
+	.is_excused = was_repeated_by_move,
 	.what = "has got a change again",
 	.more_exactly = "has got the last change from before its start",
 	.cause = "A client that reconnects before its first event resumes at the revision at which "
@@ -64,6 +77,7 @@ static const struct own_fault faults[] = {
     },
     {
 	.of_watcher = missed_delete,
+	.is_excused = missed_only_old_delete,
 	.what = "has missed a delete at the compacted revision",
 	.cause = "A compaction removes the tombstones at its own revision, but a watch can still "
 		 "start at that revision. The watch gets no error and no DELETE event.",
@@ -146,7 +160,7 @@ void own_faults_explain(struct buf *out, const struct world *w)
 void own_faults_explain_watcher(struct buf *out, const struct watch_client *c)
 {
 	for (const struct own_fault *f = faults; f < faults + sizeof faults / sizeof *faults; f++)
-		if (f->of_watcher && f->of_watcher(c)) {
+		if (f->of_watcher && f->of_watcher(c) && !(f->is_excused && f->is_excused(c))) {
 			put_watcher(out, c, f->more_exactly ? f->more_exactly : f->what);
 			explain(out, f);
 		}

@@ -20,11 +20,16 @@ bool why_is_prefix(struct key_range r)
 	       (n == r.key.n || (uint8_t)r.key.p[n] == 0xff);
 }
 
+static bool is_all_keys(struct key_range r)
+{
+	return key_range_is_from_key(r) && (r.key.n == 0 || (r.key.n == 1 && !r.key.p[0]));
+}
+
 void why_put_range(struct buf *out, struct key_range r)
 {
 	if (r.end.n == 0) {
 		why_put_key(out, r.key);
-	} else if (key_range_is_from_key(r) && (r.key.n == 0 || (r.key.n == 1 && !r.key.p[0]))) {
+	} else if (is_all_keys(r)) {
 		buf_puts(out, "all keys");
 	} else if (key_range_is_from_key(r)) {
 		buf_puts(out, "all keys from ");
@@ -319,6 +324,22 @@ static bool put_unfinished(struct buf *out, const struct world *w, struct key_ra
 	return false;
 }
 
+/* The store's index has no key in the range. */
+static void put_unknown_range(struct buf *out, const struct mvcc *store, struct key_range r)
+{
+	if (is_all_keys(r)) {
+		buf_puts(out, "The store is empty.");
+	} else if (key_range_is_from_key(r)) {
+		buf_puts(out, "The store has no key from ");
+		why_put_key(out, r.key);
+		buf_puts(out, " on.");
+	} else {
+		buf_puts(out, "Nothing was ever written to ");
+		why_put_range(out, r);
+		buf_puts(out, store->compact_rev > 0 ? ", or it was deleted and compacted." : ".");
+	}
+}
+
 void why_nothing(struct buf *out, const struct question *q)
 {
 	const struct range_request *r = &q->c->req->range;
@@ -339,7 +360,5 @@ void why_nothing(struct buf *out, const struct question *q)
 	    why_put_longer_keys(out, store, r->range, "reads") ||
 	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range))
 		return;
-	buf_puts(out, "Nothing was ever written to ");
-	why_put_range(out, r->range);
-	buf_puts(out, newest.m->store.compact_rev > 0 ? ", or it was deleted and compacted." : ".");
+	put_unknown_range(out, &newest.m->store, r->range);
 }

@@ -99,14 +99,20 @@ static const struct ended_client *last_renewer(const struct account *a, int64_t 
 	return c;
 }
 
-bool why_lease_is_renewed(const struct shell *s, int64_t lease)
+/* The first background command that renews the lease; NULL if none does. */
+static const struct job *renewing_job(const struct shell *s, int64_t lease)
 {
 	size_t position = 0;
 
 	for (const struct job *j; (j = background_next(s, &position));)
 		if (job_renewed_lease(j) == lease)
-			return true;
-	return false;
+			return j;
+	return NULL;
+}
+
+bool why_lease_is_renewed(const struct shell *s, int64_t lease)
+{
+	return renewing_job(s, lease) != NULL;
 }
 
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease)
@@ -208,6 +214,13 @@ static void put_renewal_advice(struct buf *out, const struct shell *s, const str
 			   (uint64_t)lease);
 }
 
+static const char *and_its_keys(const struct lease *lease)
+{
+	if (!lease->keys.n)
+		return "";
+	return lease->keys.n > 1 ? " and its keys" : " and its key";
+}
+
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
@@ -224,10 +237,7 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 	}
 	if (live)
 		buf_printf(out, "The lease%s remain%s until a leader with a quorum revokes it. ",
-			   live->keys.n > 1 ? " and its keys"
-			   : live->keys.n   ? " and its key"
-					    : "",
-			   live->keys.n ? "" : "s");
+			   and_its_keys(live), live->keys.n ? "" : "s");
 	if (live && c)
 		put_renewal_advice(out, s, c);
 }
@@ -278,7 +288,32 @@ static unsigned renewing_member(const struct account *a, int64_t lease)
 	return 0;
 }
 
-static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
+/* A command that renews the lease and is not held up; NULL if there is none. */
+static const struct job *unhindered_renewer(const struct shell *s, int64_t lease)
+{
+	for (size_t i = 0; i < s->bg.n; i++) {
+		const struct job *j = s->bg.v[i];
+
+		if (sends_keep_alives(j, lease) && !why_job_obstacle(s, j).kind)
+			return j->number ? j : renewing_job(s, lease);
+	}
+	return NULL;
+}
+
+bool why_put_kept_alive(struct buf *out, const struct shell *s, const struct lease *lease)
+{
+	const struct job *j = unhindered_renewer(s, lease->id);
+	unsigned member = renewing_member(&s->account, lease->id);
+
+	if (!j || (member && member != world_leader(s->w)))
+		return false;
+	why_put_job_name(out, j);
+	buf_printf(out, " keeps lease %" PRIx64 "%s alive. ", (uint64_t)lease->id,
+		   and_its_keys(lease));
+	return true;
+}
+
+static void put_missing_renewal(struct buf *out, const struct shell *s, int64_t lease)
 {
 	struct obstacle obstacle = keep_alive_obstacle(s, lease);
 	unsigned member = renewing_member(&s->account, lease);
@@ -292,9 +327,13 @@ static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 		buf_printf(out,
 			   "S%u renewed it last, but the new leader, S%u, runs its own countdown. ",
 			   member, world_leader(s->w));
-	} else {
-		buf_puts(out, "A background command sends keep-alives for it. ");
 	}
+}
+
+void why_put_stopped_countdown(struct buf *out, int64_t lease)
+{
+	buf_printf(out, "No leader counts lease %" PRIx64 " down, so it cannot expire now. ",
+		   (uint64_t)lease);
 }
 
 static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
@@ -303,9 +342,7 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	const struct lease *lease = lessor_find(&m->lessor, id);
 
 	if (!world_leader(s->w) || !lease || lease->expiry_ms == LEASE_NEVER) {
-		buf_printf(out,
-			   "No leader counts lease %" PRIx64 " down, so it cannot expire now. ",
-			   (uint64_t)id);
+		why_put_stopped_countdown(out, id);
 		return;
 	}
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
@@ -315,7 +352,8 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	why_put_skewed_expiry(out, s->w, lease);
 	buf_printf(out, ". Its TTL is %" PRId64 " s, and it has %zu key%s. ", lease->ttl,
 		   lease->keys.n, plural((int64_t)lease->keys.n));
-	put_renewer(out, s, id);
+	if (!why_put_kept_alive(out, s, lease))
+		put_missing_renewal(out, s, id);
 }
 
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)

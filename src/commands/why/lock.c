@@ -1,7 +1,6 @@
 /* Why a `lock` or `elect` waits or has failed.  etcd's rule: the key with the lowest create revision
  * under the prefix holds the lock, whoever put it. */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "base/text.h"
 #include "commands/etcdctl/recipe.h"
@@ -39,27 +38,6 @@ static void put_older_key(struct buf *out, const struct shell *s, struct bytes p
 	buf_puts(out, "Every key under ");
 	why_put_key(out, prefix);
 	buf_puts(out, " counts, whoever put it. ");
-}
-
-void why_put_request_name(struct buf *out, const char *client, uint64_t number)
-{
-	char own[sizeof "r18446744073709551615"]; /* also the name of a `lock` without `as` */
-
-	snprintf(own, sizeof own, "r%" PRIu64, number);
-	if (!client || strcmp(client, DEFAULT_CLIENT) == 0 || strcmp(client, own) == 0) {
-		buf_puts(out, own);
-		return;
-	}
-	text_safe(out, bytes_of(client), false);
-	buf_printf(out, " (%s)", own);
-}
-
-void why_put_job_name(struct buf *out, const struct job *j)
-{
-	if (j->number)
-		why_put_request_name(out, j->client, j->number);
-	else
-		buf_printf(out, "`%s`", j->row->name);
 }
 
 /* Its lease was revoked or its key deleted, and the client has not noticed. */

@@ -171,11 +171,22 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 	return name;
 }
 
-static void put_connecting(struct buf *out, const struct world *w, const struct watch_client *k,
-			   const struct watcher_name *name)
+bool why_put_lost_connection(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
-	buf_printf(out, "%s %s. ", name->subject,
-		   k->connection.open ? "hears nothing on its connection" : "has no connection");
+	struct watcher_name name = name_of(s, k);
+	enum watch_phase phase = watch_phase_of(s->w, k);
+
+	if (phase == PHASE_CUT)
+		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
+	else if (phase == PHASE_CONNECTING)
+		buf_printf(out, "%s %s. ", name.subject,
+			   k->connection.open ? "hears nothing on its connection"
+					      : "has no connection");
+	return phase == PHASE_CUT || phase == PHASE_CONNECTING;
+}
+
+static void put_next_attempt(struct buf *out, const struct world *w, const struct watch_client *k)
+{
 	int64_t dial_ms = k->waits_for_leader ? k->dial_ms : k->retry_ms;
 
 	if (why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT) || k->connection.open ||
@@ -184,6 +195,17 @@ static void put_connecting(struct buf *out, const struct world *w, const struct 
 	buf_puts(out, "Its client waits between attempts to connect, and tries again in ");
 	time_put_clock(out, dial_ms - w->now_ms);
 	buf_puts(out, ". ");
+}
+
+void why_put_reconnection(struct buf *out, const struct shell *s, const struct watch_client *k)
+{
+	struct watcher_name name = name_of(s, k);
+
+	if (k->state != WATCH_IS_CUT)
+		put_next_attempt(out, s->w, k);
+	else if (!put_futile_resume(out, s, k, name.argument))
+		buf_printf(out, "`resume %s` reconnects it at the first revision that it missed. ",
+			   name.argument);
 }
 
 /* Returns false if the watcher's member is not missing any of its events. */
@@ -237,15 +259,11 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 		put_canceled(out, s, k);
 		return true;
 	case PHASE_CUT:
-		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
-		if (!put_futile_resume(out, s, k, name.argument))
-			buf_printf(
-			    out, "`resume %s` reconnects it at the first revision that it missed. ",
-			    name.argument);
-		return true;
 	case PHASE_CONNECTING:
-		if (!put_stalled(out, k, &name))
-			put_connecting(out, s->w, k, &name);
+		if (k->state != WATCH_IS_CUT && put_stalled(out, k, &name))
+			return true;
+		why_put_lost_connection(out, s, k);
+		why_put_reconnection(out, s, k);
 		return true;
 	case PHASE_STALLED:
 	case PHASE_VICTIM:

@@ -204,6 +204,9 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
 	}
 	why_end_line(out);
+	if (k && k->got_again_by_move)
+		buf_puts(out, "It got an old event because the simulator moved it to a new "
+			      "leader. " REAL_WATCH_STAYS "\n");
 	if (k)
 		own_faults_explain_watcher(out, k);
 	return true;
@@ -284,9 +287,9 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		put_broken_rule(out, s->w, v);
 	explain_last(s, out);
 	if (out->n == start)
-		buf_puts(out, s->last_error.n
-				  ? "The last command did not fail, and nothing is held up.\n"
-				  : "No command has failed so far.\n");
+		buf_puts(
+		    out,
+		    "There is no error from the cluster to explain, and nothing is held up.\n");
 	if (kube_last_advice(s->w) &&
 	    (!s->last_error.n || s->status_before == STATUS_OK ||
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))

@@ -248,11 +248,20 @@ static void read_delivery(struct deliveries *d, const struct trace_delivery *del
 		d->more_watchers = true;
 }
 
+/* A watcher that resumes twice on one member gets its events from the first of the two revisions. */
+static bool repeats_resume(const struct account *a, const struct trace_record *r)
+{
+	const struct trace_record *last = account_effect(a, EFFECT_WATCH_RESUME);
+
+	return last && last->watch.watcher == r->watch.watcher && last->member == r->member &&
+	       last->endpoint == r->endpoint;
+}
+
 static void read_watch(struct account *a, const struct world *w, const struct trace_record *r)
 {
 	if (!is_users_watcher(w, r->watch.watcher))
 		return;
-	if (r->watch.news == WATCH_RESUMED)
+	if (r->watch.news == WATCH_RESUMED && !repeats_resume(a, r))
 		note(a, EFFECT_WATCH_RESUME, r);
 	if (r->watch.news != WATCH_CANCELED)
 		return;

@@ -213,6 +213,12 @@ struct watch_client {
 	bool resumed; /* the application has named the next revision itself: nothing is repeated */
 	/* etcd's bugs that it has met: an event came twice, before its start, or not at all. */
 	bool got_again, got_early, missed_delete;
+	/* Its present connection replaced an open one to a running member, only to follow the leader.
+	 * That is a simplification: a real client would have stayed. */
+	bool left_running_member;
+	bool got_again_by_move; /* the latest repeated event came on such a connection */
+	/* The simulation event at which it last missed a delete that it had yet to see; 0: none. */
+	uint64_t missed_delete_event;
 	int64_t seen;	    /* last revision received */
 	uint64_t nevents;   /* received since it began */
 	uint64_t nprogress; /* reports of progress likewise */

@@ -80,6 +80,12 @@ static struct story story_in_motion(const struct scene *s)
 	return t;
 }
 
+/* Under a rejected line, commentary would be about the command before it. */
+static bool follows_rejected_line(const struct scene *s)
+{
+	return s->v->rejected[0] && !player_is_lesson(s->p);
+}
+
 static struct story story_at_rest(const struct scene *s)
 {
 	bool answered = s->v->quiz && !s->v->asks; /* of a step of a quiz that has run */
@@ -102,6 +108,8 @@ static struct story story_at_rest(const struct scene *s)
 	else if (s->v->live && player_steps(s->p) && player_step_number(s->p) == 0 &&
 		 player_next_text(s->p)[0])
 		put_first(s, &t.told);
+	else if (follows_rejected_line(s))
+		buf_puts(&t.told, "This line was not run, so the cluster is unchanged.");
 	else if (!s->v->asks && (player_steps(s->p) ? player_step_number(s->p) > 0 : !question[0]))
 		commentary_put(s, &t.told);
 	else
@@ -120,7 +128,7 @@ static struct story story_at_rest(const struct scene *s)
 /* Between two events, their caption replaces the narration, and precedes the status of `serve`. */
 static bool tells_event(const struct scene *s)
 {
-	if (s->v->asks || s->v->said[0] || s->v->asked[0])
+	if (s->v->asks || s->v->said[0] || s->v->asked[0] || follows_rejected_line(s))
 		return false;
 	if (s->v->clients)
 		return !s->v->playing && (player_is_inside_step(s->p) || s->w->cfg.stepping);

@@ -33,6 +33,11 @@ static const struct member *member(const struct claim *c, int capture)
 	return world_member(c->w, (unsigned)c->n[capture]);
 }
 
+static bool runs(const struct member *m)
+{
+	return m->condition == MEMBER_UP;
+}
+
 static int64_t hex(const struct claim *c, int capture)
 {
 	return strtoll(c->text[capture], NULL, 16);
@@ -134,8 +139,8 @@ static bool describes_revision(const struct world *w, int64_t revision, const ch
 		snprintf(expected, sizeof expected, ", which %s %zu keys at once",
 			 row_is_tombstone(row) ? "deletes" : "changes", n);
 	else if (row_is_tombstone(row))
-		snprintf(expected, sizeof expected, ", a tombstone for \"%.*s\"", (int)key.n,
-			 key.p);
+		snprintf(expected, sizeof expected,
+			 ", which deletes \"%.*s\" by writing a tombstone", (int)key.n, key.p);
 	else if (row->version == 1)
 		snprintf(expected, sizeof expected, ", which creates \"%.*s\"%s", (int)key.n, key.p,
 			 lease);
@@ -163,16 +168,20 @@ static bool several_writes_were_applied(const struct claim *c)
 	return writes > 1;
 }
 
-static bool entry_made_revision(const struct claim *c)
+static bool entry_wrote_revision(const struct claim *c, int64_t revision)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
 	const struct row *row;
 
-	rows_of(c->w, c->n[2], &row);
+	rows_of(c->w, revision, &row);
 	return req && request_changes_store(req) &&
-	       c->n[2] > newest(c->f->before)->store.current_rev &&
-	       (req->kind != REQ_PUT || !row || bytes_eq(req->put.key, row_key(row))) &&
-	       describes_revision(c->w, c->n[2], c->text[3]);
+	       revision > newest(c->f->before)->store.current_rev &&
+	       (req->kind != REQ_PUT || !row || bytes_eq(req->put.key, row_key(row)));
+}
+
+static bool entry_made_revision(const struct claim *c)
+{
+	return entry_wrote_revision(c, c->n[2]) && describes_revision(c->w, c->n[2], c->text[3]);
 }
 
 static bool holds_entry(const struct claim *c, unsigned number)
@@ -307,6 +316,17 @@ static bool read_was_possible(const struct claim *c)
 		return false;
 	return !c->text[2][0] || !mvcc_get(store, bytes_of(c->text[2]), c->n[3]) ==
 				     (strstr(c->text[4], "nothing") != NULL);
+}
+
+static bool read_was_of_past(const struct claim *c)
+{
+	return c->n[3] < member(c, 1)->store.current_rev && read_was_possible(c);
+}
+
+static bool deleted_nothing(const struct claim *c)
+{
+	return bytes_starts(bytes_of(c->f->output), BYTES("0\n")) ||
+	       strstr(c->f->output, "\n0\n") || strstr(c->f->output, ": 0\n");
 }
 
 static bool found_version(const struct claim *c)
@@ -565,8 +585,7 @@ static bool reported_leader(const struct claim *c)
 	const struct member *m = member(c, 1);
 	int64_t leader = c->text[3][0] ? c->n[3] : c->n[1];
 
-	return world_member_with_id(c->w, raft_lead(m->raft)) == leader &&
-	       server_term(m) == (uint64_t)c->n[4];
+	return world_member_with_id(c->w, raft_lead(m->raft)) == leader;
 }
 
 static bool is_paused(const struct claim *c)
@@ -600,6 +619,37 @@ static bool was_elected(const struct claim *c)
 	       (server_term(m) > (uint64_t)c->n[2] || !m->raft ||
 		raft_role(m->raft) == STATE_LEADER ||
 		reachable_voters(c->w, m->number) < world_quorum(c->w));
+}
+
+/* The successful request of a command of this step; NULL if there is none. */
+static const struct call *new_success(const struct claim *c)
+{
+	for (size_t i = c->w->calls.n; i-- > 0;) {
+		const struct call *call = &c->w->calls.v[i];
+
+		if (call->command == c->f->command && call->response && !call->response->error)
+			return call;
+	}
+	return NULL;
+}
+
+/* The member that responded was in the new term by then. */
+static bool was_elected_earlier(const struct claim *c)
+{
+	const struct call *own = new_success(c);
+
+	return was_elected(c) && own &&
+	       server_term(world_member(c->w, own->at)) >= (uint64_t)c->n[2];
+}
+
+/* No entry of this step's command precedes it in the log. */
+static bool was_committed_earlier(const struct claim *c)
+{
+	const struct call *own = new_success(c);
+
+	if (!own || (own->progress.index && own->progress.index <= (uint64_t)c->n[1]))
+		return false;
+	return entry_is_committed(c) && (!c->n[3] || entry_wrote_revision(c, c->n[3]));
 }
 
 /* A paused leader learns late that it has been replaced. */
@@ -975,9 +1025,82 @@ static bool key_has_lease(const struct claim *c)
 	return row && row_lease(row) == hex(c, 2);
 }
 
-static bool got_old_event(const struct claim *c)
+/* The watcher had a working stream to a member that ran throughout the step, and is now at another. */
+static bool left_working_member(const struct claim *c)
 {
-	return watcher(c)->got_again;
+	const struct watch_client *old = world_watch(c->f->before, (uint32_t)c->n[1]);
+
+	if (!old || !old->at || old->state != WATCH_LIVE || old->at == watcher(c)->at)
+		return false;
+	return runs(world_member(c->w, old->at)) && runs(world_member(c->f->before, old->at)) &&
+	       !has_faulty_link(c->w, LINK_CLIENT);
+}
+
+static bool got_old_event_from_etcd(const struct claim *c)
+{
+	return watcher(c)->got_again && !left_working_member(c);
+}
+
+static bool resumed_by_itself(const struct claim *c)
+{
+	return watcher_resumed(c) && !left_working_member(c);
+}
+
+static bool followed_leader(const struct claim *c)
+{
+	const struct watch_client *k = watcher(c);
+
+	return !k->nasked && k->at == c->n[3] && k->connection.moved.event > c->f->before->events &&
+	       world_member(c->f->before, k->connection.moved.from)->raft;
+}
+
+static bool got_old_event_by_move(const struct claim *c)
+{
+	const struct watch_client *k = watcher(c);
+
+	return !k->nasked && k->connection.moved.from && k->got_again && k->seen == c->n[2] &&
+	       got_events(c, k->number);
+}
+
+static bool missed_compacted_delete(const struct claim *c)
+{
+	const struct watch_client *k = watcher(c);
+	const struct mvcc *store = &world_member(c->w, k->at)->store;
+
+	for (size_t i = 0; i < store->nlost_deletes; i++)
+		if (key_range_has(k->range, store->lost_deletes[i]))
+			return k->from <= store->compact_rev;
+	return false;
+}
+
+/* The leader's deadline for the lease has moved, and has not passed. */
+static bool lease_was_kept_alive(const struct claim *c)
+{
+	unsigned leader = world_leader(c->w);
+
+	if (!leader)
+		return false;
+	const struct member *m = world_member(c->w, leader);
+	const struct lease *now = lessor_find(&m->lessor, hex(c, 1));
+	const struct lease *old =
+	    lessor_find(&world_member(c->f->before, leader)->lessor, hex(c, 1));
+
+	if (!now || (old && old->expiry_ms == now->expiry_ms))
+		return false;
+	return now->expiry_ms > server_clock_ms(m, c->w->now_ms) && !now->keys.n == !c->text[2][0];
+}
+
+static bool nobody_counts_lease(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (runs(world_member(c->w, i)) && world_member(c->w, i)->lessor.primary)
+			return false;
+	return lease_remains(c);
+}
+
+static bool is_new_background_command(const struct claim *c)
+{
+	return (uint64_t)c->n[1] == c->f->before->next_number && c->n[2] == c->n[1];
 }
 
 static bool lock_passed(const struct claim *c)
@@ -1040,7 +1163,7 @@ static const struct {
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now, so a new request can succeed", leads},
-    {"S" N " reports that (it|S" N ") leads in term " N, reported_leader},
+    {"S" N " reports that (it|S" N ") leads$", reported_leader},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},
     {"w" N " got no event: it waits for revision " N, watcher_is_early},
@@ -1091,7 +1214,20 @@ static const struct {
     {"The latest write became revision " N "(.*)", revision_has_content},
     {"A lease's expiry became revision " N "(.*)", revision_has_content},
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
-    {"Revision [0-9]+ is from before w" N " started", got_old_event},
+    {"Revision [0-9]+ is from before w" N " started", got_old_event_from_etcd},
+    {"The simulator moved w" N "( and [0-9]+ other watchers?)? to S" N, followed_leader},
+    {"The simulator's move made w" N " get the old revision " N, got_old_event_by_move},
+    {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
+    {"r[0-9]+ keeps lease " ID "( and its keys?)? alive", lease_was_kept_alive},
+    {"No leader counts lease " ID " down", nobody_counts_lease},
+    {"The command keeps renewing it in the background, as r" N ", until `interrupt r" N,
+     is_new_background_command},
+    {"Earlier, S" N " became the leader in term " N, was_elected_earlier},
+    {"The failed `[^`]*` was committed after all, before this request, as entry " N
+     "( and revision " N ")?$",
+     was_committed_earlier},
+    {"There was no such key to delete", deleted_nothing},
+    {"S" N " read " KEY " at the past revision " N "(.*)", read_was_of_past},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
     {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
     {"S" N " read ()[^\"]+\"[^\"]*\" at revision " N "(.*)", read_was_possible},
@@ -1138,7 +1274,7 @@ static const struct {
     {"Leases " ID ".* expired$", lease_is_missing},
     {"(It|r[0-9]+) lost its session", output_has_error},
     {"w" N " (has no|hears nothing on its) connection", watcher_is_waiting},
-    {"w" N " resumed on S", watcher_resumed},
+    {"w" N " resumed on S", resumed_by_itself},
     {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
     {"Lease " ID " (expired|was revoked)", lease_ended},
     {"Lease " ID " has " N " s left", lease_has_left},
@@ -1174,6 +1310,8 @@ static const struct {
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
+    /* These are rules of etcd, not claims about the session. */
+    {"(A real etcdctl watch stays|Each keep-alive restarts|Old versions stay readable)", NULL},
     /* These repeat the command. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     /* These add to the sentence before them. */

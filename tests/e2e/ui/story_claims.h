@@ -8,6 +8,7 @@
 struct step_facts {
 	const struct world *before, *after;
 	const char *output;
+	uint32_t command; /* its number in the shell, which its calls carry */
 };
 
 /* Returns NULL if the sentence is true, else why not.  A sentence of an unknown form is not true. */

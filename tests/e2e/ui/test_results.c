@@ -82,7 +82,7 @@ static void results_come_before_their_causes(void **state)
 	     NULL},
 	    {"partition S3; wait 9; " WATCH_S3, {"After `heal` and `wait 3`, `resume w1`"}, NULL},
 	    {LEASED_KEY "lease grant 5; lease grant 5; lease grant 5; wait 7",
-	     {"4 leases expired. ", "a tombstone for \"a\""},
+	     {"4 leases expired. ", "deletes \"a\""},
 	     "had no keys"},
 	    {WATCH_S3 "partition S3; put a 1 --endpoints=S3", {"w1 was canceled."}, NULL},
 	    {LEASED_KEY "lease keep-alive 1 &; lease revoke 1; wait 3",
@@ -116,7 +116,9 @@ static void a_wait_tells_what_holds_a_background_command(void **state)
 	    {"kill S3; partition S1; put a 1 &; wait 0.5",
 	     {"r1 is waiting", "(S3 down, link to S2 cut)"},
 	     NULL},
-	    {"lease grant 8; lease keep-alive 1 &; kill S3; wait 5", {"5 s passed"}, "waiting"},
+	    {"lease grant 8; lease keep-alive 1 &; kill S3; wait 5",
+	     {"r2 keeps lease 1 alive"},
+	     "waiting"},
 	    {0}};
 
 	(void)state;
@@ -128,7 +130,9 @@ static void an_abandoned_lease_needs_a_new_keep_alive(void **state)
 	static const struct result_case cases[] = {
 	    {GIVEN_UP, {"needs a new `lease keep-alive 1 &`"}, NULL},
 	    {GIVEN_UP "; restart S2; wait 3", {"needs a new `lease keep-alive 1 &`"}, NULL},
-	    {GIVEN_UP "; restart S2; wait 3; lease keep-alive 1 &", {"has failed"}, "gave up"},
+	    {GIVEN_UP "; restart S2; wait 3; lease keep-alive 1 &",
+	     {"nothing is held up"},
+	     "gave up"},
 	    {GIVEN_UP "; restart S2; wait 20", {"expired"}, "needs a new"},
 	    {"lock m --ttl=8 &; kill S2 S3; wait 15", {"gave up"}, "needs a new"},
 	    {0}};
@@ -253,7 +257,7 @@ static void a_larger_pane_gets_more_causes(void **state)
 	commentary_put(&rig.s, &large);
 	assert_true(small.n < large.n);
 	assert_contains(large.p, "S3 was cut off from every other voter");
-	assert_contains(large.p, "a tombstone for \"m/1\"");
+	assert_contains(large.p, "deletes \"m/1\"");
 	buf_free(&small);
 	buf_free(&large);
 	rig_close(&rig);

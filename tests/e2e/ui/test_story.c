@@ -177,7 +177,7 @@ static bool was_true(const struct session_check *s, const char *sentence)
 	for (size_t i = 0; i < s->earlier.n; i++) {
 		const struct world *w = s->earlier.v[i]->w;
 
-		if (!story_claim_error(&(struct step_facts){w, w, ""}, sentence))
+		if (!story_claim_error(&(struct step_facts){w, w, "", 0}, sentence))
 			return true;
 	}
 	return false;
@@ -374,7 +374,8 @@ static void type_and_check(struct session_check *s, const char *command)
 	vec_push(&s->earlier, before);
 	assert_true(command_line_read(&line, bytes_of(command), &err));
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
-	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out)};
+	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out),
+				   player_shell(s->rig.p)->account.command.start.number};
 
 	if (player_shell(s->rig.p)->commands != before->commands) {
 		buf_printf(&s->typed, "; %s", command);

@@ -426,7 +426,7 @@ static void overlays_open_and_close(void **state)
 	press(s, "\033");
 	assert_false(shows(s, "did you mean put?"));
 	press(s, ":why\r");
-	assert_shows(s, "No command has failed so far.");
+	assert_shows(s, "There is no error from the cluster to explain, and nothing is held up.");
 	assert_false(shows(s, "next page"));
 	press(s, "\033");
 	press(s, ".");

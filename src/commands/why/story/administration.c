@@ -163,6 +163,7 @@ static void tell_members(struct narrator *n, unsigned members, const char *one, 
 	buf_printf(n->out, " %s. ", members & (members - 1) ? several : one);
 }
 
+/* The term of a status may be older than its leader, so it is left out. */
 static void tell_leaders(struct narrator *n, const struct survey *s)
 {
 	unsigned leaderless = 0, named = 0;
@@ -177,10 +178,9 @@ static void tell_leaders(struct narrator *n, const struct survey *s)
 			continue;
 		named |= 1U << leader;
 		if (s->of[leader] && s->of[leader]->status->leader == status->leader)
-			buf_printf(n->out, "S%u reports that it leads", leader);
+			buf_printf(n->out, "S%u reports that it leads. ", leader);
 		else
-			buf_printf(n->out, "S%u reports that S%u leads", i, leader);
-		buf_printf(n->out, " in term %" PRIu64 ". ", status->raft_term);
+			buf_printf(n->out, "S%u reports that S%u leads. ", i, leader);
 	}
 	tell_members(n, leaderless, "has no leader", "have no leader");
 }

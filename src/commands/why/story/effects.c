@@ -1,14 +1,14 @@
-/* What happened while a command ran, apart from its own result: faults, elections, late writes,
- * lock changes and watch events. */
+/* What happened while a command ran, apart from its own result: faults, elections, late writes
+ * and lock changes. */
 #include <inttypes.h>
 
+#include "base/minmax.h"
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/rows.h"
 #include "commands/why/last_error.h"
 #include "kube/components/api.h"
-#include "shell/account/watch_phase.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/table.h"
 #include "shell/output/locks.h"
@@ -186,6 +186,26 @@ static void tell_other_fault(struct narrator *n)
 
 /* ---- Raft ---- */
 
+/* The progress of the successful request whose result begins the narrative; NULL if there is none. */
+static const struct call_progress *told_success(const struct narrator *n)
+{
+	const struct call *c = account_request(n->account, n->w);
+
+	if (n->is_for_why || n->account->command.error.text.n || !c || !c->response)
+		return NULL;
+	return c->response->error || c->req->kind == REQ_MOVE_LEADER ? NULL : &c->progress;
+}
+
+/* Whether the record is from before that request took effect.  One event may apply several entries. */
+static bool precedes_success(const struct narrator *n, const struct trace_record *r)
+{
+	const struct call_progress *own = told_success(n);
+
+	if (own && own->index && r->kind == TRACE_APPLY)
+		return r->apply.index < own->index;
+	return own && r->event < own->events[own->index ? STAGE_APPLY : STAGE_RESULT];
+}
+
 static void tell_leader(struct narrator *n)
 {
 	const struct trace_record *election = account_effect(n->account, EFFECT_ELECTION);
@@ -193,6 +213,8 @@ static void tell_leader(struct narrator *n)
 
 	if (n->told.leader)
 		return;
+	if (election && precedes_success(n, election))
+		buf_puts(n->out, "Earlier, ");
 	if (election)
 		buf_printf(n->out, "S%u became the leader in term %" PRIu64 ". ", election->member,
 			   election->role.term);
@@ -215,12 +237,18 @@ static void tell_late_commit(struct narrator *n)
 
 	if (!failure || is_told_elsewhere(n, failure))
 		return;
+	bool is_earlier = precedes_success(n, r);
+
 	buf_puts(n->out, "The failed ");
 	put_request(n->out, failure->req);
-	buf_printf(n->out, " was committed after all, as entry %" PRIu64, r->apply.index);
+	buf_printf(n->out, " was committed after all, %sas entry %" PRIu64,
+		   is_earlier ? "before this request, " : "", r->apply.index);
 	if (r->apply.revision_after == r->apply.revision_before ||
 	    failure->progress.result_is_uncertain) {
 		buf_puts(n->out, ". ");
+	} else if (is_earlier) { /* the command's own result has taken most of the room */
+		buf_printf(n->out, " and revision %" PRId64 ". ", r->apply.revision_after);
+		n->told.revision = max_i64(n->told.revision, r->apply.revision_after);
 	} else {
 		buf_printf(n->out, " and revision %" PRId64, r->apply.revision_after);
 		tell_revision_content(n, &world_member(n->w, r->member)->store,
@@ -337,96 +365,6 @@ static void tell_ended_client(struct narrator *n)
 	}
 }
 
-/* ---- watchers ---- */
-
-static void tell_resume(struct narrator *n)
-{
-	const struct trace_record *resume = account_effect(n->account, EFFECT_WATCH_RESUME);
-	const struct watch_client *resumed =
-	    resume ? world_watch(n->w, resume->watch.watcher) : NULL;
-	size_t others = 0;
-
-	if (!resumed || resumed->state == WATCH_IS_CANCELED ||
-	    resumed->number == n->account->command.start.watcher)
-		return;
-
-	buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
-		   resume->watch.watcher,
-		   address_name(resume->endpoint ? resume->endpoint : resume->member),
-		   resume->watch.revision);
-	for (size_t i = 0; i < n->w->watches.n; i++) {
-		const struct watch_client *k = &n->w->watches.v[i];
-
-		others += !k->actor && k->number != resume->watch.watcher &&
-			  k->connection.moved.from &&
-			  k->connection.moved.event > n->account->command.start_event;
-	}
-	if (others)
-		buf_printf(n->out, "%zu other watcher%s also reconnected to another member. ",
-			   others, plural((int64_t)others));
-	if (narrator_offer(n) && resume->watch.is_early && !resumed->got_again)
-		buf_puts(n->out, RESUMES_EARLY " ");
-}
-
-static void tell_events(struct narrator *n)
-{
-	const struct deliveries *d = &n->account->command.deliveries;
-
-	if (!d->events || n->told.events)
-		return;
-	put_watchers(n->out, d);
-	buf_printf(n->out, " got %" PRIu64 " event%s%s", d->events, d->events == 1 ? "" : "s",
-		   d->nwatchers > 1 ? " in all" : "");
-	if (d->first_revision == d->last_revision)
-		buf_printf(n->out, ", of revision %" PRId64, d->first_revision);
-	else
-		buf_printf(n->out, ", of revisions %" PRId64 " to %" PRId64, d->first_revision,
-			   d->last_revision);
-	buf_puts(n->out, d->replayed == d->events ? ", replayed from the store. " : ". ");
-	const struct watch_client *k = world_watch(n->w, d->watchers[0]);
-
-	if (!narrator_offer(n) || n->is_for_why)
-		return;
-	if (d->nwatchers == 1 && k->got_again && account_effect(n->account, EFFECT_WATCH_RESUME) &&
-	    k->nevents == d->events)
-		buf_printf(n->out,
-			   "Revision %" PRId64 " is from before w%" PRIu32
-			   " started: `why w%" PRIu32 "` explains this etcd bug. ",
-			   d->first_revision, k->number, k->number);
-}
-
-static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
-{
-	const struct mvcc *store = &newest_member(n->w)->store;
-	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = n->told.revision});
-
-	return k->at && k->state == WATCH_LIVE && k->from > n->told.revision &&
-	       i < mvcc_row_count(store) && key_range_has(k->range, row_key(mvcc_row(store, i)));
-}
-
-/* A watcher that the command's write did not reach. */
-static void tell_missed_events(struct narrator *n)
-{
-	enum { WATCHERS_READ = 32 }; /* bounds the cost of a frame */
-
-	if (n->is_for_why || !n->told.revision || sim_pending(n->w) || sim_under_way(n->w))
-		return;
-	for (size_t i = 0; i < n->w->watches.n && i < WATCHERS_READ; i++) {
-		const struct watch_client *k = &n->w->watches.v[i];
-
-		if (k->gone || k->actor || k->endpoint || k->state == WATCH_IS_CANCELED)
-			continue;
-		if (starts_after_write(n, k)) {
-			buf_printf(n->out,
-				   "w%" PRIu32 " got no event: it waits for revision %" PRId64 ". ",
-				   k->number, watch_next_revision(k));
-			return;
-		}
-		if (watch_backlog(n->w, k).events && why_watcher_is_silent(n->out, n->sh, k))
-			return;
-	}
-}
-
 /* ---- the rest ---- */
 
 /* Whether the record applies a revoke that no client has asked for, and that created the revision. */
@@ -497,12 +435,11 @@ static void tell_abandoned_lease(struct narrator *n)
 /* The newest background command that a `wait` has not freed.  `why` lists them itself. */
 static void tell_blocked_client(struct narrator *n)
 {
-	enum { JOBS_READ = 32 }; /* bounds the cost of a frame */
 	size_t count = n->sh->bg.n;
 
 	if (n->is_for_why || n->account->command.start.row != &cmd_wait)
 		return;
-	for (size_t i = count; i > 0 && count - i < JOBS_READ; i--) {
+	for (size_t i = count; i > 0 && count - i < CLIENTS_READ; i--) {
 		const struct job *j = n->sh->bg.v[i - 1];
 
 		if (j->number && why_job_obstacle(n->sh, j).kind) {
@@ -527,11 +464,13 @@ void tell_cluster_changes(struct narrator *n)
 void tell_details(struct narrator *n)
 {
 	static void (*const details[])(struct narrator * n) = {
-	    tell_late_commit,	   tell_lost_write,    tell_client_causes, tell_abandoned_lease,
-	    tell_next_step,	   tell_expiry_causes, tell_lock_change,   tell_watch_advice,
-	    tell_resume,	   tell_repair,	       tell_events,	   tell_missed_events,
-	    tell_restarted_leases, tell_compaction,    tell_other_writes,  tell_ended_client,
-	    tell_blocked_client};
+	    tell_late_commit,	   tell_lost_write,	  tell_client_causes,
+	    tell_abandoned_lease,  tell_next_step,	  tell_expiry_causes,
+	    tell_lock_change,	   tell_watch_advice,	  tell_simulated_move,
+	    tell_resume,	   tell_repair,		  tell_events,
+	    tell_missed_events,	   tell_restarted_leases, tell_compaction,
+	    tell_other_writes,	   tell_ended_client,	  tell_stopped_countdown,
+	    tell_lost_connections, tell_blocked_client,	  tell_renewed_leases};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);

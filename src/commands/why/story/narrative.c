@@ -189,6 +189,16 @@ static void note_unanswered(struct narrator *n, uint64_t call)
 		n->told.revision = created_revision(&c->progress);
 }
 
+/* j is NULL if the command has ended. */
+static void tell_further_keep_alives(struct narrator *n, const struct job *j)
+{
+	if (j && j->number && j->row == &cmd_lease_keep_alive)
+		buf_printf(n->out,
+			   "The command keeps renewing it in the background, as r%" PRIu64
+			   ", until `interrupt r%" PRIu64 "`. ",
+			   j->number, j->number);
+}
+
 static void tell_own_outcome(struct narrator *n)
 {
 	const struct command_start *start = &n->account->command.start;
@@ -220,6 +230,7 @@ static void tell_own_outcome(struct narrator *n)
 		note_unanswered(n, c->id);
 	} else if (c->response) {
 		tell_result(n, c);
+		tell_further_keep_alives(n, j);
 	}
 }
 
@@ -246,6 +257,7 @@ static void tell_results(struct narrator *n)
 {
 	tell_expiries(n);
 	tell_client_results(n);
+	tell_missed_deletes(n);
 }
 
 /* The command's outcome comes first, unless it would push other clients' results out of the display. */

@@ -38,12 +38,14 @@ static void put_row(struct buf *out, const struct mvcc *store, const struct row 
 	const struct row *before = mvcc_row_before(store, row);
 
 	if (row_is_tombstone(row))
-		buf_puts(out, ", a tombstone for ");
+		buf_puts(out, ", which deletes ");
 	else if (row->version == 1)
 		buf_puts(out, ", which creates ");
 	else
 		buf_printf(out, ", which is version %" PRIu32 " of ", row->version);
 	why_put_key(out, row_key(row));
+	if (row_is_tombstone(row))
+		buf_puts(out, " by writing a tombstone");
 	if (row_lease(row))
 		buf_printf(out, ", attached to lease %" PRIx64, (uint64_t)row_lease(row));
 	buf_puts(out, ". ");
@@ -102,6 +104,8 @@ static void tell_write(struct narrator *n, const struct call *c)
 	if (!response_changed_store(c->response)) {
 		buf_printf(n->out, ", but changed no key: the revision stays %" PRId64 ". ",
 			   revision);
+		if (c->req->kind == REQ_DELETE_RANGE)
+			buf_puts(n->out, "There was no such key to delete. ");
 		return;
 	}
 	if (c->req->kind == REQ_PUT)
@@ -195,6 +199,7 @@ static void tell_read(struct narrator *n, const struct call *c)
 	const struct range_request *asked = &c->req->range;
 	const struct range_response *found = &c->response->range;
 	struct question q = why_question(n->sh, c);
+	bool is_of_past = asked->revision > 0 && asked->revision < c->response->header.revision;
 
 	if (why_cached(n->out, n->w, c) || (c->at && found->count && why_stale(n->out, &q))) {
 		buf_putc(n->out, ' ');
@@ -202,12 +207,14 @@ static void tell_read(struct narrator *n, const struct call *c)
 	}
 	buf_printf(n->out, "%s read ", address_name(call_address(c)));
 	why_put_range(n->out, asked->range);
-	buf_printf(n->out, " at revision %" PRId64,
+	buf_printf(n->out, " at %srevision %" PRId64, is_of_past ? "the past " : "",
 		   asked->revision > 0 ? asked->revision : c->response->header.revision);
 	if (found->count) {
 		put_read_path(n->out, n->w, c);
 		buf_puts(n->out, ". ");
 		tell_found(n, asked, found);
+		if (is_of_past)
+			buf_puts(n->out, "Old versions stay readable until a compaction. ");
 		why_put_meant_revision(n->out, asked->range);
 		return;
 	}

@@ -9,9 +9,10 @@
 
 /* What the sentences so far have said, so that later ones do not repeat it. */
 struct told {
-	int64_t revision; /* the latest revision whose content is explained; 0: none */
-	int64_t lease;	  /* the lease whose end is explained; 0: none */
-	unsigned exited;  /* the member whose exit ended the command; 0: none */
+	int64_t revision;	 /* the latest revision whose content is explained; 0: none */
+	int64_t lease;		 /* the lease whose end is explained; 0: none */
+	unsigned exited;	 /* the member whose exit ended the command; 0: none */
+	uint32_t silent_watcher; /* the watcher whose lack of events is explained; 0: none */
 	/* Whether the watch events, the state of a lock and the new leader have been told. */
 	bool events, lock, leader;
 	bool outage; /* a lease is not renewed, or not revoked, because of the faults in force */
@@ -37,6 +38,8 @@ struct narrator {
 
 /* The most clients or leases that a sentence names; more are only counted. */
 enum { NAMED_RESULTS = 3 };
+/* The most watchers, leases or jobs that a costly search reads, to bound the time of a frame. */
+enum { CLIENTS_READ = 32 };
 
 /* narrator.c */
 /* Moves the draft to n->text. */
@@ -92,6 +95,26 @@ bool tell_endpoint_survey(struct narrator *n);
 /* no_request.c */
 /* Tells what a command did that sends no request, such as `timeout` or `snapshot restore`. */
 void tell_without_request(struct narrator *n);
+
+/* watchers.c */
+/* Accepts a sentence for the watchers that a bug of the simulated release has cost a delete event. */
+void tell_missed_deletes(struct narrator *n);
+/* Tells which watchers the simulator has moved off a running member, and what a real one does. */
+void tell_simulated_move(struct narrator *n);
+/* Tells which other watcher has connected again. */
+void tell_resume(struct narrator *n);
+/* Tells the events that watchers got, unless they were told with their revision. */
+void tell_events(struct narrator *n);
+/* Tells of a watcher that the command's write did not reach. */
+void tell_missed_events(struct narrator *n);
+
+/* unchanged.c.  These tell something only after a `wait` or a fault. */
+/* Tells which leases were kept alive. */
+void tell_renewed_leases(struct narrator *n);
+/* Tells that no leader counts a lease down. */
+void tell_stopped_countdown(struct narrator *n);
+/* Tells which watchers have no connection. */
+void tell_lost_connections(struct narrator *n);
 
 /* effects.c */
 /* Tells the faults that began or ended, and a change of the leader. */

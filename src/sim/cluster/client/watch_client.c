@@ -177,13 +177,21 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft)));
 }
 
+static void move(struct world *w, struct watch_client *c)
+{
+	bool was_running = c->at && c->connection.open && member_up(world_member(w, c->at));
+
+	watch_client_reconnect(w, c);
+	c->left_running_member = was_running;
+}
+
 void watch_client_move_all(struct world *w)
 {
 	unsigned leader = world_leader(w);
 
 	for (size_t i = 0; i < watch_client_count(w); i++)
 		if (wants_to_move(w, watch_client_at(w, i), leader))
-			watch_client_reconnect(w, watch_client_at(w, i));
+			move(w, watch_client_at(w, i));
 }
 
 void watch_client_member_died(struct world *w, unsigned member)

@@ -64,6 +64,7 @@ void watch_client_connect(struct world *w, struct watch_client *c)
 	c->at = address_is_endpoint(address) ? 0 : address;
 	c->endpoint = address_is_endpoint(address) ? address : 0;
 	c->state = WATCH_WAITING;
+	c->left_running_member = false;
 	observe_watch_request(w, c);
 	watch_client_set_stream(w, c, w->next_stream++);
 	watch_client_retry_at(w, c, 0);

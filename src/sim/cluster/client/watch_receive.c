@@ -88,18 +88,23 @@ void watch_client_note_missed_deletes(struct world *w, const struct member *m)
 	for (size_t i = 0; m->store.nlost_deletes && i < unsynced->heap.n; i++) {
 		uint64_t stream = unsynced->heap.v[i].id;
 		struct watch_client *c = watch_client_of_stream(w, stream);
-		if (c && misses_delete(watchable_find(&m->watchable, stream), &m->store))
-			c->missed_delete = true;
+		if (!c || !misses_delete(watchable_find(&m->watchable, stream), &m->store))
+			continue;
+		c->missed_delete = true;
+		if (c->seen < m->store.compact_rev)
+			c->missed_delete_event = w->events;
 	}
 }
 
 /* Should the client not have got what begins at this revision? */
 static void note_fault(const struct world *w, struct watch_client *c, int64_t rev)
 {
-	if (rev < c->asked_rev)
+	if (rev < c->asked_rev) {
 		c->got_early |= !bug_on(w->cfg.bugs, BUG_WATCH_TOO_EARLY);
-	else if (c->repeats && rev <= c->seen)
+	} else if (c->repeats && rev <= c->seen) {
 		c->got_again = true;
+		c->got_again_by_move = c->left_running_member;
+	}
 }
 
 /* The events of a fragmented response count only when its last fragment has arrived (clientv3:

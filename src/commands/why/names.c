@@ -1,6 +1,11 @@
-/* A key or value as an explanation quotes it (why.h). */
+/* How an explanation quotes a key or value, and names a command (why.h). */
+#include <inttypes.h>
+#include <stdio.h>
+
 #include "base/text.h"
 #include "commands/why/why.h"
+#include "shell/interpreter/job.h"
+#include "shell/interpreter/table.h"
 
 enum { KEY_SHOWN = 60 }; /* bytes */
 
@@ -29,4 +34,25 @@ void why_put_key(struct buf *out, struct bytes key)
 	while (i < key.n && i < KEY_SHOWN)
 		i += put_key_character(out, (struct bytes){key.p + i, key.n - i});
 	buf_puts(out, i < key.n ? "\"..." : "\"");
+}
+
+void why_put_request_name(struct buf *out, const char *client, uint64_t number)
+{
+	char own[sizeof "r18446744073709551615"]; /* also the name of a `lock` without `as` */
+
+	snprintf(own, sizeof own, "r%" PRIu64, number);
+	if (!client || strcmp(client, DEFAULT_CLIENT) == 0 || strcmp(client, own) == 0) {
+		buf_puts(out, own);
+		return;
+	}
+	text_safe(out, bytes_of(client), false);
+	buf_printf(out, " (%s)", own);
+}
+
+void why_put_job_name(struct buf *out, const struct job *j)
+{
+	if (j->number)
+		why_put_request_name(out, j->client, j->number);
+	else
+		buf_printf(out, "`%s`", j->row->name);
 }

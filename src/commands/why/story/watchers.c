@@ -1,0 +1,186 @@
+/* How watchers reconnected while a command ran, and which events they got or missed (sentences.h). */
+#include <inttypes.h>
+
+#include "commands/why/story/sentences.h"
+#include "shell/account/watch_phase.h"
+#include "sim/cluster/sim.h"
+
+/* The user's watchers to which something happened during the command. */
+struct affected_watchers {
+	const struct watch_client *last; /* NULL: there is none */
+	int64_t count;
+};
+
+static struct affected_watchers find_watchers(const struct narrator *n,
+					      bool (*matches)(const struct watch_client *,
+							      uint64_t start_event))
+{
+	struct affected_watchers found = {0};
+
+	for (size_t i = 0; i < n->w->watches.n; i++) {
+		const struct watch_client *k = &n->w->watches.v[i];
+
+		if (!k->actor && matches(k, n->account->command.start_event)) {
+			found.last = k;
+			found.count++;
+		}
+	}
+	return found;
+}
+
+/* "w3", or "w3 and 2 other watchers" */
+static void put_affected(struct buf *out, struct affected_watchers found)
+{
+	buf_printf(out, "w%" PRIu32, found.last->number);
+	if (found.count > 1)
+		buf_printf(out, " and %" PRId64 " other watcher%s", found.count - 1,
+			   plural(found.count - 1));
+}
+
+/* ---- connections ---- */
+
+static bool has_moved(const struct watch_client *k, uint64_t start_event)
+{
+	return k->connection.moved.from && k->connection.moved.event > start_event;
+}
+
+static bool was_moved_by_simulator(const struct watch_client *k, uint64_t start_event)
+{
+	return has_moved(k, start_event) && k->left_running_member;
+}
+
+static bool has_moved_by_itself(const struct watch_client *k, uint64_t start_event)
+{
+	return has_moved(k, start_event) && !k->left_running_member;
+}
+
+void tell_simulated_move(struct narrator *n)
+{
+	struct affected_watchers moved = find_watchers(n, was_moved_by_simulator);
+
+	if (!moved.count)
+		return;
+	buf_puts(n->out, "The simulator moved ");
+	put_affected(n->out, moved);
+	buf_printf(n->out, " to %s. ", address_name(watch_address(moved.last)));
+	if (narrator_offer(n))
+		buf_puts(n->out, REAL_WATCH_STAYS " ");
+}
+
+void tell_resume(struct narrator *n)
+{
+	const struct trace_record *resume = account_effect(n->account, EFFECT_WATCH_RESUME);
+	const struct watch_client *resumed =
+	    resume ? world_watch(n->w, resume->watch.watcher) : NULL;
+
+	if (!resumed || resumed->state == WATCH_IS_CANCELED || resumed->left_running_member ||
+	    resumed->number == n->account->command.start.watcher)
+		return;
+
+	buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
+		   resume->watch.watcher,
+		   address_name(resume->endpoint ? resume->endpoint : resume->member),
+		   resume->watch.revision);
+	int64_t others = find_watchers(n, has_moved_by_itself).count -
+			 has_moved(resumed, n->account->command.start_event);
+
+	if (others)
+		buf_printf(n->out,
+			   "%" PRId64 " other watcher%s also reconnected to another member. ",
+			   others, plural(others));
+	if (narrator_offer(n) && resume->watch.is_early && !resumed->got_again)
+		buf_puts(n->out, RESUMES_EARLY " ");
+}
+
+/* ---- events ---- */
+
+/* Whether one watcher got all the events, and the first is from before its start. */
+static bool began_with_old_event(const struct narrator *n, const struct watch_client *k)
+{
+	const struct deliveries *d = &n->account->command.deliveries;
+
+	return d->nwatchers == 1 && k->got_again && k->nevents == d->events &&
+	       account_effect(n->account, EFFECT_WATCH_RESUME);
+}
+
+void tell_events(struct narrator *n)
+{
+	const struct deliveries *d = &n->account->command.deliveries;
+
+	if (!d->events || n->told.events)
+		return;
+	const struct watch_client *k = world_watch(n->w, d->watchers[0]);
+	bool is_old = began_with_old_event(n, k);
+
+	if (is_old && k->got_again_by_move && d->first_revision == d->last_revision) {
+		buf_printf(n->out,
+			   "The simulator's move made w%" PRIu32 " get the old revision %" PRId64
+			   ". ",
+			   k->number, d->first_revision);
+		return;
+	}
+	put_watchers(n->out, d);
+	buf_printf(n->out, " got %" PRIu64 " event%s%s", d->events, d->events == 1 ? "" : "s",
+		   d->nwatchers > 1 ? " in all" : "");
+	if (d->first_revision == d->last_revision)
+		buf_printf(n->out, ", of revision %" PRId64, d->first_revision);
+	else
+		buf_printf(n->out, ", of revisions %" PRId64 " to %" PRId64, d->first_revision,
+			   d->last_revision);
+	buf_puts(n->out, d->replayed == d->events ? ", replayed from the store. " : ". ");
+	if (narrator_offer(n) && is_old && !k->got_again_by_move && !n->is_for_why)
+		buf_printf(n->out,
+			   "Revision %" PRId64 " is from before w%" PRIu32
+			   " started: `why w%" PRIu32 "` explains this etcd bug. ",
+			   d->first_revision, k->number, k->number);
+}
+
+static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
+{
+	const struct mvcc *store = &world_member(n->w, world_counters_member(n->w))->store;
+	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = n->told.revision});
+
+	return k->at && k->state == WATCH_LIVE && k->from > n->told.revision &&
+	       i < mvcc_row_count(store) && key_range_has(k->range, row_key(mvcc_row(store, i)));
+}
+
+void tell_missed_events(struct narrator *n)
+{
+	if (n->is_for_why || !n->told.revision || sim_pending(n->w) || sim_under_way(n->w))
+		return;
+	for (size_t i = 0; i < n->w->watches.n && i < CLIENTS_READ; i++) {
+		const struct watch_client *k = &n->w->watches.v[i];
+
+		if (k->gone || k->actor || k->endpoint || k->state == WATCH_IS_CANCELED)
+			continue;
+		if (starts_after_write(n, k)) {
+			buf_printf(n->out,
+				   "w%" PRIu32 " got no event: it waits for revision %" PRId64 ". ",
+				   k->number, watch_next_revision(k));
+			return;
+		}
+		if (watch_backlog(n->w, k).events && why_watcher_is_silent(n->out, n->sh, k)) {
+			n->told.silent_watcher = k->number;
+			return;
+		}
+	}
+}
+
+static bool has_missed_delete(const struct watch_client *k, uint64_t start_event)
+{
+	return k->missed_delete_event > start_event;
+}
+
+void tell_missed_deletes(struct narrator *n)
+{
+	struct affected_watchers missed = find_watchers(n, has_missed_delete);
+
+	if (!missed.count || n->is_for_why)
+		return;
+	put_affected(n->out, missed);
+	buf_printf(n->out,
+		   " missed a delete at the compacted revision, and got no error: `why w%" PRIu32
+		   "` explains this bug of etcd 3.4. ",
+		   missed.last->number);
+	narrator_accept(n);
+}

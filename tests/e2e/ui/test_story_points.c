@@ -1,0 +1,136 @@
+/* STORY and `why` make the point of a typed command, within the pane at 80x24. */
+#include "support.h"
+
+#include <stdio.h>
+
+#include "story_advice.h"
+#include "tui/panes/story/commentary.h"
+
+struct point {
+	const char *commands, *told;
+	const char *untold; /* by STORY and by `why`; may be NULL */
+};
+
+static void expect_points(const struct point *points, size_t count)
+{
+	for (const struct point *p = points; p < points + count; p++) {
+		struct buf text = {0};
+		struct rig rig;
+
+		rig_open_bare(&rig, 3);
+		rig_type_each(&rig, p->commands);
+		rig_draw(&rig, 80, 24);
+		commentary_put(&rig.s, &text);
+		bool is_told = strstr(buf_str(&text), p->told) != NULL;
+
+		story_put_why(&text, player_mutable_shell(rig.p));
+		if (!is_told || (p->untold && strstr(text.p, p->untold)))
+			fail_msg("%s:\n%s", p->commands, text.p);
+		assert_lacks(buf_str(&rig.picture), "(5 z)");
+		rig_close(&rig);
+		buf_free(&text);
+	}
+}
+
+#define WATCH "put a 1; watch a; "
+#define LEASE "lease grant 5; put a 1 --lease=1; "
+
+static void etcd_is_blamed_only_for_its_own_bugs(void **state)
+{
+	static const struct point points[] = {
+	    {WATCH "partition S1; wait 8", "The simulator moved w1 to S2", "etcd bug"},
+	    {WATCH "partition S1; wait 8", "A real etcdctl watch", "own fault"},
+	    {WATCH "move-leader S3", "The simulator moved w1 to S3", "own fault"},
+	    {WATCH "watch b; partition S1; wait 8", "moved w2 and 1 other watcher", "early"},
+	    {WATCH "kill S1; wait 3", "this etcd bug", "simulator"},
+	    {WATCH "kill S1; restart S1; wait 3", "this etcd bug", "simulator"},
+	    {WATCH "kill S1 S2 S3; wait 9; restart S1 S2 S3; wait 3", "S2 from revision 2",
+	     "simulator"},
+	    {WATCH "drop w1; del a; compact 3; resume w1", "w1 missed a delete", NULL},
+	    {"put a 1; del a; compact 3; watch a --rev=3", "w1 missed a delete", NULL},
+	    {"put a 1; del a; compact 3; watch a --rev=3; put a 2", "w1 got the event", "missed"},
+	    {"put a 1; del a; compact 3; watch a; kill S1; wait 3", "w1 resumed", "missed"},
+	    {"set etcd 3.5; put a 1; del a; compact 3; watch a --rev=3", "w1 got 1 event",
+	     "missed"},
+	};
+
+	(void)state;
+	expect_points(points, sizeof points / sizeof *points);
+}
+
+static void a_change_that_did_not_come_is_explained(void **state)
+{
+	static const struct point points[] = {
+	    {LEASE "lease keep-alive 1 &; wait 20", "r3 keeps lease 1 and its key alive", "stays"},
+	    {LEASE "lease keep-alive 1 &; kill S1; wait 20", "r3 keeps lease 1", NULL},
+	    {"lock m &; lock m &; wait 30", "r2 keeps lease 2", "stays"},
+	    {LEASE "lease keep-alive 1 &; cut client S1; wait 3", "r3 is waiting", "keeps lease"},
+	    {LEASE "kill S1 S2 S3; wait 20", "No leader counts lease 1 down", "stays"},
+	    {LEASE "kill S2 S3; wait 20", "No leader counts lease 1 down", NULL},
+	    {LEASE "kill S1", "No leader counts lease 1 down", NULL},
+	    {LEASE "kill S2", "S2 went down", "No leader"},
+	    {WATCH "kill S1", "S1 went down. w1 has no connection", NULL},
+	    {WATCH "kill S2", "S2 went down", "w1"},
+	    {WATCH "drop w1; wait 5", "w1 is disconnected", "stays"},
+	    {"watch a --endpoints=S2; kill S2; wait 5", "w1 has no connection. S2 is down",
+	     "stays"},
+	};
+
+	(void)state;
+	expect_points(points, sizeof points / sizeof *points);
+}
+
+static void a_result_is_told_in_the_users_terms(void **state)
+{
+	static const struct point points[] = {
+	    {"put a 1; del a", "deletes \"a\" by writing a tombstone", NULL},
+	    {"del a", "no such key", NULL},
+	    {"put a 1; put a 2; get a --rev=2", "at the past revision 2", NULL},
+	    {"put a 1; get a --rev=2", "at revision 2", "past"},
+	    {"put a 1; kill S1; get a", "Earlier, S2 became the leader", NULL},
+	    {"set etcd 3.6; kill S2 S3; put a 2; restart S2; put a 3",
+	     "Earlier, S1 became the leader", NULL},
+	    {"set etcd 3.6; kill S2 S3; put a 2; restart S2; del a",
+	     "committed after all, before this request", NULL},
+	    {"move-leader S2", "S2 became the leader", "Earlier"},
+	    {LEASE "lease keep-alive 1 &", "until `interrupt r3`", NULL},
+	    {LEASE "lease keep-alive 1 --once", "renewed lease 1", "interrupt"},
+	    {"kill S1; restart S1; endpoint status", "that S2 leads", "term 1"},
+	    {"get \"\" --prefix --keys-only", "The store is empty", "written"},
+	    {"put a 1; del a; compact 3; get \"\" --from-key", "The store is empty", "written"},
+	    {"put a 1; get b --from-key", "no key from \"b\" on", "written"},
+	};
+
+	(void)state;
+	expect_points(points, sizeof points / sizeof *points);
+}
+
+static void a_rejected_line_has_no_story_of_another_command(void **state)
+{
+	static const char *const sessions[] = {"put a 1", "get a --rev=9", "stepping on; put a 1"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		struct rig rig;
+
+		rig_open_bare(&rig, 3);
+		rig_type_each(&rig, sessions[i]);
+		snprintf(rig.v.rejected, sizeof rig.v.rejected, "pt a 2");
+		rig_draw(&rig, 80, 24);
+		assert_contains(rig_row(&rig, rig.s.l.body[PANE_STORY].y),
+				"This line was not run, so the cluster is unchanged.");
+		rig_close(&rig);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(etcd_is_blamed_only_for_its_own_bugs),
+	    cmocka_unit_test(a_change_that_did_not_come_is_explained),
+	    cmocka_unit_test(a_result_is_told_in_the_users_terms),
+	    cmocka_unit_test(a_rejected_line_has_no_story_of_another_command),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
