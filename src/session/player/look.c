@@ -371,7 +371,7 @@ struct player_input player_input_at(const struct player *p, size_t i)
 
 const struct command_facts *player_input_facts(const struct player *p, size_t i)
 {
-	return input_facts(p->b->inputs.v[i]);
+	return player_input_at(p, i).text ? input_facts(p->b->inputs.v[i]) : NULL;
 }
 
 size_t player_inputs_begun(const struct player *p)

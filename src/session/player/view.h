@@ -110,7 +110,7 @@ struct player_input {
 
 /* Returns input i of the current branch; i must be below player_end(p).input. */
 struct player_input player_input_at(const struct player *p, size_t i);
-/* Returns the facts of input i, whether or not it has run, or NULL if it is not a command. */
+/* Returns the facts of input i, whether or not it has run, or NULL if player_input_at has no text. */
 const struct command_facts *player_input_facts(const struct player *p, size_t i);
 /* Returns the number of inputs that have run or are running. */
 size_t player_inputs_begun(const struct player *p);

@@ -212,6 +212,24 @@ static void a_continued_script_goes_through_a_stepped_command(void **state)
 	stop(s);
 }
 
+static void the_clock_runs_in_a_continued_script(void **state)
+{
+	struct seen *s = reopen();
+
+	(void)state;
+	press(s, "kill S1\rplay 4\r");
+	while (!shows(s, "S2 LEADER"))
+		assert_true(pump(s, PATIENCE_MS));
+	assert_shows(s, "step 2 of 2");
+	press(s, "pause\rsave continued.scope\r");
+	stop(s);
+	s = start(80, 24, (const char *const[]){"continued.scope", NULL});
+	sync_screen(s);
+	press(s, ":goto end\r");
+	assert_shows(s, "S2 LEADER");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -223,6 +241,7 @@ int main(void)
 	    cmocka_unit_test(a_forecast_comes_true),
 	    cmocka_unit_test(a_continued_script_runs_to_the_election),
 	    cmocka_unit_test(a_continued_script_goes_through_a_stepped_command),
+	    cmocka_unit_test(the_clock_runs_in_a_continued_script),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
