@@ -23,7 +23,7 @@ struct event_cell {
 	enum delivery_kind kind;
 	const struct row *row; /* one of them; NULL if GONE */
 	unsigned count, deletes;
-	bool is_partial; /* there may be more, because only EVENTS_READ were read */
+	bool is_partial; /* there may be more, which are forgotten or were not read */
 	bool accent;
 };
 
@@ -33,8 +33,7 @@ static struct event_cell received_cell(const struct scene *s, const struct watch
 {
 	struct event_cell cell = {0};
 
-	for (int n = 0; *list && (*list)->e.row->main >= made->after && n < EVENTS_READ;
-	     *list = (*list)->before, n++) {
+	for (; *list && (*list)->e.row->main >= made->after; *list = (*list)->before) {
 		const struct got_event *e = *list;
 
 		if (e->e.row->main != made->after || e->at < made->at)
@@ -45,7 +44,6 @@ static struct event_cell received_cell(const struct scene *s, const struct watch
 		cell.deletes += row_is_tombstone(cell.row);
 		cell.accent = cell.accent || marks_event(s, k, e);
 	}
-	cell.is_partial = *list && (*list)->e.row->main >= made->after;
 	return cell;
 }
 
@@ -124,11 +122,22 @@ struct stream {
 	int moving; /* the cell that is on its way; -1: none */
 };
 
+static bool has_forgotten_events(struct recent_watcher past)
+{
+	unsigned kept = 0;
+
+	for (const struct got_event *e = past.last; e; e = e->before)
+		kept++;
+	return kept < past.nevents;
+}
+
 static void read_cells(struct stream *t)
 {
 	const struct log_columns *h = &t->s->l.log;
 	const struct recent *recent = player_recent(t->s->p);
-	const struct got_event *received = recent_watcher(recent, t->k->number).last;
+	struct recent_watcher past = recent_watcher(recent, t->k->number);
+	const struct got_event *received = past.last;
+	bool has_forgotten = has_forgotten_events(past);
 	int64_t arrived = watch_revision_in_motion(t->s, t->k);
 	bool is_synced = watch_phase_of(t->s->w, t->k) == PHASE_SYNCED;
 
@@ -140,7 +149,8 @@ static void read_cells(struct stream *t)
 		if (!made || made->after == made->before)
 			continue;
 		*cell = received_cell(t->s, t->k, &received, made);
-		if (cell->kind != NO_EVENT)
+		cell->is_partial = has_forgotten && !received && made->after >= past.from;
+		if (cell->kind != NO_EVENT || cell->is_partial)
 			continue;
 		*cell = missed_cell(t->s, t->k, h->index[i], made);
 		if (cell->row && arrived && made->after <= arrived + 1) {
@@ -186,18 +196,18 @@ static void draw_wire(const struct stream *t)
 
 /* --- cells */
 
-/* "PUT", "DELETE", "DEL x2" or "2 mixed", in at most `room` columns if that is possible. */
+/* "PUT", "DELETE", "DEL x2", "2 mixed" or "64+", in at most `room` columns if that is possible. */
 static void name_events(char *out, size_t size, const struct event_cell *cell, int room)
 {
-	const char *more = cell->is_partial ? "+" : "";
-
-	if (cell->deletes && cell->deletes < cell->count)
-		snprintf(out, size, room >= (int)strlen("2 mixed") ? "%u%s mixed" : "%u%s",
-			 cell->count, more);
-	else if (cell->count == 1 || snprintf(out, size, "%s x%u%s", cell->deletes ? "DEL" : "PUT",
-					      cell->count, more) > room)
+	if (cell->is_partial)
+		snprintf(out, size, "%u+", cell->count);
+	else if (cell->deletes && cell->deletes < cell->count)
+		snprintf(out, size, room >= (int)strlen("2 mixed") ? "%u mixed" : "%u",
+			 cell->count);
+	else if (cell->count == 1 ||
+		 snprintf(out, size, "%s x%u", cell->deletes ? "DEL" : "PUT", cell->count) > room)
 		snprintf(out, size, "%s", cell->deletes ? "DELETE" : "PUT");
-	if (cell->deletes == cell->count && (int)strlen(out) > room)
+	if (!cell->is_partial && cell->deletes == cell->count && (int)strlen(out) > room)
 		out[strlen("DEL")] = 0;
 }
 
@@ -331,6 +341,8 @@ void draw_watch_stream(const struct scene *s, struct canvas *c, int x, struct st
 	for (int i = 0; i < t.n; i++) {
 		const struct event_cell *cell = &t.cells[i];
 
+		if (cell->kind == NO_EVENT && cell->is_partial)
+			canvas_puts(c, s->l.log.x[i] + 1, rows.wire, STYLE_HINT, MARK_OMITTED);
 		if (cell->kind == NO_EVENT)
 			continue;
 		struct rect r = sheet_cell(

@@ -62,7 +62,7 @@ static void a_count_of_some_events_is_a_lower_bound(void **state)
 	write_keys(&r, "/p/k", 2100);
 	rig_type_each(&r, "watch /p/k2 --prefix;drop w1;del /p/ --prefix");
 	assert_lacks(rig_draw(&r, 200, 55), "+47");
-	assert_contains(buf_str(&r.picture), "DEL x48+");
+	assert_contains(buf_str(&r.picture), "(48+ ");
 	rig_close(&r);
 }
 
@@ -78,6 +78,21 @@ static void hidden_objects_are_not_counted_beyond_the_limit(void **state)
 	rig_close(&r);
 }
 
+static void forgotten_events_are_not_left_out_of_a_count(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 1);
+	r.v.subject = SUBJECT_WATCH;
+	write_keys(&r, "/p/k", 600);
+	rig_type_each(&r, "watch /p/ --prefix;put /p/a 1;del /p/ --prefix");
+	assert_lacks(rig_draw(&r, 130, 45), "DEL x");
+	assert_contains(buf_str(&r.picture), "[154+ "); /* golden: so many of the 601 are kept */
+	assert_contains(buf_str(&r.picture), "═…═");	/* in place of the put */
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -85,6 +100,7 @@ int main(void)
 	    cmocka_unit_test(a_stale_key_is_named_although_the_list_is_full),
 	    cmocka_unit_test(a_count_of_some_events_is_a_lower_bound),
 	    cmocka_unit_test(hidden_objects_are_not_counted_beyond_the_limit),
+	    cmocka_unit_test(forgotten_events_are_not_left_out_of_a_count),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

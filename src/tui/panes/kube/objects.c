@@ -37,8 +37,8 @@ struct listing {
 	size_t n, hidden;
 	bool grew;	 /* this step has made one of them */
 	unsigned folded; /* writes of this step */
-	bool lacks_objects,
-	    lacks_writes; /* a limit was reached: `hidden` or `folded` may be too low */
+	bool has_unread_objects,
+	    has_unread_writes; /* a limit was reached: `hidden` or `folded` may be too low */
 };
 
 /* --- who wrote */
@@ -95,7 +95,7 @@ static void add_item(const struct scene *s, struct listing *l, const struct row 
 		if (bytes_eq(row_key(l->v[i].row), it.name))
 			return;
 	if (l->n == OBJECTS_MAX) {
-		l->lacks_objects = true;
+		l->has_unread_objects = true;
 		return;
 	}
 	if (object_head(row_value(it.live)).form != OBJECT_NONE || kube_kind_of_key(it.name))
@@ -119,12 +119,12 @@ static void collect(const struct scene *s, struct listing *l)
 		const struct row *row = mvcc_row(store_of(s), i - 1);
 		if (!is_shown(s, row))
 			l->folded += store_is_new(s, row);
-		else if (!l->lacks_objects)
+		else if (!l->has_unread_objects)
 			add_item(s, l, row);
 	}
 	if (n > ROWS_READ) {
-		l->lacks_objects = true;
-		l->lacks_writes = store_is_new(s, mvcc_row(store_of(s), n - ROWS_READ - 1));
+		l->has_unread_objects = true;
+		l->has_unread_writes = store_is_new(s, mvcc_row(store_of(s), n - ROWS_READ - 1));
 	}
 	int64_t since = INT64_MAX;
 	for (size_t i = 0; i < l->n && !s->keys.n; i++)
@@ -360,7 +360,7 @@ static void draw_headings(const struct scene *s, struct canvas *c, const struct 
 	bool beside_name = c->columns >= COLUMNS_WIDE;
 	char left[48], more[32] = "";
 
-	if (l->lacks_objects)
+	if (l->has_unread_objects)
 		snprintf(more, sizeof more, MARK_OMITTED " more");
 	else if (l->hidden)
 		snprintf(more, sizeof more, MARK_OMITTED " %zu more", l->hidden);
@@ -387,8 +387,8 @@ static void draw_hidden_writes(const struct scene *s, struct canvas *c, struct r
 			    s->v->live ? "F hides heartbeats and Events" : "");
 	else
 		canvas_printf(c, r.x + 1, r.y, STYLE_HINT, "%s%u%s more write%s: %s",
-			      s->v->live ? "F shows " : "", l->folded, l->lacks_writes ? "+" : "",
-			      l->folded == 1 ? "" : "s",
+			      s->v->live ? "F shows " : "", l->folded,
+			      l->has_unread_writes ? "+" : "", l->folded == 1 ? "" : "s",
 			      s->keys.n ? "other keys" : "heartbeats and Events");
 }
 
@@ -417,7 +417,7 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	for (int i = 0; i < (int)l.n; i++, r.y++, r.h--) {
 		table_draw_row(&t, c, r.y, i);
 	}
-	if (!l.n && s->keys.n && !l.folded && !l.lacks_objects)
+	if (!l.n && s->keys.n && !l.folded && !l.has_unread_objects)
 		canvas_puts(c, r.x + 1, r.y, STYLE_HINT, "no key matches `set keys` yet");
 	int used = draw_transactions(s, c, r);
 
