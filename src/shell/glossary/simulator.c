@@ -51,10 +51,11 @@ static const struct word words[] = {
      .demo = 1},
     {.names = {"course", "lesson"},
      .brief = "demos, incidents and exercises in teaching order",
-     .meaning = "The course is a sequence of lessons on writes, transactions, watches, leases and "
-		"failures. A lesson is a demo, an incident or an exercise. `demo course` opens the "
-		"first lesson that you have not finished. On the screen, D opens the next lesson, "
-		"and d shows your progress."},
+     .meaning =
+	 "The course is a sequence of lessons on writes, transactions, watches, leases and "
+	 "failures. A lesson is a demo, an incident or an exercise. `demo course` opens the "
+	 "first lesson that you have not finished. On the screen, SPACE goes on after a lesson's "
+	 "end, D skips to the next lesson, and d shows your progress."},
     {.names = {"schedule"},
      .brief = "one order of two clients' requests",
      .meaning = "A schedule is one order in which the requests of your program and of a rival "

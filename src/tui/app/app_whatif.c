@@ -32,6 +32,7 @@ bool app_whatif_key(struct app *a, uint32_t key)
 	if (!move(&a->v.whatif, w, key, player_whatif_is_step(a->p)))
 		return false;
 	buf_clear(&a->v.notice);
+	a->has_named_lesson = false;
 	if (key == K_ENTER) {
 		struct buf command = {0};
 

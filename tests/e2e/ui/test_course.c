@@ -229,6 +229,9 @@ static void space_names_the_next_lesson_before_it_starts_it(void **state)
 	press(s, " ");
 	assert_shows(s, "Lesson 5 of 25");
 	assert_shows(s, "Exercise 2");
+	press(s, "demo 7\rgoto end\rleave\r \033OB "); /* an arrow of the closing table */
+	assert_shows(s, "SPACE starts lesson 20 of 25");
+	assert_shows(s, "ENTER open this run");
 	stop(s);
 }
 
