@@ -287,6 +287,7 @@ static void completion(void **state)
 			    "client\nmembers\nwatch\nleases\nstore\nstory\ntrace\nstage\n");
 	assert_string_equal(complete(&out, s, "demo 29"), "29\n");
 	assert_string_equal(complete(&out, s, "demo i15"), "i15\n");
+	assert_string_equal(complete(&out, s, "demo cou"), "course\n");
 	assert_string_equal(complete(&out, s, "zoom t"), "trace\n");
 	assert_string_equal(complete(&out, s, "show st"), "store\nstory\n");
 	assert_string_equal(complete(&out, s, "show S"), "S1\nS2\nS3\n");

@@ -120,7 +120,7 @@ const struct command_row cmd_demo = {
     .description = "`demo course` starts or resumes the course. `demo list` lists all lessons, "
 		   "including the exercises.",
     .example = "demo 1",
-    .arguments = "@demo|@file",
+    .arguments = "course|list|@demo|@file",
     .on_session = run_demo,
 };
 

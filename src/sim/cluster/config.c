@@ -46,7 +46,8 @@ static const struct field fields[] = {
 	   .fallback = "3.4",
 	   .default_by_mode = true,
 	   .meaning = "etcd version to simulate. Free play at a terminal starts with 3.6, or with "
-		      "the version that you last chose. Demos, scripts and pipes start with 3.4.",
+		      "the version that you last chose with `set etcd` or on the start screen. "
+		      "Demos, scripts and pipes start with 3.4.",
 	   .values = ETCD_VERSION_NAMES},
      .type = CHOICE,
      AT(etcd_version),

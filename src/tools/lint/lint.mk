@@ -71,5 +71,6 @@ lint-changed:
 		to_format="$$({ git diff --name-only --relative '$(since)' --; git ls-files --others --exclude-standard; } | grep '\.[ch]$$' | xargs)"
 	$(Q)mandoc -Tlint -W warning $(man)
 lint-files: $(patsubst %.c,$(B)/tidy/%.clean,$(to_analyse))
+	@echo 'Changed C files that were analysed: $(words $(to_analyse)).$(if $(to_analyse),, TIDY_SINCE=COMMIT includes committed changes.)'
 	$(Q)$(call check_format,$(filter $(to_format),$(all_sources)))
 	$(Q)! grep -h '' /dev/null $(addsuffix .warn,$(call obj,$(to_analyse)))

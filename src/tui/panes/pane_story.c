@@ -27,7 +27,7 @@ static void put_first(const struct scene *s, struct buf *b)
 {
 	const char *next = player_next_text(s->p);
 
-	buf_printf(b, "SPACE does the first of %zu%s steps: %.*s", player_steps(s->p),
+	buf_printf(b, "SPACE runs step 1 of %zu%s: %.*s", player_steps(s->p),
 		   s->v->more_steps ? "+" : "", (int)strcspn(next, "\n"), next);
 }
 

@@ -31,7 +31,7 @@ static struct seen *serve(void)
 	wait_for(s, "serv");
 	if (strstr(buf_str(&s->raw), "built without")) {
 		stop(s);
-		puts("the program was built without nghttp2 and OpenSSL");
+		puts("the program was built without the libraries of `serve`");
 		skip();
 	}
 	comes_to_show(s, "Secrets");

@@ -43,7 +43,7 @@ def manual_examples(page, heading):
 
 def need_serve():
     if "built without serve" in run(ETCDSCOPE, "serve", "--listen=nowhere")[1]:
-        skip("the program was built without nghttp2 and OpenSSL")
+        skip("the program was built without the libraries of `serve`")
 
 
 class Server:
