@@ -57,6 +57,7 @@ struct moment {
 	bool hits_wall;		/* it is lost because its link is cut */
 	bool covered;		/* the next thing that its member does implies it */
 	bool minor;		/* the first to go where rows are short */
+	bool is_highlighted;	/* the step tells it (highlight.h) */
 	char text[MOMENT_TEXT]; /* "MsgApp 2", "ack 2", "fsync 2"; safe for a terminal */
 };
 

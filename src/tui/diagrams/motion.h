@@ -36,6 +36,7 @@ struct moving {
 	struct layout layout;
 	struct sequence sequence;
 
+	uint64_t first_record; /* the first trace record that is animated */
 	uint64_t told; /* the diagram shows the trace records before this one, and the tokens */
 	struct beat beat;
 	const struct token *tokens;

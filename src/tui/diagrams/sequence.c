@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/diagrams/highlight.h"
 #include "tui/diagrams/sequence_rank.h"
 
 enum {
@@ -435,6 +436,7 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 
 	moments_of_scene(&q->m, s, span.end ? MOMENTS_LOOK_BACK : 0, !shows_renewals);
 	moments_end_at(&q->m, span.end);
+	moments_highlight(&q->m, s);
 	q->step_record = span.first;
 	q->is_all_minor = true;
 	for (current = q->m.list.n; current && q->m.list.v[current - 1].record >= p.step_record;
@@ -449,8 +451,7 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 		q->first = q->m.list.n - MOMENTS_MAX;
 	p.ranks = moments_rank(&q->m, current, s);
 	/* Without the minor moments, the newest one could be placed above its cause. */
-	bool keeps_all = s->is_free_play && scene_is_stepping(s);
-	int needed = place_fitting(p, keeps_all ? ANY_ROWS : rows);
+	int needed = place_fitting(p, scene_tells_one_event(s) ? ANY_ROWS : rows);
 
 	free(p.ranks);
 	return needed;
@@ -483,6 +484,7 @@ void sequence_of_trace(struct sequence *q, const struct scene *s, int columns)
 {
 	begin(q, s, columns);
 	moments_of_scene(&q->m, s, TRACE_RECORDS, false);
+	moments_highlight(&q->m, s);
 	enum moment_rank *ranks = moments_rank(&q->m, q->m.list.n, s);
 
 	place_moments((struct placer){.q = q, .has_headings = true, .ranks = ranks});

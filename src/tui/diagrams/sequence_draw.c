@@ -145,12 +145,22 @@ static bool is_dim(const struct drawing *d, const struct moment *m)
 	return d->dims && last->record < d->q->step_record;
 }
 
+/* A failure stays red when it is highlighted. */
+static enum style highlight_style(const struct moment *m)
+{
+	bool is_failure = m->look == LOOK_DOWN || m->look == LOOK_GONE || m->rejects || m->walls;
+
+	return is_failure ? STYLE_ERROR : STYLE_ACCENT;
+}
+
 static enum style word_style(const struct drawing *d, const struct moment *m)
 {
 	if (is_dim(d, m) || (m->minor && d->dims && !d->q->is_all_minor))
 		return STYLE_HINT;
-	if (m->look == LOOK_LEADER || m->look == LOOK_CANDIDATE)
-		return m->look == LOOK_LEADER ? STYLE_LEADER : STYLE_CANDIDATE;
+	if (m->look == LOOK_LEADER)
+		return STYLE_LEADER;
+	if (m->look == LOOK_CANDIDATE) /* a candidate's fill would look like the highlight */
+		return STYLE_CHANGED;
 	if (m->look == LOOK_DOWN || m->look == LOOK_GONE || m->rejects)
 		return m->look != LOOK_PLAIN ? STYLE_ERROR : STYLE_ERROR_TEXT;
 	return m->commits ? STYLE_CHANGED : STYLE_NORMAL;
@@ -160,9 +170,32 @@ struct arrow {
 	int y, from, end,
 	    tip;       /* columns: of the sender's line, of the head on arrival, of the head now */
 	int direction; /* 1: to the right; -1 */
-	bool has_ended;
-	enum style style;
+	bool has_ended, is_highlighted;
+	enum style style; /* of the shaft and the head */
 };
+
+static enum style arrow_style(const struct drawing *d, const struct moment *m,
+			      const struct arrow *a)
+{
+	bool is_lost = m->lost && a->has_ended;
+
+	if (a->is_highlighted)
+		return is_lost || m->rejects ? STYLE_ERROR_TEXT : STYLE_ACCENT_TEXT;
+	if (is_dim(d, m))
+		return STYLE_HINT;
+	if (!a->has_ended)
+		return STYLE_NORMAL;
+	return is_lost ? STYLE_ERROR_TEXT : word_style(d, m);
+}
+
+/* An animation also highlights the messages that it sends, while they travel. */
+static bool is_arrow_highlighted(const struct drawing *d, const struct moment *m, bool has_ended)
+{
+	const struct moving *moving = d->s->v->moving;
+	bool travels = moving && !has_ended && m->record >= moving->first_record;
+
+	return m->is_highlighted || (travels && !m->minor);
+}
 
 /* How far a message has come; -1 if it has not left. */
 static int percent_of(const struct drawing *d, size_t i)
@@ -222,10 +255,8 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 		a->tip +=
 		    4 *
 		    a->direction; /* it would seem to have arrived at the line that it crosses */
-	a->style = !a->has_ended  ? (m->minor ? STYLE_CHANGED : STYLE_ACCENT_TEXT)
-		   : is_dim(d, m) ? STYLE_HINT
-		   : m->lost	  ? STYLE_ERROR_TEXT
-				  : word_style(d, m);
+	a->is_highlighted = is_arrow_highlighted(d, m, a->has_ended);
+	a->style = arrow_style(d, m, a);
 	return true;
 }
 
@@ -280,7 +311,7 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 	width += 2 * pad;
 	int offset =
 	    max_int(min_int(start + (room - width) / 2, abs(a->tip - a->from) - 1 - width), 0);
-	enum style st = a->style == STYLE_ACCENT_TEXT ? STYLE_ACCENT : a->style;
+	enum style st = a->is_highlighted ? highlight_style(m) : a->style;
 
 	int x = a->direction > 0 ? a->from + 1 + offset : a->from - offset - width;
 
@@ -307,24 +338,29 @@ static void draw_wall_name(const struct drawing *d, const struct sequence_item *
 		return;
 	if (m->walls)
 		x = wall_x(d->q, (unsigned)__builtin_ctz(m->walls)) - (int)strlen(m->text) / 2 - 1;
-	canvas_printf(d->c, x, y,
-		      is_dim(d, m) ? STYLE_HINT
-		      : m->walls   ? STYLE_ERROR
-				   : STYLE_CHANGED,
-		      " %s ", m->text);
+	enum style style = m->walls || m->is_highlighted ? highlight_style(m) : STYLE_CHANGED;
+
+	canvas_printf(d->c, x, y, is_dim(d, m) ? STYLE_HINT : style, " %s ", m->text);
 }
 
 static void draw_word(const struct drawing *d, const struct sequence_item *item)
 {
 	const struct moment *m = moment_at(d, item->moment);
+	int y = row_y(d, item->row);
 	struct buf text = {0};
 
-	if (m->kind != MOMENT_WORD || m->record >= d->now || row_y(d, item->row) < 0)
+	if (m->kind != MOMENT_WORD || m->record >= d->now || y < 0)
 		return;
 	sequence_put_word(&text, d->q, item);
-	draw_bytes(d->c, item->x, row_y(d, item->row), d->r.w - item->x, word_style(d, m),
-		   buf_bytes(&text), false);
-	add_spot(d, (struct rect){item->x, row_y(d, item->row), (int)text.n, 1}, m);
+	/* A joined word may be nearer to the next member's line, so its whole label is highlighted. */
+	int start = item->joined ? sequence_x(d->q, m->from) + 2 : item->x;
+	int end = draw_bytes(d->c, item->x, y, d->r.w - item->x, word_style(d, m), buf_bytes(&text),
+			     false);
+
+	if (m->is_highlighted)
+		canvas_restyle(d->c, (struct rect){start, y, end - start, 1}, highlight_style(m),
+			       0);
+	add_spot(d, (struct rect){item->x, y, (int)text.n, 1}, m);
 	buf_free(&text);
 }
 

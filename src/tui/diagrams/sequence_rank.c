@@ -139,8 +139,11 @@ enum moment_rank *moments_rank(const struct moments *moments, size_t first, cons
 			   .end = moments->list.n,
 			   .ranks = xcalloc(moments->list.n + 1, sizeof *r.ranks)};
 
-	for (size_t i = 0; i < r.end; i++)
-		r.ranks[i] = rank_of_kind(&r.moments[i]);
+	for (size_t i = 0; i < r.end; i++) {
+		bool is_kept = r.moments[i].is_highlighted && scene_is_stepping(s);
+
+		r.ranks[i] = is_kept ? RANK_NEWEST : rank_of_kind(&r.moments[i]);
+	}
 	if (!s->is_free_play)
 		return r.ranks;
 	for (size_t i = first; i < r.end; i++)

@@ -78,12 +78,15 @@ bool animation_begin(struct animation *a, struct player *p, const struct animati
 		sequence_free(&q);
 		return false;
 	}
-	*a = (struct animation){
-	    .p = p,
-	    .v = v,
-	    .end = player_at(p),
-	    .moving = {.columns = screen->columns, .layout = end->l, .sequence = q, .caption = ""},
-	    .frames = frames};
+	*a = (struct animation){.p = p,
+				.v = v,
+				.end = player_at(p),
+				.moving = {.columns = screen->columns,
+					   .layout = end->l,
+					   .sequence = q,
+					   .first_record = start->record,
+					   .caption = ""},
+				.frames = frames};
 	v->moving = &a->moving;
 	player_seek(p, start->at);
 	player_begin_command(p); /* until then the player is in the previous step */

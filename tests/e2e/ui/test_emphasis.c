@@ -3,6 +3,7 @@
 #include "support.h"
 
 #include "tui/canvas/theme.h"
+#include "tui/screen/stops.h"
 
 static void expect_styled(struct rig *r, const char *text, enum style style)
 {
@@ -47,6 +48,72 @@ static void the_subject_of_a_step_stands_out(void **state)
 		expect_styled(&r, cases[i].text, cases[i].style);
 		rig_draw(&r, 120, 40);
 		expect_styled(&r, cases[i].text, cases[i].style);
+		rig_close(&r);
+	}
+}
+
+/* Appends the timeline's highlighted text without its spaces, and then one space. */
+static void append_highlight(struct buf *out, const struct rig *r)
+{
+	struct rect timeline = r->s.l.part[PART_SEQUENCE];
+
+	for (int y = timeline.y; y < timeline.y + timeline.h; y++)
+		for (int x = 0; x < r->c.columns; x++) {
+			const struct cell *cell = canvas_at(&r->c, x, y);
+
+			if (cell->style == STYLE_ACCENT && cell->code != ' ')
+				buf_putc(out, (char)cell->code);
+		}
+	buf_putc(out, ' ');
+}
+
+static void the_timeline_highlights_what_a_demo_narrates(void **state)
+{
+	static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 35}, {200, 55}};
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 1);
+	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+		struct buf seen = {0};
+
+		for (size_t step = 1; step <= 9; step++) {
+			player_goto(r.p, step, 0);
+			rig_draw(&r, sizes[i][0], sizes[i][1]);
+			append_highlight(&seen, &r);
+		}
+		assert_string_equal(buf_str(&seen), "put append2 append2,fsync MsgApp2 ack2ack2 "
+						    "commit2 apply2:rev2 OK w1PUT ");
+		buf_free(&seen);
+	}
+	rig_close(&r);
+}
+
+/* Each case goes through its last command as the down arrow does, until STORY has the sentence. */
+static void the_timeline_highlights_the_event_in_story(void **state)
+{
+	static const struct {
+		const char *commands, *sentence, *highlight;
+	} cases[] = {{"watch a; put a 1", "S1 commits entry 2", "commit2 "},
+		     {"watch a; put a 1", "S3 sends S1", "ack2 "},
+		     {"put a 1 --endpoints=S2", "forwards the write", "forward "},
+		     {"get a", "With S2's response", "ack "},
+		     {"kill S1; wait 2", "S3 votes for S2", "yes "},
+		     {"lease grant 2; wait 3", "S1 applies entry 3", "apply3 "}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf seen = {0};
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, cases[i].commands);
+		player_back(r.p);
+		while (!strstr(rig_draw(&r, 80, 24), cases[i].sentence))
+			assert_true(stop_next(r.p));
+		append_highlight(&seen, &r);
+		assert_string_equal(buf_str(&seen), cases[i].highlight);
+		buf_free(&seen);
 		rig_close(&r);
 	}
 }
@@ -96,6 +163,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_subject_of_a_step_stands_out),
+	    cmocka_unit_test(the_timeline_highlights_what_a_demo_narrates),
+	    cmocka_unit_test(the_timeline_highlights_the_event_in_story),
 	    cmocka_unit_test(a_current_serializable_read_is_not_called_stale),
 	    cmocka_unit_test(a_table_of_four_rows_moves_no_pane_on_a_large_screen),
 	    cmocka_unit_test(an_old_theme_with_muted_loads),
