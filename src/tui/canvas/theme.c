@@ -109,8 +109,8 @@ static const struct look dark[STYLE_COUNT] = {
     [STYLE_FRAME5] = {245, DEF, 0},
 };
 
-/* Sixteen colours: cyan, bright yellow, blue and red are the only four that stay apart for
- * everybody, so terms 5 to 8 are underlined. */
+/* Sixteen colours: yellow is for the highlight and red for errors.  Of the rest, cyan, bright magenta,
+ * blue and grey stay apart for everybody, so terms 5 to 8 are underlined. */
 static const struct look sixteen[STYLE_COUNT] = {
     PLAIN_FRAME,
     BASIC_TEXT,
@@ -120,13 +120,13 @@ static const struct look sixteen[STYLE_COUNT] = {
     [STYLE_LEARNER] = {DEF, DEF, 0},
     [STYLE_DOWN] = {15, 8, 0},
     [STYLE_TERM1] = {0, 6, 0},
-    [STYLE_TERM2] = {0, 11, 0},
+    [STYLE_TERM2] = {0, 13, 0},
     [STYLE_TERM3] = {15, 4, 0},
-    [STYLE_TERM4] = {15, 1, 0},
+    [STYLE_TERM4] = {15, 8, 0},
     [STYLE_TERM5] = {0, 6, ATTR_UNDERLINE},
-    [STYLE_TERM6] = {0, 11, ATTR_UNDERLINE},
+    [STYLE_TERM6] = {0, 13, ATTR_UNDERLINE},
     [STYLE_TERM7] = {15, 4, ATTR_UNDERLINE},
-    [STYLE_TERM8] = {15, 1, ATTR_UNDERLINE},
+    [STYLE_TERM8] = {15, 8, ATTR_UNDERLINE},
     [STYLE_UNCOMMITTED] = {0, 15, 0},
     [STYLE_UNSYNCED] = {0, 15, ATTR_DIM},
     [STYLE_ERROR] = {15, 1, ATTR_BOLD},
@@ -142,13 +142,13 @@ static const struct look eight[STYLE_COUNT] = {
     [STYLE_LEARNER] = {DEF, DEF, 0},
     [STYLE_DOWN] = {DEF, DEF, ATTR_DIM},
     [STYLE_TERM1] = {0, 6, 0},
-    [STYLE_TERM2] = {7, 1, 0},
+    [STYLE_TERM2] = {0, 5, 0},
     [STYLE_TERM3] = {7, 4, 0},
     [STYLE_TERM4] = {0, 6, ATTR_UNDERLINE},
-    [STYLE_TERM5] = {7, 1, ATTR_UNDERLINE},
+    [STYLE_TERM5] = {0, 5, ATTR_UNDERLINE},
     [STYLE_TERM6] = {7, 4, ATTR_UNDERLINE},
     [STYLE_TERM7] = {0, 6, ATTR_BOLD},
-    [STYLE_TERM8] = {7, 1, ATTR_BOLD},
+    [STYLE_TERM8] = {7, 5, ATTR_BOLD},
     [STYLE_UNCOMMITTED] = {0, 7, 0},
     [STYLE_UNSYNCED] = {0, 7, ATTR_DIM},
     [STYLE_ERROR] = {7, 1, ATTR_BOLD},
@@ -212,7 +212,7 @@ static void make_light(struct theme *t)
 	set(t, STYLE_FRAME5, 241, DEF, 0);
 }
 
-/* Black, white and the four safe colours. */
+/* Black, white and basic colours.  The basic grey is too light for white text. */
 static void make_contrast(struct theme *t)
 {
 	memcpy(t->look, sixteen, sizeof t->look);
@@ -225,6 +225,7 @@ static void make_contrast(struct theme *t)
 		struct look *l = &t->look[STYLE_TERM1 + i];
 		l->fg = l->fg ? WHITE : BLACK;
 	}
+	t->look[STYLE_TERM4].bg = t->look[STYLE_TERM8].bg = 240;
 	set(t, STYLE_UNCOMMITTED, BLACK, WHITE, 0);
 	set(t, STYLE_UNSYNCED, BLACK, WHITE, ATTR_UNDERLINE);
 	set(t, STYLE_ERROR, WHITE, 1, ATTR_BOLD);

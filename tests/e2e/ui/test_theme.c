@@ -179,6 +179,38 @@ static void depths_keep_things_apart(void **state)
 			}
 }
 
+/* The basic colours 8 to 15 are the bright forms of 0 to 7. */
+static int32_t hue_of_fill(const struct theme *t, enum style style, enum depth depth)
+{
+	int32_t fill = theme_look(t, style, depth).bg;
+
+	return fill < 16 ? fill % 8 : fill;
+}
+
+static void no_term_looks_like_the_highlight_or_an_error(void **state)
+{
+	static const struct {
+		const char *theme;
+		enum depth depth;
+	} cases[] = {{"dark", DEPTH_8},
+		     {"dark", DEPTH_16},
+		     {"dark", DEPTH_256},
+		     {"light", DEPTH_256},
+		     {"contrast", DEPTH_256}};
+	struct theme t;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		assert_true(theme_builtin(&t, cases[i].theme));
+		for (enum style term = STYLE_TERM1; term <= STYLE_TERM8; term++) {
+			int32_t hue = hue_of_fill(&t, term, cases[i].depth);
+
+			assert_int_not_equal(hue, hue_of_fill(&t, STYLE_ACCENT, cases[i].depth));
+			assert_int_not_equal(hue, hue_of_fill(&t, STYLE_ERROR, cases[i].depth));
+		}
+	}
+}
+
 static void loading(void **state)
 {
 	struct theme t;
@@ -216,6 +248,7 @@ int main(void)
 	    cmocka_unit_test(mistakes_are_told),
 	    cmocka_unit_test(what_is_not_named_stays),
 	    cmocka_unit_test(depths_keep_things_apart),
+	    cmocka_unit_test(no_term_looks_like_the_highlight_or_an_error),
 	    cmocka_unit_test(loading),
 	};
 
