@@ -223,7 +223,7 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 		buf_puts(&text, "× ");
 		lease_life_put_status(&text, life);
 	} else if (life->left_ms < 0) {
-		buf_puts(&text, "stopped: no leader");
+		buf_puts(&text, "stopped");
 	} else {
 		buf_printf(&text,
 			   seconds > life->ttl ? "%" PRId64 " s, TTL %" PRId64
@@ -369,7 +369,7 @@ static int long_status_columns(const struct lease_life *life, bool says_reset)
 	if (life->end)
 		return sizeof " x EXPIRED at 10 s --x";
 	if (life->left_ms < 0)
-		return sizeof " stopped: no leader ->";
+		return sizeof " stopped ->";
 	return says_reset ? sizeof " 11 s, TTL 10 -" + sizeof reset_text : 0;
 }
 

@@ -151,7 +151,7 @@ bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 								: (int)strcspn(status.p, " ");
 		canvas_printf(c, x, y, STYLE_ERROR, "× %.*s", length, status.p);
 	} else if (life->left_ms < 0) {
-		canvas_puts(c, x, y, STYLE_CHANGED, "no leader");
+		canvas_puts(c, x, y, STYLE_CHANGED, "stopped");
 	} else {
 		x = canvas_printf(c, x, y, now, "%" PRId64, lease_life_seconds_at(life, until));
 		if (now == STYLE_ACCENT && x + (int)strlen(" s left") <= axis->end)

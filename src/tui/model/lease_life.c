@@ -201,7 +201,7 @@ void lease_life_put_status(struct buf *out, const struct lease_life *life)
 		buf_puts(out, end->client ? "REVOKED at " : "EXPIRED at ");
 		time_put_clock(out, end->ms);
 	} else if (life->left_ms < 0) {
-		buf_puts(out, "waiting for a leader");
+		buf_puts(out, "stopped");
 	} else {
 		buf_printf(out, "%" PRId64 " s left, TTL %" PRId64,
 			   lease_seconds_left(life->left_ms), life->ttl);

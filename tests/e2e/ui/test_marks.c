@@ -120,7 +120,7 @@ static void a_stopped_lease_and_a_lost_session_are_named(void **state)
 
 	(void)state;
 	play(&r, (const char *[]){"as A lock j --ttl=5 &", "kill S1 S2", NULL});
-	assert_non_null(strstr(row_with(&r, PANE_WATCH, "A holds"), "█ stopped: no leader"));
+	assert_non_null(strstr(row_with(&r, PANE_WATCH, "A holds"), "█ stopped "));
 	rig_type(&r, "wait 10");
 	rig_draw(&r, 80, 24);
 	row_with(&r, PANE_WATCH, "A lost its session");
