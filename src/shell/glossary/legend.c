@@ -18,10 +18,10 @@ const struct legend_entry legend[] = {
     {NULL, "◄═[PUT] (PUT)", "watch event: received, not received"},
     {"gauge", "█████░░░", "a lease's remaining TTL"},
     {NULL, "{2 3 4" MARK_TOMBSTONE "} {5}", "a key's revisions; " MARK_TOMBSTONE " = tombstone"},
-    {NULL, "[v1 ── [v2 ━►", "a key's old and current value"},
+    {NULL, "v1 ── v2 ━►", "a key's old and current value"},
     {NULL, "(6,1)", "bbolt row: revision 6, sub-revision 1"},
     {NULL, "░░░┃  ┊", "compacted revisions; revision read"},
-    {"accent", "[v2 ", "changed or used in this step"},
+    {"accent", " v2 ", "changed or used in this step"},
     {"selected", MARK_CURSOR, "the selection"},
     {"hint", MARK_OMITTED " 3 more", "omitted; (5 z) = press 5, then z"},
 };

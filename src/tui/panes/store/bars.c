@@ -54,14 +54,13 @@ static enum style bar_style(const struct scene *s, const struct row *row, bool i
 	return usual;
 }
 
-/* "[v1"; "…v1" if it was written before the column in which the bar begins.  Returns the column after
+/* " v1"; "◄v1" if it was written before the column in which the bar begins.  Returns the column after
  * the text. */
 static int draw_bar_value(const struct scene *s, struct canvas *c, struct rect r, enum style st,
 			  const struct row *row)
 {
-	const char *older = c->ascii ? "<" : MARK_OMITTED;
 	bool begins_here = sheet_column_of(&s->l.log, sheet_revision_entry(s, row->main)) >= 0;
-	int x = canvas_puts(c, r.x, r.y, st, begins_here ? "[" : older);
+	int x = canvas_puts(c, r.x, r.y, st, begins_here ? " " : "◄");
 
 	return row_value(row).n ? draw_value(c, x, r.y, r.x + r.w - x, st, row)
 				: canvas_puts(c, x, r.y, st, "\"\"");

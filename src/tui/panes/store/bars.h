@@ -1,7 +1,7 @@
 /* The store over the revisions.  A value is a bar from the column of the entry that wrote it to the
  * column of the next write.  A read is a marker, and a compaction is a line.
  *
- *     [v1░░░░░░░░░░░░░░░░┃[v2       [v3       ┊      ►
+ *      v1░░░░░░░░░░░░░░░░┃ v2        v3       ┊      ►
  *           ◄ reads fail ┃ compacted 5        ▲ get
  */
 #ifndef TUI_PANES_STORE_BARS_H

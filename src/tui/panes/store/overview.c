@@ -1,6 +1,6 @@
 /* MVCC STORE in the main view: each key's values over the revisions, above the bbolt rows.
  *
- *     web-1 {2 3 4t}          [v1       [v2       × deleted
+ *     web-1 {2 3 4t}           v1 ─────  v2       × deleted
  *                                            ▲ get --rev=3
  *                             bbolt key   value     create mod version lease
  *      newest at or below 3 ► (3,0) web-1 v2             2   3       2     -
@@ -85,12 +85,6 @@ static bool is_in_order_of_free_play(const struct scene *s)
 	return s->is_free_play || s->selection.kind;
 }
 
-/* On a low screen each bbolt row is a line of its own, so that one row looks like many. */
-static bool has_lines_for_table(const struct scene *s)
-{
-	return s->is_free_play && s->l.rows < ROWS_TALL && !s->selection.kind && !s->v->zoom;
-}
-
 /* What the selection touches comes first, then each other key, then the rest. */
 static struct store_shares share_in_free_play(const struct overview *o, int left, int lost)
 {
@@ -112,7 +106,7 @@ static struct store_shares share_in_free_play(const struct overview *o, int left
 	grow(&h.keys, o->keys.n, &left);
 	grow(&h.marker, store_has_marker(s), &left);
 	grow(&h.clients, o->clients.n, &left);
-	grow(&h.table, all + (all && !has_lines_for_table(s)), &left);
+	grow(&h.table, all ? all + 1 : 0, &left);
 	return h;
 }
 
@@ -324,8 +318,7 @@ static void draw_row_as_line(const struct overview *o, int x, int y, const struc
 		    1;
 	x = draw_bytes(o->c, x, y, o->c->columns - x, st, buf_bytes(&fields), false);
 	select_entry_on_click(o->s, (struct rect){0, y, o->c->columns, 1}, row);
-	if (o->rows.n == 1)
-		draw_other_marked_rows(o, x + 2, y, row);
+	draw_other_marked_rows(o, x + 2, y, row);
 	buf_free(&fields);
 }
 
@@ -359,7 +352,7 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 
 static bool has_heading(const struct overview *o)
 {
-	return o->h.table > 1 && !has_lines_for_table(o->s);
+	return o->h.table > 1;
 }
 
 static void draw_table(struct overview *o, int y)
@@ -367,8 +360,8 @@ static void draw_table(struct overview *o, int y)
 	int x = o->c->columns >= COLUMNS_STANDARD ? o->s->l.log.x[0] : 2,
 	    first = y + has_heading(o);
 
-	for (int i = 0; !has_heading(o) && i < o->rows.n; i++)
-		draw_row_as_line(o, x, y + i, o->rows.v[i]);
+	if (!has_heading(o) && o->rows.n)
+		draw_row_as_line(o, x, y, o->rows.v[0]);
 	if (has_heading(o) && o->rows.n)
 		store_rows_draw(&o->rows, o->s, o->c,
 				(struct rect){x, y, o->c->columns - x - 1, o->h.table});
