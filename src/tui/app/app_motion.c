@@ -65,7 +65,7 @@ static void pause_opening(struct app *a)
 {
 	enum { PAUSE_MS = 2000 };
 
-	a->opening_plays = player_step_number(a->example.p) < player_steps(a->example.p);
+	a->opening_plays = true;
 	a->frame_due_ms = monotonic_ms() + PAUSE_MS;
 }
 
@@ -73,8 +73,10 @@ static void play_opening_step(struct app *a)
 {
 	struct animation_start start = animation_start_here(a->example.p);
 
-	player_step(a->example.p);
-	begin(a, a->example.p, &start);
+	if (player_step_number(a->example.p) < player_steps(a->example.p)) {
+		player_step(a->example.p);
+		begin(a, a->example.p, &start);
+	}
 	if (!a->animation.p)
 		app_end_motion(a);
 }
@@ -92,7 +94,7 @@ void app_end_motion(struct app *a)
 		return;
 	animation_end(&a->animation);
 	if (a->opening_plays)
-		player_seek(a->example.p, player_end(a->example.p));
+		player_goto(a->example.p, OPENING_RESTING_STEP, 0);
 	a->opening_plays = false;
 	a->panes = PANES_CHANGED;
 }

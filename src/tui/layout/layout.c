@@ -270,8 +270,9 @@ static enum layout_part filler(const struct layout *l, const struct layout_wants
 
 static void cut_rows(struct layout *l, struct layout_wants w)
 {
-	enum { HEADER_PROMPT_AND_KEYS = 3 };
-	struct shares s = {.left = l->rows - HEADER_PROMPT_AND_KEYS - l->framed};
+	enum { HEADER_AND_PROMPT = 2 };
+	int above_keys = l->start_page ? l->rows : l->rows - 1;
+	struct shares s = {.left = above_keys - HEADER_AND_PROMPT - l->framed};
 	int y = 1;
 
 	if (l->two_columns) /* their column has rows of its own */
@@ -281,9 +282,9 @@ static void cut_rows(struct layout *l, struct layout_wants w)
 	give(&s, &w, filler(l, &w), l->rows);
 	l->header = 0;
 	l->path = place_row(s.rows[PART_STRIP], &y);
-	l->keys = l->rows - 1;
-	l->hint = s.rows[PART_HINT] ? l->keys - 1 : -1;
-	l->prompt = l->keys - 1 - s.rows[PART_HINT];
+	l->keys = l->start_page ? -1 : above_keys;
+	l->hint = s.rows[PART_HINT] ? above_keys - 1 : -1;
+	l->prompt = above_keys - 1 - s.rows[PART_HINT];
 	if (w.zoom == PANE_STAGE)
 		place_panes(l, &s, w.start_page, y);
 	else
@@ -292,7 +293,7 @@ static void cut_rows(struct layout *l, struct layout_wants w)
 
 void layout_cut(struct layout *l, int columns, int rows, const struct layout_wants *w)
 {
-	*l = (struct layout){.columns = columns, .rows = rows};
+	*l = (struct layout){.columns = columns, .rows = rows, .start_page = w->start_page};
 	l->header = l->path = l->prompt = l->hint = l->keys = -1;
 	for (int p = 0; p < PANE_COUNT; p++)
 		l->title[p] = -1;

@@ -14,6 +14,8 @@
 enum { COLUMNS_STANDARD = 76, COLUMNS_WIDE = 110 };
 /* On a lower screen, free play gives each thing one row. */
 enum { ROWS_TALL = 36 };
+/* From this height on, a blank row separates the timeline from the logs. */
+enum { ROWS_SPACED = 33 };
 
 /* From top to bottom.  The parts from PART_PROXIES to PART_EVENTS_STORE make up MEMBERS. */
 enum layout_part {
@@ -67,6 +69,7 @@ struct layout {
 	bool micro;		 /* too small for panes */
 	bool framed;		 /* the panes have sides and a bottom edge */
 	bool two_columns;	 /* CLIENT and STORY are left of the other panes */
+	bool start_page;	 /* it has no key bar, and its panes are only a picture */
 	int columns, rows;	 /* columns: of panes 2 to 4, inside the frame */
 	/* A pane is drawn on a window of the canvas that begins at this column, so its body has x 0. */
 	int origin[PANE_COUNT];

@@ -265,8 +265,10 @@ static int diagram_rows(const struct scene *s)
 {
 	enum { SPACED_FROM = 9 };
 	int rows = s->l.part[PART_SEQUENCE].h;
+	bool has_gap =
+	    s->l.rows >= ROWS_SPACED ? rows > SEQUENCE_ROWS_OF_A_PUT : rows >= SPACED_FROM;
 
-	return max_int(rows - 1 - (rows >= SPACED_FROM), 0);
+	return max_int(rows - 1 - has_gap, 0);
 }
 
 void members_read_sequence(const struct scene *s, struct sequence *q)
@@ -283,7 +285,7 @@ static void draw_diagram(const struct scene *s, struct canvas *c, struct rect r,
 		members_read_sequence(s, &own);
 	draw_heading(s, c, r.y, q);
 	sequence_draw(q, s, c, (struct rect){r.x, r.y + 1, r.w, diagram_rows(s)}, 0, true);
-	if (q->hidden)
+	if (q->hidden && !s->l.start_page)
 		buf_printf(news, MARK_OMITTED " %d more%s", q->hidden, key_hint(s, "t").text);
 	sequence_free(&own);
 }

@@ -12,6 +12,8 @@ struct example {
 /* Loads a demo into e and runs it to its end, unless e already has it.  The user's own demos are
  * not run, and leave e->p NULL. */
 void example_run(struct example *e, const struct demo *d);
+/* The step on which the start page comes to rest: a write reaches a watcher while a lease runs. */
+enum { OPENING_RESTING_STEP = 1 };
 /* Loads the start page's script and runs its set-up.  Returns false if it is loaded already. */
 bool example_load_opening(struct example *e);
 void example_free(struct example *e);

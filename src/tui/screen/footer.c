@@ -143,7 +143,7 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y)
 	const struct view *v = s->v;
 	int x, cursor = v->prompt_cursor > 0 ? v->prompt_cursor : 0;
 
-	if (y < 0)
+	if (y < 0 || (s->l.start_page && !v->typing))
 		return;
 	spots_add(s->spots, (struct rect){0, y, c->columns, 1}, "type ");
 	if (!v->typing) {

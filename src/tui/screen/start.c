@@ -18,7 +18,7 @@ bool shows_start(const struct scene *s)
 static void draw_versions(const struct scene *s, struct canvas *c, int x, int y)
 {
 	x = canvas_puts(c, x, y, STYLE_KEY, "v");
-	x = canvas_puts(c, x, y, STYLE_NORMAL, "  etcd version ");
+	x = canvas_puts(c, x, y, STYLE_NORMAL, "  etcd version for free play ");
 	for (unsigned version = ETCD_OLDEST; version <= ETCD_NEWEST; version++) {
 		const char *name = etcd_release(version)->name;
 		bool chosen = version == s->w->cfg.etcd_version;
@@ -31,7 +31,7 @@ static void draw_versions(const struct scene *s, struct canvas *c, int x, int y)
 
 static void draw_choices(const struct scene *s, struct canvas *c, struct rect r)
 {
-	enum { KEY_COLUMNS = 7, VERSIONS_COLUMN = 40 };
+	enum { KEY_COLUMNS = 7, VERSIONS_COLUMN = 24 };
 	const struct {
 		const char *key, *what, *command;
 	} choices[] = {
@@ -70,12 +70,12 @@ void start_arrange(struct scene *s, int columns, int rows)
 	struct scene example;
 
 	w.rows[PART_STRIP].most = 1;
-	w.rows[PART_CLIENT] = (struct row_claim){2, 2, columns < COLUMNS_WIDE ? 3 : 2, 0};
-	w.rows[PART_SEQUENCE] = (struct row_claim){5, 9, rows, 0};
+	w.rows[PART_CLIENT] = (struct row_claim){1, 2, columns < COLUMNS_WIDE ? 3 : 2, 0};
+	w.rows[PART_SEQUENCE] = (struct row_claim){6, 9, rows, 0};
 	w.rows[PART_LOGS] = (struct row_claim){3, 3, 3, 0};
-	w.rows[PART_WATCH] = (struct row_claim){2, 4, 7, 0};
+	w.rows[PART_WATCH] = (struct row_claim){2, 4, 5, 0};
 	w.rows[PART_STORE] = (struct row_claim){2, 3, 7, 0};
-	w.rows[PART_STORY] = (struct row_claim){4, 4, 5, 0};
+	w.rows[PART_STORY] = (struct row_claim){5, 5, 5, 0};
 	layout_cut(&s->l, columns, rows, &w);
 	start_scene_init(&example, s);
 	s->l.log = sheet_columns(&example, layout_right_column(s->l.columns));
@@ -102,5 +102,5 @@ void draw_start(const struct scene *s, struct canvas *c)
 	for (enum pane_number p = PANE_MEMBERS; p <= PANE_STORE; p++)
 		scene_draw_pane(&example, c, p);
 	draw_pane_frame(&s->l, c);
-	draw_choices(s, c, (struct rect){3, below.y + (below.h > 4), c->columns - 4, below.h});
+	draw_choices(s, c, (struct rect){3, below.y + 1, c->columns - 4, below.h - 1});
 }

@@ -73,6 +73,29 @@ static void a_rejected_line_replaces_the_previous_reply(void **state)
 	stop(s);
 }
 
+static void the_start_page_rests_on_a_write(void **state)
+{
+	static const char *const shown[] = {"─ put ─", "─ w1 PUT ─", "5 of 5 s", "\n\n   SPACE",
+					    "version for free play"};
+	static const char *const absent[] = {"S1>", "← back", " more", "DOWN"};
+
+	(void)state;
+	for (int moves = 0; moves <= 1; moves++) {
+		struct seen *s = start_as("xterm-256color", 80, 24, NULL, moves ? on : off);
+
+		sync_screen(s);
+		press(s, "\f");
+		for (size_t i = 0; i < sizeof shown / sizeof *shown; i++)
+			assert_shows(s, shown[i]);
+		for (size_t i = 0; i < sizeof absent / sizeof *absent; i++)
+			assert_false(shows(s, absent[i]));
+		press(s, ":put");
+		assert_shows(s, "S1> put");
+		press(s, "\003\033");
+		stop(s);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -80,6 +103,7 @@ int main(void)
 	    cmocka_unit_test(a_typed_command_moves_and_ends_by_itself),
 	    cmocka_unit_test(a_rejected_line_replaces_the_previous_reply),
 	    cmocka_unit_test(any_key_ends_it),
+	    cmocka_unit_test(the_start_page_rests_on_a_write),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

@@ -44,7 +44,6 @@ static void types_commands(void **state)
 	(void)state;
 	sync_screen(s);
 	assert_shows(s, "start or resume the course");
-	assert_shows(s, "\nS1>  : to type\n");
 	assert_false(s->cursor_visible);
 	press(s, ":put /a 1\r");
 	assert_shows(s, "header.revision 2 ─");
