@@ -10,10 +10,18 @@
 enum { ROWS_FRAMED = 30 };
 enum { SMALL_TIMELINE_ROWS = 3 }; /* with the members' names */
 
-/* A put takes five rows, one that is forwarded or watched six to eight, and an election more. */
-static int timeline_rows(int rows)
+/* A put takes five rows, one that is forwarded or watched six to eight, and an election nine.  From
+ * ROWS_SPACED on, the timeline and the gap below it get every further row until an election fits.  The
+ * next rows go to the other panes, and a very tall screen also shows earlier commands. */
+static int timeline_rows(int rows, bool has_two_columns)
 {
-	return rows < ROWS_FRAMED ? SEQUENCE_ROWS_OF_A_PUT : max_int(6, 8 + (rows - 40) * 2 / 3);
+	enum { ELECTION_AND_GAP = 10, ELECTION_FITS_FROM = 35 };
+
+	if (rows < ROWS_SPACED)
+		return SEQUENCE_ROWS_OF_A_PUT + (rows >= ROWS_FRAMED);
+	if (rows < ELECTION_FITS_FROM && !has_two_columns)
+		return ELECTION_AND_GAP - (ELECTION_FITS_FROM - rows);
+	return max_int(ELECTION_AND_GAP, 8 + (rows - 40) * 2 / 3);
 }
 
 /* The rows in which WATCH may draw boxes and the details of leases. */
@@ -22,10 +30,10 @@ static int rich_watch_rows(int rows)
 	return rows < ROWS_TALL ? 0 : 4 + (rows - 40) / 2;
 }
 
-static struct row_claim claim_of_timeline(int rows)
+static struct row_claim claim_of_timeline(const struct layout *l)
 {
 	return (struct row_claim){.useful = SMALL_TIMELINE_ROWS,
-				  .most = timeline_rows(rows),
+				  .most = timeline_rows(l->rows, l->two_columns),
 				  .at_once = SMALL_TIMELINE_ROWS};
 }
 
@@ -42,9 +50,11 @@ static struct row_claim claim_of_watch(const struct scene *s, int held, int rows
 {
 	struct row_claim claim = watch_overview_claim(s);
 
-	if (!claim.useful && rows < ROWS_TALL)
+	if (!claim.useful && rows < ROWS_SPACED)
 		return (struct row_claim){.most = rows >= ROWS_FRAMED};
 	claim.useful += held > claim.useful; /* it keeps the row of one thing that has ended */
+	if (rows >= ROWS_SPACED && !is_timeline_optional(s))
+		claim.useful = max_int(claim.useful, 2); /* a watcher and a lease move no title */
 	claim.most = max_int(min_int(claim.most, rich_watch_rows(rows)), held);
 	return claim;
 }
@@ -83,9 +93,14 @@ static void claim_for_client(struct row_claim *claim, const struct scene *s, int
 	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows), needed)};
 }
 
-void claim_for_free_play(struct layout_wants *w, const struct scene *s, int columns, int rows)
+void claim_for_free_play(struct layout_wants *w, const struct scene *s, int screen_columns,
+			 int rows)
 {
 	const struct view *v = s->v;
+	struct layout trial; /* gives the columns, which do not depend on the heights */
+
+	layout_cut(&trial, screen_columns, rows, w);
+	int columns = screen_columns - 2 * trial.framed;
 	bool is_held = v->held.columns == columns && v->held.rows == rows && !v->subject;
 	int held = is_held ? v->held.watch : 0;
 
@@ -96,7 +111,7 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	if (s->subject != SUBJECT_DISK && s->subject != SUBJECT_LATENCY)
 		w->rows[PART_STORE] = claim_of_store(s, w->subject == PART_STORE);
 	if (sequence_fits(s->w->nmembers, columns) && !v->zoom)
-		w->rows[PART_SEQUENCE] = claim_of_timeline(rows);
+		w->rows[PART_SEQUENCE] = claim_of_timeline(&trial);
 	if (v->subject) /* the user has chosen that layout */
 		w->rows[w->subject].useful = w->rows[w->subject].most;
 	if (is_timeline_optional(s)) {

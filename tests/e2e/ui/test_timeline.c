@@ -81,6 +81,23 @@ static void a_probe_is_not_labelled_as_a_commit(void **state)
 		expect_picture(&cases[i], 200, 55);
 }
 
+static void spare_rows_go_to_a_gap_and_to_an_election(void **state)
+{
+	static const int sizes[][2] = {{120, 35}, {80, 35}, {120, 40}, {140, 33}};
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "put /a 1; watch /a; put /a 2; kill S1; wait 1");
+	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+		assert_contains(rig_draw(&r, sizes[i][0], sizes[i][1]), " value  ");
+		assert_false(rig_shows(&r, " more"));
+		assert_null(strstr(rig_row(&r, r.s.l.part[PART_LOGS].y - 1), "║"));
+		assert_true(r.s.l.body[PANE_STORE].h >= 5);
+	}
+	rig_close(&r);
+}
+
 static void the_timeline_returns_after_a_large_change(void **state)
 {
 	struct rig r;
@@ -245,6 +262,7 @@ int main(void)
 	    cmocka_unit_test(a_failed_request_shows_where_it_was_lost),
 	    cmocka_unit_test(two_rows_summarize_the_command),
 	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
+	    cmocka_unit_test(spare_rows_go_to_a_gap_and_to_an_election),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(background_requests_do_not_hide_a_failure),
