@@ -18,13 +18,16 @@ static const struct trace_record *record_of(const struct scene *s, const struct 
 	return trace_get(player_trace(s->p), m->record);
 }
 
+/* A restart or a healed link is not an outcome: the step tells the catch-up that follows it. */
 static bool is_outcome(const struct scene *s, const struct moment *m)
 {
 	const struct trace_record *record = record_of(s, m);
 
 	if (record->kind == TRACE_REPLY)
 		return s->call && record->reply.call == s->call->id;
-	return m->line != LIFELINE_SAME || m->look == LOOK_GONE || m->kind == MOMENT_WALL;
+	if (record->kind == TRACE_ROLE)
+		return m->line != LIFELINE_SAME;
+	return m->look == LOOK_DOWN || m->look == LOOK_GONE || m->walls;
 }
 
 static enum priority priority_of(const struct scene *s, const struct moment *m, bool wants_outcome)

@@ -138,9 +138,10 @@ enum moment_rank *moments_rank(const struct moments *moments, size_t first, cons
 			   .first = first,
 			   .end = moments->list.n,
 			   .ranks = xcalloc(moments->list.n + 1, sizeof *r.ranks)};
+	bool summarizes = s->is_free_play && !scene_is_stepping(s);
 
 	for (size_t i = 0; i < r.end; i++) {
-		bool is_kept = r.moments[i].is_highlighted && scene_is_stepping(s);
+		bool is_kept = r.moments[i].is_highlighted && !summarizes;
 
 		r.ranks[i] = is_kept ? RANK_NEWEST : rank_of_kind(&r.moments[i]);
 	}

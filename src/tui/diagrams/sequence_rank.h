@@ -1,7 +1,7 @@
 /* The importance of the timeline's moments.  A timeline that lacks rows leaves out the lowest ranks.
  *
- * A script has rows for its subject, so a moment's kind decides.  Free play may have only two rows, so
- * it raises the moments that summarize the command:
+ * A script has rows for its subject, so a moment's kind decides, and the highlighted one always stays.
+ * Free play may have only two rows, so it raises the moments that summarize the command:
  *
  *      an election       the request for votes, and the new leader
  *      a failed request  its first lost message, the error, the request, and a new leader

@@ -77,11 +77,12 @@ static struct row_claim claim_of_watch(const struct occasion *n)
 }
 
 /* Where Raft is not the subject, the diagram takes only rows that would stay blank. */
-static struct row_claim claim_of_sequence(const struct occasion *n)
+static struct row_claim claim_of_sequence(const struct occasion *n, int rows)
 {
 	enum { LEAST = 4, USEFUL = 8, SPARE = 10, SPARE_MOST = 14 };
 	const struct outline *o = &n->o;
 	const struct scene *s = n->s;
+	int gap = rows >= ROWS_SPACED;
 
 	if (s->w->sole_endpoint || !sequence_fits(s->w->nmembers, n->columns))
 		return (struct row_claim){0};
@@ -90,8 +91,8 @@ static struct row_claim claim_of_sequence(const struct occasion *n)
 	if (n->kube && !s->v->clients)
 		return (struct row_claim){0};
 	if (o->subject == SUBJECT_RAFT || (n->large && !o->is_script))
-		return (struct row_claim){LEAST, USEFUL, ANY_ROWS, LEAST - 1};
-	return o->has_faults ? (struct row_claim){0, USEFUL, ANY_ROWS, LEAST}
+		return (struct row_claim){LEAST, USEFUL + gap, ANY_ROWS, LEAST - 1};
+	return o->has_faults ? (struct row_claim){0, USEFUL + gap, ANY_ROWS, LEAST}
 			     : (struct row_claim){0, 0, SPARE_MOST, SPARE};
 }
 
@@ -219,7 +220,7 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 
 	w.rows[PART_STRIP] = (struct row_claim){1, 1, 1, 0};
 	w.rows[PART_PROXIES].least = endpoint_rows_above(s->w);
-	w.rows[PART_SEQUENCE] = claim_of_sequence(&n);
+	w.rows[PART_SEQUENCE] = claim_of_sequence(&n, rows);
 	w.rows[PART_LOGS] = (struct row_claim){members, members, members, 0};
 	w.rows[PART_EVENTS_STORE].least = endpoint_rows_below(s->w);
 	w.rows[PART_WATCH] = claim_of_watch(&n);

@@ -29,6 +29,7 @@ static void the_subject_of_a_step_stands_out(void **state)
 	    {7, 3, "partition  ", STYLE_ERROR},
 	    {7, 5, "stale: the cluster is at revision 3", STYLE_ERROR},
 	    {8, 3, "× power off", STYLE_ERROR},
+	    {8, 8, "SUCCESS", STYLE_ACCENT},
 	    {10, 4, "alarm NOSPACE", STYLE_ERROR},
 	    {12, 1, "WRITE", STYLE_TITLE},
 	    {13, 3, "replicaset-controller√ append√ commit√ apply√ ►WATCH◄", STYLE_NORMAL},
