@@ -8,7 +8,7 @@ trap 'rm -rf "$dir"' EXIT
 case $1 in /*) program=$1 ;; *) program=$PWD/$1 ;; esac
 sed -n 's/^"\(.*\)\\n"$/\1/p' "$(dirname "$0")/../../tui/screen/opening_script.def" >"$dir/overview.scope"
 cd "$dir"
-printf '%s\n' 'goto 3' 'export screen.svg --animate --size=100x32' |
+printf '%s\n' 'goto 3' 'export screen.svg --animate --size=100x34' |
 	env -i HOME="$dir" LC_ALL=C.UTF-8 "$program" overview.scope >/dev/null
 
 # The loop begins at the finished write, since a preview shows only the first moment.  That is the second
