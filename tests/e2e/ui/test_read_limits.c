@@ -93,6 +93,20 @@ static void forgotten_events_are_not_left_out_of_a_count(void **state)
 	rig_close(&r);
 }
 
+static void the_newest_value_is_not_drawn_under_very_old_entries(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 1);
+	for (int i = 0; i < 4200; i++)
+		rig_type(&r, "put a v");
+	selection_keep(&r.v.selected, (struct selection){.kind = SELECT_ENTRY, .id = 3});
+	assert_lacks(rig_draw(&r, 100, 30), "◄v");
+	assert_contains(buf_str(&r.picture), "too old to draw");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -101,6 +115,7 @@ int main(void)
 	    cmocka_unit_test(a_count_of_some_events_is_a_lower_bound),
 	    cmocka_unit_test(hidden_objects_are_not_counted_beyond_the_limit),
 	    cmocka_unit_test(forgotten_events_are_not_left_out_of_a_count),
+	    cmocka_unit_test(the_newest_value_is_not_drawn_under_very_old_entries),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -104,6 +104,14 @@ static int grown_width(const struct scene *s, const struct row *row, int width)
 						   : width;
 }
 
+/* Whether the entries on the screen are so old that their revisions are no longer known. */
+static bool shows_forgotten_entries(const struct scene *s)
+{
+	const struct log_columns *log = &s->l.log;
+
+	return log->n && log->index[log->n - 1] + RECENT_ENTRIES <= members_newest_index(s->w);
+}
+
 bool draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
 		     bool is_thin)
 {
@@ -111,6 +119,10 @@ bool draw_value_bars(const struct scene *s, struct canvas *c, int y, const struc
 	int end = right_edge(c), left = s->l.log.x[0];
 	bool lacks_lease = false;
 
+	if (s->selection.kind && shows_forgotten_entries(s)) {
+		canvas_puts(c, left, y, STYLE_HINT, "the values here are too old to draw");
+		return false;
+	}
 	for (int n = 0; store_index_lists(s, row) && end > left && n < HISTORY_READ;
 	     row = row_prev(row), n++) {
 		int x = sheet_revision_x(s, row->main);
