@@ -66,6 +66,13 @@ class Divergence(Case):
         self.session.expect("(?s)m2 reports that it is the leader.*m2 follows m1")
         self.assertNotIn("claim to lead", self.session.text)
 
+    def test_two_leaders_in_the_first_polls_are_no_split(self):
+        members = [ScriptedMember(number, (10, 20)) for number in (1, 2, 3)]
+        members[1].leaders.extend([2, 2])
+        session = self.connect(members, "--plain", "--dial-timeout=60s")
+        self.assertEqual(session.expect(r"Verdict: (\w+):")[1], "healthy")
+        self.assertGreater(members[1].polls, 2)
+
 
 if __name__ == "__main__":
     unittest.main()

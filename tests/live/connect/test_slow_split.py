@@ -43,9 +43,11 @@ class Split34(SeriesCase):
     def test_separate_restores_with_equal_names_and_urls(self):
         members = self.restore_separately("--name=same", "--advertise-client-urls=http://127.0.0.1:%d" % free_ports(1)[0])
         members[0].fill(["a"])
-        session = self.connect(members, "--plain")
+        session = self.connect(members, "--plain", "--dial-timeout=60s")
+        self.assert_why(members, SHARED_ID)
         session.expect("with revision 2 .* Later, .* with revision 1 ")
         session.expect("Verdict: " + SHARED_ID)
+        self.assertNotIn("healthy", session.text)
 
     def test_a_forced_new_cluster_beside_the_old_one(self):
         forced, leader, follower = members = self.cluster(3)
@@ -59,9 +61,10 @@ class Split34(SeriesCase):
         leader.lead([leader, follower])
         for member in forced, leader:
             member.fill([member.name])
+        # The member list comes from either side, so a member of the other may have only its address.
         for order in members, members[::-1], [forced, leader]:
             self.assert_why(order, r"UNKNOWN: \S+ and \S+ both claim to lead")
-        self.assert_why([forced, follower], "UNKNOWN: m1 and m3 name different leaders")
+        self.assert_why([forced, follower], r"UNKNOWN: \S+ and \S+ name different leaders")
         text = self.etcdscope("open", *(member.data for member in members), "verify")[1]
         self.assertEqual(text.count("REMOVED"), 2, text)
         self.assertNotIn("so etcd exits", text)

@@ -274,6 +274,7 @@ void observer_init(struct observer *ob, struct remote *r, struct key_range range
 	ob->story.now.access = access_names[options->allow];
 	ob->story.now.writable = options->allow != ACCESS_READ;
 	ob->story.now.prefix = options->prefix ? options->prefix : "";
+	split_check_begin(&ob->split, r, &ob->story);
 	mirror_init(&ob->mirror, r, &ob->story, range);
 	observer_turn(ob);
 }

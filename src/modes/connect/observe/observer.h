@@ -31,7 +31,8 @@ struct observer {
 	const struct remote_member *watched;
 };
 
-/* `log` is that of struct story.  ob must not move until observer_close. */
+/* `log` is that of struct story.  ob must not move until observer_close.  It may block, as
+ * split_check_begin does. */
 void observer_init(struct observer *ob, struct remote *r, struct key_range range, struct buf *log);
 void observer_close(struct observer *ob);
 /* Call after remote_turn. */

@@ -2,6 +2,10 @@
 
 #include <inttypes.h>
 
+#include "modes/connect/client/cluster.h"
+
+enum { TURN_MS = 20, POLL_WAIT_MS = 2000 };
+
 /* If there are several conflicts, the last kind in this list is reported. */
 enum conflict_kind {
 	CONFLICT_NONE,
@@ -55,12 +59,16 @@ static bool attributes_differ(const struct member_info *a, const struct member_i
 	       (strcmp(a->name, b->name) != 0 || strcmp(a->client_url, b->client_url) != 0);
 }
 
+/* Returns when the poll was sent to which m has last responded. */
+static int64_t asked_ms(const struct remote_member *m)
+{
+	return m->heard_ms - m->latency_ms;
+}
+
 /* Concurrent requests are served in any order, so m must have been asked after the earlier response. */
 static bool has_gone_back(const struct remote_member *m, const struct status_counters *earlier)
 {
-	int64_t asked_ms = m->heard_ms - m->latency_ms;
-
-	if (!m->status || m->id != earlier->id || asked_ms <= earlier->heard_ms)
+	if (!m->status || m->id != earlier->id || asked_ms(m) <= earlier->heard_ms)
 		return false;
 	return m->revision < earlier->revision || m->status->raft_index < earlier->commit_index;
 }
@@ -167,12 +175,54 @@ void split_check_turn(struct split_check *check, const struct remote *r, struct 
 
 	if (c.kind != CONFLICT_NONE) {
 		check->score += check->score < SPLIT_POLLS;
-		if (check->score == SPLIT_POLLS || !check->has_polled)
+		if (check->score == SPLIT_POLLS)
 			report(story, r, &c);
 	} else if (check->score && --check->score == 0) {
 		story->now.conflict = story->now.conflict_facts = NULL;
 	}
-	check->has_polled = true;
 	for (unsigned i = 0; i < MEMBERS_MAX; i++)
 		check->previous[i] = counters_of(r, &r->members[i]);
+}
+
+/* ---- the start of a session ---- */
+
+/* One process can cause this under writes, so only the next poll can show a conflict. */
+static bool one_id_has_different_counters(const struct remote *r)
+{
+	for (unsigned i = 0; i < r->nmembers; i++) {
+		for (unsigned j = 0; j < i; j++) {
+			struct status_counters a = counters_of(r, &r->members[i]),
+					       b = counters_of(r, &r->members[j]);
+
+			if (a.id == b.id &&
+			    (a.revision != b.revision || a.commit_index != b.commit_index))
+				return true;
+		}
+	}
+	return false;
+}
+
+static bool all_polled_after(const struct remote *r, int64_t ms)
+{
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (remote_is_responsive(r, m) && asked_ms(m) <= ms)
+			return false;
+	return true;
+}
+
+static void count_and_poll_again(struct split_check *check, struct remote *r, struct story *story)
+{
+	int64_t start_ms = r->now_ms;
+
+	split_check_turn(check, r, story);
+	while (!r->fatal.n && !all_polled_after(r, start_ms) && r->now_ms - start_ms < POLL_WAIT_MS)
+		remote_turn(r, TURN_MS);
+}
+
+void split_check_begin(struct split_check *check, struct remote *r, struct story *story)
+{
+	if (one_id_has_different_counters(r))
+		count_and_poll_again(check, r, story);
+	while (check->score < SPLIT_POLLS - 1 && find_conflict(check, r).kind != CONFLICT_NONE)
+		count_and_poll_again(check, r, story);
 }

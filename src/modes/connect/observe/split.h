@@ -3,8 +3,7 @@
  * Two endpoints conflict if they are voters that name different leaders, or if they have one member
  * ID and give responses that one process cannot give.  An election or a restart can cause that for a
  * moment.  So each poll with a conflict raises a score and each other poll lowers it, and a conflict
- * is reported from a score of SPLIT_POLLS until the score is 0.  A conflict in the first poll is
- * reported at once, because a piped session may have no second poll. */
+ * is reported from a score of SPLIT_POLLS until the score is 0. */
 #ifndef CONNECT_SPLIT_H
 #define CONNECT_SPLIT_H
 
@@ -24,8 +23,11 @@ struct status_counters {
 struct split_check {
 	struct status_counters previous[MEMBERS_MAX]; /* by the index in remote->members */
 	unsigned score;
-	bool has_polled;
 };
+
+/* Call before the first turn.  While the responses suggest a conflict, it blocks for up to SPLIT_POLLS
+ * more polls, so that the first turn can decide.  A piped session may have no second turn. */
+void split_check_begin(struct split_check *check, struct remote *r, struct story *story);
 
 /* Call once a second.  Updates `conflict` and `conflict_facts` of story->now, and reports a new
  * conflict. */
