@@ -156,6 +156,22 @@ static enum record_result check_crc(struct record_reader *in, const struct recor
 	return RECORD_OK;
 }
 
+/* Does the record at the front of `in` have n bytes according to its own fields?  Its data may be
+ * missing.  No checksum covers a frame's length, and a corrupt one that reaches into the zeros after
+ * the log would otherwise look like a torn write. */
+static bool has_length(struct bytes in, uint64_t n)
+{
+	const char *start = in.p;
+	struct pb_field type, crc;
+	uint64_t data_tag, data_size;
+
+	if (pb_next(&in, &type) != PB_FIELD || pb_next(&in, &crc) != PB_FIELD)
+		return false;
+	if (pb_get_varint(&in, &data_tag) != PB_FIELD || pb_get_varint(&in, &data_size) != PB_FIELD)
+		return false;
+	return (uint64_t)(in.p - start) + data_size == n;
+}
+
 enum record_result record_next(struct record_reader *in, struct record *r)
 {
 	size_t left = in->file.n - in->at, body = in->at + FRAME_HEAD;
@@ -169,12 +185,12 @@ enum record_result record_next(struct record_reader *in, struct record *r)
 	record_frame(in->file, in->at, &n, &padding);
 	if (n == 0 && padding == 0)
 		return RECORD_END;
-	bool fits_file = n + padding <= in->file.n - body;
-	if (n + padding >= RECORD_OLD_LIMIT && !(in->any_size && fits_file))
+	struct bytes rest = {in->file.p + body, in->file.n - body};
+	if (n + padding >= RECORD_OLD_LIMIT && !(in->any_size && has_length(rest, n)))
 		return RECORD_TOO_LARGE;
-	if (!fits_file)
+	if (n + padding > rest.n)
 		return RECORD_TORN;
-	got = read_record((struct bytes){in->file.p + body, (size_t)n}, r);
+	got = read_record((struct bytes){rest.p, (size_t)n}, r);
 	if (got == RECORD_OK)
 		got = check_crc(in, r);
 	if (got == RECORD_OK)

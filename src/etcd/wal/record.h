@@ -63,7 +63,7 @@ struct record_reader {
 	struct bytes file;
 	size_t at;     /* of the next frame: behind the last good record */
 	uint32_t crc;  /* running */
-	bool any_size; /* only the file limits a record, not RECORD_OLD_LIMIT */
+	bool any_size; /* no RECORD_OLD_LIMIT if a record and its frame agree on the length */
 };
 
 /* The next record, which points into the file. */

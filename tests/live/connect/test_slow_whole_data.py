@@ -2,9 +2,21 @@
 
 import json
 import shutil
+import struct
 import unittest
 
 from harness import SeriesCase, until
+
+
+def frame_with(wal, text):
+    """Returns the offset and the length field of the first frame that contains the text."""
+    at = 0
+    while True:
+        length, = struct.unpack_from("<Q", wal, at)
+        end = at + 8 + length % (1 << 56) + (length >> 56 & 7)
+        if text in wal[at:end]:
+            return at, length
+        at = end
 
 
 class WholeData34(SeriesCase):
@@ -77,6 +89,8 @@ class WholeData34(SeriesCase):
         self.assertIn("etcd before 3.5.5 does not start", text)
         self.assertNotRegex(text, "invalid record header|in part")
         member.start()
+        # etcd 3.5 may log the size error, repair the WAL and start.
+        until(lambda: "ready to serve" in member.log.read_text() or member.process.poll() is not None, "etcd to start or exit")
         member.expect("ready to serve client requests|max entry size limit exceeded")
         starts = "ready to serve" in member.log.read_text()
         member.stop()
@@ -90,13 +104,36 @@ class WholeData34(SeriesCase):
         (member.data / "member/snap/db").unlink()
         self.assert_saves(member, 13)
 
-    def test_a_torn_record_of_11_mb(self):
+    def assert_torn_record_is_predicted(self, file_size):
         member = self.member_with_large_record()
         (member.data / "member/snap/db").unlink()
         with next(member.data.glob("member/wal/*.wal")).open("r+b") as wal:
             wal.truncate(1 << 20)
-            wal.truncate(64_000_000)
+            wal.truncate(file_size)
         self.assertIn("the last record is torn", self.assert_start_is_predicted(member)[2])
+
+    def test_a_torn_record_of_11_mb(self):
+        self.assert_torn_record_is_predicted(64_000_000)
+
+    def test_a_torn_record_that_passes_the_end_of_the_file(self):
+        self.assert_torn_record_is_predicted(1 << 20)
+
+    def test_a_corrupt_length_is_no_large_record(self):
+        member = self.member()
+        for key in "first", "last key":
+            member.fill([key])
+        member.stop()
+        (member.data / "member/snap/db").unlink()
+        with next(member.data.glob("member/wal/*.wal")).open("r+b", buffering=0) as wal:
+            at, length = frame_with(wal.read(1 << 16), b"last key")
+            for bit in 24, 25, 26, 40:
+                wal.seek(at)
+                wal.write(struct.pack("<Q", length ^ 1 << bit))
+                status, text, (file,) = self.verify(member)
+                self.assertEqual(status, 1)
+                self.assertNotRegex(text, "is torn|10 MiB")
+                self.assertRegex(file["starts"], "^not safely")
+                self.assertIn("WARNING", self.etcdscope("open", member.data, "snapshot", "save", "%d.db" % bit)[1])
 
 
 class WholeData35(WholeData34):
