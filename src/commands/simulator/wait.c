@@ -43,8 +43,8 @@ static void reject_time(struct shell *s, struct job *j, const struct parsed *p)
 			     kube_is_on(s->w) ? KUBE_WAIT_MAX_HOURS : WAIT_MAX_HOURS);
 	else
 		command_fail(s, j, STATUS_BAD_ARGS,
-			     "wait needs a duration, leader or quiet, as in `wait 3` (seconds) or "
-			     "`wait 500ms`");
+			     "wait needs a duration%s, as in `wait 3` (seconds) or `wait 500ms`",
+			     command_mode() == IN_CONNECT ? "" : ", leader or quiet");
 }
 
 static void wait_run(struct shell *s, struct job *j, const struct parsed *p)

@@ -15,6 +15,7 @@
 #include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
 #include "kube/components/view.h"
+#include "shell/interpreter/help/real_cluster.h"
 #include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/client/obstacle.h"
 
@@ -257,7 +258,7 @@ static void explain_on_real_cluster(const struct shell *s, struct buf *out)
 	else if (e.call || e.cause.watcher)
 		error_text_explain(e.text, out, "etcdscope ");
 	else if (e.row)
-		buf_printf(out, "%s\nUsage: %s\n", e.text.p, e.row->usage);
+		buf_printf(out, "%s\nUsage: %s\n", e.text.p, help_row_in_mode(e.row).usage);
 	else
 		buf_printf(out,
 			   "%s\nThis error is from etcdscope, not from the cluster: see "

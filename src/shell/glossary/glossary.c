@@ -51,8 +51,6 @@ void word_explain(struct buf *out, const struct word *w)
 {
 	buf_printf(out, "%s\n  ", w->names[0]);
 	say_wrapped(out, w->meaning, 2);
-	if (w->demo)
-		buf_printf(out, "  See demo %d.\n", w->demo);
 }
 
 void words_list(struct buf *out)

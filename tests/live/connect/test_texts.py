@@ -58,6 +58,13 @@ class Texts(Case):
             self.assertIn("--max-mod-rev needs etcd 3.6", text)
             self.assertNotRegex(text, "new --etcd|`(new|save|start|why w1)")
 
+    def test_terms_and_usage_errors_fit_a_real_cluster(self):
+        text = self.pipe(self.member(), "help quorum\nhelp lease\nwait soon\nwhy\nwait --soon\nexport\n")
+        self.assertEqual(text.count("See `etcdscope demo "), 2)
+        self.assertIn("wait needs a duration, as in", text)
+        self.assertIn("`export <file> [--force]`", text)
+        self.assertNotIn("quiet", text)
+
     def test_jobs_lists_a_watcher(self):
         self.assertRegex(self.pipe(self.member(), "watch /watched\njobs\n"), "(?m)^w1 .*/watched")
 

@@ -333,6 +333,15 @@ static void explain_screen_setting(struct buf *out, const struct screen_setting 
 	buf_free(&text);
 }
 
+static void put_term(struct buf *out, const struct word *w)
+{
+	word_explain(out, w);
+	if (w->demo && command_mode() == IN_CONNECT)
+		buf_printf(out, "  See `etcdscope demo %d`.\n", w->demo);
+	else if (w->demo)
+		buf_printf(out, "  See demo %d.\n", w->demo);
+}
+
 void command_help_in(struct command_table table, struct bytes name, struct buf *out,
 		     unsigned version)
 {
@@ -355,7 +364,7 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 	} else if (bytes_is(name, "serve") || bytes_is(name, "ctl")) {
 		buf_puts(out, about_serve);
 	} else if (w && (asked.n || !names_command(table, name))) {
-		word_explain(out, w);
+		put_term(out, w);
 		if (!asked.n && is_command(table, name)) {
 			buf_putc(out, '\n');
 			help_command(table, name, out, version);
@@ -370,7 +379,7 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 		help_command(table, name, out, version);
 		if (w) { /* a term too, such as lease */
 			buf_putc(out, '\n');
-			word_explain(out, w);
+			put_term(out, w);
 		}
 	}
 }

@@ -2,14 +2,17 @@
 
 #include "base/decimal.h"
 #include "base/mistakes.h"
+#include "shell/interpreter/help/real_cluster.h"
 
 enum { FLAGS_IN_ERROR = 6 };
 
 void usage_put_expected(struct buf *out, const struct command_row *row)
 {
-	buf_printf(out, ": expected `%s`", row->usage);
-	if (row->example && strcmp(row->example, row->usage) != 0)
-		buf_printf(out, ", as in `%s`", row->example);
+	struct command_row help = help_row_in_mode(row);
+
+	buf_printf(out, ": expected `%s`", help.usage);
+	if (help.example && strcmp(help.example, help.usage) != 0)
+		buf_printf(out, ", as in `%s`", help.example);
 }
 
 bool usage_reject(struct buf *out, const struct command_row *row, size_t nargs)
