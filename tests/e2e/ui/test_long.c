@@ -27,7 +27,7 @@ static void the_first_frame_comes_before_the_rest(void **state)
 	struct seen *s = open_script("", "");
 
 	(void)state;
-	wait_for(s, "+ steps");
+	wait_for(s, "+: ");
 	press(s, "  ");
 	assert_shows(s, "step 2 of 20000");
 	stop(s);
