@@ -99,20 +99,14 @@ static const struct ended_client *last_renewer(const struct account *a, int64_t 
 	return c;
 }
 
-/* The first background command that renews the lease; NULL if none does. */
-static const struct job *renewing_job(const struct shell *s, int64_t lease)
+bool why_lease_is_renewed(const struct shell *s, int64_t lease)
 {
 	size_t position = 0;
 
 	for (const struct job *j; (j = background_next(s, &position));)
 		if (job_renewed_lease(j) == lease)
-			return j;
-	return NULL;
-}
-
-bool why_lease_is_renewed(const struct shell *s, int64_t lease)
-{
-	return renewing_job(s, lease) != NULL;
+			return true;
+	return false;
 }
 
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease)
@@ -276,64 +270,36 @@ static struct obstacle keep_alive_obstacle(const struct shell *s, int64_t lease)
 	return obstacle;
 }
 
-/* Returns the member that renewed the lease last; 0 if none has since its grant. */
-static unsigned renewing_member(const struct account *a, int64_t lease)
+const struct lease_change *why_last_keep_alive(const struct account *a, int64_t lease)
 {
 	for (const struct lease_change *c = a->leases.newest; c; c = c->previous) {
 		if (c->lease == lease && c->kind == LEASE_CHANGE_KEEP_ALIVE)
-			return c->member;
+			return c;
 		if (c->lease == lease && c->kind == LEASE_CHANGE_GRANT)
 			break;
-	}
-	return 0;
-}
-
-/* A command that renews the lease and is not held up; NULL if there is none. */
-static const struct job *unhindered_renewer(const struct shell *s, int64_t lease)
-{
-	for (size_t i = 0; i < s->bg.n; i++) {
-		const struct job *j = s->bg.v[i];
-
-		if (sends_keep_alives(j, lease) && !why_job_obstacle(s, j).kind)
-			return j->number ? j : renewing_job(s, lease);
 	}
 	return NULL;
 }
 
-bool why_put_kept_alive(struct buf *out, const struct shell *s, const struct lease *lease)
-{
-	const struct job *j = unhindered_renewer(s, lease->id);
-	unsigned member = renewing_member(&s->account, lease->id);
-
-	if (!j || (member && member != world_leader(s->w)))
-		return false;
-	why_put_job_name(out, j);
-	buf_printf(out, " keeps lease %" PRIx64 "%s alive. ", (uint64_t)lease->id,
-		   and_its_keys(lease));
-	return true;
-}
-
-static void put_missing_renewal(struct buf *out, const struct shell *s, int64_t lease)
+static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 {
 	struct obstacle obstacle = keep_alive_obstacle(s, lease);
-	unsigned member = renewing_member(&s->account, lease);
+	const struct lease_change *last = why_last_keep_alive(&s->account, lease);
 
 	if (!why_lease_is_renewed(s, lease)) {
 		buf_puts(out, "No background command renews it. ");
 	} else if (obstacle.kind) {
 		buf_puts(out, "Its latest keep-alive has no response yet. ");
 		why_put_obstacle(out, s->w, obstacle, PRESENT);
-	} else if (member && member != world_leader(s->w)) {
+	} else if (last && last->member != world_leader(s->w)) {
 		buf_printf(out,
 			   "S%u renewed it last, but the new leader, S%u, runs its own countdown. ",
-			   member, world_leader(s->w));
+			   last->member, world_leader(s->w));
+	} else if (last) {
+		buf_puts(out, "A keep-alive last restarted its TTL at ");
+		time_put_clock(out, last->ms);
+		buf_puts(out, ". ");
 	}
-}
-
-void why_put_stopped_countdown(struct buf *out, int64_t lease)
-{
-	buf_printf(out, "No leader counts lease %" PRIx64 " down, so it cannot expire now. ",
-		   (uint64_t)lease);
 }
 
 static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
@@ -342,7 +308,9 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	const struct lease *lease = lessor_find(&m->lessor, id);
 
 	if (!world_leader(s->w) || !lease || lease->expiry_ms == LEASE_NEVER) {
-		why_put_stopped_countdown(out, id);
+		buf_printf(out,
+			   "No leader counts lease %" PRIx64 " down, so it cannot expire now. ",
+			   (uint64_t)id);
 		return;
 	}
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
@@ -352,8 +320,7 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	why_put_skewed_expiry(out, s->w, lease);
 	buf_printf(out, ". Its TTL is %" PRId64 " s, and it has %zu key%s. ", lease->ttl,
 		   lease->keys.n, plural((int64_t)lease->keys.n));
-	if (!why_put_kept_alive(out, s, lease))
-		put_missing_renewal(out, s, id);
+	put_renewer(out, s, id);
 }
 
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)

@@ -171,6 +171,17 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 	return name;
 }
 
+static bool put_stalled(struct buf *out, const struct watch_client *k,
+			const struct watcher_name *name)
+{
+	if (k->stalled)
+		buf_printf(out,
+			   "%s does not read its stream, so its events queue up. "
+			   "`stall %s --off` lets it read. ",
+			   name->subject, name->argument);
+	return k->stalled;
+}
+
 bool why_put_lost_connection(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
 	struct watcher_name name = name_of(s, k);
@@ -178,7 +189,7 @@ bool why_put_lost_connection(struct buf *out, const struct shell *s, const struc
 
 	if (phase == PHASE_CUT)
 		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
-	else if (phase == PHASE_CONNECTING)
+	else if (phase == PHASE_CONNECTING && !put_stalled(out, k, &name))
 		buf_printf(out, "%s %s. ", name.subject,
 			   k->connection.open ? "hears nothing on its connection"
 					      : "has no connection");
@@ -189,6 +200,8 @@ static void put_next_attempt(struct buf *out, const struct world *w, const struc
 {
 	int64_t dial_ms = k->waits_for_leader ? k->dial_ms : k->retry_ms;
 
+	if (k->stalled)
+		return;
 	if (why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT) || k->connection.open ||
 	    dial_ms <= w->now_ms)
 		return;
@@ -237,17 +250,6 @@ static bool put_early(struct buf *out, const struct world *w, const struct watch
 	return true;
 }
 
-static bool put_stalled(struct buf *out, const struct watch_client *k,
-			const struct watcher_name *name)
-{
-	if (k->stalled)
-		buf_printf(out,
-			   "%s does not read its stream, so its events queue up. "
-			   "`stall %s --off` lets it read. ",
-			   name->subject, name->argument);
-	return k->stalled;
-}
-
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
 	struct watcher_name name = name_of(s, k);
@@ -260,8 +262,6 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 		return true;
 	case PHASE_CUT:
 	case PHASE_CONNECTING:
-		if (k->state != WATCH_IS_CUT && put_stalled(out, k, &name))
-			return true;
 		why_put_lost_connection(out, s, k);
 		why_put_reconnection(out, s, k);
 		return true;
@@ -298,6 +298,19 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 	else
 		buf_printf(out, " from revision %" PRId64 ", and is synced. ",
 			   k->from > 0 ? k->from : k->seen + 1);
+}
+
+void why_put_simulated_move(struct buf *out, const struct watch_client *k)
+{
+	if (k->got_again_by_move)
+		buf_puts(out,
+			 "It got an old event because the simulator moved it to a new leader.\n");
+	if (k->lost_delete.by_move)
+		buf_puts(out, "It missed a delete at the compacted revision after the simulator "
+			      "moved it to a new leader.\n");
+	if (k->left_running_member && k->state == WATCH_IS_CANCELED)
+		buf_printf(out, "It had to resume on %s because the simulator moved it there.\n",
+			   address_name(watch_address(k)));
 }
 
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k)

@@ -205,11 +205,10 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
 	}
 	why_end_line(out);
-	if (k && k->got_again_by_move)
-		buf_puts(out, "It got an old event because the simulator moved it to a new "
-			      "leader. " REAL_WATCH_STAYS "\n");
-	if (k)
+	if (k) {
+		why_put_simulated_move(out, k);
 		own_faults_explain_watcher(out, k);
+	}
 	return true;
 }
 

@@ -11,9 +11,6 @@
 #include "base/text.h"
 
 #define RESUMES_EARLY "Until its first event, etcd's client resumes one revision early."
-#define REAL_WATCH_STAYS                                                                           \
-	"A real etcdctl watch stays on its member, and is canceled if that remains without a "     \
-	"leader."
 
 /* A request to explain, with the state that explains it.  Valid until the next event. */
 struct question {
@@ -128,11 +125,8 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end);
 /* Answers `why lease ID`: the time that the lease has left, or how it ended. */
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
-/* Appends that a lease cannot expire for lack of a leader. */
-void why_put_stopped_countdown(struct buf *out, int64_t lease);
-/* Appends which background command keeps a lease alive.  Returns false, and appends nothing, if none
- * does, or if its keep-alives do not reach the leader. */
-bool why_put_kept_alive(struct buf *out, const struct shell *s, const struct lease *lease);
+/* Returns the latest keep-alive that renewed a lease since its grant; NULL if there is none. */
+const struct lease_change *why_last_keep_alive(const struct account *a, int64_t lease);
 /* Follows "5 s left" for a lease of the leader: " on S1's skewed clock, or 10 s of `wait`".  Appends nothing,
  * and returns false, if that clock is right. */
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);
@@ -146,11 +140,13 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 /* Appends why a watcher gets no events.  Returns false, and appends nothing, if it finds no
  * reason. */
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);
-/* Appends that a watcher is disconnected or waits for a connection.  Returns false, and appends nothing,
- * if neither holds. */
+/* Appends the state of a watcher that is disconnected or waits for a connection.  Returns false, and
+ * appends nothing, for any other watcher. */
 bool why_put_lost_connection(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* For such a watcher, appends what prevents a new connection, or what will make one. */
 void why_put_reconnection(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Appends a line for each thing that the simulator's moves have done to a watcher. */
+void why_put_simulated_move(struct buf *out, const struct watch_client *k);
 /* Completes a sentence whose subject is a canceled watcher: " needed revision 2, and ...". */
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing. */

@@ -217,8 +217,12 @@ struct watch_client {
 	 * That is a simplification: a real client would have stayed. */
 	bool left_running_member;
 	bool got_again_by_move; /* the latest repeated event came on such a connection */
-	/* The simulation event at which it last missed a delete that it had yet to see; 0: none. */
-	uint64_t missed_delete_event;
+	/* The latest delete that it missed and had yet to see; all 0 if there is none. */
+	struct {
+		int64_t revision;
+		uint64_t event; /* the simulation event at which it was first missed */
+		bool by_move;	/* such a connection resumed at that revision */
+	} lost_delete;
 	int64_t seen;	    /* last revision received */
 	uint64_t nevents;   /* received since it began */
 	uint64_t nprogress; /* reports of progress likewise */

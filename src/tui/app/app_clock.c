@@ -31,7 +31,7 @@ static bool start_stretch(struct app *a)
 
 	running.clock_runs = true;
 	s.v = &running;
-	if (!s.selection.kind)
+	if (!s.selection.kind && !a->v.rejected[0])
 		commentary_put(&s, &story);
 	bool has_started = player_clock_start(a->p);
 

@@ -585,7 +585,9 @@ static bool reported_leader(const struct claim *c)
 	const struct member *m = member(c, 1);
 	int64_t leader = c->text[3][0] ? c->n[3] : c->n[1];
 
-	return world_member_with_id(c->w, raft_lead(m->raft)) == leader;
+	return world_member_with_id(c->w, raft_lead(m->raft)) == leader &&
+	       (!c->text[4][0] ||
+		server_term(m) == strtoull(c->text[4] + strlen(" in term "), NULL, 10));
 }
 
 static bool is_paused(const struct claim *c)
@@ -642,14 +644,35 @@ static bool was_elected_earlier(const struct claim *c)
 	       server_term(world_member(c->w, own->at)) >= (uint64_t)c->n[2];
 }
 
-/* No entry of this step's command precedes it in the log. */
+/* Whether this step applied a request's entry below the index `end`.  If `revision` is not 0,
+ * the entry must have written it. */
+static bool applied_request_below(const struct claim *c, uint64_t end, int64_t revision)
+{
+	struct claim entry = *c;
+
+	for (uint64_t i = newest(c->f->before)->applied + 1; i < end; i++) {
+		entry.n[1] = (int64_t)i;
+		if (revision ? entry_wrote_revision(&entry, revision)
+			     : committed_request(c->w, entry.n[1]) != NULL)
+			return true;
+	}
+	return false;
+}
+
+static bool was_committed_late(const struct claim *c)
+{
+	return applied_request_below(c, newest(c->w)->applied + 1, 0);
+}
+
 static bool was_committed_earlier(const struct claim *c)
 {
 	const struct call *own = new_success(c);
 
-	if (!own || (own->progress.index && own->progress.index <= (uint64_t)c->n[1]))
+	if (!own)
 		return false;
-	return entry_is_committed(c) && (!c->n[3] || entry_wrote_revision(c, c->n[3]));
+	uint64_t end = own->progress.index ? own->progress.index : newest(c->w)->applied + 1;
+
+	return applied_request_below(c, end, c->n[2]);
 }
 
 /* A paused leader learns late that it has been replaced. */
@@ -1087,7 +1110,7 @@ static bool lease_was_kept_alive(const struct claim *c)
 
 	if (!now || (old && old->expiry_ms == now->expiry_ms))
 		return false;
-	return now->expiry_ms > server_clock_ms(m, c->w->now_ms) && !now->keys.n == !c->text[2][0];
+	return now->expiry_ms > server_clock_ms(m, c->w->now_ms);
 }
 
 static bool nobody_counts_lease(const struct claim *c)
@@ -1095,7 +1118,7 @@ static bool nobody_counts_lease(const struct claim *c)
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
 		if (runs(world_member(c->w, i)) && world_member(c->w, i)->lessor.primary)
 			return false;
-	return lease_remains(c);
+	return true;
 }
 
 static bool is_new_background_command(const struct claim *c)
@@ -1163,7 +1186,7 @@ static const struct {
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now, so a new request can succeed", leads},
-    {"S" N " reports that (it|S" N ") leads$", reported_leader},
+    {"S" N " reports that (it|S" N ") leads( in term [0-9]+)?$", reported_leader},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},
     {"w" N " got no event: it waits for revision " N, watcher_is_early},
@@ -1216,16 +1239,17 @@ static const struct {
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
     {"Revision [0-9]+ is from before w" N " started", got_old_event_from_etcd},
     {"The simulator moved w" N "( and [0-9]+ other watchers?)? to S" N, followed_leader},
-    {"The simulator's move made w" N " get the old revision " N, got_old_event_by_move},
+    {"w" N " got an old event, of revision " N, got_old_event_by_move},
     {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
-    {"r[0-9]+ keeps lease " ID "( and its keys?)? alive", lease_was_kept_alive},
-    {"No leader counts lease " ID " down", nobody_counts_lease},
+    {"Keep-alives restarted the TTL of leases? " ID, lease_was_kept_alive},
+    {"The client reports an expiry, but lease " ID " still exists", lease_remains},
+    {"Without a leader, no lease can expire", nobody_counts_lease},
     {"The command keeps renewing it in the background, as r" N ", until `interrupt r" N,
      is_new_background_command},
     {"Earlier, S" N " became the leader in term " N, was_elected_earlier},
-    {"The failed `[^`]*` was committed after all, before this request, as entry " N
-     "( and revision " N ")?$",
+    {"The failed `[^`]*` was committed after all, before this request(, as revision " N ")?$",
      was_committed_earlier},
+    {"The failed `[^`]*` was committed after all$", was_committed_late},
     {"There was no such key to delete", deleted_nothing},
     {"S" N " read " KEY " at the past revision " N "(.*)", read_was_of_past},
     {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
@@ -1310,8 +1334,8 @@ static const struct {
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
-    /* These are rules of etcd, not claims about the session. */
-    {"(A real etcdctl watch stays|Each keep-alive restarts|Old versions stay readable)", NULL},
+    /* This is a rule of etcd, not a claim about the session. */
+    {"Old versions stay readable", NULL},
     /* These repeat the command. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     /* These add to the sentence before them. */

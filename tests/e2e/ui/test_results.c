@@ -117,7 +117,7 @@ static void a_wait_tells_what_holds_a_background_command(void **state)
 	     {"r1 is waiting", "(S3 down, link to S2 cut)"},
 	     NULL},
 	    {"lease grant 8; lease keep-alive 1 &; kill S3; wait 5",
-	     {"r2 keeps lease 1 alive"},
+	     {"Keep-alives restarted the TTL of lease 1"},
 	     "waiting"},
 	    {0}};
 

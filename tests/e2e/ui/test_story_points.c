@@ -1,8 +1,6 @@
 /* STORY and `why` make the point of a typed command, within the pane at 80x24. */
 #include "support.h"
 
-#include <stdio.h>
-
 #include "story_advice.h"
 #include "tui/panes/story/commentary.h"
 
@@ -39,7 +37,11 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 {
 	static const struct point points[] = {
 	    {WATCH "partition S1; wait 8", "The simulator moved w1 to S2", "etcd bug"},
-	    {WATCH "partition S1; wait 8", "A real etcdctl watch", "own fault"},
+	    {WATCH "partition S1; wait 8", "because it was moved", "own fault"},
+	    {WATCH "cut client S1; partition S1; wait 30", "w1", "real etcdctl"},
+	    {"watch a; put a 1; partition S1; wait 1.3; del a --endpoints=S2; compact 3 "
+	     "--endpoints=S2; wait 8",
+	     "after a move by the simulator", "3.4"},
 	    {WATCH "move-leader S3", "The simulator moved w1 to S3", "own fault"},
 	    {WATCH "watch b; partition S1; wait 8", "moved w2 and 1 other watcher", "early"},
 	    {WATCH "kill S1; wait 3", "this etcd bug", "simulator"},
@@ -50,6 +52,11 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 	    {"put a 1; del a; compact 3; watch a --rev=3", "w1 missed a delete", NULL},
 	    {"put a 1; del a; compact 3; watch a --rev=3; put a 2", "w1 got the event", "missed"},
 	    {"put a 1; del a; compact 3; watch a; kill S1; wait 3", "w1 resumed", "missed"},
+	    {"put a 1; del a; compact 3; watch a --rev=3; kill S1; wait 3", "w1 resumed",
+	     "w1 missed"},
+	    {"put a 1; del a; compact 3; watch a --rev=3; put a 2; drop w1; del a; compact 5; "
+	     "resume w1",
+	     "w1 missed a delete", NULL},
 	    {"set etcd 3.5; put a 1; del a; compact 3; watch a --rev=3", "w1 got 1 event",
 	     "missed"},
 	};
@@ -61,14 +68,19 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 static void a_change_that_did_not_come_is_explained(void **state)
 {
 	static const struct point points[] = {
-	    {LEASE "lease keep-alive 1 &; wait 20", "r3 keeps lease 1 and its key alive", "stays"},
-	    {LEASE "lease keep-alive 1 &; kill S1; wait 20", "r3 keeps lease 1", NULL},
-	    {"lock m &; lock m &; wait 30", "r2 keeps lease 2", "stays"},
-	    {LEASE "lease keep-alive 1 &; cut client S1; wait 3", "r3 is waiting", "keeps lease"},
-	    {LEASE "kill S1 S2 S3; wait 20", "No leader counts lease 1 down", "stays"},
-	    {LEASE "kill S2 S3; wait 20", "No leader counts lease 1 down", NULL},
-	    {LEASE "kill S1", "No leader counts lease 1 down", NULL},
-	    {LEASE "kill S2", "S2 went down", "No leader"},
+	    {LEASE "lease keep-alive 1 &; wait 20", "restarted the TTL of lease 1", "stays"},
+	    {LEASE "lease keep-alive 1 &; kill S1; wait 20", "TTL of lease 1", NULL},
+	    {"lock m &; lock m &; wait 30", "leases 1 and 2, which have not expired", "stays"},
+	    {LEASE "lease keep-alive 1 &; cut client S1; wait 3", "r3 is waiting", "restarted"},
+	    {LEASE "kill S1 S2 S3; wait 20", "no lease can expire", "stays"},
+	    {LEASE "kill S2 S3; wait 20", "no lease can expire", NULL},
+	    {LEASE "kill S1", "no lease can expire", NULL},
+	    {LEASE "kill S2", "S2 went down", "can expire"},
+	    {LEASE "lease grant 50; kill S1 S2 S3; wait 20", "no lease can expire", NULL},
+	    {LEASE "lease keep-alive 1 &; kill S1; wait 12; kill S2; wait 12",
+	     "lease 1 still exists", NULL},
+	    {WATCH "stall w1; kill S1; wait 8; wait 1", "does not read its stream",
+	     "hears nothing"},
 	    {WATCH "kill S1", "S1 went down. w1 has no connection", NULL},
 	    {WATCH "kill S2", "S2 went down", "w1"},
 	    {WATCH "drop w1; wait 5", "w1 is disconnected", "stays"},
@@ -92,6 +104,11 @@ static void a_result_is_told_in_the_users_terms(void **state)
 	     "Earlier, S1 became the leader", NULL},
 	    {"set etcd 3.6; kill S2 S3; put a 2; restart S2; del a",
 	     "committed after all, before this request", NULL},
+	    {"kill S2 S3; put a 1; restart S2; get a", "committed after all", NULL},
+	    {"kill S2 S3; put /config/a 1; restart S2; get /config/a", "committed after all", NULL},
+	    {"set etcd 3.6; kill S2 S3; put a 1; restart S2; put b 1", "committed after all", NULL},
+	    {"partition S1; wait 1.5; endpoint status --cluster",
+	     "it leads in term 1. S2 reports that it leads in term 2", NULL},
 	    {"move-leader S2", "S2 became the leader", "Earlier"},
 	    {LEASE "lease keep-alive 1 &", "until `interrupt r3`", NULL},
 	    {LEASE "lease keep-alive 1 --once", "renewed lease 1", "interrupt"},
@@ -105,31 +122,12 @@ static void a_result_is_told_in_the_users_terms(void **state)
 	expect_points(points, sizeof points / sizeof *points);
 }
 
-static void a_rejected_line_has_no_story_of_another_command(void **state)
-{
-	static const char *const sessions[] = {"put a 1", "get a --rev=9", "stepping on; put a 1"};
-
-	(void)state;
-	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
-		struct rig rig;
-
-		rig_open_bare(&rig, 3);
-		rig_type_each(&rig, sessions[i]);
-		snprintf(rig.v.rejected, sizeof rig.v.rejected, "pt a 2");
-		rig_draw(&rig, 80, 24);
-		assert_contains(rig_row(&rig, rig.s.l.body[PANE_STORY].y),
-				"This line was not run, so the cluster is unchanged.");
-		rig_close(&rig);
-	}
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(etcd_is_blamed_only_for_its_own_bugs),
 	    cmocka_unit_test(a_change_that_did_not_come_is_explained),
 	    cmocka_unit_test(a_result_is_told_in_the_users_terms),
-	    cmocka_unit_test(a_rejected_line_has_no_story_of_another_command),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -436,6 +436,42 @@ static void overlays_open_and_close(void **state)
 	stop(s);
 }
 
+static void a_rejected_line_has_no_story_of_another_command(void **state)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":lease grant 500\r");
+	press(s, "put a 1 --lease=1\r");
+	assert_shows(s, "Entry 3 was committed");
+	press(s, "pt\r");
+	assert_shows(s, "This line was not run");
+	press(s, "\033");
+	press(s, "a"); /* starts the clock */
+	assert_false(shows(s, "Entry 3 was committed"));
+	press(s, ":why\r");
+	assert_shows(s, "There is no error from the cluster to explain");
+	stop(s);
+}
+
+static void a_rejected_line_keeps_the_narration(void **state)
+{
+	struct seen *s = start(80, 24, demo1);
+	char narration[64];
+
+	(void)state;
+	sync_screen(s);
+	press(s, " ");
+	assert_shows(s, "STORY");
+	assert_int_equal(sscanf(strstr(screen_text(s), "STORY"), "%*[^\n] %63[^\n]", narration), 1);
+	press(s, ":pt\r");
+	assert_shows(s, "did you mean put?");
+	assert_shows(s, narration);
+	assert_false(shows(s, "This line was not run"));
+	stop(s);
+}
+
 /* Arrow keys are never taken for ESC and letters, however they come in. */
 static void arrows_in_pieces(void **state)
 {
@@ -959,6 +995,8 @@ int main(void)
 	    cmocka_unit_test(words_of_keys_are_commands),
 	    cmocka_unit_test(a_slip_leaves_the_line_open),
 	    cmocka_unit_test(q_closes_what_lies_on_top),
+	    cmocka_unit_test(a_rejected_line_has_no_story_of_another_command),
+	    cmocka_unit_test(a_rejected_line_keeps_the_narration),
 	    cmocka_unit_test(hang_up),
 	};
 

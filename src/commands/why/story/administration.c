@@ -163,7 +163,16 @@ static void tell_members(struct narrator *n, unsigned members, const char *one, 
 	buf_printf(n->out, " %s. ", members & (members - 1) ? several : one);
 }
 
-/* The term of a status may be older than its leader, so it is left out. */
+/* A status has the term of the last applied entry, which may be from before the election. */
+static void put_own_lead(struct buf *out, const struct member *m,
+			 const struct member_status *status)
+{
+	buf_printf(out, "S%u reports that it leads", m->number);
+	if (status->raft_term == server_term(m))
+		buf_printf(out, " in term %" PRIu64, status->raft_term);
+	buf_puts(out, ". ");
+}
+
 static void tell_leaders(struct narrator *n, const struct survey *s)
 {
 	unsigned leaderless = 0, named = 0;
@@ -178,7 +187,7 @@ static void tell_leaders(struct narrator *n, const struct survey *s)
 			continue;
 		named |= 1U << leader;
 		if (s->of[leader] && s->of[leader]->status->leader == status->leader)
-			buf_printf(n->out, "S%u reports that it leads. ", leader);
+			put_own_lead(n->out, world_member(n->w, leader), s->of[leader]->status);
 		else
 			buf_printf(n->out, "S%u reports that S%u leads. ", i, leader);
 	}

@@ -5,8 +5,10 @@
 #include "commands/etcdctl/recipe.h"
 #include "commands/why/last_error.h"
 #include "commands/why/story/sentences.h"
+#include "commands/why/unapplied_expiry.h"
 #include "shell/interpreter/background.h"
 #include "shell/output/locks.h"
+#include "sim/cluster/client/obstacle.h"
 
 /* The clients with one kind of result. */
 struct client_group {
@@ -160,6 +162,19 @@ static void put_label(struct narrator *n, const struct client_result *r)
 	buf_puts(n->out, ": ");
 }
 
+/* The client reports an expiry, so the correction is told even if its cause has no room. */
+static void tell_unrenewed_lease(struct narrator *n, int64_t lease)
+{
+	why_put_unrenewed_lease(n->out, n->sh, lease);
+	n->told.outage = true;
+	if (narrator_offer(n) || unapplied_expiry_of(n->sh, lease))
+		return;
+	if (lessor_find(&most_applied_member(n->w)->lessor, lease))
+		buf_printf(n->out,
+			   "The client reports an expiry, but lease %" PRIx64 " still exists. ",
+			   (uint64_t)lease);
+}
+
 static void tell_lost_lease(struct narrator *n, const struct client_result *r)
 {
 	struct lease_end end = lease_history_end(&n->account->leases, r->lost_lease, 0);
@@ -174,8 +189,7 @@ static void tell_lost_lease(struct narrator *n, const struct client_result *r)
 	if (is_new_expiry || r->lost_lease == n->told.lease)
 		return;
 	if (!why_put_lease_end(n->out, n->account, r->lost_lease, 0)) {
-		why_put_unrenewed_lease(n->out, n->sh, r->lost_lease);
-		n->told.outage = true;
+		tell_unrenewed_lease(n, r->lost_lease);
 	} else if (!n->told.lease) {
 		n->told.lease = r->lost_lease;
 	}

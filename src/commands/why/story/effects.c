@@ -229,6 +229,13 @@ static bool is_told_elsewhere(const struct narrator *n, const struct call *failu
 	       (n->is_for_why && failure->id == n->sh->explanation.call);
 }
 
+static void put_late_commit(struct buf *out, const struct call *failure)
+{
+	buf_puts(out, "The failed ");
+	put_request(out, failure->req);
+	buf_puts(out, " was committed after all");
+}
+
 static void tell_late_commit(struct narrator *n)
 {
 	const struct trace_record *r = account_effect(n->account, EFFECT_LATE_COMMIT);
@@ -239,22 +246,27 @@ static void tell_late_commit(struct narrator *n)
 		return;
 	bool is_earlier = precedes_success(n, r);
 
-	buf_puts(n->out, "The failed ");
-	put_request(n->out, failure->req);
-	buf_printf(n->out, " was committed after all, %sas entry %" PRIu64,
-		   is_earlier ? "before this request, " : "", r->apply.index);
+	put_late_commit(n->out, failure);
+	if (is_earlier)
+		buf_puts(n->out, ", before this request");
+	else
+		buf_printf(n->out, ", as entry %" PRIu64, r->apply.index);
 	if (r->apply.revision_after == r->apply.revision_before ||
 	    failure->progress.result_is_uncertain) {
 		buf_puts(n->out, ". ");
 	} else if (is_earlier) { /* the command's own result has taken most of the room */
-		buf_printf(n->out, " and revision %" PRId64 ". ", r->apply.revision_after);
+		buf_printf(n->out, ", as revision %" PRId64 ". ", r->apply.revision_after);
 		n->told.revision = max_i64(n->told.revision, r->apply.revision_after);
 	} else {
 		buf_printf(n->out, " and revision %" PRId64, r->apply.revision_after);
 		tell_revision_content(n, &world_member(n->w, r->member)->store,
 				      r->apply.revision_after);
 	}
-	if (n->account->command.effects[EFFECT_LATE_COMMIT].count > 1)
+	if (!narrator_offer(n)) { /* the fact matters more than its numbers */
+		put_late_commit(n->out, failure);
+		buf_puts(n->out, ". ");
+	}
+	if (narrator_offer(n) && n->account->command.effects[EFFECT_LATE_COMMIT].count > 1)
 		buf_puts(n->out, "It is not the only failed write that was committed. ");
 }
 

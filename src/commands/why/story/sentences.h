@@ -97,9 +97,9 @@ bool tell_endpoint_survey(struct narrator *n);
 void tell_without_request(struct narrator *n);
 
 /* watchers.c */
-/* Accepts a sentence for the watchers that a bug of the simulated release has cost a delete event. */
+/* Accepts a sentence for the watchers that missed a delete at the compacted revision. */
 void tell_missed_deletes(struct narrator *n);
-/* Tells which watchers the simulator has moved off a running member, and what a real one does. */
+/* Tells which watchers the simulator has moved off a running member. */
 void tell_simulated_move(struct narrator *n);
 /* Tells which other watcher has connected again. */
 void tell_resume(struct narrator *n);
@@ -109,9 +109,9 @@ void tell_events(struct narrator *n);
 void tell_missed_events(struct narrator *n);
 
 /* unchanged.c.  These tell something only after a `wait` or a fault. */
-/* Tells which leases were kept alive. */
+/* Tells which leases keep-alives have renewed. */
 void tell_renewed_leases(struct narrator *n);
-/* Tells that no leader counts a lease down. */
+/* Tells that no lease can expire, if there is no leader. */
 void tell_stopped_countdown(struct narrator *n);
 /* Tells which watchers have no connection. */
 void tell_lost_connections(struct narrator *n);

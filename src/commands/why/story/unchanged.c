@@ -1,4 +1,6 @@
 /* Why a lease has not expired, or a watcher gets no events, after a `wait` or a fault (sentences.h). */
+#include <inttypes.h>
+
 #include "commands/simulator/rows.h"
 #include "commands/why/story/sentences.h"
 #include "commands/why/unapplied_expiry.h"
@@ -16,45 +18,48 @@ static bool follows_wait_or_fault(const struct narrator *n)
 
 /* ---- leases ---- */
 
-static bool was_renewed(const struct account *a, int64_t lease)
+/* Whether the present leader renewed a background command's lease during the command. */
+static bool was_renewed(const struct narrator *n, int64_t lease)
 {
-	const struct lease_change *c = a->leases.newest;
+	if (!why_lease_is_renewed(n->sh, lease))
+		return false;
+	const struct lease_change *last = why_last_keep_alive(n->account, lease);
 
-	for (; c && c->event > a->command.start_event; c = c->previous)
-		if (c->kind == LEASE_CHANGE_KEEP_ALIVE && c->lease == lease)
-			return true;
-	return false;
+	return last && last->event > n->account->command.start_event &&
+	       last->member == world_leader(n->w);
 }
 
 void tell_renewed_leases(struct narrator *n)
 {
 	const struct lessor *lessor = &most_applied_member(n->w)->lessor;
-	size_t named = 0;
+	int64_t renewed[CLIENTS_READ];
+	size_t count = 0;
 
 	if (!follows_wait_or_fault(n))
 		return;
-	for (size_t i = 0; i < lessor->leases.n && i < CLIENTS_READ && named < NAMED_RESULTS; i++) {
-		const struct lease *lease = lessor->leases.v[i];
+	for (size_t i = 0; i < lessor->leases.n && i < CLIENTS_READ; i++) {
+		int64_t lease = lessor->leases.v[i]->id;
 
-		if (was_renewed(n->account, lease->id) && !unapplied_expiry_of(n->sh, lease->id) &&
-		    why_put_kept_alive(n->out, n->sh, lease))
-			named += narrator_offer(n);
+		if (was_renewed(n, lease) && !unapplied_expiry_of(n->sh, lease))
+			renewed[count++] = lease;
 	}
-	if (named)
-		buf_puts(n->out, "Each keep-alive restarts the TTL. ");
+	if (!count)
+		return;
+	buf_printf(n->out, "Keep-alives restarted the TTL of lease%s ", plural((int64_t)count));
+	for (size_t i = 0; i < count && i < NAMED_RESULTS; i++)
+		buf_printf(n->out, "%s%" PRIx64, list_separator(i, count), (uint64_t)renewed[i]);
+	buf_printf(n->out, "%s, which %s not expired. ", count > NAMED_RESULTS ? " and others" : "",
+		   count > 1 ? "have" : "has");
 }
 
-/* One lease stands for all.  Kubernetes always has leases, which the user is not waiting for. */
+/* Kubernetes always has leases, which the user is not waiting for. */
 void tell_stopped_countdown(struct narrator *n)
 {
-	const struct lessor *lessor = &most_applied_member(n->w)->lessor;
-
-	if (!follows_wait_or_fault(n) || !lessor->leases.n || kube_is_on(n->w))
+	if (!follows_wait_or_fault(n) || world_leader(n->w) || kube_is_on(n->w))
 		return;
-	int64_t lease = lessor->leases.v[lessor->leases.n - 1]->id;
-
-	if (!world_leader(n->w) && !unapplied_expiry_of(n->sh, lease))
-		why_put_stopped_countdown(n->out, lease);
+	if (most_applied_member(n->w)->lessor.leases.n &&
+	    !unapplied_expiries_find(n->sh, 0, 0).pending.count)
+		buf_puts(n->out, "Without a leader, no lease can expire. ");
 }
 
 /* ---- watchers ---- */

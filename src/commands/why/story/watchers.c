@@ -63,8 +63,6 @@ void tell_simulated_move(struct narrator *n)
 	buf_puts(n->out, "The simulator moved ");
 	put_affected(n->out, moved);
 	buf_printf(n->out, " to %s. ", address_name(watch_address(moved.last)));
-	if (narrator_offer(n))
-		buf_puts(n->out, REAL_WATCH_STAYS " ");
 }
 
 void tell_resume(struct narrator *n)
@@ -114,8 +112,8 @@ void tell_events(struct narrator *n)
 
 	if (is_old && k->got_again_by_move && d->first_revision == d->last_revision) {
 		buf_printf(n->out,
-			   "The simulator's move made w%" PRIu32 " get the old revision %" PRId64
-			   ". ",
+			   "w%" PRIu32 " got an old event, of revision %" PRId64
+			   ", because it was moved. ",
 			   k->number, d->first_revision);
 		return;
 	}
@@ -168,7 +166,7 @@ void tell_missed_events(struct narrator *n)
 
 static bool has_missed_delete(const struct watch_client *k, uint64_t start_event)
 {
-	return k->missed_delete_event > start_event;
+	return k->lost_delete.event > start_event;
 }
 
 void tell_missed_deletes(struct narrator *n)
@@ -178,9 +176,12 @@ void tell_missed_deletes(struct narrator *n)
 	if (!missed.count || n->is_for_why)
 		return;
 	put_affected(n->out, missed);
-	buf_printf(n->out,
-		   " missed a delete at the compacted revision, and got no error: `why w%" PRIu32
-		   "` explains this bug of etcd 3.4. ",
-		   missed.last->number);
+	buf_puts(n->out, " missed a delete at the compacted revision");
+	if (missed.last->lost_delete.by_move)
+		buf_puts(n->out, ", after a move by the simulator. ");
+	else
+		buf_printf(n->out,
+			   ", and got no error: `why w%" PRIu32 "` explains this bug of etcd 3.4. ",
+			   missed.last->number);
 	narrator_accept(n);
 }

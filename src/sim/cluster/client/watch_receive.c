@@ -81,6 +81,15 @@ static bool misses_delete(const struct watcher *x, const struct mvcc *store)
 	return false;
 }
 
+static void note_lost_delete(const struct world *w, struct watch_client *c, int64_t revision)
+{
+	if (c->seen >= revision || c->lost_delete.revision == revision)
+		return;
+	c->lost_delete.revision = revision;
+	c->lost_delete.event = w->events;
+	c->lost_delete.by_move = c->left_running_member && c->from == revision;
+}
+
 void watch_client_note_missed_deletes(struct world *w, const struct member *m)
 {
 	const struct agenda *unsynced = &m->watchable.unsynced;
@@ -91,8 +100,7 @@ void watch_client_note_missed_deletes(struct world *w, const struct member *m)
 		if (!c || !misses_delete(watchable_find(&m->watchable, stream), &m->store))
 			continue;
 		c->missed_delete = true;
-		if (c->seen < m->store.compact_rev)
-			c->missed_delete_event = w->events;
+		note_lost_delete(w, c, m->store.compact_rev);
 	}
 }
 
