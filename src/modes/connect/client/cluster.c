@@ -155,15 +155,34 @@ static struct remote_member *dialed_at(struct remote *r, const char *url)
 	return NULL;
 }
 
+/* Endpoints with one ID may be separate processes, and a list describes the one that sent it.
+ * Returns that one, else the first that responds, else the first; NULL if none has the ID. */
+static struct remote_member *member_with_id(struct remote *r, uint64_t id,
+					    const struct channel *sender)
+{
+	struct remote_member *found = NULL;
+
+	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
+		if (m->id != id)
+			continue;
+		if (m->channel == sender)
+			return m;
+		if (!found || (remote_is_responsive(r, m) && !remote_is_responsive(r, found)))
+			found = m;
+	}
+	return found;
+}
+
 /* Several members may advertise one URL, so it identifies only an endpoint whose ID is unknown.
  * A proxy lists itself with the ID 0. */
-static struct remote_member *find_member(struct remote *r, const struct member_info *info)
+static struct remote_member *find_member(struct remote *r, const struct member_info *info,
+					 const struct channel *sender)
 {
 	struct remote_member *at_url = dialed_at(r, info->client_url);
+	struct remote_member *known = info->id ? member_with_id(r, info->id, sender) : r->members;
 
-	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
-		if (m->id == info->id || !info->id)
-			return m;
+	if (known)
+		return known;
 	if (at_url && !at_url->id)
 		return at_url;
 	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
@@ -203,6 +222,8 @@ static void drop_removed(struct remote *r, const struct member_info *list, size_
 	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
 		m->listed = false;
 		m->removed = n && m->id && !is_listed(list, n, m->id);
+		if (!m->removed) /* the list may now name another endpoint with this ID */
+			m->name = NULL;
 		if (m < r->members + r->ngiven || (m->channel && !m->removed))
 			continue;
 		close_member(m);
@@ -212,11 +233,12 @@ static void drop_removed(struct remote *r, const struct member_info *list, size_
 		r->nmembers--;
 }
 
-static void take_members(struct remote *r, const struct member_info *list, size_t n)
+static void take_members(struct remote *r, const struct member_info *list, size_t n,
+			 const struct channel *sender)
 {
 	drop_removed(r, list, n);
 	for (const struct member_info *info = list; n--; info++) {
-		struct remote_member *m = find_member(r, info);
+		struct remote_member *m = find_member(r, info, sender);
 		if (!m)
 			continue;
 		if (!m->heard_ms)
@@ -240,7 +262,8 @@ static void poll_members(struct remote *r)
 		return;
 	r->listed_ms = r->now_ms;
 	if (!response->error)
-		take_members(r, response->member_list.members, response->member_list.n);
+		take_members(r, response->member_list.members, response->member_list.n,
+			     r->listing.channel);
 }
 
 static bool has_shared_id(const struct remote *r, const struct remote_member *m)

@@ -294,6 +294,7 @@ static struct response *send_request(struct remote *r, struct remote_call *call)
 	if (!channel || !token || r->fatal.n)
 		return NULL;
 	call->generation = channel->generation;
+	call->channel = channel;
 	call->anonymous = !call->token && !r->token;
 	call->stream = remote_send(r, channel, (struct call_metadata){token, call->needs_leader},
 				   call->request, NULL);

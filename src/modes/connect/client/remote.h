@@ -20,6 +20,8 @@ struct remote_call {
 
 	int64_t start_ms;
 	struct channel_stream *stream;
+	/* Where it was sent.  Only compare it, because the channel may have been freed. */
+	const struct channel *channel;
 	unsigned login;	      /* remote.logins when it was sent */
 	unsigned generation;  /* of its channel, when it was sent */
 	unsigned refusals;    /* by the server, each before it processed the request */
