@@ -309,9 +309,8 @@ static bool pass_damage(struct disk_log *l, enum record_result got)
 			     damage_text(got), l->reader.at);
 	else if (l->torn)
 		notes_damage(l->notes,
-			     "%s, byte %zu: the last record is torn, which a crash can cause; etcd "
-			     "truncates it at start-up",
-			     name, at);
+			     "%s, byte %zu: the last record is torn, which a crash can cause%s",
+			     name, at, l->large_segment ? "" : "; etcd truncates it at start-up");
 	else
 		notes_damage(l->notes, "%s, byte %zu: %s; no later record is readable", name, at,
 			     damage_text(got));

@@ -31,11 +31,13 @@ static const struct known_error rows[] = {
 			  "{wal: |[wal] |<^>}max entry size limit exceeded<file>, recBytes: <~>, "
 			  "fileSize(<~>) - offset(<~>) - padBytes(<~>) = entryLimit("),
      .unless = "repaired wal",
-     .cause = "A WAL record has an impossible length. The last WAL file was truncated, often by a "
-	      "full disk. Older releases also reject a valid record above 10 MiB.",
+     .cause = "A WAL record is longer than etcd accepts. Before 3.5.5, etcd rejects any record of "
+	      "10 MiB or more, even a valid one. From 3.5.5 on, it rejects a record that passes "
+	      "the end of its file, as when a full disk has truncated the file.",
      .commands = {CHECK_DATA_DIR, "df -h DATA_DIR"},
-     .fix = "Free disk space, copy the data directory, and start the newest patch release, which "
-	    "repairs a truncated last record. If it does not start or writes time out, " KEEP_FILES,
+     .fix = "Copy the data directory. If the file is truncated, free disk space and start the "
+	    "newest patch release, which repairs the last record. If etcd does not start or writes "
+	    "time out, " KEEP_FILES,
      .topic = TOPIC_REPLACE,
      .severity = SEVERITY_FATAL,
      .demos = {30, 22}},
