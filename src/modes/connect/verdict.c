@@ -24,6 +24,14 @@ static const struct known_error split_brain = {
     .commands = {"etcdctl --endpoints=A member list  # and B and C, each alone", CHECK_COMPARE},
     .topic = TOPIC_RECONCILE};
 
+static const struct known_error silent_endpoint = {
+    .cause = "The verdict counts only the members in the member list. A silent endpoint may be a "
+	     "wrong address, "
+	     "a member's second address, or that of a removed member. After --force-new-cluster or "
+	     "separate "
+	     "restores, its data directory may have writes that this cluster lacks.",
+    .commands = {"etcdctl member list", CHECK_COMPARE}};
+
 static const struct known_error unknown_cause = {
     .cause = "`show story` says what was seen, and `etcdscope why LOG` explains a member's log. If "
 	     "a running member does not serve or may have diverged, members may have restarted "
@@ -33,6 +41,8 @@ static const struct known_error unknown_cause = {
 static const struct known_error *error_of(const struct observation *o, enum health health)
 {
 	switch (health) {
+	case HEALTH_GOOD:
+		return &silent_endpoint;
 	case HEALTH_NO_SPACE:
 		return error_with_title("etcdserver: mvcc: database space exceeded");
 	case HEALTH_CORRUPT:
@@ -74,19 +84,30 @@ static void put_divergence(struct buf *out, const struct observation *o, enum he
 	buf_free(&text);
 }
 
+static void put_silent_endpoints(struct buf *out, const struct observation *o)
+{
+	for (unsigned i = 0; i < o->nsilent_endpoints; i++) {
+		buf_puts(out, "  ");
+		text_safe(out, bytes_of(o->silent_endpoints[i]), false);
+		buf_puts(out, " does not respond.\n");
+	}
+}
+
 bool verdict_explain(const struct observation *o, struct buf *out)
 {
 	struct buf verdict = {0};
 	enum health health = health_put_verdict(&verdict, o);
+	bool needs_explanation = health != HEALTH_GOOD || o->nsilent_endpoints;
 
-	if (health != HEALTH_GOOD) {
+	if (needs_explanation) {
 		text_safe(out, buf_bytes(&verdict), false);
 		buf_putc(out, '\n');
+		put_silent_endpoints(out, o);
 		put_divergence(out, o, health);
 		if (o->conflict)
 			put_paragraph(out, bytes_of(o->conflict_facts));
 		say_advice(out, error_of(o, health), "etcdscope ");
 	}
 	buf_free(&verdict);
-	return health != HEALTH_GOOD;
+	return needs_explanation;
 }

@@ -4,7 +4,8 @@
 
 #include "tui/model/observation.h"
 
-/* Appends the verdict with its cause and fix.  False: the cluster is healthy, and out is unchanged. */
+/* Appends the verdict with its cause and fix.  Returns false, and appends nothing, if the cluster is
+ * healthy and all given endpoints respond. */
 bool verdict_explain(const struct observation *o, struct buf *out);
 
 #endif

@@ -162,5 +162,8 @@ enum health health_put_verdict(struct buf *out, const struct observation *o)
 	}
 	buf_printf(out, "healthy%s %u of %u member%s", c.not_dialed ? ", as seen from" : ":",
 		   c.responding, c.members, c.members == 1 ? "" : "s");
+	if (o->nsilent_endpoints)
+		buf_printf(out, "; %u %s not respond", o->nsilent_endpoints,
+			   o->nsilent_endpoints == 1 ? "endpoint does" : "endpoints do");
 	return HEALTH_GOOD;
 }

@@ -70,6 +70,9 @@ struct observation {
 
 	struct observed_member members[MEMBERS_MAX];
 	unsigned nmembers;
+	/* The URLs of the given endpoints that do not respond and stand for no listed member. */
+	const char *silent_endpoints[MEMBERS_MAX];
+	unsigned nsilent_endpoints;
 	/* If the endpoints do not respond as one cluster: a clause that says how, and sentences with two
 	 * of their responses.  Otherwise both are NULL.  Names are not escaped. */
 	const char *conflict, *conflict_facts;

@@ -39,6 +39,15 @@ class Split34(SeriesCase):
             member.fill([member.name])
         self.assert_why(members, SHARED_ID + ".*the name m1 .*the name m2 ")
         self.assertIn("--initial-cluster makes a cluster of one member", self.topic("restore-snapshot"))
+        session = self.connect(members, "--plain", "--dial-timeout=60s")
+        session.expect("Verdict: " + SHARED_ID)
+        for member in members[:2]:
+            end_process(member.process)
+        session.expect("Verdict: healthy: 1 of 1 member; 2 endpoints do not respond")
+        self.assertNotIn("m3 does not respond", session.text)
+        session.send("show members\nwhy\n")
+        session.expect(r"m3 +\w+ +LEADER")
+        session.expect(r"%s does not respond.\s+%s does not respond" % (members[0].url, members[1].url))
 
     def test_separate_restores_with_equal_names_and_urls(self):
         members = self.restore_separately("--name=same", "--advertise-client-urls=http://127.0.0.1:%d" % free_ports(1)[0])
@@ -105,13 +114,17 @@ class Split34(SeriesCase):
         first, second, third = members
         first.lead(members)
         second_address, balancer = Relay(self, first), Relay(self, second)
-        session = self.connect([*members, second_address, balancer], "--plain", "--prefix=quiet")
+        session = self.connect([second_address, *members, balancer], "--plain", "--prefix=quiet")
         session.expect("Verdict: healthy: 3 of 3")
         for leader in second, first:
             leader.lead(members)
             balancer.port = (second if leader is first else first).port
             balancer.close_connections()
             self.write_during_polls(third, 2)
+        second_address.refuses = True
+        session.expect("Verdict: healthy: 3 of 3 members; 1 endpoint does not respond")
+        second_address.refuses = False
+        session.expect(r"Verdict: healthy: 3 of 3 members\.")
         peers.partitions = [{first.name}]
         self.write_during_polls(third, POLLS_FOR_A_VERDICT + 1)
         until(lambda: "leader" not in first.status(), "the old leader to step down")

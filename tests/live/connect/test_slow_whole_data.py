@@ -5,7 +5,7 @@ import shutil
 import struct
 import unittest
 
-from harness import SeriesCase, until
+from harness import SeriesCase, end_process, endpoints, until
 
 
 def frame_with(wal, text):
@@ -32,6 +32,8 @@ class WholeData34(SeriesCase):
 
     def test_members_that_a_lagging_one_has_removed(self):
         stale, *others = members = self.cluster(3)
+        session = self.connect(members, "--plain")
+        session.expect("Verdict: healthy: 3 of 3")
         stale.fill(["k%d" % i for i in range(10)])
         stale.stop()
         others[0].catch_up()
@@ -42,6 +44,11 @@ class WholeData34(SeriesCase):
         stale.flags.append("--force-new-cluster")
         stale.start()
         stale.wait()
+        verdict = "healthy: 1 of 1 member; 2 endpoints do not respond"
+        session.expect("Verdict: " + verdict)
+        end_process(session.process)
+        status, text = self.etcdscope("connect", endpoints(members), lines="why\n")
+        self.assertEqual((status, text.splitlines()[:3]), (0, [verdict] + ["  %s does not respond." % m.url for m in others]))
         stale.stop()
         status, text, files = self.verify(*members)
         self.assertEqual(status, 1)
@@ -63,6 +70,9 @@ class WholeData34(SeriesCase):
         third.stop()
         first.catch_up()
         first.ctl("member", "remove", old_id)
+        second.catch_up()
+        text = self.etcdscope("connect", endpoints([first, second, third]), lines="show screen\n")[1]
+        self.assertIn("healthy: 2 of 2 members; 1 endpoint does not respond", text)
         first.ctl("member", "add", third.name, "--peer-urls=" + third.peer_url)
         second.catch_up()
         third.flags.append("--initial-cluster-state=existing")
@@ -87,7 +97,7 @@ class WholeData34(SeriesCase):
         """Returns whether etcd starts, and the exit status and text of `verify`."""
         status, text, (file,) = self.verify(member)
         self.assertIn("etcd before 3.5.5 does not start", text)
-        self.assertNotRegex(text, "invalid record header|in part")
+        self.assertNotRegex(text, "invalid record header|in part|truncates it")
         member.start()
         # etcd 3.5 may log the size error, repair the WAL and start.
         until(lambda: "ready to serve" in member.log.read_text() or member.process.poll() is not None, "etcd to start or exit")
@@ -95,6 +105,9 @@ class WholeData34(SeriesCase):
         starts = "ready to serve" in member.log.read_text()
         member.stop()
         self.assertRegex(file["starts"], "^yes" if starts else "^not safely")
+        if not starts:
+            explanation = " ".join(self.etcdscope("why", member.log)[1].split())
+            self.assertRegex(explanation, "Before 3.5.5, .* 10 MiB or more.* From 3.5.5 on, .* truncated")
         return starts, status, text
 
     def test_a_record_of_11_mb(self):

@@ -170,6 +170,15 @@ static void observe_members(struct observer *ob, bool new_second)
 	o->login_blocked = !r->token && r->login_failure;
 }
 
+/* Removed members count too, because --force-new-cluster removes members that may have newer data. */
+static void observe_silent_endpoints(struct observation *o, const struct remote *r)
+{
+	o->nsilent_endpoints = 0;
+	for (const struct remote_member *m = r->members; m < r->members + r->ngiven; m++)
+		if (!m->listed && !remote_is_responsive(r, m))
+			o->silent_endpoints[o->nsilent_endpoints++] = m->channel->dialer.url.text;
+}
+
 /* The revisions of diverged members change with every write, which is no news. */
 static void report_verdict(struct observer *ob)
 {
@@ -248,6 +257,7 @@ void observer_turn(struct observer *ob)
 	o->now_ms = r->now_ms;
 	strftime(o->clock, sizeof o->clock, "%H:%M:%S", localtime_r(&(time_t){time(NULL)}, &local));
 	observe_members(ob, new_second);
+	observe_silent_endpoints(o, r);
 	if (new_second)
 		split_check_turn(&ob->split, r, &ob->story);
 	report_verdict(ob);
