@@ -229,7 +229,7 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	w.rows[PART_HINT].most = n.large;
 	client_measure(s, n.columns, &w);
 	if (s->is_free_play)
-		claim_for_free_play(&w, s, columns, rows);
+		claim_for_free_play(&w, s, n.columns, rows);
 	if (s->selection.kind)
 		claim_for_selection(&w, &n);
 	else if (player_is_lesson(s->p) && (!player_step_number(s->p) || v->quiz))
@@ -242,5 +242,7 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 		claim_for_kubernetes(&w, &n);
 	if (observation_of(s->w))
 		claim_for_observed(&w, &n, rows);
+	if (s->is_free_play)
+		extend_timeline(&w, s, columns, rows);
 	return w;
 }

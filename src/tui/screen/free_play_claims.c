@@ -2,6 +2,7 @@
 
 #include "commands/simulator/rows.h"
 #include "tui/diagrams/sequence.h"
+#include "tui/layout/marks.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/store/store.h"
@@ -10,18 +11,10 @@
 enum { ROWS_FRAMED = 30 };
 enum { SMALL_TIMELINE_ROWS = 3 }; /* with the members' names */
 
-/* A put takes five rows, one that is forwarded or watched six to eight, and an election nine.  From
- * ROWS_SPACED on, the timeline and the gap below it get every further row until an election fits.  The
- * next rows go to the other panes, and a very tall screen also shows earlier commands. */
-static int timeline_rows(int rows, bool has_two_columns)
+/* A put takes five rows, one that is forwarded or watched six to eight, and an election more. */
+static int timeline_rows(int rows)
 {
-	enum { ELECTION_AND_GAP = 10, ELECTION_FITS_FROM = 35 };
-
-	if (rows < ROWS_SPACED)
-		return SEQUENCE_ROWS_OF_A_PUT + (rows >= ROWS_FRAMED);
-	if (rows < ELECTION_FITS_FROM && !has_two_columns)
-		return ELECTION_AND_GAP - (ELECTION_FITS_FROM - rows);
-	return max_int(ELECTION_AND_GAP, 8 + (rows - 40) * 2 / 3);
+	return rows < ROWS_FRAMED ? SEQUENCE_ROWS_OF_A_PUT : max_int(6, 8 + (rows - 40) * 2 / 3);
 }
 
 /* The rows in which WATCH may draw boxes and the details of leases. */
@@ -30,10 +23,10 @@ static int rich_watch_rows(int rows)
 	return rows < ROWS_TALL ? 0 : 4 + (rows - 40) / 2;
 }
 
-static struct row_claim claim_of_timeline(const struct layout *l)
+static struct row_claim claim_of_timeline(int rows)
 {
 	return (struct row_claim){.useful = SMALL_TIMELINE_ROWS,
-				  .most = timeline_rows(l->rows, l->two_columns),
+				  .most = timeline_rows(rows),
 				  .at_once = SMALL_TIMELINE_ROWS};
 }
 
@@ -50,12 +43,14 @@ static struct row_claim claim_of_watch(const struct scene *s, int held, int rows
 {
 	struct row_claim claim = watch_overview_claim(s);
 
-	if (!claim.useful && rows < ROWS_SPACED)
+	if (!claim.useful && rows < ROWS_TALL)
 		return (struct row_claim){.most = rows >= ROWS_FRAMED};
 	claim.useful += held > claim.useful; /* it keeps the row of one thing that has ended */
-	if (rows >= ROWS_SPACED && !is_timeline_optional(s))
-		claim.useful = max_int(claim.useful, 2); /* a watcher and a lease move no title */
 	claim.most = max_int(min_int(claim.most, rich_watch_rows(rows)), held);
+	/* It grows from one row to several at once, so that the next thing moves no title. */
+	if (rows >= ROWS_SPACED && !is_timeline_optional(s) &&
+	    max_int(claim.useful, claim.most) > 1)
+		claim.most = max_int(claim.most, clamp_int(rich_watch_rows(rows), 3, 4));
 	return claim;
 }
 
@@ -93,14 +88,9 @@ static void claim_for_client(struct row_claim *claim, const struct scene *s, int
 	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows), needed)};
 }
 
-void claim_for_free_play(struct layout_wants *w, const struct scene *s, int screen_columns,
-			 int rows)
+void claim_for_free_play(struct layout_wants *w, const struct scene *s, int columns, int rows)
 {
 	const struct view *v = s->v;
-	struct layout trial; /* gives the columns, which do not depend on the heights */
-
-	layout_cut(&trial, screen_columns, rows, w);
-	int columns = screen_columns - 2 * trial.framed;
 	bool is_held = v->held.columns == columns && v->held.rows == rows && !v->subject;
 	int held = is_held ? v->held.watch : 0;
 
@@ -111,7 +101,7 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int scre
 	if (s->subject != SUBJECT_DISK && s->subject != SUBJECT_LATENCY)
 		w->rows[PART_STORE] = claim_of_store(s, w->subject == PART_STORE);
 	if (sequence_fits(s->w->nmembers, columns) && !v->zoom)
-		w->rows[PART_SEQUENCE] = claim_of_timeline(&trial);
+		w->rows[PART_SEQUENCE] = claim_of_timeline(rows);
 	if (v->subject) /* the user has chosen that layout */
 		w->rows[w->subject].useful = w->rows[w->subject].most;
 	if (is_timeline_optional(s)) {
@@ -121,6 +111,22 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int scre
 	w->rows[PART_HINT].least = w->rows[PART_HINT].most && rows >= ROWS_TALL;
 	w->rows[PART_STORY].least--; /* a marked thing may take one of its rows */
 	claim_for_client(&w->rows[PART_CLIENT], s, rows);
+}
+
+void extend_timeline(struct layout_wants *w, const struct scene *s, int columns, int rows)
+{
+	enum { STORE_ROWS_KEPT = 5, GAP = 1, ELECTION_AND_GAP = 10 };
+	struct row_claim *timeline = &w->rows[PART_SEQUENCE];
+	struct layout trial;
+
+	if (rows < ROWS_SPACED || !timeline->most || timeline->most >= ELECTION_AND_GAP)
+		return;
+	layout_cut(&trial, columns, rows, w);
+	int store = trial.body[PANE_STORE].h;
+	int extra = clamp_int(store - STORE_ROWS_KEPT, 0, ELECTION_AND_GAP - timeline->most);
+	bool hides_key = scene_key_at(s, (uint64_t)(store - extra)) != NULL;
+
+	timeline->most += hides_key ? min_int(extra, GAP) : extra;
 }
 
 void hold_rows(struct held_rows *held, const struct scene *s)

@@ -98,6 +98,39 @@ static void spare_rows_go_to_a_gap_and_to_an_election(void **state)
 	rig_close(&r);
 }
 
+static void the_store_keeps_five_rows(void **state)
+{
+	static const char *const commands[] = {"watch a", "put a 1", "lease grant 60", "watch b"};
+	struct rig r;
+
+	(void)state;
+	for (unsigned members = 3; members <= 5; members++) {
+		rig_open_bare(&r, members);
+		for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+			rig_type(&r, commands[i]);
+			rig_draw(&r, 120, 35);
+			assert_true(r.s.l.body[PANE_STORE].h >= 5);
+		}
+		rig_close(&r);
+	}
+}
+
+static void a_taller_screen_draws_all_of_eight_keys(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1");
+	for (int rows = 32; rows <= 44; rows++) {
+		rig_draw(&r, 120, rows);
+		for (char label[] = " a {"; label[1] <= 'h'; label[1]++)
+			assert_contains(buf_str(&r.picture), label);
+		assert_true(r.s.l.body[PANE_WATCH].h <= 1);
+	}
+	rig_close(&r);
+}
+
 static void the_timeline_returns_after_a_large_change(void **state)
 {
 	struct rig r;
@@ -263,6 +296,8 @@ int main(void)
 	    cmocka_unit_test(two_rows_summarize_the_command),
 	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
 	    cmocka_unit_test(spare_rows_go_to_a_gap_and_to_an_election),
+	    cmocka_unit_test(the_store_keeps_five_rows),
+	    cmocka_unit_test(a_taller_screen_draws_all_of_eight_keys),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(background_requests_do_not_hide_a_failure),
