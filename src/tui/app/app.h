@@ -72,7 +72,7 @@ struct app {
 	} selecting_click; /* the click that made the selection; x is -1 after a key */
 	struct example example;
 	struct animation animation; /* of a step, also of the start page's script */
-	bool opening_plays;	    /* the start page's script has steps left */
+	bool opening_plays;	    /* the start page's script has not come to rest */
 	int64_t frame_due_ms;	    /* or the next step of that script */
 	int late_frames;	    /* in a row */
 	bool slow;		    /* the terminal did not keep up with motion */
@@ -141,8 +141,8 @@ void app_update_view(struct app *a);
 bool app_play_step(struct app *a);
 /* Animates the way from `start` to where the player stands now, if motion is on. */
 void app_begin_motion(struct app *a, const struct animation_start *start);
-/* Plays the start page's script, which has just been loaded; or goes to its end at once, if `plays` is
- * false or motion is off. */
+/* Plays the start page's script, which has just been loaded; or shows its resting step at once, if
+ * `plays` is false or motion is off. */
 void app_play_opening(struct app *a, bool plays);
 /* Milliseconds until the next frame or the next step of play mode; -1 if neither will come. */
 int app_next_due_ms(const struct app *a);

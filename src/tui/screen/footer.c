@@ -179,6 +179,25 @@ static bool is_blank_from(const struct canvas *c, int x, int y)
 	return x == c->columns;
 }
 
+/* Whether the row of the hint is unused or, on the start page, that of the prompt. */
+static bool has_row_for_notice(const struct scene *s)
+{
+	if (s->l.hint < 0)
+		return s->l.start_page && !s->v->typing;
+	return !(s->v->typing && s->v->hint && s->v->hint[0]);
+}
+
+int notice_rows(const struct scene *s, const struct canvas *c)
+{
+	struct buf text = {0};
+
+	buf_printf(&text, "! %s", buf_str(&s->v->notice));
+	int rows = text_rows(c, buf_str(&text), c->columns - 2);
+
+	buf_free(&text);
+	return rows;
+}
+
 void draw_notice(const struct scene *s, struct canvas *c)
 {
 	const struct layout *l = &s->l;
@@ -188,11 +207,11 @@ void draw_notice(const struct scene *s, struct canvas *c)
 	if (!s->v->notice.n || y < 0)
 		return;
 	buf_printf(&b, "! %s", buf_str(&s->v->notice));
-	int rows = text_rows(c, buf_str(&b), w), width = canvas_width(c, buf_bytes(&b));
+	int rows = notice_rows(s, c), width = canvas_width(c, buf_bytes(&b));
 	bool beside = l->hint < 0 && width + 8 <= c->columns && is_blank_from(c, w - width - 1, y);
 	if (beside)
 		from = c->columns - 1 - width;
-	else if (l->hint < 0 || (s->v->typing && s->v->hint && s->v->hint[0]))
+	else if (!has_row_for_notice(s))
 		y = l->prompt - rows;
 	else
 		y -= rows - 1;

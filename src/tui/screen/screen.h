@@ -42,6 +42,8 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y);
 /* Draws the view's notice, if it has one: on the hint row, at the end of the prompt's row, or on as
  * many rows above that as it needs. */
 void draw_notice(const struct scene *s, struct canvas *c);
+/* Returns the rows that the notice needs, which are at least one. */
+int notice_rows(const struct scene *s, const struct canvas *c);
 /* Draws the completions or the hint for the line being typed in row y, unless y is negative. */
 void draw_hint(const struct scene *s, struct canvas *c, int y);
 /* Draws the selection's menu (offers.h) in a box beside the selected item. */

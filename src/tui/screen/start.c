@@ -87,6 +87,12 @@ void start_scene_init(struct scene *example, const struct scene *s)
 	example->l = s->l;
 }
 
+/* A notice has the last row.  For a longer one, the choices move up into the blank row above them. */
+static bool has_long_notice(const struct scene *s, const struct canvas *c)
+{
+	return notice_rows(s, c) > 1;
+}
+
 void draw_start(const struct scene *s, struct canvas *c)
 {
 	struct rect above = s->l.body[PANE_CLIENT], below = s->l.body[PANE_STORY];
@@ -102,5 +108,6 @@ void draw_start(const struct scene *s, struct canvas *c)
 	for (enum pane_number p = PANE_MEMBERS; p <= PANE_STORE; p++)
 		scene_draw_pane(&example, c, p);
 	draw_pane_frame(&s->l, c);
-	draw_choices(s, c, (struct rect){3, below.y + 1, c->columns - 4, below.h - 1});
+	draw_choices(
+	    s, c, (struct rect){3, below.y + !has_long_notice(s, c), c->columns - 4, below.h - 1});
 }

@@ -1,6 +1,7 @@
 /* SPACE with motion: another way to the same pictures, and nobody waits for it. */
 #include "pty.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -96,6 +97,26 @@ static void the_start_page_rests_on_a_write(void **state)
 	}
 }
 
+static void a_notice_covers_no_choice_of_the_start_page(void **state)
+{
+	struct seen *s = start_as("xterm-256color", 80, 24, NULL, off);
+
+	(void)state;
+	sync_screen(s);
+	press(s, "v");
+	assert_shows(s, " ! ");
+	assert_shows(s, "help, quit");
+	press(s, ":put a 1\rput a 2\r");
+	kill(s->pid, SIGKILL);
+	ended(s);
+	stop(s);
+	s = start_as("xterm-256color", 80, 24, NULL, off);
+	sync_screen(s);
+	assert_shows(s, "A session was interrupted"); /* it takes two rows */
+	assert_shows(s, "help, quit");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -104,6 +125,7 @@ int main(void)
 	    cmocka_unit_test(a_rejected_line_replaces_the_previous_reply),
 	    cmocka_unit_test(any_key_ends_it),
 	    cmocka_unit_test(the_start_page_rests_on_a_write),
+	    cmocka_unit_test(a_notice_covers_no_choice_of_the_start_page),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
