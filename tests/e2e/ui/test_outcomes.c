@@ -417,7 +417,6 @@ static void every_late_write_is_marked(void **state)
 	play(&rig,
 	     "put k a; kill S2 S3; put k b &; put j c &; del k &; wait 6; restart S2; wait 5");
 	assert_int_equal(leader_store(&rig)->current_rev, 5);
-	rig_draw(&rig, COLUMNS, ROWS + 1); /* for the table's heading and three rows */
 	assert_true(rig_shows(&rig, "late, after its error ► (3,0)"));
 	assert_true(rig_shows(&rig, "late, after its error ► (4,0)"));
 	assert_true(rig_shows(&rig, "late, after its error ► (5,0)"));

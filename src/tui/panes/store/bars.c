@@ -1,6 +1,7 @@
 #include "tui/panes/store/bars.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "tui/diagrams/motion.h"
 #include "tui/diagrams/sheet.h"
@@ -54,16 +55,27 @@ static enum style bar_style(const struct scene *s, const struct row *row, bool i
 	return usual;
 }
 
-/* " v1"; "◄v1" if it was written before the column in which the bar begins.  Returns the column after
- * the text. */
+static bool is_blank(struct bytes value)
+{
+	for (size_t i = 0; i < value.n; i++)
+		if (value.p[i] != ' ')
+			return false;
+	return true;
+}
+
+/* " v1"; "… v1" if the entry that wrote it is omitted.  A blank value is quoted.  Returns the column
+ * after the text. */
 static int draw_bar_value(const struct scene *s, struct canvas *c, struct rect r, enum style st,
 			  const struct row *row)
 {
+	const char *older = c->ascii ? "< " : MARK_OMITTED " ";
 	bool begins_here = sheet_column_of(&s->l.log, sheet_revision_entry(s, row->main)) >= 0;
-	int x = canvas_puts(c, r.x, r.y, st, begins_here ? " " : "◄");
+	int x = canvas_puts(c, r.x, r.y, st, begins_here ? " " : older);
+	const char *quote = is_blank(row_value(row)) ? "\"" : "";
 
-	return row_value(row).n ? draw_value(c, x, r.y, r.x + r.w - x, st, row)
-				: canvas_puts(c, x, r.y, st, "\"\"");
+	x = canvas_puts(c, x, r.y, st, quote);
+	x = draw_value(c, x, r.y, r.x + r.w - x - (int)strlen(quote), st, row);
+	return canvas_puts(c, x, r.y, st, quote);
 }
 
 /* ", lease 1" from column *x, which it advances.  Returns false if there is a lease, and no room for it. */

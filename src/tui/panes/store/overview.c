@@ -318,7 +318,8 @@ static void draw_row_as_line(const struct overview *o, int x, int y, const struc
 		    1;
 	x = draw_bytes(o->c, x, y, o->c->columns - x, st, buf_bytes(&fields), false);
 	select_entry_on_click(o->s, (struct rect){0, y, o->c->columns, 1}, row);
-	draw_other_marked_rows(o, x + 2, y, row);
+	if (o->rows.n == 1)
+		draw_other_marked_rows(o, x + 2, y, row);
 	buf_free(&fields);
 }
 
@@ -350,9 +351,14 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 	buf_free(&text);
 }
 
+/* In free play on a low screen, the heading gives way to a marked row. */
 static bool has_heading(const struct overview *o)
 {
-	return o->h.table > 1;
+	const struct scene *s = o->s;
+	bool gives_way =
+	    s->is_free_play && s->l.rows < ROWS_TALL && !s->selection.kind && !s->v->zoom;
+
+	return o->h.table > max_int(gives_way ? (int)s->touch.nrows : 0, 1);
 }
 
 static void draw_table(struct overview *o, int y)
@@ -360,8 +366,8 @@ static void draw_table(struct overview *o, int y)
 	int x = o->c->columns >= COLUMNS_STANDARD ? o->s->l.log.x[0] : 2,
 	    first = y + has_heading(o);
 
-	if (!has_heading(o) && o->rows.n)
-		draw_row_as_line(o, x, y, o->rows.v[0]);
+	for (int i = 0; !has_heading(o) && i < o->rows.n; i++)
+		draw_row_as_line(o, x, y + i, o->rows.v[i]);
 	if (has_heading(o) && o->rows.n)
 		store_rows_draw(&o->rows, o->s, o->c,
 				(struct rect){x, y, o->c->columns - x - 1, o->h.table});
