@@ -6,7 +6,15 @@
 #include "tui/layout/scene.h"
 
 /* The newest moment of the highest priority is highlighted. */
-enum priority { PRIORITY_NONE, PRIORITY_ARRIVAL, PRIORITY_MINOR, PRIORITY_MAJOR, PRIORITY_OUTCOME };
+enum priority {
+	PRIORITY_NONE,
+	PRIORITY_ARRIVAL,
+	PRIORITY_MINOR,
+	PRIORITY_MAJOR,
+	PRIORITY_DATA,
+	PRIORITY_OUTCOME,
+	PRIORITY_ELECTION
+};
 
 bool scene_tells_one_event(const struct scene *s)
 {
@@ -30,12 +38,25 @@ static bool is_outcome(const struct scene *s, const struct moment *m)
 	return m->look == LOOK_DOWN || m->look == LOOK_GONE || m->walls;
 }
 
+static bool delivers_data(const struct scene *s, const struct moment *m)
+{
+	const struct trace_record *record = record_of(s, m);
+
+	if (record->kind != TRACE_SEND || m->lost)
+		return false;
+	return m->look == LOOK_ENTRY || record->msg.type == MSG_SNAP;
+}
+
 static enum priority priority_of(const struct scene *s, const struct moment *m, bool wants_outcome)
 {
 	if (m->kind == MOMENT_ARRIVAL)
 		return PRIORITY_ARRIVAL;
-	if (wants_outcome && is_outcome(s, m))
-		return PRIORITY_OUTCOME;
+	if ((wants_outcome || m->look == LOOK_DOWN) && is_outcome(s, m))
+		return m->look == LOOK_LEADER ? PRIORITY_ELECTION : PRIORITY_OUTCOME;
+	if (player_has_finished_stepping(s->p)) /* the highlight stays on the last event */
+		return PRIORITY_MAJOR;
+	if (!scene_tells_one_event(s) && delivers_data(s, m))
+		return PRIORITY_DATA;
 	return m->minor ? PRIORITY_MINOR : PRIORITY_MAJOR;
 }
 
@@ -89,7 +110,8 @@ static bool is_told_with(const struct scene *s, const struct moment *m, const st
 
 void moments_highlight(struct moments *moments, const struct scene *s)
 {
-	bool is_paused = scene_is_stepping(s) || player_is_inside_step(s->p);
+	bool is_paused = scene_is_stepping(s) || player_has_finished_stepping(s->p) ||
+			 player_is_inside_step(s->p);
 
 	if (s->selection.kind || (s->subject != SUBJECT_RAFT && !is_paused))
 		return;

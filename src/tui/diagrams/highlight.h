@@ -1,8 +1,10 @@
 /* Chooses the event that the timeline highlights, which is the one that the step tells.
  *
  *      the user moves by events        the newest event, which STORY describes
- *      a script pauses in a command    the step's last event that is not minor
- *      a step about Raft has finished  its outcome: a reply, a change of leader, a fault or dropped entries
+ *      a script pauses in a command    a crash, else the entries or snapshot sent, else the last major event
+ *      a step about Raft has finished  its outcome: a new leader, else a reply, a fault or dropped entries;
+ *                                      without an outcome, as in a pause
+ *      a stepped command has finished  its outcome, else its last event
  *
  * Other steps, and a selection, have their highlight in another pane.
  */

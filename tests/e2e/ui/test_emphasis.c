@@ -119,6 +119,74 @@ static void the_timeline_highlights_the_event_in_story(void **state)
 	}
 }
 
+static void expect_highlight(struct rig *r, const char *highlight)
+{
+	struct buf seen = {0};
+
+	rig_draw(r, 100, 30);
+	append_highlight(&seen, r);
+	assert_string_equal(buf_str(&seen), highlight);
+	buf_free(&seen);
+}
+
+static void a_step_highlights_its_replication_or_election(void **state)
+{
+	static const struct {
+		int demo;
+		size_t step;
+		const char *highlight;
+	} cases[] = {{7, 8, "MsgApp3 "},
+		     {9, 4, "LEADER,term2 "},
+		     {11, 4, "snapshot12 "},
+		     {12, 3, "MsgApp1..3 "},
+		     {18, 2, "MsgApp2 "}};
+	struct rig r;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		rig_open_demo(&r, cases[i].demo);
+		player_goto(r.p, cases[i].step, 0);
+		expect_highlight(&r, cases[i].highlight);
+		rig_close(&r);
+	}
+}
+
+static void a_stepped_command_ends_on_its_outcome_or_last_event(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"kill S3; put a 1; stepping on; restart S3; wait 100ms", "fsync2,apply "},
+	    {"stepping on; get a --endpoints=S2", "reply "},
+	    {"stepping on; put a 1", "OK "}};
+	struct rig r;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, cases[i][0]);
+		for (int steps = 0; !player_has_finished_stepping(r.p); steps++) {
+			assert_true(steps < 100);
+			rig_type(&r, "step");
+		}
+		expect_highlight(&r, cases[i][1]);
+		rig_close(&r);
+	}
+}
+
+static void blank_and_old_values_can_be_read_without_colour(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r, "put a v1");
+	for (int i = 0; i < 20; i++)
+		rig_type(&r, "put c 1");
+	rig_type_each(&r, "put b \"  \"; put c 2; put c 3; put c 4");
+	assert_contains(rig_draw(&r, 100, 30), "… v1 ━");
+	assert_true(rig_shows(&r, " \"  \" ━"));
+	rig_close(&r);
+}
+
 static void a_current_serializable_read_is_not_called_stale(void **state)
 {
 	struct rig r;
@@ -166,6 +234,9 @@ int main(void)
 	    cmocka_unit_test(the_subject_of_a_step_stands_out),
 	    cmocka_unit_test(the_timeline_highlights_what_a_demo_narrates),
 	    cmocka_unit_test(the_timeline_highlights_the_event_in_story),
+	    cmocka_unit_test(a_step_highlights_its_replication_or_election),
+	    cmocka_unit_test(a_stepped_command_ends_on_its_outcome_or_last_event),
+	    cmocka_unit_test(blank_and_old_values_can_be_read_without_colour),
 	    cmocka_unit_test(a_current_serializable_read_is_not_called_stale),
 	    cmocka_unit_test(a_table_of_four_rows_moves_no_pane_on_a_large_screen),
 	    cmocka_unit_test(an_old_theme_with_muted_loads),
