@@ -26,10 +26,9 @@ static const struct known_error split_brain = {
 
 static const struct known_error silent_endpoint = {
     .cause = "The verdict counts only the members in the member list. A silent endpoint may be a "
-	     "wrong address, "
-	     "a member's second address, or that of a removed member. After --force-new-cluster or "
-	     "separate "
-	     "restores, its data directory may have writes that this cluster lacks.",
+	     "wrong address, a member's second address, or that of a removed member. After "
+	     "--force-new-cluster or separate restores, its data directory may have writes that "
+	     "this cluster lacks.",
     .commands = {"etcdctl member list", CHECK_COMPARE}};
 
 static const struct known_error unknown_cause = {
