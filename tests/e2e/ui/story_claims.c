@@ -1243,7 +1243,7 @@ static const struct {
     {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
     {"Keep-alives restarted the TTL of leases? " ID, lease_was_kept_alive},
     {"The client reports an expiry, but lease " ID " still exists", lease_remains},
-    {"Without a leader, no lease can expire", nobody_counts_lease},
+    {"Without a running leader, no lease can expire", nobody_counts_lease},
     {"The command keeps renewing it in the background, as r" N ", until `interrupt r" N,
      is_new_background_command},
     {"Earlier, S" N " became the leader in term " N, was_elected_earlier},

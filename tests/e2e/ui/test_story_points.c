@@ -37,13 +37,16 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 {
 	static const struct point points[] = {
 	    {WATCH "partition S1; wait 8", "The simulator moved w1 to S2", "etcd bug"},
-	    {WATCH "partition S1; wait 8", "because it was moved", "own fault"},
+	    {WATCH "partition S1; wait 8", "because of that move", "own fault"},
 	    {WATCH "cut client S1; partition S1; wait 30", "w1", "real etcdctl"},
 	    {"watch a; put a 1; partition S1; wait 1.3; del a --endpoints=S2; compact 3 "
 	     "--endpoints=S2; wait 8",
 	     "after a move by the simulator", "3.4"},
 	    {WATCH "move-leader S3", "The simulator moved w1 to S3", "own fault"},
 	    {WATCH "watch b; partition S1; wait 8", "moved w2 and 1 other watcher", "early"},
+	    {WATCH "kill S1 --term", "w1 resumed on S2", "simulator"},
+	    {"put a 1; put ab 1; del a --prefix; watch a --prefix; move-leader S2", "2 events",
+	     "an old event"},
 	    {WATCH "kill S1; wait 3", "this etcd bug", "simulator"},
 	    {WATCH "kill S1; restart S1; wait 3", "this etcd bug", "simulator"},
 	    {WATCH "kill S1 S2 S3; wait 9; restart S1 S2 S3; wait 3", "S2 from revision 2",
@@ -74,6 +77,7 @@ static void a_change_that_did_not_come_is_explained(void **state)
 	    {LEASE "lease keep-alive 1 &; cut client S1; wait 3", "r3 is waiting", "restarted"},
 	    {LEASE "kill S1 S2 S3; wait 20", "no lease can expire", "stays"},
 	    {LEASE "kill S2 S3; wait 20", "no lease can expire", NULL},
+	    {LEASE "pause-member S1; kill S2; wait 20", "no lease can expire", "stays"},
 	    {LEASE "kill S1", "no lease can expire", NULL},
 	    {LEASE "kill S2", "S2 went down", "can expire"},
 	    {LEASE "lease grant 50; kill S1 S2 S3; wait 20", "no lease can expire", NULL},

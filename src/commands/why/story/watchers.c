@@ -110,10 +110,10 @@ void tell_events(struct narrator *n)
 	const struct watch_client *k = world_watch(n->w, d->watchers[0]);
 	bool is_old = began_with_old_event(n, k);
 
-	if (is_old && k->got_again_by_move && d->first_revision == d->last_revision) {
+	if (is_old && k->got_again_by_move && d->events == 1) {
 		buf_printf(n->out,
 			   "w%" PRIu32 " got an old event, of revision %" PRId64
-			   ", because it was moved. ",
+			   ", because of that move. ",
 			   k->number, d->first_revision);
 		return;
 	}

@@ -179,7 +179,9 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 
 static void move(struct world *w, struct watch_client *c)
 {
-	bool was_running = c->at && c->connection.open && member_up(world_member(w, c->at));
+	const struct member *m = c->at && c->connection.open ? world_member(w, c->at) : NULL;
+	/* A leader that hands over in order to exit ends a real client's connection too. */
+	bool was_running = m && member_up(m) && m->kill_at != KILL_WHEN_FOLLOWER;
 
 	watch_client_reconnect(w, c);
 	c->left_running_member = was_running;
