@@ -60,17 +60,10 @@ void put_wait_command(struct buf *out, int64_t ms)
 		buf_printf(out, "wait %" PRId64, ms / 1000);
 }
 
-/* A command that is typed into a script without questions stays in that script's branch. */
-static bool is_script_continued(const struct player *p)
-{
-	const struct input *last = player_last_command(p);
-
-	return !player_is_narrated(p) && last && !last->line && !last->setup;
-}
-
 static bool is_at_present(const struct player *p)
 {
-	return !p->under_way && player_is_at_end(p) && (!p->b->script || is_script_continued(p)) &&
+	return !p->under_way && player_is_at_end(p) &&
+	       (!p->b->script || player_continues_script(p)) &&
 	       attempt_lets_time_pass(&p->stage.attempt);
 }
 

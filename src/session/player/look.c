@@ -199,7 +199,7 @@ const char *player_end_text(const struct player *p)
 
 /* --- commands */
 
-const struct input *player_last_command(const struct player *p)
+static const struct input *last_command(const struct player *p)
 {
 	for (size_t i = p->at.input + p->under_way; i > 0; i--)
 		if (p->b->inputs.v[i - 1]->kind == ITEM_COMMAND)
@@ -207,16 +207,25 @@ const struct input *player_last_command(const struct player *p)
 	return NULL;
 }
 
+bool player_continues_script(const struct player *p)
+{
+	if (!p->b->script || player_is_narrated(p))
+		return false;
+	const struct input *last = last_command(p);
+
+	return last && !last->line && !last->setup;
+}
+
 const char *player_command_text(const struct player *p)
 {
-	return player_last_command(p) ? player_last_command(p)->text : "";
+	return last_command(p) ? last_command(p)->text : "";
 }
 
 const char *player_command_alone(const struct player *p)
 {
 	if (p->stage.attempt.command)
 		return p->stage.attempt.command;
-	const struct input *in = player_last_command(p);
+	const struct input *in = last_command(p);
 
 	return in ? in->text + in->command_at : "";
 }
@@ -225,7 +234,7 @@ const struct command_row *player_command_row(const struct player *p)
 {
 	if (p->stage.attempt.row)
 		return p->stage.attempt.row;
-	return player_last_command(p) ? player_last_command(p)->row : NULL;
+	return last_command(p) ? last_command(p)->row : NULL;
 }
 
 const char *player_next_text(const struct player *p)

@@ -115,8 +115,6 @@ static inline bool player_is_narrated(const struct player *p)
 	return p->b->script && (!p->numbering || p->b->submission || p->b->is_whatif_run);
 }
 
-/* Returns the command that began last, which the branch owns, or NULL if none has. */
-const struct input *player_last_command(const struct player *p);
 /* The trace has gone on. */
 void player_read_trace(struct player *p);
 /* The numbers of the world now. */

@@ -61,6 +61,9 @@ size_t player_first_traced(const struct player *p);
 uint64_t player_step_record(const struct player *p, size_t k);
 /* True for a script whose steps are marked by its author, such as a demo. */
 bool player_is_lesson(const struct player *p);
+/* Whether the latest command is one that the user has added to a script without questions.  Such a
+ * command stays in the script's branch and step. */
+bool player_continues_script(const struct player *p);
 /* True between two events of a command, and before a further command of a lesson's step.  False while
  * the clock runs in real time. */
 bool player_is_inside_step(const struct player *p);

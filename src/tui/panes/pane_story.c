@@ -95,6 +95,9 @@ static struct story story_at_rest(const struct scene *s)
 	struct story t = {.answered = answered};
 
 	put_violation(s, &t.told);
+	if (s->v->live &&
+	    player_continues_script(s->p)) /* its comment is about an earlier command */
+		told = "";
 	if (s->v->clients)
 		told = s->v->clients;
 	if (s->v->said[0])

@@ -168,7 +168,7 @@ static void a_forecast_comes_true(void **state)
 static struct seen *reopen(void)
 {
 	assert_int_equal(chdir(state_dir), 0);
-	stop(start_with("put a 1\rput b 2\rsave saved.scope --force\r"));
+	stop(start_with("put a 1\r# the second key\rput b 2\rsave saved.scope --force\r"));
 	struct seen *s = start(80, 24, (const char *const[]){"saved.scope", NULL});
 
 	sync_screen(s);
@@ -183,10 +183,11 @@ static void a_continued_script_runs_to_the_election(void **state)
 	(void)state;
 	press(s, " ");
 	assert_shows(s, "This is the end.");
+	assert_shows(s, "the second key");
 	press(s, "kill S1\r");
 	assert_shows(s, "SPACE election");
 	press(s, " ");
-	assert_shows(s, "S2 LEADER");
+	assert_shows(s, "S2 became the leader");
 	assert_shows(s, "step 2 of 2");
 	stop(s);
 	s = start(80, 24, (const char *const[]){"--restore", NULL});
