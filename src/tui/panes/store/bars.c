@@ -116,12 +116,12 @@ static int grown_width(const struct scene *s, const struct row *row, int width)
 						   : width;
 }
 
-/* Whether the entries on the screen are so old that their revisions are no longer known. */
+/* Whether some entries on the screen are so old that their revisions are no longer known. */
 static bool shows_forgotten_entries(const struct scene *s)
 {
 	const struct log_columns *log = &s->l.log;
 
-	return log->n && log->index[log->n - 1] + RECENT_ENTRIES <= members_newest_index(s->w);
+	return log->n && log->index[0] + RECENT_ENTRIES <= members_newest_index(s->w);
 }
 
 bool draw_value_bars(const struct scene *s, struct canvas *c, int y, const struct row *newest,
