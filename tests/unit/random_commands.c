@@ -99,8 +99,8 @@ static const char *const rare_commands[] = {
     "grpc $M -- {get $K|put $K 1}",
     "watcher $K --filter={noput|nodelete}$E",
     "why{| $W| r$N| lease $L}",
-    "user add root:rootpw\nuser grant-role root root\nauth enable\nget $K\nauth disable "
-    "--user=root:rootpw",
+    ("user add root:rootpw\nuser grant-role root root\nauth enable\nget $K\n"
+     "auth disable --user=root:rootpw"),
     "net {client $M|$M $M} --{delay=50ms|duplicate=30|reorder=30|reset}",
     "set {view|endpoint} $M",
 };
