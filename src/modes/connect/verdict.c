@@ -88,7 +88,7 @@ static void put_silent_endpoints(struct buf *out, const struct observation *o)
 	for (unsigned i = 0; i < o->nsilent_endpoints; i++) {
 		buf_puts(out, "  ");
 		text_safe(out, bytes_of(o->silent_endpoints[i]), false);
-		buf_puts(out, " does not respond.\n");
+		buf_puts(out, " does not respond, and is not counted as a member.\n");
 	}
 }
 

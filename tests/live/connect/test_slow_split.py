@@ -47,7 +47,7 @@ class Split34(SeriesCase):
         self.assertNotIn("m3 does not respond", session.text)
         session.send("show members\nwhy\n")
         session.expect(r"m3 +\w+ +LEADER")
-        session.expect(r"%s does not respond.\s+%s does not respond" % (members[0].url, members[1].url))
+        session.expect(r"%s does not respond, and is not counted as a member.\s+%s does not respond" % (members[0].url, members[1].url))
 
     def test_separate_restores_with_equal_names_and_urls(self):
         members = self.restore_separately("--name=same", "--advertise-client-urls=http://127.0.0.1:%d" % free_ports(1)[0])

@@ -29,7 +29,9 @@ void observed_draw_header(const struct observation *o, struct canvas *c, int y)
 	    x = canvas_printf(c, 0, y, STYLE_HEADER, " %sREAL%s ",
 			      c->columns >= COLUMNS_WIDE ? "etcdscope  " : "",
 			      c->columns >= COLUMNS_STANDARD ? " CLUSTER" : "");
-	x = draw_bytes(c, x + 1, y, end - x - 1, style, buf_bytes(&verdict), false);
+	int room = end - x - 1 - (o->held ? (int)time.n : 0);
+
+	x = draw_bytes(c, x + 1, y, room, style, buf_bytes(&verdict), false);
 	if (o->held || x + (int)time.n <= end)
 		canvas_puts_right(c, end, y, style, time.p);
 	canvas_puts(c, end, y, o->writable ? STYLE_CANDIDATE : STYLE_HEADER, access.p);
