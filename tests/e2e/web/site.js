@@ -18,7 +18,7 @@ async function followNext(title) {
 
 async function playToEnd() {
   await key("End");
-  await shows("D next lesson");
+  await shows(" next lesson  ");
 }
 
 async function progress() {

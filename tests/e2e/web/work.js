@@ -283,7 +283,7 @@ async function files() {
   await drop(write("huge.scope", Buffer.alloc(5 << 20)));
   await shows("at most 4 MiB");
   await drop(write("long.scope", `put /a ${"x".repeat(900)}\n`.repeat(200)));
-  await shows("200 steps");
+  await shows("step 1 of 200");
   assert.ok(await value("keepWork(), JSON.stringify(localStorage).length < 100000"), "a large lesson without work is not stored");
   const own = swapNamed("own-swap");
   const { result } = await ask("Runtime.evaluate", { expression: "$('file')" });
