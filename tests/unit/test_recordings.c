@@ -351,7 +351,7 @@ static void sessions_with_quotas_and_restores_replay(void **state)
 	check_sessions(random_recovery_commands);
 }
 
-static void sessions_with_commands_of_any_kind_replay(void **state)
+static void slow_sessions_with_commands_of_any_kind_replay(void **state)
 {
 	(void)state;
 	check_sessions(random_commands_of_any_kind);
@@ -544,7 +544,7 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(random_sessions_replay),
 	    cmocka_unit_test(sessions_with_quotas_and_restores_replay),
-	    cmocka_unit_test(sessions_with_commands_of_any_kind_replay),
+	    cmocka_unit_test(slow_sessions_with_commands_of_any_kind_replay),
 	    cmocka_unit_test(roles_are_drawn_the_same_without_older_records),
 	    cmocka_unit_test(a_word_without_a_line_is_left_out),
 	    cmocka_unit_test(examples_replay_inside_a_command),
