@@ -18,7 +18,7 @@ async function followNext(title) {
 
 async function playToEnd() {
   await key("End");
-  await shows(" next lesson  ");
+  await shows("SPACE next lesson");
 }
 
 async function progress() {

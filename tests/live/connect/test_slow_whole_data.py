@@ -48,7 +48,7 @@ class WholeData34(SeriesCase):
         session.expect("Verdict: " + verdict)
         end_process(session.process)
         status, text = self.etcdscope("connect", endpoints(members), lines="why\n")
-        self.assertEqual((status, text.splitlines()[:3]), (0, [verdict] + ["  %s does not respond." % m.url for m in others]))
+        self.assertEqual((status, text.splitlines()[:3]), (0, [verdict] + ["  %s does not respond, and is not counted as a member." % m.url for m in others]))
         stale.stop()
         status, text, files = self.verify(*members)
         self.assertEqual(status, 1)
