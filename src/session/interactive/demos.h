@@ -28,7 +28,8 @@ size_t session_current_demo(struct session *s);
 const struct demo *session_next_demo(struct session *s);
 /* Returns true if `which` is "list", and that is not the name of a lesson or a file. */
 bool session_means_lesson_list(struct session *s, const char *which);
-/* Appends a line for each demo, incident and exercise, which begins with what `demo` takes. */
+/* Appends a line for each demo, incident and exercise, which begins with what `demo` takes.
+ * Control characters are escaped. */
 void session_put_lessons(struct session *s, struct buf *out);
 /* Appends what `demo` takes to start d: "2", "i5", "e4" or a path. */
 void demos_put_argument(struct buf *out, const struct demo *d);

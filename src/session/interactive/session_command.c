@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/typed.h"
@@ -33,18 +34,22 @@ void session_put_lessons(struct session *s, struct buf *out)
 {
 	const struct demo *menu;
 	size_t n = session_menu(s, &menu);
-	struct buf name = {0};
+	struct buf name = {0}, line = {0};
 
 	for (size_t i = 0; i < n && !menu[i].unit; i++) {
 		const struct demo *d = &menu[i];
 
 		buf_clear(&name);
 		demos_put_argument(&name, d);
-		buf_printf(out, "%-4s %s%s%s\n", buf_str(&name),
+		buf_clear(&line);
+		buf_printf(&line, "%-4s %s%s%s", buf_str(&name),
 			   d->exercise ? d->exercise->title : d->title, d->summary[0] ? ": " : "",
 			   d->summary);
+		text_safe(out, buf_bytes(&line), false);
+		buf_putc(out, '\n');
 	}
 	buf_free(&name);
+	buf_free(&line);
 }
 
 static bool run_demo(struct session *s, const struct typed *t)

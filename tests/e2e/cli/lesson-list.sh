@@ -20,12 +20,19 @@ try demo nonesuch
 is 'status of an unknown demo' $status 2
 has "$work/err" '`demo list`'
 
+# Control characters in the title, summary or file name of a user's demo are escaped.
+mine=$XDG_DATA_HOME/etcdscope/demos
+mkdir -p "$mine"
+printf '# Demo 78: a\033[2J - b\007\302\233\nput a 1\n' >"$mine/$(printf 'c\033\nd').scope"
+try demo list
+has "$work/out" 'c\x1b\x0ad.scope a\x1b[2J: b\x07\xc2\x9b'
+
 # A user's file or demo of that name still opens.
 cd "$work" || exit 1
 printf '# Demo 77: Mine\nput a 1\n' >list
 try demo list
 has out 'Demo 77 Mine'
-mkdir -p data/etcdscope/demos && mv list data/etcdscope/demos/list.scope
+mv list "$mine/list.scope"
 try demo list
 has out 'Demo 77 Mine'
 finish
