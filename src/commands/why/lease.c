@@ -302,15 +302,21 @@ static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 	}
 }
 
+void why_put_expiry_needs_leader(struct buf *out, const struct world *w)
+{
+	unsigned leader = world_leader(w);
+
+	if (!leader || world_member(w, leader)->condition != MEMBER_UP)
+		buf_puts(out, "Without a running leader, no lease can expire. ");
+}
+
 static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct lease *lease = lessor_find(&m->lessor, id);
 
 	if (!world_leader(s->w) || !lease || lease->expiry_ms == LEASE_NEVER) {
-		buf_printf(out,
-			   "No leader counts lease %" PRIx64 " down, so it cannot expire now. ",
-			   (uint64_t)id);
+		buf_printf(out, "The countdown of lease %" PRIx64 " is stopped. ", (uint64_t)id);
 		return;
 	}
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
@@ -320,7 +326,11 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	why_put_skewed_expiry(out, s->w, lease);
 	buf_printf(out, ". Its TTL is %" PRId64 " s, and it has %zu key%s. ", lease->ttl,
 		   lease->keys.n, plural((int64_t)lease->keys.n));
-	put_renewer(out, s, id);
+	if (m->condition == MEMBER_PAUSED)
+		buf_printf(out, "The leader, S%u, is paused, but its lease clock runs on. ",
+			   m->number);
+	else
+		put_renewer(out, s, id);
 }
 
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)
@@ -336,6 +346,7 @@ void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)
 		unapplied_expiries_put_obstacle(out, s, &found.pending);
 	} else {
 		put_countdown(out, s, id);
+		why_put_expiry_needs_leader(out, s->w);
 		unapplied_expiries_put_outlived(out, &found.outlived);
 	}
 }

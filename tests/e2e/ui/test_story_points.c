@@ -1,6 +1,7 @@
 /* STORY and `why` make the point of a typed command, within the pane at 80x24. */
 #include "support.h"
 
+#include "commands/why/why.h"
 #include "story_advice.h"
 #include "tui/panes/story/commentary.h"
 
@@ -126,12 +127,44 @@ static void a_result_is_told_in_the_users_terms(void **state)
 	expect_points(points, sizeof points / sizeof *points);
 }
 
+static void story_and_why_agree_on_whether_a_lease_can_expire(void **state)
+{
+	static const char sentence[] = "Without a running leader, no lease can expire.";
+	static const struct {
+		const char *commands;
+		bool has_running_leader;
+	} cases[] = {{LEASE "pause S1; kill S2; wait 20", false},
+		     {LEASE "lease keep-alive 1 &; pause S1", false},
+		     {LEASE "kill S1", false},
+		     {LEASE "kill S2 S3; wait 20", false},
+		     {LEASE "pause S1; wait 3", true},
+		     {LEASE "pause S2", true}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf story = {0}, why = {0};
+		struct rig rig;
+
+		rig_open_bare(&rig, 3);
+		rig_type_each(&rig, cases[i].commands);
+		rig_draw(&rig, 80, 24);
+		commentary_put(&rig.s, &story);
+		why_put_lease_state(&why, player_shell(rig.p), 1);
+		assert_int_equal(!strstr(story.p, sentence), cases[i].has_running_leader);
+		assert_int_equal(!strstr(why.p, sentence), cases[i].has_running_leader);
+		rig_close(&rig);
+		buf_free(&story);
+		buf_free(&why);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(etcd_is_blamed_only_for_its_own_bugs),
 	    cmocka_unit_test(a_change_that_did_not_come_is_explained),
 	    cmocka_unit_test(a_result_is_told_in_the_users_terms),
+	    cmocka_unit_test(story_and_why_agree_on_whether_a_lease_can_expire),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -111,7 +111,7 @@ void tell_missed_events(struct narrator *n);
 /* unchanged.c.  These tell something only after a `wait` or a fault. */
 /* Tells which leases keep-alives have renewed. */
 void tell_renewed_leases(struct narrator *n);
-/* Tells that no lease can expire, if there is no leader. */
+/* Tells that no lease can expire, if no leader is running. */
 void tell_stopped_countdown(struct narrator *n);
 /* Tells which watchers have no connection. */
 void tell_lost_connections(struct narrator *n);

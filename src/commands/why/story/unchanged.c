@@ -55,14 +55,11 @@ void tell_renewed_leases(struct narrator *n)
 /* Kubernetes always has leases, which the user is not waiting for. */
 void tell_stopped_countdown(struct narrator *n)
 {
-	unsigned leader = world_leader(n->w);
-	bool leader_runs = leader && world_member(n->w, leader)->condition == MEMBER_UP;
-
-	if (!follows_wait_or_fault(n) || leader_runs || kube_is_on(n->w))
+	if (!follows_wait_or_fault(n) || kube_is_on(n->w))
 		return;
 	if (most_applied_member(n->w)->lessor.leases.n &&
 	    !unapplied_expiries_find(n->sh, 0, 0).pending.count)
-		buf_puts(n->out, "Without a running leader, no lease can expire. ");
+		why_put_expiry_needs_leader(n->out, n->w);
 }
 
 /* ---- watchers ---- */
