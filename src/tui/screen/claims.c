@@ -243,6 +243,6 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	if (observation_of(s->w))
 		claim_for_observed(&w, &n, rows);
 	if (s->is_free_play)
-		extend_timeline(&w, s, columns, rows);
+		extend_timeline(&w, columns, rows);
 	return w;
 }

@@ -2,7 +2,6 @@
 
 #include "commands/simulator/rows.h"
 #include "tui/diagrams/sequence.h"
-#include "tui/layout/marks.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/parts.h"
 #include "tui/panes/store/store.h"
@@ -43,14 +42,12 @@ static struct row_claim claim_of_watch(const struct scene *s, int held, int rows
 {
 	struct row_claim claim = watch_overview_claim(s);
 
-	if (!claim.useful && rows < ROWS_TALL)
+	if (!claim.useful && rows < ROWS_SPACED)
 		return (struct row_claim){.most = rows >= ROWS_FRAMED};
 	claim.useful += held > claim.useful; /* it keeps the row of one thing that has ended */
+	if (rows >= ROWS_SPACED && !is_timeline_optional(s))
+		claim.useful = max_int(claim.useful, 2); /* a watcher and a lease move no title */
 	claim.most = max_int(min_int(claim.most, rich_watch_rows(rows)), held);
-	/* It grows from one row to several at once, so that the next thing moves no title. */
-	if (rows >= ROWS_SPACED && !is_timeline_optional(s) &&
-	    max_int(claim.useful, claim.most) > 1)
-		claim.most = max_int(claim.most, clamp_int(rich_watch_rows(rows), 3, 4));
 	return claim;
 }
 
@@ -113,20 +110,27 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	claim_for_client(&w->rows[PART_CLIENT], s, rows);
 }
 
-void extend_timeline(struct layout_wants *w, const struct scene *s, int columns, int rows)
+/* Returns the store's height if WATCH draws no details. */
+static int rows_left_for_store(struct layout_wants w, int columns, int rows)
 {
-	enum { STORE_ROWS_KEPT = 5, GAP = 1, ELECTION_AND_GAP = 10 };
-	struct row_claim *timeline = &w->rows[PART_SEQUENCE];
 	struct layout trial;
+
+	w.rows[PART_WATCH].most = 0;
+	layout_cut(&trial, columns, rows, &w);
+	return trial.body[PANE_STORE].h;
+}
+
+void extend_timeline(struct layout_wants *w, int columns, int rows)
+{
+	enum { STORE_ROWS_KEPT = 5, ELECTION_AND_GAP = 10 };
+	struct row_claim *timeline = &w->rows[PART_SEQUENCE], *store = &w->rows[PART_STORE];
 
 	if (rows < ROWS_SPACED || !timeline->most || timeline->most >= ELECTION_AND_GAP)
 		return;
-	layout_cut(&trial, columns, rows, w);
-	int store = trial.body[PANE_STORE].h;
-	int extra = clamp_int(store - STORE_ROWS_KEPT, 0, ELECTION_AND_GAP - timeline->most);
-	bool hides_key = scene_key_at(s, (uint64_t)(store - extra)) != NULL;
+	int spare = rows_left_for_store(*w, columns, rows) - STORE_ROWS_KEPT;
 
-	timeline->most += hides_key ? min_int(extra, GAP) : extra;
+	timeline->most = clamp_int(timeline->most + spare, timeline->most, ELECTION_AND_GAP);
+	store->most = max_int(store->most, STORE_ROWS_KEPT);
 }
 
 void hold_rows(struct held_rows *held, const struct scene *s)

@@ -438,15 +438,15 @@ static void random_sessions(void **state)
 	enum { TIMELINES_MIN = 98 };
 	/* In percent: what release 0.6.0 reaches in the default sessions.  The exception is moves_up_max
 	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands.
-	 * From 35 rows on, moves_max is that of release 0.7.0.  There the timeline returns rows to the panes
-	 * below it, so moves_up_max is golden, as is whole_timelines_min at 120x35. */
+	 * From 35 rows on, moves_max is that of release 0.7.0.  At 120x35, WATCH grows upward
+	 * into the timeline, and the other two limits are golden. */
 	static const struct {
 		int columns, rows;
 		double moves_max, moves_up_max, whole_timelines_min;
 	} sizes[] = {{80, 24, 17.3, 5.5, 7.9},
 		     {100, 30, 13.5, 3.8, 39.2},
-		     {120, 35, 11.2, 8.5, 84.0},
-		     {120, 40, 9.3, 3.0, 92.9}};
+		     {120, 35, 11.2, 7.5, 88.5},
+		     {120, 40, 9.3, 1.0, 92.9}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {

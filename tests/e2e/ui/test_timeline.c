@@ -115,20 +115,26 @@ static void the_store_keeps_five_rows(void **state)
 	}
 }
 
-static void a_taller_screen_draws_all_of_eight_keys(void **state)
+static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **state)
 {
-	struct rig r;
-
 	(void)state;
-	rig_open_bare(&r, 3);
-	rig_type_each(&r, "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1");
-	for (int rows = 32; rows <= 44; rows++) {
+	for (int rows = 33; rows <= 44; rows++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
 		rig_draw(&r, 120, rows);
-		for (char label[] = " a {"; label[1] <= 'h'; label[1]++)
-			assert_contains(buf_str(&r.picture), label);
-		assert_true(r.s.l.body[PANE_WATCH].h <= 1);
+		int height = r.s.l.part[PART_SEQUENCE].h;
+
+		rig_type_each(&r, "watch a; lease grant 5; put a 1; put b 1; put c 1; put d 1; "
+				  "put e 1; put f 1; wait 6; get a; put g 1; put h 1");
+		for (size_t step = player_step_number(r.p); step > 0; step--) {
+			player_goto(r.p, step, 0);
+			rig_draw(&r, 120, rows);
+			assert_int_equal(r.s.l.part[PART_SEQUENCE].h, height);
+			assert_true(r.s.l.body[PANE_STORE].h >= 5);
+		}
+		rig_close(&r);
 	}
-	rig_close(&r);
 }
 
 static void the_timeline_returns_after_a_large_change(void **state)
@@ -297,7 +303,7 @@ int main(void)
 	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
 	    cmocka_unit_test(spare_rows_go_to_a_gap_and_to_an_election),
 	    cmocka_unit_test(the_store_keeps_five_rows),
-	    cmocka_unit_test(a_taller_screen_draws_all_of_eight_keys),
+	    cmocka_unit_test(keys_a_watcher_and_a_lease_do_not_resize_the_timeline),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(background_requests_do_not_hide_a_failure),
