@@ -121,6 +121,15 @@ struct recent_watcher recent_watcher(const struct recent *r, uint32_t number)
 	return number < r->watchers.n ? r->watchers.v[number] : (struct recent_watcher){0};
 }
 
+bool recent_has_forgotten_events(struct recent_watcher past)
+{
+	unsigned kept = 0;
+
+	for (const struct got_event *e = past.last; e; e = e->before)
+		kept++;
+	return kept < past.nevents;
+}
+
 size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
 		     size_t most)
 {

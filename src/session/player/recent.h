@@ -59,6 +59,8 @@ const struct made *recent_entry(const struct recent *r, uint64_t index);
 uint64_t recent_entry_of_revision(const struct recent *r, int64_t revision);
 /* All zeros for one that began before all that is known. */
 struct recent_watcher recent_watcher(const struct recent *r, uint32_t number);
+/* Returns true if the watcher has received more events than are still chained. */
+bool recent_has_forgotten_events(struct recent_watcher past);
 /* Puts the last `most` events of a watcher into out, newest first; returns how many there are. */
 size_t recent_events(const struct recent *r, uint32_t watcher, const struct got_event **out,
 		     size_t most);

@@ -189,7 +189,7 @@ void app_run_binding(struct app *a, const char *command)
 
 	show_result(a, command, session_exec_binding(a->session, command, &out, &err), before, &out,
 		    &err);
-	if (had_named_lesson) /* that holds for one key */
+	if (had_named_lesson) /* only the very next key can start that lesson */
 		a->has_named_lesson = false;
 	if (player_interrupts(a->p) != interrupts)
 		app_notice(a, "Stopped. END continues.");

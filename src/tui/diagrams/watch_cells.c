@@ -122,22 +122,13 @@ struct stream {
 	int moving; /* the cell that is on its way; -1: none */
 };
 
-static bool has_forgotten_events(struct recent_watcher past)
-{
-	unsigned kept = 0;
-
-	for (const struct got_event *e = past.last; e; e = e->before)
-		kept++;
-	return kept < past.nevents;
-}
-
 static void read_cells(struct stream *t)
 {
 	const struct log_columns *h = &t->s->l.log;
 	const struct recent *recent = player_recent(t->s->p);
 	struct recent_watcher past = recent_watcher(recent, t->k->number);
 	const struct got_event *received = past.last;
-	bool has_forgotten = has_forgotten_events(past);
+	bool has_forgotten = recent_has_forgotten_events(past);
 	int64_t arrived = watch_revision_in_motion(t->s, t->k);
 	bool is_synced = watch_phase_of(t->s->w, t->k) == PHASE_SYNCED;
 

@@ -39,8 +39,8 @@ const struct observed_member *observed_leader(const struct observation *o)
 	for (const struct observed_member *m = o->members; m < end; m++)
 		if (m->role > OBSERVED_LEARNER && (!witness || m->term > witness->term))
 			witness = m;
-	if (witness &&
-	    witness->id == witness->status->leader) /* a silent endpoint may share its ID */
+	/* A search by ID could find a silent endpoint that shares the leader's. */
+	if (witness && witness->id == witness->status->leader)
 		return witness;
 	for (const struct observed_member *m = o->members; witness && m < end; m++)
 		if (m->id == witness->status->leader)

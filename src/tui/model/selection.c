@@ -380,17 +380,17 @@ enum delivery_state delivery_of(struct player *p, const struct watch_client *k,
 				const struct row *row)
 {
 	struct recent_watcher past = recent_watcher(player_recent(p), k->number);
-	unsigned kept = 0;
 
 	if (!watch_wants(k, row_key(row), row_is_tombstone(row)))
 		return DELIVERY_UNWANTED;
-	for (const struct got_event *e = past.last; e; e = e->before, kept++)
+	for (const struct got_event *e = past.last; e; e = e->before)
 		if (e->e.row->main == row->main && bytes_eq(row_key(e->e.row), row_key(row)) &&
 		    (k->endpoint || !is_of_former_log(p, e)))
 			return e->replayed ? DELIVERY_REPLAYED : DELIVERY_DONE;
 	if (!past.from || row->main < past.from)
 		return DELIVERY_TOO_EARLY;
-	return kept < past.nevents && row->main <= k->seen ? DELIVERY_FORGOTTEN : DELIVERY_MISSING;
+	return row->main <= k->seen && recent_has_forgotten_events(past) ? DELIVERY_FORGOTTEN
+									 : DELIVERY_MISSING;
 }
 
 enum delivery_state delivery_of_revision(struct player *p, const struct watch_client *k,

@@ -95,8 +95,8 @@ static struct story story_at_rest(const struct scene *s)
 	struct story t = {.answered = answered};
 
 	put_violation(s, &t.told);
-	if (s->v->live &&
-	    player_continues_script(s->p)) /* its comment is about an earlier command */
+	/* The last comment of a continued script is about an earlier command. */
+	if (s->v->live && player_continues_script(s->p))
 		told = "";
 	if (s->v->clients)
 		told = s->v->clients;

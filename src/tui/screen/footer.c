@@ -187,11 +187,16 @@ static bool has_row_for_notice(const struct scene *s)
 	return !(s->v->typing && s->v->hint && s->v->hint[0]);
 }
 
+static void put_notice(struct buf *out, const struct scene *s)
+{
+	buf_printf(out, "! %s", buf_str(&s->v->notice));
+}
+
 int notice_rows(const struct scene *s, const struct canvas *c)
 {
 	struct buf text = {0};
 
-	buf_printf(&text, "! %s", buf_str(&s->v->notice));
+	put_notice(&text, s);
 	int rows = text_rows(c, buf_str(&text), c->columns - 2);
 
 	buf_free(&text);
@@ -206,7 +211,7 @@ void draw_notice(const struct scene *s, struct canvas *c)
 
 	if (!s->v->notice.n || y < 0)
 		return;
-	buf_printf(&b, "! %s", buf_str(&s->v->notice));
+	put_notice(&b, s);
 	int rows = notice_rows(s, c), width = canvas_width(c, buf_bytes(&b));
 	bool beside = l->hint < 0 && width + 8 <= c->columns && is_blank_from(c, w - width - 1, y);
 	if (beside)

@@ -37,8 +37,8 @@ struct listing {
 	size_t n, hidden;
 	bool grew;	 /* this step has made one of them */
 	unsigned folded; /* writes of this step */
-	bool has_unread_objects,
-	    has_unread_writes; /* a limit was reached: `hidden` or `folded` may be too low */
+	/* A limit was reached, so `hidden` or `folded` may be too low. */
+	bool has_unread_objects, has_unread_writes;
 };
 
 /* --- who wrote */

@@ -11,7 +11,7 @@ static const enum style health_styles[] = {
     [HEALTH_NO_QUORUM] = STYLE_ERROR,
 };
 
-/* Unless the view is paused, the verdict has priority over the time, and --allow over both. */
+/* The access mode is always drawn.  The verdict has priority over the time, unless the view is paused. */
 void observed_draw_header(const struct observation *o, struct canvas *c, int y)
 {
 	struct buf verdict = {0}, time = {0}, access = {0};
