@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/os/program.h"
@@ -107,9 +108,12 @@ static void add_file(struct demo_list *list, const char *folder, const char *nam
 {
 	struct demo d = {.own = own};
 	struct buf text = {0};
+	struct stat st;
 
 	int n = snprintf(d.path, sizeof d.path, "%s/%s", folder, name);
-	if (n > 0 && (size_t)n < sizeof d.path && script_read_file(&text, d.path) == 0)
+	if (n < 0 || (size_t)n >= sizeof d.path || stat(d.path, &st) < 0)
+		return;
+	if (S_ISREG(st.st_mode) && script_read_file(&text, d.path) == 0)
 		add(list, d, name, buf_bytes(&text));
 	buf_free(&text);
 }

@@ -27,6 +27,10 @@ printf '# Demo 78: a\033[2J - b\007\302\233\nput a 1\n' >"$mine/$(printf 'c\033\
 try demo list
 has "$work/out" 'c\x1b\x0ad.scope a\x1b[2J: b\x07\xc2\x9b'
 
+# Only regular files are demos. Reading a FIFO would block.
+mkfifo "$mine/fifo.scope" && mkdir "$mine/directory.scope" && ln -s /dev/null "$mine/device.scope"
+is 'the list beside special files' "$("$ETCDSCOPE" demo list)" "$(cat "$work/out")"
+
 # A user's file or demo of that name still opens.
 cd "$work" || exit 1
 printf '# Demo 77: Mine\nput a 1\n' >list
