@@ -310,13 +310,39 @@ void why_put_expiry_needs_leader(struct buf *out, const struct world *w)
 		buf_puts(out, "Without a running leader, no lease can expire. ");
 }
 
+void why_put_lease_restart(struct buf *out, const struct world *w)
+{
+	buf_printf(out, "A new leader restarts each lease at its %s, plus one election timeout. ",
+		   w->cfg.lease_checkpoint ? "checkpoint or full TTL" : "full TTL");
+}
+
+static void put_restart_by_leader(struct buf *out, const struct shell *s, int64_t lease)
+{
+	const struct lease_change *start =
+	    lease_history_countdown_start(&s->account.leases, lease, world_leader(s->w));
+
+	if (!start || start->kind != LEASE_CHANGE_NEW_LEADER)
+		return;
+	buf_printf(out, "S%u restarted the countdown at ", start->member);
+	time_put_clock(out, start->ms);
+	buf_puts(out, ". ");
+	why_put_lease_restart(out, s->w);
+}
+
 static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct lease *lease = lessor_find(&m->lessor, id);
 
-	if (!world_leader(s->w) || !lease || lease->expiry_ms == LEASE_NEVER) {
+	if (!world_leader(s->w)) {
 		buf_printf(out, "The countdown of lease %" PRIx64 " is stopped. ", (uint64_t)id);
+		return;
+	}
+	if (!lease || lease->expiry_ms == LEASE_NEVER) {
+		buf_printf(out,
+			   "The leader, S%u, has not yet started the countdown of lease %" PRIx64
+			   ". ",
+			   m->number, (uint64_t)id);
 		return;
 	}
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
@@ -331,6 +357,7 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 			   m->number);
 	else
 		put_renewer(out, s, id);
+	put_restart_by_leader(out, s, id);
 }
 
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)

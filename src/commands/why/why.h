@@ -125,6 +125,8 @@ bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, 
 bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end);
 /* Answers `why lease ID`: the time that the lease has left, or how it ended. */
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
+/* Says what a new leader does with the countdown of each lease. */
+void why_put_lease_restart(struct buf *out, const struct world *w);
 /* Says that no lease can expire, if there is no leader or it is paused.  Otherwise appends nothing. */
 void why_put_expiry_needs_leader(struct buf *out, const struct world *w);
 /* Returns the latest keep-alive that renewed a lease since its grant; NULL if there is none. */

@@ -176,6 +176,16 @@ static bool restarts_countdown(const struct lease_change *change, int64_t lease,
 	return change->kind == LEASE_CHANGE_GRANT;
 }
 
+const struct lease_change *lease_history_countdown_start(const struct lease_history *h,
+							 int64_t lease, unsigned member)
+{
+	const struct lease_change *change = h->newest;
+
+	while (change && !restarts_countdown(change, lease, member))
+		change = change->previous;
+	return change;
+}
+
 static bool is_expiry(const struct lease_change *change, int64_t lease, unsigned member)
 {
 	return change->kind == LEASE_CHANGE_EXPIRY && change->lease == lease &&

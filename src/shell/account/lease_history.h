@@ -62,6 +62,11 @@ struct lease_history {
 void lease_history_read(struct lease_history *h, const struct world *w,
 			const struct trace_record *r);
 
+/* Returns the grant, keep-alive or new leader that last started a member's countdown of a lease; NULL if
+ * it is forgotten. */
+const struct lease_change *lease_history_countdown_start(const struct lease_history *h,
+							 int64_t lease, unsigned member);
+
 /* How and when a lease ended.  If no end is known, all fields are zero. */
 struct lease_end {
 	const struct lease_change *revoke;

@@ -335,10 +335,7 @@ static void tell_restarted_leases(struct narrator *n)
 	       change->kind != LEASE_CHANGE_NEW_LEADER)
 		change = change->previous;
 	if (change && change->event > n->account->command.start_event && !kube_is_on(n->w))
-		buf_printf(
-		    n->out,
-		    "A new leader restarts each lease at its %s, plus one election timeout. ",
-		    n->w->cfg.lease_checkpoint ? "checkpoint or full TTL" : "full TTL");
+		why_put_lease_restart(n->out, n->w);
 }
 
 static void tell_lock_change(struct narrator *n)
