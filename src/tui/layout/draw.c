@@ -28,10 +28,16 @@ struct short_text key_hint(const struct scene *s, const char *keys)
 	return hint;
 }
 
+struct short_text zoom_hint(const struct scene *s, enum pane_number pane)
+{
+	const char keys[] = {(char)('0' + pane), ' ', 'z', 0};
+
+	return key_hint(s, keys);
+}
+
 struct short_text omission(const struct scene *s, enum pane_number pane, size_t count)
 {
-	const char zoom[] = {(char)('0' + pane), ' ', 'z', 0};
-	struct short_text hint = key_hint(s, s->v->focus == pane ? "↓" : zoom), mark;
+	struct short_text hint = s->v->focus == pane ? key_hint(s, "↓") : zoom_hint(s, pane), mark;
 
 	if (count)
 		snprintf(mark.text, sizeof mark.text, MARK_OMITTED " %zu more%.15s", count,

@@ -197,13 +197,16 @@ bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
 	return fits;
 }
 
-void rest_end(const struct rest_row *row, const char *pane_name)
+void rest_end(const struct rest_row *row, enum pane_number pane, const char *pane_name)
 {
-	if (!row->left)
-		return;
-	int end = canvas_printf(row->c, row->x, row->y, STYLE_HINT, "%s %zu more",
-				row->has_name ? "," : "", row->left);
+	struct short_text hint = zoom_hint(row->s, pane);
+	int end = row->x;
 
+	if (row->left)
+		end = canvas_printf(row->c, end, row->y, STYLE_HINT, "%s %zu more",
+				    row->has_name ? "," : "", row->left);
+	if (!row->s->v->zoom && end + (int)strlen(hint.text) <= row->c->columns)
+		end = canvas_puts(row->c, end, row->y, STYLE_HINT, hint.text);
 	spots_add(row->s->spots, (struct rect){row->x, row->y, end - row->x, 1}, "zoom %s",
 		  pane_name);
 }

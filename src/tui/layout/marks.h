@@ -45,8 +45,9 @@ struct rest_row {
 struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things);
 /* Draws the next item's clickable name.  Returns false, and draws nothing, if it does not fit. */
 bool rest_name(struct rest_row *row, struct selection thing, struct bytes name);
-/* Draws "4 more" if any items are left unnamed.  A click on that zooms the named pane. */
-void rest_end(const struct rest_row *row, const char *pane_name);
+/* Draws "4 more" if any items are left unnamed, and the keys that zoom the pane if they fit.  A click on
+ * either zooms it. */
+void rest_end(const struct rest_row *row, enum pane_number pane, const char *pane_name);
 
 /* Returns the number of keys that sort before `key` in the key index of the store that is shown. */
 uint64_t scene_key_rank(const struct scene *s, struct bytes key);

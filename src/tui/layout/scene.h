@@ -73,6 +73,8 @@ struct short_text {
 };
 /* " (t)", " (ESC t)" at the prompt, " (tap)" on a phone, and "" if nobody can press a key. */
 struct short_text key_hint(const struct scene *s, const char *keys);
+/* Returns the key_hint for zooming a pane, such as " (4 z)". */
+struct short_text zoom_hint(const struct scene *s, enum pane_number pane);
 /* "… 3 more (1 z)": what a pane leaves out, and the keys that show it.  count 0: it is not known. */
 struct short_text omission(const struct scene *s, enum pane_number pane, size_t count);
 

@@ -434,7 +434,7 @@ static void draw_rest(const struct overview *o, const struct scene *s, struct ca
 		if (!rest_name(&row, *thing, buf_bytes(&name)))
 			break;
 	}
-	rest_end(&row, "watch");
+	rest_end(&row, PANE_WATCH, "watch");
 	buf_free(&name);
 }
 

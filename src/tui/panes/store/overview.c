@@ -224,7 +224,7 @@ static void draw_rest(const struct overview *o, int shown, int y)
 		if (!rest_name(&rest, key, key.key))
 			break;
 	}
-	rest_end(&rest, "store");
+	rest_end(&rest, PANE_STORE, "store");
 }
 
 /* Returns the row after them. */
