@@ -46,7 +46,7 @@ static struct row_claim claim_of_watch(const struct scene *s, int held, int rows
 		return (struct row_claim){.most = rows >= ROWS_FRAMED};
 	claim.useful += held > claim.useful; /* it keeps the row of one thing that has ended */
 	if (rows >= ROWS_SPACED && !is_timeline_optional(s))
-		claim.useful = max_int(claim.useful, 2); /* a watcher and a lease move no title */
+		claim.useful = max_int(claim.useful, 2); /* for the first watcher and lease */
 	claim.most = max_int(min_int(claim.most, rich_watch_rows(rows)), held);
 	return claim;
 }
@@ -122,14 +122,14 @@ static int rows_left_for_store(struct layout_wants w, int columns, int rows)
 
 void extend_timeline(struct layout_wants *w, int columns, int rows)
 {
-	enum { STORE_ROWS_KEPT = 5, ELECTION_AND_GAP = 10 };
+	enum { STORE_ROWS_KEPT = 5, GAP = 1, ELECTION_AND_GAP = 10 };
 	struct row_claim *timeline = &w->rows[PART_SEQUENCE], *store = &w->rows[PART_STORE];
 
 	if (rows < ROWS_SPACED || !timeline->most || timeline->most >= ELECTION_AND_GAP)
 		return;
 	int spare = rows_left_for_store(*w, columns, rows) - STORE_ROWS_KEPT;
 
-	timeline->most = clamp_int(timeline->most + spare, timeline->most, ELECTION_AND_GAP);
+	timeline->most = min_int(timeline->most + max_int(spare, GAP), ELECTION_AND_GAP);
 	store->most = max_int(store->most, STORE_ROWS_KEPT);
 }
 

@@ -295,6 +295,30 @@ static void stepping_shows_the_newest_event(void **state)
 	rig_close(&r);
 }
 
+static void the_gap_takes_no_row_from_a_put(void **state)
+{
+	static const char *const sessions[] = {
+	    "new --members=5; put a 1", "new --members=4; watch b; watch c; watch d; put a 1",
+	    "watch a; watch b; lease grant 60; lease grant 60; put a 1"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++)
+		for (int rows = 32; rows <= 36; rows++)
+			expect_picture(
+			    &(struct expectation){sessions[i], {"─ put ─", "─ OK ─", "apply "}},
+			    120, rows);
+}
+
+static void keys_that_give_way_are_named_with_the_way_to_see_them(void **state)
+{
+	static const struct expectation eight_keys = {
+	    "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1",
+	    {" h {9}", "… a, b, c, d, e (4 z)"}};
+
+	(void)state;
+	expect_picture(&eight_keys, 120, 35);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -312,6 +336,8 @@ int main(void)
 	    cmocka_unit_test(a_stepped_command_shows_its_own_result),
 	    cmocka_unit_test(a_quiet_wait_shows_its_keep_alives),
 	    cmocka_unit_test(stepping_shows_the_newest_event),
+	    cmocka_unit_test(the_gap_takes_no_row_from_a_put),
+	    cmocka_unit_test(keys_that_give_way_are_named_with_the_way_to_see_them),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
