@@ -169,10 +169,15 @@ enum style name_style(const struct scene *s, struct selection thing, enum style 
 
 /* ---- things without a row ---- */
 
-struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things)
+struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things,
+			   enum pane_number pane)
 {
-	return (struct rest_row){s, c,	    canvas_puts(c, 1, y, STYLE_HINT, MARK_OMITTED),
-				 y, things, false};
+	struct rest_row row = {.s = s, .c = c, .y = y, .left = things};
+
+	row.x = canvas_puts(c, 1, y, STYLE_HINT, MARK_OMITTED);
+	if (!s->v->zoom)
+		row.hint = zoom_hint(s, pane);
+	return row;
 }
 
 bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
@@ -183,7 +188,8 @@ bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
 
 	put_fitting(row->c, &text, name, NAME_COLUMNS, true);
 	int width = canvas_width(row->c, buf_bytes(&text));
-	bool fits = row->x + (int)sizeof ", " + width + rest <= row->c->columns;
+	int end = row->c->columns - (int)strlen(row->hint.text);
+	bool fits = row->x + (int)sizeof ", " + width + rest <= end;
 
 	if (fits) {
 		row->x =
@@ -197,16 +203,14 @@ bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
 	return fits;
 }
 
-void rest_end(const struct rest_row *row, enum pane_number pane, const char *pane_name)
+void rest_end(const struct rest_row *row, const char *pane_name)
 {
-	struct short_text hint = zoom_hint(row->s, pane);
 	int end = row->x;
 
 	if (row->left)
 		end = canvas_printf(row->c, end, row->y, STYLE_HINT, "%s %zu more",
 				    row->has_name ? "," : "", row->left);
-	if (!row->s->v->zoom && end + (int)strlen(hint.text) <= row->c->columns)
-		end = canvas_puts(row->c, end, row->y, STYLE_HINT, hint.text);
+	end = canvas_puts(row->c, end, row->y, STYLE_HINT, row->hint.text);
 	spots_add(row->s->spots, (struct rect){row->x, row->y, end - row->x, 1}, "zoom %s",
 		  pane_name);
 }

@@ -37,17 +37,18 @@ struct rest_row {
 	const struct scene *s;
 	struct canvas *c;
 	int x, y;
-	size_t left;   /* the number of items that are not named yet */
-	bool has_name; /* at least one name has been drawn */
+	size_t left;		/* the number of items that are not named yet */
+	bool has_name;		/* at least one name has been drawn */
+	struct short_text hint; /* the keys that zoom the pane */
 };
 
-/* Draws the ellipsis in row y, and returns the state for naming that many items. */
-struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things);
+/* Draws the ellipsis in row y, and returns the state for naming that many items of a pane. */
+struct rest_row rest_begin(const struct scene *s, struct canvas *c, int y, size_t things,
+			   enum pane_number pane);
 /* Draws the next item's clickable name.  Returns false, and draws nothing, if it does not fit. */
 bool rest_name(struct rest_row *row, struct selection thing, struct bytes name);
-/* Draws "4 more" if any items are left unnamed, and the keys that zoom the pane if they fit.  A click on
- * either zooms it. */
-void rest_end(const struct rest_row *row, enum pane_number pane, const char *pane_name);
+/* Draws "4 more" if any items are left unnamed, and the hint.  A click on them zooms the named pane. */
+void rest_end(const struct rest_row *row, const char *pane_name);
 
 /* Returns the number of keys that sort before `key` in the key index of the store that is shown. */
 uint64_t scene_key_rank(const struct scene *s, struct bytes key);

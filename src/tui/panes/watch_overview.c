@@ -422,7 +422,7 @@ static bool has_row(const struct ranking *r, int64_t id)
 static void draw_rest(const struct overview *o, const struct scene *s, struct canvas *c, int y,
 		      size_t hidden)
 {
-	struct rest_row row = rest_begin(s, c, y, hidden);
+	struct rest_row row = rest_begin(s, c, y, hidden, PANE_WATCH);
 	struct buf name = {0};
 
 	for (const struct selection *thing = o->all.v; thing < o->all.v + o->all.n; thing++) {
@@ -434,7 +434,7 @@ static void draw_rest(const struct overview *o, const struct scene *s, struct ca
 		if (!rest_name(&row, *thing, buf_bytes(&name)))
 			break;
 	}
-	rest_end(&row, PANE_WATCH, "watch");
+	rest_end(&row, "watch");
 	buf_free(&name);
 }
 

@@ -210,7 +210,7 @@ static bool is_in_table(const struct overview *o, const struct row *row)
 static void draw_rest(const struct overview *o, int shown, int y)
 {
 	uint64_t hidden = o->keys.hidden + (uint64_t)(o->keys.n - shown);
-	struct rest_row rest = rest_begin(o->s, o->c, y, (size_t)hidden);
+	struct rest_row rest = rest_begin(o->s, o->c, y, (size_t)hidden, PANE_STORE);
 
 	for (uint64_t rank = 0; rest.left; rank++) {
 		const struct row *row = scene_key_at(o->s, rank);
@@ -224,7 +224,7 @@ static void draw_rest(const struct overview *o, int shown, int y)
 		if (!rest_name(&rest, key, key.key))
 			break;
 	}
-	rest_end(&rest, PANE_STORE, "store");
+	rest_end(&rest, "store");
 }
 
 /* Returns the row after them. */
