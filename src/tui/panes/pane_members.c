@@ -263,10 +263,9 @@ static void draw_heading(const struct scene *s, struct canvas *c, int y, const s
 /* Without the heading, and without a blank row above the logs if there are rows to spare. */
 static int diagram_rows(const struct scene *s)
 {
-	enum { SPACED_FROM = 9 };
+	enum { SPACED_FROM = 9, SPACED_FROM_IF_TALL = 7 };
 	int rows = s->l.part[PART_SEQUENCE].h;
-	bool has_gap =
-	    s->l.rows >= ROWS_SPACED ? rows > SEQUENCE_ROWS_OF_A_PUT : rows >= SPACED_FROM;
+	bool has_gap = rows >= (s->l.rows >= ROWS_SPACED ? SPACED_FROM_IF_TALL : SPACED_FROM);
 
 	return max_int(rows - 1 - has_gap, 0);
 }

@@ -445,7 +445,7 @@ static void random_sessions(void **state)
 		double moves_max, moves_up_max, whole_timelines_min;
 	} sizes[] = {{80, 24, 17.3, 5.5, 7.9},
 		     {100, 30, 13.5, 3.8, 39.2},
-		     {120, 35, 11.2, 7.5, 88.5},
+		     {120, 35, 11.2, 7.0, 89.0},
 		     {120, 40, 9.3, 1.0, 92.9}};
 
 	(void)state;

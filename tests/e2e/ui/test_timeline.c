@@ -300,6 +300,9 @@ static void the_gap_takes_no_row_from_a_put(void **state)
 	static const char *const sessions[] = {
 	    "new --members=5; put a 1", "new --members=4; watch b; watch c; watch d; put a 1",
 	    "watch a; watch b; lease grant 60; lease grant 60; put a 1"};
+	static const struct expectation crowded = {
+	    "new --members=5; watch a; watch b; watch c; watch d; watch e; watch f; put a 1",
+	    {"─ OK ─", "apply 2"}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++)
@@ -307,16 +310,22 @@ static void the_gap_takes_no_row_from_a_put(void **state)
 			expect_picture(
 			    &(struct expectation){sessions[i], {"─ put ─", "─ OK ─", "apply "}},
 			    120, rows);
+	expect_picture(&crowded, 120, 33);
 }
 
 static void keys_that_give_way_are_named_with_the_way_to_see_them(void **state)
 {
-	static const struct expectation eight_keys = {
-	    "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1",
-	    {" h {9}", "… a, b, c, d, e (4 z)"}};
+	struct rig r;
 
 	(void)state;
-	expect_picture(&eight_keys, 120, 35);
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1");
+	assert_contains(rig_draw(&r, 120, 35), "… a, b, c, d, e (4 z)");
+	for (char put[] = "put a-key 1"; put[4] <= 'z'; put[4]++)
+		rig_type(&r, put);
+	for (int columns = 100; columns <= 120; columns++)
+		assert_contains(rig_draw(&r, columns, 35), " more (4 z)");
+	rig_close(&r);
 }
 
 int main(void)
