@@ -82,12 +82,10 @@ static bool next_step(struct plain *t)
 
 /* ---- lines ---- */
 
-/* Prints a command's output, then what has changed with the members. */
-static void tell_result(struct plain *t, struct player_position before, const struct buf *out)
+static void tell_changes(struct plain *t, struct player_position before)
 {
 	const struct trace *trace = player_trace(t->p);
 
-	plain_put(t, buf_bytes(out));
 	if (same_position(before, player_at(t->p)))
 		return;
 	if (player_steps(t->p) && player_step_number(t->p) != t->step) {
@@ -114,18 +112,17 @@ static bool run_line(struct plain *t, struct bytes line)
 
 	t->p = session_player(t->session);
 	t->asked = t->asked && same_position(before, player_at(t->p));
-	if (r == SESSION_OK && err.n)
+	if (r != SESSION_ERROR)
 		plain_prose(t, "", buf_str(&err));
-	if (r == SESSION_OK && session_loads(t->session) != loads) {
-		plain_put(t, buf_bytes(&out));
+	plain_put(t, buf_bytes(&out));
+	if (session_loads(t->session) != loads)
 		plain_start(t);
-	} else if (r == SESSION_OK) {
-		tell_result(t, before, &out);
-	} else if (r == SESSION_ERROR) {
+	else
+		tell_changes(t, before);
+	if (r == SESSION_ERROR)
 		plain_prose(t, "Error: ", buf_str(&err));
-	} else if (r == SESSION_SCREEN) {
+	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
-	}
 	buf_free(&out);
 	buf_free(&err);
 	return r != SESSION_QUIT;
