@@ -235,6 +235,17 @@ linked_docs = $(wildcard man/*.svg NEWS.md .github/CONTRIBUTING.md) $(wildcard $
 # WEB=no leaves the page out, even if it has been built.  FAST=yes or no decides whether build/fast is installed; by default it is, if it is current.
 with_page = $(filter-out no,$(or $(WEB),yes))
 
+# With PREFIX=~/.local, the data directory also holds the user's demos and solutions.  No lesson is installed or removed there.
+data = $(DESTDIR)$(datadir)/etcdscope
+lessons = $(demos) $(incidents) $(exercises) $(solutions)
+has_users_demos = src/tools/package/has-users-demos.sh '$(data)'
+
+# `install -d` would change the mode of a directory that exists.
+make_directories = for d in $(1); do [ -d "$$d" ] || $(INSTALL) -d "$$d" || exit 1; done
+# These take a directory and paths that are relative to it.  remove_files also removes the subdirectories that become empty.
+install_files = for f in $(2); do $(call make_directories,'$(1)'/$$(dirname $$f)); $(INSTALL) -m 644 $$f '$(1)'/$$f || exit 1; done
+remove_files = [ ! -d '$(1)' ] || { CDPATH= cd '$(1)' && rm -f $(2) && { rmdir -p $(filter-out ./,$(sort $(dir $(2)))) 2>/dev/null || true; }; }
+
 .PHONY: install install-strip install-built uninstall package clean
 install: $(if $(filter yes,$(FAST)),fast)
 	+$(Q)$(if $(filter yes,$(or $(FAST),$(fast_is_current))),$(make_fast),$(MAKE) $(jobs)) install-built strip_option=$(strip_option)
@@ -243,31 +254,27 @@ install: $(if $(filter yes,$(FAST)),fast)
 install-strip: strip_option = -s
 install-strip: install
 install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
-	$(INSTALL) -d '$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
-		'$(DESTDIR)$(datadir)/etcdscope/demos/incidents' '$(DESTDIR)$(datadir)/etcdscope/demos/exercises/solutions' \
-		'$(DESTDIR)$(datadir)/etcdscope/themes' '$(DESTDIR)$(docdir)' \
-		'$(DESTDIR)$(bashdir)' '$(DESTDIR)$(zshdir)'
+	$(call make_directories,'$(DESTDIR)$(bindir)' '$(DESTDIR)$(mandir)/man1' '$(DESTDIR)$(mandir)/man5' '$(DESTDIR)$(mandir)/man7' \
+		'$(data)/demos' '$(data)/themes' '$(DESTDIR)$(docdir)' '$(DESTDIR)$(bashdir)' '$(DESTDIR)$(zshdir)')
 	$(INSTALL) $(strip_option) -m 755 $(place)/etcdscope '$(DESTDIR)$(bindir)/etcdscope'
 	for m in $(man); do sed 's|/usr/local/share/etcdscope|$(datadir)/etcdscope|' $$m >$(place)/page && \
 		$(INSTALL) -m 644 $(place)/page '$(DESTDIR)$(mandir)'/man$${m##*.}/$${m##*/} || exit 1; done
-	$(INSTALL) -m 644 $(demos) '$(DESTDIR)$(datadir)/etcdscope/demos'
-	$(INSTALL) -m 644 $(incidents) '$(DESTDIR)$(datadir)/etcdscope/demos/incidents'
-	$(INSTALL) -m 644 $(exercises) '$(DESTDIR)$(datadir)/etcdscope/demos/exercises'
-	$(INSTALL) -m 644 $(solutions) '$(DESTDIR)$(datadir)/etcdscope/demos/exercises/solutions'
-	$(INSTALL) -m 644 $(themes) '$(DESTDIR)$(datadir)/etcdscope/themes'
-	$(if $(and $(with_page),$(wildcard $(page))),$(INSTALL) -m 644 $(page) '$(DESTDIR)$(datadir)/etcdscope')
+	$(has_users_demos) || $(call install_files,$(data),$(lessons))
+	$(INSTALL) -m 644 $(themes) '$(data)/themes'
+	$(if $(and $(with_page),$(wildcard $(page))),$(INSTALL) -m 644 $(page) '$(data)')
 	sed 's|\[\([^]]*\)](man/[^)]*\.[1-9])|\1|g' README.md >$(place)/README.md
-	$(INSTALL) -m 644 $(place)/README.md LICENSE NOTICE '$(DESTDIR)$(docdir)'
-	for f in $(linked_docs); do $(INSTALL) -d '$(DESTDIR)$(docdir)'/$$(dirname $$f) && $(INSTALL) -m 644 $$f '$(DESTDIR)$(docdir)'/$$f || exit 1; done
+	$(INSTALL) -m 644 $(place)/README.md '$(DESTDIR)$(docdir)'
+	$(call install_files,$(DESTDIR)$(docdir),LICENSE NOTICE $(linked_docs))
 	$(INSTALL) -m 644 $(B)/etcdscope.bash '$(DESTDIR)$(bashdir)/etcdscope'
 	$(INSTALL) -m 644 $(B)/etcdscope.zsh '$(DESTDIR)$(zshdir)/_etcdscope'
 
 uninstall:
-	rm -f '$(DESTDIR)$(bindir)/etcdscope' $(patsubst man/%.1,'$(DESTDIR)$(mandir)/man1/%.1',$(filter %.1,$(man))) \
-		$(patsubst man/%.5,'$(DESTDIR)$(mandir)/man5/%.5',$(filter %.5,$(man))) \
-		$(patsubst man/%.7,'$(DESTDIR)$(mandir)/man7/%.7',$(filter %.7,$(man))) \
-		'$(DESTDIR)$(bashdir)/etcdscope' '$(DESTDIR)$(zshdir)/_etcdscope'
-	rm -rf '$(DESTDIR)$(datadir)/etcdscope' '$(DESTDIR)$(docdir)'
+	rm -f '$(DESTDIR)$(bindir)/etcdscope' '$(DESTDIR)$(bashdir)/etcdscope' '$(DESTDIR)$(zshdir)/_etcdscope'
+	for m in $(man); do rm -f '$(DESTDIR)$(mandir)'/man$${m##*.}/$${m##*/} || exit 1; done
+	$(has_users_demos) || $(call remove_files,$(data),$(lessons))
+	$(call remove_files,$(data),$(themes) $(notdir $(page)))
+	$(call remove_files,$(DESTDIR)$(docdir),README.md LICENSE NOTICE $(linked_docs))
+	rmdir '$(data)/demos' '$(data)' '$(DESTDIR)$(docdir)' 2>/dev/null || true
 
 package:
 	@$(if $(network_lacks),echo 'make package: $(network_message) (SERVE=no accepts that)' >&2; exit 1)

@@ -155,6 +155,24 @@ static void look_in_program(struct demo_list *list)
 	}
 }
 
+/* Returns true if the installed demos would be in the user's own directory, as with PREFIX=~/.local. */
+static bool is_installed_in_users_directory(void)
+{
+	struct buf own_path = {0}, installed_path = {0};
+	struct stat own, installed;
+	bool is_same = false;
+
+	if (files_data(&own_path)) {
+		buf_puts(&own_path, "/demos");
+		buf_printf(&installed_path, "%s/demos", program_data());
+		is_same = stat(own_path.p, &own) == 0 && stat(installed_path.p, &installed) == 0 &&
+			  own.st_dev == installed.st_dev && own.st_ino == installed.st_ino;
+	}
+	buf_free(&own_path);
+	buf_free(&installed_path);
+	return is_same;
+}
+
 void demos_find(struct demo_list *list)
 {
 	struct buf folder = {0};
@@ -167,7 +185,8 @@ void demos_find(struct demo_list *list)
 		look_in(list, &folder, false);
 	if (list->v.n == own) {
 		buf_puts(&folder, program_data());
-		look_in(list, &folder, false);
+		if (!is_installed_in_users_directory())
+			look_in(list, &folder, false);
 		look_in_program(list);
 	}
 	buf_free(&folder);
