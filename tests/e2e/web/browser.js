@@ -37,6 +37,7 @@ async function events() {
 
 async function typing() {
   await open(plain);
+  assert.strictEqual(await value("$('line').getAttribute('autocorrect')"), "off"); // WebKit ignores spellcheck for this
   await type("lease grant 60\n"); // its l is also a key
   await shows("etcd 3.6");
   await shows("> lease grant 60");
