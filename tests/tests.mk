@@ -66,30 +66,39 @@ $(B)/fuzz-replay: $(call obj,tests/fuzz/tools/replay.c tests/unit/register.c $(f
 $(B)/fuzz-seeds: $(call obj,tests/fuzz/tools/seeds.c) $(archive)
 	$(call link)
 
-.PHONY: tests quick-tests
-quick-tests: all $(rafttest) $(test_bins) $(B)/man-tables
-tests: quick-tests $(bench_bin) $(B)/completion
+# The programs that need neither cmocka nor libvterm.
+quick_tools = all $(rafttest) $(B)/man-tables
+slow_tools  = $(bench_bin) $(B)/completion
+
+.PHONY: tests quick-tests unit-tests ui-tests
+unit-tests: $(filter $(B)/tests/unit/%,$(test_bins))
+ui-tests: $(filter $(B)/tests/e2e/ui/%,$(test_bins))
+quick-tests: $(quick_tools) unit-tests ui-tests
+tests: quick-tests $(slow_tools)
 
 # --- suites
 
 asan_flags = CFLAGS='-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=undefined'
 
 run_tests = CC='$(CC)' MAKE='$(MAKE)' tests/run
+# In a recipe, yields the targets $(2) if the libraries $(1) are installed.  Otherwise tests/run skips their tests.
+if_installed = $$($(deps) has $(1) && echo $(2))
 
 .PHONY: check check-slow check-all check-root test-programs selected-programs slow-programs asan-programs page-if-possible asan update
 test-programs:
 	@$(deps) check
 	@for series in 3.4 3.5; do tests/live/real-etcd.sh $$series build/etcd-$$series || true; done
-	$(Q)$(progress) $(MAKE) -k $(jobs) quick-tests
+	$(Q)$(progress) $(MAKE) -k $(jobs) $(quick_tools) $(call if_installed,cmocka,unit-tests) $(call if_installed,cmocka vterm,ui-tests)
 selected-programs:
 	@$(deps) check
 	$(Q)targets=$$($(run_tests) -b $(B) -t $(T)) && $(progress) $(MAKE) -s -k $(jobs) $$targets
 slow-programs: test-programs
 	@$(deps) slow
-	$(Q)$(MAKE) $(jobs) tests
+	$(Q)$(MAKE) $(jobs) $(slow_tools)
 	$(Q)$(MAKE) asan-programs page-if-possible
 asan-programs:
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/alone/test_recordings
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds \
+		$(call if_installed,cmocka,build/asan/alone/test_recordings)
 page-if-possible:
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 
