@@ -196,7 +196,7 @@ void session_wrote_load(struct session *s, const char *path, struct bytes text, 
 	if (!s->executing)
 		journal_end(s->journal, false, err);
 	if (!s->script_then.n || file_has_text(path, text))
-		session_owns(s, path);
+		session_owns_authored(s, path);
 	session_remember_place(s);
 	buf_free(&whole);
 }

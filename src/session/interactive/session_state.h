@@ -17,7 +17,8 @@
 struct own_file {
 	char *path; /* absolute; owned */
 	struct file_stamp stamp;
-	bool is_hand_in; /* only HAND_IN_COMMAND may replace it, and that replaces no other file */
+	bool is_hand_in;  /* only HAND_IN_COMMAND may replace it, and that replaces no other file */
+	bool is_authored; /* it may have lines that a user has written, and that no copy has */
 };
 
 #define HAND_IN_COMMAND "save --solutions"
@@ -97,8 +98,14 @@ bool session_write_branch(struct session *s, const char *path, struct buf *err);
  * another is refused, with what to type for it, unless it is empty. */
 void session_owns(struct session *s, const char *path);
 void session_owns_hand_in(struct session *s, const char *path);
+/* For a script that the user has opened or edited.  It stays authored until it has been copied. */
+void session_owns_authored(struct session *s, const char *path);
+bool session_is_authored(const struct session *s, const char *path);
 bool session_may_write(const struct session *s, const char *path, const char *command,
 		       struct buf *err);
+/* Like replace_file, but first copies an authored file that has lines which the text lacks, and warns
+ * where the copy is.  If the copy fails, nothing is written. */
+bool session_replace_file(struct session *s, const char *path, struct bytes text, struct buf *err);
 /* Returns true if one of those files now contains exactly this text, which must not be empty. */
 bool session_has_file_with(const struct session *s, struct bytes text);
 void session_free_own_files(struct session *s);

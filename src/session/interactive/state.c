@@ -1,8 +1,6 @@
 /* Where a session stands: what all its files ask, and how the journal follows the player. */
 #include <stdio.h>
 
-#include "base/os/replace.h"
-#include "session/script/release.h"
 #include "session/interactive/session_state.h"
 
 void session_remember_place(struct session *s)
@@ -73,21 +71,6 @@ bool session_lacks_journal(const struct session *s)
 const char *session_notice(const struct session *s)
 {
 	return buf_str(&s->notice);
-}
-
-bool session_write_branch(struct session *s, const char *path, struct buf *err)
-{
-	uint64_t interrupts = player_interrupts(s->player);
-	struct buf text = {0};
-
-	player_write_all(s->player, &text);
-	release_stamp(&text);
-	bool ok = replace_file(path, buf_bytes(&text), err);
-	if (ok && player_interrupts(s->player) != interrupts)
-		buf_printf(session_interruption(s, &s->warning),
-			   "%s has all commands, but not all their output", path);
-	buf_free(&text);
-	return ok;
 }
 
 const char *session_setting(const struct session *s, const char *name)

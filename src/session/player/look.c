@@ -314,6 +314,16 @@ size_t player_branch_typed(const struct player *p, size_t i)
 	return n;
 }
 
+bool player_branch_has_typed(const struct player *p, size_t i)
+{
+	const struct branch *b = p->branches.v[i];
+
+	for (size_t k = 0; k < b->inputs.n; k++)
+		if (b->inputs.v[k]->typed)
+			return true;
+	return false;
+}
+
 size_t player_typed(const struct player *p)
 {
 	size_t n = 0;

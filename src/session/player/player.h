@@ -170,5 +170,7 @@ size_t player_commands(const struct player *p);
 size_t player_branch_typed(const struct player *p, size_t i);
 /* The same of all branches. */
 size_t player_typed(const struct player *p);
+/* Returns true if branch i has a typed command, also among those that it shares with its parent. */
+bool player_branch_has_typed(const struct player *p, size_t i);
 
 #endif

@@ -79,12 +79,13 @@ done
 typed 'user add bob --no-password' 'save none.scope'
 is 'without a password' "$(cat "$work/err")" ''
 
-# A demo restarts a recording, whose last part goes to its one backup.  Earlier parts are kept as work.
+# A demo restarts a recording, and each part goes to a backup of its own.
 echo mine >class-1.scope
 typed 'record class.scope' 'put first 1' 'demo 1' 'put second 2' 'demo 2' 'record off'
 is 'an existing file' "$(cat class-1.scope)" mine
-has class-2.scope 'put second 2'
-is 'the files of a recording' "$(echo class*.scope)" 'class-1.scope class-2.scope class.scope'
+has class-2.scope 'put first 1'
+has class-3.scope 'put second 2'
+is 'the files of a recording' "$(echo class*.scope)" 'class-1.scope class-2.scope class-3.scope class.scope'
 has "$(sed -n 's/.*then `source \([^`]*\)`.*/\1/p' "$work/err" | head -n 1)" 'put first 1'
 has class.scope 'Demo 2'
 has "$work/err" 'the recording so far is in class-2.scope'

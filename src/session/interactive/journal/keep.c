@@ -4,6 +4,8 @@
  * beside the journal first: work-1.scope, or the first such number that is free, with a file for
  * each branch in which something was typed (work-1-b.scope).
  */
+#include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -16,6 +18,17 @@
 
 enum { KEPT_MAX = 10000 };
 
+/* Creates the file, so that a session that ends at the same instant takes another name. */
+static bool is_taken(const char *path)
+{
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+
+	if (fd < 0)
+		return errno == EEXIST;
+	close(fd);
+	return false;
+}
+
 /* "FOLDER/work-2": no session has kept anything there. */
 static void free_name(struct buf *out, const char *folder)
 {
@@ -26,7 +39,7 @@ static void free_name(struct buf *out, const char *folder)
 		buf_printf(&path, "%s/work-%d.scope", folder, i);
 		buf_clear(out);
 		buf_printf(out, "%s/work-%d", folder, i);
-		if (access(buf_str(&path), F_OK) != 0)
+		if (!is_taken(path.p))
 			break;
 	}
 	buf_free(&path);
@@ -91,6 +104,8 @@ static bool keep(struct session *s, struct buf *what, struct buf *first)
 		umask(was);
 		if (!kept)
 			buf_printf(what, "not written: %s", buf_str(&err));
+		if (files_stamp(buf_str(first)).size == 0) /* only its name was reserved */
+			unlink(buf_str(first));
 	}
 	buf_free(&folder);
 	buf_free(&stem);

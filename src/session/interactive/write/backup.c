@@ -5,37 +5,7 @@
 #include <unistd.h>
 
 #include "base/os/replace.h"
-#include "session/script/release.h"
-#include "session/script/scope.h"
-
-/* Cuts `text` after its next line that equals `wanted`.  Returns false if there is none. */
-static bool skip_past(struct bytes *text, struct bytes wanted)
-{
-	struct bytes line;
-
-	while (scope_next_line(text, &line))
-		if (bytes_eq(line, wanted))
-			return true;
-	return false;
-}
-
-/* Such lines are merged when a recording is written as a whole. */
-static bool is_short_wait(struct bytes line)
-{
-	return bytes_starts(line, BYTES("wait ")) &&
-	       bytes_is((struct bytes){line.p + line.n - 2, 2}, "ms");
-}
-
-bool script_includes(struct bytes whole, struct bytes part)
-{
-	struct bytes line;
-
-	while (scope_next_line(&part, &line))
-		if (line.n && scope_line_kind(line) != LINE_OUTPUT && !release_is_line(line) &&
-		    !is_short_wait(line) && !skip_past(&whole, line))
-			return false;
-	return true;
-}
+#include "session/interactive/write/inclusion.h"
 
 bool backup_read(struct buf *text, const char *path)
 {
@@ -64,31 +34,67 @@ static bool has_same_script(const char *path, struct bytes text)
 	return same;
 }
 
-/* The first numbered name that is free, or whose file already has this script. */
-static void choose_path(struct buf *copy, const char *path, struct bytes text)
+/* Sets `copy` to the first numbered name that is free, and returns true.  Returns false if a name
+ * before it already has the script `same`, which may be NULL. */
+static bool choose_path(struct buf *copy, const char *path, const struct bytes *same)
 {
 	const char *dot = strrchr(path, '.');
 	size_t stem = dot && strcmp(dot, ".scope") == 0 ? (size_t)(dot - path) : strlen(path);
-	unsigned number = 0;
 	struct stat st;
 
-	do {
+	for (unsigned number = 1;; number++) {
 		buf_clear(copy);
-		buf_printf(copy, "%.*s-%u.scope", (int)stem, path, ++number);
-	} while (lstat(copy->p, &st) == 0 && !has_same_script(copy->p, text));
+		buf_printf(copy, "%.*s-%u.scope", (int)stem, path, number);
+		if (lstat(copy->p, &st) != 0)
+			return true;
+		if (same && has_same_script(copy->p, *same))
+			return false;
+	}
 }
 
-static bool holds_edits(const struct backup *b)
+bool backup_is_possible(const char *path)
 {
-	return b->path.n && access(b->path.p, F_OK) == 0 &&
-	       (b->has_edits || !files_unchanged(b->path.p, b->stamp));
+	bool is_device = bytes_starts(bytes_of(path), BYTES("/dev/std")) ||
+			 bytes_starts(bytes_of(path), BYTES("/dev/fd/"));
+	struct stat st;
+
+	return !is_device && stat(path, &st) == 0 && S_ISREG(st.st_mode);
+}
+
+/* The copy is as private as the original. */
+static bool write_copy(const char *copy, const char *path, struct bytes text, struct buf *err)
+{
+	struct stat st;
+	mode_t allowed = stat(path, &st) == 0 ? st.st_mode : 0;
+	mode_t mask = umask(~allowed & (S_IRWXG | S_IRWXO));
+	bool ok = replace_file(copy, text, err);
+
+	umask(mask);
+	return ok;
+}
+
+bool backup_write_new(struct buf *copy, const char *path, struct bytes text, struct buf *err)
+{
+	choose_path(copy, path, NULL);
+	return write_copy(copy->p, path, text, err);
+}
+
+void backup_release(struct backup *b)
+{
+	buf_free(&b->path);
+	*b = (struct backup){0};
+}
+
+static bool is_replaceable(const struct backup *b)
+{
+	return b->path.n && files_unchanged(b->path.p, b->stamp);
 }
 
 bool backup_catch_up(struct backup *b, const char *path)
 {
 	struct buf rest = {0}, ignored = {0};
 
-	if (!b->shared || holds_edits(b))
+	if (!b->shared || !is_replaceable(b))
 		return false;
 	bool ok = backup_read_from(&rest, path, b->shared) &&
 		  truncate(b->path.p, (off_t)b->shared) == 0 &&
@@ -100,32 +106,18 @@ bool backup_catch_up(struct backup *b, const char *path)
 	return ok;
 }
 
-enum backup_result backup_write(struct backup *b, const char *path, struct bytes text, bool edited,
+enum backup_result backup_write(struct backup *b, const char *path, struct bytes text,
 				struct buf *err)
 {
-	bool is_device = bytes_starts(bytes_of(path), BYTES("/dev/std")) ||
-			 bytes_starts(bytes_of(path), BYTES("/dev/fd/"));
-	struct stat st;
+	if (!backup_is_possible(path))
+		return BACKUP_SKIPPED;
+	if (!is_replaceable(b) && !choose_path(&b->path, path, &text)) {
+		backup_release(b);
+		return BACKUP_SKIPPED;
+	}
+	bool ok = write_copy(b->path.p, path, text, err);
 
-	if (is_device || stat(path, &st) != 0 || !S_ISREG(st.st_mode) ||
-	    (holds_edits(b) && !edited))
-		return BACKUP_SKIPPED;
-	if (holds_edits(b)) {
-		buf_printf(err, "%s was edited, and its backup %s has earlier edits", path,
-			   b->path.p);
-		return BACKUP_FAILED;
-	}
-	if (!b->path.n)
-		choose_path(&b->path, path, text);
-	if (!b->stamp.size && access(b->path.p, F_OK) == 0) { /* another recording's, and equal */
-		buf_clear(&b->path);
-		return BACKUP_SKIPPED;
-	}
-	mode_t mask = umask(~st.st_mode & (S_IRWXG | S_IRWXO)); /* as private as the original */
-	bool ok = replace_file(b->path.p, text, err);
-	umask(mask);
 	b->stamp = files_stamp(b->path.p);
-	b->has_edits = ok && edited;
 	b->shared = 0;
 	return ok ? BACKUP_WRITTEN : BACKUP_FAILED;
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/go/quote.h"
-#include "base/os/replace.h"
 #include "session/interactive/files.h"
 #include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
@@ -312,7 +311,7 @@ static bool export_picture(struct session *s, const struct to_write *w, const ch
 		buf_puts(err, "cannot export a picture: this session has no screen");
 	else if (stopped)
 		buf_printf(session_interruption(s, err), "%s was not written", path);
-	ok = ok && !stopped && replace_file(path, buf_bytes(&text), err);
+	ok = ok && !stopped && session_replace_file(s, path, buf_bytes(&text), err);
 	if (ok) {
 		session_wrote_file(s, path);
 		if (branch_has_password(s->player, 0))
@@ -355,7 +354,7 @@ static bool export_worksheet(struct session *s, const struct to_write *w, struct
 
 	if (!ok)
 		buf_printf(err, "the %s was not written: the script did not run to its end", form);
-	ok = ok && replace_file(w->path, buf_bytes(&text), err);
+	ok = ok && session_replace_file(s, w->path, buf_bytes(&text), err);
 	if (ok) {
 		session_wrote_file(s, w->path);
 		if (branch_has_password(s->player, 0))
@@ -375,7 +374,7 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 
 	if (ok)
 		lesson_put_page(s->player, buf_bytes(&page), content, &text);
-	ok = ok && replace_file(path, buf_bytes(&text), err);
+	ok = ok && session_replace_file(s, path, buf_bytes(&text), err);
 	if (ok) {
 		session_wrote_file(s, path);
 		if (any_branch_has_password(s->player))

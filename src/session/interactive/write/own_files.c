@@ -1,12 +1,17 @@
 /* A session writes over files that it wrote or opened itself and that nobody has changed since, and
- * over no others without being told.
+ * over no others without being told.  What a user has written in such a file is copied first.
  */
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/os/replace.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
+#include "session/interactive/write/inclusion.h"
+#include "session/script/release.h"
+#include "session/script/script_file.h"
 
 /* NULL: the session has neither written nor opened it. */
 static struct own_file *find(const struct session *s, const char *path)
@@ -44,6 +49,19 @@ void session_owns_hand_in(struct session *s, const char *path)
 	find(s, path)->is_hand_in = true;
 }
 
+void session_owns_authored(struct session *s, const char *path)
+{
+	session_owns(s, path);
+	find(s, path)->is_authored = true;
+}
+
+bool session_is_authored(const struct session *s, const char *path)
+{
+	const struct own_file *own = find(s, path);
+
+	return own && own->is_authored;
+}
+
 bool session_may_write(const struct session *s, const char *path, const char *command,
 		       struct buf *err)
 {
@@ -58,6 +76,69 @@ bool session_may_write(const struct session *s, const char *path, const char *co
 	buf_printf(err, "%s %s: `%s %s --force` replaces it", path,
 		   own ? "was changed outside this session" : "already exists", command, path);
 	return false;
+}
+
+static bool would_lose_lines(struct bytes file, struct bytes replacement)
+{
+	struct buf script = {0};
+
+	buf_put_bytes(&script, file);
+	script_decode(&script);
+	bool loses = !script_includes_authored(replacement, buf_bytes(&script));
+
+	buf_free(&script);
+	return loses;
+}
+
+static bool copy_authored(struct session *s, const char *path, struct bytes file, struct buf *err)
+{
+	struct buf copy = {0};
+	bool ok = backup_write_new(&copy, path, file, err);
+
+	if (ok) {
+		find(s, path)->is_authored = false;
+		buf_printf(session_warning(s), "the previous %s is kept in %s", path, copy.p);
+	}
+	buf_free(&copy);
+	return ok;
+}
+
+static bool keep_authored(struct session *s, const char *path, struct bytes replacement,
+			  struct buf *err)
+{
+	struct buf file = {0};
+	bool ok = backup_read(&file, path);
+
+	if (!ok)
+		buf_printf(err, "%s cannot be read: %s", path, strerror(errno));
+	else if (would_lose_lines(buf_bytes(&file), replacement))
+		ok = copy_authored(s, path, buf_bytes(&file), err);
+	if (!ok)
+		buf_printf(err, "; %s is not replaced without a copy", path);
+	buf_free(&file);
+	return ok;
+}
+
+bool session_replace_file(struct session *s, const char *path, struct bytes text, struct buf *err)
+{
+	bool needs_check = session_is_authored(s, path) && backup_is_possible(path);
+
+	return (!needs_check || keep_authored(s, path, text, err)) && replace_file(path, text, err);
+}
+
+bool session_write_branch(struct session *s, const char *path, struct buf *err)
+{
+	uint64_t interrupts = player_interrupts(s->player);
+	struct buf text = {0};
+
+	player_write_all(s->player, &text);
+	release_stamp(&text);
+	bool ok = session_replace_file(s, path, buf_bytes(&text), err);
+	if (ok && player_interrupts(s->player) != interrupts)
+		buf_printf(session_interruption(s, &s->warning),
+			   "%s has all commands, but not all their output", path);
+	buf_free(&text);
+	return ok;
 }
 
 bool session_has_file_with(const struct session *s, struct bytes text)

@@ -8,6 +8,7 @@
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/backup.h"
+#include "session/interactive/write/inclusion.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
 #include "session/player/branch_rest.h"
@@ -21,7 +22,7 @@ const char *session_recording(const struct session *s)
 void recording_free(struct session_recording *r)
 {
 	buf_free(&r->path);
-	buf_free(&r->backup.path);
+	backup_release(&r->backup);
 }
 
 /* An interrupt rewrites the input that it stops. */
@@ -95,41 +96,77 @@ static void tell_of_backup(struct session *s, const char *reason)
 		   reason, s->recording.backup.path.p);
 }
 
-static enum backup_result back_up(struct session *s, struct bytes text, bool edited,
-				  const char *reason, struct buf *err)
+static enum backup_result back_up(struct session *s, struct bytes text, const char *reason,
+				  struct buf *err)
 {
 	struct session_recording *r = &s->recording;
-	enum backup_result result = backup_write(&r->backup, r->path.p, text, edited, err);
+	enum backup_result result = backup_write(&r->backup, r->path.p, text, err);
 
 	if (result == BACKUP_WRITTEN)
 		tell_of_backup(s, reason);
 	return result;
 }
 
-static bool left_typed_branch(const struct session *s)
+/* The index of the branch with this name; SIZE_MAX if there is none. */
+static size_t find_branch(const struct player *p, const char *name)
+{
+	for (size_t i = 0; i < player_branches(p); i++)
+		if (strcmp(name, player_branch_at(p, i)) == 0)
+			return i;
+	return SIZE_MAX;
+}
+
+/* The index of the recorded branch; SIZE_MAX if it is the present one, or a load has replaced it. */
+static size_t left_branch(const struct session *s)
 {
 	const struct session_recording *r = &s->recording;
 
 	if (r->loads != s->loads || strcmp(r->branch, player_branch_name(s->player)) == 0)
-		return false;
-	for (size_t i = 0; i < player_branches(s->player); i++)
-		if (strcmp(r->branch, player_branch_at(s->player, i)) == 0)
-			return player_branch_typed(s->player, i) > 0;
-	return false;
+		return SIZE_MAX;
+	return find_branch(s->player, r->branch);
+}
+
+static bool left_typed_branch(const struct session *s)
+{
+	size_t left = left_branch(s);
+
+	return left != SIZE_MAX && player_branch_typed(s->player, left) > 0;
+}
+
+static bool returned_to_script(const struct session *s)
+{
+	const struct player *p = s->player;
+	size_t left = left_branch(s);
+
+	return left != SIZE_MAX && player_branch_has_typed(p, left) &&
+	       !player_branch_has_typed(p, find_branch(p, player_branch_name(p)));
+}
+
+static bool back_up_typed(struct session *s, struct buf *err)
+{
+	struct buf file = {0};
+	bool ok = !file_has_more(s, &file) ||
+		  back_up(s, buf_bytes(&file), new_branch, err) != BACKUP_FAILED;
+
+	buf_free(&file);
+	return ok;
 }
 
 /* Like write_whole, but first copies a file that would lose typed commands or the user's edits. */
 static bool rewrite(struct session *s, struct buf *err)
 {
-	bool edited = !files_unchanged(s->recording.path.p, s->recording.stamp), ok = true;
-	struct buf file = {0};
+	struct session_recording *r = &s->recording;
+	bool ends_part = returned_to_script(s);
+	bool left_typed = s->keeps_work && (ends_part || left_typed_branch(s));
 
-	if (s->keeps_work && (edited || left_typed_branch(s)) && file_has_more(s, &file))
-		ok = back_up(s, buf_bytes(&file), edited,
-			     edited ? "was edited and is rewritten" : new_branch,
-			     err) != BACKUP_FAILED;
-	buf_free(&file);
-	return ok && write_whole(s, err);
+	if (!files_unchanged(r->path.p, r->stamp))
+		session_owns_authored(s, r->path.p);
+	/* write_whole copies an authored file. */
+	if (left_typed && !session_is_authored(s, r->path.p) && !back_up_typed(s, err))
+		return false;
+	if (ends_part)
+		backup_release(&r->backup);
+	return write_whole(s, err);
 }
 
 static bool append_text(struct session *s, struct bytes text, struct buf *err)
@@ -196,7 +233,7 @@ static bool back_up_parent(struct session *s)
 		return true;
 	}
 	enum backup_result result = backup_read(&file, r->path.p)
-					? back_up(s, buf_bytes(&file), false, new_branch, &ignored)
+					? back_up(s, buf_bytes(&file), new_branch, &ignored)
 					: BACKUP_FAILED;
 	r->backup.shared = result == BACKUP_WRITTEN ? file.n : 0;
 	buf_free(&file);
@@ -212,6 +249,14 @@ static bool loses_commands(const struct session *s, struct bytes lines, size_t f
 	bool loses = !script_includes(buf_bytes(&own), lines) && left_typed_branch(s);
 	buf_free(&own);
 	return loses;
+}
+
+static bool can_cut(const struct session *s)
+{
+	const struct session_recording *r = &s->recording;
+
+	return r->branch[0] && has_same_inputs(s) && files_unchanged(r->path.p, r->stamp) &&
+	       !session_is_authored(s, r->path.p);
 }
 
 /* Cuts the file back to where the present branch has left the recorded one, in time that does not depend
@@ -276,7 +321,7 @@ void session_update_recording(struct session *s)
 	if (!s->keeps_work || r->failed || !session_unsaved(s))
 		return;
 	bool at_end = player_at(s->player).input == player_end(s->player).input;
-	if (at_end && r->branch[0] && has_same_inputs(s) && files_unchanged(r->path.p, r->stamp))
+	if (at_end && can_cut(s))
 		cut_to_branch(s);
 	bool only_grew = is_same_history(s) && at_end && files_unchanged(r->path.p, r->stamp);
 	r->failed = !(only_grew ? append(s, &err) : rewrite(s, &err));
@@ -323,9 +368,10 @@ bool session_copy_recording(struct session *s, struct buf *err)
 		return true;
 	player_write_all(s->player, &text);
 	release_stamp(&text);
-	bool ok = back_up(s, buf_bytes(&text), false, "starts again", err) != BACKUP_FAILED;
+	bool ok = back_up(s, buf_bytes(&text), "starts again", err) != BACKUP_FAILED;
 	if (!ok)
 		buf_printf(err, "; loading would replace %s: type `record off` first", path);
+	backup_release(&s->recording.backup);
 	buf_free(&text);
 	return ok;
 }
@@ -339,6 +385,8 @@ bool session_resume_recording(struct session *s, struct buf *err)
 	struct buf file = {0};
 	bool has_more = file_has_more(s, &file);
 	buf_free(&file);
+	if (!has_more) /* the journal does not say who wrote the file's lines */
+		session_owns_authored(s, path);
 	if (has_more)
 		buf_printf(err,
 			   "%s has lines that the restored session lacks, and is left as it is",

@@ -3,7 +3,8 @@
  * New commands are appended as they end, so a killed session leaves a complete file.  A new branch
  * replaces the end of the file.  Any other change (an older branch, another script, a command
  * inserted before the end) replaces all of it.  Both come after a backup if they would lose
- * something.  A recording has at most one backup file.
+ * something.  Steps back share one backup; after a load or a return to the script, the next backup is
+ * a new file.  Lines that the user has written get a copy of their own (session_replace_file).
  */
 #ifndef SESSION_INTERACTIVE_WRITE_RECORDING_H
 #define SESSION_INTERACTIVE_WRITE_RECORDING_H

@@ -1,0 +1,16 @@
+/* Decides whether one script can replace another without a loss.  Recorded output and traces, the
+ * release line and blank lines do not count, because a script is written without them or with new ones.
+ */
+#ifndef SESSION_INTERACTIVE_WRITE_INCLUSION_H
+#define SESSION_INTERACTIVE_WRITE_INCLUSION_H
+
+#include "base/bytes.h"
+
+/* Returns true if `whole` has all commands and comments of `part`, in order.  A `wait` in milliseconds
+ * is ignored, because keys make such lines, and a step back or a rewrite changes them. */
+bool script_includes(struct bytes whole, struct bytes part);
+/* The same for a `part` that a user has written, in which every `wait` counts.  Consecutive waits may
+ * have been merged in `whole`. */
+bool script_includes_authored(struct bytes whole, struct bytes part);
+
+#endif
