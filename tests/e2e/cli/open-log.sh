@@ -58,4 +58,9 @@ done
 head -c 2570 $wal >"$work/torn.wal"
 ask log "$work/torn.wal"
 has "$work/err" 'byte 2544: the last record is torn'
+
+# A picture runs `goto end` while its own line is still running.  The sanitizers notice if the two share a buffer.
+tar -xzf tests/fixtures/recovery/promoted-learner.tar.gz -C "$work"
+ask 'etcdctl version\nshow keys\nshow keys' "$work/member/wal"
+is 'pictures after a line of etcdctl' "$(grep -c 'REVISION 4' "$work/out")" 2
 finish

@@ -302,6 +302,7 @@ bool browser_picture(struct inspector *in, const char *view, int columns, int ro
 	struct browser b;
 	struct canvas c;
 
+	copy.reader = (struct line_reader){0}; /* the original's is in the middle of a line */
 	browser_init(&b, &copy);
 	for (int tab = 0; tab < TABS; tab++)
 		if (names[tab] && strcmp(view, names[tab]) == 0) {
@@ -318,5 +319,7 @@ bool browser_picture(struct inspector *in, const char *view, int columns, int ro
 	canvas_print(&c, out);
 	canvas_free(&c);
 	browser_free(&b);
+	line_reader_free(&copy.reader);
+	memcpy(in->stores, copy.stores, sizeof in->stores); /* it may have replaced their caches */
 	return true;
 }
