@@ -10,10 +10,11 @@
 enum { WHATIF_OPEN, WHATIF_WRITE_OUT, WHATIF_FLAGS };
 
 static const struct flag_row flags[WHATIF_FLAGS] = {
-    [WHATIF_OPEN] = {.name = "open",
-		     .type = FLAG_STRING,
-		     .help = "open the run of the cell ROW,COLUMN as a branch; without a command, "
-			     "use the table that was shown last"},
+    [WHATIF_OPEN] =
+	{.name = "open",
+	 .type = FLAG_STRING,
+	 .help = "open the run of the cell ROW,COLUMN as a branch; without a command, "
+		 "use the table that was made at this step, or else that of the last request"},
     [WHATIF_WRITE_OUT] = {.name = "write-out",
 			  .shorthand = 'w',
 			  .type = FLAG_STRING,
@@ -34,6 +35,17 @@ bool whatif_prints_json(const struct command_line *l)
 	parsed_free(&p);
 	buf_free(&ignored);
 	return is_json;
+}
+
+bool whatif_opens_run(const struct command_line *l)
+{
+	struct parsed p = {0};
+	struct buf ignored = {0};
+	bool opens = parse_flags(&p, l->row, l->args, l->nargs, &ignored) && p.own[WHATIF_OPEN].set;
+
+	parsed_free(&p);
+	buf_free(&ignored);
+	return opens;
 }
 
 /* The rest of the line from the command's name on; empty unless all of that belongs to the command. */

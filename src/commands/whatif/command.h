@@ -32,5 +32,7 @@ struct whatif_host {
 void whatif_put_plain_command(struct buf *out, const struct command_line *l);
 /* Whether a whatif line asks for JSON, which is a result and not explanatory text. */
 bool whatif_prints_json(const struct command_line *l);
+/* Whether a whatif line has --open. */
+bool whatif_opens_run(const struct command_line *l);
 
 #endif

@@ -10,6 +10,7 @@
 #include "tui/screen/stops.h"
 #include "session/script/rows.h"
 #include "commands/faults/faults.h"
+#include "commands/whatif/command.h"
 #include "modes/serve/control/cut.h"
 #include "modes/serve/exchange.h"
 #include "session/interactive/rows.h"
@@ -80,7 +81,7 @@ bool person_holds_quit(void *serving)
 {
 	struct serving *sv = serving;
 
-	if (sv->feed.recording.path || sv->saved.n || !sv->requests ||
+	if (sv->feed.recording.path || sv->saved.size || !sv->requests ||
 	    is_repeated(sv, BYTES("quit")))
 		return false;
 	buf_puts(
@@ -301,6 +302,9 @@ static bool run_own(struct serving *sv, const struct command_line *l, struct buf
 		sv->pace.paused = true;
 	} else if (l->row == &cmd_save || l->row == &cmd_record || exports(l, ".scope")) {
 		save_command(sv, l, err);
+	} else if (l->row == &cmd_whatif && whatif_opens_run(l)) {
+		buf_puts(err, "a run cannot be opened while serving clients: type `save FILE`, run "
+			      "`etcdscope demo FILE`, and repeat whatif at its end");
 	} else if (sv->feed.forgot && (l->row == &cmd_share || exports(l, ".html"))) {
 		buf_puts(err,
 			 "this session is too long for this command: `save FILE` writes all of it");

@@ -74,8 +74,7 @@ bool save_before_cut(struct serving *sv, struct buf *err)
 static bool write_named(struct serving *sv, const struct command_row *row, const char *path,
 			bool force, struct buf *err)
 {
-	bool ours =
-	    recording_is_at(&sv->feed.recording, path) || strcmp(path, buf_str(&sv->saved)) == 0;
+	bool ours = recording_is_at(&sv->feed.recording, path) || files_unchanged(path, sv->saved);
 
 	if (!force && !ours && save_would_replace(path)) {
 		buf_printf(err, "%s exists: `%s %s --force` replaces it", path, row->name, path);
@@ -83,8 +82,7 @@ static bool write_named(struct serving *sv, const struct command_row *row, const
 	}
 	if (!save_to(sv, path, row == &cmd_record, err))
 		return false;
-	buf_clear(&sv->saved);
-	buf_puts(&sv->saved, path);
+	sv->saved = files_stamp(path);
 	buf_printf(&sv->told, "%s %s (mode 0600: it holds every value, including Secrets)\n",
 		   row == &cmd_record ? "recording to" : "saved the session to", path);
 	return true;

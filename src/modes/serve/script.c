@@ -71,6 +71,14 @@ static void drop_news(struct serving *sv)
 	news->answers.n = news->notes.n = 0;
 }
 
+static void record_annotation(struct feed *f, const char *mark, struct bytes text)
+{
+	buf_printf(&f->line, "%s %.*s\n", mark, (int)text.n, text.p);
+	if (strcmp(f->line.p, RECORDING_TITLE) != 0)
+		recording_add(&f->recording, buf_bytes(&f->line));
+	buf_clear(&f->line);
+}
+
 static bool feed_item(struct serving *sv, struct line_reader *r, const struct scope *s,
 		      const struct scope_item *it, struct buf *why)
 {
@@ -85,11 +93,10 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 		feed_question(f, it->text);
 	if (it->kind == ITEM_NARRATION) {
 		transcript_note_comment(&r->note, it->line, it->text);
-		buf_printf(&f->line, "# %.*s\n", (int)it->text.n, it->text.p);
-		if (strcmp(f->line.p, RECORDING_TITLE) != 0)
-			recording_add(&f->recording, buf_bytes(&f->line));
-		buf_clear(&f->line);
+		record_annotation(f, "#", it->text);
 	}
+	if (it->kind == ITEM_ANSWER)
+		record_annotation(f, "#=", it->text);
 	drop_news(sv);
 	feed_trim(f);
 	if (f->recording.unwritten.n > MIB)

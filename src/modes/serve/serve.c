@@ -141,7 +141,6 @@ static void free_serving(struct serving *sv)
 	buf_free(&sv->message);
 	buf_free(&sv->settings);
 	buf_free(&sv->asked);
-	buf_free(&sv->saved);
 	buf_free(&sv->told);
 	buf_free(&sv->story);
 	buf_free(&sv->notice);

@@ -11,6 +11,7 @@
 #include "modes/serve/serve.h"
 #include "modes/serve/transport/sockets.h"
 #include "modes/serve/tokens.h"
+#include "session/interactive/files.h"
 #include "session/interactive/host.h"
 
 struct answer {
@@ -107,9 +108,9 @@ struct serving {
 	struct heap *scratch;	    /* of the message that is being read */
 	struct buf message;	    /* the one that is being written */
 
-	struct buf settings; /* `new --members=5`, of the program's options; may be empty */
-	struct buf asked;    /* the command that does what it warned of if it comes again */
-	struct buf saved;    /* the file that `save` wrote last */
+	struct buf settings;	 /* `new --members=5`, of the program's options; may be empty */
+	struct buf asked;	 /* the command that does what it warned of if it comes again */
+	struct file_stamp saved; /* of the file that `save` wrote last; zeroed: none */
 	bool violated;
 	struct buf told;		    /* lines for the person */
 	struct buf story, notice, followed; /* of host_status */

@@ -176,7 +176,7 @@ static void add_whatif_keys(struct key_bar *bar, const struct scene *s)
 	add(bar, "SPACE",
 	    player_step_number(s->p) < player_steps(s->p) ? "next" : meaning_at_end(s), ' ');
 	add_pair(bar, "← ↑ → ↓", "choose", K_UP, K_DOWN);
-	add(bar, "ENTER", "open this run", K_ENTER);
+	add(bar, "ENTER", s->v->clients ? NULL : "open this run", K_ENTER);
 	add(bar, "ESC", "close", K_ESC);
 	add(bar, "?", "help", '?');
 }

@@ -1,7 +1,7 @@
 /* No command crashes or raises an invariant alarm, in whatever state of a session it is typed.
  *
  * The commands are the examples of the command table and the views of `show`, so a new one needs no
- * entry here.  The slow suites repeat this test on the build with sanitizers.
+ * entry here.  They are also typed in `serve` and `open`.  The slow suites repeat this test on the build with sanitizers.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +10,7 @@
 #include "base/split.h"
 #include "commands/whatif/command.h"
 #include "commands/simulator/show.h"
+#include "modes/open/commands/inspect.h"
 #include "pty.h"
 #include "tui/app/rows.h"
 
@@ -51,9 +52,8 @@ static int report_last_line(void **state)
 }
 
 /* Each session gets an empty directory, so that no setting or file of an earlier one remains. */
-static struct seen *enter(const struct session_state *state)
+static struct seen *start_in_new_directory(const char *const *args)
 {
-	const char *const args[] = {"--check=step", state->args[0], state->args[1], NULL};
 	char home[256];
 
 	snprintf(home, sizeof home, "%s/XXXXXX", state_dir);
@@ -65,12 +65,23 @@ static struct seen *enter(const struct session_state *state)
 	fputs("put a 1\n| OK\nput b 2\n| OK\n", script);
 	fclose(script);
 	const char *env[] = {"XDG_STATE_HOME", home, "XDG_CONFIG_HOME", home, NULL};
-	struct seen *s = start_as("xterm-256color", 80, 24, args, env);
 
+	return start_as("xterm-256color", 80, 24, args, env);
+}
+
+static struct seen *reach(struct seen *s, const struct session_state *state)
+{
 	sync_screen(s);
 	press(s, state->keys);
 	assert_shows(s, state->sign);
 	return s;
+}
+
+static struct seen *enter(const struct session_state *state)
+{
+	const char *const args[] = {"--check=step", state->args[0], state->args[1], NULL};
+
+	return reach(start_in_new_directory(args), state);
 }
 
 static void type_line(struct seen *s, const struct session_state *state, const char *line)
@@ -136,12 +147,17 @@ static void every_view_works_in_every_state(void **unused)
 
 /* --- the other commands, each in a session of its own */
 
+static bool may_quit(const struct command_row *row)
+{
+	return row->layer == LAYER_QUIT || row == &cmd_close;
+}
+
 static void try_example(const struct session_state *state, const struct command_row *row)
 {
 	struct seen *s = enter(state);
 
 	type_line(s, state, row->example);
-	if (row->layer == LAYER_QUIT || row == &cmd_close) {
+	if (may_quit(row)) {
 		assert_int_equal(ended_by(s, ":quit\r"), 0);
 	} else {
 		expect_no_alarm_after(s, "");
@@ -161,11 +177,151 @@ static void slow_every_example_works_in_every_state(void **unused)
 				try_example(state, command_at(i));
 }
 
+/* --- serve, whose clients need a history of one branch */
+
+static const struct session_state served_states[] = {
+    {"in a paused server", {NULL}, ":pause\rput a 1\rput b 2\r", "revision 3"},
+    {"in a server's past", {NULL}, ":pause\rput a 1\rput b 2\rback\r", "Looking back"},
+    {"inside a server's past command", {NULL}, ":pause\rput a 1\rback event 5\r", "Looking back"},
+};
+
+static struct seen *enter_server(const struct session_state *state)
+{
+	struct seen *s = start_in_new_directory((const char *[]){"serve", "--listen=0", NULL});
+
+	wait_for(s, "serv");
+	if (strstr(buf_str(&s->raw), "built without")) {
+		stop(s);
+		puts("the program was built without the libraries of `serve`");
+		skip();
+	}
+	return reach(s, state);
+}
+
+static void expect_one_branch(struct seen *s)
+{
+	expect_no_alarm_after(s, CLOSE ":branch b\r");
+	assert_shows(s, "unknown branch");
+}
+
+/* A change of the past must be repeated.  ENTER would open a run in the table of whatif. */
+static void try_in_server(const struct session_state *state, const struct command_row *row)
+{
+	struct seen *s = enter_server(state);
+
+	type_line(s, state, row->example);
+	type_line(s, state, row->example);
+	expect_no_alarm_after(s, CLOSE "\r");
+	expect_one_branch(s);
+	stop(s);
+	last_line[0] = 0;
+}
+
+static void a_server_opens_no_run_of_whatif(void **unused)
+{
+	struct seen *s = enter_server(served_states);
+
+	(void)unused;
+	press(s, "whatif get a\r");
+	assert_shows(s, "choose");
+	assert_lacks(screen_text(s), "ENTER");
+	press(s, "\r");
+	assert_shows(s, "cannot be opened");
+	expect_one_branch(s);
+	stop(s);
+}
+
+static void slow_no_example_forks_a_server(void **unused)
+{
+	(void)unused;
+	for (size_t k = 0; k < sizeof served_states / sizeof *served_states; k++)
+		for (size_t i = 0; i < command_count(); i++)
+			if (!may_quit(command_at(i)))
+				try_in_server(&served_states[k], command_at(i));
+}
+
+/* --- open, which has commands of its own */
+
+static char *fixtures; /* absolute, because each session has its own directory */
+
+static bool collect(void *text, struct bytes more)
+{
+	buf_put_bytes(text, more);
+	return true;
+}
+
+/* Appends the lines after "Example: " in the help of each command of `open`. */
+static void put_examples_of_open(struct buf *out, const char *path)
+{
+	const struct bytes mark = BYTES("Example: ");
+	struct inspector *in = inspector_new(NULL);
+	struct buf names = {0}, line = {0}, help = {0}, ignored = {0};
+	struct bytes rest, part;
+	size_t start;
+
+	assert_true(inspector_open(in, path, &ignored));
+	inspector_complete(in, BYTES(""), 0, &start, &names);
+	for (rest = buf_bytes(&names); bytes_split(&rest, '\n', &part); buf_clear(&line)) {
+		buf_printf(&line, "help %.*s", (int)part.n, part.p);
+		inspector_run(in, buf_bytes(&line), (struct inspector_output){collect, &help},
+			      &ignored);
+	}
+	for (rest = buf_bytes(&help); bytes_split(&rest, '\n', &part);)
+		if (bytes_starts(part, mark))
+			buf_printf(out, "%.*s\n", (int)(part.n - mark.n), part.p + mark.n);
+	assert_non_null(strstr(buf_str(out), "undelete"));
+	inspector_free(in);
+	buf_free(&names);
+	buf_free(&line);
+	buf_free(&help);
+	buf_free(&ignored);
+}
+
+static void type_examples_in_open(const char *file)
+{
+	const struct session_state state = {.name = file, .keys = "", .sign = "read only"};
+	struct buf path = {0}, examples = {0};
+	struct bytes rest, example;
+	char line[256];
+
+	buf_printf(&path, "%s/%s", fixtures, file);
+	put_examples_of_open(&examples, path.p);
+	for (size_t i = 0; i < command_count(); i++)
+		buf_printf(&examples, "%s\n", command_at(i)->example);
+	struct seen *s =
+	    reach(start_in_new_directory((const char *[]){"open", path.p, NULL}), &state);
+
+	for (rest = buf_bytes(&examples); bytes_split(&rest, '\n', &example);) {
+		if (command_row_of(example) && may_quit(command_row_of(example)))
+			continue;
+		snprintf(line, sizeof line, "%.*s", (int)example.n, example.p);
+		type_line(s, &state, line);
+		press(s, ":show keys\r");
+		assert_shows(s, "1 KEYS");
+	}
+	stop(s);
+	last_line[0] = 0;
+	buf_free(&path);
+	buf_free(&examples);
+}
+
+static void slow_every_example_works_in_open(void **unused)
+{
+	(void)unused;
+	type_examples_in_open("history.db");
+	type_examples_in_open("single-member.wal");
+	type_examples_in_open("recovery/promoted-learner.tar.gz");
+}
+
 int main(void)
 {
+	fixtures = realpath("tests/fixtures", NULL);
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_teardown(every_view_works_in_every_state, report_last_line),
 	    cmocka_unit_test_teardown(slow_every_example_works_in_every_state, report_last_line),
+	    cmocka_unit_test(a_server_opens_no_run_of_whatif),
+	    cmocka_unit_test_teardown(slow_no_example_forks_a_server, report_last_line),
+	    cmocka_unit_test_teardown(slow_every_example_works_in_open, report_last_line),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

@@ -62,6 +62,18 @@ class Time(Case):
         self.assertNotIn("k599", s.recording())
         self.assertIn("k599", read(s.path + ".1"))
 
+    def test_no_run_of_whatif_is_opened(self):
+        s, c = self.serve(), self.connect()
+        c.put("a", "1")
+        c.put("b", "2")
+        sourced = self.file("open.scope", "whatif --open=1,1\n")
+        self.assertIn("kill", s.type("pause", "back 2", "whatif get a"))
+        for line in "whatif --open=1,1", "wha --open 1,1 put a 9", "as x whatif --open=1,1 get a; get b", "source " + sourced:
+            self.assertIn("a run cannot be opened", s.type(line, may_fail=True))
+        s.type("continue")
+        self.assertEqual(c.call("KV/Range", {1: "b"})[2, 5], b"2")
+        s.stop_and_replay()
+
     def test_new_cluster(self):
         s, c = self.serve("--members=1"), self.connect()
         told = c.put("a")
@@ -177,6 +189,20 @@ class Files(Case):
         self.assertIn("exists", s.type("save other.scope"))
         s.type("save other.scope --force")
         self.assertEqual((read(other), os.stat(other).st_mode & 0o777), (s.recording(), 0o600))
+
+    def test_save_keeps_an_edited_file(self):
+        s = self.serve()
+        s.type("save s.scope", "put a 1", "save ./s.scope")
+        saved = self.file("s.scope", read(self.file("s.scope")) + "# mine\n")
+        self.assertIn("--force", s.type("save s.scope"))
+        self.assertRegex(read(saved), "put a 1\n(.*\n)*# mine")
+
+    def test_a_continued_recording_keeps_its_answers(self):
+        s = self.serve()
+        s.stop()
+        added = "#? Is it stored?\n#= Yes,\n#= it is.\nput a 1\n# Narration.\n"
+        self.file(s.path, s.recording() + added)
+        self.assertIn(added, self.serve(s.path).recording())
 
     @needs_linux
     def test_full_disk(self):
