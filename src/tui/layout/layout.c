@@ -268,6 +268,16 @@ static enum layout_part filler(const struct layout *l, const struct layout_wants
 	return w->subject == PART_WATCH ? PART_WATCH : PART_STORE;
 }
 
+/* CLIENT and STORY have a column of their own.  In free play, that leaves the timeline room for an election. */
+static void claim_for_two_columns(struct layout_wants *w)
+{
+	struct row_claim *timeline = &w->rows[PART_SEQUENCE];
+
+	w->rows[PART_CLIENT] = w->rows[PART_STORY] = (struct row_claim){0};
+	if (w->is_free_play && timeline->most)
+		timeline->most = max_int(timeline->most, SEQUENCE_ROWS_OF_AN_ELECTION);
+}
+
 static void cut_rows(struct layout *l, struct layout_wants w)
 {
 	enum { HEADER_AND_PROMPT = 2 };
@@ -275,8 +285,8 @@ static void cut_rows(struct layout *l, struct layout_wants w)
 	struct shares s = {.left = above_keys - HEADER_AND_PROMPT - l->framed};
 	int y = 1;
 
-	if (l->two_columns) /* their column has rows of its own */
-		w.rows[PART_CLIENT] = w.rows[PART_STORY] = (struct row_claim){0};
+	if (l->two_columns)
+		claim_for_two_columns(&w);
 	share_minimum(&s, &w, l->two_columns || w.start_page ? 1 : 3);
 	share(&s, &w);
 	give(&s, &w, filler(l, &w), l->rows);

@@ -242,7 +242,5 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 		claim_for_kubernetes(&w, &n);
 	if (observation_of(s->w))
 		claim_for_observed(&w, &n, rows);
-	if (s->is_free_play)
-		extend_timeline(&w, columns, rows);
 	return w;
 }

@@ -10,10 +10,15 @@
 enum { ROWS_FRAMED = 30 };
 enum { SMALL_TIMELINE_ROWS = 3 }; /* with the members' names */
 
-/* A put takes five rows, one that is forwarded or watched six to eight, and an election more. */
+/* A put takes five rows, one that is forwarded or watched six to eight, and an election more.  The timeline
+ * gains the odd rows from 33 to 39, and two of every three from 45 on. */
 static int timeline_rows(int rows)
 {
-	return rows < ROWS_FRAMED ? SEQUENCE_ROWS_OF_A_PUT : max_int(6, 8 + (rows - 40) * 2 / 3);
+	if (rows < ROWS_FRAMED)
+		return SEQUENCE_ROWS_OF_A_PUT;
+	if (rows < 45)
+		return clamp_int(6 + (rows - 31) / 2, 6, SEQUENCE_ROWS_OF_AN_ELECTION);
+	return 8 + (rows - 40) * 2 / 3;
 }
 
 /* The rows in which WATCH may draw boxes and the details of leases. */
@@ -37,17 +42,20 @@ static bool is_timeline_optional(const struct scene *s)
 	return s->v->subject ? s->v->subject != SUBJECT_RAFT : player_exercise(s->p) != NULL;
 }
 
-/* On a low screen an empty pane may have only its title.  held: its rows in the last picture. */
+/* An empty pane may have only its title.  From ROWS_SPACED on, its blank rows come after the keys.
+ * held: its rows in the last picture. */
 static struct row_claim claim_of_watch(const struct scene *s, int held, int rows)
 {
 	struct row_claim claim = watch_overview_claim(s);
 
 	if (!claim.useful && rows < ROWS_SPACED)
 		return (struct row_claim){.most = rows >= ROWS_FRAMED};
-	claim.useful += held > claim.useful; /* it keeps the row of one thing that has ended */
-	if (rows >= ROWS_SPACED && !is_timeline_optional(s))
-		claim.useful = max_int(claim.useful, 2); /* for the first watcher and lease */
+	claim.least = min_int(claim.least, claim.useful);
 	claim.most = max_int(min_int(claim.most, rich_watch_rows(rows)), held);
+	if (rows < ROWS_SPACED) /* it keeps the row of one thing that has ended */
+		claim.useful += held > claim.useful;
+	else /* for the first watcher and lease */
+		claim.most = max_int(claim.most, is_timeline_optional(s) ? 1 : 2);
 	return claim;
 }
 
@@ -73,9 +81,10 @@ static bool is_query(const struct scene *s)
 	return s->call ? !request_is_write(s->call->req) : s->w->events == s->mark.events;
 }
 
+/* CLIENT gains a row at 44, 50, 56 and so on, where the timeline gains none. */
 static int usual_client_rows(int rows)
 {
-	return max_int(2, (rows - 32) / 4);
+	return max_int(2, (rows - 26) / 6);
 }
 
 static void claim_for_client(struct row_claim *claim, const struct scene *s, int rows)
@@ -108,29 +117,6 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	w->rows[PART_HINT].least = w->rows[PART_HINT].most && rows >= ROWS_TALL;
 	w->rows[PART_STORY].least--; /* a marked thing may take one of its rows */
 	claim_for_client(&w->rows[PART_CLIENT], s, rows);
-}
-
-/* Returns the store's height if WATCH draws no details. */
-static int rows_left_for_store(struct layout_wants w, int columns, int rows)
-{
-	struct layout trial;
-
-	w.rows[PART_WATCH].most = 0;
-	layout_cut(&trial, columns, rows, &w);
-	return trial.body[PANE_STORE].h;
-}
-
-void extend_timeline(struct layout_wants *w, int columns, int rows)
-{
-	enum { STORE_ROWS_KEPT = 5, GAP = 1, ELECTION_AND_GAP = 10 };
-	struct row_claim *timeline = &w->rows[PART_SEQUENCE], *store = &w->rows[PART_STORE];
-
-	if (rows < ROWS_SPACED || !timeline->most || timeline->most >= ELECTION_AND_GAP)
-		return;
-	int spare = rows_left_for_store(*w, columns, rows) - STORE_ROWS_KEPT;
-
-	timeline->most = min_int(timeline->most + max_int(spare, GAP), ELECTION_AND_GAP);
-	store->most = max_int(store->most, STORE_ROWS_KEPT);
 }
 
 void hold_rows(struct held_rows *held, const struct scene *s)

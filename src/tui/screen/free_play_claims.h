@@ -9,10 +9,6 @@
 /* Replaces the panes' claims in w with those for free play.  `columns` is the width inside the
  * frame, and `rows` the screen's height. */
 void claim_for_free_play(struct layout_wants *w, const struct scene *s, int columns, int rows);
-/* From ROWS_SPACED on, gives the timeline a row for the gap above the logs, and as many of the store's rows
- * beyond five as an election needs.  Call it when the other claims in w are final.  `columns` and `rows` are
- * the screen's size. */
-void extend_timeline(struct layout_wants *w, int columns, int rows);
 /* Saves the height of WATCH in an arranged scene, for the next scene to keep.  Does nothing if the
  * layout is temporary, as during a zoom, a selection or stepping. */
 void hold_rows(struct held_rows *held, const struct scene *s);

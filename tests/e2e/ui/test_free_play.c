@@ -438,15 +438,15 @@ static void random_sessions(void **state)
 	enum { TIMELINES_MIN = 98 };
 	/* In percent: what release 0.6.0 reaches in the default sessions.  The exception is moves_up_max
 	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands.
-	 * From 35 rows on, moves_max is that of release 0.7.0.  At 120x35, WATCH grows upward
-	 * into the timeline, and the other two limits are golden. */
+	 * From 35 rows on, moves_max is that of release 0.7.0, and moves_up_max is golden.  So are
+	 * crowded_max, and whole_timelines_min at 120x35. */
 	static const struct {
 		int columns, rows;
-		double moves_max, moves_up_max, whole_timelines_min;
-	} sizes[] = {{80, 24, 17.3, 5.5, 7.9},
-		     {100, 30, 13.5, 3.8, 39.2},
-		     {120, 35, 11.2, 7.0, 89.0},
-		     {120, 40, 9.3, 1.0, 92.9}};
+		double moves_max, moves_up_max, whole_timelines_min, crowded_max;
+	} sizes[] = {{80, 24, 17.3, 5.5, 7.9, 70.0},
+		     {100, 30, 13.5, 3.8, 39.2, 50.0},
+		     {120, 35, 11.2, 2.0, 89.0, 20.0},
+		     {120, 40, 9.3, 2.0, 92.9, 8.0}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -461,6 +461,7 @@ static void random_sessions(void **state)
 		    percent(n.timelines, n.commands), percent(n.whole_timelines, n.writes));
 		assert_true(percent(n.moves_up, n.commands) <= sizes[i].moves_up_max);
 		assert_true(percent(n.moves, n.commands) <= sizes[i].moves_max);
+		assert_true(percent(n.crowded, n.commands) <= sizes[i].crowded_max);
 		assert_true(percent(n.timelines, n.commands) >= TIMELINES_MIN);
 		assert_true(percent(n.whole_timelines, n.writes) >= sizes[i].whole_timelines_min);
 	}

@@ -1,12 +1,14 @@
 /* What the timeline of free play keeps when it has few rows. */
 #include "support.h"
 
+#include "base/minmax.h"
 #include "tui/diagrams/sequence.h"
 #include "tui/panes/parts.h"
 #include "tui/screen/stops.h"
 
 /* At 80x24 this leaves the timeline two rows. */
 #define CROWDED "put a 1; put b 1; put c 1; watch a; lease grant 60; "
+#define EIGHT_KEYS "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1; "
 
 enum { PARTS_MAX = 6 };
 
@@ -83,7 +85,7 @@ static void a_probe_is_not_labelled_as_a_commit(void **state)
 
 static void spare_rows_go_to_a_gap_and_to_an_election(void **state)
 {
-	static const int sizes[][2] = {{120, 35}, {80, 35}, {120, 40}, {140, 33}};
+	static const int sizes[][2] = {{120, 39}, {80, 39}, {120, 40}, {140, 33}, {160, 30}};
 	struct rig r;
 
 	(void)state;
@@ -98,21 +100,75 @@ static void spare_rows_go_to_a_gap_and_to_an_election(void **state)
 	rig_close(&r);
 }
 
-static void the_store_keeps_five_rows(void **state)
+static int count_drawn_keys(const struct rig *r)
 {
-	static const char *const commands[] = {"watch a", "put a 1", "lease grant 60", "watch b"};
+	struct rect store = r->s.l.body[PANE_STORE];
+	int keys = 0;
+
+	for (int y = store.y; y < store.y + store.h; y++)
+		keys += strstr(rig_row(r, y), " {") != NULL;
+	return keys;
+}
+
+/* The store may give rows to WATCH's details, but only those that no key needs. */
+static void assert_nothing_shrinks(struct rig *r, int columns, int keys)
+{
+	int timeline = 0, store = 0, drawn = 0;
+
+	for (int rows = 30; rows <= 70; rows++) {
+		const char *picture = rig_draw(r, columns, rows);
+		const struct layout *l = &r->s.l;
+
+		if (l->part[PART_SEQUENCE].h < timeline || l->body[PANE_STORE].h < store ||
+		    count_drawn_keys(r) < drawn)
+			fail_msg("%dx%d shows less than a lower screen:\n%s", columns, rows,
+				 picture);
+		timeline = l->part[PART_SEQUENCE].h;
+		store = min_int(l->body[PANE_STORE].h, keys);
+		drawn = count_drawn_keys(r);
+	}
+	assert_true(drawn >= 8);
+}
+
+static void a_taller_screen_shrinks_neither_the_store_nor_the_timeline(void **state)
+{
+	static const struct {
+		const char *commands;
+		int keys;
+	} sessions[] = {
+	    {EIGHT_KEYS, 8},
+	    {EIGHT_KEYS "watch a; lease grant 60; kill S1; wait 1", 8},
+	    {"watch a; watch b; lease grant 60; lease grant 60; " EIGHT_KEYS "get a", 8},
+	    {EIGHT_KEYS "put i 1; put j 1; put k 1; put l 1; put m 1; put n 1; put o 1; put p 1",
+	     16}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, sessions[i].commands);
+		for (int columns = 80; columns <= 160; columns += 40)
+			assert_nothing_shrinks(&r, columns, sessions[i].keys);
+		rig_close(&r);
+	}
+}
+
+static void keys_come_before_blank_rows_of_watch(void **state)
+{
 	struct rig r;
 
 	(void)state;
-	for (unsigned members = 3; members <= 5; members++) {
-		rig_open_bare(&r, members);
-		for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-			rig_type(&r, commands[i]);
-			rig_draw(&r, 120, 35);
-			assert_true(r.s.l.body[PANE_STORE].h >= 5);
-		}
-		rig_close(&r);
-	}
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "lease grant 2; lease grant 2");
+	rig_draw(&r, 120, 35);
+	rig_type(&r, "wait 5");
+	rig_draw(&r, 120, 35);
+	assert_int_equal(r.s.l.body[PANE_WATCH].h, 2);
+	rig_type_each(&r, EIGHT_KEYS);
+	rig_draw(&r, 120, 35);
+	assert_int_equal(count_drawn_keys(&r), 8);
+	rig_close(&r);
 }
 
 static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **state)
@@ -319,8 +375,8 @@ static void keys_that_give_way_are_named_with_the_way_to_see_them(void **state)
 
 	(void)state;
 	rig_open_bare(&r, 3);
-	rig_type_each(&r, "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1");
-	assert_contains(rig_draw(&r, 120, 35), "… a, b, c, d, e (4 z)");
+	rig_type_each(&r, EIGHT_KEYS "put i 1; put j 1");
+	assert_contains(rig_draw(&r, 120, 35), "… a, b, c (4 z)");
 	for (char put[] = "put a-key 1"; put[4] <= 'z'; put[4]++)
 		rig_type(&r, put);
 	for (int columns = 100; columns <= 120; columns++)
@@ -335,7 +391,8 @@ int main(void)
 	    cmocka_unit_test(two_rows_summarize_the_command),
 	    cmocka_unit_test(a_probe_is_not_labelled_as_a_commit),
 	    cmocka_unit_test(spare_rows_go_to_a_gap_and_to_an_election),
-	    cmocka_unit_test(the_store_keeps_five_rows),
+	    cmocka_unit_test(a_taller_screen_shrinks_neither_the_store_nor_the_timeline),
+	    cmocka_unit_test(keys_come_before_blank_rows_of_watch),
 	    cmocka_unit_test(keys_a_watcher_and_a_lease_do_not_resize_the_timeline),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
