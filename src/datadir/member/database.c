@@ -125,7 +125,8 @@ void database_apply_log(struct store_image *image, struct source *s, uint64_t la
 	struct applier applier = applier_begin(image, s, lost, h);
 
 	for (uint64_t index = image->consistent_index + 1; index <= last; index++)
-		applier_apply(&applier, log_entries_at(&s->log.kept, index));
+		applier_apply(&applier,
+			      disk_log_as_applied(&s->log, log_entries_at(&s->log.kept, index)));
 	applier_end(&applier, image);
 	image->consistent_index = last;
 	image->term = newest ? newest->term : image->term;

@@ -62,6 +62,28 @@ const struct log_entry *log_entries_at(const log_entries *list, uint64_t index)
 	return i < list->n && list->v[i].index == index ? &list->v[i] : NULL;
 }
 
+const struct log_entry *disk_log_discarded(const struct disk_log *l, uint64_t index)
+{
+	for (size_t i = log_entries_from(&l->lost, index);
+	     i < l->lost.n && l->lost.v[i].index == index; i++)
+		if (l->lost.v[i].fate == FATE_DISCARDED)
+			return &l->lost.v[i];
+	return NULL;
+}
+
+const struct log_entry *disk_log_as_applied(const struct disk_log *l, const struct log_entry *kept)
+{
+	for (size_t i = 0; i < l->discards.n; i++) {
+		const struct log_discard *d = &l->discards.v[i];
+
+		if (kept->index < d->first || kept->index >= d->first + d->applied)
+			continue;
+		const struct log_entry *discarded = disk_log_discarded(l, kept->index);
+		return discarded ? discarded : kept;
+	}
+	return kept;
+}
+
 uint64_t disk_log_last(const struct disk_log *l)
 {
 	uint64_t last = l->kept.n ? l->kept.v[l->kept.n - 1].index : 0;
@@ -113,6 +135,20 @@ static void lose_from(struct disk_log *l, uint64_t index, enum entry_fate fate)
 	}
 }
 
+/* --force-new-cluster writes configuration changes in the member's current term.  A leader cannot
+ * replace an entry with one of those: its term begins with an empty entry, so such a change would
+ * have to be from an earlier term than the entry that it replaces. */
+static void replace_from(struct disk_log *l, uint64_t index, uint64_t term, bool is_conf_change)
+{
+	const struct log_entry *old = is_conf_change ? log_entries_at(&l->kept, index) : NULL;
+	bool is_forced = old && term >= old->term;
+
+	if (is_forced)
+		vec_push(&l->discards, (struct log_discard){
+					   .first = index, .last = l->kept.v[l->kept.n - 1].index});
+	lose_from(l, index, is_forced ? FATE_DISCARDED : FATE_OVERWRITTEN);
+}
+
 static bool is_undecodable(struct disk_log *l, struct log_fields f)
 {
 	if (!l->scratch)
@@ -129,7 +165,7 @@ static void take_entry(struct disk_log *l, struct log_fields f)
 
 	if (version)
 		l->etcd_version = version;
-	lose_from(l, f.number[2], FATE_OVERWRITTEN);
+	replace_from(l, f.number[2], f.number[1], f.number[0] == 1);
 	vec_push(&l->kept, (struct log_entry){.term = f.number[1],
 					      .index = f.number[2],
 					      .record = (uint32_t)l->records.n,
@@ -420,6 +456,7 @@ void disk_log_free(struct disk_log *l)
 	vec_free(&l->records);
 	vec_free(&l->kept);
 	vec_free(&l->lost);
+	vec_free(&l->discards);
 	vec_free(&l->votes);
 	vec_free(&l->named);
 	buf_free(&l->data);

@@ -42,6 +42,7 @@ struct log_fields {
 enum entry_fate {
 	FATE_KEPT,
 	FATE_OVERWRITTEN, /* by a later leader's entry: it was never committed */
+	FATE_DISCARDED,	  /* by --force-new-cluster: it may have been committed and applied */
 	FATE_SUPERSEDED	  /* by a leader's snapshot, before the member knew it to be committed */
 };
 
@@ -56,6 +57,13 @@ struct log_entry {
 };
 typedef VEC(struct log_entry) log_entries;
 
+/* The entries that one start with --force-new-cluster has discarded.  The flag goes by the commit index
+ * in the WAL, which can be behind the database after a crash. */
+struct log_discard {
+	uint64_t first, last;
+	uint64_t applied; /* how many of them the database has applied: see wal_discarded.h */
+};
+
 struct log_state {
 	uint64_t term, vote, commit;
 };
@@ -65,9 +73,10 @@ struct disk_log {
 	struct notes *notes;
 	VEC(struct log_segment) segments;
 	VEC(struct log_record) records;
-	log_entries kept, lost;	     /* ascending by index; there may be gaps */
-	VEC(struct log_state) votes; /* the last state of each term */
-	struct log_state state;	     /* the last of all */
+	log_entries kept, lost;		  /* ascending by index; there may be gaps */
+	VEC(struct log_discard) discards; /* oldest first */
+	VEC(struct log_state) votes;	  /* the last state of each term */
+	struct log_state state;		  /* the last of all */
 	uint64_t member, cluster;
 	uint64_t snapshot_index, snapshot_term;
 	uint32_t etcd_version;	   /* the last cluster version that an entry sets; 0: none does */
@@ -104,6 +113,10 @@ struct log_fields disk_log_fields(struct disk_log *l, size_t record);
 size_t log_entries_from(const log_entries *list, uint64_t index);
 /* NULL: the list has no such entry. */
 const struct log_entry *log_entries_at(const log_entries *list, uint64_t index);
+/* The entry that --force-new-cluster has discarded at that index; NULL: there is none. */
+const struct log_entry *disk_log_discarded(const struct disk_log *l, uint64_t index);
+/* The entry that the database has applied in place of a kept one; usually `kept` itself. */
+const struct log_entry *disk_log_as_applied(const struct disk_log *l, const struct log_entry *kept);
 /* The last index that an entry or a snapshot covers. */
 uint64_t disk_log_last(const struct disk_log *l);
 /* The last index up to which no entry after `index` is missing; `index` itself if the next one is. */

@@ -100,7 +100,10 @@ uint64_t source_commit(const struct source *s)
 bool source_has_other_term(const struct source *s)
 {
 	const struct log_entry *last = log_entries_at(&s->log.kept, source_applied(s));
+	const struct log_entry *discarded = disk_log_discarded(&s->log, source_applied(s));
 
+	if (discarded && discarded->term == s->backend.image.term)
+		return false;
 	return last && last->index <= s->log.state.commit && s->backend.image.term &&
 	       last->term != s->backend.image.term;
 }

@@ -41,6 +41,7 @@ struct source {
 	struct lost_buckets lost; /* likewise, as backend.lost */
 	bool lacks_access;	  /* a file or directory could not be read */
 	bool verified;
+	bool discards_settled; /* by wal_discarded_settle */
 	/* Once verified: two obstacles to a start that are no fault of the files. */
 	bool is_removed;	   /* its own files or another member's record its removal */
 	bool exceeds_record_limit; /* its version of etcd cannot read one of its WAL records */

@@ -112,6 +112,16 @@ static bool fetch_last_put(struct source *s, struct key_value *kv)
 	return false;
 }
 
+/* e may be NULL. */
+static bool mentions_put(struct source *s, const struct log_entry *e, const struct key_value *put)
+{
+	if (!e)
+		return false;
+	struct bytes payload = disk_log_fields(&s->log, e->record).payload;
+
+	return bytes_find(payload, put->key) && (!put->value.n || bytes_find(payload, put->value));
+}
+
 /* A restore numbers the entries from 1 again, and may give the members their old IDs.  But if the
  * entries that a backup has applied are this WAL's, its last put is among them. */
 bool source_log_lacks_last_put(struct source *s)
@@ -126,12 +136,13 @@ bool source_log_lacks_last_put(struct source *s)
 	bool found = false;
 
 	while (!found && i--) {
-		if (!may_change_keys(s, &s->log.kept.v[i], h))
+		const struct log_entry *e = &s->log.kept.v[i];
+
+		found = mentions_put(s, disk_log_discarded(&s->log, e->index), &put);
+		if (found || !may_change_keys(s, e, h))
 			continue;
-		struct bytes payload = disk_log_fields(&s->log, s->log.kept.v[i].record).payload;
 		expects_put = true;
-		found = bytes_find(payload, put.key) &&
-			(!put.value.n || bytes_find(payload, put.value));
+		found = mentions_put(s, e, &put);
 	}
 	heap_free(h);
 	return expects_put && !found;

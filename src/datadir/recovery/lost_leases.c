@@ -54,7 +54,8 @@ static void read_grants(struct lessor *lessor, struct disk_log *log, uint64_t la
 
 	for (size_t i = 0; i < log->kept.n && log->kept.v[i].index <= last; i++) {
 		heap_clear(scratch);
-		if (!disk_log_request(log, &log->kept.v[i], &r, &header, scratch))
+		if (!disk_log_request(log, disk_log_as_applied(log, &log->kept.v[i]), &r, &header,
+				      scratch))
 			continue;
 		if (r.kind == REQ_LEASE_GRANT)
 			lessor_grant(lessor, r.grant.id, r.grant.ttl, 0, &granted);

@@ -73,7 +73,8 @@ static void read_plain_passwords(struct disk_log *log, struct names *passwords)
 	struct request r;
 
 	for (size_t i = 0; i < log->kept.n; i++, heap_clear(scratch))
-		if (disk_log_request(log, &log->kept.v[i], &r, &header, scratch) &&
+		if (disk_log_request(log, disk_log_as_applied(log, &log->kept.v[i]), &r, &header,
+				     scratch) &&
 		    (r.kind == REQ_USER_ADD || r.kind == REQ_USER_PASSWD))
 			names_add(passwords, r.auth.password, bytes_hash(r.auth.password));
 	heap_free(scratch);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "datadir/recovery/membership.h"
+#include "datadir/recovery/wal_discarded.h"
 #include "etcd/api/version.h"
 
 /* A segment is named SEQUENCE-FIRSTINDEX.wal.  etcd reads from the last one that begins at or before
@@ -184,6 +185,7 @@ void verify_source(struct source *s)
 	else if (s->is_data_directory)
 		check_directory(s);
 	check_record_sizes(s);
+	wal_discarded_settle(s);
 	s->unchecked_keys = s->index.live_keys;
 	if (s->has_store && source_has_log(s) && !source_has_lost_data(s) &&
 	    source_applied(s) <= disk_log_last(&s->log))

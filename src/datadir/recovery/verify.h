@@ -19,6 +19,8 @@ void verify_not_removed(struct source *s, struct source *witness);
 void verify_database(struct backend *b);
 /* The part that compares keys and values with the WAL.  Both must be otherwise intact. */
 void verify_keys(struct source *s);
+/* Returns the number of faults that verify_keys would find, and reports none. */
+size_t verify_count_contradictions(struct source *s);
 
 /* Appends a warning line for each state of the image that a restore keeps, and that makes the
  * restored cluster reject requests. */

@@ -42,7 +42,8 @@ static void read_puts(struct names *puts, struct disk_log *log)
 
 	for (size_t i = 0; i < log->kept.n; i++) {
 		heap_clear(h);
-		if (disk_log_request(log, &log->kept.v[i], &r, &header, h))
+		if (disk_log_request(log, disk_log_as_applied(log, &log->kept.v[i]), &r, &header,
+				     h))
 			add_puts(puts, &r, 1);
 	}
 	heap_free(h);
@@ -98,19 +99,25 @@ static void report_unlogged(struct source *s, struct bytes key, int64_t revision
 	buf_free(&name);
 }
 
-static void check_rows(struct source *s, int64_t first)
+/* Returns how many puts from that revision on are not in the WAL. */
+static size_t check_rows(struct source *s, int64_t first, bool reports)
 {
 	struct index *x = &s->index;
 	struct names puts = {0};
 	struct key_value kv;
+	size_t n = 0;
 
 	read_puts(&puts, &s->log);
 	for (size_t i = index_rows_from(x, first); i < x->rows.n; i++) {
 		const struct index_row *row = &x->rows.v[i];
-		if (!row->deleted && index_fetch(x, row, &kv) && !has_put(&puts, &kv))
+		if (row->deleted || !index_fetch(x, row, &kv) || has_put(&puts, &kv))
+			continue;
+		n++;
+		if (reports)
 			report_unlogged(s, kv.key, row->main);
 	}
 	names_free(&puts);
+	return n;
 }
 
 static int64_t count_keys_before(const struct index *x, int64_t revision)
@@ -124,13 +131,23 @@ static int64_t count_keys_before(const struct index *x, int64_t revision)
 	return n;
 }
 
+size_t verify_count_contradictions(struct source *s)
+{
+	struct wal_history *h = wal_history_match(s);
+	int64_t first = first_logged_revision(h, h->known_after);
+	size_t n = wal_count_skipped(h) + check_rows(s, first, false);
+
+	wal_history_free(h);
+	return n;
+}
+
 void verify_keys(struct source *s)
 {
 	struct wal_history *h = wal_history_new(s, disk_log_last(&s->log));
 	int64_t first = first_logged_revision(h, h->known_after);
 
 	if (!s->backend.moves) { /* a running member may have compacted rows meanwhile */
-		check_rows(s, first);
+		check_rows(s, first, true);
 		s->unchecked_keys = count_keys_before(&s->index, first);
 	}
 	wal_history_free(h);

@@ -388,6 +388,15 @@ static void read_changes(struct wal_history *h, uint64_t last)
 		match_key(h, key);
 }
 
+struct wal_history *wal_history_match(struct source *s)
+{
+	struct wal_history *h = xcalloc(1, sizeof *h);
+
+	h->source = s;
+	read_changes(h, source_applied(s));
+	return h;
+}
+
 struct wal_history *wal_history_new(struct source *s, uint64_t last)
 {
 	struct wal_history *h = xcalloc(1, sizeof *h);

@@ -58,6 +58,9 @@ struct wal_history {
 /* Reads the entries up to `last`.  The source must have a store and outlive the result.  If the
  * database lacks a change that did happen, the source gets a damage note and `lost_rows`. */
 struct wal_history *wal_history_new(struct source *s, uint64_t last);
+/* Reads only the applied entries, and matches their changes with the database's rows.  It reports no
+ * damage, and the result serves only to count contradictions.  Free it with wal_history_free. */
+struct wal_history *wal_history_match(struct source *s);
 void wal_history_free(struct wal_history *h);
 
 static inline struct bytes wal_change_key(const struct wal_history *h, const struct wal_change *c)
@@ -95,5 +98,8 @@ bool wal_outcomes_read(struct wal_history *h, bool from_empty, uint64_t last);
 /* For wal_history_new: adds a note for each change that certainly happened and that the database
  * lacks.  Returns whether there is damage. */
 bool wal_report_skipped(const struct wal_history *h);
+/* Returns the number of keys that lack such a change, plus 1 if the entries give another revision than
+ * the database has. */
+size_t wal_count_skipped(const struct wal_history *h);
 
 #endif

@@ -66,12 +66,14 @@ static void survey_log(struct wal_reader *r)
 	for (size_t i = 0; i < s->backend.image.alarms.n; i++)
 		assume_alarm(r, s->backend.image.alarms.v[i].kind, true);
 	for (size_t i = s->log.kept.n; i-- > 0; heap_clear(scratch)) {
-		if (!disk_log_request(&s->log, &s->log.kept.v[i], &request, &header, scratch))
+		const struct log_entry *e = disk_log_as_applied(&s->log, &s->log.kept.v[i]);
+
+		if (!disk_log_request(&s->log, e, &request, &header, scratch))
 			continue;
 		name_keys(r, &request, 1);
 		if (request.kind == REQ_AUTH_ENABLE && s->backend.image.auth.enabled &&
 		    !r->auth_enabled_at)
-			r->auth_enabled_at = s->log.kept.v[i].index;
+			r->auth_enabled_at = e->index;
 		if (request.kind == REQ_ALARM_ACTIVATE || request.kind == REQ_ALARM_DEACTIVATE)
 			assume_alarm(r, request.alarm.kind, request.kind == REQ_ALARM_DEACTIVATE);
 		r->h->changes_auth |= changes_auth(&request);
@@ -88,7 +90,7 @@ static void read_entries(struct wal_reader *r, uint64_t after, uint64_t last)
 
 	for (size_t i = log_entries_from(&log->kept, after + 1);
 	     i < log->kept.n && log->kept.v[i].index <= last; i++, heap_clear(scratch)) {
-		r->entry = &log->kept.v[i];
+		r->entry = disk_log_as_applied(log, &log->kept.v[i]);
 		if (r->entry->index != after + 1) {
 			forget_store(r, UNKNOWN);
 			r->auth = NULL;

@@ -65,11 +65,25 @@ static void report_change(const struct wal_history *h, const struct wal_change *
 	buf_free(&text);
 }
 
+static bool has_other_revision(const struct wal_history *h)
+{
+	return h->is_exact && h->exact_revision != h->source->index.revision;
+}
+
+size_t wal_count_skipped(const struct wal_history *h)
+{
+	size_t n = has_other_revision(h);
+
+	for (uint32_t key = 0; key < h->newest.n; key++)
+		n += find_skipped(h, key) != NULL;
+	return n;
+}
+
 bool wal_report_skipped(const struct wal_history *h)
 {
 	struct source *s = h->source;
 	bool is_certain = h->is_exact || !h->changes_auth;
-	bool is_damaged = h->is_exact && h->exact_revision != s->index.revision;
+	bool is_damaged = has_other_revision(h);
 
 	if (source_has_lost_data(s) || s->lost_rows || s->backend.moves || s->replayed.n ||
 	    source_has_other_term(s))

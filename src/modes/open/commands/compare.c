@@ -132,21 +132,19 @@ static void put_votes(struct query *q)
 
 /* ---- logs ---- */
 
-static void put_overwritten(struct query *q, size_t source)
+static void put_lost(struct query *q, size_t source, enum entry_fate fate, const char *cause)
 {
 	const log_entries *lost = &q->in->sources[source]->log.lost;
 	uint64_t n = 0, first = 0;
 
 	for (size_t i = 0; i < lost->n; i++)
-		if (lost->v[i].fate == FATE_OVERWRITTEN && !n++)
+		if (lost->v[i].fate == fate && !n++)
 			first = lost->v[i].index;
 	if (!n)
 		return;
 	inspector_put_name(q->out, q->in, source);
-	buf_printf(q->out,
-		   " once held %" PRIu64 " %s that a later leader overwrote, from index %" PRIu64
-		   " on.\n",
-		   n, n == 1 ? "entry" : "entries", first);
+	buf_printf(q->out, " once held %" PRIu64 " %s that %s, from index %" PRIu64 " on.\n", n,
+		   n == 1 ? "entry" : "entries", cause, first);
 }
 
 static size_t count_logs(const struct inspector *in, bool *one_cluster)
@@ -351,8 +349,10 @@ static void run_compare(struct query *q)
 	(q->json ? report_members : put_members)(q);
 	if (logs > 1)
 		compare_logs(q, one_cluster);
-	for (size_t i = 0; !q->json && i < q->in->n; i++)
-		put_overwritten(q, i);
+	for (size_t i = 0; !q->json && i < q->in->n; i++) {
+		put_lost(q, i, FATE_OVERWRITTEN, "a later leader overwrote");
+		put_lost(q, i, FATE_DISCARDED, "--force-new-cluster discarded");
+	}
 	buf_puts(q->out, q->json ? ",\"stores\":[" : q->in->n > 1 ? "\n" : "");
 	for (size_t a = 0; a < q->in->n; a++) {
 		for (size_t b = a + 1; b < q->in->n; b++)

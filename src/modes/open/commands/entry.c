@@ -45,7 +45,7 @@ static variants variants_at(const struct inspector *in, uint64_t index)
 static const char *entry_standing(const struct source *s, const struct log_entry *e)
 {
 	if (e->fate != FATE_KEPT)
-		return e->fate == FATE_OVERWRITTEN ? "overwritten" : "superseded";
+		return e->fate == FATE_SUPERSEDED ? "superseded" : "overwritten";
 	if (!s->replayed.n && e->index <= source_applied(s))
 		return "applied";
 	return e->index <= source_commit(s) ? "committed" : "appended";

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "datadir/recovery/membership.h"
+#include "datadir/recovery/wal_discarded.h"
 
 static struct index *index_of(const struct store *s)
 {
@@ -237,6 +238,7 @@ struct store file_store_view_with_wal(struct file_store *f)
 
 	if (!source_has_log(f->source))
 		return view;
+	wal_discarded_settle(f->source);
 	if (!f->wal)
 		f->wal = wal_history_new(f->source, membership_commit(f->source));
 	view.ops = &ops;
