@@ -156,6 +156,13 @@ static void explain(struct live *lv, const struct command_line *l, struct buf *o
 	inspect_bridge(lv, l, out);
 }
 
+static void list_jobs(struct live *lv, const struct command_line *l, struct buf *out)
+{
+	inspect_bridge(lv, l, out);
+	player_mutable_shell(session_player(lv->session))->exit_status =
+	    lv->bridge.shell->exit_status;
+}
+
 /* These commands run on the session's world, which has no connection. */
 static void run_offline(struct live *lv, const struct command_line *l, struct buf *out)
 {
@@ -423,7 +430,7 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 	else if (l->row == &cmd_why)
 		explain(lv, l, out);
 	else if (l->row == &cmd_jobs)
-		inspect_bridge(lv, l, out);
+		list_jobs(lv, l, out);
 	else if (l->row == &cmd_help)
 		run_offline(lv, l, out);
 	else if (l->row == &cmd_show)

@@ -68,6 +68,11 @@ class Texts(Case):
     def test_jobs_lists_a_watcher(self):
         self.assertRegex(self.pipe(self.member(), "watch /watched\njobs\n"), "(?m)^w1 .*/watched")
 
+    def test_the_exit_status_of_jobs(self):
+        member = self.member()
+        for line, status in ("jobs", 0), ("jobs x", 1), ("jobs --x", 1), ("jobs x\njobs", 1):
+            self.assertEqual(self.etcdscope("connect", endpoints([member]), lines=line + "\n")[0], status, line)
+
     def test_diff_knows_that_an_unloaded_key_existed(self):
         member = self.member()
         member.fill(["k%d" % i for i in range(20001)])
