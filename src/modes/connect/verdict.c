@@ -19,10 +19,17 @@ static const struct known_error split_brain = {
     .cause =
 	"The endpoints may be separate clusters with one cluster ID, each with its own writes. "
 	"That happens after --force-new-cluster, or if members were restored without the full "
-	"--initial-cluster. In one cluster, a member that is cut off or stalled can also name "
+	"--initial-cluster. In one cluster, a member that is cut off can also name "
 	"the old leader for a while.",
     .commands = {"etcdctl --endpoints=A member list  # and B and C, each alone", CHECK_COMPARE},
     .topic = TOPIC_RECONCILE};
+
+static const struct known_error stalled_member = {
+    .cause = "A member reports its status and names a leader, but a linearizable read from it has "
+	     "timed out. One possible cause is a disk that hangs or is very slow. The member may "
+	     "also be overloaded, far behind, cut off from a quorum, or unable to write its log "
+	     "output. `etcdscope why LOG` explains its log.",
+    .commands = {"etcdctl --endpoints=A,B,C endpoint health", CHECK_DISK}};
 
 static const struct known_error silent_endpoint = {
     .cause = "The verdict counts only the members in the member list. A silent endpoint may be a "
@@ -37,6 +44,14 @@ static const struct known_error unknown_cause = {
 	     "empty, or belong to different clusters.",
     .commands = {CHECK_COMPARE}};
 
+static bool has_stalled_member(const struct observation *o)
+{
+	for (unsigned i = 0; i < o->nmembers; i++)
+		if (o->members[i].is_stalled)
+			return true;
+	return false;
+}
+
 static const struct known_error *error_of(const struct observation *o, enum health health)
 {
 	switch (health) {
@@ -50,6 +65,8 @@ static const struct known_error *error_of(const struct observation *o, enum heal
 		return error_with_title(NO_LEADER);
 	case HEALTH_DIVERGED:
 		return &divergence;
+	case HEALTH_DEGRADED:
+		return has_stalled_member(o) ? &stalled_member : &unknown_cause;
 	default:
 		return o->conflict ? &split_brain : &unknown_cause;
 	}

@@ -61,6 +61,8 @@ static const char *problem_of(const struct observed_member *m, const struct cens
 		return m->listed || c->not_dialed ? "does not respond" : NULL;
 	if (m->role == OBSERVED_LEADERLESS)
 		return "has no leader";
+	if (m->is_stalled)
+		return "does not serve linearizable reads";
 	return m->lag ? "lags" : NULL;
 }
 

@@ -31,6 +31,7 @@ struct observed_member {
 	uint64_t id;		/* 0: unknown */
 	bool listed;		/* in the member list; else it is only an endpoint */
 	bool started, is_learner;
+	bool is_stalled;      /* it responds and names a leader, but serves no linearizable read */
 	bool too_old;	      /* its Status lacks the applied index and the alarms */
 	const char *peer_url; /* may be NULL */
 	enum observed_role role;

@@ -10,7 +10,7 @@ from proxies import DelayingRelay, Relay
 from realetcd import Unavailable, programs
 from wire import encode
 
-KEYS_ONLY, COUNT_ONLY = encode({8: 1}), encode({9: 1})  # fields of a RangeRequest
+KEYS_ONLY, SERIALIZABLE_COUNT = encode({8: 1}), encode({7: 1, 9: 1})  # fields of a RangeRequest
 
 
 class Listing(Case):
@@ -90,13 +90,13 @@ class Past(Case):
     def test_the_observed_revisions_begin_before_the_first_write(self):
         member = self.member()
         member.fill(["a"], "early")
-        relay = DelayingRelay(self, member, COUNT_ONLY)
+        relay = DelayingRelay(self, member, SERIALIZABLE_COUNT)
         self.assertRegex(self.pipe(relay, "del a\ndeleted\n", "--allow=write"), "(?s)early.*observed revisions 2 to 3")
         self.assertTrue(relay.has_delayed.is_set())
 
     def test_ctrl_c_drops_a_write_that_waits_for_the_first_revision(self):
         member = self.member()
-        relay = DelayingRelay(self, member, COUNT_ONLY, seconds=3600)
+        relay = DelayingRelay(self, member, SERIALIZABLE_COUNT, seconds=3600)
         session = self.connect([relay], "--allow=write")
         session.send("lease list\nput a 1\n")
         session.expect("found 0 leases")

@@ -12,6 +12,7 @@
 #include "base/split.h"
 #include "etcd/api/version.h"
 #include "explain/topic.h"
+#include "modes/connect/client/probe.h"
 #include "session/run/run.h"
 #include "tui/app/common.h"
 
@@ -212,6 +213,7 @@ static bool is_listed(const struct member_info *list, size_t n, uint64_t id)
 static void close_member(struct remote_member *m)
 {
 	remote_call_cancel(&m->poll);
+	remote_call_cancel(&m->probe);
 	remote_call_cancel(&m->own_listing);
 	channel_free(m->channel);
 }
@@ -404,9 +406,19 @@ void remote_turn(struct remote *r, int timeout_ms)
 			poll_member(r, &r->members[i]);
 	poll_login(r);
 	poll_members(r);
-	for (unsigned i = 0; i < r->nmembers; i++)
+	for (unsigned i = 0; i < r->nmembers; i++) {
 		poll_own_list(r, &r->members[i]);
+		probe_turn(r, &r->members[i]);
+	}
 	collector_poll();
+}
+
+void remote_begin_probes(struct remote *r)
+{
+	probe_enable(r);
+	remote_turn(r, 0);
+	for (int64_t start_ms = r->now_ms; !r->fatal.n && probe_is_pending(r, start_ms);)
+		remote_turn(r, OPENING_TURN_MS);
 }
 
 static bool load_tls(struct remote *r, struct buf *err)

@@ -10,6 +10,9 @@ int remote_open(struct remote *r, const struct connect_options *o, struct buf *e
 void remote_close(struct remote *r);
 /* Waits for the network for at most timeout_ms, and handles what has arrived. */
 void remote_turn(struct remote *r, int timeout_ms);
+/* Makes every later turn probe the voters (probe.h).  Blocks until their first probes have ended, which
+ * takes at most PROBE_TIMEOUT_MS. */
+void remote_begin_probes(struct remote *r);
 /* remote_open does not wait for the login of --user, so that a lost quorum can be seen.  Call this
  * before reporting success: it waits for an attempt in flight, and sets `fatal` unless a login has
  * succeeded.  wait(arg) must call remote_turn, and returns false to give up. */

@@ -50,6 +50,9 @@ struct remote_member {
 	int64_t revision;		    /* 0: unknown */
 	uint64_t term;
 
+	struct remote_call probe; /* a linearizable read: see probe.h */
+	bool is_stalled; /* its last probe timed out, although it answered a poll meanwhile */
+
 	/* While another endpoint has its ID, each poll also asks this one for its member list. */
 	struct remote_call own_listing;
 	const struct response *own_list; /* the last response or error; NULL: none */
@@ -68,6 +71,7 @@ struct remote {
 	unsigned nmembers, ngiven;
 	struct remote_call listing;
 	int64_t listed_ms;
+	struct request probe; /* its key is empty if no probes are sent */
 
 	struct request credentials;
 	struct remote_call login;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <time.h>
 
+#include "modes/connect/client/cluster.h"
 #include "tui/model/health.h"
 
 enum { SAMPLE_MS = 1000, SAMPLES_MAX = 600, PAST_BYTES_MAX = 32 << 20, OLDEST_RELEASE = 30400 };
@@ -124,6 +125,7 @@ static void observe_member(struct observer *ob, struct observed_member *seen,
 	seen->peer_url = m->peer_url;
 	seen->too_old = remote_release(m) && remote_release(m) < OLDEST_RELEASE;
 	seen->role = role;
+	seen->is_stalled = m->is_stalled && role > OBSERVED_LEADERLESS;
 	seen->silent_ms = m->heard_ms ? ob->remote->now_ms - m->heard_ms : -1;
 	seen->latency_ms = m->latency_ms;
 	seen->term = m->term;
@@ -284,6 +286,7 @@ void observer_init(struct observer *ob, struct remote *r, struct key_range range
 	ob->story.now.access = access_names[options->allow];
 	ob->story.now.writable = options->allow != ACCESS_READ;
 	ob->story.now.prefix = options->prefix ? options->prefix : "";
+	remote_begin_probes(r);
 	split_check_begin(&ob->split, r, &ob->story);
 	mirror_init(&ob->mirror, r, &ob->story, range);
 	observer_turn(ob);

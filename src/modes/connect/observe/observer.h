@@ -32,7 +32,7 @@ struct observer {
 };
 
 /* `log` is that of struct story.  ob must not move until observer_close.  It may block, as
- * split_check_begin does. */
+ * remote_begin_probes and split_check_begin do. */
 void observer_init(struct observer *ob, struct remote *r, struct key_range range, struct buf *log);
 void observer_close(struct observer *ob);
 /* Call after remote_turn. */

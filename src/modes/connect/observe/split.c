@@ -23,10 +23,10 @@ struct conflict {
 
 /* ---- finding a conflict ---- */
 
-/* A learner never campaigns, so it keeps a leader that it no longer hears. */
+/* A learner never campaigns, so it keeps a leader that it no longer hears.  So does a stalled voter. */
 static bool names_leader(const struct remote_member *m)
 {
-	return m->status && m->status->leader && !m->is_learner;
+	return m->status && m->status->leader && !m->is_learner && !m->is_stalled;
 }
 
 static enum conflict_kind compare_leaders(const struct remote_member *a,

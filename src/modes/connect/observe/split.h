@@ -1,9 +1,9 @@
 /* Finds a split brain: endpoints that have one cluster ID, but do not respond as one cluster.
  *
- * Two endpoints conflict if they are voters that name different leaders, or if they have one member
- * ID and give responses that one process cannot give.  An election or a restart can cause that for a
- * moment.  So each poll with a conflict raises a score and each other poll lowers it, and a conflict
- * is reported from a score of SPLIT_POLLS until the score is 0. */
+ * Two endpoints conflict if they are voters that serve reads and name different leaders, or if they
+ * have one member ID and give responses that one process cannot give.  An election or a restart can
+ * cause that for a moment.  So each poll with a conflict raises a score and each other poll lowers it,
+ * and a conflict is reported from a score of SPLIT_POLLS until the score is 0. */
 #ifndef CONNECT_SPLIT_H
 #define CONNECT_SPLIT_H
 

@@ -1,0 +1,104 @@
+"""Real members whose WAL hangs, and healthy endpoints that must not be taken for them."""
+
+import os
+import shutil
+import subprocess
+import types
+import unittest
+
+from harness import ENVIRONMENT, SeriesCase, end_process, endpoints, until
+from proxies import DelayingRelay, accepts
+from realetcd import free_ports, start_etcd
+
+STALLED = "DEGRADED: m1 does not serve linearizable reads"
+WITH_FSYNC = "--unsafe-no-fsync=false"
+END_OF_PROBE = b"health\x48\x01"  # its key, and count_only
+
+
+class Stall34(SeriesCase):
+    def hang_wal(self, member):
+        """Returns strace, which holds the member's next WAL sync until it is ended.  A hung database would also block Status."""
+        if not shutil.which("strace"):
+            self.skipTest("strace is not installed")
+        log = self.directory / "strace.log"
+        with log.open("w") as output:
+            tracer = subprocess.Popen(["strace", "-f", "-o", os.devnull, "-P", next(member.data.glob("member/wal/*.wal")),
+                                       "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=1000000000",
+                                       "-p", str(member.process.pid)], stderr=output)
+        self.addCleanup(end_process, tracer)
+        until(lambda: "attached" in log.read_text() or tracer.poll() is not None, "strace to attach")
+        if "attached" not in log.read_text():
+            self.skipTest("strace may not trace etcd: " + log.read_text().strip())
+        return tracer
+
+    def why(self, members, *options):
+        return " ".join(self.etcdscope("connect", endpoints(members), "--dial-timeout=60s", *options, lines="why\n")[1].split())
+
+    def await_probes(self, member, count):
+        last = member.requests("Range") + count
+        until(lambda: member.requests("Range") >= last, "%d probes" % count, every=0.2)
+
+    def try_stall_leader(self):
+        """Returns the members, a session that has seen it, and strace; None if an election came before the stall."""
+        first, second, _ = members = self.cluster(3, WITH_FSYNC)
+        first.lead(members)
+        session = self.connect(members, "--plain")
+        session.expect("Verdict: healthy: 3 of 3")
+        own_id = first.status()["header"]["member_id"]
+        tracer = self.hang_wal(first)
+        first.client().start("KV/Put", {1: "k"})
+        until(lambda: second.status().get("leader", own_id) != own_id, "another leader", every=0.2)
+        if first.status().get("leader") == own_id:
+            return members, session, tracer
+        for process in tracer, session.process, *(member.process for member in members):
+            end_process(process)
+        return None
+
+    def test_a_stalled_leader_is_no_split_brain(self):
+        members, session, tracer = until(self.try_stall_leader, "a stalled leader")
+        session.expect("Verdict: " + STALLED)
+        for given in members[:1], members:
+            self.assertRegex(self.why(given), "^" + STALLED + ".* a disk that hangs")
+        self.assertNotRegex(session.text, "claim to lead|different leaders")
+        session.position = len(session.text)
+        end_process(tracer)
+        session.expect("Verdict: healthy: 3 of 3")
+
+    def test_a_single_member_and_a_user_who_may_read_nothing(self):
+        member = self.member(WITH_FSYNC)
+        for line in "user add root:pw", "user add nobody:pw", "auth enable":
+            member.ctl(*line.split())
+        token = member.client().call("Auth/Authenticate", {1: "root", 2: "pw"})[2].decode()
+        sessions = [self.connect([member], "--plain", *user) for user in ([], ["--user=nobody:pw"])]
+        for session in sessions:
+            session.expect("Verdict: healthy: 1 of 1")
+        sessions[1].send("get k\n")
+        sessions[1].expect("Error: .*permission denied")  # so its login, a Raft entry, is over
+        index = member.status()["raftIndex"]
+        self.await_probes(member, 4)
+        self.assertEqual(member.status()["raftIndex"], index)
+        self.hang_wal(member)
+        member.client().start("KV/Put", {1: "k"}, token=token)
+        for session in sessions:
+            session.expect("Verdict: " + STALLED)
+
+    def test_a_proxy_and_a_slow_link(self):
+        member, port = self.member(), free_ports(1)[0]
+        process = start_etcd(["grpc-proxy", "start", "--endpoints=" + member.url, "--listen-addr=127.0.0.1:%d" % port,
+                              "--advertise-client-url=127.0.0.1:%d" % port, "--data-dir=proxy"],
+                             self.programs, cwd=self.directory, env=ENVIRONMENT)
+        self.addCleanup(end_process, process)
+        until(lambda: accepts(port), "the proxy")
+        self.connect([types.SimpleNamespace(url="http://127.0.0.1:%d" % port)], "--plain").expect("Verdict: healthy")
+        relay = DelayingRelay(self, member, END_OF_PROBE, seconds=4)
+        session = self.connect([relay], "--plain")
+        session.expect("Verdict: healthy")
+        self.assertTrue(relay.has_delayed.is_set())
+
+
+class Stall35(Stall34):
+    series = "3.5"
+
+
+if __name__ == "__main__":
+    unittest.main()
