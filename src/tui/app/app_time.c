@@ -80,6 +80,21 @@ static bool asks_for_line(struct app *a)
 	return true;
 }
 
+/* No command can solve a prediction that has a wrong answer, or an attempt that has failed. */
+static void put_standstill(struct player *p, struct buf *out)
+{
+	const struct attempt *attempt = player_attempt(p);
+
+	if (!attempt->exercise || attempt->state == ATTEMPT_OPEN ||
+	    attempt->state == ATTEMPT_SOLVED)
+		commentary_put_standstill(p, out);
+	else if (attempt->exercise->kind == EXERCISE_PREDICT)
+		buf_puts(out,
+			 "This exercise is not solved. r starts again; D opens the next lesson.");
+	else
+		buf_puts(out, "This attempt has failed. ← undoes a command; r starts again.");
+}
+
 /* At the end of free play, runs to the next thing that happens as one `wait`.  False: nothing would
  * happen, and the screen says what is needed. */
 static bool wait_for_happening(struct app *a)
@@ -92,7 +107,7 @@ static bool wait_for_happening(struct app *a)
 		stop_wait(a->p, next.in_ms);
 		return true;
 	}
-	commentary_put_standstill(a->p, &advice);
+	put_standstill(a->p, &advice);
 	app_notice(a, buf_str(&advice));
 	buf_free(&advice);
 	return false;

@@ -45,6 +45,23 @@ static void goals_follow_commands_and_undo(void **state)
 	stop(s);
 }
 
+static void space_names_the_keys_after_a_failure(void **state)
+{
+	struct seen *s = start_with("demo", "e1");
+
+	(void)state;
+	press(s, "9\r9\r9\r9\r9\r ");
+	assert_shows(s, "! This exercise is not solved. r starts again; D opens the next lesson.");
+	press(s, "r");
+	assert_shows(s, "GOALS question 1 of 5");
+	stop(s);
+
+	s = start_with("demo", "e3");
+	press(s, "put /primary db2\r ");
+	assert_shows(s, "! This attempt has failed. ← undoes a command; r starts again.");
+	stop(s);
+}
+
 static void the_menu_opens_a_prediction(void **state)
 {
 	struct seen *s = start_with(NULL, NULL);
@@ -201,6 +218,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(goals_follow_commands_and_undo),
+	    cmocka_unit_test(space_names_the_keys_after_a_failure),
 	    cmocka_unit_test(the_menu_opens_a_prediction),
 	    cmocka_unit_test(a_counterexample_is_stepped_through),
 	    cmocka_unit_test(typing_is_input_before_and_after_a_counterexample),
